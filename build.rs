@@ -1,11 +1,13 @@
 //! Builds the pages in `src/web` and makes them part of a release.
 //!
-//! A debug build reads them from `src/web/dist` while it runs, so that a changed line of Rust never starts npm. A release builds them
-//! again when their sources changed, in cargo's output folder: the sources may be an unpacked package, which has to stay as it is.
-//! Without pages owners could not vote on their phones, so a release that cannot have them fails here and says what to do.
+//! A debug build reads them from `src/web/dist` while it runs, so that a changed line of Rust never
+//! starts npm. A release builds them again when their sources changed, in cargo's output folder:
+//! the sources may be an unpacked package, which has to stay as it is. Without pages owners could
+//! not vote on their phones, so a release that cannot have them fails here and says what to do.
 //!
-//! `YEPIAO_PAGES` names a folder of pages that were built elsewhere, for machines without Node.js or a network, or is `none`.
-//! `YEPIAO_SYSROOT` names a folder with an older glibc to link against; `packaging/with-old-glibc` sets it.
+//! `YEPIAO_PAGES` names a folder of pages that were built elsewhere, for machines without Node.js
+//! or a network, or is `none`. `YEPIAO_SYSROOT` names a folder with an older glibc to link against;
+//! `packaging/with-old-glibc` sets it.
 
 use std::env;
 use std::fs;
@@ -53,7 +55,8 @@ const BUILT: [&str; 15] = [
     "yepiao-trustee.html",
     "yepiao-verify.html",
 ];
-/// Without a network npm gives up soon, and takes what it has of an earlier time. No package of ours needs a script when it is installed.
+/// Without a network npm gives up soon, and takes what it has of an earlier time. No package of
+/// ours needs a script when it is installed.
 const INSTALL: [&str; 8] = [
     "ci",
     "--include=dev",
@@ -88,8 +91,9 @@ fn main() {
         );
         return;
     }
-    // `pages.rs` holds an absolute path, which is wrong once the checkout or the target folder has moved. Cargo watches one file
-    // in each by its absolute path, and so runs this script again after a move.
+    // `pages.rs` holds an absolute path, which is wrong once the checkout or the target folder has
+    // moved. Cargo watches one file in each by its absolute path, and so runs this script again
+    // after a move.
     for path in [std::path::absolute("build.rs"), env::current_exe()] {
         match path {
             Ok(path) => println!("cargo::rerun-if-changed={}", path.display()),
@@ -105,7 +109,9 @@ fn main() {
         println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={folder}");
 
         // The derive macro takes a literal only.
-        let code = format!("#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n");
+        let code = format!(
+            "#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n"
+        );
         fs::write(out.join("pages.rs"), code).map_err(|error| format!("{}: {error}", out.display()))
     });
     if let Err(why) = done {
@@ -113,21 +119,27 @@ fn main() {
     }
 }
 
-/// These flags are set here because `RUSTFLAGS` would replace those of `.cargo/config.toml`, and have every library compiled again.
+/// These flags are set here because `RUSTFLAGS` would replace those of `.cargo/config.toml`, and
+/// have every library compiled again.
 fn link_against_sysroot() {
     println!("cargo::rerun-if-env-changed=YEPIAO_SYSROOT");
-    let Some(sysroot) = env::var("YEPIAO_SYSROOT").ok().filter(|sysroot| !sysroot.is_empty()) else { return };
+    let Some(sysroot) = env::var("YEPIAO_SYSROOT").ok().filter(|sysroot| !sysroot.is_empty())
+    else {
+        return;
+    };
     println!("cargo::rustc-link-arg=--sysroot={sysroot}");
     // Without these two, GCC finds the machine's own start files and libraries first.
     println!("cargo::rustc-link-arg=-B{sysroot}/usr/lib64");
     println!("cargo::rustc-link-arg=-L{sysroot}/usr/lib64");
-    // This machine's libgcc_s calls functions of a newer glibc. The machine that runs the program has a libgcc_s of its own.
+    // This machine's libgcc_s calls functions of a newer glibc. The machine that runs the program
+    // has a libgcc_s of its own.
     println!("cargo::rustc-link-arg=-Wl,--allow-shlib-undefined");
 }
 
 /// Fuzzers are compiled as releases, but serve nobody.
 fn is_release() -> bool {
-    env::var_os("PROFILE").is_some_and(|profile| profile == "release") && env::var_os("CARGO_CFG_FUZZING").is_none()
+    env::var_os("PROFILE").is_some_and(|profile| profile == "release")
+        && env::var_os("CARGO_CFG_FUZZING").is_none()
 }
 
 /// The folder that the program takes its pages from.
@@ -136,14 +148,18 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
     let package = env::current_dir().map_err(|error| error.to_string())?;
     match env::var_os("YEPIAO_PAGES").filter(|given| !given.is_empty()) {
         Some(none) if none == NONE => {
-            println!("cargo::warning=YEPIAO_PAGES=none: this program has no pages, so nobody can vote on a phone");
+            println!(
+                "cargo::warning=YEPIAO_PAGES=none: this program has no pages, so nobody can vote on a phone"
+            );
             Ok(out.join(NONE))
         }
         Some(folder) => {
             let folder = package.join(folder);
             println!("cargo::rerun-if-changed={}", folder.display());
             match BUILT.iter().find(|name| !folder.join(name).exists()) {
-                Some(lacking) => Err(format!("YEPIAO_PAGES: {} has no {lacking}", folder.display())),
+                Some(lacking) => {
+                    Err(format!("YEPIAO_PAGES: {} has no {lacking}", folder.display()))
+                }
                 None => Ok(folder),
             }
         }
@@ -163,7 +179,8 @@ fn build(package: &Path, work: &Path) -> Result<PathBuf, String> {
     let installed = work.join("node_modules/.package-lock.json");
     for name in SOURCES {
         println!("cargo::rerun-if-changed=src/web/{name}");
-        replace(&sources.join(name), &work.join(name)).map_err(|error| format!("src/web/{name} cannot be copied: {error}"))?;
+        replace(&sources.join(name), &work.join(name))
+            .map_err(|error| format!("src/web/{name} cannot be copied: {error}"))?;
     }
     if installed.exists() && before != fs::read(&lock).ok() {
         fs::remove_file(&installed).map_err(|error| format!("{}: {error}", installed.display()))?;
@@ -185,20 +202,32 @@ fn replace(from: &Path, to: &Path) -> io::Result<()> {
         fs::remove_dir_all(to)?;
     }
     fs::create_dir_all(to)?;
-    fs::read_dir(from)?.try_for_each(|entry| entry.and_then(|entry| replace(&entry.path(), &to.join(entry.file_name()))))
+    fs::read_dir(from)?.try_for_each(|entry| {
+        entry.and_then(|entry| replace(&entry.path(), &to.join(entry.file_name())))
+    })
 }
 
 /// Runs npm. What it complains of is part of the error.
 fn npm(folder: &Path, manual: &Path, arguments: &[&str]) -> Result<(), String> {
     let program = if cfg!(windows) { "npm.cmd" } else { "npm" };
-    // In production mode Vue's checks are left out; whoever compiles may have set another one for programs of their own.
-    let run =
-        Command::new(program).args(arguments).current_dir(folder).env("YEPIAO_MANUAL", manual).env_remove("NODE_ENV").output();
-    let output = run.map_err(|error| format!("The pages cannot be built: npm does not start: {error}"))?;
+    // In production mode Vue's checks are left out; whoever compiles may have set another one for
+    // programs of their own.
+    let run = Command::new(program)
+        .args(arguments)
+        .current_dir(folder)
+        .env("YEPIAO_MANUAL", manual)
+        .env_remove("NODE_ENV")
+        .output();
+    let output =
+        run.map_err(|error| format!("The pages cannot be built: npm does not start: {error}"))?;
     if output.status.success() {
         return Ok(());
     }
-    let node = Command::new("node").arg("--version").output().map(|output| output.stdout).unwrap_or_default();
+    let node = Command::new("node")
+        .arg("--version")
+        .output()
+        .map(|output| output.stdout)
+        .unwrap_or_default();
     let node = String::from_utf8_lossy(&node);
     let said = String::from_utf8_lossy(&output.stderr);
     let said: Vec<&str> = said.lines().filter(|line| !line.trim().is_empty()).take(8).collect();

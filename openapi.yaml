@@ -45,7 +45,9 @@ paths:
       tags:
       - communities
       summary: List communities.
-      description: Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
+      description: |-
+        Returns the communities in which the caller has a role, and those of the caller's offices.
+        Operators get all communities.
       operationId: communities_list
       parameters:
       - name: q
@@ -313,8 +315,9 @@ paths:
       - polls
       summary: Upload the file of an annex.
       description: |-
-        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
-        list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
+        without metadata. Any poll, list or board entry of the community can then name the file by
+        `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
       operationId: polls_upload_annex
       parameters:
       - name: community
@@ -417,7 +420,9 @@ paths:
           type: string
       - name: names
         in: query
-        description: Whether each entry includes the name of the account that acted. The log itself stores no names.
+        description: |-
+          Whether each entry includes the name of the account that acted. The log itself stores no
+          names.
         required: false
         schema:
           type: boolean
@@ -496,7 +501,9 @@ paths:
                           type:
                           - string
                           - 'null'
-                          description: The account that performed the action. Missing for actions of the command line or the service itself.
+                          description: |-
+                            The account that performed the action. Missing for actions of the command line or the
+                            service itself.
                         action:
                           type: string
                           description: The name of the action. Names that begin with `looked.` record access to personal data.
@@ -517,7 +524,9 @@ paths:
                           description: The account's name. Present only if the request has `names=true`.
                         nominee:
                           type: string
-                          description: The nominee's masked name. Present only if the caller may see nominations and the nomination's form is not yet erased.
+                          description: |-
+                            The nominee's masked name. Present only if the caller may see nominations and the
+                            nomination's form is not yet erased.
                         object:
                           type: string
                           description: The id of the affected object.
@@ -527,8 +536,9 @@ paths:
                         room:
                           type: string
                           description: |-
-                            The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed owners, claims or
-                            nominations or changed a flat's phone number, and only if the caller may see that data.
+                            The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
+                            owners, claims or nominations or changed a flat's phone number, and only if the caller may
+                            see that data.
                         seq:
                           type: integer
                           format: int64
@@ -539,7 +549,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -570,7 +582,9 @@ paths:
           type: string
       - name: kind
         in: query
-        description: Only entries of this kind. The notices of polls count as `notice`, and their results also as `decision`.
+        description: |-
+          Only entries of this kind. The notices of polls count as `notice`, and their results also as
+          `decision`.
         required: false
         schema:
           type: string
@@ -706,7 +720,9 @@ paths:
       tags:
       - notices
       summary: Post an entry on the board.
-      description: The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
+      description: |-
+        The entry is public at once and cannot be edited. To correct it, post a new entry with
+        `corrects`.
       operationId: notices_post_entry
       parameters:
       - name: community
@@ -819,7 +835,9 @@ paths:
       tags:
       - notices
       summary: Find the phone, ID and bank card numbers in a text before it is posted.
-      description: Nothing is stored. Posting is never refused for them, because a notice may give an office's phone.
+      description: |-
+        Nothing is stored. Posting is never refused for them, because a notice may give an office's
+        phone.
       operationId: notices_preview_entry
       parameters:
       - name: community
@@ -932,8 +950,9 @@ paths:
       - notices
       summary: Take down an entry or its files.
       description: |-
-        This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date and figures,
-        and says that it was taken down. Supervisors can read it for three years. The result of a named list cannot be taken down.
+        This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
+        and figures, and says that it was taken down. Supervisors can read it for three years. The
+        result of a named list cannot be taken down.
       operationId: notices_take_entry_down
       parameters:
       - name: community
@@ -1084,7 +1103,9 @@ paths:
                         due_on:
                           type: string
                           format: date
-                          description: The day by which the claimant was promised an answer. Only a waiting change of number has one.
+                          description: |-
+                            The day by which the claimant was promised an answer. Only a waiting change of number has
+                            one.
                         id:
                           type: string
                         is_phone_change:
@@ -1122,7 +1143,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -1477,8 +1500,8 @@ paths:
       - meetings
       summary: Mark a duty as done.
       description: |-
-        The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
-        own.
+        The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
+        lists, and each marks only its own.
       operationId: meetings_tick_duty
       parameters:
       - name: community
@@ -1657,7 +1680,9 @@ paths:
       tags:
       - staff
       summary: Invite somebody to take a role.
-      description: An operator who is also the chair can accept the link with their own account through `POST /api/v1/invitations/join`.
+      description: |-
+        An operator who is also the chair can accept the link with their own account through
+        `POST /api/v1/invitations/join`.
       operationId: staff_invite_somebody
       parameters:
       - name: community
@@ -1737,7 +1762,9 @@ paths:
       tags:
       - issues
       summary: List issues and objections to named lists.
-      description: The chair, members and supervisors get all issues. The property company gets only those assigned to it.
+      description: |-
+        The chair, members and supervisors get all issues. The property company gets only those assigned
+        to it.
       operationId: issues_list_issues
       parameters:
       - name: community
@@ -1955,7 +1982,9 @@ paths:
       tags:
       - issues
       summary: Get an issue's text and the reporter's personal details.
-      description: The access is recorded in the audit log. The property company may do this until the issue is closed.
+      description: |-
+        The access is recorded in the audit log. The property company may do this until the issue is
+        closed.
       operationId: issues_look_at_issue
       parameters:
       - name: community
@@ -2056,8 +2085,8 @@ paths:
       - issues
       summary: Publish a progress report or the answer to an issue.
       description: |-
-        If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
-        SMS, where the registered templates allow it.
+        If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+        withdrawn. The reporter is told by SMS, where the registered templates allow it.
       operationId: issues_reply_to_issue
       parameters:
       - name: community
@@ -2117,8 +2146,8 @@ paths:
       - issues
       summary: Take down a reply's text.
       description: |-
-        This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list without its text.
-        Only the chair, members and supervisors may do this.
+        This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
+        without its text. Only the chair, members and supervisors may do this.
       operationId: issues_take_down_issue_reply
       parameters:
       - name: community
@@ -2192,7 +2221,9 @@ paths:
       tags:
       - lists
       summary: Create the draft of a named list.
-      description: A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
+      description: |-
+        A list is independent of any poll. A community can have at most 30 lists that are drafts or
+        running.
       operationId: lists_create_list
       parameters:
       - name: community
@@ -2369,8 +2400,8 @@ paths:
       - lists
       summary: Cancel a published list.
       description: |-
-        The list stays public with the reason, and gets no `totals`. A signed vote in which owners have voted publishes its
-        `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+        The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
+        voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
       operationId: lists_cancel_list
       parameters:
       - name: community
@@ -2428,9 +2459,10 @@ paths:
       - lists
       summary: Close a named list and publish its totals.
       description: |-
-        The responses are checked against the roll as it was at `closes_at`, and the totals and the table become final. A list can be
-        closed before `closes_at` only if it is an opinion survey or if every voter has responded; taking silent owners off the roll
-        does not help. At `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+        The responses are checked against the roll as it was at `closes_at`, and the totals and the
+        table become final. A list can be closed before `closes_at` only if it is an opinion survey or
+        if every voter has responded; taking silent owners off the roll does not help. At
+        `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
       operationId: lists_close_list
       parameters:
       - name: community
@@ -2580,8 +2612,8 @@ paths:
       - lists
       summary: Download the full `evidence.zip` of a list that has ended.
       description: |-
-        It also has the lines with names and answers, the voters and the table, so the verifiers count it again. The download is
-        recorded in the audit log.
+        It also has the lines with names and answers, the voters and the table, so the verifiers count
+        it again. The download is recorded in the audit log.
       operationId: lists_download_full_evidence
       parameters:
       - name: community
@@ -2620,7 +2652,9 @@ paths:
       tags:
       - lists
       summary: List the voters of a named list.
-      description: The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
+      description: |-
+        The result is not paged, so that a phone can store it for visits without a network. Canvassers
+        get only their own buildings.
       operationId: lists_list_households
       parameters:
       - name: community
@@ -2637,7 +2671,9 @@ paths:
           type: string
       - name: q
         in: query
-        description: 'Returns only the voters of this flat, or of this building, stair or room, in any spelling: `3-1-0501`, `三栋一单元`, `501`.'
+        description: |-
+          Returns only the voters of this flat, or of this building, stair or room, in any spelling:
+          `3-1-0501`, `三栋一单元`, `501`.
         required: false
         schema:
           type: string
@@ -2703,9 +2739,10 @@ paths:
       - lists
       summary: Enter a response (line) on behalf of an owner.
       description: |-
-        Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed, at the
-        latest until `entry_ends_at`. It replaces a response that was signed later only if `corrects` is set. Canvassers may
-        enter responses only for their own buildings.
+        Sending the same `id` again has no effect. A response signed before `closes_at` is accepted
+        until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
+        signed later only if `corrects` is set. Canvassers may enter responses only for their own
+        buildings.
       operationId: lists_enter_line
       parameters:
       - name: community
@@ -2797,8 +2834,8 @@ paths:
       - lists
       summary: Publish a named list.
       description: |-
-        After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
-        Other lists open at once.
+        After this, the content cannot be changed. A signed vote opens automatically after the notice
+        period in the estate's rules. Other lists open at once.
       operationId: lists_publish_list
       parameters:
       - name: community
@@ -2885,7 +2922,9 @@ paths:
       tags:
       - lists
       summary: Upload a scan of a signed sheet or of a proxy's mandate.
-      description: Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
+      description: |-
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
+        have up to 500 scans.
       operationId: lists_upload_scan
       parameters:
       - name: community
@@ -3027,8 +3066,8 @@ paths:
       - lists
       summary: Split the cost of a signed vote by weights.
       description: |-
-        This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen go to the shares with the
-        largest remainders.
+        This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
+        go to the shares with the largest remainders.
       operationId: lists_save_list_shares
       parameters:
       - name: community
@@ -3082,8 +3121,9 @@ paths:
       - lists
       summary: Get a sheet of a published list as a printable page.
       description: |-
-        After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
-        afterwards. The table contains names, so each access to it is recorded in the audit log.
+        After the list is closed, the `notice` includes the totals. The `form` is available until the
+        list is closed, and the `table` afterwards. The table contains names, so each access to it is
+        recorded in the audit log.
       operationId: lists_print_list_sheet
       parameters:
       - name: community
@@ -3104,7 +3144,9 @@ paths:
         required: true
         schema:
           type: string
-          description: 'A printable sheet: the notice with its QR code, the response form for one household, or the final table.'
+          description: |-
+            A printable sheet: the notice with its QR code, the response form for one household, or the
+            final table.
           enum:
           - notice
           - form
@@ -3170,7 +3212,9 @@ paths:
       tags:
       - lists
       summary: Download the table of a closed list.
-      description: The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit log.
+      description: |-
+        The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
+        log.
       operationId: lists_download_table
       parameters:
       - name: community
@@ -3208,7 +3252,9 @@ paths:
       tags:
       - lists
       summary: Download the table of a closed list as `.xlsx`.
-      description: Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is recorded in the audit log.
+      description: |-
+        Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
+        recorded in the audit log.
       operationId: lists_export_list_table
       parameters:
       - name: community
@@ -3309,7 +3355,9 @@ paths:
                           type: string
                         state:
                           type: string
-                          description: '`called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.'
+                          description: |-
+                            `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
+                            are posted.
                           enum:
                           - draft
                           - called
@@ -3341,7 +3389,9 @@ paths:
       tags:
       - meetings
       summary: Draft a meeting of the committee.
-      description: The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
+      description: |-
+        The estate must have a committee whose term has not ended. Use a past date to record a meeting
+        that has already taken place.
       operationId: meetings_create_meeting
       parameters:
       - name: community
@@ -3662,8 +3712,8 @@ paths:
       - meetings
       summary: Download the full `evidence.zip` of a meeting whose resolutions are posted.
       description: |-
-        It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
-        audit log.
+        It has their notice, the board's signed log, and the minutes and scans that the notice names.
+        The access is recorded in the audit log.
       operationId: meetings_download_meeting_evidence
       parameters:
       - name: community
@@ -3739,8 +3789,8 @@ paths:
       - meetings
       summary: Enter or correct the minutes of a meeting.
       description: |-
-        This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
-        based on all members in office on that day, including absent ones.
+        This is possible from the day of the meeting until a scan of the signed minutes is added. The
+        majority for a resolution is based on all members in office on that day, including absent ones.
       operationId: meetings_record_meeting
       parameters:
       - name: community
@@ -3795,8 +3845,8 @@ paths:
       - meetings
       summary: Post the resolutions of a meeting on the estate's board.
       description: |-
-        If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
-        scans. The minutes cannot be changed afterwards.
+        If any resolution has passed, a scan of the signed minutes is required. The entry names the
+        digests of the minutes and the scans. The minutes cannot be changed afterwards.
       operationId: meetings_post_meeting_resolutions
       parameters:
       - name: community
@@ -3853,7 +3903,9 @@ paths:
       tags:
       - meetings
       summary: Add a scan of the signed minutes.
-      description: Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
+      description: |-
+        Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
+        not published.
       operationId: meetings_add_meeting_scan
       parameters:
       - name: community
@@ -4081,7 +4133,9 @@ paths:
                         at:
                           type: string
                           format: date-time
-                          description: When the message reached this state. If the state is `waiting`, this is the earliest time of the next attempt.
+                          description: |-
+                            When the message reached this state. If the state is `waiting`, this is the earliest time of
+                            the next attempt.
                         because:
                           type: string
                           description: Why sending failed.
@@ -4096,7 +4150,9 @@ paths:
                         failures:
                           type: integer
                           format: int64
-                          description: The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
+                          description: |-
+                            The number of failed attempts so far. It is meaningful only while the message is waiting or
+                            being sent.
                         id:
                           type: string
                         recipient:
@@ -4105,8 +4161,8 @@ paths:
                         state:
                           type: string
                           description: |-
-                            The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
-                            the phone, or `failed`.
+                            The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
+                            the carrier, `delivered` to the phone, or `failed`.
                           enum:
                           - waiting
                           - sending
@@ -4137,7 +4193,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -4158,7 +4216,9 @@ paths:
       tags:
       - messages
       summary: Send a test message to the caller's own phone.
-      description: Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an hour. Only the chair and operators may do this.
+      description: |-
+        Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+        hour. Only the chair and operators may do this.
       operationId: messages_try_out
       parameters:
       - name: community
@@ -4322,7 +4382,9 @@ paths:
       tags:
       - petitions
       summary: Get a petition with the signers' names, as a supervisor.
-      description: The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
+      description: |-
+        The initiator can see who has read the names. No audit entry is written, because the chair can
+        read the audit log.
       operationId: petitions_read_petition
       parameters:
       - name: community
@@ -4488,7 +4550,9 @@ paths:
                           type: string
                         never_began:
                           type: boolean
-                          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+                          description: |-
+                            Whether the time for voting has passed without its opening. The state stays `announced`
+                            until the poll is cancelled.
                         state:
                           type: string
                           description: The poll's state.
@@ -4675,7 +4739,9 @@ paths:
       tags:
       - polls
       summary: Announce the meeting (会议公告).
-      description: After this, the roll, the questions and the rules can no longer be changed. Only the chair may do this.
+      description: |-
+        After this, the roll, the questions and the rules can no longer be changed. Only the chair may
+        do this.
       operationId: polls_announce
       parameters:
       - name: community
@@ -4788,11 +4854,13 @@ paths:
       - polls
       summary: Restart a cancelled poll, or ask again what a poll left undecided.
       description: |-
-        Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
-        withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
+        Creates a draft with the same texts, questions, rules and contact, and all nominations that were
+        neither rejected nor withdrawn. The community's roll is published again, and all periods
+        restart. Only the chair may do this.
 
-        After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
-        next vote takes over. The road's `can_repeat` says whether there are such questions, and no later poll asks them.
+        After a published result, the draft has only the undecided questions, always a title of its own,
+        and the arrangements that any next vote takes over. The road's `can_repeat` says whether there
+        are such questions, and no later poll asks them.
       operationId: polls_begin_again
       parameters:
       - name: community
@@ -4810,8 +4878,8 @@ paths:
       - name: new_title
         in: query
         description: |-
-          Whether to add a number to a title that owners have seen, so that the notice of the cancellation cannot be taken for the new
-          poll's.
+          Whether to add a number to a title that owners have seen, so that the notice of the
+          cancellation cannot be taken for the new poll's.
         required: false
         schema:
           type: boolean
@@ -4917,7 +4985,9 @@ paths:
       tags:
       - nominations
       summary: Get the list of candidates as it would be published now.
-      description: The list is sorted by the names' stroke count and includes warnings. Only the preparatory group and supervisors may get it.
+      description: |-
+        The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
+        and supervisors may get it.
       operationId: nominations_propose
       parameters:
       - name: community
@@ -4956,8 +5026,8 @@ paths:
       - nominations
       summary: Announce a random draw for the order of candidates.
       description: |-
-        Only the chair may do this, and only before anybody can know the seed. The announcement is public at once and never changes.
-        Another draw is possible only if there are new candidates.
+        Only the chair may do this, and only before anybody can know the seed. The announcement is
+        public at once and never changes. Another draw is possible only if there are new candidates.
       operationId: nominations_announce
       parameters:
       - name: community
@@ -5010,7 +5080,9 @@ paths:
       tags:
       - nominations
       summary: Enter the seed of the latest draw.
-      description: The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair may do this.
+      description: |-
+        The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
+        may do this.
       operationId: nominations_enter_seed
       parameters:
       - name: community
@@ -5064,9 +5136,10 @@ paths:
       - nominations
       summary: Remove a candidate from the election after the announcement.
       description: |-
-        Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on the ballot and its votes are
-        counted, but the seat goes to the next candidate by rank. The removal is public at once and cannot be undone. Only the chair
-        may do this, and only until the paper ballots are counted.
+        Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
+        the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
+        removal is public at once and cannot be undone. Only the chair may do this, and only until the
+        paper ballots are counted.
       operationId: nominations_strike
       parameters:
       - name: community
@@ -5130,7 +5203,9 @@ paths:
       tags:
       - polls
       summary: Set the contact person whom owners can ask for help.
-      description: Web pages show the change at once, but slips only if they are printed afterwards. Only the chair and members may do this.
+      description: |-
+        Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
+        and members may do this.
       operationId: polls_set
       parameters:
       - name: community
@@ -5201,7 +5276,9 @@ paths:
           type: string
       - name: folder
         in: path
-        description: 'The folder''s name: `boxes`, `offline`, `answer`, a mandate''s `folder`, or the `key` of a checklist item.'
+        description: |-
+          The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
+          checklist item.
         required: true
         schema:
           type: string
@@ -5228,8 +5305,9 @@ paths:
       - filing
       summary: Add a document to a folder.
       description: |-
-        Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required role depends on the folder:
-        only the staff who are responsible for that kind of document may add one.
+        Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
+        role depends on the folder: only the staff who are responsible for that kind of document may add
+        one.
       operationId: filing_add_document
       parameters:
       - name: community
@@ -5246,7 +5324,9 @@ paths:
           type: string
       - name: folder
         in: path
-        description: 'The folder''s name: `boxes`, `offline`, `answer`, a mandate''s `folder`, or the `key` of a checklist item.'
+        description: |-
+          The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
+          checklist item.
         required: true
         schema:
           type: string
@@ -5479,8 +5559,8 @@ paths:
       - slips
       summary: Draft the public notice for owners who were not reached (送达公告).
       description: |-
-        The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is frozen and posted like any other
-        notice. Only the preparatory group may do this.
+        The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
+        frozen and posted like any other notice. Only the preparatory group may do this.
       operationId: slips_draft_delivery_notice
       parameters:
       - name: community
@@ -5527,7 +5607,9 @@ paths:
       tags:
       - slips
       summary: Set which deliveries need a photo.
-      description: A delivery without the required photo is still recorded, but it is marked in the register. Only the chair may set the rule.
+      description: |-
+        A delivery without the required photo is still recorded, but it is marked in the register. Only
+        the chair may set the rule.
       operationId: slips_set_photo_rule
       parameters:
       - name: community
@@ -5577,8 +5659,8 @@ paths:
       - slips
       summary: Get the printable register of deliveries (送达登记表).
       description: |-
-        It contains the recipients' names and signatures, so the access is recorded in the audit log. The preparatory group and
-        supervisors may get it, and so may canvassers for their own buildings.
+        It contains the recipients' names and signatures, so the access is recorded in the audit log.
+        The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
       operationId: slips_print_register
       parameters:
       - name: community
@@ -5628,7 +5710,9 @@ paths:
       tags:
       - opening
       summary: Extend the voting (延期).
-      description: The chair may do this once, before the voting ends, up to the limit set in the opening. It is recorded in the public log.
+      description: |-
+        The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+        recorded in the public log.
       operationId: opening_extend
       parameters:
       - name: community
@@ -5782,7 +5866,9 @@ paths:
       tags:
       - filing
       summary: Download all documents for the filing office as `filing.zip`.
-      description: The preparatory group and supervisors may do this after the count. Downloads are logged, as the file has personal data.
+      description: |-
+        The preparatory group and supervisors may do this after the count. Downloads are logged, as the
+        file has personal data.
       operationId: filing_download_bundle
       parameters:
       - name: community
@@ -5821,7 +5907,9 @@ paths:
       tags:
       - filing
       summary: Record a submission to the filing office, or the office's response.
-      description: This does not change the poll's state; use `…/file` for that. Only the preparatory group may call this route.
+      description: |-
+        This does not change the poll's state; use `…/file` for that. Only the preparatory group may
+        call this route.
       operationId: filing_record_dealing
       parameters:
       - name: community
@@ -5870,7 +5958,9 @@ paths:
       tags:
       - filing
       summary: Delete a contact with the filing office that was recorded by mistake.
-      description: Its uploaded files are also deleted. Only the preparatory group may do this, and only until the result is filed.
+      description: |-
+        Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
+        result is filed.
       operationId: filing_remove_dealing
       parameters:
       - name: community
@@ -5910,7 +6000,9 @@ paths:
       tags:
       - filing
       summary: Save the minutes.
-      description: The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the preparatory group may save.
+      description: |-
+        The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
+        preparatory group may save.
       operationId: filing_write_minutes
       parameters:
       - name: community
@@ -5950,7 +6042,9 @@ paths:
       tags:
       - polls
       summary: Return a poll to an earlier state.
-      description: Only the chair may do this, until the meeting is announced. Publishing a list again restarts its full publication period.
+      description: |-
+        Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
+        full publication period.
       operationId: polls_go_back
       parameters:
       - name: community
@@ -6014,8 +6108,9 @@ paths:
       - polls
       summary: Make the result final (生效).
       description: |-
-        This is needed if the rule set has no holiday calendar for the year, because the result then cannot become final
-        automatically. If a reason is given, it can also make the result final early. Only the chair may do this.
+        This is needed if the rule set has no holiday calendar for the year, because the result then
+        cannot become final automatically. If a reason is given, it can also make the result final
+        early. Only the chair may do this.
       operationId: polls_make_final
       parameters:
       - name: community
@@ -6213,7 +6308,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -6234,8 +6331,9 @@ paths:
       - papers
       summary: Record a proxy, a guardian or help at home.
       description: |-
-        The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies and can forbid some people to
-        act as a proxy. An envelope returned under the mandate is accepted once a scan of the mandate is uploaded.
+        The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
+        and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
+        once a scan of the mandate is uploaded.
       operationId: papers_record_mandate
       parameters:
       - name: community
@@ -6288,7 +6386,9 @@ paths:
       tags:
       - papers
       summary: Withdraw a mandate.
-      description: The poll's tellers and canvassers may do this until the mandate has been used to vote. The mandate stays in the list.
+      description: |-
+        The poll's tellers and canvassers may do this until the mandate has been used to vote. The
+        mandate stays in the list.
       operationId: papers_withdraw_mandate
       parameters:
       - name: community
@@ -6365,7 +6465,9 @@ paths:
       tags:
       - polls
       summary: Create a poll with the arrangements of this one.
-      description: The earlier poll may be in any state and does not change. Only the chair and members may do this.
+      description: |-
+        The earlier poll may be in any state and does not change. Only the chair and members may do
+        this.
       operationId: polls_begin_next_vote
       parameters:
       - name: community
@@ -6425,7 +6527,9 @@ paths:
       tags:
       - nominations
       summary: List a poll's nominations.
-      description: The list contains no personal data unless names are requested. Only the preparatory group and supervisors may get it.
+      description: |-
+        The list contains no personal data unless names are requested. Only the preparatory group and
+        supervisors may get it.
       operationId: nominations_list
       parameters:
       - name: community
@@ -6522,7 +6626,9 @@ paths:
                           type: string
                         name:
                           type: string
-                          description: The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased.
+                          description: |-
+                            The nominee's name. Present only in lists requested with `names=true`, and only until the
+                            data is erased.
                         number:
                           type: string
                           description: The reference number that was given to the nominee.
@@ -6547,7 +6653,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -6567,7 +6675,9 @@ paths:
       tags:
       - nominations
       summary: Record a nomination that was submitted on paper.
-      description: Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the nominee the returned secret.
+      description: |-
+        Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
+        nominee the returned secret.
       operationId: nominations_record
       parameters:
       - name: community
@@ -6936,8 +7046,9 @@ paths:
       - nominations
       summary: Review a nomination.
       description: |-
-        The nomination is decided when two reviews have the same verdict. If the first two disagree, a third review decides. Only
-        members of the preparatory group may review, and only if they are not candidates and did not recommend the nominee.
+        The nomination is decided when two reviews have the same verdict. If the first two disagree, a
+        third review decides. Only members of the preparatory group may review, and only if they are not
+        candidates and did not recommend the nominee.
       operationId: nominations_review
       parameters:
       - name: community
@@ -7168,7 +7279,9 @@ paths:
       tags:
       - notices
       summary: Draft a notice from the poll's data.
-      description: Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may do this.
+      description: |-
+        Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
+        do this.
       operationId: notices_begin
       parameters:
       - name: community
@@ -7228,7 +7341,9 @@ paths:
       tags:
       - notices
       summary: Get a notice.
-      description: For a draft, the reply lists what is still missing. For a frozen notice, it lists where the notice was posted.
+      description: |-
+        For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+        notice was posted.
       operationId: notices_show
       parameters:
       - name: community
@@ -7380,7 +7495,9 @@ paths:
       tags:
       - notices
       summary: Freeze a draft.
-      description: The notice becomes public and never changes again. Mistakes are corrected by another notice. Only the chair may do this.
+      description: |-
+        The notice becomes public and never changes again. Mistakes are corrected by another notice.
+        Only the chair may do this.
       operationId: notices_freeze
       parameters:
       - name: community
@@ -7546,8 +7663,9 @@ paths:
       - notices
       summary: Record that a frozen notice is posted or is no longer there.
       description: |-
-        The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. A posting record cannot be
-        changed. Only the preparatory group, supervisors and canvassers may do this.
+        The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+        A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
+        do this.
       operationId: notices_post
       parameters:
       - name: community
@@ -7577,7 +7695,9 @@ paths:
           maxLength: 60
       - name: seen
         in: query
-        description: 'What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down` (staff removed it).'
+        description: |-
+          What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down`
+          (staff removed it).
         required: true
         schema:
           type: string
@@ -7681,8 +7801,8 @@ paths:
       - notices
       summary: Get a notice as A4 pages to print, with its annexes.
       description: |-
-        A draft is marked as a draft. Unlike the public page, this includes the published roll even after its publication period has
-        ended. Canvassers have no access.
+        A draft is marked as a draft. Unlike the public page, this includes the published roll even
+        after its publication period has ended. Canvassers have no access.
       operationId: notices_sheet
       parameters:
       - name: community
@@ -7802,7 +7922,9 @@ paths:
           type: string
       - name: answered
         in: query
-        description: '`true` lists only answered and withdrawn objections, `false` only those that wait for an answer.'
+        description: |-
+          `true` lists only answered and withdrawn objections, `false` only those that wait for an
+          answer.
         required: false
         schema:
           type: boolean
@@ -7878,7 +8000,9 @@ paths:
                             description: Whether it waits for its answer and the objector has added to the text.
                           late:
                             type: boolean
-                            description: Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
+                            description: |-
+                              Whether the objection came after the announcement. If so, the answer must state the people
+                              and area it could affect.
                           version:
                             type: integer
                             format: int64
@@ -7887,7 +8011,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -7971,8 +8097,9 @@ paths:
       - objections
       summary: Get when and how the ballots came that an objection denies.
       description: |-
-        They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
-        audit log. For an objection that is not about a ballot, the response is `404`.
+        They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
+        and the access is recorded in the audit log. For an objection that is not about a ballot, the
+        response is `404`.
       operationId: objections_look_at_ballots
       parameters:
       - name: community
@@ -8083,10 +8210,11 @@ paths:
       - polls
       summary: Open the voting manually (投票开始).
       description: |-
-        The voting begins automatically at the announced time if the meeting notice was posted at all its places for the whole period.
-        If not, the chair (and nobody else) can open it with a reason in `override_reasons.notice`. Before the announced time, the
-        poll then stays `announced` and the voting runs as scheduled. After that time, the voting begins immediately. If fewer days
-        remain than the rules require, a reason in `override_reasons.vote_window` is needed too.
+        The voting begins automatically at the announced time if the meeting notice was posted at all
+        its places for the whole period. If not, the chair (and nobody else) can open it with a reason
+        in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
+        voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
+        than the rules require, a reason in `override_reasons.vote_window` is needed too.
       operationId: polls_open_voting
       parameters:
       - name: community
@@ -8249,8 +8377,9 @@ paths:
       - opening
       summary: Prepare the opening.
       description: |-
-        This locks all decisions made before the voting. Only the chair may do this, and only once. The poll then opens automatically
-        at the announced time, if the posting records show that the meeting notice was posted for long enough.
+        This locks all decisions made before the voting. Only the chair may do this, and only once. The
+        poll then opens automatically at the announced time, if the posting records show that the
+        meeting notice was posted for long enough.
       operationId: opening_prepare
       parameters:
       - name: community
@@ -8303,7 +8432,9 @@ paths:
       tags:
       - papers
       summary: Get the state of a poll's paper ballots.
-      description: Shows the number of papers in each state and the progress of the count, but never the totals. Canvassers have no access.
+      description: |-
+        Shows the number of papers in each state and the progress of the count, but never the totals.
+        Canvassers have no access.
       operationId: papers_show
       parameters:
       - name: community
@@ -8393,7 +8524,9 @@ paths:
       tags:
       - papers
       summary: List the areas of the valid papers.
-      description: A client can use the list to check each area that is typed in. Only the poll's tellers may get it, during the paper count.
+      description: |-
+        A client can use the list to check each area that is typed in. Only the poll's tellers may get
+        it, during the paper count.
       operationId: papers_list_areas
       parameters:
       - name: community
@@ -8432,8 +8565,9 @@ paths:
       - papers
       summary: Restart the count of the papers.
       description: |-
-        Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two tellers then count again. The
-        poll's tellers may do this until the sheet is sealed. The reason is stored with the count.
+        Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
+        tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
+        is stored with the count.
       operationId: papers_begin_anew
       parameters:
       - name: community
@@ -8523,7 +8657,9 @@ paths:
       tags:
       - papers
       summary: Record the opening of ballot boxes.
-      description: The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be recorded afterwards.
+      description: |-
+        The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+        recorded afterwards.
       operationId: papers_record_box_opening
       parameters:
       - name: community
@@ -8573,9 +8709,9 @@ paths:
       - papers
       summary: Confirm when a box was sealed.
       description: |-
-        The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once two tellers have entered the
-        same details, the box's envelopes can be recorded with `…/papers/return`. Until then, entering different details replaces the
-        earlier ones.
+        The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+        two tellers have entered the same details, the box's envelopes can be recorded with
+        `…/papers/return`. Until then, entering different details replaces the earlier ones.
       operationId: papers_confirm_box
       parameters:
       - name: community
@@ -8625,8 +8761,9 @@ paths:
       - papers
       summary: Get the paper ballots that were issued and not yet returned, as printable pages.
       description: |-
-        Each A4 page has a label with the serial and the voter's address. The label is cut off and put on the envelope. The ballot
-        below it shows only the questions and the area. Only the poll's tellers may do this.
+        Each A4 page has a label with the serial and the voter's address. The label is cut off and put
+        on the envelope. The ballot below it shows only the questions and the area. Only the poll's
+        tellers may do this.
       operationId: papers_forms
       parameters:
       - name: community
@@ -8679,7 +8816,9 @@ paths:
       tags:
       - papers
       summary: Record that a voter received the paper (已送达).
-      description: Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned buildings.
+      description: |-
+        Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
+        buildings.
       operationId: papers_hand_over
       parameters:
       - name: community
@@ -8733,8 +8872,8 @@ paths:
       - papers
       summary: Issue papers to voters.
       description: |-
-        Issues papers to the listed voters or to everybody in a building. If no serials are given, the next unused ones are taken.
-        Only tellers of the poll may do this.
+        Issues papers to the listed voters or to everybody in a building. If no serials are given, the
+        next unused ones are taken. Only tellers of the poll may do this.
       operationId: papers_issue
       parameters:
       - name: community
@@ -8787,7 +8926,9 @@ paths:
       tags:
       - papers
       summary: List all papers with their state.
-      description: The papers are listed in the order in which they were printed. Only tellers of the poll may do this.
+      description: |-
+        The papers are listed in the order in which they were printed. Only tellers of the poll may do
+        this.
       operationId: papers_list
       parameters:
       - name: community
@@ -8904,7 +9045,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -8963,9 +9106,10 @@ paths:
       - papers
       summary: Prepare for a network outage.
       description: |-
-        Only tellers of the poll may do this, and only before the voting ends. The paper form is at `…/sheets/offline_form`. After
-        this request, envelopes can still be entered after the voting, until the boxes are opened or 48 hours have passed. During that
-        time the count does not start, and the log shows only hashes.
+        Only tellers of the poll may do this, and only before the voting ends. The paper form is at
+        `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+        until the boxes are opened or 48 hours have passed. During that time the count does not start,
+        and the log shows only hashes.
       operationId: papers_prepare_offline
       parameters:
       - name: community
@@ -9049,8 +9193,9 @@ paths:
       - papers
       summary: Enter an envelope that arrived while the network was down.
       description: |-
-        Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The envelope is accepted when two
-        tellers have entered the same data. Only tellers of the poll may do this.
+        Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
+        envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
+        do this.
       operationId: papers_enter_envelope
       parameters:
       - name: community
@@ -9104,8 +9249,9 @@ paths:
       - papers
       summary: Record a returned envelope.
       description: |-
-        A valid envelope that arrived in time is recorded in the public log. If the voter also voted electronically, the reply says
-        which vote counts. Only tellers of the poll may do this, but not the teller who handed out the paper.
+        A valid envelope that arrived in time is recorded in the public log. If the voter also voted
+        electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
+        the teller who handed out the paper.
       operationId: papers_receive
       parameters:
       - name: community
@@ -9208,7 +9354,9 @@ paths:
       tags:
       - papers
       summary: Upload the scan of the signed count sheet.
-      description: Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers who counted may do this.
+      description: |-
+        Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
+        who counted may do this.
       operationId: papers_keep_scan
       parameters:
       - name: community
@@ -9255,8 +9403,8 @@ paths:
       - papers
       summary: Seal the count sheet.
       description: |-
-        The service signs the sheet with the poll's key and records it in the public log. One teller uploads the scan of the sheet.
-        The other teller checks the scan and then calls this route.
+        The service signs the sheet with the poll's key and records it in the public log. One teller
+        uploads the scan of the sheet. The other teller checks the scan and then calls this route.
       operationId: papers_seal
       parameters:
       - name: community
@@ -9348,8 +9496,8 @@ paths:
       - papers
       summary: Enter a teller's totals.
       description: |-
-        Totals are entered after the voting, by people and by area. If the two tellers' totals differ, the tellers see which entries
-        differ and count again. Only the poll's tellers may do this.
+        Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
+        the tellers see which entries differ and count again. Only the poll's tellers may do this.
       operationId: papers_tally
       parameters:
       - name: community
@@ -9402,7 +9550,9 @@ paths:
       tags:
       - papers
       summary: Get the totals on which both tellers agree.
-      description: The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no access.
+      description: |-
+        The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+        access.
       operationId: papers_totals
       parameters:
       - name: community
@@ -9440,7 +9590,9 @@ paths:
       tags:
       - polls
       summary: Preview a step without performing it.
-      description: The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only the chair may do this.
+      description: |-
+        The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
+        the chair may do this.
       operationId: polls_preview_step
       parameters:
       - name: community
@@ -9490,7 +9642,9 @@ paths:
       tags:
       - nominations
       summary: Publish the list of candidates (候选人公示).
-      description: If this replaces an earlier list, the full publication period starts again. Only the chair may do this.
+      description: |-
+        If this replaces an earlier list, the full publication period starts again. Only the chair may
+        do this.
       operationId: nominations_publish
       parameters:
       - name: community
@@ -9554,8 +9708,8 @@ paths:
       - polls
       summary: Publish the result (结果公示).
       description: |-
-        This starts the objection period, after which the result becomes final automatically. The request is refused while an
-        objection is unanswered. Only the chair may do this.
+        This starts the objection period, after which the result becomes final automatically. The
+        request is refused while an objection is unanswered. Only the chair may do this.
       operationId: polls_publish_result
       parameters:
       - name: community
@@ -9612,7 +9766,9 @@ paths:
       tags:
       - polls
       summary: Publish the result although some objections are unanswered.
-      description: Works like `publish-result`, but also publishes the reason and the number of missing answers. Only the chair may do this.
+      description: |-
+        Works like `publish-result`, but also publishes the reason and the number of missing answers.
+        Only the chair may do this.
       operationId: polls_publish_result_before_answers
       parameters:
       - name: community
@@ -9675,7 +9831,9 @@ paths:
       tags:
       - polls
       summary: Publish a version of the roll (名册公示).
-      description: A corrected version replaces the earlier one and restarts the publication period. Only the chair may do this.
+      description: |-
+        A corrected version replaces the earlier one and restarts the publication period. Only the chair
+        may do this.
       operationId: polls_publish_roll
       parameters:
       - name: community
@@ -9775,8 +9933,8 @@ paths:
       - voting
       summary: Remind those voters of a stair who have not voted yet.
       description: |-
-        The chair can do this at most once every three days per stair. Messages are not sent between 21:00 and 08:00, but delayed. The
-        reply does not reveal the recipients.
+        The chair can do this at most once every three days per stair. Messages are not sent between
+        21:00 and 08:00, but delayed. The reply does not reveal the recipients.
       operationId: voting_remind_stair
       parameters:
       - name: community
@@ -9830,8 +9988,9 @@ paths:
       - polls
       summary: Create a re-vote between tied candidates.
       description: |-
-        This is possible once a result with a tie for seats is published, if the rule set allows re-votes. The re-vote starts as a
-        draft and follows the usual steps, but nobody else can be nominated. Only the chair may do this.
+        This is possible once a result with a tie for seats is published, if the rule set allows
+        re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
+        nominated. Only the chair may do this.
       operationId: polls_begin_revote
       parameters:
       - name: community
@@ -9956,8 +10115,9 @@ paths:
       - polls
       summary: Override rules for a poll.
       description: |-
-        Only the chair may do this, until the roll is published. An override of a statutory rule (basis `L`) must still obey the law.
-        It can set a longer minimum period, an earlier deadline or a narrower limit, or add `follows_majority` as a second tally.
+        Only the chair may do this, until the roll is published. An override of a statutory rule (basis
+        `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
+        narrower limit, or add `follows_majority` as a second tally.
       operationId: polls_choose_rules
       parameters:
       - name: community
@@ -10012,9 +10172,10 @@ paths:
       - polls
       summary: Create a run-off between the leading offers.
       description: |-
-        This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
-        offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
-        own. Only the chair may do this.
+        This is possible once a result is published in which a choice ended with `no_decision`. The
+        run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
+        be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
+        this.
       operationId: polls_create_run_off
       parameters:
       - name: community
@@ -10066,8 +10227,9 @@ paths:
       - counting
       summary: Estimate how much the totals reveal about individual choices.
       description: |-
-        The reply contains only counts of voters, never an area or an address. The figures for paper ballots are available once two
-        tellers agree, and those for electronic ballots once the poll is counted. Canvassers have no access.
+        The reply contains only counts of voters, never an area or an address. The figures for paper
+        ballots are available once two tellers agree, and those for electronic ballots once the poll is
+        counted. Canvassers have no access.
       operationId: counting_show_secrecy
       parameters:
       - name: community
@@ -10267,9 +10429,9 @@ paths:
       - filing
       summary: Get a sheet as a printable page.
       description: |-
-        Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary` (汇总表). Only the preparatory group
-        and supervisors can get the others. `details` (明细表) and `members` (当选名单) have personal data, so the audit log
-        records each access.
+        Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
+        (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
+        `members` (当选名单) have personal data, so the audit log records each access.
       operationId: filing_print_sheet
       parameters:
       - name: community
@@ -10369,8 +10531,9 @@ paths:
       - slips
       summary: Record the delivery of a slip (送达).
       description: |-
-        The people who delivered the slip or recorded the delivery are no longer allowed to confirm this voter's identity. Tellers and
-        the preparatory group may record deliveries, and so may canvassers for their own buildings.
+        The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
+        voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
+        for their own buildings.
       operationId: slips_deliver
       parameters:
       - name: community
@@ -10424,8 +10587,9 @@ paths:
       - slips
       summary: List each voter's slip with its delivery records.
       description: |-
-        The list shows which slips are still to be delivered, and serves as proof of delivery for the others. Canvassers get only
-        their assigned buildings. The filter `open` leaves out the homes in `served`, which got a paper ballot or a public notice.
+        The list shows which slips are still to be delivered, and serves as proof of delivery for the
+        others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
+        `served`, which got a paper ballot or a public notice.
       operationId: slips_list
       parameters:
       - name: community
@@ -10552,7 +10716,9 @@ paths:
                           type: string
                         state:
                           type: string
-                          description: '`waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).'
+                          description: |-
+                            `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
+                            or `void` (and not replaced).
                           enum:
                           - handed_over
                           - sent
@@ -10562,7 +10728,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -10584,8 +10752,9 @@ paths:
       - slips
       summary: Mark a delivery record as wrong.
       description: |-
-        The slip then counts as not delivered. The record is kept, and the people named in it still must not confirm the voter's
-        identity. Only the person who delivered the slip, the person who recorded the delivery, and the chair may do this.
+        The slip then counts as not delivered. The record is kept, and the people named in it still must
+        not confirm the voter's identity. Only the person who delivered the slip, the person who
+        recorded the delivery, and the chair may do this.
       operationId: slips_take_back
       parameters:
       - name: community
@@ -10640,7 +10809,9 @@ paths:
       tags:
       - slips
       summary: Get slips for printing.
-      description: If the service generates the credentials, the request is logged as an access to credentials. Only the chair may do this.
+      description: |-
+        If the service generates the credentials, the request is logged as an access to credentials.
+        Only the chair may do this.
       operationId: slips_print
       parameters:
       - name: community
@@ -10694,8 +10865,9 @@ paths:
       - slips
       summary: Get a printable page of slips.
       description: |-
-        Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one slip in a large font, with
-        pictures. Only the chair may do this. If an authority generates the credentials, it prints the slips instead.
+        Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
+        slip in a large font, with pictures. Only the chair may do this. If an authority generates the
+        credentials, it prints the slips instead.
       operationId: slips_sheet
       parameters:
       - name: community
@@ -10843,8 +11015,8 @@ paths:
       - polls
       summary: Appoint a teller or canvasser for a poll.
       description: |-
-        The person must be on the community's staff. Candidates of the poll and staff of the property company are refused. Only the
-        chair may do this.
+        The person must be on the community's staff. Candidates of the poll and staff of the property
+        company are refused. Only the chair may do this.
       operationId: polls_name
       parameters:
       - name: community
@@ -11010,7 +11182,9 @@ paths:
                           format: date-time
                         override_reason:
                           type: string
-                          description: The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name.
+                          description: |-
+                            The reason for shortening a legal period. If several were shortened, each has its own line
+                            with the period's Chinese name.
                         reason:
                           type: string
                           description: The reason for going back to an earlier state, or for cancelling.
@@ -11055,8 +11229,9 @@ paths:
       - polls
       summary: Announce the random draw between tied candidates.
       description: |-
-        This is possible after the count, if the rule set breaks ties by a draw. The announcement is published at once, is recorded in
-        the log and never changes. A poll has only one such draw. Only the chair may do this.
+        This is possible after the count, if the rule set breaks ties by a draw. The announcement is
+        published at once, is recorded in the log and never changes. A poll has only one such draw. Only
+        the chair may do this.
       operationId: polls_announce_lot
       parameters:
       - name: community
@@ -11305,7 +11480,9 @@ paths:
       tags:
       - voting
       summary: Get turnout and delivered slips by building and stair.
-      description: Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the `Accept` header asks for it.
+      description: |-
+        Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
+        `Accept` header asks for it.
       operationId: voting_by_stair
       parameters:
       - name: community
@@ -11343,7 +11520,9 @@ paths:
       tags:
       - voting
       summary: Get the turnout by day.
-      description: Paper ballots are included; voided ballots are not. Canvassers get only their assigned buildings.
+      description: |-
+        Paper ballots are included; voided ballots are not. Canvassers get only their assigned
+        buildings.
       operationId: voting_count_by_day
       parameters:
       - name: community
@@ -11382,9 +11561,10 @@ paths:
       - slips
       summary: Record a visit to a household.
       description: |-
-        Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a second delivery is stored as
-        a conflict. The person who delivered the slip is no longer allowed to confirm this voter's identity. Tellers and the
-        preparatory group may record visits, and so may canvassers for their own buildings.
+        Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a
+        second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
+        to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
+        may canvassers for their own buildings.
       operationId: slips_record_visit
       parameters:
       - name: community
@@ -11437,7 +11617,9 @@ paths:
       tags:
       - slips
       summary: Get the photo of a visit.
-      description: The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is recorded in the audit log.
+      description: |-
+        The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
+        recorded in the audit log.
       operationId: slips_show_visit_photo
       parameters:
       - name: community
@@ -11483,8 +11665,9 @@ paths:
       - slips
       summary: Mark a visit as wrong.
       description: |-
-        This also withdraws the delivery that the visit recorded. If a conflicting visit reported the same slip, that visit's delivery
-        counts instead. The request is idempotent. Only the person who made the visit and the chair may do this.
+        This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
+        same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
+        made the visit and the chair may do this.
       operationId: slips_withdraw_visit
       parameters:
       - name: community
@@ -11537,7 +11720,9 @@ paths:
       tags:
       - voting
       summary: List the pending requests for paper ballots and new slips.
-      description: This list is for the staff who deliver slips. Canvassers see only the requests from their assigned buildings.
+      description: |-
+        This list is for the staff who deliver slips. Canvassers see only the requests from their
+        assigned buildings.
       operationId: voting_list_requests
       parameters:
       - name: community
@@ -11664,12 +11849,14 @@ paths:
                         with_slip:
                           type: boolean
                           description: |-
-                            Whether the request was made with the voter's slip. If not, anybody could have typed the address, so ask the owner before
-                            replacing the slip.
+                            Whether the request was made with the voter's slip. If not, anybody could have typed the
+                            address, so ask the owner before replacing the slip.
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -11690,7 +11877,9 @@ paths:
       tags:
       - voting
       summary: Mark a request as done.
-      description: This is not needed after replacing the slip or handing over the paper ballot, because these close the request automatically.
+      description: |-
+        This is not needed after replacing the slip or handing over the paper ballot, because these
+        close the request automatically.
       operationId: voting_finish_request
       parameters:
       - name: community
@@ -11828,7 +12017,9 @@ paths:
       tags:
       - voters
       summary: Freeze the announced roll as the poll's voter list.
-      description: This also sets who generates the credentials, and issues a slip to every voter. Only the chair may do this.
+      description: |-
+        This also sets who generates the credentials, and issues a slip to every voter. Only the chair
+        may do this.
       operationId: voters_freeze
       parameters:
       - name: community
@@ -11881,7 +12072,9 @@ paths:
       tags:
       - voters
       summary: Export `voters.json` for the authority that generates the credentials.
-      description: The file contains addresses, masked names and serials. Each export is logged. Only the chair may do this.
+      description: |-
+        The file contains addresses, masked names and serials. Each export is logged. Only the chair may
+        do this.
       operationId: voters_export
       parameters:
       - name: community
@@ -11928,7 +12121,9 @@ paths:
       tags:
       - voters
       summary: Import `points.json` from the credential authority.
-      description: The file contains a public credential for each voter and replaces an earlier import. Only the chair may do this.
+      description: |-
+        The file contains a public credential for each voter and replaces an earlier import. Only the
+        chair may do this.
       operationId: voters_import
       parameters:
       - name: community
@@ -11984,8 +12179,8 @@ paths:
       - slips
       summary: Replace a voter's slip.
       description: |-
-        The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new slip has to be printed
-        afterwards. Only the chair may do this.
+        The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
+        slip has to be printed afterwards. Only the chair may do this.
       operationId: slips_reissue
       parameters:
       - name: community
@@ -12041,7 +12236,9 @@ paths:
       tags:
       - slips
       summary: Get the QR code of a voter's slip as PNG.
-      description: Only the chair may do this, and only if the service generates the credentials. It is logged as an access to credentials.
+      description: |-
+        Only the chair may do this, and only if the service generates the credentials. It is logged as
+        an access to credentials.
       operationId: slips_code
       parameters:
       - name: community
@@ -12097,9 +12294,10 @@ paths:
       - slips
       summary: Send a slip by SMS to an owner who lives elsewhere.
       description: |-
-        Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The new slip cannot be printed.
-        Only the chair may do this, and only if the service generates the credentials. Between 21:00 and 08:00, sending is delayed
-        until the morning. If the voting ends before then, the request is refused.
+        Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
+        new slip cannot be printed. Only the chair may do this, and only if the service generates the
+        credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+        before then, the request is refused.
       operationId: slips_send
       parameters:
       - name: community
@@ -12154,8 +12352,8 @@ paths:
       - slips
       summary: Void a voter's slip without replacing it.
       description: |-
-        Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was sent by SMS, another SMS
-        tells the owner that it is void. Only the chair may do this.
+        Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
+        sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
       operationId: slips_void
       parameters:
       - name: community
@@ -12211,7 +12409,9 @@ paths:
       tags:
       - voting
       summary: Void (作废) a ballot that somebody else cast in the voter's name.
-      description: The decision is recorded in the public log. The voter can vote again until the voting ends. Only the chair may do this.
+      description: |-
+        The decision is recorded in the public log. The voter can vote again until the voting ends. Only
+        the chair may do this.
       operationId: voting_take_out
       parameters:
       - name: community
@@ -12272,8 +12472,8 @@ paths:
       - communities
       summary: Begin a rehearsal (彩排).
       description: |-
-        Creates a separate community with the same flats, the same staff and fictional owners. Legal waiting periods do not apply in
-        it, and it is deleted after a week. Only the chair may do this.
+        Creates a separate community with the same flats, the same staff and fictional owners. Legal
+        waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
       operationId: communities_rehearse
       parameters:
       - name: community
@@ -12320,7 +12520,9 @@ paths:
       tags:
       - communities
       summary: End a rehearsal.
-      description: Deletes the community in the URL with all its data. That community must be a rehearsal. Only its chair may do this.
+      description: |-
+        Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
+        chair may do this.
       operationId: communities_end_rehearsal
       parameters:
       - name: community
@@ -12381,8 +12583,9 @@ paths:
       - communities
       summary: Put erasure on hold because of a dispute.
       description: |-
-        The community's polls, named lists, petitions, roll versions, decided claims and issues are kept during the hold. Only the
-        chair and supervisors may do this. A supervisor takes over a hold that exists; the chair cannot replace a supervisor's hold.
+        The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
+        during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
+        exists; the chair cannot replace a supervisor's hold.
       operationId: communities_place_hold
       parameters:
       - name: community
@@ -12425,8 +12628,8 @@ paths:
       - communities
       summary: Remove the hold that blocks erasure.
       description: |-
-        Overdue erasures are announced again and carried out 30 days later. Only the chair and supervisors may do this, and only a
-        supervisor lifts a supervisor's hold.
+        Overdue erasures are announced again and carried out 30 days later. Only the chair and
+        supervisors may do this, and only a supervisor lifts a supervisor's hold.
       operationId: communities_lift_hold
       parameters:
       - name: community
@@ -12485,7 +12688,9 @@ paths:
       tags:
       - units
       summary: Get an overview of one flat and its owner.
-      description: Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their buildings. Auditors have no access.
+      description: |-
+        Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
+        buildings. Auditors have no access.
       operationId: units_card
       parameters:
       - name: community
@@ -12615,8 +12820,9 @@ paths:
       - imports
       summary: Upload a file with a roll and start an import.
       description: |-
-        Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-        yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
+        Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
+        name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
+        with `…/take`. Only the chair and members may do this.
       operationId: imports_begin
       parameters:
       - name: community
@@ -12752,7 +12958,9 @@ paths:
       tags:
       - imports
       summary: Upload the completed workbook of rows to review.
-      description: The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
+      description: |-
+        The answers replace the file's cells and are checked like any other cell. Only the chair and
+        members may do this.
       operationId: imports_answer
       parameters:
       - name: community
@@ -12817,7 +13025,9 @@ paths:
       tags:
       - imports
       summary: List the reasons why rows of an import need a decision.
-      description: The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it affects.
+      description: |-
+        The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
+        affects.
       operationId: imports_causes
       parameters:
       - name: community
@@ -12834,7 +13044,9 @@ paths:
           type: string
       - name: names
         in: query
-        description: Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+        description: |-
+          Whether to show unmasked names. Only the chair and members may do this. The access is
+          recorded in the audit log.
         required: false
         schema:
           type: boolean
@@ -12861,7 +13073,9 @@ paths:
       tags:
       - imports
       summary: Answer a question about an import with one of its offered answers.
-      description: The answer is stored as a batch of decisions, and undone like one. Only the chair and members may do this.
+      description: |-
+        The answer is stored as a batch of decisions, and undone like one. Only the chair and members
+        may do this.
       operationId: imports_answer_import_question
       parameters:
       - name: community
@@ -12924,7 +13138,9 @@ paths:
       tags:
       - imports
       summary: Apply one decision to all rows that have the same problem.
-      description: If the decision does not solve a row's problem, that row stays unchanged. Only the chair and members may do this.
+      description: |-
+        If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
+        members may do this.
       operationId: imports_decide_cause
       parameters:
       - name: community
@@ -13010,7 +13226,9 @@ paths:
           maxLength: 64
       - name: skip
         in: query
-        description: How many of the cause's questions to pass over. If there are fewer, the last one is returned.
+        description: |-
+          How many of the cause's questions to pass over. If there are fewer, the last one is
+          returned.
         required: false
         schema:
           type: integer
@@ -13018,7 +13236,9 @@ paths:
           minimum: 0
       - name: names
         in: query
-        description: Whether to show names and remarks unmasked. Only the chair and members may do this. The access is recorded in the audit log.
+        description: |-
+          Whether to show names and remarks unmasked. Only the chair and members may do this. The
+          access is recorded in the audit log.
         required: false
         schema:
           type: boolean
@@ -13061,7 +13281,9 @@ paths:
           type: string
       - name: kind
         in: query
-        description: 'Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are listed.'
+        description: |-
+          Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
+          listed.
         required: false
         schema:
           type: string
@@ -13140,7 +13362,9 @@ paths:
       tags:
       - imports
       summary: Set which field each column of an import maps to.
-      description: Replaces the previous mapping and is also used for the community's next file. Only the chair and members may do this.
+      description: |-
+        Replaces the previous mapping and is also used for the community's next file. Only the chair and
+        members may do this.
       operationId: imports_map
       parameters:
       - name: community
@@ -13206,7 +13430,9 @@ paths:
           type: string
       - name: names
         in: query
-        description: Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+        description: |-
+          Whether to show unmasked names. Only the chair and members may do this. The access is
+          recorded in the audit log.
         required: false
         schema:
           type: boolean
@@ -13251,7 +13477,9 @@ paths:
                         properties:
                           code:
                             type: string
-                            description: 'The reason for the correction: `spacing`, `place`, `area_written`, `id_written`, `owners_divided`, …'
+                            description: |-
+                              The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
+                              `owners_divided`, …
                           column:
                             type: string
                           from:
@@ -13305,7 +13533,9 @@ paths:
           maxLength: 100
       - name: names
         in: query
-        description: Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+        description: |-
+          Whether to show unmasked names. Only the chair and members may do this. The access is
+          recorded in the audit log.
         required: false
         schema:
           type: boolean
@@ -13369,7 +13599,9 @@ paths:
                             type: array
                             items:
                               type: string
-                            description: The names of the owners in the first row, masked as in the list of rows. Empty if the row was left out.
+                            description: |-
+                              The names of the owners in the first row, masked as in the list of rows. Empty if the row
+                              was left out.
                           reason:
                             type: string
                           rows:
@@ -13401,7 +13633,9 @@ paths:
       tags:
       - imports
       summary: Make a decision about a row of an import.
-      description: A later decision of the same kind replaces an earlier one. Only the chair and members may do this.
+      description: |-
+        A later decision of the same kind replaces an earlier one. Only the chair and members may do
+        this.
       operationId: imports_take
       parameters:
       - name: community
@@ -13515,8 +13749,9 @@ paths:
       - imports
       summary: Download an import's undecided rows as a workbook to fill in.
       description: |-
-        Give it to those who have the data, such as the developer or the property company. It has addresses and owners' names, but no
-        ID or phone numbers. Only the chair and members may download it, and the download is recorded in the audit log.
+        Give it to those who have the data, such as the developer or the property company. It has
+        addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
+        it, and the download is recorded in the audit log.
       operationId: imports_questions
       parameters:
       - name: community
@@ -13533,7 +13768,9 @@ paths:
           type: string
       - name: cause
         in: query
-        description: Includes only the rows with this cause id. By default, all rows that need a decision are included.
+        description: |-
+          Includes only the rows with this cause id. By default, all rows that need a decision are
+          included.
         required: false
         schema:
           type: string
@@ -13562,7 +13799,9 @@ paths:
       tags:
       - imports
       summary: List the rows of an import that are not accepted.
-      description: Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are not data rows.
+      description: |-
+        Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
+        not data rows.
       operationId: imports_list_rows
       parameters:
       - name: community
@@ -13592,7 +13831,9 @@ paths:
           maxLength: 64
       - name: names
         in: query
-        description: Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+        description: |-
+          Whether to show unmasked names. Only the chair and members may do this. The access is
+          recorded in the audit log.
         required: false
         schema:
           type: boolean
@@ -13675,7 +13916,9 @@ paths:
       tags:
       - imports
       summary: Get a row of an import with its unmasked data.
-      description: Use it to compare the row with documents. Only the chair and members may do this. The access is recorded in the audit log.
+      description: |-
+        Use it to compare the row with documents. Only the chair and members may do this. The access is
+        recorded in the audit log.
       operationId: imports_look
       parameters:
       - name: community
@@ -13729,8 +13972,9 @@ paths:
       - imports
       summary: Make an import the next version of the roll.
       description: |-
-        The request is refused while rows need a decision. It is also refused if the roll changed after the upload, unless `over` is
-        the id of the newest version. On success, the uploaded file is deleted. Only the chair and members may do this.
+        The request is refused while rows need a decision. It is also refused if the roll changed after
+        the upload, unless `over` is the id of the newest version. On success, the uploaded file is
+        deleted. Only the chair and members may do this.
       operationId: imports_accept
       parameters:
       - name: community
@@ -13841,7 +14085,9 @@ paths:
           type: string
       - name: building
         in: query
-        description: Returns only the units of this building. The name can be written in any format, such as `3` or `3号楼`.
+        description: |-
+          Returns only the units of this building. The name can be written in any format, such as `3`
+          or `3号楼`.
         required: false
         schema:
           type: string
@@ -13936,7 +14182,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -13958,9 +14206,9 @@ paths:
       - units
       summary: Correct a unit of the roll without uploading a file.
       description: |-
-        Creates a new roll version. Polls whose meeting is already announced keep their roll; other polls get the correction when they
-        are announced. A changed phone number is logged, told to the old number, and ends that owner's passes. Only the chair
-        and members may do this.
+        Creates a new roll version. Polls whose meeting is already announced keep their roll; other
+        polls get the correction when they are announced. A changed phone number is logged, told to the
+        old number, and ends that owner's passes. Only the chair and members may do this.
       operationId: units_correct
       parameters:
       - name: community
@@ -14168,7 +14416,9 @@ paths:
                       properties:
                         digest:
                           type: string
-                          description: SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests before hashing.
+                          description: |-
+                            SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
+                            before hashing.
                         id:
                           type: string
                         made_at:
@@ -14374,8 +14624,8 @@ paths:
       - rolls
       summary: List pairs of voters who share some right holders, but not all.
       description: |-
-        The two voters are not merged, but somebody has to check each pair. If more than ten voters share one right holder, each of
-        them is paired only with the next one.
+        The two voters are not merged, but somebody has to check each pair. If more than ten voters
+        share one right holder, each of them is paired only with the next one.
       operationId: rolls_list_overlaps
       parameters:
       - name: community
@@ -14562,8 +14812,8 @@ paths:
       - rolls
       summary: Restore an older version of the roll.
       description: |-
-        The content is copied into a new version, so no version is lost. Polls whose meeting was announced keep their roll. Only the
-        chair and members may do this.
+        The content is copied into a new version, so no version is lost. Polls whose meeting was
+        announced keep their roll. Only the chair and members may do this.
       operationId: rolls_restore
       parameters:
       - name: community
@@ -14722,7 +14972,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -14744,8 +14996,8 @@ paths:
       - imports
       summary: List the saved word replacements for imports.
       description: |-
-        If all rows with the same problem contain the same word, the decision about these rows is saved as a replacement. It is then
-        also applied to the community's other files.
+        If all rows with the same problem contain the same word, the decision about these rows is saved
+        as a replacement. It is then also applied to the community's other files.
       operationId: imports_list_words
       parameters:
       - name: community
@@ -14777,7 +15029,9 @@ paths:
       tags:
       - imports
       summary: Delete a saved word replacement.
-      description: Unfinished and future imports then need a new decision about the word. Only the chair and members may do this.
+      description: |-
+        Unfinished and future imports then need a new decision about the word. Only the chair and
+        members may do this.
       operationId: imports_forget_word
       parameters:
       - name: community
@@ -14842,8 +15096,9 @@ paths:
       - polls
       summary: Save the rules that the estate has adopted.
       description: |-
-        Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
-        whatever repeats the rules of the place, is not saved. Only the chair may do this.
+        Every new poll starts from them; existing polls do not change. The limits are those of a poll's
+        overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+        may do this.
       operationId: polls_save_estate_rules
       parameters:
       - name: community
@@ -15032,7 +15287,9 @@ paths:
       tags:
       - staff
       summary: Create a password reset link for a staff member.
-      description: The caller must be allowed to grant every role that the account has. With the fourth set of templates, its phone is told.
+      description: |-
+        The caller must be allowed to grant every role that the account has. With the fourth set of
+        templates, its phone is told.
       operationId: staff_reset
       parameters:
       - name: community
@@ -15275,7 +15532,9 @@ paths:
                           description: The id of the entry, list, petition or issue.
                         title:
                           type: string
-                          description: The title or summary of the subject, as far as it is public. Empty for an entry whose text is down.
+                          description: |-
+                            The title or summary of the subject, as far as it is public. Empty for an entry whose text
+                            is down.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -15296,11 +15555,12 @@ paths:
       - notices
       summary: Take a public text down.
       description: |-
-        The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors can read
-        it for three years, and during a hold. Figures and results stay public.
+        The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
+        can read it for three years, and during a hold. Figures and results stay public.
 
-        The chair, members, supervisors and the operator may do this. A petition's text, a list's title and a notice about the
-        committee's members need a supervisor or operator who is not on the committee.
+        The chair, members, supervisors and the operator may do this. A petition's text, a list's title
+        and a notice about the committee's members need a supervisor or operator who is not on the
+        committee.
       operationId: notices_take_text_down
       parameters:
       - name: community
@@ -15348,8 +15608,8 @@ paths:
       - notices
       summary: Read a text that was taken down, as a supervisor.
       description: |-
-        The access is recorded with the copy, and in the audit log unless the text is a petition's. Once the copy is erased, the status
-        is `410`.
+        The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
+        the copy is erased, the status is `410`.
       operationId: notices_read_taken_down_text
       parameters:
       - name: community
@@ -15437,8 +15697,8 @@ paths:
       - notices
       summary: Read the text that undoing a take-down would put back.
       description: |-
-        It is refused whenever undoing would be, and with `409` once the take-down is undone. The access is recorded with the copy, and
-        in the audit log unless the text is a petition's.
+        It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
+        is recorded with the copy, and in the audit log unless the text is a petition's.
       operationId: notices_read_text_to_put_back
       parameters:
       - name: community
@@ -15477,11 +15737,13 @@ paths:
       - notices
       summary: Undo a take-down.
       description: |-
-        The text and its annexes are public again, and its mark says who put them back and when. The chair and members may undo what
-        one of them took down, for 7 days. A supervisor who is not on the committee may undo all but the operator's, and the operator
-        only those. Otherwise the status is `403`.
+        The text and its annexes are public again, and its mark says who put them back and when. The
+        chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
+        the committee may undo all but the operator's, and the operator only those. Otherwise the status
+        is `403`.
 
-        Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is erased, the status is `410`.
+        Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
+        erased, the status is `410`.
       operationId: notices_undo_take_down
       parameters:
       - name: community
@@ -15525,8 +15787,8 @@ paths:
       - communities
       summary: List everything that has to be done in an estate, most urgent first.
       description: |-
-        Each task stands once, has at most one date, and can be done now. Chairs, members and supervisors also get each other's
-        tasks; other roles and operators get only their own.
+        Each task stands once, has at most one date, and can be done now. Chairs, members and
+        supervisors also get each other's tasks; other roles and operators get only their own.
       operationId: communities_list_tasks
       parameters:
       - name: community
@@ -15744,20 +16006,26 @@ paths:
                           type: array
                           items:
                             $ref: '#/components/schemas/TermMember'
-                          description: All members, former members and alternates. Alternates are in the order in which they fill vacancies.
+                          description: |-
+                            All members, former members and alternates. Alternates are in the order in which they fill
+                            vacancies.
                         notice:
                           type: string
                           description: The id of the newest notice on the estate's board that lists the members.
                         number:
                           type: integer
                           format: int64
-                          description: The term's number among the terms recorded in this service. The current term has the highest number.
+                          description: |-
+                            The term's number among the terms recorded in this service. The current term has the highest
+                            number.
                         outlook:
                           $ref: '#/components/schemas/TermOutlook'
                           description: Present only for the current term.
                         poll:
                           type: string
-                          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
+                          description: |-
+                            The id of the poll that elected the committee. Missing if it was elected outside this
+                            service.
                         seats:
                           type: integer
                           format: int32
@@ -15767,7 +16035,9 @@ paths:
                           format: date
                         unconfirmed:
                           type: boolean
-                          description: Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认).
+                          description: |-
+                            Whether the committee gave itself this term, more time or a member, and no supervisor has
+                            confirmed that (未经街道确认).
                         version:
                           type: integer
                           format: int64
@@ -15792,9 +16062,10 @@ paths:
       - terms
       summary: Enter a committee that was elected outside this service.
       description: |-
-        It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
-        term automatically when the result becomes final. Only the chair and the supervisor may change terms. If the estate has a
-        committee already, the new one can wait for a second party: see `…/term-proposals`.
+        It becomes the current committee, and its members are posted on the estate's board. An election
+        on this service creates its term automatically when the result becomes final. Only the chair and
+        the supervisor may change terms. If the estate has a committee already, the new one can wait for
+        a second party: see `…/term-proposals`.
       operationId: terms_create_term
       parameters:
       - name: community
@@ -15919,7 +16190,9 @@ paths:
       tags:
       - terms
       summary: Record that a member has left, or that an alternate has filled a vacancy.
-      description: The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
+      description: |-
+        The change is posted on the estate's board. A member who leaves loses the role of chair or
+        member at once.
       operationId: terms_record_event
       parameters:
       - name: community
@@ -15986,7 +16259,9 @@ paths:
       tags:
       - terms
       summary: Undo an event that was recorded by mistake.
-      description: A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
+      description: |-
+        A correction is posted on the estate's board. An event that resulted from a poll cannot be
+        undone.
       operationId: terms_withdraw_event
       parameters:
       - name: community
@@ -16037,8 +16312,8 @@ paths:
       - terms
       summary: Hand over (交接) to the new committee or the caretaker.
       description: |-
-        Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
-        keeps a role. The request is refused unless a chair would remain.
+        Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
+        has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
       operationId: terms_hand_over
       parameters:
       - name: community
@@ -16081,7 +16356,9 @@ paths:
       tags:
       - terms
       summary: Get the hand-over sheet (交接单) as a printable page.
-      description: It names both sides and lists what changes hands. It can be printed before and after the hand-over.
+      description: |-
+        It names both sides and lists what changes hands. It can be printed before and after the
+        hand-over.
       operationId: terms_print_hand_over
       parameters:
       - name: community
@@ -16120,9 +16397,10 @@ paths:
       - terms
       summary: Create an invitation link for a committee member or a caretaker (a temporary chair).
       description: |-
-        The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
-        outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
-        invited only while `outlook.needs_caretaker` is true.
+        The director's link grants the role `chair`; the other members' links grant `member`. These
+        links stay valid after the outgoing committee has handed its roles over to the new committee or
+        the caretaker. A caretaker becomes chair, and can be invited only while
+        `outlook.needs_caretaker` is true.
       operationId: terms_invite_member
       parameters:
       - name: community
@@ -16305,7 +16583,9 @@ paths:
       tags:
       - terms
       summary: Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
-      description: The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
+      description: |-
+        The draft copies the settings of the estate's latest poll. Only the chair and members may do
+        this.
       operationId: terms_begin_poll
       parameters:
       - name: community
@@ -16366,9 +16646,9 @@ paths:
       - voting
       summary: Report the person whom a real-name service identified.
       description: |-
-        Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256 of
-        `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a report twice is safe. The response
-        does not reveal whether the person was the voter.
+        Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256
+        of `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a
+        report twice is safe. The response does not reveal whether the person was the voter.
       operationId: voting_report
       parameters:
       - name: Yepiao-Timestamp
@@ -16486,7 +16766,9 @@ paths:
       tags:
       - invitations
       summary: Get the details of a one-time link.
-      description: This does not consume the link. It also works for an invalid link, so the holder knows whom to ask for a new one.
+      description: |-
+        This does not consume the link. It also works for an invalid link, so the holder knows whom to
+        ask for a new one.
       operationId: invitations_look_at_link
       requestBody:
         content:
@@ -16573,8 +16855,8 @@ paths:
       - me
       summary: Send the caller a code.
       description: |-
-        While the second factor is on, a new phone number and a new token need one. An operator also needs one to turn it on or off. A
-        phone gets one code a minute and ten a day.
+        While the second factor is on, a new phone number and a new token need one. An operator also
+        needs one to turn it on or off. A phone gets one code a minute and ten a day.
       operationId: me_send_own_code
       parameters:
       - name: Idempotency-Key
@@ -16640,7 +16922,9 @@ paths:
       tags:
       - me
       summary: End the caller's other sessions.
-      description: The account's other browsers are forgotten too, so they need a code again. Tokens of programs stay valid.
+      description: |-
+        The account's other browsers are forgotten too, so they need a code again. Tokens of programs
+        stay valid.
       operationId: me_end_other_sessions
       responses:
         '204':
@@ -16661,7 +16945,9 @@ paths:
       tags:
       - me
       summary: Change the caller's password.
-      description: Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay valid.
+      description: |-
+        Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+        valid.
       operationId: me_change_password
       requestBody:
         content:
@@ -16836,7 +17122,9 @@ paths:
                           description: Whether it opened the caller's session.
                         event:
                           type: string
-                          description: What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+                          description: |-
+                            What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
+                            may be added later.
                           enum:
                           - password
                           - code
@@ -16948,8 +17236,9 @@ paths:
       - me
       summary: Make a token for a program.
       description: |-
-        The program signs in with it in the place of the password, needs no code, and has the rights of the caller's account. A token is
-        valid until it is revoked, or until the password is set through a reset link.
+        The program signs in with it in the place of the password, needs no code, and has the rights of
+        the caller's account. A token is valid until it is revoked, or until the password is set through
+        a reset link.
       operationId: me_create_token
       parameters:
       - name: Idempotency-Key
@@ -16991,8 +17280,9 @@ paths:
       - messages
       summary: Report the delivery of messages.
       description: |-
-        The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of `yepiao/gateway/v1|report|SECONDS|BODY`,
-        with a key that the gateway shares with this service. It is safe to send a report twice.
+        The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of
+        `yepiao/gateway/v1|report|SECONDS|BODY`, with a key that the gateway shares with this service.
+        It is safe to send a report twice.
       operationId: messages_report
       parameters:
       - name: Yepiao-Timestamp
@@ -17041,7 +17331,9 @@ paths:
       tags:
       - offices
       summary: List offices.
-      description: Returns those on whose staff the caller is, and the street offices of the caller's districts. Operators get all.
+      description: |-
+        Returns those on whose staff the caller is, and the street offices of the caller's districts.
+        Operators get all.
       operationId: offices_list_offices
       parameters:
       - name: cursor
@@ -17483,9 +17775,9 @@ paths:
       - offices
       summary: List the status of each estate of an office.
       description: |-
-        Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
-        page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
-        estates, and is slower.
+        Only staff of the office or of its district may do this. `q` searches the estate's name and
+        address. The time for a default page does not depend on the number of estates. Filtering by
+        state, sorting in another order or requesting a count loads all estates, and is slower.
       operationId: offices_list_overview
       parameters:
       - name: office
@@ -17570,10 +17862,14 @@ paths:
                       properties:
                         chair:
                           type: string
-                          description: The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the phone, and logs the look.
+                          description: |-
+                            The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
+                            phone, and logs the look.
                         chair_invited:
                           type: boolean
-                          description: Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
+                          description: |-
+                            Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+                            chair.
                         community:
                           type: string
                           description: The community's id.
@@ -17614,7 +17910,9 @@ paths:
                           minimum: 0
                         poll:
                           $ref: '#/components/schemas/OverviewPoll'
-                          description: The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
+                          description: |-
+                            The poll that is open for voting, or else the newest active poll. A poll is active until it
+                            is filed or cancelled.
                         polls:
                           type: integer
                           description: The number of active polls.
@@ -17627,8 +17925,9 @@ paths:
                           items:
                             $ref: '#/components/schemas/EstateTask'
                           description: |-
-                            The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or from its result, objections,
-                            issues, and a missing chair or roll. `GET /api/v1/communities/{community}/tasks` has all of them.
+                            The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
+                            from its result, objections, issues, and a missing chair or roll.
+                            `GET /api/v1/communities/{community}/tasks` has all of them.
                         term_ends_on:
                           type: string
                           format: date
@@ -17636,7 +17935,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -17923,8 +18224,8 @@ paths:
       - claims
       summary: Add a photo or document to a claim.
       description: |-
-        The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while the claim is undecided.
-        Location and camera data are removed from photos.
+        The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while
+        the claim is undecided. Location and camera data are removed from photos.
       operationId: claims_attach
       parameters:
       - name: number
@@ -18013,7 +18314,9 @@ paths:
       tags:
       - public
       summary: List the estates of this service.
-      description: Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
+      description: |-
+        Owners can find their estate here even if its committee has published nothing. `q` searches
+        names and addresses.
       operationId: public_list_estates
       parameters:
       - name: q
@@ -18131,7 +18434,9 @@ paths:
           type: string
       - name: kind
         in: query
-        description: Only entries of this kind. The notices of polls count as `notice`, and their results also as `decision`.
+        description: |-
+          Only entries of this kind. The notices of polls count as `notice`, and their results also as
+          `decision`.
         required: false
         schema:
           type: string
@@ -18454,8 +18759,8 @@ paths:
       - public
       summary: Download the public `evidence.zip` of an entry.
       description: |-
-        It has the entry and the board's signed log. For the result of a named list it also has the list's signed end and the hashes
-        of its lines. `yepiao verify` and `/verify` check it.
+        It has the entry and the board's signed log. For the result of a named list it also has the
+        list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
       operationId: public_download_entry_evidence
       parameters:
       - name: community
@@ -18650,8 +18955,9 @@ paths:
       - claims
       summary: Register as an owner.
       description: |-
-        Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
-        who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
+        Owners use this if they are missing from the roll or wrongly listed, or have another phone
+        number. The reply does not reveal who is on the roll. With an owner's pass in the header
+        `Yepiao-Secret`, the claim is listed in that owner's 我家.
       operationId: claims_submit
       parameters:
       - name: community
@@ -18836,7 +19142,9 @@ paths:
       tags:
       - petitions
       summary: Request an SMS code to sign in again as an initiator.
-      description: A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
+      description: |-
+        A code is sent only if this phone number has opened a petition in the estate. The reply does not
+        reveal whether it has.
       operationId: petitions_request_initiator_code
       parameters:
       - name: community
@@ -18973,7 +19281,9 @@ paths:
       tags:
       - petitions
       summary: Get your own petition with the signers' names.
-      description: While `area_is_withheld` is true, a signature has only the flat and the name that were typed for it.
+      description: |-
+        While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
+        it.
       operationId: petitions_show_own_petition
       parameters:
       - name: community
@@ -19061,8 +19371,8 @@ paths:
       - petitions
       summary: Download the `evidence.zip` of your own petition, once it is handed in.
       description: |-
-        It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
-        removed more than ten signers; supervisors still get it.
+        It has what the roll says of everybody who signed or withdrew. So it is refused while
+        `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
       operationId: petitions_download_own_evidence
       parameters:
       - name: community
@@ -19110,8 +19420,9 @@ paths:
       - petitions
       summary: Hand in a petition, as the initiator.
       description: |-
-        The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`). Afterwards nobody can sign or
-        withdraw, the committee and the public can see the text and the totals, and the period for the official answer begins.
+        The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
+        Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
+        totals, and the period for the official answer begins.
       operationId: petitions_hand_in_petition
       parameters:
       - name: community
@@ -19154,8 +19465,9 @@ paths:
       - petitions
       summary: Enter a signature collected on paper or at the door, as the initiator.
       description: |-
-        The initiator keeps the signed sheets and gives them to the street office (街道). After an owner's withdrawal by phone this is
-        refused, unless the staff changed that number in the 90 days before the petition.
+        The initiator keeps the signed sheets and gives them to the street office (街道). After an
+        owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
+        before the petition.
       operationId: petitions_enter_signature
       parameters:
       - name: community
@@ -19216,7 +19528,9 @@ paths:
       tags:
       - petitions
       summary: Remove a signature, as the initiator.
-      description: If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
+      description: |-
+        If the petition has a roll, a signature made by phone can be withdrawn only by the owner who
+        made it.
       operationId: petitions_strike_signature
       parameters:
       - name: community
@@ -19382,7 +19696,9 @@ paths:
           type: string
       - name: list
         in: query
-        description: The id of a named list, to get the objections to it. If omitted, the estate's general issues are returned.
+        description: |-
+          The id of a named list, to get the objections to it. If omitted, the estate's general issues
+          are returned.
         required: false
         schema:
           type: string
@@ -19427,8 +19743,8 @@ paths:
       - issues
       summary: Raise an issue, or object to a named list.
       description: |-
-        Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
-        accepted yet gets the existing number.
+        Anybody may do this, including people outside the buildings that the list covers. An exact
+        duplicate of an issue that is not accepted yet gets the existing number.
       operationId: issues_raise_issue
       parameters:
       - name: community
@@ -19584,8 +19900,8 @@ paths:
       - issues
       summary: Add a photo to an issue.
       description: |-
-        The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while the issue is not closed.
-        Location and camera data are removed. Photos are not published.
+        The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while
+        the issue is not closed. Location and camera data are removed. Photos are not published.
       operationId: issues_add_issue_photo
       parameters:
       - name: community
@@ -19826,8 +20142,8 @@ paths:
       - lists
       summary: Download the public `evidence.zip` of a list that has ended.
       description: |-
-        It has the signed end and the salted hashes of the lines, and with a result also its entry and the board's log. It shows
-        whether a kept receipt is included, and no name or answer.
+        It has the signed end and the salted hashes of the lines, and with a result also its entry and
+        the board's log. It shows whether a kept receipt is included, and no name or answer.
       operationId: lists_download_public_evidence
       parameters:
       - name: community
@@ -19914,13 +20230,15 @@ paths:
       - lists
       summary: Respond to a list, as an owner.
       description: |-
-        The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
-        voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
+        The response is not secret: the chair, the members and the supervisors can read it with the
+        owner's name. It replaces the voter's earlier response, except that comments on a draft
+        accumulate. A voter can send at most 30 responses to one list.
 
-        If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
-        from another number.
+        If the staff gave the voter this phone number after the publication, the response is marked, and
+        it does not replace one from another number.
 
-        A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
+        A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
+        response `remembered`.
       operationId: lists_add_own_line
       parameters:
       - name: community
@@ -20022,8 +20340,8 @@ paths:
       - public
       summary: Request an SMS code, as an owner.
       description: |-
-        The code is sent to the owner's phone number on the roll. A former owner of the flat gets one too, to see their lines. The
-        reply does not reveal whether there is such a number.
+        The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
+        too, to see their lines. The reply does not reveal whether there is such a number.
       operationId: public_request_owner_code
       parameters:
       - name: community
@@ -20161,7 +20479,9 @@ paths:
       tags:
       - issues
       summary: List your own issues, as an owner.
-      description: These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+      description: |-
+        These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+        your name and number.
       operationId: issues_list_own_issues
       parameters:
       - name: community
@@ -20251,7 +20571,9 @@ paths:
       tags:
       - public
       summary: List your own objections to an estate's polls, as an owner.
-      description: These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+      description: |-
+        These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+        your name and number.
       operationId: public_list_own_objections
       parameters:
       - name: community
@@ -20292,8 +20614,8 @@ paths:
       - public
       summary: Exchange the SMS code for an owner's pass.
       description: |-
-        The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
-        With `remember`, the reply also sets the cookie `yepiao_owner`.
+        The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
+        phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
       operationId: public_create_owner_pass
       parameters:
       - name: community
@@ -20343,8 +20665,9 @@ paths:
       - public
       summary: Remove your mobile numbers from the roll, as an owner.
       description: |-
-        It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the numbers that they have frozen,
-        and a roll file that lists the number brings it back. Nothing happens if the roll has no number of this owner.
+        It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
+        numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
+        happens if the roll has no number of this owner.
       operationId: public_remove_owner_phone
       parameters:
       - name: community
@@ -20381,8 +20704,8 @@ paths:
       - public
       summary: Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
       description: |-
-        Such a pass is valid for an hour. Routes that need a fresh code refuse it with `owner_code_needed`. Without a cookie, both
-        lists are empty.
+        Such a pass is valid for an hour. Routes that need a fresh code refuse it with
+        `owner_code_needed`. Without a cookie, both lists are empty.
       operationId: public_resume_owners
       parameters:
       - name: community
@@ -20498,8 +20821,9 @@ paths:
       - petitions
       summary: Open a petition, as an owner.
       description: |-
-        No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-        threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
+        No approval is needed, and the initiator becomes the first signer. The petition keeps the
+        current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
+        which leads back to this petition.
       operationId: petitions_open_petition
       parameters:
       - name: community
@@ -20589,8 +20913,8 @@ paths:
       - petitions
       summary: Request an SMS code to sign a petition or to check your signature.
       description: |-
-        The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
-        staff do not see the message.
+        The code goes to the phone that the roll had when the petition began. The reply does not reveal
+        whether a code was sent, and the staff do not see the message.
       operationId: petitions_request_signer_code
       parameters:
       - name: community
@@ -20784,8 +21108,8 @@ paths:
       - petitions
       summary: Sign a petition.
       description: |-
-        The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing. Without a roll, a phone that has
-        signed for another flat is refused.
+        The initiator and the supervisors can see the signer's flat and name. Signing again changes
+        nothing. Without a roll, a phone that has signed for another flat is refused.
       operationId: petitions_sign_petition
       parameters:
       - name: community
@@ -20831,8 +21155,9 @@ paths:
       - petitions
       summary: Withdraw your signature.
       description: |-
-        This is possible until the petition is handed in, even if the initiator entered the signature. A number that the
-        staff changed in the 90 days before the petition cannot withdraw a signature that the initiator has entered again.
+        This is possible until the petition is handed in, even if the initiator entered the signature. A
+        number that the staff changed in the 90 days before the petition cannot withdraw a signature
+        that the initiator has entered again.
       operationId: petitions_withdraw_signature
       parameters:
       - name: community
@@ -20930,7 +21255,9 @@ paths:
                           type: string
                         never_began:
                           type: boolean
-                          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+                          description: |-
+                            Whether the time for voting has passed without its opening. The state stays `announced`
+                            until the poll is cancelled.
                         state:
                           type: string
                           description: The poll's state.
@@ -20972,7 +21299,9 @@ paths:
       tags:
       - lists
       summary: Look up the line that a receipt names.
-      description: This works for lists and petitions, also while they run. Compare the two hashes with those in the receipt.
+      description: |-
+        This works for lists and petitions, also while they run. Compare the two hashes with those in
+        the receipt.
       operationId: lists_show_receipt_status
       parameters:
       - name: community
@@ -21088,8 +21417,8 @@ paths:
       - nominations
       summary: Change the nomination form, as the nominee.
       description: |-
-        This is possible until the meeting is announced. The review then starts again. If the nomination was already published, it has
-        to be published again for a full publication period.
+        This is possible until the meeting is announced. The review then starts again. If the nomination
+        was already published, it has to be published again for a full publication period.
       operationId: nominations_amend
       parameters:
       - name: number
@@ -21241,8 +21570,8 @@ paths:
       - nominations
       summary: Upload the nominee's photo.
       description: |-
-        The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. The photo is reviewed with the
-        form.
+        The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+        The photo is reviewed with the form.
       operationId: nominations_photo
       parameters:
       - name: number
@@ -21294,7 +21623,9 @@ paths:
       tags:
       - nominations
       summary: Withdraw a nomination, as the nominee.
-      description: If it was never published, its personal data are erased at once. After the announcement the name stays on the ballot.
+      description: |-
+        If it was never published, its personal data are erased at once. After the announcement the name
+        stays on the ballot.
       operationId: nominations_withdraw
       parameters:
       - name: number
@@ -21398,8 +21729,8 @@ paths:
       - public
       summary: Get the notice as A4 pages to print.
       description: |-
-        The notice's annexes are appended while they are public. An annex can be the roll by building, the full texts, the candidates,
-        a sample ballot or the result.
+        The notice's annexes are appended while they are public. An annex can be the roll by building,
+        the full texts, the candidates, a sample ballot or the result.
       operationId: public_notice_print
       parameters:
       - name: digest
@@ -21733,8 +22064,8 @@ paths:
       - voting
       summary: Cast a ballot.
       description: |-
-        The response is sent once the ballot is permanently logged. Sending the same ballot again returns the same receipt.
-        `Authorization: Bearer …` has to contain the session's token.
+        The response is sent once the ballot is permanently logged. Sending the same ballot again
+        returns the same receipt. `Authorization: Bearer …` has to contain the session's token.
       operationId: voting_cast_ballot
       parameters:
       - name: poll
@@ -21969,8 +22300,8 @@ paths:
       - voting
       summary: Confirm the voter's identity with the second factor.
       description: |-
-        The factor is the code that was sent or, if the rule set allows it, the last four characters of the ID number. Returns a
-        token.
+        The factor is the code that was sent or, if the rule set allows it, the last four characters of
+        the ID number. Returns a token.
       operationId: voting_confirm
       parameters:
       - name: poll
@@ -22010,7 +22341,9 @@ paths:
       tags:
       - voting
       summary: Start identification through a real-name service.
-      description: Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new request invalidates the URL.
+      description: |-
+        Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
+        request invalidates the URL.
       operationId: voting_refer
       parameters:
       - name: poll
@@ -22051,8 +22384,8 @@ paths:
       - voting
       summary: Ask for a reminder by SMS.
       description: |-
-        The reminder is sent once, about two days before the voting ends. If fewer than four days are left, it is sent halfway through
-        the remaining time. No second factor is needed.
+        The reminder is sent once, about two days before the voting ends. If fewer than four days are
+        left, it is sent halfway through the remaining time. No second factor is needed.
       operationId: voting_request_reminder
       parameters:
       - name: poll
@@ -22092,7 +22425,9 @@ paths:
       tags:
       - voting
       summary: Ask for a paper ballot or a new slip, using the current slip.
-      description: Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no duplicate.
+      description: |-
+        Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+        duplicate.
       operationId: voting_request_with_slip
       parameters:
       - name: poll
@@ -22128,7 +22463,9 @@ paths:
       tags:
       - voting
       summary: Get or renew a voting token.
-      description: Requires a new proof of possession. After a witness has confirmed the session, use this to get the first token.
+      description: |-
+        Requires a new proof of possession. After a witness has confirmed the session, use this to get
+        the first token.
       operationId: voting_renew
       parameters:
       - name: poll
@@ -22168,7 +22505,9 @@ paths:
       tags:
       - counting
       summary: Download the signed certificate of the result.
-      description: The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
+      description: |-
+        The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening
+        statement.
       operationId: counting_certificate
       parameters:
       - name: poll
@@ -22392,8 +22731,9 @@ paths:
       - log
       summary: List the log's entries.
       description: |-
-        Until the voting has ended, only their hashes are returned. Once the record is no longer public, entries about individual
-        voters are also returned only as hashes, unless the caller may download the record.
+        Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+        entries about individual voters are also returned only as hashes, unless the caller may download
+        the record.
       operationId: log_entries
       parameters:
       - name: poll
@@ -22520,8 +22860,9 @@ paths:
       - voting
       summary: Submit the receipt of a lost ballot.
       description: |-
-        Accepts any receipt that the service signed but that does not match the log. The log and the record then show that this voter
-        had voted; the choices cannot be recovered. Sending the same receipt again returns the same entry.
+        Accepts any receipt that the service signed but that does not match the log. The log and the
+        record then show that this voter had voted; the choices cannot be recovered. Sending the same
+        receipt again returns the same entry.
       operationId: voting_hand_in_receipt
       parameters:
       - name: poll
@@ -22567,7 +22908,9 @@ paths:
       tags:
       - nominations
       summary: Submit a self-nomination (自荐).
-      description: Only owners on the roll may do this. An incomplete form is refused before the SMS code is checked.
+      description: |-
+        Only owners on the roll may do this. An incomplete form is refused before the SMS code is
+        checked.
       operationId: nominations_nominate
       parameters:
       - name: poll
@@ -22616,7 +22959,9 @@ paths:
       tags:
       - nominations
       summary: Request an SMS code for a self-nomination.
-      description: The code is sent to the person's phone number on the roll. The reply does not reveal whether there is such a number.
+      description: |-
+        The code is sent to the person's phone number on the roll. The reply does not reveal whether
+        there is such a number.
       operationId: nominations_ask
       parameters:
       - name: poll
@@ -22756,7 +23101,9 @@ paths:
       tags:
       - nominations
       summary: Stand as a candidate, with an owner's pass.
-      description: If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
+      description: |-
+        If somebody has recommended the owner, this is their consent. The pass must come from a code to
+        the owner's own phone.
       operationId: nominations_submit_own_nomination
       parameters:
       - name: poll
@@ -22998,7 +23345,9 @@ paths:
                         withdrawn_at:
                           type: string
                           format: date-time
-                          description: When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+                          description: |-
+                            When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
+                            same.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -23020,7 +23369,9 @@ paths:
       tags:
       - public
       summary: Object to something that was published for a poll.
-      description: The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
+      description: |-
+        The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
+        returns its existing number.
       operationId: public_raise
       parameters:
       - name: poll
@@ -23076,8 +23427,8 @@ paths:
       - public
       summary: Add to your own objection, or withdraw it.
       description: |-
-        Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One that is about a ballot cannot be
-        withdrawn. Somebody else's objection gives `404`.
+        Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
+        that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
       operationId: public_add_to_objection
       parameters:
       - name: poll
@@ -23172,8 +23523,8 @@ paths:
       - public
       summary: Download one of the files that were locked before the voting in a public poll.
       description: |-
-        The exact bytes are returned, and they never change. `people.json` and `area.json` list every voter, and are public only while
-        the election record is public.
+        The exact bytes are returned, and they never change. `people.json` and `area.json` list every
+        voter, and are public only while the election record is public.
       operationId: public_file
       parameters:
       - name: poll
@@ -23217,7 +23568,9 @@ paths:
       tags:
       - public
       summary: Download the exact bytes of `package.json`.
-      description: It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the notice.
+      description: |-
+        It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the
+        notice.
       operationId: public_package
       parameters:
       - name: poll
@@ -23256,8 +23609,8 @@ paths:
       - counting
       summary: List the participants with address, area and masked name.
       description: |-
-        The list is available from the publication of the result until the result is final. After that, the response is `410`. An
-        owner who is listed but did not vote can object.
+        The list is available from the publication of the result until the result is final. After that,
+        the response is `410`. An owner who is listed but did not vote can object.
       operationId: counting_list
       parameters:
       - name: poll
@@ -23428,10 +23781,12 @@ paths:
       - counting
       summary: Download the record (选举档案) as `record.zip`.
       description: |-
-        After the voting it contains the data that trustees check. After the count it also has the result. `yepiao verify` checks it.
+        After the voting it contains the data that trustees check. After the count it also has the
+        result. `yepiao verify` checks it.
 
-        The record and its archives stop being public 30 days after the poll is final or cancelled. A download then needs a staff
-        access token or an owner's pass (header `Yepiao-Secret`), and is logged. Other requests get `410`.
+        The record and its archives stop being public 30 days after the poll is final or cancelled. A
+        download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+        logged. Other requests get `410`.
       operationId: counting_record
       parameters:
       - name: poll
@@ -23489,7 +23844,9 @@ paths:
       tags:
       - counting
       summary: Request an SMS code for access to a record that is no longer public.
-      description: The code is sent to the owner's phone number on the newest roll. The reply does not reveal whether there is such a number.
+      description: |-
+        The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+        whether there is such a number.
       operationId: counting_request_record_code
       parameters:
       - name: poll
@@ -23529,7 +23886,9 @@ paths:
       tags:
       - counting
       summary: Exchange the SMS code for a pass.
-      description: The pass gives access to the record and its archives for an hour. The audit log records each download and the owner's unit.
+      description: |-
+        The pass gives access to the record and its archives for an hour. The audit log records each
+        download and the owner's unit.
       operationId: counting_create_record_pass
       parameters:
       - name: poll
@@ -23606,7 +23965,9 @@ paths:
       tags:
       - public
       summary: List the voters on the published roll with address, area and masked name.
-      description: Corrections of individual units appear immediately and are marked. Returns `410` after the publication period.
+      description: |-
+        Corrections of individual units appear immediately and are marked. Returns `410` after the
+        publication period.
       operationId: public_roll
       parameters:
       - name: poll
@@ -23678,7 +24039,9 @@ paths:
       tags:
       - public
       summary: List the units that were added, corrected or removed since the roll was published.
-      description: This list stays public after the roll's publication period. Returns `410` once the voting has ended.
+      description: |-
+        This list stays public after the roll's publication period. Returns `410` once the voting has
+        ended.
       operationId: public_roll_corrections
       parameters:
       - name: poll
@@ -23808,7 +24171,9 @@ paths:
       tags:
       - public
       summary: List each unit's estimated share of a poll's costs.
-      description: The list has no names. It exists from the announcement until the result is final, if the poll has a cost to split.
+      description: |-
+        The list has no names. It exists from the announcement until the result is final, if the poll
+        has a cost to split.
       operationId: public_shares
       parameters:
       - name: poll
@@ -23949,7 +24314,9 @@ paths:
                           format: date-time
                         override_reason:
                           type: string
-                          description: The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name.
+                          description: |-
+                            The reason for shortening a legal period. If several were shortened, each has its own line
+                            with the period's Chinese name.
                         reason:
                           type: string
                           description: The reason for going back to an earlier state, or for cancelling.
@@ -24028,7 +24395,9 @@ paths:
       tags:
       - counting
       summary: Get the times of a poll's time stamps.
-      description: A poll has time stamps only where the operator has named an authority. They come a few seconds after the opening and the count.
+      description: |-
+        A poll has time stamps only where the operator has named an authority. They come a few seconds
+        after the opening and the count.
       operationId: counting_show_time_stamps
       parameters:
       - name: poll
@@ -24066,7 +24435,9 @@ paths:
       tags:
       - voting
       summary: Find a ballot by its short code.
-      description: A match does not prove that the ballot is logged. To verify that, fetch the receipt with the full tracker.
+      description: |-
+        A match does not prove that the ballot is logged. To verify that, fetch the receipt with the
+        full tracker.
       operationId: voting_find_trackers
       parameters:
       - name: poll
@@ -24078,8 +24449,8 @@ paths:
       - name: code
         in: path
         description: |-
-          The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored, and full-width characters are
-          accepted. I and L are read as 1, O as 0.
+          The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
+          and full-width characters are accepted. I and L are read as 1, O as 0.
         required: true
         schema:
           type: string
@@ -24180,8 +24551,8 @@ paths:
       - voting
       summary: Ask for a paper ballot or a new slip, by address.
       description: |-
-        Notifies the staff; nothing is voided. The response is the same for every address on the roll. A repeated request creates no
-        duplicate. The rate limit is the same as for sign-in attempts.
+        Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+        repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
       operationId: voting_request_by_address
       parameters:
       - name: poll
@@ -24256,8 +24627,8 @@ paths:
       - voting
       summary: Ask for a slip or a paper ballot, and learn who will bring it and when.
       description: |-
-        Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket for the open one. The rate
-        limit is the same as for sign-in attempts.
+        Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
+        ticket for the open one. The rate limit is the same as for sign-in attempts.
       operationId: voting_create_own_request
       parameters:
       - name: poll
@@ -24298,8 +24669,9 @@ paths:
       - counting
       summary: Download the signed extract (参加证明) of a participant.
       description: |-
-        It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
-        against the record. It is available for as long as the list of participants. For other voters the response is `404`.
+        It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+        `yepiao verify --extract` checks it against the record. It is available for as long as the list
+        of participants. For other voters the response is `404`.
       operationId: counting_download_extract
       parameters:
       - name: poll
@@ -24341,7 +24713,9 @@ paths:
       tags:
       - voting
       summary: Send a code for a slip that was delivered by SMS.
-      description: The code goes to the phone that received the slip. The serial of a printed slip is treated as unknown and refused.
+      description: |-
+        The code goes to the phone that received the slip. The serial of a printed slip is treated as
+        unknown and refused.
       operationId: voting_ask_for_code
       requestBody:
         content:
@@ -24374,7 +24748,9 @@ paths:
       tags:
       - voting
       summary: Get the credential of a slip that was delivered by SMS.
-      description: Requires the serial, the code and the last four characters of the ID number. Each retrieval is logged.
+      description: |-
+        Requires the serial, the code and the last four characters of the ID number. Each retrieval is
+        logged.
       operationId: voting_release
       requestBody:
         content:
@@ -24525,8 +24901,8 @@ paths:
       - counting
       summary: Submit the decryption shares of both sums with their proofs.
       description: |-
-        This is possible once enough trustees have signed the closing statement. The shares are checked before they are stored, and
-        can never be changed. Submitting them again has no effect.
+        This is possible once enough trustees have signed the closing statement. The shares are checked
+        before they are stored, and can never be changed. Submitting them again has no effect.
       operationId: counting_share
       requestBody:
         content:
@@ -24624,7 +25000,9 @@ paths:
       tags:
       - imports
       summary: Download the template for a roll.
-      description: Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains them.
+      description: |-
+        Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
+        them.
       operationId: imports_template
       responses:
         '200':
@@ -24651,9 +25029,10 @@ paths:
       - sessions
       summary: Sign in.
       description: |-
-        If the operator has turned the second factor on, the right password on a browser that is new to the account gets 403
-        `sign_in_code_required`, or `phone_required` if the account has no phone. Ask for a code then, and repeat the request with it. A
-        program sends its token as the password, and needs no code.
+        If the operator has turned the second factor on, the right password on a browser that is new to
+        the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
+        Ask for a code then, and repeat the request with it. A program sends its token as the password,
+        and needs no code.
       operationId: sessions_open
       requestBody:
         content:
@@ -24686,7 +25065,9 @@ paths:
       tags:
       - sessions
       summary: Send a code to sign in with.
-      description: It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and ten a day.
+      description: |-
+        It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
+        ten a day.
       operationId: sessions_send_sign_in_code
       requestBody:
         content:
@@ -24781,8 +25162,8 @@ paths:
       - system
       summary: Check certificate, disks, clock, backups, messages and database.
       description: |-
-        This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
-        this.
+        This can take a few seconds, because the service connects to its public address and to the SMS
+        provider. Only operators may do this.
       operationId: system_show_checks
       parameters:
       - name: fresh
@@ -24839,8 +25220,8 @@ paths:
       - system
       summary: Enter or correct the holidays of a year.
       description: |-
-        They apply at once on all instances, to every poll whose roll is not published yet. A poll whose roll is published keeps its
-        rules and its deadlines. Only operators may do this.
+        They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
+        roll is published keeps its rules and its deadlines. Only operators may do this.
       operationId: system_enter_holidays
       parameters:
       - name: Idempotency-Key
@@ -24877,7 +25258,9 @@ paths:
       tags:
       - system
       summary: Set a limit on SMS or files.
-      description: It applies at once on all instances, and goes before the option of the same name. Only operators may do this.
+      description: |-
+        It applies at once on all instances, and goes before the option of the same name. Only operators
+        may do this.
       operationId: system_set_limit
       parameters:
       - name: Idempotency-Key
@@ -24938,7 +25321,9 @@ paths:
       tags:
       - system
       summary: Turn the second factor on or off.
-      description: It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go on. Only operators may do this.
+      description: |-
+        It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
+        on. Only operators may do this.
       operationId: system_switch_second_factor
       requestBody:
         content:
@@ -25031,7 +25416,9 @@ paths:
                           description: Whether it opened the caller's session.
                         event:
                           type: string
-                          description: What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+                          description: |-
+                            What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
+                            may be added later.
                           enum:
                           - password
                           - code
@@ -25069,8 +25456,8 @@ paths:
       - system
       summary: Send a test message to a phone.
       description: |-
-        The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
-        minutes. Only operators may do this.
+        The message is sent immediately, with the template for voting codes. After five messages, one
+        more is allowed every twelve minutes. Only operators may do this.
       operationId: system_send_test_message
       parameters:
       - name: Idempotency-Key
@@ -25221,9 +25608,9 @@ paths:
       - system
       summary: List the SMS and the files of each estate.
       description: |-
-        Only operators may do this. `q` searches the estate's name and address. Messages of petitions are left out; the spreadsheet has
-        a row with the service's total. The time for a default page does not depend on the number of estates. Another order or a count
-        loads all estates.
+        Only operators may do this. `q` searches the estate's name and address. Messages of petitions
+        are left out; the spreadsheet has a row with the service's total. The time for a default page
+        does not depend on the number of estates. Another order or a count loads all estates.
       operationId: system_list_estate_usage
       parameters:
       - name: month
@@ -25333,7 +25720,9 @@ paths:
                     description: The items, in the requested order.
                   next:
                     type: string
-                    description: The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -25354,7 +25743,9 @@ paths:
       tags:
       - me
       summary: Revoke a token.
-      description: The sessions that it opened end at once. Everybody may revoke their own, and operators anybody's.
+      description: |-
+        The sessions that it opened end at once. Everybody may revoke their own, and operators
+        anybody's.
       operationId: me_revoke_token
       parameters:
       - name: token
@@ -25382,7 +25773,9 @@ paths:
       tags:
       - me
       summary: List the caller's pending tasks in all communities and polls.
-      description: These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their words, dates and order.
+      description: |-
+        These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
+        words, dates and order.
       operationId: me_list_work
       parameters:
       - name: q
@@ -25532,23 +25925,32 @@ components:
           - string
           - 'null'
           format: date
-          description: The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the value is not changed.
+          description: |-
+            The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
+            value is not changed.
         name:
           type: string
           description: The name by which the community is commonly known.
           example: 湖光小区
           maxLength: 60
           minLength: 1
+        office:
+          $ref: '#/components/schemas/IgnoredField'
+        rehearsal_of:
+          $ref: '#/components/schemas/IgnoredField'
         rules:
           type: string
           description: |-
-            The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`, `henan-zhengzhou`, `shaanxi-xian`, `shandong`,
-            `shanghai`, `tianjin`, or `national` for any other region.
+            The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`,
+            `henan-zhengzhou`, `shaanxi-xian`, `shandong`, `shanghai`, `tianjin`, or `national` for any
+            other region.
           example: jilin-changchun
         time_zone:
           type: string
           description: IANA name of the time zone.
           default: Asia/Shanghai
+        wipe_at:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     AboutPoll:
       type: object
@@ -25562,11 +25964,13 @@ components:
           items:
             $ref: '#/components/schemas/Annex'
           description: The annexes of the whole poll.
+        began_from:
+          $ref: '#/components/schemas/IgnoredField'
         convener:
           type: string
           description: |-
-            Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
-            and `…/next` uses the one that it proposes.
+            Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new
+            one gets `preparatory_group`, and `…/next` uses the one that it proposes.
           enum:
           - preparatory_group
           - owners_committee
@@ -25574,24 +25978,36 @@ components:
           - management_board
           - residents_committee
           - street_office
+        decided_nothing:
+          $ref: '#/components/schemas/IgnoredField'
         extent:
           type: array
           items:
             $ref: '#/components/schemas/ExtentPart'
           description: The buildings and stairs that decide alone. Leave it out if the whole estate decides.
+        follows:
+          $ref: '#/components/schemas/IgnoredField'
         items:
           type: array
           items:
             $ref: '#/components/schemas/NewItem'
           description: The questions, in the order of the ballot.
           maxItems: 50
+        offer_seed:
+          $ref: '#/components/schemas/IgnoredField'
         petition:
           type:
           - string
           - 'null'
           description: |-
-            The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
-            a poll keeps the one that it has.
+            The id of a petition that was handed in and that this poll answers. Its deadline then shapes
+            the proposed days. If omitted, a poll keeps the one that it has.
+        relayed_by:
+          $ref: '#/components/schemas/IgnoredField'
+        run_off:
+          $ref: '#/components/schemas/IgnoredField'
+        struck:
+          $ref: '#/components/schemas/IgnoredField'
         text:
           type: string
           description: The poll's description. It can be empty.
@@ -25656,7 +26072,9 @@ components:
       properties:
         needs_code:
           type: boolean
-          description: Whether the second factor is on. Then a new browser, a new phone number and a new token each need a code.
+          description: |-
+            Whether the second factor is on. Then a new browser, a new phone number and a new token each
+            need a code.
         other_sessions:
           type: integer
           format: int64
@@ -25672,7 +26090,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ManyLooks'
-          description: Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The caller is left out.
+          description: |-
+            Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The
+            caller is left out.
         outlived:
           type: array
           items:
@@ -25735,8 +26155,9 @@ components:
         override_reason:
           type: string
           description: |-
-            The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-            shorten several periods, give a reason for each in `override_reasons`.
+            The reason for shortening a legal period. It is published. Without it, the step is refused
+            until the period ends. To shorten several periods, give a reason for each in
+            `override_reasons`.
           maxLength: 1000
         override_reasons:
           $ref: '#/components/schemas/OverrideReasons'
@@ -25800,8 +26221,9 @@ components:
         keep_roll:
           type: string
           description: |-
-            The id of the published roll version. Set it to use that version for the vote even if a newer roll was imported later.
-            Corrections made to individual units since the publication are always included.
+            The id of the published roll version. Set it to use that version for the vote even if a
+            newer roll was imported later. Corrections made to individual units since the publication
+            are always included.
           maxLength: 40
         opens:
           type: string
@@ -25811,8 +26233,9 @@ components:
         override_reason:
           type: string
           description: |-
-            The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-            shorten several periods, give a reason for each in `override_reasons`.
+            The reason for shortening a legal period. It is published. Without it, the step is refused
+            until the period ends. To shorten several periods, give a reason for each in
+            `override_reasons`.
           maxLength: 1000
         override_reasons:
           $ref: '#/components/schemas/OverrideReasons'
@@ -25837,7 +26260,9 @@ components:
           - rejected
         disputed:
           $ref: '#/components/schemas/Weights'
-          description: How many people and how much area the objection could affect at most. Only for objections after the announcement.
+          description: |-
+            How many people and how much area the objection could affect at most. Only for objections
+            after the announcement.
         summary:
           type: string
           description: A summary of the objection.
@@ -26000,7 +26425,9 @@ components:
           $ref: '#/components/schemas/Words'
     BoardAccounts:
       type: object
-      description: 'The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`.'
+      description: |-
+        The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` +
+        `income` − `spent` = `closing`.
       required:
       - opening
       - income
@@ -26038,7 +26465,9 @@ components:
           description: A signed note.
         fingerprint:
           type: string
-          description: The key's fingerprint (小区印记), as it is printed on notices and on the poster for the stairs.
+          description: |-
+            The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
+            stairs.
           example: 3f2a 91c0 77be 04d1 a9e5
         key:
           type: string
@@ -26082,8 +26511,8 @@ components:
           type: integer
           format: int64
           description: |-
-            The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
-            or posted later.
+            The closing balance of the previous period. Present only if it differs from `opening`,
+            because that period was corrected or posted later.
         settlement:
           $ref: '#/components/schemas/BoardSettlement'
         signature:
@@ -26160,7 +26589,9 @@ components:
           description: SHA-256 of the entry's content as it was posted.
         first_figures:
           $ref: '#/components/schemas/BoardFigures'
-          description: The accounts or the final cost as they were first posted, if this correction has other figures.
+          description: |-
+            The accounts or the final cost as they were first posted, if this correction has other
+            figures.
         id:
           type: string
         kind:
@@ -26182,8 +26613,8 @@ components:
         origin:
           type: string
           description: |-
-            Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be neither corrected nor
-            taken down.
+            Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
+            neither corrected nor taken down.
           enum:
           - typed
           - meeting
@@ -26408,7 +26839,9 @@ components:
           type: array
           items:
             type: string
-          description: The tellers who recorded the sealing of this box. The box is confirmed once two tellers have done so.
+          description: |-
+            The tellers who recorded the sealing of this box. The box is confirmed once two tellers have
+            done so.
         valid:
           type: integer
           description: The number of the box's envelopes that were recorded as valid so far.
@@ -26425,7 +26858,9 @@ components:
       properties:
         emptied_afterwards:
           type: boolean
-          description: 'Whether some boxes are emptied only after the voting. This is the case if papers were issued with `boxes: true`.'
+          description: |-
+            Whether some boxes are emptied only after the voting. This is the case if papers were issued
+            with `boxes: true`.
         openings:
           type: array
           items:
@@ -26441,7 +26876,9 @@ components:
           description: The boxes whose envelopes are recorded after the voting.
         takes_entries:
           type: boolean
-          description: Whether envelopes can still be recorded after the voting. This is no longer possible once the first box is opened.
+          description: |-
+            Whether envelopes can still be recorded after the voting. This is no longer possible once
+            the first box is opened.
     Building:
       type: object
       description: A building with its number of units.
@@ -26533,7 +26970,9 @@ components:
           description: The candidates, in the published order.
         digest:
           type: string
-          description: SHA-256 of the candidates' canonical JSON. The announced package contains the same candidates.
+          description: |-
+            SHA-256 of the candidates' canonical JSON. The announced package contains the same
+            candidates.
         lot:
           type: integer
           format: int64
@@ -26605,7 +27044,9 @@ components:
           type: array
           items:
             type: string
-          description: All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and cannot order some candidates.
+          description: |-
+            All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
+            cannot order some candidates.
           maxItems: 1000
         reason:
           type: string
@@ -26613,7 +27054,9 @@ components:
           maxLength: 200
         rule:
           $ref: '#/components/schemas/OrderRule'
-          description: 'How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by the latest `draw`.'
+          description: |-
+            How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by
+            the latest `draw`.
       additionalProperties: false
     CandidateRanked:
       type: object
@@ -26638,14 +27081,20 @@ components:
       properties:
         cause:
           type: string
-          description: 'Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died` (去世).'
+          description: |-
+            Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
+            (去世).
         name:
           type: string
-          description: The candidate's name as on the ballot. It is required so that the wrong person is not removed by mistake.
+          description: |-
+            The candidate's name as on the ballot. It is required so that the wrong person is not
+            removed by mistake.
           maxLength: 200
         reason:
           type: string
-          description: The explanation, which is published and becomes part of the record. Required unless the candidate withdrew.
+          description: |-
+            The explanation, which is published and becomes part of the record. Required unless the
+            candidate withdrew.
           maxLength: 200
       additionalProperties: false
     CandidatesPublished:
@@ -26739,8 +27188,8 @@ components:
           type: integer
           format: int64
           description: |-
-            Seconds until the code is sent. This is more than 0 if the phone has just received another code, for example for a family
-            member, because carriers deliver only one code per minute.
+            Seconds until the code is sent. This is more than 0 if the phone has just received another
+            code, for example for a family member, because carriers deliver only one code per minute.
     CastSession:
       type: object
       description: A voting session that is waiting for the second factor.
@@ -26762,7 +27211,9 @@ components:
           description: When the session expires if no second factor is confirmed.
         hindrance:
           type: string
-          description: The error code that casting a ballot would return now. Missing if a ballot would be accepted.
+          description: |-
+            The error code that casting a ballot would return now. Missing if a ballot would be
+            accepted.
           example: voted_already
         levels:
           type: array
@@ -26798,8 +27249,9 @@ components:
         tracker:
           type: string
           description: |-
-            The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
-            there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
+            The tracker (查票码) of the last ballot cast with this slip's credential, even if that
+            ballot does not count. Missing if there is none. Its receipt is at `receipts/{tracker}`,
+            with `-` and `_` instead of `+` and `/`.
         voter:
           $ref: '#/components/schemas/SlipOf'
     CastToken:
@@ -26845,7 +27297,9 @@ components:
       properties:
         checkpoint:
           $ref: '#/components/schemas/LogHead'
-          description: The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots.
+          description: |-
+            The checkpoint that the trustees signed. It covers the log up to the entry for the count
+            sheet of the paper ballots.
         extent:
           type: array
           items:
@@ -26907,7 +27361,9 @@ components:
       properties:
         majority:
           type: string
-          description: 'The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).'
+          description: |-
+            The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+            quarters).
           enum:
           - ordinary
           - special
@@ -26922,7 +27378,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/NamedOffer'
-          description: The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
+          description: |-
+            The offers that go into a run-off, in the announced order. Empty unless a first round ended
+            with `no_decision`.
         sentences:
           type: array
           items:
@@ -26950,7 +27408,9 @@ components:
           description: The offer that was chosen. Missing if none has the majority.
     ChoiceOutcome:
       type: object
-      description: A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order.
+      description: |-
+        A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
+        the announced order.
       required:
       - took_part
       - participation
@@ -27006,7 +27466,9 @@ components:
       properties:
         basis:
           type: string
-          description: '`L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law.'
+          description: |-
+            `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
+            law.
         source:
           type: string
           description: The statute and its article, or a sentence that says that this is a default.
@@ -27041,7 +27503,9 @@ components:
         due_on:
           type: string
           format: date
-          description: The day by which the claimant was promised an answer. Only a waiting change of number has one.
+          description: |-
+            The day by which the claimant was promised an answer. Only a waiting change of number has
+            one.
         id:
           type: string
         is_phone_change:
@@ -27085,7 +27549,9 @@ components:
       properties:
         number:
           type: string
-          description: 'The claim''s number: 8 characters, of which the last is a check character. It identifies the claim but grants no access.'
+          description: |-
+            The claim's number: 8 characters, of which the last is a check character. It identifies the
+            claim but grants no access.
           example: K7P4-92XD
         secret:
           type: string
@@ -27181,7 +27647,9 @@ components:
           description: Newest first, at most 50.
         secret:
           type: string
-          description: For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`.
+          description: |-
+            For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
+            new one as `phone_pass`.
     ClaimantPhone:
       type: object
       description: The phone that is to get a code.
@@ -27215,7 +27683,9 @@ components:
       additionalProperties: false
     CodeSent:
       type: object
-      description: The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+      description: |-
+        The reply to a request for a code. It does not reveal whether the roll has a phone number for
+        this person.
       required:
       - challenge
       - expires_at
@@ -27255,8 +27725,8 @@ components:
           - string
           - 'null'
           description: |-
-            The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
-            paper.
+            The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300
+            box. Omit it for a signature on paper.
           maxLength: 16000
         unit:
           $ref: '#/components/schemas/Unit'
@@ -27379,12 +27849,16 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/MeetingMember'
-            description: The members in office on the day of the meeting. A change counts from the day on which it was posted.
+            description: |-
+              The members in office on the day of the meeting. A change counts from the day on which it
+              was posted.
           needed:
             $ref: '#/components/schemas/MeetingNumbers'
           next_notice:
             type: string
-            description: 'A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`.'
+            description: |-
+              A preview of the next board entry: the agenda if the meeting is a `draft`, or the
+              resolutions if it is `held`.
           notice_entry:
             type: string
             description: The id of the board's entry with the resolutions or the cancellation.
@@ -27416,7 +27890,9 @@ components:
       description: A meeting of the owners' committee.
     CommitteeRead:
       type: object
-      description: An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order.
+      description: |-
+        An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
+        positions in the published order.
       required:
       - took_part
       - participation
@@ -27479,7 +27955,9 @@ components:
       properties:
         answer:
           $ref: '#/components/schemas/NewAnswer'
-          description: The answer. Its `disputed` field applies to each objection that was submitted after the announcement.
+          description: |-
+            The answer. Its `disputed` field applies to each objection that was submitted after the
+            announcement.
         numbers:
           type: array
           items:
@@ -27550,20 +28028,28 @@ components:
         group_until:
           type: string
           format: date
-          description: The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
+          description: |-
+            The preparatory group's deadline for holding the first assembly. Missing if the group's
+            founding date is unknown.
         has_committee:
           type: boolean
-          description: Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not as 组长 and 成员. Missing if not.
+          description: |-
+            Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
+            as 组长 and 成员. Missing if not.
         name:
           type: string
         office_staff:
           type: boolean
-          description: Whether the caller is on the staff of the community's street office or district. Missing if not.
+          description: |-
+            Whether the caller is on the staff of the community's street office or district. Missing if
+            not.
         plan:
           type: array
           items:
             $ref: '#/components/schemas/PlanStage'
-          description: The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline.
+          description: |-
+            The proposed schedule for an election. Present only before the first poll and before the
+            preparatory group's deadline.
         polls:
           type: array
           items:
@@ -27615,13 +28101,15 @@ components:
           minLength: 1
         base:
           type: string
-          description: 'The version of the roll on which the decision is based: the `base` that was shown with the claim.'
+          description: |-
+            The version of the roll on which the decision is based: the `base` that was shown with the
+            claim.
           maxLength: 40
         becomes:
           type: string
           description: |-
-            How the roll changes. `contact` changes only the phone number, `joins` adds a right holder, `replaces` replaces one or all
-            right holders, and `new_unit` adds a unit.
+            How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
+            `replaces` replaces one or all right holders, and `new_unit` adds a unit.
           example: joins
         certificate:
           type:
@@ -27639,7 +28127,9 @@ components:
           type:
           - string
           - 'null'
-          description: The ID number as written on the document. Only a keyed digest and the last four characters are stored.
+          description: |-
+            The ID number as written on the document. Only a keyed digest and the last four characters
+            are stored.
           maxLength: 40
         instead_of:
           type:
@@ -27743,8 +28233,8 @@ components:
         statement:
           type: string
           description: |-
-            The closing statement that the trustees sign. It covers both encrypted sums, and the log up to the entry for the count
-            sheet of the paper ballots.
+            The closing statement that the trustees sign. It covers both encrypted sums, and the log up
+            to the entry for the count sheet of the paper ballots.
         statement_digest:
           type: string
           description: The SHA-256 of the closing statement. The trustees compare it with each other by telephone.
@@ -27798,10 +28288,14 @@ components:
         entries_until:
           type: string
           format: date-time
-          description: The deadline for entering envelopes from ballot boxes. Present only while the count waits for these envelopes.
+          description: |-
+            The deadline for entering envelopes from ballot boxes. Present only while the count waits
+            for these envelopes.
         papers_open:
           type: boolean
-          description: Whether the paper ballots still have to be counted, or their count sheet still has to be sealed.
+          description: |-
+            Whether the paper ballots still have to be counted, or their count sheet still has to be
+            sealed.
         shared:
           type: integer
           description: How many trustees have submitted their shares.
@@ -27852,7 +28346,9 @@ components:
           type: string
         token:
           type: string
-          description: The program sends this as the `password` of `POST /api/v1/sessions`, with the account's login.
+          description: |-
+            The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
+            login.
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -27863,7 +28359,9 @@ components:
       properties:
         acts_as_supervisor:
           type: boolean
-          description: Whether the caller is a supervisor who is not on the committee. A hold that they place is a supervisor's hold.
+          description: |-
+            Whether the caller is a supervisor who is not on the committee. A hold that they place is a
+            supervisor's hold.
         hold:
           $ref: '#/components/schemas/ErasureHold'
         kinds:
@@ -27907,7 +28405,9 @@ components:
           format: date-time
         before_count:
           type: boolean
-          description: Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline.
+          description: |-
+            Present and true if it dates a handing in or an acceptance before the day of the count. Such
+            a record meets no deadline.
         event:
           type: string
           enum:
@@ -28098,7 +28598,9 @@ components:
         form:
           oneOf:
           - $ref: '#/components/schemas/NominationForm'
-            description: The form that the nominee signed. It is used if the nominee has not yet accepted a recommendation.
+            description: |-
+              The form that the nominee signed. It is used if the nominee has not yet accepted a
+              recommendation.
           - type: 'null'
       additionalProperties: false
     DoneTask:
@@ -28155,7 +28657,9 @@ components:
           example: '501'
         serial:
           type: string
-          description: The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended.
+          description: |-
+            The serial on the slip's stub. For a replacement slip, it is missing until the voting has
+            ended.
         slip:
           type: string
           description: The id of the voter's printed slip that is currently valid.
@@ -28197,7 +28701,9 @@ components:
           $ref: '#/components/schemas/PhotoRule'
         unreachable:
           type: integer
-          description: The number of households that could not be reached and are not yet listed in a public notice.
+          description: |-
+            The number of households that could not be reached and are not yet listed in a public
+            notice.
           minimum: 0
     DoorRequest:
       type: object
@@ -28228,7 +28734,9 @@ components:
           $ref: '#/components/schemas/VoterWants'
     DoubtfulWithdrawal:
       type: object
-      description: A withdrawal from a number that the staff changed in the 90 days before the petition. It may not be the owner's.
+      description: |-
+        A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
+        be the owner's.
       required:
       - unit
       - name
@@ -28311,7 +28819,9 @@ components:
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+            description: |-
+              A flat that this person owns according to the roll. If omitted, the flat is looked up by
+              name.
           - type: 'null'
       additionalProperties: false
     ElectionScope:
@@ -28394,7 +28904,9 @@ components:
             enum:
             - waiting
       - type: object
-        description: Another teller has entered different data. The teller who made the mistake has to enter the envelope again.
+        description: |-
+          Another teller has entered different data. The teller who made the mistake has to enter the
+          envelope again.
         required:
         - state
         properties:
@@ -28440,7 +28952,9 @@ components:
           type: array
           items:
             type: string
-          description: The tellers who have entered this envelope. If more than one is listed, their entries do not match.
+          description: |-
+            The tellers who have entered this envelope. If more than one is listed, their entries do not
+            match.
     ErasureHold:
       type: object
       description: 'A legal hold: nothing is erased while a dispute is open.'
@@ -28451,7 +28965,9 @@ components:
       properties:
         by_supervisor:
           type: boolean
-          description: Whether a supervisor placed the hold or took it over. Only a supervisor can then change or lift it.
+          description: |-
+            Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
+            lift it.
         reason:
           type: string
         since:
@@ -28488,7 +29004,9 @@ components:
           description: When the voting ends. Missing until the date is announced.
         decided_nothing:
           type: boolean
-          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+          description: |-
+            Whether the count has left every question undecided. Such a poll becomes final too, but has
+            nothing to file.
         expected_start:
           type: string
           format: date
@@ -28497,14 +29015,18 @@ components:
           type: string
         never_began:
           type: boolean
-          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+          description: |-
+            Whether the time for voting has passed without its opening. The state stays `announced`
+            until the poll is cancelled.
         opens:
           type: string
           format: date-time
           description: When the voting begins. Missing until the date is announced.
         start_delayed:
           type: boolean
-          description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+          description: |-
+            Whether the voting has not begun at its announced time, or will not begin by itself because
+            its notice was late.
         state:
           type: string
           enum:
@@ -28601,10 +29123,14 @@ components:
           description: Why it matters or how it is done, in a line.
         key:
           type: string
-          description: Unique in the estate. It is the same from day to day, for every caller, and in the office's overview.
+          description: |-
+            Unique in the estate. It is the same from day to day, for every caller, and in the office's
+            overview.
         kind:
           type: string
-          description: The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be added later.
+          description: |-
+            The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be
+            added later.
         law:
           $ref: '#/components/schemas/Citation'
           description: Where the date comes from. Missing if it follows from the estate's own plans.
@@ -28658,10 +29184,14 @@ components:
           - excuse_notice
         subject:
           type: string
-          description: 'What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member.'
+          description: |-
+            What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
+            id of a member.
         tickable_duty:
           type: string
-          description: The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+          description: |-
+            The duty that the caller can mark as done, together with `subject`. Missing if the task
+            takes no mark.
           enum:
           - post_result
           - file_result
@@ -28732,12 +29262,16 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/RunningMeeting'
-          description: The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee.
+          description: |-
+            The committee's meetings that are still to be held, the next one first. Empty if the caller
+            may not see the committee.
         polls:
           type: array
           items:
             $ref: '#/components/schemas/RunningPoll'
-          description: 'The polls that are neither filed nor cancelled: first those that are being voted on or counted, then the oldest.'
+          description: |-
+            The polls that are neither filed nor cancelled: first those that are being voted on or
+            counted, then the oldest.
         tasks:
           type: array
           items:
@@ -28761,8 +29295,9 @@ components:
           type: integer
           format: int64
           description: |-
-            The minimum number of voters whose choice can be derived from the totals. There may be more, so 0 does not guarantee
-            secrecy. Present only for `electronic` and `paper`, once their totals are known.
+            The minimum number of voters whose choice can be derived from the totals. There may be more,
+            so 0 does not guarantee secrecy. Present only for `electronic` and `paper`, once their
+            totals are known.
           minimum: 0
         few:
           type: boolean
@@ -28837,14 +29372,18 @@ components:
           description: 'Other unmet requirements: `not_final`, `result_not_posted`, `objections`, `boxes`.'
         lacks_box_photos:
           type: boolean
-          description: Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group may add one.
+          description: |-
+            Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
+            may add one.
         minutes:
           $ref: '#/components/schemas/Minutes'
         warnings:
           type: array
           items:
             $ref: '#/components/schemas/FilingLine'
-          description: The same `warnings` that the route `…/road` returns. They also appear on the printed checklist.
+          description: |-
+            The same `warnings` that the route `…/road` returns. They also appear on the printed
+            checklist.
     FilingLine:
       type: object
       description: A document or requirement of the filing office, in Chinese and English.
@@ -28889,8 +29428,8 @@ components:
         voter:
           $ref: '#/components/schemas/RollVoter'
           description: |-
-            The voter who owns the flat, with all their units, according to the newest roll. Missing if the flat has no vote or the
-            caller is a canvasser.
+            The voter who owns the flat, with all their units, according to the newest roll. Missing if
+            the flat has no vote or the caller is a canvasser.
     FormTold:
       type: object
       description: The nomination form as submitted.
@@ -28963,7 +29502,9 @@ components:
         step:
           type: integer
           format: int64
-          description: 'The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the member''s part of the joint key.'
+          description: |-
+            The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
+            member's part of the joint key.
           maximum: 3
           minimum: 1
       additionalProperties: false
@@ -29040,7 +29581,9 @@ components:
           $ref: '#/components/schemas/PollContact'
         convener:
           type: string
-          description: The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
+          description: |-
+            The owners' committee if the estate has one, the residents' committee after its term,
+            otherwise the poll's own convener.
           enum:
           - preparatory_group
           - owners_committee
@@ -29050,7 +29593,9 @@ components:
           - street_office
         erased:
           type: boolean
-          description: Whether the poll's personal data were erased, and with them its contact, notices and appointments.
+          description: |-
+            Whether the poll's personal data were erased, and with them its contact, notices and
+            appointments.
         notice_places:
           type: array
           items:
@@ -29080,11 +29625,15 @@ components:
       properties:
         changed_units:
           type: integer
-          description: The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them.
+          description: |-
+            The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
+            lists them.
           minimum: 0
         since:
           type: string
-          description: The id of the version that the earlier poll used. Missing if it published none, or if that version was erased.
+          description: |-
+            The id of the version that the earlier poll used. Missing if it published none, or if that
+            version was erased.
         version:
           type: string
           description: The id of the newest version.
@@ -29166,7 +29715,9 @@ components:
       properties:
         has_vote:
           type: boolean
-          description: Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again.
+          description: |-
+            Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+            vote again.
     HolidayDays:
       type: object
       description: Up to 14 days off in a row. Those of New Year may begin in December.
@@ -29209,7 +29760,9 @@ components:
         year:
           type: integer
           format: int32
-          description: The current year or one of the next two. Neither the program nor the file of `--holidays` may have it.
+          description: |-
+            The current year or one of the next two. Neither the program nor the file of `--holidays`
+            may have it.
           maximum: 2100
           minimum: 2000
       additionalProperties: false
@@ -29330,7 +29883,13 @@ components:
         since:
           type: string
           format: date-time
-          description: Since when the notice has been posted at all required places. Omitted if it is not posted at one of them.
+          description: |-
+            Since when the notice has been posted at all required places. Omitted if it is not posted at
+            one of them.
+    IgnoredField:
+      description: |-
+        A read-only field of the matching response. It is accepted with any value and ignored, so that
+        a client that does not know it can send back what it read.
     ImportCause:
       type: object
       description: One problem of an import and the rows that have it. A row may have several problems.
@@ -29366,8 +29925,9 @@ components:
           oneOf:
           - type: string
             description: |-
-              Tells apart problems that have the same code. `outdated`: the file marks the rows as no longer true, with `word`. `odd_place`:
-              no flat is called so. `one_number`: several owners have one ID number. `number_twice`: one ID number has different names.
+              Tells apart problems that have the same code. `outdated`: the file marks the rows as no
+              longer true, with `word`. `odd_place`: no flat is called so. `one_number`: several owners
+              have one ID number. `number_twice`: one ID number has different names.
             enum:
             - outdated
             - odd_place
@@ -29392,7 +29952,9 @@ components:
             $ref: '#/components/schemas/ImportCause'
         held:
           type: integer
-          description: Number of rows that are held back only because another row of the same unit needs a decision.
+          description: |-
+            Number of rows that are held back only because another row of the same unit needs a
+            decision.
           minimum: 0
         taken:
           type: integer
@@ -29427,13 +29989,19 @@ components:
             minimum: 0
           effects:
             $ref: '#/components/schemas/RollEffects'
-            description: What the import would do to the owners if the file replaces the whole roll. Only with `base`, and without `kind` and `cursor`.
+            description: |-
+              What the import would do to the owners if the file replaces the whole roll. Only with
+              `base`, and without `kind` and `cursor`.
           effects_keeping_others:
             $ref: '#/components/schemas/RollEffects'
-            description: The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those that it lacks.
+            description: |-
+              The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
+              that it lacks.
           removed:
             type: integer
-            description: Number of units that would be removed from the roll. Units with an undecided row are not counted.
+            description: |-
+              Number of units that would be removed from the roll. Units with an undecided row are not
+              counted.
             minimum: 0
           units_before:
             type: integer
@@ -29461,7 +30029,9 @@ components:
       properties:
         check:
           type: boolean
-          description: Whether somebody should check this note, because the roll may otherwise be wrong or incomplete.
+          description: |-
+            Whether somebody should check this note, because the roll may otherwise be wrong or
+            incomplete.
         code:
           type: string
           description: The kind of note.
@@ -29500,14 +30070,18 @@ components:
           description: Fields that have no column in the file and therefore get default values.
         columns:
           $ref: '#/components/schemas/BTreeMap'
-          description: The column mapping that users set by hand. Each key is a column's heading or letter, and each value is a field.
+          description: |-
+            The column mapping that users set by hand. Each key is a column's heading or letter, and
+            each value is a field.
         corrected:
           type: integer
           description: Number of automatic corrections.
           minimum: 0
         held:
           type: integer
-          description: Number of rows that are held back only because another row of the same unit needs a decision.
+          description: |-
+            Number of rows that are held back only because another row of the same unit needs a
+            decision.
           minimum: 0
         left_out:
           type: integer
@@ -29517,14 +30091,18 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ImportNote'
-          description: Notes on what was assumed about the file and which parts were left out. Notes that need checking come first.
+          description: |-
+            Notes on what was assumed about the file and which parts were left out. Notes that need
+            checking come first.
         overlaps:
           type: integer
           description: Number of pairs of voters who share some right holders, but not all.
           minimum: 0
         parking_counts:
           type: boolean
-          description: Whether the community's rule set counts parking spaces as area. The totals below cover only the accepted rows.
+          description: |-
+            Whether the community's rule set counts parking spaces as area. The totals below cover only
+            the accepted rows.
         sheets:
           type: array
           items:
@@ -29571,7 +30149,9 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/OfferedAnswer'
-            description: The answers that need no typing. Each is accepted; none is recommended. Send typed corrections to `…/causes/decisions`.
+            description: |-
+              The answers that need no typing. Each is accepted; none is recommended. Send typed
+              corrections to `…/causes/decisions`.
           cause:
             type: string
             description: The cause's id.
@@ -29660,32 +30240,44 @@ components:
       - summary
       - party
       properties:
+        added_at:
+          $ref: '#/components/schemas/IgnoredField'
         due:
           type:
           - string
           - 'null'
           format: date
           description: |-
-            The deadline for the answer. Omit it to keep the current deadline, which is initially calculated from the local rules.
-            That first deadline stays public.
+            The deadline for the answer. Omit it to keep the current deadline, which is initially
+            calculated from the local rules. That first deadline stays public.
+        first_due:
+          $ref: '#/components/schemas/IgnoredField'
         party:
           type: string
           description: |-
-            The responsible party: `party_branch` (党支部), `residents_committee` (居委会), `owners_committee` (业委会) or
-            `property_company` (物业). An objection to a list cannot be assigned to the property company.
+            The responsible party: `party_branch` (党支部), `residents_committee` (居委会),
+            `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
+            assigned to the property company.
           example: property_company
+        past_first_due:
+          $ref: '#/components/schemas/IgnoredField'
         summary:
           type: string
           description: A summary without names.
           example: 8 栋屋顶漏水
           maxLength: 200
           minLength: 1
+        summary_replaced:
+          $ref: '#/components/schemas/IgnoredField'
+        withdrawn_at:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     IssueBody:
       type: object
       description: |-
-        A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
-        required, and are not checked against the owner roll. With a pass they are taken from the roll.
+        A new issue. The text and the personal details are not published. Without an owner's pass,
+        `name`, `room` and `contact` are required, and are not checked against the owner roll. With a
+        pass they are taken from the roll.
       required:
       - text
       properties:
@@ -29713,15 +30305,21 @@ components:
           items:
             type: string
           description: Which of `name`, `room` and `contact` the property company may see. By default none.
+        signed_in:
+          $ref: '#/components/schemas/IgnoredField'
         text:
           type: string
-          description: A description of the problem. The property company can read it if the issue is assigned to the company.
+          description: |-
+            A description of the problem. The property company can read it if the issue is assigned to
+            the company.
           maxLength: 2000
           minLength: 1
       additionalProperties: false
     IssueDetails:
       type: object
-      description: The reporter's details and text. The property company gets empty strings for details that the reporter did not share.
+      description: |-
+        The reporter's details and text. The property company gets empty strings for details that the
+        reporter did not share.
       required:
       - name
       - room
@@ -29736,8 +30334,8 @@ components:
         disclosure_due:
           $ref: '#/components/schemas/DueDay'
           description: |-
-            The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
-            law sets such a deadline.
+            The deadline that applies if the issue disputes information which the property company has
+            disclosed. Missing unless local law sets such a deadline.
         name:
           type: string
         photos:
@@ -29758,7 +30356,9 @@ components:
           description: The details that the reporter agreed to share with the property company.
         signed_in:
           type: boolean
-          description: Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them.
+          description: |-
+            Whether the reporter was signed in as an owner. If not, name, room and contact are as
+            somebody typed them.
         text:
           type: string
           description: With the reporter's additions.
@@ -29784,7 +30384,9 @@ components:
         withdrawn:
           type: integer
           format: int64
-          description: Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
+          description: |-
+            Among the objections to one list, the number that were withdrawn, if any. `closed` includes
+            them.
     IssueLink:
       type: object
       description: A meeting, named list or poll that resulted from an issue.
@@ -29795,7 +30397,9 @@ components:
       properties:
         entry:
           type: string
-          description: 'For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.'
+          description: |-
+            For a meeting, the id of its newest board entry: the agenda, the resolutions or the
+            cancellation.
         id:
           type: string
         kind:
@@ -30111,19 +30715,27 @@ components:
           format: date-time
         has_committee:
           type: boolean
-          description: Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee. Missing if not.
+          description: |-
+            Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
+            Missing if not.
         login:
           type: string
           description: The login of the account whose password the link resets.
         made_by:
           type: string
-          description: The link's creator, who can issue a new one. Missing if the operator created the link on the server.
+          description: |-
+            The link's creator, who can issue a new one. Missing if the operator created the link on the
+            server.
         name:
           type: string
-          description: The invited person's name, if the link's creator entered one. Clients should suggest it for the new account.
+          description: |-
+            The invited person's name, if the link's creator entered one. Clients should suggest it for
+            the new account.
         needs_code:
           type: boolean
-          description: Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove a number at its first sign-in.
+          description: |-
+            Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
+            a number at its first sign-in.
         office_name:
           type: string
           description: The street office or district whose staff the link's holder joins.
@@ -30224,7 +30836,9 @@ components:
           minimum: 0
     ListDisclosure:
       type: object
-      description: 'What a result says beside its totals: how the electorate changed after the publication, and how the responses came.'
+      description: |-
+        What a result says beside its totals: how the electorate changed after the publication, and how
+        the responses came.
       required:
       - published
       - removed
@@ -30267,11 +30881,15 @@ components:
           minimum: 0
         from_changed_numbers:
           type: integer
-          description: The number of voters whose last line came from a number that the staff gave them after the publication.
+          description: |-
+            The number of voters whose last line came from a number that the staff gave them after the
+            publication.
           minimum: 0
         held_back:
           type: integer
-          description: The number of voters for whom a line from such a number was kept from replacing an earlier one.
+          description: |-
+            The number of voters for whom a line from such a number was kept from replacing an earlier
+            one.
           minimum: 0
         mandate:
           type: integer
@@ -30307,7 +30925,9 @@ components:
           description: All this in sentences, as on the board.
         removed:
           $ref: '#/components/schemas/Counted'
-          description: The voters who were taken off the roll since. A sale or a changed area counts as removed and as added.
+          description: |-
+            The voters who were taken off the roll since. A sale or a changed area counts as removed and
+            as added.
         removed_earlier:
           type: integer
           format: int64
@@ -30333,8 +30953,8 @@ components:
         verdict_by_own_lines:
           type: string
           description: |-
-            The verdict without changed numbers, and with each owner's own response in place of an entered one. Present only if it
-            differs.
+            The verdict without changed numbers, and with each owner's own response in place of an
+            entered one. Present only if it differs.
           enum:
           - too_few_took_part
           - carried
@@ -30354,7 +30974,9 @@ components:
           $ref: '#/components/schemas/Words'
     ListFlat:
       type: object
-      description: A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above the ground floor.
+      description: |-
+        A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above
+        the ground floor.
       required:
       - unit
       - weight
@@ -30363,7 +30985,9 @@ components:
         floor:
           type: integer
           format: int32
-          description: 'The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops have one.'
+          description: |-
+            The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops
+            have one.
           minimum: 0
         in_favour:
           type: boolean
@@ -30465,7 +31089,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Address'
-          description: The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings.
+          description: |-
+            The voter's flats in the buildings that the list covers. Canvassers get only the flats in
+            their own buildings.
         voter:
           type: string
           description: The voter's key. It stays the same when other flats of the roll change.
@@ -30528,7 +31154,9 @@ components:
             - integer
             - 'null'
             minimum: 0
-          description: For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal.
+          description: |-
+            For each question, the index of the chosen option, or `null` for no answer. Empty for a
+            withdrawal.
         area:
           type: integer
           format: int64
@@ -30545,7 +31173,9 @@ components:
             items:
               type: integer
               minimum: 0
-          description: For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+          description: |-
+            For each question, the indexes of all chosen options. Of several, `answers` has only the
+            first.
         comment:
           $ref: '#/components/schemas/ListRemark'
         entered_by:
@@ -30581,7 +31211,9 @@ components:
           type: string
         status:
           type: string
-          description: 'Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer no longer owns the flat.'
+          description: |-
+            Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
+            no longer owns the flat.
           enum:
           - counts
           - replaced
@@ -30665,7 +31297,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Counted'
-          description: The totals for each option, in the order of the question's options. A voter who chose several counts in each.
+          description: |-
+            The totals for each option, in the order of the question's options. A voter who chose
+            several counts in each.
         skipped:
           $ref: '#/components/schemas/Counted'
           description: The voters who responded to the list but skipped this question.
@@ -30682,17 +31316,23 @@ components:
           description: The estate's public key, which signed it.
         line:
           type: string
-          description: The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway.
+          description: |-
+            The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
+            shows anyway.
         note:
           type: string
-          description: A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take it.
+          description: |-
+            A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
+            it.
         number:
           type: integer
           format: int64
           description: The line's number in its list, from 1.
     ListReceiptStatus:
       type: object
-      description: 'What the service has in the place that a receipt names: from its rows while the list runs, and then from the signed end.'
+      description: |-
+        What the service has in the place that a receipt names: from its rows while the list runs, and
+        then from the signed end.
       required:
       - title
       - purpose
@@ -30703,10 +31343,14 @@ components:
       properties:
         has_public_file:
           type: boolean
-          description: Whether the list's public `evidence.zip` exists. It proves more than this reply, which is not signed.
+          description: |-
+            Whether the list's public `evidence.zip` exists. It proves more than this reply, which is
+            not signed.
         line:
           type: string
-          description: The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such line.
+          description: |-
+            The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
+            line.
         opening:
           type: string
           description: The hash of leaf 0, in hexadecimal.
@@ -30760,7 +31404,9 @@ components:
         kept:
           type: integer
           format: int64
-          description: The number of the last line in the backup. Those that came between the backup and `at` are lost.
+          description: |-
+            The number of the last line in the backup. Those that came between the backup and `at` are
+            lost.
     ListScan:
       type: object
       description: A scan of a signed sheet or of a proxy's mandate.
@@ -30803,13 +31449,17 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ListFlat'
-          description: All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed.
+          description: |-
+            All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+            that is running or has passed.
         published:
           $ref: '#/components/schemas/PublicListShares'
         suggested_amount:
           type: integer
           format: int64
-          description: The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
+          description: |-
+            The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
+            any doubt.
           minimum: 0
     ListSignedEnd:
       type: object
@@ -30824,7 +31474,9 @@ components:
         proved_from:
           type: string
           format: date-time
-          description: 'From when changes would show: the publication, or the upgrade if a program before 0.4.0 published it.'
+          description: |-
+            From when changes would show: the publication, or the upgrade if a program before 0.4.0
+            published it.
     ListTable:
       type: object
       description: The voters with a valid response, in the order of the roll.
@@ -30876,7 +31528,9 @@ components:
             items:
               type: integer
               minimum: 0
-          description: For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+          description: |-
+            For each question, the indexes of all chosen options. Of several, `answers` has only the
+            first.
         marks:
           type: array
           items:
@@ -31002,7 +31656,9 @@ components:
           minimum: 0
         base:
           type: string
-          description: The newest version of the roll; missing if there is none. Send it as `base` when confirming the claim.
+          description: |-
+            The newest version of the roll; missing if there is none. Send it as `base` when confirming
+            the claim.
         claim:
           $ref: '#/components/schemas/Claim'
         claimant:
@@ -31017,7 +31673,9 @@ components:
           description: Whether one of them has the claimant's name, in any script and case.
         is_phone_proven:
           type: boolean
-          description: Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
+          description: |-
+            Whether the claimant entered a code that went to the phone they gave. That says nothing
+            about who they are.
         on_roll:
           type: array
           items:
@@ -31047,8 +31705,8 @@ components:
     LostPeriod:
       type: object
       description: |-
-        The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and entries of the board from this
-        time may be lost.
+        The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
+        entries of the board from this time may be lost.
       required:
       - from
       - until
@@ -31072,7 +31730,9 @@ components:
       properties:
         has_vote:
           type: boolean
-          description: Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again.
+          description: |-
+            Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+            vote again.
         index:
           type: integer
           format: int64
@@ -31081,8 +31741,9 @@ components:
     Lot:
       type: object
       description: |-
-        A random draw that decides the order. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-        entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+        A random draw that decides the order. To verify it, run
+        `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+        exactly as given here, and sort the hashes in ascending order.
       required:
       - number
       - entrants
@@ -31302,7 +31963,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ServedCommunity'
-          description: The communities in which the account answers for the property company. Missing if there are none.
+          description: |-
+            The communities in which the account answers for the property company. Missing if there are
+            none.
         id:
           type: string
           description: The account's id.
@@ -31314,7 +31977,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/SupervisingOffice'
-          description: The offices on whose staff the account is. It supervises their communities, which `roles` does not list.
+          description: |-
+            The offices on whose staff the account is. It supervises their communities, which `roles`
+            does not list.
         operator:
           type: boolean
           description: Whether this is an operator's account.
@@ -31467,6 +32132,8 @@ components:
           type: string
           description: Other people who attended without a vote (列席).
           maxLength: 200
+        owners_matter_cues:
+          $ref: '#/components/schemas/IgnoredField'
         present:
           type: array
           items:
@@ -31490,7 +32157,9 @@ components:
       properties:
         absent_votes:
           $ref: '#/components/schemas/Citation'
-          description: The article that lets absent members vote in writing or through a proxy. Missing where only those present can vote.
+          description: |-
+            The article that lets absent members vote in writing or through a proxy. Missing where only
+            those present can vote.
         agreed:
           type: integer
           minimum: 0
@@ -31524,13 +32193,21 @@ components:
         day:
           type: string
           format: date
-          description: The date of the meeting. It must be within the committee's term, or between its election's count and the term.
+          description: |-
+            The date of the meeting. It must be within the committee's term, or between its election's
+            count and the term.
         demanded_on:
           type:
           - string
           - 'null'
           format: date
-          description: The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
+          description: |-
+            The date on which members requested this meeting. Setting it creates the duty
+            `demanded_meeting`.
+        discussion:
+          $ref: '#/components/schemas/IgnoredField'
+        owners_matter_cues:
+          $ref: '#/components/schemas/IgnoredField'
         place:
           type: string
           maxLength: 100
@@ -31557,17 +32234,21 @@ components:
           type: array
           items:
             type: string
-          description: The ids of the members who voted no. The others who attended have abstained. Missing if it was not recorded.
+          description: |-
+            The ids of the members who voted no. The others who attended have abstained. Missing if it
+            was not recorded.
         owners_matter:
           type: boolean
-          description: Whether only the owners can decide the matter. To pass then means that the committee puts it to the assembly.
+          description: |-
+            Whether only the owners can decide the matter. To pass then means that the committee puts it
+            to the assembly.
         text:
           type: string
         verdict:
           type: string
           description: |-
-            The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
-            seats.
+            The result. `passed_with_seats_empty` means that the resolution has a majority of the
+            current members, but not of all seats.
           enum:
           - passed
           - passed_with_seats_empty
@@ -31611,7 +32292,9 @@ components:
           type: string
         state:
           type: string
-          description: '`called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.'
+          description: |-
+            `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
+            are posted.
           enum:
           - draft
           - called
@@ -31661,7 +32344,9 @@ components:
         at:
           type: string
           format: date-time
-          description: When the message reached this state. If the state is `waiting`, this is the earliest time of the next attempt.
+          description: |-
+            When the message reached this state. If the state is `waiting`, this is the earliest time of
+            the next attempt.
         because:
           type: string
           description: Why sending failed.
@@ -31676,7 +32361,9 @@ components:
         failures:
           type: integer
           format: int64
-          description: The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
+          description: |-
+            The number of failed attempts so far. It is meaningful only while the message is waiting or
+            being sent.
         id:
           type: string
         recipient:
@@ -31685,8 +32372,8 @@ components:
         state:
           type: string
           description: |-
-            The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
-            the phone, or `failed`.
+            The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
+            the carrier, `delivered` to the phone, or `failed`.
           enum:
           - waiting
           - sending
@@ -31763,7 +32450,9 @@ components:
           description: The text in Chinese.
     NamedList:
       type: object
-      description: A named list (签名册). This view contains no owners' names, and is the same for the staff and the public.
+      description: |-
+        A named list (签名册). This view contains no owners' names, and is the same for the staff and
+        the public.
       required:
       - id
       - version
@@ -31823,7 +32512,9 @@ components:
         entry_ends_at:
           type: string
           format: date-time
-          description: Until when the staff can enter responses that were signed in time. The list then closes by itself. Missing in a draft.
+          description: |-
+            Until when the staff can enter responses that were signed in time. The list then closes by
+            itself. Missing in a draft.
         extent:
           type: array
           items:
@@ -31843,8 +32534,8 @@ components:
           items:
             type: string
           description: |-
-            The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
-            other lists.
+            The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
+            by number, from 1. Empty for other lists.
         phone_note:
           $ref: '#/components/schemas/Words'
           description: What the law of the place says about votes by phone, if it restricts them.
@@ -31875,10 +32566,14 @@ components:
           - committee_member
         signed_end:
           $ref: '#/components/schemas/ListSignedEnd'
-          description: Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
+          description: |-
+            Present once it has ended, unless a program before 0.4.0 ended it. There is then an
+            `evidence.zip`.
         state:
           type: string
-          description: A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
+          description: |-
+            A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
+            reached.
           enum:
           - draft
           - published
@@ -31910,8 +32605,8 @@ components:
         tells_owner:
           type: boolean
           description: |-
-            Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
-            templates.
+            Whether owners get an SMS when the staff enter a response for them. This depends on the
+            operator's SMS provider and templates.
         text:
           type: string
         title:
@@ -31953,11 +32648,15 @@ components:
       properties:
         text:
           type: string
-          description: It is appended to the text under today's date, and is not published. A withdrawal needs none.
+          description: |-
+            It is appended to the text under today's date, and is not published. A withdrawal needs
+            none.
           maxLength: 2000
         withdraws:
           type: boolean
-          description: Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one.
+          description: |-
+            Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
+            not a remembered one.
       additionalProperties: false
     NewAnswer:
       type: object
@@ -31979,8 +32678,8 @@ components:
         disputed:
           $ref: '#/components/schemas/Disputed'
           description: |-
-            The largest number of people and the largest area that the objection could affect. Required if the objection was submitted
-            after the announcement, and not allowed otherwise.
+            The largest number of people and the largest area that the objection could affect. Required
+            if the objection was submitted after the announcement, and not allowed otherwise.
         summary:
           type: string
           description: A summary of the objection, without names.
@@ -32001,7 +32700,9 @@ components:
           type:
           - string
           - 'null'
-          description: Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid.
+          description: |-
+            Hints in base64 that speed up the check. They are not signed or stored and never decide
+            whether a ballot is valid.
       additionalProperties: false
     NewBoardEntry:
       type: object
@@ -32013,7 +32714,9 @@ components:
         accounts:
           oneOf:
           - $ref: '#/components/schemas/BoardAccounts'
-            description: Only for the kind `accounts`. The opening balance must match the closing balance of the previous period.
+            description: |-
+              Only for the kind `accounts`. The opening balance must match the closing balance of the
+              previous period.
           - type: 'null'
         annexes:
           type: array
@@ -32024,11 +32727,15 @@ components:
           type:
           - string
           - 'null'
-          description: The id of an entry of the same kind that this one replaces. The result of a named list cannot be replaced.
+          description: |-
+            The id of an entry of the same kind that this one replaces. The result of a named list
+            cannot be replaced.
         final_sum:
           oneOf:
           - $ref: '#/components/schemas/NewFinalSum'
-            description: 'Only for the kind `fund`: the final cost of a project that the owners approved. The entry then shows each unit''s share.'
+            description: |-
+              Only for the kind `fund`: the final cost of a project that the owners approved. The entry
+              then shows each unit's share.
           - type: 'null'
         kind:
           type: string
@@ -32051,8 +32758,8 @@ components:
           oneOf:
           - type: string
             description: |-
-              The body that signs the entry. The default is the owners' committee. For another body than the caller's, the entry is
-              marked 代录.
+              The body that signs the entry. The default is the owners' committee. For another body than
+              the caller's, the entry is marked 代录.
             enum:
             - preparatory_group
             - owners_committee
@@ -32064,8 +32771,8 @@ components:
         text:
           type: string
           description: |-
-            The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
-            `annexes`, `accounts` or `final_sum`.
+            The text, with one paragraph per line. The service adds greeting, signature and date. May be
+            empty if the entry has `annexes`, `accounts` or `final_sum`.
           maxLength: 20000
         title:
           type: string
@@ -32141,14 +32848,16 @@ components:
         basis:
           type: string
           description: |-
-            The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
-            `handover` 已交付、尚未登记.
+            The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
+            `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
           example: certificate
         is_phone_change:
           type:
           - boolean
           - 'null'
-          description: Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days.
+          description: |-
+            Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
+            staff answer within three days.
         name:
           type: string
           description: The name as written on the document.
@@ -32169,7 +32878,9 @@ components:
           type:
           - string
           - 'null'
-          description: The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone.
+          description: |-
+            The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
+            has this phone.
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -32182,9 +32893,10 @@ components:
         columns:
           $ref: '#/components/schemas/BTreeMap'
           description: |-
-            Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`, `room`, `address`, `use`, `area`,
-            `area_basis`, `certificate`, `name`, `id_kind`, `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`,
-            `remark`, `ignored`.
+            Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`,
+            `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
+            `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`, `remark`,
+            `ignored`.
       additionalProperties: false
     NewCosigner:
       type: object
@@ -32217,18 +32929,23 @@ components:
           type: string
           format: date-time
           description: The day on which the contact with the office took place. Send any timestamp on that day.
+        before_count:
+          $ref: '#/components/schemas/IgnoredField'
         event:
           type: string
           description: |-
-            What happened: `asked` (the office wants another document, which is added to the checklist), `handed_in`, `returned` (the
-            office sent the filing back for correction), `accepted` or `refused`.
+            What happened: `asked` (the office wants another document, which is added to the checklist),
+            `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
+            `refused`.
           example: handed_in
         office:
           type: string
           maxLength: 100
         text:
           type: string
-          description: 'For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else an optional receipt number.'
+          description: |-
+            For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
+            an optional receipt number.
           maxLength: 1000
       additionalProperties: false
     NewDecision:
@@ -32240,7 +32957,9 @@ components:
       properties:
         action:
           type: string
-          description: '`fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.'
+          description: |-
+            `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+            `leave_out` excludes the row.
           example: leave_out
         code:
           type:
@@ -32253,7 +32972,9 @@ components:
         line:
           type: integer
           format: int32
-          description: The row's line number in the spreadsheet. For an unrecognised column, this is the number of the heading line.
+          description: |-
+            The row's line number in the spreadsheet. For an unrecognised column, this is the number of
+            the heading line.
           example: 2
           minimum: 1
         reason:
@@ -32349,7 +33070,9 @@ components:
       properties:
         above_vote:
           type: boolean
-          description: Set to true to post a cost above the approved amount. The entry and its shares then say by how much.
+          description: |-
+            Set to true to post a cost above the approved amount. The entry and its shares then say by
+            how much.
         amount:
           type: integer
           format: int64
@@ -32378,7 +33101,9 @@ components:
           maxItems: 200
         name:
           type: string
-          description: 'The invited person''s name. It is only a label: anyone who has the link can use it under any name.'
+          description: |-
+            The invited person's name. It is only a label: anyone who has the link can use it under any
+            name.
           maxLength: 40
         property_staff:
           type: boolean
@@ -32386,9 +33111,10 @@ components:
         role:
           type: string
           description: |-
-            The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-            or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
-            invite a `chair`, unless it has a committee that is able to work.
+            The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
+            `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
+            assigned to it. The staff of the community's office can invite a `chair`, unless it has a
+            committee that is able to work.
           example: canvasser
       additionalProperties: false
     NewIssue:
@@ -32401,11 +33127,14 @@ components:
         boxes:
           type: boolean
           description: |-
-            Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If so, and papers are still
-            outstanding when the voting ends, the count waits up to 48 hours for the box opening to be recorded.
+            Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
+            so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
+            for the box opening to be recorded.
         building:
           type: string
-          description: Issue papers to everybody in this building who has none yet. Use either this field or `voters`.
+          description: |-
+            Issue papers to everybody in this building who has none yet. Use either this field or
+            `voters`.
           maxLength: 40
         handed:
           type: boolean
@@ -32449,8 +33178,13 @@ components:
           - string
           - 'null'
           description: |-
-            The party that gives the reply. The default is the responsible party. The property company can reply only in its own name.
-            A reply that the staff enter for another party than their own is marked 代录.
+            The party that gives the reply. The default is the responsible party. The property company
+            can reply only in its own name. A reply that the staff enter for another party than their
+            own is marked 代录.
+        relayed_by:
+          $ref: '#/components/schemas/IgnoredField'
+        taken_down:
+          $ref: '#/components/schemas/IgnoredField'
         text:
           type: string
           maxLength: 2000
@@ -32511,8 +33245,9 @@ components:
           subject:
             type: string
             description: |-
-              The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`,
-              `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+              The subject according to 民法典 278. It determines the majority. One of
+              `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`,
+              `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
             example: property_company
           text:
             type: string
@@ -32549,7 +33284,9 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/NewOffer'
-            description: The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement.
+            description: |-
+              The offers; an announcement needs at least two. Their order on the ballot is drawn by
+              lot at the announcement.
             maxItems: 9
           subject:
             type: string
@@ -32584,7 +33321,9 @@ components:
           maxLength: 1000
         summary:
           type: string
-          description: A summary that is published instead of the original text. Use it if the text reveals its author or names a person.
+          description: |-
+            A summary that is published instead of the original text. Use it if the text reveals its
+            author or names a person.
           maxLength: 1000
       additionalProperties: false
     NewListLine:
@@ -32615,8 +33354,8 @@ components:
           - 'null'
           format: date-time
           description: |-
-            When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
-            now.
+            When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
+            future time is treated as now.
           maxLength: 40
         choices:
           type: array
@@ -32625,7 +33364,9 @@ components:
             items:
               type: integer
               minimum: 0
-          description: 'In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`.'
+          description: |-
+            In place of `answers`: for each question, the indexes of all chosen options. Several need a
+            question with `multiple`.
         comment:
           oneOf:
           - $ref: '#/components/schemas/ListRemark'
@@ -32633,12 +33374,17 @@ components:
         corrects:
           type: boolean
           description: |-
-            Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
-            than this one. Only `paper` and `mandate` lines can be corrected, also withdrawals; comments on a draft cannot.
+            Set to true if the voter's latest line was entered wrongly. That line then stops counting,
+            even if it was signed later than this one. Only `paper` and `mandate` lines can be
+            corrected, also withdrawals; comments on a draft cannot.
         id:
           type: string
           description: A random id that the client generates.
           pattern: ^[0-9a-f]{32}$
+        marks:
+          $ref: '#/components/schemas/IgnoredField'
+        mistyped:
+          $ref: '#/components/schemas/IgnoredField'
         scan:
           type:
           - string
@@ -32649,7 +33395,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box. It needs a stroke.'
+          description: |-
+            Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+            It needs a stroke.
           example: M20 150L580 160
           maxLength: 16000
           pattern: ^M[ML0-9 ]*$
@@ -32668,6 +33416,8 @@ components:
         withdraw:
           type: boolean
           description: Set to true if the owner withdraws their earlier response.
+        withdraws:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     NewListShares:
       type: object
@@ -32737,13 +33487,17 @@ components:
             maxLength: 40
           instructed:
             type: boolean
-            description: Whether the agent has to follow the owner's instructions. If `false`, the agent may choose freely.
+            description: |-
+              Whether the agent has to follow the owner's instructions. If `false`, the agent may
+              choose freely.
           items:
             type: array
             items:
               type: integer
               minimum: 0
-            description: The positions of the items on which the agent may vote, starting at 0. The other items count as blank votes.
+            description: |-
+              The positions of the items on which the agent may vote, starting at 0. The other items
+              count as blank votes.
           kind:
             type: string
             enum:
@@ -32757,7 +33511,9 @@ components:
           until:
             type: string
             format: date-time
-            description: When the mandate expires. The envelope with the paper ballot has to arrive before this time.
+            description: |-
+              When the mandate expires. The envelope with the paper ballot has to arrive before this
+              time.
       - type: object
         description: The guardian of an owner who lacks full legal capacity.
         required:
@@ -32804,7 +33560,9 @@ components:
             description: The witnesses' names. They appear in the public record.
             maxItems: 2
             minItems: 2
-      description: The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are stored only as keyed digests.
+      description: |-
+        The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are
+        stored only as keyed digests.
     NewNamedList:
       type: object
       description: The content of a new or changed named list.
@@ -32836,11 +33594,19 @@ components:
           description: The number of full days during which owners can respond. The default is 7.
           maximum: 90
           minimum: 1
+        disclosure:
+          $ref: '#/components/schemas/IgnoredField'
+        entry_ends_at:
+          $ref: '#/components/schemas/IgnoredField'
         extent:
           type: array
           items:
             $ref: '#/components/schemas/ExtentPart'
           description: The buildings and stairs whose owners are asked. Empty for the whole estate.
+        head_count:
+          $ref: '#/components/schemas/IgnoredField'
+        phone_note:
+          $ref: '#/components/schemas/IgnoredField'
         purpose:
           type: string
           description: The kind of list. `petition` is not allowed, because only owners can open one.
@@ -32854,13 +33620,19 @@ components:
           items:
             $ref: '#/components/schemas/ListQuestion'
           description: |-
-            The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
-            (against) and 弃权 (abstain).
+            The questions of an opinion survey. A signed vote automatically gets one question, with the
+            options 同意 (for), 反对 (against) and 弃权 (abstain).
           maxItems: 10
+        relayed_by:
+          $ref: '#/components/schemas/IgnoredField'
+        signed_end:
+          $ref: '#/components/schemas/IgnoredField'
         subject:
           oneOf:
           - type: string
-            description: The legal category of a signed vote's proposal. The default is `rebuilding`, which covers adding a lift.
+            description: |-
+              The legal category of a signed vote's proposal. The default is `rebuilding`, which covers
+              adding a lift.
             enum:
             - rules_of_procedure
             - management_rules
@@ -32872,9 +33644,15 @@ components:
             - common_parts
             - other_major
           - type: 'null'
+        taken_down:
+          $ref: '#/components/schemas/IgnoredField'
+        takes_phone:
+          $ref: '#/components/schemas/IgnoredField'
         text:
           type: string
-          description: The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey.
+          description: |-
+            The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
+            survey.
           maxLength: 30000
         title:
           type: string
@@ -32897,7 +33675,9 @@ components:
           type:
           - string
           - 'null'
-          description: The ID number. It is used only to distinguish people with the same name in one unit, and is not stored.
+          description: |-
+            The ID number. It is used only to distinguish people with the same name in one unit, and is
+            not stored.
           maxLength: 40
         name:
           type: string
@@ -32927,22 +33707,28 @@ components:
         kind:
           type: string
           description: |-
-            `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`, `candidates`, `meeting`, `voting_opens`,
-            `reminder`, `extension`, `counting`, `result`, `first_committee_meeting`, `filing` or `correction`.
+            `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
+            `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
+            `first_committee_meeting`, `filing` or `correction`.
           example: meeting
+        relayed_by:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     NewObjection:
       type: object
       description: |-
-        An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
-        up on the roll. With a pass they are taken from the roll.
+        An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
+        required, and the objector is not looked up on the roll. With a pass they are taken from the
+        roll.
       required:
       - about
       - text
       properties:
         about:
           type: string
-          description: '`roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.'
+          description: |-
+            `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted
+            but did not) or `result`.
           example: roll
         contact:
           type: string
@@ -32966,7 +33752,9 @@ components:
           minLength: 1
         text:
           type: string
-          description: The objection's text, stored encrypted. Only a summary is published, together with the answer.
+          description: |-
+            The objection's text, stored encrypted. Only a summary is published, together with the
+            answer.
           maxLength: 2000
           minLength: 1
       additionalProperties: false
@@ -33070,7 +33858,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'The invited person''s name. It is only a label: anyone who has the link can use it under any name.'
+          description: |-
+            The invited person's name. It is only a label: anyone who has the link can use it under any
+            name.
           maxLength: 40
       additionalProperties: false
     NewOpening:
@@ -33082,8 +33872,8 @@ components:
           items:
             $ref: '#/components/schemas/NewCosigner'
           description: |-
-            Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
-            remarks on each party that is named here.
+            Independent parties that are to cosign the public log. The service collects no cosignatures,
+            so the audit of its record remarks on each party that is named here.
           maxItems: 8
         extend_until:
           type: string
@@ -33112,7 +33902,9 @@ components:
             items:
               type: integer
               minimum: 0
-          description: 'In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`.'
+          description: |-
+            In place of `answers`: for each question, the indexes of all chosen options. Several need a
+            question with `multiple`.
         comment:
           oneOf:
           - $ref: '#/components/schemas/ListRemark'
@@ -33136,8 +33928,8 @@ components:
           - string
           - 'null'
           description: |-
-            The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for `sms`, `post` and `proxy`, and
-            refused otherwise.
+            The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
+            `sms`, `post` and `proxy`, and refused otherwise.
           example: '13900002468'
         session:
           type:
@@ -33222,8 +34014,8 @@ components:
         kind:
           type: string
           description: |-
-            `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
-            assembly (首次业主大会).
+            `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and
+            `first_meeting` for the first assembly (首次业主大会).
           example: meeting
         owner:
           $ref: '#/components/schemas/Petitioner'
@@ -33291,7 +34083,9 @@ components:
           type: array
           items:
             type: string
-          description: The ids of the members who voted yes. They must have attended, unless the meeting has `needed.absent_votes`.
+          description: |-
+            The ids of the members who voted yes. They must have attended, unless the meeting has
+            `needed.absent_votes`.
         opposed:
           type:
           - array
@@ -33299,15 +34093,16 @@ components:
           items:
             type: string
           description: |-
-            The ids of the members who voted no, under the same condition. If it is given, the other members who attended count as
-            abstaining, and the notice has all three numbers.
+            The ids of the members who voted no, under the same condition. If it is given, the other
+            members who attended count as abstaining, and the notice has all three numbers.
         owners_matter:
           type:
           - boolean
           - 'null'
           description: |-
-            Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted as a motion to the assembly. If
-            omitted, it is guessed from the text. If `false` although the text suggests otherwise, the notice tells the owners.
+            Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
+            as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
+            the text suggests otherwise, the notice tells the owners.
         text:
           type: string
           maxLength: 500
@@ -33321,16 +34116,18 @@ components:
       properties:
         note:
           type: string
-          description: The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and `local_rule`.
+          description: |-
+            The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and
+            `local_rule`.
           maxLength: 1000
         reasons:
           type: array
           items:
             type: string
           description: |-
-            Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`, `owes_property_fee`,
-            `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`, `untrue_statement`, `conflict_of_office`,
-            `objection_upheld` or `local_rule`.
+            Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`,
+            `owes_property_fee`, `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`,
+            `untrue_statement`, `conflict_of_office`, `objection_upheld` or `local_rule`.
           maxItems: 11
         verdict:
           $ref: '#/components/schemas/NewVerdict'
@@ -33370,8 +34167,8 @@ components:
         release:
           type: string
           description: |-
-            The `release` value that was returned with the credential of a slip sent by SMS. With it, the voter counts as identified
-            and can get a token immediately.
+            The `release` value that was returned with the credential of a slip sent by SMS. With it,
+            the voter counts as identified and can get a token immediately.
           maxLength: 64
         serial:
           type: string
@@ -33431,7 +34228,9 @@ components:
           - type: 'null'
         id:
           type: string
-          description: The id of the entry, list or petition. For a comment, the id of its list. For a reply, the number of its issue.
+          description: |-
+            The id of the entry, list or petition. For a comment, the id of its list. For a reply, the
+            number of its issue.
           maxLength: 100
         number:
           type:
@@ -33448,8 +34247,8 @@ components:
           oneOf:
           - type: string
             description: |-
-              `text` is the default, and includes the annexes. An entry and a list also take `files`, for the annexes alone. A list also
-              takes `everything`, for its title and questions too.
+              `text` is the default, and includes the annexes. An entry and a list also take `files`, for
+              the annexes alone. A list also takes `everything`, for its title and questions too.
             enum:
             - files
             - text
@@ -33458,7 +34257,9 @@ components:
           - type: 'null'
         subject:
           type: string
-          description: '`entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a reply to an issue.'
+          description: |-
+            `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
+            reply to an issue.
           enum:
           - entry
           - list
@@ -33501,6 +34302,8 @@ components:
           type: string
           format: date
           example: 2025-05-31
+        unconfirmed:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     NewTermEvent:
       type: object
@@ -33516,7 +34319,9 @@ components:
           description: The date on which the change took effect. The default is today.
         kind:
           type: string
-          description: The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
+          description: |-
+            The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
+            outside this service.
           enum:
           - resigned
           - sold_flat
@@ -33555,10 +34360,14 @@ components:
             - deputy
             - member
           - type: 'null'
+        seated_on:
+          $ref: '#/components/schemas/IgnoredField'
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+            description: |-
+              A flat that this person owns according to the roll. If omitted, the flat is looked up by
+              name.
           - type: 'null'
       additionalProperties: false
     NewTermPoll:
@@ -33601,7 +34410,9 @@ components:
         threshold:
           type: integer
           format: int32
-          description: 'How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0 if there is no joint key.'
+          description: |-
+            How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0
+            if there is no joint key.
           minimum: 0
       additionalProperties: false
     NewUnit:
@@ -33645,7 +34456,9 @@ components:
         at:
           type: string
           format: date-time
-          description: Time of the visit. A time in the future, or before the slips were created, is replaced by the nearest valid time.
+          description: |-
+            Time of the visit. A time in the future, or before the slips were created, is replaced by
+            the nearest valid time.
           maxLength: 40
         come_back_at:
           type: string
@@ -33664,7 +34477,9 @@ components:
           $ref: '#/components/schemas/VisitOutcome'
         photo:
           type: string
-          description: A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is limited to 1 MiB.
+          description: |-
+            A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is
+            limited to 1 MiB.
         recipient:
           $ref: '#/components/schemas/SlipRecipient'
         slip:
@@ -33674,7 +34489,9 @@ components:
       additionalProperties: false
     NewVoterRequest:
       type: object
-      description: A request for a paper ballot or a new slip. It identifies the voter by address, which can be in any format.
+      description: |-
+        A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
+        any format.
       required:
       - building
       - room
@@ -33703,6 +34520,8 @@ components:
         required:
         - made_by
         properties:
+          changed_phones:
+            $ref: '#/components/schemas/IgnoredField'
           made_by:
             type: string
             enum:
@@ -33715,14 +34534,20 @@ components:
         properties:
           because:
             type: string
-            description: Why the owners agree to let the service generate the credentials. This reason is published.
+            description: |-
+              Why the owners agree to let the service generate the credentials. This reason is
+              published.
             maxLength: 400
             minLength: 1
+          changed_phones:
+            $ref: '#/components/schemas/IgnoredField'
           made_by:
             type: string
             enum:
             - service
-      description: The party that generates the poll's credentials. Technically, it could vote in place of any owner who does not vote.
+      description: |-
+        The party that generates the poll's credentials. Technically, it could vote in place of any
+        owner who does not vote.
     NextStep:
       type: object
       description: The poll's next step.
@@ -33760,17 +34585,23 @@ components:
         earliest:
           type: string
           format: date-time
-          description: The earliest time for the step if all open tasks are done now. Missing if it cannot be computed.
+          description: |-
+            The earliest time for the step if all open tasks are done now. Missing if it cannot be
+            computed.
         opens:
           type: string
           format: date-time
-          description: The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no day to post the notice.
+          description: |-
+            The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
+            day to post the notice.
         ready:
           type: boolean
           description: Whether the step is possible now.
         roll_version:
           type: string
-          description: The id of the community's newest roll version. Present only if the next step is to publish the roll.
+          description: |-
+            The id of the community's newest roll version. Present only if the next step is to publish
+            the roll.
     Nomination:
       type: object
       description: A nomination. It has no personal data unless the list is requested with names.
@@ -33789,7 +34620,9 @@ components:
           type: string
         name:
           type: string
-          description: The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased.
+          description: |-
+            The nominee's name. Present only in lists requested with `names=true`, and only until the
+            data is erased.
         number:
           type: string
           description: The reference number that was given to the nominee.
@@ -33814,12 +34647,15 @@ components:
     NominationForm:
       type: object
       description: |-
-        The nomination form, without name and unit. If `publishable` is set, the following is published after the review: name, photo,
-        building, age band, political status, occupation, résumé and plans.
+        The nomination form, without name and unit. If `publishable` is set, the following is published
+        after the review: name, photo, building, age band, political status, occupation, résumé and
+        plans.
       required:
       - sex
       - birth
       properties:
+        address:
+          $ref: '#/components/schemas/IgnoredField'
         birth:
           $ref: '#/components/schemas/BirthMonth'
         education:
@@ -33849,7 +34685,9 @@ components:
           maxLength: 60
         publishable:
           type: boolean
-          description: Whether the nominee gave separate consent to the publication of this data (个人信息保护法, article 25).
+          description: |-
+            Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+            article 25).
         resume:
           type: string
           description: Résumé (简历).
@@ -33865,7 +34703,9 @@ components:
           - integer
           - 'null'
           format: int32
-          description: The number of characters in the surname, needed only for unusual surnames. It affects sorting by stroke count.
+          description: |-
+            The number of characters in the surname, needed only for unusual surnames. It affects
+            sorting by stroke count.
           maximum: 4
           minimum: 1
       additionalProperties: false
@@ -33888,8 +34728,8 @@ components:
           items:
             type: string
           description: |-
-            The staff roles that the nominee holds and must give up. Staff accounts are matched by phone number and by their seat on
-            the committee.
+            The staff roles that the nominee holds and must give up. Staff accounts are matched by phone
+            number and by their seat on the committee.
         photos:
           type: array
           items:
@@ -33905,12 +34745,15 @@ components:
             - teller
             - canvasser
             - auditor
-          description: The roles of staff members with the same name as the nominee. The reviewer should check if it is the same person.
+          description: |-
+            The roles of staff members with the same name as the nominee. The reviewer should check if
+            it is the same person.
         seat:
           type: string
           description: |-
-            What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot be accepted in this
-            by-election. `recalled`, `sold_flat`: left the committee for that reason. Missing otherwise.
+            What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
+            be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
+            reason. Missing otherwise.
           enum:
           - sitting
           - recalled
@@ -33928,15 +34771,21 @@ components:
           description: The nomination's id.
         number:
           type: string
-          description: A reference number of 8 characters, of which the last is a check character. It gives no access to the nomination.
+          description: |-
+            A reference number of 8 characters, of which the last is a check character. It gives no
+            access to the nomination.
           example: K7P4-92XD
         secret:
           type: string
-          description: The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only the nominee should have it.
+          description: |-
+            The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
+            the nominee should have it.
     NominationOrigin:
       oneOf:
       - type: object
-        description: A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and an identity document.
+        description: |-
+          A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and
+          an identity document.
         required:
         - type
         properties:
@@ -33996,15 +34845,17 @@ components:
           description: Accounts of the staff members who checked an identity document.
         identified_by_code:
           type: boolean
-          description: Whether the nominee's identity was verified with a code sent to the phone number on the roll.
+          description: |-
+            Whether the nominee's identity was verified with a code sent to the phone number on the
+            roll.
         phone:
           type: string
         phone_changed_at:
           type: string
           format: date-time
           description: |-
-            When the staff last changed or first gave that number, if it was in the 90 days before the nomination or later. Somebody
-            else may then have got the code.
+            When the staff last changed or first gave that number, if it was in the 90 days before the
+            nomination or later. Somebody else may then have got the code.
         reviews:
           type: array
           items:
@@ -34074,8 +34925,9 @@ components:
           items:
             type: string
           description: |-
-            The digests of the documents that the notice publishes, in the form in which they are printed on the notice. They are
-            computed when the draft is created, and again when it is frozen.
+            The digests of the documents that the notice publishes, in the form in which they are
+            printed on the notice. They are computed when the draft is created, and again when it is
+            frozen.
         parts:
           type: array
           items:
@@ -34124,6 +34976,8 @@ components:
             type: string
           description: The places where the notice has to be posted, for example `3栋2单元公告栏`.
           maxItems: 500
+        relayed_by:
+          $ref: '#/components/schemas/IgnoredField'
         window:
           $ref: '#/components/schemas/Days'
           description: First and last day of the period that the notice is about.
@@ -34189,7 +35043,9 @@ components:
           description: Oldest first.
         extract:
           type: string
-          description: The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
+          description: |-
+            The signed extract (参加证明), if the result is published and a ballot of this voter was
+            counted.
         voter:
           $ref: '#/components/schemas/RollVoter'
     ObjectionListed:
@@ -34206,7 +35062,9 @@ components:
             description: Whether it waits for its answer and the objector has added to the text.
           late:
             type: boolean
-            description: Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
+            description: |-
+              Whether the objection came after the announcement. If so, the answer must state the people
+              and area it could affect.
           version:
             type: integer
             format: int64
@@ -34233,7 +35091,9 @@ components:
           type: string
         signed_in:
           type: boolean
-          description: Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
+          description: |-
+            Whether the objector was signed in as an owner. If not, name, room and contact are as
+            somebody typed them.
         text:
           type: string
           description: With the objector's additions.
@@ -34286,7 +35146,9 @@ components:
         withdrawn_at:
           type: string
           format: date-time
-          description: When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+          description: |-
+            When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
+            same.
     ObjectionTaken:
       type: object
       description: The reference number of a new objection. The answer will use this number.
@@ -34302,7 +35164,9 @@ components:
       properties:
         turnout:
           $ref: '#/components/schemas/Turnout'
-          description: The turnout so far. It is missing during the voting if the rule set requires it to be hidden.
+          description: |-
+            The turnout so far. It is missing during the voting if the rule set requires it to be
+            hidden.
     OfStair:
       type: object
       description: The turnout of one stairwell (单元).
@@ -34388,10 +35252,12 @@ components:
         kind:
           type: string
           description: |-
-            `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`: the number is that of `names`.
-            `same_person`: all rows with the number are of `names`. `names`: the cell means `names`. `owner_unknown`: keep the flat without
-            its owner. `word`: the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are co-owners.
-            `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the row.
+            `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
+            the number is that of `names`. `same_person`: all rows with the number are of `names`.
+            `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
+            the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
+            co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
+            row.
           enum:
           - confirm
           - no_number
@@ -34497,7 +35363,9 @@ components:
         until:
           type: string
           format: date-time
-          description: The deadline for entering envelopes. Present only between the end of the voting and the opening of the boxes.
+          description: |-
+            The deadline for entering envelopes. Present only between the end of the voting and the
+            opening of the boxes.
         waiting:
           type: array
           items:
@@ -34585,12 +35453,14 @@ components:
           $ref: '#/components/schemas/Citation'
         subject:
           type: string
-          description: The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
+          description: |-
+            The id of the related poll, term, event, meeting or petition. For a periodic duty, the last
+            day of the period.
         takes_tick:
           type: boolean
           description: |-
-            Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
-            service.
+            Whether staff can mark the duty as done by hand. Other duties disappear automatically when
+            the action is done in this service.
     OpenedPetition:
       type: object
       description: A petition that was just opened.
@@ -34653,7 +35523,9 @@ components:
           $ref: '#/components/schemas/Votes'
         name:
           type: string
-          description: 'The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot.'
+          description: |-
+            The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
+            choice as printed on the ballot.
         paper:
           $ref: '#/components/schemas/Votes'
     OrderRule:
@@ -34729,7 +35601,9 @@ components:
           maxLength: 1000
         renewal:
           type: string
-          description: The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none.
+          description: |-
+            The reason for announcing a major matter while the committee is being renewed (换届), in
+            places whose law allows none.
           maxLength: 1000
         result_comment:
           type: string
@@ -34758,7 +35632,9 @@ components:
         due:
           type: string
           format: date-time
-          description: When the period would have ended. Missing if the rule set has no holiday calendar for that year.
+          description: |-
+            When the period would have ended. Missing if the rule set has no holiday calendar for that
+            year.
         period:
           type: string
           enum:
@@ -34786,8 +35662,9 @@ components:
         kind:
           type: string
           description: |-
-            One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`, `publication_ends` or `term_proposal`.
-            `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
+            One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`,
+            `publication_ends` or `term_proposal`. `publication_ends` is the earliest possible date: the
+            period ends later if its notice was posted late.
         poll:
           type: string
           description: The id of the related poll. It can differ from the row's `poll`.
@@ -34807,8 +35684,8 @@ components:
         attention:
           type: integer
           description: |-
-            The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
-            the other states in the same way.
+            The number of estates that the overview lists for `state=attention`. The fields `overdue`,
+            `waiting` and `voting` count the other states in the same way.
           minimum: 0
         overdue:
           type: integer
@@ -34927,7 +35804,9 @@ components:
       properties:
         phone:
           type: string
-          description: The number that is to replace the account's. Leave it out for a code to the number that the account has.
+          description: |-
+            The number that is to replace the account's. Leave it out for a code to the number that the
+            account has.
           maxLength: 40
       additionalProperties: false
     OwnHandOver:
@@ -35042,7 +35921,9 @@ components:
             items:
               type: integer
               minimum: 0
-          description: For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+          description: |-
+            For each question, the indexes of all chosen options. Of several, `answers` has only the
+            first.
         comment:
           $ref: '#/components/schemas/ListRemark'
         marks:
@@ -35089,7 +35970,9 @@ components:
           description: The owner's comments on a draft.
         left_out:
           type: boolean
-          description: Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
+          description: |-
+            Whether the owner was taken off the roll between the publication and the deadline. The
+            response then does not count.
         line:
           $ref: '#/components/schemas/OwnLine'
           description: The latest response, even if a co-owner or the staff entered it.
@@ -35098,12 +35981,14 @@ components:
           items:
             $ref: '#/components/schemas/ListReceipt'
           description: |-
-            A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
-            0.4.0 ended the list.
+            A receipt for each of the voter's lines, oldest first, also for those that the staff
+            entered. Empty if a program before 0.4.0 ended the list.
         share:
           type: integer
           format: int64
-          description: What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
+          description: |-
+            What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
+            shares.
           minimum: 0
         units:
           type: array
@@ -35156,7 +36041,9 @@ components:
           - withdrawn
         stays_on_ballot:
           type: boolean
-          description: Whether the nominee withdrew after the announcement. The name then stays on the ballot; the notice board explains this.
+          description: |-
+            Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
+            notice board explains this.
         version:
           type: integer
           format: int64
@@ -35259,7 +36146,9 @@ components:
           description: Newest first.
     OwnRequest:
       type: object
-      description: What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted.
+      description: |-
+        What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+        has voted.
       required:
       - poll
       - way
@@ -35269,7 +36158,9 @@ components:
       properties:
         canvasser:
           type: string
-          description: The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
+          description: |-
+            The name of the canvasser who will come. Missing if the building has none, or if no visit is
+            pending.
         contact_name:
           type: string
           description: The name of the poll's contact.
@@ -35283,7 +36174,9 @@ components:
         issued_at:
           type: string
           format: date-time
-          description: When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+          description: |-
+            When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
+            in the state `delivered`.
         poll:
           type: string
           description: The poll's id.
@@ -35346,12 +36239,16 @@ components:
           description: The owner's latest signature or withdrawal.
         receipt:
           $ref: '#/components/schemas/ListReceipt'
-          description: The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0.
+          description: |-
+            The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
+            before 0.4.0.
         signed:
           type: boolean
         signed_for_other_flat:
           type: boolean
-          description: True if there is no roll and this phone has signed for another flat, which `line` then names. A phone signs only once.
+          description: |-
+            True if there is no roll and this phone has signed for another flat, which `line` then
+            names. A phone signs only once.
     OwnSignatureLine:
       type: object
       description: An owner's latest signature or withdrawal.
@@ -35376,7 +36273,9 @@ components:
             $ref: '#/components/schemas/Address'
         way:
           type: string
-          description: How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
+          description: |-
+            How it was collected. `phone` means that the owner sent it; otherwise the initiator entered
+            it.
           enum:
           - phone
           - door
@@ -35413,7 +36312,9 @@ components:
       additionalProperties: false
     OwnerCodeSent:
       type: object
-      description: The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+      description: |-
+        The reply to a request for a code. It does not reveal whether the roll has a phone number for
+        this person.
       required:
       - challenge
       - expires_at
@@ -35440,8 +36341,8 @@ components:
           - string
           - 'null'
           description: |-
-            The ID number as written on the document. If omitted, the right holder with this name keeps their ID number. Only a keyed
-            digest and the last four characters are stored.
+            The ID number as written on the document. If omitted, the right holder with this name keeps
+            their ID number. Only a keyed digest and the last four characters are stored.
           maxLength: 40
         name:
           type: string
@@ -35451,15 +36352,21 @@ components:
           type:
           - string
           - 'null'
-          description: The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the mobile ones are removed.
+          description: |-
+            The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the
+            mobile ones are removed.
           maxLength: 30
         replaces_phones:
           type: boolean
-          description: Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it.
+          description: |-
+            Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
+            behind it.
       additionalProperties: false
     OwnerHome:
       type: object
-      description: What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed or opened a petition.
+      description: |-
+        What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
+        or opened a petition.
       required:
       - units
       - polls
@@ -35482,7 +36389,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/HomeList'
-          description: The lists that ask the owner now, and those with a response for their flats. Of the ended lists, the newest 20 are searched.
+          description: |-
+            The lists that ask the owner now, and those with a response for their flats. Of the ended
+            lists, the newest 20 are searched.
         nominations:
           type: array
           items:
@@ -35502,7 +36411,9 @@ components:
           type: array
           items:
             type: string
-          description: The ids of the polls that cover one of these units, from the publication of the roll until the voting ends.
+          description: |-
+            The ids of the polls that cover one of these units, from the publication of the roll until
+            the voting ends.
         requests:
           type: array
           items:
@@ -35513,8 +36424,8 @@ components:
           items:
             $ref: '#/components/schemas/HomeUnit'
           description: |-
-            The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
-            named at the sign-in.
+            The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
+            phone, only the one that was named at the sign-in.
     OwnerPass:
       type: object
       description: A pass with which an owner acts on the estate's page.
@@ -35567,7 +36478,9 @@ components:
           type:
           - boolean
           - 'null'
-          description: Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is not remembered.
+          description: |-
+            Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
+            not remembered.
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -35600,7 +36513,9 @@ components:
           type:
           - boolean
           - 'null'
-          description: Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass must be for a code.
+          description: |-
+            Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
+            must be for a code.
         id:
           type:
           - string
@@ -35609,7 +36524,9 @@ components:
       additionalProperties: false
     OwnersMatterCue:
       type: object
-      description: A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of `objects`.
+      description: |-
+        A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
+        `objects`.
       required:
       - acts
       - objects
@@ -35766,7 +36683,9 @@ components:
       properties:
         box:
           type: string
-          description: The box, for an envelope recorded after the voting. Two tellers must have confirmed the box (`…/papers/boxes/seals`).
+          description: |-
+            The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+            (`…/papers/boxes/seals`).
           maxLength: 64
         envelope:
           $ref: '#/components/schemas/EnvelopeSeen'
@@ -35778,8 +36697,8 @@ components:
     PaperBalance:
       type: object
       description: |-
-        The number of papers by state: printed = issued + unused, issued = returned + outstanding, returned = valid + void +
-        duplicate.
+        The number of papers by state: printed = issued + unused, issued = returned + outstanding,
+        returned = valid + void + duplicate.
       required:
       - printed
       - issued
@@ -35976,7 +36895,9 @@ components:
           - voted_on_paper
         fate:
           type: string
-          description: '`valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope stays sealed).'
+          description: |-
+            `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
+            stays sealed).
           enum:
           - valid
           - void
@@ -36118,14 +37039,18 @@ components:
           type: array
           items:
             type: string
-          description: JSON pointers into `questions` that show where the two tellers' entries differed in the previous round.
+          description: |-
+            JSON pointers into `questions` that show where the two tellers' entries differed in the
+            previous round.
           example:
           - /0/options/1/area
         entered:
           type: array
           items:
             $ref: '#/components/schemas/PaperTeller'
-          description: The tellers who have entered totals in this round. The totals stay hidden until both tellers agree.
+          description: |-
+            The tellers who have entered totals in this round. The totals stay hidden until both tellers
+            agree.
         reasons:
           type: object
           description: The number of invalid returned papers for each reason.
@@ -36215,13 +37140,16 @@ components:
           description: The year for which the rule set has no holiday calendar, if there is one.
         lacks_photos:
           type: boolean
-          description: Whether the period has started although some places lack a photo of the posted notice. If so, its end could be delayed.
+          description: |-
+            Whether the period has started although some places lack a photo of the posted notice. If
+            so, its end could be delayed.
         last_day:
           type: string
           format: date
           description: |-
-            The last day of the period, in local time. The whole day is included, except for `vote_window`, which ends at `ends`.
-            Missing if the rule set has no holiday calendar for that year, or if the notice is not posted yet.
+            The last day of the period, in local time. The whole day is included, except for
+            `vote_window`, which ends at `ends`. Missing if the rule set has no holiday calendar for
+            that year, or if the notice is not posted yet.
         name:
           $ref: '#/components/schemas/Words'
         period:
@@ -36236,7 +37164,9 @@ components:
           - filing
         waits_for_notice:
           type: boolean
-          description: Whether the notice still has to be posted at some places. If so, the end of the period is not known yet.
+          description: |-
+            Whether the notice still has to be posted at some places. If so, the end of the period is
+            not known yet.
     PersonalDataKind:
       type: object
       description: 'A kind of personal data: why it is kept, who sees it, and until when.'
@@ -36277,16 +37207,19 @@ components:
         area_is_rounded:
           type: boolean
           description: |-
-            Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of the total, or withheld. Only
-            the initiator and supervisors get the exact area.
+            Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
+            the total, or withheld. Only the initiator and supervisors get the exact area.
         area_is_withheld:
           type: boolean
           description: |-
-            Whether the area in `signed` leaves out the areas that only the roll knows. It does for everybody but supervisors, until the
-            petition is handed in with the support of a threshold. Otherwise an initiator could look up any neighbour's area.
+            Whether the area in `signed` leaves out the areas that only the roll knows. It does for
+            everybody but supervisors, until the petition is handed in with the support of a threshold.
+            Otherwise an initiator could look up any neighbour's area.
         cancelled_poll:
           type: string
-          description: The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
+          description: |-
+            The id of the newest poll that was to answer it and was cancelled, while there is no
+            `answering_poll`.
         closes_at:
           type: string
           format: date-time
@@ -36295,8 +37228,8 @@ components:
           type: integer
           format: int64
           description: |-
-            How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
-            `voting_day` and a supervisor has marked the duty as done.
+            How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
+            there is no `voting_day` and a supervisor has marked the duty as done.
         digest:
           type: string
           description: SHA-256 of the table that was handed in.
@@ -36310,7 +37243,9 @@ components:
           format: date-time
         has_roll:
           type: boolean
-          description: False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对).
+          description: |-
+            False if the estate had no roll when the petition began. All figures are then self-declared
+            and unverified (未核对).
         id:
           type: string
         kind:
@@ -36325,13 +37260,13 @@ components:
         reached:
           type: boolean
           description: |-
-            Whether the threshold is reached. Present only together with `signed`. A threshold whose `citation.basis` is not `L` does
-            not keep the petition from being handed in.
+            Whether the threshold is reached. Present only together with `signed`. A threshold whose
+            `citation.basis` is not `L` does not keep the petition from being handed in.
         signed:
           $ref: '#/components/schemas/Counted'
           description: |-
-            The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
-            changes in the total area would reveal who signed.
+            The number and area of the signers. Until the petition is handed in, only the initiator and
+            supervisors get it, because changes in the total area would reveal who signed.
         signed_end:
           $ref: '#/components/schemas/ListSignedEnd'
           description: Present once it is handed in, unless that was under a program before 0.4.0.
@@ -36339,8 +37274,9 @@ components:
           type: integer
           format: int64
           description: |-
-            The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
-            sign for a flat and see from the count whether that flat had already signed.
+            The number of signers. For a petition without a roll, it is present only together with
+            `signed`. Otherwise anybody could sign for a flat and see from the count whether that flat
+            had already signed.
           minimum: 0
         state:
           type: string
@@ -36363,7 +37299,9 @@ components:
         voting_day:
           type: string
           format: date
-          description: The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
+          description: |-
+            The first day of the voting of `answering_poll`, once it is announced. Missing while its
+            start is delayed.
     PetitionChallenge:
       type: object
       description: The reply to a request for a code. It does not reveal whether a code was sent.
@@ -36401,13 +37339,13 @@ components:
         check:
           $ref: '#/components/schemas/PetitionCheck'
           description: |-
-            The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
-            be used to find out who is on the roll.
+            The recount against the newest roll. The initiator gets it only after handing in the
+            petition, because it could otherwise be used to find out who is on the roll.
         csv:
           type: string
           description: |-
-            The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. The initiator does not
-            get it if a signature's area is withheld.
+            The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+            bytes. The initiator does not get it if a signature's area is withheld.
         doubtful_withdrawals:
           type: array
           items:
@@ -36487,7 +37425,9 @@ components:
           description: Whether such a number withdrew it, and the initiator entered it again.
         from_changed_number:
           type: boolean
-          description: Whether it was made by phone, with a number that the staff changed in the 90 days before the petition.
+          description: |-
+            Whether it was made by phone, with a number that the staff changed in the 90 days before the
+            petition.
         id:
           type: string
         may_strike:
@@ -36495,15 +37435,21 @@ components:
           description: Whether the initiator may remove this signature.
         name:
           type: string
-          description: The names of all right holders. While the petition's `area_is_withheld` is true, the name that was typed.
+          description: |-
+            The names of all right holders. While the petition's `area_is_withheld` is true, the name
+            that was typed.
         on_roll:
           type: boolean
-          description: Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present.
+          description: |-
+            Whether the newest roll lists this name for this flat. Only supervisors get it, and only
+            when `check` is present.
         units:
           type: array
           items:
             $ref: '#/components/schemas/Address'
-          description: All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was typed.
+          description: |-
+            All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
+            typed.
         way:
           type: string
           enum:
@@ -36580,7 +37526,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored.'
+          description: |-
+            Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+            ignored.
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -36632,7 +37580,9 @@ components:
         from:
           type: string
           format: date
-          description: The day on which the poll reached this state. For a future state, the day on which the poll can reach it.
+          description: |-
+            The day on which the poll reached this state. For a future state, the day on which the poll
+            can reach it.
         post_by:
           type: string
           format: date
@@ -36658,7 +37608,9 @@ components:
         until:
           type: string
           format: date
-          description: The last day of the publication, nomination or voting period. For `filed`, the filing deadline. Missing if it has passed.
+          description: |-
+            The last day of the publication, nomination or voting period. For `filed`, the filing
+            deadline. Missing if it has passed.
     Poll:
       allOf:
       - $ref: '#/components/schemas/PollStands'
@@ -36679,7 +37631,9 @@ components:
       description: A poll as shown to staff.
     PollContact:
       type: object
-      description: 'The preparatory group''s contact details for owners. They are public: printed on slips and shown on the owners'' page.'
+      description: |-
+        The preparatory group's contact details for owners. They are public: printed on slips and shown
+        on the owners' page.
       required:
       - name
       - phone
@@ -36802,7 +37756,9 @@ components:
             - committee
           vote:
             type: string
-            description: With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark each one 同意, 反对 or 弃权.
+            description: |-
+              With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark
+              each one 同意, 反对 or 弃权.
             enum:
             - up_to_seats
             - each
@@ -36827,8 +37783,8 @@ components:
           majority:
             type: string
             description: |-
-              The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
-              three quarters.
+              The majority required among participants, both by people and by area. `ordinary`: more
+              than half; `special`: at least three quarters.
             enum:
             - ordinary
             - special
@@ -36884,7 +37840,9 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/Offer'
-            description: The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`.
+            description: |-
+              The offers in the order entered. From the announcement on, they are in the order drawn
+              with `offer_seed`.
           subject:
             type: string
             description: 'The subject: one of the nine listed in 民法典 article 278.'
@@ -36929,14 +37887,18 @@ components:
         comments_until:
           type: string
           format: date-time
-          description: The deadline for objections. After it, the result becomes final automatically if all objections are answered.
+          description: |-
+            The deadline for objections. After it, the result becomes final automatically if all
+            objections are answered.
         counted_at:
           type: string
           format: date-time
         objections_unanswered:
           type: integer
           format: int32
-          description: Number of objections to this poll, on any topic, that the preparatory group has not answered yet.
+          description: |-
+            Number of objections to this poll, on any topic, that the preparatory group has not answered
+            yet.
           minimum: 0
         poll:
           type: string
@@ -36977,7 +37939,9 @@ components:
       properties:
         can_repeat:
           type: boolean
-          description: Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
+          description: |-
+            Whether the published result leaves questions open that `begin-again` would ask, and no
+            later poll does.
         counting:
           $ref: '#/components/schemas/CountingNow'
           description: The progress of the count. Present only after the voting.
@@ -36990,8 +37954,8 @@ components:
           items:
             type: string
           description: |-
-            What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
-            announced, and if its rules allow an extension.
+            What the opening can name as `extend_until`: the end after one more day, after two, and so
+            on. Present only while the poll is announced, and if its rules allow an extension.
         next:
           $ref: '#/components/schemas/NextStep'
           description: The next step. Missing if no further step needs a decision by the preparatory group.
@@ -36999,16 +37963,22 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/PlanStage'
-          description: 'The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls.'
+          description: |-
+            The schedule: actual dates for past states, proposed dates for future ones. Empty for
+            rehearsals and cancelled polls.
         proposed_voting:
           $ref: '#/components/schemas/ProposedVoting'
-          description: The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
+          description: |-
+            The voting dates that would be suggested if the meeting were announced today. Missing after
+            the announcement.
         repeated_by:
           type: string
           description: The id of the later poll that asks such a question.
         start_delayed:
           type: boolean
-          description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+          description: |-
+            Whether the voting has not begun at its announced time, or will not begin by itself because
+            its notice was late.
         state:
           type: string
           description: The poll's state.
@@ -37032,12 +38002,16 @@ components:
           description: All states that this poll passes through, in order.
         voting:
           $ref: '#/components/schemas/VotingNow'
-          description: The current turnout and the turnout required for a valid vote. Present only during the voting.
+          description: |-
+            The current turnout and the turnout required for a valid vote. Present only during the
+            voting.
         warnings:
           type: array
           items:
             $ref: '#/components/schemas/StepWarning'
-          description: Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
+          description: |-
+            Warnings that block no step, including warnings about overdue duties. Only the chair,
+            members and supervisors get them.
     PollRules:
       type: object
       description: The rule set of a poll.
@@ -37114,7 +38088,9 @@ components:
           format: date-time
         decided_nothing:
           type: boolean
-          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+          description: |-
+            Whether the count has left every question undecided. Such a poll becomes final too, but has
+            nothing to file.
         extent:
           type: array
           items:
@@ -37141,8 +38117,9 @@ components:
         offer_seed:
           type: string
           description: |-
-            The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
-            the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+            The seed of the lot that ordered the offers: the poll's id and the millisecond of the
+            announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
+            the announcement, or if there are no offers.
         overrides:
           type: array
           items:
@@ -37172,13 +38149,17 @@ components:
         round:
           type: integer
           format: int32
-          description: The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
+          description: |-
+            The round number, starting at 1. It increases when the poll returns to an earlier state or a
+            list is published again.
           minimum: 0
         rules:
           $ref: '#/components/schemas/RuleSetNamed'
         run_off:
           type: string
-          description: The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
+          description: |-
+            The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is
+            public.
         state:
           type: string
           enum:
@@ -37241,12 +38222,16 @@ components:
       properties:
         decided_nothing:
           type: boolean
-          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+          description: |-
+            Whether the count has left every question undecided. Such a poll becomes final too, but has
+            nothing to file.
         opening_lacks:
           type: array
           items:
             $ref: '#/components/schemas/OpeningLack'
-          description: The conditions that prevent the voting from starting on time. Listed only after the announcement.
+          description: |-
+            The conditions that prevent the voting from starting on time. Listed only after the
+            announcement.
         poll:
           type: string
           description: The poll's id.
@@ -37361,7 +38346,9 @@ components:
           minimum: 0
         title:
           type: string
-          description: A short human-readable text. It is in English if `Accept-Language` begins with `en`, otherwise in Chinese.
+          description: |-
+            A short human-readable text. It is in English if `Accept-Language` begins with `en`,
+            otherwise in Chinese.
         type:
           type: string
           description: A URI that identifies the problem type, relative to the service's URL.
@@ -37374,8 +38361,8 @@ components:
         code:
           type: string
           description: |-
-            To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent to the old number, if there is
-            one. It is never in a reply.
+            To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
+            to the old number, if there is one. It is never in a reply.
           maxLength: 40
         name:
           type: string
@@ -37388,7 +38375,9 @@ components:
           maxLength: 40
         phone:
           type: string
-          description: A mobile number. Leave it out to have none stored, which is refused while the second factor is on.
+          description: |-
+            A mobile number. Leave it out to have none stored, which is refused while the second factor
+            is on.
           maxLength: 40
       additionalProperties: false
     Proof:
@@ -37525,7 +38514,9 @@ components:
         first_due:
           type: string
           format: date
-          description: The deadline that the issue had when it was raised. Present only if the staff have changed it.
+          description: |-
+            The deadline that the issue had when it was raised. Present only if the staff have changed
+            it.
         links:
           type: array
           items:
@@ -37549,7 +38540,9 @@ components:
           - property_company
         past_first_due:
           type: boolean
-          description: Whether it still waits for its answer after `first_due`. Moving the deadline does not end that.
+          description: |-
+            Whether it still waits for its answer after `first_due`. Moving the deadline does not end
+            that.
         replies:
           type: array
           items:
@@ -37557,7 +38550,9 @@ components:
           description: Progress reports and answers, oldest first.
         state:
           type: string
-          description: '`new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.'
+          description: |-
+            `new` until the staff accept the issue. An objection to a list is unresolved until it is
+            `closed`.
           enum:
           - new
           - open
@@ -37571,7 +38566,9 @@ components:
         withdrawn_at:
           type: string
           format: date-time
-          description: When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+          description: |-
+            When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+            `party` if it was never accepted.
     PublicIssues:
       allOf:
       - type: object
@@ -37605,7 +38602,9 @@ components:
                 first_due:
                   type: string
                   format: date
-                  description: The deadline that the issue had when it was raised. Present only if the staff have changed it.
+                  description: |-
+                    The deadline that the issue had when it was raised. Present only if the staff have changed
+                    it.
                 links:
                   type: array
                   items:
@@ -37629,7 +38628,9 @@ components:
                   - property_company
                 past_first_due:
                   type: boolean
-                  description: Whether it still waits for its answer after `first_due`. Moving the deadline does not end that.
+                  description: |-
+                    Whether it still waits for its answer after `first_due`. Moving the deadline does not end
+                    that.
                 replies:
                   type: array
                   items:
@@ -37637,7 +38638,9 @@ components:
                   description: Progress reports and answers, oldest first.
                 state:
                   type: string
-                  description: '`new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.'
+                  description: |-
+                    `new` until the staff accept the issue. An objection to a list is unresolved until it is
+                    `closed`.
                   enum:
                   - new
                   - open
@@ -37651,7 +38654,9 @@ components:
                 withdrawn_at:
                   type: string
                   format: date-time
-                  description: When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+                  description: |-
+                    When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+                    `party` if it was never accepted.
             description: The items, in a fixed order.
           next:
             type: string
@@ -37665,7 +38670,9 @@ components:
       description: A page of issues, with the counts for all pages.
     PublicListShares:
       type: object
-      description: The published cost shares. They are given per floor, because a list of paying flats would reveal who voted in favour.
+      description: |-
+        The published cost shares. They are given per floor, because a list of paying flats would reveal
+        who voted in favour.
       required:
       - amount
       - agreed
@@ -37794,8 +38801,8 @@ components:
         has_roll:
           type: boolean
           description: |-
-            Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
-            and an area.
+            Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
+            signer declares a phone number and an area.
         items:
           type: array
           items:
@@ -37822,8 +38829,8 @@ components:
             type: integer
             format: int64
             description: |-
-              How many voters get their codes at a phone number that the staff changed or first gave in the 90 days before the roll was
-              frozen. Missing if there are none.
+              How many voters get their codes at a phone number that the staff changed or first gave in
+              the 90 days before the roll was frozen. Missing if there are none.
           community_name:
             type: string
             description: The name by which the community is commonly known.
@@ -37835,7 +38842,9 @@ components:
             type: array
             items:
               $ref: '#/components/schemas/LostEntries'
-            description: Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again.
+            description: |-
+              Entries that were lost when the log was restored from a backup. Anyone who voted in the lost
+              period has to vote again.
           lost_receipts:
             type: integer
             format: int64
@@ -37843,13 +38852,16 @@ components:
             minimum: 0
           never_began:
             type: boolean
-            description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+            description: |-
+              Whether the time for voting has passed without its opening. The state stays `announced`
+              until the poll is cancelled.
           nomination_ends:
             type: string
             format: date-time
             description: |-
-              The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
-              nominations are accepted until the candidates are published.
+              The nomination deadline that was announced to owners. Present only in the state
+              `nominating`. Even after this deadline, nominations are accepted until the candidates are
+              published.
           record_access:
             type: string
             description: 'Who can download a record: anybody, the estate''s staff and owners, or nobody.'
@@ -37872,8 +38884,8 @@ components:
             items:
               $ref: '#/components/schemas/LogRestoration'
             description: |-
-              Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
-              should check their ballot.
+              Lists every time the log was restored from a backup or a standby, even if no loss is known.
+              Anyone who voted after `since` should check their ballot.
           roll_corrected:
             type: boolean
             description: Whether the roll has corrections that are currently public.
@@ -37882,10 +38894,14 @@ components:
             description: Whether owners who are away can ask for their slip by SMS.
           start_delayed:
             type: boolean
-            description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+            description: |-
+              Whether the voting has not begun at its announced time, or will not begin by itself because
+              its notice was late.
           takes_requests:
             type: boolean
-            description: 'Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.'
+            description: |-
+              Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
+              the voting ends.
       description: A poll as shown to visitors.
     PublicTerm:
       type: object
@@ -37926,7 +38942,9 @@ components:
           description: The current members. The director comes first, then the deputy directors.
         poll:
           type: string
-          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
+          description: |-
+            The id of the poll that elected the committee. Missing if it was elected outside this
+            service.
         seats:
           type: integer
           format: int32
@@ -37936,7 +38954,9 @@ components:
           format: date
         unconfirmed:
           type: boolean
-          description: Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认).
+          description: |-
+            Whether the committee gave itself this term, more time or a member, and no supervisor has
+            confirmed that (未经街道确认).
     Publication:
       type: object
       description: The roll to be published.
@@ -38038,10 +39058,11 @@ components:
         code:
           type: string
           description: |-
-            The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`, `area_not_positive`,
-            `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`, `owner_missing`, `owner_deceased`,
-            `minor_without_guardian`, `two_owners_unclear`, `column_unknown`. `owner_placeholder` in the column `remark` means that the file
-            marks the row as no longer true.
+            The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`,
+            `area_not_positive`, `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`,
+            `owner_missing`, `owner_deceased`, `minor_without_guardian`, `two_owners_unclear`,
+            `column_unknown`. `owner_placeholder` in the column `remark` means that the file marks the
+            row as no longer true.
         column:
           type:
           - string
@@ -38073,7 +39094,9 @@ components:
           description: 'The tracker (查票码): the ballot''s SHA-256 digest, encoded in base64.'
     RecordCodeSent:
       type: object
-      description: The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+      description: |-
+        The reply to a request for a code. It does not reveal whether the roll has a phone number for
+        this person.
       required:
       - challenge
       - expires_at
@@ -38168,8 +39191,9 @@ components:
         reason:
           type: string
           description: |-
-            `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or `nothing_to_change`. The last one reveals that
-            the claimant is on the roll, so use it only for claimants who proved their identity.
+            `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or
+            `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
+            for claimants who proved their identity.
           example: not_proven
       additionalProperties: false
     RelayedSigner:
@@ -38234,15 +39258,17 @@ components:
       properties:
         credential:
           type: string
-          description: The secret credential. In the link on a printed slip, this is the text between `#` and the serial.
+          description: |-
+            The secret credential. In the link on a printed slip, this is the text between `#` and the
+            serial.
         poll:
           type: string
           description: The poll's id.
         release:
           type: string
           description: |-
-            A single-use secret that proves the code was entered. If the page sends it back when starting a session within ten
-            minutes, no second code is needed.
+            A single-use secret that proves the code was entered. If the page sends it back when
+            starting a session within ten minutes, no second code is needed.
     RememberedInitiator:
       type: object
       description: What a browser's cookie gives.
@@ -38511,7 +39537,9 @@ components:
         lapsing_lines:
           type: integer
           format: int64
-          description: How many answers in running surveys and signed votes would stop counting, because their signer loses the flat.
+          description: |-
+            How many answers in running surveys and signed votes would stop counting, because their
+            signer loses the flat.
           minimum: 0
     RollHanging:
       type: object
@@ -38527,11 +39555,13 @@ components:
         masked_digest:
           type: string
           description: |-
-            SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll object still has the digest of
-            the list as it was first published.
+            SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
+            object still has the digest of the list as it was first published.
         parking_counts:
           type: boolean
-          description: Whether the area of parking spaces is counted. Totals are given both with and without them. Areas are in 0.01 m².
+          description: |-
+            Whether the area of parking spaces is counted. Totals are given both with and without them.
+            Areas are in 0.01 m².
         published_at:
           type: string
           format: date-time
@@ -38696,7 +39726,9 @@ components:
       properties:
         digest:
           type: string
-          description: SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests before hashing.
+          description: |-
+            SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
+            before hashing.
         id:
           type: string
         made_at:
@@ -38751,8 +39783,9 @@ components:
           findings:
             type: object
             description: |-
-              The number of findings that need review, by kind: `partial_overlap`, `unidentified`, `representative_missing`,
-              `representatives_differ`, `several_developers`, `only_uncounted_units`.
+              The number of findings that need review, by kind: `partial_overlap`, `unidentified`,
+              `representative_missing`, `representatives_differ`, `several_developers`,
+              `only_uncounted_units`.
             additionalProperties:
               type: integer
               minimum: 0
@@ -38804,7 +39837,9 @@ components:
             minimum: 0
           corrected:
             type: boolean
-            description: Whether the unit was added or corrected after the roll was published. This field appears only on the public roll.
+            description: |-
+              Whether the unit was added or corrected after the roll was published. This field appears
+              only on the public roll.
           counts:
             type: boolean
             description: Whether the unit's area counts towards the voter's weight.
@@ -38828,7 +39863,9 @@ components:
       properties:
         column:
           type: string
-          description: 'The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for all masked ID numbers.'
+          description: |-
+            The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for
+            all masked ID numbers.
         id:
           type: string
         import:
@@ -38859,7 +39896,9 @@ components:
       properties:
         action:
           type: string
-          description: '`fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.'
+          description: |-
+            `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+            `leave_out` excludes the row.
           example: leave_out
         code:
           type:
@@ -38905,8 +39944,8 @@ components:
         id:
           type: string
           description: |-
-            The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one row, use that row's id from
-            the list of decisions.
+            The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one
+            row, use that row's id from the list of decisions.
         rows:
           type: integer
           description: Number of rows decided.
@@ -38926,13 +39965,17 @@ components:
       properties:
         basis:
           type: string
-          description: 'How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary source; `A`: assumed.'
+          description: |-
+            How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary
+            source; `A`: assumed.
         key:
           type: string
           description: The rule's key, for example `roll_publish_days`.
         source:
           type: string
-          description: 'The source of the value: a statute and its article, a local rule, or the reason for an assumption.'
+          description: |-
+            The source of the value: a statute and its article, a local rule, or the reason for an
+            assumption.
         value:
           description: The value that applies.
     RuleSetNamed:
@@ -39090,7 +40133,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised.'
+          description: |-
+            The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+            if it was not recognised.
         heading:
           type: string
         letter:
@@ -39100,7 +40145,9 @@ components:
           type: array
           items:
             type: string
-          description: Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the column is empty.
+          description: |-
+            Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the
+            column is empty.
     SampledSheet:
       type: object
       description: A worksheet that contains a roll.
@@ -39132,11 +40179,15 @@ components:
       properties:
         challenge:
           type: string
-          description: The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid code of this voter works.
+          description: |-
+            The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid
+            code of this voter works.
           maxLength: 64
         level:
           $ref: '#/components/schemas/Level'
-          description: 'The kind of second factor: `sms` for a code that was sent, `digits` for the last four characters of the ID number.'
+          description: |-
+            The kind of second factor: `sms` for a code that was sent, `digits` for the last four
+            characters of the ID number.
         session:
           type: string
           maxLength: 64
@@ -39167,7 +40218,9 @@ components:
           type: array
           items:
             type: string
-          description: The logins that a program has used with a password in the last 30 days, and that have no token. At most 50.
+          description: |-
+            The logins that a program has used with a password in the last 30 days, and that have no
+            token. At most 50.
     SecondFactorSwitch:
       type: object
       description: Turns the second factor on or off.
@@ -39303,7 +40356,9 @@ components:
       properties:
         demo:
           type: boolean
-          description: 'Whether this is the demo: one process generated all keys and credentials, and nothing is secret.'
+          description: |-
+            Whether this is the demo: one process generated all keys and credentials, and nothing is
+            secret.
         now:
           type: string
           format: date-time
@@ -39362,7 +40417,9 @@ components:
         free_bytes:
           type: integer
           format: int64
-          description: The room that the database has left. Missing if its disk cannot be measured and `database_mib` is not set.
+          description: |-
+            The room that the database has left. Missing if its disk cannot be measured and
+            `database_mib` is not set.
           minimum: 0
         month:
           type: string
@@ -39385,7 +40442,9 @@ components:
         sent_in_month:
           type: integer
           format: int64
-          description: All messages that the provider took in the month, with those of petitions and those of no estate.
+          description: |-
+            All messages that the provider took in the month, with those of petitions and those of no
+            estate.
         sms_per_day:
           type: integer
           format: int64
@@ -39503,7 +40562,9 @@ components:
             type: integer
             description: The number of these units.
             minimum: 0
-      description: The costs of a poll, and a page of the units over which they are split by area. All shares are estimates.
+      description: |-
+        The costs of a poll, and a page of the units over which they are split by area. All shares are
+        estimates.
     Sheet:
       type: object
       description: A worksheet that contains a roll.
@@ -39528,8 +40589,8 @@ components:
     SheetAsked:
       type: object
       description: |-
-        Selects the slips to print, and sets the contact details printed on them for owners who do not vote by phone. By default, the
-        slips show the poll's own contact details and ballot boxes.
+        Selects the slips to print, and sets the contact details printed on them for owners who do not
+        vote by phone. By default, the slips show the poll's own contact details and ballot boxes.
       properties:
         boxes:
           type: array
@@ -39583,7 +40644,9 @@ components:
           type:
           - string
           - 'null'
-          description: 'The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised.'
+          description: |-
+            The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+            if it was not recognised.
         heading:
           type: string
         letter:
@@ -39639,8 +40702,8 @@ components:
     SignInEnd:
       type: string
       description: |-
-        Why an owner is no longer remembered: the staff changed their number, the newest roll no longer has them for the flat, or
-        they signed out everywhere.
+        Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
+        has them for the flat, or they signed out everywhere.
       enum:
       - number_changed
       - roll_changed
@@ -39696,7 +40759,9 @@ components:
           type: string
         state:
           type: string
-          description: '`waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).'
+          description: |-
+            `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
+            or `void` (and not replaced).
           enum:
           - handed_over
           - sent
@@ -39731,7 +40796,9 @@ components:
           type: array
           items:
             type: string
-          description: The voter's other units that count towards `area`, written like `3-2-501`. Missing if there are none.
+          description: |-
+            The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
+            are none.
         room:
           type: string
         stair:
@@ -39780,7 +40847,9 @@ components:
           type: string
         link:
           type: string
-          description: The link for the QR code. Missing if an external authority generates the credentials and prints the slips.
+          description: |-
+            The link for the QR code. Missing if an external authority generates the credentials and
+            prints the slips.
         name:
           type: string
           description: Masked name.
@@ -39797,7 +40866,9 @@ components:
           type: string
     SlipsOfStair:
       type: object
-      description: Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery record sets that state.
+      description: |-
+        Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
+        record sets that state.
       required:
       - building
       - stair
@@ -39873,13 +40944,15 @@ components:
       properties:
         codes_only:
           type: boolean
-          description: 'Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions.'
+          description: |-
+            Whether the provider sends only one-time codes: no slips, reminders, confirmations of a
+            ballot or decisions.
         phone_change_notices:
           type: integer
           format: int64
           description: |-
-            How many old numbers of an estate are told in a day that imports, or corrections, have replaced them. 0 if the provider or
-            the registered templates cannot carry that notice.
+            How many old numbers of an estate are told in a day that imports, or corrections, have
+            replaced them. 0 if the provider or the registered templates cannot carry that notice.
         signature:
           type: string
           description: The sender's name, shown in 【】 at the start of each message.
@@ -39894,7 +40967,9 @@ components:
           description: Whether owners are told of a reply to an issue or a request.
     SmsState:
       type: object
-      description: Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault ends within their ten minutes.
+      description: |-
+        Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
+        ends within their ten minutes.
       required:
       - voting_codes_out
       - nomination_codes_out
@@ -39945,7 +41020,9 @@ components:
           description: Newest first.
         may_read_names:
           type: boolean
-          description: Whether the caller may read the signers' names. Only supervisors who are not on the committee may.
+          description: |-
+            Whether the caller may read the signers' names. Only supervisors who are not on the
+            committee may.
     StairReminder:
       type: object
       description: A reminder for the voters of one stairwell (单元).
@@ -39974,7 +41051,9 @@ components:
             $ref: '#/components/schemas/OfStair'
     Standings:
       type: object
-      description: Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by area.
+      description: |-
+        Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
+        area.
       required:
       - people
       - area
@@ -39985,7 +41064,9 @@ components:
           type: string
     StatedOwners:
       type: object
-      description: The number and total area of all owners, as declared by the initiator. Only for an estate without a roll.
+      description: |-
+        The number and total area of all owners, as declared by the initiator. Only for an estate
+        without a roll.
       required:
       - people
       - area
@@ -40002,13 +41083,17 @@ components:
       additionalProperties: false
     StatementAnswers:
       type: object
-      description: Answers to the form's eligibility questions. For every question, `true` counts against the nominee.
+      description: |-
+        Answers to the form's eligibility questions. For every question, `true` counts against the
+        nominee.
       properties:
         dishonest_or_convicted:
           type:
           - boolean
           - 'null'
-          description: Whether the nominee is on the courts' list of defaulters or has a criminal record (是否失信被执行人、是否受过刑事处罚).
+          description: |-
+            Whether the nominee is on the courts' list of defaulters or has a criminal record
+            (是否失信被执行人、是否受过刑事处罚).
         illegal_building:
           type:
           - boolean
@@ -40100,7 +41185,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/StepWarning'
-          description: The same warnings as in the timeline (`…/road`). For an announcement, warnings about its dates are included too.
+          description: |-
+            The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
+            dates are included too.
     StepToTry:
       oneOf:
       - type: object
@@ -40181,10 +41268,12 @@ components:
         code:
           type: string
           description: |-
-            `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-            `seats_changed`, `petition_limit`, `candidate_trustee`,
-            `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
-            `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
+            `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
+            `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
+            `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
+            `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
+            `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
+            added.
         due:
           type: string
           format: date-time
@@ -40213,7 +41302,9 @@ components:
           description: Whether the deadline has passed.
         step:
           type: string
-          description: The step that the warning applies to. Missing if the warning is about a general duty and applies to every step.
+          description: |-
+            The step that the warning applies to. Missing if the warning is about a general duty and
+            applies to every step.
           enum:
           - publish_candidates
           - announce
@@ -40225,7 +41316,9 @@ components:
           description: A description of the problem.
     StrokeGroup:
       type: object
-      description: The candidates at one position in the stroke-count order. There are several if stroke count cannot decide their order.
+      description: |-
+        The candidates at one position in the stroke-count order. There are several if stroke count
+        cannot decide their order.
       required:
       - members
       properties:
@@ -40270,7 +41363,9 @@ components:
         index:
           type: integer
           format: int64
-          description: The index of the log entry that records the removal's digest. Missing until the voting begins.
+          description: |-
+            The index of the log entry that records the removal's digest. Missing until the voting
+            begins.
         name:
           type: string
           description: The name as on the ballot.
@@ -40408,8 +41503,8 @@ components:
         scope:
           type: string
           description: |-
-            `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title and questions too. `replaced`: a
-            new text stands in its place.
+            `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
+            and questions too. `replaced`: a new text stands in its place.
           enum:
           - files
           - text
@@ -40431,7 +41526,9 @@ components:
             - staff
             - director
             - committee_member
-          description: The roles that can undo it now. A supervisor or operator who is also chair or member counts as that.
+          description: |-
+            The roles that can undo it now. A supervisor or operator who is also chair or member counts
+            as that.
         undone:
           type: boolean
           description: Whether it was undone, so that the text is public again.
@@ -40499,15 +41596,18 @@ components:
       properties:
         keep_others:
           type: boolean
-          description: Whether units that are not in the file stay on the roll unchanged. Use it if the file covers only part of the estate.
+          description: |-
+            Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
+            only part of the estate.
           default: false
         most_removed:
           type:
           - integer
           - 'null'
           description: |-
-            The maximum number of units that the import may remove. Send the number from its list of changes. The default is ten, but
-            at most half of all units. If more would be removed, the request is refused and the problem's `errors` list them.
+            The maximum number of units that the import may remove. Send the number from its list of
+            changes. The default is ten, but at most half of all units. If more would be removed, the
+            request is refused and the problem's `errors` list them.
           maximum: 100000
           minimum: 0
         over:
@@ -40515,13 +41615,16 @@ components:
           - string
           - 'null'
           description: |-
-            The id of the newest roll version. It is required if the roll changed after the upload. By sending it, the caller confirms
-            that the changes made since the import's `base` version may be overwritten.
+            The id of the newest roll version. It is required if the roll changed after the upload. By
+            sending it, the caller confirms that the changes made since the import's `base` version may
+            be overwritten.
         parking_as_area:
           type:
           - boolean
           - 'null'
-          description: Whether the area of parking spaces is counted. Defaults to the setting in the community's rule set.
+          description: |-
+            Whether the area of parking spaces is counted. Defaults to the setting in the community's
+            rule set.
       additionalProperties: false
     Task:
       type: object
@@ -40537,7 +41640,9 @@ components:
         due:
           type: string
           format: date-time
-          description: For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
+          description: |-
+            For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
+            them. Missing for other kinds.
         kind:
           type: string
           description: The kind of task. More kinds may be added later.
@@ -40614,20 +41719,26 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/TermMember'
-          description: All members, former members and alternates. Alternates are in the order in which they fill vacancies.
+          description: |-
+            All members, former members and alternates. Alternates are in the order in which they fill
+            vacancies.
         notice:
           type: string
           description: The id of the newest notice on the estate's board that lists the members.
         number:
           type: integer
           format: int64
-          description: The term's number among the terms recorded in this service. The current term has the highest number.
+          description: |-
+            The term's number among the terms recorded in this service. The current term has the highest
+            number.
         outlook:
           $ref: '#/components/schemas/TermOutlook'
           description: Present only for the current term.
         poll:
           type: string
-          description: The id of the poll that elected the committee. Missing if it was elected outside this service.
+          description: |-
+            The id of the poll that elected the committee. Missing if it was elected outside this
+            service.
         seats:
           type: integer
           format: int32
@@ -40637,7 +41748,9 @@ components:
           format: date
         unconfirmed:
           type: boolean
-          description: Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认).
+          description: |-
+            Whether the committee gave itself this term, more time or a member, and no supervisor has
+            confirmed that (未经街道确认).
         version:
           type: integer
           format: int64
@@ -40687,7 +41800,9 @@ components:
           - follow_decision
         event:
           type: string
-          description: The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
+          description: |-
+            The id of the event that caused the duty. Such a duty stays in the list until the committee
+            marks it as done.
         member:
           type: string
           description: The name of the member concerned.
@@ -40754,8 +41869,8 @@ components:
         in_doubt:
           type: boolean
           description: |-
-            True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
-            flag, record a sale or correct the member's details.
+            True if the newest roll no longer lists the member. The cause may be a sale or a correction
+            of the roll. To clear the flag, record a sale or correct the member's details.
         invited:
           type: boolean
           description: Whether the member has an unused invitation link.
@@ -40782,7 +41897,9 @@ components:
           - left
         unit:
           $ref: '#/components/schemas/Address'
-          description: The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat.
+          description: |-
+            The member's flat. Missing if the member was not found on the roll; the service then cannot
+            detect a sale of the flat.
     TermMemberUpdate:
       type: object
       required:
@@ -40793,16 +41910,20 @@ components:
           - string
           - 'null'
           description: |-
-            The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
-            the same.
+            The id of the person's account, which must already have the role `chair` or `member`. If
+            omitted, the linked account stays the same.
         name:
           type: string
           maxLength: 40
           minLength: 1
+        seated_on:
+          $ref: '#/components/schemas/IgnoredField'
         unit:
           oneOf:
           - $ref: '#/components/schemas/Unit'
-            description: A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+            description: |-
+              A flat that this person owns according to the roll. If omitted, the flat is looked up by
+              name.
           - type: 'null'
       additionalProperties: false
     TermOutlook:
@@ -40834,10 +41955,14 @@ components:
           type: array
           items:
             type: string
-          description: The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`.
+          description: |-
+            The names of the people who would lose their roles in a hand-over. Missing until a successor
+            has the role `chair`.
         may_correct:
           type: boolean
-          description: Whether the caller typed the term's dates today, and so can correct them even if the term has ended.
+          description: |-
+            Whether the caller typed the term's dates today, and so can correct them even if the term
+            has ended.
         needs_caretaker:
           type: boolean
           description: Whether the supervisor may invite somebody from outside the committee as chair.
@@ -40895,7 +42020,9 @@ components:
         seats:
           type: integer
           format: int32
-          description: The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+          description: |-
+            The number of seats that it elects. A by-election does not cover a seat that became vacant
+            later.
           minimum: 0
         title:
           type: string
@@ -40939,13 +42066,13 @@ components:
           type: string
           format: date
           description: |-
-            The last day on which it can be confirmed. Missing if it is in force already, because the estate had no supervisor. To
-            confirm it then removes the term's mark `unconfirmed`.
+            The last day on which it can be confirmed. Missing if it is in force already, because the
+            estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
         waits_for:
           type: string
           description: |-
-            `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the operator only if there is no other
-            than the author.
+            `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
+            operator only if there is no other than the author.
           enum:
           - chair
           - member
@@ -40987,7 +42114,11 @@ components:
         starts_on:
           type: string
           format: date
-          description: The first day of the term. It cannot be changed if the committee was elected through this service.
+          description: |-
+            The first day of the term. It cannot be changed if the committee was elected through this
+            service.
+        unconfirmed:
+          $ref: '#/components/schemas/IgnoredField'
       additionalProperties: false
     TestMessageInput:
       type: object
@@ -41019,8 +42150,9 @@ components:
         part:
           type: string
           description: |-
-            Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`, `place_and_way`, `counting_rules`,
-            `effect_of_silence`, `objections`, `annexes`, `signature` or `date`.
+            Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
+            `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
+            or `date`.
           example: matter
         text:
           type: string
@@ -41065,8 +42197,9 @@ components:
     TieLot:
       type: object
       description: |-
-        A random draw between tied candidates. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-        entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+        A random draw between tied candidates. To verify it, run
+        `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+        exactly as given here, and sort the hashes in ascending order.
       required:
       - entrants
       - source
@@ -41108,8 +42241,8 @@ components:
           type: integer
           format: int64
           description: |-
-            The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of the canonical JSON (RFC 8785)
-            of `{"announcement":…,"seed":…}`.
+            The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
+            the canonical JSON (RFC 8785) of `{"announcement":…,"seed":…}`.
         settled:
           type: array
           items:
@@ -41191,7 +42324,9 @@ components:
           type: array
           items:
             type: string
-          description: The full trackers in base64. The list is empty if no ballot matches, and almost never has more than one entry.
+          description: |-
+            The full trackers in base64. The list is empty if no ballot matches, and almost never has
+            more than one entry.
     TrusteeLink:
       type: object
       description: A trustee's link. Whoever has it can act as this trustee.
@@ -41235,7 +42370,9 @@ components:
         step:
           type: integer
           format: int64
-          description: 'The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member''s part of the joint key).'
+          description: |-
+            The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
+            the joint key).
     TrusteePart:
       type: object
       description: One trustee's progress in the count.
@@ -41255,7 +42392,9 @@ components:
           description: When the trustee submitted the shares of both sums.
         signature:
           type: string
-          description: The exact text of the signed statement. It saves the other trustees from loading and checking the record again.
+          description: |-
+            The exact text of the signed statement. It saves the other trustees from loading and
+            checking the record again.
         signed_at:
           type: string
           format: date-time
@@ -41270,7 +42409,9 @@ components:
         member:
           type: integer
           format: int64
-          description: The trustee's number among the joint key's holders, from 1. Missing for a trustee with an individual key.
+          description: |-
+            The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
+            individual key.
         name:
           type: string
         place:
@@ -41358,7 +42499,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/TurnoutDay'
-          description: One entry per day, from the opening until today or the end of voting. The last entry is the total turnout.
+          description: |-
+            One entry per day, from the opening until today or the end of voting. The last entry is the
+            total turnout.
         entitled:
           $ref: '#/components/schemas/Counted'
     Unit:
@@ -41417,7 +42560,9 @@ components:
           maxItems: 50
         reason:
           type: string
-          description: The reason for the correction, and the document that supports it. It is stored with the new version of the roll.
+          description: |-
+            The reason for the correction, and the document that supports it. It is stored with the new
+            version of the roll.
           example: 不动产权证书上是 89.56 平方米
           maxLength: 1000
           minLength: 1
@@ -41455,8 +42600,8 @@ components:
           type: string
           format: date-time
           description: |-
-            When the staff last changed or first gave the number for SMS. Missing if it came with the first roll, or if the caller is a
-            canvasser.
+            When the staff last changed or first gave the number for SMS. Missing if it came with the
+            first roll, or if the caller is a canvasser.
         phones:
           type: array
           items:
@@ -41503,7 +42648,9 @@ components:
           - storage
     UpcomingErasure:
       type: object
-      description: A scheduled erasure, either of one poll's personal data or of several items that have the same `kind`.
+      description: |-
+        A scheduled erasure, either of one poll's personal data or of several items that have the same
+        `kind`.
       required:
       - kind
       - count
@@ -41528,7 +42675,9 @@ components:
           - issue
         of_petitions:
           type: boolean
-          description: Present, and true, if the lists are petitions. Only supervisors who are not on the committee get such an entry.
+          description: |-
+            Present, and true, if the lists are petitions. Only supervisors who are not on the committee
+            get such an entry.
         poll:
           type: string
           description: The poll's id.
@@ -41575,7 +42724,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Variant'
-          description: The full list of rules that differ from the regional rule set. An empty list removes all overrides.
+          description: |-
+            The full list of rules that differ from the regional rule set. An empty list removes all
+            overrides.
           maxItems: 100
       additionalProperties: false
     Visit:
@@ -41601,7 +42752,9 @@ components:
           format: date-time
         conflicts:
           type: boolean
-          description: Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
+          description: |-
+            Whether this visit contradicts the recorded delivery, because it reports a second handover
+            or a later refusal.
         got_paper:
           type: boolean
           description: Present and true if it asks for a paper ballot, and one was handed to the voter since.
@@ -41647,7 +42800,9 @@ components:
       properties:
         reason:
           type: string
-          description: The reason, published with the name of the person who decided. It must not contain other people's names.
+          description: |-
+            The reason, published with the name of the person who decided. It must not contain other
+            people's names.
           maxLength: 400
           minLength: 1
       additionalProperties: false
@@ -41677,8 +42832,8 @@ components:
         slip:
           $ref: '#/components/schemas/SlipListed'
           description: |-
-            The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller is a canvasser who is not
-            assigned to the slip's building.
+            The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
+            is a canvasser who is not assigned to the slip's building.
         state:
           type: string
           description: The poll's state.
@@ -41745,7 +42900,9 @@ components:
         changed_phones:
           type: integer
           format: int64
-          description: Number of voters whose phone number the staff changed or first gave in the 90 days before the freeze. It is public.
+          description: |-
+            Number of voters whose phone number the staff changed or first gave in the 90 days before
+            the freeze. It is public.
         frozen_at:
           type: string
           format: date-time
@@ -41792,7 +42949,9 @@ components:
         extend_until:
           type: string
           format: date-time
-          description: The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+          description: |-
+            The latest end to which the voting can be extended. Missing if no extension is allowed, or
+            the only one was made.
         needed:
           $ref: '#/components/schemas/Counted'
           description: 'The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.'
@@ -41975,7 +43134,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/CommunityWork'
-          description: A page of the communities in which the caller has a role, oldest first. Operators get all communities.
+          description: |-
+            A page of the communities in which the caller has a role, oldest first. Operators get all
+            communities.
         next:
           type: string
           description: '`cursor` for the next page; missing on the last page.'

@@ -20,9 +20,25 @@ fn archive(voters: u64) -> PathBuf {
     let path = folder.join("area.bel");
     if !path.exists() {
         let _ = fs::remove_dir_all(&folder);
-        let plan = ["--candidates", "9", "--seats", "5", "--matters", "3", "--trustees", "3-of-3", "--seed", "bench"];
+        let plan = [
+            "--candidates",
+            "9",
+            "--seats",
+            "5",
+            "--matters",
+            "3",
+            "--trustees",
+            "3-of-3",
+            "--seed",
+            "bench",
+        ];
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        command.arg("simulate").args(["--voters", &voters.to_string()]).args(plan).arg("--out").arg(&folder);
+        command
+            .arg("simulate")
+            .args(["--voters", &voters.to_string()])
+            .args(plan)
+            .arg("--out")
+            .arg(&folder);
         assert!(command.status().unwrap().success());
     }
     path
@@ -33,8 +49,12 @@ fn tally(c: &mut Criterion) {
     let mut ballots = Vec::new();
     for entry in Reader::new(BufReader::new(File::open(archive(100)).unwrap())) {
         match (entry.content.unwrap().payload, &election) {
-            (Payload::Setup { election: json, .. }, _) => election = Some(Election::parse(&json.unwrap()).unwrap()),
-            (Payload::Ballot(bytes), Some(election)) => ballots.push(Countable::from(check(election, &bytes.unwrap()).unwrap())),
+            (Payload::Setup { election: json, .. }, _) => {
+                election = Some(Election::parse(&json.unwrap()).unwrap());
+            }
+            (Payload::Ballot(bytes), Some(election)) => {
+                ballots.push(Countable::from(check(election, &bytes.unwrap()).unwrap()));
+            }
             _ => {}
         }
     }
@@ -47,7 +67,10 @@ fn tally(c: &mut Criterion) {
                 || ballots.clone(),
                 |ballots| {
                     let mut ballot_box = BallotBox::new(&election, ballots.len());
-                    ballots.into_iter().enumerate().for_each(|(voter, ballot)| ballot_box.count(voter, weight, ballot));
+                    ballots
+                        .into_iter()
+                        .enumerate()
+                        .for_each(|(voter, ballot)| ballot_box.count(voter, weight, ballot));
                     ballot_box.tally(&election)
                 },
                 BatchSize::LargeInput,
@@ -64,7 +87,9 @@ fn whole_audit(c: &mut Criterion) {
         let path = archive(voters);
         group.throughput(Throughput::Elements(voters));
         group.bench_with_input(BenchmarkId::from_parameter(voters), &path, |b, path| {
-            b.iter(|| assert!(audit(BufReader::new(File::open(path).unwrap()), &mut |_| {}).is_valid()));
+            b.iter(|| {
+                assert!(audit(BufReader::new(File::open(path).unwrap()), &mut |_| {}).is_valid());
+            });
         });
     }
     group.finish();

@@ -1,4 +1,5 @@
-//! The reference ballot: a committee election (9 candidates, at most 5, blank possible) and three matters.
+//! The reference ballot: a committee election (9 candidates, at most 5, blank possible) and three
+//! matters.
 
 #![allow(missing_docs, clippy::unwrap_used, clippy::indexing_slicing)]
 
@@ -24,7 +25,9 @@ fn election() -> Election {
 }
 
 fn selections() -> Vec<Selection> {
-    let marks = |answers: usize, chosen: usize| Selection::Answers((0..answers).map(|i| i < chosen).collect());
+    let marks = |answers: usize, chosen: usize| {
+        Selection::Answers((0..answers).map(|i| i < chosen).collect())
+    };
     vec![marks(9, 5), marks(3, 1), marks(3, 1), marks(3, 1)]
 }
 
@@ -38,21 +41,33 @@ fn ballot_speed(c: &mut Criterion) {
         let sealed = sealer.seal(&point, &selections(), Seed::new([seed; 32])).unwrap();
         json::to_canonical(&sealed.sign(&secret, &mut rng).unwrap()).unwrap()
     };
-    let (credentials, _) = CredentialList::parse(&CredentialList::to_json(&[(point.encode(), 1)]).unwrap());
+    let (credentials, _) =
+        CredentialList::parse(&CredentialList::to_json(&[(point.encode(), 1)]).unwrap());
     let mut group = c.benchmark_group("reference ballot");
     group.throughput(Throughput::Elements(1));
     group.bench_function("encrypt and sign", |b| b.iter(|| cast(1)));
     let ballots: Vec<Vec<u8>> = (0..32).map(&mut cast).collect();
-    group.bench_function("check compact", |b| b.iter(|| check_listed(&election, &credentials, &ballots[0]).unwrap()));
-    let hints: Vec<String> = ballots.iter().map(|ballot| Hints::of_ballot(&election, ballot).unwrap().to_text()).collect();
+    group.bench_function("check compact", |b| {
+        b.iter(|| check_listed(&election, &credentials, &ballots[0]).unwrap());
+    });
+    let hints: Vec<String> = ballots
+        .iter()
+        .map(|ballot| Hints::of_ballot(&election, ballot).unwrap().to_text())
+        .collect();
     for size in [1, 8, 32] {
-        let batch: Vec<Hinted<'_>> =
-            ballots.iter().zip(&hints).take(size).map(|(ballot, hints)| Hinted { ballot, hints }).collect();
+        let batch: Vec<Hinted<'_>> = ballots
+            .iter()
+            .zip(&hints)
+            .take(size)
+            .map(|(ballot, hints)| Hinted { ballot, hints })
+            .collect();
         let mut rng = ChaCha20Rng::from_seed([2; 32]);
         group.throughput(Throughput::Elements(u64::try_from(size).unwrap()));
         group.bench_with_input(BenchmarkId::new("check hinted", size), &batch, |b, batch| {
             b.iter(|| {
-                check_batch(&election, &credentials, batch, &mut rng).into_iter().for_each(|v| v.ballot.map(drop).unwrap());
+                check_batch(&election, &credentials, batch, &mut rng)
+                    .into_iter()
+                    .for_each(|v| v.ballot.map(drop).unwrap());
             });
         });
     }

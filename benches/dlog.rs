@@ -10,9 +10,12 @@ fn logarithms(c: &mut Criterion) {
     let mut group = c.benchmark_group("logarithm");
     for bound in [100_000_000_u64, 100_000_000_000] {
         group.sample_size(10);
-        group.bench_with_input(BenchmarkId::new("table", bound), &bound, |b, bound| b.iter(|| Table::new(*bound)));
+        group.bench_with_input(BenchmarkId::new("table", bound), &bound, |b, bound| {
+            b.iter(|| Table::new(*bound));
+        });
         let table = Table::new(bound);
-        // The searches go upwards: the largest number takes longest, and so does one that is not there.
+        // The searches go upwards: the largest number takes longest, and so does one that is not
+        // there.
         for (name, number) in [("largest", bound), ("none", bound.saturating_add(1))] {
             let point = Point::generator_times(&Scalar::from(number));
             group.bench_with_input(BenchmarkId::new(name, bound), &point, |b, point| {

@@ -1,6 +1,8 @@
 //! Runs the REST service inside another program.
 
-pub use yepiao_api::{Keys, Rates, Running, Settings, Sms, SmsTemplates, StartFault, Time, Way, check_identity};
+pub use yepiao_api::{
+    Keys, Rates, Running, Settings, Sms, SmsTemplates, StartFault, Time, Way, check_identity,
+};
 use yepiao_api_routes::ROUTES;
 pub use yepiao_api_routes::openapi;
 use yepiao_flows::voting::log::continuity::Replication;
@@ -18,7 +20,8 @@ impl Service {
         yepiao_api::Service::open(settings, Replication::Unknown, PAGES).map(Self)
     }
 
-    /// Starts the service on its own threads. `listen_address` is `HOST:PORT`; port 0 selects a free port.
+    /// Starts the service on its own threads. `listen_address` is `HOST:PORT`; port 0 selects a
+    /// free port.
     pub fn start(self, listen_address: &str) -> Result<Running, StartFault> {
         self.0.start(listen_address, ROUTES)
     }
@@ -29,8 +32,8 @@ impl Service {
         Self(self.0.with_sms_templates(templates))
     }
 
-    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times as much. The default is
-    /// 256 MiB.
+    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times
+    /// as much. The default is 256 MiB.
     #[must_use]
     pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
         Self(self.0.with_cache_bytes(max_bytes))
@@ -41,8 +44,13 @@ impl Service {
         self.0.invite_operator()
     }
 
-    /// Creates a one-time link that grants a role in a community. `role` is the role's name, such as `chair`.
-    pub fn invite_into(&self, community: &str, role: &str) -> Result<Zeroizing<String>, StartFault> {
+    /// Creates a one-time link that grants a role in a community. `role` is the role's name, such
+    /// as `chair`.
+    pub fn invite_into(
+        &self,
+        community: &str,
+        role: &str,
+    ) -> Result<Zeroizing<String>, StartFault> {
         self.0.invite_into(community, role)
     }
 
@@ -51,13 +59,15 @@ impl Service {
         self.0.reset_password(login)
     }
 
-    /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of values changed.
+    /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of
+    /// values changed.
     pub fn reseal(&self) -> Result<u64, StartFault> {
         self.0.reseal()
     }
 
-    /// Verifies a restored database against the latest signed checkpoints that people saved. Returns the number of logs that
-    /// still need a checkpoint. When that is 0, the service resumes signing.
+    /// Verifies a restored database against the latest signed checkpoints that people saved.
+    /// Returns the number of logs that still need a checkpoint. When that is 0, the service resumes
+    /// signing.
     pub fn resume(&self, checkpoints: &[Vec<u8>]) -> Result<usize, StartFault> {
         self.0.resume(checkpoints)
     }

@@ -1,11 +1,12 @@
 //! Everything that the record of an election proves, and the audit that checks it.
 //!
-//! Time and randomness are parameters, and nothing here uses files or the network. To check a whole record, start with
-//! [`record::audit()`].
+//! Time and randomness are parameters, and nothing here uses files or the network. To check a whole
+//! record, start with [`record::audit()`].
 
 pub use yepiao_election::*;
 
-// The paths below changed after version 0.1.0. They remain so that programs written against it still compile.
+// The paths below changed after version 0.1.0. They remain so that programs written against it
+// still compile.
 #[doc(hidden)]
 pub use self::participants::registrar as authority;
 
@@ -40,7 +41,8 @@ pub mod intake {
     };
 }
 
-/// Now [`crate::assembly`], and [`package`], [`serial`] and [`text`] beside the other modules of this layer.
+/// Now [`crate::assembly`], and [`package`], [`serial`] and [`text`] beside the other modules of
+/// this layer.
 #[doc(hidden)]
 pub mod poll {
     pub use crate::assembly::{message, role};
@@ -49,8 +51,9 @@ pub mod poll {
     /// See [`crate::assembly::course`].
     pub mod course {
         pub use crate::assembly::course::{
-            Announcement as Announced, CheckedPackage as PackageShown, CourseRefusal as Refusal, OpeningSummary as OpeningShown,
-            PeriodDates as Timed, Publication as Published, VotingExtension as Extended, *,
+            Announcement as Announced, CheckedPackage as PackageShown, CourseRefusal as Refusal,
+            OpeningSummary as OpeningShown, PeriodDates as Timed, Publication as Published,
+            VotingExtension as Extended, *,
         };
     }
 

@@ -6,5 +6,7 @@ use yepiao_api::BuiltPages;
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
 include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
-pub(crate) const PAGES: BuiltPages =
-    BuiltPages { list: || Built::iter().collect(), read: |name| Built::get(name).map(|file| file.data) };
+pub(crate) const PAGES: BuiltPages = BuiltPages {
+    list: || Built::iter().collect(),
+    read: |name| Built::get(name).map(|file| file.data),
+};

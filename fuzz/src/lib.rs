@@ -1,9 +1,10 @@
 //! What the fuzz targets share: the reference archive taken apart, and ways to spoil its parts.
 //!
-//! Random bytes hardly ever are canonical JSON with the right digests and signatures, so every target also starts from what the
-//! independent tool made (`tests/vectors/archives/mini.bel`, compiled in) and spoils it: bytes, JSON nodes, events. Seeds on disk
-//! are not needed. Where a check compares digests or a signature first, those are made right again after the spoiling, so that
-//! the fuzzer reaches what lies behind.
+//! Random bytes hardly ever are canonical JSON with the right digests and signatures, so every
+//! target also starts from what the independent tool made (`tests/vectors/archives/mini.bel`,
+//! compiled in) and spoils it: bytes, JSON nodes, events. Seeds on disk are not needed. Where a
+//! check compares digests or a signature first, those are made right again after the spoiling, so
+//! that the fuzzer reaches what lies behind.
 
 use std::sync::OnceLock;
 
@@ -17,10 +18,12 @@ use yepiao::election::credential::PrivateCredential;
 use yepiao::election::parameters::Election;
 use zeroize::Zeroizing;
 
-/// The reference archive: two questions, Single + Pedersen 2 of 3, two voters with weights, up to the result.
+/// The reference archive: two questions, Single + Pedersen 2 of 3, two voters with weights, up to
+/// the result.
 pub const MINI: &[u8] = include_bytes!("../../tests/vectors/archives/mini.bel");
 
-/// Private credential of the first ballot's voter (`cred` in `tests/vectors/belenios-v1-ed25519.json`).
+/// Private credential of the first ballot's voter (`cred` in
+/// `tests/vectors/belenios-v1-ed25519.json`).
 pub const CREDENTIAL: &str = "My9nJ-ruuhJC-Dt8gP-ZhGg1C";
 
 /// The reference archive's parts.
@@ -40,7 +43,9 @@ pub fn parts() -> &'static Parts {
                 Some(Content { payload: Payload::Setup { election, trustees, .. }, .. }) => {
                     setup = Some((Election::parse(&election.unwrap()).unwrap(), trustees.unwrap()));
                 }
-                Some(Content { payload: Payload::Ballot(ballot), .. }) => ballots.push(ballot.unwrap()),
+                Some(Content { payload: Payload::Ballot(ballot), .. }) => {
+                    ballots.push(ballot.unwrap())
+                }
                 _ => {}
             }
         }
@@ -201,7 +206,8 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
         Edit::Swap(a, b) => {
             let a = at(a);
             let b = at(b);
-            if let (Some(first), Some(second)) = (node(value, a).cloned(), node(value, b).cloned()) {
+            if let (Some(first), Some(second)) = (node(value, a).cloned(), node(value, b).cloned())
+            {
                 // The second first: replacing a node may move those behind it.
                 if let Some(node) = node(value, a.max(b)) {
                     *node = if a > b { second.clone() } else { first.clone() };
@@ -256,7 +262,9 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
             if let Some(Value::String(text)) = node(value, at(index)) {
                 if let Ok(scalar) = text.parse::<Scalar>() {
                     *text = (scalar + Scalar::ONE).to_string();
-                } else if let Ok(Ok(point)) = text.parse().map(|e: yepiao::crypto::group::Encoding| e.decode()) {
+                } else if let Ok(Ok(point)) =
+                    text.parse().map(|e: yepiao::crypto::group::Encoding| e.decode())
+                {
                     *text = (point + Point::generator()).encode().to_string();
                 }
             }
@@ -267,19 +275,27 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
 /// The JSON of a ballot that may be spoiled, signed again with the key of [`CREDENTIAL`].
 pub fn sign_again(ballot: &mut Value) -> Vec<u8> {
     let Value::Object(fields) = ballot else { return ballot.to_string().into_bytes() };
-    let Some(signature) = fields.shift_remove("signature") else { return ballot.to_string().into_bytes() };
+    let Some(signature) = fields.shift_remove("signature") else {
+        return ballot.to_string().into_bytes();
+    };
     let hash = Digest::of(ballot.to_string().as_bytes()).to_base64();
-    let secret = PrivateCredential::parse(CREDENTIAL).unwrap().secret(&parts().election.parameters().uuid);
-    let proof = signature::sign(&secret, &format!("sig|{hash}|"), &Zeroizing::new(Scalar::from(1234)));
+    let secret =
+        PrivateCredential::parse(CREDENTIAL).unwrap().secret(&parts().election.parameters().uuid);
+    let proof =
+        signature::sign(&secret, &format!("sig|{hash}|"), &Zeroizing::new(Scalar::from(1234)));
     drop(signature);
     ballot["signature"] = serde_json::json!({
         "hash": hash,
-        "proof": { "challenge": proof.challenge.to_string(), "response": proof.response.to_string() },
+        "proof": {
+            "challenge": proof.challenge.to_string(),
+            "response": proof.response.to_string()
+        },
     });
     ballot.to_string().into_bytes()
 }
 
-/// The first reference ballot, edited at least once. Few edits: after many nothing is left to be nearly right.
+/// The first reference ballot, edited at least once. Few edits: after many nothing is left to be
+/// nearly right.
 #[derive(Debug, Arbitrary)]
 pub struct Spoiled {
     pub first: Edit,
@@ -290,10 +306,17 @@ pub struct Spoiled {
 impl Spoiled {
     pub fn bytes(&self) -> Vec<u8> {
         static VALUES: OnceLock<[Value; 2]> = OnceLock::new();
-        let [good, donor] = VALUES.get_or_init(|| [0, 1].map(|i| serde_json::from_slice(&parts().ballots[i]).unwrap()));
+        let [good, donor] = VALUES
+            .get_or_init(|| [0, 1].map(|i| serde_json::from_slice(&parts().ballots[i]).unwrap()));
         let mut ballot = good.clone();
-        std::iter::once(&self.first).chain(&self.second).for_each(|change| edit(&mut ballot, donor, change));
-        if self.keep_signature == Some(true) { ballot.to_string().into_bytes() } else { sign_again(&mut ballot) }
+        std::iter::once(&self.first)
+            .chain(&self.second)
+            .for_each(|change| edit(&mut ballot, donor, change));
+        if self.keep_signature == Some(true) {
+            ballot.to_string().into_bytes()
+        } else {
+            sign_again(&mut ballot)
+        }
     }
 }
 

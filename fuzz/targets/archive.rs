@@ -1,5 +1,5 @@
-//! Archives: whatever the file is, the audit ends without a panic; what it calls valid has one form, which reading and writing
-//! again gives byte by byte.
+//! Archives: whatever the file is, the audit ends without a panic; what it calls valid has one
+//! form, which reading and writing again gives byte by byte.
 
 #![no_main]
 
@@ -47,18 +47,23 @@ struct Event {
     extra: Value,
 }
 
-const KINDS: [&str; 6] = ["Setup", "Ballot", "EndBallots", "EncryptedTally", "PartialDecryption", "Result"];
+const KINDS: [&str; 6] =
+    ["Setup", "Ballot", "EndBallots", "EncryptedTally", "PartialDecryption", "Result"];
 
 fn events() -> Vec<Event> {
     let event = |content: Content| {
         let (data, extra) = match content.payload {
-            Payload::Setup { election, trustees, credentials } => (vec![election, trustees, credentials], Value::Null),
+            Payload::Setup { election, trustees, credentials } => {
+                (vec![election, trustees, credentials], Value::Null)
+            }
             Payload::Ballot(ballot) => (vec![ballot], Value::Null),
             Payload::EndBallots => (vec![], Value::Null),
             Payload::EncryptedTally { encrypted_tally, .. } => {
                 (vec![encrypted_tally], json!({"num_tallied": 2, "total_weight": 21923}))
             }
-            Payload::PartialDecryption { partial_decryption, owner } => (vec![partial_decryption], json!({ "owner": owner })),
+            Payload::PartialDecryption { partial_decryption, owner } => {
+                (vec![partial_decryption], json!({ "owner": owner }))
+            }
             Payload::Result(result) => (vec![result], Value::Null),
         };
         let kind = KINDS[[
@@ -103,20 +108,29 @@ fn member(out: &mut Vec<u8>, name: &str, body: &[u8], time: u64) {
 
 fn write(events: &[Event], time: u64) -> Vec<u8> {
     let mut out = Vec::new();
-    member(&mut out, "BELENIOS", json!({"version": 1, "timestamp": time.to_string()}).to_string().as_bytes(), time);
+    member(
+        &mut out,
+        "BELENIOS",
+        json!({"version": 1, "timestamp": time.to_string()}).to_string().as_bytes(),
+        time,
+    );
     let mut parent: Option<String> = None;
     for (height, Event { kind, data, extra }) in events.iter().enumerate() {
         let digest = |bytes: &[u8]| Digest::of(bytes).to_string();
         let mut data = data.clone();
         let digests: Vec<String> = data.iter().map(|bytes| digest(bytes)).collect();
         let reference = match (*kind, digests.as_slice()) {
-            ("Setup", [election, trustees, credentials, ..]) => {
-                Some(json!({"election": election, "trustees": trustees, "credentials": credentials}))
-            }
+            ("Setup", [election, trustees, credentials, ..]) => Some(
+                json!({"election": election, "trustees": trustees, "credentials": credentials}),
+            ),
             ("EncryptedTally", [tally, ..]) => Some(json!({
-                "num_tallied": extra["num_tallied"], "total_weight": extra["total_weight"], "encrypted_tally": tally,
+                "num_tallied": extra["num_tallied"],
+                "total_weight": extra["total_weight"],
+                "encrypted_tally": tally,
             })),
-            ("PartialDecryption", [share, ..]) => Some(json!({"owner": extra["owner"], "payload": share})),
+            ("PartialDecryption", [share, ..]) => {
+                Some(json!({"owner": extra["owner"], "payload": share}))
+            }
             _ => None,
         };
         data.extend(reference.map(|value| value.to_string().into_bytes()));
@@ -153,7 +167,9 @@ fn spoil(changes: &[Change]) -> Vec<u8> {
             Change::Remove(index) => drop(events.remove(at(index))),
             Change::Double(from, to) => events.insert(at(to), events[at(from)].clone()),
             Change::Swap(a, b) => events.swap(at(a), at(b)),
-            Change::Kind(index, kind) => events[at(index)].kind = KINDS[usize::from(*kind) % KINDS.len()],
+            Change::Kind(index, kind) => {
+                events[at(index)].kind = KINDS[usize::from(*kind) % KINDS.len()]
+            }
             Change::Time(new) => time = new % (1 << 33),
             Change::Member(index, which, change) => {
                 let Event { data, extra, .. } = &mut events[at(index)];
@@ -168,7 +184,10 @@ fn spoil(changes: &[Change]) -> Vec<u8> {
                     (MemberChange::Json(edits), Some(bytes)) => {
                         if let Ok(mut value) = serde_json::from_slice::<Value>(bytes) {
                             let donor = value.clone();
-                            edits.iter().take(4).for_each(|change| edit(&mut value, &donor, change));
+                            edits
+                                .iter()
+                                .take(4)
+                                .for_each(|change| edit(&mut value, &donor, change));
                             *bytes = value.to_string().into_bytes();
                         }
                     }
@@ -192,9 +211,13 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
         assert_eq!(entry.faults, []);
         let payload = entry.content.unwrap().payload;
         if let Payload::Setup { election, trustees, credentials } = &payload {
-            let [election, trustees, credentials] = [election, trustees, credentials].map(|part| part.as_deref().unwrap());
+            let [election, trustees, credentials] =
+                [election, trustees, credentials].map(|part| part.as_deref().unwrap());
             assert!(writer.is_none());
-            writer = Some(Writer::create(Vec::new(), time, SetupFiles { election, trustees, credentials }).unwrap());
+            writer = Some(
+                Writer::create(Vec::new(), time, SetupFiles { election, trustees, credentials })
+                    .unwrap(),
+            );
             continue;
         }
         let writer = writer.as_mut().unwrap();
@@ -204,7 +227,11 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
             Payload::EndBallots => writer.end_ballots(),
             Payload::EncryptedTally { encrypted_tally, sized } => {
                 let sized = sized.unwrap();
-                writer.encrypted_tally(&encrypted_tally.unwrap(), sized.num_tallied, sized.total_weight)
+                writer.encrypted_tally(
+                    &encrypted_tally.unwrap(),
+                    sized.num_tallied,
+                    sized.total_weight,
+                )
             }
             Payload::PartialDecryption { partial_decryption, owner } => {
                 writer.partial_decryption(&partial_decryption.unwrap(), owner.unwrap())
@@ -218,7 +245,10 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
 
 fuzz_target!(
     init: {
-        assert!(write(&events(), time()) == MINI, "what is spoiled below starts from the reference archive");
+        assert!(
+            write(&events(), time()) == MINI,
+            "what is spoiled below starts from the reference archive"
+        );
         assert!(audit(MINI, &mut |_| {}).is_valid());
     },
     |case: Case| {

@@ -1,5 +1,5 @@
-//! Ballots: whatever is sent, checking it does not panic; what parses is canonical; nothing but the honest ballot's content
-//! passes under the honest voter's signature.
+//! Ballots: whatever is sent, checking it does not panic; what parses is canonical; nothing but the
+//! honest ballot's content passes under the honest voter's signature.
 
 #![no_main]
 

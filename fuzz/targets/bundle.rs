@@ -1,5 +1,5 @@
-//! Records: whatever the zip holds, opening and auditing it ends without a panic; and nothing is valid but what the service's
-//! keys signed: no file that the certificate names can be another one.
+//! Records: whatever the zip holds, opening and auditing it ends without a panic; and nothing is
+//! valid but what the service's keys signed: no file that the certificate names can be another one.
 
 #![no_main]
 

@@ -1,4 +1,5 @@
-//! A key ceremony in which any message is spoiled: nobody panics, and whoever accepts gets the honest key and no other.
+//! A key ceremony in which any message is spoiled: nobody panics, and whoever accepts gets the
+//! honest key and no other.
 
 #![no_main]
 
@@ -50,7 +51,8 @@ struct Honest {
 fn honest() -> &'static Honest {
     static HONEST: OnceLock<Honest> = OnceLock::new();
     HONEST.get_or_init(|| {
-        let file: Value = serde_json::from_str(include_str!("../../tests/vectors/ceremony-v1.json")).unwrap();
+        let file: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/ceremony-v1.json")).unwrap();
         let members: Vec<Messages> = (0..3)
             .map(|member| {
                 let get = |name: &str| vector(&file, &format!("/members/{member}/{name}"));
@@ -66,7 +68,8 @@ fn honest() -> &'static Honest {
             })
             .collect();
         let shape = Shape::new(3, 2).unwrap();
-        let all = |of: fn(&Messages) -> &Vec<u8>| members.iter().map(of).cloned().collect::<Vec<_>>();
+        let all =
+            |of: fn(&Messages) -> &Vec<u8>| members.iter().map(of).cloned().collect::<Vec<_>>();
         let certificates = Certificates::read(shape, &all(|m| &m.certificate)).unwrap();
         let polynomials = Polynomials::read(&certificates, &all(|m| &m.polynomial)).unwrap();
         let joint = polynomials.assemble(&all(|m| &m.voutput)).unwrap().joint;
@@ -77,7 +80,8 @@ fn honest() -> &'static Honest {
 
 /// All messages of one kind, with one spoiled.
 fn with(of: fn(&Messages) -> &Vec<u8>, member: u8, spoil: &Spoil) -> Vec<Vec<u8>> {
-    let mut messages: Vec<Vec<u8>> = honest().members.iter().map(|member| of(member).clone()).collect();
+    let mut messages: Vec<Vec<u8>> =
+        honest().members.iter().map(|member| of(member).clone()).collect();
     let at = usize::from(member) % messages.len();
     messages[at] = spoil.of(&messages[at]);
     messages
@@ -97,7 +101,10 @@ fuzz_target!(|case: Case| {
                 messages[0] = messages[usize::from(member) % 3].clone();
             }
             if Certificates::read(*shape, &messages).is_ok() {
-                assert!(messages.iter().eq(members.iter().map(|member| &member.certificate)), "forged");
+                assert!(
+                    messages.iter().eq(members.iter().map(|member| &member.certificate)),
+                    "forged"
+                );
             }
         }
         Case::Polynomial { member, spoil } => {
@@ -109,7 +116,9 @@ fuzz_target!(|case: Case| {
                 let input = polynomials.for_member(index).unwrap();
                 let own = Member::new(&honest.seed);
                 let participant = certificates.participant(&own).unwrap();
-                if let Ok(output) = participant.receive(input.as_bytes(), &mut ChaCha20Rng::from_seed([1; 32])) {
+                if let Ok(output) =
+                    participant.receive(input.as_bytes(), &mut ChaCha20Rng::from_seed([1; 32]))
+                {
                     assert!(output.contains(&keys[index - 1]), "another key");
                 }
             }
@@ -127,10 +136,12 @@ fuzz_target!(|case: Case| {
         }
         Case::Output { member, spoil } => {
             let certificates = certificates();
-            let polynomials: Vec<&Vec<u8>> = members.iter().map(|member| &member.polynomial).collect();
+            let polynomials: Vec<&Vec<u8>> =
+                members.iter().map(|member| &member.polynomial).collect();
             let polynomials = Polynomials::read(&certificates, &polynomials).unwrap();
             if let Ok(assembled) = polynomials.assemble(&with(|m| &m.voutput, member, &spoil)) {
-                let found = assembled.joint.verification_keys.iter().map(|key| key.public_key.to_string());
+                let found =
+                    assembled.joint.verification_keys.iter().map(|key| key.public_key.to_string());
                 assert!(found.eq(keys.iter().cloned()), "another key");
             }
         }

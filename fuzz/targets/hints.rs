@@ -1,4 +1,5 @@
-//! Hints: whatever stands in them, and whatever else is in the batch, a ballot is admitted exactly if the compact check admits it.
+//! Hints: whatever stands in them, and whatever else is in the batch, a ballot is admitted exactly
+//! if the compact check admits it.
 
 #![no_main]
 
@@ -86,7 +87,9 @@ impl Given {
             match change {
                 Change::Bit(index, bit) => all[at(index)][usize::from(*bit) / 8] ^= 1 << (bit % 8),
                 Change::Bytes(index, bytes) => all[at(index)] = *bytes,
-                Change::Shift(index, times) => shift(&mut all[at(index)], Scalar::from(u64::from(*times))),
+                Change::Shift(index, times) => {
+                    shift(&mut all[at(index)], Scalar::from(u64::from(*times)))
+                }
                 Change::Balanced(a, b, times) => {
                     shift(&mut all[at(a)], Scalar::from(u64::from(*times)));
                     shift(&mut all[at(b)], -Scalar::from(u64::from(*times)));
@@ -121,7 +124,8 @@ fn encode(all: &[[u8; 32]]) -> String {
     let bytes = all.concat();
     let mut text = String::new();
     for three in bytes.chunks(3) {
-        let number = (0..3).fold(0_u32, |n, i| n << 8 | u32::from(three.get(i).copied().unwrap_or(0)));
+        let number =
+            (0..3).fold(0_u32, |n, i| n << 8 | u32::from(three.get(i).copied().unwrap_or(0)));
         for i in 0..4_usize {
             let digit = usize::try_from(number >> (18 - 6 * i) & 63).unwrap();
             text.push(if i <= three.len() { char::from(ALPHABET[digit]) } else { '=' });
@@ -131,8 +135,11 @@ fn encode(all: &[[u8; 32]]) -> String {
 }
 
 fn decode(text: &str) -> Vec<[u8; 32]> {
-    let digits: Vec<u32> =
-        text.bytes().filter_map(|b| ALPHABET.iter().position(|a| *a == b)).map(|d| u32::try_from(d).unwrap()).collect();
+    let digits: Vec<u32> = text
+        .bytes()
+        .filter_map(|b| ALPHABET.iter().position(|a| *a == b))
+        .map(|d| u32::try_from(d).unwrap())
+        .collect();
     let mut bytes = Vec::new();
     for four in digits.chunks(4) {
         let number = (0..4).fold(0_u32, |n, i| n << 6 | four.get(i).copied().unwrap_or(0));
@@ -154,12 +161,18 @@ fuzz_target!(|case: Case| {
             (ballot, hints)
         })
         .collect();
-    let batch: Vec<Hinted<'_>> = made.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
+    let batch: Vec<Hinted<'_>> =
+        made.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
     // Weights depend on everything, as they do where they are drawn after the hints are fixed.
     let mut hasher = Sha256::new();
     made.iter().for_each(|(ballot, hints)| hasher.update([ballot, hints.as_bytes()].concat()));
     let mut rng = ChaCha20Rng::from_seed(hasher.finalize().into());
-    for (hinted, verdict) in batch.iter().zip(check_batch(&parts().election, &CredentialList::default(), &batch, &mut rng)) {
+    for (hinted, verdict) in batch.iter().zip(check_batch(
+        &parts().election,
+        &CredentialList::default(),
+        &batch,
+        &mut rng,
+    )) {
         match (verdict.ballot, check(&parts().election, hinted.ballot)) {
             (Ok(hinted), Ok(compact)) => assert_eq!(hinted, compact),
             (Err(_), Err(_)) => {}

@@ -1,6 +1,7 @@
-//! Signed documents: whatever is sent, reading it does not panic; what is accepted is letter for letter what signing its content
-//! gives, also where header and payload are an attacker's and the signature is right. Sheets of paper ballots that are accepted
-//! are judged without panic, and one without fault adds up.
+//! Signed documents: whatever is sent, reading it does not panic; what is accepted is letter for
+//! letter what signing its content gives, also where header and payload are an attacker's and the
+//! signature is right. Sheets of paper ballots that are accepted are judged without panic, and one
+//! without fault adds up.
 
 #![no_main]
 
@@ -44,9 +45,11 @@ struct Honest {
 fn honest() -> &'static Honest {
     static HONEST: OnceLock<Honest> = OnceLock::new();
     HONEST.get_or_init(|| {
-        let log: Value = serde_json::from_str(include_str!("../../tests/vectors/log-v1.json")).unwrap();
+        let log: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/log-v1.json")).unwrap();
         Honest {
-            records: serde_json::from_str(include_str!("../../tests/vectors/record-v1.json")).unwrap(),
+            records: serde_json::from_str(include_str!("../../tests/vectors/record-v1.json"))
+                .unwrap(),
             election: Election::parse(vector(&log, "/election/text").as_bytes()).unwrap(),
         }
     })
@@ -59,15 +62,22 @@ impl Form {
             let signed = [header, b".", payload].concat();
             [&signed, &b"."[..], URL_SAFE_NO_PAD.encode(key.sign(&signed)).as_bytes()].concat()
         };
-        let spoiled = |spoil: &Option<Spoil>, good: &[u8]| spoil.as_ref().map_or(good.to_vec(), |spoil| spoil.of(good));
+        let spoiled = |spoil: &Option<Spoil>, good: &[u8]| {
+            spoil.as_ref().map_or(good.to_vec(), |spoil| spoil.of(good))
+        };
         match self {
             Self::Document(spoil) => spoil.of(good("document")),
             Self::Signed { header, payload } => {
-                let [header, payload] = [spoiled(header, good("header")), payload.of(good("payload"))];
-                sign(URL_SAFE_NO_PAD.encode(header).as_bytes(), URL_SAFE_NO_PAD.encode(payload).as_bytes())
+                let [header, payload] =
+                    [spoiled(header, good("header")), payload.of(good("payload"))];
+                sign(
+                    URL_SAFE_NO_PAD.encode(header).as_bytes(),
+                    URL_SAFE_NO_PAD.encode(payload).as_bytes(),
+                )
             }
             Self::Parts { header, payload } => {
-                let [own_header, own_payload] = ["header", "payload"].map(|part| URL_SAFE_NO_PAD.encode(good(part)));
+                let [own_header, own_payload] =
+                    ["header", "payload"].map(|part| URL_SAFE_NO_PAD.encode(good(part)));
                 sign(&spoiled(header, own_header.as_bytes()), &payload.of(own_payload.as_bytes()))
             }
         }
@@ -75,8 +85,11 @@ impl Form {
 }
 
 fuzz_target!(|case: Case| {
-    let (purpose, name, seed) =
-        if case.certificate { (Purpose::Certificate, "certificate", 3) } else { (Purpose::Paper, "paper", 4) };
+    let (purpose, name, seed) = if case.certificate {
+        (Purpose::Certificate, "certificate", 3)
+    } else {
+        (Purpose::Paper, "paper", 4)
+    };
     let key = SigningKey::from_seed(&[seed; 32]).unwrap();
     let bytes = case.form.bytes(name, &key);
     if let Ok(value) = jws::open::<Value>(purpose, &key.verifying_key(), &bytes) {

@@ -1,6 +1,6 @@
-//! What stands in a log and what is signed about it: whatever is sent, reading it does not panic; what is read is written again
-//! letter for letter; nothing is believed under the service's keys that it did not sign; and a log that is read says the same
-//! about a leaf as one that is written.
+//! What stands in a log and what is signed about it: whatever is sent, reading it does not panic;
+//! what is read is written again letter for letter; nothing is believed under the service's keys
+//! that it did not sign; and a log that is read says the same about a leaf as one that is written.
 
 #![no_main]
 
@@ -49,9 +49,15 @@ struct Honest {
 fn honest() -> &'static Honest {
     static HONEST: OnceLock<Honest> = OnceLock::new();
     HONEST.get_or_init(|| {
-        let file: Value = serde_json::from_str(include_str!("../../tests/vectors/log-v1.json")).unwrap();
-        let records: Value = serde_json::from_str(include_str!("../../tests/vectors/record-v1.json")).unwrap();
-        let leaves = file["log"]["leaves"].as_array().unwrap().iter().map(|leaf| leaf.as_str().unwrap().as_bytes().to_vec());
+        let file: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/log-v1.json")).unwrap();
+        let records: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/record-v1.json")).unwrap();
+        let leaves = file["log"]["leaves"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|leaf| leaf.as_str().unwrap().as_bytes().to_vec());
         Honest {
             leaves: leaves.collect(),
             opening: Opening::parse(vector(&file, "/opening/text").as_bytes()).unwrap(),
@@ -112,7 +118,9 @@ fuzz_target!(|case: Case| {
             let good = vector(file, "/receipt/note");
             let bytes = spoil.of(good.as_bytes());
             let Ok(note) = Note::parse(&bytes) else { return };
-            if Receipt::open(&note, &opening.receipt_key().unwrap(), vector(file, "/election/phi")).is_ok() {
+            if Receipt::open(&note, &opening.receipt_key().unwrap(), vector(file, "/election/phi"))
+                .is_ok()
+            {
                 assert_eq!(note.text(), Note::parse(good.as_bytes()).unwrap().text(), "forged");
             }
         }

@@ -1,5 +1,6 @@
-//! Announced packages and the questions made from them: whatever stands in a `package.json`, reading it does not panic, what is admitted
-//! is written again as it was, and every ballot asked for can be held.
+//! Announced packages and the questions made from them: whatever stands in a `package.json`,
+//! reading it does not panic, what is admitted is written again as it was, and every ballot asked
+//! for can be held.
 
 #![no_main]
 
@@ -27,9 +28,12 @@ enum Case {
 fn good(is_version_2: bool) -> &'static str {
     static GOOD: OnceLock<[String; 2]> = OnceLock::new();
     let both = GOOD.get_or_init(|| {
-        let first: Value = serde_json::from_str(include_str!("../../tests/vectors/package-v1.json")).unwrap();
-        let second: Value = serde_json::from_str(include_str!("../../tests/vectors/package-v2.json")).unwrap();
-        [&first[0], &second["valid"][0]].map(|vector| vector["package"].as_str().unwrap().to_owned())
+        let first: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/package-v1.json")).unwrap();
+        let second: Value =
+            serde_json::from_str(include_str!("../../tests/vectors/package-v2.json")).unwrap();
+        [&first[0], &second["valid"][0]]
+            .map(|vector| vector["package"].as_str().unwrap().to_owned())
     });
     &both[usize::from(is_version_2)]
 }
@@ -62,7 +66,10 @@ fuzz_target!(|case: Case| {
     let Some(package) = package else { return };
     assert_eq!(package.to_bytes().unwrap(), bytes);
     let questions = package.questions();
-    let size: u64 = questions.iter().map(|q| u64::try_from(q.ciphertexts()).unwrap() + q.overall_branches()).sum();
+    let size: u64 = questions
+        .iter()
+        .map(|q| u64::try_from(q.ciphertexts()).unwrap() + q.overall_branches())
+        .sum();
     assert!(!questions.is_empty() && size <= MAX_BALLOT);
     for question in &questions {
         assert!(1 <= question.min && question.min <= question.max);

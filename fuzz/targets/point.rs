@@ -1,4 +1,5 @@
-//! 32 bytes, or a text: a point of the group in its one encoding, or refused. The curve's library is the oracle.
+//! 32 bytes, or a text: a point of the group in its one encoding, or refused. The curve's library
+//! is the oracle.
 
 #![no_main]
 
@@ -38,7 +39,8 @@ fuzz_target!(|case: Case| {
         }
         Case::WithTorsion(scalar, torsion, flip) => {
             let inside = EdwardsPoint::mul_base(&DalekScalar::from_bytes_mod_order(scalar));
-            let mut bytes = (inside + EIGHT_TORSION[usize::from(torsion) % 8]).compress().to_bytes();
+            let mut bytes =
+                (inside + EIGHT_TORSION[usize::from(torsion) % 8]).compress().to_bytes();
             if let Some(bit) = flip {
                 bytes[usize::from(bit) / 8] ^= 1 << (bit % 8);
             }
@@ -59,13 +61,17 @@ fuzz_target!(|case: Case| {
     assert_eq!(text, hex::encode(reversed));
 
     let oracle = CompressedEdwardsY(bytes).decompress();
-    let admitted = oracle.is_some_and(|point| point.compress().to_bytes() == bytes && point.is_torsion_free());
+    let admitted =
+        oracle.is_some_and(|point| point.compress().to_bytes() == bytes && point.is_torsion_free());
     let decoded = encoding.decode();
     assert_eq!(decoded.is_ok(), admitted, "{encoding}: {decoded:?}");
     let eight_times = encoding.decode_times_eight();
     assert_eq!(eight_times.is_ok(), oracle.is_some());
     if let (Some(oracle), Ok(eight_times)) = (oracle, eight_times) {
-        assert_eq!(eight_times.encode().as_bytes(), &oracle.mul_by_cofactor().compress().to_bytes());
+        assert_eq!(
+            eight_times.encode().as_bytes(),
+            &oracle.mul_by_cofactor().compress().to_bytes()
+        );
         assert!(eight_times.encode().decode().is_ok());
     }
     if let Ok(point) = decoded {

@@ -1,4 +1,5 @@
-//! Owners' rolls: whatever the file is, reading it does not panic, what is in is a roll, and no row is both in and waiting.
+//! Owners' rolls: whatever the file is, reading it does not panic, what is in is a roll, and no row
+//! is both in and waiting.
 
 #![no_main]
 
@@ -59,7 +60,8 @@ fn workbook() -> &'static [(String, Vec<u8>)] {
 
 fn packed(parts: &[(String, Vec<u8>)]) -> Vec<u8> {
     let mut writer = zip::ZipWriter::new(Cursor::new(Vec::new()));
-    let stored = zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
+    let stored =
+        zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
     for (name, content) in parts {
         writer.start_file(name.as_str(), stored).unwrap();
         writer.write_all(content).unwrap();
@@ -91,7 +93,11 @@ fuzz_target!(|case: Case| {
     };
     let Ok(book) = read(&bytes) else { return };
     let today = jiff::civil::date(2026, 6, 1);
-    let Ok(preview) = preview(&book, &Mapping::default(), &[], Counting { parking_as_area: false }, today) else { return };
+    let Ok(preview) =
+        preview(&book, &Mapping::default(), &[], Counting { parking_as_area: false }, today)
+    else {
+        return;
+    };
     assert!(preview.roll.is_ok(), "what is in is no roll: {:?}", preview.roll.err());
     let taken: BTreeSet<_> = preview.taken.iter().map(|taken| taken.at).collect();
     assert!(preview.waiting.iter().all(|wait| !taken.contains(&wait.at)), "a row is in and waits");

@@ -1,5 +1,6 @@
-//! Rule sets: whatever the text is, reading it does not panic; what is accepted keeps the law's bounds, has the digest of its
-//! bytes, and its calendar answers any question about any day without panic.
+//! Rule sets: whatever the text is, reading it does not panic; what is accepted keeps the law's
+//! bounds, has the digest of its bytes, and its calendar answers any question about any day without
+//! panic.
 
 #![no_main]
 
@@ -41,11 +42,15 @@ impl Text {
             }
             Self::Lines(changes) => {
                 let mut changed = lines.clone();
-                changes.iter().take(3).for_each(|(to, from)| changed[place(to)] = lines[place(from)]);
+                changes
+                    .iter()
+                    .take(3)
+                    .for_each(|(to, from)| changed[place(to)] = lines[place(from)]);
                 changed.join("\n").into_bytes()
             }
             Self::Values(changes) => {
-                let mut changed: Vec<String> = lines.iter().map(|line| (*line).to_owned()).collect();
+                let mut changed: Vec<String> =
+                    lines.iter().map(|line| (*line).to_owned()).collect();
                 for (to, from) in changes.iter().take(3) {
                     let value = lines[place(from)].split_once('=').map(|(_, value)| value);
                     let key = lines[place(to)].split_once('=').map(|(key, _)| key);
@@ -73,13 +78,22 @@ fuzz_target!(|case: Case| {
     let rules = set.rules();
     let seats = rules.seats.value;
     assert!(rules.notice_days.value.count >= 15 && rules.filing_days.value.count <= 30);
-    assert!(seats.min >= 5 && seats.max <= 11 && seats.min <= seats.max && seats.min % 2 == 1 && seats.max % 2 == 1);
+    assert!(
+        seats.min >= 5
+            && seats.max <= 11
+            && seats.min <= seats.max
+            && seats.min % 2 == 1
+            && seats.max % 2 == 1
+    );
     assert!(!rules.identity_level.value.is_empty());
     let calendar = &rules.calendar.value;
     if let Ok(day) = calendar.date_at(case.time) {
         let _ = (calendar.end_of(day), calendar.is_rest_day(day));
-        for period in [rules.notice_days.value, rules.filing_days.value, Period { count: case.count, ..rules.notice_days.value }]
-        {
+        for period in [
+            rules.notice_days.value,
+            rules.filing_days.value,
+            Period { count: case.count, ..rules.notice_days.value },
+        ] {
             if let Ok(last) = calendar.last_day(day, period) {
                 assert!(last >= day);
             }

@@ -30,7 +30,11 @@ fn try_text(text: &str) {
     let parsed = text.parse::<Scalar>();
     assert_eq!(parsed.is_ok(), is_canonical(text), "{text}");
     let quoted = serde_json::to_string(text).unwrap();
-    assert_eq!(json::from_canonical::<Scalar>(quoted.as_bytes()).is_ok(), parsed.is_ok(), "{quoted}");
+    assert_eq!(
+        json::from_canonical::<Scalar>(quoted.as_bytes()).is_ok(),
+        parsed.is_ok(),
+        "{quoted}"
+    );
     if let Ok(scalar) = parsed {
         assert_eq!(scalar.to_string(), text);
         if let Some(inverse) = scalar.invert() {
@@ -42,7 +46,9 @@ fn try_text(text: &str) {
 fuzz_target!(|case: Case| {
     match case {
         Case::Text(text) => try_text(&text),
-        Case::Digits(bytes) => try_text(&bytes.iter().map(|byte| char::from(b'0' + byte % 10)).collect::<String>()),
+        Case::Digits(bytes) => {
+            try_text(&bytes.iter().map(|byte| char::from(b'0' + byte % 10)).collect::<String>())
+        }
         Case::NearQ(changes) => {
             let mut digits = Q.as_bytes().to_vec();
             for (at, digit) in changes {
@@ -63,7 +69,9 @@ fuzz_target!(|case: Case| {
             let oracle = DalekScalar::from_bytes_mod_order_wide(&wide);
             let digits = scalar.to_string();
             let ten = DalekScalar::from(10_u64);
-            let read = digits.bytes().fold(DalekScalar::ZERO, |number, digit| number * ten + DalekScalar::from(digit - b'0'));
+            let read = digits.bytes().fold(DalekScalar::ZERO, |number, digit| {
+                number * ten + DalekScalar::from(digit - b'0')
+            });
             assert!(read == oracle);
         }
     }

@@ -1,4 +1,5 @@
-//! Lists of trustees: whatever they are, reading them does not panic, and no key is taken that did not prove its secret.
+//! Lists of trustees: whatever they are, reading them does not panic, and no key is taken that did
+//! not prove its secret.
 
 #![no_main]
 
@@ -19,7 +20,9 @@ enum Case {
 fn keys(items: &[Item]) -> Vec<String> {
     let of = |item: &Item| match item {
         Item::Single(key) => vec![key.public_key.to_string()],
-        Item::Pedersen(joint) => joint.verification_keys.iter().map(|key| key.public_key.to_string()).collect(),
+        Item::Pedersen(joint) => {
+            joint.verification_keys.iter().map(|key| key.public_key.to_string()).collect()
+        }
     };
     items.iter().flat_map(of).collect()
 }

@@ -1,4 +1,5 @@
-//! Takes the place of `service` in a program built without that feature: every command of the service says which program has it.
+//! Takes the place of `service` in a program built without that feature: every command of the
+//! service says which program has it.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
@@ -6,13 +7,19 @@ use yepiao_election::language::Language;
 use super::{Exit, Unusable};
 
 /// The commands of the service.
-const NAMES: [&str; 13] =
-    ["demo", "vote", "setup", "serve", "migrate", "openapi", "pages", "doctor", "secrets", "admin", "backup", "restore", "move"];
+const NAMES: [&str; 13] = [
+    "demo", "vote", "setup", "serve", "migrate", "openapi", "pages", "doctor", "secrets", "admin",
+    "backup", "restore", "move",
+];
 
 /// Accepts each command with any arguments, and does not list it in the help.
 pub(super) fn commands(_: Language) -> [Command; 13] {
     NAMES.map(|name| {
-        let rest = Arg::new("rest").num_args(0..).trailing_var_arg(true).allow_hyphen_values(true).hide(true);
+        let rest = Arg::new("rest")
+            .num_args(0..)
+            .trailing_var_arg(true)
+            .allow_hyphen_values(true)
+            .hide(true);
         Command::new(name).hide(true).disable_help_flag(true).arg(rest)
     })
 }
@@ -42,8 +49,14 @@ mod tests {
         for command in commands(Language::English) {
             let name = command.get_name().to_owned();
             let matches = command.try_get_matches_from([&name, "--port", "0", "file"]).unwrap();
-            let Some(Err(Unusable(message))) = run(&name, &matches, Language::English) else { panic!("{name} was not refused") };
-            assert!(message.starts_with(&format!("yepiao {name}: ")) && message.contains("cargo build --release"), "{message}");
+            let Some(Err(Unusable(message))) = run(&name, &matches, Language::English) else {
+                panic!("{name} was not refused")
+            };
+            assert!(
+                message.starts_with(&format!("yepiao {name}: "))
+                    && message.contains("cargo build --release"),
+                "{message}"
+            );
         }
         assert!(run("verify", &ArgMatches::default(), Language::English).is_none());
     }

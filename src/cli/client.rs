@@ -1,4 +1,5 @@
-//! HTTP client of the service's API, for commands that use it as people do. Shows the service's own message when it refuses.
+//! HTTP client of the service's API, for commands that use it as people do. Shows the service's own
+//! message when it refuses.
 
 use std::time::Duration;
 
@@ -46,16 +47,25 @@ pub(super) struct Answer {
     pub(super) body: Vec<u8>,
 }
 
-/// Whether the address answers without an error when it is asked directly, past any proxy of the environment.
+/// Whether the address answers without an error when it is asked directly, past any proxy of the
+/// environment.
 pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
-    let agent: Agent = Agent::config_builder().timeout_global(Some(timeout)).proxy(None).max_redirects(0).build().into();
+    let agent: Agent = Agent::config_builder()
+        .timeout_global(Some(timeout))
+        .proxy(None)
+        .max_redirects(0)
+        .build()
+        .into();
     agent.get(url).call().is_ok()
 }
 
 impl Client {
     /// For what lies below `base`, without a slash at its end.
     pub(super) fn new(base: String, lang: Language) -> Self {
-        let config = Agent::config_builder().http_status_as_error(false).timeout_global(Some(PATIENCE)).max_redirects(0);
+        let config = Agent::config_builder()
+            .http_status_as_error(false)
+            .timeout_global(Some(PATIENCE))
+            .max_redirects(0);
         Self { agent: config.build().into(), base, lang }
     }
 
@@ -66,10 +76,21 @@ impl Client {
     }
 
     /// JSON for JSON.
-    pub(super) fn post(&self, path: &str, body: &Value, token: Option<&str>) -> Result<Value, Refused> {
+    pub(super) fn post(
+        &self,
+        path: &str,
+        body: &Value,
+        token: Option<&str>,
+    ) -> Result<Value, Refused> {
         let bearer = token.map(|token| format!("Bearer {token}"));
-        let headers: Vec<(&str, &str)> = bearer.iter().map(|bearer| ("Authorization", bearer.as_str())).collect();
-        self.json(&self.ask("POST", path, &headers, Some(("application/json", body.to_string().as_bytes())))?)
+        let headers: Vec<(&str, &str)> =
+            bearer.iter().map(|bearer| ("Authorization", bearer.as_str())).collect();
+        self.json(&self.ask(
+            "POST",
+            path,
+            &headers,
+            Some(("application/json", body.to_string().as_bytes())),
+        )?)
     }
 
     /// Any request; the body with its media type.
@@ -82,9 +103,13 @@ impl Client {
     ) -> Result<Answer, Refused> {
         let request = Request::builder().method(method).uri(format!("{}/{path}", self.base));
         let request = request.header("Accept-Language", self.lang.tag());
-        let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+        let request =
+            headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         let answer = match body {
-            Some((kind, bytes)) => request.header("Content-Type", kind).body(bytes).map(|request| self.agent.run(request)),
+            Some((kind, bytes)) => request
+                .header("Content-Type", kind)
+                .body(bytes)
+                .map(|request| self.agent.run(request)),
             None => request.body(()).map(|request| self.agent.run(request)),
         };
         self.answer(answer.map_err(|error| self.silent(&error.to_string()))?)
@@ -106,7 +131,12 @@ impl Client {
     fn answer(&self, answer: Result<Response<ureq::Body>, ureq::Error>) -> Result<Answer, Refused> {
         let mut answer = answer.map_err(|error| self.silent(&error.to_string()))?;
         let status = answer.status();
-        let etag = answer.headers().get("etag").and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned();
+        let etag = answer
+            .headers()
+            .get("etag")
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default()
+            .to_owned();
         let body = answer.body_mut().with_config().limit(LARGEST).read_to_vec();
         let body = body.map_err(|error| self.silent(&error.to_string()))?;
         if status.is_success() {
@@ -121,11 +151,18 @@ impl Client {
     }
 }
 
-/// A problem's title with its causes: the title alone can be as vague as "Not every field is right".
+/// A problem's title with its causes: the title alone can be as vague as "Not every field is
+/// right".
 fn explain(problem: &Value, lang: Language) -> String {
     let fields = problem.get("errors").and_then(Value::as_array).into_iter().flatten();
     let causes = std::iter::once(problem).chain(fields).filter_map(|part| part.get("detail"));
-    let said: Vec<&str> = problem.get("title").into_iter().chain(causes).filter_map(Value::as_str).take(MOST_CAUSES).collect();
+    let said: Vec<&str> = problem
+        .get("title")
+        .into_iter()
+        .chain(causes)
+        .filter_map(Value::as_str)
+        .take(MOST_CAUSES)
+        .collect();
     printable(&said.join(lang.pick("；", "; ")), 600)
 }
 
@@ -137,8 +174,13 @@ mod tests {
 
     #[test]
     fn a_refusal_names_its_causes() {
-        let problem =
-            json!({ "title": "Not every field is right", "errors": [{ "detail": "area: too large" }, { "pointer": "/a" }] });
-        assert_eq!(explain(&problem, Language::English), "Not every field is right; area: too large");
+        let problem = json!({
+            "title": "Not every field is right",
+            "errors": [{ "detail": "area: too large" }, { "pointer": "/a" }]
+        });
+        assert_eq!(
+            explain(&problem, Language::English),
+            "Not every field is right; area: too large"
+        );
     }
 }

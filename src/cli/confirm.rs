@@ -1,8 +1,8 @@
-//! Asks a person to confirm a comparison before something irrevocable happens: digits heard by telephone, or an address printed on a
-//! notice.
+//! Asks a person to confirm a comparison before something irrevocable happens: digits heard by
+//! telephone, or an address printed on a notice.
 //!
-//! The value is an argument or is typed on the terminal. The program never reads it from a file of its own, because that would prove
-//! nothing.
+//! The value is an argument or is typed on the terminal. The program never reads it from a file of
+//! its own, because that would prove nothing.
 
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
@@ -46,7 +46,8 @@ pub(super) enum Stated {
     Nothing,
 }
 
-/// Holds what is `given`, or typed after `prompt`, against what it must be; `wrong` says in what it differs, if it does.
+/// Holds what is `given`, or typed after `prompt`, against what it must be; `wrong` says in what it
+/// differs, if it does.
 pub(super) fn stated(
     given: Option<&str>,
     prompt: &str,
@@ -68,21 +69,24 @@ pub(super) fn stated(
     Ok(Stated::Wrong)
 }
 
-/// What the trustee with this number reads out on the trustees' page. Each has other digits there, so that nobody can type those on
-/// the own screen (protocol.md Part I, 7).
+/// What the trustee with this number reads out on the trustees' page. Each has other digits there,
+/// so that nobody can type those on the own screen (protocol.md Part I, 7).
 fn digest_of_speaker(digest: Digest, speaker: u8) -> Digest {
     Digest::of(format!("yepiao/spoken/v1|{digest}|{speaker}").as_bytes())
 }
 
-/// `None` if the digits are those of the digest, as this program shows them, or those of any trustee on the page. Otherwise
-/// [`first_difference`] from the most similar of these.
+/// `None` if the digits are those of the digest, as this program shows them, or those of any
+/// trustee on the page. Otherwise [`first_difference`] from the most similar of these.
 pub(super) fn heard_otherwise(digest: Digest, heard: &str) -> Option<usize> {
     let accepted = (1..=u8::MAX).map(|speaker| digest_of_speaker(digest, speaker)).chain([digest]);
-    accepted.map(|digest| first_difference(digest, heard)).try_fold(0, |latest, group| Some(latest.max(group?)))
+    accepted
+        .map(|digest| first_difference(digest, heard))
+        .try_fold(0, |latest, group| Some(latest.max(group?)))
 }
 
-/// In what the digits that somebody read out differ from those of a digest ([`Digest::spoken`]): the first group, from 1, or
-/// `Some(0)` if there are not as many. Spaces, hyphens and full-width digits are as good.
+/// In what the digits that somebody read out differ from those of a digest ([`Digest::spoken`]):
+/// the first group, from 1, or `Some(0)` if there are not as many. Spaces, hyphens and full-width
+/// digits are as good.
 fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
     let digit = |character: char| match character {
         '0'..='9' => Some(character),
@@ -90,13 +94,17 @@ fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
         _ => None,
     };
     let plain = |text: &str| text.chars().filter_map(digit).collect::<Vec<char>>();
-    let between = |character: char| digit(character).is_some() || " \u{3000}\t-－·,，".contains(character);
+    let between =
+        |character: char| digit(character).is_some() || " \u{3000}\t-－·,，".contains(character);
     let own = plain(&digest.spoken());
     let theirs = plain(heard);
     if theirs.len() != own.len() || !heard.chars().all(between) {
         return Some(0);
     }
-    own.chunks(3).zip(theirs.chunks(3)).position(|(own, theirs)| own != theirs).map(|group| group.saturating_add(1))
+    own.chunks(3)
+        .zip(theirs.chunks(3))
+        .position(|(own, theirs)| own != theirs)
+        .map(|group| group.saturating_add(1))
 }
 
 #[cfg(test)]
@@ -107,11 +115,15 @@ mod tests {
     fn digits_are_compared_however_they_are_written() {
         let digest = Digest([0x5a; 32]);
         let spoken = digest.spoken();
-        let wide: String = spoken.chars().map(|c| c.to_digit(10).map_or('　', |d| char::from_u32(0xff10 + d).unwrap())).collect();
+        let wide: String = spoken
+            .chars()
+            .map(|c| c.to_digit(10).map_or('　', |d| char::from_u32(0xff10 + d).unwrap()))
+            .collect();
         for same in [spoken.clone(), spoken.replace(' ', ""), spoken.replace(' ', "-"), wide] {
             assert_eq!(heard_otherwise(digest, &same), None, "{same}");
         }
-        // The page's digits of the second trustee, as `participants.test.ts` has them; and those of another digest.
+        // The page's digits of the second trustee, as `participants.test.ts` has them; and those of
+        // another digest.
         let of_page = "133 209 259 129 819 327 645 858 863 505 507 684 076";
         assert_eq!(heard_otherwise(digest, of_page), None);
         assert!(heard_otherwise(Digest([0x5b; 32]), of_page).is_some());

@@ -22,8 +22,8 @@ pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
     bytes.map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))
 }
 
-/// A text file in UTF-8 without a byte order mark, in whichever encoding Notepad saved it on a Chinese Windows. Bytes that are no
-/// text stay as they are.
+/// A text file in UTF-8 without a byte order mark, in whichever encoding Notepad saved it on a
+/// Chinese Windows. Bytes that are no text stay as they are.
 pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
     let bytes = zeroize::Zeroizing::new(bytes);
     let (encoding, mark) = match (Encoding::for_bom(&bytes), bytes.as_slice()) {
@@ -33,16 +33,21 @@ pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
         (None, all) if std::str::from_utf8(all).is_err() => (GB18030, 0),
         (None, _) => return bytes,
     };
-    let text = encoding.decode_without_bom_handling_and_without_replacement(bytes.get(mark..).unwrap_or_default());
+    let text = encoding
+        .decode_without_bom_handling_and_without_replacement(bytes.get(mark..).unwrap_or_default());
     let decoded = text.map(|text| zeroize::Zeroizing::new(text.into_owned().into_bytes()));
     decoded.unwrap_or(bytes)
 }
 
 /// A text file without the line end that editors put behind the last line.
-pub(super) fn read_text(path: &Path, lang: Language) -> Result<zeroize::Zeroizing<String>, Unusable> {
+pub(super) fn read_text(
+    path: &Path,
+    lang: Language,
+) -> Result<zeroize::Zeroizing<String>, Unusable> {
     let bytes = as_utf8(read(path, lang)?);
-    let text = std::str::from_utf8(&bytes)
-        .map_err(|_| Unusable(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text"))))?;
+    let text = std::str::from_utf8(&bytes).map_err(|_| {
+        Unusable(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))
+    })?;
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }
 
@@ -57,16 +62,23 @@ impl<'p> NewFile<'p> {
     /// Refuses if there is a file of this name already: nothing is overwritten.
     pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, Unusable> {
         if path.try_exists().unwrap_or(false) {
-            let what = lang.pick("已经存在；请换一个名字或文件夹", "is already there; choose another name or folder");
+            let what = lang.pick(
+                "已经存在；请换一个名字或文件夹",
+                "is already there; choose another name or folder",
+            );
             return Err(Unusable(format!("{}: {what}", shown(path))));
         }
-        let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        let folder =
+            path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
         let mut builder = tempfile::Builder::new();
-        // Temporary files are private by themselves; these are for others too, as far as the user's umask says.
+        // Temporary files are private by themselves; these are for others too, as far as the user's
+        // umask says.
         #[cfg(unix)]
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
         let file = builder.prefix(".yepiao-").tempfile_in(folder);
-        let file = file.map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+        let file = file.map_err(|error| {
+            fault(path, lang.pick("不能写入", "cannot be written"), &error, lang)
+        })?;
         Ok(Self { path, file, lang })
     }
 
@@ -74,7 +86,9 @@ impl<'p> NewFile<'p> {
     pub(super) fn holding(path: &'p Path, bytes: &[u8], lang: Language) -> Result<Self, Unusable> {
         let mut file = Self::create(path, lang)?;
         let written = file.writer().write_all(bytes);
-        written.map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+        written.map_err(|error| {
+            fault(path, lang.pick("不能写入", "cannot be written"), &error, lang)
+        })?;
         Ok(file)
     }
 
@@ -91,8 +105,12 @@ impl<'p> NewFile<'p> {
     /// Writes everything through to the disk and gives the file its name.
     pub(super) fn finish(self) -> Result<(), Unusable> {
         let Self { path, file, lang } = self;
-        let done = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
-        done.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+        let done = file
+            .as_file()
+            .sync_all()
+            .and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
+        done.map(drop)
+            .map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
     }
 }
 

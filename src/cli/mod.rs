@@ -1,7 +1,9 @@
-//! The command line: commands read files, print to the terminal, and take options from the environment.
+//! The command line: commands read files, print to the terminal, and take options from the
+//! environment.
 //!
-//! Exit codes of every command: 0 done, or what was checked is valid; 1 it is not valid; 2 it could not be done at all (bad
-//! arguments, unreadable or unusable files). Errors are one line on standard error: `file: place: what is wrong; what to do`.
+//! Exit codes of every command: 0 done, or what was checked is valid; 1 it is not valid; 2 it could
+//! not be done at all (bad arguments, unreadable or unusable files). Errors are one line on
+//! standard error: `file: place: what is wrong; what to do`.
 
 #[cfg(any(test, not(feature = "service")))]
 mod absent;
@@ -54,7 +56,8 @@ pub(crate) enum Exit {
     Incomplete,
 }
 
-/// A command that could not be done: one line for standard error, without a trailing newline, in the user's language.
+/// A command that could not be done: one line for standard error, without a trailing newline, in
+/// the user's language.
 pub(crate) struct Unusable(pub(crate) String);
 
 /// Runs the program with its arguments, the first of which is its name.
@@ -76,8 +79,8 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
 }
 
-/// Like [`main`], for a program that was built from this git commit. It is shown beside the version, unless it is empty or not
-/// hexadecimal.
+/// Like [`main`], for a program that was built from this git commit. It is shown beside the
+/// version, unless it is empty or not hexadecimal.
 pub fn main_with_commit(arguments: impl IntoIterator<Item = OsString>, commit: &str) -> ExitCode {
     version::set_commit(commit);
     main(arguments)
@@ -88,9 +91,10 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
     let rendered = error.render().to_string();
     let text = match (lang, error.kind()) {
         (Language::English, _) | (_, ErrorKind::DisplayVersion) => rendered,
-        (Language::Chinese, ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) => {
-            usage::help(&rendered)
-        }
+        (
+            Language::Chinese,
+            ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand,
+        ) => usage::help(&rendered),
         (Language::Chinese, _) => usage::error(error, &command_line(arguments, lang)),
     };
     if error.use_stderr() {
@@ -181,7 +185,11 @@ fn language(arguments: &[OsString]) -> Language {
         // A cloud server's locale is English, whatever its operator reads.
         _ if arguments.get(1).is_some_and(|command| command == "setup") => Language::Chinese,
         // An empty LC_ALL or LANG says nothing; sys-locale skips it.
-        _ if sys_locale::get_locale().is_some_and(|locale| locale.to_lowercase().starts_with("zh")) => Language::Chinese,
+        _ if sys_locale::get_locale()
+            .is_some_and(|locale| locale.to_lowercase().starts_with("zh")) =>
+        {
+            Language::Chinese
+        }
         _ => Language::English,
     }
 }

@@ -1,5 +1,5 @@
-//! Passphrases: typed where nobody sees them, or from a file that nobody else can read. Never from the command line, where
-//! every user of the machine could see them.
+//! Passphrases: typed where nobody sees them, or from a file that nobody else can read. Never from
+//! the command line, where every user of the machine could see them.
 
 use std::path::{Path, PathBuf};
 
@@ -37,7 +37,10 @@ pub(super) fn argument(lang: Language) -> Arg {
         .long("passphrase-file")
         .value_name("FILE")
         .value_parser(value_parser!(PathBuf))
-        .help(lang.pick("口令所在的文件（权限 600）；不写则在终端输入", "a file with the passphrase, mode 600"))
+        .help(lang.pick(
+            "口令所在的文件（权限 600）；不写则在终端输入",
+            "a file with the passphrase, mode 600",
+        ))
 }
 
 fn file(matches: &ArgMatches) -> Option<&Path> {
@@ -45,22 +48,37 @@ fn file(matches: &ArgMatches) -> Option<&Path> {
 }
 
 /// The passphrase of a file that exists.
-pub(super) fn ask(matches: &ArgMatches, of: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn ask(
+    matches: &ArgMatches,
+    of: &Path,
+    lang: Language,
+) -> Result<Zeroizing<String>, Unusable> {
     match file(matches) {
         Some(path) => read(path, lang),
-        None => typed(&format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(of)), lang),
+        None => {
+            typed(&format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(of)), lang)
+        }
     }
 }
 
 /// A passphrase for a new file, typed twice.
-pub(super) fn choose(matches: &ArgMatches, of: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn choose(
+    matches: &ArgMatches,
+    of: &Path,
+    lang: Language,
+) -> Result<Zeroizing<String>, Unusable> {
     let passphrase = match file(matches) {
         Some(path) => read(path, lang)?,
         None => {
-            let first = typed(&format!("{} {}: ", lang.pick("请设定口令", "New passphrase for"), shown(of)), lang)?;
+            let first = typed(
+                &format!("{} {}: ", lang.pick("请设定口令", "New passphrase for"), shown(of)),
+                lang,
+            )?;
             let second = typed(lang.pick("请再输入一遍: ", "Once more: "), lang)?;
             if *first != *second {
-                return Err(Unusable(lang.pick("两次输入的口令不一样；请重来", "the two differ; begin again").into()));
+                return Err(Unusable(
+                    lang.pick("两次输入的口令不一样；请重来", "the two differ; begin again").into(),
+                ));
             }
             first
         }
@@ -82,13 +100,20 @@ pub(super) fn choose(matches: &ArgMatches, of: &Path, lang: Language) -> Result<
     Ok(passphrase)
 }
 
-/// Whether it is among the first that anybody would try: a few characters repeated, a run of keys or a well-known word, or, unless it
-/// is long, only that with digits and punctuation. The pages have the same rule.
+/// Whether it is among the first that anybody would try: a few characters repeated, a run of keys
+/// or a well-known word, or, unless it is long, only that with digits and punctuation. The pages
+/// have the same rule.
 fn is_trivial(passphrase: &str) -> bool {
     let folded = Zeroizing::new(passphrase.to_lowercase());
-    let letters = Zeroizing::new(folded.chars().filter(|one| !one.is_ascii() || one.is_ascii_alphabetic()).collect::<String>());
+    let letters = Zeroizing::new(
+        folded
+            .chars()
+            .filter(|one| !one.is_ascii() || one.is_ascii_alphabetic())
+            .collect::<String>(),
+    );
     let is_common = |text: &str| COMMON.iter().any(|run| run.repeat(text.len()).contains(text));
-    let different = folded.char_indices().filter(|(at, one)| folded.find(*one) == Some(*at)).count();
+    let different =
+        folded.char_indices().filter(|(at, one)| folded.find(*one) == Some(*at)).count();
     different < 5 || is_common(&folded) || (folded.chars().count() < 20 && is_common(&letters))
 }
 
@@ -126,9 +151,12 @@ mod tests {
 
     #[test]
     fn trivial_passphrases_are_those_of_the_vectors() {
-        let vectors: [Vec<String>; 2] = serde_json::from_str(include_str!("../../tests/vectors/passphrases-v1.json")).unwrap();
+        let vectors: [Vec<String>; 2] =
+            serde_json::from_str(include_str!("../../tests/vectors/passphrases-v1.json")).unwrap();
         for (passphrases, expected) in vectors.iter().zip([true, false]) {
-            passphrases.iter().for_each(|passphrase| assert_eq!(is_trivial(passphrase), expected, "{passphrase}"));
+            passphrases.iter().for_each(|passphrase| {
+                assert_eq!(is_trivial(passphrase), expected, "{passphrase}");
+            });
         }
     }
 }

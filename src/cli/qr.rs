@@ -8,14 +8,18 @@ use qrcode::{Color, EcLevel, QrCode};
 /// A QR code of half blocks, dark on white whatever the terminal's colours are.
 pub(super) fn draw(text: &str) -> String {
     const QUIET: usize = 4;
-    let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) else { return String::new() };
+    let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) else {
+        return String::new();
+    };
     let side = code.width();
     let dark = |x: usize, y: usize| {
         let x = x.checked_sub(QUIET);
         let y = y.checked_sub(QUIET);
         matches!((x, y), (Some(x), Some(y)) if x < side && y < side && code[(x, y)] == Color::Dark)
     };
-    let style = Style::new().fg_color(Some(AnsiColor::Black.into())).bg_color(Some(AnsiColor::BrightWhite.into()));
+    let style = Style::new()
+        .fg_color(Some(AnsiColor::Black.into()))
+        .bg_color(Some(AnsiColor::BrightWhite.into()));
     let whole = side.saturating_add(QUIET.saturating_mul(2));
     let mut drawn = String::new();
     for y in (0..whole).step_by(2) {
@@ -39,9 +43,17 @@ mod tests {
 
     #[test]
     fn a_code_fits_a_terminal() {
-        let link = format!("http://127.0.0.1:8080/v/{}#{}.{}", "x".repeat(22), "y".repeat(24), "z".repeat(8));
+        let link = format!(
+            "http://127.0.0.1:8080/v/{}#{}.{}",
+            "x".repeat(22),
+            "y".repeat(24),
+            "z".repeat(8)
+        );
         let code = draw(&link);
         let plain = anstream::adapter::strip_str(&code).to_string();
-        assert!(plain.lines().count() <= 24 && plain.lines().all(|line| width(line) <= 60), "{plain}");
+        assert!(
+            plain.lines().count() <= 24 && plain.lines().all(|line| width(line) <= 60),
+            "{plain}"
+        );
     }
 }

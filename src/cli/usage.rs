@@ -1,5 +1,5 @@
-//! Translates clap's help and errors into Chinese. clap has no translations: errors are rebuilt from their kind and context, and the few
-//! fixed words of its help are replaced.
+//! Translates clap's help and errors into Chinese. clap has no translations: errors are rebuilt
+//! from their kind and context, and the few fixed words of its help are replaced.
 
 use std::error::Error as _;
 
@@ -38,7 +38,9 @@ pub(super) fn help(text: &str) -> String {
 pub(super) fn error(error: &Error, command: &str) -> String {
     let text = |kind: ContextKind| match error.get(kind) {
         Some(ContextValue::String(text)) => printable(text, 200),
-        Some(ContextValue::Strings(texts)) => texts.iter().map(|text| printable(text, 200)).collect::<Vec<_>>().join(" "),
+        Some(ContextValue::Strings(texts)) => {
+            texts.iter().map(|text| printable(text, 200)).collect::<Vec<_>>().join(" ")
+        }
         Some(ContextValue::Number(number)) => number.to_string(),
         _ => String::new(),
     };
@@ -52,10 +54,14 @@ pub(super) fn error(error: &Error, command: &str) -> String {
             hint => format!("不认识 {argument}，是不是 {hint}"),
         },
         ErrorKind::InvalidSubcommand => match text(ContextKind::SuggestedSubcommand) {
-            hint if hint.is_empty() => format!("没有命令“{}”", text(ContextKind::InvalidSubcommand)),
+            hint if hint.is_empty() => {
+                format!("没有命令“{}”", text(ContextKind::InvalidSubcommand))
+            }
             hint => format!("没有命令“{}”，是不是 {hint}", text(ContextKind::InvalidSubcommand)),
         },
-        ErrorKind::InvalidValue | ErrorKind::TooFewValues | ErrorKind::WrongNumberOfValues if value.is_empty() => {
+        ErrorKind::InvalidValue | ErrorKind::TooFewValues | ErrorKind::WrongNumberOfValues
+            if value.is_empty() =>
+        {
             format!("{argument} 后面少了内容")
         }
         ErrorKind::InvalidValue => match text(ContextKind::ValidValue) {
@@ -63,11 +69,18 @@ pub(super) fn error(error: &Error, command: &str) -> String {
             valid => format!("{argument} 不能是“{value}”，可以是 {valid}"),
         },
         ErrorKind::ValueValidation => match error.source() {
-            Some(reason) => format!("{argument} 不能是“{value}”（程序原话：{}）", printable(&reason.to_string(), 200)),
+            Some(reason) => format!(
+                "{argument} 不能是“{value}”（程序原话：{}）",
+                printable(&reason.to_string(), 200)
+            ),
             None => format!("{argument} 不能是“{value}”"),
         },
-        ErrorKind::ArgumentConflict if text(ContextKind::PriorArg) == argument => format!("{argument} 只能写一次"),
-        ErrorKind::ArgumentConflict => format!("{argument} 不能与 {} 同时用", text(ContextKind::PriorArg)),
+        ErrorKind::ArgumentConflict if text(ContextKind::PriorArg) == argument => {
+            format!("{argument} 只能写一次")
+        }
+        ErrorKind::ArgumentConflict => {
+            format!("{argument} 不能与 {} 同时用", text(ContextKind::PriorArg))
+        }
         ErrorKind::TooManyValues | ErrorKind::WrongNumberOfValues | ErrorKind::TooFewValues => {
             format!("{argument} 后面的内容个数不对")
         }

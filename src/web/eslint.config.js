@@ -1,8 +1,8 @@
-// `npm run lint`: the recommended rules for TypeScript, with types, and for Vue, without those on layout. Types themselves are
-// checked by `npm run check`.
+// `npm run lint`: the recommended rules for TypeScript, with types, and for Vue, without those on layout. Types
+// themselves are checked by `npm run check`.
 //
-// Files older than this check are left as they are. They are listed by name in eslint.older.txt, so that no new file can be
-// left out by a pattern. A renamed file counts as old: write its new name into the list.
+// Files older than this check are left as they are. They are listed by name in eslint.older.txt, so that no new file
+// can be left out by a pattern. A renamed file counts as old: write its new name into the list.
 import { existsSync, readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import vue from 'eslint-plugin-vue';
@@ -16,7 +16,9 @@ const older = readFileSync(`${root}/eslint.older.txt`, 'utf8')
   .filter((line) => line !== '');
 const gone = older.filter((file) => !existsSync(`${root}/${file}`));
 if (gone.length > 0) {
-  throw new Error(`eslint.older.txt lists files that are gone: remove them, or write their new names if they were renamed: ${gone.join(', ')}`);
+  throw new Error(
+    `eslint.older.txt lists files that are gone: remove them, or write their new names if they were renamed: ${gone.join(', ')}`,
+  );
 }
 
 const project = [`${root}/tsconfig.json`, `${root}/test/tsconfig.json`];
@@ -30,7 +32,12 @@ export default defineConfig(
   globalIgnores(['assembly/']),
   {
     files: ['**/*.ts', '**/*.vue'],
-    extends: [js.configs.recommended, ts.configs.recommendedTypeChecked, vue.configs['flat/recommended'], vue.configs['no-layout-rules']],
+    extends: [
+      js.configs.recommended,
+      ts.configs.recommendedTypeChecked,
+      vue.configs['flat/recommended'],
+      vue.configs['no-layout-rules'],
+    ],
     languageOptions: {
       parserOptions: {
         // Of the scripts in .vue files; the files themselves are read by the parser that the Vue rules bring.
@@ -47,7 +54,15 @@ export default defineConfig(
       'vue/require-default-prop': 'off',
       'no-restricted-imports': [
         'error',
-        { patterns: [{ regex: '/api\\.ts$', importNames: ['json'], message: 'Use fetchJson, which takes the type of the response from openapi.yaml.' }] },
+        {
+          patterns: [
+            {
+              regex: '/api\\.ts$',
+              importNames: ['json'],
+              message: 'Use fetchJson, which takes the type of the response from openapi.yaml.',
+            },
+          ],
+        },
       ],
     },
   },

@@ -3,10 +3,13 @@ import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { assembly } from './tools/assembly.ts';
 
-// The unit tests. Starting a worker and loading the modules takes longer than most test files, so files share workers where they can.
+// The unit tests. Starting a worker and loading the modules takes longer than most test files, so files share workers
+// where they can.
 const GROUPS = ['plain', 'compiled', 'isolated'] as const;
 
-/** A file needs its own worker if it uses mocks, loads a module under special conditions, or switches the arithmetic. */
+/**
+ * A file needs its own worker if it uses mocks, loads a module under special conditions, or switches the arithmetic.
+ */
 const NEEDS_ISOLATION = /\bvi\.|\bimport\(|\buse(?:Compiled|Arithmetic|Sha256)\(/;
 /** These helpers switch the whole worker to WebAssembly. The other files must keep testing the plain arithmetic. */
 const USES_COMPILED = /\.\/(?:archives|public)\.ts'/;

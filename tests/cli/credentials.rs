@@ -43,7 +43,8 @@ impl Desk {
         let desk = Self(tempfile::tempdir().unwrap());
         desk.write("voters.json", &voters());
         desk.write("passphrase", "四个互不相干的词\n");
-        fs::set_permissions(desk.path().join("passphrase"), fs::Permissions::from_mode(0o600)).unwrap();
+        fs::set_permissions(desk.path().join("passphrase"), fs::Permissions::from_mode(0o600))
+            .unwrap();
         desk
     }
 
@@ -58,7 +59,13 @@ impl Desk {
     fn run(&self, arguments: &[&str]) -> Output {
         let given = ["--passphrase-file", "passphrase", "--lang", "en"];
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        command.current_dir(self.path()).arg("credentials").args(arguments).args(given).output().unwrap()
+        command
+            .current_dir(self.path())
+            .arg("credentials")
+            .args(arguments)
+            .args(given)
+            .output()
+            .unwrap()
     }
 
     fn generate(&self, out: &str) -> Output {
@@ -66,16 +73,24 @@ impl Desk {
     }
 
     fn generate_as(&self, out: &str, notice: &[&str]) -> Output {
-        self.run(&[&["generate", "--voters", "voters.json", "--out", out, "--work-factor", "4"], notice].concat())
+        self.run(
+            &[&["generate", "--voters", "voters.json", "--out", out, "--work-factor", "4"], notice]
+                .concat(),
+        )
     }
 
     fn slips(&self, notice: &[&str]) -> Output {
-        self.run(&[&["slips", "--private", "made/credentials.age", "--out", "slips.csv"], notice].concat())
+        self.run(
+            &[&["slips", "--private", "made/credentials.age", "--out", "slips.csv"], notice]
+                .concat(),
+        )
     }
 
     fn names(&self) -> Vec<String> {
-        let mut names: Vec<_> =
-            fs::read_dir(self.path()).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+        let mut names: Vec<_> = fs::read_dir(self.path())
+            .unwrap()
+            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+            .collect();
         names.sort();
         names
     }
@@ -96,8 +111,12 @@ fn the_authority_keeps_the_credentials_and_returns_the_points() {
     // It tells whose each ballot is.
     assert_eq!(fs::metadata(desk.path().join("made/points.json")).unwrap().mode() & 0o777, 0o600);
     assert_eq!(fs::metadata(desk.path().join("made")).unwrap().mode() & 0o777, 0o700);
-    let points: Points = from_jcs(&fs::read(desk.path().join("made/points.json")).unwrap()).unwrap();
-    assert_eq!(points.points.iter().map(|point| point.voter.as_str()).collect::<Vec<_>>(), ["v1", "v2", "v3"]);
+    let points: Points =
+        from_jcs(&fs::read(desk.path().join("made/points.json")).unwrap()).unwrap();
+    assert_eq!(
+        points.points.iter().map(|point| point.voter.as_str()).collect::<Vec<_>>(),
+        ["v1", "v2", "v3"]
+    );
 
     // What is printed opens the door that the service knows.
     let taken = desk.slips(&NOTICE);
@@ -129,7 +148,8 @@ fn files_are_read_as_notepad_saves_them() {
     desk.write("passphrase", "\u{feff}四个互不相干的词\r\n");
     let made = desk.generate("made");
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
-    let wide: Vec<u8> = "\u{feff}四个互不相干的词".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let wide: Vec<u8> =
+        "\u{feff}四个互不相干的词".encode_utf16().flat_map(u16::to_le_bytes).collect();
     for saved in [
         "四个互不相干的词 \r\n".as_bytes(),
         "四个互不相干的词".as_bytes(),
@@ -156,7 +176,11 @@ fn nothing_is_overwritten_and_nothing_is_left_half_made() {
     for (from, to, why) in [
         ("\"v3\"", "\"v1\"", "voters.json: voters[2].voter: the same as voters[0]"),
         (&serial(3), &serial(2), "voters.json: voters[2].serial: the same as voters[1]"),
-        ("\"people\":1", "\"people\":2", "voters.json: voters[0].weight: not one person and an area"),
+        (
+            "\"people\":1",
+            "\"people\":2",
+            "voters.json: voters[0].weight: not one person and an area",
+        ),
         ("yepiao/voters/v1", "yepiao/voters/v2", "voters.json: format: not yepiao/voters/v1"),
         ("{\"format\"", "{ \"format\"", "voters.json: not canonical from byte 1 on"),
     ] {
@@ -194,15 +218,19 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
     assert_eq!(desk.names(), ["made", "passphrase", "voters.json"]);
 }
 
-/// A list that leads elsewhere makes slips that give the votes away: what it says is held against the notice, which the service
-/// cannot exchange.
+/// A list that leads elsewhere makes slips that give the votes away: what it says is held against
+/// the notice, which the service cannot exchange.
 #[test]
 fn no_slip_is_made_before_its_address_was_compared_with_the_notice() {
     let desk = Desk::new();
     let shown = |output: &Output| String::from_utf8(output.stdout.clone()).unwrap();
     for (notice, code, why) in [
         (vec![], 2, "as the notice has it, please give --weborigin"),
-        (vec!["--weborigin", "https://vote.example"], 2, "as the notice has it, please give --uuid"),
+        (
+            vec!["--weborigin", "https://vote.example"],
+            2,
+            "as the notice has it, please give --uuid",
+        ),
         (
             vec!["--weborigin", "https://vote.examp1e", "--uuid", UUID],
             1,
@@ -217,7 +245,11 @@ fn no_slip_is_made_before_its_address_was_compared_with_the_notice() {
         let refused = desk.generate_as("made", &notice);
         assert_eq!(refused.status.code(), Some(code), "{}", said(&refused));
         assert!(said(&refused).contains(why), "{}", said(&refused));
-        assert!(shown(&refused).contains("https://vote.example\n") && shown(&refused).contains(UUID), "{}", shown(&refused));
+        assert!(
+            shown(&refused).contains("https://vote.example\n") && shown(&refused).contains(UUID),
+            "{}",
+            shown(&refused)
+        );
     }
     assert_eq!(desk.names(), ["passphrase", "voters.json"]);
     // As people write it.

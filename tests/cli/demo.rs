@@ -55,7 +55,8 @@ impl Demo {
     /// Runs it until it has said everything.
     fn started(folder: &Path, more: &[&str]) -> Self {
         let mut command = yepiao(&["demo", "--data", folder.to_str().unwrap()]);
-        let mut child = command.args(more).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut child =
+            command.args(more).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
         let mut said = String::new();
         for line in BufReader::new(child.stdout.take().unwrap()).lines() {
             let line = line.unwrap() + "\n";
@@ -64,7 +65,12 @@ impl Demo {
                 break;
             }
         }
-        let word = |sought: &str| said.split_whitespace().find(|word| word.contains(sought)).unwrap_or_default().to_owned();
+        let word = |sought: &str| {
+            said.split_whitespace()
+                .find(|word| word.contains(sought))
+                .unwrap_or_default()
+                .to_owned()
+        };
         let link = word("/v/");
         let page = word("/verify");
         let origin = page.strip_suffix("/verify").unwrap_or_else(|| panic!("{said}")).to_owned();
@@ -72,7 +78,10 @@ impl Demo {
     }
 
     fn get(&self, path: &str) -> minreq::Response {
-        minreq::get(format!("{}/{path}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send().unwrap()
+        minreq::get(format!("{}/{path}", self.origin))
+            .with_timeout(HANG_LIMIT.as_secs())
+            .send()
+            .unwrap()
     }
 
     fn json(&self, path: &str) -> Value {
@@ -85,51 +94,89 @@ impl Demo {
     }
 
     fn took_part(&self) -> u64 {
-        self.json(&format!("api/v1/public/polls/{}/turnout", self.tour("poll")))["turnout"]["took_part"]["people"]
+        self.json(&format!(
+            "api/v1/public/polls/{}/turnout",
+            self.tour("poll")
+        ))["turnout"]["took_part"]["people"]
             .as_u64()
             .unwrap()
     }
 
     fn codes(&self) -> Vec<String> {
         let messages = self.json("api/test-outbox");
-        let codes = messages.as_array().unwrap().iter().filter(|message| message["template"] == "code");
+        let codes =
+            messages.as_array().unwrap().iter().filter(|message| message["template"] == "code");
         codes.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
     }
 
     /// Slips, notices, forms and the poster: each says that it is a demo's.
     fn prints_nothing_that_looks_real(&self, folder: &Path) {
-        let known: Value = serde_json::from_slice(&std::fs::read(folder.join("demo.json")).unwrap()).unwrap();
+        let known: Value =
+            serde_json::from_slice(&std::fs::read(folder.join("demo.json")).unwrap()).unwrap();
         let community = known["community"].as_str().unwrap();
         let poll = known["poll"].as_str().unwrap();
         let post = |path: &str, body: &Value, token: &str| {
             let request = minreq::post(format!("{}/{path}", self.origin))
                 .with_timeout(HANG_LIMIT.as_secs())
                 .with_header("Content-Type", "application/json");
-            request.with_header("Authorization", format!("Bearer {token}")).with_body(body.to_string()).send().unwrap()
+            request
+                .with_header("Authorization", format!("Bearer {token}"))
+                .with_body(body.to_string())
+                .send()
+                .unwrap()
         };
         let signs_in = |login: &str| -> String {
-            let answer = post("api/v1/sessions", &json!({ "login": login, "password": known["password"] }), "");
-            serde_json::from_slice::<Value>(answer.as_bytes()).unwrap()["access_token"].as_str().unwrap().to_owned()
+            let answer = post(
+                "api/v1/sessions",
+                &json!({ "login": login, "password": known["password"] }),
+                "",
+            );
+            serde_json::from_slice::<Value>(answer.as_bytes()).unwrap()["access_token"]
+                .as_str()
+                .unwrap()
+                .to_owned()
         };
         let chair = signs_in("zuzhang");
-        let mut printed = vec![post(&format!("{community}/polls/{poll}/slips/sheet"), &json!({ "number": 1 }), &chair)];
+        let mut printed = vec![post(
+            &format!("{community}/polls/{poll}/slips/sheet"),
+            &json!({ "number": 1 }),
+            &chair,
+        )];
         let notices = self.json(&format!("api/v1/public/polls/{poll}/notices"));
-        let meeting = notices["items"].as_array().unwrap().iter().find(|notice| notice["kind"] == "meeting").unwrap();
-        let meeting = self.get(&format!("api/v1/public/notices/{}/print", meeting["digest"].as_str().unwrap()));
+        let meeting = notices["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|notice| notice["kind"] == "meeting")
+            .unwrap();
+        let meeting = self
+            .get(&format!("api/v1/public/notices/{}/print", meeting["digest"].as_str().unwrap()));
         let contact = &self.json(&format!("api/v1/public/polls/{poll}"))["contact"];
         for known in [&contact["phone"], &contact["boxes"][0]] {
-            assert!(meeting.as_str().unwrap().contains(known.as_str().unwrap()), "the notice does not say {known}");
+            assert!(
+                meeting.as_str().unwrap().contains(known.as_str().unwrap()),
+                "the notice does not say {known}"
+            );
         }
         let digest = notices["items"][0]["digest"].as_str().unwrap().to_owned();
         printed.push(self.get(&format!("api/v1/public/notices/{digest}/print")));
-        for sheet in [format!("polls/{poll}/sheets/proxy_form"), format!("polls/{poll}/doors/lists"), "board/poster".to_owned()] {
-            let request = minreq::get(format!("{}/{community}/{sheet}", self.origin)).with_timeout(HANG_LIMIT.as_secs());
-            printed.push(request.with_header("Authorization", format!("Bearer {chair}")).send().unwrap());
+        for sheet in [
+            format!("polls/{poll}/sheets/proxy_form"),
+            format!("polls/{poll}/doors/lists"),
+            "board/poster".to_owned(),
+        ] {
+            let request = minreq::get(format!("{}/{community}/{sheet}", self.origin))
+                .with_timeout(HANG_LIMIT.as_secs());
+            printed.push(
+                request.with_header("Authorization", format!("Bearer {chair}")).send().unwrap(),
+            );
         }
         for page in printed {
             let text = page.as_str().unwrap();
             assert!(
-                page.status_code == 200 && text.contains("<h") && text.contains("【演示，不算数】</b>"),
+                page.status_code == 200
+                    && text.contains("<h")
+                    && text.contains("【演示，不算数】</b>"),
                 "{} {text}",
                 page.status_code
             );
@@ -140,14 +187,25 @@ impl Demo {
     fn votes(&self, link: &str) {
         let before = self.codes().pop();
         let mut command = yepiao(&["vote", link]);
-        let mut voter = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut voter = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         let mut input = voter.stdin.take().unwrap();
         input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
         let begun = Instant::now();
         let code = loop {
             assert!(begun.elapsed() < HANG_LIMIT, "no code came");
             match self.codes().pop().filter(|newest| Some(newest) != before.as_ref()) {
-                Some(text) => break text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned(),
+                Some(text) => {
+                    break text
+                        .split(|c: char| !c.is_ascii_digit())
+                        .find(|part| part.len() == 6)
+                        .unwrap()
+                        .to_owned();
+                }
                 None => std::thread::sleep(Duration::from_millis(50)),
             }
         };
@@ -172,7 +230,10 @@ impl Demo {
     /// Clicks twice on one of the tour's buttons and waits. Returns the tour's state.
     fn job(&self, name: &str) -> Value {
         assert_eq!(self.post(&format!("api/demo/{name}"), &Value::Null).0, 202);
-        match minreq::post(format!("{}/api/demo/{name}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send() {
+        match minreq::post(format!("{}/api/demo/{name}", self.origin))
+            .with_timeout(HANG_LIMIT.as_secs())
+            .send()
+        {
             Ok(second) => assert_eq!(second.status_code, 202),
             // The first click may have begun to replace the service.
             Err(error) => assert_eq!(name, "restart", "{error}"),
@@ -180,8 +241,13 @@ impl Demo {
         let begun = Instant::now();
         loop {
             // Nobody answers while the service is replaced.
-            let asked = minreq::get(format!("{}/api/demo/tour", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send();
-            let tour: Value = asked.ok().and_then(|answer| serde_json::from_slice(answer.as_bytes()).ok()).unwrap_or_default();
+            let asked = minreq::get(format!("{}/api/demo/tour", self.origin))
+                .with_timeout(HANG_LIMIT.as_secs())
+                .send();
+            let tour: Value = asked
+                .ok()
+                .and_then(|answer| serde_json::from_slice(answer.as_bytes()).ok())
+                .unwrap_or_default();
             if tour["busy"] == false {
                 return tour;
             }
@@ -201,13 +267,22 @@ impl Demo {
         let (_, session) = self.post("api/demo/sessions", &json!({ "login": login }));
         let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
         let community = format!("{}/api/v1/communities/{}", self.origin, self.tour("community"));
-        let request =
-            |method, path: &str| Request::new(method, format!("{community}/{path}")).with_header("Authorization", &bearer);
+        let request = |method, path: &str| {
+            Request::new(method, format!("{community}/{path}"))
+                .with_header("Authorization", &bearer)
+        };
         let poll = request(Method::Get, &format!("polls/{}", self.tour("poll"))).send().unwrap();
-        let version = poll.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("etag")).map(|(_, tag)| tag.clone());
+        let version = poll
+            .headers
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case("etag"))
+            .map(|(_, tag)| tag.clone());
         // A role has a version of its own, and nobody has changed one.
         let version = if path.starts_with("staff/") { Some("\"1\"".to_owned()) } else { version };
-        let (status, answer) = answer(request(method, path).with_header("If-Match", version.unwrap_or_default()), body);
+        let (status, answer) = answer(
+            request(method, path).with_header("If-Match", version.unwrap_or_default()),
+            body,
+        );
         assert!(status < 300, "{login} {path}: {answer}");
         answer
     }
@@ -228,21 +303,39 @@ impl Demo {
     /// The papers that owners still have.
     fn outstanding(&self) -> Vec<Value> {
         let papers = self.looks("jianpiao2", "papers/list?limit=200");
-        items(&papers["items"]).iter().filter(|paper| paper["state"] == "handed_over").cloned().collect()
+        items(&papers["items"])
+            .iter()
+            .filter(|paper| paper["state"] == "handed_over")
+            .cloned()
+            .collect()
     }
 
     /// A teller takes an envelope in; what becomes of it.
     fn takes_in(&self, paper: &Value, envelope: &str) -> Value {
-        self.acts("jianpiao2", Method::Post, "papers/return", &json!({ "serial": paper["serial"], "envelope": envelope }))["fate"]
+        self.acts(
+            "jianpiao2",
+            Method::Post,
+            "papers/return",
+            &json!({ "serial": paper["serial"], "envelope": envelope }),
+        )["fate"]
             .take()
     }
 
     fn is_believable(&self) {
         let people = self.json("api/demo/people");
-        assert_eq!(items(&people).iter().map(|person| person["name"].as_str()).collect::<BTreeSet<_>>().len(), 10, "{people}");
+        assert_eq!(
+            items(&people)
+                .iter()
+                .map(|person| person["name"].as_str())
+                .collect::<BTreeSet<_>>()
+                .len(),
+            10,
+            "{people}"
+        );
         let estates = self.json("api/v1/public/communities");
-        let [own, next_door] =
-            [0, 1].map(|at| format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap()));
+        let [own, next_door] = [0, 1].map(|at| {
+            format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap())
+        });
         let find_list = |estate: &str, purpose: &str| {
             let lists = self.json(&format!("{estate}/lists"));
             items(&lists["items"]).iter().find(|list| list["purpose"] == purpose).cloned().unwrap()
@@ -254,21 +347,37 @@ impl Demo {
             assert_eq!(find_list(estate, "opinion")["state"], "open");
             assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
         }
-        assert_eq!(items(&self.json(&format!("{next_door}/terms/current"))["term"]["members"]).len(), 5);
+        assert_eq!(
+            items(&self.json(&format!("{next_door}/terms/current"))["term"]["members"]).len(),
+            5
+        );
         assert_eq!(self.json(&format!("{next_door}/petitions"))["items"][0]["reached"], true);
         let poll = self.json(&format!("api/v1/public/polls/{}", self.poll()));
-        let photos = items(&poll["items"][0]["candidates"]).iter().filter_map(|candidate| candidate["photo"].as_str());
+        let photos = items(&poll["items"][0]["candidates"])
+            .iter()
+            .filter_map(|candidate| candidate["photo"].as_str());
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");
         let listed = self.json("api/v1/public/polls");
-        let second = self.json(&format!("api/v1/public/polls/{}", listed["items"][0]["id"].as_str().unwrap()));
-        assert_eq!((&second["state"], items(&second["items"][0]["offers"]).len()), (&json!("announced"), 3), "{second}");
+        let second = self
+            .json(&format!("api/v1/public/polls/{}", listed["items"][0]["id"].as_str().unwrap()));
+        assert_eq!(
+            (&second["state"], items(&second["items"][0]["offers"]).len()),
+            (&json!("announced"), 3),
+            "{second}"
+        );
         let turnout = &self.public("turnout")["turnout"];
-        assert_eq!((&turnout["entitled"]["people"], &turnout["took_part"]["people"]), (&json!(721), &json!(527)));
+        assert_eq!(
+            (&turnout["entitled"]["people"], &turnout["took_part"]["people"]),
+            (&json!(721), &json!(527))
+        );
         let area = |of: &str| turnout[of]["area"].as_u64().unwrap();
         assert!(area("took_part") * 10 > area("entitled") * 7, "{turnout}");
 
         let stairs = self.looks("zuzhang", "turnout");
-        let delivered: u64 = items(&stairs["stairs"]).iter().map(|stair| stair["handed_over"].as_u64().unwrap()).sum();
+        let delivered: u64 = items(&stairs["stairs"])
+            .iter()
+            .map(|stair| stair["handed_over"].as_u64().unwrap())
+            .sum();
         assert!((690..715).contains(&delivered), "{delivered}");
         let percent = |stair: &Value| {
             let people = |of: &str| stair["turnout"][of]["people"].as_u64().unwrap();
@@ -277,12 +386,17 @@ impl Demo {
         let shares: BTreeSet<u64> = items(&stairs["stairs"]).iter().map(percent).collect();
         assert!(shares.first() < Some(&50) && shares.last() > Some(&90), "{shares:?}");
         let canvassed = self.looks("louzhang", "turnout");
-        assert!(items(&canvassed["stairs"]).iter().filter(|stair| percent(stair) < 80).count() >= 3, "{canvassed}");
+        assert!(
+            items(&canvassed["stairs"]).iter().filter(|stair| percent(stair) < 80).count() >= 3,
+            "{canvassed}"
+        );
         let days = self.looks("zuzhang", "turnout/days");
-        let totals: BTreeSet<_> = items(&days["days"]).iter().map(|day| day["took_part"]["people"].as_u64()).collect();
+        let totals: BTreeSet<_> =
+            items(&days["days"]).iter().map(|day| day["took_part"]["people"].as_u64()).collect();
         assert_eq!(totals.len(), 9, "{days}");
         let objections = self.public("objections");
-        let answered: BTreeSet<bool> = items(&objections["items"]).iter().map(|one| one["answer"].is_object()).collect();
+        let answered: BTreeSet<bool> =
+            items(&objections["items"]).iter().map(|one| one["answer"].is_object()).collect();
         assert_eq!(answered.len(), 2, "{objections}");
     }
 
@@ -300,7 +414,8 @@ impl Drop for Demo {
     }
 }
 
-/// What the demo's first run leaves behind. The tests share it, because it takes hundreds of ballots to make.
+/// What the demo's first run leaves behind. The tests share it, because it takes hundreds of
+/// ballots to make.
 struct FirstRun {
     folder: String,
     said: String,
@@ -317,7 +432,9 @@ impl FirstRun {
         demo.stopped();
 
         let entries = std::fs::read_dir(&folder).unwrap().map(Result::unwrap);
-        let files = entries.map(|entry| (entry.file_name(), std::fs::read(entry.path()).unwrap())).collect();
+        let files = entries
+            .map(|entry| (entry.file_name(), std::fs::read(entry.path()).unwrap()))
+            .collect();
 
         Self { folder: folder.display().to_string(), said, files }
     }
@@ -372,14 +489,20 @@ fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
         assert!(said.contains(&printed), "{printed}: {said}");
     }
     // The slip's code, half a row of modules in each line.
-    assert!(said.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15, "{said}");
+    assert!(
+        said.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15,
+        "{said}"
+    );
     for path in ["api/v1/public/service", "health/live", "nothing"] {
         let answer = demo.get(path);
         let said = answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("yepiao-demo"));
         assert!(said.is_some_and(|(_, said)| said.contains("nothing here is secret")), "{path}");
     }
     let service = demo.json("api/v1/public/service");
-    assert_eq!((&service["demo"], &service["test_clock"]), (&Value::Bool(true), &Value::Bool(true)));
+    assert_eq!(
+        (&service["demo"], &service["test_clock"]),
+        (&Value::Bool(true), &Value::Bool(true))
+    );
     // Nor on what is printed.
     demo.prints_nothing_that_looks_real(&folder);
     let before = demo.took_part();
@@ -394,7 +517,10 @@ fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
     let again = Demo::started(&folder, &[]);
     assert_eq!((again.link.clone(), again.took_part()), (link, before + 1));
     assert!(again.json("api/v1/public/service")["now"].as_str().unwrap() > now.as_str());
-    assert!(impossible(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"]).contains("another port"));
+    assert!(
+        impossible(&["demo", "--data", folder.to_str().unwrap(), "--port", "1"])
+            .contains("another port")
+    );
     assert_ne!(
         again.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap(),
         &again.link[again.origin.len()..],
@@ -407,7 +533,9 @@ fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
     assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 
     // And on to the result, whose record says by itself that it is right.
-    let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"]).output().unwrap();
+    let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"])
+        .output()
+        .unwrap();
     let said = String::from_utf8(counted.stdout).unwrap();
     assert!(counted.status.success(), "{said}{}", String::from_utf8_lossy(&counted.stderr));
     assert!(said.contains("The result"), "{said}");
@@ -436,16 +564,35 @@ fn meddles_with_the_voting(demo: &Demo) {
     demo.votes(&format!("{}{}", demo.origin, links[0]));
     let printed = demo.acts("zuzhang", Method::Post, "slips/print", &json!({}));
     for (link, act) in links[1..].iter().zip(["slip/void", "slip"]) {
-        let slip = items(&printed["slips"]).iter().find(|slip| slip["link"].as_str().unwrap().ends_with(link)).unwrap();
-        demo.acts("zuzhang", Method::Post, &format!("voters/{}/{act}", slip["number"]), &json!({ "because": "lost" }));
+        let slip = items(&printed["slips"])
+            .iter()
+            .find(|slip| slip["link"].as_str().unwrap().ends_with(link))
+            .unwrap();
+        demo.acts(
+            "zuzhang",
+            Method::Post,
+            &format!("voters/{}/{act}", slip["number"]),
+            &json!({ "because": "lost" }),
+        );
     }
     // More than there are, so that each has had its turn.
     let others: BTreeSet<String> = (0..200).map(|_| slip()).collect();
-    assert!(others.len() > 50 && links.iter().all(|link| !others.contains(link)), "{}", others.len());
+    assert!(
+        others.len() > 50 && links.iter().all(|link| !others.contains(link)),
+        "{}",
+        others.len()
+    );
 
     let papers = demo.outstanding();
-    assert_eq!((demo.takes_in(&papers[0], "sound"), demo.takes_in(&papers[1], "torn")), (json!("valid"), json!("void")));
-    let until = (demo.json("api/v1/public/service")["now"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap()
+    assert_eq!(
+        (demo.takes_in(&papers[0], "sound"), demo.takes_in(&papers[1], "torn")),
+        (json!("valid"), json!("void"))
+    );
+    let until = (demo.json("api/v1/public/service")["now"]
+        .as_str()
+        .unwrap()
+        .parse::<jiff::Timestamp>()
+        .unwrap()
         + jiff::SignedDuration::from_hours(10 * 24))
     .to_string();
     let proxy = json!({ "kind": "proxy", "number": papers[2]["number"], "agent": "张三", "id_number": "990104194702218134",
@@ -455,15 +602,29 @@ fn meddles_with_the_voting(demo: &Demo) {
     let community = demo.tour("community");
     let poll = demo.tour("poll");
     let folder = proxy["folder"].as_str().unwrap();
-    let scan = minreq::post(format!("{}/api/v1/communities/{community}/polls/{poll}/documents/{folder}", demo.origin))
-        .with_header("Authorization", format!("Bearer {}", session["access_token"].as_str().unwrap()))
-        .with_header("Content-Type", "application/octet-stream");
-    assert_eq!(scan.with_body(include_bytes!("../../src/cli/demo/sheet.png").as_slice()).send().unwrap().status_code, 201);
+    let scan = minreq::post(format!(
+        "{}/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+        demo.origin
+    ))
+    .with_header("Authorization", format!("Bearer {}", session["access_token"].as_str().unwrap()))
+    .with_header("Content-Type", "application/octet-stream");
+    assert_eq!(
+        scan.with_body(include_bytes!("../../src/cli/demo/sheet.png").as_slice())
+            .send()
+            .unwrap()
+            .status_code,
+        201
+    );
     assert_eq!(demo.takes_in(&papers[2], "by_agent"), "valid");
 
     demo.acts("zuzhang", Method::Post, "extend", &json!({ "until": until }));
-    let objection =
-        json!({ "about": "ballot", "name": "李四", "room": "3-2-101", "contact": "0431-00000002", "text": "我没投过" });
+    let objection = json!({
+        "about": "ballot",
+        "name": "李四",
+        "room": "3-2-101",
+        "contact": "0431-00000002",
+        "text": "我没投过"
+    });
     assert_eq!(demo.post(&format!("api/v1/public/polls/{poll}/objections"), &objection).0, 201);
     // Past the end that was announced.
     demo.post("api/test-clock", &json!({ "seconds": 7 * 86_400 }));
@@ -474,24 +635,45 @@ fn meddles_with_the_voting(demo: &Demo) {
 fn meddles_with_the_count(demo: &Demo) {
     let printed = demo.looks("jianpiao1", "papers/list?limit=200");
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
-    let voters = format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());
-    let valid: Vec<&Value> = items(&printed["items"]).iter().filter(|paper| paper["state"] == "valid").collect();
+    let voters =
+        format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());
+    let valid: Vec<&Value> =
+        items(&printed["items"]).iter().filter(|paper| paper["state"] == "valid").collect();
     let mut area = 0;
     let mut cursor = Some(String::new());
     while let Some(from) = cursor {
-        let page = demo.in_community("zuzhang", Method::Get, &format!("{voters}{from}"), &Value::Null);
-        let on_paper = items(&page["items"]).iter().filter(|voter| valid.iter().any(|paper| paper["number"] == voter["number"]));
+        let page =
+            demo.in_community("zuzhang", Method::Get, &format!("{voters}{from}"), &Value::Null);
+        let on_paper = items(&page["items"])
+            .iter()
+            .filter(|voter| valid.iter().any(|paper| paper["number"] == voter["number"]));
         area += on_paper.map(|voter| voter["area_centi_m2"].as_u64().unwrap()).sum::<u64>();
         cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
     }
     // Possible, but not what is on the papers: all blank.
     let none = json!({ "people": 0, "area": 0 });
     let all = json!({ "people": valid.len(), "area": area });
-    let questions =
-        [9, 3, 3, 3].map(|answers| json!({ "options": vec![&none; answers], "valid": none, "blank": all, "invalid": none }));
+    let questions = [9, 3, 3, 3].map(|answers| {
+        json!({
+            "options": vec![&none; answers],
+            "valid": none,
+            "blank": all,
+            "invalid": none
+        })
+    });
     let held = &demo.looks("jianpiao1", "papers")["balance"];
-    let pile = json!({ "unused": held["unused"], "valid": held["valid"], "void": held["void"], "duplicate": held["duplicate"] });
-    demo.acts("jianpiao1", Method::Post, "papers/tally", &json!({ "pile": pile, "questions": questions }));
+    let pile = json!({
+        "unused": held["unused"],
+        "valid": held["valid"],
+        "void": held["void"],
+        "duplicate": held["duplicate"]
+    });
+    demo.acts(
+        "jianpiao1",
+        Method::Post,
+        "papers/tally",
+        &json!({ "pile": pile, "questions": questions }),
+    );
 
     demo.acts("zuzhang", Method::Post, "trustees/1/link", &Value::Null);
     let (_, teller) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao2" }));
@@ -521,38 +703,68 @@ fn the_tour_reaches_the_result_whatever_the_visitor_did_and_begins_again() {
     demo.reaches("count", "result");
     demo.reaches("close", "result");
     let participation = &demo.public("result")["certified"]["participation"];
-    assert_eq!((&participation["electronic"]["people"], &participation["paper"]["people"]), (&json!(476), &json!(PAPERS + 2)));
+    assert_eq!(
+        (&participation["electronic"]["people"], &participation["paper"]["people"]),
+        (&json!(476), &json!(PAPERS + 2))
+    );
     assert_eq!(items(&demo.looks("zuzhang", "papers/boxes")["openings"]).len(), 1);
     let gaps = demo.looks("zuzhang", "filing")["gaps"].take();
     assert!(items(&gaps).iter().all(|gap| gap["key"] == "not_final"), "{gaps}");
-    assert!(items(&demo.public("notices")["items"]).iter().any(|notice| notice["kind"] == "result"));
+    assert!(
+        items(&demo.public("notices")["items"]).iter().any(|notice| notice["kind"] == "result")
+    );
     let first = demo.tour("poll");
     assert_eq!(demo.get(&format!("api/v1/public/polls/{first}/record")).status_code, 200);
 
     demo.reaches("restart", "voting");
     let polls = demo.json("api/v1/public/polls");
-    assert!(items(&polls["items"]).len() == 2 && items(&polls["items"]).iter().all(|poll| poll["id"] != first), "{polls}");
+    assert!(
+        items(&polls["items"]).len() == 2
+            && items(&polls["items"]).iter().all(|poll| poll["id"] != first),
+        "{polls}"
+    );
     assert_eq!(demo.took_part(), 527);
     let slip = demo.post("api/demo/slips", &Value::Null).1;
-    assert!(slip["link"].as_str().unwrap().starts_with(&format!("/v/{}#", demo.tour("poll"))), "{slip}");
+    assert!(
+        slip["link"].as_str().unwrap().starts_with(&format!("/v/{}#", demo.tour("poll"))),
+        "{slip}"
+    );
 
     demo.acts("zuzhang", Method::Post, "cancel", &json!({ "reason": "试一试" }));
     let tour = demo.job("count");
     let why = |language: &str| tour["failed"][language].as_str().unwrap();
-    assert!(tour["stage"] == "stopped" && why("zh").contains("已经取消") && why("en").contains("was cancelled"), "{tour}");
+    assert!(
+        tour["stage"] == "stopped"
+            && why("zh").contains("已经取消")
+            && why("en").contains("was cancelled"),
+        "{tour}"
+    );
     demo.stopped();
 }
 
 #[test]
 fn no_shortcut_exists_outside_the_demo() {
     let within = tempfile::tempdir().unwrap();
-    assert!(yepiao(&["secrets", "--test", "--out", "secrets.toml"]).current_dir(&within).output().unwrap().status.success());
+    assert!(
+        yepiao(&["secrets", "--test", "--out", "secrets.toml"])
+            .current_dir(&within)
+            .output()
+            .unwrap()
+            .status
+            .success()
+    );
     for clock in [None, Some("--test-clock")] {
-        let mut command = yepiao(&["serve", "--listen", "127.0.0.1:0", "--public-url", "http://localhost"]);
-        command.args(["--database", "sqlite:yepiao.db", "--secrets-file", "secrets.toml"]).args(clock).current_dir(&within);
+        let mut command =
+            yepiao(&["serve", "--listen", "127.0.0.1:0", "--public-url", "http://localhost"]);
+        command
+            .args(["--database", "sqlite:yepiao.db", "--secrets-file", "secrets.toml"])
+            .args(clock)
+            .current_dir(&within);
         let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
         let mut log = BufReader::new(child.stderr.take().unwrap()).lines();
-        let origin = log.find_map(|line| Some(line.unwrap().split_once("listening on ")?.1.to_owned())).unwrap();
+        let origin = log
+            .find_map(|line| Some(line.unwrap().split_once("listening on ")?.1.to_owned()))
+            .unwrap();
         let service = Demo { child, said: String::new(), origin, link: String::new() };
         assert_eq!(service.json("api/v1/public/service")["test_clock"], clock.is_some());
         for path in ["people", "tour", "sms"] {
@@ -568,6 +780,8 @@ fn no_shortcut_exists_outside_the_demo() {
 fn a_folder_of_somebody_else_is_left_alone() {
     let within = tempfile::tempdir().unwrap();
     std::fs::write(within.path().join("thesis.txt"), "three years").unwrap();
-    assert!(impossible(&["demo", "--data", within.path().to_str().unwrap()]).contains("not the demo's"));
+    assert!(
+        impossible(&["demo", "--data", within.path().to_str().unwrap()]).contains("not the demo's")
+    );
     assert_eq!(std::fs::read_dir(within.path()).unwrap().count(), 1);
 }

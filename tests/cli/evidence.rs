@@ -1,4 +1,5 @@
-//! `yepiao verify` with `evidence.zip`, and its one-page report. The pages' verifier is held to the same vectors.
+//! `yepiao verify` with `evidence.zip`, and its one-page report. The pages' verifier is held to the
+//! same vectors.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,7 +11,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-static VECTORS: LazyLock<Value> = LazyLock::new(|| serde_json::from_str(include_str!("../vectors/evidence-v1.json")).unwrap());
+static VECTORS: LazyLock<Value> =
+    LazyLock::new(|| serde_json::from_str(include_str!("../vectors/evidence-v1.json")).unwrap());
 
 fn list_cases() -> &'static [Value] {
     VECTORS["cases"].as_array().unwrap()
@@ -49,9 +51,17 @@ impl Folder {
     /// The exit code, and all that was printed.
     fn verify(&self, arguments: &[&str]) -> (i32, String) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        command.env_clear().current_dir(self.0.path()).args(["verify", "file.zip"]).args(arguments).stdin(Stdio::null());
+        command
+            .env_clear()
+            .current_dir(self.0.path())
+            .args(["verify", "file.zip"])
+            .args(arguments)
+            .stdin(Stdio::null());
         let output = command.output().unwrap();
-        (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+        (
+            output.status.code().unwrap(),
+            String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+        )
     }
 
     fn verify_as_json(&self, arguments: &[&str]) -> Value {
@@ -91,8 +101,14 @@ fn each_tampering_is_refused_by_its_name() {
     for case in list_cases().iter().filter(|case| !case["fault"].is_null()) {
         let folder = Folder::new(&decode_zip(case));
         let answer = folder.verify_as_json(&["--lang", "zh", "--report", "report.html"]);
-        let fault = json!({ "check": answer["fault"]["check"], "number": answer["fault"]["number"] });
-        assert_eq!((&fault, &answer["verdict"]), (&case["fault"], &case["verdict"]), "{}", case["name"]);
+        let fault =
+            json!({ "check": answer["fault"]["check"], "number": answer["fault"]["number"] });
+        assert_eq!(
+            (&fault, &answer["verdict"]),
+            (&case["fault"], &case["verdict"]),
+            "{}",
+            case["name"]
+        );
         assert!(answer["evidence"].is_null());
         if checks.insert(fault["check"].to_string()) {
             let page = fs::read_to_string(folder.0.path().join("report.html")).unwrap();
@@ -108,16 +124,27 @@ fn honest_files_pass_and_each_kept_note_gets_its_outcome() {
         let name = &case["name"];
         let folder = Folder::new(&decode_zip(case));
         let answer = folder.verify_as_json(&[]);
-        assert_eq!((&answer["fault"], &answer["evidence"]["fingerprint"]), (&Value::Null, &VECTORS["fingerprint"]), "{name}");
+        assert_eq!(
+            (&answer["fault"], &answer["evidence"]["fingerprint"]),
+            (&Value::Null, &VECTORS["fingerprint"]),
+            "{name}"
+        );
         let mut verdicts = vec![answer["verdict"].clone()];
         for kept in case["kept"].as_array().unwrap() {
             folder.put("kept", kept["text"].as_str().unwrap().as_bytes());
             let answer = folder.verify_as_json(&["--receipt", "kept"]);
             let found = &answer["kept"][0];
-            assert_eq!((&found["outcome"], &found["status"]), (&kept["outcome"], &kept["status"]), "{name}: {}", kept["text"]);
+            assert_eq!(
+                (&found["outcome"], &found["status"]),
+                (&kept["outcome"], &kept["status"]),
+                "{name}: {}",
+                kept["text"]
+            );
             verdicts.push(answer["verdict"].clone());
         }
-        let worst = ["invalid", "incomplete", "valid"].into_iter().find(|verdict| verdicts.contains(&json!(verdict)));
+        let worst = ["invalid", "incomplete", "valid"]
+            .into_iter()
+            .find(|verdict| verdicts.contains(&json!(verdict)));
         assert_eq!(worst, case["verdict"].as_str(), "{name}");
     }
 }
@@ -146,7 +173,15 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
     let (code, page) = folder.write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 0);
     let fingerprint = VECTORS["fingerprint"].as_str().unwrap();
-    assert_has(&page, &["核验报告", "重算结果与公布的一致</strong>这不证明每份答复都出自业主本人", "表决通过", fingerprint]);
+    assert_has(
+        &page,
+        &[
+            "核验报告",
+            "重算结果与公布的一致</strong>这不证明每份答复都出自业主本人",
+            "表决通过",
+            fingerprint,
+        ],
+    );
     assert_has(&page, &["第 2 号答复（2027年5月1日 10:00）", "3-1-101 王安；1. 同意；计入了结果"]);
     assert!(!page.contains("李波"));
     let (code, text) = folder.verify(&["--lang", "en", "--report", "report-zh.html"]);
@@ -157,7 +192,8 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
     assert_has(&page, &["not compared with the totals", "does not show whether it counts"]);
     let (_, page) = Folder::new(&decode_zip(find_case("survey"))).write_report("en", &[]);
     assert_has(&page, &["&lt;b&gt;怎么改", "No receipt or printed notice was compared"]);
-    let (_, page) = Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);
+    let (_, page) =
+        Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);
     assert_has(&page, &["up to number 3", "proved only from 2027-05-01 11:30 on"]);
     let (_, text) = Folder::new(&decode_zip(find_case("time stamps"))).verify(&["--lang", "en"]);
     assert_has(&text, &["openssl ts -verify -in stamps/end.tsr -digest "]);
@@ -165,11 +201,13 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
 
 #[test]
 fn a_declared_restore_is_neither_a_pass_nor_an_accusation() {
-    let (code, lost) = Folder::with_kept("honest restore", 1).write_report("zh", &["--receipt", "kept"]);
+    let (code, lost) =
+        Folder::with_kept("honest restore", 1).write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 3);
     assert_has(&lost, &["<strong>您留存的内容在一次备份恢复中丢失了"]);
     assert!(!lost.contains("事后被改过") && !lost.contains("全部通过"), "{lost}");
-    let (code, forked) = Folder::with_kept("a restore excuses nothing else", 0).write_report("zh", &["--receipt", "kept"]);
+    let (code, forked) = Folder::with_kept("a restore excuses nothing else", 0)
+        .write_report("zh", &["--receipt", "kept"]);
     assert_eq!(code, 1);
     assert_has(&forked, &["<strong>与您留存的对不上：事后被改过"]);
 }
@@ -179,10 +217,15 @@ fn a_link_stands_for_its_note_and_other_input_is_not_ignored() {
     let folder = Folder::with_kept("public vote", 2);
     let link = find_case("public vote")["kept"][0]["text"].as_str().unwrap();
     let answer = folder.verify_as_json(&["--receipt", link, "--checkpoint", "kept"]);
-    assert_eq!([&answer["kept"][0]["kind"], &answer["kept"][1]["kind"], &answer["verdict"]], ["receipt", "checkpoint", "valid"]);
+    assert_eq!(
+        [&answer["kept"][0]["kind"], &answer["kept"][1]["kind"], &answer["verdict"]],
+        ["receipt", "checkpoint", "valid"]
+    );
     folder.put("words", b"hello");
-    for (arguments, complaint) in [(["--receipt", "words"], "no receipt or head"), (["--against", "kept"], "--against: not for")]
-    {
+    for (arguments, complaint) in [
+        (["--receipt", "words"], "no receipt or head"),
+        (["--against", "kept"], "--against: not for"),
+    ] {
         let (code, text) = folder.verify(&[&arguments[..], &["--lang", "en"]].concat());
         assert_eq!(code, 2);
         assert_has(&text, &[complaint]);
@@ -194,7 +237,10 @@ fn a_poll_has_the_same_report() {
     let mut record = include_bytes!("../vectors/record-struck.zip").to_vec();
     let (code, page) = Folder::new(&record).write_report("zh", &[]);
     assert_eq!(code, 0);
-    assert_has(&page, &["重算结果与档案一致</strong>这只说明档案里的票算对了", "当选", "参加名单", "结果校验码"]);
+    assert_has(
+        &page,
+        &["重算结果与档案一致</strong>这只说明档案里的票算对了", "当选", "参加名单", "结果校验码"],
+    );
     record[5000] ^= 1;
     let (code, page) = Folder::new(&record).write_report("zh", &[]);
     assert_eq!(code, 1);

@@ -1,4 +1,5 @@
-//! The commands of the program, run as their users run them. `roll check` is in `tests/roll`; the service's commands are in `tests/service`.
+//! The commands of the program, run as their users run them. `roll check` is in `tests/roll`; the
+//! service's commands are in `tests/service`.
 
 #![allow(
     clippy::unwrap_used,

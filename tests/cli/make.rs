@@ -9,8 +9,22 @@ fn yepiao(folder: &Path, arguments: &[&str]) -> Output {
 }
 
 fn simulate(folder: &Path, out: &str, trustees: &str) -> Output {
-    let plan =
-        ["--voters", "3", "--candidates", "6", "--seats", "5", "--paper", "1", "--matters", "1", "--seed", "s", "--lang", "en"];
+    let plan = [
+        "--voters",
+        "3",
+        "--candidates",
+        "6",
+        "--seats",
+        "5",
+        "--paper",
+        "1",
+        "--matters",
+        "1",
+        "--seed",
+        "s",
+        "--lang",
+        "en",
+    ];
     yepiao(folder, &[&["simulate", "--trustees", trustees, "--out", out], plan.as_slice()].concat())
 }
 
@@ -19,7 +33,10 @@ fn said(output: &Output) -> String {
 }
 
 fn names(folder: &Path) -> Vec<String> {
-    let mut names: Vec<_> = fs::read_dir(folder).unwrap().map(|e| e.unwrap().file_name().into_string().unwrap()).collect();
+    let mut names: Vec<_> = fs::read_dir(folder)
+        .unwrap()
+        .map(|e| e.unwrap().file_name().into_string().unwrap())
+        .collect();
     names.sort();
     names
 }
@@ -29,44 +46,94 @@ fn the_same_seed_gives_the_same_files_and_nothing_is_overwritten() {
     let folder = tempfile::tempdir().unwrap();
     for out in ["a", "b"] {
         assert_eq!(simulate(folder.path(), out, "2-of-2").status.code(), Some(0));
-        assert_eq!(names(&folder.path().join(out)), ["area.bel", "expected.json", "people.bel", "record.zip"]);
+        assert_eq!(
+            names(&folder.path().join(out)),
+            ["area.bel", "expected.json", "people.bel", "record.zip"]
+        );
         for name in ["area.bel", "record.zip"] {
             let verified = yepiao(folder.path(), &["verify", &format!("{out}/{name}")]);
             assert_eq!(verified.status.code(), Some(0));
         }
     }
     for name in ["area.bel", "expected.json", "people.bel", "record.zip"] {
-        assert_eq!(fs::read(folder.path().join("a").join(name)).unwrap(), fs::read(folder.path().join("b").join(name)).unwrap());
+        assert_eq!(
+            fs::read(folder.path().join("a").join(name)).unwrap(),
+            fs::read(folder.path().join("b").join(name)).unwrap()
+        );
     }
     fs::remove_file(folder.path().join("b/people.bel")).unwrap();
     let again = simulate(folder.path(), "b", "2-of-2");
     assert_eq!(again.status.code(), Some(2));
     assert_eq!(said(&again), "b/area.bel: is already there; choose another name or folder\n");
-    assert_eq!(names(&folder.path().join("b")), ["area.bel", "expected.json", "record.zip"], "something half-written was left");
+    assert_eq!(
+        names(&folder.path().join("b")),
+        ["area.bel", "expected.json", "record.zip"],
+        "something half-written was left"
+    );
 }
 
 #[test]
 fn what_cannot_be_simulated_is_said() {
     let folder = tempfile::tempdir().unwrap();
-    for (trustees, message) in [("2-of-4", "T must be more than half of N"), ("3-of-2", "T-of-N"), ("x", "T-of-N")] {
+    for (trustees, message) in
+        [("2-of-4", "T must be more than half of N"), ("3-of-2", "T-of-N"), ("x", "T-of-N")]
+    {
         let refused = simulate(folder.path(), "out", trustees);
         assert_eq!(refused.status.code(), Some(2));
         assert!(said(&refused).contains(message), "{}", said(&refused));
         assert!(!folder.path().join("out").exists());
     }
-    // Nobody waits an hour for what cannot be written in the end. The limit on CPU time ends a program that begins the work.
-    let large = ["--voters", "50000", "--candidates", "99", "--seats", "11", "--matters", "50", "--revotes", "20000"];
+    // Nobody waits an hour for what cannot be written in the end. The limit on CPU time ends a
+    // program that begins the work.
+    let large = [
+        "--voters",
+        "50000",
+        "--candidates",
+        "99",
+        "--seats",
+        "11",
+        "--matters",
+        "50",
+        "--revotes",
+        "20000",
+    ];
     let more = ["--trustees", "1-of-1", "--out", "out", "--lang", "en"];
-    let limited = ["-c", "ulimit -t 20 && exec \"$@\"", "sh", env!("CARGO_BIN_EXE_yepiao"), "simulate"];
-    let refused = Command::new("sh").current_dir(&folder).args(limited).args(large).args(more).output().unwrap();
+    let limited =
+        ["-c", "ulimit -t 20 && exec \"$@\"", "sh", env!("CARGO_BIN_EXE_yepiao"), "simulate"];
+    let refused = Command::new("sh")
+        .current_dir(&folder)
+        .args(limited)
+        .args(large)
+        .args(more)
+        .output()
+        .unwrap();
     assert_eq!(refused.status.code(), Some(2));
-    assert!(said(&refused).contains("out: a record holds at most ") && said(&refused).contains(" ballots"), "{}", said(&refused));
+    assert!(
+        said(&refused).contains("out: a record holds at most ")
+            && said(&refused).contains(" ballots"),
+        "{}",
+        said(&refused)
+    );
     assert!(!folder.path().join("out").exists());
     let refused = yepiao(folder.path(), &["simulate", "--voters", "50001", "--lang", "en"]);
     assert!(said(&refused).contains("50001 is not in 1..=50000"), "{}", said(&refused));
     for (candidates, seats) in [("2", "3"), ("4", "5"), ("4", "0")] {
-        let plan = ["--voters", "1", "--candidates", candidates, "--seats", seats, "--matters", "0", "--trustees", "1-of-1"];
-        let refused = yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &["--out", "out", "--lang", "zh"]].concat());
+        let plan = [
+            "--voters",
+            "1",
+            "--candidates",
+            candidates,
+            "--seats",
+            seats,
+            "--matters",
+            "0",
+            "--trustees",
+            "1-of-1",
+        ];
+        let refused = yepiao(
+            folder.path(),
+            &[&["simulate"], plan.as_slice(), &["--out", "out", "--lang", "zh"]].concat(),
+        );
         let message = "--seats: 至少 1，不超过候选人数\n";
         assert_eq!((refused.status.code(), said(&refused).as_str()), (Some(2), message));
     }
@@ -75,8 +142,10 @@ fn what_cannot_be_simulated_is_said() {
 #[test]
 fn a_threshold_and_everything_that_can_happen() {
     let folder = tempfile::tempdir().unwrap();
-    let plan = ["--voters", "12", "--candidates", "0", "--seats", "0", "--matters", "1", "--seed", "s"];
-    let more = ["--trustees", "2-of-3", "--paper", "2", "--voids", "2", "--revotes", "3", "--out", "out"];
+    let plan =
+        ["--voters", "12", "--candidates", "0", "--seats", "0", "--matters", "1", "--seed", "s"];
+    let more =
+        ["--trustees", "2-of-3", "--paper", "2", "--voids", "2", "--revotes", "3", "--out", "out"];
     let made = yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &more].concat());
     assert_eq!(made.status.code(), Some(0), "{}", said(&made));
     let verified = yepiao(folder.path(), &["verify", "out/record.zip", "--json"]);
@@ -84,7 +153,10 @@ fn a_threshold_and_everything_that_can_happen() {
     let object: serde_json::Value = serde_json::from_slice(&verified.stdout).unwrap();
     // Ten vote electronically, one of the two voided once more, three twice.
     let log = &object["log"];
-    assert_eq!(["ballots", "counting", "papers"].map(|count| log[count].as_u64().unwrap()), [14, 9, 2]);
+    assert_eq!(
+        ["ballots", "counting", "papers"].map(|count| log[count].as_u64().unwrap()),
+        [14, 9, 2]
+    );
     assert_eq!(object["participation"]["took_part"]["people"], 11);
 }
 
@@ -98,13 +170,26 @@ const CREDENTIAL: &str = "My9nJ-ruuhJC-Dt8gP-ZhGg1C\n";
 fn make(folder: &Path, credential: &str, choices: &str) -> Output {
     fs::write(folder.join("credential"), credential).unwrap();
     fs::write(folder.join("choices"), choices).unwrap();
-    let inputs =
-        ["--credential", "credential", "--choices", "choices", "--out", "ballot.json", "--hints", "hints", "--lang", "en"];
+    let inputs = [
+        "--credential",
+        "credential",
+        "--choices",
+        "choices",
+        "--out",
+        "ballot.json",
+        "--hints",
+        "hints",
+        "--lang",
+        "en",
+    ];
     yepiao(folder, &[&["ballot", "make", "--election", election()], inputs.as_slice()].concat())
 }
 
 fn check(folder: &Path, ballot: &str) -> Output {
-    yepiao(folder, &["ballot", "check", "--election", election(), "--hints", "hints", "--lang", "en", ballot])
+    yepiao(
+        folder,
+        &["ballot", "check", "--election", election(), "--hints", "hints", "--lang", "en", ballot],
+    )
 }
 
 #[test]
@@ -116,14 +201,22 @@ fn a_ballot_is_made_and_checked_and_a_changed_one_refused() {
     assert_eq!((checked.status.code(), said(&checked).as_str()), (Some(0), ""));
     let tracker = said(&made).trim().to_owned();
     assert!(tracker.starts_with("tracker: "));
-    assert_eq!(String::from_utf8(checked.stdout).unwrap(), format!("the ballot is valid, {tracker}\n"));
+    assert_eq!(
+        String::from_utf8(checked.stdout).unwrap(),
+        format!("the ballot is valid, {tracker}\n")
+    );
 
     let mut ballot = fs::read(folder.path().join("ballot.json")).unwrap();
     ballot.push(b'\n');
     fs::write(folder.path().join("longer.json"), &ballot).unwrap();
     let refused = check(folder.path(), "longer.json");
     assert_eq!(refused.status.code(), Some(1));
-    assert!(said(&refused).starts_with("longer.json: the ballot is not valid: not canonical from byte "), "{}", said(&refused));
+    assert!(
+        said(&refused)
+            .starts_with("longer.json: the ballot is not valid: not canonical from byte "),
+        "{}",
+        said(&refused)
+    );
 
     fs::write(folder.path().join("hints"), "AAAA").unwrap();
     let slow = check(folder.path(), "ballot.json");
@@ -136,16 +229,32 @@ fn secrets_are_not_repeated_in_errors() {
     let folder = tempfile::tempdir().unwrap();
     for (credential, choices, message) in [
         ("My9nJ-ruuhJC-Dt8gP-ZhGg1", "[[0,1],[1,0,0]]", "credential: not a credential"),
-        ("1111J-ruuhJC-Dt8gP-ZhGg1C", "[[0,1],[1,0,0]]", "credential: the credential is not on this election's list"),
+        (
+            "1111J-ruuhJC-Dt8gP-ZhGg1C",
+            "[[0,1],[1,0,0]]",
+            "credential: the credential is not on this election's list",
+        ),
         (CREDENTIAL, "[[1,1],[1,0,0]]", "choices: question 0: choose at least 0 and at most 1"),
-        (CREDENTIAL, "[[0,1],[1,1,0]]", "choices: not JSON with an array of 0 and 1 for each question"),
+        (
+            CREDENTIAL,
+            "[[0,1],[1,1,0]]",
+            "choices: not JSON with an array of 0 and 1 for each question",
+        ),
         (CREDENTIAL, "[[0,1]]", "choices: not JSON with an array of 0 and 1 for each question"),
-        (CREDENTIAL, "[[0,2],[1,0,0]]", "choices: not JSON with an array of 0 and 1 for each question"),
+        (
+            CREDENTIAL,
+            "[[0,2],[1,0,0]]",
+            "choices: not JSON with an array of 0 and 1 for each question",
+        ),
     ] {
         let refused = make(folder.path(), credential, choices);
         assert_eq!(refused.status.code(), Some(2));
         assert!(said(&refused).starts_with(message), "{}", said(&refused));
-        assert!(!said(&refused).contains("ruuhJC") && !said(&refused).contains("[["), "{}", said(&refused));
+        assert!(
+            !said(&refused).contains("ruuhJC") && !said(&refused).contains("[["),
+            "{}",
+            said(&refused)
+        );
         assert_eq!(names(folder.path()), ["choices", "credential"]);
     }
 }
@@ -155,9 +264,22 @@ fn secrets_are_not_repeated_in_errors() {
 fn any_number_of_seats_can_be_filled() {
     for seats in ["1", "2", "4", "5"] {
         let folder = tempfile::tempdir().unwrap();
-        let plan =
-            ["--voters", "6", "--candidates", "5", "--seats", seats, "--matters", "0", "--trustees", "1-of-1", "--seed", "s"];
-        let made = yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &["--out", "."]].concat());
+        let plan = [
+            "--voters",
+            "6",
+            "--candidates",
+            "5",
+            "--seats",
+            seats,
+            "--matters",
+            "0",
+            "--trustees",
+            "1-of-1",
+            "--seed",
+            "s",
+        ];
+        let made =
+            yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &["--out", "."]].concat());
         assert_eq!(made.status.code(), Some(0), "{}", said(&made));
         let verified = yepiao(folder.path(), &["verify", "record.zip"]);
         assert_eq!(verified.status.code(), Some(0), "{}", said(&verified));

@@ -1,4 +1,5 @@
-//! `yepiao trustee` as three owners and the grid officer of their street meet it, from the keys to the opening.
+//! `yepiao trustee` as three owners and the grid officer of their street meet it, from the keys to
+//! the opening.
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
@@ -8,7 +9,8 @@ use std::sync::LazyLock;
 use unicode_width::UnicodeWidthStr as _;
 use yepiao::election::record::Record;
 
-/// A table with everybody's files. Members of the joint key are 1 to 3, the grid officer has a key of her own.
+/// A table with everybody's files. Members of the joint key are 1 to 3, the grid officer has a key
+/// of her own.
 struct Office(tempfile::TempDir);
 
 const MEMBERS: [usize; 3] = [1, 2, 3];
@@ -44,7 +46,14 @@ impl Office {
 
     fn yepiao(&self, arguments: &[&str]) -> Said {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        Said(command.current_dir(self.0.path()).args(arguments).args(["--lang", "en"]).output().unwrap())
+        Said(
+            command
+                .current_dir(self.0.path())
+                .args(arguments)
+                .args(["--lang", "en"])
+                .output()
+                .unwrap(),
+        )
     }
 
     fn trustee(&self, arguments: &[&str]) -> Said {
@@ -52,15 +61,28 @@ impl Office {
     }
 
     fn keygen(&self) -> Said {
-        self.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json", "--name", "网格员", "--work-factor", "4"])
+        self.trustee(&[
+            "keygen",
+            "--key",
+            "officer.key",
+            "--out",
+            "officer.json",
+            "--name",
+            "网格员",
+            "--work-factor",
+            "4",
+        ])
     }
 
     /// The first time of a member.
     fn begin(&self, member: usize) -> Said {
         let member = member.to_string();
         let key = format!("{member}.key");
-        let shape = ["--member", &member, "--members", "3", "--threshold", "2", "--work-factor", "4"];
-        self.trustee(&[&["ceremony", "--key", &key, "--folder", "table"], shape.as_slice()].concat())
+        let shape =
+            ["--member", &member, "--members", "3", "--threshold", "2", "--work-factor", "4"];
+        self.trustee(
+            &[&["ceremony", "--key", &key, "--folder", "table"], shape.as_slice()].concat(),
+        )
     }
 
     fn go_on(&self, member: usize) -> Said {
@@ -80,15 +102,33 @@ impl Office {
         }
         // As people write it: with a space, and a line end behind it.
         // As Notepad saves it.
-        let list = format!("\u{feff}[{}, {}]\r\n", self.text("officer.json"), self.text("table/joint-key.json"));
+        let list = format!(
+            "\u{feff}[{}, {}]\r\n",
+            self.text("officer.json"),
+            self.text("table/joint-key.json")
+        );
         self.write("trustees.json", &list);
     }
 
-    /// A poll with these trustees, held up to the closing. The same poll again with other `voids`: another log, another sum.
+    /// A poll with these trustees, held up to the closing. The same poll again with other `voids`:
+    /// another log, another sum.
     fn hold(&self, out: &str, voids: u32) {
-        let poll = ["simulate", "--voters", "6", "--candidates", "0", "--seats", "0", "--matters", "1", "--paper", "1"];
+        let poll = [
+            "simulate",
+            "--voters",
+            "6",
+            "--candidates",
+            "0",
+            "--seats",
+            "0",
+            "--matters",
+            "1",
+            "--paper",
+            "1",
+        ];
         let voids = voids.to_string();
-        let more = ["--trustee-list", "trustees.json", "--seed", "story", "--voids", &voids, "--out", out];
+        let more =
+            ["--trustee-list", "trustees.json", "--seed", "story", "--voids", &voids, "--out", out];
         self.yepiao(&[poll.as_slice(), &more].concat()).done();
     }
 
@@ -97,13 +137,18 @@ impl Office {
     }
 
     fn decrypt(&self, record: &str, key: &str, out: &str, signatures: &[&str]) -> Said {
-        let signatures: Vec<&str> = signatures.iter().flat_map(|file| ["--signature", file]).collect();
-        self.trustee(&[&["decrypt", record, "--key", key, "--out", out], signatures.as_slice()].concat())
+        let signatures: Vec<&str> =
+            signatures.iter().flat_map(|file| ["--signature", file]).collect();
+        self.trustee(
+            &[&["decrypt", record, "--key", key, "--out", out], signatures.as_slice()].concat(),
+        )
     }
 
     fn names(&self, folder: &str) -> Vec<String> {
-        let mut names: Vec<_> =
-            fs::read_dir(self.at(folder)).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+        let mut names: Vec<_> = fs::read_dir(self.at(folder))
+            .unwrap()
+            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+            .collect();
         names.sort();
         names
     }
@@ -140,20 +185,24 @@ impl Said {
     fn digits(text: &str) -> Option<&str> {
         let is_code = |line: &&str| {
             let groups: Vec<&str> = line.trim().split(' ').collect();
-            groups.len() == 13 && groups.iter().all(|group| group.len() == 3 && group.bytes().all(|b| b.is_ascii_digit()))
+            groups.len() == 13
+                && groups
+                    .iter()
+                    .all(|group| group.len() == 3 && group.bytes().all(|b| b.is_ascii_digit()))
         };
         text.lines().find(is_code)
     }
 }
 
-/// Keys and records take a while, so they are made once. They are kept as a tar archive in memory: a static is never dropped, and
-/// its folder would stay behind.
+/// Keys and records take a while, so they are made once. They are kept as a tar archive in memory:
+/// a static is never dropped, and its folder would stay behind.
 static AFTER_THE_VOTE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     let office = Office::new();
     office.make_keys();
     for (folder, voids) in [("first", 0), ("second", 1)] {
         office.hold(folder, voids);
-        let record = Record::open(fs::File::open(office.at(folder).join("record.zip")).unwrap()).unwrap();
+        let record =
+            Record::open(fs::File::open(office.at(folder).join("record.zip")).unwrap()).unwrap();
         let checkpoint = record.file("checkpoint").unwrap().unwrap();
         fs::write(office.at(folder).join("checkpoint"), checkpoint.bytes).unwrap();
     }
@@ -176,22 +225,32 @@ fn three_people_make_one_key_by_passing_files() {
     let office = Office::new();
     let first = office.begin(2).done();
     assert!(first.contains("Round 1: 1-certificate-2.json is ready"), "{first}");
-    assert!(first.contains("Still missing in table: 1-certificate-1.json, 1-certificate-3.json."), "{first}");
+    assert!(
+        first.contains("Still missing in table: 1-certificate-1.json, 1-certificate-3.json."),
+        "{first}"
+    );
     assert_eq!(fs::metadata(office.at("2.key")).unwrap().mode() & 0o777, 0o600);
     assert!(office.read("2.key").starts_with(b"age-encryption.org/v1\n"));
     office.begin(1).done();
     // A mail program put a line feed behind a message.
-    office.write("table/1-certificate-1.json", &(office.text("table/1-certificate-1.json") + "\r\n"));
+    office
+        .write("table/1-certificate-1.json", &(office.text("table/1-certificate-1.json") + "\r\n"));
     let mut codes = vec![];
     for member in [3, 1, 2, 3, 1, 2, 3] {
-        let said = if office.exists(&format!("{member}.key")) { office.go_on(member) } else { office.begin(member) }.done();
+        let said = if office.exists(&format!("{member}.key")) {
+            office.go_on(member)
+        } else {
+            office.begin(member)
+        }
+        .done();
         codes.extend(Said::digits(&said).map(str::to_owned));
     }
     assert!(codes.len() >= 6);
     codes.dedup();
     assert_eq!(codes.len(), 1, "the members saw different certificates");
     let rounds = ["1-certificate", "2-polynomial", "3-key"];
-    let messages = rounds.iter().flat_map(|round| MEMBERS.map(|member| format!("{round}-{member}.json")));
+    let messages =
+        rounds.iter().flat_map(|round| MEMBERS.map(|member| format!("{round}-{member}.json")));
     let mut expected: Vec<String> = messages.chain(["joint-key.json".to_owned()]).collect();
     expected.sort();
     assert_eq!(office.names("table"), expected);
@@ -226,7 +285,10 @@ fn a_member_who_sends_something_wrong_is_named() {
     let secrets = honest.find("\"secrets\":[").unwrap();
     let place = secrets + honest[secrets..].find("\\\"}\",").unwrap() - 1;
     let digit = if &honest[place..=place] == "0" { "1" } else { "0" };
-    office.write("table/2-polynomial-2.json", &format!("{}{digit}{}", &honest[..place], &honest[place + 1..]));
+    office.write(
+        "table/2-polynomial-2.json",
+        &format!("{}{digit}{}", &honest[..place], &honest[place + 1..]),
+    );
     office.go_on(1).refused(2, "table: member 2: the secret for member 1: ");
     change("coefexps", "coefexpz");
     office.go_on(1).refused(2, "table: member 2: ");
@@ -241,8 +303,13 @@ fn a_member_who_sends_something_wrong_is_named() {
     let other = Office::new();
     other.begin(3).done();
     office.write("table/1-certificate-3.json", &other.text("table/1-certificate-3.json"));
-    office.go_on(1).refused(2, "table: the messages of step 1 are not those that this member answered");
-    office.go_on(3).refused(2, "table: the message of step 1 under this member's own name is not the one that it wrote");
+    office
+        .go_on(1)
+        .refused(2, "table: the messages of step 1 are not those that this member answered");
+    office.go_on(3).refused(
+        2,
+        "table: the message of step 1 under this member's own name is not the one that it wrote",
+    );
     // With everything as it was, it goes on.
     office.write("table/1-certificate-3.json", &certificate);
     for member in MEMBERS {
@@ -267,10 +334,23 @@ fn keys_are_private_never_overwritten_and_never_half_made() {
     assert!(!office.exists("officer.key"));
     assert_eq!((office.read("elsewhere.key"), office.text("officer.json")), (key, public));
 
-    let nowhere = ["keygen", "--key", "new.key", "--out", "no/such/folder.json", "--work-factor", "4"];
+    let nowhere =
+        ["keygen", "--key", "new.key", "--out", "no/such/folder.json", "--work-factor", "4"];
     office.trustee(&nowhere).refused(2, "no such file");
     office.begin(4).refused(2, "--member: there is no member 4");
-    let too_low = ["ceremony", "--key", "low.key", "--folder", "table", "--member", "1", "--members", "4", "--threshold", "2"];
+    let too_low = [
+        "ceremony",
+        "--key",
+        "low.key",
+        "--folder",
+        "table",
+        "--member",
+        "1",
+        "--members",
+        "4",
+        "--threshold",
+        "2",
+    ];
     office.trustee(&too_low).refused(2, "the threshold must be above half the number of members");
     office.go_on(1).refused(2, "1.key: there is no such key file");
     assert_eq!(office.names("."), ["elsewhere.key", "officer.json", "passphrase", "table"]);
@@ -282,18 +362,27 @@ fn enough_trustees_open_the_votes() {
     let office = office_after_the_vote();
     let seen = office.yepiao(&["trustee", "check", FIRST]).done();
     let code = Said::digits(&seen).unwrap();
-    assert!(seen.starts_with("The record is valid: ") && seen.contains("yepiao/close/v1|"), "{seen}");
+    assert!(
+        seen.starts_with("The record is valid: ") && seen.contains("yepiao/close/v1|"),
+        "{seen}"
+    );
     assert_ne!(Said::digits(&office.yepiao(&["trustee", "check", SECOND]).done()), Some(code));
 
     // Nobody decrypts before enough have signed.
-    office.decrypt(FIRST, "1.key", "1.part", &[]).refused(2, "not enough signatures to decrypt: trustee 1 has not signed");
+    office
+        .decrypt(FIRST, "1.key", "1.part", &[])
+        .refused(2, "not enough signatures to decrypt: trustee 1 has not signed");
     for (key, out) in [("officer.key", "officer.sig"), ("1.key", "1.sig")] {
         let said = office.sign(FIRST, key, out).done();
         assert_eq!(Said::digits(&said), Some(code));
     }
     let two = ["officer.sig", "1.sig"];
-    office.decrypt(FIRST, "1.key", "1.part", &two).refused(2, "joint key 2: 1 members have signed, 2 must");
-    office.decrypt(FIRST, "1.key", "1.part", &["officer.sig", "1.sig", "1.sig"]).refused(2, "joint key 2: 1 members");
+    office
+        .decrypt(FIRST, "1.key", "1.part", &two)
+        .refused(2, "joint key 2: 1 members have signed, 2 must");
+    office
+        .decrypt(FIRST, "1.key", "1.part", &["officer.sig", "1.sig", "1.sig"])
+        .refused(2, "joint key 2: 1 members");
     office.sign(FIRST, "3.key", "3.sig").done();
     let signatures = ["officer.sig", "1.sig", "3.sig"];
 
@@ -301,12 +390,16 @@ fn enough_trustees_open_the_votes() {
     for (key, out) in [("officer.key", "officer.part"), ("2.key", "2.part"), ("3.key", "3.part")] {
         office.decrypt(FIRST, key, out, &signatures).done();
     }
-    office.sign(SECOND, "2.key", "2.sig").refused(2, "2.key: this key has already signed another statement of this poll");
+    office
+        .sign(SECOND, "2.key", "2.sig")
+        .refused(2, "2.key: this key has already signed another statement of this poll");
     // Once: asked again, it gives what it gave.
     office.decrypt(FIRST, "2.key", "again.part", &signatures).done();
     assert_eq!(office.read("2.part"), office.read("again.part"));
 
-    let add = |record: &str, out: &str, more: &[&str]| office.yepiao(&[&["record", "add", record, "--out", out], more].concat());
+    let add = |record: &str, out: &str, more: &[&str]| {
+        office.yepiao(&[&["record", "add", record, "--out", out], more].concat())
+    };
     add(FIRST, "early.zip", &["--part", "officer.part"]).refused(2, "not enough signatures");
     let signed = ["--signature", "officer.sig", "--signature", "1.sig", "--signature", "3.sig"];
     add(FIRST, "signed.zip", &signed).done();
@@ -349,7 +442,9 @@ fn a_trustee_asked_for_a_second_statement_refuses() {
     // The same statement is signed again by whoever lost the file.
     office.sign(FIRST, "1.key", "again.sig").done();
     // A signature for the other statement does not open this one.
-    office.decrypt(FIRST, "1.key", "1.part", &["2.sig"]).refused(2, "2.sig: signs another statement; nothing is decrypted");
+    office
+        .decrypt(FIRST, "1.key", "1.part", &["2.sig"])
+        .refused(2, "2.sig: signs another statement; nothing is decrypted");
     // What the trustee was told: a backup has no lock.
     office.sign(FIRST, "backup.key", "backup.sig").done();
 }
@@ -357,20 +452,26 @@ fn a_trustee_asked_for_a_second_statement_refuses() {
 #[test]
 fn a_trustee_whose_machine_stops_between_lock_and_signature_is_bound_by_the_lock() {
     let office = office_after_the_vote();
-    // The place for the signature is gone when it is to be written: the lock was on the disk before.
+    // The place for the signature is gone when it is to be written: the lock was on the disk
+    // before.
     office.sign(FIRST, "3.key", "lost/3.sig").refused(2, "cannot be written");
-    office.sign(SECOND, "3.key", "3.sig").refused(2, "3.key: this key has already signed another statement of this poll");
+    office
+        .sign(SECOND, "3.key", "3.sig")
+        .refused(2, "3.key: this key has already signed another statement of this poll");
     assert!(!office.exists("3.sig"));
     office.sign(FIRST, "3.key", "3.sig").done();
     assert!(!office.names(".").iter().any(|name| name.starts_with(".yepiao-")));
 }
 
-/// Who shows two trustees two records wants two sums decrypted: nothing is locked or signed before the digits were compared.
+/// Who shows two trustees two records wants two sums decrypted: nothing is locked or signed before
+/// the digits were compared.
 #[test]
 fn nothing_is_signed_before_the_digits_were_compared() {
     let office = office_after_the_vote();
     let before = office.read("1.key");
-    let sign = |more: &[&str]| office.trustee(&[&["sign", FIRST, "--key", "1.key", "--out", "1.sig"], more].concat());
+    let sign = |more: &[&str]| {
+        office.trustee(&[&["sign", FIRST, "--key", "1.key", "--out", "1.sig"], more].concat())
+    };
     let shown = office.yepiao(&["trustee", "check", FIRST]).done();
     let digits = Said::digits(&shown).unwrap().trim().to_owned();
     let other = office.yepiao(&["trustee", "check", SECOND]).done();
@@ -378,9 +479,15 @@ fn nothing_is_signed_before_the_digits_were_compared() {
 
     let silent = sign(&[]);
     assert!(silent.out().contains(&digits), "{}", silent.out());
-    silent.refused(2, "nothing is signed yet: let another trustee read the digits out on the telephone");
+    silent.refused(
+        2,
+        "nothing is signed yet: let another trustee read the digits out on the telephone",
+    );
     // What somebody sees who was shown the other record.
-    sign(&["--heard", &other]).refused(1, "differs. Let it be read again; if it does differ, you do not see the same record");
+    sign(&["--heard", &other]).refused(
+        1,
+        "differs. Let it be read again; if it does differ, you do not see the same record",
+    );
     sign(&["--heard", &digits[..47]]).refused(1, "13 groups of three digits are needed");
     assert_eq!(office.read("1.key"), before, "locked to nothing");
     assert!(!office.exists("1.sig"));
@@ -388,9 +495,23 @@ fn nothing_is_signed_before_the_digits_were_compared() {
     assert!(office.exists("1.sig") && office.read("1.key") != before);
 
     let warned = office.sign(FIRST, "2.key", "2.sig");
-    assert!(warned.err().contains("warning: the digits were not compared with another trustee"), "{}", warned.err());
+    assert!(
+        warned.err().contains("warning: the digits were not compared with another trustee"),
+        "{}",
+        warned.err()
+    );
     warned.done();
-    let both = office.trustee(&["sign", FIRST, "--heard", &digits, "--not-compared", "--key", "3.key", "--out", "3.sig"]);
+    let both = office.trustee(&[
+        "sign",
+        FIRST,
+        "--heard",
+        &digits,
+        "--not-compared",
+        "--key",
+        "3.key",
+        "--out",
+        "3.sig",
+    ]);
     both.refused(2, "cannot be used with");
 }
 
@@ -405,19 +526,46 @@ fn a_wrong_record_passphrase_or_key_locks_nothing() {
     office.sign("changed.zip", "1.key", "1.sig").refused(1, "the record is not valid, do not sign");
     office.sign("first/people.bel", "1.key", "1.sig").refused(2, "first/people.bel: ");
     office.write("passphrase", "另外四个不相干的词\n");
-    office.sign(FIRST, "1.key", "1.sig").refused(2, "1.key: this passphrase does not open the file");
+    office
+        .sign(FIRST, "1.key", "1.sig")
+        .refused(2, "1.key: this passphrase does not open the file");
     office.write("passphrase", "四个互不相干的词\n");
-    office.sign(FIRST, "officer.json", "1.sig").refused(2, "officer.json: not a file that is encrypted with a passphrase");
+    office
+        .sign(FIRST, "officer.json", "1.sig")
+        .refused(2, "officer.json: not a file that is encrypted with a passphrase");
     // Somebody who is no trustee of this poll.
-    office.trustee(&["keygen", "--key", "stranger.key", "--out", "stranger.json", "--work-factor", "4"]).done();
+    office
+        .trustee(&[
+            "keygen",
+            "--key",
+            "stranger.key",
+            "--out",
+            "stranger.json",
+            "--work-factor",
+            "4",
+        ])
+        .done();
     let stranger = office.read("stranger.key");
-    office.sign(FIRST, "stranger.key", "1.sig").refused(2, "stranger.key: this key is not one of this poll's trustees'");
+    office
+        .sign(FIRST, "stranger.key", "1.sig")
+        .refused(2, "stranger.key: this key is not one of this poll's trustees'");
     // A member whose joint key is not finished.
     fs::create_dir(office.at("other table")).unwrap();
     let begin = ["--member", "1", "--members", "3", "--threshold", "2", "--work-factor", "4"];
-    office.trustee(&[&["ceremony", "--key", "new.key", "--folder", "other table"], begin.as_slice()].concat()).done();
-    office.sign(FIRST, "new.key", "1.sig").refused(2, "new.key: the joint key of this trustee is not finished yet");
-    assert_eq!((office.read("1.key"), office.read("stranger.key")), (before, stranger), "locked to nothing");
+    office
+        .trustee(
+            &[&["ceremony", "--key", "new.key", "--folder", "other table"], begin.as_slice()]
+                .concat(),
+        )
+        .done();
+    office
+        .sign(FIRST, "new.key", "1.sig")
+        .refused(2, "new.key: the joint key of this trustee is not finished yet");
+    assert_eq!(
+        (office.read("1.key"), office.read("stranger.key")),
+        (before, stranger),
+        "locked to nothing"
+    );
     assert!(!office.exists("1.sig"));
     office.sign(FIRST, "1.key", "1.sig").done();
 }
@@ -429,31 +577,51 @@ fn a_log_that_was_cut_or_forked_is_not_signed() {
     office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"]).done();
     let check = office.yepiao(&["trustee", "check", SECOND, "--checkpoint", "first/checkpoint"]);
     check.refused(1, "the record contradicts a head of the log that you kept, do not sign");
-    // The other way round the head is of a longer log: without the entries since then nobody can tell.
+    // The other way round the head is of a longer log: without the entries since then nobody can
+    // tell.
     let check = office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "second/checkpoint"]);
-    check.refused(1, "the head was signed after the record was made and cannot be compared yet, do not sign");
-    let sign = ["sign", FIRST, "--not-compared", "--key", "1.key", "--out", "1.sig", "--checkpoint", "second/checkpoint"];
+    check.refused(
+        1,
+        "the head was signed after the record was made and cannot be compared yet, do not sign",
+    );
+    let sign = [
+        "sign",
+        FIRST,
+        "--not-compared",
+        "--key",
+        "1.key",
+        "--out",
+        "1.sig",
+        "--checkpoint",
+        "second/checkpoint",
+    ];
     office.trustee(&sign).refused(1, "second/checkpoint: ");
     assert!(!office.exists("1.sig"));
 }
 
-/// What belenios-tool 3.3 left behind: the list of trustees of an election of its own, and the files of a member.
+/// What belenios-tool 3.3 left behind: the list of trustees of an election of its own, and the
+/// files of a member.
 #[test]
 fn a_key_that_the_independent_tool_made_signs_and_decrypts() {
     use yepiao::election::archive::{Payload, Reader};
     let office = Office::new();
-    let archive = fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/archives/mini.bel")).unwrap();
+    let archive =
+        fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/archives/mini.bel")).unwrap();
     let trustees = Reader::new(archive.as_slice()).find_map(|entry| match entry.content?.payload {
         Payload::Setup { trustees, .. } => trustees,
         _ => None,
     });
     fs::write(office.at("trustees.json"), trustees.unwrap()).unwrap();
-    let vectors = fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/belenios-v1-ed25519.json")).unwrap();
+    let vectors =
+        fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/belenios-v1-ed25519.json"))
+            .unwrap();
     let vectors: serde_json::Value = serde_json::from_slice(&vectors).unwrap();
     office.write("id.key", vectors["dkg_seed"].as_str().unwrap());
     office.write("id.dkey", &format!("{}\n", vectors["dkey"].as_str().unwrap()));
     office.hold("poll", 0);
-    let import = |more: &[&str]| office.trustee(&[&["import", "--work-factor", "4", "--key", "my.key"], more].concat());
+    let import = |more: &[&str]| {
+        office.trustee(&[&["import", "--work-factor", "4", "--key", "my.key"], more].concat())
+    };
     let files = ["--member-key", "id.key", "--dkey", "id.dkey", "--trustees"];
     import(&[files.as_slice(), &["id.dkey"]].concat()).refused(2, "id.key: ");
     import(&["--member-key", "id.key"]).refused(2, "--dkey");
@@ -466,7 +634,9 @@ fn a_key_that_the_independent_tool_made_signs_and_decrypts() {
     assert!(office.text("my.sig").contains("\"owner\":2"));
     // It is bound like any other.
     office.hold("other", 1);
-    office.sign("other/record.zip", "my.key", "other.sig").refused(2, "this key has already signed another statement");
+    office
+        .sign("other/record.zip", "my.key", "other.sig")
+        .refused(2, "this key has already signed another statement");
     // It is a member's key, and has no further part in the making of one.
     office.trustee(&["ceremony", "--key", "my.key", "--folder", "table"]).done();
     assert_eq!(office.names("table"), ["joint-key.json"]);
@@ -478,18 +648,39 @@ fn a_private_key_of_the_independent_tool_opens_a_poll_alone() {
     use rand_core::SeedableRng as _;
     let office = Office::new();
     office.write("id.privkey", "\"4711\"\n");
-    let custody = yepiao::election::custody::Custody::of_private_key("网格员", b"\"4711\"").unwrap();
+    let custody =
+        yepiao::election::custody::Custody::of_private_key("网格员", b"\"4711\"").unwrap();
     let item = custody.single_item(&mut ChaCha20Rng::from_seed([7; 32])).unwrap();
     let list = yepiao::election::json::to_canonical(&[item]).unwrap();
     fs::write(office.at("trustees.json"), list).unwrap();
     office.hold("poll", 0);
-    let import = ["import", "--work-factor", "4", "--key", "my.key", "--privkey", "id.privkey", "--name", "网格员"];
+    let import = [
+        "import",
+        "--work-factor",
+        "4",
+        "--key",
+        "my.key",
+        "--privkey",
+        "id.privkey",
+        "--name",
+        "网格员",
+    ];
     office.trustee(&import).done();
     office.trustee(&import).refused(2, "my.key: is already there");
     // Who is alone has nobody to compare with.
     office.trustee(&["sign", "poll/record.zip", "--key", "my.key", "--out", "my.sig"]).done();
     office.decrypt("poll/record.zip", "my.key", "my.part", &["my.sig"]).done();
-    let add = ["record", "add", "poll/record.zip", "--signature", "my.sig", "--part", "my.part", "--out", "open.zip"];
+    let add = [
+        "record",
+        "add",
+        "poll/record.zip",
+        "--signature",
+        "my.sig",
+        "--part",
+        "my.part",
+        "--out",
+        "open.zip",
+    ];
     office.yepiao(&add).done();
     office.yepiao(&["verify", "open.zip"]).done();
 }
@@ -514,8 +705,12 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
     for page in pages {
         for (lang, foreign) in [("zh", "Print help"), ("en", "显示")] {
             let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-            let ran =
-                command.current_dir(office.0.path()).args(page.split(' ')).args(["--help", "--lang", lang]).output().unwrap();
+            let ran = command
+                .current_dir(office.0.path())
+                .args(page.split(' '))
+                .args(["--help", "--lang", lang])
+                .output()
+                .unwrap();
             let text = Said(ran).done();
             assert!(!text.contains(foreign), "{text}");
             for line in text.lines() {

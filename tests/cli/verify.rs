@@ -76,7 +76,9 @@ fn events(archive: &[u8]) -> Vec<usize> {
     let mut ends = Vec::new();
     while at < archive.len() {
         let name = archive[at..at + 100].split(|byte| *byte == 0).next().unwrap();
-        let size = usize::from_str_radix(std::str::from_utf8(&archive[at + 124..at + 135]).unwrap(), 8).unwrap();
+        let size =
+            usize::from_str_radix(std::str::from_utf8(&archive[at + 124..at + 135]).unwrap(), 8)
+                .unwrap();
         at += 512 + size.next_multiple_of(512);
         if name.ends_with(b".event.json") {
             ends.push(at);
@@ -85,7 +87,8 @@ fn events(archive: &[u8]) -> Vec<usize> {
     ends
 }
 
-/// Compares with a file under `tests/data/snapshots`; `UPDATE_SNAPSHOTS=1` writes it instead, to be read word by word.
+/// Compares with a file under `tests/data/snapshots`; `UPDATE_SNAPSHOTS=1` writes it instead, to be
+/// read word by word.
 fn snapshot(name: &str, text: &str) {
     let text = text.replace(Desk::new().run(&["--version"]).out.trim_end(), "yepiao VERSION");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/snapshots").join(name);
@@ -125,8 +128,20 @@ fn the_json_of_a_valid_archive() {
     let value: Value = serde_json::from_str(&ran.out).unwrap();
     snapshot("verify_mini.json", &format!("{value:#}\n"));
     // The order of the fields, too: `value` has sorted them.
-    let order = ["format", "file", "verdict", "stage", "timestamp", "election", "trustees", "entitled", "ballots", "counted"];
-    let places: Vec<_> = order.iter().map(|field| ran.out.find(&format!("\"{field}\":")).unwrap()).collect();
+    let order = [
+        "format",
+        "file",
+        "verdict",
+        "stage",
+        "timestamp",
+        "election",
+        "trustees",
+        "entitled",
+        "ballots",
+        "counted",
+    ];
+    let places: Vec<_> =
+        order.iter().map(|field| ran.out.find(&format!("\"{field}\":")).unwrap()).collect();
     assert!(places.is_sorted(), "{places:?}");
 }
 
@@ -137,7 +152,10 @@ fn the_json_of_what_is_wrong() {
     let ran = desk.run(&["verify", "copied.bel", "--json", "--lang", "zh"]);
     assert_eq!((ran.code, ran.err.as_str()), (Some(1), ""));
     let value: Value = serde_json::from_str(&ran.out).unwrap();
-    assert_eq!((&value["verdict"], &value["stage"], &value["totals"]), (&"invalid".into(), &"open".into(), &Value::Null));
+    assert_eq!(
+        (&value["verdict"], &value["stage"], &value["totals"]),
+        (&"invalid".into(), &"open".into(), &Value::Null)
+    );
     let copies = &value["checks"][10];
     assert_eq!((&copies["check"], &copies["status"]), (&"ballot_copies".into(), &"failed".into()));
     assert_eq!(copies["findings"][0]["message"], "ballot: the same bytes as event 4");
@@ -169,18 +187,25 @@ fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: u
     let desk = Desk::new();
     let some = ["b_", "w_", "k_", "q_", "a_", "e_", "d_", "r_"];
     let mut seen = 0;
-    let is_tampered = |name: &str| some.iter().any(|prefix| name.trim_start_matches("tampered/").starts_with(prefix));
+    let is_tampered = |name: &str| {
+        some.iter().any(|prefix| name.trim_start_matches("tampered/").starts_with(prefix))
+    };
     for (name, bytes) in archives.iter().filter(|(name, _)| is_tampered(name)).step_by(step) {
         seen += 1;
         desk.put("a.bel", bytes);
         for lang in ["zh", "en"] {
             let ran = desk.run(&["verify", "a.bel", "--lang", lang]);
             assert_eq!(ran.err, "", "{name}");
-            let marks = ran.out.lines().filter(|line| line.starts_with(['✓', '✗', '–', '?'])).count();
+            let marks =
+                ran.out.lines().filter(|line| line.starts_with(['✓', '✗', '–', '?'])).count();
             assert_eq!(marks, 16, "{name}");
             let failed = ran.out.lines().any(|line| line.starts_with(['✗', '?']));
             assert_eq!(ran.code, Some(i32::from(failed)), "{name}");
-            assert_eq!(ran.out.contains("不能采信") || ran.out.contains("relied"), failed, "{name}");
+            assert_eq!(
+                ran.out.contains("不能采信") || ran.out.contains("relied"),
+                failed,
+                "{name}"
+            );
             for line in ran.out.lines() {
                 assert!(line.width() <= 80 && !line.ends_with(' '), "{name}: {line}");
                 assert!(!line.chars().any(char::is_control), "{name}: {line}");
@@ -190,11 +215,22 @@ fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: u
     assert!(seen > 15, "{seen}");
 }
 
-/// Cut where an event ends, an archive is valid so far, and the whole one continues it. Cut elsewhere it is not.
+/// Cut where an event ends, an archive is valid so far, and the whole one continues it. Cut
+/// elsewhere it is not.
 #[test]
 fn an_archive_is_valid_after_every_event_and_nowhere_else() {
     let desk = Desk::new();
-    let stages = ["open", "open", "open", "closed", "tallied", "decrypting", "decrypting", "decrypting", "result"];
+    let stages = [
+        "open",
+        "open",
+        "open",
+        "closed",
+        "tallied",
+        "decrypting",
+        "decrypting",
+        "decrypting",
+        "result",
+    ];
     let ends = events(MINI);
     assert_eq!(ends.len(), stages.len());
     for (&end, stage) in ends.iter().zip(stages) {
@@ -221,7 +257,11 @@ fn numbers_opened_but_not_published_say_so() {
     let desk = Desk::new();
     let ends = events(MINI);
     desk.put("cut.bel", &MINI[..ends[7]]);
-    assert!(desk.run(&["verify", "cut.bel"]).out.contains("not published yet: opened from the trustees' shares"));
+    assert!(
+        desk.run(&["verify", "cut.bel"])
+            .out
+            .contains("not published yet: opened from the trustees' shares")
+    );
     let zh = desk.run(&["verify", "cut.bel", "--lang", "zh"]).out;
     assert!(zh.contains("还没有公布") && zh.contains("9873"), "{zh}");
 }
@@ -239,7 +279,11 @@ fn an_older_copy_must_be_the_beginning() {
     assert_eq!(desk.run(&["verify", "dropped.bel"]).code, Some(0));
     let ran = desk.run(&["verify", "dropped.bel", "--against", "older.bel", "--lang", "zh"]);
     assert_eq!(ran.code, Some(1));
-    assert!(ran.out.contains("✗ 不通过    旧文件比对") && ran.out.contains("与旧文件比对不上"), "{}", ran.out);
+    assert!(
+        ran.out.contains("✗ 不通过    旧文件比对") && ran.out.contains("与旧文件比对不上"),
+        "{}",
+        ran.out
+    );
 
     desk.put("text.bel", b"hello");
     for older in ["text.bel", "none.bel", "."] {
@@ -251,7 +295,8 @@ fn an_older_copy_must_be_the_beginning() {
 #[test]
 fn what_begins_like_an_archive_is_invalid_and_all_else_unusable() {
     let desk = Desk::new();
-    let garbage: Vec<u8> = (0..5000_u32).map(|index| (index.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
+    let garbage: Vec<u8> =
+        (0..5000_u32).map(|index| (index.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
     for (bytes, code) in [
         (b"BELENIOS\0".to_vec(), 1),
         ([b"BELENIOS\0", &garbage[..]].concat(), 1),
@@ -335,7 +380,10 @@ fn a_file_name_may_be_any_bytes() {
     assert_eq!(ran.code, Some(0));
     assert!(ran.out.starts_with("File         \u{fffd}\u{fffd}\\u{1b}[31m.bel\n"), "{}", ran.out);
     let ran = Ran::new(desk.command(&["verify", "--json"]).arg(name).output().unwrap());
-    assert_eq!(serde_json::from_str::<Value>(&ran.out).unwrap()["file"], "\u{fffd}\u{fffd}\u{1b}[31m.bel");
+    assert_eq!(
+        serde_json::from_str::<Value>(&ran.out).unwrap()["file"],
+        "\u{fffd}\u{fffd}\u{1b}[31m.bel"
+    );
 }
 
 #[test]
@@ -356,19 +404,27 @@ fn hostile_texts_do_not_reach_the_terminal() {
         name.push_str(if rest >= 3 { &fill[..3] } else { "x" });
     }
     name.push_str("\",");
-    let archive = [&MINI[..start], name.as_bytes(), &MINI[start + good.len()..at], &MINI[at + spare.len()..]].concat();
+    let archive =
+        [&MINI[..start], name.as_bytes(), &MINI[start + good.len()..at], &MINI[at + spare.len()..]]
+            .concat();
     assert_eq!(archive.len(), MINI.len());
     desk.put("a.bel", &archive);
     for arguments in [&["verify", "a.bel", "--lang", "zh"][..], &["verify", "a.bel", "--json"]] {
         let ran = desk.run(arguments);
         assert_eq!(ran.code, Some(1));
-        let obeyed = |c: char| (c.is_control() && c != '\n') || ['\u{202e}', '\u{200f}'].contains(&c);
+        let obeyed =
+            |c: char| (c.is_control() && c != '\n') || ['\u{202e}', '\u{200f}'].contains(&c);
         assert!(!ran.out.contains(obeyed), "{}", ran.out);
         assert!(ran.out.contains("202e"), "{}", ran.out);
     }
     let ran = desk.run(&["verify", "a.bel", "--json"]);
     let value: Value = serde_json::from_str(&ran.out).unwrap();
-    assert!(value["election"]["name"].as_str().unwrap().starts_with("n\u{1b}[31m\u{202e}\u{9b}2J\u{200f}票"));
+    assert!(
+        value["election"]["name"]
+            .as_str()
+            .unwrap()
+            .starts_with("n\u{1b}[31m\u{202e}\u{9b}2J\u{200f}票")
+    );
 }
 
 #[test]
@@ -377,13 +433,25 @@ fn wrong_arguments_are_explained_in_the_users_language() {
     for (arguments, zh) in [
         (&["verify"][..], "参数：少了 <文件>；用法请看 yepiao verify --help"),
         (&["verify", "mini.bel", "more"], "参数：不认识 more；用法请看 yepiao verify --help"),
-        (&["verify", "mini.bel", "--jso"], "参数：不认识 --jso，是不是 --json；用法请看 yepiao verify --help"),
-        (&["verify", "mini.bel", "--against"], "参数：--against <旧文件> 后面少了内容；用法请看 yepiao verify --help"),
-        (&["verify", "mini.bel", "--json", "--json"], "参数：--json 只能写一次；用法请看 yepiao verify --help"),
+        (
+            &["verify", "mini.bel", "--jso"],
+            "参数：不认识 --jso，是不是 --json；用法请看 yepiao verify --help",
+        ),
+        (
+            &["verify", "mini.bel", "--against"],
+            "参数：--against <旧文件> 后面少了内容；用法请看 yepiao verify --help",
+        ),
+        (
+            &["verify", "mini.bel", "--json", "--json"],
+            "参数：--json 只能写一次；用法请看 yepiao verify --help",
+        ),
         (&["verify", ""], "参数：<文件> 后面少了内容；用法请看 yepiao verify --help"),
         (&["verify", "mini.bel", "--json=1"], ""),
         (&["verfy", "mini.bel"], "参数：没有命令“verfy”，是不是 verify；用法请看 yepiao --help"),
-        (&["verify", "mini.bel", "--\u{1b}[31m"], "参数：不认识 --\\u{1b}[31m；用法请看 yepiao verify --help"),
+        (
+            &["verify", "mini.bel", "--\u{1b}[31m"],
+            "参数：不认识 --\\u{1b}[31m；用法请看 yepiao verify --help",
+        ),
     ] {
         let ran = desk.run(&[&["--lang", "zh"], arguments].concat());
         let line = ran.refused();
@@ -403,13 +471,24 @@ fn wrong_arguments_are_explained_in_the_users_language() {
 #[test]
 fn help_and_version_are_no_errors() {
     let desk = Desk::new();
-    for arguments in [&["--help"][..], &["-h"], &["help"], &["verify", "-h"], &["verify", "--help"], &["help", "verify"]] {
+    for arguments in [
+        &["--help"][..],
+        &["-h"],
+        &["help"],
+        &["verify", "-h"],
+        &["verify", "--help"],
+        &["help", "verify"],
+    ] {
         for lang in ["zh", "en"] {
             let ran = desk.run(&[&["--lang", lang], arguments].concat());
             assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""), "{arguments:?}");
             let zh = ["用法：yepiao", "选项：", "显示用法"];
             let en = ["Usage: yepiao", "Options:", "Print help"];
-            assert!(if lang == "zh" { zh } else { en }.iter().all(|word| ran.out.contains(word)), "{}", ran.out);
+            assert!(
+                if lang == "zh" { zh } else { en }.iter().all(|word| ran.out.contains(word)),
+                "{}",
+                ran.out
+            );
             assert!(lang == "en" || !en.iter().any(|word| ran.out.contains(word)), "{}", ran.out);
             assert!(ran.out.lines().all(|line| line.width() <= 80), "{}", ran.out);
         }
@@ -420,7 +499,11 @@ fn help_and_version_are_no_errors() {
 #[test]
 fn the_version_names_the_commit_where_git_knows_it() {
     let mut git = Command::new("git");
-    let head = git.args(["rev-parse", "--short=8", "HEAD"]).current_dir(env!("CARGO_MANIFEST_DIR")).output().map(Ran::new);
+    let head = git
+        .args(["rev-parse", "--short=8", "HEAD"])
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .output()
+        .map(Ran::new);
     let commit = match head {
         Ok(Ran { code: Some(0), out, .. }) => format!(" ({})", out.trim_end()),
         _ => String::new(),
@@ -440,7 +523,8 @@ fn the_language_is_the_one_asked_for_or_the_systems() {
     let desk = Desk::new();
     let speaks_chinese = |environment: &[(&str, &str)], arguments: &[&str]| {
         let mut command = desk.command(&["verify", "mini.bel"]);
-        let ran = Ran::new(command.args(arguments).envs(environment.iter().copied()).output().unwrap());
+        let ran =
+            Ran::new(command.args(arguments).envs(environment.iter().copied()).output().unwrap());
         assert_eq!(ran.code, Some(0));
         ran.out.contains("结论：")
     };
@@ -462,7 +546,9 @@ fn the_language_is_the_one_asked_for_or_the_systems() {
 fn colours_are_for_terminals() {
     let desk = Desk::new();
     let mut command = desk.command(&["verify", "mini.bel"]);
-    let ran = Ran::new(command.envs([("CLICOLOR_FORCE", "1"), ("TERM", "xterm-256color")]).output().unwrap());
+    let ran = Ran::new(
+        command.envs([("CLICOLOR_FORCE", "1"), ("TERM", "xterm-256color")]).output().unwrap(),
+    );
     assert!(!ran.out.contains('\u{1b}'));
 }
 
@@ -471,7 +557,8 @@ fn colours_are_for_terminals() {
 fn nobody_listening_is_no_crash() {
     let desk = Desk::new();
     for arguments in [&["verify", "mini.bel"][..], &["verify", "mini.bel", "--json"], &["--help"]] {
-        let mut child = desk.command(arguments).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut child =
+            desk.command(arguments).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         drop(child.stdout.take());
         let ran = Ran::new(child.wait_with_output().unwrap());
         assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""), "{arguments:?}");

@@ -1,9 +1,12 @@
-//! Packages of version 2, choices and shares: the vectors that `tests/vectors/README.md` describes, and the properties of shares.
+//! Packages of version 2, choices and shares: the vectors that `tests/vectors/README.md` describes,
+//! and the properties of shares.
 
 use proptest::prelude::*;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use yepiao::election::outcome::{Choice, Disputed, Language, Turnout, choice_sentences, followed_choice, material_to_choice};
+use yepiao::election::outcome::{
+    Choice, Disputed, Language, Turnout, choice_sentences, followed_choice, material_to_choice,
+};
 use yepiao::election::package::{Agenda, AgendaFault, Package, PackageFault};
 use yepiao::election::roll::{UnitAddress, shares};
 use yepiao::election::rules::RuleSet;
@@ -27,10 +30,18 @@ fn package_bytes(case: &Value) -> &[u8] {
 }
 
 fn decide(case: &Value) -> Choice {
-    let [total, valid, blank, invalid] = ["total", "valid", "blank", "invalid"].map(|field| read(&case["turnout"][field]));
+    let [total, valid, blank, invalid] =
+        ["total", "valid", "blank", "invalid"].map(|field| read(&case["turnout"][field]));
     let turnout = Turnout { total, valid, blank, invalid };
     let answers = read::<Vec<Weight>>(&case["answers"]);
-    Choice::decide(read(&case["majority"]), read(&case["ranking"]), turnout, &answers, read(&case["blank"])).unwrap()
+    Choice::decide(
+        read(&case["majority"]),
+        read(&case["ranking"]),
+        turnout,
+        &answers,
+        read(&case["blank"]),
+    )
+    .unwrap()
 }
 
 #[test]
@@ -42,7 +53,12 @@ fn valid_packages_have_these_digests_and_questions() {
             (case["digest"].clone(), case["questions"].clone())
         );
         // The released type reads version 1 and nothing else.
-        assert_eq!(Package::parse(package_bytes(&case)).ok(), agenda.to_package(), "{}", case["name"]);
+        assert_eq!(
+            Package::parse(package_bytes(&case)).ok(),
+            agenda.to_package(),
+            "{}",
+            case["name"]
+        );
         assert_eq!(agenda.to_package().is_some(), agenda.version == 1);
     }
 }
@@ -51,7 +67,11 @@ fn valid_packages_have_these_digests_and_questions() {
 fn other_packages_are_refused_by_name() {
     for case in cases(PACKAGES, "refused") {
         let fault = Agenda::parse(package_bytes(&case)).unwrap_err();
-        let said = if matches!(fault, AgendaFault::Json(_)) { "json".to_owned() } else { fault.to_string() };
+        let said = if matches!(fault, AgendaFault::Json(_)) {
+            "json".to_owned()
+        } else {
+            fault.to_string()
+        };
         assert_eq!(case["fault"], said, "{}", case["name"]);
         assert_eq!(PackageFault::from(fault.clone()).to_string(), fault.to_string());
     }
@@ -61,7 +81,8 @@ fn other_packages_are_refused_by_name() {
 fn only_a_draft_may_lack_offers() {
     let rules = RuleSet::parse(include_bytes!("../vectors/rules-2026.toml")).unwrap();
     for (name, is_draft) in [("one offer", true), ("ten offers", false)] {
-        let case = cases(PACKAGES, "refused").into_iter().find(|case| case["name"] == name).unwrap();
+        let case =
+            cases(PACKAGES, "refused").into_iter().find(|case| case["name"] == name).unwrap();
         let mut agenda: Agenda = serde_json::from_slice(package_bytes(&case)).unwrap();
         agenda.rules = rules.digest();
         assert_eq!(agenda.check_draft(&rules).is_ok(), is_draft, "{name}");
@@ -76,14 +97,25 @@ fn choices_are_decided_and_worded_like_this() {
         let name = &case["name"];
         assert_eq!(json!(choice.readings), expected["readings"], "{name}");
         let names: Vec<String> = read(&case["names"]);
-        let answers: Vec<_> = names.iter().map(String::as_str).zip(read::<Vec<Weight>>(&case["answers"])).collect();
-        let say =
-            |language| choice_sentences(language, "选聘物业公司", read(&case["majority"]), &answers, &choice.readings.by_rule);
-        let sentences =
-            say(Language::Chinese).into_iter().zip(say(Language::English)).map(|(zh, en)| json!({"zh": zh, "en": en}));
+        let answers: Vec<_> =
+            names.iter().map(String::as_str).zip(read::<Vec<Weight>>(&case["answers"])).collect();
+        let say = |language| {
+            choice_sentences(
+                language,
+                "选聘物业公司",
+                read(&case["majority"]),
+                &answers,
+                &choice.readings.by_rule,
+            )
+        };
+        let sentences = say(Language::Chinese)
+            .into_iter()
+            .zip(say(Language::English))
+            .map(|(zh, en)| json!({"zh": zh, "en": en}));
         assert_eq!(sentences.collect::<Value>(), expected["sentences"], "{name}");
         let second = followed_choice(&choice, read(&case["silent"])).unwrap();
-        let second = second.map(|(answers, reading)| json!({"answers": answers, "reading": reading}));
+        let second =
+            second.map(|(answers, reading)| json!({"answers": answers, "reading": reading}));
         assert_eq!(json!(second), expected["second"], "{name}");
     }
 }
@@ -105,18 +137,34 @@ fn disputed_ballots_matter_if_they_could_make_or_unmake_a_winner() {
 #[test]
 fn amounts_are_shared_like_this() {
     for case in cases(include_str!("../vectors/shares-v1.json"), "shares") {
-        let units = case["units"].as_array().unwrap().iter().map(|unit| (read(&unit["address"]), read(&unit["area"])));
+        let units = case["units"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|unit| (read(&unit["address"]), read(&unit["area"])));
         let units: Vec<(UnitAddress, u64)> = units.collect();
         let units: Vec<_> = units.iter().map(|(address, area)| (address, *area)).collect();
-        assert_eq!(json!(shares(read(&case["amount"]), &units)), case["shares"], "{}", case["name"]);
+        assert_eq!(
+            json!(shares(read(&case["amount"]), &units)),
+            case["shares"],
+            "{}",
+            case["name"]
+        );
     }
 }
 
 /// Units with different addresses, whose areas are often equal.
 fn units() -> impl Strategy<Value = Vec<(UnitAddress, u64)>> {
-    let address = |room: usize| UnitAddress { building: "1".into(), stair: String::new(), room: room.to_string() };
-    let areas = proptest::collection::vec(prop_oneof![1..4_u64, 1..100_000_u64, 1..=u64::MAX], 1..40);
-    areas.prop_map(move |areas| areas.into_iter().enumerate().map(|(room, area)| (address(room), area)).collect())
+    let address = |room: usize| UnitAddress {
+        building: "1".into(),
+        stair: String::new(),
+        room: room.to_string(),
+    };
+    let areas =
+        proptest::collection::vec(prop_oneof![1..4_u64, 1..100_000_u64, 1..=u64::MAX], 1..40);
+    areas.prop_map(move |areas| {
+        areas.into_iter().enumerate().map(|(room, area)| (address(room), area)).collect()
+    })
 }
 
 fn split(amount: u64, units: &[(UnitAddress, u64)]) -> Vec<u64> {
@@ -126,21 +174,28 @@ fn split(amount: u64, units: &[(UnitAddress, u64)]) -> Vec<u64> {
 proptest! {
     #[test]
     fn shares_add_up_to_the_amount(amount: u64, units in units()) {
-        prop_assert_eq!(split(amount, &units).into_iter().map(u128::from).sum::<u128>(), u128::from(amount));
+        prop_assert_eq!(
+            split(amount, &units).into_iter().map(u128::from).sum::<u128>(),
+            u128::from(amount)
+        );
     }
 
     #[test]
     fn each_share_is_within_one_fen(amount in 0..1_u64 << 53, units in units()) {
         let total: u128 = units.iter().map(|(_, area)| u128::from(*area)).sum();
         for (share, (_, area)) in split(amount, &units).into_iter().zip(&units) {
-            prop_assert!((u128::from(share) * total).abs_diff(u128::from(amount) * u128::from(*area)) < total);
+            prop_assert!(
+                (u128::from(share) * total).abs_diff(u128::from(amount) * u128::from(*area)) < total
+            );
         }
     }
 
     #[test]
     fn the_order_of_units_changes_nothing(
         amount: u64,
-        (units, shuffled) in units().prop_flat_map(|units| (Just(units.clone()), Just(units).prop_shuffle())),
+        (units, shuffled) in units().prop_flat_map(
+            |units| (Just(units.clone()), Just(units).prop_shuffle())
+        ),
     ) {
         let expected = split(amount, &units);
         for (share, unit) in split(amount, &shuffled).into_iter().zip(&shuffled) {

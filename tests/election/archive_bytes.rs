@@ -1,6 +1,8 @@
-//! Every flipped bit and every cut of an archive is noticed. Not unit tests, because they take minutes without optimisation.
+//! Every flipped bit and every cut of an archive is noticed. Not unit tests, because they take
+//! minutes without optimisation.
 //!
-//! The work grows with the square of the archive's length, so the longer sweeps count as tests of scale.
+//! The work grows with the square of the archive's length, so the longer sweeps count as tests of
+//! scale.
 
 #![allow(clippy::as_conversions, reason = "the numbers are small and known")]
 
@@ -53,7 +55,10 @@ fn assert_truncations_are_noticed(archive: &[u8]) {
             // The head alone: no byte is wrong, but there is no election.
             assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
         } else {
-            assert!(found.iter().any(|fault| fault.class() == FaultClass::Bytes), "{length}: {found:?}");
+            assert!(
+                found.iter().any(|fault| fault.class() == FaultClass::Bytes),
+                "{length}: {found:?}"
+            );
         }
     }
 }

@@ -1,8 +1,10 @@
-//! The reference archives: valid ones accepted with exactly their results, tampered ones refused, one by one.
+//! The reference archives: valid ones accepted with exactly their results, tampered ones refused,
+//! one by one.
 //!
-//! `tests/vectors/archives.tar.zst` holds archives made by the independent tool and by its forgers, with what each one is in
-//! `manifest.tsv`: name, verdict, story. Where the verdict is neither `accept` nor `reject`, [`decided`] says what we decided;
-//! the reasons stand at the checks concerned.
+//! `tests/vectors/archives.tar.zst` holds archives made by the independent tool and by its forgers,
+//! with what each one is in `manifest.tsv`: name, verdict, story. Where the verdict is neither
+//! `accept` nor `reject`, [`decided`] says what we decided; the reasons stand at the checks
+//! concerned.
 
 use crate::pack;
 
@@ -40,8 +42,10 @@ fn decided(name: &str) -> Result<(), Check> {
 #[test]
 fn tampered_archives_are_refused_and_honest_ones_accepted() {
     let manifest = String::from_utf8(FILES["manifest.tsv"].clone()).unwrap();
-    // Which checks refuse each: a fault that only some other check happens to notice would hide that its own no longer works.
-    let culprits: BTreeMap<&str, &str> = CULPRITS.lines().filter_map(|line| line.split_once('\t')).collect();
+    // Which checks refuse each: a fault that only some other check happens to notice would hide
+    // that its own no longer works.
+    let culprits: BTreeMap<&str, &str> =
+        CULPRITS.lines().filter_map(|line| line.split_once('\t')).collect();
     let mut wrong = Vec::new();
     let mut judged = 0;
     for line in manifest.lines() {
@@ -49,7 +53,12 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
         let name = columns.next().unwrap();
         let verdict = columns.next().unwrap();
         let report = run(&FILES[&format!("tampered/{name}.bel")]);
-        let failed: Vec<Check> = report.checks.iter().filter(|ran| ran.status == Status::Failed).map(|ran| ran.check).collect();
+        let failed: Vec<Check> = report
+            .checks
+            .iter()
+            .filter(|ran| ran.status == Status::Failed)
+            .map(|ran| ran.check)
+            .collect();
         let expected = match verdict {
             "accept" => report.is_valid(),
             "reject" => !failed.is_empty() && !report.is_valid(),
@@ -75,7 +84,8 @@ fn valid_archives_have_exactly_their_results() {
     let stated = |name: &str| {
         let json: serde_json::Value = serde_json::from_slice(&FILES[name]).unwrap();
         let rows = json["result"].as_array().unwrap().iter();
-        rows.map(|row| row.as_array().unwrap().iter().map(|n| n.as_u64().unwrap()).collect()).collect()
+        rows.map(|row| row.as_array().unwrap().iter().map(|n| n.as_u64().unwrap()).collect())
+            .collect()
     };
     for (name, expected) in [
         ("valid/mini.bel", mini),
@@ -83,8 +93,12 @@ fn valid_archives_have_exactly_their_results() {
         ("valid/area.bel", stated("valid/result.area")),
     ] {
         let report = run(&FILES[name]);
-        let statuses: Vec<_> = report.checks.iter().map(|ran| (ran.check, ran.status, &ran.findings)).collect();
-        assert!(report.checks.iter().all(|ran| ran.status == Status::Passed), "{name}: {statuses:#?}");
+        let statuses: Vec<_> =
+            report.checks.iter().map(|ran| (ran.check, ran.status, &ran.findings)).collect();
+        assert!(
+            report.checks.iter().all(|ran| ran.status == Status::Passed),
+            "{name}: {statuses:#?}"
+        );
         assert_eq!(report.stage, Stage::Result);
         assert_eq!(report.totals, Some(Totals::Published(expected)), "{name}");
     }

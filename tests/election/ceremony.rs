@@ -1,5 +1,5 @@
-//! Whole ceremonies, honest and otherwise: every message that is changed, exchanged or replayed is refused, and the fault names
-//! the member whose message it was.
+//! Whole ceremonies, honest and otherwise: every message that is changed, exchanged or replayed is
+//! refused, and the fault names the member whose message it was.
 
 use chacha20::ChaCha20Rng;
 use proptest::prelude::*;
@@ -9,8 +9,8 @@ use yepiao::crypto::elgamal::Ciphertext;
 use yepiao::crypto::group::{Encoding, Point, Scalar, SecretBase};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::ceremony::{
-    Assembled, CeremonyFault, Certificates, Member, MemberSeed, MessageFault, OpenFault, Participant, Polynomials, Shape,
-    SingleKey,
+    Assembled, CeremonyFault, Certificates, Member, MemberSeed, MessageFault, OpenFault,
+    Participant, Polynomials, Shape, SingleKey,
 };
 use yepiao::election::json;
 use yepiao::election::tally::{Shares, check_share, combine, make_share, solve};
@@ -36,14 +36,21 @@ impl Honest {
         let shape = Shape::new(n, threshold).unwrap();
         let rng = &mut rng(name);
         let members: Vec<Member> = (0..n).map(|_| Member::new(&MemberSeed::random(rng))).collect();
-        let certificates: Vec<String> =
-            (1..).zip(&members).map(|(index, member)| member.certify(shape, index, rng).unwrap()).collect();
+        let certificates: Vec<String> = (1..)
+            .zip(&members)
+            .map(|(index, member)| member.certify(shape, index, rng).unwrap())
+            .collect();
         let checked = Certificates::read(shape, &certificates).unwrap();
-        let participants: Vec<Participant<'_>> = members.iter().map(|member| checked.participant(member).unwrap()).collect();
-        let polynomials: Vec<String> = participants.iter().map(|member| member.deal(rng).unwrap()).collect();
+        let participants: Vec<Participant<'_>> =
+            members.iter().map(|member| checked.participant(member).unwrap()).collect();
+        let polynomials: Vec<String> =
+            participants.iter().map(|member| member.deal(rng).unwrap()).collect();
         let sorted = Polynomials::read(&checked, &polynomials).unwrap();
-        let received: Vec<String> = (1..=n).map(|index| sorted.for_member(index).unwrap()).collect();
-        let finish = |(member, message): (&Participant<'_>, &String)| member.receive(message.as_bytes(), rng).unwrap();
+        let received: Vec<String> =
+            (1..=n).map(|index| sorted.for_member(index).unwrap()).collect();
+        let finish = |(member, message): (&Participant<'_>, &String)| {
+            member.receive(message.as_bytes(), rng).unwrap()
+        };
         let finished: Vec<String> = participants.iter().zip(&received).map(finish).collect();
         let assembled = sorted.assemble(&finished).unwrap();
         Self { shape, members, certificates, polynomials, received, finished, assembled }
@@ -65,13 +72,18 @@ impl Honest {
             Ok(sorted) => sorted,
             Err(fault) => return Some(fault),
         };
-        (1..=self.members.len()).find_map(|index| self.step_5(index, sorted.for_member(index).unwrap().as_bytes()))
+        (1..=self.members.len())
+            .find_map(|index| self.step_5(index, sorted.for_member(index).unwrap().as_bytes()))
     }
 
     /// Step 5 of one member with this message.
     fn step_5(&self, index: usize, message: &[u8]) -> Option<CeremonyFault> {
         let checked = self.checked();
-        checked.participant(&self.members[index - 1]).unwrap().receive(message, &mut rng("step 5")).err()
+        checked
+            .participant(&self.members[index - 1])
+            .unwrap()
+            .receive(message, &mut rng("step 5"))
+            .err()
     }
 
     /// Step 6 with these messages; a share that is not the member's is found when it is opened.
@@ -80,9 +92,14 @@ impl Honest {
         let sorted = Polynomials::read(&checked, &self.polynomials).unwrap();
         match sorted.assemble(finished) {
             Err(fault) => Some(Ok(fault)),
-            Ok(assembled) => (1..).zip(&self.members).zip(&assembled.shares).find_map(|((index, member), share)| {
-                member.open(share.as_bytes(), &assembled.joint).err().map(|fault| Err((index, fault)))
-            }),
+            Ok(assembled) => (1..).zip(&self.members).zip(&assembled.shares).find_map(
+                |((index, member), share)| {
+                    member
+                        .open(share.as_bytes(), &assembled.joint)
+                        .err()
+                        .map(|fault| Err((index, fault)))
+                },
+            ),
         }
     }
 }
@@ -109,7 +126,8 @@ fn fault_of(fault: Option<CeremonyFault>) -> (usize, MessageFault) {
 fn any_threshold_of_members_decrypts_and_fewer_do_not() {
     for (n, threshold) in [(3, 2), (5, 3)] {
         let honest = Honest::hold(n, threshold, "combine");
-        // A Single before and a Single behind, so that numbers within the joint key and owners' numbers differ.
+        // A Single before and a Single behind, so that numbers within the joint key and owners'
+        // numbers differ.
         let rng = &mut rng("singles");
         let singles = [SingleKey::random(rng), SingleKey::random(rng)];
         let items = vec![
@@ -133,7 +151,8 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
         }
         for (owner, secret) in secrets {
             let key = trustees.owner(owner).unwrap().key.as_ref().unwrap();
-            let factors = check_share("phi", key, &tally, &make_share("phi", &secret, &tally, rng)).unwrap();
+            let factors =
+                check_share("phi", key, &tally, &make_share("phi", &secret, &tally, rng)).unwrap();
             if owner == 1 || owner == n + 2 {
                 shares.insert(owner, factors);
             } else {
@@ -142,7 +161,9 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
         }
         for subset in 0..1_u32 << n {
             let mut present = shares.clone();
-            present.extend((0..n).filter(|i| subset >> i & 1 == 1).map(|i| (i + 2, all[&(i + 2)].clone())));
+            present.extend(
+                (0..n).filter(|i| subset >> i & 1 == 1).map(|i| (i + 2, all[&(i + 2)].clone())),
+            );
             let opened = combine(&trustees, &tally, &present);
             if subset.count_ones() >= threshold {
                 let result = solve(&opened.unwrap(), 10).unwrap();
@@ -169,14 +190,20 @@ fn shares_are_opened_by_their_members_only_and_for_their_joint_key_only() {
     // The same certificates, other polynomials.
     let checked = one.checked();
     let rng = &mut rng("again");
-    let participants: Vec<_> = one.members.iter().map(|member| checked.participant(member).unwrap()).collect();
-    let polynomials: Vec<String> = participants.iter().map(|member| member.deal(rng).unwrap()).collect();
+    let participants: Vec<_> =
+        one.members.iter().map(|member| checked.participant(member).unwrap()).collect();
+    let polynomials: Vec<String> =
+        participants.iter().map(|member| member.deal(rng).unwrap()).collect();
     let sorted = Polynomials::read(&checked, &polynomials).unwrap();
-    let receive =
-        |(index, member): (usize, &Participant<'_>)| member.receive(sorted.for_member(index).unwrap().as_bytes(), rng).unwrap();
+    let receive = |(index, member): (usize, &Participant<'_>)| {
+        member.receive(sorted.for_member(index).unwrap().as_bytes(), rng).unwrap()
+    };
     let finished: Vec<String> = (1..).zip(&participants).map(receive).collect();
     let again = sorted.assemble(&finished).unwrap();
-    assert_eq!(one.members[0].open(shares[0].as_bytes(), &again.joint).err(), Some(OpenFault::OtherKey));
+    assert_eq!(
+        one.members[0].open(shares[0].as_bytes(), &again.joint).err(),
+        Some(OpenFault::OtherKey)
+    );
     // Shares of one ceremony are no answer in the other.
     let fault = sorted.assemble(&one.finished).err();
     assert_eq!(fault_of(fault), (1, MessageFault::ShareKey));
@@ -200,13 +227,20 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
     assert_eq!(with(2, other.certify(shape, 3, rng).unwrap()), (3, MessageFault::Context));
     assert_eq!(with(2, other.certify(honest.shape, 1, rng).unwrap()), (3, MessageFault::Context));
     assert_eq!(with(2, honest.certificates[0].clone()), (3, MessageFault::Context));
-    assert_eq!(with(2, honest.members[0].certify(honest.shape, 3, rng).unwrap()), (3, MessageFault::KeyTwice(1)));
+    assert_eq!(
+        with(2, honest.members[0].certify(honest.shape, 3, rng).unwrap()),
+        (3, MessageFault::KeyTwice(1))
+    );
     assert_eq!(other.certify(honest.shape, 0, rng), Err(CeremonyFault::NoMember(0)));
     assert_eq!(other.certify(honest.shape, 4, rng), Err(CeremonyFault::NoMember(4)));
-    assert_eq!(honest.step_2(&certificates[..2]), Some(CeremonyFault::Count { found: 2, expected: 3 }));
+    assert_eq!(
+        honest.step_2(&certificates[..2]),
+        Some(CeremonyFault::Count { found: 2, expected: 3 })
+    );
     assert_eq!(honest.checked().participant(&other).err(), Some(CeremonyFault::NotAmong));
 
-    // Keys that nobody or everybody holds. The signatures do not fit any more, but keys are looked at first.
+    // Keys that nobody or everybody holds. The signatures do not fit any more, but keys are looked
+    // at first.
     let key_of = |key: &str| {
         let text = &honest.certificates[1];
         let at = text.find(&format!(r#"\"{key}\":\""#)).unwrap() + key.len() + 7;
@@ -220,9 +254,15 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
         let replaced = |with_key: &str| with(1, honest.certificates[1].replace(&own, with_key));
         assert_eq!(replaced(&identity), (2, MessageFault::KeyIdentity(key)));
         for bad in [order_8, &not_canonical] {
-            assert!(matches!(replaced(bad), (2, MessageFault::Key { key: found, .. }) if found == key), "{bad}");
+            assert!(
+                matches!(replaced(bad), (2, MessageFault::Key { key: found, .. }) if found == key),
+                "{bad}"
+            );
         }
-        assert_eq!(replaced(&Point::generator().encode().to_string()), (2, MessageFault::CertificateSignature));
+        assert_eq!(
+            replaced(&Point::generator().encode().to_string()),
+            (2, MessageFault::CertificateSignature)
+        );
     }
 }
 
@@ -238,8 +278,10 @@ fn lies_that_are_properly_signed_are_found() {
     let first = value(&honest.polynomials[1]);
     let second = value(&again);
     let mixed = |fields: &[&str]| {
-        let pick = |field: &str| if fields.contains(&field) { &second[field] } else { &first[field] };
-        let fields = ["polynomial", "secrets", "coefexps", "signature"].map(|field| format!("\"{field}\":{}", pick(field)));
+        let pick =
+            |field: &str| if fields.contains(&field) { &second[field] } else { &first[field] };
+        let fields = ["polynomial", "secrets", "coefexps", "signature"]
+            .map(|field| format!("\"{field}\":{}", pick(field)));
         let mut all = own.clone();
         all[1] = format!("{{{}}}", fields.join(",")).into_bytes();
         fault_of(honest.steps_4_and_5(&all))
@@ -251,10 +293,17 @@ fn lies_that_are_properly_signed_are_found() {
     assert_eq!(mixed(&["secrets"]), (2, MessageFault::SecretDiffers { recipient: 1 }));
     assert_eq!(mixed(&["coefexps"]), (2, MessageFault::CertificatesSignature));
     assert_eq!(mixed(&["signature"]), (2, MessageFault::CertificatesSignature));
-    assert_eq!(mixed(&["coefexps", "signature"]), (2, MessageFault::SecretDiffers { recipient: 1 }));
-    assert_eq!(mixed(&["coefexps", "signature", "secrets"]), (2, MessageFault::OwnPolynomialDiffers));
+    assert_eq!(
+        mixed(&["coefexps", "signature"]),
+        (2, MessageFault::SecretDiffers { recipient: 1 })
+    );
+    assert_eq!(
+        mixed(&["coefexps", "signature", "secrets"]),
+        (2, MessageFault::OwnPolynomialDiffers)
+    );
 
-    // A server that shows each member certificates of its own: the others' signatures are over other certificates.
+    // A server that shows each member certificates of its own: the others' signatures are over
+    // other certificates.
     let mut rng = rng("two ceremonies");
     let other_third = Member::new(&MemberSeed::random(&mut rng));
     let mut certificates = honest.certificates.clone();
@@ -269,15 +318,23 @@ fn lies_that_are_properly_signed_are_found() {
     let shape = Shape::new(4, 3).unwrap();
     let fourth = Member::new(&MemberSeed::random(&mut rng));
     let members = honest.members.iter().chain([&fourth]);
-    let certificates: Vec<String> = (1..).zip(members).map(|(i, member)| member.certify(shape, i, &mut rng).unwrap()).collect();
+    let certificates: Vec<String> =
+        (1..).zip(members).map(|(i, member)| member.certify(shape, i, &mut rng).unwrap()).collect();
     let larger = Certificates::read(shape, &certificates).unwrap();
     let mut all = own.clone();
     all[1] = larger.participant(&honest.members[1]).unwrap().deal(&mut rng).unwrap().into_bytes();
-    assert_eq!(fault_of(honest.steps_4_and_5(&all)), (2, MessageFault::SecretCount { found: 4, expected: 3 }));
+    assert_eq!(
+        fault_of(honest.steps_4_and_5(&all)),
+        (2, MessageFault::SecretCount { found: 4, expected: 3 })
+    );
     let dealt = value(std::str::from_utf8(&all[1]).unwrap());
-    let text = honest.polynomials[1].replace(&first["coefexps"].to_string(), &dealt["coefexps"].to_string());
+    let text = honest.polynomials[1]
+        .replace(&first["coefexps"].to_string(), &dealt["coefexps"].to_string());
     all[1] = text.into_bytes();
-    assert_eq!(fault_of(honest.steps_4_and_5(&all)), (2, MessageFault::Degree { found: 3, expected: 2 }));
+    assert_eq!(
+        fault_of(honest.steps_4_and_5(&all)),
+        (2, MessageFault::Degree { found: 3, expected: 2 })
+    );
 }
 
 #[test]
@@ -296,7 +353,9 @@ fn step_6_holds_the_keys_against_the_polynomials_and_the_certificates() {
     // Nobody but the member sees that; the member keeps the own share and notices when opening it.
     assert!(matches!(with("/private_key", 0), Err((2, OpenFault::Envelope(_)))));
     let mut finished = bytes(&honest.finished);
-    finished[1] = honest.finished[1].replace(&format!(",\"signature\":{}", part(1, "/public_key/signature")), "").into_bytes();
+    finished[1] = honest.finished[1]
+        .replace(&format!(",\"signature\":{}", part(1, "/public_key/signature")), "")
+        .into_bytes();
     assert_eq!(fault_of(honest.step_6(&finished).unwrap().ok()), (2, MessageFault::ShareSignature));
 }
 
@@ -311,7 +370,9 @@ fn flipped(texts: &[String], member: usize, at: usize, bit: u8) -> Vec<Vec<u8>> 
 fn every_flipped_byte_of_a_certificate_is_refused() {
     let honest = Honest::hold(3, 2, "flip");
     for at in 0..honest.certificates[1].len() {
-        let fault = honest.step_2(&flipped(&honest.certificates, 1, at, u8::try_from(at % 8).unwrap())).unwrap();
+        let fault = honest
+            .step_2(&flipped(&honest.certificates, 1, at, u8::try_from(at % 8).unwrap()))
+            .unwrap();
         assert_eq!(culprit(&fault), Some(2), "{at}: {fault}");
     }
 }
@@ -329,7 +390,12 @@ fn owners_of(received: &str, recipient: usize) -> Vec<(std::ops::Range<usize>, u
     };
     find(&value["polynomial"], recipient);
     for list in ["secrets", "coefexps", "signatures"] {
-        value[list].as_array().unwrap().iter().zip(1..).for_each(|(part, sender)| find(part, sender));
+        value[list]
+            .as_array()
+            .unwrap()
+            .iter()
+            .zip(1..)
+            .for_each(|(part, sender)| find(part, sender));
     }
     owners
 }
@@ -346,15 +412,22 @@ proptest! {
     }
 
     #[test]
-    fn any_flipped_bit_of_what_a_member_gets_is_refused(member in 0..3_usize, at: Index, bit in 0..8_u8) {
+    fn any_flipped_bit_of_what_a_member_gets_is_refused(
+        member in 0..3_usize,
+        at: Index,
+        bit in 0..8_u8
+    ) {
         let honest = shared();
         let mut message = honest.received[member].clone().into_bytes();
         let at = at.index(message.len());
         message[at] ^= 1 << bit;
         let fault = honest.step_5(member + 1, &message).unwrap();
         let owners = owners_of(&honest.received[member], member + 1);
-        let owner = owners.into_iter().find_map(|(range, owner)| range.contains(&at).then_some(owner));
-        // Beyond the parts' own bytes, and where a part is not even JSON any more, only the administrator can be named.
+        let owner = owners.into_iter().find_map(
+            |(range, owner)| range.contains(&at).then_some(owner)
+        );
+        // Beyond the parts' own bytes, and where a part is not even JSON any more, only the
+        // administrator can be named.
         let right = match culprit(&fault) {
             Some(named) => Some(named) == owner,
             None => matches!(fault, CeremonyFault::Administrator(_)),
@@ -404,12 +477,14 @@ fn any_two_messages_exchanged_are_refused() {
         assert_eq!(culprit(&honest.step_2(&swapped(&honest.certificates)).unwrap()), first);
         assert_eq!(culprit(&honest.steps_4_and_5(&swapped(&honest.polynomials)).unwrap()), first);
         assert_eq!(culprit(&honest.step_6(&swapped(&honest.finished)).unwrap().unwrap()), first);
-        // A member who gets another's message cannot open the polynomial that is said to be its own, or the first secret in it.
+        // A member who gets another's message cannot open the polynomial that is said to be its
+        // own, or the first secret in it.
         let fault = honest.step_5(a + 1, honest.received[b].as_bytes()).unwrap();
         assert_eq!(culprit(&fault), Some(1), "{fault}");
     }
-    // Within a message: secrets of one sender for two recipients, two senders' secrets for one recipient, every list.
-    // (Where the parts are objects, their fields happen to stand in the order in which `Value` writes them.)
+    // Within a message: secrets of one sender for two recipients, two senders' secrets for one
+    // recipient, every list. (Where the parts are objects, their fields happen to stand in the
+    // order in which `Value` writes them.)
     let swap_in = |text: &str, path: &str, a: usize, b: usize| {
         let mut parts: serde_json::Value = serde_json::from_str(text).unwrap();
         let before = parts[path].to_string();
@@ -431,7 +506,11 @@ fn any_two_messages_exchanged_are_refused() {
     }
     // Too few, too many, none.
     let certificates = honest.checked();
-    for texts in [&honest.polynomials[..2], &[&honest.polynomials[..], &honest.polynomials[..1]].concat(), &[]] {
+    for texts in [
+        &honest.polynomials[..2],
+        &[&honest.polynomials[..], &honest.polynomials[..1]].concat(),
+        &[],
+    ] {
         let count = CeremonyFault::Count { found: texts.len(), expected: 3 };
         assert_eq!(Polynomials::read(&certificates, texts).err(), Some(count.clone()));
         assert_eq!(honest.step_6(&bytes(texts)), Some(Ok(count)));

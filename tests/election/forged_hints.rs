@@ -1,6 +1,7 @@
-//! Ballots forged so that only the equations of a batch can tell: every challenge fits the hash of the commitments that the hints
-//! claim, but the commitments do not satisfy the equations. Whoever makes ballot and hints together can do this, so it is the
-//! one attack that hints add; spoiling honest ballots or hints stops at an earlier step.
+//! Ballots forged so that only the equations of a batch can tell: every challenge fits the hash of
+//! the commitments that the hints claim, but the commitments do not satisfy the equations. Whoever
+//! makes ballot and hints together can do this, so it is the one attack that hints add; spoiling
+//! honest ballots or hints stops at an earlier step.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -40,7 +41,8 @@ struct Forger {
     ballot: Ballot,
     /// Randomness of the first choice.
     r: Scalar,
-    /// Of its first individual proof: A_0, B_0 (the choice encrypts 0, which is false), A_1, B_1 (it encrypts 1).
+    /// Of its first individual proof: A_0, B_0 (the choice encrypts 0, which is false), A_1, B_1
+    /// (it encrypts 1).
     commitments: [Point; 4],
 }
 
@@ -50,35 +52,52 @@ impl Forger {
         let secret = Scalar::from(SECRET);
         let credential = Point::generator_times(&secret);
         let seed = || Seed::new([4; 32]);
-        let sealed = Sealer::new(&election).seal(&credential, &[Selection::Answers(vec![true, false])], seed()).unwrap();
+        let sealed = Sealer::new(&election)
+            .seal(&credential, &[Selection::Answers(vec![true, false])], seed())
+            .unwrap();
         let ballot = sealed.sign(&secret, &mut ChaCha20Rng::from_seed([4; 32])).unwrap();
-        let r = *seed().scalar(&format!("yepiao/ballot/v1|{}|{}|0|0|r|0", election.phi(), credential.encode()));
+        let r = *seed().scalar(&format!(
+            "yepiao/ballot/v1|{}|{}|0|0|r|0",
+            election.phi(),
+            credential.encode()
+        ));
         let choice = ballot.answers[0].choices[0].decode().unwrap();
         let commit = |branch: usize| {
-            let beta = choice.beta - Point::generator_times(&Scalar::from(u64::try_from(branch).unwrap()));
+            let beta =
+                choice.beta - Point::generator_times(&Scalar::from(u64::try_from(branch).unwrap()));
             let claimed = Ciphertext { alpha: choice.alpha, beta };
-            commitments(election.public_key(), &claimed, &ballot.answers[0].individual_proofs[0][branch])
+            commitments(
+                election.public_key(),
+                &claimed,
+                &ballot.answers[0].individual_proofs[0][branch],
+            )
         };
         let [a_0, b_0] = commit(0);
         let [a_1, b_1] = commit(1);
         Self { r, commitments: [a_0, b_0, a_1, b_1], ballot, election }
     }
 
-    /// Claims these commitments, with hints for them. The challenge of branch 0 is what makes the sum fit the hash, its response
-    /// what `response` says; branch 1 stays. All is signed again.
-    fn forge(&self, claimed: &[Point; 4], response: impl Fn(Scalar) -> Scalar) -> (Vec<u8>, String) {
+    /// Claims these commitments, with hints for them. The challenge of branch 0 is what makes the
+    /// sum fit the hash, its response what `response` says; branch 1 stays. All is signed again.
+    fn forge(
+        &self,
+        claimed: &[Point; 4],
+        response: impl Fn(Scalar) -> Scalar,
+    ) -> (Vec<u8>, String) {
         let mut ballot = self.ballot.clone();
         let answer = &mut ballot.answers[0];
         let alpha = answer.choices[0].alpha;
         let beta = answer.choices[0].beta;
         let prefix = format!("prove|{}|{}|{alpha},{beta}|", self.election.phi(), ballot.credential);
-        let hash = Transcript::new(prefix.as_bytes()).points(&Encoding::of_all(claimed)).challenge();
+        let hash =
+            Transcript::new(prefix.as_bytes()).points(&Encoding::of_all(claimed)).challenge();
         let challenge = hash - answer.individual_proofs[0][1].challenge;
         answer.individual_proofs[0][0] = Proof { challenge, response: response(challenge) };
 
         ballot.signature.hash = ballot.unsigned().hash().unwrap();
         let text = format!("sig|{}|", ballot.signature.hash);
-        ballot.signature.proof = signature::sign(&Scalar::from(SECRET), &text, &Zeroizing::new(Scalar::from(9)));
+        ballot.signature.proof =
+            signature::sign(&Scalar::from(SECRET), &text, &Zeroizing::new(Scalar::from(9)));
         let bytes = to_canonical(&ballot).unwrap();
 
         let honest = Hints::of_ballot(&self.election, &bytes).unwrap().to_text();
@@ -101,9 +120,15 @@ fn is_refused(election: &Election, batch: &[&(Vec<u8>, String)]) {
     let hinted: Vec<_> = batch.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
     batch.iter().for_each(|(ballot, _)| assert!(check(election, ballot).is_err()));
     let place = Place { question: 0, part: Part::Individual(0) };
-    for verdict in check_batch(election, &CredentialList::default(), &hinted, &mut ChaCha20Rng::from_seed([5; 32])) {
+    for verdict in check_batch(
+        election,
+        &CredentialList::default(),
+        &hinted,
+        &mut ChaCha20Rng::from_seed([5; 32]),
+    ) {
         assert_eq!(verdict.ballot, Err(BallotFault::Proof(place)));
-        // The hints came as far as the equations: any earlier step has another fault or another verdict.
+        // The hints came as far as the equations: any earlier step has another fault or another
+        // verdict.
         assert_eq!(verdict.hints, Err(HintsFault::Proofs));
     }
 }
@@ -122,7 +147,12 @@ fn nothing_changed_is_the_honest_ballot() {
         .unwrap()
     );
     let batch = [Hinted { ballot: &ballot, hints: &hints }];
-    let verdicts = check_batch(&forger.election, &CredentialList::default(), &batch, &mut ChaCha20Rng::from_seed([1; 32]));
+    let verdicts = check_batch(
+        &forger.election,
+        &CredentialList::default(),
+        &batch,
+        &mut ChaCha20Rng::from_seed([1; 32]),
+    );
     assert!(verdicts[0].ballot.is_ok() && verdicts[0].hints.is_ok());
 }
 
@@ -138,7 +168,8 @@ fn moved_commitments_are_refused() {
     }
 }
 
-/// The cheapest forgery: every A is right, and B_0 is made up. Equations for A alone would admit any content.
+/// The cheapest forgery: every A is right, and B_0 is made up. Equations for A alone would admit
+/// any content.
 #[test]
 fn one_made_up_commitment_is_refused() {
     let forger = Forger::new();
@@ -155,8 +186,9 @@ fn one_made_up_commitment_is_refused() {
     is_refused(&forger.election, &[&forged, &forged, &forged]);
 }
 
-/// Two false equations whose errors add up to nothing: only a weight of its own for each equation shows them. The error of A_0
-/// is `A_0 − t·G − c·alpha`, that of B_0 `B_0 − t·y − c·beta`; whoever knows the election's key can choose t for their sum.
+/// Two false equations whose errors add up to nothing: only a weight of its own for each equation
+/// shows them. The error of A_0 is `A_0 − t·G − c·alpha`, that of B_0 `B_0 − t·y − c·beta`; whoever
+/// knows the election's key can choose t for their sum.
 #[test]
 fn errors_that_cancel_are_refused() {
     let forger = Forger::new();
@@ -168,7 +200,8 @@ fn errors_that_cancel_are_refused() {
     let one_plus_y = Scalar::ONE + y;
     // Logarithm of alpha + beta: the choice encrypts 1.
     let both = forger.r * one_plus_y + Scalar::ONE;
-    let forged = forger.forge(&claimed, |challenge| (a + b - challenge * both) * one_plus_y.invert().unwrap());
+    let forged = forger
+        .forge(&claimed, |challenge| (a + b - challenge * both) * one_plus_y.invert().unwrap());
     let ballot = Ballot::parse(&forged.0).unwrap();
     let Proof { challenge: c, response: t } = ballot.answers[0].individual_proofs[0][0];
     let choice = ballot.answers[0].choices[0].decode().unwrap();

@@ -1,11 +1,13 @@
-//! What a few bytes of a stranger may cost: bounds in time, with room for a slow machine, each far below what it once was.
+//! What a few bytes of a stranger may cost: bounds in time, with room for a slow machine, each far
+//! below what it once was.
 
 use std::time::{Duration, Instant};
 
 use yepiao::election::credential::{CredentialList, CredentialsFault};
 use yepiao::election::trustees::{Trustees, TrusteesFault};
 
-/// A joint key with one polynomial of 2,999 coefficients before 3,000 keys: once every key cost a sum over all coefficients.
+/// A joint key with one polynomial of 2,999 coefficients before 3,000 keys: once every key cost a
+/// sum over all coefficients.
 #[test]
 #[ignore = "measures time"]
 fn a_list_of_trustees_of_the_wrong_shape_is_not_worked_through() {

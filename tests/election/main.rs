@@ -1,4 +1,5 @@
-//! The library's cryptography, rules and audits: on vectors, on forged archives and records, and against `belenios-tool`.
+//! The library's cryptography, rules and audits: on vectors, on forged archives and records, and
+//! against `belenios-tool`.
 
 #![allow(
     clippy::unwrap_used,

@@ -1,8 +1,10 @@
-//! The vectors of what is ours, `tests/vectors/ballot-seed-v1.json` and `hints-v1.json`: made here, compared with the files,
-//! and the files' statements checked against the ballots themselves. `tests/vectors/README.md` says what stands in them.
+//! The vectors of what is ours, `tests/vectors/ballot-seed-v1.json` and `hints-v1.json`: made here,
+//! compared with the files, and the files' statements checked against the ballots themselves.
+//! `tests/vectors/README.md` says what stands in them.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election own_vectors::` writes the files anew. A change in them means that ballots sealed by
-//! older pages can no longer be checked with their seed: it needs a new version in the domain tag, not new files.
+//! `YEPIAO_VECTORS=write cargo test --test election own_vectors::` writes the files anew. A change
+//! in them means that ballots sealed by older pages can no longer be checked with their seed: it
+//! needs a new version in the domain tag, not new files.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -112,7 +114,13 @@ struct Wrong {
 }
 
 fn question(text: &str, answers: &[&str], blank: Option<bool>, min: u32, max: u32) -> Question {
-    Question { answers: answers.iter().map(|a| (*a).to_owned()).collect(), blank, min, max, question: text.to_owned() }
+    Question {
+        answers: answers.iter().map(|a| (*a).to_owned()).collect(),
+        blank,
+        min,
+        max,
+        question: text.to_owned(),
+    }
 }
 
 const PRIVATE_KEY: u64 = 4711;
@@ -121,7 +129,8 @@ fn election(questions: Vec<Question>) -> (String, Election) {
     let parameters = Parameters {
         version: 1,
         // Every character that JSON can write in two ways.
-        description: "湖光小区 \"首届\"\\业委会/选举\n\r\t\u{8}\u{c}\u{1}\u{7f}\u{a0}\u{2028}🏠".into(),
+        description: "湖光小区 \"首届\"\\业委会/选举\n\r\t\u{8}\u{c}\u{1}\u{7f}\u{a0}\u{2028}🏠"
+            .into(),
         name: "业主大会".into(),
         group: "Ed25519".into(),
         public_key: Point::generator_times(&Scalar::from(PRIVATE_KEY)).encode(),
@@ -140,13 +149,21 @@ fn seed(number: u8) -> [u8; 32] {
     Digest::of(format!("yepiao test vector {number}").as_bytes()).0
 }
 
-fn seal(name: &str, number: u8, questions: Vec<Question>, selections: &[Option<Vec<u8>>], whole: bool) -> (Sealed, String) {
+fn seal(
+    name: &str,
+    number: u8,
+    questions: Vec<Question>,
+    selections: &[Option<Vec<u8>>],
+    whole: bool,
+) -> (Sealed, String) {
     let (text, election) = election(questions);
     let private = PrivateCredential::random(&mut ChaCha20Rng::from_seed(seed(100 + number)));
     let secret = private.secret(&election.parameters().uuid);
     let point = Point::generator_times(&secret);
     let chosen = |selection: &Option<Vec<u8>>| {
-        selection.as_ref().map_or(Selection::Blank, |marks| Selection::Answers(marks.iter().map(|mark| *mark == 1).collect()))
+        selection.as_ref().map_or(Selection::Blank, |marks| {
+            Selection::Answers(marks.iter().map(|mark| *mark == 1).collect())
+        })
     };
     let chosen: Vec<Selection> = selections.iter().map(chosen).collect();
     let sealed = Sealer::new(&election).seal(&point, &chosen, Seed::new(seed(number))).unwrap();
@@ -155,11 +172,15 @@ fn seal(name: &str, number: u8, questions: Vec<Question>, selections: &[Option<V
     // In the product w is always fresh and nobody can give it; here it stands in the file.
     let w = Zeroizing::new(Scalar::from_wide_bytes(&mut [number; 64]));
     let proof = signature::sign(&secret, &format!("sig|{hash}|"), &w);
-    let signed = format!(r#"{{"hash":"{hash}","proof":{}}}"#, String::from_utf8(to_canonical(&proof).unwrap()).unwrap());
+    let signed = format!(
+        r#"{{"hash":"{hash}","proof":{}}}"#,
+        String::from_utf8(to_canonical(&proof).unwrap()).unwrap()
+    );
     let ballot = format!(r#"{},"signature":{signed}}}"#, unsigned.strip_suffix('}').unwrap());
     check(&election, ballot.as_bytes()).unwrap();
     let scope = format!("yepiao/ballot/v1|{}|{}", election.phi(), point.encode());
-    let randomness = whole.then(|| randomness(&scope, &Seed::new(seed(number)), &election, selections));
+    let randomness =
+        whole.then(|| randomness(&scope, &Seed::new(seed(number)), &election, selections));
     let sealed = Sealed {
         name: name.into(),
         phi: election.phi().into(),
@@ -174,7 +195,10 @@ fn seal(name: &str, number: u8, questions: Vec<Question>, selections: &[Option<V
         unsigned: whole.then_some(unsigned),
         hash,
         signature_w: w.to_string(),
-        signature: Texts { challenge: proof.challenge.to_string(), response: proof.response.to_string() },
+        signature: Texts {
+            challenge: proof.challenge.to_string(),
+            response: proof.response.to_string(),
+        },
         tracker: tracker(ballot.as_bytes()),
     };
     (sealed, ballot)
@@ -190,8 +214,11 @@ type Shape = (&'static str, usize, usize, usize);
 fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
     let blank = usize::from(asked.allows_blank());
     let mut plain = vec![usize::from(selection.is_none()); blank];
-    plain.extend(selection.map_or(vec![0; asked.answers.len()], |marks| marks.iter().map(|m| usize::from(*m)).collect()));
-    let mut shapes: Vec<Shape> = plain.iter().enumerate().map(|(i, m)| ("individual", i, 2, *m)).collect();
+    plain.extend(selection.map_or(vec![0; asked.answers.len()], |marks| {
+        marks.iter().map(|m| usize::from(*m)).collect()
+    }));
+    let mut shapes: Vec<Shape> =
+        plain.iter().enumerate().map(|(i, m)| ("individual", i, 2, *m)).collect();
     let chosen: usize = plain.iter().skip(blank).sum();
     let true_branch = if selection.is_none() { 0 } else { chosen - size(asked.min) + blank };
     shapes.push(("overall", 0, size(asked.max - asked.min) + 1 + blank, true_branch));
@@ -202,14 +229,23 @@ fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
 }
 
 /// What a ballot uses: r of every ciphertext; w of the true branch, c and t of the others.
-fn randomness(scope: &str, seed: &Seed, election: &Election, selections: &[Option<Vec<u8>>]) -> Vec<Used> {
+fn randomness(
+    scope: &str,
+    seed: &Seed,
+    election: &Election,
+    selections: &[Option<Vec<u8>>],
+) -> Vec<Used> {
     let mut infos = Vec::new();
-    for (q, (asked, selection)) in election.parameters().questions.iter().zip(selections).enumerate() {
+    for (q, (asked, selection)) in
+        election.parameters().questions.iter().zip(selections).enumerate()
+    {
         infos.extend((0..asked.ciphertexts()).map(|i| format!("{scope}|{q}|{i}|r|0")));
         for (kind, answer, branches, true_branch) in shapes(asked, selection.as_ref()) {
             for branch in 0..branches {
                 let roles: &[_] = if branch == true_branch { &["w"] } else { &["c", "t"] };
-                infos.extend(roles.iter().map(|role| format!("{scope}|{q}|{answer}|{kind}-{role}|{branch}")));
+                infos.extend(
+                    roles.iter().map(|role| format!("{scope}|{q}|{answer}|{kind}-{role}|{branch}")),
+                );
             }
         }
     }
@@ -217,7 +253,8 @@ fn randomness(scope: &str, seed: &Seed, election: &Election, selections: &[Optio
 }
 
 fn ballots() -> Vec<(Sealed, String)> {
-    let committee = || question("选举业主委员会委员（最多两人）", &["甲", "乙", "丙"], Some(true), 1, 2);
+    let committee =
+        || question("选举业主委员会委员（最多两人）", &["甲", "乙", "丙"], Some(true), 1, 2);
     let optional = || question("Q", &["A", "B"], None, 0, 1);
     let matter = || question("是否续聘物业公司", &["同意", "反对", "弃权"], None, 1, 1);
     let reference = || {
@@ -228,16 +265,33 @@ fn ballots() -> Vec<(Sealed, String)> {
     let one_of_three = || Some(vec![0, 1, 0]);
     vec![
         seal("blank allowed, blank chosen", 1, vec![committee()], &[None], true),
-        seal("blank allowed, two of three chosen", 2, vec![committee()], &[Some(vec![1, 0, 1])], true),
+        seal(
+            "blank allowed, two of three chosen",
+            2,
+            vec![committee()],
+            &[Some(vec![1, 0, 1])],
+            true,
+        ),
         seal("no blank, min 0, none chosen", 3, vec![optional()], &[Some(vec![0, 0])], true),
         seal("no blank, min 0, one chosen", 4, vec![optional()], &[Some(vec![0, 1])], true),
         seal("no blank, min 1, the second chosen", 5, vec![matter()], &[one_of_three()], true),
-        seal("two questions", 6, vec![matter(), committee()], &[Some(vec![1, 0, 0]), Some(vec![0, 0, 1])], true),
+        seal(
+            "two questions",
+            6,
+            vec![matter(), committee()],
+            &[Some(vec![1, 0, 0]), Some(vec![0, 0, 1])],
+            true,
+        ),
         seal(
             "the reference ballot, 19 ciphertexts",
             7,
             reference(),
-            &[Some(vec![1, 1, 0, 0, 1, 0, 0, 0, 1]), one_of_three(), Some(vec![1, 0, 0]), Some(vec![0, 0, 1])],
+            &[
+                Some(vec![1, 1, 0, 0, 1, 0, 0, 0, 1]),
+                one_of_three(),
+                Some(vec![1, 0, 0]),
+                Some(vec![0, 0, 1]),
+            ],
             false,
         ),
     ]
@@ -277,7 +331,8 @@ fn seeds_give_the_ballots_of_the_file() {
     held("ballot-seed-v1.json", &seeds());
 }
 
-/// The name of a scalar says where it is in the ballot: without this, two wrong programs could agree.
+/// The name of a scalar says where it is in the ballot: without this, two wrong programs could
+/// agree.
 #[test]
 fn every_scalar_is_where_its_name_says() {
     let mut roles = std::collections::BTreeSet::new();
@@ -289,12 +344,19 @@ fn every_scalar_is_where_its_name_says() {
         for Used { info, scalar } in used {
             let scalar: Scalar = scalar.parse().unwrap();
             let parts: Vec<&str> = info.split('|').collect();
-            let [_, _, _, question, answer, role, branch] = parts.as_slice() else { panic!("{info}") };
-            let [question, answer, branch] = [question, answer, branch].map(|number| number.parse::<usize>().unwrap());
+            let [_, _, _, question, answer, role, branch] = parts.as_slice() else {
+                panic!("{info}")
+            };
+            let [question, answer, branch] =
+                [question, answer, branch].map(|number| number.parse::<usize>().unwrap());
             let given = &ballot.answers[question];
             roles.insert((*role).to_owned());
             if *role == "r" {
-                assert_eq!(given.choices[answer].alpha, Point::generator_times(&scalar).encode(), "{info}");
+                assert_eq!(
+                    given.choices[answer].alpha,
+                    Point::generator_times(&scalar).encode(),
+                    "{info}"
+                );
                 continue;
             }
             let (kind, role) = role.split_once('-').unwrap();
@@ -306,23 +368,42 @@ fn every_scalar_is_where_its_name_says() {
                 "w" => {
                     let y = election.public_key();
                     let [a, b] = commitments(y, &claimed, &proof);
-                    assert_eq!([a, b], [Point::generator_times(&scalar), y.point().times(&scalar)], "{info}");
+                    assert_eq!(
+                        [a, b],
+                        [Point::generator_times(&scalar), y.point().times(&scalar)],
+                        "{info}"
+                    );
                 }
                 other => panic!("{other}"),
             }
             responses += usize::from(role != "c");
         }
         // Each branch has one t or one w.
-        let branches =
-            |a: &Answer| a.individual_proofs.concat().len() + a.overall_proof.len() + a.blank_proof.as_ref().map_or(0, Vec::len);
-        assert_eq!(responses, ballot.answers.iter().map(branches).sum::<usize>(), "{}", sealed.name);
+        let branches = |a: &Answer| {
+            a.individual_proofs.concat().len()
+                + a.overall_proof.len()
+                + a.blank_proof.as_ref().map_or(0, Vec::len)
+        };
+        assert_eq!(
+            responses,
+            ballot.answers.iter().map(branches).sum::<usize>(),
+            "{}",
+            sealed.name
+        );
     }
     assert_eq!(roles.len(), 1 + 3 * 3);
 }
 
 /// A branch's proof, and the ciphertext that it claims to encrypt 0.
-fn branch_of(given: &Answer, asked: &Question, kind: &str, answer: usize, branch: usize) -> (Proof, Ciphertext) {
-    let choices: Vec<Ciphertext> = given.choices.iter().map(|choice| choice.decode().unwrap()).collect();
+fn branch_of(
+    given: &Answer,
+    asked: &Question,
+    kind: &str,
+    answer: usize,
+    branch: usize,
+) -> (Proof, Ciphertext) {
+    let choices: Vec<Ciphertext> =
+        given.choices.iter().map(|choice| choice.decode().unwrap()).collect();
     let blank = usize::from(asked.allows_blank());
     let sum = choices.iter().skip(blank).copied().sum::<Ciphertext>();
     let (proof, ciphertext, value) = match kind {
@@ -373,7 +454,8 @@ fn hint_vectors() -> HintVectors {
         together(&all)
     };
     let eight = Scalar::from(8);
-    let points: Vec<Point> = good.iter().map(|h| Encoding::from_bytes(*h).decode().unwrap().times(&eight)).collect();
+    let points: Vec<Point> =
+        good.iter().map(|h| Encoding::from_bytes(*h).decode().unwrap().times(&eight)).collect();
     // The smallest y that no point has.
     let off_curve = (2_u8..).map(|y| [[y].as_slice(), &[0; 31]].concat()).find_map(|bytes| {
         let bytes: [u8; 32] = bytes.try_into().unwrap();
@@ -381,7 +463,10 @@ fn hint_vectors() -> HintVectors {
     });
     let right = vec![
         ("the honest hints", hints.clone()),
-        ("a point of order 2 added to the first: eight times it is gone", changed(&|all| all[0] = plus_order_2(all[0]))),
+        (
+            "a point of order 2 added to the first: eight times it is gone",
+            changed(&|all| all[0] = plus_order_2(all[0])),
+        ),
         ("the same with a commitment", changed(&|all| all[9] = plus_order_2(all[9]))),
     ];
     let wrong = vec![
@@ -393,12 +478,18 @@ fn hint_vectors() -> HintVectors {
         ("with the alphabet for URLs", hints.replace('+', "-").replace('/', "_")),
         ("with a line break", format!("{hints}\n")),
         ("hexadecimal", hex::encode(good.concat())),
-        ("alpha itself instead of its eighth", changed(&|all| all[0] = *points[0].encode().as_bytes())),
+        (
+            "alpha itself instead of its eighth",
+            changed(&|all| all[0] = *points[0].encode().as_bytes()),
+        ),
         ("alpha and beta exchanged", changed(&|all| all.swap(2, 3))),
         ("a ciphertext's hint is no point", changed(&|all| all[1] = off_curve.unwrap())),
         ("a commitment's hint is no point", changed(&|all| all[8] = off_curve.unwrap())),
         ("the commitments of two branches exchanged", changed(&|all| all.swap(6, 8))),
-        ("a commitment is the identity", changed(&|all| all[25] = *Point::identity().encode().as_bytes())),
+        (
+            "a commitment is the identity",
+            changed(&|all| all[25] = *Point::identity().encode().as_bytes()),
+        ),
     ];
     let wrong = wrong.into_iter().map(|(name, hints)| {
         let fault = verdict(&election, &ballot, &hints).unwrap_err();
@@ -419,7 +510,12 @@ fn hint_vectors() -> HintVectors {
 /// What the check says about hints; the ballot is admitted whatever they are.
 fn verdict(election: &Election, ballot: &str, hints: &str) -> Result<(), String> {
     let batch = [Hinted { ballot: ballot.as_bytes(), hints }];
-    let verdicts = check_batch(election, &CredentialList::default(), &batch, &mut ChaCha20Rng::from_seed([9; 32]));
+    let verdicts = check_batch(
+        election,
+        &CredentialList::default(),
+        &batch,
+        &mut ChaCha20Rng::from_seed([9; 32]),
+    );
     assert!(verdicts[0].ballot.is_ok());
     verdicts[0].hints.map_err(|fault| fault.to_string())
 }
@@ -437,19 +533,30 @@ fn hints_are_the_eighths_of_the_points_in_the_order_written_down() {
     let ballot = Ballot::parse(vectors.ballot.as_bytes()).unwrap();
     let answer = &ballot.answers[0];
     let asked = &election.parameters().questions[0];
-    let mut expected: Vec<String> = answer.choices.iter().flat_map(|c| [c.alpha.to_string(), c.beta.to_string()]).collect();
+    let mut expected: Vec<String> =
+        answer.choices.iter().flat_map(|c| [c.alpha.to_string(), c.beta.to_string()]).collect();
     // A and B of each branch.
-    let kinds = [("individual", answer.choices.len(), 2), ("overall", 1, answer.overall_proof.len()), ("blank", 1, 2)];
+    let kinds = [
+        ("individual", answer.choices.len(), 2),
+        ("overall", 1, answer.overall_proof.len()),
+        ("blank", 1, 2),
+    ];
     for (kind, answers, branches) in kinds {
         for (i, branch) in (0..answers).flat_map(|i| (0..branches).map(move |branch| (i, branch))) {
             let (proof, claimed) = branch_of(answer, asked, kind, i, branch);
-            expected.extend(commitments(election.public_key(), &claimed, &proof).map(|point| point.encode().to_string()));
+            expected.extend(
+                commitments(election.public_key(), &claimed, &proof)
+                    .map(|point| point.encode().to_string()),
+            );
         }
     }
     assert_eq!(expected, vectors.points);
     assert_eq!(vectors.count, 26);
     let eighth: Scalar = vectors.eighth.parse().unwrap();
-    let halves = vectors.points.iter().map(|point| point.parse::<Encoding>().unwrap().decode().unwrap().times(&eighth));
+    let halves = vectors
+        .points
+        .iter()
+        .map(|point| point.parse::<Encoding>().unwrap().decode().unwrap().times(&eighth));
     let bytes: Vec<[u8; 32]> = halves.map(|point| *point.encode().as_bytes()).collect();
     assert_eq!(together(&bytes), vectors.hints);
     for Other { name, hints } in &vectors.right {
@@ -464,6 +571,21 @@ fn hints_are_the_eighths_of_the_points_in_the_order_written_down() {
     let count = |found: usize| format!("{found} instead of 26 hints");
     assert_eq!(
         faults,
-        [&count(0), &count(25), &count(27), text, text, text, text, &count(39), other, other, &point(1), &point(8), fit, fit]
+        [
+            &count(0),
+            &count(25),
+            &count(27),
+            text,
+            text,
+            text,
+            text,
+            &count(39),
+            other,
+            other,
+            &point(1),
+            &point(8),
+            fit,
+            fit
+        ]
     );
 }

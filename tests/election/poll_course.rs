@@ -1,8 +1,10 @@
-//! No way around: whatever people do to a poll, in whatever order, it reaches no state without what that state needs.
+//! No way around: whatever people do to a poll, in whatever order, it reaches no state without what
+//! that state needs.
 //!
-//! Random acts, most of them sensible and some not, are tried one after another. What was admitted is kept as a journal, and after every
-//! step the journal is judged by a second reading of the rules that shares no code with the first: it looks back instead of forward, and
-//! counts days as spans of 24 hours, which are never more than the legal ones.
+//! Random acts, most of them sensible and some not, are tried one after another. What was admitted
+//! is kept as a journal, and after every step the journal is judged by a second reading of the
+//! rules that shares no code with the first: it looks back instead of forward, and counts days as
+//! spans of 24 hours, which are never more than the legal ones.
 
 use std::sync::OnceLock;
 
@@ -12,8 +14,12 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::log::opening::{Credentials, Keys, Maker, Opening};
 use yepiao::election::log::rules::Schedule;
 use yepiao::election::outcome::Subject;
-use yepiao::election::poll::course::{Act, Action, Actor, Course, Objections, OpeningShown, PackageShown, Phase};
-use yepiao::election::poll::package::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope};
+use yepiao::election::poll::course::{
+    Act, Action, Actor, Course, Objections, OpeningShown, PackageShown, Phase,
+};
+use yepiao::election::poll::package::{
+    Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope,
+};
 use yepiao::election::poll::role::Role;
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
@@ -53,11 +59,11 @@ fn package(roll_number: u8, list: Option<u8>) -> Package {
             vote: CommitteeVote::UpToSeats,
             candidates: (0..7).map(|number| candidate(format!("候选{list}{number}"))).collect(),
         }),
-        None => {
-            Item::Matter(MatterItem {
-                subject: Subject::PropertyCompany, title: "是否选聘绿园物业".into(), text: String::new()
-            })
-        }
+        None => Item::Matter(MatterItem {
+            subject: Subject::PropertyCompany,
+            title: "是否选聘绿园物业".into(),
+            text: String::new(),
+        }),
     };
     Package {
         version: 1,
@@ -139,24 +145,45 @@ fn attempt() -> impl Strategy<Value = Attempt> {
         1 => Just(Some("街道要求".to_owned())),
     ];
     let by = prop_oneof![10 => Just(1_u8), 1 => 0_u8..8];
-    (0..13_u8, 0..13_u8, times, lists, mostly(0), mostly(0), prop_oneof![9 => Just(true), 1 => Just(false)], reason, by).prop_map(
-        |(what, kind, (hours, opens, lasts, extend), (roll, list, frozen), waiting, unanswered, good, reason, by)| Attempt {
-            what,
-            kind,
-            hours,
-            roll,
-            list,
-            frozen,
-            waiting,
-            unanswered,
-            opens,
-            lasts,
-            extend,
-            good,
-            reason,
-            by,
-        },
+    (
+        0..13_u8,
+        0..13_u8,
+        times,
+        lists,
+        mostly(0),
+        mostly(0),
+        prop_oneof![9 => Just(true), 1 => Just(false)],
+        reason,
+        by,
     )
+        .prop_map(
+            |(
+                what,
+                kind,
+                (hours, opens, lasts, extend),
+                (roll, list, frozen),
+                waiting,
+                unanswered,
+                good,
+                reason,
+                by,
+            )| Attempt {
+                what,
+                kind,
+                hours,
+                roll,
+                list,
+                frozen,
+                waiting,
+                unanswered,
+                opens,
+                lasts,
+                extend,
+                good,
+                reason,
+                by,
+            },
+        )
 }
 
 /// The package announced last, remembered by the test: (roll, list).
@@ -178,7 +205,8 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
         Phase::Final | Phase::Filed | Phase::Cancelled => 10,
     };
     let at = now + attempt.hours * HOUR;
-    let certificate = if attempt.good { Digest::of(b"certificate") } else { Digest::of(b"another") };
+    let certificate =
+        if attempt.good { Digest::of(b"certificate") } else { Digest::of(b"another") };
     let objections = Objections { unanswered: attempt.unanswered };
     let ends = course.ends().unwrap_or(at);
     let action = match if attempt.what < 10 { helpful } else { attempt.kind } {
@@ -204,8 +232,11 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
             let (roll, list) = memory.unwrap_or((attempt.roll, attempt.list));
             let roll = if attempt.good { roll } else { attempt.roll };
             let until = ends + attempt.extend * HOUR;
-            let shown = OpeningShown::of(&opening(roll, list, ends.max(0), Some(until.max(0)))).unwrap();
-            let since = course.announced().map(|announced| announced.at + attempt.extend.max(0) / 40 * HOUR);
+            let shown =
+                OpeningShown::of(&opening(roll, list, ends.max(0), Some(until.max(0)))).unwrap();
+            let since = course
+                .announced()
+                .map(|announced| announced.at + attempt.extend.max(0) / 40 * HOUR);
             Action::Open {
                 opening: (attempt.waiting == 0).then_some(shown),
                 notice_since: since.filter(|_| attempt.unanswered == 0),
@@ -222,7 +253,8 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
         9 => Action::MakeFinal { objections },
         10 => Action::File,
         11 => {
-            let to = [Phase::Draft, Phase::RollPublished, Phase::Nominating, Phase::Announced][usize::from(attempt.roll)];
+            let to = [Phase::Draft, Phase::RollPublished, Phase::Nominating, Phase::Announced]
+                [usize::from(attempt.roll)];
             Action::GoBack { to, reason: attempt.reason.clone().unwrap_or_else(|| "有误".into()) }
         }
         _ => Action::Cancel { reason: attempt.reason.clone().unwrap_or_default() },
@@ -247,10 +279,14 @@ fn judge(journal: &[(Act, Phase)]) {
     let (act, phase) = journal.last().unwrap();
     let before = &journal[..journal.len() - 1];
     let set_aside = act.override_reason.as_ref().is_some_and(|reason| !reason.trim().is_empty());
-    let back = |entries: &[(Act, Phase)]| entries.iter().rposition(|(act, _)| matches!(act.action, Action::GoBack { .. }));
+    let back = |entries: &[(Act, Phase)]| {
+        entries.iter().rposition(|(act, _)| matches!(act.action, Action::GoBack { .. }))
+    };
     // The last time each was published, and whether it was thrown away since.
-    let published_roll = before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishRoll { .. }));
-    let published_list = before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishCandidates { .. }));
+    let published_roll =
+        before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishRoll { .. }));
+    let published_list =
+        before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishCandidates { .. }));
     if let Some((last, _)) = before.last() {
         assert!(last.at <= act.at, "time went back");
     }
@@ -259,7 +295,9 @@ fn judge(journal: &[(Act, Phase)]) {
         Actor::Person(role) => Some(role),
     };
     match &act.action {
-        Action::Open { .. } | Action::Close | Action::MakeFinal { .. } => assert!(matches!(person, None | Some(Role::Chair))),
+        Action::Open { .. } | Action::Close | Action::MakeFinal { .. } => {
+            assert!(matches!(person, None | Some(Role::Chair)));
+        }
         Action::Count { .. } => assert!(matches!(person, None | Some(Role::Chair | Role::Teller))),
         _ => assert_eq!(person, Some(Role::Chair)),
     }
@@ -268,7 +306,9 @@ fn judge(journal: &[(Act, Phase)]) {
         act.at - before[since].0.at >= 7 * DAY || set_aside
     };
     match (&act.action, phase) {
-        (Action::PublishRoll { waiting_rows, .. }, Phase::RollPublished) => assert_eq!(*waiting_rows, 0),
+        (Action::PublishRoll { waiting_rows, .. }, Phase::RollPublished) => {
+            assert_eq!(*waiting_rows, 0);
+        }
         (Action::OpenNomination { objections }, Phase::Nominating) => {
             assert_eq!(objections.unanswered, 0);
             assert!(roll_hung(), "{journal:?}");
@@ -278,12 +318,20 @@ fn judge(journal: &[(Act, Phase)]) {
             let from = before.last().unwrap().1;
             assert!(matches!(from, Phase::Nominating | Phase::CandidatesPublished));
         }
-        (Action::Announce { package, frozen_roll, objections, opens, closes }, Phase::Announced) => {
+        (
+            Action::Announce { package, frozen_roll, objections, opens, closes },
+            Phase::Announced,
+        ) => {
             assert_eq!(objections.unanswered, 0);
-            let Action::PublishRoll { roll: hung, .. } = &before[published_roll.unwrap()].0.action else { panic!() };
+            let Action::PublishRoll { roll: hung, .. } = &before[published_roll.unwrap()].0.action
+            else {
+                panic!()
+            };
             assert_eq!(frozen_roll.as_ref(), Some(hung));
             // Which package it was is known by its making: try all.
-            let same = |list| (0..3).any(|number| shown(number, list) == *package && roll(number) == *hung);
+            let same = |list| {
+                (0..3).any(|number| shown(number, list) == *package && roll(number) == *hung)
+            };
             match published_list.filter(|list| back(before).is_none_or(|back| back < *list)) {
                 None => {
                     assert!(same(None));
@@ -291,7 +339,10 @@ fn judge(journal: &[(Act, Phase)]) {
                 }
                 Some(list) => {
                     let (publication, _) = &before[list];
-                    let Action::PublishCandidates { candidates: hung, .. } = &publication.action else { panic!() };
+                    let Action::PublishCandidates { candidates: hung, .. } = &publication.action
+                    else {
+                        panic!()
+                    };
                     assert!((0..3).any(|number| candidates(number) == *hung && same(Some(number))));
                     assert!(act.at - publication.at >= 7 * DAY || set_aside, "{journal:?}");
                 }
@@ -303,14 +354,18 @@ fn judge(journal: &[(Act, Phase)]) {
         (Action::Open { opening: Some(_), notice_since: Some(since) }, Phase::Open) => {
             let (opens, closes) = announced(before);
             assert!(opens <= act.at && act.at < closes);
-            let (announcement, _) = before.iter().find(|(_, phase)| *phase == Phase::Announced).unwrap();
+            let (announcement, _) =
+                before.iter().find(|(_, phase)| *phase == Phase::Announced).unwrap();
             let set_aside_then = announcement.override_reason.is_some();
             assert!(act.at - since >= 15 * DAY || set_aside || set_aside_then, "{journal:?}");
         }
         (Action::Extend { until }, Phase::Open) => {
             let (_, closes) = announced(before);
             assert!(act.at < closes && closes < *until && *until <= closes + 15 * DAY);
-            assert!(!before.iter().any(|(act, _)| matches!(act.action, Action::Extend { .. })), "extended twice");
+            assert!(
+                !before.iter().any(|(act, _)| matches!(act.action, Action::Extend { .. })),
+                "extended twice"
+            );
         }
         (Action::Close, Phase::Closed) => {
             let extended = before.iter().find_map(|(act, _)| match act.action {
@@ -319,11 +374,16 @@ fn judge(journal: &[(Act, Phase)]) {
             });
             assert!(act.at >= extended.unwrap_or(announced(before).1));
         }
-        (Action::Count { sheet_logged, audit_passed, .. }, Phase::Counted) => assert!(*sheet_logged && *audit_passed),
-        (Action::PublishResult { certificate }, Phase::Published) => assert_eq!(*certificate, Digest::of(b"certificate")),
+        (Action::Count { sheet_logged, audit_passed, .. }, Phase::Counted) => {
+            assert!(*sheet_logged && *audit_passed);
+        }
+        (Action::PublishResult { certificate }, Phase::Published) => {
+            assert_eq!(*certificate, Digest::of(b"certificate"));
+        }
         (Action::MakeFinal { objections }, Phase::Final) => {
             assert_eq!(objections.unanswered, 0);
-            let (publication, _) = before.iter().find(|(_, phase)| *phase == Phase::Published).unwrap();
+            let (publication, _) =
+                before.iter().find(|(_, phase)| *phase == Phase::Published).unwrap();
             assert!(act.at - publication.at >= 7 * DAY || set_aside);
         }
         (Action::File, Phase::Filed) => assert_eq!(before.last().unwrap().1, Phase::Final),
@@ -334,7 +394,9 @@ fn judge(journal: &[(Act, Phase)]) {
         }
         (Action::Cancel { reason }, Phase::Cancelled) => {
             assert!(!reason.is_empty());
-            assert!(!before.iter().any(|(_, phase)| (Phase::Counted..=Phase::Filed).contains(phase)));
+            assert!(
+                !before.iter().any(|(_, phase)| (Phase::Counted..=Phase::Filed).contains(phase))
+            );
         }
         other => panic!("{other:?} was admitted"),
     }
@@ -360,7 +422,10 @@ fn play(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
         let act = act(&course, now, attempt, memory);
         let Ok(next) = course.apply(&act, rules()) else { continue };
         if let Action::Announce { .. } = act.action {
-            memory = Some((attempt.roll, if course.candidates().is_some() { attempt.list } else { None }));
+            memory = Some((
+                attempt.roll,
+                if course.candidates().is_some() { attempt.list } else { None },
+            ));
         }
         now = act.at;
         course = next;
@@ -374,11 +439,15 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn no_sequence_of_acts_reaches_a_state_without_its_guards(attempts in prop::collection::vec(attempt(), 1..60)) {
+    fn no_sequence_of_acts_reaches_a_state_without_its_guards(
+        attempts in prop::collection::vec(attempt(), 1..60)
+    ) {
         let (journal, course) = play(&attempts);
         // What was set aside or missed is on record with a reason, and nothing else is.
         prop_assert!(course.overrides().iter().all(|set_aside| set_aside.reason == "街道要求"));
-        let reasons = journal.iter().filter(|(act, _)| act.override_reason.as_deref() == Some("街道要求")).count();
+        let reasons = journal.iter().filter(
+            |(act, _)| act.override_reason.as_deref() == Some("街道要求")
+        ).count();
         // One act can set aside three periods at most: candidates, notice, window.
         prop_assert!(course.overrides().len() <= 3 * reasons);
         prop_assert_eq!(course.cancelled().is_some(), course.phase() == Phase::Cancelled);
@@ -394,7 +463,8 @@ fn random_acts_reach_every_state() {
     let mut runner = TestRunner::deterministic();
     let mut reached = Vec::new();
     for _ in 0..400 {
-        let attempts = prop::collection::vec(attempt(), 60).new_tree(&mut runner).unwrap().current();
+        let attempts =
+            prop::collection::vec(attempt(), 60).new_tree(&mut runner).unwrap().current();
         reached.extend(play(&attempts).0.into_iter().map(|(_, phase)| phase));
     }
     // A draft is reached by going back.

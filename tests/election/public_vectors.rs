@@ -1,5 +1,5 @@
-//! Test data that others published, unchanged: RFC 6962 proofs (transparency-dev/merkle), Ed25519 edge cases (C2SP/CCTV),
-//! Ed25519 and JSON Web Signatures in general (C2SP/wycheproof).
+//! Test data that others published, unchanged: RFC 6962 proofs (transparency-dev/merkle), Ed25519
+//! edge cases (C2SP/CCTV), Ed25519 and JSON Web Signatures in general (C2SP/wycheproof).
 //!
 //! `tests/vectors/README.md` says under which licences.
 
@@ -26,11 +26,15 @@ fn read<T: DeserializeOwned>(file: &str) -> T {
     serde_json::from_slice(files.get(file).unwrap()).unwrap()
 }
 
-/// A hash of a case. Some are short texts ("dont care", or empty) to see them refused, or compared only; here a digest always
-/// has 32 bytes, so that another value stands for such a one: the same for the same in the same `role`.
+/// A hash of a case. Some are short texts ("dont care", or empty) to see them refused, or compared
+/// only; here a digest always has 32 bytes, so that another value stands for such a one: the same
+/// for the same in the same `role`.
 fn digest(role: &str, text: &str) -> Digest {
     let bytes = STANDARD.decode(text).unwrap();
-    bytes.as_slice().try_into().map_or_else(|_| Digest::of_parts(&[role.as_bytes(), &bytes]), Digest)
+    bytes
+        .as_slice()
+        .try_into()
+        .map_or_else(|_| Digest::of_parts(&[role.as_bytes(), &bytes]), Digest)
 }
 
 fn digests(texts: Option<&Vec<String>>) -> Vec<Digest> {
@@ -54,8 +58,13 @@ fn every_verdict_on_inclusion() {
     assert_eq!(cases.len(), 98);
     for (name, case) in cases {
         let proof = digests(case.proof.as_ref());
-        let verdict =
-            verify_inclusion(digest("leaf", &case.leaf_hash), case.leaf_idx, case.tree_size, &proof, digest("root", &case.root));
+        let verdict = verify_inclusion(
+            digest("leaf", &case.leaf_hash),
+            case.leaf_idx,
+            case.tree_size,
+            &proof,
+            digest("root", &case.root),
+        );
         assert_eq!(verdict.is_err(), case.want_err, "{name}: {verdict:?}");
     }
 }
@@ -92,8 +101,9 @@ struct EdgeCase {
     flags: Option<Vec<String>>,
 }
 
-/// What we decided (see `crypto::ed25519`): a key with a component of low order or a second spelling is no key. Under a proper
-/// key there is one verdict: nothing of low order in R beyond R being the identity, R canonical.
+/// What we decided (see `crypto::ed25519`): a key with a component of low order or a second
+/// spelling is no key. Under a proper key there is one verdict: nothing of low order in R beyond R
+/// being the identity, R canonical.
 #[test]
 fn edge_cases_of_ed25519_have_the_verdict_we_decided() {
     let cases = read::<Vec<EdgeCase>>("cctv-ed25519.json");
@@ -108,18 +118,30 @@ fn edge_cases_of_ed25519_have_the_verdict_we_decided() {
         let key = match key {
             Err(fault) => {
                 match fault {
-                    KeyFault::Identity => assert!(has("low_order_A") && !has("non_canonical_A"), "{number}"),
-                    KeyFault::Point(NotAPoint::NotCanonical) => assert!(has("non_canonical_A"), "{number}"),
-                    KeyFault::Point(NotAPoint::NotPrimeOrder) => assert!(has("low_order_component_A"), "{number}"),
-                    KeyFault::Point(NotAPoint::NotOnCurve) | KeyFault::Text => panic!("{number}: {fault}"),
+                    KeyFault::Identity => {
+                        assert!(has("low_order_A") && !has("non_canonical_A"), "{number}");
+                    }
+                    KeyFault::Point(NotAPoint::NotCanonical) => {
+                        assert!(has("non_canonical_A"), "{number}");
+                    }
+                    KeyFault::Point(NotAPoint::NotPrimeOrder) => {
+                        assert!(has("low_order_component_A"), "{number}");
+                    }
+                    KeyFault::Point(NotAPoint::NotOnCurve) | KeyFault::Text => {
+                        panic!("{number}: {fault}")
+                    }
                 }
                 continue;
             }
             Ok(key) => key,
         };
-        assert!(!has("low_order_A") && !has("low_order_component_A") && !has("non_canonical_A"), "{number}");
+        assert!(
+            !has("low_order_A") && !has("low_order_component_A") && !has("non_canonical_A"),
+            "{number}"
+        );
         let verdict = key.verify(case.msg.as_bytes(), &hex::decode(&case.sig).unwrap());
-        let refused = ["low_order_component_R", "low_order_residue", "non_canonical_R", "reencoded_k"];
+        let refused =
+            ["low_order_component_R", "low_order_residue", "non_canonical_R", "reencoded_k"];
         assert_eq!(verdict, !refused.iter().any(|flag| has(flag)), "{number}");
         keys += 1;
         valid += usize::from(verdict);
@@ -160,9 +182,12 @@ fn every_verdict_on_ed25519() {
     let file = read::<Wycheproof>("wycheproof-ed25519.json");
     let mut seen = 0;
     for group in file.test_groups {
-        let key = VerifyingKey::from_bytes(hex::decode(group.public_key.pk).unwrap().try_into().unwrap()).unwrap();
+        let key =
+            VerifyingKey::from_bytes(hex::decode(group.public_key.pk).unwrap().try_into().unwrap())
+                .unwrap();
         for case in group.tests {
-            let verdict = key.verify(&hex::decode(case.msg).unwrap(), &hex::decode(case.sig).unwrap());
+            let verdict =
+                key.verify(&hex::decode(case.msg).unwrap(), &hex::decode(case.sig).unwrap());
             assert_eq!(verdict, case.result == "valid", "case {}", case.tc_id);
             seen += 1;
         }
@@ -193,8 +218,8 @@ struct JwsCase {
     result: String,
 }
 
-/// What we decided (see `election::jws`): one algorithm, which none of these documents has, valid ones included. Nothing of them
-/// is read beyond the form.
+/// What we decided (see `election::jws`): one algorithm, which none of these documents has, valid
+/// ones included. Nothing of them is read beyond the form.
 #[test]
 fn every_document_of_another_algorithm_is_refused() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
@@ -204,7 +229,12 @@ fn every_document_of_another_algorithm_is_refused() {
     for case in cases {
         for purpose in Purpose::ALL {
             let refused = jws::open::<Value>(purpose, &key, case.jws.as_bytes());
-            let form = matches!(refused, Err(JwsFault::Parts | JwsFault::Base64 { part: "header" } | JwsFault::Header { .. }));
+            let form = matches!(
+                refused,
+                Err(JwsFault::Parts
+                    | JwsFault::Base64 { part: "header" }
+                    | JwsFault::Header { .. })
+            );
             assert!(form, "{}: {refused:?}", case.tc_id);
         }
     }
@@ -228,12 +258,14 @@ fn common(a: &str, b: &str) -> (usize, usize) {
     (start, end)
 }
 
-/// Does to `ours` what was done to `good` to make `bad` of it, at the same distance from the nearer end.
+/// Does to `ours` what was done to `good` to make `bad` of it, at the same distance from the nearer
+/// end.
 fn same_edit(good: &str, bad: &str, ours: &str) -> String {
     let (start, end) = common(good, bad);
     let removed = good.len() - start - end;
     let put = &bad[start..bad.len() - end];
-    let at = if start <= end { start.min(ours.len()) } else { ours.len().saturating_sub(end + removed) };
+    let at =
+        if start <= end { start.min(ours.len()) } else { ours.len().saturating_sub(end + removed) };
     format!("{}{put}{}", &ours[..at], &ours[(at + removed).min(ours.len())..])
 }
 
@@ -254,8 +286,9 @@ impl Ours {
         Self { key, text }
     }
 
-    /// Our document with the fault that makes `bad` of `good`. A signature that `bad` has of its own, and not `good`'s with
-    /// something done to it, is one by the right key: the fault is elsewhere.
+    /// Our document with the fault that makes `bad` of `good`. A signature that `bad` has of its
+    /// own, and not `good`'s with something done to it, is one by the right key: the fault is
+    /// elsewhere.
     fn with_the_fault(&self, good: &str, bad: &str) -> String {
         let parts = |text: &'_ str| text.split('.').map(str::to_owned).collect::<Vec<_>>();
         let ours = parts(&self.text);
@@ -263,14 +296,19 @@ impl Ours {
         let of_bad = parts(bad);
         let [header, payload, signature] = &of_bad[..] else {
             // Parts left out, added or written another way.
-            return of_good.iter().zip(&ours).fold(bad.to_owned(), |text, (part, own)| text.replace(part, own));
+            return of_good
+                .iter()
+                .zip(&ours)
+                .fold(bad.to_owned(), |text, (part, own)| text.replace(part, own));
         };
         let like = |index: usize, part: &str| {
             let (start, end) = common(&of_good[index], part);
             part.is_empty() || (start + end) * 2 >= of_good[index].len()
         };
         let header = match (decoded(&of_good[0]), decoded(header), decoded(&ours[0])) {
-            (Some(good), Some(bad), Some(own)) if !bad.is_empty() => URL_SAFE_NO_PAD.encode(same_edit(&good, &bad, &own)),
+            (Some(good), Some(bad), Some(own)) if !bad.is_empty() => {
+                URL_SAFE_NO_PAD.encode(same_edit(&good, &bad, &own))
+            }
             _ => same_edit(&of_good[0], header, &ours[0]),
         };
         let payload = match decoded(payload) {
@@ -289,7 +327,8 @@ impl Ours {
     }
 }
 
-/// What is wrong with the form of these documents does not depend on the algorithm: the same faults in one of ours.
+/// What is wrong with the form of these documents does not depend on the algorithm: the same faults
+/// in one of ours.
 #[test]
 fn the_same_faults_in_our_documents_have_the_same_verdict() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
@@ -297,18 +336,33 @@ fn the_same_faults_in_our_documents_have_the_same_verdict() {
     let deviates = |case: &JwsCase| DEVIATIONS.iter().any(|(id, _)| *id == case.tc_id);
     let mut accepted = 0;
     let mut refused = 0;
-    for group in file.test_groups.iter().filter(|group| ["hs256", "es256", "base64"].contains(&group.comment.as_str())) {
-        let good: Vec<&str> =
-            group.tests.iter().filter(|case| case.result == "valid" && !deviates(case)).map(|case| case.jws.as_str()).collect();
+    for group in file
+        .test_groups
+        .iter()
+        .filter(|group| ["hs256", "es256", "base64"].contains(&group.comment.as_str()))
+    {
+        let good: Vec<&str> = group
+            .tests
+            .iter()
+            .filter(|case| case.result == "valid" && !deviates(case))
+            .map(|case| case.jws.as_str())
+            .collect();
         for case in &group.tests {
             let near = |good: &&&str| {
                 let (start, end) = common(good, &case.jws);
                 start + end
             };
             let text = ours.with_the_fault(good.iter().max_by_key(near).unwrap(), &case.jws);
-            let verdict = jws::open::<Value>(Purpose::Paper, &ours.key.verifying_key(), text.as_bytes());
+            let verdict =
+                jws::open::<Value>(Purpose::Paper, &ours.key.verifying_key(), text.as_bytes());
             let given = (case.result == "valid") != deviates(case);
-            assert_eq!(verdict.is_ok(), given, "case {}: {}: {text}: {verdict:?}", case.tc_id, case.comment);
+            assert_eq!(
+                verdict.is_ok(),
+                given,
+                "case {}: {}: {text}: {verdict:?}",
+                case.tc_id,
+                case.comment
+            );
             accepted += usize::from(given);
             refused += usize::from(!given);
         }

@@ -1,4 +1,5 @@
-//! The attack on version 1's decryption proof, carried out (`weak_proof.rs` says how), and the strong proof that ends it.
+//! The attack on version 1's decryption proof, carried out (`weak_proof.rs` says how), and the
+//! strong proof that ends it.
 
 use crate::weak_proof;
 
@@ -81,15 +82,24 @@ impl Estate {
     }
 
     fn list(&self, weight: impl Fn(usize) -> u64) -> Vec<u8> {
-        let entry = |(i, (_, credential)): (usize, &(Zeroizing<Scalar>, Encoding))| (*credential, weight(i));
-        CredentialList::to_json(&self.voters.iter().enumerate().map(entry).collect::<Vec<_>>()).unwrap()
+        let entry = |(i, (_, credential)): (usize, &(Zeroizing<Scalar>, Encoding))| {
+            (*credential, weight(i))
+        };
+        CredentialList::to_json(&self.voters.iter().enumerate().map(entry).collect::<Vec<_>>())
+            .unwrap()
     }
 
     fn pair(&self) -> Pair<Vec<u8>> {
         let people = self.list(|_| 1);
         let area = self.list(|i| AREAS[i]);
-        let files = PairFiles { election: &self.json, trustees: &self.trustees, people: &people, area: &area };
-        Pair::create(Vec::new(), Vec::new(), Timestamp::new(1_795_375_819).unwrap(), &files).unwrap()
+        let files = PairFiles {
+            election: &self.json,
+            trustees: &self.trustees,
+            people: &people,
+            area: &area,
+        };
+        Pair::create(Vec::new(), Vec::new(), Timestamp::new(1_795_375_819).unwrap(), &files)
+            .unwrap()
     }
 
     /// An honest ballot for one of the three answers.
@@ -97,7 +107,9 @@ impl Estate {
         let (secret, credential) = &self.voters[voter];
         let selection = Selection::Answers((0..3).map(|i| i == choice).collect());
         let seed = Seed::new(Digest::of(format!("ballot {voter}").as_bytes()).0);
-        let sealed = Sealer::new(&self.election).seal(&credential.decode().unwrap(), &[selection], seed).unwrap();
+        let sealed = Sealer::new(&self.election)
+            .seal(&credential.decode().unwrap(), &[selection], seed)
+            .unwrap();
         json::to_canonical(&sealed.sign(secret, &mut rng("signature")).unwrap()).unwrap()
     }
 }
@@ -105,7 +117,8 @@ impl Estate {
 /// The digest of the EncryptedTally event, as everybody reads it from the archive.
 fn tally_event(archive: &[u8]) -> Digest {
     let contents = Reader::new(archive).filter_map(|entry| entry.content);
-    let mut tallies = contents.filter(|content| matches!(content.payload, Payload::EncryptedTally { .. }));
+    let mut tallies =
+        contents.filter(|content| matches!(content.payload, Payload::EncryptedTally { .. }));
     tallies.next().unwrap().digest
 }
 
@@ -126,9 +139,11 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
         pair.ballot(&ballot, checked).unwrap();
     }
 
-    // The trustee fixes the proofs of the people's tally; then the last voter votes, honestly but for the randomness: 同意 shall
-    // lose 3 and 反对 gain 3. (One ballot has one r for both archives, so that only one of them can be steered.)
-    let prepared: Vec<Prepared> = so_far.iter().map(|sum| Prepared::new(phi, &estate.key(), &sum.alpha, &mut rng)).collect();
+    // The trustee fixes the proofs of the people's tally; then the last voter votes, honestly but
+    // for the randomness: 同意 shall lose 3 and 反对 gain 3. (One ballot has one r for both
+    // archives, so that only one of them can be steered.)
+    let prepared: Vec<Prepared> =
+        so_far.iter().map(|sum| Prepared::new(phi, &estate.key(), &sum.alpha, &mut rng)).collect();
     let three = Scalar::from(3);
     let shift = [three, -three, Scalar::ZERO];
     let r = [0, 1, 2].map(|i| prepared[i].randomness(1, shift[i]));
@@ -138,18 +153,25 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     let [people, area] = pair.close().unwrap().map(<[_]>::to_vec);
 
     // Every forged factor is false, and its version-1 proof verifies.
-    let (factors, proofs): (Vec<Point>, Vec<Proof>) =
-        prepared.iter().zip(&people[0]).map(|(prepared, sum)| prepared.forge(x, &sum.alpha)).unzip();
+    let (factors, proofs): (Vec<Point>, Vec<Proof>) = prepared
+        .iter()
+        .zip(&people[0])
+        .map(|(prepared, sum)| prepared.forge(x, &sum.alpha))
+        .unzip();
     for (i, (factor, proof)) in factors.iter().zip(&proofs).enumerate() {
         let alpha = &people[0][i].alpha;
         assert_eq!(*factor, alpha.times(x) + Point::generator_times(&shift[i]));
         assert!(decryption::verify(phi, &estate.key(), alpha, factor, proof));
     }
-    let forged = PartialDecryption { decryption_factors: vec![Encoding::of_all(&factors)], decryption_proofs: vec![proofs] };
+    let forged = PartialDecryption {
+        decryption_factors: vec![Encoding::of_all(&factors)],
+        decryption_proofs: vec![proofs],
+    };
     let honest = make_share(phi, x, &people, &mut rng);
     let of_area = make_share(phi, x, &area, &mut rng);
     pair.share(1, &forged, &of_area).unwrap();
-    let result = pair.result().map(|results| results.map(|result| json::to_canonical(&result).unwrap()));
+    let result =
+        pair.result().map(|results| results.map(|result| json::to_canonical(&result).unwrap()));
     let area_truth = [AREAS[0] + AREAS[1] + AREAS[2], AREAS[3] + AREAS[4], 0];
     let area_text = format!(r#"{{"result":[[{},{},0]]}}"#, area_truth[0], area_truth[1]);
     // True: 3, 2, 0.
@@ -173,11 +195,13 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     assert_eq!(decryption(&honest).verify(&good), Ok(()));
     assert_eq!(decryption(&forged).prove(x, &mut rng), Err(StrongFault::Proof));
     assert_eq!(decryption(&forged).verify(&good), Err(StrongFault::Proof));
-    // Nor by the same trick: commitments first, then whatever response fits one of the two equations.
+    // Nor by the same trick: commitments first, then whatever response fits one of the two
+    // equations.
     let w = Scalar::random(&mut rng);
     for challenge in [prepared[0].challenge, Scalar::random(&mut rng), Scalar::ZERO] {
         let proof = Proof { challenge, response: w - **x * challenge };
-        let text = json::to_canonical(&yepiao::election::strong::StrongProof { owner: 1, proof }).unwrap();
+        let text =
+            json::to_canonical(&yepiao::election::strong::StrongProof { owner: 1, proof }).unwrap();
         assert_eq!(decryption(&forged).verify(&text), Err(StrongFault::Proof));
     }
 }
@@ -210,10 +234,14 @@ fn a_strong_proof_is_refused_for_anything_else() {
     let mut bad = of_people.clone();
     bad.decryption_factors[0][1] = Encoding::from_bytes([0; 32]);
     let with_area = |share| Decryption { area: Side { share, ..decryption.area }, ..decryption };
-    let with_people = |share| Decryption { people: Side { share, ..decryption.people }, ..decryption };
+    let with_people =
+        |share| Decryption { people: Side { share, ..decryption.people }, ..decryption };
     assert_eq!(with_area(&short).verify(&proof), Err(StrongFault::Shape { archive: "area" }));
     let factor = with_people(&bad).verify(&proof);
-    assert!(matches!(factor, Err(StrongFault::Factor { archive: "people", question: 0, answer: 1, .. })));
+    assert!(matches!(
+        factor,
+        Err(StrongFault::Factor { archive: "people", question: 0, answer: 1, .. })
+    ));
     assert_eq!(Decryption { owner: 2, ..decryption }.verify(&proof), Err(StrongFault::Owner(1)));
     let exchanged = Decryption { people: decryption.area, area: decryption.people, ..decryption };
     assert_eq!(exchanged.verify(&proof), Err(StrongFault::Proof));

@@ -1,8 +1,9 @@
-//! Every value of `tests/vectors/belenios-v1-ed25519.json`, made by the independent tool: texts are read and written again,
-//! derived values derived, hashed texts put together from their parts.
+//! Every value of `tests/vectors/belenios-v1-ed25519.json`, made by the independent tool: texts are
+//! read and written again, derived values derived, hashed texts put together from their parts.
 //!
-//! The values belong to the election in `tests/vectors/archives/mini.bel`, so that each can be derived from what it follows
-//! from instead of only being read. Which keys of the file were looked at is recorded: see the end.
+//! The values belong to the election in `tests/vectors/archives/mini.bel`, so that each can be
+//! derived from what it follows from instead of only being read. Which keys of the file were looked
+//! at is recorded: see the end.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -13,13 +14,17 @@ use yepiao::crypto::group::{Encoding, NotAPoint, Point, Scalar};
 use yepiao::crypto::hash::{Digest, Transcript};
 use yepiao::crypto::proof::{Proof, challenges_add_up, commitments};
 use yepiao::crypto::{decryption, signature, threshold};
-use yepiao::election::archive::{Content, Payload, Reader, SetupFiles, SizedEncryptedTally, Writer};
+use yepiao::election::archive::{
+    Content, Payload, Reader, SetupFiles, SizedEncryptedTally, Writer,
+};
 use yepiao::election::ballot::check::check;
 use yepiao::election::ballot::{Ballot, tracker};
 use yepiao::election::credential::{CredentialList, PrivateCredential};
 use yepiao::election::json::{from_canonical, to_canonical};
 use yepiao::election::parameters::{Election, Parameters};
-use yepiao::election::tally::{ElectionResult, EncryptedTally, PartialDecryption, Shares, check_share, combine, solve};
+use yepiao::election::tally::{
+    ElectionResult, EncryptedTally, PartialDecryption, Shares, check_share, combine, solve,
+};
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};
 
 const FILE: &str = include_str!("../vectors/belenios-v1-ed25519.json");
@@ -97,7 +102,10 @@ impl Mini {
 
     fn pedersen(&self) -> Pedersen {
         let items: Vec<Item> = from_canonical(&self.trustees).unwrap();
-        items.into_iter().find_map(|item| if let Item::Pedersen(joint) = item { Some(joint) } else { None }).unwrap()
+        items
+            .into_iter()
+            .find_map(|item| if let Item::Pedersen(joint) = item { Some(joint) } else { None })
+            .unwrap()
     }
 }
 
@@ -174,7 +182,10 @@ checks! {
         let mut wide = [0; 64];
         for (half, index) in wide.chunks_exact_mut(32).zip(0..) {
             let preimage = v.text(&format!("cred_x{index}_preimage"));
-            assert_eq!(preimage, format!("derive_credential|{uuid}|{index}|{}", credential.expose()));
+            assert_eq!(
+                preimage,
+                format!("derive_credential|{uuid}|{index}|{}", credential.expose())
+            );
             let digest = Digest::of(preimage.as_bytes());
             assert_eq!(digest.to_string(), v.text(&format!("cred_x{index}")));
             half.copy_from_slice(&digest.0);
@@ -197,7 +208,10 @@ checks! {
         assert_eq!(Digest::of(&unsigned).to_string(), v.text("unsigned_ballot_sha256"));
         assert_eq!(ballot.unsigned().hash().unwrap(), v.text("sig_hash"));
         assert_eq!(ballot.signature.hash, v.text("sig_hash"));
-        assert_eq!(v.text("unsigned_ballot_sha256").parse::<Digest>().unwrap().to_base64(), v.text("sig_hash"));
+        assert_eq!(
+            v.text("unsigned_ballot_sha256").parse::<Digest>().unwrap().to_base64(),
+            v.text("sig_hash")
+        );
 
         assert_eq!(ballot.credential.to_string(), v.text("cred_public"));
         let credential = ballot.credential.decode().unwrap();
@@ -210,7 +224,8 @@ checks! {
         assert!(signature::verify(&credential, &signed, &ballot.signature.proof));
     }
 
-    /// The pieces are of the first choice of the first question, and of the second question, which allows blank.
+    /// The pieces are of the first choice of the first question, and of the second question, which
+    /// allows blank.
     fn the_ballots_proofs_hash_these_texts(v) {
         let election = v.election();
         let bytes = &Mini::read().ballots[0];
@@ -218,8 +233,12 @@ checks! {
         let ballot = Ballot::parse(bytes).unwrap();
         let y = election.public_key();
         let points: Vec<Vec<Ciphertext>> =
-            ballot.answers.iter().map(|a| a.choices.iter().map(|c| c.decode().unwrap()).collect()).collect();
-        let all = |question: usize| joined(&points[question].iter().flat_map(|c| [c.alpha, c.beta]).collect::<Vec<_>>());
+            ballot.answers.iter().map(
+                |a| a.choices.iter().map(|c| c.decode().unwrap()).collect()
+            ).collect();
+        let all = |question: usize| joined(
+            &points[question].iter().flat_map(|c| [c.alpha, c.beta]).collect::<Vec<_>>()
+        );
         let sum = |question: usize, skip: usize| points[question].iter().skip(skip).copied().sum::<Ciphertext>();
         let pair = |c: &Ciphertext| joined(&[c.alpha, c.beta]);
         let scope = format!("{}|{}", v.text("phi"), v.text("cred_public"));
@@ -230,28 +249,57 @@ checks! {
         let blank = &points[1][0];
         let others = sum(1, 1);
         for (name, prefix, branches, proofs) in [
-            ("indiv", format!("prove|{scope}|{}|", pair(choice)), [(choice, 0), (choice, 1)], &first.individual_proofs[0]),
+            (
+                "indiv",
+                format!("prove|{scope}|{}|", pair(choice)),
+                [(choice, 0), (choice, 1)],
+                &first.individual_proofs[0]
+            ),
             (
                 "overall",
                 format!("prove|{scope}|{}|{}|", all(0), pair(&chosen)),
                 [(&chosen, 0), (&chosen, 1)],
                 &first.overall_proof,
             ),
-            ("bproof0", format!("bproof0|{scope}|{}|", all(1)), [(blank, 0), (&others, 0)], second.blank_proof.as_ref().unwrap()),
-            ("bproof1", format!("bproof1|{scope}|{}|", all(1)), [(blank, 1), (&others, 1)], &second.overall_proof),
+            (
+                "bproof0",
+                format!("bproof0|{scope}|{}|", all(1)),
+                [(blank, 0), (&others, 0)],
+                second.blank_proof.as_ref().unwrap()
+            ),
+            (
+                "bproof1",
+                format!("bproof1|{scope}|{}|", all(1)),
+                [(blank, 1), (&others, 1)],
+                &second.overall_proof
+            ),
         ] {
             assert_eq!(proofs.len(), 2, "{name}");
             let commit = |((ciphertext, value), proof): ((&Ciphertext, u64), &Proof)| {
                 let shift = Point::generator_times(&Scalar::from(value));
-                commitments(y, &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift }, proof)
+                commitments(
+                    y,
+                    &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift },
+                    proof
+                )
             };
             let made: Vec<Point> = branches.into_iter().zip(proofs).flat_map(commit).collect();
             let preimage = v.text(&format!("{name}_preimage"));
             assert_eq!(format!("{prefix}{}", joined(&made)), preimage, "{name}");
-            assert_eq!(Digest::of(preimage.as_bytes()).to_string(), v.text(&format!("{name}_sha256")), "{name}");
+            assert_eq!(
+                Digest::of(preimage.as_bytes()).to_string(),
+                v.text(&format!("{name}_sha256")),
+                "{name}"
+            );
             let encodings: Vec<Encoding> = made.iter().map(Point::encode).collect();
-            assert!(Transcript::new(prefix.as_bytes()).points(&encodings).challenge() == hash_to_scalar(preimage), "{name}");
-            assert!(proofs.iter().map(|proof| proof.challenge).sum::<Scalar>() == hash_to_scalar(preimage), "{name}");
+            assert!(
+                Transcript::new(prefix.as_bytes()).points(&encodings).challenge() == hash_to_scalar(preimage),
+                "{name}"
+            );
+            assert!(
+                proofs.iter().map(|proof| proof.challenge).sum::<Scalar>() == hash_to_scalar(preimage),
+                "{name}"
+            );
             assert!(challenges_add_up(prefix.as_bytes(), &encodings, proofs), "{name}");
         }
     }
@@ -265,7 +313,9 @@ checks! {
         for (item, key) in items.iter().zip(["single_keys", "threshold_keys"]) {
             // The order of the fields is part of the format; serde_json's map would sort them.
             let json = String::from_utf8(to_canonical(item).unwrap()).unwrap();
-            let places: Vec<usize> = v.texts(key).iter().map(|name| json.find(&format!("\"{name}\":")).unwrap()).collect();
+            let places: Vec<usize> = v.texts(key).iter().map(
+                |name| json.find(&format!("\"{name}\":")).unwrap()
+            ).collect();
             assert!(places.is_sorted(), "{key}");
             let value: Value = serde_json::from_str(&json).unwrap();
             let mut names: Vec<&str> = v.texts(key);
@@ -291,7 +341,9 @@ checks! {
         let mini = Mini::read();
         let (owner, share) = &mini.shares[0];
         let (trustees, _) = Trustees::parse(&mini.trustees);
-        let key: &Point = trustees.owner(usize::try_from(*owner).unwrap()).unwrap().key.as_ref().unwrap();
+        let key: &Point = trustees.owner(
+            usize::try_from(*owner).unwrap()
+        ).unwrap().key.as_ref().unwrap();
         let share: PartialDecryption = from_canonical(share).unwrap();
         let tally: EncryptedTally = from_canonical(&mini.tally).unwrap();
         let alpha = tally[0][0].decode().unwrap().alpha;
@@ -322,8 +374,14 @@ checks! {
             r#"{{"context":{{"group":"Ed25519","size":3,"threshold":2,"index":1}},"verification":"{vk}","encryption":"{ek}"}}"#,
             vk = v.text("dkg_vk"), ek = v.text("dkg_ek"),
         ));
-        let commitment = vk.times_plus_generator_times(&cert.signature.challenge, &cert.signature.response);
-        assert_eq!(format!("sigmsg|{}|{}", cert.message, commitment.encode()), v.text("cert_sig_preimage"));
+        let commitment = vk.times_plus_generator_times(
+            &cert.signature.challenge,
+            &cert.signature.response
+        );
+        assert_eq!(
+            format!("sigmsg|{}|{}", cert.message, commitment.encode()),
+            v.text("cert_sig_preimage")
+        );
         assert!(hash_to_scalar(v.text("cert_sig_preimage")) == cert.signature.challenge);
         assert!(signature::verify(&vk, &format!("sigmsg|{}|", cert.message), &cert.signature));
         assert_eq!(Mini::read().pedersen().certs[0], cert);
@@ -333,7 +391,11 @@ checks! {
         let joint = Mini::read().pedersen();
         let vk = point(v.text("dkg_vk"));
         assert_eq!(joint.coefexps[0].message, v.text("coefexps_message"));
-        assert!(signature::verify(&vk, &format!("sigmsg|{}|", v.text("coefexps_message")), &joint.coefexps[0].signature));
+        assert!(signature::verify(
+            &vk,
+            &format!("sigmsg|{}|", v.text("coefexps_message")),
+            &joint.coefexps[0].signature
+        ));
         // {"certs":[…],"coefexps":[…]}, the second part as it stands in the message.
         let certs = String::from_utf8(to_canonical(&joint.certs).unwrap()).unwrap();
         let coefexps = v.text("coefexps_message").strip_prefix('{').unwrap();
@@ -350,16 +412,28 @@ checks! {
         let beta = point(encrypted["beta"].as_str().unwrap());
         let key = format!("key|{}", (beta - alpha.times(&dk)).encode());
         assert_eq!(Digest::of(key.as_bytes()).to_string(), v.text("dkey_aes256_key"));
-        assert_eq!(Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(), v.text("dkey_gcm_iv32"));
+        assert_eq!(
+            Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(),
+            v.text("dkey_gcm_iv32")
+        );
 
         let plaintext = v.text("dkey_plaintext");
         let signed: SignedMessage = from_canonical(plaintext.as_bytes()).unwrap();
         assert_eq!(to_canonical(&signed).unwrap(), plaintext.as_bytes());
-        assert!(signature::verify(&point(v.text("dkg_vk")), &format!("sigmsg|{}|", signed.message), &signed.signature));
+        assert!(signature::verify(
+            &point(v.text("dkg_vk")),
+            &format!("sigmsg|{}|", signed.message),
+            &signed.signature
+        ));
         let inner = v.text("dkey_inner_message");
         let quoted = String::from_utf8(to_canonical(&inner).unwrap()).unwrap();
-        assert_eq!(signed.message, format!(r#"{{"recipient":"{}","message":{quoted}}}"#, v.text("dkg_ek")));
-        let digits = inner.strip_prefix(r#"{"decryption_key":""#).unwrap().strip_suffix(r#""}"#).unwrap();
+        assert_eq!(
+            signed.message,
+            format!(r#"{{"recipient":"{}","message":{quoted}}}"#, v.text("dkg_ek"))
+        );
+        let digits = inner.strip_prefix(
+            r#"{"decryption_key":""#
+        ).unwrap().strip_suffix(r#""}"#).unwrap();
         let secret: Scalar = digits.parse().unwrap();
         assert_eq!(secret.to_string(), digits);
 
@@ -369,14 +443,22 @@ checks! {
         let x = key.public_key.decode().unwrap();
         assert!(signature::verify(&x, &format!("pok|Ed25519|{}|", key.public_key), &key.pok));
         let by_certificate = format!("sigmsg|{}|", key.public_key);
-        assert!(signature::verify(&point(v.text("dkg_vk")), &by_certificate, key.signature.as_ref().unwrap()));
+        assert!(signature::verify(
+            &point(v.text("dkg_vk")),
+            &by_certificate,
+            key.signature.as_ref().unwrap()
+        ));
         let joint = Mini::read().pedersen();
         assert_eq!(joint.verification_keys[0], key);
         let polynomial = |sent: &SignedMessage| -> Vec<Point> {
             let value: Value = serde_json::from_str(&sent.message).unwrap();
-            value["coefexps"].as_array().unwrap().iter().map(|text| point(text.as_str().unwrap())).collect()
+            value["coefexps"].as_array().unwrap().iter().map(
+                |text| point(text.as_str().unwrap())
+            ).collect()
         };
-        let at_1 = joint.coefexps.iter().map(|sent| threshold::evaluate_in_exponent(&polynomial(sent), 1)).sum::<Point>();
+        let at_1 = joint.coefexps.iter().map(
+            |sent| threshold::evaluate_in_exponent(&polynomial(sent), 1)
+        ).sum::<Point>();
         assert_eq!(at_1, x);
     }
 
@@ -384,12 +466,25 @@ checks! {
         let mini = Mini::read();
         let data = v.text("setup_data");
         assert_eq!(mini.setup_data, Some(Digest::of(data.as_bytes())));
-        let [election, trustees, credentials] = [&mini.election, &mini.trustees, &mini.credentials].map(|part| Digest::of(part));
-        assert_eq!(data, format!(r#"{{"election":"{election}","trustees":"{trustees}","credentials":"{credentials}"}}"#));
+        let [election, trustees, credentials] = [
+            &mini.election,
+            &mini.trustees,
+            &mini.credentials
+        ].map(|part| Digest::of(part));
+        assert_eq!(
+            data,
+            format!(
+                r#"{{"election":"{election}","trustees":"{trustees}","credentials":"{credentials}"}}"#
+            )
+        );
         assert_eq!(election.to_string(), v.text("election_sha256"));
         // The crate's own type for it is not public: what it writes is.
         let time = Reader::new(MINI).timestamp().unwrap();
-        let parts = SetupFiles { election: &mini.election, trustees: &mini.trustees, credentials: &mini.credentials };
+        let parts = SetupFiles {
+            election: &mini.election,
+            trustees: &mini.trustees,
+            credentials: &mini.credentials
+        };
         let made = Writer::create(Vec::new(), time, parts).unwrap().into_inner();
         assert!(MINI.starts_with(&made));
         assert!(made.windows(data.len()).any(|window| window == data.as_bytes()));
@@ -403,7 +498,9 @@ checks! {
         assert_eq!(list.total_weight(), 12050 + 9873);
         let (index, credential) = list.find(&v.text("cred_public").parse().unwrap()).unwrap();
         assert_eq!((index, credential.weight), (1, 9873));
-        let entries: Vec<(Encoding, u64)> = list.entries().iter().map(|entry| (entry.point.encode(), entry.weight)).collect();
+        let entries: Vec<(Encoding, u64)> = list.entries().iter().map(
+            |entry| (entry.point.encode(), entry.weight)
+        ).collect();
         assert_eq!(CredentialList::to_json(&entries).unwrap(), text.as_bytes());
     }
 
@@ -418,15 +515,22 @@ checks! {
         assert_eq!((sized.num_tallied, sized.total_weight.0), (2, list.total_weight()));
 
         let mut sums: Vec<Vec<Ciphertext>> =
-            election.parameters().questions.iter().map(|q| vec![Ciphertext::zero(); q.ciphertexts()]).collect();
+            election.parameters().questions.iter().map(
+                |q| vec![Ciphertext::zero(); q.ciphertexts()]
+            ).collect();
         for ballot in &mini.ballots {
             let checked = check(&election, ballot).unwrap();
             let weight = Scalar::from(list.find(&checked.credential).unwrap().1.weight);
             for (sum, choice) in sums.iter_mut().flatten().zip(checked.choices.concat()) {
-                *sum = *sum + Ciphertext { alpha: choice.alpha.times(&weight), beta: choice.beta.times(&weight) };
+                *sum = *sum + Ciphertext {
+                    alpha: choice.alpha.times(&weight),
+                    beta: choice.beta.times(&weight)
+                };
             }
         }
-        let encoded: EncryptedTally = sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
+        let encoded: EncryptedTally = sums.iter().map(
+            |row| row.iter().map(Ciphertext::encode).collect()
+        ).collect();
         assert_eq!(to_canonical(&encoded).unwrap(), mini.tally);
 
         let (trustees, _) = Trustees::parse(&mini.trustees);
@@ -455,6 +559,10 @@ fn every_value_is_tested() {
     let asked = vectors.asked.into_inner();
     let elsewhere: BTreeSet<String> = ELSEWHERE.iter().map(|key| (*key).to_owned()).collect();
     let present: BTreeSet<String> = vectors.values.keys().cloned().collect();
-    assert_eq!(asked.intersection(&elsewhere).collect::<Vec<_>>(), [""; 0], "tested here after all");
+    assert_eq!(
+        asked.intersection(&elsewhere).collect::<Vec<_>>(),
+        [""; 0],
+        "tested here after all"
+    );
     assert_eq!(asked.union(&elsewhere).cloned().collect::<BTreeSet<_>>(), present);
 }

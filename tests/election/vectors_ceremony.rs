@@ -1,15 +1,19 @@
-//! The values that ceremonies and strong proofs have to give, from the independent tool and for the pages in TypeScript.
+//! The values that ceremonies and strong proofs have to give, from the independent tool and for the
+//! pages in TypeScript.
 //!
-//! `tests/vectors/belenios-v1-ed25519.json`: every value of the key generation, in both directions where there are two: where
-//! the secret key is known, a signature's nonce is `w = t + x·c`, and with it the same bytes must come out again.
+//! `tests/vectors/belenios-v1-ed25519.json`: every value of the key generation, in both directions
+//! where there are two: where the secret key is known, a signature's nonce is `w = t + x·c`, and
+//! with it the same bytes must come out again.
 //!
-//! `tests/vectors/ceremony-v1.json`, ours: a ceremony of 2 of 3 with every message. `randomness` lists the scalars of a step in
-//! the order in which they are drawn (`election::ceremony`, module documentation); `share` is S_j. `channel`: one encryption with
-//! everything in between.
+//! `tests/vectors/ceremony-v1.json`, ours: a ceremony of 2 of 3 with every message. `randomness`
+//! lists the scalars of a step in the order in which they are drawn (`election::ceremony`, module
+//! documentation); `share` is S_j. `channel`: one encryption with everything in between.
 //!
-//! `tests/vectors/strong-v1.json`, ours: a strong proof with everything in between, and others that are refused.
+//! `tests/vectors/strong-v1.json`, ours: a strong proof with everything in between, and others that
+//! are refused.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_ceremony::` writes our two anew. If they change, so has the protocol.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_ceremony::` writes our two anew. If
+//! they change, so has the protocol.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -32,7 +36,8 @@ use yepiao::election::tally::PartialDecryption;
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};
 use zeroize::Zeroizing;
 
-// ---------------------------------------------------------------------------------------------------------------- randomness
+// ----------------------------------------------------------------------------------------------------------------
+// randomness
 
 /// Gives prepared scalars, or draws and remembers.
 enum Source {
@@ -124,7 +129,10 @@ fn keys(text: &str) -> Vec<String> {
                 fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                     f.write_str("an object")
                 }
-                fn visit_map<A: serde::de::MapAccess<'de>>(self, mut map: A) -> Result<Keys, A::Error> {
+                fn visit_map<A: serde::de::MapAccess<'de>>(
+                    self,
+                    mut map: A,
+                ) -> Result<Keys, A::Error> {
                     let mut keys = Vec::new();
                     while let Some((key, _)) = map.next_entry::<String, serde::de::IgnoredAny>()? {
                         keys.push(key);
@@ -138,7 +146,8 @@ fn keys(text: &str) -> Vec<String> {
     serde_json::from_str::<Keys>(text).unwrap().0
 }
 
-// -------------------------------------------------------------------------------------------------- of the independent tool
+// --------------------------------------------------------------------------------------------------
+// of the independent tool
 
 struct Stock {
     values: Value,
@@ -150,7 +159,8 @@ struct Stock {
 
 impl Stock {
     fn read() -> Self {
-        let values: Value = serde_json::from_str(include_str!("../vectors/belenios-v1-ed25519.json")).unwrap();
+        let values: Value =
+            serde_json::from_str(include_str!("../vectors/belenios-v1-ed25519.json")).unwrap();
         let seed = values["dkg_seed"].as_str().unwrap();
         let member = Member::new(&MemberSeed::parse(seed).unwrap());
         let mini: &[u8] = include_bytes!("../vectors/archives/mini.bel");
@@ -203,7 +213,8 @@ fn the_tools_keys_and_certificate_come_out_again() {
     // The shape 2 of 3 is one of ours.
     let shape = Shape::new(3, 2).unwrap();
     assert_eq!(v.member.certify(shape, 1, &mut Source::script([*w])).unwrap(), v.text("dkg_cert"));
-    let certificates: Vec<Vec<u8>> = v.joint.certs.iter().map(|cert| to_canonical(cert).unwrap()).collect();
+    let certificates: Vec<Vec<u8>> =
+        v.joint.certs.iter().map(|cert| to_canonical(cert).unwrap()).collect();
     assert_eq!(certificates[0], v.text("dkg_cert").as_bytes());
     let checked = Certificates::read(shape, &certificates).unwrap();
     assert_eq!(checked.participant(&v.member).unwrap().index(), 1);
@@ -224,15 +235,27 @@ fn the_tools_signatures_come_out_again() {
         (over_certificates, v.joint.signatures[0]),
         (key.public_key.to_string(), key.signature.unwrap()),
     ] {
-        assert_eq!(signature::sign(&v.sk, &format!("sigmsg|{message}|"), &nonce(&v.sk, &proof)), proof, "{message}");
+        assert_eq!(
+            signature::sign(&v.sk, &format!("sigmsg|{message}|"), &nonce(&v.sk, &proof)),
+            proof,
+            "{message}"
+        );
     }
     let secret = v.secret();
-    let again = TrusteeKey { signature: key.signature, ..TrusteeKey::single(&secret, &nonce(&secret, &key.pok)) };
+    let again = TrusteeKey {
+        signature: key.signature,
+        ..TrusteeKey::single(&secret, &nonce(&secret, &key.pok))
+    };
     assert_eq!(again, key);
     // S_1·G follows from the three polynomials.
     let at_1 = |sent: &SignedMessage| {
         let value: Value = serde_json::from_str(&sent.message).unwrap();
-        let points: Vec<Point> = value["coefexps"].as_array().unwrap().iter().map(|text| point(text.as_str().unwrap())).collect();
+        let points: Vec<Point> = value["coefexps"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|text| point(text.as_str().unwrap()))
+            .collect();
         threshold::evaluate_in_exponent(&points, 1)
     };
     assert_eq!(v.joint.coefexps.iter().map(at_1).sum::<Point>().encode(), key.public_key);
@@ -249,18 +272,27 @@ fn the_tools_share_opens() {
     let beta = point(parts["beta"].as_str().unwrap());
     let key = Digest::of(format!("key|{}", (beta - alpha.times(&v.dk)).encode()).as_bytes());
     assert_eq!(key.to_string(), v.text("dkey_aes256_key"));
-    assert_eq!(Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(), v.text("dkey_gcm_iv32"));
+    assert_eq!(
+        Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(),
+        v.text("dkey_gcm_iv32")
+    );
 
     let share = v.member.open(sealed.as_bytes(), &v.joint).unwrap();
     assert_eq!((share.index, *share.secret), (1, v.secret()));
-    assert_eq!(format!(r#"{{"decryption_key":"{}"}}"#, *share.secret), v.text("dkey_inner_message"));
+    assert_eq!(
+        format!(r#"{{"decryption_key":"{}"}}"#, *share.secret),
+        v.text("dkey_inner_message")
+    );
 
     // The signed text again, layer by layer.
     let inner = serde_json::to_string(v.text("dkey_inner_message")).unwrap();
     let message = format!(r#"{{"recipient":"{}","message":{inner}}}"#, v.text("dkg_ek"));
     let signed: SignedMessage = from_canonical(v.text("dkey_plaintext").as_bytes()).unwrap();
     let w = nonce(&v.sk, &signed.signature);
-    let again = SignedMessage { signature: signature::sign(&v.sk, &format!("sigmsg|{message}|"), &w), message };
+    let again = SignedMessage {
+        signature: signature::sign(&v.sk, &format!("sigmsg|{message}|"), &w),
+        message,
+    };
     assert_eq!(to_canonical(&again).unwrap(), v.text("dkey_plaintext").as_bytes());
 }
 
@@ -269,21 +301,29 @@ fn our_messages_have_the_tools_fields() {
     let v = Stock::read();
     let ours = ceremony(None);
     let member = &ours["members"][0];
-    for (key, field) in [("polynomial_keys", "polynomial"), ("vinput_keys", "vinput"), ("voutput_keys", "voutput")] {
+    for (key, field) in
+        [("polynomial_keys", "polynomial"), ("vinput_keys", "vinput"), ("voutput_keys", "voutput")]
+    {
         assert_eq!(keys(member[field].as_str().unwrap()), v.texts(key));
     }
     let encrypted = keys(ours["channel"]["encrypted"].as_str().unwrap());
     assert_eq!(encrypted, keys(v.text("dkey")));
-    let trustees: Vec<Box<serde_json::value::RawValue>> = serde_json::from_str(ours["trustees"].as_str().unwrap()).unwrap();
-    let item: (String, Box<serde_json::value::RawValue>) = serde_json::from_str(trustees[0].get()).unwrap();
+    let trustees: Vec<Box<serde_json::value::RawValue>> =
+        serde_json::from_str(ours["trustees"].as_str().unwrap()).unwrap();
+    let item: (String, Box<serde_json::value::RawValue>) =
+        serde_json::from_str(trustees[0].get()).unwrap();
     assert_eq!(item.0, v.texts("trustees_kinds")[1]);
     assert_eq!(keys(item.1.get()), v.texts("threshold_keys"));
     let mut source = Source::record("single");
     let single = SingleKey::random(&mut source).public(&mut source);
-    assert_eq!(keys(std::str::from_utf8(&to_canonical(&single).unwrap()).unwrap()), v.texts("single_keys"));
+    assert_eq!(
+        keys(std::str::from_utf8(&to_canonical(&single).unwrap()).unwrap()),
+        v.texts("single_keys")
+    );
 }
 
-// ----------------------------------------------------------------------------------------------------------------- our own
+// -----------------------------------------------------------------------------------------------------------------
+// our own
 
 fn check_or_write(name: &str, made: &Value) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name);
@@ -302,27 +342,31 @@ fn ceremony(file: Option<&Value>) -> Value {
         Some(file) => Source::script(scalars(&file["members"][member]["randomness"][step])),
         None => Source::record(&format!("yepiao/ceremony-v1/{member}/{step}")),
     };
-    let seeds: Vec<MemberSeed> = ["iNSPurmPH1XKNUs7DTZyVH", "8mTsMRpzrPcKx3kYdVhQwa", "Zz9yXx8wVv7uTt6sRr5qPp"]
-        .map(|seed| MemberSeed::parse(seed).unwrap())
-        .into();
+    let seeds: Vec<MemberSeed> =
+        ["iNSPurmPH1XKNUs7DTZyVH", "8mTsMRpzrPcKx3kYdVhQwa", "Zz9yXx8wVv7uTt6sRr5qPp"]
+            .map(|seed| MemberSeed::parse(seed).unwrap())
+            .into();
     let members: Vec<Member> = seeds.iter().map(Member::new).collect();
     let mut randomness: Vec<serde_json::Map<String, Value>> = vec![serde_json::Map::new(); 3];
-    let mut step = |name: &str, make: &mut dyn FnMut(usize, &mut Source) -> String| -> Vec<String> {
-        let one = |i: usize| {
-            let mut source = source(i, name);
-            let message = make(i, &mut source);
-            randomness[i].insert(name.to_owned(), source.taken().into());
-            message
+    let mut step =
+        |name: &str, make: &mut dyn FnMut(usize, &mut Source) -> String| -> Vec<String> {
+            let one = |i: usize| {
+                let mut source = source(i, name);
+                let message = make(i, &mut source);
+                randomness[i].insert(name.to_owned(), source.taken().into());
+                message
+            };
+            (0..3).map(one).collect()
         };
-        (0..3).map(one).collect()
-    };
     let certificates = step("1", &mut |i, rng| members[i].certify(shape, i + 1, rng).unwrap());
     let checked = Certificates::read(shape, &certificates).unwrap();
-    let polynomials = step("3", &mut |i, rng| checked.participant(&members[i]).unwrap().deal(rng).unwrap());
+    let polynomials =
+        step("3", &mut |i, rng| checked.participant(&members[i]).unwrap().deal(rng).unwrap());
     let sorted = Polynomials::read(&checked, &polynomials).unwrap();
     let received: Vec<String> = (1..=3).map(|i| sorted.for_member(i).unwrap()).collect();
-    let receive =
-        &mut |i: usize, rng: &mut Source| checked.participant(&members[i]).unwrap().receive(received[i].as_bytes(), rng).unwrap();
+    let receive = &mut |i: usize, rng: &mut Source| {
+        checked.participant(&members[i]).unwrap().receive(received[i].as_bytes(), rng).unwrap()
+    };
     let finished = step("5", receive);
     let assembled = sorted.assemble(&finished).unwrap();
     let trustees = to_canonical(&[Item::Pedersen(assembled.joint.clone())]).unwrap();
@@ -338,7 +382,8 @@ fn ceremony(file: Option<&Value>) -> Value {
             "seed": seed, "sk": sk, "dk": dk,
             "vk": Point::generator_times(&sk).encode(), "ek": Point::generator_times(&dk).encode(),
             "randomness": randomness[i],
-            "certificate": certificates[i], "certificate_id": Digest::of(message_of(&certificates[i]).as_bytes()),
+            "certificate": certificates[i],
+            "certificate_id": Digest::of(message_of(&certificates[i]).as_bytes()),
             "polynomial": polynomials[i], "vinput": received[i], "voutput": finished[i],
             "dkey": assembled.shares[i], "share": *share.secret,
         })
@@ -348,7 +393,8 @@ fn ceremony(file: Option<&Value>) -> Value {
     let dk = hash_to_scalar("dk");
     let plaintext = "业票 \u{7f}\n";
     let shared = Point::generator_times(&k).encode();
-    let encrypted = Encrypted::new(&Point::generator_times(&dk), plaintext.as_bytes(), &r, &k).unwrap();
+    let encrypted =
+        Encrypted::new(&Point::generator_times(&dk), plaintext.as_bytes(), &r, &k).unwrap();
     assert_eq!(encrypted.open(&dk).unwrap().as_slice(), plaintext.as_bytes());
     json!({
         "members_count": 3, "threshold": 2,
@@ -358,7 +404,9 @@ fn ceremony(file: Option<&Value>) -> Value {
         "channel": {
             "dk": dk, "ek": Point::generator_times(&dk).encode(), "r": *r, "k": *k, "K": shared,
             "aes256_key": Digest::of(format!("key|{shared}").as_bytes()),
-            "gcm_iv32": Digest::of(format!("iv|{}", Point::generator_times(&r).encode()).as_bytes()),
+            "gcm_iv32": Digest::of(
+                format!("iv|{}", Point::generator_times(&r).encode()).as_bytes()
+            ),
             "plaintext": plaintext,
             "encrypted": String::from_utf8(to_canonical(&encrypted).unwrap()).unwrap(),
         },
@@ -375,7 +423,9 @@ fn our_ceremony() {
     check_or_write("ceremony-v1.json", &made);
     // From the listed randomness instead of the generator: the same messages.
     let mut again = ceremony(Some(&made));
-    for (again, made) in again["members"].as_array_mut().unwrap().iter_mut().zip(made["members"].as_array().unwrap()) {
+    for (again, made) in
+        again["members"].as_array_mut().unwrap().iter_mut().zip(made["members"].as_array().unwrap())
+    {
         again["randomness"] = made["randomness"].clone();
     }
     assert_eq!(again, made);
@@ -393,17 +443,23 @@ fn our_strong_proof() {
     let w = hash_to_scalar("w");
     let tally = |name: &str| -> Vec<Vec<Ciphertext>> {
         let ciphertext = |text: String| {
-            let [alpha, beta] = ["alpha", "beta"].map(|part| Point::generator_times(&hash_to_scalar(&format!("{text}{part}"))));
+            let [alpha, beta] = ["alpha", "beta"]
+                .map(|part| Point::generator_times(&hash_to_scalar(&format!("{text}{part}"))));
             Ciphertext { alpha, beta }
         };
-        [3, 2].map(|width| (0..width).map(|i| ciphertext(format!("{name}{width}{i}"))).collect()).into()
+        [3, 2]
+            .map(|width| (0..width).map(|i| ciphertext(format!("{name}{width}{i}"))).collect())
+            .into()
     };
     let mut people = tally("people");
     let area = tally("area");
     // Nobody voted: alpha and factor are the identity.
     people[1][1].alpha = Point::identity();
     let share = |tally: &[Vec<Ciphertext>]| PartialDecryption {
-        decryption_factors: tally.iter().map(|row| row.iter().map(|c| c.alpha.times(&x).encode()).collect()).collect(),
+        decryption_factors: tally
+            .iter()
+            .map(|row| row.iter().map(|c| c.alpha.times(&x).encode()).collect())
+            .collect(),
         decryption_proofs: Vec::new(),
     };
     let of_people = share(&people);
@@ -421,12 +477,22 @@ fn our_strong_proof() {
 
     let alphas: Vec<Point> = people.iter().chain(&area).flatten().map(|c| c.alpha).collect();
     let factors: Vec<Point> = alphas.iter().map(|alpha| alpha.times(&x)).collect();
-    let pairs: Vec<String> = alphas.iter().zip(&factors).map(|(a, f)| format!("{},{}", a.encode(), f.encode())).collect();
+    let pairs: Vec<String> = alphas
+        .iter()
+        .zip(&factors)
+        .map(|(a, f)| format!("{},{}", a.encode(), f.encode()))
+        .collect();
     let n = alphas.len();
-    let t = format!("yepiao/decrypt/v1|{phi}|{people_event}|{area_event}|{owner}|{}|{n}|{}", key.encode(), pairs.join(","));
+    let t = format!(
+        "yepiao/decrypt/v1|{phi}|{people_event}|{area_event}|{owner}|{}|{n}|{}",
+        key.encode(),
+        pairs.join(",")
+    );
     let e = Digest::of(t.as_bytes()).to_string();
-    let weights: Vec<Scalar> = (1..=n).map(|i| hash_to_scalar(&format!("yepiao/decrypt-weight/v1|{e}|{i}"))).collect();
-    let sum = |points: &[Point]| weights.iter().zip(points).map(|(rho, p)| p.times(rho)).sum::<Point>();
+    let weights: Vec<Scalar> =
+        (1..=n).map(|i| hash_to_scalar(&format!("yepiao/decrypt-weight/v1|{e}|{i}"))).collect();
+    let sum =
+        |points: &[Point]| weights.iter().zip(points).map(|(rho, p)| p.times(rho)).sum::<Point>();
     let alpha = sum(&alphas);
     let factor = sum(&factors);
     let a = Point::generator_times(&w).encode();
@@ -434,32 +500,56 @@ fn our_strong_proof() {
     let c = hash_to_scalar(&format!("yepiao/decrypt-proof/v1|{e}|{a},{b}"));
     let response = w - x * c;
     assert_eq!(proof, StrongProof { owner, proof: Proof { challenge: c, response } });
-    assert_eq!(text, format!(r#"{{"owner":{owner},"proof":{{"challenge":"{c}","response":"{response}"}}}}"#));
+    assert_eq!(
+        text,
+        format!(r#"{{"owner":{owner},"proof":{{"challenge":"{c}","response":"{response}"}}}}"#)
+    );
 
     let rows = |tally: &[Vec<Ciphertext>]| {
-        tally.iter().map(|row| row.iter().map(Ciphertext::encode).collect::<Vec<_>>()).collect::<Vec<_>>()
+        tally
+            .iter()
+            .map(|row| row.iter().map(Ciphertext::encode).collect::<Vec<_>>())
+            .collect::<Vec<_>>()
     };
-    let side = |event: Digest, tally: &[Vec<Ciphertext>], share: &PartialDecryption| json!({ "event": event, "tally": rows(tally), "factors": share.decryption_factors });
+    let side = |event: Digest, tally: &[Vec<Ciphertext>], share: &PartialDecryption| {
+        json!({
+            "event": event,
+            "tally": rows(tally),
+            "factors": share.decryption_factors
+        })
+    };
     let refused = [
         ("other owner", text.replacen(":2,", ":3,", 1)),
         ("challenge and response exchanged", {
             let exchanged = Proof { challenge: response, response: c };
-            String::from_utf8(to_canonical(&StrongProof { owner, proof: exchanged }).unwrap()).unwrap()
+            String::from_utf8(to_canonical(&StrongProof { owner, proof: exchanged }).unwrap())
+                .unwrap()
         }),
         ("leading zero", text.replace("\"challenge\":\"", "\"challenge\":\"0")),
         ("white space", format!("{text}\n")),
-        ("field order", format!(r#"{{"proof":{{"challenge":"{c}","response":"{response}"}},"owner":{owner}}}"#)),
+        (
+            "field order",
+            format!(r#"{{"proof":{{"challenge":"{c}","response":"{response}"}},"owner":{owner}}}"#),
+        ),
     ];
     for (why, wrong) in &refused {
         assert!(decryption.verify(wrong.as_bytes()).is_err(), "{why}");
     }
-    let refused: Vec<Value> = refused.iter().map(|(why, proof)| json!({ "why": why, "proof": proof })).collect();
+    let refused: Vec<Value> =
+        refused.iter().map(|(why, proof)| json!({ "why": why, "proof": proof })).collect();
     check_or_write(
         "strong-v1.json",
         &json!({
             "phi": phi, "owner": owner, "x": x, "X": key.encode(), "w": w,
-            "people": side(people_event, &people, &of_people), "area": side(area_event, &area, &of_area),
-            "T": t, "e": e, "weights": weights, "alpha": alpha.encode(), "factor": factor.encode(), "A": a, "B": b,
+            "people": side(people_event, &people, &of_people),
+            "area": side(area_event, &area, &of_area),
+            "T": t,
+            "e": e,
+            "weights": weights,
+            "alpha": alpha.encode(),
+            "factor": factor.encode(),
+            "A": a,
+            "B": b,
             "proof": text, "refused": refused,
         }),
     );

@@ -1,7 +1,9 @@
-//! `tests/vectors/custody-v1.json`, ours: what a trustee sends at the closing (protocol.md Part I, 7 and 8), made with known
-//! nonces, and what an authority gets and returns (11). `nonces`: scalars in the order in which they are drawn.
+//! `tests/vectors/custody-v1.json`, ours: what a trustee sends at the closing (protocol.md Part I,
+//! 7 and 8), made with known nonces, and what an authority gets and returns (11). `nonces`: scalars
+//! in the order in which they are drawn.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_custody::` writes it anew. If it changes, so has the protocol.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_custody::` writes it anew. If it
+//! changes, so has the protocol.
 
 use std::path::Path;
 
@@ -75,7 +77,9 @@ fn poll(custody: &Custody) -> ToDecrypt {
     let [root, people, area] = ["root", "people", "area"].map(|text| Digest::of(text.as_bytes()));
     let statement = Statement { phi: election.phi().to_owned(), size: 12, root, people, area };
     // Only its keys matter to a trustee, and they do not here.
-    let opening = Opening::parse(file("log-v1.json")["opening"]["text"].as_str().unwrap().as_bytes()).unwrap();
+    let opening =
+        Opening::parse(file("log-v1.json")["opening"]["text"].as_str().unwrap().as_bytes())
+            .unwrap();
     let tallies = [sum([3, 1, 0]), sum([26_700, 8_900, 0])];
     ToDecrypt { opening, election, trustees, trustees_json, statement, tallies, closing: None }
 }
@@ -88,17 +92,22 @@ fn what_trustees_and_authorities_send_is_written_down() {
     assert_eq!(custody.lock(&what.statement), Ok(true));
     let signed = custody.sign(&what, &mut rng("sign")).unwrap();
     let none = Closing::new(&what.statement, Vec::new());
-    assert!(matches!(custody.decrypt(&what, &none, &mut rng("decrypt")), Err(DecryptFault::Closing(_))));
+    assert!(matches!(
+        custody.decrypt(&what, &none, &mut rng("decrypt")),
+        Err(DecryptFault::Closing(_))
+    ));
     let closing = Closing::new(&what.statement, vec![signed.signature.clone()]);
     let part = custody.decrypt(&what, &closing, &mut rng("decrypt")).unwrap();
     // Once: other randomness gives the same bytes.
     assert_eq!(custody.decrypt(&what, &closing, &mut rng("again")).unwrap(), part);
 
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let tallies = what
-        .tallies
-        .each_ref()
-        .map(|tally| tally.iter().map(|row| row.iter().map(Ciphertext::encode).collect::<Vec<_>>()).collect::<Vec<_>>());
+    let tallies = what.tallies.each_ref().map(|tally| {
+        tally
+            .iter()
+            .map(|row| row.iter().map(Ciphertext::encode).collect::<Vec<_>>())
+            .collect::<Vec<_>>()
+    });
     let mut made = json!({
         "private_key": nonces("x", 1)[0],
         "trustees": text(what.trustees_json.clone()),
@@ -107,7 +116,10 @@ fn what_trustees_and_authorities_send_is_written_down() {
         "statement": what.statement.to_string(),
         "statement_digest": what.statement.digest(),
         "statement_spoken": what.statement.digest().spoken(),
-        "signature": { "nonces": nonces("sign", 1), "file": text(json::to_canonical(&signed).unwrap()) },
+        "signature": {
+            "nonces": nonces("sign", 1),
+            "file": text(json::to_canonical(&signed).unwrap())
+        },
         "part": { "nonces": nonces("decrypt", 7), "file": text(part.clone()) },
     });
     // The part holds what it says, and nothing else is taken for it.
@@ -118,7 +130,10 @@ fn what_trustees_and_authorities_send_is_written_down() {
     assert_eq!(parsed.check(&other), Err(DecryptFault::OtherStatement));
     let mut exchanged = parsed.clone();
     std::mem::swap(&mut exchanged.people, &mut exchanged.area);
-    assert!(matches!(exchanged.check(&what), Err(DecryptFault::Share(_) | DecryptFault::Strong(_))));
+    assert!(matches!(
+        exchanged.check(&what),
+        Err(DecryptFault::Share(_) | DecryptFault::Strong(_))
+    ));
     let mut weak = parsed.clone();
     weak.strong.proof.response = Scalar::ONE;
     assert!(matches!(weak.check(&what), Err(DecryptFault::Strong(_))));

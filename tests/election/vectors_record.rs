@@ -1,9 +1,11 @@
-//! `tests/vectors/record-v1.json`: the signed parts of a small record, for programs in other languages: the sheet of the paper
-//! ballots, `ballots.jsonl`, `turnout.json` and the certificate, all of the log in `log-v1.json`, and signed documents that have
-//! to be refused. `tests/vectors/README.md` describes the fields.
+//! `tests/vectors/record-v1.json`: the signed parts of a small record, for programs in other
+//! languages: the sheet of the paper ballots, `ballots.jsonl`, `turnout.json` and the certificate,
+//! all of the log in `log-v1.json`, and signed documents that have to be refused.
+//! `tests/vectors/README.md` describes the fields.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election vectors_record::` writes it anew. If anything but the words of a fault changes, so has
-//! the protocol, and the version in `typ` has to change too.
+//! `YEPIAO_VECTORS=write cargo test --test election vectors_record::` writes it anew. If anything
+//! but the words of a fault changes, so has the protocol, and the version in `typ` has to change
+//! too.
 
 use std::path::Path;
 
@@ -80,7 +82,16 @@ impl Poll {
         if let Some(sha256) = sheet {
             let index = u64::try_from(leaves.len()).unwrap();
             let time = Leaf::parse(leaves.last().unwrap()).unwrap().time + 3_000;
-            leaves.push(replay.append(Leaf { index, nonce: Nonce([7; 16]), time, entry: Entry::Sheet { sha256 } }).unwrap());
+            leaves.push(
+                replay
+                    .append(Leaf {
+                        index,
+                        nonce: Nonce([7; 16]),
+                        time,
+                        entry: Entry::Sheet { sha256 },
+                    })
+                    .unwrap(),
+            );
         }
         let history = replay.finish();
         assert_eq!(history.faults, []);
@@ -92,22 +103,42 @@ impl Poll {
 fn sheet(poll: &Poll) -> Sheet {
     let (_, history) = poll.history(None);
     let closed = history.closed.unwrap();
-    let [(_, weight)] = paper_voters(&history, &poll.area).unwrap()[..] else { panic!("another log") };
+    let [(_, weight)] = paper_voters(&history, &poll.area).unwrap()[..] else {
+        panic!("another log")
+    };
     let teller = |name: &str, later: u64| Teller { name: name.into(), entered: closed + later };
-    let one =
-        Counted { options: vec![weight, Weight::ZERO, Weight::ZERO], valid: weight, blank: Weight::ZERO, invalid: Weight::ZERO };
+    let one = Counted {
+        options: vec![weight, Weight::ZERO, Weight::ZERO],
+        valid: weight,
+        blank: Weight::ZERO,
+        invalid: Weight::ZERO,
+    };
     Sheet {
         phi: poll.election.phi().into(),
-        serials: Serials { printed: 5, issued: 3, unused: 2, returned: 2, outstanding: 1, valid: 1, void: 0, duplicate: 1 },
-        counting: Some(Counting { tellers: [teller("陈静", 900), teller("刘洋", 1_800)], scan: Digest::of(b"scan") }),
+        serials: Serials {
+            printed: 5,
+            issued: 3,
+            unused: 2,
+            returned: 2,
+            outstanding: 1,
+            valid: 1,
+            void: 0,
+            duplicate: 1,
+        },
+        counting: Some(Counting {
+            tellers: [teller("陈静", 900), teller("刘洋", 1_800)],
+            scan: Digest::of(b"scan"),
+        }),
         questions: vec![one.clone(), one],
     }
 }
 
 /// A serial for each credential; the second voter was helped.
 fn lines(poll: &Poll, history: &History) -> Vec<Line> {
-    let ballots = history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
-    let papers = history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
+    let ballots =
+        history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
+    let papers =
+        history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
     let mut entries: Vec<_> = ballots.chain(papers).collect();
     entries.sort_by_key(|(index, ..)| *index);
     let line = |(index, time, credential, paper)| {
@@ -123,7 +154,11 @@ fn lines(poll: &Poll, history: &History) -> Vec<Line> {
             level,
             time: minute(time),
             serial_digest: serial_digest(&SECRET, poll.election.phi(), &serial(voter)),
-            attested_by: if level == Identification::Witness { vec!["李大姐".into()] } else { Vec::new() },
+            attested_by: if level == Identification::Witness {
+                vec!["李大姐".into()]
+            } else {
+                Vec::new()
+            },
         }
     };
     entries.into_iter().map(line).collect()
@@ -134,11 +169,18 @@ fn serial(voter: usize) -> String {
 }
 
 fn items() -> Vec<Item> {
-    let committee =
-        Committee { seats: 2, least: 2, alternates: 1, ranking: Ranking::PeopleThenArea, blank: BlankBallots::Participates };
+    let committee = Committee {
+        seats: 2,
+        least: 2,
+        alternates: 1,
+        ranking: Ranking::PeopleThenArea,
+        blank: BlankBallots::Participates,
+    };
     let candidates = ["甲", "乙", "丙"].map(str::to_owned).to_vec();
     vec![
-        Item { title: "委员".into(), kind: Kind::Committee { committee, candidates, each: false } },
+        Item {
+            title: "委员".into(), kind: Kind::Committee { committee, candidates, each: false }
+        },
         Item { title: "聘用".into(), kind: Kind::Matter { subject: Subject::PropertyCompany } },
     ]
 }
@@ -162,7 +204,10 @@ fn refused(document: &str) -> Vec<Value> {
         sign(header, &URL_SAFE_NO_PAD.encode(body.replacen(from, to, 1)))
     };
     let cases = [
-        ("no algorithm", format!("{}.{payload}.", URL_SAFE_NO_PAD.encode(head.replace("EdDSA", "none")))),
+        (
+            "no algorithm",
+            format!("{}.{payload}.", URL_SAFE_NO_PAD.encode(head.replace("EdDSA", "none"))),
+        ),
         ("another name of the algorithm", with("EdDSA", "Ed25519")),
         ("of another purpose", with("paper", "certificate")),
         ("another kid", with("\"kid\":\"", "\"kid\":\"x")),
@@ -171,7 +216,8 @@ fn refused(document: &str) -> Vec<Value> {
         ("a member twice", with("{", "{\"alg\":\"none\",")),
         ("members in another order", {
             let typ = format!(r#""typ":"{}""#, Purpose::Paper.typ());
-            let other = head.replacen(&format!(",{typ}"), "", 1).replacen('{', &format!("{{{typ},"), 1);
+            let other =
+                head.replacen(&format!(",{typ}"), "", 1).replacen('{', &format!("{{{typ},"), 1);
             sign(&URL_SAFE_NO_PAD.encode(other), payload)
         }),
         ("a member missing", with("\"alg\":\"EdDSA\",", "")),
@@ -182,12 +228,18 @@ fn refused(document: &str) -> Vec<Value> {
         ("a float", paid("\"printed\":5", "\"printed\":5.0")),
         ("padding", format!("{header}.{payload}.{signature}==")),
         ("spare bits", format!("{header}.{payload}.{}", spare(signature))),
-        ("a signature of another key", format!("{header}.{payload}.{}", by_another(header, payload))),
+        (
+            "a signature of another key",
+            format!("{header}.{payload}.{}", by_another(header, payload)),
+        ),
         ("no signature", format!("{header}.{payload}.")),
         ("two parts", format!("{header}.{payload}")),
         ("four parts", format!("{document}.{signature}")),
         ("a line feed at the end", format!("{document}\n")),
-        ("JSON serialization", json!({"payload": payload, "protected": header, "signature": signature}).to_string()),
+        (
+            "JSON serialization",
+            json!({"payload": payload, "protected": header, "signature": signature}).to_string(),
+        ),
     ];
     let case = |(name, document): (&str, String)| {
         let fault = Sheet::open(document.as_bytes(), &key(4).verifying_key()).unwrap_err();
@@ -213,19 +265,28 @@ fn vectors() -> Value {
     let sheet = sheet(&poll);
     let paper = sheet.sign(&key(4)).unwrap();
     let (leaves, history) = poll.history(Some(Digest::of(&paper)));
-    let areas: Vec<u64> = paper_voters(&history, &poll.area).unwrap().into_iter().map(|(_, weight)| weight.area).collect();
+    let areas: Vec<u64> = paper_voters(&history, &poll.area)
+        .unwrap()
+        .into_iter()
+        .map(|(_, weight)| weight.area)
+        .collect();
     assert_eq!(paper::faults(&sheet, &paper, &poll.election, &history, &areas), []);
 
     let lines = lines(&poll, &history);
-    assert_eq!(annex::faults(&lines, &history, &[Identification::Sms, Identification::Witness]), []);
+    assert_eq!(
+        annex::faults(&lines, &history, &[Identification::Sms, Identification::Witness]),
+        []
+    );
     let ballots = line::to_bytes(&lines).unwrap();
     assert_eq!(line::parse(&ballots).unwrap(), lines);
     let participation = Participation::of(&history, &lines, &poll.area).unwrap();
     let turnout = participation.to_bytes().unwrap();
 
     // What the ballots of log-v1.json have: voters 0, 1 and 4 count.
-    let results = [r#"{"result":[[0,3,2,0],[2,1,0]]}"#, r#"{"result":[[0,51000,42050,0],[21000,30000,0]]}"#];
-    let [people, area] = results.map(|text| from_canonical::<ElectionResult>(text.as_bytes()).unwrap());
+    let results =
+        [r#"{"result":[[0,3,2,0],[2,1,0]]}"#, r#"{"result":[[0,51000,42050,0],[21000,30000,0]]}"#];
+    let [people, area] =
+        results.map(|text| from_canonical::<ElectionResult>(text.as_bytes()).unwrap());
     let rules = RuleSet::parse(include_bytes!("../vectors/rules-2026.toml")).unwrap();
     let files = [("ballots.jsonl", &ballots), ("paper.json", &paper), ("turnout.json", &turnout)];
     let certificate = certificate::expected(Parts {
@@ -233,7 +294,11 @@ fn vectors() -> Value {
         election: &poll.election,
         items: &items(),
         rules: &rules,
-        roll: Totals { parking_counts: false, with_parking: participation.entitled, without_parking: participation.entitled },
+        roll: Totals {
+            parking_counts: false,
+            with_parking: participation.entitled,
+            without_parking: participation.entitled,
+        },
         participation,
         people: &people,
         area: &area,
@@ -257,7 +322,11 @@ fn vectors() -> Value {
         "about": "Made by tests/election/vectors_record.rs of the poll in log-v1.json. Ed25519 keys are made of seeds of 32 equal bytes. Texts are exact bytes in UTF-8.",
         "keys": {"certificate": named(3), "paper": named(4)},
         "log": {"leaves": leaves.iter().map(|leaf| text(leaf)).collect::<Vec<_>>()},
-        "serial": {"secret": hex::encode(SECRET), "serial": serial(0), "digest": serial_digest(&SECRET, poll.election.phi(), &serial(0))},
+        "serial": {
+            "secret": hex::encode(SECRET),
+            "serial": serial(0),
+            "digest": serial_digest(&SECRET, poll.election.phi(), &serial(0))
+        },
         "paper": {
             "areas": areas,
             "header": header(&paper),
@@ -297,31 +366,58 @@ fn the_signed_parts_are_those_of_the_file() {
 #[test]
 fn the_file_holds_together() {
     let file: Value = serde_json::from_str(include_str!("../vectors/record-v1.json")).unwrap();
-    let get = |path: &str| file.pointer(path).and_then(Value::as_str).unwrap_or_else(|| panic!("{path}")).to_owned();
-    for (purpose, name, seed) in [(Purpose::Paper, "paper", 4), (Purpose::Certificate, "certificate", 3)] {
+    let get = |path: &str| {
+        file.pointer(path).and_then(Value::as_str).unwrap_or_else(|| panic!("{path}")).to_owned()
+    };
+    for (purpose, name, seed) in
+        [(Purpose::Paper, "paper", 4), (Purpose::Certificate, "certificate", 3)]
+    {
         let document = get(&format!("/{name}/document"));
         let [header, payload] = ["header", "payload"].map(|part| get(&format!("/{name}/{part}")));
-        let signed = format!("{}.{}", URL_SAFE_NO_PAD.encode(&header), URL_SAFE_NO_PAD.encode(&payload));
-        assert_eq!(document, format!("{signed}.{}", URL_SAFE_NO_PAD.encode(key(seed).sign(signed.as_bytes()))));
+        let signed =
+            format!("{}.{}", URL_SAFE_NO_PAD.encode(&header), URL_SAFE_NO_PAD.encode(&payload));
+        assert_eq!(
+            document,
+            format!("{signed}.{}", URL_SAFE_NO_PAD.encode(key(seed).sign(signed.as_bytes())))
+        );
         let kid = get(&format!("/keys/{name}/kid"));
         assert_eq!(header, format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"{}"}}"#, purpose.typ()));
-        let value: Value = jws::open(purpose, &key(seed).verifying_key(), document.as_bytes()).unwrap();
+        let value: Value =
+            jws::open(purpose, &key(seed).verifying_key(), document.as_bytes()).unwrap();
         assert_eq!(text(&to_jcs(&value).unwrap()), payload);
     }
     let certificate: Value = serde_json::from_str(&get("/certificate/payload")).unwrap();
-    for (name, path) in [("paper.json", "/paper/document"), ("ballots.jsonl", "/ballots_jsonl"), ("turnout.json", "/turnout")] {
-        assert_eq!(certificate["files"][name], Digest::of(get(path).as_bytes()).to_string(), "{name}");
+    for (name, path) in [
+        ("paper.json", "/paper/document"),
+        ("ballots.jsonl", "/ballots_jsonl"),
+        ("turnout.json", "/turnout"),
+    ] {
+        assert_eq!(
+            certificate["files"][name],
+            Digest::of(get(path).as_bytes()).to_string(),
+            "{name}"
+        );
     }
     // Four of five took part, 599.50 of 644.50 m²; everybody chose the first candidate.
     assert_eq!(certificate["participation"]["took_part"], json!({"people": 4, "area": 59_950}));
     assert_eq!(certificate["items"][0]["options"][0]["both"], json!({"people": 4, "area": 59_950}));
     assert_eq!(certificate["items"][0]["elected"][0], json!({"name": "甲", "position": 0}));
     let sentences = certificate["items"][1]["sentences"].to_string();
-    assert!(sentences.contains("聘用：同意 3 人、面积 299.50 ㎡，人数过半数，面积未过半数，未形成有效决定"), "{sentences}");
+    assert!(
+        sentences
+            .contains("聘用：同意 3 人、面积 299.50 ㎡，人数过半数，面积未过半数，未形成有效决定"),
+        "{sentences}"
+    );
     let last = file["log"]["leaves"].as_array().unwrap().last().unwrap().as_str().unwrap();
     assert!(last.contains(&get("/paper/sha256")), "{last}");
     for case in file["refused"].as_array().unwrap() {
-        let refused = Sheet::open(case["document"].as_str().unwrap().as_bytes(), &key(4).verifying_key());
-        assert_eq!(refused.unwrap_err().to_string(), case["fault"].as_str().unwrap(), "{}", case["name"]);
+        let refused =
+            Sheet::open(case["document"].as_str().unwrap().as_bytes(), &key(4).verifying_key());
+        assert_eq!(
+            refused.unwrap_err().to_string(),
+            case["fault"].as_str().unwrap(),
+            "{}",
+            case["name"]
+        );
     }
 }

@@ -1,17 +1,19 @@
 //! The attack on version 1's decryption proof: what the trustee and the last voter do.
 //!
-//! A version-1 challenge hashes neither alpha nor the factor: `c = Hq("decrypt|φ|X|A,B")`. So a trustee can fix A, B and with
-//! them c *before* the last ballot, in a form that leaves room: with `alpha_o`, `beta_o` the sums of all earlier ballots,
-//! `A = a·G` and `B = a·alpha_o + b·G`. The response is `t = a − x·c`. The factor that the verifier's equation
-//! `B = t·alpha + c·f` then demands is `f = c⁻¹·(B − t·alpha)`, and with `alpha = alpha_o + W·r·G` (r of the last voter, who
+//! A version-1 challenge hashes neither alpha nor the factor: `c = Hq("decrypt|φ|X|A,B")`. So a
+//! trustee can fix A, B and with them c *before* the last ballot, in a form that leaves room: with
+//! `alpha_o`, `beta_o` the sums of all earlier ballots, `A = a·G` and `B = a·alpha_o + b·G`. The
+//! response is `t = a − x·c`. The factor that the verifier's equation `B = t·alpha + c·f` then
+//! demands is `f = c⁻¹·(B − t·alpha)`, and with `alpha = alpha_o + W·r·G` (r of the last voter, who
 //! weighs W) it is off by
 //!
 //! ```text
 //! f − x·alpha = c⁻¹·(B − a·alpha) = c⁻¹·(b − a·W·r)·G
 //! ```
 //!
-//! The last voter chooses `r = (b − c·d)/(a·W)`: the factor is off by exactly `d·G`, and the opened total by −d. Anything else in
-//! that ballot is honest. Bernhard, Pereira, Warinschi, "How not to prove yourself", ASIACRYPT 2012.
+//! The last voter chooses `r = (b − c·d)/(a·W)`: the factor is off by exactly `d·G`, and the opened
+//! total by −d. Anything else in that ballot is honest. Bernhard, Pereira, Warinschi, "How not to
+//! prove yourself", ASIACRYPT 2012.
 
 use chacha20::ChaCha20Rng;
 use yepiao::crypto::elgamal::{Ciphertext, EncodedCiphertext};
@@ -39,14 +41,24 @@ pub(crate) fn ballot_with(
 ) -> Vec<u8> {
     let y = SecretBase::new(&election.public_key().point());
     let marks = [0, 1, 2].map(|i| u64::from(i == choice));
-    let ciphertexts: Vec<Ciphertext> = r.iter().zip(marks).map(|(r, m)| Ciphertext::encrypt(&y, r, &Scalar::from(m))).collect();
+    let ciphertexts: Vec<Ciphertext> =
+        r.iter().zip(marks).map(|(r, m)| Ciphertext::encrypt(&y, r, &Scalar::from(m))).collect();
     let scope = format!("{}|{credential}|", election.phi());
-    let secret_of = |r: Scalar, excess: Scalar| Secret { randomness: Zeroizing::new(r), excess: Zeroizing::new(excess) };
+    let secret_of = |r: Scalar, excess: Scalar| Secret {
+        randomness: Zeroizing::new(r),
+        excess: Zeroizing::new(excess),
+    };
     let mut individual = |i: usize| {
         let m = Scalar::from(marks[i]);
         let prefix = format!("prove|{scope}{}|", texts(&[ciphertexts[i]]));
         let branches = [secret_of(r[i], m), secret_of(r[i], m - Scalar::ONE)];
-        proof::prove(&y, prefix.as_bytes(), &branches, usize::from(i == choice), &mut Drawn(&mut rng))
+        proof::prove(
+            &y,
+            prefix.as_bytes(),
+            &branches,
+            usize::from(i == choice),
+            &mut Drawn(&mut rng),
+        )
     };
     let individual_proofs = (0..3).map(&mut individual).collect();
     let sum: Ciphertext = ciphertexts.iter().copied().sum();
@@ -59,7 +71,10 @@ pub(crate) fn ballot_with(
         election_hash: election.phi().to_owned(),
         credential: *credential,
         answers: vec![Answer { choices, individual_proofs, overall_proof, blank_proof: None }],
-        signature: Signature { hash: String::new(), proof: Proof { challenge: Scalar::ZERO, response: Scalar::ZERO } },
+        signature: Signature {
+            hash: String::new(),
+            proof: Proof { challenge: Scalar::ZERO, response: Scalar::ZERO },
+        },
     };
     let hash = ballot.unsigned().hash().unwrap();
     let proof = yepiao::crypto::signature::sign(secret, &format!("sig|{hash}|"), &fresh(&mut rng));
@@ -100,13 +115,16 @@ impl Prepared {
     pub(crate) fn new(phi: &str, key: &Point, alpha_so_far: &Point, rng: &mut Rng) -> Self {
         let a = Scalar::random(rng);
         let b = Scalar::random(rng);
-        let commitments = [Point::generator_times(&a), alpha_so_far.times(&a) + Point::generator_times(&b)];
+        let commitments =
+            [Point::generator_times(&a), alpha_so_far.times(&a) + Point::generator_times(&b)];
         let prefix = format!("decrypt|{phi}|{}|", key.encode());
-        let challenge = Transcript::new(prefix.as_bytes()).points(&commitments.map(|p| p.encode())).challenge();
+        let challenge =
+            Transcript::new(prefix.as_bytes()).points(&commitments.map(|p| p.encode())).challenge();
         Self { a, b, commitments, challenge }
     }
 
-    /// What the last voter, of weight W, takes as r, so that the total opens to d less than the truth.
+    /// What the last voter, of weight W, takes as r, so that the total opens to d less than the
+    /// truth.
     pub(crate) fn randomness(&self, weight: u64, d: Scalar) -> Scalar {
         (self.b - self.challenge * d) * (self.a * Scalar::from(weight)).invert().unwrap()
     }

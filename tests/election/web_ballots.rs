@@ -1,6 +1,6 @@
-//! `tests/vectors/ballots-by-typescript.json`: what the pages seal is admitted here and means what the voter chose; what they
-//! refuse is refused here with the same words; and they open sessions. `src/web/test/ballots-by-typescript.test.ts` makes the
-//! file and says what stands in it.
+//! `tests/vectors/ballots-by-typescript.json`: what the pages seal is admitted here and means what
+//! the voter chose; what they refuse is refused here with the same words; and they open sessions.
+//! `src/web/test/ballots-by-typescript.test.ts` makes the file and says what stands in it.
 
 use std::process::Command;
 
@@ -82,7 +82,9 @@ fn election(text: &str) -> Election {
 
 fn selections(marks: &[Option<Vec<u8>>]) -> Vec<Selection> {
     let selection = |marks: &Option<Vec<u8>>| {
-        marks.as_ref().map_or(Selection::Blank, |marks| Selection::Answers(marks.iter().map(|mark| *mark == 1).collect()))
+        marks.as_ref().map_or(Selection::Blank, |marks| {
+            Selection::Answers(marks.iter().map(|mark| *mark == 1).collect())
+        })
     };
     marks.iter().map(selection).collect()
 }
@@ -94,10 +96,20 @@ fn ballots_of_the_pages_are_admitted_and_their_hints_are_right() {
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
         assert_eq!(tracker(sealed.ballot.as_bytes()), sealed.tracker, "{}", sealed.name);
         let hinted = Hinted { ballot: sealed.ballot.as_bytes(), hints: &sealed.hints };
-        let verdicts = check_batch(&election, &CredentialList::default(), &[hinted], &mut ChaCha20Rng::from_seed([9; 32]));
+        let verdicts = check_batch(
+            &election,
+            &CredentialList::default(),
+            &[hinted],
+            &mut ChaCha20Rng::from_seed([9; 32]),
+        );
         assert_eq!(verdicts[0].ballot, Ok(checked), "{}", sealed.name);
         assert_eq!(verdicts[0].hints, Ok(()), "{}", sealed.name);
-        assert_eq!(Hints::of_ballot(&election, sealed.ballot.as_bytes()).unwrap().to_text(), sealed.hints, "{}", sealed.name);
+        assert_eq!(
+            Hints::of_ballot(&election, sealed.ballot.as_bytes()).unwrap().to_text(),
+            sealed.hints,
+            "{}",
+            sealed.name
+        );
     }
 }
 
@@ -110,12 +122,15 @@ fn ballots_of_the_pages_hold_what_was_chosen() {
         assert_eq!(election.public_key().point(), Point::generator_times(&x));
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
         let questions = &election.parameters().questions;
-        for ((choices, asked), chosen) in checked.choices.iter().zip(questions).zip(&sealed.selections) {
+        for ((choices, asked), chosen) in
+            checked.choices.iter().zip(questions).zip(&sealed.selections)
+        {
             let mut expected = vec![u64::from(chosen.is_none()); usize::from(asked.allows_blank())];
             let none = vec![0; asked.answers.len()];
             expected.extend(chosen.as_ref().unwrap_or(&none).iter().map(|mark| u64::from(*mark)));
             let opened: Vec<Point> = choices.iter().map(|c| c.beta - c.alpha.times(&x)).collect();
-            let expected: Vec<Point> = expected.iter().map(|m| Point::generator_times(&Scalar::from(*m))).collect();
+            let expected: Vec<Point> =
+                expected.iter().map(|m| Point::generator_times(&Scalar::from(*m))).collect();
             assert_eq!(opened, expected, "{}", sealed.name);
         }
     }
@@ -126,15 +141,27 @@ fn seed_and_choices_rebuild_here_what_was_sealed_there() {
     let File { private_credential, ballots, .. } = file();
     for sealed in ballots {
         let election = election(&sealed.election);
-        let secret = PrivateCredential::parse(&private_credential).unwrap().secret(&election.parameters().uuid);
+        let secret = PrivateCredential::parse(&private_credential)
+            .unwrap()
+            .secret(&election.parameters().uuid);
         let seed = Seed::new(hex::decode(&sealed.seed).unwrap().try_into().unwrap());
-        let rebuilt = Sealer::new(&election).seal(&Point::generator_times(&secret), &selections(&sealed.selections), seed);
+        let rebuilt = Sealer::new(&election).seal(
+            &Point::generator_times(&secret),
+            &selections(&sealed.selections),
+            seed,
+        );
         assert_eq!(rebuilt.unwrap().unsigned().hash().unwrap(), sealed.hash, "{}", sealed.name);
-        assert_eq!(Ballot::parse(sealed.ballot.as_bytes()).unwrap().signature.hash, sealed.hash, "{}", sealed.name);
+        assert_eq!(
+            Ballot::parse(sealed.ballot.as_bytes()).unwrap().signature.hash,
+            sealed.hash,
+            "{}",
+            sealed.name
+        );
     }
 }
 
-/// One verdict for each attack, the same words in both programs, whether or not the credential is on the list.
+/// One verdict for each attack, the same words in both programs, whether or not the credential is
+/// on the list.
 #[test]
 fn what_the_pages_refuse_is_refused_here_for_the_same_reason() {
     let Attacked { election: text, good, refused } = file().attacked;
@@ -170,16 +197,32 @@ fn the_pages_prove_that_they_hold_the_credential() {
 fn the_command_checks_ballots_of_the_pages() {
     for Sealed { name, election, ballot, hints, tracker, .. } in file().ballots {
         let folder = tempfile::tempdir().unwrap();
-        for (file, text) in [("election.json", &election), ("ballot.json", &ballot), ("hints", &hints)] {
+        for (file, text) in
+            [("election.json", &election), ("ballot.json", &ballot), ("hints", &hints)]
+        {
             std::fs::write(folder.path().join(file), text).unwrap();
         }
         let check = Command::new(env!("CARGO_BIN_EXE_yepiao"))
             .current_dir(folder.path())
-            .args(["ballot", "check", "--election", "election.json", "--hints", "hints", "ballot.json", "--lang", "en"])
+            .args([
+                "ballot",
+                "check",
+                "--election",
+                "election.json",
+                "--hints",
+                "hints",
+                "ballot.json",
+                "--lang",
+                "en",
+            ])
             .output()
             .unwrap();
         let said = [check.stdout, check.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
-        assert_eq!(said, [format!("the ballot is valid, tracker: {tracker}\n"), String::new()], "{name}");
+        assert_eq!(
+            said,
+            [format!("the ballot is valid, tracker: {tracker}\n"), String::new()],
+            "{name}"
+        );
         assert_eq!(check.status.code(), Some(0), "{name}");
     }
 }

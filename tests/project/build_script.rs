@@ -7,16 +7,23 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
-const MANIFEST: &str = "[package]\nname = 'stub'\nedition = '2024'\n[features]\nservice = []\n[workspace]\n";
-const MAIN: &str = r#"fn main() { print!("{}", include_str!(concat!(env!("OUT_DIR"), "/pages.rs"))); }"#;
+const MANIFEST: &str =
+    "[package]\nname = 'stub'\nedition = '2024'\n[features]\nservice = []\n[workspace]\n";
+const MAIN: &str =
+    r#"fn main() { print!("{}", include_str!(concat!(env!("OUT_DIR"), "/pages.rs"))); }"#;
 
-/// Returns a folder with the package in `before`, and an npm that builds nothing but fails without the manual.
+/// Returns a folder with the package in `before`, and an npm that builds nothing but fails without
+/// the manual.
 fn make_package() -> TempDir {
     let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let package = folder.path().join("before");
     let npm = folder.path().join("npm");
     fs::create_dir_all(package.join("src")).unwrap();
-    for (name, text) in [("Cargo.toml", MANIFEST), ("build.rs", include_str!("../../build.rs")), ("src/main.rs", MAIN)] {
+    for (name, text) in [
+        ("Cargo.toml", MANIFEST),
+        ("build.rs", include_str!("../../build.rs")),
+        ("src/main.rs", MAIN),
+    ] {
         fs::write(package.join(name), text).unwrap();
     }
     symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web"), package.join("src/web")).unwrap();
@@ -30,8 +37,13 @@ fn make_package() -> TempDir {
 /// Returns the code that makes the pages part of the program.
 fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> String {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["run", "--offline", "--features", "service"]).args(arguments).current_dir(folder.join(package));
-    cargo.env("PATH", format!("{}:{}", folder.display(), std::env::var("PATH").unwrap())).env("YEPIAO_PAGES", pages);
+    cargo
+        .args(["run", "--offline", "--features", "service"])
+        .args(arguments)
+        .current_dir(folder.join(package));
+    cargo
+        .env("PATH", format!("{}:{}", folder.display(), std::env::var("PATH").unwrap()))
+        .env("YEPIAO_PAGES", pages);
     let output = cargo.output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
@@ -50,11 +62,16 @@ fn a_checkout_that_was_moved_takes_its_own_pages() {
 #[test]
 fn a_release_follows_its_target_folder_and_demands_its_pages() {
     let folder = make_package();
-    let build = |target, pages| build(folder.path(), "before", &["--release", "--target-dir", target], pages);
+    let build = |target, pages| {
+        build(folder.path(), "before", &["--release", "--target-dir", target], pages)
+    };
     assert!(build("../first", "").contains("first/release/build/"));
     fs::rename(folder.path().join("first"), folder.path().join("second")).unwrap();
     let code = build("../second", "");
-    assert!(code.contains("second/release/build/") && code.contains("allow_missing = false"), "{code}");
+    assert!(
+        code.contains("second/release/build/") && code.contains("allow_missing = false"),
+        "{code}"
+    );
     assert!(build("../second", "none").contains("allow_missing = true"));
 }
 

@@ -1,14 +1,19 @@
-//! The settings with which a checkout is built on other machines. `tests/checks/cross` builds and runs the program for one.
+//! The settings with which a checkout is built on other machines. `tests/checks/cross` builds and
+//! runs the program for one.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Returns the backend that `.cargo/config.toml` names to the curve's library. Only a build script runs, so the target need not be installed.
+/// Returns the backend that `.cargo/config.toml` names to the curve's library. Only a build script
+/// runs, so the target need not be installed.
 fn find_backend(target: &str) -> String {
     let package = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     for (name, text) in [
-        ("Cargo.toml", "[package]\nname = 'stub'\nedition = '2024'\n[lib]\npath = 'lib.rs'\n[workspace]\n"),
+        (
+            "Cargo.toml",
+            "[package]\nname = 'stub'\nedition = '2024'\n[lib]\npath = 'lib.rs'\n[workspace]\n",
+        ),
         ("config.toml", include_str!("../../.cargo/config.toml")),
         (
             "build.rs",
@@ -19,8 +24,20 @@ fn find_backend(target: &str) -> String {
         fs::write(package.path().join(name), text).unwrap();
     }
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["check", "--offline", "--config", "config.toml", "--target-dir", "target", "--target", target]);
-    let said = String::from_utf8(cargo.current_dir(&package).env_remove("RUSTFLAGS").output().unwrap().stderr).unwrap();
+    cargo.args([
+        "check",
+        "--offline",
+        "--config",
+        "config.toml",
+        "--target-dir",
+        "target",
+        "--target",
+        target,
+    ]);
+    let said = String::from_utf8(
+        cargo.current_dir(&package).env_remove("RUSTFLAGS").output().unwrap().stderr,
+    )
+    .unwrap();
     let backend = said.split_once("backend <").and_then(|(_, rest)| rest.split_once('>'));
     backend.unwrap_or_else(|| panic!("{said}")).0.to_owned()
 }
@@ -28,15 +45,25 @@ fn find_backend(target: &str) -> String {
 #[test]
 fn avx512_is_asked_for_only_where_it_exists() {
     assert_eq!(find_backend("x86_64-unknown-linux-gnu"), "avx512");
-    for target in ["aarch64-unknown-linux-gnu", "aarch64-apple-darwin", "loongarch64-unknown-linux-gnu"] {
+    for target in
+        ["aarch64-unknown-linux-gnu", "aarch64-apple-darwin", "loongarch64-unknown-linux-gnu"]
+    {
         assert_eq!(find_backend(target), "", "{target}");
     }
 }
 
 fn run_git(folder: &Path, arguments: &[&str]) {
-    // Inside a git hook, GIT_DIR and GIT_INDEX_FILE would send these commands to the real repository.
-    let outside = std::env::vars_os().filter(|(name, _)| !name.as_encoded_bytes().starts_with(b"GIT_"));
-    let output = Command::new("git").env_clear().envs(outside).args(arguments).current_dir(folder).output().unwrap();
+    // Inside a git hook, GIT_DIR and GIT_INDEX_FILE would send these commands to the real
+    // repository.
+    let outside =
+        std::env::vars_os().filter(|(name, _)| !name.as_encoded_bytes().starts_with(b"GIT_"));
+    let output = Command::new("git")
+        .env_clear()
+        .envs(outside)
+        .args(arguments)
+        .current_dir(folder)
+        .output()
+        .unwrap();
     assert!(output.status.success(), "{output:?}");
 }
 
@@ -50,7 +77,10 @@ fn git_for_windows_changes_no_line_end() {
     fs::write(folder.join("0001.sql"), migration).unwrap();
     run_git(folder, &["init"]);
     run_git(folder, &["add", "."]);
-    run_git(folder, &["-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix", "windows/"]);
+    run_git(
+        folder,
+        &["-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix", "windows/"],
+    );
     assert_eq!(fs::read_to_string(folder.join("windows/0001.sql")).unwrap(), migration);
 }
 
@@ -58,8 +88,11 @@ fn git_for_windows_changes_no_line_end() {
 #[test]
 #[ignore = "needs git"]
 fn git_and_docker_leave_out_secrets_and_dumps() {
-    let docker: String =
-        include_str!("../../.dockerignore").lines().filter(|line| !line.is_empty()).flat_map(|line| ["/", line, "\n"]).collect();
+    let docker: String = include_str!("../../.dockerignore")
+        .lines()
+        .filter(|line| !line.is_empty())
+        .flat_map(|line| ["/", line, "\n"])
+        .collect();
     let private = [
         "secrets/yepiao.toml",
         "secrets/pgpass",

@@ -1,11 +1,21 @@
-//! The manual stays true to the tree: its links lead somewhere, the files that it names exist, and so do the functions that its
-//! walkthroughs name in them.
+//! The manual stays true to the tree: its links lead somewhere, the files that it names exist, and
+//! so do the functions that its walkthroughs name in them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders of the repository: a text in backticks that begins with one is a path.
-const FOLDERS: [&str; 9] = ["crates/", "src/", "tests/", "docs/", "migrations/", "benches/", "fuzz/", "packaging/", ".github/"];
+const FOLDERS: [&str; 9] = [
+    "crates/",
+    "src/",
+    "tests/",
+    "docs/",
+    "migrations/",
+    "benches/",
+    "fuzz/",
+    "packaging/",
+    ".github/",
+];
 /// Made by a build, so not there in every checkout.
 const BUILT: &str = "src/web/dist";
 
@@ -18,7 +28,13 @@ fn collect_pages(path: &Path, pages: &mut Vec<PathBuf>) {
 }
 
 fn pages() -> Vec<PathBuf> {
-    let readmes = ["README.md", "README.zh-CN.md", "benches/README.md", "tests/released/README.md", "tests/vectors/README.md"];
+    let readmes = [
+        "README.md",
+        "README.zh-CN.md",
+        "benches/README.md",
+        "tests/released/README.md",
+        "tests/vectors/README.md",
+    ];
     let mut pages: Vec<PathBuf> = readmes.map(PathBuf::from).into();
     pages.push("CHANGELOG.md".into());
     for folder in ["docs", ".github"] {
@@ -45,13 +61,19 @@ fn names(line: &str) -> impl Iterator<Item = &str> {
 
 fn is_path(name: &str) -> bool {
     let plain = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
-    FOLDERS.iter().any(|folder| name.starts_with(folder)) && name.chars().all(plain) && !name.starts_with(BUILT)
+    FOLDERS.iter().any(|folder| name.starts_with(folder))
+        && name.chars().all(plain)
+        && !name.starts_with(BUILT)
 }
 
 /// The anchor that GitHub makes of a heading.
 fn anchor(heading: &str) -> String {
     let title = heading.trim_start_matches('#').trim().to_lowercase();
-    title.chars().filter(|c| c.is_alphanumeric() || "-_ ".contains(*c)).map(|c| if c == ' ' { '-' } else { c }).collect()
+    title
+        .chars()
+        .filter(|c| c.is_alphanumeric() || "-_ ".contains(*c))
+        .map(|c| if c == ' ' { '-' } else { c })
+        .collect()
 }
 
 /// What a link of `page` leads to, if it is nothing.
@@ -62,19 +84,27 @@ fn dead<'l>(page: &Path, line: &'l str) -> impl Iterator<Item = &'l str> {
             return false;
         }
         let (file, part) = target.split_once('#').unwrap_or((target, ""));
-        let file = if file.is_empty() { page.to_owned() } else { page.parent().unwrap().join(file) };
-        let names_part = |heading: &str| anchor(heading) == part || heading.contains(&format!("<a id=\"{part}\">"));
-        let has_part = || prose(&fs::read_to_string(&file).unwrap()).any(|(_, line)| line.starts_with('#') && names_part(line));
+        let file =
+            if file.is_empty() { page.to_owned() } else { page.parent().unwrap().join(file) };
+        let names_part = |heading: &str| {
+            anchor(heading) == part || heading.contains(&format!("<a id=\"{part}\">"))
+        };
+        let has_part = || {
+            prose(&fs::read_to_string(&file).unwrap())
+                .any(|(_, line)| line.starts_with('#') && names_part(line))
+        };
         !file.exists() || (!part.is_empty() && !has_part())
     })
 }
 
 /// Whether a cell of a table has nothing but names.
 fn is_names(cell: &str) -> bool {
-    cell.starts_with('`') && cell.split('`').step_by(2).all(|between| between.trim_matches([',', ' ']).is_empty())
+    cell.starts_with('`')
+        && cell.split('`').step_by(2).all(|between| between.trim_matches([',', ' ']).is_empty())
 }
 
-/// In a row of a table, names behind a path: the files that a folder lacks, the words that a file lacks.
+/// In a row of a table, names behind a path: the files that a folder lacks, the words that a file
+/// lacks.
 fn missing(line: &str) -> Vec<(&str, &str)> {
     let cells: Vec<&str> = line.split('|').map(str::trim).collect();
     let mut missing = Vec::new();
@@ -82,13 +112,18 @@ fn missing(line: &str) -> Vec<(&str, &str)> {
         if !is_path(path) || !is_names(cell) || !Path::new(path).exists() {
             continue;
         }
-        let text = if Path::new(path).is_dir() { None } else { Some(fs::read_to_string(path).unwrap()) };
+        let text =
+            if Path::new(path).is_dir() { None } else { Some(fs::read_to_string(path).unwrap()) };
         let has = |name: &str| match &text {
             None => Path::new(path).join(name).exists(),
-            Some(text) => text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name),
+            Some(text) => {
+                text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name)
+            }
         };
         // A name with a slash is a path of its own.
-        missing.extend(names(cell).filter(|name| !name.contains('/') && !has(name)).map(|name| (path, name)));
+        missing.extend(
+            names(cell).filter(|name| !name.contains('/') && !has(name)).map(|name| (path, name)),
+        );
     }
     missing
 }
@@ -101,14 +136,20 @@ fn the_manual_names_what_exists() {
         let text = fs::read_to_string(&page).unwrap();
         for (at, line) in prose(&text) {
             let place = format!("{}:{}", page.display(), at + 1);
-            wrong.extend(dead(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")));
+            wrong.extend(
+                dead(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")),
+            );
             wrong.extend(
                 names(line)
                     .filter(|name| is_path(name) && !Path::new(name).exists())
                     .map(|name| format!("{place}: there is no {name}")),
             );
             if line.starts_with('|') {
-                wrong.extend(missing(line).iter().map(|(path, name)| format!("{place}: {path} has no {name}")));
+                wrong.extend(
+                    missing(line)
+                        .iter()
+                        .map(|(path, name)| format!("{place}: {path} has no {name}")),
+                );
                 walked += usize::from(line.contains("| `src/") || line.contains("| `crates/"));
             }
         }
@@ -122,22 +163,32 @@ fn both_changelogs_begin_with_this_version() {
     let version = env!("CARGO_PKG_VERSION");
     let changelog = fs::read_to_string("CHANGELOG.md").unwrap();
     let mut headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
-    assert_eq!(headings.find(|heading| heading.starts_with(|c: char| c.is_ascii_digit())), Some(version));
+    assert_eq!(
+        headings.find(|heading| heading.starts_with(|c: char| c.is_ascii_digit())),
+        Some(version)
+    );
     let debian = fs::read_to_string("debian/changelog").unwrap();
     assert!(debian.starts_with(&format!("yepiao ({}) ", version.replace('-', "~"))), "{debian}");
 }
 
 /// The tests that a line names in comments, `<!-- test: FILE FUNCTION -->`.
 fn named_tests(line: &str) -> Vec<(&str, &str)> {
-    line.split("<!-- test: ").skip(1).map(|rest| rest.split_once(" -->").unwrap().0.split_once(' ').unwrap()).collect()
+    line.split("<!-- test: ")
+        .skip(1)
+        .map(|rest| rest.split_once(" -->").unwrap().0.split_once(' ').unwrap())
+        .collect()
 }
 
 #[test]
 fn each_promise_of_security_names_its_tests_in_both_languages() {
     let chinese = fs::read_to_string("docs/manual/security.md").unwrap();
-    let english = ["docs/security.md", "docs/reference/privacy.md"].map(|page| fs::read_to_string(page).unwrap()).concat();
+    let english = ["docs/security.md", "docs/reference/privacy.md"]
+        .map(|page| fs::read_to_string(page).unwrap())
+        .concat();
     let [chinese, english] = [&chinese, &english].map(|text| {
-        let is_promise = |line: &&str| line.starts_with("| ") || line.starts_with("- ") || line.contains("<!-- test: ");
+        let is_promise = |line: &&str| {
+            line.starts_with("| ") || line.starts_with("- ") || line.contains("<!-- test: ")
+        };
         let mut lines: Vec<&str> = text.lines().collect();
         // A table's head is the line above its rule.
         while let Some(rule) = lines.iter().position(|line| line.starts_with("|---")) {
@@ -145,12 +196,23 @@ fn each_promise_of_security_names_its_tests_in_both_languages() {
         }
         lines.into_iter().filter(is_promise).collect::<Vec<_>>()
     });
-    assert!(english.len() > 15 && chinese.len() == english.len(), "{} and {} promises", chinese.len(), english.len());
+    assert!(
+        english.len() > 15 && chinese.len() == english.len(),
+        "{} and {} promises",
+        chinese.len(),
+        english.len()
+    );
     for (chinese, english) in chinese.into_iter().zip(english) {
         let tests = named_tests(english);
-        assert!(!tests.is_empty() && tests == named_tests(chinese), "no test, or not the same: {english}");
+        assert!(
+            !tests.is_empty() && tests == named_tests(chinese),
+            "no test, or not the same: {english}"
+        );
         for (file, name) in tests {
-            assert!(fs::read_to_string(file).is_ok_and(|code| code.contains(&format!("fn {name}("))), "{file} has no {name}");
+            assert!(
+                fs::read_to_string(file).is_ok_and(|code| code.contains(&format!("fn {name}("))),
+                "{file} has no {name}"
+            );
         }
     }
 }

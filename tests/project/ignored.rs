@@ -1,23 +1,33 @@
-//! An ignored test is run by the first level of checks that meets all conditions in its reason. With a misspelt one it would never run.
+//! An ignored test is run by the first level of checks that meets all conditions in its reason.
+//! With a misspelt one it would never run.
 
 use std::fs;
 use std::path::Path;
 
-const LEVELS: [&str; 3] = [include_str!("../run"), include_str!("../checks/ci"), include_str!("../all")];
+const LEVELS: [&str; 3] =
+    [include_str!("../run"), include_str!("../checks/ci"), include_str!("../all")];
 
 fn is_ever_run(reason: &str) -> bool {
-    reason.split("; ").all(|condition| LEVELS.iter().any(|script| script.contains(&format!("meet \"{condition}\""))))
+    reason.split("; ").all(|condition| {
+        LEVELS.iter().any(|script| script.contains(&format!("meet \"{condition}\"")))
+    })
 }
 
 /// Adds the reasons in the Rust files below `path`. An `ignore` without one gives an empty reason.
 fn collect_reasons(path: &Path, reasons: &mut Vec<String>) {
     if path.is_dir() && !path.ends_with("web") {
-        fs::read_dir(path).unwrap().for_each(|entry| collect_reasons(&entry.unwrap().path(), reasons));
+        fs::read_dir(path)
+            .unwrap()
+            .for_each(|entry| collect_reasons(&entry.unwrap().path(), reasons));
     } else if path.extension().is_some_and(|extension| extension == "rs") {
         let source = fs::read_to_string(path).unwrap();
         // In `stories!` the reason is a parameter.
-        let attributes = source.lines().map(str::trim).filter(|line| line.starts_with("#[ignore") && !line.contains('$'));
-        reasons.extend(attributes.map(|line| line.split('"').nth(1).unwrap_or_default().to_owned()));
+        let attributes = source
+            .lines()
+            .map(str::trim)
+            .filter(|line| line.starts_with("#[ignore") && !line.contains('$'));
+        reasons
+            .extend(attributes.map(|line| line.split('"').nth(1).unwrap_or_default().to_owned()));
     }
 }
 

@@ -1,6 +1,7 @@
-//! Rules about imports that Cargo cannot enforce: the order of the areas in `flows`, the independence of the routes, and what the
-//! pure layers may not use. Every path in every source file is checked, also in macros and attributes. A real lexer tells paths
-//! from comments and strings.
+//! Rules about imports that Cargo cannot enforce: the order of the areas in `flows`, the
+//! independence of the routes, and what the pure layers may not use. Every path in every source
+//! file is checked, also in macros and attributes. A real lexer tells paths from comments and
+//! strings.
 
 use std::fmt;
 use std::path::Path;
@@ -16,7 +17,8 @@ const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates
 /// The one flow outside the areas. It may name all of them, and all may name it.
 const REACTIONS: &str = "crates/flows/src/reactions.rs";
 
-/// What `crates/flows/src/lib.rs` imports from areas after `base`, with the area. Naming one of these counts as naming its area.
+/// What `crates/flows/src/lib.rs` imports from areas after `base`, with the area. Naming one of
+/// these counts as naming its area.
 const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Right", "accounts")];
 
 /// A name that only some files may use.
@@ -33,19 +35,44 @@ const fn kept(path: &'static str, by: &'static [&'static str], why: &'static str
 }
 
 /// Everything above `assembly`.
-const IMPURE: &[&str] = &["crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
+const IMPURE: &[&str] =
+    &["crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
 const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
 
 const KEPT: &[Kept] = &[
-    kept("curve25519_dalek", &["crates/crypto/src/group.rs"], "only crypto/group.rs names the curve's library"),
-    kept("calamine", &["crates/assembly/src/roll_import/file/xlsx.rs"], "spreadsheets are read in one place"),
-    kept("quick_xml", &["crates/assembly/src/roll_import/file/parts.rs"], "spreadsheets are read in one place"),
-    kept("cfb", &["crates/assembly/src/roll_import/file/xls.rs"], "spreadsheets are read in one place"),
-    kept("csv", &["crates/assembly/src/roll_import/file/delimited.rs"], "spreadsheets are read in one place"),
+    kept(
+        "curve25519_dalek",
+        &["crates/crypto/src/group.rs"],
+        "only crypto/group.rs names the curve's library",
+    ),
+    kept(
+        "calamine",
+        &["crates/assembly/src/roll_import/file/xlsx.rs"],
+        "spreadsheets are read in one place",
+    ),
+    kept(
+        "quick_xml",
+        &["crates/assembly/src/roll_import/file/parts.rs"],
+        "spreadsheets are read in one place",
+    ),
+    kept(
+        "cfb",
+        &["crates/assembly/src/roll_import/file/xls.rs"],
+        "spreadsheets are read in one place",
+    ),
+    kept(
+        "csv",
+        &["crates/assembly/src/roll_import/file/delimited.rs"],
+        "spreadsheets are read in one place",
+    ),
     kept(
         "image",
-        &["crates/api/src/render/picture/mod.rs", "crates/api/src/render/picture/tests.rs", "crates/api/src/render/qr.rs"],
+        &[
+            "crates/api/src/render/picture/mod.rs",
+            "crates/api/src/render/picture/tests.rs",
+            "crates/api/src/render/qr.rs",
+        ],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),
     kept("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
@@ -55,15 +82,27 @@ const KEPT: &[Kept] = &[
         &["crates/api/src/outside/gateway/", "src/cli/client.rs"],
         "only the gateway of messages and commands that use a service ask other machines",
     ),
-    kept("utoipa*", &["crates/api/", "crates/api-routes/", "crates/enums/"], "only the API describes itself in OpenAPI"),
+    kept(
+        "utoipa*",
+        &["crates/api/", "crates/api-routes/", "crates/enums/"],
+        "only the API describes itself in OpenAPI",
+    ),
     kept("std::fs", IMPURE, "crypto, election and assembly know no files"),
     kept("std::net", IMPURE, "crypto, election and assembly know no network"),
     kept("std::env", IMPURE, "crypto, election and assembly know no environment"),
     kept("std::process", IMPURE, "crypto, election and assembly know no processes"),
     kept("std::os", IMPURE, "crypto, election and assembly know no operating system"),
     kept("std::thread::sleep", IMPURE, "crypto, election and assembly do not wait"),
-    kept("std::time::SystemTime", CLOCKS, "assembly, flows and the layers below know no clock: time is a parameter"),
-    kept("std::time::Instant", CLOCKS, "assembly, flows and the layers below know no clock: time is a parameter"),
+    kept(
+        "std::time::SystemTime",
+        CLOCKS,
+        "assembly, flows and the layers below know no clock: time is a parameter",
+    ),
+    kept(
+        "std::time::Instant",
+        CLOCKS,
+        "assembly, flows and the layers below know no clock: time is a parameter",
+    ),
     kept("tokio", IMPURE, "crypto, election and assembly are synchronous"),
     kept("sys_locale", IMPURE, "crypto, election and assembly know no environment"),
     kept("getrandom", IMPURE, "below store randomness is a parameter"),
@@ -77,8 +116,14 @@ const NAMES: &[&str] = &["OsRng", "SysRng", "ThreadRng"];
 const READ_ALONE: &[&str] = &["src/cli/verify", "src/cli/trustee"];
 
 /// The crates that those commands may not use.
-const ABOVE_ELECTION: &[&str] =
-    &["yepiao_assembly", "yepiao_store", "yepiao_flows", "yepiao_api*", "yepiao::assembly", "yepiao::api"];
+const ABOVE_ELECTION: &[&str] = &[
+    "yepiao_assembly",
+    "yepiao_store",
+    "yepiao_flows",
+    "yepiao_api*",
+    "yepiao::assembly",
+    "yepiao::api",
+];
 
 /// The one module that all routes may use.
 const STAFF_LISTS: &str = "crates/api-routes/src/list/";
@@ -86,7 +131,8 @@ const STAFF_LISTS: &str = "crates/api-routes/src/list/";
 const POLLS: &str = "crates/flows/src/voting/polls/";
 
 /// Modules of `flows::voting` that build on `polls`, which therefore may not name them.
-const ABOVE_POLLS: &[&str] = &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
+const ABOVE_POLLS: &[&str] =
+    &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
 
 /// A path as it stands in a source, resolved.
 #[derive(Debug, Clone)]
@@ -141,7 +187,8 @@ fn text(ident: &Ident) -> String {
 }
 
 fn is_colons(tokens: &[TokenTree], at: usize) -> bool {
-    let colon = |at: usize| matches!(tokens.get(at), Some(TokenTree::Punct(p)) if p.as_char() == ':');
+    let colon =
+        |at: usize| matches!(tokens.get(at), Some(TokenTree::Punct(p)) if p.as_char() == ':');
     colon(at) && colon(at + 1)
 }
 
@@ -165,7 +212,8 @@ impl Collector {
                         && let (Some(TokenTree::Ident(name)), Some(TokenTree::Group(body))) =
                             (tokens.get(at + 1), tokens.get(at + 2))
                     {
-                        let inner: Vec<String> = module.iter().cloned().chain([text(name)]).collect();
+                        let inner: Vec<String> =
+                            module.iter().cloned().chain([text(name)]).collect();
                         self.stream(body.stream(), &inner);
                         at += 3;
                         continue;
@@ -173,7 +221,9 @@ impl Collector {
                     if word == "use" {
                         in_use = true;
                         at += 1;
-                    } else if word == "extern" && matches!(tokens.get(at + 1), Some(TokenTree::Ident(c)) if c == "crate") {
+                    } else if word == "extern"
+                        && matches!(tokens.get(at + 1), Some(TokenTree::Ident(c)) if c == "crate")
+                    {
                         in_use = true;
                         at += 2;
                     } else if in_use && word == "as" {
@@ -218,7 +268,14 @@ impl Collector {
     }
 
     /// Reads the path that begins at `at`; returns where it ends.
-    fn path(&mut self, tokens: &[TokenTree], start: usize, before: &[String], module: &[String], imported: bool) -> usize {
+    fn path(
+        &mut self,
+        tokens: &[TokenTree],
+        start: usize,
+        before: &[String],
+        module: &[String],
+        imported: bool,
+    ) -> usize {
         let mut segments = before.to_vec();
         let mut at = start;
         let line = tokens[start].span().start().line;
@@ -248,7 +305,14 @@ impl Collector {
         }
     }
 
-    fn push(&mut self, line: usize, path: Vec<String>, module: &[String], imported: bool, glob: bool) {
+    fn push(
+        &mut self,
+        line: usize,
+        path: Vec<String>,
+        module: &[String],
+        imported: bool,
+        glob: bool,
+    ) {
         let mut here = module.to_vec();
         let mut rest = path.into_iter().peekable();
         let mut absolute = match rest.peek().map(String::as_str) {
@@ -286,7 +350,8 @@ fn names(file: &str, source: &str) -> Vec<Name> {
     collector.names
 }
 
-/// Whether `name` is `pattern` or below it; or, if it is imported, above it, so that the pattern can be named afterwards.
+/// Whether `name` is `pattern` or below it; or, if it is imported, above it, so that the pattern
+/// can be named afterwards.
 fn touches(name: &Name, pattern: &str) -> bool {
     let pattern: Vec<&str> = pattern.split("::").collect();
     let same = |(segment, wanted): (&String, &&str)| match wanted.strip_suffix('*') {
@@ -302,11 +367,13 @@ fn touches(name: &Name, pattern: &str) -> bool {
 
 /// Whether `name` is in one of these areas of `flows`, or gives access to one.
 fn touches_area(name: &Name, areas: &[&str]) -> bool {
-    let reexported = REEXPORTED.iter().filter(|(_, area)| areas.contains(area)).map(|(item, _)| item);
+    let reexported =
+        REEXPORTED.iter().filter(|(_, area)| areas.contains(area)).map(|(item, _)| item);
     areas.iter().chain(reexported).any(|target| touches(name, &format!("yepiao_flows::{target}")))
 }
 
-/// Whether an import of `crates/flows/src/lib.rs` would let an area reach a later one under another path.
+/// Whether an import of `crates/flows/src/lib.rs` would let an area reach a later one under another
+/// path.
 fn hides_area(name: &Name) -> bool {
     let path: Vec<&str> = name.segments.iter().map(String::as_str).collect();
     match path.strip_prefix(&["yepiao_flows"]).unwrap_or(&path) {
@@ -322,26 +389,40 @@ fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
     match module.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
         ["yepiao_api_routes", _, ..] => {
             // A resource is an area and a module in it. `pub(crate)` imports nothing.
-            let is_foreign = name.segments.get(1..3).map_or(name.imported, |resource| Some(resource) != module.get(1..3));
+            let is_foreign = name
+                .segments
+                .get(1..3)
+                .map_or(name.imported, |resource| Some(resource) != module.get(1..3));
             let is_shared = name.segments.get(1).is_some_and(|module| module == "list");
             (touches(name, "yepiao_api_routes") && is_foreign && !is_shared)
                 .then_some("routes share code through yepiao_api, not with each other")
         }
-        ["yepiao_flows"] => hides_area(name).then_some("this import hides its area: list it in REEXPORTED"),
+        ["yepiao_flows"] => {
+            hides_area(name).then_some("this import hides its area: list it in REEXPORTED")
+        }
         ["yepiao_flows", area, ..] => {
             let position = AREAS.iter().position(|known| known == area)?;
             if touches_area(name, &AREAS[position + 1..]) {
-                return Some("a flow may not name a later area: move the code down, or call it through flows::reactions");
+                return Some(
+                    "a flow may not name a later area: move the code down, or call it through flows::reactions",
+                );
             }
-            let is_above = || ABOVE_POLLS.iter().any(|above| touches(name, &format!("yepiao_flows::voting::{above}")));
-            (file.starts_with(POLLS) && is_above()).then_some("polls may not name the flows that build on it")
+            let is_above = || {
+                ABOVE_POLLS
+                    .iter()
+                    .any(|above| touches(name, &format!("yepiao_flows::voting::{above}")))
+            };
+            (file.starts_with(POLLS) && is_above())
+                .then_some("polls may not name the flows that build on it")
         }
         _ => None,
     }
 }
 
 fn lacks_area(file: &str) -> bool {
-    let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else { return false };
+    let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else {
+        return false;
+    };
     !matches!(inner, "lib.rs" | "enums.rs")
         && file != REACTIONS
         && !file.starts_with(STAFF_LISTS)
@@ -353,12 +434,19 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
 
     let mut found = Vec::new();
     if lacks_area(file) {
-        found.push(Violation { file: file.into(), line: 1, path: file.into(), rule: "is in no area".into() });
+        found.push(Violation {
+            file: file.into(),
+            line: 1,
+            path: file.into(),
+            rule: "is in no area".into(),
+        });
     }
 
     for name in names(file, source) {
         let path = name.segments.join("::") + if name.glob { "::*" } else { "" };
-        let mut report = |rule: String| found.push(Violation { file: file.into(), line: name.line, path: path.clone(), rule });
+        let mut report = |rule: String| {
+            found.push(Violation { file: file.into(), line: name.line, path: path.clone(), rule });
+        };
         if is_in(READ_ALONE) && ABOVE_ELECTION.iter().any(|layer| touches(&name, layer)) {
             report("this command names only election and crypto".into());
         }
@@ -386,7 +474,12 @@ fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
                 sources(&path, found);
             }
         } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let name = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap().to_str().unwrap().replace('\\', "/");
+            let name = path
+                .strip_prefix(env!("CARGO_MANIFEST_DIR"))
+                .unwrap()
+                .to_str()
+                .unwrap()
+                .replace('\\', "/");
             found.push((name, std::fs::read_to_string(&path).unwrap()));
         }
     }
@@ -410,10 +503,14 @@ fn the_rules_name_paths_that_exist() {
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
     let kept = KEPT.iter().flat_map(|kept| kept.by);
     let listed = kept.chain(READ_ALONE).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS, POLLS]);
-    let mut gone: Vec<String> = listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
+    let mut gone: Vec<String> =
+        listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
     let areas = AREAS.iter().map(|area| format!("crates/flows/src/{area}"));
-    let modules = areas.chain(ABOVE_POLLS.iter().map(|above| format!("crates/flows/src/voting/{above}")));
-    gone.extend(modules.filter(|module| !exists(&format!("{module}/")) && !exists(&format!("{module}.rs"))));
+    let modules =
+        areas.chain(ABOVE_POLLS.iter().map(|above| format!("crates/flows/src/voting/{above}")));
+    gone.extend(
+        modules.filter(|module| !exists(&format!("{module}/")) && !exists(&format!("{module}.rs"))),
+    );
     assert!(gone.is_empty(), "the rules name paths that do not exist: {gone:?}");
 }
 
@@ -421,7 +518,11 @@ fn the_rules_name_paths_that_exist() {
 fn the_sources_follow_the_import_rules() {
     let files = read_sources();
     assert!(files.iter().any(|(name, _)| name == "crates/crypto/src/group.rs"), "no sources found");
-    let found: Vec<String> = files.iter().flat_map(|(name, source)| violations(name, source)).map(|v| v.to_string()).collect();
+    let found: Vec<String> = files
+        .iter()
+        .flat_map(|(name, source)| violations(name, source))
+        .map(|v| v.to_string())
+        .collect();
     assert!(found.is_empty(), "\n{}", found.join("\n"));
     // The rules bite: in another layer, the same files are full of violations.
     let group = &files.iter().find(|(name, _)| name == "crates/crypto/src/group.rs").unwrap().1;
@@ -468,7 +569,11 @@ fn a_forbidden_path_is_found_however_it_is_written() {
     ] {
         judge(file, source, &[(1, "yepiao_flows::voting::X")]);
     }
-    judge(file, "use crate::{self as all, base}; use super::super::super::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
+    judge(
+        file,
+        "use crate::{self as all, base}; use super::super::super::*;",
+        &[(1, "yepiao_flows"), (1, "yepiao_flows::*")],
+    );
 }
 
 #[test]
@@ -483,13 +588,29 @@ fn commands_for_auditors_use_only_election_and_crypto() {
 #[test]
 fn modules_within_a_layer_keep_their_order() {
     let card = "crates/api-routes/src/owners/rolls/card.rs";
-    judge(card, "use crate::owners::claims::Claim;", &[(1, "yepiao_api_routes::owners::claims::Claim")]);
+    judge(
+        card,
+        "use crate::owners::claims::Claim;",
+        &[(1, "yepiao_api_routes::owners::claims::Claim")],
+    );
     judge(card, "use crate::voting::rolls;", &[(1, "yepiao_api_routes::voting::rolls")]);
     judge(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
     judge(card, "use crate;", &[(1, "yepiao_api_routes")]);
-    judge("crates/api-routes/src/upkeep/demo.rs", "use super::system;", &[(1, "yepiao_api_routes::upkeep::system")]);
-    judge("crates/api-routes/src/upkeep/mod.rs", "use super::voting::polls;", &[(1, "yepiao_api_routes::voting::polls")]);
-    judge(card, "use crate::owners::rolls::units; use yepiao_api::views; pub(crate) struct Card;", &[]);
+    judge(
+        "crates/api-routes/src/upkeep/demo.rs",
+        "use super::system;",
+        &[(1, "yepiao_api_routes::upkeep::system")],
+    );
+    judge(
+        "crates/api-routes/src/upkeep/mod.rs",
+        "use super::voting::polls;",
+        &[(1, "yepiao_api_routes::voting::polls")],
+    );
+    judge(
+        card,
+        "use crate::owners::rolls::units; use yepiao_api::views; pub(crate) struct Card;",
+        &[],
+    );
     let plan = "crates/flows/src/voting/polls/plan.rs";
     judge(plan, "use crate::voting::{counting, log};", &[(1, "yepiao_flows::voting::counting")]);
     judge(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
@@ -500,16 +621,27 @@ fn modules_within_a_layer_keep_their_order() {
 fn a_flow_names_no_later_area() {
     for (own, area) in AREAS.iter().enumerate() {
         for (other, named) in AREAS.iter().enumerate() {
-            let found = violations(&format!("crates/flows/src/{area}/one.rs"), &format!("use crate::{named}::other;"));
+            let found = violations(
+                &format!("crates/flows/src/{area}/one.rs"),
+                &format!("use crate::{named}::other;"),
+            );
             assert_eq!(found.len(), usize::from(other > own), "{area} names {named}");
         }
     }
     let staff = "crates/flows/src/accounts/staff.rs";
-    judge(staff, "fn f() { super::super::voting::polls::lock() }", &[(1, "yepiao_flows::voting::polls::lock")]);
+    judge(
+        staff,
+        "fn f() { super::super::voting::polls::lock() }",
+        &[(1, "yepiao_flows::voting::polls::lock")],
+    );
     judge(staff, "use crate; use crate::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
     judge(staff, "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}", &[]);
     judge(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
-    judge("crates/flows/src/base/fields.rs", "use crate::{Context, Right};", &[(1, "yepiao_flows::Right")]);
+    judge(
+        "crates/flows/src/base/fields.rs",
+        "use crate::{Context, Right};",
+        &[(1, "yepiao_flows::Right")],
+    );
     let head = "crates/flows/src/lib.rs";
     judge(
         head,
@@ -521,7 +653,11 @@ fn a_flow_names_no_later_area() {
 
 #[test]
 fn a_module_outside_the_areas_is_seen() {
-    for file in ["crates/flows/src/cast.rs", "crates/store/src/misc/ballot.rs", "crates/api-routes/src/polls/mod.rs"] {
+    for file in [
+        "crates/flows/src/cast.rs",
+        "crates/store/src/misc/ballot.rs",
+        "crates/api-routes/src/polls/mod.rs",
+    ] {
         judge(file, "", &[(1, file)]);
     }
 }
@@ -535,29 +671,57 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
         "use std::{collections::HashMap, env, io::{self, Read}, time::{Duration, SystemTime as Now}};",
         &[(1, "std::env"), (1, "std::time::SystemTime")],
     );
-    judge(tally, "fn f() {\n    let now = ::std::time::Instant::now();\n}", &[(2, "std::time::Instant::now")]);
-    judge(tally, "use std::time; use std::thread;", &[(1, "std::time"), (1, "std::time"), (1, "std::thread")]);
+    judge(
+        tally,
+        "fn f() {\n    let now = ::std::time::Instant::now();\n}",
+        &[(2, "std::time::Instant::now")],
+    );
+    judge(
+        tally,
+        "use std::time; use std::thread;",
+        &[(1, "std::time"), (1, "std::time"), (1, "std::thread")],
+    );
     judge(
         tally,
         "fn f() { dbg!(std::process::id(), core::net::Ipv4Addr::LOCALHOST); }",
         &[(1, "std::process::id"), (1, "std::net::Ipv4Addr::LOCALHOST")],
     );
-    judge(tally, "fn f() { std::thread::sleep(d); std::thread::spawn(g); }", &[(1, "std::thread::sleep")]);
+    judge(
+        tally,
+        "fn f() { std::thread::sleep(d); std::thread::spawn(g); }",
+        &[(1, "std::thread::sleep")],
+    );
     judge(tally, "use diesel_migrations::embed;", &[(1, "diesel_migrations::embed")]);
     judge(tally, "#[derive(diesel::Queryable)] struct Row;", &[(1, "diesel::Queryable")]);
     judge(tally, "extern crate getrandom as dice;", &[(1, "getrandom")]);
     judge(tally, "use rand_core::OsRng;", &[(1, "rand_core::OsRng")]);
     judge(tally, "fn f() { draw(&mut OsRng) }", &[(1, "OsRng")]);
-    judge("crates/crypto/src/proof.rs", "use curve25519_dalek::Scalar;", &[(1, "curve25519_dalek::Scalar")]);
+    judge(
+        "crates/crypto/src/proof.rs",
+        "use curve25519_dalek::Scalar;",
+        &[(1, "curve25519_dalek::Scalar")],
+    );
     judge("crates/crypto/src/group.rs", "use curve25519_dalek::Scalar;", &[]);
     judge(
         "src/cli/serve.rs",
         "use diesel::prelude::*; use actix_web::App; use utoipa::OpenApi;",
         &[(1, "diesel::prelude::*"), (1, "actix_web::App"), (1, "utoipa::OpenApi")],
     );
-    judge("crates/store/src/base/schema.rs", "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;", &[]);
-    judge("crates/api/src/ballots.rs", "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;", &[]);
-    judge("crates/flows/src/voting/cast.rs", "use std::time::SystemTime;", &[(1, "std::time::SystemTime")]);
+    judge(
+        "crates/store/src/base/schema.rs",
+        "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;",
+        &[],
+    );
+    judge(
+        "crates/api/src/ballots.rs",
+        "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;",
+        &[],
+    );
+    judge(
+        "crates/flows/src/voting/cast.rs",
+        "use std::time::SystemTime;",
+        &[(1, "std::time::SystemTime")],
+    );
     let whole_std = violations(tally, "use std as s;");
     assert!(whole_std.iter().any(|violation| violation.rule.contains("files")), "{whole_std:?}");
     assert!(!violations(tally, "use std::*;").is_empty());
@@ -566,14 +730,26 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
 #[test]
 fn what_is_no_path_is_left_alone() {
     let tally = "crates/election/src/tally.rs";
-    judge(tally, "//! crate::cli is above\n/// `std::fs::read` reads\n/* use crate::api; /* std::env */ */ fn f() {}", &[]);
+    judge(
+        tally,
+        "//! crate::cli is above\n/// `std::fs::read` reads\n/* use crate::api; /* std::env */ */ fn f() {}",
+        &[],
+    );
     judge(
         tally,
         r##"const A: &str = "use crate::cli"; const B: &str = r#"std::fs::read("x")"#; const C: &[u8] = b"diesel::x";"##,
         &[],
     );
-    judge(tally, "const D: char = '\"'; const E: &str = \"\\\" crate::cli \"; fn f<'a>(x: &'a str) {}", &[]);
-    judge(tally, "use std::{time::Duration, io::Read, sync::OnceLock}; use crate::crypto::{group::{self, Point}, hash::*};", &[]);
+    judge(
+        tally,
+        "const D: char = '\"'; const E: &str = \"\\\" crate::cli \"; fn f<'a>(x: &'a str) {}",
+        &[],
+    );
+    judge(
+        tally,
+        "use std::{time::Duration, io::Read, sync::OnceLock}; use crate::crypto::{group::{self, Point}, hash::*};",
+        &[],
+    );
     judge(
         tally,
         "use super::{count::Count, json}; use self::inner::x; pub(crate) fn f(fs: u8, env: u8) -> u8 { fs + env.diesel() }",
@@ -585,5 +761,8 @@ fn what_is_no_path_is_left_alone() {
 #[test]
 fn a_violation_says_where_and_why() {
     let found = violations("crates/election/src/tally.rs", "\nuse std::fs;");
-    assert_eq!(found[0].to_string(), "crates/election/src/tally.rs:2: std::fs: crypto, election and assembly know no files");
+    assert_eq!(
+        found[0].to_string(),
+        "crates/election/src/tally.rs:2: std::fs: crypto, election and assembly know no files"
+    );
 }

@@ -1,10 +1,12 @@
-//! One word for one thing: the Chinese words that the glossary retires are in no source and no page of the manual.
+//! One word for one thing: the Chinese words that the glossary retires are in no source and no page
+//! of the manual.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 const GLOSSARY: &str = "docs/reference/glossary.md";
-const SEARCHED: [&str; 7] = ["crates", "src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
+const SEARCHED: [&str; 7] =
+    ["crates", "src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
 /// Unless `SEARCHED` names something inside.
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
 
@@ -35,9 +37,17 @@ const KEPT: [(&str, &str); 13] = [
 /// The words of the column "never" in the glossary's first table.
 fn retired() -> Vec<String> {
     let glossary = fs::read_to_string(GLOSSARY).unwrap();
-    let rows = glossary.lines().skip_while(|line| !line.contains("| never |")).skip(2).take_while(|line| line.starts_with('|'));
+    let rows = glossary
+        .lines()
+        .skip_while(|line| !line.contains("| never |"))
+        .skip(2)
+        .take_while(|line| line.starts_with('|'));
     let cells = rows.map(|row| row.split('|').nth(3).unwrap());
-    cells.flat_map(|cell| cell.split(',')).map(|word| word.trim().to_owned()).filter(|word| !word.is_empty()).collect()
+    cells
+        .flat_map(|cell| cell.split(','))
+        .map(|word| word.trim().to_owned())
+        .filter(|word| !word.is_empty())
+        .collect()
 }
 
 fn files(path: &Path, found: &mut Vec<PathBuf>) {
@@ -69,7 +79,11 @@ fn retired_words_do_not_come_back() {
         let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
         let path = path.to_str().unwrap().replace('\\', "/");
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.is_ascii()) {
-            found.extend(used(&path, line, &words).iter().map(|word| format!("{path}:{}: {word}", index + 1)));
+            found.extend(
+                used(&path, line, &words)
+                    .iter()
+                    .map(|word| format!("{path}:{}: {word}", index + 1)),
+            );
         }
     }
     assert!(found.is_empty(), "{GLOSSARY} says which words to use instead:\n{}", found.join("\n"));
@@ -78,7 +92,13 @@ fn retired_words_do_not_come_back() {
 #[test]
 fn a_retired_word_is_found_except_where_it_is_kept() {
     let words = retired();
-    assert_eq!(used("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
+    assert_eq!(
+        used("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
+        ["票单", "纸质票", "凭证"]
+    );
     assert!(used("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty());
-    assert_eq!(used("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words), ["凭证"]);
+    assert_eq!(
+        used("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words),
+        ["凭证"]
+    );
 }

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use diesel::sql_types::Text;
-use diesel::{PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query};
+use diesel::{
+    PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query,
+};
 
 /// The numbers of the migrations that were applied: the only table that a migration has to add to.
 const MIGRATIONS: &str = "schema_migrations";
@@ -33,8 +35,9 @@ impl Engine {
     pub(crate) fn tables(&mut self) -> BTreeMap<String, Vec<String>> {
         let columns = match self {
             Self::Sqlite(_) => {
-                "SELECT t.name || ' ' || c.name AS text FROM sqlite_master t, pragma_table_info(t.name) c \
-                 WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%'"
+                "SELECT t.name || ' ' || c.name AS text FROM sqlite_master t, \
+                 pragma_table_info(t.name) c WHERE t.type = 'table' AND t.name NOT LIKE \
+                 'sqlite_%'"
             }
             Self::Postgres(_) => {
                 "SELECT table_name || ' ' || column_name AS text FROM information_schema.columns WHERE table_schema = 'public'"
@@ -53,7 +56,9 @@ impl Engine {
         let columns = columns.join(", ");
         let query = match self {
             Self::Sqlite(_) => format!("SELECT json_array({columns}) AS text FROM {table}"),
-            Self::Postgres(_) => format!("SELECT json_build_array({columns})::text AS text FROM public.{table}"),
+            Self::Postgres(_) => {
+                format!("SELECT json_build_array({columns})::text AS text FROM public.{table}")
+            }
         };
         let mut rows = self.texts(&query)?;
         rows.sort_unstable();
@@ -81,7 +86,12 @@ impl Content {
                 Err(error) => missing.push(format!("{table}: {error}")),
                 Ok(now) if table == MIGRATIONS => {
                     let now: BTreeSet<&String> = now.iter().collect();
-                    missing.extend(before.iter().filter(|row| !now.contains(row)).map(|row| format!("{table}: {row}")));
+                    missing.extend(
+                        before
+                            .iter()
+                            .filter(|row| !now.contains(row))
+                            .map(|row| format!("{table}: {row}")),
+                    );
                 }
                 Ok(now) if now != *before => {
                     let kept = before.iter().filter(|row| now.binary_search(row).is_ok()).count();

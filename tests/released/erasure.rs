@@ -35,7 +35,10 @@ const PERSONAL: [&str; 16] = [
 /// Every value of every table.
 fn read_database(stored: &Stored) -> String {
     let mut engine = stored.engine();
-    let rows = engine.tables().into_iter().flat_map(|(table, columns)| engine.rows(&table, &columns).unwrap());
+    let rows = engine
+        .tables()
+        .into_iter()
+        .flat_map(|(table, columns)| engine.rows(&table, &columns).unwrap());
     let cells = rows.flat_map(|row| serde_json::from_str::<Vec<Value>>(&row).unwrap());
     cells.filter_map(|cell| cell.as_str().map(|text| format!("{text}\n"))).collect()
 }
@@ -43,7 +46,8 @@ fn read_database(stored: &Stored) -> String {
 /// The paths of the document that answer `GET`, begin so, and have no other parameter.
 fn list_routes(begin: &str) -> Vec<&'static str> {
     let document = include_str!("../../openapi.yaml");
-    let lines = document.lines().zip(document.lines().skip(1)).filter(|(_, next)| *next == "    get:");
+    let lines =
+        document.lines().zip(document.lines().skip(1)).filter(|(_, next)| *next == "    get:");
     let rests = lines.filter_map(|(line, _)| line.trim().strip_prefix(begin)?.strip_suffix(':'));
     rests.filter(|rest| !rest.contains('{')).collect()
 }
@@ -57,19 +61,35 @@ fn read_public(service: &Service, poll: &str) -> String {
     };
     let mut routes = list_routes("/api/v1/public/polls/{poll}");
     assert!(routes.len() > 20, "{routes:?}");
-    routes.extend(["/opening/people.json", "/opening/area.json", "/opening/election.json", "/opening/opening.json"]);
-    let mut all: String = routes.iter().map(|rest| fetch(&format!("/api/v1/public/polls/{poll}{rest}"))).collect();
-    let notices: Value = serde_json::from_str(&fetch(&format!("/api/v1/public/polls/{poll}/notices"))).unwrap();
+    routes.extend([
+        "/opening/people.json",
+        "/opening/area.json",
+        "/opening/election.json",
+        "/opening/opening.json",
+    ]);
+    let mut all: String =
+        routes.iter().map(|rest| fetch(&format!("/api/v1/public/polls/{poll}{rest}"))).collect();
+    let notices: Value =
+        serde_json::from_str(&fetch(&format!("/api/v1/public/polls/{poll}/notices"))).unwrap();
     for notice in notices["items"].as_array().unwrap() {
-        all.push_str(&fetch(&format!("/api/v1/public/notices/{}", notice["digest"].as_str().unwrap())));
+        all.push_str(&fetch(&format!(
+            "/api/v1/public/notices/{}",
+            notice["digest"].as_str().unwrap()
+        )));
     }
     all
 }
 
-pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Service, poll: &Poll<'_>) {
+pub(crate) fn years_later_only_the_result_is_left(
+    stored: &Stored,
+    service: &Service,
+    poll: &Poll<'_>,
+) {
     let public = |rest: &str| format!("/api/v1/public/polls/{}/{rest}", poll.id);
     let json = |path: &str| serde_json::from_slice::<Value>(&service.get(path)).unwrap();
-    let wait_days = |days: i64| (0..days).step_by(40).for_each(|done| service.wait((days - done).min(40) * DAY));
+    let wait_days = |days: i64| {
+        (0..days).step_by(40).for_each(|done| service.wait((days - done).min(40) * DAY));
+    };
     let column = |query: &str| {
         let (name, rest) = query.split_once(' ').unwrap();
         let values = stored.engine().texts(&format!("SELECT {name} AS text {rest}")).unwrap();
@@ -77,12 +97,16 @@ pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Ser
         values
     };
     let mut personal: Vec<String> = PERSONAL.into_iter().flat_map(column).collect();
-    let resume = json(&public("candidates"))["candidates"][0]["resume"].as_str().unwrap().to_owned();
+    let resume =
+        json(&public("candidates"))["candidates"][0]["resume"].as_str().unwrap().to_owned();
     let credential = column("credential FROM ballots").remove(0);
-    let lasting = ["result", "certificate.jws", "opening/opening.json", "log/checkpoint", "turnout", "steps"];
+    let lasting =
+        ["result", "certificate.jws", "opening/opening.json", "log/checkpoint", "turnout", "steps"];
     let read_lasting = || lasting.map(|rest| service.get(&public(rest)));
-    let read_roll =
-        || ["content FROM roll_units", "phones FROM roll_contacts"].map(|query| column(&format!("{query} ORDER BY id")));
+    let read_roll = || {
+        ["content FROM roll_units", "phones FROM roll_contacts"]
+            .map(|query| column(&format!("{query} ORDER BY id")))
+    };
     let before = read_lasting();
     let roll = read_roll();
     let record = service.get(&public("record"));
@@ -96,11 +120,17 @@ pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Ser
     assert!(!read_public(service, &poll.id).contains(&resume));
     let find_notice = || {
         let work = poll.chair.get("/api/v1/work");
-        work["communities"][0]["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == "erasures").cloned()
+        work["communities"][0]["tasks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|task| task["kind"] == "erasures")
+            .cloned()
     };
     assert_eq!(find_notice(), None, "an election is kept for three years after the term");
 
-    // The clock skips the time in which the erasure should have been announced: there are still 30 days.
+    // The clock skips the time in which the erasure should have been announced: there are still 30
+    // days.
     wait_days(3 * 365 - 68);
     service.wait(48 * DAY);
     waits("the notice", find_notice);
@@ -124,13 +154,29 @@ pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Ser
     // The service checks the certificate's signature whenever it gives the result.
     assert_eq!((read_lasting(), read_roll()), (before, roll));
     assert_eq!(json(&public("result"))["record_digest"], Digest::of(&record).to_string());
-    let key = Opening::parse(&service.get(&public("opening/opening.json"))).unwrap().log_key().unwrap();
-    let (head, _) = Checkpoint::open(&Note::parse(&service.get(&public("log/checkpoint"))).unwrap(), &key, &[]).unwrap();
+    let key =
+        Opening::parse(&service.get(&public("opening/opening.json"))).unwrap().log_key().unwrap();
+    let (head, _) =
+        Checkpoint::open(&Note::parse(&service.get(&public("log/checkpoint"))).unwrap(), &key, &[])
+            .unwrap();
     let entries = json(&public("log/entries?limit=200"));
-    let hashes: Vec<Digest> =
-        entries["items"].as_array().unwrap().iter().map(|entry| entry["hash"].as_str().unwrap().parse().unwrap()).collect();
+    let hashes: Vec<Digest> = entries["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|entry| entry["hash"].as_str().unwrap().parse().unwrap())
+        .collect();
     assert_eq!(tree::root(&hashes), head.root);
-    let doctor = ["doctor", "--database", stored.database(), "--secrets-file", "secrets.toml", "--public-url", ORIGIN];
-    let said = String::from_utf8(program(stored.folder(), &doctor).output().unwrap().stdout).unwrap();
+    let doctor = [
+        "doctor",
+        "--database",
+        stored.database(),
+        "--secrets-file",
+        "secrets.toml",
+        "--public-url",
+        ORIGIN,
+    ];
+    let said =
+        String::from_utf8(program(stored.folder(), &doctor).output().unwrap().stdout).unwrap();
     assert_eq!(said.matches("good  audit log").count(), 2, "{said}");
 }

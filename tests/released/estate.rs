@@ -1,4 +1,5 @@
-//! An estate between two polls: its term, a meeting, lists, a petition, accounts and an issue are as the release left them, and go on.
+//! An estate between two polls: its term, a meeting, lists, a petition, accounts and an issue are
+//! as the release left them, and go on.
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use serde_json::{Value, json};
@@ -26,7 +27,10 @@ const SIGNER: Owner = Owner { building: "2", room: "401", name: "林秀兰", pho
 
 impl Owner {
     fn to_json(&self) -> Value {
-        json!({ "unit": { "building": self.building, "stair": "1", "room": self.room }, "name": self.name })
+        json!({
+            "unit": { "building": self.building, "stair": "1", "room": self.room },
+            "name": self.name
+        })
     }
 }
 
@@ -64,35 +68,61 @@ impl<'s> Estate<'s> {
     #[track_caller]
     fn send_with_pass(&self, pass: &str, method: &str, path: &str, body: &Value) -> Vec<u8> {
         let headers = [("Yepiao-Secret", pass), ("Content-Type", "application/json")];
-        let (headers, body) = if body.is_null() { (&headers[..1], String::new()) } else { (&headers[..], body.to_string()) };
+        let (headers, body) = if body.is_null() {
+            (&headers[..1], String::new())
+        } else {
+            (&headers[..], body.to_string())
+        };
         let answer = self.service.send(method, path, headers, body.as_bytes());
-        assert!((200..300).contains(&answer.status_code), "{method} {path}: {}", String::from_utf8_lossy(answer.as_bytes()));
+        assert!(
+            (200..300).contains(&answer.status_code),
+            "{method} {path}: {}",
+            String::from_utf8_lossy(answer.as_bytes())
+        );
         answer.into_bytes()
     }
 
-    /// Asks for a code below `base`, reads it on the owner's phone, and sends it with `body`; the pass.
+    /// Asks for a code below `base`, reads it on the owner's phone, and sends it with `body`; the
+    /// pass.
     fn get_pass(&self, base: &str, owner: &Owner, mut body: Value) -> String {
         let list_codes = || {
-            let outbox: Vec<Value> = serde_json::from_slice(&self.service.get("/api/test-outbox")).unwrap();
-            let texts = outbox.iter().filter(|sms| sms["phone"] == owner.phone).map(|sms| sms["text"].as_str().unwrap());
+            let outbox: Vec<Value> =
+                serde_json::from_slice(&self.service.get("/api/test-outbox")).unwrap();
+            let texts = outbox
+                .iter()
+                .filter(|sms| sms["phone"] == owner.phone)
+                .map(|sms| sms["text"].as_str().unwrap());
             texts.filter(|text| text.contains("验证码")).map(str::to_owned).collect::<Vec<_>>()
         };
         let before = list_codes().len();
-        body["challenge"] = self.service.post(&format!("{base}/code"), &owner.to_json())["challenge"].clone();
+        body["challenge"] =
+            self.service.post(&format!("{base}/code"), &owner.to_json())["challenge"].clone();
         let text = waits("the code", || list_codes().into_iter().nth(before));
-        body["code"] = text.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap().into();
+        body["code"] = text
+            .split(|letter: char| !letter.is_ascii_digit())
+            .find(|digits| digits.len() == 6)
+            .unwrap()
+            .into();
         self.service.post(&format!("{base}/pass"), &body)["secret"].as_str().unwrap().to_owned()
     }
 
-    /// What `yepiao verify` finds in an evidence file, which has to include the receipt at `pointer` in an owner's `reply`.
+    /// What `yepiao verify` finds in an evidence file, which has to include the receipt at
+    /// `pointer` in an owner's `reply`.
     fn verify_list(&self, file: &[u8], reply: &[u8], pointer: &str) -> Value {
         let folder = self.stored.folder();
         let reply = serde_json::from_slice::<Value>(reply).unwrap();
         std::fs::write(folder.join("evidence.zip"), file).unwrap();
-        std::fs::write(folder.join("line.txt"), reply.pointer(pointer).unwrap()["note"].as_str().unwrap()).unwrap();
+        std::fs::write(
+            folder.join("line.txt"),
+            reply.pointer(pointer).unwrap()["note"].as_str().unwrap(),
+        )
+        .unwrap();
         let report = yepiao(folder, &["verify", "evidence.zip", "--receipt", "line.txt", "--json"]);
         let mut report: Value = serde_json::from_str(&report).unwrap();
-        assert_eq!(json!([report["kept"][0]["outcome"], report["evidence"]["list"]["is_recounted"]]), json!(["included", true]));
+        assert_eq!(
+            json!([report["kept"][0]["outcome"], report["evidence"]["list"]["is_recounted"]]),
+            json!(["included", true])
+        );
         report["evidence"]["list"]["end"].take()
     }
 
@@ -109,13 +139,19 @@ impl<'s> Estate<'s> {
     /// Sends the cookie that the release set for `owner` or `initiator`.
     fn resume(&self, who: &str) -> Value {
         let cookie = self.stored.text(&format!("cookies/{who}"));
-        let response = self.service.send("GET", &self.public(&format!("{who}/resume")), &[("Cookie", &cookie)], b"");
+        let response = self.service.send(
+            "GET",
+            &self.public(&format!("{who}/resume")),
+            &[("Cookie", &cookie)],
+            b"",
+        );
         assert_eq!(response.status_code, 200, "{}", response.as_str().unwrap());
         serde_json::from_slice(response.as_bytes()).unwrap()
     }
 
     fn read_with_pass(&self, pass: &str, rest: &str) -> Value {
-        serde_json::from_slice(&self.send_with_pass(pass, "GET", &self.public(rest), &Value::Null)).unwrap()
+        serde_json::from_slice(&self.send_with_pass(pass, "GET", &self.public(rest), &Value::Null))
+            .unwrap()
     }
 
     /// The release's cookies and API token sign their holders in without a code.
@@ -126,7 +162,8 @@ impl<'s> Estate<'s> {
         assert_eq!(home["issues"][0]["text"], "楼道的灯坏了。", "{home}");
 
         let initiator = &self.resume("initiator")["pass"];
-        let petitions = self.read_with_pass(initiator["secret"].as_str().unwrap(), "initiator/petitions");
+        let petitions =
+            self.read_with_pass(initiator["secret"].as_str().unwrap(), "initiator/petitions");
         assert_eq!(petitions["items"][0]["id"], self.id("petition"));
 
         let token = self.stored.text("passes/program");
@@ -139,29 +176,46 @@ impl<'s> Estate<'s> {
         let status = self.read_with_pass(&receipt, "receipt-status");
         assert!(status["line"].is_string(), "{status}");
 
-        let survey = self.service.get(&self.public(&format!("lists/{}/evidence.zip", self.id("survey"))));
+        let survey =
+            self.service.get(&self.public(&format!("lists/{}/evidence.zip", self.id("survey"))));
         self.verify_includes(&survey, "--receipt", "evidence/survey.txt");
 
-        let entry = self.service.get(&self.public(&format!("board/{}/evidence", self.id("accounts"))));
+        let entry =
+            self.service.get(&self.public(&format!("board/{}/evidence", self.id("accounts"))));
         self.verify_includes(&entry, "--checkpoint", "evidence/board.txt");
     }
 
-    /// Everybody is told what the release told them, with the passes that it gave them. Files have the same bytes.
+    /// Everybody is told what the release told them, with the passes that it gave them. Files have
+    /// the same bytes.
     fn check_answers(&self) {
         let answers = self.released["answers"].as_array().unwrap();
         assert!(!answers.is_empty());
         let mut found = Vec::new();
         for old in answers {
-            let [who, method, path] = ["who", "method", "path"].map(|field| old[field].as_str().unwrap());
+            let [who, method, path] =
+                ["who", "method", "path"].map(|field| old[field].as_str().unwrap());
             let bytes = match who {
                 "anybody" => self.service.get(path),
                 "chair" => self.chair.send(method, path, &[], b"").into_bytes(),
-                holder => self.send_with_pass(&self.stored.text(&format!("passes/{holder}")), method, path, &Value::Null),
+                holder => self.send_with_pass(
+                    &self.stored.text(&format!("passes/{holder}")),
+                    method,
+                    path,
+                    &Value::Null,
+                ),
             };
             let differences = if old["sha256"].is_string() {
-                output::differences_except(&WORDS, &old["sha256"], &json!(Digest::of(&bytes).to_string()))
+                output::differences_except(
+                    &WORDS,
+                    &old["sha256"],
+                    &json!(Digest::of(&bytes).to_string()),
+                )
             } else {
-                output::differences_except(&WORDS, &old["json"], &serde_json::from_slice(&bytes).unwrap())
+                output::differences_except(
+                    &WORDS,
+                    &old["json"],
+                    &serde_json::from_slice(&bytes).unwrap(),
+                )
             };
             found.extend(differences.into_iter().map(|difference| format!("{path} {difference}")));
         }
@@ -171,10 +225,18 @@ impl<'s> Estate<'s> {
     /// The eighth of twelve makes the quorum, which needs every stored line.
     fn sign_and_close_vote(&self) {
         let list = format!("lists/{}", self.id("vote"));
-        assert_eq!(self.chair.get(&self.path(&format!("{list}/progress")))["answered"]["people"], 7);
-        assert_eq!(self.read_public(&list)["entry_ends_at"], "2026-08-22T16:00:00Z", "48 hours after its deadline");
+        assert_eq!(
+            self.chair.get(&self.path(&format!("{list}/progress")))["answered"]["people"],
+            7
+        );
+        assert_eq!(
+            self.read_public(&list)["entry_ends_at"],
+            "2026-08-22T16:00:00Z",
+            "48 hours after its deadline"
+        );
         let own_path = self.public(&format!("{list}/own"));
-        let stored_line = self.send_with_pass(&self.stored.text("passes/owner"), "GET", &own_path, &Value::Null);
+        let stored_line =
+            self.send_with_pass(&self.stored.text("passes/owner"), "GET", &own_path, &Value::Null);
         let pass = self.get_pass(&self.public("owner"), &VOTER, VOTER.to_json());
         let line = json!({ "id": "1".repeat(32), "answers": [0] });
         self.send_with_pass(&pass, "POST", &own_path, &line);
@@ -182,7 +244,10 @@ impl<'s> Estate<'s> {
         self.chair.send("POST", &self.path(&format!("{list}/close")), &[], b"");
         let closed = self.read_public(&list);
         assert_eq!(closed["totals"]["verdict"], "carried");
-        assert_eq!(closed["totals"]["questions"][0]["options"][0], json!({ "people": 8, "area": 4 * 7050 + 4 * 7550 }));
+        assert_eq!(
+            closed["totals"]["questions"][0]["options"][0],
+            json!({ "people": 8, "area": 4 * 7050 + 4 * 7550 })
+        );
         let table = self.chair.download(&self.path(&format!("{list}/table.csv")));
         assert_eq!(closed["digest"], Digest::of(&table).to_string());
         let table = String::from_utf8(table).unwrap();
@@ -198,70 +263,130 @@ impl<'s> Estate<'s> {
 
         // The seven stored lines have joined, and are proved from the upgrade on.
         assert_eq!(json!([end["joined"], end["size"]]), json!([7, 9]));
-        let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        let parse = |time: &Value| {
+            time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond()
+        };
         assert_eq!(end["proved_from"], parse(&closed["signed_end"]["proved_from"]));
-        assert!(parse(&closed["published_at"]) < parse(&closed["signed_end"]["proved_from"]), "{closed}");
+        assert!(
+            parse(&closed["published_at"]) < parse(&closed["signed_end"]["proved_from"]),
+            "{closed}"
+        );
         let survey = self.public(&format!("lists/{}/evidence.zip", self.id("survey")));
-        assert!(self.service.send("GET", &survey, &[], b"").as_str().unwrap().contains("list_without_evidence"));
+        assert!(
+            self.service
+                .send("GET", &survey, &[], b"")
+                .as_str()
+                .unwrap()
+                .contains("list_without_evidence")
+        );
     }
 
-    /// The fifth of 24 reaches the threshold. The code goes to a phone that the release sealed with the petition.
+    /// The fifth of 24 reaches the threshold. The code goes to a phone that the release sealed with
+    /// the petition.
     fn sign_and_hand_in_petition(&self) {
         let petition = format!("petitions/{}", self.id("petition"));
-        let pass = self.get_pass(&self.public(&petition), &SIGNER, json!({ "owner": SIGNER.to_json() }));
-        let signed = self.send_with_pass(&pass, "PUT", &self.public(&format!("{petition}/signature")), &Value::Null);
+        let pass =
+            self.get_pass(&self.public(&petition), &SIGNER, json!({ "owner": SIGNER.to_json() }));
+        let signed = self.send_with_pass(
+            &pass,
+            "PUT",
+            &self.public(&format!("{petition}/signature")),
+            &Value::Null,
+        );
         assert_eq!(self.chair.get(&self.path("petitions"))["items"], json!([]));
         let hand_in = self.public(&format!("initiator/{petition}/hand-in"));
         self.send_with_pass(&self.stored.text("passes/initiator"), "POST", &hand_in, &Value::Null);
         let seen = &self.chair.get(&self.path("petitions"))["items"][0];
-        assert_eq!(json!([seen["id"], seen["state"], seen["signed"]["people"]]), json!([self.id("petition"), "handed_in", 5]));
+        assert_eq!(
+            json!([seen["id"], seen["state"], seen["signed"]["people"]]),
+            json!([self.id("petition"), "handed_in", 5])
+        );
         let evidence = self.public(&format!("initiator/{petition}/evidence.zip"));
-        let file = self.send_with_pass(&self.stored.text("passes/initiator"), "GET", &evidence, &Value::Null);
+        let file = self.send_with_pass(
+            &self.stored.text("passes/initiator"),
+            "GET",
+            &evidence,
+            &Value::Null,
+        );
         let joined = if self.stored.release.has_evidence { 0 } else { 4 };
         assert_eq!(self.verify_list(&file, &signed, "/receipt")["joined"], joined);
     }
 
     fn answer_issue(&self) {
-        self.chair.post(&self.path("issues/1/replies"), &json!({ "text": "屋顶已经修好。", "closes": true }));
+        self.chair.post(
+            &self.path("issues/1/replies"),
+            &json!({ "text": "屋顶已经修好。", "closes": true }),
+        );
         let issue = self.read_public("issues/1");
-        let replies: Vec<&Value> = issue["replies"].as_array().unwrap().iter().map(|reply| &reply["text"]).collect();
-        assert_eq!(json!([issue["state"], replies]), json!(["closed", ["已请人上门查看。", "屋顶已经修好。"]]));
+        let replies: Vec<&Value> =
+            issue["replies"].as_array().unwrap().iter().map(|reply| &reply["text"]).collect();
+        assert_eq!(
+            json!([issue["state"], replies]),
+            json!(["closed", ["已请人上门查看。", "屋顶已经修好。"]])
+        );
     }
 
     /// The next period begins with the stored closing balance, and names the stored file again.
     fn post_next_accounts(&self) {
         let last = self.read_public(&format!("board/{}", self.id("accounts")));
-        let entry = json!({ "kind": "accounts", "title": "七月公共收益", "period": { "from": "2026-07-01", "until": "2026-07-31" },
+        let entry = json!({ "kind": "accounts", "title": "七月公共收益", "period": {
+            "from": "2026-07-01",
+            "until": "2026-07-31"
+        },
             "accounts": { "opening": 1_620_000, "income": 5000, "spent": 0, "closing": 1_625_000 },
             "annexes": last["content"]["annexes"] });
         let posted = self.chair.post(&self.path("board"), &entry);
         assert!(posted["number"].as_u64().unwrap() > last["number"].as_u64().unwrap(), "{posted}");
         let annex = last["content"]["annexes"][0]["sha256"].as_str().unwrap();
-        let file = self.service.get(&self.public(&format!("board/{}/annexes/{annex}", posted["id"].as_str().unwrap())));
+        let file = self.service.get(
+            &self.public(&format!("board/{}/annexes/{annex}", posted["id"].as_str().unwrap())),
+        );
         assert_eq!(String::from_utf8(file).unwrap(), "%PDF-1.4\n% 收支明细\n%%EOF\n");
     }
 
-    /// The stored entries are in the signed log, which says that it proves them only from the upgrade on.
+    /// The stored entries are in the signed log, which says that it proves them only from the
+    /// upgrade on.
     fn verify_stored_entry(&self) {
         let folder = self.stored.folder();
         let entry = format!("board/{}", self.id("accounts"));
-        std::fs::write(folder.join("entry.zip"), self.service.get(&self.public(&format!("{entry}/evidence")))).unwrap();
-        let report: Value = serde_json::from_str(&yepiao(folder, &["verify", "entry.zip", "--json"])).unwrap();
+        std::fs::write(
+            folder.join("entry.zip"),
+            self.service.get(&self.public(&format!("{entry}/evidence"))),
+        )
+        .unwrap();
+        let report: Value =
+            serde_json::from_str(&yepiao(folder, &["verify", "entry.zip", "--json"])).unwrap();
         let board = &report["evidence"]["board"];
-        assert_eq!(json!([board["is_joined"], board["digest"]]), json!([true, self.read_public(&entry)["digest"]]), "{report}");
-        assert!(board["posted_at"].as_i64().unwrap() < board["proved_from"].as_i64().unwrap(), "{report}");
+        assert_eq!(
+            json!([board["is_joined"], board["digest"]]),
+            json!([true, self.read_public(&entry)["digest"]]),
+            "{report}"
+        );
+        assert!(
+            board["posted_at"].as_i64().unwrap() < board["proved_from"].as_i64().unwrap(),
+            "{report}"
+        );
     }
 
-    /// A member resigns. The next meeting is that of the other four, and the stored one keeps its five.
+    /// A member resigns. The next meeting is that of the other four, and the stored one keeps its
+    /// five.
     fn change_committee(&self) {
         let read_term = || self.chair.get(&self.path("terms"))["items"][0].clone();
         let resigned = json!({ "kind": "resigned", "member": read_term()["members"][4]["id"] });
         self.chair.post(&self.path(&format!("terms/{}/events", self.id("term"))), &resigned);
         assert_eq!(read_term()["outlook"]["vacancies"], 1);
-        let plan = json!({ "day": "2026-09-15", "time": "19:00", "place": "北门活动室", "agenda": ["补选委员"] });
+        let plan = json!({
+            "day": "2026-09-15",
+            "time": "19:00",
+            "place": "北门活动室",
+            "agenda": ["补选委员"]
+        });
         let next = self.chair.post(&self.path("meetings"), &plan);
         let last = self.chair.get(&self.path(&format!("meetings/{}", self.id("meeting"))));
-        assert_eq!([&last, &next].map(|meeting| meeting["members"].as_array().unwrap().len()), [5, 4]);
+        assert_eq!(
+            [&last, &next].map(|meeting| meeting["members"].as_array().unwrap().len()),
+            [5, 4]
+        );
     }
 }
 

@@ -1,5 +1,6 @@
-//! Holds two OpenAPI documents against each other: what a program that was written, or generated, from the older one would miss.
-//! Additions are no difference; neither are descriptions and examples.
+//! Holds two OpenAPI documents against each other: what a program that was written, or generated,
+//! from the older one would miss. Additions are no difference; neither are descriptions and
+//! examples.
 
 use std::collections::BTreeSet;
 
@@ -54,7 +55,8 @@ fn schemas_in(document: &Value, part: &str) -> BTreeSet<String> {
     let mut waiting: Vec<&Value> = operations.map(|(_, operation)| &operation[part]).collect();
     let mut names = BTreeSet::new();
     while let Some(value) = waiting.pop() {
-        if let Some(name) = value["$ref"].as_str().and_then(|path| path.strip_prefix("#/components/schemas/"))
+        if let Some(name) =
+            value["$ref"].as_str().and_then(|path| path.strip_prefix("#/components/schemas/"))
             && names.insert(name.to_owned())
         {
             waiting.push(&document["components"]["schemas"][name]);
@@ -80,7 +82,10 @@ fn compare_operations(at: &str, old: &Value, new: &Value, found: &mut Vec<String
         }
     }
     for parameter in list(&new["parameters"]).iter().filter(|now| now["required"] == true) {
-        if !list(&old["parameters"]).iter().any(|before| is(before, parameter) && before["required"] == true) {
+        if !list(&old["parameters"])
+            .iter()
+            .any(|before| is(before, parameter) && before["required"] == true)
+        {
             found.push(format!("{at}, parameter {}: did not have to be given", parameter["name"]));
         }
     }
@@ -97,7 +102,9 @@ fn compare_operations(at: &str, old: &Value, new: &Value, found: &mut Vec<String
             found.push(format!("{at}: removed"));
         }
         compare_contents(&at, before, now, RECEIVED, found);
-        for (name, _) in entries(&before["headers"]).filter(|(name, _)| now["headers"][name].is_null()) {
+        for (name, _) in
+            entries(&before["headers"]).filter(|(name, _)| now["headers"][name].is_null())
+        {
             found.push(format!("{at}: the header {name} is gone"));
         }
     }
@@ -131,7 +138,10 @@ fn compare_schemas(at: &str, old: &Value, new: &Value, way: Way, found: &mut Vec
     if (way.sent && !types.is_subset(&now)) || (way.received && !now.is_subset(&types)) {
         report(format!("was {types:?}, is {now:?}"));
     }
-    for value in list(&old["enum"]).iter().filter(|value| !list(&new["enum"]).contains(value) && !new["enum"].is_null()) {
+    for value in list(&old["enum"])
+        .iter()
+        .filter(|value| !list(&new["enum"]).contains(value) && !new["enum"].is_null())
+    {
         report(format!("{value} is gone"));
     }
     let required = names(&old["required"]);
@@ -152,7 +162,9 @@ fn compare_schemas(at: &str, old: &Value, new: &Value, way: Way, found: &mut Vec
     ] {
         let before = old[limit].as_f64();
         let now = new[limit].as_f64();
-        let tighter = now.is_some_and(|now| before.is_none_or(|before| if is_upper { now < before } else { now > before }));
+        let tighter = now.is_some_and(|now| {
+            before.is_none_or(|before| if is_upper { now < before } else { now > before })
+        });
         if way.sent && tighter {
             report(format!("{limit} was {}, is {}", old[limit], new[limit]));
         }

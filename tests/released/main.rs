@@ -1,6 +1,6 @@
-//! What people stored with a released version opens whole, and their poll goes on to its end: its databases on both engines, secrets,
-//! trustees' keys, credentials made outside the service, records, receipts and checkpoints. `README.md` beside this file says where
-//! they come from.
+//! What people stored with a released version opens whole, and their poll goes on to its end: its
+//! databases on both engines, secrets, trustees' keys, credentials made outside the service,
+//! records, receipts and checkpoints. `README.md` beside this file says where they come from.
 //!
 //! Everything is done as a program written against that release does it: over HTTP and by commands.
 
@@ -43,7 +43,8 @@ use stored::Stored;
 
 const DAY: i64 = 24 * 3600;
 
-/// Brings the database to today's form and looks whether anything was lost on the way; then starts the service.
+/// Brings the database to today's form and looks whether anything was lost on the way; then starts
+/// the service.
 fn opened(stored: &Stored) -> Service {
     let before = stored.content();
     let database = ["--database", stored.database()];
@@ -51,11 +52,16 @@ fn opened(stored: &Stored) -> Service {
     let lost = stored.lost(&before);
     assert!(lost.is_empty(), "lost by the migrations:\n{}", lost.join("\n"));
     let more = ["--secrets-file", "secrets.toml", "--public-url", stored::ORIGIN];
-    let seen = program(stored.folder(), &[&["doctor"], database.as_slice(), &more].concat()).output().unwrap();
+    let seen = program(stored.folder(), &[&["doctor"], database.as_slice(), &more].concat())
+        .output()
+        .unwrap();
     let seen = String::from_utf8(seen.stdout).unwrap();
     assert_eq!(seen.matches("good  audit log").count(), 2, "{seen}");
     // Messages were to go out by the poll's clock, which is months behind the machine's.
-    let bad: Vec<&str> = seen.lines().filter(|line| line.starts_with("BAD") && !line.contains("messages waiting")).collect();
+    let bad: Vec<&str> = seen
+        .lines()
+        .filter(|line| line.starts_with("BAD") && !line.contains("messages waiting"))
+        .collect();
     assert!(bad.is_empty(), "{seen}");
     Service::start(stored)
 }
@@ -65,12 +71,17 @@ fn from_the_published_roll_to_a_vote(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     assert_eq!(poll.state(), "roll_published");
-    let matter = json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let matter =
+        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
     poll.chair.change("PUT", &poll.path(""), &json!({ "title": "业主大会", "items": [matter] }));
     service.wait(10 * DAY);
-    let [opens, closes] = [16, 24].map(|days| (service.now() + jiff::SignedDuration::from_secs(days * DAY)).to_string());
+    let [opens, closes] = [16, 24]
+        .map(|days| (service.now() + jiff::SignedDuration::from_secs(days * DAY)).to_string());
     poll.chair.change("POST", &poll.path("announce"), &json!({ "opens": opens, "closes": closes }));
-    poll.chair.post(&poll.path("voters"), &json!({ "made_by": "service", "because": "业主同意由系统制作" }));
+    poll.chair.post(
+        &poll.path("voters"),
+        &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
+    );
     poll.makes_keys(&["街道办事处", "社区居民委员会"]);
     poll.hangs_out_notice();
     poll.chair.post(&poll.path("opening"), &json!({}));
@@ -82,7 +93,8 @@ fn from_the_published_roll_to_a_vote(stored: &Stored) {
     assert_eq!(poll.turnout(), 1);
 }
 
-/// People vote already. A slip printed by the release votes, paper comes, and the trustees open the sums with their old keys.
+/// People vote already. A slip printed by the release votes, paper comes, and the trustees open the
+/// sums with their old keys.
 fn from_an_open_poll_to_its_result(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
@@ -91,13 +103,17 @@ fn from_an_open_poll_to_its_result(stored: &Stored) {
     poll.checks_receipt("receipt", &[]);
     let slip = stored.text("slip");
     let slips = poll.slips();
-    let place = slips.iter().position(|printed| printed["link"] == slip.trim()).expect("the same slips are printed again");
+    let place = slips
+        .iter()
+        .position(|printed| printed["link"] == slip.trim())
+        .expect("the same slips are printed again");
     poll.votes(slip.trim(), "new-receipt");
     poll.checks_receipt("new-receipt", &[]);
     assert_eq!(poll.turnout(), voted + 1);
     // Two who have not voted, and one who has.
     let [first, second] = stored.release.absent.map(|place| &slips[place]);
-    let area = poll.returns_papers(&[(first, "valid"), (second, "valid"), (&slips[place], "duplicate")]);
+    let area =
+        poll.returns_papers(&[(first, "valid"), (second, "valid"), (&slips[place], "duplicate")]);
     poll.closes();
     poll.counts_papers(2, area);
     let trustees = [1, 3].map(|place| Trustee { place, key: format!("keys/trustee{place}") });
@@ -111,7 +127,8 @@ fn from_an_open_poll_to_its_result(stored: &Stored) {
     assert_eq!(verified["receipt"]["fate"], "counts");
 }
 
-/// The result hangs out. Objections are answered, it becomes final, and the record is still the one that people have.
+/// The result hangs out. Objections are answered, it becomes final, and the record is still the one
+/// that people have.
 fn from_the_published_result_to_its_filing(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
@@ -120,7 +137,12 @@ fn from_the_published_result_to_its_filing(stored: &Stored) {
     let answer = json!({ "decision": "rejected", "summary": "已核对", "answer": "已核对，没有改变。",
         "disputed": { "people": 1, "area_centi_m2": 8000 } });
     let objections = poll.chair.get(&poll.path("objections"));
-    for objection in objections["items"].as_array().unwrap().iter().filter(|objection| objection["answer"].is_null()) {
+    for objection in objections["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|objection| objection["answer"].is_null())
+    {
         let answers = poll.path(&format!("objections/{}/answer", objection["number"]));
         let etag = format!("\"{}\"", objection["version"]);
         poll.chair.ask("PUT", &answers, &[("If-Match", &etag)], answer.to_string().as_bytes());
@@ -140,8 +162,9 @@ fn from_the_published_result_to_its_filing(stored: &Stored) {
     assert_eq!(poll.state(), "filed");
 }
 
-/// The result is filed. Visits, the proxy, the opening of the boxes and the dealings with the office are told as they were, and
-/// what is sealed of them opens for the bundle, until it is erased.
+/// The result is filed. Visits, the proxy, the opening of the boxes and the dealings with the
+/// office are told as they were, and what is sealed of them opens for the bundle, until it is
+/// erased.
 fn from_the_filing_to_its_bundle(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
@@ -152,13 +175,16 @@ fn from_the_filing_to_its_bundle(stored: &Stored) {
         let found = output::differences(old, &poll.chair.get(&poll.path(path)));
         assert!(found.is_empty(), "{path}:\n{}", found.join("\n"));
     }
-    let mut bundle = zip::ZipArchive::new(Cursor::new(poll.chair.download(&poll.path("filing/bundle")))).unwrap();
+    let mut bundle =
+        zip::ZipArchive::new(Cursor::new(poll.chair.download(&poll.path("filing/bundle"))))
+            .unwrap();
     let mut all = Vec::new();
     for index in 0..bundle.len() {
         bundle.by_index(index).unwrap().read_to_end(&mut all).unwrap();
     }
     let all = String::from_utf8_lossy(&all);
-    for text in ["丁小雨", "M20 150L580 160", "司马代理", "见证甲", "会议正常进行"] {
+    for text in ["丁小雨", "M20 150L580 160", "司马代理", "见证甲", "会议正常进行"]
+    {
         assert!(all.contains(text), "{text}");
     }
     // In `b8d6329` the election was final before there were terms.
@@ -229,15 +255,29 @@ stories! {
 fn credentials_made_outside_the_service_are_read() {
     for release in RELEASES {
         let folder = stored::unpacked(release);
-        // The authority's machine: the private list gives the slips whose public halves the service was given.
+        // The authority's machine: the private list gives the slips whose public halves the service
+        // was given.
         let poll = ["--weborigin", "https://vote.example.cn", "--uuid", "UwXzmBYkGiBN1Wv6b1BfCc"];
-        let private =
-            ["--private", "authority/credentials.age", "--passphrase-file", "authority/passphrase", "--out", "slips.csv"];
+        let private = [
+            "--private",
+            "authority/credentials.age",
+            "--passphrase-file",
+            "authority/passphrase",
+            "--out",
+            "slips.csv",
+        ];
         yepiao(folder.path(), &[&["credentials", "slips"], poll.as_slice(), &private].concat());
         let slips = std::fs::read_to_string(folder.path().join("slips.csv")).unwrap();
-        let points: Value = serde_json::from_slice(&std::fs::read(folder.path().join("authority/points.json")).unwrap()).unwrap();
-        let points: Vec<&str> =
-            points["points"].as_array().unwrap().iter().map(|point| point["point"].as_str().unwrap()).collect();
+        let points: Value = serde_json::from_slice(
+            &std::fs::read(folder.path().join("authority/points.json")).unwrap(),
+        )
+        .unwrap();
+        let points: Vec<&str> = points["points"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|point| point["point"].as_str().unwrap())
+            .collect();
         let links = slips.lines().skip(1).map(|slip| slip.rsplit(',').next().unwrap());
         let own: Vec<String> = links.map(poll::public_half).collect();
         assert_eq!(own, points);

@@ -1,4 +1,5 @@
-//! What commands print for programs (`--json`), held against what the release printed for the same files.
+//! What commands print for programs (`--json`), held against what the release printed for the same
+//! files.
 
 use std::path::Path;
 
@@ -21,7 +22,8 @@ fn compare(words: &[&str], at: &str, old: &Value, new: &Value, found: &mut Vec<S
             for (field, before) in old {
                 match new.get(field) {
                     None => found.push(format!("{at}/{field}: gone")),
-                    Some(Value::String(_)) if before.is_string() && words.contains(&field.as_str()) => {}
+                    Some(Value::String(_))
+                        if before.is_string() && words.contains(&field.as_str()) => {}
                     Some(now) => compare(words, &format!("{at}/{field}"), before, now, found),
                 }
             }
@@ -66,13 +68,19 @@ fn of_verify() {
         let folder = unpacked(release);
         let check = |command, printed| check_output(release, folder.path(), command, 0, printed);
 
-        check("verify record.zip --against closed.zip --checkpoint head --receipt receipt", "verify-record.json");
+        check(
+            "verify record.zip --against closed.zip --checkpoint head --receipt receipt",
+            "verify-record.json",
+        );
         check("verify record/people.bel", "verify-archive.json");
 
         if release.has_evidence {
             check("verify record.zip --extract extract", "verify-extract.json");
             check("verify evidence/survey.zip --receipt evidence/survey.txt", "verify-list.json");
-            check("verify evidence/survey-full.zip --receipt evidence/survey.txt", "verify-list-full.json");
+            check(
+                "verify evidence/survey-full.zip --receipt evidence/survey.txt",
+                "verify-list-full.json",
+            );
             check("verify evidence/board.zip --checkpoint evidence/board.txt", "verify-board.json");
         }
     }
@@ -82,9 +90,16 @@ fn of_verify() {
 fn of_receipt_and_roll_check() {
     for release in RELEASES {
         let folder = unpacked(release);
-        std::fs::write(folder.path().join("roll.csv"), include_str!("e0d8f23/output/roll.csv")).unwrap();
+        std::fs::write(folder.path().join("roll.csv"), include_str!("e0d8f23/output/roll.csv"))
+            .unwrap();
 
-        check_output(release, folder.path(), "receipt receipt --poll record.zip", 0, "receipt.json");
+        check_output(
+            release,
+            folder.path(),
+            "receipt receipt --poll record.zip",
+            0,
+            "receipt.json",
+        );
         check_output(release, folder.path(), "roll check roll.csv", 1, "roll-check.json");
     }
 }

@@ -1,26 +1,68 @@
-//! What people have programmed against a released version still works: the library's public items, commands with their flags and
-//! environment variables, and the REST interface. One folder in `tests/released` for each release says what there was.
+//! What people have programmed against a released version still works: the library's public items,
+//! commands with their flags and environment variables, and the REST interface. One folder in
+//! `tests/released` for each release says what there was.
 //!
-//! Names may change: the old one stays beside the new one. Nothing here is changed to make a test pass.
+//! Names may change: the old one stays beside the new one. Nothing here is changed to make a test
+//! pass.
 
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
 #[path = "e0d8f23/library.rs"]
 mod library_e0d8f23;
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
 #[path = "b8d6329/library.rs"]
 mod library_b8d6329;
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
 #[path = "2e1700f8/library.rs"]
 mod library_2e1700f8;
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
 #[path = "77508635/library.rs"]
 mod library_77508635;
 
@@ -72,10 +114,17 @@ const RELEASES: [Release; 4] = [
     },
 ];
 
-/// What `yepiao` says in English: the exit code and both outputs. Every variable that is given is the only one in its environment.
+/// What `yepiao` says in English: the exit code and both outputs. Every variable that is given is
+/// the only one in its environment.
 fn yepiao(arguments: &[&str], environment: &BTreeMap<&str, &str>) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let out = command.args(arguments).args(["--lang", "en"]).env_clear().envs(environment).output().unwrap();
+    let out = command
+        .args(arguments)
+        .args(["--lang", "en"])
+        .env_clear()
+        .envs(environment)
+        .output()
+        .unwrap();
     (out.status.code(), String::from_utf8([out.stdout, out.stderr].concat()).unwrap())
 }
 
@@ -101,9 +150,14 @@ fn check_commands(release: &Release) {
     // Flags with a value each, defaults and variables of every command; its usage.
     let mut commands: BTreeMap<&str, (&str, Vec<[&str; 4]>)> = BTreeMap::new();
     for line in release.commands.lines().skip(1) {
-        let [command, flag, value, default, variable] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
+        let [command, flag, value, default, variable] =
+            line.split('\t').collect::<Vec<_>>().try_into().unwrap();
         let known = commands.entry(command).or_default();
-        if flag.is_empty() { known.0 = default } else { known.1.push([flag, value, default, variable]) }
+        if flag.is_empty() {
+            known.0 = default;
+        } else {
+            known.1.push([flag, value, default, variable]);
+        }
     }
     assert_eq!(commands.len(), release.command_count);
     let mut broken = Vec::new();
@@ -120,8 +174,11 @@ fn check_commands(release: &Release) {
         if code != Some(2) || !said.contains("'--not-there'") {
             broken.push(format!("yepiao {}: {said}", line.join(" ")));
         }
-        let variables: BTreeMap<&str, &str> =
-            flags.iter().filter(|flag| !flag[3].is_empty()).map(|flag| (flag[3], "seen-by-help")).collect();
+        let variables: BTreeMap<&str, &str> = flags
+            .iter()
+            .filter(|flag| !flag[3].is_empty())
+            .map(|flag| (flag[3], "seen-by-help"))
+            .collect();
         let (code, help) = yepiao(&[words.as_slice(), &["--help"]].concat(), &variables);
         let help = help.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(code, Some(0), "{help}");
@@ -164,12 +221,14 @@ fn every_request_and_answer_is_as_programs_know_it() {
 }
 
 /// The files whose `refusals!` tables have rows of the form `(status, "code", texts)`.
-const PROBLEM_TABLES: [&str; 2] = ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal.rs"];
+const PROBLEM_TABLES: [&str; 2] =
+    ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal.rs"];
 
 #[test]
 fn every_problem_keeps_its_status_and_code() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let sources = PROBLEM_TABLES.map(|file| std::fs::read_to_string(root.join(file)).unwrap()).concat();
+    let sources =
+        PROBLEM_TABLES.map(|file| std::fs::read_to_string(root.join(file)).unwrap()).concat();
     let current: BTreeSet<String> = sources
         .split('(')
         .filter_map(|row| {
@@ -181,19 +240,40 @@ fn every_problem_keeps_its_status_and_code() {
 
     let released = RELEASES.iter().flat_map(|release| release.problems.lines());
     let gone: Vec<&str> = released.filter(|problem| !current.contains(*problem)).collect();
-    assert!(gone.is_empty(), "no row in {PROBLEM_TABLES:?} has this status and code:\n{}", gone.join("\n"));
+    assert!(
+        gone.is_empty(),
+        "no row in {PROBLEM_TABLES:?} has this status and code:\n{}",
+        gone.join("\n")
+    );
 }
 
 /// A small document with one change: what is said of it.
 fn changed(pointer: &str, to: Value) -> Vec<String> {
     let name = json!({ "type": "object", "required": ["name"], "properties": {
-        "name": { "type": "string", "maxLength": 20 }, "kind": { "type": "string", "enum": ["a", "b"] } } });
+        "name": { "type": "string", "maxLength": 20 },
+        "kind": { "type": "string", "enum": ["a", "b"] } } });
     let old = json!({
         "paths": { "/x": { "post": {
             "operationId": "x_make",
-            "parameters": [{ "name": "limit", "in": "query", "required": false, "schema": { "type": "integer" } }],
-            "requestBody": { "required": true, "content": { "application/json": { "schema": { "$ref": "#/components/schemas/New" } } } },
-            "responses": { "201": { "content": { "application/json": { "schema": { "$ref": "#/components/schemas/Made" } } } } },
+            "parameters": [{
+                "name": "limit",
+                "in": "query",
+                "required": false,
+                "schema": { "type": "integer" }
+            }],
+            "requestBody": {
+                "required": true,
+                "content": {
+                    "application/json": { "schema": { "$ref": "#/components/schemas/New" } }
+                }
+            },
+            "responses": {
+                "201": {
+                    "content": {
+                        "application/json": { "schema": { "$ref": "#/components/schemas/Made" } }
+                    }
+                }
+            },
         } } },
         "components": { "schemas": { "New": name, "Made": name } },
     });
@@ -235,7 +315,10 @@ fn additions_to_the_interface_pass_and_breaks_are_named() {
         (format!("{post}/parameters/0/name"), json!("count")),
         (format!("{post}/parameters/0/required"), json!(true)),
         (format!("{post}/responses/201"), Value::Null),
-        (format!("{post}/requestBody/content/application~1json/schema/$ref"), json!("#/components/schemas/Made")),
+        (
+            format!("{post}/requestBody/content/application~1json/schema/$ref"),
+            json!("#/components/schemas/Made"),
+        ),
         (new.to_owned(), Value::Null),
         (format!("{new}/properties/kind"), Value::Null),
         (format!("{new}/properties/kind/enum"), json!(["a"])),

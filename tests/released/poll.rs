@@ -114,13 +114,21 @@ impl<'s> Poll<'s> {
     /// New trustees, each with a key of their own that is needed.
     pub(crate) fn makes_keys(&self, names: &[&str]) {
         fs::write(self.folder.join("passphrase"), PASSPHRASE).unwrap();
-        fs::set_permissions(self.folder.join("passphrase"), std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
+        fs::set_permissions(
+            self.folder.join("passphrase"),
+            std::os::unix::fs::PermissionsExt::from_mode(0o600),
+        )
+        .unwrap();
         let made = self.chair.post(&self.path("trustees"), &json!({ "singles": names }));
         for (name, link) in names.iter().zip(made["links"].as_array().unwrap()) {
             let key = format!("{name}.key");
             let public = format!("{name}.json");
             let more = ["--name", name, "--passphrase-file", "passphrase", "--work-factor", "4"];
-            yepiao(self.folder, &[&["trustee", "keygen", "--key", &key, "--out", &public], more.as_slice()].concat());
+            yepiao(
+                self.folder,
+                &[&["trustee", "keygen", "--key", &key, "--out", &public], more.as_slice()]
+                    .concat(),
+            );
             let message = fs::read_to_string(self.folder.join(public)).unwrap();
             let body = json!({ "secret": secret(link), "step": 1, "message": message });
             self.service.post("/api/v1/public/trustee/messages", &body);
@@ -132,14 +140,25 @@ impl<'s> Poll<'s> {
         let mut draft = self.chair.post(&self.path("notices"), &json!({ "kind": "meeting" }));
         let notice = self.path(&format!("notices/{}", draft["id"].as_str().unwrap()));
         for part in draft["parts"].as_array_mut().unwrap() {
-            part["text"] = part["text"].as_str().unwrap().replace("【请填写】", "北门活动室").into();
+            part["text"] =
+                part["text"].as_str().unwrap().replace("【请填写】", "北门活动室").into();
         }
-        let body = json!({ "parts": draft["parts"], "places": draft["places"], "window": draft["window"] });
+        let body = json!({
+            "parts": draft["parts"],
+            "places": draft["places"],
+            "window": draft["window"]
+        });
         self.chair.ask("PUT", &notice, &[("If-Match", "\"1\"")], body.to_string().as_bytes());
         self.chair.ask("POST", &format!("{notice}/freeze"), &[("If-Match", "\"2\"")], b"");
         for place in draft["places"].as_array().unwrap() {
-            let place: String = place.as_str().unwrap().bytes().map(|byte| format!("%{byte:02X}")).collect();
-            self.chair.ask("POST", &format!("{notice}/postings?seen=hangs&place={place}"), &[], PHOTO);
+            let place: String =
+                place.as_str().unwrap().bytes().map(|byte| format!("%{byte:02X}")).collect();
+            self.chair.ask(
+                "POST",
+                &format!("{notice}/postings?seen=hangs&place={place}"),
+                &[],
+                PHOTO,
+            );
         }
     }
 
@@ -151,16 +170,34 @@ impl<'s> Poll<'s> {
             let answers = question["answers"].as_array().unwrap().len() + blank;
             (0..answers).map(|answer| u8::from(answer == 0)).collect::<Vec<u8>>()
         };
-        let choices: Vec<Vec<u8>> = election["questions"].as_array().unwrap().iter().map(chosen).collect();
+        let choices: Vec<Vec<u8>> =
+            election["questions"].as_array().unwrap().iter().map(chosen).collect();
         fs::write(self.folder.join("choices"), json!(choices).to_string()).unwrap();
-        let line = ["vote", link, "--server", self.service.url(), "--witness", "--choices", "choices", "--receipt", receipt];
-        let mut voter = program(self.folder, &line).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+        let line = [
+            "vote",
+            link,
+            "--server",
+            self.service.url(),
+            "--witness",
+            "--choices",
+            "choices",
+            "--receipt",
+            receipt,
+        ];
+        let mut voter = program(self.folder, &line)
+            .stdout(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         let mut said = BufReader::new(voter.stderr.take().unwrap());
         let mut line = String::new();
         said.read_line(&mut line).unwrap();
         let (_, pairing) = line.split_once("these digits: ").unwrap_or_else(|| panic!("{line}"));
         let serial = link.rsplit_once('.').unwrap().1;
-        self.tellers[0].post(&self.path("attestations"), &json!({ "serial": serial, "pairing": pairing.trim() }));
+        self.tellers[0].post(
+            &self.path("attestations"),
+            &json!({ "serial": serial, "pairing": pairing.trim() }),
+        );
         said.read_to_string(&mut line).unwrap();
         assert!(voter.wait().unwrap().success(), "{line}");
     }
@@ -171,12 +208,15 @@ impl<'s> Poll<'s> {
         assert!(said.contains("its ballot stands in the log"), "{said}");
     }
 
-    /// Papers go to these voters and come back in sound envelopes, with this fate; the area of those that count.
+    /// Papers go to these voters and come back in sound envelopes, with this fate; the area of
+    /// those that count.
     pub(crate) fn returns_papers(&self, voters: &[(&Value, &str)]) -> u64 {
         let [hands_out, takes_in] = &self.tellers;
         hands_out.post(&self.path("papers"), &json!({ "count": voters.len() }));
-        let numbers: Vec<Value> = voters.iter().map(|(slip, _)| json!({ "number": slip["number"] })).collect();
-        let issued = hands_out.post(&self.path("papers/issue"), &json!({ "voters": numbers, "handed": true }));
+        let numbers: Vec<Value> =
+            voters.iter().map(|(slip, _)| json!({ "number": slip["number"] })).collect();
+        let issued = hands_out
+            .post(&self.path("papers/issue"), &json!({ "voters": numbers, "handed": true }));
         let mut area = 0;
         for (paper, (_, fate)) in issued["papers"].as_array().unwrap().iter().zip(voters) {
             let envelope = json!({ "serial": paper["serial"], "envelope": "sound" });
@@ -192,7 +232,8 @@ impl<'s> Poll<'s> {
     /// The hour comes at which the voting ends.
     pub(crate) fn closes(&self) {
         let opening = self.chair.get(&self.path("opening"));
-        let close = opening["due"].as_array().unwrap().iter().find(|due| due["action"] == "close").unwrap();
+        let close =
+            opening["due"].as_array().unwrap().iter().find(|due| due["action"] == "close").unwrap();
         let ends: jiff::Timestamp = close["at"].as_str().unwrap().parse().unwrap();
         self.service.wait(ends.as_second() - self.service.now().as_second() + 1);
         self.comes_to("closed");
@@ -202,18 +243,26 @@ impl<'s> Poll<'s> {
     pub(crate) fn counts_papers(&self, people: u64, area: u64) {
         let [first, second] = &self.tellers;
         let balance = first.get(&self.path("papers"))["balance"].clone();
-        let pile = json!({ "unused": balance["unused"], "valid": people, "void": 0, "duplicate": balance["duplicate"] });
+        let pile = json!({
+            "unused": balance["unused"],
+            "valid": people,
+            "void": 0,
+            "duplicate": balance["duplicate"]
+        });
         let all = json!({ "people": people, "area": area });
         let none = json!({ "people": 0, "area": 0 });
         let counted = |question: &Value| {
             let answers = 0..question["answers"].as_array().unwrap().len();
-            let options: Vec<&Value> = answers.map(|answer| if answer == 0 { &all } else { &none }).collect();
+            let options: Vec<&Value> =
+                answers.map(|answer| if answer == 0 { &all } else { &none }).collect();
             json!({ "options": options, "valid": all, "blank": none, "invalid": none })
         };
         let election = self.json("opening/election.json");
-        let questions: Vec<Value> = election["questions"].as_array().unwrap().iter().map(counted).collect();
+        let questions: Vec<Value> =
+            election["questions"].as_array().unwrap().iter().map(counted).collect();
         for teller in &self.tellers {
-            teller.post(&self.path("papers/tally"), &json!({ "pile": pile, "questions": questions }));
+            teller
+                .post(&self.path("papers/tally"), &json!({ "pile": pile, "questions": questions }));
         }
         let kept = first.ask("PUT", &self.path("papers/scan"), &[], PHOTO).0;
         second.ask("GET", &self.path("papers/scan"), &[], b"");
@@ -233,20 +282,39 @@ impl<'s> Poll<'s> {
     pub(crate) fn opens_sums(&self, trustees: &[Trustee]) {
         let links: Vec<String> = trustees
             .iter()
-            .map(|trustee| secret(&self.chair.post(&self.path(&format!("trustees/{}/link", trustee.place)), &json!({}))))
+            .map(|trustee| {
+                secret(
+                    &self
+                        .chair
+                        .post(&self.path(&format!("trustees/{}/link", trustee.place)), &json!({})),
+                )
+            })
             .collect();
-        for (command, more, out, sent) in
-            [("sign", Some("--not-compared"), "signature", "signature"), ("decrypt", None, "part", "share")]
-        {
+        for (command, more, out, sent) in [
+            ("sign", Some("--not-compared"), "signature", "signature"),
+            ("decrypt", None, "part", "share"),
+        ] {
             self.downloads_record("record-to-open.zip");
             for (trustee, link) in trustees.iter().zip(&links) {
-                let [key, passphrase, out] = ["my.key", "passphrase", out].map(|file| format!("{}/{file}", trustee.key));
-                let mut line = vec!["trustee", command, "record-to-open.zip", "--key", &key, "--passphrase-file", &passphrase];
+                let [key, passphrase, out] =
+                    ["my.key", "passphrase", out].map(|file| format!("{}/{file}", trustee.key));
+                let mut line = vec![
+                    "trustee",
+                    command,
+                    "record-to-open.zip",
+                    "--key",
+                    &key,
+                    "--passphrase-file",
+                    &passphrase,
+                ];
                 line.extend(["--out", &out]);
                 line.extend(more);
                 yepiao(self.folder, &line);
                 let made = fs::read_to_string(self.folder.join(&out)).unwrap();
-                self.service.post(&format!("/api/v1/public/trustee/{sent}"), &json!({ "secret": link, sent: made }));
+                self.service.post(
+                    &format!("/api/v1/public/trustee/{sent}"),
+                    &json!({ "secret": link, sent: made }),
+                );
             }
             if command == "sign" {
                 self.count_comes_to("decrypting");

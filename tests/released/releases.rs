@@ -26,7 +26,11 @@ pub(crate) struct Release {
 pub(crate) static E0D8F23: Release = Release {
     commit: "e0d8f23",
     files: LazyLock::new(|| pack::files(include_bytes!("e0d8f23/poll.tar.zst"))),
-    times: &[("roll_published", "2026-06-01T01:00:23Z"), ("open", "2026-07-13T01:00:14Z"), ("published", "2026-07-24T01:00:50Z")],
+    times: &[
+        ("roll_published", "2026-06-01T01:00:23Z"),
+        ("open", "2026-07-13T01:00:14Z"),
+        ("published", "2026-07-24T01:00:50Z"),
+    ],
     voters: 1133,
     early_turnout: 39,
     turnout: 922,
@@ -90,6 +94,11 @@ pub(crate) static RELEASES: [&Release; 4] = [&E0D8F23, &B8D6329, &C2E1700F8, &C7
 impl Release {
     /// A file of its folder `output`.
     pub(crate) fn output(&self, name: &str) -> String {
-        std::fs::read_to_string(format!("{}/tests/released/{}/output/{name}", env!("CARGO_MANIFEST_DIR"), self.commit)).unwrap()
+        std::fs::read_to_string(format!(
+            "{}/tests/released/{}/output/{name}",
+            env!("CARGO_MANIFEST_DIR"),
+            self.commit
+        ))
+        .unwrap()
     }
 }

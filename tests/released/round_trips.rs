@@ -80,16 +80,20 @@ fn shapes<'d>(document: &'d Value, schema: &'d Value) -> Vec<Shape<'d>> {
     }
     if schema["properties"].is_object() {
         return vec![Shape {
-            fields: entries(&schema["properties"]).map(|(name, field)| (name.as_str(), field)).collect(),
+            fields: entries(&schema["properties"])
+                .map(|(name, field)| (name.as_str(), field))
+                .collect(),
             required: list(&schema["required"]).iter().filter_map(Value::as_str).collect(),
         }];
     }
 
     let parts = list(&schema["allOf"]).iter().map(|part| shapes(document, part));
-    let merged = parts
-        .filter(|part| !part.is_empty())
-        .reduce(|left, right| left.iter().flat_map(|one| right.iter().map(|other| one.merge(other))).collect());
-    merged.unwrap_or_else(|| inner_schemas(schema).flat_map(|inner| shapes(document, inner)).collect())
+    let merged = parts.filter(|part| !part.is_empty()).reduce(|left, right| {
+        left.iter().flat_map(|one| right.iter().map(|other| one.merge(other))).collect()
+    });
+    merged.unwrap_or_else(|| {
+        inner_schemas(schema).flat_map(|inner| shapes(document, inner)).collect()
+    })
 }
 
 fn inner_schemas(schema: &Value) -> impl Iterator<Item = &Value> {
@@ -179,7 +183,9 @@ impl<'d> Api<'d> {
             let neighbours = self.same_route.get(request);
             for (response, read) in &self.responses {
                 let is_same_route = neighbours.is_some_and(|names| names.contains(response));
-                let is_alike = sent.iter().any(|sent| read.iter().any(|read| sent.resembles(read, is_same_route)));
+                let is_alike = sent
+                    .iter()
+                    .any(|sent| read.iter().any(|read| sent.resembles(read, is_same_route)));
                 if is_alike && !UNRELATED.contains(&(request, response)) {
                     pairs.push((request.clone(), response.clone()));
                 }
@@ -205,19 +211,26 @@ fn refused_fields(old: &Api<'_>, new: &Api<'_>) -> BTreeSet<String> {
 
         for read in variants(&new.responses, &response).iter().filter(is_known) {
             let was_in = |objects, name, field| {
-                variants(objects, name).iter().any(|shape| shape.has(field) && shape.is_same_variant(read))
+                variants(objects, name)
+                    .iter()
+                    .any(|shape| shape.has(field) && shape.is_same_variant(read))
             };
 
-            for sent in variants(&new.requests, &request).iter().filter(|sent| sent.is_same_variant(read)) {
+            for sent in
+                variants(&new.requests, &request).iter().filter(|sent| sent.is_same_variant(read))
+            {
                 for (field, schema) in &read.fields {
-                    let is_removed_by_client =
-                        was_in(&old.responses, &response, field) && !was_in(&old.requests, &request, field);
+                    let is_removed_by_client = was_in(&old.responses, &response, field)
+                        && !was_in(&old.requests, &request, field);
                     if is_removed_by_client {
                         continue;
                     }
 
                     if let Some(accepted) = sent.fields.get(field) {
-                        waiting.push((name_of(accepted, &request, field), name_of(schema, &response, field)));
+                        waiting.push((
+                            name_of(accepted, &request, field),
+                            name_of(schema, &response, field),
+                        ));
                     } else if !was_in(&old.responses, &response, field) {
                         refused.insert(format!("{request} refuses `{field}` of {response}"));
                     }
@@ -237,7 +250,10 @@ fn requests_accept_the_fields_that_responses_gained() {
     }
 
     let lines = Vec::from_iter(refused).join("\n");
-    assert!(lines.is_empty(), "add an `IgnoredField` for each (tests/released/README.md):\n{lines}");
+    assert!(
+        lines.is_empty(),
+        "add an `IgnoredField` for each (tests/released/README.md):\n{lines}"
+    );
 }
 
 /// What is refused after the named schemas of a small document have gained the field `extra`.
@@ -258,7 +274,12 @@ fn refused_after_adding_to(schemas: &[&str]) -> Vec<String> {
             "NewPage": { "properties": { "parts": { "items": reference("NewPart") } } },
             "Part": { "properties": { "text": {} } },
             "NewPart": { "properties": { "text": {} } },
-            "Look": { "properties": { "text": {}, "form": { "oneOf": [{ "type": "null" }, reference("Form")] } } },
+            "Look": {
+                "properties": {
+                    "text": {},
+                    "form": { "oneOf": [{ "type": "null" }, reference("Form")] }
+                }
+            },
             "Form": { "allOf": [reference("Person"), { "properties": { "plans": {} } }] },
             "Person": { "properties": { "name": {}, "sex": {}, "birth": {} } },
             "NewForm": { "properties": { "sex": {}, "birth": {}, "plans": {} } },

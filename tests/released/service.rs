@@ -19,7 +19,12 @@ const HANG_SECONDS: u64 = 600;
 /// The program in this folder, in English, with nothing in its environment.
 pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    command.current_dir(folder).args(["--lang", "en"]).args(arguments).env_clear().stdin(Stdio::null());
+    command
+        .current_dir(folder)
+        .args(["--lang", "en"])
+        .args(arguments)
+        .env_clear()
+        .stdin(Stdio::null());
     command
 }
 
@@ -56,7 +61,8 @@ pub(crate) struct Service {
 impl Service {
     /// With the release's flags; its clock goes on where it was.
     pub(crate) fn start(stored: &Stored) -> Self {
-        let mut command = program(stored.folder(), &["serve", "--listen", "127.0.0.1:0", "--public-url", ORIGIN]);
+        let mut command =
+            program(stored.folder(), &["serve", "--listen", "127.0.0.1:0", "--public-url", ORIGIN]);
         command.args(["--database", stored.database(), "--secrets-file", "secrets.toml"]);
         command.args(["--test-clock", "--test-clock-from", stored.time]);
         for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
@@ -77,24 +83,46 @@ impl Service {
         &self.url
     }
 
-    pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+    pub(crate) fn send(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: &[u8],
+    ) -> minreq::Response {
         let method = minreq::Method::Custom(method.into());
-        let request = minreq::Request::new(method, format!("{}{path}", self.url)).with_timeout(HANG_SECONDS).with_body(body);
-        headers.iter().fold(request, |request, (name, value)| request.with_header(*name, *value)).send().unwrap()
+        let request = minreq::Request::new(method, format!("{}{path}", self.url))
+            .with_timeout(HANG_SECONDS)
+            .with_body(body);
+        headers
+            .iter()
+            .fold(request, |request, (name, value)| request.with_header(*name, *value))
+            .send()
+            .unwrap()
     }
 
     /// What everybody may see.
     #[track_caller]
     pub(crate) fn get(&self, path: &str) -> Vec<u8> {
         let answer = self.send("GET", path, &[], b"");
-        assert_eq!(answer.status_code, 200, "{path}: {}", String::from_utf8_lossy(answer.as_bytes()));
+        assert_eq!(
+            answer.status_code,
+            200,
+            "{path}: {}",
+            String::from_utf8_lossy(answer.as_bytes())
+        );
         answer.into_bytes()
     }
 
     /// JSON for JSON, from somebody without an account.
     #[track_caller]
     pub(crate) fn post(&self, path: &str, body: &Value) -> Value {
-        let answer = self.send("POST", path, &[("Content-Type", "application/json")], body.to_string().as_bytes());
+        let answer = self.send(
+            "POST",
+            path,
+            &[("Content-Type", "application/json")],
+            body.to_string().as_bytes(),
+        );
         let said = String::from_utf8_lossy(answer.as_bytes());
         assert!((200..300).contains(&answer.status_code), "{path}: {said}");
         serde_json::from_str(&said).unwrap_or_default()
@@ -131,18 +159,35 @@ impl<'s> Person<'s> {
     }
 
     fn signs_in(&self) {
-        let session = self.service.post("/api/v1/sessions", &json!({ "login": self.login, "password": PASSWORD }));
+        let session = self
+            .service
+            .post("/api/v1/sessions", &json!({ "login": self.login, "password": PASSWORD }));
         *self.token.borrow_mut() = session["access_token"].as_str().unwrap().to_owned();
     }
 
     /// A request that may fail.
-    pub(crate) fn try_send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+    pub(crate) fn try_send(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: &[u8],
+    ) -> minreq::Response {
         let once = || {
             let bearer = format!("Bearer {}", self.token.borrow());
             // A file says itself what it is.
-            let kind = if body.starts_with(b"{") { "application/json" } else { "application/octet-stream" };
+            let kind = if body.starts_with(b"{") {
+                "application/json"
+            } else {
+                "application/octet-stream"
+            };
             let own = [("Authorization", bearer.as_str()), ("Content-Type", kind)];
-            self.service.send(method, path, &[if body.is_empty() { &own[..1] } else { &own }, headers].concat(), body)
+            self.service.send(
+                method,
+                path,
+                &[if body.is_empty() { &own[..1] } else { &own }, headers].concat(),
+                body,
+            )
         };
         let mut answer = once();
         if answer.status_code == 401 {
@@ -154,7 +199,13 @@ impl<'s> Person<'s> {
 
     /// A request that has to succeed.
     #[track_caller]
-    pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+    pub(crate) fn send(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: &[u8],
+    ) -> minreq::Response {
         let answer = self.try_send(method, path, headers, body);
         let said = String::from_utf8_lossy(answer.as_bytes());
         assert!((200..300).contains(&answer.status_code), "{method} {path}: {said}");
@@ -163,15 +214,29 @@ impl<'s> Person<'s> {
 
     /// The answer to a `GET`, whatever it is. The person must be signed in.
     pub(crate) fn try_get(&self, path: &str) -> minreq::Response {
-        self.service.send("GET", path, &[("Authorization", &format!("Bearer {}", self.token.borrow()))], b"")
+        self.service.send(
+            "GET",
+            path,
+            &[("Authorization", &format!("Bearer {}", self.token.borrow()))],
+            b"",
+        )
     }
 
     /// The answer with its ETag.
     #[track_caller]
-    pub(crate) fn ask(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> (Value, Option<String>) {
+    pub(crate) fn ask(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: &[u8],
+    ) -> (Value, Option<String>) {
         let answer = self.send(method, path, headers, body);
         let etag = answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("etag"));
-        (serde_json::from_slice(answer.as_bytes()).unwrap_or_default(), etag.map(|(_, etag)| etag.clone()))
+        (
+            serde_json::from_slice(answer.as_bytes()).unwrap_or_default(),
+            etag.map(|(_, etag)| etag.clone()),
+        )
     }
 
     #[track_caller]

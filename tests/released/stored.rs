@@ -1,4 +1,5 @@
-//! What a release has written, unpacked: files in a folder of their own, and a database of either engine.
+//! What a release has written, unpacked: files in a folder of their own, and a database of either
+//! engine.
 
 use std::fs;
 use std::io::{Cursor, Write as _};
@@ -32,7 +33,9 @@ pub(crate) struct Stored {
 /// All files but the databases, readable by nobody else. A record is a zip again.
 pub(crate) fn unpacked(release: &Release) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
-    for (name, bytes) in release.files.iter().filter(|(name, _)| !name.ends_with(".db") && !name.ends_with(".sql")) {
+    for (name, bytes) in
+        release.files.iter().filter(|(name, _)| !name.ends_with(".db") && !name.ends_with(".sql"))
+    {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(&path, bytes).unwrap();
@@ -40,11 +43,13 @@ pub(crate) fn unpacked(release: &Release) -> TempDir {
     }
     for record in ["record", "closed"] {
         let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
-        for name in std::str::from_utf8(&release.files[&format!("{record}.order")]).unwrap().lines() {
+        for name in std::str::from_utf8(&release.files[&format!("{record}.order")]).unwrap().lines()
+        {
             zip.start_file(name, SimpleFileOptions::default().compression_level(Some(1))).unwrap();
             zip.write_all(&release.files[&format!("{record}/{name}")]).unwrap();
         }
-        fs::write(folder.path().join(format!("{record}.zip")), zip.finish().unwrap().into_inner()).unwrap();
+        fs::write(folder.path().join(format!("{record}.zip")), zip.finish().unwrap().into_inner())
+            .unwrap();
     }
     folder
 }
@@ -55,7 +60,13 @@ impl Stored {
         let file = folder.path().join("yepiao.db");
         fs::write(&file, &release.files[&format!("{state}.db")]).unwrap();
         let (_, time) = release.times.iter().find(|(known, _)| *known == state).unwrap();
-        Self { release, time, folder, database: format!("sqlite:{}", file.display()), _postgres: None }
+        Self {
+            release,
+            time,
+            folder,
+            database: format!("sqlite:{}", file.display()),
+            _postgres: None,
+        }
     }
 
     /// The same rows in the tables that the release made on PostgreSQL.
@@ -64,15 +75,21 @@ impl Stored {
         let sqlite = Self::on_sqlite(release, state);
         let mut from = sqlite.engine();
         let mut to = PgConnection::establish(postgres.url()).unwrap();
-        let run =
-            |to: &mut PgConnection, name: &str| to.batch_execute(std::str::from_utf8(&release.files[name]).unwrap()).unwrap();
+        let run = |to: &mut PgConnection, name: &str| {
+            to.batch_execute(std::str::from_utf8(&release.files[name]).unwrap()).unwrap();
+        };
         run(&mut to, "pre-data.sql");
         for (table, columns) in from.tables() {
-            let pairs: Vec<String> = columns.iter().map(|column| format!("'{column}', {column}")).collect();
-            let rows = format!("SELECT json_group_array(json_object({})) AS text FROM {table}", pairs.join(", "));
+            let pairs: Vec<String> =
+                columns.iter().map(|column| format!("'{column}', {column}")).collect();
+            let rows = format!(
+                "SELECT json_group_array(json_object({})) AS text FROM {table}",
+                pairs.join(", ")
+            );
             let rows = from.texts(&rows).unwrap().remove(0);
-            let insert =
-                format!("INSERT INTO public.{table} SELECT * FROM json_populate_recordset(NULL::public.{table}, $1::json)");
+            let insert = format!(
+                "INSERT INTO public.{table} SELECT * FROM json_populate_recordset(NULL::public.{table}, $1::json)"
+            );
             sql_query(insert).bind::<Text, _>(rows).execute(&mut to).unwrap();
         }
         // Keys, conditions and triggers.

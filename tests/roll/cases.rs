@@ -7,7 +7,11 @@ use yepiao::election::roll::UnitUse;
 use super::world::*;
 
 fn cases() -> Vec<Vec<&'static str>> {
-    include_str!("../data/rolls/cases.tsv").lines().skip(1).map(|line| line.split('\t').collect()).collect()
+    include_str!("../data/rolls/cases.tsv")
+        .lines()
+        .skip(1)
+        .map(|line| line.split('\t').collect())
+        .collect()
 }
 
 fn check(case: &[&str], bytes: &[u8]) {
@@ -18,19 +22,31 @@ fn check(case: &[&str], bytes: &[u8]) {
 fn check_rows(case: &[&str], bytes: &[u8]) -> usize {
     let name = case[0];
     let preview = look(bytes).unwrap_or_else(|refusal| panic!("{name}: {refusal}"));
-    let count = |purpose| roll(&preview).units().iter().filter(|unit| unit.purpose == purpose).count() as u64;
+    let count = |purpose| {
+        roll(&preview).units().iter().filter(|unit| unit.purpose == purpose).count() as u64
+    };
     let uses = [UnitUse::Residential, UnitUse::Shop, UnitUse::Parking, UnitUse::Storage].map(count);
-    let found: Vec<String> = uses.into_iter().chain(<[u64; 2]>::from(total(&preview))).map(|number| number.to_string()).collect();
+    let found: Vec<String> = uses
+        .into_iter()
+        .chain(<[u64; 2]>::from(total(&preview)))
+        .map(|number| number.to_string())
+        .collect();
     assert_eq!(found, case[2..8], "{name}");
-    let waits = waiting(&preview).into_iter().map(|(line, code)| format!("{line} {}", serde_json::json!(code).as_str().unwrap()));
+    let waits = waiting(&preview)
+        .into_iter()
+        .map(|(line, code)| format!("{line} {}", serde_json::json!(code).as_str().unwrap()));
     let mut waits: Vec<String> = waits.collect();
     let mut expected: Vec<&str> = case[8].split_terminator("; ").collect();
     waits.sort();
     expected.sort_unstable();
     assert_eq!(waits, expected, "{name}");
     for (letter, allowed) in case[9].split("; ").filter_map(|column| column.split_once(": ")) {
-        let column = preview.layouts[0].columns.iter().find(|column| column.letter == letter).unwrap();
-        assert!(allowed.split('/').any(|key| key == column.field.map_or("none", Field::key)), "{name}: {column:?}");
+        let column =
+            preview.layouts[0].columns.iter().find(|column| column.letter == letter).unwrap();
+        assert!(
+            allowed.split('/').any(|key| key == column.field.map_or("none", Field::key)),
+            "{name}: {column:?}"
+        );
     }
     preview.causes().len()
 }
@@ -46,8 +62,13 @@ fn every_file_is_read_as_the_table_says() {
 #[test]
 fn split_cells_reversed_sheets_and_saving_as_text_change_nothing() {
     // The formulas' results are not in the file, so they cannot be copied.
-    for case in cases().into_iter().filter(|case| case[0].ends_with(".xlsx") && !case[0].starts_with("formulas")) {
-        let mut book = calamine::Xlsx::new(std::io::Cursor::new(data_file(&format!("rolls/{}", case[0])))).unwrap();
+    for case in cases()
+        .into_iter()
+        .filter(|case| case[0].ends_with(".xlsx") && !case[0].starts_with("formulas"))
+    {
+        let mut book =
+            calamine::Xlsx::new(std::io::Cursor::new(data_file(&format!("rolls/{}", case[0]))))
+                .unwrap();
         let texts = |range: calamine::Range<calamine::Data>| {
             range.rows().map(|row| row.iter().map(ToString::to_string).collect()).collect()
         };
@@ -62,14 +83,18 @@ fn split_cells_reversed_sheets_and_saving_as_text_change_nothing() {
 
 #[test]
 fn other_words_for_titles_headings_and_notes_are_read_alike() {
-    let files: Vec<&str> = include_str!("../data/rolls/wordings.txt").split("\n== ").skip(1).collect();
+    let files: Vec<&str> =
+        include_str!("../data/rolls/wordings.txt").split("\n== ").skip(1).collect();
     assert!(files.len() > 100);
     for file in files {
         let mut parts = file.split("\n-- ");
         let case: Vec<&str> = parts.next().unwrap().split('|').collect();
         let sheets = parts.map(|sheet| {
             let (name, lines) = sheet.split_once('\n').unwrap();
-            (name.to_owned(), lines.lines().map(|line| line.split('|').map(str::to_owned).collect()).collect())
+            (
+                name.to_owned(),
+                lines.lines().map(|line| line.split('|').map(str::to_owned).collect()).collect(),
+            )
         });
         check_rows(&case, &workbook(&sheets.collect::<Vec<_>>()));
     }

@@ -22,12 +22,20 @@ fn data(name: &str) -> String {
 #[test]
 fn the_sample_estate_as_json() {
     let folder = tempfile::tempdir().unwrap();
-    for (name, code, voters, area) in [("roll-gb18030.csv", 0, 721, 6_398_824), ("roll-dirty.xlsx", 1, 709, 6_285_480)] {
+    for (name, code, voters, area) in
+        [("roll-gb18030.csv", 0, 721, 6_398_824), ("roll-dirty.xlsx", 1, 709, 6_285_480)]
+    {
         let output = yepiao(folder.path(), &["roll", "check", &data(name), "--json"]);
         assert_eq!(output.status.code(), Some(code), "{}", text(&output.stderr));
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!((report["voters"].as_u64(), report["total_area_centi_m2"].as_u64()), (Some(voters), Some(area)));
-        assert_eq!((&report["units"]["shops"], &report["units"]["parking"]), (&12.into(), &30.into()));
+        assert_eq!(
+            (report["voters"].as_u64(), report["total_area_centi_m2"].as_u64()),
+            (Some(voters), Some(area))
+        );
+        assert_eq!(
+            (&report["units"]["shops"], &report["units"]["parking"]),
+            (&12.into(), &30.into())
+        );
         assert_eq!(report["overlaps"].as_array().unwrap().len(), 3);
         for wait in report["waiting"].as_array().unwrap() {
             assert!(wait["line"].is_u64() && wait["code"].is_string());
@@ -44,13 +52,18 @@ fn the_sample_estate_as_json() {
 fn no_number_is_printed_whole() {
     let folder = tempfile::tempdir().unwrap();
     let sheet = text(&std::fs::read(data("roll-clean.csv")).unwrap());
-    let mut secrets: Vec<&str> =
-        sheet.lines().skip(1).flat_map(|line| [line.split(',').nth(9), line.split(',').nth(10)]).flatten().collect();
+    let mut secrets: Vec<&str> = sheet
+        .lines()
+        .skip(1)
+        .flat_map(|line| [line.split(',').nth(9), line.split(',').nth(10)])
+        .flatten()
+        .collect();
     secrets.retain(|secret| secret.len() >= 11);
     assert!(secrets.len() > 1500);
     for arguments in [vec!["--json"], vec!["--lang", "zh"], vec!["--lang", "en"]] {
         let path = data("roll-dirty.xlsx");
-        let output = yepiao(folder.path(), &[&["roll", "check", &path], arguments.as_slice()].concat());
+        let output =
+            yepiao(folder.path(), &[&["roll", "check", &path], arguments.as_slice()].concat());
         let said = text(&output.stdout) + &text(&output.stderr);
         for secret in &secrets {
             assert!(!said.contains(secret), "{arguments:?} shows a number");
@@ -66,16 +79,28 @@ fn a_clerk_reads_what_to_do() {
     let output = yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "zh"]);
     assert_eq!(output.status.code(), Some(1));
     let said = text(&output.stdout);
-    for part in
-        ["住宅 1 套", "表决权人 1 人，面积", "第 2 行：空置", "权利人一栏不是姓名", "“60㎡” → “60.00”", "有 1 行要人来处理"]
-    {
+    for part in [
+        "住宅 1 套",
+        "表决权人 1 人，面积",
+        "第 2 行：空置",
+        "权利人一栏不是姓名",
+        "“60㎡” → “60.00”",
+        "有 1 行要人来处理",
+    ] {
         assert!(said.contains(part), "{part} in {said}");
     }
-    let english = text(&yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "en"]).stdout);
-    assert!(english.contains("line 2: 空置") && english.contains("1 rows wait for a person"), "{english}");
+    let english =
+        text(&yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "en"]).stdout);
+    assert!(
+        english.contains("line 2: 空置") && english.contains("1 rows wait for a person"),
+        "{english}"
+    );
     let fixed = r#"[{"line":2,"action":"fix","column":"name","text":"张三"},{"line":2,"action":"fix","column":"id_number","text":"990104194702218134"}]"#;
     std::fs::write(folder.path().join("d.json"), fixed).unwrap();
-    let output = yepiao(folder.path(), &["roll", "check", "名册.csv", "--decisions", "d.json", "--lang", "zh"]);
+    let output = yepiao(
+        folder.path(),
+        &["roll", "check", "名册.csv", "--decisions", "d.json", "--lang", "zh"],
+    );
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stdout));
     assert!(text(&output.stdout).contains("每一行都可以用；更正了 1 处。"));
 }
@@ -83,12 +108,18 @@ fn a_clerk_reads_what_to_do() {
 #[test]
 fn columns_are_explained_on_the_command_line() {
     let folder = tempfile::tempdir().unwrap();
-    let table = csv("房号,甲,乙,业主,身份证", &[["101", "100", "89.56", "张三", ZHANG].map(str::to_owned).to_vec()]);
+    let table = csv(
+        "房号,甲,乙,业主,身份证",
+        &[["101", "100", "89.56", "张三", ZHANG].map(str::to_owned).to_vec()],
+    );
     std::fs::write(folder.path().join("r.csv"), table).unwrap();
     let mapped = ["roll", "check", "r.csv", "--json", "--map", "乙=专有面积", "--map", "B=ignored"];
     let output = yepiao(folder.path(), &mapped);
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
-    assert_eq!((output.status.code(), report["total_area_centi_m2"].as_u64()), (Some(0), Some(8956)));
+    assert_eq!(
+        (output.status.code(), report["total_area_centi_m2"].as_u64()),
+        (Some(0), Some(8956))
+    );
     let wrong = yepiao(folder.path(), &["roll", "check", "r.csv", "--map", "B=nonsense"]);
     assert_eq!(wrong.status.code(), Some(2));
 }
@@ -102,13 +133,24 @@ fn what_cannot_be_used_is_said_in_both_languages() {
     let output = yepiao(folder.path(), &["roll", "check", "p.xlsx", "--lang", "zh"]);
     assert_eq!((output.status.code(), text(&output.stderr).contains("有密码")), (Some(2), true));
     let output = yepiao(folder.path(), &["roll", "check", "p.xlsx", "--json", "--lang", "en"]);
-    assert_eq!((output.status.code(), text(&output.stderr).contains("protected by a password")), (Some(2), true));
+    assert_eq!(
+        (output.status.code(), text(&output.stderr).contains("protected by a password")),
+        (Some(2), true)
+    );
     assert!(serde_json::from_slice::<Value>(&output.stdout).unwrap()["error"].is_string());
     for rules in ["national", "jilin-changchun"] {
-        let output = yepiao(folder.path(), &["roll", "check", &data("roll-clean.csv"), "--json", "--rules", rules]);
+        let output = yepiao(
+            folder.path(),
+            &["roll", "check", &data("roll-clean.csv"), "--json", "--rules", rules],
+        );
         assert_eq!(output.status.code(), Some(0), "{rules}");
     }
-    assert_eq!(yepiao(folder.path(), &["roll", "check", "p.xlsx", "--rules", "nowhere.toml"]).status.code(), Some(2));
+    assert_eq!(
+        yepiao(folder.path(), &["roll", "check", "p.xlsx", "--rules", "nowhere.toml"])
+            .status
+            .code(),
+        Some(2)
+    );
 }
 
 #[test]

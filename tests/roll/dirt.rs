@@ -11,7 +11,11 @@ fn taken(row: Vec<String>, area: u64, repairs: &[Repair]) {
     let preview = of_rows(&[li("101"), row]);
     assert_eq!(waiting(&preview), []);
     assert_eq!(total(&preview), (2, 7000 + area));
-    let found: Vec<Repair> = corrected(&preview).into_iter().filter(|(line, _)| *line == 3).map(|(_, code)| code).collect();
+    let found: Vec<Repair> = corrected(&preview)
+        .into_iter()
+        .filter(|(line, _)| *line == 3)
+        .map(|(_, code)| code)
+        .collect();
     assert_eq!(found, repairs);
 }
 
@@ -31,7 +35,11 @@ fn identity_numbers() {
     taken(id("990104470221813"), 8956, &[Repair::IdWritten]);
     taken(with(id("H12345678"), "证件类型", "港澳居民来往内地通行证"), 8956, &[]);
     taken(with(id("EA1234567"), "证件类型", "护照"), 8956, &[]);
-    let company = with(with(id(COMPANY), "权利人姓名", "长春示范宁春商贸有限公司"), "证件类型", "统一社会信用代码");
+    let company = with(
+        with(id(COMPANY), "权利人姓名", "长春示范宁春商贸有限公司"),
+        "证件类型",
+        "统一社会信用代码",
+    );
     taken(company.clone(), 8956, &[]);
     waits(with(company, "证件号码", "91990104MAX500N1YK"), Code::IdCheckDigit);
     // A person with the number of a company would be published under the whole name.
@@ -48,7 +56,8 @@ fn a_number_kept_as_a_number_lost_its_end() {
 #[test]
 fn areas() {
     let area = |text: &str| with(zhang("102"), "专有面积", text);
-    for text in ["89.56㎡", "89.56m²", "89.56平米", "８９．５６", "89.56 平方米", "89.561"] {
+    for text in ["89.56㎡", "89.56m²", "89.56平米", "８９．５６", "89.56 平方米", "89.561"]
+    {
         let repair = if text == "８９．５６" { Repair::Spacing } else { Repair::AreaWritten };
         taken(area(text), 8956, &[repair]);
     }
@@ -67,7 +76,8 @@ fn areas() {
 #[test]
 fn places() {
     for building in ["3号楼", "3#", "三栋", "3栋", "３幢", "第3栋", "03"] {
-        let preview = of_rows(&[zhang("101"), row(building, "二单元", "102室", "50", "张三", ZHANG)]);
+        let preview =
+            of_rows(&[zhang("101"), row(building, "二单元", "102室", "50", "张三", ZHANG)]);
         assert_eq!(units(&preview), ["3-2-101", "3-2-102"], "{building}");
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (1, 13_956)));
     }
@@ -78,7 +88,12 @@ fn places() {
 
 #[test]
 fn zeros_that_a_spreadsheet_took_from_rooms_come_back() {
-    let preview = of_rows(&[zhang("0101"), zhang("102"), zhang("1001"), row("4", "1", "101", "50", "李四", LI)]);
+    let preview = of_rows(&[
+        zhang("0101"),
+        zhang("102"),
+        zhang("1001"),
+        row("4", "1", "101", "50", "李四", LI),
+    ]);
     assert_eq!(units(&preview), ["3-2-0101", "3-2-0102", "3-2-1001", "4-1-101"]);
     assert_eq!(corrected(&preview), [(3, Repair::LeadingZeros)]);
     // The same flat, once with and once without its zero, is not two.
@@ -111,7 +126,9 @@ fn minors_have_a_guardian() {
 
 #[test]
 fn two_owners_in_a_cell() {
-    let cell = |names: &str, numbers: &str| with(with(zhang("102"), "权利人姓名", names), "证件号码", numbers);
+    let cell = |names: &str, numbers: &str| {
+        with(with(zhang("102"), "权利人姓名", names), "证件号码", numbers)
+    };
     for (names, numbers) in [
         ("张三、王五", format!("{ZHANG}、{WANG}")),
         ("张三，王五", format!("{ZHANG}，{WANG}")),
@@ -136,7 +153,11 @@ fn two_owners_in_a_cell() {
     let both = cell("张三、王五", &format!("{ZHANG}、{WANG}"));
     let both = with(with(both, "手机号", "13800000001/13900000002"), "份额", "60%、40%");
     let preview = of_rows(&[both]);
-    let found: Vec<_> = preview.taken.iter().map(|taken| (taken.phones.concat(), taken.row.share.clone().unwrap())).collect();
+    let found: Vec<_> = preview
+        .taken
+        .iter()
+        .map(|taken| (taken.phones.concat(), taken.row.share.clone().unwrap()))
+        .collect();
     assert_eq!(found, [("13800000001".into(), "60%".into()), ("13900000002".into(), "40%".into())]);
 }
 
@@ -151,10 +172,16 @@ fn one_number_with_two_names_is_not_one_person() {
 #[test]
 fn several_rows_of_a_unit_are_co_owners_only_if_the_roll_says_so() {
     let wang = |row: Vec<String>| with(with(row, "权利人姓名", "王五"), "证件号码", WANG);
-    let pair = |change: &dyn Fn(Vec<String>) -> Vec<String>| vec![change(zhang("101")), change(wang(zhang("101"))), li("102")];
-    for (heading, text) in
-        [("份额", "50%"), ("份额", "1/2"), ("表决代表", "张三"), ("备注", "夫妻共同共有"), ("份额", "共同共有")]
-    {
+    let pair = |change: &dyn Fn(Vec<String>) -> Vec<String>| {
+        vec![change(zhang("101")), change(wang(zhang("101"))), li("102")]
+    };
+    for (heading, text) in [
+        ("份额", "50%"),
+        ("份额", "1/2"),
+        ("表决代表", "张三"),
+        ("备注", "夫妻共同共有"),
+        ("份额", "共同共有"),
+    ] {
         let preview = of_rows(&pair(&|row| with(row, heading, text)));
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, 15_956)), "{text}");
     }
@@ -229,14 +256,21 @@ fn sums_headings_and_notes_are_no_owners() {
         line(&["注：面积以登记为准"]),
     ];
     let preview = of_rows(&rows);
-    assert_eq!((waiting(&preview), corrected(&preview), total(&preview)), (vec![], vec![], (2, 15_956)));
+    assert_eq!(
+        (waiting(&preview), corrected(&preview), total(&preview)),
+        (vec![], vec![], (2, 15_956))
+    );
 }
 
 #[test]
 fn lines_are_those_of_the_spreadsheet() {
-    let rows = [zhang("101"), with(li("102"), "备注", "一\n二\n三"), with(zhang("103"), "专有面积", "")];
+    let rows =
+        [zhang("101"), with(li("102"), "备注", "一\n二\n三"), with(zhang("103"), "专有面积", "")];
     let text = csv(HEADINGS, &rows);
-    let text = format!("\r\n湖光小区业主名册\r\n\r\n{}", text.replacen("\"3\",\"2\",\"102\"", "\r\n\r\n\"3\",\"2\",\"102\"", 1));
+    let text = format!(
+        "\r\n湖光小区业主名册\r\n\r\n{}",
+        text.replacen("\"3\",\"2\",\"102\"", "\r\n\r\n\"3\",\"2\",\"102\"", 1)
+    );
     assert_eq!(waiting(&look(text.as_bytes()).unwrap()), [(9, Code::AreaMissing)]);
     let mut sheet = vec![vec!["湖光小区业主名册".to_owned()], vec![]];
     sheet.extend(lines(&rows));
@@ -246,17 +280,27 @@ fn lines_are_those_of_the_spreadsheet() {
 #[test]
 fn headings_in_other_words_and_two_lines() {
     let rows = |headings: &[&[&str]]| {
-        let mut lines: Vec<Vec<String>> =
-            headings.iter().map(|line| line.iter().map(|cell| (*cell).to_owned()).collect()).collect();
-        lines.push(["3", "2", "101", "89.56", "张三", ZHANG, "13800000001"].map(str::to_owned).to_vec());
+        let mut lines: Vec<Vec<String>> = headings
+            .iter()
+            .map(|line| line.iter().map(|cell| (*cell).to_owned()).collect())
+            .collect();
+        lines.push(
+            ["3", "2", "101", "89.56", "张三", ZHANG, "13800000001"].map(str::to_owned).to_vec(),
+        );
         xlsx(&lines)
     };
     let variants: [&[&[&str]]; 5] = [
         &[&["楼号*", "单元号", "室号*", "建筑面积（㎡）*", "产权人", "身份证号码", "联系电话"]],
         &[&["幢号", "梯", "房间号", "产权面积", "业主姓名", "公民身份号码", "联系方式"]],
         &[&["Building", "Stair", "Room no.", "Area (m2)", "Owner", "ID number", "Mobile"]],
-        &[&["房屋信息", "", "", "", "权利人信息"], &["楼栋", "单元", "房号", "面积", "姓名", "证件号码", "电话"]],
-        &[&["房屋", "", "", "专有", "业主", "", "备用"], &["楼栋", "单元", "房号", "部分面积", "姓名", "身份证", "手机"]],
+        &[
+            &["房屋信息", "", "", "", "权利人信息"],
+            &["楼栋", "单元", "房号", "面积", "姓名", "证件号码", "电话"],
+        ],
+        &[
+            &["房屋", "", "", "专有", "业主", "", "备用"],
+            &["楼栋", "单元", "房号", "部分面积", "姓名", "身份证", "手机"],
+        ],
     ];
     for headings in variants {
         let preview = look(&rows(headings)).unwrap();
@@ -286,18 +330,25 @@ fn a_column_that_is_not_understood_is_asked_about_and_the_answer_is_remembered()
     for column in ["共有人姓名", "Q"] {
         let mapping = Mapping([(column.to_owned(), Field::Ignored)].into());
         assert_eq!(waiting(&look_with(text.as_bytes(), &mapping, &[]).unwrap()), []);
-        let stored: Mapping = serde_json::from_str(&serde_json::to_string(&mapping).unwrap()).unwrap();
+        let stored: Mapping =
+            serde_json::from_str(&serde_json::to_string(&mapping).unwrap()).unwrap();
         assert_eq!(stored, mapping);
     }
     // A wrong guess is corrected in the same way.
-    let text = csv("房号,甲,乙,业主,身份证", &[["101", "100", "89.56", "张三", ZHANG].map(str::to_owned).to_vec()]);
-    let mapping = Mapping([("乙".to_owned(), Field::Area), ("甲".to_owned(), Field::Ignored)].into());
+    let text = csv(
+        "房号,甲,乙,业主,身份证",
+        &[["101", "100", "89.56", "张三", ZHANG].map(str::to_owned).to_vec()],
+    );
+    let mapping =
+        Mapping([("乙".to_owned(), Field::Area), ("甲".to_owned(), Field::Ignored)].into());
     assert_eq!(total(&look_with(text.as_bytes(), &mapping, &[]).unwrap()), (1, 8956));
 }
 
 #[test]
 fn without_headings_the_content_tells() {
-    let text: String = (101..140).map(|room| format!("3,2,{room},住宅,8{}.56,张三,{ZHANG},13800000001\n", room % 10)).collect();
+    let text: String = (101..140)
+        .map(|room| format!("3,2,{room},住宅,8{}.56,张三,{ZHANG},13800000001\n", room % 10))
+        .collect();
     let preview = look(text.as_bytes()).unwrap();
     assert_eq!(waiting(&preview), []);
     assert_eq!((total(&preview).0, units(&preview).len()), (1, 39));
@@ -316,14 +367,27 @@ fn one_heading_that_misses_is_made_up_by_the_content() {
         row
     };
     let mut rows: Vec<Vec<String>> = (101..130).map(person).collect();
-    let sold = ["3", "2", "130", "住宅", "90.10", "示范房地产开发有限公司", "统一社会信用代码", DEVELOPER, "", "未售"];
+    let sold = [
+        "3",
+        "2",
+        "130",
+        "住宅",
+        "90.10",
+        "示范房地产开发有限公司",
+        "统一社会信用代码",
+        DEVELOPER,
+        "",
+        "未售",
+    ];
     rows.push(sold.map(str::to_owned).to_vec());
     let whole = roll(&look(csv(headings, &rows).as_bytes()).unwrap()).clone();
     assert_eq!(whole.total().people, 2);
     for missing in headings.split(',') {
         for other in ["", "某某"] {
-            let headings: Vec<&str> =
-                headings.split(',').map(|heading| if heading == missing { other } else { heading }).collect();
+            let headings: Vec<&str> = headings
+                .split(',')
+                .map(|heading| if heading == missing { other } else { heading })
+                .collect();
             let preview = look(csv(&headings.join(","), &rows).as_bytes()).unwrap();
             assert_eq!(waiting(&preview), [], "{missing}");
             assert_eq!(roll(&preview).digest(&[0; 32]), whole.digest(&[0; 32]), "{missing}");
@@ -334,7 +398,8 @@ fn one_heading_that_misses_is_made_up_by_the_content() {
 #[test]
 fn an_area_unlike_all_others_is_asked_about() {
     let flats = |odd: &str| {
-        let mut rows: Vec<Vec<String>> = (101..130).map(|room: u32| zhang(&room.to_string())).collect();
+        let mut rows: Vec<Vec<String>> =
+            (101..130).map(|room: u32| zhang(&room.to_string())).collect();
         rows.push(with(li("131"), "专有面积", odd));
         rows
     };
@@ -349,9 +414,15 @@ fn an_area_unlike_all_others_is_asked_about() {
 #[test]
 fn an_address_in_one_cell_is_divided() {
     for text in ["3号楼2单元501室", "3-2-501", "湖光小区3栋2单元501"] {
-        let table = csv("房屋坐落,面积,业主,身份证", &[[text, "89.56", "张三", ZHANG].map(str::to_owned).to_vec()]);
+        let table = csv(
+            "房屋坐落,面积,业主,身份证",
+            &[[text, "89.56", "张三", ZHANG].map(str::to_owned).to_vec()],
+        );
         let preview = look(table.as_bytes()).unwrap();
-        assert_eq!((units(&preview), corrected(&preview)), (vec!["3-2-501".to_owned()], vec![(2, Repair::AddressDivided)]));
+        assert_eq!(
+            (units(&preview), corrected(&preview)),
+            (vec!["3-2-501".to_owned()], vec![(2, Repair::AddressDivided)])
+        );
     }
 }
 
@@ -362,7 +433,10 @@ fn merged_cells_hold_for_all_their_lines() {
     sheet[3][0].clear();
     let preview = look(&merged(&sheet, &[(0, 1, 3), (1, 1, 3)])).unwrap();
     assert_eq!(units(&preview), ["3-2-101", "3-2-102", "3-2-103"]);
-    assert_eq!((waiting(&preview), corrected(&preview), total(&preview)), (vec![], vec![], (2, 21_956)));
+    assert_eq!(
+        (waiting(&preview), corrected(&preview), total(&preview)),
+        (vec![], vec![], (2, 21_956))
+    );
 
     // The couple's flat is written once over both rows.
     let wang = with(with(zhang("101"), "权利人姓名", "王五"), "证件号码", WANG);
@@ -377,8 +451,11 @@ fn merged_cells_hold_for_all_their_lines() {
 
 #[test]
 fn text_files_that_lost_their_merged_cells_are_filled_down() {
-    let rows =
-        [zhang("101"), row("", "", "102", "70", "李四", LI), with(row("商业", "", "1", "100", "王五", WANG), "用途", "商铺")];
+    let rows = [
+        zhang("101"),
+        row("", "", "102", "70", "李四", LI),
+        with(row("商业", "", "1", "100", "王五", WANG), "用途", "商铺"),
+    ];
     let preview = of_rows(&rows);
     assert_eq!(units(&preview), ["3-2-101", "3-2-102", "商业-1"]);
     assert_eq!(corrected(&preview), [(3, Repair::FilledDown), (3, Repair::FilledDown)]);

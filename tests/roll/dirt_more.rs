@@ -16,11 +16,25 @@ fn named(text: &str, name: &str) {
 
 #[test]
 fn one_building_however_it_is_written() {
-    for building in ["叁栋", "(3)栋", "（3）", "No.3", "#3", "３＃栋", "3#号楼", "3号幢", "湖光小区3栋", "3.0", "第叁号楼"]
-    {
+    for building in [
+        "叁栋",
+        "(3)栋",
+        "（3）",
+        "No.3",
+        "#3",
+        "３＃栋",
+        "3#号楼",
+        "3号幢",
+        "湖光小区3栋",
+        "3.0",
+        "第叁号楼",
+    ] {
         let preview = of_rows(&[zhang("101"), row(building, "贰单元", "102", "50", "张三", ZHANG)]);
         assert_eq!(units(&preview), ["3-2-101", "3-2-102"], "{building}");
-        assert!(corrected(&preview).contains(&(3, Repair::Place)), "{building} is changed silently");
+        assert!(
+            corrected(&preview).contains(&(3, Repair::Place)),
+            "{building} is changed silently"
+        );
     }
     // What tells two buildings of one number apart stays.
     for building in ["一期3栋", "B区3栋", "NORTH", "3苑"] {
@@ -56,7 +70,11 @@ fn stairs_and_rooms_however_they_are_written() {
 
 #[test]
 fn a_dash_under_a_stair_says_that_there_is_none() {
-    let preview = of_rows(&[zhang("101"), row("3", "-", "102", "50", "李四", LI), row("3", "", "103", "50", "王五", WANG)]);
+    let preview = of_rows(&[
+        zhang("101"),
+        row("3", "-", "102", "50", "李四", LI),
+        row("3", "", "103", "50", "王五", WANG),
+    ]);
     assert_eq!(units(&preview), ["3-102", "3-103", "3-2-101"]);
 }
 
@@ -105,12 +123,17 @@ fn words_that_are_nobody() {
     ] {
         waits(cell("权利人姓名", text), Code::OwnerPlaceholder);
     }
-    for (text, name) in [("张三先生", "张三"), ("欧阳修女士", "欧阳修"), ("张三丰（未成年）", "张三丰"), ("张三（配偶）", "张三")]
-    {
+    for (text, name) in [
+        ("张三先生", "张三"),
+        ("欧阳修女士", "欧阳修"),
+        ("张三丰（未成年）", "张三丰"),
+        ("张三（配偶）", "张三"),
+    ] {
         named(text, name);
     }
     // Names that have such a word in them.
-    for name in ["空小明", "王夫", "安无忌", "买买提·艾力", "John Smith", "公孙先"] {
+    for name in ["空小明", "王夫", "安无忌", "买买提·艾力", "John Smith", "公孙先"]
+    {
         let preview = of_rows(&[li("101"), cell("权利人姓名", name)]);
         assert_eq!((waiting(&preview), preview.taken[1].row.name.as_str()), (vec![], name));
     }
@@ -118,7 +141,8 @@ fn words_that_are_nobody() {
 
 #[test]
 fn the_deceased_in_other_words() {
-    for text in ["张三(殁)", "张三（亡）", "张三继承人", "张三（遗产）", "张三的继承人", "张三（已死亡）"]
+    for text in
+        ["张三(殁)", "张三（亡）", "张三继承人", "张三（遗产）", "张三的继承人", "张三（已死亡）"]
     {
         let preview = of_rows(&[li("101"), cell("权利人姓名", text)]);
         assert_eq!(waiting(&preview), [(3, Code::OwnerDeceased)], "{text}");
@@ -149,7 +173,11 @@ fn several_owners_in_other_words() {
         let preview = of_rows(&[li("101"), both(names, &numbers)]);
         assert_eq!(waiting(&preview), [], "{names} {numbers}");
         let found: Vec<_> = preview.taken[1..].iter().map(|taken| taken.row.name.clone()).collect();
-        assert_eq!((found, total(&preview)), (vec!["张三".to_owned(), "王五".to_owned()], (2, 15_956)), "{names} {numbers}");
+        assert_eq!(
+            (found, total(&preview)),
+            (vec!["张三".to_owned(), "王五".to_owned()], (2, 15_956)),
+            "{names} {numbers}"
+        );
     }
     for names in ["张三等2人", "张三等", "张三夫妇", "张三（王五）"] {
         waits(both(names, a), Code::TwoOwnersUnclear);
@@ -160,8 +188,12 @@ fn several_owners_in_other_words() {
 
 #[test]
 fn numbers_with_words_about_them() {
-    for text in [format!("身份证{ZHANG}"), format!("{ZHANG}（已核）"), format!("身份证号：{ZHANG}"), format!("二代证 {ZHANG}")]
-    {
+    for text in [
+        format!("身份证{ZHANG}"),
+        format!("{ZHANG}（已核）"),
+        format!("身份证号：{ZHANG}"),
+        format!("二代证 {ZHANG}"),
+    ] {
         let preview = of_rows(&[li("101"), cell("证件号码", &text)]);
         assert_eq!(waiting(&preview), [], "{text}");
         assert_eq!(preview.taken[1].row.identity.as_ref().unwrap().number, ZHANG, "{text}");
@@ -172,18 +204,29 @@ fn numbers_with_words_about_them() {
     }
     waits(cell("证件号码", "身份证990104194702218135"), Code::IdCheckDigit);
     let passport = of_rows(&[li("101"), cell("证件号码", "护照E12345678")]);
-    assert_eq!((waiting(&passport), passport.taken[1].row.identity.as_ref().unwrap().number.as_str()), (vec![], "E12345678"));
+    assert_eq!(
+        (waiting(&passport), passport.taken[1].row.identity.as_ref().unwrap().number.as_str()),
+        (vec![], "E12345678")
+    );
 }
 
 #[test]
 fn companies_have_the_number_of_a_company() {
-    let company =
-        |name: &str, number: &str| with(with(cell("权利人姓名", name), "证件号码", number), "证件类型", "统一社会信用代码");
-    let preview = of_rows(&[li("101"), company("长春示范商贸有限公司（未售）", &COMPANY.to_lowercase())]);
-    assert_eq!((waiting(&preview), preview.taken[1].row.name.as_str()), (vec![], "长春示范商贸有限公司"));
+    let company = |name: &str, number: &str| {
+        with(with(cell("权利人姓名", name), "证件号码", number), "证件类型", "统一社会信用代码")
+    };
+    let preview =
+        of_rows(&[li("101"), company("长春示范商贸有限公司（未售）", &COMPANY.to_lowercase())]);
+    assert_eq!(
+        (waiting(&preview), preview.taken[1].row.name.as_str()),
+        (vec![], "长春示范商贸有限公司")
+    );
     assert_eq!(preview.taken[1].row.identity.as_ref().unwrap().kind, IdentityKind::Organisation);
     // The card of whoever signs for it would make one voter of the two.
-    waits(with(company("长春示范商贸有限公司", ZHANG), "证件类型", "居民身份证"), Code::IdCheckDigit);
+    waits(
+        with(company("长春示范商贸有限公司", ZHANG), "证件类型", "居民身份证"),
+        Code::IdCheckDigit,
+    );
 }
 
 #[test]
@@ -192,8 +235,13 @@ fn the_developer_by_other_nicknames() {
         let row = with(with(zhang(room), "权利人姓名", name), "证件号码", number);
         with(with(row, "证件类型", "统一社会信用代码"), "建设单位持有", "未售")
     };
-    for nickname in ["开发商", "开发商自持", "开发商（未售）", "建设单位", "开发商所有"] {
-        let rows = [unsold("101", "示范房地产开发有限公司", DEVELOPER), unsold("102", nickname, ""), li("103")];
+    for nickname in ["开发商", "开发商自持", "开发商（未售）", "建设单位", "开发商所有"]
+    {
+        let rows = [
+            unsold("101", "示范房地产开发有限公司", DEVELOPER),
+            unsold("102", nickname, ""),
+            li("103"),
+        ];
         let preview = of_rows(&rows);
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, 24_912)), "{nickname}");
         assert_eq!(preview.taken[1].row.developer, Some(DeveloperHolding::Unsold));
@@ -210,11 +258,18 @@ fn phones_in_other_shapes() {
         "13800000001(本人)13900000002(配偶)",
     ] {
         let preview = of_rows(&[li("101"), cell("手机号", text)]);
-        assert_eq!((preview.taken[1].phones.clone(), waiting(&preview)), (two.map(str::to_owned).to_vec(), vec![]), "{text}");
+        assert_eq!(
+            (preview.taken[1].phones.clone(), waiting(&preview)),
+            (two.map(str::to_owned).to_vec(), vec![]),
+            "{text}"
+        );
         assert_eq!(corrected(&preview), [(3, Repair::PhonesDivided)], "{text}");
     }
     let hidden = of_rows(&[li("101"), cell("手机号", "138****0001")]);
-    assert_eq!((hidden.taken[1].phones.len(), corrected(&hidden)), (0, vec![(3, Repair::PhoneUnreadable)]));
+    assert_eq!(
+        (hidden.taken[1].phones.len(), corrected(&hidden)),
+        (0, vec![(3, Repair::PhoneUnreadable)])
+    );
     assert_eq!(of_rows(&[cell("手机号", "13800000001.0")]).taken[0].phones, ["13800000001"]);
 }
 
@@ -236,13 +291,17 @@ fn half_a_unit_lacks_an_owner() {
 #[test]
 fn a_couple_s_flat_is_one_with_and_without_its_merged_cells() {
     let mut wang = with(with(zhang("101"), "权利人姓名", "王五"), "证件号码", WANG);
-    for heading in ["楼栋", "单元", "房号", "用途", "专有面积", "面积依据", "权证号"] {
+    for heading in ["楼栋", "单元", "房号", "用途", "专有面积", "面积依据", "权证号"]
+    {
         wang = with(wang, heading, "");
     }
     let rows = [zhang("101"), wang, li("102")];
     let text = of_rows(&rows);
-    let book =
-        look(&merged(&lines(&rows), &[(0, 1, 2), (1, 1, 2), (2, 1, 2), (3, 1, 2), (4, 1, 2), (5, 1, 2), (6, 1, 2)])).unwrap();
+    let book = look(&merged(
+        &lines(&rows),
+        &[(0, 1, 2), (1, 1, 2), (2, 1, 2), (3, 1, 2), (4, 1, 2), (5, 1, 2), (6, 1, 2)],
+    ))
+    .unwrap();
     for preview in [&text, &book] {
         assert_eq!((waiting(preview), total(preview)), (vec![], (2, 15_956)));
         assert_eq!(roll(preview).units()[0].holders.len(), 2);
@@ -260,15 +319,25 @@ fn a_couple_s_flat_is_one_with_and_without_its_merged_cells() {
 fn cells_merged_over_columns_too() {
     let mut book = rust_xlsxwriter::Workbook::new();
     let sheet = book.add_worksheet();
-    let rows = lines(&[zhang("101"), li("102"), with(with(li("103"), "权利人姓名", "王五"), "证件号码", WANG)]);
+    let rows = lines(&[
+        zhang("101"),
+        li("102"),
+        with(with(li("103"), "权利人姓名", "王五"), "证件号码", WANG),
+    ]);
     for (line, cells) in (0_u32..).zip(&rows) {
-        for (column, cell) in (0_u16..).zip(cells).filter(|(column, cell)| !cell.is_empty() && (line == 0 || *column > 1)) {
+        for (column, cell) in (0_u16..)
+            .zip(cells)
+            .filter(|(column, cell)| !cell.is_empty() && (line == 0 || *column > 1))
+        {
             sheet.write(line, column, cell).unwrap();
         }
     }
     sheet.merge_range(1, 0, 3, 1, "3栋2单元", &rust_xlsxwriter::Format::new()).unwrap();
     let preview = look(&book.save_to_buffer().unwrap()).unwrap();
-    assert_eq!((units(&preview), waiting(&preview)), (vec!["3-2-101".into(), "3-2-102".into(), "3-2-103".into()], vec![]));
+    assert_eq!(
+        (units(&preview), waiting(&preview)),
+        (vec!["3-2-101".into(), "3-2-102".into(), "3-2-103".into()], vec![])
+    );
 }
 
 #[test]

@@ -35,13 +35,19 @@ pub(crate) fn zip(parts: &[(&str, Vec<u8>)]) -> Vec<u8> {
 #[test]
 fn other_archives_are_not_workbooks() {
     assert_eq!(read(&zip(&[("a.txt", b"a".to_vec())])).err(), Some(Refusal::Unknown));
-    assert_eq!(read(&zip(&[("mimetype", b"application/vnd.oasis".to_vec())])).err(), Some(Refusal::OtherWorkbook));
+    assert_eq!(
+        read(&zip(&[("mimetype", b"application/vnd.oasis".to_vec())])).err(),
+        Some(Refusal::OtherWorkbook)
+    );
     assert_eq!(read(&zip(&[("xl/workbook.bin", vec![1])])).err(), Some(Refusal::OtherWorkbook));
 }
 
 #[test]
 fn a_bomb_is_not_unpacked_into_memory() {
-    let bomb = zip(&[("xl/workbook.xml", b"<workbook/>".to_vec()), ("xl/sharedStrings.xml", vec![b' '; 300 << 20])]);
+    let bomb = zip(&[
+        ("xl/workbook.xml", b"<workbook/>".to_vec()),
+        ("xl/sharedStrings.xml", vec![b' '; 300 << 20]),
+    ]);
     assert!(bomb.len() < 2 << 20, "a bomb is small");
     assert!(matches!(read(&bomb).err(), Some(Refusal::TooLarge(Bound::Unpacked))));
 }
@@ -75,8 +81,14 @@ fn several_sheets() {
     let first = "一号楼";
     let second = "二号楼";
     let old = "旧";
-    fill(book.add_worksheet().set_name(first).unwrap(), &[row("1", "1", "101", "50", "张三", ZHANG)]);
-    fill(book.add_worksheet().set_name(second).unwrap(), &[row("2", "1", "101", "60", "张三", ZHANG)]);
+    fill(
+        book.add_worksheet().set_name(first).unwrap(),
+        &[row("1", "1", "101", "50", "张三", ZHANG)],
+    );
+    fill(
+        book.add_worksheet().set_name(second).unwrap(),
+        &[row("2", "1", "101", "60", "张三", ZHANG)],
+    );
     let hidden = book.add_worksheet().set_name(old).unwrap();
     fill(hidden, &[row("3", "1", "101", "70", "李四", LI)]);
     hidden.set_hidden(true);
@@ -90,9 +102,10 @@ fn several_sheets() {
 fn lines_hidden_by_a_filter_keep_their_vote() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
-    for (line, cells) in
-        (0_u32..).zip(lines(&[row("1", "1", "101", "50", "张三", ZHANG), row("1", "1", "102", "60", "李四", LI)]))
-    {
+    for (line, cells) in (0_u32..).zip(lines(&[
+        row("1", "1", "101", "50", "张三", ZHANG),
+        row("1", "1", "102", "60", "李四", LI),
+    ])) {
         for (column, cell) in (0_u16..).zip(cells) {
             sheet.write(line, column, cell).unwrap();
         }
@@ -110,7 +123,9 @@ fn formulas_give_their_last_value() {
             sheet.write(line, column, cell).unwrap();
         }
     }
-    sheet.write(1, 4, rust_xlsxwriter::Formula::new("=40.1+49.46").set_result("89.56000000000001")).unwrap();
+    sheet
+        .write(1, 4, rust_xlsxwriter::Formula::new("=40.1+49.46").set_result("89.56000000000001"))
+        .unwrap();
     assert_eq!(total(&look(&book.save_to_buffer().unwrap()).unwrap()), (1, 8956));
 }
 

@@ -1,4 +1,5 @@
-//! From a messy spreadsheet to voters: the sample estate, every kind of dirt, decisions, properties, the command.
+//! From a messy spreadsheet to voters: the sample estate, every kind of dirt, decisions,
+//! properties, the command.
 
 #![allow(
     clippy::unwrap_used,

@@ -10,7 +10,8 @@ use super::world::*;
 
 #[test]
 fn an_old_workbook_has_the_cells_of_the_new_one() {
-    let [old, new] = ["xls", "xlsx"].map(|end| read(&data_file(&format!("huguang/roll-dirty.{end}"))).unwrap());
+    let [old, new] =
+        ["xls", "xlsx"].map(|end| read(&data_file(&format!("huguang/roll-dirty.{end}"))).unwrap());
     assert!(old == new);
     let small = look(&data_file("rolls/small.xls")).unwrap();
     assert_eq!((units(&small), total(&small)), (vec!["3-101".into(), "3-102".into()], (2, 15_969)));
@@ -49,11 +50,20 @@ fn changed(from: &str, to: &str) -> Option<Refusal> {
     read(&replace(from, to)).err()
 }
 
-/// The exit code and the complaint of `yepiao roll check` with 1 GiB of memory and two minutes of the processor.
+/// The exit code and the complaint of `yepiao roll check` with 1 GiB of memory and two minutes of
+/// the processor.
 fn check_under_caps(workbook: &[u8]) -> (Option<i32>, String) {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, workbook).unwrap();
-    let arguments = ["--as=1073741824", "--cpu=120", env!("CARGO_BIN_EXE_yepiao"), "--lang", "zh", "roll", "check"];
+    let arguments = [
+        "--as=1073741824",
+        "--cpu=120",
+        env!("CARGO_BIN_EXE_yepiao"),
+        "--lang",
+        "zh",
+        "roll",
+        "check",
+    ];
     let output = Command::new("prlimit").args(arguments).arg(file.path()).output().unwrap();
     (output.status.code(), String::from_utf8(output.stderr).unwrap())
 }
@@ -68,16 +78,33 @@ fn what_is_small_in_the_file_and_large_in_memory_is_refused() {
         before("</sst>", "<r>".repeat(300)),
         before("</cellXfs>", "<xf/>".repeat(600_000)),
         before("</cellXfs>", long_format + &"<xf numFmtId=\"200\"/>".repeat(300)),
-        before("</sheetData>", (3..90_000).map(|row| format!("<c r=\"DX{row}\"><v>1</v></c>")).collect::<Vec<_>>().concat()),
+        before(
+            "</sheetData>",
+            (3..90_000)
+                .map(|row| format!("<c r=\"DX{row}\"><v>1</v></c>"))
+                .collect::<Vec<_>>()
+                .concat(),
+        ),
     ] {
         let workbook = replace(from, &to);
-        assert_eq!(read(&workbook).err(), Some(Refusal::TooLarge(Bound::Unpacked)), "{}", &to[..20]);
+        assert_eq!(
+            read(&workbook).err(),
+            Some(Refusal::TooLarge(Bound::Unpacked)),
+            "{}",
+            &to[..20]
+        );
         let (code, said) = check_under_caps(&workbook);
         assert!(code == Some(2) && said.contains("256 MiB"), "{}: {code:?} {said}", &to[..20]);
     }
     // Excel's own limit of styles, which files that were pasted into for years reach.
-    assert_eq!(changed("</cellXfs>", &("<xf numFmtId=\"0\" fontId=\"0\"/>".repeat(64_000) + "</cellXfs>")), None);
-    assert_eq!(changed("</sheets>", "<sheet name=\"again\" r:id=\"rId1\"/></sheets>"), Some(Refusal::Damaged));
+    assert_eq!(
+        changed("</cellXfs>", &("<xf numFmtId=\"0\" fontId=\"0\"/>".repeat(64_000) + "</cellXfs>")),
+        None
+    );
+    assert_eq!(
+        changed("</sheets>", "<sheet name=\"again\" r:id=\"rId1\"/></sheets>"),
+        Some(Refusal::Damaged)
+    );
 }
 
 #[test]
@@ -95,10 +122,17 @@ fn numbers_that_overflow_in_a_workbook_are_damage() {
 
 #[test]
 fn a_stray_byte_harms_only_its_cell() {
-    let text = format!("房号,面积,业主,身份证,备注\n101,80,张三,{ZHANG},有~\n102,70,李四~,{LI},\n\u{1a}");
+    let text =
+        format!("房号,面积,业主,身份证,备注\n101,80,张三,{ZHANG},有~\n102,70,李四~,{LI},\n\u{1a}");
     for bytes in [text.as_bytes(), &encoding_rs::GB18030.encode(&text).0] {
-        let preview = look(&bytes.iter().map(|byte| if *byte == b'~' { 0xe4 } else { *byte }).collect::<Vec<_>>()).unwrap();
-        assert_eq!((waiting(&preview), total(&preview)), (vec![(3, Code::OwnerPlaceholder)], (1, 8000)));
+        let preview = look(
+            &bytes.iter().map(|byte| if *byte == b'~' { 0xe4 } else { *byte }).collect::<Vec<_>>(),
+        )
+        .unwrap();
+        assert_eq!(
+            (waiting(&preview), total(&preview)),
+            (vec![(3, Code::OwnerPlaceholder)], (1, 8000))
+        );
         assert!(notes(&preview).contains(&"characters_broken"));
     }
     assert_eq!(total(&look(text.replace('~', "\0").as_bytes()).unwrap()), (2, 15_000));
@@ -106,7 +140,8 @@ fn a_stray_byte_harms_only_its_cell() {
 
 #[test]
 fn a_formula_that_cannot_be_computed_is_named() {
-    let preview = look(&sketch("房号,面积,业主,身份证; 101,=VLOOKUP(A2¸F:G¸2),@张; 102,=B3+1,@李")).unwrap();
+    let preview =
+        look(&sketch("房号,面积,业主,身份证; 101,=VLOOKUP(A2¸F:G¸2),@张; 102,=B3+1,@李")).unwrap();
     assert_eq!(
         (waiting(&preview), notes(&preview)[0]),
         (vec![(2, Code::AreaMissing), (3, Code::AreaMissing)], "formulas_unread")

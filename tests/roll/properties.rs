@@ -10,9 +10,16 @@ use super::world::*;
 
 /// A good number for the n-th person.
 fn number(n: u32) -> String {
-    let body = format!("990104{}{:02}{:02}{:03}", 1940 + n % 60, 1 + n / 60 % 12, 1 + n / 720 % 28, n / 20_160);
+    let body = format!(
+        "990104{}{:02}{:02}{:03}",
+        1940 + n % 60,
+        1 + n / 60 % 12,
+        1 + n / 720 % 28,
+        n / 20_160
+    );
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: u32 = body.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
+    let sum: u32 =
+        body.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
     let check = "10X98765432".chars().nth((sum % 11) as usize).unwrap();
     format!("{body}{check}")
 }
@@ -33,14 +40,19 @@ fn estate(owners: &[(u32, Option<u32>)]) -> Vec<Vec<String>> {
             let room = format!("{}{:02}", 1 + index % 60 / 10, 1 + index % 10);
             let area = format!("{}.{:02}", 40 + index % 90, index % 100);
             let row = row(&building, "1", &room, &area, &name(holder), &number(holder));
-            rows.push(if other.is_some() { with(with(row, "份额", "50%"), "表决代表", &name(*owner)) } else { row });
+            rows.push(if other.is_some() {
+                with(with(row, "份额", "50%"), "表决代表", &name(*owner))
+            } else {
+                row
+            });
         }
     }
     rows
 }
 
 fn estates() -> impl Strategy<Value = Vec<Vec<String>>> {
-    proptest::collection::vec((0_u32..40, proptest::option::weighted(0.2, 0_u32..40)), 1..60).prop_map(|owners| estate(&owners))
+    proptest::collection::vec((0_u32..40, proptest::option::weighted(0.2, 0_u32..40)), 1..60)
+        .prop_map(|owners| estate(&owners))
 }
 
 fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
@@ -55,16 +67,29 @@ fn digest(bytes: &[u8]) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(278), ..ProptestConfig::with_cases(48) })]
+    #![proptest_config(
+        ProptestConfig {
+            rng_seed: prop::test_runner::RngSeed::Fixed(278),
+            ..ProptestConfig::with_cases(48)
+        }
+    )]
 
     #[test]
-    fn order_encoding_and_format_do_not_matter(rows in estates(), shuffled in any::<prop::sample::Index>(), seed in any::<u64>()) {
+    fn order_encoding_and_format_do_not_matter(
+        rows in estates(),
+        shuffled in any::<prop::sample::Index>(),
+        seed in any::<u64>()
+    ) {
         let text = csv(HEADINGS, &rows);
         let first = digest(text.as_bytes());
         let mut other = rows.clone();
         let turn = shuffled.index(other.len());
         other.rotate_left(turn);
-        other.sort_by_key(|row| (u64::from(row[2].bytes().map(u32::from).sum::<u32>()) ^ seed).wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        other.sort_by_key(
+            |row| (
+                u64::from(row[2].bytes().map(u32::from).sum::<u32>()) ^ seed
+            ).wrapping_mul(0x9e37_79b9_7f4a_7c15)
+        );
         prop_assert_eq!(&digest(csv(HEADINGS, &other).as_bytes()), &first);
         let (gb, _, lossy) = GB18030.encode(&text);
         prop_assert!(!lossy);
@@ -79,8 +104,19 @@ proptest! {
             let row = taken.row;
             let area = format!("{}.{:02}", row.area / 100, row.area % 100);
             let place = row.address;
-            let holder = super::world::row(&place.building, &place.stair, &place.room, &area, &row.name, &row.identity.unwrap().number);
-            with(with(holder, "份额", &row.share.unwrap_or_default()), "表决代表", &row.representative.unwrap_or_default())
+            let holder = super::world::row(
+                &place.building,
+                &place.stair,
+                &place.room,
+                &area,
+                &row.name,
+                &row.identity.unwrap().number
+            );
+            with(
+                with(holder, "份额", &row.share.unwrap_or_default()),
+                "表决代表",
+                &row.representative.unwrap_or_default()
+            )
         }).collect();
         prop_assert_eq!(&digest(csv(HEADINGS, &again).as_bytes()), &first);
     }
@@ -88,27 +124,68 @@ proptest! {
     #[test]
     fn the_order_of_columns_and_sheets_does_not_matter(
         rows in estates(),
-        orders in proptest::collection::vec(Just((0..20).collect::<Vec<usize>>()).prop_shuffle(), 1..4),
+        orders in proptest::collection::vec(
+            Just((0..20).collect::<Vec<usize>>()).prop_shuffle(),
+            1..4
+        ),
         turn in any::<prop::sample::Index>(),
     ) {
-        let more = [["套内面积", "联系人", "管家电话", "入住时间"], ["33.5", "赵六", "13900000009", "2019-06-01"]];
+        let more = [
+            ["套内面积", "联系人", "管家电话", "入住时间"],
+            ["33.5", "赵六", "13900000009", "2019-06-01"]
+        ];
         let sheet = |(number, (rows, order)): (usize, (&[Vec<String>], &Vec<usize>))| {
-            let wide = lines(rows).into_iter().enumerate().map(|(line, cells)| [cells, more[line.min(1)].map(str::to_owned).to_vec()].concat());
-            (format!("表{number}"), wide.map(|cells| order.iter().map(|index| cells[*index].clone()).collect()).collect())
+            let wide = lines(rows).into_iter().enumerate().map(
+                |(line, cells)| [cells, more[line.min(1)].map(str::to_owned).to_vec()].concat()
+            );
+            (
+                format!("表{number}"),
+                wide.map(
+                    |cells| order.iter().map(|index| cells[*index].clone()).collect()
+                ).collect()
+            )
         };
-        let mut sheets: Vec<_> = rows.chunks(rows.len().div_ceil(orders.len())).zip(&orders).enumerate().map(sheet).collect();
+        let mut sheets: Vec<_> = rows.chunks(
+            rows.len().div_ceil(orders.len())
+        ).zip(&orders).enumerate().map(sheet).collect();
         let turn = turn.index(sheets.len());
         sheets.rotate_left(turn);
         prop_assert_eq!(digest(&workbook(&sheets)), digest(csv(HEADINGS, &rows).as_bytes()));
     }
 
     #[test]
-    fn a_roll_is_always_made_of_what_is_in(cells in proptest::collection::vec((0_usize..40, 0_usize..16, 0_usize..24), 0..30)) {
+    fn a_roll_is_always_made_of_what_is_in(
+        cells in proptest::collection::vec((0_usize..40, 0_usize..16, 0_usize..24), 0..30)
+    ) {
         const ODD: [&str; 24] = [
-            "", " ", "张三、李四", "空置", "开发商", "未售", "0", "-1", "1e9", "9.90104E+17", "3#", "小计", "共同共有", "100%", "张三\n李四",
-            "990104194702218134", "990104194702218134、990104196705178472", "\u{202e}x", "101", "1/0", "已故", "商铺", "99999999", "2026-01-01",
+            "",
+            " ",
+            "张三、李四",
+            "空置",
+            "开发商",
+            "未售",
+            "0",
+            "-1",
+            "1e9",
+            "9.90104E+17",
+            "3#",
+            "小计",
+            "共同共有",
+            "100%",
+            "张三\n李四",
+            "990104194702218134",
+            "990104194702218134、990104196705178472",
+            "\u{202e}x",
+            "101",
+            "1/0",
+            "已故",
+            "商铺",
+            "99999999",
+            "2026-01-01",
         ];
-        let mut rows = estate(&(0..40).map(|n| (n % 17, (n % 7 == 0).then_some(n + 1))).collect::<Vec<_>>());
+        let mut rows = estate(
+            &(0..40).map(|n| (n % 17, (n % 7 == 0).then_some(n + 1))).collect::<Vec<_>>()
+        );
         for (row, column, text) in cells {
             let row = row % rows.len();
             rows[row][column] = ODD[text].to_owned();
@@ -125,7 +202,10 @@ proptest! {
     }
 
     #[test]
-    fn hostile_bytes_are_refused_or_read(bytes in proptest::collection::vec(any::<u8>(), 0..600), cut in any::<prop::sample::Index>()) {
+    fn hostile_bytes_are_refused_or_read(
+        bytes in proptest::collection::vec(any::<u8>(), 0..600),
+        cut in any::<prop::sample::Index>()
+    ) {
         let _ = look(&bytes);
         // A workbook with some bytes changed.
         let mut book = xlsx(&lines(&estate(&[(1, None), (2, Some(3))])));
@@ -143,7 +223,8 @@ proptest! {
 #[test]
 #[ignore = "measures time"]
 fn six_thousand_rows_within_five_seconds() {
-    let owners: Vec<(u32, Option<u32>)> = (0..6000).map(|n| (n % 5500, (n % 12 == 0).then_some(n + 7000))).collect();
+    let owners: Vec<(u32, Option<u32>)> =
+        (0..6000).map(|n| (n % 5500, (n % 12 == 0).then_some(n + 7000))).collect();
     let rows = estate(&owners);
     assert!(rows.len() >= 6000);
     for bytes in [csv(HEADINGS, &rows).into_bytes(), xlsx(&lines(&rows))] {

@@ -1,4 +1,5 @@
-//! Files that could be misread without anybody being asked, and ordinary files that must stay quiet.
+//! Files that could be misread without anybody being asked, and ordinary files that must stay
+//! quiet.
 
 use encoding_rs::GB18030;
 use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
@@ -17,21 +18,32 @@ fn of_sketch(text: &str) -> Preview {
 
 /// The lines that wait because the file calls them outdated. No other may wait.
 fn outdated(preview: &Preview) -> Vec<u32> {
-    let is_outdated = |code, column| code == Code::OwnerPlaceholder && column == Some(Field::Remark);
-    assert!(preview.waiting.iter().all(|wait| is_outdated(wait.code, wait.column)), "{:?}", preview.waiting);
+    let is_outdated =
+        |code, column| code == Code::OwnerPlaceholder && column == Some(Field::Remark);
+    assert!(
+        preview.waiting.iter().all(|wait| is_outdated(wait.code, wait.column)),
+        "{:?}",
+        preview.waiting
+    );
     preview.waiting.iter().map(|wait| wait.at.line).collect()
 }
 
 /// Three flats with one more column; `odd` stands in line 3.
 fn with_column(heading: &str, usual: &str, odd: &str) -> String {
-    format!("楼栋,房号,面积,业主,身份证,{heading}; 1,101,80,@张,{usual}; 1,102,70,@李,{odd}; 1,103,60,@王,{usual}")
+    format!(
+        "楼栋,房号,面积,业主,身份证,{heading}; 1,101,80,@张,{usual}; 1,102,70,@李,{odd}; 1,103,60,@王,{usual}"
+    )
 }
 
 #[test]
 fn flats_and_numbers_are_found_by_their_content() {
     for name in ["registry-plain", "assets"] {
         let preview = file(name);
-        assert_eq!((waiting(&preview), units(&preview)), (vec![], SIX_FLATS.map(str::to_owned).to_vec()), "{name}");
+        assert_eq!(
+            (waiting(&preview), units(&preview)),
+            (vec![], SIX_FLATS.map(str::to_owned).to_vec()),
+            "{name}"
+        );
     }
     let preview = file("slashed-headings");
     assert_eq!((waiting(&preview), total(&preview)), (vec![], (6, 52_950)));
@@ -42,28 +54,55 @@ fn flats_and_numbers_are_found_by_their_content() {
 fn other_layouts_give_the_same_flats() {
     let code = "220102001001GB00001F0001000";
     let layouts = [
-        ("房屋编号,房屋坐落", ["FW01,示例路8号1栋101室", "FW02,示例路8号1栋102室", "FW03,示例路8号2栋101室"].map(str::to_owned)),
+        (
+            "房屋编号,房屋坐落",
+            ["FW01,示例路8号1栋101室", "FW02,示例路8号1栋102室", "FW03,示例路8号2栋101室"]
+                .map(str::to_owned),
+        ),
         ("户号,坐落", ["1,1幢101", "2,1幢102", "3,2幢101"].map(str::to_owned)),
-        ("不动产单元号,楼栋,房号", [format!("{code}1,1,101"), format!("{code}2,1,102"), format!("{code}3,2,101")]),
+        (
+            "不动产单元号,楼栋,房号",
+            [format!("{code}1,1,101"), format!("{code}2,1,102"), format!("{code}3,2,101")],
+        ),
         (
             "幢号,房屋编号,坐落",
-            [format!("{code},{code}1,1幢101"), format!("{code},{code}2,1幢102"), format!("{code}9,{code}3,2幢101")],
+            [
+                format!("{code},{code}1,1幢101"),
+                format!("{code},{code}2,1幢102"),
+                format!("{code}9,{code}3,2幢101"),
+            ],
         ),
         (
             "房屋地址",
-            ["浦东新区示例路88弄1号101室", "浦东新区示例路88弄1号102室", "浦东新区示例路88弄2号101室"].map(str::to_owned),
+            [
+                "浦东新区示例路88弄1号101室",
+                "浦东新区示例路88弄1号102室",
+                "浦东新区示例路88弄2号101室",
+            ]
+            .map(str::to_owned),
         ),
-        ("资源名称,地址", ["翠湖天地1-101,示例路8号", "翠湖天地1-102,示例路8号", "翠湖天地2-101,示例路8号"].map(str::to_owned)),
+        (
+            "资源名称,地址",
+            ["翠湖天地1-101,示例路8号", "翠湖天地1-102,示例路8号", "翠湖天地2-101,示例路8号"]
+                .map(str::to_owned),
+        ),
         ("房号,房产全称", ["101,1栋101", "102,1栋102", "101,2栋101"].map(str::to_owned)),
         ("坐落,室号", ["湖光小区1栋,101", "湖光小区1栋,102", "湖光小区2栋,101"].map(str::to_owned)),
         ("房号,朝向,所属", ["101,南,1号楼", "102,南,1号楼", "101,南,2号楼"].map(str::to_owned)),
     ];
     for (headings, [first, second, third]) in layouts {
-        let preview = of_sketch(&format!("{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"));
-        assert_eq!((waiting(&preview), units(&preview).join(" ")), (vec![], "1-101 1-102 2-101".to_owned()), "{headings}");
+        let preview = of_sketch(&format!(
+            "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
+        ));
+        assert_eq!(
+            (waiting(&preview), units(&preview).join(" ")),
+            (vec![], "1-101 1-102 2-101".to_owned()),
+            "{headings}"
+        );
     }
     for heading in ["身份标识", "客户编号", "证号", "权证号", "纳税人识别号"] {
-        let preview = of_sketch(&format!("楼栋,房号,面积,业主,{heading}; 1,101,80,@张; 1,102,70,@张"));
+        let preview =
+            of_sketch(&format!("楼栋,房号,面积,业主,{heading}; 1,101,80,@张; 1,102,70,@张"));
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (1, 15_000)), "{heading}");
     }
 }
@@ -71,13 +110,22 @@ fn other_layouts_give_the_same_flats() {
 #[test]
 fn places_that_no_estate_has_are_one_question() {
     for (heading, rooms) in [
-        ("房号", ["220102001001GB00001F00010000", "220102001001GB00001F00010001", "220102001001GB00001F00010002"]),
+        (
+            "房号",
+            [
+                "220102001001GB00001F00010000",
+                "220102001001GB00001F00010001",
+                "220102001001GB00001F00010002",
+            ],
+        ),
         ("房屋编号", ["F1", "F2", "F3"]),
         ("房号", ["80.25", "70.5", "60.75"]),
         ("坐落", ["示例村东头老槐树旁第一家", "示例村东头老槐树旁第二家", "示例村西头供销社后面"]),
     ] {
         let [first, second, third] = rooms;
-        let preview = of_sketch(&format!("{heading},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"));
+        let preview = of_sketch(&format!(
+            "{heading},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
+        ));
         assert_eq!(waiting(&preview), [2, 3, 4].map(|line| (line, Code::UnitMissing)), "{first}");
         assert_eq!(preview.causes().len(), 1);
     }
@@ -133,9 +181,20 @@ fn rows_that_the_file_calls_outdated_wait() {
         assert_eq!(outdated(&of_sketch(&with_column(heading, usual, odd))), [3], "{heading} {odd}");
     }
     let headings = "楼栋,房号,面积,业主,身份证";
-    assert_eq!(outdated(&of_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))), [4]);
-    assert_eq!(outdated(&of_sketch(&format!("[在册]{headings}; 1,101,80,@张[已注销]{headings}; 1,102,70,@李"))), [2]);
-    assert_eq!(waiting(&of_sketch(&with_column("业主状态", "正常", "已故"))), [(3, Code::OwnerDeceased)]);
+    assert_eq!(
+        outdated(&of_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))),
+        [4]
+    );
+    assert_eq!(
+        outdated(&of_sketch(&format!(
+            "[在册]{headings}; 1,101,80,@张[已注销]{headings}; 1,102,70,@李"
+        ))),
+        [2]
+    );
+    assert_eq!(
+        waiting(&of_sketch(&with_column("业主状态", "正常", "已故"))),
+        [(3, Code::OwnerDeceased)]
+    );
 }
 
 #[test]
@@ -185,45 +244,73 @@ fn the_same_words_about_other_things_ask_nothing() {
 #[test]
 fn a_buyer_gets_nothing_of_the_sellers() {
     let book = sketch("楼栋,房号,面积,业主,身份证,手机号,状态; 1,101,80,@张,19900010000,已过户");
-    let fix = |column, text: &str| Decision { at: at(2), action: Action::Fix { column, text: text.into() } };
+    let fix = |column, text: &str| Decision {
+        at: at(2),
+        action: Action::Fix { column, text: text.into() },
+    };
     let named = look_with(&book, &Mapping::default(), &[fix(Field::Name, "李四")]).unwrap();
     assert_eq!(waiting(&named), [(2, Code::IdMissing)]);
-    let done = look_with(&book, &Mapping::default(), &[fix(Field::Name, "李四"), fix(Field::IdNumber, LI)]).unwrap();
+    let done = look_with(
+        &book,
+        &Mapping::default(),
+        &[fix(Field::Name, "李四"), fix(Field::IdNumber, LI)],
+    )
+    .unwrap();
     assert_eq!((done.taken[0].row.name.as_str(), done.taken[0].phones.len()), ("李四", 0));
 }
 
 #[test]
 fn buyers_who_own_together_do_not_take_the_seller_in() {
-    let preview = of_sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,2025年过户 夫妻共有");
+    let preview = of_sketch(
+        "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,2025年过户 夫妻共有",
+    );
     assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
 }
 
 #[test]
 fn remarks_about_a_couple_and_a_buyer_make_nobody_a_tenant() {
-    let preview = of_sketch("楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,新业主; 1,102,70,@王,夫妻");
+    let preview = of_sketch(
+        "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,新业主; 1,102,70,@王,夫妻",
+    );
     assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
 }
 
 #[test]
 fn words_for_handing_over_are_known_by_their_kind() {
     let holding = |word: &str| {
-        let preview = of_sketch(&format!("楼栋,房号,面积,业主,身份证,销售状态; 1,101,80,@张,{word}"));
+        let preview =
+            of_sketch(&format!("楼栋,房号,面积,业主,身份证,销售状态; 1,101,80,@张,{word}"));
         assert_eq!(waiting(&preview), [], "{word}");
         preview.taken[0].row.developer.is_some()
     };
-    assert!(!["已领钥匙", "钥匙已领", "已移交", "已验房", "已进户", "已领证", "装修中"].into_iter().any(holding));
+    assert!(
+        !["已领钥匙", "钥匙已领", "已移交", "已验房", "已进户", "已领证", "装修中"]
+            .into_iter()
+            .any(holding)
+    );
     assert!(["未领钥匙", "待交房", "已售未入伙"].into_iter().all(holding));
 }
 
 #[test]
 fn a_stair_is_known_by_its_neighbours() {
     let read = |headings: &str, [first, second, third]: [&str; 3]| {
-        units(&of_sketch(&format!("{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"))).join(" ")
+        units(&of_sketch(&format!(
+            "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
+        )))
+        .join(" ")
     };
-    for headings in ["楼号,门栋,室号", "楼号,门栋号,室号", "楼号,门牌号,室号", "幢,座,室"] {
-        assert_eq!(read(headings, ["1,1,101", "1,1,102", "1,2,201"]), "1-1-101 1-1-102 1-2-201", "{headings}");
+    for headings in ["楼号,门栋,室号", "楼号,门栋号,室号", "楼号,门牌号,室号", "幢,座,室"]
+    {
+        assert_eq!(
+            read(headings, ["1,1,101", "1,1,102", "1,2,201"]),
+            "1-1-101 1-1-102 1-2-201",
+            "{headings}"
+        );
     }
-    assert_eq!(read("楼号,楼门,楼层,室号", ["1,1,1,101", "1,1,1,102", "2,1,2,201"]), "1-1-101 1-1-102 2-1-201");
+    assert_eq!(
+        read("楼号,楼门,楼层,室号", ["1,1,1,101", "1,1,1,102", "2,1,2,201"]),
+        "1-1-101 1-1-102 2-1-201"
+    );
     assert_eq!(read("门栋,室号", ["1,101", "1,102", "2,201"]), "1-101 1-102 2-201");
     assert_eq!(read("楼号,门牌号,室号", ["1,7,101", "1,8,102", "1,9,201"]), "1-101 1-102 1-201");
 }
@@ -245,7 +332,12 @@ fn separators_encodings_and_titles_change_nothing() {
         ["220102001001GB00001F00010001", "示例路8号1幢1单元201", "李四", LI, "70", "现势"],
         ["220102001001GB00001F00020001", "示例路8号2幢1单元101", "王五", WANG, "60", "历史"],
     ];
-    let titles = ["", "梧桐里业主名册\n", "梧桐里业主名册\n导出时间：2026-05-01 10:00\n\n", "单位：平方米, 元, 户; 制表：物业\n"];
+    let titles = [
+        "",
+        "梧桐里业主名册\n",
+        "梧桐里业主名册\n导出时间：2026-05-01 10:00\n\n",
+        "单位：平方米, 元, 户; 制表：物业\n",
+    ];
     let encodings: [fn(&str) -> Vec<u8>; 4] = [
         |text| text.as_bytes().to_vec(),
         |text| format!("\u{feff}{text}").into_bytes(),
@@ -253,8 +345,11 @@ fn separators_encodings_and_titles_change_nothing() {
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ];
     for separator in [",", ";", "\t", "|"] {
-        for (title, end) in titles.into_iter().flat_map(|title| ["\n", "\r\n", "\r"].map(|end| (title, end))) {
-            let text = (title.to_owned() + &rows.map(|row| row.join(separator)).join("\n")).replace('\n', end);
+        for (title, end) in
+            titles.into_iter().flat_map(|title| ["\n", "\r\n", "\r"].map(|end| (title, end)))
+        {
+            let text = (title.to_owned() + &rows.map(|row| row.join(separator)).join("\n"))
+                .replace('\n', end);
             for encode in encodings {
                 let preview = look(&encode(&text)).unwrap();
                 let found = (units(&preview).join(" "), total(&preview), outdated(&preview).len());

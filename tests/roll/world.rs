@@ -1,12 +1,13 @@
 //! Sheets made by hand, in every format that offices send.
 
 use rust_xlsxwriter::{Format, Workbook};
-use yepiao::election::intake::{At, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read};
+use yepiao::election::intake::{
+    At, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read,
+};
 use yepiao::election::roll::{Counting, Roll};
 
 pub(crate) const NO_PARKING: Counting = Counting { parking_as_area: false };
-pub(crate) const HEADINGS: &str =
-    "楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号,份额,建设单位持有,表决代表,监护人,备注";
+pub(crate) const HEADINGS: &str = "楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号,份额,建设单位持有,表决代表,监护人,备注";
 
 /// Three people and two companies with good numbers.
 pub(crate) const ZHANG: &str = "990104194702218134";
@@ -16,8 +17,32 @@ pub(crate) const DEVELOPER: &str = "91990104MA5HE8CLD9";
 pub(crate) const COMPANY: &str = "91990104MAX500N1YJ";
 
 /// A row: place, area, owner, number; the rest as usual.
-pub(crate) fn row(building: &str, stair: &str, room: &str, area: &str, name: &str, number: &str) -> Vec<String> {
-    let cells = [building, stair, room, "住宅", area, "登记", "证第1号", name, "居民身份证", number, "", "", "", "", "", ""];
+pub(crate) fn row(
+    building: &str,
+    stair: &str,
+    room: &str,
+    area: &str,
+    name: &str,
+    number: &str,
+) -> Vec<String> {
+    let cells = [
+        building,
+        stair,
+        room,
+        "住宅",
+        area,
+        "登记",
+        "证第1号",
+        name,
+        "居民身份证",
+        number,
+        "",
+        "",
+        "",
+        "",
+        "",
+        "",
+    ];
     cells.map(str::to_owned).to_vec()
 }
 
@@ -78,7 +103,10 @@ pub(crate) fn merged(lines: &[Vec<String>], merges: &[(u16, u32, u32)]) -> Vec<u
     let sheet = book.add_worksheet();
     for (line, cells) in (0_u32..).zip(lines) {
         for (column, cell) in (0_u16..).zip(cells).filter(|(_, cell)| !cell.is_empty()) {
-            if !merges.iter().any(|(merged, first, last)| column == *merged && (*first..=*last).contains(&line)) {
+            if !merges
+                .iter()
+                .any(|(merged, first, last)| column == *merged && (*first..=*last).contains(&line))
+            {
                 sheet.write(line, column, cell).unwrap();
             }
         }
@@ -103,7 +131,11 @@ pub(crate) fn look(bytes: &[u8]) -> Result<Preview, Refusal> {
     look_with(bytes, &Mapping::default(), &[])
 }
 
-pub(crate) fn look_with(bytes: &[u8], mapping: &Mapping, decisions: &[Decision]) -> Result<Preview, Refusal> {
+pub(crate) fn look_with(
+    bytes: &[u8],
+    mapping: &Mapping,
+    decisions: &[Decision],
+) -> Result<Preview, Refusal> {
     preview(&read(bytes)?, mapping, decisions, NO_PARKING, today())
 }
 
@@ -154,16 +186,21 @@ pub(crate) fn workbook(sheets: &[(String, Vec<Vec<String>>)]) -> Vec<u8> {
     book.save_to_buffer().unwrap()
 }
 
-/// A workbook in short: `;` ends a line, `,` a cell, `[name]` begins a sheet, `¸` is a comma in a cell, and `@张` is a
-/// name and its number.
+/// A workbook in short: `;` ends a line, `,` a cell, `[name]` begins a sheet, `¸` is a comma in a
+/// cell, and `@张` is a name and its number.
 pub(crate) fn sketch(text: &str) -> Vec<u8> {
     let people = [("@张", "张三", ZHANG), ("@李", "李四", LI), ("@王", "王五", WANG)];
-    let text = people.iter().fold(text.to_owned(), |text, (mark, name, number)| text.replace(mark, &format!("{name},{number}")));
+    let text = people.iter().fold(text.to_owned(), |text, (mark, name, number)| {
+        text.replace(mark, &format!("{name},{number}"))
+    });
     let sheet = |text: &str| {
         let (name, lines) = text.split_once(']').unwrap_or(("Sheet1", text));
         (
             name.to_owned(),
-            lines.split(';').map(|line| line.split(',').map(|cell| cell.trim().replace('¸', ",")).collect()).collect(),
+            lines
+                .split(';')
+                .map(|line| line.split(',').map(|cell| cell.trim().replace('¸', ",")).collect())
+                .collect(),
         )
     };
     workbook(&text.split('[').filter(|text| !text.is_empty()).map(sheet).collect::<Vec<_>>())

@@ -1,7 +1,9 @@
-//! The service over HTTP, told as stories. Each story runs on SQLite and on PostgreSQL, beside all others.
+//! The service over HTTP, told as stories. Each story runs on SQLite and on PostgreSQL, beside all
+//! others.
 //!
-//! PostgreSQL: `TEST_DATABASE_URL` if set (each story makes a database of its own there), else a temporary cluster of the
-//! system's `initdb` and `pg_ctl`. The runs on PostgreSQL are ignored unless `--ignored` or `--include-ignored` is given.
+//! PostgreSQL: `TEST_DATABASE_URL` if set (each story makes a database of its own there), else a
+//! temporary cluster of the system's `initdb` and `pg_ctl`. The runs on PostgreSQL are ignored
+//! unless `--ignored` or `--include-ignored` is given.
 
 #![allow(
     clippy::unwrap_used,
@@ -30,15 +32,21 @@ mod voting;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-// tests/run compiles tests without optimisation. Cargo watches this variable, so a benchmark never reuses that build.
+// tests/run compiles tests without optimisation. Cargo watches this variable, so a benchmark never
+// reuses that build.
 const _: Option<&str> = option_env!("YEPIAO_UNOPTIMISED_TESTS");
 
-/// Runs each of these functions of a [`support::server::Server`] as two tests, one on each engine. Those behind `with pages:`
-/// need the built pages, and those behind `at scale:` are left to CI.
+/// Runs each of these functions of a [`support::server::Server`] as two tests, one on each engine.
+/// Those behind `with pages:` need the built pages, and those behind `at scale:` are left to CI.
 #[macro_export]
 macro_rules! stories {
     (with pages: $($name:ident),+ $(,)?) => {
-        $($crate::stories!(@one $name, #[ignore = "needs the pages"] "needs the pages; needs PostgreSQL");)+
+        $(
+            $crate::stories!(
+                @one $name,
+                #[ignore = "needs the pages"] "needs the pages; needs PostgreSQL"
+            );
+        )+
     };
     (at scale: $($name:ident),+ $(,)?) => {
         $($crate::stories!(@one $name, #[ignore = "tests scale"] "tests scale; needs PostgreSQL");)+

@@ -1,8 +1,11 @@
-//! The routes of the API, one file per resource. Each file's `routes` function calls `add_routes!` to register its handlers with
-//! the server and the OpenAPI document. The compiler reports an unregistered handler as dead code. A handler parses the request, calls a flow and builds the reply; it decides nothing itself.
+//! The routes of the API, one file per resource. Each file's `routes` function calls `add_routes!`
+//! to register its handlers with the server and the OpenAPI document. The compiler reports an
+//! unregistered handler as dead code. A handler parses the request, calls a flow and builds the
+//! reply; it decides nothing itself.
 //!
-//! These modules do not use each other; shared code is in [`paths`](yepiao_api::http::paths) and [`views`](yepiao_api::views). OpenAPI
-//! operation ids are older than the handler names. Do not change them, because clients are generated from them.
+//! These modules do not use each other; shared code is in [`paths`](yepiao_api::http::paths) and
+//! [`views`](yepiao_api::views). OpenAPI operation ids are older than the handler names. Do not
+//! change them, because clients are generated from them.
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
@@ -31,7 +34,8 @@ use yepiao_api::{Router, Routes};
 /// The routes to pass to [`Service::start`].
 pub const ROUTES: Routes = Routes { mount, rewrite: rewrite_head_to_get };
 
-/// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered first.
+/// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered
+/// first.
 pub fn build_router() -> Router {
     let mut router = Router::default();
     voting::casting::routes(&mut router);
@@ -96,8 +100,9 @@ pub fn openapi() -> Result<String, String> {
 /// The document for readers and generators.
 static OPENAPI_YAML: GeneratedFile = GeneratedFile::new("/api/openapi.yaml", openapi);
 /// The same document for the viewer at `/api/docs`: browsers parse JSON much faster than YAML.
-static OPENAPI_JSON: GeneratedFile =
-    GeneratedFile::new("/api/openapi.json", || openapi_document().to_json().map_err(|error| error.to_string()));
+static OPENAPI_JSON: GeneratedFile = GeneratedFile::new("/api/openapi.json", || {
+    openapi_document().to_json().map_err(|error| error.to_string())
+});
 
 /// All paths with their allowed methods. Used to decide between the status codes 405 and 404.
 struct KnownPaths(Vec<(ResourceDef, String)>);
@@ -120,21 +125,36 @@ impl KnownPaths {
                 .collect::<Vec<_>>()
                 .join(", ")
         };
-        Self(document.paths.paths.iter().map(|(path, item)| (ResourceDef::new(path.as_str()), allowed_methods(item))).collect())
+        Self(
+            document
+                .paths
+                .paths
+                .iter()
+                .map(|(path, item)| (ResourceDef::new(path.as_str()), allowed_methods(item)))
+                .collect(),
+        )
     }
 
     fn methods(&self, path: &str) -> Option<&str> {
-        self.0.iter().find(|(pattern, _)| pattern.is_match(path)).map(|(_, methods)| methods.as_str())
+        self.0
+            .iter()
+            .find(|(pattern, _)| pattern.is_match(path))
+            .map(|(_, methods)| methods.as_str())
     }
 }
 
-/// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not read their content.
+/// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not
+/// read their content.
 fn has_head_route(path: &str) -> bool {
-    let is_page = !["/api/", "/health/", "/metrics", "/.well-known/"].iter().any(|prefix| path.starts_with(prefix));
-    is_page || voting::counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
+    let is_page = !["/api/", "/health/", "/metrics", "/.well-known/"]
+        .iter()
+        .any(|prefix| path.starts_with(prefix));
+    is_page
+        || voting::counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
 }
 
-/// Turns HEAD into GET for paths without a HEAD route. The server omits the body itself (RFC 9110, 9.3.2).
+/// Turns HEAD into GET for paths without a HEAD route. The server omits the body itself (RFC 9110,
+/// 9.3.2).
 fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
     if request.method() == Method::HEAD && !has_head_route(request.path()) {
         request.head_mut().method = Method::GET;
@@ -146,22 +166,31 @@ fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
 
 /// Answers requests that match no route.
 async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
-    static KNOWN_PATHS: LazyLock<KnownPaths> = LazyLock::new(|| KnownPaths::new(&openapi_document()));
+    static KNOWN_PATHS: LazyLock<KnownPaths> =
+        LazyLock::new(|| KnownPaths::new(&openapi_document()));
     match KNOWN_PATHS.methods(request.path()) {
-        Some(methods) => Problem::new(&request, Code::MethodNotAllowed).with_allow_header(methods.to_owned()).error_response(),
-        None => {
-            pages::not_found_page(&request, &service).unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response())
-        }
+        Some(methods) => Problem::new(&request, Code::MethodNotAllowed)
+            .with_allow_header(methods.to_owned())
+            .error_response(),
+        None => pages::not_found_page(&request, &service)
+            .unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response()),
     }
 }
 
-/// Adds all routes to the server. The route that sets the test clock is added only if the clock is adjustable. The route that
-/// lists the test outbox is added only if, in addition, messages are kept in memory.
+/// Adds all routes to the server. The route that sets the test clock is added only if the clock is
+/// adjustable. The route that lists the test outbox is added only if, in addition, messages are
+/// kept in memory.
 fn mount(config: &mut web::ServiceConfig, service: &Service) {
     config
         .app_data(PayloadConfig::new(DEFAULT_MAX_BYTES))
-        .app_data(web::QueryConfig::default().error_handler(|fault, request| query::query_problem(request, &fault).into()))
-        .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()));
+        .app_data(
+            web::QueryConfig::default()
+                .error_handler(|fault, request| query::query_problem(request, &fault).into()),
+        )
+        .app_data(
+            web::PathConfig::default()
+                .error_handler(|_, request| Problem::new(request, Code::NotFound).into()),
+        );
     let mut router = build_router();
     if service.clock().is_movable() {
         upkeep::test_clock::routes(&mut router);

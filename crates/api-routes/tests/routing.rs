@@ -7,7 +7,8 @@ use actix_web::{App, HttpRequest, HttpResponse};
 use yepiao_api::Router;
 use yepiao_api_routes::build_router;
 
-/// A request that matches a prefix is not offered to later routes, so a route could be hidden by one.
+/// A request that matches a prefix is not offered to later routes, so a route could be hidden by
+/// one.
 #[test]
 fn every_route_is_reached_with_all_its_parameters() {
     let all = build_router().endpoints();
@@ -25,7 +26,10 @@ fn every_route_is_reached_with_all_its_parameters() {
         for (index, (method, path)) in all.iter().enumerate() {
             let address = path.replace('{', "some-").replace('}', "");
             let request = TestRequest::with_uri(&address).method(method.clone()).to_request();
-            assert_eq!(call_and_read_body(&app, request).await, format!("{index} {path} {address}"));
+            assert_eq!(
+                call_and_read_body(&app, request).await,
+                format!("{index} {path} {address}")
+            );
         }
     });
 }

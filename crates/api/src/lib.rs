@@ -1,4 +1,5 @@
-//! The REST service, except for its handlers, which are in `yepiao-api-routes`. Only these two crates know HTTP.
+//! The REST service, except for its handlers, which are in `yepiao-api-routes`. Only these two
+//! crates know HTTP.
 //!
 //! | module | what it does |
 //! |---|---|
@@ -27,7 +28,8 @@ pub use background::backups::BackupFolder;
 pub use background::backups::room::describe_lack_of_room;
 pub(crate) use outside::gateway::SmsFinding;
 pub use outside::gateway::{
-    AlertWebhook, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender, SmsTemplates, StampAuthority, Way,
+    AlertWebhook, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender, SmsTemplates,
+    StampAuthority, Way,
 };
 pub use outside::identity::check_identity;
 pub use render::pages::{BuiltPages, offline_pages};
@@ -42,7 +44,9 @@ pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
 pub use crate::http::body::Body;
 pub use crate::http::call::{Answer, Call, NO_BODY, PendingAnswer};
 pub use crate::http::failure::Failure;
-pub use crate::http::page::{Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key};
+pub use crate::http::page::{
+    Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key,
+};
 pub use crate::http::paths::{CommunityPath, OfficePath, PollPath, PublicPollPath};
 pub use crate::http::problem::Code;
 pub use crate::http::router::Router;

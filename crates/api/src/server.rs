@@ -16,8 +16,9 @@ use crate::outside::gateway::SenderThreads;
 use crate::state::open_files;
 use crate::state::service::{Service, StartFault};
 
-/// How long an idle connection stays open. It is longer than the idle timeout of proxies (Caddy: two minutes, nginx: one),
-/// because a request is lost if the proxy sends it while the server is closing the connection.
+/// How long an idle connection stays open. It is longer than the idle timeout of proxies (Caddy:
+/// two minutes, nginx: one), because a request is lost if the proxy sends it while the server is
+/// closing the connection.
 const KEEP_ALIVE: Duration = Duration::from_secs(150);
 
 /// The handlers that the server runs. They are passed in because their crate depends on this one.
@@ -30,7 +31,8 @@ pub struct Routes {
 }
 
 impl Service {
-    /// Starts the service on its own threads. `listen_address` is `HOST:PORT`; port 0 selects a free port.
+    /// Starts the service on its own threads. `listen_address` is `HOST:PORT`; port 0 selects a
+    /// free port.
     pub fn start(self, listen_address: &str, routes: Routes) -> Result<Running, StartFault> {
         alerts::check_before_serving(&self)?;
         let listener = TcpListener::bind(listen_address).map_err(StartFault::Listen)?;
@@ -39,11 +41,12 @@ impl Service {
         let workers = self.workers;
         let handle_signals = self.handles_signals;
         let connections = open_files::connections_per_worker(workers, self.pool().max_size());
-        // Keep the grace period short in the demo: a visitor is waiting for the restart, and their browser keeps connections
-        // open.
+        // Keep the grace period short in the demo: a visitor is waiting for the restart, and their
+        // browser keeps connections open.
         let grace_secs = if self.tour().is_some() { 1 } else { 30 };
         let service = web::Data::new(self);
-        let ballot_queue = BallotQueue::start(service.clone()).map_err(|error| StartFault::Machine(error.to_string()))?;
+        let ballot_queue = BallotQueue::start(service.clone())
+            .map_err(|error| StartFault::Machine(error.to_string()))?;
         let ballot_queue = web::Data::new(ballot_queue);
         let (handle_tx, handle_rx) = mpsc::channel();
         let thread = std::thread::Builder::new().name("serve".into()).spawn(move || {
@@ -130,7 +133,8 @@ impl Running {
 
     /// Stops the service in the same way as a signal does, and waits until it has stopped.
     pub fn stop(self) -> Result<(), StartFault> {
-        // The returned future is not needed: `stop` sends the command at once, and `wait` blocks until the thread has ended.
+        // The returned future is not needed: `stop` sends the command at once, and `wait` blocks
+        // until the thread has ended.
         drop(self.handle.stop(true));
         self.wait()
     }

@@ -1,4 +1,5 @@
-//! Shares of a cost by weights that the owners agreed on (民法典 283), as is usual for a lift: the higher the floor, the more.
+//! Shares of a cost by weights that the owners agreed on (民法典 283), as is usual for a lift: the
+//! higher the floor, the more.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -35,7 +36,11 @@ pub fn split(amount: u64, payers: &[Payer]) -> Vec<u64> {
 }
 
 /// The shares in the form that is published. A list of flats would tell the neighbours who agreed.
-pub fn group_by_floor(amount: u64, payers: &[Payer], floor_by_unit: &HashMap<UnitAddress, u16>) -> Vec<FloorShare> {
+pub fn group_by_floor(
+    amount: u64,
+    payers: &[Payer],
+    floor_by_unit: &HashMap<UnitAddress, u16>,
+) -> Vec<FloorShare> {
     let mut floors: BTreeMap<Option<u16>, FloorShare> = BTreeMap::new();
     for (payer, share) in payers.iter().zip(split(amount, payers)) {
         let floor = floor_by_unit.get(&payer.unit).copied();
@@ -57,9 +62,13 @@ mod tests {
             weight: suggest_weight(Some(floor)),
         });
         assert_eq!(split(1_004, &payers), [144, 143, 287, 430]);
-        let floors = group_by_floor(1_004, &payers, &find_floors(payers.iter().map(|payer| &payer.unit)))
-            .into_iter()
-            .map(|share| (share.floor, share.least, share.most));
-        assert_eq!(floors.collect::<Vec<_>>(), [(Some(2), 143, 144), (Some(3), 287, 287), (Some(4), 430, 430)]);
+        let floors =
+            group_by_floor(1_004, &payers, &find_floors(payers.iter().map(|payer| &payer.unit)))
+                .into_iter()
+                .map(|share| (share.floor, share.least, share.most));
+        assert_eq!(
+            floors.collect::<Vec<_>>(),
+            [(Some(2), 143, 144), (Some(3), 287, 287), (Some(4), 430, 430)]
+        );
     }
 }

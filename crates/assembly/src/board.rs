@@ -12,7 +12,8 @@ use crate::fund::Yuan;
 use crate::notice::draft::spoken;
 use crate::notice::{Kind, Notice, Part, PartText, Window};
 
-/// The largest figure of an entry, in fen: ten thousand million yuan. A browser holds sums of such figures exactly.
+/// The largest figure of an entry, in fen: ten thousand million yuan. A browser holds sums of such
+/// figures exactly.
 pub const MAX_FIGURE: u64 = 1_000_000_000_000;
 
 /// What an entry is about.
@@ -25,7 +26,8 @@ pub enum EntryKind {
     Rules,
     /// A decision of the owners.
     Decision,
-    /// The property company's contract 物业服务合同. Its period says when the owners have to decide on the next.
+    /// The property company's contract 物业服务合同. Its period says when the owners have to decide
+    /// on the next.
     ServiceContract,
     /// Any other contract.
     Contract,
@@ -56,18 +58,22 @@ pub enum Origin {
 }
 
 impl Origin {
-    /// Whether an entry can be neither corrected nor taken down: the service wrote all of it, and it names nobody.
+    /// Whether an entry can be neither corrected nor taken down: the service wrote all of it, and
+    /// it names nobody.
     pub const fn is_permanent(self) -> bool {
         matches!(self, Self::Result | Self::Setting)
     }
 
-    /// Whether owners could take a typed entry for a result that the service counted. A correction of the committee's entries
-    /// can stand in for a meeting's votes.
+    /// Whether owners could take a typed entry for a result that the service counted. A correction
+    /// of the committee's entries can stand in for a meeting's votes.
     pub fn resembles_result(self, kind: EntryKind, title: &str, is_correction: bool) -> bool {
         let has_any = |words: &[&str]| words.iter().any(|word| title.contains(word));
-        let names_result =
-            has_any(&["表决", "投票", "选举", "调查", "意见", "联名"]) && has_any(&["结果", "通过", "无效", "有效"]);
-        self == Self::Typed && (kind == EntryKind::Decision || names_result || (kind == EntryKind::Committee && is_correction))
+        let names_result = has_any(&["表决", "投票", "选举", "调查", "意见", "联名"])
+            && has_any(&["结果", "通过", "无效", "有效"]);
+        self == Self::Typed
+            && (kind == EntryKind::Decision
+                || names_result
+                || (kind == EntryKind::Committee && is_correction))
     }
 }
 
@@ -170,7 +176,12 @@ pub enum AccountsFault {
 
 impl Accounts {
     /// Checks that the figures add up, and that they continue the accounts that are `posted`.
-    pub fn check(self, period: Window, posted: &[(Window, Self)], today: Date) -> Result<(), AccountsFault> {
+    pub fn check(
+        self,
+        period: Window,
+        posted: &[(Window, Self)],
+        today: Date,
+    ) -> Result<(), AccountsFault> {
         if [self.opening.unsigned_abs(), self.income, self.spent, self.closing.unsigned_abs()]
             .iter()
             .any(|figure| *figure > MAX_FIGURE)
@@ -180,7 +191,10 @@ impl Accounts {
         if period.until > today {
             return Err(AccountsFault::NotOver);
         }
-        if let Some((other, _)) = posted.iter().find(|(other, _)| other.from <= period.until && period.from <= other.until) {
+        if let Some((other, _)) = posted
+            .iter()
+            .find(|(other, _)| other.from <= period.until && period.from <= other.until)
+        {
             return Err(AccountsFault::Overlap(*other));
         }
         if let Some((before, accounts)) = find_previous(posted, period) {
@@ -191,14 +205,19 @@ impl Accounts {
                 return Err(AccountsFault::Opening(accounts.closing));
             }
         }
-        let closing = self.opening.saturating_add_unsigned(self.income).saturating_sub_unsigned(self.spent);
+        let closing =
+            self.opening.saturating_add_unsigned(self.income).saturating_sub_unsigned(self.spent);
         if closing == self.closing { Ok(()) } else { Err(AccountsFault::Closing(closing)) }
     }
 }
 
 /// The last accounts that end before a period begins.
 fn find_previous(posted: &[(Window, Accounts)], period: Window) -> Option<(Window, Accounts)> {
-    posted.iter().copied().filter(|(other, _)| other.until < period.from).max_by_key(|(other, _)| other.until)
+    posted
+        .iter()
+        .copied()
+        .filter(|(other, _)| other.until < period.from)
+        .max_by_key(|(other, _)| other.until)
 }
 
 impl AccountsFault {
@@ -216,13 +235,21 @@ impl AccountsFault {
     /// Chinese and English.
     pub fn words(self) -> Text<String> {
         match self {
-            Self::TooLarge => ["金额太大，请核对位数".into(), "A figure is too large; count its digits".into()],
+            Self::TooLarge => {
+                ["金额太大，请核对位数".into(), "A figure is too large; count its digits".into()]
+            }
             Self::Closing(closing) => [
                 format!("四个数对不上：期初余额加收入减支出是 {} 元，请核对", Balance(closing)),
-                format!("The figures do not add up: opening balance + income − spent is {} yuan", Balance(closing)),
+                format!(
+                    "The figures do not add up: opening balance + income − spent is {} yuan",
+                    Balance(closing)
+                ),
             ],
             Self::Opening(closing) => [
-                format!("期初余额要等于上一期的期末余额 {} 元。上一期有错的，请先更正上一期", Balance(closing)),
+                format!(
+                    "期初余额要等于上一期的期末余额 {} 元。上一期有错的，请先更正上一期",
+                    Balance(closing)
+                ),
                 format!(
                     "The opening balance is the last closing balance, {} yuan. If that is wrong, correct it first",
                     Balance(closing)
@@ -230,15 +257,18 @@ impl AccountsFault {
             ],
             Self::Overlap(Window { from, until }) => [
                 format!("{}至{}的账目已经公示过。要改，请更正那一份", spoken(from), spoken(until)),
-                format!("The accounts from {from} to {until} are posted already. To change them, correct that entry"),
+                format!(
+                    "The accounts from {from} to {until} are posted already. To change them, correct that entry"
+                ),
             ],
             Self::Gap(until) => [
                 format!("上一期到{}为止，这一期要从第二天开始", spoken(until)),
                 format!("The last period ended on {until}; this one begins on the next day"),
             ],
-            Self::NotOver => {
-                ["这一期还没有结束，截止日期不能晚于今天".into(), "The period is not over; it ends today at the latest".into()]
-            }
+            Self::NotOver => [
+                "这一期还没有结束，截止日期不能晚于今天".into(),
+                "The period is not over; it ends today at the latest".into(),
+            ],
         }
     }
 }
@@ -256,12 +286,17 @@ impl Content {
         }
     }
 
-    /// The entry in the form in which notices are printed. `remarks` are the service's, and stand first.
+    /// The entry in the form in which notices are printed. `remarks` are the service's, and stand
+    /// first.
     pub fn to_notice(&self, remarks: Vec<String>) -> Notice {
         let mut lines = remarks;
-        lines.extend(self.corrects.map(|number| format!("本公告更正第 {number} 号公告，以本公告为准。")));
+        lines.extend(
+            self.corrects.map(|number| format!("本公告更正第 {number} 号公告，以本公告为准。")),
+        );
         let label = if self.link.as_deref() == Some("committee") { "公示期" } else { "期间" };
-        lines.extend(self.period.map(|Window { from, until }| format!("{label}：{}至{}。", spoken(from), spoken(until))));
+        lines.extend(self.period.map(|Window { from, until }| {
+            format!("{label}：{}至{}。", spoken(from), spoken(until))
+        }));
         if let Some(Accounts { opening, income, spent, closing }) = self.accounts {
             let figures = [
                 format!("期初余额：{} 元", Balance(opening)),
@@ -272,10 +307,17 @@ impl Content {
             lines.extend(figures);
         }
         if let Some(Settlement { name, voted_sum, final_sum, .. }) = &self.settlement {
-            lines.push(format!("“{name}”表决通过 {} 元，结算 {} 元。各户的分摊见所附的表。", Yuan(*voted_sum), Yuan(*final_sum)));
+            lines.push(format!(
+                "“{name}”表决通过 {} 元，结算 {} 元。各户的分摊见所附的表。",
+                Yuan(*voted_sum),
+                Yuan(*final_sum)
+            ));
         }
         if let Some(excess) = self.settlement.as_ref().and_then(Settlement::excess) {
-            lines.push(format!("结算比表决通过的金额多 {} 元。超出的部分不在这次表决之内，要由业主另行表决。", Yuan(excess)));
+            lines.push(format!(
+                "结算比表决通过的金额多 {} 元。超出的部分不在这次表决之内，要由业主另行表决。",
+                Yuan(excess)
+            ));
         }
         lines.push(self.text.clone());
         let titles: Vec<&str> = self.annexes.iter().map(|annex| annex.title.as_str()).collect();
@@ -306,7 +348,8 @@ mod tests {
 
     use super::*;
 
-    const FIRST: Accounts = Accounts { opening: 1_200_000, income: 850_000, spent: 430_000, closing: 1_620_000 };
+    const FIRST: Accounts =
+        Accounts { opening: 1_200_000, income: 850_000, spent: 430_000, closing: 1_620_000 };
     const SPRING: Window = Window { from: date(2027, 1, 1), until: date(2027, 3, 31) };
     const SUMMER: Window = Window { from: date(2027, 4, 1), until: date(2027, 6, 30) };
 
@@ -314,9 +357,15 @@ mod tests {
     fn the_four_figures_add_up_to_the_fen() {
         let check = |accounts: Accounts| accounts.check(SPRING, &[], SPRING.until);
         assert_eq!(check(FIRST), Ok(()));
-        assert_eq!(check(Accounts { closing: 1_620_001, ..FIRST }), Err(AccountsFault::Closing(1_620_000)));
+        assert_eq!(
+            check(Accounts { closing: 1_620_001, ..FIRST }),
+            Err(AccountsFault::Closing(1_620_000))
+        );
         assert_eq!(check(Accounts { spent: 2_050_000, closing: 0, ..FIRST }), Ok(()));
-        assert_eq!(check(Accounts { spent: 2_050_001, closing: 0, ..FIRST }), Err(AccountsFault::Closing(-1)));
+        assert_eq!(
+            check(Accounts { spent: 2_050_001, closing: 0, ..FIRST }),
+            Err(AccountsFault::Closing(-1))
+        );
         assert_eq!(check(Accounts { spent: 2_050_001, closing: -1, ..FIRST }), Ok(()));
         assert_eq!(check(Accounts { income: u64::MAX, ..FIRST }), Err(AccountsFault::TooLarge));
         assert_eq!(FIRST.check(SPRING, &[], date(2027, 3, 30)), Err(AccountsFault::NotOver));
@@ -325,7 +374,9 @@ mod tests {
     #[test]
     fn the_closing_balance_opens_the_next_period() {
         let next = Accounts { opening: 1_620_000, income: 0, spent: 20_000, closing: 1_600_000 };
-        let check = |accounts: Accounts, from| accounts.check(Window { from, ..SUMMER }, &[(SPRING, FIRST)], SUMMER.until);
+        let check = |accounts: Accounts, from| {
+            accounts.check(Window { from, ..SUMMER }, &[(SPRING, FIRST)], SUMMER.until)
+        };
         assert_eq!(check(next, SUMMER.from), Ok(()));
         assert_eq!(check(FIRST, SUMMER.from), Err(AccountsFault::Opening(1_620_000)));
         assert_eq!(check(next, SPRING.until), Err(AccountsFault::Overlap(SPRING)));

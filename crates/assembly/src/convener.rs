@@ -34,7 +34,8 @@ impl Convener {
         }
     }
 
-    /// The line with which it signs a notice. The two public bodies have names of their own, which the service does not know.
+    /// The line with which it signs a notice. The two public bodies have names of their own, which
+    /// the service does not know.
     pub fn signature(self, community: &str) -> String {
         let link = match self {
             Self::PreparatoryGroup => "业主大会",
@@ -46,12 +47,15 @@ impl Convener {
         format!("{community}{link}{}", self.name())
     }
 
-    /// The chair of a poll as the author of a public decision. Only in the two groups is that person known to be 组长.
+    /// The chair of a poll as the author of a public decision. Only in the two groups is that
+    /// person known to be 组长.
     #[cfg(feature = "service")]
     pub fn name_chair(self, person: &str) -> String {
         match self {
             Self::PreparatoryGroup | Self::RenewalGroup => format!("{}组长 {person}", self.name()),
-            Self::OwnersCommittee | Self::ManagementBoard => format!("{}负责人 {person}", self.name()),
+            Self::OwnersCommittee | Self::ManagementBoard => {
+                format!("{}负责人 {person}", self.name())
+            }
             // The chair does not speak for an authority.
             Self::ResidentsCommittee | Self::StreetOffice => format!("小区工作人员 {person}"),
         }

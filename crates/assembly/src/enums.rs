@@ -1,8 +1,12 @@
-//! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built without this module.
+//! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built
+//! without this module.
 
 use yepiao_enums::{TextEnum, impl_text_enum, inline_schemas, text_column};
 
-use crate::{board, convener, course, duties, list, meeting, message, nomination, notice, petition, relay, roll_import, term};
+use crate::{
+    board, convener, course, duties, list, meeting, message, nomination, notice, petition, relay,
+    roll_import, term,
+};
 
 impl TextEnum for duties::Duty {
     const ALL: &'static [Self] = <Self as strum::VariantArray>::VARIANTS;

@@ -1,4 +1,5 @@
-//! How sheets and notices name the extent (表决范围) of a poll: the buildings and stairs whose owners decide alone.
+//! How sheets and notices name the extent (表决范围) of a poll: the buildings and stairs whose
+//! owners decide alone.
 
 use yepiao_election::package::{Part, extent_label};
 
@@ -20,7 +21,11 @@ pub(crate) fn shorten_label(extent: &[Part]) -> String {
 
 /// A poll's title with its extent, if it has one: `屋顶维修（限3栋业主）`.
 pub fn add_to_title(title: &str, extent: &[Part]) -> String {
-    if extent.is_empty() { title.to_owned() } else { format!("{title}（限{}业主）", shorten_label(extent)) }
+    if extent.is_empty() {
+        title.to_owned()
+    } else {
+        format!("{title}（限{}业主）", shorten_label(extent))
+    }
 }
 
 /// Addresses a drafted notice to the owners of the extent, and says that only they decide.
@@ -35,7 +40,10 @@ pub fn add_to_notice(notice: &mut Notice, extent: &[Part]) {
             part.text = format!("{}全体业主：", shorten_label(extent));
         } else if part.part == NoticePart::Matter && needs_sentence {
             let label = extent_label(extent);
-            part.text = format!("表决范围：{label}。只由范围内的业主表决，人数和面积都只算范围内的房屋。\n{}", part.text);
+            part.text = format!(
+                "表决范围：{label}。只由范围内的业主表决，人数和面积都只算范围内的房屋。\n{}",
+                part.text
+            );
         }
     }
 }

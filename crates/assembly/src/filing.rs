@@ -1,7 +1,8 @@
-//! What an office asks for when a result is filed (备案), by what was voted on and under which rules.
+//! What an office asks for when a result is filed (备案), by what was voted on and under which
+//! rules.
 //!
-//! 物业管理条例 16 demands the filing and names no papers. This is what local offices commonly ask for; the staff add what theirs
-//! wants besides.
+//! 物业管理条例 16 demands the filing and names no papers. This is what local offices commonly ask
+//! for; the staff add what theirs wants besides.
 
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
@@ -24,21 +25,57 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
     let elects = items.iter().any(|item| matches!(item, AgendaItem::Committee(_)));
     let decides = |subject| items.iter().any(|item| item.subject() == subject);
     let uses_fund = decides(Subject::UseOfFund);
-    let hires = items.iter().any(|item| matches!(item, AgendaItem::Choice(choice) if choice.subject == Subject::PropertyCompany));
+    let hires = items.iter().any(|item| {
+        matches!(
+            item,
+            AgendaItem::Choice(choice) if choice.subject == Subject::PropertyCompany
+        )
+    });
     let counts_silence = rules.non_response.value == NonResponse::FollowsMajority;
     let is_official = !rules.takes_electronic_votes();
     [
-        (true, "application", ["备案申请表（用受理单位的表格）", "Application, on the office's own form"]),
+        (
+            true,
+            "application",
+            ["备案申请表（用受理单位的表格）", "Application, on the office's own form"],
+        ),
         (true, "minutes", ["会议记录和决定（签字）", "Minutes and decisions, signed"]),
         (true, "summary", ["表决结果汇总表（签字）", "Summary of the result, signed"]),
-        (elects || decides(Subject::RulesOfProcedure), "procedure", ["业主大会议事规则", "Rules of procedure"]),
+        (
+            elects || decides(Subject::RulesOfProcedure),
+            "procedure",
+            ["业主大会议事规则", "Rules of procedure"],
+        ),
         (elects || decides(Subject::ManagementRules), "covenant", ["管理规约", "Management rules"]),
-        (elects, MEMBERS_FOLDER, ["当选名单（委员基本情况及分工）", "List of the elected, with details and duties"]),
+        (
+            elects,
+            MEMBERS_FOLDER,
+            ["当选名单（委员基本情况及分工）", "List of the elected, with details and duties"],
+        ),
         (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
-        (hires, "selection", ["选聘方案及业主大会通过它的决定", "Plan of selection, and the decision that adopted it"]),
-        (hires, "bids", ["各家的投标文件或报价、营业执照复印件", "Each company's bid, and a copy of its business licence"]),
-        (decides(Subject::PropertyCompany), "contract", ["物业服务合同或其草案", "Property service contract, or its draft"]),
-        // What the fund's office asks for besides. Its forms differ by city (吉林省物业管理条例 97).
+        (
+            hires,
+            "selection",
+            [
+                "选聘方案及业主大会通过它的决定",
+                "Plan of selection, and the decision that adopted it",
+            ],
+        ),
+        (
+            hires,
+            "bids",
+            [
+                "各家的投标文件或报价、营业执照复印件",
+                "Each company's bid, and a copy of its business licence",
+            ],
+        ),
+        (
+            decides(Subject::PropertyCompany),
+            "contract",
+            ["物业服务合同或其草案", "Property service contract, or its draft"],
+        ),
+        // What the fund's office asks for besides. Its forms differ by city (吉林省物业管理条例
+        // 97).
         (
             uses_fund,
             "fund_plan",
@@ -47,12 +84,19 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
                 "Plan for the fund: work, extent, budget, who pays, choice of contractor, acceptance, dates",
             ],
         ),
-        (uses_fund, "fund_offers", ["施工单位的报价或预算书", "The contractors' offers or estimates"]),
+        (
+            uses_fund,
+            "fund_offers",
+            ["施工单位的报价或预算书", "The contractors' offers or estimates"],
+        ),
         (uses_fund, "fund_shares", ["各户分摊表（盖章）", "Each flat's share, stamped"]),
         (
             counts_silence,
             "silence",
-            ["不表决计入多数的依据和告知证明", "Basis and warning for counting silence with the majority"],
+            [
+                "不表决计入多数的依据和告知证明",
+                "Basis and warning for counting silence with the majority",
+            ],
         ),
         (is_official, "platform", ["政府平台的电子表决结果", "Result from the official platform"]),
     ]

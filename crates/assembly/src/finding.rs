@@ -24,7 +24,8 @@ pub enum Finding {
     NoticeUnwritten(Kind),
     /// A notice has no photo from these places.
     NoticeUnposted(Kind, Vec<String>),
-    /// A notice hung so late that its period, which ends on `last_day`, reaches into the next state.
+    /// A notice hung so late that its period, which ends on `last_day`, reaches into the next
+    /// state.
     PeriodsOverlap { kind: Kind, last_day: Date, can_be_mended: bool },
     /// Owners can put themselves forward until the end of this day.
     NominationRuns(Date),
@@ -40,7 +41,8 @@ pub enum Finding {
     VotingShort(i64),
     /// The voting would end after this last day of the preparatory group.
     GroupLimit(Date),
-    /// The voting would begin after the last day for answering its petition. `earliest` leaves no spare day for posting.
+    /// The voting would begin after the last day for answering its petition. `earliest` leaves no
+    /// spare day for posting.
     PetitionLimit { limit: Date, earliest: Date },
     /// Trustees with these names are candidates, or are called like one.
     CandidateTrustees(Vec<String>),
@@ -50,7 +52,8 @@ pub enum Finding {
     SmsSignature,
     /// So many voters have no delivery on record.
     Undelivered(usize),
-    /// After the count, when no delivery can be added: so many voters have none on record and did not take part.
+    /// After the count, when no delivery can be added: so many voters have none on record and did
+    /// not take part.
     Unreached(usize),
     /// One trustee holds the whole key.
     SingleTrustee,
@@ -80,7 +83,10 @@ fn name_some(names: &[String], unit: &str) -> Text<String> {
     let named = names.get(..MAX_NAMED).unwrap_or(names);
     match names.len().saturating_sub(named.len()) {
         0 => [named.join("、"), named.join(", ")],
-        more => [format!("{}等 {} {unit}", named.join("、"), names.len()), format!("{} and {more} more", named.join(", "))],
+        more => [
+            format!("{}等 {} {unit}", named.join("、"), names.len()),
+            format!("{} and {more} more", named.join(", ")),
+        ],
     }
 }
 
@@ -119,7 +125,9 @@ impl Finding {
     /// The notice that it is about.
     pub const fn notice(&self) -> Option<Kind> {
         match self {
-            Self::NoticeUnwritten(kind) | Self::NoticeUnposted(kind, _) | Self::PeriodsOverlap { kind, .. } => Some(*kind),
+            Self::NoticeUnwritten(kind)
+            | Self::NoticeUnposted(kind, _)
+            | Self::PeriodsOverlap { kind, .. } => Some(*kind),
             _ => None,
         }
     }
@@ -134,27 +142,42 @@ impl Finding {
             }
             Self::TextUnadapted(titles) => {
                 let [zh, en] = name_some(&quote_all(titles), "个事项");
-                [format!("{zh}的全文里还留着范本的提示"), format!("These items still contain the template's hint: {en}")]
+                [
+                    format!("{zh}的全文里还留着范本的提示"),
+                    format!("These items still contain the template's hint: {en}"),
+                ]
             }
-            Self::NoticeUnwritten(_) => {
-                [format!("《{notice}》还没有定稿和张贴"), format!("This notice still has to be finished and posted: {notice_en}")]
-            }
+            Self::NoticeUnwritten(_) => [
+                format!("《{notice}》还没有定稿和张贴"),
+                format!("This notice still has to be finished and posted: {notice_en}"),
+            ],
             Self::NoticeUnposted(_, places) => {
                 let [zh, _] = name_some(places, "处");
                 let [_, en] = name_some(&quote_all(places), "");
-                [format!("《{notice}》还缺张贴照片：{zh}"), format!("A notice ({notice_en}) still needs photos from these places: {en}")]
+                [
+                    format!("《{notice}》还缺张贴照片：{zh}"),
+                    format!("A notice ({notice_en}) still needs photos from these places: {en}"),
+                ]
             }
             Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
                 format!("《{notice}》的公告期到 {}才满，与投票时间重叠", say_day(*last_day)),
-                format!("The notice period of the meeting lasts until {last_day} and overlaps the voting"),
+                format!(
+                    "The notice period of the meeting lasts until {last_day} and overlaps the voting"
+                ),
             ],
             Self::PeriodsOverlap { last_day, .. } => [
-                format!("《{notice}》的公示期到 {}才满，没有等满就进行了下一步", say_day(*last_day)),
-                format!("A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier"),
+                format!(
+                    "《{notice}》的公示期到 {}才满，没有等满就进行了下一步",
+                    say_day(*last_day)
+                ),
+                format!(
+                    "A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier"
+                ),
             ],
-            Self::NominationRuns(day) => {
-                [format!("报名到 {} 24:00 才截止", say_day(*day)), format!("Nominations are open until the end of {day}")]
-            }
+            Self::NominationRuns(day) => [
+                format!("报名到 {} 24:00 才截止", say_day(*day)),
+                format!("Nominations are open until the end of {day}"),
+            ],
             Self::Namesakes(names) => {
                 let [zh, _] = name_some(names, "个姓名");
                 let [_, en] = name_some(&quote_all(names), "");
@@ -168,13 +191,17 @@ impl Finding {
             ],
             Self::PostingTight(day) => [
                 format!("留给张贴的时间太少：会议公告最晚 {}就要全部贴好", say_day(*day)),
-                format!("Time is short: the notice of the meeting must be posted everywhere by {day}"),
+                format!(
+                    "Time is short: the notice of the meeting must be posted everywhere by {day}"
+                ),
             ],
             Self::VotingShort(days) => {
                 let unit = if *days == 1 { "day" } else { "days" };
                 [
                     format!("投票只有 {days} 天，很难达到三分之二"),
-                    format!("Voting lasts only {days} {unit}, so a turnout of two thirds will be hard to reach"),
+                    format!(
+                        "Voting lasts only {days} {unit}, so a turnout of two thirds will be hard to reach"
+                    ),
                 ]
             }
             Self::GroupLimit(day) => [
@@ -183,17 +210,23 @@ impl Finding {
             ],
             Self::PetitionLimit { limit: day, .. } => [
                 format!("照现在的日期，投票会晚于业主联名的期限（{}）", say_day(*day)),
-                format!("With these dates, voting would begin after {day}, the limit for the owners' petition"),
+                format!(
+                    "With these dates, voting would begin after {day}, the limit for the owners' petition"
+                ),
             ],
             Self::CandidateTrustees(names) => {
                 let [zh, _] = name_some(names, "位");
                 let [_, en] = name_some(&quote_all(names), "");
-                [format!("计票受托人{zh}和候选人同名"), format!("Trustees who have a candidate's name: {en}")]
+                [
+                    format!("计票受托人{zh}和候选人同名"),
+                    format!("Trustees who have a candidate's name: {en}"),
+                ]
             }
-            Self::SameTitle => {
-                ["本小区另一次正在进行的表决也叫这个名字", "Another current vote in this estate has the same title"]
-                    .map(str::to_owned)
-            }
+            Self::SameTitle => [
+                "本小区另一次正在进行的表决也叫这个名字",
+                "Another current vote in this estate has the same title",
+            ]
+            .map(str::to_owned),
             Self::NoHttps => [
                 "现在还不能请独立的制作方：本系统的网址不是 https 开头的加密网址".to_owned(),
                 "The service has no https address, so an independent authority cannot make the credentials".to_owned(),
@@ -204,19 +237,26 @@ impl Finding {
             ],
             Self::FewVoters(count) => [
                 format!("表决范围内只有 {count} 位业主，从公布的面积合计可能推算出谁投了什么"),
-                format!("Only {count} owners can vote, so the published area totals may reveal how they voted"),
+                format!(
+                    "Only {count} owners can vote, so the published area totals may reveal how they voted"
+                ),
             ],
             Self::OfficialPlatform(source) => [
                 format!("在这里用手机投的票可能不被认可。{source}"),
-                format!("Phone votes may not be accepted here. An unofficial source requires the government's platform: {source}"),
+                format!(
+                    "Phone votes may not be accepted here. An unofficial source requires the government's platform: {source}"
+                ),
             ],
             Self::NamedVotes(source) => [
                 format!("本地要求实名投票（{source}），街道可能不认可保密的选票"),
-                format!("Local rules require votes by name ({source}), so the subdistrict may reject secret ballots"),
+                format!(
+                    "Local rules require votes by name ({source}), so the subdistrict may reject secret ballots"
+                ),
             ],
-            Self::Undelivered(count) => {
-                [format!("{count} 户没有送达记录"), format!("Homes with no record of delivery: {count}")]
-            }
+            Self::Undelivered(count) => [
+                format!("{count} 户没有送达记录"),
+                format!("Homes with no record of delivery: {count}"),
+            ],
             Self::Unreached(count) => [
                 format!("{count} 户没有送达记录，也没有参加表决"),
                 format!("Homes that did not vote and have no record of delivery: {count}"),
@@ -250,27 +290,31 @@ impl Finding {
                 "请按本小区的情况改好，删去开头【】里的那一行；发布会议公告以后不能再改",
                 "Adapt the text and delete the line in brackets at its top. It cannot be changed after the announcement",
             ],
-            Self::NoticeUnwritten(_) | Self::NoticeUnposted(..) => {
-                ["每个位置都有照片，才能证明公告贴过", "Take a photo at each place, as proof that the notice was posted"]
-            }
+            Self::NoticeUnwritten(_) | Self::NoticeUnposted(..) => [
+                "每个位置都有照片，才能证明公告贴过",
+                "Take a photo at each place, as proof that the notice was posted",
+            ],
             Self::PeriodsOverlap { can_be_mended: true, .. } => [
                 "请负责人在“进度”里决定：等期满再开始，写明理由照常开始，或者取消后重新公告",
                 "The chair decides under “Progress”: wait for its end, start anyway and publish the reason, or cancel and announce again",
             ],
-            Self::PeriodsOverlap { .. } => {
-                ["请在会议记录里写明原因，备案时向街道说明", "Say why in the minutes, and explain it to the office"]
-            }
-            Self::NominationRuns(_) => {
-                ["现在公布候选人，别的业主就不能再报名", "Once the candidates are published, no more can be nominated"]
-            }
+            Self::PeriodsOverlap { .. } => [
+                "请在会议记录里写明原因，备案时向街道说明",
+                "Say why in the minutes, and explain it to the office",
+            ],
+            Self::NominationRuns(_) => [
+                "现在公布候选人，别的业主就不能再报名",
+                "Once the candidates are published, no more can be nominated",
+            ],
             Self::Namesakes(_) => [
                 "请核对不是同一个人报了两次，并看看选票上是否分得清",
                 "Check that nobody was nominated twice, and that voters can tell them apart on the ballot",
             ],
             Self::Candidates(_) => return None,
-            Self::SeatsChanged(_) => {
-                ["请改回去，或者打开那份通知，写更正公告", "Change them back, or open that notice and write a correction"]
-            }
+            Self::SeatsChanged(_) => [
+                "请改回去，或者打开那份通知，写更正公告",
+                "Change them back, or open that notice and write a correction",
+            ],
             Self::PostingTight(_) => [
                 "晚了，投票就不能按时开始。来得及贴好的，可以照这个日期；来不及的，请把开始日期往后推",
                 "Otherwise voting cannot start on time. Keep the day if you can post it by then; if not, start later",
@@ -300,7 +344,9 @@ impl Finding {
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
                 "If it is the same person, name somebody else: a candidate should hold no key to the count. They cannot be changed after “Lock it all”",
             ],
-            Self::GroupLimit(_) => ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"],
+            Self::GroupLimit(_) => {
+                ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"]
+            }
             Self::NoHttps => [
                 "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",
                 "This service can still make them. To use an authority, ask the operator for an https address before you lock the voters",

@@ -1,11 +1,13 @@
-//! Which costs of a poll are split over the units (分摊). Costs go by agreement, else by area (民法典 283).
+//! Which costs of a poll are split over the units (分摊). Costs go by agreement, else by area
+//! (民法典 283).
 
 use std::fmt;
 
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, Annex};
 
-/// An annex of an item with this word in its title holds shares that the owners agreed on. None are computed for that item.
+/// An annex of an item with this word in its title holds shares that the owners agreed on. None are
+/// computed for that item.
 const AGREED_SHARES: &str = "约定分摊";
 
 /// An amount that is split over the units by area.
@@ -21,7 +23,8 @@ pub struct Cost {
     pub amount: u64,
 }
 
-/// Whether the owners pay for this, themselves or from their fund. The price of a property company is no such cost.
+/// Whether the owners pay for this, themselves or from their fund. The price of a property company
+/// is no such cost.
 const fn is_shared(subject: Subject) -> bool {
     matches!(subject, Subject::UseOfFund | Subject::RaisingOfFund | Subject::Rebuilding)
 }
@@ -34,15 +37,20 @@ fn has_agreed_shares(annexes: &[Annex]) -> bool {
 pub fn list_costs(items: &[AgendaItem]) -> Vec<Cost> {
     let mut costs = Vec::new();
     for (position, item) in items.iter().enumerate().filter(|(_, item)| is_shared(item.subject())) {
-        let to_cost =
-            |offer, name: &str, amount: Option<u64>| Some(Cost { item: position, offer, name: name.to_owned(), amount: amount? });
+        let to_cost = |offer, name: &str, amount: Option<u64>| {
+            Some(Cost { item: position, offer, name: name.to_owned(), amount: amount? })
+        };
         match item {
             AgendaItem::Matter(matter) if !has_agreed_shares(&matter.annexes) => {
                 costs.extend(to_cost(None, &matter.title, matter.amount));
             }
             AgendaItem::Choice(choice) if !has_agreed_shares(&choice.annexes) => {
                 let offers = choice.offers.iter().enumerate();
-                costs.extend(offers.filter_map(|(index, offer)| to_cost(Some(index), &offer.name, offer.amount)));
+                costs.extend(
+                    offers.filter_map(|(index, offer)| {
+                        to_cost(Some(index), &offer.name, offer.amount)
+                    }),
+                );
             }
             AgendaItem::Matter(_) | AgendaItem::Choice(_) | AgendaItem::Committee(_) => {}
         }
@@ -50,7 +58,8 @@ pub fn list_costs(items: &[AgendaItem]) -> Vec<Cost> {
     costs
 }
 
-/// The sentence that states a matter's amount on paper, and where the shares are. `None` for an item without an amount.
+/// The sentence that states a matter's amount on paper, and where the shares are. `None` for an
+/// item without an amount.
 pub fn describe_amount(item: &AgendaItem) -> Option<String> {
     let AgendaItem::Matter(matter) = item else { return None };
     let shares = match (is_shared(matter.subject), has_agreed_shares(&matter.annexes)) {

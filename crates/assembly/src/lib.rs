@@ -1,9 +1,10 @@
-//! The owners' meeting around the vote: the roll's spreadsheet, the poll's states, nominations, notices and messages.
+//! The owners' meeting around the vote: the roll's spreadsheet, the poll's states, nominations,
+//! notices and messages.
 //!
-//! Why apart from [`yepiao_election`]: the audit of a record uses none of this, so an auditor need not read it. But many
-//! disputes of owners are about events before the vote (a notice that was too short, a list that changed after its
-//! publication). So the same rule holds here: pure functions of recorded facts; time and randomness are parameters; a refusal
-//! names what is missing.
+//! Why apart from [`yepiao_election`]: the audit of a record uses none of this, so an auditor need
+//! not read it. But many disputes of owners are about events before the vote (a notice that was too
+//! short, a list that changed after its publication). So the same rule holds here: pure functions
+//! of recorded facts; time and randomness are parameters; a refusal names what is missing.
 //!
 //! | module | what it decides |
 //! |---|---|

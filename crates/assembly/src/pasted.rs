@@ -1,7 +1,9 @@
-//! Cleans what people paste from Word, chats and old programs, where it enters the service. Only what nobody sees is dropped. The
-//! checks of what is signed ([`yepiao_election::text`]) stay strict.
+//! Cleans what people paste from Word, chats and old programs, where it enters the service. Only
+//! what nobody sees is dropped. The checks of what is signed ([`yepiao_election::text`]) stay
+//! strict.
 
-/// The characters at FE50 to FEA0 of GBK, which Windows keeps under the private codes from U+E815 on.
+/// The characters at FE50 to FEA0 of GBK, which Windows keeps under the private codes from U+E815
+/// on.
 const GBK_CHARACTERS: &str = "⺁𠂇𠂉𠃌⺄㑳㑇⺈⺋龴㖞㘚㘎⺌⺗㥮㤘龵㧏㧟㩳㧐龶龷㭎㱮㳠⺧𡗗龸⺪䁖䅟⺮䌷⺳⺶⺷𢦏䎱䎬⺻䏝䓖䙡䙌龹䜣䜩䝼䞍⻊䥇䥺䥽䦂䦃䦅䦆䦟䦛䦷䦶龺𤇾䲣䲟䲠䲡䱷䲢䴓䴔䴕䴖䴗䴘䴙䶮龻";
 /// The same for A989 to A995, from U+E7E7 on.
 const GBK_SIGNS: &str = "〾⿰⿱⿲⿳⿴⿵⿶⿷⿸⿹⿺⿻";
@@ -18,22 +20,31 @@ pub(crate) fn standard_character(character: char) -> char {
     table.chars().nth((first..character).count()).unwrap_or(character)
 }
 
-/// Whether a character means something only to the program that wrote it, and is a box everywhere else.
+/// Whether a character means something only to the program that wrote it, and is a box everywhere
+/// else.
 pub(crate) fn is_private(character: char) -> bool {
     matches!(standard_character(character), '\u{e000}'..='\u{f8ff}' | '\u{f0000}'..)
 }
 
-/// A text of several lines: every kind of break is a line feed, a tab is a blank, and there is no white space at the ends.
+/// A text of several lines: every kind of break is a line feed, a tab is a blank, and there is no
+/// white space at the ends.
 #[cfg(feature = "service")]
 pub fn clean_text(text: &str) -> String {
-    text.replace("\r\n", "\n").chars().filter_map(clean_character).collect::<String>().trim().to_owned()
+    text.replace("\r\n", "\n")
+        .chars()
+        .filter_map(clean_character)
+        .collect::<String>()
+        .trim()
+        .to_owned()
 }
 
-/// How the line begins in which the model texts of earlier releases speak to whoever adapts them. Copies of them still have it.
+/// How the line begins in which the model texts of earlier releases speak to whoever adapts them.
+/// Copies of them still have it.
 #[cfg(feature = "service")]
 pub const MODEL_HINT_START: &str = "【本文按范本起草";
 
-/// Like [`clean_text`], for what owners are to read or adopt: also without a model's hint to its writer.
+/// Like [`clean_text`], for what owners are to read or adopt: also without a model's hint to its
+/// writer.
 #[cfg(feature = "service")]
 pub fn clean_document(text: &str) -> String {
     let remove_hints = |line: &str| {
@@ -47,7 +58,13 @@ pub fn clean_document(text: &str) -> String {
         }
         (kept == line || !kept.trim().is_empty()).then_some(kept)
     };
-    clean_text(text).split('\n').filter_map(remove_hints).collect::<Vec<_>>().join("\n").trim().to_owned()
+    clean_text(text)
+        .split('\n')
+        .filter_map(remove_hints)
+        .collect::<Vec<_>>()
+        .join("\n")
+        .trim()
+        .to_owned()
 }
 
 /// Like [`clean_text`], in one line.
@@ -64,10 +81,10 @@ fn clean_character(character: char) -> Option<char> {
         '\t' | '\u{7}' => Some(' '),
         '\u{1e}' => Some('-'),
         // Word's bullets are private codes of the fonts Symbol and Wingdings.
-        '\u{f06c}' | '\u{f06e}' | '\u{f075}' | '\u{f076}' | '\u{f0a7}' | '\u{f0b2}' | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => {
-            Some('•')
-        }
-        // It reverses what follows, so without it the text would not be the one that its writer saw. It stays and is refused.
+        '\u{f06c}' | '\u{f06e}' | '\u{f075}' | '\u{f076}' | '\u{f0a7}' | '\u{f0b2}'
+        | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => Some('•'),
+        // It reverses what follows, so without it the text would not be the one that its writer
+        // saw. It stays and is refused.
         '\u{202e}' => Some(character),
         _ if yepiao_election::text::is_hidden(character) => None,
         _ => Some(standard_character(character)),
@@ -102,7 +119,8 @@ mod tests {
             let text = format!("{character}甲{character}乙{character}");
             check_text(&clean_text(&text), 9).is_err() || check_line(&clean_line(&text), 9).is_err()
         };
-        let refused: Vec<char> = ('\0'..='\u{ffff}').chain('\u{e0000}'..='\u{e01ff}').filter(is_refused).collect();
+        let refused: Vec<char> =
+            ('\0'..='\u{ffff}').chain('\u{e0000}'..='\u{e01ff}').filter(is_refused).collect();
         assert_eq!(refused, ['\u{202e}']);
     }
 }

@@ -44,8 +44,8 @@ impl PetitionKind {
     }
 }
 
-/// The law for one petition. It is stored when the petition begins, so that neither a change of the estate's place nor a
-/// correction of the law changes it.
+/// The law for one petition. It is stored when the petition begins, so that neither a change of the
+/// estate's place nor a correction of the law changes it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PetitionRules {
     pub threshold: Ruled<Threshold>,
@@ -60,7 +60,8 @@ impl PetitionRules {
         Self { threshold: kind.threshold(law).clone(), answer_within: for_recall.or(usual) }
     }
 
-    /// Whether a petition below its threshold cannot be handed in. Only a statute that was read keeps owners from asking.
+    /// Whether a petition below its threshold cannot be handed in. Only a statute that was read
+    /// keeps owners from asking.
     pub const fn is_threshold_binding(&self) -> bool {
         matches!(self.threshold.basis, Basis::L)
     }
@@ -72,8 +73,9 @@ impl PetitionRules {
     }
 }
 
-/// Rounds `signed` down to a whole per cent of `entitled`, which keeps it on its side of every threshold. The committee has the
-/// roll, and could find the few flats that add up to an exact area.
+/// Rounds `signed` down to a whole per cent of `entitled`, which keeps it on its side of every
+/// threshold. The committee has the roll, and could find the few flats that add up to an exact
+/// area.
 pub fn round_area(signed: u64, entitled: u64) -> u64 {
     let percent = signed.saturating_mul(100).checked_div(entitled).unwrap_or(0);
     percent.saturating_mul(entitled).div_ceil(100)
@@ -86,16 +88,23 @@ mod tests {
 
     #[test]
     fn a_petition_from_before_the_upgrade_keeps_its_threshold() {
-        let statements = include_str!("../../../migrations/0062-petition-rules.sql").split("SET rules = '").skip(1);
+        let statements = include_str!("../../../migrations/0062-petition-rules.sql")
+            .split("SET rules = '")
+            .skip(1);
         let stored: Vec<(PetitionRules, &str)> = statements
             .map(|statement| statement.split_once('\'').unwrap())
             .map(|(json, condition)| (serde_json::from_str(json).unwrap(), condition))
             .collect();
         let find = |kind: &str, place: &str| {
-            let is_meant = |condition: &str| [kind, place].iter().all(|name| condition.contains(&format!("'{name}'")));
+            let is_meant = |condition: &str| {
+                [kind, place].iter().all(|name| condition.contains(&format!("'{name}'")))
+            };
             &stored.iter().find(|(_, condition)| is_meant(condition)).unwrap().0
         };
-        assert_eq!(find("recall", "shaanxi-xian").threshold.value, Threshold::Share { percent: 20, of: Measure::Both });
+        assert_eq!(
+            find("recall", "shaanxi-xian").threshold.value,
+            Threshold::Share { percent: 20, of: Measure::Both }
+        );
         assert!(!find("first_meeting", "shanghai").is_threshold_binding());
     }
 

@@ -1,8 +1,10 @@
-//! The proposed calendar of a poll, from the day its preparatory group is formed until the result is filed.
+//! The proposed calendar of a poll, from the day its preparatory group is formed until the result
+//! is filed.
 //!
-//! Nothing is stored: the plan follows from what has happened and from today's date, so it moves when something slips. It leaves
-//! days for putting up each notice, because a legal period begins only when its notice hangs at the last board. In a year whose
-//! holidays the rules lack, only weekends rest, and the dates are provisional.
+//! Nothing is stored: the plan follows from what has happened and from today's date, so it moves
+//! when something slips. It leaves days for putting up each notice, because a legal period begins
+//! only when its notice hangs at the last board. In a year whose holidays the rules lack, only
+//! weekends rest, and the dates are provisional.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +21,8 @@ pub const POSTING_DAYS: i64 = 2;
 const AMPLE_GROUP_DAYS: u16 = 90;
 /// Calendar days of a voting with three weekends, from a Saturday to a Sunday.
 const VOTING_DAYS: i64 = 16;
-/// The fewest calendar days that are proposed. Reaching two thirds takes a second round of visits at the doors.
+/// The fewest calendar days that are proposed. Reaching two thirds takes a second round of visits
+/// at the doors.
 pub const MIN_VOTING_DAYS: i64 = 10;
 /// The voting begins and ends when staff are at work: hours after midnight.
 const OPENS_AT: i64 = 9 * HOUR_MS;
@@ -82,7 +85,8 @@ pub struct Stage {
     pub from: Date,
     /// The last day for putting up its notice.
     pub post_by: Option<Date>,
-    /// The last day of its period; for the filing, of its time limit. `None` for states that are over.
+    /// The last day of its period; for the filing, of its time limit. `None` for states that are
+    /// over.
     pub until: Option<Date>,
     /// Whether the holidays of one of its days are not known yet.
     pub is_provisional: bool,
@@ -104,15 +108,29 @@ pub struct Planner<'r> {
 
 /// The day so many days later.
 pub fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
-    Span::new().try_days(days).and_then(|span| day.checked_add(span)).ok().ok_or(CalendarFault::OutOfRange)
+    Span::new()
+        .try_days(days)
+        .and_then(|span| day.checked_add(span))
+        .ok()
+        .ok_or(CalendarFault::OutOfRange)
 }
 
-/// The calendar days of a voting that begins on `first`: `days`, and a week more if they meet a holiday of five days or more,
-/// during which many owners are away. A voting that would still lie within the holiday gets another week.
-pub(crate) fn lengthen_for_holidays(calendar: &Calendar, first: Date, days: i64) -> Result<i64, CalendarFault> {
+/// The calendar days of a voting that begins on `first`: `days`, and a week more if they meet a
+/// holiday of five days or more, during which many owners are away. A voting that would still lie
+/// within the holiday gets another week.
+pub(crate) fn lengthen_for_holidays(
+    calendar: &Calendar,
+    first: Date,
+    days: i64,
+) -> Result<i64, CalendarFault> {
     let last = add_days(first, days.saturating_sub(1))?;
-    let is_long = |holiday: &&Holiday| add_days(holiday.from, 4).is_ok_and(|fifth| fifth <= holiday.to);
-    let met = calendar.holidays.iter().filter(is_long).find(|holiday| holiday.from <= last && first <= holiday.to);
+    let is_long =
+        |holiday: &&Holiday| add_days(holiday.from, 4).is_ok_and(|fifth| fifth <= holiday.to);
+    let met = calendar
+        .holidays
+        .iter()
+        .filter(is_long)
+        .find(|holiday| holiday.from <= last && first <= holiday.to);
     let Some(holiday) = met else { return Ok(days) };
     let stays_within = holiday.from <= first && add_days(last, 7)? <= holiday.to;
     Ok(days.saturating_add(if stays_within { 14 } else { 7 }))
@@ -150,7 +168,8 @@ impl<'r> Planner<'r> {
         self.last_day(opened, Period { count: self.pace().nomination, unit: DayUnit::Days })
     }
 
-    /// The last day on which the notice of the meeting can be put up for a voting that begins then. It may have passed.
+    /// The last day on which the notice of the meeting can be put up for a voting that begins then.
+    /// It may have passed.
     pub fn post_meeting_by(&self, opens: i64) -> Result<Date, CalendarFault> {
         self.find_last_start(self.calendar().date_at(opens)?, self.rules.notice_days.value)
     }
@@ -171,17 +190,31 @@ impl<'r> Planner<'r> {
 
     /// The holiday that lengthens the notice period of a meeting that is announced on this day.
     pub fn find_notice_holiday(&self, announced: Date) -> Option<&Holiday> {
-        self.calendar().find_delaying_holiday(add_days(announced, POSTING_DAYS).ok()?, self.rules.notice_days.value)
+        self.calendar().find_delaying_holiday(
+            add_days(announced, POSTING_DAYS).ok()?,
+            self.rules.notice_days.value,
+        )
     }
 
-    /// The last day on which a state can be reached, and its notice put up, if the voting is to begin by its petition's limit.
-    /// `None` without a petition, and for the states from the voting on.
-    pub fn find_petition_day(&self, phase: Phase, history: &History) -> Result<Option<Date>, CalendarFault> {
-        let (Some(mut day), rules, pace) = (history.petition_limit, self.rules, self.pace()) else { return Ok(None) };
+    /// The last day on which a state can be reached, and its notice put up, if the voting is to
+    /// begin by its petition's limit. `None` without a petition, and for the states from the voting
+    /// on.
+    pub fn find_petition_day(
+        &self,
+        phase: Phase,
+        history: &History,
+    ) -> Result<Option<Date>, CalendarFault> {
+        let (Some(mut day), rules, pace) = (history.petition_limit, self.rules, self.pace()) else {
+            return Ok(None);
+        };
         let backwards = [
             (Phase::Announced, rules.notice_days.value, 0),
             (Phase::CandidatesPublished, rules.candidate_publish_days.value, 0),
-            (Phase::Nominating, Period { count: pace.nomination, unit: DayUnit::Days }, pace.review),
+            (
+                Phase::Nominating,
+                Period { count: pace.nomination, unit: DayUnit::Days },
+                pace.review,
+            ),
             (Phase::RollPublished, rules.roll_publish_days.value, 0),
         ];
         for (stage, period, days_after) in backwards {
@@ -195,32 +228,54 @@ impl<'r> Planner<'r> {
         Ok(None)
     }
 
-    /// The last day for putting up the notice of a state that is reached on `from`. The spare days are given up only where that
-    /// keeps a petition's limit.
-    pub fn post_notice_by(&self, phase: Phase, from: Date, history: &History) -> Result<Date, CalendarFault> {
+    /// The last day for putting up the notice of a state that is reached on `from`. The spare days
+    /// are given up only where that keeps a petition's limit.
+    pub fn post_notice_by(
+        &self,
+        phase: Phase,
+        from: Date,
+        history: &History,
+    ) -> Result<Date, CalendarFault> {
         let usual = add_days(from, POSTING_DAYS)?;
-        Ok(self.find_petition_day(phase, history)?.filter(|day| from <= *day).map_or(usual, |day| day.min(usual)))
+        Ok(self
+            .find_petition_day(phase, history)?
+            .filter(|day| from <= *day)
+            .map_or(usual, |day| day.min(usual)))
     }
 
-    /// The voting for a meeting that is announced on this day. For a petition it gives up the weekend, and then the spare days for
-    /// posting. It is shortened if that keeps it within the group's time.
-    pub fn propose_voting(&self, announced: Date, history: &History) -> Result<Voting, CalendarFault> {
+    /// The voting for a meeting that is announced on this day. For a petition it gives up the
+    /// weekend, and then the spare days for posting. It is shortened if that keeps it within the
+    /// group's time.
+    pub fn propose_voting(
+        &self,
+        announced: Date,
+        history: &History,
+    ) -> Result<Voting, CalendarFault> {
         let earliest = self.find_earliest_voting(add_days(announced, POSTING_DAYS)?)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
         let last_of_notice = self.last_day(announced, self.rules.notice_days.value)?;
-        let first =
-            history.petition_limit.map_or(saturday, |limit| if limit > last_of_notice { limit.min(saturday) } else { earliest });
-        let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
+        let first = history.petition_limit.map_or(saturday, |limit| {
+            if limit > last_of_notice { limit.min(saturday) } else { earliest }
+        });
+        let usual =
+            self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
         let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;
-        let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS).rev().filter_map(|days| self.voting(earliest.min(first), days).ok());
-        Ok([usual].into_iter().chain(shorter).find(|voting| voting.closes <= limit).unwrap_or(usual))
+        let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS)
+            .rev()
+            .filter_map(|days| self.voting(earliest.min(first), days).ok());
+        Ok([usual]
+            .into_iter()
+            .chain(shorter)
+            .find(|voting| voting.closes <= limit)
+            .unwrap_or(usual))
     }
 
     /// A voting on so many calendar days, or as near to that as the rules allow.
     fn voting(&self, first: Date, days: i64) -> Result<Voting, CalendarFault> {
         let window = self.rules.vote_window_days.value;
-        let [min, max] = [window.min, window.max].map(|days| i64::from(days).saturating_mul(DAY_MS));
+        let [min, max] =
+            [window.min, window.max].map(|days| i64::from(days).saturating_mul(DAY_MS));
         let whole_days = days.saturating_sub(1).saturating_mul(DAY_MS).max(min);
         let lasts = whole_days.saturating_add(CLOSES_AT - OPENS_AT).min(max);
         let opens = self.calendar().end_of(first)?.saturating_sub(DAY_MS - OPENS_AT);
@@ -232,13 +287,19 @@ impl<'r> Planner<'r> {
         let rules = self.rules;
         let calendar = self.calendar();
         let formed = history.formed.filter(|_| !history.has_roll);
-        let earliest = formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
+        let earliest =
+            formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
         let mut plan = Draft { planner: self, history, stages: Vec::new(), earliest };
         plan.add_publication(Phase::RollPublished, rules.roll_publish_days.value)?;
         if history.elects {
             let from = plan.begin(Phase::Nominating);
             let until = history.nomination_until.map_or_else(|| self.nomination_until(from), Ok)?;
-            plan.add(Phase::Nominating, from, Some(self.post_notice_by(Phase::Nominating, from, history)?), Some(until));
+            plan.add(
+                Phase::Nominating,
+                from,
+                Some(self.post_notice_by(Phase::Nominating, from, history)?),
+                Some(until),
+            );
             // Once the nominations are closed, the list can be published on any day.
             let review = if history.today > until { 0 } else { self.pace().review };
             plan.earliest = add_days(until, review.saturating_add(1))?;
@@ -249,7 +310,12 @@ impl<'r> Planner<'r> {
             Some((opens, closes)) => Voting { opens, closes },
             None => self.propose_voting(announced, history)?,
         };
-        plan.add(Phase::Announced, announced, Some(self.post_meeting_by(opens)?.max(announced)), None);
+        plan.add(
+            Phase::Announced,
+            announced,
+            Some(self.post_meeting_by(opens)?.max(announced)),
+            None,
+        );
         let last = calendar.date_at(closes.saturating_sub(1))?;
         plan.earliest = calendar.date_at(opens)?;
         plan.add(Phase::Open, plan.begin(Phase::Open), None, Some(last));
@@ -262,7 +328,12 @@ impl<'r> Planner<'r> {
         let in_force = plan.begin(Phase::Final);
         plan.add(Phase::Final, in_force, None, None);
         plan.earliest = in_force;
-        plan.add(Phase::Filed, plan.begin(Phase::Filed), None, Some(self.last_day(counted, rules.filing_days.value)?));
+        plan.add(
+            Phase::Filed,
+            plan.begin(Phase::Filed),
+            None,
+            Some(self.last_day(counted, rules.filing_days.value)?),
+        );
         Ok(plan.stages)
     }
 }
@@ -278,7 +349,11 @@ struct Draft<'p> {
 
 impl Draft<'_> {
     fn begin(&self, phase: Phase) -> Date {
-        self.history.reached.get(&phase).copied().unwrap_or_else(|| self.earliest.max(self.history.today))
+        self.history
+            .reached
+            .get(&phase)
+            .copied()
+            .unwrap_or_else(|| self.earliest.max(self.history.today))
     }
 
     fn is_over(&self, phase: Phase) -> bool {
@@ -289,7 +364,8 @@ impl Draft<'_> {
         let (post_by, until) = if self.is_over(phase) { (None, None) } else { (post_by, until) };
         let planned = (!self.history.reached.contains_key(&phase)).then_some(from);
         let years = &self.planner.calendar().years;
-        let is_provisional = [planned, post_by, until].into_iter().flatten().any(|day| !years.contains(&day.year()));
+        let is_provisional =
+            [planned, post_by, until].into_iter().flatten().any(|day| !years.contains(&day.year()));
         self.stages.push(Stage { phase, from, post_by, until, is_provisional });
     }
 
@@ -298,7 +374,8 @@ impl Draft<'_> {
         let from = self.begin(phase);
         let post_by = self.planner.post_notice_by(phase, from, self.history)?;
         let posted = self.history.posted.filter(|_| self.history.reached.contains_key(&phase));
-        let begins = posted.map_or_else(|| post_by.max(self.history.today), |posted| posted.max(from));
+        let begins =
+            posted.map_or_else(|| post_by.max(self.history.today), |posted| posted.max(from));
         let until = self.planner.last_day(begins, period)?;
         self.add(phase, from, posted.is_none().then_some(post_by), Some(until));
         self.earliest = if self.is_over(phase) { self.history.today } else { add_days(until, 1)? };

@@ -27,7 +27,8 @@ pub enum Body {
     /// The street office, the residents' committee or the party branch.
     Authority,
     Committee,
-    /// 筹备组, 换届小组 or 物业管理委员会. The estate's staff are this body while no committee is in office.
+    /// 筹备组, 换届小组 or 物业管理委员会. The estate's staff are this body while no committee is
+    /// in office.
     StandIn,
     PropertyCompany,
     /// Whatever else a typed signature names.
@@ -39,7 +40,9 @@ impl From<Convener> for Body {
         match convener {
             Convener::StreetOffice | Convener::ResidentsCommittee => Self::Authority,
             Convener::OwnersCommittee => Self::Committee,
-            Convener::PreparatoryGroup | Convener::RenewalGroup | Convener::ManagementBoard => Self::StandIn,
+            Convener::PreparatoryGroup | Convener::RenewalGroup | Convener::ManagementBoard => {
+                Self::StandIn
+            }
         }
     }
 }
@@ -80,14 +83,15 @@ impl Enterer {
         mark.map(|role| format!("［{}代录］", role.name())).unwrap_or_default()
     }
 
-    /// Splits a signature that ends with a [`Self::remark`] into the body's name and the words of the mark.
+    /// Splits a signature that ends with a [`Self::remark`] into the body's name and the words of
+    /// the mark.
     pub fn split_remark(signature: &str) -> Option<(&str, &str)> {
         signature.strip_suffix('］')?.rsplit_once('［').filter(|(_, mark)| mark.ends_with("代录"))
     }
 }
 
-/// The names of the estate's own bodies. In 业主委员会换届小组 the one that stands first here signs. Whoever runs a poll signs for
-/// the assembly.
+/// The names of the estate's own bodies. In 业主委员会换届小组 the one that stands first here
+/// signs. Whoever runs a poll signs for the assembly.
 const OWN_BODIES: [(&str, Option<Body>); 8] = [
     ("筹备组", Some(Body::StandIn)),
     ("筹备小组", Some(Body::StandIn)),
@@ -112,32 +116,62 @@ pub fn list_signers(notice: &Notice, estate: &str) -> Vec<Body> {
     signatures.flat_map(|part| read_signature(&part.text, estate)).collect()
 }
 
-/// Other bodies than the estate's own have too many names to list, so a word that is not understood counts as one.
+/// Other bodies than the estate's own have too many names to list, so a word that is not understood
+/// counts as one.
 fn read_signature(signature: &str, estate: &str) -> Vec<Body> {
     let own_names = OWN_BODIES.map(|(name, _)| name);
     let signature = signature.replace(estate, "");
-    let strip = |word: &str, known: &[&str]| known.iter().fold(word.to_owned(), |rest, known| rest.replace(known, ""));
+    let strip = |word: &str, known: &[&str]| {
+        known.iter().fold(word.to_owned(), |rest, known| rest.replace(known, ""))
+    };
     let is_addition = |word: &str| strip(word, &ADDITIONS).chars().all(is_numbering);
-    let words: Vec<&str> =
-        signature.split(|character: char| !character.is_alphanumeric()).filter(|word| !is_addition(word)).collect();
+    let words: Vec<&str> = signature
+        .split(|character: char| !character.is_alphanumeric())
+        .filter(|word| !is_addition(word))
+        .collect();
     let is_own = |word: &&str| {
         let start = own_names.iter().filter_map(|name| word.find(name)).min();
-        let Some((before, bodies)) = start.and_then(|start| word.split_at_checked(start)) else { return false };
+        let Some((before, bodies)) = start.and_then(|start| word.split_at_checked(start)) else {
+            return false;
+        };
         let place = before.trim_end_matches("首次").trim_end_matches(is_numbering);
         is_addition(&strip(bodies, &own_names))
-            && (is_addition(before) || estate.contains(place) || (words.len() == 1 && is_place(place)))
+            && (is_addition(before)
+                || estate.contains(place)
+                || (words.len() == 1 && is_place(place)))
     };
     if words.is_empty() || !words.iter().all(is_own) {
         return vec![Body::Other];
     }
-    words.iter().filter_map(|word| OWN_BODIES.iter().find(|(name, _)| word.contains(name))?.1).collect()
+    words
+        .iter()
+        .filter_map(|word| OWN_BODIES.iter().find(|(name, _)| word.contains(name))?.1)
+        .collect()
 }
 
-/// Whether the words before a body's name say where it is: a district, or the estate under an earlier name.
+/// Whether the words before a body's name say where it is: a district, or the estate under an
+/// earlier name.
 fn is_place(words: &str) -> bool {
-    const ENDINGS: [&str; 14] = ["市", "区", "县", "镇", "街道", "村", "园", "苑", "城", "庭", "湾", "里", "家属院", "宿舍"];
-    const BODIES: [&str; 13] = ["局", "处", "所", "会", "委", "办", "部", "队", "政府", "中心", "公司", "物业", "法院"];
-    ENDINGS.iter().any(|ending| words.ends_with(ending)) && !BODIES.iter().any(|body| words.contains(body))
+    const ENDINGS: [&str; 14] = [
+        "市",
+        "区",
+        "县",
+        "镇",
+        "街道",
+        "村",
+        "园",
+        "苑",
+        "城",
+        "庭",
+        "湾",
+        "里",
+        "家属院",
+        "宿舍",
+    ];
+    const BODIES: [&str; 13] =
+        ["局", "处", "所", "会", "委", "办", "部", "队", "政府", "中心", "公司", "物业", "法院"];
+    ENDINGS.iter().any(|ending| words.ends_with(ending))
+        && !BODIES.iter().any(|body| words.contains(body))
 }
 
 #[cfg(test)]

@@ -24,6 +24,13 @@ pub enum Role {
 
 impl Role {
     /// All offices.
-    pub const ALL: [Self; 7] =
-        [Self::Operator, Self::Chair, Self::Member, Self::Supervisor, Self::Teller, Self::Canvasser, Self::Auditor];
+    pub const ALL: [Self; 7] = [
+        Self::Operator,
+        Self::Chair,
+        Self::Member,
+        Self::Supervisor,
+        Self::Teller,
+        Self::Canvasser,
+        Self::Auditor,
+    ];
 }

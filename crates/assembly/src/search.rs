@@ -1,4 +1,5 @@
-//! What staff type to find somebody or something in a list: an address in any spelling, a name or its beginning, or a number.
+//! What staff type to find somebody or something in a list: an address in any spelling, a name or
+//! its beginning, or a number.
 
 use yepiao_election::roll::UnitAddress;
 
@@ -11,13 +12,15 @@ use super::spelling::{address, name};
 pub struct Search {
     /// Folded, without spaces.
     text: String,
-    /// The same with digits for Chinese numbers. `None` for one character, because 一 would find every text with a 1.
+    /// The same with digits for Chinese numbers. `None` for one character, because 一 would find
+    /// every text with a 1.
     text_in_digits: Option<String>,
     /// What an address would have to be; empty parts fit every address.
     addresses: Vec<UnitAddress>,
     /// What the words mean as a whole address, however a roll divides it.
     whole: Vec<UnitAddress>,
-    /// The beginning of a name. `None` if the words contain a digit, because then they are an address or a number.
+    /// The beginning of a name. `None` if the words contain a digit, because then they are an
+    /// address or a number.
     name: Option<String>,
 }
 
@@ -35,11 +38,18 @@ impl Search {
     /// Prepares what somebody typed.
     pub fn new(words: &str) -> Self {
         let mut addresses = address::partial_addresses(words);
-        addresses.retain(|unit| [&unit.building, &unit.stair, &unit.room].iter().any(|part| !part.is_empty()));
+        addresses.retain(|unit| {
+            [&unit.building, &unit.stair, &unit.room].iter().any(|part| !part.is_empty())
+        });
         let name = name::to_key(&typed::name(words));
-        let name = Some(name).filter(|name| !name.is_empty() && !name.contains(|character: char| character.is_ascii_digit()));
-        let whole =
-            address::exact_addresses(&UnitAddress { building: String::new(), stair: String::new(), room: words.to_owned() });
+        let name = Some(name).filter(|name| {
+            !name.is_empty() && !name.contains(|character: char| character.is_ascii_digit())
+        });
+        let whole = address::exact_addresses(&UnitAddress {
+            building: String::new(),
+            stair: String::new(),
+            room: words.to_owned(),
+        });
         let text = plain(words);
         let text_in_digits = (text.chars().count() > 1).then(|| fold_for_search(words));
         Self { text, text_in_digits, addresses, whole, name }
@@ -47,11 +57,14 @@ impl Search {
 
     /// Whether this unit is meant.
     pub fn is_unit(&self, unit: &UnitAddress) -> bool {
-        let fits = |asked: &str, own: &str| asked.is_empty() || (!own.is_empty() && is_same_part(asked, own));
+        let fits = |asked: &str, own: &str| {
+            asked.is_empty() || (!own.is_empty() && is_same_part(asked, own))
+        };
         let meant = |asked: &UnitAddress| {
             fits(&asked.room, &unit.room)
                 && fits(&asked.stair, &unit.stair)
-                && (fits(&asked.building, &unit.building) || address::may_mean_building(&asked.building, &unit.building))
+                && (fits(&asked.building, &unit.building)
+                    || address::may_mean_building(&asked.building, &unit.building))
         };
         self.addresses.iter().any(meant) || self.whole.contains(unit)
     }
@@ -59,7 +72,9 @@ impl Search {
     /// Whether a name begins with the words, in any script and case.
     pub fn is_name(&self, name: &str) -> bool {
         let mut characters = name::list_characters(name);
-        self.name.as_ref().is_some_and(|own| own.chars().all(|character| characters.next() == Some(character)))
+        self.name
+            .as_ref()
+            .is_some_and(|own| own.chars().all(|character| characters.next() == Some(character)))
     }
 
     /// Whether the words can be a name.
@@ -67,12 +82,14 @@ impl Search {
         self.name.is_some()
     }
 
-    /// Whether the words ask for more of a name than its first character, which masked names show to everybody.
+    /// Whether the words ask for more of a name than its first character, which masked names show
+    /// to everybody.
     pub fn unmasks_names(&self) -> bool {
         self.name.as_ref().is_some_and(|own| own.chars().count() > 1)
     }
 
-    /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a serial.
+    /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a
+    /// serial.
     pub fn is_number(&self, number: &str) -> bool {
         let own = |text: &str| text.replace('-', "").to_lowercase();
         let asked = own(&self.text);
@@ -83,7 +100,10 @@ impl Search {
     /// Whether a text contains the words.
     pub fn is_in(&self, text: &str) -> bool {
         plain(text).contains(&self.text)
-            || self.text_in_digits.as_ref().is_some_and(|words| fold_for_search(text).contains(words))
+            || self
+                .text_in_digits
+                .as_ref()
+                .is_some_and(|words| fold_for_search(text).contains(words))
     }
 }
 
@@ -117,9 +137,22 @@ mod tests {
         ] {
             assert!(Search::new(words).is_unit(&home), "{words}");
         }
-        for words in
-            ["502", "五栋2单元501", "2栋501", "4-2-501", "3-1-501", "3-1", "4栋", "2栋", "1单元501", "王", "50", "栋", "-", "室"]
-        {
+        for words in [
+            "502",
+            "五栋2单元501",
+            "2栋501",
+            "4-2-501",
+            "3-1-501",
+            "3-1",
+            "4栋",
+            "2栋",
+            "1单元501",
+            "王",
+            "50",
+            "栋",
+            "-",
+            "室",
+        ] {
             assert!(!Search::new(words).is_unit(&home), "{words}");
         }
         for words in ["商业", "商业-101", "商业101号铺"] {
@@ -136,17 +169,31 @@ mod tests {
         for words in ["小明", "王大", "王小明明", "501", "3栋"] {
             assert!(!Search::new(words).is_name("王小明"), "{words}");
         }
-        assert!(Search::new("陳國").is_name("陈国华") && Search::new("anna b").is_name("ANNA BERG"));
-        assert!(!Search::new("王").unmasks_names() && Search::new("王小").unmasks_names() && !Search::new("501").unmasks_names());
+        assert!(
+            Search::new("陳國").is_name("陈国华") && Search::new("anna b").is_name("ANNA BERG")
+        );
+        assert!(
+            !Search::new("王").unmasks_names()
+                && Search::new("王小").unmasks_names()
+                && !Search::new("501").unmasks_names()
+        );
     }
 
     #[test]
     fn numbers_and_texts_are_found() {
-        for (words, number) in [("17", "17"), ("k7p4-92xd", "K7P492XD"), ("K7P4 92XD", "K7P4-92XD"), ("K7P4", "K7P492XD")] {
+        for (words, number) in [
+            ("17", "17"),
+            ("k7p4-92xd", "K7P492XD"),
+            ("K7P4 92XD", "K7P4-92XD"),
+            ("K7P4", "K7P492XD"),
+        ] {
             assert!(Search::new(words).is_number(number), "{words}");
         }
         assert!(!Search::new("1").is_number("17") && !Search::new("K7").is_number("K7P492XD"));
-        assert!(Search::new("业主 大会").is_in("湖光小区首次业主大会") && Search::new("WANG").is_in("wang.ming"));
+        assert!(
+            Search::new("业主 大会").is_in("湖光小区首次业主大会")
+                && Search::new("WANG").is_in("wang.ming")
+        );
         assert!(Search::new("花園2期").is_in("南湖花园二期") && !Search::new("一").is_in("1号门"));
     }
 }

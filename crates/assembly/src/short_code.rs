@@ -1,6 +1,8 @@
-//! The short 查票码: the first 60 bits of a ballot's tracker as 12 characters that can be read aloud and typed.
+//! The short 查票码: the first 60 bits of a ballot's tracker as 12 characters that can be read
+//! aloud and typed.
 //!
-//! It only finds a ballot. 60 bits are too few to bind a service that tries ballots, so proofs use the whole tracker.
+//! It only finds a ballot. 60 bits are too few to bind a service that tries ballots, so proofs use
+//! the whole tracker.
 
 use std::fmt;
 
@@ -23,8 +25,12 @@ impl ShortCode {
 
     /// Reads what a person typed, as leniently as a slip's serial.
     pub fn parse(text: &str) -> Option<Self> {
-        let digits: Vec<u8> = typed_characters(text).take(LENGTH.saturating_add(1)).map(value).collect::<Option<_>>()?;
-        (digits.len() == LENGTH).then(|| Self(digits.into_iter().fold(0, |bits, digit| bits << 5 | u64::from(digit))))
+        let digits: Vec<u8> = typed_characters(text)
+            .take(LENGTH.saturating_add(1))
+            .map(value)
+            .collect::<Option<_>>()?;
+        (digits.len() == LENGTH)
+            .then(|| Self(digits.into_iter().fold(0, |bits, digit| bits << 5 | u64::from(digit))))
     }
 
     /// What the hexadecimal digests of its ballots begin with.
@@ -36,7 +42,9 @@ impl ShortCode {
 impl fmt::Display for ShortCode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, shift) in (0..60_u32).step_by(5).rev().enumerate() {
-            let digit = usize::try_from(self.0.wrapping_shr(shift) & 31).ok().and_then(|digit| ALPHABET.get(digit));
+            let digit = usize::try_from(self.0.wrapping_shr(shift) & 31)
+                .ok()
+                .and_then(|digit| ALPHABET.get(digit));
             let hyphen = if matches!(place, 4 | 8) { "-" } else { "" };
             write!(f, "{hyphen}{}", char::from(*digit.ok_or(fmt::Error)?))?;
         }
@@ -60,10 +68,16 @@ mod tests {
     #[test]
     fn slips_of_the_hand_are_forgiven() {
         let code = Some(ShortCode::from_digest(&Digest::of(b"abc")));
-        for typed in ["Q9W1-DFWF-077Y", "q9wl dfwf o77y", "Ｑ９ＷＩ－ＤＦＷＦ\u{3000}０７７Ｙ", "Q9W1DFWF077Y"] {
+        for typed in [
+            "Q9W1-DFWF-077Y",
+            "q9wl dfwf o77y",
+            "Ｑ９ＷＩ－ＤＦＷＦ\u{3000}０７７Ｙ",
+            "Q9W1DFWF077Y",
+        ] {
             assert_eq!(ShortCode::parse(typed), code, "{typed}");
         }
-        for typed in ["", "Q9W1-DFWF-077", "Q9W1-DFWF-077Y0", "Q9W1-DFWF-077U", "Q9W1-DFWF-077票"] {
+        for typed in ["", "Q9W1-DFWF-077", "Q9W1-DFWF-077Y0", "Q9W1-DFWF-077U", "Q9W1-DFWF-077票"]
+        {
             assert_eq!(ShortCode::parse(typed), None, "{typed}");
         }
     }

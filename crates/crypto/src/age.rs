@@ -1,8 +1,10 @@
-//! Encrypts files with a passphrase, in the age format, version 1, with its one passphrase recipient (C2SP, `age.md`).
+//! Encrypts files with a passphrase, in the age format, version 1, with its one passphrase
+//! recipient (C2SP, `age.md`).
 //!
-//! Why this format: `age -d` or `rage -d` opens the file too, so the key is not lost without this program. Why not the `age`
-//! crate: it brings ninety others, among them a second curve, post-quantum key exchange and a translation system, for one
-//! recipient type that is four calls of primitives used here anyway.
+//! Why this format: `age -d` or `rage -d` opens the file too, so the key is not lost without this
+//! program. Why not the `age` crate: it brings ninety others, among them a second curve,
+//! post-quantum key exchange and a translation system, for one recipient type that is four calls of
+//! primitives used here anyway.
 //!
 //! ```text
 //! age-encryption.org/v1
@@ -12,8 +14,8 @@
 //! <nonce, 16 bytes> <parts of 64 KiB, each sealed with HKDF(file key, nonce, "payload") and its number>
 //! ```
 //!
-//! Base64 is unpadded and canonical. A part's nonce is its number in 11 bytes and 1 for the last one, else 0, so that parts can
-//! neither be swapped nor cut off.
+//! Base64 is unpadded and canonical. A part's nonce is its number in 11 bytes and 1 for the last
+//! one, else 0, so that parts can neither be swapped nor cut off.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
@@ -72,7 +74,12 @@ pub enum AgeFault {
 /// Encrypts `plaintext`. Salt, file key and nonce are drawn from `rng`, in this order.
 ///
 /// `None` if a primitive refuses its input, which does not happen.
-pub fn encrypt<R: CryptoRng + ?Sized>(plaintext: &[u8], passphrase: &str, work: Work, rng: &mut R) -> Option<Vec<u8>> {
+pub fn encrypt<R: CryptoRng + ?Sized>(
+    plaintext: &[u8],
+    passphrase: &str,
+    work: Work,
+    rng: &mut R,
+) -> Option<Vec<u8>> {
     let mut salt = [0; 16];
     let mut file_key = Zeroizing::new([0; 16]);
     let mut nonce = [0; 16];
@@ -100,7 +107,9 @@ pub fn encrypt<R: CryptoRng + ?Sized>(plaintext: &[u8], passphrase: &str, work: 
         // A copy of the plaintext, overwritten by its encryption before anything else happens.
         let mut sealed = Vec::with_capacity(part.len().checked_add(TAG)?);
         sealed.extend_from_slice(part);
-        payload.seal_in_place_append_tag(part_nonce(number, last), aead::Aad::empty(), &mut sealed).ok()?;
+        payload
+            .seal_in_place_append_tag(part_nonce(number, last), aead::Aad::empty(), &mut sealed)
+            .ok()?;
         file.append(&mut sealed);
         if last {
             return Some(file);
@@ -110,7 +119,8 @@ pub fn encrypt<R: CryptoRng + ?Sized>(plaintext: &[u8], passphrase: &str, work: 
     }
 }
 
-/// Decrypts a file. Also returns its cost of guessing, so that it can be written again with the same.
+/// Decrypts a file. Also returns its cost of guessing, so that it can be written again with the
+/// same.
 pub fn decrypt(file: &[u8], passphrase: &str) -> Result<(Zeroizing<Vec<u8>>, Work), AgeFault> {
     let header = Header::read(file).ok_or(AgeFault::Form)?;
     let work = Work::new(header.log_n).ok_or(AgeFault::Work)?;
@@ -118,7 +128,9 @@ pub fn decrypt(file: &[u8], passphrase: &str) -> Result<(Zeroizing<Vec<u8>>, Wor
     let wrap = key(&*wrapping).ok_or(AgeFault::Form)?;
     let mut body = Zeroizing::new(header.body);
     let opened = wrap.open_in_place(part_nonce(0, false), aead::Aad::empty(), body.as_mut_slice());
-    let file_key = Zeroizing::new(opened.ok().and_then(|key| <[u8; 16]>::try_from(&*key).ok()).ok_or(AgeFault::Passphrase)?);
+    let file_key = Zeroizing::new(
+        opened.ok().and_then(|key| <[u8; 16]>::try_from(&*key).ok()).ok_or(AgeFault::Passphrase)?,
+    );
     let header_key = header_key(&file_key).ok_or(AgeFault::Form)?;
     hmac::verify(&header_key, header.signed, &header.tag).map_err(|_| AgeFault::Damaged)?;
 
@@ -132,7 +144,11 @@ pub fn decrypt(file: &[u8], passphrase: &str) -> Result<(Zeroizing<Vec<u8>>, Wor
         let (part, behind) = rest.split_at_checked(PART.saturating_add(TAG)).unwrap_or((rest, &[]));
         let last = behind.is_empty();
         let mut opened = Zeroizing::new(part.to_vec());
-        let opened = payload.open_in_place(part_nonce(number, last), aead::Aad::empty(), opened.as_mut_slice());
+        let opened = payload.open_in_place(
+            part_nonce(number, last),
+            aead::Aad::empty(),
+            opened.as_mut_slice(),
+        );
         let opened = opened.map_err(|_| AgeFault::Damaged)?;
         // Only an empty file has an empty part.
         if opened.is_empty() && number > 0 {
@@ -168,7 +184,14 @@ impl<'f> Header<'f> {
         let footer = rest.strip_prefix(FOOTER.as_bytes())?;
         let signed = file.get(..file.len().checked_sub(footer.len())?)?;
         let (tag, payload) = line(footer.strip_prefix(b" ")?)?;
-        Some(Self { salt: base64(salt)?, log_n: decimal(log_n)?, body: base64(body)?, signed, tag: base64(tag)?, payload })
+        Some(Self {
+            salt: base64(salt)?,
+            log_n: decimal(log_n)?,
+            body: base64(body)?,
+            signed,
+            tag: base64(tag)?,
+            payload,
+        })
     }
 }
 
@@ -292,7 +315,10 @@ mod tests {
             ("header_crlf", replaced("\n", "\r\n")),
             ("x25519", replaced("-> scrypt ", "-> X25519 ")),
             ("scrypt_uppercase", replaced("-> scrypt ", "-> Scrypt ")),
-            ("stanza_missing_body", with_head(|head| head.lines().take(2).map(|l| format!("{l}\n")).collect())),
+            (
+                "stanza_missing_body",
+                with_head(|head| head.lines().take(2).map(|l| format!("{l}\n")).collect()),
+            ),
             ("scrypt_extra_argument", replaced(" 2\n", " 2 2\n")),
             ("scrypt_work_factor_missing", replaced(" 2\n", "\n")),
             ("scrypt_work_factor_hex", replaced(" 2\n", " 0x2\n")),
@@ -304,9 +330,20 @@ mod tests {
             ("scrypt_work_factor_zero", replaced(" 2\n", " 0\n")),
             ("scrypt_salt_missing", with_head(|head| head.replacen(&head[32..55], "", 1))),
             ("scrypt_salt_short", with_head(|head| head.replacen(&head[32..36], "", 1))),
-            ("scrypt_salt_long", with_head(|head| head.replacen(&head[32..36], &head[32..36].repeat(2), 1))),
-            ("scrypt_double", with_head(|head| head.replacen("---", &format!("{}---", &head[22..head.find("---").unwrap()]), 1))),
-            ("hmac_missing", with_head(|head| format!("{}\n", &head[..head.find("--- ").unwrap() + 3]))),
+            (
+                "scrypt_salt_long",
+                with_head(|head| head.replacen(&head[32..36], &head[32..36].repeat(2), 1)),
+            ),
+            (
+                "scrypt_double",
+                with_head(|head| {
+                    head.replacen("---", &format!("{}---", &head[22..head.find("---").unwrap()]), 1)
+                }),
+            ),
+            (
+                "hmac_missing",
+                with_head(|head| format!("{}\n", &head[..head.find("--- ").unwrap() + 3])),
+            ),
             ("hmac_no_space", replaced("--- ", "---")),
             ("hmac_extra_space", replaced("--- ", "---  ")),
             ("hmac_trailing_space", with_head(|head| format!("{} \n", head.trim_end()))),

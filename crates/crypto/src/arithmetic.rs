@@ -1,7 +1,8 @@
-//! The operations on many public points that take most of a ballot's check, so that a processor's vector instructions can do them.
+//! The operations on many public points that take most of a ballot's check, so that a processor's
+//! vector instructions can do them.
 //!
-//! [`Library`] says what each one means, in terms of [`group`](super::group), and runs everywhere. [`find_vectors`] gives the same
-//! results sooner.
+//! [`Library`] says what each one means, in terms of [`group`](super::group), and runs everywhere.
+//! [`find_vectors`] gives the same results sooner.
 
 use super::elgamal::Ciphertext;
 use super::group::{Encoding, NotAPoint, Point, PublicBase, Scalar};
@@ -12,7 +13,8 @@ pub trait Arithmetic: Copy + Sync {
     /// A point of the prime-order subgroup.
     type Point: Copy;
 
-    /// [`Encoding::decode_times_eight`] of each. The error is the index of the first that is not on the curve.
+    /// [`Encoding::decode_times_eight`] of each. The error is the index of the first that is not on
+    /// the curve.
     fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Self::Point>, usize>;
 
     /// Converts `point` to the library's type. `eighth` is the encoding that it was decoded from.
@@ -30,7 +32,8 @@ pub trait Arithmetic: Copy + Sync {
     fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding>;
 }
 
-/// A branch of a proof, which says that `ciphertext` encrypts `value`. Branches that borrow the same ciphertext share work.
+/// A branch of a proof, which says that `ciphertext` encrypts `value`. Branches that borrow the
+/// same ciphertext share work.
 pub struct Branch<'b> {
     pub ciphertext: &'b Ciphertext,
     pub value: u64,
@@ -40,7 +43,8 @@ pub struct Branch<'b> {
 /// The commitments of all branches: A_0, B_0, A_1, B_1, …
 pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
     let mut commitments = Vec::with_capacity(branches.len().saturating_mul(2));
-    // value·G of the branch before: values rise by one within a claim, so the next is one addition away.
+    // value·G of the branch before: values rise by one within a claim, so the next is one addition
+    // away.
     let mut before = 0_u64;
     let mut shift = Point::identity();
     for &Branch { ciphertext, value, proof } in branches {
@@ -52,7 +56,11 @@ pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
             shift = Point::generator().times_public(&Scalar::from(value));
         }
         before = value;
-        commitments.extend(proof::commitments(y, &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift }, proof));
+        commitments.extend(proof::commitments(
+            y,
+            &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift },
+            proof,
+        ));
     }
     commitments
 }
@@ -65,7 +73,11 @@ impl Arithmetic for Library {
     type Point = Point;
 
     fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Point>, usize> {
-        eighths.iter().enumerate().map(|(index, eighth)| eighth.decode_times_eight().map_err(|_| index)).collect()
+        eighths
+            .iter()
+            .enumerate()
+            .map(|(index, eighth)| eighth.decode_times_eight().map_err(|_| index))
+            .collect()
     }
 
     fn export(self, point: &Point, _: &Encoding) -> Result<Point, NotAPoint> {
@@ -92,11 +104,13 @@ impl Arithmetic for Library {
 
 /// The arithmetic on vectors, if this processor has it and it is faster than [`Library`].
 ///
-/// It is slower in a debug build, which optimises the library but not our own code; a fuzzer optimises both. A build that names one of
-/// the library's other backends gets `None` too: that is how to audit with the library alone.
+/// It is slower in a debug build, which optimises the library but not our own code; a fuzzer
+/// optimises both. A build that names one of the library's other backends gets `None` too: that is
+/// how to audit with the library alone.
 pub fn find_vectors() -> Option<impl Arithmetic> {
     let is_optimised = cfg!(any(not(debug_assertions), fuzzing));
-    let is_declined = cfg!(any(curve25519_dalek_backend = "simd", curve25519_dalek_backend = "serial"));
+    let is_declined =
+        cfg!(any(curve25519_dalek_backend = "simd", curve25519_dalek_backend = "serial"));
     detect_vectors().filter(|_| is_optimised && !is_declined)
 }
 

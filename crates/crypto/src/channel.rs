@@ -1,12 +1,13 @@
-//! Encrypts a text to a public key: ElGamal encrypts a random point K, and AES-256-GCM with a key derived from K encrypts the
-//! text.
+//! Encrypts a text to a public key: ElGamal encrypts a random point K, and AES-256-GCM with a key
+//! derived from K encrypts the text.
 //!
-//! `alpha = r·G`, `beta = r·ek + K`, key `H("key|" ‖ K)`, initial vector `H("iv|" ‖ alpha)`, nothing authenticated besides; the
-//! data is the ciphertext and the 16-byte tag in hexadecimal (Belenios 3.1 and later, specification "Trustees", encrypted
-//! messages; GCM: NIST SP 800-38D, whose section 7.1 allows an initial vector of any length: here all 32 bytes of the digest).
+//! `alpha = r·G`, `beta = r·ek + K`, key `H("key|" ‖ K)`, initial vector `H("iv|" ‖ alpha)`,
+//! nothing authenticated besides; the data is the ciphertext and the 16-byte tag in hexadecimal
+//! (Belenios 3.1 and later, specification "Trustees", encrypted messages; GCM: NIST SP 800-38D,
+//! whose section 7.1 allows an initial vector of any length: here all 32 bytes of the digest).
 //!
-//! This does not authenticate the sender or the recipient: texts are signed before they are encrypted
-//! (`election::participants::ceremony`).
+//! This does not authenticate the sender or the recipient: texts are signed before they are
+//! encrypted (`election::participants::ceremony`).
 
 use aes_gcm::aead::consts::U32;
 use aes_gcm::aes::Aes256;
@@ -57,12 +58,19 @@ impl Encrypted {
     /// Encrypts `text` to the public key `ek`; r and k (K = k·G) must be fresh and uniform.
     ///
     /// `None` for a text beyond GCM's limit of 2^36 − 32 bytes.
-    pub fn new(ek: &Point, text: &[u8], r: &Zeroizing<Scalar>, k: &Zeroizing<Scalar>) -> Option<Self> {
+    pub fn new(
+        ek: &Point,
+        text: &[u8],
+        r: &Zeroizing<Scalar>,
+        k: &Zeroizing<Scalar>,
+    ) -> Option<Self> {
         let alpha = Point::generator_times(r).encode();
         let shared = Zeroizing::new(Point::generator_times(k));
         let beta = (ek.times(r) + *shared).encode();
         let mut data = text.to_vec();
-        let tag = cipher(&shared).encrypt_inout_detached(&initial_vector(&alpha), &[], data.as_mut_slice().into()).ok()?;
+        let tag = cipher(&shared)
+            .encrypt_inout_detached(&initial_vector(&alpha), &[], data.as_mut_slice().into())
+            .ok()?;
         data.extend_from_slice(&tag);
         Some(Self { algorithm: Algorithm::AesGcm, alpha, beta, data: hex::encode(data) })
     }
@@ -91,7 +99,10 @@ impl Encrypted {
         let alpha = self.alpha.decode().map_err(EncryptedFault::Alpha)?;
         let beta = self.beta.decode().map_err(EncryptedFault::Beta)?;
         let lower = self.data.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-        let data = hex::decode(&self.data).ok().filter(|data| lower && data.len() >= TAG).ok_or(EncryptedFault::Data)?;
+        let data = hex::decode(&self.data)
+            .ok()
+            .filter(|data| lower && data.len() >= TAG)
+            .ok_or(EncryptedFault::Data)?;
         Ok((alpha, beta, data))
     }
 }
@@ -99,7 +110,8 @@ impl Encrypted {
 /// The cipher under the key `H("key|" ‖ K)`.
 fn cipher(shared: &Point) -> AesGcm<Aes256, U32> {
     let encoding = Zeroizing::new(shared.encode());
-    let key = Zeroizing::new(Digest::of_parts(&[b"key|", Zeroizing::new(encoding.hex()).as_slice()]).0);
+    let key =
+        Zeroizing::new(Digest::of_parts(&[b"key|", Zeroizing::new(encoding.hex()).as_slice()]).0);
     AesGcm::new((&*key).into())
 }
 
@@ -139,9 +151,19 @@ mod tests {
     #[test]
     fn what_has_not_the_form_is_refused() {
         let dk = Scalar::from(31);
-        let sent = Encrypted::new(&Point::generator_times(&dk), b"text", &secret(5), &secret(6)).unwrap();
+        let sent =
+            Encrypted::new(&Point::generator_times(&dk), b"text", &secret(5), &secret(6)).unwrap();
         let upper = format!("{}AB", sent.data);
-        for data in ["", "0", "00", "zz", &"0".repeat(30), &"0".repeat(33), &upper, "业票业票业票业票业票业票"] {
+        for data in [
+            "",
+            "0",
+            "00",
+            "zz",
+            &"0".repeat(30),
+            &"0".repeat(33),
+            &upper,
+            "业票业票业票业票业票业票",
+        ] {
             let other = Encrypted { data: data.into(), ..sent.clone() };
             assert_eq!(other.check(), Err(EncryptedFault::Data), "{data}");
             assert_eq!(other.open(&dk).err(), Some(EncryptedFault::Data), "{data}");

@@ -1,15 +1,15 @@
 //! Converts 256-bit numbers to and from decimal text, the form of scalars in JSON.
 //!
-//! Why our own: a general big-integer crate accepts signs, underscores and leading zeros, allocates, and is measurably slower
-//! on a ballot with a hundred of these numbers.
+//! Why our own: a general big-integer crate accepts signs, underscores and leading zeros,
+//! allocates, and is measurably slower on a ballot with a hundred of these numbers.
 
 /// Decimal digits that fit one 64-bit limb.
 const CHUNK: usize = 19;
 /// 10^19.
 const CHUNK_VALUE: u64 = 10_000_000_000_000_000_000;
 
-/// The number that `text` writes, little-endian, or `None` unless `text` is one or more ASCII digits without leading zeros
-/// and the number is below 2^256.
+/// The number that `text` writes, little-endian, or `None` unless `text` is one or more ASCII
+/// digits without leading zeros and the number is below 2^256.
 pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
     if matches!(text.as_bytes(), [] | [b'0', _, ..]) {
         return None;
@@ -87,13 +87,19 @@ impl Text {
     }
 
     pub(crate) fn as_str(&self) -> &str {
-        self.digits.get(self.start..).and_then(|digits| std::str::from_utf8(digits).ok()).unwrap_or_default()
+        self.digits
+            .get(self.start..)
+            .and_then(|digits| std::str::from_utf8(digits).ok())
+            .unwrap_or_default()
     }
 }
 
 /// The low and the high half.
 fn split(wide: u128) -> (u64, u64) {
-    #[expect(clippy::as_conversions, reason = "cutting a number in two halves is what this function is for")]
+    #[expect(
+        clippy::as_conversions,
+        reason = "cutting a number in two halves is what this function is for"
+    )]
     let halves = (wide as u64, (wide >> 64) as u64);
     halves
 }
@@ -107,24 +113,51 @@ mod tests {
     #[test]
     fn known_numbers() {
         let max = "115792089237316195423570985008687907853269984665640564039457584007913129639935";
-        for text in ["0", "1", "9", "10", "18446744073709551615", "18446744073709551616", "100000000000000000000000000000", max] {
+        for text in [
+            "0",
+            "1",
+            "9",
+            "10",
+            "18446744073709551615",
+            "18446744073709551616",
+            "100000000000000000000000000000",
+            max,
+        ] {
             assert_eq!(Text::of(&parse(text).unwrap()).as_str(), text);
         }
         assert_eq!(parse(max), Some([0xff; 32]));
         let mut two_to_64 = [0; 32];
         two_to_64[8] = 1;
         assert_eq!(parse("18446744073709551616"), Some(two_to_64));
-        let too_large = "115792089237316195423570985008687907853269984665640564039457584007913129639936";
-        for wrong in ["", "00", "01", "-1", "+1", "1_0", "0x1", " 1", "1 ", "1.0", "１", too_large, &"9".repeat(79)] {
+        let too_large =
+            "115792089237316195423570985008687907853269984665640564039457584007913129639936";
+        for wrong in [
+            "",
+            "00",
+            "01",
+            "-1",
+            "+1",
+            "1_0",
+            "0x1",
+            " 1",
+            "1 ",
+            "1.0",
+            "１",
+            too_large,
+            &"9".repeat(79),
+        ] {
             assert_eq!(parse(wrong), None, "{wrong}");
         }
     }
 
     #[test]
     fn every_character_in_every_place_is_a_digit_or_refused() {
-        for (place, character) in (1..30).flat_map(|place| (0..=255).map(move |code| (place, char::from(code)))) {
+        for (place, character) in
+            (1..30).flat_map(|place| (0..=255).map(move |code| (place, char::from(code))))
+        {
             let text = format!("{}{character}{}", "7".repeat(place), "7".repeat(30 - place));
-            let found = parse(&text).map(|bytes| u128::from_le_bytes(bytes[..16].try_into().unwrap()));
+            let found =
+                parse(&text).map(|bytes| u128::from_le_bytes(bytes[..16].try_into().unwrap()));
             assert_eq!(found, text.parse().ok(), "{text:?}");
         }
     }

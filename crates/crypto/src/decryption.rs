@@ -1,8 +1,10 @@
-//! Partial decryption: a trustee's factor `f = x·alpha` with the proof that it was made with the key behind X.
+//! Partial decryption: a trustee's factor `f = x·alpha` with the proof that it was made with the
+//! key behind X.
 //!
-//! Belenios version 1 hashes neither alpha nor f (`c = Hq("decrypt|" ‖ φ ‖ "|" ‖ X ‖ "|" ‖ A,B)`, `A = t·G + c·X`,
-//! `B = t·alpha + c·f`): a weak Fiat–Shamir challenge (Bernhard, Pereira, Warinschi 2012). A trustee who may choose alpha after
-//! the commitments can prove a false factor. An archive alone cannot show that; the record's strong proof does.
+//! Belenios version 1 hashes neither alpha nor f (`c = Hq("decrypt|" ‖ φ ‖ "|" ‖ X ‖ "|" ‖ A,B)`,
+//! `A = t·G + c·X`, `B = t·alpha + c·f`): a weak Fiat–Shamir challenge (Bernhard, Pereira,
+//! Warinschi 2012). A trustee who may choose alpha after the commitments can prove a false factor.
+//! An archive alone cannot show that; the record's strong proof does.
 
 use zeroize::Zeroizing;
 
@@ -15,11 +17,13 @@ fn prefix(phi: &str, x: &Encoding) -> String {
     format!("decrypt|{phi}|{x}|")
 }
 
-/// A trustee's factor of one ciphertext's alpha, and its proof. The nonce w must be fresh and uniform.
+/// A trustee's factor of one ciphertext's alpha, and its proof. The nonce w must be fresh and
+/// uniform.
 pub fn decrypt(phi: &str, x: &Scalar, alpha: &Point, w: &Zeroizing<Scalar>) -> (Point, Proof) {
     let public = Point::generator_times(x).encode();
     let commitments = [Point::generator_times(w).encode(), alpha.times(w).encode()];
-    let challenge = Transcript::new(prefix(phi, &public).as_bytes()).points(&commitments).challenge();
+    let challenge =
+        Transcript::new(prefix(phi, &public).as_bytes()).points(&commitments).challenge();
     (alpha.times(x), Proof { challenge, response: **w - *x * challenge })
 }
 
@@ -27,7 +31,8 @@ pub fn decrypt(phi: &str, x: &Scalar, alpha: &Point, w: &Zeroizing<Scalar>) -> (
 pub fn verify(phi: &str, x: &Point, alpha: &Point, factor: &Point, proof: &Proof) -> bool {
     let Proof { challenge: c, response: t } = proof;
     let commitments =
-        [x.times_plus_generator_times(c, t), Point::weighted_sum(&[*t, *c], &[*alpha, *factor])].map(|p| p.encode());
+        [x.times_plus_generator_times(c, t), Point::weighted_sum(&[*t, *c], &[*alpha, *factor])]
+            .map(|p| p.encode());
     *c == Transcript::new(prefix(phi, &x.encode()).as_bytes()).points(&commitments).challenge()
 }
 

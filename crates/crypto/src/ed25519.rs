@@ -1,12 +1,14 @@
 //! Ed25519 signatures (RFC 8032), made by the service and its cosigners; by `ring`.
 //!
-//! Why a second kind of signature besides [`super::signature`]: checkpoints, receipts and certificates are read by programs
-//! that do not know Belenios, and all of them know Ed25519.
+//! Why a second kind of signature besides [`super::signature`]: checkpoints, receipts and
+//! certificates are read by programs that do not know Belenios, and all of them know Ed25519.
 //!
-//! Decision on edge cases, where programs differ (Chalkias, Garillot, Nikolaenko, "Taming the many EdDSAs", SSR 2020): a key
-//! must be the canonical encoding of a point of prime order other than the identity, which `ring` alone does not check. With
-//! such a key nobody can make one signature fit two messages. `ring` uses the equation without cofactor, s < q, and compares R
-//! as bytes, so every signature that is valid here is valid everywhere. A test checks it against the public test data.
+//! Decision on edge cases, where programs differ (Chalkias, Garillot, Nikolaenko, "Taming the many
+//! EdDSAs", SSR 2020): a key must be the canonical encoding of a point of prime order other than
+//! the identity, which `ring` alone does not check. With such a key nobody can make one signature
+//! fit two messages. `ring` uses the equation without cofactor, s < q, and compares R as bytes, so
+//! every signature that is valid here is valid everywhere. A test checks it against the public test
+//! data.
 
 use std::fmt;
 use std::str::FromStr;
@@ -18,8 +20,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::group::{Encoding, NotAPoint};
 
-/// A public key. Its text ([`fmt::Display`], [`FromStr`], serde) is the base64 of its 32 bytes, 44 characters with the `=`,
-/// which nobody confuses with a point or a digest in hexadecimal.
+/// A public key. Its text ([`fmt::Display`], [`FromStr`], serde) is the base64 of its 32 bytes, 44
+/// characters with the `=`, which nobody confuses with a point or a digest in hexadecimal.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VerifyingKey([u8; 32]);
 
@@ -46,7 +48,8 @@ impl VerifyingKey {
         Ok(Self(bytes))
     }
 
-    /// The key whose [`Self::as_bytes`] these are. Saves checking the point again, which costs as much as a signature.
+    /// The key whose [`Self::as_bytes`] these are. Saves checking the point again, which costs as
+    /// much as a signature.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub const fn from_checked_bytes(bytes: [u8; 32]) -> Self {
@@ -107,7 +110,8 @@ pub struct SigningKey(Ed25519KeyPair);
 pub struct SeedRefused;
 
 impl SigningKey {
-    /// The key of a seed: the 32 secret bytes of RFC 8032 section 5.1.5, which must be fresh and uniform.
+    /// The key of a seed: the 32 secret bytes of RFC 8032 section 5.1.5, which must be fresh and
+    /// uniform.
     pub fn from_seed(seed: &[u8; 32]) -> Result<Self, SeedRefused> {
         Ed25519KeyPair::from_seed_unchecked(seed).map(Self).map_err(|_| SeedRefused)
     }
@@ -149,11 +153,20 @@ mod tests {
     /// RFC 8032 section 7.1, test 2.
     #[test]
     fn keys_and_signatures_are_those_of_the_rfc() {
-        let key = SigningKey::from_seed(&bytes("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb")).unwrap();
+        let key = SigningKey::from_seed(&bytes(
+            "4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb",
+        ))
+        .unwrap();
         let public = key.verifying_key();
-        assert_eq!(public.as_bytes(), &bytes("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c"));
+        assert_eq!(
+            public.as_bytes(),
+            &bytes("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c")
+        );
         assert_eq!(VerifyingKey::from_bytes(*public.as_bytes()), Ok(public));
-        assert_eq!(format!("{key:?}"), "SigningKey(of PUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=)");
+        assert_eq!(
+            format!("{key:?}"),
+            "SigningKey(of PUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=)"
+        );
         let signature = key.sign(&[0x72]);
         assert_eq!(
             hex::encode(signature),
@@ -182,7 +195,13 @@ mod tests {
         identity[0] = 1;
         assert_eq!(VerifyingKey::from_bytes(identity), Err(KeyFault::Identity));
         identity[31] = 0x80;
-        assert_eq!(VerifyingKey::from_bytes(identity), Err(KeyFault::Point(NotAPoint::NotCanonical)));
-        assert_eq!(VerifyingKey::from_bytes([0; 32]), Err(KeyFault::Point(NotAPoint::NotPrimeOrder)));
+        assert_eq!(
+            VerifyingKey::from_bytes(identity),
+            Err(KeyFault::Point(NotAPoint::NotCanonical))
+        );
+        assert_eq!(
+            VerifyingKey::from_bytes([0; 32]),
+            Err(KeyFault::Point(NotAPoint::NotPrimeOrder))
+        );
     }
 }

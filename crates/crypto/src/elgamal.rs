@@ -1,4 +1,5 @@
-//! Exponential ElGamal: encryption of small numbers whose ciphertexts can be added, also with weights.
+//! Exponential ElGamal: encryption of small numbers whose ciphertexts can be added, also with
+//! weights.
 
 use std::iter::Sum;
 use std::ops::{Add, Neg};
@@ -17,9 +18,13 @@ pub struct Ciphertext {
 }
 
 impl Ciphertext {
-    /// Encrypts `message` under the public key `y` with the secret randomness `r`, in constant time.
+    /// Encrypts `message` under the public key `y` with the secret randomness `r`, in constant
+    /// time.
     pub fn encrypt(y: &SecretBase, r: &Scalar, message: &Scalar) -> Self {
-        Self { alpha: Point::generator_times(r), beta: y.times(r) + Point::generator_times(message) }
+        Self {
+            alpha: Point::generator_times(r),
+            beta: y.times(r) + Point::generator_times(message),
+        }
     }
 
     /// The encryption of 0 with randomness 0: the sum of no ciphertexts.
@@ -72,7 +77,12 @@ impl EncodedCiphertext {
 
     /// `alpha, beta, alpha, beta, …` as ciphertexts.
     pub fn from_pairs(encodings: &[Encoding]) -> Vec<Self> {
-        encodings.as_chunks().0.iter().map(|[alpha, beta]| Self { alpha: *alpha, beta: *beta }).collect()
+        encodings
+            .as_chunks()
+            .0
+            .iter()
+            .map(|[alpha, beta]| Self { alpha: *alpha, beta: *beta })
+            .collect()
     }
 
     /// Both points, each checked to be in the prime-order subgroup and canonical.
@@ -89,9 +99,10 @@ impl EncodedCiphertext {
 /// Bits of a weight that one window of [`WeightedSum`] covers.
 const WINDOW: u32 = 4;
 
-/// The growing sum `Σ weight_i · ciphertext_i`: ciphertexts are sorted into buckets by the digits of their weights in base 16,
-/// so that adding one costs an addition for each non-zero digit instead of a multiplication (Pippenger's method, streamed).
-/// Memory does not grow with the number of ciphertexts.
+/// The growing sum `Σ weight_i · ciphertext_i`: ciphertexts are sorted into buckets by the digits
+/// of their weights in base 16, so that adding one costs an addition for each non-zero digit
+/// instead of a multiplication (Pippenger's method, streamed). Memory does not grow with the number
+/// of ciphertexts.
 #[derive(Clone, Default)]
 pub struct WeightedSum {
     /// `windows[w][d − 1]`: the sum of all ciphertexts whose weight has the digit d at 16^w.
@@ -149,14 +160,19 @@ mod tests {
     fn encryptions_add_up() {
         let x = Scalar::from(1234);
         let y = SecretBase::new(&Point::generator_times(&x));
-        let sum: Ciphertext =
-            [(5_u64, 2_u64), (6, 3)].iter().map(|(r, m)| Ciphertext::encrypt(&y, &Scalar::from(*r), &Scalar::from(*m))).sum();
+        let sum: Ciphertext = [(5_u64, 2_u64), (6, 3)]
+            .iter()
+            .map(|(r, m)| Ciphertext::encrypt(&y, &Scalar::from(*r), &Scalar::from(*m)))
+            .sum();
         assert_eq!(sum.beta - sum.alpha.times(&x), Point::generator_times(&Scalar::from(5)));
     }
 
     proptest! {
         #[test]
-        fn buckets_add_like_multiplication(weights in prop::collection::vec(any::<u64>(), 0..8), weight: u64) {
+        fn buckets_add_like_multiplication(
+            weights in prop::collection::vec(any::<u64>(), 0..8),
+            weight: u64
+        ) {
             let ciphertext = |i: usize| {
                 let point = |k: usize| Point::generator_times(&Scalar::from((i * 2 + k) as u64 + 3));
                 Ciphertext { alpha: point(0), beta: point(1) }

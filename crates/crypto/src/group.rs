@@ -1,10 +1,11 @@
 //! The group: the prime-order subgroup of edwards25519, its points, its scalars and their texts.
 //!
-//! This is the only file that uses curve25519-dalek. That library accepts points of other orders, and several encodings of one
-//! point. [`Encoding::decode`] returns only points of the subgroup, from their canonical encoding.
+//! This is the only file that uses curve25519-dalek. That library accepts points of other orders,
+//! and several encodings of one point. [`Encoding::decode`] returns only points of the subgroup,
+//! from their canonical encoding.
 //!
-//! Texts (Belenios 3.x, group "Ed25519"): a point is 64 lower-case hexadecimal digits, the RFC 8032 string with its bytes
-//! reversed; a scalar is its decimal number.
+//! Texts (Belenios 3.x, group "Ed25519"): a point is 64 lower-case hexadecimal digits, the RFC 8032
+//! string with its bytes reversed; a scalar is its decimal number.
 
 use std::borrow::Borrow;
 use std::collections::HashMap;
@@ -14,9 +15,13 @@ use std::ops::{Add, Mul, Neg, Sub};
 use std::str::FromStr;
 
 use curve25519_dalek::constants::ED25519_BASEPOINT_POINT;
-use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsBasepointTable, EdwardsPoint, VartimeEdwardsPrecomputation};
+use curve25519_dalek::edwards::{
+    CompressedEdwardsY, EdwardsBasepointTable, EdwardsPoint, VartimeEdwardsPrecomputation,
+};
 use curve25519_dalek::scalar::Scalar as DalekScalar;
-use curve25519_dalek::traits::{BasepointTable, Identity, IsIdentity, VartimeMultiscalarMul, VartimePrecomputedMultiscalarMul};
+use curve25519_dalek::traits::{
+    BasepointTable, Identity, IsIdentity, VartimeMultiscalarMul, VartimePrecomputedMultiscalarMul,
+};
 use rand_core::CryptoRng;
 use rayon::prelude::*;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -27,8 +32,8 @@ use super::{decimal, hash};
 
 /// An integer modulo q = 2^252 + 27742317777372353535851937790883648493.
 ///
-/// Its text is decimal without leading zeros. `Debug` shows nothing, because some scalars are secrets; wrap those in
-/// `zeroize::Zeroizing`. Comparison takes constant time.
+/// Its text is decimal without leading zeros. `Debug` shows nothing, because some scalars are
+/// secrets; wrap those in `zeroize::Zeroizing`. Comparison takes constant time.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Zeroize)]
 pub struct Scalar(DalekScalar);
 
@@ -65,8 +70,8 @@ impl Scalar {
         Self::from_wide_bytes(&mut bytes)
     }
 
-    /// A uniform scalar below 2^128: a weight for a batch of equations. Half the length is half the work, and a false
-    /// equation still survives with probability 2^-128 only.
+    /// A uniform scalar below 2^128: a weight for a batch of equations. Half the length is half the
+    /// work, and a false equation still survives with probability 2^-128 only.
     pub fn random_128<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
         let mut low = [0; 16];
         rng.fill_bytes(&mut low);
@@ -196,7 +201,11 @@ impl Point {
 
     /// `scalar · self` in variable time: for public values only.
     pub fn times_public(&self, scalar: &Scalar) -> Self {
-        Self(EdwardsPoint::vartime_double_scalar_mul_basepoint(&scalar.0, &self.0, &DalekScalar::ZERO))
+        Self(EdwardsPoint::vartime_double_scalar_mul_basepoint(
+            &scalar.0,
+            &self.0,
+            &DalekScalar::ZERO,
+        ))
     }
 
     /// `g·G + s·self` in variable time: for public values only.
@@ -207,7 +216,10 @@ impl Point {
     /// `Σ scalars[i] · points[i]` in variable time; the shorter of the two decides the length.
     pub fn weighted_sum<P: Borrow<Self>>(scalars: &[Scalar], points: &[P]) -> Self {
         let both = || scalars.iter().zip(points);
-        Self(EdwardsPoint::vartime_multiscalar_mul(both().map(|(s, _)| s.0), both().map(|(_, p)| p.borrow().0)))
+        Self(EdwardsPoint::vartime_multiscalar_mul(
+            both().map(|(s, _)| s.0),
+            both().map(|(_, p)| p.borrow().0),
+        ))
     }
 
     /// The canonical encoding. Several points are cheaper together: [`Encoding::of_all`].
@@ -342,8 +354,8 @@ impl Encoding {
         self.decompress().and_then(check_order)
     }
 
-    /// What [`decode`](Self::decode) gives for each, on all processors. The order of many points is checked together; if that
-    /// fails, each is checked by itself.
+    /// What [`decode`](Self::decode) gives for each, on all processors. The order of many points is
+    /// checked together; if that fails, each is checked by itself.
     fn decode_all(encodings: &[Self]) -> Vec<Result<Point, NotAPoint>> {
         let on_curve: Vec<_> = encodings.par_iter().map(Self::decompress).collect();
         let points: Vec<&EdwardsPoint> = on_curve.iter().flatten().collect();
@@ -361,15 +373,16 @@ impl Encoding {
         CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)
     }
 
-    /// `8·P` for the point P of the whole curve that these bytes encode, canonical or not. The result is always in the
-    /// subgroup. Used for hints.
+    /// `8·P` for the point P of the whole curve that these bytes encode, canonical or not. The
+    /// result is always in the subgroup. Used for hints.
     pub fn decode_times_eight(&self) -> Result<Point, NotAPoint> {
         let point = CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)?;
         Ok(Point(point.mul_by_cofactor()))
     }
 
-    /// Whether this is the canonical encoding: y is below p = 2^255 − 19, and x = 0 (y = 1 or y = p − 1) has no sign. Encoding
-    /// the point again and comparing would give the same answer for the price of a field inversion.
+    /// Whether this is the canonical encoding: y is below p = 2^255 − 19, and x = 0 (y = 1 or y = p
+    /// − 1) has no sign. Encoding the point again and comparing would give the same answer for the
+    /// price of a field inversion.
     fn is_canonical(&self) -> bool {
         let [lowest, middle @ .., highest] = &self.0;
         let sign = highest & 0x80 != 0;
@@ -413,7 +426,8 @@ impl FromStr for Encoding {
 
 impl Serialize for Encoding {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(std::str::from_utf8(&self.hex()).map_err(serde::ser::Error::custom)?)
+        serializer
+            .serialize_str(std::str::from_utf8(&self.hex()).map_err(serde::ser::Error::custom)?)
     }
 }
 
@@ -423,7 +437,8 @@ impl<'de> Deserialize<'de> for Encoding {
     }
 }
 
-/// Many encodings, decoded together. They are looked up by their bytes, so that no caller can take one point for another.
+/// Many encodings, decoded together. They are looked up by their bytes, so that no caller can take
+/// one point for another.
 #[doc(hidden)]
 pub struct DecodedPoints {
     places: HashMap<Encoding, usize>,
@@ -432,21 +447,32 @@ pub struct DecodedPoints {
 
 impl DecodedPoints {
     pub fn new(encodings: Vec<Encoding>) -> Self {
-        let (points, places) = rayon::join(|| Encoding::decode_all(&encodings), || encodings.iter().copied().zip(0..).collect());
+        let (points, places) = rayon::join(
+            || Encoding::decode_all(&encodings),
+            || encodings.iter().copied().zip(0..).collect(),
+        );
         Self { places, points }
     }
 
     /// What [`Encoding::decode`] gives, also for an encoding that is not one of them.
     pub fn get(&self, encoding: &Encoding) -> Result<Point, NotAPoint> {
-        self.places.get(encoding).and_then(|place| self.points.get(*place)).copied().unwrap_or_else(|| encoding.decode())
+        self.places
+            .get(encoding)
+            .and_then(|place| self.points.get(*place))
+            .copied()
+            .unwrap_or_else(|| encoding.decode())
     }
 }
 
 /// A point of the curve as one of the subgroup, if it is one.
 fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
-    // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero digits and this way takes
-    // variable time: a quarter less than dalek's `is_torsion_free`.
-    let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(&-DalekScalar::ONE, &point, &DalekScalar::ZERO);
+    // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero
+    // digits and this way takes variable time: a quarter less than dalek's `is_torsion_free`.
+    let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(
+        &-DalekScalar::ONE,
+        &point,
+        &DalekScalar::ZERO,
+    );
     if minus_point == -point { Ok(Point(point)) } else { Err(NotAPoint::NotPrimeOrder) }
 }
 
@@ -455,20 +481,23 @@ const LEAST_BATCH: usize = 256;
 /// Rounds of a batch, with eight subsets each.
 const ROUNDS: u8 = 16;
 
-/// Whether all points are in the subgroup, judged by the sums of 128 random subsets. `seed` must be a digest of all of them.
+/// Whether all points are in the subgroup, judged by the sums of 128 random subsets. `seed` must be
+/// a digest of all of them.
 ///
-/// The curve is the product of the subgroup and a group of order 8, so each point is P_i + T_i, and a sum is in the subgroup
-/// exactly if its T_i add up to 0. Points of the subgroup therefore always pass. Let T_k ≠ 0, and fix which of the other points
-/// a subset has. Its sums with and without point k differ by T_k, so at most one of them passes: probability 1/2 at most,
-/// whatever the other T_i are, and 2^-128 for 128 independent subsets. One sum with long random weights would not do: a part of
-/// order 2 vanishes under every even weight.
+/// The curve is the product of the subgroup and a group of order 8, so each point is P_i + T_i, and
+/// a sum is in the subgroup exactly if its T_i add up to 0. Points of the subgroup therefore always
+/// pass. Let T_k ≠ 0, and fix which of the other points a subset has. Its sums with and without
+/// point k differ by T_k, so at most one of them passes: probability 1/2 at most, whatever the
+/// other T_i are, and 2^-128 for 128 independent subsets. One sum with long random weights would
+/// not do: a part of order 2 vanishes under every even weight.
 ///
-/// The subsets come from SHA-256 of the points, as the challenges of all proofs do. An audit thus says the same each time, and a
-/// forger who changes a point draws all subsets anew: each attempt succeeds with probability 2^-128.
+/// The subsets come from SHA-256 of the points, as the challenges of all proofs do. An audit thus
+/// says the same each time, and a forger who changes a point draws all subsets anew: each attempt
+/// succeeds with probability 2^-128.
 fn have_prime_order(points: &[&EdwardsPoint], seed: hash::Digest) -> bool {
-    (0..ROUNDS)
-        .into_par_iter()
-        .all(|round| sum_subsets(points, draw_bytes(seed, round)).into_iter().all(|sum| check_order(sum).is_ok()))
+    (0..ROUNDS).into_par_iter().all(|round| {
+        sum_subsets(points, draw_bytes(seed, round)).into_iter().all(|sum| check_order(sum).is_ok())
+    })
 }
 
 /// The seed of a batch.
@@ -481,10 +510,12 @@ fn digest_all(encodings: &[Encoding]) -> hash::Digest {
 
 /// The random bytes of a round, without end.
 fn draw_bytes(seed: hash::Digest, round: u8) -> impl Iterator<Item = u8> {
-    (0_u64..).flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
+    (0_u64..)
+        .flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
 }
 
-/// For each bit of a byte, highest first, the sum of the points whose byte has it set: eight sums for one addition a point.
+/// For each bit of a byte, highest first, the sum of the points whose byte has it set: eight sums
+/// for one addition a point.
 fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [EdwardsPoint; 8] {
     let mut buckets = vec![EdwardsPoint::identity(); 256];
     for (point, byte) in points.iter().zip(bytes) {
@@ -493,7 +524,8 @@ fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [Ed
         }
     }
     std::array::from_fn(|_| {
-        // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the other bits.
+        // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the
+        // other bits.
         let upper = buckets.split_off(buckets.len() / 2);
         buckets.iter_mut().zip(&upper).for_each(|(lower, upper)| *lower += upper);
         upper.iter().sum()
@@ -501,7 +533,9 @@ fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [Ed
 }
 
 /// Reads a value from its text.
-fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(deserializer: D) -> Result<T, D::Error> {
+fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(
+    deserializer: D,
+) -> Result<T, D::Error> {
     struct Text<T>(std::marker::PhantomData<T>);
     impl<T: FromStr<Err: fmt::Display>> de::Visitor<'_> for Text<T> {
         type Value = T;
@@ -532,7 +566,10 @@ mod tests {
         for torsion in EIGHT_TORSION.into_iter().skip(1) {
             assert_eq!(Point(torsion).encode().decode(), Err(NotAPoint::NotPrimeOrder));
             assert_eq!(Point(inside.0 + torsion).encode().decode(), Err(NotAPoint::NotPrimeOrder));
-            assert_eq!(Point(inside.0 + torsion).encode().decode_times_eight(), Ok(Point(inside.0.mul_by_cofactor())));
+            assert_eq!(
+                Point(inside.0 + torsion).encode().decode_times_eight(),
+                Ok(Point(inside.0.mul_by_cofactor()))
+            );
         }
         assert_eq!(Point::identity().encode().decode(), Ok(Point::identity()));
     }
@@ -546,7 +583,11 @@ mod tests {
                 (bytes[0], bytes[31]) = (low, high);
                 let encoding = Encoding(bytes);
                 let Some(point) = CompressedEdwardsY(bytes).decompress() else { continue };
-                assert_eq!(encoding.is_canonical(), point.compress().to_bytes() == bytes, "{encoding}");
+                assert_eq!(
+                    encoding.is_canonical(),
+                    point.compress().to_bytes() == bytes,
+                    "{encoding}"
+                );
                 if !encoding.is_canonical() {
                     assert_eq!(encoding.decode(), Err(NotAPoint::NotCanonical));
                 }
@@ -557,10 +598,13 @@ mod tests {
     /// Enough points of the subgroup for a batch.
     fn batch(first: u64) -> Vec<Point> {
         let first = Point::generator_times(&Scalar::from(first));
-        std::iter::successors(Some(first), |point| Some(*point + Point::generator())).take(LEAST_BATCH + 9).collect()
+        std::iter::successors(Some(first), |point| Some(*point + Point::generator()))
+            .take(LEAST_BATCH + 9)
+            .collect()
     }
 
-    /// Adds to the points at these places these multiples of a point of order 8, and expects exactly them to be refused.
+    /// Adds to the points at these places these multiples of a point of order 8, and expects
+    /// exactly them to be refused.
     fn expect_culprits(first: u64, parts: &[(usize, usize)]) {
         let mut points = batch(first);
         let mut expected: Vec<_> = points.iter().copied().map(Ok).collect();
@@ -585,15 +629,22 @@ mod tests {
     fn a_batch_passes_and_keeps_other_faults_in_their_places() {
         let points = batch(0);
         let mut encodings = Encoding::of_all(&points);
-        assert!(have_prime_order(&points.iter().map(|point| &point.0).collect::<Vec<_>>(), digest_all(&encodings)));
+        assert!(have_prime_order(
+            &points.iter().map(|point| &point.0).collect::<Vec<_>>(),
+            digest_all(&encodings)
+        ));
         encodings[5] = Encoding([0xff; 32]);
         encodings[77] = format!("{:064x}", 2).parse().unwrap();
         let decoded = Encoding::decode_all(&encodings);
-        assert_eq!((decoded[5], decoded[77]), (Err(NotAPoint::NotCanonical), Err(NotAPoint::NotOnCurve)));
+        assert_eq!(
+            (decoded[5], decoded[77]),
+            (Err(NotAPoint::NotCanonical), Err(NotAPoint::NotOnCurve))
+        );
         assert_eq!(decoded, encodings.iter().map(Encoding::decode).collect::<Vec<_>>());
     }
 
-    /// Verdicts cannot show this: with far fewer subsets a false point would still hardly ever pass a test.
+    /// Verdicts cannot show this: with far fewer subsets a false point would still hardly ever pass
+    /// a test.
     #[test]
     fn there_are_128_subsets_and_all_change_with_any_point() {
         let mut encodings = Encoding::of_all(&batch(1));
@@ -603,7 +654,10 @@ mod tests {
             for round in 0..ROUNDS {
                 let bytes: Vec<u8> = draw_bytes(digest_all(&encodings), round).take(128).collect();
                 for half in bytes.chunks(64) {
-                    halves.extend((0..8).map(|bit| half.iter().map(|byte| byte >> bit & 1).collect::<Vec<_>>()));
+                    halves
+                        .extend((0..8).map(|bit| {
+                            half.iter().map(|byte| byte >> bit & 1).collect::<Vec<_>>()
+                        }));
                 }
             }
         }
@@ -628,11 +682,16 @@ mod tests {
         }
 
         #[test]
-        fn buckets_give_the_plain_sums_of_subsets(first: u64, bytes in prop::collection::vec(any::<u8>(), 0..LEAST_BATCH)) {
+        fn buckets_give_the_plain_sums_of_subsets(
+            first: u64,
+            bytes in prop::collection::vec(any::<u8>(), 0..LEAST_BATCH)
+        ) {
             let points = batch(first);
             let points: Vec<_> = points.iter().map(|point| &point.0).collect();
             let plain = [128, 64, 32, 16, 8, 4, 2, 1].map(|bit| {
-                points.iter().zip(&bytes).filter(|(_, byte)| **byte & bit != 0).map(|(point, _)| *point).sum::<EdwardsPoint>()
+                points.iter().zip(&bytes).filter(
+                    |(_, byte)| **byte & bit != 0
+                ).map(|(point, _)| *point).sum::<EdwardsPoint>()
             });
             prop_assert_eq!(sum_subsets(&points, bytes.into_iter()), plain);
         }
@@ -664,9 +723,15 @@ mod tests {
             prop_assert_eq!(p.times(&c), p.times_public(&c));
             prop_assert_eq!(SecretBase::new(&p).times(&c), p.times(&c));
             prop_assert_eq!(PublicBase::new(p).times_plus(&b, &c, &r), p.times(&b) + r.times(&c));
-            prop_assert_eq!(p.times_plus_generator_times(&b, &c), p.times(&b) + Point::generator_times(&c));
+            prop_assert_eq!(
+                p.times_plus_generator_times(&b, &c),
+                p.times(&b) + Point::generator_times(&c)
+            );
             prop_assert_eq!(Point::weighted_sum(&[b, c], &[p, r]), p.times(&b) + r.times(&c));
-            prop_assert_eq!(Encoding::of_all(&[p, r, Point::identity()]), vec![p.encode(), r.encode(), Point::identity().encode()]);
+            prop_assert_eq!(
+                Encoding::of_all(&[p, r, Point::identity()]),
+                vec![p.encode(), r.encode(), Point::identity().encode()]
+            );
         }
     }
 }

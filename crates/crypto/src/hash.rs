@@ -1,5 +1,5 @@
-//! SHA-256 digests with their two texts (hexadecimal and base64), and the hash to a scalar that every Fiat–Shamir challenge
-//! uses.
+//! SHA-256 digests with their two texts (hexadecimal and base64), and the hash to a scalar that
+//! every Fiat–Shamir challenge uses.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,7 +11,8 @@ use sha2::{Digest as _, Sha256};
 
 use super::group::{Encoding, Scalar};
 
-/// A SHA-256 digest: 32 bytes. Its text is 64 lower-case hexadecimal digits ([`fmt::Display`], [`FromStr`], serde).
+/// A SHA-256 digest: 32 bytes. Its text is 64 lower-case hexadecimal digits ([`fmt::Display`],
+/// [`FromStr`], serde).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Digest(pub [u8; 32]);
 
@@ -33,7 +34,8 @@ impl Digest {
         ends.map(|end| Self(begun.clone().chain_update(end).finalize().into()))
     }
 
-    /// Standard-alphabet base64 of the 32 bytes without the one `=`: 43 characters. The form of fingerprints and trackers.
+    /// Standard-alphabet base64 of the 32 bytes without the one `=`: 43 characters. The form of
+    /// fingerprints and trackers.
     pub fn to_base64(self) -> String {
         STANDARD_NO_PAD.encode(self.0)
     }
@@ -43,8 +45,8 @@ impl Digest {
         STANDARD_NO_PAD.decode(text).ok()?.try_into().ok().map(Self)
     }
 
-    /// The first 16 bytes as a number of 39 decimal digits, in groups of three with a space between: to be read out and compared
-    /// on the telephone. Digits, because letters are misheard.
+    /// The first 16 bytes as a number of 39 decimal digits, in groups of three with a space
+    /// between: to be read out and compared on the telephone. Digits, because letters are misheard.
     pub fn spoken(self) -> String {
         let number = self.0.first_chunk().map_or(0, |bytes| u128::from_be_bytes(*bytes));
         let mut groups = String::with_capacity(51);
@@ -101,7 +103,8 @@ impl FromStr for Digest {
 
 /// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
-    // Without a branch, which the processor could not predict. Other characters give some value too; the comparison refuses them.
+    // Without a branch, which the processor could not predict. Other characters give some value
+    // too; the comparison refuses them.
     let read = |digit: u8| digit.wrapping_add((digit >> 6).wrapping_mul(9)) & 15;
     let mut bytes = [0; 32];
     for (byte, &[high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks().0) {
@@ -110,9 +113,11 @@ pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
     (write_hex_32(&bytes) == text.as_bytes()).then_some(bytes)
 }
 
-/// The reverse of [`lower_hex_32`]. A ballot's check writes some hundred of these, and `hex` takes several times as long.
+/// The reverse of [`lower_hex_32`]. A ballot's check writes some hundred of these, and `hex` takes
+/// several times as long.
 pub(super) fn write_hex_32(bytes: &[u8; 32]) -> [u8; 64] {
-    let write = |nibble: u8| b"0123456789abcdef".get(usize::from(nibble)).copied().unwrap_or_default();
+    let write =
+        |nibble: u8| b"0123456789abcdef".get(usize::from(nibble)).copied().unwrap_or_default();
     let mut text = [0; 64];
     for (pair, byte) in text.as_chunks_mut().0.iter_mut().zip(bytes) {
         *pair = [write(byte >> 4), write(byte & 15)];
@@ -174,7 +179,10 @@ mod tests {
     #[test]
     fn digits_are_read_in_threes() {
         assert_eq!(Digest([0; 32]).spoken(), ["000"; 13].join(" "));
-        assert_eq!(Digest([255; 32]).spoken(), "340 282 366 920 938 463 463 374 607 431 768 211 455");
+        assert_eq!(
+            Digest([255; 32]).spoken(),
+            "340 282 366 920 938 463 463 374 607 431 768 211 455"
+        );
     }
 
     #[test]
@@ -184,14 +192,18 @@ mod tests {
         assert_eq!(digest.to_string(), text);
         assert_eq!(text.parse(), Ok(digest));
         assert_eq!(digest.to_base64(), "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU");
-        for wrong in ["", "e3b0", &text.to_uppercase(), &format!("{text}00"), &text.replace('e', "+")] {
+        for wrong in
+            ["", "e3b0", &text.to_uppercase(), &format!("{text}00"), &text.replace('e', "+")]
+        {
             assert_eq!(wrong.parse::<Digest>(), Err(NotADigest), "{wrong}");
         }
     }
 
     #[test]
     fn every_character_in_every_place_is_read_as_the_library_reads_it() {
-        for (place, character) in (0..64).flat_map(|place| (0..128).map(move |character| (place, character))) {
+        for (place, character) in
+            (0..64).flat_map(|place| (0..128).map(move |character| (place, character)))
+        {
             let mut text = [b'7'; 64];
             text[place] = character;
             let expected = hex::decode(text).ok().filter(|_| !character.is_ascii_uppercase());

@@ -1,8 +1,10 @@
-//! The cryptography: encryption, proofs and signatures on one group, edwards25519, as Belenios version 1 defines them.
+//! The cryptography: encryption, proofs and signatures on one group, edwards25519, as Belenios
+//! version 1 defines them.
 //!
-//! Why one group and no generic parameter: the wire format fixes it, and a reader who compares the equations with the papers
-//! should not have to follow type parameters. Why our own proofs: Yepiao exists for them. The arithmetic on the curve is
-//! curve25519-dalek's, used in [`group`] only. Where the processor has AVX-512, `avx512` computes the public part of a ballot's check.
+//! Why one group and no generic parameter: the wire format fixes it, and a reader who compares the
+//! equations with the papers should not have to follow type parameters. Why our own proofs: Yepiao
+//! exists for them. The arithmetic on the curve is curve25519-dalek's, used in [`group`] only.
+//! Where the processor has AVX-512, `avx512` computes the public part of a ballot's check.
 //!
 //! | module | what it does | source |
 //! |---|---|---|
@@ -17,8 +19,9 @@
 //! | [`seed`] | derives a ballot's randomness | HKDF |
 //! | [`channel`], [`age`], [`ed25519`] | sealed messages, encrypted files, the service's signatures | Belenios, C2SP, RFC 8032 |
 //!
-//! Notation, used in every comment: points are written additively; `G` is the generator, `q` its order, `y` the election's
-//! public key, `H` SHA-256, `Hq` SHA-256 read as a big-endian integer and reduced mod `q`, `‖` concatenation of texts.
+//! Notation, used in every comment: points are written additively; `G` is the generator, `q` its
+//! order, `y` the election's public key, `H` SHA-256, `Hq` SHA-256 read as a big-endian integer and
+//! reduced mod `q`, `‖` concatenation of texts.
 //!
 //! This crate is internal to Yepiao. Other programs should use `yepiao::crypto`, which is stable.
 

@@ -1,4 +1,5 @@
-//! Derives scalars from one secret seed. If the seed is revealed, another program can repeat all of them.
+//! Derives scalars from one secret seed. If the seed is revealed, another program can repeat all of
+//! them.
 
 use std::fmt;
 
@@ -11,9 +12,10 @@ use super::group::Scalar;
 
 /// 32 secret bytes from which all randomness of a ballot is derived, except that of its signature.
 ///
-/// A seed is for one sealing only, which consumes it. If it were used for two choices of one voter, both would be encrypted
-/// with the same r, and the difference of the ciphertexts would reveal the difference of the choices. Both would also be proved
-/// with the same w under two challenges, which reveals r.
+/// A seed is for one sealing only, which consumes it. If it were used for two choices of one voter,
+/// both would be encrypted with the same r, and the difference of the ciphertexts would reveal the
+/// difference of the choices. Both would also be proved with the same w under two challenges, which
+/// reveals r.
 #[derive(Zeroize, ZeroizeOnDrop)]
 pub struct Seed([u8; 32]);
 
@@ -30,8 +32,8 @@ impl Seed {
         seed
     }
 
-    /// HKDF-SHA-512 (RFC 5869) of the seed with `info`, without salt (the same as a salt of 64 zero bytes, or an empty one): 64
-    /// bytes, big-endian, mod q.
+    /// HKDF-SHA-512 (RFC 5869) of the seed with `info`, without salt (the same as a salt of 64 zero
+    /// bytes, or an empty one): 64 bytes, big-endian, mod q.
     pub fn scalar(&self, info: &str) -> Zeroizing<Scalar> {
         let mut bytes = Zeroizing::new([0; 64]);
         // 64 bytes are one block of SHA-512, far below the 255 blocks that HKDF gives.

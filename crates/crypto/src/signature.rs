@@ -1,8 +1,9 @@
-//! Schnorr's proof of knowledge of a logarithm (Journal of Cryptology 1991), as a signature over the text before the
-//! commitment: `c = Hq(text ‖ A)`, `A = t·G + c·X`, `t = w − x·c`.
+//! Schnorr's proof of knowledge of a logarithm (Journal of Cryptology 1991), as a signature over
+//! the text before the commitment: `c = Hq(text ‖ A)`, `A = t·G + c·X`, `t = w − x·c`.
 //!
-//! The text must name what is signed and, where the verifier does not fix it already, the public key X. Belenios's texts:
-//! `sig|hash|` for ballots, `pok|Ed25519|X|` for trustees' keys, `sigmsg|message|` for their messages.
+//! The text must name what is signed and, where the verifier does not fix it already, the public
+//! key X. Belenios's texts: `sig|hash|` for ballots, `pok|Ed25519|X|` for trustees' keys,
+//! `sigmsg|message|` for their messages.
 
 use zeroize::Zeroizing;
 
@@ -22,7 +23,8 @@ pub fn verify(x: &Point, text: &str, proof: &Proof) -> bool {
     verify_transcript(x, Transcript::new(text.as_bytes()), proof)
 }
 
-/// As [`verify`], for a text that was hashed already, because many signatures may share a long beginning.
+/// As [`verify`], for a text that was hashed already, because many signatures may share a long
+/// beginning.
 pub fn verify_transcript(x: &Point, text: Transcript, proof: &Proof) -> bool {
     let commitment = x.times_plus_generator_times(&proof.challenge, &proof.response).encode();
     proof.challenge == text.points([&commitment]).challenge()
@@ -40,7 +42,15 @@ mod tests {
         assert!(verify(&public, "sig|hash|", &good));
         assert!(!verify(&public, "sig|hasH|", &good));
         assert!(!verify(&Point::generator(), "sig|hash|", &good));
-        assert!(!verify(&public, "sig|hash|", &Proof { response: good.response + Scalar::ONE, ..good }));
-        assert!(!verify(&public, "sig|hash|", &Proof { challenge: good.challenge + Scalar::ONE, ..good }));
+        assert!(!verify(
+            &public,
+            "sig|hash|",
+            &Proof { response: good.response + Scalar::ONE, ..good }
+        ));
+        assert!(!verify(
+            &public,
+            "sig|hash|",
+            &Proof { challenge: good.challenge + Scalar::ONE, ..good }
+        ));
     }
 }

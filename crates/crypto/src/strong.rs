@@ -1,11 +1,13 @@
-//! The strong decryption proof: one proof that binds a trustee's factors of both tallies to the ciphertexts, the election and
-//! the trustee.
+//! The strong decryption proof: one proof that binds a trustee's factors of both tallies to the
+//! ciphertexts, the election and the trustee.
 //!
-//! Why: the challenge of a version-1 decryption proof hashes neither alpha nor the factor ([`super::decryption`]), so a trustee
-//! who works with the last voter can prove a false factor (Bernhard, Pereira, Warinschi, ASIACRYPT 2012, on Helios). Here every
-//! input is hashed before anything random is chosen (strong Fiat–Shamir), and N proofs of equal logarithms (Chaum and Pedersen,
-//! CRYPTO 1992) become one by weights that the hash fixes (small-exponent batching: Bellare, Garay, Rabin, EUROCRYPT 1998, with
-//! full-length weights). Yepiao protocol, Part I section 8:
+//! Why: the challenge of a version-1 decryption proof hashes neither alpha nor the factor
+//! ([`super::decryption`]), so a trustee who works with the last voter can prove a false factor
+//! (Bernhard, Pereira, Warinschi, ASIACRYPT 2012, on Helios). Here every input is hashed before
+//! anything random is chosen (strong Fiat–Shamir), and N proofs of equal logarithms (Chaum and
+//! Pedersen, CRYPTO 1992) become one by weights that the hash fixes (small-exponent batching:
+//! Bellare, Garay, Rabin, EUROCRYPT 1998, with full-length weights). Yepiao protocol, Part I
+//! section 8:
 //!
 //! ```text
 //! T   = "yepiao/decrypt/v1|" ‖ φ ‖ "|" ‖ hP ‖ "|" ‖ hA ‖ "|" ‖ owner ‖ "|" ‖ X ‖ "|" ‖ N ‖ "|" ‖ α_1 ‖ "," ‖ f_1 ‖ "," ‖ … ‖ f_N
@@ -16,8 +18,8 @@
 //! c   = Hq("yepiao/decrypt-proof/v1|" ‖ e ‖ "|" ‖ A ‖ "," ‖ B)      t = w − x·c
 //! ```
 //!
-//! Verifier: `A = t·G + c·X`, `B = t·α* + c·f*`, and c is the hash. If one `f_i ≠ x·α_i`, then `f* = x·α*` for a fraction 1/q of
-//! the weights only, and otherwise one c in q has a response.
+//! Verifier: `A = t·G + c·X`, `B = t·α* + c·f*`, and c is the hash. If one `f_i ≠ x·α_i`, then
+//! `f* = x·α*` for a fraction 1/q of the weights only, and otherwise one c in q has a response.
 
 use zeroize::Zeroizing;
 
@@ -72,14 +74,19 @@ impl Statement<'_> {
 
     fn reduce(&self) -> Reduced {
         let (alphas, factors): (Vec<Point>, Vec<Point>) = self.pairs.iter().copied().unzip();
-        let flat: Vec<Point> = self.pairs.iter().flat_map(|(alpha, factor)| [*alpha, *factor]).collect();
+        let flat: Vec<Point> =
+            self.pairs.iter().flat_map(|(alpha, factor)| [*alpha, *factor]).collect();
         let texts: Vec<String> = Encoding::of_all(&flat).iter().map(Encoding::to_string).collect();
         let Self { phi, people, area, owner, .. } = self;
         let key = self.key.encode();
         let count = self.pairs.len();
         let head = format!("yepiao/decrypt/v1|{phi}|{people}|{area}|{owner}|{key}|{count}|");
         let digest = Digest::of_parts(&[head.as_bytes(), texts.join(",").as_bytes()]);
-        let weight = |i| Scalar::from_digest(Digest::of(format!("yepiao/decrypt-weight/v1|{digest}|{i}").as_bytes()));
+        let weight = |i| {
+            Scalar::from_digest(Digest::of(
+                format!("yepiao/decrypt-weight/v1|{digest}|{i}").as_bytes(),
+            ))
+        };
         let weights: Vec<Scalar> = (1..=count).map(weight).collect();
         let sum = |points: &[Point]| Point::weighted_sum(&weights, points);
         Reduced { digest, alpha: sum(&alphas), factor: sum(&factors) }
@@ -105,7 +112,8 @@ mod tests {
         let pairs: Vec<_> = (5..9).map(|n| (point(n), point(n).times(&x))).collect();
         let people = Digest::of(b"people");
         let area = Digest::of(b"area");
-        let statement = Statement { phi: "phi", people, area, owner: 2, key: point(1234), pairs: &pairs };
+        let statement =
+            Statement { phi: "phi", people, area, owner: 2, key: point(1234), pairs: &pairs };
         let proof = statement.prove(&x, &Zeroizing::new(Scalar::from(99)));
         assert!(statement.verify(&proof));
 

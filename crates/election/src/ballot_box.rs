@@ -1,7 +1,8 @@
-//! The ballot box: the last ballot of every voter, and the encrypted weighted sums of these ballots.
+//! The ballot box: the last ballot of every voter, and the encrypted weighted sums of these
+//! ballots.
 //!
-//! Only the encoded ciphertexts of each counting ballot are kept, so that they can be subtracted when the same voter votes
-//! again.
+//! Only the encoded ciphertexts of each counting ballot are kept, so that they can be subtracted
+//! when the same voter votes again.
 
 use std::ops::Neg;
 
@@ -32,8 +33,8 @@ impl From<CheckedBallot> for Countable {
 
 /// The counting ballots so far.
 pub struct BallotBox {
-    /// By position in the list of credentials: the ciphertexts of the last ballot. Encoded they are a fifth of their size as
-    /// points.
+    /// By position in the list of credentials: the ciphertexts of the last ballot. Encoded they are
+    /// a fifth of their size as points.
     latest: Vec<Option<Box<[EncodedCiphertext]>>>,
     /// By position in a ballot, questions one after another.
     sums: Vec<WeightedSum>,
@@ -46,7 +47,12 @@ pub struct BallotBox {
 impl BallotBox {
     /// An empty box for an election with so many credentials.
     pub fn new(election: &Election, credentials: usize) -> Self {
-        let columns = election.parameters().questions.iter().map(Question::ciphertexts).fold(0, usize::saturating_add);
+        let columns = election
+            .parameters()
+            .questions
+            .iter()
+            .map(Question::ciphertexts)
+            .fold(0, usize::saturating_add);
         Self {
             latest: vec![None; credentials],
             sums: vec![WeightedSum::default(); columns],
@@ -56,7 +62,8 @@ impl BallotBox {
         }
     }
 
-    /// Counts a ballot for the credential at `position` in the list, in place of the one that counted before.
+    /// Counts a ballot for the credential at `position` in the list, in place of the one that
+    /// counted before.
     pub fn count(&mut self, position: usize, weight: u64, ballot: Countable) {
         let Some(latest) = self.latest.get_mut(position) else { return };
         match latest.replace(ballot.encoded) {
@@ -65,15 +72,18 @@ impl BallotBox {
                 self.weight = self.weight.saturating_add(weight);
             }
             Some(earlier) => {
-                // It was decoded once already, so it decodes again; subtracting is adding the negative.
-                let earlier = earlier.iter().filter_map(|c| c.decode().ok()).map(Neg::neg).collect();
+                // It was decoded once already, so it decodes again; subtracting is adding the
+                // negative.
+                let earlier =
+                    earlier.iter().filter_map(|c| c.decode().ok()).map(Neg::neg).collect();
                 self.pending.push((weight, earlier));
             }
         }
         self.pending.push((weight, ballot.choices));
     }
 
-    /// Adds the pending ciphertexts to the sums, column by column in parallel; efficient for many ballots at once.
+    /// Adds the pending ciphertexts to the sums, column by column in parallel; efficient for many
+    /// ballots at once.
     pub fn settle(&mut self) {
         let pending = std::mem::take(&mut self.pending);
         self.sums.par_iter_mut().enumerate().for_each(|(column, sum)| {
@@ -95,6 +105,11 @@ impl BallotBox {
         self.settle();
         let totals: Vec<Ciphertext> = self.sums.par_iter().map(WeightedSum::total).collect();
         let mut rest = totals.into_iter();
-        election.parameters().questions.iter().map(|q| rest.by_ref().take(q.ciphertexts()).collect()).collect()
+        election
+            .parameters()
+            .questions
+            .iter()
+            .map(|q| rest.by_ref().take(q.ciphertexts()).collect())
+            .collect()
     }
 }

@@ -1,7 +1,8 @@
 //! Weights and sums of weights: whole numbers with one canonical text each.
 //!
-//! Belenios 3.x archive format, "small integers and weights": a JSON number up to 2³⁰ − 1, from there on a JSON string of
-//! decimal digits. The lists of credentials write the same number as plain decimal digits after a comma.
+//! Belenios 3.x archive format, "small integers and weights": a JSON number up to 2³⁰ − 1, from
+//! there on a JSON string of decimal digits. The lists of credentials write the same number as
+//! plain decimal digits after a comma.
 
 use std::fmt;
 use std::str::FromStr;
@@ -38,7 +39,11 @@ impl fmt::Display for Count {
 
 impl Serialize for Count {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0 <= MAX_NUMBER { serializer.serialize_u64(self.0) } else { serializer.collect_str(self) }
+        if self.0 <= MAX_NUMBER {
+            serializer.serialize_u64(self.0)
+        } else {
+            serializer.collect_str(self)
+        }
     }
 }
 
@@ -58,7 +63,11 @@ impl de::Visitor<'_> for OneForm {
     }
 
     fn visit_u64<E: de::Error>(self, number: u64) -> Result<Count, E> {
-        if number <= MAX_NUMBER { Ok(Count(number)) } else { Err(E::invalid_value(de::Unexpected::Unsigned(number), &self)) }
+        if number <= MAX_NUMBER {
+            Ok(Count(number))
+        } else {
+            Err(E::invalid_value(de::Unexpected::Unsigned(number), &self))
+        }
     }
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Count, E> {
@@ -108,7 +117,9 @@ mod tests {
         for number in [0, 1, 9_873, u64::MAX] {
             assert_eq!(number.to_string().parse(), Ok(Count(number)));
         }
-        for wrong in ["", "00", "007", "+1", "-1", "0x2a", "1_000", " 1", "1 ", "１", "18446744073709551616"] {
+        for wrong in
+            ["", "00", "007", "+1", "-1", "0x2a", "1_000", " 1", "1 ", "１", "18446744073709551616"]
+        {
             assert_eq!(wrong.parse::<Count>(), Err(NotACount), "{wrong}");
         }
     }

@@ -1,4 +1,5 @@
-//! Credentials: the private text on a voter's slip, its public point, and the published list with weights.
+//! Credentials: the private text on a voter's slip, its public point, and the published list with
+//! weights.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -13,7 +14,8 @@ use super::count::Count;
 use super::json::{self, JsonFault};
 use super::parameters::BASE58;
 
-/// A private credential: 22 characters of Base58 written `XXXXX-XXXXXX-XXXXX-XXXXXX`. Anyone who has it can vote.
+/// A private credential: 22 characters of Base58 written `XXXXX-XXXXXX-XXXXX-XXXXXX`. Anyone who
+/// has it can vote.
 #[derive(Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
 pub struct PrivateCredential(String);
 
@@ -35,7 +37,8 @@ impl PrivateCredential {
     /// Reads a credential's text.
     pub fn parse(text: &str) -> Result<Self, NotACredential> {
         let groups: Vec<&str> = text.split('-').collect();
-        let lengths = groups.len() == GROUPS.len() && groups.iter().zip(GROUPS).all(|(group, length)| group.len() == length);
+        let lengths = groups.len() == GROUPS.len()
+            && groups.iter().zip(GROUPS).all(|(group, length)| group.len() == length);
         let alphabet = groups.iter().all(|group| group.bytes().all(|byte| BASE58.contains(&byte)));
         (lengths && alphabet).then(|| Self(text.to_owned())).ok_or(NotACredential)
     }
@@ -57,8 +60,8 @@ impl PrivateCredential {
         &self.0
     }
 
-    /// The secret key x in the election `uuid`: two SHA-256 digests, `derive_credential|uuid|0|c` and `…|1|c`, read together as
-    /// one big-endian number of 512 bits mod q.
+    /// The secret key x in the election `uuid`: two SHA-256 digests, `derive_credential|uuid|0|c`
+    /// and `…|1|c`, read together as one big-endian number of 512 bits mod q.
     pub fn secret(&self, uuid: &str) -> Zeroizing<Scalar> {
         let half = |index: u8| {
             let text = Zeroizing::new(format!("derive_credential|{uuid}|{index}|{}", self.0));
@@ -117,7 +120,8 @@ pub enum CredentialsFault {
     /// The texts are too short on the whole to be points.
     #[error("the entries are too short to be points")]
     TooShort,
-    /// An entry is not a point in 64 lower-case hexadecimal digits, with or without a comma and a weight.
+    /// An entry is not a point in 64 lower-case hexadecimal digits, with or without a comma and a
+    /// weight.
     #[error("[{index}]: not of the form <point> or <point>,<weight>")]
     Form {
         /// Position in the list, from 0.
@@ -160,9 +164,11 @@ pub enum CredentialsFault {
 struct Texts(Vec<String>);
 
 impl CredentialList {
-    /// Reads the bytes of a list. Returns the valid entries and every fault, so that an audit can continue.
+    /// Reads the bytes of a list. Returns the valid entries and every fault, so that an audit can
+    /// continue.
     pub fn parse(bytes: &[u8]) -> (Self, Vec<CredentialsFault>) {
-        // Every entry has two quotation marks and 64 digits between them. Millions of shorter ones would only fill the memory.
+        // Every entry has two quotation marks and 64 digits between them. Millions of shorter ones
+        // would only fill the memory.
         let marks = bytes.iter().filter(|byte| **byte == b'"').count();
         if marks > MARKS_SURVEYED && marks.saturating_mul(33) > bytes.len() {
             return (Self::default(), vec![CredentialsFault::TooShort]);
@@ -176,11 +182,16 @@ impl CredentialList {
         let mut first = 0_usize;
         // In chunks: an entry in memory is much larger than the shortest text of a wrong one.
         for texts in texts.chunks(CHUNK) {
-            let entries: Vec<_> = (first..).zip(texts).map(|(index, text)| read_entry(index, text)).collect();
-            let decoded = DecodedPoints::new(entries.iter().flatten().map(|(encoding, _)| *encoding).collect());
+            let entries: Vec<_> =
+                (first..).zip(texts).map(|(index, text)| read_entry(index, text)).collect();
+            let decoded = DecodedPoints::new(
+                entries.iter().flatten().map(|(encoding, _)| *encoding).collect(),
+            );
             for (index, entry) in (first..).zip(entries) {
                 let added = entry.and_then(|(encoding, weight)| {
-                    let point = decoded.get(&encoding).map_err(|fault| CredentialsFault::Point { index, fault })?;
+                    let point = decoded
+                        .get(&encoding)
+                        .map_err(|fault| CredentialsFault::Point { index, fault })?;
                     list.insert(index, encoding, Credential { point, weight })
                 });
                 faults.extend(added.err());
@@ -190,14 +201,22 @@ impl CredentialList {
         (list, faults)
     }
 
-    fn insert(&mut self, index: usize, encoding: Encoding, credential: Credential) -> Result<(), CredentialsFault> {
+    fn insert(
+        &mut self,
+        index: usize,
+        encoding: Encoding,
+        credential: Credential,
+    ) -> Result<(), CredentialsFault> {
         if credential.point.is_identity() {
             return Err(CredentialsFault::Identity { index });
         }
         if self.positions.contains_key(&encoding) {
             return Err(CredentialsFault::Duplicate { index });
         }
-        let total = self.total_weight.checked_add(credential.weight).filter(|total| i64::try_from(*total).is_ok());
+        let total = self
+            .total_weight
+            .checked_add(credential.weight)
+            .filter(|total| i64::try_from(*total).is_ok());
         self.total_weight = total.ok_or(CredentialsFault::TotalTooLarge)?;
         self.positions.insert(encoding, self.entries.len());
         self.entries.push(credential);
@@ -241,7 +260,9 @@ impl CredentialList {
 fn read_entry(index: usize, text: &str) -> Result<(Encoding, u64), CredentialsFault> {
     let (point, weight) = match text.split_once(',') {
         None => (text, 1),
-        Some((point, weight)) => (point, weight.parse::<Count>().map_err(|_| CredentialsFault::Weight { index })?.0),
+        Some((point, weight)) => {
+            (point, weight.parse::<Count>().map_err(|_| CredentialsFault::Weight { index })?.0)
+        }
     };
     Ok((point.parse().map_err(|_| CredentialsFault::Form { index })?, weight))
 }
@@ -257,7 +278,10 @@ mod tests {
     fn a_credential_gives_its_point() {
         let credential = PrivateCredential::parse("My9nJ-ruuhJC-Dt8gP-ZhGg1C").unwrap();
         let secret = credential.secret("o3JHbEwRLoXJh1");
-        assert_eq!(secret.to_string(), "3083089197801489372154528539794545063246937728232170584551701277137529134729");
+        assert_eq!(
+            secret.to_string(),
+            "3083089197801489372154528539794545063246937728232170584551701277137529134729"
+        );
         assert_eq!(Point::generator_times(&secret).encode().to_string(), B);
         assert_eq!(format!("{credential:?}"), "PrivateCredential(…)");
         for wrong in [
@@ -277,10 +301,16 @@ mod tests {
         let (list, faults) = CredentialList::parse(format!("[\"{A},12050\",\"{B}\"]").as_bytes());
         assert_eq!(faults, []);
         assert_eq!(list.total_weight(), 12051);
-        assert_eq!(list.find(&B.parse().unwrap()).map(|(index, c)| (index, c.weight)), Some((1, 1)));
+        assert_eq!(
+            list.find(&B.parse().unwrap()).map(|(index, c)| (index, c.weight)),
+            Some((1, 1))
+        );
         assert!(list.find(&Point::generator().encode()).is_none());
         let entries = [(A.parse().unwrap(), 12050), (B.parse().unwrap(), 1)];
-        assert_eq!(CredentialList::to_json(&entries).unwrap(), format!("[\"{A},12050\",\"{B}\"]").as_bytes());
+        assert_eq!(
+            CredentialList::to_json(&entries).unwrap(),
+            format!("[\"{A},12050\",\"{B}\"]").as_bytes()
+        );
     }
 
     #[test]
@@ -289,8 +319,9 @@ mod tests {
         let identity = format!("{}1", "0".repeat(63));
         let order_2 = "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec";
         let max = i64::MAX;
-        let json =
-            format!(r#"["{A},007","{A},0x2a","{A},-5","{A},","{upper}","{identity}","{order_2}","{B},5","{B},6","{A},{max}"]"#);
+        let json = format!(
+            r#"["{A},007","{A},0x2a","{A},-5","{A},","{upper}","{identity}","{order_2}","{B},5","{B},6","{A},{max}"]"#
+        );
         let (list, faults) = CredentialList::parse(json.as_bytes());
         assert_eq!((list.entries().len(), list.total_weight()), (1, 5));
         let weight = |index| CredentialsFault::Weight { index };

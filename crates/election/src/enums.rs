@@ -1,4 +1,5 @@
-//! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built without this module.
+//! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built
+//! without this module.
 
 use yepiao_enums::{impl_text_enum, inline_schemas, text_column};
 

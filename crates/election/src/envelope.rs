@@ -1,8 +1,9 @@
-//! Notes on envelopes that did not come the usual way: from a proxy or a guardian, filled in with help, or entered afterwards, from
-//! a box that was sealed in time or from the form that tellers keep while the network is down.
+//! Notes on envelopes that did not come the usual way: from a proxy or a guardian, filled in with
+//! help, or entered afterwards, from a box that was sealed in time or from the form that tellers
+//! keep while the network is down.
 //!
-//! A note is canonical JSON. The log has its SHA-256 as a `notice`, so the trustees sign it with the log, and `envelopes.jsonl` of
-//! the record has the notes (protocol.md Part I, 19).
+//! A note is canonical JSON. The log has its SHA-256 as a `notice`, so the trustees sign it with
+//! the log, and `envelopes.jsonl` of the record has the notes (protocol.md Part I, 19).
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -41,7 +42,8 @@ pub struct Note {
     pub help: Option<Help>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub afterwards: Option<LaterEntry>,
-    /// 票箱: the box in which the envelope lay. `afterwards` then says when that was sealed, and who confirmed it.
+    /// 票箱: the box in which the envelope lay. `afterwards` then says when that was sealed, and
+    /// who confirmed it.
     #[serde(rename = "box", skip_serializing_if = "Option::is_none")]
     pub ballot_box: Option<String>,
 }
@@ -58,7 +60,8 @@ impl Note {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Representation {
-    /// A keyed digest of the agent's ID number: the same for one person within a poll, and meaningless outside it.
+    /// A keyed digest of the agent's ID number: the same for one person within a poll, and
+    /// meaningless outside it.
     pub agent: Digest,
     /// The items on which the agent may vote, by position from 0, ascending.
     pub items: Vec<usize>,

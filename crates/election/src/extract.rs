@@ -9,8 +9,9 @@
 //! 这一户有一张表决票计入了结果。A ballot of this household was counted.
 //! ```
 //!
-//! as a [`Note`] signed with the receipt key of the opening. It names no entry of the log, because that would tell the channel,
-//! and the totals of a small channel can show a choice. So a record confirms who signed an extract, but not that it is true.
+//! as a [`Note`] signed with the receipt key of the opening. It names no entry of the log, because
+//! that would tell the channel, and the totals of a small channel can show a choice. So a record
+//! confirms who signed an extract, but not that it is true.
 
 use yepiao_crypto::hash::Digest;
 
@@ -57,22 +58,36 @@ impl Extract {
         let Self { origin, certificate, voter, flats } = self;
         let flats = crate::jcs::to_jcs(flats).ok().and_then(|json| String::from_utf8(json).ok());
         let flats = flats.ok_or(ExtractFault::Form)?;
-        let mut note = Note::new(format!("{FIRST_LINE}\n{origin}\n{certificate}\n{voter}\n{flats}\n{STATEMENT}\n"))?;
+        let mut note = Note::new(format!(
+            "{FIRST_LINE}\n{origin}\n{certificate}\n{voter}\n{flats}\n{STATEMENT}\n"
+        ))?;
         note.sign(signer, 0);
         Ok(note)
     }
 
     /// Reads an extract of the record that has this opening and this digest of `certificate.jws`.
-    pub fn open(note: &Note, opening: &Opening, certificate: Option<Digest>) -> Result<Self, ExtractFault> {
+    pub fn open(
+        note: &Note,
+        opening: &Opening,
+        certificate: Option<Digest>,
+    ) -> Result<Self, ExtractFault> {
         let extract = Self::parse(note.text()).ok_or(ExtractFault::Form)?;
         let key = NoteKey::new(&opening.origin, KeyKind::Note, opening.keys.receipt).ok();
-        note.verify_by(&key.filter(|key| key.name() == extract.origin).ok_or(ExtractFault::OtherPoll)?)?;
-        if certificate == Some(extract.certificate) { Ok(extract) } else { Err(ExtractFault::OtherCertificate) }
+        note.verify_by(
+            &key.filter(|key| key.name() == extract.origin).ok_or(ExtractFault::OtherPoll)?,
+        )?;
+        if certificate == Some(extract.certificate) {
+            Ok(extract)
+        } else {
+            Err(ExtractFault::OtherCertificate)
+        }
     }
 
     fn parse(text: &str) -> Option<Self> {
         let lines: Vec<&str> = text.split('\n').collect();
-        let [FIRST_LINE, origin, certificate, voter, flats, STATEMENT, ""] = lines[..] else { return None };
+        let [FIRST_LINE, origin, certificate, voter, flats, STATEMENT, ""] = lines[..] else {
+            return None;
+        };
         let Count(voter) = voter.parse().ok()?;
         Some(Self {
             origin: origin.to_owned(),

@@ -1,9 +1,11 @@
-//! Canonical JSON by RFC 8785, for everything that Yepiao itself signs, hashes and logs (protocol.md Part I section 0).
+//! Canonical JSON by RFC 8785, for everything that Yepiao itself signs, hashes and logs
+//! (protocol.md Part I section 0).
 //!
-//! It differs from [`super::json`], the form of the archives, in two ways. Fields are sorted by name, whatever the order of
-//! declaration, so that a program in any language writes the same text. And the only numbers are integers below 2⁵³ in
-//! magnitude, so that no parser rounds one. Why not a crate: the hard part of RFC 8785 is the text of floats, and every crate
-//! for it writes them, whereas here a float must be refused; what remains is a sort.
+//! It differs from [`super::json`], the form of the archives, in two ways. Fields are sorted by
+//! name, whatever the order of declaration, so that a program in any language writes the same text.
+//! And the only numbers are integers below 2⁵³ in magnitude, so that no parser rounds one. Why not
+//! a crate: the hard part of RFC 8785 is the text of floats, and every crate for it writes them,
+//! whereas here a float must be refused; what remains is a sort.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -18,11 +20,14 @@ use super::json::{self, JsonFault};
 /// The greatest magnitude of a number: 2⁵³ − 1.
 const MAX_MAGNITUDE: u64 = (1 << 53) - 1;
 
-/// The canonical JSON of `value`. Refuses floats, integers of 2⁵³ or more in magnitude, and a repeated name in one object.
+/// The canonical JSON of `value`. Refuses floats, integers of 2⁵³ or more in magnitude, and a
+/// repeated name in one object.
 pub fn to_jcs<T: Serialize>(value: &T) -> Result<Vec<u8>, JsonFault> {
     let text = RefCell::new(Vec::with_capacity(256));
     let canonical = Canonical { text: &text, open: Vec::new() };
-    value.serialize(&mut Serializer::with_formatter(Text(&text), canonical)).map_err(|error| shape(error.to_string()))?;
+    value
+        .serialize(&mut Serializer::with_formatter(Text(&text), canonical))
+        .map_err(|error| shape(error.to_string()))?;
     Ok(text.into_inner())
 }
 
@@ -56,8 +61,9 @@ struct Member {
     ends: usize,
 }
 
-/// serde_json's compact form, whose escapes are those of RFC 8785, 3.2.2.2. The fields of an object are put in order when it ends, in the
-/// text itself: a tree of the whole value would take ten times the text's memory, which is megabytes for a large roll.
+/// serde_json's compact form, whose escapes are those of RFC 8785, 3.2.2.2. The fields of an object
+/// are put in order when it ends, in the text itself: a tree of the whole value would take ten
+/// times the text's memory, which is megabytes for a large roll.
 struct Canonical<'t> {
     text: &'t RefCell<Vec<u8>>,
     /// The objects that have begun and not ended.
@@ -81,7 +87,11 @@ impl Formatter for Canonical<'_> {
         writer.write_all(b"{")
     }
 
-    fn begin_object_key<W: io::Write + ?Sized>(&mut self, writer: &mut W, first: bool) -> io::Result<()> {
+    fn begin_object_key<W: io::Write + ?Sized>(
+        &mut self,
+        writer: &mut W,
+        first: bool,
+    ) -> io::Result<()> {
         if !first {
             writer.write_all(b",")?;
         }
@@ -119,7 +129,11 @@ impl Formatter for Canonical<'_> {
     }
 
     fn write_i64<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: i64) -> io::Result<()> {
-        if value.unsigned_abs() > MAX_MAGNITUDE { Err(no_number(value)) } else { write!(writer, "{value}") }
+        if value.unsigned_abs() > MAX_MAGNITUDE {
+            Err(no_number(value))
+        } else {
+            write!(writer, "{value}")
+        }
     }
 
     fn write_u128<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: u128) -> io::Result<()> {
@@ -139,7 +153,11 @@ impl Formatter for Canonical<'_> {
     }
 
     /// Refuses a number given as raw digits, which may have any size.
-    fn write_number_str<W: io::Write + ?Sized>(&mut self, _: &mut W, value: &str) -> io::Result<()> {
+    fn write_number_str<W: io::Write + ?Sized>(
+        &mut self,
+        _: &mut W,
+        value: &str,
+    ) -> io::Result<()> {
         Err(no_number(value))
     }
 
@@ -158,7 +176,10 @@ fn put_in_order(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
     let Some(begins) = members.first().map(|first| first.begins) else { return Ok(()) };
     let mut named = Vec::with_capacity(members.len());
     for member in members {
-        named.push((to_sort_key(text.get(member.begins..member.name_ends).unwrap_or_default())?, member));
+        named.push((
+            to_sort_key(text.get(member.begins..member.name_ends).unwrap_or_default())?,
+            member,
+        ));
     }
     let ascend = |named: &[(Cow<'_, [u8]>, &Member)]| named.is_sorted_by(|(a, _), (b, _)| a < b);
     if ascend(&named) {
@@ -180,8 +201,8 @@ fn put_in_order(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
     Ok(())
 }
 
-/// Bytes that order names by their UTF-16 code units (RFC 8785, 3.2.3): ASCII as it is, any other unit as 0x80 and its two bytes. So
-/// a plain name is its own key.
+/// Bytes that order names by their UTF-16 code units (RFC 8785, 3.2.3): ASCII as it is, any other
+/// unit as 0x80 and its two bytes. So a plain name is its own key.
 fn to_sort_key(written: &[u8]) -> io::Result<Cow<'_, [u8]>> {
     if let [b'"', plain @ .., b'"'] = written
         && plain.iter().all(|byte| byte.is_ascii() && *byte != b'\\')
@@ -202,14 +223,24 @@ fn shape(reason: String) -> JsonFault {
     JsonFault::Shape { path: ".".into(), reason }
 }
 
-/// Reads a file with one document on each line, each ended by a line feed. Stops at the first fault.
-pub(super) fn parse_lines<T>(bytes: &[u8], parse: impl Fn(&[u8]) -> Result<T, JsonFault>) -> Result<Vec<T>, JsonFault> {
+/// Reads a file with one document on each line, each ended by a line feed. Stops at the first
+/// fault.
+pub(super) fn parse_lines<T>(
+    bytes: &[u8],
+    parse: impl Fn(&[u8]) -> Result<T, JsonFault>,
+) -> Result<Vec<T>, JsonFault> {
     let read = |(number, text): (usize, &[u8])| {
-        let at = |path: &str| if path == "." { format!("line {number}") } else { format!("line {number}.{path}") };
-        let text = text.strip_suffix(b"\n").ok_or_else(|| JsonFault::Shape { path: at("."), reason: "no line feed".into() })?;
+        let at = |path: &str| {
+            if path == "." { format!("line {number}") } else { format!("line {number}.{path}") }
+        };
+        let text = text
+            .strip_suffix(b"\n")
+            .ok_or_else(|| JsonFault::Shape { path: at("."), reason: "no line feed".into() })?;
         parse(text).map_err(|fault| match fault {
             JsonFault::Shape { path, reason } => JsonFault::Shape { path: at(&path), reason },
-            JsonFault::NotCanonical { .. } => JsonFault::Shape { path: at("."), reason: fault.to_string() },
+            JsonFault::NotCanonical { .. } => {
+                JsonFault::Shape { path: at("."), reason: fault.to_string() }
+            }
         })
     };
     (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')).map(read).collect()
@@ -229,8 +260,17 @@ mod tests {
     #[test]
     fn fields_are_sorted_by_utf16() {
         // The example of RFC 8785, 3.2.3.
-        let value = json!({"\u{20ac}": 1, "\r": 2, "\u{fb33}": 3, "1": 4, "\u{1f600}": 5, "\u{80}": 6, "\u{f6}": 7});
-        let expected = "{\"\\r\":2,\"1\":4,\"\u{80}\":6,\"ö\":7,\"€\":1,\"\u{1f600}\":5,\"\u{fb33}\":3}";
+        let value = json!({
+            "\u{20ac}": 1,
+            "\r": 2,
+            "\u{fb33}": 3,
+            "1": 4,
+            "\u{1f600}": 5,
+            "\u{80}": 6,
+            "\u{f6}": 7
+        });
+        let expected =
+            "{\"\\r\":2,\"1\":4,\"\u{80}\":6,\"ö\":7,\"€\":1,\"\u{1f600}\":5,\"\u{fb33}\":3}";
         assert_eq!(text(&value), expected);
     }
 
@@ -243,8 +283,16 @@ mod tests {
 
     #[test]
     fn numbers_are_exact_integers() {
-        assert_eq!(text(&json!([true, null, 0, -1, 9_007_199_254_740_991_u64])), "[true,null,0,-1,9007199254740991]");
-        for wrong in [json!(9_007_199_254_740_992_u64), json!(-9_007_199_254_740_992_i64), json!(1.0), json!({"a": [0.5]})] {
+        assert_eq!(
+            text(&json!([true, null, 0, -1, 9_007_199_254_740_991_u64])),
+            "[true,null,0,-1,9007199254740991]"
+        );
+        for wrong in [
+            json!(9_007_199_254_740_992_u64),
+            json!(-9_007_199_254_740_992_i64),
+            json!(1.0),
+            json!({"a": [0.5]}),
+        ] {
             assert!(matches!(to_jcs(&wrong), Err(JsonFault::Shape { .. })), "{wrong}");
         }
     }
@@ -252,7 +300,11 @@ mod tests {
     #[test]
     fn a_number_of_any_type_is_bounded_and_a_name_stands_once() {
         assert_eq!(text(&(1_u128, -1_i128, 1_u8, -1_i16)), "[1,-1,1,-1]");
-        assert!(to_jcs(&(1_u128 << 53)).is_err() && to_jcs(&-(1_i128 << 70)).is_err() && to_jcs(&0.5_f32).is_err());
+        assert!(
+            to_jcs(&(1_u128 << 53)).is_err()
+                && to_jcs(&-(1_i128 << 70)).is_err()
+                && to_jcs(&0.5_f32).is_err()
+        );
         #[derive(serde::Serialize)]
         struct Twice {
             #[serde(flatten)]
@@ -287,12 +339,15 @@ mod tests {
     /// The same by a sort of every object of the tree.
     fn by_the_tree(value: &Value) -> String {
         match value {
-            Value::Array(items) => format!("[{}]", items.iter().map(by_the_tree).collect::<Vec<_>>().join(",")),
+            Value::Array(items) => {
+                format!("[{}]", items.iter().map(by_the_tree).collect::<Vec<_>>().join(","))
+            }
             Value::Object(fields) => {
                 let mut fields: Vec<_> = fields.iter().collect();
                 fields.sort_by_key(|(name, _)| name.encode_utf16().collect::<Vec<_>>());
-                let fields =
-                    fields.into_iter().map(|(name, field)| format!("{}:{}", Value::from(name.as_str()), by_the_tree(field)));
+                let fields = fields.into_iter().map(|(name, field)| {
+                    format!("{}:{}", Value::from(name.as_str()), by_the_tree(field))
+                });
                 format!("{{{}}}", fields.collect::<Vec<_>>().join(","))
             }
             other => other.to_string(),
@@ -317,11 +372,27 @@ mod tests {
         }
         let leaf = Leaf { time: 2, index: 1 };
         assert_eq!(from_jcs(br#"{"index":1,"time":2}"#), Ok(leaf));
-        for (wrong, at) in [(r#"{"time":2,"index":1}"#, 2), (r#"{"index":1, "time":2}"#, 11), (" {\"index\":1,\"time\":2}", 0)] {
-            assert_eq!(from_jcs::<Leaf>(wrong.as_bytes()), Err(JsonFault::NotCanonical { at }), "{wrong}");
+        for (wrong, at) in [
+            (r#"{"time":2,"index":1}"#, 2),
+            (r#"{"index":1, "time":2}"#, 11),
+            (" {\"index\":1,\"time\":2}", 0),
+        ] {
+            assert_eq!(
+                from_jcs::<Leaf>(wrong.as_bytes()),
+                Err(JsonFault::NotCanonical { at }),
+                "{wrong}"
+            );
         }
-        for wrong in [r#"{"index":1,"index":1,"time":2}"#, r#"{"index":1,"time":2,"x":0}"#, r#"{"index":1.0,"time":2}"#, ""] {
-            assert!(matches!(from_jcs::<Leaf>(wrong.as_bytes()), Err(JsonFault::Shape { .. })), "{wrong}");
+        for wrong in [
+            r#"{"index":1,"index":1,"time":2}"#,
+            r#"{"index":1,"time":2,"x":0}"#,
+            r#"{"index":1.0,"time":2}"#,
+            "",
+        ] {
+            assert!(
+                matches!(from_jcs::<Leaf>(wrong.as_bytes()), Err(JsonFault::Shape { .. })),
+                "{wrong}"
+            );
         }
         // Without fixed fields the writing again is what refuses.
         assert!(from_jcs::<Value>(br#"{"a":1,"a":1}"#).is_err());

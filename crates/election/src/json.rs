@@ -1,9 +1,10 @@
 //! Canonical JSON of the archives: exactly the text that the independent tool writes for a value.
 //!
-//! Why: if a value had two texts, one could be replaced by the other without changing the meaning, and trackers and digests
-//! would no longer identify the ballot that was cast. So every text is parsed into a type with fixed fields and written again,
-//! and the bytes must be the same. This one comparison refuses white space, reordered, unknown and duplicate fields, upper-case
-//! hex, signs and leading zeros (protocol.md Part I section 9, Part II section 1).
+//! Why: if a value had two texts, one could be replaced by the other without changing the meaning,
+//! and trackers and digests would no longer identify the ballot that was cast. So every text is
+//! parsed into a type with fixed fields and written again, and the bytes must be the same. This one
+//! comparison refuses white space, reordered, unknown and duplicate fields, upper-case hex, signs
+//! and leading zeros (protocol.md Part I section 9, Part II section 1).
 
 use std::io;
 
@@ -45,7 +46,8 @@ pub(super) fn reread<T: DeserializeOwned>(
     bytes: &[u8],
     write: impl Fn(&T) -> Result<Vec<u8>, JsonFault>,
 ) -> Result<T, JsonFault> {
-    // The plain parser first: keeping track of the path costs a fifth of the time and is needed only for a fault.
+    // The plain parser first: keeping track of the path costs a fifth of the time and is needed
+    // only for a fault.
     let Ok(value) = serde_json::from_slice::<T>(bytes) else {
         return Err(shape_fault::<T>(bytes));
     };
@@ -60,17 +62,26 @@ pub(super) fn reread<T: DeserializeOwned>(
 fn shape_fault<T: DeserializeOwned>(bytes: &[u8]) -> JsonFault {
     let mut parser = serde_json::Deserializer::from_slice(bytes);
     match serde_path_to_error::deserialize::<_, T>(&mut parser) {
-        Err(error) => JsonFault::Shape { path: shown(&error.path().to_string()), reason: shown(&error.inner().to_string()) },
+        Err(error) => JsonFault::Shape {
+            path: shown(&error.path().to_string()),
+            reason: shown(&error.inner().to_string()),
+        },
         // The value itself is valid, but more text follows it.
         Ok(_) => JsonFault::Shape { path: ".".into(), reason: "trailing characters".into() },
     }
 }
 
-/// Makes untrusted text safe to print: escapes characters that control a terminal or turn the writing direction (the name of a
-/// field could otherwise rewrite the report that cites it), and cuts it after [`SHOWN`] characters.
+/// Makes untrusted text safe to print: escapes characters that control a terminal or turn the
+/// writing direction (the name of a field could otherwise rewrite the report that cites it), and
+/// cuts it after [`SHOWN`] characters.
 pub(super) fn shown(text: &str) -> String {
-    let steers =
-        |c: char| c.is_control() || matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let steers = |c: char| {
+        c.is_control()
+            || matches!(
+                c,
+                '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
+            )
+    };
     let mut safe = String::new();
     for (index, c) in text.chars().enumerate() {
         match c {
@@ -88,7 +99,8 @@ pub(super) fn shown(text: &str) -> String {
 /// How many characters of an untrusted text a message repeats.
 const SHOWN: usize = 200;
 
-/// The canonical JSON of `value`: compact, fields in declaration order, escapes as the independent tool writes them.
+/// The canonical JSON of `value`: compact, fields in declaration order, escapes as the independent
+/// tool writes them.
 pub fn to_canonical<T: Serialize>(value: &T) -> Result<Vec<u8>, JsonFault> {
     let mut bytes = Vec::with_capacity(256);
     append(value, &mut bytes)?;
@@ -102,7 +114,8 @@ fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) -> Result<(), JsonFault>
 
 /// As [`to_canonical`], for a value that holds secrets: no copy of the text stays in freed memory.
 pub fn to_canonical_secret<T: Serialize>(value: &T) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
-    let fault = |error: serde_json::Error| JsonFault::Shape { path: ".".into(), reason: error.to_string() };
+    let fault =
+        |error: serde_json::Error| JsonFault::Shape { path: ".".into(), reason: error.to_string() };
     // Measured first, so that the bytes never move to a larger place.
     let mut length = Length(0);
     value.serialize(&mut Serializer::with_formatter(&mut length, Canonical)).map_err(fault)?;
@@ -111,9 +124,11 @@ pub fn to_canonical_secret<T: Serialize>(value: &T) -> Result<Zeroizing<Vec<u8>>
     Ok(bytes)
 }
 
-/// As [`from_canonical`], for a value that holds secrets and wipes itself. Copies that the parser makes of texts with escapes
-/// are not wiped.
-pub fn from_canonical_secret<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, JsonFault> {
+/// As [`from_canonical`], for a value that holds secrets and wipes itself. Copies that the parser
+/// makes of texts with escapes are not wiped.
+pub fn from_canonical_secret<T: Serialize + DeserializeOwned>(
+    bytes: &[u8],
+) -> Result<T, JsonFault> {
     // No path and no reason in a fault: the parser's words may cite what it read.
     let shape = || JsonFault::Shape { path: ".".into(), reason: "not of the form expected".into() };
     let value = serde_json::from_slice::<T>(bytes).map_err(|_| shape())?;
@@ -139,7 +154,11 @@ impl io::Write for Length {
 struct Canonical;
 
 impl Formatter for Canonical {
-    fn write_string_fragment<W: io::Write + ?Sized>(&mut self, writer: &mut W, fragment: &str) -> io::Result<()> {
+    fn write_string_fragment<W: io::Write + ?Sized>(
+        &mut self,
+        writer: &mut W,
+        fragment: &str,
+    ) -> io::Result<()> {
         if !fragment.as_bytes().contains(&0x7f) {
             return writer.write_all(fragment.as_bytes());
         }
@@ -179,7 +198,11 @@ mod tests {
             (r#"{"title":"\/"}"#, 10),
             (r#"{"title":"a"} "#, 13),
         ] {
-            assert_eq!(from_canonical::<Paper>(wrong.as_bytes()), Err(JsonFault::NotCanonical { at }), "{wrong}");
+            assert_eq!(
+                from_canonical::<Paper>(wrong.as_bytes()),
+                Err(JsonFault::NotCanonical { at }),
+                "{wrong}"
+            );
         }
         for wrong in [
             r#"{"title":"a","title":"a"}"#,
@@ -193,9 +216,18 @@ mod tests {
             let fault = from_canonical::<Paper>(wrong.as_bytes()).unwrap_err();
             assert!(matches!(fault, JsonFault::Shape { .. }), "{wrong}: {fault}");
         }
-        let steering = format!("{{\"title\":\"a\",\"\\u001b[2J\\nvalid\u{202e}{}\":1}}", "x".repeat(9_999));
-        let Err(JsonFault::Shape { reason, .. }) = from_canonical::<Paper>(steering.as_bytes()) else { panic!("{steering}") };
-        assert!(reason.len() < 300 && !reason.contains(char::is_control) && !reason.contains('\u{202e}'), "{reason}");
+        let steering =
+            format!("{{\"title\":\"a\",\"\\u001b[2J\\nvalid\u{202e}{}\":1}}", "x".repeat(9_999));
+        let Err(JsonFault::Shape { reason, .. }) = from_canonical::<Paper>(steering.as_bytes())
+        else {
+            panic!("{steering}")
+        };
+        assert!(
+            reason.len() < 300
+                && !reason.contains(char::is_control)
+                && !reason.contains('\u{202e}'),
+            "{reason}"
+        );
         let not_utf8 = from_canonical::<Paper>(b"{\"title\":\"\xff\"}");
         assert!(matches!(not_utf8, Err(JsonFault::Shape { .. })));
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));

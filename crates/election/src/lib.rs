@@ -1,9 +1,11 @@
 //! Everything that a record of an election proves, and the audit that checks it.
 //!
-//! Why a layer without files, clock or network: to believe a result, an auditor reads this crate and [`yepiao_crypto`], and
-//! nothing else. Randomness and time are parameters, so every test is a calculation.
+//! Why a layer without files, clock or network: to believe a result, an auditor reads this crate
+//! and [`yepiao_crypto`], and nothing else. Randomness and time are parameters, so every test is a
+//! calculation.
 //!
-//! `docs/develop/architecture.md` says which files an auditor has to read, in which order, and which the audit does not use.
+//! `docs/develop/architecture.md` says which files an auditor has to read, in which order, and
+//! which the audit does not use.
 //!
 //! # Modules
 //!

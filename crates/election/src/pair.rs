@@ -1,8 +1,10 @@
-//! Writes two archives of the same ballots: `people.bel` counts every voter once, `area.bel` by area in 0.01 m².
+//! Writes two archives of the same ballots: `people.bel` counts every voter once, `area.bel` by
+//! area in 0.01 m².
 //!
-//! Why two: the law asks for a majority of people and of area (民法典 278), and a ballot does not depend on weights. Election,
-//! trustees, credential points, ballots and their order are the same bytes in both; each has its own Setup event, chain, encrypted
-//! tally, shares and result, and can be verified alone.
+//! Why two: the law asks for a majority of people and of area (民法典 278), and a ballot does not
+//! depend on weights. Election, trustees, credential points, ballots and their order are the same
+//! bytes in both; each has its own Setup event, chain, encrypted tally, shares and result, and can
+//! be verified alone.
 
 use std::collections::HashSet;
 use std::io::Write;
@@ -18,10 +20,13 @@ use super::count::Count;
 use super::credential::CredentialList;
 use super::json::{self, JsonFault};
 use super::parameters::{Election, ParametersFault};
-use super::tally::{ElectionResult, PartialDecryption, QuorumFault, ShareFault, Shares, check_share, combine, solve};
+use super::tally::{
+    ElectionResult, PartialDecryption, QuorumFault, ShareFault, Shares, check_share, combine, solve,
+};
 use super::trustees::Trustees;
 
-/// The files that both archives share, and the two lists of credentials: the same points in the same order, with their weights.
+/// The files that both archives share, and the two lists of credentials: the same points in the
+/// same order, with their weights.
 pub struct PairFiles<'a> {
     /// `election.json`.
     pub election: &'a [u8],
@@ -100,25 +105,40 @@ struct Side<W> {
 
 impl<W: Write> Pair<W> {
     /// Creates both archives.
-    pub fn create(people: W, area: W, time: Timestamp, files: &PairFiles<'_>) -> Result<Self, PairFault> {
+    pub fn create(
+        people: W,
+        area: W,
+        time: Timestamp,
+        files: &PairFiles<'_>,
+    ) -> Result<Self, PairFault> {
         let election = Election::parse(files.election)?;
         let (trustees, faults) = Trustees::parse(files.trustees);
         if !faults.is_empty() || trustees.joint_key() != Some(election.public_key().point()) {
             return Err(PairFault::Setup);
         }
         let side = |out, credentials| {
-            let setup = SetupFiles { election: files.election, trustees: files.trustees, credentials };
+            let setup =
+                SetupFiles { election: files.election, trustees: files.trustees, credentials };
             let (credentials, faults) = CredentialList::parse(credentials);
             if !faults.is_empty() {
                 return Err(PairFault::Setup);
             }
             let ballots = BallotBox::new(&election, credentials.entries().len());
             let writer = Writer::create(out, time, setup)?;
-            Ok(Side { writer, credentials, ballots, tally: Vec::new(), tally_event: None, shares: Shares::new() })
+            Ok(Side {
+                writer,
+                credentials,
+                ballots,
+                tally: Vec::new(),
+                tally_event: None,
+                shares: Shares::new(),
+            })
         };
         let people = side(people, files.people)?;
         let area = side(area, files.area)?;
-        let points = |side: &Side<W>| side.credentials.entries().iter().map(|entry| entry.point).collect::<Vec<_>>();
+        let points = |side: &Side<W>| {
+            side.credentials.entries().iter().map(|entry| entry.point).collect::<Vec<_>>()
+        };
         if points(&people) != points(&area) {
             return Err(PairFault::Setup);
         }
@@ -126,7 +146,10 @@ impl<W: Write> Pair<W> {
     }
 
     /// Writes to one archive and then the other; after a failure nothing more is written.
-    fn both(&mut self, mut write: impl FnMut(&mut Side<W>, usize) -> Result<(), PairFault>) -> Result<(), PairFault> {
+    fn both(
+        &mut self,
+        mut write: impl FnMut(&mut Side<W>, usize) -> Result<(), PairFault>,
+    ) -> Result<(), PairFault> {
         if self.uneven {
             return Err(PairFault::Uneven);
         }
@@ -145,7 +168,11 @@ impl<W: Write> Pair<W> {
         }
         let ballot = Countable::from(checked);
         // The two lists have the same points in the same order.
-        let (position, _) = self.people.credentials.find(&ballot.credential).ok_or(PairFault::NotListed(ballot.credential))?;
+        let (position, _) = self
+            .people
+            .credentials
+            .find(&ballot.credential)
+            .ok_or(PairFault::NotListed(ballot.credential))?;
         if !self.ballots.insert(digest) {
             return Err(PairFault::Copy);
         }
@@ -157,7 +184,8 @@ impl<W: Write> Pair<W> {
         })
     }
 
-    /// Adds the ballots appended since to the sums; worth doing for many at once, because it uses all processors.
+    /// Adds the ballots appended since to the sums; worth doing for many at once, because it uses
+    /// all processors.
     pub fn settle(&mut self) {
         self.people.ballots.settle();
         self.area.ballots.settle();
@@ -168,7 +196,8 @@ impl<W: Write> Pair<W> {
         let mut encoded = Vec::with_capacity(2);
         for side in [&mut self.people, &mut self.area] {
             side.tally = side.ballots.tally(&self.election);
-            let rows: Vec<_> = side.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
+            let rows: Vec<_> =
+                side.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
             encoded.push(json::to_canonical(&rows)?);
         }
         self.both(|side, index| {
@@ -186,7 +215,8 @@ impl<W: Write> Pair<W> {
         [&self.people.tally, &self.area.tally]
     }
 
-    /// The SHA-256 of both events EncryptedTally, people first, for the trustees' closing statement.
+    /// The SHA-256 of both events EncryptedTally, people first, for the trustees' closing
+    /// statement.
     pub fn tally_events(&self) -> Option<[Digest; 2]> {
         Some([self.people.tally_event?, self.area.tally_event?])
     }
@@ -202,18 +232,32 @@ impl<W: Write> Pair<W> {
     }
 
     /// Checks and appends a trustee's shares of both tallies: both or neither.
-    pub fn share(&mut self, owner: usize, people: &PartialDecryption, area: &PartialDecryption) -> Result<(), PairFault> {
+    pub fn share(
+        &mut self,
+        owner: usize,
+        people: &PartialDecryption,
+        area: &PartialDecryption,
+    ) -> Result<(), PairFault> {
         let number = u32::try_from(owner).map_err(|_| PairFault::Trustee(owner))?;
-        let key = self.trustees.owner(owner).and_then(|trustee| trustee.key.as_ref()).ok_or(PairFault::Trustee(owner))?;
+        let key = self
+            .trustees
+            .owner(owner)
+            .and_then(|trustee| trustee.key.as_ref())
+            .ok_or(PairFault::Trustee(owner))?;
         let mut checked = Vec::with_capacity(2);
         for (side, share) in [(&self.people, people), (&self.area, area)] {
             if side.shares.contains_key(&owner) {
                 return Err(PairFault::Trustee(owner));
             }
-            checked.push((check_share(self.election.phi(), key, &side.tally, share)?, json::to_canonical(share)?));
+            checked.push((
+                check_share(self.election.phi(), key, &side.tally, share)?,
+                json::to_canonical(share)?,
+            ));
         }
         self.both(|side, index| {
-            let Some((factors, bytes)) = checked.get_mut(index) else { return Err(PairFault::Trustee(owner)) };
+            let Some((factors, bytes)) = checked.get_mut(index) else {
+                return Err(PairFault::Trustee(owner));
+            };
             side.writer.partial_decryption(bytes, number)?;
             side.shares.insert(owner, std::mem::take(factors));
             Ok(())

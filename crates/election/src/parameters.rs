@@ -1,7 +1,9 @@
-//! The election: its JSON with questions and public key, and the same prepared for checking ballots.
+//! The election: its JSON with questions and public key, and the same prepared for checking
+//! ballots.
 //!
-//! The fingerprint φ is the digest of the exact bytes; every ballot and every decryption names it. It covers the questions and
-//! the key, but not trustees, credentials or weights: the archive's Setup event binds those.
+//! The fingerprint φ is the digest of the exact bytes; every ballot and every decryption names it.
+//! It covers the questions and the key, but not trustees, credentials or weights: the archive's
+//! Setup event binds those.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::{Encoding, NotAPoint, PublicBase};
@@ -33,7 +35,8 @@ pub struct Parameters {
     /// Free text; in our elections the digest of the opening.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credential_authority: Option<String>,
-    /// Language code and writing direction, e.g. `["zh","ltr"]`. Versions before 3.3 of the independent tool do not know it.
+    /// Language code and writing direction, e.g. `["zh","ltr"]`. Versions before 3.3 of the
+    /// independent tool do not know it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<(String, String)>,
 }
@@ -61,7 +64,8 @@ impl Question {
         self.blank == Some(true)
     }
 
-    /// Ciphertexts in an answer: one for each answer, and a leading one for "blank" where that is possible.
+    /// Ciphertexts in an answer: one for each answer, and a leading one for "blank" where that is
+    /// possible.
     pub fn ciphertexts(&self) -> usize {
         self.answers.len().saturating_add(usize::from(self.allows_blank()))
     }
@@ -73,8 +77,9 @@ impl Question {
     }
 }
 
-/// The most ciphertexts and branches of overall proofs in one ballot. The format has no bound, so a few bytes could demand
-/// gigabytes: millions of empty answers to add up, `"max":4294967295` branches to prove. A ballot of this size has some 6 MB.
+/// The most ciphertexts and branches of overall proofs in one ballot. The format has no bound, so a
+/// few bytes could demand gigabytes: millions of empty answers to add up, `"max":4294967295`
+/// branches to prove. A ballot of this size has some 6 MB.
 pub const MAX_BALLOT: u64 = 1 << 14;
 
 /// Why an election is refused.
@@ -134,13 +139,20 @@ impl Election {
         if let Some(index) = parameters.questions.iter().position(|q| q.min > q.max) {
             return Err(ParametersFault::MinAboveMax(index));
         }
-        let size = |q: &Question| u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches());
+        let size = |q: &Question| {
+            u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
+        };
         let size = parameters.questions.iter().map(size).fold(0, u64::saturating_add);
         if size > MAX_BALLOT {
             return Err(ParametersFault::TooLarge(size));
         }
         let fingerprint = Digest::of(bytes);
-        Ok(Self { parameters, fingerprint, phi: fingerprint.to_base64(), public_key: PublicBase::new(public_key) })
+        Ok(Self {
+            parameters,
+            fingerprint,
+            phi: fingerprint.to_base64(),
+            public_key: PublicBase::new(public_key),
+        })
     }
 
     /// The election's JSON.
@@ -199,7 +211,11 @@ mod tests {
             ("o3JHbEwRLoXJh1", "o3JHbEwRLoXJ0O", "uuid: not at least 14 characters of Base58"),
             ("946b", "946c", ""),
             (r#""min":0,"max":1"#, r#""min":2,"max":1"#, "questions[0]: min is greater than max"),
-            (r#""min":0"#, r#""min":-1"#, "questions[0].min: invalid value: integer `-1`, expected u32 at line 1 column 182"),
+            (
+                r#""min":0"#,
+                r#""min":-1"#,
+                "questions[0].min: invalid value: integer `-1`, expected u32 at line 1 column 182",
+            ),
             (r#""question":"Q1""#, r#""question":"Q1","extra":1"#, ""),
             (r#","uuid""#, r#", "uuid""#, ""),
             (
@@ -208,11 +224,16 @@ mod tests {
                 "questions: 4294967303 answers and numbers of answers together, more than 16384",
             ),
         ] {
-            let fault = Election::parse(GOOD.replacen(from, to, 1).as_bytes()).err().unwrap().to_string();
+            let fault =
+                Election::parse(GOOD.replacen(from, to, 1).as_bytes()).err().unwrap().to_string();
             assert!(message.is_empty() || fault == message, "{fault}");
         }
         let identity = format!("{}1", "0".repeat(63));
-        let text = GOOD.replace("946b748c056f9370afd522808e279024658302eb5cc33d7abc2656d96b68d646", &identity);
-        assert_eq!(Election::parse(text.as_bytes()).err(), Some(ParametersFault::PublicKeyIdentity));
+        let text = GOOD
+            .replace("946b748c056f9370afd522808e279024658302eb5cc33d7abc2656d96b68d646", &identity);
+        assert_eq!(
+            Election::parse(text.as_bytes()).err(),
+            Some(ParametersFault::PublicKeyIdentity)
+        );
     }
 }

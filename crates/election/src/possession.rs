@@ -1,7 +1,9 @@
-//! The proof that opens a voting session: the voter has the slip's credential (protocol.md Part I, 11).
+//! The proof that opens a voting session: the voter has the slip's credential (protocol.md Part I,
+//! 11).
 //!
-//! It is a Schnorr signature with the credential's key over `yepiao/session/v1|` weborigin `|` φ `|` credential `|` nonce `|`,
-//! with a fresh nonce. The page's origin is included, so that a page on another site cannot forward a proof.
+//! It is a Schnorr signature with the credential's key over `yepiao/session/v1|` weborigin `|` φ
+//! `|` credential `|` nonce `|`, with a fresh nonce. The page's origin is included, so that a page
+//! on another site cannot forward a proof.
 
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_crypto::proof::Proof;
@@ -48,7 +50,12 @@ mod tests {
         let point = Point::generator_times(&x);
         let credential = point.encode();
         let other = Point::generator().encode();
-        let proved = Possession { weborigin: "https://vote.example.cn", phi: "phi", credential: &credential, nonce: "00" };
+        let proved = Possession {
+            weborigin: "https://vote.example.cn",
+            phi: "phi",
+            credential: &credential,
+            nonce: "00",
+        };
         let proof = proved.prove(&x, &Zeroizing::new(Scalar::from(5)));
         assert!(proved.holds(&point, &proof));
         for wrong in [

@@ -1,11 +1,13 @@
-//! The serial of a slip: 8 characters that can be printed, read aloud on the telephone and typed on an old phone.
+//! The serial of a slip: 8 characters that can be printed, read aloud on the telephone and typed on
+//! an old phone.
 //!
-//! The alphabet is Crockford's base 32 (no I, L, O, U). Seven characters are random (35 bits, so that serials cannot be found
-//! by trying; a serial alone opens nothing), the eighth is a check character. Why not Crockford's own check: it adds five
-//! characters (`* ~ $ = U`) that nobody can say on a telephone. Ours uses the same 32: with d_0 … d_7 as elements of GF(2⁵)
-//! (polynomial x⁵ + x² + 1, the value's bits as coefficients), the sum of d_i·x^(7−i) is 0. It finds every single wrong
-//! character and every two swapped characters, because the powers of x are distinct and not 0. Vector:
-//! `tests/vectors/serial-v1.json`.
+//! The alphabet is Crockford's base 32 (no I, L, O, U). Seven characters are random (35 bits, so
+//! that serials cannot be found by trying; a serial alone opens nothing), the eighth is a check
+//! character. Why not Crockford's own check: it adds five characters (`* ~ $ = U`) that nobody can
+//! say on a telephone. Ours uses the same 32: with d_0 … d_7 as elements of GF(2⁵) (polynomial x⁵ +
+//! x² + 1, the value's bits as coefficients), the sum of d_i·x^(7−i) is 0. It finds every single
+//! wrong character and every two swapped characters, because the powers of x are distinct and
+//! not 0. Vector: `tests/vectors/serial-v1.json`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -22,7 +24,8 @@ pub const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// Characters of a serial, the check character among them.
 const LENGTH: usize = 8;
 
-/// A serial, correct by its check character. The text is 8 characters; [`Serial::grouped`] is how it is printed.
+/// A serial, correct by its check character. The text is 8 characters; [`Serial::grouped`] is how
+/// it is printed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Serial([u8; LENGTH]);
 
@@ -54,8 +57,8 @@ impl Serial {
         Self(digits)
     }
 
-    /// Reads what a person typed: any case, with spaces or hyphens anywhere, in half or full width, and with the letters that look
-    /// like digits (I and L for 1, O for 0).
+    /// Reads what a person typed: any case, with spaces or hyphens anywhere, in half or full width,
+    /// and with the letters that look like digits (I and L for 1, O for 0).
     pub fn parse(text: &str) -> Result<Self, SerialFault> {
         let typed = || typed_characters(text);
         // Counted only up to a bound, because untrusted text may be long.
@@ -129,7 +132,8 @@ pub fn value(c: char) -> Option<u8> {
     u8::try_from(position).ok()
 }
 
-/// The characters of a typed code, in half width and without spaces, hyphens and the invisible marks of chat programs.
+/// The characters of a typed code, in half width and without spaces, hyphens and the invisible
+/// marks of chat programs.
 #[doc(hidden)]
 pub fn typed_characters(text: &str) -> impl Iterator<Item = char> {
     text.chars().map(half_width).filter(|c| !c.is_whitespace() && !is_hyphen(*c) && !is_hidden(*c))
@@ -174,10 +178,13 @@ mod tests {
 
     #[test]
     fn an_old_phone_and_a_tired_reader_are_forgiven() {
-        let serial =
-            some().into_iter().find(|serial| serial.to_string().contains('1') && serial.to_string().contains('0')).unwrap();
+        let serial = some()
+            .into_iter()
+            .find(|serial| serial.to_string().contains('1') && serial.to_string().contains('0'))
+            .unwrap();
         let text = serial.to_string();
-        let full: String = text.chars().map(|c| char::from_u32(u32::from(c) + 0xfee0).unwrap()).collect();
+        let full: String =
+            text.chars().map(|c| char::from_u32(u32::from(c) + 0xfee0).unwrap()).collect();
         for typed in [
             text.to_lowercase(),
             text.replace('1', "l").replace('0', "o"),
@@ -196,15 +203,25 @@ mod tests {
         for serial in some().into_iter().take(20) {
             let text: Vec<char> = serial.to_string().chars().collect();
             for place in 0..8 {
-                for other in ALPHABET.iter().map(|byte| char::from(*byte)).filter(|other| *other != text[place]) {
+                for other in ALPHABET
+                    .iter()
+                    .map(|byte| char::from(*byte))
+                    .filter(|other| *other != text[place])
+                {
                     let mut wrong = text.clone();
                     wrong[place] = other;
-                    assert_eq!(Serial::parse(&wrong.iter().collect::<String>()), Err(SerialFault::Check));
+                    assert_eq!(
+                        Serial::parse(&wrong.iter().collect::<String>()),
+                        Err(SerialFault::Check)
+                    );
                 }
                 for second in (0..8).filter(|second| text[*second] != text[place]) {
                     let mut wrong = text.clone();
                     wrong.swap(place, second);
-                    assert_eq!(Serial::parse(&wrong.iter().collect::<String>()), Err(SerialFault::Check));
+                    assert_eq!(
+                        Serial::parse(&wrong.iter().collect::<String>()),
+                        Err(SerialFault::Check)
+                    );
                 }
             }
         }
@@ -229,7 +246,8 @@ mod tests {
             invalid: Vec<String>,
             forgiven: Vec<[String; 2]>,
         }
-        let vector: Vector = serde_json::from_str(include_str!("../../../tests/vectors/serial-v1.json")).unwrap();
+        let vector: Vector =
+            serde_json::from_str(include_str!("../../../tests/vectors/serial-v1.json")).unwrap();
         assert!(vector.valid.iter().all(|text| text.parse::<Serial>().is_ok()));
         assert!(vector.invalid.iter().all(|text| Serial::parse(text).is_err()));
         for [typed, meant] in vector.forgiven {

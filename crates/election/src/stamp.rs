@@ -1,7 +1,8 @@
 //! Time stamps by RFC 3161: an authority's signed word that a digest existed at a time.
 //!
-//! Only the way to the digest and the time is read. The authority's signature is not checked here: that takes its root
-//! certificate, which the reader has to get from the authority. [`Stamp::openssl_command`] says how to check it.
+//! Only the way to the digest and the time is read. The authority's signature is not checked here:
+//! that takes its root certificate, which the reader has to get from the authority.
+//! [`Stamp::openssl_command`] says how to check it.
 
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
@@ -44,17 +45,24 @@ pub enum StampFault {
     OtherDigest,
 }
 
-/// The `TimeStampReq` for a digest (section 2.4.1). It asks for the authority's certificate, without which the reply could not be
-/// checked alone. It has no nonce, because an older stamp of the same digest would prove more, not less.
+/// The `TimeStampReq` for a digest (section 2.4.1). It asks for the authority's certificate,
+/// without which the reply could not be checked alone. It has no nonce, because an older stamp of
+/// the same digest would prove more, not less.
 #[cfg(feature = "service")]
 pub fn build_request(digest: Digest) -> Vec<u8> {
-    let parts: [&[u8]; 5] =
-        [b"\x30\x39\x02\x01\x01\x30\x31\x30\x0d\x06\x09", SHA_256, b"\x05\x00\x04\x20", &digest.0, b"\x01\x01\xff"];
+    let parts: [&[u8]; 5] = [
+        b"\x30\x39\x02\x01\x01\x30\x31\x30\x0d\x06\x09",
+        SHA_256,
+        b"\x05\x00\x04\x20",
+        &digest.0,
+        b"\x01\x01\xff",
+    ];
     parts.concat()
 }
 
 impl Stamp {
-    /// Reads a `TimeStampResp` (section 2.4.2). A stamp by another hash function than SHA-256 is for another digest.
+    /// Reads a `TimeStampResp` (section 2.4.2). A stamp by another hash function than SHA-256 is
+    /// for another digest.
     pub fn parse(reply: &[u8]) -> Result<Self, StampFault> {
         let mut whole = Der(reply);
         let mut response = whole.take(SEQUENCE)?;
@@ -68,13 +76,19 @@ impl Stamp {
         let mut signed_data = response.take(SEQUENCE)?.into_content(SIGNED_DATA)?.take(SEQUENCE)?;
         signed_data.take(INTEGER)?;
         signed_data.take(SET)?;
-        let mut info = signed_data.take(SEQUENCE)?.into_content(TST_INFO)?.take(OCTET_STRING)?.take(SEQUENCE)?;
+        let mut info = signed_data
+            .take(SEQUENCE)?
+            .into_content(TST_INFO)?
+            .take(OCTET_STRING)?
+            .take(SEQUENCE)?;
         // The version, and the authority's policy.
         info.take(INTEGER)?;
         info.take(OBJECT_IDENTIFIER)?;
         let mut imprint = info.take(SEQUENCE)?;
         let algorithm = imprint.take(SEQUENCE)?.take(OBJECT_IDENTIFIER)?.0;
-        let digest = <[u8; 32]>::try_from(imprint.take(OCTET_STRING)?.0).ok().filter(|_| algorithm == SHA_256);
+        let digest = <[u8; 32]>::try_from(imprint.take(OCTET_STRING)?.0)
+            .ok()
+            .filter(|_| algorithm == SHA_256);
         // The serial number.
         info.take(INTEGER)?;
         let time = parse_time(info.take(GENERALIZED_TIME)?.0).ok_or(StampFault::Form)?;
@@ -87,13 +101,18 @@ impl Stamp {
         if stamp.digest == digest { Ok(stamp) } else { Err(StampFault::OtherDigest) }
     }
 
-    /// The command that checks the authority's signature on the stamp in `file`. It names the time, because certificates expire.
+    /// The command that checks the authority's signature on the stamp in `file`. It names the time,
+    /// because certificates expire.
     pub fn openssl_command(&self, file: &str) -> String {
         // A stranger may have named the file, and the command is pasted into a shell.
-        let is_plain = !file.starts_with('-') && file.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c));
+        let is_plain = !file.starts_with('-')
+            && file.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c));
         let file = if is_plain { file } else { "STAMP.tsr" };
         let seconds = self.time.div_euclid(1000);
-        format!("openssl ts -verify -in {file} -digest {} -attime {seconds} -CAfile ROOT.pem", self.digest)
+        format!(
+            "openssl ts -verify -in {file} -digest {} -attime {seconds} -CAfile ROOT.pem",
+            self.digest
+        )
     }
 }
 
@@ -107,7 +126,9 @@ impl Der<'_> {
             [found, ..] if *found != tag => return Err(StampFault::Form),
             [_, length @ 0..=0x7f, rest @ ..] => (usize::from(*length), rest),
             [_, 0x81, length, rest @ ..] => (usize::from(*length), rest),
-            [_, 0x82, high, low, rest @ ..] => (usize::from(u16::from_be_bytes([*high, *low])), rest),
+            [_, 0x82, high, low, rest @ ..] => {
+                (usize::from(u16::from_be_bytes([*high, *low])), rest)
+            }
             _ => return Err(StampFault::Form),
         };
         let (content, rest) = rest.split_at_checked(length).ok_or(StampFault::Form)?;
@@ -117,7 +138,11 @@ impl Der<'_> {
 
     /// The content of a `ContentInfo` (RFC 5652), which must be of this type.
     fn into_content(mut self, content_type: &[u8]) -> Result<Self, StampFault> {
-        if self.take(OBJECT_IDENTIFIER)?.0 == content_type { self.take(EXPLICIT_0) } else { Err(StampFault::Form) }
+        if self.take(OBJECT_IDENTIFIER)?.0 == content_type {
+            self.take(EXPLICIT_0)
+        } else {
+            Err(StampFault::Form)
+        }
     }
 }
 
@@ -125,13 +150,17 @@ impl Der<'_> {
 fn parse_time(text: &[u8]) -> Option<i64> {
     let (digits, fraction) = text.strip_suffix(b"Z")?.split_at_checked(14)?;
     let are_digits = |part: &[u8]| !part.is_empty() && part.iter().all(u8::is_ascii_digit);
-    if !are_digits(digits) || !(fraction.is_empty() || fraction.strip_prefix(b".").is_some_and(are_digits)) {
+    if !are_digits(digits)
+        || !(fraction.is_empty() || fraction.strip_prefix(b".").is_some_and(are_digits))
+    {
         return None;
     }
     let digits = std::str::from_utf8(digits).ok()?;
-    let [month, day, hour, minute, second] =
-        [4..6, 6..8, 8..10, 10..12, 12..14].map(|range| digits.get(range).and_then(|part| part.parse::<i8>().ok()));
-    let time = DateTime::new(digits.get(..4)?.parse().ok()?, month?, day?, hour?, minute?, second?, 0).ok()?;
+    let [month, day, hour, minute, second] = [4..6, 6..8, 8..10, 10..12, 12..14]
+        .map(|range| digits.get(range).and_then(|part| part.parse::<i8>().ok()));
+    let time =
+        DateTime::new(digits.get(..4)?.parse().ok()?, month?, day?, hour?, minute?, second?, 0)
+            .ok()?;
     Some(Offset::UTC.to_timestamp(time).ok()?.as_millisecond()).filter(|time| *time >= 0)
 }
 
@@ -144,7 +173,8 @@ mod tests {
     use super::*;
 
     fn load_vectors() -> (Value, Digest) {
-        let vectors: Value = serde_json::from_str(include_str!("../../../tests/vectors/stamp-v1.json")).unwrap();
+        let vectors: Value =
+            serde_json::from_str(include_str!("../../../tests/vectors/stamp-v1.json")).unwrap();
         let digest = vectors["digest"].as_str().unwrap().parse().unwrap();
         (vectors, digest)
     }

@@ -1,11 +1,13 @@
-//! Candidates who were struck off after the meeting was announced: they withdrew, may not serve, or died.
+//! Candidates who were struck off after the meeting was announced: they withdrew, may not serve, or
+//! died.
 //!
-//! By then the ballot is fixed, and perhaps printed. So the name stays on it, votes for it are counted like all others, and the
-//! count gives no seat to it: the next by rank follows.
+//! By then the ballot is fixed, and perhaps printed. So the name stays on it, votes for it are
+//! counted like all others, and the count gives no seat to it: the next by rank follows.
 //!
-//! A strike is a document of its own, canonical JSON. The log has its SHA-256 as a `notice`, and `strikes.jsonl` of the record has
-//! the documents. Only those logged before the sheet of the paper ballots count: the trustees sign the log up to there, and after it
-//! somebody who knows the totals could strike whoever won (protocol.md Part I, 18).
+//! A strike is a document of its own, canonical JSON. The log has its SHA-256 as a `notice`, and
+//! `strikes.jsonl` of the record has the documents. Only those logged before the sheet of the paper
+//! ballots count: the trustees sign the log up to there, and after it somebody who knows the totals
+//! could strike whoever won (protocol.md Part I, 18).
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -74,12 +76,16 @@ impl Strike {
     /// Reads the document.
     pub fn parse(bytes: &[u8]) -> Result<Self, JsonFault> {
         let strike: Self = from_jcs(bytes)?;
-        let fault = |path: &str, reason: String| Err(JsonFault::Shape { path: path.into(), reason });
+        let fault =
+            |path: &str, reason: String| Err(JsonFault::Shape { path: path.into(), reason });
         if strike.format != FORMAT {
             return fault("format", format!("not {FORMAT}"));
         }
-        let reason = strike.reason.as_deref().map_or(Ok(()), |reason| check_line(reason, MAX_REASON));
-        for (path, checked) in [("reason", reason), ("authority", check_line(&strike.authority, MAX_AUTHORITY))] {
+        let reason =
+            strike.reason.as_deref().map_or(Ok(()), |reason| check_line(reason, MAX_REASON));
+        for (path, checked) in
+            [("reason", reason), ("authority", check_line(&strike.authority, MAX_AUTHORITY))]
+        {
             if let Err(unfit) = checked {
                 return fault(path, unfit.to_string());
             }
@@ -98,7 +104,8 @@ impl Strike {
     }
 }
 
-/// Reads `strikes.jsonl`: a line for each strike, each ended by a line feed. Stops at the first fault.
+/// Reads `strikes.jsonl`: a line for each strike, each ended by a line feed. Stops at the first
+/// fault.
 pub fn parse(bytes: &[u8]) -> Result<Vec<Strike>, JsonFault> {
     parse_lines(bytes, Strike::parse)
 }
@@ -132,7 +139,9 @@ mod tests {
             ("withdrew", "lost", "line 1.cause"),
             ("{", "{ ", "line 1"),
         ] {
-            let fault = parse(format!("{}\n", text.replacen(from, to, 1)).as_bytes()).unwrap_err().to_string();
+            let fault = parse(format!("{}\n", text.replacen(from, to, 1)).as_bytes())
+                .unwrap_err()
+                .to_string();
             assert!(fault.starts_with(&format!("{place}: ")), "{fault}");
         }
         assert!(parse(text.as_bytes()).is_err(), "no line feed");

@@ -1,7 +1,7 @@
 //! A trustee's strong decryption proof over both tallies: `strong/<owner>.json` in a record.
 //!
-//! The proof itself is in [`yepiao_crypto::strong`]; this file makes its statement from tallies and shares. Why it is not in
-//! the archives: they stay readable by every Belenios program.
+//! The proof itself is in [`yepiao_crypto::strong`]; this file makes its statement from tallies and
+//! shares. Why it is not in the archives: they stay readable by every Belenios program.
 
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,8 @@ pub struct Side<'a> {
     pub share: &'a PartialDecryption,
 }
 
-/// The statement that a trustee proves: the election's φ, the trustee, and both tallies with the factors.
+/// The statement that a trustee proves: the election's φ, the trustee, and both tallies with the
+/// factors.
 #[derive(Clone, Copy)]
 pub struct Decryption<'a> {
     /// φ.
@@ -78,7 +79,8 @@ pub enum StrongFault {
         /// The fault.
         fault: NotAPoint,
     },
-    /// The proof is false: a factor is not made with the trustee's key from the tally, or something else was proved.
+    /// The proof is false: a factor is not made with the trustee's key from the tally, or something
+    /// else was proved.
     #[error("the proof is false")]
     Proof,
 }
@@ -87,11 +89,19 @@ impl Decryption<'_> {
     /// Makes the proof with the trustee's secret key x: the Single's, or the member's S_j.
     ///
     /// The proof is verified before it is returned: a wrong factor or a wrong key gives an error.
-    pub fn prove<R: CryptoRng + ?Sized>(&self, x: &Scalar, rng: &mut R) -> Result<StrongProof, StrongFault> {
+    pub fn prove<R: CryptoRng + ?Sized>(
+        &self,
+        x: &Scalar,
+        rng: &mut R,
+    ) -> Result<StrongProof, StrongFault> {
         let pairs = self.pairs()?;
         let statement = self.statement(&pairs);
         let proof = statement.prove(x, &Zeroizing::new(Scalar::random(rng)));
-        if statement.verify(&proof) { Ok(StrongProof { owner: self.owner, proof }) } else { Err(StrongFault::Proof) }
+        if statement.verify(&proof) {
+            Ok(StrongProof { owner: self.owner, proof })
+        } else {
+            Err(StrongFault::Proof)
+        }
     }
 
     /// Checks the bytes of a proof's file.
@@ -118,7 +128,12 @@ impl Decryption<'_> {
             }
             for (question, (ciphertexts, factors)) in side.tally.iter().zip(factors).enumerate() {
                 for (answer, (ciphertext, factor)) in ciphertexts.iter().zip(factors).enumerate() {
-                    let point = factor.decode().map_err(|fault| StrongFault::Factor { archive, question, answer, fault })?;
+                    let point = factor.decode().map_err(|fault| StrongFault::Factor {
+                        archive,
+                        question,
+                        answer,
+                        fault,
+                    })?;
                     pairs.push((ciphertext.alpha, point));
                 }
             }

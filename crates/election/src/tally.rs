@@ -14,7 +14,8 @@ use super::count::Count;
 use super::parameters::{Election, Question};
 use super::trustees::{Group, Trustees};
 
-/// The sum of all counting ballots, each times its weight: the ciphertexts of each question, "blank" first where possible.
+/// The sum of all counting ballots, each times its weight: the ciphertexts of each question,
+/// "blank" first where possible.
 pub type EncryptedTally = Vec<Vec<EncodedCiphertext>>;
 
 /// A trustee's share of the decryption: a factor and a proof for each ciphertext of the tally.
@@ -86,8 +87,11 @@ pub fn check_share(
     let rows = tally.iter().zip(&share.decryption_factors).zip(&share.decryption_proofs);
     for (question, ((tally, encodings), proofs)) in rows.enumerate() {
         let mut row = Vec::with_capacity(encodings.len());
-        for (answer, ((ciphertext, factor), proof)) in tally.iter().zip(encodings).zip(proofs).enumerate() {
-            let point = factor.decode().map_err(|fault| ShareFault::Factor { question, answer, fault })?;
+        for (answer, ((ciphertext, factor), proof)) in
+            tally.iter().zip(encodings).zip(proofs).enumerate()
+        {
+            let point =
+                factor.decode().map_err(|fault| ShareFault::Factor { question, answer, fault })?;
             if !decryption::verify(phi, key, &ciphertext.alpha, &point, proof) {
                 return Err(ShareFault::Proof { question, answer });
             }
@@ -105,7 +109,8 @@ pub fn make_share<R: rand_core::CryptoRng + ?Sized>(
     tally: &[Vec<Ciphertext>],
     rng: &mut R,
 ) -> PartialDecryption {
-    let mut share = PartialDecryption { decryption_factors: Vec::new(), decryption_proofs: Vec::new() };
+    let mut share =
+        PartialDecryption { decryption_factors: Vec::new(), decryption_proofs: Vec::new() };
     for question in tally {
         let nonce = |rng: &mut R| zeroize::Zeroizing::new(Scalar::random(rng));
         let pairs = question.iter().map(|c| decryption::decrypt(phi, x, &c.alpha, &nonce(rng)));
@@ -123,7 +128,9 @@ pub enum QuorumFault {
     #[error("trustee {0} must take part, and gave no valid share")]
     Missing(usize),
     /// Too few members of a joint key gave a valid share.
-    #[error("of trustees {first} to {last} only {present} gave a valid share, {threshold} are needed")]
+    #[error(
+        "of trustees {first} to {last} only {present} gave a valid share, {threshold} are needed"
+    )]
     BelowThreshold {
         /// Number of the first member.
         first: usize,
@@ -139,31 +146,47 @@ pub enum QuorumFault {
 /// The factors of the trustees who took part, by their numbers.
 pub type Shares = BTreeMap<usize, Vec<Vec<Point>>>;
 
-/// Combines checked shares: `m·G = beta − F` for every ciphertext, where F adds each Single's factor and, for each joint key,
-/// `Σ lambda_i·f_i` over the first `threshold` members who took part.
-pub fn combine(trustees: &Trustees, tally: &[Vec<Ciphertext>], shares: &Shares) -> Result<Vec<Vec<Point>>, QuorumFault> {
+/// Combines checked shares: `m·G = beta − F` for every ciphertext, where F adds each Single's
+/// factor and, for each joint key, `Σ lambda_i·f_i` over the first `threshold` members who took
+/// part.
+pub fn combine(
+    trustees: &Trustees,
+    tally: &[Vec<Ciphertext>],
+    shares: &Shares,
+) -> Result<Vec<Vec<Point>>, QuorumFault> {
     // (coefficient, factors) of all shares that enter F.
     let mut parts: Vec<(Scalar, &Vec<Vec<Point>>)> = Vec::new();
     for group in trustees.groups() {
         match *group {
-            Group::Single(owner) => parts.push((Scalar::ONE, shares.get(&owner).ok_or(QuorumFault::Missing(owner))?)),
+            Group::Single(owner) => {
+                parts.push((Scalar::ONE, shares.get(&owner).ok_or(QuorumFault::Missing(owner))?));
+            }
             Group::Pedersen { first, size, threshold } => {
                 let present = present(first, size, shares);
-                let indices = present.get(..threshold).map(|used| used.iter().map(|member| member.index).collect::<Vec<_>>());
-                let coefficients = indices.and_then(|indices| lagrange(&indices, 0)).ok_or(QuorumFault::BelowThreshold {
-                    first,
-                    last: first.saturating_add(size).saturating_sub(1),
-                    present: present.len(),
-                    threshold,
-                })?;
-                parts.extend(coefficients.into_iter().zip(present.into_iter().map(|member| member.factors)));
+                let indices = present
+                    .get(..threshold)
+                    .map(|used| used.iter().map(|member| member.index).collect::<Vec<_>>());
+                let coefficients = indices.and_then(|indices| lagrange(&indices, 0)).ok_or(
+                    QuorumFault::BelowThreshold {
+                        first,
+                        last: first.saturating_add(size).saturating_sub(1),
+                        present: present.len(),
+                        threshold,
+                    },
+                )?;
+                parts.extend(
+                    coefficients.into_iter().zip(present.into_iter().map(|member| member.factors)),
+                );
             }
         }
     }
     let open = |(question, row): (usize, &Vec<Ciphertext>)| {
         let one = |(answer, ciphertext): (usize, &Ciphertext)| {
-            let factor = |(scalar, factors): &(Scalar, &Vec<Vec<Point>>)| Some((*scalar, *factors.get(question)?.get(answer)?));
-            let (scalars, points): (Vec<Scalar>, Vec<Point>) = parts.iter().filter_map(factor).unzip();
+            let factor = |(scalar, factors): &(Scalar, &Vec<Vec<Point>>)| {
+                Some((*scalar, *factors.get(question)?.get(answer)?))
+            };
+            let (scalars, points): (Vec<Scalar>, Vec<Point>) =
+                parts.iter().filter_map(factor).unzip();
             ciphertext.beta - Point::weighted_sum(&scalars, &points)
         };
         row.iter().enumerate().map(one).collect()
@@ -182,13 +205,17 @@ struct Member<'s> {
 /// The members who took part, in the order of their numbers.
 fn present(first: usize, size: usize, shares: &Shares) -> Vec<Member<'_>> {
     let members = (first..first.saturating_add(size)).zip(1_u64..);
-    members.filter_map(|(owner, index)| Some(Member { owner, index, factors: shares.get(&owner)? })).collect()
+    members
+        .filter_map(|(owner, index)| Some(Member { owner, index, factors: shares.get(&owner)? }))
+        .collect()
 }
 
-/// Checks the shares beyond a joint key's threshold against the others: all factors of a ciphertext lie on one polynomial, so
-/// `f_j = Σ lambda_i(j)·f_i` over the first `threshold` members. Returns the owners whose share does not fit.
+/// Checks the shares beyond a joint key's threshold against the others: all factors of a ciphertext
+/// lie on one polynomial, so `f_j = Σ lambda_i(j)·f_i` over the first `threshold` members. Returns
+/// the owners whose share does not fit.
 ///
-/// The proofs of version 1 do not bind a factor to its ciphertext. If more members than needed took part, this check does.
+/// The proofs of version 1 do not bind a factor to its ciphertext. If more members than needed took
+/// part, this check does.
 pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareFault)> {
     let mut faults = Vec::new();
     for group in trustees.groups() {
@@ -198,13 +225,17 @@ pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareF
         let indices: Vec<u64> = used.iter().map(|member| member.index).collect();
         for member in surplus {
             let Some(coefficients) = lagrange(&indices, member.index) else { continue };
-            let at = |factors: &Vec<Vec<Point>>, (question, answer): (usize, usize)| factors.get(question)?.get(answer).copied();
+            let at = |factors: &Vec<Vec<Point>>, (question, answer): (usize, usize)| {
+                factors.get(question)?.get(answer).copied()
+            };
             let fits = |place| {
-                let others: Vec<Point> = used.iter().filter_map(|used| at(used.factors, place)).collect();
+                let others: Vec<Point> =
+                    used.iter().filter_map(|used| at(used.factors, place)).collect();
                 at(member.factors, place) == Some(Point::weighted_sum(&coefficients, &others))
             };
             let rows = member.factors.iter().enumerate();
-            let mut places = rows.flat_map(|(question, row)| (0..row.len()).map(move |answer| (question, answer)));
+            let mut places = rows
+                .flat_map(|(question, row)| (0..row.len()).map(move |answer| (question, answer)));
             if let Some((question, answer)) = places.find(|place| !fits(*place)) {
                 faults.push((member.owner, ShareFault::Differs { question, answer }));
             }
@@ -216,7 +247,9 @@ pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareF
 /// Finds the numbers behind the opened points; `None` where one exceeds `bound` or [`dlog::MAX`].
 pub fn solve(opened: &[Vec<Point>], bound: u64) -> Option<ElectionResult> {
     let table = dlog::Table::new(bound);
-    let find = |row: &Vec<Point>| row.par_iter().map(|point| table.find(point).map(Count)).collect::<Option<Vec<_>>>();
+    let find = |row: &Vec<Point>| {
+        row.par_iter().map(|point| table.find(point).map(Count)).collect::<Option<Vec<_>>>()
+    };
     Some(ElectionResult { result: opened.par_iter().map(find).collect::<Option<_>>()? })
 }
 
@@ -236,7 +269,8 @@ pub enum ResultFault {
     },
 }
 
-/// Checks published numbers against the opened points: `number·G` must be the point. Every wrong number is named.
+/// Checks published numbers against the opened points: `number·G` must be the point. Every wrong
+/// number is named.
 pub fn check_result(opened: &[Vec<Point>], published: &ElectionResult) -> Vec<ResultFault> {
     let lengths = opened.iter().map(Vec::len);
     if !published.result.iter().map(Vec::len).eq(lengths) {

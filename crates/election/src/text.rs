@@ -1,4 +1,5 @@
-//! Checks texts that will be printed on a ballot, a notice or a list, and refuses hidden characters.
+//! Checks texts that will be printed on a ballot, a notice or a list, and refuses hidden
+//! characters.
 
 /// Why a text must not be printed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -9,8 +10,9 @@ pub enum TextFault {
     /// Too many characters.
     #[error("has more than {0} characters")]
     TooLong(usize),
-    /// An invisible character that changes what is seen: control characters, marks that turn the writing direction, characters
-    /// without width. With them two names could look the same, or one could read as another.
+    /// An invisible character that changes what is seen: control characters, marks that turn the
+    /// writing direction, characters without width. With them two names could look the same, or one
+    /// could read as another.
     #[error("has a hidden character, U+{0:04X}")]
     Hidden(u32),
     /// White space at the beginning or the end, where nobody sees it.
@@ -64,16 +66,26 @@ fn common(value: &str, most: usize, allowed: impl Fn(char) -> bool) -> Result<()
     if value.trim() != value { Err(TextFault::Padded) } else { Ok(()) }
 }
 
-/// Control and format characters that have no place in Chinese or English text. Variation selectors stay: they choose the form
-/// of a rare character in a name.
+/// Control and format characters that have no place in Chinese or English text. Variation selectors
+/// stay: they choose the form of a rare character in a name.
 #[doc(hidden)]
 pub fn is_hidden(c: char) -> bool {
     c.is_control()
         || matches!(
             c,
-            '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}' | '\u{180b}'..='\u{180f}'
+            '\u{ad}'
+                | '\u{34f}'
+                | '\u{61c}'
+                | '\u{115f}'
+                | '\u{1160}'
+                | '\u{17b4}'
+                | '\u{17b5}'
+                | '\u{180b}'..='\u{180f}'
         )
-        || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{3164}' | '\u{feff}')
+        || matches!(
+            c,
+            '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{3164}' | '\u{feff}'
+        )
         || matches!(c, '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}')
 }
 
@@ -83,8 +95,14 @@ mod tests {
 
     #[test]
     fn plain_chinese_and_english_pass() {
-        for good in ["张三", "阿卜杜拉·买买提", "𠮷田", "葛\u{e0100}洲", "Anna O'Neil", "是否选聘“绿园物业”（2026-2029）？"]
-        {
+        for good in [
+            "张三",
+            "阿卜杜拉·买买提",
+            "𠮷田",
+            "葛\u{e0100}洲",
+            "Anna O'Neil",
+            "是否选聘“绿园物业”（2026-2029）？",
+        ] {
             assert_eq!(check_line(good, 60), Ok(()), "{good}");
         }
         assert_eq!(check_text("第一条\n\n第二条", 60), Ok(()));

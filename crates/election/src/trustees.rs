@@ -1,11 +1,13 @@
 //! The trustees of an election: their public keys and the proofs that they were made properly.
 //!
-//! The list has items of two kinds. "Single": one key, whose owner must take part in the decryption. "Pedersen": n members made
-//! a joint key together (Pedersen, EUROCRYPT 1991) and any `threshold` of them can decrypt. The election's key is the sum of
-//! all sub-keys. Owners are numbered from 1 through all items in order, one number for each Single and for each member.
+//! The list has items of two kinds. "Single": one key, whose owner must take part in the
+//! decryption. "Pedersen": n members made a joint key together (Pedersen, EUROCRYPT 1991) and any
+//! `threshold` of them can decrypt. The election's key is the sum of all sub-keys. Owners are
+//! numbered from 1 through all items in order, one number for each Single and for each member.
 //!
-//! Everything here is public and can be checked by an auditor. A lone archive may have any threshold from 1 to n − 1, as the
-//! independent tool allows. That ours exceeds half of n is checked when keys are made and when a whole record is audited.
+//! Everything here is public and can be checked by an auditor. A lone archive may have any
+//! threshold from 1 to n − 1, as the independent tool allows. That ours exceeds half of n is
+//! checked when keys are made and when a whole record is audited.
 
 use serde::de::{self, SeqAccess, Visitor};
 use serde::ser::SerializeTuple;
@@ -47,7 +49,12 @@ impl TrusteeKey {
     /// The key of a Single trustee with the secret x. The nonce w must be fresh and uniform.
     pub fn single(x: &Scalar, w: &Zeroizing<Scalar>) -> Self {
         let public_key = Point::generator_times(x).encode();
-        Self { pok: signature::sign(x, &knowledge_text(&public_key), w), public_key, signature: None, name: None }
+        Self {
+            pok: signature::sign(x, &knowledge_text(&public_key), w),
+            public_key,
+            signature: None,
+            name: None,
+        }
     }
 }
 
@@ -149,7 +156,8 @@ pub enum TrusteesFault {
         /// The item's position.
         item: usize,
     },
-    /// A member's certificate is not canonical, for another joint key, without proper keys or not signed.
+    /// A member's certificate is not canonical, for another joint key, without proper keys or not
+    /// signed.
     #[error("joint key {item}, member {member}: the certificate is not valid")]
     Certificate {
         /// The item's position.
@@ -238,7 +246,8 @@ impl Trustees {
             reading.faults.push(TrusteesFault::Empty);
         }
         let joint_key = sub_keys.into_iter().collect::<Option<Vec<Point>>>();
-        reading.trustees.joint_key = joint_key.filter(|keys| !keys.is_empty()).map(|keys| keys.into_iter().sum());
+        reading.trustees.joint_key =
+            joint_key.filter(|keys| !keys.is_empty()).map(|keys| keys.into_iter().sum());
         (reading.trustees, reading.faults)
     }
 
@@ -257,7 +266,8 @@ impl Trustees {
         self.owners.get(number.checked_sub(1)?)
     }
 
-    /// The sum of all sub-keys, which must be the election's key; `None` if one of them could not be read.
+    /// The sum of all sub-keys, which must be the election's key; `None` if one of them could not
+    /// be read.
     pub const fn joint_key(&self) -> Option<Point> {
         self.joint_key
     }
@@ -287,7 +297,11 @@ impl Reading {
     /// Takes the next owner's key, its proof of knowledge included.
     fn key(&mut self, key: &TrusteeKey) -> Option<Point> {
         let owner = self.next_owner();
-        let point = key.public_key.decode().map_err(|fault| self.faults.push(TrusteesFault::Key { owner, fault })).ok();
+        let point = key
+            .public_key
+            .decode()
+            .map_err(|fault| self.faults.push(TrusteesFault::Key { owner, fault }))
+            .ok();
         if let Some(point) = &point {
             if point.is_identity() {
                 self.faults.push(TrusteesFault::Identity { owner });
@@ -328,19 +342,26 @@ impl Reading {
                 continue;
             };
             let signed = sender.zip(joint.signatures.get(member.saturating_sub(1)));
-            if !signed.is_some_and(|(sender, proof)| signed_certificates(&certificates, &encodings, &sender, proof)) {
+            if !signed.is_some_and(|(sender, proof)| {
+                signed_certificates(&certificates, &encodings, &sender, proof)
+            }) {
                 self.faults.push(TrusteesFault::CertificatesSignature { item, member });
             }
             polynomials.push(Some(points));
         }
-        // The members' polynomials are added up once, coefficient by coefficient: evaluating each of them for each member would
-        // be cubic work for anyone who sends a long list. If one is missing, nothing can be said about the keys that follow. If
-        // the lists do not have one entry for each member, one polynomial could be followed by millions of keys.
-        let polynomials: Option<Vec<Vec<Point>>> = polynomials.into_iter().collect::<Option<_>>().filter(|_| fits);
+        // The members' polynomials are added up once, coefficient by coefficient: evaluating each
+        // of them for each member would be cubic work for anyone who sends a long list. If one is
+        // missing, nothing can be said about the keys that follow. If the lists do not have one
+        // entry for each member, one polynomial could be followed by millions of keys.
+        let polynomials: Option<Vec<Vec<Point>>> =
+            polynomials.into_iter().collect::<Option<_>>().filter(|_| fits);
         let joint_polynomial = polynomials.map(|all| {
             let mut joint = vec![Point::identity(); threshold.min(all.first().map_or(0, Vec::len))];
             for polynomial in &all {
-                joint.iter_mut().zip(polynomial).for_each(|(sum, coefficient)| *sum = *sum + *coefficient);
+                joint
+                    .iter_mut()
+                    .zip(polynomial)
+                    .for_each(|(sum, coefficient)| *sum = *sum + *coefficient);
             }
             joint
         });
@@ -355,7 +376,9 @@ impl Reading {
             }
             let sender = senders.get(member.saturating_sub(1)).copied().flatten();
             let signed = sender.zip(key.signature.as_ref());
-            if !signed.is_some_and(|(sender, proof)| is_signed(&key.public_key.to_string(), &sender, proof)) {
+            if !signed.is_some_and(|(sender, proof)| {
+                is_signed(&key.public_key.to_string(), &sender, proof)
+            }) {
                 self.faults.push(TrusteesFault::VerificationKeySignature { owner });
             }
         }
@@ -364,30 +387,52 @@ impl Reading {
 }
 
 /// The member's signing key, if the certificate is in order.
-fn certificate_key(cert: &SignedMessage, size: usize, threshold: u32, index: usize) -> Option<Point> {
-    let Certificate { context, verification, encryption } = json::from_canonical(cert.message.as_bytes()).ok()?;
+fn certificate_key(
+    cert: &SignedMessage,
+    size: usize,
+    threshold: u32,
+    index: usize,
+) -> Option<Point> {
+    let Certificate { context, verification, encryption } =
+        json::from_canonical(cert.message.as_bytes()).ok()?;
     let expected = Context { group: "Ed25519".into(), size, threshold, index };
     let proper = |key: &Encoding| key.decode().ok().filter(|point| !point.is_identity());
     let (verification, _) = proper(&verification).zip(proper(&encryption))?;
-    (context == expected && is_signed(&cert.message, &verification, &cert.signature)).then_some(verification)
+    (context == expected && is_signed(&cert.message, &verification, &cert.signature))
+        .then_some(verification)
 }
 
 /// A member's public polynomial with `threshold` coefficients, if it is in order.
-fn coefficients(sent: &SignedMessage, sender: &Point, threshold: usize) -> Option<(Vec<Encoding>, Vec<Point>)> {
+fn coefficients(
+    sent: &SignedMessage,
+    sender: &Point,
+    threshold: usize,
+) -> Option<(Vec<Encoding>, Vec<Point>)> {
     let Coefficients { coefexps } = json::from_canonical(sent.message.as_bytes()).ok()?;
-    let points = coefexps.iter().map(|encoding| encoding.decode().ok()).collect::<Option<Vec<Point>>>()?;
-    (points.len() == threshold && is_signed(&sent.message, sender, &sent.signature)).then_some((coefexps, points))
+    let points =
+        coefexps.iter().map(|encoding| encoding.decode().ok()).collect::<Option<Vec<Point>>>()?;
+    (points.len() == threshold && is_signed(&sent.message, sender, &sent.signature))
+        .then_some((coefexps, points))
 }
 
 /// The common beginning of the text that every member signs after checking all certificates:
-/// `certs_sig|{"certs":[…],"coefexps":[…]}`. Hashed once: for each member anew it would be quadratic work.
+/// `certs_sig|{"certs":[…],"coefexps":[…]}`. Hashed once: for each member anew it would be
+/// quadratic work.
 fn certificates(certs: &[SignedMessage]) -> Option<Transcript> {
     let certs = json::to_canonical(&certs).ok()?;
     Some(Transcript::new(b"sigmsg|certs_sig|{\"certs\":").text(&certs).text(b",\"coefexps\":"))
 }
 
-fn signed_certificates(begun: &Option<Transcript>, coefexps: &[Encoding], sender: &Point, proof: &Proof) -> bool {
-    let text = begun.clone().zip(json::to_canonical(&coefexps).ok()).map(|(begun, coefexps)| begun.text(&coefexps).text(b"}|"));
+fn signed_certificates(
+    begun: &Option<Transcript>,
+    coefexps: &[Encoding],
+    sender: &Point,
+    proof: &Proof,
+) -> bool {
+    let text = begun
+        .clone()
+        .zip(json::to_canonical(&coefexps).ok())
+        .map(|(begun, coefexps)| begun.text(&coefexps).text(b"}|"));
     text.is_some_and(|text| signature::verify_transcript(sender, text, proof))
 }
 
@@ -425,7 +470,9 @@ impl<'de> Deserialize<'de> for Item {
                 let kind: String = pair.next_element()?.ok_or_else(|| missing(0))?;
                 match kind.as_str() {
                     "Single" => Ok(Item::Single(pair.next_element()?.ok_or_else(|| missing(1))?)),
-                    "Pedersen" => Ok(Item::Pedersen(pair.next_element()?.ok_or_else(|| missing(1))?)),
+                    "Pedersen" => {
+                        Ok(Item::Pedersen(pair.next_element()?.ok_or_else(|| missing(1))?))
+                    }
                     other => Err(de::Error::unknown_variant(other, &["Single", "Pedersen"])),
                 }
             }
@@ -450,12 +497,18 @@ mod tests {
     fn only_the_two_kinds_are_known() {
         for (wrong, path) in [
             (&b"[]"[..], ""),
-            (br#"[["Triple",{}]]"#, "[0]: unknown variant `Triple`, expected `Single` or `Pedersen` at line 1 column 11"),
+            (
+                br#"[["Triple",{}]]"#,
+                "[0]: unknown variant `Triple`, expected `Single` or `Pedersen` at line 1 column 11",
+            ),
             (br#"[["Single"]]"#, "[0]: invalid length 1"),
             (br#"{}"#, ".: invalid type: map"),
         ] {
             let (_, faults) = Trustees::parse(wrong);
-            assert!(!faults.is_empty() && faults.iter().all(|fault| fault.to_string().contains(path)), "{faults:?}");
+            assert!(
+                !faults.is_empty() && faults.iter().all(|fault| fault.to_string().contains(path)),
+                "{faults:?}"
+            );
         }
     }
 }

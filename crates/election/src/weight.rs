@@ -1,13 +1,14 @@
 //! The two counts of the law: people and exclusive floor area (民法典 278).
 //!
-//! Why one type: every threshold applies to both, so a function that takes only one of them is wrong. Area is a whole number of
-//! 0.01 m²; there are no floats.
+//! Why one type: every threshold applies to both, so a function that takes only one of them is
+//! wrong. Area is a whole number of 0.01 m²; there are no floats.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// The greatest number of either count: 2⁵³ − 1, what canonical JSON can hold (900 times the floor area of China).
+/// The greatest number of either count: 2⁵³ − 1, what canonical JSON can hold (900 times the floor
+/// area of China).
 pub const MAX: u64 = (1 << 53) - 1;
 
 /// A sum over voters. Weights that are added up here are at most [`MAX`] each.
@@ -33,7 +34,10 @@ impl Weight {
     /// The difference, never below 0.
     #[doc(hidden)]
     pub fn less(self, other: Self) -> Self {
-        Self { people: self.people.saturating_sub(other.people), area: self.area.saturating_sub(other.area) }
+        Self {
+            people: self.people.saturating_sub(other.people),
+            area: self.area.saturating_sub(other.area),
+        }
     }
 
     /// The sum of all; `None` above [`MAX`].

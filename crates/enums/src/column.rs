@@ -50,5 +50,6 @@ where
     String: FromSql<Text, DB>,
 {
     let word = <String as FromSql<Text, DB>>::from_sql(value)?;
-    T::parse(&word).ok_or_else(|| Box::<dyn Error + Send + Sync>::from(format!("unknown word {word:?}")))
+    T::parse(&word)
+        .ok_or_else(|| Box::<dyn Error + Send + Sync>::from(format!("unknown word {word:?}")))
 }

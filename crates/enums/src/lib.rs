@@ -1,7 +1,8 @@
-//! Enums that are strings in the database and in the API. This crate is internal to Yepiao and has no stable API.
+//! Enums that are strings in the database and in the API. This crate is internal to Yepiao and has
+//! no stable API.
 //!
-//! Rust's orphan rule lets only the crate that defines an enum implement diesel's and utoipa's traits for it. Each layer does that
-//! with these macros, in its own `enums.rs`.
+//! Rust's orphan rule lets only the crate that defines an enum implement diesel's and utoipa's
+//! traits for it. Each layer does that with these macros, in its own `enums.rs`.
 
 pub mod column;
 pub mod schema;
@@ -20,11 +21,16 @@ pub trait TextEnum: Copy + 'static {
     }
 }
 
-/// Defines a [`TextEnum`] that can be a JSON field. A variant's string is its name in snake case, unless it is set
-/// with `Variant = "text"`.
+/// Defines a [`TextEnum`] that can be a JSON field. A variant's string is its name in snake case,
+/// unless it is set with `Variant = "text"`.
 #[macro_export]
 macro_rules! text_enum {
-    ($(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$doc:meta])* $variant:ident $(= $word:literal)?),+ $(,)? }) => {
+    (
+        $(#[$meta:meta])* $vis:vis enum $name:ident {
+            $($(#[$doc:meta])* $variant:ident $(= $word:literal)?),
+            + $(,)?
+        }
+    ) => {
         $(#[$meta])*
         #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
         #[derive(strum::IntoStaticStr, strum::VariantArray)]
@@ -51,7 +57,8 @@ macro_rules! text_enum {
     };
 }
 
-/// Implements [`TextEnum`] for an existing enum, using its `ALL` and `word()` or the strings passed to the macro.
+/// Implements [`TextEnum`] for an existing enum, using its `ALL` and `word()` or the strings passed
+/// to the macro.
 #[macro_export]
 macro_rules! impl_text_enum {
     ($name:ty) => {

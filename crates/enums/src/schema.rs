@@ -1,7 +1,7 @@
 //! OpenAPI schemas of enums.
 //!
-//! If a field was a string in an earlier release, it must not become a `$ref`, because its type in generated clients would
-//! change. So the enum values are inlined into each field's schema.
+//! If a field was a string in an earlier release, it must not become a `$ref`, because its type in
+//! generated clients would change. So the enum values are inlined into each field's schema.
 
 use std::collections::BTreeMap;
 
@@ -23,13 +23,15 @@ pub fn string_enum_schema(values: impl IntoIterator<Item = &'static str>) -> Obj
     ObjectBuilder::new().schema_type(Type::String).enum_values(Some(values)).build()
 }
 
-/// A schema with an enum's string values. Used in `#[schema(schema_with = …)]` if the enum also has a named schema.
+/// A schema with an enum's string values. Used in `#[schema(schema_with = …)]` if the enum also has
+/// a named schema.
 pub fn words<T: DeserializeOwned>() -> Object {
     let expected = T::deserialize(StrDeserializer::<ExpectedVariants>::new("")).err();
     string_enum_schema(expected.into_iter().flat_map(|ExpectedVariants(values)| values).copied())
 }
 
-/// Captures the variant names that serde reports for an unknown variant, so that a schema matches the JSON exactly.
+/// Captures the variant names that serde reports for an unknown variant, so that a schema matches
+/// the JSON exactly.
 #[derive(Debug, thiserror::Error)]
 #[error("expected one of {0:?}")]
 struct ExpectedVariants(&'static [&'static str]);
@@ -62,7 +64,8 @@ macro_rules! impl_schema {
     };
 }
 
-/// Implements a schema for each of the given enums. These schemas are inlined into the fields that use them.
+/// Implements a schema for each of the given enums. These schemas are inlined into the fields that
+/// use them.
 #[macro_export]
 macro_rules! inline_schemas {
     ($($type:ty),+ $(,)?) => {
@@ -93,8 +96,14 @@ pub fn inline_enum_schemas(document: &mut OpenApi) {
     let schemas = &mut document.components.get_or_insert_default().schemas;
     let enums = schemas.extract_if(.., |name, _| name.starts_with(INLINE_PREFIX)).collect();
     schemas.values_mut().for_each(|schema| inline_enums(schema, &enums));
-    // The schemas of list rows are defined inline in the responses, so references must be replaced there too.
-    let operations = document.paths.paths.values_mut().flat_map(|item| [&mut item.get, &mut item.put, &mut item.post]).flatten();
+    // The schemas of list rows are defined inline in the responses, so references must be replaced
+    // there too.
+    let operations = document
+        .paths
+        .paths
+        .values_mut()
+        .flat_map(|item| [&mut item.get, &mut item.put, &mut item.post])
+        .flatten();
     for response in operations.flat_map(|operation| operation.responses.responses.values_mut()) {
         let RefOr::T(response) = response else { continue };
         for content in response.content.values_mut() {
@@ -111,18 +120,25 @@ fn inline_enums(schema: &mut RefOr<Schema>, enums: &BTreeMap<String, RefOr<Schem
             let name = reference.ref_location.trim_start_matches("#/components/schemas/");
             if let Some(RefOr::T(Schema::Object(values))) = enums.get(name) {
                 let mut values = values.clone();
-                values.description = Some(reference.description.clone()).filter(|text| !text.is_empty());
+                values.description =
+                    Some(reference.description.clone()).filter(|text| !text.is_empty());
                 *schema = RefOr::T(Schema::Object(values));
             }
         }
-        RefOr::T(Schema::Object(object)) => object.properties.values_mut().for_each(|field| inline_enums(field, enums)),
+        RefOr::T(Schema::Object(object)) => {
+            object.properties.values_mut().for_each(|field| inline_enums(field, enums));
+        }
         RefOr::T(Schema::Array(array)) => {
             if let ArrayItems::RefOrSchema(items) = &mut array.items {
                 inline_enums(items, enums);
             }
         }
-        RefOr::T(Schema::OneOf(choice)) => choice.items.iter_mut().for_each(|item| inline_enums(item, enums)),
-        RefOr::T(Schema::AllOf(parts)) => parts.items.iter_mut().for_each(|item| inline_enums(item, enums)),
+        RefOr::T(Schema::OneOf(choice)) => {
+            choice.items.iter_mut().for_each(|item| inline_enums(item, enums));
+        }
+        RefOr::T(Schema::AllOf(parts)) => {
+            parts.items.iter_mut().for_each(|item| inline_enums(item, enums));
+        }
         RefOr::T(_) => {}
     }
 }

@@ -1,18 +1,21 @@
-//! The use cases of the service, grouped in six areas. Every flow is a plain function that takes a [`Context`] (database connection,
-//! time, randomness, keys) and its input. Flows do not depend on HTTP or the system clock, so tests, the command line and the API
-//! call the same functions.
+//! The use cases of the service, grouped in six areas. Every flow is a plain function that takes a
+//! [`Context`] (database connection, time, randomness, keys) and its input. Flows do not depend on
+//! HTTP or the system clock, so tests, the command line and the API call the same functions.
 //!
-//! The flows are divided into areas: [`base`], [`accounts`], [`owners`], [`voting`], [`governance`] and [`upkeep`]. A flow
-//! imports only its own area and earlier ones. The few calls into a later area go through [`reactions`].
+//! The flows are divided into areas: [`base`], [`accounts`], [`owners`], [`voting`], [`governance`]
+//! and [`upkeep`]. A flow imports only its own area and earlier ones. The few calls into a later
+//! area go through [`reactions`].
 //!
-//! Errors: [`Error::Refused`] and [`Error::InvalidFields`] are shown to the caller, with a code that the API translates.
-//! [`Error::NotFound`] means that an object does not exist or is hidden from the caller; both cases must look the same.
-//! [`Error::Internal`] is a failure of the program or the machine and is only logged. An error rolls back the transaction, so a
-//! refusal that must be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
+//! Errors: [`Error::Refused`] and [`Error::InvalidFields`] are shown to the caller, with a code
+//! that the API translates. [`Error::NotFound`] means that an object does not exist or is hidden
+//! from the caller; both cases must look the same. [`Error::Internal`] is a failure of the program
+//! or the machine and is only logged. An error rolls back the transaction, so a refusal that must
+//! be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
 //!
-//! [`access`](accounts::access) checks the rights of staff. A flow that acts for a staff member of a community takes an
-//! [`accounts::access::CommunityAccess`], which only that module can create. Other flows take a plain id: public reads, owners'
-//! requests, scheduled work, and helpers whose caller has checked the right. Terms and petitions also check roles themselves.
+//! [`access`](accounts::access) checks the rights of staff. A flow that acts for a staff member of
+//! a community takes an [`accounts::access::CommunityAccess`], which only that module can create.
+//! Other flows take a plain id: public reads, owners' requests, scheduled work, and helpers whose
+//! caller has checked the right. Terms and petitions also check roles themselves.
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
@@ -53,7 +56,8 @@ pub enum Error {
     /// The request is refused for a single reason.
     #[error("refused: {0:?}")]
     Refused(Refusal),
-    /// The request is refused for a single reason, with an explanation that is specific to this request.
+    /// The request is refused for a single reason, with an explanation that is specific to this
+    /// request.
     #[error("refused: {0:?}")]
     Explained(Refusal, Box<Explanation>),
     /// The request is refused because of these fields.
@@ -68,12 +72,22 @@ pub enum Error {
 }
 
 impl Error {
-    /// Builds an error for one invalid field, identified by its JSON pointer, with a message in Chinese and English.
-    pub fn field(pointer: impl Into<String>, code: &'static str, messages: Text<impl Into<String>>) -> Self {
-        Self::InvalidFields(vec![InvalidField { pointer: pointer.into(), code, messages: messages.map(Into::into) }])
+    /// Builds an error for one invalid field, identified by its JSON pointer, with a message in
+    /// Chinese and English.
+    pub fn field(
+        pointer: impl Into<String>,
+        code: &'static str,
+        messages: Text<impl Into<String>>,
+    ) -> Self {
+        Self::InvalidFields(vec![InvalidField {
+            pointer: pointer.into(),
+            code,
+            messages: messages.map(Into::into),
+        }])
     }
 
-    /// Whether this error was caused by a concurrent transaction, in which case a retry can succeed.
+    /// Whether this error was caused by a concurrent transaction, in which case a retry can
+    /// succeed.
     pub const fn is_conflict(&self) -> bool {
         matches!(self, Self::Internal(Fault::Store(StoreError::Duplicate | StoreError::Conflict)))
     }
@@ -138,7 +152,13 @@ impl Context<'_> {
 #[cfg(test)]
 impl<'w> Context<'w> {
     /// A context without a holiday table, which can send codes and notices.
-    fn for_test(conn: &'w mut Connection, now: Millis, rng: &'w mut ChaCha20Rng, vault: &'w Vault, cache: &'w Cache) -> Self {
+    fn for_test(
+        conn: &'w mut Connection,
+        now: Millis,
+        rng: &'w mut ChaCha20Rng,
+        vault: &'w Vault,
+        cache: &'w Cache,
+    ) -> Self {
         Self {
             conn,
             now,

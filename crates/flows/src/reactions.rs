@@ -1,6 +1,8 @@
-//! The calls from an earlier area into a later one. This is the only module that every area may call and that may call every area.
+//! The calls from an earlier area into a later one. This is the only module that every area may
+//! call and that may call every area.
 //!
-//! Each function runs inside its caller's transaction, at the place of the call, so the caller decides the order of the locks.
+//! Each function runs inside its caller's transaction, at the place of the call, so the caller
+//! decides the order of the locks.
 
 use yepiao_election::roll::Roll;
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -25,27 +27,48 @@ pub(super) fn check_staff_codes(
 }
 
 /// A person is about to lose a role: they are dismissed from the polls in which they have it.
-pub(super) fn before_role_removed(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {
+pub(super) fn before_role_removed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+    role: Role,
+) -> Result<()> {
     polls::dismiss_from_all_polls(ctx, access, account, role)
 }
 
-/// The account `by` has added a version of the roll: it is checked for members of the committee who have sold their flat.
+/// The account `by` has added a version of the roll: it is checked for members of the committee who
+/// have sold their flat.
 pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
     terms::compare_with_roll(ctx, community, by)
 }
 
-/// The roll may become `roll`: how many lines of running lists would stop counting. It changes nothing.
-pub(super) fn count_lapsing_lines(ctx: &mut Context<'_>, community: &str, roll: &Roll, holder_keys: &[String]) -> Result<u64> {
+/// The roll may become `roll`: how many lines of running lists would stop counting. It changes
+/// nothing.
+pub(super) fn count_lapsing_lines(
+    ctx: &mut Context<'_>,
+    community: &str,
+    roll: &Roll,
+    holder_keys: &[String],
+) -> Result<u64> {
     lapses::count_lapsing_lines(ctx, community, roll, holder_keys)
 }
 
 /// The estate's place was saved: a change is posted on its board.
-pub(super) fn after_place_saved(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, after: &str) -> Result<()> {
+pub(super) fn after_place_saved(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before: &str,
+    after: &str,
+) -> Result<()> {
     crate::governance::place::announce_change(ctx, access, before, after)
 }
 
 /// A claim was confirmed after a poll's roll was frozen: it becomes an objection to that roll.
-pub(super) fn after_late_claim(ctx: &mut Context<'_>, poll: &str, statement: Statement) -> Result<()> {
+pub(super) fn after_late_claim(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    statement: Statement,
+) -> Result<()> {
     let objection = ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
     objections::submit(ctx, poll, &objection, Submitter::Staff)?;
     Ok(())

@@ -44,24 +44,28 @@ impl_schema!(
     string_enum_schema(Self::ALL.iter().map(|topic| topic.as_str()))
 );
 
-// `Reset` is left out of the schema. A password reset grants no role, so responses omit the field in that case.
+// `Reset` is left out of the schema. A password reset grants no role, so responses omit the field
+// in that case.
 impl_schema!(
     accounts::invitation::Grant,
     inline_schema_name::<Self>(),
-    string_enum_schema(Self::ALL.iter().filter(|grant| **grant != Self::Reset).map(|grant| grant.as_str()))
+    string_enum_schema(
+        Self::ALL.iter().filter(|grant| **grant != Self::Reset).map(|grant| grant.as_str())
+    )
 );
 
 named_schemas! {
     voting::envelope::EnvelopeVerdict as "EnvelopeSeen":
-        "The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened; `spoiled`: the voter \
-         wants another paper. Where the voter has a proxy or guardian, a sound envelope is `by_voter` or `by_agent`, by who signed it.",
+        "The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; \
+         `torn`: opened; `spoiled`: the voter wants another paper. Where the voter has a proxy or \
+         guardian, a sound envelope is `by_voter` or `by_agent`, by who signed it.",
     voting::slip::VoidReason as "WhyReplaced": "Why a slip is replaced or voided.",
     voting::slip_delivery::DeliveryMethod as "HandedHow":
-        "`in_person`: to the voter (本人); `household`: to an adult of the household (同住成年家属); `letterbox`: into the letterbox or \
-         under the door; `post`: by post.",
+        "`in_person`: to the voter (本人); `household`: to an adult of the household \
+         (同住成年家属); `letterbox`: into the letterbox or under the door; `post`: by post.",
     voting::slip_delivery::CorrectionReason as "WhyTakenBack":
-        "Why a record is wrong. `came_back`: the slip was returned; `other_slip`: it was another slip; `other_person`: another \
-         person delivered it.",
+        "Why a record is wrong. `came_back`: the slip was returned; `other_slip`: it was another \
+         slip; `other_person`: another person delivered it.",
     voting::visit::Outcome as "VisitOutcome":
         "The outcome of a visit. The first three deliver the slip. `wish_met`: the requested paper ballot or help was provided.",
     voting::visit::PhotoRule as "PhotoRule": "Which deliveries need a photo: none, those for which nobody signed, or all.",

@@ -1,15 +1,19 @@
-//! The database: connections, schema and rows. The only layer that uses diesel. It contains no business logic.
+//! The database: connections, schema and rows. The only layer that uses diesel. It contains no
+//! business logic.
 //!
-//! Queries are plain functions with a connection as first parameter, not methods of repository objects, so that a flow shows
-//! which of them run in one transaction. Sealed and digested values are passed as text, because this layer has no keys: it sees
-//! no more than somebody who steals the database.
+//! Queries are plain functions with a connection as first parameter, not methods of repository
+//! objects, so that a flow shows which of them run in one transaction. Sealed and digested values
+//! are passed as text, because this layer has no keys: it sees no more than somebody who steals the
+//! database.
 //!
-//! With diesel's `MultiConnection`, one program serves SQLite and PostgreSQL with the same queries. They may use only what both
-//! support: no `as_returning()`, no batch insert of a `Vec`, no `on_conflict`, no `for_update`. For thousands of rows,
-//! [`insert_many`] has separate code for each engine, and so has what [`log`](voting::log) does for each batch of ballots.
+//! With diesel's `MultiConnection`, one program serves SQLite and PostgreSQL with the same queries.
+//! They may use only what both support: no `as_returning()`, no batch insert of a `Vec`, no
+//! `on_conflict`, no `for_update`. For thousands of rows, [`insert_many`] has separate code for
+//! each engine, and so has what [`log`](voting::log) does for each batch of ballots.
 //!
-//! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert once, and SQLite takes many rows in one
-//! statement. So a column that may be null must have no default.
+//! Rows are declared with `treat_none_as_default_value = false`: diesel then prepares an insert
+//! once, and SQLite takes many rows in one statement. So a column that may be null must have no
+//! default.
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
@@ -25,14 +29,17 @@ pub mod upkeep;
 pub mod voting;
 
 pub use base::connection::{
-    AnyConnection as Connection, SIDECAR_SUFFIXES, find_orphaned_journal, is_sqlite_file_missing, read, sqlite_path, write,
+    AnyConnection as Connection, SIDECAR_SUFFIXES, find_orphaned_journal, is_sqlite_file_missing,
+    read, sqlite_path, write,
 };
 pub use base::copy::{BackupFault, copy_to, open_and_verify_backup};
 pub use base::error::StoreError;
 pub use base::guards::unprotected_tables as missing_guards;
 pub use base::migrate::{MigrationFault, check_writable, migrate, pending_names};
 pub use base::pool::{Durability, Pool};
-pub use base::postgres::{DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby};
+pub use base::postgres::{
+    DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,
+};
 pub(crate) use base::text::column_enum;
 use yepiao_enums::text_column;
 pub use yepiao_enums::{TextEnum, text_enum};
@@ -46,15 +53,16 @@ pub type Result<T, E = StoreError> = std::result::Result<T, E>;
 /// Rows per statement. This stays far below the database's limit on bind parameters.
 const BATCH_SIZE: usize = 500;
 
-/// Inserts a slice of rows in batches, because thousands of single inserts would dominate the running time. On PostgreSQL it uses
-/// `COPY`, which avoids parsing and planning each value.
+/// Inserts a slice of rows in batches, because thousands of single inserts would dominate the
+/// running time. On PostgreSQL it uses `COPY`, which avoids parsing and planning each value.
 macro_rules! insert_many {
     ($conn:expr, $table:expr, $rows:expr) => {{
         for rows in $rows.chunks($crate::BATCH_SIZE) {
             match $conn {
-                $crate::Connection::Postgres(inner) => {
-                    diesel::ExecuteCopyFromDsl::execute(diesel::copy_from($table).from_insertable(rows), inner)?
-                }
+                $crate::Connection::Postgres(inner) => diesel::ExecuteCopyFromDsl::execute(
+                    diesel::copy_from($table).from_insertable(rows),
+                    inner,
+                )?,
                 $crate::Connection::Sqlite(inner) => {
                     diesel::RunQueryDsl::execute(diesel::insert_into($table).values(rows), inner)?
                 }
@@ -64,8 +72,8 @@ macro_rules! insert_many {
 }
 use insert_many;
 
-/// Loads the rows whose column has one of these values. Diesel prepares a statement with a list anew each time, which costs more
-/// than running it, so a single value gets a statement of its own.
+/// Loads the rows whose column has one of these values. Diesel prepares a statement with a list
+/// anew each time, which costs more than running it, so a single value gets a statement of its own.
 macro_rules! load_where_in {
     ($conn:expr, $rows:expr, $column:expr, $values:expr) => {
         match $values {
@@ -78,13 +86,19 @@ macro_rules! load_where_in {
 use load_where_in;
 
 /// The column's value plus a number, computed by the database.
-#[expect(clippy::arithmetic_side_effects, reason = "the database adds, and refuses what is too large")]
+#[expect(
+    clippy::arithmetic_side_effects,
+    reason = "the database adds, and refuses what is too large"
+)]
 fn column_plus<C: std::ops::Add<i64>>(column: C, number: i64) -> C::Output {
     column + number
 }
 
 /// The column's value plus one, computed by the database.
-#[expect(clippy::arithmetic_side_effects, reason = "the database adds, and refuses what is too large")]
+#[expect(
+    clippy::arithmetic_side_effects,
+    reason = "the database adds, and refuses what is too large"
+)]
 fn plus_one<C: std::ops::Add<i64>>(column: C) -> C::Output {
     column + 1
 }

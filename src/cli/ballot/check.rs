@@ -21,13 +21,18 @@ pub(super) fn command(lang: Language) -> Command {
             "check a ballot: form, proofs, signature, whether it is listed",
         ))
         .arg(election_argument(lang))
-        .arg(file("hints", lang.pick("同时检查这些提示是否可用", "also see whether these hints can be used")))
+        .arg(file(
+            "hints",
+            lang.pick("同时检查这些提示是否可用", "also see whether these hints can be used"),
+        ))
         .arg(
             Arg::new("ballot")
                 .value_name("BALLOT")
                 .required(true)
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("选票文件；- 为标准输入", "the ballot's file; - for standard input")),
+                .help(
+                    lang.pick("选票文件；- 为标准输入", "the ballot's file; - for standard input"),
+                ),
         )
 }
 
@@ -40,8 +45,17 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         Some(path) => {
             let hints = files::read_text(path, lang)?;
             let batch = [HintedBallot { ballot: &ballot, hints: &hints }];
-            let verdict = check_batch(&election, &CredentialList::default(), &batch, &mut crate::cli::random(lang)?).pop();
-            verdict.map_or_else(|| (check(&election, &ballot), Ok(())), |verdict| (verdict.ballot, verdict.hints))
+            let verdict = check_batch(
+                &election,
+                &CredentialList::default(),
+                &batch,
+                &mut crate::cli::random(lang)?,
+            )
+            .pop();
+            verdict.map_or_else(
+                || (check(&election, &ballot), Ok(())),
+                |verdict| (verdict.ballot, verdict.hints),
+            )
         }
     };
     if let (Err(fault), Some(path)) = (hints, path(matches, "hints")) {

@@ -42,16 +42,37 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(
             file(
                 "credential",
-                lang.pick("写有投票资格码的文件；- 为标准输入", "file with the private credential; - for standard input"),
+                lang.pick(
+                    "写有投票资格码的文件；- 为标准输入",
+                    "file with the private credential; - for standard input"
+                ),
             )
             .required(true),
         )
         .arg(
-            file("choices", lang.pick("写有选择的文件；- 为标准输入", "file with the choices; - for standard input"))
+            file(
+                "choices",
+                lang.pick(
+                    "写有选择的文件；- 为标准输入",
+                    "file with the choices; - for standard input"
+                )
+            )
                 .required(true),
         )
-        .arg(file("out", lang.pick("选票写到此文件；默认写到标准输出", "write the ballot here; by default to standard output")))
-        .arg(file("hints", lang.pick("另把加速核验的提示写到此文件", "also write hints that speed up checking here")))
+        .arg(file(
+            "out",
+            lang.pick(
+                "选票写到此文件；默认写到标准输出",
+                "write the ballot here; by default to standard output"
+            )
+        ))
+        .arg(file(
+            "hints",
+            lang.pick(
+                "另把加速核验的提示写到此文件",
+                "also write hints that speed up checking here"
+            )
+        ))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -60,29 +81,38 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let choices_path = path(matches, "choices").unwrap_or(Path::new("-"));
     let unusable = |path: &Path, fault: &str| Unusable(format!("{}: {fault}", shown(path)));
 
-    let credential = PrivateCredential::parse(&files::read_text(credential_path, lang)?).map_err(|_| {
-        unusable(
-            credential_path,
-            lang.pick(
-                "不是投票资格码：应为 5、6、5、6 位字母或数字，中间用 - 连接",
-                "not a credential: five, six, five and six letters or digits with dashes between",
-            ),
-        )
-    })?;
+    let credential =
+        PrivateCredential::parse(&files::read_text(credential_path, lang)?).map_err(|_| {
+            unusable(
+                credential_path,
+                lang.pick(
+                    "不是投票资格码：应为 5、6、5、6 位字母或数字，中间用 - 连接",
+                    "not a credential: five, six, five and six letters or digits with dashes between",
+                ),
+            )
+        })?;
     let secret = credential.secret(&election.parameters().uuid);
     let point = Point::generator_times(&secret);
     if credentials.is_some_and(|list| list.find(&point.encode()).is_none()) {
         return Err(unusable(
             credential_path,
-            lang.pick("这个资格码不在本次表决的名单上", "the credential is not on this election's list"),
+            lang.pick(
+                "这个资格码不在本次表决的名单上",
+                "the credential is not on this election's list",
+            ),
         ));
     }
-    let selections = read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions).ok_or_else(|| {
-        unusable(
-            choices_path,
-            lang.pick("不是每个问题一个 0/1 数组的 JSON", "not JSON with an array of 0 and 1 for each question"),
-        )
-    })?;
+    let selections =
+        read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions)
+            .ok_or_else(|| {
+                unusable(
+                    choices_path,
+                    lang.pick(
+                        "不是每个问题一个 0/1 数组的 JSON",
+                        "not JSON with an array of 0 and 1 for each question",
+                    ),
+                )
+            })?;
 
     let mut rng = crate::cli::random(lang)?;
     let sealed = Sealer::new(&election)
@@ -94,27 +124,33 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Every file is written before any of them appears, so that none is left behind alone.
     let mut files = Vec::new();
     if let Some(path) = path(matches, "hints") {
-        let hints = Hints::of_ballot(&election, &ballot).map_err(|fault| Unusable(fault.say(lang)))?;
+        let hints =
+            Hints::of_ballot(&election, &ballot).map_err(|fault| Unusable(fault.say(lang)))?;
         files.push(files::NewFile::holding(path, hints.to_text().as_bytes(), lang)?);
     }
     match path(matches, "out") {
         Some(path) => files.push(files::NewFile::holding(path, &ballot, lang)?),
         // Exactly the ballot's bytes: a line end would be another ballot.
-        None => std::io::stdout().lock().write_all(&ballot).map_err(|error| Unusable(error.to_string()))?,
+        None => std::io::stdout()
+            .lock()
+            .write_all(&ballot)
+            .map_err(|error| Unusable(error.to_string()))?,
     }
     files.into_iter().try_for_each(files::NewFile::finish)?;
     complain(&format!("{}: {}", lang.pick("查票码", "tracker"), tracker(&ballot)));
     Ok(Exit::Good)
 }
 
-/// One selection for each question from rows of 0 and 1, "blank" first where the question allows it.
+/// One selection for each question from rows of 0 and 1, "blank" first where the question allows
+/// it.
 pub(in crate::cli) fn read_choices(text: &str, questions: &[Question]) -> Option<Vec<Selection>> {
     let rows: Zeroizing<Vec<Vec<u8>>> = Zeroizing::new(serde_json::from_str(text).ok()?);
     if rows.len() != questions.len() || rows.iter().flatten().any(|mark| *mark > 1) {
         return None;
     }
     let selection = |(row, question): (&Vec<u8>, &Question)| {
-        let (blank, marks) = if question.allows_blank() { row.split_first()? } else { (&0, row.as_slice()) };
+        let (blank, marks) =
+            if question.allows_blank() { row.split_first()? } else { (&0, row.as_slice()) };
         let marks: Vec<bool> = marks.iter().map(|mark| *mark == 1).collect();
         match (blank, marks.iter().any(|mark| *mark)) {
             (1, true) => None,

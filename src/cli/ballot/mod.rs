@@ -46,14 +46,22 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
 
 /// `--election`: a `.bel` archive or an `election.json`.
 fn election_argument(lang: Language) -> Arg {
-    file("election", lang.pick("选举文件 .bel 或 election.json", "an archive .bel, or election.json")).required(true)
+    file(
+        "election",
+        lang.pick("选举文件 .bel 或 election.json", "an archive .bel, or election.json"),
+    )
+    .required(true)
 }
 
 /// The longest `election.json`.
 const ELECTION: usize = 16 << 20;
 
-/// The election, and the published credentials if the file is an archive. Of an archive only the Setup is read.
-fn election(matches: &ArgMatches, lang: Language) -> Result<(Election, Option<CredentialList>), Unusable> {
+/// The election, and the published credentials if the file is an archive. Of an archive only the
+/// Setup is read.
+fn election(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<(Election, Option<CredentialList>), Unusable> {
     let path = path(matches, "election").unwrap_or(Path::new("-"));
     let unusable = |fault: &str| Unusable(format!("{}: {fault}", shown(path)));
     let parse = |bytes: &[u8]| Election::parse(bytes).map_err(|fault| unusable(&fault.say(lang)));
@@ -68,7 +76,12 @@ fn election(matches: &ArgMatches, lang: Language) -> Result<(Election, Option<Cr
     let setup = Reader::new(input.read().map_err(obstacle)?).next();
     let fault = setup.as_ref().and_then(|entry| entry.faults.first()).cloned();
     match (fault, setup.and_then(|entry| entry.content).map(|content| content.payload)) {
-        (None, Some(Payload::Setup { election: Some(election), credentials: Some(credentials), .. })) => {
+        (
+            None,
+            Some(Payload::Setup {
+                election: Some(election), credentials: Some(credentials), ..
+            }),
+        ) => {
             let (credentials, faults) = CredentialList::parse(&credentials);
             match faults.first() {
                 Some(fault) => Err(unusable(&fault.say(lang))),
@@ -76,6 +89,8 @@ fn election(matches: &ArgMatches, lang: Language) -> Result<(Election, Option<Cr
             }
         }
         (Some(fault), _) => Err(unusable(&fault.say(lang))),
-        (None, _) => Err(unusable(lang.pick("文件开头没有选举设定", "the archive does not begin with a Setup"))),
+        (None, _) => Err(unusable(
+            lang.pick("文件开头没有选举设定", "the archive does not begin with a Setup"),
+        )),
     }
 }

@@ -22,38 +22,61 @@ const PRIVATE: &str = "credentials.age";
 
 pub(super) fn command(lang: Language) -> Command {
     let place = |name: &'static str, value: &'static str, help| {
-        Arg::new(name).long(name).value_name(value).required(true).value_parser(value_parser!(PathBuf)).help(help)
+        Arg::new(name)
+            .long(name)
+            .value_name(value)
+            .required(true)
+            .value_parser(value_parser!(PathBuf))
+            .help(help)
     };
-    // What only the notice can tell: a list that the program got from a stranger leads wherever the stranger likes.
-    let noticed = |name: &'static str, value: &'static str, help| Arg::new(name).long(name).value_name(value).help(help);
+    // What only the notice can tell: a list that the program got from a stranger leads wherever the
+    // stranger likes.
+    let noticed = |name: &'static str, value: &'static str, help| {
+        Arg::new(name).long(name).value_name(value).help(help)
+    };
     let stated = || {
         [
             noticed(
                 "weborigin",
                 "URL",
-                lang.pick("公告上印的网址；不写则在终端询问", "address as the notice has it; else asked for"),
+                lang.pick(
+                    "公告上印的网址；不写则在终端询问",
+                    "address as the notice has it; else asked for",
+                ),
             ),
             noticed(
                 "uuid",
                 "ID",
-                lang.pick("公开页网址中 /p/ 后的编号；不写则询问", "id behind /p/ of the public page; else asked for"),
+                lang.pick(
+                    "公开页网址中 /p/ 后的编号；不写则询问",
+                    "id behind /p/ of the public page; else asked for",
+                ),
             ),
         ]
     };
     Command::new("credentials")
-        .about(
-            lang.pick(
-                "制作投票资格码；在业主自己的电脑上用，不在服务器上用",
-                "make the voters' credentials, outside the service",
-            ),
-        )
+        .about(lang.pick(
+            "制作投票资格码；在业主自己的电脑上用，不在服务器上用",
+            "make the voters' credentials, outside the service",
+        ))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommand(
             Command::new("generate")
-                .about(lang.pick("为名单上每一位制作资格码", "make a credential for everybody on the list"))
-                .arg(place("voters", "FILE", lang.pick("系统给出的名单 voters.json", "the service's list, voters.json")))
-                .arg(place("out", "DIR", lang.pick("新文件夹，放制作结果", "a new folder for what is made")))
+                .about(lang.pick(
+                    "为名单上每一位制作资格码",
+                    "make a credential for everybody on the list",
+                ))
+                .arg(place(
+                    "voters",
+                    "FILE",
+                    lang.pick("系统给出的名单 voters.json", "the service's list, voters.json"),
+                ))
+                .arg(place(
+                    "out",
+                    "DIR",
+                    lang.pick("新文件夹，放制作结果", "a new folder for what is made"),
+                ))
                 .args(stated())
                 .arg(passphrase::argument(lang))
                 .arg(vault::work_argument(lang)),
@@ -64,7 +87,11 @@ pub(super) fn command(lang: Language) -> Command {
                     "取出要印的通知单（CSV 表格，含秘密，印完请删除）",
                     "take out the slips for printing (CSV; secret, delete it afterwards)",
                 ))
-                .arg(place("private", "FILE", lang.pick("制作时留下的 credentials.age", "credentials.age as it was made")))
+                .arg(place(
+                    "private",
+                    "FILE",
+                    lang.pick("制作时留下的 credentials.age", "credentials.age as it was made"),
+                ))
                 .arg(place("out", "FILE", lang.pick("表格写到此文件", "write the table here")))
                 .args(stated())
                 .arg(passphrase::argument(lang)),
@@ -80,7 +107,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
-    matches.get_one::<PathBuf>(name).map(PathBuf::as_path).ok_or_else(|| Unusable(format!("--{name}")))
+    matches
+        .get_one::<PathBuf>(name)
+        .map(PathBuf::as_path)
+        .ok_or_else(|| Unusable(format!("--{name}")))
 }
 
 /// A folder that nobody else can look into, which gets its name when everything is in it.
@@ -91,14 +121,21 @@ fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
     builder.prefix(".yepiao-").tempdir_in(parent)
 }
 
-/// Shows where the slips will lead, and whether that is what the notice says. A slip that leads to a stranger's site gives the vote
-/// away.
-fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) -> Result<bool, Unusable> {
+/// Shows where the slips will lead, and whether that is what the notice says. A slip that leads to
+/// a stranger's site gives the vote away.
+fn announced(
+    weborigin: &str,
+    uuid: &str,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<bool, Unusable> {
     let weborigin = &printable(weborigin, 200);
     let uuid = &printable(uuid, 200);
     let text = match lang {
         Language::Chinese => {
-            format!("通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n")
+            format!(
+                "通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n"
+            )
         }
         Language::English => {
             format!(
@@ -112,7 +149,10 @@ fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) 
         (
             "uuid",
             uuid,
-            lang.pick("表决编号（公开页网址中 /p/ 后面）: ", "The poll's id (behind /p/ in its public page's address): "),
+            lang.pick(
+                "表决编号（公开页网址中 /p/ 后面）: ",
+                "The poll's id (behind /p/ in its public page's address): ",
+            ),
         ),
     ];
     for (name, own, prompt) in asked {
@@ -122,10 +162,16 @@ fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) 
             let same = noticed_plain == own || own.strip_prefix("https://") == Some(noticed_plain);
             (!same).then(|| match lang {
                 Language::Chinese => {
-                    format!("公告上是“{}”，名单里却是“{own}”：请勿制作资格码，先问清楚", printable(noticed, 200))
+                    format!(
+                        "公告上是“{}”，名单里却是“{own}”：请勿制作资格码，先问清楚",
+                        printable(noticed, 200)
+                    )
                 }
                 Language::English => {
-                    format!("the notice says {}, the list {own}: make no slips before this is clear", printable(noticed, 200))
+                    format!(
+                        "the notice says {}, the list {own}: make no slips before this is clear",
+                        printable(noticed, 200)
+                    )
                 }
             })
         };
@@ -145,7 +191,8 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let list = required(matches, "voters")?;
     let folder = required(matches, "out")?;
     let bytes = as_utf8(vault::read_small(list, LONGEST, lang)?);
-    let voters = Voters::parse(bytes.trim_ascii()).map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
+    let voters = Voters::parse(bytes.trim_ascii())
+        .map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
     vault::not_there(folder, lang)?;
     if !announced(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
@@ -156,13 +203,21 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let made = PrivateList::make(&voters, &mut random(lang)?);
     let say = |text: String| Unusable(text);
     let text = made.to_json().map_err(|fault| say(fault.say(lang)))?;
-    // What the service gets is computed from the list as it will be read again, not from the one in memory.
+    // What the service gets is computed from the list as it will be read again, not from the one in
+    // memory.
     let again = PrivateList::parse(&text).map_err(|fault| say(fault.say(lang)))?;
-    let public = again.points().map_err(|fault| say(fault.to_string()))?.to_bytes().map_err(|fault| say(fault.say(lang)))?;
+    let public = again
+        .points()
+        .map_err(|fault| say(fault.to_string()))?
+        .to_bytes()
+        .map_err(|fault| say(fault.say(lang)))?;
 
     // The folder appears with both files in it or not at all: they are made in a folder beside it.
-    let parent = folder.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let cannot = |error: std::io::Error| fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang);
+    let parent =
+        folder.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let cannot = |error: std::io::Error| {
+        fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
+    };
     let hidden = hidden_folder(parent).map_err(cannot)?;
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
@@ -200,7 +255,8 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     vault::not_there(out, lang)?;
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
-    let list = PrivateList::parse(&plaintext).map_err(|fault| Unusable(format!("{}: {}", shown(private), fault.say(lang))))?;
+    let list = PrivateList::parse(&plaintext)
+        .map_err(|fault| Unusable(format!("{}: {}", shown(private), fault.say(lang))))?;
     if !announced(list.weborigin(), list.uuid(), matches, lang)? {
         return Ok(Exit::Invalid);
     }
@@ -208,9 +264,13 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let count = list.len();
     let out = shown(out);
     let text = match lang {
-        Language::Chinese => format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n"),
+        Language::Chinese => {
+            format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n")
+        }
         Language::English => {
-            format!("{out}: {count} slips, not encrypted. Delete it as soon as they are printed, and never send it.\n")
+            format!(
+                "{out}: {count} slips, not encrypted. Delete it as soon as they are printed, and never send it.\n"
+            )
         }
     };
     print(&flowing(&text), lang)?;

@@ -1,4 +1,5 @@
-//! What an estate does between polls: accounts, named lists, an issue, a petition, and a committee's term.
+//! What an estate does between polls: accounts, named lists, an issue, a petition, and a
+//! committee's term.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
@@ -14,7 +15,8 @@ use crate::cli::Unusable;
 /// The detailed accounts, as a scan.
 const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
 
-/// Fills the page of the estate that votes. It has no committee yet, so its preparatory group signs.
+/// Fills the page of the estate that votes. It has no committee yet, so its preparatory group
+/// signs.
 pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
     let pass = sign_in_owner(stage)?;
     let survey = post_all(stage, stage.chair()?, &stage.community, "preparatory_group", &pass)?;
@@ -24,58 +26,97 @@ pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.until(stage.now()?.saturating_add(61_000))
 }
 
-/// Returns the pass of the owner whose 我家 the demo shows. The pages name the same one (`src/web/src/demo/home.ts`).
+/// Returns the pass of the owner whose 我家 the demo shows. The pages name the same one
+/// (`src/web/src/demo/home.ts`).
 fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
     let unit = json!({ "building": "3", "stair": "2", "room": "102" });
     let name = "叶德怡";
     let phone = "19900003726";
     let path = format!("{}/owner", stage.community.replace("v1/", "v1/public/"));
     let earlier = outbox::codes(stage.client, phone)?.len();
-    let sent = stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
+    let sent =
+        stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
     let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.into_iter().nth(earlier)))?;
-    let proof = json!({ "unit": unit, "name": name, "challenge": text(&sent, "challenge"), "code": code });
+    let proof =
+        json!({ "unit": unit, "name": name, "challenge": text(&sent, "challenge"), "code": code });
     Ok(text(&stage.client.post(&format!("{path}/pass"), &proof, None)?, "secret"))
 }
 
 /// With an empty `pass`, as any visitor.
-fn post_as_owner(stage: &Stage<'_>, community: &str, rest: &str, pass: &str, body: &Value) -> Result<Value, Unusable> {
+fn post_as_owner(
+    stage: &Stage<'_>,
+    community: &str,
+    rest: &str,
+    pass: &str,
+    body: &Value,
+) -> Result<Value, Unusable> {
     let path = format!("{}/{rest}", community.replace("v1/", "v1/public/"));
     let body = body.to_string();
-    let answer = stage.client.ask("POST", &path, &[("Yepiao-Secret", pass)], Some(("application/json", body.as_bytes())))?;
+    let answer = stage.client.ask(
+        "POST",
+        &path,
+        &[("Yepiao-Secret", pass)],
+        Some(("application/json", body.as_bytes())),
+    )?;
     Ok(stage.client.json(&answer)?)
 }
 
-/// Founds a small estate next door. It elected its committee a year ago, which the estate of a first election cannot show.
+/// Founds a small estate next door. It elected its committee a year ago, which the estate of a
+/// first election cannot show.
 pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), Unusable> {
     let community = found_estate(stage, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
-    let invitation = stage.operator()?.post(&format!("{community}/invitations"), &json!({ "role": NEIGHBOUR.role }))?;
+    let invitation = stage
+        .operator()?
+        .post(&format!("{community}/invitations"), &json!({ "role": NEIGHBOUR.role }))?;
     let director = Person::join(stage.client, &NEIGHBOUR, password, &text(&invitation, "link"))?;
-    let members =
-        [(NEIGHBOUR.name, "director"), ("许国庆", "deputy"), ("曹丽华", "member"), ("邓小军", "member"), ("彭玉兰", "member")];
-    // The flats of one stair of the other roll that have a single owner, the first five with other owners.
+    let members = [
+        (NEIGHBOUR.name, "director"),
+        ("许国庆", "deputy"),
+        ("曹丽华", "member"),
+        ("邓小军", "member"),
+        ("彭玉兰", "member"),
+    ];
+    // The flats of one stair of the other roll that have a single owner, the first five with other
+    // owners.
     let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     let mut owners = Vec::new();
     let mut names = members.iter().map(|(name, _)| *name);
     for line in FILE.lines().filter(|line| line.starts_with("1,1,")) {
         let cells: Vec<&str> = line.split(',').collect();
-        if let [building, stair, room, _, area, _, _, name, "居民身份证", id, _, "", ..] = cells.as_slice() {
+        if let [building, stair, room, _, area, _, _, name, "居民身份证", id, _, "", ..] =
+            cells.as_slice()
+        {
             let name = names.next().unwrap_or(*name);
             let phone = format!("19900010{room}");
             roll.push_str(&[*building, *stair, *room, *area, name, *id, &phone].join(","));
             roll.push('\n');
-            owners.push((json!({ "unit": { "building": building, "stair": stair, "room": room }, "name": name }), phone));
+            owners.push((
+                json!({
+                    "unit": { "building": building, "stair": stair, "room": room },
+                    "name": name
+                }),
+                phone,
+            ));
         }
     }
     import_roll(stage, &director, &community, &roll)?;
     let starts_on = today(stage)?.saturating_sub(1.year());
     let term = json!({
-        "starts_on": starts_on.to_string(), "ends_on": starts_on.saturating_add(5.years()).to_string(), "seats": members.len(),
+        "starts_on": starts_on.to_string(),
+        "ends_on": starts_on.saturating_add(5.years()).to_string(),
+        "seats": members.len(),
         "members": members.map(|(name, office)| json!({ "name": name, "office": office })),
     });
     let term = director.post(&format!("{community}/terms"), &term)?;
     let seat = list(&term, "members").first().map(|member| text(member, "id")).unwrap_or_default();
-    let own_seat = json!({ "name": NEIGHBOUR.name, "account": text(&director.get("api/v1/me")?.0, "id") });
-    director.send("PUT", &format!("{community}/terms/{}/members/{seat}", text(&term, "id")), "", &own_seat)?;
+    let own_seat =
+        json!({ "name": NEIGHBOUR.name, "account": text(&director.get("api/v1/me")?.0, "id") });
+    director.send(
+        "PUT",
+        &format!("{community}/terms/{}/members/{seat}", text(&term, "id")),
+        "",
+        &own_seat,
+    )?;
     post_all(stage, &director, &community, "owners_committee", "")?;
     publish_lift_and_draft(&director, &community)?;
     hand_in_petition(stage, &community, owners.get(members.len()..).unwrap_or_default())?;
@@ -91,22 +132,50 @@ fn today(stage: &Stage<'_>) -> Result<Date, Unusable> {
 }
 
 /// The holder of `pass` raises the issue. Returns the survey's id.
-fn post_all(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str, pass: &str) -> Result<String, Unusable> {
+fn post_all(
+    stage: &Stage<'_>,
+    chair: &Person<'_>,
+    community: &str,
+    signer: &str,
+    pass: &str,
+) -> Result<String, Unusable> {
     post_accounts(stage, chair, community, signer)?;
     let survey = open_survey(chair, community, signer)?;
     answer_issue(stage, chair, community, pass)?;
     Ok(survey)
 }
 
-fn post_accounts(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
-    let upload = chair.ask("POST", &format!("{community}/annexes"), "", Some(("application/octet-stream", ACCOUNTS)))?;
+fn post_accounts(
+    stage: &Stage<'_>,
+    chair: &Person<'_>,
+    community: &str,
+    signer: &str,
+) -> Result<(), Unusable> {
+    let upload = chair.ask(
+        "POST",
+        &format!("{community}/annexes"),
+        "",
+        Some(("application/octet-stream", ACCOUNTS)),
+    )?;
     let file = stage.client.json(&upload)?;
     let year = today(stage)?.year().saturating_sub(1);
     let entry = json!({
-        "kind": "accounts", "title": format!("{year}年公共收益"), "signer": signer, "text": "账目由物业公司提供，单据可以到物业办公室查阅。",
+        "kind": "accounts",
+        "title": format!("{year}年公共收益"),
+        "signer": signer,
+        "text": "账目由物业公司提供，单据可以到物业办公室查阅。",
         "period": { "from": format!("{year}-01-01"), "until": format!("{year}-12-31") },
-        "accounts": { "opening": 1_200_000, "income": 850_000, "spent": 430_000, "closing": 1_620_000 },
-        "annexes": [{ "title": "收支明细", "sha256": text(&file, "sha256"), "bytes": number(&file, "bytes") }],
+        "accounts": {
+            "opening": 1_200_000,
+            "income": 850_000,
+            "spent": 430_000,
+            "closing": 1_620_000
+        },
+        "annexes": [{
+            "title": "收支明细",
+            "sha256": text(&file, "sha256"),
+            "bytes": number(&file, "bytes")
+        }],
     });
     chair.post(&format!("{community}/board"), &entry)?;
     Ok(())
@@ -117,20 +186,30 @@ fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<St
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
         "text": "不少业主反映电动车没有地方充电。动工以前，先听听大家的意见。",
-        "questions": [{ "text": "您希望建在哪里？", "options": ["北门旁的空地", "地库入口东侧", "都可以", "不用建"] }],
+        "questions": [{
+            "text": "您希望建在哪里？",
+            "options": ["北门旁的空地", "地库入口东侧", "都可以", "不用建"]
+        }],
     });
     publish_list(chair, community, &survey)
 }
 
-/// The vote on the lift begins with its notice, so it takes no answers yet. The draft takes comments at once.
+/// The vote on the lift begins with its notice, so it takes no answers yet. The draft takes
+/// comments at once.
 fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unusable> {
     let lift = json!({
-        "purpose": "signed_vote", "title": "1栋1单元加装电梯", "convener": "owners_committee", "days": 30,
+        "purpose": "signed_vote",
+        "title": "1栋1单元加装电梯",
+        "convener": "owners_committee",
+        "days": 30,
         "text": "在单元门北侧加装一部电梯，预算 48 万元。一层不出钱，二层以上按楼层分摊。",
         "extent": [{ "building": "1", "stair": "1" }],
     });
     let draft = json!({
-        "purpose": "comments", "title": "小区停车管理办法（草案）", "convener": "owners_committee", "days": 30,
+        "purpose": "comments",
+        "title": "小区停车管理办法（草案）",
+        "convener": "owners_committee",
+        "days": 30,
         "text": "第一条 地面车位先到先停，不得私装地锁。\n\n第二条 消防通道上不得停车。\n\n第三条 停车费归全体业主，每半年公布一次。",
     });
     publish_list(chair, community, &lift)?;
@@ -144,8 +223,18 @@ fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<Str
     Ok(id)
 }
 
-fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str, pass: &str) -> Result<(), Unusable> {
-    let issue = json!({ "name": "江昌", "room": "1栋1单元202", "contact": "0431-00000002", "text": "北门的路灯一个星期不亮了，晚上看不清台阶。" });
+fn answer_issue(
+    stage: &Stage<'_>,
+    chair: &Person<'_>,
+    community: &str,
+    pass: &str,
+) -> Result<(), Unusable> {
+    let issue = json!({
+        "name": "江昌",
+        "room": "1栋1单元202",
+        "contact": "0431-00000002",
+        "text": "北门的路灯一个星期不亮了，晚上看不清台阶。"
+    });
     let raised = post_as_owner(stage, community, "issues", pass, &issue)?;
     let path = format!("{community}/issues/{}", number(&raised, "number"));
     let (_, etag) = chair.get(&path)?;
@@ -155,13 +244,23 @@ fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str, pass: &s
         &etag,
         &json!({ "summary": "北门路灯不亮", "party": "property_company" }),
     )?;
-    chair.post(&format!("{path}/replies"), &json!({ "text": "灯具已经换好，夜里试过了。", "closes": true }))?;
+    chair.post(
+        &format!("{path}/replies"),
+        &json!({ "text": "灯具已经换好，夜里试过了。", "closes": true }),
+    )?;
     Ok(())
 }
 
-/// The first of these owners, each with their phone, opens it and collects the others' signatures on paper.
-fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[(Value, String)]) -> Result<(), Unusable> {
-    let Some(((initiator, phone), signers)) = owners.split_first() else { return Err(Unusable("demo: nobody there".into())) };
+/// The first of these owners, each with their phone, opens it and collects the others' signatures
+/// on paper.
+fn hand_in_petition(
+    stage: &Stage<'_>,
+    community: &str,
+    owners: &[(Value, String)],
+) -> Result<(), Unusable> {
+    let Some(((initiator, phone), signers)) = owners.split_first() else {
+        return Err(Unusable("demo: nobody there".into()));
+    };
     let public = community.replace("v1/", "v1/public/");
     let sent = stage.client.post(&format!("{public}/petition-code"), initiator, None)?;
     let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.pop()))?;
@@ -175,7 +274,12 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[(Value, String
     let headers = [("Yepiao-Secret", pass.as_str())];
     for (signer, _) in signers {
         let body = signer.to_string();
-        stage.client.ask("POST", &format!("{path}/signatures"), &headers, Some(("application/json", body.as_bytes())))?;
+        stage.client.ask(
+            "POST",
+            &format!("{path}/signatures"),
+            &headers,
+            Some(("application/json", body.as_bytes())),
+        )?;
     }
     stage.client.ask("POST", &format!("{path}/hand-in"), &headers, None)?;
     Ok(())
@@ -184,11 +288,16 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[(Value, String
 /// Puts both estates into a street office, whose staff the supervisor joins.
 fn found_street_office(stage: &Stage<'_>, estates: [&str; 2]) -> Result<(), Unusable> {
     let operator = stage.operator()?;
-    let office = text(&operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?, "id");
+    let office = text(
+        &operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?,
+        "id",
+    );
     for estate in estates {
         operator.send("PUT", &format!("{estate}/office"), "", &json!({ "office": office }))?;
     }
     let invitation = operator.post(&format!("api/v1/offices/{office}/invitations"), &json!({}))?;
-    stage.supervisor()?.post("api/v1/invitations/join", &json!({ "secret": secret(&invitation) }))?;
+    stage
+        .supervisor()?
+        .post("api/v1/invitations/join", &json!({ "secret": secret(&invitation) }))?;
     Ok(())
 }

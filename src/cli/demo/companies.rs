@@ -1,4 +1,5 @@
-//! The estate's second vote: one of three property companies. It is announced, and whoever likes can hold it from there.
+//! The estate's second vote: one of three property companies. It is announced, and whoever likes
+//! can hold it from there.
 
 use serde_json::{Value, json};
 use yepiao_election::time::DAY_MS;
@@ -24,23 +25,42 @@ fn agenda() -> Value {
             "text": "现在的物业服务合同即将到期。三家企业参加了公开招标。",
             "columns": ["物业费", "服务内容", "公共收益", "合同期限"],
             "offers": [
-                offer("绿园物业", ["每月每平方米1.80元", "门岗24小时，楼道每天清扫一次", "七成归业主", "三年"]),
-                offer("安和物业", ["每月每平方米1.50元", "门岗6点到22点，楼道每周清扫三次", "五成归业主", "三年"]),
-                offer("嘉宁物业", ["每月每平方米2.20元", "门岗24小时，夜间巡逻，报修半小时上门", "全部归业主", "两年"]),
+                offer(
+                    "绿园物业",
+                    ["每月每平方米1.80元", "门岗24小时，楼道每天清扫一次", "七成归业主", "三年"]
+                ),
+                offer(
+                    "安和物业",
+                    ["每月每平方米1.50元", "门岗6点到22点，楼道每周清扫三次", "五成归业主", "三年"]
+                ),
+                offer(
+                    "嘉宁物业",
+                    [
+                        "每月每平方米2.20元",
+                        "门岗24小时，夜间巡逻，报修半小时上门",
+                        "全部归业主",
+                        "两年"
+                    ]
+                ),
             ],
         }],
     })
 }
 
 /// Lets the people work on another poll for a while.
-fn in_poll(stage: &mut Stage<'_>, poll: &str, work: impl FnOnce(&Stage<'_>) -> Result<(), Unusable>) -> Result<(), Unusable> {
+fn in_poll(
+    stage: &mut Stage<'_>,
+    poll: &str,
+    work: impl FnOnce(&Stage<'_>) -> Result<(), Unusable>,
+) -> Result<(), Unusable> {
     let first = std::mem::replace(&mut stage.poll, poll.to_owned());
     let done = work(stage);
     stage.poll = first;
     done
 }
 
-/// Begins the vote from the first one and publishes this version of the roll for it. Returns its id.
+/// Begins the vote from the first one and publishes this version of the roll for it. Returns its
+/// id.
 pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String, Unusable> {
     let poll = text(&stage.chair()?.post(&stage.path("next"), &agenda())?, "id");
     in_poll(stage, &poll, |stage| {
@@ -61,6 +81,8 @@ pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result
     let opens = day(opens);
     stage.tell(
         &format!("第二次表决也已公告：{opens} 起，从三家物业公司里选一家"),
-        &format!("a second vote is announced for {opens}, to choose among three property companies"),
+        &format!(
+            "a second vote is announced for {opens}, to choose among three property companies"
+        ),
     )
 }

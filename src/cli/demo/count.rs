@@ -1,5 +1,6 @@
-//! From the open poll to the published result: the close, paper, the trustees with their programs, the record. Every step looks first
-//! what is left to do, because a visitor may have done part of it.
+//! From the open poll to the published result: the close, paper, the trustees with their programs,
+//! the record. Every step looks first what is left to do, because a visitor may have done part of
+//! it.
 
 use std::io::Cursor;
 
@@ -40,7 +41,8 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
     }
     stage.waits(|| {
         let (poll, phase) = stage.look()?;
-        let voting = list(&poll, "periods").iter().find(|period| text(period, "period") == "vote_window");
+        let voting =
+            list(&poll, "periods").iter().find(|period| text(period, "period") == "vote_window");
         let ends = voting.and_then(|period| text(period, "ends").parse().ok());
         stage.until(ends.map_or(0, jiff::Timestamp::as_millisecond))?;
         Ok((phase > Phase::Open).then_some(()))
@@ -52,18 +54,36 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
 fn added_up(stage: &Stage<'_>) -> Result<Value, Unusable> {
     stage.waits(|| {
         stage.look()?;
-        let count: Value = serde_json::from_str(&stage.client.get(&stage.public("count"))?).unwrap_or_default();
+        let count: Value =
+            serde_json::from_str(&stage.client.get(&stage.public("count"))?).unwrap_or_default();
         Ok(count.get("statement").is_some().then_some(count))
     })
 }
 
-/// A trustee hands in a `signature` or a `share`, with a new link if a visitor has replaced the old one.
-fn hand_in(stage: &Stage<'_>, (trustee, place): (&mut Trustee, u64), kind: &str, bytes: &[u8]) -> Result<(), Unusable> {
+/// A trustee hands in a `signature` or a `share`, with a new link if a visitor has replaced the old
+/// one.
+fn hand_in(
+    stage: &Stage<'_>,
+    (trustee, place): (&mut Trustee, u64),
+    kind: &str,
+    bytes: &[u8],
+) -> Result<(), Unusable> {
     let path = format!("api/v1/public/trustee/{kind}");
-    let send = |secret: &str| stage.client.post(&path, &json!({ "secret": secret, kind: String::from_utf8_lossy(bytes) }), None);
+    let send = |secret: &str| {
+        stage.client.post(
+            &path,
+            &json!({ "secret": secret, kind: String::from_utf8_lossy(bytes) }),
+            None,
+        )
+    };
     match send(&trustee.secret) {
         Err(refused) if refused.code == "trustee_link_worthless" => {
-            let renewed = stage.chair()?.ask("POST", &stage.path(&format!("trustees/{place}/link")), "", None)?;
+            let renewed = stage.chair()?.ask(
+                "POST",
+                &stage.path(&format!("trustees/{place}/link")),
+                "",
+                None,
+            )?;
             trustee.secret = secret(&stage.client.json(&renewed)?);
             send(&trustee.secret)?
         }
@@ -73,29 +93,46 @@ fn hand_in(stage: &Stage<'_>, (trustee, place): (&mut Trustee, u64), kind: &str,
 }
 
 /// Two trustees check the record, sign, and give their shares.
-fn decrypt(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCha20Rng) -> Result<(), Unusable> {
+fn decrypt(
+    stage: &Stage<'_>,
+    trustees: &mut [Trustee],
+    rng: &mut ChaCha20Rng,
+) -> Result<(), Unusable> {
     let progress = added_up(stage)?;
     let has = |place: u64, done: &str| {
-        list(&progress, "trustees").iter().any(|seat| number(seat, "place") == place && seat.get(done).is_some())
+        list(&progress, "trustees")
+            .iter()
+            .any(|seat| number(seat, "place") == place && seat.get(done).is_some())
     };
     if !matches!(text(&progress, "stage").as_str(), "signing" | "decrypting") {
         return Ok(());
     }
-    let what = audit(&open_record(stage)?, &mut |_| {}).decryption.ok_or_else(|| wrong(&"record.zip"))?;
+    let what =
+        audit(&open_record(stage)?, &mut |_| {}).decryption.ok_or_else(|| wrong(&"record.zip"))?;
     let mut present = Vec::with_capacity(COME.len());
     for (trustee, place) in trustees.iter_mut().zip(1..).filter(|(_, place)| COME.contains(place)) {
-        let mut custody = Custody::parse(trustee.custody.as_bytes()).map_err(|fault| wrong(&fault))?;
+        let mut custody =
+            Custody::parse(trustee.custody.as_bytes()).map_err(|fault| wrong(&fault))?;
         custody.lock(&what.statement).map_err(|fault| wrong(&fault))?;
         if !has(place, "signed_at") {
             let signed = custody.sign(&what, rng).map_err(|fault| wrong(&fault))?;
-            hand_in(stage, (trustee, place), "signature", &to_canonical(&signed).map_err(|fault| wrong(&fault))?)?;
+            hand_in(
+                stage,
+                (trustee, place),
+                "signature",
+                &to_canonical(&signed).map_err(|fault| wrong(&fault))?,
+            )?;
         }
         present.push((trustee, place, custody));
     }
-    // The record has gained only the signatures, which `decrypt` checks: its ballots need no second audit.
+    // The record has gained only the signatures, which `decrypt` checks: its ballots need no second
+    // audit.
     let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| wrong(&fault))?;
-    let closing = Closing::parse(&closing.ok_or_else(|| wrong(&files::CLOSING))?.bytes).map_err(|fault| wrong(&fault))?;
-    for (trustee, place, mut custody) in present.into_iter().filter(|(_, place, _)| !has(*place, "shared_at")) {
+    let closing = Closing::parse(&closing.ok_or_else(|| wrong(&files::CLOSING))?.bytes)
+        .map_err(|fault| wrong(&fault))?;
+    for (trustee, place, mut custody) in
+        present.into_iter().filter(|(_, place, _)| !has(*place, "shared_at"))
+    {
         let share = custody.decrypt(&what, &closing, rng).map_err(|fault| wrong(&fault))?;
         hand_in(stage, (trustee, place), "share", &share)?;
     }
@@ -106,7 +143,11 @@ fn decrypt(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCha20Rng) -
 }
 
 /// Everything up to the published result.
-pub(super) fn count(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCha20Rng) -> Result<(), Unusable> {
+pub(super) fn count(
+    stage: &Stage<'_>,
+    trustees: &mut [Trustee],
+    rng: &mut ChaCha20Rng,
+) -> Result<(), Unusable> {
     close(stage)?;
     if stage.look()?.1 == Phase::Closed {
         paper::count(stage)?;
@@ -127,14 +168,17 @@ pub(super) fn count(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCh
 
 /// What was decided by the frozen rules, in the sentences of the result, each once.
 pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
-    let result: Value = serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
+    let result: Value =
+        serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
     let language = stage.lang;
     let name = stage.lang.pick("zh", "en");
     let other = [Some(BlankBallots::Participates), Some(BlankBallots::DoesNotParticipate), None];
     let other = other.map(|blank| reading_label(language, blank));
     let mut said: Vec<String> = Vec::new();
     let items = list(result.get("certified").unwrap_or(&Value::Null), "items");
-    for sentence in items.iter().flat_map(|item| list(item, "sentences")).map(|sentence| text(sentence, name)) {
+    for sentence in
+        items.iter().flat_map(|item| list(item, "sentences")).map(|sentence| text(sentence, name))
+    {
         if !other.iter().any(|label| sentence.starts_with(label)) && !said.contains(&sentence) {
             said.push(sentence);
         }

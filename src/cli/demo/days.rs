@@ -1,4 +1,5 @@
-//! When what happens in the demo: every legal period is waited for, and today the voting has some days left.
+//! When what happens in the demo: every legal period is waited for, and today the voting has some
+//! days left.
 
 use jiff::civil::Date;
 use yepiao_assembly::plan::Planner;
@@ -42,7 +43,8 @@ pub(super) fn plan(now: i64) -> Option<Days> {
     around(rules.rules(), now)
 }
 
-/// With the visitor arriving today; where the holidays of this year or the next are not known yet, in a year of which they are.
+/// With the visitor arriving today; where the holidays of this year or the next are not known yet,
+/// in a year of which they are.
 fn around(rules: &Rules, now: i64) -> Option<Days> {
     let calendar = &rules.calendar.value;
     let today = calendar.date_at(now).ok()?;
@@ -72,13 +74,22 @@ fn before(rules: &Rules, today: i64) -> Option<Days> {
         let roll = later(opening, days.saturating_neg());
         let nomination = after(calendar, roll, rules.roll_publish_days.value).ok()?;
         let candidates = {
-            let until = Planner::new(rules).nomination_until(calendar.date_at(nomination).ok()?).ok()?;
+            let until =
+                Planner::new(rules).nomination_until(calendar.date_at(nomination).ok()?).ok()?;
             morning(calendar, until.tomorrow().ok()?)?
         };
         let announcement = after(calendar, candidates, rules.candidate_publish_days.value).ok()?;
         let soonest = after(calendar, announcement, rules.notice_days.value).ok()?;
         let closing = later(opening, VOTING);
-        (soonest <= opening).then_some(Days { roll, nomination, candidates, announcement, opening, today, closing })
+        (soonest <= opening).then_some(Days {
+            roll,
+            nomination,
+            candidates,
+            announcement,
+            opening,
+            today,
+            closing,
+        })
     })
 }
 
@@ -93,9 +104,13 @@ mod tests {
     #[test]
     fn the_voting_has_six_days_left_and_every_period_was_waited_for() {
         let days = plan(at("2026-11-30T15:00:00Z")).unwrap();
-        assert_eq!((days.today, days.closing), (at("2026-11-30T02:00:00Z"), at("2026-12-06T02:00:00Z")));
+        assert_eq!(
+            (days.today, days.closing),
+            (at("2026-11-30T02:00:00Z"), at("2026-12-06T02:00:00Z"))
+        );
         assert_eq!(days.opening, at("2026-11-22T02:00:00Z"));
-        // The first day is not counted, and each period ends at midnight of its last: the next step is on the day after.
+        // The first day is not counted, and each period ends at midnight of its last: the next step
+        // is on the day after.
         assert_eq!(days.roll, at("2026-10-09T02:00:00Z"));
         assert_eq!(days.nomination, at("2026-10-17T02:00:00Z"));
         assert_eq!(days.candidates, at("2026-10-28T02:00:00Z"));
@@ -110,7 +125,11 @@ mod tests {
         let last = years.last().unwrap();
         let known = at(&format!("{last}-08-18T02:00:00Z"));
         for elsewhere in [format!("{last}-12-03"), format!("{first}-01-10"), "2090-05-05".into()] {
-            assert_eq!(plan(at(&format!("{elsewhere}T00:00:00Z"))).unwrap().today, known, "{elsewhere}");
+            assert_eq!(
+                plan(at(&format!("{elsewhere}T00:00:00Z"))).unwrap().today,
+                known,
+                "{elsewhere}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The slips go to the doors in the days before the voting: the canvasser takes her buildings, two members share the others.
+//! The slips go to the doors in the days before the voting: the canvasser takes her buildings, two
+//! members share the others.
 
 use serde_json::json;
 use yepiao_election::time::DAY_MS;
@@ -21,7 +22,12 @@ const fn received(slip: &Slip) -> &'static str {
 }
 
 /// Delivers all slips but those of `not_reached`, on the last days before `opening`.
-pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], opening: i64) -> Result<(), Unusable> {
+pub(super) fn deliver(
+    stage: &Stage<'_>,
+    slips: &[Slip],
+    not_reached: &[&Slip],
+    opening: i64,
+) -> Result<(), Unusable> {
     let canvasser = stage.canvasser()?;
     let [first, second] = stage.reviewers()?;
     let (doors, _) = canvasser.get(&stage.path("doors"))?;
@@ -30,14 +36,29 @@ pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], 
         let at = rfc3339(stage.now()?);
         for slip in round {
             let is_home = not_reached.iter().all(|absent| absent.number != slip.number);
-            if let Some(door) = list(&doors, "doors").iter().find(|door| number(door, "number") == slip.number) {
-                let (outcome, handed) = if is_home { (received(slip), door.get("slip")) } else { ("nobody_home", None) };
+            if let Some(door) =
+                list(&doors, "doors").iter().find(|door| number(door, "number") == slip.number)
+            {
+                let (outcome, handed) = if is_home {
+                    (received(slip), door.get("slip"))
+                } else {
+                    ("nobody_home", None)
+                };
                 let id = format!("{:032x}", slip.number);
-                let visit = json!({ "id": id, "at": at, "number": slip.number, "outcome": outcome, "slip": handed });
+                let visit = json!({
+                    "id": id,
+                    "at": at,
+                    "number": slip.number,
+                    "outcome": outcome,
+                    "slip": handed
+                });
                 canvasser.post(&stage.path("visits"), &visit)?;
             } else if is_home {
                 let member = if slip.stair.as_str() < "3" { first } else { second };
-                member.post(&stage.path("slips/deliveries"), &json!({ "serial": slip.serial, "how": received(slip) }))?;
+                member.post(
+                    &stage.path("slips/deliveries"),
+                    &json!({ "serial": slip.serial, "how": received(slip) }),
+                )?;
             }
         }
     }
@@ -45,6 +66,8 @@ pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], 
     let delivered = slips.len().saturating_sub(not_reached.len());
     stage.tell(
         &format!("楼长和筹备组成员上门送达 {delivered} 张投票通知单，{left} 户没有人在家"),
-        &format!("the canvasser and two members deliver {delivered} slips; nobody is home at {left} doors"),
+        &format!(
+            "the canvasser and two members deliver {delivered} slips; nobody is home at {left} doors"
+        ),
     )
 }

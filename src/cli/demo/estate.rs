@@ -51,14 +51,19 @@ pub(super) fn hold_voting(
     paper::vote(stage, twice.as_slice(), "sound")?;
     let count: usize = turnout.days.iter().map(|day| day.paper.len()).sum();
     stage.tell(
-        &format!("{count} 张纸质选票：一位监票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"),
         &format!(
-            "{count} paper ballots: one teller hands them out, another collects the sealed envelopes; unsigned ones are void, \
-             and duplicates stay sealed"
+            "{count} 张纸质选票：一位监票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"
+        ),
+        &format!(
+            "{count} paper ballots: one teller hands them out, another collects the sealed \
+             envelopes; unsigned ones are void, and duplicates stay sealed"
         ),
     )?;
     objections::TO_THE_NOTICE.raise(stage)?;
-    stage.tell("一位业主对公告提出异议，等待答复", "an owner objects to the notice and is waiting for an answer")?;
+    stage.tell(
+        "一位业主对公告提出异议，等待答复",
+        "an owner objects to the notice and is waiting for an answer",
+    )?;
     let kept = |slip: &voting::Slip| Slip {
         room: slip.room.clone(),
         name: slip.name.clone(),
@@ -82,7 +87,13 @@ fn vote(
     let mut by_code = 0_usize;
     for day in &turnout.days {
         stage.until(evening.min(days.today))?;
-        by_code = by_code.saturating_add(voting::cast(stage, origin, election, &day.electronic, &mut ballots)?);
+        by_code = by_code.saturating_add(voting::cast(
+            stage,
+            origin,
+            election,
+            &day.electronic,
+            &mut ballots,
+        )?);
         paper::vote(stage, &day.paper, "sound")?;
         evening = evening.saturating_add(DAY_MS);
     }
@@ -90,11 +101,14 @@ fn vote(
     let witnessed = all.saturating_sub(by_code);
     stage.tell(
         &format!("已有 {all} 张电子选票：{witnessed} 人由监票人看证件，{by_code} 人凭短信验证码"),
-        &format!("{all} electronic ballots so far: {witnessed} voters showed a teller their ID, {by_code} used an SMS code"),
+        &format!(
+            "{all} electronic ballots so far: {witnessed} voters showed a teller their ID, {by_code} used an SMS code"
+        ),
     )
 }
 
-/// The slips with which a visitor can vote alone: of people, whose names are masked, with a phone of their own.
+/// The slips with which a visitor can vote alone: of people, whose names are masked, with a phone
+/// of their own.
 pub(super) fn with_phones(slips: Vec<Slip>) -> impl Iterator<Item = Slip> {
     let phones = roll::phones();
     slips.into_iter().filter(move |slip| slip.name.contains('*') && phones.contains_key(&slip.room))

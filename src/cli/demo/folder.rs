@@ -1,4 +1,5 @@
-//! The demo's folder: its own, or an empty one. What the demo made stands in `demo.json`, so that it goes on where it was.
+//! The demo's folder: its own, or an empty one. What the demo made stands in `demo.json`, so that
+//! it goes on where it was.
 
 use std::fs;
 use std::io::Write as _;
@@ -17,7 +18,8 @@ const STATE: &str = "demo.json";
 /// The slips that the demo's people have not used.
 const SLIPS: &str = "slips.txt";
 /// What else the demo puts there. They go when it begins anew; nothing else is ever removed.
-const MADE: [&str; 6] = ["yepiao.db", "yepiao.db-wal", "yepiao.db-shm", "clock", SLIPS, "record.zip"];
+const MADE: [&str; 6] =
+    ["yepiao.db", "yepiao.db-wal", "yepiao.db-shm", "clock", SLIPS, "record.zip"];
 
 /// How far the demo has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -55,7 +57,8 @@ pub(super) struct Trustee {
     pub(super) custody: String,
 }
 
-/// What the demo knows. Nothing of it is secret: it is a demo, and all of it was made in one process.
+/// What the demo knows. Nothing of it is secret: it is a demo, and all of it was made in one
+/// process.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct State {
     format: String,
@@ -106,7 +109,9 @@ impl Folder {
         if inside.next().is_none() {
             return Ok((folder, None));
         }
-        let state = fs::read(folder.file(STATE)).ok().and_then(|bytes| serde_json::from_slice::<State>(&bytes).ok());
+        let state = fs::read(folder.file(STATE))
+            .ok()
+            .and_then(|bytes| serde_json::from_slice::<State>(&bytes).ok());
         match state.filter(|state| state.format == FORMAT) {
             None => {
                 let what = lang.pick(
@@ -133,7 +138,9 @@ impl Folder {
 
     /// Keeps the slips that are left for visitors.
     pub(super) fn keep_slips(&self, slips: &[Slip]) -> Result<(), Unusable> {
-        let lines = slips.iter().map(|Slip { room, name, serial, link }| format!("{room} {name} {serial}\n{link}\n\n"));
+        let lines = slips
+            .iter()
+            .map(|Slip { room, name, serial, link }| format!("{room} {name} {serial}\n{link}\n\n"));
         self.write(SLIPS, lines.collect::<String>().as_bytes())
     }
 
@@ -143,9 +150,18 @@ impl Folder {
             let (head, link) = entry.split_once('\n')?;
             let (room, rest) = head.split_once(' ')?;
             let (name, serial) = rest.rsplit_once(' ')?;
-            Some(Slip { room: room.into(), name: name.into(), serial: serial.into(), link: link.into() })
+            Some(Slip {
+                room: room.into(),
+                name: name.into(),
+                serial: serial.into(),
+                link: link.into(),
+            })
         };
-        fs::read_to_string(self.file(SLIPS)).unwrap_or_default().split("\n\n").filter_map(read).collect()
+        fs::read_to_string(self.file(SLIPS))
+            .unwrap_or_default()
+            .split("\n\n")
+            .filter_map(read)
+            .collect()
     }
 
     /// A file in it.
@@ -175,7 +191,8 @@ impl Folder {
 
     /// Keeps what the demo knows.
     pub(super) fn keep(&self, state: &State) -> Result<(), Unusable> {
-        let text = serde_json::to_string_pretty(state).map_err(|error| Unusable(error.to_string()))?;
+        let text =
+            serde_json::to_string_pretty(state).map_err(|error| Unusable(error.to_string()))?;
         self.write(STATE, text.as_bytes())
     }
 

@@ -1,7 +1,8 @@
-//! `yepiao demo`: an estate's first election, in one command. It goes the real way: the program starts the service as `serve` does, and
-//! everybody in it (chair, members, tellers, trustees, owners) uses it over HTTP as people would. What the service does not do, the
-//! demo cannot show. Only the clock jumps from period to period, and all keys and credentials are made in this one process, which
-//! every answer says.
+//! `yepiao demo`: an estate's first election, in one command. It goes the real way: the program
+//! starts the service as `serve` does, and everybody in it (chair, members, tellers, trustees,
+//! owners) uses it over HTTP as people would. What the service does not do, the demo cannot show.
+//! Only the clock jumps from period to period, and all keys and credentials are made in this one
+//! process, which every answer says.
 
 mod between;
 mod companies;
@@ -34,7 +35,9 @@ use folder::{Folder, Reached, State};
 use people::{OFFICES, Person};
 use rand_core::Rng as _;
 use stage::Stage;
-use yepiao_api::{Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour};
+use yepiao_api::{
+    Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour,
+};
 use yepiao_api_routes::ROUTES;
 use yepiao_election::language::Language;
 use yepiao_election::serial::Serial;
@@ -71,14 +74,24 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("DIR")
                 .default_value("demo")
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("演示的文件夹：新的、空的，或上次的演示", "the demo's folder: new, empty, or an earlier demo's")),
+                .help(
+                    lang.pick(
+                        "演示的文件夹：新的、空的，或上次的演示",
+                        "the demo's folder: new, empty, or an earlier demo's"
+                    )
+                ),
         )
         .arg(
             Arg::new("port")
                 .long("port")
                 .value_name("N")
                 .value_parser(value_parser!(u16))
-                .help(lang.pick("端口，默认 8080；0 表示任选一个", "the port (default 8080); 0 picks a free one")),
+                .help(
+                    lang.pick(
+                        "端口，默认 8080；0 表示任选一个",
+                        "the port (default 8080); 0 picks a free one"
+                    )
+                ),
         )
         .arg(
             Arg::new("until")
@@ -109,7 +122,10 @@ fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u1
     // Before anything is made; the service listens itself afterwards.
     let listener = TcpListener::bind(("127.0.0.1", port));
     let address = listener.and_then(|listener| listener.local_addr()).map_err(|error| {
-        let what = lang.pick("端口不能用，请用 --port 另选一个", "the port cannot be used; choose another with --port");
+        let what = lang.pick(
+            "端口不能用，请用 --port 另选一个",
+            "the port cannot be used; choose another with --port",
+        );
         Unusable(format!("{port}: {what} ({error})"))
     })?;
     Ok(address.port())
@@ -135,7 +151,11 @@ fn settings(folder: &Folder, origin: &str) -> Settings {
 /// A password that is no secret, but nobody else's either.
 fn password(rng: &mut ChaCha20Rng) -> String {
     let letters = b"23456789abcdefghjkmnpqrstuvwxyz";
-    let mut letter = || letters.get(usize::from(rng.next_u32().to_le_bytes()[0] % 31)).map_or('x', |letter| char::from(*letter));
+    let mut letter = || {
+        letters
+            .get(usize::from(rng.next_u32().to_le_bytes()[0] % 31))
+            .map_or('x', |letter| char::from(*letter))
+    };
     let groups: Vec<String> = (0..3).map(|_| (0..4).map(|_| letter()).collect()).collect();
     groups.join("-")
 }
@@ -183,8 +203,9 @@ impl Demo {
     }
 
     fn open(&self) -> Result<Service, Unusable> {
-        let service = Service::open(settings(&self.folder, &self.origin), Replication::Unknown, PAGES)
-            .map_err(|fault| describe_start_fault(&fault, self.lang))?;
+        let service =
+            Service::open(settings(&self.folder, &self.origin), Replication::Unknown, PAGES)
+                .map_err(|fault| describe_start_fault(&fault, self.lang))?;
         let service = service.with_version(super::version::label());
         Ok(service.with_tour(self.tour.clone()))
     }
@@ -199,7 +220,10 @@ impl Demo {
     }
 
     fn stop(&mut self) -> Result<(), Unusable> {
-        self.running.take().map_or(Ok(()), Running::stop).map_err(|fault| describe_start_fault(&fault, self.lang))
+        self.running
+            .take()
+            .map_or(Ok(()), Running::stop)
+            .map_err(|fault| describe_start_fault(&fault, self.lang))
     }
 
     /// Whether a signal has stopped the service.
@@ -207,11 +231,12 @@ impl Demo {
         self.running.as_ref().is_some_and(Running::has_stopped)
     }
 
-    /// Replaces whatever is in the folder by a new estate in which many have voted. The service is a new one too, because its clock
-    /// cannot go back.
+    /// Replaces whatever is in the folder by a new estate in which many have voted. The service is
+    /// a new one too, because its clock cannot go back.
     fn make(&mut self, lang: Language, tells: bool) -> Result<(), Unusable> {
         let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
-        let no_day = || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
+        let no_day =
+            || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
         self.stop()?;
         self.state = State::new(self.state.port, self.state.password.clone());
@@ -225,7 +250,8 @@ impl Demo {
         let client = Client::new(self.origin.clone(), lang);
         let mut stage = Stage::new(&client, lang, tells);
         road::found(&mut stage, &link, &self.state.password)?;
-        let (slips, trustees) = estate::hold_voting(&mut stage, &self.origin, &days, &mut random(lang)?)?;
+        let (slips, trustees) =
+            estate::hold_voting(&mut stage, &self.origin, &days, &mut random(lang)?)?;
         between::fill_page(&stage)?;
         between::found_neighbour(&stage, &self.state.password)?;
         self.folder.keep_slips(&slips)?;
@@ -240,10 +266,17 @@ impl Demo {
     /// Tells the tour of the estate in the folder.
     fn lead_visitors(&self) {
         let spare = |slip: folder::Slip| {
-            Some(SpareSlip { serial: Serial::parse(&slip.serial).ok()?, link: slip.link.strip_prefix(&self.origin)?.to_owned() })
+            Some(SpareSlip {
+                serial: Serial::parse(&slip.serial).ok()?,
+                link: slip.link.strip_prefix(&self.origin)?.to_owned(),
+            })
         };
         let slips = estate::with_phones(self.folder.slips()).filter_map(spare).collect();
-        self.tour.set_poll(self.state.community.rsplit('/').next().unwrap_or_default(), &self.state.poll, slips);
+        self.tour.set_poll(
+            self.state.community.rsplit('/').next().unwrap_or_default(),
+            &self.state.poll,
+            slips,
+        );
     }
 
     /// The demo's people, who have their accounts.
@@ -282,7 +315,9 @@ impl Demo {
             if let Some(job) = self.tour.job() {
                 let failed = self.try_twice(job);
                 if let (Some(JobFailure { zh, en }), None) = (&failed, &self.running) {
-                    return Err(Unusable(if self.lang == Language::Chinese { zh } else { en }.clone()));
+                    return Err(Unusable(
+                        if self.lang == Language::Chinese { zh } else { en }.clone(),
+                    ));
                 }
                 self.tour.finish_job(job, failed);
             }
@@ -291,8 +326,8 @@ impl Demo {
         Ok(())
     }
 
-    /// A visitor's click can get in the way of a step, so a job is tried twice. Once in each language, because the service says why it
-    /// refuses in one.
+    /// A visitor's click can get in the way of a step, so a job is tried twice. Once in each
+    /// language, because the service says why it refuses in one.
     fn try_twice(&mut self, job: Job) -> Option<JobFailure> {
         let Unusable(zh) = self.work(job, Language::Chinese).err()?;
         if self.is_interrupted() {

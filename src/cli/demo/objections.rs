@@ -43,7 +43,13 @@ impl Objection {
     /// The owner hands it in on the public page.
     pub(super) fn raise(&self, stage: &Stage<'_>) -> Result<(), Unusable> {
         let Self { about, name, room, text, .. } = self;
-        let body = json!({ "about": about, "name": name, "room": room, "contact": "0431-00000001", "text": text });
+        let body = json!({
+            "about": about,
+            "name": name,
+            "room": room,
+            "contact": "0431-00000001",
+            "text": text
+        });
         stage.client.post(&stage.public("objections"), &body, None)?;
         Ok(())
     }
@@ -52,17 +58,37 @@ impl Objection {
 /// The chair answers every objection that waits.
 pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
-    for waiting in chair.all(&stage.path("objections"))?.iter().filter(|row| row.get("answer").is_none()) {
+    for waiting in
+        chair.all(&stage.path("objections"))?.iter().filter(|row| row.get("answer").is_none())
+    {
         let path = stage.path(&format!("objections/{}", number(waiting, "number")));
-        let said = text(&stage.client.json(&chair.ask("POST", &format!("{path}/look"), "", None)?)?, "text");
-        let (decision, summary, answer) = [TO_THE_ROLL, TO_THE_NOTICE].iter().find(|known| known.text == said).map_or(
-            ("rejected", "试用时提出的异议", "这是演示自动写的答复，以便公示结果。真实的表决中，筹备组要逐条核实后答复。"),
-            |known| (known.decision, known.summary, known.answer),
+        let said = text(
+            &stage.client.json(&chair.ask("POST", &format!("{path}/look"), "", None)?)?,
+            "text",
         );
+        let (decision, summary, answer) =
+            [TO_THE_ROLL, TO_THE_NOTICE].iter().find(|known| known.text == said).map_or(
+                (
+                    "rejected",
+                    "试用时提出的异议",
+                    "这是演示自动写的答复，以便公示结果。真实的表决中，筹备组要逐条核实后答复。",
+                ),
+                |known| (known.decision, known.summary, known.answer),
+            );
         let is_late = waiting.get("late").is_some_and(|late| late == true);
         let disputed = is_late.then(|| json!({ "people": 0, "area_centi_m2": 0 }));
-        let body = json!({ "decision": decision, "summary": summary, "answer": answer, "disputed": disputed });
-        chair.send("PUT", &format!("{path}/answer"), &format!("\"{}\"", number(waiting, "version")), &body)?;
+        let body = json!({
+            "decision": decision,
+            "summary": summary,
+            "answer": answer,
+            "disputed": disputed
+        });
+        chair.send(
+            "PUT",
+            &format!("{path}/answer"),
+            &format!("\"{}\"", number(waiting, "version")),
+            &body,
+        )?;
     }
     Ok(())
 }

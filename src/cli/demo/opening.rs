@@ -15,7 +15,11 @@ use crate::cli::Unusable;
 const EXTENSION: i64 = 14 * DAY_MS;
 
 /// Binds everything for the voting. Returns the printed slips, and what the trustees keep.
-pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> Result<(Vec<Slip>, Vec<Trustee>), Unusable> {
+pub(super) fn prepare(
+    stage: &Stage<'_>,
+    days: &Days,
+    rng: &mut ChaCha20Rng,
+) -> Result<(Vec<Slip>, Vec<Trustee>), Unusable> {
     let chair = stage.chair()?;
     let because = "演示：业主同意由系统制作投票资格码";
     chair.post(&stage.path("voters"), &json!({ "made_by": "service", "because": because }))?;
@@ -26,7 +30,9 @@ pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> 
     let needed = NEEDED;
     stage.tell(
         &format!("{count} 位计票受托人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
-        &format!("{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"),
+        &format!(
+            "{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"
+        ),
     )?;
     let latest = rfc3339(days.closing.saturating_add(EXTENSION));
     chair.post(&stage.path("opening"), &json!({ "extend_until": latest }))?;

@@ -1,5 +1,5 @@
-//! The paper ballots: one teller hands them out at the door, the other takes the envelopes in; after the close both count, each alone, and
-//! seal the signed sheet.
+//! The paper ballots: one teller hands them out at the door, the other takes the envelopes in;
+//! after the close both count, each alone, and seal the signed sheet.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +52,12 @@ struct Counted {
 impl Counted {
     fn new(question: &Question) -> Self {
         let none = Votes::default();
-        Self { options: vec![none; question.answers.len()], valid: none, blank: none, invalid: none }
+        Self {
+            options: vec![none; question.answers.len()],
+            valid: none,
+            blank: none,
+            invalid: none,
+        }
     }
 
     fn add(&mut self, selection: &Selection, area: u64) {
@@ -75,7 +80,10 @@ pub(super) fn print(stage: &Stage<'_>) -> Result<(), Unusable> {
 pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, Unusable> {
     let [hands_out, _] = stage.tellers()?;
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
-    let issued = hands_out.post(&stage.path("papers/issue"), &json!({ "voters": voters, "handed": true, "boxes": true }))?;
+    let issued = hands_out.post(
+        &stage.path("papers/issue"),
+        &json!({ "voters": voters, "handed": true, "boxes": true }),
+    )?;
     Ok(list(&issued, "papers").iter().map(|paper| text(paper, "serial")).collect())
 }
 
@@ -83,7 +91,10 @@ pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String
 pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Result<(), Unusable> {
     let [_, takes_in] = stage.tellers()?;
     for serial in hand_out(stage, voters)? {
-        takes_in.post(&stage.path("papers/return"), &json!({ "serial": serial, "envelope": envelope }))?;
+        takes_in.post(
+            &stage.path("papers/return"),
+            &json!({ "serial": serial, "envelope": envelope }),
+        )?;
     }
     Ok(())
 }
@@ -96,7 +107,10 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
     }
     // An envelope that only one teller entered afterwards does not count, and keeps the box shut.
     for entry in list(&teller.get(&stage.path("papers/offline"))?.0, "waiting") {
-        teller.post(&stage.path("papers/offline/discard"), &json!({ "serial": text(entry, "serial") }))?;
+        teller.post(
+            &stage.path("papers/offline/discard"),
+            &json!({ "serial": text(entry, "serial") }),
+        )?;
     }
     let opening = json!({ "opened_at": rfc3339(stage.now()?), "place": "小区北门活动室", "boxes": "北门活动室的票箱",
         "witnesses": ["郑文博", "刘远伟", "钱涛思"], "seals_intact": true, "remark": "" });
@@ -110,28 +124,43 @@ fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
     let versions = format!("{}/roll/versions", stage.community);
     let (poll, _) = stage.look()?;
     let all = chair.all(&versions)?;
-    let published = all.iter().find(|version| version.get("digest") == poll.pointer("/roll/digest"));
-    let voters = chair.all(&format!("{versions}/{}/voters", text(published.unwrap_or(&Value::Null), "id")))?;
-    Ok(voters.iter().map(|voter| (number(voter, "number"), number(voter, "area_centi_m2"))).collect())
+    let published =
+        all.iter().find(|version| version.get("digest") == poll.pointer("/roll/digest"));
+    let voters = chair
+        .all(&format!("{versions}/{}/voters", text(published.unwrap_or(&Value::Null), "id")))?;
+    Ok(voters
+        .iter()
+        .map(|voter| (number(voter, "number"), number(voter, "area_centi_m2")))
+        .collect())
 }
 
-/// What is written on the valid papers, whoever took them in. A paper reads the same each time, so that a count that was interrupted
-/// can go on.
+/// What is written on the valid papers, whoever took them in. A paper reads the same each time, so
+/// that a count that was interrupted can go on.
 fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, Unusable> {
     let election = voting::election(stage)?;
     let areas = areas(stage)?;
     let questions = &election.parameters().questions;
     let mandates = stage.chair()?.all(&stage.path("mandates"))?;
     let mut totals: Vec<Counted> = questions.iter().map(Counted::new).collect();
-    for paper in teller.all(&stage.path("papers/list"))?.iter().filter(|paper| text(paper, "state") == "valid") {
+    for paper in teller
+        .all(&stage.path("papers/list"))?
+        .iter()
+        .filter(|paper| text(paper, "state") == "valid")
+    {
         let voter = number(paper, "number");
-        let used = mandates.iter().filter(|mandate| number(mandate, "number") == voter && text(mandate, "state") == "used");
+        let used = mandates.iter().filter(|mandate| {
+            number(mandate, "number") == voter && text(mandate, "state") == "used"
+        });
         let authority = used.filter_map(|mandate| mandate.get("authority")).next_back();
         let choices = voting::choice(questions, &mut ChaCha20Rng::seed_from_u64(voter));
         for ((counted, choice), item) in totals.iter_mut().zip(choices).zip(0_u64..) {
             // A proxy's paper is blank where the owner gave no authority.
-            let may = authority.is_none_or(|authority| list(authority, "items").contains(&item.into()));
-            counted.add(&if may { choice } else { Selection::Blank }, areas.get(&voter).copied().unwrap_or(0));
+            let may =
+                authority.is_none_or(|authority| list(authority, "items").contains(&item.into()));
+            counted.add(
+                &if may { choice } else { Selection::Blank },
+                areas.get(&voter).copied().unwrap_or(0),
+            );
         }
     }
     Ok(totals)
@@ -142,11 +171,18 @@ fn agree(stage: &Stage<'_>) -> Result<(), Unusable> {
     let [first, second] = stage.tellers()?;
     let (state, _) = first.get(&stage.path("papers"))?;
     let held = |name: &str| number(state.get("balance").unwrap_or(&Value::Null), name);
-    let pile = json!({ "unused": held("unused"), "valid": held("valid"), "void": held("void"), "duplicate": held("duplicate") });
+    let pile = json!({
+        "unused": held("unused"),
+        "valid": held("valid"),
+        "void": held("void"),
+        "duplicate": held("duplicate")
+    });
     let tally = json!({ "pile": pile, "questions": read_papers(stage, first)? });
     for teller in [first, second].repeat(ROUNDS) {
         match teller.post(&stage.path("papers/tally"), &tally) {
-            Err(refused) if !matches!(refused.code.as_str(), "tally_given" | "papers_counted") => return Err(refused.into()),
+            Err(refused) if !matches!(refused.code.as_str(), "tally_given" | "papers_counted") => {
+                return Err(refused.into());
+            }
             _ => {}
         }
     }
@@ -155,7 +191,12 @@ fn agree(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// One teller brings the scan of the signed sheet, the other looks at it and seals.
 fn seal(stage: &Stage<'_>, [first, second]: [&Person<'_>; 2]) -> Result<(), Refused> {
-    let kept = first.ask("PUT", &stage.path("papers/scan"), "", Some(("application/octet-stream", SHEET)))?;
+    let kept = first.ask(
+        "PUT",
+        &stage.path("papers/scan"),
+        "",
+        Some(("application/octet-stream", SHEET)),
+    )?;
     second.ask("GET", &stage.path("papers/scan"), "", None)?;
     let scan = text(&stage.client.json(&kept)?, "scan");
     second.post(&stage.path("papers/seal"), &json!({ "scan": scan }))?;
@@ -168,7 +209,12 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.appoint("teller")?;
     let tellers @ [first, _] = stage.tellers()?;
     open_box(stage, first)?;
-    first.ask("POST", &stage.path("documents/boxes"), "", Some(("application/octet-stream", BOX)))?;
+    first.ask(
+        "POST",
+        &stage.path("documents/boxes"),
+        "",
+        Some(("application/octet-stream", BOX)),
+    )?;
     let (state, _) = first.get(&stage.path("papers"))?;
     if state.get("sealed_at").is_some() {
         return Ok(());
@@ -177,7 +223,10 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     match seal(stage, tellers) {
         // Only those who counted can seal, and a visitor's own teller was one of them.
         Err(refused) if refused.code == "counted_by_others" => {
-            first.post(&stage.path("papers/begin-anew"), &json!({ "reason": "演示：由演示的两位监票人重新清点" }))?;
+            first.post(
+                &stage.path("papers/begin-anew"),
+                &json!({ "reason": "演示：由演示的两位监票人重新清点" }),
+            )?;
             agree(stage)?;
             seal(stage, tellers)?;
         }
@@ -186,6 +235,8 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     let count = number(state.get("balance").unwrap_or(&Value::Null), "valid");
     stage.tell(
         &format!("开箱：两位监票人各自清点 {count} 张纸质选票，结果一致，签字封存"),
-        &format!("the boxes are opened: two tellers count {count} paper ballots separately, agree and seal the sheet"),
+        &format!(
+            "the boxes are opened: two tellers count {count} paper ballots separately, agree and seal the sheet"
+        ),
     )
 }

@@ -22,7 +22,12 @@ pub(super) struct Office {
     phone: &'static str,
 }
 
-const fn office(role: &'static str, [login, name]: [&'static str; 2], titles: Text, phone: &'static str) -> Office {
+const fn office(
+    role: &'static str,
+    [login, name]: [&'static str; 2],
+    titles: Text,
+    phone: &'static str,
+) -> Office {
     Office { role, login, name, titles, phone }
 }
 
@@ -35,18 +40,28 @@ pub(super) const OFFICES: [Office; 9] = [
     office("supervisor", ["jiedao", "郑文博"], ["街道社区监督", "supervisor"], "19999990005"),
     office("teller", ["jianpiao1", "吴秀兰"], ["计票人", "teller"], "19999990006"),
     office("teller", ["jianpiao2", "韩建民"], ["计票人", "teller"], "19999990007"),
-    office("canvasser", ["louzhang", "赵玉珍"], ["三长（1、2 栋）", "canvasser, buildings 1, 2"], "19999990008"),
+    office(
+        "canvasser",
+        ["louzhang", "赵玉珍"],
+        ["三长（1、2 栋）", "canvasser, buildings 1, 2"],
+        "19999990008",
+    ),
     office("auditor", ["shenji", "林思齐"], ["审计人", "auditor"], "19999990009"),
 ];
 
 /// Who leads the committee of the estate next door.
-pub(super) const NEIGHBOUR: Office =
-    office("chair", ["zhuren", "唐文静"], ["南湖示范小区业委会主任", "chair of the committee next door"], "19999990010");
+pub(super) const NEIGHBOUR: Office = office(
+    "chair",
+    ["zhuren", "唐文静"],
+    ["南湖示范小区业委会主任", "chair of the committee next door"],
+    "19999990010",
+);
 
 /// The canvasser's buildings.
 pub(super) const CANVASSED: [&str; 2] = ["1栋", "2栋"];
 
-/// Somebody who is signed in, and signs in again when the session has ended: the demo's clock jumps by weeks.
+/// Somebody who is signed in, and signs in again when the session has ended: the demo's clock jumps
+/// by weeks.
 pub(super) struct Person<'c> {
     client: &'c Client,
     login: &'static str,
@@ -85,18 +100,31 @@ impl<'c> Person<'c> {
     }
 
     /// Makes the account, with a link.
-    pub(super) fn join(client: &'c Client, office: &Office, password: &str, link: &str) -> Result<Self, Refused> {
+    pub(super) fn join(
+        client: &'c Client,
+        office: &Office,
+        password: &str,
+        link: &str,
+    ) -> Result<Self, Refused> {
         let secret = link.split_once('#').map_or("", |(_, secret)| secret);
         let name = office.name;
-        let body = json!({ "secret": secret, "login": office.login, "name": name, "phone": office.phone, "password": password });
+        let body = json!({
+            "secret": secret,
+            "login": office.login,
+            "name": name,
+            "phone": office.phone,
+            "password": password
+        });
         client.post("api/v1/invitations/accept", &body, None)?;
         Ok(Self::new(client, office))
     }
 
     /// Without the password, which a visitor may have changed.
     fn sign_in(&self) -> Result<(), Refused> {
-        let session = self.client.post("api/demo/sessions", &json!({ "login": self.login }), None)?;
-        *self.token.lock().unwrap_or_else(PoisonError::into_inner) = Zeroizing::new(text(&session, "access_token"));
+        let session =
+            self.client.post("api/demo/sessions", &json!({ "login": self.login }), None)?;
+        *self.token.lock().unwrap_or_else(PoisonError::into_inner) =
+            Zeroizing::new(text(&session, "access_token"));
         Ok(())
     }
 
@@ -111,7 +139,13 @@ impl<'c> Person<'c> {
     }
 
     /// Asks; signed in anew if need be.
-    pub(super) fn ask(&self, method: &str, path: &str, etag: &str, body: Option<(&str, &[u8])>) -> Result<Answer, Refused> {
+    pub(super) fn ask(
+        &self,
+        method: &str,
+        path: &str,
+        etag: &str,
+        body: Option<(&str, &[u8])>,
+    ) -> Result<Answer, Refused> {
         let once = || {
             let bearer = format!("Bearer {}", self.token().as_str());
             let mut headers = vec![("Authorization", bearer.as_str())];
@@ -153,7 +187,13 @@ impl<'c> Person<'c> {
     }
 
     /// The same, where it changes something of a version.
-    pub(super) fn send(&self, method: &str, path: &str, etag: &str, body: &Value) -> Result<Value, Refused> {
+    pub(super) fn send(
+        &self,
+        method: &str,
+        path: &str,
+        etag: &str,
+        body: &Value,
+    ) -> Result<Value, Refused> {
         let body = body.to_string();
         let answer = self.ask(method, path, etag, Some(("application/json", body.as_bytes())))?;
         self.client.json(&answer)

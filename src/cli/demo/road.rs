@@ -47,18 +47,37 @@ pub(super) fn found(stage: &mut Stage<'_>, link: &str, password: &str) -> Result
 }
 
 /// The operator founds an estate; its path.
-pub(super) fn found_estate(stage: &Stage<'_>, name: &str, address: &str) -> Result<String, Unusable> {
-    let rules = RuleSet::parse(RULES.text().as_bytes()).map(|rules| rules.rules().id.clone()).unwrap_or_default();
-    let made = stage.operator()?.post("api/v1/communities", &json!({ "name": name, "address": address, "rules": rules }))?;
+pub(super) fn found_estate(
+    stage: &Stage<'_>,
+    name: &str,
+    address: &str,
+) -> Result<String, Unusable> {
+    let rules = RuleSet::parse(RULES.text().as_bytes())
+        .map(|rules| rules.rules().id.clone())
+        .unwrap_or_default();
+    let made = stage
+        .operator()?
+        .post("api/v1/communities", &json!({ "name": name, "address": address, "rules": rules }))?;
     Ok(format!("api/v1/communities/{}", text(&made, "id")))
 }
 
 /// Makes a version of an estate's roll from a file; its id.
-pub(super) fn import_roll(stage: &Stage<'_>, chair: &Person<'_>, community: &str, file: &str) -> Result<String, Unusable> {
+pub(super) fn import_roll(
+    stage: &Stage<'_>,
+    chair: &Person<'_>,
+    community: &str,
+    file: &str,
+) -> Result<String, Unusable> {
     let imports = format!("{community}/roll/imports");
-    let answer = chair.ask("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
+    let answer =
+        chair.ask("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
     let import = stage.client.json(&answer)?;
-    let taken = chair.send("POST", &format!("{imports}/{}/take", text(&import, "id")), "\"1\"", &json!({}))?;
+    let taken = chair.send(
+        "POST",
+        &format!("{imports}/{}/take", text(&import, "id")),
+        "\"1\"",
+        &json!({}),
+    )?;
     Ok(text(taken.get("version").unwrap_or(&Value::Null), "id"))
 }
 
@@ -69,7 +88,10 @@ fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
     let id = import_roll(stage, chair, &stage.community, FILE)?;
     let (overlaps, _) = chair.get(&format!("{rolls}/versions/{id}/overlaps"))?;
     for overlap in list(&overlaps, "items") {
-        chair.post(&format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")), &json!({ "reason": APART }))?;
+        chair.post(
+            &format!("{rolls}/versions/{id}/overlaps/{}", text(overlap, "pair")),
+            &json!({ "reason": APART }),
+        )?;
     }
     Ok(id)
 }
@@ -81,21 +103,40 @@ fn spell_day(millis: i64) -> String {
 
 /// What is asked.
 fn package() -> Value {
-    let matter =
-        |subject: &str, title: &str, text: &str| json!({ "type": "matter", "subject": subject, "title": title, "text": text });
+    let matter = |subject: &str, title: &str, text: &str| {
+        json!({
+            "type": "matter",
+            "subject": subject,
+            "title": title,
+            "text": text
+        })
+    };
     json!({
         "title": "湖光示范小区第一次业主大会会议",
         "items": [
             { "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 2,
               "text": "业主委员会由五名委员组成，任期五年；设候补委员至多两名。" },
-            matter("rules_of_procedure", "是否通过《湖光示范小区业主大会议事规则》", RULES_OF_PROCEDURE),
-            matter("management_rules", "是否通过《湖光示范小区管理规约》", "楼道不堆杂物，电动车不上楼，遛狗要牵绳，装修只在工作日的白天。"),
-            matter("common_parts", "是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"),
+            matter(
+                "rules_of_procedure",
+                "是否通过《湖光示范小区业主大会议事规则》",
+                RULES_OF_PROCEDURE
+            ),
+            matter(
+                "management_rules",
+                "是否通过《湖光示范小区管理规约》",
+                "楼道不堆杂物，电动车不上楼，遛狗要牵绳，装修只在工作日的白天。"
+            ),
+            matter(
+                "common_parts",
+                "是否把中央绿地改为停车位",
+                "占用绿地约600平方米，新增停车位24个。"
+            ),
         ],
     })
 }
 
-/// Drafts a notice, fills in what only people know (the name of a part, and its gap's text), freezes it, and hangs it at all boards.
+/// Drafts a notice, fills in what only people know (the name of a part, and its gap's text),
+/// freezes it, and hangs it at all boards.
 pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let notices = stage.path("notices");
@@ -126,7 +167,8 @@ pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Re
     })
 }
 
-/// Owners nominate themselves by a code to the phone on the roll; two members review each. How many stand, and how many do not.
+/// Owners nominate themselves by a code to the phone on the roll; two members review each. How many
+/// stand, and how many do not.
 fn nominations(stage: &Stage<'_>) -> Result<[usize; 2], Unusable> {
     let nominees: Vec<Value> = serde_json::from_str(NOMINEES).unwrap_or_default();
     let field = |nominee: &Value, name: &str| nominee.get(name).cloned().unwrap_or_default();
@@ -146,11 +188,17 @@ fn nominations(stage: &Stage<'_>) -> Result<[usize; 2], Unusable> {
         if let Some(portrait) = portraits.next() {
             let path = format!("api/v1/public/nominations/{}/photo", text(&made, "number"));
             let secret = text(&made, "secret");
-            stage.client.ask("POST", &path, &[("Yepiao-Secret", &secret)], Some(("application/octet-stream", portrait)))?;
+            stage.client.ask(
+                "POST",
+                &path,
+                &[("Yepiao-Secret", &secret)],
+                Some(("application/octet-stream", portrait)),
+            )?;
         }
         let own = stage.path(&format!("nominations/{}", text(&made, "id")));
-        let rejected =
-            nominee.get("rejected").map(|note| json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": note }));
+        let rejected = nominee.get("rejected").map(
+            |note| json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": note }),
+        );
         for member in stage.reviewers()? {
             let looked = member.ask("POST", &format!("{own}/look"), "", None)?;
             let verdict = rejected.clone().unwrap_or_else(|| json!({ "verdict": "accept" }));
@@ -167,7 +215,11 @@ fn nominations(stage: &Stage<'_>) -> Result<[usize; 2], Unusable> {
 fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
     let (proposal, _) = stage.chair()?.get(&stage.path("candidates"))?;
     let groups = list(&proposal, "groups");
-    let numbers: Vec<String> = groups.iter().flat_map(|group| list(group, "members")).map(|one| text(one, "number")).collect();
+    let numbers: Vec<String> = groups
+        .iter()
+        .flat_map(|group| list(group, "members"))
+        .map(|one| text(one, "number"))
+        .collect();
     let doubt = groups.iter().any(|group| list(group, "members").len() > 1);
     let body = if doubt {
         json!({ "rule": "strokes", "order": numbers, "reason": "笔画相同的，按报名先后" })
@@ -183,8 +235,13 @@ fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let place = "小区北门活动室";
     let (_, etag) = chair.get(&stage.path(""))?;
-    let contact =
-        json!({ "name": "筹备组值班", "phone": "0431-00000000", "place": place, "hours": "每天9点到17点", "boxes": [place] });
+    let contact = json!({
+        "name": "筹备组值班",
+        "phone": "0431-00000000",
+        "place": place,
+        "hours": "每天9点到17点",
+        "boxes": [place]
+    });
     chair.send("PUT", &stage.path("contact"), &etag, &contact)?;
     Ok(())
 }
@@ -195,16 +252,26 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     let made = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
     stage.poll = text(&made, "id");
     helped(stage)?;
-    notice(stage, "group_formed", &[("matter", &spell_day(days.roll)), ("objections", &spell_day(days.nomination))])?;
+    notice(
+        stage,
+        "group_formed",
+        &[("matter", &spell_day(days.roll)), ("objections", &spell_day(days.nomination))],
+    )?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     notice(stage, "roll", &[])?;
-    stage.tell("导入业主名册，隐去姓名公示 7 天", "the owners' roll is imported and published for 7 days, with names masked")?;
+    stage.tell(
+        "导入业主名册，隐去姓名公示 7 天",
+        "the owners' roll is imported and published for 7 days, with names masked",
+    )?;
 
     stage.until(days.roll.saturating_add(DAY_MS))?;
     objections::TO_THE_ROLL.raise(stage)?;
     stage.until(days.roll.saturating_add(2 * DAY_MS))?;
     objections::answer_all(stage)?;
-    stage.tell("一位业主对名册提出异议，组长核对后答复", "an owner objects to the roll; the chair checks and answers")?;
+    stage.tell(
+        "一位业主对名册提出异议，组长核对后答复",
+        "an owner objects to the roll; the chair checks and answers",
+    )?;
 
     stage.until(days.nomination)?;
     stage.step("open-nomination", &json!({}))?;
@@ -212,7 +279,9 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     let [stand, rejected] = nominations(stage)?;
     stage.tell(
         &format!("业主凭短信验证码自荐，两位成员各自审核：{stand} 人通过，{rejected} 人不合格"),
-        &format!("owners nominate themselves; two members review them: {stand} accepted, {rejected} rejected"),
+        &format!(
+            "owners nominate themselves; two members review them: {stand} accepted, {rejected} rejected"
+        ),
     )?;
 
     let second_poll = companies::begin(stage, &version)?;
@@ -220,10 +289,16 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     stage.until(days.candidates)?;
     candidates(stage)?;
     notice(stage, "candidates", &[])?;
-    stage.tell("候选人按姓氏笔画公示", "the candidates are published, in stroke order of their surnames")?;
+    stage.tell(
+        "候选人按姓氏笔画公示",
+        "the candidates are published, in stroke order of their surnames",
+    )?;
 
     stage.until(days.announcement)?;
-    stage.step("announce", &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }))?;
+    stage.step(
+        "announce",
+        &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }),
+    )?;
     notice(stage, "meeting", &[])?;
     let opens = day(days.opening);
     let closes = day(days.closing);

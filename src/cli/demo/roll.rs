@@ -5,14 +5,16 @@ use std::collections::BTreeMap;
 /// The file, as a property company hands it over.
 pub(super) const FILE: &str = include_str!("roll.csv");
 
-/// The phones of those who own one flat alone and share the phone with nobody, by the flat as a slip names it: `3-2-101`. Whoever shares
-/// one could not tell which of two codes is for whom.
+/// The phones of those who own one flat alone and share the phone with nobody, by the flat as a
+/// slip names it: `3-2-101`. Whoever shares one could not tell which of two codes is for whom.
 pub(super) fn phones() -> BTreeMap<String, &'static str> {
     let mut phones: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
     for line in FILE.lines().skip(1) {
         // No cell of this file is quoted.
         let cells: Vec<&str> = line.split(',').collect();
-        let [building, stair, room, _, _, _, _, _, _, _, phone, ..] = cells.as_slice() else { continue };
+        let [building, stair, room, _, _, _, _, _, _, _, phone, ..] = cells.as_slice() else {
+            continue;
+        };
         if !phone.is_empty() {
             phones.entry(format!("{building}-{stair}-{room}")).or_default().push(phone);
         }
@@ -42,7 +44,11 @@ mod tests {
         let mut areas = BTreeMap::new();
         for line in FILE.lines().filter(|line| line.contains(",住宅,")) {
             let cells: Vec<&str> = line.split(',').collect();
-            assert_eq!(*areas.entry((cells[0], cells[1], &cells[2][1..])).or_insert(cells[4]), cells[4], "{line}");
+            assert_eq!(
+                *areas.entry((cells[0], cells[1], &cells[2][1..])).or_insert(cells[4]),
+                cells[4],
+                "{line}"
+            );
         }
         assert_eq!(areas.len(), 130);
     }

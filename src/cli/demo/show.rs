@@ -30,7 +30,13 @@ fn address(origin: &str, lang: Language) -> String {
 }
 
 /// What there is to look at and to try, while it runs.
-pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State, lang: Language) -> Result<String, Refused> {
+pub(super) fn all(
+    client: &Client,
+    origin: &str,
+    folder: &Folder,
+    state: &State,
+    lang: Language,
+) -> Result<String, Refused> {
     let mut text = String::from("\n");
     let _ = writeln!(text, "{}", turnout(client, &state.poll, lang)?);
     text.push_str(&addresses(origin, &state.poll, lang));
@@ -51,11 +57,16 @@ pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State,
 
 /// How to come to the result.
 fn onwards(folder: &Folder, lang: Language) -> String {
-    let head = lang.pick("不用浏览器看结果：停下演示，再运行", "To get the result without a browser, stop the demo and run");
+    let head = lang.pick(
+        "不用浏览器看结果：停下演示，再运行",
+        "To get the result without a browser, stop the demo and run",
+    );
     let program = program();
     let data = shown(folder.path());
     let record = within(folder, "record.zip");
-    format!("{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n")
+    format!(
+        "{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n"
+    )
 }
 
 /// The result, and how to check it.
@@ -103,7 +114,9 @@ fn share(part: u64, of: u64) -> String {
 
 /// Who took part up to now.
 fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
-    let seen: Value = serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?).unwrap_or_default();
+    let seen: Value =
+        serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?)
+            .unwrap_or_default();
     let number = |who: &str, what: &str| {
         let counted = seen.get("turnout").and_then(|turnout| turnout.get(who)?.get(what)?.as_u64());
         counted.unwrap_or(0)
@@ -116,10 +129,18 @@ fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refuse
     let by_area = share(took, whole);
     Ok(match lang {
         Language::Chinese => {
-            format!("已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n", area(took), area(whole))
+            format!(
+                "已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n",
+                area(took),
+                area(whole)
+            )
         }
         Language::English => {
-            format!("Turnout: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n", area(took), area(whole))
+            format!(
+                "Turnout: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n",
+                area(took),
+                area(whole)
+            )
         }
     })
 }
@@ -143,7 +164,13 @@ fn accounts(password: &str, lang: Language) -> String {
     let mut text = format!("{head} {password}{}\n", lang.pick("）", ")"));
     for office in OFFICES.iter().chain([&NEIGHBOUR]) {
         let [zh, en] = office.titles;
-        let _ = writeln!(text, "  {}{}{}", pad(office.login, 16), pad(office.name, 8), lang.pick(zh, en));
+        let _ = writeln!(
+            text,
+            "  {}{}{}",
+            pad(office.login, 16),
+            pad(office.name, 8),
+            lang.pick(zh, en)
+        );
     }
     text.push('\n');
     text
@@ -165,13 +192,19 @@ fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
     let Slip { room, name, serial, link } = slip;
     let mut text = match lang {
         Language::Chinese => format!("投一票：这是 {room} {name} 的投票通知单，编号 {serial}\n\n"),
-        Language::English => format!("Try voting with slip {serial} (owner {name}, home {room}):\n\n"),
+        Language::English => {
+            format!("Try voting with slip {serial} (owner {name}, home {room}):\n\n")
+        }
     };
     text.push_str(&qr::draw(link));
     let others = within(folder, "slips.txt");
     let _ = match lang {
         Language::Chinese => {
-            writeln!(text, "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n", program())
+            writeln!(
+                text,
+                "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n",
+                program()
+            )
         }
         Language::English => {
             writeln!(
@@ -182,16 +215,22 @@ fn trying(slip: &Slip, folder: &Folder, lang: Language) -> String {
         }
     };
     text.push_str(&flowing(&match lang {
-        Language::Chinese => format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n"),
+        Language::Chinese => {
+            format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n")
+        }
         Language::English => {
-            format!("Your code is in the last message at the demo SMS address above. More unused slips are in {others}.\n\n")
+            format!(
+                "Your code is in the last message at the demo SMS address above. More unused slips are in {others}.\n\n"
+            )
         }
     }));
     text
 }
 
 fn ending(origin: &str, lang: Language) -> String {
-    let day = format!("  curl -H 'Content-Type: application/json' -d '{{\"seconds\":86400}}' \\\n    {origin}/api/test-clock\n");
+    let day = format!(
+        "  curl -H 'Content-Type: application/json' -d '{{\"seconds\":86400}}' \\\n    {origin}/api/test-clock\n"
+    );
     let head = lang.pick("时钟往前拨一天", "To move the demo's clock forward by a day");
     format!(
         "{head}\n{day}\n{}{}\n",
@@ -209,7 +248,10 @@ mod tests {
 
     #[test]
     fn numbers_are_written_for_people() {
-        assert_eq!((area(6_398_824), area(100), area(12_345)), ("63,988.24".into(), "1.00".into(), "123.45".into()));
+        assert_eq!(
+            (area(6_398_824), area(100), area(12_345)),
+            ("63,988.24".into(), "1.00".into(), "123.45".into())
+        );
         assert_eq!((share(470, 721), share(1, 0)), ("65.1%".into(), "0.0%".into()));
     }
 }

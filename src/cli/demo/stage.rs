@@ -1,4 +1,5 @@
-//! The community on its way to the voting: everybody who takes part, and the clock that they live by.
+//! The community on its way to the voting: everybody who takes part, and the clock that they live
+//! by.
 
 use std::time::{Duration, Instant};
 
@@ -37,7 +38,14 @@ pub(super) struct Stage<'c> {
 impl<'c> Stage<'c> {
     /// Before anybody has joined.
     pub(super) const fn new(client: &'c Client, lang: Language, tells: bool) -> Self {
-        Self { client, people: Vec::new(), community: String::new(), poll: String::new(), lang, tells }
+        Self {
+            client,
+            people: Vec::new(),
+            community: String::new(),
+            poll: String::new(),
+            lang,
+            tells,
+        }
     }
 
     /// Somebody, by the place in [`OFFICES`].
@@ -77,9 +85,16 @@ impl<'c> Stage<'c> {
 
     /// An invitation to an office. The chair invites all others but whoever watches the chair.
     fn invitation(&self, office: &Office) -> Result<Value, Unusable> {
-        let by = if matches!(office.role, "chair" | "supervisor") { self.operator()? } else { self.chair()? };
+        let by = if matches!(office.role, "chair" | "supervisor") {
+            self.operator()?
+        } else {
+            self.chair()?
+        };
         let buildings: &[&str] = if office.role == "canvasser" { &CANVASSED } else { &[] };
-        Ok(by.post(&format!("{}/invitations", self.community), &json!({ "role": office.role, "buildings": buildings }))?)
+        Ok(by.post(
+            &format!("{}/invitations", self.community),
+            &json!({ "role": office.role, "buildings": buildings }),
+        )?)
     }
 
     /// Somebody makes an account for an office.
@@ -98,9 +113,14 @@ impl<'c> Stage<'c> {
     pub(super) fn reinstate(&self, role: &str) -> Result<(), Unusable> {
         for (person, office) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
-            let is_held = |held: &Value| text(held, "role") == role && self.community.ends_with(&text(held, "community"));
+            let is_held = |held: &Value| {
+                text(held, "role") == role && self.community.ends_with(&text(held, "community"))
+            };
             if !list(&me, "roles").iter().any(is_held) {
-                person.post("api/v1/invitations/join", &json!({ "secret": secret(&self.invitation(office)?) }))?;
+                person.post(
+                    "api/v1/invitations/join",
+                    &json!({ "secret": secret(&self.invitation(office)?) }),
+                )?;
             }
         }
         Ok(())
@@ -110,7 +130,12 @@ impl<'c> Stage<'c> {
     pub(super) fn appoint(&self, role: &str) -> Result<(), Unusable> {
         for (person, _) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
-            self.chair()?.ask("PUT", &self.path(&format!("staff/{}/roles/{role}", text(&me, "id"))), "", None)?;
+            self.chair()?.ask(
+                "PUT",
+                &self.path(&format!("staff/{}/roles/{role}", text(&me, "id"))),
+                "",
+                None,
+            )?;
         }
         Ok(())
     }
@@ -153,23 +178,28 @@ impl<'c> Stage<'c> {
     }
 
     /// Looks again and again until there is something.
-    pub(super) fn waits<T>(&self, mut look: impl FnMut() -> Result<Option<T>, Unusable>) -> Result<T, Unusable> {
+    pub(super) fn waits<T>(
+        &self,
+        mut look: impl FnMut() -> Result<Option<T>, Unusable>,
+    ) -> Result<T, Unusable> {
         let begun = Instant::now();
         loop {
             if let Some(found) = look()? {
                 return Ok(found);
             }
             if begun.elapsed() > PATIENCE {
-                let what = self
-                    .lang
-                    .pick("演示等了三分钟，服务没有做该做的事", "the demo timed out after waiting three minutes for the service");
+                let what = self.lang.pick(
+                    "演示等了三分钟，服务没有做该做的事",
+                    "the demo timed out after waiting three minutes for the service",
+                );
                 return Err(Unusable(what.into()));
             }
             std::thread::sleep(PAUSE);
         }
     }
 
-    /// The poll as the chair sees it, and its phase. A cancelled poll is an error, because nothing leads on from there.
+    /// The poll as the chair sees it, and its phase. A cancelled poll is an error, because nothing
+    /// leads on from there.
     pub(super) fn look(&self) -> Result<(Value, Phase), Unusable> {
         let (poll, _) = self.chair()?.get(&self.path(""))?;
         let phase = Phase::ALL.into_iter().find(|phase| phase.word() == text(&poll, "state"));

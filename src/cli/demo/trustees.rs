@@ -1,5 +1,5 @@
-//! Three trustees 计票受托人 make the key of the poll, each with a program of their own that speaks with the service by its link. Here the
-//! three programs are one process.
+//! Three trustees 计票受托人 make the key of the poll, each with a program of their own that speaks
+//! with the service by its link. Here the three programs are one process.
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
@@ -37,7 +37,10 @@ pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<T
             visit(stage, secret, custody, rng)?;
         }
     }
-    programs.into_iter().map(|(name, secret, custody)| Ok(Trustee { name, secret, custody: kept(&custody)? })).collect()
+    programs
+        .into_iter()
+        .map(|(name, secret, custody)| Ok(Trustee { name, secret, custody: kept(&custody)? }))
+        .collect()
 }
 
 /// The key's text, to be kept.
@@ -47,12 +50,24 @@ fn kept(custody: &Custody) -> Result<String, Unusable> {
 }
 
 /// A program looks at the table and hands in what comes next.
-fn visit(stage: &Stage<'_>, secret: &str, custody: &mut Custody, rng: &mut ChaCha20Rng) -> Result<(), Unusable> {
-    let seen = stage.client.post("api/v1/public/trustee/table", &json!({ "secret": secret }), None)?;
+fn visit(
+    stage: &Stage<'_>,
+    secret: &str,
+    custody: &mut Custody,
+    rng: &mut ChaCha20Rng,
+) -> Result<(), Unusable> {
+    let seen =
+        stage.client.post("api/v1/public/trustee/table", &json!({ "secret": secret }), None)?;
     let mut table = Table::default();
     for message in list(seen.get("table").unwrap_or(&Value::Null), "messages") {
-        let number = |name: &str| message.get(name).and_then(Value::as_u64).and_then(|number| usize::try_from(number).ok());
-        let step = number("step").and_then(|step| Step::ALL.into_iter().find(|known| known.number() == step));
+        let number = |name: &str| {
+            message
+                .get(name)
+                .and_then(Value::as_u64)
+                .and_then(|number| usize::try_from(number).ok())
+        };
+        let step = number("step")
+            .and_then(|step| Step::ALL.into_iter().find(|known| known.number() == step));
         if let (Some(step), Some(member)) = (step, number("place")) {
             table.put(step, member, text(message, "message").into_bytes());
         }

@@ -1,4 +1,5 @@
-//! Who of the estate takes part, on which day and how. It is the same in every demo, so that two thirds are always reached.
+//! Who of the estate takes part, on which day and how. It is the same in every demo, so that two
+//! thirds are always reached.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +8,8 @@ use rand_core::{Rng as _, SeedableRng as _};
 
 use super::voting::Slip;
 
-/// Voters on each day of the voting until today: many at first, and more again when the canvassers go round.
+/// Voters on each day of the voting until today: many at first, and more again when the canvassers
+/// go round.
 pub(super) const BY_DAY: [usize; 9] = [96, 118, 74, 52, 38, 33, 55, 43, 18];
 /// One voter of so many uses paper.
 const ON_PAPER: usize = 10;
@@ -43,7 +45,9 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
     let mut stairs = BTreeMap::new();
     let mut queue: Vec<&Slip> = slips.iter().collect();
     queue.sort_by_cached_key(|slip| {
-        let stair = *stairs.entry((&slip.building, &slip.stair)).or_insert_with(|| rng.next_u32().rem_euclid(STAIR_SPREAD));
+        let stair = *stairs
+            .entry((&slip.building, &slip.stair))
+            .or_insert_with(|| rng.next_u32().rem_euclid(STAIR_SPREAD));
         let own = rng.next_u32().rem_euclid(VOTER_SPREAD);
         // The developer and the shops have much area, and do not let it lie.
         if slip.is_personal() { own.saturating_add(stair) } else { own.div_euclid(2) }
@@ -52,13 +56,25 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
     let day = |count| {
         let mut day = Day::default();
         for (slip, place) in queue.by_ref().take(count) {
-            if place.is_multiple_of(ON_PAPER) { day.paper.push(slip) } else { day.electronic.push(slip) }
+            if place.is_multiple_of(ON_PAPER) {
+                day.paper.push(slip);
+            } else {
+                day.electronic.push(slip);
+            }
         }
         day
     };
-    let mut turnout = Turnout { days: BY_DAY.into_iter().map(day).collect(), not_reached: Vec::new(), waiting: Vec::new() };
+    let mut turnout = Turnout {
+        days: BY_DAY.into_iter().map(day).collect(),
+        not_reached: Vec::new(),
+        waiting: Vec::new(),
+    };
     for (slip, place) in queue {
-        if place.is_multiple_of(NOT_REACHED) { turnout.not_reached.push(slip) } else { turnout.waiting.push(slip) }
+        if place.is_multiple_of(NOT_REACHED) {
+            turnout.not_reached.push(slip);
+        } else {
+            turnout.waiting.push(slip);
+        }
     }
     turnout.waiting.sort_by_key(|slip| slip.number);
     turnout

@@ -1,5 +1,5 @@
-//! The electronic ballots: every one is sealed and signed with a slip's credential and cast as a page would, after a code by SMS or the
-//! look of a teller at the voter's document.
+//! The electronic ballots: every one is sealed and signed with a slip's credential and cast as a
+//! page would, after a code by SMS or the look of a teller at the voter's document.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,8 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::vote::link::Link;
 
-/// How many of a hundred owners want each candidate, from the first on the list. Five are wanted by more than half.
+/// How many of a hundred owners want each candidate, from the first on the list. Five are wanted by
+/// more than half.
 const WANTED: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];
 /// How many of a hundred agree, how many are against; the others abstain.
 const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
@@ -31,7 +32,8 @@ const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
 const BLANK: u32 = 3;
 /// One voter of so many answers a code by SMS; a teller looks at the documents of the others.
 const BY_CODE: usize = 10;
-/// One ballot of so many comes with hints. They move work from the service to the voter and add to it, and here both are one machine.
+/// One ballot of so many comes with hints. They move work from the service to the voter and add to
+/// it, and here both are one machine.
 const WITH_HINTS: u64 = 10;
 /// So many pages at the same time.
 const AT_ONCE: usize = 12;
@@ -68,7 +70,8 @@ impl Slip {
         }
     }
 
-    /// Whether a code can go to its voter: nobody masks the name of a company, whose documents have to be looked at.
+    /// Whether a code can go to its voter: nobody masks the name of a company, whose documents have
+    /// to be looked at.
     pub(super) fn is_personal(&self) -> bool {
         self.name.contains('*')
     }
@@ -100,14 +103,16 @@ pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selec
         }
         let [agree, against] = matters.next().copied().unwrap_or([50, 50]);
         let drawn = percent(rng);
-        let at = usize::from(drawn >= agree).saturating_add(usize::from(drawn >= agree.saturating_add(against)));
+        let at = usize::from(drawn >= agree)
+            .saturating_add(usize::from(drawn >= agree.saturating_add(against)));
         Selection::Answers((0..question.answers.len()).map(|answer| answer == at).collect())
     };
     questions.iter().map(choose).collect()
 }
 
 fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
-    let mut marks: Vec<bool> = WANTED.iter().take(question.answers.len()).map(|wanted| percent(rng) < *wanted).collect();
+    let mut marks: Vec<bool> =
+        WANTED.iter().take(question.answers.len()).map(|wanted| percent(rng) < *wanted).collect();
     let most = usize::try_from(question.max).unwrap_or(usize::MAX);
     // Whoever wants more than there are seats strikes some out, from a random place on.
     let start = usize::try_from(rng.next_u32()).unwrap_or(0);
@@ -119,7 +124,11 @@ fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
             *mark = false;
         }
     }
-    if percent(rng) < BLANK || !marks.contains(&true) { Selection::Blank } else { Selection::Answers(marks) }
+    if percent(rng) < BLANK || !marks.contains(&true) {
+        Selection::Blank
+    } else {
+        Selection::Answers(marks)
+    }
 }
 
 /// A sealed and signed ballot, with what its voter needs to cast it.
@@ -134,18 +143,28 @@ pub(super) struct Ballot {
 pub(super) type Ballots = BTreeMap<u64, Ballot>;
 
 /// Makes the ballots of these voters. It needs no service, so it can run beside other work.
-pub(super) fn seal(election: &Election, slips: &[&Slip], rng: &mut ChaCha20Rng) -> Result<Ballots, Unusable> {
+pub(super) fn seal(
+    election: &Election,
+    slips: &[&Slip],
+    rng: &mut ChaCha20Rng,
+) -> Result<Ballots, Unusable> {
     let wrong = |what: &dyn std::fmt::Display| Unusable(format!("ballot: {what}"));
     let sealer = Sealer::new(election);
     let seal_one = |slip: &&Slip| {
         let mut rng = ChaCha20Rng::from_rng(rng);
-        let link = Link::parse(&slip.link).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
+        let link =
+            Link::parse(&slip.link).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
         let secret = link.credential.secret(&link.poll);
         let selections = choice(&election.parameters().questions, &mut rng);
-        let sealed = sealer.seal(&Point::generator_times(&secret), &selections, Seed::random(&mut rng));
-        let ballot = sealed.map_err(|fault| wrong(&fault))?.sign(&secret, &mut rng).and_then(|ballot| to_canonical(&ballot));
+        let sealed =
+            sealer.seal(&Point::generator_times(&secret), &selections, Seed::random(&mut rng));
+        let ballot = sealed
+            .map_err(|fault| wrong(&fault))?
+            .sign(&secret, &mut rng)
+            .and_then(|ballot| to_canonical(&ballot));
         let ballot = ballot.map_err(|fault| wrong(&fault))?;
-        let hints = slip.number.is_multiple_of(WITH_HINTS).then(|| Hints::of_ballot(election, &ballot));
+        let hints =
+            slip.number.is_multiple_of(WITH_HINTS).then(|| Hints::of_ballot(election, &ballot));
         let hints = hints.transpose().map_err(|fault| wrong(&fault))?.map(|hints| hints.to_text());
         let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
         Ok((slip.number, Ballot { secret, body, rng }))
@@ -190,12 +209,17 @@ impl<'v> Voter<'v> {
         let nonce = text(&self.post("challenges", &json!({}), None)?, "nonce");
         let credential = Point::generator_times(&self.ballot.secret).encode();
         let phi = self.poll.election.phi();
-        let possession = Possession { weborigin: self.poll.origin, phi, credential: &credential, nonce: &nonce };
-        let proof = possession.prove(&self.ballot.secret, &Zeroizing::new(Scalar::random(&mut self.ballot.rng)));
+        let possession =
+            Possession { weborigin: self.poll.origin, phi, credential: &credential, nonce: &nonce };
+        let proof = possession
+            .prove(&self.ballot.secret, &Zeroizing::new(Scalar::random(&mut self.ballot.rng)));
         if let Some(body) = body.as_object_mut() {
             body.insert("credential".into(), credential.to_string().into());
             body.insert("nonce".into(), nonce.into());
-            let proof = json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() });
+            let proof = json!({
+                "challenge": proof.challenge.to_string(),
+                "response": proof.response.to_string()
+            });
             body.insert("proof".into(), proof);
         }
         Ok(body)
@@ -221,7 +245,13 @@ impl<'v> Voter<'v> {
         let session = text(&self.begin()?, "session");
         let before = outbox::codes(self.poll.client, phone)?.len();
         let sent = self.post("cast-sessions/code", &json!({ "session": session }), None)?;
-        Ok(Awaiting { voter: self, session, challenge: text(&sent, "challenge"), phone: phone.to_owned(), before })
+        Ok(Awaiting {
+            voter: self,
+            session,
+            challenge: text(&sent, "challenge"),
+            phone: phone.to_owned(),
+            before,
+        })
     }
 
     fn cast(self, token: &str) -> Result<(), Unusable> {
@@ -233,14 +263,21 @@ impl<'v> Voter<'v> {
 impl Awaiting<'_> {
     /// The code came.
     fn confirmed(self, stage: &Stage<'_>) -> Result<(), Unusable> {
-        let code = stage.waits(|| Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.before)))?;
-        let body = json!({ "session": self.session, "level": "sms", "challenge": self.challenge, "typed": code });
+        let code = stage
+            .waits(|| Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.before)))?;
+        let body = json!({
+            "session": self.session,
+            "level": "sms",
+            "challenge": self.challenge,
+            "typed": code
+        });
         let token = text(&self.voter.post("cast-sessions/confirm", &body, None)?, "access_token");
         self.voter.cast(&token)
     }
 }
 
-/// All these voters cast, many at the same time; every tenth of those who have a phone with a code by SMS. How many did so.
+/// All these voters cast, many at the same time; every tenth of those who have a phone with a code
+/// by SMS. How many did so.
 pub(super) fn cast(
     stage: &Stage<'_>,
     origin: &str,
@@ -261,7 +298,9 @@ pub(super) fn cast(
     let mut by_code = Vec::new();
     let mut witnessed = Vec::new();
     for (at, slip) in slips.iter().enumerate() {
-        let ballot = ballots.remove(&slip.number).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
+        let ballot = ballots
+            .remove(&slip.number)
+            .ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
         let voter = Voter { poll: &poll, slip, ballot };
         match phones.get(&slip.room).filter(|_| at.is_multiple_of(BY_CODE) && slip.is_personal()) {
             Some(phone) => by_code.push((voter, *phone)),

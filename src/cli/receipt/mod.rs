@@ -1,12 +1,15 @@
-//! `yepiao receipt FILE --poll WHERE`: checks a receipt's signature and that the ballot is in the public log.
+//! `yepiao receipt FILE --poll WHERE`: checks a receipt's signature and that the ballot is in the
+//! public log.
 //!
 //! `--poll` names one of three things:
-//! - the address of a poll's public page: the service is asked for the checkpoint of its log and an inclusion proof (`online.rs`);
-//! - a folder with `opening.json` and `election.json`, which were published before the vote: no network is used;
+//! - the address of a poll's public page: the service is asked for the checkpoint of its log and an
+//!   inclusion proof (`online.rs`);
+//! - a folder with `opening.json` and `election.json`, which were published before the vote: no
+//!   network is used;
 //! - a whole record, which is checked as `yepiao verify` does.
 //!
-//! A checkpoint that somebody kept, from the notice board for example, replaces the service's own. Then the service cannot show each
-//! voter a different log.
+//! A checkpoint that somebody kept, from the notice board for example, replaces the service's own.
+//! Then the service cannot show each voter a different log.
 //!
 //! Exit codes as of `verify`: 0 valid, 1 invalid, 2 could not be checked.
 
@@ -43,7 +46,8 @@ const OPENING: &str = "opening.json";
 const ELECTION: &str = "election.json";
 
 pub(super) fn command(lang: Language) -> Command {
-    let file = |name: &'static str| Arg::new(name).value_name("FILE").value_parser(value_parser!(PathBuf));
+    let file =
+        |name: &'static str| Arg::new(name).value_name("FILE").value_parser(value_parser!(PathBuf));
     Command::new("receipt")
         .about(lang.pick("核对回执", "check a receipt"))
         .long_about(lang.pick(
@@ -55,8 +59,8 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(file("file").required(true).help(lang.pick("回执文件", "the receipt")))
         .arg(Arg::new("poll").long("poll").value_name("WHERE").required(true).help(lang.pick(
             "哪次表决：公开页的网址；或 record.zip；或一个文件夹，里面有 opening.json 和 election.json（不联网）",
-            "of which poll: the address of its public page; or record.zip; or a folder with opening.json and election.json (no \
-             network)",
+            "of which poll: the address of its public page; or record.zip; or a folder with \
+             opening.json and election.json (no network)",
         )))
         .arg(file("checkpoint").long("checkpoint").help(lang.pick(
             "公告栏上或别人保存的防改码：用它，而不用服务自己给的",
@@ -66,7 +70,11 @@ pub(super) fn command(lang: Language) -> Command {
             "服务给的证明（log/inclusion 的回答）：不联网时与 --checkpoint 一起用",
             "the service's proof, the answer of log/inclusion: with --checkpoint, without a network",
         )))
-        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick("给程序读的 JSON", "JSON for machines")))
+        .arg(
+            Arg::new("json").long("json").action(ArgAction::SetTrue).help(
+                lang.pick("给程序读的 JSON", "JSON for machines")
+            )
+        )
 }
 
 /// What was found out.
@@ -108,7 +116,9 @@ impl Found {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
     // clap demands both.
-    let (Some(file), Some(poll)) = (path("file"), matches.get_one::<String>("poll")) else { return Err(Unusable(String::new())) };
+    let (Some(file), Some(poll)) = (path("file"), matches.get_one::<String>("poll")) else {
+        return Err(Unusable(String::new()));
+    };
     let given = Given { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
     let place = Path::new(poll);
     let found = if poll.starts_with("https://") || poll.starts_with("http://") {
@@ -136,7 +146,8 @@ impl Anchor {
         let opening = Opening::parse(opening).ok()?;
         let election = Election::parse(election).ok()?;
         let parameters = election.parameters();
-        let bound = opening.authority().ok()? == *parameters.credential_authority.as_ref()? && opening.uuid == parameters.uuid;
+        let bound = opening.authority().ok()? == *parameters.credential_authority.as_ref()?
+            && opening.uuid == parameters.uuid;
         let receipts = opening.receipt_key().ok()?;
         let log = opening.log_key().ok()?;
         bound.then(|| Self { receipts, log, phi: election.phi().to_owned() })
@@ -179,10 +190,15 @@ impl Given<'_> {
 
     /// Whether the receipt is one, and true.
     fn promised(&self, found: &mut Found, anchor: &Anchor) -> Result<(), Unusable> {
-        let outcome = Receipt::open(&read_note(self.file, self.lang)?, &anchor.receipts, &anchor.phi);
+        let outcome =
+            Receipt::open(&read_note(self.file, self.lang)?, &anchor.receipts, &anchor.phi);
         let lang = self.lang;
         let words = |_: &Receipt| {
-            lang.pick("是本次表决的系统签的，没有改过", "signed by the service of this poll, and unchanged").to_owned()
+            lang.pick(
+                "是本次表决的系统签的，没有改过",
+                "signed by the service of this poll, and unchanged",
+            )
+            .to_owned()
         };
         found.receipt = found.step(lang.pick("回执签名", "Signature"), outcome, words, lang);
         Ok(())
@@ -226,7 +242,11 @@ impl Given<'_> {
 
     fn proof_of(&self, path: &Path) -> Result<Vec<Digest>, Unusable> {
         hashes(&as_utf8(read_small(path, SMALL, self.lang)?)).ok_or_else(|| {
-            self.unusable(&shown(path), "不是证明（log/inclusion 的回答）", "is no proof, as log/inclusion answers")
+            self.unusable(
+                &shown(path),
+                "不是证明（log/inclusion 的回答）",
+                "is no proof, as log/inclusion answers",
+            )
         })
     }
 
@@ -243,8 +263,12 @@ impl Given<'_> {
         let read = |name| read_small(&folder.join(name), SMALL, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
         self.promised(&mut found, &anchor)?;
-        let (Some(path), Some(receipt)) = (self.checkpoint, found.receipt.clone()) else { return Ok(found) };
-        let Some(checkpoint) = self.head(&mut found, &anchor, &self.note(path)?) else { return Ok(found) };
+        let (Some(path), Some(receipt)) = (self.checkpoint, found.receipt.clone()) else {
+            return Ok(found);
+        };
+        let Some(checkpoint) = self.head(&mut found, &anchor, &self.note(path)?) else {
+            return Ok(found);
+        };
         self.young_enough(&receipt, &checkpoint)?;
         if let Some(path) = self.proof {
             let hashes = self.proof_of(path)?;
@@ -264,7 +288,8 @@ impl Given<'_> {
                 "a record has the whole log: no --proof",
             ));
         }
-        let Within { sound, checkpoint, receipt } = receipt_within(record, self.file, self.checkpoint, lang)?;
+        let Within { sound, checkpoint, receipt } =
+            receipt_within(record, self.file, self.checkpoint, lang)?;
         if let Some(Err(CheckpointFault::Shortened { .. })) = checkpoint {
             return Err(self.unusable(
                 &self.checkpoint.map(shown).unwrap_or_default(),
@@ -281,12 +306,16 @@ impl Given<'_> {
         if let Some(outcome) = checkpoint {
             let words = |checkpoint: &Checkpoint| match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
+                Language::English => format!(
+                    "the first {} entries of the log are those it was signed for",
+                    checkpoint.size
+                ),
             };
             found.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }
         found.looked = true;
-        let kept = found.step(lang.pick("回执", "Receipt"), receipt, |(_, fate)| fate.clone(), lang);
+        let kept =
+            found.step(lang.pick("回执", "Receipt"), receipt, |(_, fate)| fate.clone(), lang);
         found.receipt = kept.map(|(receipt, _)| receipt);
         Ok(found)
     }
@@ -303,7 +332,12 @@ fn tracker(receipt: &Receipt) -> String {
 fn human(found: &Found, lang: Language) -> String {
     let mut text = String::new();
     for (name, holds, words) in &found.steps {
-        text.push_str(&check(lang, if *holds { Status::Passed } else { Status::Failed }, name, words));
+        text.push_str(&check(
+            lang,
+            if *holds { Status::Passed } else { Status::Failed },
+            name,
+            words,
+        ));
     }
     let sentence = match (&found.receipt, lang) {
         (Some(receipt), Language::Chinese) if found.holds() => {
@@ -324,15 +358,23 @@ fn human(found: &Found, lang: Language) -> String {
             format!("The receipt is true{log}. Tracker: {}", tracker(receipt))
         }
         (_, Language::Chinese) => "没有通过核对。请保留回执和这段文字，提出异议。".to_owned(),
-        (_, Language::English) => "It does not hold. Keep the receipt and this text, and object.".to_owned(),
+        (_, Language::English) => {
+            "It does not hold. Keep the receipt and this text, and object.".to_owned()
+        }
     };
     let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
-    text.push_str(&format!("{}\n", paint(if found.holds() { GOOD } else { BAD }, lines.trim_end())));
+    text.push_str(&format!(
+        "{}\n",
+        paint(if found.holds() { GOOD } else { BAD }, lines.trim_end())
+    ));
     text
 }
 
 fn machine(found: &Found) -> String {
-    let steps = found.steps.iter().map(|(name, holds, words)| json!({ "name": name, "holds": holds, "says": words }));
+    let steps = found
+        .steps
+        .iter()
+        .map(|(name, holds, words)| json!({ "name": name, "holds": holds, "says": words }));
     json_line(&json!({
         "holds": found.holds(),
         "log": found.looked,

@@ -1,4 +1,5 @@
-//! Checks a receipt against a service: asks it for the checkpoint of its log and an inclusion proof.
+//! Checks a receipt against a service: asks it for the checkpoint of its log and an inclusion
+//! proof.
 
 use yepiao_crypto::hash::Digest;
 
@@ -7,15 +8,22 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::printable;
 
-/// Origin and poll of a public page's address, or of a slip's: what is behind `#` is secret and not sent.
+/// Origin and poll of a public page's address, or of a slip's: what is behind `#` is secret and not
+/// sent.
 fn address(text: &str) -> Option<(&str, &str)> {
     let page = text.split(['#', '?']).next()?.trim_end_matches('/');
     let (origin, poll) = page.split_once("/p/").or_else(|| page.split_once("/v/"))?;
-    (poll.len() == 22 && poll.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some((origin, poll))
+    (poll.len() == 22 && poll.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+        .then_some((origin, poll))
 }
 
-/// Asks the service for the proof that entry `index` is in the log of `size` entries. `None` if the answer is no proof.
-pub(in crate::cli) fn proof(client: &Client, index: u64, size: u64) -> Result<Option<Vec<Digest>>, Refused> {
+/// Asks the service for the proof that entry `index` is in the log of `size` entries. `None` if the
+/// answer is no proof.
+pub(in crate::cli) fn proof(
+    client: &Client,
+    index: u64,
+    size: u64,
+) -> Result<Option<Vec<Digest>>, Refused> {
     Ok(hashes(client.get(&format!("log/inclusion?index={index}&size={size}"))?.as_bytes()))
 }
 
@@ -33,7 +41,11 @@ impl Given<'_> {
         let mut found = Found::new();
         let opening = client.get(&format!("opening/{OPENING}"))?;
         let election = client.get(&format!("opening/{ELECTION}"))?;
-        let anchor = self.anchor(self.lang.pick("服务", "the service"), opening.as_bytes(), election.as_bytes())?;
+        let anchor = self.anchor(
+            self.lang.pick("服务", "the service"),
+            opening.as_bytes(),
+            election.as_bytes(),
+        )?;
         self.promised(&mut found, &anchor)?;
         let Some(receipt) = found.receipt.clone() else { return Ok(found) };
         let head = match self.checkpoint {
@@ -62,7 +74,10 @@ mod tests {
         for good in ["/p/", "/v/"] {
             let text = format!("https://vote.example.cn{good}{poll}");
             assert_eq!(address(&text), Some(("https://vote.example.cn", poll)));
-            assert_eq!(address(&format!("{text}/#secret.serial")), Some(("https://vote.example.cn", poll)));
+            assert_eq!(
+                address(&format!("{text}/#secret.serial")),
+                Some(("https://vote.example.cn", poll))
+            );
         }
         for wrong in [
             "https://vote.example.cn/",

@@ -1,4 +1,5 @@
-//! `yepiao record`: adds the trustees' signatures and decryption shares to a record. The service does the same by itself.
+//! `yepiao record`: adds the trustees' signatures and decryption shares to a record. The service
+//! does the same by itself.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Seek, Write as _};
@@ -24,20 +25,26 @@ const PART: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
     let many = |name: &'static str, help| {
-        Arg::new(name).long(name).value_name("FILE").action(ArgAction::Append).value_parser(value_parser!(PathBuf)).help(help)
+        Arg::new(name)
+            .long(name)
+            .value_name("FILE")
+            .action(ArgAction::Append)
+            .value_parser(value_parser!(PathBuf))
+            .help(help)
     };
     Command::new("record")
-        .about(lang.pick("把受托人的签名和开票数据收进档案", "take the trustees' signatures and parts into a record"))
+        .about(lang.pick(
+            "把受托人的签名和开票数据收进档案",
+            "take the trustees' signatures and parts into a record",
+        ))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommand(
             Command::new("add")
-                .about(
-                    lang.pick(
-                        "核对档案和收到的文件，写成新的一份；旧的不动",
-                        "check record and messages, and write a new record",
-                    ),
-                )
+                .about(lang.pick(
+                    "核对档案和收到的文件，写成新的一份；旧的不动",
+                    "check record and messages, and write a new record",
+                ))
                 .arg(
                     Arg::new("record")
                         .value_name("RECORD")
@@ -45,8 +52,20 @@ pub(super) fn command(lang: Language) -> Command {
                         .value_parser(value_parser!(PathBuf))
                         .help(lang.pick("选举档案 record.zip", "the record, record.zip")),
                 )
-                .arg(many("signature", lang.pick("受托人的签名文件，可以写多次", "a trustee's signature; several times")))
-                .arg(many("part", lang.pick("受托人的开票数据，可以写多次", "a trustee's part of the opening; several times")))
+                .arg(many(
+                    "signature",
+                    lang.pick(
+                        "受托人的签名文件，可以写多次",
+                        "a trustee's signature; several times",
+                    ),
+                ))
+                .arg(many(
+                    "part",
+                    lang.pick(
+                        "受托人的开票数据，可以写多次",
+                        "a trustee's part of the opening; several times",
+                    ),
+                ))
                 .arg(
                     Arg::new("out")
                         .long("out")
@@ -66,7 +85,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 fn path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
-    matches.get_one::<PathBuf>(name).map(PathBuf::as_path).ok_or_else(|| Unusable(format!("--{name}")))
+    matches
+        .get_one::<PathBuf>(name)
+        .map(PathBuf::as_path)
+        .ok_or_else(|| Unusable(format!("--{name}")))
 }
 
 fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -75,23 +97,36 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
     let what = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
-    let what = what.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
-        unusable(lang.pick(
-            "档案没有通过核对，或者已经开票、已经取消，不能再加；请看 yepiao verify",
-            "the record is not valid, or counted or cancelled already; see yepiao verify",
-        ))
-    })?;
+    let what =
+        what.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
+            unusable(lang.pick(
+                "档案没有通过核对，或者已经开票、已经取消，不能再加；请看 yepiao verify",
+                "the record is not valid, or counted or cancelled already; see yepiao verify",
+            ))
+        })?;
     let closing = signatures(matches, &what, lang)?;
     let parts = parts(matches, &what, lang)?;
-    if let Some(part) = parts.iter().find(|part| record.container().lists(&names::strong(part.owner))) {
-        let text = lang.pick("这位受托人的开票数据已经在档案里", "this trustee's part is in the record already");
+    if let Some(part) =
+        parts.iter().find(|part| record.container().lists(&names::strong(part.owner)))
+    {
+        let text = lang.pick(
+            "这位受托人的开票数据已经在档案里",
+            "this trustee's part is in the record already",
+        );
         return Err(unusable(&format!("{text} ({})", part.owner)));
     }
     if !parts.is_empty() || what.closing.is_some() || matches.contains_id("signature") {
         let faults = closing.faults(&what.trustees, &what.statement);
         if !faults.is_empty() {
-            let why = faults.iter().map(|fault| fault.say(lang)).collect::<Vec<_>>().join(lang.pick("；", "; "));
-            return Err(Unusable(format!("{}: {why}", lang.pick("签名还不够", "not enough signatures"))));
+            let why = faults
+                .iter()
+                .map(|fault| fault.say(lang))
+                .collect::<Vec<_>>()
+                .join(lang.pick("；", "; "));
+            return Err(Unusable(format!(
+                "{}: {why}",
+                lang.pick("签名还不够", "not enough signatures")
+            )));
         }
     }
     let mut out = files::NewFile::create(new, lang)?;
@@ -103,7 +138,9 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let name = shown(new);
     let text = match lang {
         Language::Chinese => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
-        Language::English => format!("{name}: {signed} signatures, {opened} new parts of the opening\n"),
+        Language::English => {
+            format!("{name}: {signed} signatures, {opened} new parts of the opening\n")
+        }
     };
     print(&text, lang)?;
     Ok(Exit::Good)
@@ -111,7 +148,8 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
 
 /// The signatures in the record and those received, each trustee's once.
 fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
-    let mut all: Vec<_> = what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
+    let mut all: Vec<_> =
+        what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let signed: SignedStatement = read(path, SIGNATURE, lang)?;
         if signed.statement != what.statement.to_string() {
@@ -128,11 +166,16 @@ fn signatures(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<
 }
 
 /// The parts received, checked, by ascending owner.
-fn parts(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Vec<Contribution>, Unusable> {
+fn parts(
+    matches: &ArgMatches,
+    what: &ToDecrypt,
+    lang: Language,
+) -> Result<Vec<Contribution>, Unusable> {
     let mut parts: Vec<Contribution> = Vec::new();
     for path in matches.get_many::<PathBuf>("part").into_iter().flatten() {
         let part: Contribution = read(path, PART, lang)?;
-        part.check(what).map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
+        part.check(what)
+            .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         if parts.iter().any(|known| known.owner == part.owner) {
             let text = lang.pick("这位受托人的数据写了两次", "this trustee's part was given twice");
             return Err(Unusable(format!("{}: {text}", shown(path))));
@@ -143,12 +186,18 @@ fn parts(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Vec<C
     Ok(parts)
 }
 
-fn read<T: serde::Serialize + serde::de::DeserializeOwned>(path: &Path, most: u64, lang: Language) -> Result<T, Unusable> {
+fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
+    path: &Path,
+    most: u64,
+    lang: Language,
+) -> Result<T, Unusable> {
     let bytes = files::as_utf8(vault::read_small(path, most, lang)?);
-    json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))
+    json::from_canonical(bytes.trim_ascii_end())
+        .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))
 }
 
-/// The old files in their order, the archives with the new shares behind them, then the signatures and the strong proofs.
+/// The old files in their order, the archives with the new shares behind them, then the signatures
+/// and the strong proofs.
 fn write<R: Read + Seek + Send>(
     record: &Record<R>,
     closing: &Closing,
@@ -176,8 +225,11 @@ fn write<R: Read + Seek + Send>(
             let mut archive = Writer::resume(&mut out, tip);
             for part in parts {
                 let owner = u32::try_from(part.owner).map_err(|error| Failed(error.to_string()))?;
-                let share = json::to_canonical(share(part)).map_err(|error| Failed(error.to_string()))?;
-                archive.partial_decryption(&share, owner).map_err(|error| Failed(error.to_string()))?;
+                let share =
+                    json::to_canonical(share(part)).map_err(|error| Failed(error.to_string()))?;
+                archive
+                    .partial_decryption(&share, owner)
+                    .map_err(|error| Failed(error.to_string()))?;
             }
             Ok(())
         });

@@ -1,14 +1,15 @@
-//! `yepiao roll check`: reads a spreadsheet exactly as the service does, and reports which rows are accepted, which were corrected and
-//! which wait for a person's decision.
+//! `yepiao roll check`: reads a spreadsheet exactly as the service does, and reports which rows are
+//! accepted, which were corrected and which wait for a person's decision.
 //!
-//! Exit codes: 0 every row is accepted; 1 rows wait, or a column is not understood; 2 the file cannot be used.
+//! Exit codes: 0 every row is accepted; 1 rows wait, or a column is not understood; 2 the file
+//! cannot be used.
 
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_assembly::roll_import::{
-    Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning, describe_missing_columns, preview_for_estate,
-    read,
+    Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning,
+    describe_missing_columns, preview_for_estate, read,
 };
 use yepiao_election::language::Language;
 use yepiao_election::roll::Counting;
@@ -28,12 +29,10 @@ pub(super) fn command(lang: Language) -> Command {
         "Exit codes:\n  0  every row can be taken\n  1  rows wait for a person, or a column is not understood\n  2  the file cannot be used, or wrong arguments\nNumbers of identity cards and phones are shown in part only.",
     );
     Command::new("check")
-        .about(
-            lang.pick(
-                "检查一份名册（.xlsx、.xls、.et 或 .csv），逐行说明",
-                "check a roll (.xlsx, .xls, .et or .csv), row by row",
-            ),
-        )
+        .about(lang.pick(
+            "检查一份名册（.xlsx、.xls、.et 或 .csv），逐行说明",
+            "check a roll (.xlsx, .xls, .et or .csv), row by row",
+        ))
         .arg(
             Arg::new("file")
                 .value_name(lang.pick("文件", "FILE"))
@@ -41,12 +40,10 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("名册文件；- 为标准输入", "the roll; - for standard input")),
         )
-        .arg(
-            Arg::new("json")
-                .long("json")
-                .action(ArgAction::SetTrue)
-                .help(lang.pick("给程序读的 JSON（格式见 --help）", "JSON for machines (see --help for its fields)")),
-        )
+        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
+            "给程序读的 JSON（格式见 --help）",
+            "JSON for machines (see --help for its fields)",
+        )))
         .arg(
             Arg::new("map")
                 .long("map")
@@ -69,26 +66,36 @@ pub(super) fn command(lang: Language) -> Command {
                     "what a word means, e.g. 110=住宅, 抵账=未售; '****=' takes owners whose numbers are hidden; may be repeated",
                 )),
         )
-        .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(lang.pick(
-            "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
-            "rule set: national (default), a place such as jilin-changchun, or a file rules.toml",
-        )))
+        .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
+            lang.pick(
+                "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
+                "rule set: national (default), a place such as jilin-changchun, or a file rules.toml",
+            ),
+        ))
         .arg(
             Arg::new("decisions")
                 .long("decisions")
                 .value_name(lang.pick("文件", "FILE"))
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("对各行的决定（JSON，格式见 --help）", "decisions about rows (JSON, see --help)")),
+                .help(lang.pick(
+                    "对各行的决定（JSON，格式见 --help）",
+                    "decisions about rows (JSON, see --help)",
+                )),
         )
         .after_help(exits)
-        .after_long_help(format!("{exits}\n\n{}{}", lang.pick("以下是 JSON 的格式，供写程序的人看。\n", ""), json::DESCRIPTION))
+        .after_long_help(format!(
+            "{exits}\n\n{}{}",
+            lang.pick("以下是 JSON 的格式，供写程序的人看。\n", ""),
+            json::DESCRIPTION
+        ))
 }
 
 /// `产权面积=专有面积`. The error's text is the same in both languages.
 fn parse_mapping(text: &str) -> Result<(String, Field), String> {
     let (column, field) = text.rsplit_once('=').ok_or("COLUMN=FIELD")?;
     let known = || Field::TEMPLATE.iter().map(|field| field.key()).collect::<Vec<_>>().join(", ");
-    let field = Field::named(field.trim()).ok_or_else(|| format!("{}, address, ignored", known()))?;
+    let field =
+        Field::named(field.trim()).ok_or_else(|| format!("{}, address, ignored", known()))?;
     Ok((column.trim().to_owned(), field))
 }
 
@@ -97,9 +104,15 @@ fn parse_word(text: &str) -> Result<WordMeaning, &'static str> {
     let (word, meaning) = text.rsplit_once('=').ok_or("WORD=MEANING")?;
     let column = match meaning {
         "" if word == HIDDEN_NUMBER => Field::IdNumber,
-        "住宅" | "商铺" | "车位" | "储藏" | "residential" | "shop" | "parking" | "storage" => Field::Use,
+        "住宅" | "商铺" | "车位" | "储藏" | "residential" | "shop" | "parking" | "storage" => {
+            Field::Use
+        }
         "未售" | "未交付" | "已售" | "unsold" | "undelivered" | "sold" => Field::Developer,
-        _ => return Err("住宅 residential, 商铺 shop, 车位 parking, 储藏 storage, 未售 unsold, 未交付 undelivered, 已售 sold"),
+        _ => {
+            return Err(
+                "住宅 residential, 商铺 shop, 车位 parking, 储藏 storage, 未售 unsold, 未交付 undelivered, 已售 sold",
+            );
+        }
     };
     Ok(WordMeaning { column, word: word.to_owned(), meaning: meaning.to_owned() })
 }
@@ -107,20 +120,24 @@ fn parse_word(text: &str) -> Result<WordMeaning, &'static str> {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("file").map_or(Path::new("-"), PathBuf::as_path);
     let as_json = matches.get_flag("json");
-    let mapping = matches.get_many::<(String, Field)>("map").into_iter().flatten().cloned().collect();
+    let mapping =
+        matches.get_many::<(String, Field)>("map").into_iter().flatten().cloned().collect();
     let words = matches.get_many::<WordMeaning>("word").into_iter().flatten().cloned().collect();
     let estate = Estate { words, has_parts: false };
     let counting = rules(matches, lang)?;
     let decisions = decisions(matches, lang)?;
     let today = today(lang)?;
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
-    let found = read(&bytes).and_then(|book| preview_for_estate(&book, &Mapping(mapping), &decisions, counting, today, &estate));
+    let found = read(&bytes).and_then(|book| {
+        preview_for_estate(&book, &Mapping(mapping), &decisions, counting, today, &estate)
+    });
     let preview = match found {
         Ok(preview) => preview,
         Err(refusal) => {
             let book = read(&bytes).ok().filter(|_| refusal == ImportRefusal::NoColumns);
             let missing = book.as_ref().and_then(describe_missing_columns);
-            let [zh, en] = missing.unwrap_or_else(|| [refusal.say(Language::Chinese), refusal.to_string()]);
+            let [zh, en] =
+                missing.unwrap_or_else(|| [refusal.say(Language::Chinese), refusal.to_string()]);
             if as_json {
                 print(&json::unusable(&en), lang)?;
             }
@@ -136,7 +153,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             return Err(Unusable(format!("{}: {fault}", shown(path))));
         }
     };
-    print(&if as_json { json::report(&preview, roll) } else { human::report(path, &preview, roll, lang) }, lang)?;
+    print(
+        &if as_json {
+            json::report(&preview, roll)
+        } else {
+            human::report(path, &preview, roll, lang)
+        },
+        lang,
+    )?;
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
@@ -160,7 +184,10 @@ fn decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unus
     let Some(path) = matches.get_one::<PathBuf>("decisions") else { return Ok(Vec::new()) };
     // The reason is not repeated: it may quote a number.
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
-        let what = lang.pick("不是规定格式的决定；见 roll check --help", "not decisions of the form in roll check --help");
+        let what = lang.pick(
+            "不是规定格式的决定；见 roll check --help",
+            "not decisions of the form in roll check --help",
+        );
         Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
     })
 }

@@ -1,4 +1,5 @@
-//! The report for a clerk: what was read, which rows wait and what to do about them, what was corrected, the conclusion.
+//! The report for a clerk: what was read, which rows wait and what to do about them, what was
+//! corrected, the conclusion.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,8 +33,13 @@ pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language
 
 /// The units of a voter, as `3-2-501`.
 pub(super) fn units_of(roll: &Roll, number: u32) -> Vec<String> {
-    let voter = roll.voters().binary_search_by_key(&number, |voter| voter.number).ok().and_then(|at| roll.voters().get(at));
-    let units = voter.into_iter().flat_map(|voter| &voter.units).filter_map(|unit| roll.units().get(*unit));
+    let voter = roll
+        .voters()
+        .binary_search_by_key(&number, |voter| voter.number)
+        .ok()
+        .and_then(|at| roll.voters().get(at));
+    let units =
+        voter.into_iter().flat_map(|voter| &voter.units).filter_map(|unit| roll.units().get(*unit));
     units.map(|unit| unit.address.to_string()).collect()
 }
 
@@ -66,15 +72,21 @@ impl Page<'_> {
         let lang = self.lang;
         let mut text = hanging(lang.pick("文件：", "File: "), &shown(path));
         for layout in &self.preview.layouts {
-            let sheet =
-                if layout.sheet.is_empty() { String::new() } else { format!("“{}” ", printable(&layout.sheet, TEXT)) };
+            let sheet = if layout.sheet.is_empty() {
+                String::new()
+            } else {
+                format!("“{}” ", printable(&layout.sheet, TEXT))
+            };
             let line = match (layout.heading_line, lang) {
                 (Some(line), Language::Chinese) => format!("列名在第 {line} 行"),
                 (Some(line), Language::English) => format!("headings in line {line}"),
-                (None, _) => lang.pick("没有列名，按内容认定", "no headings; columns by their content").to_owned(),
+                (None, _) => lang
+                    .pick("没有列名，按内容认定", "no headings; columns by their content")
+                    .to_owned(),
             };
             text.push_str(&hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
-            let columns = layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
+            let columns =
+                layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
             let columns: Vec<String> = columns
                 .map(|column| {
                     let field = column.field.map_or(lang.pick("？", "?"), |field| match lang {
@@ -86,7 +98,8 @@ impl Page<'_> {
                 .collect();
             text.push_str(&hanging(lang.pick("各列：", "Columns: "), &columns.join(" ")));
         }
-        let count = |purpose| self.roll.units().iter().filter(|unit| unit.purpose == purpose).count();
+        let count =
+            |purpose| self.roll.units().iter().filter(|unit| unit.purpose == purpose).count();
         let [homes, shops, parking, storage] =
             [UnitUse::Residential, UnitUse::Shop, UnitUse::Parking, UnitUse::Storage].map(count);
         let total = self.roll.total();
@@ -112,7 +125,9 @@ impl Page<'_> {
 
     fn place(&self, at: RowPosition) -> String {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
-        let sheet = sheet.map(|layout| format!("“{}” ", printable(&layout.sheet, TEXT))).unwrap_or_default();
+        let sheet = sheet
+            .map(|layout| format!("“{}” ", printable(&layout.sheet, TEXT)))
+            .unwrap_or_default();
         match self.lang {
             Language::Chinese => format!("{sheet}第 {} 行", at.line),
             Language::English => format!("{sheet}line {}", at.line),
@@ -126,8 +141,12 @@ impl Page<'_> {
             by_code.entry((wait.code, self.preview.topic(wait))).or_default().push(wait);
         }
         let causes = self.preview.causes();
-        let causes = causes.iter().filter(|cause| !cause.word.is_empty() && cause.code != RowCode::OwnerPlaceholder);
-        let causes: BTreeMap<_, _> = causes.map(|cause| ((cause.code, cause.column, cause.word.as_str()), &cause.rows)).collect();
+        let causes = causes
+            .iter()
+            .filter(|cause| !cause.word.is_empty() && cause.code != RowCode::OwnerPlaceholder);
+        let causes: BTreeMap<_, _> = causes
+            .map(|cause| ((cause.code, cause.column, cause.word.as_str()), &cause.rows))
+            .collect();
         let mut text = String::new();
         for ((code, topic), waiting) in by_code {
             text.push_str(&format!("\n{}", hanging("● ", explain_wait(code, topic, self.lang))));
@@ -139,7 +158,11 @@ impl Page<'_> {
                 }
                 let mut line = self.place(wait.at);
                 if !wait.found.trim().is_empty() {
-                    line = format!("{line}{}{}", self.lang.pick("：", ": "), printable(&wait.found, TEXT));
+                    line = format!(
+                        "{line}{}{}",
+                        self.lang.pick("：", ": "),
+                        printable(&wait.found, TEXT)
+                    );
                 }
                 if let Some(count) = cause.map(|rows| rows.len()).filter(|count| *count > 1) {
                     line.push_str(&match self.lang {
@@ -147,7 +170,8 @@ impl Page<'_> {
                         Language::English => format!(" ({count} rows)"),
                     });
                 }
-                let others: Vec<String> = wait.others.iter().take(EXAMPLES).map(|at| self.place(*at)).collect();
+                let others: Vec<String> =
+                    wait.others.iter().take(EXAMPLES).map(|at| self.place(*at)).collect();
                 if !others.is_empty() {
                     line = format!("{line}{}", self.lang.pick("，另见", ", see also "));
                     line.push_str(&others.join("、"));
@@ -156,9 +180,10 @@ impl Page<'_> {
             }
         }
         if !self.preview.held.is_empty() {
-            let what = self
-                .lang
-                .pick("同一套房的另一行在等，这些行也先不算", "left out for now, because another row of the same unit waits");
+            let what = self.lang.pick(
+                "同一套房的另一行在等，这些行也先不算",
+                "left out for now, because another row of the same unit waits",
+            );
             text.push_str(&format!("\n{}", hanging("● ", what)));
             for at in &self.preview.held {
                 text.push_str(&hanging("    ", &self.place(*at)));
@@ -172,8 +197,12 @@ impl Page<'_> {
         let count = self.preview.skipped.len();
         let first = self.place(*first);
         let what = match self.lang {
-            Language::Chinese => format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
-            Language::English => format!("{count} lines are no units: sums, headings, notes (the first is {first})"),
+            Language::Chinese => {
+                format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）")
+            }
+            Language::English => {
+                format!("{count} lines are no units: sums, headings, notes (the first is {first})")
+            }
         };
         format!("\n{}", hanging("", &what))
     }
@@ -195,7 +224,11 @@ impl Page<'_> {
                 let to = printable(&correction.to, TEXT);
                 text.push_str(&hanging(
                     "    ",
-                    &format!("{}{}“{from}” → “{to}”", self.place(correction.at), self.lang.pick("：", ": ")),
+                    &format!(
+                        "{}{}“{from}” → “{to}”",
+                        self.place(correction.at),
+                        self.lang.pick("：", ": ")
+                    ),
                 ));
             }
         }
@@ -207,33 +240,45 @@ impl Page<'_> {
         for finding in self.roll.findings() {
             match (finding, self.lang) {
                 (Finding::PartialOverlap { voters, shared }, lang) => {
-                    let names: Vec<String> = shared.iter().map(|name| discreet_name(name)).collect();
+                    let names: Vec<String> =
+                        shared.iter().map(|name| discreet_name(name)).collect();
                     let units = voters.map(|voter| units_of(self.roll, voter).join("、"));
                     let [first, second] = units;
                     let names = names.join("、");
                     lines.push(match lang {
-                        Language::Chinese => format!("{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"),
+                        Language::Chinese => format!(
+                            "{first} 与 {second} 的权利人部分相同（{names}）：仍算两人，请记录决定"
+                        ),
                         Language::English => {
-                            format!("{first} and {second} share some owners ({names}): still two voters; record a decision")
+                            format!(
+                                "{first} and {second} share some owners ({names}): still two voters; record a decision"
+                            )
                         }
                     });
                 }
                 (Finding::SeveralDevelopers { .. }, lang) => lines.push(
-                    lang.pick("标为未售的房屋有几个建设单位：请核对", "units marked unsold name several developers: check")
-                        .to_owned(),
+                    lang.pick(
+                        "标为未售的房屋有几个建设单位：请核对",
+                        "units marked unsold name several developers: check",
+                    )
+                    .to_owned(),
                 ),
                 (Finding::RepresentativesDiffer { voter, .. }, lang) => {
                     let units = units_of(self.roll, *voter).join("、");
                     lines.push(match lang {
                         Language::Chinese => format!("{units} 写了几位表决代表：只能有一位"),
-                        Language::English => format!("{units} name several representatives: there can be one only"),
+                        Language::English => {
+                            format!("{units} name several representatives: there can be one only")
+                        }
                     });
                 }
                 (Finding::RepresentativeMissing { voter }, lang) => {
                     let units = units_of(self.roll, *voter).join("、");
                     lines.push(match lang {
                         Language::Chinese => format!("{units} 由几人共有，没有写表决代表"),
-                        Language::English => format!("{units} has several owners and no representative"),
+                        Language::English => {
+                            format!("{units} has several owners and no representative")
+                        }
                     });
                 }
                 // Confirmed by a person, or no vote under this rule: in the JSON.
@@ -272,20 +317,29 @@ impl Page<'_> {
     }
 
     fn last_sentence(&self) -> String {
-        let rows: std::collections::BTreeSet<RowPosition> = self.preview.waiting.iter().map(|wait| wait.at).collect();
+        let rows: std::collections::BTreeSet<RowPosition> =
+            self.preview.waiting.iter().map(|wait| wait.at).collect();
         let waiting = rows.len();
         let corrected = self.preview.corrected.len();
         let checks = self.preview.notes().iter().any(|note| note.check);
         let sentence = match (waiting, self.lang) {
-            (0, Language::Chinese) if checks => format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),
+            (0, Language::Chinese) if checks => {
+                format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。")
+            }
             (0, Language::English) if checks => {
-                format!("The rows that were read can be taken, but check what is marked “!”; {corrected} corrections.")
+                format!(
+                    "The rows that were read can be taken, but check what is marked “!”; {corrected} corrections."
+                )
             }
             (0, Language::Chinese) => format!("每一行都可以用；更正了 {corrected} 处。"),
             (0, Language::English) => format!("Every row can be taken; {corrected} corrections."),
-            (_, Language::Chinese) => format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。"),
+            (_, Language::Chinese) => {
+                format!("有 {waiting} 行要人来处理，处理前不算在内；更正了 {corrected} 处。")
+            }
             (_, Language::English) => {
-                format!("{waiting} rows wait for a person and are not counted until then; {corrected} corrections.")
+                format!(
+                    "{waiting} rows wait for a person and are not counted until then; {corrected} corrections."
+                )
             }
         };
         format!("\n{}", hanging("", &sentence))

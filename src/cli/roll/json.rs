@@ -73,7 +73,14 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
         })
         .collect();
     let causes = preview.causes().into_iter();
-    let causes = causes.map(|own| json!({ "code": own.code, "column": own.column, "word": own.word, "rows": own.rows.len() }));
+    let causes = causes.map(|own| {
+        json!({
+            "code": own.code,
+            "column": own.column,
+            "word": own.word,
+            "rows": own.rows.len()
+        })
+    });
     let report = json!({
         "units": {
             "residential": count(UnitUse::Residential),
@@ -88,7 +95,9 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
         "held": preview.held.iter().map(|at| place(*at)).collect::<Vec<_>>(),
         "skipped": preview.skipped.iter().map(|at| place(*at)).collect::<Vec<_>>(),
         "corrected": corrected,
-        "overlaps": roll.findings().iter().filter_map(|finding| overlap(roll, finding)).collect::<Vec<_>>(),
+        "overlaps": roll.findings().iter().filter_map(
+            |finding| overlap(roll, finding)
+        ).collect::<Vec<_>>(),
         "findings": roll.findings().iter().filter_map(other).collect::<Vec<_>>(),
         "layouts": preview.layouts,
         "notes": preview.notes(),

@@ -12,7 +12,10 @@ use super::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")
-        .about(lang.pick("检查业主名册，或取一份空白模板", "check an owners' roll, or get an empty template"))
+        .about(lang.pick(
+            "检查业主名册，或取一份空白模板",
+            "check an owners' roll, or get an empty template",
+        ))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommand(check::command(lang))

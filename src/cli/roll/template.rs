@@ -11,18 +11,26 @@ use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
-    Command::new("template").about(lang.pick("写出一份空白的名册模板（.xlsx）", "write an empty roll (.xlsx) to fill in")).arg(
-        Arg::new("out")
-            .long("out")
-            .value_name(lang.pick("文件.xlsx", "FILE.xlsx"))
-            .required(true)
-            .value_parser(value_parser!(PathBuf))
-            .help(lang.pick("要写的文件；已有的不会覆盖", "the file to write; nothing is overwritten")),
-    )
+    Command::new("template")
+        .about(
+            lang.pick("写出一份空白的名册模板（.xlsx）", "write an empty roll (.xlsx) to fill in"),
+        )
+        .arg(
+            Arg::new("out")
+                .long("out")
+                .value_name(lang.pick("文件.xlsx", "FILE.xlsx"))
+                .required(true)
+                .value_parser(value_parser!(PathBuf))
+                .help(lang.pick(
+                    "要写的文件；已有的不会覆盖",
+                    "the file to write; nothing is overwritten",
+                )),
+        )
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let path = matches.get_one::<PathBuf>("out").map_or(Path::new("template.xlsx"), PathBuf::as_path);
+    let path =
+        matches.get_one::<PathBuf>("out").map_or(Path::new("template.xlsx"), PathBuf::as_path);
     let bytes = template().map_err(|fault| Unusable(format!("{}: {fault}", shown(path))))?;
     NewFile::holding(path, &bytes, lang)?.finish()?;
     print(&format!("{}\n", shown(path)), lang)?;

@@ -28,44 +28,78 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(lang.pick("成为什么角色", "into which role")),
         )
         .arg(
-            Arg::new("community")
-                .long("community")
-                .value_name("ID")
-                .help(lang.pick("哪个小区；operator 不需要", "of which community; none for operator")),
+            Arg::new("community").long("community").value_name("ID").help(
+                lang.pick("哪个小区；operator 不需要", "of which community; none for operator"),
+            ),
         )
-        .arg(Arg::new("first").long("first").action(ArgAction::SetTrue).conflicts_with("community").help(lang.pick(
-            "已经有系统管理员，就什么都不做；否则作废以前的邀请",
-            "do nothing if an operator has an account; else withdraw earlier invitations",
-        )));
-    let reset = options::with_service(Command::new("reset-password"), lang)
-        .about(lang.pick("打印一个一次性的链接，用来设新密码", "print a one-time link to a new password"))
-        .arg(Arg::new("login").required(true).value_name("LOGIN").help(lang.pick("登录名", "the login")));
-    let reseal = options::with_service(Command::new("reseal"), lang)
-        .about(lang.pick("换密钥之后，把旧密钥加密的个人信息重新加密", "after a change of key, seal personal data again"));
-    let templates = options::with_service(Command::new("sms-templates"), lang)
-        .about(lang.pick("打印短信模板，报运营商审核", "print the texts of messages, for the carrier's review"));
+        .arg(
+            Arg::new("first")
+                .long("first")
+                .action(ArgAction::SetTrue)
+                .conflicts_with("community")
+                .help(lang.pick(
+                    "已经有系统管理员，就什么都不做；否则作废以前的邀请",
+                    "do nothing if an operator has an account; else withdraw earlier invitations",
+                )),
+        );
+    let reset =
+        options::with_service(Command::new("reset-password"), lang)
+            .about(lang.pick(
+                "打印一个一次性的链接，用来设新密码",
+                "print a one-time link to a new password",
+            ))
+            .arg(
+                Arg::new("login")
+                    .required(true)
+                    .value_name("LOGIN")
+                    .help(lang.pick("登录名", "the login")),
+            );
+    let reseal = options::with_service(Command::new("reseal"), lang).about(lang.pick(
+        "换密钥之后，把旧密钥加密的个人信息重新加密",
+        "after a change of key, seal personal data again",
+    ));
+    let templates = options::with_service(Command::new("sms-templates"), lang).about(lang.pick(
+        "打印短信模板，报运营商审核",
+        "print the texts of messages, for the carrier's review",
+    ));
     let resume = options::with_service(Command::new("resume"), lang)
         .about(lang.pick(
             "恢复备份或切换备库之后，出示最后签名的检查点，恢复签名",
             "after a restore or a failover, show the latest checkpoints to sign again",
         ))
-        .arg(Arg::new("checkpoints").value_name("FILE").num_args(0..).value_parser(value_parser!(PathBuf)).help(lang.pick(
-            "检查点或回执文件，每个进行中的表决至少一个；备份文件夹里的不用写",
-            "checkpoints or receipts, at least one for each poll that goes on; those in the backup folder are read anyway",
-        )))
-        .arg(Arg::new("accept-loss").long("accept-loss").action(ArgAction::SetTrue).help(lang.pick(
-            "没有更新的备份时：缺了记录也继续，公开记录会写明缺了什么",
-            "where there is no newer backup: go on although entries are missing; the public log says which",
-        )))
-        .arg(Arg::new("without-checkpoint").long("without-checkpoint").value_name("POLL").action(ArgAction::Append).help(
-            lang.pick("哪个表决谁都没有检查点，也继续", "a poll of which nobody has a checkpoint, to go on with as it is"),
-        ));
+        .arg(
+            Arg::new("checkpoints")
+                .value_name("FILE")
+                .num_args(0..)
+                .value_parser(value_parser!(PathBuf))
+                .help(lang.pick(
+                    "检查点或回执文件，每个进行中的表决至少一个；备份文件夹里的不用写",
+                    "checkpoints or receipts, at least one for each poll that goes on; those in the backup folder are read anyway",
+                )),
+        )
+        .arg(Arg::new("accept-loss").long("accept-loss").action(ArgAction::SetTrue).help(
+            lang.pick(
+                "没有更新的备份时：缺了记录也继续，公开记录会写明缺了什么",
+                "where there is no newer backup: go on although entries are missing; the public log says which",
+            ),
+        ))
+        .arg(
+            Arg::new("without-checkpoint")
+                .long("without-checkpoint")
+                .value_name("POLL")
+                .action(ArgAction::Append)
+                .help(lang.pick(
+                    "哪个表决谁都没有检查点，也继续",
+                    "a poll of which nobody has a checkpoint, to go on with as it is",
+                )),
+        );
     let clock = options::with_service(Command::new("confirm-clock"), lang)
         .about(lang.pick("确认服务器现在的时间是对的", "say that the machine's time is right"));
     Command::new("admin")
-        .about(
-            lang.pick("邀请第一个账号、重设密码、更换密钥、短信模板", "first account, lost passwords, change of keys, messages"),
-        )
+        .about(lang.pick(
+            "邀请第一个账号、重设密码、更换密钥、短信模板",
+            "first account, lost passwords, change of keys, messages",
+        ))
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommand(invite)
@@ -108,19 +142,28 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Ok(Exit::Good);
     }
     if name == "invite" && matches.get_flag("first") {
-        if let Some(link) = service.invite_first_operator().map_err(|fault| describe_start_fault(&fault, lang))? {
+        if let Some(link) =
+            service.invite_first_operator().map_err(|fault| describe_start_fault(&fault, lang))?
+        {
             print(&format!("{}\n", *link), lang)?;
         }
         return Ok(Exit::Good);
     }
-    let text = |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
+    let text =
+        |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
     let link = match name {
         "invite" if text("role") == "operator" => service.invite_operator(),
         "invite" => service.invite_into(text("community"), text("role")),
-        "reset-password" => service.check_keys().and_then(|()| service.reset_password(text("login"))),
+        "reset-password" => {
+            service.check_keys().and_then(|()| service.reset_password(text("login")))
+        }
         _ => {
-            let reencrypted_count = service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
-            print(&format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "sealed again")), lang)?;
+            let reencrypted_count =
+                service.reseal().map_err(|fault| describe_start_fault(&fault, lang))?;
+            print(
+                &format!("{}: {reencrypted_count}\n", lang.pick("重新加密", "sealed again")),
+                lang,
+            )?;
             return Ok(Exit::Good);
         }
     };
@@ -132,8 +175,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(Exit::Good)
 }
 
-/// Formats the SMS template sets, newest first. If set 3 or 4 is in use, lists only that set. The texts are in the format that the
-/// provider's console expects. Lines that start with `#` are explanations.
+/// Formats the SMS template sets, newest first. If set 3 or 4 is in use, lists only that set. The
+/// texts are in the format that the provider's console expects. Lines that start with `#` are
+/// explanations.
 fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) -> String {
     if provider.is_codes_only() {
         return String::from(lang.pick(
@@ -156,7 +200,11 @@ fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) ->
             if let Some(advice) = provider.advise_on_variables(&template) {
                 text.push_str(&format!("# {}\n", lang.select(advice)));
             }
-            text.push_str(&format!("{}: {}\n", template.name, provider.format_template(&template.words)));
+            text.push_str(&format!(
+                "{}: {}\n",
+                template.name,
+                provider.format_template(&template.words)
+            ));
         }
         text
     };
@@ -192,46 +240,73 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
     }
 }
 
-/// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes the logs that pass. Exits with a
-/// failure while any log still needs a checkpoint.
+/// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes
+/// the logs that pass. Exits with a failure while any log still needs a checkpoint.
 fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let accept_loss = matches.get_flag("accept-loss");
-    let mut paths: Vec<PathBuf> = matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
+    let mut paths: Vec<PathBuf> =
+        matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
     if let Some(folder) = options::backup_folder(matches) {
-        let waiting_polls = service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
-        // Keep a path whose existence cannot be checked, so that it causes an error instead of counting as a missing checkpoint.
+        let waiting_polls =
+            service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
+        // Keep a path whose existence cannot be checked, so that it causes an error instead of
+        // counting as a missing checkpoint.
         paths.extend(
-            waiting_polls.iter().map(|poll| folder.checkpoint_path(poll)).filter(|path| path.try_exists().unwrap_or(true)),
+            waiting_polls
+                .iter()
+                .map(|poll| folder.checkpoint_path(poll))
+                .filter(|path| path.try_exists().unwrap_or(true)),
         );
     }
     let read_file = |path: &PathBuf| {
         let note = kept_note(&files::read(path, lang)?);
-        note.map_err(|fault| Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200))))
+        note.map_err(|fault| {
+            Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200)))
+        })
     };
     let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, Unusable>>()?;
     service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
     let mut answers = Vec::new();
     for (path, note) in paths.iter().zip(&notes) {
-        let confirmation = service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
+        let confirmation =
+            service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
         answers.push((shown(path), confirmation));
     }
     for poll in matches.get_many::<String>("without-checkpoint").into_iter().flatten() {
         answers.push((
             printable(poll, 60),
-            service.resume_without_checkpoint(poll, accept_loss).map(|verdict| (poll.clone(), verdict)),
+            service
+                .resume_without_checkpoint(poll, accept_loss)
+                .map(|verdict| (poll.clone(), verdict)),
         ));
     }
     let mut messages = Vec::new();
     let mut errors = Vec::new();
     for (what, answer) in answers {
         match answer {
-            Ok((poll, Some(RestoreVerdict::Lost { entry_count: entries, last_entry_at: since, accepted: true }))) => {
+            Ok((
+                poll,
+                Some(RestoreVerdict::Lost {
+                    entry_count: entries,
+                    last_entry_at: since,
+                    accepted: true,
+                }),
+            )) => {
                 messages.push(describe_accepted_loss(&poll, entries, since, lang));
             }
-            Ok((poll, Some(RestoreVerdict::Lost { entry_count: entries, last_entry_at: since, accepted: false }))) => {
+            Ok((
+                poll,
+                Some(RestoreVerdict::Lost {
+                    entry_count: entries,
+                    last_entry_at: since,
+                    accepted: false,
+                }),
+            )) => {
                 errors.push(describe_unaccepted_loss(&poll, entries, since, lang));
             }
-            Ok((poll, verdict)) => messages.push(describe_possible_loss(&poll, verdict.as_ref(), lang)),
+            Ok((poll, verdict)) => {
+                messages.push(describe_possible_loss(&poll, verdict.as_ref(), lang));
+            }
             Err(fault) => errors.push(format!("{what}: {}", describe_start_fault(&fault, lang).0)),
         }
     }
@@ -239,8 +314,12 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     messages.dedup();
     errors.dedup();
     let messages = messages.concat()
-        + &describe_undone_changes(service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?, lang);
-    let waiting_polls = service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
+        + &describe_undone_changes(
+            service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?,
+            lang,
+        );
+    let waiting_polls =
+        service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
     print(&messages, lang)?;
     if !errors.is_empty() {
         return Err(Unusable(errors.join("\n")));
@@ -258,9 +337,10 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
 fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
     let what = match verdict {
         None => lang.pick("没有检查点，继续。注意：", "goes on without a checkpoint. Warning: "),
-        Some(RestoreVerdict::Stale) => {
-            lang.pick("继续。注意：这个检查点比备份还旧，", "goes on. Warning: this checkpoint is older than the backup, so ")
-        }
+        Some(RestoreVerdict::Stale) => lang.pick(
+            "继续。注意：这个检查点比备份还旧，",
+            "goes on. Warning: this checkpoint is older than the backup, so ",
+        ),
         Some(_) => lang.pick(
             "记录齐全，继续。注意：这个检查点不比备份新，",
             "its log is whole and goes on. Warning: this checkpoint is no newer than the backup, so ",
@@ -268,30 +348,41 @@ fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: La
     };
     let next_step = lang.pick(
         "不能证明备份以后没有人投过票。公开页会写明恢复过，请业主查票；以后找到更新的检查点或回执，请再运行一次",
-        "nothing proves that nobody voted after the backup. The poll's page tells of the restore and asks owners to check their \
-         ballots; if a newer checkpoint or receipt turns up, run this again",
+        "nothing proves that nobody voted after the backup. The poll's page tells of the restore \
+         and asks owners to check their ballots; if a newer checkpoint or receipt turns up, run \
+         this again",
     );
     format!("{poll}: {what}{next_step}\n")
 }
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
 fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
-    let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), yepiao_api::describe_time);
+    let [zh, en] = since.map_or_else(
+        || ["投票开始", "the voting began"].map(String::from),
+        yepiao_api::describe_time,
+    );
     if lang == Language::Chinese { zh } else { en }
 }
 
 /// The message for a log that lacks entries and does not resume, with the operator's options.
-fn describe_unaccepted_loss(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
+fn describe_unaccepted_loss(
+    poll: &str,
+    entries: u64,
+    since: Option<i64>,
+    lang: Language,
+) -> String {
     let since = format_last_entry_time(since, lang);
     match lang {
         Language::Chinese => format!(
-            "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。确实没有，就在命令后面加上 --accept-loss：\
-             公开记录会写明缺了什么，{since} 以后投票的业主要再投一次"
+            "{poll}: 备份比检查点旧，缺 {entries} 条记录（{since} 以后的）。先找更新的备份。\
+             确实没有，就在命令后面加上 --accept-loss：公开记录会写明缺了什么，{since} \
+             以后投票的业主要再投一次"
         ),
         Language::English => format!(
-            "{poll}: the copy is older than the checkpoint and lacks {entries} entries, written after {since}. Look for a newer \
-             backup first. If there is none, add --accept-loss: the public log will say what is missing, and whoever voted after \
-             {since} has to vote again"
+            "{poll}: the copy is older than the checkpoint and lacks {entries} entries, written \
+             after {since}. Look for a newer backup first. If there is none, add --accept-loss: \
+             the public log will say what is missing, and whoever voted after {since} has to vote \
+             again"
         ),
     }
 }

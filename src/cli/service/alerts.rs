@@ -9,15 +9,24 @@ use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
-    Arg::new("alert-url").long("alert-url").env("YEPIAO_ALERT_URL").hide_env_values(true).value_name("URL").help(lang.pick(
-        "出了问题通知到哪里：企业微信、钉钉或飞书的群机器人的网址",
-        "where bad findings are posted: a group robot of WeCom, DingTalk or Feishu, or a webhook of your own",
-    ))
+    Arg::new("alert-url")
+        .long("alert-url")
+        .env("YEPIAO_ALERT_URL")
+        .hide_env_values(true)
+        .value_name("URL")
+        .help(lang.pick(
+            "出了问题通知到哪里：企业微信、钉钉或飞书的群机器人的网址",
+            "where bad findings are posted: a group robot of WeCom, DingTalk or Feishu, or a webhook of your own",
+        ))
 }
 
 /// The webhook for alerts, if one is configured. An empty value counts as unset.
 pub(super) fn read_webhook(matches: &ArgMatches) -> Result<Option<AlertWebhook>, Text<String>> {
-    matches.get_one::<String>("alert-url").filter(|url| !url.trim().is_empty()).map(|url| AlertWebhook::new(url)).transpose()
+    matches
+        .get_one::<String>("alert-url")
+        .filter(|url| !url.trim().is_empty())
+        .map(|url| AlertWebhook::new(url))
+        .transpose()
 }
 
 pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> Unusable {
@@ -25,8 +34,9 @@ pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> Unusable {
 }
 
 pub(super) fn test_command(lang: Language) -> Command {
-    options::with_service(Command::new("alert-test"), lang)
-        .about(lang.pick("给群机器人发一条测试消息", "post a test message to the webhook for alerts"))
+    options::with_service(Command::new("alert-test"), lang).about(
+        lang.pick("给群机器人发一条测试消息", "post a test message to the webhook for alerts"),
+    )
 }
 
 pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
@@ -37,7 +47,8 @@ pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unu
         );
         return Err(Unusable(advice.into()));
     };
-    let text = format!("这是一条测试消息。以后 {} 出了问题，会发到这里。", options::public_url(matches));
+    let text =
+        format!("这是一条测试消息。以后 {} 出了问题，会发到这里。", options::public_url(matches));
     webhook.post(&text).map_err(|words| describe_fault(&words, lang))?;
     print(lang.pick("已经发出，请到群里看看\n", "it was taken; look for it in the group\n"), lang)?;
     Ok(Exit::Good)

@@ -1,4 +1,5 @@
-//! `yepiao backup FILE`: copies a SQLite database while it is in use, and checks the copy. `--rotate` is in [`rotate`].
+//! `yepiao backup FILE`: copies a SQLite database while it is in use, and checks the copy.
+//! `--rotate` is in [`rotate`].
 
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
@@ -20,9 +21,10 @@ use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("backup"), lang)
-        .about(
-            lang.pick("备份数据库，并检查备份完好；服务可以照常运行", "copy the database while it is used, and check the copy"),
-        )
+        .about(lang.pick(
+            "备份数据库，并检查备份完好；服务可以照常运行",
+            "copy the database while it is used, and check the copy",
+        ))
         .arg(
             Arg::new("file")
                 .value_name("FILE")
@@ -30,17 +32,26 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .help(lang.pick("新的备份文件（SQLite）", "the new file (SQLite)")),
         )
-        .arg(Arg::new("rotate").long("rotate").action(ArgAction::SetTrue).conflicts_with("file").help(lang.pick(
-            "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
-            "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
-        )))
+        .arg(
+            Arg::new("rotate")
+                .long("rotate")
+                .action(ArgAction::SetTrue)
+                .conflicts_with("file")
+                .help(lang.pick(
+                    "备份到备份文件夹，成功以后删除最旧的；SQLite 和 PostgreSQL 都可以",
+                    "back up to the backup folder, then delete the oldest backups; for SQLite and PostgreSQL",
+                )),
+        )
         .arg(options::backup_dir_arg(lang))
         .arg(
             Arg::new("backup-keep")
                 .long("backup-keep")
                 .env("YEPIAO_BACKUP_KEEP")
                 .value_name("N")
-                .help(lang.pick("--rotate 保留几份备份；不写就是 14", "how many backups --rotate keeps; 14 unless set")),
+                .help(lang.pick(
+                    "--rotate 保留几份备份；不写就是 14",
+                    "how many backups --rotate keeps; 14 unless set",
+                )),
         )
 }
 
@@ -62,7 +73,12 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Fails if the backup would not fit into the folder of `path`.
-pub(super) fn check_room(connection: &mut Connection, url: &str, path: &Path, lang: Language) -> Result<(), Unusable> {
+pub(super) fn check_room(
+    connection: &mut Connection,
+    url: &str,
+    path: &Path,
+    lang: Language,
+) -> Result<(), Unusable> {
     let folder = folder_of(path);
     let Some(words) = describe_lack_of_room(connection, url, folder) else { return Ok(()) };
     let what = lang.pick("没有备份，也没有删除", "nothing was written or deleted");
@@ -70,44 +86,73 @@ pub(super) fn check_room(connection: &mut Connection, url: &str, path: &Path, la
 }
 
 /// Creates an empty temporary file in the folder of `path`. Only the current user can read it.
-pub(super) fn create_temp_file_beside(path: &Path, lang: Language) -> Result<NamedTempFile, Unusable> {
-    NamedTempFile::new_in(folder_of(path)).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+pub(super) fn create_temp_file_beside(
+    path: &Path,
+    lang: Language,
+) -> Result<NamedTempFile, Unusable> {
+    NamedTempFile::new_in(folder_of(path))
+        .map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
 /// Syncs a temporary file to disk and renames it to `path`. Fails if `path` exists.
-pub(super) fn sync_and_rename(file: NamedTempFile, path: &Path, lang: Language) -> Result<(), Unusable> {
-    let persist_result = file.as_file().sync_all().and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
-    persist_result.map(drop).map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+pub(super) fn sync_and_rename(
+    file: NamedTempFile,
+    path: &Path,
+    lang: Language,
+) -> Result<(), Unusable> {
+    let persist_result = file
+        .as_file()
+        .sync_all()
+        .and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
+    persist_result
+        .map(drop)
+        .map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
 }
 
 /// Verifies the audit log in a database. `path` is used only in error messages.
-pub(super) fn verify_audit_log(path: &Path, copy: &mut Connection, lang: Language) -> Result<Vec<ChainStatus>, Unusable> {
-    let chains = audit::verify(copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
+pub(super) fn verify_audit_log(
+    path: &Path,
+    copy: &mut Connection,
+    lang: Language,
+) -> Result<Vec<ChainStatus>, Unusable> {
+    let chains =
+        audit::verify(copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
     match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
         None => Ok(chains),
         Some((chain, why)) => {
             let what = lang.pick("操作日志断了", "the audit log is broken");
-            Err(Unusable(format!("{}: {what}: {} {}: {why}", shown(path), chain.id, chain.valid_entry_count)))
+            Err(Unusable(format!(
+                "{}: {what}: {} {}: {why}",
+                shown(path),
+                chain.id,
+                chain.valid_entry_count
+            )))
         }
     }
 }
 
-/// Copies a SQLite database to `file` and verifies the copy. `path` is the backup's final name, for error messages.
+/// Copies a SQLite database to `file` and verifies the copy. `path` is the backup's final name, for
+/// error messages.
 pub(super) fn copy_sqlite(
     connection: &mut Connection,
     file: &NamedTempFile,
     path: &Path,
     lang: Language,
 ) -> Result<Vec<ChainStatus>, Unusable> {
-    store::copy_to(connection, file.path()).map_err(|fault| describe_backup_fault(path, &fault, lang))?;
-    let mut copy = store::open_and_verify_backup(file.path()).map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+    store::copy_to(connection, file.path())
+        .map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+    let mut copy = store::open_and_verify_backup(file.path())
+        .map_err(|fault| describe_backup_fault(path, &fault, lang))?;
     let chains = verify_audit_log(path, &mut copy, lang)?;
-    // Mark the copy, so that a service started on it without `yepiao restore` does not reuse log indexes.
-    identity::mark_as_backup(&mut copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
+    // Mark the copy, so that a service started on it without `yepiao restore` does not reuse log
+    // indexes.
+    identity::mark_as_backup(&mut copy)
+        .map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
     Ok(chains)
 }
 
-/// Computes the SHA-256 of a file in pieces, because a backup can be larger than the memory of a small server.
+/// Computes the SHA-256 of a file in pieces, because a backup can be larger than the memory of a
+/// small server.
 fn hash_file(path: &Path) -> io::Result<String> {
     let mut file = std::fs::File::open(path)?;
     let mut hash = Context::new(&SHA256);
@@ -119,14 +164,24 @@ fn hash_file(path: &Path) -> io::Result<String> {
     Ok(hex::encode(hash.finish()))
 }
 
-/// Renames a verified backup to `path`. Prints the path, the file's SHA-256 and the head of each audit chain.
-pub(super) fn save_and_report(file: NamedTempFile, path: &Path, chains: &[ChainStatus], lang: Language) -> Result<(), Unusable> {
-    let digest = hash_file(file.path()).map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
+/// Renames a verified backup to `path`. Prints the path, the file's SHA-256 and the head of each
+/// audit chain.
+pub(super) fn save_and_report(
+    file: NamedTempFile,
+    path: &Path,
+    chains: &[ChainStatus],
+    lang: Language,
+) -> Result<(), Unusable> {
+    let digest = hash_file(file.path())
+        .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
     sync_and_rename(file, path, lang)?;
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
     for chain in chains {
         let what = lang.pick("操作日志", "audit log");
-        text.push_str(&format!("{what} {}: {} {}\n", chain.id, chain.valid_entry_count, chain.head_digest));
+        text.push_str(&format!(
+            "{what} {}: {} {}\n",
+            chain.id, chain.valid_entry_count, chain.head_digest
+        ));
     }
     print(&text, lang)
 }

@@ -7,10 +7,21 @@ use yepiao_flows::base::budgets::{Limits, MAX_LIMIT};
 /// Adds the options.
 pub(super) fn with_limits(command: Command, lang: Language) -> Command {
     let Limits { sms_per_day, sms_per_estate, sms_per_address, estate_mib, .. } = Limits::DEFAULT;
-    let limit = |name: &'static str, env: &'static str, default: Option<i64>, zh: &'static str, en: &'static str| {
-        let suffix = default.map(|default| format!(" [{}: {default}]", lang.pick("默认", "default"))).unwrap_or_default();
+    let limit = |name: &'static str,
+                 env: &'static str,
+                 default: Option<i64>,
+                 zh: &'static str,
+                 en: &'static str| {
+        let suffix = default
+            .map(|default| format!(" [{}: {default}]", lang.pick("默认", "default")))
+            .unwrap_or_default();
         let help = format!("{}{suffix}", lang.pick(zh, en));
-        Arg::new(name).long(name).env(env).value_name("N").value_parser(value_parser!(i64).range(1..=MAX_LIMIT)).help(help)
+        Arg::new(name)
+            .long(name)
+            .env(env)
+            .value_name("N")
+            .value_parser(value_parser!(i64).range(1..=MAX_LIMIT))
+            .help(help)
     };
     command.args([
         limit(

@@ -13,7 +13,10 @@ use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)
-        .about(lang.pick("检查密钥、数据库、操作日志、短信等", "check secrets, database, audit log, messages and more"))
+        .about(lang.pick(
+            "检查密钥、数据库、操作日志、短信等",
+            "check secrets, database, audit log, messages and more",
+        ))
         .arg(Arg::new("online").long("online").action(ArgAction::SetTrue).help(lang.pick(
             "也连接公开网址检查证书，并向短信公司查询账号和模板",
             "also check the certificate of the public address, and ask the SMS provider about account and templates",
@@ -34,9 +37,12 @@ fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, S
     let is_test = secrets.is_test;
     let vault = Vault::new(&secrets).map_err(|fault| fault.to_string())?;
     let keys = Keys::Text(text);
-    // Check the webhook settings first, so that their error messages stay the same as in earlier releases.
-    let sender = (options::sms(matches).check(&keys, options::public_url(matches)).map_err(|fault| fault.to_string()))
-        .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|Unusable(message)| message));
+    // Check the webhook settings first, so that their error messages stay the same as in earlier
+    // releases.
+    let sender = (options::sms(matches)
+        .check(&keys, options::public_url(matches))
+        .map_err(|fault| fault.to_string()))
+    .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|Unusable(message)| message));
     Ok(LoadedSecrets { keys, is_test, vault, sender })
 }
 
@@ -62,7 +68,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         is_running: false,
         is_brief: false,
         has_alert_webhook: super::alerts::read_webhook(matches).map(|webhook| webhook.is_some()),
-        has_stamp_authority: super::time_stamps::read_authority(matches).map(|authority| authority.is_some()),
+        has_stamp_authority: super::time_stamps::read_authority(matches)
+            .map(|authority| authority.is_some()),
         may_connect: matches.get_flag("online"),
         public_url: options::public_url(matches),
         https_ca_file: https_ca_file.as_deref(),
@@ -72,20 +79,28 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         replication: options::replication(matches),
         budgets: super::budgets::read_limits(matches),
         backup_folder: backup_folder.as_ref(),
-        holidays: holidays.as_ref().map(Option::as_ref).map_err(|Unusable(message)| message.clone()),
+        holidays: holidays
+            .as_ref()
+            .map(Option::as_ref)
+            .map_err(|Unusable(message)| message.clone()),
         holiday_gaps: None,
-        secrets: secrets_result.as_ref().map_err(String::clone).map(|LoadedSecrets { keys, is_test, vault, sender }| {
-            KeyedSetup {
+        secrets: secrets_result.as_ref().map_err(String::clone).map(
+            |LoadedSecrets { keys, is_test, vault, sender }| KeyedSetup {
                 is_test: *is_test,
                 vault,
                 sms: sender.as_ref().map_err(String::clone),
-                has_real_names: check_identity(options::identity_url(matches), keys).map_err(|fault| fault.to_string()),
-            }
-        }),
+                has_real_names: check_identity(options::identity_url(matches), keys)
+                    .map_err(|fault| fault.to_string()),
+            },
+        ),
     };
     // The check must not create a database if there is none.
     let database = options::connect_with_link(matches, lang).map_err(|Unusable(message)| message);
     let findings = checks::run_all(&setup, database);
     print(&findings.iter().map(|finding| format_line(finding, lang)).collect::<String>(), lang)?;
-    Ok(if findings.iter().any(|finding| finding.level == Level::Bad) { Exit::Invalid } else { Exit::Good })
+    Ok(if findings.iter().any(|finding| finding.level == Level::Bad) {
+        Exit::Invalid
+    } else {
+        Exit::Good
+    })
 }

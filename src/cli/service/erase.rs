@@ -10,14 +10,29 @@ use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
-    let confirm = lang.pick("小区的名称；不写就只看要删什么", "the estate's name; without it, only says what would be erased");
+    let confirm = lang.pick(
+        "小区的名称；不写就只看要删什么",
+        "the estate's name; without it, only says what would be erased",
+    );
     options::with_service(Command::new("erase-community"), lang)
-        .about(lang.pick("删除一个小区的全部资料，不能恢复", "erase an estate with everything in it, for good"))
-        .arg(Arg::new("community").required(true).value_name("ID").help(lang.pick("哪个小区", "which estate")))
+        .about(lang.pick(
+            "删除一个小区的全部资料，不能恢复",
+            "erase an estate with everything in it, for good",
+        ))
+        .arg(
+            Arg::new("community")
+                .required(true)
+                .value_name("ID")
+                .help(lang.pick("哪个小区", "which estate")),
+        )
         .arg(Arg::new("confirm").long("confirm").value_name("NAME").help(confirm))
 }
 
-pub(super) fn run(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(
+    service: &Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, Unusable> {
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
     let outcome = service
         .erase_community(text("community").unwrap_or_default(), text("confirm"))
@@ -42,17 +57,25 @@ fn describe_outcome(outcome: &EraseOutcome) -> Text<String> {
         ],
         EraseOutcome::VotingInProgress { title } => [
             format!("没有删除：“{title}”正在投票。请等投票结束，或请组长先取消"),
-            format!("Nothing was erased: people are voting in “{title}”. Wait for its end, or have the chair cancel it"),
+            format!(
+                "Nothing was erased: people are voting in “{title}”. Wait for its end, or have the chair cancel it"
+            ),
         ],
         EraseOutcome::Unconfirmed { name, polls } => [
-            format!("还没有删除。将删除“{name}”的名册、{polls} 次表决（连同结果和选举档案）和操作记录，不能恢复。请先让小区下载备案材料；确定要删，加上 --confirm '{name}'"),
+            format!(
+                "还没有删除。将删除“{name}”的名册、{polls} 次表决（连同结果和选举档案）和操作记录，不能恢复。请先让小区下载备案材料；确定要删，加上 --confirm '{name}'"
+            ),
             format!(
                 "Nothing was erased yet. This erases the roll of “{name}”, its polls ({polls}) with results and records, and its audit log, for good. Let the estate download its filing first; then add --confirm '{name}'"
             ),
         ],
         EraseOutcome::Erased { name, accounts } => [
-            format!("已删除“{name}”和只在这个小区任职的 {accounts} 个账号。以前的备份里还有这些资料"),
-            format!("Erased “{name}”, and the accounts that served only there ({accounts}). Earlier backups still have the data"),
+            format!(
+                "已删除“{name}”和只在这个小区任职的 {accounts} 个账号。以前的备份里还有这些资料"
+            ),
+            format!(
+                "Erased “{name}”, and the accounts that served only there ({accounts}). Earlier backups still have the data"
+            ),
         ],
     }
 }

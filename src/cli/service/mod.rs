@@ -1,5 +1,5 @@
-//! Commands that run, maintain or use the service. The options of the operator's commands can also be set as environment
-//! variables.
+//! Commands that run, maintain or use the service. The options of the operator's commands can also
+//! be set as environment variables.
 
 mod admin;
 mod alerts;
@@ -26,15 +26,17 @@ use yepiao_election::language::Language;
 
 use super::{Exit, Unusable, demo, vote};
 
-/// All commands that need the feature `service`. `cli/absent.rs` lists their names for builds without that feature.
+/// All commands that need the feature `service`. `cli/absent.rs` lists their names for builds
+/// without that feature.
 pub(super) fn commands(lang: Language) -> [Command; 13] {
     [
         demo::command(lang),
         vote::command(lang),
         setup::command(lang),
         serve::command(lang),
-        options::with_database(Command::new("migrate"), lang)
-            .about(lang.pick("把数据库更新到本程序的版本", "bring the database to this program's form")),
+        options::with_database(Command::new("migrate"), lang).about(
+            lang.pick("把数据库更新到本程序的版本", "bring the database to this program's form"),
+        ),
         openapi::command(lang),
         pages::command(lang),
         doctor::command(lang),
@@ -47,7 +49,11 @@ pub(super) fn commands(lang: Language) -> [Command; 13] {
 }
 
 /// Runs the command `name`. Returns `None` if it is not a service command.
-pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
+pub(super) fn run(
+    name: &str,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Option<Result<Exit, Unusable>> {
     Some(match name {
         "demo" => demo::run(matches, lang),
         "vote" => vote::run(matches, lang),
@@ -66,7 +72,8 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Re
     })
 }
 
-/// Converts a service error into a message: a topic in the user's language, followed by the original error text.
+/// Converts a service error into a message: a topic in the user's language, followed by the
+/// original error text.
 pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusable {
     let heading = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),

@@ -7,7 +7,9 @@ use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
-    Command::new("openapi").about(lang.pick("打印 REST 接口的 OpenAPI 说明", "print the REST service's OpenAPI document"))
+    Command::new("openapi").about(
+        lang.pick("打印 REST 接口的 OpenAPI 说明", "print the REST service's OpenAPI document"),
+    )
 }
 
 pub(super) fn run(lang: Language) -> Result<Exit, Unusable> {

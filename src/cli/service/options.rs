@@ -25,7 +25,10 @@ pub(super) fn with_database(command: Command, lang: Language) -> Command {
             .hide_env_values(true)
             .value_name("URL")
             .default_value("sqlite:yepiao.db")
-            .help(lang.pick("数据库：sqlite:文件 或 postgres://…", "database: sqlite:FILE or postgres://…")),
+            .help(lang.pick(
+                "数据库：sqlite:文件 或 postgres://…",
+                "database: sqlite:FILE or postgres://…",
+            )),
     )
 }
 
@@ -33,7 +36,13 @@ pub(super) fn with_database(command: Command, lang: Language) -> Command {
 pub(super) fn with_service(command: Command, lang: Language) -> Command {
     let number = |name: &'static str, env: &'static str, default: &'static str, zh, en| {
         let parser = value_parser!(u32).range(1..=1_000_000);
-        Arg::new(name).long(name).env(env).value_name("N").default_value(default).value_parser(parser).help(lang.pick(zh, en))
+        Arg::new(name)
+            .long(name)
+            .env(env)
+            .value_name("N")
+            .default_value(default)
+            .value_parser(parser)
+            .help(lang.pick(zh, en))
     };
     let text = |name: &'static str, env: &'static str, zh, en| {
         Arg::new(name).long(name).env(env).value_name("TEXT").help(lang.pick(zh, en))
@@ -67,7 +76,10 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
                 .env("YEPIAO_SMS_URL")
                 .hide_env_values(true)
                 .value_name("URL")
-                .help(lang.pick("短信网关的地址；没有就不发短信", "the gateway of messages; without it none are sent")),
+                .help(lang.pick(
+                    "短信网关的地址；没有就不发短信",
+                    "the gateway of messages; without it none are sent",
+                )),
         )
         .arg(
             Arg::new("sms-signature")
@@ -75,7 +87,10 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
                 .env("YEPIAO_SMS_SIGNATURE")
                 .value_name("TEXT")
                 .default_value("业主大会")
-                .help(lang.pick("在运营商登记的短信签名，【】里的字", "the messages' signature, as registered: what is in 【】")),
+                .help(lang.pick(
+                    "在运营商登记的短信签名，【】里的字",
+                    "the messages' signature, as registered: what is in 【】",
+                )),
         )
         .arg(
             Arg::new("sms-templates")
@@ -101,20 +116,36 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
                     "where voters prove who they are at a real-name service, with {reference} in it; without it none does",
                 )),
         )
-        .arg(text("operator", "YEPIAO_OPERATOR", "运营单位的名称，写在个人信息处理规则里", "who runs the service, for the privacy notice"))
-        .arg(text("operator-contact", "YEPIAO_OPERATOR_CONTACT", "运营单位的电话、地址或邮箱，写在个人信息处理规则里", "the operator's phone, address or e-mail, for the privacy notice"))
-        .arg(text("icp", "YEPIAO_ICP", "ICP 备案号，写在每一页的底部", "the ICP number, for the foot of every page"))
-        .arg(text("police-number", "YEPIAO_POLICE_NUMBER", "公安备案号，写在每一页的底部", "the police filing number, for the foot of every page"))
-        .arg(
-            Arg::new("holidays")
-                .long("holidays")
-                .env("YEPIAO_HOLIDAYS")
-                .value_name("FILE")
-                .help(lang.pick(
-                    "国务院新公布的放假安排，写法同规则里的 [calendar]；用于还没有公示名册的表决",
-                    "holidays announced since this version, written as [calendar] in a rule set; for polls whose roll is not published yet",
-                )),
-        )
+        .arg(text(
+            "operator",
+            "YEPIAO_OPERATOR",
+            "运营单位的名称，写在个人信息处理规则里",
+            "who runs the service, for the privacy notice",
+        ))
+        .arg(text(
+            "operator-contact",
+            "YEPIAO_OPERATOR_CONTACT",
+            "运营单位的电话、地址或邮箱，写在个人信息处理规则里",
+            "the operator's phone, address or e-mail, for the privacy notice",
+        ))
+        .arg(text(
+            "icp",
+            "YEPIAO_ICP",
+            "ICP 备案号，写在每一页的底部",
+            "the ICP number, for the foot of every page",
+        ))
+        .arg(text(
+            "police-number",
+            "YEPIAO_POLICE_NUMBER",
+            "公安备案号，写在每一页的底部",
+            "the police filing number, for the foot of every page",
+        ))
+        .arg(Arg::new("holidays").long("holidays").env("YEPIAO_HOLIDAYS").value_name("FILE").help(
+            lang.pick(
+                "国务院新公布的放假安排，写法同规则里的 [calendar]；用于还没有公示名册的表决",
+                "holidays announced since this version, written as [calendar] in a rule set; for polls whose roll is not published yet",
+            ),
+        ))
         .arg(
             Arg::new("replication")
                 .long("replication")
@@ -131,11 +162,23 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
         .arg(backup_dir_arg(lang))
         .arg(super::alerts::url_arg(lang))
         .arg(super::time_stamps::url_arg(lang))
-        .arg(Arg::new("https-ca-file").long("https-ca-file").env("YEPIAO_HTTPS_CA_FILE").value_name("FILE").help(lang.pick(
-            "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
-            "authorities (PEM) to trust as well when the certificate of the public address is checked",
-        )))
-        .arg(number("connections", "YEPIAO_CONNECTIONS", "10", "数据库连接数上限", "connections to the database at most"))
+        .arg(
+            Arg::new("https-ca-file")
+                .long("https-ca-file")
+                .env("YEPIAO_HTTPS_CA_FILE")
+                .value_name("FILE")
+                .help(lang.pick(
+                    "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
+                    "authorities (PEM) to trust as well when the certificate of the public address is checked",
+                )),
+        )
+        .arg(number(
+            "connections",
+            "YEPIAO_CONNECTIONS",
+            "10",
+            "数据库连接数上限",
+            "connections to the database at most",
+        ))
         .arg(number(
             "rate-address",
             "YEPIAO_RATE_ADDRESS",
@@ -150,7 +193,13 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
             "每个网络地址每分钟试密码或链接的次数",
             "attempts a minute with a password or link from one address",
         ))
-        .arg(number("rate-account", "YEPIAO_RATE_ACCOUNT", "600", "每个账号每分钟的请求数", "requests a minute of one account"))
+        .arg(number(
+            "rate-account",
+            "YEPIAO_RATE_ACCOUNT",
+            "600",
+            "每个账号每分钟的请求数",
+            "requests a minute of one account",
+        ))
         .arg(
             Arg::new("proxies")
                 .long("proxies")
@@ -158,28 +207,44 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
                 .value_name("N")
                 .default_value("0")
                 .value_parser(value_parser!(u8))
-                .help(lang.pick("前面有几层反向代理写 X-Forwarded-For", "how many proxies in front add to X-Forwarded-For")),
+                .help(lang.pick(
+                    "前面有几层反向代理写 X-Forwarded-For",
+                    "how many proxies in front add to X-Forwarded-For",
+                )),
         )
-        .arg(Arg::new("test-clock").long("test-clock").env("YEPIAO_TEST_CLOCK").action(ArgAction::SetTrue).help(lang.pick(
-            "时间可以往前拨；只用于测试，须配合测试密钥",
-            "let the clock be set forward; for tests only, with test secrets",
-        )))
+        .arg(
+            Arg::new("test-clock")
+                .long("test-clock")
+                .env("YEPIAO_TEST_CLOCK")
+                .action(ArgAction::SetTrue)
+                .help(lang.pick(
+                    "时间可以往前拨；只用于测试，须配合测试密钥",
+                    "let the clock be set forward; for tests only, with test secrets",
+                )),
+        )
         .arg(
             Arg::new("test-clock-from")
                 .long("test-clock-from")
                 .requires("test-clock")
                 .value_name("TIME")
-                .value_parser(|text: &str| text.parse::<jiff::Timestamp>().map_err(|error| error.to_string()))
-                .help(lang.pick("测试时钟从什么时候开始走（RFC 3339）", "when the test clock begins to run (RFC 3339)")),
+                .value_parser(|text: &str| {
+                    text.parse::<jiff::Timestamp>().map_err(|error| error.to_string())
+                })
+                .help(lang.pick(
+                    "测试时钟从什么时候开始走（RFC 3339）",
+                    "when the test clock begins to run (RFC 3339)",
+                )),
         )
 }
 
 /// The option `--backup-dir`.
 pub(super) fn backup_dir_arg(lang: Language) -> Arg {
-    Arg::new("backup-dir").long("backup-dir").env("YEPIAO_BACKUP_DIR").value_name("FOLDER").help(lang.pick(
-        "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
-        "the folder for the backups of yepiao backup --rotate, and for the latest checkpoint of each poll",
-    ))
+    Arg::new("backup-dir").long("backup-dir").env("YEPIAO_BACKUP_DIR").value_name("FOLDER").help(
+        lang.pick(
+            "备份文件夹：存放 yepiao backup --rotate 的备份，以及各个表决最新的检查点",
+            "the folder for the backups of yepiao backup --rotate, and for the latest checkpoint of each poll",
+        ),
+    )
 }
 
 /// The backup folder, if one is configured.
@@ -187,7 +252,8 @@ pub(super) fn backup_folder(matches: &ArgMatches) -> Option<BackupFolder> {
     matches.get_one::<String>("backup-dir").filter(|path| !path.is_empty()).map(BackupFolder::new)
 }
 
-/// The file with extra certificate authorities for checking the HTTPS certificate, if one is configured.
+/// The file with extra certificate authorities for checking the HTTPS certificate, if one is
+/// configured.
 pub(super) fn https_ca_file(matches: &ArgMatches) -> Option<PathBuf> {
     matches.get_one::<String>("https-ca-file").filter(|path| !path.is_empty()).map(PathBuf::from)
 }
@@ -201,8 +267,12 @@ fn get_number(matches: &ArgMatches, name: &str) -> u32 {
     matches.get_one::<u32>(name).copied().unwrap_or(1)
 }
 
-/// Reads the secrets from the secrets file, or else from the environment. Fails if other users can access the file.
-pub(super) fn read_secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+/// Reads the secrets from the secrets file, or else from the environment. Fails if other users can
+/// access the file.
+pub(super) fn read_secrets(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Zeroizing<String>, Unusable> {
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
         check_file_is_private(path, lang)?;
         return files::read_text(path, lang);
@@ -222,8 +292,9 @@ pub(super) fn read_secrets(matches: &ArgMatches, lang: Language) -> Result<Zeroi
 #[cfg(unix)]
 fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
     use std::os::unix::fs::PermissionsExt as _;
-    let file_metadata =
-        std::fs::metadata(path).map_err(|error| files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
+    let file_metadata = std::fs::metadata(path).map_err(|error| {
+        files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang)
+    })?;
     if file_metadata.permissions().mode() & 0o077 != 0 {
         let what = lang.pick("别人也能读；请先 chmod 600", "others can read it; chmod 600 first");
         return Err(Unusable(format!("{}: {what}", shown(path))));
@@ -236,10 +307,15 @@ fn check_file_is_private(_: &Path, _: Language) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// Reads the holiday file, if one is configured. An empty value counts as unset, because unused environment variables are often
-/// set to an empty string.
-pub(super) fn read_holidays(matches: &ArgMatches, lang: Language) -> Result<Option<HolidayTable>, Unusable> {
-    let Some(path) = matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new) else {
+/// Reads the holiday file, if one is configured. An empty value counts as unset, because unused
+/// environment variables are often set to an empty string.
+pub(super) fn read_holidays(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Option<HolidayTable>, Unusable> {
+    let Some(path) =
+        matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new)
+    else {
         return Ok(None);
     };
     let bytes = files::as_utf8(files::read(path, lang)?);
@@ -262,15 +338,24 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
             "calendar.basis" => "国务院公布的写 \"S\"，自己估计的写 \"A\"",
             _ => "请核对日期：假期的结束不能早于开始，调休上班的日子要是周六或周日",
         };
-        return if lang == Language::Chinese { format!("{remedy}（{fault}）") } else { fault.to_string() };
+        return if lang == Language::Chinese {
+            format!("{remedy}（{fault}）")
+        } else {
+            fault.to_string()
+        };
     };
     let line = text.lines().nth(number.saturating_sub(1)).unwrap_or_default().trim();
     // Look only outside quoted strings, because Chinese punctuation is valid inside them.
     let mut outside = line.split('"').step_by(2).flat_map(str::chars);
-    match (outside.find(|sign| "“”‘’，：＝【】［］｛｝－\u{3000}".contains(*sign)), lang) {
-        (Some(sign), Language::Chinese) => format!("第 {number} 行有中文标点 {sign} ，请改成英文的，引号写成 \"：{line}"),
+    match (outside.find(|sign| "“”‘’，：＝【】［］｛｝－\u{3000}".contains(*sign)), lang)
+    {
+        (Some(sign), Language::Chinese) => {
+            format!("第 {number} 行有中文标点 {sign} ，请改成英文的，引号写成 \"：{line}")
+        }
         (Some(sign), Language::English) => {
-            format!("line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}")
+            format!(
+                "line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}"
+            )
         }
         (None, Language::Chinese) => {
             format!(
@@ -279,7 +364,9 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
         }
         (None, Language::English) => {
             let cause = fault.reason.lines().last().unwrap_or_default();
-            format!("line {number}: {cause}; compare it with the example in docs/operate/configuration.md#holidays: {line}")
+            format!(
+                "line {number}: {cause}; compare it with the example in docs/operate/configuration.md#holidays: {line}"
+            )
         }
     }
 }
@@ -288,7 +375,9 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
 fn test_clock_offset_ms(matches: &ArgMatches) -> i64 {
     let from = matches.get_one::<jiff::Timestamp>("test-clock-from").copied();
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
-    from.map_or(0, |from| from.as_millisecond().saturating_sub(i64::try_from(now).unwrap_or(i64::MAX)))
+    from.map_or(0, |from| {
+        from.as_millisecond().saturating_sub(i64::try_from(now).unwrap_or(i64::MAX))
+    })
 }
 
 /// The current time on the service's clock, in Unix milliseconds.
@@ -306,7 +395,11 @@ fn settings(matches: &ArgMatches, lang: Language) -> Result<Settings, Unusable> 
         connections: get_number(matches, "connections"),
         public_url: public_url(matches).to_owned(),
         keys: Keys::Text(read_secrets(matches, lang)?),
-        time: if matches.get_flag("test-clock") { Time::Movable(test_clock_offset_ms(matches)) } else { Time::Machine },
+        time: if matches.get_flag("test-clock") {
+            Time::Movable(test_clock_offset_ms(matches))
+        } else {
+            Time::Machine
+        },
         sms: sms(matches),
         identity_url: identity_url(matches).map(str::to_owned),
         holidays: read_holidays(matches, lang)?,
@@ -346,13 +439,26 @@ pub(super) fn sms(matches: &ArgMatches) -> Sms {
 
 /// The set of SMS templates in use.
 pub(super) fn sms_templates(matches: &ArgMatches) -> TemplateSet {
-    matches.get_one::<String>("sms-templates").and_then(|word| TemplateSet::parse(word)).unwrap_or(TemplateSet::First)
+    matches
+        .get_one::<String>("sms-templates")
+        .and_then(|word| TemplateSet::parse(word))
+        .unwrap_or(TemplateSet::First)
 }
 
 /// The website's operator and filing numbers. An empty value counts as unset.
 pub(super) fn site(matches: &ArgMatches) -> Site {
-    let text = |name| matches.get_one::<String>(name).map(|text| text.trim().to_owned()).filter(|text| !text.is_empty());
-    Site { operator: text("operator"), contact: text("operator-contact"), icp: text("icp"), police_number: text("police-number") }
+    let text = |name| {
+        matches
+            .get_one::<String>(name)
+            .map(|text| text.trim().to_owned())
+            .filter(|text| !text.is_empty())
+    };
+    Site {
+        operator: text("operator"),
+        contact: text("operator-contact"),
+        icp: text("icp"),
+        police_number: text("police-number"),
+    }
 }
 
 /// The URL of the real-name verification service. An empty value counts as unset.
@@ -365,26 +471,33 @@ pub(super) fn public_url(matches: &ArgMatches) -> &str {
     matches.get_one::<String>("public-url").map_or("", String::as_str)
 }
 
-/// Checks the SQLite files before they are opened. Fails if a journal has no database, or if `must_exist` is set and the database
-/// is missing.
-pub(super) fn check_sqlite_files(matches: &ArgMatches, must_exist: bool, lang: Language) -> Result<(), Unusable> {
+/// Checks the SQLite files before they are opened. Fails if a journal has no database, or if
+/// `must_exist` is set and the database is missing.
+pub(super) fn check_sqlite_files(
+    matches: &ArgMatches,
+    must_exist: bool,
+    lang: Language,
+) -> Result<(), Unusable> {
     let Some(path) = store::sqlite_path(database(matches)) else { return Ok(()) };
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
         let journal = shown(&journal);
         return Err(Unusable(match lang {
             Language::Chinese => format!(
-                "{file} 不在，它最新的记录还在 {journal} 里：别删。把 {file} 放回原处；或者把 {journal} 移到它旁边，两个文件一起用 \
-                 yepiao restore 恢复"
+                "{file} 不在，它最新的记录还在 {journal} 里：别删。把 {file} 放回原处；或者把 \
+                 {journal} 移到它旁边，两个文件一起用 yepiao restore 恢复"
             ),
             Language::English => format!(
-                "{file} is not there, and its newest entries are in {journal}: keep that. Put {file} back, or move {journal} beside it \
-                 and take both with yepiao restore"
+                "{file} is not there, and its newest entries are in {journal}: keep that. Put \
+                 {file} back, or move {journal} beside it and take both with yepiao restore"
             ),
         }));
     }
     if must_exist && store::is_sqlite_file_missing(path) {
-        let what = lang.pick("没有这个数据库；地址用 --database 指定", "there is no such database; --database says where it is");
+        let what = lang.pick(
+            "没有这个数据库；地址用 --database 指定",
+            "there is no such database; --database says where it is",
+        );
         return Err(Unusable(format!("{file}: {what}")));
     }
     Ok(())
@@ -396,20 +509,25 @@ pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection
 }
 
 /// Like [`connect`], but also returns the [`Link`] to the database server.
-pub(super) fn connect_with_link(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
+pub(super) fn connect_with_link(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<(Connection, Link), Unusable> {
     check_sqlite_files(matches, true, lang)?;
     open_connection(matches, lang)
 }
 
 fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
-    Connection::open_with_timeout(database(matches), None).map_err(|error| super::describe_start_fault(&error.into(), lang))
+    Connection::open_with_timeout(database(matches), None)
+        .map_err(|error| super::describe_start_fault(&error.into(), lang))
 }
 
 /// Runs `yepiao migrate`.
 pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     check_sqlite_files(matches, false, lang)?;
     let (mut connection, _) = open_connection(matches, lang)?;
-    let applied_migrations = store::migrate(&mut connection).map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
+    let applied_migrations = store::migrate(&mut connection)
+        .map_err(|fault| super::describe_start_fault(&fault.into(), lang))?;
     let text = if applied_migrations.is_empty() {
         lang.pick("已经是最新版本\n", "nothing to do\n").to_owned()
     } else {

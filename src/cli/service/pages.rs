@@ -1,4 +1,5 @@
-//! `yepiao pages`: prints the digests of the single-file offline pages, and optionally saves the files.
+//! `yepiao pages`: prints the digests of the single-file offline pages, and optionally saves the
+//! files.
 
 use std::path::PathBuf;
 
@@ -14,7 +15,9 @@ use crate::pages::PAGES;
 pub(super) fn command(lang: Language) -> Command {
     let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
     Command::new("pages")
-        .about(lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"))
+        .about(
+            lang.pick("打印离线网页的 SHA-256", "print the SHA-256 of the pages that work offline"),
+        )
         .arg(out.help(lang.pick("同时把它们存到这个文件夹里", "also save them in this folder")))
 }
 
@@ -23,11 +26,15 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
         "this program has no pages; run npm ci --prefix src/web and compile again",
     );
-    let pages = yepiao_api::offline_pages(PAGES, version::label()).ok_or_else(|| Unusable(without.into()))?;
+    let pages = yepiao_api::offline_pages(PAGES, version::label())
+        .ok_or_else(|| Unusable(without.into()))?;
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
         // Write all files completely before renaming any of them to its final name.
-        let files = paths.iter().zip(&pages).map(|(path, (_, content))| NewFile::holding(path, content, lang));
+        let files = paths
+            .iter()
+            .zip(&pages)
+            .map(|(path, (_, content))| NewFile::holding(path, content, lang));
         files.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(NewFile::finish)?;
     }
     for (name, content) in &pages {

@@ -1,7 +1,7 @@
 //! `yepiao restore FILE`: restores a database from a checked backup, and marks it as restored.
 //!
-//! The service signs nothing until the operator confirms the restore, because the backup may lack the newest log entries, for
-//! which voters already hold receipts (protocol.md, part I, the log).
+//! The service signs nothing until the operator confirms the restore, because the backup may lack
+//! the newest log entries, for which voters already hold receipts (protocol.md, part I, the log).
 
 use std::path::{Path, PathBuf};
 
@@ -15,7 +15,9 @@ use yepiao_election::language::Language;
 use yepiao_store::voting::restoration;
 use yepiao_store::{self as store, Connection, StoreError};
 
-use super::backup::{create_temp_file_beside, describe_backup_fault, sync_and_rename, verify_audit_log};
+use super::backup::{
+    create_temp_file_beside, describe_backup_fault, sync_and_rename, verify_audit_log,
+};
 use super::{describe_start_fault, options};
 use crate::cli::files::{fault, read};
 use crate::cli::terminal::{print, shown};
@@ -23,12 +25,10 @@ use crate::cli::{Exit, Unusable, random, seconds_since_1970};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)
-        .about(
-            lang.pick(
-                "从备份恢复，并做标记；PostgreSQL 先用 pg_restore",
-                "restore a copy and mark it; PostgreSQL: pg_restore first",
-            ),
-        )
+        .about(lang.pick(
+            "从备份恢复，并做标记；PostgreSQL 先用 pg_restore",
+            "restore a copy and mark it; PostgreSQL: pg_restore first",
+        ))
         .arg(
             Arg::new("file")
                 .value_name("FILE")
@@ -37,7 +37,8 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// Migrates the database and marks it as restored. Returns the time of the latest activity in the backup.
+/// Migrates the database and marks it as restored. Returns the time of the latest activity in the
+/// backup.
 fn migrate_and_mark_restored(
     connection: &mut Connection,
     source: &str,
@@ -48,7 +49,9 @@ fn migrate_and_mark_restored(
     store::migrate(connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
     let mut bytes = [0; 10];
     rng.fill_bytes(&mut bytes);
-    let id = uuid::Builder::from_unix_timestamp_millis(u64::try_from(now).unwrap_or(0), &bytes).into_uuid().to_string();
+    let id = uuid::Builder::from_unix_timestamp_millis(u64::try_from(now).unwrap_or(0), &bytes)
+        .into_uuid()
+        .to_string();
     let mark_result = store::write(connection, |connection| {
         restoration::mark_restored(connection, &id, now, source)?;
         Ok(restoration::latest(connection)?.and_then(|row| row.kept_until))
@@ -56,7 +59,8 @@ fn migrate_and_mark_restored(
     mark_result.map_err(|error: StoreError| describe_start_fault(&error.into(), lang))
 }
 
-/// Describes which changes after `since`, other than votes, a restore may have undone, and how to redo each.
+/// Describes which changes after `since`, other than votes, a restore may have undone, and how to
+/// redo each.
 pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> String {
     let Some([local_since, since]) = since.map(describe_time) else { return String::new() };
     match lang {
@@ -91,22 +95,23 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
 fn print_next_steps(what: &str, since: Option<i64>, lang: Language) -> Result<Exit, Unusable> {
     let next_step = lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面",
-        "marked as restored: a poll that is open goes on when its last signed checkpoint is given: yepiao admin resume FILE… (those in \
-         the backup folder need not be named)",
+        "marked as restored: a poll that is open goes on when its last signed checkpoint is \
+         given: yepiao admin resume FILE… (those in the backup folder need not be named)",
     );
     print(&format!("{what}\n{}{next_step}\n", describe_undone_changes(since, lang)), lang)?;
     Ok(Exit::Good)
 }
 
-/// Fails if the database or one of its journal files exists. SQLite would apply a leftover journal to the restored database.
+/// Fails if the database or one of its journal files exists. SQLite would apply a leftover journal
+/// to the restored database.
 fn check_target_is_absent(target: &Path, lang: Language) -> Result<(), Unusable> {
     for suffix in [""].iter().chain(&store::SIDECAR_SUFFIXES) {
         let path = PathBuf::from(format!("{}{suffix}", target.display()));
         if path.try_exists().unwrap_or(true) {
             let what = lang.pick(
                 "已经存在；请先停止服务，把数据库和旁边的 -wal、-journal 文件一起移走，不要删：最新的记录在里面",
-                "is already there; stop the service, then move the database away together with the -wal or -journal beside it, which \
-                 has its newest entries",
+                "is already there; stop the service, then move the database away together with \
+                 the -wal or -journal beside it, which has its newest entries",
             );
             return Err(Unusable(format!("{}: {what}", shown(&path))));
         }
@@ -114,9 +119,14 @@ fn check_target_is_absent(target: &Path, lang: Language) -> Result<(), Unusable>
     Ok(())
 }
 
-/// Copies the journal files of a database that was not closed cleanly, so that its newest entries are restored too. The copies
-/// are deleted when the returned value is dropped, unless SQLite has already deleted them.
-fn copy_journals(file: &Path, new_database: &Path, lang: Language) -> Result<Vec<TempPath>, Unusable> {
+/// Copies the journal files of a database that was not closed cleanly, so that its newest entries
+/// are restored too. The copies are deleted when the returned value is dropped, unless SQLite has
+/// already deleted them.
+fn copy_journals(
+    file: &Path,
+    new_database: &Path,
+    lang: Language,
+) -> Result<Vec<TempPath>, Unusable> {
     let mut copied_journals = Vec::new();
     for end in ["-wal", "-journal"] {
         let from = PathBuf::from(format!("{}{end}", file.display()));
@@ -126,7 +136,9 @@ fn copy_journals(file: &Path, new_database: &Path, lang: Language) -> Result<Vec
         let to = PathBuf::from(format!("{}{end}", new_database.display()));
         let bytes = read(&from, lang)?;
         let write_result = std::fs::write(&to, bytes).and_then(|()| TempPath::try_from_path(&to));
-        copied_journals.push(write_result.map_err(|error| fault(&to, lang.pick("不能写入", "cannot be written"), &error, lang))?);
+        copied_journals.push(write_result.map_err(|error| {
+            fault(&to, lang.pick("不能写入", "cannot be written"), &error, lang)
+        })?);
     }
     Ok(copied_journals)
 }
@@ -149,7 +161,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         let since = migrate_and_mark_restored(&mut connection, "pg_restore", &mut rng, lang)?;
         return print_next_steps("PostgreSQL", since, lang);
     };
-    let Some(file) = file else { return Err(Unusable(lang.pick("少了备份文件", "which copy?").into())) };
+    let Some(file) = file else {
+        return Err(Unusable(lang.pick("少了备份文件", "which copy?").into()));
+    };
     let target = Path::new(target);
     check_target_is_absent(target, lang)?;
     let bytes = read(file, lang)?;
@@ -157,13 +171,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     std::fs::write(new_database.path(), &bytes)
         .map_err(|error| fault(target, lang.pick("不能写入", "cannot be written"), &error, lang))?;
     let _journals = copy_journals(file, new_database.path(), lang)?;
-    let mut copy =
-        store::open_and_verify_backup(new_database.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?;
+    let mut copy = store::open_and_verify_backup(new_database.path())
+        .map_err(|fault| describe_backup_fault(file, &fault, lang))?;
     verify_audit_log(file, &mut copy, lang)?;
-    let since = migrate_and_mark_restored(&mut copy, &hex::encode(digest(&SHA256, &bytes)), &mut rng, lang)?;
+    let since = migrate_and_mark_restored(
+        &mut copy,
+        &hex::encode(digest(&SHA256, &bytes)),
+        &mut rng,
+        lang,
+    )?;
     drop(copy);
     // Verify the file again in its final state.
-    drop(store::open_and_verify_backup(new_database.path()).map_err(|fault| describe_backup_fault(file, &fault, lang))?);
+    drop(
+        store::open_and_verify_backup(new_database.path())
+            .map_err(|fault| describe_backup_fault(file, &fault, lang))?,
+    );
     sync_and_rename(new_database, target, lang)?;
     print_next_steps(&shown(target), since, lang)
 }

@@ -1,4 +1,5 @@
-//! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: the switch, and help for staff whom no SMS reaches.
+//! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: the switch, and help for staff
+//! whom no SMS reaches.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_api::{Service, SmsFault};
@@ -12,14 +13,31 @@ use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn commands(lang: Language) -> [Command; 3] {
-    let command = |name: &'static str, zh, en| options::with_service(Command::new(name), lang).about(lang.pick(zh, en));
-    let login = || Arg::new("login").required(true).value_name("LOGIN").help(lang.pick("登录名", "the login"));
-    let state = Arg::new("state").value_name("on|off").value_parser(["on", "off"]).hide_possible_values(true);
+    let command = |name: &'static str, zh, en| {
+        options::with_service(Command::new(name), lang).about(lang.pick(zh, en))
+    };
+    let login = || {
+        Arg::new("login").required(true).value_name("LOGIN").help(lang.pick("登录名", "the login"))
+    };
+    let state = Arg::new("state")
+        .value_name("on|off")
+        .value_parser(["on", "off"])
+        .hide_possible_values(true);
     [
-        command("second-factor", "开启或关闭工作人员的登录验证码", "turn the staff's sign-in codes on or off")
-            .arg(state.help(lang.pick("on 开启，off 关闭；不写就只看现在的状态", "without it, only says how it is"))),
-        command("sign-in-code", "给收不到短信的工作人员一个临时验证码", "print a code for somebody whom no SMS reaches")
-            .arg(login()),
+        command(
+            "second-factor",
+            "开启或关闭工作人员的登录验证码",
+            "turn the staff's sign-in codes on or off",
+        )
+        .arg(state.help(
+            lang.pick("on 开启，off 关闭；不写就只看现在的状态", "without it, only says how it is"),
+        )),
+        command(
+            "sign-in-code",
+            "给收不到短信的工作人员一个临时验证码",
+            "print a code for somebody whom no SMS reaches",
+        )
+        .arg(login()),
         command(
             "set-phone",
             "给丢了手机的工作人员换手机号；手机号从标准输入读",
@@ -30,7 +48,11 @@ pub(super) fn commands(lang: Language) -> [Command; 3] {
 }
 
 /// Runs the command `name`. Returns `None` if it is none of these.
-pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
+pub(super) fn run(
+    name: &str,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Option<Result<Exit, Unusable>> {
     let job: fn(Service, &ArgMatches, Language) -> Result<String, Unusable> = match name {
         "second-factor" => switch,
         "sign-in-code" => make_code,
@@ -41,7 +63,8 @@ pub(super) fn run(name: &str, matches: &ArgMatches, lang: Language) -> Option<Re
     Some(message.and_then(|message| print(&format!("{message}\n"), lang)).map(|()| Exit::Good))
 }
 
-/// Tells an account's phone of the reset link that was just printed. The link counts also where no SMS can be sent.
+/// Tells an account's phone of the reset link that was just printed. The link counts also where no
+/// SMS can be sent.
 pub(super) fn notify_of_reset_link(service: Service, matches: &ArgMatches, lang: Language) {
     if let Ok(service) = connect_sms(service, matches, lang)
         && let Ok(account) = find_account(&service, matches, lang)
@@ -50,28 +73,50 @@ pub(super) fn notify_of_reset_link(service: Service, matches: &ArgMatches, lang:
     }
 }
 
-fn connect_sms(service: Service, matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
+fn connect_sms(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Service, Unusable> {
     sms::connect_provider(service.with_template_set(options::sms_templates(matches)), matches, lang)
 }
 
-fn find_account(service: &Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
+fn find_account(
+    service: &Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<String, Unusable> {
     let login = matches.get_one::<String>("login").map_or("", String::as_str);
-    service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(|| {
-        let fault = lang
-            .pick("没有这个登录名。登录名在工作台的“人员与设置”里", "there is no such login. The desk shows them under People");
-        Unusable(format!("{}: {fault}", printable(login, 100)))
-    })
+    service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(
+        || {
+            let fault = lang.pick(
+                "没有这个登录名。登录名在工作台的“人员与设置”里",
+                "there is no such login. The desk shows them under People",
+            );
+            Unusable(format!("{}: {fault}", printable(login, 100)))
+        },
+    )
 }
 
 fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
     // Turning it off must work whatever is wrong with the settings for SMS.
-    let service = if turns_on == Some(false) { service } else { connect_sms(service, matches, lang)? };
-    let obstacle = service.sms().check_can_send(StaffText::Code).err().map(|SmsFault(words)| lang.select(words));
+    let service =
+        if turns_on == Some(false) { service } else { connect_sms(service, matches, lang)? };
+    let obstacle = service
+        .sms()
+        .check_can_send(StaffText::Code)
+        .err()
+        .map(|SmsFault(words)| lang.select(words));
     if let (Some(true), Some(obstacle)) = (turns_on, &obstacle) {
-        return Err(Unusable(format!("{}{obstacle}", lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: "))));
+        return Err(Unusable(format!(
+            "{}{obstacle}",
+            lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: ")
+        )));
     }
-    let readiness = service.switch_second_factor(turns_on).map_err(|fault| describe_start_fault(&fault, lang))?;
+    let readiness = service
+        .switch_second_factor(turns_on)
+        .map_err(|fault| describe_start_fault(&fault, lang))?;
     Ok(describe_state(&readiness, obstacle, lang))
 }
 
@@ -91,7 +136,10 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
          If none reaches anybody: sudo yepiaoctl admin second-factor off",
     ))];
     if let Some(obstacle) = obstacle {
-        lines.push(format!("{}{obstacle}", lang.pick("注意：现在发不出登录验证码。", "NOTE: no sign-in code can be sent now: ")));
+        lines.push(format!(
+            "{}{obstacle}",
+            lang.pick("注意：现在发不出登录验证码。", "NOTE: no sign-in code can be sent now: ")
+        ));
     }
     if !readiness.programs.is_empty() {
         let note = lang.pick(
@@ -106,9 +154,12 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
 fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
-    let code = service.make_sign_in_code(&account).map_err(|fault| describe_start_fault(&fault, lang))?;
+    let code =
+        service.make_sign_in_code(&account).map_err(|fault| describe_start_fault(&fault, lang))?;
     let advice = lang.select([
-        format!("请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"),
+        format!(
+            "请先确认是本人，再把上面的验证码告诉对方。{OPERATOR_CODE_MINUTES} 分钟内有效，只能用一次，填在短信验证码的位置。"
+        ),
         format!(
             "Make sure who asks, then tell them this code. It works once, within {OPERATOR_CODE_MINUTES} minutes, in the place of the one by SMS."
         ),
@@ -120,7 +171,10 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
     let phone = sms::read_phone(lang)?;
-    if !service.replace_lost_phone(&account, phone.trim()).map_err(|fault| describe_start_fault(&fault, lang))? {
+    if !service
+        .replace_lost_phone(&account, phone.trim())
+        .map_err(|fault| describe_start_fault(&fault, lang))?
+    {
         let fault = lang.pick(
             "没有改：请输入 11 位的中国大陆手机号",
             "Nothing was changed: enter a mobile number of mainland China, 11 digits",

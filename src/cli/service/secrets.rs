@@ -21,29 +21,44 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("FILE")
                 .required(true)
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("写到哪个新文件，只有自己可读", "which new file, readable by nobody else")),
+                .help(lang.pick(
+                    "写到哪个新文件，只有自己可读",
+                    "which new file, readable by nobody else",
+                )),
         )
-        .arg(Arg::new("test").long("test").action(ArgAction::SetTrue).help(lang.pick("只用于测试", "for tests only")))
+        .arg(
+            Arg::new("test")
+                .long("test")
+                .action(ArgAction::SetTrue)
+                .help(lang.pick("只用于测试", "for tests only")),
+        )
 }
 
 /// Generates the text of a new secrets file. The key id is today's date.
 pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let day = jiff::Timestamp::from_second(i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0));
-    let id = day.map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
+    let day = jiff::Timestamp::from_second(
+        i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0),
+    );
+    let id = day
+        .map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
     Ok(yepiao_flows::base::secrets::generate(&mut random(lang)?, &id, is_test))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).map_or(PathBuf::from("."), PathBuf::from);
+    let folder = path
+        .parent()
+        .filter(|folder| !folder.as_os_str().is_empty())
+        .map_or(PathBuf::from("."), PathBuf::from);
     // A temporary file is created with mode 0600, so other users can never read the keys.
     let write_result = NamedTempFile::new_in(folder).and_then(|mut file| {
         file.write_all(text.as_bytes())?;
         file.as_file().sync_all()?;
         file.persist_noclobber(&path).map_err(|error| error.error)
     });
-    write_result.map_err(|error| fault(&path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
+    write_result
+        .map_err(|error| fault(&path, lang.pick("不能写入", "cannot be written"), &error, lang))?;
     print(&format!("{}\n", shown(&path)), lang)?;
     Ok(Exit::Good)
 }

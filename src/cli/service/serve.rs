@@ -19,7 +19,10 @@ pub(super) fn command(lang: Language) -> Command {
                 .env("YEPIAO_LISTEN")
                 .value_name("HOST:PORT")
                 .default_value("127.0.0.1:8080")
-                .help(lang.pick("监听的地址；端口 0 表示任选一个", "where to listen; port 0 takes a free one")),
+                .help(lang.pick(
+                    "监听的地址；端口 0 表示任选一个",
+                    "where to listen; port 0 takes a free one",
+                )),
         )
         .arg(
             Arg::new("cache-mib")
@@ -39,7 +42,10 @@ pub(super) fn command(lang: Language) -> Command {
                 .env("YEPIAO_LOG")
                 .value_name("FILTER")
                 .default_value("info")
-                .help(lang.pick("日志的详细程度：error、warn、info、debug", "how much to log: error, warn, info, debug")),
+                .help(lang.pick(
+                    "日志的详细程度：error、warn、info、debug",
+                    "how much to log: error, warn, info, debug",
+                )),
         )
         .arg(
             Arg::new("log-format")
@@ -53,9 +59,11 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// Lets a filter name a layer as a module of `yepiao`, as in `yepiao::api=debug`, although each layer is a crate of its own.
+/// Lets a filter name a layer as a module of `yepiao`, as in `yepiao::api=debug`, although each
+/// layer is a crate of its own.
 ///
-/// A target matches by prefix, so `yepiao` covers all crates, and `yepiao_api` also covers the routes.
+/// A target matches by prefix, so `yepiao` covers all crates, and `yepiao_api` also covers the
+/// routes.
 fn translate_log_filter(filter: &str) -> String {
     filter
         .replace("yepiao::api::routes", "yepiao_api_routes")
@@ -69,7 +77,10 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
         .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
-    let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(false);
+    let builder = tracing_subscriber::fmt()
+        .with_env_filter(filter)
+        .with_writer(std::io::stderr)
+        .with_ansi(false);
     let init_result = match matches.get_one::<String>("log-format").map(String::as_str) {
         Some("json") => builder.json().flatten_event(true).try_init(),
         _ => builder.try_init(),
@@ -83,17 +94,30 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         complain(lang.pick("测试时钟：这不是正式的服务", "test clock: this is no real service"));
     }
     let listen_address = matches.get_one::<String>("listen").map_or("", String::as_str);
-    let service =
-        options::service(matches, lang)?.with_template_set(options::sms_templates(matches)).with_site(options::site(matches));
+    let service = options::service(matches, lang)?
+        .with_template_set(options::sms_templates(matches))
+        .with_site(options::site(matches));
     let service = super::sms::connect_provider(service, matches, lang)?;
-    let service = service.with_backup_folder(options::backup_folder(matches)).with_https_ca_file(options::https_ca_file(matches));
-    let alert_webhook = super::alerts::read_webhook(matches).map_err(|words| super::alerts::describe_fault(&words, lang))?;
-    let authority = super::time_stamps::read_authority(matches).map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let service = service
+        .with_backup_folder(options::backup_folder(matches))
+        .with_https_ca_file(options::https_ca_file(matches));
+    let alert_webhook = super::alerts::read_webhook(matches)
+        .map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let authority = super::time_stamps::read_authority(matches)
+        .map_err(|words| super::alerts::describe_fault(&words, lang))?;
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
-    let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
+    let cache_bytes = matches
+        .get_one::<u64>("cache-mib")
+        .map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
     let service = service.with_cache_bytes(cache_bytes);
-    let running_service = service.start(listen_address, ROUTES).map_err(|fault| describe_start_fault(&fault, lang))?;
-    complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running_service.address()));
+    let running_service = service
+        .start(listen_address, ROUTES)
+        .map_err(|fault| describe_start_fault(&fault, lang))?;
+    complain(&format!(
+        "{} http://{}",
+        lang.pick("正在监听", "listening on"),
+        running_service.address()
+    ));
     running_service.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
     Ok(Exit::Good)
 }
@@ -106,7 +130,8 @@ mod tests {
 
     /// Returns whether the filter lets through debug events of the API, its routes and the flows.
     fn enabled_layers(filter: &str) -> [bool; 3] {
-        let subscriber = tracing_subscriber::fmt().with_env_filter(translate_log_filter(filter)).finish();
+        let subscriber =
+            tracing_subscriber::fmt().with_env_filter(translate_log_filter(filter)).finish();
         tracing::subscriber::with_default(subscriber, || {
             [
                 tracing::enabled!(target: "yepiao_api::http::middleware", Level::DEBUG),

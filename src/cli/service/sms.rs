@@ -14,7 +14,8 @@ use crate::cli::{Exit, Unusable};
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;
 
-/// Adds the SMS provider options. They are validated on use rather than by clap, so that errors are in the user's language.
+/// Adds the SMS provider options. They are validated on use rather than by clap, so that errors are
+/// in the user's language.
 pub(super) fn with_provider(command: Command, lang: Language) -> Command {
     let option = |name: &'static str, env: &'static str, value: &'static str, zh, en| {
         Arg::new(name).long(name).env(env).value_name(value).help(lang.pick(zh, en))
@@ -34,7 +35,13 @@ pub(super) fn with_provider(command: Command, lang: Language) -> Command {
             "短信公司给每个模板的编号",
             "the provider's id of each template",
         ),
-        option("sms-app-id", "YEPIAO_SMS_APP_ID", "ID", "腾讯云短信的 SDKAppID", "Tencent's SDKAppID"),
+        option(
+            "sms-app-id",
+            "YEPIAO_SMS_APP_ID",
+            "ID",
+            "腾讯云短信的 SDKAppID",
+            "Tencent's SDKAppID",
+        ),
         option(
             "sms-region",
             "YEPIAO_SMS_REGION",
@@ -92,27 +99,42 @@ pub(super) fn parse_provider(matches: &ArgMatches, lang: Language) -> Result<Pro
     provider_settings(matches).parse_provider().map_err(|fault| to_settings_error(&fault, lang))
 }
 
-/// Configures the service's SMS provider from the options. The service's template set must be set first.
-pub(super) fn connect_provider(service: Service, matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
-    service.with_sms_provider(&provider_settings(matches)).map_err(|fault| to_settings_error(&fault, lang))
+/// Configures the service's SMS provider from the options. The service's template set must be set
+/// first.
+pub(super) fn connect_provider(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Service, Unusable> {
+    service
+        .with_sms_provider(&provider_settings(matches))
+        .map_err(|fault| to_settings_error(&fault, lang))
 }
 
 /// Builds a sender from the options, without a database.
-pub(super) fn build_sender(matches: &ArgMatches, keys: &Keys, lang: Language) -> Result<SmsSender, Unusable> {
+pub(super) fn build_sender(
+    matches: &ArgMatches,
+    keys: &Keys,
+    lang: Language,
+) -> Result<SmsSender, Unusable> {
     let mut sender = SmsSender::open(&options::sms(matches), keys, options::public_url(matches))
         .map_err(|fault| describe_start_fault(&fault, lang))?;
     sender.set_templates(options::sms_templates(matches));
-    sender.set_provider(&provider_settings(matches)).map_err(|fault| to_settings_error(&fault, lang))?;
+    sender
+        .set_provider(&provider_settings(matches))
+        .map_err(|fault| to_settings_error(&fault, lang))?;
     Ok(sender)
 }
 
 pub(super) fn test_command(lang: Language) -> Command {
-    options::with_service(Command::new("sms-test"), lang).about(
-        lang.pick("马上发一条测试短信；手机号从标准输入读", "send a test message now, to the phone number on standard input"),
-    )
+    options::with_service(Command::new("sms-test"), lang).about(lang.pick(
+        "马上发一条测试短信；手机号从标准输入读",
+        "send a test message now, to the phone number on standard input",
+    ))
 }
 
-/// Reads the number from standard input, because other users of the machine can see a command's arguments.
+/// Reads the number from standard input, because other users of the machine can see a command's
+/// arguments.
 pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let input = std::io::stdin();
     if input.is_terminal() {
@@ -120,13 +142,25 @@ pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> 
     }
     let mut line = Zeroizing::new(String::new());
     let read_result = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
-    read_result
-        .map_err(|error| Unusable(format!("{}: {error}", lang.pick("读不到手机号", "the phone number cannot be read"))))?;
+    read_result.map_err(|error| {
+        Unusable(format!(
+            "{}: {error}",
+            lang.pick("读不到手机号", "the phone number cannot be read")
+        ))
+    })?;
     Ok(line)
 }
 
-pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let service = connect_provider(service.with_template_set(options::sms_templates(matches)), matches, lang)?;
+pub(super) fn run_test(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, Unusable> {
+    let service = connect_provider(
+        service.with_template_set(options::sms_templates(matches)),
+        matches,
+        lang,
+    )?;
     let not_sent = |why: &str| Unusable(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
     if service.sms().way() == Way::Outbox {
         return Err(not_sent(lang.pick(
@@ -134,9 +168,13 @@ pub(super) fn run_test(service: Service, matches: &ArgMatches, lang: Language) -
             "these are secrets for tests, and SMS are not set up (--sms-provider or --sms-url)",
         )));
     }
-    let code = service.send_test_sms(&read_phone(lang)?).map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;
-    let success_message =
-        lang.pick("短信公司已接受。手机应当收到验证码", "The provider took the message. The phone should get the code");
+    let code = service
+        .send_test_sms(&read_phone(lang)?)
+        .map_err(|fault| not_sent(&describe_sms_fault(&fault, lang)))?;
+    let success_message = lang.pick(
+        "短信公司已接受。手机应当收到验证码",
+        "The provider took the message. The phone should get the code",
+    );
     print(&format!("{success_message} {code}\n"), lang)?;
     Ok(Exit::Good)
 }

@@ -5,13 +5,22 @@ use yepiao_api::StampAuthority;
 use yepiao_election::language::{Language, Text};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
-    Arg::new("tsa-url").long("tsa-url").env("YEPIAO_TSA_URL").hide_env_values(true).value_name("URL").help(lang.pick(
-        "时间戳机构（RFC 3161）的网址；不填就不申请时间戳",
-        "the address of a time-stamp authority (RFC 3161); without it nothing is stamped",
-    ))
+    Arg::new("tsa-url")
+        .long("tsa-url")
+        .env("YEPIAO_TSA_URL")
+        .hide_env_values(true)
+        .value_name("URL")
+        .help(lang.pick(
+            "时间戳机构（RFC 3161）的网址；不填就不申请时间戳",
+            "the address of a time-stamp authority (RFC 3161); without it nothing is stamped",
+        ))
 }
 
 /// The authority, if one is configured. An empty value counts as unset.
 pub(super) fn read_authority(matches: &ArgMatches) -> Result<Option<StampAuthority>, Text<String>> {
-    matches.get_one::<String>("tsa-url").filter(|url| !url.trim().is_empty()).map(|url| StampAuthority::new(url)).transpose()
+    matches
+        .get_one::<String>("tsa-url")
+        .filter(|url| !url.trim().is_empty())
+        .map(|url| StampAuthority::new(url))
+        .transpose()
 }

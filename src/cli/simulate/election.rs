@@ -45,7 +45,12 @@ pub(super) struct Outcome {
 }
 
 /// Holds the poll and writes both archives and the record.
-pub(super) fn hold(plan: &Plan, seed: [u8; 32], close: Timestamp, outputs: Outputs<'_>) -> Result<Outcome, Failure> {
+pub(super) fn hold(
+    plan: &Plan,
+    seed: [u8; 32],
+    close: Timestamp,
+    outputs: Outputs<'_>,
+) -> Result<Outcome, Failure> {
     let source = Source(seed);
     let poll = Poll::prepare(plan, &source, close)?;
     let mut log = Log::open(&poll, &source)?;
@@ -55,7 +60,12 @@ pub(super) fn hold(plan: &Plan, seed: [u8; 32], close: Timestamp, outputs: Outpu
         people: &poll.people_list,
         area: &poll.area_list,
     };
-    let mut pair = Pair::create(BufWriter::new(&*outputs.people), BufWriter::new(&*outputs.area), close, &files)?;
+    let mut pair = Pair::create(
+        BufWriter::new(&*outputs.people),
+        BufWriter::new(&*outputs.area),
+        close,
+        &files,
+    )?;
     let clear = vote(plan, &source, &poll, &mut log, &mut pair, outputs.cast)?;
     let sheet = after::sheet(plan, &source, &poll)?;
     let history = log.close(&poll, &sheet, plan.trustee_list.is_none())?;
@@ -75,7 +85,8 @@ pub(super) fn hold(plan: &Plan, seed: [u8; 32], close: Timestamp, outputs: Outpu
 
 /// Whether all this fits into a record, before hours are spent on it.
 pub(super) fn has_room(plan: &Plan) -> Result<(), Failure> {
-    let rules = RuleSet::parse(estate::rules(plan).as_bytes()).map_err(|faults| Failure::own(format!("{faults:?}")))?;
+    let rules = RuleSet::parse(estate::rules(plan).as_bytes())
+        .map_err(|faults| Failure::own(format!("{faults:?}")))?;
     let questions = estate::package(plan, &rules, Digest([0; 32])).questions();
     let votes = [plan.voters, plan.voids, plan.revotes].map(u64::from);
     let ballots = votes.into_iter().fold(0, u64::saturating_add);
@@ -103,7 +114,8 @@ fn vote<W: std::io::Write>(
             let Act::Cast { voter, time, .. } = *act else { return Ok(None) };
             let who = poll.voter(voter)?;
             let mut rng = source.of(if time == 0 { "ballot" } else { "second ballot" }, voter);
-            let selections: Vec<Selection> = questions.iter().map(|q| choose(q, &mut rng)).collect();
+            let selections: Vec<Selection> =
+                questions.iter().map(|q| choose(q, &mut rng)).collect();
             let sealed = sealer.seal(&who.point, &selections, Seed::random(&mut rng))?;
             let bytes = json::to_canonical(&sealed.sign(&who.secret, &mut rng)?)?;
             let checked = check(&poll.election, &bytes)?;
@@ -113,7 +125,10 @@ fn vote<W: std::io::Write>(
         for (at, (act, made)) in acts.iter().zip(made).enumerate() {
             let number = index.saturating_mul(CHUNK).saturating_add(at);
             log.act(poll, act, (number, count), made.as_ref().map(|(bytes, ..)| bytes.as_slice()))?;
-            let (Act::Cast { voter, counts, .. }, Some((bytes, checked, selections))) = (act, made) else { continue };
+            let (Act::Cast { voter, counts, .. }, Some((bytes, checked, selections))) = (act, made)
+            else {
+                continue;
+            };
             out.write_all(&bytes)?;
             out.write_all(b"\n")?;
             if *counts {
@@ -129,7 +144,8 @@ fn vote<W: std::io::Write>(
     Ok(clear)
 }
 
-/// What a voter chooses: now and then blank, else between min and max answers, the first ones a little more often.
+/// What a voter chooses: now and then blank, else between min and max answers, the first ones a
+/// little more often.
 fn choose(question: &Question, rng: &mut chacha20::ChaCha20Rng) -> Selection {
     if question.allows_blank() && below(rng, 25) == 0 {
         return Selection::Blank;

@@ -4,7 +4,9 @@ use chacha20::ChaCha20Rng;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{Candidate, CommitteeItem, Item, MatterItem, Package, Scope};
-use yepiao_election::roll::{AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse};
+use yepiao_election::roll::{
+    AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse,
+};
 use yepiao_election::rules::{BuiltIn, RuleSet};
 
 use super::Plan;
@@ -13,8 +15,10 @@ use super::source::{Source, below};
 /// What the poll is called.
 pub(super) const NAME: &str = "湖光示范小区业主大会";
 
-const SURNAMES: [&str; 12] = ["王", "李", "张", "刘", "陈", "杨", "赵", "黄", "周", "吴", "徐", "孙"];
-const GIVEN: [&str; 10] = ["建国", "秀英", "志强", "桂兰", "海燕", "国庆", "晓明", "玉梅", "文静", "永红"];
+const SURNAMES: [&str; 12] =
+    ["王", "李", "张", "刘", "陈", "杨", "赵", "黄", "周", "吴", "徐", "孙"];
+const GIVEN: [&str; 10] =
+    ["建国", "秀英", "志强", "桂兰", "海燕", "国庆", "晓明", "玉梅", "文静", "永红"];
 const MATTERS: [(&str, Subject); 5] = [
     ("是否同意《管理规约》", Subject::ManagementRules),
     ("是否同意《业主大会议事规则》", Subject::RulesOfProcedure),
@@ -28,7 +32,8 @@ const BUILDING: u32 = 120;
 /// Flats of a stair, four on each floor.
 const STAIR: u32 = 40;
 
-/// The national rule set as it stands; where the plan lets voters vote again, with that one value changed.
+/// The national rule set as it stands; where the plan lets voters vote again, with that one value
+/// changed.
 pub(super) fn rules(plan: &Plan) -> String {
     let text = BuiltIn::National.text();
     if plan.revotes == 0 {
@@ -36,17 +41,28 @@ pub(super) fn rules(plan: &Plan) -> String {
     }
     let changed = [
         ("id = \"national\"", "id = \"simulated\""),
-        ("[revote]\nvalue = \"no\"\nbasis = \"A\"\n", "[revote]\nvalue = \"until_close\"\nbasis = \"A\"\n"),
+        (
+            "[revote]\nvalue = \"no\"\nbasis = \"A\"\n",
+            "[revote]\nvalue = \"until_close\"\nbasis = \"A\"\n",
+        ),
     ];
     changed.into_iter().fold(text.to_owned(), |text, (from, to)| text.replacen(from, to, 1))
 }
 
 /// One flat and one owner for each voter.
-pub(super) fn roll(voters: u32, source: &Source, counting: Counting) -> Result<Roll, Vec<RollFault>> {
+pub(super) fn roll(
+    voters: u32,
+    source: &Source,
+    counting: Counting,
+) -> Result<Roll, Vec<RollFault>> {
     let row = |i: u32| {
         let in_building = i.checked_rem(BUILDING).unwrap_or_default();
         let in_stair = in_building.checked_rem(STAIR).unwrap_or_default();
-        let room = in_stair.div_euclid(4).saturating_add(1).saturating_mul(100).saturating_add(in_stair.rem_euclid(4));
+        let room = in_stair
+            .div_euclid(4)
+            .saturating_add(1)
+            .saturating_mul(100)
+            .saturating_add(in_stair.rem_euclid(4));
         let from_one = |number: u32| number.saturating_add(1).to_string();
         HolderRow {
             address: UnitAddress {
@@ -87,8 +103,13 @@ fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
         Item::Committee(CommitteeItem {
             title: format!("选举业主委员会委员（最多选 {} 人）", plan.seats),
             text: String::new(),
-            // A whole committee has an odd number of seats, within bounds; any other number fills vacant seats 补选.
-            scope: if matches!(plan.seats, 5 | 7 | 9 | 11) { Scope::Whole } else { Scope::Vacancies },
+            // A whole committee has an odd number of seats, within bounds; any other number fills
+            // vacant seats 补选.
+            scope: if matches!(plan.seats, 5 | 7 | 9 | 11) {
+                Scope::Whole
+            } else {
+                Scope::Vacancies
+            },
             seats,
             alternates: seats,
             vote: rules.rules().candidate_vote.value.into(),
@@ -98,7 +119,10 @@ fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
     let matter = |i: u32| {
         let known = usize::try_from(i).ok().and_then(|i| MATTERS.get(i)).copied();
         Item::Matter(MatterItem {
-            title: known.map_or_else(|| format!("是否同意事项 {}", i.saturating_add(1)), |(text, _)| text.to_owned()),
+            title: known.map_or_else(
+                || format!("是否同意事项 {}", i.saturating_add(1)),
+                |(text, _)| text.to_owned(),
+            ),
             subject: known.map_or(Subject::OtherMajor, |(_, subject)| subject),
             text: "模拟的事项，没有全文。".to_owned(),
         })

@@ -18,7 +18,8 @@ pub(super) fn on_paper(plan: &Plan) -> std::ops::Range<u32> {
     plan.voters.saturating_sub(plan.papers)..plan.voters
 }
 
-/// All acts in their order. The first voters' ballots are taken out (every other of them votes again), the next ones vote twice.
+/// All acts in their order. The first voters' ballots are taken out (every other of them votes
+/// again), the next ones vote twice.
 pub(super) fn acts(plan: &Plan) -> Vec<Act> {
     let electronic = on_paper(plan).start;
     let voided = 0..plan.voids.min(electronic);
@@ -54,7 +55,10 @@ mod tests {
         let again = [0, 2].map(|voter| Act::Cast { voter, time: 1, counts: true });
         assert_eq!(acts[10..], [last.as_slice(), &again].concat());
         // Nobody votes electronically and on paper, and of nobody two ballots count.
-        assert_eq!(acts.iter().filter(|act| matches!(act, Act::Cast { counts: true, .. })).count(), 7);
+        assert_eq!(
+            acts.iter().filter(|act| matches!(act, Act::Cast { counts: true, .. })).count(),
+            7
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! Derives all randomness of a simulation from one seed, so that the same seed gives the same files.
+//! Derives all randomness of a simulation from one seed, so that the same seed gives the same
+//! files.
 
 use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};

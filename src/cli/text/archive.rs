@@ -8,7 +8,9 @@ use super::Chinese;
 impl Chinese for ArchiveFault {
     fn zh(&self) -> String {
         match self {
-            Self::Read { offset, reason } => format!("字节 {offset}：读不下去了（系统原话：{reason}）"),
+            Self::Read { offset, reason } => {
+                format!("字节 {offset}：读不下去了（系统原话：{reason}）")
+            }
             Self::NotAnArchive => "不是选举文件：开头不是 BELENIOS".to_owned(),
             Self::Truncated { offset, member } => {
                 format!("字节 {offset}：文件在这里断了，从字节 {member} 开始的一段不完整")
@@ -17,20 +19,34 @@ impl Chinese for ArchiveFault {
                 format!("字节 {offset}：文件到此结束，但最后 {members} 段内容没有对应的记录")
             }
             Self::Zeros { offset } => format!("字节 {offset}：这里应当是下一段，却是一片空白"),
-            Self::Size { offset, name } => format!("字节 {offset}：“{name}”的长度写得不对，应是 11 位八进制数字"),
+            Self::Size { offset, name } => {
+                format!("字节 {offset}：“{name}”的长度写得不对，应是 11 位八进制数字")
+            }
             Self::TooBig { offset, name, size } => {
                 format!("字节 {offset}：“{name}”有 {size} 字节，超过上限 {MAX_MEMBER} 字节")
             }
-            Self::Header { offset, name, field } => format!("字节 {offset}：“{name}”的开头写错了一个字节（{}）", field.zh()),
+            Self::Header { offset, name, field } => {
+                format!("字节 {offset}：“{name}”的开头写错了一个字节（{}）", field.zh())
+            }
             Self::Name { offset, name } => format!("字节 {offset}：这里不应有名为“{name}”的内容"),
-            Self::Padding { offset, name } => format!("字节 {offset}：“{name}”后面的空白处不是空白"),
-            Self::Head { offset, fault } => format!("字节 {offset}：开头的 BELENIOS：{}", fault.zh()),
-            Self::Version { offset, found } => format!("字节 {offset}：文件格式是第 {found} 版，只认第 1 版"),
+            Self::Padding { offset, name } => {
+                format!("字节 {offset}：“{name}”后面的空白处不是空白")
+            }
+            Self::Head { offset, fault } => {
+                format!("字节 {offset}：开头的 BELENIOS：{}", fault.zh())
+            }
+            Self::Version { offset, found } => {
+                format!("字节 {offset}：文件格式是第 {found} 版，只认第 1 版")
+            }
             Self::HeadTime { offset, timestamp } => {
                 format!("字节 {offset}：开头写的时间与内容里的时间（{timestamp}）不同")
             }
-            Self::Digest { offset, name, actual } => format!("字节 {offset}：“{name}”的内容与它的校验码不符，现在的是 {actual}"),
-            Self::Unreferenced { offset, name } => format!("字节 {offset}：“{name}”是多出来的，没有记录用到它"),
+            Self::Digest { offset, name, actual } => {
+                format!("字节 {offset}：“{name}”的内容与它的校验码不符，现在的是 {actual}")
+            }
+            Self::Unreferenced { offset, name } => {
+                format!("字节 {offset}：“{name}”是多出来的，没有记录用到它")
+            }
             Self::Missing { offset, height, role, digest } => {
                 format!("字节 {offset}：记录 {height}：少了{}，校验码 {digest}", role.zh())
             }
@@ -46,7 +62,9 @@ impl Chinese for ArchiveFault {
             Self::CredentialsCertificate { offset } => {
                 format!("字节 {offset}：设定数据里有 credentials_certificate 一项，这里不接受")
             }
-            Self::EventJson { offset, height, fault } => format!("字节 {offset}：记录 {height}：{}", fault.zh()),
+            Self::EventJson { offset, height, fault } => {
+                format!("字节 {offset}：记录 {height}：{}", fault.zh())
+            }
             Self::Height { offset, expected, found } => {
                 format!("字节 {offset}：这里应是记录 {expected}，却是记录 {found}")
             }
@@ -61,7 +79,9 @@ impl Chinese for ArchiveFault {
             Self::Order { offset, height, kind, after: None } => {
                 format!("字节 {offset}：记录 {height}：文件应以“设定”开始，却是“{}”", kind.zh())
             }
-            Self::MemberOrder { offset, height, role } => format!("字节 {offset}：记录 {height}：{}的位置不对", role.zh()),
+            Self::MemberOrder { offset, height, role } => {
+                format!("字节 {offset}：记录 {height}：{}的位置不对", role.zh())
+            }
             Self::NoSetup { offset } => format!("字节 {offset}：文件结束了，一条记录也没有"),
         }
     }

@@ -1,4 +1,5 @@
-//! Messages for faults of a ballot. Ciphertexts of a question are counted from 1; where a blank vote is possible, the first is "blank".
+//! Messages for faults of a ballot. Ciphertexts of a question are counted from 1; where a blank
+//! vote is possible, the first is "blank".
 
 use yepiao_election::ballot::{BallotFault, Part, Place};
 
@@ -14,7 +15,9 @@ impl Chinese for BallotFault {
             Self::ChoiceCount { question, found, expected } => {
                 format!("第 {} 题有 {found} 份密文，应是 {expected} 份", nth(*question))
             }
-            Self::ProofCount { question } => format!("第 {} 题的证明缺少、多出，或份数不对", nth(*question)),
+            Self::ProofCount { question } => {
+                format!("第 {} 题的证明缺少、多出，或份数不对", nth(*question))
+            }
             Self::Ciphertext { question, choice, fault } => {
                 format!("第 {} 题第 {} 份密文：{}", nth(*question), nth(*choice), fault.zh())
             }
@@ -34,7 +37,9 @@ impl Chinese for Place {
     fn zh(&self) -> String {
         let question = nth(self.question);
         match self.part {
-            Part::Individual(choice) => format!("第 {question} 题第 {} 份密文“只选或不选”的证明", nth(choice)),
+            Part::Individual(choice) => {
+                format!("第 {question} 题第 {} 份密文“只选或不选”的证明", nth(choice))
+            }
             Part::Overall => format!("第 {question} 题“没有多选或少选”的证明"),
             Part::Blank => format!("第 {question} 题“空白票没有另选”的证明"),
         }

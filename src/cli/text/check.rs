@@ -1,5 +1,5 @@
-//! Name of each check, and what it means that it passed. Each fits one line of 80 columns. `election::audit::Check` says why a check is
-//! needed.
+//! Name of each check, and what it means that it passed. Each fits one line of 80 columns.
+//! `election::audit::Check` says why a check is needed.
 
 use yepiao_election::audit::Check;
 use yepiao_election::language::Language;
@@ -29,24 +29,53 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
 /// What holds if the check passed.
 pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
     match check {
-        Check::Bytes => lang.pick("文件完整，没有夹带别的东西", "complete, with nothing hidden in it"),
-        Check::Digests => lang.pick("每份内容都与它的校验码相符", "every part matches the code it is filed under"),
-        Check::Chain => lang.pick("每条记录都接着前一条，没有抽掉或插入", "each event follows on; none removed or added"),
-        Check::Grammar => lang.pick("先设定，再投票、截止、相加、开票", "setup, votes, close, sum, opening, result"),
-        Check::Election => lang.pick("题目、选项和加密的钥匙都合规定", "questions, answers and key are in order"),
-        Check::Trustees => lang.pick("每位受托人都证明了自己持有钥匙", "each has proved to hold a key"),
-        Check::ElectionKey => lang.pick("只由受托人的钥匙合成，别人打不开选票", "made of the trustees' keys and no other"),
-        Check::Credentials => {
-            lang.pick("没有重复的资格码，每票按多少计都写得明白", "no duplicates; every weight is a plain number")
+        Check::Bytes => {
+            lang.pick("文件完整，没有夹带别的东西", "complete, with nothing hidden in it")
         }
-        Check::Ballots => lang.pick("每张都填得合规，并有投票资格码的签名", "each is filled in properly and signed"),
-        Check::BallotCredentials => lang.pick("每张选票的资格码都在名单上", "every ballot's credential is on the list"),
-        Check::BallotCopies => lang.pick("没有一张选票被原样放进两次", "no ballot was put in twice"),
-        Check::EncryptedTally => lang.pick("重新加过，正是每人最后一张选票之和", "each voter's last ballot, added up again"),
-        Check::TallySize => lang.pick("写明的人数和票数，与计入的选票相符", "as many voters and as much weight as stated"),
-        Check::Shares => lang.pick("开票的受托人用的都是自己的钥匙", "every trustee used the right key"),
+        Check::Digests => {
+            lang.pick("每份内容都与它的校验码相符", "every part matches the code it is filed under")
+        }
+        Check::Chain => lang.pick(
+            "每条记录都接着前一条，没有抽掉或插入",
+            "each event follows on; none removed or added",
+        ),
+        Check::Grammar => lang
+            .pick("先设定，再投票、截止、相加、开票", "setup, votes, close, sum, opening, result"),
+        Check::Election => {
+            lang.pick("题目、选项和加密的钥匙都合规定", "questions, answers and key are in order")
+        }
+        Check::Trustees => {
+            lang.pick("每位受托人都证明了自己持有钥匙", "each has proved to hold a key")
+        }
+        Check::ElectionKey => lang.pick(
+            "只由受托人的钥匙合成，别人打不开选票",
+            "made of the trustees' keys and no other",
+        ),
+        Check::Credentials => lang.pick(
+            "没有重复的资格码，每票按多少计都写得明白",
+            "no duplicates; every weight is a plain number",
+        ),
+        Check::Ballots => lang
+            .pick("每张都填得合规，并有投票资格码的签名", "each is filled in properly and signed"),
+        Check::BallotCredentials => {
+            lang.pick("每张选票的资格码都在名单上", "every ballot's credential is on the list")
+        }
+        Check::BallotCopies => {
+            lang.pick("没有一张选票被原样放进两次", "no ballot was put in twice")
+        }
+        Check::EncryptedTally => lang
+            .pick("重新加过，正是每人最后一张选票之和", "each voter's last ballot, added up again"),
+        Check::TallySize => lang.pick(
+            "写明的人数和票数，与计入的选票相符",
+            "as many voters and as much weight as stated",
+        ),
+        Check::Shares => {
+            lang.pick("开票的受托人用的都是自己的钥匙", "every trustee used the right key")
+        }
         Check::Quorum => lang.pick("开票的受托人够数", "as many trustees as needed took part"),
-        Check::Result => lang.pick("重新核过，正是受托人开出的数字", "what the trustees opened, checked again"),
+        Check::Result => {
+            lang.pick("重新核过，正是受托人开出的数字", "what the trustees opened, checked again")
+        }
     }
 }
 
@@ -58,7 +87,8 @@ mod tests {
     fn every_check_has_a_name_and_a_meaning_of_its_own() {
         for lang in [Language::Chinese, Language::English] {
             let mut names: Vec<_> = Check::ALL.iter().map(|check| name(*check, lang)).collect();
-            let mut meanings: Vec<_> = Check::ALL.iter().map(|check| meaning(*check, lang)).collect();
+            let mut meanings: Vec<_> =
+                Check::ALL.iter().map(|check| meaning(*check, lang)).collect();
             for texts in [&mut names, &mut meanings] {
                 texts.sort_unstable();
                 texts.dedup();
@@ -66,8 +96,14 @@ mod tests {
             }
         }
         for check in Check::ALL {
-            assert!(!name(check, Language::Chinese).is_ascii() && name(check, Language::English).is_ascii());
-            assert!(!meaning(check, Language::Chinese).is_ascii() && meaning(check, Language::English).is_ascii());
+            assert!(
+                !name(check, Language::Chinese).is_ascii()
+                    && name(check, Language::English).is_ascii()
+            );
+            assert!(
+                !meaning(check, Language::Chinese).is_ascii()
+                    && meaning(check, Language::English).is_ascii()
+            );
         }
     }
 }

@@ -15,7 +15,9 @@ impl Chinese for ClosingFault {
             Self::NoSuchTrustee { owner } => format!("没有第 {owner} 位受托人"),
             Self::Signature { owner } => format!("受托人 {owner}：对声明的签名是假的"),
             Self::Missing { owner } => format!("受托人 {owner} 还没有签名"),
-            Self::TooFew { item, found, needed } => format!("第 {item} 把共管钥匙：有 {found} 人签了名，要 {needed} 人"),
+            Self::TooFew { item, found, needed } => {
+                format!("第 {item} 把共管钥匙：有 {found} 人签了名，要 {needed} 人")
+            }
             Self::Threshold { item } => format!("第 {item} 把共管钥匙：开票所需人数没有超过一半"),
         }
     }

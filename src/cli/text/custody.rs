@@ -2,8 +2,12 @@
 
 use yepiao_crypto::age::AgeFault;
 use yepiao_crypto::channel::EncryptedFault;
-use yepiao_election::participants::ceremony::{CeremonyFault, EnvelopeFault, MessageFault, OpenFault, ShapeFault};
-use yepiao_election::participants::custody::{DecryptFault, ImportFault, KeyFault, LockFault, SeatFault};
+use yepiao_election::participants::ceremony::{
+    CeremonyFault, EnvelopeFault, MessageFault, OpenFault, ShapeFault,
+};
+use yepiao_election::participants::custody::{
+    DecryptFault, ImportFault, KeyFault, LockFault, SeatFault,
+};
 
 use super::Chinese;
 
@@ -86,16 +90,28 @@ impl Chinese for MessageFault {
             Self::KeyIdentity(key) => format!("证书里的钥匙（{key}）是空的，谁都能用"),
             Self::KeyTwice(earlier) => format!("证书里的钥匙与第 {earlier} 号成员的相同"),
             Self::CertificateSignature => "证书没有用自己的钥匙签名".to_owned(),
-            Self::Degree { found, expected } => format!("多项式有 {found} 个系数，应是 {expected} 个"),
-            Self::Coefficient { index, fault } => format!("多项式第 {} 个系数：{}", index.saturating_add(1), fault.zh()),
-            Self::CoefficientIdentity(index) => format!("多项式第 {} 个系数是空的", index.saturating_add(1)),
+            Self::Degree { found, expected } => {
+                format!("多项式有 {found} 个系数，应是 {expected} 个")
+            }
+            Self::Coefficient { index, fault } => {
+                format!("多项式第 {} 个系数：{}", index.saturating_add(1), fault.zh())
+            }
+            Self::CoefficientIdentity(index) => {
+                format!("多项式第 {} 个系数是空的", index.saturating_add(1))
+            }
             Self::CoefficientsSignature => "多项式没有本人签名".to_owned(),
             Self::CertificatesSignature => "签的不是这些证书：他看到的是另一场".to_owned(),
-            Self::SecretCount { found, expected } => format!("给了 {found} 个人密件，应是 {expected} 个人"),
+            Self::SecretCount { found, expected } => {
+                format!("给了 {found} 个人密件，应是 {expected} 个人")
+            }
             Self::OwnPolynomial(fault) => format!("留给自己的多项式：{}", fault.zh()),
             Self::OwnPolynomialDiffers => "留给自己的多项式与公布的不同".to_owned(),
-            Self::Secret { recipient, fault } => format!("给第 {recipient} 号成员的密件：{}", fault.zh()),
-            Self::SecretDiffers { recipient } => format!("给第 {recipient} 号成员的密件与公布的多项式对不上"),
+            Self::Secret { recipient, fault } => {
+                format!("给第 {recipient} 号成员的密件：{}", fault.zh())
+            }
+            Self::SecretDiffers { recipient } => {
+                format!("给第 {recipient} 号成员的密件与公布的多项式对不上")
+            }
             Self::Share(fault) => format!("加密的一份：{}", fault.zh()),
             Self::ShareKey => "钥匙与大家的多项式对不上".to_owned(),
             Self::ShareKnowledge => "持有钥匙的证明是假的".to_owned(),
@@ -138,7 +154,9 @@ impl Chinese for LockFault {
 impl Chinese for ImportFault {
     fn zh(&self) -> String {
         match self {
-            Self::Private(_) => "不是 belenios-tool 的私钥 .privkey（引号里的一个十进制数）".to_owned(),
+            Self::Private(_) => {
+                "不是 belenios-tool 的私钥 .privkey（引号里的一个十进制数）".to_owned()
+            }
             Self::Seed(_) => "不是 belenios-tool 的成员钥匙 .key（22 个字母或数字）".to_owned(),
             Self::Old => "是 belenios-tool 3.0 做的，加密方法不同；只收 3.1 以后的".to_owned(),
             Self::Json(fault) => format!("不是受托人名单，也不是共管钥匙：{}", fault.zh()),
@@ -216,20 +234,35 @@ mod tests {
         use EncryptedFault::{Alpha, Beta, Data, Tag};
         let mut said: Vec<(String, String)> = Vec::new();
         let mut add = |fault: &dyn Chinese| said.push((fault.zh(), fault.to_string()));
-        [AgeFault::Form, AgeFault::Work, AgeFault::Passphrase, AgeFault::Damaged].iter().for_each(|f| add(f));
+        [AgeFault::Form, AgeFault::Work, AgeFault::Passphrase, AgeFault::Damaged]
+            .iter()
+            .for_each(|f| add(f));
         [ShapeFault::TooMany, ShapeFault::TooHigh, ShapeFault::TooLow].iter().for_each(|f| add(f));
         [Alpha(POINT), Beta(POINT), Data, Tag].iter().for_each(|f| add(f));
-        [EnvelopeFault::Content, EnvelopeFault::Recipient, EnvelopeFault::Signature].iter().for_each(|f| add(f));
-        [OpenFault::NotAmong, OpenFault::Key(POINT), OpenFault::Envelope(EnvelopeFault::Content), OpenFault::OtherKey]
+        [EnvelopeFault::Content, EnvelopeFault::Recipient, EnvelopeFault::Signature]
             .iter()
             .for_each(|f| add(f));
-        [CeremonyFault::NoMember(4), CeremonyFault::Count { found: 1, expected: 2 }, CeremonyFault::NotAmong]
-            .iter()
-            .for_each(|f| add(f));
+        [
+            OpenFault::NotAmong,
+            OpenFault::Key(POINT),
+            OpenFault::Envelope(EnvelopeFault::Content),
+            OpenFault::OtherKey,
+        ]
+        .iter()
+        .for_each(|f| add(f));
+        [
+            CeremonyFault::NoMember(4),
+            CeremonyFault::Count { found: 1, expected: 2 },
+            CeremonyFault::NotAmong,
+        ]
+        .iter()
+        .for_each(|f| add(f));
         messages().into_iter().for_each(|fault| add(&CeremonyFault::Member { member: 2, fault }));
         [SeatFault::Own(1), SeatFault::Exchanged(1)].iter().for_each(|f| add(f));
         add(&KeyFault::Unfinished);
-        [LockFault::OtherStatement { signed: Digest([1; 32]) }, LockFault::OtherPoll].iter().for_each(|f| add(f));
+        [LockFault::OtherStatement { signed: Digest([1; 32]) }, LockFault::OtherPoll]
+            .iter()
+            .for_each(|f| add(f));
         let closing = [
             ClosingFault::Statement,
             ClosingFault::OtherStatement,
@@ -254,7 +287,9 @@ mod tests {
         add(&ImportFault::Seed(NotASeed));
         add(&ImportFault::Old);
         add(&ImportFault::Json(JSON));
-        [DecryptFault::NotLocked, DecryptFault::NotATrustee, DecryptFault::OtherStatement].iter().for_each(|f| add(f));
+        [DecryptFault::NotLocked, DecryptFault::NotATrustee, DecryptFault::OtherStatement]
+            .iter()
+            .for_each(|f| add(f));
         let voters = [
             VotersFault::Format,
             VotersFault::Uuid,
@@ -268,7 +303,9 @@ mod tests {
         add(&NotAPrivateList);
         add(&NotACustody);
 
-        let is_chinese = |text: &str| text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character));
+        let is_chinese = |text: &str| {
+            text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character))
+        };
         let mut seen = BTreeSet::new();
         for (zh, en) in &said {
             println!("{zh}\n{en}\n");

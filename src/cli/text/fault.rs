@@ -18,10 +18,18 @@ impl Chinese for Fault {
             Self::TallyJson(fault) => format!("加密的总数：{}", fault.zh()),
             Self::TallyShape => "加密的总数：份数与题目和选项不符".to_owned(),
             Self::TallyDiffers { question, answer } => {
-                format!("加密的总数：第 {} 题第 {} 份，不是计入的选票之和", nth(*question), nth(*answer))
+                format!(
+                    "加密的总数：第 {} 题第 {} 份，不是计入的选票之和",
+                    nth(*question),
+                    nth(*answer)
+                )
             }
-            Self::NumTallied { stated, counted } => format!("写的是 {stated} 人，实际计入 {counted} 人"),
-            Self::TotalWeight { stated, counted } => format!("写的票数合计是 {stated}，实际计入 {counted}"),
+            Self::NumTallied { stated, counted } => {
+                format!("写的是 {stated} 人，实际计入 {counted} 人")
+            }
+            Self::TotalWeight { stated, counted } => {
+                format!("写的票数合计是 {stated}，实际计入 {counted}")
+            }
             Self::ShareJson(fault) => format!("受托人开票的数据：{}", fault.zh()),
             Self::ShareOwner { owner } => format!("没有受托人 {owner}，却有他的开票数据"),
             Self::ShareTwice { owner } => format!("受托人 {owner} 开了两次票"),

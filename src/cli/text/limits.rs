@@ -11,17 +11,25 @@ pub(crate) enum Limit {
     Weights,
     /// Credentials are points: nobody's name stands at them.
     Credentials,
-    /// The decryption proof of version 1 hashes neither the ciphertext nor the factor (weak Fiat–Shamir).
+    /// The decryption proof of version 1 hashes neither the ciphertext nor the factor (weak
+    /// Fiat–Shamir).
     DecryptionProof,
-    /// An archive counts once, by people or by area, and knows no paper; the law asks for both, and counts paper.
+    /// An archive counts once, by people or by area, and knows no paper; the law asks for both, and
+    /// counts paper.
     LegalOutcome,
     /// A program cannot vouch for itself.
     ThisProgram,
 }
 
 /// All of them, in the order of the report.
-pub(crate) const LIMITS: [Limit; 6] =
-    [Limit::OmittedBallots, Limit::Weights, Limit::Credentials, Limit::DecryptionProof, Limit::LegalOutcome, Limit::ThisProgram];
+pub(crate) const LIMITS: [Limit; 6] = [
+    Limit::OmittedBallots,
+    Limit::Weights,
+    Limit::Credentials,
+    Limit::DecryptionProof,
+    Limit::LegalOutcome,
+    Limit::ThisProgram,
+];
 
 impl Limit {
     /// A stable name for machines.
@@ -39,17 +47,27 @@ impl Limit {
     /// What is not proved.
     pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
-            Self::OmittedBallots => lang.pick("有没有人的选票被漏掉。", "Whether any ballot was left out."),
-            Self::Weights => {
-                lang.pick("每票按多少计，是不是与业主名册一致。", "Whether the weights are those of the owners' roll.")
+            Self::OmittedBallots => {
+                lang.pick("有没有人的选票被漏掉。", "Whether any ballot was left out.")
             }
-            Self::Credentials => lang.pick("投票通知单是不是都在本人手里。", "Whether each credential was in its owner's hands."),
+            Self::Weights => lang.pick(
+                "每票按多少计，是不是与业主名册一致。",
+                "Whether the weights are those of the owners' roll.",
+            ),
+            Self::Credentials => lang.pick(
+                "投票通知单是不是都在本人手里。",
+                "Whether each credential was in its owner's hands.",
+            ),
             Self::DecryptionProof => lang.pick(
                 "受托人与最后投票的人串通时，开出的数字是不是真的。",
                 "Whether the numbers are true if a trustee and the last voter worked together.",
             ),
-            Self::LegalOutcome => lang.pick("表决在法律上有没有通过。", "Whether the decision is carried by law."),
-            Self::ThisProgram => lang.pick("这个程序自己有没有算错。", "Whether this program itself is right."),
+            Self::LegalOutcome => {
+                lang.pick("表决在法律上有没有通过。", "Whether the decision is carried by law.")
+            }
+            Self::ThisProgram => {
+                lang.pick("这个程序自己有没有算错。", "Whether this program itself is right.")
+            }
         }
     }
 
@@ -64,7 +82,10 @@ impl Limit {
                 "请加 --against，与您以前保存的旧文件比对；投票人请拿回执图片上的查票码到公开记录里查。",
                 "Compare with an older copy that you kept (--against); voters look up their receipt in the public log.",
             ),
-            Self::Weights => lang.pick("请把上面的合计与公示的业主名册核对。", "Compare the sums above with the published roll."),
+            Self::Weights => lang.pick(
+                "请把上面的合计与公示的业主名册核对。",
+                "Compare the sums above with the published roll."
+            ),
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
                 "Look at the published list of who took part: object at once if you are on it and did not vote.",
@@ -79,8 +100,8 @@ impl Limit {
             ),
             Self::ThisProgram => lang.pick(
                 "请用别人写的 belenios-tool 再查一遍：先用 election verify 查这份文件，再用 election verify-ballot 逐张查选票，两样都要。",
-                "Check again with belenios-tool, which others wrote: election verify for this file, and election verify-ballot for each \
-                 single ballot. It takes both.",
+                "Check again with belenios-tool, which others wrote: election verify for this \
+                 file, and election verify-ballot for each single ballot. It takes both.",
             ),
         }
     }

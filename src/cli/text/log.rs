@@ -34,7 +34,9 @@ impl Chinese for CheckpointFault {
             Self::Shortened { size, length } => {
                 format!("防改码说公开记录有 {size} 条，这里只有 {length} 条")
             }
-            Self::Forked { size } => format!("公开记录的前 {size} 条不是当时签名的那些：有一份损坏了，或者被改过"),
+            Self::Forked { size } => {
+                format!("公开记录的前 {size} 条不是当时签名的那些：有一份损坏了，或者被改过")
+            }
         }
     }
 }
@@ -44,7 +46,9 @@ impl Chinese for LaterFault {
         match self {
             Self::NotEnded => "档案里的公开记录还没有结束，无从接着核对".to_owned(),
             Self::Json(fault) => fault.zh(),
-            Self::Differs { index } => format!("第 {index} 条与档案里的不同：有一份损坏了，或者被改过"),
+            Self::Differs { index } => {
+                format!("第 {index} 条与档案里的不同：有一份损坏了，或者被改过")
+            }
             Self::Log(fault) => fault.zh(),
         }
     }
@@ -59,9 +63,15 @@ impl Chinese for ReceiptFault {
             Self::NotABallot => "回执里的记录不是选票".to_owned(),
             Self::Differs { line } => format!("回执第 {line} 行与其中的记录不一致"),
             Self::OtherElection => "是另一次表决的回执".to_owned(),
-            Self::TooEarly { index, size } => format!("防改码只到第 {size} 条，这张选票在第 {index} 条"),
+            Self::TooEarly { index, size } => {
+                format!("防改码只到第 {size} 条，这张选票在第 {index} 条")
+            }
             Self::Proof(fault) => fault.zh(),
-            Self::Broken { index } => format!("公开记录第 {index} 条不是这张选票：回执上的承诺没有兑现，请保留回执，提出异议"),
+            Self::Broken { index } => {
+                format!(
+                    "公开记录第 {index} 条不是这张选票：回执上的承诺没有兑现，请保留回执，提出异议"
+                )
+            }
         }
     }
 }

@@ -9,12 +9,16 @@ use super::{Chinese, nth};
 impl Chinese for SealFault {
     fn zh(&self) -> String {
         match self {
-            Self::QuestionCount { found, expected } => format!("答了 {found} 题，应是 {expected} 题"),
+            Self::QuestionCount { found, expected } => {
+                format!("答了 {found} 题，应是 {expected} 题")
+            }
             Self::AnswerCount { question, found, expected } => {
                 format!("第 {} 题有 {expected} 个选项，这里有 {found} 个", nth(*question))
             }
             Self::BlankNotAllowed { question } => format!("第 {} 题不能投空白票", nth(*question)),
-            Self::OutOfRange { question, min, max } => format!("第 {} 题最少选 {min} 个，最多选 {max} 个", nth(*question)),
+            Self::OutOfRange { question, min, max } => {
+                format!("第 {} 题最少选 {min} 个，最多选 {max} 个", nth(*question))
+            }
             Self::Json(fault) => fault.zh(),
         }
     }

@@ -1,9 +1,9 @@
 //! Every sentence about an archive, in Chinese and English.
 //!
-//! English is what the layers below say themselves (`Display`): paths and positions as in the file, counted from 0 as there.
-//! Chinese is for people who read a report on paper: questions, answers and list entries are counted from 1, as they are on a
-//! ballot, bytes and records as in the file. Every `match` names every variant, so that a new fault does not compile without its
-//! Chinese.
+//! English is what the layers below say themselves (`Display`): paths and positions as in the file,
+//! counted from 0 as there. Chinese is for people who read a report on paper: questions, answers
+//! and list entries are counted from 1, as they are on a ballot, bytes and records as in the file.
+//! Every `match` names every variant, so that a new fault does not compile without its Chinese.
 
 mod archive;
 mod ballot;
@@ -31,7 +31,9 @@ pub(crate) use check::{meaning, name};
 pub(crate) use limits::LIMITS;
 pub(crate) use log::state_word;
 pub(crate) use outcome::{conclusion, sign, stage, word};
-pub(crate) use record::{RECORD_LIMITS, record_check, record_conclusion, record_meaning, record_stage, record_stage_code};
+pub(crate) use record::{
+    RECORD_LIMITS, record_check, record_conclusion, record_meaning, record_stage, record_stage_code,
+};
 pub(crate) use roll_import::{repaired, waits};
 use yepiao_crypto::group::NotAPoint;
 use yepiao_election::json::JsonFault;
@@ -54,7 +56,9 @@ pub(crate) trait Chinese: Display {
 impl Chinese for JsonFault {
     fn zh(&self) -> String {
         match self {
-            Self::Shape { path, reason } if path == "." => format!("内容的格式不对（程序原话：{reason}）"),
+            Self::Shape { path, reason } if path == "." => {
+                format!("内容的格式不对（程序原话：{reason}）")
+            }
             Self::Shape { path, reason } => format!("{path} 处的格式不对（程序原话：{reason}）"),
             Self::NotCanonical { at } => format!("从其中第 {at} 字节起，写法不是规定的唯一写法"),
         }

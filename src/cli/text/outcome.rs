@@ -1,4 +1,5 @@
-//! Texts of an archive's report: the stage of the election, the result of each check, the conclusion.
+//! Texts of an archive's report: the stage of the election, the result of each check, the
+//! conclusion.
 
 use yepiao_election::audit::{Report, Stage, Status};
 use yepiao_election::language::Language;
@@ -30,14 +31,22 @@ pub(crate) const fn stage(stage: Stage, lang: Language) -> &'static str {
     match stage {
         Stage::Nothing => lang.pick("读不出这是哪一次选举", "no election can be read in it"),
         Stage::Open => lang.pick("投票中，还没有截止", "voting is open"),
-        Stage::Closed => lang.pick("投票已截止，还没有计票", "voting has ended, nothing is counted yet"),
-        Stage::Tallied => lang.pick("选票已加在一起，还没有开票", "the ballots are added up, not opened yet"),
-        Stage::Decrypting => lang.pick("受托人正在开票，还没有公布结果", "the trustees are opening, no result is published yet"),
+        Stage::Closed => {
+            lang.pick("投票已截止，还没有计票", "voting has ended, nothing is counted yet")
+        }
+        Stage::Tallied => {
+            lang.pick("选票已加在一起，还没有开票", "the ballots are added up, not opened yet")
+        }
+        Stage::Decrypting => lang.pick(
+            "受托人正在开票，还没有公布结果",
+            "the trustees are opening, no result is published yet",
+        ),
         Stage::Result => lang.pick("结果已公布", "the result is published"),
     }
 }
 
-/// The sentence a court clerk reads. In Chinese the file is never called 有效: that word is the law's, for the vote itself.
+/// The sentence a court clerk reads. In Chinese the file is never called 有效: that word is the
+/// law's, for the vote itself.
 pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
     if report.stage == Stage::Nothing {
         let text = lang.pick(
@@ -47,13 +56,24 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
         return text.to_owned();
     }
     if !report.is_valid() {
-        let bad = report.checks.iter().filter(|ran| matches!(ran.status, Status::Failed | Status::Impossible)).count();
+        let bad = report
+            .checks
+            .iter()
+            .filter(|ran| matches!(ran.status, Status::Failed | Status::Impossible))
+            .count();
         let first = match lang {
-            Language::Chinese => format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
-            Language::English if bad == 1 => {
-                "This file is not valid: 1 check did not pass; its numbers must not be relied on.".to_owned()
+            Language::Chinese => {
+                format!("这份文件有问题：{bad} 项检查没有通过，里面的数字不能采信。")
             }
-            Language::English => format!("This file is not valid: {bad} checks did not pass; its numbers must not be relied on."),
+            Language::English if bad == 1 => {
+                "This file is not valid: 1 check did not pass; its numbers must not be relied on."
+                    .to_owned()
+            }
+            Language::English => {
+                format!(
+                    "This file is not valid: {bad} checks did not pass; its numbers must not be relied on."
+                )
+            }
         };
         return format!("{first}{}", load_again(lang));
     }

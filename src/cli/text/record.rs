@@ -1,4 +1,5 @@
-//! Texts of a record's report: its checks, the stage of the poll, what a record does not prove, the conclusion.
+//! Texts of a record's report: its checks, the stage of the poll, what a record does not prove, the
+//! conclusion.
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::language::Language;
@@ -33,36 +34,81 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
 /// What holds if the check passed.
 pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
     match check {
-        RecordCheck::Container => lang.pick("只装着档案的文件，没有夹带", "holds the record's files and nothing hidden"),
-        RecordCheck::Files => lang.pick("该有的文件都在，没有多余的", "all that belong to this stage, no others"),
-        RecordCheck::Manifest => lang.pick("每个文件都与清单上的文件校验码相符", "every file matches the list of digests"),
-        RecordCheck::Rules => lang.pick("就是事先定下的那套规则", "the rule set that was fixed beforehand"),
-        RecordCheck::Roll => lang.pick("就是公示的名册，人数和面积都对得上", "as published; people and areas agree"),
-        RecordCheck::Package => lang.pick("选票上问的就是公告的事项", "the ballot asks what was announced"),
-        RecordCheck::Opening => lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys were fixed before"),
-        RecordCheck::Threshold => lang.pick("要过半数的受托人一起才能解密", "it takes more than half to decrypt"),
-        RecordCheck::Log => lang.pick("每条都合规则，截止后没有再添选票", "keeps the rules; no ballot after the close"),
-        RecordCheck::Checkpoint => lang.pick("公布的防改码就是这份记录的", "the signed head is that of this log"),
+        RecordCheck::Container => {
+            lang.pick("只装着档案的文件，没有夹带", "holds the record's files and nothing hidden")
+        }
+        RecordCheck::Files => {
+            lang.pick("该有的文件都在，没有多余的", "all that belong to this stage, no others")
+        }
+        RecordCheck::Manifest => lang
+            .pick("每个文件都与清单上的文件校验码相符", "every file matches the list of digests"),
+        RecordCheck::Rules => {
+            lang.pick("就是事先定下的那套规则", "the rule set that was fixed beforehand")
+        }
+        RecordCheck::Roll => {
+            lang.pick("就是公示的名册，人数和面积都对得上", "as published; people and areas agree")
+        }
+        RecordCheck::Package => {
+            lang.pick("选票上问的就是公告的事项", "the ballot asks what was announced")
+        }
+        RecordCheck::Opening => {
+            lang.pick("名单、面积、钥匙都在投票前定死", "lists, areas and keys were fixed before")
+        }
+        RecordCheck::Threshold => {
+            lang.pick("要过半数的受托人一起才能解密", "it takes more than half to decrypt")
+        }
+        RecordCheck::Log => lang
+            .pick("每条都合规则，截止后没有再添选票", "keeps the rules; no ballot after the close"),
+        RecordCheck::Checkpoint => {
+            lang.pick("公布的防改码就是这份记录的", "the signed head is that of this log")
+        }
         RecordCheck::Cast => lang.pick("记录里的每一张选票都在", "every ballot of the log is here"),
-        RecordCheck::Pair => lang.pick("人数、面积两份里的选票完全相同", "people and area hold the same ballots"),
-        RecordCheck::Rebuilt => lang.pick("由公开记录重新生成，一字不差", "made again from the log, byte for byte"),
-        RecordCheck::Annex => lang.pick("每一票从哪个渠道来，都有据可查", "how each vote came is on file"),
-        RecordCheck::Paper => lang.pick("票数平衡，没有人投了两次", "the papers balance; nobody counts twice"),
-        RecordCheck::Turnout => lang.pick("参加的人数和面积算得对", "people and area that took part"),
-        RecordCheck::Closing => lang.pick("受托人签字解密的正是这两个合计", "the trustees signed these very sums"),
-        RecordCheck::Strong => lang.pick("每位受托人都证明没有解密别的", "each proved to have decrypted just that"),
-        RecordCheck::Outcome => lang.pick("按法律和规则重新算过", "computed again by law and rules"),
-        RecordCheck::Certificate => lang.pick("由约定的钥匙签发，说的就是这份档案", "signed, and about this very record"),
+        RecordCheck::Pair => {
+            lang.pick("人数、面积两份里的选票完全相同", "people and area hold the same ballots")
+        }
+        RecordCheck::Rebuilt => {
+            lang.pick("由公开记录重新生成，一字不差", "made again from the log, byte for byte")
+        }
+        RecordCheck::Annex => {
+            lang.pick("每一票从哪个渠道来，都有据可查", "how each vote came is on file")
+        }
+        RecordCheck::Paper => {
+            lang.pick("票数平衡，没有人投了两次", "the papers balance; nobody counts twice")
+        }
+        RecordCheck::Turnout => {
+            lang.pick("参加的人数和面积算得对", "people and area that took part")
+        }
+        RecordCheck::Closing => {
+            lang.pick("受托人签字解密的正是这两个合计", "the trustees signed these very sums")
+        }
+        RecordCheck::Strong => {
+            lang.pick("每位受托人都证明没有解密别的", "each proved to have decrypted just that")
+        }
+        RecordCheck::Outcome => {
+            lang.pick("按法律和规则重新算过", "computed again by law and rules")
+        }
+        RecordCheck::Certificate => {
+            lang.pick("由约定的钥匙签发，说的就是这份档案", "signed, and about this very record")
+        }
     }
 }
 
 /// How far the poll had come.
 pub(crate) const fn record_stage(stage: RecordStage, lang: Language) -> &'static str {
     match stage {
-        RecordStage::Closed => lang.pick("投票已截止，等计票受托人签字", "voting has ended; the trustees have not signed yet"),
-        RecordStage::Cancelled => lang.pick("已取消，不会有结果", "cancelled: there will be no result"),
-        RecordStage::Signed => lang.pick("受托人已签字，还没有解密", "the trustees have signed, nothing is decrypted yet"),
-        RecordStage::Decrypting => lang.pick("受托人正在解密，还没有结果", "the trustees are decrypting, there is no result yet"),
+        RecordStage::Closed => lang.pick(
+            "投票已截止，等计票受托人签字",
+            "voting has ended; the trustees have not signed yet",
+        ),
+        RecordStage::Cancelled => {
+            lang.pick("已取消，不会有结果", "cancelled: there will be no result")
+        }
+        RecordStage::Signed => lang
+            .pick("受托人已签字，还没有解密", "the trustees have signed, nothing is decrypted yet"),
+        RecordStage::Decrypting => lang.pick(
+            "受托人正在解密，还没有结果",
+            "the trustees are decrypting, there is no result yet",
+        ),
         RecordStage::Counted => lang.pick("已计票，有结果", "counted"),
     }
 }
@@ -81,7 +127,8 @@ pub(crate) const fn record_stage_code(stage: RecordStage) -> &'static str {
 /// Something that no record can show.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum RecordLimit {
-    /// A ballot that never reached the log leaves no trace in it; nor does a second log shown to others.
+    /// A ballot that never reached the log leaves no trace in it; nor does a second log shown to
+    /// others.
     Omitted,
     /// That the roll is right.
     Roll,
@@ -94,8 +141,13 @@ pub(crate) enum RecordLimit {
 }
 
 /// All of them, in the order of the report.
-pub(crate) const RECORD_LIMITS: [RecordLimit; 5] =
-    [RecordLimit::Omitted, RecordLimit::Roll, RecordLimit::Credentials, RecordLimit::Devices, RecordLimit::ThisProgram];
+pub(crate) const RECORD_LIMITS: [RecordLimit; 5] = [
+    RecordLimit::Omitted,
+    RecordLimit::Roll,
+    RecordLimit::Credentials,
+    RecordLimit::Devices,
+    RecordLimit::ThisProgram,
+];
 
 impl RecordLimit {
     /// A stable name for machines.
@@ -112,11 +164,24 @@ impl RecordLimit {
     /// What is not proved.
     pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
-            Self::Omitted => lang.pick("有没有选票根本没进公开记录。", "Whether a ballot never reached the log."),
-            Self::Roll => lang.pick("名册上的人和面积对不对。", "Whether people and areas on the roll are right."),
-            Self::Credentials => lang.pick("投票通知单是不是都在本人手里。", "Whether each credential was in its owner's hands."),
-            Self::Devices => lang.pick("投票人的手机有没有被动过手脚。", "Whether a voter's device sealed what the voter chose."),
-            Self::ThisProgram => lang.pick("这个程序自己有没有算错。", "Whether this program itself is right."),
+            Self::Omitted => {
+                lang.pick("有没有选票根本没进公开记录。", "Whether a ballot never reached the log.")
+            }
+            Self::Roll => lang.pick(
+                "名册上的人和面积对不对。",
+                "Whether people and areas on the roll are right.",
+            ),
+            Self::Credentials => lang.pick(
+                "投票通知单是不是都在本人手里。",
+                "Whether each credential was in its owner's hands.",
+            ),
+            Self::Devices => lang.pick(
+                "投票人的手机有没有被动过手脚。",
+                "Whether a voter's device sealed what the voter chose.",
+            ),
+            Self::ThisProgram => {
+                lang.pick("这个程序自己有没有算错。", "Whether this program itself is right.")
+            }
         }
     }
 
@@ -127,14 +192,17 @@ impl RecordLimit {
                 "投票人请加 --receipt 核对自己的回执；公告栏上的防改码请加 --checkpoint 核对。",
                 "Voters check their receipt (--receipt), and anybody the head on the notice board (--checkpoint).",
             ),
-            Self::Roll => lang.pick("请与公示的业主名册核对。", "Compare with the roll as it was posted."),
+            Self::Roll => {
+                lang.pick("请与公示的业主名册核对。", "Compare with the roll as it was posted.")
+            }
             Self::Credentials => lang.pick(
                 "请看公布的参加名单：没投却在名单上，请马上提出。",
                 "Look at the published list of who took part: object at once if you are on it and did not vote.",
             ),
-            Self::Devices => {
-                lang.pick("投票时的“先检查加密”和纸质选票可以防。", "The check before casting, and paper, guard against that.")
-            }
+            Self::Devices => lang.pick(
+                "投票时的“先检查加密”和纸质选票可以防。",
+                "The check before casting, and paper, guard against that.",
+            ),
             Self::ThisProgram => lang.pick(
                 "请用别人写的 belenios-tool 再查一遍，做法见档案里的 README.zh.txt。",
                 "Check again with belenios-tool, which others wrote: README.en.txt in the record says how.",
@@ -143,7 +211,8 @@ impl RecordLimit {
     }
 }
 
-/// What to do about a file that is not valid. Copies that people pass on are often not the one that was published.
+/// What to do about a file that is not valid. Copies that people pass on are often not the one that
+/// was published.
 pub(super) const fn load_again(lang: Language) -> &'static str {
     lang.pick(
         "请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。",
@@ -154,41 +223,55 @@ pub(super) const fn load_again(lang: Language) -> &'static str {
 /// The sentence a court clerk reads, about the record alone.
 pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String {
     let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
-    let in_archive = |archive: &Report| archive.checks.iter().filter(|ran| wrong(ran.status)).count();
+    let in_archive =
+        |archive: &Report| archive.checks.iter().filter(|ran| wrong(ran.status)).count();
     let own = report.checks.iter().filter(|ran| wrong(ran.status)).count();
     let bad = report.archives.iter().map(in_archive).fold(own, usize::saturating_add);
     if report.is_damaged() {
         let text = lang.pick(
             "这份文件可能在下载或保存时损坏了：请重新下载，再查一次。如果还是这样，就是有人改过这份档案：里面的数字不能采信，请留着它，提出异议。",
-            "This file may be damaged: load it again and check it once more. If nothing changes, somebody altered the record: its numbers \
-             must not be relied on; keep it, and object.",
+            "This file may be damaged: load it again and check it once more. If nothing changes, \
+             somebody altered the record: its numbers must not be relied on; keep it, and object.",
         );
         return text.to_owned();
     }
     if !report.is_valid() {
         let first = match lang {
-            Language::Chinese => format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。"),
+            Language::Chinese => {
+                format!("这份档案有问题：{bad} 项检查没有通过，里面的数字不能采信。")
+            }
             Language::English if bad == 1 => {
-                "This record is not valid: 1 check did not pass; its numbers must not be relied on.".to_owned()
+                "This record is not valid: 1 check did not pass; its numbers must not be relied on."
+                    .to_owned()
             }
             Language::English => {
-                format!("This record is not valid: {bad} checks did not pass; its numbers must not be relied on.")
+                format!(
+                    "This record is not valid: {bad} checks did not pass; its numbers must not be relied on."
+                )
             }
         };
-        // These files gain fields from version to version, and an honest record must not be objected to for that.
+        // These files gain fields from version to version, and an honest record must not be
+        // objected to for that.
         let growing = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];
-        let may_be_newer = growing.into_iter().filter_map(|check| report.of(check)).any(|ran| wrong(ran.status));
-        let update = lang.pick("也可能是本程序太旧，请换最新版。", " Or this program is too old: use the newest.");
+        let may_be_newer =
+            growing.into_iter().filter_map(|check| report.of(check)).any(|ran| wrong(ran.status));
+        let update = lang.pick(
+            "也可能是本程序太旧，请换最新版。",
+            " Or this program is too old: use the newest.",
+        );
         return format!("{first}{}{}", if may_be_newer { update } else { "" }, load_again(lang));
     }
     let text = match report.stage {
         RecordStage::Counted => lang.pick(
             "各项检查都通过；除以上几点外，上面的结果就是按公开记录里的选票、纸质选票和法律算出来的结果。",
-            "This record is valid: apart from the points listed above, the result above is what follows by law from the ballots of \
-             the log and the paper.",
+            "This record is valid: apart from the points listed above, the result above is what \
+             follows by law from the ballots of the log and the paper.",
         ),
         RecordStage::Cancelled => {
-            lang.pick("各项检查都通过；表决已取消，没有结果。", "This record is valid; the poll was cancelled and has no result.")
+            lang.pick(
+                "各项检查都通过；表决已取消，没有结果。",
+                "This record is valid; the poll was cancelled and has no result."
+            )
         }
         RecordStage::Closed | RecordStage::Signed | RecordStage::Decrypting => lang.pick(
             "到此为止的各项检查都通过；投票已经截止，还没有结果。",

@@ -1,4 +1,5 @@
-//! Messages for faults of a record, in Chinese: the zip file, and what the other modules do not cover.
+//! Messages for faults of a record, in Chinese: the zip file, and what the other modules do not
+//! cover.
 
 use yepiao_election::participants::ceremony::ShapeFault;
 use yepiao_election::record::container::{ContainerFault, EntryFault, HeaderField};
@@ -14,49 +15,73 @@ impl Chinese for RecordFault {
             Self::Missing => "少了这个文件".to_owned(),
             Self::Extra => "这个阶段不该有这个文件".to_owned(),
             Self::Manifest(fault) => fault.zh(),
-            Self::Rules(fault) => format!("{}：不是可用的规则（程序原话：{}）", fault.key, fault.reason),
+            Self::Rules(fault) => {
+                format!("{}：不是可用的规则（程序原话：{}）", fault.key, fault.reason)
+            }
             Self::Json(fault) => fault.zh(),
             Self::RollTotals => "合计与各户之和不符，或车位的算法与规则不同".to_owned(),
-            Self::RollVoter(voter) => format!("名册第 {} 位：序号不对，或面积不是所列房屋之和", nth(*voter)),
-            Self::RollEntitled(voter) => format!("名册第 {} 位：没有计入的房屋，或房屋是否计入与规则不同", nth(*voter)),
-            Self::RollUnitTwice(voter) => format!("名册第 {} 位：有一套房屋在名册上已经出现过", nth(*voter)),
+            Self::RollVoter(voter) => {
+                format!("名册第 {} 位：序号不对，或面积不是所列房屋之和", nth(*voter))
+            }
+            Self::RollEntitled(voter) => {
+                format!("名册第 {} 位：没有计入的房屋，或房屋是否计入与规则不同", nth(*voter))
+            }
+            Self::RollUnitTwice(voter) => {
+                format!("名册第 {} 位：有一套房屋在名册上已经出现过", nth(*voter))
+            }
             Self::Package(fault) => fault.zh(),
             Self::Opening(fault) => fault.zh(),
             Self::Key(fault) => fault.zh(),
             Self::Threshold { item, fault: ShapeFault::TooLow } => {
                 format!("第 {item} 把联合钥匙：需要的人数没有超过一半，两组人可以各自解密")
             }
-            Self::Threshold { item, fault } => format!("第 {item} 把联合钥匙：人数不对（程序原话：{fault}）"),
-            Self::RepeatedKey { first, second } => format!("受托人 {second} 的公钥与受托人 {first} 的相同"),
-            Self::Uncountable(total) => format!("面积合计 {total}（0.01 平方米），超过了能计票的上限"),
+            Self::Threshold { item, fault } => {
+                format!("第 {item} 把联合钥匙：人数不对（程序原话：{fault}）")
+            }
+            Self::RepeatedKey { first, second } => {
+                format!("受托人 {second} 的公钥与受托人 {first} 的相同")
+            }
+            Self::Uncountable(total) => {
+                format!("面积合计 {total}（0.01 平方米），超过了能计票的上限")
+            }
             Self::Log(fault) => fault.zh(),
             Self::Line(line) => format!("第 {line} 行太长，或没有换行结尾"),
             Self::OtherOpening => "不是以本次表决的约定和题目开头".to_owned(),
             Self::NotListed(index) => format!("公开记录第 {index} 条：资格码不在名单上"),
             Self::NotClosed => "投票没有截止".to_owned(),
             Self::NoSheet => "没有纸质选票计票单（没有人用纸质选票也要有）".to_owned(),
-            Self::Cancelled(index) => format!("公开记录第 {index} 条：表决已取消，却还有签字或结果"),
+            Self::Cancelled(index) => {
+                format!("公开记录第 {index} 条：表决已取消，却还有签字或结果")
+            }
             Self::Checkpoint(fault) => fault.zh(),
-            Self::CheckpointBehind { size, length } => format!("只到第 {size} 条，公开记录有 {length} 条"),
+            Self::CheckpointBehind { size, length } => {
+                format!("只到第 {size} 条，公开记录有 {length} 条")
+            }
             Self::BallotMissing(index) => format!("公开记录第 {index} 条的选票不在"),
             Self::BallotOther(index) => format!("公开记录第 {index} 条：不是当时收到的那张选票"),
             Self::BallotCredential(index) => format!("公开记录第 {index} 条：选票是别的资格码投的"),
             Self::BallotExtra(line) => format!("第 {line} 行：公开记录里没有这张选票"),
             Self::PairDiffers(what) => format!("人数、面积两份档案的{}不同", part(what)),
             Self::PairBallot(number) => format!("人数、面积两份档案的第 {number} 张选票不同"),
-            Self::Rebuilt(offset) => format!("从字节 {offset} 起，不是由约定、公开记录和选票生成的那份档案"),
+            Self::Rebuilt(offset) => {
+                format!("从字节 {offset} 起，不是由约定、公开记录和选票生成的那份档案")
+            }
             Self::NotTallied => "还没有把选票加在一起".to_owned(),
             Self::NotRebuilt(reason) => format!("没有办法重新生成（程序原话：{reason}）"),
             Self::AnnexLine(fault) => fault.zh(),
             Self::Annex(fault) => fault.zh(),
             Self::Jws(fault) => fault.zh(),
             Self::Paper(fault) => fault.zh(),
-            Self::CountedOnPaper(index) => format!("公开记录第 {index} 条：这位业主用了纸质选票，档案里却还有他的选票"),
+            Self::CountedOnPaper(index) => {
+                format!("公开记录第 {index} 条：这位业主用了纸质选票，档案里却还有他的选票")
+            }
             Self::Turnout(fault) => fault.zh(),
             Self::TurnoutDiffers => "不是由公开记录和投票渠道算出来的".to_owned(),
             Self::Closing(fault) => fault.zh(),
             Self::Strong { owner, fault } => format!("第 {owner} 位受托人：{}", fault.zh()),
-            Self::OneShare(owner) => format!("第 {owner} 位受托人：没有在两份档案里都解密，或解密的数据不对"),
+            Self::OneShare(owner) => {
+                format!("第 {owner} 位受托人：没有在两份档案里都解密，或解密的数据不对")
+            }
             Self::NoShare(owner) => format!("第 {owner} 位受托人：档案里没有他解密的数据"),
             Self::Certificate(fault) => fault.zh(),
             Self::Read(reason) => format!("读不出来（系统原话：{reason}）"),

@@ -41,7 +41,9 @@ impl Chinese for PackageProblem {
             Self::NoSeats => "没有席位".to_owned(),
             Self::BallotTooLarge => "选票太大，投不了".to_owned(),
             Self::OtherRules => "不是约定的规则".to_owned(),
-            Self::Seats(seats) => format!("应选 {seats} 人：应是单数，并在规则的范围内（指导规则第三十一条）"),
+            Self::Seats(seats) => {
+                format!("应选 {seats} 人：应是单数，并在规则的范围内（指导规则第三十一条）")
+            }
             Self::NotSmall { seats, households, most } => {
                 format!("应选 {seats} 人只限 {most} 户以下的小区，名册上有 {households} 户")
             }
@@ -76,10 +78,14 @@ impl Chinese for OpeningFault {
             Self::Schedule => "延期没有晚于截止时间".to_owned(),
             Self::Extension => "可以延期到的时间超过了规则允许的天数".to_owned(),
             Self::Digest(what) => format!("{}不是约定的那份", named(*what)),
-            Self::NotSorted { list, index } => format!("{}第 {} 个没有按次序排列", named(*list), nth(*index)),
+            Self::NotSorted { list, index } => {
+                format!("{}第 {} 个没有按次序排列", named(*list), nth(*index))
+            }
             Self::NotOne { index } => format!("人数名单第 {} 个不是 1", nth(*index)),
             Self::OtherPoints => "人数、面积两份名单的资格码不同".to_owned(),
-            Self::Voters { credentials, voters } => format!("资格码 {credentials} 个，名册上却有 {voters} 人"),
+            Self::Voters { credentials, voters } => {
+                format!("资格码 {credentials} 个，名册上却有 {voters} 人")
+            }
             Self::Areas => "面积名单与名册的面积对不上".to_owned(),
         }
     }
@@ -111,7 +117,9 @@ impl Chinese for LineProblem {
             Self::Order(index) => format!("序号 {index} 没有大于前一行"),
             Self::Minute => "时间没有取整到分钟".to_owned(),
             Self::NotAttested => "没有写见证人或协助人".to_owned(),
-            Self::Attestors => format!("见证人应是 1 到 {MAX_ATTESTORS} 个不同的名字，每个不超过 {MAX_NAME} 字"),
+            Self::Attestors => {
+                format!("见证人应是 1 到 {MAX_ATTESTORS} 个不同的名字，每个不超过 {MAX_NAME} 字")
+            }
         }
     }
 }
@@ -124,7 +132,9 @@ impl Chinese for ChannelsFault {
             Self::Channel { index } => format!("公开记录第 {index} 条：渠道不符"),
             Self::Time { index } => format!("公开记录第 {index} 条：时间不符"),
             Self::Level { index } => format!("公开记录第 {index} 条：规则不允许这种核验方式"),
-            Self::Serial { index, other } => format!("公开记录第 {index} 条：选票编号是第 {other} 条那位业主的"),
+            Self::Serial { index, other } => {
+                format!("公开记录第 {index} 条：选票编号是第 {other} 条那位业主的")
+            }
         }
     }
 }
@@ -134,7 +144,9 @@ impl Chinese for TurnoutFault {
         match self {
             Self::NotListed { index } => format!("公开记录第 {index} 条：资格码不在名单上"),
             Self::NoLine { index } => format!("公开记录第 {index} 条：没有写明渠道"),
-            Self::Twice { index } => format!("公开记录第 {index} 条：这位业主既有纸质选票，又有算数的选票"),
+            Self::Twice { index } => {
+                format!("公开记录第 {index} 条：这位业主既有纸质选票，又有算数的选票")
+            }
             Self::TooLarge => "合计太大".to_owned(),
         }
     }
@@ -162,12 +174,16 @@ impl Chinese for PaperFault {
             Self::Printed => "印制数不等于发出加未用".to_owned(),
             Self::Issued => "发出数不等于收回加未收回".to_owned(),
             Self::Returned => "收回数不等于有效、作废与重复之和".to_owned(),
-            Self::Voters { valid, logged } => format!("有效纸质选票 {valid} 张，公开记录里却有 {logged} 人"),
+            Self::Voters { valid, logged } => {
+                format!("有效纸质选票 {valid} 张，公开记录里却有 {logged} 人")
+            }
             Self::NoTellers => "有纸质选票收回，却没有写计票人".to_owned(),
             Self::Tellers => "要有两位不同的计票人".to_owned(),
             Self::Early { teller } => format!("第 {} 位计票人在截止前就录入", nth(*teller)),
             Self::Shape => "题目或选项的数目与选票不同".to_owned(),
-            Self::NotAll { question } => format!("第 {} 题：有效、空白、无效之和不等于全部纸质选票", nth(*question)),
+            Self::NotAll { question } => {
+                format!("第 {} 题：有效、空白、无效之和不等于全部纸质选票", nth(*question))
+            }
             Self::Impossible { question, field } => {
                 format!("第 {} 题 {field}：用纸质选票的业主凑不出这样的人数和面积", nth(*question))
             }
@@ -205,7 +221,9 @@ impl Chinese for DecideFault {
         match self {
             Self::Shape { item } => format!("第 {} 项：题目或合计不是这一项的", nth(*item)),
             Self::MoreQuestions => "题目比事项多".to_owned(),
-            Self::Uneven { item } => format!("第 {} 项：各候选人的有效、空白、无效纸质选票数目不一致", nth(*item)),
+            Self::Uneven { item } => {
+                format!("第 {} 项：各候选人的有效、空白、无效纸质选票数目不一致", nth(*item))
+            }
             Self::Outcome { item, fault } => format!("第 {} 项：{}", nth(*item), fault.zh()),
         }
     }
@@ -217,7 +235,9 @@ impl Chinese for OutcomeFault {
             Self::TooLarge => "合计太大".to_owned(),
             Self::MoreThanRoll => "参加的比名册上的还多".to_owned(),
             Self::OptionsDiffer => "同意、反对、弃权之和不等于有效票".to_owned(),
-            Self::MoreThanBallots(candidate) => format!("第 {} 位候选人的票比有效票还多", nth(*candidate)),
+            Self::MoreThanBallots(candidate) => {
+                format!("第 {} 位候选人的票比有效票还多", nth(*candidate))
+            }
             Self::OtherItem => "网上和纸质的合计不是同一项的".to_owned(),
             Self::Seats => "应选人数少于最低人数".to_owned(),
         }

@@ -15,7 +15,11 @@ impl Chinese for ShareFault {
                 format!("第 {} 题第 {} 份数据与其他受托人的对不上", nth(*question), nth(*answer))
             }
             Self::Proof { question, answer } => {
-                format!("第 {} 题第 {} 份数据的证明是假的，不是用本人钥匙开的", nth(*question), nth(*answer))
+                format!(
+                    "第 {} 题第 {} 份数据的证明是假的，不是用本人钥匙开的",
+                    nth(*question),
+                    nth(*answer)
+                )
             }
         }
     }
@@ -26,7 +30,9 @@ impl Chinese for QuorumFault {
         match self {
             Self::Missing(owner) => format!("受托人 {owner} 必须参加开票，没有交出有效的份额"),
             Self::BelowThreshold { first, last, present, threshold } => {
-                format!("受托人 {first} 至 {last} 中只有 {present} 位交出了有效的份额，至少要 {threshold} 位")
+                format!(
+                    "受托人 {first} 至 {last} 中只有 {present} 位交出了有效的份额，至少要 {threshold} 位"
+                )
             }
         }
     }

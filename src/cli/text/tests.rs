@@ -1,4 +1,5 @@
-//! Every fault has a Chinese sentence of its own. That none is forgotten the compiler sees; here, that each one is Chinese.
+//! Every fault has a Chinese sentence of its own. That none is forgotten the compiler sees; here,
+//! that each one is Chinese.
 
 use std::collections::BTreeSet;
 
@@ -167,7 +168,8 @@ fn every_fault_is_said_in_chinese() {
 
 #[test]
 fn what_is_said_about_a_roll_is_chinese_too() {
-    let bounds = [Bound::File, Bound::Unpacked, Bound::Parts, Bound::Sheets, Bound::Lines, Bound::Cells];
+    let bounds =
+        [Bound::File, Bound::Unpacked, Bound::Parts, Bound::Sheets, Bound::Lines, Bound::Cells];
     let refusals = [
         ImportRefusal::Empty,
         ImportRefusal::Password,
@@ -181,7 +183,9 @@ fn what_is_said_about_a_roll_is_chinese_too() {
         .into_iter()
         .chain(bounds.map(ImportRefusal::TooLarge))
         .map(|refusal| [Language::Chinese, Language::English].map(|lang| refusal.say(lang)))
-        .chain(RowCode::ALL.map(|code| [Language::Chinese, Language::English].map(|lang| waits(code, lang).to_owned())))
+        .chain(RowCode::ALL.map(|code| {
+            [Language::Chinese, Language::English].map(|lang| waits(code, lang).to_owned())
+        }))
         .collect();
     for [zh, en] in &said {
         assert!(is_chinese(zh) && !is_chinese(en), "{zh}: {en}");
@@ -193,11 +197,26 @@ fn what_is_said_about_a_roll_is_chinese_too() {
 fn small_words_are_chinese_too() {
     use EventKind::*;
     use HeaderField as Field;
-    let kinds = [Setup, Ballot, EndBallots, EncryptedTally, PartialDecryption, Result].map(|kind| kind.zh());
-    let fields = [Field::Name, Field::Mode, Field::Owner, Field::Size, Field::Time, Field::Checksum, Field::Rest];
-    let points = [NotAPoint::NotOnCurve, NotAPoint::NotCanonical, NotAPoint::NotPrimeOrder].map(|fault| fault.zh());
+    let kinds = [Setup, Ballot, EndBallots, EncryptedTally, PartialDecryption, Result]
+        .map(|kind| kind.zh());
+    let fields = [
+        Field::Name,
+        Field::Mode,
+        Field::Owner,
+        Field::Size,
+        Field::Time,
+        Field::Checksum,
+        Field::Rest,
+    ];
+    let points = [NotAPoint::NotOnCurve, NotAPoint::NotCanonical, NotAPoint::NotPrimeOrder]
+        .map(|fault| fault.zh());
     let whole = JsonFault::Shape { path: ".".into(), reason: "EOF".into() };
     let part = JsonFault::Shape { path: "answers[0]".into(), reason: "EOF".into() };
-    let words = [&kinds[..], &fields.map(|field| field.zh()), &points, &[whole.zh(), part.zh()]].concat();
-    assert_eq!(words.iter().filter(|word| is_chinese(word)).collect::<BTreeSet<_>>().len(), words.len(), "{words:?}");
+    let words =
+        [&kinds[..], &fields.map(|field| field.zh()), &points, &[whole.zh(), part.zh()]].concat();
+    assert_eq!(
+        words.iter().filter(|word| is_chinese(word)).collect::<BTreeSet<_>>().len(),
+        words.len(),
+        "{words:?}"
+    );
 }

@@ -23,7 +23,11 @@ const LONGEST_JOINT: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
     let number = |name: &'static str, help| {
-        Arg::new(name).long(name).value_name("N").value_parser(value_parser!(u32).range(1..=255)).help(help)
+        Arg::new(name)
+            .long(name)
+            .value_name("N")
+            .value_parser(value_parser!(u32).range(1..=255))
+            .help(help)
     };
     let about = lang.pick(
         "几个人共管一把钥匙：每个人反复运行同一条命令，直到做好",
@@ -53,17 +57,33 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(long)
         .arg(key_argument(lang))
         .arg(
-            place("folder", "DIR", lang.pick("大家的文件放在这个文件夹里", "the folder with everybody's messages"))
-                .required(true),
+            place(
+                "folder",
+                "DIR",
+                lang.pick("大家的文件放在这个文件夹里", "the folder with everybody's messages"),
+            )
+            .required(true),
         )
         .arg(
             number("member", lang.pick("第一次：自己是第几号成员", "first time: the own number"))
                 .requires_all(["members", "threshold"]),
         )
-        .arg(number("members", lang.pick("第一次：一共几个成员", "first time: how many members there are")).requires("member"))
         .arg(
-            number("threshold", lang.pick("第一次：开票要几个人，须超过一半", "first time: how many are needed, more than half"))
-                .requires("member"),
+            number(
+                "members",
+                lang.pick("第一次：一共几个成员", "first time: how many members there are"),
+            )
+            .requires("member"),
+        )
+        .arg(
+            number(
+                "threshold",
+                lang.pick(
+                    "第一次：开票要几个人，须超过一半",
+                    "first time: how many are needed, more than half",
+                ),
+            )
+            .requires("member"),
         )
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))
@@ -89,19 +109,24 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         None => Key::open(private, matches, lang)?,
     };
     let Some((index, shape)) = key.custody().seat() else {
-        let text = lang.pick("这是一人一把的钥匙，不是共管钥匙", "this is a key of one's own, not a joint one");
+        let text = lang.pick(
+            "这是一人一把的钥匙，不是共管钥匙",
+            "this is a key of one's own, not a joint one",
+        );
         return Err(Unusable(format!("{}: {text}", shown(private))));
     };
     let table = table(folder, shape.members(), lang)?;
     let advanced = key.custody_mut().advance(&table, &mut random(lang)?);
     let Some(advanced) = advanced else { return Ok(Exit::Good) };
     let progress = advanced.map_err(|fault| blamed(folder, &fault, lang))?;
-    // The order that saves a member who is interrupted: what was drawn is kept before it is shown to anybody.
+    // The order that saves a member who is interrupted: what was drawn is kept before it is shown
+    // to anybody.
     if progress.changed {
         key.save()?;
     }
     for (step, message) in &progress.publish {
-        NewFile::holding(&folder.join(file_name(*step, index)), message.as_bytes(), lang)?.finish()?;
+        NewFile::holding(&folder.join(file_name(*step, index)), message.as_bytes(), lang)?
+            .finish()?;
     }
     if let Some(joint) = &progress.joint {
         publish_joint(&folder.join(JOINT), joint, lang)?;
@@ -111,7 +136,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 /// The first time: a key file with a fresh place in a joint key.
-fn begin<'p>(matches: &ArgMatches, private: &'p Path, member: u32, lang: Language) -> Result<Key<'p>, Unusable> {
+fn begin<'p>(
+    matches: &ArgMatches,
+    private: &'p Path,
+    member: u32,
+    lang: Language,
+) -> Result<Key<'p>, Unusable> {
     vault::not_there(private, lang)?;
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
@@ -133,7 +163,8 @@ fn file_name(step: Step, member: usize) -> String {
     format!("{}-{word}-{member}.json", step.number())
 }
 
-/// The messages in the folder. A line feed that a mail program or an editor put behind one is no part of it.
+/// The messages in the folder. A line feed that a mail program or an editor put behind one is no
+/// part of it.
 fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
     let mut table = Table::default();
     for step in Step::ALL {
@@ -148,7 +179,8 @@ fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusabl
     Ok(table)
 }
 
-/// The joint key is the same for everybody: another in its place is an error, not to be overwritten.
+/// The joint key is the same for everybody: another in its place is an error, not to be
+/// overwritten.
 fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusable> {
     if !path.exists() {
         return NewFile::holding(path, joint, lang)?.finish();
@@ -156,8 +188,10 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusab
     if vault::read_small(path, LONGEST_JOINT, lang)?.trim_ascii_end() == joint {
         return Ok(());
     }
-    let text = lang
-        .pick("与大家做出的共管钥匙不同；请移走它，再运行一次", "is not the joint key that was made; move it away and run again");
+    let text = lang.pick(
+        "与大家做出的共管钥匙不同；请移走它，再运行一次",
+        "is not the joint key that was made; move it away and run again",
+    );
     Err(Unusable(format!("{}: {text}", shown(path))))
 }
 
@@ -175,31 +209,51 @@ fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: La
     let threshold = shape.threshold();
     let place = shown(folder);
     let mut text = match lang {
-        Language::Chinese => format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
-        Language::English => format!("You are member {index} of {members}; {threshold} are needed to open the votes.\n"),
+        Language::Chinese => {
+            format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n")
+        }
+        Language::English => {
+            format!(
+                "You are member {index} of {members}; {threshold} are needed to open the votes.\n"
+            )
+        }
     };
     for (step, _) in &progress.publish {
         let name = file_name(*step, index);
         text.push_str(&match lang {
-            Language::Chinese => format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number()),
-            Language::English => format!("Round {}: {name} is ready; send it to every other member.\n", step.number()),
+            Language::Chinese => {
+                format!("第 {} 轮：写好了 {name}，请发给其他每一位成员。\n", step.number())
+            }
+            Language::English => format!(
+                "Round {}: {name} is ready; send it to every other member.\n",
+                step.number()
+            ),
         });
     }
     if let Some(certificates) = &progress.certificates {
         let code = certificates.spoken();
         text.push_str(&match lang {
-            Language::Chinese => format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n"),
+            Language::Chinese => {
+                format!("与其他成员通电话，核对这些数字，人人都应相同：\n  {code}\n")
+            }
             Language::English => {
-                format!("Read these digits to the other members by telephone; they are the same for all:\n  {code}\n")
+                format!(
+                    "Read these digits to the other members by telephone; they are the same for all:\n  {code}\n"
+                )
             }
         });
     }
     if let Some((step, missing)) = &progress.missing {
         let names = missing.iter().map(|member| file_name(*step, *member)).collect::<Vec<_>>();
         text.push_str(&match lang {
-            Language::Chinese => format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、")),
+            Language::Chinese => {
+                format!("{place} 里还缺：{}。\n收齐以后，再运行同一条命令。\n", names.join("、"))
+            }
             Language::English => {
-                format!("Still missing in {place}: {}.\nWhen they are there, run the same command again.\n", names.join(", "))
+                format!(
+                    "Still missing in {place}: {}.\nWhen they are there, run the same command again.\n",
+                    names.join(", ")
+                )
             }
         });
     }

@@ -1,4 +1,5 @@
-//! `yepiao trustee decrypt`: makes this trustee's decryption shares, once enough trustees have signed the same statement.
+//! `yepiao trustee decrypt`: makes this trustee's decryption shares, once enough trustees have
+//! signed the same statement.
 
 use std::path::{Path, PathBuf};
 
@@ -22,7 +23,10 @@ const SIGNATURE: u64 = 4096;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("decrypt")
-        .about(lang.pick("够人数签名以后，做自己的一份开票数据", "when enough have signed, make the own part of the opening"))
+        .about(lang.pick(
+            "够人数签名以后，做自己的一份开票数据",
+            "when enough have signed, make the own part of the opening",
+        ))
         .args(arguments(lang))
         .arg(
             Arg::new("signature")
@@ -30,10 +34,16 @@ pub(super) fn command(lang: Language) -> Command {
                 .value_name("FILE")
                 .action(ArgAction::Append)
                 .value_parser(value_parser!(PathBuf))
-                .help(lang.pick("受托人的签名；可写多次；档案里有的不用写", "a trustee's signature; several times")),
+                .help(lang.pick(
+                    "受托人的签名；可写多次；档案里有的不用写",
+                    "a trustee's signature; several times",
+                )),
         )
         .arg(key_argument(lang))
-        .arg(place("out", "FILE", lang.pick("开票数据写到此文件", "write the part here")).required(true))
+        .arg(
+            place("out", "FILE", lang.pick("开票数据写到此文件", "write the part here"))
+                .required(true),
+        )
         .arg(passphrase::argument(lang))
 }
 
@@ -45,11 +55,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 /// Writes the decryption shares to `out`, if the signatures suffice.
-fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn decrypt(
+    what: &ToDecrypt,
+    private: &Path,
+    out: &Path,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, Unusable> {
     let closing = closing(matches, what, lang)?;
     let faults = closing.faults(&what.trustees, &what.statement);
     if !faults.is_empty() {
-        let why = faults.iter().map(|fault| fault.say(lang)).collect::<Vec<_>>().join(lang.pick("；", "; "));
+        let why = faults
+            .iter()
+            .map(|fault| fault.say(lang))
+            .collect::<Vec<_>>()
+            .join(lang.pick("；", "; "));
         let text = lang.pick("签名还不够，不能开票", "not enough signatures to decrypt");
         return Err(Unusable(format!("{text}: {why}")));
     }
@@ -58,12 +78,17 @@ fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, l
     NewFile::holding(out, &part, lang)?.finish()?;
     let text = match lang {
         Language::Chinese => {
-            format!("开票数据做好了：{}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n", shown(out))
+            format!(
+                "开票数据做好了：{}，请交给主持人。\n丢了可以再运行一次，得到的是同样的内容。\n",
+                shown(out)
+            )
         }
-        Language::English => format!(
-            "The part is made: give {} to the organiser.\nIf it gets lost, run this again: it gives the same bytes.\n",
-            shown(out)
-        ),
+        Language::English => {
+            format!(
+                "The part is made: give {} to the organiser.\nIf it gets lost, run this again: it gives the same bytes.\n",
+                shown(out)
+            )
+        }
     };
     print(&flowing(&text), lang)?;
     Ok(Exit::Good)
@@ -71,18 +96,22 @@ fn decrypt(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, l
 
 /// Collects the signatures from the record and from files, one for each trustee.
 fn closing(matches: &ArgMatches, what: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
-    let mut signatures: Vec<ClosingSignature> = what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
+    let mut signatures: Vec<ClosingSignature> =
+        what.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let refused = |why: &str| Unusable(format!("{}: {why}", shown(path)));
         let bytes = crate::cli::files::as_utf8(vault::read_small(path, SIGNATURE, lang)?);
-        let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end()).map_err(|fault| refused(&fault.say(lang)))?;
+        let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end())
+            .map_err(|fault| refused(&fault.say(lang)))?;
         if signed.statement != what.statement.to_string() {
             return Err(refused(lang.pick(
                 "签的是另一份声明，不能开票；请马上告诉其他受托人和监督人",
                 "signs another statement; nothing is decrypted: tell the other trustees at once",
             )));
         }
-        what.statement.verify(&what.trustees, &signed.signature).map_err(|fault| refused(&fault.say(lang)))?;
+        what.statement
+            .verify(&what.trustees, &signed.signature)
+            .map_err(|fault| refused(&fault.say(lang)))?;
         if signatures.iter().all(|known| known.owner != signed.signature.owner) {
             signatures.push(signed.signature);
         }

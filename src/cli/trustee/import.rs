@@ -1,4 +1,5 @@
-//! `yepiao trustee import`: takes over a key made by `belenios-tool` and encrypts it with a passphrase.
+//! `yepiao trustee import`: takes over a key made by `belenios-tool` and encrypts it with a
+//! passphrase.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
@@ -18,18 +19,36 @@ const TRUSTEES: u64 = 16 << 20;
 pub(super) fn command(lang: Language) -> Command {
     let single = |argument: Arg| argument.conflicts_with_all(["member-key", "dkey", "trustees"]);
     Command::new("import")
-        .about(lang.pick("收下 belenios-tool 做的钥匙，才能签名开票", "take a key that belenios-tool made"))
+        .about(lang.pick(
+            "收下 belenios-tool 做的钥匙，才能签名开票",
+            "take a key that belenios-tool made",
+        ))
         .arg(key_argument(lang))
-        .arg(single(place("privkey", "FILE", lang.pick("一人一把的私钥 .privkey", "a private key of one's own, .privkey"))))
+        .arg(single(place(
+            "privkey",
+            "FILE",
+            lang.pick("一人一把的私钥 .privkey", "a private key of one's own, .privkey"),
+        )))
         .arg(
-            place("member-key", "FILE", lang.pick("共管钥匙成员的 .key", "a member's .key of a joint key"))
-                .required_unless_present("privkey")
-                .requires_all(["dkey", "trustees"]),
+            place(
+                "member-key",
+                "FILE",
+                lang.pick("共管钥匙成员的 .key", "a member's .key of a joint key"),
+            )
+            .required_unless_present("privkey")
+            .requires_all(["dkey", "trustees"]),
         )
-        .arg(place("dkey", "FILE", lang.pick("同一成员的 .dkey", "the same member's .dkey")).requires("member-key"))
         .arg(
-            place("trustees", "FILE", lang.pick("受托人名单，共管钥匙在其中", "the list of trustees with the joint key"))
+            place("dkey", "FILE", lang.pick("同一成员的 .dkey", "the same member's .dkey"))
                 .requires("member-key"),
+        )
+        .arg(
+            place(
+                "trustees",
+                "FILE",
+                lang.pick("受托人名单，共管钥匙在其中", "the list of trustees with the joint key"),
+            )
+            .requires("member-key"),
         )
         .arg(single(name_argument(lang)))
         .arg(passphrase::argument(lang))
@@ -39,15 +58,20 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "key")?;
     vault::not_there(private, lang)?;
-    let secret = |name: &str| vault::read_small(required(matches, name)?, PRIVATE, lang).map(Zeroizing::new);
+    let secret =
+        |name: &str| vault::read_small(required(matches, name)?, PRIVATE, lang).map(Zeroizing::new);
     let (taken, file) = if let Some(file) = given(matches, "privkey") {
         let name = matches.get_one::<String>("name").map_or("", String::as_str);
         (Custody::of_private_key(name, &secret("privkey")?), file)
     } else {
         let trustees = vault::read_small(required(matches, "trustees")?, TRUSTEES, lang)?;
-        (Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees), required(matches, "member-key")?)
+        (
+            Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees),
+            required(matches, "member-key")?,
+        )
     };
-    let custody = taken.map_err(|fault| Unusable(format!("{}: {}", shown(file), fault.say(lang))))?;
+    let custody =
+        taken.map_err(|fault| Unusable(format!("{}: {}", shown(file), fault.say(lang))))?;
     let public = custody.public_key().map_err(|fault| Unusable(fault.say(lang)))?;
     key::create(private, &custody, matches, lang)?.finish()?;
     let private = shown(private);

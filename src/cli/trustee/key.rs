@@ -45,23 +45,37 @@ pub(super) struct Key<'p> {
 
 impl<'p> Key<'p> {
     /// A new key file, at once in use: the passphrase is asked for once.
-    pub(super) fn begin(path: &'p Path, custody: &Custody, matches: &ArgMatches, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn begin(
+        path: &'p Path,
+        custody: &Custody,
+        matches: &ArgMatches,
+        lang: Language,
+    ) -> Result<Self, Unusable> {
         let passphrase = passphrase::choose(matches, path, lang)?;
         sealed(path, custody, &passphrase, matches, lang)?.finish()?;
         Self::opened(path, passphrase, lang)
     }
 
     /// Opens the file for this process alone.
-    pub(super) fn open(path: &'p Path, matches: &ArgMatches, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn open(
+        path: &'p Path,
+        matches: &ArgMatches,
+        lang: Language,
+    ) -> Result<Self, Unusable> {
         // Nobody types a passphrase for a file that is not there.
         vault::read_small(path, vault::LARGEST, lang)?;
         Self::opened(path, passphrase::ask(matches, path, lang)?, lang)
     }
 
-    fn opened(path: &'p Path, passphrase: Zeroizing<String>, lang: Language) -> Result<Self, Unusable> {
+    fn opened(
+        path: &'p Path,
+        passphrase: Zeroizing<String>,
+        lang: Language,
+    ) -> Result<Self, Unusable> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
         let custody = Custody::parse(&plaintext);
-        let custody = custody.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
+        let custody =
+            custody.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
         Ok(Self { path, vault, custody, lang })
     }
 
@@ -81,12 +95,16 @@ impl<'p> Key<'p> {
         self.vault.replace(&text)
     }
 
-    /// Locks the key to the statement, on the disk, before anything is signed or decrypted. From here on no other statement gets
-    /// anything from this key, whatever happens to this process.
+    /// Locks the key to the statement, on the disk, before anything is signed or decrypted. From
+    /// here on no other statement gets anything from this key, whatever happens to this process.
     pub(super) fn locked(mut self, what: &ToDecrypt) -> Result<Locked<'p>, Unusable> {
         // Not to be locked to a poll of strangers.
         self.custody.owner(&what.trustees).map_err(|fault| self.refused(&fault.say(self.lang)))?;
-        if self.custody.lock(&what.statement).map_err(|fault| self.refused(&fault.say(self.lang)))? {
+        if self
+            .custody
+            .lock(&what.statement)
+            .map_err(|fault| self.refused(&fault.say(self.lang)))?
+        {
             self.save()?;
         }
         Ok(Locked(self))
@@ -104,11 +122,15 @@ impl Locked<'_> {
     /// The signature's file.
     pub(super) fn sign(&self, what: &ToDecrypt) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
-        let signed = key.custody.sign(what, &mut random(key.lang)?).map_err(|fault| key.refused(&fault.say(key.lang)))?;
+        let signed = key
+            .custody
+            .sign(what, &mut random(key.lang)?)
+            .map_err(|fault| key.refused(&fault.say(key.lang)))?;
         yepiao_election::json::to_canonical(&signed).map_err(|fault| Unusable(fault.say(key.lang)))
     }
 
-    /// The file with the shares of both archives and the strong proof, after it was stored with the key.
+    /// The file with the shares of both archives and the strong proof, after it was stored with the
+    /// key.
     pub(super) fn decrypt(
         &mut self,
         what: &ToDecrypt,
@@ -116,7 +138,10 @@ impl Locked<'_> {
     ) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
         let lang = key.lang;
-        let bytes = key.custody.decrypt(what, closing, &mut random(lang)?).map_err(|fault| key.refused(&fault.say(lang)))?;
+        let bytes = key
+            .custody
+            .decrypt(what, closing, &mut random(lang)?)
+            .map_err(|fault| key.refused(&fault.say(lang)))?;
         key.save()?;
         Ok(bytes)
     }

@@ -14,9 +14,15 @@ use crate::cli::{Exit, Unusable, passphrase, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
-        .about(lang.pick("做一把自己的钥匙；开票时缺了它不行", "make a key of one's own, without which nothing is opened"))
+        .about(lang.pick(
+            "做一把自己的钥匙；开票时缺了它不行",
+            "make a key of one's own, without which nothing is opened",
+        ))
         .arg(key_argument(lang))
-        .arg(place("out", "FILE", lang.pick("公开的一半写到此文件", "write the public half here")).required(true))
+        .arg(
+            place("out", "FILE", lang.pick("公开的一半写到此文件", "write the public half here"))
+                .required(true),
+        )
         .arg(name_argument(lang))
         .arg(passphrase::argument(lang))
         .arg(vault::work_argument(lang))
@@ -35,7 +41,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Item::Single(key) = &item else { return Ok(Exit::Good) };
     let shown_key = printable(&key.public_key.to_string(), 64);
     let item = json::to_canonical(&item).map_err(|fault| Unusable(fault.say(lang)))?;
-    // Both are complete before either gets its name. The key is the first: a public half without it would be a trap.
+    // Both are complete before either gets its name. The key is the first: a public half without it
+    // would be a trap.
     let vault = key::create(private, &custody, matches, lang)?;
     let file = NewFile::holding(public, &item, lang)?;
     vault.finish()?;

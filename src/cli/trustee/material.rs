@@ -1,4 +1,5 @@
-//! Checks the record before a trustee signs or decrypts anything: `check`, `sign` and `decrypt` all begin here.
+//! Checks the record before a trustee signs or decrypts anything: `check`, `sign` and `decrypt` all
+//! begin here.
 
 use std::path::PathBuf;
 
@@ -14,7 +15,9 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use super::required;
 use crate::cli::terminal::{complain, flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::verify::{address, audited, describe_exposure, describe_losses, entries, kept_note};
+use crate::cli::verify::{
+    address, audited, describe_exposure, describe_losses, entries, kept_note,
+};
 use crate::cli::{Exit, Unusable, vault};
 
 /// The longest checkpoint: many cosigners.
@@ -32,14 +35,20 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
             .value_name("FILE")
             .action(ArgAction::Append)
             .value_parser(value_parser!(PathBuf))
-            .help(lang.pick("投票期间保存的防改码；可写多次", "a head of the log that you kept; several times")),
+            .help(lang.pick(
+                "投票期间保存的防改码；可写多次",
+                "a head of the log that you kept; several times",
+            )),
         Arg::new("later")
             .long("later")
             .value_name("FILE")
             .action(ArgAction::Append)
             .requires("checkpoint")
             .value_parser(value_parser!(PathBuf))
-            .help(lang.pick("防改码比档案新时：其后的公开记录；可写多次", "for a head newer than the record: entries since")),
+            .help(lang.pick(
+                "防改码比档案新时：其后的公开记录；可写多次",
+                "for a head newer than the record: entries since",
+            )),
     ]
 }
 
@@ -55,7 +64,11 @@ struct Known {
 }
 
 impl Known {
-    fn of(matches: &ArgMatches, audited: &AuditedRecord, lang: Language) -> Result<Result<Self, LaterFault>, Unusable> {
+    fn of(
+        matches: &ArgMatches,
+        audited: &AuditedRecord,
+        lang: Language,
+    ) -> Result<Result<Self, LaterFault>, Unusable> {
         let mut since = Vec::new();
         let mut grown = false;
         for path in matches.get_many::<PathBuf>("later").into_iter().flatten() {
@@ -64,7 +77,12 @@ impl Known {
         }
         if !grown {
             let leaf_hashes = audited.leaf_hashes.clone();
-            return Ok(Ok(Self { leaf_hashes, grown, cancelled: false, losses: audited.losses.clone() }));
+            return Ok(Ok(Self {
+                leaf_hashes,
+                grown,
+                cancelled: false,
+                losses: audited.losses.clone(),
+            }));
         }
         let log = audited.grown(&since);
         Ok(log.map(|log| Self {
@@ -81,18 +99,23 @@ impl Known {
 
     /// Whether the log says itself that entries were lost for which this head was signed.
     fn has_lost(&self, checkpoint: &Checkpoint) -> bool {
-        checkpoint.agrees_with(&self.leaf_hashes).is_err() && self.losses.iter().any(|loss| loss.explains_checkpoint(checkpoint))
+        checkpoint.agrees_with(&self.leaf_hashes).is_err()
+            && self.losses.iter().any(|loss| loss.explains_checkpoint(checkpoint))
     }
 
     /// Says at which address the service shows the missing entries.
     fn to_fetch(&self, origin: &str, lang: Language) -> String {
         let address = address(origin, self.leaf_hashes.len()).unwrap_or_default();
-        format!("{}{}", lang.pick("后来的公开记录在 ", "the entries since: "), printable(&address, 400))
+        format!(
+            "{}{}",
+            lang.pick("后来的公开记录在 ", "the entries since: "),
+            printable(&address, 400)
+        )
     }
 }
 
-/// Checks the record and the kept checkpoints, prints what would be signed, and goes on with `next`. If the record is wrong, prints
-/// why and returns [`Exit::Invalid`] without calling `next`.
+/// Checks the record and the kept checkpoints, prints what would be signed, and goes on with
+/// `next`. If the record is wrong, prints why and returns [`Exit::Invalid`] without calling `next`.
 pub(super) fn with_checked_record(
     matches: &ArgMatches,
     lang: Language,
@@ -118,7 +141,8 @@ struct Material {
     warnings: Vec<String>,
 }
 
-/// Why there is nothing to sign: the record is wrong (exit code 1), or cannot be used (exit code 2).
+/// Why there is nothing to sign: the record is wrong (exit code 1), or cannot be used (exit code
+/// 2).
 enum Refused {
     Wrong,
     Unusable(Unusable),
@@ -136,19 +160,27 @@ impl Material {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         let known = Known::of(matches, &audited, lang)?;
-        let warnings = [describe_losses(&audited, lang), describe_exposure(&audited, lang)].concat();
+        let warnings =
+            [describe_losses(&audited, lang), describe_exposure(&audited, lang)].concat();
         let AuditedRecord { report, decryption, .. } = audited;
         let wrong = |text: &str| {
             complain(&format!("{}: {text}", shown(path)));
             Refused::Wrong
         };
         if report.is_valid() && report.stage == RecordStage::Cancelled {
-            return Err(wrong(lang.pick("本次表决已取消，不开票", "the poll was cancelled; nothing is opened")));
+            return Err(wrong(
+                lang.pick("本次表决已取消，不开票", "the poll was cancelled; nothing is opened"),
+            ));
         }
         let Some(what) = decryption else {
             for ran in report.checks.iter().filter(|ran| ran.failures > 0) {
                 for finding in &ran.findings {
-                    complain(&format!("{}: {}: {}", shown(path), finding.file, printable(&finding.fault.say(lang), 400)));
+                    complain(&format!(
+                        "{}: {}: {}",
+                        shown(path),
+                        finding.file,
+                        printable(&finding.fault.say(lang), 400)
+                    ));
                 }
             }
             return Err(wrong(lang.pick(
@@ -158,35 +190,47 @@ impl Material {
         };
         let known = known.map_err(|fault| wrong(&fault.say(lang)))?;
         if known.cancelled {
-            return Err(wrong(lang.pick("本次表决后来已取消，不开票", "the poll was cancelled since; nothing is opened")));
+            return Err(wrong(lang.pick(
+                "本次表决后来已取消，不开票",
+                "the poll was cancelled since; nothing is opened",
+            )));
         }
         let mut kept = 0_usize;
         for file in matches.get_many::<PathBuf>("checkpoint").into_iter().flatten() {
             let bytes = vault::read_small(file, CHECKPOINT, lang)?;
-            let checked = what.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
-                let note = kept_note(&bytes).map_err(|fault| fault.say(lang))?;
-                let (checkpoint, _) = Checkpoint::open(&note, &key, &[]).map_err(|fault| fault.say(lang))?;
-                Ok(checkpoint)
-            });
+            let checked =
+                what.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
+                    let note = kept_note(&bytes).map_err(|fault| fault.say(lang))?;
+                    let (checkpoint, _) =
+                        Checkpoint::open(&note, &key, &[]).map_err(|fault| fault.say(lang))?;
+                    Ok(checkpoint)
+                });
             if checked.as_ref().is_ok_and(|checkpoint| known.has_lost(checkpoint)) {
                 complain(&format!("{}: {}", shown(file), lang.pick(
                     "这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
-                    "after this head was signed the service was restored from a backup and lost entries, as the log says. Ask first \
-                     whether the owners whose votes were lost have voted again",
+                    "after this head was signed the service was restored from a backup and lost \
+                     entries, as the log says. Ask first whether the owners whose votes were lost \
+                     have voted again",
                 )));
                 continue;
             }
             // Neither for nor against the record, as long as nobody gives what was logged since.
-            if checked.as_ref().is_ok_and(|checkpoint| !known.grown && known.is_behind(checkpoint)) {
-                complain(&format!("{}: {}", shown(file), known.to_fetch(&what.opening.origin, lang)));
+            if checked.as_ref().is_ok_and(|checkpoint| !known.grown && known.is_behind(checkpoint))
+            {
+                complain(&format!(
+                    "{}: {}",
+                    shown(file),
+                    known.to_fetch(&what.opening.origin, lang)
+                ));
                 return Err(wrong(lang.pick(
                     "防改码是档案做好以后签的，还不能比对，先不要签名；请下载后来的公开记录，加 --later 再来",
-                    "the head was signed after the record was made and cannot be compared yet, do not sign; fetch the entries since \
-                     and give them with --later",
+                    "the head was signed after the record was made and cannot be compared yet, do \
+                     not sign; fetch the entries since and give them with --later",
                 )));
             }
-            let checked =
-                checked.and_then(|checkpoint| checkpoint.agrees_with(&known.leaf_hashes).map_err(|fault| fault.say(lang)));
+            let checked = checked.and_then(|checkpoint| {
+                checkpoint.agrees_with(&known.leaf_hashes).map_err(|fault| fault.say(lang))
+            });
             if let Err(why) = checked {
                 complain(&format!("{}: {}", shown(file), printable(&why, 400)));
                 return Err(wrong(lang.pick(
@@ -216,29 +260,47 @@ impl Material {
         if let Some(part) = &report.participation {
             text.push_str(&match lang {
                 Language::Chinese => {
-                    format!("有权表决：{}\n参加表决：{}\n", weight(part.entitled, lang), weight(part.took_part, lang))
+                    format!(
+                        "有权表决：{}\n参加表决：{}\n",
+                        weight(part.entitled, lang),
+                        weight(part.took_part, lang)
+                    )
                 }
                 Language::English => {
-                    format!("Entitled:  {}\nTook part: {}\n", weight(part.entitled, lang), weight(part.took_part, lang))
+                    format!(
+                        "Entitled:  {}\nTook part: {}\n",
+                        weight(part.entitled, lang),
+                        weight(part.took_part, lang)
+                    )
                 }
             });
         }
         text.push_str(&match lang {
             Language::Chinese => {
-                format!("计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n", log.counting, log.papers, log.leaves)
+                format!(
+                    "计入的电子选票 {} 张，纸质表决 {} 人，公开记录 {} 条\n",
+                    log.counting, log.papers, log.leaves
+                )
             }
             Language::English => {
-                format!("{} ballots count, {} voters on paper, {} entries in the log\n", log.counting, log.papers, log.leaves)
+                format!(
+                    "{} ballots count, {} voters on paper, {} entries in the log\n",
+                    log.counting, log.papers, log.leaves
+                )
             }
         });
         text.extend(warnings.iter().flat_map(|warning| [warning, "\n"]));
         text.push_str(&match (lang, kept) {
-            (Language::Chinese, 0) => "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned(),
+            (Language::Chinese, 0) => {
+                "没有与以前的防改码比对（--checkpoint）：有没有删过选票，只能看别人保存的\n".to_owned()
+            }
             (Language::Chinese, _) => format!("与您保存的 {kept} 份防改码一致\n"),
             (Language::English, 0) => {
                 "No kept head of the log was compared (--checkpoint): only others can tell whether it was cut\n".to_owned()
             }
-            (Language::English, _) => format!("It continues the {kept} kept heads of the log that were given\n"),
+            (Language::English, _) => {
+                format!("It continues the {kept} kept heads of the log that were given\n")
+            }
         });
         text.push_str(&match lang {
             Language::Chinese => format!(

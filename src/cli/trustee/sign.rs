@@ -1,7 +1,8 @@
 //! `yepiao trustee sign`: signs the statement of what is to be decrypted.
 //!
-//! The trustee first types the digits of the statement that another trustee reads out by telephone: an attacker who shows two
-//! trustees two different records wants two different sums decrypted. Then the key is locked to the statement, then it signs.
+//! The trustee first types the digits of the statement that another trustee reads out by telephone:
+//! an attacker who shows two trustees two different records wants two different sums decrypted.
+//! Then the key is locked to the statement, then it signs.
 
 use std::path::Path;
 
@@ -24,21 +25,27 @@ pub(super) fn command(lang: Language) -> Command {
             "check the record, lock the key to it, and sign: only once",
         ))
         .args(arguments(lang))
-        .arg(
-            Arg::new("heard")
-                .long("heard")
-                .value_name("DIGITS")
-                .help(lang.pick("另一位受托人在电话里念的数字", "digits another trustee read out by telephone")),
-        )
+        .arg(Arg::new("heard").long("heard").value_name("DIGITS").help(
+            lang.pick(
+                "另一位受托人在电话里念的数字",
+                "digits another trustee read out by telephone",
+            ),
+        ))
         .arg(
             Arg::new("not-compared")
                 .long("not-compared")
                 .action(ArgAction::SetTrue)
                 .conflicts_with("heard")
-                .help(lang.pick("没有与任何人核对就签名（危险）", "sign without having compared (dangerous)")),
+                .help(lang.pick(
+                    "没有与任何人核对就签名（危险）",
+                    "sign without having compared (dangerous)",
+                )),
         )
         .arg(key_argument(lang))
-        .arg(place("out", "FILE", lang.pick("签名写到此文件", "write the signature here")).required(true))
+        .arg(
+            place("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
+                .required(true),
+        )
         .arg(passphrase::argument(lang))
 }
 
@@ -53,24 +60,42 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 /// Locks the key to the statement, then writes the signature to `out`.
-fn sign(what: &ToDecrypt, private: &Path, out: &Path, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn sign(
+    what: &ToDecrypt,
+    private: &Path,
+    out: &Path,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, Unusable> {
     let key = Key::open(private, matches, lang)?;
     complain(backup(lang));
     let signature = key.locked(what)?.sign(what)?;
     NewFile::holding(out, &signature, lang)?.finish()?;
     let text = match lang {
-        Language::Chinese => format!("已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n", shown(out)),
+        Language::Chinese => {
+            format!(
+                "已签名：{}，请交给主持人。\n够人数签了以后，再运行 yepiao trustee decrypt。\n",
+                shown(out)
+            )
+        }
         Language::English => {
-            format!("Signed: give {} to the organiser.\nWhen enough have signed, run yepiao trustee decrypt.\n", shown(out))
+            format!(
+                "Signed: give {} to the organiser.\nWhen enough have signed, run yepiao trustee decrypt.\n",
+                shown(out)
+            )
         }
     };
     print(&flowing(&text), lang)?;
     Ok(Exit::Good)
 }
 
-/// Compares the digits with those that another trustee read out. `None` if the key may sign: they are the same, there is no other
-/// trustee, or `--not-compared` was given.
-fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Language) -> Result<Option<Exit>, Unusable> {
+/// Compares the digits with those that another trustee read out. `None` if the key may sign: they
+/// are the same, there is no other trustee, or `--not-compared` was given.
+fn compared(
+    what: &ToDecrypt,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Option<Exit>, Unusable> {
     // A single trustee has nobody to compare with.
     if what.trustees.owners().len() <= 1 {
         return Ok(None);
@@ -78,8 +103,8 @@ fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Language) -> Result<Op
     if matches.get_flag("not-compared") {
         complain(lang.pick(
             "警告：没有与其他受托人核对数字。如果有人给您看的是另一份档案，这个签名会帮他拆看选票。",
-            "warning: the digits were not compared with another trustee. If somebody shows you another record than the others, this \
-             signature helps to open single ballots.",
+            "warning: the digits were not compared with another trustee. If somebody shows you \
+             another record than the others, this signature helps to open single ballots.",
         ));
         return Ok(None);
     }
@@ -87,25 +112,33 @@ fn compared(what: &ToDecrypt, matches: &ArgMatches, lang: Language) -> Result<Op
         let group = heard_otherwise(what.statement.digest(), heard)?;
         Some(match (group, lang) {
             (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
-            (0, Language::English) => "13 groups of three digits are needed, as the other trustee reads them".to_owned(),
-            (group, Language::Chinese) => format!(
-                "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他受托人和监督人"
-            ),
+            (0, Language::English) => {
+                "13 groups of three digits are needed, as the other trustee reads them".to_owned()
+            }
+            (group, Language::Chinese) => {
+                format!(
+                    "第 {group} 组不同。请对方再念一遍；如果真的不同，你们看到的不是同一份档案：不要签名，马上告诉其他受托人和监督人"
+                )
+            }
             (group, Language::English) => format!(
-                "group {group} differs. Let it be read again; if it does differ, you do not see the same record: do not sign, and tell \
-                 the other trustees and the supervisor at once"
+                "group {group} differs. Let it be read again; if it does differ, you do not see \
+                 the same record: do not sign, and tell the other trustees and the supervisor at \
+                 once"
             ),
         })
     };
-    let prompt = lang.pick("请输入另一位受托人在电话里念的数字: ", "The digits that another trustee reads out: ");
+    let prompt = lang.pick(
+        "请输入另一位受托人在电话里念的数字: ",
+        "The digits that another trustee reads out: ",
+    );
     match stated(matches.get_one::<String>("heard").map(String::as_str), prompt, wrong, lang)? {
         Stated::Right => Ok(None),
         Stated::Wrong => Ok(Some(Exit::Invalid)),
         Stated::Nothing => Err(Unusable(
             lang.pick(
                 "还没有签名：请打电话请另一位受托人念数字，再用 --heard \"数字\" 运行",
-                "nothing is signed yet: let another trustee read the digits out on the telephone, and run this again with --heard \
-                 \"DIGITS\"",
+                "nothing is signed yet: let another trustee read the digits out on the telephone, \
+                 and run this again with --heard \"DIGITS\"",
             )
             .into(),
         )),

@@ -29,7 +29,9 @@ impl Against {
             Err(error) => Err(match (watched_older.obstacle(), watched_newer.obstacle()) {
                 (Some(obstacle), _) => Unreadable::Older(obstacle),
                 (None, Some(obstacle)) => Unreadable::Newer(obstacle),
-                (None, None) => Unreadable::Newer(Obstacle::System(0, std::io::Error::other(error))),
+                (None, None) => {
+                    Unreadable::Newer(Obstacle::System(0, std::io::Error::other(error)))
+                }
             }),
         }
     }
@@ -59,10 +61,14 @@ impl Against {
             Comparison::Differs { offset, event } => {
                 let record = record(event);
                 match lang {
-                    Language::Chinese => format!("从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"),
+                    Language::Chinese => {
+                        format!(
+                            "从字节 {offset} 起不同{record}：旧文件里有的内容被改过，或这是两次不同的选举"
+                        )
+                    }
                     Language::English => format!(
-                        "the files differ from byte {offset} on{record}: what the older copy holds was changed, or these are two \
-                         different elections"
+                        "the files differ from byte {offset} on{record}: what the older copy \
+                         holds was changed, or these are two different elections"
                     ),
                 }
             }
@@ -70,21 +76,25 @@ impl Against {
                 let record = record(event);
                 match lang {
                     Language::Chinese => {
-                        format!("这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了")
+                        format!(
+                            "这份文件到字节 {offset} 就没有了{record}：旧文件后面的内容被删掉，或两份文件给反了"
+                        )
                     }
                     Language::English => format!(
-                        "this file ends at byte {offset}{record}: what the older copy holds after that was removed, or the two files \
-                         were given the wrong way round"
+                        "this file ends at byte {offset}{record}: what the older copy holds after \
+                         that was removed, or the two files were given the wrong way round"
                     ),
                 }
             }
             Comparison::Torn { offset } => match lang {
                 Language::Chinese => {
-                    format!("旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件")
+                    format!(
+                        "旧文件自己不完整，到字节 {offset} 就断了；它有的内容都没有改。请换一份完整的旧文件"
+                    )
                 }
                 Language::English => format!(
-                    "the older copy itself is incomplete, it breaks off at byte {offset}; nothing in it was changed. Use a complete \
-                     older copy"
+                    "the older copy itself is incomplete, it breaks off at byte {offset}; nothing \
+                     in it was changed. Use a complete older copy"
                 ),
             },
         }

@@ -1,4 +1,5 @@
-//! The report for people: facts, one line for each check, turnout, totals, what is not proved, and the conclusion.
+//! The report for people: facts, one line for each check, turnout, totals, what is not proved, and
+//! the conclusion.
 
 use anstyle::{AnsiColor, Style};
 use yepiao_election::archive::Comparison;
@@ -21,7 +22,12 @@ pub(super) const TEXT: usize = 1000;
 const ANSWER: usize = 48;
 
 /// The whole report. `older` is the name of the older copy and how the file stands to it.
-pub(super) fn report(file: &str, report: &Report, older: Option<(&str, &Against)>, lang: Language) -> String {
+pub(super) fn report(
+    file: &str,
+    report: &Report,
+    older: Option<(&str, &Against)>,
+    lang: Language,
+) -> String {
     let page = Page { lang, report };
     let (older, against) = older.unzip();
     let mut text = page.facts(file, older);
@@ -55,7 +61,8 @@ impl Page<'_> {
 
     fn facts(&self, file: &str, older: Option<&str>) -> String {
         let lang = self.lang;
-        let files = [(lang.pick("文件", "File"), Some(file)), (lang.pick("旧文件", "Older copy"), older)];
+        let files =
+            [(lang.pick("文件", "File"), Some(file)), (lang.pick("旧文件", "Older copy"), older)];
         let mut facts = Vec::new();
         if let Some((parameters, fingerprint)) = &self.report.election {
             facts.push((lang.pick("选举", "Election"), printable(&parameters.name, TEXT)));
@@ -73,7 +80,9 @@ impl Page<'_> {
             // A path is not wrapped: it is there to be copied.
             text.extend(file.map(|file| format!("{}  {file}\n", pad(label, column))));
         }
-        text.extend(facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)));
+        text.extend(
+            facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)),
+        );
         text
     }
 
@@ -81,23 +90,35 @@ impl Page<'_> {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
         for ran in &self.report.checks {
-            // Beside "failed", what would hold reads like the opposite unless it is called a demand.
+            // Beside "failed", what would hold reads like the opposite unless it is called a
+            // demand.
             let demand = match ran.status {
                 Status::Failed | Status::Impossible => lang.pick("要求：", "required: "),
                 Status::Passed | Status::NotReached => "",
             };
-            text.push_str(&check(lang, ran.status, name(ran.check, lang), &format!("{demand}{}", meaning(ran.check, lang))));
+            text.push_str(&check(
+                lang,
+                ran.status,
+                name(ran.check, lang),
+                &format!("{demand}{}", meaning(ran.check, lang)),
+            ));
             text.push_str(&self.findings(ran));
         }
         if let Some(against) = against {
             let status = if against.holds() { Status::Passed } else { Status::Failed };
-            text.push_str(&check(lang, status, lang.pick("旧文件比对", "Older copy"), &against.finding(lang)));
+            text.push_str(&check(
+                lang,
+                status,
+                lang.pick("旧文件比对", "Older copy"),
+                &against.finding(lang),
+            ));
         }
         text
     }
 
     pub(super) fn findings(&self, ran: &CheckResult) -> String {
-        let mut text: String = ran.findings.iter().map(|finding| hanging("    · ", &self.finding(finding))).collect();
+        let mut text: String =
+            ran.findings.iter().map(|finding| hanging("    · ", &self.finding(finding))).collect();
         let shown = u64::try_from(ran.findings.len()).unwrap_or(u64::MAX);
         match ran.failures.saturating_sub(shown) {
             0 => {}
@@ -129,7 +150,10 @@ impl Page<'_> {
         if self.report.is_valid() {
             return String::new();
         }
-        let text = self.lang.pick("！不能采信：上面有检查没有通过。", "! Not to be relied on: not every check above passed.");
+        let text = self.lang.pick(
+            "！不能采信：上面有检查没有通过。",
+            "! Not to be relied on: not every check above passed.",
+        );
         format!("  {}\n", paint(BAD, text))
     }
 
@@ -149,7 +173,9 @@ impl Page<'_> {
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {
             Language::Chinese => format!("  选票      {ballots} 张，重投的只算最后一张\n"),
-            Language::English => format!("  ballots   {ballots}; of each voter only the last one counts\n"),
+            Language::English => {
+                format!("  ballots   {ballots}; of each voter only the last one counts\n")
+            }
         });
         if weighted {
             let note = self.lang.pick(
@@ -174,9 +200,14 @@ impl Page<'_> {
         text.push_str(&self.warning());
         match counted(self.report) {
             Some(questions) => {
-                (1_u32..).zip(&questions).for_each(|(number, counted)| text.push_str(&self.question(number, counted)));
+                (1_u32..)
+                    .zip(&questions)
+                    .for_each(|(number, counted)| text.push_str(&self.question(number, counted)));
             }
-            None => text.push_str(lang.pick("  数字与题目对不上，无法列出。\n", "  The numbers do not fit the questions.\n")),
+            None => text.push_str(lang.pick(
+                "  数字与题目对不上，无法列出。\n",
+                "  The numbers do not fit the questions.\n",
+            )),
         }
         text
     }
@@ -187,17 +218,26 @@ impl Page<'_> {
             Language::Chinese => format!("  第 {number} 题  "),
             Language::English => format!("  Question {number}: "),
         };
-        let mut rows: Vec<(String, u64)> =
-            counted.answers.iter().map(|(answer, count)| (printable(answer, TEXT), *count)).collect();
+        let mut rows: Vec<(String, u64)> = counted
+            .answers
+            .iter()
+            .map(|(answer, count)| (printable(answer, TEXT), *count))
+            .collect();
         if let Some(blank) = counted.blank {
             // Last, as on the ballot. In brackets: an answer may be called so too.
             rows.push((lang.pick("（空白票）", "(blank)").to_owned(), blank));
         }
-        let names = rows.iter().map(|(answer, _)| width(answer)).filter(|width| *width <= ANSWER).max().unwrap_or(0);
+        let names = rows
+            .iter()
+            .map(|(answer, _)| width(answer))
+            .filter(|width| *width <= ANSWER)
+            .max()
+            .unwrap_or(0);
         let numbers = rows.iter().map(|(_, count)| count.to_string().len()).max().unwrap_or(0);
         let mut text = hanging(&head, &printable(&counted.question.question, TEXT));
         for (answer, count) in &rows {
-            let mut lines = if width(answer) > names { wrap(answer, ANSWER) } else { vec![answer.clone()] };
+            let mut lines =
+                if width(answer) > names { wrap(answer, ANSWER) } else { vec![answer.clone()] };
             // The number stands beside the last line of a long answer.
             let last = lines.pop().unwrap_or_default();
             lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
@@ -207,7 +247,8 @@ impl Page<'_> {
     }
 
     fn not_proven(&self, compared: bool) -> String {
-        let mut text = self.heading("只凭这一份文件，还不能证明：", "What this file alone does not prove:");
+        let mut text =
+            self.heading("只凭这一份文件，还不能证明：", "What this file alone does not prove:");
         for (number, limit) in (1_u32..).zip(LIMITS) {
             let gap = self.lang.pick("", " ");
             text.push_str(&hanging(
@@ -223,9 +264,10 @@ impl Page<'_> {
         let sound = self.report.is_valid();
         let differs = match against.map(|against| against.outcome) {
             None | Some(Comparison::Continues { .. }) => None,
-            Some(Comparison::Torn { .. }) => {
-                Some(lang.pick("旧文件不完整，没有完成比对。", "The older copy is incomplete, so it could not be compared."))
-            }
+            Some(Comparison::Torn { .. }) => Some(lang.pick(
+                "旧文件不完整，没有完成比对。",
+                "The older copy is incomplete, so it could not be compared.",
+            )),
             Some(Comparison::Differs { .. } | Comparison::Shorter { .. }) => Some(lang.pick(
                 "与旧文件比对不上：这份文件不是旧文件原样接写下来的。",
                 "The file is not the older copy, unchanged and continued.",
@@ -236,7 +278,10 @@ impl Page<'_> {
             None => conclusion(self.report, lang),
             // Praise of the file would contradict what follows.
             Some(differs) if sound => {
-                format!("{differs}{gap}{}", lang.pick("这份文件自身的检查都通过。", "The file's own checks passed."))
+                format!(
+                    "{differs}{gap}{}",
+                    lang.pick("这份文件自身的检查都通过。", "The file's own checks passed.")
+                )
             }
             Some(differs) => format!("{}{gap}{differs}", conclusion(self.report, lang)),
         };

@@ -1,7 +1,7 @@
 //! Opens the files to be verified, and explains why one cannot be used.
 //!
-//! Only regular files are accepted. A pipe cannot be read twice, which `--against` needs, and opening one without a writer would hang; a
-//! device never ends.
+//! Only regular files are accepted. A pipe cannot be read twice, which `--against` needs, and
+//! opening one without a writer would hang; a device never ends.
 
 use std::fs::{self, File};
 use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
@@ -17,7 +17,8 @@ use yepiao_election::record::{NotARecord, Record};
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
 
-/// How every archive begins: the name of its first member. A file that does not is none, and nothing else is said about it.
+/// How every archive begins: the name of its first member. A file that does not is none, and
+/// nothing else is said about it.
 const MAGIC: &[u8; 9] = b"BELENIOS\0";
 
 /// Why a file cannot be used.
@@ -52,9 +53,10 @@ impl Obstacle {
     pub(in crate::cli) fn line(&self, path: &Path, lang: Language) -> String {
         let file = shown(path);
         let text = match self {
-            Self::Missing => {
-                lang.pick("没有这个文件；请核对文件名和所在的文件夹", "there is no such file; check its name and folder")
-            }
+            Self::Missing => lang.pick(
+                "没有这个文件；请核对文件名和所在的文件夹",
+                "there is no such file; check its name and folder",
+            ),
             Self::BrokenLink => lang.pick(
                 "这是一个快捷链接，它指向的文件不在了；请直接指定原文件",
                 "a link to a file that is not there; give the file itself",
@@ -67,12 +69,15 @@ impl Obstacle {
                 "没有权限读取；请复制一份到自己的文件夹，或请管理员开放权限",
                 "no permission to read it; copy it to a folder of yours, or ask for permission",
             ),
-            Self::Folder => lang.pick("这是文件夹；请指定里面的 .bel 文件", "a folder; give the .bel file in it"),
+            Self::Folder => lang
+                .pick("这是文件夹；请指定里面的 .bel 文件", "a folder; give the .bel file in it"),
             Self::Special => lang.pick(
                 "不是普通文件（是管道或设备）；请先存成文件再检查",
                 "not a regular file but a pipe or device; save it as a file first",
             ),
-            Self::Foreign(true) => lang.pick("空文件；请重新取得一份", "byte 0: the file is empty; fetch it again"),
+            Self::Foreign(true) => {
+                lang.pick("空文件；请重新取得一份", "byte 0: the file is empty; fetch it again")
+            }
             Self::Foreign(false) => lang.pick(
                 "字节 0：不是选举文件（开头不是 BELENIOS，也不是完整的 zip）；请指定 record.zip 或 .bel 文件，下载来的请重新下载",
                 "byte 0: not an election archive, it does not begin with BELENIOS, nor a complete zip; give record.zip or a .bel file, or load it again",
@@ -88,15 +93,31 @@ impl Obstacle {
             Self::NoNote(fault) => {
                 let fault = fault.say(lang);
                 return match lang {
-                    Language::Chinese => format!("{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"),
-                    Language::English => format!("{file}: no receipt or head, or damaged in copying ({fault}); use the file as it was first saved"),
+                    Language::Chinese => {
+                        format!(
+                            "{file}：不是回执或防改码，或者复制时损坏了（{fault}），没有查成；请用最初保存的那一份"
+                        )
+                    }
+                    Language::English => {
+                        format!(
+                            "{file}: no receipt or head, or damaged in copying ({fault}); use the file as it was first saved"
+                        )
+                    }
                 };
             }
             Self::System(offset, error) => {
                 let error = printable(&error.to_string(), 200);
                 return match lang {
-                    Language::Chinese => format!("{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"),
-                    Language::English => format!("{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"),
+                    Language::Chinese => {
+                        format!(
+                            "{file}：字节 {offset}：读不出来（系统原话：{error}）；请换一份，或检查磁盘"
+                        )
+                    }
+                    Language::English => {
+                        format!(
+                            "{file}: byte {offset}: cannot be read: {error}; try another copy, or check the disk"
+                        )
+                    }
                 };
             }
         };
@@ -134,7 +155,9 @@ impl Input {
 
     /// An archive, or why it is none.
     pub(super) fn archive(path: &Path) -> Result<Self, Obstacle> {
-        Self::open(path).and_then(|input| if input.is_archive { Ok(input) } else { Err(Obstacle::Foreign(false)) })
+        Self::open(path).and_then(|input| {
+            if input.is_archive { Ok(input) } else { Err(Obstacle::Foreign(false)) }
+        })
     }
 
     /// A record, or why it is none.
@@ -171,7 +194,10 @@ impl Input {
     pub(in crate::cli) fn beginning(mut self, most: usize) -> Result<Vec<u8>, Obstacle> {
         let mut bytes = Vec::new();
         let most = u64::try_from(most).unwrap_or(u64::MAX).saturating_add(1);
-        self.read()?.take(most).read_to_end(&mut bytes).map_err(|error| Obstacle::System(0, error))?;
+        self.read()?
+            .take(most)
+            .read_to_end(&mut bytes)
+            .map_err(|error| Obstacle::System(0, error))?;
         Ok(bytes)
     }
 
@@ -194,7 +220,8 @@ fn why_not(path: &Path, error: io::Error) -> Obstacle {
     }
 }
 
-/// Passes on what it reads and remembers an error: an audit reports one as a fault of the archive, but a bad disk is no forgery.
+/// Passes on what it reads and remembers an error: an audit reports one as a fault of the archive,
+/// but a bad disk is no forgery.
 pub(in crate::cli) struct Watched<R> {
     input: R,
     read: u64,
@@ -217,7 +244,9 @@ impl<R: Read> Read for Watched<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let outcome = self.input.read(buffer);
         match &outcome {
-            Ok(count) => self.read = self.read.saturating_add(u64::try_from(*count).unwrap_or(u64::MAX)),
+            Ok(count) => {
+                self.read = self.read.saturating_add(u64::try_from(*count).unwrap_or(u64::MAX));
+            }
             Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
             Err(error) => self.error = Some(io::Error::new(error.kind(), error.to_string())),
         }
@@ -256,7 +285,10 @@ mod tests {
         let report = audit(&mut watched, &mut |_| {});
         assert!(!report.is_valid());
         let line = watched.obstacle().unwrap().line(Path::new("a.bel"), Language::English);
-        assert_eq!(line, "a.bel: byte 20000: cannot be read: bad sector; try another copy, or check the disk");
+        assert_eq!(
+            line,
+            "a.bel: byte 20000: cannot be read: bad sector; try another copy, or check the disk"
+        );
 
         let mut watched = Watched::new(archive);
         assert!(audit(&mut watched, &mut |_| {}).is_valid());

@@ -1,5 +1,6 @@
-//! The report for machines, format `yepiao/verify/v1`: one JSON object in one line. What it holds is documented in
-//! [`DESCRIPTION`], which is also the long help, and pinned by `tests/cli/verify.rs`.
+//! The report for machines, format `yepiao/verify/v1`: one JSON object in one line. What it holds
+//! is documented in [`DESCRIPTION`], which is also the long help, and pinned by
+//! `tests/cli/verify.rs`.
 
 use serde::{Serialize, Serializer};
 use yepiao_election::archive::{Comparison, Timestamp};
@@ -155,12 +156,21 @@ struct Number(u64);
 
 impl Serialize for Number {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0 < 1 << 53 { serializer.serialize_u64(self.0) } else { serializer.collect_str(&self.0) }
+        if self.0 < 1 << 53 {
+            serializer.serialize_u64(self.0)
+        } else {
+            serializer.collect_str(&self.0)
+        }
     }
 }
 
 /// The object for a checked file.
-pub(super) fn object(file: &str, report: &Report, against: Option<(&str, &Against)>, valid: bool) -> String {
+pub(super) fn object(
+    file: &str,
+    report: &Report,
+    against: Option<(&str, &Against)>,
+    valid: bool,
+) -> String {
     let voters = |(voters, weight): (u64, u64)| Voters { voters, weight: Number(weight) };
     line(&Object {
         format: FORMAT,
@@ -191,7 +201,10 @@ pub(super) fn object(file: &str, report: &Report, against: Option<(&str, &Agains
         against: against.map(|(file, against)| compared(file, against)),
         not_proven: LIMITS
             .iter()
-            .map(|limit| NotProven { code: limit.code(), text: limit.what(Language::English).to_owned() })
+            .map(|limit| NotProven {
+                code: limit.code(),
+                text: limit.what(Language::English).to_owned(),
+            })
             .collect(),
     })
 }
@@ -206,7 +219,11 @@ fn totals(report: &Report) -> Option<Numbers<'_>> {
         min: counted.question.min,
         max: counted.question.max,
         blank: counted.blank.map(Number),
-        answers: counted.answers.into_iter().map(|(answer, count)| AnswerObject { answer, count: Number(count) }).collect(),
+        answers: counted
+            .answers
+            .into_iter()
+            .map(|(answer, count)| AnswerObject { answer, count: Number(count) })
+            .collect(),
     });
     Some(Numbers { source, questions: questions.collect() })
 }
@@ -252,7 +269,10 @@ mod tests {
     fn hostile_texts_and_great_numbers_survive() {
         let name = "a\u{202e}b\u{9b}c\u{e0041}\u{7f}\n业\"";
         let text = line(&(name, Number((1 << 53) - 1), Number(1 << 53)));
-        assert_eq!(text, "[\"a\\u202eb\\u009bc\\udb40\\udc41\\u007f\\n业\\\"\",9007199254740991,\"9007199254740992\"]\n");
+        assert_eq!(
+            text,
+            "[\"a\\u202eb\\u009bc\\udb40\\udc41\\u007f\\n业\\\"\",9007199254740991,\"9007199254740992\"]\n"
+        );
         let (back, _, _): (String, u64, String) = serde_json::from_str(&text).unwrap();
         assert_eq!(back, name);
     }

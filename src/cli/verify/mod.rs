@@ -1,16 +1,21 @@
 //! `yepiao verify`: checks a record, an archive or an evidence file, and says what came of it.
 //!
-//! A zip that lists `evidence.json` claims to be evidence; `docs/spec/evidence.md` has its exit codes.
+//! A zip that lists `evidence.json` claims to be evidence; `docs/spec/evidence.md` has its exit
+//! codes.
 //!
-//! Exit codes of a record: a zip that can be read and lists `manifest.json` claims to be one, and anything wrong with it, or a
-//! failed `--against`, `--checkpoint`, `--later` or `--receipt`, makes it invalid (1); any other file cannot be used (2).
+//! Exit codes of a record: a zip that can be read and lists `manifest.json` claims to be one, and
+//! anything wrong with it, or a failed `--against`, `--checkpoint`, `--later` or `--receipt`, makes
+//! it invalid (1); any other file cannot be used (2).
 //!
-//! Exit codes of an archive: the first nine bytes decide. A file that begins with `BELENIOS` and a NUL claims to be an archive, and anything
-//! wrong with it makes it invalid (1). Everything else cannot be used (2): another file, one that cannot be opened or read to its
-//! end, wrong arguments. The same holds for the older copy: if it is no archive at all, the command cannot do what was asked (2);
-//! if it is one and not the beginning of the file, or breaks off in the middle of an event, the comparison failed (1).
+//! Exit codes of an archive: the first nine bytes decide. A file that begins with `BELENIOS` and a
+//! NUL claims to be an archive, and anything wrong with it makes it invalid (1). Everything else
+//! cannot be used (2): another file, one that cannot be opened or read to its end, wrong arguments.
+//! The same holds for the older copy: if it is no archive at all, the command cannot do what was
+//! asked (2); if it is one and not the beginning of the file, or breaks off in the middle of an
+//! event, the comparison failed (1).
 //!
-//! Names only `election` and `crypto`: a stranger can check an archive without reading anything of the service.
+//! Names only `election` and `crypto`: a stranger can check an archive without reading anything of
+//! the service.
 
 mod against;
 mod evidence;
@@ -32,7 +37,8 @@ use input::Watched;
 pub(super) use input::{Input, Obstacle};
 use progress::Line;
 pub(super) use record::{
-    Within, address, audited, describe_exposure, describe_losses, entries, kept_note, read_note, receipt_within,
+    Within, address, audited, describe_exposure, describe_losses, entries, kept_note, read_note,
+    receipt_within,
 };
 use yepiao_election::audit::{Report, audit};
 use yepiao_election::language::Language;
@@ -53,60 +59,67 @@ pub(super) fn command(lang: Language) -> Command {
     );
     Command::new("verify")
         .about(about)
-        .arg(
-            file("file")
-                .value_name(lang.pick("文件", "FILE"))
-                .required(true)
-                .help(lang.pick("要检查的 record.zip、.bel 或 evidence.zip", "the record.zip, .bel or evidence.zip to check")),
-        )
+        .arg(file("file").value_name(lang.pick("文件", "FILE")).required(true).help(lang.pick(
+            "要检查的 record.zip、.bel 或 evidence.zip",
+            "the record.zip, .bel or evidence.zip to check",
+        )))
         .arg(file("against").long("against").value_name(lang.pick("旧文件", "OLDER")).help(
-            lang.pick("您以前保存的旧文件：证明它原样是这份文件的开头", "an older copy: must be the beginning of this one"),
-        ))
-        .arg(
-            file("checkpoint").long("checkpoint").value_name(lang.pick("文件", "FILE")).help(
-                lang.pick("公告栏上或别人保存的防改码：证明公开记录没有改过", "a kept head: the log must begin as it says"),
+            lang.pick(
+                "您以前保存的旧文件：证明它原样是这份文件的开头",
+                "an older copy: must be the beginning of this one",
             ),
-        )
+        ))
+        .arg(file("checkpoint").long("checkpoint").value_name(lang.pick("文件", "FILE")).help(
+            lang.pick(
+                "公告栏上或别人保存的防改码：证明公开记录没有改过",
+                "a kept head: the log must begin as it says",
+            ),
+        ))
         .arg(
             file("later")
                 .long("later")
                 .value_name(lang.pick("文件", "FILE"))
                 .action(ArgAction::Append)
                 .requires("checkpoint")
-                .help(lang.pick("防改码比档案新时：其后的公开记录；可写多次", "for a head newer than the record: entries since")),
+                .help(lang.pick(
+                    "防改码比档案新时：其后的公开记录；可写多次",
+                    "for a head newer than the record: entries since",
+                )),
         )
-        .arg(
-            file("receipt")
-                .long("receipt")
-                .value_name(lang.pick("文件", "FILE"))
-                .help(lang.pick("您的回执：证明您的选票或答复在里面", "your receipt: your ballot or line must be in it")),
-        )
+        .arg(file("receipt").long("receipt").value_name(lang.pick("文件", "FILE")).help(lang.pick(
+            "您的回执：证明您的选票或答复在里面",
+            "your receipt: your ballot or line must be in it",
+        )))
         .arg(
             file("extract")
                 .long("extract")
                 .value_name(lang.pick("文件", "FILE"))
                 .action(ArgAction::Append)
-                .help(lang.pick("一户的参加证明；可写多次", "the signed extract for one flat of a record")),
+                .help(lang.pick(
+                    "一户的参加证明；可写多次",
+                    "the signed extract for one flat of a record",
+                )),
         )
         .arg(
             file("stamp")
                 .long("stamp")
                 .value_name(lang.pick("文件", "FILE"))
                 .action(ArgAction::Append)
-                .help(lang.pick("选举档案的时间戳（.tsr）；可写多次", "a time stamp (.tsr) of a record")),
+                .help(
+                    lang.pick(
+                        "选举档案的时间戳（.tsr）；可写多次",
+                        "a time stamp (.tsr) of a record",
+                    ),
+                ),
         )
-        .arg(
-            file("report")
-                .long("report")
-                .value_name(lang.pick("文件", "FILE"))
-                .help(lang.pick("另存一页可以打印的核验报告（.html）", "also write a one-page report to print (.html)")),
-        )
-        .arg(
-            Arg::new("json")
-                .long("json")
-                .action(ArgAction::SetTrue)
-                .help(lang.pick("给程序读的 JSON（格式见 --help）", "JSON for machines (see --help for its fields)")),
-        )
+        .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(lang.pick(
+            "另存一页可以打印的核验报告（.html）",
+            "also write a one-page report to print (.html)",
+        )))
+        .arg(Arg::new("json").long("json").action(ArgAction::SetTrue).help(lang.pick(
+            "给程序读的 JSON（格式见 --help）",
+            "JSON for machines (see --help for its fields)",
+        )))
         .after_help(exits)
         .after_long_help(format!(
             "{exits}\n\n{}{}\n\n{}\n\n{}",
@@ -119,18 +132,32 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     // clap demands the file; without one there would be nothing to name.
-    let Some(path) = matches.get_one::<PathBuf>("file") else { return Err(Unusable(String::new())) };
+    let Some(path) = matches.get_one::<PathBuf>("file") else {
+        return Err(Unusable(String::new()));
+    };
     let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
     let as_json = matches.get_flag("json");
-    let [checkpoint, receipt, sheet] =
-        ["checkpoint", "receipt", "report"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
-    let [later, stamps, extracts] = ["later", "stamp", "extract"]
-        .map(|name| matches.get_many::<PathBuf>(name).into_iter().flatten().map(PathBuf::as_path).collect::<Vec<_>>());
+    let [checkpoint, receipt, sheet] = ["checkpoint", "receipt", "report"]
+        .map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
+    let [later, stamps, extracts] = ["later", "stamp", "extract"].map(|name| {
+        matches
+            .get_many::<PathBuf>(name)
+            .into_iter()
+            .flatten()
+            .map(PathBuf::as_path)
+            .collect::<Vec<_>>()
+    });
     // Told before minutes are spent.
     sheet.map(|sheet| not_there(sheet, lang)).transpose()?;
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
         if as_json {
-            print(&json::unusable(&path.to_string_lossy(), &obstacle.line(culprit, Language::English)), lang)?;
+            print(
+                &json::unusable(
+                    &path.to_string_lossy(),
+                    &obstacle.line(culprit, Language::English),
+                ),
+                lang,
+            )?;
         }
         Err(Unusable(obstacle.line(culprit, lang)))
     };
@@ -171,15 +198,27 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let valid = report.is_valid() && against.as_ref().is_none_or(Against::holds);
     if as_json {
         let older = older.map(Path::to_string_lossy);
-        print(&json::object(&path.to_string_lossy(), report, older.as_deref().zip(against.as_ref()), valid), lang)?;
+        print(
+            &json::object(
+                &path.to_string_lossy(),
+                report,
+                older.as_deref().zip(against.as_ref()),
+                valid,
+            ),
+            lang,
+        )?;
     } else {
         let older = older.map(shown);
-        print(&human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang), lang)?;
+        print(
+            &human::report(&shown(path), report, older.as_deref().zip(against.as_ref()), lang),
+            lang,
+        )?;
     }
     Ok(if valid { Exit::Good } else { Exit::Invalid })
 }
 
-/// Refuses options that mean nothing for this kind of file, because to ignore one would look like a pass.
+/// Refuses options that mean nothing for this kind of file, because to ignore one would look like a
+/// pass.
 fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), Unusable> {
     let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
     Err(Unusable(lang.select([
@@ -196,17 +235,24 @@ struct Checked {
 
 impl Checked {
     /// Checks the file at `path`. Err: the file that cannot be used, and why.
-    fn new<'p>(path: &'p Path, older: Option<&'p Path>, lang: Language) -> Result<Self, (&'p Path, Obstacle)> {
+    fn new<'p>(
+        path: &'p Path,
+        older: Option<&'p Path>,
+        lang: Language,
+    ) -> Result<Self, (&'p Path, Obstacle)> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
-        // The comparison first: it is fast, and an unreadable copy should not be noticed after minutes.
+        // The comparison first: it is fast, and an unreadable copy should not be noticed after
+        // minutes.
         let against = match older {
             None => None,
             Some(older) => {
                 let mut input = Input::archive(older).map_err(|obstacle| (older, obstacle))?;
-                Some(Against::compare(&mut input, &mut newer).map_err(|unreadable| match unreadable {
-                    Unreadable::Older(obstacle) => (older, obstacle),
-                    Unreadable::Newer(obstacle) => (path, obstacle),
-                })?)
+                Some(Against::compare(&mut input, &mut newer).map_err(
+                    |unreadable| match unreadable {
+                        Unreadable::Older(obstacle) => (older, obstacle),
+                        Unreadable::Newer(obstacle) => (path, obstacle),
+                    },
+                )?)
             }
         };
         let mut line = Line::new(lang, newer.length);

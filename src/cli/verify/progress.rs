@@ -55,12 +55,20 @@ impl Drop for Line {
 }
 
 fn text(lang: Language, length: u64, Progress { bytes, ballots }: Progress) -> String {
-    let percent = u128::from(bytes).saturating_mul(100).checked_div(u128::from(length)).unwrap_or(100).min(100);
+    let percent = u128::from(bytes)
+        .saturating_mul(100)
+        .checked_div(u128::from(length))
+        .unwrap_or(100)
+        .min(100);
     let read = bytes >> 20;
     let all = length >> 20;
     match lang {
-        Language::Chinese => format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张"),
-        Language::English => format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots"),
+        Language::Chinese => {
+            format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张")
+        }
+        Language::English => {
+            format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots")
+        }
     }
 }
 
@@ -71,8 +79,14 @@ mod tests {
     #[test]
     fn the_line_says_how_much_is_done() {
         let progress = Progress { bytes: 3 << 20, ballots: 780 };
-        assert_eq!(text(Language::Chinese, 4 << 20, progress), "正在检查：75%（3 / 4 MB），选票 780 张");
-        assert_eq!(text(Language::English, 4 << 20, progress), "checking: 75% (3 of 4 MB), 780 ballots");
+        assert_eq!(
+            text(Language::Chinese, 4 << 20, progress),
+            "正在检查：75%（3 / 4 MB），选票 780 张"
+        );
+        assert_eq!(
+            text(Language::English, 4 << 20, progress),
+            "checking: 75% (3 of 4 MB), 780 ballots"
+        );
         // A file that grows or shrinks while it is read.
         assert_eq!(text(Language::English, 0, progress), "checking: 100% (3 of 0 MB), 780 ballots");
     }

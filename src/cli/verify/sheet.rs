@@ -1,4 +1,5 @@
-//! The report 核验报告 of a poll, a list or an entry: one page of HTML to print, and the same for the terminal.
+//! The report 核验报告 of a poll, a list or an entry: one page of HTML to print, and the same for
+//! the terminal.
 
 use std::path::Path;
 
@@ -21,7 +22,8 @@ use crate::cli::{Unusable, seconds_since_1970, version};
 const MAX_NAME_LEN: usize = 60;
 /// The most rows of figures on the page. With more, the type would be too small to read.
 const MAX_ROWS: usize = 30;
-/// The sizes of type in points, each with the columns of a line and the lines that fit beside head, headings and foot.
+/// The sizes of type in points, each with the columns of a line and the lines that fit beside head,
+/// headings and foot.
 const TYPE_SIZES: [(&str, usize, usize); 5] =
     [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
 /// The columns that a term takes beside its text.
@@ -62,7 +64,11 @@ pub(super) struct Code {
 impl Code {
     /// A digest in groups of eight, as notices print it.
     pub(super) fn from_digest(name: &'static str, digest: Digest, advice: &'static str) -> Self {
-        Self { name, value: digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" "), advice }
+        Self {
+            name,
+            value: digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" "),
+            advice,
+        }
     }
 }
 
@@ -92,13 +98,19 @@ pub(super) fn shorten(text: &str) -> String {
 
 /// The label of a row. Only the first row of a question has its `title`.
 pub(super) fn label_option(number: usize, title: Option<&str>, option: &str) -> String {
-    title.map_or_else(|| format!("{number}. {option}"), |title| format!("{number}. {} — {option}", shorten(title)))
+    title.map_or_else(
+        || format!("{number}. {option}"),
+        |title| format!("{number}. {} — {option}", shorten(title)),
+    )
 }
 
 /// A time in Beijing, where the estates are. The report says so once.
 pub(super) fn format_time(millis: i64, lang: Language) -> String {
     let Ok(time) = Timestamp::from_millisecond(millis) else { return millis.to_string() };
-    Offset::constant(8).to_datetime(time).strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%Y-%m-%d %H:%M")).to_string()
+    Offset::constant(8)
+        .to_datetime(time)
+        .strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%Y-%m-%d %H:%M"))
+        .to_string()
 }
 
 pub(super) const fn name_verdict(verdict: MatterVerdict, lang: Language) -> &'static str {
@@ -124,7 +136,8 @@ const fn choose_colour(status: Status) -> &'static str {
 
 /// A table of terms. Both halves of each are HTML.
 fn write_terms(terms: impl Iterator<Item = (String, String)>) -> String {
-    let rows: Vec<String> = terms.map(|(term, text)| format!("<tr><th>{term}</th><td>{text}</td></tr>")).collect();
+    let rows: Vec<String> =
+        terms.map(|(term, text)| format!("<tr><th>{term}</th><td>{text}</td></tr>")).collect();
     format!("<table class=\"terms\">{}</table>", rows.concat())
 }
 
@@ -154,15 +167,22 @@ impl Sheet {
         for Row { label, weight, conclusion } in &self.rows {
             let people = weight.people;
             let area = SquareMetres(weight.area);
-            let figures = lang.select([format!("{people} 人，{area} ㎡"), format!("{people} people, {area} m²")]);
+            let figures = lang
+                .select([format!("{people} 人，{area} ㎡"), format!("{people} people, {area} m²")]);
             lines.push(hanging("  ", format!("{label}{colon}{figures}  {conclusion}").trim_end()));
         }
         lines.extend(self.notes.iter().map(|note| hanging("  · ", note)));
         lines.push(heading(unproved));
-        lines.extend(self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))));
+        lines.extend(
+            self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))),
+        );
         lines.push(heading(codes));
         // Codes and commands are not wrapped: they are there to be compared and copied.
-        lines.extend(self.codes.iter().map(|Code { name, value, advice }| format!("  {name}{colon}{advice}\n    {value}\n")));
+        lines.extend(
+            self.codes.iter().map(|Code { name, value, advice }| {
+                format!("  {name}{colon}{advice}\n    {value}\n")
+            }),
+        );
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
         let program = version::label();
         lines.push(lang.select([
@@ -171,7 +191,10 @@ impl Sheet {
         ]));
         let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
         let conclusion = hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
-        lines.push(format!("\n{}\n", paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())));
+        lines.push(format!(
+            "\n{}\n",
+            paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())
+        ));
         lines.concat()
     }
 
@@ -179,14 +202,32 @@ impl Sheet {
     fn choose_type_size(&self) -> &'static str {
         let beside_terms = self.findings.iter().map(|finding| width(&finding.text));
         let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
-        let beside_terms =
-            beside_terms.chain(self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))));
-        let labels = self.rows.iter().take(MAX_ROWS).map(|row| width(&row.label).saturating_add(TERM_COLUMNS));
-        let paragraphs = self.notes.iter().chain(&self.commands).chain([&self.subject, &self.caveat]).map(|text| width(text));
-        let widths: Vec<usize> =
-            beside_terms.chain(labels).map(|used| used.saturating_add(TERM_COLUMNS)).chain(paragraphs).collect();
-        let fits = |columns: usize, lines: usize| widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines;
-        TYPE_SIZES.into_iter().find(|(_, columns, lines)| fits(*columns, *lines)).map_or(SMALLEST_TYPE, |(size, ..)| size)
+        let beside_terms = beside_terms.chain(
+            self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))),
+        );
+        let labels = self
+            .rows
+            .iter()
+            .take(MAX_ROWS)
+            .map(|row| width(&row.label).saturating_add(TERM_COLUMNS));
+        let paragraphs = self
+            .notes
+            .iter()
+            .chain(&self.commands)
+            .chain([&self.subject, &self.caveat])
+            .map(|text| width(text));
+        let widths: Vec<usize> = beside_terms
+            .chain(labels)
+            .map(|used| used.saturating_add(TERM_COLUMNS))
+            .chain(paragraphs)
+            .collect();
+        let fits = |columns: usize, lines: usize| {
+            widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines
+        };
+        TYPE_SIZES
+            .into_iter()
+            .find(|(_, columns, lines)| fits(*columns, *lines))
+            .map_or(SMALLEST_TYPE, |(size, ..)| size)
     }
 
     fn write_figures(&self) -> String {
@@ -201,17 +242,25 @@ impl Sheet {
                 let label = escape(label);
                 let people = weight.people;
                 let area = SquareMetres(weight.area);
-                html.push(format!("<tr><td>{label}</td><td>{people}</td><td>{area}</td><td>{conclusion}</td></tr>"));
+                html.push(format!(
+                    "<tr><td>{label}</td><td>{people}</td><td>{area}</td><td>{conclusion}</td></tr>"
+                ));
             }
             html.push("</table>".to_owned());
         }
-        let left_out = self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
-            lang.select([
-                format!("另有 {count} 行印不下，见命令的输出。"),
-                format!("{count} more rows are in the command's output."),
-            ])
-        });
-        html.extend(left_out.iter().chain(&self.notes).map(|note| format!("<p><small>{}</small></p>", escape(note))));
+        let left_out =
+            self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
+                lang.select([
+                    format!("另有 {count} 行印不下，见命令的输出。"),
+                    format!("{count} more rows are in the command's output."),
+                ])
+            });
+        html.extend(
+            left_out
+                .iter()
+                .chain(&self.notes)
+                .map(|note| format!("<p><small>{}</small></p>", escape(note))),
+        );
         html.concat()
     }
 
@@ -224,14 +273,25 @@ impl Sheet {
             Verdict::Invalid => Status::Failed,
         };
         let findings = write_terms(self.findings.iter().map(|Finding { status, name, text }| {
-            (format!("<span class=\"{}\">{}</span> {name}", choose_colour(*status), sign(*status)), escape(text))
+            (
+                format!(
+                    "<span class=\"{}\">{}</span> {name}",
+                    choose_colour(*status),
+                    sign(*status)
+                ),
+                escape(text),
+            )
         }));
-        let limits = write_terms(self.list_limits().map(|[term, text]| (term.to_owned(), text.to_owned())));
+        let limits =
+            write_terms(self.list_limits().map(|[term, text]| (term.to_owned(), text.to_owned())));
         let codes = write_terms(self.codes.iter().map(|Code { name, value, advice }| {
             ((*name).to_owned(), format!("<code>{}</code> <small>{advice}</small>", escape(value)))
         }));
-        let commands: Vec<String> =
-            self.commands.iter().map(|command| format!("<p><code>{}</code></p>", escape(command))).collect();
+        let commands: Vec<String> = self
+            .commands
+            .iter()
+            .map(|command| format!("<p><code>{}</code></p>", escape(command)))
+            .collect();
         let title = lang.pick("核验报告", "Verification report");
         let time = format_time(now, lang);
         let program = version::label();
@@ -239,7 +299,9 @@ impl Sheet {
         let [time, again, signature, date, imprint, disclaimer] = lang.select([
             [
                 format!("<b>{time} 核验</b><br>时间均为北京时间"),
-                format!("<b>任何人都能重做：</b>在业票的 /verify 页面打开同一个文件，或运行 {command}。"),
+                format!(
+                    "<b>任何人都能重做：</b>在业票的 /verify 页面打开同一个文件，或运行 {command}。"
+                ),
                 "核验人签名".to_owned(),
                 "日期".to_owned(),
                 format!("业票 {program}，在核验人的设备上算出"),
@@ -247,7 +309,9 @@ impl Sheet {
             ],
             [
                 format!("<b>Checked on {time}</b><br>All times are Beijing time"),
-                format!("<b>Anybody can repeat this:</b> open the same file on Yepiao's page /verify, or run {command}."),
+                format!(
+                    "<b>Anybody can repeat this:</b> open the same file on Yepiao's page /verify, or run {command}."
+                ),
                 "Checked by".to_owned(),
                 "Date".to_owned(),
                 format!("Yepiao {program}, on the checker's own device"),
@@ -279,7 +343,8 @@ impl Sheet {
 
     /// Writes the page. It overwrites nothing.
     pub(super) fn save(&self, path: &Path) -> Result<(), Unusable> {
-        let now = i64::try_from(seconds_since_1970(self.lang)?).unwrap_or_default().saturating_mul(1000);
+        let now =
+            i64::try_from(seconds_since_1970(self.lang)?).unwrap_or_default().saturating_mul(1000);
         NewFile::holding(path, self.to_html(now).as_bytes(), self.lang)?.finish()
     }
 }

@@ -12,7 +12,8 @@ pub(super) struct Counted<'r> {
     pub(super) answers: Vec<(&'r str, u64)>,
 }
 
-/// The totals by question. `None` if there are none, or numbers that do not fit the questions: nobody could say whose they are.
+/// The totals by question. `None` if there are none, or numbers that do not fit the questions:
+/// nobody could say whose they are.
 pub(super) fn counted(report: &Report) -> Option<Vec<Counted<'_>>> {
     let (parameters, _) = report.election.as_ref()?;
     let (Totals::Published(rows) | Totals::Opened(rows)) = report.totals.as_ref()?;
@@ -30,6 +31,7 @@ fn one<'r>(question: &'r Question, row: &[u64]) -> Option<Counted<'r>> {
         Some((blank, numbers)) if question.allows_blank() => (Some(*blank), numbers),
         _ => (None, row),
     };
-    let answers = question.answers.iter().map(String::as_str).zip(numbers.iter().copied()).collect();
+    let answers =
+        question.answers.iter().map(String::as_str).zip(numbers.iter().copied()).collect();
     Some(Counted { question, blank, answers })
 }

@@ -16,7 +16,10 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let read = io::stdin().lock().read_line(&mut line);
     match read {
         Ok(1..) => Ok(Zeroizing::new(line.trim().to_owned())),
-        _ => Err(Unusable(lang.pick("输入到此为止，还缺一个回答", "the input ended, and an answer is missing").into())),
+        _ => Err(Unusable(
+            lang.pick("输入到此为止，还缺一个回答", "the input ended, and an answer is missing")
+                .into(),
+        )),
     }
 }
 
@@ -30,7 +33,11 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     for (number, answer) in (1_usize..).zip(&question.answers) {
         complain(&format!("  {number}. {}", printable(answer, 200)));
     }
-    let blank = if question.allows_blank() { lang.pick("，空白票请输入 0", ", or 0 for a blank vote") } else { "" };
+    let blank = if question.allows_blank() {
+        lang.pick("，空白票请输入 0", ", or 0 for a blank vote")
+    } else {
+        ""
+    };
     let min = question.min;
     let max = question.max;
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
@@ -43,13 +50,19 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
         if let Some(selection) = selection(question, &typed) {
             return Ok(selection);
         }
-        complain(lang.pick("编号或个数不对，请再输一次：", "not these numbers, or not so many; once more:"));
+        complain(
+            lang.pick(
+                "编号或个数不对，请再输一次：",
+                "not these numbers, or not so many; once more:",
+            ),
+        );
     }
 }
 
 /// What somebody typed, if it is an answer.
 fn selection(question: &Question, typed: &str) -> Option<Selection> {
-    let numbers: Vec<usize> = typed.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
+    let numbers: Vec<usize> =
+        typed.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
     if numbers == [0] {
         return question.allows_blank().then_some(Selection::Blank);
     }
@@ -71,7 +84,8 @@ mod tests {
     #[test]
     fn what_is_typed_is_an_answer_or_asked_again() {
         let answers = ["甲", "乙", "丙"].map(str::to_owned).to_vec();
-        let question = Question { answers, blank: Some(true), min: 1, max: 2, question: "选举".into() };
+        let question =
+            Question { answers, blank: Some(true), min: 1, max: 2, question: "选举".into() };
         assert!(selection(&question, " 3 1 ") == Some(Selection::Answers(vec![true, false, true])));
         assert!(selection(&question, "0") == Some(Selection::Blank));
         for wrong in ["", "4", "1 1", "1 2 3", "0 1", "x", "-1"] {

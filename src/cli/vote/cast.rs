@@ -1,4 +1,5 @@
-//! Casts a ballot and gets its receipt over a line that may break. The same ballot counts once, however often it is sent.
+//! Casts a ballot and gets its receipt over a line that may break. The same ballot counts once,
+//! however often it is sent.
 
 use std::path::Path;
 use std::time::Duration;
@@ -21,7 +22,10 @@ const PAUSES: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
 
 /// Whether the same request may succeed later: nobody answered, or the service was not able to.
 fn is_passing(refused: &Refused) -> bool {
-    matches!(refused.code.as_str(), "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal")
+    matches!(
+        refused.code.as_str(),
+        "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal"
+    )
 }
 
 /// The receipt of the ballot with this tracker; `None` if the log has no such ballot.
@@ -35,7 +39,13 @@ pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Valu
 }
 
 /// Sends the ballot until there is a receipt, or until it is certain that there will be none.
-pub(super) fn cast(client: &Client, token: &str, body: &Value, tracker: &str, lang: Language) -> Result<Value, Unusable> {
+pub(super) fn cast(
+    client: &Client,
+    token: &str,
+    body: &Value,
+    tracker: &str,
+    lang: Language,
+) -> Result<Value, Unusable> {
     let mut pauses = PAUSES.into_iter();
     loop {
         let refused = match client.post("ballots", body, Some(token)) {
@@ -53,8 +63,8 @@ pub(super) fn cast(client: &Client, token: &str, body: &Value, tracker: &str, la
         let Some(pause) = pauses.next() else {
             let what = lang.pick(
                 "还不知道选票有没有收下。请过一会儿用同一个链接再运行一次：收下了会给您回执，没有收下可以重新投",
-                "it is not known whether the ballot was taken. Run this again later with the same link: if it was taken you get the \
-                 receipt, otherwise you can vote",
+                "it is not known whether the ballot was taken. Run this again later with the same \
+                 link: if it was taken you get the receipt, otherwise you can vote",
             );
             return Err(Unusable(what.into()));
         };
@@ -62,7 +72,8 @@ pub(super) fn cast(client: &Client, token: &str, body: &Value, tracker: &str, la
     }
 }
 
-/// Stores the receipt before anything else can fail, then checks it. Returns whether the log was looked into.
+/// Stores the receipt before anything else can fail, then checks it. Returns whether the log was
+/// looked into.
 pub(super) fn keep(
     client: &Client,
     poll: &Poll,
@@ -77,7 +88,10 @@ pub(super) fn keep(
     let wrong = |what: &dyn std::fmt::Display| {
         Unusable(format!(
             "{}: {what}",
-            lang.pick("回执不对，请保留并告诉监票人", "the receipt is wrong; keep it and tell the tellers")
+            lang.pick(
+                "回执不对，请保留并告诉监票人",
+                "the receipt is wrong; keep it and tell the tellers"
+            )
         ))
     };
     let note = Note::parse(text.as_bytes()).map_err(|fault| wrong(&fault))?;
@@ -91,7 +105,9 @@ pub(super) fn keep(
     let head = Note::parse(head.as_bytes()).map_err(|fault| wrong(&fault))?;
     let log = poll.opening.log_key().map_err(|fault| wrong(&fault))?;
     let (checkpoint, _) = Checkpoint::open(&head, &log, &[]).map_err(|fault| wrong(&fault))?;
-    let Some(hashes) = patiently(|| proof(client, promise.leaf.index, checkpoint.size)) else { return Ok(false) };
+    let Some(hashes) = patiently(|| proof(client, promise.leaf.index, checkpoint.size)) else {
+        return Ok(false);
+    };
     // A service that gives no hashes gives none that prove anything.
     promise.verify_in(&checkpoint, &hashes.unwrap_or_default()).map_err(|fault| wrong(&fault))?;
     Ok(true)

@@ -25,7 +25,12 @@ impl Link {
         let id = poll.len() == 22 && poll.bytes().all(|byte| byte.is_ascii_alphanumeric());
         (scheme && id).then_some(())?;
         let credential = PrivateCredential::parse(credential).ok()?;
-        Some(Self { origin: origin.to_owned(), poll: poll.to_owned(), credential, serial: Zeroizing::new(serial.to_owned()) })
+        Some(Self {
+            origin: origin.to_owned(),
+            poll: poll.to_owned(),
+            credential,
+            serial: Zeroizing::new(serial.to_owned()),
+        })
     }
 }
 
@@ -35,9 +40,13 @@ mod tests {
 
     #[test]
     fn a_slips_link_is_taken_apart_and_nothing_else() {
-        let link = "https://vote.example.cn/v/oX3JHbEwRLoXJh1oX3JHbE#My9nJ-ruuhJC-Dt8gP-ZhGg1C.K7P492XD";
+        let link =
+            "https://vote.example.cn/v/oX3JHbEwRLoXJh1oX3JHbE#My9nJ-ruuhJC-Dt8gP-ZhGg1C.K7P492XD";
         let read = Link::parse(link).unwrap();
-        assert_eq!((read.origin.as_str(), read.serial.as_str()), ("https://vote.example.cn", "K7P492XD"));
+        assert_eq!(
+            (read.origin.as_str(), read.serial.as_str()),
+            ("https://vote.example.cn", "K7P492XD")
+        );
         for wrong in [
             "",
             "https://vote.example.cn/v/oX3JHbEwRLoXJh1oX3JHbE",

@@ -1,8 +1,9 @@
 //! `yepiao vote LINK`: votes on the command line, through the same API as the voting page.
 //!
-//! Reads the slip's link, proves the credential, passes the second factor, encrypts and signs the ballot on this machine, casts it, and
-//! verifies the receipt. If the slip was used already, it fetches the receipt of the last ballot, which may have been lost with the
-//! connection or the machine.
+//! Reads the slip's link, proves the credential, passes the second factor, encrypts and signs the
+//! ballot on this machine, casts it, and verifies the receipt. If the slip was used already, it
+//! fetches the receipt of the last ballot, which may have been lost with the connection or the
+//! machine.
 
 mod ask;
 mod cast;
@@ -55,7 +56,12 @@ pub(super) fn command(lang: Language) -> Command {
             Arg::new("link")
                 .value_name("LINK")
                 .required(true)
-                .help(lang.pick("通知单上的链接；- 为标准输入", "the slip's link; - for standard input")),
+                .help(
+                    lang.pick(
+                        "通知单上的链接；- 为标准输入",
+                        "the slip's link; - for standard input"
+                    )
+                ),
         )
         .arg(file(
             "choices",
@@ -71,20 +77,35 @@ pub(super) fn command(lang: Language) -> Command {
             Arg::new("server")
                 .long("server")
                 .value_name("URL")
-                .help(lang.pick("连接到此地址，而不是链接里的网址", "connect here instead of to the link's address")),
+                .help(
+                    lang.pick(
+                        "连接到此地址，而不是链接里的网址",
+                        "connect here instead of to the link's address"
+                    )
+                ),
         )
         .arg(
             Arg::new("witness")
                 .long("witness")
                 .action(ArgAction::SetTrue)
-                .help(lang.pick("由工作人员看证件确认，不用短信", "a member of the staff confirms you, not a message")),
+                .help(
+                    lang.pick(
+                        "由工作人员看证件确认，不用短信",
+                        "a member of the staff confirms you, not a message"
+                    )
+                ),
         )
         .arg(
             Arg::new("official")
                 .long("official")
                 .conflicts_with("witness")
                 .action(ArgAction::SetTrue)
-                .help(lang.pick("用官方实名认证，不用短信", "a real-name service confirms you, not a message")),
+                .help(
+                    lang.pick(
+                        "用官方实名认证，不用短信",
+                        "a real-name service confirms you, not a message"
+                    )
+                ),
         )
         .arg(
             Arg::new("compact")
@@ -105,13 +126,24 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         Unusable(what.to_owned())
     })?;
     let server = matches.get_one::<String>("server").map_or(link.origin.as_str(), String::as_str);
-    let client = Client::new(format!("{}/api/v1/public/polls/{}", server.trim_end_matches('/'), link.poll), lang);
+    let client = Client::new(
+        format!("{}/api/v1/public/polls/{}", server.trim_end_matches('/'), link.poll),
+        lang,
+    );
     let poll = Poll::fetch(&client, &link, lang)?;
     let secret = link.credential.secret(&link.poll);
     let point = Point::generator_times(&secret);
-    let slip = Slip { origin: &link.origin, serial: &link.serial, secret: &secret, credential: point.encode() };
+    let slip = Slip {
+        origin: &link.origin,
+        serial: &link.serial,
+        secret: &secret,
+        credential: point.encode(),
+    };
     if poll.people.find(&slip.credential).is_none() {
-        let what = lang.pick("通知单上的资格码不在本次表决的名单上", "the slip's credential is not on this poll's list");
+        let what = lang.pick(
+            "通知单上的资格码不在本次表决的名单上",
+            "the slip's credential is not on this poll's list",
+        );
         return Err(Unusable(what.into()));
     }
     let path = matches.get_one::<PathBuf>("receipt").map(PathBuf::as_path);
@@ -123,9 +155,13 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let session = session::begin(&client, &poll.election, &slip, &mut rng)?;
     let lost = matches.get_flag("lost-receipt");
     match &session.tracker {
-        Some(tracker) if lost || session.is_hindered => return fetch_lost(&client, &poll, tracker, path, lang),
+        Some(tracker) if lost || session.is_hindered => {
+            return fetch_lost(&client, &poll, tracker, path, lang);
+        }
         None if lost => {
-            return Err(Unusable(lang.pick("还没有用这张通知单投过票", "no ballot was cast with this slip").into()));
+            return Err(Unusable(
+                lang.pick("还没有用这张通知单投过票", "no ballot was cast with this slip").into(),
+            ));
         }
         _ => {}
     }
@@ -135,18 +171,24 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
-            let what = lang.pick("不是每个问题一个 0/1 数组的 JSON", "not JSON with an array of 0 and 1 for each question");
+            let what = lang.pick(
+                "不是每个问题一个 0/1 数组的 JSON",
+                "not JSON with an array of 0 and 1 for each question",
+            );
             Unusable(format!("{}: {what}", super::terminal::shown(path)))
         })?,
     };
     let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
-    let token = session::recognise(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?;
+    let token =
+        session::recognise(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?;
 
     let sealed = Sealer::new(&poll.election).seal(&point, &selections, Seed::random(&mut rng));
     let sealed = sealed.map_err(|fault| Unusable(fault.say(lang)))?;
     let ballot = sealed.sign(&secret, &mut rng).and_then(|ballot| to_canonical(&ballot));
     let ballot = ballot.map_err(|fault| Unusable(fault.say(lang)))?;
-    let hints = (!matches.get_flag("compact")).then(|| Hints::of_ballot(&poll.election, &ballot)).transpose();
+    let hints = (!matches.get_flag("compact"))
+        .then(|| Hints::of_ballot(&poll.election, &ballot))
+        .transpose();
     let hints = hints.map_err(|fault| Unusable(fault.say(lang)))?.map(|hints| hints.to_text());
     let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
     let tracker = tracker(&ballot);
@@ -156,14 +198,22 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 /// Fetches the receipt of the last ballot that was cast with the slip. Casts nothing.
-fn fetch_lost(client: &Client, poll: &Poll, tracker: &str, path: Option<&Path>, lang: Language) -> Result<Exit, Unusable> {
+fn fetch_lost(
+    client: &Client,
+    poll: &Poll,
+    tracker: &str,
+    path: Option<&Path>,
+    lang: Language,
+) -> Result<Exit, Unusable> {
     let answer = cast::find_receipt(client, tracker)?;
-    let answer = answer.ok_or_else(|| Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into()))?;
+    let answer = answer.ok_or_else(|| {
+        Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
+    })?;
     let in_log = cast::keep(client, poll, (&answer, tracker), path, lang)?;
     let what = lang.pick(
         "这张通知单已经投过票，这次没有再投。如果不是您投的，请马上联系工作人员。已经取回那张选票的回执",
-        "a ballot was cast with this slip before, and none was cast now. If it was not you, tell the staff at once. \
-         Its receipt is here again",
+        "a ballot was cast with this slip before, and none was cast now. If it was not you, tell \
+         the staff at once. Its receipt is here again",
     );
     say(what, tracker, in_log, lang)
 }
@@ -179,17 +229,24 @@ fn say(what: &str, tracker: &str, in_log: bool, lang: Language) -> Result<Exit, 
         )
     };
     let code = Digest::from_base64(tracker).map(|digest| ShortCode::from_digest(&digest));
-    let code = code.map(|code| format!("{}: {code}\n", lang.pick("查票码（简短）", "short code"))).unwrap_or_default();
-    print(&format!("{what}{receipt}\n{code}{}: {tracker}\n", lang.pick("查票码", "tracker")), lang)?;
+    let code = code
+        .map(|code| format!("{}: {code}\n", lang.pick("查票码（简短）", "short code")))
+        .unwrap_or_default();
+    print(
+        &format!("{what}{receipt}\n{code}{}: {tracker}\n", lang.pick("查票码", "tracker")),
+        lang,
+    )?;
     Ok(Exit::Good)
 }
 
-/// Says which candidates cannot be elected any more, before anything is chosen. The ballot still has their names.
+/// Says which candidates cannot be elected any more, before anything is chosen. The ballot still
+/// has their names.
 fn tell_struck(poll: &str, lang: Language) {
     let shown: Value = serde_json::from_str(poll).unwrap_or_default();
     let struck = shown.get("struck").and_then(Value::as_array).into_iter().flatten();
     for name in struck.filter_map(|one| one.get("name")?.as_str()) {
-        let what = lang.pick("不能当选：已经退出或被除名", "cannot be elected: withdrew or was struck off");
+        let what = lang
+            .pick("不能当选：已经退出或被除名", "cannot be elected: withdrew or was struck off");
         complain(&format!("{}: {what}", printable(name, 200)));
     }
 }
@@ -203,8 +260,15 @@ struct Poll {
 
 impl Poll {
     fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, Unusable> {
-        let differs =
-            || Unusable(lang.pick("服务给出的表决资料前后不符", "what the service shows of the poll contradicts itself").into());
+        let differs = || {
+            Unusable(
+                lang.pick(
+                    "服务给出的表决资料前后不符",
+                    "what the service shows of the poll contradicts itself",
+                )
+                .into(),
+            )
+        };
         let opening = client.get("opening/opening.json")?;
         let election = client.get("opening/election.json")?;
         let people = client.get("opening/people.json")?;
@@ -214,7 +278,13 @@ impl Poll {
         let (people, faults) = CredentialList::parse(people.as_bytes());
         let parameters = election.parameters();
         let bound = opening.authority().ok() == parameters.credential_authority;
-        let right = parameters.uuid == link.poll && opening.uuid == link.poll && opening.credentials.people == fits;
-        if bound && right && faults.is_empty() { Ok(Self { election, opening, people }) } else { Err(differs()) }
+        let right = parameters.uuid == link.poll
+            && opening.uuid == link.poll
+            && opening.credentials.people == fits;
+        if bound && right && faults.is_empty() {
+            Ok(Self { election, opening, people })
+        } else {
+            Err(differs())
+        }
     }
 }

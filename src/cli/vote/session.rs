@@ -48,18 +48,39 @@ fn text(value: &Value, name: &str) -> String {
 }
 
 /// A nonce, and the proof for it.
-fn proof(client: &Client, election: &Election, slip: &Slip<'_>, rng: &mut ChaCha20Rng) -> Result<(String, Value), Refused> {
+fn proof(
+    client: &Client,
+    election: &Election,
+    slip: &Slip<'_>,
+    rng: &mut ChaCha20Rng,
+) -> Result<(String, Value), Refused> {
     let nonce = text(&client.post("challenges", &json!({}), None)?, "nonce");
-    let possession = Possession { weborigin: slip.origin, phi: election.phi(), credential: &slip.credential, nonce: &nonce };
+    let possession = Possession {
+        weborigin: slip.origin,
+        phi: election.phi(),
+        credential: &slip.credential,
+        nonce: &nonce,
+    };
     let proof = possession.prove(slip.secret, &Zeroizing::new(Scalar::random(rng)));
-    let proof = json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() });
+    let proof =
+        json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() });
     Ok((nonce, proof))
 }
 
 /// Begins a session.
-pub(super) fn begin(client: &Client, election: &Election, slip: &Slip<'_>, rng: &mut ChaCha20Rng) -> Result<Session, Refused> {
+pub(super) fn begin(
+    client: &Client,
+    election: &Election,
+    slip: &Slip<'_>,
+    rng: &mut ChaCha20Rng,
+) -> Result<Session, Refused> {
     let (nonce, proof) = proof(client, election, slip, rng)?;
-    let body = json!({ "credential": slip.credential.to_string(), "serial": slip.serial, "nonce": nonce, "proof": proof });
+    let body = json!({
+        "credential": slip.credential.to_string(),
+        "serial": slip.serial,
+        "nonce": nonce,
+        "proof": proof
+    });
     let begun = client.post("cast-sessions", &body, None)?;
     let levels = begun.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
     Ok(Session {
@@ -71,7 +92,8 @@ pub(super) fn begin(client: &Client, election: &Election, slip: &Slip<'_>, rng: 
     })
 }
 
-/// Answers the second factor, in the way that was chosen or in the first that the poll takes; the token for casting.
+/// Answers the second factor, in the way that was chosen or in the first that the poll takes; the
+/// token for casting.
 pub(super) fn recognise(
     client: &Client,
     election: &Election,
@@ -84,22 +106,40 @@ pub(super) fn recognise(
     let takes = |level: &str| session.levels.iter().any(|known| known == level);
     let only = session.levels.as_slice() == ["official"];
     if chosen == Some("official") || (chosen.is_none() && only) {
-        let sent = client.post("cast-sessions/official", &json!({ "session": session.secret.as_str() }), None)?;
-        let what = lang
-            .pick("请业主本人在浏览器里打开这个网址，认证以后这里会继续", "open this in a browser; it goes on here afterwards");
+        let sent = client.post(
+            "cast-sessions/official",
+            &json!({ "session": session.secret.as_str() }),
+            None,
+        )?;
+        let what = lang.pick(
+            "请业主本人在浏览器里打开这个网址，认证以后这里会继续",
+            "open this in a browser; it goes on here afterwards",
+        );
         complain(&format!("{what}: {}", text(&sent, "address")));
         return wait_for_others(client, election, slip, session, rng, lang);
     }
     if takes("sms") && chosen.is_none() {
-        match client.post("cast-sessions/code", &json!({ "session": session.secret.as_str() }), None) {
+        match client.post(
+            "cast-sessions/code",
+            &json!({ "session": session.secret.as_str() }),
+            None,
+        ) {
             Ok(sent) => {
                 let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
                 complain(&match (lang, wait) {
                     (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
-                    (Language::English, 0) => "a code was sent to the phone on the roll. The code:".to_owned(),
-                    (Language::Chinese, _) => format!("这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："),
+                    (Language::English, 0) => {
+                        "a code was sent to the phone on the roll. The code:".to_owned()
+                    }
+                    (Language::Chinese, _) => {
+                        format!(
+                            "这部手机刚收过别的验证码，您的 {wait} 秒后发到名册上的手机。验证码："
+                        )
+                    }
                     (Language::English, _) => {
-                        format!("the phone on the roll has just got another code; yours comes in {wait} s. The code:")
+                        format!(
+                            "the phone on the roll has just got another code; yours comes in {wait} s. The code:"
+                        )
                     }
                 });
                 let typed = ask::line(lang)?;
@@ -109,20 +149,32 @@ pub(super) fn recognise(
                 return Ok(Zeroizing::new(text(&token, "access_token")));
             }
             // Somebody of the staff helps then.
-            Err(refused) if refused.code == "voter_has_no_phone" && takes("witness") => complain(&refused.text),
+            Err(refused) if refused.code == "voter_has_no_phone" && takes("witness") => {
+                complain(&refused.text);
+            }
             Err(refused) => return Err(refused.into()),
         }
     }
     if takes("witness") {
-        let what = lang.pick("请工作人员看证件，并告诉他这四位数字", "show a member of the staff your document and these digits");
+        let what = lang.pick(
+            "请工作人员看证件，并告诉他这四位数字",
+            "show a member of the staff your document and these digits",
+        );
         complain(&format!("{what}: {}", session.pairing));
         return wait_for_others(client, election, slip, session, rng, lang);
     }
     if !takes("digits") {
-        let what = lang.pick("这里不能确认您的身份，请用纸质选票投票", "nothing here can confirm you; vote on paper");
+        let what = lang.pick(
+            "这里不能确认您的身份，请用纸质选票投票",
+            "nothing here can confirm you; vote on paper",
+        );
         return Err(Unusable(what.into()));
     }
-    let body = json!({ "session": session.secret.as_str(), "level": "digits", "typed": ask_digits(lang)?.as_str() });
+    let body = json!({
+        "session": session.secret.as_str(),
+        "level": "digits",
+        "typed": ask_digits(lang)?.as_str()
+    });
     let token = client.post("cast-sessions/confirm", &body, None)?;
     Ok(Zeroizing::new(text(&token, "access_token")))
 }

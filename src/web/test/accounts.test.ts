@@ -18,7 +18,8 @@ const SOUND: Fields = {
   spent: 430_000,
   annexes: [{ title: '收支明细', sha256: '', bytes: 1 }],
 };
-const listWrong = (changes: Partial<Fields>): string[] => Object.keys(validateEntry({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
+const listWrong = (changes: Partial<Fields>): string[] =>
+  Object.keys(validateEntry({ ...SOUND, ...changes }, undefined, LAST, '2026-06-30'));
 
 it('all faults of the accounts are found at once', () => {
   expect(listWrong({})).toEqual([]);
@@ -31,24 +32,35 @@ it('all faults of the accounts are found at once', () => {
 });
 
 it('the closing balance is computed, also a deficit', () => {
-  const readClosing = (spent: number): number | undefined => toRequestBody({ ...SOUND, spent }, undefined, undefined).accounts?.closing;
+  const readClosing = (spent: number): number | undefined =>
+    toRequestBody({ ...SOUND, spent }, undefined, undefined).accounts?.closing;
   expect([readClosing(430_000), readClosing(2_050_001)]).toEqual([1_620_000, -1]);
 });
 
 it('a final sum above the vote is sent once it is confirmed', () => {
   const repair = { poll: 'p', poll_title: '屋顶', item: 0, name: '修屋顶', voted_sum: 100 };
   const fields: Fields = { ...SOUND, kind: 'fund', finalSum: 101 };
-  const check = (isAboveVote: boolean): string[] => Object.keys(validateEntry({ ...fields, isAboveVote }, repair, LAST, '2026-06-30'));
+  const check = (isAboveVote: boolean): string[] =>
+    Object.keys(validateEntry({ ...fields, isAboveVote }, repair, LAST, '2026-06-30'));
   expect([check(false), check(true)]).toEqual([['final_sum'], []]);
-  expect(toRequestBody({ ...fields, isAboveVote: true }, repair, undefined).final_sum).toMatchObject({ amount: 101, above_vote: true });
+  expect(toRequestBody({ ...fields, isAboveVote: true }, repair, undefined).final_sum).toMatchObject({
+    amount: 101,
+    above_vote: true,
+  });
 });
 
 it('earlier accounts need not continue the last ones, and other entries need only an orderly period', () => {
   expect(listWrong({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
-  expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual(['period/until']);
+  expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual([
+    'period/until',
+  ]);
 });
 
 it('a title names the months of its period', () => {
-  const titles = [namePeriod('2026-01-01', '2026-06-30'), namePeriod('2025-10-01', '2026-03-31'), namePeriod('2026-02-01', '2026-02-28')];
+  const titles = [
+    namePeriod('2026-01-01', '2026-06-30'),
+    namePeriod('2025-10-01', '2026-03-31'),
+    namePeriod('2026-02-01', '2026-02-28'),
+  ];
   expect(titles).toEqual(['2026年1月至6月', '2025年10月至2026年3月', '2026年2月']);
 });

@@ -23,7 +23,10 @@ const packages = JSON.parse(readText('package-v2.json')) as {
 
 it.each(packages.valid)('reads $name', (vector) => {
   const read = readPackage(utf8(vector.package));
-  expect('value' in read ? [read.value.digest, questionsOf(read.value.items)] : read).toEqual([vector.digest, vector.questions]);
+  expect('value' in read ? [read.value.digest, questionsOf(read.value.items)] : read).toEqual([
+    vector.digest,
+    vector.questions,
+  ]);
 });
 
 it.each(packages.refused)('refuses $name', (vector) => {
@@ -44,7 +47,8 @@ interface ChoiceVector {
   answers: Weight[];
   silent: Weight;
 }
-const toBigInt = (key: string, value: unknown): unknown => (typeof value === 'number' && ['people', 'area'].includes(key) ? BigInt(value) : value);
+const toBigInt = (key: string, value: unknown): unknown =>
+  typeof value === 'number' && ['people', 'area'].includes(key) ? BigInt(value) : value;
 const { choices } = JSON.parse(readText('choice-v1.json'), toBigInt) as { choices: ChoiceVector[] };
 const outcomes = (JSON.parse(readText('choice-v1.json')) as { choices: { expected: unknown }[] }).choices;
 

@@ -4,14 +4,30 @@ import { hasShares, money } from '../src/base/money.ts';
 import { readAmount, readBalance, writeAmount } from '../src/desk/items/amount.ts';
 
 test('an amount is read as people type and paste it', () => {
-  for (const typed of ['12000', '12,000', '1.2万', '1.2万元', '１２，０００．００', ' ￥12 000元整\n', '人民币1。2万元', '1.2W', '12000.', '12000.000'])
+  for (const typed of [
+    '12000',
+    '12,000',
+    '1.2万',
+    '1.2万元',
+    '１２，０００．００',
+    ' ￥12 000元整\n',
+    '人民币1。2万元',
+    '1.2W',
+    '12000.',
+    '12000.000',
+  ])
     expect(readAmount(typed), typed).toEqual({ fen: 1_200_000 });
-  expect(['0.07', '1.005万', '28.123456万', '100亿', ' '].map(readAmount)).toEqual([7, 1_005_000, 28_123_456, 10 ** 12, null].map((fen) => ({ fen })));
+  expect(['0.07', '1.005万', '28.123456万', '100亿', ' '].map(readAmount)).toEqual(
+    [7, 1_005_000, 28_123_456, 10 ** 12, null].map((fen) => ({ fen })),
+  );
 });
 
 test('what could be meant otherwise is not guessed', () => {
-  for (const typed of ['12,5', '1万2', '-5', '1e5', '1.2.3', '十万', '10-12万', '30元/㎡']) expect(readAmount(typed), typed).toEqual({ fault: 'form' });
-  expect(['1.005', '0.00', '10000000000.01'].map(readAmount)).toEqual(['fraction', 'zero', 'large'].map((fault) => ({ fault })));
+  for (const typed of ['12,5', '1万2', '-5', '1e5', '1.2.3', '十万', '10-12万', '30元/㎡'])
+    expect(readAmount(typed), typed).toEqual({ fault: 'form' });
+  expect(['1.005', '0.00', '10000000000.01'].map(readAmount)).toEqual(
+    ['fraction', 'zero', 'large'].map((fault) => ({ fault })),
+  );
 });
 
 test('an amount is written so that it reads the same', () => {
@@ -19,7 +35,8 @@ test('an amount is written so that it reads the same', () => {
 });
 
 test('a balance may be a deficit', () => {
-  for (const typed of ['-1,200.05', '－1200.05元', '负1200.05', writeAmount(-120_005)]) expect(readBalance(typed), typed).toEqual({ fen: -120_005 });
+  for (const typed of ['-1,200.05', '－1200.05元', '负1200.05', writeAmount(-120_005)])
+    expect(readBalance(typed), typed).toEqual({ fen: -120_005 });
   expect([readBalance('-'), money(-120_005).zh, money(-5).zh]).toEqual([{ fault: 'form' }, '-1,200.05 元', '-0.05 元']);
 });
 
@@ -41,6 +58,18 @@ test('an extent is named as in the certificate', () => {
 });
 
 test('two extents overlap where they share a stair', () => {
-  const others = [[], [{ building: '1' }], [{ building: '1', stair: '1' }], [{ building: '1', stair: '2' }], [{ building: '2' }]];
-  expect(others.map((other) => overlap([{ building: '1', stair: '1' }], other))).toEqual([true, true, true, false, false]);
+  const others = [
+    [],
+    [{ building: '1' }],
+    [{ building: '1', stair: '1' }],
+    [{ building: '1', stair: '2' }],
+    [{ building: '2' }],
+  ];
+  expect(others.map((other) => overlap([{ building: '1', stair: '1' }], other))).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+  ]);
 });

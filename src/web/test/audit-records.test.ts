@@ -1,4 +1,7 @@
-/** Records with candidates struck off, and with choices and an extent, are judged as `yepiao verify --json` does, word for word. */
+/**
+ * Records with candidates struck off, and with choices and an extent, are judged as `yepiao verify --json` does, word
+ * for word.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
@@ -11,10 +14,16 @@ it.each([
   ['record-struck', '本人已退出，不能当选'],
   ['record-choice', '可以就“平改坡”、“光伏屋面”再次表决'],
 ])('%s has the same report in both programs', async (name, sentence) => {
-  const report = await auditRecord(sourceOf(new Uint8Array(readFileSync(vectorPath(`${name}.zip`)))), new Remembering());
+  const report = await auditRecord(
+    sourceOf(new Uint8Array(readFileSync(vectorPath(`${name}.zip`)))),
+    new Remembering(),
+  );
   if (typeof report === 'string') throw new Error(report);
   // The limits of either program are its own.
-  const plain = (text: string): Record<string, unknown> => ({ ...(JSON.parse(text) as Record<string, unknown>), not_proven: undefined });
+  const plain = (text: string): Record<string, unknown> => ({
+    ...(JSON.parse(text) as Record<string, unknown>),
+    not_proven: undefined,
+  });
   const ours = plain(JSON.stringify(recordObject(`${name}.zip`, report)));
   const theirs = plain(readFileSync(vectorPath(`${name}.json`), 'utf8'));
   expect(ours).toEqual(theirs);

@@ -4,6 +4,12 @@ import { matchPlaces } from '../src/desk/notices/match.ts';
 
 it('gives a photo the place that it is named after, and the others the free places in their order', () => {
   const places = ['1栋公告栏', '11栋公告栏', '小区东门', '西门'];
-  expect(matchPlaces(['IMG_1.jpg', '11.jpg', '1栋.JPG', 'IMG_2.jpg', 'IMG_3.jpg'], places)).toEqual(['小区东门', '11栋公告栏', '1栋公告栏', '西门', '']);
+  expect(matchPlaces(['IMG_1.jpg', '11.jpg', '1栋.JPG', 'IMG_2.jpg', 'IMG_3.jpg'], places)).toEqual([
+    '小区东门',
+    '11栋公告栏',
+    '1栋公告栏',
+    '西门',
+    '',
+  ]);
   expect(matchPlaces(['西门.jpg', '西门.png'], places)).toEqual(['西门', '1栋公告栏']);
 });

@@ -11,7 +11,10 @@ vi.stubGlobal('document', { documentElement: {} });
 vi.mock('../src/vote/voting.ts', () => ({ state: {} }));
 
 /** The component's HTML with a provider that sends everything, and with one that sends only codes. */
-async function renderBoth(loading: Promise<{ readonly default: unknown }>, props: Record<string, unknown> = {}): Promise<string[]> {
+async function renderBoth(
+  loading: Promise<{ readonly default: unknown }>,
+  props: Record<string, unknown> = {},
+): Promise<string[]> {
   const [part, { service }] = await Promise.all([loading, import('../src/base/service.ts')]);
   const pages: string[] = [];
   for (const isCodesOnly of [false, true]) {
@@ -39,6 +42,8 @@ it('offers the owner no reminder', async () => {
 });
 
 it('tells the staff what to do instead', async () => {
-  const pages = await renderBoth(import('../src/desk/parts/CodesOnlyNote.vue'), { instead: said('请上门。', 'Visit them.') });
+  const pages = await renderBoth(import('../src/desk/parts/CodesOnlyNote.vue'), {
+    instead: said('请上门。', 'Visit them.'),
+  });
   expect(pages.map((page) => page.includes('只能发验证码。请上门。'))).toEqual([false, true]);
 });

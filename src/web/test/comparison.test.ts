@@ -9,7 +9,9 @@ describe('the points', () => {
     { name: '乙', cells: ['三年', '含清运', ''] },
   ];
   const inWords = (shares?: (number | undefined)[]): string[][] =>
-    listPoints(['保修', '备注', '其他'], offers, shares).map(({ name, values }) => [name, ...values].map(({ zh }) => zh));
+    listPoints(['保修', '备注', '其他'], offers, shares).map(({ name, values }) =>
+      [name, ...values].map(({ zh }) => zh),
+    );
 
   it('begin with money, name a gap, and leave out what nobody filled in', () => {
     expect(inWords()).toEqual([

@@ -1,4 +1,7 @@
-/** The compiled field beside whole numbers, at the bounds of its limbs: errors of carries are too rare for random points to meet. */
+/**
+ * The compiled field beside whole numbers, at the bounds of its limbs: errors of carries are too rare for random points
+ * to meet.
+ */
 import { expect, it } from 'vitest';
 import code from '../assembly/field.ts?assembly';
 import { randomScalar } from '../src/crypto/random.ts';
@@ -14,8 +17,10 @@ const [A, B] = [32_000, 33_000];
 const limbsAt = (address: number) => new BigInt64Array(field.memory.buffer, address, 9);
 const setLimbs = (address: number, limbs: number[]) => limbsAt(address).set(limbs.map(BigInt));
 const reduce = (n: bigint): bigint => ((n % P) + P) % P;
-const valueAt = (address: number): bigint => reduce(limbsAt(address).reduceRight((sum, limb) => (sum << 29n) + limb, 0n));
-const limbsOf = (n: bigint): number[] => Array.from({ length: 9 }, (_, i) => Number(i < 8 ? BigInt.asUintN(29, n >> BigInt(29 * i)) : n >> 232n));
+const valueAt = (address: number): bigint =>
+  reduce(limbsAt(address).reduceRight((sum, limb) => (sum << 29n) + limb, 0n));
+const limbsOf = (n: bigint): number[] =>
+  Array.from({ length: 9 }, (_, i) => Number(i < 8 ? BigInt.asUintN(29, n >> BigInt(29 * i)) : n >> 232n));
 
 const random = namedSource('field');
 const EDGES = [LEAST, -1, 0, 1, 2 ** 23, 2 ** 29 - 1, 2 ** 29, MOST];

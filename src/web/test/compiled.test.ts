@@ -7,7 +7,18 @@ import { BallotBox } from '../src/audit/election/ballot-box.ts';
 import { hex, utf8 } from '../src/crypto/bytes.ts';
 import { compileArithmetic, compileSha256, useCompiled } from '../src/crypto/compiled.ts';
 import { Election } from '../src/crypto/election.ts';
-import { decode, encode, FixedBase, GENERATOR, GENERATOR_BASE, IDENTITY, Multiplied, packPoints, PLAIN, useArithmetic } from '../src/crypto/group.ts';
+import {
+  decode,
+  encode,
+  FixedBase,
+  GENERATOR,
+  GENERATOR_BASE,
+  IDENTITY,
+  Multiplied,
+  packPoints,
+  PLAIN,
+  useArithmetic,
+} from '../src/crypto/group.ts';
 import type { Point, Term } from '../src/crypto/group.ts';
 import { randomScalar } from '../src/crypto/random.ts';
 import { Q } from '../src/crypto/scalar.ts';
@@ -36,13 +47,16 @@ it('finds the same x for a y, or none', () => {
   const edges = Array.from({ length: 30 }, (_, n) => [BigInt(n), P - 1n - BigInt(n)]).flat();
   const drawn = Array.from({ length: 200 }, () => randomScalar(random) ** 2n % P);
   for (const y of [...edges, ...drawn, ...SMALL.map((point) => point.y)]) {
-    for (const isXOdd of [false, true]) expect(describePoint(compiled.decompress(y, isXOdd))).toEqual(describePoint(PLAIN.decompress(y, isXOdd)));
+    for (const isXOdd of [false, true])
+      expect(describePoint(compiled.decompress(y, isXOdd))).toEqual(describePoint(PLAIN.decompress(y, isXOdd)));
   }
 });
 
 it('sees each of the seven parts of small order', () => {
   for (const inside of [IDENTITY, GENERATOR, ...Array.from({ length: 20 }, drawPoint)]) {
-    expect(SMALL.map((part) => compiled.hasPrimeOrder(new Multiplied(inside.add(part))))).toEqual(SMALL.map((part) => part.is0()));
+    expect(SMALL.map((part) => compiled.hasPrimeOrder(new Multiplied(inside.add(part))))).toEqual(
+      SMALL.map((part) => part.is0()),
+    );
   }
 });
 
@@ -87,32 +101,40 @@ it('takes no table for that of another point when there are more points than roo
 });
 
 it('encodes any number of sums alike, the identity among them', () => {
-  const sums = Array.from({ length: 300 }, (_, index): Term[] => (index % 50 === 1 ? [] : [[randomScalar(random), GENERATOR_BASE]]));
+  const sums = Array.from({ length: 300 }, (_, index): Term[] =>
+    index % 50 === 1 ? [] : [[randomScalar(random), GENERATOR_BASE]],
+  );
   const expected = PLAIN.encodeSums(sums);
-  for (const count of [300, 0, 1, 2, 127, 128, 129, 256]) expect(compiled.encodeSums(sums.slice(0, count))).toEqual(expected.slice(0, count));
+  for (const count of [300, 0, 1, 2, 127, 128, 129, 256])
+    expect(compiled.encodeSums(sums.slice(0, count))).toEqual(expected.slice(0, count));
 });
 
-it.each([[[]], [[0n]], [[1n]], [[0n, 1024n]], [[1n, 1n, 8956n, 2n ** 62n - 1n, 2n ** 61n]]])('counts the last ballots with the weights %s', (weights) => {
-  const election = Election.parse(utf8(vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked.election));
-  const box = new BallotBox(election);
-  const tally = () =>
-    box
-      .tally()
-      .flat()
-      .flatMap(({ alpha, beta }) => [encode(alpha), encode(beta)]);
-  const columns = tally().map((_, column) => BigInt(column));
-  const multiplyColumns = (x: bigint) => columns.map((column) => GENERATOR_BASE.times((x * column) % Q));
-  let total = 0n;
-  weights.forEach((weight, position) => {
-    const last = BigInt(position + 1);
-    for (const x of [99n, last]) box.count(position, weight, packPoints(multiplyColumns(x)));
-    total += weight * last;
-  });
-  for (const arithmetic of [PLAIN, compiled]) {
-    useArithmetic(arithmetic);
-    expect(tally()).toEqual(multiplyColumns(total).map(encode));
-  }
-});
+it.each([[[]], [[0n]], [[1n]], [[0n, 1024n]], [[1n, 1n, 8956n, 2n ** 62n - 1n, 2n ** 61n]]])(
+  'counts the last ballots with the weights %s',
+  (weights) => {
+    const election = Election.parse(
+      utf8(vectors<{ attacked: { election: string } }>('ballots-by-typescript.json').attacked.election),
+    );
+    const box = new BallotBox(election);
+    const tally = () =>
+      box
+        .tally()
+        .flat()
+        .flatMap(({ alpha, beta }) => [encode(alpha), encode(beta)]);
+    const columns = tally().map((_, column) => BigInt(column));
+    const multiplyColumns = (x: bigint) => columns.map((column) => GENERATOR_BASE.times((x * column) % Q));
+    let total = 0n;
+    weights.forEach((weight, position) => {
+      const last = BigInt(position + 1);
+      for (const x of [99n, last]) box.count(position, weight, packPoints(multiplyColumns(x)));
+      total += weight * last;
+    });
+    for (const arithmetic of [PLAIN, compiled]) {
+      useArithmetic(arithmetic);
+      expect(tally()).toEqual(multiplyColumns(total).map(encode));
+    }
+  },
+);
 
 it('hashes texts as Node.js does, wherever a piece ends in a character', () => {
   const sha256 = compileSha256();
@@ -130,7 +152,9 @@ it('hashes every length as Node.js does, in any pieces and several at a time', (
     const hashes = [0, 1, 55, 63, 64, 65, 20_001].map((cut) => ({ cut, hash: sha256.begin() }));
     for (const { cut, hash } of hashes) hash.update(message.subarray(0, cut));
     for (const { cut, hash } of hashes) hash.update(message.subarray(cut));
-    expect(new Set(hashes.map(({ hash }) => hex(hash.digest())))).toEqual(new Set([createHash('sha256').update(message).digest('hex')]));
+    expect(new Set(hashes.map(({ hash }) => hex(hash.digest())))).toEqual(
+      new Set([createHash('sha256').update(message).digest('hex')]),
+    );
   }
 });
 
@@ -138,7 +162,10 @@ it('says the same of every forged ballot', () => {
   const { election, good, refused } = vectors<{
     attacked: { election: string; good: string; refused: { keep: [number, number]; middle: string }[] };
   }>('ballots-by-typescript.json').attacked;
-  const ballots = [good, ...refused.map(({ keep: [first, last], middle }) => good.slice(0, first) + middle + good.slice(good.length - last))];
+  const ballots = [
+    good,
+    ...refused.map(({ keep: [first, last], middle }) => good.slice(0, first) + middle + good.slice(good.length - last)),
+  ];
   const parsed = Election.parse(utf8(election));
   const judge = () => ballots.map((ballot) => checkOne(parsed, utf8(ballot)));
   const expected = judge();

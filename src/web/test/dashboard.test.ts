@@ -23,23 +23,41 @@ const words = (zh: string) => ({ zh, en: 'words' });
 const at = (road: Partial<Schema<'PollRoad'>>, periods: object[] = []): Progress =>
   ({ road: { plan: [], warnings: [], ...road }, poll: { id: 'p', community: 'c', periods }, version: '' }) as Progress;
 
-const withoutTask = (progress: Progress, role: 'chair' | 'member' | 'teller' | 'canvasser' = 'chair') => findNextStep(progress, [role], undefined, []);
+const withoutTask = (progress: Progress, role: 'chair' | 'member' | 'teller' | 'canvasser' = 'chair') =>
+  findNextStep(progress, [role], undefined, []);
 const DRAFT = at({ state: 'draft', next: { action: 'publish_roll', ready: true, blockers: [] } });
 
 describe('the next step', () => {
   it('has a button that does not contradict its heading', () => {
     const labelOf = (action: Schema<'NextStep'>['action'], blocker: object): unknown => {
       const blockers = [{ code: 'period_runs', can_be_set_aside: true, words: words('还差'), ...blocker }];
-      const { heading, lines, stepName } = withoutTask(at({ state: 'counted', next: { action, ready: false, blockers } }));
+      const { heading, lines, stepName } = withoutTask(
+        at({ state: 'counted', next: { action, ready: false, blockers } }),
+      );
       return [heading.zh, lines[1]?.zh, stepName?.zh];
     };
-    expect(labelOf('make_final', { until: '2027-01-18T16:00:00Z' })).toEqual(['等公示期满，结果就生效', '要提前，须写明原因，原因会公开。', '提前让结果生效']);
-    expect(labelOf('publish_result', { code: 'objections_unanswered' })).toEqual(['先答复异议', '也可以不等，但要写明原因，原因会公开。', '仍要公布结果']);
+    expect(labelOf('make_final', { until: '2027-01-18T16:00:00Z' })).toEqual([
+      '等公示期满，结果就生效',
+      '要提前，须写明原因，原因会公开。',
+      '提前让结果生效',
+    ]);
+    expect(labelOf('publish_result', { code: 'objections_unanswered' })).toEqual([
+      '先答复异议',
+      '也可以不等，但要写明原因，原因会公开。',
+      '仍要公布结果',
+    ]);
   });
 
   it('is the first task, and the poll’s step only if the service lists it', () => {
-    const [notice, step] = [createTask('write_notice', { poll: 'p' }), createTask('publish_roll', { poll: 'p', step: 'publish_roll' })];
-    expect(findNextStep(DRAFT, ['chair'], notice, [notice])).toMatchObject({ heading: notice.title, step: 'aside', stepName: { zh: '仍要公布业主名册' } });
+    const [notice, step] = [
+      createTask('write_notice', { poll: 'p' }),
+      createTask('publish_roll', { poll: 'p', step: 'publish_roll' }),
+    ];
+    expect(findNextStep(DRAFT, ['chair'], notice, [notice])).toMatchObject({
+      heading: notice.title,
+      step: 'aside',
+      stepName: { zh: '仍要公布业主名册' },
+    });
     expect(findNextStep(DRAFT, ['chair'], step, [step]).step).toBe('main');
     // The step has its own row then, and is not offered twice.
     expect(findNextStep(DRAFT, ['chair'], notice, [notice, step]).step).toBeUndefined();
@@ -48,18 +66,32 @@ describe('the next step', () => {
   it('is a wait for whoever cannot take it, and says whose turn it is', () => {
     const step = createTask('publish_roll', { poll: 'p', step: 'publish_roll', mine: false });
     const next = findNextStep(DRAFT, ['member'], undefined, [step]);
-    expect([next.isWait, next.step, next.lines.map(({ zh }) => zh)]).toEqual([true, undefined, ['提示。', '由组长办。']]);
+    expect([next.isWait, next.step, next.lines.map(({ zh }) => zh)]).toEqual([
+      true,
+      undefined,
+      ['提示。', '由组长办。'],
+    ]);
     expect(withoutTask(DRAFT, 'teller')).toMatchObject({ isWait: true, step: undefined });
   });
 
   it('waits for the deadline that owners were given', () => {
-    const warnings: Schema<'StepWarning'>[] = [{ code: 'nomination_runs', step: 'publish_candidates', overdue: false, words: words('报名还没有截止') }];
-    const progress = at({ state: 'nominating', warnings, next: { action: 'publish_candidates', ready: true, blockers: [] } });
+    const warnings: Schema<'StepWarning'>[] = [
+      { code: 'nomination_runs', step: 'publish_candidates', overdue: false, words: words('报名还没有截止') },
+    ];
+    const progress = at({
+      state: 'nominating',
+      warnings,
+      next: { action: 'publish_candidates', ready: true, blockers: [] },
+    });
     expect(withoutTask(progress)).toMatchObject({ heading: { zh: '等报名截止，再公布候选人' }, isWait: true });
   });
 
   it('sends a canvasser to the doors, and names the area where only that is missing', () => {
-    const voting = { entitled: { people: 9, area: 90_000 }, needed: { people: 6, area: 60_000 }, took_part: { people: 7, area: 50_000 } };
+    const voting = {
+      entitled: { people: 9, area: 90_000 },
+      needed: { people: 6, area: 60_000 },
+      took_part: { people: 7, area: 50_000 },
+    };
     const { heading, ways } = withoutTask(at({ state: 'open', voting }), 'canvasser');
     expect([heading.zh, ways[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
   });
@@ -92,25 +124,39 @@ it('a task leads to its screen, and has the colour of the service’s urgency', 
 });
 
 it('the calendar has the one day for the filing that its task has, and none without a task', () => {
-  const { poll, road } = at({ state: 'final', stops: [] }, [{ period: 'filing', began: '2027-01-10T02:00:00Z', last_day: '2027-02-09' }]);
-  const tasks = [createTask('report_decision', { poll: 'p', due: '2027-01-25' }), createTask('file_result', { poll: 'other', due: '2027-02-01' })];
-  const daysWith = (own: typeof tasks): string[] => listDates({ ...poll, state: 'final' }, road, own).milestones.map((one) => nameDay(one.day).zh);
+  const { poll, road } = at({ state: 'final', stops: [] }, [
+    { period: 'filing', began: '2027-01-10T02:00:00Z', last_day: '2027-02-09' },
+  ]);
+  const tasks = [
+    createTask('report_decision', { poll: 'p', due: '2027-01-25' }),
+    createTask('file_result', { poll: 'other', due: '2027-02-01' }),
+  ];
+  const daysWith = (own: typeof tasks): string[] =>
+    listDates({ ...poll, state: 'final' }, road, own).milestones.map((one) => nameDay(one.day).zh);
   expect([daysWith(tasks), daysWith([]), findFilingDay('p', tasks)]).toEqual([['1月25日'], [], '2027-01-25']);
 });
 
 it('a tower whose roll names no building has no blank for a name, and its candidates no building', () => {
-  expect([nameBuilding('').zh, nameStair({ building: '', stair: '' }).zh, nameStair({ building: '', stair: '2' }).en]).toEqual(['整栋楼', '整栋楼', 'stair 2']);
+  expect([
+    nameBuilding('').zh,
+    nameStair({ building: '', stair: '' }).zh,
+    nameStair({ building: '', stair: '2' }).en,
+  ]).toEqual(['整栋楼', '整栋楼', 'stair 2']);
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
 });
 
 it('only the task for the notice that the step awaits takes the place of its blocker', () => {
   const find = (kind: string, subject: string) => findRemovedBlocker(createTask(kind, { subject }), 'announced');
-  expect([find('write_notice', 'meeting'), find('post_notice', 'meeting')]).toEqual(['notice_not_posted', 'notice_not_posted']);
+  expect([find('write_notice', 'meeting'), find('post_notice', 'meeting')]).toEqual([
+    'notice_not_posted',
+    'notice_not_posted',
+  ]);
   expect([find('post_notice', 'roll'), find('lock_voters', '')]).toEqual([undefined, 'voters_not_frozen']);
 });
 
 it('a vote that never began has no post for the owners’ group', () => {
-  const postWith = (poll: string) => writePollPost(at({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
+  const postWith = (poll: string) =>
+    writePollPost(at({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
   expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
 });
 
@@ -134,15 +180,35 @@ it('the committee’s screen has the tasks of its elections, also of one that fa
     createTask('invite_members', { area: 'term' }),
     createTask('fill_seat', { area: 'term' }),
   ];
-  expect(tasks.filter((task) => isTermTask(task, term)).map(({ kind }) => kind)).toEqual(['publish_roll', 'elect_again', 'fill_seat']);
+  expect(tasks.filter((task) => isTermTask(task, term)).map(({ kind }) => kind)).toEqual([
+    'publish_roll',
+    'elect_again',
+    'fill_seat',
+  ]);
 });
 
 it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {
-  const plan: Schema<'PlanStage'>[] = [{ state: 'candidates_published', from: '2027-01-19', post_by: '2027-01-21', until: '2027-01-28', provisional: false }];
-  expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([['expected', '1月21日', 7]]);
-  const { poll, road } = at({ state: 'announced', stops: [] }, [{ period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' }]);
-  expect([findPeriodStart(poll, 'announced'), findPeriodStart(poll, 'nominating')]).toEqual(['2027-01-10T02:00:00Z', undefined]);
-  const countDays = (kind: string): number => listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
+  const plan: Schema<'PlanStage'>[] = [
+    {
+      state: 'candidates_published',
+      from: '2027-01-19',
+      post_by: '2027-01-21',
+      until: '2027-01-28',
+      provisional: false,
+    },
+  ];
+  expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([
+    ['expected', '1月21日', 7],
+  ]);
+  const { poll, road } = at({ state: 'announced', stops: [] }, [
+    { period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' },
+  ]);
+  expect([findPeriodStart(poll, 'announced'), findPeriodStart(poll, 'nominating')]).toEqual([
+    '2027-01-10T02:00:00Z',
+    undefined,
+  ]);
+  const countDays = (kind: string): number =>
+    listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
   expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
   expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
 });
@@ -195,7 +261,10 @@ it('the forecast goes by the last three whole days, never by the first, and ends
 });
 
 it('a date has its year only if that is not this year in Beijing', () => {
-  expect(['2026-12-31T15:59:00Z', '2026-12-31T16:00:00Z'].map((time) => day(time).zh)).toEqual(['2026年12月31日', '1月1日']);
+  expect(['2026-12-31T15:59:00Z', '2026-12-31T16:00:00Z'].map((time) => day(time).zh)).toEqual([
+    '2026年12月31日',
+    '1月1日',
+  ]);
 });
 
 it('the timeline takes the first day of voting from its period, as the calendar does', () => {

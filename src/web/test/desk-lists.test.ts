@@ -28,15 +28,30 @@ it('fills the gaps of a template with what was typed, as it was typed', () => {
 });
 
 it('gives a price its unit', () => {
-  const write = (price: string): string => toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
-  for (const price of ['480000', '48万', '４８ 万元']) expect(write(price), price).toContain('预计总费用480,000.00 元。');
+  const write = (price: string): string =>
+    toRequestBody({ ...emptyList(), ...TEMPLATES.lift.fill(), values: { 预计总费用是多少元: price } }).text;
+  for (const price of ['480000', '48万', '４８ 万元'])
+    expect(write(price), price).toContain('预计总费用480,000.00 元。');
   expect(write('约 48 万元')).toContain('预计总费用约 48 万元。');
 });
 
 it('takes over from a poll all that owners would have read of its matter', () => {
   const annex = { title: '报价', sha256: 'ab', bytes: 1 };
-  const matter = { ...newQuestion('use_of_fund', []), title: '是否修屋顶', text: '重做防水。', amount: 1_000_050, annexes: [annex] };
-  const poll = { ...emptyPoll(), title: '屋顶', text: '漏了三年。', extent: [{ building: '3' }], annexes: [annex], questions: [matter] };
+  const matter = {
+    ...newQuestion('use_of_fund', []),
+    title: '是否修屋顶',
+    text: '重做防水。',
+    amount: 1_000_050,
+    annexes: [annex],
+  };
+  const poll = {
+    ...emptyPoll(),
+    title: '屋顶',
+    text: '漏了三年。',
+    extent: [{ building: '3' }],
+    annexes: [annex],
+    questions: [matter],
+  };
   expect(toRequestBody(fromPoll(poll, matter))).toMatchObject({
     purpose: 'signed_vote',
     subject: 'use_of_fund',

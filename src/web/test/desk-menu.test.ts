@@ -4,7 +4,13 @@ import { buildMenu, ENTRIES, type Viewpoint } from '../src/desk/frame/menu.ts';
 import { ESTATE_TABS, SCREENS } from '../src/desk/screens.ts';
 import { createTask } from './estate-task.ts';
 
-const CHAIR: Viewpoint = { roles: ['chair'], community: 'c1', poll: { id: 'p1', state: 'open', elects: true }, tasks: [], screen: undefined };
+const CHAIR: Viewpoint = {
+  roles: ['chair'],
+  community: 'c1',
+  poll: { id: 'p1', state: 'open', elects: true },
+  tasks: [],
+  screen: undefined,
+};
 const tabsOf = (view: Viewpoint): string[] => buildMenu(view).flatMap(({ tabs }) => tabs.map(({ to }) => to));
 
 describe('the menu of the desk', () => {
@@ -24,12 +30,19 @@ describe('the menu of the desk', () => {
   it('keeps the years between polls in the tabs of one entry, which is there before any poll', () => {
     expect(ENTRIES).toHaveLength(10);
     const affairs = buildMenu({ ...CHAIR, poll: undefined }).find(({ name }) => name.zh === '小区事务');
-    const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(({ path }) => `/c/c1/${path}`);
+    const own = SCREENS.filter(({ path, roles }) => ESTATE_TABS.includes(path) && roles.includes('chair')).map(
+      ({ path }) => `/c/c1/${path}`,
+    );
     expect(affairs?.tabs.map(({ to }) => to).sort()).toEqual([...own, '/c/c1/filed'].sort());
   });
 
   it('leads only the operator to the system, also before there is an estate', () => {
-    expect(tabsOf({ ...CHAIR, roles: ['operator'], community: '', poll: undefined })).toEqual(['/', '/system', '/security', '/offices']);
+    expect(tabsOf({ ...CHAIR, roles: ['operator'], community: '', poll: undefined })).toEqual([
+      '/',
+      '/system',
+      '/security',
+      '/offices',
+    ]);
     expect(tabsOf({ ...CHAIR, roles: ['operator'] })).toContain('/system');
     expect(tabsOf(CHAIR)).not.toContain('/system');
   });
@@ -52,23 +65,40 @@ describe('the menu of the desk', () => {
           menu.filter(({ lit }) => lit),
           `${screen.path} ${role}`,
         ).toHaveLength(1);
-        expect(menu.flatMap(({ tabs }) => tabs).filter(({ lit }) => lit).length, `${screen.path} ${role}`).toBeLessThanOrEqual(1);
+        expect(
+          menu.flatMap(({ tabs }) => tabs).filter(({ lit }) => lit).length,
+          `${screen.path} ${role}`,
+        ).toBeLessThanOrEqual(1);
       }
     }
   });
 
   it('leads to the addresses that people have saved', () => {
-    const estate = ['roll', 'roll/import', 'claims', 'filed', 'people', 'settings', 'messages', 'rehearsal', 'log', 'retention'].map((path) => `/c/c1/${path}`);
-    const poll = 'items nominations notices objections turnout deliveries papers envelopes offline witness mandates opening count result filing staff'.split(
-      ' ',
-    );
+    const estate = [
+      'roll',
+      'roll/import',
+      'claims',
+      'filed',
+      'people',
+      'settings',
+      'messages',
+      'rehearsal',
+      'log',
+      'retention',
+    ].map((path) => `/c/c1/${path}`);
+    const poll =
+      'items nominations notices objections turnout deliveries papers envelopes offline witness mandates opening count result filing staff'.split(
+        ' ',
+      );
     expect(tabsOf({ ...CHAIR, roles: ['chair', 'teller'] })).toEqual(
       expect.arrayContaining(['/', '/c/c1/p/p1', ...estate, ...poll.map((path) => `/c/c1/p/p1/${path}`)]),
     );
   });
 
   it('leaves out what does not apply', () => {
-    expect(tabsOf({ ...CHAIR, poll: { id: 'p1', state: 'open', elects: false } })).not.toContain('/c/c1/p/p1/nominations');
+    expect(tabsOf({ ...CHAIR, poll: { id: 'p1', state: 'open', elects: false } })).not.toContain(
+      '/c/c1/p/p1/nominations',
+    );
     expect(tabsOf(CHAIR)).not.toContain('/c/c1/polls/new');
     expect(tabsOf({ ...CHAIR, poll: undefined }).filter((to) => /\/p\/|polls/.test(to))).toEqual(['/c/c1/polls/new']);
   });
@@ -87,13 +117,21 @@ describe('the menu of the desk', () => {
       createTask('post_accounts', { screen: 'board/new?kind=accounts' }),
     ];
     const menu = buildMenu({ ...CHAIR, tasks }).filter((entry) => entry.tasks > 0);
-    expect(menu.map((entry) => [entry.name.zh, entry.tasks, entry.tabs.reduce((sum, tab) => sum + tab.tasks, 0), entry.to])).toEqual([
+    expect(
+      menu.map((entry) => [entry.name.zh, entry.tasks, entry.tabs.reduce((sum, tab) => sum + tab.tasks, 0), entry.to]),
+    ).toEqual([
       ['业主名册', 1, 1, '/c/c1/roll'],
       ['公告与异议', 2, 1, '/c/c1/p/p1/notices'],
       ['投票', 1, 0, '/c/c1/p/p2/opening'],
       ['小区事务', 1, 1, '/c/c1/lists'],
     ]);
-    const inPoll = buildMenu({ ...CHAIR, tasks, screen: SCREENS.find(({ path }) => path === 'notices') }).filter((entry) => entry.tasks > 0);
-    expect(inPoll.map((entry) => `${entry.name.zh} ${entry.tasks}`)).toEqual(['业主名册 1', '公告与异议 1', '小区事务 1']);
+    const inPoll = buildMenu({ ...CHAIR, tasks, screen: SCREENS.find(({ path }) => path === 'notices') }).filter(
+      (entry) => entry.tasks > 0,
+    );
+    expect(inPoll.map((entry) => `${entry.name.zh} ${entry.tasks}`)).toEqual([
+      '业主名册 1',
+      '公告与异议 1',
+      '小区事务 1',
+    ]);
   });
 });

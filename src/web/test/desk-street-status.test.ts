@@ -3,7 +3,14 @@ import { expect, it } from 'vitest';
 import { describeStatus, type EstateRow } from '../src/desk/street/status.ts';
 import { createTask } from './estate-task.ts';
 
-const POLL = { id: 'new', title: '选聘物业', state: 'open', stage: 3, stages: 7, entitled: { people: 9, area: 900 } } as const;
+const POLL = {
+  id: 'new',
+  title: '选聘物业',
+  state: 'open',
+  stage: 3,
+  stages: 7,
+  entitled: { people: 9, area: 900 },
+} as const;
 const ROW: EstateRow = {
   community: 'c1',
   name: '湖光小区',
@@ -24,13 +31,19 @@ const describeRow = (changes: Partial<EstateRow>) => describeStatus({ ...ROW, ..
 it('leads to the poll that needs help, which need not be the one that the row shows', () => {
   const inOldPoll = { mine: false, of_poll: true, poll: 'old' };
   const objections = createTask('objections', { ...inOldPoll, screen: 'objections' });
-  const filing = createTask('file_result', { ...inOldPoll, screen: 'filing', urgency: 'overdue', when: { zh: '已逾期 3 天', en: '3 days overdue' } });
+  const filing = createTask('file_result', {
+    ...inOldPoll,
+    screen: 'filing',
+    urgency: 'overdue',
+    when: { zh: '已逾期 3 天', en: '3 days overdue' },
+  });
   const late = describeRow({ tasks: [createTask('term_proposals'), filing, objections] });
   expect([late.tag.zh, late.line?.to]).toEqual(['已逾期 3 天', '/c/c1/p/old/filing']);
   expect(describeRow({ tasks: [objections] })).toMatchObject({ tone: 'warn', line: { to: '/c/c1/p/old/objections' } });
 });
 
 it('says that two thirds are reached only when people and area both are', () => {
-  const tagOf = (people: number, area: number): string => describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
+  const tagOf = (people: number, area: number): string =>
+    describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
   expect([tagOf(6, 600), tagOf(6, 599), tagOf(5, 600)]).toEqual(['已到三分之二', '正常', '正常']);
 });

@@ -36,7 +36,10 @@ it('is there again after the page was loaded again, until it is sent', async () 
 });
 
 it('takes over nothing that does not fit, and nothing of the day before', () => {
-  stored.set('yepiao.draft./p/one.form', JSON.stringify({ at: Date.now(), fields: { name: 7, answers: { agreed: true, more: 1 } } }));
+  stored.set(
+    'yepiao.draft./p/one.form',
+    JSON.stringify({ at: Date.now(), fields: { name: 7, answers: { agreed: true, more: 1 } } }),
+  );
   const own = empty();
   keepDraft('form', own);
   expect(own).toEqual({ name: '', answers: { year: '', agreed: true } });

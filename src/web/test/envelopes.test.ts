@@ -9,7 +9,11 @@ import { digest } from '../src/crypto/hash.ts';
 import { vectors } from './support.ts';
 
 const { end, cases } = vectors<{ end: number; cases: { notes: object[]; faults: string[] }[] }>('envelopes-v1.json');
-const setup = { opening: { closing: { at: end } }, package: { items: [{}] }, rules: { proxyCap: 1 } } as unknown as Setup;
+const setup = {
+  opening: { closing: { at: end } },
+  package: { items: [{}] },
+  rules: { proxyCap: 1 },
+} as unknown as Setup;
 
 it.each(cases)('case %#: $faults', ({ notes, faults }) => {
   const lines = notes.map((note) => JSON.stringify(note));
@@ -20,7 +24,8 @@ it.each(cases)('case %#: $faults', ({ notes, faults }) => {
   };
   const found: string[] = [];
   const work = {
-    take: (_check: string, _file: string, read: (bytes: Uint8Array) => { value?: unknown }) => read(utf8(`${lines.join('\n')}\n`)).value,
+    take: (_check: string, _file: string, read: (bytes: Uint8Array) => { value?: unknown }) =>
+      read(utf8(`${lines.join('\n')}\n`)).value,
     fail: (_check: string, _file: string, { en }: Said) => found.push(en),
     trays: { examine: () => undefined },
   };

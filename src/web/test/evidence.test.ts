@@ -20,13 +20,20 @@ function verify(vector: EvidenceCase) {
 
 it.each(EVIDENCE.cases)('$name', (vector) => {
   const { report, kept, sheet } = verify(vector);
-  expect(report.fault ? { check: report.fault.check, number: report.fault.number ?? null } : null).toEqual(vector.fault);
-  expect(kept.map(({ outcome, status }) => [outcome, status ?? null])).toEqual(vector.kept.map(({ outcome, status }) => [outcome, status]));
+  expect(report.fault ? { check: report.fault.check, number: report.fault.number ?? null } : null).toEqual(
+    vector.fault,
+  );
+  expect(kept.map(({ outcome, status }) => [outcome, status ?? null])).toEqual(
+    vector.kept.map(({ outcome, status }) => [outcome, status]),
+  );
   expect(report.fault ? 'invalid' : weighOutcomes(kept)).toBe(vector.verdict);
   expect({ passed: 'valid', failed: 'invalid', open: 'incomplete' }[sheet.tone]).toBe(vector.verdict);
   // A file that failed shows no figures, and only a contradiction is a reason to object.
   if (report.fault) expect(sheet.result).toBeUndefined();
-  else expect(sheet.kept.map(({ text }) => text.zh.includes('提出异议'))).toEqual(kept.map(({ outcome }) => outcome.endsWith('_fork')));
+  else
+    expect(sheet.kept.map(({ text }) => text.zh.includes('提出异议'))).toEqual(
+      kept.map(({ outcome }) => outcome.endsWith('_fork')),
+    );
 });
 
 it('the fingerprint is that of the vectors', () => {
@@ -35,7 +42,12 @@ it('the fingerprint is that of the vectors', () => {
 
 it('a note is found in the fragment of a link, and nowhere else', () => {
   const parameter = toLinkParameter('回执\n');
-  const links = [`https://a.example/verify#${parameter}`, `/e/x#/board/y?${parameter}`, `https://a.example/verify?${parameter}`, `#key${parameter}`];
+  const links = [
+    `https://a.example/verify#${parameter}`,
+    `/e/x#/board/y?${parameter}`,
+    `https://a.example/verify?${parameter}`,
+    `#key${parameter}`,
+  ];
   expect(links.map(findLinkedNote)).toEqual(['回执\n', '回执\n', undefined, undefined]);
 });
 

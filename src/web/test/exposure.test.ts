@@ -1,16 +1,26 @@
-/** The count of voters whose choice follows from the totals: against brute force, and against the vectors that the program reads too. */
+/**
+ * The count of voters whose choice follows from the totals: against brute force, and against the vectors that the
+ * program reads too.
+ */
 import { expect, it } from 'vitest';
 import { countExposed, type Answers } from '../src/audit/exposure/count.ts';
 import { equals, type Weight } from '../src/audit/outcome/weight.ts';
 import { vectors } from './support.ts';
 
-const totalOf = (areas: readonly bigint[]): Weight => ({ people: BigInt(areas.length), area: areas.reduce((sum, area) => sum + area, 0n) });
+const totalOf = (areas: readonly bigint[]): Weight => ({
+  people: BigInt(areas.length),
+  area: areas.reduce((sum, area) => sum + area, 0n),
+});
 
 /** The count by trying every group, voter by voter. */
 function countByBruteForce(areas: readonly bigint[], { areMarks, options, empty }: Answers): number {
   const isIn = (group: number, voter: number): boolean => ((group >> voter) & 1) === 1;
-  const all = Array.from({ length: 2 ** areas.length }, (_, group) => totalOf(areas.filter((_area, voter) => isIn(group, voter))));
-  const fitting = [...options, ...empty].map((total) => all.flatMap((own, group) => (equals(own, total) ? [group] : [])));
+  const all = Array.from({ length: 2 ** areas.length }, (_, group) =>
+    totalOf(areas.filter((_area, voter) => isIn(group, voter))),
+  );
+  const fitting = [...options, ...empty].map((total) =>
+    all.flatMap((own, group) => (equals(own, total) ? [group] : [])),
+  );
   return areas.filter((_, voter) => {
     const mayBeIn = fitting.map((groups) => groups.some((group) => isIn(group, voter)));
     if (fitting.some((groups) => groups.every((group) => isIn(group, voter)))) return true;
@@ -33,7 +43,8 @@ it('the count is that of brute force, and never more with a smaller budget', () 
     ][below(5)] as [number, number];
     const areas = Array.from({ length: below(10) }, () => BigInt(5000 + below(kinds) * step));
     const votes = areas.map(() => below(8));
-    const total = (chosen: readonly number[]): Weight => totalOf(areas.filter((_, voter) => chosen.includes(votes[voter] as number)));
+    const total = (chosen: readonly number[]): Weight =>
+      totalOf(areas.filter((_, voter) => chosen.includes(votes[voter] as number)));
     const areMarks = below(2) === 0;
     const options = areMarks
       ? [

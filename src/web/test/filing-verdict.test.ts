@@ -8,7 +8,11 @@ vi.mock('../src/base/lang.ts', () => ({}));
 vi.mock('../src/desk/client.ts', () => ({}));
 
 const judge = (...events: string[]) => {
-  const filing = { checklist: [{ missing: true }, { missing: false }], gaps: [], dealings: events.map((event) => ({ event })) };
+  const filing = {
+    checklist: [{ missing: true }, { missing: false }],
+    gaps: [],
+    dealings: events.map((event) => ({ event })),
+  };
   return judgeFiling('final', filing as unknown as Schema<'Filing'>, undefined);
 };
 

@@ -24,12 +24,19 @@ it('a building is matched by its whole number or its name', () => {
 });
 
 it('flats are suggested from the beginning of an address, also without the stair', () => {
-  expect(['3-2-50', '三栋2单元6', '3栋501', '3-2-7'].map(suggest)).toEqual([['2-501', '2-502'], ['2-601'], ['1-501', '2-501'], []]);
+  expect(['3-2-50', '三栋2单元6', '3栋501', '3-2-7'].map(suggest)).toEqual([
+    ['2-501', '2-502'],
+    ['2-601'],
+    ['1-501', '2-501'],
+    [],
+  ]);
 });
 
 it('a whole room number is enough where only one flat has it', () => {
   const oneStair = FLATS.slice(0, 3);
-  for (const typed of ['502', '５０２室', '3-502', '3号楼0502']) expect(findLoneFlat(typed, oneStair), typed).toBe(FLATS[1]);
-  for (const typed of ['60', '4-502', '3-2-502', '车位502']) expect(findLoneFlat(typed, oneStair), typed).toBeUndefined();
+  for (const typed of ['502', '５０２室', '3-502', '3号楼0502'])
+    expect(findLoneFlat(typed, oneStair), typed).toBe(FLATS[1]);
+  for (const typed of ['60', '4-502', '3-2-502', '车位502'])
+    expect(findLoneFlat(typed, oneStair), typed).toBeUndefined();
   expect(findLoneFlat('502', FLATS)).toBeUndefined();
 });

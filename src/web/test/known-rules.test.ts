@@ -1,4 +1,7 @@
-/** Whoever reads Chinese finds no remark in English among the sources of the rules, and is told what holds in the estate's place. */
+/**
+ * Whoever reads Chinese finds no remark in English among the sources of the rules, and is told what holds in the
+ * estate's place.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'smol-toml';
 import { expect, it } from 'vitest';
@@ -18,7 +21,9 @@ const readRules = (file: string) =>
 it.each(FILES)('the values and sources of %s are in Chinese', (file) => {
   const rules = readRules(file);
   expect(rules.length).toBeGreaterThan(file.startsWith('places') ? 5 : 20);
-  const foreign = rules.flatMap((rule) => [sourceSaid(rule).zh, valueSaid(rule.key, rule.value).zh]).filter((zh) => zh === '' || /[a-z]{3}/i.test(zh));
+  const foreign = rules
+    .flatMap((rule) => [sourceSaid(rule).zh, valueSaid(rule.key, rule.value).zh])
+    .filter((zh) => zh === '' || /[a-z]{3}/i.test(zh));
   expect(foreign).toEqual([]);
 });
 
@@ -30,11 +35,16 @@ it('a source is a sentence or an article', () => {
         .map((rule) => sourceSaid(rule).zh),
     );
   expect(sources('national.toml', ['proxy_ban', 'non_response'])).toEqual(['舟山有这样的规定。', '民法典第 278 条']);
-  expect(sources('jilin-changchun.toml', ['tie', 'non_response'])).toEqual(['《吉林省物业管理条例》第 45 条', '民法典第 278 条']);
+  expect(sources('jilin-changchun.toml', ['tie', 'non_response'])).toEqual([
+    '《吉林省物业管理条例》第 45 条',
+    '民法典第 278 条',
+  ]);
 });
 
 it('the desk offers every rule set, and no other', () => {
-  expect(new Set(PLACES.map(({ value }) => ruleSetFor(value)))).toEqual(new Set(FILES.map((file) => readSet(file)['id'])));
+  expect(new Set(PLACES.map(({ value }) => ruleSetFor(value)))).toEqual(
+    new Set(FILES.map((file) => readSet(file)['id'])),
+  );
 });
 
 it('the desk says where the official platform is compulsory or a place is held back, also by the address alone', () => {
@@ -43,20 +53,24 @@ it('the desk says where the official platform is compulsory or a place is held b
       .map(({ zh }) => zh)
       .join();
   expect(told('beijing')).toMatch(/不收手机投的票.*纸质选票/);
-  for (const note of [told('shenzhen', '深圳市南山区'), told('national', '广东省深圳市南山区')]) expect(note).toMatch(/^深圳[^,]*整理名册[^,]*$/);
+  for (const note of [told('shenzhen', '深圳市南山区'), told('national', '广东省深圳市南山区')])
+    expect(note).toMatch(/^深圳[^,]*整理名册[^,]*$/);
   expect(told('national', '北京市朝阳区')).toContain('地址像是在北京市');
   expect(told('jilin-changchun', '长春市南京大街')).toBe('');
   expect(told('shanghai')).toMatch(/一份第二手资料.*第 21 条/);
   for (const place of ['shaanxi-xian', 'henan-zhengzhou']) expect(told(place)).toContain('实名投票');
 });
 
-it.each(FILES.filter((file) => file !== 'national.toml'))('the desk names the years of the texts that %s follows', (file) => {
-  const [head = ''] = readFileSync(new URL(file, FOLDER), 'utf8').split('\nschema');
-  const findYears = (text: string): Set<string> => new Set(text.match(/20\d\d/g));
-  const { id } = readSet(file) as { id?: string };
-  const texts = describeTexts(id ?? '');
-  expect([texts?.zh ?? '', texts?.en ?? ''].map(findYears)).toEqual([findYears(head), findYears(head)]);
-});
+it.each(FILES.filter((file) => file !== 'national.toml'))(
+  'the desk names the years of the texts that %s follows',
+  (file) => {
+    const [head = ''] = readFileSync(new URL(file, FOLDER), 'utf8').split('\nschema');
+    const findYears = (text: string): Set<string> => new Set(text.match(/20\d\d/g));
+    const { id } = readSet(file) as { id?: string };
+    const texts = describeTexts(id ?? '');
+    expect([texts?.zh ?? '', texts?.en ?? ''].map(findYears)).toEqual([findYears(head), findYears(head)]);
+  },
+);
 
 it('a place that is held back follows the national texts', () => {
   expect(describeTexts('shenzhen')?.zh).toContain('《民法典》2020 年');

@@ -6,19 +6,38 @@ import { hex, utf8 } from '../src/crypto/bytes.ts';
 import { base64Digest, digest } from '../src/crypto/hash.ts';
 import { lookUp, type Searched } from '../src/verify/lookup.ts';
 
-const FATES: Fate[] = [{ became: 'counts' }, { became: 'replaced', by: 7 }, { became: 'void', by: 8 }, { became: 'paper', by: 9 }];
+const FATES: Fate[] = [
+  { became: 'counts' },
+  { became: 'replaced', by: 7 },
+  { became: 'void', by: 8 },
+  { became: 'paper', by: 9 },
+];
 const digestAt = (index: number) => digest(utf8(String(index)));
 const trackerAt = (index: number): string => base64Digest(digestAt(index));
 const time = Date.parse('2027-05-20T01:30:00Z');
-const ballots = FATES.map((fate, index): LoggedBallot => ({ index, time, credential: '', sha256: hex(digestAt(index)), fate }));
-const record: Searched = { ballots, voids: [{ index: 8, time, ballot: 2, reason: '冒名', authority: '筹备组' }], stage: 'counted', losses: [] };
+const ballots = FATES.map(
+  (fate, index): LoggedBallot => ({ index, time, credential: '', sha256: hex(digestAt(index)), fate }),
+);
+const record: Searched = {
+  ballots,
+  voids: [{ index: 8, time, ballot: 2, reason: '冒名', authority: '筹备组' }],
+  stage: 'counted',
+  losses: [],
+};
 
 const ask = (typed: string, changes: Partial<Searched> = {}): string[] =>
-  lookUp({ ...record, ...changes }, typed, 'any').map(({ tone, headline, detail }) => `${tone} ${headline.zh} ${detail.zh}`);
+  lookUp({ ...record, ...changes }, typed, 'any').map(
+    ({ tone, headline, detail }) => `${tone} ${headline.zh} ${detail.zh}`,
+  );
 
 it('finds a ballot by its short code however it is typed, and by its whole tracker', () => {
   const code = shortCode(trackerAt(0));
-  for (const typed of [code, ` ${code.toLowerCase().replace(/-/g, ' ')}`, trackerAt(0), `${trackerAt(0).replace(/.{4}/g, '$& ')}=`]) {
+  for (const typed of [
+    code,
+    ` ${code.toLowerCase().replace(/-/g, ' ')}`,
+    trackerAt(0),
+    `${trackerAt(0).replace(/.{4}/g, '$& ')}=`,
+  ]) {
     expect(ask(typed)).toEqual(['good 找到了这张票，已计入结果 5月20日 09:30 投出，在公开记录第 0 条。']);
   }
 });
@@ -45,7 +64,13 @@ it('tells a ballot that is absent from a text that is no code', () => {
 });
 
 it('shows every ballot of a short code, and only one for a whole tracker', () => {
-  const twin: LoggedBallot = { index: 5, time, credential: '', sha256: hex(digestAt(0)).slice(0, 16).padEnd(64, '0'), fate: { became: 'counts' } };
+  const twin: LoggedBallot = {
+    index: 5,
+    time,
+    credential: '',
+    sha256: hex(digestAt(0)).slice(0, 16).padEnd(64, '0'),
+    fate: { became: 'counts' },
+  };
   const twins = { ballots: [...ballots, twin] };
   expect([ask(shortCode(trackerAt(0)), twins).length, ask(trackerAt(0), twins).length]).toEqual([2, 1]);
 });

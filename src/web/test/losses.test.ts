@@ -34,7 +34,10 @@ it('explains what was signed for the lost part, and nothing else', () => {
 });
 
 it('counts the receipts of lost ballots as the program does', async () => {
-  const report = await auditRecord(sourceOf(new Uint8Array(readFileSync(vectorPath('record-lost.zip')))), new Remembering());
+  const report = await auditRecord(
+    sourceOf(new Uint8Array(readFileSync(vectorPath('record-lost.zip')))),
+    new Remembering(),
+  );
   if (typeof report === 'string') throw new Error(report);
   const ours = JSON.parse(JSON.stringify(recordObject('record-lost.zip', report))) as object;
   // The limits of either program are its own.

@@ -1,4 +1,7 @@
-/** The manual quotes words that the screens really have, its links and pictures exist, and each screen of the desk leads to its section. */
+/**
+ * The manual quotes words that the screens really have, its links and pictures exist, and each screen of the desk leads
+ * to its section.
+ */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,22 +16,34 @@ const withoutStop = (text: string): string => text.replace(/[。：]$/, '');
 /** What the pattern's group finds in the code below a folder. */
 function findTexts(relative: string, pattern: RegExp): Set<string> {
   const folder = fileURLToPath(new URL(relative, import.meta.url));
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(?:ts|vue|rs)$/.test(name));
-  return new Set(names.flatMap((name) => [...readFileSync(join(folder, name), 'utf8').matchAll(pattern)].map(([, text = '']) => withoutStop(text))));
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.(?:ts|vue|rs)$/.test(name),
+  );
+  return new Set(
+    names.flatMap((name) =>
+      [...readFileSync(join(folder, name), 'utf8').matchAll(pattern)].map(([, text = '']) => withoutStop(text)),
+    ),
+  );
 }
 
 it('every quotation is a whole text of a screen', () => {
   // The service writes the footer of the pages, and the tasks.
   const pages = new Set([
     ...findTexts('../src/', /\bsaid\(\s*'([^']*)'/g),
-    ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\["([^"]*)"/g),
+    ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),
     ...findTexts('../../../crates/flows/src/upkeep/tasks/', /\[\s*"([^"]*)"/g),
   ]);
   // The operator also reads what the program itself says.
-  const program = ['../../../crates/api/src/', '../../../crates/api-routes/src/', '../../cli/'].flatMap((folder) => [...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu)]);
-  const quotations = [...sources].flatMap(([name, text]) => [...text.matchAll(/「([^」]*)」/g)].map(([, words = '']) => ({ name, words })));
+  const program = ['../../../crates/api/src/', '../../../crates/api-routes/src/', '../../cli/'].flatMap((folder) => [
+    ...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu),
+  ]);
+  const quotations = [...sources].flatMap(([name, text]) =>
+    [...text.matchAll(/「([^」]*)」/g)].map(([, words = '']) => ({ name, words })),
+  );
   expect(quotations.length).toBeGreaterThan(200);
-  expect(quotations.filter(({ name, words }) => !pages.has(words) && !(name === 'operator.md' && program.includes(words)))).toEqual([]);
+  expect(
+    quotations.filter(({ name, words }) => !pages.has(words) && !(name === 'operator.md' && program.includes(words))),
+  ).toEqual([]);
 });
 
 it('every link leads somewhere, and the pictures are those that are shown, under 1 MB in all', () => {
@@ -45,8 +60,13 @@ it('every link leads somewhere, and the pictures are those that are shown, under
 
 it('a link becomes an address of the service, or stops the build', () => {
   const resolve = (link: string): string => resolveLink(sources, 'chair.md', link);
-  expect(['README.md', 'tellers.md#count', '#roll'].map(resolve)).toEqual(['/help', '/help/tellers#count', '/help/chair#roll']);
-  for (const link of ['../desk.md', 'nobody.md', 'tellers.md#roll', '#count']) expect(() => resolve(link), link).toThrow('leads nowhere');
+  expect(['README.md', 'tellers.md#count', '#roll'].map(resolve)).toEqual([
+    '/help',
+    '/help/tellers#count',
+    '/help/chair#roll',
+  ]);
+  for (const link of ['../desk.md', 'nobody.md', 'tellers.md#roll', '#count'])
+    expect(() => resolve(link), link).toThrow('leads nowhere');
 });
 
 it('each screen of the desk links to a section that exists', () => {

@@ -5,13 +5,24 @@ import { computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
 const ARTICLE = { basis: 'L', source: '《吉林省物业管理条例》第 49 条' };
 
 it('a pasted agenda loses its empty lines', () => {
-  expect(splitAgenda('1. 修门禁\r\n\n 2、补种草坪\n3号楼漏水\n1.5 米的围栏')).toEqual(['1. 修门禁', '2、补种草坪', '3号楼漏水', '1.5 米的围栏']);
+  expect(splitAgenda('1. 修门禁\r\n\n 2、补种草坪\n3号楼漏水\n1.5 米的围栏')).toEqual([
+    '1. 修门禁',
+    '2、补种草坪',
+    '3号楼漏水',
+    '1.5 米的围栏',
+  ]);
 });
 
 it('the verdict while ticking is the service’s', () => {
   const laws = { quorum_law: ARTICLE, majority_law: ARTICLE };
   const [seven, five] = [4, 3].map(
-    (needed) => (present: number, agreed: number) => computeVerdict({ present: needed, agreed: needed, agreed_of_seats: 4, ...laws }, present, agreed),
+    (needed) => (present: number, agreed: number) =>
+      computeVerdict({ present: needed, agreed: needed, agreed_of_seats: 4, ...laws }, present, agreed),
   );
-  expect([seven?.(3, 3), seven?.(4, 3), seven?.(4, 4), five?.(3, 3)]).toEqual(['too_few_present', 'not_passed', 'passed', 'passed_with_seats_empty']);
+  expect([seven?.(3, 3), seven?.(4, 3), seven?.(4, 4), five?.(3, 3)]).toEqual([
+    'too_few_present',
+    'not_passed',
+    'passed',
+    'passed_with_seats_empty',
+  ]);
 });

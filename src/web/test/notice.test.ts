@@ -9,7 +9,9 @@ import { listDoubts } from '../src/desk/notices/doubts.ts';
 vi.mock('../src/base/lang.ts', () => ({}));
 vi.mock('../src/desk/client.ts', () => ({}));
 
-const printed = JSON.parse(readFileSync(new URL('../../../tests/data/printed/notice_lines.json', import.meta.url), 'utf8')) as {
+const printed = JSON.parse(
+  readFileSync(new URL('../../../tests/data/printed/notice_lines.json', import.meta.url), 'utf8'),
+) as {
   kind: string;
   parts: NoticePart[];
   lines: NoticeLine[];
@@ -20,7 +22,8 @@ it.each(printed)('lays out $kind as it is printed', ({ kind, parts, lines }) => 
 });
 
 it('says on the board, once, what a result is about', () => {
-  const name = (title: string, poll?: string): string => nameItem({ title, ...(poll && { poll_title: poll }) } as BoardItem);
+  const name = (title: string, poll?: string): string =>
+    nameItem({ title, ...(poll && { poll_title: poll }) } as BoardItem);
   expect(name('表决结果公告', '修屋顶')).toBe('表决结果公告：修屋顶');
   expect(name('修屋顶表决结果公告', '修屋顶')).toBe('修屋顶表决结果公告');
   expect(name('停水通知')).toBe('停水通知');
@@ -30,11 +33,18 @@ it('doubts a past deadline and a mistyped mobile number, and no good ones', () =
   // Already 2 March in Beijing.
   vi.setSystemTime('2026-03-01T17:00:00Z');
   onTestFinished(() => void vi.useRealTimers());
-  const doubt = (...texts: string[]): string[] => listDoubts(texts.map((text) => ({ part: 'body', text }))).map(({ zh }) => zh);
+  const doubt = (...texts: string[]): string[] =>
+    listDoubts(texts.map((text) => ({ part: 'body', text }))).map(({ zh }) => zh);
   expect(doubt('请在 2026年3月1日前报名。', '电话：1380431999')).toEqual([
     expect.stringMatching(/3月1日.*已经过了/),
     expect.stringContaining('1380431999 位数不对'),
   ]);
-  for (const text of ['请在 2026年3月2日前报名。', '请在 2026年10月1日前报名。', '电话：13804319990', '电话：0431-88880000', '电话：12345'])
+  for (const text of [
+    '请在 2026年3月2日前报名。',
+    '请在 2026年10月1日前报名。',
+    '电话：13804319990',
+    '电话：0431-88880000',
+    '电话：12345',
+  ])
     expect(doubt(text), text).toEqual([]);
 });

@@ -7,16 +7,24 @@ const GAP = /(?:^|[\s;])(?:row-|column-)?gap\s*:/;
 
 /** The selectors of the rules that such a browser would get wrong. */
 function findYounger(sheet: string): string[] {
-  const rules = [...sheet.replace(/\/\*[^]*?\*\//g, '').matchAll(/([^{};]+)\{([^{}]*)\}/g)].map(([, selector = '', body = '']) => ({
-    selector: selector.trim(),
-    body,
-  }));
+  const rules = [...sheet.replace(/\/\*[^]*?\*\//g, '').matchAll(/([^{};]+)\{([^{}]*)\}/g)].map(
+    ([, selector = '', body = '']) => ({
+      selector: selector.trim(),
+      body,
+    }),
+  );
   const displaysOf = (selector: string): string[] =>
-    rules.filter((rule) => rule.selector === selector).flatMap(({ body }) => /display:\s*([\w-]+)/.exec(body)?.[1] ?? []);
+    rules
+      .filter((rule) => rule.selector === selector)
+      .flatMap(({ body }) => /display:\s*([\w-]+)/.exec(body)?.[1] ?? []);
   // A gap may stand in another rule than the display, for another width of the screen.
   const hasFlexGap = (selector: string, body: string): boolean =>
-    GAP.test(body) && !/display:\s*(?:inline-)?grid/.test(body) && displaysOf(selector).some((display) => display.endsWith('flex'));
-  return rules.filter(({ selector, body }) => YOUNGER.test(selector) || YOUNGER.test(body) || hasFlexGap(selector, body)).map(({ selector }) => selector);
+    GAP.test(body) &&
+    !/display:\s*(?:inline-)?grid/.test(body) &&
+    displaysOf(selector).some((display) => display.endsWith('flex'));
+  return rules
+    .filter(({ selector, body }) => YOUNGER.test(selector) || YOUNGER.test(body) || hasFlexGap(selector, body))
+    .map(({ selector }) => selector);
 }
 
 it('the check finds what is younger, and nothing else', () => {
@@ -31,12 +39,16 @@ it('the check finds what is younger, and nothing else', () => {
     'a { height: 100dvh }',
   ];
   expect(younger.filter((sheet) => findYounger(sheet).length !== 1)).toEqual([]);
-  expect(findYounger('/* :is( */ a { display: grid; gap: 1px; box-shadow: inset 0 0 0 1px red; height: 100vh }')).toEqual([]);
+  expect(
+    findYounger('/* :is( */ a { display: grid; gap: 1px; box-shadow: inset 0 0 0 1px red; height: 100vh }'),
+  ).toEqual([]);
 });
 
 it('no stylesheet has any', () => {
   const folder = new URL('../src/', import.meta.url);
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(?:css|vue)$/.test(name));
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.(?:css|vue)$/.test(name),
+  );
   const found = names.flatMap((name) => {
     const text = readFileSync(new URL(name, folder), 'utf8');
     const sheet = name.endsWith('.css') ? text : (/<style[^>]*>([^]*)<\/style>/.exec(text)?.[1] ?? '');

@@ -8,5 +8,12 @@ it('an area is read as people type it, and nothing else is', () => {
 });
 
 it('a number of owners is whole', () => {
-  expect(['780', '７８０户', '1,200', '7.8', '2千', ''].map(parseCount)).toEqual([780, 780, 1200, undefined, undefined, undefined]);
+  expect(['780', '７８０户', '1,200', '7.8', '2千', ''].map(parseCount)).toEqual([
+    780,
+    780,
+    1200,
+    undefined,
+    undefined,
+    undefined,
+  ]);
 });

@@ -9,13 +9,37 @@ import { encode, IDENTITY } from '../src/crypto/group.ts';
 import type { ProofText } from '../src/crypto/proof.ts';
 import type { Random } from '../src/crypto/random.ts';
 import { readSavedJson } from '../src/guide/text.ts';
-import { assemble, certify, checkCertificates, checkPolynomials, deal, openShare, proveKey, receive } from '../src/participants/ceremony.ts';
-import { findHolder, firstMessage, makeCustody, readCustody, writeCustody, type Custody, type Seat } from '../src/participants/custody.ts';
+import {
+  assemble,
+  certify,
+  checkCertificates,
+  checkPolynomials,
+  deal,
+  openShare,
+  proveKey,
+  receive,
+} from '../src/participants/ceremony.ts';
+import {
+  findHolder,
+  firstMessage,
+  makeCustody,
+  readCustody,
+  writeCustody,
+  type Custody,
+  type Seat,
+} from '../src/participants/custody.ts';
 import { addSignature, decryptSums, signStatement, toDecrypt } from '../src/participants/decrypt.ts';
 import { isTrivial } from '../src/guide/passphrase.ts';
 import { digestOf, expectedGroups, groupsOfSpeaker, spokenGroups, typedGroups } from '../src/participants/digits.ts';
 import { Member, publicKeyOf } from '../src/participants/member.ts';
-import { linkOf, makePrivateList, readPrivateList, readVoters, renewSlips, writePoints } from '../src/participants/registrar.ts';
+import {
+  linkOf,
+  makePrivateList,
+  readPrivateList,
+  readVoters,
+  renewSlips,
+  writePoints,
+} from '../src/participants/registrar.ts';
 import { advanceSeat, messagesOf, type Table } from '../src/participants/seat.ts';
 import { openVault, sealVault } from '../src/participants/vault.ts';
 import { Key } from '../src/trustee/key.ts';
@@ -25,7 +49,9 @@ import { namedSource, scalarSource, vectorPath, vectors } from './support.ts';
 type Texts<Name extends string> = Record<Name, string>;
 type Sent = { file: string; nonces: string[] };
 type Side = { event: string; tally: Sums['people']; factors: string[][] };
-type Vector = Texts<'seed' | 'certificate' | 'polynomial' | 'voutput' | 'share' | 'dkey'> & { randomness: Record<1 | 3 | 5, string[]> };
+type Vector = Texts<'seed' | 'certificate' | 'polynomial' | 'voutput' | 'share' | 'dkey'> & {
+  randomness: Record<1 | 3 | 5, string[]>;
+};
 const ceremony = vectors<{ members: [Vector, Vector, Vector]; trustees: string }>('ceremony-v1.json');
 const custody = vectors<
   Texts<'private_key' | 'trustees' | 'statement' | 'statement_spoken'> & {
@@ -54,7 +80,9 @@ const dealt: Seat = { ...fresh, polynomial: answerTo(0, first.polynomial) };
 const tableUntil =
   (last: number, other?: string): Table =>
   (round, member) =>
-    member === 1 || round > last ? undefined : ((member === 2 && round === last ? other : undefined) ?? roundOf((round - 1) as 0)[member - 1]);
+    member === 1 || round > last
+      ? undefined
+      : ((member === 2 && round === last ? other : undefined) ?? roundOf((round - 1) as 0)[member - 1]);
 const keyOf = (secret: Custody['secret']): Custody => ({ format: 'yepiao/trustee/v1', name: '', secret });
 
 describe('the ceremony', () => {
@@ -77,7 +105,8 @@ describe('the ceremony', () => {
   const cert = JSON.parse(second.certificate) as SignedMessage;
   const polynomial = JSON.parse(second.polynomial) as { secrets: string[]; coefexps: SignedMessage };
   const key = JSON.parse(second.voutput) as { public_key: TrusteeKey };
-  const certWith = (encryption: string) => two.signJson({ ...(JSON.parse(cert.message) as object), encryption }, random);
+  const certWith = (encryption: string) =>
+    two.signJson({ ...(JSON.parse(cert.message) as object), encryption }, random);
   const withCoefficients = (...coefexps: string[]) => ({ ...polynomial, coefexps: two.signJson({ coefexps }, random) });
   const withSecret = (sealed: string) => ({ ...polynomial, secrets: [sealed, ...polynomial.secrets.slice(1)] });
   const withKey = (change: object) => ({ ...key, public_key: { ...key.public_key, ...change } });
@@ -94,8 +123,18 @@ describe('the ceremony', () => {
     ['another degree', 2, withCoefficients(one.encryption), 'coefficients or'],
     ['a coefficient that is no point', 2, withCoefficients(one.encryption, NO_POINT), 'coefficients or'],
     ['a coefficient 0', 2, withCoefficients(one.encryption, ZERO), 'coefficients or'],
-    ['unsigned coefficients', 2, { ...polynomial, coefexps: { ...polynomial.coefexps, signature: FALSE } }, 'coefficients or'],
-    ['an answer to other certificates', 2, deal(two, SHAPE, checkCertificates(SHAPE, roundOf(0)).reverse(), random), 'other messages'],
+    [
+      'unsigned coefficients',
+      2,
+      { ...polynomial, coefexps: { ...polynomial.coefexps, signature: FALSE } },
+      'coefficients or',
+    ],
+    [
+      'an answer to other certificates',
+      2,
+      deal(two, SHAPE, checkCertificates(SHAPE, roundOf(0)).reverse(), random),
+      'other messages',
+    ],
     ['too few secrets', 2, { ...polynomial, secrets: polynomial.secrets.slice(0, 2) }, 'sealed part'],
     ['an own polynomial that is not sealed', 2, { ...polynomial, polynomial: '{}' }, 'sealed part'],
     ['a secret for somebody else', 2, withSecret(two.seal(three.encryption, { secret: '5' }, random)), 'sealed part'],
@@ -108,28 +147,42 @@ describe('the ceremony', () => {
     ['an unsigned key', 3, withKey({ signature: undefined }), 'proof or signature'],
   ])('names the sender of %s', (_, round, message, words) => {
     const table = tableUntil(round, typeof message === 'string' ? message : JSON.stringify(message));
-    expect(() => advanceSeat(dealt, table)).toThrow(expect.objectContaining({ member: 2, message: expect.stringContaining(words) as string }));
+    expect(() => advanceSeat(dealt, table)).toThrow(
+      expect.objectContaining({ member: 2, message: expect.stringContaining(words) as string }),
+    );
   });
 
   it('answers no second set of messages, and takes none in its own name', () => {
     expect(() => advanceSeat(dealt, tableUntil(1, certify(two, SHAPE, 2, random)))).toThrow('exchanged');
-    expect(() => advanceSeat(fresh, (round, member) => roundOf((round - 1) as 0)[member - 1])).toThrow('round 2 under your name');
+    expect(() => advanceSeat(fresh, (round, member) => roundOf((round - 1) as 0)[member - 1])).toThrow(
+      'round 2 under your name',
+    );
   });
 
   it('draws another polynomial for other certificates', () => {
-    const coefficientsFor = (table: Table): string => (JSON.parse(advanceSeat(fresh, table).polynomial?.message ?? '') as typeof polynomial).coefexps.message;
+    const coefficientsFor = (table: Table): string =>
+      (JSON.parse(advanceSeat(fresh, table).polynomial?.message ?? '') as typeof polynomial).coefexps.message;
     expect(coefficientsFor(tableUntil(1))).not.toBe(coefficientsFor(tableUntil(1, certify(two, SHAPE, 2, random))));
   });
 
   it('never lets a member decrypt as a Single trustee', () => {
     const member = keyOf({ member: advanceSeat(dealt, tableUntil(3)) });
-    expect(findHolder(member, Trustees.read(utf8(ceremony.trustees)).trustees)).toEqual({ owner: 1, x: BigInt(first.share) });
-    expect(() => findHolder(member, Trustees.read(utf8(`[${firstMessage(keyOf({ single: first.share }))}]`)).trustees)).toThrow('does not have your key');
+    expect(findHolder(member, Trustees.read(utf8(ceremony.trustees)).trustees)).toEqual({
+      owner: 1,
+      x: BigInt(first.share),
+    });
+    expect(() =>
+      findHolder(member, Trustees.read(utf8(`[${firstMessage(keyOf({ single: first.share }))}]`)).trustees),
+    ).toThrow('does not have your key');
   });
 });
 
 const single = keyOf({ single: custody.private_key });
-const unsigned = toDecrypt(custody.statement, { ...custody.tallies, trustees: utf8(custody.trustees), closing: undefined });
+const unsigned = toDecrypt(custody.statement, {
+  ...custody.tallies,
+  trustees: utf8(custody.trustees),
+  closing: undefined,
+});
 const signed = addSignature(unsigned, '', custody.signature.file);
 const holder = findHolder(single, unsigned.trustees);
 const another = { ...unsigned, statement: custody.statement.replace('|12|', '|13|') };
@@ -143,11 +196,15 @@ describe('the count', () => {
   });
 
   it('gives the strong proof of the vectors', () => {
-    const { phi, x, w, owner, people, area, proof } = vectors<Texts<'phi' | 'x' | 'w' | 'proof'> & { owner: number; people: Side; area: Side }>(
-      'strong-v1.json',
-    );
+    const { phi, x, w, owner, people, area, proof } = vectors<
+      Texts<'phi' | 'x' | 'w' | 'proof'> & { owner: number; people: Side; area: Side }
+    >('strong-v1.json');
     const statement = `yepiao/close/v1|${phi}|1|${people.event}|${people.event}|${area.event}`;
-    const what = addSignature({ ...unsigned, statement, people: people.tally, area: area.tally }, '', signStatement(holder, statement));
+    const what = addSignature(
+      { ...unsigned, statement, people: people.tally, area: area.tally },
+      '',
+      signStatement(holder, statement),
+    );
     expect(JSON.parse(decryptSums({ x: BigInt(x), owner }, what, scalarSource(BigInt(w))))).toMatchObject({
       strong: JSON.parse(proof) as object,
       area: { decryption_factors: area.factors },
@@ -157,22 +214,37 @@ describe('the count', () => {
   it('opens nothing without signatures, and names the sender of a wrong one', () => {
     expect(() => decryptSums(holder, unsigned)).toThrow('Not enough');
     expect(() => addSignature(another, 'Li', custody.signature.file)).toThrow('Li: signs another record');
-    for (const wrong of [signStatement({ x: 5n, owner: 1 }, custody.statement), signStatement({ ...holder, owner: 2 }, custody.statement), '{}']) {
+    for (const wrong of [
+      signStatement({ x: 5n, owner: 1 }, custody.statement),
+      signStatement({ ...holder, owner: 2 }, custody.statement),
+      '{}',
+    ]) {
       expect(() => addSignature(unsigned, 'Li', wrong)).toThrow('Li: the signature is false');
     }
   });
 });
 
 it('a saved key makes the same messages in every release: paper copies depend on it', () => {
-  const all = [...messagesOf(advanceSeat(fresh, tableUntil(2))), firstMessage(single), signStatement(holder, custody.statement), decryptSums(holder, signed)];
-  expect(digestOf(all.join('\n'))).toMatchInlineSnapshot(`"67270e4f8ade0a86adfe1ed9d18763f727c279264281df967454157e78b6d7f0"`);
+  const all = [
+    ...messagesOf(advanceSeat(fresh, tableUntil(2))),
+    firstMessage(single),
+    signStatement(holder, custody.statement),
+    decryptSums(holder, signed),
+  ];
+  expect(digestOf(all.join('\n'))).toMatchInlineSnapshot(
+    `"67270e4f8ade0a86adfe1ed9d18763f727c279264281df967454157e78b6d7f0"`,
+  );
 });
 
 describe('a key file', () => {
-  const open = async (own: Custody): Promise<Key> => Key.open(await sealVault(writeCustody(own), 'passphrase', 2), 'passphrase');
+  const open = async (own: Custody): Promise<Key> =>
+    Key.open(await sealVault(writeCustody(own), 'passphrase', 2), 'passphrase');
   function newBrowser(): Map<string, string> {
     const stored = new Map<string, string>();
-    vi.stubGlobal('localStorage', { getItem: (name: string) => stored.get(name), setItem: (name: string, value: string) => stored.set(name, value) });
+    vi.stubGlobal('localStorage', {
+      getItem: (name: string) => stored.get(name),
+      setItem: (name: string, value: string) => stored.set(name, value),
+    });
     return stored;
   }
   afterEach(() => void vi.unstubAllGlobals());
@@ -182,26 +254,36 @@ describe('a key file', () => {
     let locked: Uint8Array = new Uint8Array();
     await (await open(single)).sign(unsigned, (file) => (locked = file));
     expect([...stored]).toEqual([
-      [`yepiao.lock/${publicKeyOf(holder.x)}`, JSON.stringify({ lock: (await openVault(locked, 'passphrase', readCustody)).lock })],
+      [
+        `yepiao.lock/${publicKeyOf(holder.x)}`,
+        JSON.stringify({ lock: (await openVault(locked, 'passphrase', readCustody)).lock }),
+      ],
     ]);
     await expect((await open(single)).sign(another, () => {})).rejects.toThrow('never signs a second');
     newBrowser();
     const key = await Key.open(locked, 'passphrase');
     await expect(key.decrypt(another, () => {})).rejects.toThrow('never signs a second');
-    await expect(key.sign({ ...unsigned, statement: custody.statement.replace('|', '|x') }, () => {})).rejects.toThrow('another vote');
+    await expect(key.sign({ ...unsigned, statement: custody.statement.replace('|', '|x') }, () => {})).rejects.toThrow(
+      'another vote',
+    );
   });
 
   it('signs in a browser without storage only when the locked file has come back', async () => {
     vi.stubGlobal('localStorage', undefined);
     let locked: Uint8Array = new Uint8Array();
     const key = await open(single);
-    for (let press = 0; press < 2; press += 1) await expect(key.sign(unsigned, (file) => (locked = file))).rejects.toThrow('cannot remember');
-    expect(await (await Key.open(locked, 'passphrase')).sign(unsigned, () => {})).toBe(signStatement(holder, custody.statement));
+    for (let press = 0; press < 2; press += 1)
+      await expect(key.sign(unsigned, (file) => (locked = file))).rejects.toThrow('cannot remember');
+    expect(await (await Key.open(locked, 'passphrase')).sign(unsigned, () => {})).toBe(
+      signStatement(holder, custody.statement),
+    );
   });
 
   it('gives the part again that the program gave', async () => {
     newBrowser();
-    expect(await (await open({ ...single, given: custody.part.file })).decrypt(signed, () => {})).toBe(custody.part.file);
+    expect(await (await open({ ...single, given: custody.part.file })).decrypt(signed, () => {})).toBe(
+      custody.part.file,
+    );
   });
 
   it('deals only after the comparison, and its first copy is held to that', async () => {
@@ -224,7 +306,11 @@ describe('a key file', () => {
   });
 
   it('comes back from paper, also with the longest name', async () => {
-    const file = await sealVault(writeCustody(makeCustody('𠮷'.repeat(40), { index: 32, members: 32, threshold: 17 }, random)), 'passphrase', 10);
+    const file = await sealVault(
+      writeCustody(makeCustody('𠮷'.repeat(40), { index: 32, members: 32, threshold: 17 }, random)),
+      'passphrase',
+      10,
+    );
     const [a = '', b = '', c = ''] = writeCodes(file);
     expect(readCodes(`${c}\n${a.replace(/.{50}/g, '$& ')}${b}${b}`)).toEqual(file);
     expect(readCodes(b)).toEqual([1, 3]);
@@ -264,8 +350,18 @@ describe('credentials', () => {
   });
 
   it('are printed by stair, in the order of numbers', () => {
-    const slips = ['10-1-101', '2-2-1001', '2-2-901', '2-1-101'].map((room) => ({ room, voter: '', name: '', serial: '', credential: '' }));
-    expect(pileUp(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual(['2栋1单元101', '2栋2单元901 … 2栋2单元1001', '10栋1单元101']);
+    const slips = ['10-1-101', '2-2-1001', '2-2-901', '2-1-101'].map((room) => ({
+      room,
+      voter: '',
+      name: '',
+      serial: '',
+      credential: '',
+    }));
+    expect(pileUp(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual([
+      '2栋1单元101',
+      '2栋2单元901 … 2栋2单元1001',
+      '10栋1单元101',
+    ]);
   });
 });
 

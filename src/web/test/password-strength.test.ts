@@ -26,7 +26,11 @@ it.each([
   '密码密码密码密码密码',
 ])('%s is weak', (password) => expect(isWeak(password, KNOWN)).toBe(true));
 
-it.each(['花好月圆 2026 人长久', '另一个很长很长的密码', '楼下的桂花九月才开呢', 'correct horse battery staple', 'louxia de guihua kai le', 'k7Rp-92xd-Lm'])(
-  '%s is taken',
-  (password) => expect(isWeak(password, KNOWN)).toBe(false),
-);
+it.each([
+  '花好月圆 2026 人长久',
+  '另一个很长很长的密码',
+  '楼下的桂花九月才开呢',
+  'correct horse battery staple',
+  'louxia de guihua kai le',
+  'k7Rp-92xd-Lm',
+])('%s is taken', (password) => expect(isWeak(password, KNOWN)).toBe(false));

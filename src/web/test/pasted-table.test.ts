@@ -30,13 +30,31 @@ it('keeps line breaks and quotes within a cell', () => {
 });
 
 it('loses no offer to the headings if the table has none', () => {
-  expect(readTable('绿园物业\t1.80 元\n安和物业\t1.65 元', USUAL).map((row) => row.join())).toEqual([',物业费', '绿园物业,1.80 元', '安和物业,1.65 元']);
+  expect(readTable('绿园物业\t1.80 元\n安和物业\t1.65 元', USUAL).map((row) => row.join())).toEqual([
+    ',物业费',
+    '绿园物业,1.80 元',
+    '安和物业,1.65 元',
+  ]);
 });
 
 it('refuses what is no table, and cuts nothing off', () => {
   const withOffers = (count: number): string => `公司\t物业费${'\n甲\t1 元'.repeat(count)}`;
-  const texts = ['', '绿园物业\n安和物业', '公司\t物业费', withOffers(9), withOffers(10), `公司${'\t价格'.repeat(9)}\n甲${'\t1'.repeat(9)}`];
-  expect(texts.map((text) => findTableFault(readTable(text, USUAL)))).toEqual(['no_table', 'no_table', 'no_table', undefined, 'too_large', 'too_large']);
+  const texts = [
+    '',
+    '绿园物业\n安和物业',
+    '公司\t物业费',
+    withOffers(9),
+    withOffers(10),
+    `公司${'\t价格'.repeat(9)}\n甲${'\t1'.repeat(9)}`,
+  ];
+  expect(texts.map((text) => findTableFault(readTable(text, USUAL)))).toEqual([
+    'no_table',
+    'no_table',
+    'no_table',
+    undefined,
+    'too_large',
+    'too_large',
+  ]);
 });
 
 it('an offer that is pasted again keeps its amount and annexes', () => {

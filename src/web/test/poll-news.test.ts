@@ -18,5 +18,9 @@ it('adds the gist only if title and text together leave it out', () => {
 });
 
 it('finds the poll in the link of either task', () => {
-  expect([{ delayed: 'p' }, { cancelled: 'q' }, { kind: 'notice' }].map((query) => findNewsPoll(query))).toEqual(['p', 'q', undefined]);
+  expect([{ delayed: 'p' }, { cancelled: 'q' }, { kind: 'notice' }].map((query) => findNewsPoll(query))).toEqual([
+    'p',
+    'q',
+    undefined,
+  ]);
 });

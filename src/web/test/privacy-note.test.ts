@@ -6,11 +6,21 @@ import { expect, it } from 'vitest';
 
 const SOURCES = fileURLToPath(new URL('../src/', import.meta.url));
 
-/** These only look something up or compare it, and store nothing that is typed. The link in the page's footer serves them. */
-const LOOKUPS = ['public/check/CheckScreen.vue', 'public/log/LogScreen.vue', 'public/roll/VoterList.vue', 'vote/parts/FactorScreen.vue'];
+/**
+ * These only look something up or compare it, and store nothing that is typed. The link in the page's footer serves
+ * them.
+ */
+const LOOKUPS = [
+  'public/check/CheckScreen.vue',
+  'public/log/LogScreen.vue',
+  'public/roll/VoterList.vue',
+  'vote/parts/FactorScreen.vue',
+];
 
 it('each form that takes an owner’s data links to the privacy notice', () => {
-  const names = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|public|vote)\/.*\.vue$/.test(name));
+  const names = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /^(?:base|public|vote)\/.*\.vue$/.test(name),
+  );
   const withoutLink = names.filter((name) => {
     const source = readFileSync(join(SOURCES, name), 'utf8');
     return source.includes('<form') && !source.includes('<PrivacyNote');

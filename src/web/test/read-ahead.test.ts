@@ -35,7 +35,11 @@ it('has two chunks under way, and checks once what both archives hold', async ()
       // Shorter lots are answered sooner.
       for (let turn = 0; turn < ballots.length; turn += 1) await setImmediate();
       open -= ballots.length;
-      return ballots.map((bytes) => (textOf(bytes)?.includes('wrong') ? { fault: said('假', 'false') } : { credential, ciphertexts: new Uint8Array() }));
+      return ballots.map((bytes) =>
+        textOf(bytes)?.includes('wrong')
+          ? { fault: said('假', 'false') }
+          : { credential, ciphertexts: new Uint8Array() },
+      );
     },
   };
   const [people, area] = [writeArchive(400, [1, 128, 129, 400]), writeArchive(520, [1, 300, 520])];
@@ -63,10 +67,15 @@ it.each([
   [[credential], [credential], 1, [0, 0]],
   [[credential], [credential, NO_POINT], 2, [0, 1]],
   [[credential, NO_POINT], [credential, NO_POINT], 2, [1, 1]],
-])('checks good credentials once, and finds a bad one in each archive that lists it (%#)', async (people, area, asked, failures) => {
-  const checker = { ...HERE };
-  const points = vi.spyOn(checker, 'points');
-  const sides = await auditPair(writeArchive(0, [], people), writeArchive(0, [], area), checker, () => undefined);
-  expect(sides.map(({ report }) => report.checks.find(({ check }) => check === 'credentials')?.failures)).toEqual(failures);
-  expect(points).toHaveBeenCalledTimes(asked);
-});
+])(
+  'checks good credentials once, and finds a bad one in each archive that lists it (%#)',
+  async (people, area, asked, failures) => {
+    const checker = { ...HERE };
+    const points = vi.spyOn(checker, 'points');
+    const sides = await auditPair(writeArchive(0, [], people), writeArchive(0, [], area), checker, () => undefined);
+    expect(sides.map(({ report }) => report.checks.find(({ check }) => check === 'credentials')?.failures)).toEqual(
+      failures,
+    );
+    expect(points).toHaveBeenCalledTimes(asked);
+  },
+);

@@ -13,7 +13,8 @@ const CLOSED: OwnRequest = {
   contact_phone: '13900000001',
 };
 const ISSUED: OwnRequest = { ...CLOSED, state: 'delivered', issued_at: '2026-05-21T17:00:00Z' };
-const listTags = (requests: readonly OwnRequest[]): unknown[] => toRequestThings(requests).map(({ tag }) => tag?.words.zh);
+const listTags = (requests: readonly OwnRequest[]): unknown[] =>
+  toRequestThings(requests).map(({ tag }) => tag?.words.zh);
 
 it('says whom to call, and when the paper was issued', () => {
   expect(describeRequest(CLOSED).line.zh).toContain('王芳 13900000001');
@@ -23,7 +24,8 @@ it('says whom to call, and when the paper was issued', () => {
 it('asks for nothing once the voting is over', () => {
   const readLine = (request: OwnRequest): string => describeRequest({ ...request, voting_over: true }).line.zh;
   expect(readLine(ISSUED)).toBe('纸质选票已在 5月22日发出。这次投票已经结束。');
-  for (const state of ['closed', 'delivered', 'sent'] as const) expect(readLine({ ...CLOSED, way: 'slip', state })).toBe('这次投票已经结束。');
+  for (const state of ['closed', 'delivered', 'sent'] as const)
+    expect(readLine({ ...CLOSED, way: 'slip', state })).toBe('这次投票已经结束。');
 });
 
 it('stays on the first screen until the voting is over, unless another waits', () => {

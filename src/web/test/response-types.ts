@@ -1,4 +1,7 @@
-/** Checks that the path and the method decide the type of a response. `npm run check` compiles this file; it is never run. */
+/**
+ * Checks that the path and the method decide the type of a response. `npm run check` compiles this file; it is never
+ * run.
+ */
 import { expectTypeOf } from 'vitest';
 import { fetchJson } from '../src/base/api.ts';
 import { query, type Schema } from '../src/base/asked.ts';

@@ -12,7 +12,9 @@ import { vectorPath, vectors } from './support.ts';
 vi.mock('../src/base/lang.ts', () => ({ say: ({ en }: { en: string }) => en }));
 
 const [{ polynomial }] = vectors<{ members: [{ polynomial: string }] }>('ceremony-v1.json').members;
-const { signature, authority } = vectors<{ signature: { file: string }; authority: { voters: string } }>('custody-v1.json');
+const { signature, authority } = vectors<{ signature: { file: string }; authority: { voters: string } }>(
+  'custody-v1.json',
+);
 const key = readFileSync(vectorPath('age/two-parts.age'));
 const recognize = (content: string | Uint8Array, name = 'file') => recognizeFile(new File([content as BlobPart], name));
 const indent = (text: string): string => JSON.stringify(JSON.parse(text), null, '\t');
@@ -25,20 +27,29 @@ describe.each<[string, (text: string) => Buffer]>([
 ])('saved %s', (_, save) => {
   it('a trustee’s files are what was sent', async () => {
     const [board, note] = [plainBoard('王阿姨', undefined), 'origin\n2\nroot\n\n— origin signature'];
-    expect(await recognize(save(indent(polynomial)), '副本 2-polynomial-1 (1).json.txt')).toEqual({ kind: 'message', round: 2, member: 1, text: polynomial });
+    expect(await recognize(save(indent(polynomial)), '副本 2-polynomial-1 (1).json.txt')).toEqual({
+      kind: 'message',
+      round: 2,
+      member: 1,
+      text: polynomial,
+    });
     expect(await recognize(save(indent(signature.file)))).toEqual({ kind: 'signature', text: signature.file });
     expect(await recognize(save(JSON.stringify({ format: BOARD_FORMAT, ...board })))).toEqual({ kind: 'board', board });
     expect(await recognize(save(note))).toEqual({ kind: 'checkpoint', text: note });
   });
 
   it('the voters are the same', () => {
-    expect(JSON.parse(authority.voters)).toMatchObject(readVoters(readSavedJson(readSavedText(save(indent(authority.voters))))));
+    expect(JSON.parse(authority.voters)).toMatchObject(
+      readVoters(readSavedJson(readSavedText(save(indent(authority.voters))))),
+    );
   });
 
-  it('an encrypted file is called damaged', () => expect(recognize(save(key.toString()), 'my.key')).rejects.toThrow('my.key is damaged'));
+  it('an encrypted file is called damaged', () =>
+    expect(recognize(save(key.toString()), 'my.key')).rejects.toThrow('my.key is damaged'));
 });
 
-it('reads the encoding of an older Chinese Windows', () => expect(readSavedText(Uint8Array.of(0xcd, 0xf5, 0x2a))).toBe('王*'));
+it('reads the encoding of an older Chinese Windows', () =>
+  expect(readSavedText(Uint8Array.of(0xcd, 0xf5, 0x2a))).toBe('王*'));
 
 it.each([
   ['2-polynomial-1.json', polynomial.slice(0, 999), 'is incomplete'],
@@ -46,6 +57,9 @@ it.each([
   ['signature-1.json', `Here it is: ${signature.file}`, 'is incomplete'],
   ['record.zip', '', 'is empty'],
   ['voters.json', authority.voters, 'is no file that this page knows'],
-])('says what is wrong with %s', (name, content, words) => expect(recognize(content, name)).rejects.toThrow(`${name} ${words}`));
+])('says what is wrong with %s', (name, content, words) =>
+  expect(recognize(content, name)).rejects.toThrow(`${name} ${words}`),
+);
 
-it('asks for a zip to be unpacked', () => expect(readFile(new File(['PK\x03\x04'], 'voters.zip'))).rejects.toThrow('Unpack'));
+it('asks for a zip to be unpacked', () =>
+  expect(readFile(new File(['PK\x03\x04'], 'voters.zip'))).rejects.toThrow('Unpack'));

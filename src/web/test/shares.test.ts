@@ -32,7 +32,9 @@ describe('shares of an amount', () => {
     const draw = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
     for (let round = 0; round < 300; round++) {
       const amount = draw(2 ** 30) * (round % 2 ? 4_000_037 : 1);
-      const units = Array.from({ length: 1 + draw(40) }, (_, index) => unit('1', String(index), 5_000 + 1_111 * draw(5)));
+      const units = Array.from({ length: 1 + draw(40) }, (_, index) =>
+        unit('1', String(index), 5_000 + 1_111 * draw(5)),
+      );
       const total = BigInt(units.reduce((sum, { area }) => sum + area, 0));
       const found = shareAmong(amount, units);
       expect(found.reduce((sum, { share }) => sum + share, 0)).toBe(amount);
@@ -46,5 +48,10 @@ describe('shares of an amount', () => {
 });
 
 it('writes fen as yuan', () => {
-  expect([0, 7, 262_007, 100_000_000].map((fen) => money(fen).zh)).toEqual(['0.00 元', '0.07 元', '2,620.07 元', '1,000,000.00 元']);
+  expect([0, 7, 262_007, 100_000_000].map((fen) => money(fen).zh)).toEqual([
+    '0.00 元',
+    '0.07 元',
+    '2,620.07 元',
+    '1,000,000.00 元',
+  ]);
 });

@@ -8,6 +8,8 @@ it('a short code is the first 60 bits of the tracker', () => {
 });
 
 it('is read as people type it', () => {
-  for (const typed of ['0123-4567-89AB', 'ol23 4567 89ab', ' OI23—4567－８９ＡＢ\n']) expect(parseShortCode(typed)).toBe('0123-4567-89AB');
-  for (const typed of ['', '0123-4567-89A', '0123-4567-89ABC', '0123-4567-89AU']) expect(parseShortCode(typed)).toBeUndefined();
+  for (const typed of ['0123-4567-89AB', 'ol23 4567 89ab', ' OI23—4567－８９ＡＢ\n'])
+    expect(parseShortCode(typed)).toBe('0123-4567-89AB');
+  for (const typed of ['', '0123-4567-89A', '0123-4567-89ABC', '0123-4567-89AU'])
+    expect(parseShortCode(typed)).toBeUndefined();
 });

@@ -3,7 +3,10 @@ import { expect, it } from 'vitest';
 import { findBuildingKeys, readFloor, toBuildingKey } from '../src/base/spelling.ts';
 import { vectors } from './support.ts';
 
-const { buildings, floors } = vectors<{ buildings: { typed: string; key: string }[]; floors: { typed: string; floor: number | null }[] }>('typed-v1.json');
+const { buildings, floors } = vectors<{
+  buildings: { typed: string; key: string }[];
+  floors: { typed: string; floor: number | null }[];
+}>('typed-v1.json');
 
 it('a building is known however it is written', () => {
   for (const { typed, key } of buildings) expect(toBuildingKey(typed), typed).toBe(key);

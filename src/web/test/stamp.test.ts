@@ -28,5 +28,6 @@ it('takes a stamp only for the opening or the certificate of a record', () => {
 });
 
 it('never quotes a strange file name in a command', () => {
-  for (const name of ['a b.tsr', 'a;b', '$(a)', '-help']) expect(toOpensslCommand({ digest, time }, name), name).toContain(' -in STAMP.tsr ');
+  for (const name of ['a b.tsr', 'a;b', '$(a)', '-help'])
+    expect(toOpensslCommand({ digest, time }, name), name).toContain(' -in STAMP.tsr ');
 });

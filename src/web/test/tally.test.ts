@@ -25,8 +25,22 @@ it('reads areas exactly, from any keyboard', () => {
 
 it('takes one answer to a choice, also the eleventh', () => {
   const offers = Array.from({ length: 9 }, () => ({ name: '', cells: [] }));
-  const choice: Item = { type: 'choice', title: '', text: '', subject: 'other_major', majority: 'ordinary', columns: [], offers };
-  expect(['9', '11', '12', '1.2', '0'].map((text) => readMarks(choice, text))).toEqual([[[8]], [[10]], 'unreadable', 'too_many', 'blank']);
+  const choice: Item = {
+    type: 'choice',
+    title: '',
+    text: '',
+    subject: 'other_major',
+    majority: 'ordinary',
+    columns: [],
+    offers,
+  };
+  expect(['9', '11', '12', '1.2', '0'].map((text) => readMarks(choice, text))).toEqual([
+    [[8]],
+    [[10]],
+    'unreadable',
+    'too_many',
+    'blank',
+  ]);
 });
 
 it('reads marks, and guesses nothing', () => {
@@ -41,7 +55,11 @@ it('reads marks, and guesses nothing', () => {
     'invalid',
   ]);
   expect(readMarks(committee(12), '12')).toEqual([[11]]);
-  expect(['131', '13', '141'].map((text) => readMarks(committee(3, 'each'), text))).toEqual([[[0], [2], [0]], 'unreadable', 'unreadable']);
+  expect(['131', '13', '141'].map((text) => readMarks(committee(3, 'each'), text))).toEqual([
+    [[0], [2], [0]],
+    'unreadable',
+    'unreadable',
+  ]);
   expect(readMarks(MATTER, '12')).toBe('unreadable');
 });
 
@@ -55,13 +73,27 @@ it('adds people and areas for each question', () => {
     ],
   );
   const none = weight(0, 0);
-  expect(first).toEqual({ options: [weight(2, 15_030), none, none], valid: weight(2, 15_030), blank: none, invalid: weight(1, 6000) });
+  expect(first).toEqual({
+    options: [weight(2, 15_030), none, none],
+    valid: weight(2, 15_030),
+    blank: none,
+    invalid: weight(1, 6000),
+  });
   expect(second?.options).toEqual([none, weight(1, 8010), weight(1, 7020)]);
-  expect(matter).toEqual({ options: [weight(2, 14_010), none, none], valid: weight(2, 14_010), blank: weight(1, 7020), invalid: none });
+  expect(matter).toEqual({
+    options: [weight(2, 14_010), none, none],
+    valid: weight(2, 14_010),
+    blank: weight(1, 7020),
+    invalid: none,
+  });
 });
 
 it('takes empty totals as zeros and names the unreadable ones', () => {
-  const { totals, unreadable } = readTotals([MATTER], { '/0/valid/people': '2', '/0/valid/area': '140.1', '/0/options/1/people': '1.5' });
+  const { totals, unreadable } = readTotals([MATTER], {
+    '/0/valid/people': '2',
+    '/0/valid/area': '140.1',
+    '/0/options/1/people': '1.5',
+  });
   expect([totals[0]?.valid, totals[0]?.blank, unreadable]).toEqual([weight(2, 14_010), weight(0, 0), ['/0/options/1']]);
 });
 
@@ -78,10 +110,20 @@ it('sends people to the stairs that close the gap in the measure that is short',
     const { ranked, enough } = rankStairs(stairs, weight(people, area));
     return ranked.slice(0, enough).map(({ building }) => building);
   };
-  expect([first(5, 0), first(0, 2000), first(11, 100), first(0, 0), first(13, 0)]).toEqual([['flats'], ['shops'], ['flats', 'shops'], [], []]);
+  expect([first(5, 0), first(0, 2000), first(11, 100), first(0, 0), first(13, 0)]).toEqual([
+    ['flats'],
+    ['shops'],
+    ['flats', 'shops'],
+    [],
+    [],
+  ]);
 });
 
 it('an area is taken as often as valid papers have it', () => {
   const areas = [8956, 8956, 10219];
-  expect([10291, 10219, 8956].map((area) => findAreaFault(area, areas, [['102.19'], ['89.56']]))).toEqual(['unknown', 'used', undefined]);
+  expect([10291, 10219, 8956].map((area) => findAreaFault(area, areas, [['102.19'], ['89.56']]))).toEqual([
+    'unknown',
+    'used',
+    undefined,
+  ]);
 });

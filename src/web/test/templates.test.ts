@@ -5,16 +5,22 @@ import { SUBJECTS } from '../src/desk/items/subjects.ts';
 import { fillIn, isPast, listGaps, TEMPLATES } from '../src/desk/next-vote/templates.ts';
 import { findFreeTitle } from '../src/desk/next-vote/words.ts';
 
-it.each(Object.entries(TEMPLATES))('%s has a field for each of its gaps, and needs the ordinary majority', (_, { wording, subject }) => {
-  const { title, text } = fillIn(wording, Object.fromEntries(listGaps(wording).map(({ name }) => [name.zh, '甲'])));
-  expect(title + text).not.toMatch(/[【】]/);
-  expect(SUBJECTS[subject]?.name).toBeDefined();
-  expect(SUBJECTS[subject]?.special).toBeUndefined();
-});
+it.each(Object.entries(TEMPLATES))(
+  '%s has a field for each of its gaps, and needs the ordinary majority',
+  (_, { wording, subject }) => {
+    const { title, text } = fillIn(wording, Object.fromEntries(listGaps(wording).map(({ name }) => [name.zh, '甲'])));
+    expect(title + text).not.toMatch(/[【】]/);
+    expect(SUBJECTS[subject]?.name).toBeDefined();
+    expect(SUBJECTS[subject]?.special).toBeUndefined();
+  },
+);
 
 it('an empty gap stays, and what is typed is taken as text', () => {
   const wording = '是否续聘【请填写：公司】\n【请填写：公司】，【请填写：合同几年】年。理由：【请填写：理由】。';
-  expect(fillIn(wording, { 公司: ' $& ', 合同几年: '3年', 理由: '  ' })).toEqual({ title: '是否续聘$&', text: '$&，3年。理由：【请填写：理由】。' });
+  expect(fillIn(wording, { 公司: ' $& ', 合同几年: '3年', 理由: '  ' })).toEqual({
+    title: '是否续聘$&',
+    text: '$&，3年。理由：【请填写：理由】。',
+  });
 });
 
 it('a model has no hint in its text', () => {
@@ -26,7 +32,8 @@ it('the model rules agree on the evidence files, and a draft from before that cl
   const isClause = (line: string): boolean => /证据文件和回执.*事后未被改动的证据/.test(line);
   expect(lines.filter(isClause)).toHaveLength(1);
   const texts = [lines, lines.filter((line) => !isClause(line)), lines.slice(1)].map((own) => own.join('\n'));
-  const toItem = (text: string) => ({ type: 'matter', subject: 'rules_of_procedure', text }) as Parameters<typeof isModel>[0];
+  const toItem = (text: string) =>
+    ({ type: 'matter', subject: 'rules_of_procedure', text }) as Parameters<typeof isModel>[0];
   expect(texts.map((text) => isModel(toItem(text)))).toEqual([true, true, false]);
 });
 
@@ -41,6 +48,8 @@ it('a title that is taken gets the next number', () => {
 });
 
 it('no example names a year, which somebody would copy', () => {
-  const examples = Object.values(TEMPLATES).flatMap(({ wording }) => listGaps(wording).map(({ example }) => example?.zh));
+  const examples = Object.values(TEMPLATES).flatMap(({ wording }) =>
+    listGaps(wording).map(({ example }) => example?.zh),
+  );
   expect(examples.join()).not.toMatch(/\d{4}年/);
 });

@@ -14,6 +14,9 @@ it.each([
   expect(retitleForCommittee(sentence)).toBe(expected);
 });
 
-it.each(['由街道办事处的人当筹备组组长。', '请楼组长上门', '开票人数要超过成员的一半', '见《组长守则》'])('%s stays', (sentence) => {
-  expect(retitleForCommittee(sentence)).toBe(sentence);
-});
+it.each(['由街道办事处的人当筹备组组长。', '请楼组长上门', '开票人数要超过成员的一半', '见《组长守则》'])(
+  '%s stays',
+  (sentence) => {
+    expect(retitleForCommittee(sentence)).toBe(sentence);
+  },
+);

@@ -16,8 +16,18 @@ describe('the verdict', () => {
       '表决有效：7 人当选，2 项通过',
       '1 项未形成决定：同意的不够，不能实施。',
     ],
-    [[election('too_few_took_part', 0), matter('too_few_took_part')], 'warn', '参与不足，没有形成有效决定', '这次没有达到'],
-    [[election('too_few_elected', 0), matter('carried')], 'warn', '表决有效：业主委员会未能产生，1 项通过', '不足最低人数'],
+    [
+      [election('too_few_took_part', 0), matter('too_few_took_part')],
+      'warn',
+      '参与不足，没有形成有效决定',
+      '这次没有达到',
+    ],
+    [
+      [election('too_few_elected', 0), matter('carried')],
+      'warn',
+      '表决有效：业主委员会未能产生，1 项通过',
+      '不足最低人数',
+    ],
     [[election('tied', 6)], 'warn', '表决有效：6 人当选', '有 1 席得票相同'],
     [[election('tied', 0)], 'warn', '表决有效：候选人得票相同', '有 7 席得票相同'],
     [[election('seats_empty', 5)], 'good', '表决有效：5 人当选', '有 2 席空缺'],
@@ -35,7 +45,12 @@ describe('the verdict', () => {
   });
 
   const decided = (verdict: string): Decided =>
-    ({ type: 'committee', seats: 2, elected: [{ name: '甲', position: 0 }], readings: { by_rule: { verdict } } }) as unknown as Decided;
+    ({
+      type: 'committee',
+      seats: 2,
+      elected: [{ name: '甲', position: 0 }],
+      readings: { by_rule: { verdict } },
+    }) as unknown as Decided;
 
   it('counts a seat that the lot gave', () => {
     const lot = { settled: [{ seats: ['乙'], alternates: [], nothing: ['丙'] }] };
@@ -71,7 +86,10 @@ describe('the ranking', () => {
   });
 
   it('calls nobody elected where no committee came about', () => {
-    const failed = { ...item, readings: { by_rule: { ...item.readings.by_rule, verdict: 'too_few_elected' } } } as Committee;
+    const failed = {
+      ...item,
+      readings: { by_rule: { ...item.readings.by_rule, verdict: 'too_few_elected' } },
+    } as Committee;
     expect(rankCandidates(failed, [])[0]).toMatchObject({ name: '丙', standing: 'unseated' });
   });
 

@@ -10,7 +10,13 @@ const weigh = (people: number, area: number): Weight => ({ people: BigInt(people
 
 /** Two seats and one alternate; all of 100 owners with 100 units of area took part. */
 function elect(votes: Readonly<Record<string, Weight>>, struck: readonly Strike[] = []): CommitteeResult {
-  const committee: Committee = { seats: 2, least: 1, alternates: 1, ranking: 'people_then_area', blank: 'participates' };
+  const committee: Committee = {
+    seats: 2,
+    least: 1,
+    alternates: 1,
+    ranking: 'people_then_area',
+    blank: 'participates',
+  };
   const both = { total: weigh(100, 100), valid: weigh(100, 100), blank: ZERO, invalid: ZERO };
   const readings = decideCommittee(
     committee,
@@ -19,7 +25,17 @@ function elect(votes: Readonly<Record<string, Weight>>, struck: readonly Strike[
     struck.map(({ candidate }) => candidate),
   );
   const options = Object.entries(votes).map(([name, own]) => ({ name, both: own, electronic: own, paper: ZERO }));
-  return { type: 'committee', title: '', committee, each: false, turnout: { both, electronic: both, paper: both }, options, readings, sentences: [], struck };
+  return {
+    type: 'committee',
+    title: '',
+    committee,
+    each: false,
+    turnout: { both, electronic: both, paper: both },
+    options,
+    readings,
+    sentences: [],
+    struck,
+  };
 }
 const list = (item: CommitteeResult): string =>
   rankCandidates(item)
@@ -27,9 +43,27 @@ const list = (item: CommitteeResult): string =>
     .join(', ');
 
 it('those with a seat come first, and the others are told why they have none', () => {
-  const withdrew: Strike = { item: 0, candidate: 0, name: 'A', cause: 'withdrew', reason: undefined, authority: '', uuid: '', digest: '' };
+  const withdrew: Strike = {
+    item: 0,
+    candidate: 0,
+    name: 'A',
+    cause: 'withdrew',
+    reason: undefined,
+    authority: '',
+    uuid: '',
+    digest: '',
+  };
   const item = elect(
-    { A: weigh(99, 99), B: weigh(60, 60), C: weigh(90, 50), D: weigh(70, 70), E: weigh(80, 80), F: weigh(50, 90), G: weigh(55, 55), H: weigh(1, 1) },
+    {
+      A: weigh(99, 99),
+      B: weigh(60, 60),
+      C: weigh(90, 50),
+      D: weigh(70, 70),
+      E: weigh(80, 80),
+      F: weigh(50, 90),
+      G: weigh(55, 55),
+      H: weigh(1, 1),
+    },
     [withdrew],
   );
   expect(list(item)).toBe('E 当选, D 当选, A 本人已退出, C 面积未过半, B 候补, G 未当选, F 人数未过半, H 都未过半');

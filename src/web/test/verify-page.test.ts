@@ -30,8 +30,11 @@ it('shows how many papers were blank and invalid, as their sheet says', async ()
   vi.stubGlobal('navigator', { language: 'zh-CN' });
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/ItemPart.vue');
-  const page = await renderToString(createSSRApp(part.default as Component, { item: { ...item, turnout: { ...turnout, both, paper } }, number: 1 }));
-  const cells = (name: string): (string | undefined)[] => [...(page.split(name)[1]?.split('</tr>')[0] ?? '').matchAll(/<td>([^<]*)/g)].map(([, text]) => text);
+  const page = await renderToString(
+    createSSRApp(part.default as Component, { item: { ...item, turnout: { ...turnout, both, paper } }, number: 1 }),
+  );
+  const cells = (name: string): (string | undefined)[] =>
+    [...(page.split(name)[1]?.split('</tr>')[0] ?? '').matchAll(/<td>([^<]*)/g)].map(([, text]) => text);
   expect([cells('（空白票）'), cells('（无效票）')]).toEqual([
     ['3 人', '270.00 ㎡'],
     ['2 人', '180.00 ㎡'],
@@ -45,7 +48,9 @@ it('says beside the verdict that the service could vote, where it made the codes
   const report = await audited(record);
   const render = (madeBy: string): Promise<string> => {
     const opened = { kind: 'record', report: { ...report, madeBy } };
-    return renderToString(createSSRApp(part.default as Component, { opened, holds: true, verdict: { zh: '', en: '' }, failing: [] }));
+    return renderToString(
+      createSSRApp(part.default as Component, { opened, holds: true, verdict: { zh: '', en: '' }, failing: [] }),
+    );
   };
   expect(await render('service')).toMatch(/能替没投票的业主投票[^]*#\/participants/);
   expect(await render('authority')).not.toContain('能替');
@@ -75,12 +80,18 @@ it('takes a flipped bit for a damaged file, wherever it is', async () => {
     const report = await audited(flipped);
     expect([at, isRecordValid(report), isDamaged(report.checks)]).toEqual([at, false, true]);
     const { zh, en } = recordConclusion(report);
-    expect([zh.indexOf('重新下载') < zh.indexOf('有人改过'), en.indexOf('load it again') < en.indexOf('altered')]).toEqual([true, true]);
+    expect([
+      zh.indexOf('重新下载') < zh.indexOf('有人改过'),
+      en.indexOf('load it again') < en.indexOf('altered'),
+    ]).toEqual([true, true]);
   }
 });
 
 it('advises a newer program only where a later version could be the cause', async () => {
   const forged = unpack('forged.tar.zst');
-  const advises = async (name: string) => recordConclusion(await audited(forged.get(name) as Uint8Array)).zh.includes('本程序太旧');
-  expect([await advises('choice-a_new_field_under_version_1.zip'), await advises('choice-a_wrong_winner.zip')]).toEqual([true, false]);
+  const advises = async (name: string) =>
+    recordConclusion(await audited(forged.get(name) as Uint8Array)).zh.includes('本程序太旧');
+  expect([await advises('choice-a_new_field_under_version_1.zip'), await advises('choice-a_wrong_winner.zip')]).toEqual(
+    [true, false],
+  );
 });

@@ -1,7 +1,8 @@
 /**
- * Compiles the AssemblyScript in `assembly/` while the pages are built or tested: `import code from './index.ts?assembly'` is the
- * WebAssembly in hexadecimal digits, which compress better than base64. No compiled code is kept in the repository. A configuration
- * that builds the workers of an audit needs `worker: { plugins: () => [assembly()] }`.
+ * Compiles the AssemblyScript in `assembly/` while the pages are built or tested:
+ * `import code from './index.ts?assembly'` is the WebAssembly in hexadecimal digits, which compress better than base64.
+ * No compiled code is kept in the repository. A configuration that builds the workers of an audit needs
+ * `worker: { plugins: () => [assembly()] }`.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -25,17 +26,23 @@ export const assembly = (): Plugin => ({
   },
 });
 
-/** The compiler takes seconds and one build asks several times, so its result is kept under the digest of all that went in. */
+/**
+ * The compiler takes seconds and one build asks several times, so its result is kept under the digest of all that went
+ * in.
+ */
 function compileOnce(entry: string): Buffer {
   const folder = dirname(entry);
-  const inputs = [...readdirSync(folder), '../package-lock.json'].map((name) => readFileSync(join(folder, name), 'utf8'));
+  const inputs = [...readdirSync(folder), '../package-lock.json'].map((name) =>
+    readFileSync(join(folder, name), 'utf8'),
+  );
   const digest = createHash('sha256')
     .update(JSON.stringify([basename(entry), OPTIONS, inputs]))
     .digest('hex');
   const kept = join(folder, `../node_modules/.cache/assembly/${digest}.wasm`);
   if (!existsSync(kept)) {
     const compiler = join(folder, '../node_modules/assemblyscript/bin/asc.js');
-    if (!existsSync(compiler)) throw new Error('the package assemblyscript is missing: run `npm install --ignore-scripts` in src/web');
+    if (!existsSync(compiler))
+      throw new Error('the package assemblyscript is missing: run `npm install --ignore-scripts` in src/web');
     // Under another name first: a build beside this one must not read half a file.
     const fresh = `${kept}.${process.pid}`;
     execFileSync(process.execPath, [compiler, basename(entry), '--outFile', fresh, ...OPTIONS], { cwd: folder });

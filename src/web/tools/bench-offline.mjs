@@ -1,5 +1,6 @@
 /**
- * Time and memory of the registrar's and the trustee's page, opened from the disk in Chromium (Linux), after `npm run build`:
+ * Time and memory of the registrar's and the trustee's page, opened from the disk in Chromium (Linux), after
+ * `npm run build`:
  *
  *     node tools/bench-offline.mjs credentials VOTERS
  *     node tools/bench-offline.mjs trustee RECORD KEY PASSPHRASE
@@ -12,14 +13,18 @@ import { chromium } from 'playwright-core';
 const [name, input, key, passphrase = 'only a measurement'] = process.argv.slice(2);
 if (!input) throw new Error('credentials VOTERS, or trustee RECORD KEY PASSPHRASE');
 const folder = mkdtempSync(join(tmpdir(), 'yepiao-bench-'));
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', chromiumSandbox: process.getuid?.() !== 0 });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+  chromiumSandbox: process.getuid?.() !== 0,
+});
 const [page, system] = [await browser.newPage({ locale: 'en' }), await browser.newBrowserCDPSession()];
 page.setDefaultTimeout(0);
 await page.goto(new URL(`../dist/yepiao-${name}.html`, import.meta.url).href);
 
 /** Prints the processor time of the tab with its workers, and its peak memory so far. */
 async function measure(what, work) {
-  const tabs = async () => (await system.send('SystemInfo.getProcessInfo')).processInfo.filter(({ type }) => type === 'renderer');
+  const tabs = async () =>
+    (await system.send('SystemInfo.getProcessInfo')).processInfo.filter(({ type }) => type === 'renderer');
   const spent = (all) => all.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
   const [before, began] = [await tabs(), Date.now()];
   await Promise.race([
@@ -30,7 +35,9 @@ async function measure(what, work) {
       .then((text) => Promise.reject(new Error(text))),
   ]);
   const after = await tabs();
-  const peak = Math.max(...after.map(({ id }) => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1])));
+  const peak = Math.max(
+    ...after.map(({ id }) => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1])),
+  );
   console.log(
     `${what}: ${(spent(after) - spent(before)).toFixed(1)} s of processor, ${Math.round((Date.now() - began) / 1000)} s by the clock, ${peak >> 10} MiB`,
   );
@@ -65,7 +72,10 @@ async function credentials() {
     weight: { area: 8910, people: 1 },
   });
   const voters = Array.from({ length: Number(input) }, voter);
-  writeFileSync(join(folder, 'voters.json'), JSON.stringify({ format: 'yepiao/voters/v1', uuid, voters, weborigin: 'https://vote.example' }));
+  writeFileSync(
+    join(folder, 'voters.json'),
+    JSON.stringify({ format: 'yepiao/voters/v1', uuid, voters, weborigin: 'https://vote.example' }),
+  );
   await measure('from voters.json to points.json', async () => {
     await pick('First time', join(folder, 'voters.json'));
     await page.getByLabel('The address').fill('vote.example');

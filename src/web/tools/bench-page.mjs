@@ -1,7 +1,8 @@
 /**
- * How long the auditor's page takes for a record, in a real browser with its workers: `npm run bench-page --prefix src/web --
- * RECORD…`. By the clock, and in processor time of all the browser's processes (Linux), because a busy neighbour makes the clock say
- * nothing. With BESIDE=FILE, another `yepiao-verify.html` takes its turn after each record.
+ * How long the auditor's page takes for a record, in a real browser with its workers:
+ * `npm run bench-page --prefix src/web -- RECORD…`. By the clock, and in processor time of all the browser's processes
+ * (Linux), because a busy neighbour makes the clock say nothing. With BESIDE=FILE, another `yepiao-verify.html` takes
+ * its turn after each record.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -10,7 +11,9 @@ import { chromium } from 'playwright-core';
 const built = new URL('../dist/yepiao-verify.html', import.meta.url);
 const TICK = 10; // Milliseconds: Linux counts processor time in hundredths of a second.
 
-const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find((path) => path && existsSync(path));
+const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(
+  (path) => path && existsSync(path),
+);
 if (!executablePath) throw new Error('there is no chromium; its path can be given as CHROMIUM');
 
 /** Parent and processor time of a process. @param {string} pid @returns {[string, number] | undefined} */
@@ -68,5 +71,7 @@ for (const record of records) {
   const ours = await audit(built, record);
   if (!process.env.BESIDE) continue;
   const other = await audit(pathToFileURL(process.env.BESIDE), record);
-  console.log(`times faster: clock ${(other.clock / ours.clock).toFixed(1)}, processor ${(other.processor / ours.processor).toFixed(1)}`);
+  console.log(
+    `times faster: clock ${(other.clock / ours.clock).toFixed(1)}, processor ${(other.processor / ours.processor).toFixed(1)}`,
+  );
 }

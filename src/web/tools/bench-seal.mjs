@@ -1,10 +1,10 @@
 /**
- * How long the reference ballot of 19 ciphertexts takes to seal in a page itself, as where a browser has no workers, on a phone six
- * times slower than this machine: `npm run bench-seal --prefix src/web`. Chromium slows only the page's own thread down, so a worker's
- * figure would say nothing. Fails above the aim.
+ * How long the reference ballot of 19 ciphertexts takes to seal in a page itself, as where a browser has no workers, on
+ * a phone six times slower than this machine: `npm run bench-seal --prefix src/web`. Chromium slows only the page's own
+ * thread down, so a worker's figure would say nothing. Fails above the aim.
  *
- * The clock, because what slows the page down costs processor time itself: a busy neighbour makes it worse. Each figure is of many pages
- * that were just opened, so nothing is compiled yet.
+ * The clock, because what slows the page down costs processor time itself: a busy neighbour makes it worse. Each figure
+ * is of many pages that were just opened, so nothing is compiled yet.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';
@@ -17,8 +17,12 @@ const PAGES = Number(process.argv[2] ?? 12);
 const executablePath = [process.env.CHROMIUM, '/usr/bin/chromium'].find((path) => path && existsSync(path));
 if (!executablePath) throw new Error('there is no chromium; its path can be given as CHROMIUM');
 const code = readFileSync(new URL('../node_modules/.cache/crypto/crypto.js', import.meta.url), 'utf8');
-const vectors = JSON.parse(readFileSync(new URL('../../../tests/vectors/ballot-seed-v1.json', import.meta.url), 'utf8'));
-const vector = vectors.ballots.find((/** @type {{name: string}} */ ballot) => ballot.name.startsWith('the reference ballot'));
+const vectors = JSON.parse(
+  readFileSync(new URL('../../../tests/vectors/ballot-seed-v1.json', import.meta.url), 'utf8'),
+);
+const vector = vectors.ballots.find((/** @type {{name: string}} */ ballot) =>
+  ballot.name.startsWith('the reference ballot'),
+);
 
 const browser = await chromium.launch({ executablePath, chromiumSandbox: process.getuid?.() !== 0 });
 

@@ -1,7 +1,7 @@
 // typescript-eslint's parser with one TypeScript program per project, for a run in which no file changes.
 //
-// The Vue parser passes on only the script of a .vue file. typescript-eslint takes that for an edit of the file, and works out all
-// types again for each component. These programs hold the scripts from the start.
+// The Vue parser passes on only the script of a .vue file. typescript-eslint takes that for an edit of the file, and
+// works out all types again for each component. These programs hold the scripts from the start.
 import { dirname } from 'node:path';
 import typescript from 'typescript';
 import tslint from 'typescript-eslint';
@@ -30,7 +30,10 @@ function createProgram(project) {
   return typescript.createProgram(fileNames, options, host);
 }
 
-/** Returns a parser for the files of these `tsconfig.json`. It uses a program only if that holds the same text as ESLint. */
+/**
+ * Returns a parser for the files of these `tsconfig.json`. It uses a program only if that holds the same text as
+ * ESLint.
+ */
 export function createParser(projects) {
   const programs = projects.map(createProgram);
   return {

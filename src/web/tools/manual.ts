@@ -1,6 +1,7 @@
 /**
- * Turns the manual in `docs/manual` into pages without a script: `README.md` becomes `help.html`, `chair.md` becomes `help-chair.html`.
- * The service has them at `/help` and `/help/chair`. A link that would lead nowhere on the service stops the build.
+ * Turns the manual in `docs/manual` into pages without a script: `README.md` becomes `help.html`, `chair.md` becomes
+ * `help-chair.html`. The service has them at `/help` and `/help/chair`. A link that would lead nowhere on the service
+ * stops the build.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,7 +12,10 @@ import type { Plugin } from 'vite';
 /** `build.rs` builds a copy of this folder elsewhere, and says where the manual stayed. */
 export const MANUAL = process.env['YEPIAO_MANUAL'] ?? fileURLToPath(new URL('../../../docs/manual', import.meta.url));
 
-/** A picture's name begins with its kind. Pages state the size beforehand, so that a link to a section is not pushed away by pictures. */
+/**
+ * A picture's name begins with its kind. Pages state the size beforehand, so that a link to a section is not pushed
+ * away by pictures.
+ */
 export const PICTURE_SIZES = { laptop: { width: 1180, height: 740 }, phone: { width: 360, height: 640 } };
 
 const CONTENTS = 'README.md';
@@ -39,7 +43,8 @@ export function resolveLink(sources: Sources, from: string, link: string): strin
   const [file, section] = link.split('#');
   const name = file || from;
   const text = sources.get(name);
-  if (text === undefined || (section && !text.includes(`<a id="${section}">`))) throw new Error(`${from}: the link ${link} leads nowhere in the manual`);
+  if (text === undefined || (section && !text.includes(`<a id="${section}">`)))
+    throw new Error(`${from}: the link ${link} leads nowhere in the manual`);
   return addressOf(name) + (section ? `#${section}` : '');
 }
 
@@ -53,7 +58,8 @@ function renderBody(sources: Sources, name: string, assets: Assets): string {
       // `false` leaves a text with parts to the library, which comes back with each part.
       text: (token) => ('tokens' in token ? false : plain.text(token).replace(/「[^」]+」/g, '<b>$&</b>')),
       // Each command is a block of its own, so that a long one is not taken for two when it wraps.
-      code: ({ text }) => `<pre>${text.replace(/.+\n?/g, (line) => plain.codespan({ type: 'codespan', raw: line, text: line }))}</pre>\n`,
+      code: ({ text }) =>
+        `<pre>${text.replace(/.+\n?/g, (line) => plain.codespan({ type: 'codespan', raw: line, text: line }))}</pre>\n`,
       image({ href, text }) {
         const kind = href.startsWith('images/phone-') ? 'phone' : 'laptop';
         const { width, height } = PICTURE_SIZES[kind];

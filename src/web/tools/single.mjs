@@ -1,6 +1,7 @@
 /**
- * The pages that are one file each, `dist/yepiao-NAME.html`: they work from the disk and without a network, workers included. The policy of
- * each admits the script and the style that stand in it, by their digests, and no address at all. The same sources give the same bytes.
+ * The pages that are one file each, `dist/yepiao-NAME.html`: they work from the disk and without a network, workers
+ * included. The policy of each admits the script and the style that stand in it, by their digests, and no address at
+ * all. The same sources give the same bytes.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -21,10 +22,13 @@ async function singleFile(name) {
         name: 'start-inline',
         enforce: 'pre',
         resolveId: (source, importer) =>
-          source.endsWith('/start.ts') || source === './start.ts' ? new URL('src/verify/work/start-inline.ts', pathToFileURL(root)).pathname : null,
+          source.endsWith('/start.ts') || source === './start.ts'
+            ? new URL('src/verify/work/start-inline.ts', pathToFileURL(root)).pathname
+            : null,
       },
       {
-        // Our age files have only passphrases. The library's post-quantum recipients would bring a second copy of all curves.
+        // Our age files have only passphrases. The library's post-quantum recipients would bring a second copy of all
+        // curves.
         name: 'no-post-quantum',
         enforce: 'pre',
         resolveId: (source) => (source === '@noble/post-quantum/hybrid.js' ? '\0no-post-quantum' : null),
@@ -46,17 +50,21 @@ async function singleFile(name) {
     },
   });
   const files = (Array.isArray(built) ? built : [built]).flatMap(({ output }) => output);
-  // Vue labels its errors with the address of its manual. It loads nothing there, but whoever reads the file should not have to find that out.
+  // Vue labels its errors with the address of its manual. It loads nothing there, but whoever reads the file should not
+  // have to find that out.
   const code = only(files.filter((file) => file.type === 'chunk'))
     .code.trim()
     .replace('https://vuejs.org/error-reference/#', 'Vue ');
   // In a text of the script they would end its element, or begin a comment of HTML.
   const script = code.replace(/<(?=!--|\/script)/gi, '\\x3c');
-  const style = String(only(files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))).source).trim();
+  const style = String(
+    only(files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))).source,
+  ).trim();
   if (/<\/style/i.test(style)) throw new Error('the style ends its own element');
 
   const digest = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
-  // Only pages that check a record have workers, which compute in WebAssembly. Safari before 15.5 reads `child-src` for them.
+  // Only pages that check a record have workers, which compute in WebAssembly. Safari before 15.5 reads `child-src` for
+  // them.
   const workers = name === 'credentials' ? '' : " 'wasm-unsafe-eval'; worker-src blob:; child-src blob:";
   const policy = `default-src 'none'; script-src ${digest(script)}${workers}; style-src ${digest(style)}; img-src data:; base-uri 'none'; form-action 'none'`;
   const page = readFileSync(new URL(`../${name}.html`, import.meta.url), 'utf8');

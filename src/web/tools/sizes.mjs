@@ -1,6 +1,7 @@
 /**
- * Reports what browsers load of the built pages, gzipped, and fails if the first load of an owners' page is above its budget.
- * `npm run sizes --prefix src/web [-- FOLDER]`; the folder is `dist` unless another is given. Nothing is built or written.
+ * Reports what browsers load of the built pages, gzipped, and fails if the first load of an owners' page is above its
+ * budget. `npm run sizes --prefix src/web [-- FOLDER]`; the folder is `dist` unless another is given. Nothing is built
+ * or written.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -21,21 +22,27 @@ const LARGE_FILE = 10_000;
 
 // npm runs this script in src/web, and says in INIT_CWD where it was called.
 const [, , given] = process.argv;
-const dist = given ? resolve(process.env['INIT_CWD'] ?? '.', given) : fileURLToPath(new URL('../dist', import.meta.url));
+const dist = given
+  ? resolve(process.env['INIT_CWD'] ?? '.', given)
+  : fileURLToPath(new URL('../dist', import.meta.url));
 const read = (/** @type {string} */ file) => readFileSync(join(dist, file));
-const sizeOf = (/** @type {string[]} */ files) => [...new Set(files)].reduce((sum, file) => sum + gzipSync(read(file), { level: 9 }).length, 0);
-const print = (/** @type {number} */ bytes, /** @type {string} */ what) => console.log(`${String(bytes).padStart(8)}  ${what}`);
+const sizeOf = (/** @type {string[]} */ files) =>
+  [...new Set(files)].reduce((sum, file) => sum + gzipSync(read(file), { level: 9 }).length, 0);
+const print = (/** @type {number} */ bytes, /** @type {string} */ what) =>
+  console.log(`${String(bytes).padStart(8)}  ${what}`);
 
 /** A page with the scripts and styles that it names. @param {string} page */
 function findNamedFiles(page) {
-  const files = [...String(read(page)).matchAll(/(?:src|href)="\/(assets\/[^"]+\.(?:js|css))"/g)].map(([, file = '']) => file);
+  const files = [...String(read(page)).matchAll(/(?:src|href)="\/(assets\/[^"]+\.(?:js|css))"/g)].map(
+    ([, file = '']) => file,
+  );
   if (files.length === 0 && BUDGETS.has(page)) throw new Error(`${page} names no script`);
   return [page, ...files];
 }
 
 /**
- * The voting page needs its screens at once, but imports them from its script. Vite writes there which files that import loads, as
- * indexes into a list of names.
+ * The voting page needs its screens at once, but imports them from its script. Vite writes there which files that
+ * import loads, as indexes into a list of names.
  * @param {string[]} named
  */
 function findVotingScreens(named) {

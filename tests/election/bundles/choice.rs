@@ -1,4 +1,5 @@
-//! Records with a package of version 2: one building decides on its roof, among offers and with the fund.
+//! Records with a package of version 2: one building decides on its roof, among offers and with the
+//! fund.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -14,27 +15,64 @@ use crate::bundles::world::{Setup, World};
 
 /// The first answer of every question gets 5 of 7 votes: more than half, less than three quarters.
 fn roof(agenda: &mut Agenda) {
-    let annex = |title: &str| json!([{"title": title, "sha256": Digest::of(title.as_bytes()), "bytes": 52_000}]);
-    let offer = |name: &str, days: &str, fen: u64| json!({"name": name, "cells": [days], "amount": fen, "annexes": annex(name)});
+    let annex = |title: &str| {
+        json!([{
+            "title": title,
+            "sha256": Digest::of(title.as_bytes()),
+            "bytes": 52_000
+        }])
+    };
+    let offer = |name: &str, days: &str, fen: u64| {
+        json!({
+            "name": name,
+            "cells": [days],
+            "amount": fen,
+            "annexes": annex(name)
+        })
+    };
     let plan = |name: &str| json!({"name": name, "cells": []});
     let items = json!([
         {
-            "type": "choice", "subject": "use_of_fund", "title": "选定屋面维修单位", "text": "", "columns": ["工期"],
-            "offers": [offer("甲公司", "30 天", 1_000_000), offer("乙公司", "20 天", 1_200_000), offer("丙公司", "45 天", 900_000)],
+            "type": "choice",
+            "subject": "use_of_fund",
+            "title": "选定屋面维修单位",
+            "text": "",
+            "columns": ["工期"],
+            "offers": [
+                offer("甲公司", "30 天", 1_000_000),
+                offer("乙公司", "20 天", 1_200_000),
+                offer("丙公司", "45 天", 900_000)
+            ],
         },
         {
-            "type": "choice", "subject": "rebuilding", "title": "屋面改建方案", "text": "", "columns": [],
+            "type": "choice",
+            "subject": "rebuilding",
+            "title": "屋面改建方案",
+            "text": "",
+            "columns": [],
             "offers": [plan("平改坡"), plan("屋顶花园"), plan("光伏屋面")],
         },
-        {"type": "matter", "subject": "use_of_fund", "title": "是否更换落水管", "text": "", "amount": 80_000},
+        {
+            "type": "matter",
+            "subject": "use_of_fund",
+            "title": "是否更换落水管",
+            "text": "",
+            "amount": 80_000
+        },
     ]);
     agenda.items = serde_json::from_value(items).unwrap();
-    agenda.extent = serde_json::from_value(json!([{"building": "1", "stair": "1"}, {"building": "2号楼"}])).unwrap();
+    agenda.extent =
+        serde_json::from_value(json!([{"building": "1", "stair": "1"}, {"building": "2号楼"}]))
+            .unwrap();
     agenda.annexes = serde_json::from_value(annex("维修方案")).unwrap();
 }
 
 fn setup() -> Setup {
-    Setup { agenda: roof, rules: vec![("value = \"not_participating\"", "value = \"follows_majority\"")], ..Setup::default() }
+    Setup {
+        agenda: roof,
+        rules: vec![("value = \"not_participating\"", "value = \"follows_majority\"")],
+        ..Setup::default()
+    }
 }
 
 fn tell(setup: Setup) -> Bundle {
@@ -45,13 +83,16 @@ fn names(offers: &[Candidate]) -> Vec<&str> {
     offers.iter().map(|offer| offer.name.as_str()).collect()
 }
 
-/// Checks the exit code of `yepiao verify`, and that its report has these words in Chinese and in English.
+/// Checks the exit code of `yepiao verify`, and that its report has these words in Chinese and in
+/// English.
 fn check_report(bundle: &Bundle, code: i32, words: [&[&str]; 2]) {
     let desk = Desk::with(&[("record.zip", &bundle.zip())]);
     for (lang, words) in ["zh", "en"].into_iter().zip(words) {
         let (exit, said, _) = desk.verify(&["record.zip", "--lang", lang]);
         assert_eq!(exit, Some(code), "{said}");
-        words.iter().for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
+        words
+            .iter()
+            .for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
     }
 }
 
@@ -70,13 +111,17 @@ fn an_offer_wins_with_its_majority_or_there_is_a_run_off() {
     let audited = bundle.audit();
     assert_eq!(refused(&audited), Vec::<String>::new());
     assert_eq!(audited.report.outcome, None);
-    let [DecisionItem::Choice(repair), DecisionItem::Choice(rebuilding), _] = &audited.decision.as_ref().unwrap().items[..]
+    let [DecisionItem::Choice(repair), DecisionItem::Choice(rebuilding), _] =
+        &audited.decision.as_ref().unwrap().items[..]
     else {
         panic!()
     };
     assert_eq!((names(repair.winner.as_slice()), names(&repair.run_off)), (vec!["甲公司"], vec![]));
     assert_eq!((repair.options[0].electronic.people, repair.options[0].paper.people), (4, 1));
-    assert_eq!((names(rebuilding.winner.as_slice()), names(&rebuilding.run_off)), (vec![], vec!["平改坡", "光伏屋面"]));
+    assert_eq!(
+        (names(rebuilding.winner.as_slice()), names(&rebuilding.run_off)),
+        (vec![], vec!["平改坡", "光伏屋面"])
+    );
     let chinese = [
         "表决范围：1栋1单元、2号楼。",
         "选定屋面维修单位：选定“甲公司”",
@@ -87,7 +132,14 @@ fn an_offer_wins_with_its_majority_or_there_is_a_run_off() {
     check_report(
         &bundle,
         0,
-        [&chinese, &["Extent of the vote: 1栋1单元、2号楼.", "“甲公司” is chosen", "none of them 0 people"]],
+        [
+            &chinese,
+            &[
+                "Extent of the vote: 1栋1单元、2号楼.",
+                "“甲公司” is chosen",
+                "none of them 0 people",
+            ],
+        ],
     );
     compare_with_vector("record-choice", &bundle.zip());
 }
@@ -101,48 +153,72 @@ fn a_run_off_has_no_run_off() {
     };
     let audited = tell(Setup { agenda, ..Setup::default() }).audit();
     assert_eq!(refused(&audited), Vec::<String>::new());
-    let [DecisionItem::Choice(result)] = &audited.decision.as_ref().unwrap().items[..] else { panic!() };
+    let [DecisionItem::Choice(result)] = &audited.decision.as_ref().unwrap().items[..] else {
+        panic!()
+    };
     assert_eq!((result.winner.as_slice(), result.run_off.as_slice()), (&[][..], &[][..]));
 }
 
 #[test]
 fn a_trustee_checks_the_record_before_the_count() {
     let world = World::with(setup());
-    let desk = Desk::with(&[("record.zip", &Story::honest(&world).until(Until::Closed).tell().zip())]);
+    let desk =
+        Desk::with(&[("record.zip", &Story::honest(&world).until(Until::Closed).tell().zip())]);
     let (code, said, complaints) = desk.run(&["trustee", "check", "record.zip", "--lang", "en"]);
     assert_eq!(code, Some(0), "{said}{complaints}");
 }
 
 #[test]
 fn a_unit_outside_the_extent() {
-    let bundle = tell(Setup { roll: |roll| roll.voters[3].units[0].address.stair = "2".into(), ..setup() });
+    let bundle =
+        tell(Setup { roll: |roll| roll.voters[3].units[0].address.stair = "2".into(), ..setup() });
     assert_eq!(bundle.refused(), ["roll"]);
-    let words = ["voters[3].units[0]：这套房屋不在公告的表决范围内", "voters[3].units[0]: a unit outside the announced extent"];
+    let words = [
+        "voters[3].units[0]：这套房屋不在公告的表决范围内",
+        "voters[3].units[0]: a unit outside the announced extent",
+    ];
     check_report(&bundle, 1, [&words[..1], &words[1..]]);
 }
 
 #[test]
 fn a_changed_annex_digest() {
-    let bundle = change_package(|package| package["items"][0]["offers"][1]["annexes"][0]["sha256"] = json!(Digest::of(b"other")));
+    let bundle = change_package(|package| {
+        package["items"][0]["offers"][1]["annexes"][0]["sha256"] = json!(Digest::of(b"other"));
+    });
     assert_eq!(bundle.refused(), ["package"]);
-    check_report(&bundle, 1, [&["公告内容不是约定的那份"], &["package.json: .: the opening says something else"]]);
+    check_report(
+        &bundle,
+        1,
+        [&["公告内容不是约定的那份"], &["package.json: .: the opening says something else"]],
+    );
 }
 
 #[test]
 fn offers_in_another_order() {
-    let bundle = change_package(|package| package["items"][0]["offers"].as_array_mut().unwrap().swap(0, 1));
+    let bundle =
+        change_package(|package| package["items"][0]["offers"].as_array_mut().unwrap().swap(0, 1));
     assert_eq!(bundle.refused(), ["package", "outcome", "certificate"]);
-    check_report(&bundle, 1, [&["选票的第 1 题不是公告的"], &["question 0 of the election is not the one announced"]]);
+    check_report(
+        &bundle,
+        1,
+        [&["选票的第 1 题不是公告的"], &["question 0 of the election is not the one announced"]],
+    );
 }
 
 #[test]
 fn a_wrong_winner() {
     let mut bundle = tell(setup());
-    let DecisionItem::Choice(result) = &mut bundle.certificate.as_mut().unwrap().items[0] else { panic!() };
+    let DecisionItem::Choice(result) = &mut bundle.certificate.as_mut().unwrap().items[0] else {
+        panic!()
+    };
     result.winner = Some(Candidate { position: 1, name: "乙公司".into() });
     bundle.certify();
     assert_eq!(bundle.refused(), ["outcome"]);
-    check_report(&bundle, 1, [&["items[0].winner.name"], &[r#"items[0].winner.name: the record says "甲公司""#]]);
+    check_report(
+        &bundle,
+        1,
+        [&["items[0].winner.name"], &[r#"items[0].winner.name: the record says "甲公司""#]],
+    );
 }
 
 #[test]
@@ -157,11 +233,21 @@ fn a_certificate_without_the_extent() {
 fn a_new_field_under_version_1() {
     let bundle = change_package(|package| package["version"] = json!(1));
     assert_eq!(bundle.refused(), ["package", "outcome", "certificate"]);
-    check_report(&bundle, 1, [&["extent：版本 1 不能有这项内容"], &["extent: version 1 cannot have this"]]);
+    check_report(
+        &bundle,
+        1,
+        [&["extent：版本 1 不能有这项内容"], &["extent: version 1 cannot have this"]],
+    );
 }
 
 #[test]
 fn a_later_version_gets_the_advice_to_update() {
-    let bundle = change_package(|package| (package["version"], package["novelty"]) = (json!(3), json!(true)));
-    check_report(&bundle, 1, [&["也可能是本程序太旧"], &["unknown field", "Or this program is too old"]]);
+    let bundle = change_package(|package| {
+        (package["version"], package["novelty"]) = (json!(3), json!(true));
+    });
+    check_report(
+        &bundle,
+        1,
+        [&["也可能是本程序太旧"], &["unknown field", "Or this program is too old"]],
+    );
 }

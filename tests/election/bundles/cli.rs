@@ -28,7 +28,8 @@ impl Desk {
 
     pub(crate) fn run(&self, arguments: &[&str]) -> (Option<i32>, String, String) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        let Output { status, stdout, stderr } = command.env_clear().current_dir(self.0.path()).args(arguments).output().unwrap();
+        let Output { status, stdout, stderr } =
+            command.env_clear().current_dir(self.0.path()).args(arguments).output().unwrap();
         (status.code(), String::from_utf8(stdout).unwrap(), String::from_utf8(stderr).unwrap())
     }
 }
@@ -43,7 +44,15 @@ fn a_record_is_told_in_both_languages() {
     let world = World::new();
     let desk = Desk::with(&[("record.zip", &Story::honest(&world).tell().zip())]);
     for (lang, words) in [
-        ("zh", ["进度        已计票，有结果", "✓ 通过      解密证明", "通过（民法典第二百七十八条）", "结论：各项检查都通过"]),
+        (
+            "zh",
+            [
+                "进度        已计票，有结果",
+                "✓ 通过      解密证明",
+                "通过（民法典第二百七十八条）",
+                "结论：各项检查都通过",
+            ],
+        ),
         (
             "en",
             [
@@ -56,7 +65,9 @@ fn a_record_is_told_in_both_languages() {
     ] {
         let (code, said, complaints) = desk.verify(&["record.zip", "--lang", lang]);
         assert_eq!((code, complaints.as_str()), (Some(0), ""));
-        words.iter().for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
+        words
+            .iter()
+            .for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
     }
     let (_, said, _) = desk.verify(&["record.zip", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
@@ -76,18 +87,36 @@ fn a_forged_record_names_the_culprit() {
     let desk = Desk::with(&[("record.zip", &bundle.zip())]);
     let (code, said, _) = desk.verify(&["record.zip", "--lang", "en"]);
     assert_eq!(code, Some(1));
-    assert!(said.contains("people.bel: from byte") && said.contains("area.bel: from byte"), "{said}");
-    assert!(one_line(&said).contains(&one_line("Conclusion: This record is not valid: 1 check did not pass")), "{said}");
+    assert!(
+        said.contains("people.bel: from byte") && said.contains("area.bel: from byte"),
+        "{said}"
+    );
+    assert!(
+        one_line(&said)
+            .contains(&one_line("Conclusion: This record is not valid: 1 check did not pass")),
+        "{said}"
+    );
     assert!(!one_line(&said).contains(&one_line("too old")), "{said}");
     let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
     assert_eq!(code, Some(1));
-    assert!(said.contains("✗ 不通过    重新生成") && one_line(&said).contains("里面的数字不能采信"), "{said}");
+    assert!(
+        said.contains("✗ 不通过    重新生成") && one_line(&said).contains("里面的数字不能采信"),
+        "{said}"
+    );
     let (_, said, _) = desk.verify(&["record.zip", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
     assert_eq!(object["verdict"], "invalid");
-    let failed: Vec<&Value> = object["checks"].as_array().unwrap().iter().filter(|ran| ran["status"] == "failed").collect();
+    let failed: Vec<&Value> = object["checks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|ran| ran["status"] == "failed")
+        .collect();
     assert_eq!(failed.len(), 1);
-    assert_eq!((&failed[0]["check"], &failed[0]["findings"][1]["file"]), (&"rebuilt".into(), &"area.bel".into()));
+    assert_eq!(
+        (&failed[0]["check"], &failed[0]["findings"][1]["file"]),
+        (&"rebuilt".into(), &"area.bel".into())
+    );
 }
 
 #[test]
@@ -97,19 +126,25 @@ fn a_damaged_download_is_called_that_and_nobody_is_blamed() {
     let middle = zip.len() / 2;
     zip[middle] ^= 4;
     let desk = Desk::with(&[("record.zip", &zip)]);
-    for (lang, first, then, blamed) in [("zh", "重新下载", "有人改过", "位受托人"), ("en", "load it again", "altered", "trustee")]
+    for (lang, first, then, blamed) in
+        [("zh", "重新下载", "有人改过", "位受托人"), ("en", "load it again", "altered", "trustee")]
     {
         let (code, said, _) = desk.verify(&["record.zip", "--lang", lang]);
         assert_eq!(code, Some(1));
         let (_, conclusion) = said.rsplit_once("\n\n").unwrap();
         let conclusion = one_line(conclusion);
-        let at = |words: &str| conclusion.find(&one_line(words)).unwrap_or_else(|| panic!("{words}: {said}"));
+        let at = |words: &str| {
+            conclusion.find(&one_line(words)).unwrap_or_else(|| panic!("{words}: {said}"))
+        };
         assert!(at(first) < at(then) && !said.contains(blamed), "{said}");
     }
     // A program still gets every check.
     let (_, said, _) = desk.verify(&["record.zip", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
-    assert_eq!((&object["verdict"], object["checks"].as_array().unwrap().len()), (&"invalid".into(), 20));
+    assert_eq!(
+        (&object["verdict"], object["checks"].as_array().unwrap().len()),
+        (&"invalid".into(), 20)
+    );
 }
 
 #[test]
@@ -119,7 +154,11 @@ fn what_somebody_kept_is_held_against_the_record() {
     let hashes = honest.history().leaf_hashes;
     let receipt = |index: usize| {
         let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
-        let receipt = Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf };
+        let receipt = Receipt {
+            origin: world.opening.origin.clone(),
+            phi: world.election.phi().into(),
+            leaf,
+        };
         receipt.sign(&world.receipt_signer()).unwrap().to_string()
     };
     // The same poll told without voter 4.
@@ -138,7 +177,13 @@ fn what_somebody_kept_is_held_against_the_record() {
         // As an editor saves it: still a note, but of another text.
         ("edited", format!("\u{feff}\n{}\n", receipt(5)).as_bytes()),
         ("padded", receipt(5).replace("\n\n", "\n").replace('\n', " \r\n").as_bytes()),
-        ("wide", &format!("\u{feff}{}", receipt(5)).encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>()),
+        (
+            "wide",
+            &format!("\u{feff}{}", receipt(5))
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes)
+                .collect::<Vec<u8>>(),
+        ),
         ("gbk", &encoding_rs::GB18030.encode(&receipt(5)).0),
         ("mini.bel", include_bytes!("../../vectors/archives/mini.bel")),
         ("empty", b""),
@@ -171,10 +216,14 @@ fn what_somebody_kept_is_held_against_the_record() {
         ("mini.bel", ["--receipt", "receipt"], 2),
         ("mini.bel", ["--against", "record.zip"], 2),
     ] {
-        let (found, said, complaints) = desk.verify(&[&[file], given.as_slice(), &["--lang", "zh"]].concat());
+        let (found, said, complaints) =
+            desk.verify(&[&[file], given.as_slice(), &["--lang", "zh"]].concat());
         assert_eq!(found, Some(code), "{file} {given:?}\n{said}{complaints}");
         // One line and nothing else if it could not be done, a report otherwise.
-        assert_eq!((said.is_empty(), complaints.lines().count()), if code == 2 { (true, 1) } else { (false, 0) });
+        assert_eq!(
+            (said.is_empty(), complaints.lines().count()),
+            if code == 2 { (true, 1) } else { (false, 0) }
+        );
     }
     // The command that is about the receipt alone says the same.
     for (file, given, code, words) in [
@@ -185,16 +234,23 @@ fn what_somebody_kept_is_held_against_the_record() {
         ("record.zip", &["missing"], 2, "没有这个文件"),
         ("text", &["receipt"], 2, "不是选举文件"),
     ] {
-        let (found, said, complaints) = desk.run(&[&["--lang", "zh", "receipt"], given, &["--poll", file]].concat());
+        let (found, said, complaints) =
+            desk.run(&[&["--lang", "zh", "receipt"], given, &["--poll", file]].concat());
         assert_eq!(found, Some(code), "{file} {given:?}\n{said}{complaints}");
         assert!(one_line(&(said + &complaints)).contains(words), "{file} {given:?}");
     }
     let (_, said, _) = desk.verify(&["forked.zip", "--receipt", "receipt", "--lang", "zh"]);
     let said = one_line(&said);
-    assert!(said.contains("回执上的承诺没有兑现") && said.contains("两者至少有一份是假的"), "{said}");
+    assert!(
+        said.contains("回执上的承诺没有兑现") && said.contains("两者至少有一份是假的"),
+        "{said}"
+    );
     let (_, said, _) = desk.verify(&["forked.zip", "--receipt", "receipt", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
-    assert_eq!((&object["verdict"], &object["receipt"]["holds"]), (&"invalid".into(), &false.into()));
+    assert_eq!(
+        (&object["verdict"], &object["receipt"]["holds"]),
+        (&"invalid".into(), &false.into())
+    );
 }
 
 #[test]
@@ -203,11 +259,18 @@ fn what_became_of_ballots_is_told() {
     let honest = Story::honest(&world);
     let receipt = |index: usize| {
         let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
-        let receipt = Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf };
+        let receipt = Receipt {
+            origin: world.opening.origin.clone(),
+            phi: world.election.phi().into(),
+            leaf,
+        };
         receipt.sign(&world.receipt_signer()).unwrap().to_string()
     };
-    let desk =
-        Desk::with(&[("record.zip", &honest.tell().zip()), ("counts", receipt(8).as_bytes()), ("void", receipt(6).as_bytes())]);
+    let desk = Desk::with(&[
+        ("record.zip", &honest.tell().zip()),
+        ("counts", receipt(8).as_bytes()),
+        ("void", receipt(6).as_bytes()),
+    ]);
     let said = |receipt: &str, lang: &str| {
         let (code, said, _) = desk.verify(&["record.zip", "--receipt", receipt, "--lang", lang]);
         // That a ballot does not count is no fault of the record.
@@ -218,14 +281,20 @@ fn what_became_of_ballots_is_told() {
     has(&said("counts", "zh"), "这张选票在公开记录第 8 条，计入结果");
     has(&said("counts", "en"), "the ballot is entry 8 of the log, and counts");
     let taken_out = said("void", "zh");
-    has(&taken_out, "这张选票在公开记录第 6 条，没有计入：第 7 条把它作废了。理由：冒用。决定人：组长");
+    has(
+        &taken_out,
+        "这张选票在公开记录第 6 条，没有计入：第 7 条把它作废了。理由：冒用。决定人：组长",
+    );
     has(&taken_out, "· 第 6 条的选票由第 7 条作废。理由：冒用。决定人：组长");
     has(&said("void", "en"), "· Ballot 6 was taken out by entry 7. Reason: 冒用. Decided by: 组长");
     let (_, said, _) = desk.verify(&["record.zip", "--receipt", "void", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
     assert_eq!((&object["receipt"]["fate"], &object["receipt"]["by"]), (&"void".into(), &7.into()));
     let void = &object["log"]["voids"][0];
-    assert_eq!((&void["index"], &void["ballot"], &void["reason"]), (&7.into(), &6.into(), &"冒用".into()));
+    assert_eq!(
+        (&void["index"], &void["ballot"], &void["reason"]),
+        (&7.into(), &6.into(), &"冒用".into())
+    );
     assert!(object["log"]["cancelled"].is_null());
 }
 
@@ -237,18 +306,30 @@ fn exit_codes_of_damaged_files() {
     let changed = Story::honest(&world).tell().with(files::CAST, |bytes| bytes.truncate(10)).zip();
     let no_manifest: Vec<crate::bundles::zip::Entry> =
         told.iter().map(|(name, bytes)| crate::bundles::zip::Entry::stored(name, bytes)).collect();
-    // The manifest is there and says otherwise, or cannot be read; the same name twice; a path; a bomb; a wrong checksum.
+    // The manifest is there and says otherwise, or cannot be read; the same name twice; a path; a
+    // bomb; a wrong checksum.
     let mut all = told;
-    let digests = all.iter().map(|(name, bytes)| (name.clone(), yepiao::crypto::hash::Digest::of(bytes))).collect();
-    all.insert(files::MANIFEST.into(), yepiao::election::record::Manifest::new(digests).to_bytes().unwrap());
+    let digests = all
+        .iter()
+        .map(|(name, bytes)| (name.clone(), yepiao::crypto::hash::Digest::of(bytes)))
+        .collect();
+    all.insert(
+        files::MANIFEST.into(),
+        yepiao::election::record::Manifest::new(digests).to_bytes().unwrap(),
+    );
     let packed = |change: &dyn Fn(&mut Vec<crate::bundles::zip::Entry>)| {
-        let mut entries: Vec<crate::bundles::zip::Entry> =
-            all.iter().map(|(name, bytes)| crate::bundles::zip::Entry::deflated(name, bytes)).collect();
+        let mut entries: Vec<crate::bundles::zip::Entry> = all
+            .iter()
+            .map(|(name, bytes)| crate::bundles::zip::Entry::deflated(name, bytes))
+            .collect();
         change(&mut entries);
         crate::bundles::zip::zip(&entries)
     };
     let replaced = |name: &'static str, entry: crate::bundles::zip::Entry| {
-        packed(&move |entries| *entries.iter_mut().find(|found| found.name == name.as_bytes()).unwrap() = entry.clone())
+        packed(&move |entries| {
+            *entries.iter_mut().find(|found| found.name == name.as_bytes()).unwrap() =
+                entry.clone();
+        })
     };
     let stored = crate::bundles::zip::Entry::stored;
     let desk = Desk::with(&[
@@ -257,7 +338,13 @@ fn exit_codes_of_damaged_files() {
         ("manifest", &replaced(files::MANIFEST, stored(files::MANIFEST, b"{}"))),
         ("twice", &packed(&|entries| entries.push(stored(files::RULES, b"other rules")))),
         ("path", &packed(&|entries| entries.push(stored("../../x", b"")))),
-        ("bomb", &replaced(files::README_EN, crate::bundles::zip::Entry::deflated(files::README_EN, &vec![0; 200 << 10]))),
+        (
+            "bomb",
+            &replaced(
+                files::README_EN,
+                crate::bundles::zip::Entry::deflated(files::README_EN, &vec![0; 200 << 10]),
+            ),
+        ),
         ("crc", &packed(&|entries| entries[0].crc ^= 1)),
         ("trailing", &[whole.as_slice(), b"x"].concat()),
         ("before", &[b"x".as_slice(), &whole].concat()),

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::io::Cursor;
 
 use yepiao::crypto::hash::Digest;
-use yepiao::election::record::container::{Container, ContainerFault, EntryFault, HeaderField, MAX_ENTRIES};
+use yepiao::election::record::container::{
+    Container, ContainerFault, EntryFault, HeaderField, MAX_ENTRIES,
+};
 use yepiao::election::record::{Manifest, NotARecord, Record, files};
 
 use crate::bundles::story::{Bundle, Story, audit_zip, refused};
@@ -28,7 +30,10 @@ fn at<'e>(entries: &'e mut [Entry], name: &str) -> &'e mut Entry {
 }
 
 /// What the container of an honest record says once `change` has been at it.
-fn faults(files: &BTreeMap<String, Vec<u8>>, change: impl FnOnce(&mut Vec<Entry>)) -> Vec<ContainerFault> {
+fn faults(
+    files: &BTreeMap<String, Vec<u8>>,
+    change: impl FnOnce(&mut Vec<Entry>),
+) -> Vec<ContainerFault> {
     let mut entries = entries(files);
     change(&mut entries);
     let zip = zip(&entries);
@@ -49,10 +54,12 @@ fn any_program_may_pack_a_record_again() {
     let files = honest();
     assert_eq!(refused(&audit_zip(&zip(&entries(&files)))), Vec::<String>::new());
     // Stored, in another order, at another time, with modes and the mark of UTF-8 names.
-    let mut stored: Vec<Entry> = files.iter().map(|(name, bytes)| Entry::stored(name, bytes)).collect();
+    let mut stored: Vec<Entry> =
+        files.iter().map(|(name, bytes)| Entry::stored(name, bytes)).collect();
     stored.reverse();
     for entry in &mut stored {
-        (entry.stamp, entry.flags, entry.attributes, entry.needed) = (0x1234_5678, 0x0800, 0o100_600 << 16, 10);
+        (entry.stamp, entry.flags, entry.attributes, entry.needed) =
+            (0x1234_5678, 0x0800, 0o100_600 << 16, 10);
     }
     assert_eq!(refused(&audit_zip(&zip(&stored))), Vec::<String>::new());
 }
@@ -67,7 +74,10 @@ fn what_is_no_record_is_not_judged() {
     }
     let mut without = files.clone();
     without.remove(files::MANIFEST);
-    assert!(matches!(Record::open(Cursor::new(zip(&entries(&without)))).err(), Some(NotARecord::NoManifest)));
+    assert!(matches!(
+        Record::open(Cursor::new(zip(&entries(&without)))).err(),
+        Some(NotARecord::NoManifest)
+    ));
     assert!(Record::open(Cursor::new(zip(&[]))).is_err());
 }
 
@@ -76,8 +86,12 @@ fn a_name_that_stands_twice() {
     let files = honest();
     let twice = faults(&files, |entries| entries.push(Entry::stored(files::RULES, b"other rules")));
     assert_eq!(twice, [entry(files::RULES, EntryFault::Twice)]);
-    let by_case = faults(&files, |entries| entries.push(Entry::stored("Rules.toml", b"other rules")));
-    assert_eq!(by_case, [entry("Rules.toml", EntryFault::Twice), entry("Rules.toml", EntryFault::Unknown)]);
+    let by_case =
+        faults(&files, |entries| entries.push(Entry::stored("Rules.toml", b"other rules")));
+    assert_eq!(
+        by_case,
+        [entry("Rules.toml", EntryFault::Twice), entry("Rules.toml", EntryFault::Unknown)]
+    );
     // Two names for the same bytes.
     let shared = faults(&files, |entries| {
         let more = Entry { same_place_as: Some(0), ..entries[0].clone() };
@@ -101,12 +115,22 @@ fn a_path_trick() {
         "strong/",
         "",
     ] {
-        assert_eq!(faults(&files, |entries| entries.push(Entry::stored(name, b""))), [entry(name, EntryFault::Path)], "{name}");
+        assert_eq!(
+            faults(&files, |entries| entries.push(Entry::stored(name, b""))),
+            [entry(name, EntryFault::Path)],
+            "{name}"
+        );
     }
     // Not one name that a record does not have, however harmless.
-    for name in
-        ["notes.txt", "strong/0.json", "strong/01.json", "strong/1000.json", "strong/1.jsonx", "ｒules.toml", "rules.toml "]
-    {
+    for name in [
+        "notes.txt",
+        "strong/0.json",
+        "strong/01.json",
+        "strong/1000.json",
+        "strong/1.jsonx",
+        "ｒules.toml",
+        "rules.toml ",
+    ] {
         assert_eq!(
             faults(&files, |entries| entries.push(Entry::stored(name, b""))),
             [entry(name, EntryFault::Unknown)],
@@ -119,12 +143,21 @@ fn a_path_trick() {
 fn a_bomb() {
     let files = honest();
     let zeros = vec![0; 200 << 10];
-    let bomb = faults(&files, |entries| *at(entries, files::README_EN) = Entry::deflated(files::README_EN, &zeros));
-    assert!(matches!(bomb[..], [ContainerFault::Entry { fault: EntryFault::Bomb { .. }, .. }]), "{bomb:?}");
+    let bomb = faults(&files, |entries| {
+        *at(entries, files::README_EN) = Entry::deflated(files::README_EN, &zeros);
+    });
+    assert!(
+        matches!(bomb[..], [ContainerFault::Entry { fault: EntryFault::Bomb { .. }, .. }]),
+        "{bomb:?}"
+    );
     // Longer than any file of the name.
-    let long =
-        faults(&files, |entries| *at(entries, files::CHECKPOINT) = Entry::stored(files::CHECKPOINT, &vec![b'x'; 300 << 10]));
-    assert!(matches!(long[..], [ContainerFault::Entry { fault: EntryFault::TooLong { .. }, .. }]), "{long:?}");
+    let long = faults(&files, |entries| {
+        *at(entries, files::CHECKPOINT) = Entry::stored(files::CHECKPOINT, &vec![b'x'; 300 << 10]);
+    });
+    assert!(
+        matches!(long[..], [ContainerFault::Entry { fault: EntryFault::TooLong { .. }, .. }]),
+        "{long:?}"
+    );
     // Everything together.
     let all = faults(&files, |entries| {
         for name in [files::CAST, files::PEOPLE, files::AREA, files::LOG] {
@@ -135,7 +168,8 @@ fn a_bomb() {
     // A header that says less than there is: no byte more than it says is unpacked.
     let mut lying = entries(&files);
     let readme = at(&mut lying, files::README_EN);
-    (readme.packed, readme.size, readme.crc) = (deflate(&vec![b'x'; 1 << 20]), 1000, crc(&[b'x'; 1000]));
+    (readme.packed, readme.size, readme.crc) =
+        (deflate(&vec![b'x'; 1 << 20]), 1000, crc(&[b'x'; 1000]));
     let lying = zip(&lying);
     assert_eq!(refused(&audit_zip(&lying)), ["container", "manifest"]);
     let read = Record::open(Cursor::new(lying)).unwrap().file(files::README_EN).unwrap().unwrap();
@@ -147,7 +181,8 @@ fn too_many_entries() {
     let files = honest();
     let many = faults(&files, |entries| {
         let missing = MAX_ENTRIES + 1 - entries.len();
-        entries.extend((0..missing).map(|i| Entry::stored(&format!("strong/{}.json", i + 100), b"")));
+        entries
+            .extend((0..missing).map(|i| Entry::stored(&format!("strong/{}.json", i + 100), b"")));
     });
     assert!(many.contains(&ContainerFault::TooMany));
 }
@@ -156,13 +191,18 @@ fn too_many_entries() {
 fn bytes_that_belong_to_no_file() {
     let files = honest();
     let hidden = b"hidden".to_vec();
-    assert!(matches!(faults(&files, |entries| entries[3].gap = hidden.clone())[..], [ContainerFault::Gap { bytes: 6, .. }]));
+    assert!(matches!(
+        faults(&files, |entries| entries[3].gap = hidden.clone())[..],
+        [ContainerFault::Gap { bytes: 6, .. }]
+    ));
     assert!(matches!(
         faults(&files, |entries| entries[0].gap = hidden.clone())[..],
         [ContainerFault::Gap { offset: 0, bytes: 6 }]
     ));
     let whole = zip(&entries(&files));
-    let container = |zip: &[u8]| Container::open(Cursor::new(zip.to_vec()), files::limit).unwrap().faults().to_vec();
+    let container = |zip: &[u8]| {
+        Container::open(Cursor::new(zip.to_vec()), files::limit).unwrap().faults().to_vec()
+    };
     let behind = [whole.as_slice(), b"trailing"].concat();
     assert_eq!(container(&behind), [ContainerFault::Trailing(8)]);
     assert_eq!(refused(&audit_zip(&behind)), ["container"]);
@@ -184,7 +224,8 @@ fn bytes_that_belong_to_no_file() {
 #[test]
 fn headers_that_contradict_each_other() {
     let files = honest();
-    let local = |change: fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
+    let local =
+        |change: fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
     let fault = [entry(files::OPENING, EntryFault::Local)];
     assert_eq!(local(|entry| entry.local_name = Some(b"OPENING.json".to_vec())), fault);
     assert_eq!(local(|entry| entry.local_size = Some(1)), fault);
@@ -196,7 +237,8 @@ fn headers_that_contradict_each_other() {
 #[test]
 fn numbers_of_the_format_that_a_record_does_not_use() {
     let files = honest();
-    let header = |change: &dyn Fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
+    let header =
+        |change: &dyn Fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
     let changes: [(HeaderField, Change); 8] = [
         (HeaderField::Flags, |entry| entry.flags = 1),
         (HeaderField::Flags, |entry| entry.flags = 8),
@@ -209,10 +251,19 @@ fn numbers_of_the_format_that_a_record_does_not_use() {
         (HeaderField::Attributes, |entry| entry.attributes = 0x10),
     ];
     for (field, change) in changes {
-        assert_eq!(header(&change), [entry(files::OPENING, EntryFault::Header(field))], "{field:?}");
+        assert_eq!(
+            header(&change),
+            [entry(files::OPENING, EntryFault::Header(field))],
+            "{field:?}"
+        );
     }
-    let extra = header(&|entry| (entry.central_extra, entry.local_extra) = (vec![1, 0, 0, 0], vec![1, 0, 0, 0]));
-    assert!(extra.contains(&entry(files::OPENING, EntryFault::Header(HeaderField::Extra))), "{extra:?}");
+    let extra = header(&|entry| {
+        (entry.central_extra, entry.local_extra) = (vec![1, 0, 0, 0], vec![1, 0, 0, 0]);
+    });
+    assert!(
+        extra.contains(&entry(files::OPENING, EntryFault::Header(HeaderField::Extra))),
+        "{extra:?}"
+    );
     // zip64 hides its numbers in an extra field.
     let zip64 = header(&|entry| entry.size = u32::MAX);
     assert!(!zip64.is_empty());
@@ -304,7 +355,10 @@ fn any_byte_changed_or_cut_never_panics_and_never_passes_for_something_else() {
             let audited = yepiao::election::record::audit(&record, &mut |_| {});
             // Times are no content.
             let same = refused(&audited).is_empty();
-            assert!(!same || audited.report.digests == audit_zip(&whole).report.digests, "byte {position}");
+            assert!(
+                !same || audited.report.digests == audit_zip(&whole).report.digests,
+                "byte {position}"
+            );
         }
     }
 }

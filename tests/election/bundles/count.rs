@@ -19,9 +19,13 @@ use crate::weak_proof::{Prepared, ballot_with};
 #[test]
 fn a_pair_that_does_not_match() {
     let world = World::new();
-    let missing = Story { counted: [vec![0, 1, 2, 3, 4, 6], vec![0, 1, 2, 3, 4]], ..Story::honest(&world) };
+    let missing =
+        Story { counted: [vec![0, 1, 2, 3, 4, 6], vec![0, 1, 2, 3, 4]], ..Story::honest(&world) };
     assert_eq!(missing.tell().refused(), ["pair", "rebuilt", "outcome", "certificate"]);
-    let order = Story { counted: [vec![0, 1, 2, 3, 4, 6], vec![1, 0, 2, 3, 4, 6]], ..Story::honest(&world) };
+    let order = Story {
+        counted: [vec![0, 1, 2, 3, 4, 6], vec![1, 0, 2, 3, 4, 6]],
+        ..Story::honest(&world)
+    };
     assert_eq!(order.tell().refused(), ["pair", "rebuilt"]);
 }
 
@@ -40,7 +44,8 @@ fn a_strong_proof_missing_or_of_other_factors() {
     let bundle = || Story::honest(&world).tell();
     assert_eq!(bundle().without("strong/2.json").refused(), ["strong"]);
     // Made for another sum: that without voter 4's ballot.
-    let other = Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 6]), ..Story::honest(&world) }.tell();
+    let other =
+        Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 6]), ..Story::honest(&world) }.tell();
     let proof = other.files["strong/1.json"].clone();
     assert_eq!(bundle().with("strong/1.json", |bytes| *bytes = proof).refused(), ["strong"]);
     // Another trustee's.
@@ -58,13 +63,19 @@ fn a_share_in_one_archive_only() {
     let world = World::new();
     let bundle = Story::honest(&world).tell();
     // people.bel ends before the shares, area.bel goes on.
-    let ends = Story { until: crate::bundles::story::Until::Signed, ..Story::honest(&world) }.tell().files[files::PEOPLE].clone();
+    let ends = Story { until: crate::bundles::story::Until::Signed, ..Story::honest(&world) }
+        .tell()
+        .files[files::PEOPLE]
+        .clone();
     let refused = bundle.with(files::PEOPLE, |bytes| *bytes = ends).refused();
-    assert!(refused.contains(&"strong".to_owned()) && refused.contains(&"pair".to_owned()), "{refused:?}");
+    assert!(
+        refused.contains(&"strong".to_owned()) && refused.contains(&"pair".to_owned()),
+        "{refused:?}"
+    );
 }
 
-/// A decrypting trustee fixes the commitments of his proofs before the last ballot, and the last voter chooses the randomness to
-/// fit: every proof of the archives holds, and the result is false.
+/// A decrypting trustee fixes the commitments of his proofs before the last ballot, and the last
+/// voter chooses the randomness to fit: every proof of the archives holds, and the result is false.
 #[test]
 fn the_weak_proof_forgery() {
     let world = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
@@ -80,20 +91,33 @@ fn the_weak_proof_forgery() {
         so_far.iter_mut().zip(&checked.choices[0]).for_each(|(sum, c)| *sum = *sum + *c);
     }
     let mut rng: ChaCha20Rng = rng("attack");
-    let prepared: Vec<Prepared> = so_far.iter().map(|sum| Prepared::new(phi, &key, &sum.alpha, &mut rng)).collect();
+    let prepared: Vec<Prepared> =
+        so_far.iter().map(|sum| Prepared::new(phi, &key, &sum.alpha, &mut rng)).collect();
     // 同意 loses 3 of its 4 votes by ballot, 反对 gains 3.
     let three = Scalar::from(3);
     let shift = [three, -three, Scalar::ZERO];
     let r = [0, 1, 2].map(|i| prepared[i].randomness(1, shift[i]));
     let (secret, credential) = &world.voters[5];
-    story.cast[6] = ballot_with(&world.election, (secret, credential), 0, &r, crate::bundles::world::rng("last voter"));
+    story.cast[6] = ballot_with(
+        &world.election,
+        (secret, credential),
+        0,
+        &r,
+        crate::bundles::world::rng("last voter"),
+    );
     let (_, Entry::Ballot { sha256, .. }) = &mut story.entries[8] else { panic!() };
     *sha256 = Digest::of(&story.cast[6]);
     let forger = x.clone();
     story.forge = Some(Box::new(move |people| {
-        let (factors, proofs): (Vec<Point>, Vec<Proof>) =
-            prepared.iter().zip(&people[0]).map(|(prepared, sum)| prepared.forge(&forger, &sum.alpha)).unzip();
-        PartialDecryption { decryption_factors: vec![Encoding::of_all(&factors)], decryption_proofs: vec![proofs] }
+        let (factors, proofs): (Vec<Point>, Vec<Proof>) = prepared
+            .iter()
+            .zip(&people[0])
+            .map(|(prepared, sum)| prepared.forge(&forger, &sum.alpha))
+            .unzip();
+        PartialDecryption {
+            decryption_factors: vec![Encoding::of_all(&factors)],
+            decryption_proofs: vec![proofs],
+        }
     }));
     let bundle = story.tell();
     let audited = bundle.audit();
@@ -102,7 +126,11 @@ fn the_weak_proof_forgery() {
     assert_eq!(crate::bundles::story::refused(&audited), ["strong"]);
     let outcome = audited.report.outcome.unwrap();
     let [ItemResult::Matter(matter)] = outcome.items.as_slice() else { panic!() };
-    assert_eq!([0, 1].map(|option| matter.options[option].electronic.people), [1, 4], "the truth is 4 and 1");
+    assert_eq!(
+        [0, 1].map(|option| matter.options[option].electronic.people),
+        [1, 4],
+        "the truth is 4 and 1"
+    );
 }
 
 #[test]
@@ -111,7 +139,9 @@ fn trustees_who_signed_something_else_or_not_at_all() {
     let bundle = || Story::honest(&world).tell();
     let honest = Closing::parse(&bundle().files[files::CLOSING]).unwrap();
     let statement: Statement = honest.statement.parse().unwrap();
-    let with = |closing: &Closing| bundle().with(files::CLOSING, |bytes| *bytes = closing.to_bytes().unwrap()).refused();
+    let with = |closing: &Closing| {
+        bundle().with(files::CLOSING, |bytes| *bytes = closing.to_bytes().unwrap()).refused()
+    };
     for other in [
         Statement { size: statement.size - 1, ..statement.clone() },
         Statement { root: Digest::of(b""), ..statement.clone() },
@@ -142,19 +172,28 @@ fn a_wrong_outcome_signed_with_the_true_key() {
     };
     let matter = |change: fn(&mut yepiao::election::certificate::MatterResult)| {
         let mut bundle = Story::honest(&world).tell();
-        let DecisionItem::Matter(matter) = &mut bundle.certificate.as_mut().unwrap().items[0] else { panic!() };
+        let DecisionItem::Matter(matter) = &mut bundle.certificate.as_mut().unwrap().items[0]
+        else {
+            panic!()
+        };
         change(matter);
         bundle.certify();
         bundle.refused()
     };
     assert_eq!(matter(|matter| matter.options[0].both.people += 1), ["outcome"]);
-    assert_eq!(matter(|matter| matter.sentences[1].zh = "是否同意选聘物业服务企业：未通过。".into()), ["outcome"]);
+    assert_eq!(
+        matter(|matter| matter.sentences[1].zh = "是否同意选聘物业服务企业：未通过。".into()),
+        ["outcome"]
+    );
     assert_eq!(matter(|matter| drop(matter.sentences.pop())), ["outcome"]);
     assert_eq!(told(|certificate| certificate.participation.took_part.people -= 1), ["outcome"]);
     assert_eq!(told(|certificate| certificate.roll.parking_counts = true), ["outcome"]);
     assert_eq!(told(|certificate| certificate.items.clear()), ["outcome"]);
     assert_eq!(told(|certificate| certificate.checkpoint.size -= 1), ["certificate"]);
-    assert_eq!(told(|certificate| certificate.uuid = "2u7ms3ENMoqM4QLuhWD1Ac".into()), ["certificate"]);
+    assert_eq!(
+        told(|certificate| certificate.uuid = "2u7ms3ENMoqM4QLuhWD1Ac".into()),
+        ["certificate"]
+    );
 }
 
 #[test]

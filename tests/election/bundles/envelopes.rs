@@ -11,13 +11,19 @@ use crate::bundles::world::{END, Setup, World};
 
 #[test]
 fn notes_on_envelopes_keep_the_rules_and_stand_in_the_log() {
-    let vectors: Value = serde_json::from_str(include_str!("../../vectors/envelopes-v1.json")).unwrap();
+    let vectors: Value =
+        serde_json::from_str(include_str!("../../vectors/envelopes-v1.json")).unwrap();
     assert_eq!(vectors["end"], END);
-    let world = World::with(Setup { rules: vec![("[proxy_cap]\nvalue = 3", "[proxy_cap]\nvalue = 1")], ..Setup::default() });
+    let world = World::with(Setup {
+        rules: vec![("[proxy_cap]\nvalue = 3", "[proxy_cap]\nvalue = 1")],
+        ..Setup::default()
+    });
     for case in vectors["cases"].as_array().unwrap() {
-        let notes: Vec<Vec<u8>> = case["notes"].as_array().unwrap().iter().map(|note| to_jcs(note).unwrap()).collect();
+        let notes: Vec<Vec<u8>> =
+            case["notes"].as_array().unwrap().iter().map(|note| to_jcs(note).unwrap()).collect();
         // The story's paper is leaf 9; a second note gets a paper as leaf 11.
-        let mut entries: Vec<Entry> = notes.iter().map(|note| Entry::Notice { sha256: Digest::of(note) }).collect();
+        let mut entries: Vec<Entry> =
+            notes.iter().map(|note| Entry::Notice { sha256: Digest::of(note) }).collect();
         if notes.len() == 2 {
             entries.insert(1, Entry::Paper { credential: world.credential(7) });
         }
@@ -27,8 +33,16 @@ fn notes_on_envelopes_keep_the_rules_and_stand_in_the_log() {
         let mut bundle = story.tell();
         bundle.files.insert(files::ENVELOPES.into(), lined(&notes));
         let report = bundle.audit().report;
-        let findings = report.checks.iter().flat_map(|check| &check.findings).filter(|finding| finding.file == files::ENVELOPES);
-        assert_eq!(findings.map(|finding| finding.fault.to_string()).collect::<Value>(), case["faults"], "{case}");
+        let findings = report
+            .checks
+            .iter()
+            .flat_map(|check| &check.findings)
+            .filter(|finding| finding.file == files::ENVELOPES);
+        assert_eq!(
+            findings.map(|finding| finding.fault.to_string()).collect::<Value>(),
+            case["faults"],
+            "{case}"
+        );
         assert!(notes.len() == 2 || report.is_valid() == case["faults"][0].is_null(), "{case}");
     }
 }

@@ -31,8 +31,8 @@ fn an_honest_record_is_valid_at_every_stage() {
     }
 }
 
-/// To look for numbers that nobody has published costs by the weights, which are anybody's: minutes for a record that says
-/// nothing by them.
+/// To look for numbers that nobody has published costs by the weights, which are anybody's: minutes
+/// for a record that says nothing by them.
 #[test]
 fn totals_that_are_not_published_are_not_looked_for() {
     let world = World::new();
@@ -48,13 +48,23 @@ fn the_outcome_is_what_was_voted() {
     let world = World::new();
     let audited = Story::honest(&world).tell().audit();
     let outcome = audited.report.outcome.unwrap();
-    let [ItemResult::Matter(matter)] = outcome.items.as_slice() else { panic!("{:?}", outcome.items) };
+    let [ItemResult::Matter(matter)] = outcome.items.as_slice() else {
+        panic!("{:?}", outcome.items)
+    };
     // 0, 1, 3 and 5 by ballot, 6 on paper.
     let favour = Weight { people: 5, area: AREAS[0] + AREAS[1] + AREAS[3] + AREAS[5] + AREAS[6] };
     assert_eq!(matter.options[0].both, favour);
-    assert_eq!(matter.readings.by_rule.took_part, Weight { people: 7, area: AREAS[..7].iter().sum() });
+    assert_eq!(
+        matter.readings.by_rule.took_part,
+        Weight { people: 7, area: AREAS[..7].iter().sum() }
+    );
     assert_eq!(matter.readings.by_rule.verdict, MatterVerdict::Carried);
-    assert!(matter.sentences.iter().any(|sentence| sentence.zh.contains("通过（民法典第二百七十八条）")));
+    assert!(
+        matter
+            .sentences
+            .iter()
+            .any(|sentence| sentence.zh.contains("通过（民法典第二百七十八条）"))
+    );
     let participation = audited.report.participation.unwrap();
     assert_eq!(participation.paper, Weight { people: 1, area: AREAS[6] });
 }
@@ -63,7 +73,10 @@ fn the_outcome_is_what_was_voted() {
 fn the_same_poll_is_the_same_file() {
     let world = World::new();
     assert_eq!(Story::honest(&world).tell().zip(), Story::honest(&World::new()).tell().zip());
-    assert!(Story::honest(&world).tell().zip() != Story { until: Until::Signed, ..Story::honest(&world) }.tell().zip());
+    assert!(
+        Story::honest(&world).tell().zip()
+            != Story { until: Until::Signed, ..Story::honest(&world) }.tell().zip()
+    );
 }
 
 #[test]
@@ -88,8 +101,8 @@ fn a_cancelled_poll_has_a_record_without_a_result() {
     }
 }
 
-/// What an auditor of a poll that was cancelled while people voted has: everything that was fixed and logged, every ballot sealed,
-/// nothing added up.
+/// What an auditor of a poll that was cancelled while people voted has: everything that was fixed
+/// and logged, every ballot sealed, nothing added up.
 #[test]
 fn a_poll_cancelled_while_people_vote_has_a_record() {
     let world = World::new();
@@ -99,7 +112,10 @@ fn a_poll_cancelled_while_people_vote_has_a_record() {
     let audited = bundle.audit();
     assert_eq!(crate::bundles::story::refused(&audited), Vec::<String>::new());
     assert_eq!(audited.report.stage, RecordStage::Cancelled);
-    assert_eq!(audited.report.cancelled.as_ref().map(|cancelled| cancelled.reason.as_str()), Some("名册有误"));
+    assert_eq!(
+        audited.report.cancelled.as_ref().map(|cancelled| cancelled.reason.as_str()),
+        Some("名册有误")
+    );
     assert!(audited.decryption.is_none(), "there is nothing to sign");
     assert_eq!(audited.report.participation.unwrap().took_part.people, 7);
     // Later steps of it are refused.
@@ -129,7 +145,10 @@ fn a_poll_cancelled_before_the_paper_is_counted_has_a_record() {
     let world = World::new();
     let mut story = Story { until: Until::Closed, ..Story::honest(&world) };
     story.entries.truncate(story.entries.len() - 2);
-    story.entries.push((END + 1_500, Entry::State { state: State::Cancelled, reason: Some("名册有误".into()) }));
+    story.entries.push((
+        END + 1_500,
+        Entry::State { state: State::Cancelled, reason: Some("名册有误".into()) },
+    ));
     let bundle = story.tell();
     assert!(!bundle.files.contains_key(files::PAPER));
     let audited = bundle.audit();
@@ -140,7 +159,10 @@ fn a_poll_cancelled_before_the_paper_is_counted_has_a_record() {
 fn cancelled_early(world: &World) -> Story<'_> {
     let mut story = Story { until: Until::Cancelled, ..Story::honest(world) };
     story.entries.truncate(10);
-    story.entries.push((END - 50_000, Entry::State { state: State::Cancelled, reason: Some("名册有误".into()) }));
+    story.entries.push((
+        END - 50_000,
+        Entry::State { state: State::Cancelled, reason: Some("名册有误".into()) },
+    ));
     story
 }
 
@@ -161,17 +183,27 @@ fn a_later_record_continues_an_earlier_one() {
     assert_eq!(compared, RecordComparison::Continues { leaves: 13, same: false });
     // The wrong way round.
     let hashes = crate::bundles::story::audit_zip(&early).leaf_hashes;
-    assert_eq!(compare(&open(&late.zip()), &open(&early), &hashes).unwrap(), RecordComparison::Shorter { leaves: 13 });
+    assert_eq!(
+        compare(&open(&late.zip()), &open(&early), &hashes).unwrap(),
+        RecordComparison::Shorter { leaves: 13 }
+    );
     // What was given once cannot be taken back by leaving it away.
     let withdrawn = Story { until: Until::Closed, ..story_again(&Story::honest(&world)) }.tell();
-    assert_eq!(compare(&open(&late.zip()), &open(&withdrawn.zip()), &leaf_hashes).unwrap(), RecordComparison::Withdrawn);
+    assert_eq!(
+        compare(&open(&late.zip()), &open(&withdrawn.zip()), &leaf_hashes).unwrap(),
+        RecordComparison::Withdrawn
+    );
     assert!(withdrawn.refused().contains(&"files".to_owned()), "the log says that it was counted");
     let other = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     let other = Story::honest(&other).tell().zip();
-    assert_eq!(compare(&open(&other), &open(&late.zip()), &leaf_hashes).unwrap(), RecordComparison::OtherPoll);
+    assert_eq!(
+        compare(&open(&other), &open(&late.zip()), &leaf_hashes).unwrap(),
+        RecordComparison::OtherPoll
+    );
 }
 
-/// The record that the fuzzer spoils. `YEPIAO_VECTORS=write cargo test --test election bundles::` writes it anew.
+/// The record that the fuzzer spoils. `YEPIAO_VECTORS=write cargo test --test election bundles::`
+/// writes it anew.
 #[test]
 fn the_kept_record_is_this_poll() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/record.zip");

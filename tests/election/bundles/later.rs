@@ -1,4 +1,5 @@
-//! A head of the log that was signed after the record was made: neither for nor against it, until the entries since are there.
+//! A head of the log that was signed after the record was made: neither for nor against it, until
+//! the entries since are there.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -26,8 +27,16 @@ fn state(index: u64, state: State, reason: Option<&str>) -> Vec<u8> {
 
 /// As the service shows them.
 fn page(entries: &[Vec<u8>]) -> Vec<u8> {
-    let item = |entry: &Vec<u8>| json!({ "index": 0, "hash": "", "entry": String::from_utf8(entry.clone()).unwrap() });
-    json!({ "items": entries.iter().map(item).collect::<Vec<Value>>(), "next": "WyI5OSJd" }).to_string().into_bytes()
+    let item = |entry: &Vec<u8>| {
+        json!({
+            "index": 0,
+            "hash": "",
+            "entry": String::from_utf8(entry.clone()).unwrap()
+        })
+    };
+    json!({ "items": entries.iter().map(item).collect::<Vec<Value>>(), "next": "WyI5OSJd" })
+        .to_string()
+        .into_bytes()
 }
 
 #[test]
@@ -35,9 +44,11 @@ fn a_head_that_is_newer_than_the_record_is_compared_with_what_came_since() {
     let world = World::new();
     let honest = Story::honest(&world);
     let whole = honest.leaves();
-    let hashes = |leaves: &[Vec<u8>]| leaves.iter().map(|leaf| leaf_hash(leaf)).collect::<Vec<Digest>>();
+    let hashes =
+        |leaves: &[Vec<u8>]| leaves.iter().map(|leaf| leaf_hash(leaf)).collect::<Vec<Digest>>();
     let size = u64::try_from(whole.len()).unwrap();
-    // What was logged since: that it was published, and an objection. The certificate cannot know of it.
+    // What was logged since: that it was published, and an objection. The certificate cannot know
+    // of it.
     let since = [state(size, State::Published, None), notice(size + 1, "反对")];
     let after: Vec<Vec<u8>> = whole.iter().chain(&since).cloned().collect();
     let otherwise = [state(size, State::Published, None), notice(size + 1, "无事")];
@@ -84,34 +95,69 @@ fn a_head_that_is_newer_than_the_record_is_compared_with_what_came_since() {
         ("record.zip", "head", &["missing"], 2),
     ] {
         let later: Vec<&str> = later.iter().flat_map(|&page| ["--later", page]).collect();
-        let (found, said, complaints) = desk.verify(&[&[file, "--checkpoint", head, "--lang", "zh"], later.as_slice()].concat());
+        let (found, said, complaints) = desk
+            .verify(&[&[file, "--checkpoint", head, "--lang", "zh"], later.as_slice()].concat());
         assert_eq!(found, Some(code), "{file} {head} {later:?}\n{said}{complaints}");
     }
 
     // No accusation, as long as nothing was compared, and what to do.
     let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--lang", "zh"]);
-    let address = format!("https://{}/api/v1/public/polls/", world.opening.origin.split('/').next().unwrap());
-    assert!(said.lines().any(|line| line.starts_with(&address) && line.contains("/log/entries?limit=200&cursor=")), "{said}");
+    let address =
+        format!("https://{}/api/v1/public/polls/", world.opening.origin.split('/').next().unwrap());
+    assert!(
+        said.lines()
+            .any(|line| line.starts_with(&address)
+                && line.contains("/log/entries?limit=200&cursor=")),
+        "{said}"
+    );
     let said = one_line(&said);
-    assert!(said.contains("还没有比对") && !said.contains("是假的") && !said.contains("删掉"), "{said}");
-    let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--lang", "zh"]);
+    assert!(
+        said.contains("还没有比对") && !said.contains("是假的") && !said.contains("删掉"),
+        "{said}"
+    );
+    let (_, said, _) =
+        desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--lang", "zh"]);
     assert!(one_line(&said).contains("接在档案后面，多2条；表决后来到了“结果公示”"), "{said}");
-    let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--later", "otherwise", "--lang", "en"]);
-    assert!(one_line(&said).contains(&one_line("it does not agree with what you gave beside it")), "{said}");
-    let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--json"]);
+    let (_, said, _) = desk.verify(&[
+        "record.zip",
+        "--checkpoint",
+        "head",
+        "--later",
+        "otherwise",
+        "--lang",
+        "en",
+    ]);
+    assert!(
+        one_line(&said).contains(&one_line("it does not agree with what you gave beside it")),
+        "{said}"
+    );
+    let (_, said, _) =
+        desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--json"]);
     let object: Value = serde_json::from_str(&said).unwrap();
-    assert_eq!((&object["later"]["entries"], &object["later"]["state"]), (&json!(2), &json!("published")));
+    assert_eq!(
+        (&object["later"]["entries"], &object["later"]["state"]),
+        (&json!(2), &json!("published"))
+    );
     // Entries alone are signed by nobody.
     assert_eq!(desk.verify(&["record.zip", "--later", "since"]).0, Some(2));
 
     // A trustee does not sign before the head is compared, and never what was cancelled since.
-    let check = |given: &[&str]| desk.run(&[&["trustee", "check", "early.zip", "--lang", "zh"], given].concat());
+    let check = |given: &[&str]| {
+        desk.run(&[&["trustee", "check", "early.zip", "--lang", "zh"], given].concat())
+    };
     let (code, _, complaints) = check(&["--checkpoint", "cancelled-head"]);
-    assert!(code == Some(1) && complaints.contains("加 --later 再来") && complaints.contains(&address), "{complaints}");
+    assert!(
+        code == Some(1) && complaints.contains("加 --later 再来") && complaints.contains(&address),
+        "{complaints}"
+    );
     let (code, _, complaints) = check(&["--checkpoint", "cancelled-head", "--later", "cancelled"]);
     assert!(code == Some(1) && complaints.contains("后来已取消"), "{complaints}");
-    assert_eq!(check(&["--checkpoint", "head", "--later", "counted", "--later", "since"]).0, Some(0));
-    let (code, _, complaints) = check(&["--checkpoint", "head", "--later", "counted", "--later", "otherwise"]);
+    assert_eq!(
+        check(&["--checkpoint", "head", "--later", "counted", "--later", "since"]).0,
+        Some(0)
+    );
+    let (code, _, complaints) =
+        check(&["--checkpoint", "head", "--later", "counted", "--later", "otherwise"]);
     assert!(code == Some(1) && complaints.contains("与您保存的防改码不符"), "{complaints}");
 }
 
@@ -127,7 +173,10 @@ fn nothing_follows_that_may_not() {
         (vec![entry(size, Entry::Close)], Problem::AfterClose),
         (vec![notice(size, "一"), notice(size + 2, "三")], Problem::Index(size + 2)),
         (vec![state(size, State::Cancelled, Some("不认"))], Problem::State(State::Cancelled)),
-        (vec![state(size, State::Final, None), state(size + 1, State::Published, None)], Problem::State(State::Published)),
+        (
+            vec![state(size, State::Final, None), state(size + 1, State::Published, None)],
+            Problem::State(State::Published),
+        ),
     ] {
         let index = size + u64::try_from(entries.len()).unwrap() - 1;
         assert_eq!(audited.grown(&entries), Err(LaterFault::Log(LogFault { index, problem })));
@@ -136,7 +185,10 @@ fn nothing_follows_that_may_not() {
     earlier.time = END;
     let fault = LogFault { index: size, problem: Problem::Earlier };
     assert_eq!(audited.grown(&[earlier.to_bytes().unwrap()]), Err(LaterFault::Log(fault)));
-    assert_eq!(audited.grown(&[notice(size - 1, "另一条")]), Err(LaterFault::Differs { index: size - 1 }));
+    assert_eq!(
+        audited.grown(&[notice(size - 1, "另一条")]),
+        Err(LaterFault::Differs { index: size - 1 })
+    );
     assert!(matches!(audited.grown(&[b"{}"]), Err(LaterFault::Json(_))));
     let grown = audited.grown::<Vec<u8>>(&[]).unwrap();
     assert_eq!((grown.later, grown.state), (0, Some(State::Counted)));

@@ -27,7 +27,11 @@ fn insert(story: &mut Story<'_>, at: usize, entry: Entry) {
 fn a_ballot_voided_after_the_close() {
     let world = World::new();
     let mut story = Story::honest(&world);
-    insert(&mut story, 11, Entry::Void { voided: 1, reason: "不喜欢".into(), authority: "组长".into() });
+    insert(
+        &mut story,
+        11,
+        Entry::Void { voided: 1, reason: "不喜欢".into(), authority: "组长".into() },
+    );
     // The archives leave it out, as the forger wants it.
     story.counted = [0, 1].map(|_| vec![1, 2, 3, 4, 6]);
     let refused = story.tell().refused();
@@ -40,7 +44,11 @@ fn a_ballot_logged_after_the_close() {
     let world = World::new();
     let mut story = Story::honest(&world);
     let late = world.ballot(7, 1, 99);
-    insert(&mut story, 11, Entry::Ballot { credential: world.credential(7), sha256: Digest::of(&late) });
+    insert(
+        &mut story,
+        11,
+        Entry::Ballot { credential: world.credential(7), sha256: Digest::of(&late) },
+    );
     story.lines.retain(|line| line.index != 11);
     story.cast.push(late);
     story.counted = [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6, 7]);
@@ -62,7 +70,8 @@ fn a_ballot_left_out_of_both_archives() {
 #[test]
 fn a_voided_ballot_counted_all_the_same() {
     let world = World::new();
-    let story = Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6, 5]), ..Story::honest(&world) };
+    let story =
+        Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6, 5]), ..Story::honest(&world) };
     assert_eq!(story.tell().refused(), ["rebuilt"]);
 }
 
@@ -90,7 +99,8 @@ fn a_ballot_counted_for_a_paper_voter() {
     bundle.certify();
     assert_eq!(bundle.refused(), ["rebuilt", "paper", "outcome", "certificate"]);
     // Logged as well, after the paper.
-    let entry = Entry::Ballot { credential: world.credential(6), sha256: Digest::of(&story.cast[7]) };
+    let entry =
+        Entry::Ballot { credential: world.credential(6), sha256: Digest::of(&story.cast[7]) };
     insert(&mut story, 10, entry);
     has(&story.tell().refused(), "log");
 }
@@ -109,7 +119,9 @@ fn a_ballot_missing_among_those_cast() {
     let mut cast = story.cast.clone();
     cast.swap(0, 1);
     has(&story.tell().with(files::CAST, |bytes| *bytes = lined(&cast)).refused(), "cast");
-    let more = story.tell().with(files::CAST, |bytes| bytes.extend_from_slice(&lined(&[story.world.ballot(7, 0, 7)])));
+    let more = story
+        .tell()
+        .with(files::CAST, |bytes| bytes.extend_from_slice(&lined(&[story.world.ballot(7, 0, 7)])));
     assert_eq!(more.refused(), ["cast"]);
     has(&story.tell().with(files::CAST, |bytes| bytes.truncate(bytes.len() - 1)).refused(), "cast");
 }
@@ -162,7 +174,9 @@ fn a_head_that_is_not_this_logs() {
     let story = Story::honest(&world);
     let hashes = story.history().leaf_hashes;
     // One leaf less: the record has a leaf that nobody signed for.
-    let behind = story.tell().with(files::CHECKPOINT, |bytes| *bytes = checkpoint(&world, &hashes[..hashes.len() - 1]));
+    let behind = story
+        .tell()
+        .with(files::CHECKPOINT, |bytes| *bytes = checkpoint(&world, &hashes[..hashes.len() - 1]));
     assert_eq!(behind.refused(), ["checkpoint"]);
     let mut more = hashes.clone();
     more.push(Digest::of(b"one more"));
@@ -205,9 +219,11 @@ fn a_forked_log_shows_only_beside_what_somebody_kept() {
     assert_eq!(kept.agrees_with(&audited.leaf_hashes), Err(CheckpointFault::Forked { size: 8 }));
     // The receipt of the voter whose ballot is gone.
     let leaf = Leaf::parse(&honest.leaves()[5]).unwrap();
-    let receipt = Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf };
+    let receipt =
+        Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf };
     let note = receipt.sign(&world.receipt_signer()).unwrap();
-    let receipt = Receipt::open(&note, &world.opening.receipt_key().unwrap(), world.election.phi()).unwrap();
+    let receipt =
+        Receipt::open(&note, &world.opening.receipt_key().unwrap(), world.election.phi()).unwrap();
     assert_eq!(receipt.agrees_with(&audited.leaf_hashes), Err(ReceiptFault::Broken { index: 5 }));
     // An older record.
     let older = std::io::Cursor::new(honest.tell().zip());
@@ -228,7 +244,10 @@ fn a_log_with_one_leaf_fewer_than_an_older_head() {
     let hashes: Vec<Digest> = honest.leaves().iter().map(|leaf| leaf_hash(leaf)).collect();
     let note = Note::parse(&checkpoint(&world, &hashes)).unwrap();
     let (kept, _) = Checkpoint::open(&note, &world.opening.log_key().unwrap(), &[]).unwrap();
-    assert_eq!(kept.agrees_with(&audited.leaf_hashes), Err(CheckpointFault::Shortened { size: 14, length: 13 }));
+    assert_eq!(
+        kept.agrees_with(&audited.leaf_hashes),
+        Err(CheckpointFault::Shortened { size: 14, length: 13 })
+    );
 }
 
 #[test]
@@ -242,7 +261,12 @@ fn an_annex_line_missing_or_moved() {
     // A line of a void ballot: the participation does not change.
     assert_eq!(with(|lines| drop(lines.remove(5))).refused(), ["annex"]);
     // Of a counting one it cannot even be computed.
-    has(&Story { lines: Story::honest(&world).lines[1..].to_vec(), ..Story::honest(&world) }.tell().refused(), "annex");
+    has(
+        &Story { lines: Story::honest(&world).lines[1..].to_vec(), ..Story::honest(&world) }
+            .tell()
+            .refused(),
+        "annex",
+    );
     // The line of entry 1 says it is entry 10's, where there is paper.
     let moved = with(|lines| {
         let line = lines.remove(0);
@@ -251,7 +275,8 @@ fn an_annex_line_missing_or_moved() {
     has(&moved.refused(), "annex");
     assert_eq!(with(|lines| lines[2].time += 60_000).refused(), ["annex"]);
     let swapped = Story::honest(&world).tell().with(files::ANNEX, |bytes| {
-        let mut lines: Vec<Vec<u8>> = bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
+        let mut lines: Vec<Vec<u8>> =
+            bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
         lines.pop();
         lines.swap(0, 1);
         *bytes = lined(&lines);
@@ -302,19 +327,26 @@ fn a_sheet_that_was_not_logged_or_not_signed() {
     let world = World::new();
     let mut sheet = Story::honest(&world).sheet;
     sheet.questions[0].options.swap(0, 1);
-    let other = Story::honest(&world).tell().with(files::PAPER, |bytes| *bytes = sheet.sign(&key(4)).unwrap());
+    let other = Story::honest(&world)
+        .tell()
+        .with(files::PAPER, |bytes| *bytes = sheet.sign(&key(4)).unwrap());
     assert_eq!(other.refused(), ["paper", "outcome"]);
-    let by_another_key = Story::honest(&world).tell().with(files::PAPER, |bytes| *bytes = sheet.sign(&key(3)).unwrap());
+    let by_another_key = Story::honest(&world)
+        .tell()
+        .with(files::PAPER, |bytes| *bytes = sheet.sign(&key(3)).unwrap());
     has(&by_another_key.refused(), "paper");
 }
 
-/// A result that somebody dislikes cannot be cancelled, and the end cannot be put before what came after it.
+/// A result that somebody dislikes cannot be cancelled, and the end cannot be put before what came
+/// after it.
 #[test]
 fn states_and_times_that_go_back() {
     let world = World::new();
     let mut story = Story { until: Until::Closed, ..Story::honest(&world) };
     let time = story.entries.last().unwrap().0;
-    story.entries.push((time, Entry::State { state: State::Cancelled, reason: Some("不喜欢".into()) }));
+    story
+        .entries
+        .push((time, Entry::State { state: State::Cancelled, reason: Some("不喜欢".into()) }));
     has(&story.tell().refused(), "log");
 
     let mut story = Story::honest(&world);

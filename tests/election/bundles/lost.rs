@@ -14,7 +14,10 @@ use crate::bundles::struck::compare_with_vector;
 use crate::bundles::world::{AREAS, END, World};
 
 fn sign(world: &World, leaf: Leaf, signer: &NoteSigner) -> String {
-    Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf }.sign(signer).unwrap().to_string()
+    Receipt { origin: world.opening.origin.clone(), phi: world.election.phi().into(), leaf }
+        .sign(signer)
+        .unwrap()
+        .to_string()
 }
 
 fn make_lost_leaf(world: &World, voter: usize, index: u64) -> Leaf {
@@ -26,7 +29,8 @@ fn make_lost_leaf(world: &World, voter: usize, index: u64) -> Leaf {
 fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
     let mut story = Story::honest(world);
     let loss = Loss { index: 10, kept: 10, root: Digest::of(b"root"), size: 12 };
-    let digests = [loss.digest()].into_iter().chain(logged.iter().map(|text| Digest::of(text.as_bytes())));
+    let digests =
+        [loss.digest()].into_iter().chain(logged.iter().map(|text| Digest::of(text.as_bytes())));
     story.entries.splice(10..10, digests.map(|sha256| (END - 50_000, Entry::Notice { sha256 })));
     let mut bundle = story.tell();
     bundle.files.insert(files::LOSSES.into(), Loss::to_bytes(&[loss]).unwrap());
@@ -39,17 +43,25 @@ fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
 fn only_voters_without_another_vote_are_uncounted_and_each_once() {
     let world = World::new();
     // Voter 0 has a ballot and 6 a paper; 7 has neither, and two receipts.
-    let receipts = [(0, 10), (6, 11), (7, 12), (7, 99)]
-        .map(|(voter, index)| sign(&world, make_lost_leaf(&world, voter, index), &world.receipt_signer()));
+    let receipts = [(0, 10), (6, 11), (7, 12), (7, 99)].map(|(voter, index)| {
+        sign(&world, make_lost_leaf(&world, voter, index), &world.receipt_signer())
+    });
     let bundle = make_record(&world, &receipts, &receipts);
-    assert_eq!(bundle.audit().lost_votes, Some(LostVotes { receipts: 4, uncounted: Weight { people: 1, area: AREAS[7] } }));
+    assert_eq!(
+        bundle.audit().lost_votes,
+        Some(LostVotes { receipts: 4, uncounted: Weight { people: 1, area: AREAS[7] } })
+    );
     compare_with_vector("record-lost", &bundle.zip());
 
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, bundle.zip()).unwrap();
     let mut program = std::process::Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let output = program.args(["--lang", "en", "trustee", "check"]).arg(file.path()).output().unwrap();
-    assert!(String::from_utf8_lossy(&output.stdout).contains("Receipts handed in for lost ballots: 4."), "{output:?}");
+    let output =
+        program.args(["--lang", "en", "trustee", "check"]).arg(file.path()).output().unwrap();
+    assert!(
+        String::from_utf8_lossy(&output.stdout).contains("Receipts handed in for lost ballots: 4."),
+        "{output:?}"
+    );
 }
 
 #[test]
@@ -57,9 +69,15 @@ fn a_receipt_must_be_signed_lost_logged_and_listed_once() {
     let world = World::new();
     let lost = [sign(&world, make_lost_leaf(&world, 7, 10), &world.receipt_signer())];
     let of_another_key = [sign(&world, make_lost_leaf(&world, 7, 10), &world.log_signer())];
-    let kept = [sign(&world, Leaf::parse(&Story::honest(&world).leaves()[1]).unwrap(), &world.receipt_signer())];
+    let kept = [sign(
+        &world,
+        Leaf::parse(&Story::honest(&world).leaves()[1]).unwrap(),
+        &world.receipt_signer(),
+    )];
     let twice = [lost[0].clone(), lost[0].clone()];
-    for (logged, listed) in [(&[][..], &lost[..]), (&of_another_key, &of_another_key), (&kept, &kept), (&twice, &twice)] {
+    for (logged, listed) in
+        [(&[][..], &lost[..]), (&of_another_key, &of_another_key), (&kept, &kept), (&twice, &twice)]
+    {
         assert_eq!(make_record(&world, logged, listed).refused(), ["log"]);
     }
 }

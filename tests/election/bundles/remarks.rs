@@ -17,10 +17,20 @@ fn choices_that_the_totals_show_are_told() {
     // Voters 0 and 3 have the same area.
     assert_eq!(remarks.unique_areas, 6);
     assert!(remarks.few_papers);
-    let levels: Vec<(Identification, u64)> = remarks.levels.iter().map(|(level, weight)| (*level, weight.people)).collect();
+    let levels: Vec<(Identification, u64)> =
+        remarks.levels.iter().map(|(level, weight)| (*level, weight.people)).collect();
     assert_eq!(levels, [(Identification::Sms, 6), (Identification::Witness, 1)]);
-    let one = |answer, apart| Exposed { item: 0, answer: Some(answer), apart, chosen_by: ChosenBy::One, among: 1 };
-    assert_eq!(remarks.exposed, [one(1, Apart::Electronic), one(2, Apart::Electronic), one(0, Apart::Paper)]);
+    let one = |answer, apart| Exposed {
+        item: 0,
+        answer: Some(answer),
+        apart,
+        chosen_by: ChosenBy::One,
+        among: 1,
+    };
+    assert_eq!(
+        remarks.exposed,
+        [one(1, Apart::Electronic), one(2, Apart::Electronic), one(0, Apart::Paper)]
+    );
     assert_eq!(remarks.second, None, "these rules have none");
     assert_eq!(remarks.uncosigned, ["jiedao.example.cn/w1"]);
     let window = remarks.window.unwrap();
@@ -62,10 +72,14 @@ fn choices_that_the_totals_show_are_told() {
     assert!(["另计", "其中纸质", "看不出选了什么"].iter().all(|words| !zh.contains(words)), "{zh}");
     let exposed = |zip: &[u8]| {
         let (_, json, _) = Desk::with(&[("record.zip", zip)]).verify(&["record.zip", "--json"]);
-        serde_json::from_str::<serde_json::Value>(&json).unwrap()["remarks"]["exposed_voters"].to_string()
+        serde_json::from_str::<serde_json::Value>(&json).unwrap()["remarks"]["exposed_voters"]
+            .to_string()
     };
     assert_eq!(exposed(&story.tell().zip()), r#"{"electronic":6,"paper":1}"#);
-    assert_eq!(exposed(&Story::honest(&world).until(Until::Closed).tell().zip()), r#"{"electronic":null,"paper":1}"#);
+    assert_eq!(
+        exposed(&Story::honest(&world).until(Until::Closed).tell().zip()),
+        r#"{"electronic":null,"paper":1}"#
+    );
     // Before the count there are no totals, but all that is known of who voted.
     let closed = Story::honest(&world).until(Until::Closed).tell().audit().report.remarks;
     assert_eq!((closed.unique_areas, closed.exposed.len(), closed.levels.len()), (6, 0, 2));
@@ -74,12 +88,14 @@ fn choices_that_the_totals_show_are_told() {
 /// 指导规则 25: both totals are shown, and which of them counts.
 #[test]
 fn parking_is_told_both_ways() {
-    let roll: fn(&mut yepiao::election::roll::MaskedRoll) = |roll| roll.totals.with_parking.area += 12_345;
+    let roll: fn(&mut yepiao::election::roll::MaskedRoll) =
+        |roll| roll.totals.with_parking.area += 12_345;
     let world = World::with(Setup { roll, ..Setup::default() });
     let desk = Desk::with(&[("record.zip", &Story::honest(&world).tell().zip())]);
     let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
     assert_eq!(code, Some(0), "{said}");
-    let words = "车位不计入面积，全体是 8 人、872.50 ㎡；计入则是 8 人、995.95 ㎡。本次按规则不计入。";
+    let words =
+        "车位不计入面积，全体是 8 人、872.50 ㎡；计入则是 8 人、995.95 ㎡。本次按规则不计入。";
     assert!(one_line(&said).contains(&one_line(words)), "{said}");
 }
 
@@ -113,8 +129,14 @@ fn where_the_silent_follow_the_majority_that_is_counted_apart() {
     let second = report.remarks.second.unwrap();
     // Voter 7 stayed at home.
     assert_eq!(second.silent, Weight { people: 1, area: AREAS[7] });
-    let sentences: Vec<&str> = second.items[0].sentences.iter().map(|sentence| sentence.zh.as_str()).collect();
-    assert!(sentences.iter().all(|said| said.starts_with("另计（按议事规则，已送达而未表决的计入多数）：")), "{sentences:?}");
+    let sentences: Vec<&str> =
+        second.items[0].sentences.iter().map(|sentence| sentence.zh.as_str()).collect();
+    assert!(
+        sentences
+            .iter()
+            .all(|said| said.starts_with("另计（按议事规则，已送达而未表决的计入多数）：")),
+        "{sentences:?}"
+    );
     assert!(sentences[1].contains("同意 6 人"), "{sentences:?}");
     // The result is what it was without them, and the certificate does not know of it.
     let certificate = report.outcome.unwrap();
@@ -124,13 +146,20 @@ fn where_the_silent_follow_the_majority_that_is_counted_apart() {
     assert_eq!(code, Some(0), "{said}");
     let said = one_line(&said);
     assert!(
-        said.contains(&one_line("Second tally, not the result")) && said.contains(&one_line("no record holds that proof")),
+        said.contains(&one_line("Second tally, not the result"))
+            && said.contains(&one_line("no record holds that proof")),
         "{said}"
     );
     let (_, json, _) = desk.verify(&["record.zip", "--json"]);
     let object: serde_json::Value = serde_json::from_str(&json).unwrap();
     let remarks = &object["remarks"];
-    assert_eq!((&remarks["made_by"], &remarks["second"]["silent"]["people"]), (&"authority".into(), &1.into()));
+    assert_eq!(
+        (&remarks["made_by"], &remarks["second"]["silent"]["people"]),
+        (&"authority".into(), &1.into())
+    );
     assert_eq!((&remarks["unique_areas"], &remarks["few_papers"]), (&6.into(), &true.into()));
-    assert_eq!((&remarks["levels"]["sms"]["people"], &remarks["exposed"][0]["chosen_by"]), (&6.into(), &"one".into()));
+    assert_eq!(
+        (&remarks["levels"]["sms"]["people"], &remarks["exposed"][0]["chosen_by"]),
+        (&6.into(), &"one".into())
+    );
 }

@@ -1,5 +1,5 @@
-//! What happened in a poll, and the record that tells it. Each part can be told otherwise; what follows from it is made honestly
-//! from there on, as somebody would who holds the keys.
+//! What happened in a poll, and the record that tells it. Each part can be told otherwise; what
+//! follows from it is made honestly from there on, as somebody would who holds the keys.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -24,11 +24,15 @@ use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
 use yepiao::election::log::replay::{History, Replay};
 use yepiao::election::log::tree;
 use yepiao::election::paper::{Counting, Serials, Sheet, Teller};
-use yepiao::election::record::{AuditedRecord, README_EN, README_ZH, Record, RecordWriter, audit, files};
+use yepiao::election::record::{
+    AuditedRecord, README_EN, README_ZH, Record, RecordWriter, audit, files,
+};
 use yepiao::election::rules::Identification;
 use yepiao::election::strike::{self, Strike};
 use yepiao::election::strong::{Decryption, Side};
-use yepiao::election::tally::{ElectionResult, PartialDecryption, Shares, check_share, combine, make_share, solve};
+use yepiao::election::tally::{
+    ElectionResult, PartialDecryption, Shares, check_share, combine, make_share, solve,
+};
 use yepiao::election::trustees::Trustees;
 use yepiao::election::weight::Weight;
 
@@ -72,7 +76,8 @@ impl<'w> Story<'w> {
     /// Told until then only: the log does not know of the count yet.
     pub(crate) fn until(mut self, until: Until) -> Self {
         if until < Until::Counted {
-            self.entries.retain(|(_, entry)| !matches!(entry, Entry::State { state: State::Counted, .. }));
+            self.entries
+                .retain(|(_, entry)| !matches!(entry, Entry::State { state: State::Counted, .. }));
         }
         Self { until, ..self }
     }
@@ -80,15 +85,23 @@ impl<'w> Story<'w> {
     /// Voters 0 to 4 vote; 5's ballot is voided and cast again; 6 votes on paper; 7 stays at home.
     pub(crate) fn honest(world: &'w World) -> Self {
         let choices = [(0, 0), (1, 0), (2, 1), (3, 0), (4, 2), (5, 1), (5, 0)];
-        let cast: Vec<Vec<u8>> = (1..).zip(choices).map(|(seed, (voter, choice))| world.ballot(voter, choice, seed)).collect();
+        let cast: Vec<Vec<u8>> = (1..)
+            .zip(choices)
+            .map(|(seed, (voter, choice))| world.ballot(voter, choice, seed))
+            .collect();
         let opening = world.opening.digest().unwrap();
-        let mut entries = vec![(END - 1_000_000, Entry::Open { opening, phi: world.election.phi().into() })];
+        let mut entries =
+            vec![(END - 1_000_000, Entry::Open { opening, phi: world.election.phi().into() })];
         for (at, ((voter, _), ballot)) in (0..).zip(choices.iter().zip(&cast)) {
             if at == 6 {
                 let voided = 6;
-                entries.push((END - 300_000, Entry::Void { voided, reason: "冒用".into(), authority: "组长".into() }));
+                entries.push((
+                    END - 300_000,
+                    Entry::Void { voided, reason: "冒用".into(), authority: "组长".into() },
+                ));
             }
-            let entry = Entry::Ballot { credential: world.credential(*voter), sha256: Digest::of(ballot) };
+            let entry =
+                Entry::Ballot { credential: world.credential(*voter), sha256: Digest::of(ballot) };
             entries.push((END - 900_000 + at * 100_000, entry));
         }
         entries.push((END - 100_000, Entry::Paper { credential: world.credential(6) }));
@@ -126,7 +139,11 @@ impl<'w> Story<'w> {
                 channel,
                 level: if witness { Identification::Witness } else { Identification::Sms },
                 time: minute(*time),
-                serial_digest: serial_digest(&[9; 32], self.world.election.phi(), &credential.to_string()),
+                serial_digest: serial_digest(
+                    &[9; 32],
+                    self.world.election.phi(),
+                    &credential.to_string(),
+                ),
                 attested_by: if witness { vec!["网格长".into()] } else { Vec::new() },
             })
         };
@@ -142,7 +159,8 @@ impl<'w> Story<'w> {
             if let Entry::Sheet { sha256 } = &mut entry {
                 *sha256 = Digest::of(&paper);
             }
-            let nonce = Nonce(Digest::of(format!("nonce {index}").as_bytes()).0[..16].try_into().unwrap());
+            let nonce =
+                Nonce(Digest::of(format!("nonce {index}").as_bytes()).0[..16].try_into().unwrap());
             Leaf { index, nonce, time: *time, entry }.to_bytes().unwrap()
         };
         (0..).zip(&self.entries).map(leaf).collect()
@@ -183,9 +201,14 @@ impl<'w> Story<'w> {
         }
         put(files::CHECKPOINT, checkpoint(world, &history.leaf_hashes));
 
-        let ballots = |side: usize| self.counted[side].iter().map(|at| self.cast[*at].as_slice()).collect::<Vec<_>>();
+        let ballots = |side: usize| {
+            self.counted[side].iter().map(|at| self.cast[*at].as_slice()).collect::<Vec<_>>()
+        };
         if self.until == Until::Cancelled {
-            put(files::PEOPLE, Archive::open(world, &world.people_list, time, &ballots(0)).into_inner());
+            put(
+                files::PEOPLE,
+                Archive::open(world, &world.people_list, time, &ballots(0)).into_inner(),
+            );
             put(files::AREA, Archive::open(world, &self.area_list, time, &ballots(1)).into_inner());
             return Bundle { files, certificate: None };
         }
@@ -193,7 +216,8 @@ impl<'w> Story<'w> {
         let mut area = Archive::new(world, &self.area_list, time, &ballots(1));
         let mut certificate = None;
         if let Some(sheet) = history.sheet.filter(|_| self.until >= Until::Signed) {
-            let statement = Statement::new(world.election.phi(), &sheet, [people.event, area.event]);
+            let statement =
+                Statement::new(world.election.phi(), &sheet, [people.event, area.event]);
             put(files::CLOSING, closing(world, &statement).to_bytes().unwrap());
             if self.until >= Until::Decrypting {
                 for (owner, proof) in self.decrypt(&mut people, &mut area) {
@@ -219,7 +243,8 @@ impl<'w> Story<'w> {
                     Decision::of(sources, &world.package, &self.strikes).ok()
                 });
                 // Where nothing lawful follows, a forger signs what would be lawful.
-                certificate = certificate.or_else(|| Story::honest(&World::new()).tell().certificate);
+                certificate =
+                    certificate.or_else(|| Story::honest(&World::new()).tell().certificate);
             }
         }
         put(files::PEOPLE, people.writer.into_inner());
@@ -245,7 +270,11 @@ impl<'w> Story<'w> {
                 area: Side { event: area.event, tally: &area.tally, share: &second },
             };
             proofs.push((*owner, to_canonical(&decryption.prove(x, &mut rng).unwrap()).unwrap()));
-            let first = self.forge.as_ref().filter(|_| *owner == 1).map_or(honest, |forge| forge(&people.tally));
+            let first = self
+                .forge
+                .as_ref()
+                .filter(|_| *owner == 1)
+                .map_or(honest, |forge| forge(&people.tally));
             people.share(self.world, *owner, &first);
             area.share(self.world, *owner, &second);
         }
@@ -265,7 +294,11 @@ pub(crate) struct Archive {
 impl Archive {
     /// As far as people have voted.
     fn open(world: &World, list: &[u8], time: Timestamp, ballots: &[&[u8]]) -> Writer<Vec<u8>> {
-        let setup = SetupFiles { election: &world.election_json, trustees: &world.trustees_json, credentials: list };
+        let setup = SetupFiles {
+            election: &world.election_json,
+            trustees: &world.trustees_json,
+            credentials: list,
+        };
         let mut writer = Writer::create(Vec::new(), time, setup).unwrap();
         ballots.iter().for_each(|ballot| writer.ballot(ballot).map(drop).unwrap());
         writer
@@ -286,12 +319,15 @@ impl Archive {
         let (voters, weight) = ballot_box.counted();
         writer.end_ballots().unwrap();
         let rows: Vec<_> = tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
-        let event = writer.encrypted_tally(&to_canonical(&rows).unwrap(), voters, Count(weight)).unwrap();
+        let event =
+            writer.encrypted_tally(&to_canonical(&rows).unwrap(), voters, Count(weight)).unwrap();
         Self { writer, tally, event, weight, shares: Shares::new() }
     }
 
     fn share(&mut self, world: &World, owner: usize, share: &PartialDecryption) {
-        self.writer.partial_decryption(&to_canonical(share).unwrap(), owner.try_into().unwrap()).unwrap();
+        self.writer
+            .partial_decryption(&to_canonical(share).unwrap(), owner.try_into().unwrap())
+            .unwrap();
         let (trustees, _) = Trustees::parse(&world.trustees_json);
         let key = trustees.owner(owner).unwrap().key.unwrap();
         if let Ok(factors) = check_share(world.election.phi(), &key, &self.tally, share) {
@@ -301,28 +337,43 @@ impl Archive {
 
     fn result(&mut self, world: &World) -> ElectionResult {
         let (trustees, _) = Trustees::parse(&world.trustees_json);
-        let result = solve(&combine(&trustees, &self.tally, &self.shares).unwrap(), self.weight).unwrap();
+        let result =
+            solve(&combine(&trustees, &self.tally, &self.shares).unwrap(), self.weight).unwrap();
         self.writer.result(&to_canonical(&result).unwrap()).unwrap();
         result
     }
 }
 
 fn sheet(world: &World) -> Sheet {
-    let mut sheet =
-        Sheet::empty(world.election.phi(), world.election.parameters().questions.iter().map(|question| question.answers.len()));
+    let mut sheet = Sheet::empty(
+        world.election.phi(),
+        world.election.parameters().questions.iter().map(|question| question.answers.len()),
+    );
     let weight = Weight { people: 1, area: AREAS[6] };
     for question in &mut sheet.questions {
         (question.options[0], question.valid) = (weight, weight);
     }
-    sheet.serials = Serials { printed: 10, issued: 3, unused: 7, returned: 1, outstanding: 2, valid: 1, void: 0, duplicate: 0 };
+    sheet.serials = Serials {
+        printed: 10,
+        issued: 3,
+        unused: 7,
+        returned: 1,
+        outstanding: 2,
+        valid: 1,
+        void: 0,
+        duplicate: 0,
+    };
     let teller = |name: &str| Teller { name: name.into(), entered: END + 1_500_000 };
-    sheet.counting = Some(Counting { tellers: [teller("甲"), teller("乙")], scan: Digest::of(b"scan") });
+    sheet.counting =
+        Some(Counting { tellers: [teller("甲"), teller("乙")], scan: Digest::of(b"scan") });
     sheet
 }
 
 pub(crate) fn closing(world: &World, statement: &Statement) -> Closing {
     let sign = |(owner, x): &(usize, zeroize::Zeroizing<yepiao::crypto::group::Scalar>)| {
-        let w = zeroize::Zeroizing::new(yepiao::crypto::group::Scalar::random(&mut rng(&format!("close {owner}"))));
+        let w = zeroize::Zeroizing::new(yepiao::crypto::group::Scalar::random(&mut rng(&format!(
+            "close {owner}"
+        ))));
         statement.sign((*owner).try_into().unwrap(), x, &w)
     };
     Closing::new(statement, world.deciders.iter().map(sign).collect())
@@ -331,7 +382,8 @@ pub(crate) fn closing(world: &World, statement: &Statement) -> Closing {
 /// The signed head of these leaves.
 pub(crate) fn checkpoint(world: &World, leaf_hashes: &[Digest]) -> Vec<u8> {
     let size = leaf_hashes.len().try_into().unwrap();
-    let head = Checkpoint { origin: world.opening.origin.clone(), size, root: tree::root(leaf_hashes) };
+    let head =
+        Checkpoint { origin: world.opening.origin.clone(), size, root: tree::root(leaf_hashes) };
     head.sign(&world.log_signer()).unwrap().to_string().into_bytes()
 }
 
@@ -352,7 +404,8 @@ impl Bundle {
     pub(crate) fn certify(&mut self) {
         let Some(certificate) = &mut self.certificate else { return };
         let certified = self.files.iter().filter(|(name, _)| files::is_certified(name));
-        certificate.files = certified.map(|(name, bytes)| (name.clone(), Digest::of(bytes))).collect();
+        certificate.files =
+            certified.map(|(name, bytes)| (name.clone(), Digest::of(bytes))).collect();
         self.files.insert(files::CERTIFICATE.into(), certificate.sign(&key(3)).unwrap());
     }
 
@@ -402,12 +455,21 @@ pub(crate) fn audit_zip(zip: &[u8]) -> AuditedRecord {
 pub(crate) fn refused(audited: &AuditedRecord) -> Vec<String> {
     let report = &audited.report;
     let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
-    let own = report.checks.iter().filter(|ran| wrong(ran.status)).map(|ran| ran.check.code().to_owned());
-    let archives = ["people.bel", "area.bel"].into_iter().zip(&report.archives).flat_map(|(name, archive)| {
-        archive.checks.iter().filter(|ran| wrong(ran.status)).map(move |ran| format!("{name}: {}", ran.check.code()))
-    });
+    let own =
+        report.checks.iter().filter(|ran| wrong(ran.status)).map(|ran| ran.check.code().to_owned());
+    let archives =
+        ["people.bel", "area.bel"].into_iter().zip(&report.archives).flat_map(|(name, archive)| {
+            archive
+                .checks
+                .iter()
+                .filter(|ran| wrong(ran.status))
+                .map(move |ran| format!("{name}: {}", ran.check.code()))
+        });
     let refused: Vec<String> = own.chain(archives).collect();
     assert_eq!(refused.is_empty(), report.is_valid());
-    assert!(report.is_valid() || audited.decryption.is_none(), "nobody may decrypt what is not valid");
+    assert!(
+        report.is_valid() || audited.decryption.is_none(),
+        "nobody may decrypt what is not valid"
+    );
     refused
 }

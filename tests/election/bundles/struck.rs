@@ -5,7 +5,9 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::{CommitteeResult, ItemResult};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::outcome::CommitteeVerdict;
-use yepiao::election::poll::package::{Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope};
+use yepiao::election::poll::package::{
+    Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope,
+};
 use yepiao::election::record::files;
 use yepiao::election::strike::{Strike, StrikeCause};
 
@@ -14,7 +16,8 @@ use crate::bundles::story::{Bundle, Story};
 use crate::bundles::world::{END, Setup, World};
 
 const NAMES: [&str; 3] = ["赵一", "钱二", "孙三"];
-/// Whom each ballot of the story chooses. With the paper 赵一 has 5 votes, 钱二 and 孙三 have 4, the first of them with more area.
+/// Whom each ballot of the story chooses. With the paper 赵一 has 5 votes, 钱二 and 孙三 have 4,
+/// the first of them with more area.
 const CHOICES: [(usize, &[usize]); 7] =
     [(0, &[0, 1]), (1, &[0, 2]), (2, &[0, 2]), (3, &[0, 1]), (4, &[1, 2]), (5, &[0]), (5, &[1, 2])];
 
@@ -58,7 +61,10 @@ fn strike(world: &World, candidate: usize, cause: StrikeCause, reason: Option<&s
 /// The story with these strikes, logged right after the opening, or at another time.
 fn story<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Story<'w> {
     let mut story = Story::honest(world);
-    story.cast = (1..).zip(CHOICES).map(|(seed, (voter, choices))| world.ballot_for(voter, choices, seed)).collect();
+    story.cast = (1..)
+        .zip(CHOICES)
+        .map(|(seed, (voter, choices))| world.ballot_for(voter, choices, seed))
+        .collect();
     let mut ballots = story.cast.iter();
     for (_, entry) in &mut story.entries {
         if let Entry::Ballot { sha256, .. } = entry {
@@ -68,7 +74,11 @@ fn story<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Story<'
     for strike in strikes {
         let time = time.unwrap_or(END - 50_000);
         // Before the next later entry: leaves that others refer to keep their places.
-        let at = story.entries.iter().position(|(later, _)| *later > time).unwrap_or(story.entries.len());
+        let at = story
+            .entries
+            .iter()
+            .position(|(later, _)| *later > time)
+            .unwrap_or(story.entries.len());
         story.entries.insert(at, (time, Entry::Notice { sha256: strike.digest().unwrap() }));
     }
     story.lines = story.annex();
@@ -79,7 +89,10 @@ fn story<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Story<'
 fn result(bundle: &Bundle) -> CommitteeResult {
     let audited = bundle.audit();
     assert_eq!(crate::bundles::story::refused(&audited), Vec::<String>::new());
-    let [ItemResult::Committee(result)] = &audited.report.outcome.as_ref().unwrap().items[..] else { panic!() };
+    let [ItemResult::Committee(result)] = &audited.report.outcome.as_ref().unwrap().items[..]
+    else {
+        panic!()
+    };
     result.clone()
 }
 
@@ -98,9 +111,17 @@ fn the_next_by_rank_follows_a_candidate_who_withdrew() {
     assert_eq!((names(&left.elected), names(&left.alternates)), (vec!["钱二", "孙三"], vec![]));
     assert_eq!(left.readings.by_rule.verdict, CommitteeVerdict::Complete);
     // The votes are what they were.
-    assert_eq!((&left.options, &left.readings.by_rule.approvals), (&all.options, &all.readings.by_rule.approvals));
+    assert_eq!(
+        (&left.options, &left.readings.by_rule.approvals),
+        (&all.options, &all.readings.by_rule.approvals)
+    );
     let said = &left.sentences[2];
-    assert!(said.zh.starts_with("赵一得到 5 人") && said.zh.ends_with("都过半数；本人已退出，不能当选。"), "{}", said.zh);
+    assert!(
+        said.zh.starts_with("赵一得到 5 人")
+            && said.zh.ends_with("都过半数；本人已退出，不能当选。"),
+        "{}",
+        said.zh
+    );
     assert!(said.en.ends_with("withdrew and gets no seat."), "{}", said.en);
 
     // The last alternate: nobody follows.
@@ -108,7 +129,11 @@ fn the_next_by_rank_follows_a_candidate_who_withdrew() {
     let two = result(&story(&world, &[withdrew, last], None).tell());
     assert_eq!((names(&two.elected), names(&two.alternates)), (vec!["钱二"], vec![]));
     assert_eq!(two.readings.by_rule.verdict, CommitteeVerdict::SeatsEmpty);
-    assert!(two.sentences[4].zh.ends_with("不符合任职条件，不能当选（房屋已经出售）。"), "{}", two.sentences[4].zh);
+    assert!(
+        two.sentences[4].zh.ends_with("不符合任职条件，不能当选（房屋已经出售）。"),
+        "{}",
+        two.sentences[4].zh
+    );
 }
 
 #[test]
@@ -117,7 +142,10 @@ fn a_strike_must_be_logged_before_the_sheet_and_name_a_candidate_of_the_poll() {
     let withdrew = strike(&world, 0, StrikeCause::Withdrew, None);
     let refused = |story: Story<'_>| story.tell().refused();
     // After the sheet somebody may know the totals.
-    assert_eq!(refused(story(&world, std::slice::from_ref(&withdrew), Some(END + 2_500_000))), ["log"]);
+    assert_eq!(
+        refused(story(&world, std::slice::from_ref(&withdrew), Some(END + 2_500_000))),
+        ["log"]
+    );
     let unlogged = Story { strikes: vec![withdrew.clone()], ..story(&world, &[], None) };
     assert_eq!(refused(unlogged), ["log"]);
     assert_eq!(refused(story(&world, &[withdrew.clone(), withdrew.clone()], None)), ["log"]);
@@ -132,17 +160,21 @@ fn a_strike_must_be_logged_before_the_sheet_and_name_a_candidate_of_the_poll() {
     bundle.certificate = story(&world, &[], None).tell().certificate;
     bundle.certify();
     assert!(bundle.refused().contains(&"outcome".to_owned()));
-    let mut taken_out = story(&world, &[strike(&world, 0, StrikeCause::Withdrew, None)], None).tell();
+    let mut taken_out =
+        story(&world, &[strike(&world, 0, StrikeCause::Withdrew, None)], None).tell();
     taken_out.files.remove(files::STRIKES);
     assert!(taken_out.refused().contains(&"outcome".to_owned()));
 }
 
-/// For the audit in TypeScript. `YEPIAO_VECTORS=write cargo test --test election bundles::` writes both files anew.
+/// For the audit in TypeScript. `YEPIAO_VECTORS=write cargo test --test election bundles::` writes
+/// both files anew.
 #[test]
 fn the_kept_record_with_a_strike_is_this_poll() {
     let world = world();
-    let strikes =
-        [strike(&world, 0, StrikeCause::Withdrew, None), strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售"))];
+    let strikes = [
+        strike(&world, 0, StrikeCause::Withdrew, None),
+        strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售")),
+    ];
     compare_with_vector("record-struck", &story(&world, &strikes, None).tell().zip());
 }
 
@@ -159,8 +191,10 @@ pub(crate) fn compare_with_vector(name: &str, told: &[u8]) {
         std::fs::write(&record, told).unwrap();
         std::fs::write(&report, &said).unwrap();
     }
-    let (said, kept): (Value, Value) =
-        (serde_json::from_str(&said).unwrap(), serde_json::from_slice(&std::fs::read(report).unwrap()).unwrap());
+    let (said, kept): (Value, Value) = (
+        serde_json::from_str(&said).unwrap(),
+        serde_json::from_slice(&std::fs::read(report).unwrap()).unwrap(),
+    );
     assert_eq!(said, kept);
     assert_eq!(
         crate::bundles::story::audit_zip(&std::fs::read(record).unwrap()).report.digests.len(),

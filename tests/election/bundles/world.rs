@@ -1,4 +1,5 @@
-//! A poll with known keys: eight voters, one matter, national rules. Everything an attacker could hold is here.
+//! A poll with known keys: eight voters, one matter, national rules. Everything an attacker could
+//! hold is here.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -18,7 +19,9 @@ use yepiao::election::outcome::Subject;
 use yepiao::election::package::Agenda;
 use yepiao::election::parameters::{Election, Parameters};
 use yepiao::election::poll::package::{Item, MatterItem, Package};
-use yepiao::election::roll::{AreaBasis, Counting, HolderRow, Identity, IdentityKind, MaskedRoll, Roll, UnitAddress, UnitUse};
+use yepiao::election::roll::{
+    AreaBasis, Counting, HolderRow, Identity, IdentityKind, MaskedRoll, Roll, UnitAddress, UnitUse,
+};
 use yepiao::election::rules::RuleSet;
 use yepiao::election::trustees;
 use zeroize::Zeroizing;
@@ -101,10 +104,13 @@ impl World {
     }
 
     pub(crate) fn with(setup: Setup) -> Self {
-        let rules_text = setup.rules.iter().fold(include_str!("../../vectors/rules-2026.toml").to_owned(), |text, (from, to)| {
-            assert!(text.contains(from), "{from}");
-            text.replacen(from, to, 1)
-        });
+        let rules_text = setup.rules.iter().fold(
+            include_str!("../../vectors/rules-2026.toml").to_owned(),
+            |text, (from, to)| {
+                assert!(text.contains(from), "{from}");
+                text.replacen(from, to, 1)
+            },
+        );
         let rules = RuleSet::parse(rules_text.as_bytes()).unwrap();
         let full = roll();
         let mut roll = full.masked();
@@ -129,9 +135,13 @@ impl World {
         (setup.agenda)(&mut package);
         package.version = package.least_version();
 
-        let mut secrets: Vec<Scalar> = (0..8).map(|i| Scalar::random(&mut rng(&format!("voter {i}")))).collect();
+        let mut secrets: Vec<Scalar> =
+            (0..8).map(|i| Scalar::random(&mut rng(&format!("voter {i}")))).collect();
         secrets.sort_by_key(|x| Point::generator_times(x).encode().to_string());
-        let voters: Vec<_> = secrets.into_iter().map(|x| (Zeroizing::new(x), Point::generator_times(&x).encode())).collect();
+        let voters: Vec<_> = secrets
+            .into_iter()
+            .map(|x| (Zeroizing::new(x), Point::generator_times(&x).encode()))
+            .collect();
         let list = |weight: fn(usize) -> u64| list(&voters, weight);
         let people_list = list(|_| 1);
         let area_list = list(|i| AREAS[i]);
@@ -156,7 +166,10 @@ impl World {
                 certificate: key(3).verifying_key(),
                 paper: key(4).verifying_key(),
             },
-            cosigners: vec![Cosigner { name: "jiedao.example.cn/w1".into(), key: key(5).verifying_key() }],
+            cosigners: vec![Cosigner {
+                name: "jiedao.example.cn/w1".into(),
+                key: key(5).verifying_key(),
+            }],
             closing: Schedule { at: END, extend_until: None },
         };
         (setup.opening)(&mut opening);
@@ -208,10 +221,19 @@ impl World {
     /// As [`Self::ballot`], with several answers chosen. Every question gets the same answers.
     pub(crate) fn ballot_for(&self, voter: usize, choices: &[usize], seed: u8) -> Vec<u8> {
         let (x, point) = &self.voters[voter];
-        let select = |answers: usize| Selection::Answers((0..answers).map(|answer| choices.contains(&answer)).collect());
-        let selections: Vec<_> =
-            self.election.parameters().questions.iter().map(|question| select(question.answers.len())).collect();
-        let sealed = Sealer::new(&self.election).seal(&point.decode().unwrap(), &selections, Seed::new([seed; 32])).unwrap();
+        let select = |answers: usize| {
+            Selection::Answers((0..answers).map(|answer| choices.contains(&answer)).collect())
+        };
+        let selections: Vec<_> = self
+            .election
+            .parameters()
+            .questions
+            .iter()
+            .map(|question| select(question.answers.len()))
+            .collect();
+        let sealed = Sealer::new(&self.election)
+            .seal(&point.decode().unwrap(), &selections, Seed::new([seed; 32]))
+            .unwrap();
         to_canonical(&sealed.sign(x, &mut rng(&format!("signature {seed}"))).unwrap()).unwrap()
     }
 
@@ -229,14 +251,22 @@ pub(crate) fn key(number: u8) -> SigningKey {
     SigningKey::from_seed(&[number; 32]).unwrap()
 }
 
-pub(crate) fn list(voters: &[(Zeroizing<Scalar>, Encoding)], weight: impl Fn(usize) -> u64) -> Vec<u8> {
-    let entries: Vec<_> = voters.iter().enumerate().map(|(i, (_, credential))| (*credential, weight(i))).collect();
+pub(crate) fn list(
+    voters: &[(Zeroizing<Scalar>, Encoding)],
+    weight: impl Fn(usize) -> u64,
+) -> Vec<u8> {
+    let entries: Vec<_> =
+        voters.iter().enumerate().map(|(i, (_, credential))| (*credential, weight(i))).collect();
     CredentialList::to_json(&entries).unwrap()
 }
 
 fn roll() -> Roll {
     let row = |(i, area): (usize, &u64)| HolderRow {
-        address: UnitAddress { building: "1".into(), stair: "1".into(), room: format!("{}", 101 + 100 * i) },
+        address: UnitAddress {
+            building: "1".into(),
+            stair: "1".into(),
+            room: format!("{}", 101 + 100 * i),
+        },
         purpose: UnitUse::Residential,
         area: *area,
         area_basis: AreaBasis::Register,
@@ -248,7 +278,11 @@ fn roll() -> Roll {
         representative: None,
         guardian: None,
     };
-    Roll::build(&AREAS.iter().enumerate().map(row).collect::<Vec<_>>(), Counting { parking_as_area: false }).unwrap()
+    Roll::build(
+        &AREAS.iter().enumerate().map(row).collect::<Vec<_>>(),
+        Counting { parking_as_area: false },
+    )
+    .unwrap()
 }
 
 fn trustees(decryptors: Decryptors) -> (Vec<trustees::Item>, Vec<(usize, Zeroizing<Scalar>)>) {
@@ -256,7 +290,10 @@ fn trustees(decryptors: Decryptors) -> (Vec<trustees::Item>, Vec<(usize, Zeroizi
     let item = trustees::Item::Single(single.public(&mut rng("knowledge")));
     match decryptors {
         Decryptors::One => (vec![item], vec![(1, single.secret().clone())]),
-        Decryptors::Copied => (vec![item.clone(), item], vec![(1, single.secret().clone()), (2, single.secret().clone())]),
+        Decryptors::Copied => (
+            vec![item.clone(), item],
+            vec![(1, single.secret().clone()), (2, single.secret().clone())],
+        ),
         Decryptors::SingleAndTwoOfThree => {
             let (joint, shares) = joint();
             let [first, second, _] = <[_; 3]>::try_from(shares).unwrap();
@@ -272,19 +309,33 @@ fn trustees(decryptors: Decryptors) -> (Vec<trustees::Item>, Vec<(usize, Zeroizi
 /// Two of three, by the ceremony.
 fn joint() -> (trustees::Item, Vec<Zeroizing<Scalar>>) {
     let shape = Shape::new(3, 2).unwrap();
-    let members: Vec<Member> = (0..3).map(|i| Member::new(&MemberSeed::random(&mut rng(&format!("member {i}"))))).collect();
+    let members: Vec<Member> = (0..3)
+        .map(|i| Member::new(&MemberSeed::random(&mut rng(&format!("member {i}")))))
+        .collect();
     let rng = &mut rng("ceremony");
-    let certs: Vec<_> = (1..).zip(&members).map(|(i, member)| member.certify(shape, i, rng).unwrap()).collect();
+    let certs: Vec<_> =
+        (1..).zip(&members).map(|(i, member)| member.certify(shape, i, rng).unwrap()).collect();
     let certs = Certificates::read(shape, &certs).unwrap();
-    let dealt: Vec<_> = members.iter().map(|member| certs.participant(member).unwrap().deal(rng).unwrap()).collect();
+    let dealt: Vec<_> = members
+        .iter()
+        .map(|member| certs.participant(member).unwrap().deal(rng).unwrap())
+        .collect();
     let dealt = Polynomials::read(&certs, &dealt).unwrap();
     let finished: Vec<_> = (1..)
         .zip(&members)
-        .map(|(i, member)| certs.participant(member).unwrap().receive(dealt.for_member(i).unwrap().as_bytes(), rng).unwrap())
+        .map(|(i, member)| {
+            certs
+                .participant(member)
+                .unwrap()
+                .receive(dealt.for_member(i).unwrap().as_bytes(), rng)
+                .unwrap()
+        })
         .collect();
     let made = dealt.assemble(&finished).unwrap();
     let shares = members.iter().zip(&made.shares);
-    let shares = shares.map(|(member, share)| member.open(share.as_bytes(), &made.joint).unwrap().secret).collect();
+    let shares = shares
+        .map(|(member, share)| member.open(share.as_bytes(), &made.joint).unwrap().secret)
+        .collect();
     (trustees::Item::Pedersen(made.joint), shares)
 }
 
@@ -312,12 +363,18 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
     };
     let certs: Vec<SignedMessage> = (1..=3).map(cert).collect();
     let list = |a: &Scalar| format!(r#"["{}"]"#, public(a));
-    let coefexps = coefficients.iter().zip(&keys).map(|(a, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(a)))).collect();
+    let coefexps = coefficients
+        .iter()
+        .zip(&keys)
+        .map(|(a, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(a))))
+        .collect();
     let all = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
     let signatures = coefficients
         .iter()
         .zip(&keys)
-        .map(|(a, key)| signed(key, format!(r#"certs_sig|{{"certs":{all},"coefexps":{}}}"#, list(a))).signature)
+        .map(|(a, key)| {
+            signed(key, format!(r#"certs_sig|{{"certs":{all},"coefexps":{}}}"#, list(a))).signature
+        })
         .collect();
     // A polynomial of degree 0 has the same value for everybody.
     let share = Zeroizing::new(coefficients.iter().map(|a| **a).sum::<Scalar>());
@@ -328,5 +385,14 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
             ..TrusteeKey::single(&share, &fresh("pok"))
         })
         .collect();
-    (trustees::Item::Pedersen(Pedersen { threshold: 1, certs, coefexps, signatures, verification_keys }), share)
+    (
+        trustees::Item::Pedersen(Pedersen {
+            threshold: 1,
+            certs,
+            coefexps,
+            signatures,
+            verification_keys,
+        }),
+        share,
+    )
 }

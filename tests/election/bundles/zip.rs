@@ -97,7 +97,10 @@ pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
             out.extend_from_slice(b"PK\x03\x04");
             u16s(&mut out, &[entry.needed, entry.flags, entry.method]);
             let packed = entry.packed.len().try_into().unwrap();
-            u32s(&mut out, &[entry.stamp, entry.crc, packed, entry.local_size.unwrap_or(entry.size)]);
+            u32s(
+                &mut out,
+                &[entry.stamp, entry.crc, packed, entry.local_size.unwrap_or(entry.size)],
+            );
             u16s(&mut out, &[length(name), length(&entry.local_extra)]);
             out.extend_from_slice(name);
             out.extend_from_slice(&entry.local_extra);
@@ -105,8 +108,20 @@ pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
         }
         directory.extend_from_slice(b"PK\x01\x02");
         u16s(&mut directory, &[20, entry.needed, entry.flags, entry.method]);
-        u32s(&mut directory, &[entry.stamp, entry.crc, entry.packed.len().try_into().unwrap(), entry.size]);
-        u16s(&mut directory, &[length(&entry.name), length(&entry.central_extra), length(&entry.comment), entry.disk, 0]);
+        u32s(
+            &mut directory,
+            &[entry.stamp, entry.crc, entry.packed.len().try_into().unwrap(), entry.size],
+        );
+        u16s(
+            &mut directory,
+            &[
+                length(&entry.name),
+                length(&entry.central_extra),
+                length(&entry.comment),
+                entry.disk,
+                0,
+            ],
+        );
         u32s(&mut directory, &[entry.attributes, place.try_into().unwrap()]);
         directory.extend_from_slice(&entry.name);
         directory.extend_from_slice(&entry.central_extra);

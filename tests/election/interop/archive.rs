@@ -1,5 +1,6 @@
-//! Archives as bytes, read and re-chained without the crate's own reader and writer: what judges them must not share their
-//! mistakes. Trusts the archives it is given no further than not to panic on them.
+//! Archives as bytes, read and re-chained without the crate's own reader and writer: what judges
+//! them must not share their mistakes. Trusts the archives it is given no further than not to panic
+//! on them.
 
 use std::ops::Range;
 
@@ -46,7 +47,8 @@ fn steps(archive: &[u8], members: &[Member]) -> Result<Vec<Step>, String> {
     let mut first = 1; // behind the header BELENIOS
     for (i, member) in members.iter().enumerate() {
         if member.name.ends_with(".event.json") {
-            let event = serde_json::from_slice(&archive[member.body.clone()]).map_err(|e| format!("{}: {e}", member.name))?;
+            let event = serde_json::from_slice(&archive[member.body.clone()])
+                .map_err(|e| format!("{}: {e}", member.name))?;
             steps.push(Step { event, objects: first..i });
             first = i + 1;
         }
@@ -58,12 +60,14 @@ fn kind(event: &Value) -> &str {
     event["type"].as_str().unwrap_or_default()
 }
 
-/// The archive up to the last event whose type is among `kinds`, counted from the start without a gap.
+/// The archive up to the last event whose type is among `kinds`, counted from the start without a
+/// gap.
 fn up_to<'a>(archive: &'a [u8], kinds: &[&str]) -> Result<&'a [u8], String> {
     let members = members(archive)?;
     let steps = steps(archive, &members)?;
     let last = steps.iter().take_while(|step| kinds.contains(&kind(&step.event))).last();
-    last.map(|step| &archive[..members[step.objects.end].end]).ok_or_else(|| "no Setup event".to_owned())
+    last.map(|step| &archive[..members[step.objects.end].end])
+        .ok_or_else(|| "no Setup event".to_owned())
 }
 
 /// Header and Setup, without a ballot.
@@ -81,7 +85,9 @@ fn payloads<'a>(archive: &'a [u8], of: &str) -> Result<Vec<Vec<&'a [u8]>>, Strin
     let members = members(archive)?;
     let steps = steps(archive, &members)?;
     let wanted = steps.into_iter().filter(|step| kind(&step.event) == of);
-    Ok(wanted.map(|step| members[step.objects].iter().map(|m| &archive[m.body.clone()]).collect()).collect())
+    Ok(wanted
+        .map(|step| members[step.objects].iter().map(|m| &archive[m.body.clone()]).collect())
+        .collect())
 }
 
 /// The bytes of every ballot, in order of the archive.
@@ -115,10 +121,14 @@ fn header(model: &[u8], name: &str, size: usize) -> Vec<u8> {
     header
 }
 
-/// The archive with each payload replaced by what `change` makes of it (given the event's type and the payload's bytes): names,
-/// payload hashes, parents and tar headers all follow, so that what is refused is refused for what the payload says. Events of
-/// several objects (Setup, EncryptedTally, PartialDecryption) stay as they are.
-pub(crate) fn rechain(archive: &[u8], mut change: impl FnMut(&str, &[u8]) -> Vec<u8>) -> Result<Vec<u8>, String> {
+/// The archive with each payload replaced by what `change` makes of it (given the event's type and
+/// the payload's bytes): names, payload hashes, parents and tar headers all follow, so that what is
+/// refused is refused for what the payload says. Events of several objects (Setup, EncryptedTally,
+/// PartialDecryption) stay as they are.
+pub(crate) fn rechain(
+    archive: &[u8],
+    mut change: impl FnMut(&str, &[u8]) -> Vec<u8>,
+) -> Result<Vec<u8>, String> {
     let members = members(archive)?;
     let mut out = archive[..members.first().ok_or("empty")?.end].to_vec();
     let mut push = |member: &Member, name: &str, body: &[u8]| {
@@ -129,7 +139,8 @@ pub(crate) fn rechain(archive: &[u8], mut change: impl FnMut(&str, &[u8]) -> Vec
     let mut parent: Option<String> = None;
     for step in steps(archive, &members)? {
         let event = &members[step.objects.end];
-        let mut text = str::from_utf8(&archive[event.body.clone()]).map_err(|e| e.to_string())?.to_owned();
+        let mut text =
+            str::from_utf8(&archive[event.body.clone()]).map_err(|e| e.to_string())?.to_owned();
         let single = step.objects.len() == 1;
         for member in &members[step.objects.clone()] {
             let body = &archive[member.body.clone()];

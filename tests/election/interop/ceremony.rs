@@ -1,6 +1,8 @@
-//! Ceremonies with our program, the stock tool's, and both at one table; and the elections that they make possible.
+//! Ceremonies with our program, the stock tool's, and both at one table; and the elections that
+//! they make possible.
 //!
-//! Messages of 3.0 are encrypted otherwise and cannot be exchanged; the archives are the same for all.
+//! Messages of 3.0 are encrypted otherwise and cannot be exchanged; the archives are the same for
+//! all.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -14,7 +16,9 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::archive::{Payload, Reader, Timestamp};
 use yepiao::election::ballot::check::check;
 use yepiao::election::ballot::make::{Sealer, Selection};
-use yepiao::election::ceremony::{Assembled, Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
+use yepiao::election::ceremony::{
+    Assembled, Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey,
+};
 use yepiao::election::credential::{CredentialList, PrivateCredential};
 use yepiao::election::json::{from_canonical, to_canonical};
 use yepiao::election::pair::{Pair, PairFiles};
@@ -30,11 +34,21 @@ fn rng(text: &str) -> ChaCha20Rng {
 }
 
 /// Runs the tool in a folder with this on its standard input.
-pub(crate) fn stock(tool: &Tool, folder: &Path, arguments: &[&str], input: &str) -> Result<String, String> {
+pub(crate) fn stock(
+    tool: &Tool,
+    folder: &Path,
+    arguments: &[&str],
+    input: &str,
+) -> Result<String, String> {
     let stdin = folder.join("stdin");
     fs::write(&stdin, input).unwrap();
     let mut command = tool.command();
-    let output = command.args(arguments).current_dir(folder).stdin(Stdio::from(File::open(stdin).unwrap())).output().unwrap();
+    let output = command
+        .args(arguments)
+        .current_dir(folder)
+        .stdin(Stdio::from(File::open(stdin).unwrap()))
+        .output()
+        .unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
 }
@@ -62,8 +76,14 @@ pub(crate) struct Finished {
     pub(crate) members: Vec<(MemberSeed, String)>,
 }
 
-/// A ceremony with these programs, exchanging files; both administrators do their work and must come to the same bytes.
-pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[Program]) -> Finished {
+/// A ceremony with these programs, exchanging files; both administrators do their work and must
+/// come to the same bytes.
+pub(crate) fn ceremony(
+    tool: &Tool,
+    folder: &Path,
+    threshold: u32,
+    programs: &[Program],
+) -> Finished {
     let rng = &mut rng("ceremony");
     let n = programs.len();
     let shape = Shape::new(n, threshold).unwrap();
@@ -74,7 +94,15 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
     let mut ids = Vec::new();
     for (index, program) in (1..).zip(programs) {
         let id = match program {
-            Stock => line(&step(tool, folder, &["1", "--threshold-context", &format!("{index}/{threshold}/{n}")], "").unwrap()),
+            Stock => line(
+                &step(
+                    tool,
+                    folder,
+                    &["1", "--threshold-context", &format!("{index}/{threshold}/{n}")],
+                    "",
+                )
+                .unwrap(),
+            ),
             Ours => {
                 let seed = MemberSeed::random(rng);
                 let certificate = Member::new(&seed).certify(shape, index, rng).unwrap();
@@ -88,7 +116,8 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
         ids.push(id);
     }
     let certificates: Vec<String> = ids.iter().map(|id| read(format!("{id}.cert"))).collect();
-    let seeds: Vec<MemberSeed> = ids.iter().map(|id| MemberSeed::parse(&read(format!("{id}.key"))).unwrap()).collect();
+    let seeds: Vec<MemberSeed> =
+        ids.iter().map(|id| MemberSeed::parse(&read(format!("{id}.key"))).unwrap()).collect();
     let members: Vec<Member> = seeds.iter().map(Member::new).collect();
     fs::write(at("certs".into()), certificates.join("\n") + "\n").unwrap();
 
@@ -98,8 +127,20 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
 
     // Step 3.
     let deal = |i: usize| match programs[i] {
-        Stock => line(&step(tool, folder, &["3", "--certs", "certs", "--key", &format!("{}.key", ids[i])], "").unwrap()),
-        Ours => checked.participant(&members[i]).unwrap().deal(&mut self::rng(&format!("deal {i}"))).unwrap(),
+        Stock => line(
+            &step(
+                tool,
+                folder,
+                &["3", "--certs", "certs", "--key", &format!("{}.key", ids[i])],
+                "",
+            )
+            .unwrap(),
+        ),
+        Ours => checked
+            .participant(&members[i])
+            .unwrap()
+            .deal(&mut self::rng(&format!("deal {i}")))
+            .unwrap(),
     };
     let polynomials: Vec<String> = (0..n).map(deal).collect();
     fs::write(at("polynomials".into()), polynomials.join("\n") + "\n").unwrap();
@@ -114,9 +155,15 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
 
     // Step 5.
     let finish = |i: usize| match programs[i] {
-        Stock => {
-            line(&step(tool, folder, &["5", "--certs", "certs", "--key", &format!("{}.key", ids[i])], &received[i]).unwrap())
-        }
+        Stock => line(
+            &step(
+                tool,
+                folder,
+                &["5", "--certs", "certs", "--key", &format!("{}.key", ids[i])],
+                &received[i],
+            )
+            .unwrap(),
+        ),
         Ours => {
             let member = checked.participant(&members[i]).unwrap();
             member.receive(received[i].as_bytes(), &mut self::rng(&format!("finish {i}"))).unwrap()
@@ -126,7 +173,9 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
 
     // Step 6, by both: the same bytes.
     let input = finished.join("\n") + "\n";
-    let theirs = step(tool, folder, &["6", "--certs", "certs", "--polynomials", "polynomials"], &input).unwrap();
+    let theirs =
+        step(tool, folder, &["6", "--certs", "certs", "--polynomials", "polynomials"], &input)
+            .unwrap();
     let Assembled { joint, shares } = sorted.assemble(&finished).unwrap();
     assert_eq!(line(&theirs).as_bytes(), to_canonical(&joint).unwrap());
     for (id, share) in ids.iter().zip(&shares) {
@@ -140,7 +189,8 @@ pub(crate) fn ceremony(tool: &Tool, folder: &Path, threshold: u32, programs: &[P
 /// Who decrypts, and with which program: owners' numbers.
 type Decrypting<'a> = &'a [(usize, Program)];
 
-/// An election with a Single trustee (owner 1) and the joint key behind it, decrypted by some of them with either program.
+/// An election with a Single trustee (owner 1) and the joint key behind it, decrypted by some of
+/// them with either program.
 fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<'_>) {
     let rng = &mut rng("election");
     let single = SingleKey::random(rng);
@@ -176,7 +226,10 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
         .collect();
     voters.sort_by_key(|(credential, ..)| credential.to_string());
     let list = |weight: fn(u64) -> u64| {
-        CredentialList::to_json(&voters.iter().map(|(point, area, _)| (*point, weight(*area))).collect::<Vec<_>>()).unwrap()
+        CredentialList::to_json(
+            &voters.iter().map(|(point, area, _)| (*point, weight(*area))).collect::<Vec<_>>(),
+        )
+        .unwrap()
     };
     let people = list(|_| 1);
     let area = list(|area| area);
@@ -189,10 +242,12 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
         folder.join(format!("{}.bel", parameters.uuid))
     });
     let [people, area] = paths.each_ref().map(|path| File::create(path).unwrap());
-    let mut pair = Pair::create(people, area, Timestamp::new(1_795_375_819).unwrap(), &files).unwrap();
+    let mut pair =
+        Pair::create(people, area, Timestamp::new(1_795_375_819).unwrap(), &files).unwrap();
     let sealer = Sealer::new(&election);
     for (i, (credential, _, secret)) in voters.iter().enumerate() {
-        let election_choice = if i == 0 { Selection::Blank } else { Selection::Answers(vec![true, i == 1, false]) };
+        let election_choice =
+            if i == 0 { Selection::Blank } else { Selection::Answers(vec![true, i == 1, false]) };
         let selections = [election_choice, Selection::Answers(vec![false, i != 2, i == 2])];
         let seed = Seed::new(Digest::of(format!("seed {i}").as_bytes()).0);
         let sealed = sealer.seal(&credential.decode().unwrap(), &selections, seed).unwrap();
@@ -201,7 +256,8 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     }
     let tallies = pair.close().unwrap().map(<[_]>::to_vec);
 
-    let share = tallies.each_ref().map(|tally| make_share(election.phi(), single.secret(), tally, rng));
+    let share =
+        tallies.each_ref().map(|tally| make_share(election.phi(), single.secret(), tally, rng));
     pair.share(1, &share[0], &share[1]).unwrap();
     for (owner, program) in decrypting {
         let (seed, sealed) = &finished.members[owner - 2];
@@ -209,16 +265,27 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
             Ours => {
                 let opened = Member::new(seed).open(sealed.as_bytes(), &finished.joint).unwrap();
                 assert_eq!(opened.index, owner - 1);
-                tallies.each_ref().map(|tally| make_share(election.phi(), &opened.secret, tally, rng))
+                tallies
+                    .each_ref()
+                    .map(|tally| make_share(election.phi(), &opened.secret, tally, rng))
             }
             Stock => folders.each_ref().map(|folder| {
                 fs::write(folder.join("key"), seed.expose()).unwrap();
                 fs::write(folder.join("dkey"), sealed).unwrap();
                 let owner = owner.to_string();
-                let command =
-                    ["election", "decrypt-threshold", "--key", "key", "--decryption-key", "dkey", "--trustee-id", &owner];
+                let command = [
+                    "election",
+                    "decrypt-threshold",
+                    "--key",
+                    "key",
+                    "--decryption-key",
+                    "dkey",
+                    "--trustee-id",
+                    &owner,
+                ];
                 let lines = stock(tool, folder, &command, "").unwrap();
-                from_canonical::<PartialDecryption>(lines.lines().next().unwrap().as_bytes()).unwrap()
+                from_canonical::<PartialDecryption>(lines.lines().next().unwrap().as_bytes())
+                    .unwrap()
             }),
         };
         pair.share(*owner, &share[0], &share[1]).unwrap();
@@ -227,7 +294,8 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     drop(pair);
     for path in &paths {
         independent_tool_agrees(path).unwrap();
-        let report = yepiao::election::audit::audit(fs::read(path).unwrap().as_slice(), &mut |_| {});
+        let report =
+            yepiao::election::audit::audit(fs::read(path).unwrap().as_slice(), &mut |_| {});
         assert!(report.is_valid(), "{:?}", report.checks);
     }
 }
@@ -274,18 +342,22 @@ fn a_joint_key_of_the_stock_tool_is_taken() {
     }
 }
 
-/// What the stock tool keeps after an election of its own: we open the shares of newer releases, not those of 3.0.
+/// What the stock tool keeps after an election of its own: we open the shares of newer releases,
+/// not those of 3.0.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn the_stock_tools_shares_open() {
     for tool in Tool::all() {
         let folder = tempfile::tempdir().unwrap();
-        let made = tool.stock_election(&here("election/interop/stock/two-of-three.json"), folder.path()).unwrap();
+        let made = tool
+            .stock_election(&here("election/interop/stock/two-of-three.json"), folder.path())
+            .unwrap();
         let archive = fs::read(&made.archive).unwrap();
-        let trustees = Reader::new(archive.as_slice()).find_map(|entry| match entry.content?.payload {
-            Payload::Setup { trustees, .. } => trustees,
-            _ => None,
-        });
+        let trustees =
+            Reader::new(archive.as_slice()).find_map(|entry| match entry.content?.payload {
+                Payload::Setup { trustees, .. } => trustees,
+                _ => None,
+            });
         let items: Vec<Item> = from_canonical(&trustees.unwrap()).unwrap();
         let [Item::Pedersen(joint)] = items.as_slice() else { panic!("one joint key") };
         for owner in 1..=3 {
@@ -315,8 +387,10 @@ fn the_stock_tool_refuses_exchanged_messages() {
         let rng = &mut rng("exchanged");
         let shape = Shape::new(3, 2).unwrap();
         let members: Vec<Member> = (0..3).map(|_| Member::new(&MemberSeed::random(rng))).collect();
-        let mut certificates: Vec<String> =
-            (1..).zip(&members).map(|(index, member)| member.certify(shape, index, rng).unwrap()).collect();
+        let mut certificates: Vec<String> = (1..)
+            .zip(&members)
+            .map(|(index, member)| member.certify(shape, index, rng).unwrap())
+            .collect();
         let step_2 = |certificates: &[String]| {
             fs::write(folder.path().join("certs"), certificates.join("\n") + "\n").unwrap();
             step(tool, folder.path(), &["2", "--certs", "certs"], "")
@@ -328,7 +402,8 @@ fn the_stock_tool_refuses_exchanged_messages() {
         certificates.swap(0, 1);
         // The identity and a point of low order as keys.
         for bad in [Point::identity().encode(), Encoding::from_bytes([0; 32])] {
-            let (head, tail) = certificates[2].split_at(certificates[2].find("encryption").unwrap() + 15);
+            let (head, tail) =
+                certificates[2].split_at(certificates[2].find("encryption").unwrap() + 15);
             let mut changed = certificates.clone();
             changed[2] = format!("{head}{bad}{}", &tail[64..]);
             assert_ne!(changed[2], certificates[2]);

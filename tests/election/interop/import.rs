@@ -15,7 +15,8 @@ use crate::interop::tool::{Tool, independent_tool_agrees};
 /// Runs our program in a folder; what it prints.
 fn ours(folder: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let output = command.current_dir(folder).args(arguments).args(["--lang", "en"]).output().unwrap();
+    let output =
+        command.current_dir(folder).args(arguments).args(["--lang", "en"]).output().unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     let out = text(output.stdout);
     let err = text(output.stderr);
@@ -23,7 +24,8 @@ fn ours(folder: &Path, arguments: &[&str]) -> String {
     out
 }
 
-/// A stock trustee's key of one's own: the public half as it stands in a list; the private one in `single.privkey`.
+/// A stock trustee's key of one's own: the public half as it stands in a list; the private one in
+/// `single.privkey`.
 fn single(tool: &Tool, folder: &Path) -> String {
     stock(tool, folder, &["setup", "generate-trustee-key", "--group", "Ed25519"], "").unwrap();
     let named = |extension: &str| {
@@ -46,7 +48,11 @@ fn trustees_of_the_stock_tool_sign_and_decrypt_with_ours() {
         fs::write(at.join("trustees.json"), format!(r#"[["Single",{public}],{joint}]"#)).unwrap();
         fs::write(at.join("passphrase"), "四个互不相干的词\n").unwrap();
         #[cfg(unix)]
-        fs::set_permissions(at.join("passphrase"), std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
+        fs::set_permissions(
+            at.join("passphrase"),
+            std::os::unix::fs::PermissionsExt::from_mode(0o600),
+        )
+        .unwrap();
         let trustee = |arguments: &[&str]| {
             ours(at, &[&["trustee"], arguments, &["--passphrase-file", "passphrase"]].concat());
         };
@@ -57,10 +63,29 @@ fn trustees_of_the_stock_tool_sign_and_decrypt_with_ours() {
         for (owner, (seed, share)) in (2..).zip(&members).take(2) {
             fs::write(at.join("member.key"), seed.expose()).unwrap();
             fs::write(at.join("member.dkey"), share).unwrap();
-            let files = ["--member-key", "member.key", "--dkey", "member.dkey", "--trustees", "trustees.json"];
+            let files = [
+                "--member-key",
+                "member.key",
+                "--dkey",
+                "member.dkey",
+                "--trustees",
+                "trustees.json",
+            ];
             trustee(&[&import[..], &[&format!("{owner}.held")], &files].concat());
         }
-        let poll = ["simulate", "--voters", "5", "--candidates", "0", "--seats", "0", "--matters", "2", "--paper", "1"];
+        let poll = [
+            "simulate",
+            "--voters",
+            "5",
+            "--candidates",
+            "0",
+            "--seats",
+            "0",
+            "--matters",
+            "2",
+            "--paper",
+            "1",
+        ];
         ours(at, &[&poll[..], &["--trustee-list", "trustees.json", "--out", "poll"]].concat());
         for owner in 1..=3 {
             let key = format!("{owner}.held");
@@ -71,10 +96,17 @@ fn trustees_of_the_stock_tool_sign_and_decrypt_with_ours() {
         for owner in 1..=3 {
             let key = format!("{owner}.held");
             let out = format!("{owner}.part");
-            trustee(&[&["decrypt", "poll/record.zip", "--key", &key, "--out", &out][..], &signed].concat());
+            trustee(
+                &[&["decrypt", "poll/record.zip", "--key", &key, "--out", &out][..], &signed]
+                    .concat(),
+            );
         }
         let parts = ["--part", "1.part", "--part", "2.part", "--part", "3.part"];
-        ours(at, &[&["record", "add", "poll/record.zip", "--out", "open.zip"][..], &signed, &parts].concat());
+        ours(
+            at,
+            &[&["record", "add", "poll/record.zip", "--out", "open.zip"][..], &signed, &parts]
+                .concat(),
+        );
         ours(at, &["verify", "open.zip"]);
 
         let record = Record::open(File::open(at.join("open.zip")).unwrap()).unwrap();

@@ -1,8 +1,9 @@
-//! Both ways between this crate and the stock `belenios-tool`: it accepts what we make, we read what it makes.
+//! Both ways between this crate and the stock `belenios-tool`: it accepts what we make, we read
+//! what it makes.
 //!
-//! `tool.rs` finds the tool and asks it, `archive.rs` cuts and re-chains archives without our own code, `stock-election` makes
-//! whole elections with the stock tool alone from the specifications in `stock/`.
-//! `tests/tools/get-belenios-tool` fetches the tool on an older Debian.
+//! `tool.rs` finds the tool and asks it, `archive.rs` cuts and re-chains archives without our own
+//! code, `stock-election` makes whole elections with the stock tool alone from the specifications
+//! in `stock/`. `tests/tools/get-belenios-tool` fetches the tool on an older Debian.
 
 mod archive;
 mod ceremony;
@@ -13,13 +14,16 @@ mod tool;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use tool::{Release, StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees};
+use tool::{
+    Release, StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
+};
 
 fn here(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(path)
 }
 
-/// Two ballots, a Single trustee and a Pedersen group of 2 of 3, result published; made by the stock tool.
+/// Two ballots, a Single trustee and a Pedersen group of 2 of 3, result published; made by the
+/// stock tool.
 fn mini() -> PathBuf {
     here("vectors/archives/mini.bel")
 }
@@ -30,7 +34,8 @@ fn write(folder: &tempfile::TempDir, name: &str, bytes: &[u8]) -> PathBuf {
     path
 }
 
-/// The first digit of the first proof's first response, changed to another one. Responses have up to 76 digits and stay in range.
+/// The first digit of the first proof's first response, changed to another one. Responses have up
+/// to 76 digits and stay in range.
 fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
     let mut ballot = ballot.to_vec();
     let key = b"\"response\":\"";
@@ -61,10 +66,13 @@ fn refuses_a_flipped_proof_though_the_chain_is_whole() {
     .unwrap();
     let path = write(&folder, "flipped.bel", &flipped);
     for tool in Tool::all() {
-        // `election verify` may well pass this archive: it drops the outcome of its ballot checks. This is why each ballot is
-        // shown to `verify-ballot`.
+        // `election verify` may well pass this archive: it drops the outcome of its ballot checks.
+        // This is why each ballot is shown to `verify-ballot`.
         let refused = tool.verify_ballots_one_by_one(&path).unwrap_err();
-        assert!(refused.contains("ballot 2 of 2") && refused.contains("InvalidBallot"), "{refused}");
+        assert!(
+            refused.contains("ballot 2 of 2") && refused.contains("InvalidBallot"),
+            "{refused}"
+        );
         assert!(independent_tool_agrees(&path).is_err());
     }
 }
@@ -75,15 +83,18 @@ fn refuses_a_ballot_twice_and_a_broken_chain() {
     let folder = tempfile::tempdir().unwrap();
     let original = fs::read(mini()).unwrap();
     let ballots = archive::ballots(&original).unwrap();
-    let twice =
-        archive::rechain(&original, |kind, body| if kind == "Ballot" { ballots[0].to_vec() } else { body.to_vec() }).unwrap();
+    let twice = archive::rechain(&original, |kind, body| {
+        if kind == "Ballot" { ballots[0].to_vec() } else { body.to_vec() }
+    })
+    .unwrap();
     let twice = write(&folder, "twice.bel", &twice);
     let mut broken = original;
     let at = broken.len() / 2;
     broken[at] ^= 1;
     let broken = write(&folder, "broken.bel", &broken);
     for tool in Tool::all() {
-        // Each of the two is a valid ballot on its own: only the recomputed tally finds the repetition.
+        // Each of the two is a valid ballot on its own: only the recomputed tally finds the
+        // repetition.
         tool.verify_ballots_one_by_one(&twice).unwrap();
         let refused = tool.recompute_tally(&twice).unwrap_err();
         assert!(refused.contains("DuplicateBallot"), "{refused}");
@@ -125,12 +136,15 @@ fn check_stock_election(made: &StockElection) -> Result<(), String> {
     ours::our_audit_agrees(made)?;
     let bytes = fs::read(&made.archive).map_err(|e| e.to_string())?;
     match archive::result(&bytes)? {
-        Some(result) if result != made.result.as_bytes() => Err(format!("the result is not the expected {}", made.result)),
+        Some(result) if result != made.result.as_bytes() => {
+            Err(format!("the result is not the expected {}", made.result))
+        }
         _ => Ok(()),
     }
 }
 
-/// Every specification in `stock/`, each by one release in turn (`YEPIAO_INTEROP=all`: by both), each checked by both.
+/// Every specification in `stock/`, each by one release in turn (`YEPIAO_INTEROP=all`: by both),
+/// each checked by both.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn stock_elections() {
@@ -138,14 +152,16 @@ fn stock_elections() {
     if tools.is_empty() {
         return;
     }
-    let mut specs: Vec<PathBuf> = fs::read_dir(here("election/interop/stock")).unwrap().map(|e| e.unwrap().path()).collect();
+    let mut specs: Vec<PathBuf> =
+        fs::read_dir(here("election/interop/stock")).unwrap().map(|e| e.unwrap().path()).collect();
     specs.sort();
     let by_both = std::env::var("YEPIAO_INTEROP").is_ok_and(|v| v == "all");
     let jobs: Vec<(&Path, &Tool)> = specs
         .iter()
         .enumerate()
         .flat_map(|(i, spec)| {
-            let makers = if by_both { tools.iter().collect() } else { vec![&tools[i % tools.len()]] };
+            let makers =
+                if by_both { tools.iter().collect() } else { vec![&tools[i % tools.len()]] };
             makers.into_iter().map(move |tool| (spec.as_path(), tool))
         })
         .collect();

@@ -12,11 +12,17 @@ use yepiao::election::record::{Record, files};
 use yepiao::election::trustees::{Item, TrusteeKey};
 use zeroize::Zeroizing;
 
-use crate::interop::tool::{StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees};
+use crate::interop::tool::{
+    StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
+};
 use crate::interop::{archive, here};
 
 fn yepiao(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_yepiao")).args(arguments).args(["--lang", "en"]).output().unwrap()
+    Command::new(env!("CARGO_BIN_EXE_yepiao"))
+        .args(arguments)
+        .args(["--lang", "en"])
+        .output()
+        .unwrap()
 }
 
 fn report(archive: &Path) -> Report {
@@ -29,16 +35,22 @@ fn number(json: &serde_json::Value) -> u64 {
 }
 
 fn rows(json: &serde_json::Value) -> Vec<Vec<u64>> {
-    json.as_array().unwrap().iter().map(|row| row.as_array().unwrap().iter().map(number).collect()).collect()
+    json.as_array()
+        .unwrap()
+        .iter()
+        .map(|row| row.as_array().unwrap().iter().map(number).collect())
+        .collect()
 }
 
-/// Our audit of an election that the stock tool made: valid, and with the result that was worked out in the clear.
+/// Our audit of an election that the stock tool made: valid, and with the result that was worked
+/// out in the clear.
 pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
     let report = report(&made.archive);
     if !report.is_valid() {
         return Err(format!("our audit: {:?}", report.checks));
     }
-    let expected = rows(&serde_json::from_str::<serde_json::Value>(&made.result).unwrap()["result"]);
+    let expected =
+        rows(&serde_json::from_str::<serde_json::Value>(&made.result).unwrap()["result"]);
     let whole = matches!(report.stage, Stage::Result | Stage::Decrypting);
     match report.totals {
         Some(Totals::Published(totals) | Totals::Opened(totals)) if totals == expected => Ok(()),
@@ -50,16 +62,30 @@ pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
 #[test]
 #[ignore = "needs belenios-tool"]
 fn simulated_elections_pass_the_independent_tool() {
-    for (voters, candidates, seats, matters, trustees) in
-        [("12", "9", "5", "3", "3-of-3"), ("3", "0", "0", "2", "1-of-1"), ("4", "5", "5", "0", "2-of-3")]
-    {
+    for (voters, candidates, seats, matters, trustees) in [
+        ("12", "9", "5", "3", "3-of-3"),
+        ("3", "0", "0", "2", "1-of-1"),
+        ("4", "5", "5", "0", "2-of-3"),
+    ] {
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().to_str().unwrap();
-        let plan = ["--voters", voters, "--candidates", candidates, "--seats", seats, "--matters", matters];
-        let run = yepiao(&[&["simulate", "--trustees", trustees, "--out", out], plan.as_slice()].concat());
+        let plan = [
+            "--voters",
+            voters,
+            "--candidates",
+            candidates,
+            "--seats",
+            seats,
+            "--matters",
+            matters,
+        ];
+        let run = yepiao(
+            &[&["simulate", "--trustees", trustees, "--out", out], plan.as_slice()].concat(),
+        );
         assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
         let expected: serde_json::Value =
-            serde_json::from_slice(&fs::read(folder.path().join("expected.json")).unwrap()).unwrap();
+            serde_json::from_slice(&fs::read(folder.path().join("expected.json")).unwrap())
+                .unwrap();
         for name in ["people", "area"] {
             let path = folder.path().join(format!("{name}.bel"));
             independent_tool_agrees(&path).unwrap();
@@ -67,7 +93,8 @@ fn simulated_elections_pass_the_independent_tool() {
             assert!(report.is_valid(), "{:?}", report.checks);
             assert_eq!(report.totals, Some(Totals::Published(rows(&expected[name]))));
             let bytes = fs::read(&path).unwrap();
-            let published: serde_json::Value = serde_json::from_slice(archive::result(&bytes).unwrap().unwrap()).unwrap();
+            let published: serde_json::Value =
+                serde_json::from_slice(archive::result(&bytes).unwrap().unwrap()).unwrap();
             assert_eq!(rows(&published["result"]), rows(&expected[name]));
         }
     }
@@ -85,22 +112,36 @@ fn the_archives_of_a_choice_pass_the_independent_tool() {
     }
 }
 
-/// Every vote of a stock election once more by `yepiao ballot make`: questions with and without blank, any min and max.
+/// Every vote of a stock election once more by `yepiao ballot make`: questions with and without
+/// blank, any min and max.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
-    let names = ["committee", "min-zero-blank", "blank-false", "texts", "many-answers", "weights-mixed", "two-of-three"];
+    let names = [
+        "committee",
+        "min-zero-blank",
+        "blank-false",
+        "texts",
+        "many-answers",
+        "weights-mixed",
+        "two-of-three",
+    ];
     // The releases take turns in making the election; both judge the ballots.
     for (name, tool) in names.iter().zip(Tool::all().iter().cycle()) {
         let folder = tempfile::tempdir().unwrap();
-        let made = tool.stock_election(&here(&format!("election/interop/stock/{name}.json")), folder.path()).unwrap();
+        let made = tool
+            .stock_election(&here(&format!("election/interop/stock/{name}.json")), folder.path())
+            .unwrap();
         let lines = |file: &str| -> Vec<serde_json::Value> {
-            let text = fs::read_to_string(folder.path().join(format!("{name}.{file}.jsonl"))).unwrap();
+            let text =
+                fs::read_to_string(folder.path().join(format!("{name}.{file}.jsonl"))).unwrap();
             text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
         };
         let voters = lines("voters");
         for (index, vote) in lines("ballots").iter().enumerate() {
-            let file = |kind: &str| folder.path().join(format!("{index}.{kind}")).to_str().unwrap().to_owned();
+            let file = |kind: &str| {
+                folder.path().join(format!("{index}.{kind}")).to_str().unwrap().to_owned()
+            };
             let voter = usize::try_from(vote["voter"].as_u64().unwrap()).unwrap();
             fs::write(file("credential"), voters[voter]["credential"].as_str().unwrap()).unwrap();
             fs::write(file("choices"), vote["choices"].to_string()).unwrap();
@@ -109,22 +150,34 @@ fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
             let choices = file("choices");
             let out = file("json");
             let hints = file("hints");
-            let inputs = ["--election", election, "--credential", &credential, "--choices", &choices];
-            let run = yepiao(&[&["ballot", "make", "--out", &out, "--hints", &hints], inputs.as_slice()].concat());
+            let inputs =
+                ["--election", election, "--credential", &credential, "--choices", &choices];
+            let run = yepiao(
+                &[&["ballot", "make", "--out", &out, "--hints", &hints], inputs.as_slice()]
+                    .concat(),
+            );
             assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
             independent_tool_accepts_ballot(&made.archive, &fs::read(&out).unwrap()).unwrap();
-            let check = yepiao(&["ballot", "check", "--election", election, "--hints", &hints, &out]);
-            assert!(check.status.success() && check.stderr.is_empty(), "{}", String::from_utf8_lossy(&check.stderr));
+            let check =
+                yepiao(&["ballot", "check", "--election", election, "--hints", &hints, &out]);
+            assert!(
+                check.status.success() && check.stderr.is_empty(),
+                "{}",
+                String::from_utf8_lossy(&check.stderr)
+            );
         }
     }
 }
 
-/// What the pages seal (`tests/vectors/ballots-by-typescript.json`), against a setup made for each of their elections.
+/// What the pages seal (`tests/vectors/ballots-by-typescript.json`), against a setup made for each
+/// of their elections.
 #[test]
 #[ignore = "needs belenios-tool"]
 fn ballots_of_the_pages_are_taken_by_the_independent_tool() {
-    let file: serde_json::Value =
-        serde_json::from_str(&fs::read_to_string(here("vectors/ballots-by-typescript.json")).unwrap()).unwrap();
+    let file: serde_json::Value = serde_json::from_str(
+        &fs::read_to_string(here("vectors/ballots-by-typescript.json")).unwrap(),
+    )
+    .unwrap();
     let key: Scalar = file["election_private_key"].as_str().unwrap().parse().unwrap();
     let trustee = Item::Single(TrusteeKey::single(&key, &Zeroizing::new(Scalar::from(5))));
     let trustees = to_canonical(&vec![trustee]).unwrap();
@@ -133,12 +186,15 @@ fn ballots_of_the_pages_are_taken_by_the_independent_tool() {
     for sealed in sealed {
         let text = |name: &str| sealed[name].as_str().unwrap();
         let ballot: serde_json::Value = serde_json::from_str(text("ballot")).unwrap();
-        let credentials = to_canonical(&vec![ballot["credential"].as_str().unwrap().to_owned()]).unwrap();
+        let credentials =
+            to_canonical(&vec![ballot["credential"].as_str().unwrap().to_owned()]).unwrap();
         let election = text("election").as_bytes();
         let setup = SetupFiles { election, trustees: &trustees, credentials: &credentials };
         let folder = tempfile::tempdir().unwrap();
         let archive = folder.path().join("setup.bel");
-        let made = Writer::create(Vec::new(), Timestamp::new(1_795_375_819).unwrap(), setup).unwrap().into_inner();
+        let made = Writer::create(Vec::new(), Timestamp::new(1_795_375_819).unwrap(), setup)
+            .unwrap()
+            .into_inner();
         fs::write(&archive, made).unwrap();
         independent_tool_accepts_ballot(&archive, text("ballot").as_bytes()).unwrap();
     }

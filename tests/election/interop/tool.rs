@@ -1,7 +1,7 @@
 //! The stock `belenios-tool`: found, asked, and its answers made short.
 //!
-//! Environment: `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` name the programs, else `belenios-tool` on the PATH is taken for the
-//! release it says it is.
+//! Environment: `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` name the programs, else `belenios-tool`
+//! on the PATH is taken for the release it says it is.
 
 use std::ffi::OsStr;
 use std::fmt;
@@ -13,8 +13,8 @@ use std::sync::{Mutex, OnceLock};
 
 use super::archive;
 
-/// The releases that judge us. Both matter: only newer ones recompute the encrypted tally in `verify`; 3.0 is what an auditor
-/// gets from a stable Debian.
+/// The releases that judge us. Both matter: only newer ones recompute the encrypted tally in
+/// `verify`; 3.0 is what an auditor gets from a stable Debian.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Release {
     Debian13,
@@ -22,7 +22,8 @@ pub(crate) enum Release {
 }
 
 impl Release {
-    /// From the text of `--version`, as `3.3.0 (3.3.0+20260702) [debug]`. Older and later major numbers are none of ours.
+    /// From the text of `--version`, as `3.3.0 (3.3.0+20260702) [debug]`. Older and later major
+    /// numbers are none of ours.
     pub(crate) fn of(version: &str) -> Option<Self> {
         let minor = version.strip_prefix("3.")?;
         let minor = minor.split(|c: char| !c.is_ascii_digit()).next()?;
@@ -54,11 +55,13 @@ pub(crate) struct Tool {
 /// An election made by `stock-election`, in the files described at its head.
 pub(crate) struct StockElection {
     pub(crate) archive: PathBuf,
-    /// The outcome worked out from choices and weights, in the tool's text form, also where the election stopped earlier.
+    /// The outcome worked out from choices and weights, in the tool's text form, also where the
+    /// election stopped earlier.
     pub(crate) result: String,
 }
 
-/// Returns a command without root certificates. The tests use the tool offline, and loading them takes half of a short call.
+/// Returns a command without root certificates. The tests use the tool offline, and loading them
+/// takes half of a short call.
 fn make_command(program: &Path) -> Command {
     let mut command = Command::new(program);
     command.env("SSL_CERT_FILE", "/dev/null");
@@ -72,7 +75,9 @@ fn release_of(program: &Path) -> Option<Release> {
 
 fn on_the_path(release: Release) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
-    std::env::split_paths(&path).map(|dir| dir.join("belenios-tool")).find(|p| release_of(p) == Some(release))
+    std::env::split_paths(&path)
+        .map(|dir| dir.join("belenios-tool"))
+        .find(|p| release_of(p) == Some(release))
 }
 
 impl Tool {
@@ -81,7 +86,13 @@ impl Tool {
         if let Some(program) = &named {
             // Whoever names a program wants it used: a wrong one must not end in a skip.
             let found = release_of(Path::new(program));
-            assert_eq!(found, Some(release), "{} = {} is not {release}", release.variable(), program.display());
+            assert_eq!(
+                found,
+                Some(release),
+                "{} = {} is not {release}",
+                release.variable(),
+                program.display()
+            );
         }
         let program = named.map(PathBuf::from).or_else(|| on_the_path(release));
         program.map(|program| Self { program, release })
@@ -90,7 +101,9 @@ impl Tool {
     /// Every release that is installed, looked for once per process. There may be none.
     pub(crate) fn installed() -> &'static [Self] {
         static TOOLS: OnceLock<Vec<Tool>> = OnceLock::new();
-        TOOLS.get_or_init(|| [Release::Debian13, Release::Newer].into_iter().filter_map(Self::find).collect())
+        TOOLS.get_or_init(|| {
+            [Release::Debian13, Release::Newer].into_iter().filter_map(Self::find).collect()
+        })
     }
 
     /// The same for a test that is about the tool, and so fails without one.
@@ -114,13 +127,21 @@ impl Tool {
         run(self.command().args(arguments)).map_err(|e| format!("{}: {e}", self.release))
     }
 
-    /// `election verify`. It sees the chain, the setup, the decryptions and the result, but not every bad ballot.
+    /// `election verify`. It sees the chain, the setup, the decryptions and the result, but not
+    /// every bad ballot.
     pub(crate) fn verify(&self, archive: &Path) -> Result<(), String> {
         let folder = folder_of(&read(archive)?)?;
-        self.ask(&[OsStr::new("election"), OsStr::new("verify"), OsStr::new("--dir"), folder.path().as_os_str()]).map(drop)
+        self.ask(&[
+            OsStr::new("election"),
+            OsStr::new("verify"),
+            OsStr::new("--dir"),
+            folder.path().as_os_str(),
+        ])
+        .map(drop)
     }
 
-    /// `verify-ballot` of one ballot against the setup of this archive, which may go on to any stage.
+    /// `verify-ballot` of one ballot against the setup of this archive, which may go on to any
+    /// stage.
     pub(crate) fn verify_ballot(&self, archive: &Path, ballot: &[u8]) -> Result<(), String> {
         // In an archive that has the ballot already it would be refused as a duplicate.
         let folder = folder_of(archive::setup_only(&read(archive)?)?)?;
@@ -128,7 +149,8 @@ impl Tool {
     }
 
     fn verify_ballot_in(&self, folder: &Path, name: &str, ballot: &[u8]) -> Result<(), String> {
-        // The tool reads the first line and forgets the rest: what it would judge must be all there is.
+        // The tool reads the first line and forgets the rest: what it would judge must be all there
+        // is.
         if ballot.contains(&b'\n') {
             return Err("a line break in the ballot".to_owned());
         }
@@ -136,15 +158,24 @@ impl Tool {
         fs::write(&file, ballot).map_err(|e| e.to_string())?;
         let dir = folder.as_os_str();
         let file = file.as_os_str();
-        self.ask(&[OsStr::new("election"), OsStr::new("verify-ballot"), OsStr::new("--dir"), dir, OsStr::new("--ballot"), file])
-            .map(drop)
+        self.ask(&[
+            OsStr::new("election"),
+            OsStr::new("verify-ballot"),
+            OsStr::new("--dir"),
+            dir,
+            OsStr::new("--ballot"),
+            file,
+        ])
+        .map(drop)
     }
 
-    /// `verify-ballot` of every ballot of the archive against its setup alone; tells how many there are. One call takes 30 ms, with
-    /// 2400 credentials 150 ms (it reads the whole setup each time), and they run side by side.
+    /// `verify-ballot` of every ballot of the archive against its setup alone; tells how many there
+    /// are. One call takes 30 ms, with 2400 credentials 150 ms (it reads the whole setup each
+    /// time), and they run side by side.
     pub(crate) fn verify_ballots_one_by_one(&self, archive: &Path) -> Result<usize, String> {
         let bytes = read(archive)?;
-        let ballots: Vec<(usize, &[u8])> = archive::ballots(&bytes)?.into_iter().enumerate().collect();
+        let ballots: Vec<(usize, &[u8])> =
+            archive::ballots(&bytes)?.into_iter().enumerate().collect();
         let folder = folder_of(archive::setup_only(&bytes)?)?;
         let failures = side_by_side(&ballots, |(i, ballot)| {
             self.verify_ballot_in(folder.path(), &format!("ballot{i}.json"), ballot)
@@ -153,8 +184,9 @@ impl Tool {
         if failures.is_empty() { Ok(ballots.len()) } else { Err(failures.join("\n")) }
     }
 
-    /// `compute-encrypted-tally` over the ballots alone, compared with the archive's own: finds ballots cast twice at every
-    /// stage, a forged tally also with 3.0, and wrong totals, which no release compares by itself.
+    /// `compute-encrypted-tally` over the ballots alone, compared with the archive's own: finds
+    /// ballots cast twice at every stage, a forged tally also with 3.0, and wrong totals, which no
+    /// release compares by itself.
     pub(crate) fn recompute_tally(&self, archive: &Path) -> Result<(), String> {
         let bytes = read(archive)?;
         let folder = folder_of(archive::open_box(&bytes)?)?;
@@ -162,7 +194,9 @@ impl Tool {
         let told = self.ask(&[&command[..], &[folder.path().as_os_str()]].concat())?;
         let told: Vec<&[u8]> = told.trim_ascii_end().split(|b| *b == b'\n').collect();
         match archive::encrypted_tally(&bytes)? {
-            Some(ours) if ours != told => Err(format!("{}: another encrypted tally or other totals", self.release)),
+            Some(ours) if ours != told => {
+                Err(format!("{}: another encrypted tally or other totals", self.release))
+            }
             _ => Ok(()),
         }
     }
@@ -176,11 +210,17 @@ impl Tool {
 
     /// Makes an election by `stock-election` in this folder. Needs bash and jq.
     pub(crate) fn stock_election(&self, spec: &Path, out: &Path) -> Result<StockElection, String> {
-        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/election/interop/stock-election");
+        let script =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/election/interop/stock-election");
         run(make_command(&script).arg(&self.program).arg(out).arg(spec))?;
-        let name = spec.file_stem().and_then(OsStr::to_str).ok_or("a specification without a name")?;
-        let result = fs::read_to_string(out.join(format!("{name}.result.json"))).map_err(|e| e.to_string())?;
-        Ok(StockElection { archive: out.join(format!("{name}.bel")), result: result.trim_end().to_owned() })
+        let name =
+            spec.file_stem().and_then(OsStr::to_str).ok_or("a specification without a name")?;
+        let result = fs::read_to_string(out.join(format!("{name}.result.json")))
+            .map_err(|e| e.to_string())?;
+        Ok(StockElection {
+            archive: out.join(format!("{name}.bel")),
+            result: result.trim_end().to_owned(),
+        })
     }
 }
 
@@ -200,16 +240,26 @@ fn run(command: &mut Command) -> Result<Vec<u8>, String> {
     if out.status.success() {
         return Ok(out.stdout);
     }
-    // Its progress is on stderr too, and it wraps its messages and repeats the whole ballot in them.
+    // Its progress is on stderr too, and it wraps its messages and repeats the whole ballot in
+    // them.
     let said = String::from_utf8_lossy(&out.stderr);
-    let said: Vec<&str> = said.lines().filter(|line| !line.starts_with("I: ")).flat_map(str::split_whitespace).collect();
+    let said: Vec<&str> = said
+        .lines()
+        .filter(|line| !line.starts_with("I: "))
+        .flat_map(str::split_whitespace)
+        .collect();
     let said = said.join(" ");
-    let short: String = said.split("{\"election_uuid\"").next().unwrap_or_default().chars().take(600).collect();
+    let short: String =
+        said.split("{\"election_uuid\"").next().unwrap_or_default().chars().take(600).collect();
     Err(format!("{}: {}", out.status, short.trim_end()))
 }
 
-/// Does the work for every item on as many threads as there are cores; the failures in order of the items.
-pub(crate) fn side_by_side<T: Sync + Copy>(items: &[T], work: impl Fn(T) -> Result<(), String> + Sync) -> Vec<String> {
+/// Does the work for every item on as many threads as there are cores; the failures in order of the
+/// items.
+pub(crate) fn side_by_side<T: Sync + Copy>(
+    items: &[T],
+    work: impl Fn(T) -> Result<(), String> + Sync,
+) -> Vec<String> {
     let next = AtomicUsize::new(0);
     let failures = Mutex::new(Vec::new());
     let threads = std::thread::available_parallelism().map_or(1, usize::from).min(items.len());

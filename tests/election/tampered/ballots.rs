@@ -1,4 +1,5 @@
-//! Cheating voters, and servers that handle ballots falsely: added up and decrypted by people who check nothing.
+//! Cheating voters, and servers that handle ballots falsely: added up and decrypted by people who
+//! check nothing.
 
 use crate::tampered::forge::{self, Plan, Voting};
 use crate::tampered::world::{Kind, World};
@@ -14,7 +15,8 @@ use yepiao::election::parameters::Parameters;
 fn planned(w: &mut World, change: fn(&mut Plan)) {
     let plain = w.votes[2].1.clone();
     let ballot = w.as_voter(2, |voting, params, rng| {
-        let mut plans: Vec<Plan> = params.questions.iter().zip(&plain).map(|(q, plain)| Plan::honest(q, plain)).collect();
+        let mut plans: Vec<Plan> =
+            params.questions.iter().zip(&plain).map(|(q, plain)| Plan::honest(q, plain)).collect();
         change(&mut plans[0]);
         let answers = plans.iter().map(|plan| voting.answer(plan, rng)).collect();
         voting.sign(answers, rng)
@@ -23,7 +25,10 @@ fn planned(w: &mut World, change: fn(&mut Plan)) {
 }
 
 /// The third ballot, changed and signed again by its voter.
-fn resigned(w: &mut World, change: impl FnOnce(&mut Ballot, &Voting<'_>, &Parameters, &mut ChaCha20Rng)) {
+fn resigned(
+    w: &mut World,
+    change: impl FnOnce(&mut Ballot, &Voting<'_>, &Parameters, &mut ChaCha20Rng),
+) {
     let mut ballot: Ballot = serde_json::from_slice(&w.ballots[2]).unwrap();
     w.as_voter(2, |voting, params, rng| {
         change(&mut ballot, voting, params, rng);
@@ -57,7 +62,12 @@ fn text(w: &mut World, from: &str, to: &str) {
     w.ballots[2] = before.replacen(from, to, 1).into_bytes();
 }
 
-fn voter_case(name: &'static str, kind: Kind, change: fn(&mut World), culprit: &'static str) -> Case {
+fn voter_case(
+    name: &'static str,
+    kind: Kind,
+    change: fn(&mut World),
+    culprit: &'static str,
+) -> Case {
     refused(name, kind, Wrong::Ballots(change), Check::Ballots, culprit)
 }
 
@@ -71,7 +81,12 @@ fn votes_for_other_numbers_are_refused() {
     use Kind::{Blank, Heavy, Plain};
     judge(&[
         voter_case("b_vote_10", Plain, |w| planned(w, |p| p.plain = vec![0, 10, 0]), INDIVIDUAL),
-        voter_case("b_vote_minus_1", Plain, |w| planned(w, |p| p.plain = vec![1, -1, 1]), INDIVIDUAL),
+        voter_case(
+            "b_vote_minus_1",
+            Plain,
+            |w| planned(w, |p| p.plain = vec![1, -1, 1]),
+            INDIVIDUAL,
+        ),
         voter_case(
             "b_vote_2_and_minus_1_so_that_the_sum_fits",
             Plain,
@@ -96,7 +111,12 @@ fn votes_for_other_numbers_are_refused() {
             |w| planned(w, |p| (p.plain, p.individual) = (vec![0, 2, 0], vec![0, 1, 2])),
             COUNT,
         ),
-        voter_case("b_individual_with_one_branch", Plain, |w| planned(w, |p| p.individual = vec![1]), COUNT),
+        voter_case(
+            "b_individual_with_one_branch",
+            Plain,
+            |w| planned(w, |p| p.individual = vec![1]),
+            COUNT,
+        ),
         voter_case("b_overvote", Plain, |w| planned(w, |p| p.plain = vec![1, 1, 1]), OVERALL),
         voter_case(
             "b_overvote_proved_for_max_plus_1",
@@ -110,7 +130,12 @@ fn votes_for_other_numbers_are_refused() {
             |w| planned(w, |p| (p.plain, p.overall) = (vec![1, 1, 1], vec![1, 2, 3])),
             COUNT,
         ),
-        voter_case("b_overall_with_one_branch_less", Plain, |w| planned(w, |p| p.overall = vec![1]), COUNT),
+        voter_case(
+            "b_overall_with_one_branch_less",
+            Plain,
+            |w| planned(w, |p| p.overall = vec![1]),
+            COUNT,
+        ),
         voter_case("b_undervote", Plain, |w| planned(w, |p| p.plain = vec![0, 0, 0]), OVERALL),
         voter_case(
             "b_undervote_proved_for_0",
@@ -119,11 +144,36 @@ fn votes_for_other_numbers_are_refused() {
             OVERALL,
         ),
         voter_case("b_min_0_overvote", Heavy, |w| planned(w, |p| p.plain = vec![1, 1, 1]), OVERALL),
-        voter_case("b_blank_and_chosen", Blank, |w| planned(w, |p| p.plain = vec![1, 0, 1, 0]), BLANK),
-        voter_case("b_blank_2", Blank, |w| planned(w, |p| p.plain = vec![2, 0, 0, 0]), "answers[0].individual_proofs[0]"),
-        voter_case("b_blank_minus_1", Blank, |w| planned(w, |p| p.plain = vec![-1, 1, 1, 0]), "answers[0].individual_proofs[0]"),
-        voter_case("b_not_blank_nothing_chosen", Blank, |w| planned(w, |p| p.plain = vec![0; 4]), OVERALL),
-        voter_case("b_blank_overvote", Blank, |w| planned(w, |p| p.plain = vec![0, 1, 1, 1]), OVERALL),
+        voter_case(
+            "b_blank_and_chosen",
+            Blank,
+            |w| planned(w, |p| p.plain = vec![1, 0, 1, 0]),
+            BLANK,
+        ),
+        voter_case(
+            "b_blank_2",
+            Blank,
+            |w| planned(w, |p| p.plain = vec![2, 0, 0, 0]),
+            "answers[0].individual_proofs[0]",
+        ),
+        voter_case(
+            "b_blank_minus_1",
+            Blank,
+            |w| planned(w, |p| p.plain = vec![-1, 1, 1, 0]),
+            "answers[0].individual_proofs[0]",
+        ),
+        voter_case(
+            "b_not_blank_nothing_chosen",
+            Blank,
+            |w| planned(w, |p| p.plain = vec![0; 4]),
+            OVERALL,
+        ),
+        voter_case(
+            "b_blank_overvote",
+            Blank,
+            |w| planned(w, |p| p.plain = vec![0, 1, 1, 1]),
+            OVERALL,
+        ),
         voter_case(
             "b_blank_overvote_proved_for_max_plus_1",
             Blank,
@@ -148,8 +198,18 @@ fn votes_for_other_numbers_are_refused() {
             |w| planned(w, |p| (p.plain, p.blank) = (vec![1, 0, 0, 0], true)),
             "event 3: ballot: answers[0].choices: 4 instead of 3",
         ),
-        voter_case("b_one_answer_more", Plain, |w| planned(w, |p| p.plain.push(0)), "answers[0].choices: 4 instead of 3"),
-        voter_case("b_one_answer_less", Plain, |w| planned(w, |p| p.plain = vec![1, 0]), "answers[0].choices: 2 instead of 3"),
+        voter_case(
+            "b_one_answer_more",
+            Plain,
+            |w| planned(w, |p| p.plain.push(0)),
+            "answers[0].choices: 4 instead of 3",
+        ),
+        voter_case(
+            "b_one_answer_less",
+            Plain,
+            |w| planned(w, |p| p.plain = vec![1, 0]),
+            "answers[0].choices: 2 instead of 3",
+        ),
     ]);
 }
 
@@ -180,21 +240,50 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             },
             OVERALL,
         ),
-        voter_case("b_answers_swapped", Plain, |w| resigned(w, |b, _, _, _| b.answers.swap(0, 1)), "ballot: answers[0]"),
-        voter_case("b_answer_missing", Plain, |w| resigned(w, |b, _, _, _| drop(b.answers.pop())), "answers: 1 instead of 2"),
+        voter_case(
+            "b_answers_swapped",
+            Plain,
+            |w| resigned(w, |b, _, _, _| b.answers.swap(0, 1)),
+            "ballot: answers[0]",
+        ),
+        voter_case(
+            "b_answer_missing",
+            Plain,
+            |w| resigned(w, |b, _, _, _| drop(b.answers.pop())),
+            "answers: 1 instead of 2",
+        ),
         voter_case(
             "b_answer_extra",
             Plain,
             |w| resigned(w, |b, _, _, _| b.answers.push(b.answers[1].clone())),
             "answers: 3 instead of 2",
         ),
-        voter_case("b_proof_missing", Plain, |w| resigned(w, |b, _, _, _| drop(b.answers[0].individual_proofs.pop())), COUNT),
-        voter_case("b_proof_empty", Plain, |w| resigned(w, |b, _, _, _| b.answers[0].overall_proof.clear()), COUNT),
-        voter_case("b_blank_proof_missing", Blank, |w| resigned(w, |b, _, _, _| b.answers[0].blank_proof = None), COUNT),
+        voter_case(
+            "b_proof_missing",
+            Plain,
+            |w| resigned(w, |b, _, _, _| drop(b.answers[0].individual_proofs.pop())),
+            COUNT,
+        ),
+        voter_case(
+            "b_proof_empty",
+            Plain,
+            |w| resigned(w, |b, _, _, _| b.answers[0].overall_proof.clear()),
+            COUNT,
+        ),
+        voter_case(
+            "b_blank_proof_missing",
+            Blank,
+            |w| resigned(w, |b, _, _, _| b.answers[0].blank_proof = None),
+            COUNT,
+        ),
         voter_case(
             "b_blank_proof_extra",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers[0].blank_proof = Some(b.answers[0].overall_proof.clone())),
+            |w| {
+                resigned(w, |b, _, _, _| {
+                    b.answers[0].blank_proof = Some(b.answers[0].overall_proof.clone())
+                })
+            },
             COUNT,
         ),
         voter_case(
@@ -211,7 +300,11 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
         voter_case(
             "b_overall_proof_in_place_of_blank_proof",
             Blank,
-            |w| resigned(w, |b, _, _, _| b.answers[0].blank_proof = Some(b.answers[0].overall_proof[..2].to_vec())),
+            |w| {
+                resigned(w, |b, _, _, _| {
+                    b.answers[0].blank_proof = Some(b.answers[0].overall_proof[..2].to_vec())
+                })
+            },
             BLANK,
         ),
         voter_case(
@@ -219,7 +312,10 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             Plain,
             |w| {
                 let other: Ballot = serde_json::from_slice(&w.ballots[1]).unwrap();
-                resigned(w, |b, _, _, _| b.answers[0].individual_proofs[1] = other.answers[0].individual_proofs[1].clone());
+                resigned(w, |b, _, _, _| {
+                    b.answers[0].individual_proofs[1] =
+                        other.answers[0].individual_proofs[1].clone()
+                });
             },
             INDIVIDUAL,
         ),
@@ -236,11 +332,15 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_ciphertexts_of_another_voter_plus_known",
             Plain,
             |w| {
-                // Copying what another chose without knowing it: the ciphertexts rerandomised, proofs guessed.
+                // Copying what another chose without knowing it: the ciphertexts rerandomised,
+                // proofs guessed.
                 let other: Ballot = serde_json::from_slice(&w.ballots[1]).unwrap();
                 resigned(w, |b, voting, _, rng| {
-                    for (own, theirs) in b.answers[0].choices.iter_mut().zip(&other.answers[0].choices) {
-                        *own = (forge::seal(&voting.y, 0, rng).c + theirs.decode().unwrap()).encode();
+                    for (own, theirs) in
+                        b.answers[0].choices.iter_mut().zip(&other.answers[0].choices)
+                    {
+                        *own =
+                            (forge::seal(&voting.y, 0, rng).c + theirs.decode().unwrap()).encode();
                     }
                 });
             },
@@ -268,7 +368,10 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
                 resigned(w, |b, voting, params, rng| {
                     let sealed = |m| {
                         let r = Scalar::ZERO;
-                        let c = Ciphertext { alpha: Point::identity(), beta: Point::generator().times(&forge::number(m)) };
+                        let c = Ciphertext {
+                            alpha: Point::identity(),
+                            beta: Point::generator().times(&forge::number(m)),
+                        };
                         forge::Sealed { m, r, c }
                     };
                     let plan = Plan::honest(&params.questions[0], &[0, 1, 0]);
@@ -280,7 +383,11 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
         voter_case(
             "b_challenges_all_0",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers[0].overall_proof.iter_mut().for_each(|p| p.challenge = Scalar::ZERO)),
+            |w| {
+                resigned(w, |b, _, _, _| {
+                    b.answers[0].overall_proof.iter_mut().for_each(|p| p.challenge = Scalar::ZERO)
+                })
+            },
             OVERALL,
         ),
         voter_case(
@@ -289,7 +396,8 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             |w| {
                 resigned(w, |b, _, _, _| {
                     let p = &mut b.answers[0].overall_proof;
-                    (p[0].challenge, p[1].challenge) = (p[0].challenge + Scalar::ONE, p[1].challenge - Scalar::ONE);
+                    (p[0].challenge, p[1].challenge) =
+                        (p[0].challenge + Scalar::ONE, p[1].challenge - Scalar::ONE);
                 })
             },
             OVERALL,
@@ -360,7 +468,13 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             },
             "event 3: ballot: credential: the identity",
         ),
-        refused("b_not_listed", Plain, Wrong::Ballots(unlisted), Check::BallotCredentials, "event 3: ballot: credential"),
+        refused(
+            "b_not_listed",
+            Plain,
+            Wrong::Ballots(unlisted),
+            Check::BallotCredentials,
+            "event 3: ballot: credential",
+        ),
         refused(
             "b_copy_at_the_end",
             Plain,
@@ -376,20 +490,46 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             "event 5: ballot: the same bytes as event 1",
         ),
         voter_case("j_space", Plain, |w| text(w, ":", ": "), "event 3: ballot: not canonical"),
-        voter_case("j_field_added", Plain, |w| text(w, "\"answers\"", "\"a\":1,\"answers\""), "event 3: ballot:"),
+        voter_case(
+            "j_field_added",
+            Plain,
+            |w| text(w, "\"answers\"", "\"a\":1,\"answers\""),
+            "event 3: ballot:",
+        ),
         voter_case(
             "j_field_twice",
             Plain,
-            |w| text(w, "{\"election_uuid\"", "{\"election_uuid\":\"o3JHbEwRLoXJh1\",\"election_uuid\""),
+            |w| {
+                text(
+                    w,
+                    "{\"election_uuid\"",
+                    "{\"election_uuid\":\"o3JHbEwRLoXJh1\",\"election_uuid\"",
+                )
+            },
             "event 3: ballot:",
         ),
         voter_case("j_lone_surrogate", Plain, |w| text(w, "o3JH", "\\ud800"), "event 3: ballot:"),
-        voter_case("j_escape_not_needed", Plain, |w| text(w, "o3JH", "\\u006f3JH"), "event 3: ballot: not canonical"),
+        voter_case(
+            "j_escape_not_needed",
+            Plain,
+            |w| text(w, "o3JH", "\\u006f3JH"),
+            "event 3: ballot: not canonical",
+        ),
         voter_case("j_bom", Plain, |w| text(w, "{", "\u{feff}{"), "event 3: ballot:"),
         voter_case("j_invalid_utf8", Plain, |w| w.ballots[2][3] = 0xff, "event 3: ballot:"),
-        voter_case("j_deep", Plain, |w| w.ballots[2] = "[".repeat(100_000).into_bytes(), "event 3: ballot:"),
+        voter_case(
+            "j_deep",
+            Plain,
+            |w| w.ballots[2] = "[".repeat(100_000).into_bytes(),
+            "event 3: ballot:",
+        ),
         voter_case("j_empty", Plain, |w| w.ballots[2].clear(), "event 3: ballot:"),
-        voter_case("j_trailing_space", Plain, |w| w.ballots[2].push(b' '), "event 3: ballot: not canonical"),
+        voter_case(
+            "j_trailing_space",
+            Plain,
+            |w| w.ballots[2].push(b' '),
+            "event 3: ballot: not canonical",
+        ),
         voter_case(
             "j_challenge_as_number",
             Plain,

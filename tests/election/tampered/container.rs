@@ -6,14 +6,24 @@ use crate::tampered::{Case, Wrong, failed, judge, refused, run};
 use rayon::prelude::*;
 use yepiao::election::audit::Check;
 
-// The members of the world "Plain": 0 the head; 1 to 5 Setup; 6, 7 … 12, 13 ballots; 14 the end; 15 to 17 the tally; 18 to 20 the
-// share; 21, 22 the result.
+// The members of the world "Plain": 0 the head; 1 to 5 Setup; 6, 7 … 12, 13 ballots; 14 the end; 15
+// to 17 the tally; 18 to 20 the share; 21, 22 the result.
 
-fn members(name: &'static str, change: fn(&mut Vec<Member>), check: Check, culprit: &'static str) -> Case {
+fn members(
+    name: &'static str,
+    change: fn(&mut Vec<Member>),
+    check: Check,
+    culprit: &'static str,
+) -> Case {
     refused(name, Kind::Plain, Wrong::Members(change), check, culprit).blinds()
 }
 
-fn bytes(name: &'static str, change: fn(&mut Vec<u8>), check: Check, culprit: &'static str) -> Case {
+fn bytes(
+    name: &'static str,
+    change: fn(&mut Vec<u8>),
+    check: Check,
+    culprit: &'static str,
+) -> Case {
     refused(name, Kind::Plain, Wrong::Bytes(change), check, culprit).blinds()
 }
 
@@ -51,11 +61,31 @@ fn broken_chains_are_refused() {
             Chain,
             "event 3 stands where event 2 should",
         ),
-        members("c_height_text", |m| edit(m, 9, "\"height\":2", "\"height\":\"2\""), Chain, "event 2: height"),
-        members("c_height_2_to_64", |m| edit(m, 9, "\"height\":2", "\"height\":18446744073709551616"), Chain, "event 2: height"),
-        members("c_height_1e0", |m| edit(m, 7, "\"height\":1", "\"height\":1e0"), Chain, "event 1: height"),
+        members(
+            "c_height_text",
+            |m| edit(m, 9, "\"height\":2", "\"height\":\"2\""),
+            Chain,
+            "event 2: height",
+        ),
+        members(
+            "c_height_2_to_64",
+            |m| edit(m, 9, "\"height\":2", "\"height\":18446744073709551616"),
+            Chain,
+            "event 2: height",
+        ),
+        members(
+            "c_height_1e0",
+            |m| edit(m, 7, "\"height\":1", "\"height\":1e0"),
+            Chain,
+            "event 1: height",
+        ),
         members("c_unknown_type", |m| edit(m, 9, "Ballot", "Ballots"), Chain, "event 2: type"),
-        members("c_extra_field", |m| edit(m, 9, "\"height\"", "\"a\":1,\"height\""), Chain, "event 2: "),
+        members(
+            "c_extra_field",
+            |m| edit(m, 9, "\"height\"", "\"a\":1,\"height\""),
+            Chain,
+            "event 2: ",
+        ),
         members(
             "c_deep",
             |m| {
@@ -80,9 +110,24 @@ fn broken_chains_are_refused() {
             Digests,
             "event 1 (Ballot) refers to no payload",
         ),
-        members("c_ballot_refers_to_nothing", |m| drop(m.remove(6)), Digests, "event 1: its ballot"),
-        members("c_event_twice", |m| m.insert(8, m[7].clone()), Chain, "event 1 stands where event 2 should"),
-        members("c_ballot_payload_twice", |m| m.insert(6, m[6].clone()), Digests, "no event refers"),
+        members(
+            "c_ballot_refers_to_nothing",
+            |m| drop(m.remove(6)),
+            Digests,
+            "event 1: its ballot",
+        ),
+        members(
+            "c_event_twice",
+            |m| m.insert(8, m[7].clone()),
+            Chain,
+            "event 1 stands where event 2 should",
+        ),
+        members(
+            "c_ballot_payload_twice",
+            |m| m.insert(6, m[6].clone()),
+            Digests,
+            "no event refers",
+        ),
         members("c_payload_after_its_event", |m| m.swap(6, 7), Digests, "event 1: its ballot"),
         members("c_share_before_owned", |m| m.swap(18, 19), Grammar, "its owned"),
         members(
@@ -121,11 +166,27 @@ fn broken_chains_are_refused() {
             Check::Bytes,
             "does not carry the time",
         ),
-        members("c_head_missing", |m| drop(m.remove(0)), Check::Bytes, "not a Belenios archive").blinds(),
-        members("c_head_twice", |m| m.insert(1, m[0].clone()), Check::Bytes, "not the name of a member here"),
-        members("c_name_without_digest", |m| m[6].name = "ballot.data.json".into(), Check::Bytes, "is not the name"),
+        members("c_head_missing", |m| drop(m.remove(0)), Check::Bytes, "not a Belenios archive")
+            .blinds(),
+        members(
+            "c_head_twice",
+            |m| m.insert(1, m[0].clone()),
+            Check::Bytes,
+            "not the name of a member here",
+        ),
+        members(
+            "c_name_without_digest",
+            |m| m[6].name = "ballot.data.json".into(),
+            Check::Bytes,
+            "is not the name",
+        ),
         members("c_name_of_another", |m| m[6].name = m[8].name.clone(), Digests, "has SHA-256"),
-        members("c_name_upper_case", |m| m[6].name = m[6].name.to_uppercase(), Check::Bytes, "is not the name"),
+        members(
+            "c_name_upper_case",
+            |m| m[6].name = m[6].name.to_uppercase(),
+            Check::Bytes,
+            "is not the name",
+        ),
         members("c_body_changed_kept", |m| m[6].body[100] ^= 1, Digests, "has SHA-256"),
     ]);
 }
@@ -138,7 +199,12 @@ fn containers_that_differ_are_refused() {
         bytes("a_trailing_block", |b| b.extend([b'x'; 512]), Check::Bytes, "the size of member"),
         bytes("a_empty", Vec::clear, Check::Bytes, "ends inside the member"),
         bytes("a_truncated", |b| b.truncate(b.len() - 512), Check::Bytes, "ends inside the member"),
-        bytes("a_truncated_in_padding", |b| b.truncate(b.len() - 1), Check::Bytes, "ends inside the member"),
+        bytes(
+            "a_truncated_in_padding",
+            |b| b.truncate(b.len() - 1),
+            Check::Bytes,
+            "ends inside the member",
+        ),
         bytes(
             "a_padding",
             |b| {
@@ -230,7 +296,8 @@ fn plain() -> Vec<u8> {
     tape::bytes(&tape::members(&world.hold()))
 }
 
-/// Every byte of two headers and their padding, each with two other values; and every 61st byte of the rest.
+/// Every byte of two headers and their padding, each with two other values; and every 61st byte of
+/// the rest.
 #[test]
 fn no_byte_can_be_changed() {
     let good = plain();
@@ -264,11 +331,13 @@ fn no_cut_is_mistaken_for_the_whole() {
         ends.push(end);
     }
     let whole = |length: usize| {
-        ends.iter()
-            .zip(&events)
-            .any(|(start, m)| *start + 512 + m.body.len().next_multiple_of(512) == length && m.name.ends_with(".event.json"))
+        ends.iter().zip(&events).any(|(start, m)| {
+            *start + 512 + m.body.len().next_multiple_of(512) == length
+                && m.name.ends_with(".event.json")
+        })
     };
     let cuts: Vec<usize> = (0..good.len()).filter(|at| at % 512 < 2 || at % 97 == 0).collect();
-    let wrong: Vec<_> = cuts.into_par_iter().filter(|at| run(&good[..*at]).is_valid() != whole(*at)).collect();
+    let wrong: Vec<_> =
+        cuts.into_par_iter().filter(|at| run(&good[..*at]).is_valid() != whole(*at)).collect();
     assert!(wrong.is_empty(), "{wrong:?}");
 }

@@ -12,7 +12,13 @@ use yepiao::election::audit::Check;
 use yepiao::election::json::to_canonical;
 use yepiao::election::tally::{PartialDecryption, make_share};
 
-fn events(name: &'static str, kind: Kind, change: fn(&mut World, &mut Vec<Event>), check: Check, culprit: &'static str) -> Case {
+fn events(
+    name: &'static str,
+    kind: Kind,
+    change: fn(&mut World, &mut Vec<Event>),
+    check: Check,
+    culprit: &'static str,
+) -> Case {
     refused(name, kind, Wrong::Events(change), check, culprit)
 }
 
@@ -31,7 +37,8 @@ fn tally(e: &[Event]) -> Vec<Vec<Ciphertext>> {
 fn retold(e: &mut [Event], change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) {
     let mut sums = tally(e);
     change(&mut sums);
-    let rows: Vec<Vec<EncodedCiphertext>> = sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
+    let rows: Vec<Vec<EncodedCiphertext>> =
+        sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
     retext(e, to_canonical(&rows).unwrap());
 }
 
@@ -74,9 +81,27 @@ fn false_sums_are_refused() {
     };
     let more = |w: &mut World, e: &mut Vec<Event>| *e = w.hold_on(GIFT);
     judge(&[
-        refused("t_gift_retallied", Mixed, Wrong::Events(more), EncryptedTally, "event 6: encrypted tally: [1][0]"),
-        events("t_gift_rechained", Mixed, |_, e| retold(e, GIFT), EncryptedTally, "event 6: encrypted tally: [1][0]"),
-        events("t_gift_leaves_the_result_wrong", Mixed, |_, e| retold(e, GIFT), Check::Result, "result[1][0]"),
+        refused(
+            "t_gift_retallied",
+            Mixed,
+            Wrong::Events(more),
+            EncryptedTally,
+            "event 6: encrypted tally: [1][0]",
+        ),
+        events(
+            "t_gift_rechained",
+            Mixed,
+            |_, e| retold(e, GIFT),
+            EncryptedTally,
+            "event 6: encrypted tally: [1][0]",
+        ),
+        events(
+            "t_gift_leaves_the_result_wrong",
+            Mixed,
+            |_, e| retold(e, GIFT),
+            Check::Result,
+            "result[1][0]",
+        ),
         events(
             "t_answers_swapped",
             Plain,
@@ -84,9 +109,27 @@ fn false_sums_are_refused() {
             EncryptedTally,
             "event 6: encrypted tally: [0][0]",
         ),
-        events("t_questions_swapped", Plain, |_, e| retold(e, |s| s.swap(0, 1)), EncryptedTally, "encrypted tally: [0][0]"),
-        events("t_row_missing", Plain, |_, e| retold(e, |s| drop(s.pop())), EncryptedTally, "not one ciphertext"),
-        events("t_cell_extra", Plain, |_, e| retold(e, |s| s[0].push(Ciphertext::zero())), EncryptedTally, "not one ciphertext"),
+        events(
+            "t_questions_swapped",
+            Plain,
+            |_, e| retold(e, |s| s.swap(0, 1)),
+            EncryptedTally,
+            "encrypted tally: [0][0]",
+        ),
+        events(
+            "t_row_missing",
+            Plain,
+            |_, e| retold(e, |s| drop(s.pop())),
+            EncryptedTally,
+            "not one ciphertext",
+        ),
+        events(
+            "t_cell_extra",
+            Plain,
+            |_, e| retold(e, |s| s[0].push(Ciphertext::zero())),
+            EncryptedTally,
+            "not one ciphertext",
+        ),
         events(
             "t_all_zero",
             Plain,
@@ -105,7 +148,13 @@ fn false_sums_are_refused() {
             EncryptedTally,
             "event 6: encrypted tally: not canonical",
         ),
-        events("t_deep", Plain, |_, e| retext(e, "[".repeat(10_000).into_bytes()), EncryptedTally, "event 6: encrypted tally"),
+        events(
+            "t_deep",
+            Plain,
+            |_, e| retext(e, "[".repeat(10_000).into_bytes()),
+            EncryptedTally,
+            "event 6: encrypted tally",
+        ),
         events(
             "t_num_tallied",
             Plain,
@@ -136,7 +185,13 @@ fn false_sums_are_refused() {
             "event 6: its sized",
         )
         .blinds(),
-        events("b_dropped_rechained", Plain, |_, e| drop(e.remove(2)), EncryptedTally, "event 5: encrypted tally: [0][1]"),
+        events(
+            "b_dropped_rechained",
+            Plain,
+            |_, e| drop(e.remove(2)),
+            EncryptedTally,
+            "event 5: encrypted tally: [0][1]",
+        ),
         events(
             "b_re_vote_dropped_rechained",
             Plain,
@@ -192,7 +247,8 @@ fn false_shares_are_refused() {
             "d_for_another_election",
             Blank,
             |w, e| {
-                let other = to_canonical(&make_share("other", &w.keys[1], &tally(e), &mut w.rng)).unwrap();
+                let other =
+                    to_canonical(&make_share("other", &w.keys[1], &tally(e), &mut w.rng)).unwrap();
                 reshare(e, 8, other);
             },
             Shares,
@@ -223,7 +279,8 @@ fn false_shares_are_refused() {
             |_, e| {
                 share(e, 8, |s| {
                     let f = s.decryption_factors[1][0].decode().unwrap();
-                    s.decryption_factors[1][0] = (f + Point::generator().times(&Scalar::from(5000))).encode();
+                    s.decryption_factors[1][0] =
+                        (f + Point::generator().times(&Scalar::from(5000))).encode();
                 })
             },
             Shares,
@@ -282,7 +339,11 @@ fn false_shares_are_refused() {
             |_, e| {
                 let s: PartialDecryption = serde_json::from_slice(&e[7].data[0]).unwrap();
                 let mut body = e[7].data[0].clone();
-                replace(&mut body, &s.decryption_factors[0][0].to_string(), &format!("7{}ec", "f".repeat(61)));
+                replace(
+                    &mut body,
+                    &s.decryption_factors[0][0].to_string(),
+                    &format!("7{}ec", "f".repeat(61)),
+                );
                 reshare(e, 7, body);
             },
             Shares,
@@ -303,12 +364,39 @@ fn false_shares_are_refused() {
             Shares,
             "event 7: partial decryption: decryption_proofs[0][0]",
         ),
-        events("d_deep", Plain, |_, e| reshare(e, 7, "[".repeat(10_000).into_bytes()), Shares, "event 7: partial decryption:"),
-        events("d_owner_0", Plain, |_, e| owner(e, 7, "1", "0"), Shares, "there is no trustee 0").blinds(),
-        events("d_owner_2_to_32", Plain, |_, e| owner(e, 7, "1", "4294967296"), Check::Digests, "event 7: its owned").blinds(),
-        events("d_owner_minus_1", Plain, |_, e| owner(e, 7, "1", "-1"), Check::Digests, "event 7: its owned").blinds(),
-        events("d_of_nobody", Joint, |_, e| owner(e, 8, "3", "4"), Shares, "event 8: partial decryption: there is no trustee 4")
+        events(
+            "d_deep",
+            Plain,
+            |_, e| reshare(e, 7, "[".repeat(10_000).into_bytes()),
+            Shares,
+            "event 7: partial decryption:",
+        ),
+        events("d_owner_0", Plain, |_, e| owner(e, 7, "1", "0"), Shares, "there is no trustee 0")
             .blinds(),
+        events(
+            "d_owner_2_to_32",
+            Plain,
+            |_, e| owner(e, 7, "1", "4294967296"),
+            Check::Digests,
+            "event 7: its owned",
+        )
+        .blinds(),
+        events(
+            "d_owner_minus_1",
+            Plain,
+            |_, e| owner(e, 7, "1", "-1"),
+            Check::Digests,
+            "event 7: its owned",
+        )
+        .blinds(),
+        events(
+            "d_of_nobody",
+            Joint,
+            |_, e| owner(e, 8, "3", "4"),
+            Shares,
+            "event 8: partial decryption: there is no trustee 4",
+        )
+        .blinds(),
         events(
             "d_twice",
             Plain,
@@ -316,8 +404,14 @@ fn false_shares_are_refused() {
             Shares,
             "event 8: partial decryption: a second one of trustee 1",
         ),
-        events("d_single_missing", Blank, |_, e| drop(e.remove(8)), Quorum, "trustee 2 must take part, and gave no valid share")
-            .blinds(),
+        events(
+            "d_single_missing",
+            Blank,
+            |_, e| drop(e.remove(8)),
+            Quorum,
+            "trustee 2 must take part, and gave no valid share",
+        )
+        .blinds(),
         events(
             "d_below_threshold",
             Joint,
@@ -326,7 +420,14 @@ fn false_shares_are_refused() {
             "of trustees 1 to 3 only 1 gave a valid share, 2 are needed",
         )
         .blinds(),
-        events("d_two_members_without_the_single", Mixed, |_, e| drop(e.remove(7)), Quorum, "trustee 1 must take part").blinds(),
+        events(
+            "d_two_members_without_the_single",
+            Mixed,
+            |_, e| drop(e.remove(7)),
+            Quorum,
+            "trustee 1 must take part",
+        )
+        .blinds(),
         events(
             "d_above_threshold_with_one_false",
             Joint,
@@ -338,7 +439,8 @@ fn false_shares_are_refused() {
             Shares,
             "event 8: partial decryption of trustee 2",
         ),
-        // Two honest shares, a right result and a third share whose proof verifies: only all three together show it.
+        // Two honest shares, a right result and a third share whose proof verifies: only all three
+        // together show it.
         events(
             "d_surplus_forged",
             Joint,
@@ -348,7 +450,8 @@ fn false_shares_are_refused() {
                 let phi = w.phi();
                 let x = w.keys[2];
                 let alpha = sums[0][0].alpha;
-                let (factor, proof) = forged_factor(&phi, &x, &alpha, [w.nonce(), w.nonce()].map(|n| *n));
+                let (factor, proof) =
+                    forged_factor(&phi, &x, &alpha, [w.nonce(), w.nonce()].map(|n| *n));
                 assert!(factor != alpha.times(&x), "not forged");
                 share(e, 9, |s| {
                     s.decryption_factors[0][0] = factor.encode();
@@ -361,17 +464,23 @@ fn false_shares_are_refused() {
     ]);
 }
 
-/// A wrong factor with a proof of version 1 that verifies, because its challenge hashes neither alpha nor the factor: A = a·G,
-/// B chosen freely, c from both, t = a − c·x, and only then f = c⁻¹·(B − t·alpha).
+/// A wrong factor with a proof of version 1 that verifies, because its challenge hashes neither
+/// alpha nor the factor: A = a·G, B chosen freely, c from both, t = a − c·x, and only then f =
+/// c⁻¹·(B − t·alpha).
 fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, [a, b]: [Scalar; 2]) -> (Point, Proof) {
     let key = Point::generator_times(x);
     let [commitment, chosen] = [a, b].map(|scalar| Point::generator_times(&scalar));
     let text = format!("decrypt|{phi}|{}|", key.encode());
-    let challenge = Transcript::new(text.as_bytes()).points(&[commitment.encode(), chosen.encode()]).challenge();
+    let challenge = Transcript::new(text.as_bytes())
+        .points(&[commitment.encode(), chosen.encode()])
+        .challenge();
     let response = a - challenge * *x;
     let factor = (chosen - alpha.times(&response)).times(&challenge.invert().unwrap());
     let proof = Proof { challenge, response };
-    assert!(decryption::verify(phi, &key, alpha, &factor, &proof), "a proof that nobody would believe");
+    assert!(
+        decryption::verify(phi, &key, alpha, &factor, &proof),
+        "a proof that nobody would believe"
+    );
     (factor, proof)
 }
 
@@ -379,7 +488,8 @@ fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, [a, b]: [Scalar; 2]) -> (
 fn false_results_are_refused() {
     use Check::Result;
     use Kind::{Heavy, Plain};
-    // Right: voter 0 chose the third and 同意 in the end, 1 the third and 反对, 2 the second and 弃权.
+    // Right: voter 0 chose the third and 同意 in the end, 1 the third and 反对, 2 the second and
+    // 弃权.
     let right = r#"{"result":[[0,1,21923],[12050,9873,1]]}"#;
     let mut cases = vec![
         events(
@@ -443,9 +553,27 @@ fn false_results_are_refused() {
             Result,
             "result: result[0][0]",
         ),
-        events("r_row_missing", Plain, |_, e| result(e, r#"{"result":[[0,1,21923]]}"#), Result, "not one number"),
-        events("r_cell_extra", Plain, |_, e| result(e, r#"{"result":[[0,1,21923,0],[12050,9873,1]]}"#), Result, "not one number"),
-        events("r_field_extra", Plain, |_, e| result(e, r#"{"result":[[0,1,21923],[12050,9873,1]],"a":1}"#), Result, "result: "),
+        events(
+            "r_row_missing",
+            Plain,
+            |_, e| result(e, r#"{"result":[[0,1,21923]]}"#),
+            Result,
+            "not one number",
+        ),
+        events(
+            "r_cell_extra",
+            Plain,
+            |_, e| result(e, r#"{"result":[[0,1,21923,0],[12050,9873,1]]}"#),
+            Result,
+            "not one number",
+        ),
+        events(
+            "r_field_extra",
+            Plain,
+            |_, e| result(e, r#"{"result":[[0,1,21923],[12050,9873,1]],"a":1}"#),
+            Result,
+            "result: ",
+        ),
         events(
             "r_space",
             Plain,
@@ -453,7 +581,13 @@ fn false_results_are_refused() {
             Result,
             "result: not canonical",
         ),
-        events("r_deep", Plain, |_, e| result(e, &format!(r#"{{"result":{}"#, "[".repeat(10_000))), Result, "result: result"),
+        events(
+            "r_deep",
+            Plain,
+            |_, e| result(e, &format!(r#"{{"result":{}"#, "[".repeat(10_000))),
+            Result,
+            "result: result",
+        ),
         events(
             "r_large_as_number",
             Heavy,

@@ -1,4 +1,5 @@
-//! A joint key made honestly, with every member's secrets kept, so that any single step can be done wrongly.
+//! A joint key made honestly, with every member's secrets kept, so that any single step can be done
+//! wrongly.
 
 use chacha20::ChaCha20Rng;
 use yepiao::crypto::group::{Encoding, Point, Scalar};
@@ -39,7 +40,12 @@ impl Dkg {
         let mut some = |n: usize| -> Vec<Scalar> { (0..n).map(|_| Scalar::random(rng)).collect() };
         let signing = some(size);
         let receiving = some(size);
-        Self { threshold, signing, receiving, polynomials: (0..size).map(|_| some(threshold)).collect() }
+        Self {
+            threshold,
+            signing,
+            receiving,
+            polynomials: (0..size).map(|_| some(threshold)).collect(),
+        }
     }
 
     pub fn size(&self) -> usize {
@@ -59,8 +65,11 @@ impl Dkg {
         let size = self.size();
         let vk = key(&self.signing[at]);
         let ek = key(&self.receiving[at]);
-        let context = format!(r#"{{"group":"Ed25519","size":{size},"threshold":{threshold},"index":{index}}}"#);
-        let message = format!(r#"{{"context":{context},"verification":"{vk}","encryption":"{ek}"}}"#);
+        let context = format!(
+            r#"{{"group":"Ed25519","size":{size},"threshold":{threshold},"index":{index}}}"#
+        );
+        let message =
+            format!(r#"{{"context":{context},"verification":"{vk}","encryption":"{ek}"}}"#);
         signed(&self.signing[at], message, rng)
     }
 
@@ -76,7 +85,10 @@ impl Dkg {
     /// A member's signature over all certificates and the own polynomial.
     pub fn seen(&self, member: usize, certs: &[SignedMessage], rng: &mut ChaCha20Rng) -> Proof {
         let certs = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
-        let text = format!(r#"certs_sig|{{"certs":{certs},"coefexps":{}}}"#, texts(&self.exponents(member)));
+        let text = format!(
+            r#"certs_sig|{{"certs":{certs},"coefexps":{}}}"#,
+            texts(&self.exponents(member))
+        );
         sign(&self.signing[member - 1], &text, rng)
     }
 
@@ -89,7 +101,8 @@ impl Dkg {
     /// The public part.
     pub fn public(&self, rng: &mut ChaCha20Rng) -> Pedersen {
         let members = || 1..=self.size();
-        let certs: Vec<SignedMessage> = members().map(|i| self.cert(i, self.threshold, rng)).collect();
+        let certs: Vec<SignedMessage> =
+            members().map(|i| self.cert(i, self.threshold, rng)).collect();
         Pedersen {
             threshold: u32::try_from(self.threshold).unwrap(),
             coefexps: members().map(|i| self.coefexps(i, rng)).collect(),

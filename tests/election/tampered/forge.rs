@@ -1,7 +1,8 @@
-//! A ballot maker that can lie: every plaintext, every proof's statement and every field is for the caller to choose.
+//! A ballot maker that can lie: every plaintext, every proof's statement and every field is for the
+//! caller to choose.
 //!
-//! Written from the specification once more (protocol.md Part II section 4), not with the product's list of claims, so that a
-//! mistake in that list shows here.
+//! Written from the specification once more (protocol.md Part II section 4), not with the product's
+//! list of claims, so that a mistake in that list shows here.
 
 use std::fmt::Write as _;
 
@@ -54,8 +55,14 @@ impl Nonces for Fresh<'_> {
     }
 }
 
-/// Proves that one of the branches, each "this ciphertext encrypts this number", is true. If none is, the proof is false.
-pub fn disjunction(y: &Point, prefix: &str, branches: &[(Sealed, i64)], rng: &mut ChaCha20Rng) -> Vec<Proof> {
+/// Proves that one of the branches, each "this ciphertext encrypts this number", is true. If none
+/// is, the proof is false.
+pub fn disjunction(
+    y: &Point,
+    prefix: &str,
+    branches: &[(Sealed, i64)],
+    rng: &mut ChaCha20Rng,
+) -> Vec<Proof> {
     let truth = branches.iter().position(|(s, value)| s.m == *value).unwrap_or(0);
     let open = |(s, value): &(Sealed, i64)| Secret {
         randomness: Zeroizing::new(s.r),
@@ -88,7 +95,12 @@ pub struct Plan {
 impl Plan {
     pub fn honest(question: &Question, plain: &[i64]) -> Self {
         let overall = (i64::from(question.min)..=i64::from(question.max)).collect();
-        Self { plain: plain.to_vec(), individual: vec![0, 1], overall, blank: question.allows_blank() }
+        Self {
+            plain: plain.to_vec(),
+            individual: vec![0, 1],
+            overall,
+            blank: question.allows_blank(),
+        }
     }
 }
 
@@ -118,7 +130,12 @@ impl Voting<'_> {
         let mut individual_proofs = Vec::new();
         for (s, encoded) in sealed.iter().zip(&choices) {
             let branches: Vec<_> = plan.individual.iter().map(|value| (*s, *value)).collect();
-            individual_proofs.push(disjunction(y, &format!("prove|{scope}|{}|", texts(&[*encoded])), &branches, rng));
+            individual_proofs.push(disjunction(
+                y,
+                &format!("prove|{scope}|{}|", texts(&[*encoded])),
+                &branches,
+                rng,
+            ));
         }
         let counts = plan.overall.iter().map(|value| (total, *value));
         let (overall_proof, blank_proof) = if plan.blank {

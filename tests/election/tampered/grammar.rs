@@ -1,4 +1,5 @@
-//! Which events may follow which: every sequence of up to five, against a second statement of the grammar.
+//! Which events may follow which: every sequence of up to five, against a second statement of the
+//! grammar.
 
 use crate::tampered::tape::{self, Event};
 use crate::tampered::world::World;

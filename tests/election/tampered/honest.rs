@@ -15,13 +15,18 @@ fn every_untampered_world_is_valid_with_exactly_the_right_totals() {
         world.cast();
         let events = world.hold();
         let report = run(&tape::bytes(&tape::members(&events)));
-        assert!(report.checks.iter().all(|ran| ran.status == Status::Passed), "{kind:?}: {:#?}", findings(&report));
+        assert!(
+            report.checks.iter().all(|ran| ran.status == Status::Passed),
+            "{kind:?}: {:#?}",
+            findings(&report)
+        );
         assert_eq!(report.totals, Some(Totals::Published(world.clear())), "{kind:?}");
         assert_eq!(report.stage, Stage::Result);
         // Every stage on the way is valid too, and opened here from the quorum on.
         for length in 1..events.len() {
             let archive = tape::bytes(&tape::members(&events[..length]));
-            // What is written again tells nothing new: every stage of one kind, of the others what is opened here.
+            // What is written again tells nothing new: every stage of one kind, of the others what
+            // is opened here.
             if kind == Kind::Mixed || length + 1 == events.len() {
                 crate::keep::keep(&format!("ok_{kind:?}_{length}"), "bel", &archive);
             }
@@ -51,7 +56,11 @@ fn honest_peculiarities_are_accepted() {
     judge(&[
         accepted("ok_signed_again", Kind::Plain, Wrong::Ballots(signed_again)),
         accepted("ok_other_order_of_voters", Kind::Plain, Wrong::Ballots(|w| w.ballots.swap(1, 2))),
-        accepted("ok_re_vote_many_times", Kind::Blank, Wrong::Plan(|w| (0..20).for_each(|_| w.votes.push(w.votes[1].clone())))),
+        accepted(
+            "ok_re_vote_many_times",
+            Kind::Blank,
+            Wrong::Plan(|w| (0..20).for_each(|_| w.votes.push(w.votes[1].clone()))),
+        ),
         accepted("ok_zero_ballots", Kind::Mixed, Wrong::Plan(|w| w.votes.clear())),
         accepted(
             "ok_only_weight_0_votes",
@@ -60,11 +69,27 @@ fn honest_peculiarities_are_accepted() {
                 w.votes = vec![(3, vec![vec![1, 0, 0], vec![1, 0, 0]])];
             }),
         ),
-        accepted("ok_all_members_share", Kind::Mixed, Wrong::Plan(|w| w.sharers = vec![4, 3, 1, 2])),
+        accepted(
+            "ok_all_members_share",
+            Kind::Mixed,
+            Wrong::Plan(|w| w.sharers = vec![4, 3, 1, 2]),
+        ),
         accepted("ok_other_two_members", Kind::Joint, Wrong::Plan(|w| w.sharers = vec![3, 2])),
-        accepted("ok_blank_false", Kind::Plain, Wrong::Plan(|w| w.params.questions[1].blank = Some(false))),
-        accepted("ok_language", Kind::Plain, Wrong::Plan(|w| w.params.language = Some(("zh".into(), "ltr".into())))),
-        accepted("ok_max_above_answers", Kind::Plain, Wrong::Plan(|w| w.params.questions[0].max = 9)),
+        accepted(
+            "ok_blank_false",
+            Kind::Plain,
+            Wrong::Plan(|w| w.params.questions[1].blank = Some(false)),
+        ),
+        accepted(
+            "ok_language",
+            Kind::Plain,
+            Wrong::Plan(|w| w.params.language = Some(("zh".into(), "ltr".into()))),
+        ),
+        accepted(
+            "ok_max_above_answers",
+            Kind::Plain,
+            Wrong::Plan(|w| w.params.questions[0].max = 9),
+        ),
         accepted(
             "ok_min_equals_max_equals_answers",
             Kind::Plain,

@@ -1,9 +1,11 @@
-//! Own mutator: from fresh small elections, archives with exactly one thing wrong, named by what is wrong, and everything else
-//! (proofs, signatures, chain, headers, tally, shares, result) made consistent again by people who check nothing.
+//! Own mutator: from fresh small elections, archives with exactly one thing wrong, named by what is
+//! wrong, and everything else (proofs, signatures, chain, headers, tally, shares, result) made
+//! consistent again by people who check nothing.
 //!
-//! Depths: a [`Wrong::Plan`] is there from the beginning; a [`Wrong::Setup`] changes the texts of the Setup, and all ballots are
-//! for those; [`Wrong::Ballots`] is added up, decrypted and published (`…_retallied`); [`Wrong::Events`] keeps what follows but
-//! adapts the chain (`…_rechained`); [`Wrong::Members`] and [`Wrong::Bytes`] adapt nothing (`…_kept`).
+//! Depths: a [`Wrong::Plan`] is there from the beginning; a [`Wrong::Setup`] changes the texts of
+//! the Setup, and all ballots are for those; [`Wrong::Ballots`] is added up, decrypted and
+//! published (`…_retallied`); [`Wrong::Events`] keeps what follows but adapts the chain
+//! (`…_rechained`); [`Wrong::Members`] and [`Wrong::Bytes`] adapt nothing (`…_kept`).
 
 #![allow(
     clippy::as_conversions,
@@ -42,7 +44,8 @@ pub enum Wrong {
     Bytes(fn(&mut Vec<u8>)),
 }
 
-/// A named fault: the check that must fail, and a text that one of its findings must contain (`event 3: ballot: …`).
+/// A named fault: the check that must fail, and a text that one of its findings must contain
+/// (`event 3: ballot: …`).
 pub struct Case {
     pub name: &'static str,
     pub kind: Kind,
@@ -53,7 +56,13 @@ pub struct Case {
     pub all_run: bool,
 }
 
-pub fn refused(name: &'static str, kind: Kind, wrong: Wrong, check: Check, culprit: &'static str) -> Case {
+pub fn refused(
+    name: &'static str,
+    kind: Kind,
+    wrong: Wrong,
+    check: Check,
+    culprit: &'static str,
+) -> Case {
     Case { name, kind, wrong, expected: Some(check), culprit, all_run: true }
 }
 
@@ -107,7 +116,11 @@ impl Case {
         let told = findings(&report);
         let wrong = |what: &str| Some(format!("{}: {what}\n  {}", self.name, told.join("\n  ")));
         let Some(check) = self.expected else {
-            return if report.is_valid() && failed(&report).is_empty() { None } else { wrong("not accepted") };
+            return if report.is_valid() && failed(&report).is_empty() {
+                None
+            } else {
+                wrong("not accepted")
+            };
         };
         if report.is_valid() {
             return wrong("ACCEPTED");
@@ -122,7 +135,8 @@ impl Case {
         // Without enough valid shares there is nothing to hold the result against.
         let below = failed(&report).contains(&Check::Quorum);
         let silent = |ran: &&yepiao::election::audit::Ran| {
-            matches!(ran.status, Status::Impossible | Status::NotReached) && !(below && ran.check == Check::Result)
+            matches!(ran.status, Status::Impossible | Status::NotReached)
+                && !(below && ran.check == Check::Result)
         };
         match report.checks.iter().find(silent) {
             Some(ran) if self.all_run => wrong(&format!("{:?} did not run", ran.check)),
@@ -141,7 +155,9 @@ fn tell(finding: &yepiao::election::audit::Finding) -> String {
 }
 
 pub fn findings(report: &Report) -> Vec<String> {
-    let of = |ran: &yepiao::election::audit::Ran| ran.findings.iter().map(|f| format!("{:?}: {}", ran.check, tell(f))).collect();
+    let of = |ran: &yepiao::election::audit::Ran| {
+        ran.findings.iter().map(|f| format!("{:?}: {}", ran.check, tell(f))).collect()
+    };
     report.checks.iter().flat_map(|ran| -> Vec<String> { of(ran) }).collect()
 }
 

@@ -1,4 +1,5 @@
-//! An archive as events, as members, as bytes: three levels on which something may be wrong while the rest is made right.
+//! An archive as events, as members, as bytes: three levels on which something may be wrong while
+//! the rest is made right.
 
 use yepiao::crypto::hash::Digest;
 
@@ -33,9 +34,13 @@ pub fn members(events: &[Event]) -> Vec<Member> {
     let mut parent = None;
     for (height, Event { kind, data: payloads }) in events.iter().enumerate() {
         all.extend(payloads.iter().cloned().map(data));
-        let before = parent.map_or(String::new(), |parent: Digest| format!(r#""parent":"{parent}","#));
-        let payload = payloads.last().map_or(String::new(), |body| format!(r#","payload":"{}""#, Digest::of(body)));
-        let body = format!(r#"{{{before}"height":{height},"type":"{kind}"{payload}}}"#).into_bytes();
+        let before =
+            parent.map_or(String::new(), |parent: Digest| format!(r#""parent":"{parent}","#));
+        let payload = payloads
+            .last()
+            .map_or(String::new(), |body| format!(r#","payload":"{}""#, Digest::of(body)));
+        let body =
+            format!(r#"{{{before}"height":{height},"type":"{kind}"{payload}}}"#).into_bytes();
         parent = Some(Digest::of(&body));
         all.push(event(body));
     }
@@ -59,7 +64,9 @@ pub fn rechain(all: &mut [Member]) {
 pub fn header(name: &str, size: usize) -> Vec<u8> {
     let mut block = name.as_bytes().to_vec();
     block.resize(100, 0);
-    block.extend(format!("0000644\x000000000\x000000000\x00{size:011o}\0{TIME:011o}\0        0").bytes());
+    block.extend(
+        format!("0000644\x000000000\x000000000\x00{size:011o}\0{TIME:011o}\0        0").bytes(),
+    );
     block.resize(512, 0);
     checksum(&mut block);
     block

@@ -12,7 +12,8 @@ fn single(w: &mut World, at: usize) -> &mut TrusteeKey {
     key
 }
 
-/// The joint key of the world "Mixed", the item after the Single; its members are the trustees 2, 3, 4.
+/// The joint key of the world "Mixed", the item after the Single; its members are the trustees 2,
+/// 3, 4.
 fn joint(w: &mut World, change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::ChaCha20Rng)) {
     let dkg = w.dkg.clone().unwrap();
     let Item::Pedersen(public) = &mut w.items[1] else { panic!("not a joint key") };
@@ -58,12 +59,18 @@ fn single_trustees_without_their_key_are_refused() {
             |w| single(w, 1).pok = single(w, 0).pok,
             "event 0: trustees: trustee 2: the proof of knowing",
         ),
-        plan("k_pok_response_changed", Blank, |w| single(w, 2).pok.response = Scalar::ONE, "trustee 3: the proof of knowing"),
+        plan(
+            "k_pok_response_changed",
+            Blank,
+            |w| single(w, 2).pok.response = Scalar::ONE,
+            "trustee 3: the proof of knowing",
+        ),
         plan(
             "k_rogue_key",
             Blank,
             |w| {
-                // The third key cancels the others: whoever made it would hold the election's key alone.
+                // The third key cancels the others: whoever made it would hold the election's key
+                // alone.
                 let alone = Scalar::from(4321);
                 let others = Point::generator_times(&(w.keys[0] + w.keys[1]));
                 single(w, 2).public_key = (Point::generator_times(&alone) - others).encode();
@@ -121,23 +128,43 @@ fn single_trustees_without_their_key_are_refused() {
 #[test]
 fn joint_keys_made_otherwise_are_refused() {
     judge(&[
-        mixed("p_threshold_1_afterwards", |w| joint(w, |p, _, _| p.threshold = 1), "joint key 2, member 1: the certificate"),
-        mixed("p_threshold_0", |w| joint(w, |p, _, _| p.threshold = 0), "joint key 2: the threshold"),
+        mixed(
+            "p_threshold_1_afterwards",
+            |w| joint(w, |p, _, _| p.threshold = 1),
+            "joint key 2, member 1: the certificate",
+        ),
+        mixed(
+            "p_threshold_0",
+            |w| joint(w, |p, _, _| p.threshold = 0),
+            "joint key 2: the threshold",
+        ),
         mixed(
             "p_threshold_n",
             |w| {
                 remade(w, |d| {
                     *d = Dkg {
                         threshold: 3,
-                        polynomials: d.polynomials.iter().map(|f| [f.as_slice(), &[Scalar::ONE]].concat()).collect(),
+                        polynomials: d
+                            .polynomials
+                            .iter()
+                            .map(|f| [f.as_slice(), &[Scalar::ONE]].concat())
+                            .collect(),
                         ..d.clone()
                     };
                 })
             },
             "joint key 2: the threshold",
         ),
-        mixed("p_threshold_n_plus_1", |w| joint(w, |p, _, _| p.threshold = 4), "joint key 2: the threshold"),
-        mixed("p_threshold_2_to_32", |w| joint(w, |p, _, _| p.threshold = u32::MAX), "joint key 2: the threshold"),
+        mixed(
+            "p_threshold_n_plus_1",
+            |w| joint(w, |p, _, _| p.threshold = 4),
+            "joint key 2: the threshold",
+        ),
+        mixed(
+            "p_threshold_2_to_32",
+            |w| joint(w, |p, _, _| p.threshold = u32::MAX),
+            "joint key 2: the threshold",
+        ),
         mixed(
             "p_one_member",
             |w| {
@@ -164,16 +191,29 @@ fn joint_keys_made_otherwise_are_refused() {
             },
             "joint key 2: the threshold",
         ),
-        mixed("p_certificates_swapped", |w| joint(w, |p, _, _| p.certs.swap(0, 1)), "joint key 2, member 1: the certificate"),
+        mixed(
+            "p_certificates_swapped",
+            |w| joint(w, |p, _, _| p.certs.swap(0, 1)),
+            "joint key 2, member 1: the certificate",
+        ),
         mixed(
             "p_certificate_twice",
             |w| joint(w, |p, _, _| p.certs[1] = p.certs[0].clone()),
             "joint key 2, member 2: the certificate",
         ),
-        mixed("p_certificate_missing", |w| joint(w, |p, _, _| drop(p.certs.pop())), "joint key 2: the threshold"),
+        mixed(
+            "p_certificate_missing",
+            |w| joint(w, |p, _, _| drop(p.certs.pop())),
+            "joint key 2: the threshold",
+        ),
         mixed(
             "p_certificate_signed_by_another",
-            |w| joint(w, |p, d, rng| p.certs[1].signature = dkg::sign(&d.signing[0], &p.certs[1].message.clone(), rng)),
+            |w| {
+                joint(w, |p, d, rng| {
+                    p.certs[1].signature =
+                        dkg::sign(&d.signing[0], &p.certs[1].message.clone(), rng)
+                })
+            },
             "joint key 2, member 2: the certificate",
         ),
         mixed(
@@ -219,10 +259,19 @@ fn joint_keys_made_otherwise_are_refused() {
         ),
         mixed(
             "p_polynomial_signed_by_another",
-            |w| joint(w, |p, d, rng| p.coefexps[1].signature = dkg::sign(&d.signing[0], &p.coefexps[1].message.clone(), rng)),
+            |w| {
+                joint(w, |p, d, rng| {
+                    p.coefexps[1].signature =
+                        dkg::sign(&d.signing[0], &p.coefexps[1].message.clone(), rng)
+                })
+            },
             "joint key 2, member 2: the polynomial",
         ),
-        mixed("p_polynomials_swapped", |w| joint(w, |p, _, _| p.coefexps.swap(0, 1)), "joint key 2, member 1: the polynomial"),
+        mixed(
+            "p_polynomials_swapped",
+            |w| joint(w, |p, _, _| p.coefexps.swap(0, 1)),
+            "joint key 2, member 1: the polynomial",
+        ),
         mixed(
             "p_polynomial_exchanged_for_a_signed_other",
             |w| {
@@ -284,7 +333,11 @@ fn joint_keys_made_otherwise_are_refused() {
         ),
         mixed(
             "p_key_signed_by_another",
-            |w| joint(w, |p, d, rng| p.verification_keys[1].signature = d.key(1, &d.share(2), rng).signature),
+            |w| {
+                joint(w, |p, d, rng| {
+                    p.verification_keys[1].signature = d.key(1, &d.share(2), rng).signature
+                })
+            },
             "trustee 3: the key is not signed",
         ),
         mixed(
@@ -316,18 +369,23 @@ fn joint_keys_made_otherwise_are_refused() {
 fn only_the_culprit_of_a_false_polynomial_is_named() {
     let mut world = World::plan(Kind::Mixed);
     joint(&mut world, |p, _, _| p.coefexps[1].signature.response = Scalar::ONE);
-    let (_, faults) = yepiao::election::trustees::Trustees::parse(&yepiao::election::json::to_canonical(&world.items).unwrap());
+    let (_, faults) = yepiao::election::trustees::Trustees::parse(
+        &yepiao::election::json::to_canonical(&world.items).unwrap(),
+    );
     let told: Vec<String> = faults.iter().map(ToString::to_string).collect();
     assert_eq!(told, ["joint key 2, member 2: the polynomial is not valid"]);
 }
 
-/// The members' polynomials are added up once and the certificates hashed once: what was cubic work is as long as the list.
+/// The members' polynomials are added up once and the certificates hashed once: what was cubic work
+/// is as long as the list.
 #[test]
 fn a_large_joint_key_is_checked_in_time() {
     let mut world = World::plan(Kind::Plain);
     world.items.clear();
     let dkg = Dkg::new(60, 31, &mut world.rng);
     world.join(dkg);
-    let (_, faults) = yepiao::election::trustees::Trustees::parse(&yepiao::election::json::to_canonical(&world.items).unwrap());
+    let (_, faults) = yepiao::election::trustees::Trustees::parse(
+        &yepiao::election::json::to_canonical(&world.items).unwrap(),
+    );
     assert!(faults.is_empty(), "{faults:?}");
 }

@@ -64,7 +64,9 @@ pub struct World {
 
 fn question(answers: &[&str], blank: Option<bool>, min: u32, max: u32) -> Question {
     let answers = answers.iter().map(|a| (*a).to_owned()).collect();
-    Question { answers, blank, min, max, question: "选举业主委员会委员 \"甲\\乙\"\n".into() }
+    Question {
+        answers, blank, min, max, question: "选举业主委员会委员 \"甲\\乙\"\n".into()
+    }
 }
 
 impl World {
@@ -74,7 +76,8 @@ impl World {
         let three = ["甲", "乙\u{7f}", "丙"];
         let blank = matches!(kind, Kind::Blank | Kind::Mixed).then_some(true);
         let min = u32::from(kind != Kind::Heavy);
-        let questions = vec![question(&three, blank, min, 2), question(&["同意", "反对", "弃权"], None, 1, 1)];
+        let questions =
+            vec![question(&three, blank, min, 2), question(&["同意", "反对", "弃权"], None, 1, 1)];
         let one = |plain: &[i64]| {
             let lead: &[i64] = if blank.is_some() { &[0] } else { &[] };
             [lead, plain].concat()
@@ -90,7 +93,8 @@ impl World {
             (2, vec![one(&[0, 1, 0]), vec![0, 0, 1]]),
             (0, vec![one(&[0, 0, 1]), vec![1, 0, 0]]),
         ];
-        let weights: &[u64] = if kind == Kind::Heavy { &[1 << 30, 9_873, 1, 0] } else { &[12_050, 9_873, 1, 7] };
+        let weights: &[u64] =
+            if kind == Kind::Heavy { &[1 << 30, 9_873, 1, 0] } else { &[12_050, 9_873, 1, 7] };
         let mut voter = |weight: &u64| {
             let secret = Scalar::random(&mut rng);
             Voter { secret, point: Point::generator_times(&secret).encode(), weight: *weight }
@@ -178,7 +182,9 @@ impl World {
     pub fn write_setup(&mut self) {
         self.election = to_canonical(&self.params).unwrap();
         self.trustees = to_canonical(&self.items).unwrap();
-        let text = |v: &Voter| if v.weight == 1 { v.point.to_string() } else { format!("{},{}", v.point, v.weight) };
+        let text = |v: &Voter| {
+            if v.weight == 1 { v.point.to_string() } else { format!("{},{}", v.point, v.weight) }
+        };
         self.credentials = to_canonical(&self.voters.iter().map(text).collect::<Vec<_>>()).unwrap();
     }
 
@@ -187,7 +193,11 @@ impl World {
     }
 
     /// Runs `act` as this voter.
-    pub fn as_voter<T>(&mut self, voter: usize, act: impl FnOnce(&Voting<'_>, &Parameters, &mut ChaCha20Rng) -> T) -> T {
+    pub fn as_voter<T>(
+        &mut self,
+        voter: usize,
+        act: impl FnOnce(&Voting<'_>, &Parameters, &mut ChaCha20Rng) -> T,
+    ) -> T {
         let phi = self.phi();
         let Voter { secret, point, .. } = self.voters[voter];
         let y = Point::generator_times(&self.x);
@@ -197,7 +207,8 @@ impl World {
 
     pub fn ballot(&mut self, voter: usize, plain: &[Vec<i64>]) -> Ballot {
         self.as_voter(voter, |voting, params, rng| {
-            let plans = params.questions.iter().zip(plain).map(|(q, plain)| forge::Plan::honest(q, plain));
+            let plans =
+                params.questions.iter().zip(plain).map(|(q, plain)| forge::Plan::honest(q, plain));
             let answers = plans.map(|plan| voting.answer(&plan, rng)).collect();
             voting.sign(answers, rng)
         })
@@ -212,7 +223,8 @@ impl World {
 
     /// The same ballots for every case whose fault comes later: made once for each kind.
     pub fn cast_as_ever(&mut self, kind: Kind) {
-        static MADE: [OnceLock<Vec<Vec<u8>>>; KINDS.len()] = [const { OnceLock::new() }; KINDS.len()];
+        static MADE: [OnceLock<Vec<Vec<u8>>>; KINDS.len()] =
+            [const { OnceLock::new() }; KINDS.len()];
         let made = MADE[kind as usize].get_or_init(|| {
             let mut world = Self::plan(kind);
             world.write_setup();
@@ -221,13 +233,16 @@ impl World {
         });
         self.ballots.clone_from(made);
         // Not the randomness of those ballots once more.
-        self.rng = ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}/later").as_bytes()).0);
+        self.rng =
+            ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}/later").as_bytes()).0);
     }
 
     /// Totals in the clear: the last vote of each voter times the weight.
     pub fn clear(&self) -> Vec<Vec<u64>> {
-        let last: BTreeMap<usize, &Vec<Vec<i64>>> = self.votes.iter().map(|(voter, plain)| (*voter, plain)).collect();
-        let mut totals: Vec<Vec<u64>> = self.params.questions.iter().map(|q| vec![0; q.ciphertexts()]).collect();
+        let last: BTreeMap<usize, &Vec<Vec<i64>>> =
+            self.votes.iter().map(|(voter, plain)| (*voter, plain)).collect();
+        let mut totals: Vec<Vec<u64>> =
+            self.params.questions.iter().map(|q| vec![0; q.ciphertexts()]).collect();
         for (voter, plain) in last {
             for (total, m) in totals.iter_mut().flatten().zip(plain.iter().flatten()) {
                 *total += self.voters[voter].weight * u64::try_from(*m).unwrap();
@@ -236,13 +251,19 @@ impl World {
         totals
     }
 
-    /// The counting ballots, as honest trustees who check nothing would add them up; what cannot be read counts nothing.
+    /// The counting ballots, as honest trustees who check nothing would add them up; what cannot be
+    /// read counts nothing.
     fn sums(&self) -> (Vec<Vec<Ciphertext>>, u64, u64) {
         let listed: Vec<String> = serde_json::from_slice(&self.credentials).unwrap_or_default();
-        let weight = |text: &str| text.split_once(',').map_or(Some(1), |(_, w)| w.parse().ok()).unwrap_or(0_u64);
-        let weights: BTreeMap<&str, u64> = listed.iter().map(|text| (text.get(..64).unwrap_or_default(), weight(text))).collect();
-        let ballots = self.ballots.iter().filter_map(|bytes| serde_json::from_slice::<Ballot>(bytes).ok());
-        let last: BTreeMap<String, Ballot> = ballots.map(|ballot| (ballot.credential.to_string(), ballot)).collect();
+        let weight = |text: &str| {
+            text.split_once(',').map_or(Some(1), |(_, w)| w.parse().ok()).unwrap_or(0_u64)
+        };
+        let weights: BTreeMap<&str, u64> =
+            listed.iter().map(|text| (text.get(..64).unwrap_or_default(), weight(text))).collect();
+        let ballots =
+            self.ballots.iter().filter_map(|bytes| serde_json::from_slice::<Ballot>(bytes).ok());
+        let last: BTreeMap<String, Ballot> =
+            ballots.map(|ballot| (ballot.credential.to_string(), ballot)).collect();
         let zero = |q: &Question| vec![Ciphertext::zero(); q.ciphertexts()];
         let mut sums: Vec<Vec<Ciphertext>> = self.params.questions.iter().map(zero).collect();
         let mut voters = 0;
@@ -262,14 +283,27 @@ impl World {
     }
 
     pub fn setup(&self) -> Event {
-        let [e, t, c] = [&self.election, &self.trustees, &self.credentials].map(|bytes| Digest::of(bytes));
-        let refers = format!(r#"{{"election":"{e}","trustees":"{t}","credentials":"{c}"}}"#).into_bytes();
-        Event { kind: "Setup", data: vec![self.election.clone(), self.trustees.clone(), self.credentials.clone(), refers] }
+        let [e, t, c] =
+            [&self.election, &self.trustees, &self.credentials].map(|bytes| Digest::of(bytes));
+        let refers =
+            format!(r#"{{"election":"{e}","trustees":"{t}","credentials":"{c}"}}"#).into_bytes();
+        Event {
+            kind: "Setup",
+            data: vec![
+                self.election.clone(),
+                self.trustees.clone(),
+                self.credentials.clone(),
+                refers,
+            ],
+        }
     }
 
     pub fn share_event(&mut self, owner: usize, tally: &[Vec<Ciphertext>]) -> Event {
-        let share = to_canonical(&make_share(&self.phi(), &self.keys[owner - 1], tally, &mut self.rng)).unwrap();
-        let owned = format!(r#"{{"owner":{owner},"payload":"{}"}}"#, Digest::of(&share)).into_bytes();
+        let share =
+            to_canonical(&make_share(&self.phi(), &self.keys[owner - 1], tally, &mut self.rng))
+                .unwrap();
+        let owned =
+            format!(r#"{{"owner":{owner},"payload":"{}"}}"#, Digest::of(&share)).into_bytes();
         Event { kind: "PartialDecryption", data: vec![share, owned] }
     }
 
@@ -283,22 +317,34 @@ impl World {
         let (mut sums, voters, weight) = self.sums();
         change(&mut sums);
         let mut events = vec![self.setup()];
-        events.extend(self.ballots.iter().map(|ballot| Event { kind: "Ballot", data: vec![ballot.clone()] }));
+        events.extend(
+            self.ballots.iter().map(|ballot| Event { kind: "Ballot", data: vec![ballot.clone()] }),
+        );
         events.push(Event { kind: "EndBallots", data: Vec::new() });
-        let tally: Vec<Vec<_>> = sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
+        let tally: Vec<Vec<_>> =
+            sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
         let tally = to_canonical(&tally).unwrap();
         let total = count(weight);
-        let sized = format!(r#"{{"num_tallied":{voters},"total_weight":{total},"encrypted_tally":"{}"}}"#, Digest::of(&tally))
-            .into_bytes();
+        let sized = format!(
+            r#"{{"num_tallied":{voters},"total_weight":{total},"encrypted_tally":"{}"}}"#,
+            Digest::of(&tally)
+        )
+        .into_bytes();
         events.push(Event { kind: "EncryptedTally", data: vec![tally, sized] });
         for owner in self.sharers.clone() {
             events.push(self.share_event(owner, &sums));
         }
         let table = Table::new(weight.saturating_mul(10).min(1 << 34));
-        let open = |c: &Ciphertext| count(table.find(&(c.beta - c.alpha.times(&self.x))).unwrap_or(0));
-        let row = |row: &Vec<Ciphertext>| format!("[{}]", row.iter().map(open).collect::<Vec<_>>().join(","));
+        let open =
+            |c: &Ciphertext| count(table.find(&(c.beta - c.alpha.times(&self.x))).unwrap_or(0));
+        let row = |row: &Vec<Ciphertext>| {
+            format!("[{}]", row.iter().map(open).collect::<Vec<_>>().join(","))
+        };
         let rows = sums.iter().map(row).collect::<Vec<_>>().join(",");
-        events.push(Event { kind: "Result", data: vec![format!(r#"{{"result":[{rows}]}}"#).into_bytes()] });
+        events.push(Event {
+            kind: "Result",
+            data: vec![format!(r#"{{"result":[{rows}]}}"#).into_bytes()],
+        });
         events
     }
 }

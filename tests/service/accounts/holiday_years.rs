@@ -11,8 +11,18 @@ pub(crate) const HOLIDAYS: &str = "/api/v1/system/holidays";
 
 /// Days that nobody has announced.
 pub(crate) fn invent_year(year: i64) -> Value {
-    let days = |name: &str, month: u8, last: u8| json!({ "name": name, "from": format!("{year}-{month:02}-01"), "to": format!("{year}-{month:02}-{last:02}") });
-    json!({ "year": year, "holidays": [days("元旦", 1, 3), days("劳动节", 5, 5), days("国庆节", 10, 7)], "working_weekends": [] })
+    let days = |name: &str, month: u8, last: u8| {
+        json!({
+            "name": name,
+            "from": format!("{year}-{month:02}-01"),
+            "to": format!("{year}-{month:02}-{last:02}")
+        })
+    };
+    json!({
+        "year": year,
+        "holidays": [days("元旦", 1, 3), days("劳动节", 5, 5), days("国庆节", 10, 7)],
+        "working_weekends": []
+    })
 }
 
 /// Sets the clock to this instant, which may be years ahead.
@@ -25,14 +35,26 @@ pub(crate) fn wait_until(server: &Server, then: jiff::Timestamp) {
     }
 }
 
-/// The finding about the holidays of new polls. `None` if they lack none, and other findings about holidays stand in its place.
+/// The finding about the holidays of new polls. `None` if they lack none, and other findings about
+/// holidays stand in its place.
 fn read_finding(operator: &Person<'_>) -> Option<Value> {
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
-    report["findings"].as_array().unwrap().iter().find(|finding| finding["subject"]["en"] == "holidays").cloned()
+    report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|finding| finding["subject"]["en"] == "holidays")
+        .cloned()
 }
 
 fn read_roll_period(chair: &Person<'_>, poll: &str) -> Value {
-    chair.get(poll).ok(200)["periods"].as_array().unwrap().iter().find(|period| period["period"] == "roll").unwrap().clone()
+    chair.get(poll).ok(200)["periods"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|period| period["period"] == "roll")
+        .unwrap()
+        .clone()
 }
 
 fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
@@ -43,14 +65,19 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
     let state = operator.get(HOLIDAYS).ok(200);
     assert_eq!((&state["is_due"], &state["entered"]), (&json!(false), &json!([])));
     let year = state["missing_year"].as_i64().unwrap();
-    let come_to = |day: &str| wait_until(server, format!("{}-{day}T01:00:00Z", year - 1).parse().unwrap());
+    let come_to =
+        |day: &str| wait_until(server, format!("{}-{day}T01:00:00Z", year - 1).parse().unwrap());
 
     come_to("11-30");
     assert_eq!(read_finding(&server.signs_in(&operator.login, PASSWORD)).unwrap()["level"], "note");
     come_to("12-27");
-    let [operator, chair] = [operator, chair].map(|person| server.signs_in(&person.login, PASSWORD));
+    let [operator, chair] =
+        [operator, chair].map(|person| server.signs_in(&person.login, PASSWORD));
     let reminder = read_finding(&operator).unwrap();
-    assert!(reminder["level"] == "bad" && !reminder.to_string().contains("--holidays"), "{reminder}");
+    assert!(
+        reminder["level"] == "bad" && !reminder.to_string().contains("--holidays"),
+        "{reminder}"
+    );
     assert_eq!(operator.get(HOLIDAYS).ok(200)["is_due"], true);
 
     let polls = format!("/api/v1/communities/{community}/polls");
@@ -58,11 +85,15 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
         let matter = json!({ "type": "matter", "subject": "other_major", "title": "是否加装门禁" });
         format!(
             "{polls}/{}",
-            chair.post(&polls, &json!({ "title": "业主大会", "items": [matter] })).ok(201)["id"].as_str().unwrap()
+            chair.post(&polls, &json!({ "title": "业主大会", "items": [matter] })).ok(201)["id"]
+                .as_str()
+                .unwrap()
         )
     };
     let publish = |poll: &str| {
-        let request = chair.request("POST", &format!("{poll}/publish-roll")).header("If-Match", &chair.get(poll).etag());
+        let request = chair
+            .request("POST", &format!("{poll}/publish-roll"))
+            .header("If-Match", &chair.get(poll).etag());
         request.json(&version).send().ok(200);
     };
     let early = begin();
@@ -71,7 +102,10 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
 
     // Meanwhile a notice has provisional days, which can be changed.
     let (notice, text) = begun(&chair, &early, &json!({ "kind": "roll" }));
-    assert!(text["window"]["until"].as_str().unwrap().starts_with(&format!("{year}-01-0")), "{text}");
+    assert!(
+        text["window"]["until"].as_str().unwrap().starts_with(&format!("{year}-01-0")),
+        "{text}"
+    );
     assert!(text["warnings"][0].as_str().unwrap().contains("请把日期往后改"), "{text}");
     let mut body = filled(&text, &json!(["1号楼公告栏"]));
     body["window"]["until"] = json!(format!("{year}-01-10"));
@@ -100,7 +134,10 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
     ] {
         let mut spoiled = off_until("06");
         *spoiled.pointer_mut(pointer).unwrap() = value;
-        assert_eq!(operator.post(HOLIDAYS, &spoiled).problem(422, "field_invalid")["errors"][0]["pointer"], refused);
+        assert_eq!(
+            operator.post(HOLIDAYS, &spoiled).problem(422, "field_invalid")["errors"][0]["pointer"],
+            refused
+        );
     }
     let frozen_rules = chair.get(&format!("{early}/rules")).text;
     operator.post(HOLIDAYS, &off_until("06")).ok(204);

@@ -12,22 +12,31 @@ const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号�
 
 fn entries(person: &Person<'_>, community: &str, action: &str) -> Vec<Value> {
     let log = person.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).cloned().collect()
+    log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == action)
+        .cloned()
+        .collect()
 }
 
 fn an_invitation_says_whom_it_is_for(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let invitations = format!("/api/v1/communities/{community}/invitations");
-    let invite = |name: &str| operator.post(&invitations, &json!({ "role": "chair", "name": name }));
+    let invite =
+        |name: &str| operator.post(&invitations, &json!({ "role": "chair", "name": name }));
     invite(&"王".repeat(41)).problem(422, "field_invalid");
     let link = json!({ "secret": secret(invite(" 王丽华 ").ok(201)["link"].as_str().unwrap()) });
     assert_eq!(server.post("/api/v1/invitations/look", &link).ok(200)["name"], "王丽华");
     invite("").ok(201);
     let listed = operator.get(&invitations).ok(200);
-    let names: Vec<&Value> = listed["items"].as_array().unwrap().iter().filter_map(|item| item.get("name")).collect();
+    let names: Vec<&Value> =
+        listed["items"].as_array().unwrap().iter().filter_map(|item| item.get("name")).collect();
     assert_eq!(names, ["王丽华"]);
-    // The operator is the chair herself, and so may read the log. It has no name, because it cannot be erased.
+    // The operator is the chair herself, and so may read the log. It has no name, because it cannot
+    // be erased.
     operator.post("/api/v1/invitations/join", &link).ok(204);
     let invited = entries(&operator, &community, "staff.invited");
     assert!(invited.len() == 2 && !json!(invited).to_string().contains("王丽华"));
@@ -38,19 +47,40 @@ fn who_imports_a_roll_sees_its_names_and_is_logged(server: &Server) {
     let community = operator.founds("湖光小区");
     let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
     let import = chair.uploads(&community, ROLL.as_bytes());
-    let shown = |person: &Person<'_>, list: &str| person.get(&format!("{import}/{list}")).ok(200).to_string();
+    let shown = |person: &Person<'_>, list: &str| {
+        person.get(&format!("{import}/{list}")).ok(200).to_string()
+    };
     let looks = || entries(&chair, &community, "looked.roll_names").len();
     let masked = shown(&chair, "rows?state=waiting");
-    assert!(masked.contains("郝**") && masked.contains("长春示范商贸有限公司") && !masked.contains("郝建国"), "{masked}");
+    assert!(
+        masked.contains("郝**")
+            && masked.contains("长春示范商贸有限公司")
+            && !masked.contains("郝建国"),
+        "{masked}"
+    );
     assert_eq!(shown(&supervisor, "rows?state=waiting&names=true"), masked);
     shown(&chair, "rows?state=left_out&names=true");
     assert_eq!(looks(), 0);
     assert!(shown(&chair, "rows?state=waiting&names=true").contains("郝建国"));
-    assert!(shown(&chair, "causes?names=true").contains("郝建国") && !shown(&chair, "causes").contains("郝建国"));
-    assert!(shown(&chair, "corrections?names=true").contains("欧阳春") && !shown(&chair, "corrections").contains("阳春"));
+    assert!(
+        shown(&chair, "causes?names=true").contains("郝建国")
+            && !shown(&chair, "causes").contains("郝建国")
+    );
+    assert!(
+        shown(&chair, "corrections?names=true").contains("欧阳春")
+            && !shown(&chair, "corrections").contains("阳春")
+    );
     let decision = json!({ "line": 2, "action": "confirm", "code": "id_missing" });
-    chair.request("POST", &format!("{import}/decisions")).header("If-Match", "\"1\"").json(&decision).send().ok(201);
-    assert!(shown(&chair, "decisions?names=true").contains("郝建国") && !shown(&chair, "decisions").contains("郝建国"));
+    chair
+        .request("POST", &format!("{import}/decisions"))
+        .header("If-Match", "\"1\"")
+        .json(&decision)
+        .send()
+        .ok(201);
+    assert!(
+        shown(&chair, "decisions?names=true").contains("郝建国")
+            && !shown(&chair, "decisions").contains("郝建国")
+    );
     assert_eq!(looks(), 4);
 }
 
@@ -58,20 +88,27 @@ fn the_log_says_which_step_was_taken_and_whose_form_was_looked_at(server: &Serve
     let election = Election::nominating(server);
     let chair = &election.chair;
     let community = &election.community;
-    let steps: Vec<Value> = entries(chair, community, "poll.moved").iter().map(|entry| entry["words"]["zh"].clone()).collect();
+    let steps: Vec<Value> = entries(chair, community, "poll.moved")
+        .iter()
+        .map(|entry| entry["words"]["zh"].clone())
+        .collect();
     assert_eq!(steps, ["公布业主名册", "开始候选人报名"]);
 
     let nominee = election.nominates("103", &form());
     let nominations = format!("{}/nominations", election.path());
     assert_eq!(chair.get(&nominations).ok(200)["items"][0].get("name"), None);
     assert_eq!(entries(chair, community, "looked.nominees").len(), 0);
-    assert_eq!(chair.get(&format!("{nominations}?names=true")).ok(200)["items"][0]["name"], "王小明");
+    assert_eq!(
+        chair.get(&format!("{nominations}?names=true")).ok(200)["items"][0]["name"],
+        "王小明"
+    );
     assert_eq!(entries(chair, community, "looked.nominees").len(), 1);
 
     chair.request("POST", &format!("{nominations}/{}/look", nominee.id)).send().ok(200);
     let look = entries(chair, community, "looked.nomination").remove(0);
     assert_eq!((&look["nominee"], &look["room"]), (&json!("王**"), &json!("1-1-103")));
-    let look = entries(&chair.brings(community, "auditor"), community, "looked.nomination").remove(0);
+    let look =
+        entries(&chair.brings(community, "auditor"), community, "looked.nomination").remove(0);
     assert_eq!((look.get("nominee"), look.get("room")), (None, None));
 }
 

@@ -1,4 +1,5 @@
-//! Street offices and districts: whom their staff supervise, what a chair cannot do to them, and the lists of many estates.
+//! Street offices and districts: whom their staff supervise, what a chair cannot do to them, and
+//! the lists of many estates.
 
 use serde_json::{Value, json};
 
@@ -14,26 +15,45 @@ fn text(value: &Value) -> String {
 }
 
 /// Returns the id of a new office.
-pub(crate) fn create(operator: &Person<'_>, kind: &str, name: &str, district: Option<&str>) -> String {
-    text(&operator.post("/api/v1/offices", &json!({ "kind": kind, "name": name, "district": district })).ok(201)["id"])
+pub(crate) fn create(
+    operator: &Person<'_>,
+    kind: &str,
+    name: &str,
+    district: Option<&str>,
+) -> String {
+    text(
+        &operator
+            .post("/api/v1/offices", &json!({ "kind": kind, "name": name, "district": district }))
+            .ok(201)["id"],
+    )
 }
 
 /// Returns the secret of a link into an office's staff.
 pub(crate) fn invite(operator: &Person<'_>, office: &str) -> String {
-    secret(&text(&operator.post(&format!("/api/v1/offices/{office}/invitations"), &json!({})).ok(201)["link"]))
+    secret(&text(
+        &operator.post(&format!("/api/v1/offices/{office}/invitations"), &json!({})).ok(201)["link"],
+    ))
 }
 
 pub(crate) fn assign(operator: &Person<'_>, community: &str, office: &str) {
-    operator.request("PUT", &format!("/api/v1/communities/{community}/office")).json(&json!({ "office": office })).send().ok(204);
+    operator
+        .request("PUT", &format!("/api/v1/communities/{community}/office"))
+        .json(&json!({ "office": office }))
+        .send()
+        .ok(204);
 }
 
-/// Puts an estate into a new street office. Returns the path of its overview, and the login of somebody of its staff.
+/// Puts an estate into a new street office. Returns the path of its overview, and the login of
+/// somebody of its staff.
 pub(crate) fn supervise(server: &Server, community: &str) -> (String, String) {
     // The first account of a story is its operator's.
     let operator = server.signs_in("person-0", PASSWORD);
     let office = create(&operator, "street", "湖滨街道", None);
     assign(&operator, community, &office);
-    (format!("/api/v1/offices/{office}/overview"), server.accepts(&invite(&operator, &office)).login)
+    (
+        format!("/api/v1/offices/{office}/overview"),
+        server.accepts(&invite(&operator, &office)).login,
+    )
 }
 
 pub(crate) fn read_first_row(server: &Server, (overview, login): &(String, String)) -> Value {
@@ -49,7 +69,8 @@ fn enter_estate(staff: &Person<'_>, office: &str, name: &str) -> String {
 }
 
 fn names(list: &Value) -> Vec<String> {
-    let mut names: Vec<String> = list.as_array().unwrap().iter().map(|row| text(&row["name"])).collect();
+    let mut names: Vec<String> =
+        list.as_array().unwrap().iter().map(|row| text(&row["name"])).collect();
     names.sort();
     names
 }
@@ -70,19 +91,31 @@ fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
     let staff = server.accepts(&link);
     let above = server.accepts(&invite(&operator, &district));
     let me = staff.get("/api/v1/me").ok(200);
-    assert_eq!((&me["operator"], &me["roles"], &me["offices"][0]["id"]), (&json!(false), &json!([]), &json!(street)));
+    assert_eq!(
+        (&me["operator"], &me["roles"], &me["offices"][0]["id"]),
+        (&json!(false), &json!([]), &json!(street))
+    );
 
     // The estate comes after the invitations, and has no row for either of them.
-    above.post(&format!("/api/v1/offices/{district}/communities"), &about("无主")).problem(422, "field_invalid");
+    above
+        .post(&format!("/api/v1/offices/{district}/communities"), &about("无主"))
+        .problem(422, "field_invalid");
     let community = enter_estate(&staff, &street, "胡光小区");
     let at = |rest: &str| format!("/api/v1/communities/{community}{rest}");
     let work = above.get("/api/v1/work").ok(200)["communities"][0].take();
     assert_eq!((&work["roles"], &work["office_staff"]), (&json!(["supervisor"]), &json!(true)));
     assert_eq!(work["tasks"][0]["kind"], "chair_missing");
-    let unchosen = staff.put(&at(""), "\"1\"", &json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "" }));
+    let unchosen = staff.put(
+        &at(""),
+        "\"1\"",
+        &json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "" }),
+    );
     let error = unchosen.problem(422, "field_invalid")["errors"][0].take();
     assert!(
-        error["code"] == "unknown" && ["请选一个", "choose one"].iter().any(|words| text(&error["detail"]).contains(words)),
+        error["code"] == "unknown"
+            && ["请选一个", "choose one"]
+                .iter()
+                .any(|words| text(&error["detail"]).contains(words)),
         "{error}"
     );
     assert_eq!(staff.put(&at(""), "\"1\"", &about("湖光小区")).ok(200)["name"], "湖光小区");
@@ -94,39 +127,74 @@ fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
     for role in ["member", "supervisor", "property_company"] {
         staff.post(&at("/invitations"), &json!({ "role": role })).problem(403, "not_superior");
     }
-    let chairs_link = text(&chair.post(&at("/invitations"), &json!({ "role": "member" })).ok(201)["id"]);
-    staff.request("DELETE", &at(&format!("/invitations/{chairs_link}"))).send().problem(403, "not_superior");
-    staff.request("POST", &at(&format!("/staff/{}/reset", chair.id))).send().problem(403, "forbidden");
+    let chairs_link =
+        text(&chair.post(&at("/invitations"), &json!({ "role": "member" })).ok(201)["id"]);
+    staff
+        .request("DELETE", &at(&format!("/invitations/{chairs_link}")))
+        .send()
+        .problem(403, "not_superior");
+    staff
+        .request("POST", &at(&format!("/staff/{}/reset", chair.id)))
+        .send()
+        .problem(403, "forbidden");
 
     // The chair chooses no office, and gets no account of its staff by giving it a role.
-    chair.request("PUT", &at("/office")).json(&json!({ "office": other })).send().problem(403, "forbidden");
+    chair
+        .request("PUT", &at("/office"))
+        .json(&json!({ "office": other }))
+        .send()
+        .problem(403, "forbidden");
     chair.put(&at(""), &chair.get(&at("")).etag(), &about("湖光小区")).ok(200);
     assert_eq!(chair.get(&at("")).ok(200)["office"], json!(street));
     let member = chair.brings(&community, "member");
     let reset = || chair.request("POST", &at(&format!("/staff/{}/reset", member.id))).send();
     let early_link = secret(&text(&reset().ok(201)["link"]));
-    member.post("/api/v1/invitations/join", &json!({ "secret": invite(&operator, &street) })).ok(204);
+    member
+        .post("/api/v1/invitations/join", &json!({ "secret": invite(&operator, &street) }))
+        .ok(204);
     reset().problem(403, "not_superior");
-    let taken = server.post("/api/v1/invitations/reset", &json!({ "secret": early_link, "password": PASSWORD }));
+    let taken = server
+        .post("/api/v1/invitations/reset", &json!({ "secret": early_link, "password": PASSWORD }));
     assert_ne!(taken.status, 204);
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": early_link })).ok(200)["state"], "withdrawn");
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": early_link })).ok(200)["state"],
+        "withdrawn"
+    );
     assert_eq!(member.get(&at("/petitions")).ok(200)["may_read_names"], false);
 
     // A rehearsal is the group's own affair.
     chair.takes(&community, crate::base::routes::OVERLAPPING.as_bytes());
     let rehearsal = text(&chair.request("POST", &at("/rehearsal")).send().ok(201)["id"]);
     staff.get(&format!("/api/v1/communities/{rehearsal}")).problem(404, "not_found");
-    assert_eq!(chair.get(&format!("/api/v1/work?community={community}")).ok(200)["communities"].as_array().unwrap().len(), 2);
+    assert_eq!(
+        chair.get(&format!("/api/v1/work?community={community}")).ok(200)["communities"]
+            .as_array()
+            .unwrap()
+            .len(),
+        2
+    );
 
     // Whoever leaves the staff loses the estates at once, and the links that they made.
     let unused = staff.invites(&community, "chair");
-    operator.request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", staff.id)).send().ok(204);
+    operator
+        .request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", staff.id))
+        .send()
+        .ok(204);
     staff.get(&at("")).problem(404, "not_found");
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": unused })).ok(200)["state"], "withdrawn");
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": unused })).ok(200)["state"],
+        "withdrawn"
+    );
     assign(&operator, &community, &other);
     above.get(&at("")).problem(404, "not_found");
     assert!(chair.get(&at("/audit?limit=200")).text.contains("community.office_assigned"));
-    operator.put(&format!("/api/v1/offices/{other}"), "\"1\"", &json!({ "name": "南湖街道", "district": district })).ok(200);
+    operator
+        .put(
+            &format!("/api/v1/offices/{other}"),
+            "\"1\"",
+            &json!({ "name": "南湖街道", "district": district }),
+        )
+        .ok(200);
     above.get(&at("")).ok(200);
     operator.request("DELETE", &at("/office")).send().ok(204);
     above.get(&at("")).problem(404, "not_found");
@@ -136,59 +204,105 @@ fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
     let operator = server.operator();
     let street = create(&operator, "street", "湖滨街道", None);
     let mut staff = server.accepts(&invite(&operator, &street));
-    let [calm, new, late] = ["Lake 100%", "南苑一区", "松涛苑"].map(|name| enter_estate(&staff, &street, name));
+    let [calm, new, late] =
+        ["Lake 100%", "南苑一区", "松涛苑"].map(|name| enter_estate(&staff, &street, name));
     let office = format!("/api/v1/offices/{street}");
-    let overview = |staff: &Person<'_>, query: &str| staff.get(&format!("{office}/overview?{query}")).ok(200)["items"].take();
+    let overview = |staff: &Person<'_>, query: &str| {
+        staff.get(&format!("{office}/overview?{query}")).ok(200)["items"].take()
+    };
     let chair = staff.brings(&late, "chair");
-    chair.post("/api/v1/invitations/join", &json!({ "secret": staff.invites(&calm, "chair") })).ok(204);
+    chair
+        .post("/api/v1/invitations/join", &json!({ "secret": staff.invites(&calm, "chair") }))
+        .ok(204);
 
-    // An invited chair and a missing roll need attention, though it is not the office's turn. This invitation will expire.
+    // An invited chair and a missing roll need attention, though it is not the office's turn. This
+    // invitation will expire.
     staff.invites(&new, "chair");
     let starting = overview(&staff, "state=attention");
     assert_eq!((names(&starting).len(), overview(&staff, "state=waiting")), (3, json!([])));
-    let invited: Value = starting.as_array().unwrap().iter().filter(|row| row["chair_invited"] == true).cloned().collect();
+    let invited: Value = starting
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|row| row["chair_invited"] == true)
+        .cloned()
+        .collect();
     assert_eq!(names(&invited), ["南苑一区"]);
     let saved = rows(&saves(&staff, &format!("{office}/overview?state=attention"))).concat();
-    assert_eq!(["负责人还没加入", "还没有名册"].map(|label| saved.iter().filter(|cell| *cell == label).count()), [1, 2]);
+    assert_eq!(
+        ["负责人还没加入", "还没有名册"]
+            .map(|label| saved.iter().filter(|cell| *cell == label).count()),
+        [1, 2]
+    );
     chair.takes(&calm, crate::base::routes::OVERLAPPING.as_bytes());
     chair.takes(&late, crate::base::routes::OVERLAPPING.as_bytes());
-    let members = json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
+    let members =
+        json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     let ends_on = day(server, 1000);
-    // A hand-over is due only for a committee that has just been elected, and then counted from today.
+    // A hand-over is due only for a committee that has just been elected, and then counted from
+    // today.
     for (days, due) in [(-10, json!(day(server, 10))), (-11, Value::Null)] {
-        let term = json!({ "starts_on": day(server, days), "ends_on": ends_on, "seats": 3, "members": members });
+        let term = json!({
+            "starts_on": day(server, days),
+            "ends_on": ends_on,
+            "seats": 3,
+            "members": members
+        });
         chair.post(&format!("/api/v1/communities/{late}/terms"), &term).ok(201);
-        assert_eq!(overview(&staff, &format!("q={}", escaped("松涛")))[0]["next"]["day"], due, "{days}");
+        assert_eq!(
+            overview(&staff, &format!("q={}", escaped("松涛")))[0]["next"]["day"],
+            due,
+            "{days}"
+        );
     }
     staff
         .post(&format!("/api/v1/communities/{late}/invitations"), &json!({ "role": "chair" }))
         .problem(403, "no_caretaker_needed");
     crate::governance::issues::Raised::new(server, &late, &crate::governance::issues::leak());
 
-    let overdue = |row: &Value| row["overdue"].as_array().unwrap().iter().any(|date| date["kind"] == "answer_issue");
+    let overdue = |row: &Value| {
+        row["overdue"].as_array().unwrap().iter().any(|date| date["kind"] == "answer_issue")
+    };
     let row = overview(&staff, &format!("q={}", escaped("松涛")))[0].take();
-    assert_eq!((&row["term_ends_on"], &row["owners"], overdue(&row)), (&json!(ends_on), &json!(2), false), "{row}");
+    assert_eq!(
+        (&row["term_ends_on"], &row["owners"], overdue(&row)),
+        (&json!(ends_on), &json!(2), false),
+        "{row}"
+    );
     assert!(row["next"]["day"].is_string(), "{row}");
     wait_days(server, &mut staff, 12);
     let urgent = overview(&staff, "order=urgency");
-    assert_eq!([0, 1, 2].map(|position| text(&urgent[position]["name"])), ["松涛苑", "南苑一区", "Lake 100%"]);
+    assert_eq!(
+        [0, 1, 2].map(|position| text(&urgent[position]["name"])),
+        ["松涛苑", "南苑一区", "Lake 100%"]
+    );
     assert!(overdue(&urgent[0]), "{urgent}");
     assert_eq!(names(&overview(&staff, "state=attention")), ["南苑一区", "松涛苑"]);
     assert_eq!(names(&overview(&staff, "state=waiting")), ["南苑一区"]);
-    let figures = json!({ "owners": 4, "polls": 0, "attention": 2, "overdue": 1, "waiting": 1, "voting": 0 });
-    assert_eq!(staff.get(&format!("{office}/summary")).ok(200), json!({ "estates": 3, "figures": figures }));
+    let figures =
+        json!({ "owners": 4, "polls": 0, "attention": 2, "overdue": 1, "waiting": 1, "voting": 0 });
+    assert_eq!(
+        staff.get(&format!("{office}/summary")).ok(200),
+        json!({ "estates": 3, "figures": figures })
+    );
     let saved = rows(&saves(&staff, &format!("{office}/overview?state=overdue")));
-    assert_eq!((saved.len(), saved[1][1].as_str(), json!(saved[1].last())), (2, "松涛苑", json!(ends_on)));
+    assert_eq!(
+        (saved.len(), saved[1][1].as_str(), json!(saved[1].last())),
+        (2, "松涛苑", json!(ends_on))
+    );
 
     // Case does not matter, and no character is a wildcard.
-    for (words, found) in [("lAKE", 1), ("%", 1), ("_", 0), ("!", 0), ("南 一区", 1), ("湖光路", 3), ("苑", 2)] {
+    for (words, found) in
+        [("lAKE", 1), ("%", 1), ("_", 0), ("!", 0), ("南 一区", 1), ("湖光路", 3), ("苑", 2)]
+    {
         for list in ["/api/v1/communities", "/api/v1/public/communities"] {
             let page = staff.get(&format!("{list}?q={}", escaped(words))).ok(200);
             assert_eq!(page["items"].as_array().unwrap().len(), found, "{list} {words}");
         }
     }
 
-    // People add and mix up endings, brackets and widths. Only if the name as typed finds nothing are similar ones shown.
+    // People add and mix up endings, brackets and widths. Only if the name as typed finds nothing
+    // are similar ones shown.
     let operator = server.signs_in(&operator.login, PASSWORD);
     let [garden, village, yard] = ["南湖花园", "南湖新村（二期）", "幸福１号院Ａ区"];
     for name in [garden, village, yard] {
@@ -210,7 +324,11 @@ fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
     ];
     for (words, found) in searches {
         for list in ["/api/v1/communities", "/api/v1/public/communities"] {
-            assert_eq!(names(&operator.get(&format!("{list}?q={}", escaped(words))).ok(200)["items"]), found, "{list} {words}");
+            assert_eq!(
+                names(&operator.get(&format!("{list}?q={}", escaped(words))).ok(200)["items"]),
+                found,
+                "{list} {words}"
+            );
         }
     }
     assert_eq!(names(&overview(&staff, &format!("q={}", escaped("松涛小区")))), ["松涛苑"]);
@@ -218,19 +336,35 @@ fn the_overview_shows_who_needs_help_and_every_list_has_pages(server: &Server) {
     // More estates than the desk once had room for.
     let numbers = "WITH RECURSIVE numbers (n) AS (SELECT 100 UNION ALL SELECT n + 1 FROM numbers WHERE n < 299)";
     let columns = "id, version, name, address, rules, time_zone, created_at, office_id";
-    let values = format!("'z' || n, 1, '小区' || n, '路', 'national', 'Asia/Shanghai', 1, '{street}'");
-    alter(server, &format!("INSERT INTO communities ({columns}) {numbers} SELECT {values} FROM numbers"));
+    let values =
+        format!("'z' || n, 1, '小区' || n, '路', 'national', 'Asia/Shanghai', 1, '{street}'");
+    alter(
+        server,
+        &format!("INSERT INTO communities ({columns}) {numbers} SELECT {values} FROM numbers"),
+    );
     let first = staff.get("/api/v1/work").ok(200);
     let rest = staff.get(&format!("/api/v1/work?cursor={}", text(&first["next"]))).ok(200);
-    assert_eq!((first["communities"].as_array().unwrap().len(), &rest["next"]), (200, &Value::Null));
+    assert_eq!(
+        (first["communities"].as_array().unwrap().len(), &rest["next"]),
+        (200, &Value::Null)
+    );
     assert_eq!(names(&rest["communities"]), ["小区297", "小区298", "小区299"]);
     for query in ["community=z299", "q=299"] {
-        assert_eq!(names(&staff.get(&format!("/api/v1/work?{query}")).ok(200)["communities"]), ["小区299"]);
+        assert_eq!(
+            names(&staff.get(&format!("/api/v1/work?{query}")).ok(200)["communities"]),
+            ["小区299"]
+        );
     }
     let next = text(&staff.get(&format!("{office}/overview?limit=200")).ok(200)["next"]);
     assert_eq!(names(&overview(&staff, &format!("cursor={next}"))), names(&rest["communities"]));
     assert_eq!(staff.get(&format!("{office}/summary")).ok(200), json!({ "estates": 203 }));
-    assert_eq!(staff.get(&format!("{office}/summary?complete=true")).ok(200)["figures"]["waiting"], 201);
+    assert_eq!(
+        staff.get(&format!("{office}/summary?complete=true")).ok(200)["figures"]["waiting"],
+        201
+    );
 }
 
-stories!(staff_are_invited_once_and_no_chair_has_a_say, the_overview_shows_who_needs_help_and_every_list_has_pages);
+stories!(
+    staff_are_invited_once_and_no_chair_has_a_say,
+    the_overview_shows_who_needs_help_and_every_list_has_pages
+);

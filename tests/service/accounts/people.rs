@@ -22,7 +22,12 @@ fn an_operator_founds_a_community_and_its_chair_builds_the_staff(server: &Server
         assert_eq!(me["operator"], false);
     }
     let staff = chair.get(&format!("{path}/staff")).ok(200);
-    let mut roles: Vec<&str> = staff["items"].as_array().unwrap().iter().map(|member| member["role"].as_str().unwrap()).collect();
+    let mut roles: Vec<&str> = staff["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|member| member["role"].as_str().unwrap())
+        .collect();
     roles.sort_unstable();
     assert_eq!(roles, ["auditor", "canvasser", "chair", "member", "teller"]);
 }
@@ -45,7 +50,10 @@ fn nobody_makes_the_own_superior(server: &Server) {
         let person = chair.brings(&community, role);
         person.post(&path, &json!({ "role": role })).problem(403, "forbidden");
     }
-    operator.brings(&community, "supervisor").post(&path, &json!({ "role": "member" })).problem(403, "forbidden");
+    operator
+        .brings(&community, "supervisor")
+        .post(&path, &json!({ "role": "member" }))
+        .problem(403, "forbidden");
 }
 
 fn a_link_works_once_for_a_week_and_until_it_is_withdrawn(server: &Server) {
@@ -67,14 +75,19 @@ fn a_link_works_once_for_a_week_and_until_it_is_withdrawn(server: &Server) {
     let withdrawn = format!("{path}/{}", made["id"].as_str().unwrap());
     chair.request("DELETE", &withdrawn).send().ok(204);
     chair.request("DELETE", &withdrawn).send().problem(404, "not_found");
-    newcomer(&secret(made["link"].as_str().unwrap()), "second").problem(410, "invitation_worthless");
+    newcomer(&secret(made["link"].as_str().unwrap()), "second")
+        .problem(410, "invitation_worthless");
 
     let late = chair.invites(&community, "member");
     server.wait(7 * 24 * 3600);
     newcomer(&late, "second").problem(410, "invitation_worthless");
     let chair = server.signs_in(&chair.login, PASSWORD);
-    let states: Vec<Value> =
-        chair.get(&path).ok(200)["items"].as_array().unwrap().iter().map(|made| made["state"].clone()).collect();
+    let states: Vec<Value> = chair.get(&path).ok(200)["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|made| made["state"].clone())
+        .collect();
     assert_eq!(states, ["used", "withdrawn", "expired"]);
 }
 
@@ -84,7 +97,13 @@ fn a_lost_login_costs_nothing_of_the_link(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let link = chair.invites(&community, "member");
     let with = |login: &str, name: &str, phone: &str, password: &str| {
-        let body = json!({ "secret": link, "login": login, "name": name, "phone": phone, "password": password });
+        let body = json!({
+            "secret": link,
+            "login": login,
+            "name": name,
+            "phone": phone,
+            "password": password
+        });
         server.post("/api/v1/invitations/accept", &body)
     };
     with(&chair.login.to_uppercase(), "李四", "13804312345", PASSWORD).problem(409, "login_taken");
@@ -113,11 +132,17 @@ fn one_account_works_for_two_communities(server: &Server) {
     let chair = operator.brings(&first, "chair");
     let link = operator.invites(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
-    chair.post("/api/v1/invitations/join", &json!({ "secret": link })).problem(410, "invitation_worthless");
+    chair
+        .post("/api/v1/invitations/join", &json!({ "secret": link }))
+        .problem(410, "invitation_worthless");
     let again = operator.invites(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": again })).problem(409, "role_held");
-    let names: Vec<Value> =
-        chair.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().iter().map(|c| c["name"].clone()).collect();
+    let names: Vec<Value> = chair.get("/api/v1/communities").ok(200)["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|c| c["name"].clone())
+        .collect();
     assert_eq!(names, ["湖光小区", "南湖小区"]);
     // The refused transaction took the link back.
     let states = operator.get(&format!("/api/v1/communities/{second}/invitations")).ok(200);
@@ -130,16 +155,28 @@ fn another_community_does_not_exist(server: &Server) {
     let theirs = operator.founds("南湖小区");
     let chair = operator.brings(&ours, "chair");
     let stranger = operator.brings(&theirs, "chair");
-    let nowhere = chair.get("/api/v1/communities/01890000-0000-7000-8000-000000000000").problem(404, "not_found");
+    let nowhere = chair
+        .get("/api/v1/communities/01890000-0000-7000-8000-000000000000")
+        .problem(404, "not_found");
     let foreign = stranger.get(&format!("/api/v1/communities/{ours}")).problem(404, "not_found");
     assert_eq!(nowhere["title"], foreign["title"]);
     assert_eq!(stranger.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().len(), 1);
     // Nor can one reach into it from the own one.
     let path = format!("/api/v1/communities/{theirs}");
-    stranger.post(&format!("{path}/staff/{}/contact", chair.id), &json!({ "purpose": "call" })).problem(404, "not_found");
-    stranger.request("POST", &format!("{path}/staff/{}/reset", chair.id)).send().problem(404, "not_found");
-    let link = chair.post(&format!("/api/v1/communities/{ours}/invitations"), &json!({ "role": "member" })).ok(201);
-    stranger.request("DELETE", &format!("{path}/invitations/{}", link["id"].as_str().unwrap())).send().problem(404, "not_found");
+    stranger
+        .post(&format!("{path}/staff/{}/contact", chair.id), &json!({ "purpose": "call" }))
+        .problem(404, "not_found");
+    stranger
+        .request("POST", &format!("{path}/staff/{}/reset", chair.id))
+        .send()
+        .problem(404, "not_found");
+    let link = chair
+        .post(&format!("/api/v1/communities/{ours}/invitations"), &json!({ "role": "member" }))
+        .ok(201);
+    stranger
+        .request("DELETE", &format!("{path}/invitations/{}", link["id"].as_str().unwrap()))
+        .send()
+        .problem(404, "not_found");
 }
 
 fn a_role_taken_away_is_gone_at_once(server: &Server) {
@@ -168,7 +205,11 @@ fn whoever_is_dismissed_does_not_come_back_by_a_link_made_before(server: &Server
     let link = first.invites(&community, "member");
     let reset = first.request("POST", &format!("{path}/staff/{}/reset", member.id)).send().ok(201);
     let reset = secret(reset["link"].as_str().unwrap());
-    operator.request("DELETE", &format!("{path}/staff/{}/roles/chair", first.id)).header("If-Match", "\"1\"").send().ok(204);
+    operator
+        .request("DELETE", &format!("{path}/staff/{}/roles/chair", first.id))
+        .header("If-Match", "\"1\"")
+        .send()
+        .ok(204);
     let accept = |secret: &str, login: &str| {
         server.post(
             "/api/v1/invitations/accept",
@@ -176,12 +217,17 @@ fn whoever_is_dismissed_does_not_come_back_by_a_link_made_before(server: &Server
         )
     };
     accept(&link, "again").problem(410, "invitation_worthless");
-    first.post("/api/v1/invitations/join", &json!({ "secret": link })).problem(410, "invitation_worthless");
+    first
+        .post("/api/v1/invitations/join", &json!({ "secret": link }))
+        .problem(410, "invitation_worthless");
     server
         .post("/api/v1/invitations/reset", &json!({ "secret": reset, "password": PASSWORD }))
         .problem(410, "invitation_worthless");
     let listed = second.get(&format!("{path}/invitations")).ok(200);
-    assert!(listed["items"].as_array().unwrap().iter().any(|link| link["state"] == "withdrawn"), "{listed}");
+    assert!(
+        listed["items"].as_array().unwrap().iter().any(|link| link["state"] == "withdrawn"),
+        "{listed}"
+    );
     // What the other chair handed out holds.
     accept(&second.invites(&community, "member"), "third").ok(201);
 }
@@ -197,15 +243,24 @@ fn a_stored_answer_is_given_by_the_rights_of_today(server: &Server) {
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n1,1,101,89.56,张三,990104194702218134,13904317788\n".as_bytes(),
     );
     assert!(version["id"].is_string());
-    let unit = chair.get(&format!("{path}/roll/units")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let unit = chair.get(&format!("{path}/roll/units")).ok(200)["items"][0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let look = || {
-        let request = member.request("POST", &format!("{path}/roll/units/{unit}/look")).header("Idempotency-Key", "k1");
+        let request = member
+            .request("POST", &format!("{path}/roll/units/{unit}/look"))
+            .header("Idempotency-Key", "k1");
         request.json(&json!({ "purpose": "call" })).send()
     };
     let seen = look().ok(200);
     assert_eq!(look().ok(200), seen, "{seen}");
     assert!(seen.to_string().contains("13904317788"), "{seen}");
-    chair.request("DELETE", &format!("{path}/staff/{}/roles/member", member.id)).header("If-Match", "\"1\"").send().ok(204);
+    chair
+        .request("DELETE", &format!("{path}/staff/{}/roles/member", member.id))
+        .header("If-Match", "\"1\"")
+        .send()
+        .ok(204);
     look().problem(404, "not_found");
 }
 
@@ -219,7 +274,11 @@ fn the_last_chair_stays_until_there_is_another(server: &Server) {
     let [second, third] = [(); 2].map(|()| operator.brings(&community, "chair"));
     second.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
-    third.request("DELETE", &role.replace(&chair.id, &third.id)).header("If-Match", "\"1\"").send().ok(204);
+    third
+        .request("DELETE", &role.replace(&chair.id, &third.id))
+        .header("If-Match", "\"1\"")
+        .send()
+        .ok(204);
 }
 
 fn two_who_change_the_same_thing_do_not_overwrite_one_another(server: &Server) {
@@ -234,7 +293,14 @@ fn two_who_change_the_same_thing_do_not_overwrite_one_another(server: &Server) {
     operator.put(&path, &etag, &about("湖光新村")).problem(412, "stale");
     assert_eq!(operator.get(&path).ok(200)["name"], "湖光花园");
     operator.put(&path, &changed.etag(), &about("湖光新村")).ok(200);
-    assert_eq!(operator.request("GET", &path).header("If-None-Match", &operator.get(&path).etag()).send().status, 304);
+    assert_eq!(
+        operator
+            .request("GET", &path)
+            .header("If-None-Match", &operator.get(&path).etag())
+            .send()
+            .status,
+        304
+    );
 }
 
 fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server) {
@@ -244,10 +310,16 @@ fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server)
     let path = format!("/api/v1/communities/{community}");
     let invitations = format!("{path}/invitations");
     for role in ["teller", "canvasser"] {
-        chair.post(&invitations, &json!({ "role": role, "property_staff": true })).problem(422, "conflict_of_interest");
+        chair
+            .post(&invitations, &json!({ "role": role, "property_staff": true }))
+            .problem(422, "conflict_of_interest");
     }
-    chair.post(&invitations, &json!({ "role": "auditor", "buildings": ["1栋"] })).problem(422, "buildings_for_canvassers");
-    let made = chair.post(&invitations, &json!({ "role": "canvasser", "buildings": ["1栋", " 2栋 ", "1栋"] })).ok(201);
+    chair
+        .post(&invitations, &json!({ "role": "auditor", "buildings": ["1栋"] }))
+        .problem(422, "buildings_for_canvassers");
+    let made = chair
+        .post(&invitations, &json!({ "role": "canvasser", "buildings": ["1栋", " 2栋 ", "1栋"] }))
+        .ok(201);
     let canvasser = server.accepts(&secret(made["link"].as_str().unwrap()));
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], json!(["1栋", "2栋"]));
     canvasser.get(&format!("{path}/staff")).problem(403, "forbidden");
@@ -259,9 +331,16 @@ fn canvassers_get_buildings_and_property_staff_handles_no_votes(server: &Server)
     chair.put(&buildings, "\"1\"", &json!({ "buildings": [] })).problem(412, "stale");
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], json!(["3栋"]));
     // The only building of a roll that names none.
-    assert_eq!(chair.put(&buildings, "\"2\"", &json!({ "buildings": [""] })).ok(200)["buildings"], json!([""]));
+    assert_eq!(
+        chair.put(&buildings, "\"2\"", &json!({ "buildings": [""] })).ok(200)["buildings"],
+        json!([""])
+    );
     chair
-        .put(&format!("{path}/staff/{}/roles/chair/buildings", chair.id), "\"1\"", &json!({ "buildings": ["3栋"] }))
+        .put(
+            &format!("{path}/staff/{}/roles/chair/buildings", chair.id),
+            "\"1\"",
+            &json!({ "buildings": ["3栋"] }),
+        )
         .problem(422, "buildings_for_canvassers");
 }
 
@@ -275,12 +354,22 @@ fn who_looks_at_a_phone_stands_in_the_log(server: &Server) {
     chair.post(&contact, &json!({ "purpose": "curiosity" })).problem(422, "field_invalid");
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13804312345");
     operator.post(&contact, &json!({ "purpose": "call" })).problem(403, "forbidden");
-    chair.brings(&community, "auditor").post(&contact, &json!({ "purpose": "call" })).problem(403, "forbidden");
+    chair
+        .brings(&community, "auditor")
+        .post(&contact, &json!({ "purpose": "call" }))
+        .problem(403, "forbidden");
     let log = chair.get(&format!("{path}/audit")).ok(200);
-    let looks: Vec<&Value> =
-        log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.staff_contact").collect();
+    let looks: Vec<&Value> = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "looked.staff_contact")
+        .collect();
     assert_eq!(looks.len(), 1);
-    assert_eq!((looks[0]["account"].as_str(), looks[0]["object"].as_str()), (Some(chair.id.as_str()), Some(member.id.as_str())));
+    assert_eq!(
+        (looks[0]["account"].as_str(), looks[0]["object"].as_str()),
+        (Some(chair.id.as_str()), Some(member.id.as_str()))
+    );
     assert_eq!(looks[0]["details"], json!({ "purpose": "call" }));
 }
 
@@ -302,12 +391,16 @@ fn the_log_is_one_chain_page_by_page(server: &Server) {
             None => break,
         }
     }
-    let actions: Vec<&str> = entries.iter().map(|entry| entry["action"].as_str().unwrap()).collect();
+    let actions: Vec<&str> =
+        entries.iter().map(|entry| entry["action"].as_str().unwrap()).collect();
     assert_eq!(actions[..3], ["community.founded", "staff.invited", "staff.joined"]);
     assert_eq!(entries.len(), 7);
     for (at, entry) in entries.iter().enumerate() {
         assert_eq!(entry["seq"], at);
-        assert_eq!(entry["previous"], if at == 0 { json!("") } else { entries[at - 1]["digest"].clone() });
+        assert_eq!(
+            entry["previous"],
+            if at == 0 { json!("") } else { entries[at - 1]["digest"].clone() }
+        );
     }
     for role in ["member", "teller", "canvasser"] {
         chair.brings(&community, role).get(&path).problem(403, "forbidden");

@@ -1,4 +1,5 @@
-//! The code by SMS beside the password: who is asked for it, who is not, and that nobody is locked out.
+//! The code by SMS beside the password: who is asked for it, who is not, and that nobody is locked
+//! out.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -39,8 +40,13 @@ macro_rules! stories_with_fourth_set {
 /// The phones and texts of the messages with this template, oldest first.
 fn sent(server: &Server, template: &str) -> Vec<(String, String)> {
     let outbox = server.get("/api/test-outbox").ok(200);
-    let messages = outbox.as_array().unwrap().iter().filter(|message| message["template"] == template);
-    messages.map(|message| (message["phone"].as_str().unwrap().into(), message["text"].as_str().unwrap().into())).collect()
+    let messages =
+        outbox.as_array().unwrap().iter().filter(|message| message["template"] == template);
+    messages
+        .map(|message| {
+            (message["phone"].as_str().unwrap().into(), message["text"].as_str().unwrap().into())
+        })
+        .collect()
 }
 
 /// The newest code, which has to have gone to this phone.
@@ -59,12 +65,25 @@ fn another(code: &str) -> &'static str {
 pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.env_clear().args(["--lang", "en", "admin"]).args(arguments);
-    command.args(["--database", server.database(), "--public-url", "https://vote.example.cn", "--secrets-file"]);
-    command.arg(server.folder().join("secrets.toml")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.args([
+        "--database",
+        server.database(),
+        "--public-url",
+        "https://vote.example.cn",
+        "--secrets-file",
+    ]);
+    command
+        .arg(server.folder().join("secrets.toml"))
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
     child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
-    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+    (
+        output.status.code().unwrap(),
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+    )
 }
 
 fn own_code(server: &Server, person: &Person<'_>) -> String {
@@ -99,7 +118,9 @@ fn ask_for_code(server: &Server, login: &str) -> String {
 fn browser_cookie(answer: &Answer) -> Option<String> {
     answer.ok(201);
     let cookies = answer.headers.iter().filter(|(name, _)| name.eq_ignore_ascii_case("set-cookie"));
-    cookies.map(|(_, value)| value.split(';').next().unwrap().to_owned()).find(|cookie| cookie.starts_with("yepiao_browser_"))
+    cookies
+        .map(|(_, value)| value.split(';').next().unwrap().to_owned())
+        .find(|cookie| cookie.starts_with("yepiao_browser_"))
 }
 
 fn sign_in_on(server: &Server, cookie: &str, login: &str, password: &str) -> Answer {
@@ -113,7 +134,9 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
     chair.get("/api/v1/me").ok(200);
     server.try_sign_in(&chair.login, PASSWORD).problem(403, "sign_in_code_required");
     server.try_sign_in(&chair.login, "wrong password").problem(401, "sign_in_failed");
-    server.post("/api/v1/sessions/codes", &json!({ "login": chair.login, "password": "wrong" })).problem(401, "sign_in_failed");
+    server
+        .post("/api/v1/sessions/codes", &json!({ "login": chair.login, "password": "wrong" }))
+        .problem(401, "sign_in_failed");
     assert_eq!(sent(server, "otp_staff").len(), 1, "only the operator's");
 
     // The password alone cannot send the code elsewhere.
@@ -134,11 +157,22 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
     }
     sign_in_with_code(server, &chair.login, &code).problem(410, "code_worthless");
 
-    let shared = json!({ "login": operator.login, "password": PASSWORD, "code": ask_for_code(server, &operator.login), "remember": false });
+    let shared = json!({
+        "login": operator.login,
+        "password": PASSWORD,
+        "code": ask_for_code(server, &operator.login),
+        "remember": false
+    });
     assert_eq!(browser_cookie(&server.post("/api/v1/sessions", &shared)), None);
     // One account's secret is of no use to another, even under that account's name.
-    let operators = browser_cookie(&sign_in_with_code(server, &operator.login, &ask_for_code(server, &operator.login))).unwrap();
-    let borrowed = format!("{}={}", operators.split_once('=').unwrap().0, cookie.split_once('=').unwrap().1);
+    let operators = browser_cookie(&sign_in_with_code(
+        server,
+        &operator.login,
+        &ask_for_code(server, &operator.login),
+    ))
+    .unwrap();
+    let borrowed =
+        format!("{}={}", operators.split_once('=').unwrap().0, cookie.split_once('=').unwrap().1);
     sign_in_on(server, &borrowed, &operator.login, PASSWORD).problem(403, "sign_in_code_required");
 
     server.wait(29 * 86_400);
@@ -151,24 +185,45 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
 fn links_open_no_way_around_the_code_and_the_member_is_told_of_a_reset(server: &Server) {
     let (_, community, chair) = turned_on(server);
     let link = chair.invites(&community, "member");
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["needs_code"], true);
-    let newcomer = json!({ "secret": link, "login": "li.si", "name": "李四", "password": PASSWORD });
-    let member = server.post("/api/v1/invitations/accept", &newcomer).ok(201)["account"].as_str().unwrap().to_owned();
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["needs_code"],
+        true
+    );
+    let newcomer =
+        json!({ "secret": link, "login": "li.si", "name": "李四", "password": PASSWORD });
+    let member = server.post("/api/v1/invitations/accept", &newcomer).ok(201)["account"]
+        .as_str()
+        .unwrap()
+        .to_owned();
 
     // An account without a phone names one, and the code has to have gone there.
     server.try_sign_in("li.si", PASSWORD).problem(403, "phone_required");
-    server.post("/api/v1/sessions/codes", &json!({ "login": "li.si", "password": PASSWORD, "phone": NEW_PHONE })).ok(201);
-    let with = |phone| json!({ "login": "li.si", "password": PASSWORD, "phone": phone, "code": last_code(server, NEW_PHONE) });
+    server
+        .post(
+            "/api/v1/sessions/codes",
+            &json!({ "login": "li.si", "password": PASSWORD, "phone": NEW_PHONE }),
+        )
+        .ok(201);
+    let with = |phone| {
+        json!({
+            "login": "li.si",
+            "password": PASSWORD,
+            "phone": phone,
+            "code": last_code(server, NEW_PHONE)
+        })
+    };
     server.post("/api/v1/sessions", &with(PHONE)).problem(410, "code_worthless");
     let cookie = browser_cookie(&server.post("/api/v1/sessions", &with(NEW_PHONE))).unwrap();
     server.try_sign_in("li.si", PASSWORD).problem(403, "sign_in_code_required");
 
     let path = format!("/api/v1/communities/{community}/staff/{member}/reset");
-    let make_link = || chair.request("POST", &path).header("Idempotency-Key", "once").send().ok(201);
+    let make_link =
+        || chair.request("POST", &path).header("Idempotency-Key", "once").send().ok(201);
     let (made, _) = (make_link(), make_link());
     let told = sent(server, "reset_link_made");
     assert!(matches!(told.as_slice(), [(phone, _)] if phone == NEW_PHONE), "{told:?}");
-    let reset = json!({ "secret": secret(made["link"].as_str().unwrap()), "password": OTHER_PASSWORD });
+    let reset =
+        json!({ "secret": secret(made["link"].as_str().unwrap()), "password": OTHER_PASSWORD });
     server.post("/api/v1/invitations/reset", &reset).ok(204);
     // Not even on the office's computer, where the member has signed in before.
     sign_in_on(server, &cookie, "li.si", OTHER_PASSWORD).problem(403, "sign_in_code_required");
@@ -176,13 +231,22 @@ fn links_open_no_way_around_the_code_and_the_member_is_told_of_a_reset(server: &
 
 fn a_new_phone_takes_a_code_to_each_number(server: &Server) {
     let (_, _, chair) = turned_on(server);
-    let save = |body: Value| chair.put("/api/v1/me/profile", &chair.get("/api/v1/me/profile").etag(), &body);
+    let save = |body: Value| {
+        chair.put("/api/v1/me/profile", &chair.get("/api/v1/me/profile").etag(), &body)
+    };
     save(json!({ "name": "王大明", "phone": PHONE })).ok(200);
     save(json!({ "name": "王大明" })).problem(403, "phone_required");
     save(json!({ "name": "王大明", "phone": NEW_PHONE })).problem(403, "sign_in_code_required");
     chair.post("/api/v1/me/codes", &json!({ "phone": NEW_PHONE })).ok(201);
     let new = last_code(server, NEW_PHONE);
-    let with = |old: &str, new: &str| json!({ "name": "王大明", "phone": NEW_PHONE, "code": old, "new_phone_code": new });
+    let with = |old: &str, new: &str| {
+        json!({
+            "name": "王大明",
+            "phone": NEW_PHONE,
+            "code": old,
+            "new_phone_code": new
+        })
+    };
     save(with(&new, &new)).problem(410, "code_worthless");
     let old = own_code(server, &chair);
     save(with(&old, another(&new))).problem(422, "code_wrong");
@@ -194,7 +258,10 @@ fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
     // These stories are a program that uses passwords.
     assert_eq!(operator.get(SWITCH).ok(200)["programs"], json!([operator.login, chair.login]));
     let make = |password: &str, code: Option<String>| {
-        chair.post("/api/v1/me/tokens", &json!({ "name": "每周报表", "password": password, "code": code }))
+        chair.post(
+            "/api/v1/me/tokens",
+            &json!({ "name": "每周报表", "password": password, "code": code }),
+        )
     };
     make(PASSWORD, None).problem(403, "sign_in_code_required");
     let code = own_code(server, &chair);
@@ -228,7 +295,11 @@ fn the_switch_does_not_lock_the_operator_out(server: &Server) {
     switch(&operator, &json!({ "is_on": true })).problem(403, "sign_in_code_required");
     let code = own_code(server, &operator);
     switch(&operator, &json!({ "is_on": true, "code": another(&code) })).problem(422, "code_wrong");
-    let save = |body: Value| operator.put("/api/v1/me/profile", &operator.get("/api/v1/me/profile").etag(), &body).ok(200);
+    let save = |body: Value| {
+        operator
+            .put("/api/v1/me/profile", &operator.get("/api/v1/me/profile").etag(), &body)
+            .ok(200)
+    };
     save(json!({ "name": "王小明" }));
     switch(&operator, &json!({ "is_on": true, "code": code })).problem(403, "phone_required");
     server.signs_in(&operator.login, PASSWORD);
@@ -268,13 +339,22 @@ fn a_script_in_powershell_is_named_as_a_program() {
     let operator = server.operator();
     let link = operator.invites(&operator.founds("湖光小区"), "chair");
     server
-        .post("/api/v1/invitations/accept", &json!({ "secret": link, "login": "li.si", "name": "李四", "password": PASSWORD }))
+        .post(
+            "/api/v1/invitations/accept",
+            &json!({ "secret": link, "login": "li.si", "name": "李四", "password": PASSWORD }),
+        )
         .ok(201);
-    for (client, is_program) in
-        [("Mozilla/5.0 (Windows NT 10.0) Chrome/120.0", false), ("Mozilla/5.0 (Windows NT) WindowsPowerShell/5.1", true)]
-    {
+    for (client, is_program) in [
+        ("Mozilla/5.0 (Windows NT 10.0) Chrome/120.0", false),
+        ("Mozilla/5.0 (Windows NT) WindowsPowerShell/5.1", true),
+    ] {
         let body = json!({ "login": "li.si", "password": PASSWORD });
-        server.request("POST", "/api/v1/sessions").header("User-Agent", client).json(&body).send().ok(201);
+        server
+            .request("POST", "/api/v1/sessions")
+            .header("User-Agent", client)
+            .json(&body)
+            .send()
+            .ok(201);
         assert_eq!(
             operator.get(SWITCH).ok(200)["programs"].as_array().unwrap().contains(&json!("li.si")),
             is_program,
@@ -286,7 +366,8 @@ fn a_script_in_powershell_is_named_as_a_program() {
 #[test]
 fn the_accounts_of_a_chair_cannot_use_up_the_codes_of_supervisors_and_operators() {
     // So small a budget has 200 codes for the staff.
-    let server = Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
@@ -313,7 +394,8 @@ fn the_command_line_helps_when_no_code_can_be_sent() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
     assert!(operator.get(SWITCH).ok(200)["obstacle"]["zh"].is_string());
-    switch(&operator, &json!({ "is_on": true, "code": "000000" })).problem(409, "staff_code_not_sent");
+    switch(&operator, &json!({ "is_on": true, "code": "000000" }))
+        .problem(409, "staff_code_not_sent");
     let (code, said) = admin(&server, &["second-factor", "on"], "");
     assert!(code == 2 && said.contains("--sms-templates 4"), "{said}");
     server.signs_in(&operator.login, PASSWORD);
@@ -323,7 +405,11 @@ fn the_command_line_helps_when_no_code_can_be_sent() {
     let body = json!({ "login": operator.login, "password": PASSWORD });
     server.post("/api/v1/sessions/codes", &body).problem(409, "staff_code_not_sent");
     let checks = operator.get("/api/v1/system/checks?fresh=true").ok(200);
-    let finding = checks["findings"].as_array().unwrap().iter().find(|finding| finding["subject"]["zh"] == "登录验证码");
+    let finding = checks["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|finding| finding["subject"]["zh"] == "登录验证码");
     assert_eq!(finding.map(|finding| &finding["level"]), Some(&json!("bad")), "{checks}");
     assert_eq!(admin(&server, &["sign-in-code", "nobody"], "").0, 2);
     let (_, said) = admin(&server, &["sign-in-code", &operator.login], "");
@@ -336,5 +422,8 @@ fn the_command_line_helps_when_no_code_can_be_sent() {
     operator.get("/api/v1/me").problem(401, "session_ended");
     sign_in_on(&server, &cookie, &operator.login, PASSWORD).problem(403, "sign_in_code_required");
     assert_eq!(admin(&server, &["second-factor", "off"], "").0, 0);
-    assert_eq!(server.signs_in(&operator.login, PASSWORD).get("/api/v1/me/profile").ok(200)["phone"], NEW_PHONE);
+    assert_eq!(
+        server.signs_in(&operator.login, PASSWORD).get("/api/v1/me/profile").ok(200)["phone"],
+        NEW_PHONE
+    );
 }

@@ -9,8 +9,10 @@ const OTHER: &str = "秋天的湖光也好看2021";
 
 fn a_wrong_password_and_an_unknown_login_look_the_same(server: &Server) {
     let operator = server.operator();
-    let wrong = server.try_sign_in(&operator.login, "wrong password").problem(401, "sign_in_failed");
-    let unknown = server.try_sign_in("nobody-of-this-name", "wrong password").problem(401, "sign_in_failed");
+    let wrong =
+        server.try_sign_in(&operator.login, "wrong password").problem(401, "sign_in_failed");
+    let unknown =
+        server.try_sign_in("nobody-of-this-name", "wrong password").problem(401, "sign_in_failed");
     assert_eq!(wrong["title"], unknown["title"]);
     server.try_sign_in(&"x".repeat(101), PASSWORD).problem(401, "sign_in_failed");
     server.signs_in(&operator.login.to_uppercase(), PASSWORD);
@@ -47,7 +49,11 @@ fn an_access_token_lives_a_quarter_of_an_hour_and_is_continued(server: &Server) 
     operator.get("/api/v1/me").problem(401, "not_signed_in");
     let continued = server.refresh(&operator.cookie);
     let token = continued.ok(201)["access_token"].as_str().unwrap().to_owned();
-    server.request("GET", "/api/v1/me").header("Authorization", &format!("Bearer {token}")).send().ok(200);
+    server
+        .request("GET", "/api/v1/me")
+        .header("Authorization", &format!("Bearer {token}"))
+        .send()
+        .ok(200);
     let cookie = continued.header("set-cookie").unwrap();
     for attribute in ["HttpOnly", "SameSite=Strict", "Secure", "Path=/api/v1/sessions"] {
         assert!(cookie.contains(attribute), "{attribute} is missing");
@@ -68,7 +74,8 @@ fn a_stolen_cookie_ends_the_session_of_thief_and_owner(server: &Server) {
 
 fn a_renewal_whose_answer_was_lost_is_repeated_by_its_caller_and_by_nobody_else(server: &Server) {
     let renew = |cookie: &str, key: &str| {
-        let request = server.request("POST", "/api/v1/sessions/refresh").header("Yepiao-Session", "refresh");
+        let request =
+            server.request("POST", "/api/v1/sessions/refresh").header("Yepiao-Session", "refresh");
         request.header("Cookie", cookie).header("Yepiao-Attempt", key).send()
     };
     let cookie_of = |answer: crate::support::server::Answer| {
@@ -91,7 +98,8 @@ fn a_renewal_whose_answer_was_lost_is_repeated_by_its_caller_and_by_nobody_else(
 fn of_two_who_continue_at_once_with_one_cookie_only_one_gets_a_session(server: &Server) {
     let operator = server.operator();
     let statuses: Vec<u16> = std::thread::scope(|scope| {
-        let both: Vec<_> = (0..4).map(|_| scope.spawn(|| server.refresh(&operator.cookie).status)).collect();
+        let both: Vec<_> =
+            (0..4).map(|_| scope.spawn(|| server.refresh(&operator.cookie).status)).collect();
         both.into_iter().map(|one| one.join().unwrap()).collect()
     });
     assert!(statuses.iter().filter(|status| **status == 201).count() <= 1, "{statuses:?}");
@@ -100,7 +108,10 @@ fn of_two_who_continue_at_once_with_one_cookie_only_one_gets_a_session(server: &
 
 fn a_foreign_page_cannot_continue_a_session(server: &Server) {
     let operator = server.operator();
-    let without = server.request("POST", "/api/v1/sessions/refresh").header("Cookie", &operator.cookie).send();
+    let without = server
+        .request("POST", "/api/v1/sessions/refresh")
+        .header("Cookie", &operator.cookie)
+        .send();
     without.problem(403, "header_required");
     // Asking whether the header may be sent is answered with no.
     let preflight = server
@@ -110,9 +121,18 @@ fn a_foreign_page_cannot_continue_a_session(server: &Server) {
         .header("Access-Control-Request-Headers", "yepiao-session")
         .send();
     preflight.problem(405, "method_not_allowed");
-    assert!(!preflight.headers.iter().any(|(name, _)| name.to_lowercase().starts_with("access-control")));
+    assert!(
+        !preflight
+            .headers
+            .iter()
+            .any(|(name, _)| name.to_lowercase().starts_with("access-control"))
+    );
     // And the cookie opens nothing by itself.
-    server.request("GET", "/api/v1/me").header("Cookie", &operator.cookie).send().problem(401, "not_signed_in");
+    server
+        .request("GET", "/api/v1/me")
+        .header("Cookie", &operator.cookie)
+        .send()
+        .problem(401, "not_signed_in");
     server.refresh(&operator.cookie).ok(201);
 }
 
@@ -152,7 +172,10 @@ fn a_new_password_ends_all_other_sessions(server: &Server) {
     let operator = server.operator();
     let elsewhere = server.signs_in(&operator.login, PASSWORD);
     let change = |old: &str, new: &str| {
-        operator.request("PUT", "/api/v1/me/password").json(&json!({ "old": old, "password": new })).send()
+        operator
+            .request("PUT", "/api/v1/me/password")
+            .json(&json!({ "old": old, "password": new }))
+            .send()
     };
     change("wrong password", OTHER).problem(401, "sign_in_failed");
     change(PASSWORD, "short").problem(422, "field_invalid");
@@ -169,7 +192,9 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     let theirs = operator.founds("南湖小区");
     let chair = operator.brings(&ours, "chair");
     let member = chair.brings(&ours, "member");
-    let reset = |community: &str, account: &str| format!("/api/v1/communities/{community}/staff/{account}/reset");
+    let reset = |community: &str, account: &str| {
+        format!("/api/v1/communities/{community}/staff/{account}/reset")
+    };
     member.request("POST", &reset(&ours, &chair.id)).send().problem(403, "forbidden");
     chair.request("POST", &reset(&ours, &chair.id)).send().problem(403, "not_superior");
 
@@ -195,13 +220,16 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     // A link to a password makes no account, and the other way about.
     let link = operator.request("POST", &reset(&ours, &chair.id)).send().ok(201);
     let secret_of = secret(link["link"].as_str().unwrap());
-    let accept = json!({ "secret": secret_of, "login": "newcomer", "name": "李四", "password": PASSWORD });
+    let accept =
+        json!({ "secret": secret_of, "login": "newcomer", "name": "李四", "password": PASSWORD });
     server.post("/api/v1/invitations/accept", &accept).problem(422, "invitation_of_other_kind");
     let invited = chair.invites(&ours, "auditor");
     server
         .post("/api/v1/invitations/reset", &json!({ "secret": invited, "password": OTHER }))
         .problem(422, "invitation_of_other_kind");
-    chair.post("/api/v1/invitations/join", &json!({ "secret": secret_of })).problem(422, "invitation_of_other_kind");
+    chair
+        .post("/api/v1/invitations/join", &json!({ "secret": secret_of }))
+        .problem(422, "invitation_of_other_kind");
 }
 
 stories!(
@@ -218,7 +246,8 @@ stories!(
     a_lost_password_is_reset_by_a_superior_only
 );
 
-/// The stories' own service hashes cheaply. The program must not, even with test secrets and a clock that can be set.
+/// The stories' own service hashes cheaply. The program must not, even with test secrets and a
+/// clock that can be set.
 #[test]
 fn the_program_hashes_passwords_at_full_cost() {
     let server = Server::of_the_program(None);

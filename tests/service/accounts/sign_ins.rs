@@ -13,19 +13,44 @@ fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
 fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
-    for login in ["typed-password-here", &chair.login, &chair.login, &chair.login, &chair.login, &chair.login] {
+    for login in [
+        "typed-password-here",
+        &chair.login,
+        &chair.login,
+        &chair.login,
+        &chair.login,
+        &chair.login,
+    ] {
         server.wait(1);
         let body = json!({ "login": login, "password": "wrong password" });
-        let request = server.request("POST", "/api/v1/sessions").header("User-Agent", "Mozilla/5.0 (Guesser)");
+        let request = server
+            .request("POST", "/api/v1/sessions")
+            .header("User-Agent", "Mozilla/5.0 (Guesser)");
         request.json(&body).send().problem(401, "sign_in_failed");
     }
     let own = entries(&chair, "/api/v1/me/sign-ins");
     let events: Vec<&str> = own.iter().map(|entry| entry["event"].as_str().unwrap()).collect();
-    assert_eq!(events, ["locked", "wrong_password", "wrong_password", "wrong_password", "wrong_password", "password"]);
-    assert!(own.iter().all(|entry| entry["address"] == "127.0.0.1" && entry["current"] == (entry["event"] == "password")));
+    assert_eq!(
+        events,
+        [
+            "locked",
+            "wrong_password",
+            "wrong_password",
+            "wrong_password",
+            "wrong_password",
+            "password"
+        ]
+    );
+    assert!(own.iter().all(|entry| entry["address"] == "127.0.0.1"
+        && entry["current"] == (entry["event"] == "password")));
     assert_eq!(own[0]["client"], "Mozilla/5.0 (Guesser)");
-    assert!(server.stolen().is_none_or(|disk| !disk.contains("Guesser") && !disk.contains("typed-password-here")));
-    let next = chair.get("/api/v1/me/sign-ins?limit=4").ok(200)["next"].as_str().unwrap().to_owned();
+    assert!(
+        server
+            .stolen()
+            .is_none_or(|disk| !disk.contains("Guesser") && !disk.contains("typed-password-here"))
+    );
+    let next =
+        chair.get("/api/v1/me/sign-ins?limit=4").ok(200)["next"].as_str().unwrap().to_owned();
     assert_eq!(entries(&chair, &format!("/api/v1/me/sign-ins?cursor={next}")), own[4..]);
 
     let all = entries(&operator, "/api/v1/system/sign-ins");
@@ -44,9 +69,17 @@ fn a_person_ends_their_other_sessions_and_nobody_elses(server: &Server) {
     let operator = server.operator();
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
     let elsewhere = server.signs_in(&chair.login, PASSWORD);
-    assert_eq!(chair.get("/api/v1/me/security").ok(200), json!({ "needs_code": false, "other_sessions": 1 }));
-    let token = operator.post("/api/v1/me/tokens", &json!({ "name": "报表", "password": PASSWORD })).ok(201);
-    chair.request("DELETE", &format!("/api/v1/tokens/{}", token["id"].as_str().unwrap())).send().problem(404, "not_found");
+    assert_eq!(
+        chair.get("/api/v1/me/security").ok(200),
+        json!({ "needs_code": false, "other_sessions": 1 })
+    );
+    let token = operator
+        .post("/api/v1/me/tokens", &json!({ "name": "报表", "password": PASSWORD }))
+        .ok(201);
+    chair
+        .request("DELETE", &format!("/api/v1/tokens/{}", token["id"].as_str().unwrap()))
+        .send()
+        .problem(404, "not_found");
 
     chair.request("DELETE", "/api/v1/me/other-sessions").send().ok(204);
     elsewhere.get("/api/v1/me").problem(401, "session_ended");
@@ -55,4 +88,7 @@ fn a_person_ends_their_other_sessions_and_nobody_elses(server: &Server) {
     operator.get("/api/v1/me").ok(200);
 }
 
-stories!(sign_ins_failures_and_lock_outs_are_kept_for_six_months, a_person_ends_their_other_sessions_and_nobody_elses);
+stories!(
+    sign_ins_failures_and_lock_outs_are_kept_for_six_months,
+    a_person_ends_their_other_sessions_and_nobody_elses
+);

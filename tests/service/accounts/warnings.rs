@@ -10,20 +10,31 @@ use crate::support::server::{PASSWORD, Person, Server};
 /// The count of the reader's task of this kind in their first estate.
 fn task(reader: &Person<'_>, kind: &str) -> Option<Value> {
     let work = reader.get("/api/v1/work").ok(200);
-    work["communities"][0]["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind).map(|task| task["count"].clone())
+    work["communities"][0]["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|task| task["kind"] == kind)
+        .map(|task| task["count"].clone())
 }
 
 fn the_supervisor_hears_of_many_looks_in_a_day(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let [chair, member, supervisor] = ["chair", "member", "supervisor"].map(|role| operator.brings(&community, role));
+    let [chair, member, supervisor] =
+        ["chair", "member", "supervisor"].map(|role| operator.brings(&community, role));
     chair.takes(&community, OVERLAPPING.as_bytes());
     let path = format!("/api/v1/communities/{community}");
-    let unit = chair.get(&format!("{path}/roll/units")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let unit = chair.get(&format!("{path}/roll/units")).ok(200)["items"][0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let look = |times| {
         let member = server.signs_in(&member.login, PASSWORD);
         for _ in 0..times {
-            member.post(&format!("{path}/roll/units/{unit}/look"), &json!({ "purpose": "call" })).ok(200);
+            member
+                .post(&format!("{path}/roll/units/{unit}/look"), &json!({ "purpose": "call" }))
+                .ok(200);
         }
     };
     let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
@@ -32,8 +43,13 @@ fn the_supervisor_hears_of_many_looks_in_a_day(server: &Server) {
     look(29);
     assert_eq!(task(&again(&supervisor), "many_looks"), None, "not in one day");
     look(1);
-    assert_eq!([&supervisor, &chair].map(|reader| task(&again(reader), "many_looks")), [Some(json!(1)), None]);
-    let named = again(&supervisor).get(&format!("{path}/account-warnings")).ok(200)["many_looks"][0].clone();
+    assert_eq!(
+        [&supervisor, &chair].map(|reader| task(&again(reader), "many_looks")),
+        [Some(json!(1)), None]
+    );
+    let named = again(&supervisor).get(&format!("{path}/account-warnings")).ok(200)["many_looks"]
+        [0]
+    .clone();
     assert_eq!((&named["name"], &named["count"]), (&json!("王小明"), &json!(35)));
     server.wait(7 * 86_400 + 1);
     assert_eq!(task(&again(&supervisor), "many_looks"), None);
@@ -42,15 +58,26 @@ fn the_supervisor_hears_of_many_looks_in_a_day(server: &Server) {
 fn the_supervisor_hears_of_accounts_that_outlived_their_term(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "national");
-    let [chair, _, _, supervisor] = ["chair", "member", "auditor", "supervisor"].map(|role| operator.brings(&community, role));
-    let members = json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
-    let term = json!({ "starts_on": day(server, -1000), "ends_on": day(server, 30), "seats": 5, "members": members });
+    let [chair, _, _, supervisor] =
+        ["chair", "member", "auditor", "supervisor"].map(|role| operator.brings(&community, role));
+    let members =
+        json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
+    let term = json!({
+        "starts_on": day(server, -1000),
+        "ends_on": day(server, 30),
+        "seats": 5,
+        "members": members
+    });
     chair.post(&format!("/api/v1/communities/{community}/terms"), &term).ok(201);
     assert_eq!(task(&supervisor, "accounts_outlived"), None);
 
     (0..10).for_each(|_| server.wait(43 * 86_400));
-    let [operator, chair, supervisor] = [operator, chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
-    assert_eq!([&supervisor, &chair].map(|reader| task(reader, "accounts_outlived")), [Some(json!(2)), None]);
+    let [operator, chair, supervisor] =
+        [operator, chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
+    assert_eq!(
+        [&supervisor, &chair].map(|reader| task(reader, "accounts_outlived")),
+        [Some(json!(2)), None]
+    );
     // Somebody new for the next election has outlived nothing, unless the old chair brings them in.
     operator.brings(&community, "member");
     assert_eq!(task(&supervisor, "accounts_outlived"), Some(json!(2)));
@@ -58,4 +85,7 @@ fn the_supervisor_hears_of_accounts_that_outlived_their_term(server: &Server) {
     assert_eq!(task(&supervisor, "accounts_outlived"), Some(json!(3)));
 }
 
-stories!(the_supervisor_hears_of_many_looks_in_a_day, the_supervisor_hears_of_accounts_that_outlived_their_term);
+stories!(
+    the_supervisor_hears_of_many_looks_in_a_day,
+    the_supervisor_hears_of_accounts_that_outlived_their_term
+);

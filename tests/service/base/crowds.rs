@@ -1,4 +1,5 @@
-//! No visitor harms all: floods of objections and claims, and uploads that are many, large or stalled.
+//! No visitor harms all: floods of objections and claims, and uploads that are many, large or
+//! stalled.
 
 use std::io::Write as _;
 use std::net::TcpStream;
@@ -15,15 +16,17 @@ use crate::voting::polls::{ROLL, Stage, matter};
 
 /// The numbers from 2 to `last`, as the table `series`.
 fn series(last: u32) -> String {
-    format!("WITH RECURSIVE series (n) AS (SELECT 2 UNION ALL SELECT n + 1 FROM series WHERE n < {last})")
+    format!(
+        "WITH RECURSIVE series (n) AS (SELECT 2 UNION ALL SELECT n + 1 FROM series WHERE n < {last})"
+    )
 }
 
 /// Adds others like the only objection, up to this number.
 fn copy_objection(server: &Server, last: u32) {
     let statements = format!(
-        "INSERT INTO objections (id, poll_id, number, version, about, state, at, masked_name, person, text) {} \
-         SELECT id || n, poll_id, n, 1, about, state, at, '李*', person, text FROM objections, series; \
-         UPDATE polls SET next_objection = {last} + 1;",
+        "INSERT INTO objections (id, poll_id, number, version, about, state, at, masked_name, \
+         person, text) {} SELECT id || n, poll_id, n, 1, about, state, at, '李*', person, text \
+         FROM objections, series; UPDATE polls SET next_objection = {last} + 1;",
         series(last)
     );
     execute(server, &statements);
@@ -36,7 +39,13 @@ fn large_paper() -> Vec<u8> {
 }
 
 fn object(server: &Server, poll: &str, about: &str, text: &str) -> Answer {
-    let body = json!({ "about": about, "name": "王小明", "room": "1栋101", "contact": "13904317788", "text": text });
+    let body = json!({
+        "about": about,
+        "name": "王小明",
+        "room": "1栋101",
+        "contact": "13904317788",
+        "text": text
+    });
     server.post(&format!("/api/v1/public/polls/{poll}/objections"), &body)
 }
 
@@ -48,21 +57,38 @@ fn flood_objections(server: &Server) {
     }
     copy_objection(server, 1000);
     // An address is quiet for its first ten.
-    let statuses: Vec<u16> = (0..8).map(|turn| object(server, &stage.id, "roll", &format!("第 {turn} 次")).status).collect();
+    let statuses: Vec<u16> = (0..8)
+        .map(|turn| object(server, &stage.id, "roll", &format!("第 {turn} 次")).status)
+        .collect();
     assert_eq!(statuses, [201, 201, 201, 201, 201, 201, 201, 429]);
 
     let path = format!("{}/objection-answers", stage.poll);
     let answer = |numbers: Vec<u32>, summary: &str| {
-        let answer = json!({ "decision": "rejected", "summary": summary, "answer": "重复提交，没有新的事实" });
+        let answer = json!({
+            "decision": "rejected",
+            "summary": summary,
+            "answer": "重复提交，没有新的事实"
+        });
         stage.chair.post(&path, &json!({ "numbers": numbers, "answer": answer }))
     };
-    let waiting = || stage.chair.get(&format!("{}/objections?answered=false&limit=200", stage.poll)).ok(200)["items"].take();
+    let waiting = || {
+        stage.chair.get(&format!(
+            "{}/objections?answered=false&limit=200",
+            stage.poll
+        )).ok(200)["items"].take()
+    };
     assert_eq!(answer(vec![2], "第一次").ok(200)["numbers"], json!([2]));
     answer(vec![3, 5000], "重复").problem(422, "field_invalid");
     assert_eq!(waiting()[1]["number"], 3, "nothing is half answered");
-    assert_eq!(answer((2..=1000).collect(), "重复").ok(200)["numbers"].as_array().unwrap().len(), 998);
+    assert_eq!(
+        answer((2..=1000).collect(), "重复").ok(200)["numbers"].as_array().unwrap().len(),
+        998
+    );
     assert_eq!(waiting().as_array().unwrap().len(), 8);
-    assert_eq!(stage.public("/objections?limit=2").ok(200)["items"][1]["answer"]["summary"], "第一次");
+    assert_eq!(
+        stage.public("/objections?limit=2").ok(200)["items"][1]["answer"]["summary"],
+        "第一次"
+    );
     object(server, &stage.id, "roll", "又有地方了").ok(201);
 }
 
@@ -73,19 +99,26 @@ fn flood_claims(server: &Server) {
     execute(
         server,
         &format!(
-            "INSERT INTO claims (id, community_id, version, number, secret_digest, state, building, stair, room, basis, created_at) {} \
-             SELECT id || n, community_id, 1, number || n, secret_digest, state, building, stair, room, basis, created_at \
-             FROM claims, series; UPDATE files SET bytes = {};",
+            "INSERT INTO claims (id, community_id, version, number, secret_digest, state, \
+             building, stair, room, basis, created_at) {} SELECT id || n, community_id, 1, number \
+             || n, secret_digest, state, building, stair, room, basis, created_at FROM claims, \
+             series; UPDATE files SET bytes = {};",
             series(2000),
             512 << 20
         ),
     );
     let path = format!("/api/v1/public/communities/{community}/claims");
-    let taken = (0..10).filter(|_| server.post(&path, &of("3-2-502", "李四", "13904310002")).status == 201).count();
+    let taken = (0..10)
+        .filter(|_| server.post(&path, &of("3-2-502", "李四", "13904310002")).status == 201)
+        .count();
     assert_eq!(taken, 9);
     held.attaches(server, "application/pdf", PAPER.as_bytes()).problem(409, "claim_files_full");
     // Another estate has its own quota.
-    let other = submit(server, &server.operator().founds("东风小区"), &of("1-1-101", "张三", "13904310003"));
+    let other = submit(
+        server,
+        &server.operator().founds("东风小区"),
+        &of("1-1-101", "张三", "13904310003"),
+    );
     other.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
 }
 
@@ -97,7 +130,10 @@ fn a_flood_of_claims_leaves_room_and_their_files_have_a_quota(server: &Server) {
     flood_claims(server);
 }
 
-stories!(a_flood_of_objections_is_merged_and_answered_at_once, a_flood_of_claims_leaves_room_and_their_files_have_a_quota);
+stories!(
+    a_flood_of_objections_is_merged_and_answered_at_once,
+    a_flood_of_claims_leaves_room_and_their_files_have_a_quota
+);
 
 #[test]
 fn a_flood_of_objections_does_not_lock_out_a_denial() {
@@ -113,14 +149,18 @@ fn a_flood_of_objections_does_not_lock_out_a_denial() {
 fn a_flood_of_issues_ends_at_the_limit_of_its_own_estate() {
     let server = Server::on_sqlite();
     let operator = server.operator();
-    let [flooded, other] =
-        ["湖光小区", "东风小区"].map(|name| format!("/api/v1/public/communities/{}/issues", operator.founds(name)));
+    let [flooded, other] = ["湖光小区", "东风小区"]
+        .map(|name| format!("/api/v1/public/communities/{}/issues", operator.founds(name)));
     let raise = |path: &str, text: &str| {
-        server.post(path, &json!({ "name": "王小明", "room": "101", "contact": "13904317788", "text": text }))
+        server.post(
+            path,
+            &json!({ "name": "王小明", "room": "101", "contact": "13904317788", "text": text }),
+        )
     };
     raise(&flooded, "漏水").ok(201);
     let copied = "community_id, version, at, person, text, secret_digest, state, due, handling";
-    let select = format!("{} SELECT id || n, n, '李*', {copied} FROM issues, series", series(9_999));
+    let select =
+        format!("{} SELECT id || n, n, '李*', {copied} FROM issues, series", series(9_999));
     execute(&server, &format!("INSERT INTO issues (id, number, masked_name, {copied}) {select};"));
     raise(&flooded, "还在漏").ok(201);
     raise(&flooded, "漏得更多了").problem(429, "too_many_issues");
@@ -159,15 +199,22 @@ fn large_uploads_wait_for_their_turn_until_the_address_has_had_its_share() {
     let server = Server::of_the_program(None);
     let open = Open::new(&server, 6);
     let teller = open.poll.appoints("teller");
-    let ballots: Vec<_> = open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
+    let ballots: Vec<_> = open
+        .voters
+        .iter()
+        .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+        .collect();
     let community = server.operator().founds("湖光小区");
-    let claims: Vec<_> = (0..4).map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001"))).collect();
+    let claims: Vec<_> = (0..4)
+        .map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001")))
+        .collect();
     let paper = large_paper();
     server.memory();
     let mut codes: Vec<Value> = std::thread::scope(|scope| {
         let server = &server;
         let paper = &paper;
-        let send = |held| scope.spawn(move || Held::attaches(held, server, "application/pdf", paper));
+        let send =
+            |held| scope.spawn(move || Held::attaches(held, server, "application/pdf", paper));
         let sent: Vec<_> = claims.iter().cycle().take(24).map(send).collect();
         let mut ballots = ballots.iter();
         let answer = |sent: std::thread::ScopedJoinHandle<'_, Answer>| {

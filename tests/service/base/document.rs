@@ -7,7 +7,8 @@ use serde_json::Value;
 
 /// The document as JSON.
 pub(crate) fn document() -> Value {
-    static DOCUMENT: LazyLock<Value> = LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
+    static DOCUMENT: LazyLock<Value> =
+        LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
 
     DOCUMENT.clone()
 }
@@ -27,7 +28,10 @@ pub(crate) fn operations(document: &Value) -> Vec<(String, String, Value)> {
 fn the_file_is_up_to_date() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/openapi.yaml");
     let file = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(file == yepiao::api::openapi().unwrap(), "openapi.yaml is old: cargo run -- openapi > openapi.yaml");
+    assert!(
+        file == yepiao::api::openapi().unwrap(),
+        "openapi.yaml is old: cargo run -- openapi > openapi.yaml"
+    );
 }
 
 #[test]
@@ -35,16 +39,25 @@ fn every_operation_is_described() {
     let document = document();
     let operations = operations(&document);
     assert!(operations.len() > 15);
-    let tags: BTreeSet<&str> = document["tags"].as_array().unwrap().iter().map(|tag| tag["name"].as_str().unwrap()).collect();
+    let tags: BTreeSet<&str> = document["tags"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|tag| tag["name"].as_str().unwrap())
+        .collect();
     let mut names = BTreeSet::new();
     for (path, method, operation) in &operations {
         let place = format!("{method} {path}");
-        assert!(operation["summary"].as_str().is_some_and(|text| text.ends_with('.')), "{place}: a summary");
+        assert!(
+            operation["summary"].as_str().is_some_and(|text| text.ends_with('.')),
+            "{place}: a summary"
+        );
         let name = operation["operationId"].as_str().unwrap();
         assert!(names.insert(name), "{place}: the name {name} is another's");
         let tag = operation["tags"][0].as_str().unwrap();
         assert!(tags.contains(tag), "{place}: the tag {tag} is not explained");
-        let problem = &operation["responses"]["default"]["content"]["application/problem+json"]["schema"]["$ref"];
+        let problem = &operation["responses"]["default"]["content"]["application/problem+json"]["schema"]
+            ["$ref"];
         assert_eq!(*problem, "#/components/schemas/Problem", "{place}");
         let parameters = operation["parameters"].as_array().cloned().unwrap_or_default();
         let named = |wanted: &str| parameters.iter().any(|parameter| parameter["name"] == wanted);
@@ -52,7 +65,9 @@ fn every_operation_is_described() {
             assert!(named(placeholder), "{place}: {placeholder} is not described");
         }
         let json = !operation["requestBody"]["content"]["application/json"].is_null();
-        let submitted = json && path.starts_with("/api/v1/public/") && !KEYLESS.iter().any(|part| path.contains(part));
+        let submitted = json
+            && path.starts_with("/api/v1/public/")
+            && !KEYLESS.iter().any(|part| path.contains(part));
         // A dry run changes nothing, however often.
         let changes = method == "POST" && !path.ends_with("/preview");
         let keeps = changes && (operation["security"].is_null() || submitted);
@@ -64,17 +79,30 @@ fn every_operation_is_described() {
 #[test]
 fn every_tag_is_used_and_in_one_group() {
     let document = document();
-    let tags: Vec<&Value> = document["tags"].as_array().unwrap().iter().map(|tag| &tag["name"]).collect();
+    let tags: Vec<&Value> =
+        document["tags"].as_array().unwrap().iter().map(|tag| &tag["name"]).collect();
     let groups = document["x-tagGroups"].as_array().unwrap();
-    let grouped: Vec<&Value> = groups.iter().flat_map(|group| group["tags"].as_array().unwrap()).collect();
+    let grouped: Vec<&Value> =
+        groups.iter().flat_map(|group| group["tags"].as_array().unwrap()).collect();
     assert_eq!(grouped, tags);
-    let used: BTreeSet<String> = operations(&document).iter().map(|(_, _, operation)| operation["tags"][0].to_string()).collect();
+    let used: BTreeSet<String> = operations(&document)
+        .iter()
+        .map(|(_, _, operation)| operation["tags"][0].to_string())
+        .collect();
     assert_eq!(used.len(), tags.len());
 }
 
-/// What visitors post of which no answer is kept: it does no harm a second time, and a token is not kept for a day.
-const KEYLESS: [&str; 7] =
-    ["/trustee/", "/cast-sessions", "/sent-slips/", "/ballots", "/lost-receipts", "/voter-requests", "/record/"];
+/// What visitors post of which no answer is kept: it does no harm a second time, and a token is not
+/// kept for a day.
+const KEYLESS: [&str; 7] = [
+    "/trustee/",
+    "/cast-sessions",
+    "/sent-slips/",
+    "/ballots",
+    "/lost-receipts",
+    "/voter-requests",
+    "/record/",
+];
 
 /// Two shapes of one name: the document would show one of them for both.
 #[test]
@@ -89,8 +117,15 @@ fn every_shape_has_a_name_of_its_own() {
             for (at, _) in text.match_indices("ToSchema)]\n") {
                 let after = &text[at..];
                 let head = &after[..after.find("{\n").unwrap_or(after.len())];
-                let renamed = head.split_once("schema(as = ").map(|(_, rest)| rest.split([')', ',']).next().unwrap());
-                let own = || head.split_whitespace().skip_while(|word| !matches!(*word, "struct" | "enum")).nth(1).unwrap();
+                let renamed = head
+                    .split_once("schema(as = ")
+                    .map(|(_, rest)| rest.split([')', ',']).next().unwrap());
+                let own = || {
+                    head.split_whitespace()
+                        .skip_while(|word| !matches!(*word, "struct" | "enum"))
+                        .nth(1)
+                        .unwrap()
+                };
                 names.push(renamed.map_or_else(|| own().to_owned(), str::to_owned));
             }
         }
@@ -102,6 +137,10 @@ fn every_shape_has_a_name_of_its_own() {
     assert!(names.len() > 100, "the sources are read");
     let all = names.len();
     names.sort_unstable();
-    let twice: Vec<String> = names.chunk_by(PartialEq::eq).filter(|same| same.len() > 1).map(|same| same[0].clone()).collect();
+    let twice: Vec<String> = names
+        .chunk_by(PartialEq::eq)
+        .filter(|same| same.len() > 1)
+        .map(|same| same[0].clone())
+        .collect();
     assert!(twice.is_empty(), "{twice:?} of {all}");
 }

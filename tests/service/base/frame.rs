@@ -29,7 +29,10 @@ fn answers_are_protected_numbered_and_in_the_language_asked_for(server: &Server)
     let answer = server.get("/api/v1/me");
     let problem = answer.problem(401, "not_signed_in");
     for (name, value) in [
-        ("content-security-policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"),
+        (
+            "content-security-policy",
+            "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
+        ),
         ("x-content-type-options", "nosniff"),
         ("referrer-policy", "no-referrer"),
         ("cross-origin-resource-policy", "same-origin"),
@@ -43,7 +46,8 @@ fn answers_are_protected_numbered_and_in_the_language_asked_for(server: &Server)
     let number = answer.header("yepiao-request").unwrap();
     assert_eq!(problem["instance"], format!("urn:uuid:{number}"));
     assert_eq!(problem["title"], "请先登录");
-    let english = server.request("GET", "/api/v1/me").header("Accept-Language", "en-GB,en;q=0.9").send();
+    let english =
+        server.request("GET", "/api/v1/me").header("Accept-Language", "en-GB,en;q=0.9").send();
     assert_eq!(english.problem(401, "not_signed_in")["title"], "Sign in first");
     assert!(answer.header("yepiao-test-clock").is_some(), "a clock that can be set says so");
     let told = server.get("/api/v1/public/service").ok(200);
@@ -54,16 +58,25 @@ fn answers_are_protected_numbered_and_in_the_language_asked_for(server: &Server)
 
 fn a_page_of_another_site_is_told_nothing(server: &Server) {
     let closed = |answer: &Answer| {
-        let open = answer.headers.iter().find(|(name, _)| name.to_ascii_lowercase().starts_with("access-control-"));
+        let open = answer
+            .headers
+            .iter()
+            .find(|(name, _)| name.to_ascii_lowercase().starts_with("access-control-"));
         assert_eq!(open, None, "CORS is closed");
     };
-    let foreign = |method: &str, path: &str| server.request(method, path).header("Origin", "https://evil.example");
-    let asked = foreign("OPTIONS", "/api/v1/sessions").header("Access-Control-Request-Method", "POST").send();
+    let foreign = |method: &str, path: &str| {
+        server.request(method, path).header("Origin", "https://evil.example")
+    };
+    let asked = foreign("OPTIONS", "/api/v1/sessions")
+        .header("Access-Control-Request-Method", "POST")
+        .send();
     asked.problem(405, "method_not_allowed");
     closed(&asked);
     closed(&foreign("GET", "/api/v1/communities").send());
     // What a form of another site can send is taken by no route.
-    let form = foreign("POST", "/api/v1/sessions").raw("text/plain", b"{\"login\":\"a\",\"password\":\"b\"}").send();
+    let form = foreign("POST", "/api/v1/sessions")
+        .raw("text/plain", b"{\"login\":\"a\",\"password\":\"b\"}")
+        .send();
     form.problem(415, "not_json");
     closed(&form);
 }
@@ -80,12 +93,22 @@ fn the_same_key_gives_the_same_answer_and_does_nothing_twice(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     let found = |key: &str, about: &serde_json::Value| {
-        operator.request("POST", "/api/v1/communities").header("Idempotency-Key", key).json(about).send()
+        operator
+            .request("POST", "/api/v1/communities")
+            .header("Idempotency-Key", key)
+            .json(about)
+            .send()
     };
     let first = found("k1", &about);
     let again = found("k1", &about);
-    assert_eq!((first.ok(201), first.etag(), first.header("location")), (again.ok(201), again.etag(), again.header("location")));
-    assert_eq!((first.header("idempotent-replayed"), again.header("idempotent-replayed")), (None, Some("true")));
+    assert_eq!(
+        (first.ok(201), first.etag(), first.header("location")),
+        (again.ok(201), again.etag(), again.header("location"))
+    );
+    assert_eq!(
+        (first.header("idempotent-replayed"), again.header("idempotent-replayed")),
+        (None, Some("true"))
+    );
     found("k2", &about).ok(201);
     let other = json!({ "name": "南湖小区", "address": "湖光路1号", "rules": "national" });
     found("k1", &other).problem(422, "idempotency_key_reused");
@@ -98,11 +121,21 @@ fn the_same_key_gives_the_same_answer_and_does_nothing_twice(server: &Server) {
     found("k3", &unknown).problem(422, "field_invalid");
     found("k3", &about).ok(201);
     // Another's key is another key.
-    server.operator().request("POST", "/api/v1/communities").header("Idempotency-Key", "k1").json(&other).send().ok(201);
+    server
+        .operator()
+        .request("POST", "/api/v1/communities")
+        .header("Idempotency-Key", "k1")
+        .json(&other)
+        .send()
+        .ok(201);
     // After a day it is forgotten.
     server.wait(24 * 3600);
     let operator = server.signs_in(&operator.login, PASSWORD);
-    let later = operator.request("POST", "/api/v1/communities").header("Idempotency-Key", "k1").json(&other).send();
+    let later = operator
+        .request("POST", "/api/v1/communities")
+        .header("Idempotency-Key", "k1")
+        .json(&other)
+        .send();
     assert_eq!((later.status, later.header("idempotent-replayed")), (201, None));
 }
 
@@ -110,11 +143,16 @@ fn a_visitor_whose_connection_broke_asks_again(server: &Server) {
     let community = server.operator().founds("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let claim = |name: &str| claims::of("3-2-501", name, "13904310001");
-    let send = |body: &serde_json::Value| server.request("POST", &path).header("Idempotency-Key", "1").json(body).send();
+    let send = |body: &serde_json::Value| {
+        server.request("POST", &path).header("Idempotency-Key", "1").json(body).send()
+    };
     let first = send(&claim("王小明"));
     let again = send(&claim("王小明"));
     assert_eq!(first.ok(201), again.ok(201));
-    assert_eq!((first.header("idempotent-replayed"), again.header("idempotent-replayed")), (None, Some("true")));
+    assert_eq!(
+        (first.header("idempotent-replayed"), again.header("idempotent-replayed")),
+        (None, Some("true"))
+    );
     // Somebody else's phone chose the same key: neither notices the other.
     let other = send(&claim("李小红"));
     assert_ne!(other.ok(201)["secret"], first.ok(201)["secret"]);
@@ -128,7 +166,9 @@ fn many_at_once_with_one_key_do_it_once(server: &Server) {
         let all: Vec<_> = (0..6)
             .map(|_| {
                 scope.spawn(|| {
-                    let request = operator.request("POST", "/api/v1/communities").header("Idempotency-Key", "same");
+                    let request = operator
+                        .request("POST", "/api/v1/communities")
+                        .header("Idempotency-Key", "same");
                     request.json(&about).send().ok(201)["id"].clone()
                 })
             })
@@ -170,13 +210,20 @@ fn lists_come_page_by_page_whatever_is_added_meanwhile(server: &Server) {
     let mut seen: Vec<String> = Vec::new();
     let mut page = first;
     loop {
-        seen.extend(page["items"].as_array().unwrap().iter().map(|item| item["id"].as_str().unwrap().to_owned()));
+        seen.extend(
+            page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|item| item["id"].as_str().unwrap().to_owned()),
+        );
         let Some(cursor) = page["next"].as_str() else { break };
         page = operator.get(&format!("/api/v1/communities?limit=2&cursor={cursor}")).ok(200);
     }
     assert_eq!(seen[..5], ids);
     assert_eq!(seen.len(), 6);
-    for bad in ["cursor=%25%25", "limit=0", "limit=x", "cursor=AAAA", "other=1", "limit=1&limit=2"] {
+    for bad in ["cursor=%25%25", "limit=0", "limit=x", "cursor=AAAA", "other=1", "limit=1&limit=2"]
+    {
         operator.get(&format!("/api/v1/communities?{bad}")).problem(400, "bad_page");
     }
 }
@@ -202,8 +249,14 @@ fn a_graceful_stop_answers_what_was_begun() {
     let body = json!({ "login": "nobody", "password": "wrong password" }).to_string();
     let (first, rest) = body.split_at(10);
     let head = "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nConnection: close\r\n";
-    // The service says that it has begun: a request that it has not read yet when it is stopped may be dropped.
-    stream.write_all(format!("{head}Expect: 100-continue\r\nContent-Length: {}\r\n\r\n", body.len()).as_bytes()).unwrap();
+    // The service says that it has begun: a request that it has not read yet when it is stopped may
+    // be dropped.
+    stream
+        .write_all(
+            format!("{head}Expect: 100-continue\r\nContent-Length: {}\r\n\r\n", body.len())
+                .as_bytes(),
+        )
+        .unwrap();
     let mut interim = [0; "HTTP/1.1 100 Continue\r\n\r\n".len()];
     stream.read_exact(&mut interim).unwrap();
     assert_eq!(&interim, b"HTTP/1.1 100 Continue\r\n\r\n");
@@ -218,7 +271,8 @@ fn a_graceful_stop_answers_what_was_begun() {
     server.ended();
 }
 
-/// Below all routes the HTTP server itself answers, and knows no problems. That is said in the document, so that no client waits for one.
+/// Below all routes the HTTP server itself answers, and knows no problems. That is said in the
+/// document, so that no client waits for one.
 #[test]
 fn what_is_no_http_is_answered_as_the_document_says() {
     let server = Server::on_sqlite();
@@ -243,11 +297,18 @@ fn what_is_no_http_is_answered_as_the_document_says() {
         (many.as_bytes(), 431),
         (large.as_bytes(), 431),
     ] {
-        assert_eq!(says(request), status, "{}", String::from_utf8_lossy(&request[..request.len().min(60)]));
+        assert_eq!(
+            says(request),
+            status,
+            "{}",
+            String::from_utf8_lossy(&request[..request.len().min(60)])
+        );
     }
     let document = super::document::document();
     let told = document["info"]["description"].as_str().unwrap();
-    for what in ["answered without a body", "400 ", "431 ", "408 ", "128 KiB", "96 fields", "15 seconds"] {
+    for what in
+        ["answered without a body", "400 ", "431 ", "408 ", "128 KiB", "96 fields", "15 seconds"]
+    {
         assert!(told.contains(what), "{what}: {told}");
     }
     server.get("/health/live").ok(200);
@@ -262,7 +323,10 @@ fn whoever_asks_too_often_has_to_wait() {
     }
     let refused = server.get("/health/live");
     refused.problem(429, "too_many_requests");
-    assert!(refused.header("retry-after").is_some() && refused.header("content-security-policy").is_some());
+    assert!(
+        refused.header("retry-after").is_some()
+            && refused.header("content-security-policy").is_some()
+    );
 
     let server = Server::with(None, rates(1000, 2, 100));
     for _ in 0..2 {

@@ -11,7 +11,8 @@ use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Person, Server};
 use crate::voting::polls::{Stage, matter};
 
-pub(crate) const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+pub(crate) const WORKBOOK: &str =
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码\n\
     1,1,101,住宅,89.56,张三,990104194702218134\n1,1,102,住宅,70.10,李四,990104196705178472\n\
@@ -24,14 +25,21 @@ pub(crate) fn escaped(text: &str) -> String {
 
 /// A column of a page.
 fn all(page: &Value, field: &str) -> Vec<String> {
-    let text = |item: &Value| item[field].as_str().map_or_else(|| item[field].to_string(), str::to_owned);
+    let text =
+        |item: &Value| item[field].as_str().map_or_else(|| item[field].to_string(), str::to_owned);
     page["items"].as_array().unwrap().iter().map(text).collect()
 }
 
 /// The rows of a saved list, as texts.
 pub(crate) fn rows(answer: &Answer) -> Vec<Vec<String>> {
-    assert_eq!((answer.status, answer.header("content-type")), (200, Some(WORKBOOK)), "{}", answer.text);
-    let mut book: Xlsx<_> = calamine::open_workbook_from_rs(Cursor::new(answer.bytes.clone())).unwrap();
+    assert_eq!(
+        (answer.status, answer.header("content-type")),
+        (200, Some(WORKBOOK)),
+        "{}",
+        answer.text
+    );
+    let mut book: Xlsx<_> =
+        calamine::open_workbook_from_rs(Cursor::new(answer.bytes.clone())).unwrap();
     let sheet = book.worksheet_range_at(0).unwrap().unwrap();
     let text = |cell: &Data| match cell {
         Data::DateTime(time) => time.to_string(),
@@ -51,7 +59,9 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     let teller = operator.brings(&community, "teller");
     chair.takes(&community, ROLL.as_bytes());
     let units = format!("/api/v1/communities/{community}/roll/units");
-    let found = |person: &Person<'_>, words: &str| all(&person.get(&format!("{units}?q={}", escaped(words))).ok(200), "room");
+    let found = |person: &Person<'_>, words: &str| {
+        all(&person.get(&format!("{units}?q={}", escaped(words))).ok(200), "room")
+    };
     for words in ["3-2-501", "3栋2单元501", "501", "３号楼", "王小", "5 0 1室"] {
         assert_eq!(found(&chair, words), ["501"], "{words}");
     }
@@ -59,10 +69,18 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     assert_eq!(found(&chair, "张三"), ["101", "B001"]);
     assert_eq!(found(&chair, "小明"), [""; 0]);
     // Who may not look at owners finds what the list shows.
-    assert_eq!((found(&teller, "张"), found(&teller, "张三")), (vec!["101".into(), "B001".into()], Vec::new()));
+    assert_eq!(
+        (found(&teller, "张"), found(&teller, "张三")),
+        (vec!["101".into(), "B001".into()], Vec::new())
+    );
     // Only a search for a name that is masked is a look, and what was searched for is nowhere.
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> = log["items"].as_array().unwrap().iter().filter(|one| one["action"] == "looked.for_name").collect();
+    let looks: Vec<&Value> = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|one| one["action"] == "looked.for_name")
+        .collect();
     assert_eq!(looks.len(), 3, "{looks:?}");
     assert_eq!(looks[1]["details"], json!({ "list": "units", "rows": 2, "searched": "true" }));
     assert!(!log.to_string().contains("张三"));
@@ -70,7 +88,10 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     let page = |query: &str| chair.get(&format!("{units}?{query}")).ok(200);
     assert_eq!(all(&page("order=largest&state=residential"), "room"), ["501", "101", "102"]);
     assert_eq!(
-        (page("count=true&limit=1")["count"].as_u64(), page("count=true&building=1")["count"].as_u64()),
+        (
+            page("count=true&limit=1")["count"].as_u64(),
+            page("count=true&building=1")["count"].as_u64()
+        ),
         (Some(4), Some(2))
     );
     assert!(page("limit=1")["count"].is_null());
@@ -82,15 +103,31 @@ fn a_voter_is_found_by_the_full_name_only_by_those_who_may_look(server: &Server)
     let chair = operator.brings(&community, "chair");
     let teller = operator.brings(&community, "teller");
     let version = chair.takes(&community, ROLL.as_bytes());
-    let voters = format!("/api/v1/communities/{community}/roll/versions/{}/voters", version["id"].as_str().unwrap());
-    let found = |person: &Person<'_>, words: &str| all(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number");
+    let voters = format!(
+        "/api/v1/communities/{community}/roll/versions/{}/voters",
+        version["id"].as_str().unwrap()
+    );
+    let found = |person: &Person<'_>, words: &str| {
+        all(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number")
+    };
     // The first of these fills the cache, which has masked names only.
-    for (words, by_chair, by_teller) in [("501", "3", "3"), ("王小明", "3", ""), ("李", "2", "2"), ("李五", "", "")] {
-        assert_eq!([found(&chair, words).concat(), found(&teller, words).concat()], [by_chair, by_teller], "{words}");
+    for (words, by_chair, by_teller) in
+        [("501", "3", "3"), ("王小明", "3", ""), ("李", "2", "2"), ("李五", "", "")]
+    {
+        assert_eq!(
+            [found(&chair, words).concat(), found(&teller, words).concat()],
+            [by_chair, by_teller],
+            "{words}"
+        );
     }
     let first = chair.get(&format!("{voters}?limit=2&count=true")).ok(200);
-    let rest = chair.get(&format!("{voters}?limit=2&count=true&cursor={}", first["next"].as_str().unwrap())).ok(200);
-    assert_eq!(([all(&first, "number"), all(&rest, "number")].concat().concat(), &rest["count"]), ("123".to_owned(), &json!(3)));
+    let rest = chair
+        .get(&format!("{voters}?limit=2&count=true&cursor={}", first["next"].as_str().unwrap()))
+        .ok(200);
+    assert_eq!(
+        ([all(&first, "number"), all(&rest, "number")].concat().concat(), &rest["count"]),
+        ("123".to_owned(), &json!(3))
+    );
 }
 
 fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server: &Server) {
@@ -117,13 +154,25 @@ fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server: &Ser
     reject.json(&json!({ "reason": "not_proven", "answer": "请补充权证照片" })).send().ok(200);
 
     let open = page("state=open&order=newest&limit=2&count=true");
-    assert_eq!((all(&open, "number"), &open["count"]), (vec![numbers[3].clone(), numbers[2].clone()], &json!(3)));
+    assert_eq!(
+        (all(&open, "number"), &open["count"]),
+        (vec![numbers[3].clone(), numbers[2].clone()], &json!(3))
+    );
     let next = open["next"].as_str().unwrap();
     let last = page(&format!("state=open&order=newest&limit=2&cursor={next}"));
     assert_eq!((all(&last, "number"), &last["next"]), (vec![numbers[1].clone()], &Value::Null));
-    assert_eq!(all(&page("order=address"), "number"), [1, 2, 3, 0].map(|at: usize| numbers[at].clone()));
-    assert_eq!(all(&page(&format!("q={}", numbers[2].to_lowercase())), "number"), [numbers[2].clone()]);
-    assert_eq!(all(&page(&format!("q={}&state=all", escaped("李四"))), "number"), [numbers[3].clone()]);
+    assert_eq!(
+        all(&page("order=address"), "number"),
+        [1, 2, 3, 0].map(|at: usize| numbers[at].clone())
+    );
+    assert_eq!(
+        all(&page(&format!("q={}", numbers[2].to_lowercase())), "number"),
+        [numbers[2].clone()]
+    );
+    assert_eq!(
+        all(&page(&format!("q={}&state=all", escaped("李四"))), "number"),
+        [numbers[3].clone()]
+    );
     // Every row comes once, whatever the size of the pages, also with a count on each.
     for query in ["state=open&order=address", "order=newest", "state=open", "count=true", "q=101"] {
         let whole = all(&page(query), "number");
@@ -174,7 +223,11 @@ fn a_list_is_saved_as_it_is_shown_and_the_log_knows(server: &Server) {
     assert_eq!(table[1], ["3", "2", "501", "王**", "120", "住宅"]);
     assert_eq!(table[2], ["1", "1", "101", "张**", "89.56", "住宅"]);
     assert_eq!(table.len(), 4);
-    let english = chair.request("GET", &units).header("Accept", WORKBOOK).header("Accept-Language", "en-GB").send();
+    let english = chair
+        .request("GET", &units)
+        .header("Accept", WORKBOOK)
+        .header("Accept-Language", "en-GB")
+        .send();
     assert_eq!(rows(&english)[0], ["Building", "Stair", "Room", "Owners", "Area (m²)", "Use"]);
 
     let held = claims::submit(server, &community, &claims::of("3-2-501", "王小明", "13904310001"));
@@ -182,11 +235,20 @@ fn a_list_is_saved_as_it_is_shown_and_the_log_knows(server: &Server) {
     let row = &claims[1];
     assert_eq!(
         (&row[..3], &row[5], &row[7]),
-        (["3", "2", "501"].map(String::from).as_slice(), &"等待审核".into(), &held.number.replace('-', ""))
+        (
+            ["3", "2", "501"].map(String::from).as_slice(),
+            &"等待审核".into(),
+            &held.number.replace('-', "")
+        )
     );
 
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let exports: Vec<&Value> = log["items"].as_array().unwrap().iter().filter(|one| one["action"] == "list.exported").collect();
+    let exports: Vec<&Value> = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|one| one["action"] == "list.exported")
+        .collect();
     let details: Vec<&Value> = exports.iter().map(|one| &one["details"]).collect();
     assert_eq!(
         details,
@@ -206,7 +268,11 @@ fn objections_and_nominations_wait_until_somebody_is_done(server: &Server) {
     for name in ["张三", "赵六", "张小三"] {
         stage.objects("roll", name).ok(201);
     }
-    let answer = json!({ "decision": "upheld", "summary": "=某户面积与证不符", "answer": "已按房产证改正，名册将重新公示" });
+    let answer = json!({
+        "decision": "upheld",
+        "summary": "=某户面积与证不符",
+        "answer": "已按房产证改正，名册将重新公示"
+    });
     stage.answers(1, "\"1\"", &answer).ok(200);
     let list = format!("{}/objections", stage.poll);
     let page = |query: &str| all(&stage.chair.get(&format!("{list}?{query}")).ok(200), "number");
@@ -215,11 +281,18 @@ fn objections_and_nominations_wait_until_somebody_is_done(server: &Server) {
         (vec!["2".into(), "3".into()], vec!["1".into()], vec!["3".into(), "2".into(), "1".into()])
     );
     assert_eq!(
-        (page(&format!("q={}", escaped("张小三"))), page("q=2"), page(&format!("q={}&answered=true", escaped("面积")))),
+        (
+            page(&format!("q={}", escaped("张小三"))),
+            page("q=2"),
+            page(&format!("q={}&answered=true", escaped("面积")))
+        ),
         (vec!["3".into()], vec!["2".into()], vec!["1".into()])
     );
     let saved = rows(&saves(&stage.chair, &format!("{list}?state=answered")));
-    assert_eq!((&saved[1][2], &saved[1][6], saved.len()), (&"张**".to_owned(), &"成立".to_owned(), 2));
+    assert_eq!(
+        (&saved[1][2], &saved[1][6], saved.len()),
+        (&"张**".to_owned(), &"成立".to_owned(), 2)
+    );
     // What looks like a formula is a text.
     assert!(saved[1].contains(&"=某户面积与证不符".to_owned()), "{saved:?}");
 
@@ -227,7 +300,10 @@ fn objections_and_nominations_wait_until_somebody_is_done(server: &Server) {
     let nominee = election.nominates("103", &form());
     let list = format!("{}/nominations", election.path());
     let page = |query: &str| all(&election.chair.get(&format!("{list}?{query}")).ok(200), "id");
-    assert_eq!((page("state=open"), page("state=accepted")), (vec![nominee.id.clone()], Vec::new()));
+    assert_eq!(
+        (page("state=open"), page("state=accepted")),
+        (vec![nominee.id.clone()], Vec::new())
+    );
     assert_eq!(
         (page(&format!("q={}", escaped("王小明"))), page(&format!("q={}", escaped("李小明")))),
         (vec![nominee.id.clone()], Vec::new())

@@ -10,14 +10,18 @@ use crate::support::server::{Answer, Server};
 
 /// A release contains its pages. A debug build reads them from the folder, if they were built.
 fn built(page: &str) -> bool {
-    !cfg!(debug_assertions) || Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
+    !cfg!(debug_assertions)
+        || Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
 }
 
 pub(crate) fn protected(answer: &Answer) {
     assert_eq!(answer.header("referrer-policy"), Some("no-referrer"));
     assert_eq!(answer.header("x-content-type-options"), Some("nosniff"));
     let policy = answer.header("content-security-policy").unwrap();
-    assert!(policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"), "{policy}");
+    assert!(
+        policy.contains("default-src 'none'") && policy.contains("frame-ancestors 'none'"),
+        "{policy}"
+    );
     assert!(!policy.contains("unsafe") && !policy.contains("://"), "{policy}");
 }
 
@@ -36,17 +40,33 @@ fn pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built(s
             assert_eq!(answer.status, 200, "{address}");
             assert_eq!(answer.header("cache-control"), Some("no-cache"), "{address}");
             let policy = answer.header("content-security-policy").unwrap();
-            assert!(policy.contains("script-src 'self'") && policy.contains("connect-src 'self'"), "{policy}");
+            assert!(
+                policy.contains("script-src 'self'") && policy.contains("connect-src 'self'"),
+                "{policy}"
+            );
             // Safari before 15.5 knows no `worker-src`.
             assert!(policy.contains("child-src 'self'"), "{policy}");
             // A page that shows a roll is in no search engine.
-            assert!(file == "verify.html" || answer.text.contains("noindex, nofollow, noarchive"), "{}", answer.text);
+            assert!(
+                file == "verify.html" || answer.text.contains("noindex, nofollow, noarchive"),
+                "{}",
+                answer.text
+            );
             let tag = answer.header("etag").unwrap();
-            assert_eq!(server.request("GET", address).header("If-None-Match", tag).send().status, 304, "{address}");
-            // Nothing is loaded from another host, and nothing runs that stands in the page. The icon's namespace is only a name.
+            assert_eq!(
+                server.request("GET", address).header("If-None-Match", tag).send().status,
+                304,
+                "{address}"
+            );
+            // Nothing is loaded from another host, and nothing runs that stands in the page. The
+            // icon's namespace is only a name.
             let text = answer.text.replace("xmlns='http://www.w3.org/2000/svg'", "");
             assert!(!text.contains("http://") && !text.contains("https://"), "{text}");
-            assert!(!answer.text.contains("<script>") && !answer.text.contains("<style"), "{}", answer.text);
+            assert!(
+                !answer.text.contains("<script>") && !answer.text.contains("<style"),
+                "{}",
+                answer.text
+            );
         } else {
             assert_eq!(answer.status, 503, "{address}");
             assert!(answer.text.contains("npm ci --prefix src/web"), "{}", answer.text);
@@ -66,15 +86,22 @@ fn a_public_page_has_the_card_of_its_poll(server: &Server) {
     let title = format!("湖光小区 · {}", poll["title"].as_str().unwrap());
     let page = server.get(&address);
     protected(&page);
-    for tag in [format!("<title>{title}</title>"), format!("<meta property=\"og:title\" content=\"{title}\">")] {
+    for tag in [
+        format!("<title>{title}</title>"),
+        format!("<meta property=\"og:title\" content=\"{title}\">"),
+    ] {
         assert!(page.text.contains(&tag), "{}", page.text);
     }
-    let again = |etag: &str| server.request("GET", &address).header("If-None-Match", etag).send().status;
+    let again =
+        |etag: &str| server.request("GET", &address).header("If-None-Match", etag).send().status;
     assert_eq!((again(&page.etag()), again(&unknown.etag())), (304, 200));
 
     let estate = server.get(&format!("/e/{}", election.community));
     protected(&estate);
-    assert!(estate.text.contains("<meta property=\"og:title\" content=\"湖光小区\">") && estate.text.contains("og:image"));
+    assert!(
+        estate.text.contains("<meta property=\"og:title\" content=\"湖光小区\">")
+            && estate.text.contains("og:image")
+    );
 
     let (_, image) = page.text.split_once("og:image\" content=\"https://vote.example.cn").unwrap();
     let picture = server.get(image.split('"').next().unwrap());
@@ -83,22 +110,38 @@ fn a_public_page_has_the_card_of_its_poll(server: &Server) {
     let icon = server.request("GET", "/favicon.ico").header("Accept", "text/html,*/*").send();
     assert_eq!((icon.header("content-type"), &icon.bytes), (Some("image/png"), &picture.bytes));
 
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let polls = format!("/api/v1/communities/{}/polls", election.community);
-    let draft = election.chair.post(&polls, &json!({ "title": "还没有公开", "items": items })).ok(201);
+    let draft =
+        election.chair.post(&polls, &json!({ "title": "还没有公开", "items": items })).ok(201);
     assert_eq!(server.get(&format!("/p/{}", draft["id"].as_str().unwrap())).text, unknown.text);
 }
 
 fn only_the_page_for_doors_may_use_the_camera(server: &Server) {
-    for (address, camera) in [("/doors", "camera=(self),"), ("/desk", "camera=(),"), ("/r", "camera=(),")] {
-        assert!(server.get(address).header("permissions-policy").unwrap().starts_with(camera), "{address}");
+    for (address, camera) in
+        [("/doors", "camera=(self),"), ("/desk", "camera=(),"), ("/r", "camera=(),")]
+    {
+        assert!(
+            server.get(address).header("permissions-policy").unwrap().starts_with(camera),
+            "{address}"
+        );
     }
 }
 
 fn what_people_type_leads_to_a_page(server: &Server) {
-    for address in
-        ["/", "/p", "/p/", "/v", "/v/", "/r/", "/verify/", "/desk/", "/p/111111111111111111111a/", "/v/111111111111111111111a/"]
-    {
+    for address in [
+        "/",
+        "/p",
+        "/p/",
+        "/v",
+        "/v/",
+        "/r/",
+        "/verify/",
+        "/desk/",
+        "/p/111111111111111111111a/",
+        "/v/111111111111111111111a/",
+    ] {
         let answer = server.get(address);
         assert_eq!(answer.status, if built("start.html") { 200 } else { 503 }, "{address}");
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
@@ -111,7 +154,11 @@ fn what_people_type_leads_to_a_page(server: &Server) {
         assert_eq!(answer.status, if built("start.html") { 404 } else { 503 }, "{address}");
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
     }
-    server.request("GET", "/api/v1/nothing").header("Accept", "text/html").send().problem(404, "not_found");
+    server
+        .request("GET", "/api/v1/nothing")
+        .header("Accept", "text/html")
+        .send()
+        .problem(404, "not_found");
     server.request("POST", "/vote").header("Accept", "text/html").send().problem(404, "not_found");
 }
 
@@ -119,12 +166,21 @@ fn files_of_pages_are_kept_for_ever_because_their_names_change(server: &Server) 
     server.get("/assets/nothing-0123abcd.js").problem(404, "not_found");
     server.get("/assets/..%2Fvote.html").problem(404, "not_found");
     let page = server.get("/v/111111111111111111111a");
-    let named: Vec<&str> = page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
+    let named: Vec<&str> =
+        page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
     assert!(named.len() > 1, "{}", page.text);
     for name in named {
         let answer = server.get(name);
-        assert_eq!((answer.status, answer.header("cache-control")), (200, Some("public, max-age=31536000, immutable")), "{name}");
-        let media = if name.ends_with(".css") { "text/css; charset=utf-8" } else { "text/javascript; charset=utf-8" };
+        assert_eq!(
+            (answer.status, answer.header("cache-control")),
+            (200, Some("public, max-age=31536000, immutable")),
+            "{name}"
+        );
+        let media = if name.ends_with(".css") {
+            "text/css; charset=utf-8"
+        } else {
+            "text/javascript; charset=utf-8"
+        };
         assert_eq!(answer.header("content-type"), Some(media), "{name}");
         protected(&answer);
     }
@@ -134,14 +190,23 @@ fn each_part_of_the_manual_is_served_with_its_pictures(server: &Server) {
     let mut pictures = 0;
     for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/manual")).unwrap() {
         let path = entry.unwrap().path();
-        let Some(part) = path.file_name().unwrap().to_str().unwrap().strip_suffix(".md") else { continue };
+        let Some(part) = path.file_name().unwrap().to_str().unwrap().strip_suffix(".md") else {
+            continue;
+        };
         let page = server.get(&format!("/help/{}", part.replace("README", "")));
         protected(&page);
         let source = std::fs::read_to_string(&path).unwrap();
         let title = source.lines().next().unwrap().trim_start_matches("# ");
-        assert!(page.text.contains(&format!("<h1>{title}</h1>")) && !page.text.contains("<script"), "{part}");
+        assert!(
+            page.text.contains(&format!("<h1>{title}</h1>")) && !page.text.contains("<script"),
+            "{part}"
+        );
         for rest in page.text.split(" src=\"").skip(1) {
-            assert_eq!(server.get(rest.split('"').next().unwrap()).header("content-type"), Some("image/webp"), "{part}");
+            assert_eq!(
+                server.get(rest.split('"').next().unwrap()).header("content-type"),
+                Some("image/webp"),
+                "{part}"
+            );
             pictures += 1;
         }
     }
@@ -154,10 +219,17 @@ fn the_service_serves_its_openapi_document(server: &Server) {
     assert_eq!((yaml.status, yaml.header("content-type")), (200, Some("application/yaml")));
     assert!(yaml.bytes == yepiao::api::openapi().unwrap().as_bytes());
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));
-    assert!(serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap() == crate::base::document::document());
+    assert!(
+        serde_json::from_slice::<serde_json::Value>(&json.bytes).unwrap()
+            == crate::base::document::document()
+    );
     for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {
         protected(&answer);
-        assert_eq!(server.request("GET", address).header("If-None-Match", &answer.etag()).send().status, 304, "{address}");
+        assert_eq!(
+            server.request("GET", address).header("If-None-Match", &answer.etag()).send().status,
+            304,
+            "{address}"
+        );
         server.request("POST", address).send().problem(405, "method_not_allowed");
     }
 }
@@ -166,10 +238,15 @@ fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(
     let page = server.get("/api/docs");
     assert_eq!(page.status, 200);
     let policy = page.header("content-security-policy").unwrap();
-    let unsafe_parts: Vec<&str> = policy.split("; ").filter(|part| part.contains("unsafe")).collect();
+    let unsafe_parts: Vec<&str> =
+        policy.split("; ").filter(|part| part.contains("unsafe")).collect();
     assert_eq!(unsafe_parts, ["style-src-attr 'unsafe-inline'"]);
-    assert!(policy.starts_with("default-src 'none'; script-src 'self';") && !policy.contains("://"), "{policy}");
-    let named: Vec<&str> = page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
+    assert!(
+        policy.starts_with("default-src 'none'; script-src 'self';") && !policy.contains("://"),
+        "{policy}"
+    );
+    let named: Vec<&str> =
+        page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
     for name in &named {
         let answer = server.get(name);
         assert_eq!(answer.status, 200, "{name}");
@@ -177,7 +254,10 @@ fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(
     }
     let licences = server.get(named.iter().find(|name| name.ends_with(".txt")).unwrap());
     assert_eq!(licences.header("content-type"), Some("text/plain; charset=utf-8"));
-    assert!(licences.text.contains("Mrinmoy Majumdar") && licences.text.contains("BSD 3-Clause License"));
+    assert!(
+        licences.text.contains("Mrinmoy Majumdar")
+            && licences.text.contains("BSD 3-Clause License")
+    );
 }
 
 stories!(

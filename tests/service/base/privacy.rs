@@ -20,9 +20,11 @@ pub(crate) fn nowhere(where_: &str, text: &str, what: &[(&str, &str)]) {
     }
 }
 
-/// Six digits also turn up by chance, inside an id or as the fraction of a second. So a code counts only as a word of its own.
+/// Six digits also turn up by chance, inside an id or as the fraction of a second. So a code counts
+/// only as a word of its own.
 pub(crate) fn has_code(text: &str, code: &str) -> bool {
-    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.').any(|word| word.trim_matches('.') == code)
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '.')
+        .any(|word| word.trim_matches('.') == code)
 }
 
 #[test]
@@ -38,17 +40,41 @@ fn story(server: Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let invitations = format!("/api/v1/communities/{community}/invitations");
-    let link = chair.request("POST", &invitations).header("Idempotency-Key", "once").json(&json!({ "role": "member" })).send();
+    let link = chair
+        .request("POST", &invitations)
+        .header("Idempotency-Key", "once")
+        .json(&json!({ "role": "member" }))
+        .send();
     let link = secret(link.ok(201)["link"].as_str().unwrap());
-    let accept =
-        |login: &str, phone: &str| json!({ "secret": link, "login": login, "name": NAME, "phone": phone, "password": PASSWORD });
+    let accept = |login: &str, phone: &str| {
+        json!({
+            "secret": link,
+            "login": login,
+            "name": NAME,
+            "phone": phone,
+            "password": PASSWORD
+        })
+    };
     let mut errors = Vec::new();
-    // Everything that goes wrong on the way: fields of the wrong kind, the wrong place, too long, unknown.
+    // Everything that goes wrong on the way: fields of the wrong kind, the wrong place, too long,
+    // unknown.
     for body in [
-        json!({ "secret": link, "login": LOGIN, "name": NAME, "phone": 13904317788_u64, "password": PASSWORD }),
+        json!({
+            "secret": link,
+            "login": LOGIN,
+            "name": NAME,
+            "phone": 13904317788_u64,
+            "password": PASSWORD
+        }),
         json!({ "secret": link, "login": LOGIN, "name": { "name": NAME }, "password": [PASSWORD] }),
         accept(LOGIN, &format!("{PHONE}0")),
-        json!({ "secret": link, "login": LOGIN, "name": NAME, "password": PASSWORD, "extra": PHONE }),
+        json!({
+            "secret": link,
+            "login": LOGIN,
+            "name": NAME,
+            "password": PASSWORD,
+            "extra": PHONE
+        }),
     ] {
         errors.push(server.post("/api/v1/invitations/accept", &body));
     }
@@ -58,16 +84,23 @@ fn story(server: Server) {
     errors.push(
         server
             .request("POST", "/api/v1/sessions")
-            .raw("application/json", format!("{{\"login\":\"{LOGIN}\",\"password\":\"{PASSWORD}").as_bytes())
+            .raw(
+                "application/json",
+                format!("{{\"login\":\"{LOGIN}\",\"password\":\"{PASSWORD}").as_bytes(),
+            )
             .send(),
     );
     let member = server.signs_in(LOGIN, PASSWORD);
-    errors
-        .push(member.post(&format!("/api/v1/communities/{community}/staff/{}/contact", chair.id), &json!({ "purpose": PHONE })));
+    errors.push(member.post(
+        &format!("/api/v1/communities/{community}/staff/{}/contact", chair.id),
+        &json!({ "purpose": PHONE }),
+    ));
     errors.push(server.get(&format!("/api/v1/communities/{community}/staff?cursor={PHONE}")));
     errors.push(server.get(&format!("/{PHONE}")));
-    let looked =
-        chair.post(&format!("/api/v1/communities/{community}/staff/{}/contact", member.id), &json!({ "purpose": "call" }));
+    let looked = chair.post(
+        &format!("/api/v1/communities/{community}/staff/{}/contact", member.id),
+        &json!({ "purpose": "call" }),
+    );
     assert_eq!(looked.ok(200)["phone"], PHONE, "the test looks for the right thing");
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit")).text;
     let staff = chair.get(&format!("/api/v1/communities/{community}/staff")).text;
@@ -98,7 +131,10 @@ fn story(server: Server) {
         nowhere("the database", &text, &[("phone", PHONE)]);
     }
     let said = server.stopped();
-    assert!(said.lines().filter(|line| line.contains("\"answered\"")).count() > 15, "requests are logged: {said}");
+    assert!(
+        said.lines().filter(|line| line.contains("\"answered\"")).count() > 15,
+        "requests are logged: {said}"
+    );
     nowhere("the log", &said, &secrets);
     nowhere("the log", &said, &person);
     assert!(!said.contains("fault"), "{said}");
@@ -115,30 +151,50 @@ fn owners(server: Server) {
     claim["note"] = note.into();
     let held = claims::submit(&server, &election.community, &claim);
     held.attaches(&server, "image/jpeg", &photo(60, 40)).ok(201);
-    let mut errors = vec![held.attaches(&server, "image/jpeg", format!("<svg>{note}</svg>").as_bytes())];
-    for (field, value) in
-        [("phone", json!(format!("{phone}1"))), ("phone", json!(13904319911_u64)), (note, json!(phone)), ("basis", json!(name))]
-    {
+    let mut errors =
+        vec![held.attaches(&server, "image/jpeg", format!("<svg>{note}</svg>").as_bytes())];
+    for (field, value) in [
+        ("phone", json!(format!("{phone}1"))),
+        ("phone", json!(13904319911_u64)),
+        (note, json!(phone)),
+        ("basis", json!(name)),
+    ] {
         let mut spoiled = claim.clone();
         spoiled[field] = value;
         errors.push(server.post(&claims, &spoiled));
     }
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
-    crate::governance::issues::Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);
+    crate::governance::issues::Raised::new(&server, &election.community, &issue)
+        .add_photo(&server, 60)
+        .ok(204);
     let issues = format!("/api/v1/public/communities/{}/issues", election.community);
-    errors.push(server.post(&issues, &json!({ "name": name, "room": "", "contact": phone, "text": note, "shares": [phone] })));
+    errors.push(server.post(
+        &issues,
+        &json!({ "name": name, "room": "", "contact": phone, "text": note, "shares": [phone] }),
+    ));
     let mut form = form();
     form["occupation"] = note.into();
-    // Not somebody who is called as the staff of these stories are: accounts have their names in clear.
+    // Not somebody who is called as the staff of these stories are: accounts have their names in
+    // clear.
     let nominee = election.nominates("104", &form);
     let code = codes(&server, "13900000004").remove(0);
     let sent = election.asks_for_code("101", "张三").ok(202);
     form["resume"] = format!("{name}\u{202e}").into();
     errors.push(election.tries(("101", "张三"), &sent["challenge"], &code, &form));
-    errors.push(election.tries(("101", name), &sent["challenge"], &code, &crate::support::election::form()));
+    errors.push(election.tries(
+        ("101", name),
+        &sent["challenge"],
+        &code,
+        &crate::support::election::form(),
+    ));
     form["sex"] = phone.into();
     errors.push(nominee.asks(&server, "PUT", "").header("If-Match", "\"1\"").json(&form).send());
-    errors.push(server.request("GET", &nominee.path()).header("Yepiao-Secret", &format!("{}x", nominee.secret)).send());
+    errors.push(
+        server
+            .request("GET", &nominee.path())
+            .header("Yepiao-Secret", &format!("{}x", nominee.secret))
+            .send(),
+    );
     let estate = crate::governance::named_lists::Estate::new(&server);
     let (pass, answered) = estate.sign_survey(name, note);
     drop(estate);
@@ -151,10 +207,15 @@ fn owners(server: Server) {
         path.clone(),
     ];
     let listed = listed.map(|path| election.chair.get(&path).text);
-    let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)].map(|path| server.get(&path).text);
+    let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)]
+        .map(|path| server.get(&path).text);
     let held = held.secret;
     let nominee = nominee.secret;
-    let secrets = [("claim's secret", held.as_str()), ("nominee's secret", nominee.as_str()), ("pass", pass.as_str())];
+    let secrets = [
+        ("claim's secret", held.as_str()),
+        ("nominee's secret", nominee.as_str()),
+        ("pass", pass.as_str()),
+    ];
     let people = [
         ("name", name),
         ("phone", phone),

@@ -1,4 +1,5 @@
-//! Nothing of whom a roll is about leaves by a back door: names, numbers of cards, phones, what was written about them.
+//! Nothing of whom a roll is about leaves by a back door: names, numbers of cards, phones, what was
+//! written about them.
 
 use serde_json::{Value, json};
 
@@ -33,7 +34,8 @@ const PERSONAL: [(&str, &str); 11] = [
 ];
 
 fn file() -> String {
-    let mut text = String::from("楼栋,单元,房号,专有面积,权证号,权利人姓名,证件号码,手机号,份额,备注\n");
+    let mut text =
+        String::from("楼栋,单元,房号,专有面积,权证号,权利人姓名,证件号码,手机号,份额,备注\n");
     for row in [
         format!("1,1,101,89.56,{CERTIFICATE},{OWNER},{NUMBER},{PHONE},50%,"),
         format!("1,1,101,89.56,,{SECOND},{SECOND_NUMBER},,50%,"),
@@ -55,9 +57,14 @@ fn story(server: Server) {
     let mut seen: Vec<Answer> = Vec::new();
     let import = chair.uploads(&community, file().as_bytes());
     let decide = |etag: &str, decision: Value| {
-        chair.request("POST", &format!("{import}/decisions")).header("If-Match", etag).json(&decision).send()
+        chair
+            .request("POST", &format!("{import}/decisions"))
+            .header("If-Match", etag)
+            .json(&decision)
+            .send()
     };
-    let fix = |text: &str| json!({ "line": 5, "action": "fix", "column": "id_number", "text": text });
+    let fix =
+        |text: &str| json!({ "line": 5, "action": "fix", "column": "id_number", "text": text });
     // Everything that goes wrong on the way.
     for answer in [
         decide("\"1\"", json!({ "line": 5, "action": "fix", "column": NUMBER, "text": NUMBER })),
@@ -72,7 +79,11 @@ fn story(server: Server) {
             .request("POST", &format!("{rolls}/imports"))
             .raw("text/csv", format!("一,二\n{OWNER},{NUMBER}\n").as_bytes())
             .send(),
-        chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({ "extra": PHONE })).send(),
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(&json!({ "extra": PHONE }))
+            .send(),
     ] {
         assert!(answer.status >= 400, "{}", answer.text);
         seen.push(answer);
@@ -86,13 +97,21 @@ fn story(server: Server) {
     seen.push(chair.get(&format!("{import}/corrections")));
     let fixed = decide("\"1\"", fix(TYPED));
     fixed.ok(201);
-    let confirmed = decide(&fixed.etag(), json!({ "line": 6, "action": "confirm", "code": "owner_deceased" }));
+    let confirmed =
+        decide(&fixed.etag(), json!({ "line": 6, "action": "confirm", "code": "owner_deceased" }));
     confirmed.ok(201);
     // 103 is another person of the same name now: the number decides.
-    let named = decide(&confirmed.etag(), json!({ "line": 5, "action": "fix", "column": "name", "text": "诸葛亮" }));
+    let named = decide(
+        &confirmed.etag(),
+        json!({ "line": 5, "action": "fix", "column": "name", "text": "诸葛亮" }),
+    );
     named.ok(201);
     seen.push(chair.get(&format!("{import}/rows?state=waiting")));
-    let taken = chair.request("POST", &format!("{import}/take")).header("If-Match", &named.etag()).json(&json!({})).send();
+    let taken = chair
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", &named.etag())
+        .json(&json!({}))
+        .send();
     let version = taken.ok(201)["version"]["id"].as_str().unwrap().to_owned();
     seen.push(taken);
     let path = format!("{rolls}/versions/{version}");
@@ -127,7 +146,10 @@ fn story(server: Server) {
         }
     }
     let said = server.stopped();
-    assert!(said.lines().filter(|line| line.contains("\"answered\"")).count() > 30, "requests are logged: {said}");
+    assert!(
+        said.lines().filter(|line| line.contains("\"answered\"")).count() > 30,
+        "requests are logged: {said}"
+    );
     nowhere("the log", &said, &PERSONAL);
     assert!(!said.contains("fault"), "{said}");
 }

@@ -1,5 +1,6 @@
-//! Two at once on PostgreSQL, where transactions run beside one another. A story that must not depend on luck holds a row itself, lets a
-//! request run into it, and changes meanwhile what the request relies on.
+//! Two at once on PostgreSQL, where transactions run beside one another. A story that must not
+//! depend on luck holds a row itself, lets a request run into it, and changes meanwhile what the
+//! request relies on.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
@@ -27,15 +28,20 @@ fn changes(server: &Server, text: &str) {
     PgConnection::establish(server.database()).unwrap().batch_execute(text).unwrap();
 }
 
-/// What those answer who ask while the test holds something in a transaction of its own: it changes something before it lets go. It lets go
-/// once all of them wait, or have answered without.
-pub(crate) fn meet<T: Send>(server: &Server, holds: &str, asking: usize, ask: impl Fn() -> T + Sync, meanwhile: &str) -> Vec<T> {
+/// What those answer who ask while the test holds something in a transaction of its own: it changes
+/// something before it lets go. It lets go once all of them wait, or have answered without.
+pub(crate) fn meet<T: Send>(
+    server: &Server,
+    holds: &str,
+    asking: usize,
+    ask: impl Fn() -> T + Sync,
+    meanwhile: &str,
+) -> Vec<T> {
     let mut connection = PgConnection::establish(server.database()).unwrap();
     connection.batch_execute(&format!("BEGIN; {holds}")).unwrap();
     std::thread::scope(|scope| {
         let asked: Vec<_> = (0..asking).map(|_| scope.spawn(&ask)).collect();
-        let waiting =
-            "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+        let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
         wait_for("each request is blocked or answered", || {
             let answered = asked.iter().filter(|one| one.is_finished()).count();
             usize::try_from(count(server, waiting)).unwrap() + answered >= asking
@@ -46,7 +52,12 @@ pub(crate) fn meet<T: Send>(server: &Server, holds: &str, asking: usize, ask: im
 }
 
 /// The same of one.
-pub(crate) fn meets<T: Send>(server: &Server, holds: &str, ask: impl Fn() -> T + Sync, meanwhile: &str) -> T {
+pub(crate) fn meets<T: Send>(
+    server: &Server,
+    holds: &str,
+    ask: impl Fn() -> T + Sync,
+    meanwhile: &str,
+) -> T {
     meet(server, holds, 1, ask, meanwhile).pop().unwrap()
 }
 
@@ -82,7 +93,8 @@ fn a_password_that_was_just_replaced_opens_no_session() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let replaced = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
-    meets(&server, &replaced, || server.try_sign_in(&operator.login, PASSWORD), "").problem(401, "sign_in_failed");
+    meets(&server, &replaced, || server.try_sign_in(&operator.login, PASSWORD), "")
+        .problem(401, "sign_in_failed");
     assert_eq!(count(&server, "SELECT count(*) AS count FROM sessions"), 1, "the one of before");
 }
 
@@ -105,13 +117,17 @@ fn of_two_links_to_a_new_password_only_the_newer_is_good() {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let makes = || operator.request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id)).send();
+    let makes = || {
+        operator
+            .request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id))
+            .send()
+    };
     makes().ok(201);
     // Somebody else makes one at the same moment.
     let another = format!(
-        "UPDATE accounts SET version = version WHERE id = '{}'; \
-         INSERT INTO invitations SELECT 'another', 'another', community_id, role, account_id, buildings, property_staff, invited_by, \
-         created_at, expires_at, NULL FROM invitations WHERE role = 'reset'",
+        "UPDATE accounts SET version = version WHERE id = '{}'; INSERT INTO invitations SELECT \
+         'another', 'another', community_id, role, account_id, buildings, property_staff, \
+         invited_by, created_at, expires_at, NULL FROM invitations WHERE role = 'reset'",
         chair.id
     );
     meets(&server, &another, makes, "").ok(201);
@@ -132,9 +148,17 @@ fn what_is_read_stood_so_at_one_moment() {
     // The name is read before the roles.
     let lock = "LOCK TABLE memberships IN ACCESS EXCLUSIVE MODE";
     let me = meets(&server, lock, || chair.get("/api/v1/me").ok(200), &leaves);
-    assert_eq!((me["name"].as_str(), me["roles"].as_array().map(Vec::len)), (Some("王小明"), Some(1)), "{me}");
+    assert_eq!(
+        (me["name"].as_str(), me["roles"].as_array().map(Vec::len)),
+        (Some("王小明"), Some(1)),
+        "{me}"
+    );
     let me = chair.get("/api/v1/me").ok(200);
-    assert_eq!((me["name"].as_str(), me["roles"].as_array().map(Vec::len)), (Some("别人"), Some(0)), "{me}");
+    assert_eq!(
+        (me["name"].as_str(), me["roles"].as_array().map(Vec::len)),
+        (Some("别人"), Some(0)),
+        "{me}"
+    );
 }
 
 #[test]
@@ -147,9 +171,9 @@ fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
     changes(
         &server,
         &format!(
-            "CREATE TABLE later AS SELECT * FROM audit_entries WHERE {last}; \
-             ALTER TABLE audit_entries DISABLE TRIGGER audit_entries_no_change; DELETE FROM audit_entries WHERE {last}; \
-             ALTER TABLE audit_entries ENABLE TRIGGER audit_entries_no_change; \
+            "CREATE TABLE later AS SELECT * FROM audit_entries WHERE {last}; ALTER TABLE \
+             audit_entries DISABLE TRIGGER audit_entries_no_change; DELETE FROM audit_entries \
+             WHERE {last}; ALTER TABLE audit_entries ENABLE TRIGGER audit_entries_no_change; \
              UPDATE chains SET next_seq = 0, head = '' WHERE id = '{community}'"
         ),
     );
@@ -172,7 +196,8 @@ fn who_asks_twice_at_once_with_one_key_gets_one_answer_twice() {
     let chair = operator.brings(&community, "chair");
     let link = json!({ "secret": chair.invites(&community, "auditor") });
     let joins = || {
-        let request = chair.request("POST", "/api/v1/invitations/join").header("Idempotency-Key", "once");
+        let request =
+            chair.request("POST", "/api/v1/invitations/join").header("Idempotency-Key", "once");
         request.json(&link).send()
     };
     let held = "UPDATE invitations SET ended = ended WHERE role = 'auditor'";

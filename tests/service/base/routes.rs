@@ -1,5 +1,6 @@
-//! Every route of the document, asked by everybody: nobody signed in, every role, another community, with spoiled bodies and old
-//! versions. A route that is not in the table below fails the test, so none is forgotten.
+//! Every route of the document, asked by everybody: nobody signed in, every role, another
+//! community, with spoiled bodies and old versions. A route that is not in the table below fails
+//! the test, so none is forgotten.
 
 mod across;
 mod annexes;
@@ -56,7 +57,8 @@ struct World<'s> {
     office: offices::Office,
     /// An open invitation.
     invitation: String,
-    /// Claims of owners: what the claimant holds, and the claim's id. The second is there to be decided.
+    /// Claims of owners: what the claimant holds, and the claim's id. The second is there to be
+    /// decided.
     claims: [(Held, String); 2],
     /// A paper of the first.
     paper: String,
@@ -72,11 +74,13 @@ struct World<'s> {
     /// A decision about one of its rows.
     decision: RefCell<String>,
     word: RefCell<String>,
-    /// The newest version of the roll, one of its units, and two of its voters that share a right holder.
+    /// The newest version of the roll, one of its units, and two of its voters that share a right
+    /// holder.
     version: String,
     unit: String,
     pair: String,
-    /// Notices: a draft, one that is ready to be frozen, a frozen one; the digest of that, and an entry of where it hangs.
+    /// Notices: a draft, one that is ready to be frozen, a frozen one; the digest of that, and an
+    /// entry of where it hangs.
     notices: [String; 3],
     notice_digest: String,
     posting: String,
@@ -86,7 +90,8 @@ struct World<'s> {
     term: Value,
 }
 
-const ROLES: [&str; 7] = ["operator", "chair", "member", "supervisor", "teller", "canvasser", "auditor"];
+const ROLES: [&str; 7] =
+    ["operator", "chair", "member", "supervisor", "teller", "canvasser", "auditor"];
 
 impl<'s> World<'s> {
     fn new(server: &'s Server) -> Self {
@@ -103,7 +108,12 @@ impl<'s> World<'s> {
         for role in &ROLES[1..] {
             people.insert(*role, operator.brings(&community, role));
         }
-        let made = operator.post(&format!("/api/v1/communities/{community}/invitations"), &json!({ "role": "member" })).ok(201);
+        let made = operator
+            .post(
+                &format!("/api/v1/communities/{community}/invitations"),
+                &json!({ "role": "member" }),
+            )
+            .ok(201);
         let (office, street) = offices::Office::new(server, &operator, &community);
         people.extend([("operator", operator), ("street", street)]);
         let chair = &people["chair"];
@@ -113,29 +123,47 @@ impl<'s> World<'s> {
         let overlaps = chair.get(&format!("{rolls}/versions/{version}/overlaps")).ok(200);
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let pair = text(&overlaps["items"][0]["pair"]);
-        let polls = Polls::new(server, chair, &format!("/api/v1/communities/{community}"), &version, &pair);
-        let nominations = Nominations::new(chair, &format!("/api/v1/communities/{community}"), &version);
+        let polls =
+            Polls::new(server, chair, &format!("/api/v1/communities/{community}"), &version, &pair);
+        let nominations =
+            Nominations::new(chair, &format!("/api/v1/communities/{community}"), &version);
         let lists = named_lists::Lists::new(chair, &format!("/api/v1/communities/{community}"));
         let petition = petitions::open(server, &community);
         let claims = ["3-2-501", "3-2-502"].map(|unit| {
-            crate::owners::claims::submit(server, &community, &crate::owners::claims::of(unit, "王小明", "13904310001"))
+            crate::owners::claims::submit(
+                server,
+                &community,
+                &crate::owners::claims::of(unit, "王小明", "13904310001"),
+            )
         });
-        let paper = text(&claims[0].attaches(server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]);
-        let annex = crate::voting::annexes::attach(chair, &format!("/api/v1/communities/{community}"), "合同", PAPER.as_bytes());
+        let paper =
+            text(&claims[0].attaches(server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]);
+        let annex = crate::voting::annexes::attach(
+            chair,
+            &format!("/api/v1/communities/{community}"),
+            "合同",
+            PAPER.as_bytes(),
+        );
         let entry = json!({ "kind": "contract", "title": "物业合同", "annexes": [annex] });
-        let entry = text(&chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201)["id"]);
+        let entry = text(
+            &chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201)["id"],
+        );
         let listed = chair.get(&format!("/api/v1/communities/{community}/claims")).ok(200);
         let mut ids = listed["items"].as_array().unwrap().iter().map(|claim| text(&claim["id"]));
         let claims = claims.map(|held| (held, ids.next().unwrap()));
         let poll = format!("/api/v1/communities/{community}/polls/{}", polls.of(""));
-        let (draft, _) = crate::voting::notices::begun(chair, &poll, &json!({ "kind": "group_formed" }));
-        let (ready, texts) = crate::voting::notices::begun(chair, &poll, &json!({ "kind": "group_formed" }));
+        let (draft, _) =
+            crate::voting::notices::begun(chair, &poll, &json!({ "kind": "group_formed" }));
+        let (ready, texts) =
+            crate::voting::notices::begun(chair, &poll, &json!({ "kind": "group_formed" }));
         let mut texts = crate::voting::notices::filled(&texts, &json!(["A"]));
         texts["parts"][0]["text"] = json!("湖光小区筹备组名单公告");
         chair.put(&ready, "\"1\"", &texts).ok(200);
         let (frozen, shown) = crate::voting::notices::frozen(chair, &poll, &json!(["A"]));
-        let posting = text(&crate::voting::notices::seen(chair, &frozen, "place=A&seen=hangs").ok(201)["id"]);
-        let notices = [draft, ready, frozen].map(|path| path.rsplit('/').next().unwrap().to_owned());
+        let posting =
+            text(&crate::voting::notices::seen(chair, &frozen, "place=A&seen=hangs").ok(201)["id"]);
+        let notices =
+            [draft, ready, frozen].map(|path| path.rsplit('/').next().unwrap().to_owned());
         let issues = issues::Issues::new(server, chair, &community);
         let term = terms::enter(server, chair, &community);
         let world = Self {
@@ -179,10 +207,12 @@ impl<'s> World<'s> {
         self.meetings.refresh(self.server, &self.people["chair"], &self.community, template);
         if template.contains("{word}") {
             let chair = &self.people["chair"];
-            let known = chair.get(&format!("/api/v1/communities/{}/roll/words", self.community)).ok(200);
+            let known =
+                chair.get(&format!("/api/v1/communities/{}/roll/words", self.community)).ok(200);
             let id = known["words"][0]["id"].as_str().map(str::to_owned);
             *self.word.borrow_mut() = id.unwrap_or_else(|| {
-                let import = chair.uploads(&self.community, crate::owners::rolls_brought::CODED.as_bytes());
+                let import =
+                    chair.uploads(&self.community, crate::owners::rolls_brought::CODED.as_bytes());
                 let id = crate::owners::rolls_brought::explain(chair, &import);
                 chair.request("DELETE", &import).header("If-Match", "\"2\"").send().ok(204);
                 id
@@ -207,7 +237,11 @@ impl<'s> World<'s> {
         let import = chair.uploads(&self.community, file.as_bytes());
         if template.contains("{decision}") {
             let decision = json!({ "line": 2, "action": "confirm", "code": "id_missing" });
-            let made = chair.request("POST", &format!("{import}/decisions")).header("If-Match", "\"1\"").json(&decision).send();
+            let made = chair
+                .request("POST", &format!("{import}/decisions"))
+                .header("If-Match", "\"1\"")
+                .json(&decision)
+                .send();
             *self.decision.borrow_mut() = made.ok(201)["id"].as_str().unwrap().into();
         }
         *self.import.borrow_mut() = import.rsplit('/').next().unwrap().into();
@@ -221,13 +255,23 @@ impl<'s> World<'s> {
         // The community has been put into its office.
         if template.contains("{decision}")
             || template == "/api/v1/communities/{community}"
-            || ["/freeze", "/extend", "/open", "/publish-result", "/publish-result-before-answers", "/make-final", "}/file"]
-                .iter()
-                .any(|end| template.ends_with(end))
+            || [
+                "/freeze",
+                "/extend",
+                "/open",
+                "/publish-result",
+                "/publish-result-before-answers",
+                "/make-final",
+                "}/file",
+            ]
+            .iter()
+            .any(|end| template.ends_with(end))
         {
             return "\"2\"";
         }
-        Nominations::etag(template).or_else(|| Meetings::etag(template)).unwrap_or_else(|| Polls::etag(template))
+        Nominations::etag(template)
+            .or_else(|| Meetings::etag(template))
+            .unwrap_or_else(|| Polls::etag(template))
     }
 
     fn path(&self, template: &str) -> String {
@@ -252,7 +296,8 @@ impl<'s> World<'s> {
             Some("freeze") => 1,
             _ => 2,
         };
-        let claim = &self.claims[usize::from(template.ends_with("/reject") || template.ends_with("/confirm"))];
+        let claim = &self.claims
+            [usize::from(template.ends_with("/reject") || template.ends_with("/confirm"))];
         (template.clone() + query)
             .replace("{number}", &claim.0.number)
             .replace("{claim}", &claim.1)
@@ -417,18 +462,35 @@ fn routes() -> Vec<Route> {
     let described = operations(&document);
     for (path, method, _) in &described {
         let listed = table().any(|known| known.path == path && known.method == method);
-        assert!(listed, "{method} {path}: who may use it? Add it to a table in tests/service/base/routes/");
+        assert!(
+            listed,
+            "{method} {path}: who may use it? Add it to a table in tests/service/base/routes/"
+        );
     }
     table()
         .map(|known| {
             let place = format!("{} {}", known.method, known.path);
-            let found = described.iter().find(|(path, method, _)| known.path == path && known.method == method);
-            let (_, _, operation) = found.unwrap_or_else(|| panic!("{place} is not in the document"));
-            assert_eq!(matches!(known.who, Who::Anybody), !operation["security"].is_null(), "{place}: who may use it?");
+            let found = described
+                .iter()
+                .find(|(path, method, _)| known.path == path && known.method == method);
+            let (_, _, operation) =
+                found.unwrap_or_else(|| panic!("{place} is not in the document"));
+            assert_eq!(
+                matches!(known.who, Who::Anybody),
+                !operation["security"].is_null(),
+                "{place}: who may use it?"
+            );
             let parameters = operation["parameters"].as_array().cloned().unwrap_or_default();
             let versioned = parameters.iter().any(|parameter| parameter["name"] == "If-Match");
-            let takes_file = !operation["requestBody"]["content"]["application/octet-stream"].is_null();
-            Route { known, place, takes_body: !operation["requestBody"].is_null(), takes_file, versioned }
+            let takes_file =
+                !operation["requestBody"]["content"]["application/octet-stream"].is_null();
+            Route {
+                known,
+                place,
+                takes_body: !operation["requestBody"].is_null(),
+                takes_file,
+                versioned,
+            }
         })
         .collect()
 }
@@ -442,7 +504,11 @@ fn allowed<'w, 's>(world: &'w World<'s>, known: &Known) -> Option<&'w Person<'s>
     }
 }
 
-fn request<'s>(world: &World<'s>, person: Option<&Person<'s>>, known: &Known) -> crate::support::server::Request<'s> {
+fn request<'s>(
+    world: &World<'s>,
+    person: Option<&Person<'s>>,
+    known: &Known,
+) -> crate::support::server::Request<'s> {
     request_as(world, person, known, |path| path)
 }
 
@@ -455,7 +521,11 @@ fn request_as<'s>(
 ) -> crate::support::server::Request<'s> {
     let path = world.path(known.path);
     // What a new posting is told in its address, the list of them does not know.
-    let path = if known.method == "GET" && known.path == POSTINGS { path.split('?').next().unwrap() } else { &path };
+    let path = if known.method == "GET" && known.path == POSTINGS {
+        path.split('?').next().unwrap()
+    } else {
+        &path
+    };
     let path = at(path.to_owned());
     let request = match person {
         Some(person) => person.request(known.method, &path),
@@ -465,10 +535,16 @@ fn request_as<'s>(
         "/api/v1/sessions/refresh" => request.header("Yepiao-Session", "refresh"),
         "/api/v1/messages/reports" => request.signed(&GatewayKey::of_the_demo()),
         "/api/v1/identity/confirmations" => request.signed(&GatewayKey::of_real_names()),
-        path if path.contains("/public/nominations/") => request.header("Yepiao-Secret", &world.nominations.secret()),
-        path if path.ends_with("{issue}/photos") => request.header("Yepiao-Secret", &world.issues.raised.secret),
+        path if path.contains("/public/nominations/") => {
+            request.header("Yepiao-Secret", &world.nominations.secret())
+        }
+        path if path.ends_with("{issue}/photos") => {
+            request.header("Yepiao-Secret", &world.issues.raised.secret)
+        }
         path if path.contains("/initiator/") => request.header("Yepiao-Secret", &world.petition.1),
-        path if path.contains("/public/claims/") => request.header("Yepiao-Secret", &world.claims[0].0.secret),
+        path if path.contains("/public/claims/") => {
+            request.header("Yepiao-Secret", &world.claims[0].0.secret)
+        }
         _ => request,
     }
 }
@@ -478,7 +554,8 @@ fn code(answer: &crate::support::server::Answer) -> (u16, String) {
     (answer.status, body["code"].as_str().unwrap_or("").to_owned())
 }
 
-/// Whatever list it is: each order and each state that the document names works, also for a spreadsheet.
+/// Whatever list it is: each order and each state that the document names works, also for a
+/// spreadsheet.
 fn every_list_that_counts_can_be_searched_ordered_and_saved(server: &Server) {
     let world = World::new(server);
     let document = document();
@@ -490,7 +567,9 @@ fn every_list_that_counts_can_be_searched_ordered_and_saved(server: &Server) {
     assert!(lists.len() >= LISTS, "{}", lists.len());
     for (path, parameters) in lists {
         let known = table().find(|known| known.method == "GET" && known.path == path).unwrap();
-        let ask = |query: &str| request_as(&world, allowed(&world, known), known, |path| format!("{path}?{query}"));
+        let ask = |query: &str| {
+            request_as(&world, allowed(&world, known), known, |path| format!("{path}?{query}"))
+        };
         if known.done != 200 {
             continue;
         }
@@ -498,12 +577,19 @@ fn every_list_that_counts_can_be_searched_ordered_and_saved(server: &Server) {
         assert_eq!(whole["count"], json!(whole["items"].as_array().unwrap().len()), "{path}");
         ask("q=%E5%BC%A0%E4%B8%89&count=true").send().ok(200);
         for name in ["state", "order"] {
-            let told = parameters.iter().find(|one| one["name"] == name).map_or("", |one| one["description"].as_str().unwrap());
+            let told = parameters
+                .iter()
+                .find(|one| one["name"] == name)
+                .map_or("", |one| one["description"].as_str().unwrap());
             for value in told.split('`').skip(1).step_by(2) {
                 let some = ask(&format!("{name}={value}&count=true")).send().ok(200);
                 assert!(name == "state" || some["count"] == whole["count"], "{path} {value}");
             }
-            assert_eq!(code(&ask(&format!("{name}=nonsense")).send()), (422, "field_invalid".into()), "{path} {name}");
+            assert_eq!(
+                code(&ask(&format!("{name}=nonsense")).send()),
+                (422, "field_invalid".into()),
+                "{path} {name}"
+            );
         }
         let saved = ask("").header("Accept", crate::base::lists::WORKBOOK).send();
         assert_eq!(
@@ -541,7 +627,9 @@ fn a_community_of_others_is_not_there_whatever_is_asked(server: &Server) {
         }
         for request in [
             request(&world, Some(&world.stranger), known),
-            request(&world, Some(&world.stranger), known).header("If-Match", "\"1\"").json(&(known.body)(&world)),
+            request(&world, Some(&world.stranger), known)
+                .header("If-Match", "\"1\"")
+                .json(&(known.body)(&world)),
             request(&world, Some(&world.stranger), known).raw("application/json", b"{"),
         ] {
             assert_eq!(code(&request.send()), (404, "not_found".into()), "{place}");
@@ -556,13 +644,24 @@ fn each_role_may_what_the_table_says_and_nothing_else(server: &Server) {
         for role in ROLES {
             let asked = request(&world, Some(&world.people[role]), known);
             if may.contains(&role) {
-                // Let in as far as the version or the body, which are missing. Where there is neither, success is tried below.
+                // Let in as far as the version or the body, which are missing. Where there is
+                // neither, success is tried below.
                 if takes_body || versioned {
                     let answer = asked.raw("application/json", b"{").send();
                     let expected = match (versioned, takes_file) {
                         (true, _) => (428, "version_required"),
-                        (false, true) if known.path.ends_with("/postings") || known.path.ends_with("/scan") => (415, "file_kind"),
-                        (false, true) if known.path.ends_with("{folder}") || known.path.ends_with("/scans") => (415, "file_kind"),
+                        (false, true)
+                            if known.path.ends_with("/postings")
+                                || known.path.ends_with("/scan") =>
+                        {
+                            (415, "file_kind")
+                        }
+                        (false, true)
+                            if known.path.ends_with("{folder}")
+                                || known.path.ends_with("/scans") =>
+                        {
+                            (415, "file_kind")
+                        }
                         (false, true) if known.path.ends_with("/annexes") => (415, "annex_kind"),
                         (false, true) if known.path.ends_with("/points") => (400, "bad_body"),
                         (false, true) => (422, "roll_file_no_columns"),
@@ -588,8 +687,12 @@ fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) 
     let mut tried = 0;
     for role in ["teller", "canvasser"] {
         let person = &world.people[role];
-        let office =
-            format!("/api/v1/communities/{}/polls/{}/staff/{}/roles/{role}", world.community, world.polls.of(""), person.id);
+        let office = format!(
+            "/api/v1/communities/{}/polls/{}/staff/{}/roles/{role}",
+            world.community,
+            world.polls.of(""),
+            person.id
+        );
         for method in ["PUT", "DELETE"] {
             world.people["chair"].request(method, &office).send().ok(204);
         }
@@ -599,10 +702,15 @@ fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) 
             let Who::Roles(may) = known.who else { continue };
             let is_for_all = may.contains(&"auditor") && !known.path.contains("/papers");
             // Nobody is confirmed before the voting: the stories about doors try that.
-            if !known.path.contains("{poll}") || !may.contains(&role) || is_for_all || known.path.ends_with("/attestations") {
+            if !known.path.contains("{poll}")
+                || !may.contains(&role)
+                || is_for_all
+                || known.path.ends_with("/attestations")
+            {
                 continue;
             }
-            let answer = route.complete(request(&world, Some(person), known), &route.body(&world)).send();
+            let answer =
+                route.complete(request(&world, Some(person), known), &route.body(&world)).send();
             assert_eq!(code(&answer), (403, "not_serving".into()), "{place} as {role}");
             tried += 1;
         }
@@ -620,7 +728,16 @@ fn spoiled_bodies_are_refused_by_every_route(server: &Server) {
         world.refresh(known.path);
         let asked = || request(&world, person, known).header("If-Match", World::etag(known.path));
         let deep = "[".repeat(20_000);
-        let bad = [b"".as_slice(), b"{", b"[]", b"null", b"{\"no such field\":1}", b"\xff\xfe", b"{} {}", deep.as_bytes()];
+        let bad = [
+            b"".as_slice(),
+            b"{",
+            b"[]",
+            b"null",
+            b"{\"no such field\":1}",
+            b"\xff\xfe",
+            b"{} {}",
+            deep.as_bytes(),
+        ];
         for body in bad {
             let answer = asked().raw("application/json", body).send();
             assert_eq!(
@@ -668,8 +785,12 @@ fn a_zero_character_is_nobodys_fault(server: &Server) {
         let person = allowed(&world, known);
         world.refresh(known.path);
         if known.path.contains('{') {
-            let path =
-                known.path.split('/').map(|part| if part.starts_with('{') { "%00" } else { part }).collect::<Vec<_>>().join("/");
+            let path = known
+                .path
+                .split('/')
+                .map(|part| if part.starts_with('{') { "%00" } else { part })
+                .collect::<Vec<_>>()
+                .join("/");
             let asked = match person {
                 Some(person) => person.request(known.method, &path),
                 None => world.server.request(known.method, &path),
@@ -678,7 +799,9 @@ fn a_zero_character_is_nobodys_fault(server: &Server) {
             assert_eq!(code(&answer), (404, "not_found".into()), "{place}");
         }
         if takes_body && !takes_file {
-            let Value::Object(fields) = (known.body)(&world) else { panic!("{place}: a body is an object") };
+            let Value::Object(fields) = (known.body)(&world) else {
+                panic!("{place}: a body is an object")
+            };
             for name in fields.keys().filter(|name| fields[*name].is_string()) {
                 let mut spoiled = fields.clone();
                 spoiled[name] = json!("a\0b");
@@ -686,7 +809,11 @@ fn a_zero_character_is_nobodys_fault(server: &Server) {
                 if versioned {
                     asked = asked.header("If-Match", World::etag(known.path));
                 }
-                assert_eq!(code(&asked.json(&Value::Object(spoiled)).send()), (400, "bad_body".into()), "{place} {name}");
+                assert_eq!(
+                    code(&asked.json(&Value::Object(spoiled)).send()),
+                    (400, "bad_body".into()),
+                    "{place} {name}"
+                );
             }
         }
     }
@@ -697,7 +824,9 @@ fn every_route_works(server: &Server) {
     for route in routes() {
         let Route { known, place, .. } = &route;
         world.refresh(known.path);
-        let answer = route.complete(request(&world, allowed(&world, known), known), &route.body(&world)).send();
+        let answer = route
+            .complete(request(&world, allowed(&world, known), known), &route.body(&world))
+            .send();
         assert_eq!(answer.status, known.done, "{place}: {}", answer.text);
     }
 }

@@ -35,17 +35,36 @@ fn forgeries(token: &str, jwks: &Value) -> Vec<(&'static str, String)> {
     let public = BASE64.decode(key["x"].as_str().unwrap()).unwrap();
     let signature = token.split('.').nth(2).unwrap();
     let hmac = dressed(token, &json!({ "alg": "HS256", "kid": kid }), None);
-    let tag = ring::hmac::sign(&ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public), hmac.trim_end_matches('.').as_bytes());
+    let tag = ring::hmac::sign(
+        &ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public),
+        hmac.trim_end_matches('.').as_bytes(),
+    );
     vec![
         ("algorithm none", dressed(token, &json!({ "alg": "none", "kid": kid }), None)),
-        ("algorithm NONE, signed", dressed(token, &json!({ "alg": "NONE", "kid": kid }), Some(signature))),
+        (
+            "algorithm NONE, signed",
+            dressed(token, &json!({ "alg": "NONE", "kid": kid }), Some(signature)),
+        ),
         ("HMAC with the public key", format!("{hmac}{}", BASE64.encode(tag))),
-        ("another key's name", dressed(token, &json!({ "alg": "EdDSA", "kid": "other" }), Some(signature))),
-        ("a file as key", dressed(token, &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }), Some(signature))),
-        ("a key of its own", dressed(token, &json!({ "alg": "EdDSA", "kid": kid, "jwk": key }), Some(signature))),
+        (
+            "another key's name",
+            dressed(token, &json!({ "alg": "EdDSA", "kid": "other" }), Some(signature)),
+        ),
+        (
+            "a file as key",
+            dressed(token, &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }), Some(signature)),
+        ),
+        (
+            "a key of its own",
+            dressed(token, &json!({ "alg": "EdDSA", "kid": kid, "jwk": key }), Some(signature)),
+        ),
         (
             "a key from elsewhere",
-            dressed(token, &json!({ "alg": "EdDSA", "kid": kid, "jku": "http://127.0.0.1/k" }), Some(signature)),
+            dressed(
+                token,
+                &json!({ "alg": "EdDSA", "kid": kid, "jku": "http://127.0.0.1/k" }),
+                Some(signature),
+            ),
         ),
         ("no signature", token.rsplit_once('.').unwrap().0.to_owned() + "."),
         ("two parts", token.rsplit_once('.').unwrap().0.to_owned()),
@@ -84,7 +103,10 @@ fn forged_tokens_open_nothing(server: &Server) {
     let elsewhere = altered(&token, "poll", &json!("1".repeat(22)));
     open.cast(&elsewhere, &ballot, None).problem(401, "cast_session_ended");
     for (name, forged) in forgeries(&teller.token, &jwks) {
-        let asked = server.request("GET", "/api/v1/me").header("Authorization", &format!("Bearer {forged}")).send();
+        let asked = server
+            .request("GET", "/api/v1/me")
+            .header("Authorization", &format!("Bearer {forged}"))
+            .send();
         assert_eq!(said(&asked).1["code"], "not_signed_in", "{name}");
     }
     // The true ones still work.
@@ -114,13 +136,20 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
     // A proof is for one poll: the very same credential and nonce, but another φ.
     let nonce = second.nonce();
     let proof = first.proof(own, &nonce, ORIGIN);
-    let body = json!({ "credential": own.credential.to_string(), "serial": own.serial, "nonce": nonce, "proof": proof });
+    let body = json!({
+        "credential": own.credential.to_string(),
+        "serial": own.serial,
+        "nonce": nonce,
+        "proof": proof
+    });
     server.post(&second.path("cast-sessions"), &body).problem(403, "not_proven");
     // So is a slip's serial, a ballot, and a teller.
     begins_with(&second, own, &other.serial).problem(403, "slip_unknown");
     second.cast(&token, &first.ballot(own, 0, 1), None).problem(422, "ballot_false");
     let attestation = json!({ "serial": other.serial, "pairing": "0000" });
-    teller.post(&format!("{}/attestations", first.poll.path), &attestation).problem(404, "not_found");
+    teller
+        .post(&format!("{}/attestations", first.poll.path), &attestation)
+        .problem(404, "not_found");
     second.cast(&token, &second.ballot(own, 0, 1), None).ok(201);
 }
 
@@ -131,7 +160,8 @@ fn serials_are_not_found_by_trying(server: &Server) {
     let mut rng = ChaCha20Rng::from_seed([7; 32]);
     let other = open.voters[1].serial.clone();
     let mut said_so = Vec::new();
-    // Correct by their check characters; the slip of another voter among them is not told apart from one that was never printed.
+    // Correct by their check characters; the slip of another voter among them is not told apart
+    // from one that was never printed.
     for serial in (0..30).map(|_| Serial::random(&mut rng).to_string()).chain([other]) {
         said_so.push(said(&begins_with(&open, voter, &serial)));
     }
@@ -144,39 +174,58 @@ fn serials_are_not_found_by_trying(server: &Server) {
             "serial": voter.serial, "nonce": nonce, "proof": open.proof(voter, &nonce, ORIGIN) });
     let wrong = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
             "proof": open.proof(&open.voters[1], &nonce, ORIGIN) });
-    let [nobody, wrong] = [nobody, wrong].map(|body| said(&server.post(&open.path("cast-sessions"), &body)));
+    let [nobody, wrong] =
+        [nobody, wrong].map(|body| said(&server.post(&open.path("cast-sessions"), &body)));
     assert_eq!(nobody, wrong);
     // Nothing of it hinders the voter.
     let token = open.token(&teller, voter);
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
-    // Receipts are found by trackers that are hashes, and polls by ids: what is not there says nothing more.
+    // Receipts are found by trackers that are hashes, and polls by ids: what is not there says
+    // nothing more.
     server.get(&open.path(&format!("receipts/{}", "A".repeat(43)))).problem(404, "not_found");
-    server.get(&format!("/api/v1/public/polls/{}/turnout", "2".repeat(22))).problem(404, "not_found");
+    server
+        .get(&format!("/api/v1/public/polls/{}/turnout", "2".repeat(22)))
+        .problem(404, "not_found");
 }
 
 fn codes_and_digits_are_not_found_by_trying(server: &Server) {
-    let levels = json!({ "key": "identity_level", "value": ["sms", "witness", "digits"], "basis": "S", "source": "议事规则" });
-    let matter = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let levels = json!({
+        "key": "identity_level",
+        "value": ["sms", "witness", "digits"],
+        "basis": "S",
+        "source": "议事规则"
+    });
+    let matter =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::ruled(server, 4, &matter, &[levels]);
     let teller = open.poll.appoints("teller");
     let confirm = |session: &str, level: &str, challenge: &Value, typed: &str| {
-        let body = json!({ "session": session, "level": level, "challenge": challenge, "typed": typed });
+        let body =
+            json!({ "session": session, "level": level, "challenge": challenge, "typed": typed });
         server.post(&open.path("cast-sessions/confirm"), &body)
     };
     // The first voter with a phone; the code that was sent is none of those tried.
     let sent = open.voters.iter().find_map(|voter| {
         let page = open.page(voter);
-        let answer = server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session }));
+        let answer =
+            server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session }));
         (answer.status == 201).then(|| (voter, page, answer.ok(201)))
     });
     let (voter, page, sent) = sent.unwrap();
-    let tried: Vec<u16> =
-        (0..8).map(|guess| confirm(&page.session, "sms", &sent["challenge"], &format!("{guess:06}")).status).collect();
+    let tried: Vec<u16> = (0..8)
+        .map(|guess| {
+            confirm(&page.session, "sms", &sent["challenge"], &format!("{guess:06}")).status
+        })
+        .collect();
     assert_eq!(tried, [422, 422, 422, 422, 422, 410, 410, 410]);
-    let soon = server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).problem(429, "code_too_soon");
+    let soon = server
+        .post(&open.path("cast-sessions/code"), &json!({ "session": page.session }))
+        .problem(429, "code_too_soon");
     assert!(soon["code"].is_string());
     // Digits: five of a session, ten of a voter in a day, however many sessions there are.
-    let digits = |page: &str, guess: u32| confirm(page, "digits", &json!(""), &format!("{guess:03}#")).status;
+    let digits = |page: &str, guess: u32| {
+        confirm(page, "digits", &json!(""), &format!("{guess:03}#")).status
+    };
     let mut tried: Vec<u16> = (0..6).map(|guess| digits(&page.session, guess)).collect();
     for session in 0..2 {
         let page = open.page(voter);
@@ -184,7 +233,8 @@ fn codes_and_digits_are_not_found_by_trying(server: &Server) {
     }
     assert_eq!(tried.iter().filter(|status| **status == 422).count(), 9, "{tried:?}");
     assert_eq!(tried.last(), Some(&429), "{tried:?}");
-    // Whoever tried so much keeps neither another voter from it nor this one from voting with a witness.
+    // Whoever tried so much keeps neither another voter from it nor this one from voting with a
+    // witness.
     let other = open.voters.iter().find(|other| other.number != voter.number).unwrap();
     assert_eq!(digits(&open.page(other).session, 1), 422);
     let token = open.token(&teller, voter);
@@ -211,18 +261,22 @@ fn whether_somebody_is_on_the_roll_shows_neither_in_words_nor_in_time(server: &S
         let (took, fields) = ask(room, name);
         on_roll = on_roll.min(took);
         // A wrong name, and a room that there is not.
-        for (fastest, (room, name)) in off_roll.iter_mut().zip([(room, "没有此人"), ("999", name)]) {
+        for (fastest, (room, name)) in off_roll.iter_mut().zip([(room, "没有此人"), ("999", name)])
+        {
             let (took, same) = ask(room, name);
             assert_eq!(same, fields);
             *fastest = took.min(*fastest);
         }
     }
 
-    // The fastest answers are compared, because a busy machine can only add time. This finds a message that is sent while
-    // somebody waits, or a roll that is opened for some requests only.
+    // The fastest answers are compared, because a busy machine can only add time. This finds a
+    // message that is sent while somebody waits, or a roll that is opened for some requests only.
     let bound = |time: Duration| time * 3 + Duration::from_millis(40);
     for off_roll in off_roll {
-        assert!(on_roll < bound(off_roll) && off_roll < bound(on_roll), "{on_roll:?} on the roll, {off_roll:?} not");
+        assert!(
+            on_roll < bound(off_roll) && off_roll < bound(on_roll),
+            "{on_roll:?} on the roll, {off_roll:?} not"
+        );
     }
 }
 

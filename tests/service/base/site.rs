@@ -25,9 +25,20 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
     let poll = "111111111111111111111a";
     let vote = format!("/v/{poll}");
     let public = format!("/p/{poll}");
-    for path in
-        ["/", &vote, "/r", &public, "/verify", "/trustee", "/desk", "/invite", "/doors", "/help", "/help/owners", "/privacy"]
-    {
+    for path in [
+        "/",
+        &vote,
+        "/r",
+        &public,
+        "/verify",
+        "/trustee",
+        "/desk",
+        "/invite",
+        "/doors",
+        "/help",
+        "/help/owners",
+        "/privacy",
+    ] {
         // The build's own Brotli file has no footer, so it must not be sent.
         let page = filed.request("GET", path).header("Accept-Encoding", "br").send();
         let (_, footer) = page.text.split_once("class=\"site-foot\"").expect(path);
@@ -39,42 +50,63 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
             assert!(footer.contains(link), "{path}: {footer}");
         }
         let without = plain.get(path);
-        assert!(without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"), "{path}: {}", without.text);
+        assert!(
+            without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"),
+            "{path}: {}",
+            without.text
+        );
         assert_ne!(without.etag(), page.etag(), "{path}");
     }
-    // Only the verifier differs from the build: it has the version, inserted as docs/develop/web.md says.
+    // Only the verifier differs from the build: it has the version, inserted as docs/develop/web.md
+    // says.
     let version = program(&["--version"]).ok();
     let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
     assert!(filed.get("/verify").text.contains(&mark));
     let digests = program(&["pages"]).ok();
     for name in ["yepiao-verify.html", "yepiao-trustee.html", "yepiao-credentials.html"] {
-        let built = std::fs::read_to_string(format!("{}/{name}", env!("YEPIAO_BUILT_PAGES"))).unwrap();
+        let built =
+            std::fs::read_to_string(format!("{}/{name}", env!("YEPIAO_BUILT_PAGES"))).unwrap();
         let file = built.replace("name=\"generator\" content=\"yepiao\"", &mark);
         assert_eq!(file != built, name == "yepiao-verify.html", "{name}");
         assert!(filed.get(&format!("/{name}")).bytes == file.as_bytes(), "{name}");
-        assert!(digests.contains(&format!("{}  {name}\n", Digest::of(file.as_bytes()))), "{digests}");
+        assert!(
+            digests.contains(&format!("{}  {name}\n", Digest::of(file.as_bytes()))),
+            "{digests}"
+        );
     }
 }
 
 #[test]
 fn the_privacy_notice_is_made_of_the_settings_and_the_table_of_erasure() {
     let gateway = Gateway::new();
-    let server = Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
-    let security = concat!(include_str!("../../../docs/manual/security.md"), include_str!("../../../docs/reference/privacy.md"));
-    for (path, head, sms) in [("/privacy", "| 内容 | 为什么 |", "短信公司"), ("/privacy/en", "| what | why |", "SMS company")]
-    {
+    let server =
+        Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
+    let security = concat!(
+        include_str!("../../../docs/manual/security.md"),
+        include_str!("../../../docs/reference/privacy.md")
+    );
+    for (path, head, sms) in [
+        ("/privacy", "| 内容 | 为什么 |", "短信公司"),
+        ("/privacy/en", "| what | why |", "SMS company"),
+    ] {
         let page = server.get(path);
         protected(&page);
         for text in ["湖西街道&lt;办事处&gt;", "0431-88880000", sms] {
             assert!(page.text.contains(text), "{text}: {}", page.text);
         }
         // A unit test keeps this copy of the table equal to the one that erasure follows.
-        let rows = security.lines().skip_while(|line| !line.starts_with(head)).skip(2).take_while(|line| line.starts_with('|'));
-        let rows: Vec<Vec<&str>> =
-            rows.map(|row| row.split(" <!--").next().unwrap().split('|').map(str::trim).collect()).collect();
+        let rows = security
+            .lines()
+            .skip_while(|line| !line.starts_with(head))
+            .skip(2)
+            .take_while(|line| line.starts_with('|'));
+        let rows: Vec<Vec<&str>> = rows
+            .map(|row| row.split(" <!--").next().unwrap().split('|').map(str::trim).collect())
+            .collect();
         assert!(rows.len() > 10);
         for cells in rows {
-            let (_, entry) = page.text.split_once(&format!("<h3>{}</h3>", cells[1])).expect(cells[1]);
+            let (_, entry) =
+                page.text.split_once(&format!("<h3>{}</h3>", cells[1])).expect(cells[1]);
             let entry = entry.split("</dl>").next().unwrap();
             assert!(entry.contains(cells[2]) && entry.contains(cells[4]), "{cells:?}: {entry}");
         }
@@ -94,14 +126,22 @@ fn doctor_notes_what_is_missing_and_a_signature_that_carriers_refuse() {
     program(&["migrate", "--database", &database]).ok();
     let gateway = Gateway::new();
     let doctor = |more: &[&str]| {
-        let common = ["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()];
+        let common =
+            ["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()];
         program(&[&common[..], &["--sms-url", &gateway.url], more].concat()).ok()
     };
     let bare = doctor(&[]);
     for text in ["YEPIAO_OPERATOR_CONTACT", "YEPIAO_ICP", "names no organisation"] {
         assert!(bare.contains(text), "{text}: {bare}");
     }
-    let mistyped = doctor(&["--icp", "2026000001", "--police-number", "2201", "--sms-signature", "湖光(业委会)"]);
+    let mistyped = doctor(&[
+        "--icp",
+        "2026000001",
+        "--police-number",
+        "2201",
+        "--sms-signature",
+        "湖光(业委会)",
+    ]);
     for text in ["like an ICP number", "like a police filing number", "no brackets"] {
         assert!(mistyped.contains(text), "{text}: {mistyped}");
     }

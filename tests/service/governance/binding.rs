@@ -15,21 +15,30 @@ fn post_empty(person: &Person<'_>, path: &str) -> Answer {
 /// Drafts the director's recall, and returns the poll's path.
 fn draft_recall(working: &Working<'_>, by: &Person<'_>) -> String {
     let recall = json!({ "member": working.estate.id("张三"), "grounds": "一年内缺席会议过半。" });
-    let draft = working.estate.begin(by, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+    let draft =
+        working.estate.begin(by, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
     format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap())
 }
 
 fn invite_teller(working: &Working<'_>) -> Answer {
-    working.director.post(&format!("{}/invitations", working.estate.path), &json!({ "role": "teller" }))
+    working
+        .director
+        .post(&format!("{}/invitations", working.estate.path), &json!({ "role": "teller" }))
 }
 
 fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server) {
     let mut working = Working::new(server, 900);
     let path = working.estate.path.clone();
     let community = working.estate.community.clone();
-    crate::owners::claims::submit(server, &community, &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"));
+    crate::owners::claims::submit(
+        server,
+        &community,
+        &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"),
+    );
     let poll = draft_recall(&working, &working.member);
-    let invite_company = |by: &Person<'_>| by.post(&format!("{path}/invitations"), &json!({ "role": "property_company" }));
+    let invite_company = |by: &Person<'_>| {
+        by.post(&format!("{path}/invitations"), &json!({ "role": "property_company" }))
+    };
     // The owners do not see a draft, so it leaves her the daily work.
     invite_company(&working.director).ok(201);
     let import = working.director.uploads(&community, file(&[(107, "甲一")]).as_bytes());
@@ -37,11 +46,17 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
     let entry = working.member.post(&format!("{path}/board"), &notice).ok(201)["id"].take();
     let caretaker = working.bring_caretaker();
     step(&caretaker, &poll, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
-    let has_claims_to_decide = |person: &Person<'_>| person.get("/api/v1/work").text.contains("\"claims\"");
+    let has_claims_to_decide =
+        |person: &Person<'_>| person.get("/api/v1/work").text.contains("\"claims\"");
     assert_eq!([&working.director, &working.member].map(has_claims_to_decide), [false, true]);
 
     let director = &working.director;
-    let first_id = |rest: &str| director.get(&format!("{path}/{rest}")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let first_id = |rest: &str| {
+        director.get(&format!("{path}/{rest}")).ok(200)["items"][0]["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
     let flat = first_id("roll/units");
     let claim = first_id("claims");
     let correction = json!({ "owners": [{ "name": "甲一" }], "reason": "核对产权证" });
@@ -56,7 +71,10 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
             .header("If-Match", &director.get(&import).etag())
             .json(&json!({}))
             .send(),
-        director.post(&format!("{path}/roll/versions/{}/restore", working.roll.as_str().unwrap()), &json!({})),
+        director.post(
+            &format!("{path}/roll/versions/{}/restore", working.roll.as_str().unwrap()),
+            &json!({}),
+        ),
         director.post(&format!("{path}/claims/{claim}/confirm"), &json!({})),
         director.put(&path, &director.get(&path).etag(), &about),
         director.request("PUT", &format!("{path}/rules")).json(&json!({ "changes": [] })).send(),
@@ -68,7 +86,13 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
     // What is public binds until it ends.
     working.wait(40);
     invite_teller(&working).problem(403, "own_recall");
-    step(&server.signs_in(&caretaker.login, PASSWORD), &poll, "cancel", &json!({ "reason": "提议人撤回" })).ok(200);
+    step(
+        &server.signs_in(&caretaker.login, PASSWORD),
+        &poll,
+        "cancel",
+        &json!({ "reason": "提议人撤回" }),
+    )
+    .ok(200);
     invite_company(&working.director).ok(201);
 }
 
@@ -78,7 +102,8 @@ fn a_public_recall_suspends_the_links_that_the_member_made_before(server: &Serve
     let poll = draft_recall(&working, &working.member);
     let caretaker = working.bring_caretaker();
     step(&caretaker, &poll, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
-    let user = json!({ "secret": link, "login": "her-friend", "name": "甲一", "password": PASSWORD });
+    let user =
+        json!({ "secret": link, "login": "her-friend", "name": "甲一", "password": PASSWORD });
     let refused = server.post("/api/v1/invitations/accept", &user);
     assert!(refused.text.contains("invitation_worthless"), "{}", refused.text);
     step(&caretaker, &poll, "cancel", &json!({ "reason": "提议人撤回" })).ok(200);
@@ -89,14 +114,25 @@ fn a_recall_binds_a_namesake_at_the_desk_who_never_linked_the_seat(server: &Serv
     let working = Working::new(server, 900);
     // Every account of these stories is called 王小明.
     let unlinked = working.director.brings(&working.estate.community, "member");
-    let recall = json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
-    let draft = working.estate.begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+    let recall =
+        json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
+    let draft = working
+        .estate
+        .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
+        .ok(201);
     let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
-    step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
+    step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
+        .ok(200);
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
-    let entry = working.member.post(&format!("{}/board", working.estate.path), &notice).ok(201)["id"].take();
-    let take_down =
-        |by: &Person<'_>| by.post(&format!("{}/take-downs", working.estate.path), &json!({ "subject": "entry", "id": entry }));
+    let entry =
+        working.member.post(&format!("{}/board", working.estate.path), &notice).ok(201)["id"]
+            .take();
+    let take_down = |by: &Person<'_>| {
+        by.post(
+            &format!("{}/take-downs", working.estate.path),
+            &json!({ "subject": "entry", "id": entry }),
+        )
+    };
     take_down(&unlinked).problem(403, "own_recall");
     for name in ["赵六", "老王"] {
         rename(&unlinked, name);
@@ -116,8 +152,12 @@ fn a_chair_who_was_renamed_before_the_draft_is_bound_for_its_thirty_days(server:
     let mut working = Working::new(server, 900);
     let unlinked = working.operator.brings(&working.estate.community, "chair");
     rename(&unlinked, "老王");
-    let recall = json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
-    let draft = working.estate.begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+    let recall =
+        json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
+    let draft = working
+        .estate
+        .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
+        .ok(201);
     let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
     let cancel = |by: &Person<'_>| step(by, &poll, "cancel", &json!({ "reason": "草稿无人办理" }));
     cancel(&unlinked).problem(403, "own_recall");
@@ -135,7 +175,8 @@ fn the_draft_of_a_recall_binds_for_thirty_days_and_once_a_year(server: &Server) 
     invite_teller(&working).ok(201);
     working.invite_caretaker().problem(403, "no_caretaker_needed");
     // She can clear it away, but cannot run it.
-    step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll })).problem(403, "own_recall");
+    step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
+        .problem(403, "own_recall");
     step(&working.director, &poll, "cancel", &json!({ "reason": "草稿无人办理" })).ok(200);
 
     draft_recall(&working, &working.member);
@@ -161,9 +202,12 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
         post_empty(by, &format!("{}/lists/{}/publish", estate.path, id.as_str().unwrap()))
     };
     let publish_poll = |by: &Person<'_>, convener: &str| {
-        let item = json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
-        let draft =
-            by.post(&format!("{}/polls", estate.path), &json!({ "title": "续聘", "convener": convener, "items": [item] }));
+        let item =
+            json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
+        let draft = by.post(
+            &format!("{}/polls", estate.path),
+            &json!({ "title": "续聘", "convener": convener, "items": [item] }),
+        );
         let poll = format!("{}/polls/{}", estate.path, draft.ok(201)["id"].as_str().unwrap());
         step(by, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
     };
@@ -173,15 +217,25 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
         publish_poll(director, convener).problem(409, "term_ended");
     }
     // An account that she invites is no way round it.
-    publish_list(&director.brings(&estate.community, "member"), "residents_committee", json!([])).problem(409, "term_ended");
+    publish_list(&director.brings(&estate.community, "member"), "residents_committee", json!([]))
+        .problem(409, "term_ended");
 
     // Nor is an election to which the matter is added.
-    let items = json!([{ "type": "committee", "title": "换届", "scope": "whole", "seats": 5, "alternates": 2 },
+    let items = json!([{
+        "type": "committee",
+        "title": "换届",
+        "scope": "whole",
+        "seats": 5,
+        "alternates": 2
+    },
         { "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" }]);
-    let mixed = director
-        .post(&format!("{}/polls", estate.path), &json!({ "title": "换届", "convener": "renewal_group", "items": items }));
+    let mixed = director.post(
+        &format!("{}/polls", estate.path),
+        &json!({ "title": "换届", "convener": "renewal_group", "items": items }),
+    );
     let mixed = format!("{}/polls/{}", estate.path, mixed.ok(201)["id"].as_str().unwrap());
-    step(director, &mixed, "publish-roll", &json!({ "roll_version": working.roll })).problem(409, "term_ended");
+    step(director, &mixed, "publish-roll", &json!({ "roll_version": working.roll }))
+        .problem(409, "term_ended");
     step(director, &mixed, "cancel", &json!({ "reason": "分开表决" })).ok(200);
 
     let renewal = estate.begin(director, &json!({ "purpose": "renewal" })).ok(201);
@@ -190,22 +244,37 @@ fn a_committee_whose_term_has_ended_convenes_nothing_under_any_name(server: &Ser
     let caretaker = working.bring_caretaker();
     publish_poll(&caretaker, "owners_committee").problem(409, "term_ended");
     publish_poll(&caretaker, "residents_committee").ok(200);
-    publish_list(&caretaker.brings(&estate.community, "member"), "residents_committee", json!([])).ok(200);
+    publish_list(&caretaker.brings(&estate.community, "member"), "residents_committee", json!([]))
+        .ok(200);
 }
 
-/// A committee of 张三, 李四, 王小明, 欧阳春 and 丁一, whose desk is run by others. `leave` are the kinds of departure and the
-/// names. Returns it with a poll of this purpose, while people nominate themselves.
-fn open_nominations<'s>(server: &'s Server, purpose: &str, leave: &[(&str, &str)]) -> (Estate<'s>, Election<'s>) {
+/// A committee of 张三, 李四, 王小明, 欧阳春 and 丁一, whose desk is run by others. `leave` are the
+/// kinds of departure and the names. Returns it with a poll of this purpose, while people nominate
+/// themselves.
+fn open_nominations<'s>(
+    server: &'s Server,
+    purpose: &str,
+    leave: &[(&str, &str)],
+) -> (Estate<'s>, Election<'s>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
     let version = chair.takes(&community, roll().as_bytes())["id"].clone();
-    let estate = Estate::new(server, &chair, &community, [&[SEVEN[0], SEVEN[1], SEVEN[2], "欧阳春", "丁一"], &[]], 300);
+    let estate = Estate::new(
+        server,
+        &chair,
+        &community,
+        [&[SEVEN[0], SEVEN[1], SEVEN[2], "欧阳春", "丁一"], &[]],
+        300,
+    );
     for (kind, name) in leave {
         estate.record(&chair, kind, name).ok(201);
     }
-    let poll = estate.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"].as_str().unwrap().to_owned();
+    let poll = estate.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let election = Election { server, community, chair, members, poll };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
@@ -213,16 +282,24 @@ fn open_nominations<'s>(server: &'s Server, purpose: &str, leave: &[(&str, &str)
 }
 
 fn look(election: &Election<'_>, nominee: &Nominee) -> Value {
-    post_empty(&election.chair, &format!("{}/nominations/{}/look", election.path(), nominee.id)).ok(200)
+    post_empty(&election.chair, &format!("{}/nominations/{}/look", election.path(), nominee.id))
+        .ok(200)
 }
 
 fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
-    let (_, election) = open_nominations(server, "by_election", &[("recalled", "欧阳春"), ("sold_flat", "丁一")]);
+    let (_, election) =
+        open_nominations(server, "by_election", &[("recalled", "欧阳春"), ("sold_flat", "丁一")]);
     let nominees = ["102", "104", "105"].map(|room| election.nominates(room, &form()));
-    assert_eq!(nominees.each_ref().map(|nominee| look(&election, nominee)["seat"].take()), ["sitting", "recalled", "sold_flat"]);
+    assert_eq!(
+        nominees.each_ref().map(|nominee| look(&election, nominee)["seat"].take()),
+        ["sitting", "recalled", "sold_flat"]
+    );
     let reviewer = &election.members[0];
-    election.does(reviewer, &nominees[0], "reviews", &json!({ "verdict": "accept" })).problem(409, "sitting_member");
-    let rejection = json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "在任委员不参加补选" });
+    election
+        .does(reviewer, &nominees[0], "reviews", &json!({ "verdict": "accept" }))
+        .problem(409, "sitting_member");
+    let rejection =
+        json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "在任委员不参加补选" });
     election.does(reviewer, &nominees[0], "reviews", &rejection).ok(200);
     election.accept(&nominees[1]);
 }
@@ -234,9 +311,16 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
     let code = next_code(server, "13900000001", 0);
     let stand = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
     stand().problem(409, "candidate_in_group");
-    let entry =
-        json!({ "origin": { "type": "body", "name": "湖光社区居委会" }, "unit": unit("101"), "name": "张三", "form": form() });
-    election.chair.post(&format!("{}/nominations", election.path()), &entry).problem(409, "candidate_in_group");
+    let entry = json!({
+        "origin": { "type": "body", "name": "湖光社区居委会" },
+        "unit": unit("101"),
+        "name": "张三",
+        "form": form()
+    });
+    election
+        .chair
+        .post(&format!("{}/nominations", election.path()), &entry)
+        .problem(409, "candidate_in_group");
 
     let role = format!("{}/staff/{}/roles/chair", estate.path, director.id);
     director.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
@@ -244,8 +328,14 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
     let rival = election.nominates("102", &form());
 
     // She comes back to the desk afterwards.
-    let link = election.chair.post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") })).ok(201);
-    let joined = director.post("/api/v1/invitations/join", &json!({ "secret": secret(link["link"].as_str().unwrap()) }));
+    let link = election
+        .chair
+        .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
+        .ok(201);
+    let joined = director.post(
+        "/api/v1/invitations/join",
+        &json!({ "secret": secret(link["link"].as_str().unwrap()) }),
+    );
     assert!(joined.status < 300, "{}", joined.text);
     for nominee in [&own, &rival] {
         let refused = election.does(&director, nominee, "reviews", &json!({ "verdict": "accept" }));
@@ -253,8 +343,11 @@ fn a_candidate_is_known_by_her_seat_whatever_phone_her_account_has(server: &Serv
         election.accept(nominee);
     }
     assert_eq!(look(&election, &own)["offices"], json!(["chair"]));
-    step(&director, &election.path(), "cancel", &json!({ "reason": "不选了" })).problem(409, "candidate_in_group");
-    election.step("publish-candidates", &json!({ "rule": "strokes" })).problem(409, "candidate_in_group");
+    step(&director, &election.path(), "cancel", &json!({ "reason": "不选了" }))
+        .problem(409, "candidate_in_group");
+    election
+        .step("publish-candidates", &json!({ "rule": "strokes" }))
+        .problem(409, "candidate_in_group");
 }
 
 stories!(

@@ -37,13 +37,24 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
     let estate = server.get(&public).ok(200);
     assert_eq!((&estate["polls"], estate.get("owners")), (&json!([]), None));
 
-    let first = post(&stage, &json!({ "kind": "notice", "title": "停水<通知>", "text": "明天\t停水。\r\n请储水。" })).ok(201);
+    let first = post(
+        &stage,
+        &json!({ "kind": "notice", "title": "停水<通知>", "text": "明天\t停水。\r\n请储水。" }),
+    )
+    .ok(201);
     server.wait(60);
     let (_, notice) = frozen(&stage.chair, &stage.poll, &json!(["北门"]));
     server.wait(60);
     stage.publishes(ROLL);
-    let contract = post(&stage, &json!({ "kind": "contract", "title": "物业合同", "text": "已签订。" })).ok(201);
-    let correction = json!({ "kind": "notice", "title": "停水改期", "text": "改为后天。", "corrects": first["id"] });
+    let contract =
+        post(&stage, &json!({ "kind": "contract", "title": "物业合同", "text": "已签订。" }))
+            .ok(201);
+    let correction = json!({
+        "kind": "notice",
+        "title": "停水改期",
+        "text": "改为后天。",
+        "corrects": first["id"]
+    });
     let second = post(&stage, &correction).ok(201);
     assert_refused(&post(&stage, &correction), "/corrects", "");
 
@@ -57,19 +68,32 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
     }
     let digests: Vec<&Value> = lines.iter().map(|line| &line["digest"]).collect();
     assert_eq!(digests, [&second, &contract, &notice, &first].map(|posted| &posted["digest"]));
-    assert_eq!((text(&lines[2]["poll"]), &lines[3]["corrected"]), (stage.id.as_str(), &json!(true)));
+    assert_eq!(
+        (text(&lines[2]["poll"]), &lines[3]["corrected"]),
+        (stage.id.as_str(), &json!(true))
+    );
     assert!(text(&lines[2]["title"]).contains("筹备组"));
-    assert_eq!(server.get(&format!("{public}/board?kind=contract")).ok(200)["items"], json!([lines[1]]));
+    assert_eq!(
+        server.get(&format!("{public}/board?kind=contract")).ok(200)["items"],
+        json!([lines[1]])
+    );
     let estate = server.get(&public).ok(200);
     assert_eq!(estate["polls"][0]["state"], "roll_published");
     assert!(estate["owners"].as_u64().unwrap() > 0);
 
     let entry = format!("{public}/board/{}", text(&first["id"]));
     let shown = server.get(&entry).ok(200);
-    assert_eq!((&shown["corrected_by"], text(&shown["content"]["text"])), (&second["id"], "明天 停水。\n请储水。"));
-    assert_eq!(Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string(), text(&first["digest"]));
+    assert_eq!(
+        (&shown["corrected_by"], text(&shown["content"]["text"])),
+        (&second["id"], "明天 停水。\n请储水。")
+    );
+    assert_eq!(
+        Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string(),
+        text(&first["digest"])
+    );
     let printed = server.get(&format!("{entry}/print")).text;
-    for words in ["停水&lt;通知&gt;", "已有更正", "业主委员会", &text(&first["digest"])[..8]] {
+    for words in ["停水&lt;通知&gt;", "已有更正", "业主委员会", &text(&first["digest"])[..8]]
+    {
         assert!(printed.contains(words), "{words}");
     }
     let poster = stage.chair.get(&format!("{}/board/poster", stage.community)).text;
@@ -77,29 +101,50 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
 
     let rehearsal = stage.chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
     for path in ["", "/board"] {
-        server.get(&format!("/api/v1/public/communities/{}{path}", text(&rehearsal["id"]))).problem(404, "not_found");
+        server
+            .get(&format!("/api/v1/public/communities/{}{path}", text(&rehearsal["id"])))
+            .problem(404, "not_found");
     }
     let listed = server.get("/api/v1/public/communities").ok(200);
-    assert_eq!(listed["items"], json!([{ "id": estate["id"], "name": estate["name"], "address": estate["address"] }]));
+    assert_eq!(
+        listed["items"],
+        json!([{ "id": estate["id"], "name": estate["name"], "address": estate["address"] }])
+    );
 
     for _ in 3..50 {
         post(&stage, &json!({ "kind": "notice", "title": "通知", "text": "又一份。" })).ok(201);
     }
-    post(&stage, &json!({ "kind": "notice", "title": "通知", "text": "又一份。" })).problem(409, "board_day_full");
+    post(&stage, &json!({ "kind": "notice", "title": "通知", "text": "又一份。" }))
+        .problem(409, "board_day_full");
 }
 
 fn accounts_add_up_and_continue_each_other(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
-    assert_eq!(stage.chair.get(&format!("{}/board/defaults", stage.community)).ok(200)["signer"], "preparatory_group");
+    assert_eq!(
+        stage.chair.get(&format!("{}/board/defaults", stage.community)).ok(200)["signer"],
+        "preparatory_group"
+    );
     let details = attach(&stage.chair, &stage.community, "明细", &pdf("明细"));
     let accounts = |from: &str, until: &str, [opening, income, spent, closing]: [u64; 4]| {
-        json!({ "kind": "accounts", "title": "公共收益", "period": { "from": from, "until": until }, "annexes": [details],
-            "accounts": { "opening": opening, "income": income, "spent": spent, "closing": closing } })
+        json!({ "kind": "accounts", "title": "公共收益", "period": {
+            "from": from,
+            "until": until
+        }, "annexes": [details],
+            "accounts": {
+                "opening": opening,
+                "income": income,
+                "spent": spent,
+                "closing": closing
+            } })
     };
     let spring = |figures| accounts("2025-01-01", "2025-03-31", figures);
     let summer = |figures| accounts("2025-04-01", "2025-06-30", figures);
     let example = [1_200_000, 850_000, 430_000, 1_620_000];
-    assert_refused(&post(&stage, &spring([1_200_000, 850_000, 430_000, 1_620_001])), "/accounts/closing", "16,200.00");
+    assert_refused(
+        &post(&stage, &spring([1_200_000, 850_000, 430_000, 1_620_001])),
+        "/accounts/closing",
+        "16,200.00",
+    );
     let mut without_file = spring(example);
     without_file["annexes"] = json!([]);
     assert_refused(&post(&stage, &without_file), "/annexes", "");
@@ -123,12 +168,23 @@ fn accounts_may_end_with_a_deficit_and_their_file_has_one_ending(server: &Server
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let details = attach(&stage.chair, &stage.community, "details.PDF", &pdf("明细"));
     let accounts = |from: &str, until: &str, [opening, income, spent, closing]: [i64; 4]| {
-        json!({ "kind": "accounts", "title": "公共收益", "period": { "from": from, "until": until }, "annexes": [details],
-            "accounts": { "opening": opening, "income": income, "spent": spent, "closing": closing } })
+        json!({ "kind": "accounts", "title": "公共收益", "period": {
+            "from": from,
+            "until": until
+        }, "annexes": [details],
+            "accounts": {
+                "opening": opening,
+                "income": income,
+                "spent": spent,
+                "closing": closing
+            } })
     };
-    let spring = post(&stage, &accounts("2025-01-01", "2025-03-31", [100, 0, 120_105, -120_005])).ok(201);
+    let spring =
+        post(&stage, &accounts("2025-01-01", "2025-03-31", [100, 0, 120_105, -120_005])).ok(201);
     let entry = format!("{}/board/{}", to_public(&stage.community), text(&spring["id"]));
-    assert!(server.get(&format!("{entry}/print")).text.replace("</span>", "").contains("-1,200.05"));
+    assert!(
+        server.get(&format!("{entry}/print")).text.replace("</span>", "").contains("-1,200.05")
+    );
     let summer = |figures| post(&stage, &accounts("2025-04-01", "2025-06-30", figures));
     assert_refused(&summer([0, 120_010, 0, 120_010]), "/accounts/opening", "-1,200.05");
     summer([-120_005, 120_010, 0, 5]).ok(201);
@@ -138,22 +194,36 @@ fn accounts_may_end_with_a_deficit_and_their_file_has_one_ending(server: &Server
 
 fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否续聘")]);
-    let files = ["kept", "mistake"].map(|name| attach(&stage.chair, &stage.community, name, &pdf(name)));
+    let files =
+        ["kept", "mistake"].map(|name| attach(&stage.chair, &stage.community, name, &pdf(name)));
     let entries = files.each_ref().map(|file| {
-        let entry = json!({ "kind": "contract", "title": "张三丰的合同", "text": "电话 13904310001", "annexes": [file] });
+        let entry = json!({
+            "kind": "contract",
+            "title": "张三丰的合同",
+            "text": "电话 13904310001",
+            "annexes": [file]
+        });
         format!("/board/{}", text(&post(&stage, &entry).ok(201)["id"]))
     });
     let community = stage.community.clone();
     let public = to_public(&stage.community);
     let open = |entry: usize, file: usize| {
-        server.get(&format!("{public}{}/annexes/{}", entries[entry], text(&files[file]["sha256"]))).status
+        server
+            .get(&format!("{public}{}/annexes/{}", entries[entry], text(&files[file]["sha256"])))
+            .status
     };
     assert_eq!([open(0, 0), open(1, 1), open(0, 1)], [200, 200, 404]);
 
     let take_down = |entry: usize| format!("{community}{}/take-down", entries[entry]);
     let left = stage.chair.post(&take_down(1), &json!({ "only_files": true })).ok(200);
-    assert_eq!((text(&left["state"]), &left["content"]["annexes"], open(1, 1)), ("files_taken_down", &json!([]), 404));
-    stage.chair.get(&format!("{community}/annexes/{}", text(&files[1]["sha256"]))).problem(404, "not_found");
+    assert_eq!(
+        (text(&left["state"]), &left["content"]["annexes"], open(1, 1)),
+        ("files_taken_down", &json!([]), 404)
+    );
+    stage
+        .chair
+        .get(&format!("{community}/annexes/{}", text(&files[1]["sha256"])))
+        .problem(404, "not_found");
     // An unused file shows when the files have been swept.
     let unused = attach(&stage.chair, &community, "unused", &pdf("unused"));
     wait_days(server, &mut stage.chair, 8);
@@ -164,23 +234,35 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
     for (index, entry) in entries.iter().enumerate() {
         stage.chair.post(&take_down(index), &json!({ "only_files": false })).ok(200);
         let left = server.get(&format!("{public}{entry}")).ok(200);
-        assert_eq!((text(&left["state"]), &left["number"], left.get("content")), ("taken_down", &json!(index + 1), None));
+        assert_eq!(
+            (text(&left["state"]), &left["number"], left.get("content")),
+            ("taken_down", &json!(index + 1), None)
+        );
         for part in ["frozen", "print"] {
             server.get(&format!("{public}{entry}/{part}")).problem(404, "not_found");
         }
     }
     let lines = server.get(&format!("{public}/board")).text;
     let log = stage.chair.get(&format!("{community}/audit?limit=200")).text;
-    assert_eq!((lines.matches("taken_down").count(), log.matches("\"board.taken_down\"").count()), (2, 3));
+    assert_eq!(
+        (lines.matches("taken_down").count(), log.matches("\"board.taken_down\"").count()),
+        (2, 3)
+    );
     assert!(!lines.contains("张三丰") && !log.contains("张三丰"));
 }
 
 fn the_form_is_given_the_period_whose_accounts_are_due(server: &Server) {
     let estate = Estate::new(server);
-    let read_due = || estate.chair.get(&estate.path("board/defaults")).ok(200)["due_accounts"].take();
+    let read_due =
+        || estate.chair.get(&estate.path("board/defaults")).ok(200)["due_accounts"].take();
     assert_eq!(read_due(), Value::Null);
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({ "starts_on": "2025-01-01", "ends_on": "2029-12-31", "seats": 5, "members": members });
+    let term = json!({
+        "starts_on": "2025-01-01",
+        "ends_on": "2029-12-31",
+        "seats": 5,
+        "members": members
+    });
     estate.chair.post(&estate.path("terms"), &term).ok(201);
     let due = read_due();
     assert!(text(&due["from"]).starts_with("2025-") && due["until"] == "2025-12-31", "{due}");

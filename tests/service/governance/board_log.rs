@@ -1,4 +1,5 @@
-//! The board as a signed log: what a printed notice and `evidence.zip` show when rows are changed or a backup is restored.
+//! The board as a signed log: what a printed notice and `evidence.zip` show when rows are changed
+//! or a backup is restored.
 
 use std::fs;
 use std::io::{Cursor, Read as _};
@@ -31,13 +32,19 @@ fn to_public(community: &str) -> String {
 
 fn read_printed_link(server: &Server, entry: &str) -> String {
     let sheet = server.get(&format!("{entry}/print")).text;
-    let link = sheet.split('"').find(|part| part.contains("?note=")).expect("a sheet with a checkpoint");
+    let link =
+        sheet.split('"').find(|part| part.contains("?note=")).expect("a sheet with a checkpoint");
     link.to_owned()
 }
 
 fn post_and_print(server: &Server, chair: &Person<'_>, community: &str, text: &str) -> Notice {
     server.wait(120);
-    let entry = chair.post(&format!("{community}/board"), &json!({ "kind": "notice", "title": "通知", "text": text })).ok(201);
+    let entry = chair
+        .post(
+            &format!("{community}/board"),
+            &json!({ "kind": "notice", "title": "通知", "text": text }),
+        )
+        .ok(201);
     let id = entry["id"].as_str().unwrap().to_owned();
     let path = format!("{}/board/{id}", to_public(community));
     Notice { link: read_printed_link(server, &path), id, path }
@@ -52,7 +59,8 @@ fn download_evidence(server: &Server, notice: &Notice) -> Vec<u8> {
 /// What `yepiao verify --json` says of a file, and of a printed notice beside it.
 fn verify(zip: &[u8], printed: Option<&Notice>) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let [file, kept] = ["evidence.zip", "notice.txt"].map(|name| folder.path().join(name).to_str().unwrap().to_owned());
+    let [file, kept] = ["evidence.zip", "notice.txt"]
+        .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     fs::write(&file, zip).unwrap();
     let mut arguments = vec!["verify", &file, "--json"];
     if let Some(notice) = printed {
@@ -73,11 +81,20 @@ fn rewrite(server: &Server, notice: &Notice, from: &str, to: &str) {
     let content = server.get(&format!("{}/frozen", notice.path)).text.replace(from, to);
     let digest = Digest::of(content.as_bytes());
     let id = &notice.id;
-    execute(server, &format!("UPDATE board_entries SET content = '{content}', digest = '{digest}' WHERE id = '{id}';"));
+    execute(
+        server,
+        &format!(
+            "UPDATE board_entries SET content = '{content}', digest = '{digest}' WHERE id = '{id}';"
+        ),
+    );
 }
 
 fn list_names(zip: &[u8]) -> Vec<String> {
-    zip::ZipArchive::new(Cursor::new(zip)).unwrap().file_names().map(|name| name.unwrap().into_owned()).collect()
+    zip::ZipArchive::new(Cursor::new(zip))
+        .unwrap()
+        .file_names()
+        .map(|name| name.unwrap().into_owned())
+        .collect()
 }
 
 fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
@@ -96,12 +113,19 @@ fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
 
     execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", fourth.id));
     server.wait(120);
-    assert_eq!([judge(server, &second, &third), judge(server, &second, &fourth)], ["included", "checkpoint_fork"]);
+    assert_eq!(
+        [judge(server, &second, &third), judge(server, &second, &fourth)],
+        ["included", "checkpoint_fork"]
+    );
 
     execute(server, "UPDATE board_entries SET content = replace(content, '8 万元', '9 万元');");
-    assert_eq!(verify(&download_evidence(server, &second), None)["fault"]["check"], "entry_rewritten");
+    assert_eq!(
+        verify(&download_evidence(server, &second), None)["fault"]["check"],
+        "entry_rewritten"
+    );
 
-    // With a new digest the file is right in itself. Only paper shows the change, also that of a later notice.
+    // With a new digest the file is right in itself. Only paper shows the change, also that of a
+    // later notice.
     rewrite(server, &second, "9 万元", "18 万元");
     assert_eq!(verify(&download_evidence(server, &second), None)["verdict"], "valid");
     let outcomes = [&first, &second, &third].map(|printed| judge(server, &second, printed));
@@ -113,7 +137,8 @@ fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
 
 fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
-    let read_head = |community: &str| server.get(&format!("{}/board/checkpoint", to_public(community))).ok(200);
+    let read_head =
+        |community: &str| server.get(&format!("{}/board/checkpoint", to_public(community))).ok(200);
     let head = read_head(&stage.community);
     let fingerprint = format!("小区印记 {}", head["fingerprint"].as_str().unwrap());
     let entry = post_and_print(server, &stage.chair, &stage.community, "明天停水");
@@ -121,13 +146,20 @@ fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server
     for sheet in [
         stage.chair.get(&format!("{}/board/poster", stage.community)),
         server.get(&format!("{}/print", entry.path)),
-        server.get(&format!("/api/v1/public/notices/{}/print", of_poll["digest"].as_str().unwrap())),
+        server
+            .get(&format!("/api/v1/public/notices/{}/print", of_poll["digest"].as_str().unwrap())),
     ] {
         assert!(sheet.text.contains(&fingerprint), "{}", sheet.text);
     }
-    assert_eq!(verify(&download_evidence(server, &entry), None)["evidence"]["fingerprint"], head["fingerprint"]);
+    assert_eq!(
+        verify(&download_evidence(server, &entry), None)["evidence"]["fingerprint"],
+        head["fingerprint"]
+    );
     let log = server.get(&format!("{}/board/log", to_public(&stage.community))).ok(200);
-    assert_eq!((&log["head"], log["leaves"].as_array().unwrap().len()), (&read_head(&stage.community), 2));
+    assert_eq!(
+        (&log["head"], log["leaves"].as_array().unwrap().len()),
+        (&read_head(&stage.community), 2)
+    );
 
     let other = format!("/api/v1/communities/{}", server.operator().founds("另一个小区"));
     assert_ne!(read_head(&other)["fingerprint"], head["fingerprint"]);
@@ -158,10 +190,19 @@ fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) 
     archive.by_name("named/minutes.json").unwrap().read_to_string(&mut minutes).unwrap();
     assert_eq!(names[0], Digest::of(minutes.as_bytes()).to_string());
     assert!(minutes.contains("\"salt\"") && minutes.contains("欧阳书记"), "{minutes}");
-    assert!(working.supervisor.get(&format!("{}/audit?limit=200", working.estate.path)).text.contains("looked.minutes"));
+    assert!(
+        working
+            .supervisor
+            .get(&format!("{}/audit?limit=200", working.estate.path))
+            .text
+            .contains("looked.minutes")
+    );
 
     execute(server, "UPDATE meetings SET plan = replace(plan, '活动室', '物业办公室');");
-    assert_eq!(verify(&director.get(&format!("{meeting}/evidence")).bytes, None)["fault"]["check"], "other_attachment");
+    assert_eq!(
+        verify(&director.get(&format!("{meeting}/evidence")).bytes, None)["fault"]["check"],
+        "other_attachment"
+    );
 }
 
 fn an_older_board_joins_and_says_from_when_it_is_proved(server: &Server) {
@@ -169,17 +210,25 @@ fn an_older_board_joins_and_says_from_when_it_is_proved(server: &Server) {
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
     let older = post("明天停水");
     // The older program was restored once, and left a gap without a leaf.
-    execute(server, "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT id, 0, 1500 FROM communities;");
+    execute(
+        server,
+        "INSERT INTO number_floors (community_id, last_issue, last_entry) SELECT id, 0, 1500 FROM communities;",
+    );
     post("后天停电");
     let migration = include_str!("../../../migrations/0073-board-marks.sql");
     execute(server, &migration[migration.find("INSERT INTO").unwrap()..]);
-    let upgraded_at = i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis()).unwrap();
+    let upgraded_at =
+        i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis()).unwrap();
     drop(server.beside_with_real_clock());
 
     let newer = post("周末消杀");
-    let [older, newer] = [&older, &newer].map(|notice| verify(&download_evidence(server, notice), Some(&newer)));
+    let [older, newer] =
+        [&older, &newer].map(|notice| verify(&download_evidence(server, notice), Some(&newer)));
     assert_eq!([&older["verdict"], &newer["verdict"]], ["valid"; 2]);
-    assert_eq!([&older, &newer].map(|report| report["evidence"]["board"]["is_joined"].clone()), [true, false]);
+    assert_eq!(
+        [&older, &newer].map(|report| report["evidence"]["board"]["is_joined"].clone()),
+        [true, false]
+    );
     assert!(older["evidence"]["board"]["proved_from"].as_i64().unwrap() >= upgraded_at, "{older}");
 }
 
@@ -195,14 +244,23 @@ fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let place =
-        ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
+    let place = [
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--test-clock",
+        "--test-clock-from",
+        &now,
+    ];
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
     let id = operator.founds("湖光小区");
     let chair = operator.brings(&id, "chair").login;
     let community = format!("/api/v1/communities/{id}");
-    let post = |server: &Server, text: &str| post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text);
+    let post = |server: &Server, text: &str| {
+        post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text)
+    };
     let kept = post(&server, "工程款 8 万元");
     let backup = server.folder().join("backup.db");
     program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();

@@ -14,7 +14,8 @@ fn matter(subject: &str, title: &str) -> Value {
 }
 
 fn list_kinds(chair: &Person<'_>) -> Vec<String> {
-    let mut kinds: Vec<String> = duties(chair).iter().map(|open| open["duty"].as_str().unwrap().to_owned()).collect();
+    let mut kinds: Vec<String> =
+        duties(chair).iter().map(|open| open["duty"].as_str().unwrap().to_owned()).collect();
     kinds.sort();
     kinds
 }
@@ -25,10 +26,16 @@ fn post(chair: &Person<'_>, community: &str, entry: &Value) {
 
 fn contract(server: &Server, from: i64, until: i64) -> Value {
     let period = json!({ "from": day(server, from), "until": day(server, until) });
-    json!({ "kind": "service_contract", "title": "物业服务合同", "text": "见物业办公室。", "period": period })
+    json!({
+        "kind": "service_contract",
+        "title": "物业服务合同",
+        "text": "见物业办公室。",
+        "period": period
+    })
 }
 
-/// An estate with a company whose contract ends soon, and the final result of a poll in which so many of three owners said yes.
+/// An estate with a company whose contract ends soon, and the final result of a poll in which so
+/// many of three owners said yes.
 fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -37,13 +44,17 @@ fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'
     post(&chair, &community, &contract(server, -900, 150));
     assert_eq!(list_kinds(&chair), ["vote_on_contract"]);
     let version = chair.takes(&community, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
-    let mut open = Open::of(server, Announced::of(server, chair, community, &version, 0, &json!(items), &[]));
+    let mut open =
+        Open::of(server, Announced::of(server, chair, community, &version, 0, &json!(items), &[]));
     let teller = open.poll.appoints("teller");
     (0..voters).for_each(|voter| open.votes(&teller, voter, 0, 1));
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
-    assert!(list_kinds(&open.poll.chair).iter().all(|kind| kind == "report_decision"), "nothing follows before it is final");
+    assert!(
+        list_kinds(&open.poll.chair).iter().all(|kind| kind == "report_decision"),
+        "nothing follows before it is final"
+    );
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     open.poll
 }
@@ -51,19 +62,42 @@ fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'
 fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
     let mut fund = matter("use_of_fund", "是否用维修资金修屋顶");
     fund["amount"] = json!(900_000);
-    let items = [matter("property_company", "是否选聘安和物业"), matter("management_rules", "是否修改管理规约"), fund];
+    let items = [
+        matter("property_company", "是否选聘安和物业"),
+        matter("management_rules", "是否修改管理规约"),
+        fund,
+    ];
     let poll = decide(server, &items, 3);
     let chair = &poll.chair;
     let community = poll.community.as_str();
     poll.step("file", &json!({}));
-    assert_eq!(list_kinds(chair), ["change_company_account", "post_rules", "post_settlement", "sign_contract"]);
+    assert_eq!(
+        list_kinds(chair),
+        ["change_company_account", "post_rules", "post_settlement", "sign_contract"]
+    );
 
-    post(chair, community, &json!({ "kind": "rules", "title": "管理规约", "text": "第一条　爱护公物。" }));
+    post(
+        chair,
+        community,
+        &json!({ "kind": "rules", "title": "管理规约", "text": "第一条　爱护公物。" }),
+    );
     let final_sum = json!({ "poll": poll.poll, "item": 2, "amount": 800_000 });
-    post(chair, community, &json!({ "kind": "fund", "title": "屋顶的结算", "text": "已经验收。", "final_sum": final_sum }));
+    post(
+        chair,
+        community,
+        &json!({
+            "kind": "fund",
+            "title": "屋顶的结算",
+            "text": "已经验收。",
+            "final_sum": final_sum
+        }),
+    );
     post(chair, community, &contract(server, 100, 1200));
     let open = duties(chair);
-    assert_eq!((open.len(), &open[0]["duty"], &open[0]["due"]), (1, &json!("change_company_account"), &json!(day(server, 100))));
+    assert_eq!(
+        (open.len(), &open[0]["duty"], &open[0]["due"]),
+        (1, &json!("change_company_account"), &json!(day(server, 100)))
+    );
 
     let accounts = format!("/api/v1/communities/{community}/company-staff");
     let earlier = chair.get(&accounts).ok(200)["items"][0]["account"].take();
@@ -81,9 +115,14 @@ fn a_dismissal_leads_to_its_notice_and_to_the_choice_of_another_company(server: 
 fn a_question_in_the_staffs_own_words_leads_to_no_duty_that_may_be_false(server: &Server) {
     let poll = decide(server, &[matter("property_company", "是否暂不解聘绿园物业")], 3);
     assert_eq!(list_kinds(&poll.chair), ["follow_decision", "report_decision"]);
-    let tick = format!("/api/v1/communities/{}/duties/follow_decision/{}/tick", poll.community, poll.poll);
+    let tick =
+        format!("/api/v1/communities/{}/duties/follow_decision/{}/tick", poll.community, poll.poll);
     poll.chair.request("PUT", &tick).send().ok(204);
-    assert_eq!(list_kinds(&poll.chair), ["report_decision", "vote_on_contract"], "the contract still ends soon");
+    assert_eq!(
+        list_kinds(&poll.chair),
+        ["report_decision", "vote_on_contract"],
+        "the contract still ends soon"
+    );
 }
 
 fn a_vote_that_decides_nothing_is_not_filed_and_leaves_its_duty(server: &Server) {

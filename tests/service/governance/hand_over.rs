@@ -30,17 +30,32 @@ fn both_sides_sign_a_sheet_and_those_who_left_read_who_took_over(server: &Server
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
 
     let before = print(&leader).text;
-    for words in
-        ["交接单", "湖光小区", leader_name.as_str(), "本届业主委员会（张三）", "印章", "移交人", "接收人", "点“完成交接”"]
-    {
+    for words in [
+        "交接单",
+        "湖光小区",
+        leader_name.as_str(),
+        "本届业主委员会（张三）",
+        "印章",
+        "移交人",
+        "接收人",
+        "点“完成交接”",
+    ] {
         assert!(before.contains(words), "{words}");
     }
     print(&teller).problem(403, "forbidden");
     assert_eq!(read_own_hand_overs(&leader), json!([]));
 
     estate.hand_over(&director).ok(204);
-    let own = json!([{ "community": community, "community_name": "湖光小区", "day": day(server, 0), "taken_by": "张三" }]);
-    assert_eq!([&leader, &helper, &teller, &director].map(read_own_hand_overs), [own.clone(), own, json!([]), json!([])]);
+    let own = json!([{
+        "community": community,
+        "community_name": "湖光小区",
+        "day": day(server, 0),
+        "taken_by": "张三"
+    }]);
+    assert_eq!(
+        [&leader, &helper, &teller, &director].map(read_own_hand_overs),
+        [own.clone(), own, json!([]), json!([])]
+    );
     let after = print(&director).text;
     assert!(after.contains(&leader_name) && after.contains("权限已于"), "{after}");
 }
@@ -55,11 +70,18 @@ fn the_titles_follow_who_runs_the_desk(server: &Server) {
     let estate = Estate::new(server, &leader, &community, [&SEVEN, &[]], 1000);
     let director = server.accepts(&estate.invite(&leader, "张三"));
     let link = estate.invite(&leader, "李四");
-    let looked = server.request("POST", "/api/v1/invitations/look").json(&json!({ "secret": link })).send().ok(200);
+    let looked = server
+        .request("POST", "/api/v1/invitations/look")
+        .json(&json!({ "secret": link }))
+        .send()
+        .ok(200);
     assert_eq!(looked["has_committee"], true);
     let member = server.accepts(&link);
     assert_eq!([&leader, &teller].map(read_titles), [json!([false, null]), json!([false, null])]);
-    assert_eq!([&director, &member].map(read_titles), [json!([true, "director"]), json!([true, "member"])]);
+    assert_eq!(
+        [&director, &member].map(read_titles),
+        [json!([true, "director"]), json!([true, "member"])]
+    );
 
     estate.hand_over(&leader).ok(204);
     assert_eq!(read_titles(&teller), json!([true, null]));
@@ -73,20 +95,34 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let terms = format!("/api/v1/communities/{community}/terms");
-    let body = json!({ "starts_on": day(server, 0), "ends_on": day(server, 1000), "seats": 5, "members": members });
+    let body = json!({
+        "starts_on": day(server, 0),
+        "ends_on": day(server, 1000),
+        "seats": 5,
+        "members": members
+    });
     let term = leader.post(&terms, &body).ok(201);
     let path = format!("{terms}/{}", term["id"].as_str().unwrap());
     // The same in the estate's list and in the office's overview.
     let read_moves = |person: &Person<'_>| {
         [read_list(person, &community), read_first_row(server, &office)].map(|list| {
-            let kinds = list["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap());
-            kinds.filter(|kind| ["invite_director", "hand_over"].contains(kind)).collect::<Vec<_>>().join(" ")
+            let kinds =
+                list["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap());
+            kinds
+                .filter(|kind| ["invite_director", "hand_over"].contains(kind))
+                .collect::<Vec<_>>()
+                .join(" ")
         })
     };
     assert_eq!(read_moves(&leader), ["invite_director"; 2]);
-    let invitation = leader.post(&format!("{path}/invitations"), &json!({ "member": member(&term, "张三")["id"] })).ok(201);
+    let invitation = leader
+        .post(&format!("{path}/invitations"), &json!({ "member": member(&term, "张三")["id"] }))
+        .ok(201);
     for list in [read_list(&leader, &community), read_first_row(server, &office)] {
-        assert_eq!(find_task(&list, "invite_director")["title"]["zh"], "已经邀请主任张三，还没有加入");
+        assert_eq!(
+            find_task(&list, "invite_director")["title"]["zh"],
+            "已经邀请主任张三，还没有加入"
+        );
     }
     let director = server.accepts(&secret(invitation["link"].as_str().unwrap()));
     assert_eq!(read_moves(&leader), ["hand_over"; 2]);

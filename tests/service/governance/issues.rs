@@ -1,4 +1,5 @@
-//! The estate's issues (议事厅), the property company, and objections to a named list. `routes/issues.rs` has the company on every route.
+//! The estate's issues (议事厅), the property company, and objections to a named list.
+//! `routes/issues.rs` has the company on every route.
 
 use serde_json::{Value, json};
 
@@ -14,7 +15,12 @@ const ROOM: &str = "8-1-601";
 const PHONE: &str = "13904319911";
 
 pub(crate) fn leak() -> Value {
-    json!({ "name": NAME, "room": ROOM, "contact": PHONE, "text": format!("我是{NAME}，卧室顶上一下雨就滴水，电话{PHONE}") })
+    json!({
+        "name": NAME,
+        "room": ROOM,
+        "contact": PHONE,
+        "text": format!("我是{NAME}，卧室顶上一下雨就滴水，电话{PHONE}")
+    })
 }
 
 fn with(mut body: Value, field: &str, value: Value) -> Value {
@@ -31,7 +37,8 @@ pub(crate) struct Raised {
 
 impl Raised {
     pub(crate) fn new(server: &Server, community: &str, body: &Value) -> Self {
-        let made = server.post(&format!("/api/v1/public/communities/{community}/issues"), body).ok(201);
+        let made =
+            server.post(&format!("/api/v1/public/communities/{community}/issues"), body).ok(201);
         let rest = format!("communities/{community}/issues/{}", made["number"]);
         Self {
             path: format!("/api/v1/{rest}"),
@@ -41,7 +48,9 @@ impl Raised {
     }
 
     pub(crate) fn add_photo(&self, server: &Server, width: u32) -> Answer {
-        let request = server.request("POST", &format!("{}/photos", self.public)).header("Yepiao-Secret", &self.secret);
+        let request = server
+            .request("POST", &format!("{}/photos", self.public))
+            .header("Yepiao-Secret", &self.secret);
         request.raw("application/octet-stream", &photo(width, 40)).send()
     }
 
@@ -63,8 +72,12 @@ pub(crate) fn assign(person: &Person<'_>, issue: &Raised, party: &str) -> Answer
 fn count_tasks(person: &Person<'_>) -> [i64; 3] {
     let work = person.get("/api/v1/work").ok(200);
     let tasks = work["communities"][0]["tasks"].as_array().unwrap();
-    ["issues_overdue", "issues_new", "issues_open"]
-        .map(|kind| tasks.iter().find(|task| task["kind"] == kind).map_or(0, |task| task["count"].as_i64().unwrap()))
+    ["issues_overdue", "issues_new", "issues_open"].map(|kind| {
+        tasks
+            .iter()
+            .find(|task| task["kind"] == kind)
+            .map_or(0, |task| task["count"].as_i64().unwrap())
+    })
 }
 
 fn found_estate(server: &Server) -> (String, Person<'_>) {
@@ -79,7 +92,11 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     let mut company = chair.brings(&community, "property_company");
     let all = format!("/api/v1/public/communities/{community}/issues");
     let refused = server.post(&all, &with(with(leak(), "text", json!(" ")), "name", json!("")));
-    assert!(refused.status == 422 && refused.text.contains("/text") && refused.text.contains("/name"), "{}", refused.text);
+    assert!(
+        refused.status == 422 && refused.text.contains("/text") && refused.text.contains("/name"),
+        "{}",
+        refused.text
+    );
     server.post(&all, &with(leak(), "shares", json!(["everything"]))).problem(422, "field_invalid");
 
     let body = with(leak(), "shares", json!(["room"]));
@@ -94,8 +111,14 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
 
     let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
     let shown = server.get(&issue.public).ok(200);
-    assert_eq!((&shown["state"], &shown["due"]), (&json!("new"), &json!((today + jiff::Span::new().days(10)).to_string())));
-    assert_eq!(server.get(&all).ok(200), json!({ "items": [], "count": { "open": 1, "waiting": 1, "closed": 0 } }));
+    assert_eq!(
+        (&shown["state"], &shown["due"]),
+        (&json!("new"), &json!((today + jiff::Span::new().days(10)).to_string()))
+    );
+    assert_eq!(
+        server.get(&all).ok(200),
+        json!({ "items": [], "count": { "open": 1, "waiting": 1, "closed": 0 } })
+    );
     assert_eq!(count_tasks(&chair), [0, 1, 0]);
     issue.reply(&chair, &json!({ "text": "收到" })).problem(409, "issue_not_assigned");
     issue.look(&company).problem(404, "not_found");
@@ -108,11 +131,16 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     assert_eq!(whole["disclosure_due"]["day"], (today + jiff::Span::new().days(7)).to_string());
     let seen = issue.look(&company).ok(200);
     let expected = ["", ROOM, "", "我是***，卧室顶上一下雨就滴水，电话***"];
-    assert_eq!(["name", "room", "contact", "text"].map(|field| seen[field].as_str().unwrap()), expected);
+    assert_eq!(
+        ["name", "room", "contact", "text"].map(|field| seen[field].as_str().unwrap()),
+        expected
+    );
     let picture = format!("{}/photos/{}", issue.path, seen["photos"][2].as_str().unwrap());
     let stored = company.get(&picture);
     assert!(stored.status == 200 && !contains(&stored.bytes, GPS.as_bytes()));
-    issue.reply(&company, &json!({ "text": "不归我们管", "party": "owners_committee" })).problem(403, "forbidden");
+    issue
+        .reply(&company, &json!({ "text": "不归我们管", "party": "owners_committee" }))
+        .problem(403, "forbidden");
     issue.reply(&company, &json!({ "text": "已去过顶楼东户" })).ok(200);
     chair.request("DELETE", &format!("{}/replies/1", issue.path)).send().ok(204);
     chair.request("DELETE", &format!("{}/replies/2", issue.path)).send().problem(404, "not_found");
@@ -120,21 +148,45 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
 
     // The tenth day is still in time.
     wait_days(server, &mut chair, 10);
-    assert_eq!((count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]), ([0, 0, 1], &json!(false)));
+    assert_eq!(
+        (count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]),
+        ([0, 0, 1], &json!(false))
+    );
     wait_days(server, &mut chair, 1);
-    assert_eq!((count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]), ([1, 0, 1], &json!(true)));
+    assert_eq!(
+        (count_tasks(&chair), &server.get(&issue.public).ok(200)["overdue"]),
+        ([1, 0, 1], &json!(true))
+    );
 
     company = server.signs_in(&company.login, PASSWORD);
     issue.reply(&company, &json!({ "text": "已修好", "closes": true })).ok(200);
-    for answer in [issue.look(&company), company.get(&picture), issue.reply(&company, &json!({ "text": "再说一句" }))] {
+    for answer in [
+        issue.look(&company),
+        company.get(&picture),
+        issue.reply(&company, &json!({ "text": "再说一句" })),
+    ] {
         answer.problem(409, "issue_closed");
     }
     let listed = server.get(&all);
     let shown = &listed.ok(200)["items"][0];
-    assert_eq!((&shown["state"], &shown["overdue"], count_tasks(&chair)), (&json!("closed"), &json!(false), [0; 3]));
-    let replies: Vec<_> = shown["replies"].as_array().unwrap().iter().map(|one| json!([one["text"], one["relayed"]])).collect();
+    assert_eq!(
+        (&shown["state"], &shown["overdue"], count_tasks(&chair)),
+        (&json!("closed"), &json!(false), [0; 3])
+    );
+    let replies: Vec<_> = shown["replies"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| json!([one["text"], one["relayed"]]))
+        .collect();
     assert_eq!(json!(replies), json!([[null, false], ["材料已订", true], ["已修好", false]]));
-    let sealed = [("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上"), ("secret", issue.secret.as_str())];
+    let sealed = [
+        ("name", NAME),
+        ("room", ROOM),
+        ("phone", PHONE),
+        ("text", "卧室顶上"),
+        ("secret", issue.secret.as_str()),
+    ];
     nowhere("the public list", &listed.text, &sealed);
     nowhere("the public list", &listed.text, &[("surname", "慕")]);
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).text;
@@ -142,7 +194,9 @@ fn a_leak_is_raised_assigned_overdue_and_answered(server: &Server) {
     nowhere("the audit log", &audit, &sealed);
     nowhere("the database", &server.stolen().unwrap_or_default(), &sealed);
 
-    let reopened = issue.reply(&chair, &json!({ "text": "又漏了，请物业再看", "party": "owners_committee" })).ok(200);
+    let reopened = issue
+        .reply(&chair, &json!({ "text": "又漏了，请物业再看", "party": "owners_committee" }))
+        .ok(200);
     assert_eq!(reopened["state"], "open");
     issue.look(&company).ok(200);
 }
@@ -153,29 +207,54 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let estate = format!("/api/v1/communities/{community}");
     let link = chair.invites(&community, "property_company");
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["role"], "property_company");
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["role"],
+        "property_company"
+    );
     let company = server.accepts(&link);
     let me = company.get("/api/v1/me").ok(200);
-    assert_eq!((&me["roles"], &me["company_of"]), (&json!([]), &json!([{ "community": community, "name": "湖光小区" }])));
-    assert_eq!(chair.get(&format!("{estate}/company-staff")).ok(200)["items"][0]["account"], json!(company.id));
+    assert_eq!(
+        (&me["roles"], &me["company_of"]),
+        (&json!([]), &json!([{ "community": community, "name": "湖光小区" }]))
+    );
+    assert_eq!(
+        chair.get(&format!("{estate}/company-staff")).ok(200)["items"][0]["account"],
+        json!(company.id)
+    );
 
-    let join = |person: &Person<'_>, link: String| person.post("/api/v1/invitations/join", &json!({ "secret": link }));
-    assert!(join(&company, chair.invites(&community, "property_company")).text.contains("role_held"));
+    let join = |person: &Person<'_>, link: String| {
+        person.post("/api/v1/invitations/join", &json!({ "secret": link }))
+    };
+    assert!(
+        join(&company, chair.invites(&community, "property_company")).text.contains("role_held")
+    );
     let canvasser = chair.brings(&community, "canvasser");
     for (person, role) in [(&company, "canvasser"), (&canvasser, "property_company")] {
-        assert!(join(person, chair.invites(&community, role)).text.contains("conflict_of_interest"), "{role}");
+        assert!(
+            join(person, chair.invites(&community, role)).text.contains("conflict_of_interest"),
+            "{role}"
+        );
     }
 
-    // A link for a new password would hand the chair another estate's issues once the account serves that one too.
+    // A link for a new password would hand the chair another estate's issues once the account
+    // serves that one too.
     let reset = || chair.request("POST", &format!("{estate}/staff/{}/reset", company.id)).send();
     let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
     join(&company, operator.invites(&other, "property_company")).ok(204);
     reset().problem(403, "not_superior");
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": earlier })).ok(200)["state"], "withdrawn");
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": earlier })).ok(200)["state"],
+        "withdrawn"
+    );
 
     let issue = Raised::new(server, &community, &leak());
     assign(&chair, &issue, "property_company").ok(200);
-    let look = || company.request("POST", &format!("{}/look", issue.path)).header("Idempotency-Key", "again").send();
+    let look = || {
+        company
+            .request("POST", &format!("{}/look", issue.path))
+            .header("Idempotency-Key", "again")
+            .send()
+    };
     look().ok(200);
     chair.request("DELETE", &format!("{estate}/company-staff/{}", company.id)).send().ok(204);
     look().problem(404, "not_found");
@@ -184,23 +263,40 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
 
 fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     let (community, mut chair) = found_estate(server);
-    chair.takes(&community, "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n".as_bytes());
+    chair.takes(
+        &community,
+        "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n"
+            .as_bytes(),
+    );
     let estate = format!("/api/v1/communities/{community}");
     let all = format!("/api/v1/public/communities/{community}/issues");
     let issue = Raised::new(server, &community, &leak());
-    let survey =
-        json!({ "purpose": "opinion", "title": "屋顶怎么修", "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }] });
-    let list = chair.post(&format!("{estate}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
-    let link = |kind: &str| chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }));
+    let survey = json!({
+        "purpose": "opinion",
+        "title": "屋顶怎么修",
+        "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }]
+    });
+    let list =
+        chair.post(&format!("{estate}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    let link = |kind: &str| {
+        chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }))
+    };
     link("list").problem(409, "issue_not_assigned");
     assign(&chair, &issue, "owners_committee").ok(200);
-    assert_eq!([link("poll").status, link("meeting").status, link("list").status, link("list").status], [422, 422, 200, 200]);
+    assert_eq!(
+        [link("poll").status, link("meeting").status, link("list").status, link("list").status],
+        [422, 422, 200, 200]
+    );
     let links = || server.get(&issue.public).ok(200)["links"].clone();
     assert_eq!(links(), json!([{ "kind": "list", "id": list, "stage": "preparing" }]));
     let objecting = with(leak(), "list", json!(list));
     server.post(&all, &objecting).problem(404, "not_found");
     let path = format!("{estate}/lists/{list}");
-    chair.request("POST", &format!("{path}/publish")).header("If-Match", &chair.get(&path).etag()).send().ok(200);
+    chair
+        .request("POST", &format!("{path}/publish"))
+        .header("If-Match", &chair.get(&path).etag())
+        .send()
+        .ok(200);
     assert_eq!(links()[0]["stage"], "running");
 
     // The objector's flat is not even on the roll.
@@ -214,11 +310,17 @@ fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     assign(&chair, &objection, "residents_committee").ok(200);
     objection.reply(&chair, &json!({ "text": "下周调解" })).ok(200);
     wait_days(server, &mut chair, 11);
-    assert_eq!((count_tasks(&chair), &count(&of_list)["open"]), ([1, 0, 1], &json!(1)), "answered, and still unresolved");
+    assert_eq!(
+        (count_tasks(&chair), &count(&of_list)["open"]),
+        ([1, 0, 1], &json!(1)),
+        "answered, and still unresolved"
+    );
     objection.reply(&chair, &json!({ "text": "双方已达成一致", "closes": true })).ok(200);
     assert_eq!(count(&of_list), json!({ "open": 0, "waiting": 0, "closed": 1 }));
     let first = chair.get(&format!("{estate}/issues?limit=1")).ok(200);
-    let second = chair.get(&format!("{estate}/issues?limit=1&cursor={}", first["next"].as_str().unwrap())).ok(200);
+    let second = chair
+        .get(&format!("{estate}/issues?limit=1&cursor={}", first["next"].as_str().unwrap()))
+        .ok(200);
     assert_eq!([&first["items"][0]["number"], &second["items"][0]["number"]], [2, 1]);
 }
 
@@ -229,8 +331,13 @@ fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
     assign(&chair, &issue, "owners_committee").ok(200);
     issue.reply(&chair, &json!({ "text": "已修好", "closes": true })).ok(200);
     wait_days(server, &mut chair, 3 * 365 - 10);
-    let upcoming = chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200)["upcoming"].clone();
-    assert_eq!((&upcoming[0]["kind"], &issue.look(&chair).ok(200)["name"]), (&json!("issue"), &json!(NAME)));
+    let upcoming =
+        chair.get(&format!("/api/v1/communities/{community}/retention")).ok(200)["upcoming"]
+            .clone();
+    assert_eq!(
+        (&upcoming[0]["kind"], &issue.look(&chair).ok(200)["name"]),
+        (&json!("issue"), &json!(NAME))
+    );
     let hold = format!("/api/v1/communities/{community}/retention/hold");
     chair.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
     wait_days(server, &mut chair, 60);
@@ -241,7 +348,11 @@ fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
     wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
     assert_eq!(count_rows(server, ["raisers"]), [0], "nothing says any more whose it was");
     let left = issue.look(&chair);
-    nowhere("what is left", &left.text, &[("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上")]);
+    nowhere(
+        "what is left",
+        &left.text,
+        &[("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上")],
+    );
     assert_eq!(left.ok(200)["photos"], json!([]));
     assert_eq!(server.get(&issue.public).ok(200)["replies"][0]["text"], "已修好");
 }

@@ -1,4 +1,5 @@
-//! A signed vote has an end, its electorate is fixed there, and its result says where the staff had a hand in it.
+//! A signed vote has an end, its electorate is fixed there, and its result says where the staff had
+//! a hand in it.
 
 use serde_json::{Value, json};
 
@@ -17,7 +18,12 @@ const ROOMS: [u32; 12] = [101, 102, 103, 104, 201, 202, 203, 204, 301, 302, 303,
 const STAFF_PHONE: &str = "13904319999";
 
 pub(super) fn write_row(room: u32, owner: u32) -> String {
-    format!("3,1,{room},80.00,不动产权第0{room}号,{},{},{}\n", name_of(owner), id_number(owner), phone_of(owner))
+    format!(
+        "3,1,{room},80.00,不动产权第0{room}号,{},{},{}\n",
+        name_of(owner),
+        id_number(owner),
+        phone_of(owner)
+    )
 }
 
 pub(super) fn write_roll(rooms: &[u32]) -> String {
@@ -41,7 +47,9 @@ impl<'s> Vote<'s> {
     /// Publishes a new vote, and waits until it has opened.
     pub(super) fn open_next(&mut self) {
         self.estate.server.wait(1);
-        self.list = self.estate.draft(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
+        self.list = self
+            .estate
+            .draft(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
         self.estate.step(&self.list, "publish").ok(200);
         self.wait_past("opens_at", 10);
     }
@@ -54,21 +62,30 @@ impl<'s> Vote<'s> {
         self.estate.server.get(&self.estate.public(&self.list)).ok(200)
     }
 
-    /// Waits until so many hours after one of the list's times, and does not look at the list afterwards.
+    /// Waits until so many hours after one of the list's times, and does not look at the list
+    /// afterwards.
     pub(super) fn wait_past(&mut self, field: &str, hours: i64) {
         let at: jiff::Timestamp = self.read_public()[field].as_str().unwrap().parse().unwrap();
-        self.estate.server.wait(u32::try_from(at.as_second() + hours * 3600 - self.estate.server.now().as_second()).unwrap());
+        self.estate.server.wait(
+            u32::try_from(at.as_second() + hours * 3600 - self.estate.server.now().as_second())
+                .unwrap(),
+        );
         self.estate.wait_days(0);
     }
 
     /// The last second in which an owner could sign.
     pub(super) fn last_second(&self) -> String {
-        let closes_at: jiff::Timestamp = self.read_public()["closes_at"].as_str().unwrap().parse().unwrap();
+        let closes_at: jiff::Timestamp =
+            self.read_public()["closes_at"].as_str().unwrap().parse().unwrap();
         jiff::Timestamp::from_second(closes_at.as_second() - 1).unwrap().to_string()
     }
 
     pub(super) fn enter(&self, room: u32, line: &Value) -> Answer {
-        self.estate.enter(&self.estate.chair, &self.list, &self.estate.line(&self.list, "3", room, line))
+        self.estate.enter(
+            &self.estate.chair,
+            &self.list,
+            &self.estate.line(&self.list, "3", room, line),
+        )
     }
 
     fn enter_all(&self, rooms: &[u32], option: u8) {
@@ -88,8 +105,11 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn correct(&self, room: u32, change: &Value) {
-        let card = self.estate.chair.get(&self.estate.path(&format!("roll/card?unit=3-1-{room}"))).ok(200);
-        let path = self.estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
+        let card =
+            self.estate.chair.get(&self.estate.path(&format!("roll/card?unit=3-1-{room}"))).ok(200);
+        let path = self
+            .estate
+            .path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
         self.estate.chair.post(&path, &merge(json!({ "reason": "核对产权证" }), change)).ok(200);
     }
 
@@ -102,7 +122,11 @@ impl<'s> Vote<'s> {
     /// Imports a roll, however many flats it drops.
     pub(super) fn import(&self, roll: &str) {
         let import = self.estate.chair.uploads(&self.estate.community, roll.as_bytes());
-        let request = self.estate.chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"");
+        let request = self
+            .estate
+            .chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"");
         let taken = request.json(&json!({ "most_removed": 12 })).send();
         assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
     }
@@ -113,11 +137,16 @@ impl<'s> Vote<'s> {
 
     /// The id of the newest entry on the estate's board.
     pub(super) fn find_entry(&self) -> Option<String> {
-        self.estate.server.get(&self.estate.public("board")).ok(200)["items"][0]["id"].as_str().map(str::to_owned)
+        self.estate.server.get(&self.estate.public("board")).ok(200)["items"][0]["id"]
+            .as_str()
+            .map(str::to_owned)
     }
 
     pub(super) fn read_entry(&self) -> String {
-        self.estate.server.get(&self.estate.public(&format!("board/{}", self.find_entry().unwrap()))).text
+        self.estate
+            .server
+            .get(&self.estate.public(&format!("board/{}", self.find_entry().unwrap())))
+            .text
     }
 
     fn download(&self, part: &str) -> String {
@@ -126,7 +155,12 @@ impl<'s> Vote<'s> {
 }
 
 fn count_options(list: &Value) -> Value {
-    list["totals"]["questions"][0]["options"].as_array().unwrap().iter().map(|option| option["people"].clone()).collect()
+    list["totals"]["questions"][0]["options"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|option| option["people"].clone())
+        .collect()
 }
 
 fn flats_left_out_after_the_deadline_still_count_as_silent(server: &Server) {
@@ -135,10 +169,19 @@ fn flats_left_out_after_the_deadline_still_count_as_silent(server: &Server) {
     vote.wait_past("closes_at", 1);
     vote.import(&write_roll(&ROOMS[..8]));
     let closed = vote.close();
-    assert_eq!(json!([closed["totals"]["verdict"], closed["entitled"]]), json!(["too_few_took_part", counted(12, 12 * AREA)]));
+    assert_eq!(
+        json!([closed["totals"]["verdict"], closed["entitled"]]),
+        json!(["too_few_took_part", counted(12, 12 * AREA)])
+    );
     let entry = vote.read_entry();
-    assert!(entry.contains("人数和面积没有变动") && entry.contains("没有等满两天就结束了"), "{entry}");
-    assert_eq!(vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200)["left_out"], false);
+    assert!(
+        entry.contains("人数和面积没有变动") && entry.contains("没有等满两天就结束了"),
+        "{entry}"
+    );
+    assert_eq!(
+        vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200)["left_out"],
+        false
+    );
 }
 
 fn a_verdict_that_depends_on_a_shrunken_roll_says_so(server: &Server) {
@@ -152,11 +195,20 @@ fn a_verdict_that_depends_on_a_shrunken_roll_says_so(server: &Server) {
     let closed = vote.close();
     let said = &closed["disclosure"];
     assert_eq!(
-        json!([closed["totals"]["verdict"], said["verdict_as_published"], said["removed"], said["added"]]),
+        json!([
+            closed["totals"]["verdict"],
+            said["verdict_as_published"],
+            said["removed"],
+            said["added"]
+        ]),
         json!(["carried", "too_few_took_part", counted(6, 6 * AREA), counted(0, 0)])
     );
     for text in [vote.read_entry(), vote.download("sheets/notice"), vote.download("sheets/table")] {
-        assert!(text.contains("按发布时的名册计算，结果是“未达参与比例") && text.contains("减少 6 人、480.00 平方米"), "{text}");
+        assert!(
+            text.contains("按发布时的名册计算，结果是“未达参与比例")
+                && text.contains("减少 6 人、480.00 平方米"),
+            "{text}"
+        );
     }
     let own = vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200);
     assert_eq!(json!([own["left_out"], own["line"]["answers"]]), json!([true, [AGAINST]]));
@@ -169,11 +221,21 @@ fn changes_shortly_before_the_publication_are_disclosed(server: &Server) {
     vote.open_next();
     vote.answer_from(101, &name_of(101), STAFF_PHONE, FAVOUR);
     vote.change_number(101, &phone_of(101));
-    assert_eq!(vote.answer(101, AGAINST)["line"]["answers"], json!([AGAINST]), "the owner's number is not the changed one");
+    assert_eq!(
+        vote.answer(101, AGAINST)["line"]["answers"],
+        json!([AGAINST]),
+        "the owner's number is not the changed one"
+    );
     vote.wait_past("closes_at", 1);
     let said = vote.close()["disclosure"].clone();
-    assert_eq!(json!([said["removed_earlier"], said["added_earlier"], said["numbers_changed"]]), json!([1, 2, 1]));
-    assert!(said["remarks"].to_string().contains("发布前 30 天内，名册减少 1 户，增加 2 户"), "{said}");
+    assert_eq!(
+        json!([said["removed_earlier"], said["added_earlier"], said["numbers_changed"]]),
+        json!([1, 2, 1])
+    );
+    assert!(
+        said["remarks"].to_string().contains("发布前 30 天内，名册减少 1 户，增加 2 户"),
+        "{said}"
+    );
 }
 
 fn a_result_says_that_the_roll_before_the_publication_is_erased(server: &Server) {
@@ -183,13 +245,15 @@ fn a_result_says_that_the_roll_before_the_publication_is_erased(server: &Server)
     vote.open_next();
     vote.wait_past("closes_at", 1);
     // That happens to a list which an older program left open for three years.
-    let erase =
-        "INSERT INTO erasures (subject, community_id, kind, due_at, done_at) SELECT id, community_id, 'roll', 0, 0 FROM rolls";
+    let erase = "INSERT INTO erasures (subject, community_id, kind, due_at, done_at) SELECT id, community_id, 'roll', 0, 0 FROM rolls";
     alter(server, &format!("{erase} WHERE number = 1"));
     let said = vote.close()["disclosure"].take();
     assert_eq!(json!([said["removed_earlier"], said["numbers_changed_earlier"]]), json!([0, 1]));
     for text in [said["remarks"].to_string(), vote.read_entry()] {
-        assert!(text.contains("无法核对；有 1 户更改或补登了手机号") && !text.contains("名册减少 0 户"), "{text}");
+        assert!(
+            text.contains("无法核对；有 1 户更改或补登了手机号") && !text.contains("名册减少 0 户"),
+            "{text}"
+        );
     }
 }
 
@@ -211,7 +275,10 @@ fn sales_after_the_deadline_change_nothing(server: &Server) {
         json!([closed["totals"]["verdict"], closed["totals"]["lapsed"], count_options(&closed)]),
         json!(["carried", 0, [9, 0, 0]])
     );
-    assert_eq!(vote.estate.own(&vote.list, &vote.estate.pass("3", 101, 101)).ok(200)["line"]["answers"], json!([FAVOUR]));
+    assert_eq!(
+        vote.estate.own(&vote.list, &vote.estate.pass("3", 101, 101)).ok(200)["line"]["answers"],
+        json!([FAVOUR])
+    );
 }
 
 fn a_line_stays_while_its_signer_owns_the_flat(server: &Server) {
@@ -221,14 +288,22 @@ fn a_line_stays_while_its_signer_owns_the_flat(server: &Server) {
     vote.answer(101, FAVOUR);
     vote.enter_all(&ROOMS[1..11], FAVOUR);
     let waiting_tap = vote.estate.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
-    let spouses: String =
-        [(101, 501), (102, 502), (103, 503), (104, 504), (304, 601)].map(|(room, spouse)| write_row(room, spouse)).concat();
+    let spouses: String = [(101, 501), (102, 502), (103, 503), (104, 504), (304, 601)]
+        .map(|(room, spouse)| write_row(room, spouse))
+        .concat();
     vote.import(&(roll + &spouses));
     vote.estate.enter(&vote.estate.chair, &vote.list, &waiting_tap).ok(200);
     assert_eq!(vote.estate.read(&vote.list, "lines")["items"].as_array().unwrap().len(), 12);
     let closed = vote.close();
-    assert_eq!(json!([closed["totals"]["verdict"], closed["totals"]["lapsed"]]), json!(["carried", 0]));
-    assert_eq!(closed["totals"]["answered"], counted(13, 13 * AREA), "101 and 401 are two voters now");
+    assert_eq!(
+        json!([closed["totals"]["verdict"], closed["totals"]["lapsed"]]),
+        json!(["carried", 0])
+    );
+    assert_eq!(
+        closed["totals"]["answered"],
+        counted(13, 13 * AREA),
+        "101 and 401 are two voters now"
+    );
     assert_eq!(closed["disclosure"]["renamed"], 4);
 }
 
@@ -238,7 +313,8 @@ fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Se
     vote.answer(303, AGAINST);
     vote.answer(304, AGAINST);
     for no_stroke in ["M", "M5 5", "M5 5L5 5", "M5 5L5 5M9 9L9 9", "ML L"] {
-        vote.enter(301, &json!({ "answers": [FAVOUR], "signature": no_stroke })).problem(422, "field_invalid");
+        vote.enter(301, &json!({ "answers": [FAVOUR], "signature": no_stroke }))
+            .problem(422, "field_invalid");
     }
     vote.enter_all(&[301], AGAINST);
     let backdated = json!({ "answers": [FAVOUR], "at": vote.last_second() });
@@ -252,16 +328,27 @@ fn lines_are_entered_for_48_hours_and_then_the_vote_closes_by_itself(server: &Se
     assert_eq!(vote.estate.count_task("lists_to_close"), 0);
     let closed = vote.close();
     assert_eq!(
-        json!([closed["totals"]["verdict"], count_options(&closed), closed["disclosure"]["verdict_by_own_lines"]]),
+        json!([
+            closed["totals"]["verdict"],
+            count_options(&closed),
+            closed["disclosure"]["verdict_by_own_lines"]
+        ]),
         json!(["carried", [7, 2, 0], "no_decision"])
     );
     let entry = vote.read_entry();
-    for sentence in ["手机 1 户；由工作人员登记的，上门 8 户", "有 1 户的手机答复被", "有 1 户是截止以后补录的", "由系统自动结束"]
-    {
+    for sentence in [
+        "手机 1 户；由工作人员登记的，上门 8 户",
+        "有 1 户的手机答复被",
+        "有 1 户是截止以后补录的",
+        "由系统自动结束",
+    ] {
         assert!(entry.contains(sentence), "{entry}");
     }
     assert!(vote.download("table.csv").contains("上门（截止后补录；取代了手机答复）"));
-    assert_eq!(server.get(&vote.estate.public("board")).ok(200)["items"].as_array().unwrap().len(), 1);
+    assert_eq!(
+        server.get(&vote.estate.public("board")).ok(200)["items"].as_array().unwrap().len(),
+        1
+    );
 }
 
 fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
@@ -269,7 +356,10 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
     vote.answer(101, AGAINST);
     vote.change_number(101, STAFF_PHONE);
     let seen = vote.answer_from(101, &name_of(101), STAFF_PHONE, FAVOUR);
-    assert_eq!(json!([seen["line"]["answers"], seen["line"]["marks"]]), json!([[AGAINST], ["kept_over_changed_number"]]));
+    assert_eq!(
+        json!([seen["line"]["answers"], seen["line"]["marks"]]),
+        json!([[AGAINST], ["kept_over_changed_number"]])
+    );
     vote.change_number(101, &phone_of(101));
 
     // The staff are first and use up the lines, and the owner of 102 still has the last word.
@@ -288,11 +378,19 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
     let closed = vote.close();
     let said = &closed["disclosure"];
     assert_eq!(
-        json!([count_options(&closed), said["held_back"], said["from_changed_numbers"], said["numbers_changed"]]),
+        json!([
+            count_options(&closed),
+            said["held_back"],
+            said["from_changed_numbers"],
+            said["numbers_changed"]
+        ]),
         json!([[1, 2, 0], 1, 1, 3])
     );
     let table = vote.download("table.csv");
-    assert!(table.contains("手机（改号后另有答复，未计入）") && table.contains("手机（号码改过）"), "{table}");
+    assert!(
+        table.contains("手机（改号后另有答复，未计入）") && table.contains("手机（号码改过）"),
+        "{table}"
+    );
     assert!(vote.read_entry().contains("有 1 户已用原手机号答复，改号以后的答复没有计入"));
 }
 
@@ -301,7 +399,10 @@ fn an_added_or_renamed_owner_is_marked_like_a_changed_number(server: &Server) {
     for room in [101, 102, 103] {
         vote.answer(room, AGAINST);
     }
-    vote.correct(101, &json!({ "owners": [{ "name": name_of(101) }, { "name": "路人甲", "phone": STAFF_PHONE }] }));
+    vote.correct(
+        101,
+        &json!({ "owners": [{ "name": name_of(101) }, { "name": "路人甲", "phone": STAFF_PHONE }] })
+    );
     vote.answer_from(101, "路人甲", STAFF_PHONE, FAVOUR);
     // The neighbour's own number has never changed.
     let neighbour = json!({ "name": name_of(304), "id_number": id_number(304) });
@@ -314,7 +415,12 @@ fn an_added_or_renamed_owner_is_marked_like_a_changed_number(server: &Server) {
     let said = &closed["disclosure"];
     let one = counted(1, AREA);
     assert_eq!(
-        json!([count_options(&closed), said["held_back"], said["from_changed_numbers"], closed["totals"]["lapsed"]]),
+        json!([
+            count_options(&closed),
+            said["held_back"],
+            said["from_changed_numbers"],
+            closed["totals"]["lapsed"]
+        ]),
         json!([[1, 2, 0], 2, 1, 1])
     );
     assert_eq!(json!([said["removed"], said["added"], said["renamed"]]), json!([one, one, 2]));
@@ -327,11 +433,20 @@ fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
         vote.enter_all(&[304], FAVOUR);
         // Taking an opponent off the roll first hides nothing.
         vote.correct(101, &json!({ "leave_out": true }));
-        vote.estate.chair.post(&vote.estate.path(&format!("{}/cancel", vote.list)), &json!({ "reason": "方案要改" })).ok(200);
+        vote.estate
+            .chair
+            .post(
+                &vote.estate.path(&format!("{}/cancel", vote.list)),
+                &json!({ "reason": "方案要改" }),
+            )
+            .ok(200);
         let cancelled = vote.read_public();
         let entry = vote.read_entry();
         let count = &cancelled["head_count"];
-        assert_eq!(json!([count["answered"], count["options"], cancelled["totals"]]), json!([against + 1, options, null]));
+        assert_eq!(
+            json!([count["answered"], count["options"], cancelled["totals"]]),
+            json!([against + 1, options, null])
+        );
         assert!(!count.to_string().contains("area"));
         assert_eq!(entry.contains("同意 1 人，反对"), against == 4, "{entry}");
         vote.import(&write_roll(&ROOMS));
@@ -342,14 +457,21 @@ fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
 fn a_closed_objection_is_printed_as_answered(server: &Server) {
     let mut vote = Vote::of_twelve(server);
     let id = vote.list.trim_start_matches("lists/");
-    let objection =
-        json!({ "list": id, "name": "江昌", "room": "3-1-101", "contact": "0431-00000002", "text": "电梯挡了我家的窗。" });
+    let objection = json!({
+        "list": id,
+        "name": "江昌",
+        "room": "3-1-101",
+        "contact": "0431-00000002",
+        "text": "电梯挡了我家的窗。"
+    });
     let number = server.post(&vote.estate.public("issues"), &objection).ok(201)["number"].clone();
     let chair = &vote.estate.chair;
     let issue = vote.estate.path(&format!("issues/{number}"));
     let assignment = json!({ "summary": "一楼采光", "party": "residents_committee" });
     chair.put(&format!("{issue}/assignment"), &chair.get(&issue).etag(), &assignment).ok(200);
-    chair.post(&format!("{issue}/replies"), &json!({ "text": "已经看过。", "closes": true })).ok(200);
+    chair
+        .post(&format!("{issue}/replies"), &json!({ "text": "已经看过。", "closes": true }))
+        .ok(200);
     vote.wait_past("closes_at", 1);
     vote.close();
     for sheet in [vote.download("sheets/table"), vote.download("sheets/notice")] {
@@ -369,11 +491,26 @@ fn a_declared_typing_mistake_is_told_apart_from_differing_answers(server: &Serve
     let mut vote = Vote::of_twelve(server);
     let enter_paper = |room, option: u8, corrects: bool| {
         let scans = vote.estate.path(&format!("{}/scans", vote.list));
-        let upload = vote.estate.chair.request("POST", &scans).raw("application/octet-stream", &pdf("签名表"));
+        let upload = vote
+            .estate
+            .chair
+            .request("POST", &scans)
+            .raw("application/octet-stream", &pdf("签名表"));
         let scan = upload.send().ok(201)["id"].take();
-        let mut line = vote.estate.line(&vote.list, "3", room, &json!({ "answers": [option], "corrects": corrects }));
+        let mut line = vote.estate.line(
+            &vote.list,
+            "3",
+            room,
+            &json!({ "answers": [option], "corrects": corrects }),
+        );
         line.as_object_mut().unwrap().remove("signature");
-        vote.estate.enter(&vote.estate.chair, &vote.list, &merge(line, &json!({ "way": "paper", "scan": scan }))).ok(200);
+        vote.estate
+            .enter(
+                &vote.estate.chair,
+                &vote.list,
+                &merge(line, &json!({ "way": "paper", "scan": scan })),
+            )
+            .ok(200);
     };
     for (room, corrects) in [(101, true), (102, false), (103, false)] {
         enter_paper(room, AGAINST, false);
@@ -384,7 +521,11 @@ fn a_declared_typing_mistake_is_told_apart_from_differing_answers(server: &Serve
     vote.wait_past("closes_at", 1);
     assert_eq!(vote.close()["disclosure"]["entered_replaced"], 3);
     let entry = vote.read_entry();
-    assert!(entry.contains("有 1 户，工作人员注明是录入时写错") && entry.contains("有 2 户，工作人员先后登记了"), "{entry}");
+    assert!(
+        entry.contains("有 1 户，工作人员注明是录入时写错")
+            && entry.contains("有 2 户，工作人员先后登记了"),
+        "{entry}"
+    );
 }
 
 fn a_later_change_of_a_number_does_not_hide_one_before_the_publication(server: &Server) {
@@ -394,7 +535,10 @@ fn a_later_change_of_a_number_does_not_hide_one_before_the_publication(server: &
     vote.change_number(101, "13904318888");
     vote.wait_past("closes_at", 1);
     let disclosure = vote.close()["disclosure"].take();
-    assert_eq!(json!([disclosure["numbers_changed_earlier"], disclosure["numbers_changed"]]), json!([1, 1]));
+    assert_eq!(
+        json!([disclosure["numbers_changed_earlier"], disclosure["numbers_changed"]]),
+        json!([1, 1])
+    );
 }
 
 /// Like an older program, which closed no list.
@@ -425,7 +569,9 @@ fn a_list_whose_lines_were_erased_before_the_upgrade_ends_without_totals(server:
     let mut vote = Vote::of_twelve(server);
     keep_lists_open(server);
     vote.estate.wait_days(3 * 365);
-    let is_announced = |estate: &Estate<'_>| estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"");
+    let is_announced = |estate: &Estate<'_>| {
+        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    };
     wait_for("the announcement", || is_announced(&vote.estate));
     vote.estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&vote.estate));

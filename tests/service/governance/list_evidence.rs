@@ -1,4 +1,5 @@
-//! Receipts and signed ends of lists and petitions: what they show when rows are changed, restored, taken down or erased.
+//! Receipts and signed ends of lists and petitions: what they show when rows are changed, restored,
+//! taken down or erased.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -23,7 +24,12 @@ fn text(value: &Value) -> &str {
 
 #[track_caller]
 fn to_zip(answer: Answer) -> Vec<u8> {
-    assert_eq!((answer.status, answer.header("content-type")), (200, Some("application/zip")), "{}", answer.text);
+    assert_eq!(
+        (answer.status, answer.header("content-type")),
+        (200, Some("application/zip")),
+        "{}",
+        answer.text
+    );
     answer.bytes
 }
 
@@ -41,7 +47,8 @@ fn unpack(zip: &[u8]) -> BTreeMap<String, String> {
 /// What `yepiao verify --json` says of a file, and of a receipt beside it.
 fn verify(zip: &[u8], receipt: Option<&Value>) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let [file, kept] = ["evidence.zip", "receipt.txt"].map(|name| folder.path().join(name).to_str().unwrap().to_owned());
+    let [file, kept] = ["evidence.zip", "receipt.txt"]
+        .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     fs::write(&file, zip).unwrap();
     let mut arguments = vec!["verify", &file, "--json"];
     if let Some(receipt) = receipt {
@@ -57,7 +64,10 @@ fn verify(zip: &[u8], receipt: Option<&Value>) -> Value {
 fn judge(zip: &[u8], receipt: &Value) -> String {
     let report = verify(zip, Some(receipt));
     assert!(report["fault"].is_null(), "{report}");
-    let parts: Vec<&str> = ["outcome", "status"].iter().filter_map(|field| report["kept"][0][field].as_str()).collect();
+    let parts: Vec<&str> = ["outcome", "status"]
+        .iter()
+        .filter_map(|field| report["kept"][0][field].as_str())
+        .collect();
     parts.join(" ")
 }
 
@@ -66,7 +76,8 @@ fn read_hash(receipt: &Value, position: usize) -> String {
 }
 
 fn ask_status(server: &Server, community: &str, note: &str) -> Answer {
-    let request = server.request("GET", &format!("/api/v1/public/communities/{community}/receipt-status"));
+    let request =
+        server.request("GET", &format!("/api/v1/public/communities/{community}/receipt-status"));
     request.header("Yepiao-Secret", &URL_SAFE_NO_PAD.encode(note)).send()
 }
 
@@ -77,7 +88,12 @@ fn is_in_place(server: &Server, community: &str, receipt: &Value) -> bool {
 }
 
 fn survey() -> Value {
-    json!({ "purpose": "opinion", "title": "先问问大家", "text": "司马的方案", "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }] })
+    json!({
+        "purpose": "opinion",
+        "title": "先问问大家",
+        "text": "司马的方案",
+        "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }]
+    })
 }
 
 fn publish(estate: &Estate<'_>, body: &Value) -> String {
@@ -104,24 +120,39 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
     let extent = json!([{ "building": "3", "stair": "1" }]);
     let list = publish(
         &estate,
-        &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 3 }),
+        &json!({
+            "purpose": "signed_vote",
+            "title": "加装电梯",
+            "text": "见方案",
+            "extent": extent,
+            "days": 3
+        }),
     );
     server.get(&estate.public(&format!("{list}/evidence.zip"))).problem(409, "list_not_closed");
     while estate.chair.get(&estate.path(&list)).ok(200)["state"] != "open" {
         estate.wait_days(2);
     }
     let pass = estate.pass("3", 101, 101);
-    let first = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
+    let first =
+        estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
     assert_eq!(leaf_hash(text(&first["line"]).as_bytes()).to_string(), read_hash(&first, 4));
-    nowhere("a line", text(&first["line"]), &[("phone", &phone_of(101)), ("ID number", &id_number(101))]);
-    let by_proxy = json!({ "answers": [0], "way": "mandate", "scan": estate.scan(&list), "agent": "司马代" });
+    nowhere(
+        "a line",
+        text(&first["line"]),
+        &[("phone", &phone_of(101)), ("ID number", &id_number(101))],
+    );
+    let by_proxy =
+        json!({ "answers": [0], "way": "mandate", "scan": estate.scan(&list), "agent": "司马代" });
     let entered = enter(&estate, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
 
     // The owner gets the same receipts again, and reads only the line that stands.
     let receipts = estate.own(&list, &pass).ok(200)["receipts"].take();
     assert_eq!([&receipts[0]["note"], &receipts[1]["note"]], [&first["note"], &entered["note"]]);
-    assert!(receipts[0].get("line").is_none() && text(&receipts[1]["line"]).contains("司马代"), "{receipts}");
+    assert!(
+        receipts[0].get("line").is_none() && text(&receipts[1]["line"]).contains("司马代"),
+        "{receipts}"
+    );
     for room in (2..=5).flat_map(|floor| (1..=4).map(move |door| floor * 100 + door)) {
         enter(&estate, &list, room, &json!({ "answers": [0] }));
     }
@@ -129,14 +160,23 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
     estate.wait_days(14);
     let public = download_public(&estate, &list);
     let full = download_full(&estate, &list);
-    assert_eq!([&first, &entered, &withdrawal].map(|receipt| judge(&public, receipt)), ["included"; 3]);
+    assert_eq!(
+        [&first, &entered, &withdrawal].map(|receipt| judge(&public, receipt)),
+        ["included"; 3]
+    );
     let statuses = [&first, &entered, &withdrawal].map(|receipt| judge(&full, receipt));
     assert_eq!(statuses, ["included replaced", "included counts", "included withdrawal"]);
     let shown = server.get(&estate.public(&list)).ok(200);
     let found = verify(&full, None)["evidence"].take();
-    assert_eq!(json!([found["list"]["is_recounted"], found["list"]["end"]["totals"]["verdict"]]), json!([true, "carried"]));
+    assert_eq!(
+        json!([found["list"]["is_recounted"], found["list"]["end"]["totals"]["verdict"]]),
+        json!([true, "carried"])
+    );
     assert_eq!(found["list"]["end"]["totals"]["questions"], shown["totals"]["questions"]);
-    assert_eq!(shown["signed_end"], json!({ "digest": found["list"]["digest"], "proved_from": shown["published_at"] }));
+    assert_eq!(
+        shown["signed_end"],
+        json!({ "digest": found["list"]["digest"], "proved_from": shown["published_at"] })
+    );
     assert_eq!(found["board"]["kind"], "decision");
     assert!(estate.chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
 
@@ -146,14 +186,20 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
     nowhere("the public form", &public_text, &[("name", &name_of(101)), ("agent", "司马代")]);
     let mut salts = BTreeSet::new();
     for line in lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()) {
-        nowhere("the public form", &public_text, &[("salt", text(&line["salt"])), ("key", text(&line["voter"]))]);
+        nowhere(
+            "the public form",
+            &public_text,
+            &[("salt", text(&line["salt"])), ("key", text(&line["voter"]))],
+        );
         assert!(text(&line["salt"]).len() == 32 && salts.insert(line["salt"].to_string()));
     }
     assert_eq!(salts.len(), 19);
 
     // Erasure takes lines and salts, and leaves the end.
     estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"");
+    let is_announced = |estate: &Estate<'_>| {
+        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    };
     wait_for("the announcement", || is_announced(&estate));
     estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&estate));
@@ -167,13 +213,16 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
 fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
     let estate = Estate::new(server);
     let list = publish(&estate, &survey());
-    let receipts = [101, 102, 103, 104, 201, 202, 203].map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
-    let list_in_place = || receipts.each_ref().map(|receipt| is_in_place(server, &estate.community, receipt));
+    let receipts = [101, 102, 103, 104, 201, 202, 203]
+        .map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
+    let list_in_place =
+        || receipts.each_ref().map(|receipt| is_in_place(server, &estate.community, receipt));
     assert_eq!(list_in_place(), [true; 7]);
     let forged = text(&receipts[0]["note"]).replace("\n1\n", "\n2\n");
     ask_status(server, &estate.community, &forged).problem(422, "receipt_unknown");
 
-    // One line is dated back, one is dropped, two change places, and the last one makes room for another.
+    // One line is dated back, one is dropped, two change places, and the last one makes room for
+    // another.
     let changes = "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number = 1;
         DELETE FROM list_lines WHERE number IN (2, 7);
         UPDATE list_lines SET number = 100 WHERE number = 4;
@@ -188,11 +237,15 @@ fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
 
     // Without a gap the file is right in itself, and only the receipt shows the change.
     let list = publish(&estate, &survey());
-    let [changed, untouched] = [101, 102].map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
+    let [changed, untouched] =
+        [101, 102].map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
     execute(server, "UPDATE list_lines SET entered_by = NULL WHERE number = 1;");
     estate.step(&list, "close").ok(200);
     let public = download_public(&estate, &list);
-    assert_eq!([judge(&public, &changed), judge(&public, &untouched)], ["receipt_fork", "included"]);
+    assert_eq!(
+        [judge(&public, &changed), judge(&public, &untouched)],
+        ["receipt_fork", "included"]
+    );
 
     // After the end no receipt is needed.
     execute(server, "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number = 2;");
@@ -207,33 +260,59 @@ fn a_kept_receipt_shows_that_a_row_was_changed(server: &Server) {
 
 fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
     let estate = Estate::new(server);
-    let list = publish(&estate, &json!({ "purpose": "comments", "title": "管理规约", "text": "司马的方案" }));
+    let list = publish(
+        &estate,
+        &json!({ "purpose": "comments", "title": "管理规约", "text": "司马的方案" }),
+    );
     let pass = estate.pass("3", 101, 101);
     estate.answer(&list, &pass, &json!({ "comment": { "text": "太贵" } })).ok(200);
-    let receipts = estate.answer(&list, &pass, &json!({ "comment": { "text": "太慢" } })).ok(200)["receipts"].take();
-    assert!(text(&receipts[0]["line"]).contains("太贵") && text(&receipts[1]["line"]).contains("太慢"), "{receipts}");
-    let take_down = json!({ "subject": "list", "id": list.trim_start_matches("lists/"), "scope": "text" });
+    let receipts =
+        estate.answer(&list, &pass, &json!({ "comment": { "text": "太慢" } })).ok(200)["receipts"]
+            .take();
+    assert!(
+        text(&receipts[0]["line"]).contains("太贵") && text(&receipts[1]["line"]).contains("太慢"),
+        "{receipts}"
+    );
+    let take_down =
+        json!({ "subject": "list", "id": list.trim_start_matches("lists/"), "scope": "text" });
     estate.chair.post(&estate.path("take-downs"), &take_down).ok(200);
     assert!(is_in_place(server, &estate.community, &receipts[0]));
 
-    estate.chair.post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "重写" })).ok(200);
+    estate
+        .chair
+        .post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "重写" }))
+        .ok(200);
     let public = download_public(&estate, &list);
-    nowhere("the public form", &json!(unpack(&public)).to_string(), &[("text", "司马"), ("comment", "太贵")]);
+    nowhere(
+        "the public form",
+        &json!(unpack(&public)).to_string(),
+        &[("text", "司马"), ("comment", "太贵")],
+    );
     let found = verify(&public, None)["evidence"].take();
     assert_eq!(
         json!([found["list"]["end"]["state"], found["list"]["end"]["totals"], found["board"]]),
         json!(["cancelled", null, null])
     );
-    assert_eq!([judge(&public, &receipts[0]), judge(&download_full(&estate, &list), &receipts[1])], ["included"; 2]);
+    assert_eq!(
+        [judge(&public, &receipts[0]), judge(&download_full(&estate, &list), &receipts[1])],
+        ["included"; 2]
+    );
 }
 
 fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
-    let read_public_views = || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
+    let read_public_views =
+        || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
     let views_before = read_public_views();
     let audit_before = estate.chair.get(&estate.path("audit?limit=200")).text;
-    let open = || estate.open(&petitions::owner(101), &petitions::phone_of(101), &json!({ "kind": "recall", "text": "罢免" }));
+    let open = || {
+        estate.open(
+            &petitions::owner(101),
+            &petitions::phone_of(101),
+            &json!({ "kind": "recall", "text": "罢免" }),
+        )
+    };
     let petition = open();
     let pass = estate.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
     let receipt = estate.signature("PUT", &petition, &pass).ok(200)["receipt"].take();
@@ -246,7 +325,11 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
 
     let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
     assert_eq!(judge(&file, &receipt), "included counts");
-    nowhere("the initiator's file", &json!(unpack(&file)).to_string(), &[("silent neighbour", &petitions::name_of(105))]);
+    nowhere(
+        "the initiator's file",
+        &json!(unpack(&file)).to_string(),
+        &[("silent neighbour", &petitions::name_of(105))],
+    );
     let found = verify(&file, None)["evidence"].take();
     let totals = &found["list"]["end"]["totals"];
     assert_eq!(
@@ -262,39 +345,58 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     for path in [estate.path(&as_list), estate.public(&as_list)] {
         estate.chair.get(&path).problem(404, "not_found");
     }
-    assert_eq!((read_public_views(), estate.chair.get(&estate.path("audit?limit=200")).text), (views_before, audit_before));
+    assert_eq!(
+        (read_public_views(), estate.chair.get(&estate.path("audit?limit=200")).text),
+        (views_before, audit_before)
+    );
 
     // Entering all neighbours and removing them again does not get an initiator their areas.
     let second = open();
     for room in 102..=115 {
         estate.enter(&second, &petitions::owner(room)).ok(200);
     }
-    for signature in estate.as_initiator("GET", &second, "").ok(200)["signatures"].as_array().unwrap().iter().skip(4) {
-        estate.as_initiator("DELETE", &second, &format!("/signatures/{}", text(&signature["id"]))).ok(204);
+    for signature in estate.as_initiator("GET", &second, "").ok(200)["signatures"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .skip(4)
+    {
+        estate
+            .as_initiator("DELETE", &second, &format!("/signatures/{}", text(&signature["id"])))
+            .ok(204);
     }
     estate.as_initiator("POST", &second, "/hand-in").ok(204);
     assert_eq!(estate.as_initiator("GET", &second, "").ok(200)["has_evidence"], false);
     estate.as_initiator("GET", &second, "/evidence.zip").problem(409, "evidence_withheld");
-    let file = to_zip(estate.supervisor.get(&estate.path(&format!("petitions/{}/evidence.zip", second.id))));
+    let file = to_zip(
+        estate.supervisor.get(&estate.path(&format!("petitions/{}/evidence.zip", second.id))),
+    );
     assert_eq!(verify(&file, None)["verdict"], "valid");
 }
 
 fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Server) {
     let estate = petitions::Estate::new(server);
-    let declare =
-        |room: u32, phone: u32| merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }));
+    let declare = |room: u32, phone: u32| {
+        merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }))
+    };
     let request = json!({ "kind": "first_meeting", "entitled": counted(20, 200_000) });
     let petition = estate.open(&declare(101, 101), &petitions::phone_of(101), &request);
     // The second claims the initiator's flat, and the third withdraws.
-    let passes =
-        [(101, 102), (103, 103)].map(|(room, phone)| estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone)));
-    let [doubled, _] = passes.each_ref().map(|pass| estate.signature("PUT", &petition, pass).ok(200)["receipt"].take());
+    let passes = [(101, 102), (103, 103)].map(|(room, phone)| {
+        estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone))
+    });
+    let [doubled, _] = passes
+        .each_ref()
+        .map(|pass| estate.signature("PUT", &petition, pass).ok(200)["receipt"].take());
     estate.signature("DELETE", &petition, &passes[1]).ok(200);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
     assert_eq!(judge(&file, &doubled), "included lapsed");
     let totals = verify(&file, None)["evidence"]["list"]["end"]["totals"].take();
-    assert_eq!([&totals["answered"], &totals["entitled"]], [&counted(1, 9000), &counted(20, 200_000)]);
+    assert_eq!(
+        [&totals["answered"], &totals["entitled"]],
+        [&counted(1, 9000), &counted(20, 200_000)]
+    );
 }
 
 #[test]
@@ -309,7 +411,8 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
         let draft = estate.draft(&survey());
         program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
         estate.step(&draft, "publish").ok(200);
-        let lost = [(&list, 103), (&list, 104), (&draft, 101)].map(|(list, room)| enter(&estate, list, room, &answer));
+        let lost = [(&list, 103), (&list, 104), (&draft, 101)]
+            .map(|(list, room)| enter(&estate, list, room, &answer));
         let next_line = estate.line(&list, "3", 201, &answer);
         (estate.community, estate.chair.login, [list, draft], kept, lost, next_line)
     };
@@ -320,13 +423,17 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
     let chair = server.signs_in(&chair, PASSWORD);
     let path = format!("/api/v1/communities/{community}/{list}");
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
-    assert_eq!(ask_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"], 2);
+    assert_eq!(
+        ask_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
+        2
+    );
 
     // The restore is no excuse for a line that the backup had, or that came afterwards.
     execute(&server, "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number > 1;");
     chair.request("POST", &format!("{path}/close")).send().ok(200);
     let file = to_zip(chair.get(&format!("{}/evidence.zip", path.replace("/v1/", "/v1/public/"))));
-    let outcomes = [&kept[0], &kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
+    let outcomes =
+        [&kept[0], &kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
     assert_eq!(outcomes, ["included", "receipt_fork", "lost", "lost", "receipt_fork"]);
 
     // The backup has the other list as a draft.

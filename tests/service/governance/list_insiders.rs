@@ -47,9 +47,15 @@ impl Insider<'_, '_> {
         };
         let at = if is_over { json!(vote.last_second()) } else { Value::Null };
         let households = vote.estate.read(&vote.list, "households");
-        let is_voter = households["items"].as_array().unwrap().iter().any(|home| home["room"] == json!(room.to_string()));
+        let is_voter = households["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|home| home["room"] == json!(room.to_string()));
         match kind {
-            0 if is_voter => drop(vote.enter(room, &json!({ "answers": [FAVOUR], "at": at })).ok(200)),
+            0 if is_voter => {
+                drop(vote.enter(room, &json!({ "answers": [FAVOUR], "at": at })).ok(200));
+            }
             1 if is_voter => drop(vote.enter(room, &json!({ "withdraw": true, "at": at })).ok(200)),
             2 => {
                 vote.change_number(room, &phone);
@@ -58,7 +64,12 @@ impl Insider<'_, '_> {
             }
             3 => {
                 let name = format!("共有{}", name_of(room));
-                vote.correct(room, &json!({ "owners": [{ "name": name_of(room) }, { "name": name, "phone": phone }] }));
+                vote.correct(
+                    room,
+                    &json!({
+                        "owners": [{ "name": name_of(room) }, { "name": name, "phone": phone }]
+                    }),
+                );
                 vote.estate.server.wait(61);
                 answer_as(&name);
             }
@@ -78,8 +89,11 @@ impl Insider<'_, '_> {
                 self.untouched = ROOMS.into();
             }
             _ => {
-                let take_down =
-                    json!({ "subject": "list", "id": vote.list.trim_start_matches("lists/"), "reason": "有个人信息" });
+                let take_down = json!({
+                    "subject": "list",
+                    "id": vote.list.trim_start_matches("lists/"),
+                    "reason": "有个人信息"
+                });
                 let answer = vote.estate.chair.post(&vote.estate.path("take-downs"), &take_down);
                 assert!(vote.read_public()["taken_down"].is_object(), "{}", answer.text);
             }
@@ -106,7 +120,8 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let rng = ChaCha20Rng::from_seed([seed; 32]);
     let mut insider = Insider { vote, rng, untouched: ROOMS.into(), phone: u32::from(seed) * 100 };
     let turnout = 3 + insider.draw(3);
-    let answers: Vec<u8> = (0..turnout).map(|_| [FAVOUR, FAVOUR, AGAINST][insider.draw(3)]).collect();
+    let answers: Vec<u8> =
+        (0..turnout).map(|_| [FAVOUR, FAVOUR, AGAINST][insider.draw(3)]).collect();
     for (room, answer) in ROOMS.iter().zip(&answers) {
         insider.vote.answer(*room, *answer);
     }
@@ -119,7 +134,11 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     vote.estate.wait_days(days_late);
     vote.close();
     let take_down = vote.estate.path(&format!("board/{}/take-down", vote.find_entry().unwrap()));
-    assert_eq!(vote.estate.chair.post(&take_down, &json!({ "only_files": false })).status / 100, 4, "seed {seed}");
+    assert_eq!(
+        vote.estate.chair.post(&take_down, &json!({ "only_files": false })).status / 100,
+        4,
+        "seed {seed}"
+    );
 
     let result = vote.read_public();
     let entry = vote.read_entry();
@@ -128,7 +147,8 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     assert_eq!(totals["entitled"], at_deadline["entitled"], "seed {seed}");
     let number = |value: &Value| value.as_u64().unwrap();
     let restore = |measure: &str| {
-        number(&totals["entitled"][measure]) + number(&said["removed"][measure]) - number(&said["added"][measure])
+        number(&totals["entitled"][measure]) + number(&said["removed"][measure])
+            - number(&said["added"][measure])
     };
     assert_eq!(counted(restore("people"), restore("area")), counted(6, 6 * AREA), "seed {seed}");
     for remark in said["remarks"].as_array().unwrap() {
@@ -138,9 +158,13 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     // The honest lines came first. Every other line is the insider's.
     let lines = vote.estate.read(&vote.list, "lines");
     let (honest, forged) = lines["items"].as_array().unwrap().split_at(turnout);
-    let count =
-        |lines: &[Value], status: &str| u64::try_from(lines.iter().filter(|line| line["status"] == status).count()).unwrap();
-    assert!(count(honest, "replaced") <= number(&said["own_replaced"]), "seed {seed}: {said} {lines}");
+    let count = |lines: &[Value], status: &str| {
+        u64::try_from(lines.iter().filter(|line| line["status"] == status).count()).unwrap()
+    };
+    assert!(
+        count(honest, "replaced") <= number(&said["own_replaced"]),
+        "seed {seed}: {said} {lines}"
+    );
     assert!(count(honest, "lapsed") <= number(&totals["lapsed"]), "seed {seed}: {totals} {lines}");
     assert_eq!(
         count(forged, "counts"),
@@ -154,7 +178,10 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let is_roll_blamed = said["verdict_as_published"] == decide(&answers);
     // The comparison with the published roll revives the insider's lapsed lines too.
     let has_lost_voters = count(forged, "lapsed") > 0 && number(&said["removed"]["people"]) > 0;
-    assert!(!is_changed || has_forged_lines || is_roll_blamed || has_lost_voters, "seed {seed}: {totals} {said}");
+    assert!(
+        !is_changed || has_forged_lines || is_roll_blamed || has_lost_voters,
+        "seed {seed}: {totals} {said}"
+    );
     (count(honest, "counts") < u64::try_from(turnout).unwrap(), is_changed)
 }
 
@@ -166,7 +193,10 @@ fn no_line_is_replaced_and_no_verdict_changed_without_a_public_mark(server: &Ser
         vote.import(&write_roll(&ROOMS));
         vote.open_next();
     }
-    assert!(rounds.iter().any(|round| round.0) && rounds.iter().any(|round| round.1), "the insider achieved nothing: {rounds:?}");
+    assert!(
+        rounds.iter().any(|round| round.0) && rounds.iter().any(|round| round.1),
+        "the insider achieved nothing: {rounds:?}"
+    );
 }
 
 stories!(no_line_is_replaced_and_no_verdict_changed_without_a_public_mark);

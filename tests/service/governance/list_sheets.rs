@@ -9,10 +9,14 @@ use crate::support::server::Server;
 fn the_form_of_a_survey_has_its_qr_code(server: &Server) {
     let estate = Estate::new(server);
     let questions = json!([{ "text": "愿意帮忙吗？", "options": ["是", "否"] }]);
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
+    let list = estate
+        .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     estate.step(&list, "publish").ok(200);
-    let [notice, form] = ["notice", "form"].map(|sheet| estate.chair.get(&estate.path(&format!("{list}/sheets/{sheet}"))).text);
-    let find_code = |sheet: &str| sheet.split_once("<svg").unwrap().1.split_once("</svg>").unwrap().0.to_owned();
+    let [notice, form] = ["notice", "form"]
+        .map(|sheet| estate.chair.get(&estate.path(&format!("{list}/sheets/{sheet}"))).text);
+    let find_code = |sheet: &str| {
+        sheet.split_once("<svg").unwrap().1.split_once("</svg>").unwrap().0.to_owned()
+    };
     assert_eq!(find_code(&form), find_code(&notice));
 }
 

@@ -1,4 +1,5 @@
-//! The law of the place in signed votes, petitions, duties and meetings. Each story begins in the morning of 2026-03-03.
+//! The law of the place in signed votes, petitions, duties and meetings. Each story begins in the
+//! morning of 2026-03-03.
 
 use jiff::civil::{Date, date};
 use serde_json::{Value, json};
@@ -17,11 +18,18 @@ use crate::voting::polls::matter;
 const SIGNATURE: &str = "M20 150L580 160";
 
 fn owner(room: u32) -> Value {
-    let name = "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉".chars().nth(usize::try_from(room - 101).unwrap()).unwrap();
-    json!({ "unit": { "building": "3", "stair": "1", "room": room.to_string() }, "name": format!("上官{name}") })
+    let name = "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉"
+        .chars()
+        .nth(usize::try_from(room - 101).unwrap())
+        .unwrap();
+    json!({
+        "unit": { "building": "3", "stair": "1", "room": room.to_string() },
+        "name": format!("上官{name}")
+    })
 }
 
-/// Twenty owners. Those of 101 to 105 have small flats: a quarter of the people with less than a tenth of the area.
+/// Twenty owners. Those of 101 to 105 have small flats: a quarter of the people with less than a
+/// tenth of the area.
 struct Estate<'s> {
     server: &'s Server,
     chair: Person<'s>,
@@ -38,13 +46,17 @@ fn found<'s, const N: usize>(server: &'s Server, places: [&str; N]) -> [Estate<'
     let operator = server.operator();
     std::array::from_fn(|number| {
         let community = operator.founds_under(&format!("湖光小区{number}期"), places[number]);
-        let estate = Estate { server, chair: operator.brings(&community, "chair"), community, number };
+        let estate =
+            Estate { server, chair: operator.brings(&community, "chair"), community, number };
         let row = |room: u32| {
             let area = if room <= 105 { 30 } else { 100 };
             let name = owner(room)["name"].as_str().unwrap().to_owned();
             format!("3,1,{room},{area},{name},{},{}\n", id_number(room), estate.phone(room))
         };
-        let roll = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}", (101..=120).map(row).collect::<String>());
+        let roll = format!(
+            "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}",
+            (101..=120).map(row).collect::<String>()
+        );
         estate.chair.takes(&estate.community, roll.as_bytes());
         estate
     })
@@ -76,23 +88,39 @@ impl Estate<'_> {
     }
 
     fn wait_for_day(&mut self, day: Date) {
-        let today = self.server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+        let today =
+            self.server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
         wait_days(self.server, &mut self.chair, u32::try_from((day - today).get_days()).unwrap());
     }
 
     /// Returns the list as the staff see it.
     fn publish(&self, body: &Value) -> Value {
         let draft = self.chair.post(&self.path("lists"), body).ok(201);
-        self.chair.request("POST", &self.path(&format!("lists/{}/publish", id(&draft)))).send().ok(200)
+        self.chair
+            .request("POST", &self.path(&format!("lists/{}/publish", id(&draft))))
+            .send()
+            .ok(200)
     }
 
     fn publish_vote(&self, days: u16) -> Value {
-        let vote = json!({ "purpose": "signed_vote", "subject": "property_company", "title": "续聘物业", "text": "续聘三年", "days": days });
+        let vote = json!({
+            "purpose": "signed_vote",
+            "subject": "property_company",
+            "title": "续聘物业",
+            "text": "续聘三年",
+            "days": days
+        });
         self.publish(&vote)
     }
 
     fn answer_by_phone(&self, list: &Value, room: u32) -> Answer {
-        let proof = with_code(self.server, &self.public("owner/code"), &owner(room), &self.phone(room), owner(room));
+        let proof = with_code(
+            self.server,
+            &self.public("owner/code"),
+            &owner(room),
+            &self.phone(room),
+            owner(room),
+        );
         let pass = self.server.post(&self.public("owner/pass"), &proof).ok(201);
         let request = self.server.request("POST", &self.public(&format!("lists/{}/own", id(list))));
         let line = json!({ "id": format!("{:016x}{room:016x}", self.number), "answers": [0] });
@@ -106,14 +134,26 @@ impl Estate<'_> {
     /// The owner of `room` opens a petition, and so is its first signer.
     fn open_petition(&self, kind: &str, room: u32) -> Opened {
         let petition = json!({ "owner": owner(room), "kind": kind, "text": "两年没有公布账目" });
-        let body = with_code(self.server, &self.public("petition-code"), &owner(room), &self.phone(room), petition);
+        let body = with_code(
+            self.server,
+            &self.public("petition-code"),
+            &owner(room),
+            &self.phone(room),
+            petition,
+        );
         let opened = self.server.post(&self.public("petitions"), &body).ok(201);
-        Opened { id: id(&opened).to_owned(), pass: opened["pass"]["secret"].as_str().unwrap().to_owned() }
+        Opened {
+            id: id(&opened).to_owned(),
+            pass: opened["pass"]["secret"].as_str().unwrap().to_owned(),
+        }
     }
 
     fn enter_signatures(&self, petition: &Opened, rooms: &[u32]) {
         for room in rooms {
-            let request = self.server.request("POST", &self.public(&format!("initiator/petitions/{}/signatures", petition.id)));
+            let request = self.server.request(
+                "POST",
+                &self.public(&format!("initiator/petitions/{}/signatures", petition.id)),
+            );
             let signature = merge(owner(*room), &json!({ "signature": SIGNATURE }));
             request.header("Yepiao-Secret", &petition.pass).json(&signature).send().ok(200);
         }
@@ -131,9 +171,15 @@ impl Estate<'_> {
 
     /// Seven members, since October.
     fn record_term(&self) {
-        let mut members = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"].map(|name| json!({ "name": name }));
+        let mut members = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"]
+            .map(|name| json!({ "name": name }));
         members[0]["office"] = json!("director");
-        let term = json!({ "starts_on": "2025-10-01", "ends_on": "2030-09-30", "seats": 7, "members": members });
+        let term = json!({
+            "starts_on": "2025-10-01",
+            "ends_on": "2030-09-30",
+            "seats": 7,
+            "members": members
+        });
         self.chair.post(&self.path("terms"), &term).ok(201);
     }
 
@@ -143,14 +189,21 @@ impl Estate<'_> {
 
     /// Returns the path of a new poll.
     fn draft_poll(&self) -> String {
-        let poll = self.chair.post(&self.path("polls"), &json!({ "title": "业主大会", "items": [matter("是否续聘")] })).ok(201);
+        let poll = self
+            .chair
+            .post(
+                &self.path("polls"),
+                &json!({ "title": "业主大会", "items": [matter("是否续聘")] }),
+            )
+            .ok(201);
         self.path(&format!("polls/{}", id(&poll)))
     }
 
     /// The Chinese words of a poll's warning.
     fn find_warning(&self, poll: &str, code: &str) -> Option<String> {
         let road = self.chair.get(&format!("{poll}/road")).ok(200);
-        let warning = road["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == code)?;
+        let warning =
+            road["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == code)?;
         Some(warning["words"]["zh"].as_str().unwrap().to_owned())
     }
 }
@@ -169,15 +222,37 @@ fn shanghai_warns_of_its_platform_on_one_source_and_takes_the_vote(server: &Serv
     let warning = estate.find_warning(&poll, "official_platform").unwrap();
     assert!(warning.contains("第 21 条") && warning.contains("一份第二手资料"), "{warning}");
     let rules = estate.chair.get(&format!("{poll}/rules")).ok(200);
-    let rule = |key: &str| rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap();
-    assert_eq!((&rule("channel")["value"], source(rule("channel")).0), (&json!("electronic_and_paper"), "S"));
-    assert_eq!(source(rule("filing_days")), ("L", "《上海市住宅物业管理规定》第 26 条（原第 23 条）"));
+    let rule = |key: &str| {
+        rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap()
+    };
+    assert_eq!(
+        (&rule("channel")["value"], source(rule("channel")).0),
+        (&json!("electronic_and_paper"), "S")
+    );
+    assert_eq!(
+        source(rule("filing_days")),
+        ("L", "《上海市住宅物业管理规定》第 26 条（原第 23 条）")
+    );
 
     // The chair's own source does not silence the warning; leaving phones to the platform does.
     for (channel, is_warned) in [("electronic_and_paper", true), ("official_only", false)] {
-        let changes = json!({ "changes": [{ "key": "channel", "value": channel, "basis": "S", "source": "议事规则第九条" }] });
-        estate.chair.put(&format!("{poll}/rules"), &estate.chair.get(&poll).etag(), &changes).ok(200);
-        assert_eq!(estate.find_warning(&poll, "official_platform").is_some(), is_warned, "{channel}");
+        let changes = json!({
+            "changes": [{
+                "key": "channel",
+                "value": channel,
+                "basis": "S",
+                "source": "议事规则第九条"
+            }]
+        });
+        estate
+            .chair
+            .put(&format!("{poll}/rules"), &estate.chair.get(&poll).etag(), &changes)
+            .ok(200);
+        assert_eq!(
+            estate.find_warning(&poll, "official_platform").is_some(),
+            is_warned,
+            "{channel}"
+        );
     }
 
     let vote = estate.publish_vote(10);
@@ -192,7 +267,9 @@ fn a_signed_vote_in_beijing_takes_no_phones_and_keeps_the_rule_of_its_publicatio
     estate.move_to("beijing");
     let vote = estate.publish_vote(10);
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let survey = estate.publish(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions, "days": 30 }));
+    let survey = estate.publish(
+        &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions, "days": 30 }),
+    );
     estate.wait_for_day(date(2026, 3, 20));
     estate.answer_by_phone(&vote, 101).problem(409, "voting_elsewhere");
     let shown = estate.read_public(&vote);
@@ -204,20 +281,30 @@ fn a_signed_vote_in_beijing_takes_no_phones_and_keeps_the_rule_of_its_publicatio
     estate.move_to("national");
     estate.answer_by_phone(&vote, 104).problem(409, "voting_elsewhere");
     let homes = estate.chair.get(&estate.path(&format!("lists/{}/households", id(&vote)))).ok(200);
-    let line = json!({ "id": "d".repeat(32), "voter": homes["items"][0]["voter"], "way": "door", "signature": SIGNATURE, "answers": [0] });
+    let line = json!({
+        "id": "d".repeat(32),
+        "voter": homes["items"][0]["voter"],
+        "way": "door",
+        "signature": SIGNATURE,
+        "answers": [0]
+    });
     estate.chair.post(&estate.path(&format!("lists/{}/lines", id(&vote))), &line).ok(200);
 }
 
 fn a_change_of_the_place_is_posted_for_the_owners(server: &Server) {
     let [estate] = found(server, ["beijing"]);
-    let list_entries = || server.get(&estate.public("board")).ok(200)["items"].as_array().unwrap().clone();
+    let list_entries =
+        || server.get(&estate.public("board")).ok(200)["items"].as_array().unwrap().clone();
     estate.move_to("beijing");
     assert_eq!(list_entries().len(), 0);
     estate.move_to("national");
     estate.move_to("beijing");
     let read = |entry: &Value| server.get(&estate.public(&format!("board/{}", id(entry)))).text;
     let texts: String = list_entries().iter().map(read).collect();
-    assert!(texts.contains("由“北京市”改为“全国”") && texts.contains("由“全国”改为“北京市”"), "{texts}");
+    assert!(
+        texts.contains("由“北京市”改为“全国”") && texts.contains("由“全国”改为“北京市”"),
+        "{texts}"
+    );
 }
 
 fn a_recall_in_xian_needs_a_fifth_of_the_people_alone_and_is_due_in_thirty_days(server: &Server) {
@@ -233,7 +320,9 @@ fn a_recall_in_xian_needs_a_fifth_of_the_people_alone_and_is_due_in_thirty_days(
     let handed_in = estate.read_handed_in();
     let duty = estate.find_duty("answer_petition");
     assert_eq!([&handed_in["due"]["day"], &duty["due"]], ["2026-04-02"; 2]);
-    for citation in [&handed_in["threshold"]["citation"], &handed_in["due"]["citation"], &duty["law"]] {
+    for citation in
+        [&handed_in["threshold"]["citation"], &handed_in["due"]["citation"], &duty["law"]]
+    {
         assert_eq!(source(citation), ("L", "《陕西省物业服务管理条例》第 56 条"));
     }
     // Another assembly needs a fifth of the area too.
@@ -244,20 +333,28 @@ fn a_recall_in_xian_needs_a_fifth_of_the_people_alone_and_is_due_in_thirty_days(
 fn only_a_statute_keeps_owners_from_asking_for_a_first_assembly(server: &Server) {
     let [shanghai, tianjin, national, shandong, chongqing] =
         found(server, ["shanghai", "tianjin", "national", "shandong", "chongqing"]);
-    for (estate, basis, needed) in [(shanghai, "L", 1), (tianjin, "L", 1), (national, "A", 4), (shandong, "A", 4)] {
+    for (estate, basis, needed) in
+        [(shanghai, "L", 1), (tianjin, "L", 1), (national, "A", 4), (shandong, "A", 4)]
+    {
         estate.hand_in(&estate.open_petition("first_meeting", 101)).ok(204);
         let petition = estate.read_handed_in();
-        assert_eq!((source(&petition["threshold"]["citation"]).0, &petition["threshold"]["people"]), (basis, &json!(needed)));
+        assert_eq!(
+            (source(&petition["threshold"]["citation"]).0, &petition["threshold"]["people"]),
+            (basis, &json!(needed))
+        );
         assert_eq!(petition["reached"], needed == 1);
     }
-    chongqing.hand_in(&chongqing.open_petition("first_meeting", 101)).problem(409, "petition_short");
+    chongqing
+        .hand_in(&chongqing.open_petition("first_meeting", 101))
+        .problem(409, "petition_short");
 }
 
 fn the_group_is_due_in_a_month_in_tianjin_and_in_thirty_days_in_xian(server: &Server) {
     let [tianjin, xian] = found(server, ["tianjin", "shaanxi-xian"]);
-    for (estate, day, article) in
-        [(tianjin, "2026-04-03", "《天津市物业管理条例》第 17 条"), (xian, "2026-04-02", "《西安市物业管理条例》第 10 条")]
-    {
+    for (estate, day, article) in [
+        (tianjin, "2026-04-03", "《天津市物业管理条例》第 17 条"),
+        (xian, "2026-04-02", "《西安市物业管理条例》第 10 条"),
+    ] {
         let petition = estate.open_petition("first_meeting", 101);
         estate.enter_signatures(&petition, &(102..=120).collect::<Vec<_>>());
         estate.hand_in(&petition).ok(204);
@@ -270,8 +367,16 @@ fn zhengzhou_has_quarterly_accounts_and_seven_working_days_for_objections(server
     let [mut estate] = found(server, ["henan-zhengzhou"]);
     estate.record_term();
     let accounts = estate.find_duty("post_accounts");
-    assert_eq!([&accounts["about"], &accounts["due"]], ["2025年10月1日至2025年12月31日", "2026-01-30"]);
-    assert!(source(&accounts["law"]).1.starts_with("《河南省住宅小区公共收益管理办法（试行）》第 19 条"), "{accounts}");
+    assert_eq!(
+        [&accounts["about"], &accounts["due"]],
+        ["2025年10月1日至2025年12月31日", "2026-01-30"]
+    );
+    assert!(
+        source(&accounts["law"])
+            .1
+            .starts_with("《河南省住宅小区公共收益管理办法（试行）》第 19 条"),
+        "{accounts}"
+    );
 
     // 4 to 6 April are 清明节.
     estate.wait_for_day(date(2026, 4, 1));
@@ -291,32 +396,43 @@ fn a_long_holiday_lengthens_a_signed_vote(server: &Server) {
     let [mut estate] = found(server, ["national"]);
     let read_days = |vote: &Value| {
         let time = |key: &str| vote[key].as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
-        let first = time("opens_at").to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+        let first =
+            time("opens_at").to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
         (first, time("closes_at").duration_since(time("opens_at")).as_hours() / 24)
     };
     // The three days of 清明节 add nothing.
     assert_eq!(read_days(&estate.publish_vote(30)), (date(2026, 3, 19), 30));
     // 春节 is from 5 to 13 February. Even the shortest vote ends after it.
     estate.wait_for_day(date(2027, 1, 20));
-    assert_eq!([7, 1].map(|days| read_days(&estate.publish_vote(days))), [14, 15].map(|days| (date(2027, 2, 5), days)));
+    assert_eq!(
+        [7, 1].map(|days| read_days(&estate.publish_vote(days))),
+        [14, 15].map(|days| (date(2027, 2, 5), days))
+    );
 }
 
 fn absent_members_vote_in_xian_by_name_and_make_no_quorum(server: &Server) {
     let [xian, chongqing] = found(server, ["shaanxi-xian", "chongqing"]);
     let draft = |estate: &Estate<'_>| {
         estate.record_term();
-        estate
-            .path(&format!("meetings/{}", id(&estate.chair.post(&estate.path("meetings"), &plan(&json!("2026-03-03"))).ok(201))))
+        estate.path(&format!(
+            "meetings/{}",
+            id(&estate.chair.post(&estate.path("meetings"), &plan(&json!("2026-03-03"))).ok(201))
+        ))
     };
-    let refused = record(&chongqing.chair, &draft(&chongqing), 4, &[5]).problem(422, "field_invalid");
+    let refused =
+        record(&chongqing.chair, &draft(&chongqing), 4, &[5]).problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["code"], "not_present");
 
     let meeting = draft(&xian);
-    let decide = |present: usize| record(&xian.chair, &meeting, present, &[5]).ok(200)["resolutions"][0]["verdict"].clone();
+    let decide = |present: usize| {
+        record(&xian.chair, &meeting, present, &[5]).ok(200)["resolutions"][0]["verdict"].clone()
+    };
     assert_eq!([decide(3), decide(4)], ["too_few_present", "passed"]);
     scan(&xian.chair, &meeting).ok(201);
     let posted = step(&xian.chair, &meeting, "notice").ok(200);
-    let notice = server.get(&xian.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()))).text;
+    let notice = server
+        .get(&xian.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap())))
+        .text;
     assert!(notice.contains("以书面或者委托方式同意的：周五。"), "{notice}");
 }
 
@@ -326,35 +442,64 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     let petition = estate.open_petition("meeting", 106);
     let mut item = matter("是否维修屋顶");
     item["text"] = json!("重做防水。");
-    let draft = json!({ "title": "临时会议", "convener": "owners_committee", "items": [item], "petition": petition.id });
+    let draft = json!({
+        "title": "临时会议",
+        "convener": "owners_committee",
+        "items": [item],
+        "petition": petition.id
+    });
     // One that is not handed in is as unknown as one that does not exist.
     estate.chair.post(&estate.path("polls"), &draft).problem(422, "field_invalid");
     estate.enter_signatures(&petition, &[107, 108, 109, 110]);
     estate.hand_in(&petition).ok(204);
     let supervisor = server.operator().brings(&estate.community, "supervisor");
     let due = estate.find_duty("answer_petition")["due"].take();
-    let is_asked = |estate: &Estate<'_>| list_kinds(&read_list(&estate.chair, &estate.community)).contains(&"begin_for_petition");
-    let beginning = find_task(&read_list(&estate.chair, &estate.community), "begin_for_petition").clone();
+    let is_asked = |estate: &Estate<'_>| {
+        list_kinds(&read_list(&estate.chair, &estate.community)).contains(&"begin_for_petition")
+    };
+    let beginning =
+        find_task(&read_list(&estate.chair, &estate.community), "begin_for_petition").clone();
     assert_eq!(beginning["tickable_duty"], "answer_petition");
-    assert_eq!((&beginning["due"], beginning["hint"].to_string().contains("最晚3月9日")), (&json!("2026-03-09"), true));
-    let begin = |body: &Value| estate.path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), body).ok(201))));
+    assert_eq!(
+        (&beginning["due"], beginning["hint"].to_string().contains("最晚3月9日")),
+        (&json!("2026-03-09"), true)
+    );
+    let begin = |body: &Value| {
+        estate
+            .path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), body).ok(201))))
+    };
     let read_first_day = |chair: &Person<'_>, poll: &str| {
         let road = chair.get(&format!("{poll}/road")).ok(200);
-        let voting = road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
-        (voting["from"].as_str().unwrap().to_owned(), road["warnings"].to_string().contains("petition_limit"))
+        let voting =
+            road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
+        (
+            voting["from"].as_str().unwrap().to_owned(),
+            road["warnings"].to_string().contains("petition_limit"),
+        )
     };
 
     let unrelated = begin(&merge(draft.clone(), &json!({ "title": "别的事", "petition": null })));
-    assert!(is_asked(&estate) && read_first_day(&estate.chair, &unrelated).0.as_str() > due.as_str().unwrap());
+    assert!(
+        is_asked(&estate)
+            && read_first_day(&estate.chair, &unrelated).0.as_str() > due.as_str().unwrap()
+    );
     let poll = begin(&draft);
     let (first_day, is_warned) = read_first_day(&estate.chair, &poll);
     assert_eq!((json!(first_day), is_warned, is_asked(&estate)), (due.clone(), false, false));
-    let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
-    assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
+    let supervised =
+        find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
+    assert!(
+        supervised["due"] == due
+            && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"),
+        "{supervised}"
+    );
     let overview = read_first_row(server, &supervise(server, &estate.community));
     assert_eq!(find_task(&overview, "answer_petition")["title"], supervised["title"]);
     let running = read_list(&supervisor, &estate.community)["polls"][0].take();
-    assert_eq!((&overview["poll"]["stage"], &overview["poll"]["stages"]), (&running["stage"], &running["stages"]));
+    assert_eq!(
+        (&overview["poll"]["stage"], &overview["poll"]["stages"]),
+        (&running["stage"], &running["stages"])
+    );
 
     let find_own_task = |estate: &Estate<'_>| {
         let list = read_list(&estate.chair, &estate.community);
@@ -367,7 +512,11 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
             .clone()
     };
     let task = find_own_task(&estate);
-    assert!(task["due"] == beginning["due"] && task["details"].to_string().contains("最晚4月2日要开始投票"), "{task}");
+    assert!(
+        task["due"] == beginning["due"]
+            && task["details"].to_string().contains("最晚4月2日要开始投票"),
+        "{task}"
+    );
 
     // The task's day is the last one that keeps the limit.
     let days_left = u32::try_from(beginning["days_left"].as_u64().unwrap()).unwrap();
@@ -377,7 +526,9 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     wait_days(server, &mut estate.chair, 1);
     assert!(read_first_day(&estate.chair, &poll).1, "it is too late now");
     assert_eq!(find_own_task(&estate)["urgency"], "overdue");
-    let step = |step: &str, body: &Value| crate::governance::terms::step(&estate.chair, &poll, step, body).ok(200);
+    let step = |step: &str, body: &Value| {
+        crate::governance::terms::step(&estate.chair, &poll, step, body).ok(200)
+    };
     let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
     let public_path = estate.public(&format!("petitions/{}", petition.id));
     let read_public = |field: &str| server.get(&public_path).ok(200)[field].take();
@@ -385,37 +536,67 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     assert!(find_answer().is_null(), "a draft is not public");
     step("publish-roll", &json!({ "roll_version": version }));
     assert!(poll.ends_with(find_answer().as_str().unwrap()));
-    assert!(!is_asked(&estate) && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition"));
+    assert!(
+        !is_asked(&estate)
+            && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition")
+    );
     let list = read_list(&estate.chair, &estate.community).to_string();
-    assert!(list.contains("赶不上业主联名的期限"), "the petition's day is named until the announcement: {list}");
+    assert!(
+        list.contains("赶不上业主联名的期限"),
+        "the petition's day is named until the announcement: {list}"
+    );
     step("cancel", &json!({ "reason": "事项写错了" }));
     assert!(is_asked(&estate) && find_answer().is_null());
-    assert!(poll.ends_with(read_public("cancelled_poll").as_str().unwrap()) && read_public("days_late").is_null());
-    let again = estate.chair.request("POST", &format!("{poll}/begin-again?new_title=true")).send().ok(201);
+    assert!(
+        poll.ends_with(read_public("cancelled_poll").as_str().unwrap())
+            && read_public("days_late").is_null()
+    );
+    let again =
+        estate.chair.request("POST", &format!("{poll}/begin-again?new_title=true")).send().ok(201);
     let old_title = estate.chair.get(&poll).ok(200)["title"].take();
     assert_eq!(again["title"], format!("{}（第2次）", old_title.as_str().unwrap()));
     let again = estate.path(&format!("polls/{}", id(&again)));
     assert!(!is_asked(&estate) && read_first_day(&estate.chair, &again).1);
 
     // Everybody sees how late it is: by today, and then by the announced day.
-    let take_step =
-        |chair: &Person<'_>, step: &str, body: &Value| crate::governance::terms::step(chair, &again, step, body).ok(200);
+    let take_step = |chair: &Person<'_>, step: &str, body: &Value| {
+        crate::governance::terms::step(chair, &again, step, body).ok(200)
+    };
     take_step(&estate.chair, "publish-roll", &json!({ "roll_version": version }));
     assert_eq!((read_public("cancelled_poll"), find_answer().is_string()), (Value::Null, true));
     hang_notice(&estate.chair, &freeze_notice(&estate.chair, &again, "roll"));
     let waiting = read_list(&estate.chair, &estate.community)["polls"].to_string();
-    assert!(waiting.contains("公示到 3月17日；已经赶不上联名的期限，3月18日就要办下一步"), "{waiting}");
-    let read_announcing = |estate: &Estate<'_>| find_task(&read_list(&estate.chair, &estate.community), "announce").clone();
+    assert!(
+        waiting.contains("公示到 3月17日；已经赶不上联名的期限，3月18日就要办下一步"),
+        "{waiting}"
+    );
+    let read_announcing = |estate: &Estate<'_>| {
+        find_task(&read_list(&estate.chair, &estate.community), "announce").clone()
+    };
     wait_days(server, &mut estate.chair, 10);
     let task = read_announcing(&estate);
-    assert!(task["days_left"] == -2 && task["details"].to_string().contains("最晚该办这一步的3月18日算起"), "{task}");
+    assert!(
+        task["days_left"] == -2
+            && task["details"].to_string().contains("最晚该办这一步的3月18日算起"),
+        "{task}"
+    );
     wait_days(server, &mut estate.chair, 21 - days_left);
     assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(2), Value::Null));
     let task = read_announcing(&estate);
-    assert!(task["days_left"] == -2 && task["details"].to_string().contains("联名的期限（4月2日）算起"), "{task}");
-    let days = json!({ "opens": "2026-04-25T01:00:00Z", "closes": "2026-05-17T09:00:00Z", "override_reason": "联名的期限已过" });
+    assert!(
+        task["days_left"] == -2 && task["details"].to_string().contains("联名的期限（4月2日）算起"),
+        "{task}"
+    );
+    let days = json!({
+        "opens": "2026-04-25T01:00:00Z",
+        "closes": "2026-05-17T09:00:00Z",
+        "override_reason": "联名的期限已过"
+    });
     take_step(&estate.chair, "announce", &days);
-    assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(23), json!("2026-04-25")));
+    assert_eq!(
+        (read_public("days_late"), read_public("voting_day")),
+        (json!(23), json!("2026-04-25"))
+    );
 }
 
 fn an_early_step_for_a_petition_says_why_its_notice_cannot_wait(server: &Server) {
@@ -425,12 +606,28 @@ fn an_early_step_for_a_petition_says_why_its_notice_cannot_wait(server: &Server)
     estate.enter_signatures(&petition, &[107, 108, 109, 110]);
     estate.hand_in(&petition).ok(204);
     let item = merge(matter("是否维修屋顶"), &json!({ "text": "重做防水。" }));
-    let draft = json!({ "title": "临时会议", "convener": "owners_committee", "items": [item], "petition": petition.id });
-    let poll = estate.path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), &draft).ok(201))));
+    let draft = json!({
+        "title": "临时会议",
+        "convener": "owners_committee",
+        "items": [item],
+        "petition": petition.id
+    });
+    let poll = estate
+        .path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), &draft).ok(201))));
     let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
-    crate::governance::terms::step(&estate.chair, &poll, "publish-roll", &json!({ "roll_version": version })).ok(200);
+    crate::governance::terms::step(
+        &estate.chair,
+        &poll,
+        "publish-roll",
+        &json!({ "roll_version": version }),
+    )
+    .ok(200);
     let task = find_task(&read_list(&estate.chair, &estate.community), "write_notice").clone();
-    assert!(task["days_left"] == 2 && task["details"].to_string().contains("随后 2 天内贴好，不要等到3月9日"), "{task}");
+    assert!(
+        task["days_left"] == 2
+            && task["details"].to_string().contains("随后 2 天内贴好，不要等到3月9日"),
+        "{task}"
+    );
 }
 
 stories!(

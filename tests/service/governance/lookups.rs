@@ -1,4 +1,5 @@
-//! A request reads only what it shows. These stories spoil the rows of everybody else, which a request that read them would trip over.
+//! A request reads only what it shows. These stories spoil the rows of everybody else, which a
+//! request that read them would trip over.
 
 use std::fs;
 
@@ -17,7 +18,12 @@ const SPOIL_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE r
 
 fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "先问问大家", "extent": extent, "questions": questions }));
+    let list = estate.draft(&json!({
+        "purpose": "opinion",
+        "title": "先问问大家",
+        "extent": extent,
+        "questions": questions
+    }));
     estate.step(&list, "publish").ok(200);
     list
 }
@@ -25,7 +31,8 @@ fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
 fn an_answer_reads_neither_the_flats_nor_the_lines_of_others(server: &Server) {
     let estate = Estate::new(server);
     let list = publish_survey(&estate, &json!([]));
-    let [of_neighbour, at_door] = [102, 103].map(|room| estate.line(&list, "3", room, &json!({ "answers": [0] })));
+    let [of_neighbour, at_door] =
+        [102, 103].map(|room| estate.line(&list, "3", room, &json!({ "answers": [0] })));
     estate.enter(&estate.chair, &list, &of_neighbour).ok(200);
     execute(server, &format!("{SPOIL_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
 
@@ -45,7 +52,10 @@ fn a_roll_from_before_the_index_works_at_once_and_is_indexed(server: &Server) {
     let count_lookups = || tables(server.database(), "SELECT 1")["roll_lookups"];
     let count = count_lookups();
     let page = server.get(estate.public("").trim_end_matches('/')).ok(200);
-    execute(server, "DELETE FROM roll_lookups; UPDATE rolls SET is_indexed = FALSE, buildings = NULL;");
+    execute(
+        server,
+        "DELETE FROM roll_lookups; UPDATE rolls SET is_indexed = FALSE, buildings = NULL;",
+    );
     let own = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
     assert_eq!(server.get(estate.public("").trim_end_matches('/')).ok(200), page);
 
@@ -71,9 +81,17 @@ fn write_mixed_roll() -> String {
     ];
     let write_row = |(building, room, owner, held): (u32, u32, u32, &str)| {
         let share = if room == 101 { "50%" } else { "" };
-        format!("{building},1,{room},{building}{}.00,{},{},{held},{share}\n", room / 10, name_of(owner), id_number(owner))
+        format!(
+            "{building},1,{room},{building}{}.00,{},{},{held},{share}\n",
+            room / 10,
+            name_of(owner),
+            id_number(owner)
+        )
     };
-    format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,建设单位持有,份额\n{}", rows.map(write_row).concat())
+    format!(
+        "楼栋,单元,房号,专有面积,权利人姓名,证件号码,建设单位持有,份额\n{}",
+        rows.map(write_row).concat()
+    )
 }
 
 fn a_voter_who_is_looked_up_is_the_one_that_the_whole_roll_gives(server: &Server) {
@@ -84,7 +102,13 @@ fn a_voter_who_is_looked_up_is_the_one_that_the_whole_roll_gives(server: &Server
         assert_eq!(households.len(), count);
         let enter = |(index, household): (usize, &Value)| {
             let id = format!("{index:032x}");
-            let line = json!({ "id": id, "voter": household["voter"], "way": "door", "signature": "M1 1L2 2", "answers": [0] });
+            let line = json!({
+                "id": id,
+                "voter": household["voter"],
+                "way": "door",
+                "signature": "M1 1L2 2",
+                "answers": [0]
+            });
             estate.enter(&estate.chair, &list, &line).ok(200)["household"].clone()
         };
         let looked_up: Value = households.iter().enumerate().map(enter).collect();
@@ -97,14 +121,28 @@ fn a_developers_line_is_found_after_an_id_number_is_corrected(server: &Server) {
     let list = publish_survey(&estate, &json!([]));
     let earlier = estate.read(&list, "households")["now"].clone();
     server.wait(60);
-    estate.enter(&estate.chair, &list, &estate.line(&list, "1", 201, &json!({ "answers": [0] }))).ok(200);
+    estate
+        .enter(&estate.chair, &list, &estate.line(&list, "1", 201, &json!({ "answers": [0] })))
+        .ok(200);
     // This flat of the developer has no mark, so with another number it becomes a voter of its own.
     let card = estate.chair.get(&estate.path("roll/card?unit=2-1-202")).ok(200);
-    let correction = json!({ "reason": "核对产权证", "owners": [{ "name": name_of(201), "id_number": id_number(998) }] });
-    estate.chair.post(&estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())), &correction).ok(200);
+    let correction = json!({
+        "reason": "核对产权证",
+        "owners": [{ "name": name_of(201), "id_number": id_number(998) }]
+    });
+    estate
+        .chair
+        .post(
+            &estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())),
+            &correction,
+        )
+        .ok(200);
     let older_line = estate.line(&list, "2", 202, &json!({ "answers": [1], "at": earlier }));
     assert_eq!(estate.enter(&estate.chair, &list, &older_line).ok(200)["counts"], false);
-    assert_eq!(estate.step(&list, "close").ok(200)["totals"]["questions"][0]["options"][1]["people"], 0);
+    assert_eq!(
+        estate.step(&list, "close").ok(200)["totals"]["questions"][0]["options"][1]["people"],
+        0
+    );
 }
 
 #[test]
@@ -115,16 +153,22 @@ fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_ba
     let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
     let lines = estate.path(&format!("{list}/lines"));
     let card = estate.chair.get(&estate.path("roll/card?unit=3-1-101")).ok(200);
-    let correct = estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
+    let correct =
+        estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
     let login = estate.chair.login;
     let file = server.folder().join("secrets.toml");
-    program(&["secrets", "--test", "--out", server.folder().join("other.toml").to_str().unwrap()]).ok();
-    let [(_, own_key), (_, other_key)] = ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
+    program(&["secrets", "--test", "--out", server.folder().join("other.toml").to_str().unwrap()])
+        .ok();
+    let [(_, own_key), (_, other_key)] =
+        ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     let secrets = fs::read_to_string(&file).unwrap();
 
     fs::write(&file, secrets.replace(&own_key, &other_key)).unwrap();
     let server = server.started_again();
-    server.signs_in(&login, PASSWORD).post(&correct, &json!({ "reason": "核对产权证", "area_centi_m2": 6000 })).ok(200);
+    server
+        .signs_in(&login, PASSWORD)
+        .post(&correct, &json!({ "reason": "核对产权证", "area_centi_m2": 6000 }))
+        .ok(200);
     fs::write(&file, secrets).unwrap();
     let server = server.started_again();
     assert_eq!(server.signs_in(&login, PASSWORD).post(&lines, &line).ok(200)["counts"], true);
@@ -132,12 +176,24 @@ fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_ba
 
 fn a_signature_reads_neither_the_flats_nor_the_signatures_of_others(server: &Server) {
     let estate = petitions::Estate::new(server);
-    let write_row = |room: u32| format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room));
+    let write_row = |room: u32| {
+        format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room))
+    };
     let rows = [101, 102, 103, 104].map(write_row).concat();
-    estate.chair.takes(&estate.community, format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{rows}").as_bytes());
-    let who = |room: u32| json!({ "unit": { "building": "3", "stair": "1", "room": room.to_string() }, "name": name_of(room) });
+    estate.chair.takes(
+        &estate.community,
+        format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{rows}").as_bytes(),
+    );
+    let who = |room: u32| {
+        json!({
+            "unit": { "building": "3", "stair": "1", "room": room.to_string() },
+            "name": name_of(room)
+        })
+    };
     let petition = estate.open(&who(101), &phone_of(101), &json!({ "kind": "first_meeting" }));
-    let count_signers = || server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone();
+    let count_signers = || {
+        server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone()
+    };
     // An older program kept no totals.
     execute(server, "DELETE FROM petition_tallies;");
     assert_eq!(count_signers(), 1);
@@ -159,12 +215,18 @@ fn the_board_is_read_page_by_page(server: &Server) {
         estate.chair.post(&estate.path("board"), &entry).ok(201)["id"].as_str().unwrap().to_owned()
     };
     let ids: Vec<String> = (1..=6).map(post).collect();
-    execute(server, "UPDATE board_entries SET posted_at = 1; UPDATE board_entries SET origin = 'spoiled' WHERE number = 1;");
+    execute(
+        server,
+        "UPDATE board_entries SET posted_at = 1; UPDATE board_entries SET origin = 'spoiled' WHERE number = 1;",
+    );
     server.get(&estate.public(&format!("board/{}", ids[5]))).ok(200);
     post(7);
     let first = server.get(&estate.public("board?limit=2")).ok(200);
-    let second = server.get(&estate.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap()))).ok(200);
-    let titles = [first, second].map(|page| [0, 1].map(|index| page["items"][index]["title"].as_str().unwrap().to_owned()));
+    let second = server
+        .get(&estate.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap())))
+        .ok(200);
+    let titles = [first, second]
+        .map(|page| [0, 1].map(|index| page["items"][index]["title"].as_str().unwrap().to_owned()));
     assert_eq!(titles, [["7", "6"], ["5", "4"]]);
 }
 
@@ -184,8 +246,15 @@ fn the_service_checks_new_audit_entries_and_doctor_checks_all() {
     let communities: Vec<String> = (0..21).map(|_| operator.founds("湖光小区")).collect();
     let list_broken = || -> Vec<Value> {
         let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
-        let is_broken = |finding: &&Value| finding["topic"] == "audit_log" && finding["level"] == "bad";
-        report["findings"].as_array().unwrap().iter().filter(is_broken).map(|finding| finding["subject"]["en"].clone()).collect()
+        let is_broken =
+            |finding: &&Value| finding["topic"] == "audit_log" && finding["level"] == "bad";
+        report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(is_broken)
+            .map(|finding| finding["subject"]["en"].clone())
+            .collect()
     };
     assert!(list_broken().is_empty());
     let [old, new] = [&communities[0], &communities[1]];
@@ -201,8 +270,10 @@ fn the_service_checks_new_audit_entries_and_doctor_checks_all() {
         assert_eq!(list_broken(), [json!(format!("audit log {new}"))]);
     }
     let secrets = server.folder().join("secrets.toml");
-    let settings = ["--secrets-file", secrets.to_str().unwrap(), "--public-url", "https://vote.example.cn"];
-    let printed = program(&[&["doctor", "--database", server.database()], &settings[..]].concat()).out;
+    let settings =
+        ["--secrets-file", secrets.to_str().unwrap(), "--public-url", "https://vote.example.cn"];
+    let printed =
+        program(&[&["doctor", "--database", server.database()], &settings[..]].concat()).out;
     for community in [old, new] {
         assert!(printed.contains(&format!("audit log {community}: broken")), "{printed}");
     }

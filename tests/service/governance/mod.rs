@@ -1,4 +1,5 @@
-//! Tests of the work between polls: the committee, its meetings, the board, issues, lists and petitions.
+//! Tests of the work between polls: the committee, its meetings, the board, issues, lists and
+//! petitions.
 
 mod binding;
 pub(crate) mod board;

@@ -1,4 +1,5 @@
-//! Named lists: a survey before the first meeting, comments on a draft, and a stair's signed vote on a lift.
+//! Named lists: a survey before the first meeting, comments on a draft, and a stair's signed vote
+//! on a lift.
 
 use std::cell::Cell;
 
@@ -16,7 +17,8 @@ use crate::voting::casting::remote::came;
 
 const SIGNATURE: &str = "M20 150L580 160";
 
-/// An estate without a poll. 3栋1单元 has 24 flats, half of 58.10 m² and half of 73.25 m². The owner of 3-1-604 has a flat in 5栋 too.
+/// An estate without a poll. 3栋1单元 has 24 flats, half of 58.10 m² and half of 73.25 m². The
+/// owner of 3-1-604 has a flat in 5栋 too.
 pub(crate) struct Estate<'s> {
     pub(crate) server: &'s Server,
     pub(crate) chair: Person<'s>,
@@ -38,7 +40,8 @@ pub(super) fn phone_of(room: u32) -> String {
 pub(crate) fn id_number(serial: u32) -> String {
     let digits = format!("99010419470218{serial:03}");
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: usize = digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
+    let sum: usize =
+        digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
     format!("{digits}{}", char::from(b"10X98765432"[sum % 11]))
 }
 
@@ -48,10 +51,16 @@ fn rooms() -> impl Iterator<Item = u32> {
 
 fn roll() -> String {
     let row = |building: u32, room: u32, area: &str, owner: u32| {
-        format!("{building},1,{room},{area},{},{},{}\n", name_of(owner), id_number(owner), phone_of(owner))
+        format!(
+            "{building},1,{room},{area},{},{},{}\n",
+            name_of(owner),
+            id_number(owner),
+            phone_of(owner)
+        )
     };
-    let stair: String =
-        rooms().map(|room| row(3, room, if matches!(room % 100, 1 | 4) { "58.10" } else { "73.25" }, room)).collect();
+    let stair: String = rooms()
+        .map(|room| row(3, room, if matches!(room % 100, 1 | 4) { "58.10" } else { "73.25" }, room))
+        .collect();
     let others = [row(5, 101, "140.00", 105), row(5, 201, "140.00", 604)].concat();
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{stair}{others}")
 }
@@ -96,7 +105,10 @@ impl<'s> Estate<'s> {
 
     /// Returns `lists/ID`.
     pub(crate) fn draft(&self, body: &Value) -> String {
-        format!("lists/{}", self.chair.post(&self.path("lists"), body).ok(201)["id"].as_str().unwrap())
+        format!(
+            "lists/{}",
+            self.chair.post(&self.path("lists"), body).ok(201)["id"].as_str().unwrap()
+        )
     }
 
     pub(crate) fn step(&self, list: &str, step: &str) -> Answer {
@@ -113,7 +125,10 @@ impl<'s> Estate<'s> {
     }
 
     fn list_codes(&self, phone: &str) -> Vec<String> {
-        ["code", "code_estate", "otp_estate"].iter().flat_map(|template| came(self.server, phone, template)).collect()
+        ["code", "code_estate", "otp_estate"]
+            .iter()
+            .flat_map(|template| came(self.server, phone, template))
+            .collect()
     }
 
     /// The pass of an owner who names this flat.
@@ -122,33 +137,56 @@ impl<'s> Estate<'s> {
     }
 
     /// The pass of whoever has the phone that the roll has for this name.
-    pub(super) fn pass_by_phone(&self, building: &str, room: u32, name: &str, phone: &str) -> String {
-        let who = json!({ "unit": { "building": building, "stair": "1单元", "room": room.to_string() }, "name": name });
+    pub(super) fn pass_by_phone(
+        &self,
+        building: &str,
+        room: u32,
+        name: &str,
+        phone: &str,
+    ) -> String {
+        let who = json!({
+            "unit": { "building": building, "stair": "1单元", "room": room.to_string() },
+            "name": name
+        });
         let before = self.list_codes(phone).len();
-        let challenge = self.server.post(&self.public("owner/code"), &who).ok(202)["challenge"].clone();
+        let challenge =
+            self.server.post(&self.public("owner/code"), &who).ok(202)["challenge"].clone();
         wait_for("the code", || self.list_codes(phone).len() > before);
         let text = self.list_codes(phone).pop().unwrap();
         assert!(text.contains("用于业主签名、表决或提意见"), "{text}");
         let code: String = text.chars().filter(char::is_ascii_digit).take(6).collect();
         let proof = merge(who, &json!({ "challenge": challenge, "code": code }));
-        self.server.post(&self.public("owner/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
+        self.server.post(&self.public("owner/pass"), &proof).ok(201)["secret"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     }
 
     pub(crate) fn answer(&self, list: &str, pass: &str, line: &Value) -> Answer {
-        let request = self.server.request("POST", &self.public(&format!("{list}/own"))).header("Yepiao-Secret", pass);
+        let request = self
+            .server
+            .request("POST", &self.public(&format!("{list}/own")))
+            .header("Yepiao-Secret", pass);
         request.json(&merge(json!({ "id": self.new_id() }), line)).send()
     }
 
     pub(super) fn own(&self, list: &str, pass: &str) -> Answer {
-        self.server.request("GET", &self.public(&format!("{list}/own"))).header("Yepiao-Secret", pass).send()
+        self.server
+            .request("GET", &self.public(&format!("{list}/own")))
+            .header("Yepiao-Secret", pass)
+            .send()
     }
 
     /// A line at the door of a flat, with what `more` adds or replaces.
     pub(crate) fn line(&self, list: &str, building: &str, room: u32, more: &Value) -> Value {
         let households = self.read(list, "households");
-        let is_it = |home: &&Value| home["building"] == building && home["room"] == json!(room.to_string());
+        let is_it =
+            |home: &&Value| home["building"] == building && home["room"] == json!(room.to_string());
         let voter = &households["items"].as_array().unwrap().iter().find(is_it).unwrap()["voter"];
-        merge(json!({ "id": self.new_id(), "voter": voter, "way": "door", "signature": SIGNATURE }), more)
+        merge(
+            json!({ "id": self.new_id(), "voter": voter, "way": "door", "signature": SIGNATURE }),
+            more,
+        )
     }
 
     pub(crate) fn enter(&self, person: &Person<'_>, list: &str, line: &Value) -> Answer {
@@ -160,24 +198,33 @@ impl<'s> Estate<'s> {
         request.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].clone()
     }
 
-    /// An owner and their agent answer a survey with a remark. Returns the pass, and what is shown without the right to read names.
+    /// An owner and their agent answer a survey with a remark. Returns the pass, and what is shown
+    /// without the right to read names.
     pub(crate) fn sign_survey(&self, agent: &str, remark: &str) -> (String, [String; 3]) {
         let list = self.draft(&survey());
         self.step(&list, "publish").ok(200);
         let pass = self.pass("3", 101, 101);
         let said = json!({ "answers": [0], "comment": { "text": remark } });
         self.answer(&list, &pass, &said).ok(200);
-        let mandate = merge(said, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
+        let mandate =
+            merge(said, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
         self.enter(&self.chair, &list, &self.line(&list, "3", 101, &mandate)).ok(200);
         self.step(&list, "close").ok(200);
-        let shown = [self.path("audit?limit=200"), self.path(&format!("{list}/households")), self.public("lists")];
+        let shown = [
+            self.path("audit?limit=200"),
+            self.path(&format!("{list}/households")),
+            self.public("lists"),
+        ];
         (pass, shown.map(|path| self.chair.get(&path).text))
     }
 
     pub(super) fn count_task(&self, kind: &str) -> u64 {
         let work = self.chair.get("/api/v1/work").ok(200);
         let tasks = work["communities"][0]["tasks"].as_array().unwrap();
-        tasks.iter().find(|task| task["kind"] == kind).map_or(0, |task| task["count"].as_u64().unwrap())
+        tasks
+            .iter()
+            .find(|task| task["kind"] == kind)
+            .map_or(0, |task| task["count"].as_u64().unwrap())
     }
 
     pub(super) fn wait_days(&mut self, days: u32) {
@@ -188,11 +235,17 @@ impl<'s> Estate<'s> {
 fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     let estate = Estate::new(server);
     let chair = &estate.chair;
-    let invitation = chair.post(&estate.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] })).ok(201);
-    let canvasser = server.accepts(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
+    let invitation = chair
+        .post(&estate.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] }))
+        .ok(201);
+    let canvasser =
+        server.accepts(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
     for (spoiled, pointer) in [
         (json!({ "purpose": "petition", "text": "罢免" }), "/purpose"),
-        (json!({ "questions": [{ "text": "问", "options": ["是", " 是"] }] }), "/questions/0/options/1"),
+        (
+            json!({ "questions": [{ "text": "问", "options": ["是", " 是"] }] }),
+            "/questions/0/options/1",
+        ),
         (json!({ "extent": [{ "building": "9" }] }), "/extent/0"),
         (json!({ "days": 0 }), "/days"),
     ] {
@@ -202,33 +255,52 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     let list = estate.draft(&survey());
     server.get(&estate.public(&list)).problem(404, "not_found");
     let published = estate.step(&list, "publish").ok(200);
-    assert_eq!((&published["state"], &published["entitled"]), (&json!("open"), &counted(25, 185_620)));
+    assert_eq!(
+        (&published["state"], &published["entitled"]),
+        (&json!("open"), &counted(25, 185_620))
+    );
     assert_eq!(published["tells_owner"], false, "the first templates have no text for it");
     chair.put(&estate.path(&list), "\"2\"", &survey()).problem(409, "list_frozen");
     chair.request("DELETE", &estate.path(&list)).send().problem(409, "list_frozen");
 
     // A stranger is answered as an owner is, and gets no further.
-    let stranger = json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": "路人甲" });
-    let challenge = server.post(&estate.public("owner/code"), &stranger).ok(202)["challenge"].clone();
+    let stranger =
+        json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": "路人甲" });
+    let challenge =
+        server.post(&estate.public("owner/code"), &stranger).ok(202)["challenge"].clone();
     let guess = merge(stranger, &json!({ "challenge": challenge, "code": "000000" }));
     assert_eq!(server.post(&estate.public("owner/pass"), &guess).status / 100, 4);
     let pass = estate.pass("5栋", 101, 105);
     estate.own(&list, &format!("A{pass}")).problem(401, "owner_pass_ended");
 
-    // The canvasser has no signal, and the owner changes their mind by phone before the line arrives.
+    // The canvasser has no signal, and the owner changes their mind by phone before the line
+    // arrives.
     let homes = canvasser.get(&estate.path(&format!("{list}/households"))).ok(200);
-    let seen: Vec<_> = homes["items"].as_array().unwrap().iter().map(|home| json!([home["building"], home["name"]])).collect();
+    let seen: Vec<_> = homes["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|home| json!([home["building"], home["name"]]))
+        .collect();
     assert_eq!(seen, vec![json!(["5", "欧**"]); 2]);
-    let at_the_door = estate.line(&list, "5", 101, &json!({ "answers": [0, 0], "at": homes["now"] }));
+    let at_the_door =
+        estate.line(&list, "5", 101, &json!({ "answers": [0, 0], "at": homes["now"] }));
     server.wait(60);
     estate.answer(&list, &pass, &json!({ "answers": [2] })).problem(422, "field_invalid");
-    estate.answer(&list, &pass, &json!({ "answers": [1], "comment": { "text": "车位不够用" } })).ok(200);
+    estate
+        .answer(&list, &pass, &json!({ "answers": [1], "comment": { "text": "车位不够用" } }))
+        .ok(200);
     for _ in 0..2 {
         let entered = estate.enter(&canvasser, &list, &at_the_door).ok(200);
-        assert_eq!(json!([entered["counts"], entered["told"], entered["household"]["way"]]), json!([false, false, "phone"]));
+        assert_eq!(
+            json!([entered["counts"], entered["told"], entered["household"]["way"]]),
+            json!([false, false, "phone"])
+        );
     }
     assert_eq!(estate.own(&list, &pass).ok(200)["line"]["answers"], json!([1, null]));
-    estate.enter(&canvasser, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] }))).problem(403, "forbidden");
+    estate
+        .enter(&canvasser, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] })))
+        .problem(403, "forbidden");
 
     let scan = estate.scan(&list);
     for unproven in [
@@ -246,13 +318,20 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         (102, json!({ "answers": [1, 1] })),
         (102, json!({ "withdraw": true })),
     ] {
-        assert_eq!(estate.enter(chair, &list, &estate.line(&list, "3", room, &line)).ok(200)["counts"], true);
+        assert_eq!(
+            estate.enter(chair, &list, &estate.line(&list, "3", room, &line)).ok(200)["counts"],
+            true
+        );
     }
     let lines = estate.read(&list, "lines");
-    let statuses: Vec<_> = lines["items"].as_array().unwrap().iter().map(|line| line["status"].clone()).collect();
+    let statuses: Vec<_> =
+        lines["items"].as_array().unwrap().iter().map(|line| line["status"].clone()).collect();
     assert_eq!(statuses, ["counts", "replaced", "counts", "counts", "replaced", "withdrawal"]);
     assert!(chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
-    assert!(server.get(&estate.public(&list)).ok(200)["totals"].is_null(), "running totals would show who answered what");
+    assert!(
+        server.get(&estate.public(&list)).ok(200)["totals"].is_null(),
+        "running totals would show who answered what"
+    );
 
     let totals = estate.step(&list, "close").ok(200)["totals"].clone();
     let questions = json!([
@@ -264,14 +343,23 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
     let silent = counted(22, 146_000);
     assert_eq!(
         totals,
-        json!({ "entitled": entitled, "answered": answered, "silent": silent, "lapsed": 0, "questions": questions })
+        json!({
+            "entitled": entitled,
+            "answered": answered,
+            "silent": silent,
+            "lapsed": 0,
+            "questions": questions
+        })
     );
     estate.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
     estate.enter(&canvasser, &list, &at_the_door).ok(200);
-    let entry = server.get(&estate.public("board")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let entry =
+        server.get(&estate.public("board")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     let posted = server.get(&estate.public(&format!("board/{entry}"))).text;
     assert!(
-        posted.contains("没有答复的 22 人") && posted.contains("不是表决，不产生决定") && !posted.contains("通过"),
+        posted.contains("没有答复的 22 人")
+            && posted.contains("不是表决，不产生决定")
+            && !posted.contains("通过"),
         "{posted}"
     );
     let public = server.get(&estate.public("lists")).text + &posted;
@@ -285,55 +373,104 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
 
 fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: &Server) {
     let mut estate = Estate::new(server);
-    let annex = attach(&estate.chair, estate.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
+    let annex =
+        attach(&estate.chair, estate.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
     let extent = json!([{ "building": "3", "stair": "1" }]);
-    let lift = json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "annexes": [annex], "days": 30 });
+    let lift = json!({
+        "purpose": "signed_vote",
+        "title": "加装电梯",
+        "text": "见方案",
+        "extent": extent,
+        "annexes": [annex],
+        "days": 30
+    });
     assert_eq!(
-        estate.chair.post(&estate.path("lists"), &merge(lift.clone(), &json!({ "subject": "property_company" }))).status,
+        estate
+            .chair
+            .post(
+                &estate.path("lists"),
+                &merge(lift.clone(), &json!({ "subject": "property_company" }))
+            )
+            .status,
         422
     );
     let list = estate.draft(&lift);
     let published = estate.step(&list, "publish").ok(200);
-    assert_eq!((&published["state"], &published["entitled"]), (&json!("published"), &counted(24, 157_620)));
+    assert_eq!(
+        (&published["state"], &published["entitled"]),
+        (&json!("published"), &counted(24, 157_620))
+    );
     let during_notice = server.now().to_string();
     estate.wait_days(15);
-    estate.enter(&estate.chair, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] }))).problem(409, "list_not_open");
+    estate
+        .enter(&estate.chair, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] })))
+        .problem(409, "list_not_open");
     estate.wait_days(12);
-    let annex_path = estate.public(&format!("{list}/annexes/{}", annex["sha256"].as_str().unwrap()));
+    let annex_path =
+        estate.public(&format!("{list}/annexes/{}", annex["sha256"].as_str().unwrap()));
     assert_eq!(server.get(&annex_path).bytes, PAPER.as_bytes());
 
     estate.own(&list, &estate.pass("5", 101, 105)).problem(403, "not_on_list");
-    let two_flats = estate.answer(&list, &estate.pass("5", 201, 604), &json!({ "answers": [0] })).ok(200);
+    let two_flats =
+        estate.answer(&list, &estate.pass("5", 201, 604), &json!({ "answers": [0] })).ok(200);
     assert_eq!(two_flats["area"], 5_810, "only the flat in the stair counts");
     let scan = estate.scan(&list);
-    let early = estate.line(&list, "3", 101, &json!({ "way": "paper", "scan": scan, "answers": [0], "at": during_notice }));
+    let early = estate.line(
+        &list,
+        "3",
+        101,
+        &json!({ "way": "paper", "scan": scan, "answers": [0], "at": during_notice }),
+    );
     assert_eq!(estate.enter(&estate.chair, &list, &early).status, 422);
     // The ground floor is against.
     for room in rooms().filter(|room| *room < 500) {
-        estate.enter(&estate.chair, &list, &estate.line(&list, "3", room, &json!({ "answers": [u8::from(room < 200)] }))).ok(200);
+        estate
+            .enter(
+                &estate.chair,
+                &list,
+                &estate.line(&list, "3", room, &json!({ "answers": [u8::from(room < 200)] })),
+            )
+            .ok(200);
     }
-    let on_paper = json!({ "way": "paper", "scan": scan, "answers": [0], "at": server.now().to_string() });
+    let on_paper =
+        json!({ "way": "paper", "scan": scan, "answers": [0], "at": server.now().to_string() });
     estate.step(&list, "close").problem(409, "list_still_runs");
     assert!(estate.read(&list, "progress")["verdict"].is_null());
 
     let for_seller = estate.line(&list, "3", 401, &on_paper);
-    let sold = roll().replace(&format!("{},{}", name_of(401), id_number(401)), &format!("买家乙,{}", id_number(999)));
+    let sold = roll().replace(
+        &format!("{},{}", name_of(401), id_number(401)),
+        &format!("买家乙,{}", id_number(999)),
+    );
     // A corrected ID number is no sale.
-    estate.chair.takes(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
+    estate
+        .chair
+        .takes(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
     estate.enter(&estate.chair, &list, &for_seller).problem(409, "voter_gone");
     assert_eq!(estate.count_task("lists_to_close"), 0);
     estate.wait_days(19);
     assert_eq!(estate.count_task("lists_to_close"), 1);
-    estate.enter(&estate.chair, &list, &estate.line(&list, "3", 501, &json!({ "answers": [0] }))).problem(409, "list_ended");
+    estate
+        .enter(&estate.chair, &list, &estate.line(&list, "3", 501, &json!({ "answers": [0] })))
+        .problem(409, "list_ended");
     let closed_before = estate.read(&list, "progress");
-    assert_eq!((&closed_before["answered"], &closed_before["lapsed"]), (&counted(16, 105_080), &json!(1)));
+    assert_eq!(
+        (&closed_before["answered"], &closed_before["lapsed"]),
+        (&counted(16, 105_080), &json!(1))
+    );
     estate.chair.get(&estate.path(&format!("{list}/table"))).problem(409, "list_not_closed");
     // A paper that was signed in time is entered after the last day.
     estate.enter(&estate.chair, &list, &estate.line(&list, "3", 501, &on_paper)).ok(200);
 
     let closed = estate.step(&list, "close").ok(200);
-    assert_eq!(json!([closed["totals"]["verdict"], closed["totals"]["majority"]]), json!(["carried", "special"]));
-    assert_eq!(closed["totals"]["questions"][0]["options"], json!([counted(13, 84_620), counted(4, 26_270), counted(0, 0)]));
+    assert_eq!(
+        json!([closed["totals"]["verdict"], closed["totals"]["majority"]]),
+        json!(["carried", "special"])
+    );
+    assert_eq!(
+        closed["totals"]["questions"][0]["options"],
+        json!([counted(13, 84_620), counted(4, 26_270), counted(0, 0)])
+    );
     estate.chair.takes(&estate.community, roll().as_bytes());
     let file = estate.chair.get(&estate.path(&format!("{list}/table.csv"))).bytes;
     assert_eq!(closed["digest"], Digest::of(&file).to_string());
@@ -345,7 +482,9 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
 
     // Three years later the names go, after the usual notice, and the totals stay.
     estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"");
+    let is_announced = |estate: &Estate<'_>| {
+        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    };
     wait_for("the announcement", || is_announced(&estate));
     estate.read(&list, "lines");
     assert_eq!(server.get(&annex_path).status, 200);
@@ -359,15 +498,30 @@ fn a_stair_decides_on_a_lift_after_the_notice_and_a_sellers_line_lapses(server: 
 
 fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Server) {
     let mut estate = Estate::new(server);
-    let lift =
-        json!({ "purpose": "signed_vote", "title": "加装<电梯>", "text": "见方案", "extent": [{ "building": "3" }], "days": 30 });
+    let lift = json!({
+        "purpose": "signed_vote",
+        "title": "加装<电梯>",
+        "text": "见方案",
+        "extent": [{ "building": "3" }],
+        "days": 30
+    });
     let lift = merge(lift, &json!({ "convener": "residents_committee" }));
     let [passed, failed] = [(); 2].map(|()| estate.draft(&lift));
-    let payer = |building: &str, room: &str, weight: u64| json!({ "unit": { "building": building, "stair": "1", "room": room }, "weight": weight });
-    let save = |estate: &Estate<'_>, list: &str, amount: u64, payers: &[Value]| {
-        estate.chair.post(&estate.path(&format!("{list}/shares")), &json!({ "amount": amount, "payers": payers }))
+    let payer = |building: &str, room: &str, weight: u64| {
+        json!({
+            "unit": { "building": building, "stair": "1", "room": room },
+            "weight": weight
+        })
     };
-    let print = |estate: &Estate<'_>, sheet: &str| estate.chair.get(&estate.path(&format!("{passed}/sheets/{sheet}")));
+    let save = |estate: &Estate<'_>, list: &str, amount: u64, payers: &[Value]| {
+        estate.chair.post(
+            &estate.path(&format!("{list}/shares")),
+            &json!({ "amount": amount, "payers": payers }),
+        )
+    };
+    let print = |estate: &Estate<'_>, sheet: &str| {
+        estate.chair.get(&estate.path(&format!("{passed}/sheets/{sheet}")))
+    };
     let list_payers = |estate: &Estate<'_>| -> Vec<Value> {
         let plan = estate.read(&passed, "shares");
         let flats = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
@@ -379,7 +533,10 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     for list in [&passed, &failed] {
         estate.step(list, "publish").ok(200);
     }
-    assert_eq!((list_payers(&estate).len(), list_payers(&estate).pop()), (20, Some(json!(["604", 500]))));
+    assert_eq!(
+        (list_payers(&estate).len(), list_payers(&estate).pop()),
+        (20, Some(json!(["604", 500])))
+    );
     for (amount, payers, pointer) in [
         (0, payers.to_vec(), "/amount"),
         (1, vec![], "/payers"),
@@ -388,7 +545,11 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         (1, vec![payer("3", "201", 0)], "/payers/0/weight"),
     ] {
         let refused = save(&estate, &passed, amount, &payers);
-        assert!(refused.status == 422 && refused.text.contains(&format!("\"{pointer}\"")), "{}", refused.text);
+        assert!(
+            refused.status == 422 && refused.text.contains(&format!("\"{pointer}\"")),
+            "{}",
+            refused.text
+        );
     }
     for list in [&passed, &failed] {
         assert_eq!(save(&estate, list, 1_000, &payers).ok(200)["agreed"], false);
@@ -401,37 +562,64 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         estate.enter(&estate.chair, &passed, &line).ok(200);
     }
     estate.wait_days(30);
-    estate.chair.post(&estate.path(&format!("{failed}/cancel")), &json!({ "reason": "票不够" })).problem(409, "list_ended");
+    estate
+        .chair
+        .post(&estate.path(&format!("{failed}/cancel")), &json!({ "reason": "票不够" }))
+        .problem(409, "list_ended");
     for list in [&passed, &failed] {
         estate.step(list, "close").ok(200);
     }
     server.get(&estate.public(&format!("{failed}/shares"))).problem(404, "not_found");
     save(&estate, &failed, 1_000, &payers).problem(409, "list_without_cost");
     print(&estate, "form").problem(409, "list_ended");
-    // The estimate binds nobody: it is not handed in, and 201, which voted against, is no longer suggested.
+    // The estimate binds nobody: it is not handed in, and 201, which voted against, is no longer
+    // suggested.
     let table = print(&estate, "table").text;
-    assert!(table.contains("同意的占参与人数的 79.16%") && !table.contains("没有填写的"), "{table}");
-    assert!(table.contains("业委会或筹备组、居民委员会的工作人员") && table.contains("各楼层的分摊，从中可能推算出"), "{table}");
+    assert!(
+        table.contains("同意的占参与人数的 79.16%") && !table.contains("没有填写的"),
+        "{table}"
+    );
+    assert!(
+        table.contains("业委会或筹备组、居民委员会的工作人员")
+            && table.contains("各楼层的分摊，从中可能推算出"),
+        "{table}"
+    );
     let of_nobody = estate.chair.get(&estate.path(&format!("{failed}/sheets/table"))).text;
     assert!(of_nobody.contains("没有填写的：3栋1单元101、3栋1单元102"), "{of_nobody}");
     assert!(
-        table.contains("表决通过；没有另行登记的异议") && table.contains("加装&lt;电梯&gt;") && !table.contains("出资人"),
+        table.contains("表决通过；没有另行登记的异议")
+            && table.contains("加装&lt;电梯&gt;")
+            && !table.contains("出资人"),
         "{table}"
     );
     assert_eq!(list_payers(&estate), [json!(["601", 100]), json!(["602", 150])]);
 
     save(&estate, &passed, 1_000, &payers).ok(200);
     let published = server.get(&estate.public(&format!("{passed}/shares"))).ok(200);
-    let floors = json!([{ "floor": 2, "least": 286, "most": 286 }, { "floor": 6, "least": 286, "most": 428 }]);
-    assert_eq!(published, json!({ "amount": 1_000, "agreed": true, "floors": floors, "saved_at": published["saved_at"] }));
-    let saved = crate::base::lists::rows(&estate.chair.get(&estate.path(&format!("{passed}/table.xlsx"))));
+    let floors = json!([
+        { "floor": 2, "least": 286, "most": 286 },
+        { "floor": 6, "least": 286, "most": 428 }
+    ]);
+    assert_eq!(
+        published,
+        json!({
+            "amount": 1_000,
+            "agreed": true,
+            "floors": floors,
+            "saved_at": published["saved_at"]
+        })
+    );
+    let saved =
+        crate::base::lists::rows(&estate.chair.get(&estate.path(&format!("{passed}/table.xlsx"))));
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
     assert_eq!(saved.last().unwrap()[..4], ["3栋1单元602", "欧阳六二", "1.5", "4.28"]);
     let teller = estate.chair.brings(&estate.community, "teller");
     teller.get(&estate.path(&format!("{passed}/sheets/table"))).problem(403, "forbidden");
 
     estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"");
+    let is_announced = |estate: &Estate<'_>| {
+        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    };
     wait_for("the announcement", || is_announced(&estate));
     estate.wait_days(31);
     wait_for("the erasure", || !is_announced(&estate));
@@ -443,18 +631,36 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
 
 fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server: &Server) {
     let estate = Estate::new(server);
-    let list = estate.draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬\r\n\r\n第二条 不堆物" }));
-    assert_eq!(estate.step(&list, "publish").ok(200)["paragraphs"], json!(["第一条 不养犬", "第二条 不堆物"]));
+    let list = estate.draft(&json!({
+        "purpose": "comments",
+        "title": "管理规约",
+        "text": "第一条 不养犬\r\n\r\n第二条 不堆物"
+    }));
+    assert_eq!(
+        estate.step(&list, "publish").ok(200)["paragraphs"],
+        json!(["第一条 不养犬", "第二条 不堆物"])
+    );
     let pass = estate.pass("3号楼", 201, 201);
-    estate.answer(&list, &pass, &json!({ "comment": { "paragraph": 3, "text": "没有这一条" } })).problem(422, "field_invalid");
-    for (paragraph, text) in [(1, "我是201的欧阳，小型犬应当允许"), (2, "加上楼道")] {
-        estate.answer(&list, &pass, &json!({ "comment": { "paragraph": paragraph, "text": text } })).ok(200);
+    estate
+        .answer(&list, &pass, &json!({ "comment": { "paragraph": 3, "text": "没有这一条" } }))
+        .problem(422, "field_invalid");
+    for (paragraph, text) in [(1, "我是201的欧阳，小型犬应当允许"), (2, "加上楼道")]
+    {
+        estate
+            .answer(&list, &pass, &json!({ "comment": { "paragraph": paragraph, "text": text } }))
+            .ok(200);
     }
     let published = || server.get(&estate.public(&format!("{list}/comments")));
-    assert_eq!((published().ok(200), estate.count_task("list_comments")), (json!({ "received": 2, "items": [] }), 2));
-    let answer = |number: u32, body: Value| estate.chair.post(&estate.path(&format!("{list}/comments/{number}/answer")), &body);
+    assert_eq!(
+        (published().ok(200), estate.count_task("list_comments")),
+        (json!({ "received": 2, "items": [] }), 2)
+    );
+    let answer = |number: u32, body: Value| {
+        estate.chair.post(&estate.path(&format!("{list}/comments/{number}/answer")), &body)
+    };
     assert_eq!(answer(1, json!({ "adopted": false })).status, 422);
-    answer(1, json!({ "adopted": false, "reason": "另行表决", "summary": "小型犬应当允许" })).ok(200);
+    answer(1, json!({ "adopted": false, "reason": "另行表决", "summary": "小型犬应当允许" }))
+        .ok(200);
     answer(2, json!({ "adopted": true })).ok(200);
     let items = published().ok(200)["items"].clone();
     assert_eq!(
@@ -471,7 +677,10 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
     }
     estate.answer(&list, &pass, &more).problem(409, "too_many_lines");
     estate.step(&list, "close").problem(409, "list_still_runs");
-    estate.chair.post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "草案重写" })).ok(200);
+    estate
+        .chair
+        .post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "草案重写" }))
+        .ok(200);
     let cancelled = server.get(&estate.public(&list)).ok(200);
     assert_eq!(
         json!([cancelled["state"], cancelled["cancel_reason"], estate.count_task("list_comments")]),
@@ -487,7 +696,9 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     let scan = upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].take();
     let earlier = server.now().to_string();
     server.wait(60);
-    let paper = |room, more: Value| estate.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more));
+    let paper = |room, more: Value| {
+        estate.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more))
+    };
     let counts = |line: &Value| estate.enter(&estate.chair, &list, line).ok(200)["counts"] == true;
     assert!(counts(&paper(101, json!({ "answers": [0] }))));
     assert!(!counts(&paper(101, json!({ "answers": [1], "at": earlier }))));
@@ -499,7 +710,10 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     assert!(counts(&estate.line(&list, "3", 103, &json!({ "answers": [0] }))));
     assert_eq!([102, 103].map(|room| counts(&correction(room))), [false, false]);
     let closed = estate.step(&list, "close").ok(200);
-    assert_eq!(closed["totals"]["questions"][0]["options"], json!([counted(2, 14_650), counted(1, 5_810)]));
+    assert_eq!(
+        closed["totals"]["questions"][0]["options"],
+        json!([counted(2, 14_650), counted(1, 5_810)])
+    );
 }
 
 stories!(
@@ -512,37 +726,60 @@ stories!(
 
 #[test]
 fn the_first_answer_to_a_comment_is_told_to_its_author() {
-    let server = Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
     let estate = Estate::new(&server);
-    let list = estate.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
+    let list =
+        estate.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
     estate.step(&list, "publish").ok(200);
-    estate.answer(&list, &estate.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } })).ok(200);
+    estate
+        .answer(&list, &estate.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } }))
+        .ok(200);
     for reason in ["加两排", "加三排"] {
         let answer = json!({ "adopted": true, "reason": reason });
         estate.chair.post(&estate.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
     }
-    let listed = estate.chair.get(&format!("/api/v1/communities/{}/messages", estate.community)).ok(200);
-    assert_eq!(listed["items"].as_array().unwrap().iter().filter(|message| message["template"] == "issue_answered").count(), 1);
+    let listed =
+        estate.chair.get(&format!("/api/v1/communities/{}/messages", estate.community)).ok(200);
+    assert_eq!(
+        listed["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|message| message["template"] == "issue_answered")
+            .count(),
+        1
+    );
     wait_for("the message", || came(&server, &phone_of(101), "issue_answered").len() == 1);
 }
 
 #[test]
 fn a_line_entered_for_an_owner_is_told_where_the_templates_can_say_it() {
     for (templates, is_told) in [("2", false), ("3", true)] {
-        let server = Server::of_the_program_with(None, &["--sms-templates", templates, "--sms-signature", "湖光社区"]);
+        let server = Server::of_the_program_with(
+            None,
+            &["--sms-templates", templates, "--sms-signature", "湖光社区"],
+        );
         server.wait_until(12);
         let estate = Estate::new(&server);
         let list = estate.draft(&survey());
         assert_eq!(estate.step(&list, "publish").ok(200)["tells_owner"], is_told);
         let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
-        assert_eq!([0, 1].map(|_| estate.enter(&estate.chair, &list, &line).ok(200)["told"].clone()), [is_told, false]);
+        assert_eq!(
+            [0, 1].map(|_| estate.enter(&estate.chair, &list, &line).ok(200)["told"].clone()),
+            [is_told, false]
+        );
         assert_eq!(estate.own(&list, &estate.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
-        wait_for("the message", || came(&server, &phone_of(101), "line_entered").len() == usize::from(is_told));
+        wait_for("the message", || {
+            came(&server, &phone_of(101), "line_entered").len() == usize::from(is_told)
+        });
         let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
         crate::voting::casting::world::alter(
             &server,
-            &format!("INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"),
+            &format!(
+                "INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"
+            ),
         );
         assert_eq!(server.get(&estate.public(&list)).ok(200)["tells_owner"], false);
     }

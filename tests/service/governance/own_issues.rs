@@ -1,4 +1,5 @@
-//! An owner finds their own issues and objections, adds to them, withdraws an objection, and hears of the answer.
+//! An owner finds their own issues and objections, adds to them, withdraws an objection, and hears
+//! of the answer.
 
 use serde_json::{Value, json};
 
@@ -38,14 +39,22 @@ impl<'e, 's> Owner<'e, 's> {
     }
 
     fn list(&self, what: &str) -> Vec<Value> {
-        let request = self.election.server.request("GET", &public(self.election, &format!("owner/{what}")));
-        request.header("Yepiao-Secret", &self.remembered).send().ok(200)["items"].as_array().unwrap().clone()
+        let request =
+            self.election.server.request("GET", &public(self.election, &format!("owner/{what}")));
+        request.header("Yepiao-Secret", &self.remembered).send().ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .clone()
     }
 
     fn raise(&self, body: &Value) -> Raised {
         let number = self.post(&public(self.election, "issues"), body).ok(201)["number"].clone();
         let rest = format!("issues/{number}");
-        Raised { path: staff(self.election, &rest), public: public(self.election, &rest), secret: String::new() }
+        Raised {
+            path: staff(self.election, &rest),
+            public: public(self.election, &rest),
+            secret: String::new(),
+        }
     }
 }
 
@@ -60,7 +69,10 @@ fn staff(election: &Election<'_>, rest: &str) -> String {
 /// The chair gives the first owner another number.
 fn change_number(election: &Election<'_>, phone: &str) {
     let units = election.chair.get(&staff(election, "roll/units")).ok(200);
-    let id = units["items"].as_array().unwrap().iter().find(|unit| unit["room"] == "101").unwrap()["id"].as_str().unwrap();
+    let id = units["items"].as_array().unwrap().iter().find(|unit| unit["room"] == "101").unwrap()
+        ["id"]
+        .as_str()
+        .unwrap();
     let body = json!({ "reason": "业主来电", "owners": [{ "name": OWNERS[0].1, "phone": phone }] });
     election.chair.post(&staff(election, &format!("roll/units/{id}/correct")), &body).ok(200);
 }
@@ -72,23 +84,34 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     let company = chair.brings(community, "property_company");
     let (_, name, phone) = OWNERS[0];
     let type_issue = |name: &str, contact: &str| {
-        Raised::new(server, community, &json!({ "name": name, "room": "101", "contact": contact, "text": "路灯不亮" }))
+        Raised::new(
+            server,
+            community,
+            &json!({ "name": name, "room": "101", "contact": contact, "text": "路灯不亮" }),
+        )
     };
     let typed = type_issue(name, "139 0000 0001");
     // A relative with the same phone, and a stranger who only knows the name.
     type_issue("张小妹", phone);
     type_issue(name, "13900009999");
-    server.post(&public(&election, "issues"), &json!({ "text": "没有留名" })).problem(422, "field_invalid");
+    server
+        .post(&public(&election, "issues"), &json!({ "text": "没有留名" }))
+        .problem(422, "field_invalid");
 
     let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, OWNERS[index]));
-    owner.post_with("forged", &public(&election, "issues"), &json!({ "text": "漏水" })).problem(401, "owner_pass_ended");
+    owner
+        .post_with("forged", &public(&election, "issues"), &json!({ "text": "漏水" }))
+        .problem(401, "owner_pass_ended");
     let issue = owner.raise(&json!({ "text": "楼道渗水", "name": "别人" }));
     let read_own = |own: &Value| json!([own["number"], own["text"], own["signed_in"]]);
     let expected = [json!([4, "楼道渗水", true]), json!([1, "路灯不亮", false])];
     assert_eq!(owner.list("issues").iter().map(read_own).collect::<Vec<_>>(), expected);
     assert!(neighbour.list("issues").is_empty());
     let details = issue.look(chair).ok(200);
-    assert_eq!(json!([details["name"], details["contact"], details["signed_in"]]), json!([name, phone, true]));
+    assert_eq!(
+        json!([details["name"], details["contact"], details["signed_in"]]),
+        json!([name, phone, true])
+    );
     assert_eq!(typed.look(chair).ok(200)["signed_in"], false);
 
     let additions = format!("{}/additions", issue.public);
@@ -100,13 +123,24 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     owner.post(&additions, &more).ok(204);
     assert!(chair.get(&issue.path).ok(200)["added_at"].is_string());
     let seen = issue.look(&company).ok(200)["text"].as_str().unwrap().to_owned();
-    assert!(seen.starts_with("楼道渗水\n\n【") && seen.ends_with("日补充】又漏了，找***，***"), "{seen}");
+    assert!(
+        seen.starts_with("楼道渗水\n\n【") && seen.ends_with("日补充】又漏了，找***，***"),
+        "{seen}"
+    );
     assert!(!server.get(&issue.public).text.contains("又漏了"));
     let long = json!({ "text": "水".repeat(2000) });
-    assert_eq!([0; 4].map(|_| owner.post(&format!("{}/additions", typed.public), &long).status), [204, 204, 204, 409]);
+    assert_eq!(
+        [0; 4].map(|_| owner.post(&format!("{}/additions", typed.public), &long).status),
+        [204, 204, 204, 409]
+    );
 
-    company.post(&format!("{}/replies", issue.path), &json!({ "text": "已补漏", "closes": true })).ok(200);
-    assert_eq!(owner.list("issues")[0]["reply"], json!({ "party": "property_company", "relayed": false, "text": "已补漏" }));
+    company
+        .post(&format!("{}/replies", issue.path), &json!({ "text": "已补漏", "closes": true }))
+        .ok(200);
+    assert_eq!(
+        owner.list("issues")[0]["reply"],
+        json!({ "party": "property_company", "relayed": false, "text": "已补漏" })
+    );
     owner.post(&additions, &more).problem(409, "statement_closed");
 }
 
@@ -115,8 +149,10 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let chair = &election.chair;
     let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, OWNERS[index]));
     let object = |text: &str| {
-        let number =
-            owner.post(&election.public("objections"), &json!({ "about": "roll", "text": text })).ok(201)["number"].clone();
+        let number = owner
+            .post(&election.public("objections"), &json!({ "about": "roll", "text": text }))
+            .ok(201)["number"]
+            .clone();
         election.public(&format!("objections/{number}"))
     };
     let count_waiting = || {
@@ -126,8 +162,12 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let [first, second] = ["面积不对", "少了车位"].map(object);
     owner.post(&format!("{first}/additions"), &json!({ "text": "是我看错了" })).ok(204);
     let answer = json!({ "decision": "rejected", "summary": "面积不符", "answer": "与房产证一致" });
-    chair.put(&format!("{}/objections/1/answer", election.path()), "\"1\"", &answer).problem(412, "stale");
-    owner.post(&format!("{first}/additions"), &json!({ "withdraws": true })).problem(403, "owner_code_needed");
+    chair
+        .put(&format!("{}/objections/1/answer", election.path()), "\"1\"", &answer)
+        .problem(412, "stale");
+    owner
+        .post(&format!("{first}/additions"), &json!({ "withdraws": true }))
+        .problem(403, "owner_code_needed");
     neighbour.withdraw(&first).problem(404, "not_found");
     assert_eq!(count_waiting(), 2);
     owner.withdraw(&first).ok(204);
@@ -136,25 +176,33 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let shown = &server.get(&election.public("objections")).ok(200)["items"][0];
     assert!(shown["withdrawn_at"].is_string() && shown.get("answer").is_none(), "{shown}");
     let own = owner.list("objections");
-    assert_eq!(json!([own[0]["withdrawn"], own[1]["withdrawn"], own[1]["poll"]]), json!([false, true, election.poll]));
+    assert_eq!(
+        json!([own[0]["withdrawn"], own[1]["withdrawn"], own[1]["poll"]]),
+        json!([false, true, election.poll])
+    );
     assert!(own[1]["text"].as_str().unwrap().ends_with("是我看错了"));
 
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let draft = json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions });
-    let list = chair.post(&staff(&election, "lists"), &draft).ok(201)["id"].as_str().unwrap().to_owned();
+    let list =
+        chair.post(&staff(&election, "lists"), &draft).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &staff(&election, &format!("lists/{list}/publish"))).send().ok(200);
     let to_list = owner.raise(&json!({ "list": list, "text": "挡了我家的光" }));
     assign(chair, &to_list, "owners_committee").ok(200);
     owner.withdraw(&to_list.public).ok(204);
-    let replied = chair.post(&format!("{}/replies", to_list.path), &json!({ "text": "知道了" })).ok(200);
+    let replied =
+        chair.post(&format!("{}/replies", to_list.path), &json!({ "text": "知道了" })).ok(200);
     assert_eq!(replied["state"], "closed", "a reply does not open it again");
-    let count = server.get(&public(&election, &format!("issues?list={list}"))).ok(200)["count"].clone();
+    let count =
+        server.get(&public(&election, &format!("issues?list={list}"))).ok(200)["count"].clone();
     assert_eq!(count, json!({ "open": 0, "waiting": 0, "closed": 1, "withdrawn": 1 }));
 
     // The chair gives the owner a number of his own, and gets the code.
     change_number(&election, "13900008888");
     server.wait(62);
-    Owner::sign_in(&election, (OWNERS[0].0, OWNERS[0].1, "13900008888")).withdraw(&second).problem(409, "objection_stands");
+    Owner::sign_in(&election, (OWNERS[0].0, OWNERS[0].1, "13900008888"))
+        .withdraw(&second)
+        .problem(409, "objection_stands");
     assert_eq!(count_waiting(), 1);
 }
 
@@ -163,22 +211,37 @@ stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objecti
 #[test]
 fn replies_are_told_by_sms_where_the_templates_can_say_it() {
     for (templates, notices) in [("3", 0), ("4", 3)] {
-        let server = Server::of_the_program_with(None, &["--sms-templates", templates, "--sms-signature", "湖光社区"]);
+        let server = Server::of_the_program_with(
+            None,
+            &["--sms-templates", templates, "--sms-signature", "湖光社区"],
+        );
         server.wait_until(12);
         let sms = server.get("/api/v1/public/service").ok(200)["sms"].clone();
-        assert_eq!(json!([sms["tells_decisions"], sms["tells_replies"]]), json!([true, notices > 0]));
+        assert_eq!(
+            json!([sms["tells_decisions"], sms["tells_replies"]]),
+            json!([true, notices > 0])
+        );
         let election = Election::nominating(&server);
         let issue = Owner::sign_in(&election, OWNERS[0]).raise(&json!({ "text": "楼道渗水" }));
         assign(&election.chair, &issue, "owners_committee").ok(200);
         change_number(&election, "13900008888");
         for _ in 0..5 {
-            election.chair.post(&format!("{}/replies", issue.path), &json!({ "text": "正在修" })).ok(200);
+            election
+                .chair
+                .post(&format!("{}/replies", issue.path), &json!({ "text": "正在修" }))
+                .ok(200);
         }
         let listed = election.chair.get(&staff(&election, "messages")).ok(200);
-        let queued = listed["items"].as_array().unwrap().iter().filter(|message| message["template"] == "issue_answered");
+        let queued = listed["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|message| message["template"] == "issue_answered");
         assert_eq!(queued.count(), notices, "three a day at most");
         if notices > 0 {
-            wait_for("the notice to the new number", || !came(&server, "13900008888", "issue_answered").is_empty());
+            wait_for("the notice to the new number", || {
+                !came(&server, "13900008888", "issue_answered").is_empty()
+            });
             assert!(came(&server, OWNERS[0].2, "issue_answered").is_empty());
         }
     }

@@ -10,7 +10,8 @@ use crate::support::server::{Answer, Server};
 use crate::voting::casting::world::Open;
 use crate::voting::paper::Desk;
 
-/// 101 owns a flat and a parking space. 102 shares a flat with 103, who has no number and another flat.
+/// 101 owns a flat and a parking space. 102 shares a flat with 103, who has no number and another
+/// flat.
 fn write_roll(first_owner: u32) -> String {
     let row = |place: &str, owner: u32| {
         let phone = if owner == 103 { String::new() } else { phone_of(owner) };
@@ -57,17 +58,29 @@ fn publish_survey(estate: &Estate<'_>, building: &str) -> String {
     let questions = [json!({ "text": "建在哪里？", "options": ["北门", "南门"] })];
     publish(
         estate,
-        &json!({ "purpose": "opinion", "title": "充电棚", "questions": questions, "extent": [{ "building": building }] }),
+        &json!({
+            "purpose": "opinion",
+            "title": "充电棚",
+            "questions": questions,
+            "extent": [{ "building": building }]
+        }),
     )
 }
 
 fn pick(rows: &Value, pointer: &str) -> Value {
-    rows.as_array().unwrap().iter().map(|row| row.pointer(pointer).cloned().unwrap_or_default()).collect()
+    rows.as_array()
+        .unwrap()
+        .iter()
+        .map(|row| row.pointer(pointer).cloned().unwrap_or_default())
+        .collect()
 }
 
 fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &Server) {
     let mut estate = Estate::with_roll(server, &write_roll(101));
-    let lift = publish(&estate, &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "days": 30 }));
+    let lift = publish(
+        &estate,
+        &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "days": 30 }),
+    );
     estate.wait_days(27);
     let survey = publish_survey(&estate, "3");
     publish_survey(&estate, "5");
@@ -78,12 +91,18 @@ fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &
     assert_eq!((&home["phone"], &home["phone_changed_at"]), (&json!("139****0101"), &Value::Null));
     assert_eq!(pick(&home["units"], "/address/room"), json!(["101", "B117"]));
     assert_eq!(pick(&home["units"], "/area"), json!([8956, 1250]));
-    assert_eq!(pick(&home["lists"], "/title"), json!(["充电棚", "加装电梯"]), "the other building's survey does not wait");
+    assert_eq!(
+        pick(&home["lists"], "/title"),
+        json!(["充电棚", "加装电梯"]),
+        "the other building's survey does not wait"
+    );
     assert_eq!(pick(&home["lists"], "/response"), json!([null, null]));
 
     estate.answer(&survey, &pass, &json!({ "answers": [1] })).ok(200);
     estate.answer(&lift, &pass, &json!({ "answers": [1] })).ok(200);
-    estate.enter(&estate.chair, &survey, &estate.line(&survey, "3", 102, &json!({ "answers": [0] }))).ok(200);
+    estate
+        .enter(&estate.chair, &survey, &estate.line(&survey, "3", 102, &json!({ "answers": [0] })))
+        .ok(200);
     estate.step(&survey, "close").ok(200);
     let lists = &get_home(&estate, &pass).ok(200)["lists"];
     assert_eq!(pick(lists, "/takes_lines"), json!([true, false]));
@@ -91,11 +110,18 @@ fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &
     assert_eq!(pick(lists, "/response/has_receipt"), json!([true, true]));
 
     // The co-owner's phone proves the shared flat, and not the other one.
-    let home = get_home(&estate, &estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
-    assert_eq!((pick(&home["units"], "/address/room"), &home["phone"]), (json!(["102"]), &Value::Null));
+    let home =
+        get_home(&estate, &estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
+    assert_eq!(
+        (pick(&home["units"], "/address/room"), &home["phone"]),
+        (json!(["102"]), &Value::Null)
+    );
     assert!(home["units"][0]["co_owners"][0].as_str().unwrap().ends_with('*'), "{home}");
     let own = &home["lists"][1];
-    assert_eq!(json!([own["shared"], own["response"]["entered"], own["response"]["chosen"]]), json!([true, true, ["北门"]]));
+    assert_eq!(
+        json!([own["shared"], own["response"]["entered"], own["response"]["chosen"]]),
+        json!([true, true, ["北门"]])
+    );
 }
 
 fn a_seller_has_no_home_and_the_buyer_inherits_nothing(server: &Server) {
@@ -135,22 +161,39 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
         get_home(&estate, pass).problem(401, "owner_pass_ended");
     }
     let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
-    let removals: Value =
-        log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "roll_unit.phone_removed").cloned().collect();
+    let removals: Value = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "roll_unit.phone_removed")
+        .cloned()
+        .collect();
     assert_eq!(pick(&removals, "/room"), json!(["3-1-101"]));
 
     // The staff give a number again, and the owner sees when.
-    estate.chair.takes(&estate.community, write_roll(101).replace(&phone_of(101), "13904319876").as_bytes());
+    estate.chair.takes(
+        &estate.community,
+        write_roll(101).replace(&phone_of(101), "13904319876").as_bytes(),
+    );
     server.wait(61);
-    let home = get_home(&estate, &estate.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
+    let home =
+        get_home(&estate, &estate.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
     assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
 }
 
 fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &Server) {
     let id_column = format!("{},", id_number(103));
-    let estate = Estate::with_roll(server, &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))));
+    let estate = Estate::with_roll(
+        server,
+        &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))),
+    );
     let pass = estate.pass_by_phone("3", 103, &name_of(103), &phone_of(103));
-    let claim = json!({ "unit": to_unit(103), "name": name_of(103), "phone": "13904319876", "basis": "certificate" });
+    let claim = json!({
+        "unit": to_unit(103),
+        "name": name_of(103),
+        "phone": "13904319876",
+        "basis": "certificate"
+    });
     for (rest, body) in [("issues", json!({ "text": "楼道渗水" })), ("claims", claim)] {
         let path = format!("/api/v1/public/communities/{}/{rest}", estate.community);
         server.request("POST", &path).header("Yepiao-Secret", &pass).json(&body).send().ok(201);
@@ -167,11 +210,24 @@ fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &
 fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", phone_of).as_bytes());
-    let passes = [101, 102].map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
-    let read_homes = || passes.each_ref().map(|pass| ask(server, "GET", &estate.community, "home", pass).ok(200));
+    let passes = [101, 102]
+        .map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
+    let read_homes = || {
+        passes.each_ref().map(|pass| ask(server, "GET", &estate.community, "home", pass).ok(200))
+    };
     let before = read_homes();
-    let petition = estate.open(&petitions::owner(101), &phone_of(101), &json!({ "kind": "recall", "text": "账目不清" }));
-    estate.signature("PUT", &petition, &estate.pass(&petition, &petitions::owner(102), &phone_of(102))).ok(200);
+    let petition = estate.open(
+        &petitions::owner(101),
+        &phone_of(101),
+        &json!({ "kind": "recall", "text": "账目不清" }),
+    );
+    estate
+        .signature(
+            "PUT",
+            &petition,
+            &estate.pass(&petition, &petitions::owner(102), &phone_of(102)),
+        )
+        .ok(200);
     assert_eq!(read_homes(), before);
     for room in [103, 104] {
         estate.enter(&petition, &petitions::owner(room)).ok(200);
@@ -184,13 +240,17 @@ fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
     let open = Open::new(server, 4);
     let community = &open.poll.community;
     let teller = open.poll.appoints("teller");
-    let owner = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" });
+    let owner =
+        json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" });
     let pass = sign_in(server, community, &owner, "13804310000");
     let voter = &open.voters[0];
     let request = json!({ "session": open.page(voter).session, "wants": "paper" });
     server.post(&open.path("cast-sessions/request"), &request).ok(204);
     let before = ask(server, "GET", community, "home", &pass).ok(200);
-    assert_eq!((&before["polls"], pick(&before["requests"], "/poll")), (&json!([open.poll.poll]), json!([open.poll.poll])));
+    assert_eq!(
+        (&before["polls"], pick(&before["requests"], "/poll")),
+        (&json!([open.poll.poll]), json!([open.poll.poll]))
+    );
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     assert_eq!(ask(server, "GET", community, "home", &pass).ok(200), before);
 }
@@ -200,11 +260,19 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
     let community = &desk.open.poll.community;
     let path = desk.open.path("voter-requests/own");
     let unit = json!({ "building": "1", "stair": "1", "room": "101" });
-    let created = server.post(&path, &json!({ "unit": unit, "way": "post", "phone": "13900002468" })).ok(201);
-    let pass = sign_in(server, community, &json!({ "unit": unit, "name": "业主甲" }), "13804310000");
+    let created =
+        server.post(&path, &json!({ "unit": unit, "way": "post", "phone": "13900002468" })).ok(201);
+    let pass =
+        sign_in(server, community, &json!({ "unit": unit, "name": "业主甲" }), "13804310000");
     let read_states = || {
-        let followed = server.request("GET", &path).header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send();
-        [followed.ok(200)["state"].take(), ask(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take()]
+        let followed = server
+            .request("GET", &path)
+            .header("Yepiao-Secret", created["ticket"].as_str().unwrap())
+            .send();
+        [
+            followed.ok(200)["state"].take(),
+            ask(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take(),
+        ]
     };
     assert_eq!(read_states(), ["waiting", "waiting"]);
     desk.gives(0);

@@ -23,15 +23,17 @@ fn roll_with_chairs_phone(flat: u32) -> String {
     roll("3", |room| if room == flat { CHAIRS_PHONE.into() } else { phone_of(room) })
 }
 
-/// The owner of 102 has it with a co-owner, and the two also have 7栋 909. Together that is 123.45 m². The keyword
-/// 共有 tells the import that two rows of a flat are co-owners.
+/// The owner of 102 has it with a co-owner, and the two also have 7栋 909. Together that is 123.45
+/// m². The keyword 共有 tells the import that two rows of a flat are co-owners.
 fn roll_with_a_couple() -> String {
     let name = name_of(102);
     let number = id_number(102);
     let other_number = id_number(121);
     let phone = phone_of(102);
     let shared = format!("3,1,102,50,{CO_OWNER}共有,{other_number},\n");
-    let second_flat = format!("7,1,909,73.45,{name},{number},{phone}\n7,1,909,73.45,{CO_OWNER}共有,{other_number},\n");
+    let second_flat = format!(
+        "7,1,909,73.45,{name},{number},{phone}\n7,1,909,73.45,{CO_OWNER}共有,{other_number},\n"
+    );
     format!("{}{shared}{second_flat}", roll("3", phone_of))
 }
 
@@ -59,7 +61,10 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
         chair.request("DELETE", &hold).send().problem(403, "supervisors_hold");
         chair.post(&hold, &json!({ "reason": "改成我的" })).problem(403, "supervisors_hold");
         let shown = chair.get(&estate.path("retention")).ok(200);
-        assert_eq!(json!([shown["hold"]["reason"], shown["hold"]["by_supervisor"]]), json!(["有投诉", true]));
+        assert_eq!(
+            json!([shown["hold"]["reason"], shown["hold"]["by_supervisor"]]),
+            json!(["有投诉", true])
+        );
     };
     supervisor.post(&hold, &json!({ "reason": "有投诉" })).ok(204);
     is_out_of_the_chairs_reach();
@@ -69,7 +74,10 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
     chair.post(&hold, &json!({ "reason": "我先暂停" })).ok(204);
     supervisor.post(&hold, &json!({ "reason": "有投诉" })).ok(204);
     chair
-        .post("/api/v1/invitations/join", &json!({ "secret": estate.operator.invites(&estate.community, "supervisor") }))
+        .post(
+            "/api/v1/invitations/join",
+            &json!({ "secret": estate.operator.invites(&estate.community, "supervisor") }),
+        )
         .ok(204);
     is_out_of_the_chairs_reach();
 }
@@ -95,7 +103,9 @@ fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server:
     read_as_supervisor(&estate, &petition);
     let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
     estate.wait_days(1);
-    wait_for("the petition is erased", || server.get(&estate.public(&format!("petitions/{}", petition.id))).status == 404);
+    wait_for("the petition is erased", || {
+        server.get(&estate.public(&format!("petitions/{}", petition.id))).status == 404
+    });
     assert!(list_upcoming(&estate, &estate.supervisor).is_empty());
     assert_eq!(estate.chair.get(&estate.path("audit?limit=200")).ok(200), log);
 }
@@ -132,9 +142,13 @@ fn a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition(server: &Serv
     estate.wait_days(70);
     estate.announce_erasures();
     let versions = estate.chair.get(&estate.path("roll/versions")).ok(200);
-    let first = estate.path(&format!("roll/versions/{}/voters", versions["items"][1]["id"].as_str().unwrap()));
+    let first = estate
+        .path(&format!("roll/versions/{}/voters", versions["items"][1]["id"].as_str().unwrap()));
     wait_for("the version is erased", || estate.chair.get(&first).status == 410);
-    estate.supervisor.get(&estate.path(&format!("petitions/{}", petition.id))).problem(410, "erased");
+    estate
+        .supervisor
+        .get(&estate.path(&format!("petitions/{}", petition.id)))
+        .problem(410, "erased");
 }
 
 /// Everything that the initiator can read, as one text.
@@ -142,7 +156,9 @@ fn read_as_initiator(estate: &Estate<'_>, petition: &Opened) -> String {
     let mut details = estate.as_initiator("GET", petition, "").ok(200);
     // Random digits could look like a flat or an area.
     let signatures = details["signatures"].as_array_mut().unwrap();
-    signatures.iter_mut().for_each(|signature| (signature["id"], signature["at"]) = (Value::Null, Value::Null));
+    signatures
+        .iter_mut()
+        .for_each(|signature| (signature["id"], signature["at"]) = (Value::Null, Value::Null));
     let table = estate.as_initiator("GET", petition, "/table").text;
     let rows = table.split_once("<tbody>").unwrap().1.split_once("</tbody>").unwrap().0;
     format!("{} {} {rows}", details["signatures"], details["csv"])
@@ -156,7 +172,10 @@ fn assert_withheld(estate: &Estate<'_>, petition: &Opened) {
         assert!(!seen.contains(secret), "{secret}: {seen}");
     }
     // The total has only the initiator's own 250 m².
-    assert_eq!(estate.as_initiator("GET", petition, "").ok(200)["petition"]["signed"], counted(2, 25_000));
+    assert_eq!(
+        estate.as_initiator("GET", petition, "").ok(200)["petition"]["signed"],
+        counted(2, 25_000)
+    );
     assert!(!estate.as_initiator("GET", petition, "/table").text.contains("373.45"));
 }
 
@@ -170,7 +189,9 @@ fn until_the_hand_in_the_initiator_sees_only_what_was_typed(server: &Server) {
 
     // The same for a signature by phone, and after the petition is given up.
     let given_up = open_recall(&estate);
-    estate.signature("PUT", &given_up, &estate.pass(&given_up, &owner(102), &phone_of(102))).ok(200);
+    estate
+        .signature("PUT", &given_up, &estate.pass(&given_up, &owner(102), &phone_of(102)))
+        .ok(200);
     estate.as_initiator("POST", &given_up, "/abandon").ok(204);
     assert_withheld(&estate, &given_up);
 
@@ -195,7 +216,10 @@ fn a_hand_in_that_takes_no_support_shows_nothing_of_the_roll(server: &Server) {
         assert!(read_as_supervisor(&estate, &petition)["csv"].as_str().unwrap().contains(CO_OWNER));
         estate.wait_days(1);
     }
-    assert_eq!(server.get(&estate.public("petitions")).ok(200)["items"][0]["signed"], counted(2, 0));
+    assert_eq!(
+        server.get(&estate.public("petitions")).ok(200)["items"][0]["signed"],
+        counted(2, 0)
+    );
     estate.try_open(&owner(101), &phone_of(101), &first_meeting).problem(409, "too_many_petitions");
 }
 
@@ -223,28 +247,44 @@ fn a_signature_that_a_changed_number_withdrew_counts_again_with_a_mark(server: &
     estate.wait_days(91);
     import(&estate, &roll_with_chairs_phone(102).replace(&phone_of(103), new_phone));
     let petition = open_recall(&estate);
-    let [chairs_pass, owners_pass] =
-        [(102, CHAIRS_PHONE), (103, new_phone)].map(|(room, phone)| estate.pass(&petition, &owner(room), phone));
+    let [chairs_pass, owners_pass] = [(102, CHAIRS_PHONE), (103, new_phone)]
+        .map(|(room, phone)| estate.pass(&petition, &owner(room), phone));
 
     for (room, pass) in [(102, &chairs_pass), (103, &owners_pass)] {
         estate.enter(&petition, &owner(room)).ok(200);
         assert_eq!(estate.signature("DELETE", &petition, pass).ok(200)["signed"], false);
     }
-    let doubtful = estate.as_initiator("GET", &petition, "").ok(200)["doubtful_withdrawals"].clone();
-    assert_eq!((doubtful.as_array().unwrap().len(), &doubtful[0]["name"]), (1, &json!(name_of(102))));
+    let doubtful =
+        estate.as_initiator("GET", &petition, "").ok(200)["doubtful_withdrawals"].clone();
+    assert_eq!(
+        (doubtful.as_array().unwrap().len(), &doubtful[0]["name"]),
+        (1, &json!(name_of(102)))
+    );
 
     estate.enter(&petition, &owner(103)).problem(409, "signer_withdrew");
     assert_eq!(estate.enter(&petition, &owner(102)).ok(200)["is_new"], true);
     estate.signature("DELETE", &petition, &chairs_pass).problem(409, "signature_entered_again");
     let read = read_as_supervisor(&estate, &petition);
-    assert_eq!((&read["petition"]["signers"], &read["signatures"][1]["entered_again"]), (&json!(2), &json!(true)));
-    assert!(estate.supervisor.get(&estate.path(&format!("petitions/{}/table", petition.id))).text.contains("（撤回后重新登记）"));
+    assert_eq!(
+        (&read["petition"]["signers"], &read["signatures"][1]["entered_again"]),
+        (&json!(2), &json!(true))
+    );
+    assert!(
+        estate
+            .supervisor
+            .get(&estate.path(&format!("petitions/{}/table", petition.id)))
+            .text
+            .contains("（撤回后重新登记）")
+    );
 
     // On another petition he signs and withdraws as often as he can, to use up the flat's lines.
     let other = open_recall(&estate);
     let pass = estate.pass(&other, &owner(102), CHAIRS_PHONE);
     while estate.signature("PUT", &other, &pass).status == 200 {
-        assert_eq!(read_as_supervisor(&estate, &other)["signatures"][1]["from_changed_number"], true);
+        assert_eq!(
+            read_as_supervisor(&estate, &other)["signatures"][1]["from_changed_number"],
+            true
+        );
         estate.signature("DELETE", &other, &pass).ok(200);
     }
     assert_eq!(estate.enter(&other, &owner(102)).ok(200)["is_new"], true);
@@ -261,12 +301,18 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
 
     estate.signature("PUT", &petition, &pass).ok(200);
     let path = estate.public(&format!("petitions/{}/signature", petition.id));
-    assert_eq!(behind.request("DELETE", &path).header("Yepiao-Secret", &pass).send().ok(200)["signed"], false);
+    assert_eq!(
+        behind.request("DELETE", &path).header("Yepiao-Secret", &pass).send().ok(200)["signed"],
+        false
+    );
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signers"], 1);
 
     // A petition that was opened a moment ago is open there too.
     let newer = open_recall(&estate);
-    assert_eq!(behind.get(&estate.public(&format!("petitions/{}", newer.id))).ok(200)["state"], "open");
+    assert_eq!(
+        behind.get(&estate.public(&format!("petitions/{}", newer.id))).ok(200)["state"],
+        "open"
+    );
 }
 
 stories!(

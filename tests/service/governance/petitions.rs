@@ -1,4 +1,5 @@
-//! Petitions: a recall that the chair can neither read nor stop, and a first assembly that is asked for before there is a roll.
+//! Petitions: a recall that the chair can neither read nor stop, and a first assembly that is asked
+//! for before there is a roll.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -17,7 +18,13 @@ const DEMAND: &str = "主任两年没有公布公共收益";
 const DRAWN: &str = "M20 150L580 160";
 
 pub(super) fn name_of(room: u32) -> String {
-    format!("慕容{}", "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉".chars().nth(usize::try_from(room - 101).unwrap()).unwrap())
+    format!(
+        "慕容{}",
+        "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉"
+            .chars()
+            .nth(usize::try_from(room - 101).unwrap())
+            .unwrap()
+    )
 }
 
 pub(super) fn phone_of(room: u32) -> String {
@@ -25,7 +32,10 @@ pub(super) fn phone_of(room: u32) -> String {
 }
 
 pub(super) fn owner(room: u32) -> Value {
-    json!({ "unit": { "building": "3栋", "stair": "1单元", "room": room.to_string() }, "name": name_of(room) })
+    json!({
+        "unit": { "building": "3栋", "stair": "1单元", "room": room.to_string() },
+        "name": name_of(room)
+    })
 }
 
 /// Twenty owners with 1,200 m², of which 101 has 250. A fifth is four people and 240 m².
@@ -39,7 +49,10 @@ pub(super) fn roll(building: &str, phone: impl Fn(u32) -> String) -> String {
             phone(room)
         )
     };
-    format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}", (101..=120).map(row).collect::<String>())
+    format!(
+        "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}",
+        (101..=120).map(row).collect::<String>()
+    )
 }
 
 fn list_texts(server: &Server, phone: &str) -> Vec<String> {
@@ -55,8 +68,19 @@ fn list_texts(server: &Server, phone: &str) -> Vec<String> {
 
 /// Asks for a code that has to come to `phone`, and adds it with its challenge to `body`.
 #[track_caller]
-pub(crate) fn with_code(server: &Server, path: &str, request: &Value, phone: &str, body: Value) -> Value {
-    let list_codes = || list_texts(server, phone).into_iter().filter(|text| text.contains("验证码")).collect::<Vec<_>>();
+pub(crate) fn with_code(
+    server: &Server,
+    path: &str,
+    request: &Value,
+    phone: &str,
+    body: Value,
+) -> Value {
+    let list_codes = || {
+        list_texts(server, phone)
+            .into_iter()
+            .filter(|text| text.contains("验证码"))
+            .collect::<Vec<_>>()
+    };
     let before = list_codes().len();
     if before > 0 {
         // A phone gets one code a minute.
@@ -64,11 +88,13 @@ pub(crate) fn with_code(server: &Server, path: &str, request: &Value, phone: &st
     }
     let challenge = server.post(path, request).ok(202)["challenge"].clone();
     wait_for("the code", || list_codes().len() > before);
-    let code: String = list_codes().pop().unwrap().chars().filter(char::is_ascii_digit).take(6).collect();
+    let code: String =
+        list_codes().pop().unwrap().chars().filter(char::is_ascii_digit).take(6).collect();
     merge(body, &json!({ "challenge": challenge, "code": code }))
 }
 
-/// An estate in 吉林, which asks for a fifth of both counts, and for a twentieth of either before a first assembly.
+/// An estate in 吉林, which asks for a fifth of both counts, and for a twentieth of either before a
+/// first assembly.
 pub(super) struct Estate<'s> {
     server: &'s Server,
     pub(super) operator: Person<'s>,
@@ -127,7 +153,13 @@ impl<'s> Estate<'s> {
     }
 
     pub(super) fn try_open(&self, who: &Value, phone: &str, petition: &Value) -> Answer {
-        let body = with_code(self.server, &self.public("petition-code"), who, phone, merge(json!({ "owner": who }), petition));
+        let body = with_code(
+            self.server,
+            &self.public("petition-code"),
+            who,
+            phone,
+            merge(json!({ "owner": who }), petition),
+        );
         self.server.post(&self.public("petitions"), &body)
     }
 
@@ -139,7 +171,8 @@ impl<'s> Estate<'s> {
     /// The pass of a signer, whose code has to come to `phone`.
     pub(super) fn pass(&self, petition: &Opened, who: &Value, phone: &str) -> String {
         let path = self.public(&format!("petitions/{}", petition.id));
-        let body = with_code(self.server, &format!("{path}/code"), who, phone, json!({ "owner": who }));
+        let body =
+            with_code(self.server, &format!("{path}/code"), who, phone, json!({ "owner": who }));
         secret(&self.server.post(&format!("{path}/pass"), &body).ok(201))
     }
 
@@ -159,9 +192,11 @@ impl<'s> Estate<'s> {
 
     /// Everything in which the chair could find a trace of a petition.
     fn list_chairs_views(&self) -> Vec<Value> {
-        let staff = ["audit?limit=200", "messages", "lists", "petitions", "retention"].map(|rest| self.path(rest));
+        let staff = ["audit?limit=200", "messages", "lists", "petitions", "retention"]
+            .map(|rest| self.path(rest));
         let public = ["lists", "petitions", "board"].map(|rest| self.public(rest));
-        let mut views: Vec<Value> = staff.iter().chain(&public).map(|path| self.chair.get(path).ok(200)).collect();
+        let mut views: Vec<Value> =
+            staff.iter().chain(&public).map(|path| self.chair.get(path).ok(200)).collect();
         views.push(self.chair.get("/api/v1/work").ok(200)["communities"][0].clone());
         views
     }
@@ -183,17 +218,29 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     }
     assert_eq!(estate.signature("DELETE", &petition, &signers[1]).ok(200)["signed"], false);
     estate.enter(&petition, &owner(103)).problem(409, "signer_withdrew");
-    estate.enter(&petition, &merge(owner(104), &json!({ "name": "别人" }))).problem(422, "petitioner_unknown");
+    estate
+        .enter(&petition, &merge(owner(104), &json!({ "name": "别人" })))
+        .problem(422, "petitioner_unknown");
     for is_new in [true, false] {
-        assert_eq!(estate.enter(&petition, &merge(owner(104), &json!({ "signature": DRAWN }))).ok(200)["is_new"], is_new);
+        assert_eq!(
+            estate.enter(&petition, &merge(owner(104), &json!({ "signature": DRAWN }))).ok(200)["is_new"],
+            is_new
+        );
     }
     let read = estate.supervisor.get(&estate.path(&format!("petitions/{id}"))).ok(200);
-    let names: Vec<&Value> = read["signatures"].as_array().unwrap().iter().map(|signature| &signature["name"]).collect();
+    let names: Vec<&Value> =
+        read["signatures"].as_array().unwrap().iter().map(|signature| &signature["name"]).collect();
     assert_eq!(json!(names), json!([101, 102, 104].map(name_of)));
-    alter(server, "UPDATE messages SET state = 'failed', because = 'undeliverable' WHERE state = 'accepted'");
+    alter(
+        server,
+        "UPDATE messages SET state = 'failed', because = 'undeliverable' WHERE state = 'accepted'",
+    );
     assert_eq!(estate.list_chairs_views(), before);
     let own = estate.as_initiator("GET", &petition, "").ok(200);
-    assert_eq!((&own["petition"]["signed"], &own["petition"]["reached"]), (&counted(3, 25_000), &json!(false)));
+    assert_eq!(
+        (&own["petition"]["signed"], &own["petition"]["reached"]),
+        (&counted(3, 25_000), &json!(false))
+    );
     assert_eq!(own["readers"].as_array().unwrap().len(), 1);
     estate.as_initiator("POST", &petition, "/hand-in").problem(409, "petition_short");
     let by_phone = format!("/signatures/{}", own["signatures"][1]["id"].as_str().unwrap());
@@ -201,54 +248,105 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
 
     // A neighbour passes the link on. It shows how many signed, but not their area.
     let linked = chair.get(&estate.public(&format!("petitions/{id}"))).ok(200);
-    assert_eq!((&linked["signers"], &linked["signed"], &linked["reached"]), (&json!(3), &Value::Null, &Value::Null));
+    assert_eq!(
+        (&linked["signers"], &linked["signed"], &linked["reached"]),
+        (&json!(3), &Value::Null, &Value::Null)
+    );
     let sheet = chair.get(&estate.public(&format!("petitions/{id}/sheet"))).text;
-    assert!(sheet.contains(DEMAND) && sheet.contains("4 人，并且面积达到 240.00 ㎡") && !sheet.contains("慕容"), "{sheet}");
-    for rest in ["", "/lines", "/households", "/progress", "/table", "/table.csv", "/scans", "/comments"] {
+    assert!(
+        sheet.contains(DEMAND)
+            && sheet.contains("4 人，并且面积达到 240.00 ㎡")
+            && !sheet.contains("慕容"),
+        "{sheet}"
+    );
+    for rest in
+        ["", "/lines", "/households", "/progress", "/table", "/table.csv", "/scans", "/comments"]
+    {
         chair.get(&estate.path(&format!("lists/{id}{rest}"))).problem(404, "not_found");
     }
-    chair.request("POST", &estate.path(&format!("lists/{id}/close"))).send().problem(404, "not_found");
-    chair.post(&estate.path(&format!("lists/{id}/cancel")), &json!({ "reason": "不许" })).problem(404, "not_found");
+    chair
+        .request("POST", &estate.path(&format!("lists/{id}/close")))
+        .send()
+        .problem(404, "not_found");
+    chair
+        .post(&estate.path(&format!("lists/{id}/cancel")), &json!({ "reason": "不许" }))
+        .problem(404, "not_found");
     chair.get(&estate.public(&format!("lists/{id}"))).problem(404, "not_found");
 
-    // No role that he can give himself reads names, and with the operator's help he is still the chair.
-    chair.post(&estate.path("invitations"), &json!({ "role": "supervisor" })).problem(403, "not_superior");
-    chair.request("POST", &estate.path(&format!("staff/{}/reset", estate.supervisor.id))).send().problem(403, "not_superior");
-    for (inviter, role) in [(chair, "auditor"), (chair, "canvasser"), (&estate.operator, "supervisor")] {
-        chair.post("/api/v1/invitations/join", &json!({ "secret": inviter.invites(&estate.community, role) })).ok(204);
+    // No role that he can give himself reads names, and with the operator's help he is still the
+    // chair.
+    chair
+        .post(&estate.path("invitations"), &json!({ "role": "supervisor" }))
+        .problem(403, "not_superior");
+    chair
+        .request("POST", &estate.path(&format!("staff/{}/reset", estate.supervisor.id)))
+        .send()
+        .problem(403, "not_superior");
+    for (inviter, role) in
+        [(chair, "auditor"), (chair, "canvasser"), (&estate.operator, "supervisor")]
+    {
+        chair
+            .post(
+                "/api/v1/invitations/join",
+                &json!({ "secret": inviter.invites(&estate.community, role) }),
+            )
+            .ok(204);
         for rest in ["", "/table"] {
             chair.get(&estate.path(&format!("petitions/{id}{rest}"))).problem(403, "forbidden");
         }
-        assert_eq!(chair.get(&estate.path("petitions")).ok(200), json!({ "items": [], "may_read_names": false }));
+        assert_eq!(
+            chair.get(&estate.path("petitions")).ok(200),
+            json!({ "items": [], "may_read_names": false })
+        );
     }
 
-    // He puts his phone in for the initiator and a signer. The pass that this gets him opens nothing of the petition.
+    // He puts his phone in for the initiator and a signer. The pass that this gets him opens
+    // nothing of the petition.
     let forged = roll("3", |room| if room <= 102 { CHAIRS_PHONE.into() } else { phone_of(room) });
     chair.takes(&estate.community, forged.as_bytes());
-    let proof = with_code(server, &estate.public("owner/code"), &owner(102), CHAIRS_PHONE, owner(102));
+    let proof =
+        with_code(server, &estate.public("owner/code"), &owner(102), CHAIRS_PHONE, owner(102));
     let estate_pass = secret(&server.post(&estate.public("owner/pass"), &proof).ok(201));
-    let decoy = estate.open(&owner(101), CHAIRS_PHONE, &json!({ "kind": "meeting", "text": "幌子" }));
+    let decoy =
+        estate.open(&owner(101), CHAIRS_PHONE, &json!({ "kind": "meeting", "text": "幌子" }));
     let decoy_pass = estate.pass(&decoy, &owner(102), CHAIRS_PHONE);
     for pass in [&estate_pass, &decoy.pass, &decoy_pass] {
         estate.signature("DELETE", &petition, pass).problem(401, "owner_pass_ended");
     }
     estate.call("GET", &format!("lists/{id}/own"), &estate_pass).problem(404, "not_found");
-    estate.call("GET", &format!("initiator/petitions/{id}"), &signers[0]).problem(401, "owner_pass_ended");
+    estate
+        .call("GET", &format!("initiator/petitions/{id}"), &signers[0])
+        .problem(401, "owner_pass_ended");
     for (method, rest) in [("GET", ""), ("GET", "/table"), ("POST", "/abandon")] {
-        estate.call(method, &format!("initiator/petitions/{id}{rest}"), &decoy.pass).problem(404, "not_found");
+        estate
+            .call(method, &format!("initiator/petitions/{id}{rest}"), &decoy.pass)
+            .problem(404, "not_found");
     }
     estate.as_initiator("POST", &decoy, "/abandon").ok(204);
 
-    // The petition's code still goes to the owner. Asking right after them looks like asking for anybody else.
-    assert_eq!(estate.signature("GET", &petition, &estate.pass(&petition, &owner(102), &phone_of(102))).ok(200)["signed"], true);
+    // The petition's code still goes to the owner. Asking right after them looks like asking for
+    // anybody else.
+    assert_eq!(
+        estate
+            .signature("GET", &petition, &estate.pass(&petition, &owner(102), &phone_of(102)))
+            .ok(200)["signed"],
+        true
+    );
     for room in [102, 119] {
-        let challenge = server.post(&estate.public(&format!("petitions/{id}/code")), &owner(room)).ok(202)["challenge"].clone();
+        let challenge = server
+            .post(&estate.public(&format!("petitions/{id}/code")), &owner(room))
+            .ok(202)["challenge"]
+            .clone();
         let guess = json!({ "owner": owner(room), "challenge": challenge, "code": "abcdef" });
-        server.post(&estate.public(&format!("petitions/{id}/pass")), &guess).problem(422, "code_wrong_or_old");
+        server
+            .post(&estate.public(&format!("petitions/{id}/pass")), &guess)
+            .problem(422, "code_wrong_or_old");
     }
 
-    // He replaces the roll by one without any of these flats, moves the estate to another law, and lets erasure run.
-    let import = chair.uploads(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
+    // He replaces the roll by one without any of these flats, moves the estate to another law, and
+    // lets erasure run.
+    let import =
+        chair.uploads(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
     chair
         .request("POST", &format!("{import}/take"))
         .header("If-Match", "\"1\"")
@@ -260,11 +358,14 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     chair.put(&community, &chair.get(&community).etag(), &moved).ok(200);
     wait_days(server, &mut estate.chair, 100);
     estate.announce_erasures();
-    wait_for("the decoy is erased", || server.get(&estate.public(&format!("petitions/{}", decoy.id))).status == 404);
+    wait_for("the decoy is erased", || {
+        server.get(&estate.public(&format!("petitions/{}", decoy.id))).status == 404
+    });
 
     // On another device the initiator comes back by phone, for half a day.
     let phone = json!({ "phone": phone_of(101) });
-    let proof = with_code(server, &estate.public("initiator/code"), &phone, &phone_of(101), phone.clone());
+    let proof =
+        with_code(server, &estate.public("initiator/code"), &phone, &phone_of(101), phone.clone());
     let borrowed = secret(&server.post(&estate.public("initiator/pass"), &proof).ok(201));
     assert_eq!(&estate.call("GET", "initiator/petitions", &borrowed).ok(200)["items"][0]["id"], id);
     wait_days(server, &mut estate.chair, 1);
@@ -280,36 +381,60 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     // Now the committee and the public learn the totals and the date, and still no name.
     let handed = estate.chair.get(&estate.path("petitions")).ok(200)["items"][0].clone();
     assert_eq!(handed, server.get(&estate.public("petitions")).ok(200)["items"][0]);
-    assert_eq!((&handed["signed"], &handed["entitled"]), (&counted(4, 39_600), &counted(20, 120_000)));
+    assert_eq!(
+        (&handed["signed"], &handed["entitled"]),
+        (&counted(4, 39_600), &counted(20, 120_000))
+    );
     let own = estate.as_initiator("GET", &petition, "").ok(200);
-    assert_eq!((&own["petition"]["signed"], &own["has_supervisor"]), (&counted(4, 40_000), &json!(true)));
-    assert_eq!((&handed["threshold"]["of"], &handed["state"]), (&json!("both"), &json!("handed_in")));
+    assert_eq!(
+        (&own["petition"]["signed"], &own["has_supervisor"]),
+        (&counted(4, 40_000), &json!(true))
+    );
+    assert_eq!(
+        (&handed["threshold"]["of"], &handed["state"]),
+        (&json!("both"), &json!("handed_in"))
+    );
     let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
-    assert_eq!(handed["due"]["day"], today.checked_add(jiff::Span::new().days(30)).unwrap().to_string());
+    assert_eq!(
+        handed["due"]["day"],
+        today.checked_add(jiff::Span::new().days(30)).unwrap().to_string()
+    );
     estate.chair.get(&estate.path(&format!("petitions/{id}"))).problem(403, "forbidden");
     let work = estate.chair.get("/api/v1/work").text;
-    assert!(work.contains("answer_petition") && work.contains(handed["due"]["day"].as_str().unwrap()), "{work}");
+    assert!(
+        work.contains("answer_petition") && work.contains(handed["due"]["day"].as_str().unwrap()),
+        "{work}"
+    );
     let private = [("name", "慕容"), ("phone", "139043101")];
     nowhere("the chair's views", &json!(estate.list_chairs_views()).to_string(), &private);
     nowhere("the database", &server.stolen().unwrap_or_default(), &private);
     let csv = estate.as_initiator("GET", &petition, "").ok(200)["csv"].as_str().unwrap().to_owned();
     assert_eq!(handed["digest"], Digest::of(csv.as_bytes()).to_string());
     let table = estate.as_initiator("GET", &petition, "/table").text;
-    assert!(table.contains(&name_of(105)) && table.contains(DRAWN) && !table.contains(&name_of(103)), "{table}");
+    assert!(
+        table.contains(&name_of(105)) && table.contains(DRAWN) && !table.contains(&name_of(103)),
+        "{table}"
+    );
 
     // After three years the names go, without a word to the chair, and the totals stay.
     wait_days(server, &mut estate.chair, 3 * 366);
     estate.call("GET", "initiator/petitions", &petition.pass).problem(401, "owner_pass_ended");
     estate.announce_erasures();
     let supervisor = &estate.supervisor;
-    wait_for("the names are erased", || supervisor.get(&estate.path(&format!("petitions/{id}"))).status != 200);
+    wait_for("the names are erased", || {
+        supervisor.get(&estate.path(&format!("petitions/{id}"))).status != 200
+    });
     supervisor.get(&estate.path(&format!("petitions/{id}"))).problem(410, "erased");
-    // It is shown as late until the supervisor says that it was answered. The committee's own word is not enough.
+    // It is shown as late until the supervisor says that it was answered. The committee's own word
+    // is not enough.
     let tick = estate.path(&format!("duties/answer_petition/{id}/tick"));
     estate.chair.request("PUT", &tick).send().ok(204);
     assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"][0]["days_late"], 1098);
     supervisor.request("PUT", &tick).send().ok(204);
-    assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"], json!([own["petition"]]));
+    assert_eq!(
+        supervisor.get(&estate.path("petitions")).ok(200)["items"],
+        json!([own["petition"]])
+    );
     let rows = tables(server.database(), "SELECT 1");
     assert_eq!(["list_lines", "list_tables", "petition_readings"].map(|table| rows[table]), [0; 3]);
     assert!(!estate.chair.get(&estate.path("audit?limit=200")).text.contains(id.as_str()));
@@ -321,39 +446,87 @@ fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
     let initiator = stated(102, &phone_of(102));
     let first = json!({ "kind": "first_meeting", "entitled": counted(60, 600_000) });
     assert_eq!(server.get(&estate.public("petitions")).ok(200)["has_roll"], false);
-    server.post(&estate.public("petition-code"), &merge(owner(102), &json!({ "area": 6_000 }))).problem(422, "field_invalid");
-    let unfit = estate.try_open(&initiator, &phone_of(102), &merge(first.clone(), &json!({ "entitled": counted(60, 6_000) })));
+    server
+        .post(&estate.public("petition-code"), &merge(owner(102), &json!({ "area": 6_000 })))
+        .problem(422, "field_invalid");
+    let unfit = estate.try_open(
+        &initiator,
+        &phone_of(102),
+        &merge(first.clone(), &json!({ "entitled": counted(60, 6_000) })),
+    );
     assert_eq!(unfit.ok(422)["errors"][0]["pointer"], "/entitled/area");
     let petition = estate.open(&initiator, &phone_of(102), &first);
     let id = &petition.id;
 
-    // A stranger who names a flat that has signed neither counts twice nor takes the signature back.
-    estate.signature("PUT", &petition, &estate.pass(&petition, &stated(103, &phone_of(103)), &phone_of(103))).ok(200);
+    // A stranger who names a flat that has signed neither counts twice nor takes the signature
+    // back.
+    estate
+        .signature(
+            "PUT",
+            &petition,
+            &estate.pass(&petition, &stated(103, &phone_of(103)), &phone_of(103)),
+        )
+        .ok(200);
     let stranger = estate.pass(&petition, &stated(103, CHAIRS_PHONE), CHAIRS_PHONE);
     assert_eq!(estate.signature("GET", &petition, &stranger).ok(200), json!({ "signed": false }));
     for method in ["PUT", "DELETE"] {
         estate.signature(method, &petition, &stranger).ok(200);
-        assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"], counted(2, 12_000));
+        assert_eq!(
+            estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"],
+            counted(2, 12_000)
+        );
     }
     // Nor at handing in, when the stranger's last line names another flat that has signed.
-    estate.signature("PUT", &petition, &estate.pass(&petition, &stated(102, CHAIRS_PHONE), CHAIRS_PHONE)).ok(200);
-    assert_eq!(server.get(&estate.public(&format!("petitions/{id}"))).ok(200)["signers"], Value::Null);
+    estate
+        .signature(
+            "PUT",
+            &petition,
+            &estate.pass(&petition, &stated(102, CHAIRS_PHONE), CHAIRS_PHONE),
+        )
+        .ok(200);
+    assert_eq!(
+        server.get(&estate.public(&format!("petitions/{id}"))).ok(200)["signers"],
+        Value::Null
+    );
     for (room, name) in [(104, "外人"), (105, "写错了")] {
-        estate.enter(&petition, &merge(owner(room), &json!({ "name": name, "area": 6_000 }))).ok(200);
+        estate
+            .enter(&petition, &merge(owner(room), &json!({ "name": name, "area": 6_000 })))
+            .ok(200);
     }
     let mistake = estate.as_initiator("GET", &petition, "").ok(200)["signatures"][3]["id"].clone();
-    estate.as_initiator("DELETE", &petition, &format!("/signatures/{}", mistake.as_str().unwrap())).ok(204);
-    assert_eq!(estate.supervisor.get(&estate.path(&format!("petitions/{id}/table"))).text.matches("<td>未核对</td>").count(), 3);
+    estate
+        .as_initiator("DELETE", &petition, &format!("/signatures/{}", mistake.as_str().unwrap()))
+        .ok(204);
+    assert_eq!(
+        estate
+            .supervisor
+            .get(&estate.path(&format!("petitions/{id}/table")))
+            .text
+            .matches("<td>未核对</td>")
+            .count(),
+        3
+    );
 
     // A roll is compared with the signatures, and takes none away.
     estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["check"], Value::Null);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     let read = estate.supervisor.get(&estate.path(&format!("petitions/{id}"))).ok(200);
-    assert_eq!((&read["petition"]["signed"], &read["petition"]["entitled"]), (&counted(3, 18_000), &counted(60, 600_000)));
-    let marks: Vec<&Value> = read["signatures"].as_array().unwrap().iter().map(|signature| &signature["on_roll"]).collect();
+    assert_eq!(
+        (&read["petition"]["signed"], &read["petition"]["entitled"]),
+        (&counted(3, 18_000), &counted(60, 600_000))
+    );
+    let marks: Vec<&Value> = read["signatures"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|signature| &signature["on_roll"])
+        .collect();
     assert_eq!(json!(marks), json!([true, true, false]));
-    assert_eq!(read["check"], json!({ "signed": counted(2, 10_000), "entitled": counted(20, 120_000), "reached": true }));
+    assert_eq!(
+        read["check"],
+        json!({ "signed": counted(2, 10_000), "entitled": counted(20, 120_000), "reached": true })
+    );
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["check"], read["check"]);
     assert_eq!(server.get(&estate.public("petitions")).ok(200)["items"], json!([]));
 
@@ -379,10 +552,12 @@ stories!(
 
 #[test]
 fn an_owner_is_told_of_a_signature_from_paper_and_can_withdraw_it() {
-    let server = Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
     let estate = Estate::new(&server);
     estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
-    let petition = estate.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": DEMAND }));
+    let petition =
+        estate.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": DEMAND }));
     estate.chair.takes(&estate.community, roll("3", |_| CHAIRS_PHONE.into()).as_bytes());
     estate.enter(&petition, &owner(102)).ok(200);
     is_told_of(&server, &phone_of(102), "line_entered");

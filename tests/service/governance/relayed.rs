@@ -15,53 +15,91 @@ use crate::voting::polls::{Stage, matter};
 fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: &Server) {
     let estate = Estate::new(server);
     let operator = server.operator();
-    let [member, supervisor] = ["member", "supervisor"].map(|role| operator.brings(&estate.community, role));
+    let [member, supervisor] =
+        ["member", "supervisor"].map(|role| operator.brings(&estate.community, role));
     let post = |signer: &str| {
-        let entry = json!({ "kind": "notice", "title": "关于联名无效的通知", "text": "联名无效。", "signer": signer });
+        let entry = json!({
+            "kind": "notice",
+            "title": "关于联名无效的通知",
+            "text": "联名无效。",
+            "signer": signer
+        });
         member.post(&estate.path("board"), &entry).ok(201)
     };
     let forged = post("street_office");
     let entry = estate.public(&format!("board/{}", forged["id"].as_str().unwrap()));
     for part in ["", "/print", "/frozen"] {
-        assert!(server.get(&format!("{entry}{part}")).text.contains("街道办事处［小区工作人员（成员）代录］"), "{part}");
+        assert!(
+            server
+                .get(&format!("{entry}{part}"))
+                .text
+                .contains("街道办事处［小区工作人员（成员）代录］"),
+            "{part}"
+        );
     }
-    assert_eq!(forged["digest"], Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string());
+    assert_eq!(
+        forged["digest"],
+        Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string()
+    );
     assert_eq!(server.get(&estate.public("board")).ok(200)["items"][0]["relayed_by"], "member");
 
     // The staff are the preparatory group only until there is a committee.
-    let marks =
-        || json!(["owners_committee", "preparatory_group", "renewal_group"].map(|signer| post(signer)["relayed_by"].clone()));
+    let marks = || {
+        json!(
+            ["owners_committee", "preparatory_group", "renewal_group"]
+                .map(|signer| post(signer)["relayed_by"].clone())
+        )
+    };
     assert_eq!(marks(), json!([null, null, null]));
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
-    let term = json!({ "starts_on": day(server, -30), "ends_on": day(server, 900), "seats": 5, "members": members });
+    let term = json!({
+        "starts_on": day(server, -30),
+        "ends_on": day(server, 900),
+        "seats": 5,
+        "members": members
+    });
     estate.chair.post(&estate.path("terms"), &term).ok(201);
     assert_eq!(marks(), json!([null, "member", "member"]));
 
     let issue = Raised::new(server, &estate.community, &leak());
     assign(&member, &issue, "residents_committee").ok(200);
     for person in [&member, &supervisor] {
-        for party in ["residents_committee", "party_branch", "owners_committee", "property_company"] {
-            person.post(&format!("{}/replies", issue.path), &json!({ "text": "不归我们管", "party": party })).ok(200);
+        for party in ["residents_committee", "party_branch", "owners_committee", "property_company"]
+        {
+            person
+                .post(
+                    &format!("{}/replies", issue.path),
+                    &json!({ "text": "不归我们管", "party": party }),
+                )
+                .ok(200);
         }
     }
     let shown = server.get(&issue.public).ok(200);
     let replies = shown["replies"].as_array().unwrap();
     let roles: Vec<&Value> = replies.iter().map(|reply| &reply["relayed_by"]).collect();
-    assert_eq!(json!(roles), json!(["member", "member", null, "member", null, null, "supervisor", "supervisor"]));
+    assert_eq!(
+        json!(roles),
+        json!(["member", "member", null, "member", null, null, "supervisor", "supervisor"])
+    );
     assert!(replies.iter().all(|reply| reply["relayed"] == !reply["relayed_by"].is_null()));
 }
 
 fn a_list_in_another_bodys_name_is_marked_and_so_is_its_result(server: &Server) {
     let estate = Estate::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
-    let list =
-        estate.draft(&json!({ "purpose": "opinion", "title": "街道调查", "convener": "street_office", "questions": questions }));
+    let list = estate.draft(&json!({
+        "purpose": "opinion",
+        "title": "街道调查",
+        "convener": "street_office",
+        "questions": questions
+    }));
     estate.step(&list, "publish").ok(200);
     assert_eq!(server.get(&estate.public(&list)).ok(200)["relayed_by"], "chair");
     estate.step(&list, "close").ok(200);
     let result = server.get(&estate.public("board")).ok(200)["items"][0].clone();
     assert_eq!(result["relayed_by"], "chair");
-    let sheet = server.get(&estate.public(&format!("board/{}/print", result["id"].as_str().unwrap()))).text;
+    let sheet =
+        server.get(&estate.public(&format!("board/{}/print", result["id"].as_str().unwrap()))).text;
     assert!(sheet.contains("街道办事处［小区工作人员（负责人）代录］"), "{sheet}");
 }
 
@@ -107,12 +145,14 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
     let working = Working::new(server, 900);
     let Working { director, member, roll, estate, .. } = &working;
     let create = |convener: &str| {
-        let body = json!({ "title": "临时会议", "convener": convener, "items": [matter("是否续聘")] });
+        let body =
+            json!({ "title": "临时会议", "convener": convener, "items": [matter("是否续聘")] });
         let poll = director.post(&format!("{}/polls", estate.path), &body).ok(201);
         format!("{}/polls/{}", estate.path, poll["id"].as_str().unwrap())
     };
     let publish = |poll: &str| {
-        let request = director.request("POST", &format!("{poll}/publish-roll")).header("If-Match", "\"1\"");
+        let request =
+            director.request("POST", &format!("{poll}/publish-roll")).header("If-Match", "\"1\"");
         let id = request.json(&json!({ "roll_version": roll })).send().ok(200)["id"].take();
         format!("/api/v1/public/polls/{}", id.as_str().unwrap())
     };
@@ -124,7 +164,10 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
             parts.find(|part| part["part"] == "signature").unwrap()["text"] = json!(signature);
         }
         member.put(&notice, "\"1\"", &texts).ok(200);
-        format!("/api/v1/public/notices/{}", froze(director, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap())
+        format!(
+            "/api/v1/public/notices/{}",
+            froze(director, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap()
+        )
     };
 
     let own = create("owners_committee");
@@ -132,7 +175,11 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
     assert_eq!(server.get(&freeze(&own, None)).ok(200)["relayed_by"], Value::Null);
     for signature in ["湖光小区业主委员会换届小组", "湖光小区业主委员会、筹备组", "物业管理委员会"]
     {
-        assert_eq!(server.get(&freeze(&own, Some(signature))).ok(200)["relayed_by"], "director", "{signature}");
+        assert_eq!(
+            server.get(&freeze(&own, Some(signature))).ok(200)["relayed_by"],
+            "director",
+            "{signature}"
+        );
     }
     for convener in ["preparatory_group", "renewal_group", "management_board", "street_office"] {
         let poll = create(convener);
@@ -146,15 +193,29 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
 fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server: &Server) {
     let estate = Estate::new(server);
     let operator = server.operator();
-    let office = operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);
-    operator.request("PUT", &estate.path("office")).json(&json!({ "office": office["id"] })).send().ok(204);
+    let office =
+        operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);
+    operator
+        .request("PUT", &estate.path("office"))
+        .json(&json!({ "office": office["id"] }))
+        .send()
+        .ok(204);
     let print = |signer: &str| {
-        let notice = json!({ "kind": "notice", "title": "禁放烟花", "text": "春节期间禁止燃放。", "signer": signer });
+        let notice = json!({
+            "kind": "notice",
+            "title": "禁放烟花",
+            "text": "春节期间禁止燃放。",
+            "signer": signer
+        });
         let entry = estate.chair.post(&estate.path("board"), &notice).ok(201);
         server.get(&estate.public(&format!("board/{}/print", entry["id"].as_str().unwrap()))).text
     };
     let relayed = print("street_office");
-    assert!(relayed.contains("湖滨街道办事处［小区工作人员（负责人）代录］") && !relayed.contains("盖章处"), "{relayed}");
+    assert!(
+        relayed.contains("湖滨街道办事处［小区工作人员（负责人）代录］")
+            && !relayed.contains("盖章处"),
+        "{relayed}"
+    );
     assert_eq!(server.get(&estate.public("board")).ok(200)["items"][0]["signer"], "湖滨街道办事处");
     assert!(print("owners_committee").contains("盖章处"));
 }
@@ -164,8 +225,14 @@ fn a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor(
     working.wait(2);
     let find_marks = |person: &Person<'_>| {
         json!(["owners_committee", "renewal_group"].map(|signer| {
-            let notice = json!({ "kind": "notice", "title": "换届", "text": "下月换届。", "signer": signer });
-            person.post(&format!("{}/board", working.estate.path), &notice).ok(201)["relayed_by"].take()
+            let notice = json!({
+                "kind": "notice",
+                "title": "换届",
+                "text": "下月换届。",
+                "signer": signer
+            });
+            person.post(&format!("{}/board", working.estate.path), &notice).ok(201)["relayed_by"]
+                .take()
         }))
     };
     assert_eq!(find_marks(&working.member), json!([null, "committee_member"]));
@@ -176,11 +243,18 @@ fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: 
     let working = Working::new(server, 100);
     let director = &working.director;
     let board = format!("{}/board", working.estate.path);
-    let notice = json!({ "kind": "notice", "title": "换届", "text": "下月换届。", "signer": "renewal_group" });
+    let notice = json!({
+        "kind": "notice",
+        "title": "换届",
+        "text": "下月换届。",
+        "signer": "renewal_group"
+    });
     let entry = director.post(&board, &notice).ok(201);
     assert_eq!(entry["relayed_by"], "director");
     let id = entry["id"].as_str().unwrap();
-    assert!(director.get(&format!("{board}/{id}/print")).text.contains("换届小组［业委会主任代录］"));
+    assert!(
+        director.get(&format!("{board}/{id}/print")).text.contains("换届小组［业委会主任代录］")
+    );
     director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
     let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
     assert_eq!(mark["by"], "director");

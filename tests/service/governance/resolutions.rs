@@ -19,22 +19,42 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
     let meeting = draft(&working, -3);
-    let verdict = |meeting: &str| record(director, meeting, 2, &[2]).ok(200)["resolutions"][0]["verdict"].take();
+    let verdict = |meeting: &str| {
+        record(director, meeting, 2, &[2]).ok(200)["resolutions"][0]["verdict"].take()
+    };
     assert_eq!(verdict(&meeting), "too_few_present");
     for name in ["赵六", "孙七"] {
-        let resigned = json!({ "kind": "resigned", "member": working.estate.id(name), "day": day(server, -10) });
+        let resigned = json!({
+            "kind": "resigned",
+            "member": working.estate.id(name),
+            "day": day(server, -10)
+        });
         director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
     }
     // Whoever enters the minutes is told why these two are still listed.
     let members = director.get(&draft(&working, -2)).ok(200)["members"].take();
-    assert_eq!(members.as_array().unwrap().iter().filter(|member| member["left_on"] == json!(day(server, -10))).count(), 2);
+    assert_eq!(
+        members
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|member| member["left_on"] == json!(day(server, -10)))
+            .count(),
+        2
+    );
     assert_eq!([verdict(&meeting), verdict(&draft(&working, -1))], ["too_few_present"; 2]);
     assert_eq!(verdict(&draft(&working, 0)), "passed_with_seats_empty");
     // So are those who read the minutes or their notice.
     let minutes = director.get(&format!("{meeting}/minutes")).text;
     step(director, &meeting, "notice").ok(200);
     let board = director.get(&format!("{}/board", working.estate.path)).ok(200);
-    let notice = director.get(&format!("{}/board/{}/print", working.estate.path, board["items"][0]["id"].as_str().unwrap())).text;
+    let notice = director
+        .get(&format!(
+            "{}/board/{}/print",
+            working.estate.path,
+            board["items"][0]["id"].as_str().unwrap()
+        ))
+        .text;
     for paper in [minutes, notice] {
         assert_eq!(paper.matches("离任，但开会以前还没有登记").count(), 2, "{paper}");
     }
@@ -49,12 +69,18 @@ fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
     let print = || director.get(&format!("{meeting}/minutes")).text;
     let signed = print();
     assert_eq!(signed.matches("缺席").count(), 2, "{signed}");
-    let resigned = json!({ "kind": "resigned", "member": working.estate.id("孙七"), "day": day(server, -10) });
+    let resigned =
+        json!({ "kind": "resigned", "member": working.estate.id("孙七"), "day": day(server, -10) });
     director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
     assert_eq!(print(), signed);
     let board = format!("{}/board", working.estate.path);
     let departure = director.get(&board).ok(200)["items"][0]["id"].take();
-    assert!(director.get(&format!("{board}/{}/print", departure.as_str().unwrap())).text.contains("仍按原来的委员计算"));
+    assert!(
+        director
+            .get(&format!("{board}/{}/print", departure.as_str().unwrap()))
+            .text
+            .contains("仍按原来的委员计算")
+    );
     // The meeting's notice is not posted yet, so it can still tell the owners.
     assert!(director.get(&meeting).ok(200)["next_notice"].as_str().unwrap().contains("孙七已于"));
 }
@@ -62,17 +88,26 @@ fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
 fn to_move_the_term_or_undo_a_seat_changes_no_past_meeting(server: &Server) {
     let mut working = Working::new(server, 900);
     let community = working.estate.community.clone();
-    let count = |working: &Working<'_>, meeting: &str| working.director.get(meeting).ok(200)["members"].as_array().unwrap().len();
+    let count = |working: &Working<'_>, meeting: &str| {
+        working.director.get(meeting).ok(200)["members"].as_array().unwrap().len()
+    };
     let earlier = draft(&working, -3);
     working.estate.record(&working.director, "resigned", "孙七").ok(201);
     set(&working.director, &community, "starts_on", json!(day(server, 0))).ok(200);
     assert_eq!(count(&working, &earlier), 5);
 
-    working.director.post(&format!("{}/members", working.estate.term), &json!({ "name": "冯十" })).ok(202);
+    working
+        .director
+        .post(&format!("{}/members", working.estate.term), &json!({ "name": "冯十" }))
+        .ok(202);
     decide(&working.supervisor, &working.estate.path, "confirm").ok(204);
     let later = draft(&working, 0);
     working.wait(1);
-    let seating = format!("{}/events/{}", working.estate.term, working.term()["events"][1]["id"].as_str().unwrap());
+    let seating = format!(
+        "{}/events/{}",
+        working.estate.term,
+        working.term()["events"][1]["id"].as_str().unwrap()
+    );
     working.director.request("DELETE", &seating).send().ok(204);
     assert_eq!([count(&working, &later), count(&working, &draft(&working, 0))], [5, 4]);
 }
@@ -82,7 +117,12 @@ fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
     let director = &working.director;
     let meeting = draft(&working, 0);
     let shown = director.get(&meeting);
-    let all: Vec<Value> = shown.ok(200)["members"].as_array().unwrap().iter().map(|member| member["id"].clone()).collect();
+    let all: Vec<Value> = shown.ok(200)["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|member| member["id"].clone())
+        .collect();
     let resolutions = json!([
         { "text": "解聘现在的物业，聘用安和物业", "agreed": all },
         { "text": "动用维修资金修屋顶", "agreed": all, "owners_matter": false },
@@ -91,10 +131,14 @@ fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
     ]);
     let minutes = json!({ "present": all, "resolutions": resolutions });
     let saved = director.put(&format!("{meeting}/minutes"), &shown.etag(), &minutes).ok(200);
-    assert_eq!([0, 1, 2, 3].map(|index| saved["resolutions"][index]["owners_matter"].clone()), [true, false, true, false]);
+    assert_eq!(
+        [0, 1, 2, 3].map(|index| saved["resolutions"][index]["owners_matter"].clone()),
+        [true, false, true, false]
+    );
     scan(director, &meeting).ok(201);
     let posted = step(director, &meeting, "notice").ok(200);
-    let notice = working.estate.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()));
+    let notice =
+        working.estate.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()));
     for said in [
         "聘用安和物业\\n表决结果：5 人同意，提请业主大会表决。这是业主共同决定的事项",
         "修屋顶\\n表决结果：5 人同意，通过。提示：从文字看",

@@ -1,4 +1,5 @@
-//! Power changes hands with a second party: what is typed in over a committee waits until the other side confirms it.
+//! Power changes hands with a second party: what is typed in over a committee waits until the other
+//! side confirms it.
 
 use serde_json::{Value, json};
 
@@ -21,7 +22,8 @@ pub(super) struct Working<'s> {
 }
 
 impl<'s> Working<'s> {
-    /// A day passes after the entry, so that it can no longer be corrected. The term then has `days_left`.
+    /// A day passes after the entry, so that it can no longer be corrected. The term then has
+    /// `days_left`.
     pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
@@ -29,7 +31,8 @@ impl<'s> Working<'s> {
         let supervisor = operator.brings(&community, "supervisor");
         let roll = leader.takes(&community, file(&[]).as_bytes())["id"].clone();
         let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], days_left + 1);
-        let [director, member] = ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
+        let [director, member] =
+            ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
         estate.hand_over(&director).ok(204);
         let mut working = Self { server, estate, operator, director, member, supervisor, roll };
         working.wait(1);
@@ -39,7 +42,9 @@ impl<'s> Working<'s> {
     pub(super) fn wait(&mut self, days: u32) {
         let server = self.server;
         server.wait(days * DAY);
-        for person in [&mut self.operator, &mut self.director, &mut self.member, &mut self.supervisor] {
+        for person in
+            [&mut self.operator, &mut self.director, &mut self.member, &mut self.supervisor]
+        {
             *person = server.signs_in(&person.login, PASSWORD);
         }
     }
@@ -72,14 +77,24 @@ impl<'s> Working<'s> {
 }
 
 fn enter(server: &Server, by: &Person<'_>, estate: &str, starts_in: i64, ends_in: i64) -> Answer {
-    let members = json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
-    let term = json!({ "starts_on": day(server, starts_in), "ends_on": day(server, ends_in), "seats": 3, "members": members });
+    let members =
+        json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
+    let term = json!({
+        "starts_on": day(server, starts_in),
+        "ends_on": day(server, ends_in),
+        "seats": 3,
+        "members": members
+    });
     by.post(&format!("{estate}/terms"), &term)
 }
 
 pub(super) fn set(by: &Person<'_>, community: &str, field: &str, value: Value) -> Answer {
     let term = current(by, community);
-    let mut body = json!({ "starts_on": term["starts_on"], "ends_on": term["ends_on"], "director": term["members"][0]["id"] });
+    let mut body = json!({
+        "starts_on": term["starts_on"],
+        "ends_on": term["ends_on"],
+        "director": term["members"][0]["id"]
+    });
     body[field] = value;
     let path = format!("/api/v1/communities/{community}/terms/{}", term["id"].as_str().unwrap());
     by.put(&path, &format!("\"{}\"", term["version"]), &body)
@@ -91,7 +106,11 @@ fn proposals(reader: &Person<'_>, estate: &str) -> Vec<Value> {
 
 pub(super) fn decide(by: &Person<'_>, estate: &str, verb: &str) -> Answer {
     let newest = proposals(by, estate).pop().unwrap();
-    by.request("POST", &format!("{estate}/term-proposals/{}/{verb}", newest["id"].as_str().unwrap())).send()
+    by.request(
+        "POST",
+        &format!("{estate}/term-proposals/{}/{verb}", newest["id"].as_str().unwrap()),
+    )
+    .send()
 }
 
 fn is_asked(person: &Person<'_>) -> bool {
@@ -106,8 +125,14 @@ fn a_term_that_the_street_types_in_waits_for_the_chair_or_the_operator(server: &
     let clerk = server.accepts(&offices::invite(operator, &street));
 
     assert_eq!(working.enter(&clerk, 0, 1000).ok(202)["id"], estate.first["id"]);
-    assert!(!estate.public("terms/current").contains("冯十") && !estate.public("board").contains("冯十"));
-    assert_eq!([director, operator, member, &clerk, &working.supervisor].map(is_asked), [true, true, false, false, false]);
+    assert!(
+        !estate.public("terms/current").contains("冯十")
+            && !estate.public("board").contains("冯十")
+    );
+    assert_eq!(
+        [director, operator, member, &clerk, &working.supervisor].map(is_asked),
+        [true, true, false, false, false]
+    );
     assert!(proposals(operator, &estate.path)[0]["text"].as_str().unwrap().contains("主任：冯十"));
     working.decide(&clerk, "confirm").problem(403, "not_second_party");
     working.decide(&working.supervisor, "confirm").problem(403, "not_second_party");
@@ -119,16 +144,24 @@ fn a_term_that_the_street_types_in_waits_for_the_chair_or_the_operator(server: &
     working.enter(&clerk, 0, 1000).ok(202);
     working.decide(operator, "confirm").ok(204);
     let next = working.term();
-    assert_eq!((names(&next, "sitting"), &next["unconfirmed"]), (vec!["冯十", "褚林", "钱八"], &json!(false)));
+    assert_eq!(
+        (names(&next, "sitting"), &next["unconfirmed"]),
+        (vec!["冯十", "褚林", "钱八"], &json!(false))
+    );
     working.enter(&clerk, -1, 1000).ok(202);
     working.set(&clerk, "ends_on", json!(day(server, 1))).ok(202);
 
     // The hand-over needs nobody's consent a second time.
     let term = format!("{}/terms/{}", estate.path, next["id"].as_str().unwrap());
-    let link = clerk.post(&format!("{term}/invitations"), &json!({ "member": next["members"][0]["id"] })).ok(201);
+    let link = clerk
+        .post(&format!("{term}/invitations"), &json!({ "member": next["members"][0]["id"] }))
+        .ok(201);
     let successor = server.accepts(&secret(link["link"].as_str().unwrap()));
     clerk.request("POST", &format!("{term}/hand-over")).send().ok(204);
-    assert_eq!([director, member, &successor].map(|person| estate.has_access(person)), [false, false, true]);
+    assert_eq!(
+        [director, member, &successor].map(|person| estate.has_access(person)),
+        [false, false, true]
+    );
 }
 
 fn the_street_cannot_take_a_committee_apart_piece_by_piece(server: &Server) {
@@ -157,9 +190,15 @@ fn the_street_cannot_take_a_committee_apart_piece_by_piece(server: &Server) {
     working.decide(supervisor, "confirm").problem(403, "not_second_party");
     working.set(&caretaker, "director", estate.id("王小明")).ok(202);
     let directors_seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
-    caretaker.request("PUT", &directors_seat).json(&json!({ "name": "张三", "account": caretaker.id })).send().ok(202);
+    caretaker
+        .request("PUT", &directors_seat)
+        .json(&json!({ "name": "张三", "account": caretaker.id }))
+        .send()
+        .ok(202);
     let invitations = format!("{}/invitations", estate.term);
-    caretaker.post(&invitations, &json!({ "member": estate.id("张三") })).problem(403, "chair_invites");
+    caretaker
+        .post(&invitations, &json!({ "member": estate.id("张三") }))
+        .problem(403, "chair_invites");
     let colleague = format!("{}/staff/{}", estate.path, member.id);
     caretaker
         .request("DELETE", &format!("{colleague}/roles/member"))
@@ -184,7 +223,9 @@ fn a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link(server: &Server) 
         .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
         .problem(403, "chair_invites");
     let seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
-    let link = |to: &Person<'_>| supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send();
+    let link = |to: &Person<'_>| {
+        supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send()
+    };
     link(&helper).ok(202);
     set(&supervisor, &community, "director", estate.id("李四")).ok(202);
     estate.hand_over(&supervisor).problem(409, "no_successor");
@@ -198,7 +239,10 @@ fn more_time_for_the_committee_waits_for_a_supervisor(server: &Server) {
     working.decide(&working.director, "reject").ok(204);
     working.enter(&working.director, 1, 1800).ok(202);
     assert_eq!(working.term()["ends_on"], day(server, 1));
-    assert_eq!([&working.supervisor, &working.operator, &working.director].map(is_asked), [true, false, false]);
+    assert_eq!(
+        [&working.supervisor, &working.operator, &working.director].map(is_asked),
+        [true, false, false]
+    );
     assert_eq!(offices::read_first_row(server, &overview)["has_term_proposal"], true);
     working.decide(&working.operator, "confirm").problem(403, "not_second_party");
 
@@ -211,7 +255,10 @@ fn more_time_for_the_committee_waits_for_a_supervisor(server: &Server) {
     // It can still be confirmed when the old term has ended.
     working.wait(3);
     working.decide(&working.supervisor, "confirm").ok(204);
-    assert_eq!((&working.term()["number"], &working.term()["has_ended"]), (&json!(2), &json!(false)));
+    assert_eq!(
+        (&working.term()["number"], &working.term()["has_ended"]),
+        (&json!(2), &json!(false))
+    );
     assert!(working.estate.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
@@ -223,7 +270,11 @@ fn without_a_supervisor_it_holds_and_the_owners_are_told(server: &Server) {
     assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
     let next = enter(server, &chair, &estate.path, 1, 1800).ok(201);
     assert!(estate.public("terms/current").contains("\"unconfirmed\":true"));
-    assert!(estate.public(&format!("board/{}", next["notice"].as_str().unwrap())).contains("未经街道确认"));
+    assert!(
+        estate
+            .public(&format!("board/{}", next["notice"].as_str().unwrap()))
+            .contains("未经街道确认")
+    );
     // To type it again does not remove the mark.
     assert_eq!(enter(server, &chair, &estate.path, 0, 1800).ok(201)["unconfirmed"], true);
     decide(&chair, &estate.path, "reject").problem(403, "not_second_party");
@@ -235,11 +286,18 @@ fn without_a_supervisor_it_holds_and_the_owners_are_told(server: &Server) {
 fn whoever_typed_a_wrong_year_corrects_it_that_day(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let [chair, colleague, _] = ["chair", "chair", "supervisor"].map(|role| operator.brings(&community, role));
+    let [chair, colleague, _] =
+        ["chair", "chair", "supervisor"].map(|role| operator.brings(&community, role));
     let estate = Estate::new(server, &chair, &community, [&SEVEN[..5], &[]], -30);
-    assert_eq!((&estate.first["has_ended"], &estate.first["outlook"]["may_correct"]), (&json!(true), &json!(true)));
+    assert_eq!(
+        (&estate.first["has_ended"], &estate.first["outlook"]["may_correct"]),
+        (&json!(true), &json!(true))
+    );
     set(&colleague, &community, "ends_on", json!(day(server, 335))).problem(409, "term_ended");
-    assert_eq!(set(&chair, &community, "ends_on", json!(day(server, 335))).ok(200)["has_ended"], false);
+    assert_eq!(
+        set(&chair, &community, "ends_on", json!(day(server, 335))).ok(200)["has_ended"],
+        false
+    );
 
     // On a later day, a correction gives back no more than the mistake took.
     server.wait(DAY);
@@ -250,7 +308,8 @@ fn whoever_typed_a_wrong_year_corrects_it_that_day(server: &Server) {
     set(&chair, &community, "ends_on", json!(day(server, 334))).ok(200);
     set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
     server.wait(DAY);
-    set(&server.signs_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100))).problem(409, "term_ended");
+    set(&server.signs_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100)))
+        .problem(409, "term_ended");
 }
 
 fn a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_roll(server: &Server) {
@@ -263,11 +322,15 @@ fn a_chair_seats_nobody_by_typing_and_a_member_dissolves_nothing_through_the_rol
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 
     for (room, name, person) in [("104", "甲一", 204), ("103", "乙二", 203)] {
-        let buyer = json!({ "name": name, "id_number": crate::voting::casting::world::number(person) });
+        let buyer =
+            json!({ "name": name, "id_number": crate::voting::casting::world::number(person) });
         estate.correct_owner(member, room, &buyer);
     }
     let term = working.term();
-    assert_eq!((names(&term, "sitting"), &term["members"][2]["in_doubt"]), (vec!["张三", "李四", "王小明"], &json!(true)));
+    assert_eq!(
+        (names(&term, "sitting"), &term["members"][2]["in_doubt"]),
+        (vec!["张三", "李四", "王小明"], &json!(true))
+    );
 }
 
 stories!(

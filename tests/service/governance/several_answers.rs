@@ -1,4 +1,5 @@
-//! A survey's question that allows several answers, and the correction of a paper that was entered as a withdrawal.
+//! A survey's question that allows several answers, and the correction of a paper that was entered
+//! as a withdrawal.
 
 use serde_json::{Value, json};
 
@@ -11,7 +12,8 @@ fn publish_survey(estate: &Estate<'_>) -> String {
         { "text": "要办哪些？", "options": ["电梯", "停车", "绿化"], "multiple": true },
         { "text": "愿意帮忙吗？", "options": ["是", "否"] },
     ]);
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
+    let list = estate
+        .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     assert_eq!(estate.step(&list, "publish").ok(200)["questions"], questions);
     list
 }
@@ -19,7 +21,8 @@ fn publish_survey(estate: &Estate<'_>) -> String {
 /// Enters a paper of a flat in 3栋, and returns its household.
 fn enter_paper(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Value {
     let paper = merge(json!({ "way": "paper", "scan": estate.scan(list) }), more);
-    estate.enter(&estate.chair, list, &estate.line(list, "3", room, &paper)).ok(200)["household"].take()
+    estate.enter(&estate.chair, list, &estate.line(list, "3", room, &paper)).ok(200)["household"]
+        .take()
 }
 
 fn each_chosen_option_counts_the_owner_once(server: &Server) {
@@ -32,9 +35,14 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
         (json!({ "choices": [[], []] }), "/answers"),
         (json!({ "choices": [[0]], "answers": [1] }), "/choices"),
     ] {
-        assert_eq!(estate.answer(&list, &pass, &line).problem(422, "field_invalid")["errors"][0]["pointer"], pointer, "{line}");
+        assert_eq!(
+            estate.answer(&list, &pass, &line).problem(422, "field_invalid")["errors"][0]["pointer"],
+            pointer,
+            "{line}"
+        );
     }
-    let own = estate.answer(&list, &pass, &json!({ "choices": [[2, 0, 2]] })).ok(200)["line"].take();
+    let own =
+        estate.answer(&list, &pass, &json!({ "choices": [[2, 0, 2]] })).ok(200)["line"].take();
     assert_eq!((&own["choices"], &own["answers"]), (&json!([[0, 2], []]), &json!([0, null])));
     // The same ticks in another order are no differing entry.
     enter_paper(&estate, &list, 102, &json!({ "choices": [[0, 1], [1]] }));
@@ -43,8 +51,14 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
 
     let closed = estate.step(&list, "close").ok(200);
     let options = [counted(2, 13_135), counted(1, 7_325), counted(1, 5_810)];
-    assert_eq!(closed["totals"]["questions"][0], json!({ "options": options, "skipped": counted(1, 7_325) }));
-    assert_eq!((&closed["totals"]["answered"]["people"], &closed["disclosure"]["entered_replaced"]), (&json!(3), &json!(0)));
+    assert_eq!(
+        closed["totals"]["questions"][0],
+        json!({ "options": options, "skipped": counted(1, 7_325) })
+    );
+    assert_eq!(
+        (&closed["totals"]["answered"]["people"], &closed["disclosure"]["entered_replaced"]),
+        (&json!(3), &json!(0))
+    );
     assert_eq!(estate.read(&list, "table")["rows"][1]["choices"], json!([[0, 1], [1]]));
     for file in ["table.csv", "sheets/table"] {
         let table = estate.chair.get(&estate.path(&format!("{list}/{file}"))).text;
@@ -52,18 +66,31 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
     }
     let entry = server.get(&estate.public("board")).ok(200)["items"][0]["id"].take();
     let result = server.get(&estate.public(&format!("board/{}", entry.as_str().unwrap()))).text;
-    assert!(result.contains("“要办哪些？（可多选）”") && result.contains("各项相加可能多于答复的人数"), "{result}");
+    assert!(
+        result.contains("“要办哪些？（可多选）”") && result.contains("各项相加可能多于答复的人数"),
+        "{result}"
+    );
 }
 
 fn a_signed_vote_takes_one_choice(server: &Server) {
     let mut estate = Estate::new(server);
     let question = json!({ "text": "装吗？", "options": ["装", "不装"], "multiple": true });
-    let list = estate
-        .draft(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "方案。", "questions": [question], "days": 15 }));
+    let list = estate.draft(&json!({
+        "purpose": "signed_vote",
+        "title": "加装电梯",
+        "text": "方案。",
+        "questions": [question],
+        "days": 15
+    }));
     assert_eq!(estate.step(&list, "publish").ok(200)["questions"][0].get("multiple"), None);
     estate.wait_days(17);
-    let enter =
-        |choices: Value| estate.enter(&estate.chair, &list, &estate.line(&list, "3", 101, &json!({ "choices": choices })));
+    let enter = |choices: Value| {
+        estate.enter(
+            &estate.chair,
+            &list,
+            &estate.line(&list, "3", 101, &json!({ "choices": choices })),
+        )
+    };
     enter(json!([[0, 1]])).problem(422, "field_invalid");
     enter(json!([[0]])).ok(200);
 }
@@ -73,15 +100,23 @@ fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
     let list = publish_survey(&estate);
     let first_day = estate.read(&list, "households")["now"].take();
     estate.wait_days(2);
-    assert_eq!(enter_paper(&estate, &list, 101, &json!({ "withdraw": true }))["withdrawn"], "paper");
+    assert_eq!(
+        enter_paper(&estate, &list, 101, &json!({ "withdraw": true }))["withdrawn"],
+        "paper"
+    );
     let paper = json!({ "answers": [1], "at": first_day });
     assert_eq!(enter_paper(&estate, &list, 101, &paper)["answered"], false);
     let household = enter_paper(&estate, &list, 101, &merge(paper, &json!({ "corrects": true })));
     assert_eq!((&household["answered"], household.get("withdrawn")), (&json!(true), None));
 
     let lines = estate.read(&list, "lines")["items"].take();
-    let summarize = |index: usize| json!([lines[index]["withdraws"], lines[index]["mistyped"], lines[index]["status"]]);
-    assert_eq!([summarize(0), summarize(2)], [json!([true, true, "replaced"]), json!([false, false, "counts"])]);
+    let summarize = |index: usize| {
+        json!([lines[index]["withdraws"], lines[index]["mistyped"], lines[index]["status"]])
+    };
+    assert_eq!(
+        [summarize(0), summarize(2)],
+        [json!([true, true, "replaced"]), json!([false, false, "counts"])]
+    );
     assert!(estate.step(&list, "close").text.contains("有 1 户，工作人员注明是录入时写错"));
 }
 

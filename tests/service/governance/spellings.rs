@@ -1,4 +1,5 @@
-//! Names, flats, phones and sums as people write them: who is found, what counts once, and what stays private.
+//! Names, flats, phones and sums as people write them: who is found, what counts once, and what
+//! stays private.
 
 use serde_json::{Value, json};
 
@@ -38,12 +39,17 @@ fn encode(text: &str) -> String {
 
 fn get_pass(estate: &Estate<'_>, who: &Value, phone: &str) -> String {
     let proof = with_code(estate.server, &estate.public("owner/code"), who, phone, who.clone());
-    estate.server.post(&estate.public("owner/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
+    estate.server.post(&estate.public("owner/pass"), &proof).ok(201)["secret"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": extent }));
+    let list = estate.draft(
+        &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": extent }),
+    );
     estate.step(&list, "publish").ok(200);
     list
 }
@@ -59,7 +65,10 @@ fn find_unit(estate: &Estate<'_>, flat: &str) -> String {
 }
 
 fn list_phones(estate: &Estate<'_>, flat: &str) -> Vec<Value> {
-    let looked = estate.chair.post(&format!("{}/look", find_unit(estate, flat)), &json!({ "purpose": "call" })).ok(200);
+    let looked = estate
+        .chair
+        .post(&format!("{}/look", find_unit(estate, flat)), &json!({ "purpose": "call" }))
+        .ok(200);
     looked["owners"].as_array().unwrap().iter().map(|owner| owner["phones"].clone()).collect()
 }
 
@@ -98,7 +107,9 @@ fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
     server.wait(61);
     for (first, second) in [("陈国华", "陳 國華"), ("张国华", "張國華")] {
         server.post(&estate.public("owner/code"), &who("3-1-101", first)).ok(202);
-        server.post(&estate.public("owner/code"), &who("3栋1单元0101", second)).problem(429, "code_too_soon");
+        server
+            .post(&estate.public("owner/code"), &who("3栋1单元0101", second))
+            .problem(429, "code_too_soon");
     }
 }
 
@@ -121,7 +132,8 @@ fn other_names_in_front_give_no_new_guesses(server: &Server) {
 
 fn a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    let [together, alone] = ["3", "5"].map(|building| publish_survey(&estate, &json!([{ "building": building }])));
+    let [together, alone] =
+        ["3", "5"].map(|building| publish_survey(&estate, &json!([{ "building": building }])));
     let wife = who("3-1-501", "宋美琴");
     let pass = get_pass(&estate, &wife, COUPLES_PHONE);
     estate.answer(&together, &pass, &json!({ "answers": [0] })).ok(200);
@@ -130,27 +142,45 @@ fn a_co_owner_without_a_number_uses_the_flats_phone_for_that_flat_alone(server: 
 
     let petition = json!({ "owner": wife, "kind": "meeting", "text": "换物业" });
     let proof = with_code(server, &estate.public("petition-code"), &wife, COUPLES_PHONE, petition);
-    let id = server.post(&estate.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
+    let id =
+        server.post(&estate.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
     let path = estate.public(&format!("petitions/{id}"));
-    let proof =
-        with_code(server, &format!("{path}/code"), &wife, COUPLES_PHONE, json!({ "owner": who("3栋1单元501", "宋 美琴") }));
+    let proof = with_code(
+        server,
+        &format!("{path}/code"),
+        &wife,
+        COUPLES_PHONE,
+        json!({ "owner": who("3栋1单元501", "宋 美琴") }),
+    );
     server.post(&format!("{path}/pass"), &proof).ok(201);
 
     // Her pass ends with the number that it came from.
     let owners = json!([{ "name": "鲁大为", "phone": "" }, { "name": "宋美琴" }]);
     estate
         .chair
-        .post(&format!("{}/correct", find_unit(&estate, "3-1-501")), &json!({ "reason": "换号", "owners": owners }))
+        .post(
+            &format!("{}/correct", find_unit(&estate, "3-1-501")),
+            &json!({ "reason": "换号", "owners": owners }),
+        )
         .ok(200);
     estate.own(&together, &pass).problem(401, "owner_pass_ended");
 }
 
 fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
-    let election = Election::nominating_on(server, &roll().replace(&format!("5,1,501,80,宋美琴,{},\n", id_number(5)), ""));
+    let election = Election::nominating_on(
+        server,
+        &roll().replace(&format!("5,1,501,80,宋美琴,{},\n", id_number(5)), ""),
+    );
     let path = election.public("nominations/code");
     server.post(&path, &who("3-1-501", "宋美琴")).ok(202);
     let nominee = who("3-1-101", "陳國華");
-    let proof = with_code(server, &path, &nominee, "19900010001", merge(nominee.clone(), &json!({ "form": form() })));
+    let proof = with_code(
+        server,
+        &path,
+        &nominee,
+        "19900010001",
+        merge(nominee.clone(), &json!({ "form": form() })),
+    );
     let made = server.post(&election.public("nominations"), &proof).ok(201);
     assert_eq!(count_codes(server, COUPLES_PHONE), 0);
     let look = format!("{}/nominations/{}/look", election.path(), made["id"].as_str().unwrap());
@@ -162,7 +192,10 @@ fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let pass = get_pass(&estate, &who("3-1-601", "杜春生"), "19900010006");
     let correct = |owner: Value| {
-        let body = json!({ "reason": "号码已易主", "owners": [merge(owner, &json!({ "name": "杜春生" }))] });
+        let body = json!({
+            "reason": "号码已易主",
+            "owners": [merge(owner, &json!({ "name": "杜春生" }))]
+        });
         estate.chair.post(&format!("{}/correct", find_unit(&estate, "3-1-601")), &body).ok(200);
         list_phones(&estate, "3-1-601")
     };
@@ -170,14 +203,23 @@ fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
     assert_eq!(correct(json!({ "phone": "" })), [json!(["043188881234"])]);
     estate.own(&publish_survey(&estate, &json!([])), &pass).problem(401, "owner_pass_ended");
     correct(json!({ "phone": "19900010007" }));
-    assert_eq!(correct(json!({ "phone": "199 0001 0008", "replaces_phones": true })), [json!(["19900010008", "043188881234"])]);
+    assert_eq!(
+        correct(json!({ "phone": "199 0001 0008", "replaces_phones": true })),
+        [json!(["19900010008", "043188881234"])]
+    );
 }
 
 fn searches_find_any_script_case_and_numeral(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    for (words, room) in [("陳國", "101"), ("anna", "201"), ("阿依古丽买", "301"), ("3-1-0601", "601"), ("叁棟 1 601", "601")]
-    {
-        let found = list_items(&estate.chair.get(&estate.path(&format!("roll/units?q={}", encode(words)))));
+    for (words, room) in [
+        ("陳國", "101"),
+        ("anna", "201"),
+        ("阿依古丽买", "301"),
+        ("3-1-0601", "601"),
+        ("叁棟 1 601", "601"),
+    ] {
+        let found =
+            list_items(&estate.chair.get(&estate.path(&format!("roll/units?q={}", encode(words)))));
         assert_eq!(found.iter().map(|unit| &unit["room"]).collect::<Vec<_>>(), [room], "{words}");
     }
     let operator = server.operator();
@@ -190,31 +232,63 @@ fn searches_find_any_script_case_and_numeral(server: &Server) {
         ("南湖花園１２期", "南湖花园（十二期）"),
         ("东方明珠三号院", "東方明珠3號院"),
     ] {
-        let found = list_items(&server.get(&format!("/api/v1/public/communities?q={}", encode(words))));
-        assert_eq!(found.iter().map(|estate| &estate["name"]).collect::<Vec<_>>(), [name], "{words}");
+        let found =
+            list_items(&server.get(&format!("/api/v1/public/communities?q={}", encode(words))));
+        assert_eq!(
+            found.iter().map(|estate| &estate["name"]).collect::<Vec<_>>(),
+            [name],
+            "{words}"
+        );
     }
 }
 
 fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
     let estate = petitions::Estate::new(server);
-    let declare = |[building, stair, room]: [&str; 3], name: &str| json!({ "unit": { "building": building, "stair": stair, "room": room }, "name": name, "area": 8_956 });
+    let declare = |[building, stair, room]: [&str; 3], name: &str| {
+        json!({
+            "unit": { "building": building, "stair": stair, "room": room },
+            "name": name,
+            "area": 8_956
+        })
+    };
     let mother = merge(declare(["3", "2", "501"], "宋美琴"), &json!({ "phone": COUPLES_PHONE }));
     let first = json!({ "kind": "first_meeting", "entitled": counted(40, 320_000) });
     let too_large = json!({ "area": 895_600 });
-    assert_refused(&estate.try_open(&merge(mother.clone(), &too_large), COUPLES_PHONE, &first), "/area");
+    assert_refused(
+        &estate.try_open(&merge(mother.clone(), &too_large), COUPLES_PHONE, &first),
+        "/area",
+    );
     let petition = estate.open(&mother, COUPLES_PHONE, &first);
     let count = || estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
-    for flat in [["3", "2", "0501"], ["3", "", "2-501"], ["3-2", "", "501"], ["", "", "3 2 501"], ["三棟", "二單元", "五樓一號"]]
-    {
+    for flat in [
+        ["3", "2", "0501"],
+        ["3", "", "2-501"],
+        ["3-2", "", "501"],
+        ["", "", "3 2 501"],
+        ["三棟", "二單元", "五樓一號"],
+    ] {
         estate.enter(&petition, &declare(flat, "鲁大为")).ok(200);
     }
     estate.enter(&petition, &declare(["3", "", "501"], "宋 美琴")).ok(200);
-    assert_refused(&estate.enter(&petition, &merge(declare(["3", "2", "502"], "杜春生"), &too_large)), "/area");
+    assert_refused(
+        &estate.enter(&petition, &merge(declare(["3", "2", "502"], "杜春生"), &too_large)),
+        "/area",
+    );
     assert_eq!(count(), counted(1, 8_956));
 
     let son = declare(["3", "2", "601"], "鲁小为");
-    let pass = estate.pass(&petition, &merge(son.clone(), &json!({ "phone": COUPLES_PHONE })), COUPLES_PHONE);
-    assert!(estate.signature("PUT", &petition, &pass).problem(409, "phone_has_signed").to_string().contains("纸"));
+    let pass = estate.pass(
+        &petition,
+        &merge(son.clone(), &json!({ "phone": COUPLES_PHONE })),
+        COUPLES_PHONE,
+    );
+    assert!(
+        estate
+            .signature("PUT", &petition, &pass)
+            .problem(409, "phone_has_signed")
+            .to_string()
+            .contains("纸")
+    );
     let status = estate.signature("GET", &petition, &pass).ok(200);
     assert_eq!([&status["signed"], &status["signed_for_other_flat"]], [false, true]);
     estate.enter(&petition, &son).ok(200);
@@ -234,8 +308,14 @@ fn a_papers_flat_is_found_and_never_one_that_contradicts_it(server: &Server) {
         ("3栋2单元501", &[]),
     ] {
         let found = estate.read(&list, &format!("households?q={}", encode(words)));
-        let to_flat = |home: &Value| format!("{}-{}", home["building"].as_str().unwrap(), home["room"].as_str().unwrap());
-        assert_eq!(found["items"].as_array().unwrap().iter().map(to_flat).collect::<Vec<_>>(), expected, "{words}");
+        let to_flat = |home: &Value| {
+            format!("{}-{}", home["building"].as_str().unwrap(), home["room"].as_str().unwrap())
+        };
+        assert_eq!(
+            found["items"].as_array().unwrap().iter().map(to_flat).collect::<Vec<_>>(),
+            expected,
+            "{words}"
+        );
     }
 }
 
@@ -243,25 +323,46 @@ fn what_a_raiser_withheld_is_neither_shown_nor_published(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let company = estate.chair.brings(&estate.community, "property_company");
     let rest = "101 102 201 202 四户都停水，2027-10-15 - 2027-10-18";
-    let text = format!("我是3栋1单元601杜春生，601室漏水，打199.0001.0002或(199)0001-0002或199　0001　0002。{rest}");
-    let body = json!({ "name": "杜 春生", "room": "3-1-601", "contact": "+86 199 0001 0000", "text": text, "shares": [] });
+    let text = format!(
+        "我是3栋1单元601杜春生，601室漏水，打199.0001.0002或(199)0001-0002或199　0001　0002。{rest}"
+    );
+    let body = json!({
+        "name": "杜 春生",
+        "room": "3-1-601",
+        "contact": "+86 199 0001 0000",
+        "text": text,
+        "shares": []
+    });
     let issue = Raised::new(server, &estate.community, &body);
     let summarise = |issue: &Raised, summary: &str| {
         let body = json!({ "summary": summary, "party": "property_company" });
-        estate.chair.put(&format!("{}/assignment", issue.path), &estate.chair.get(&issue.path).etag(), &body)
+        estate.chair.put(
+            &format!("{}/assignment", issue.path),
+            &estate.chair.get(&issue.path).etag(),
+            &body,
+        )
     };
-    for summary in ["杜春生家漏水", "漏水，电话19900010000", "六〇一室漏水", "漏水，找199-0001-0002"] {
+    for summary in
+        ["杜春生家漏水", "漏水，电话19900010000", "六〇一室漏水", "漏水，找199-0001-0002"]
+    {
         assert_refused(&summarise(&issue, summary), "/summary");
     }
     assign(&estate.chair, &issue, "property_company").ok(200);
-    assert_eq!(issue.look(&company).ok(200)["text"], format!("我是***，***漏水，打***或***或***。{rest}"));
+    assert_eq!(
+        issue.look(&company).ok(200)["text"],
+        format!("我是***，***漏水，打***或***或***。{rest}")
+    );
     let replies = format!("{}/replies", issue.path);
     assert_refused(&estate.chair.post(&replies, &json!({ "text": "已联系杜·春生" })), "/text");
     estate.chair.post(&replies, &json!({ "text": "报修请打 0431-88881234" })).ok(200);
     // A refusal would tell the company that it has guessed the flat.
     company.post(&replies, &json!({ "text": "已查看601室" })).ok(200);
 
-    let nameless = Raised::new(server, &estate.community, &merge(body, &json!({ "name": "业主", "text": "业主们都说水压低" })));
+    let nameless = Raised::new(
+        server,
+        &estate.community,
+        &merge(body, &json!({ "name": "业主", "text": "业主们都说水压低" })),
+    );
     summarise(&nameless, "业主反映水压低").ok(200);
     assert_eq!(nameless.look(&company).ok(200)["text"], "业主们都说水压低");
 }
@@ -270,40 +371,81 @@ fn an_answer_does_not_publish_who_objected(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     stage.publishes(ROLL);
     stage.objects("roll", "陳 國華").ok(201);
-    let answer = |summary: &str, answer: &str| json!({ "decision": "rejected", "summary": summary, "answer": answer });
+    let answer = |summary: &str, answer: &str| {
+        json!({
+            "decision": "rejected",
+            "summary": summary,
+            "answer": answer
+        })
+    };
     assert_refused(&stage.answers(1, "\"1\"", &answer("陈国华的面积", "已核对")), "/summary");
-    assert_refused(&stage.answers(1, "\"1\"", &answer("某户面积", "已致电 139 0431 7788")), "/answer");
+    assert_refused(
+        &stage.answers(1, "\"1\"", &answer("某户面积", "已致电 139 0431 7788")),
+        "/answer",
+    );
     let together = json!({ "numbers": [1], "answer": answer("一号楼101室的面积", "已核对") });
-    assert_refused(&stage.chair.post(&format!("{}/objection-answers", stage.poll), &together), "/summary");
+    assert_refused(
+        &stage.chair.post(&format!("{}/objection-answers", stage.poll), &together),
+        "/summary",
+    );
     stage.answers(1, "\"1\"", &answer("某户面积", "已核对")).ok(200);
 }
 
 fn an_adopted_comment_is_not_published_with_its_author(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    let list = estate.draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
+    let list = estate
+        .draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     estate.step(&list, "publish").ok(200);
     let pass = get_pass(&estate, &who("3-1-601", "杜春生"), "19900010006");
     estate
-        .answer(&list, &pass, &json!({ "comment": { "text": "我是3-1-601杜春生，电话199 0001 0006，小型犬应当允许" } }))
+        .answer(
+            &list,
+            &pass,
+            &json!({
+                "comment": { "text": "我是3-1-601杜春生，电话199 0001 0006，小型犬应当允许" }
+            }),
+        )
         .ok(200);
     let answer = |body: Value| {
-        estate.chair.post(&estate.path(&format!("{list}/comments/1/answer")), &merge(body, &json!({ "adopted": true })))
+        estate.chair.post(
+            &estate.path(&format!("{list}/comments/1/answer")),
+            &merge(body, &json!({ "adopted": true })),
+        )
     };
     assert_refused(&answer(json!({})), "/summary");
     assert_refused(&answer(json!({ "summary": "601室认为小型犬应当允许" })), "/summary");
-    assert_refused(&answer(json!({ "summary": "小型犬应当允许", "reason": "谢谢杜春生" })), "/reason");
+    assert_refused(
+        &answer(json!({ "summary": "小型犬应当允许", "reason": "谢谢杜春生" })),
+        "/reason",
+    );
     answer(json!({ "summary": "小型犬应当允许" })).ok(200);
 }
 
 fn a_lifts_form_suggests_only_what_is_plain(server: &Server) {
-    let units = [("5A", "住宅"), ("4楼东", "住宅"), ("3-1", "住宅"), ("10201", "商铺"), ("612", "储藏"), ("305", "车位")];
-    let row =
-        |(serial, (room, purpose)): (u32, (&str, &str))| format!("3,1,{room},30,{purpose},杜春生,{}\n", id_number(serial.min(4)));
-    let roll = format!("楼栋,单元,房号,专有面积,用途,权利人姓名,证件号码\n{}", (1..).zip(units).map(row).collect::<String>());
+    let units = [
+        ("5A", "住宅"),
+        ("4楼东", "住宅"),
+        ("3-1", "住宅"),
+        ("10201", "商铺"),
+        ("612", "储藏"),
+        ("305", "车位"),
+    ];
+    let row = |(serial, (room, purpose)): (u32, (&str, &str))| {
+        format!("3,1,{room},30,{purpose},杜春生,{}\n", id_number(serial.min(4)))
+    };
+    let roll = format!(
+        "楼栋,单元,房号,专有面积,用途,权利人姓名,证件号码\n{}",
+        (1..).zip(units).map(row).collect::<String>()
+    );
     let estate = Estate::with_roll(server, &roll);
     let load_form = |text: &str| {
-        let lift =
-            json!({ "purpose": "signed_vote", "title": "加装电梯", "text": text, "extent": [{ "building": "3" }], "days": 30 });
+        let lift = json!({
+            "purpose": "signed_vote",
+            "title": "加装电梯",
+            "text": text,
+            "extent": [{ "building": "3" }],
+            "days": 30
+        });
         let list = estate.draft(&merge(lift, &json!({ "convener": "residents_committee" })));
         estate.step(&list, "publish").ok(200);
         estate.read(&list, "shares")
@@ -311,9 +453,11 @@ fn a_lifts_form_suggests_only_what_is_plain(server: &Server) {
     let plan = load_form("预计总费用约 48 万元。");
     assert_eq!(plan["suggested_amount"], 48_000_000);
     let payers = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
-    let floors: Vec<Value> = payers.map(|flat| json!([flat["unit"]["room"], flat["floor"]])).collect();
+    let floors: Vec<Value> =
+        payers.map(|flat| json!([flat["unit"]["room"], flat["floor"]])).collect();
     assert_eq!(json!(floors), json!([["3-1", 3], ["4楼东", 4], ["5A", 5], ["10201", 2]]));
-    for text in ["45万8000元", "48万，政府补贴18万元", "肆拾伍万元，每年维保5000元"] {
+    for text in ["45万8000元", "48万，政府补贴18万元", "肆拾伍万元，每年维保5000元"]
+    {
         assert_eq!(load_form(text).get("suggested_amount"), None, "{text}");
     }
 }
@@ -322,10 +466,18 @@ fn a_pasted_agenda_is_numbered_once(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let mut members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
-    let term = json!({ "starts_on": "2025-06-01", "ends_on": "2030-05-31", "seats": 5, "members": members });
+    let term = json!({
+        "starts_on": "2025-06-01",
+        "ends_on": "2030-05-31",
+        "seats": 5,
+        "members": members
+    });
     estate.chair.post(&estate.path("terms"), &term).ok(201);
     let agenda = json!({ "agenda": ["1. 门禁", "二、绿化", "（三）停车", "8.2号楼", "3、4号楼"] });
-    let meeting = estate.chair.post(&estate.path("meetings"), &merge(plan(&json!("2026-03-02")), &agenda)).ok(201);
+    let meeting = estate
+        .chair
+        .post(&estate.path("meetings"), &merge(plan(&json!("2026-03-02")), &agenda))
+        .ok(201);
     assert_eq!(meeting["agenda"], json!(["门禁", "绿化", "停车", "8.2号楼", "3、4号楼"]));
 }
 
@@ -333,7 +485,8 @@ fn a_surveys_remarks_are_in_its_workbook(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let list = publish_survey(&estate, &json!([]));
     for remark in ["写错了", "先修路灯"] {
-        let line = estate.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
+        let line =
+            estate.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
         estate.enter(&estate.chair, &list, &line).ok(200);
     }
     estate.step(&list, "close").ok(200);

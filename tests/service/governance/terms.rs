@@ -1,4 +1,5 @@
-//! The committee's term: the hand-over, changes of members, a recall and the end. `whole/` has the elections that begin a term.
+//! The committee's term: the hand-over, changes of members, a recall and the end. `whole/` has the
+//! elections that begin a term.
 
 use serde_json::{Value, json};
 
@@ -10,13 +11,15 @@ use crate::voting::opening::{Announced, DAY, later};
 
 /// The date in China so many days from now.
 pub(crate) fn day(server: &Server, days: i64) -> String {
-    let then = jiff::Timestamp::from_second(server.now().as_second() + 8 * 3600 + days * 86_400).unwrap();
+    let then =
+        jiff::Timestamp::from_second(server.now().as_second() + 8 * 3600 + days * 86_400).unwrap();
     then.to_string()[..10].to_owned()
 }
 
 /// The names of those with this standing, in the order of the list.
 pub(crate) fn names<'t>(term: &'t Value, standing: &str) -> Vec<&'t str> {
-    let members = term["members"].as_array().unwrap().iter().filter(|member| member["standing"] == standing);
+    let members =
+        term["members"].as_array().unwrap().iter().filter(|member| member["standing"] == standing);
     members.map(|member| member["name"].as_str().unwrap()).collect()
 }
 
@@ -25,12 +28,19 @@ pub(crate) fn current(reader: &Person<'_>, community: &str) -> Value {
 }
 
 pub(super) fn member(term: &Value, name: &str) -> Value {
-    term["members"].as_array().unwrap().iter().find(|member| member["name"] == name).unwrap().clone()
+    term["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|member| member["name"] == name)
+        .unwrap()
+        .clone()
 }
 
 /// The duties of the term as it stands.
 fn duties(term: &Value) -> Vec<&str> {
-    let open = term["outlook"]["duties"].as_array().unwrap().iter().filter(|duty| duty["event"].is_null());
+    let open =
+        term["outlook"]["duties"].as_array().unwrap().iter().filter(|duty| duty["event"].is_null());
     open.map(|duty| duty["duty"].as_str().unwrap()).collect()
 }
 
@@ -53,7 +63,8 @@ impl<'s> Estate<'s> {
         [members, alternates]: [&[&str]; 2],
         days_left: i64,
     ) -> Self {
-        let entries = |names: &[&str]| names.iter().map(|name| json!({ "name": name })).collect::<Value>();
+        let entries =
+            |names: &[&str]| names.iter().map(|name| json!({ "name": name })).collect::<Value>();
         let mut body = json!({ "starts_on": day(server, -400), "ends_on": day(server, days_left), "seats": members.len(),
             "members": entries(members), "alternates": entries(alternates) });
         body["members"][0]["office"] = json!("director");
@@ -68,7 +79,9 @@ impl<'s> Estate<'s> {
     }
 
     pub(super) fn invite(&self, by: &Person<'_>, name: &str) -> String {
-        let made = by.post(&format!("{}/invitations", self.term), &json!({ "member": self.id(name) })).ok(201);
+        let made = by
+            .post(&format!("{}/invitations", self.term), &json!({ "member": self.id(name) }))
+            .ok(201);
         secret(made["link"].as_str().unwrap())
     }
 
@@ -90,25 +103,35 @@ impl<'s> Estate<'s> {
 
     pub(super) fn correct_owner(&self, by: &Person<'_>, room: &str, owner: &Value) {
         let units = by.get(&format!("{}/roll/units", self.path)).ok(200);
-        let unit =
-            units["items"].as_array().unwrap().iter().find(|unit| unit.to_string().contains(&format!("\"{room}\""))).unwrap();
+        let unit = units["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|unit| unit.to_string().contains(&format!("\"{room}\"")))
+            .unwrap();
         let path = format!("{}/roll/units/{}/correct", self.path, unit["id"].as_str().unwrap());
         by.post(&path, &json!({ "owners": [owner], "reason": "核对产权证" })).ok(200);
     }
 
     pub(super) fn public(&self, rest: &str) -> String {
-        let answer = self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.community));
+        let answer =
+            self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.community));
         answer.ok(200).to_string()
     }
 }
 
 pub(crate) fn step(chair: &Person<'_>, poll: &str, step: &str, body: &Value) -> Answer {
-    chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(poll).etag()).json(body).send()
+    chair
+        .request("POST", &format!("{poll}/{step}"))
+        .header("If-Match", &chair.get(poll).etag())
+        .json(body)
+        .send()
 }
 
 pub(super) const SEVEN: [&str; 7] = ["张三", "李四", "王小明", "赵六", "孙七", "钱八", "陈九"];
 
-/// The seven in 101 to 107, then two alternates, and a second flat of 李四. `replaced` are rooms with other owners.
+/// The seven in 101 to 107, then two alternates, and a second flat of 李四. `replaced` are rooms
+/// with other owners.
 pub(super) fn file(replaced: &[(u32, &str)]) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n");
     for (room, name) in (101..).zip(SEVEN.into_iter().chain(["冯十", "褚林", "李四"])) {
@@ -129,30 +152,53 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     let teller = leader.brings(&community, "teller");
     leader.takes(&community, file(&[]).as_bytes());
     let terms = format!("/api/v1/communities/{community}/terms");
-    let typed = json!({ "starts_on": "2026-01-31", "ends_on": "2031-01-31", "seats": 5, "members": [{ "name": "张三" }] });
+    let typed = json!({
+        "starts_on": "2026-01-31",
+        "ends_on": "2031-01-31",
+        "seats": 5,
+        "members": [{ "name": "张三" }]
+    });
     for (key, value, pointer) in [
         ("ends_on", json!("2031-02-01"), "/ends_on"),
         ("starts_on", json!("31.1.2026"), "/starts_on"),
         ("members", json!([{ "name": "张三" }, { "name": " 张三" }]), "/members/1/name"),
-        ("members", json!([{ "name": "张三", "unit": { "building": "1", "stair": "1", "room": "102" } }]), "/members/0/unit"),
+        (
+            "members",
+            json!([{ "name": "张三", "unit": { "building": "1", "stair": "1", "room": "102" } }]),
+            "/members/0/unit",
+        ),
         ("seats", json!(0), "/seats"),
     ] {
         let mut body = typed.clone();
         body[key] = value;
-        assert_eq!(leader.post(&terms, &body).problem(422, "field_invalid")["errors"][0]["pointer"], pointer);
+        assert_eq!(
+            leader.post(&terms, &body).problem(422, "field_invalid")["errors"][0]["pointer"],
+            pointer
+        );
     }
     let estate = Estate::new(server, &leader, &community, [&SEVEN, &["冯十", "褚林"]], 1000);
     let now = |reader: &Person<'_>| current(reader, &community);
-    assert_eq!(duties(&estate.first), ["begin_renewal"], "it took office last year, so no hand-over is due");
+    assert_eq!(
+        duties(&estate.first),
+        ["begin_renewal"],
+        "it took office last year, so no hand-over is due"
+    );
     assert!(estate.public("board").contains("业主委员会成员和分工公告"));
-    assert!(estate.public("terms/current").contains("褚林") && !estate.public("terms/current").contains("109"));
+    assert!(
+        estate.public("terms/current").contains("褚林")
+            && !estate.public("terms/current").contains("109")
+    );
 
-    // Nobody is locked out: the hand-over waits for the director, and links outlast whoever made them.
+    // Nobody is locked out: the hand-over waits for the director, and links outlast whoever made
+    // them.
     let links = ["张三", "王小明", "赵六", "孙七"].map(|name| estate.invite(&leader, name));
     estate.hand_over(&leader).problem(409, "no_successor");
     let director = server.accepts(&links[0]);
     estate.hand_over(&leader).ok(204);
-    assert_eq!([&leader, &helper, &teller, &director].map(|person| estate.has_access(person)), [false, false, true, true]);
+    assert_eq!(
+        [&leader, &helper, &teller, &director].map(|person| estate.has_access(person)),
+        [false, false, true, true]
+    );
     let wang = server.accepts(&links[1]);
     let zhao = server.accepts(&links[2]);
     estate.record(&wang, "resigned", "赵六").problem(403, "forbidden");
@@ -161,7 +207,10 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     estate.correct_owner(&director, "103", &json!({ "name": "王晓明", "id_number": number(103) }));
     assert_eq!(member(&now(&wang), "王小明")["in_doubt"], false);
     estate.correct_owner(&director, "103", &json!({ "name": "汪晓明" }));
-    assert_eq!((names(&now(&wang), "sitting").len(), &member(&now(&wang), "王小明")["in_doubt"]), (7, &json!(true)));
+    assert_eq!(
+        (names(&now(&wang), "sitting").len(), &member(&now(&wang), "王小明")["in_doubt"]),
+        (7, &json!(true))
+    );
     assert!(director.get("/api/v1/work").text.contains("members_in_doubt"));
     let corrected = format!("{}/members/{}", estate.term, estate.id("王小明").as_str().unwrap());
     director.request("PUT", &corrected).json(&json!({ "name": "汪晓明" })).send().ok(200);
@@ -169,29 +218,59 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
 
     // A member's correction does not unseat the chair.
     estate.correct_owner(&wang, "101", &json!({ "name": "郑一", "id_number": number(201) }));
-    assert_eq!((names(&now(&wang), "sitting").len(), &member(&now(&wang), "张三")["in_doubt"]), (7, &json!(true)));
+    assert_eq!(
+        (names(&now(&wang), "sitting").len(), &member(&now(&wang), "张三")["in_doubt"]),
+        (7, &json!(true))
+    );
 
     // A wrong file raises doubts, which the right one ends. 李四 sells one of two flats.
     director.takes(&community, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
-    assert_eq!((names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]), (0, &json!(true)));
+    assert_eq!(
+        (names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]),
+        (0, &json!(true))
+    );
     let right = director.takes(&community, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
     assert!(!now(&wang).to_string().contains("\"in_doubt\":true"));
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
 
     // The buyer of 赵六's flat registers.
-    crate::owners::claims::submit(server, &community, &crate::owners::claims::of("1-1-104", "吴兰", "13904310001"));
+    crate::owners::claims::submit(
+        server,
+        &community,
+        &crate::owners::claims::of("1-1-104", "吴兰", "13904310001"),
+    );
     let claims = format!("{}/claims", estate.path);
-    let claim = format!("{claims}/{}", director.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
+    let claim =
+        format!("{claims}/{}", director.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
     let etag = director.request("POST", &format!("{claim}/look")).send().etag();
     let sale = json!({ "base": right["id"], "becomes": "replaces", "answer": "已登记。" });
-    director.request("POST", &format!("{claim}/confirm")).header("If-Match", &etag).json(&sale).send().ok(200);
+    director
+        .request("POST", &format!("{claim}/confirm"))
+        .header("If-Match", &etag)
+        .json(&sale)
+        .send()
+        .ok(200);
     let term = now(&wang);
-    assert_eq!((names(&term, "left"), &term["events"][0]["kind"]), (vec!["赵六"], &json!("sold_flat")));
-    assert!(!estate.has_access(&zhao) && estate.public("board").contains("业主委员会成员变动公告（赵六）"));
-    let papers = term["outlook"]["duties"].as_array().unwrap().iter().find(|duty| duty["duty"] == "return_papers").unwrap();
+    assert_eq!(
+        (names(&term, "left"), &term["events"][0]["kind"]),
+        (vec!["赵六"], &json!("sold_flat"))
+    );
+    assert!(
+        !estate.has_access(&zhao)
+            && estate.public("board").contains("业主委员会成员变动公告（赵六）")
+    );
+    let papers = term["outlook"]["duties"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|duty| duty["duty"] == "return_papers")
+        .unwrap();
     assert_eq!(papers["due"], day(server, 3));
     assert!(papers["citation"]["source"].as_str().unwrap().contains("53"), "{papers}");
-    assert_eq!((duties(&term), &term["outlook"]["next_alternate"]), (vec!["fill_seat", "begin_renewal"], &estate.id("冯十")));
+    assert_eq!(
+        (duties(&term), &term["outlook"]["next_alternate"]),
+        (vec!["fill_seat", "begin_renewal"], &estate.id("冯十"))
+    );
 
     // It is taken back, with the access, and then recorded by hand.
     let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
@@ -204,7 +283,10 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
 
     // A link ends with the seat. When the director goes, the next in rank keeps the desk open.
     estate.record(&director, "incapacity", "孙七").ok(201);
-    assert_eq!(server.post("/api/v1/invitations/look", &json!({ "secret": links[3] })).ok(200)["state"], "withdrawn");
+    assert_eq!(
+        server.post("/api/v1/invitations/look", &json!({ "secret": links[3] })).ok(200)["state"],
+        "withdrawn"
+    );
     let way_back = json!({ "secret": estate.invite(&director, "陈九") });
     estate.record(&director, "resigned", "张三").ok(201);
     assert_eq!(server.post("/api/v1/invitations/look", &way_back).ok(200)["state"], "withdrawn");
@@ -212,10 +294,16 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     let four = estate.record(&wang, "resigned", "钱八").ok(201);
     assert_eq!(duties(&four), ["first_meeting", "fill_seat", "begin_renewal"]);
     let draft = estate.begin(&wang, &json!({ "purpose": "by_election" })).ok(201);
-    assert_eq!((&draft["items"][0]["scope"], &draft["items"][0]["seats"]), (&json!("vacancies"), &json!(3)));
+    assert_eq!(
+        (&draft["items"][0]["scope"], &draft["items"][0]["seats"]),
+        (&json!("vacancies"), &json!(3))
+    );
     assert_eq!(draft["convener"], "owners_committee");
     estate.begin(&wang, &json!({ "purpose": "by_election" })).problem(409, "term_poll_runs");
-    assert_eq!(duties(&estate.record(&wang, "resigned", "陈九").ok(201)), ["first_meeting", "elect_anew", "begin_renewal"]);
+    assert_eq!(
+        duties(&estate.record(&wang, "resigned", "陈九").ok(201)),
+        ["first_meeting", "elect_anew", "begin_renewal"]
+    );
     assert!(estate.public("terms/current").contains("\"has_too_few\":true"));
 }
 
@@ -226,14 +314,23 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     let supervisor = operator.brings(&community, "supervisor");
     let version = leader.takes(&community, roll(3).as_bytes())["id"].clone();
     let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], 1000);
-    let [director, deputy] = ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
+    let [director, deputy] =
+        ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
     estate.hand_over(&director).ok(204);
     let invitations = format!("{}/invitations", estate.term);
     supervisor.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
-    supervisor.post(&invitations, &json!({ "member": estate.id("张三") })).problem(403, "no_caretaker_needed");
+    supervisor
+        .post(&invitations, &json!({ "member": estate.id("张三") }))
+        .problem(403, "no_caretaker_needed");
     let term = current(&supervisor, &community);
-    let offices = json!({ "starts_on": term["starts_on"], "ends_on": term["ends_on"], "director": estate.id("李四") });
-    supervisor.put(&estate.term, &format!("\"{}\"", term["version"]), &offices).problem(403, "no_caretaker_needed");
+    let offices = json!({
+        "starts_on": term["starts_on"],
+        "ends_on": term["ends_on"],
+        "director": estate.id("李四")
+    });
+    supervisor
+        .put(&estate.term, &format!("\"{}\"", term["version"]), &offices)
+        .problem(403, "no_caretaker_needed");
     // A seat has one account, and only a chair gives it to another.
     let [earlier, successor] = ["member"; 2].map(|role| director.brings(&community, role));
     let seat = format!("{}/members/{}", estate.term, estate.id("孙七").as_str().unwrap());
@@ -261,13 +358,24 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     let link = json!({ "secret": estate.invite(&employee, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
-    operator.request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", employee.id)).send().ok(204);
+    operator
+        .request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", employee.id))
+        .send()
+        .ok(204);
     assert_eq!(state(), "withdrawn");
 
-    let stranger = json!({ "title": "罢免", "items": [{ "type": "matter", "subject": "committee", "title": "是否罢免周五" }] });
+    let stranger = json!({
+        "title": "罢免",
+        "items": [{ "type": "matter", "subject": "committee", "title": "是否罢免周五" }]
+    });
     deputy.post(&format!("{}/polls", estate.path), &stranger).problem(422, "field_invalid");
-    let defence = crate::voting::annexes::attach(&deputy, &estate.path, "张三的申辩", PAPER.as_bytes());
-    let recall = json!({ "member": estate.id("张三"), "grounds": "一年内缺席会议过半。", "annexes": [defence] });
+    let defence =
+        crate::voting::annexes::attach(&deputy, &estate.path, "张三的申辩", PAPER.as_bytes());
+    let recall = json!({
+        "member": estate.id("张三"),
+        "grounds": "一年内缺席会议过半。",
+        "annexes": [defence]
+    });
     let body = json!({ "purpose": "recall", "recalls": [recall] });
     estate.begin(&director, &body).problem(403, "own_recall");
     let draft = estate.begin(&deputy, &body).ok(201);
@@ -283,19 +391,37 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
 
     let link = supervisor.post(&invitations, &json!({})).ok(201);
     let links = director.get(&format!("{}/invitations", estate.path)).ok(200);
-    let offer = links["items"].as_array().unwrap().iter().find(|one| one["role"] == "chair" && one["state"] == "open").unwrap();
+    let offer = links["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|one| one["role"] == "chair" && one["state"] == "open")
+        .unwrap();
     let open_link = format!("{}/invitations/{}", estate.path, offer["id"].as_str().unwrap());
     director.request("DELETE", &open_link).send().problem(403, "own_recall");
-    director.post(&format!("{}/invitations", estate.path), &json!({ "role": "member" })).problem(403, "own_recall");
-    let opponent = format!("{}/staff/{}", estate.path, deputy.get("/api/v1/me").ok(200)["id"].as_str().unwrap());
+    director
+        .post(&format!("{}/invitations", estate.path), &json!({ "role": "member" }))
+        .problem(403, "own_recall");
+    let opponent = format!(
+        "{}/staff/{}",
+        estate.path,
+        deputy.get("/api/v1/me").ok(200)["id"].as_str().unwrap()
+    );
     director.request("POST", &format!("{opponent}/reset")).send().problem(403, "own_recall");
-    director.request("DELETE", &format!("{opponent}/roles/member")).header("If-Match", "\"1\"").send().problem(403, "own_recall");
+    director
+        .request("DELETE", &format!("{opponent}/roles/member"))
+        .header("If-Match", "\"1\"")
+        .send()
+        .problem(403, "own_recall");
 
     let chair = server.accepts(&secret(link["link"].as_str().unwrap()));
     let mut poll = Announced { chair, community: community.clone(), poll: id, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
-    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    poll.step(
+        "announce",
+        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+    );
     let mut open = Open::of(server, poll);
     let teller = open.poll.appoints("teller");
     for voter in 0..3 {
@@ -304,18 +430,32 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
-    assert_eq!(names(&current(&open.poll.chair, &community), "sitting").len(), 5, "until it is final");
+    assert_eq!(
+        names(&current(&open.poll.chair, &community), "sitting").len(),
+        5,
+        "until it is final"
+    );
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     let term = current(&open.poll.chair, &community);
-    assert_eq!((names(&term, "left"), &term["events"][0]["kind"]), (vec!["张三"], &json!("recalled")));
+    assert_eq!(
+        (names(&term, "left"), &term["events"][0]["kind"]),
+        (vec!["张三"], &json!("recalled"))
+    );
     assert!(!estate.has_access(&server.signs_in(&director.login, PASSWORD)));
     let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
     open.poll.chair.request("DELETE", &event).send().problem(409, "event_stands");
 
-    assert_eq!(open.poll.chair.get(&format!("{}/next", open.poll.path)).ok(200)["convener"], "owners_committee");
+    assert_eq!(
+        open.poll.chair.get(&format!("{}/next", open.poll.path)).ok(200)["convener"],
+        "owners_committee"
+    );
 
     // The new director takes the desk back from the caretaker.
-    let offices = json!({ "starts_on": term["starts_on"], "ends_on": term["ends_on"], "director": estate.id("李四") });
+    let offices = json!({
+        "starts_on": term["starts_on"],
+        "ends_on": term["ends_on"],
+        "director": estate.id("李四")
+    });
     open.poll.chair.put(&estate.term, &format!("\"{}\"", term["version"]), &offices).ok(200);
     estate.hand_over(&server.signs_in(&deputy.login, PASSWORD)).ok(204);
     assert!(!estate.has_access(&open.poll.chair));
@@ -329,9 +469,14 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     let version = json!({ "roll_version": chair.takes(&community, file(&[]).as_bytes())["id"] });
     let estate = Estate::new(server, &chair, &community, [&SEVEN[..6], &[]], 20);
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
-        let item = json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
+        let item =
+            json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
         let body = json!({ "title": title, "convener": "owners_committee", "items": [item] });
-        format!("{}/polls/{}", estate.path, chair.post(&format!("{}/polls", estate.path), &body).ok(201)["id"].as_str().unwrap())
+        format!(
+            "{}/polls/{}",
+            estate.path,
+            chair.post(&format!("{}/polls", estate.path), &body).ok(201)["id"].as_str().unwrap()
+        )
     });
     step(&chair, &first, "publish-roll", &version).ok(200);
     server.wait(20 * DAY);
@@ -345,13 +490,18 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     assert!(server.get(&steps).text.contains("换届期间表决重大事项：合同下月到期"));
 
     server.wait(DAY);
-    let [chair, supervisor] = [chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
+    let [chair, supervisor] =
+        [chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
     step(&chair, &second, "publish-roll", &version).problem(409, "term_ended");
     assert_eq!(chair.get(&format!("{first}/next")).ok(200)["convener"], "residents_committee");
     let longer = json!({ "starts_on": estate.first["starts_on"], "ends_on": day(server, 100) });
     chair.put(&estate.term, "\"1\"", &longer).problem(409, "term_ended");
-    let another =
-        json!({ "starts_on": day(server, 0), "ends_on": day(server, 100), "seats": 5, "members": [{ "name": "张三" }] });
+    let another = json!({
+        "starts_on": day(server, 0),
+        "ends_on": day(server, 100),
+        "seats": 5,
+        "members": [{ "name": "张三" }]
+    });
     chair.post(&format!("{}/terms", estate.path), &another).problem(409, "term_ended");
     let invitations = format!("{}/invitations", estate.term);
     chair.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
@@ -362,13 +512,24 @@ fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     assert!(!estate.has_access(&chair));
     let renewal = estate.begin(&caretaker, &json!({ "purpose": "renewal" })).ok(201);
     let item = &renewal["items"][0];
-    assert_eq!((&renewal["convener"], &item["scope"], &item["seats"]), (&json!("renewal_group"), &json!("whole"), &json!(7)));
-    step(&caretaker, &format!("{}/polls/{}", estate.path, renewal["id"].as_str().unwrap()), "publish-roll", &version).ok(200);
+    assert_eq!(
+        (&renewal["convener"], &item["scope"], &item["seats"]),
+        (&json!("renewal_group"), &json!("whole"), &json!(7))
+    );
+    step(
+        &caretaker,
+        &format!("{}/polls/{}", estate.path, renewal["id"].as_str().unwrap()),
+        "publish-roll",
+        &version,
+    )
+    .ok(200);
     assert!(duties(&current(&caretaker, &community)).is_empty());
 
     // With the next committee, the flats of this one are forgotten.
     let has_flats = |position: usize| {
-        caretaker.get(&format!("{}/terms", estate.path)).ok(200)["items"][position].to_string().contains("\"room\"")
+        caretaker.get(&format!("{}/terms", estate.path)).ok(200)["items"][position]
+            .to_string()
+            .contains("\"room\"")
     };
     assert!(has_flats(0));
     Estate::new(server, &caretaker, &community, [&["冯十"], &[]], 1000);

@@ -12,12 +12,26 @@ use crate::support::wait::wait_for;
 use crate::voting::time_stamps::{find_commands, find_doctors_line};
 
 fn post_notice(estate: &Estate<'_>, title: &str) -> Value {
-    estate.chair.post(&estate.path("board"), &json!({ "kind": "notice", "title": title, "text": "请储水。" })).ok(201)
+    estate
+        .chair
+        .post(
+            &estate.path("board"),
+            &json!({ "kind": "notice", "title": title, "text": "请储水。" }),
+        )
+        .ok(201)
 }
 
-/// Saves an entry's evidence file and its stamps beside the authority's root. Returns the file's path and the stamps' names.
-fn save_evidence(estate: &Estate<'_>, authority: &StampAuthority, entry: &Value) -> (String, Vec<String>) {
-    let bytes = estate.server.get(&estate.public(&format!("board/{}/evidence", entry["id"].as_str().unwrap()))).bytes;
+/// Saves an entry's evidence file and its stamps beside the authority's root. Returns the file's
+/// path and the stamps' names.
+fn save_evidence(
+    estate: &Estate<'_>,
+    authority: &StampAuthority,
+    entry: &Value,
+) -> (String, Vec<String>) {
+    let bytes = estate
+        .server
+        .get(&estate.public(&format!("board/{}/evidence", entry["id"].as_str().unwrap())))
+        .bytes;
     let mut zip = zip::ZipArchive::new(Cursor::new(&bytes)).unwrap();
     let mut names = Vec::new();
     for index in 0..zip.len() {
@@ -33,13 +47,24 @@ fn save_evidence(estate: &Estate<'_>, authority: &StampAuthority, entry: &Value)
     (authority.keep("evidence.zip", &bytes), names)
 }
 
-/// Waits until an entry's file has so many stamps. The verifier accepts them, and so do the commands that it prints.
-fn await_stamps(estate: &Estate<'_>, authority: &StampAuthority, entry: &Value, count: usize) -> Vec<String> {
-    wait_for("the file has its stamps", || save_evidence(estate, authority, entry).1.len() == count);
+/// Waits until an entry's file has so many stamps. The verifier accepts them, and so do the
+/// commands that it prints.
+fn await_stamps(
+    estate: &Estate<'_>,
+    authority: &StampAuthority,
+    entry: &Value,
+    count: usize,
+) -> Vec<String> {
+    wait_for("the file has its stamps", || {
+        save_evidence(estate, authority, entry).1.len() == count
+    });
     let (file, names) = save_evidence(estate, authority, entry);
     let printed = program(&["verify", &file]).ok();
     let commands = find_commands(&printed);
-    assert!(commands.len() == count && commands.iter().all(|command| authority.verifies(command)), "{printed}");
+    assert!(
+        commands.len() == count && commands.iter().all(|command| authority.verifies(command)),
+        "{printed}"
+    );
     names
 }
 
@@ -50,12 +75,16 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
     let mut estate = Estate::new(&server);
     let first = post_notice(&estate, "停水");
     let wait_for_failure = |failure: &str| {
-        wait_for(failure, || find_doctors_line(&server, &authority.url).is_some_and(|line| line.contains(failure)));
+        wait_for(failure, || {
+            find_doctors_line(&server, &authority.url).is_some_and(|line| line.contains(failure))
+        });
     };
     wait_for_failure("HTTP 503");
-    for (mood, failure) in
-        [(Mood::Rejects, "did not grant"), (Mood::StampsAnotherDigest, "another digest"), (Mood::Chats, "not a time stamp")]
-    {
+    for (mood, failure) in [
+        (Mood::Rejects, "did not grant"),
+        (Mood::StampsAnotherDigest, "another digest"),
+        (Mood::Chats, "not a time stamp"),
+    ] {
         authority.set_mood(mood);
         server.wait(301);
         wait_for_failure(failure);
@@ -66,11 +95,13 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
     let first_stamps = await_stamps(&estate, &authority, &first, 1);
     assert_eq!(authority.asked().len(), 5);
 
-    // What is posted within ten minutes shares one stamp, and each entry keeps the earliest that covers it.
+    // What is posted within ten minutes shares one stamp, and each entry keeps the earliest that
+    // covers it.
     estate.chair = server.signs_in(&estate.chair.login, PASSWORD);
     let second = post_notice(&estate, "停电");
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
+    let list = estate
+        .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     for step in ["publish", "close"] {
         estate.step(&list, step).ok(200);
     }
@@ -78,7 +109,10 @@ fn boards_and_lists_are_stamped_and_wrong_replies_are_not_kept(postgres: Option<
     assert_eq!(await_stamps(&estate, &authority, &result, 1), ["stamps/end.tsr"]);
     server.wait(601);
     let second_stamps = await_stamps(&estate, &authority, &second, 1);
-    assert!(second_stamps != first_stamps && await_stamps(&estate, &authority, &result, 2).contains(&second_stamps[0]));
+    assert!(
+        second_stamps != first_stamps
+            && await_stamps(&estate, &authority, &result, 2).contains(&second_stamps[0])
+    );
     assert_eq!(save_evidence(&estate, &authority, &first).1, first_stamps);
     assert_eq!(authority.asked().len(), 7);
 }

@@ -7,18 +7,27 @@ use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
 /// The first migration that version 0.3.0 did not have.
 const FIRST_NEW: &str = "0058";
 
-/// Stores rows in the tables of that version, and upgrades them. Returns the text that `query` then selects.
+/// Stores rows in the tables of that version, and upgrades them. Returns the text that `query` then
+/// selects.
 fn upgrade(rows: &str, query: &str) -> String {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/migrations")).unwrap();
     let mut files: Vec<_> = folder.map(Result::unwrap).collect();
     files.sort_by_key(std::fs::DirEntry::file_name);
-    let (old, new): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.file_name().to_str().unwrap() < FIRST_NEW);
+    let (old, new): (Vec<_>, Vec<_>) =
+        files.iter().partition(|file| file.file_name().to_str().unwrap() < FIRST_NEW);
     let join = |part: Vec<&std::fs::DirEntry>| {
-        part.iter().map(|file| std::fs::read_to_string(file.path()).unwrap()).collect::<Vec<_>>().join("\n")
+        part.iter()
+            .map(|file| std::fs::read_to_string(file.path()).unwrap())
+            .collect::<Vec<_>>()
+            .join("\n")
     };
     let mut connection = SqliteConnection::establish(":memory:").unwrap();
-    connection.batch_execute(&["PRAGMA foreign_keys = OFF;", &join(old), rows, &join(new)].join("\n")).unwrap();
-    diesel::select(diesel::dsl::sql::<Text>(&format!("({query})"))).get_result(&mut connection).unwrap()
+    connection
+        .batch_execute(&["PRAGMA foreign_keys = OFF;", &join(old), rows, &join(new)].join("\n"))
+        .unwrap();
+    diesel::select(diesel::dsl::sql::<Text>(&format!("({query})")))
+        .get_result(&mut connection)
+        .unwrap()
 }
 
 #[test]
@@ -33,12 +42,21 @@ fn old_entries_get_their_origin_and_marks_and_no_typed_text_can_pose_as_one() {
     let query = "SELECT group_concat(line, '; ') FROM (
         SELECT origin || ' ' || coalesce(relayed_by, '-') || ' ' || coalesce(scope || taken_at, '-') AS line
         FROM board_entries AS entry LEFT JOIN take_downs ON subject_id = entry.id ORDER BY entry.id)";
-    assert_eq!(upgrade(rows, query), "result - -; term - -; typed staff files5; typed - -; typed - text7");
+    assert_eq!(
+        upgrade(rows, query),
+        "result - -; term - -; typed staff files5; typed - -; typed - text7"
+    );
 }
 
 #[test]
 fn an_old_hold_is_a_supervisors_only_if_one_outside_the_committee_placed_it() {
-    let roles = [("a", "supervisor"), ("b", "chair"), ("c", "supervisor"), ("c", "member"), ("d", "supervisor")];
+    let roles = [
+        ("a", "supervisor"),
+        ("b", "chair"),
+        ("c", "supervisor"),
+        ("c", "member"),
+        ("d", "supervisor"),
+    ];
     let memberships = roles.map(|(estate, role)| {
         format!(
             "INSERT INTO memberships (community_id, account_id, role, version, buildings, property_staff, granted_at)

@@ -8,7 +8,8 @@ use crate::support::server::Server;
 use crate::voting::casting::remote::came;
 use crate::voting::casting::world::is_told_of;
 
-/// Decides two nominations, two registrations and three objections. Returns the templates of all notices that were queued.
+/// Decides two nominations, two registrations and three objections. Returns the templates of all
+/// notices that were queued.
 fn decide_everything(server: &Server) -> Vec<String> {
     server.wait_until(12);
     let election = Election::nominating(server);
@@ -18,20 +19,30 @@ fn decide_everything(server: &Server) -> Vec<String> {
     election.accept(&election.nominates("101", &form()));
     let rejected = election.nominates("102", &form());
     for member in &election.members {
-        election.does(member, &rejected, "reviews", &json!({ "verdict": "reject", "reasons": ["owes_property_fee"] })).ok(200);
+        election
+            .does(
+                member,
+                &rejected,
+                "reviews",
+                &json!({ "verdict": "reject", "reasons": ["owes_property_fee"] }),
+            )
+            .ok(200);
     }
 
     submit(server, community, &of("1-1-103", "王大明", "13904310001"));
     submit(server, community, &of("1-1-104", "欧阳夏", "139 0431 0002"));
     let claims = format!("/api/v1/communities/{community}/claims");
-    let base = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let base = chair.get(&format!(
+        "/api/v1/communities/{community}/roll/versions"
+    )).ok(200)["items"][0]["id"].clone();
     for claim in chair.get(&claims).ok(200)["items"].as_array().unwrap() {
         let (act, body) = if claim["unit"]["room"] == "103" {
             ("confirm", json!({ "base": base, "becomes": "joins", "answer": "已登记" }))
         } else {
             ("reject", json!({ "reason": "not_proven", "answer": "请带原件" }))
         };
-        let request = chair.request("POST", &format!("{claims}/{}/{act}", claim["id"].as_str().unwrap()));
+        let request =
+            chair.request("POST", &format!("{claims}/{}/{act}", claim["id"].as_str().unwrap()));
         request.header("If-Match", "\"1\"").json(&body).send().ok(200);
     }
 
@@ -40,15 +51,26 @@ fn decide_everything(server: &Server) -> Vec<String> {
         chair.put(&format!("{}/objections/{number}/answer", election.path()), etag, &body).ok(200);
     };
     for contact in ["手机 +86 139-0431-0003，晚上打", "0431-88123456", "微信 laowang"] {
-        let objection = json!({ "about": "roll", "name": "赵六", "room": "1栋106", "contact": contact, "text": "面积不对" });
-        let number = server.post(&election.public("objections"), &objection).ok(201)["number"].clone();
+        let objection = json!({
+            "about": "roll",
+            "name": "赵六",
+            "room": "1栋106",
+            "contact": contact,
+            "text": "面积不对"
+        });
+        let number =
+            server.post(&election.public("objections"), &objection).ok(201)["number"].clone();
         answer(&number, "\"1\"", "已改止");
         // A corrected word is no news.
         answer(&number, "\"2\"", "已改正");
     }
 
     let listed = chair.get(&format!("/api/v1/communities/{community}/messages")).ok(200);
-    let templates = listed["items"].as_array().unwrap().iter().map(|message| message["template"].as_str().unwrap().to_owned());
+    let templates = listed["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|message| message["template"].as_str().unwrap().to_owned());
     let mut notices: Vec<String> = templates.filter(|template| template != "code").collect();
     notices.sort();
     notices
@@ -56,7 +78,8 @@ fn decide_everything(server: &Server) -> Vec<String> {
 
 #[test]
 fn with_the_third_templates_each_decision_is_told_once() {
-    let server = Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
     let told = [
         ("13904310001", "claim_confirmed"),
         ("13904310002", "claim_rejected"),

@@ -1,4 +1,5 @@
-//! Estates with thousands of flats: nobody waits long for somebody else's work, and nobody sees half of it.
+//! Estates with thousands of flats: nobody waits long for somebody else's work, and nobody sees
+//! half of it.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -16,7 +17,9 @@ use crate::voting::opening::Announced;
 /// Runs statements behind the service's back.
 pub(crate) fn execute(server: &Server, statements: &str) {
     match server.database().strip_prefix("sqlite:") {
-        Some(path) => connect_sqlite(path).batch_execute(&format!("BEGIN IMMEDIATE; {statements} COMMIT;")).unwrap(),
+        Some(path) => connect_sqlite(path)
+            .batch_execute(&format!("BEGIN IMMEDIATE; {statements} COMMIT;"))
+            .unwrap(),
         None => {
             let mut connection = diesel::PgConnection::establish(server.database()).unwrap();
             connection.batch_execute(&format!("BEGIN; {statements} COMMIT;")).unwrap();
@@ -27,7 +30,12 @@ pub(crate) fn execute(server: &Server, statements: &str) {
 /// The number of flats on the roll, as its buildings have them.
 fn flats(person: &Person<'_>, community: &str) -> u64 {
     let buildings = person.get(&format!("/api/v1/communities/{community}/roll/buildings")).ok(200);
-    buildings["items"].as_array().unwrap().iter().map(|building| building["units"].as_u64().unwrap()).sum()
+    buildings["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|building| building["units"].as_u64().unwrap())
+        .sum()
 }
 
 fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
@@ -40,7 +48,11 @@ fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
     let done = AtomicBool::new(false);
     std::thread::scope(|scope| {
         scope.spawn(|| {
-            let taken = chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+            let taken = chair
+                .request("POST", &format!("{import}/take"))
+                .header("If-Match", "\"1\"")
+                .json(&json!({}))
+                .send();
             done.store(true, Ordering::SeqCst);
             assert_eq!(taken.ok(201)["version"]["residential"], 3000);
         });
@@ -51,14 +63,24 @@ fn a_large_roll_is_seen_whole_or_not_at_all(server: &Server) {
     });
     assert_eq!(flats(&member, &community), 3000);
     // One of the last flats, and the phone of its owner.
-    let found = chair.get(&format!("/api/v1/communities/{community}/roll/units?q=13-2-2902")).ok(200);
-    let unit = format!("/api/v1/communities/{community}/roll/units/{}/look", found["items"][0]["id"].as_str().unwrap());
+    let found =
+        chair.get(&format!("/api/v1/communities/{community}/roll/units?q=13-2-2902")).ok(200);
+    let unit = format!(
+        "/api/v1/communities/{community}/roll/units/{}/look",
+        found["items"][0]["id"].as_str().unwrap()
+    );
     let owners = chair.post(&unit, &json!({ "purpose": "call" })).ok(200)["owners"].clone();
     assert_eq!(owners[0]["phones"], json!(["13804312398"]), "{owners}");
     // Opening a version compares its digests.
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let newest = chair.get(&versions).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    assert_eq!(chair.get(&format!("{versions}/{newest}/changes")).ok(200)["items"].as_array().unwrap().len(), 50);
+    assert_eq!(
+        chair.get(&format!("{versions}/{newest}/changes")).ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .len(),
+        50
+    );
 }
 
 fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
@@ -76,7 +98,13 @@ fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
                 SELECT 'new', community_id, 'zz', building, stair, 'zz', 2, NULL, content FROM roll_units WHERE community_id = '{community}' LIMIT 1;"));
     assert_eq!(flats(&chair, &community), 300);
     let import = chair.uploads(&community, estate(301).as_bytes());
-    let take = || chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+    let take = || {
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(&json!({}))
+            .send()
+    };
     let taken = wait_for_some("the incomplete version is removed", || {
         let answer = take();
         let is_busy = answer.status == 503;
@@ -85,28 +113,45 @@ fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
         (!is_busy).then_some(answer)
     });
     assert_eq!((&taken.ok(201)["version"]["number"], flats(&chair, &community)), (&json!(2), 301));
-    let path = format!("/api/v1/communities/{community}/roll/versions/{}", before["id"].as_str().unwrap());
+    let path =
+        format!("/api/v1/communities/{community}/roll/versions/{}", before["id"].as_str().unwrap());
     assert_eq!(chair.get(&path).ok(200)["digest"], before["digest"]);
 }
 
 fn many_voters_are_frozen_together(server: &Server) {
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &estate(1500), &items);
     let made = json!({ "made_by": "authority" });
-    let freeze =
-        || poll.chair.request("POST", &format!("{}/voters", poll.path)).header("Idempotency-Key", "k").json(&made).send();
+    let freeze = || {
+        poll.chair
+            .request("POST", &format!("{}/voters", poll.path))
+            .header("Idempotency-Key", "k")
+            .json(&made)
+            .send()
+    };
     let frozen = freeze().ok(201);
     // Every fifth flat belongs to a neighbour.
     assert_eq!((&frozen["voters"], &frozen["waiting"]), (&json!(1200), &json!(1200)));
     assert_eq!(freeze().ok(201), frozen, "the stored reply");
     poll.chair.post(&format!("{}/voters", poll.path), &made).problem(409, "voters_frozen");
-    let list = |query: &str| poll.chair.get(&format!("{}/slips/deliveries/list?{query}", poll.path)).ok(200);
+    let list = |query: &str| {
+        poll.chair.get(&format!("{}/slips/deliveries/list?{query}", poll.path)).ok(200)
+    };
     let all: Value = list("limit=200&building=5");
     assert_eq!(all["items"].as_array().unwrap().len(), 192);
-    assert!(all["items"].as_array().unwrap().iter().all(|slip| slip["state"] == "waiting" && slip["building"] == "5"));
+    assert!(
+        all["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|slip| slip["state"] == "waiting" && slip["building"] == "5")
+    );
     assert!(all["next"].is_null());
-    let stairs = poll.chair.get(&format!("{}/slips/deliveries", poll.path)).ok(200)["stairs"].clone();
-    let waiting: u64 = stairs.as_array().unwrap().iter().map(|stair| stair["waiting"].as_u64().unwrap()).sum();
+    let stairs =
+        poll.chair.get(&format!("{}/slips/deliveries", poll.path)).ok(200)["stairs"].clone();
+    let waiting: u64 =
+        stairs.as_array().unwrap().iter().map(|stair| stair["waiting"].as_u64().unwrap()).sum();
     assert_eq!(waiting, 1200);
 }
 
@@ -141,8 +186,13 @@ fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
     // Five flats have four owners.
     let version = chair.takes(&community, estate(62_505).as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201);
-    let step = chair.request("POST", &format!("{polls}/{}/publish-roll", poll["id"].as_str().unwrap()));
-    step.header("If-Match", "\"1\"").json(&json!({ "roll_version": version })).send().problem(409, "poll_too_large");
+    let step =
+        chair.request("POST", &format!("{polls}/{}/publish-roll", poll["id"].as_str().unwrap()));
+    step.header("If-Match", "\"1\"")
+        .json(&json!({ "roll_version": version }))
+        .send()
+        .problem(409, "poll_too_large");
 }

@@ -74,7 +74,11 @@ fn becomes(chair: &Person<'_>, community: &str, state: &str) -> Value {
 
 pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
     let body = json!({ "reports": [{ "id": id, "state": state }] });
-    server.request("POST", "/api/v1/messages/reports").signed(&GatewayKey::of_the_demo()).json(&body).send()
+    server
+        .request("POST", "/api/v1/messages/reports")
+        .signed(&GatewayKey::of_the_demo())
+        .json(&body)
+        .send()
 }
 
 gateway_stories! {
@@ -82,14 +86,26 @@ gateway_stories! {
         server.wait_until(12);
         let (community, chair) = chair(server);
         let queued = tries(&chair, &community);
-        assert_eq!((&queued["state"], &queued["template"], &queued["recipient"]), (&json!("waiting"), &json!("trial"), &json!(chair.id)));
+        assert_eq!(
+            (&queued["state"], &queued["template"], &queued["recipient"]),
+            (&json!("waiting"), &json!("trial"), &json!(chair.id))
+        );
         let received = gateway.next();
         received.is_signed(&GatewayKey::of_the_demo());
         assert_eq!(received.head[0], "POST /send?app=hg HTTP/1.1");
         assert_eq!(received.header("content-type"), "application/json");
         assert_eq!(received.id(), queued["id"].as_str().unwrap());
         let text = "【业主大会】这是一条测试短信，收到它说明短信能送到您的手机。业主表决的网址是 vote.example.cn 。";
-        assert_eq!(received.json(), json!({ "id": queued["id"], "template": "trial", "phone": PHONE, "values": {}, "text": text }));
+        assert_eq!(
+            received.json(),
+            json!({
+                "id": queued["id"],
+                "template": "trial",
+                "phone": PHONE,
+                "values": {},
+                "text": text
+            })
+        );
         let accepted = becomes(&chair, &community, "accepted");
         assert!(!accepted.to_string().contains(PHONE), "{accepted}");
         // Reports come twice, late and out of order; what is not ours is passed over.
@@ -100,7 +116,10 @@ gateway_stories! {
         reports(server, "none-of-ours", "delivered").ok(204);
         gateway.is_quiet();
         let metrics = server.get("/metrics").text;
-        assert!(metrics.contains("yepiao_messages_total{outcome=\"taken\",template=\"trial\"} 1"), "{metrics}");
+        assert!(
+            metrics.contains("yepiao_messages_total{outcome=\"taken\",template=\"trial\"} 1"),
+            "{metrics}"
+        );
         assert!(metrics.contains("yepiao_messages_waiting "), "{metrics}");
     }
 
@@ -108,7 +127,12 @@ gateway_stories! {
         server.wait_until(9);
         let (community, chair) = chair(server);
         // 409: it is still at work on an earlier attempt.
-        gateway.answers([Reply::Status(500), Reply::HangUp, Reply::Status(302), Reply::Status(409)]);
+        gateway.answers([
+            Reply::Status(500),
+            Reply::HangUp,
+            Reply::Status(302),
+            Reply::Status(409)
+        ]);
         tries(&chair, &community);
         let first = gateway.next();
         for (failures, pause) in [(1, 30), (2, 120), (3, 480), (4, 1920)] {
@@ -150,7 +174,11 @@ gateway_stories! {
         gateway.answers([Reply::TooMany(90)]);
         tries(&chair, &community);
         gateway.next();
-        let at: jiff::Timestamp = becomes(&chair, &community, "waiting")["at"].as_str().unwrap().parse().unwrap();
+        let at: jiff::Timestamp = becomes(
+            &chair,
+            &community,
+            "waiting"
+        )["at"].as_str().unwrap().parse().unwrap();
         assert!((80..=90).contains(&(at.as_second() - server.now().as_second())), "{at}");
         server.wait(90);
         gateway.next();
@@ -168,7 +196,11 @@ gateway_stories! {
         let chair = server.signs_in(&chair.login, PASSWORD);
         let listed = list(&chair, &community);
         let kept = listed.iter().find(|message| message["id"] == *spoiled).unwrap();
-        assert_eq!((&kept["state"], &kept["failures"]), (&json!("waiting"), &json!(1)), "it is tried again");
+        assert_eq!(
+            (&kept["state"], &kept["failures"]),
+            (&json!("waiting"), &json!(1)),
+            "it is tried again"
+        );
     }
 
     fn after_six_attempts_it_is_given_up(server, gateway) {
@@ -251,7 +283,10 @@ gateway_stories! {
         let received: Vec<String> = (0..40).map(|_| gateway.next().id()).collect();
         assert_eq!(received.iter().cloned().collect::<BTreeSet<_>>(), ids, "each once");
         let chair = server.signs_in(&chair.login, PASSWORD);
-        wait_for("all are accepted", || list(&chair, &community).iter().all(|message| message["state"] == "accepted"));
+        wait_for(
+            "all are accepted",
+            || list(&chair, &community).iter().all(|message| message["state"] == "accepted")
+        );
         gateway.is_quiet();
     }
 
@@ -265,17 +300,33 @@ gateway_stories! {
         let key = GatewayKey::of_the_demo();
         let now = server.now().as_second();
         let asked = |seconds: i64, name: &str, signature: &str| {
-            let request = server.request("POST", "/api/v1/messages/reports").json(&body).header("Yepiao-Key", name);
-            request.header("Yepiao-Timestamp", &seconds.to_string()).header("Yepiao-Signature", signature).send()
+            let request = server.request(
+                "POST",
+                "/api/v1/messages/reports"
+            ).json(&body).header("Yepiao-Key", name);
+            request.header(
+                "Yepiao-Timestamp",
+                &seconds.to_string()
+            ).header("Yepiao-Signature", signature).send()
         };
         let bytes = body.to_string();
         let good = key.sign("gateway/v1|report", now, bytes.as_bytes());
         for (what, answer) in [
             ("nothing signed", server.post("/api/v1/messages/reports", &body)),
             ("another body", asked(now, &key.name, &key.sign("gateway/v1|report", now, b"{}"))),
-            ("the other direction", asked(now, &key.name, &key.sign("gateway/v1|send", now, bytes.as_bytes()))),
+            (
+                "the other direction",
+                asked(now, &key.name, &key.sign("gateway/v1|send", now, bytes.as_bytes()))
+            ),
             ("another time", asked(now + 1, &key.name, &good)),
-            ("too old", asked(now - 400, &key.name, &key.sign("gateway/v1|report", now - 400, bytes.as_bytes()))),
+            (
+                "too old",
+                asked(
+                    now - 400,
+                    &key.name,
+                    &key.sign("gateway/v1|report", now - 400, bytes.as_bytes())
+                )
+            ),
             ("another key", asked(now, "other", &good)),
             ("no hexadecimal", asked(now, &key.name, "zz")),
         ] {
@@ -285,7 +336,11 @@ gateway_stories! {
         assert_eq!(list(&chair, &community)[0]["state"], "accepted");
         asked(now, &key.name, &good).ok(204);
         assert_eq!(becomes(&chair, &community, "failed")["because"], "undeliverable");
-        for reports in [json!([]), json!([{ "id": id, "state": "read" }]), json!(vec![json!({ "id": id, "state": "failed" }); 201])] {
+        for reports in [
+            json!([]),
+            json!([{ "id": id, "state": "read" }]),
+            json!(vec![json!({ "id": id, "state": "failed" }); 201])
+        ] {
             let request = server.request("POST", "/api/v1/messages/reports").signed(&key);
             request.json(&json!({ "reports": reports })).send().problem(400, "bad_body");
         }
@@ -295,10 +350,18 @@ gateway_stories! {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let link = operator.invites(&community, "chair");
-        let body = json!({ "secret": link, "login": "without-phone", "name": "王", "password": PASSWORD });
+        let body = json!({
+            "secret": link,
+            "login": "without-phone",
+            "name": "王",
+            "password": PASSWORD
+        });
         server.post("/api/v1/invitations/accept", &body).ok(201);
         let chair = server.signs_in("without-phone", PASSWORD);
-        let answer = chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send();
+        let answer = chair.request(
+            "POST",
+            &format!("/api/v1/communities/{community}/messages/trial")
+        ).send();
         // Nobody can add a phone to an account, so the words ask for nothing.
         let refused = answer.problem(409, "no_phone");
         assert!(!refused["title"].as_str().unwrap().contains('请'), "{refused}");
@@ -306,7 +369,8 @@ gateway_stories! {
     }
 }
 
-/// Killed after the gateway had the message and before it was noted: it is sent again, and the gateway can see that it has it.
+/// Killed after the gateway had the message and before it was noted: it is sent again, and the
+/// gateway can see that it has it.
 fn a_power_cut_sends_again_with_the_same_id(database: Option<Database>) {
     let gateway = Gateway::new();
     let server = Server::of_the_program_with(database, &["--sms-url", &gateway.url]);
@@ -331,7 +395,13 @@ fn a_power_cut_sends_again_with_the_same_id(database: Option<Database>) {
     again.is_signed(&key);
     becomes(&chair, &community, "accepted");
     let secrets = server.folder().join("secrets.toml");
-    let doctor = program(&["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap()]);
+    let doctor = program(&[
+        "doctor",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ]);
     assert!(doctor.out.contains("good  messages waiting: 0"), "{}", doctor.out);
     let said = server.stopped();
     for what in [PHONE, "app=hg", again.header("yepiao-signature"), "测试短信"] {
@@ -353,12 +423,16 @@ fn a_power_cut_sends_again_with_the_same_id_postgres() {
 #[test]
 fn an_operator_changes_to_the_second_templates() {
     let gateway = Gateway::new();
-    let server = Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
     server.wait_until(12);
     let (community, chair) = chair(&server);
     tries(&chair, &community);
     let received = gateway.next().json();
-    assert_eq!((&received["template"], &received["values"]), (&json!("phone_confirmed"), &json!({})));
+    assert_eq!(
+        (&received["template"], &received["values"]),
+        (&json!("phone_confirmed"), &json!({}))
+    );
     assert_eq!(received["text"], "【业主大会】您的手机可以收到业主大会的短信通知，不用回复。");
 }
 
@@ -395,36 +469,86 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     let database = format!("sqlite:{}", folder.path().join("a.db").display());
     program(&["migrate", "--database", &database]).ok();
     let asked = |command: &str, more: &[&str]| {
-        program(&[&[command, "--database", &database, "--secrets-file", secrets.to_str().unwrap()], more].concat())
+        program(
+            &[
+                &[command, "--database", &database, "--secrets-file", secrets.to_str().unwrap()],
+                more,
+            ]
+            .concat(),
+        )
     };
-    assert!(asked("serve", &["--sms-url", "http://sms.example.cn/"]).impossible().contains("https://"));
-    assert!(asked("serve", &["--sms-signature", "长".repeat(13).as_str()]).impossible().contains("signature"));
+    assert!(
+        asked("serve", &["--sms-url", "http://sms.example.cn/"]).impossible().contains("https://")
+    );
+    assert!(
+        asked("serve", &["--sms-signature", "长".repeat(13).as_str()])
+            .impossible()
+            .contains("signature")
+    );
     let doctor = asked("doctor", &["--sms-url", "http://sms.example.cn/"]);
-    assert!(doctor.code == Some(1) && doctor.out.contains("BAD   messages to phones"), "{doctor:?}");
-    assert!(asked("doctor", &[]).ok().contains("good  messages to phones: none are sent (no --sms-url)"));
-    assert!(asked("doctor", &[]).ok().contains("good  real-name service: none (no --identity-url)"));
+    assert!(
+        doctor.code == Some(1) && doctor.out.contains("BAD   messages to phones"),
+        "{doctor:?}"
+    );
+    assert!(
+        asked("doctor", &[])
+            .ok()
+            .contains("good  messages to phones: none are sent (no --sms-url)")
+    );
+    assert!(
+        asked("doctor", &[]).ok().contains("good  real-name service: none (no --identity-url)")
+    );
     let asks = ["--identity-url", "https://id.example.cn/?reference={reference}"];
     assert!(asked("doctor", &asks).ok().contains("good  real-name service: there"));
     let nowhere = ["--identity-url", "https://id.example.cn/"];
     assert!(asked("serve", &nowhere).impossible().contains("{reference}"));
     assert!(asked("doctor", &nowhere).out.contains("BAD   real-name service"));
-    assert!(asked("doctor", &["--sms-url", "https://sms.example.cn/"]).ok().contains("good  messages to phones: to the gateway"));
+    assert!(
+        asked("doctor", &["--sms-url", "https://sms.example.cn/"])
+            .ok()
+            .contains("good  messages to phones: to the gateway")
+    );
     let text = std::fs::read_to_string(&secrets).unwrap();
     std::fs::write(&secrets, text.split("\n[gateway]").next().unwrap()).unwrap();
-    assert!(asked("serve", &["--sms-url", "https://sms.example.cn/"]).impossible().contains("gateway: there are no keys"));
+    assert!(
+        asked("serve", &["--sms-url", "https://sms.example.cn/"])
+            .impossible()
+            .contains("gateway: there are no keys")
+    );
     asked("doctor", &[]).ok();
-    let templates =
-        program(&["admin", "sms-templates", "--sms-signature", "湖光业主", "--public-url", "https://vote.example.cn"]).ok();
+    let templates = program(&[
+        "admin",
+        "sms-templates",
+        "--sms-signature",
+        "湖光业主",
+        "--public-url",
+        "https://vote.example.cn",
+    ])
+    .ok();
     assert!(templates.contains("code: 【湖光业主】验证码 {code}，用于{purpose}"), "{templates}");
     assert!(templates.contains("业主表决的网址是 vote.example.cn 。"), "{templates}");
     let second = "code_vote: 【湖光业主】验证码 {code}，用于业主大会投票";
-    assert!(templates.contains(second) && templates.contains("slip_number: 【湖光业主】"), "{templates}");
-    assert!(templates.starts_with("# Set 4") && templates.contains("\nslip_with_link: 【湖光业主】"), "{templates}");
+    assert!(
+        templates.contains(second) && templates.contains("slip_number: 【湖光业主】"),
+        "{templates}"
+    );
+    assert!(
+        templates.starts_with("# Set 4") && templates.contains("\nslip_with_link: 【湖光业主】"),
+        "{templates}"
+    );
     let third = program(&["admin", "sms-templates", "--sms-templates", "3"]).ok();
-    assert!(templates.contains("\nphone_changed: ") && !third.contains("\nphone_changed: "), "{third}");
+    assert!(
+        templates.contains("\nphone_changed: ") && !third.contains("\nphone_changed: "),
+        "{third}"
+    );
     let linkless = program(&["admin", "sms-templates", "--sms-templates", "3-no-link"]).ok();
-    assert!(linkless.contains("\nslip_without_link: ") && !linkless.contains("localhost"), "{linkless}");
-    let for_console = |provider: &str| program(&["admin", "sms-templates", "--sms-templates", "3", "--sms-provider", provider]);
+    assert!(
+        linkless.contains("\nslip_without_link: ") && !linkless.contains("localhost"),
+        "{linkless}"
+    );
+    let for_console = |provider: &str| {
+        program(&["admin", "sms-templates", "--sms-templates", "3", "--sms-provider", provider])
+    };
     for (provider, expected) in [
         ("aliyun", "\nslip_void: 您的投票通知单已作废，编号前四位 ${first}，后四位 ${second}。"),
         ("tencent", "\nslip_void: 您的投票通知单已作废，编号前四位 {1}，后四位 {2}。"),

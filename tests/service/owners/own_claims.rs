@@ -1,4 +1,5 @@
-//! A claim is found again without its secret, and an owner whose number is gone gets a new one onto the roll.
+//! A claim is found again without its secret, and an owner whose number is gone gets a new one onto
+//! the roll.
 
 use serde_json::{Value, json};
 
@@ -23,21 +24,38 @@ fn prove_phone(server: &Server, election: &Election<'_>, phone: &str) -> Value {
     server.post(&public(election, "claims/pass"), &proof).ok(201)
 }
 
-pub(crate) fn sign_in(server: &Server, election: &Election<'_>, (room, name, phone): (&str, &str, &str)) -> String {
+pub(crate) fn sign_in(
+    server: &Server,
+    election: &Election<'_>,
+    (room, name, phone): (&str, &str, &str),
+) -> String {
     server.wait(61);
     let owner = json!({ "unit": unit(room), "name": name });
     let proof = with_code(server, &public(election, "owner/code"), &owner, phone, owner.clone());
-    server.post(&public(election, "owner/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
+    server.post(&public(election, "owner/pass"), &proof).ok(201)["secret"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 /// Confirms the newest claim as a change of number, and returns what the staff saw.
 pub(crate) fn confirm_number(election: &Election<'_>) -> Value {
     let claims = format!("/api/v1/communities/{}/claims", election.community);
     let listed = election.chair.get(&claims).ok(200);
-    let path = format!("{claims}/{}", listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap());
+    let path = format!(
+        "{claims}/{}",
+        listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap()
+    );
     let looked = election.chair.request("POST", &format!("{path}/look")).send();
-    let body = json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
-    election.chair.request("POST", &format!("{path}/confirm")).header("If-Match", &looked.etag()).json(&body).send().ok(200);
+    let body =
+        json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
+    election
+        .chair
+        .request("POST", &format!("{path}/confirm"))
+        .header("If-Match", &looked.etag())
+        .json(&body)
+        .send()
+        .ok(200);
     looked.ok(200)
 }
 
@@ -49,26 +67,54 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
     server.wait_until(12);
     let election = Election::nominating(server);
     let find_task = || {
-        let tasks = election.chair.get(&format!("/api/v1/communities/{}/tasks", election.community)).ok(200);
-        (tasks["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == "claims").unwrap().clone(), tasks["today"].clone())
+        let tasks = election
+            .chair
+            .get(&format!("/api/v1/communities/{}/tasks", election.community))
+            .ok(200);
+        (
+            tasks["tasks"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .find(|task| task["kind"] == "claims")
+                .unwrap()
+                .clone(),
+            tasks["today"].clone(),
+        )
     };
     // A registration is promised no day.
     let registration = submit(server, &election.community, &of("1-1-999", "吴新来", "13904310002"));
-    assert_eq!((&registration.asks(server).ok(200)["due_on"], &find_task().0["due"]), (&Value::Null, &Value::Null));
+    assert_eq!(
+        (&registration.asks(server).ok(200)["due_on"], &find_task().0["due"]),
+        (&Value::Null, &Value::Null)
+    );
 
     let pass = prove_phone(server, &election, NEW_PHONE);
     assert_eq!(pass["claims"], json!([]));
     let change = json!({ "is_phone_change": true, "phone_pass": pass["secret"] });
-    let held = submit(server, &election.community, &merge(of("1-1-101", "张三", NEW_PHONE), &change));
+    let held =
+        submit(server, &election.community, &merge(of("1-1-101", "张三", NEW_PHONE), &change));
     let (task, today) = find_task();
-    let due = today.as_str().unwrap().parse::<jiff::civil::Date>().unwrap() + jiff::Span::new().days(3);
-    assert_eq!((&held.asks(server).ok(200)["due_on"], &task["due"]), (&json!(due.to_string()), &json!(due.to_string())));
+    let due =
+        today.as_str().unwrap().parse::<jiff::civil::Date>().unwrap() + jiff::Span::new().days(3);
+    assert_eq!(
+        (&held.asks(server).ok(200)["due_on"], &task["due"]),
+        (&json!(due.to_string()), &json!(due.to_string()))
+    );
 
     let seen = confirm_number(&election);
-    assert_eq!((&seen["claim"]["is_phone_change"], &seen["is_phone_proven"]), (&json!(true), &json!(true)));
+    assert_eq!(
+        (&seen["claim"]["is_phone_change"], &seen["is_phone_proven"]),
+        (&json!(true), &json!(true))
+    );
     assert_eq!(find_task().0["due"], Value::Null);
-    let own = open_with(&held, &sign_in(server, &election, ("101", "张三", NEW_PHONE))).asks(server).ok(200);
-    assert_eq!((&own["state"], &own["answer"], &own["due_on"]), (&json!("confirmed"), &json!("已经核对。"), &Value::Null));
+    let own = open_with(&held, &sign_in(server, &election, ("101", "张三", NEW_PHONE)))
+        .asks(server)
+        .ok(200);
+    assert_eq!(
+        (&own["state"], &own["answer"], &own["due_on"]),
+        (&json!("confirmed"), &json!("已经核对。"), &Value::Null)
+    );
 
     // The pass of one phone proves no other.
     submit(server, &election.community, &merge(of("1-1-101", "张三", "13904310003"), &change));
@@ -77,15 +123,22 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
 
 fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
     let election = Election::nominating(server);
-    let [own, other] =
-        [NEW_PHONE, "13904310002"].map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
+    let [own, other] = [NEW_PHONE, "13904310002"]
+        .map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
     let request = json!({ "phone": NEW_PHONE });
-    let proof = with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
-    let enter = |more: &Value| server.post(&public(&election, "claims/pass"), &merge(proof.clone(), more));
+    let proof =
+        with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
+    let enter =
+        |more: &Value| server.post(&public(&election, "claims/pass"), &merge(proof.clone(), more));
     enter(&json!({ "phone": "13904310002" })).problem(410, "code_worthless");
     enter(&json!({ "code": "x" })).problem(422, "code_wrong");
     let pass = enter(&json!({})).ok(201);
-    let numbers: Vec<&str> = pass["claims"].as_array().unwrap().iter().map(|claim| claim["number"].as_str().unwrap()).collect();
+    let numbers: Vec<&str> = pass["claims"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|claim| claim["number"].as_str().unwrap())
+        .collect();
     assert_eq!(numbers, [own.number.replace('-', "")]);
 
     let secret = pass["secret"].as_str().unwrap();
@@ -106,7 +159,8 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     let election = Election::nominating(server);
     let pass = sign_in(server, &election, ("101", "张三", "13900000001"));
     let file = |name: &str, phone: &str, secret: &str| {
-        let request = server.request("POST", &public(&election, "claims")).header("Yepiao-Secret", secret);
+        let request =
+            server.request("POST", &public(&election, "claims")).header("Yepiao-Secret", secret);
         let made = request.json(&of("1-1-101", name, phone)).send().ok(201);
         Held { number: made["number"].as_str().unwrap().to_owned(), secret: pass.clone() }
     };
@@ -119,11 +173,22 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     assert_eq!(claims.each_ref().map(|claim| claim.asks(server).status), [200, 200, 404, 404]);
     // The chair can get an owner's pass, so it erases nothing.
     let withdraw = |secret: &str| {
-        server.request("DELETE", &format!("/api/v1/public/claims/{}", claims[0].number)).header("Yepiao-Secret", secret).send()
+        server
+            .request("DELETE", &format!("/api/v1/public/claims/{}", claims[0].number))
+            .header("Yepiao-Secret", secret)
+            .send()
     };
     withdraw(&pass).problem(403, "owner_code_needed");
-    let home = server.request("GET", &public(&election, "owner/home")).header("Yepiao-Secret", &pass).send().ok(200).to_string();
-    assert_eq!(claims.each_ref().map(|claim| home.contains(&claim.number.replace('-', ""))), [true, true, false, false]);
+    let home = server
+        .request("GET", &public(&election, "owner/home"))
+        .header("Yepiao-Secret", &pass)
+        .send()
+        .ok(200)
+        .to_string();
+    assert_eq!(
+        claims.each_ref().map(|claim| home.contains(&claim.number.replace('-', ""))),
+        [true, true, false, false]
+    );
     withdraw(prove_phone(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
 }
 
@@ -134,11 +199,17 @@ fn a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided(server: &
     execute(server, "UPDATE claims SET phone_key = NULL, holder = NULL;");
     assert_eq!(held.asks(server).ok(200)["state"], "open");
     held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
-    assert_eq!(prove_phone(server, &election, NEW_PHONE)["claims"][0]["number"], held.number.replace('-', ""));
+    assert_eq!(
+        prove_phone(server, &election, NEW_PHONE)["claims"][0]["number"],
+        held.number.replace('-', "")
+    );
     assert_eq!(prove_phone(server, &election, "13904310002")["claims"], json!([]));
     confirm_number(&election);
     let decided = held.asks(server).ok(200);
-    assert_eq!((&decided["state"], &decided["answer"]), (&json!("confirmed"), &json!("已经核对。")));
+    assert_eq!(
+        (&decided["state"], &decided["answer"]),
+        (&json!("confirmed"), &json!("已经核对。"))
+    );
 }
 
 stories!(

@@ -1,4 +1,5 @@
-//! The staff change an owner's phone number, by every route: it is logged, told, ends passes and codes, and is marked.
+//! The staff change an owner's phone number, by every route: it is logged, told, ends passes and
+//! codes, and is marked.
 
 use serde_json::{Value, json};
 
@@ -26,18 +27,27 @@ fn phone_of(room: u32) -> String {
 }
 
 fn owner(room: u32) -> Value {
-    json!({ "unit": { "building": "3", "stair": "1", "room": room.to_string() }, "name": name_of(room) })
+    json!({
+        "unit": { "building": "3", "stair": "1", "room": room.to_string() },
+        "name": name_of(room)
+    })
 }
 
 fn roll(phone: impl Fn(u32) -> String) -> String {
-    let row = |room| format!("3,1,{room},80,{},{},{}\n", name_of(room), id_number(room), phone(room));
+    let row =
+        |room| format!("3,1,{room},80,{},{},{}\n", name_of(room), id_number(room), phone(room));
     format!("{HEADINGS}{}", ROOMS.map(row).concat())
 }
 
 fn find_unit(person: &Person<'_>, community: &str, room: u32) -> String {
     let path = format!("/api/v1/communities/{community}/roll/units");
     let units = person.get(&path).ok(200);
-    let unit = units["items"].as_array().unwrap().iter().find(|unit| unit["room"] == json!(room.to_string())).unwrap();
+    let unit = units["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|unit| unit["room"] == json!(room.to_string()))
+        .unwrap();
     format!("{path}/{}", unit["id"].as_str().unwrap())
 }
 
@@ -61,10 +71,16 @@ impl<'s> Estate<'s> {
         let operator = server.operator();
         let community = operator.founds_under("湖光小区", "national");
         let chair = operator.brings(&community, "chair");
-        let first_version = chair.takes(&community, roll(phone_of).as_bytes())["id"].as_str().unwrap().to_owned();
+        let first_version =
+            chair.takes(&community, roll(phone_of).as_bytes())["id"].as_str().unwrap().to_owned();
         let lists = format!("/api/v1/communities/{community}/lists");
         let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-        let draft = chair.post(&lists, &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions })).ok(201);
+        let draft = chair
+            .post(
+                &lists,
+                &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }),
+            )
+            .ok(201);
         let list = draft["id"].as_str().unwrap().to_owned();
         chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
         Self { server, chair, community, first_version, list }
@@ -86,11 +102,17 @@ impl<'s> Estate<'s> {
     }
 
     fn pass(&self, room: u32, phone: &str) -> String {
-        self.server.post(&self.public("owner/pass"), &self.prove(room, phone)).ok(201)["secret"].as_str().unwrap().to_owned()
+        self.server.post(&self.public("owner/pass"), &self.prove(room, phone)).ok(201)["secret"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     }
 
     fn own(&self, pass: &str) -> Answer {
-        self.server.request("GET", &self.public(&format!("lists/{}/own", self.list))).header("Yepiao-Secret", pass).send()
+        self.server
+            .request("GET", &self.public(&format!("lists/{}/own", self.list)))
+            .header("Yepiao-Secret", pass)
+            .send()
     }
 
     fn correct(&self, room: u32, more: &Value) {
@@ -103,12 +125,15 @@ impl<'s> Estate<'s> {
 
     fn restore_first_version(&self) {
         let body = json!({ "base": self.newest_version(), "reason": "改错了" });
-        self.chair.post(&self.path(&format!("roll/versions/{}/restore", self.first_version)), &body).ok(201);
+        self.chair
+            .post(&self.path(&format!("roll/versions/{}/restore", self.first_version)), &body)
+            .ok(201);
     }
 
     fn look(&self, room: u32) -> Value {
         let unit = find_unit(&self.chair, &self.community, room);
-        self.chair.post(&format!("{unit}/look"), &json!({ "purpose": "call" })).ok(200)["owners"][0].clone()
+        self.chair.post(&format!("{unit}/look"), &json!({ "purpose": "call" })).ok(200)["owners"][0]
+            .clone()
     }
 
     /// The action, flat and details of each entry about phones in the audit log.
@@ -116,8 +141,11 @@ impl<'s> Estate<'s> {
         let log = self.chair.get(&self.path("audit?limit=200"));
         assert!(!log.text.contains("1390431"), "a phone number in the log: {}", log.text);
         let entries = log.ok(200)["items"].as_array().unwrap().clone();
-        let about_phones = entries.iter().filter(|entry| entry["action"].as_str().unwrap().contains(".phone"));
-        about_phones.map(|entry| json!([entry["action"], entry["room"], entry["details"]])).collect()
+        let about_phones =
+            entries.iter().filter(|entry| entry["action"].as_str().unwrap().contains(".phone"));
+        about_phones
+            .map(|entry| json!([entry["action"], entry["room"], entry["details"]]))
+            .collect()
     }
 
     fn count_notices(&self) -> usize {
@@ -125,7 +153,12 @@ impl<'s> Estate<'s> {
         let mut query = "messages?limit=200".to_owned();
         loop {
             let page = self.chair.get(&self.path(&query)).ok(200);
-            count += page["items"].as_array().unwrap().iter().filter(|message| message["template"] == "phone_changed").count();
+            count += page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|message| message["template"] == "phone_changed")
+                .count();
             let Some(next) = page["next"].as_str() else { return count };
             query = format!("messages?limit=200&cursor={next}");
         }
@@ -135,25 +168,38 @@ impl<'s> Estate<'s> {
 fn every_route_to_another_number_is_logged_and_ends_the_pass(server: &Server) {
     let estate = Estate::new(server);
     let passes = ROOMS.map(|room| estate.pass(room, &phone_of(room)));
-    let list_ended = || ROOMS.into_iter().zip(&passes).filter(|(_, pass)| estate.own(pass).status == 401).map(|(room, _)| room);
+    let list_ended = || {
+        ROOMS
+            .into_iter()
+            .zip(&passes)
+            .filter(|(_, pass)| estate.own(pass).status == 401)
+            .map(|(room, _)| room)
+    };
     let untold = json!({ "owners": 1, "told": 0 });
 
     // Neither the same file, nor the same number, nor a corrected ID number is a change.
     estate.chair.takes(&estate.community, roll(phone_of).as_bytes());
     estate.correct(106, &json!({ "phone": phone_of(106) }));
     estate.correct(105, &json!({ "id_number": id_number(905) }));
-    assert_eq!((estate.look(105)["phones"].clone(), estate.look(105).get("phone_changed_at")), (json!([phone_of(105)]), None));
+    assert_eq!(
+        (estate.look(105)["phones"].clone(), estate.look(105).get("phone_changed_at")),
+        (json!([phone_of(105)]), None)
+    );
     estate.restore_first_version();
     assert_eq!((estate.list_logged().len(), list_ended().count()), (0, 0));
 
-    estate
-        .chair
-        .takes(&estate.community, roll(|room| if room == 101 { MEMBERS_PHONE.into() } else { phone_of(room) }).as_bytes());
+    estate.chair.takes(
+        &estate.community,
+        roll(|room| if room == 101 { MEMBERS_PHONE.into() } else { phone_of(room) }).as_bytes(),
+    );
     // Changing it back does not revive the pass.
     estate.correct(102, &json!({ "phone": MEMBERS_PHONE }));
     estate.correct(102, &json!({ "phone": phone_of(102) }));
     submit(server, &estate.community, &of("3-1-103", &name_of(103), MEMBERS_PHONE));
-    let claim = estate.chair.get(&estate.path("claims")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let claim = estate.chair.get(&estate.path("claims")).ok(200)["items"][0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let body = json!({ "base": estate.newest_version(), "becomes": "contact", "answer": "已登记" });
     estate
         .chair
@@ -180,7 +226,10 @@ fn every_route_to_another_number_is_logged_and_ends_the_pass(server: &Server) {
             json!(["roll.phones_changed", null, untold]),
         ]
     );
-    assert_eq!(ROOMS.map(|room| estate.look(room)["phone_changed_at"].is_string()), [true, true, true, true, false, false]);
+    assert_eq!(
+        ROOMS.map(|room| estate.look(room)["phone_changed_at"].is_string()),
+        [true, true, true, true, false, false]
+    );
     estate.own(&estate.pass(102, &phone_of(102))).ok(200);
 }
 
@@ -196,7 +245,10 @@ fn leaving_a_flat_out_first_or_changing_the_key_afterwards_hides_no_change(serve
     let estate = Estate::new(server);
     let leave_out = |room| {
         let body = json!({ "reason": "重复登记", "leave_out": true });
-        estate.chair.post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, room)), &body).ok(200);
+        estate
+            .chair
+            .post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, room)), &body)
+            .ok(200);
     };
     leave_out(102);
     estate.restore_first_version();
@@ -210,7 +262,13 @@ fn leaving_a_flat_out_first_or_changing_the_key_afterwards_hides_no_change(serve
     let before = estate.list_logged().len();
     leave_out(101);
     let body = json!({ "base": estate.newest_version(), "reason": "改错了" });
-    estate.chair.post(&estate.path(&format!("roll/versions/{}/restore", with_double.as_str().unwrap())), &body).ok(201);
+    estate
+        .chair
+        .post(
+            &estate.path(&format!("roll/versions/{}/restore", with_double.as_str().unwrap())),
+            &body,
+        )
+        .ok(201);
     assert_eq!(estate.list_logged().len(), before + 1);
     estate.own(&pass).problem(401, "owner_pass_ended");
 
@@ -224,37 +282,76 @@ fn a_change_of_the_roll_says_beforehand_what_it_does_to_answers_and_phones(serve
     for room in [101, 106] {
         let request = server.request("POST", &estate.public(&format!("lists/{}/own", estate.list)));
         let line = json!({ "id": format!("{room:032x}"), "answers": [0] });
-        request.header("Yepiao-Secret", &estate.pass(room, &phone_of(room))).json(&line).send().ok(200);
+        request
+            .header("Yepiao-Secret", &estate.pass(room, &phone_of(room)))
+            .json(&line)
+            .send()
+            .ok(200);
     }
-    let effects = |lines: u32, phones: u32| json!({ "lapsing_lines": lines, "changed_phones": phones });
+    let effects =
+        |lines: u32, phones: u32| json!({ "lapsing_lines": lines, "changed_phones": phones });
     let unit = find_unit(&estate.chair, &estate.community, 101);
-    let preview = |change: Value| estate.chair.post(&format!("{unit}/preview"), &merge(change, &json!({ "reason": "房产证" })));
-    assert_eq!(preview(json!({ "owners": [{ "name": name_of(101) }, { "name": "司马青" }] })).ok(200), effects(0, 0));
-    assert_eq!(preview(json!({ "owners": [{ "name": "司马青", "phone": MEMBERS_PHONE }] })).ok(200), effects(1, 1));
+    let preview = |change: Value| {
+        estate
+            .chair
+            .post(&format!("{unit}/preview"), &merge(change, &json!({ "reason": "房产证" })))
+    };
+    assert_eq!(
+        preview(json!({ "owners": [{ "name": name_of(101) }, { "name": "司马青" }] })).ok(200),
+        effects(0, 0)
+    );
+    assert_eq!(
+        preview(json!({ "owners": [{ "name": "司马青", "phone": MEMBERS_PHONE }] })).ok(200),
+        effects(1, 1)
+    );
     assert_eq!(preview(json!({ "leave_out": true })).ok(200), effects(1, 0));
-    preview(json!({ "owners": [{ "name": "司马青", "phone": "12" }] })).problem(422, "field_invalid");
+    preview(json!({ "owners": [{ "name": "司马青", "phone": "12" }] }))
+        .problem(422, "field_invalid");
 
     let file = roll(|room| if room == 102 { MEMBERS_PHONE.into() } else { phone_of(room) });
-    let without_106: String = file.split_inclusive('\n').filter(|row| !row.starts_with("3,1,106")).collect();
-    let changes =
-        estate.chair.get(&format!("{}/changes", estate.chair.uploads(&estate.community, without_106.as_bytes()))).ok(200);
-    assert_eq!((&changes["effects"], &changes["effects_keeping_others"]), (&effects(1, 1), &effects(0, 1)));
-    assert_eq!((estate.newest_version(), estate.list_logged().len()), (json!(estate.first_version), 0), "nothing was changed");
+    let without_106: String =
+        file.split_inclusive('\n').filter(|row| !row.starts_with("3,1,106")).collect();
+    let changes = estate
+        .chair
+        .get(&format!(
+            "{}/changes",
+            estate.chair.uploads(&estate.community, without_106.as_bytes())
+        ))
+        .ok(200);
+    assert_eq!(
+        (&changes["effects"], &changes["effects_keeping_others"]),
+        (&effects(1, 1), &effects(0, 1))
+    );
+    assert_eq!(
+        (estate.newest_version(), estate.list_logged().len()),
+        (json!(estate.first_version), 0),
+        "nothing was changed"
+    );
 
     estate.correct(103, &json!({ "id_number": id_number(903), "phone": MEMBERS_PHONE }));
-    assert_eq!(estate.chair.get(&estate.path(&format!("roll/versions/{}/preview", estate.first_version))).ok(200), effects(0, 1));
+    assert_eq!(
+        estate
+            .chair
+            .get(&estate.path(&format!("roll/versions/{}/preview", estate.first_version)))
+            .ok(200),
+        effects(0, 1)
+    );
 }
 
 fn somebody_who_sold_or_was_left_out_still_gets_a_pass_but_cannot_answer(server: &Server) {
     let estate = Estate::new(server);
     estate.correct(101, &json!({ "name": "司马青", "phone": MEMBERS_PHONE }));
     let body = json!({ "reason": "重复登记", "leave_out": true });
-    estate.chair.post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, 102)), &body).ok(200);
+    estate
+        .chair
+        .post(&format!("{}/correct", find_unit(&estate.chair, &estate.community, 102)), &body)
+        .ok(200);
     for room in [101, 102] {
         let pass = estate.pass(room, &phone_of(room));
         estate.own(&pass).ok(200);
-        let request =
-            server.request("POST", &estate.public(&format!("lists/{}/own", estate.list))).header("Yepiao-Secret", &pass);
+        let request = server
+            .request("POST", &estate.public(&format!("lists/{}/own", estate.list)))
+            .header("Yepiao-Secret", &pass);
         let answer = request.json(&json!({ "id": format!("{room:032x}"), "answers": [0] })).send();
         assert!(answer.text.contains("not_on_list"), "{}", answer.text);
     }
@@ -266,38 +363,73 @@ fn a_code_of_a_petition_delays_no_message_that_the_staff_see(server: &Server) {
     for room in [101, 102] {
         server.post(&estate.public("owner/code"), &owner(room)).ok(202);
     }
-    let time = |text: &Value| text.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
+    let time =
+        |text: &Value| text.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
     let listed = estate.chair.get(&estate.path("messages")).ok(200);
     let is_prompt = |message: &Value| time(&message["at"]) - time(&message["created_at"]) < 30;
-    assert_eq!(listed["items"].as_array().unwrap().iter().map(is_prompt).collect::<Vec<_>>(), [true, true], "{listed}");
+    assert_eq!(
+        listed["items"].as_array().unwrap().iter().map(is_prompt).collect::<Vec<_>>(),
+        [true, true],
+        "{listed}"
+    );
 }
 
 fn the_reviewers_see_that_a_nominee_got_the_code_at_a_changed_number(server: &Server) {
     let election = Election::nominating(server);
-    let change = |phone: &str| correct(&election.chair, &election.community, 102, &json!({ "name": "李四", "phone": phone }));
+    let change = |phone: &str| {
+        correct(
+            &election.chair,
+            &election.community,
+            102,
+            &json!({ "name": "李四", "phone": phone }),
+        );
+    };
     let identity = json!({ "unit": election::unit("102"), "name": "李四" });
     change(MEMBERS_PHONE);
     let body = merge(identity.clone(), &json!({ "form": form() }));
-    let proof = with_code(server, &election.public("nominations/code"), &identity, MEMBERS_PHONE, body);
+    let proof =
+        with_code(server, &election.public("nominations/code"), &identity, MEMBERS_PHONE, body);
     change("13900000002");
     server.post(&election.public("nominations"), &proof).problem(422, "code_wrong");
     change(MEMBERS_PHONE);
-    let forged = server.post(&election.public("nominations"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
+    let forged = server.post(&election.public("nominations"), &proof).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let is_marked = |id: &str| {
-        let looked = election.chair.request("POST", &format!("{}/nominations/{id}/look", election.path())).send().ok(200);
+        let looked = election
+            .chair
+            .request("POST", &format!("{}/nominations/{id}/look", election.path()))
+            .send()
+            .ok(200);
         looked["nominee"]["phone_changed_at"].is_string()
     };
-    assert_eq!([is_marked(&forged), is_marked(&election.nominates("101", &form()).id)], [true, false]);
+    assert_eq!(
+        [is_marked(&forged), is_marked(&election.nominates("101", &form()).id)],
+        [true, false]
+    );
 }
 
 fn a_poll_says_in_public_how_many_voters_were_frozen_with_a_changed_number(server: &Server) {
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(phone_of), &items);
-    let change =
-        |room, phone: &str| correct(&poll.chair, &poll.community, room, &json!({ "name": name_of(room), "phone": phone }));
+    let change = |room, phone: &str| {
+        correct(
+            &poll.chair,
+            &poll.community,
+            room,
+            &json!({ "name": name_of(room), "phone": phone }),
+        );
+    };
     change(101, MEMBERS_PHONE);
-    let frozen =
-        poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    let frozen = poll
+        .chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     // Later changes neither reach the frozen list nor clear its mark.
     change(101, &phone_of(101));
     change(102, MEMBERS_PHONE);
@@ -320,7 +452,8 @@ stories!(
 fn many_id_numbers(serial: u32) -> String {
     let digits = format!("990104{}0218{:03}", 1960 + serial / 900, 100 + serial % 900);
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: usize = digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
+    let sum: usize =
+        digits.bytes().zip(weights).map(|(digit, weight)| usize::from(digit - b'0') * weight).sum();
     format!("{digits}{}", char::from(b"10X98765432"[sum % 11]))
 }
 
@@ -333,16 +466,25 @@ fn the_old_number_is_told_once_a_day_and_only_with_the_fourth_templates() {
     for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
         let server = serve_with_templates(set);
         let estate = Estate::new(&server);
-        assert_eq!(server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"], quota);
+        assert_eq!(
+            server.get("/api/v1/public/service").ok(200)["sms"]["phone_change_notices"],
+            quota
+        );
         for _ in 0..3 {
             estate.correct(101, &json!({ "phone": MEMBERS_PHONE }));
             estate.correct(101, &json!({ "phone": phone_of(101) }));
         }
-        estate.correct(102, &json!({ "name": "上官一", "id_number": id_number(902), "phone": MEMBERS_PHONE }));
+        estate.correct(
+            102,
+            &json!({ "name": "上官一", "id_number": id_number(902), "phone": MEMBERS_PHONE }),
+        );
         assert_eq!((estate.list_logged().len(), estate.count_notices()), (7, notices));
         if notices > 0 {
             wait_for("the notice", || came(&server, &phone_of(101), "phone_changed").len() == 1);
-            assert!(came(&server, &phone_of(101), "phone_changed")[0].contains("手机号已被工作人员更改或删除"));
+            assert!(
+                came(&server, &phone_of(101), "phone_changed")[0]
+                    .contains("手机号已被工作人员更改或删除")
+            );
             is_told_of(&server, &phone_of(102), "phone_changed");
         }
     }
@@ -350,18 +492,29 @@ fn the_old_number_is_told_once_a_day_and_only_with_the_fourth_templates() {
 
 #[test]
 #[ignore = "tests scale"]
-fn an_import_that_changes_thousands_of_numbers_neither_empties_the_account_nor_silences_a_correction() {
+fn an_import_that_changes_thousands_of_numbers_neither_empties_the_account_nor_silences_a_correction()
+ {
     let server = serve_with_templates("4");
     let estate = Estate::new(&server);
     let take = |prefix: &str| {
         let row = |serial: u32| {
-            format!("{},1,{},80,司马青,{},{prefix}{serial:08}\n", 10 + serial / 50, 101 + serial % 50, many_id_numbers(serial))
+            format!(
+                "{},1,{},80,司马青,{},{prefix}{serial:08}\n",
+                10 + serial / 50,
+                101 + serial % 50,
+                many_id_numbers(serial)
+            )
         };
-        estate.chair.takes(&estate.community, format!("{}{}", roll(phone_of), (0..2100).map(row).collect::<String>()).as_bytes());
+        estate.chair.takes(
+            &estate.community,
+            format!("{}{}", roll(phone_of), (0..2100).map(row).collect::<String>()).as_bytes(),
+        );
     };
     take("137");
     take("138");
-    let sum = |field: &str| estate.list_logged().iter().map(|entry| entry[2][field].as_u64().unwrap()).sum::<u64>();
+    let sum = |field: &str| {
+        estate.list_logged().iter().map(|entry| entry[2][field].as_u64().unwrap()).sum::<u64>()
+    };
     assert_eq!((sum("owners"), sum("told"), estate.count_notices()), (4200, 200, 200));
     estate.correct(101, &json!({ "phone": MEMBERS_PHONE }));
     assert_eq!(estate.count_notices(), 201);

@@ -17,7 +17,8 @@ fn with_check_digit(body: &str) -> String {
     format!("{body}{}", "10X98765432".chars().nth(usize::try_from(rest).unwrap()).unwrap())
 }
 
-/// A file of rows in building 1: room, use, area, owners, numbers, share, state of the sale, remark. `#3` is a good number.
+/// A file of rows in building 1: room, use, area, owners, numbers, share, state of the sale,
+/// remark. `#3` is a good number.
 fn file(rows: &[&str]) -> Vec<u8> {
     let text: String = rows.iter().map(|row| format!("1,{row}\n")).collect();
     let text = (1..60).rev().fold(text, |text, n| text.replace(&format!("#{n}"), &number(n)));
@@ -43,7 +44,13 @@ const WAITING: [&[&str]; 6] = [
         "103,商铺,80,邵立新,#6,,,",
         "103,,80,龚雪梅,#7,,,",
     ],
-    &["101,,80,杜春生,#1,,,", "102,,80,阮凤英,#1,,,", "103,,80,郝建平,#2,,,", "103,,80,庞丽华,#2,,,", "104,,80,霍国强,#3,50%,,"],
+    &[
+        "101,,80,杜春生,#1,,,",
+        "102,,80,阮凤英,#1,,,",
+        "103,,80,郝建平,#2,,,",
+        "103,,80,庞丽华,#2,,,",
+        "104,,80,霍国强,#3,50%,,",
+    ],
     &[
         "101,,80,杜春生,#1,,,已过户",
         "102,,80,阮凤英,#2,,,历史",
@@ -81,24 +88,39 @@ impl<'s> Check<'s> {
     fn new(server: &'s Server) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
-        Self { chair: operator.brings(&community, "chair"), community, import: String::new(), etag: String::new() }
+        Self {
+            chair: operator.brings(&community, "chair"),
+            community,
+            import: String::new(),
+            etag: String::new(),
+        }
     }
 
     fn upload(&mut self, rows: &[&str]) {
-        (self.import, self.etag) = (self.chair.uploads(&self.community, &file(rows)), "\"1\"".into());
+        (self.import, self.etag) =
+            (self.chair.uploads(&self.community, &file(rows)), "\"1\"".into());
     }
 
     fn causes(&self) -> Vec<Value> {
-        self.chair.get(&format!("{}/causes", self.import)).ok(200)["causes"].as_array().unwrap().clone()
+        self.chair.get(&format!("{}/causes", self.import)).ok(200)["causes"]
+            .as_array()
+            .unwrap()
+            .clone()
     }
 
     fn question(&self, cause: &Value, skip: u64) -> Value {
         let cause = cause["id"].as_str().unwrap();
-        self.chair.get(&format!("{}/causes/question?names=true&cause={cause}&skip={skip}", self.import)).ok(200)
+        self.chair
+            .get(&format!("{}/causes/question?names=true&cause={cause}&skip={skip}", self.import))
+            .ok(200)
     }
 
     fn send(&self, path: &str, body: &Value) -> Answer {
-        self.chair.request("POST", &format!("{}/{path}", self.import)).header("If-Match", &self.etag).json(body).send()
+        self.chair
+            .request("POST", &format!("{}/{path}", self.import))
+            .header("If-Match", &self.etag)
+            .json(body)
+            .send()
     }
 
     /// Returns the id that undoes it.
@@ -114,7 +136,12 @@ impl<'s> Check<'s> {
     fn answer(&mut self, question: &Value, answer: &Value, alike: bool) -> String {
         self.decide(
             "causes/answers",
-            &json!({ "cause": question["cause"], "line": question["line"], "answer": answer, "alike": alike }),
+            &json!({
+                "cause": question["cause"],
+                "line": question["line"],
+                "answer": answer,
+                "alike": alike
+            }),
         )
     }
 
@@ -126,7 +153,10 @@ impl<'s> Check<'s> {
     }
 
     fn count_rows(&self, cause: &Value) -> u64 {
-        self.causes().iter().find(|own| own["id"] == cause["id"]).map_or(0, |own| own["rows"].as_u64().unwrap())
+        self.causes()
+            .iter()
+            .find(|own| own["id"] == cause["id"])
+            .map_or(0, |own| own["rows"].as_u64().unwrap())
     }
 }
 
@@ -148,7 +178,10 @@ fn every_offered_answer_is_accepted_and_settles_its_question(server: &Server) {
                 }
             }
             // The older way to answer says truly where it works.
-            let confirm = json!({ "cause": cause["id"], "actions": [{ "action": "confirm", "code": cause["code"] }] });
+            let confirm = json!({
+                "cause": cause["id"],
+                "actions": [{ "action": "confirm", "code": cause["code"] }]
+            });
             if cause["may_be_confirmed"] == true {
                 let decision = check.decide("causes/decisions", &confirm);
                 check.undo(&decision);
@@ -180,12 +213,22 @@ fn any_way_through_the_answers_ends_in_a_roll(server: &Server) {
 
 fn couples_with_one_number_are_taken_at_once(server: &Server) {
     let mut check = Check::new(server);
-    check.upload(&["101,,80,王淑华、刘长贵,#1,,,", "102,,70,钱立军、吕雅琴,#2,,,", "103,,60,王淑华,#1,,,"]);
+    check.upload(&[
+        "101,,80,王淑华、刘长贵,#1,,,",
+        "102,,70,钱立军、吕雅琴,#2,,,",
+        "103,,60,王淑华,#1,,,",
+    ]);
     let causes = check.causes();
-    assert_eq!((causes.len(), &causes[0]["may_be_confirmed"], &causes[0]["topic"]), (1, &json!(false), &json!("one_number")));
+    assert_eq!(
+        (causes.len(), &causes[0]["may_be_confirmed"], &causes[0]["topic"]),
+        (1, &json!(false), &json!("one_number"))
+    );
     let question = check.question(&causes[0], 0);
     let first = &question["answers"][0];
-    assert_eq!((&first["kind"], &first["names"], &first["alike_lines"]), (&json!("number_of"), &json!(["王淑华"]), &json!([3])));
+    assert_eq!(
+        (&first["kind"], &first["names"], &first["alike_lines"]),
+        (&json!("number_of"), &json!(["王淑华"]), &json!([3]))
+    );
     assert!(!question.to_string().contains(&number(1)));
     check.answer(&question, &first["id"], true);
     // 王淑华 has kept her number: it ties her two flats together.
@@ -198,23 +241,44 @@ fn remarks_stand_beside_a_sold_flat_for_those_who_decide(server: &Server) {
     let mut check = Check::new(server);
     check.upload(&["101,,80,杨春艳,#1,,,", "101,,80,白雪峰,#2,,,2025年过户"]);
     let question = check.question(&check.causes()[0], 0);
-    assert_eq!((&question["rows"][0]["remarks"], &question["rows"][1]["remarks"]), (&json!(""), &json!("2025年过户")));
+    assert_eq!(
+        (&question["rows"][0]["remarks"], &question["rows"][1]["remarks"]),
+        (&json!(""), &json!("2025年过户"))
+    );
     let answers = question["answers"].as_array().unwrap();
-    assert!(answers.len() == 3 && answers.iter().all(|answer| answer["matches_remark"] == false), "{question}");
+    assert!(
+        answers.len() == 3 && answers.iter().all(|answer| answer["matches_remark"] == false),
+        "{question}"
+    );
     let unasked = check.chair.get(&format!("{}/causes/question", check.import));
     assert_eq!(unasked.ok(200)["rows"][1]["remarks"], "**");
     assert!(!unasked.text.contains("白雪峰") && !unasked.text.contains("过户"), "{}", unasked.text);
     let buyer = answers.iter().find(|answer| answer["names"] == json!(["白雪峰"])).unwrap();
     check.answer(&question, &buyer["id"], false);
     let decisions = check.chair.get(&format!("{}/decisions", check.import)).ok(200);
-    assert_eq!((&decisions["items"][0]["line"], &decisions["items"][0]["reason"]), (&json!(2), &json!("已经过户")));
+    assert_eq!(
+        (&decisions["items"][0]["line"], &decisions["items"][0]["reason"]),
+        (&json!(2), &json!("已经过户"))
+    );
 }
 
 fn decisions_of_the_older_kind_still_hold(server: &Server) {
     let mut check = Check::new(server);
-    check.upload(&["101,,80,王淑华、刘长贵,#1,,,", "102,,70,空置,,,,已过户", "103,,60,毕淑兰,#2,,,业主已故"]);
-    let fix = |line: u32, column: &str, text: &str| json!({ "line": line, "action": "fix", "column": column, "text": text });
-    let confirm = |line: u32, code: &str| json!({ "line": line, "action": "confirm", "code": code });
+    check.upload(&[
+        "101,,80,王淑华、刘长贵,#1,,,",
+        "102,,70,空置,,,,已过户",
+        "103,,60,毕淑兰,#2,,,业主已故",
+    ]);
+    let fix = |line: u32, column: &str, text: &str| {
+        json!({
+            "line": line,
+            "action": "fix",
+            "column": column,
+            "text": text
+        })
+    };
+    let confirm =
+        |line: u32, code: &str| json!({ "line": line, "action": "confirm", "code": code });
     for decision in [
         fix(2, "name", "王淑华"),
         fix(3, "name", "待查"),

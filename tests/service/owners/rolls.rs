@@ -18,16 +18,19 @@ const WANG: &str = "99010419781216883X";
 fn csv(rows: &[[&str; 6]]) -> String {
     let mut text = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for row in rows {
-        text += &format!("{},{}\n", row.join(","), if row[4] == "王五" { "13904317788" } else { "" });
+        text +=
+            &format!("{},{}\n", row.join(","), if row[4] == "王五" { "13904317788" } else { "" });
     }
     text
 }
 
-/// What a clerk with the papers decides about a row of the sample that waits: what the clean file says.
+/// What a clerk with the papers decides about a row of the sample that waits: what the clean file
+/// says.
 fn remedies(row: &Value) -> Vec<Value> {
     let text = String::from_utf8(sample("roll-clean.csv")).unwrap();
     let text = text.trim_start_matches('\u{feff}');
-    let unit = [&row["unit"]["building"], &row["unit"]["stair"], &row["unit"]["room"]].map(|part| part.as_str().unwrap());
+    let unit = [&row["unit"]["building"], &row["unit"]["stair"], &row["unit"]["room"]]
+        .map(|part| part.as_str().unwrap());
     let surname = row["names"][0].as_str().and_then(|name| name.chars().next());
     let clean: Vec<Vec<&str>> = text.lines().map(|line| line.split(',').collect()).collect();
     let of_unit: Vec<&Vec<&str>> = clean.iter().filter(|cells| cells[..3] == unit).collect();
@@ -41,7 +44,12 @@ fn remedies(row: &Value) -> Vec<Value> {
         "id_lost_digits" | "id_check_digit" => vec![fix("id_number", cells[9])],
         "area_missing" | "area_not_positive" => vec![fix("area", cells[4])],
         "owner_placeholder" => {
-            vec![fix("name", cells[7]), fix("id_number", cells[9]), fix("id_kind", cells[8]), fix("developer", cells[12])]
+            vec![
+                fix("name", cells[7]),
+                fix("id_number", cells[9]),
+                fix("id_kind", cells[8]),
+                fix("developer", cells[12]),
+            ]
         }
         "owner_deceased" => vec![json!({ "action": "confirm", "code": "owner_deceased" })],
         // Alone, when the other is left out.
@@ -52,7 +60,11 @@ fn remedies(row: &Value) -> Vec<Value> {
 
 /// Decides about a row in the version last read.
 fn decide(person: &Person<'_>, import: &str, etag: &str, decision: &Value) -> Answer {
-    person.request("POST", &format!("{import}/decisions")).header("If-Match", etag).json(decision).send()
+    person
+        .request("POST", &format!("{import}/decisions"))
+        .header("If-Match", etag)
+        .json(decision)
+        .send()
 }
 
 fn a_messy_file_becomes_a_version(server: &Server) {
@@ -64,18 +76,33 @@ fn a_messy_file_becomes_a_version(server: &Server) {
     let shown = chair.get(&import);
     let preview = shown.ok(200)["preview"].clone();
     let left = &expected["dirty"]["waiting_left_out"];
-    assert_eq!(preview["without_parking"], json!({ "people": left["voters"], "area_centi_m2": left["total_area_centi_m2"] }));
+    assert_eq!(
+        preview["without_parking"],
+        json!({ "people": left["voters"], "area_centi_m2": left["total_area_centi_m2"] })
+    );
     let must = expected["dirty"]["must_wait"].as_object().unwrap();
     let rows: usize = must.values().map(|lines| lines.as_array().unwrap().len()).sum();
-    assert_eq!((preview["waiting"].as_u64(), preview["overlaps"].as_u64()), (Some(u64::try_from(rows).unwrap()), Some(3)));
+    assert_eq!(
+        (preview["waiting"].as_u64(), preview["overlaps"].as_u64()),
+        (Some(u64::try_from(rows).unwrap()), Some(3))
+    );
     let missing = chair.get(&format!("{import}/rows")).problem(422, "field_invalid");
-    assert_eq!((&missing["errors"][0]["pointer"], &missing["errors"][0]["code"]), (&json!("/state"), &json!("empty")));
+    assert_eq!(
+        (&missing["errors"][0]["pointer"], &missing["errors"][0]["code"]),
+        (&json!("/state"), &json!("empty"))
+    );
     let listed = chair.get(&format!("{import}/rows?state=waiting&limit=200")).ok(200);
     for row in listed["items"].as_array().unwrap() {
         let code = row["reasons"][0]["code"].as_str().unwrap();
         assert!(must[code].as_array().unwrap().contains(&row["line"]), "{row}");
     }
-    let take = |etag: &str| chair.request("POST", &format!("{import}/take")).header("If-Match", etag).json(&json!({})).send();
+    let take = |etag: &str| {
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", etag)
+            .json(&json!({}))
+            .send()
+    };
     take(&shown.etag()).problem(409, "rows_wait");
     let mut etag = shown.etag();
     for row in listed["items"].as_array().unwrap() {
@@ -91,16 +118,27 @@ fn a_messy_file_becomes_a_version(server: &Server) {
     let taken = take(&etag).ok(201);
     let number = |key: &str| expected[key].as_u64().unwrap();
     let version = &taken["version"];
-    assert_eq!(version["without_parking"], json!({ "people": number("voters"), "area_centi_m2": number("total_area_centi_m2") }));
-    assert_eq!(version["with_parking"]["area_centi_m2"], number("total_area_centi_m2_with_parking"));
-    for (found, wanted) in [("residential", "residential"), ("shops", "shops"), ("parking", "parking")] {
+    assert_eq!(
+        version["without_parking"],
+        json!({ "people": number("voters"), "area_centi_m2": number("total_area_centi_m2") })
+    );
+    assert_eq!(
+        version["with_parking"]["area_centi_m2"],
+        number("total_area_centi_m2_with_parking")
+    );
+    for (found, wanted) in
+        [("residential", "residential"), ("shops", "shops"), ("parking", "parking")]
+    {
         assert_eq!(version[found], expected["units"][wanted], "{found}");
     }
-    // What people decided is what the clean file says, but for the shares that ten rows of the messy one had lost.
+    // What people decided is what the clean file says, but for the shares that ten rows of the
+    // messy one had lost.
     let clean = chair.takes(&community, &sample("roll-clean.csv"));
     let versions = format!("/api/v1/communities/{community}/roll/versions");
-    let changes = chair.get(&format!("{versions}/{}/changes", clean["id"].as_str().unwrap())).ok(200);
-    let facets: Vec<&Value> = changes["items"].as_array().unwrap().iter().map(|change| &change["facets"]).collect();
+    let changes =
+        chair.get(&format!("{versions}/{}/changes", clean["id"].as_str().unwrap())).ok(200);
+    let facets: Vec<&Value> =
+        changes["items"].as_array().unwrap().iter().map(|change| &change["facets"]).collect();
     assert_eq!(facets, vec![&json!(["share"]); 10]);
     assert_eq!(clean["masked_digest"], version["masked_digest"]);
     // Another encoding changes nothing.
@@ -109,13 +147,16 @@ fn a_messy_file_becomes_a_version(server: &Server) {
         assert_eq!((&again["id"], &again["number"]), (&clean["id"], &json!(2)), "{file}");
     }
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let done = |action: &str| audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).count();
+    let done = |action: &str| {
+        audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).count()
+    };
     assert_eq!((done("roll.import_begun"), done("roll.taken")), (5, 5));
     assert!(done("roll.row_decided") >= 16);
     // The file and what was typed about it are gone.
     let ended = chair.get(&import).ok(200);
     assert_eq!((ended["state"].as_str(), &ended["preview"]), (Some("taken"), &Value::Null));
-    decide(&chair, &import, &etag, &json!({ "line": 2, "action": "leave_out", "reason": "x" })).problem(409, "import_ended");
+    decide(&chair, &import, &etag, &json!({ "line": 2, "action": "leave_out", "reason": "x" }))
+        .problem(409, "import_ended");
 }
 
 fn two_people_do_not_overwrite_one_another(server: &Server) {
@@ -123,25 +164,50 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let member = operator.brings(&community, "member");
-    let rows = [["1", "1", "101", "50", "张三", ""], ["1", "1", "102", "", "李四", LI], ["1", "1", "103", "60", "王五", WANG]];
+    let rows = [
+        ["1", "1", "101", "50", "张三", ""],
+        ["1", "1", "102", "", "李四", LI],
+        ["1", "1", "103", "60", "王五", WANG],
+    ];
     let import = chair.uploads(&community, csv(&rows).as_bytes());
     let etag = chair.get(&import).etag();
     assert_eq!(member.get(&import).etag(), etag);
     let fix = json!({ "line": 2, "action": "fix", "column": "id_number", "text": ZHANG });
     let first = decide(&chair, &import, &etag, &fix);
     first.ok(201);
-    decide(&member, &import, &etag, &json!({ "line": 3, "action": "fix", "column": "area", "text": "70" })).problem(412, "stale");
-    let columns = |etag: &str| member.put(&format!("{import}/columns"), etag, &json!({ "columns": { "专有面积": "area" } }));
+    decide(
+        &member,
+        &import,
+        &etag,
+        &json!({ "line": 3, "action": "fix", "column": "area", "text": "70" }),
+    )
+    .problem(412, "stale");
+    let columns = |etag: &str| {
+        member.put(
+            &format!("{import}/columns"),
+            etag,
+            &json!({ "columns": { "专有面积": "area" } }),
+        )
+    };
     columns(&etag).problem(412, "stale");
     let take = |person: &Person<'_>, etag: &str| {
-        person.request("POST", &format!("{import}/take")).header("If-Match", etag).json(&json!({})).send()
+        person
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", etag)
+            .json(&json!({}))
+            .send()
     };
     take(&member, &etag).problem(412, "stale");
     member.request("DELETE", &import).header("If-Match", &etag).send().problem(412, "stale");
     // Who reads again sees what the other did, and goes on.
     let seen = member.get(&format!("{import}/rows?state=waiting")).ok(200);
     assert_eq!(seen["items"].as_array().unwrap().len(), 1);
-    let second = decide(&member, &import, &first.etag(), &json!({ "line": 3, "action": "leave_out", "reason": "面积查不到" }));
+    let second = decide(
+        &member,
+        &import,
+        &first.etag(),
+        &json!({ "line": 3, "action": "leave_out", "reason": "面积查不到" }),
+    );
     second.ok(201);
     // Undone by the one who took it or another.
     let undo = |which: &Answer, etag: &str| {
@@ -152,7 +218,12 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     let undone = undo(&second, &second.etag());
     undone.ok(204);
     take(&chair, &undone.etag()).problem(409, "rows_wait");
-    let third = decide(&chair, &import, &undone.etag(), &json!({ "line": 3, "action": "fix", "column": "area", "text": "70㎡" }));
+    let third = decide(
+        &chair,
+        &import,
+        &undone.etag(),
+        &json!({ "line": 3, "action": "fix", "column": "area", "text": "70㎡" }),
+    );
     // Two take it at once: it becomes one version.
     let etag = third.etag();
     let answers: Vec<u16> = std::thread::scope(|scope| {
@@ -163,7 +234,10 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
         });
         both.into_iter().map(|taken| taken.join().unwrap()).collect()
     });
-    assert!(answers.contains(&201) && answers.iter().any(|status| matches!(status, 409 | 412)), "{answers:?}");
+    assert!(
+        answers.contains(&201) && answers.iter().any(|status| matches!(status, 409 | 412)),
+        "{answers:?}"
+    );
     let versions = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200);
     assert_eq!(versions["items"].as_array().unwrap().len(), 1);
 }
@@ -182,15 +256,28 @@ fn of_files_at_once_each_is_taken_by_whoever_has_seen_the_one_before(server: &Se
     let mut over = Value::Null;
     while !waiting.is_empty() {
         // The others are told that theirs would replace it.
-        let taken = chair.of_all_at_once_one(&mut waiting, &json!({ "over": over }), 201, (409, "roll_moved"));
+        let taken = chair.of_all_at_once_one(
+            &mut waiting,
+            &json!({ "over": over }),
+            201,
+            (409, "roll_moved"),
+        );
         over = taken["version"]["id"].clone();
     }
     let versions = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200);
-    let numbers: Vec<u64> = versions["items"].as_array().unwrap().iter().map(|item| item["number"].as_u64().unwrap()).collect();
+    let numbers: Vec<u64> = versions["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|item| item["number"].as_u64().unwrap())
+        .collect();
     assert_eq!(numbers, [4, 3, 2, 1]);
     // Every one can still be opened as it was.
     for item in versions["items"].as_array().unwrap() {
-        let path = format!("/api/v1/communities/{community}/roll/versions/{}", item["id"].as_str().unwrap());
+        let path = format!(
+            "/api/v1/communities/{community}/roll/versions/{}",
+            item["id"].as_str().unwrap()
+        );
         assert_eq!(chair.get(&path).ok(200)["digest"], item["digest"]);
     }
 }
@@ -199,8 +286,11 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let old =
-        csv(&[["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI], ["2", "1", "101", "70", "李四", LI]]);
+    let old = csv(&[
+        ["1", "1", "101", "50", "张三", ZHANG],
+        ["1", "1", "102", "60", "李四", LI],
+        ["2", "1", "101", "70", "李四", LI],
+    ]);
     let new = csv(&[
         ["1", "1", "101", "50.5", "张三", ZHANG],
         ["1", "1", "102", "60", "王五", WANG],
@@ -212,14 +302,46 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let path = |version: &Value| format!("{versions}/{}", version["id"].as_str().unwrap());
     let changes = chair.get(&format!("{}/changes", path(&second))).ok(200);
-    let area = |area: u64, name: &str| json!({ "use": "residential", "area_centi_m2": area, "name": name });
+    let area = |area: u64, name: &str| {
+        json!({
+            "use": "residential",
+            "area_centi_m2": area,
+            "name": name
+        })
+    };
     assert_eq!(
         changes["items"],
         json!([
-            { "building": "1", "stair": "1", "room": "101", "before": area(5000, "张**"), "after": area(5050, "张**"), "facets": ["area"] },
-            { "building": "1", "stair": "1", "room": "102", "before": area(6000, "李**"), "after": area(6000, "王**"), "facets": ["holders"] },
-            { "building": "2", "stair": "1", "room": "101", "before": area(7000, "李**"), "facets": [] },
-            { "building": "3", "stair": "1", "room": "101", "after": area(7000, "李**"), "facets": [] },
+            {
+                "building": "1",
+                "stair": "1",
+                "room": "101",
+                "before": area(5000, "张**"),
+                "after": area(5050, "张**"),
+                "facets": ["area"]
+            },
+            {
+                "building": "1",
+                "stair": "1",
+                "room": "102",
+                "before": area(6000, "李**"),
+                "after": area(6000, "王**"),
+                "facets": ["holders"]
+            },
+            {
+                "building": "2",
+                "stair": "1",
+                "room": "101",
+                "before": area(7000, "李**"),
+                "facets": []
+            },
+            {
+                "building": "3",
+                "stair": "1",
+                "room": "101",
+                "after": area(7000, "李**"),
+                "facets": []
+            },
         ])
     );
     let since = first["id"].as_str().unwrap();
@@ -227,7 +349,9 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
     chair.get(&format!("{}/changes?since=a%00b", path(&second))).problem(404, "not_found");
     // Page by page the same.
     let one = chair.get(&format!("{}/changes?limit=3", path(&second))).ok(200);
-    let two = chair.get(&format!("{}/changes?limit=3&cursor={}", path(&second), one["next"].as_str().unwrap())).ok(200);
+    let two = chair
+        .get(&format!("{}/changes?limit=3&cursor={}", path(&second), one["next"].as_str().unwrap()))
+        .ok(200);
     assert_eq!(two["items"][0], changes["items"][3]);
     // The old version is what it was, and back again is a third.
     let voters = chair.get(&format!("{}/voters", path(&first))).ok(200);
@@ -235,7 +359,9 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
     let third = chair.takes(&community, old.as_bytes());
     assert_eq!((&third["number"], &third["masked_digest"]), (&json!(3), &first["masked_digest"]));
     assert_ne!(third["digest"], first["digest"], "another salt");
-    chair.get(&format!("{versions}/{}", "0190f5e0-0000-7000-8000-000000000000")).problem(404, "not_found");
+    chair
+        .get(&format!("{versions}/{}", "0190f5e0-0000-7000-8000-000000000000"))
+        .problem(404, "not_found");
 }
 
 fn voters_that_overlap_are_looked_at_and_stay_two(server: &Server) {
@@ -245,8 +371,12 @@ fn voters_that_overlap_are_looked_at_and_stay_two(server: &Server) {
     let supervisor = operator.brings(&community, "supervisor");
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(version["without_parking"]["people"], 2);
-    let path =
-        |version: &Value| format!("/api/v1/communities/{community}/roll/versions/{}/overlaps", version["id"].as_str().unwrap());
+    let path = |version: &Value| {
+        format!(
+            "/api/v1/communities/{community}/roll/versions/{}/overlaps",
+            version["id"].as_str().unwrap()
+        )
+    };
     let listed = chair.get(&path(&version)).ok(200);
     let overlap = &listed["items"][0];
     assert_eq!(
@@ -256,7 +386,9 @@ fn voters_that_overlap_are_looked_at_and_stay_two(server: &Server) {
     let one = format!("{}/{}", path(&version), overlap["pair"].as_str().unwrap());
     supervisor.post(&one, &json!({ "reason": "看过" })).problem(403, "forbidden");
     chair.post(&one, &json!({ "reason": " " })).problem(422, "field_invalid");
-    chair.post(&format!("{}/{}", path(&version), "0".repeat(64)), &json!({ "reason": "看过" })).problem(404, "not_found");
+    chair
+        .post(&format!("{}/{}", path(&version), "0".repeat(64)), &json!({ "reason": "看过" }))
+        .problem(404, "not_found");
     let decided = chair.post(&one, &json!({ "reason": "102 室是张三婚前买的" })).ok(201);
     assert_eq!(
         (decided["decision"]["reason"].as_str(), &decided["decision"]["by"]),
@@ -274,23 +406,37 @@ fn columns_are_corrected_and_remembered(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let file = format!("房号,甲,乙,业主,身份证\n101,100,89.56,张三,{ZHANG}\n");
     let import = chair.uploads(&community, file.as_bytes());
-    let columns = |import: &str, said: Value| chair.put(&format!("{import}/columns"), "\"1\"", &json!({ "columns": said }));
+    let columns = |import: &str, said: Value| {
+        chair.put(&format!("{import}/columns"), "\"1\"", &json!({ "columns": said }))
+    };
     let unknown = columns(&import, json!({ "乙": "没有" })).problem(422, "field_invalid");
     let unknown = &unknown["errors"][0];
-    assert_eq!((&unknown["pointer"], &unknown["code"]), (&json!("/columns"), &json!("unknown")), "{unknown}");
-    columns(&import, json!({ "房号": "ignored", "甲": "ignored", "乙": "ignored" })).problem(422, "roll_file_no_columns");
+    assert_eq!(
+        (&unknown["pointer"], &unknown["code"]),
+        (&json!("/columns"), &json!("unknown")),
+        "{unknown}"
+    );
+    columns(&import, json!({ "房号": "ignored", "甲": "ignored", "乙": "ignored" }))
+        .problem(422, "roll_file_no_columns");
     let said = columns(&import, json!({ "乙": "area", "甲": "不用" }));
     said.ok(204);
     let shown = chair.get(&import);
     let preview = shown.ok(200)["preview"].clone();
-    assert_eq!((said.etag(), &preview["without_parking"]["area_centi_m2"]), (shown.etag(), &json!(8956)));
+    assert_eq!(
+        (said.etag(), &preview["without_parking"]["area_centi_m2"]),
+        (shown.etag(), &json!(8956))
+    );
     assert_eq!(preview["columns"], json!({ "乙": "area", "甲": "ignored" }));
     // The next file with the same columns needs no word.
     let next = chair.uploads(&community, file.replace("89.56", "90.56").as_bytes());
     assert_eq!(chair.get(&next).ok(200)["preview"]["without_parking"]["area_centi_m2"], 9056);
     // And one that would no longer be a roll because of them is read without.
-    let other =
-        chair.uploads(&community, format!("房号,乙,甲,业主,身份证\n101,abc,80,张三,{ZHANG}\n").replace("甲", "面积").as_bytes());
+    let other = chair.uploads(
+        &community,
+        format!("房号,乙,甲,业主,身份证\n101,abc,80,张三,{ZHANG}\n")
+            .replace("甲", "面积")
+            .as_bytes(),
+    );
     assert_eq!(chair.get(&other).status, 200);
 }
 
@@ -317,14 +463,19 @@ fn what_is_no_roll_is_named(server: &Server) {
             assert!(!body["title"].as_str().unwrap().is_empty());
         }
     }
-    let large = chair.request("POST", &path).raw("text/csv", &vec![b'1'; 16 * 1024 * 1024 + 1]).send();
+    let large =
+        chair.request("POST", &path).raw("text/csv", &vec![b'1'; 16 * 1024 * 1024 + 1]).send();
     large.problem(413, "too_large");
     assert_eq!(chair.get(&path).ok(200)["items"], json!([]));
     // The template can be had, and is a roll without rows: nothing to take.
     let template = chair.get("/api/v1/roll-template");
     assert_eq!(template.header("content-disposition"), Some("attachment; filename=\"roll.xlsx\""));
     let import = chair.uploads(&community, &template.bytes);
-    let take = chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+    let take = chair
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", "\"1\"")
+        .json(&json!({}))
+        .send();
     take.problem(409, "roll_empty");
 }
 
@@ -340,28 +491,59 @@ fn a_canvasser_sees_the_doors_and_no_more(server: &Server) {
     ];
     chair.takes(&community, csv(&rows).as_bytes());
     let canvasser = operator.brings(&community, "canvasser");
-    assert_eq!(canvasser.get(&format!("{rolls}/units")).ok(200)["items"], json!([]), "nothing is assigned");
-    let role = format!("/api/v1/communities/{community}/staff/{}/roles/canvasser/buildings", canvasser.id);
+    assert_eq!(
+        canvasser.get(&format!("{rolls}/units")).ok(200)["items"],
+        json!([]),
+        "nothing is assigned"
+    );
+    let role =
+        format!("/api/v1/communities/{community}/staff/{}/roles/canvasser/buildings", canvasser.id);
     chair.put(&role, "\"1\"", &json!({ "buildings": ["3栋", "5栋"] })).ok(200);
     let units = canvasser.get(&format!("{rolls}/units")).ok(200);
-    let rooms: Vec<&str> = units["items"].as_array().unwrap().iter().map(|unit| unit["room"].as_str().unwrap()).collect();
+    let rooms: Vec<&str> = units["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|unit| unit["room"].as_str().unwrap())
+        .collect();
     assert_eq!(rooms, ["101", "1001"]);
-    assert_eq!((&units["items"][0]["names"], &units["items"][0]["area_centi_m2"]), (&json!("张**"), &Value::Null));
+    assert_eq!(
+        (&units["items"][0]["names"], &units["items"][0]["area_centi_m2"]),
+        (&json!("张**"), &Value::Null)
+    );
     assert_eq!(canvasser.get(&format!("{rolls}/units?building=12")).ok(200)["items"], json!([]));
-    assert_eq!(canvasser.get(&format!("{rolls}/buildings")).ok(200)["items"], json!([{ "name": "3", "units": 2 }]));
+    assert_eq!(
+        canvasser.get(&format!("{rolls}/buildings")).ok(200)["items"],
+        json!([{ "name": "3", "units": 2 }])
+    );
     let all = chair.get(&format!("{rolls}/units")).ok(200);
     let id = |position: usize| all["items"][position]["id"].as_str().unwrap();
-    let look =
-        |person: &Person<'_>, unit: &str| person.post(&format!("{rolls}/units/{unit}/look"), &json!({ "purpose": "slips" }));
+    let look = |person: &Person<'_>, unit: &str| {
+        person.post(&format!("{rolls}/units/{unit}/look"), &json!({ "purpose": "slips" }))
+    };
     let seen = look(&canvasser, id(0)).ok(200);
     assert_eq!(seen["owners"], json!([{ "name": "张三", "kind": "person", "phones": [] }]));
     look(&canvasser, id(2)).problem(404, "not_found");
     let seen = look(&chair, id(2)).ok(200);
-    assert_eq!(seen["owners"], json!([{ "name": "王五", "kind": "person", "last_four": "883X", "phones": ["13904317788"] }]));
-    chair.post(&format!("{rolls}/units/{}/look", id(0)), &json!({ "purpose": "curious" })).problem(422, "field_invalid");
+    assert_eq!(
+        seen["owners"],
+        json!([{
+            "name": "王五",
+            "kind": "person",
+            "last_four": "883X",
+            "phones": ["13904317788"]
+        }])
+    );
+    chair
+        .post(&format!("{rolls}/units/{}/look", id(0)), &json!({ "purpose": "curious" }))
+        .problem(422, "field_invalid");
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> =
-        audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.roll_unit").collect();
+    let looks: Vec<&Value> = audit["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "looked.roll_unit")
+        .collect();
     assert_eq!(looks.len(), 2);
     assert_eq!((&looks[0]["account"], &looks[0]["object"]), (&json!(canvasser.id), &json!(id(0))));
     for path in ["versions", "imports"] {
@@ -371,7 +553,9 @@ fn a_canvasser_sees_the_doors_and_no_more(server: &Server) {
     operator.get(&format!("{rolls}/units")).problem(403, "forbidden");
     // Units by page, of one building however it is written.
     let page = chair.get(&format!("{rolls}/units?limit=1&building=3%E5%8F%B7%E6%A5%BC")).ok(200);
-    let next = chair.get(&format!("{rolls}/units?limit=1&building=3&cursor={}", page["next"].as_str().unwrap())).ok(200);
+    let next = chair
+        .get(&format!("{rolls}/units?limit=1&building=3&cursor={}", page["next"].as_str().unwrap()))
+        .ok(200);
     assert_eq!((&next["items"][0]["room"], &next["next"]), (&json!("1001"), &Value::Null));
 }
 
@@ -381,7 +565,8 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
     let rooms: Vec<String> = (101..161).map(|room| room.to_string()).collect();
-    let mut rows: Vec<[&str; 6]> = rooms.iter().map(|room| ["1", "1", room, "50", "张三", ""]).collect();
+    let mut rows: Vec<[&str; 6]> =
+        rooms.iter().map(|room| ["1", "1", room, "50", "张三", ""]).collect();
     rows.push(["1", "1", "201", "50", "空置", ""]);
     rows.push(["1", "1", "202", "50", "李四", LI]);
     let import = chair.uploads(&community, csv(&rows).as_bytes());
@@ -394,29 +579,63 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
         (&missing["code"], &missing["rows"], &missing["may_be_confirmed"]),
         (&json!("id_missing"), &json!(60), &json!(true))
     );
-    assert_eq!((&missing["example"]["line"], &missing["example"]["names"]), (&json!(2), &json!(["张**"])));
+    assert_eq!(
+        (&missing["example"]["line"], &missing["example"]["names"]),
+        (&json!(2), &json!(["张**"]))
+    );
     assert_eq!((&empty["code"], &empty["word"]), (&json!("owner_placeholder"), &json!("空置")));
-    let listed = chair.get(&format!("{import}/rows?state=waiting&cause={}", empty["id"].as_str().unwrap())).ok(200);
-    assert_eq!((listed["items"].as_array().unwrap().len(), &listed["items"][0]["line"]), (1, &json!(62)));
+    let listed = chair
+        .get(&format!("{import}/rows?state=waiting&cause={}", empty["id"].as_str().unwrap()))
+        .ok(200);
+    assert_eq!(
+        (listed["items"].as_array().unwrap().len(), &listed["items"][0]["line"]),
+        (1, &json!(62))
+    );
 
     let together = |person: &Person<'_>, etag: &str, decision: &Value| {
-        person.request("POST", &format!("{import}/causes/decisions")).header("If-Match", etag).json(decision).send()
+        person
+            .request("POST", &format!("{import}/causes/decisions"))
+            .header("If-Match", etag)
+            .json(decision)
+            .send()
     };
-    let confirm = json!({ "cause": missing["id"], "actions": [{ "action": "confirm", "code": "id_missing" }] });
+    let confirm = json!({
+        "cause": missing["id"],
+        "actions": [{ "action": "confirm", "code": "id_missing" }]
+    });
     together(&supervisor, "\"1\"", &confirm).problem(403, "forbidden");
     let leave_out = json!([{ "action": "leave_out" }]);
     for (decision, status, code) in [
         (json!({ "cause": missing["id"], "actions": [] }), 422, "field_invalid"),
         (json!({ "cause": missing["id"], "actions": leave_out }), 422, "field_invalid"),
-        (json!({ "cause": "0123456789abcdef", "actions": leave_out, "reason": "重复" }), 422, "decides_nothing"),
-        (json!({ "cause": missing["id"], "actions": [{ "action": "confirm", "code": "unit_twice" }] }), 422, "decides_nothing"),
         (
-            json!({ "cause": missing["id"], "actions": [{ "action": "fix", "column": "id_number", "text": "" }] }),
+            json!({ "cause": "0123456789abcdef", "actions": leave_out, "reason": "重复" }),
             422,
             "decides_nothing",
         ),
         (
-            json!({ "cause": missing["id"], "actions": leave_out, "reason": "重复", "rows": [{ "line": 62 }] }),
+            json!({
+                "cause": missing["id"],
+                "actions": [{ "action": "confirm", "code": "unit_twice" }]
+            }),
+            422,
+            "decides_nothing",
+        ),
+        (
+            json!({
+                "cause": missing["id"],
+                "actions": [{ "action": "fix", "column": "id_number", "text": "" }]
+            }),
+            422,
+            "decides_nothing",
+        ),
+        (
+            json!({
+                "cause": missing["id"],
+                "actions": leave_out,
+                "reason": "重复",
+                "rows": [{ "line": 62 }]
+            }),
             422,
             "decides_nothing",
         ),
@@ -425,11 +644,18 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     }
     let decided = together(&chair, "\"1\"", &confirm);
     let made = decided.ok(201);
-    assert_eq!((&made["rows"], &made["waiting"], causes()["waiting"].as_u64()), (&json!(60), &json!(0), Some(1)));
+    assert_eq!(
+        (&made["rows"], &made["waiting"], causes()["waiting"].as_u64()),
+        (&json!(60), &json!(0), Some(1))
+    );
     let id = made["id"].as_str().unwrap();
     let listed = supervisor.get(&format!("{import}/decisions")).ok(200);
     assert_eq!(
-        (listed["items"].as_array().unwrap().len(), &listed["items"][0]["id"], &listed["items"][0]["rows"]),
+        (
+            listed["items"].as_array().unwrap().len(),
+            &listed["items"][0]["id"],
+            &listed["items"][0]["rows"]
+        ),
         (1, &made["id"], &json!(60))
     );
     let each = supervisor.get(&format!("{import}/decisions?of={id}&limit=2")).ok(200);
@@ -438,8 +664,9 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
         (&json!("102"), &json!(["张**"]), &true)
     );
     // One of them alone, then all others.
-    let undo =
-        |id: &str, etag: &str| chair.request("DELETE", &format!("{import}/decisions/{id}")).header("If-Match", etag).send();
+    let undo = |id: &str, etag: &str| {
+        chair.request("DELETE", &format!("{import}/decisions/{id}")).header("If-Match", etag).send()
+    };
     let undone = undo(each["items"][1]["id"].as_str().unwrap(), &decided.etag());
     undone.ok(204);
     assert_eq!(causes()["causes"][0]["rows"], 1);
@@ -448,19 +675,30 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     assert_eq!(causes(), found);
     undo(id, &undone.etag()).problem(404, "not_found");
     // Only some of the rows; and a word with its own answer.
-    let some =
-        json!({ "cause": missing["id"], "actions": leave_out, "reason": "重复登记", "rows": [{ "line": 3 }, { "line": 4 }] });
+    let some = json!({
+        "cause": missing["id"],
+        "actions": leave_out,
+        "reason": "重复登记",
+        "rows": [{ "line": 3 }, { "line": 4 }]
+    });
     let made = together(&chair, &undone.etag(), &some);
     assert_eq!(made.ok(201)["rows"], 2);
-    let fixes =
-        json!([{ "action": "fix", "column": "name", "text": "王五" }, { "action": "fix", "column": "id_number", "text": WANG }]);
+    let fixes = json!([
+        { "action": "fix", "column": "name", "text": "王五" },
+        { "action": "fix", "column": "id_number", "text": WANG }
+    ]);
     let made = together(&chair, &made.etag(), &json!({ "cause": empty["id"], "actions": fixes }));
     assert_eq!((&made.ok(201)["rows"], causes()["waiting"].as_u64()), (&json!(1), Some(58)));
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let of = |action: &str| {
-        audit["items"].as_array().unwrap().iter().find(|entry| entry["action"] == action).unwrap()["details"].clone()
+        audit["items"].as_array().unwrap().iter().find(
+            |entry| entry["action"] == action
+        ).unwrap()["details"].clone()
     };
-    assert_eq!(of("roll.rows_decided"), json!({ "rows": 60, "lines": "2-61", "actions": "confirm:id_missing" }));
+    assert_eq!(
+        of("roll.rows_decided"),
+        json!({ "rows": 60, "lines": "2-61", "actions": "confirm:id_missing" })
+    );
     assert_eq!(of("roll.rows_undone")["lines"], "2,4-61");
     assert!(!audit.to_string().contains("王五") && !audit.to_string().contains(WANG));
 }
@@ -469,29 +707,50 @@ fn open_rows_go_out_as_a_file_and_come_back(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let rows = [["1", "1", "101", "50", "张三", ""], ["1", "1", "102", "", "李四", LI], ["1", "1", "103", "50", "李四", LI]];
+    let rows = [
+        ["1", "1", "101", "50", "张三", ""],
+        ["1", "1", "102", "", "李四", LI],
+        ["1", "1", "103", "50", "李四", LI],
+    ];
     let import = chair.uploads(&community, csv(&rows).as_bytes());
     let file = chair.get(&format!("{import}/questions"));
-    assert_eq!((file.status, file.header("content-disposition")), (200, Some("attachment; filename=\"questions.xlsx\"")));
+    assert_eq!(
+        (file.status, file.header("content-disposition")),
+        (200, Some("attachment; filename=\"questions.xlsx\""))
+    );
     assert!(file.bytes.starts_with(b"PK"));
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> =
-        audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.roll_rows").collect();
+    let looks: Vec<&Value> = audit["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "looked.roll_rows")
+        .collect();
     assert_eq!((looks.len(), &looks[0]["details"]), (1, &json!({ "rows": 2 })));
     let answer = |bytes: &[u8], etag: &str| {
-        chair.request("POST", &format!("{import}/answers")).header("If-Match", etag).raw("application/octet-stream", bytes).send()
+        chair
+            .request("POST", &format!("{import}/answers"))
+            .header("If-Match", etag)
+            .raw("application/octet-stream", bytes)
+            .send()
     };
     answer(&file.bytes, "\"1\"").problem(422, "answers_empty");
     answer(csv(&rows).as_bytes(), "\"1\"").problem(422, "answers_unknown");
-    answer("编号,请填：证件号码\nR1-2-zzzzzz,1\n".as_bytes(), "\"1\"").problem(422, "answers_to_another");
+    answer("编号,请填：证件号码\nR1-2-zzzzzz,1\n".as_bytes(), "\"1\"")
+        .problem(422, "answers_to_another");
     let mark = chair.get(&import).ok(200)["file_digest"].as_str().unwrap()[..6].to_owned();
     // Saved as a text and sorted on the way.
-    let filled = format!("编号,请填：专有面积,请填：证件号码\nR1-3-{mark},60㎡,\nR1-2-{mark},,{ZHANG}\nR1-99-{mark},1,\n");
+    let filled = format!(
+        "编号,请填：专有面积,请填：证件号码\nR1-3-{mark},60㎡,\nR1-2-{mark},,{ZHANG}\nR1-99-{mark},1,\n"
+    );
     let taken = answer(filled.as_bytes(), "\"1\"");
     let made = taken.ok(201);
     assert_eq!((&made["rows"], &made["waiting"]), (&json!(2), &json!(0)));
     let preview = chair.get(&import).ok(200)["preview"].clone();
-    assert_eq!((&preview["waiting"], &preview["without_parking"]), (&json!(0), &json!({ "people": 2, "area_centi_m2": 16_000 })));
+    assert_eq!(
+        (&preview["waiting"], &preview["without_parking"]),
+        (&json!(0), &json!({ "people": 2, "area_centi_m2": 16_000 }))
+    );
     let undone = chair
         .request("DELETE", &format!("{import}/decisions/{}", made["id"].as_str().unwrap()))
         .header("If-Match", &taken.etag())
@@ -506,7 +765,10 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let row = |room: usize| format!("1,{room},50.{room},张三,{ZHANG},成套,王小明,13904317788\n");
     let text: String = (101..120).map(row).collect();
-    let import = chair.uploads(&community, format!("楼栋,房号,专有面积,权利人姓名,证件号码,甲,乙,丙\n{text}").as_bytes());
+    let import = chair.uploads(
+        &community,
+        format!("楼栋,房号,专有面积,权利人姓名,证件号码,甲,乙,丙\n{text}").as_bytes(),
+    );
     let shown = chair.get(&format!("{import}/columns")).ok(200);
     let samples = |column: usize| shown["sheets"][0]["columns"][column]["samples"].clone();
     assert_eq!(
@@ -519,27 +781,42 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
     let text = format!(
         "房号,专有面积,权利人姓名,证件号码,甲\n101,50,张三,{ZHANG},长春绿园置业有限公司\n102,60,张三,{ZHANG},王小明、绿园置业有限公司\n"
     );
-    let shown = chair.get(&format!("{}/columns", chair.uploads(&community, text.as_bytes()))).ok(200);
-    assert_eq!(shown["sheets"][0]["columns"][4]["samples"], json!(["长春绿园置业有限公司", "王**"]));
+    let shown =
+        chair.get(&format!("{}/columns", chair.uploads(&community, text.as_bytes()))).ok(200);
+    assert_eq!(
+        shown["sheets"][0]["columns"][4]["samples"],
+        json!(["长春绿园置业有限公司", "王**"])
+    );
 }
 
 fn units_do_not_vanish_without_a_question(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let rows =
-        [["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI], ["1", "1", "103", "70", "王五", WANG]];
+    let rows = [
+        ["1", "1", "101", "50", "张三", ZHANG],
+        ["1", "1", "102", "60", "李四", LI],
+        ["1", "1", "103", "70", "王五", WANG],
+    ];
     let first = chair.takes(&community, csv(&rows).as_bytes());
     let file = csv(&[["1", "1", "103", "75", "王五", WANG], ["1", "1", "104", "50", "王五", WANG]]);
     let import = chair.uploads(&community, file.as_bytes());
     let changes = chair.get(&format!("{import}/changes")).ok(200);
-    let numbers = ["units_before", "added", "removed", "changed"].map(|name| changes[name].as_u64().unwrap());
+    let numbers =
+        ["units_before", "added", "removed", "changed"].map(|name| changes[name].as_u64().unwrap());
     assert_eq!((numbers, &changes["base"]), ([3, 1, 2, 1], &first["id"]));
     let removed = chair.get(&format!("{import}/changes?kind=removed&limit=1")).ok(200);
-    assert_eq!((&removed["items"][0]["room"], &removed["items"][0]["before"]["name"]), (&json!("101"), &json!("张**")));
+    assert_eq!(
+        (&removed["items"][0]["room"], &removed["items"][0]["before"]["name"]),
+        (&json!("101"), &json!("张**"))
+    );
     chair.get(&format!("{import}/changes?kind=nonsense")).problem(422, "field_invalid");
     let take = |import: &str, body: &Value| {
-        chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(body).send()
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(body)
+            .send()
     };
     take(&import, &json!({ "most_removed": 1 })).problem(409, "units_vanish");
     let taken = take(&import, &json!({ "most_removed": 0, "keep_others": true })).ok(201);
@@ -561,11 +838,18 @@ fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
     let file = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{}\n", flats.join("\n"));
     let first = chair.takes(&community, file.as_bytes());
     let import = chair.uploads(&community, csv(&[["1", "1", "101", "60", "李四", LI]]).as_bytes());
-    let take = |body: &Value| chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(body).send();
+    let take = |body: &Value| {
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(body)
+            .send()
+    };
     let refused = take(&json!({})).problem(409, "units_vanish");
     assert_eq!(refused["errors"].as_array().unwrap().len(), 11);
     assert!(
-        refused["errors"][0]["detail"].as_str().unwrap().contains("102") && refused["detail"].as_str().unwrap().contains("11 套"),
+        refused["errors"][0]["detail"].as_str().unwrap().contains("102")
+            && refused["detail"].as_str().unwrap().contains("11 套"),
         "{refused}"
     );
     let taken = take(&json!({ "most_removed": 11 })).ok(201)["version"].clone();
@@ -578,7 +862,11 @@ fn a_file_with_one_flat_does_not_replace_a_whole_estate(server: &Server) {
     restore(&first, &first).problem(412, "stale");
     let restored = restore(&first, &taken).ok(201);
     assert_eq!((&restored["number"], &restored["residential"]), (&json!(3), &json!(12)));
-    assert_eq!(restore(&first, &restored).ok(200)["id"], restored["id"], "it is the newest already");
+    assert_eq!(
+        restore(&first, &restored).ok(200)["id"],
+        restored["id"],
+        "it is the newest already"
+    );
     assert_eq!(restore(&taken, &restored).ok(201)["residential"], 1);
 }
 
@@ -587,19 +875,32 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let path = format!("/api/v1/communities/{community}/roll");
-    chair.takes(&community, csv(&[["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI]]).as_bytes());
-    let unit = || chair.get(&format!("{path}/units")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    let correct = |unit: &str, body: Value| chair.post(&format!("{path}/units/{unit}/correct"), &body);
+    chair.takes(
+        &community,
+        csv(&[["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI]])
+            .as_bytes(),
+    );
+    let unit = || {
+        chair.get(&format!("{path}/units")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned()
+    };
+    let correct =
+        |unit: &str, body: Value| chair.post(&format!("{path}/units/{unit}/correct"), &body);
     let before = unit();
-    correct(&before, json!({ "reason": "证上是 50.5", "area_centi_m2": 0 })).problem(422, "field_invalid");
-    let version = correct(&before, json!({ "reason": "证上是 50.5", "area_centi_m2": 5_050 })).ok(200);
-    assert_eq!((&version["origin"], &version["without_parking"]["area_centi_m2"]), (&json!("amendment"), &json!(11_050)));
+    correct(&before, json!({ "reason": "证上是 50.5", "area_centi_m2": 0 }))
+        .problem(422, "field_invalid");
+    let version =
+        correct(&before, json!({ "reason": "证上是 50.5", "area_centi_m2": 5_050 })).ok(200);
+    assert_eq!(
+        (&version["origin"], &version["without_parking"]["area_centi_m2"]),
+        (&json!("amendment"), &json!(11_050))
+    );
     correct(&before, json!({ "reason": "又一次", "area_centi_m2": 1 })).problem(412, "stale");
     // The flat was sold to 李四, who has another one: one person from now on.
     let owners = json!([{ "name": "李四", "id_number": LI, "phone": "13904310009" }]);
     let version = correct(&unit(), json!({ "reason": "已过户", "owners": owners })).ok(200);
     assert_eq!(version["without_parking"], json!({ "people": 1, "area_centi_m2": 11_050 }));
-    let seen = chair.post(&format!("{path}/units/{}/look", unit()), &json!({ "purpose": "call" })).ok(200);
+    let seen =
+        chair.post(&format!("{path}/units/{}/look", unit()), &json!({ "purpose": "call" })).ok(200);
     assert!(seen.to_string().contains("13904310009"), "{seen}");
     let version = correct(&unit(), json!({ "reason": "这套不存在", "leave_out": true })).ok(200);
     assert_eq!(version["residential"], 1);
@@ -610,11 +911,19 @@ fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Se
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let supervisor = operator.brings(&community, "supervisor");
-    let import = chair.uploads(&community, csv(&[["1", "1", "101", "50", "张三丰", "990104194702218135"]]).as_bytes());
+    let import = chair.uploads(
+        &community,
+        csv(&[["1", "1", "101", "50", "张三丰", "990104194702218135"]]).as_bytes(),
+    );
     let listed = supervisor.get(&format!("{import}/rows?state=waiting")).ok(200);
     let row = &listed["items"][0];
-    assert_eq!((&row["names"], &row["reasons"][0]["found"]), (&json!(["张**"]), &json!("990104********8135")));
-    supervisor.post(&format!("{import}/rows/look"), &json!({ "line": 2 })).problem(403, "forbidden");
+    assert_eq!(
+        (&row["names"], &row["reasons"][0]["found"]),
+        (&json!(["张**"]), &json!("990104********8135"))
+    );
+    supervisor
+        .post(&format!("{import}/rows/look"), &json!({ "line": 2 }))
+        .problem(403, "forbidden");
     let whole = chair.post(&format!("{import}/rows/look"), &json!({ "line": 2 })).ok(200);
     let text = |field: &str| {
         let cells = whole["cells"].as_array().unwrap();
@@ -623,8 +932,12 @@ fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Se
     assert_eq!((text("name"), text("id_number")), (json!("张三丰"), json!("990104194702218135")));
     chair.post(&format!("{import}/rows/look"), &json!({ "line": 99 })).problem(404, "not_found");
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let looks: Vec<&Value> =
-        audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.roll_row").collect();
+    let looks: Vec<&Value> = audit["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "looked.roll_row")
+        .collect();
     assert_eq!((looks.len(), &looks[0]["details"]), (1, &json!({ "line": 2, "table": 0 })));
     // What a decision cannot be.
     let etag = chair.get(&import).etag();
@@ -633,17 +946,38 @@ fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Se
         (json!({ "line": 2, "action": "confirm", "code": "nonsense" }), 422, "field_invalid"),
         (json!({ "line": 2, "action": "confirm" }), 422, "field_invalid"),
         (json!({ "line": 2, "action": "fix", "column": "area" }), 422, "field_invalid"),
-        (json!({ "line": 2, "action": "fix", "column": "nonsense", "text": "" }), 422, "field_invalid"),
-        (json!({ "line": 2, "action": "fix", "column": "area", "text": "1".repeat(201) }), 422, "field_invalid"),
+        (
+            json!({ "line": 2, "action": "fix", "column": "nonsense", "text": "" }),
+            422,
+            "field_invalid",
+        ),
+        (
+            json!({ "line": 2, "action": "fix", "column": "area", "text": "1".repeat(201) }),
+            422,
+            "field_invalid",
+        ),
         (json!({ "line": 2, "action": "leave_out" }), 422, "field_invalid"),
         (json!({ "line": 2, "action": "nonsense" }), 422, "field_invalid"),
-        (json!({ "line": 3, "action": "leave_out", "reason": "没有这一行" }), 422, "decides_nothing"),
-        (json!({ "line": 2, "table": 7, "action": "leave_out", "reason": "没有这张表" }), 422, "decides_nothing"),
+        (
+            json!({ "line": 3, "action": "leave_out", "reason": "没有这一行" }),
+            422,
+            "decides_nothing",
+        ),
+        (
+            json!({ "line": 2, "table": 7, "action": "leave_out", "reason": "没有这张表" }),
+            422,
+            "decides_nothing",
+        ),
         (json!({ "line": 2, "action": "confirm", "code": "unit_twice" }), 422, "decides_nothing"),
     ] {
         decide(&chair, &import, &etag, &decision).problem(status, code);
     }
-    let confirmed = decide(&chair, &import, &etag, &json!({ "line": 2, "action": "confirm", "code": "id_check_digit" }));
+    let confirmed = decide(
+        &chair,
+        &import,
+        &etag,
+        &json!({ "line": 2, "action": "confirm", "code": "id_check_digit" }),
+    );
     confirmed.ok(201);
     assert_eq!(chair.get(&import).ok(200)["preview"]["waiting"], 0);
     chair.request("DELETE", &import).header("If-Match", &confirmed.etag()).send().ok(204);
@@ -666,7 +1000,11 @@ fn an_import_that_nobody_ends_is_forgotten_after_a_month(server: &Server) {
         chair.uploads(&community, file.as_bytes());
     }
     let path = format!("/api/v1/communities/{community}/roll/imports");
-    chair.request("POST", &path).raw("text/csv", file.as_bytes()).send().problem(409, "too_many_imports");
+    chair
+        .request("POST", &path)
+        .raw("text/csv", file.as_bytes())
+        .send()
+        .problem(409, "too_many_imports");
 }
 
 fn the_same_upload_sent_twice_is_one(server: &Server) {
@@ -675,16 +1013,23 @@ fn the_same_upload_sent_twice_is_one(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
-    let send =
-        |file: &str| chair.request("POST", &path).header("Idempotency-Key", "once").raw("text/csv", file.as_bytes()).send();
+    let send = |file: &str| {
+        chair
+            .request("POST", &path)
+            .header("Idempotency-Key", "once")
+            .raw("text/csv", file.as_bytes())
+            .send()
+    };
     let first = send(&file).ok(201);
     let again = send(&file);
     assert_eq!((again.ok(201), again.header("idempotent-replayed")), (first.clone(), Some("true")));
     send(&(file + "\n\n")).problem(422, "idempotency_key_reused");
     let import = format!("{path}/{}", first["id"].as_str().unwrap());
     let take = || {
-        let take =
-            chair.request("POST", &format!("{import}/take")).header("Idempotency-Key", "taken").header("If-Match", "\"1\"");
+        let take = chair
+            .request("POST", &format!("{import}/take"))
+            .header("Idempotency-Key", "taken")
+            .header("If-Match", "\"1\"");
         take.json(&json!({})).send()
     };
     let taken = take().ok(201);

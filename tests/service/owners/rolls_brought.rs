@@ -10,8 +10,7 @@ use crate::voting::opening::{Announced, make_key};
 use crate::voting::polls::matter;
 
 /// The use of one flat is another program's code.
-pub(crate) const CODED: &str =
-    "房号,用途,面积,业主,身份证\n101,110,80,张三,990104194702218134\n102,商铺,70,李四,990104196705178472\n";
+pub(crate) const CODED: &str = "房号,用途,面积,业主,身份证\n101,110,80,张三,990104194702218134\n102,商铺,70,李四,990104196705178472\n";
 const PARTS: &str = "期数,楼栋,房号,面积,业主,身份证\n1,3,101,80,张三,990104194702218134\n2,3,101,70,李四,990104196705178472\n\
     2,8号别墅,,300,王五,99010419781216883X\n";
 
@@ -22,8 +21,12 @@ pub(crate) fn explain(chair: &Person<'_>, import: &str) -> String {
         "****" => json!({ "action": "confirm", "code": "id_missing" }),
         _ => json!({ "action": "fix", "column": "use", "text": "住宅" }),
     };
-    let request = chair.request("POST", &format!("{import}/causes/decisions")).header("If-Match", "\"1\"");
-    request.json(&json!({ "cause": cause["id"], "actions": [action] })).send().ok(201)["id"].as_str().unwrap().to_owned()
+    let request =
+        chair.request("POST", &format!("{import}/causes/decisions")).header("If-Match", "\"1\"");
+    request.json(&json!({ "cause": cause["id"], "actions": [action] })).send().ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 fn a_word_is_asked_once_for_a_community_and_can_be_taken_back(server: &Server) {
@@ -31,16 +34,22 @@ fn a_word_is_asked_once_for_a_community_and_can_be_taken_back(server: &Server) {
     let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let [chair, neighbour] = [&community, &other].map(|own| operator.brings(own, "chair"));
     let words = format!("/api/v1/communities/{community}/roll/words");
-    for (file, by_undoing) in [(CODED, false), ("房号,面积,业主,身份证\n101,80,张三,990104********8134\n", true)] {
+    for (file, by_undoing) in
+        [(CODED, false), ("房号,面积,业主,身份证\n101,80,张三,990104********8134\n", true)]
+    {
         let first = chair.uploads(&community, file.as_bytes());
         let id = explain(&chair, &first);
         let next = chair.uploads(&community, file.as_bytes());
         let preview = chair.get(&next).ok(200)["preview"].clone();
         assert_eq!((&preview["waiting"], &preview["units"]["residential"]), (&json!(0), &json!(1)));
         assert!(preview["notes"].to_string().contains("按先前的决定"), "{preview}");
-        assert_eq!(neighbour.get(&neighbour.uploads(&other, file.as_bytes())).ok(200)["preview"]["waiting"], 1);
+        assert_eq!(
+            neighbour.get(&neighbour.uploads(&other, file.as_bytes())).ok(200)["preview"]["waiting"],
+            1
+        );
         assert_eq!(chair.get(&words).ok(200)["words"][0]["id"], id);
-        let path = if by_undoing { format!("{first}/decisions/{id}") } else { format!("{words}/{id}") };
+        let path =
+            if by_undoing { format!("{first}/decisions/{id}") } else { format!("{words}/{id}") };
         chair.request("DELETE", &path).header("If-Match", "\"2\"").send().ok(204);
         assert_eq!(chair.get(&next).ok(200)["preview"]["waiting"], 1);
     }
@@ -51,26 +60,45 @@ fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) 
     let chair = &poll.chair;
     let community = format!("/api/v1/communities/{}", poll.community);
     // The roll of an announced poll is no longer public.
-    let second =
-        chair.post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": [matter("是否换电梯")] })).ok(201);
+    let second = chair
+        .post(
+            &format!("{community}/polls"),
+            &json!({ "title": "业主大会", "items": [matter("是否换电梯")] }),
+        )
+        .ok(201);
     let second = second["id"].as_str().unwrap();
     let version = &chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"];
-    let publish = chair.request("POST", &format!("{community}/polls/{second}/publish-roll")).header("If-Match", "\"1\"");
+    let publish = chair
+        .request("POST", &format!("{community}/polls/{second}/publish-roll"))
+        .header("If-Match", "\"1\"");
     publish.json(&json!({ "roll_version": version })).send().ok(200);
-    for (typed, name) in [("2期3号楼101室", "李**"), ("一期3-101", "张**"), ("二期8号别墅", "王**")] {
-        let found = server.get(&format!("/api/v1/public/polls/{second}/roll?room={}", encoded(typed))).ok(200);
+    for (typed, name) in [("2期3号楼101室", "李**"), ("一期3-101", "张**"), ("二期8号别墅", "王**")]
+    {
+        let found = server
+            .get(&format!("/api/v1/public/polls/{second}/roll?room={}", encoded(typed)))
+            .ok(200);
         assert_eq!(found["voters"]["items"][0]["name"], name, "{typed}: {found}");
         chair.get(&format!("{community}/roll/card?unit={}", encoded(typed))).ok(200);
         let listed = chair.get(&format!("{community}/roll/units?q={}", encoded(typed))).ok(200);
         assert_eq!(listed["items"].as_array().unwrap().len(), 1, "{typed}: {listed}");
     }
-    claims::submit(server, &poll.community, &claims::of("第2期3#101", "李四", "８６１３８０４３１２３４５"));
+    claims::submit(
+        server,
+        &poll.community,
+        &claims::of("第2期3#101", "李四", "８６１３８０４３１２３４５"),
+    );
     assert!(chair.get(&format!("{community}/claims")).text.contains("二期3栋"));
-    chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     make_key(server, &poll);
     poll.prepares();
     let printed = chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
-    let rooms: Vec<_> = printed["slips"].as_array().unwrap().iter().map(|slip| &slip["room"]).collect();
+    let rooms: Vec<_> =
+        printed["slips"].as_array().unwrap().iter().map(|slip| &slip["room"]).collect();
     assert_eq!(rooms, ["一期3栋-101", "二期3栋-101", "二期8号别墅-整栋"]);
 }
 
@@ -80,11 +108,14 @@ fn a_file_about_one_part_is_named_as_the_roll_is(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let one = "期数,楼栋,房号,面积,业主,身份证\n2,3,101,70,李四,990104196705178472\n";
     chair.takes(&community, one.as_bytes());
-    let card = chair.get(&format!("/api/v1/communities/{community}/roll/card?unit={}", encoded("二期3栋101")));
+    let card = chair
+        .get(&format!("/api/v1/communities/{community}/roll/card?unit={}", encoded("二期3栋101")));
     assert!(card.ok(200).to_string().contains(r#""building":"3""#), "{}", card.text);
-    let take = chair.request("POST", &format!("{}/take", chair.uploads(&community, PARTS.as_bytes())));
+    let take =
+        chair.request("POST", &format!("{}/take", chair.uploads(&community, PARTS.as_bytes())));
     take.header("If-Match", "\"1\"").json(&json!({ "most_removed": 1 })).send().ok(201);
-    let changes = chair.get(&format!("{}/changes", chair.uploads(&community, one.as_bytes()))).ok(200);
+    let changes =
+        chair.get(&format!("{}/changes", chair.uploads(&community, one.as_bytes()))).ok(200);
     assert_eq!((&changes["added"], &changes["changed"]), (&json!(0), &json!(0)));
 }
 

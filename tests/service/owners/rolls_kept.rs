@@ -1,4 +1,5 @@
-//! What is kept of a roll: after a power cut, after a change of keys, and how long a large one takes.
+//! What is kept of a roll: after a power cut, after a change of keys, and how long a large one
+//! takes.
 
 use std::time::{Duration, Instant};
 
@@ -11,22 +12,32 @@ use crate::upkeep::durability::{changes_the_key, reseal};
 
 /// The n-th good number of a card.
 fn number(n: u32) -> String {
-    let body = format!("990104{}{:02}{:02}{:03}", 1940 + n % 60, 1 + n / 60 % 12, 1 + n / 720 % 28, n / 20_160);
+    let body = format!(
+        "990104{}{:02}{:02}{:03}",
+        1940 + n % 60,
+        1 + n / 60 % 12,
+        1 + n / 720 % 28,
+        n / 20_160
+    );
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: u32 = body.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
+    let sum: u32 =
+        body.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
     let check = "10X98765432".chars().nth(usize::try_from(sum % 11).unwrap()).unwrap();
     format!("{body}{check}")
 }
 
 /// An estate of so many flats, each of an area that `more` adds to, each with a phone.
 fn estate(flats: u32, more: u32) -> String {
-    let mut text = String::from("楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号\n");
+    let mut text = String::from(
+        "楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号\n",
+    );
     for n in 0..flats {
         let building = n / 60 + 1;
         let room = format!("{}{:02}", 1 + n % 60 / 10, 1 + n % 10);
         let area = 40 + more + n % 90;
         let owner = n % (flats - flats / 10);
-        let given = ["明", "华", "建", "国", "玉", "兰", "军", "丽"][usize::try_from(owner % 8).unwrap()];
+        let given =
+            ["明", "华", "建", "国", "玉", "兰", "军", "丽"][usize::try_from(owner % 8).unwrap()];
         text += &format!(
             "{building},1,{room},住宅,{area}.{:02},登记,证第{n}号,王{given},居民身份证,{},139{:08}\n",
             n % 100,
@@ -38,7 +49,11 @@ fn estate(flats: u32, more: u32) -> String {
 }
 
 fn take(person: &Person<'_>, import: &str) -> Option<Answer> {
-    person.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).try_send()
+    person
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", "\"1\"")
+        .json(&json!({}))
+        .try_send()
 }
 
 fn versions(person: &Person<'_>, community: &str) -> Vec<Value> {
@@ -54,7 +69,8 @@ fn a_power_cut_in_an_import_leaves_the_old_version_whole(postgres: Option<Databa
     let login = chair.login.clone();
     let mut whole = chair.takes(&community, estate(900, 0).as_bytes());
     let mut cut = 0;
-    // A busy machine can delay every cut until the import is over. The remaining rounds then cut at once.
+    // A busy machine can delay every cut until the import is over. The remaining rounds then cut at
+    // once.
     let delays = [5_u64, 40, 120, 300].into_iter().chain([0; 20]);
     for (round, millis) in (1_u32..).zip(delays) {
         if millis == 0 && cut > 0 {
@@ -80,11 +96,17 @@ fn a_power_cut_in_an_import_leaves_the_old_version_whole(postgres: Option<Databa
             whole = now;
         }
         // Opening it compares the digests.
-        let path = format!("/api/v1/communities/{community}/roll/versions/{}", whole["id"].as_str().unwrap());
+        let path = format!(
+            "/api/v1/communities/{community}/roll/versions/{}",
+            whole["id"].as_str().unwrap()
+        );
         let opened = chair.get(&path).ok(200);
         assert_eq!((&opened["digest"], &opened["residential"]), (&whole["digest"], &json!(900)));
         let import = chair.get(&import).ok(200);
-        assert!(import["state"] == "open" || import["roll"] == whole["id"], "half an import: {import}");
+        assert!(
+            import["state"] == "open" || import["roll"] == whole["id"],
+            "half an import: {import}"
+        );
     }
     assert!(cut > 0, "every import was quicker than its power cut");
 }
@@ -107,18 +129,29 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
     let chair = operator.brings(&community, "chair");
     let login = chair.login.clone();
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
-    let path = format!("/api/v1/communities/{community}/roll/versions/{}", version["id"].as_str().unwrap());
+    let path = format!(
+        "/api/v1/communities/{community}/roll/versions/{}",
+        version["id"].as_str().unwrap()
+    );
     let overlaps = chair.get(&format!("{path}/overlaps")).ok(200);
     let pair = format!("{path}/overlaps/{}", overlaps["items"][0]["pair"].as_str().unwrap());
     chair.post(&pair, &json!({ "reason": "看过两本房产证" })).ok(201);
-    let import = chair.uploads(&community, OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes());
-    let fix = json!({ "line": 2, "action": "fix", "column": "id_number", "text": "990104194702218134" });
-    chair.request("POST", &format!("{import}/decisions")).header("If-Match", "\"1\"").json(&fix).send().ok(201);
+    let import = chair
+        .uploads(&community, OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes());
+    let fix =
+        json!({ "line": 2, "action": "fix", "column": "id_number", "text": "990104194702218134" });
+    chair
+        .request("POST", &format!("{import}/decisions"))
+        .header("If-Match", "\"1\"")
+        .json(&fix)
+        .send()
+        .ok(201);
     let preview = chair.get(&import).ok(200);
     let voters = chair.get(&format!("{path}/voters")).ok(200);
 
     let throw_away = changes_the_key(&server);
-    // Two accounts' phones and sign-ins; salt, two units, one contact; cells and decisions; one reason.
+    // Two accounts' phones and sign-ins; salt, two units, one contact; cells and decisions; one
+    // reason.
     assert_eq!(reseal(&server), "sealed again: 11\n");
     assert_eq!(reseal(&server), "sealed again: 0\n");
     throw_away();
@@ -127,12 +160,21 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
     assert_eq!(versions(&chair, &community), std::slice::from_ref(&version));
     assert_eq!(chair.get(&path).ok(200)["digest"], version["digest"]);
     assert_eq!(chair.get(&format!("{path}/voters")).ok(200), voters);
-    assert_eq!(chair.get(&format!("{path}/overlaps")).ok(200)["items"][0]["decision"]["reason"], "看过两本房产证");
+    assert_eq!(
+        chair.get(&format!("{path}/overlaps")).ok(200)["items"][0]["decision"]["reason"],
+        "看过两本房产证"
+    );
     assert_eq!(chair.get(&import).ok(200), preview);
     let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
-    let unit = format!("/api/v1/communities/{community}/roll/units/{}/look", units["items"][0]["id"].as_str().unwrap());
+    let unit = format!(
+        "/api/v1/communities/{community}/roll/units/{}/look",
+        units["items"][0]["id"].as_str().unwrap()
+    );
     let owners = chair.post(&unit, &json!({ "purpose": "call" })).ok(200)["owners"].clone();
-    assert!(owners.as_array().unwrap().iter().any(|owner| owner["phones"] == json!(["13904317788"])), "{owners}");
+    assert!(
+        owners.as_array().unwrap().iter().any(|owner| owner["phones"] == json!(["13904317788"])),
+        "{owners}"
+    );
     // The same people, found again by the same digests: nothing changed.
     let again = chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(again, version);
@@ -164,7 +206,10 @@ fn six_thousand_rows_within_five_seconds(server: &Server) {
     let taken = take(&chair, &import).unwrap().ok(201);
     let took = begun.elapsed();
     println!("6,000 rows: uploaded {uploaded:?}, previewed {previewed:?}, taken {took:?}");
-    assert_eq!((&taken["version"]["residential"], &taken["version"]["without_parking"]["people"]), (&json!(6000), &json!(5400)));
+    assert_eq!(
+        (&taken["version"]["residential"], &taken["version"]["without_parking"]["people"]),
+        (&json!(6000), &json!(5400))
+    );
     // The limit is for a release.
     assert!(took < Duration::from_secs(5), "{took:?}");
 }

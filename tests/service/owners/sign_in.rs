@@ -1,4 +1,5 @@
-//! A browser remembers owners: a family's phone, a changed number, a sold flat, and what the cookie must not open.
+//! A browser remembers owners: a family's phone, a changed number, a sold flat, and what the cookie
+//! must not open.
 
 use serde_json::{Value, json};
 
@@ -23,10 +24,20 @@ fn phone_of(room: u32) -> String {
 }
 
 fn roll() -> String {
-    let rows: Vec<String> =
-        (101..=106).map(|room| format!("3,1,{room},80,{},{},{}", name_of(room), id_number(room), phone_of(room))).collect();
-    let others = [format!("10,1,101,80,司马甲,{},", id_number(201)), format!("30,1,101,80,司马乙,{},", id_number(202))];
-    format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}\n{}\n", rows.join("\n"), others.join("\n"))
+    let rows: Vec<String> = (101..=106)
+        .map(|room| {
+            format!("3,1,{room},80,{},{},{}", name_of(room), id_number(room), phone_of(room))
+        })
+        .collect();
+    let others = [
+        format!("10,1,101,80,司马甲,{},", id_number(201)),
+        format!("30,1,101,80,司马乙,{},", id_number(202)),
+    ];
+    format!(
+        "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}\n{}\n",
+        rows.join("\n"),
+        others.join("\n")
+    )
 }
 
 /// Six flats with phones, and a published survey in which passes can be tried.
@@ -47,7 +58,12 @@ impl<'s> Estate<'s> {
         chair.takes(&community, roll().as_bytes());
         let lists = format!("/api/v1/communities/{community}/lists");
         let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-        let draft = chair.post(&lists, &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions })).ok(201);
+        let draft = chair
+            .post(
+                &lists,
+                &json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }),
+            )
+            .ok(201);
         let list = draft["id"].as_str().unwrap().to_owned();
         chair.request("POST", &format!("{lists}/{list}/publish")).send().ok(200);
         Self { server, operator, chair, community, list }
@@ -77,9 +93,18 @@ impl<'s> Estate<'s> {
     fn open_petition(&self, room: u32, kind: &str) -> (String, String) {
         let owner = json!({ "unit": unit(room), "name": name_of(room) });
         let petition = json!({ "owner": owner, "kind": kind, "text": "两年没有公布公共收益" });
-        let body = with_code(self.server, &self.public("petition-code"), &owner, &phone_of(room), petition);
+        let body = with_code(
+            self.server,
+            &self.public("petition-code"),
+            &owner,
+            &phone_of(room),
+            petition,
+        );
         let answer = self.server.post(&self.public("petitions"), &body);
-        (answer.ok(201)["id"].as_str().unwrap().to_owned(), answer.header("set-cookie").unwrap().to_owned())
+        (
+            answer.ok(201)["id"].as_str().unwrap().to_owned(),
+            answer.header("set-cookie").unwrap().to_owned(),
+        )
     }
 }
 
@@ -92,7 +117,12 @@ fn resume(browser: &Browser<'_>) -> Value {
 }
 
 fn list_names(browser: &Browser<'_>) -> Vec<String> {
-    resume(browser)["owners"].as_array().unwrap().iter().map(|owner| owner["name"].as_str().unwrap().to_owned()).collect()
+    resume(browser)["owners"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|owner| owner["name"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn leave(browser: &Browser<'_>, pass: &str, body: &Value) -> Answer {
@@ -103,11 +133,18 @@ fn a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year(server: &Server)
     let estate = Estate::new(server);
     let phone = estate.open_browser();
     let borrowed = phone.enter_code(&unit(106), &name_of(106), &phone_of(106), false);
-    assert_eq!((&borrowed.ok(201)["name"], borrowed.header("set-cookie")), (&json!(name_of(106)), None));
+    assert_eq!(
+        (&borrowed.ok(201)["name"], borrowed.header("set-cookie")),
+        (&json!(name_of(106)), None)
+    );
     assert_eq!(resume(&phone), json!({ "owners": [], "ended": [] }));
 
     let first = phone.enter_code(&unit(101), &name_of(101), &phone_of(101), true);
-    let attributes = format!("; Path={}; Max-Age={}; HttpOnly; SameSite=Strict", estate.public("owner"), 180 * DAY);
+    let attributes = format!(
+        "; Path={}; Max-Age={}; HttpOnly; SameSite=Strict",
+        estate.public("owner"),
+        180 * DAY
+    );
     assert!(first.header("set-cookie").unwrap().contains(&attributes), "{:?}", first.headers);
     for room in [102, 103, 104, 105, 103] {
         sign_in(&phone, room);
@@ -121,7 +158,9 @@ fn a_phone_remembers_four_owners_who_ask_for_it_for_half_a_year(server: &Server)
     assert!(list_names(&cleared).is_empty());
     sign_in(&cleared, 102);
     estate.read_own_line(&cleared.resume()).ok(200);
-    assert!(leave(&cleared, "none", &json!({})).header("set-cookie").unwrap().contains("Max-Age=0;"));
+    assert!(
+        leave(&cleared, "none", &json!({})).header("set-cookie").unwrap().contains("Max-Age=0;")
+    );
     assert!(list_names(&cleared).is_empty());
 
     let pass = phone.resume();
@@ -145,7 +184,10 @@ fn a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in(server: &
     });
     server.wait(60);
     estate.change_roll(&phone_of(101), "13904319999");
-    estate.change_roll(&format!("{},{},{}", name_of(102), id_number(102), phone_of(102)), &format!("诸葛新,{},", id_number(300)));
+    estate.change_roll(
+        &format!("{},{},{}", name_of(102), id_number(102), phone_of(102)),
+        &format!("诸葛新,{},", id_number(300)),
+    );
     estate.read_own_line(&swapped).problem(401, "owner_pass_ended");
     estate.read_own_line(&sold).problem(401, "owner_pass_ended");
     estate.read_own_line(&lost).ok(200);
@@ -162,9 +204,20 @@ fn a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in(server: &
     estate.read_own_line(&lost).problem(401, "owner_pass_ended");
 
     let resumed = resume(&phone);
-    let ends: Vec<Value> =
-        resumed["ended"].as_array().unwrap().iter().map(|end| json!([end["reason"], end["changed_at"].is_string()])).collect();
-    assert_eq!(ends, [json!(["signed_out", false]), json!(["roll_changed", false]), json!(["number_changed", true])]);
+    let ends: Vec<Value> = resumed["ended"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|end| json!([end["reason"], end["changed_at"].is_string()]))
+        .collect();
+    assert_eq!(
+        ends,
+        [
+            json!(["signed_out", false]),
+            json!(["roll_changed", false]),
+            json!(["number_changed", true])
+        ]
+    );
     assert_eq!(resumed["owners"], json!([]));
     sign_in(&phone, 101);
     assert_eq!((list_names(&phone), &resume(&phone)["ended"]), (vec![name_of(101)], &json!([])));
@@ -176,9 +229,16 @@ fn the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass(ser
     let code_pass = sign_in(&phone, 101);
     let cookie = phone.cookie.borrow().clone();
     for (site, count) in [("same-origin", 1), ("same-site", 0), ("cross-site", 0)] {
-        let answer = phone.request("GET", "resume").header("Sec-Fetch-Site", site).header("Origin", "https://example.org").send();
+        let answer = phone
+            .request("GET", "resume")
+            .header("Sec-Fetch-Site", site)
+            .header("Origin", "https://example.org")
+            .send();
         assert_eq!(answer.ok(200)["owners"].as_array().unwrap().len(), count, "{site}");
-        assert_eq!((answer.header("access-control-allow-origin"), answer.header("cache-control")), (None, Some("no-store")));
+        assert_eq!(
+            (answer.header("access-control-allow-origin"), answer.header("cache-control")),
+            (None, Some("no-store"))
+        );
     }
 
     let twin = estate.operator.founds_under("山色小区", "national");
@@ -189,10 +249,16 @@ fn the_cookie_opens_nothing_from_another_site_in_another_estate_or_as_a_pass(ser
 
     estate.read_own_line(cookie.split_once('=').unwrap().1).problem(401, "owner_pass_ended");
     let own_line = estate.public(&format!("lists/{}/own", estate.list));
-    server.request("GET", &own_line).header("Cookie", &cookie).send().problem(401, "owner_pass_ended");
+    server
+        .request("GET", &own_line)
+        .header("Cookie", &cookie)
+        .send()
+        .problem(401, "owner_pass_ended");
     let (petition, _) = estate.open_petition(101, "meeting");
     for pass in [code_pass, phone.resume()] {
-        estate.read(&format!("petitions/{petition}/signature"), &pass).problem(401, "owner_pass_ended");
+        estate
+            .read(&format!("petitions/{petition}/signature"), &pass)
+            .problem(401, "owner_pass_ended");
         estate.read("initiator/petitions", &pass).problem(401, "owner_pass_ended");
         // Otherwise an hour's pass would last for ever.
         phone.cookie.replace(format!("yepiao_owner={pass}"));
@@ -204,26 +270,44 @@ fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server)
     let estate = Estate::new(server);
     let street = json!({ "kind": "street", "name": "湖滨街道", "address": "湖滨路 8 号" });
     let street = estate.operator.post("/api/v1/offices", &street).ok(201);
-    let assignment = estate.operator.request("PUT", &format!("/api/v1/communities/{}/office", estate.community));
+    let assignment =
+        estate.operator.request("PUT", &format!("/api/v1/communities/{}/office", estate.community));
     assert_eq!(assignment.json(&json!({ "office": street["id"] })).send().status / 100, 2);
     let (first, header) = estate.open_petition(101, "meeting");
     let (second, _) = estate.open_petition(101, "recall");
-    assert!(header.contains(&format!("; Path={}; Max-Age={}; HttpOnly", estate.public("initiator"), 210 * DAY)), "{header}");
+    assert!(
+        header.contains(&format!(
+            "; Path={}; Max-Age={}; HttpOnly",
+            estate.public("initiator"),
+            210 * DAY
+        )),
+        "{header}"
+    );
     let cookie = header.split(';').next().unwrap();
     let route = estate.public("initiator/resume");
     assert_eq!(server.get(&route).ok(200), json!({}));
-    estate.read("initiator/petitions", cookie.split_once('=').unwrap().1).problem(401, "owner_pass_ended");
+    estate
+        .read("initiator/petitions", cookie.split_once('=').unwrap().1)
+        .problem(401, "owner_pass_ended");
 
     server.wait(30 * DAY);
     let resumed = server.request("GET", &route).header("Cookie", cookie).send().ok(200);
     let pass = resumed["pass"]["secret"].as_str().unwrap();
     let listed = estate.read("initiator/petitions", pass).ok(200);
-    assert_eq!((listed["items"].as_array().unwrap().len(), &listed["items"][0]["id"]), (1, &json!(first)));
-    let office = estate.read(&format!("initiator/petitions/{first}"), pass).ok(200)["street_office"].clone();
+    assert_eq!(
+        (listed["items"].as_array().unwrap().len(), &listed["items"][0]["id"]),
+        (1, &json!(first))
+    );
+    let office =
+        estate.read(&format!("initiator/petitions/{first}"), pass).ok(200)["street_office"].clone();
     assert_eq!((&office["name"], &office["address"]), (&json!("湖滨街道"), &json!("湖滨路 8 号")));
     estate.read(&format!("initiator/petitions/{second}"), pass).problem(404, "not_found");
     let left = server.request("DELETE", &route).header("Cookie", cookie).send();
-    assert!(left.header("set-cookie").unwrap().starts_with(&format!("yepiao_initiator_{first}=;")), "{:?}", left.headers);
+    assert!(
+        left.header("set-cookie").unwrap().starts_with(&format!("yepiao_initiator_{first}=;")),
+        "{:?}",
+        left.headers
+    );
 }
 
 fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {

@@ -44,8 +44,14 @@ struct Desk<'s> {
 /// Runs a command with this text on its standard input.
 fn run_with_input(arguments: &[&str], input: &str) -> Said {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let mut child =
-        command.args(arguments).env_clear().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut child = command
+        .args(arguments)
+        .env_clear()
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     // A command with a wrong setting ends before it reads.
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
     let output = child.wait_with_output().unwrap();
@@ -73,7 +79,9 @@ impl Stage {
     fn new(provider: &str, database: Option<Database>) -> Self {
         let mock = SmsMock::start();
         let ids = match provider {
-            "aliyun" => "otp_vote=SMS_1, otp_owner=SMS_2，phone_reached=SMS_3,slip_with_link=SMS_4,slip_void=",
+            "aliyun" => {
+                "otp_vote=SMS_1, otp_owner=SMS_2，phone_reached=SMS_3,slip_with_link=SMS_4,slip_void="
+            }
             "tencent" => "otp_vote=1,otp_owner=2,phone_reached=3,slip_with_link=4",
             _ => "code=100001",
         };
@@ -96,9 +104,13 @@ impl Stage {
     fn run(&self, command: &[&str], input: &str) -> Said {
         let secrets = self.server.folder().join("secrets.toml");
         let now = self.server.now().to_string();
-        let place = ["--database", self.server.database(), "--secrets-file", secrets.to_str().unwrap()];
+        let place =
+            ["--database", self.server.database(), "--secrets-file", secrets.to_str().unwrap()];
         let options: Vec<&str> = self.options.iter().map(String::as_str).collect();
-        run_with_input(&[command, &place, &["--test-clock", "--test-clock-from", &now], &options].concat(), input)
+        run_with_input(
+            &[command, &place, &["--test-clock", "--test-clock-from", &now], &options].concat(),
+            input,
+        )
     }
 
     fn send_test(&self) -> Said {
@@ -117,7 +129,10 @@ impl Stage {
 
     /// A poll in which an owner can ask for a code, and its chair's desk.
     fn election(&self) -> (Election<'_>, Desk<'_>) {
-        let roll = format!("楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n1,1,101,王伟,90,{},{OWNER_PHONE}\n", id_number(1));
+        let roll = format!(
+            "楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n1,1,101,王伟,90,{},{OWNER_PHONE}\n",
+            id_number(1)
+        );
         let election = Election::nominating_on(&self.server, &roll);
         let chair = self.server.signs_in(&election.chair.login, PASSWORD);
         let path = format!("/api/v1/communities/{}/messages", election.community);
@@ -132,12 +147,14 @@ impl Stage {
         self.mock.actions().iter().filter(|name| name.as_str().unwrap().starts_with(action)).count()
     }
 
-    /// Stops the service. Its log, at the finest level, has neither a phone nor a key nor one of these texts.
+    /// Stops the service. Its log, at the finest level, has neither a phone nor a key nor one of
+    /// these texts.
     #[track_caller]
     fn check_log(self, secrets: &[&str]) {
         self.mock.messages();
         let log = self.server.stopped();
-        for secret in [PHONE, OWNER_PHONE, "test-key-secret", "PhoneNumber="].iter().chain(secrets) {
+        for secret in [PHONE, OWNER_PHONE, "test-key-secret", "PhoneNumber="].iter().chain(secrets)
+        {
             assert!(!log.contains(secret), "the log holds {secret}");
         }
     }
@@ -154,12 +171,20 @@ impl Desk<'_> {
         let before = self.stage.count_requests("Send");
         let id = self.queue();
         wait_for("an attempt", || self.stage.count_requests("Send") > before);
-        wait_for_some("its end", || Some(self.find(&id)).filter(|message| message["state"] != "sending"))
+        wait_for_some("its end", || {
+            Some(self.find(&id)).filter(|message| message["state"] != "sending")
+        })
     }
 
     fn find(&self, id: &Value) -> Value {
         let page = self.chair.get(&self.path).ok(200);
-        page["items"].as_array().unwrap().iter().find(|message| message["id"] == *id).unwrap().clone()
+        page["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|message| message["id"] == *id)
+            .unwrap()
+            .clone()
     }
 
     #[track_caller]
@@ -175,7 +200,8 @@ impl Desk<'_> {
 
     /// In how many seconds a waiting message is tried again.
     fn pause_of(&self, message: &Value) -> i64 {
-        message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second() - self.stage.server.now().as_second()
+        message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second()
+            - self.stage.server.now().as_second()
     }
 }
 
@@ -188,7 +214,8 @@ fn owner() -> Value {
     json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "王伟" })
 }
 
-/// The answer to the first attempt is lost, and the same code is sent again without a lookup. `variables` are those expected.
+/// The answer to the first attempt is lost, and the same code is sent again without a lookup.
+/// `variables` are those expected.
 fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
     let stage = Stage::new(provider, None);
     let (election, _) = stage.election();
@@ -196,28 +223,46 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
     let asked = stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
     wait_for("the failure", || stage.count("messages WHERE failures = 1") == 1);
     stage.server.wait(30);
-    let sent = wait_for_some("the second attempt", || Some(stage.mock.messages()).filter(|sent| sent.len() == 2));
+    let sent = wait_for_some("the second attempt", || {
+        Some(stage.mock.messages()).filter(|sent| sent.len() == 2)
+    });
     let values = &sent[0]["values"];
     let code = values["code"].as_str().or(values[0].as_str()).unwrap();
     for message in &sent {
-        let fields = ["provider", "phone", "signature", "template", "values", "id"].map(|name| &message[name]);
-        assert_eq!(json!(fields), json!([provider, OWNER_PHONE, SIGNATURE, template, variables(code), sent[0]["id"]]));
+        let fields = ["provider", "phone", "signature", "template", "values", "id"]
+            .map(|name| &message[name]);
+        assert_eq!(
+            json!(fields),
+            json!([provider, OWNER_PHONE, SIGNATURE, template, variables(code), sent[0]["id"]])
+        );
     }
     let actions = stage.mock.actions();
-    let about_messages = actions.iter().map(|action| action.as_str().unwrap()).filter(|action| !is_about_account(action));
+    let about_messages = actions
+        .iter()
+        .map(|action| action.as_str().unwrap())
+        .filter(|action| !is_about_account(action));
     assert!(about_messages.take(2).all(|action| action.starts_with("Send")), "{actions:?}");
     let mut entry = owner();
-    (entry["challenge"], entry["code"], entry["form"]) = (asked["challenge"].clone(), json!(code), form());
+    (entry["challenge"], entry["code"], entry["form"]) =
+        (asked["challenge"].clone(), json!(code), form());
     stage.server.post(&election.public("nominations"), &entry).ok(201);
     wait_for("the acceptance", || stage.count("messages WHERE state = 'accepted'") == 1);
-    assert_eq!(stage.count("sms_reports"), i64::from(provider != "aliyun-verify"), "no number is kept where no report comes");
+    assert_eq!(
+        stage.count("sms_reports"),
+        i64::from(provider != "aliyun-verify"),
+        "no number is kept where no report comes"
+    );
 
     let said = stage.send_test().ok();
     let test_code = said.trim().strip_prefix("短信公司已接受。手机应当收到验证码 ").unwrap();
     let test = &stage.mock.messages()[2];
     assert_eq!((&test["phone"], &test["values"]), (&json!(PHONE), &variables(test_code)));
     let secrets = stage.server.folder().join("secrets.toml");
-    std::fs::write(&secrets, std::fs::read_to_string(&secrets).unwrap().replace("test-key-secret", "other")).unwrap();
+    std::fs::write(
+        &secrets,
+        std::fs::read_to_string(&secrets).unwrap().replace("test-key-secret", "other"),
+    )
+    .unwrap();
     let refusal = stage.send_test().impossible();
     assert!(refusal.contains("短信公司不认这对密钥") && !refusal.contains(PHONE), "{refusal}");
     drop(election);
@@ -276,12 +321,21 @@ fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
             }
             Effect::Held(reason, template) => {
                 assert_eq!(state, json!(["waiting", 0, null]), "{code}");
-                let hold = format!("sms_holds WHERE reason = '{reason}' AND template = '{template}' AND code = '{code}'");
+                let hold = format!(
+                    "sms_holds WHERE reason = '{reason}' AND template = '{template}' AND code = '{code}'"
+                );
                 assert_eq!(stage.count(&hold), 1, "{code}");
             }
         }
-        assert_eq!(stage.count("sms_holds"), i64::from(matches!(effect, Effect::Held(..))), "{code}");
-        alter(&stage.server, "DELETE FROM messages; DELETE FROM sms_holds; DELETE FROM code_limits");
+        assert_eq!(
+            stage.count("sms_holds"),
+            i64::from(matches!(effect, Effect::Held(..))),
+            "{code}"
+        );
+        alter(
+            &stage.server,
+            "DELETE FROM messages; DELETE FROM sms_holds; DELETE FROM code_limits",
+        );
     }
     assert!(stage.mock.messages().is_empty());
     drop(desk);
@@ -323,9 +377,15 @@ fn each_class_of_tencents_errors_has_its_effect() {
         ("InvalidParameterValue.SdkAppIdNotExist", Effect::Held("account", "")),
         ("LimitExceeded.AppDailyLimit", Effect::Held("daily_limit", "")),
         ("AuthFailure.SignatureExpire", Effect::Held("clock", "")),
-        ("FailedOperation.TemplateIncorrectOrUnapproved", Effect::Held("template", "phone_reached")),
+        (
+            "FailedOperation.TemplateIncorrectOrUnapproved",
+            Effect::Held("template", "phone_reached"),
+        ),
         ("FailedOperation.ContainSensitiveWord", Effect::Held("template", "phone_reached")),
-        ("UnauthorizedOperation.IndividualUserMarketingSmsPermissionDeny", Effect::Held("template", "phone_reached")),
+        (
+            "UnauthorizedOperation.IndividualUserMarketingSmsPermissionDeny",
+            Effect::Held("template", "phone_reached"),
+        ),
         ("UnsupportedOperation.UnsupportedRegion", Effect::Refused),
         ("RequestLimitExceeded", Effect::Waits(30, 1)),
         ("InternalError.Timeout", Effect::Waits(120, 1)),
@@ -370,7 +430,11 @@ fn a_notice_without_an_answer_is_looked_up_before_it_is_repeated(stage: &Stage) 
     for (answer, taken) in [("lost", 2), ("timeout", 3)] {
         stage.mock.script(&json!({ "send": [answer] }));
         let message = desk.try_once();
-        assert_eq!((&message["state"], &message["failures"]), (&json!("waiting"), &json!(1)), "{answer}");
+        assert_eq!(
+            (&message["state"], &message["failures"]),
+            (&json!("waiting"), &json!(1)),
+            "{answer}"
+        );
         desk.wait(120);
         desk.wait_for_state(&message["id"], "accepted");
         desk.wait(60);
@@ -388,7 +452,10 @@ fn reports_are_pulled_and_the_number_is_kept_no_longer(stage: &Stage) {
     let id = desk.try_once()["id"].clone();
     desk.wait(60);
     wait_for("the first question", || stage.count_requests(query) == 1);
-    assert_eq!((&desk.find(&id)["state"], stage.count("sms_reports WHERE phone IS NOT NULL")), (&json!("accepted"), 1));
+    assert_eq!(
+        (&desk.find(&id)["state"], stage.count("sms_reports WHERE phone IS NOT NULL")),
+        (&json!("accepted"), 1)
+    );
     assert_eq!(stage.count(&format!("sms_reports WHERE phone LIKE '%{PHONE}%'")), 0);
     stage.mock.script(&json!({ "report": "failed" }));
     desk.wait(120);
@@ -405,7 +472,8 @@ fn reports_are_pulled_and_the_number_is_kept_no_longer(stage: &Stage) {
 
 fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
     let mut desk = stage.desk();
-    let empty = pick(stage, "isv.AMOUNT_NOT_ENOUGH", "FailedOperation.InsufficientBalanceInSmsPackage");
+    let empty =
+        pick(stage, "isv.AMOUNT_NOT_ENOUGH", "FailedOperation.InsufficientBalanceInSmsPackage");
     stage.mock.script(&json!({ "refuse": empty }));
     let first = desk.try_once()["id"].clone();
     // More often than a message has attempts.
@@ -416,10 +484,19 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
     }
     let second = desk.queue();
     let doctor = stage.run(&["--lang", "zh", "doctor"], "");
-    assert!(doctor.code == Some(1) && doctor.out.contains("所有短信暂停发送：短信账户的余额不足"), "{doctor:?}");
+    assert!(
+        doctor.code == Some(1) && doctor.out.contains("所有短信暂停发送：短信账户的余额不足"),
+        "{doctor:?}"
+    );
     let page = stage.server.operator().get("/api/v1/system/checks").ok(200).to_string();
-    assert!(page.contains("所有短信暂停发送：短信账户的余额不足") && page.contains("可以马上解除暂停"), "{page}");
-    assert!(page.contains(pick(stage, "dysms.console.aliyun.com", "console.cloud.tencent.com")), "{page}");
+    assert!(
+        page.contains("所有短信暂停发送：短信账户的余额不足") && page.contains("可以马上解除暂停"),
+        "{page}"
+    );
+    assert!(
+        page.contains(pick(stage, "dysms.console.aliyun.com", "console.cloud.tencent.com")),
+        "{page}"
+    );
     assert_eq!(show_state(&stage.server)["voting_codes_out"], true);
     assert!(list_tasks(&desk.chair).contains(&"sms_out".to_owned()));
     assert!(stage.send_test().impossible().contains(empty));
@@ -428,10 +505,15 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
     // A good test message ends the hold at once.
     stage.mock.script(&json!({ "refuse": null }));
     stage.send_test().ok();
-    assert_eq!((stage.count("sms_holds"), &show_state(&stage.server)["voting_codes_out"]), (0, &json!(false)));
+    assert_eq!(
+        (stage.count("sms_holds"), &show_state(&stage.server)["voting_codes_out"]),
+        (0, &json!(false))
+    );
     desk.wait_for_state(&second, "accepted");
     desk.wait(60);
-    wait_for_some("the first message", || stage.mock.messages().into_iter().find(|message| message["id"] == first));
+    wait_for_some("the first message", || {
+        stage.mock.messages().into_iter().find(|message| message["id"] == first)
+    });
 
     // Otherwise it ends by itself, but wakes nobody.
     stage.mock.script(&json!({ "send": [empty] }));
@@ -448,10 +530,15 @@ fn the_serial_in_a_slips_message_is_one_that_the_owner_can_enter(stage: &Stage) 
     let open = Open::new(&stage.server, 4);
     let number = of_room(&open, "1-1-101").number;
     sends(&by_day(&stage.server, &open.poll.chair), &open.poll.path, number).ok(202);
-    let sent_with =
-        |template: &str| wait_for_some(template, || stage.mock.messages().into_iter().find(|sent| sent["template"] == template));
+    let sent_with = |template: &str| {
+        wait_for_some(template, || {
+            stage.mock.messages().into_iter().find(|sent| sent["template"] == template)
+        })
+    };
     let slip = sent_with(pick(stage, "SMS_4", "4"));
-    let half = |name: &str, position: usize| slip["values"][name].as_str().or(slip["values"][position].as_str()).unwrap();
+    let half = |name: &str, position: usize| {
+        slip["values"][name].as_str().or(slip["values"][position].as_str()).unwrap()
+    };
     asks(&stage.server, &format!("{}-{}", half("first", 0), half("second", 1))).ok(201);
     assert_eq!(sent_with(pick(stage, "SMS_1", "1"))["phone"], slip["phone"]);
 }
@@ -460,20 +547,35 @@ fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
     let server = &stage.server;
     let find_line = || {
         let doctor = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
-        doctor.lines().find(|line| line.contains("recent messages:")).unwrap_or_else(|| panic!("{doctor}")).to_owned()
+        doctor
+            .lines()
+            .find(|line| line.contains("recent messages:"))
+            .unwrap_or_else(|| panic!("{doctor}"))
+            .to_owned()
     };
     // The stage has an id only for the codes of nominations, not for those of petitions.
-    let owners: String = (1..=8).map(|n| format!("1,1,10{n},王伟,90,{},1390000010{n}\n", id_number(n))).collect();
-    let election = Election::nominating_on(server, &format!("楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n{owners}"));
-    let ask_all = || (1..=8).for_each(|n| drop(election.asks_for_code(&format!("10{n}"), "王伟").ok(202)));
+    let owners: String =
+        (1..=8).map(|n| format!("1,1,10{n},王伟,90,{},1390000010{n}\n", id_number(n))).collect();
+    let election = Election::nominating_on(
+        server,
+        &format!("楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n{owners}"),
+    );
+    let ask_all =
+        || (1..=8).for_each(|n| drop(election.asks_for_code(&format!("10{n}"), "王伟").ok(202)));
     let state = show_state(server);
-    assert_eq!((&state["nomination_codes_out"], &state["estate_codes_out"]), (&json!(false), &json!(true)));
+    assert_eq!(
+        (&state["nomination_codes_out"], &state["estate_codes_out"]),
+        (&json!(false), &json!(true))
+    );
 
     stage.mock.script(&json!({ "refuse": "isv.NEW_RULE" }));
     ask_all();
     wait_for("the refusals", || stage.count("messages WHERE state = 'failed'") == 8);
     let line = find_line();
-    assert!(line.starts_with("BAD") && line.contains("refused 8 of the last 8 messages (isv.NEW_RULE)"), "{line}");
+    assert!(
+        line.starts_with("BAD") && line.contains("refused 8 of the last 8 messages (isv.NEW_RULE)"),
+        "{line}"
+    );
     assert_eq!(show_state(server)["nomination_codes_out"], true);
 
     stage.mock.script(&json!({ "refuse": null, "report": "failed", "reason": "MK:0012" }));
@@ -509,15 +611,23 @@ fn a_hold_on_the_account_stops_codes_and_one_on_a_notices_template_does_not() {
     let notice = desk.queue();
     stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
     wait_for("the code", || stage.count("messages WHERE state = 'accepted'") == 1);
-    assert_eq!((&stage.mock.messages()[0]["template"], stage.count("sms_holds")), (&json!("SMS_2"), 1));
+    assert_eq!(
+        (&stage.mock.messages()[0]["template"], stage.count("sms_holds")),
+        (&json!("SMS_2"), 1)
+    );
 
     alter(&stage.server, "UPDATE sms_holds SET template = '', topic = NULL, reason = 'balance'");
     stage.server.wait(120);
     stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
     // The senders publish the backlog each time that they look for work.
-    wait_for("a look at the queue", || stage.server.get("/metrics").text.contains("yepiao_messages_waiting 3"));
+    wait_for("a look at the queue", || {
+        stage.server.get("/metrics").text.contains("yepiao_messages_waiting 3")
+    });
     wait_for_round(&[&stage.server], &[Job::Sms]);
-    assert_eq!((stage.count_requests("Send"), &desk.find(&notice)["state"]), (2, &json!("waiting")));
+    assert_eq!(
+        (stage.count_requests("Send"), &desk.find(&notice)["state"]),
+        (2, &json!("waiting"))
+    );
 }
 
 #[test]
@@ -529,20 +639,36 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
         let offline = stage.run(&["--lang", "en", "doctor"], "").out;
         assert!(offline.contains("has no id yet") && offline.contains("slip_void"), "{offline}");
         let chinese = stage.run(&["--lang", "zh", "doctor"], "").out;
-        assert!(chinese.contains("不好  短信模板: 有模板还没有填编号（") && chinese.contains("通知单作废"), "{chinese}");
+        assert!(
+            chinese.contains("不好  短信模板: 有模板还没有填编号（")
+                && chinese.contains("通知单作废"),
+            "{chinese}"
+        );
         assert!(!chinese.contains("slip_void"), "{chinese}");
         assert_eq!(stage.count_requests(pick(&stage, "GetSmsTemplate", "Describe")), 0);
         let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
-        assert!(online.contains("3 templates are approved") && online.contains("are wrong (phone_reached)"), "{online}");
+        assert!(
+            online.contains("3 templates are approved")
+                && online.contains("are wrong (phone_reached)"),
+            "{online}"
+        );
         assert!(stage.mock.messages().is_empty());
 
         // A new account has no ids yet. Only Alibaba can be asked about a signature.
-        let options =
-            stage.options.iter().map(|option| if option.starts_with("otp_vote=") { "otp_vote=" } else { option.as_str() });
+        let options = stage.options.iter().map(|option| {
+            if option.starts_with("otp_vote=") { "otp_vote=" } else { option.as_str() }
+        });
         let options = options.map(str::to_owned).collect();
         let stage = Stage { options, ..stage };
         let online = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
-        assert!(online.contains(pick(&stage, "the signature is approved", "the provider was not asked")), "{online}");
+        assert!(
+            online.contains(pick(
+                &stage,
+                "the signature is approved",
+                "the provider was not asked"
+            )),
+            "{online}"
+        );
     }
 }
 
@@ -551,13 +677,22 @@ fn doctor_asks_the_provider_only_when_it_is_told_to() {
 fn keys_that_may_not_ask_say_nothing_against_the_templates() {
     let stage = Stage::new("tencent", None);
     for (code, start) in [
-        ("FailedOperation.ProhibitSubAccountUse", "NOTE  SMS account and templates: these keys lack the permission"),
-        ("FailedOperation.NotEnterpriseCertification", "NOTE  SMS account and templates: these keys lack the permission"),
+        (
+            "FailedOperation.ProhibitSubAccountUse",
+            "NOTE  SMS account and templates: these keys lack the permission",
+        ),
+        (
+            "FailedOperation.NotEnterpriseCertification",
+            "NOTE  SMS account and templates: these keys lack the permission",
+        ),
         ("FailedOperation.OtherError", "BAD   SMS account and templates: the provider refused"),
     ] {
         stage.mock.script(&json!({ "query": code }));
         let doctor = stage.run(&["--lang", "en", "doctor", "--online"], "").out;
-        assert!(doctor.contains(start) && doctor.contains(code) && !doctor.contains("not approved"), "{doctor}");
+        assert!(
+            doctor.contains(start) && doctor.contains(code) && !doctor.contains("not approved"),
+            "{doctor}"
+        );
     }
 }
 
@@ -571,12 +706,17 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, roll().as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let create = |chair: &Person<'_>, title: &str| {
-        chair.post(&polls, &json!({ "title": title, "items": items })).ok(201)["id"].as_str().unwrap().to_owned()
+        chair.post(&polls, &json!({ "title": title, "items": items })).ok(201)["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     let id = create(&chair, "业主大会");
-    let mut poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+    let mut poll =
+        Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
     let is_checked = format!("sms_signatures WHERE due_at > {}", server.now().as_millisecond());
@@ -584,24 +724,42 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
 
     stage.mock.script(&json!({ "carriers": { "unicom": 2, "telecom": 1 } }));
     assert!(!list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
-    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    poll.step(
+        "announce",
+        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+    );
     wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
-    let next_road = poll.chair.get(&format!("{polls}/{}/road", create(&poll.chair, "第二次业主大会"))).ok(200);
-    assert!(next_road["warnings"].as_array().unwrap().iter().any(|warning| warning["code"] == "sms_signature"), "{next_road}");
+    let next_road =
+        poll.chair.get(&format!("{polls}/{}/road", create(&poll.chair, "第二次业主大会"))).ok(200);
+    assert!(
+        next_road["warnings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|warning| warning["code"] == "sms_signature"),
+        "{next_road}"
+    );
     for command in [&["--lang", "zh", "doctor"][..], &["--lang", "zh", "doctor", "--online"]] {
         let doctor = stage.run(command, "").out;
         assert_eq!(
-            doctor.matches("不好  短信账号和模板: 短信签名在运营商的报备有问题（中国联通报备失效）").count(),
+            doctor
+                .matches("不好  短信账号和模板: 短信签名在运营商的报备有问题（中国联通报备失效）")
+                .count(),
             1,
             "{doctor}"
         );
     }
     let state = show_state(server);
-    assert_eq!((&state["signature_unfiled"], &state["voting_codes_out"]), (&json!(true), &json!(false)));
+    assert_eq!(
+        (&state["signature_unfiled"], &state["voting_codes_out"]),
+        (&json!(true), &json!(false))
+    );
 
     stage.mock.script(&json!({ "carriers": {} }));
     stage.send_test().ok();
-    wait_for("the end of the task", || !list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
+    wait_for("the end of the task", || {
+        !list_tasks(&poll.chair).contains(&"sms_signature".to_owned())
+    });
 }
 
 #[test]
@@ -633,8 +791,13 @@ fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait
     let (head, rest) = text.split_once("[vault]\n").unwrap();
     let (old_key, rest) = rest.split_once("[vault.keys]\n").unwrap().1.split_once('\n').unwrap();
     let new_key = "new = \"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=\"";
-    let write_keys =
-        |keys: &str| std::fs::write(&secrets, format!("{head}[vault]\ncurrent = \"new\"\n[vault.keys]\n{keys}\n{rest}")).unwrap();
+    let write_keys = |keys: &str| {
+        std::fs::write(
+            &secrets,
+            format!("{head}[vault]\ncurrent = \"new\"\n[vault.keys]\n{keys}\n{rest}"),
+        )
+        .unwrap();
+    };
     write_keys(&format!("{old_key}\n{new_key}"));
     stage.run(&["admin", "reseal"], "").ok();
     write_keys(new_key);
@@ -644,7 +807,8 @@ fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait
     wait_for("the report", || stage.count("messages WHERE state = 'delivered'") == 1);
 }
 
-/// `admin invite` checks the gateway's address and `admin sms-test` the provider. Without a phone number neither sends anything.
+/// `admin invite` checks the gateway's address and `admin sms-test` the provider. Without a phone
+/// number neither sends anything.
 #[test]
 fn a_wrong_setting_is_explained_in_both_languages() {
     let folder = tempfile::tempdir().unwrap();
@@ -663,26 +827,84 @@ fn a_wrong_setting_is_explained_in_both_languages() {
     let run = |lang: &str, command: &[&str], secrets: &str, options: &str| {
         let options: Vec<&str> = options.split_whitespace().collect();
         run_with_input(
-            &[&["--lang", lang], command, &["--database", &database, "--secrets-file", secrets], &options].concat(),
+            &[
+                &["--lang", lang],
+                command,
+                &["--database", &database, "--secrets-file", secrets],
+                &options,
+            ]
+            .concat(),
             "",
         )
     };
-    let mock = |provider: &str, more: &str| format!("--sms-provider {provider} --sms-endpoint http://127.0.0.1:9 {more}");
+    let mock = |provider: &str, more: &str| {
+        format!("--sms-provider {provider} --sms-endpoint http://127.0.0.1:9 {more}")
+    };
     for (secrets, options, zh, en) in [
-        (&test, "--sms-provider aliyun".to_owned(), "不会连接真的短信公司", "no real provider is called"),
-        (&test, "--sms-provider aliyun-verify".to_owned(), "不会连接真的短信公司", "no real provider is called"),
-        (&test, "--sms-provider tencent --sms-app-id 1".to_owned(), "不会连接真的短信公司", "no real provider is called"),
+        (
+            &test,
+            "--sms-provider aliyun".to_owned(),
+            "不会连接真的短信公司",
+            "no real provider is called",
+        ),
+        (
+            &test,
+            "--sms-provider aliyun-verify".to_owned(),
+            "不会连接真的短信公司",
+            "no real provider is called",
+        ),
+        (
+            &test,
+            "--sms-provider tencent --sms-app-id 1".to_owned(),
+            "不会连接真的短信公司",
+            "no real provider is called",
+        ),
         (&real, mock("huawei", ""), "没有“huawei”", "there is no \"huawei\""),
         (&keyless, mock("aliyun", ""), "要有 [sms]", "needs [sms]"),
         (&real, mock("tencent", ""), "要有 --sms-app-id", "needs --sms-app-id"),
-        (&real, mock("tencent", "--sms-app-id 1 --sms-region 广州"), "像 ap-guangzhou", "like ap-guangzhou"),
-        (&real, mock("tencent", "--sms-app-id 1 --sms-template-ids code=SMS_1"), "应当像 100001", "looks like 100001"),
+        (
+            &real,
+            mock("tencent", "--sms-app-id 1 --sms-region 广州"),
+            "像 ap-guangzhou",
+            "like ap-guangzhou",
+        ),
+        (
+            &real,
+            mock("tencent", "--sms-app-id 1 --sms-template-ids code=SMS_1"),
+            "应当像 100001",
+            "looks like 100001",
+        ),
         (&real, mock("aliyun", "--sms-template-ids SMS_1"), "模板名=编号", "as name=id"),
-        (&real, mock("aliyun", "--sms-template-ids cod=SMS_1"), "没有 cod，只有：code", "no template cod, only: code"),
-        (&real, mock("aliyun", "--sms-template-ids code=SMS_1,code=SMS_2"), "写了两次", "given twice"),
-        (&real, "--sms-provider aliyun --sms-endpoint http://127.0.0.1:9/send".to_owned(), "不带路径", "without a path"),
-        (&real, mock("aliyun", &format!("--sms-ca-file {keyless}")), "里没有证书", "has no certificate"),
-        (&real, mock("aliyun", &format!("--sms-ca-file {}", path("none"))), "不能读取", "cannot be read"),
+        (
+            &real,
+            mock("aliyun", "--sms-template-ids cod=SMS_1"),
+            "没有 cod，只有：code",
+            "no template cod, only: code",
+        ),
+        (
+            &real,
+            mock("aliyun", "--sms-template-ids code=SMS_1,code=SMS_2"),
+            "写了两次",
+            "given twice",
+        ),
+        (
+            &real,
+            "--sms-provider aliyun --sms-endpoint http://127.0.0.1:9/send".to_owned(),
+            "不带路径",
+            "without a path",
+        ),
+        (
+            &real,
+            mock("aliyun", &format!("--sms-ca-file {keyless}")),
+            "里没有证书",
+            "has no certificate",
+        ),
+        (
+            &real,
+            mock("aliyun", &format!("--sms-ca-file {}", path("none"))),
+            "不能读取",
+            "cannot be read",
+        ),
         (&real, mock("aliyun", "--sms-calls 0"), "1 到 256", "from 1 to 256"),
         (&real, mock("aliyun", ""), "11 位", "11 digits"),
     ] {
@@ -691,9 +913,15 @@ fn a_wrong_setting_is_explained_in_both_languages() {
             assert!(said.contains(expected), "{options}: {said}");
         }
     }
-    let invite = |url: &str| run("zh", &["admin", "invite", "--role", "operator"], &real, &format!("--sms-url {url}"));
+    let invite = |url: &str| {
+        run("zh", &["admin", "invite", "--role", "operator"], &real, &format!("--sms-url {url}"))
+    };
     invite("http://gateway:9000/send").ok();
-    for url in ["http://gateway.example.cn/send", "http://2130706433/send", "http://gateway:9000@example.cn/"] {
+    for url in [
+        "http://gateway.example.cn/send",
+        "http://2130706433/send",
+        "http://gateway:9000@example.cn/",
+    ] {
         assert!(invite(url).impossible().contains("要以 https:// 开头"), "{url}");
     }
 }
@@ -703,12 +931,24 @@ fn the_test_message_also_goes_to_a_gateway_of_ones_own() {
     let gateway = Gateway::new();
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
-    let command =
-        ["--lang", "en", "admin", "sms-test", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
+    let command = [
+        "--lang",
+        "en",
+        "admin",
+        "sms-test",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ];
     assert!(run_with_input(&command, PHONE).impossible().contains("SMS are not set up"));
-    let said = run_with_input(&[command.as_slice(), &["--sms-url", &gateway.url]].concat(), PHONE).ok();
+    let said =
+        run_with_input(&[command.as_slice(), &["--sms-url", &gateway.url]].concat(), PHONE).ok();
     let message = gateway.next().json();
-    assert!(message["phone"] == PHONE && said.contains(message["values"]["code"].as_str().unwrap()), "{said}");
+    assert!(
+        message["phone"] == PHONE && said.contains(message["values"]["code"].as_str().unwrap()),
+        "{said}"
+    );
 }
 
 #[test]
@@ -720,19 +960,25 @@ fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
         openssl req $key -subj /CN=gateway -keyout server.key -out server.csr
         echo subjectAltName=IP:127.0.0.1 > names
         openssl x509 -req -days 2 -in server.csr -CA ca.crt -CAkey ca.key -CAcreateserial -extfile names -out server.crt";
-    let made = Command::new("sh").args(["-ec", script]).current_dir(folder.path()).output().unwrap();
+    let made =
+        Command::new("sh").args(["-ec", script]).current_dir(folder.path()).output().unwrap();
     assert!(made.status.success(), "{made:?}");
-    let [authority, certificate, key] =
-        ["ca.crt", "server.crt", "server.key"].map(|name| folder.path().join(name).display().to_string());
+    let [authority, certificate, key] = ["ca.crt", "server.crt", "server.key"]
+        .map(|name| folder.path().join(name).display().to_string());
     let mock = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]);
     let url = format!("{}/send", mock.url);
-    let stage = Stage { server: Server::of_the_program_with(None, &["--sms-url", &url]), mock, options: Vec::new() };
+    let stage = Stage {
+        server: Server::of_the_program_with(None, &["--sms-url", &url]),
+        mock,
+        options: Vec::new(),
+    };
     stage.desk().queue();
     wait_for("the failure", || stage.count("messages WHERE failures > 0") == 1);
     let log = stage.server.stopped();
     assert!(log.contains(r#""kind":"TLS""#), "{log}");
 
-    let server = Server::of_the_program_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
     let stage = Stage { server, mock: stage.mock, options: Vec::new() };
     let desk = stage.desk();
     desk.wait_for_state(&desk.queue(), "accepted");

@@ -1,5 +1,5 @@
-//! PostgreSQL for tests: one cluster for the whole run, one database for each story. Its disk is not waited for, except in the cluster for
-//! what is measured.
+//! PostgreSQL for tests: one cluster for the whole run, one database for each story. Its disk is
+//! not waited for, except in the cluster for what is measured.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
@@ -16,9 +16,10 @@ const EMPTY: &str = "template1";
 /// Starts a cluster, and removes it when its standard input ends.
 const KEEPER: &str = include_str!("../../tools/keep-postgres");
 
-/// The same cluster on a disk of its own, in memory and of so many MiB, that is filled, emptied and filled again by order: one line on the
-/// standard input for each, answered by one. Nobody else sees the disk, and it goes with the last process that does. The socket stays
-/// outside, and so does what PostgreSQL says.
+/// The same cluster on a disk of its own, in memory and of so many MiB, that is filled, emptied and
+/// filled again by order: one line on the standard input for each, answered by one. Nobody else
+/// sees the disk, and it goes with the last process that does. The socket stays outside, and so
+/// does what PostgreSQL says.
 const SMALL_DISK: &str = r#"
 set -eu
 bin=$1 dir=$2 size=$3
@@ -63,11 +64,16 @@ pub(crate) fn programs() -> Option<PathBuf> {
     if let Ok(versions) = std::fs::read_dir("/usr/lib/postgresql") {
         folders.extend(versions.flatten().map(|version| version.path().join("bin")));
     }
-    folders.into_iter().find(|folder| folder.join("initdb").exists() && folder.join("pg_ctl").exists())
+    folders
+        .into_iter()
+        .find(|folder| folder.join("initdb").exists() && folder.join("pg_ctl").exists())
 }
 
 pub(crate) fn is_root() -> bool {
-    std::fs::read_to_string("/proc/self/status").unwrap_or_default().lines().any(|line| line.starts_with("Uid:\t0\t"))
+    std::fs::read_to_string("/proc/self/status")
+        .unwrap_or_default()
+        .lines()
+        .any(|line| line.starts_with("Uid:\t0\t"))
 }
 
 fn start(fsync: &str) -> Option<Cluster> {
@@ -80,21 +86,38 @@ fn start(fsync: &str) -> Option<Cluster> {
         // The server refuses to run as root.
         std::os::unix::fs::chown(&dir, Some(65534), Some(65534)).unwrap();
         let mut command = Command::new("setpriv");
-        command.args(["--reuid=65534", "--regid=65534", "--clear-groups", "sh", "-c", KEEPER, "keeper"]);
+        command.args([
+            "--reuid=65534",
+            "--regid=65534",
+            "--clear-groups",
+            "sh",
+            "-c",
+            KEEPER,
+            "keeper",
+        ]);
         command
     } else {
         let mut command = Command::new("sh");
         command.args(["-c", KEEPER, "keeper"]);
         command
     };
-    keeper.arg(&bin).arg(&dir).arg(fsync).current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped());
+    keeper
+        .arg(&bin)
+        .arg(&dir)
+        .arg(fsync)
+        .current_dir("/")
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped());
     let mut keeper = keeper.spawn().ok()?;
     let mut said = String::new();
     BufReader::new(keeper.stdout.take().unwrap()).read_line(&mut said).unwrap();
     if said.trim() != "ready" {
         return fail(&dir);
     }
-    Some(Cluster { url: format!("postgresql:///DATABASE?host={}&user=yepiao", dir.display()), _keeper: Some(keeper) })
+    Some(Cluster {
+        url: format!("postgresql:///DATABASE?host={}&user=yepiao", dir.display()),
+        _keeper: Some(keeper),
+    })
 }
 
 fn fail(dir: &Path) -> Option<Cluster> {
@@ -126,8 +149,10 @@ impl Database {
         }
         let template = TEMPLATE.get_or_init(|| {
             let database = Self::new();
-            let said =
-                Command::new(env!("CARGO_BIN_EXE_yepiao")).args(["migrate", "--database", database.url()]).output().unwrap();
+            let said = Command::new(env!("CARGO_BIN_EXE_yepiao"))
+                .args(["migrate", "--database", database.url()])
+                .output()
+                .unwrap();
             assert!(said.status.success(), "{said:?}");
             database
         });
@@ -140,10 +165,15 @@ impl Database {
     }
 
     fn on(cluster: Option<&Cluster>, template: &str) -> Self {
-        let cluster = cluster.expect("there is no PostgreSQL: install it, or set TEST_DATABASE_URL");
-        let name = format!("yepiao_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
+        let cluster =
+            cluster.expect("there is no PostgreSQL: install it, or set TEST_DATABASE_URL");
+        let name =
+            format!("yepiao_{}_{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
         let (admin, url) = match &cluster._keeper {
-            Some(_) => (cluster.url.replace("DATABASE", "postgres"), cluster.url.replace("DATABASE", &name)),
+            Some(_) => (
+                cluster.url.replace("DATABASE", "postgres"),
+                cluster.url.replace("DATABASE", &name),
+            ),
             None => (cluster.url.clone(), with_database(&cluster.url, &name)),
         };
         let mut connection = PgConnection::establish(&admin).unwrap();
@@ -155,19 +185,26 @@ impl Database {
         &self.url
     }
 
-    /// Ends all connections, as a restart of the server does; until [`Self::comes_back`] it takes no new ones.
+    /// Ends all connections, as a restart of the server does; until [`Self::comes_back`] it takes
+    /// no new ones.
     pub(crate) fn goes_away(&self) {
         let name = &self.name;
         let mut connection = PgConnection::establish(&self.admin).unwrap();
-        connection.batch_execute(&format!("ALTER DATABASE {name} ALLOW_CONNECTIONS false")).unwrap();
-        let end = format!("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
+        connection
+            .batch_execute(&format!("ALTER DATABASE {name} ALLOW_CONNECTIONS false"))
+            .unwrap();
+        let end = format!(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'"
+        );
         connection.batch_execute(&end).unwrap();
     }
 
     /// It takes connections again.
     pub(crate) fn comes_back(&self) {
         let mut connection = PgConnection::establish(&self.admin).unwrap();
-        connection.batch_execute(&format!("ALTER DATABASE {} ALLOW_CONNECTIONS true", self.name)).unwrap();
+        connection
+            .batch_execute(&format!("ALTER DATABASE {} ALLOW_CONNECTIONS true", self.name))
+            .unwrap();
     }
 }
 
@@ -191,7 +228,8 @@ impl SmallDisk {
             keeper.args(["--user", "--map-current-user", "--keep-caps", "--mount"]);
         }
         keeper.args(["sh", "-c", SMALL_DISK, "keeper"]).arg(&bin).arg(&dir).arg(size.to_string());
-        let mut keeper = keeper.current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut keeper =
+            keeper.current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut said = BufReader::new(keeper.stdout.take().unwrap());
         let mut first = String::new();
         said.read_line(&mut first).unwrap();
@@ -233,14 +271,16 @@ impl SmallDisk {
         self.order("start");
     }
 
-    /// From now on PostgreSQL's own log is written into a segment that has its place on the disk already: 16 MiB.
+    /// From now on PostgreSQL's own log is written into a segment that has its place on the disk
+    /// already: 16 MiB.
     pub(crate) fn with_a_fresh_segment(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         connection.batch_execute("SELECT pg_switch_wal()").unwrap();
         connection.batch_execute("SELECT pg_logical_emit_message(true, 'test', 'x')").unwrap();
     }
 
-    /// Writes its log on until it needs a segment that finds no room: it ends every connection then, this one too.
+    /// Writes its log on until it needs a segment that finds no room: it ends every connection
+    /// then, this one too.
     pub(crate) fn needs_another_segment(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         let next = "SELECT pg_switch_wal(), pg_logical_emit_message(true, 'test', 'x')";
@@ -258,21 +298,29 @@ impl Drop for SmallDisk {
 
 /// The same server, another database: what stands behind the last slash of the path.
 fn with_database(url: &str, name: &str) -> String {
-    let (base, query) = url.split_once('?').map_or((url, None), |(base, query)| (base, Some(query)));
-    let server = base.rsplit_once('/').filter(|(server, _)| !server.ends_with('/')).map_or(base, |(server, _)| server);
+    let (base, query) =
+        url.split_once('?').map_or((url, None), |(base, query)| (base, Some(query)));
+    let server = base
+        .rsplit_once('/')
+        .filter(|(server, _)| !server.ends_with('/'))
+        .map_or(base, |(server, _)| server);
     query.map_or_else(|| format!("{server}/{name}"), |query| format!("{server}/{name}?{query}"))
 }
 
 impl Drop for Database {
     fn drop(&mut self) {
         if let Ok(mut connection) = PgConnection::establish(&self.admin) {
-            let _ = connection.batch_execute(&format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", self.name));
+            let _ = connection
+                .batch_execute(&format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", self.name));
         }
     }
 }
 
 #[test]
 fn another_database_of_the_same_server() {
-    assert_eq!(with_database("postgres://u:p@h:5432/a?sslmode=disable", "b"), "postgres://u:p@h:5432/b?sslmode=disable");
+    assert_eq!(
+        with_database("postgres://u:p@h:5432/a?sslmode=disable", "b"),
+        "postgres://u:p@h:5432/b?sslmode=disable"
+    );
     assert_eq!(with_database("postgres://h", "b"), "postgres://h/b");
 }

@@ -21,8 +21,15 @@ pub(crate) const OWNERS: [(&str, &str, &str); 7] = [
 pub(crate) fn id_number(serial: usize) -> String {
     let digits = format!("990104196001{:02}{:03}", serial % 28 + 1, serial);
     let weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
-    let sum: u32 = digits.chars().zip(weights).map(|(digit, weight)| digit.to_digit(10).unwrap() * weight).sum();
-    format!("{digits}{}", ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][usize::try_from(sum % 11).unwrap()])
+    let sum: u32 = digits
+        .chars()
+        .zip(weights)
+        .map(|(digit, weight)| digit.to_digit(10).unwrap() * weight)
+        .sum();
+    format!(
+        "{digits}{}",
+        ["1", "0", "X", "9", "8", "7", "6", "5", "4", "3", "2"][usize::try_from(sum % 11).unwrap()]
+    )
 }
 
 /// The roll of these owners.
@@ -55,8 +62,14 @@ pub(crate) struct Nominee {
 /// A form that lacks nothing.
 pub(crate) fn form() -> Value {
     json!({
-        "sex": "female", "birth": { "year": 1960, "month": 5 }, "political_status": "中共党员", "occupation": "退休教师",
-        "resume": "在湖光住了二十年。", "plans": "先修水泵，\n再谈物业费。", "pledged": true, "publishable": true,
+        "sex": "female",
+        "birth": { "year": 1960, "month": 5 },
+        "political_status": "中共党员",
+        "occupation": "退休教师",
+        "resume": "在湖光住了二十年。",
+        "plans": "先修水泵，\n再谈物业费。",
+        "pledged": true,
+        "publishable": true,
         "statements": { "serves_property_company": false, "owes_property_fee": false, "owes_maintenance_fund": false,
             "illegal_building": false, "dishonest_or_convicted": false },
     })
@@ -81,10 +94,17 @@ impl<'s> Election<'s> {
         let chair = operator.brings(&community, "chair");
         let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
         let version = chair.takes(&community, roll.as_bytes())["id"].clone();
-        let item = json!({ "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 2 });
+        let item = json!({
+            "type": "committee",
+            "title": "选举业主委员会委员",
+            "scope": "whole",
+            "seats": 5,
+            "alternates": 2
+        });
         let polls = format!("/api/v1/communities/{community}/polls");
         let poll = chair.post(&polls, &json!({ "title": "首次业主大会", "items": [item] })).ok(201);
-        let election = Self { server, community, chair, members, poll: poll["id"].as_str().unwrap().into() };
+        let election =
+            Self { server, community, chair, members, poll: poll["id"].as_str().unwrap().into() };
         election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
         election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
         election
@@ -98,7 +118,11 @@ impl<'s> Election<'s> {
     #[track_caller]
     pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
         let etag = self.chair.get(&self.path()).etag();
-        self.chair.request("POST", &format!("{}/{step}", self.path())).header("If-Match", &etag).json(body).send()
+        self.chair
+            .request("POST", &format!("{}/{step}", self.path()))
+            .header("If-Match", &etag)
+            .json(body)
+            .send()
     }
 
     pub(crate) fn public(&self, rest: &str) -> String {
@@ -106,11 +130,24 @@ impl<'s> Election<'s> {
     }
 
     pub(crate) fn asks_for_code(&self, room: &str, name: &str) -> Answer {
-        self.server.post(&self.public("nominations/code"), &json!({ "unit": unit(room), "name": name }))
+        self.server
+            .post(&self.public("nominations/code"), &json!({ "unit": unit(room), "name": name }))
     }
 
-    pub(crate) fn tries(&self, (room, name): (&str, &str), challenge: &Value, code: &str, form: &Value) -> Answer {
-        let body = json!({ "unit": unit(room), "name": name, "challenge": challenge, "code": code, "form": form });
+    pub(crate) fn tries(
+        &self,
+        (room, name): (&str, &str),
+        challenge: &Value,
+        code: &str,
+        form: &Value,
+    ) -> Answer {
+        let body = json!({
+            "unit": unit(room),
+            "name": name,
+            "challenge": challenge,
+            "code": code,
+            "form": form
+        });
         self.server.post(&self.public("nominations"), &body)
     }
 
@@ -127,13 +164,23 @@ impl<'s> Election<'s> {
     /// Looks at a nomination; its ETag.
     #[track_caller]
     pub(crate) fn etag(&self, nominee: &Nominee) -> String {
-        self.chair.request("POST", &format!("{}/nominations/{}/look", self.path(), nominee.id)).send().etag()
+        self.chair
+            .request("POST", &format!("{}/nominations/{}/look", self.path(), nominee.id))
+            .send()
+            .etag()
     }
 
     /// Somebody of the staff does something to a nomination.
     #[track_caller]
-    pub(crate) fn does(&self, person: &Person<'s>, nominee: &Nominee, what: &str, body: &Value) -> Answer {
-        let request = person.request("POST", &format!("{}/nominations/{}/{what}", self.path(), nominee.id));
+    pub(crate) fn does(
+        &self,
+        person: &Person<'s>,
+        nominee: &Nominee,
+        what: &str,
+        body: &Value,
+    ) -> Answer {
+        let request =
+            person.request("POST", &format!("{}/nominations/{}/{what}", self.path(), nominee.id));
         request.header("If-Match", &self.etag(nominee)).json(body).send()
     }
 
@@ -153,7 +200,12 @@ impl<'s> Election<'s> {
     #[track_caller]
     pub(crate) fn names(&self) -> Vec<String> {
         let list = self.candidates().ok(200);
-        list["candidates"].as_array().unwrap().iter().map(|one| one["name"].as_str().unwrap().to_owned()).collect()
+        list["candidates"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["name"].as_str().unwrap().to_owned())
+            .collect()
     }
 }
 
@@ -168,8 +220,15 @@ impl Nominee {
         format!("/api/v1/public/nominations/{}", self.number)
     }
 
-    pub(crate) fn asks<'s>(&self, server: &'s Server, method: &str, rest: &str) -> super::server::Request<'s> {
-        server.request(method, &format!("{}{rest}", self.path())).header("Yepiao-Secret", &self.secret)
+    pub(crate) fn asks<'s>(
+        &self,
+        server: &'s Server,
+        method: &str,
+        rest: &str,
+    ) -> super::server::Request<'s> {
+        server
+            .request(method, &format!("{}{rest}", self.path()))
+            .header("Yepiao-Secret", &self.secret)
     }
 
     #[track_caller]
@@ -181,8 +240,14 @@ impl Nominee {
 /// Codes that went to a phone, from the first on.
 pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
     let kept = server.get("/api/test-outbox").ok(200);
-    let is_code = |message: &Value| matches!(message["template"].as_str(), Some("code" | "otp_vote" | "otp_owner"));
-    let to = kept.as_array().unwrap().iter().filter(|message| message["phone"] == phone && is_code(message));
+    let is_code = |message: &Value| {
+        matches!(message["template"].as_str(), Some("code" | "otp_vote" | "otp_owner"))
+    };
+    let to = kept
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message["phone"] == phone && is_code(message));
     let digits = |message: &Value| {
         let text = message["text"].as_str().unwrap();
         text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned()

@@ -1,4 +1,5 @@
-//! A gateway of messages, as an operator would run one: it takes what the service posts, checks the signature, and answers as it is told.
+//! A gateway of messages, as an operator would run one: it takes what the service posts, checks the
+//! signature, and answers as it is told.
 
 use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -23,13 +24,15 @@ pub(crate) struct GatewayKey {
 
 impl GatewayKey {
     pub(crate) fn of_the_demo() -> Self {
-        let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/gateway").as_ref().to_vec();
+        let key =
+            digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/gateway").as_ref().to_vec();
         Self { name: "demo".into(), key, says: "gateway/v1|report" }
     }
 
     /// Of a real-name service.
     pub(crate) fn of_real_names() -> Self {
-        let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/identity").as_ref().to_vec();
+        let key =
+            digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/identity").as_ref().to_vec();
         Self { name: "demo".into(), key, says: "identity/v1|confirm" }
     }
 
@@ -91,7 +94,8 @@ impl Received {
     #[track_caller]
     pub(crate) fn header(&self, name: &str) -> &str {
         let named = self.head.iter().filter_map(|line| line.split_once(": "));
-        let mut values = named.filter(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value);
+        let mut values =
+            named.filter(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value);
         let value = values.next().unwrap_or_else(|| panic!("{name} in {:?}", self.head));
         assert!(values.next().is_none(), "{name} twice");
         value
@@ -116,7 +120,10 @@ impl Received {
     #[track_caller]
     pub(crate) fn is_signed(&self, key: &GatewayKey) {
         assert_eq!(self.header("yepiao-key"), key.name);
-        assert_eq!(self.header("yepiao-signature"), key.sign("gateway/v1|send", self.time(), &self.body));
+        assert_eq!(
+            self.header("yepiao-signature"),
+            key.sign("gateway/v1|send", self.time(), &self.body)
+        );
     }
 }
 
@@ -131,7 +138,8 @@ impl Gateway {
     /// It takes everything, unless it is told otherwise.
     pub(crate) fn new() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let url = format!("http://{}/send?app=湖光", listener.local_addr().unwrap()).replace("湖光", "hg");
+        let url = format!("http://{}/send?app=湖光", listener.local_addr().unwrap())
+            .replace("湖光", "hg");
         let replies: Arc<Mutex<VecDeque<Reply>>> = Arc::default();
         let (tell, received) = channel();
         let script = replies.clone();
@@ -191,7 +199,9 @@ fn take(stream: TcpStream, replies: &Mutex<VecDeque<Reply>>, tell: &Sender<Recei
     let _ = tell.send(Received { head, body });
     let mut stream = stream;
     let mut answers = |status: u16, header: &str| {
-        let answer = format!("HTTP/1.1 {status} x\r\n{header}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+        let answer = format!(
+            "HTTP/1.1 {status} x\r\n{header}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+        );
         let _ = stream.write_all(answer.as_bytes());
     };
     match reply {

@@ -38,7 +38,13 @@ impl<'s> Browser<'s> {
     }
 
     /// Enters the code that comes to `phone`. If the phone has had one before, a minute passes.
-    pub(crate) fn enter_code(&self, unit: &Value, name: &str, phone: &str, remember: bool) -> Answer {
+    pub(crate) fn enter_code(
+        &self,
+        unit: &Value,
+        name: &str,
+        phone: &str,
+        remember: bool,
+    ) -> Answer {
         let owner = json!({ "unit": unit, "name": name });
         let proof = json!({ "unit": unit, "name": name, "remember": remember });
         let proof = with_code(self.server, &self.path("code"), &owner, phone, proof);
@@ -52,6 +58,9 @@ impl<'s> Browser<'s> {
 
     /// The remembered pass of the owner who signed in last.
     pub(crate) fn resume(&self) -> String {
-        self.request("GET", "resume").send().ok(200)["owners"][0]["secret"].as_str().unwrap().to_owned()
+        self.request("GET", "resume").send().ok(200)["owners"][0]["secret"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     }
 }

@@ -8,7 +8,9 @@ pub(crate) const GPS: &str = "GPS-43.8868-125.3245";
 
 /// A photo with EXIF data, as bytes.
 pub(crate) fn photo(width: u32, height: u32) -> Vec<u8> {
-    let picture = RgbImage::from_fn(width, height, |x, y| Rgb([x, y, x ^ y].map(|value| u8::try_from(value % 256).unwrap())));
+    let picture = RgbImage::from_fn(width, height, |x, y| {
+        Rgb([x, y, x ^ y].map(|value| u8::try_from(value % 256).unwrap()))
+    });
     let mut bytes = Vec::new();
     JpegEncoder::new_with_quality(&mut bytes, 90).encode_image(&picture).unwrap();
     let mut segment = b"Exif\0\0II*\0\x08\0\0\0\x01\0\x0e\x01\x02\0".to_vec();
@@ -27,7 +29,8 @@ pub(crate) fn photo(width: u32, height: u32) -> Vec<u8> {
 }
 
 /// A paper.
-pub(crate) const PAPER: &str = "%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF\n";
+pub(crate) const PAPER: &str =
+    "%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF\n";
 
 pub(crate) fn contains(bytes: &[u8], what: &[u8]) -> bool {
     bytes.windows(what.len()).any(|window| window == what)

@@ -25,7 +25,8 @@ enum Runs {
     /// In this process.
     Here {
         running: Option<Running>,
-        /// The secret of an operator's invitation that nobody has used yet. It saves opening the service a second time.
+        /// The secret of an operator's invitation that nobody has used yet. It saves opening the
+        /// service a second time.
         invitation: Mutex<Option<String>>,
     },
     /// The program itself, with what it says on standard error.
@@ -75,7 +76,8 @@ impl Answer {
     /// It has to be this problem; the body.
     #[track_caller]
     pub(crate) fn problem(&self, status: u16, code: &str) -> Value {
-        let body: Value = serde_json::from_str(&self.text).unwrap_or_else(|_| panic!("{} {}", self.status, self.text));
+        let body: Value = serde_json::from_str(&self.text)
+            .unwrap_or_else(|_| panic!("{} {}", self.status, self.text));
         assert_eq!((self.status, body["code"].as_str()), (status, Some(code)), "{}", self.text);
         assert_eq!(self.header("content-type"), Some("application/problem+json"));
         assert_eq!(body["status"], status);
@@ -83,7 +85,10 @@ impl Answer {
     }
 
     pub(crate) fn header(&self, name: &str) -> Option<&str> {
-        self.headers.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
+        self.headers
+            .iter()
+            .find(|(known, _)| known.eq_ignore_ascii_case(name))
+            .map(|(_, value)| value.as_str())
     }
 
     #[track_caller]
@@ -136,13 +141,14 @@ impl Request<'_> {
             self = self.header("Yepiao-Key", &key.name).header("Yepiao-Signature", &signature);
         }
         self.server.asked.lock().unwrap().push(self.path.clone());
-        // minreq waits for the body that a HEAD's Content-Length speaks of, until the connection ends.
+        // minreq waits for the body that a HEAD's Content-Length speaks of, until the connection
+        // ends.
         if self.method == "HEAD" {
             self = self.header("Connection", "close");
         }
         let method = minreq::Method::Custom(self.method);
-        let mut request =
-            minreq::Request::new(method, format!("{}{}", self.server.url, self.path)).with_timeout(HANG_LIMIT.as_secs());
+        let mut request = minreq::Request::new(method, format!("{}{}", self.server.url, self.path))
+            .with_timeout(HANG_LIMIT.as_secs());
         for (name, value) in self.headers {
             request = request.with_header(name, value);
         }
@@ -152,7 +158,8 @@ impl Request<'_> {
         let answer = request.send().ok()?;
         let bytes = answer.as_bytes().to_vec();
         let text = String::from_utf8_lossy(&bytes).into_owned();
-        let answer = Answer { status: answer.status_code, headers: answer.headers.clone(), text, bytes };
+        let answer =
+            Answer { status: answer.status_code, headers: answer.headers.clone(), text, bytes };
         crate::support::sheets::assert_framed(&self.path, &answer);
         Some(answer)
     }
@@ -234,7 +241,9 @@ impl Server {
 
     /// The same, with so many bytes for its caches.
     pub(crate) fn beside_with_cache(&self, bytes: u64) -> Self {
-        self.next_to_service(Service::open(settings(&self.database, FREELY, None)).unwrap().with_cache_bytes(bytes))
+        self.next_to_service(
+            Service::open(settings(&self.database, FREELY, None)).unwrap().with_cache_bytes(bytes),
+        )
     }
 
     fn next_to(&self, settings: Settings) -> Self {
@@ -288,9 +297,12 @@ impl Server {
         }
     }
 
-    /// The largest memory that the program has used, in MiB, since this was asked for the last time.
+    /// The largest memory that the program has used, in MiB, since this was asked for the last
+    /// time.
     pub(crate) fn memory(&self) -> u64 {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program has memory of its own") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program has memory of its own")
+        };
         let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
         // Linux's proc(5): 5 begins a new peak.
         std::fs::write(format!("/proc/{}/clear_refs", child.id()), "5").unwrap();
@@ -300,11 +312,14 @@ impl Server {
 
     /// The processor's time that the program's living threads have used.
     pub(crate) fn processor(&self) -> Duration {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program has time of its own") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program has time of its own")
+        };
         let threads = std::fs::read_dir(format!("/proc/{}/task", child.id())).unwrap();
         // Linux's sched-stats: the first number is the time spent on the processor, in nanoseconds.
         let of_thread = |thread: std::io::Result<std::fs::DirEntry>| {
-            let times = std::fs::read_to_string(thread.unwrap().path().join("schedstat")).unwrap_or_default();
+            let times = std::fs::read_to_string(thread.unwrap().path().join("schedstat"))
+                .unwrap_or_default();
             times.split_whitespace().next().map_or(0, |time| time.parse::<u64>().unwrap())
         };
         Duration::from_nanos(threads.map(of_thread).sum())
@@ -312,16 +327,21 @@ impl Server {
 
     /// The same to 10 ms, with the threads that have ended.
     pub(crate) fn total_processor(&self) -> Duration {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program has time of its own") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program has time of its own")
+        };
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", child.id())).unwrap();
         // Linux's proc(5): utime and stime.
-        Duration::from_millis(stat.split(' ').skip(13).take(2).map(|ticks| 10 * ticks.parse::<u64>().unwrap()).sum())
+        Duration::from_millis(
+            stat.split(' ').skip(13).take(2).map(|ticks| 10 * ticks.parse::<u64>().unwrap()).sum(),
+        )
     }
 
     /// The program once more, with the same database, secrets and time.
     pub(crate) fn program_beside(&self) -> Self {
         let skipped = self.skipped.load(Ordering::Relaxed);
-        let (runs, url) = run(&self.database, &self.folder().join("secrets.toml"), &self.more, skipped);
+        let (runs, url) =
+            run(&self.database, &self.folder().join("secrets.toml"), &self.more, skipped);
         let database = self.database.clone();
         let more = self.more.clone();
         Self {
@@ -339,21 +359,27 @@ impl Server {
 
     /// Ends the program at once, as a power cut would.
     pub(crate) fn kill(&self) {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program can be killed") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program can be killed")
+        };
         kill_process(Pid::from_child(child), Signal::KILL).unwrap();
     }
 
-    /// From now on no file of the program grows beyond so many bytes; `None`: the disk has room again.
+    /// From now on no file of the program grows beyond so many bytes; `None`: the disk has room
+    /// again.
     pub(crate) fn full_disk(&self, at: Option<u64>) {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program has limits of its own") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program has limits of its own")
+        };
         let most = at.map_or("unlimited".to_owned(), |bytes| bytes.to_string());
         // Only the soft limit, which can be lifted.
         let arguments = ["--pid".to_owned(), child.id().to_string(), format!("--fsize={most}:")];
         assert!(Command::new("prlimit").args(arguments).status().unwrap().success());
     }
 
-    /// Restarts the program with the time that it had. Use this if a step may be due: the service refuses steps while its
-    /// clock is behind the poll's last step, and waits a minute before it tries a count again.
+    /// Restarts the program with the time that it had. Use this if a step may be due: the service
+    /// refuses steps while its clock is behind the poll's last step, and waits a minute before it
+    /// tries a count again.
     pub(crate) fn resumed(self) -> Self {
         let database = self.database.clone();
         let skipped = self.skipped.load(Ordering::Relaxed);
@@ -393,7 +419,9 @@ impl Server {
 
     /// Asks the program to end, as an operator does, and does not wait.
     pub(crate) fn told_to_stop(&self) {
-        let Runs::Program { child, .. } = &self.runs else { panic!("only the program can be told") };
+        let Runs::Program { child, .. } = &self.runs else {
+            panic!("only the program can be told")
+        };
         kill_process(Pid::from_child(child), Signal::TERM).unwrap();
     }
 
@@ -410,7 +438,9 @@ impl Server {
 
     /// Waits for the program that was told to stop; what it said on standard error until then.
     pub(crate) fn ended(mut self) -> String {
-        let Runs::Program { child, said, reader } = &mut self.runs else { panic!("only the program says something") };
+        let Runs::Program { child, said, reader } = &mut self.runs else {
+            panic!("only the program says something")
+        };
         assert!(child.wait().unwrap().success(), "a graceful stop");
         reader.take().unwrap().join().unwrap();
         said.lock().unwrap().clone()
@@ -436,7 +466,8 @@ impl Server {
         &self.database
     }
 
-    /// What a thief of the disk would read: the files of the database. None on PostgreSQL, whose files are not in our hands.
+    /// What a thief of the disk would read: the files of the database. None on PostgreSQL, whose
+    /// files are not in our hands.
     pub(crate) fn stolen(&self) -> Option<String> {
         let path = self.database.strip_prefix("sqlite:")?;
         let mut bytes = std::fs::read(path).unwrap();
@@ -451,7 +482,14 @@ impl Server {
     }
 
     pub(crate) fn request(&self, method: &str, path: &str) -> Request<'_> {
-        Request { server: self, method: method.into(), path: path.into(), headers: Vec::new(), body: None, signer: None }
+        Request {
+            server: self,
+            method: method.into(),
+            path: path.into(),
+            headers: Vec::new(),
+            body: None,
+            signer: None,
+        }
     }
 
     pub(crate) fn get(&self, path: &str) -> Answer {
@@ -480,7 +518,11 @@ impl Server {
 
     /// The time that the service tells.
     pub(crate) fn now(&self) -> jiff::Timestamp {
-        self.get("/health/live").header("yepiao-test-clock").expect("a clock that can be set").parse().unwrap()
+        self.get("/health/live")
+            .header("yepiao-test-clock")
+            .expect("a clock that can be set")
+            .parse()
+            .unwrap()
     }
 
     /// Lets time pass until the clocks in China show this hour.
@@ -515,7 +557,12 @@ impl Server {
             let said = program(&[arguments.as_slice(), &["https://vote.example.cn"]].concat()).ok();
             return secret(said.trim());
         }
-        secret(&Service::open(settings(&self.database, FREELY, None)).unwrap().invite_operator().unwrap())
+        secret(
+            &Service::open(settings(&self.database, FREELY, None))
+                .unwrap()
+                .invite_operator()
+                .unwrap(),
+        )
     }
 
     /// An operator who is signed in.
@@ -526,7 +573,13 @@ impl Server {
     /// Somebody uses a link to make an account, and signs in.
     pub(crate) fn accepts(&self, secret: &str) -> Person<'_> {
         let login = format!("person-{}", self.people.fetch_add(1, Ordering::Relaxed));
-        let body = json!({ "secret": secret, "login": login, "name": "王小明", "phone": "13804312345", "password": PASSWORD });
+        let body = json!({
+            "secret": secret,
+            "login": login,
+            "name": "王小明",
+            "phone": "13804312345",
+            "password": PASSWORD
+        });
         self.post("/api/v1/invitations/accept", &body).ok(201);
         self.signs_in(&login, PASSWORD)
     }
@@ -544,7 +597,8 @@ impl Server {
     #[track_caller]
     fn person(&self, login: &str, answer: &Answer) -> Person<'_> {
         let body = answer.ok(201);
-        let cookie = answer.header("set-cookie").expect("a cookie").split(';').next().unwrap().to_owned();
+        let cookie =
+            answer.header("set-cookie").expect("a cookie").split(';').next().unwrap().to_owned();
         Person {
             server: self,
             id: body["account"].as_str().unwrap().into(),
@@ -556,7 +610,10 @@ impl Server {
 
     /// Continues the session of a cookie.
     pub(crate) fn refresh(&self, cookie: &str) -> Answer {
-        self.request("POST", "/api/v1/sessions/refresh").header("Cookie", cookie).header("Yepiao-Session", "refresh").send()
+        self.request("POST", "/api/v1/sessions/refresh")
+            .header("Cookie", cookie)
+            .header("Yepiao-Session", "refresh")
+            .send()
     }
 }
 
@@ -577,15 +634,19 @@ impl Drop for Server {
     }
 }
 
-/// When the stories begin to be told: a working day of a year whose holidays are known, so that they are the same on every day.
+/// When the stories begin to be told: a working day of a year whose holidays are known, so that
+/// they are the same on every day.
 const MORNING: &str = "2026-03-02T01:00:00Z";
 
 fn machine() -> i64 {
-    i64::try_from(std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis()).unwrap()
+    i64::try_from(
+        std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis(),
+    )
+    .unwrap()
 }
 
-/// How far all clocks are ahead that nobody has set: one number, so that instances beside one another and the program that is started
-/// again tell the same time.
+/// How far all clocks are ahead that nobody has set: one number, so that instances beside one
+/// another and the program that is started again tell the same time.
 fn ahead() -> i64 {
     static AHEAD: std::sync::OnceLock<i64> = std::sync::OnceLock::new();
     *AHEAD.get_or_init(|| MORNING.parse::<jiff::Timestamp>().unwrap().as_millisecond() - machine())
@@ -620,15 +681,27 @@ fn start(service: Service) -> (Running, String) {
 }
 
 fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, String) {
-    // Where a file may not grow any more the program shall be told so, not ended ([`Server::full_disk`]).
+    // Where a file may not grow any more the program shall be told so, not ended
+    // ([`Server::full_disk`]).
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$@\"", "sh"]).arg(binary());
-    command.args(["--lang", "en", "serve", "--listen", "127.0.0.1:0", "--log-format", "json", "--test-clock"]);
+    command.args([
+        "--lang",
+        "en",
+        "serve",
+        "--listen",
+        "127.0.0.1:0",
+        "--log-format",
+        "json",
+        "--test-clock",
+    ]);
     // Everything, unless `more` asks for less.
     command.env("YEPIAO_LOG", "trace");
     let now = unset_clock() + Duration::from_secs(skipped.into());
     command.args(["--test-clock-from", &now.to_string()]);
-    command.args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"]).arg(secrets);
+    command
+        .args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"])
+        .arg(secrets);
     for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
         command.args([rate, "1000000"]);
     }
@@ -687,7 +760,13 @@ fn binary() -> std::ffi::OsString {
 /// Runs a command of the program, in English, with nothing in its environment.
 pub(crate) fn program(arguments: &[&str]) -> Said {
     let mut command = Command::new(binary());
-    let out = command.args(["--lang", "en"]).args(arguments).env_clear().stdin(Stdio::null()).output().unwrap();
+    let out = command
+        .args(["--lang", "en"])
+        .args(arguments)
+        .env_clear()
+        .stdin(Stdio::null())
+        .output()
+        .unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     Said { code: out.status.code(), out: text(out.stdout), err: text(out.stderr) }
 }
@@ -740,13 +819,17 @@ impl<'s> Person<'s> {
     #[track_caller]
     pub(crate) fn takes(&self, community: &str, file: &[u8]) -> Value {
         let import = self.uploads(community, file);
-        let taken = self.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
+        let taken = self
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(&json!({}))
+            .send();
         assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
         serde_json::from_str::<Value>(&taken.text).unwrap()["version"].clone()
     }
 
-    /// Posts to all of these at once, each as it was read first: exactly one is done, and taken off; the others are refused. What it
-    /// answered.
+    /// Posts to all of these at once, each as it was read first: exactly one is done, and taken
+    /// off; the others are refused. What it answered.
     #[track_caller]
     pub(crate) fn of_all_at_once_one(
         &self,
@@ -756,7 +839,9 @@ impl<'s> Person<'s> {
         (status, code): (u16, &str),
     ) -> Value {
         let answers: Vec<Answer> = std::thread::scope(|scope| {
-            let sent = waiting.iter().map(|path| self.request("POST", path).header("If-Match", "\"1\"").json(body));
+            let sent = waiting
+                .iter()
+                .map(|path| self.request("POST", path).header("If-Match", "\"1\"").json(body));
             let all: Vec<_> = sent.map(|request| scope.spawn(|| request.send())).collect();
             all.into_iter().map(|one| one.join().unwrap()).collect()
         });
@@ -771,7 +856,10 @@ impl<'s> Person<'s> {
     /// A link into a role; its secret.
     #[track_caller]
     pub(crate) fn invites(&self, community: &str, role: &str) -> String {
-        let answer = self.post(&format!("/api/v1/communities/{community}/invitations"), &json!({ "role": role }));
+        let answer = self.post(
+            &format!("/api/v1/communities/{community}/invitations"),
+            &json!({ "role": role }),
+        );
         secret(answer.ok(201)["link"].as_str().unwrap())
     }
 

@@ -1,4 +1,5 @@
-//! Holds every printable page that any story fetches to the one frame, so that a new kind of sheet cannot do without it.
+//! Holds every printable page that any story fetches to the one frame, so that a new kind of sheet
+//! cannot do without it.
 
 use crate::support::server::Answer;
 
@@ -7,13 +8,20 @@ pub(crate) const REHEARSAL_MARK: &str = "【彩排，不作数】";
 /// Does nothing unless the answer is a sheet.
 pub(crate) fn assert_framed(path: &str, answer: &Answer) {
     let is_html = answer.header("content-type").is_some_and(|media| media.starts_with("text/html"));
-    if answer.status != 200 || !path.starts_with("/api/v1/") || !is_html || !answer.text.contains("<body") {
+    if answer.status != 200
+        || !path.starts_with("/api/v1/")
+        || !is_html
+        || !answer.text.contains("<body")
+    {
         return;
     }
     let count = |part: &str| answer.text.matches(part).count();
     let letterheads = count("<div class=\"letterhead\"><p class=\"issuer");
     assert!(count(".letterhead .rule") > 0, "{path} lacks the frame's style");
-    assert!(letterheads >= count("<h1"), "{path} has a title without a letterhead: render it with `Frame`");
+    assert!(
+        letterheads >= count("<h1"),
+        "{path} has a title without a letterhead: render it with `Frame`"
+    );
     if answer.text.contains(REHEARSAL_MARK) {
         assert_eq!(
             count(&format!("{REHEARSAL_MARK}</b></p></div>")),

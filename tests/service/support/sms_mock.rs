@@ -1,4 +1,5 @@
-//! The mock of the SMS providers, `tests/tools/sms-mock`, in which the makers' SDKs judge each request.
+//! The mock of the SMS providers, `tests/tools/sms-mock`, in which the makers' SDKs judge each
+//! request.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
@@ -15,7 +16,8 @@ pub(crate) struct SmsMock {
 /// Adds the keys that the mock accepts to a secrets file.
 pub(crate) fn add_keys(secrets: &Path) {
     let mut file = std::fs::OpenOptions::new().append(true).open(secrets).unwrap();
-    file.write_all(b"\n[sms]\nkey_id = \"test-key-id\"\nkey_secret = \"test-key-secret\"\n").unwrap();
+    file.write_all(b"\n[sms]\nkey_id = \"test-key-id\"\nkey_secret = \"test-key-secret\"\n")
+        .unwrap();
 }
 
 impl SmsMock {
@@ -24,9 +26,14 @@ impl SmsMock {
     }
 
     pub(crate) fn start_with(arguments: &[&str]) -> Self {
-        let mut command = Command::new(std::env::var("PYTHON").unwrap_or_else(|_| "python3".into()));
+        let mut command =
+            Command::new(std::env::var("PYTHON").unwrap_or_else(|_| "python3".into()));
         command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tools/sms-mock")).args(arguments);
-        let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().expect("there is no python3");
+        let mut child = command
+            .stdin(Stdio::null())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("there is no python3");
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
         let url = line.trim().strip_prefix("listening on ").expect("the mock did not start");
@@ -34,7 +41,10 @@ impl SmsMock {
     }
 
     fn list(&self, path: &str) -> Vec<Value> {
-        serde_json::from_slice(minreq::get(format!("{}{path}", self.url)).send().unwrap().as_bytes()).unwrap()
+        serde_json::from_slice(
+            minreq::get(format!("{}{path}", self.url)).send().unwrap().as_bytes(),
+        )
+        .unwrap()
     }
 
     /// The messages that were taken, oldest first. The SDKs must have found nothing wrong so far.
@@ -51,7 +61,10 @@ impl SmsMock {
 
     /// Says how it answers from now on.
     pub(crate) fn script(&self, script: &Value) {
-        let reply = minreq::post(format!("{}/script", self.url)).with_body(script.to_string()).send().unwrap();
+        let reply = minreq::post(format!("{}/script", self.url))
+            .with_body(script.to_string())
+            .send()
+            .unwrap();
         assert_eq!(reply.status_code, 200);
     }
 }

@@ -9,8 +9,8 @@ use diesel::{Connection as _, SqliteConnection};
 use crate::support::server::program;
 use crate::support::wait::HANG_LIMIT;
 
-/// Creates a database with empty tables, and returns its URL. It copies a template, because the migrations take longer than
-/// most tests.
+/// Creates a database with empty tables, and returns its URL. It copies a template, because the
+/// migrations take longer than most tests.
 pub(crate) fn create_sqlite_database(folder: &Path) -> String {
     static TEMPLATE: LazyLock<Vec<u8>> = LazyLock::new(|| {
         let folder = tempfile::tempdir().unwrap();

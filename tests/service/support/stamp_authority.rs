@@ -1,4 +1,5 @@
-//! A time-stamp authority on loopback: `openssl ts -reply` behind HTTP. `openssl` also checks its stamps.
+//! A time-stamp authority on loopback: `openssl ts -reply` behind HTTP. `openssl` also checks its
+//! stamps.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -96,9 +97,20 @@ impl StampAuthority {
 fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let lines = reader.by_ref().lines().map_while(Result::ok);
-    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).map(|line| line.to_ascii_lowercase()).collect();
-    assert!(head.iter().any(|line| line == "content-type: application/timestamp-query"), "{head:?}");
-    let mut query = vec![0; head.iter().find_map(|line| line.strip_prefix("content-length: ")).unwrap().parse().unwrap()];
+    let head: Vec<String> =
+        lines.take_while(|line| !line.is_empty()).map(|line| line.to_ascii_lowercase()).collect();
+    assert!(
+        head.iter().any(|line| line == "content-type: application/timestamp-query"),
+        "{head:?}"
+    );
+    let mut query = vec![
+        0;
+        head.iter()
+            .find_map(|line| line.strip_prefix("content-length: "))
+            .unwrap()
+            .parse()
+            .unwrap()
+    ];
     reader.read_exact(&mut query).unwrap();
     let mut state = state.lock().unwrap();
     state.asked.push(hex::encode(&query[24..56]));
@@ -106,15 +118,23 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         query[24] ^= 1;
     }
     std::fs::write(folder.join("query.tsq"), query).unwrap();
-    let reply =
-        |section: &str| run(folder, &format!("openssl ts -reply -config tsa.cnf -section {section} -queryfile query.tsq")).stdout;
+    let reply = |section: &str| {
+        run(
+            folder,
+            &format!("openssl ts -reply -config tsa.cnf -section {section} -queryfile query.tsq"),
+        )
+        .stdout
+    };
     let (status, body) = match state.mood {
         Mood::Grants | Mood::StampsAnotherDigest => (200, reply("sha256")),
         Mood::Rejects => (200, reply("sha512")),
         Mood::IsDown => (503, Vec::new()),
         Mood::Chats => (200, b"<html>Please sign in</html>".to_vec()),
     };
-    let head = format!("HTTP/1.1 {status} X\r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
+    let head = format!(
+        "HTTP/1.1 {status} X\r\nContent-Length: {}\r\nConnection: close\r\n\r\n",
+        body.len()
+    );
     // The service may have been stopped meanwhile.
     let _ = stream.write_all(&[head.into_bytes(), body].concat());
 }

@@ -74,7 +74,8 @@ impl Job {
     }
 }
 
-/// Waits until each job has run a whole round on each server. Call this before asserting that a job did nothing.
+/// Waits until each job has run a whole round on each server. Call this before asserting that a job
+/// did nothing.
 #[track_caller]
 pub(crate) fn wait_for_round(servers: &[&Server], jobs: &[Job]) {
     let mut targets = Vec::new();

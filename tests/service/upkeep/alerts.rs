@@ -25,25 +25,44 @@ fn next_text(robot: &Gateway) -> String {
 }
 
 fn find(report: &Value, subject: &str) -> Value {
-    report["findings"].as_array().unwrap().iter().find(|finding| finding["subject"]["en"] == subject).unwrap().clone()
+    report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|finding| finding["subject"]["en"] == subject)
+        .unwrap()
+        .clone()
 }
 
 fn count_alerts(server: &Server) -> usize {
     let outbox = server.get("/api/test-outbox").ok(200);
-    outbox.as_array().unwrap().iter().filter(|sms| sms["template"] == "service_trouble" && sms["phone"] == "13804312345").count()
+    outbox
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|sms| sms["template"] == "service_trouble" && sms["phone"] == "13804312345")
+        .count()
 }
 
 fn a_finding_is_posted_once_a_day(postgres: Option<Database>) {
     let robot = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let server =
-        Server::of_the_program_with(postgres, &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()]);
+    let server = Server::of_the_program_with(
+        postgres,
+        &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()],
+    );
     server.operator();
     server.wait(61);
     let text = next_text(&robot);
-    assert!(text.starts_with("【业票】") && text.contains("还没有备份") && text.contains("yepiao backup --rotate"), "{text}");
+    assert!(
+        text.starts_with("【业票】")
+            && text.contains("还没有备份")
+            && text.contains("yepiao backup --rotate"),
+        "{text}"
+    );
 
-    // Another instance finds the same, and a second fault. That is checked later, so the first would be posted before it.
+    // Another instance finds the same, and a second fault. That is checked later, so the first
+    // would be posted before it.
     let second = server.program_beside();
     let backup = folder.path().join("yepiao-auto-20200101T000000Z.db");
     fs::write(&backup, "old").unwrap();
@@ -72,7 +91,14 @@ fn a_finding_is_posted_once_a_day_postgres() {
 fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
     let robot = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let settings = ["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap(), "--sms-templates", "4"];
+    let settings = [
+        "--alert-url",
+        &robot.url,
+        "--backup-dir",
+        folder.path().to_str().unwrap(),
+        "--sms-templates",
+        "4",
+    ];
     let server = Server::of_the_program_with(None, &settings);
     let operator = server.operator();
     robot.answers([Reply::Status(500)]);
@@ -81,7 +107,10 @@ fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
     wait_for("the SMS", || count_alerts(&server) == 1);
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     assert_eq!(find(&report, "alerts by SMS")["level"], "good");
-    assert!(find(&report, "alerts by webhook")["state"]["zh"].as_str().unwrap().contains("HTTP 500"), "{report}");
+    assert!(
+        find(&report, "alerts by webhook")["state"]["zh"].as_str().unwrap().contains("HTTP 500"),
+        "{report}"
+    );
     server.wait(16 * 60);
     assert!(next_text(&robot).contains("还没有备份"));
     assert_eq!(count_alerts(&server), 1);
@@ -91,10 +120,16 @@ fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
 fn the_operator_is_told_when_no_alert_can_arrive() {
     let server = Server::on_sqlite();
     let report = server.operator().get("/api/v1/system/checks").ok(200);
-    let [by_sms, by_webhook] = ["alerts by SMS", "alerts by webhook"].map(|subject| find(&report, subject));
-    assert!(by_sms["level"] == "note" && by_sms["advice"]["en"].as_str().unwrap().contains("--sms-templates 4"), "{by_sms}");
+    let [by_sms, by_webhook] =
+        ["alerts by SMS", "alerts by webhook"].map(|subject| find(&report, subject));
     assert!(
-        by_webhook["level"] == "note" && by_webhook["state"]["zh"].as_str().unwrap().contains("没有人会通知您"),
+        by_sms["level"] == "note"
+            && by_sms["advice"]["en"].as_str().unwrap().contains("--sms-templates 4"),
+        "{by_sms}"
+    );
+    assert!(
+        by_webhook["level"] == "note"
+            && by_webhook["state"]["zh"].as_str().unwrap().contains("没有人会通知您"),
         "{by_webhook}"
     );
 }
@@ -102,7 +137,12 @@ fn the_operator_is_told_when_no_alert_can_arrive() {
 #[test]
 fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
     for (path, field, reply, code) in [
-        ("robot/send?access_token=SECRET", r#""msgtype":"text""#, r#"{"errcode":310000}"#, Some("310000")),
+        (
+            "robot/send?access_token=SECRET",
+            r#""msgtype":"text""#,
+            r#"{"errcode":310000}"#,
+            Some("310000"),
+        ),
         ("cgi-bin/webhook/send?key=SECRET", r#""msgtype":"text""#, r#"{"errcode":0}"#, None),
         ("open-apis/bot/v2/hook/SECRET", r#""msg_type":"text""#, r#"{"code":9499}"#, Some("9499")),
     ] {
@@ -117,24 +157,35 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
                 assert!(length > 0);
                 request.extend_from_slice(&piece[..length]);
             }
-            write!(stream, "HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{reply}", reply.len()).unwrap();
+            write!(stream, "HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{reply}", reply.len())
+                .unwrap();
             String::from_utf8(request).unwrap()
         });
         let said = program(&["admin", "alert-test", "--alert-url", &url]);
         match code {
-            Some(code) => assert!(said.impossible().contains(code) && !said.err.contains("SECRET"), "{said:?}"),
+            Some(code) => assert!(
+                said.impossible().contains(code) && !said.err.contains("SECRET"),
+                "{said:?}"
+            ),
             None => assert!(said.ok().contains("taken")),
         }
         assert!(robot.join().unwrap().contains(field));
     }
-    assert!(program(&["admin", "alert-test", "--alert-url", "ftp://127.0.0.1/"]).impossible().contains("https://"));
+    assert!(
+        program(&["admin", "alert-test", "--alert-url", "ftp://127.0.0.1/"])
+            .impossible()
+            .contains("https://")
+    );
 }
 
 #[test]
 fn an_empty_database_beside_backups_is_not_ready_and_is_reported() {
     let robot = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let server = Server::of_the_program_with(None, &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()]);
+    let server = Server::of_the_program_with(
+        None,
+        &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()],
+    );
     server.get("/health/ready").ok(200);
     server.operator();
     rotate(server.database(), folder.path(), "", folder.path()).ok();
@@ -150,24 +201,39 @@ fn an_empty_database_beside_backups_is_not_ready_and_is_reported() {
 #[test]
 fn the_rules_name_only_metrics_that_exist_and_healthy_checks_are_not_logged() {
     let folder = tempfile::tempdir().unwrap();
-    let server = Server::of_the_program_with(None, &["--backup-dir", folder.path().to_str().unwrap()]);
+    let server =
+        Server::of_the_program_with(None, &["--backup-dir", folder.path().to_str().unwrap()]);
     let text = server.get("/metrics").text;
     let rules = include_str!("../../../packaging/prometheus/rules.yml");
-    for name in rules.split(|c: char| !c.is_ascii_lowercase() && c != '_').filter(|word| word.starts_with("yepiao_")) {
+    for name in rules
+        .split(|c: char| !c.is_ascii_lowercase() && c != '_')
+        .filter(|word| word.starts_with("yepiao_"))
+    {
         assert!(text.contains(&format!("# TYPE {name} ")), "{name}");
     }
     let version = program(&["--version"]).ok().replace("yepiao ", "");
-    assert_eq!(read_metric(&server, &format!("yepiao_build_info{{version=\"{}\"}}", version.trim())), Some(1));
+    assert_eq!(
+        read_metric(&server, &format!("yepiao_build_info{{version=\"{}\"}}", version.trim())),
+        Some(1)
+    );
     assert!(read_metric(&server, "yepiao_disk_free_bytes{disk=\"database\"}").unwrap() > 0);
     assert!(read_metric(&server, "yepiao_backup_age_seconds").unwrap() > 365 * 86_400);
-    fs::write(folder.path().join(format!("yepiao-auto-{}.db", server.now().strftime("%Y%m%dT%H%M%SZ"))), "a backup").unwrap();
+    fs::write(
+        folder.path().join(format!("yepiao-auto-{}.db", server.now().strftime("%Y%m%dT%H%M%SZ"))),
+        "a backup",
+    )
+    .unwrap();
     server.wait(7200);
     assert!((7200..10_800).contains(&read_metric(&server, "yepiao_backup_age_seconds").unwrap()));
 
     server.get("/health/ready").ok(200);
     let log = server.stopped();
     let mut answered = log.lines().filter(|line| line.contains("\"answered\""));
-    assert!(answered.next().is_some_and(|line| line.contains("/api/test-clock")) && answered.next().is_none(), "{log}");
+    assert!(
+        answered.next().is_some_and(|line| line.contains("/api/test-clock"))
+            && answered.next().is_none(),
+        "{log}"
+    );
 }
 
 #[test]
@@ -179,7 +245,8 @@ fn a_backup_that_cannot_fit_writes_nothing() {
     program(&["migrate", "--database", &database]).ok();
     fs::create_dir(&folder).unwrap();
     rotate(&database, &folder, "1", &folder).ok();
-    // A sparse file makes the database larger than its disk. SQLite's header has the size of a page at 16, and their number at 28.
+    // A sparse file makes the database larger than its disk. SQLite's header has the size of a page
+    // at 16, and their number at 28.
     let file = fs::File::options().read(true).write(true).open(&path).unwrap();
     let mut page_size = [0; 2];
     file.read_exact_at(&mut page_size, 16).unwrap();
@@ -190,7 +257,8 @@ fn a_backup_that_cannot_fit_writes_nothing() {
     file.set_len(page_count * page_size).unwrap();
 
     assert!(rotate(&database, &folder, "1", &folder).impossible().contains("does not fit"));
-    let by_hand = program(&["backup", "--database", &database, folder.join("by-hand.db").to_str().unwrap()]);
+    let by_hand =
+        program(&["backup", "--database", &database, folder.join("by-hand.db").to_str().unwrap()]);
     assert!(by_hand.impossible().contains("does not fit"));
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 1, "the old backup stays");
 }

@@ -9,11 +9,15 @@ use std::time::{Duration, SystemTime};
 use crate::support::cluster::{Database, programs};
 use crate::support::server::{Said, program};
 
-/// Runs `backup --rotate` as the timer does, with its settings in the environment. `tools` is the whole `PATH`.
+/// Runs `backup --rotate` as the timer does, with its settings in the environment. `tools` is the
+/// whole `PATH`.
 pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) -> Said {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "backup", "--rotate"]).env_clear().env("PATH", tools);
-    command.env("YEPIAO_DATABASE", database).env("YEPIAO_BACKUP_DIR", folder).env("YEPIAO_BACKUP_KEEP", keep);
+    command
+        .env("YEPIAO_DATABASE", database)
+        .env("YEPIAO_BACKUP_DIR", folder)
+        .env("YEPIAO_BACKUP_KEEP", keep);
     let output = command.output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
     Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
@@ -21,24 +25,45 @@ pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) ->
 
 /// The folder that has `pg_dump`: that of the server's own programs, or one on the `PATH`.
 fn find_dump_tools() -> Option<PathBuf> {
-    let beside_server = programs().and_then(|folder| Some(folder.join("initdb").canonicalize().ok()?.parent()?.to_owned()));
+    let beside_server = programs()
+        .and_then(|folder| Some(folder.join("initdb").canonicalize().ok()?.parent()?.to_owned()));
     let path = std::env::var_os("PATH").unwrap_or_default();
-    beside_server.into_iter().chain(std::env::split_paths(&path)).find(|folder| folder.join("pg_dump").exists())
+    beside_server
+        .into_iter()
+        .chain(std::env::split_paths(&path))
+        .find(|folder| folder.join("pg_dump").exists())
 }
 
 /// A `pg_dump` in `folder` that runs `script` in its place. `$REAL` is the real one.
 pub(crate) fn wrap_pg_dump(folder: &Path, script: &str) {
     let real = find_dump_tools().unwrap();
     let source = folder.join("script");
-    fs::write(&source, format!("#!/bin/sh\nPATH=/usr/bin:/bin REAL={}\n{script}\n", real.join("pg_dump").display())).unwrap();
-    // A file that this process has had open for writing can be busy while another test starts a program.
-    assert!(Command::new("install").arg(&source).arg(folder.join("pg_dump")).status().unwrap().success());
+    fs::write(
+        &source,
+        format!(
+            "#!/bin/sh\nPATH=/usr/bin:/bin REAL={}\n{script}\n",
+            real.join("pg_dump").display()
+        ),
+    )
+    .unwrap();
+    // A file that this process has had open for writing can be busy while another test starts a
+    // program.
+    assert!(
+        Command::new("install")
+            .arg(&source)
+            .arg(folder.join("pg_dump"))
+            .status()
+            .unwrap()
+            .success()
+    );
     std::os::unix::fs::symlink(real.join("pg_restore"), folder.join("pg_restore")).unwrap();
 }
 
 fn list_names(folder: &Path) -> Vec<String> {
-    let mut names: Vec<String> =
-        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+    let mut names: Vec<String> = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+        .collect();
     names.sort();
     names
 }
@@ -55,7 +80,11 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
     let database = format!("sqlite:{}", file.display());
     program(&["migrate", "--database", &database]).ok();
     let rotate = |keep: &str| rotate(&database, &folder, keep, disk.path());
-    assert!(program(&["backup", "--rotate", "--database", &database]).impossible().contains("YEPIAO_BACKUP_DIR"));
+    assert!(
+        program(&["backup", "--rotate", "--database", &database])
+            .impossible()
+            .contains("YEPIAO_BACKUP_DIR")
+    );
     assert!(program(&["backup", "--database", &database]).impossible().contains("<FILE>"));
     assert!(rotate("").impossible().contains("mounted") && !folder.exists());
 
@@ -68,7 +97,8 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
         "yepiao-auto-2020011T000000Z.db",
         "yepiao-auto-20990101T000000Z.db",
     ];
-    let old: Vec<String> = (10..24).map(|day| format!("yepiao-auto-202001{day}T000000Z.db")).collect();
+    let old: Vec<String> =
+        (10..24).map(|day| format!("yepiao-auto-202001{day}T000000Z.db")).collect();
     for name in others.iter().copied().chain(old.iter().map(String::as_str)) {
         fs::write(folder.join(name), "old").unwrap();
     }
@@ -84,7 +114,10 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
 
     let [second, third] = ["2", "2"].map(|keep| new_backup(&rotate(keep)));
     let kept = list_names(&folder);
-    assert!(second < third && second.exists() && third.exists() && kept.len() == others.len() + 2, "{kept:?}");
+    assert!(
+        second < third && second.exists() && third.exists() && kept.len() == others.len() + 2,
+        "{kept:?}"
+    );
     assert!(others.iter().all(|name| folder.join(name).exists()), "{kept:?}");
     let restored = format!("sqlite:{}", disk.path().join("restored.db").display());
     program(&["restore", "--database", &restored, third.to_str().unwrap()]).ok();
@@ -103,9 +136,17 @@ fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
     let folder = tempfile::tempdir().unwrap();
     let secrets = disk.path().join("secrets.toml");
     program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
-    let [lost, new, restored] = ["lost", "new", "restored"].map(|name| format!("sqlite:{}/{name}.db", disk.path().display()));
-    let settings = ["--secrets-file", secrets.to_str().unwrap(), "--backup-dir", folder.path().to_str().unwrap()];
-    let run = |command: &[&str], database: &str| program(&[command, &settings[..], &["--database", database][..]].concat());
+    let [lost, new, restored] = ["lost", "new", "restored"]
+        .map(|name| format!("sqlite:{}/{name}.db", disk.path().display()));
+    let settings = [
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--backup-dir",
+        folder.path().to_str().unwrap(),
+    ];
+    let run = |command: &[&str], database: &str| {
+        program(&[command, &settings[..], &["--database", database][..]].concat())
+    };
     let invite = |database: &str| run(&["admin", "invite", "--role", "operator"], database).ok();
     let rotate = |database: &str| rotate(database, folder.path(), "1", disk.path());
     for database in [&lost, &new] {
@@ -145,13 +186,21 @@ fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
     assert!(!first.exists() && second.extension().unwrap() == "dump");
 
     assert!(rotate(broken_tools.path()).impossible().contains("install pg_dump"));
-    wrap_pg_dump(broken_tools.path(), r#""$REAL" "$@"; for file; do :; done; truncate --size=-40 "$file""#);
+    wrap_pg_dump(
+        broken_tools.path(),
+        r#""$REAL" "$@"; for file; do :; done; truncate --size=-40 "$file""#,
+    );
     assert!(rotate(broken_tools.path()).impossible().contains("pg_restore"));
     assert_eq!(list_names(folder.path()), [second.file_name().unwrap().to_str().unwrap()]);
 
     let mut restore = Command::new(tools.join("pg_restore"));
     assert!(
-        restore.args(["--exit-on-error", "--no-owner", "--dbname", elsewhere.url()]).arg(&second).status().unwrap().success()
+        restore
+            .args(["--exit-on-error", "--no-owner", "--dbname", elsewhere.url()])
+            .arg(&second)
+            .status()
+            .unwrap()
+            .success()
     );
     assert!(program(&["migrate", "--database", elsewhere.url()]).ok().contains("nothing to do"));
 }
@@ -165,8 +214,19 @@ fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
     program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
     program(&["migrate", "--database", &database]).ok();
     let doctor = |folder: &str| {
-        let command = ["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap(), "--backup-dir", folder];
-        program(&[&command[..], &["--test-clock", "--test-clock-from", "2026-03-10T12:00:00Z"]].concat())
+        let command = [
+            "doctor",
+            "--database",
+            &database,
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+            "--backup-dir",
+            folder,
+        ];
+        program(
+            &[&command[..], &["--test-clock", "--test-clock-from", "2026-03-10T12:00:00Z"]]
+                .concat(),
+        )
     };
     let fails_with = |words: &str| {
         let said = doctor(folder.to_str().unwrap());
@@ -182,6 +242,11 @@ fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
     fails_with("of 2026-03-08T11:59:00Z, is older than two days");
     fs::write(folder.join("yepiao-auto-20260308T123000Z.db"), "new enough").unwrap();
     let said = doctor(folder.to_str().unwrap()).ok();
-    assert!(said.contains("good  automatic backups: the last good one is of 2026-03-08T12:30:00Z; 2 in"), "{said}");
+    assert!(
+        said.contains(
+            "good  automatic backups: the last good one is of 2026-03-08T12:30:00Z; 2 in"
+        ),
+        "{said}"
+    );
     assert!(said.contains("copy them elsewhere") && said.contains("disk of backups"), "{said}");
 }

@@ -1,4 +1,5 @@
-//! The budgets of SMS and of the disk: no visitor and no estate takes what voting or another estate needs.
+//! The budgets of SMS and of the disk: no visitor and no estate takes what voting or another estate
+//! needs.
 
 use std::path::Path;
 use std::process::Command;
@@ -30,7 +31,9 @@ const SMALL_DISK: &str = "YEPIAO_TEST_SMALL_DISK";
 
 #[track_caller]
 fn set_limit(operator: &Person<'_>, limit: &str, community: Option<&str>, amount: Option<i64>) {
-    operator.post(LIMITS, &json!({ "limit": limit, "community": community, "amount": amount })).ok(204);
+    operator
+        .post(LIMITS, &json!({ "limit": limit, "community": community, "amount": amount }))
+        .ok(204);
 }
 
 fn estate_usage(operator: &Person<'_>, community: &str) -> Value {
@@ -48,7 +51,9 @@ fn wait_for_total(operator: &Person<'_>, total: i64) {
 fn find_bad(operator: &Person<'_>, subject: &str) -> Option<String> {
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     let findings = report["findings"].as_array().unwrap();
-    let finding = findings.iter().find(|finding| finding["subject"]["en"] == subject && finding["level"] == "bad")?;
+    let finding = findings
+        .iter()
+        .find(|finding| finding["subject"]["en"] == subject && finding["level"] == "bad")?;
     Some(finding["state"]["zh"].as_str().unwrap().to_owned())
 }
 
@@ -68,19 +73,29 @@ fn typed_phone(number: u32) -> String {
 /// Asks for a petition's code to a typed number.
 fn ask_typed(server: &Server, community: &str, number: u32) -> Answer {
     let unit = json!({ "building": "3", "stair": "1", "room": "101" });
-    let body = json!({ "unit": unit, "name": "慕容甲", "phone": typed_phone(number), "area": 6_000 });
+    let body =
+        json!({ "unit": unit, "name": "慕容甲", "phone": typed_phone(number), "area": 6_000 });
     server.post(&format!("/api/v1/public/communities/{community}/petition-code"), &body)
 }
 
-/// Asks for a code by naming a person of building 1. On [`roll`], 业主甲 has 101, 业主丙 102, and 业主戊 103.
-fn ask_by_name(server: &Server, community: &str, route: &str, (room, name): (&str, &str)) -> Answer {
+/// Asks for a code by naming a person of building 1. On [`roll`], 业主甲 has 101, 业主丙 102, and
+/// 业主戊 103.
+fn ask_by_name(
+    server: &Server,
+    community: &str,
+    route: &str,
+    (room, name): (&str, &str),
+) -> Answer {
     let body = json!({ "unit": { "building": "1", "stair": "1", "room": room }, "name": name });
     server.post(&format!("/api/v1/public/communities/{community}/{route}"), &body)
 }
 
 /// Asks for a voting code with each slip, and returns the replies for the voters who have a phone.
 fn ask_voting_codes(open: &Open<'_>) -> Vec<Answer> {
-    let ask = |voter| open.server.post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }));
+    let ask = |voter| {
+        open.server
+            .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
+    };
     open.voters.iter().map(ask).filter(|answer| answer.status != 409).collect()
 }
 
@@ -89,7 +104,14 @@ fn send_trial(chair: &Person<'_>, community: &str) -> Answer {
 }
 
 fn count_sent_to(server: &Server, phone: &str) -> usize {
-    server.get("/api/test-outbox").ok(200).as_array().unwrap().iter().filter(|message| message["phone"] == phone).count()
+    server
+        .get("/api/test-outbox")
+        .ok(200)
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message["phone"] == phone)
+        .count()
 }
 
 /// A PDF of so many bytes, which differs for each `number`.
@@ -102,7 +124,10 @@ fn make_pdf(number: u8, bytes: usize) -> Vec<u8> {
 
 fn upload_annex(chair: &Person<'_>, community: &str, number: u8, bytes: usize) -> Answer {
     let file = make_pdf(number, bytes);
-    chair.request("POST", &format!("/api/v1/communities/{community}/annexes")).raw("application/octet-stream", &file).send()
+    chair
+        .request("POST", &format!("/api/v1/communities/{community}/annexes"))
+        .raw("application/octet-stream", &file)
+        .send()
 }
 
 fn one_address_gets_thirty_codes_an_hour_to_typed_numbers(server: &Server) {
@@ -146,12 +171,20 @@ fn only_what_is_sent_counts_and_petitions_are_only_in_the_total(server: &Server)
     assert_eq!((&row["sent_in_month"], &row["sent_today"]), (&json!(1), &json!(1)));
     let state = find_bad(&operator, "SMS budget").unwrap();
     assert!(state.contains("有一个小区") && !state.contains("湖光"), "{state}");
-    let sheet = rows(&operator.request("GET", &format!("{USAGE}/communities")).header("Accept", WORKBOOK).send());
+    let sheet = rows(
+        &operator.request("GET", &format!("{USAGE}/communities")).header("Accept", WORKBOOK).send(),
+    );
     let counts: Vec<&str> = sheet.iter().skip(1).map(|row| row[2].as_str()).collect();
     assert_eq!((sheet[1][0].as_str(), counts), ("湖光小区", vec!["1", "0", "4"]));
     assert_eq!(operator.get(&format!("{USAGE}?month=2026-02")).ok(200)["sent_in_month"], 0);
-    assert_eq!(operator.get(&format!("{USAGE}/communities?month=2026-02")).ok(200)["items"][0]["sent_in_month"], 0);
-    assert_eq!(operator.get(&format!("{USAGE}?month=2026-13")).ok(422)["errors"][0]["pointer"], "/month");
+    assert_eq!(
+        operator.get(&format!("{USAGE}/communities?month=2026-02")).ok(200)["items"][0]["sent_in_month"],
+        0
+    );
+    assert_eq!(
+        operator.get(&format!("{USAGE}?month=2026-13")).ok(422)["errors"][0]["pointer"],
+        "/month"
+    );
     chair.get(USAGE).problem(403, "forbidden");
 
     // The service's own limit holds across estates, and both begin again on the next day.
@@ -186,7 +219,8 @@ fn voting_keeps_its_share_and_a_spent_one_shows_nobody_on_the_roll(server: &Serv
     for _ in 0..5 {
         send_trial(chair, community).ok(202);
     }
-    let ask = |route: &str, person: (&str, &str)| ask_by_name(server, community, route, person).status;
+    let ask =
+        |route: &str, person: (&str, &str)| ask_by_name(server, community, route, person).status;
     ask("owner/code", ("101", "业主甲"));
     let known = ask("owner/code", ("102", "业主丙"));
     let unknown = ask("owner/code", ("102", "业主某"));
@@ -218,7 +252,9 @@ fn whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone(server: &Ser
     let open = Open::new(server, 2);
     for (route, before, sent) in [("petition-code", 0, 4), ("owner/code", 4, 5)] {
         for number in 0..7 {
-            assert!(ask_by_name(server, &open.poll.community, route, ("101", "业主甲")).status < 300);
+            assert!(
+                ask_by_name(server, &open.poll.community, route, ("101", "业主甲")).status < 300
+            );
             if number < sent {
                 next_code(server, "13804310000", before + number);
             }
@@ -237,25 +273,52 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
     let operator = server.operator();
     let defaults = operator.get(USAGE).ok(200);
     let per_estate = defaults["sms_per_estate"].as_i64().unwrap();
-    assert!(defaults["sms_per_day"].as_i64().unwrap() >= 5 * per_estate, "no estate alone spends the service's day");
+    assert!(
+        defaults["sms_per_day"].as_i64().unwrap() >= 5 * per_estate,
+        "no estate alone spends the service's day"
+    );
     // An estate's day is divided as the service's is.
     set_limit(&operator, "sms_per_day", None, Some(per_estate));
     let parts = operator.get(USAGE).ok(200)["today"].clone();
-    let limits = || parts.as_array().unwrap().iter().filter_map(|part| Some((part["share"].as_str()?, part["limit"].as_i64()?)));
+    let limits = || {
+        parts
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|part| Some((part["share"].as_str()?, part["limit"].as_i64()?)))
+    };
     let part = |share: &str| limits().find(|(name, _)| *name == share).unwrap().1;
     assert!(part("voting_codes") >= 2 * FLATS, "everybody asks for a code twice");
-    assert!(part("warnings") >= FLATS + FLATS / 4, "every ballot is confirmed, and a quarter vote again");
-    assert!(part("notices") >= 2 * FLATS, "everybody gets the reminder they asked for, and that of their stair");
+    assert!(
+        part("warnings") >= FLATS + FLATS / 4,
+        "every ballot is confirmed, and a quarter vote again"
+    );
+    assert!(
+        part("notices") >= 2 * FLATS,
+        "everybody gets the reminder they asked for, and that of their stair"
+    );
     assert!(part("petitions") >= 2 * FLATS / 5, "a fifth sign a petition, with two codes each");
     assert_eq!(limits().map(|(_, limit)| limit).sum::<i64>(), per_estate);
 }
 
 #[test]
 fn options_set_the_limits_and_the_operator_goes_before_them() {
-    let options = ["--sms-per-day", "900", "--sms-per-estate", "800", "--sms-per-address", "1", "--estate-mib", "7"];
+    let options = [
+        "--sms-per-day",
+        "900",
+        "--sms-per-estate",
+        "800",
+        "--sms-per-address",
+        "1",
+        "--estate-mib",
+        "7",
+    ];
     let server = Server::of_the_program_with(None, &options);
     let operator = server.operator();
-    let read = || ["sms_per_day", "sms_per_estate", "estate_mib"].map(|name| operator.get(USAGE).ok(200)[name].as_i64().unwrap());
+    let read = || {
+        ["sms_per_day", "sms_per_estate", "estate_mib"]
+            .map(|name| operator.get(USAGE).ok(200)[name].as_i64().unwrap())
+    };
     set_limit(&operator, "estate_mib", None, Some(9));
     assert_eq!(read(), [900, 800, 9]);
     set_limit(&operator, "estate_mib", None, None);
@@ -263,10 +326,16 @@ fn options_set_the_limits_and_the_operator_goes_before_them() {
     let community = operator.founds("湖光小区");
     ask_typed(&server, &community, 1).ok(202);
     ask_typed(&server, &community, 2).problem(429, "address_codes_spent");
-    let pointer = |body: Value| operator.post(LIMITS, &body).ok(422)["errors"][0]["pointer"].clone();
+    let pointer =
+        |body: Value| operator.post(LIMITS, &body).ok(422)["errors"][0]["pointer"].clone();
     assert_eq!(pointer(json!({ "limit": "estate_mib", "amount": 0 })), "/amount");
-    assert_eq!(pointer(json!({ "limit": "sms_per_day", "community": community, "amount": 5 })), "/community");
-    operator.post(LIMITS, &json!({ "limit": "estate_mib", "community": "none", "amount": 5 })).problem(404, "not_found");
+    assert_eq!(
+        pointer(json!({ "limit": "sms_per_day", "community": community, "amount": 5 })),
+        "/community"
+    );
+    operator
+        .post(LIMITS, &json!({ "limit": "estate_mib", "community": "none", "amount": 5 }))
+        .problem(404, "not_found");
 }
 
 fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server) {
@@ -297,7 +366,8 @@ fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server
     let first = chair.takes(&community, roll(2).as_bytes())["id"].take();
     assert_eq!(stored(), (1 << 20) + 2 * 512, "a roll counts");
     // A rehearsal has no quota of its own, and gives back what it took.
-    let rehearsal = chair.request("POST", &format!("/api/v1/communities/{community}/rehearsal")).send().ok(201);
+    let rehearsal =
+        chair.request("POST", &format!("/api/v1/communities/{community}/rehearsal")).send().ok(201);
     let rehearsal = rehearsal["id"].as_str().unwrap();
     upload_annex(&chair, rehearsal, 4, MIB / 2).ok(201);
     upload_annex(&chair, rehearsal, 5, MIB / 2).problem(507, "storage_quota");
@@ -309,8 +379,13 @@ fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server
     assert!(stored() > before, "an open import counts");
     // Going back and forth between two rolls needs no upload.
     set_limit(&operator, "estate_mib", Some(&community), Some(1));
-    let restore = format!("/api/v1/communities/{community}/roll/versions/{}/restore", first.as_str().unwrap());
-    chair.post(&restore, &json!({ "base": second, "reason": "导错了" })).problem(507, "storage_quota");
+    let restore = format!(
+        "/api/v1/communities/{community}/roll/versions/{}/restore",
+        first.as_str().unwrap()
+    );
+    chair
+        .post(&restore, &json!({ "base": second, "reason": "导错了" }))
+        .problem(507, "storage_quota");
 }
 
 fn photos_and_signatures_at_the_door_pass_the_budget(server: &Server) {
@@ -319,8 +394,13 @@ fn photos_and_signatures_at_the_door_pass_the_budget(server: &Server) {
     let stored = || estate_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
     let slip = chair.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"][0]["slip"].clone();
     let visit = |field: &str, value: Value| {
-        let mut body =
-            json!({ "id": "1".repeat(32), "number": 1, "outcome": "household", "slip": slip, "at": "2099-01-01T00:00:00Z" });
+        let mut body = json!({
+            "id": "1".repeat(32),
+            "number": 1,
+            "outcome": "household",
+            "slip": slip,
+            "at": "2099-01-01T00:00:00Z"
+        });
         body["recipient"] = json!({ "signed_stub": true });
         body[field] = value;
         chair.post(&format!("{}/visits", open.poll.path), &body)
@@ -329,7 +409,8 @@ fn photos_and_signatures_at_the_door_pass_the_budget(server: &Server) {
     let stored_before = stored();
     set_limit(&operator, "database_mib", None, Some(1));
     visit("photo", picture.clone()).problem(507, "disk_full");
-    visit("recipient", json!({ "signed_stub": false, "signature": "M17 23L405 211" })).problem(507, "disk_full");
+    visit("recipient", json!({ "signed_stub": false, "signature": "M17 23L405 211" }))
+        .problem(507, "disk_full");
     set_limit(&operator, "database_mib", None, None);
     visit("photo", picture).ok(200);
     assert!(stored() > stored_before);
@@ -347,10 +428,19 @@ fn what_was_stored_and_sent_before_there_were_budgets_is_counted(server: &Server
     wait_for_total(&operator, 2);
     let migration = include_str!("../../../migrations/0064-budgets.sql");
     let inserts = migration.split(";\n").filter(|statement| statement.contains("INSERT INTO"));
-    alter(server, &format!("DELETE FROM stored_bytes; DELETE FROM sms_counts; {}", inserts.collect::<Vec<_>>().join(";\n")));
+    alter(
+        server,
+        &format!(
+            "DELETE FROM stored_bytes; DELETE FROM sms_counts; {}",
+            inserts.collect::<Vec<_>>().join(";\n")
+        ),
+    );
     set_limit(&operator, "estate_mib", None, Some(1));
     let row = estate_usage(&operator, &community);
-    assert_eq!([&row["stored_bytes"], &row["quota_bytes"], &row["sent_today"]], [&json!(2 * MIB), &json!(4 * MIB), &json!(1)]);
+    assert_eq!(
+        [&row["stored_bytes"], &row["quota_bytes"], &row["sent_today"]],
+        [&json!(2 * MIB), &json!(4 * MIB), &json!(1)]
+    );
     assert_eq!(operator.get(USAGE).ok(200)["sent_in_month"], 2);
     upload_annex(&chair, &community, 2, MIB).ok(201);
 }
@@ -361,13 +451,25 @@ fn the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates(ser
     let chairs = communities.each_ref().map(|community| operator.brings(community, "chair"));
     chairs[0].takes(&communities[0], roll(2).as_bytes());
     chairs[1].takes(&communities[1], roll(3).as_bytes());
-    chairs[0].request("POST", &format!("/api/v1/communities/{}/rehearsal", communities[0])).send().ok(201);
-    let read_stored = || communities.each_ref().map(|id| estate_usage(&operator, id)["stored_bytes"].as_u64().unwrap());
+    chairs[0]
+        .request("POST", &format!("/api/v1/communities/{}/rehearsal", communities[0]))
+        .send()
+        .ok(201);
+    let read_stored = || {
+        communities
+            .each_ref()
+            .map(|id| estate_usage(&operator, id)["stored_bytes"].as_u64().unwrap())
+    };
     assert_eq!(read_stored(), [4 * 512, 3 * 512], "a rehearsal's roll counts for its estate");
     // Before, one estate had files and the other no count at all.
-    let earlier =
-        format!("DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;", communities[0]);
-    alter(server, &format!("{earlier}\n{}", include_str!("../../../migrations/0070-rolls-in-quota.sql")));
+    let earlier = format!(
+        "DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;",
+        communities[0]
+    );
+    alter(
+        server,
+        &format!("{earlier}\n{}", include_str!("../../../migrations/0070-rolls-in-quota.sql")),
+    );
     assert_eq!(read_stored(), [1000 + 4 * 512, 3 * 512]);
 }
 
@@ -376,29 +478,45 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
     let community = &open.poll.community;
     let phone = "13804310000";
     for number in 0..8 {
-        let challenge = ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"].take();
+        let challenge =
+            ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"]
+                .take();
         if number < 7 {
             let unit = json!({ "building": "1", "stair": "1", "room": "101" });
-            let proof =
-                json!({ "unit": unit, "name": "业主甲", "challenge": challenge, "code": next_code(server, phone, number) });
-            server.post(&format!("/api/v1/public/communities/{community}/owner/pass"), &proof).ok(201);
+            let proof = json!({
+                "unit": unit,
+                "name": "业主甲",
+                "challenge": challenge,
+                "code": next_code(server, phone, number)
+            });
+            server
+                .post(&format!("/api/v1/public/communities/{community}/owner/pass"), &proof)
+                .ok(201);
         }
         server.wait(20 * 60);
     }
     let session = open.page(&open.voters[0]).session;
-    let sent = server.post(&open.path("cast-sessions/code"), &json!({ "session": session })).ok(201);
+    let sent =
+        server.post(&open.path("cast-sessions/code"), &json!({ "session": session })).ok(201);
     // The eighth that came is the one for voting.
-    let body =
-        json!({ "session": session, "level": "sms", "challenge": sent["challenge"], "typed": next_code(server, phone, 7) });
+    let body = json!({
+        "session": session,
+        "level": "sms",
+        "challenge": sent["challenge"],
+        "typed": next_code(server, phone, 7)
+    });
     server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
 }
 
-/// One estate uploads files of so many bytes until it is refused; then every voter of `open` casts a ballot.
+/// One estate uploads files of so many bytes until it is refused; then every voter of `open` casts
+/// a ballot.
 fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
     let community = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
-    let mut replies = (1..=60).map(|number| (number, upload_annex(&chair, &community, number, bytes)));
-    let (number, refused) = replies.find(|(_, reply)| reply.status != 201).expect("an upload is refused");
+    let mut replies =
+        (1..=60).map(|number| (number, upload_annex(&chair, &community, number, bytes)));
+    let (number, refused) =
+        replies.find(|(_, reply)| reply.status != 201).expect("an upload is refused");
     assert!(number > 1);
     assert!(refused.problem(507, "disk_full")["title"].as_str().unwrap().contains("留给投票"));
     assert!(find_bad(operator, "room for files").is_some());
@@ -418,7 +536,8 @@ fn a_database_whose_disk_is_not_ours_keeps_room_below_its_given_size(server: &Se
     // Whatever the empty database takes, 4 MiB are left for files.
     set_limit(&operator, "database_mib", None, Some(50));
     let usage = operator.get(USAGE).ok(200);
-    let [free, reserved] = ["free_bytes", "reserved_bytes"].map(|name| usage[name].as_i64().unwrap());
+    let [free, reserved] =
+        ["free_bytes", "reserved_bytes"].map(|name| usage[name].as_i64().unwrap());
     set_limit(&operator, "database_mib", None, Some(54 + ((reserved - free) >> 20)));
     fill_and_vote(&open, &operator, MIB / 2);
 }
@@ -435,11 +554,14 @@ fn when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored(server:
     let operator = server.signs_in(&login, PASSWORD);
     let community = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
-    let [first, second] = [2, 3].map(|flats| chair.takes(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned());
+    let [first, second] = [2, 3].map(|flats| {
+        chair.takes(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned()
+    });
     // Whatever the database takes, 2 MiB of the reserve are gone.
     set_limit(&operator, "database_mib", None, Some(50));
     let usage = operator.get(USAGE).ok(200);
-    let [free, reserved] = ["free_bytes", "reserved_bytes"].map(|name| usage[name].as_i64().unwrap());
+    let [free, reserved] =
+        ["free_bytes", "reserved_bytes"].map(|name| usage[name].as_i64().unwrap());
     set_limit(&operator, "database_mib", None, Some(48 + ((reserved - free) >> 20)));
 
     upload_annex(&chair, &community, 1, 1000).problem(507, "disk_full");
@@ -451,15 +573,27 @@ fn when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored(server:
 #[test]
 fn a_code_for_staff_that_was_not_sent_is_not_counted() {
     let gateway = Gateway::new();
-    let server = Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
+    let server =
+        Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
     let operator = server.operator();
     // An alert to the operator may be among them.
     gateway.answers([422; 10].map(Reply::Status));
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
-    assert_eq!(crate::accounts::second_factor::admin(&server, &["second-factor", "on", "--sms-templates", "4"], "").0, 0);
+    assert_eq!(
+        crate::accounts::second_factor::admin(
+            &server,
+            &["second-factor", "on", "--sms-templates", "4"],
+            ""
+        )
+        .0,
+        0
+    );
     chair.post("/api/v1/me/codes", &json!({})).problem(409, "staff_code_not_sent");
     let parts = operator.get(USAGE).ok(200)["today"].clone();
-    assert_eq!(parts.as_array().unwrap().iter().find(|part| part["share"] == "sign_in").unwrap()["sent"], 0);
+    assert_eq!(
+        parts.as_array().unwrap().iter().find(|part| part["share"] == "sign_in").unwrap()["sent"],
+        0
+    );
 }
 
 stories!(
@@ -486,7 +620,11 @@ fn run_on_small_disk(test: &str) {
     }
     let script = format!("mount -t tmpfs -o size=136m none \"${SMALL_DISK}\" && exec \"$@\"");
     command.args(["--mount", "sh", "-c", &script, "sh"]).arg(std::env::current_exe().unwrap());
-    let output = command.args(["--ignored", "--exact", test]).env(SMALL_DISK, folder.path()).output().unwrap();
+    let output = command
+        .args(["--ignored", "--exact", test])
+        .env(SMALL_DISK, folder.path())
+        .output()
+        .unwrap();
     let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     assert!(said.contains("1 passed"), "{said}");
 }
@@ -495,16 +633,24 @@ fn run_on_small_disk(test: &str) {
 #[ignore = "needs the right to mount a disk"]
 fn on_a_small_disk_uploads_end_while_everybody_can_still_vote() {
     let Some(disk) = std::env::var_os(SMALL_DISK) else {
-        return run_on_small_disk("upkeep::budgets::on_a_small_disk_uploads_end_while_everybody_can_still_vote");
+        return run_on_small_disk(
+            "upkeep::budgets::on_a_small_disk_uploads_end_while_everybody_can_still_vote",
+        );
     };
     let disk = Path::new(&disk);
-    let server = Server::of_the_program(None).serving(&format!("sqlite:{}", disk.join("yepiao.db").display()));
+    let server = Server::of_the_program(None)
+        .serving(&format!("sqlite:{}", disk.join("yepiao.db").display()));
     let (open, operator) = open_poll(&server, 8);
     fill_and_vote(&open, &operator, 4 * MIB);
 
     let list_files = || std::fs::read_dir(disk).unwrap().count();
     let files_before = list_files();
-    let backup = program(&["backup", "--database", server.database(), disk.join("copy.db").to_str().unwrap()]);
+    let backup = program(&[
+        "backup",
+        "--database",
+        server.database(),
+        disk.join("copy.db").to_str().unwrap(),
+    ]);
     assert!(backup.code != Some(0) && list_files() == files_before, "{backup:?}");
     server.get("/health/ready").ok(200);
 }

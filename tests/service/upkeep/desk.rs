@@ -1,4 +1,5 @@
-//! What the desk of the staff rests on: what waits for whom, a step tried before it is taken, and one flat with everything about it.
+//! What the desk of the staff rests on: what waits for whom, a step tried before it is taken, and
+//! one flat with everything about it.
 
 use serde_json::{Value, json};
 
@@ -11,7 +12,8 @@ const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证
     1,1,101,住宅,89.56,张三,990104194702218134,13904310001\n1,1,102,住宅,70.10,李四,990104196705178472,13904310002\n\
     3,2,501,住宅,120.00,王小明,99010419781216883X,13904310003\n3,2,502,住宅,80.00,王小明,99010419781216883X,13904310003\n";
 
-/// What waits for somebody in their only community: kinds with their numbers, those of its first poll behind them.
+/// What waits for somebody in their only community: kinds with their numbers, those of its first
+/// poll behind them.
 fn tasks(person: &Person<'_>) -> (Vec<String>, Vec<String>) {
     let work = person.get("/api/v1/work").ok(200);
     let own = &work["communities"][0];
@@ -28,22 +30,46 @@ fn all_wrong_fields_of_a_form_are_named_at_once(server: &Server) {
         errors.iter().map(|error| error["pointer"].as_str().unwrap()).collect::<String>()
     };
     let operator = server.operator();
-    let estate = json!({ "name": " ", "address": "", "rules": "national", "group_formed_on": "2026-02-30" });
-    assert_eq!(pointers(operator.post("/api/v1/communities", &estate)), "/group_formed_on/name/address");
+    let estate =
+        json!({ "name": " ", "address": "", "rules": "national", "group_formed_on": "2026-02-30" });
+    assert_eq!(
+        pointers(operator.post("/api/v1/communities", &estate)),
+        "/group_formed_on/name/address"
+    );
     let community = operator.founds("湖光小区");
-    let newcomer =
-        json!({ "secret": operator.invites(&community, "chair"), "login": "w", "name": "", "phone": "abc", "password": "short" });
-    assert_eq!(pointers(server.post("/api/v1/invitations/accept", &newcomer)), "/login/password/phone/name");
+    let newcomer = json!({
+        "secret": operator.invites(&community, "chair"),
+        "login": "w",
+        "name": "",
+        "phone": "abc",
+        "password": "short"
+    });
+    assert_eq!(
+        pointers(server.post("/api/v1/invitations/accept", &newcomer)),
+        "/login/password/phone/name"
+    );
     let claim = claims::of("", "", "abc");
-    assert_eq!(pointers(server.post(&format!("/api/v1/public/communities/{community}/claims"), &claim)), "/unit/room/name/phone");
+    assert_eq!(
+        pointers(server.post(&format!("/api/v1/public/communities/{community}/claims"), &claim)),
+        "/unit/room/name/phone"
+    );
 }
 
 fn the_notice_of_the_group_knows_when_it_was_formed(server: &Server) {
     let stage = Stage::new(server, &[matter("是否换电梯")]);
     let (community, _) = stage.poll.split_once("/polls/").unwrap();
-    let estate = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national", "group_formed_on": "2026-02-03" });
+    let estate = json!({
+        "name": "湖光小区",
+        "address": "湖光路1号",
+        "rules": "national",
+        "group_formed_on": "2026-02-03"
+    });
     stage.chair.put(community, &stage.chair.get(community).etag(), &estate).ok(200);
-    let (_, draft) = crate::voting::notices::begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
+    let (_, draft) = crate::voting::notices::begun(
+        &stage.chair,
+        &stage.poll,
+        &json!({ "kind": "group_formed" }),
+    );
     assert!(draft.to_string().contains("已于2026年2月3日成立"), "{draft}");
 }
 
@@ -82,24 +108,32 @@ fn a_group_knows_its_last_day_from_the_day_it_was_formed(server: &Server) {
     let community = operator.founds("湖光小区");
     let path = format!("/api/v1/communities/{community}");
     let change = |more: &Value| {
-        let mut about = json!({ "name": "湖光小区", "address": "湖光路", "rules": "jilin-changchun" });
+        let mut about =
+            json!({ "name": "湖光小区", "address": "湖光路", "rules": "jilin-changchun" });
         about.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         operator.put(&path, &operator.get(&path).etag(), &about)
     };
     let until = || operator.get("/api/v1/work").ok(200)["communities"][0]["group_until"].clone();
     assert_eq!(until(), Value::Null);
-    assert_eq!(change(&json!({ "group_formed_on": "2026-03-02" })).ok(200)["group_formed_on"], "2026-03-02");
+    assert_eq!(
+        change(&json!({ "group_formed_on": "2026-03-02" })).ok(200)["group_formed_on"],
+        "2026-03-02"
+    );
     // 90 days end on a Sunday, and so on the day after it.
     assert_eq!(until(), "2026-06-01");
     // While its time runs, it has a calendar before it has a poll.
     let plan = || operator.get("/api/v1/work").ok(200)["communities"][0]["plan"].clone();
     change(&json!({ "group_formed_on": server.now().to_string()[..10] })).ok(200);
-    assert_eq!((&plan()[0]["state"], &plan()[8]["state"]), (&json!("roll_published"), &json!("filed")));
+    assert_eq!(
+        (&plan()[0]["state"], &plan()[8]["state"]),
+        (&json!("roll_published"), &json!("filed"))
+    );
     change(&json!({ "group_formed_on": "2026-03-02" })).ok(200);
     // Programs that do not know the field leave it as it is.
     assert_eq!(change(&json!({})).ok(200)["group_formed_on"], "2026-03-02");
     assert_eq!(
-        change(&json!({ "group_formed_on": "2 March" })).problem(422, "field_invalid")["errors"][0]["pointer"],
+        change(&json!({ "group_formed_on": "2 March" })).problem(422, "field_invalid")["errors"][0]
+            ["pointer"],
         "/group_formed_on"
     );
     assert_eq!(change(&json!({ "group_formed_on": null })).ok(200)["group_formed_on"], Value::Null);
@@ -114,16 +148,23 @@ fn a_step_is_tried_without_being_taken(server: &Server) {
     let log = format!("{}/audit?count=true", stage.community);
     let entries = || stage.chair.get(&log).ok(200)["count"].clone();
     let logged = entries();
-    let tried = stage.step("preview", &json!({ "step": "publish_roll", "roll_version": version })).ok(200);
+    let tried =
+        stage.step("preview", &json!({ "step": "publish_roll", "roll_version": version })).ok(200);
     assert_eq!((&tried["state"], &tried["kind"]), (&json!("roll_published"), &json!("roll")));
     assert!(
-        tried["notice"].as_array().unwrap().iter().any(|part| part["text"].as_str().unwrap().contains("湖光小区")),
+        tried["notice"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|part| part["text"].as_str().unwrap().contains("湖光小区")),
         "{tried}"
     );
     assert_eq!(((stage.seen(), stage.etag()), entries()), (before, logged));
     // Refused as the step itself would be.
-    let refused = [("preview", json!({ "step": "open_nomination" })), ("open-nomination", json!({}))];
-    let [tried, taken] = refused.map(|(step, body)| stage.step(step, &body).problem(409, "nothing_to_elect"));
+    let refused =
+        [("preview", json!({ "step": "open_nomination" })), ("open-nomination", json!({}))];
+    let [tried, taken] =
+        refused.map(|(step, body)| stage.step(step, &body).problem(409, "nothing_to_elect"));
     assert_eq!(tried["title"], taken["title"]);
 }
 
@@ -134,23 +175,51 @@ fn one_card_has_everything_about_a_flat_and_the_log_says_who_looked(server: &Ser
     let [teller, canvasser] = ["teller", "canvasser"].map(|role| chair.brings(&community, role));
     chair.takes(&community, ROLL.as_bytes());
     let claim = claims::submit(server, &community, &claims::of("3-2-501", "王小明", "13904310009"));
-    let path = |unit: &str| format!("/api/v1/communities/{community}/roll/card?unit={}", crate::base::lists::escaped(unit));
+    let path = |unit: &str| {
+        format!(
+            "/api/v1/communities/{community}/roll/card?unit={}",
+            crate::base::lists::escaped(unit)
+        )
+    };
     let card = chair.get(&path("3栋2单元501")).ok(200);
     assert_eq!(card, chair.get(&path("3-2-501")).ok(200));
-    assert_eq!((&card["unit"]["names"], &card["unit"]["area_centi_m2"]), (&json!("王**"), &json!(12_000)));
+    assert_eq!(
+        (&card["unit"]["names"], &card["unit"]["area_centi_m2"]),
+        (&json!("王**"), &json!(12_000))
+    );
     // Both flats together are one vote.
-    assert_eq!((card["voter"]["units"].as_array().unwrap().len(), &card["voter"]["area_centi_m2"]), (2, &json!(20_000)));
-    assert_eq!((card["claims"][0]["number"].clone(), &card["polls"]), (json!(claim.number.replace('-', "")), &json!([])));
+    assert_eq!(
+        (card["voter"]["units"].as_array().unwrap().len(), &card["voter"]["area_centi_m2"]),
+        (2, &json!(20_000))
+    );
+    assert_eq!(
+        (card["claims"][0]["number"].clone(), &card["polls"]),
+        (json!(claim.number.replace('-', "")), &json!([]))
+    );
     assert_eq!(teller.get(&path("3-2-501")).ok(200)["claims"], Value::Null);
     chair.get(&path("3-2-999")).problem(404, "not_found");
     // Nobody has assigned this building.
     canvasser.get(&path("3-2-501")).problem(404, "not_found");
 
     let unit = card["unit"]["id"].as_str().unwrap();
-    chair.post(&format!("/api/v1/communities/{community}/roll/units/{unit}/look"), &json!({ "purpose": "call" })).ok(200);
-    let looks = chair.get(&format!("/api/v1/communities/{community}/audit?q=3-2-501&state=look&count=true")).ok(200);
-    assert_eq!((&looks["count"], &looks["items"][0]["room"]), (&json!(1), &json!("3-2-501")), "{looks}");
-    assert_eq!((&looks["items"][0]["account"], &looks["items"][0]["details"]), (&json!(chair.id), &json!({ "purpose": "call" })));
+    chair
+        .post(
+            &format!("/api/v1/communities/{community}/roll/units/{unit}/look"),
+            &json!({ "purpose": "call" }),
+        )
+        .ok(200);
+    let looks = chair
+        .get(&format!("/api/v1/communities/{community}/audit?q=3-2-501&state=look&count=true"))
+        .ok(200);
+    assert_eq!(
+        (&looks["count"], &looks["items"][0]["room"]),
+        (&json!(1), &json!("3-2-501")),
+        "{looks}"
+    );
+    assert_eq!(
+        (&looks["items"][0]["account"], &looks["items"][0]["details"]),
+        (&json!(chair.id), &json!({ "purpose": "call" }))
+    );
 }
 
 stories!(

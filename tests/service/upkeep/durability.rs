@@ -1,4 +1,5 @@
-//! What was acknowledged is there after a power cut; a copy of a busy database is whole; a restored one says so.
+//! What was acknowledged is there after a power cut; a copy of a busy database is whole; a restored
+//! one says so.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
@@ -49,7 +50,8 @@ fn meanwhile(chair: &Person<'_>, community: &str, work: impl FnOnce()) -> Vec<St
 /// What `doctor` says of a database that was put back: good, but for the mark of that.
 fn marked_only(server: &Server, database: &str) {
     let secrets = server.folder().join("secrets.toml");
-    let doctor = program(&["doctor", "--database", database, "--secrets-file", secrets.to_str().unwrap()]);
+    let doctor =
+        program(&["doctor", "--database", database, "--secrets-file", secrets.to_str().unwrap()]);
     assert!(doctor.out.contains("BAD   restoration mark: there"), "{}", doctor.out);
     assert_eq!((doctor.code, doctor.out.matches("BAD").count()), (Some(1), 1), "{}", doctor.out);
 }
@@ -60,7 +62,13 @@ fn all(chair: &Person<'_>, path: &str) -> Vec<String> {
     let mut cursor = String::new();
     loop {
         let page = chair.get(&format!("{path}?limit=200{cursor}")).ok(200);
-        ids.extend(page["items"].as_array().unwrap().iter().map(|item| item["id"].as_str().unwrap().to_owned()));
+        ids.extend(
+            page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|item| item["id"].as_str().unwrap().to_owned()),
+        );
         match page["next"].as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
             None => return ids,
@@ -103,7 +111,14 @@ fn a_power_cut_takes_back_nothing(postgres: Option<Database>) {
 
 fn doctor(server: &Server) -> String {
     let secrets = server.folder().join("secrets.toml");
-    program(&["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap()]).out
+    program(&[
+        "doctor",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ])
+    .out
 }
 
 #[test]
@@ -125,8 +140,12 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
     let chair = operator.brings(&community, "chair");
     let file = server.folder().join("copy.db");
     let before = meanwhile(&chair, &community, || {
-        let said = program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
-        assert!(said.contains("SHA-256") && said.contains(&format!("audit log {community}")), "{said}");
+        let said =
+            program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
+        assert!(
+            said.contains("SHA-256") && said.contains(&format!("audit log {community}")),
+            "{said}"
+        );
     });
     let again = program(&["backup", "--database", server.database(), file.to_str().unwrap()]);
     assert!(again.impossible().contains("copy.db"), "nothing is overwritten");
@@ -141,7 +160,10 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
     let restored = server.serving(&elsewhere);
     let chair = restored.signs_in(&login, PASSWORD);
     let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
-    assert!(before.iter().all(|id| kept.contains(id)), "what was acknowledged before the copy began is in it");
+    assert!(
+        before.iter().all(|id| kept.contains(id)),
+        "what was acknowledged before the copy began is in it"
+    );
 }
 
 /// As docs/operate/backup.md says: pg_dump while the service runs, pg_restore, `yepiao restore`.
@@ -162,27 +184,55 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
     });
     let refused = program(&["backup", "--database", server.database(), file]);
     assert!(refused.impossible().contains("pg_dump --format=custom"), "the program says how");
-    of_postgres("pg_restore", &["--exit-on-error", "--no-owner", "--dbname", elsewhere.url(), file]);
+    of_postgres(
+        "pg_restore",
+        &["--exit-on-error", "--no-owner", "--dbname", elsewhere.url(), file],
+    );
     let secrets = server.folder().join("secrets.toml");
-    let unmarked = program(&["doctor", "--database", elsewhere.url(), "--secrets-file", secrets.to_str().unwrap()]).out;
-    assert!(unmarked.contains("BAD   copies and standbys"), "a dump is recognised without the mark: {unmarked}");
-    assert!(program(&["restore", "--database", elsewhere.url(), file]).impossible().contains("pg_restore"));
-    assert!(program(&["restore", "--database", elsewhere.url()]).ok().contains("marked as restored"));
+    let unmarked = program(&[
+        "doctor",
+        "--database",
+        elsewhere.url(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ])
+    .out;
+    assert!(
+        unmarked.contains("BAD   copies and standbys"),
+        "a dump is recognised without the mark: {unmarked}"
+    );
+    assert!(
+        program(&["restore", "--database", elsewhere.url(), file])
+            .impossible()
+            .contains("pg_restore")
+    );
+    assert!(
+        program(&["restore", "--database", elsewhere.url()]).ok().contains("marked as restored")
+    );
     marked_only(&server, elsewhere.url());
 
     let login = chair.login.clone();
     let restored = server.serving(elsewhere.url());
     let chair = restored.signs_in(&login, PASSWORD);
     let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
-    assert!(before.iter().all(|id| kept.contains(id)), "what was acknowledged before the dump began is in it");
+    assert!(
+        before.iter().all(|id| kept.contains(id)),
+        "what was acknowledged before the dump began is in it"
+    );
     // Opening a version compares its digests: what was sealed can be read there too.
-    let path = format!("/api/v1/communities/{community}/roll/versions/{}", version["id"].as_str().unwrap());
+    let path = format!(
+        "/api/v1/communities/{community}/roll/versions/{}",
+        version["id"].as_str().unwrap()
+    );
     assert_eq!(chair.get(&path).ok(200)["digest"], version["digest"]);
 }
 
 #[track_caller]
 fn of_postgres(name: &str, arguments: &[&str]) {
-    let path = programs().map(|folder| folder.join(name)).filter(|path| path.exists()).unwrap_or_else(|| name.into());
+    let path = programs()
+        .map(|folder| folder.join(name))
+        .filter(|path| path.exists())
+        .unwrap_or_else(|| name.into());
     let said = std::process::Command::new(path).args(arguments).output().unwrap();
     assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
 }
@@ -202,7 +252,11 @@ fn a_damaged_copy_is_not_restored() {
     let text = String::from_utf8_lossy(&whole).into_owned();
     assert!(text.contains("community.founded"));
     let changed = replaced(&whole, b"community.founded", b"community.fOunded");
-    for (name, bytes) in [("torn", torn), ("an entry changed", changed), ("no database", b"not a database at all".to_vec())] {
+    for (name, bytes) in [
+        ("torn", torn),
+        ("an entry changed", changed),
+        ("no database", b"not a database at all".to_vec()),
+    ] {
         std::fs::write(&spoiled, bytes).unwrap();
         let said = program(&["restore", "--database", &target, spoiled.to_str().unwrap()]);
         assert!(said.impossible().contains("spoiled.db"), "{name}");
@@ -224,22 +278,35 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     let secrets = folder.path().join("secrets.toml");
     let secrets = secrets.to_str().unwrap();
     let database = format!("sqlite:{}", folder.path().join("a.db").display());
-    let serve = |more: &[&str]| program(&[&["serve", "--database", &database], more].concat()).impossible();
+    let serve =
+        |more: &[&str]| program(&[&["serve", "--database", &database], more].concat()).impossible();
     assert!(serve(&[]).contains("no secrets"));
     program(&["secrets", "--out", secrets]).ok();
-    assert!(program(&["secrets", "--out", secrets]).impossible().contains("secrets.toml"), "nothing is overwritten");
+    assert!(
+        program(&["secrets", "--out", secrets]).impossible().contains("secrets.toml"),
+        "nothing is overwritten"
+    );
     // Also in the environment, and in no other variable.
     let text = std::fs::read_to_string(secrets).unwrap();
     let doctor = |name: &str| {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        let out =
-            command.args(["--lang", "en", "doctor", "--database", &database]).env_clear().env(name, &text).output().unwrap();
+        let out = command
+            .args(["--lang", "en", "doctor", "--database", &database])
+            .env_clear()
+            .env(name, &text)
+            .output()
+            .unwrap();
         String::from_utf8(out.stdout).unwrap()
     };
     assert!(doctor("YEPIAO_SECRETS").contains("good  secrets: for production"));
     assert!(doctor("SECRETS").contains("BAD   secrets"));
-    assert!(serve(&["--secrets-file", secrets, "--test-clock"]).contains("a clock that can be set"));
-    assert!(serve(&["--secrets-file", secrets, "--public-url", "http://vote.example.cn"]).contains("https"));
+    assert!(
+        serve(&["--secrets-file", secrets, "--test-clock"]).contains("a clock that can be set")
+    );
+    assert!(
+        serve(&["--secrets-file", secrets, "--public-url", "http://vote.example.cn"])
+            .contains("https")
+    );
     std::fs::set_permissions(secrets, std::fs::Permissions::from_mode(0o640)).unwrap();
     assert!(serve(&["--secrets-file", secrets]).contains("chmod 600"));
     std::fs::set_permissions(secrets, std::fs::Permissions::from_mode(0o600)).unwrap();
@@ -265,7 +332,10 @@ fn an_edited_log_is_refused_or_found(postgres: Option<Database>) {
     assert!(!doctor(&server).contains("BAD"));
     let edit = "UPDATE audit_entries SET at = at + 1 WHERE seq = 0 AND chain <> 'service'";
     for attempt in [edit, "DELETE FROM audit_entries WHERE seq = 0"] {
-        assert!(tamper(server.database(), attempt).unwrap_err().contains("only grows"), "{attempt}");
+        assert!(
+            tamper(server.database(), attempt).unwrap_err().contains("only grows"),
+            "{attempt}"
+        );
     }
     let unguard = if on_postgres {
         "ALTER TABLE audit_entries DISABLE TRIGGER audit_entries_no_change"
@@ -277,11 +347,18 @@ fn an_edited_log_is_refused_or_found(postgres: Option<Database>) {
     assert!(said.contains("BAD   guards of the log: audit_entries"), "{said}");
     tamper(server.database(), edit).unwrap();
     let said = doctor(&server);
-    assert!(said.contains(&format!("BAD   audit log {community}: broken at 0 it was changed")), "{said}");
+    assert!(
+        said.contains(&format!("BAD   audit log {community}: broken at 0 it was changed")),
+        "{said}"
+    );
     // Whoever also makes the digest anew breaks the next entry, or the head.
-    tamper(server.database(), "DELETE FROM audit_entries WHERE chain = 'service' AND seq = 1").unwrap();
+    tamper(server.database(), "DELETE FROM audit_entries WHERE chain = 'service' AND seq = 1")
+        .unwrap();
     let said = doctor(&server);
-    assert!(said.contains("BAD   audit log service: broken at 1 entries are missing at the end"), "{said}");
+    assert!(
+        said.contains("BAD   audit log service: broken at 1 entries are missing at the end"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -295,15 +372,18 @@ fn an_edited_log_is_refused_or_found_postgres() {
     an_edited_log_is_refused_or_found(Some(Database::new()));
 }
 
-/// A new key is added by hand, as the file of secrets says; then what the old one sealed is sealed again and the old one can go.
-/// Makes another key of the vault the current one, while the old one is still there. Returns how to throw that away.
+/// A new key is added by hand, as the file of secrets says; then what the old one sealed is sealed
+/// again and the old one can go. Makes another key of the vault the current one, while the old one
+/// is still there. Returns how to throw that away.
 pub(crate) fn changes_the_key(server: &Server) -> impl FnOnce() + use<> {
     let file = server.folder().join("secrets.toml");
     let old = std::fs::read_to_string(&file).unwrap();
     let more = server.folder().join("more.toml");
     program(&["secrets", "--test", "--out", more.to_str().unwrap()]).ok();
     let more = std::fs::read_to_string(more).unwrap();
-    let value = |text: &str| text.split("[vault.keys]\n").nth(1).unwrap().split('"').nth(3).unwrap().to_owned();
+    let value = |text: &str| {
+        text.split("[vault.keys]\n").nth(1).unwrap().split('"').nth(3).unwrap().to_owned()
+    };
     let today = old.split("current = \"").nth(1).unwrap().split('"').next().unwrap().to_owned();
     let both = old.replacen(&format!("current = \"{today}\""), "current = \"next\"", 1).replacen(
         "[vault.keys]\n",
@@ -318,7 +398,15 @@ pub(crate) fn changes_the_key(server: &Server) -> impl FnOnce() + use<> {
 /// What `yepiao admin reseal` says.
 pub(crate) fn reseal(server: &Server) -> String {
     let file = server.folder().join("secrets.toml");
-    program(&["admin", "reseal", "--database", server.database(), "--secrets-file", file.to_str().unwrap()]).ok()
+    program(&[
+        "admin",
+        "reseal",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        file.to_str().unwrap(),
+    ])
+    .ok()
 }
 
 fn a_key_is_changed(postgres: Option<Database>) {

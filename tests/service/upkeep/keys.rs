@@ -16,13 +16,26 @@ use crate::upkeep::durability::{changes_the_key, reseal};
 
 fn run(server: &Server, command: &[&str], secrets: &str) -> Said {
     let secrets = server.folder().join(secrets);
-    program(&[command, &["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock"]].concat())
+    program(
+        &[
+            command,
+            &[
+                "--database",
+                server.database(),
+                "--secrets-file",
+                secrets.to_str().unwrap(),
+                "--test-clock",
+            ],
+        ]
+        .concat(),
+    )
 }
 
 /// Why `serve` does not start. Its port is taken, so it also ends if it accepts the secrets.
 fn try_to_serve(server: &Server, secrets: &str) -> String {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
-    run(server, &["serve", "--listen", &taken.local_addr().unwrap().to_string()], secrets).impossible()
+    run(server, &["serve", "--listen", &taken.local_addr().unwrap().to_string()], secrets)
+        .impossible()
 }
 
 /// Leaves the database as an earlier release would, which noted no keys.
@@ -30,27 +43,39 @@ fn forget_keys(server: &Server) {
     let sql = "DELETE FROM known_keys";
     match server.database().strip_prefix("sqlite:") {
         Some(path) => connect_sqlite(path).batch_execute(sql).unwrap(),
-        None => diesel::PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap(),
+        None => {
+            diesel::PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap();
+        }
     }
 }
 
 /// The name and the value of the first key of a section.
 pub(crate) fn read_key(server: &Server, file: &str, ring: &str) -> (String, String) {
     let text = fs::read_to_string(server.folder().join(file)).unwrap();
-    let parts: Vec<&str> = text.split(&format!("[{ring}.keys]\n")).nth(1).unwrap().split('"').collect();
+    let parts: Vec<&str> =
+        text.split(&format!("[{ring}.keys]\n")).nth(1).unwrap().split('"').collect();
     (parts[1].to_owned(), parts[3].to_owned())
 }
 
 fn read_finding(server: &Server, login: &str) -> Value {
     let report = server.signs_in(login, PASSWORD).get("/api/v1/system/checks").ok(200);
-    report["findings"].as_array().unwrap().iter().find(|finding| finding["topic"] == "secrets").unwrap().clone()
+    report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|finding| finding["topic"] == "secrets")
+        .unwrap()
+        .clone()
 }
 
 fn other_secrets_are_refused(postgres: Option<Database>) {
     let server = Server::of_the_program(postgres);
     let other = server.folder().join("other.toml");
     program(&["secrets", "--test", "--out", other.to_str().unwrap()]).ok();
-    assert!(try_to_serve(&server, "other.toml").contains("cannot listen"), "a database without data takes any secrets");
+    assert!(
+        try_to_serve(&server, "other.toml").contains("cannot listen"),
+        "a database without data takes any secrets"
+    );
     let server = server.started_again();
     let login = server.operator().login;
     server.kill();
@@ -61,12 +86,21 @@ fn other_secrets_are_refused(postgres: Option<Database>) {
     for new_name in [name.as_str(), "2020-01-01"] {
         fs::write(&other, text.replace(&other_name, new_name)).unwrap();
         let refusal = try_to_serve(&server, "other.toml");
-        assert!(refusal.contains("do not open this database") && refusal.contains(&name), "{refusal}");
+        assert!(
+            refusal.contains("do not open this database") && refusal.contains(&name),
+            "{refusal}"
+        );
         let said = run(&server, &["admin", "reset-password", &login], "other.toml");
-        assert!(said.code == Some(2) && said.out.is_empty(), "it would seal its line of the log with the wrong key: {said:?}");
+        assert!(
+            said.code == Some(2) && said.out.is_empty(),
+            "it would seal its line of the log with the wrong key: {said:?}"
+        );
         let said = run(&server, &["doctor"], "other.toml");
         let line = said.out.lines().find(|line| line.contains("  secrets: ")).unwrap();
-        assert!(said.code == Some(1) && line.starts_with("BAD") && line.contains(&name), "{said:?}");
+        assert!(
+            said.code == Some(1) && line.starts_with("BAD") && line.contains(&name),
+            "{said:?}"
+        );
         forget_keys(&server);
     }
     assert!(run(&server, &["doctor"], "secrets.toml").ok().contains("good  secrets"));
@@ -98,7 +132,10 @@ fn a_service_starts_without_an_old_key_and_names_it_until_it_is_back() {
     let without = fs::read_to_string(&file).unwrap();
     let assert_named = |server: &Server| {
         let finding = read_finding(server, &login);
-        assert!(finding["level"] == "bad" && finding["state"]["zh"].as_str().unwrap().contains(&name), "{finding}");
+        assert!(
+            finding["level"] == "bad" && finding["state"]["zh"].as_str().unwrap().contains(&name),
+            "{finding}"
+        );
         assert!(
             run(server, &["doctor"], "secrets.toml")
                 .out
@@ -127,8 +164,13 @@ fn a_changed_lookup_key_is_named() {
     let file = server.folder().join("secrets.toml");
     let other = server.folder().join("other.toml");
     program(&["secrets", "--test", "--out", other.to_str().unwrap()]).ok();
-    let [(_, own_key), (_, other_key)] = ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
+    let [(_, own_key), (_, other_key)] =
+        ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     fs::write(&file, fs::read_to_string(&file).unwrap().replace(&own_key, &other_key)).unwrap();
     let finding = read_finding(&server.started_again(), &login);
-    assert!(finding["level"] == "bad" && finding["state"]["en"].as_str().unwrap().contains("[lookup.keys]"), "{finding}");
+    assert!(
+        finding["level"] == "bad"
+            && finding["state"]["en"].as_str().unwrap().contains("[lookup.keys]"),
+        "{finding}"
+    );
 }

@@ -1,5 +1,5 @@
-//! What goes wrong with machines, and what the program says of it: files that were moved away, a wrong clock, a full disk, connections
-//! that idle or break.
+//! What goes wrong with machines, and what the program says of it: files that were moved away, a
+//! wrong clock, a full disk, connections that idle or break.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -20,7 +20,8 @@ struct Machine(tempfile::TempDir);
 impl Machine {
     fn new() -> Self {
         let machine = Self(tempfile::tempdir().unwrap());
-        program(&["secrets", "--test", "--out", machine.file("secrets.toml").to_str().unwrap()]).ok();
+        program(&["secrets", "--test", "--out", machine.file("secrets.toml").to_str().unwrap()])
+            .ok();
         program(&["migrate", "--database", &machine.database()]).ok();
         machine
     }
@@ -37,7 +38,11 @@ impl Machine {
     fn doctor(&self, more: &[&str]) -> (Option<i32>, String) {
         let database = self.database();
         let secrets = self.file("secrets.toml");
-        let all = [&["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()], more].concat();
+        let all = [
+            &["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()],
+            more,
+        ]
+        .concat();
         let said = program(&all);
         (said.code, said.out)
     }
@@ -46,7 +51,15 @@ impl Machine {
     fn serves(&self, before: &[&str]) -> Serving {
         let program = [before, &[env!("CARGO_BIN_EXE_yepiao")]].concat();
         let mut command = Command::new(program[0]);
-        command.args(&program[1..]).args(["--lang", "en", "serve", "--listen", "127.0.0.1:0", "--database", &self.database()]);
+        command.args(&program[1..]).args([
+            "--lang",
+            "en",
+            "serve",
+            "--listen",
+            "127.0.0.1:0",
+            "--database",
+            &self.database(),
+        ]);
         command.arg("--secrets-file").arg(self.file("secrets.toml"));
         let mut child = command.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
@@ -95,8 +108,10 @@ fn asked(address: &str, request: &str) -> String {
 
 /// The names in a folder.
 fn names(folder: &Path) -> Vec<String> {
-    let mut names: Vec<String> =
-        std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+    let mut names: Vec<String> = std::fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+        .collect();
     names.sort();
     names
 }
@@ -107,19 +122,32 @@ fn a_database_that_was_moved_away_is_not_made_anew_and_its_newest_entries_come_a
     // As a crash leaves it: the newest entry is in the journal only.
     let path = machine.file("a.db");
     let mut connection = SqliteConnection::establish(path.to_str().unwrap()).unwrap();
-    connection.batch_execute("PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 0; CREATE TABLE newest (n BIGINT)").unwrap();
+    connection
+        .batch_execute(
+            "PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 0; CREATE TABLE newest (n BIGINT)"
+        )
+        .unwrap();
     let away = machine.file("away");
     std::fs::create_dir(&away).unwrap();
     for end in ["", "-wal"] {
-        std::fs::copy(machine.file(&format!("a.db{end}")), away.join(format!("a.db{end}"))).unwrap();
+        std::fs::copy(machine.file(&format!("a.db{end}")), away.join(format!("a.db{end}")))
+            .unwrap();
     }
     drop(connection);
     std::fs::remove_file(&path).unwrap();
 
     let before = names(machine.0.path());
     let (code, said) = machine.doctor(&[]);
-    assert!(code == Some(1) && said.contains("BAD   database") && said.contains("no such database"), "{said}");
-    let backup = program(&["backup", "--database", &machine.database(), machine.file("copy.db").to_str().unwrap()]);
+    assert!(
+        code == Some(1) && said.contains("BAD   database") && said.contains("no such database"),
+        "{said}"
+    );
+    let backup = program(&[
+        "backup",
+        "--database",
+        &machine.database(),
+        machine.file("copy.db").to_str().unwrap(),
+    ]);
     assert!(backup.impossible().contains("no such database"));
     assert_eq!(names(machine.0.path()), before, "nothing was made");
 
@@ -130,12 +158,16 @@ fn a_database_that_was_moved_away_is_not_made_anew_and_its_newest_entries_come_a
     let (_, said) = machine.doctor(&[]);
     assert!(said.contains("its newest entries are in"), "{said}");
     let secrets = machine.file("secrets.toml");
-    for command in [&["migrate"][..], &["serve", "--secrets-file", secrets.to_str().unwrap(), "--listen", "127.0.0.1:0"]] {
+    for command in [
+        &["migrate"][..],
+        &["serve", "--secrets-file", secrets.to_str().unwrap(), "--listen", "127.0.0.1:0"],
+    ] {
         let said = program(&[command, &["--database", &machine.database()]].concat()).impossible();
         assert!(said.contains("its newest entries are in"), "{said}");
     }
     let moved = away.join("a.db");
-    let restore = || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
+    let restore =
+        || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
     assert!(restore().impossible().contains("already there"));
     assert_eq!(std::fs::read(&journal).unwrap(), bytes);
 
@@ -151,25 +183,41 @@ fn a_database_that_was_moved_away_is_not_made_anew_and_its_newest_entries_come_a
 fn a_clock_that_cannot_be_right_stops_the_polls_until_somebody_has_looked() {
     let machine = Machine::new();
     let seen = |millis: i64| {
-        let mut connection = SqliteConnection::establish(machine.file("a.db").to_str().unwrap()).unwrap();
-        connection.batch_execute(&format!("DELETE FROM clock; INSERT INTO clock (id, seen_at) VALUES (1, {millis})")).unwrap();
+        let mut connection =
+            SqliteConnection::establish(machine.file("a.db").to_str().unwrap()).unwrap();
+        connection
+            .batch_execute(&format!(
+                "DELETE FROM clock; INSERT INTO clock (id, seen_at) VALUES (1, {millis})"
+            ))
+            .unwrap();
     };
     // Beside the latest time seen, today is as far away as 2099 is from today.
     seen(1_000_000_000_000);
     let (code, said) = machine.doctor(&[]);
-    assert!(code == Some(1) && said.contains("BAD   clock") && said.contains("confirm-clock"), "{said}");
+    assert!(
+        code == Some(1) && said.contains("BAD   clock") && said.contains("confirm-clock"),
+        "{said}"
+    );
     let serving = machine.serves(&[]);
     assert!(serving.said.contains("the clock may be wrong"), "{}", serving.said);
     let ready = serving.ready();
     assert!(ready.starts_with("HTTP/1.1 503") && ready.contains("clock_doubted"), "{ready}");
     let secrets = machine.file("secrets.toml");
-    let confirm = ["admin", "confirm-clock", "--database", &machine.database(), "--secrets-file", secrets.to_str().unwrap()];
+    let confirm = [
+        "admin",
+        "confirm-clock",
+        "--database",
+        &machine.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ];
     program(&confirm).ok();
     assert!(serving.ready().starts_with("HTTP/1.1 200"), "{}", serving.ready());
     assert!(machine.doctor(&[]).1.contains("good  clock"));
     drop(serving);
     // Off for a week.
-    let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis();
+    let now =
+        std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis();
     seen(i64::try_from(now).unwrap() - 7 * 24 * 3_600_000);
     assert!(machine.serves(&[]).ready().starts_with("HTTP/1.1 200"));
 }
@@ -186,7 +234,14 @@ fn a_full_disk_is_said_by_the_service_and_the_doctor() {
     let ready = machine.serves(&within).ready();
     assert!(ready.starts_with("HTTP/1.1 507") && ready.contains("disk_full"), "{ready}");
     let mut doctor = Command::new(within[0]);
-    doctor.args(&within[1..]).args([env!("CARGO_BIN_EXE_yepiao"), "--lang", "en", "doctor", "--database", &machine.database()]);
+    doctor.args(&within[1..]).args([
+        env!("CARGO_BIN_EXE_yepiao"),
+        "--lang",
+        "en",
+        "doctor",
+        "--database",
+        &machine.database(),
+    ]);
     let said = String::from_utf8(doctor.output().unwrap().stdout).unwrap();
     assert!(said.contains("BAD   disk of the database") && said.contains("make room in"), "{said}");
 }
@@ -195,8 +250,13 @@ fn a_full_disk_is_said_by_the_service_and_the_doctor() {
 fn a_low_limit_of_open_files_is_raised_or_told() {
     let machine = Machine::new();
     let serving = machine.serves(&["prlimit", "--nofile=64:1024"]);
-    assert!(serving.said.contains("raise LimitNOFILE") && serving.said.contains("limit=1024"), "{}", serving.said);
-    let _idle: Vec<TcpStream> = (0..100).map(|_| TcpStream::connect(&serving.address).unwrap()).collect();
+    assert!(
+        serving.said.contains("raise LimitNOFILE") && serving.said.contains("limit=1024"),
+        "{}",
+        serving.said
+    );
+    let _idle: Vec<TcpStream> =
+        (0..100).map(|_| TcpStream::connect(&serving.address).unwrap()).collect();
     assert!(serving.ready().starts_with("HTTP/1.1 200"));
 }
 
@@ -207,7 +267,9 @@ fn the_doctor_reads_the_clock_and_the_proxies_of_the_service() {
     assert!(said.contains("good  clock: 2031-02-03T04:05:"), "{said}");
     let public = ["--public-url", "https://vote.example.cn"];
     assert!(machine.doctor(&public).1.contains("NOTE  proxy: --proxies is 0"));
-    assert!(!machine.doctor(&[&public[..], &["--proxies", "1"]].concat()).1.contains("NOTE  proxy"));
+    assert!(
+        !machine.doctor(&[&public[..], &["--proxies", "1"]].concat()).1.contains("NOTE  proxy")
+    );
 }
 
 fn an_idle_connection_outlives_those_of_proxies(server: &Server) {
@@ -221,16 +283,25 @@ fn an_idle_connection_outlives_those_of_proxies(server: &Server) {
     };
 
     assert_answers();
-    // By default, actix closes a connection after five idle seconds. The test clock does not move that timer.
+    // By default, actix closes a connection after five idle seconds. The test clock does not move
+    // that timer.
     std::thread::sleep(Duration::from_millis(6500));
     assert_answers();
 }
 
 fn head_is_get_without_the_body(server: &Server) {
-    let head = |path: &str| asked(server.address(), &format!("HEAD {path} HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"));
+    let head = |path: &str| {
+        asked(
+            server.address(),
+            &format!("HEAD {path} HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"),
+        )
+    };
     for path in ["/api/v1/public/polls", "/health/ready", "/metrics", "/.well-known/jwks.json"] {
         let answer = head(path);
-        assert!(answer.starts_with("HTTP/1.1 200") && answer.ends_with("\r\n\r\n"), "{path}: {answer}");
+        assert!(
+            answer.starts_with("HTTP/1.1 200") && answer.ends_with("\r\n\r\n"),
+            "{path}: {answer}"
+        );
         assert!(!answer.contains("content-length: 0"), "{path}: {answer}");
     }
     assert!(head("/api/v1/me").starts_with("HTTP/1.1 401"));
@@ -240,20 +311,35 @@ fn head_is_get_without_the_body(server: &Server) {
 fn a_body_that_breaks_off_is_answered(server: &Server) {
     let head = "HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n";
     let community = server.operator().founds("湖光小区");
-    for path in ["/api/v1/sessions", "/api/v1/communities", &format!("/api/v1/public/communities/{community}/claims")] {
+    for path in [
+        "/api/v1/sessions",
+        "/api/v1/communities",
+        &format!("/api/v1/public/communities/{community}/claims"),
+    ] {
         let answer = asked(server.address(), &format!("POST {path} {head}5\r\n{{\"a\":\r\nXX\r\n"));
-        assert!(answer.starts_with("HTTP/1.1 400") && answer.contains("bad_request"), "{path}: {answer}");
+        assert!(
+            answer.starts_with("HTTP/1.1 400") && answer.contains("bad_request"),
+            "{path}: {answer}"
+        );
     }
 }
 
-stories!(an_idle_connection_outlives_those_of_proxies, head_is_get_without_the_body, a_body_that_breaks_off_is_answered);
+stories!(
+    an_idle_connection_outlives_those_of_proxies,
+    head_is_get_without_the_body,
+    a_body_that_breaks_off_is_answered
+);
 
 /// A server whose people do not know that there is a proxy is told once.
 #[test]
 fn a_proxy_that_nobody_told_of_is_logged() {
     let server = Server::of_the_program(None);
     for _ in 0..2 {
-        server.request("GET", "/health/live").header("X-Forwarded-For", "203.0.113.7").send().ok(200);
+        server
+            .request("GET", "/health/live")
+            .header("X-Forwarded-For", "203.0.113.7")
+            .send()
+            .ok(200);
     }
     let said = server.stopped();
     assert_eq!(said.matches("requests come through a proxy").count(), 1, "{said}");

@@ -1,4 +1,5 @@
-//! `yepiao move`: from SQLite to PostgreSQL, also in the middle of a voting, and also when it is interrupted.
+//! `yepiao move`: from SQLite to PostgreSQL, also in the middle of a voting, and also when it is
+//! interrupted.
 
 use std::process::{Command, Stdio};
 
@@ -21,17 +22,31 @@ fn run_move(source: &str, target: &Database) -> Said {
 /// Runs a command that opens the database as the service does.
 fn open_as_service(server: &Server, database: &str) -> Said {
     let secrets = server.folder().join("secrets.toml");
-    program(&["admin", "resume", "--database", database, "--secrets-file", secrets.to_str().unwrap()])
+    program(&[
+        "admin",
+        "resume",
+        "--database",
+        database,
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+    ])
 }
 
 fn count_rows(conn: &mut PgConnection, from: &str) -> i64 {
-    diesel::select(sql::<BigInt>(&format!("(SELECT count(*) FROM {from})"))).get_result(conn).unwrap()
+    diesel::select(sql::<BigInt>(&format!("(SELECT count(*) FROM {from})")))
+        .get_result(conn)
+        .unwrap()
 }
 
 /// Makes the target run `body` when `trigger` fires.
 fn set_trap(conn: &mut PgConnection, trigger: &str, body: &str) {
-    let function = format!("CREATE FUNCTION trap() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN {body}; RETURN NEW; END $$");
-    conn.batch_execute(&format!("DROP FUNCTION IF EXISTS trap CASCADE; {function}; {trigger} EXECUTE FUNCTION trap()")).unwrap();
+    let function = format!(
+        "CREATE FUNCTION trap() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN {body}; RETURN NEW; END $$"
+    );
+    conn.batch_execute(&format!(
+        "DROP FUNCTION IF EXISTS trap CASCADE; {function}; {trigger} EXECUTE FUNCTION trap()"
+    ))
+    .unwrap();
 }
 
 #[test]
@@ -44,7 +59,9 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     let cast = |open: &Open<'_>, voter: usize| {
         let witness = open.poll.chair.brings(&open.poll.community, "teller");
         let voter = &open.voters[voter];
-        open.promise(&open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201))
+        open.promise(
+            &open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201),
+        )
     };
     let mut receipts = vec![cast(&open, 0), cast(&open, 1)];
     assert!(run_move(&source, &target).impossible().contains("stop the service first"));
@@ -56,7 +73,11 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     assert!(run_move(&source, &target).ok().contains("finished before"));
     assert!(open_as_service(&server, &source).impossible().contains("was moved to PostgreSQL"));
     let folder = tempfile::tempdir().unwrap();
-    assert!(rotate(&source, folder.path(), "", folder.path()).impossible().contains("was moved to PostgreSQL"));
+    assert!(
+        rotate(&source, folder.path(), "", folder.path())
+            .impossible()
+            .contains("was moved to PostgreSQL")
+    );
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
     let second_target = Database::new();
     assert!(run_move(&source, &second_target).impossible().contains("another PostgreSQL database"));
@@ -107,26 +128,39 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
     let is_source_left = || open_as_service(&server, &source).err.contains("was moved");
 
     // Killed while it copies.
-    set_trap(conn, "CREATE TRIGGER trap BEFORE INSERT ON memberships FOR EACH ROW", "PERFORM pg_advisory_xact_lock(7)");
+    set_trap(
+        conn,
+        "CREATE TRIGGER trap BEFORE INSERT ON memberships FOR EACH ROW",
+        "PERFORM pg_advisory_xact_lock(7)",
+    );
     conn.batch_execute("SELECT pg_advisory_lock(7)").unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let mut child =
-        command.args(["move", "--database", &source]).env("YEPIAO_MOVE_TO", target.url()).stdin(Stdio::null()).spawn().unwrap();
+    let mut child = command
+        .args(["move", "--database", &source])
+        .env("YEPIAO_MOVE_TO", target.url())
+        .stdin(Stdio::null())
+        .spawn()
+        .unwrap();
     let waiting = "pg_locks WHERE locktype = 'advisory' AND objid = 7 AND NOT granted";
-    wait_for("the copy is blocked", || count_rows(conn, waiting) > 0 || child.try_wait().unwrap().is_some());
+    wait_for("the copy is blocked", || {
+        count_rows(conn, waiting) > 0 || child.try_wait().unwrap().is_some()
+    });
     child.kill().unwrap();
     assert_eq!(child.wait().unwrap().code(), None, "it ended before it was killed");
     conn.batch_execute("SELECT pg_advisory_unlock(7)").unwrap();
     assert_eq!((count_rows(conn, "accounts"), is_source_left()), (0, false));
     assert!(open_as_service(&server, target.url()).impossible().contains("run yepiao move again"));
 
-    set_trap(conn, "CREATE TRIGGER trap BEFORE INSERT ON accounts FOR EACH ROW", "NEW.operator = TRUE");
+    set_trap(
+        conn,
+        "CREATE TRIGGER trap BEFORE INSERT ON accounts FOR EACH ROW",
+        "NEW.operator = TRUE",
+    );
     assert!(run_move(&source, &target).impossible().contains("the table accounts is not the same"));
     assert!(!is_source_left());
 
     // The commit fails, after the source was marked.
-    let at_commit =
-        "CREATE CONSTRAINT TRIGGER trap AFTER INSERT ON moves INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.state = 'arrived')";
+    let at_commit = "CREATE CONSTRAINT TRIGGER trap AFTER INSERT ON moves INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.state = 'arrived')";
     set_trap(conn, at_commit, "RAISE 'no commit'");
     assert!(run_move(&source, &target).impossible().contains("run the same command again"));
     assert_eq!((count_rows(conn, "accounts"), is_source_left()), (0, true));
@@ -134,13 +168,17 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
     conn.batch_execute("DROP FUNCTION trap CASCADE").unwrap();
     let foreign_keys = count_rows(conn, "pg_constraint WHERE contype = 'f'");
     run_move(&source, &target).ok();
-    assert_eq!(count_rows(conn, "pg_constraint WHERE contype = 'f' AND convalidated"), foreign_keys);
+    assert_eq!(
+        count_rows(conn, "pg_constraint WHERE contype = 'f' AND convalidated"),
+        foreign_keys
+    );
 
     // The old file can be restored like any copy, but not be moved onto live data.
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, &source["sqlite:".len()..]]).ok();
     assert!(run_move(&restored, &target).impossible().contains("has accounts or estates"));
     let server = server.serving(target.url());
-    let estate = server.signs_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);
+    let estate =
+        server.signs_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);
     assert_eq!(estate["name"], "湖光小区 \"北区\\\"");
 }

@@ -1,4 +1,5 @@
-//! Rehearsals: a whole estate to try things out, which nobody takes for the real one and which leaves nothing behind.
+//! Rehearsals: a whole estate to try things out, which nobody takes for the real one and which
+//! leaves nothing behind.
 
 use std::collections::BTreeMap;
 
@@ -23,11 +24,14 @@ fn roll() -> String {
         ("202", "王小明", 3, "50%"),
         ("202", "赵六", 4, "50%"),
     ];
-    let row = |(room, name, id, share)| format!("3,2,{room},80,{name},{},1390431000{id},{share}\n", id_number(id));
+    let row = |(room, name, id, share)| {
+        format!("3,2,{room},80,{name},{},1390431000{id},{share}\n", id_number(id))
+    };
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n{}", owners.map(row).concat())
 }
 
-/// What a service has without any community: its people and their sessions, what it forgets after a day, and its own log.
+/// What a service has without any community: its people and their sessions, what it forgets after a
+/// day, and its own log.
 pub(crate) const OF_THE_SERVICE: [&str; 23] = [
     "accounts",
     "alerts",
@@ -75,7 +79,9 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
             let names: Vec<Named> = diesel::sql_query($tables).load(&mut connection).unwrap();
             let count = |name: String| {
                 let counted: Counted =
-                    diesel::sql_query(format!("SELECT count(*) AS count FROM {name}")).get_result(&mut connection).unwrap();
+                    diesel::sql_query(format!("SELECT count(*) AS count FROM {name}"))
+                        .get_result(&mut connection)
+                        .unwrap();
                 (name, counted.count)
             };
             names.into_iter().map(|named| named.name).map(count).collect()
@@ -83,7 +89,10 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
     }
     match database.strip_prefix("sqlite:") {
         Some(path) => {
-            counted!(connect_sqlite(path), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
+            counted!(
+                connect_sqlite(path),
+                "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+            )
         }
         None => counted!(
             diesel::PgConnection::establish(database).unwrap(),
@@ -92,36 +101,38 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
     }
 }
 
-/// Turns a community in which everything has happened into a rehearsal whose time is over: nothing of it is left.
+/// Turns a community in which everything has happened into a rehearsal whose time is over: nothing
+/// of it is left.
 pub(crate) fn leaves_nothing(server: &Server, community: &str) {
     let before = tables(server.database(), "SELECT 1");
     let used = before.values().filter(|rows| **rows > 0).count();
     assert!(used >= 45, "{used} tables have rows: {before:?}");
     // And what the story did not need.
     let over = format!(
-        "INSERT INTO releases SELECT id, id, 1 FROM slips;\
-         INSERT INTO slip_deliveries SELECT id, poll_id, number, id, 'post', issued_by, 1, issued_by, 1 FROM slips;\
-         INSERT INTO slip_deliveries_taken_back SELECT id, poll_id, 'other', handed_by, 1 FROM slip_deliveries;\
-         INSERT INTO door_visits SELECT id, poll_id, number, 0, how, slip_id, id, NULL, TRUE, NULL, handed_by, 1, 1, NULL \
-         FROM slip_deliveries LIMIT 1;\
-         INSERT INTO door_photos SELECT id, poll_id, '' FROM door_visits;\
-         INSERT INTO photo_rules SELECT poll_id, 'always' FROM door_visits;\
-         INSERT INTO voter_reminders (poll_id, number, due_at, done) SELECT poll_id, number, 1, TRUE FROM door_visits;\
-         INSERT INTO stair_reminders SELECT poll_id, '1', '1', 1 FROM door_visits;\
-         INSERT INTO voter_requests SELECT id, poll_id, number, 'paper', TRUE, TRUE, 1, NULL, NULL, FALSE FROM door_visits;\
-         INSERT INTO named_lists (id, community_id, version, purpose, state, content, roll_id, created_at) \
-         SELECT id, community_id, 1, 'comments', 'closed', '{{}}', id, 1 FROM rolls;\
-         INSERT INTO list_lines SELECT id, id, 1, '', '', '', NULL, 1, 1 FROM rolls;\
-         INSERT INTO list_comments SELECT id, id, community_id, 1, NULL, 1, NULL FROM rolls;\
-         INSERT INTO list_tables SELECT id, '' FROM rolls;\
-         INSERT INTO sms_reports SELECT id, community_id, NULL, '', 9000000000000, 9000000000000 FROM polls;\
-         INSERT INTO communities (id, version, name, address, rules, time_zone, created_at) \
-         VALUES ('real', 1, '另一个小区', '', 'national', 'Asia/Shanghai', 1);\
-         INSERT INTO chains (id, next_seq, head) VALUES ('real', 0, '');\
-         UPDATE communities SET rehearsal_of = 'real', wipe_at = 1 WHERE id = '{community}'"
+        "INSERT INTO releases SELECT id, id, 1 FROM slips;INSERT INTO slip_deliveries SELECT id, \
+         poll_id, number, id, 'post', issued_by, 1, issued_by, 1 FROM slips;INSERT INTO \
+         slip_deliveries_taken_back SELECT id, poll_id, 'other', handed_by, 1 FROM \
+         slip_deliveries;INSERT INTO door_visits SELECT id, poll_id, number, 0, how, slip_id, id, \
+         NULL, TRUE, NULL, handed_by, 1, 1, NULL FROM slip_deliveries LIMIT 1;INSERT INTO \
+         door_photos SELECT id, poll_id, '' FROM door_visits;INSERT INTO photo_rules SELECT \
+         poll_id, 'always' FROM door_visits;INSERT INTO voter_reminders (poll_id, number, due_at, \
+         done) SELECT poll_id, number, 1, TRUE FROM door_visits;INSERT INTO stair_reminders \
+         SELECT poll_id, '1', '1', 1 FROM door_visits;INSERT INTO voter_requests SELECT id, \
+         poll_id, number, 'paper', TRUE, TRUE, 1, NULL, NULL, FALSE FROM door_visits;INSERT INTO \
+         named_lists (id, community_id, version, purpose, state, content, roll_id, created_at) \
+         SELECT id, community_id, 1, 'comments', 'closed', '{{}}', id, 1 FROM rolls;INSERT INTO \
+         list_lines SELECT id, id, 1, '', '', '', NULL, 1, 1 FROM rolls;INSERT INTO list_comments \
+         SELECT id, id, community_id, 1, NULL, 1, NULL FROM rolls;INSERT INTO list_tables SELECT \
+         id, '' FROM rolls;INSERT INTO sms_reports SELECT id, community_id, NULL, '', \
+         9000000000000, 9000000000000 FROM polls;INSERT INTO communities (id, version, name, \
+         address, rules, time_zone, created_at) VALUES ('real', 1, '另一个小区', '', 'national', \
+         'Asia/Shanghai', 1);INSERT INTO chains (id, next_seq, head) VALUES ('real', 0, \
+         '');UPDATE communities SET rehearsal_of = 'real', wipe_at = 1 WHERE id = '{community}'"
     );
     tables(server.database(), &over);
-    wait_for("the rehearsal is deleted", || tables(server.database(), "SELECT 1")["communities"] <= 1);
+    wait_for("the rehearsal is deleted", || {
+        tables(server.database(), "SELECT 1")["communities"] <= 1
+    });
     // Once more: the tables are counted one after another, and some were while it was still there.
     let mut left = tables(server.database(), "SELECT 1");
     left.retain(|name, rows| *rows > 0 && !OF_THE_SERVICE.contains(&name.as_str()));
@@ -136,25 +147,36 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     chair.post(&rehearse, &json!({})).problem(409, "no_roll");
     let version = chair.takes(community, roll().as_bytes());
     let made = chair.request("POST", &rehearse).send().ok(201);
-    assert_eq!((&made["name"], &made["rehearsal_of"]), (&json!("【彩排，不作数】湖光小区"), &json!(community)));
+    assert_eq!(
+        (&made["name"], &made["rehearsal_of"]),
+        (&json!("【彩排，不作数】湖光小区"), &json!(community))
+    );
     chair.post(&rehearse, &json!({})).problem(409, "rehearsal_runs");
 
     // The same votes and areas, by made-up people who all have the phone of whoever began it.
     let own = format!("/api/v1/communities/{}", made["id"].as_str().unwrap());
     chair.request("POST", &format!("{own}/rehearsal")).send().problem(409, "rehearsal_runs");
     let copied = chair.get(&format!("{own}/roll/versions")).ok(200)["items"][0].clone();
-    let voters =
-        |at: &str, version: &Value| chair.get(&format!("{at}/roll/versions/{}/voters", version["id"].as_str().unwrap())).ok(200);
+    let voters = |at: &str, version: &Value| {
+        chair.get(&format!("{at}/roll/versions/{}/voters", version["id"].as_str().unwrap())).ok(200)
+    };
     let mut real = voters(&stage.community, &version);
     let mut made_up = voters(&own, &copied);
-    let names =
-        |list: &mut Value| list["items"].as_array_mut().unwrap().iter_mut().map(|voter| voter["name"].take()).collect::<Vec<_>>();
+    let names = |list: &mut Value| {
+        list["items"]
+            .as_array_mut()
+            .unwrap()
+            .iter_mut()
+            .map(|voter| voter["name"].take())
+            .collect::<Vec<_>>()
+    };
     assert_eq!(names(&mut real)[..2], ["张**", "李**"]);
     assert!(!json!(names(&mut made_up)).to_string().contains(['张', '李', '王', '赵']));
     assert_eq!(real, made_up);
     let units = chair.get(&format!("{own}/roll/units")).ok(200);
     let unit = units["items"][0]["id"].as_str().unwrap();
-    let looked = chair.post(&format!("{own}/roll/units/{unit}/look"), &json!({ "purpose": "call" })).ok(200);
+    let looked =
+        chair.post(&format!("{own}/roll/units/{unit}/look"), &json!({ "purpose": "call" })).ok(200);
     assert_eq!(
         (&looked["owners"][0]["name"], &looked["owners"][0]["phones"]),
         (&json!("乙秋实"), &json!(["13804312345"])),
@@ -163,36 +185,67 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     assert_eq!(looked["owners"][0]["last_four"], "0001");
 
     // Its polls say what they are, wait for no period, and are not on the front page.
-    let poll = chair.post(&format!("{own}/polls"), &json!({ "title": "业主大会", "items": [matter("换物业")] })).ok(201);
+    let poll = chair
+        .post(&format!("{own}/polls"), &json!({ "title": "业主大会", "items": [matter("换物业")] }))
+        .ok(201);
     assert_eq!(poll["title"], "【彩排，不作数】业主大会");
     let poll = format!("{own}/polls/{}", poll["id"].as_str().unwrap());
     let step = |step: &str, body: &Value| {
-        chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(&poll).etag()).json(body).send()
+        chair
+            .request("POST", &format!("{poll}/{step}"))
+            .header("If-Match", &chair.get(&poll).etag())
+            .json(body)
+            .send()
     };
     step("publish-roll", &json!({ "roll_version": copied["id"] })).ok(200);
     let next = chair.get(&format!("{poll}/road")).ok(200)["next"].clone();
-    assert_eq!((&next["action"], &next["ready"], &next["blockers"]), (&json!("announce"), &json!(true), &json!([])), "{next}");
-    let announced = step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
+    assert_eq!(
+        (&next["action"], &next["ready"], &next["blockers"]),
+        (&json!("announce"), &json!(true), &json!([])),
+        "{next}"
+    );
+    let announced =
+        step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
     assert_eq!(announced["state"], "announced");
-    let reasons: Vec<&Value> = announced["overrides"].as_array().unwrap().iter().map(|one| &one["reason"]).collect();
-    assert!(!reasons.is_empty() && reasons.iter().all(|reason| **reason == "彩排，不等公示期满"), "{announced}");
+    let reasons: Vec<&Value> =
+        announced["overrides"].as_array().unwrap().iter().map(|one| &one["reason"]).collect();
+    assert!(
+        !reasons.is_empty() && reasons.iter().all(|reason| **reason == "彩排，不等公示期满"),
+        "{announced}"
+    );
     assert_eq!(server.get("/api/v1/public/polls").ok(200)["items"], json!([]));
     let id = made["id"].as_str().unwrap();
     claims::submit(server, id, &claims::of("3-2-101", "乙秋实", "13904310009"));
-    let objection = json!({ "about": "roll", "name": "乙秋实", "room": "101", "contact": "13904317788", "text": "面积不对" });
-    server.post(&format!("/api/v1/public/polls/{}/objections", poll.rsplit('/').next().unwrap()), &objection).ok(201);
+    let objection = json!({
+        "about": "roll",
+        "name": "乙秋实",
+        "room": "101",
+        "contact": "13904317788",
+        "text": "面积不对"
+    });
+    server
+        .post(
+            &format!("/api/v1/public/polls/{}/objections", poll.rsplit('/').next().unwrap()),
+            &objection,
+        )
+        .ok(201);
 
     // A real estate waits as before, and cannot be deleted.
     stage.step("publish-roll", &json!({ "roll_version": version["id"] })).ok(200);
-    let soon = json!({ "opens": rfc3339(stage.now() + 3_600_000), "closes": rfc3339(stage.now() + 7_200_000) });
+    let soon = json!({
+        "opens": rfc3339(stage.now() + 3_600_000),
+        "closes": rfc3339(stage.now() + 7_200_000)
+    });
     stage.step("announce", &soon).problem(409, "period_runs");
     chair.request("DELETE", &rehearse).send().problem(409, "no_rehearsal");
 
     assert_eq!(chair.request("DELETE", &format!("{own}/rehearsal")).send().status, 204);
     chair.get(&own).problem(404, "not_found");
     assert_eq!(stage.seen()["state"], "roll_published");
-    let log = chair.get(&format!("{}/audit?order=newest&q=%E5%BD%A9%E6%8E%92", stage.community)).ok(200);
-    let actions: Vec<&Value> = log["items"].as_array().unwrap().iter().map(|entry| &entry["action"]).collect();
+    let log =
+        chair.get(&format!("{}/audit?order=newest&q=%E5%BD%A9%E6%8E%92", stage.community)).ok(200);
+    let actions: Vec<&Value> =
+        log["items"].as_array().unwrap().iter().map(|entry| &entry["action"]).collect();
     assert_eq!(actions, ["rehearsal.ended", "rehearsal.begun"]);
     // It can be begun again.
     let [member, canvasser] = ["member", "canvasser"].map(|role| chair.brings(community, role));
@@ -201,13 +254,23 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     // What somebody loses in the estate, they lose in its rehearsal.
     let id = again["id"].as_str().unwrap();
     let units = format!("/api/v1/communities/{id}/roll/units");
-    let role = |person: &Person<'_>, role: &str| format!("{}/staff/{}/roles/{role}", stage.community, person.id);
-    member.post("/api/v1/invitations/join", &json!({ "secret": chair.invites(id, "teller") })).ok(204);
+    let role = |person: &Person<'_>, role: &str| {
+        format!("{}/staff/{}/roles/{role}", stage.community, person.id)
+    };
+    member
+        .post("/api/v1/invitations/join", &json!({ "secret": chair.invites(id, "teller") }))
+        .ok(204);
     member.get(&units).ok(200);
     chair.request("DELETE", &role(&member, "member")).header("If-Match", "\"1\"").send().ok(204);
     member.get(&units).problem(404, "not_found");
     for (version, buildings, flats) in [("\"1\"", json!(["3"]), 4), ("\"2\"", json!([]), 0)] {
-        chair.put(&role(&canvasser, "canvasser/buildings"), version, &json!({ "buildings": buildings })).ok(200);
+        chair
+            .put(
+                &role(&canvasser, "canvasser/buildings"),
+                version,
+                &json!({ "buildings": buildings }),
+            )
+            .ok(200);
         assert_eq!(canvasser.get(&units).ok(200)["items"].as_array().unwrap().len(), flats);
     }
 }

@@ -13,9 +13,13 @@ use crate::upkeep::alerts::read_metric;
 fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
     // The same text again would count as the same issue.
     let body = merge(leak(), &json!({ "text": format!("屋顶漏水，{}", server.now()) }));
-    let issue = Raised::new(server, community, &body).path.rsplit('/').next().unwrap().parse().unwrap();
+    let issue =
+        Raised::new(server, community, &body).path.rsplit('/').next().unwrap().parse().unwrap();
     let notice = json!({ "kind": "notice", "title": "停水", "text": "明天停水。" });
-    let entry = server.signs_in(chair, PASSWORD).post(&format!("/api/v1/communities/{community}/board"), &notice).ok(201);
+    let entry = server
+        .signs_in(chair, PASSWORD)
+        .post(&format!("/api/v1/communities/{community}/board"), &notice)
+        .ok(201);
     [issue, entry["number"].as_u64().unwrap()]
 }
 
@@ -25,12 +29,20 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     // By the service's clock, because the audit log's latest time is where the lost hours begin.
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let place =
-        ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
+    let place = [
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--test-clock",
+        "--test-clock-from",
+        &now,
+    ];
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
     let community = operator.founds("湖光小区");
-    let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role).login);
+    let [chair, supervisor] =
+        ["chair", "supervisor"].map(|role| operator.brings(&community, role).login);
     let operator = operator.login;
     let public = format!("/api/v1/public/communities/{community}");
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
@@ -42,7 +54,13 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     let said = program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
-    for words in ["take it down again", "named lists", "a withdrawn one counts again", "entries of the board", "revoked tokens"] {
+    for words in [
+        "take it down again",
+        "named lists",
+        "a withdrawn one counts again",
+        "entries of the board",
+        "revoked tokens",
+    ] {
         assert!(said.contains(words), "{said}");
     }
     let server = server.serving(&restored);
@@ -50,7 +68,8 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     assert!(numbers.iter().all(|number| *number > 1000), "{numbers:?}");
     assert_eq!(take_numbers(&server, &community, &chair), numbers.map(|number| number + 1));
     let period = &server.get(&public).ok(200)["lost_periods"][0];
-    let [from, until] = ["from", "until"].map(|end| period[end].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
+    let [from, until] = ["from", "until"]
+        .map(|end| period[end].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
     assert!(from <= backed_up_at && from < until && period["recent"] == true, "{period}");
     for login in [&chair, &supervisor] {
         assert!(server.signs_in(login, PASSWORD).get("/api/v1/work").text.contains("\"restored\""));
@@ -58,7 +77,13 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     wait_for("the metric", || read_metric(&server, "yepiao_restore_waiting") == Some(1));
 
     let younger = server.signs_in(&operator, PASSWORD).founds("新小区");
-    assert!(server.get(&format!("/api/v1/public/communities/{younger}")).ok(200).get("lost_periods").is_none());
+    assert!(
+        server
+            .get(&format!("/api/v1/public/communities/{younger}"))
+            .ok(200)
+            .get("lost_periods")
+            .is_none()
+    );
 }
 
 #[test]

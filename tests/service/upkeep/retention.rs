@@ -1,5 +1,6 @@
-//! The end of personal data: a record that is no longer public, erasure with its notice and its hold, and an estate that leaves.
-//! `tests/released/erasure.rs` searches the whole database of a filed poll.
+//! The end of personal data: a record that is no longer public, erasure with its notice and its
+//! hold, and an estate that leaves. `tests/released/erasure.rs` searches the whole database of a
+//! filed poll.
 
 use ring::{digest, hmac};
 use serde_json::{Value, json};
@@ -16,7 +17,8 @@ use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::DAY;
 
 /// The files that have something about every voter.
-const FILES: [&str; 5] = ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
+const FILES: [&str; 5] =
+    ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
 
 /// Lets days pass, and signs the person in again.
 pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
@@ -32,10 +34,16 @@ pub(crate) fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [
 
 fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
     let work = person.get("/api/v1/work").ok(200);
-    work["communities"][0]["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == kind).cloned()
+    work["communities"][0]["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|task| task["kind"] == kind)
+        .cloned()
 }
 
-/// An import, which is announced after 30 days, shows that the timer has looked at this community since.
+/// An import, which is announced after 30 days, shows that the timer has looked at this community
+/// since.
 fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) {
     let import = chair.uploads(community, CODED.as_bytes());
     wait_days(server, chair, 30);
@@ -50,8 +58,9 @@ fn cancelled(server: &Server) -> Open<'_> {
     let voter = &open.voters[0];
     let token = open.token(&open.poll.appoints("teller"), voter);
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
-    let cancel =
-        chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &chair.get(&open.poll.path).etag());
+    let cancel = chair
+        .request("POST", &format!("{}/cancel", open.poll.path))
+        .header("If-Match", &chair.get(&open.poll.path).etag());
     cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
     open
 }
@@ -59,9 +68,12 @@ fn cancelled(server: &Server) -> Open<'_> {
 /// A download token as 0.3.0 wrote it, with the demo's lookup key.
 fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
     let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/lookup");
-    let parts = [poll, unit, &until.to_string()].map(|part| format!("|{}:{part}", part.len())).concat();
-    let tag =
-        hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()), format!("yepiao/keyed/v1|record_pass{parts}").as_bytes());
+    let parts =
+        [poll, unit, &until.to_string()].map(|part| format!("|{}:{part}", part.len())).concat();
+    let tag = hmac::sign(
+        &hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()),
+        format!("yepiao/keyed/v1|record_pass{parts}").as_bytes(),
+    );
     format!("{unit}.{until}.{}", hex::encode(tag))
 }
 
@@ -82,22 +94,39 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
     let community = &open.poll.community;
     let outsiders = [operator, stranger].map(|person| server.signs_in(&person.login, PASSWORD));
     for file in FILES.map(|file| open.path(file)) {
-        server.request("GET", &file).header("Range", "bytes=0-9").send().problem(410, "record_not_public");
+        server
+            .request("GET", &file)
+            .header("Range", "bytes=0-9")
+            .send()
+            .problem(410, "record_not_public");
         for outsider in &outsiders {
             outsider.get(&file).problem(410, "record_not_public");
         }
         let given = chair.get(&file);
-        assert_eq!((given.status, given.header("cache-control")), (200, Some("no-store")), "{file}");
+        assert_eq!(
+            (given.status, given.header("cache-control")),
+            (200, Some("no-store")),
+            "{file}"
+        );
     }
     assert_eq!(chair.get(&open.path("record")).bytes, record);
     let entries = server.get(&open.path("log/entries")).text;
     assert!(!entries.contains(&credential) && entries.contains("重新表决"), "{entries}");
     assert!(chair.get(&open.path("log/entries")).text.contains(&credential));
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["record_access"], "restricted");
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["record_access"],
+        "restricted"
+    );
 
     // Somebody who is not on the roll gets the same reply, and no code.
-    let who = |name: &str| json!({ "unit": { "building": "1栋", "stair": "1", "room": "101" }, "name": name });
-    let [nobody, owner] = ["没有此人", "业主甲"].map(|name| server.post(&open.path("record/code"), &who(name)).ok(202));
+    let who = |name: &str| {
+        json!({
+            "unit": { "building": "1栋", "stair": "1", "room": "101" },
+            "name": name
+        })
+    };
+    let [nobody, owner] = ["没有此人", "业主甲"]
+        .map(|name| server.post(&open.path("record/code"), &who(name)).ok(202));
     let sent = || {
         let outbox = server.get("/api/test-outbox").ok(200);
         outbox
@@ -119,16 +148,27 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
     };
     assert!(prove("没有此人", &nobody).status >= 400 && prove("没有此人", &owner).status >= 400);
     let pass = prove("业主甲", &owner).ok(201)["secret"].as_str().unwrap().to_owned();
-    let download = |pass: &str| server.request("GET", &open.path("record")).header("Yepiao-Secret", pass).send();
+    let download = |pass: &str| {
+        server.request("GET", &open.path("record")).header("Yepiao-Secret", pass).send()
+    };
     assert_eq!(download(&pass).bytes, record);
     download(&pass.replacen('.', ".9", 1)).problem(410, "record_not_public");
 
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let logged =
-        |action: &str| log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == action).collect::<Vec<_>>();
+    let logged = |action: &str| {
+        log["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|entry| entry["action"] == action)
+            .collect::<Vec<_>>()
+    };
     assert_eq!(logged("looked.record").len(), FILES.len() + 2);
     let by_owners = logged("looked.record_for_roll_unit");
-    assert!(by_owners.len() == 1 && by_owners[0]["room"].as_str().unwrap().contains("101"), "{by_owners:?}");
+    assert!(
+        by_owners.len() == 1 && by_owners[0]["room"].as_str().unwrap().contains("101"),
+        "{by_owners:?}"
+    );
 
     // A token from the hour before an upgrade lasts its hour.
     let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
@@ -154,7 +194,10 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
             .lines()
             .map(|line| {
                 if line.contains("业主丙") {
-                    format!("1,1,102,82.00,{name},{},{phone}", crate::support::election::id_number(phone[10..].parse().unwrap()))
+                    format!(
+                        "1,1,102,82.00,{name},{},{phone}",
+                        crate::support::election::id_number(phone[10..].parse().unwrap())
+                    )
                 } else {
                     line.to_owned()
                 }
@@ -162,12 +205,18 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
             .collect::<Vec<_>>();
         chair.takes(&community, lines.join("\n").as_bytes())["id"].as_str().unwrap().to_owned()
     };
-    let first = chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let first =
+        chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     let second = sold("买家一", "13904310001");
     let newest = sold("买家二", "13904310002");
-    let running =
-        chair.post(&at("polls"), &json!({ "title": "再次表决", "items": [crate::voting::polls::matter("换物业")] })).ok(201);
-    let publish = chair.request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));
+    let running = chair
+        .post(
+            &at("polls"),
+            &json!({ "title": "再次表决", "items": [crate::voting::polls::matter("换物业")] }),
+        )
+        .ok(201);
+    let publish = chair
+        .request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));
     publish.header("If-Match", "\"1\"").json(&json!({ "roll_version": second })).send().ok(200);
     let kept = ["ballots", "poll_voters", "roll_units", "roll_contacts", "file_contents"];
     assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 2]);
@@ -187,7 +236,10 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     assert!(upcoming(&chair).is_empty());
     let claim = claims::submit(server, &community, &claims::of("1-1-101", "王小明", "13904310009"));
     claim.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
-    let claim = at(&format!("claims/{}", chair.get(&at("claims")).ok(200)["items"][0]["id"].as_str().unwrap()));
+    let claim = at(&format!(
+        "claims/{}",
+        chair.get(&at("claims")).ok(200)["items"][0]["id"].as_str().unwrap()
+    ));
     let reject = chair.request("POST", &format!("{claim}/reject")).header("If-Match", "\"2\"");
     reject.json(&json!({ "reason": "not_proven", "answer": "看不清" })).send().ok(200);
     wait_days(server, &mut chair, 4);
@@ -198,13 +250,17 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     assert!(find_task(&chair, "erasure_held").is_some() && find_task(&chair, "erasures").is_none());
     assert_eq!(chair.get(&at("retention")).ok(200)["hold"]["reason"], "业主已起诉");
     chair.request("DELETE", &at("retention/hold")).send().ok(204);
-    let due: jiff::Timestamp = find_task(&chair, "erasures").unwrap()["due"].as_str().unwrap().parse().unwrap();
+    let due: jiff::Timestamp =
+        find_task(&chair, "erasures").unwrap()["due"].as_str().unwrap().parse().unwrap();
     assert_eq!((due.as_second() - server.now().as_second() + 3600) / i64::from(DAY), 30);
     wait_days(server, &mut chair, 29);
     wait_for("the claim is announced too", || upcoming(&chair).len() == 3);
     assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 3]);
     assert_eq!(chair.get(&record).status, 200);
-    assert_eq!(chair.request("POST", &format!("{claim}/look")).send().ok(200)["claimant"]["name"], "王小明");
+    assert_eq!(
+        chair.request("POST", &format!("{claim}/look")).send().ok(200)["claimant"]["name"],
+        "王小明"
+    );
 
     let import = chair.uploads(&community, CODED.as_bytes());
     wait_days(server, &mut chair, 3);
@@ -221,10 +277,19 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     }
     let units = chair.get(&at("roll/units")).ok(200);
     let look = |unit: &Value| {
-        chair.post(&at(&format!("roll/units/{}/look", unit["id"].as_str().unwrap())), &json!({ "purpose": "call" })).ok(200)
+        chair
+            .post(
+                &at(&format!("roll/units/{}/look", unit["id"].as_str().unwrap())),
+                &json!({ "purpose": "call" }),
+            )
+            .ok(200)
     };
-    let phones: Vec<Value> =
-        units["items"].as_array().unwrap().iter().map(|unit| look(unit)["owners"][0]["phones"].clone()).collect();
+    let phones: Vec<Value> = units["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|unit| look(unit)["owners"][0]["phones"].clone())
+        .collect();
     assert_eq!(json!(phones), json!([["13804310000"], ["13904310002"], [], []]));
     assert!(open.begin(&open.voters[0]).status < 500);
     crate::voting::next_vote::begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
@@ -235,13 +300,20 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     wait_for("the import is erased", || chair.get(&import).ok(200)["state"] == "discarded");
 }
 
-stories!(after_30_days_the_record_is_for_staff_and_owners, erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use);
+stories!(
+    after_30_days_the_record_is_for_staff_and_owners,
+    erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use
+);
 
 fn erases_one_estate_and_leaves_the_other(server: &Server) {
     let operator = server.operator();
     let [leaving, staying] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let [chair, both] = ["chair", "member"].map(|role| operator.brings(&leaving, role));
-    both.post("/api/v1/invitations/join", &json!({ "secret": operator.invites(&staying, "chair") })).ok(204);
+    both.post(
+        "/api/v1/invitations/join",
+        &json!({ "secret": operator.invites(&staying, "chair") }),
+    )
+    .ok(204);
     both.takes(&staying, roll(2).as_bytes());
     let office = offices::create(&operator, "street", "湖滨街道", None);
     let clerk = server.accepts(&offices::invite(&operator, &office));
@@ -281,13 +353,28 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
 
     assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only there (1)"));
     assert_eq!((counts(), count_rows(server, ["communities", "memberships"])), (before, [1, 1]));
-    assert_eq!((chair.get("/api/v1/me").status, server.try_sign_in(&chair.login, PASSWORD).status), (401, 401));
+    assert_eq!(
+        (chair.get("/api/v1/me").status, server.try_sign_in(&chair.login, PASSWORD).status),
+        (401, 401)
+    );
     both.get(&at("")).problem(404, "not_found");
-    assert_eq!(both.get(&format!("/api/v1/communities/{staying}/roll/units")).ok(200)["items"].as_array().unwrap().len(), 2);
+    assert_eq!(
+        both.get(&format!("/api/v1/communities/{staying}/roll/units")).ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .len(),
+        2
+    );
     operator.get("/api/v1/me").ok(200);
     clerk.get(&at("")).problem(404, "not_found");
-    let overview = server.signs_in(&clerk.login, PASSWORD).get(&format!("/api/v1/offices/{office}/overview")).ok(200);
-    assert_eq!((overview["items"].as_array().unwrap().len(), &overview["items"][0]["community"]), (1, &json!(staying)));
+    let overview = server
+        .signs_in(&clerk.login, PASSWORD)
+        .get(&format!("/api/v1/offices/{office}/overview"))
+        .ok(200);
+    assert_eq!(
+        (overview["items"].as_array().unwrap().len(), &overview["items"][0]["community"]),
+        (1, &json!(staying))
+    );
 }
 
 #[test]
@@ -298,5 +385,7 @@ fn the_operator_erases_an_estate_on_sqlite() {
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn the_operator_erases_an_estate_on_postgres() {
-    erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(crate::support::cluster::Database::new())));
+    erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(
+        crate::support::cluster::Database::new(),
+    )));
 }

@@ -1,5 +1,5 @@
-//! `yepiao setup` without questions, in a folder that stands for a server without the Debian package. `tests/checks/package` has the questions
-//! and a real machine.
+//! `yepiao setup` without questions, in a folder that stands for a server without the Debian
+//! package. `tests/checks/package` has the questions and a real machine.
 
 use std::fs;
 use std::io::Write as _;
@@ -11,17 +11,38 @@ const SETTINGS: &str = "etc/yepiao/yepiao.env";
 const SECRETS: &str = "var/lib/yepiao/secrets/yepiao.toml";
 const CADDYFILE: &str = "etc/caddy/Caddyfile";
 const SITE: &str = "etc/caddy/yepiao.caddy";
-const REQUIRED: [&str; 6] = ["--domain", "vote.example.cn", "--operator", "湖光社区", "--operator-contact", "0431-00000000"];
+const REQUIRED: [&str; 6] = [
+    "--domain",
+    "vote.example.cn",
+    "--operator",
+    "湖光社区",
+    "--operator-contact",
+    "0431-00000000",
+];
 
-/// Runs it on an English system, with `keys` on standard input. Returns the exit code and everything that it said.
+/// Runs it on an English system, with `keys` on standard input. Returns the exit code and
+/// everything that it said.
 fn set_up(root: &Path, arguments: &[&str], keys: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    command.args(["setup", "--yes", "--root"]).arg(root).args(arguments).env_clear().env("LANG", "en_US.UTF-8");
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    command
+        .args(["setup", "--yes", "--root"])
+        .arg(root)
+        .args(arguments)
+        .env_clear()
+        .env("LANG", "en_US.UTF-8");
+    let mut child = command
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     // It may have refused before it reads.
     let _ = child.stdin.take().unwrap().write_all(keys.as_bytes());
     let ended = child.wait_with_output().unwrap();
-    (ended.status.code().unwrap(), String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap())
+    (
+        ended.status.code().unwrap(),
+        String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap(),
+    )
 }
 
 fn read(root: &Path, file: &str) -> String {
@@ -53,7 +74,13 @@ fn the_plain_program_sets_a_server_up_and_keeps_what_others_wrote() {
         ["--backup-dir", "/mnt/data/"],
     ];
     let (code, said) = set_up(root, pasted.as_flattened(), "first-id\r\nfirst-secret\r\n");
-    assert!(code == 0 && said.contains("设置已保存") && said.contains('█') && !said.contains("first-secret"), "{said}");
+    assert!(
+        code == 0
+            && said.contains("设置已保存")
+            && said.contains('█')
+            && !said.contains("first-secret"),
+        "{said}"
+    );
     assert!(said.lines().last().unwrap().starts_with("https://vote.example.cn/invite#"), "{said}");
     let settings = read(root, SETTINGS);
     for line in [
@@ -68,29 +95,53 @@ fn the_plain_program_sets_a_server_up_and_keeps_what_others_wrote() {
     ] {
         assert!(settings.lines().any(|found| found == line), "{line} is not in\n{settings}");
     }
-    for (file, mode) in [(SETTINGS, 0o600), (SECRETS, 0o600), ("mnt/data/yepiao", 0o700), ("usr/bin/yepiao", 0o755)] {
-        assert_eq!(root.join(file).metadata().unwrap().permissions().mode() & 0o777, mode, "{file}");
+    for (file, mode) in
+        [(SETTINGS, 0o600), (SECRETS, 0o600), ("mnt/data/yepiao", 0o700), ("usr/bin/yepiao", 0o755)]
+    {
+        assert_eq!(
+            root.join(file).metadata().unwrap().permissions().mode() & 0o777,
+            mode,
+            "{file}"
+        );
     }
     for unit in ["yepiao.service", "yepiao-backup.service", "yepiao-backup.timer"] {
-        assert_eq!(read(root, &format!("etc/systemd/system/{unit}")), read(Path::new("debian"), unit));
+        assert_eq!(
+            read(root, &format!("etc/systemd/system/{unit}")),
+            read(Path::new("debian"), unit)
+        );
     }
     for unit in ["yepiao", "yepiao-backup"] {
-        let sandbox = read(root, &format!("etc/systemd/system/{unit}.service.d/backup-folder.conf"));
+        let sandbox =
+            read(root, &format!("etc/systemd/system/{unit}.service.d/backup-folder.conf"));
         assert!(sandbox.ends_with("ReadWritePaths=-/mnt/data/yepiao\n"), "{sandbox}");
     }
-    assert!(read(root, SITE).contains("https://vote.example.cn {\n") && !read(root, SITE).contains("\ttls"));
+    assert!(
+        read(root, SITE).contains("https://vote.example.cn {\n")
+            && !read(root, SITE).contains("\ttls")
+    );
 
     // Run again, it changes only what it is told.
     let settings = format!("{settings}# mine\nYEPIAO_RATE_ADDRESS=99\n");
     let secrets = read(root, SECRETS);
     write(root, SETTINGS, &settings);
     let (code, said) = set_up(root, &["--sms-keys-file", "-"], "second-id\nsecond-secret");
-    assert_eq!((code, read(root, SETTINGS), read(root, SECRETS)), (0, settings, secrets.replace("first-", "second-")), "{said}");
+    assert_eq!(
+        (code, read(root, SETTINGS), read(root, SECRETS)),
+        (0, settings, secrets.replace("first-", "second-")),
+        "{said}"
+    );
     assert_eq!(read(root, CADDYFILE), format!("{own_site}\nimport /etc/caddy/yepiao*.caddy\n"));
-    assert_eq!(fs::read_dir(root.join("mnt/data/yepiao")).unwrap().count(), 1, "only the first run makes a backup");
+    assert_eq!(
+        fs::read_dir(root.join("mnt/data/yepiao")).unwrap().count(),
+        1,
+        "only the first run makes a backup"
+    );
 
     let (code, said) = set_up(root, &["--sms-provider", "tencent", "--lang", "en"], "");
-    assert!(code == 2 && said.contains("keys are missing"), "Alibaba's keys do not go to Tencent: {said}");
+    assert!(
+        code == 2 && said.contains("keys are missing"),
+        "Alibaba's keys do not go to Tencent: {said}"
+    );
     fs::remove_file(root.join(SECRETS)).unwrap();
     let (code, said) = set_up(root, &[], "");
     assert!(code == 2 && said.contains("密钥文件不在") && !root.join(SECRETS).exists(), "{said}");
@@ -99,7 +150,15 @@ fn the_plain_program_sets_a_server_up_and_keeps_what_others_wrote() {
 #[test]
 fn a_wrong_answer_is_explained_and_nothing_is_written() {
     let folder = tempfile::tempdir().unwrap();
-    let sms = ["--sms-provider", "aliyun", "--sms-keys-file", "-", "--sms-endpoint", "http://127.0.0.1:9", "--sms-signature"];
+    let sms = [
+        "--sms-provider",
+        "aliyun",
+        "--sms-keys-file",
+        "-",
+        "--sms-endpoint",
+        "http://127.0.0.1:9",
+        "--sms-signature",
+    ];
     for (arguments, reason) in [
         (vec![], "--domain: 请填一个域名"),
         (vec!["--domain", "192.0.2.1"], "这是 IP 地址"),
@@ -108,9 +167,15 @@ fn a_wrong_answer_is_explained_and_nothing_is_written() {
         ([&REQUIRED[..], &["--certificate", "Cargo.toml"]].concat(), "这不是证书"),
         ([&REQUIRED[..], &["--backup-dir", "/root/backups"]].concat(), "不能放在个人目录"),
         ([&REQUIRED[..], &["--backup-dir", "backups"]].concat(), "以 / 开头"),
-        ([&REQUIRED[..], &["--sms-provider", "other"]].concat(), "aliyun, aliyun-verify, tencent, webhook, later"),
+        (
+            [&REQUIRED[..], &["--sms-provider", "other"]].concat(),
+            "aliyun, aliyun-verify, tencent, webhook, later",
+        ),
         ([&REQUIRED[..], &sms, &["湖"]].concat(), "2 到 12 个字"),
-        ([&REQUIRED[..], &sms, &["湖光社区", "--sms-template-ids", "unknown=SMS_1"]].concat(), "没有 unknown"),
+        (
+            [&REQUIRED[..], &sms, &["湖光社区", "--sms-template-ids", "unknown=SMS_1"]].concat(),
+            "没有 unknown",
+        ),
     ] {
         let (code, said) = set_up(folder.path(), &arguments, "id\nsecret\n");
         assert!(code == 2 && said.contains(reason), "{arguments:?}: {said}");

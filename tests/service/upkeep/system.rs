@@ -18,7 +18,11 @@ const CHECKS: &str = "/api/v1/system/checks";
 /// The first finding about this subject.
 #[track_caller]
 fn find<'r>(report: &'r Value, subject: &str) -> &'r Value {
-    let finding = report["findings"].as_array().unwrap().iter().find(|finding| finding["subject"]["en"] == subject);
+    let finding = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|finding| finding["subject"]["en"] == subject);
     finding.unwrap_or_else(|| panic!("{subject}: {report}"))
 }
 
@@ -30,25 +34,51 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     let operator = server.operator();
     let report = operator.get(CHECKS).ok(200);
     let findings = report["findings"].as_array().unwrap();
-    assert_eq!(format!("yepiao {}\n", report["version"].as_str().unwrap()), program(&["--version"]).ok());
+    assert_eq!(
+        format!("yepiao {}\n", report["version"].as_str().unwrap()),
+        program(&["--version"]).ok()
+    );
 
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--online"];
-    let settings = ["--public-url", "https://vote.example.cn", "--test-clock", "--test-clock-from", &now];
+    let command = [
+        "doctor",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--online",
+    ];
+    let settings =
+        ["--public-url", "https://vote.example.cn", "--test-clock", "--test-clock-from", &now];
     let printed = program(&[&command[..], &settings, &backup_dir].concat()).out;
     assert_eq!(printed.lines().count(), findings.len(), "{printed}");
     for (line, finding) in printed.lines().zip(findings) {
         let level = finding["level"].as_str().unwrap();
         let subject = finding["subject"]["en"].as_str().unwrap();
-        assert!(line.to_lowercase().starts_with(&format!("{level:4}  {}: ", subject.to_lowercase())), "{line}: {finding}");
-        assert_eq!(finding["advice"]["zh"].as_str().is_some_and(|advice| !advice.is_ascii()), level != "good", "{finding}");
+        assert!(
+            line.to_lowercase().starts_with(&format!("{level:4}  {}: ", subject.to_lowercase())),
+            "{line}: {finding}"
+        );
+        assert_eq!(
+            finding["advice"]["zh"].as_str().is_some_and(|advice| !advice.is_ascii()),
+            level != "good",
+            "{finding}"
+        );
     }
-    assert!(find(&report, "certificate")["state"]["en"].as_str().unwrap().contains("no other machine is asked"));
+    assert!(
+        find(&report, "certificate")["state"]["en"]
+            .as_str()
+            .unwrap()
+            .contains("no other machine is asked")
+    );
     assert_eq!(find(&report, "automatic backups")["level"], "bad");
 
     let name = format!("yepiao-auto-{}.db", server.now().strftime("%Y%m%dT%H%M%SZ"));
-    let backups = |query: &str| find(&operator.get(&format!("{CHECKS}{query}")).ok(200), "automatic backups")["level"].clone();
+    let backups = |query: &str| {
+        find(&operator.get(&format!("{CHECKS}{query}")).ok(200), "automatic backups")["level"]
+            .clone()
+    };
     fs::write(folder.path().join(&name), "a backup").unwrap();
     assert_eq!([backups(""), backups("?fresh=true"), backups("")], ["bad", "good", "good"]);
     fs::remove_file(folder.path().join(&name)).unwrap();
@@ -59,7 +89,13 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     let time = jiff::tz::offset(8).to_datetime(server.now());
     let clock = find(&report, "clock")["state"]["zh"].as_str().unwrap();
     assert!(
-        clock.starts_with(&format!("北京时间 {}年{}月{}日 {:02}:", time.year(), time.month(), time.day(), time.hour())),
+        clock.starts_with(&format!(
+            "北京时间 {}年{}月{}日 {:02}:",
+            time.year(),
+            time.month(),
+            time.day(),
+            time.hour()
+        )),
         "{clock}"
     );
 }
@@ -69,14 +105,28 @@ fn only_the_last_link_for_the_first_operator_works() {
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let place =
-        ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
-    let invite = || program(&[&["admin", "invite", "--role", "operator", "--first"], &place[..]].concat()).ok();
+    let place = [
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--test-clock",
+        "--test-clock-from",
+        &now,
+    ];
+    let invite = || {
+        program(&[&["admin", "invite", "--role", "operator", "--first"], &place[..]].concat()).ok()
+    };
     let secret_of = |link: &str| link.trim().split_once('#').unwrap().1.to_owned();
     let earlier = invite();
     let last = invite();
-    let body =
-        json!({ "secret": secret_of(&earlier), "login": "early", "name": "王工", "phone": "13804312345", "password": PASSWORD });
+    let body = json!({
+        "secret": secret_of(&earlier),
+        "login": "early",
+        "name": "王工",
+        "phone": "13804312345",
+        "password": PASSWORD
+    });
     server.post("/api/v1/invitations/accept", &body).problem(410, "invitation_worthless");
     server.accepts(&secret_of(&last));
     assert_eq!(invite(), "");
@@ -93,7 +143,9 @@ openssl x509 -req -days 90 -in site.csr -CA ca.crt -CAkey ca.key -CAcreateserial
 fn serve_handshakes(folder: &Path) -> u16 {
     let chain = vec![CertificateDer::from_pem_file(folder.join("site.crt")).unwrap()];
     let key = PrivateKeyDer::from_pem_file(folder.join("site.key")).unwrap();
-    let builder = rustls::ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
+    let builder = rustls::ServerConfig::builder_with_provider(Arc::new(
+        rustls::crypto::ring::default_provider(),
+    ));
     let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config = Arc::new(builder.with_single_cert(chain, key).unwrap());
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -111,17 +163,29 @@ fn serve_handshakes(folder: &Path) -> u16 {
 #[ignore = "needs openssl"]
 fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
     let folder = tempfile::tempdir().unwrap();
-    let made = Command::new("sh").args(["-c", MAKE_CERTIFICATES]).current_dir(&folder).output().unwrap();
+    let made =
+        Command::new("sh").args(["-c", MAKE_CERTIFICATES]).current_dir(&folder).output().unwrap();
     assert!(made.status.success(), "{made:?}");
     let port = serve_handshakes(folder.path());
-    let [secrets, database, authority] =
-        ["secrets.toml", "none.db", "ca.crt"].map(|name| folder.path().join(name).to_str().unwrap().to_owned());
+    let [secrets, database, authority] = ["secrets.toml", "none.db", "ca.crt"]
+        .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     program(&["secrets", "--test", "--out", &secrets]).ok();
     let check = |url: &str, days_later: i64, more: &[&str]| {
         let now = i64::try_from(std::time::UNIX_EPOCH.elapsed().unwrap().as_secs()).unwrap();
-        let time = jiff::Timestamp::from_second(now + days_later * 86_400 + 3600).unwrap().to_string();
-        let command = ["doctor", "--database", &format!("sqlite:{database}"), "--secrets-file", &secrets, "--public-url", url];
-        let printed = program(&[&command[..], &["--test-clock", "--test-clock-from", &time], more].concat()).out;
+        let time =
+            jiff::Timestamp::from_second(now + days_later * 86_400 + 3600).unwrap().to_string();
+        let command = [
+            "doctor",
+            "--database",
+            &format!("sqlite:{database}"),
+            "--secrets-file",
+            &secrets,
+            "--public-url",
+            url,
+        ];
+        let printed =
+            program(&[&command[..], &["--test-clock", "--test-clock-from", &time], more].concat())
+                .out;
         printed.lines().find(|line| line.contains("  certificate: ")).unwrap().to_owned()
     };
     let site = format!("https://localhost:{port}");
@@ -133,7 +197,10 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
         (check(&site, 91, &trusting), "BAD   certificate: it has expired"),
         (check(&site, -2, &trusting), "BAD   certificate: it is not valid yet"),
         (check(&site, 0, &["--online"]), "BAD   certificate: it is not trusted"),
-        (check(&format!("https://127.0.0.1:{port}"), 0, &trusting), "BAD   certificate: it is not for"),
+        (
+            check(&format!("https://127.0.0.1:{port}"), 0, &trusting),
+            "BAD   certificate: it is not for",
+        ),
         (check("http://localhost:8080", 0, &trusting), "NOTE  certificate: none"),
     ] {
         assert!(line.starts_with(beginning), "{line}");
@@ -146,7 +213,10 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
     assert!(mute.accept().is_err(), "nobody has connected");
     mute.set_nonblocking(false).unwrap();
     let hangs_up = std::thread::spawn(move || drop(mute.accept()));
-    assert!(check(&url, 0, &trusting).starts_with("NOTE  certificate: not checked: this server cannot reach"));
+    assert!(
+        check(&url, 0, &trusting)
+            .starts_with("NOTE  certificate: not checked: this server cannot reach")
+    );
     hangs_up.join().unwrap();
 }
 
@@ -158,9 +228,17 @@ fn people_change_their_own_name_and_phone_and_the_chair_sees_it(server: &Server)
     let before = teller.get(path);
     assert_eq!(before.ok(200), json!({ "name": "王小明", "phone": "13804312345" }));
     let refused = teller.put(path, &before.etag(), &json!({ "name": " ", "phone": "12345" }));
-    assert!(refused.status == 422 && refused.text.contains("/name") && refused.text.contains("/phone"), "{}", refused.text);
+    assert!(
+        refused.status == 422 && refused.text.contains("/name") && refused.text.contains("/phone"),
+        "{}",
+        refused.text
+    );
 
-    let changed = teller.put(path, &before.etag(), &json!({ "name": " 王晓明 ", "phone": "+86 139-0431-0002" }));
+    let changed = teller.put(
+        path,
+        &before.etag(),
+        &json!({ "name": " 王晓明 ", "phone": "+86 139-0431-0002" }),
+    );
     assert_eq!(changed.ok(200), json!({ "name": "王晓明", "phone": "13904310002" }));
     assert_eq!(teller.get("/api/v1/me").ok(200)["name"], "王晓明");
     assert_eq!(chair.get(path).ok(200)["name"], "王小明");
@@ -168,21 +246,36 @@ fn people_change_their_own_name_and_phone_and_the_chair_sees_it(server: &Server)
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13904310002");
     assert!(!server.stolen().unwrap_or_default().contains("13904310002"));
 
-    assert_eq!(teller.put(path, &changed.etag(), &json!({ "name": "王晓明" })).ok(200), json!({ "name": "王晓明" }));
+    assert_eq!(
+        teller.put(path, &changed.etag(), &json!({ "name": "王晓明" })).ok(200),
+        json!({ "name": "王晓明" })
+    );
     let log = chair.get(&format!("/api/v1/communities/{community}/audit")).text;
-    assert_eq!(["account.name_changed", "account.phone_changed"].map(|action| log.matches(action).count()), [1, 2], "{log}");
+    assert_eq!(
+        ["account.name_changed", "account.phone_changed"].map(|action| log.matches(action).count()),
+        [1, 2],
+        "{log}"
+    );
     assert!(!log.contains("13904310002"));
 }
 
 fn a_test_message_goes_out_at_once_and_is_limited_and_logged(server: &Server) {
     let operator = server.operator();
     let send = |phone: &str, key: &str| {
-        let request = operator.request("POST", "/api/v1/system/test-messages").header("Idempotency-Key", key);
+        let request =
+            operator.request("POST", "/api/v1/system/test-messages").header("Idempotency-Key", key);
         request.json(&json!({ "phone": phone })).send()
     };
     let count_entries = || {
         let report = operator.get(&format!("{CHECKS}?fresh=true")).ok(200);
-        find(&report, "audit log service")["state"]["en"].as_str().unwrap().split(' ').next().unwrap().parse::<u32>().unwrap()
+        find(&report, "audit log service")["state"]["en"]
+            .as_str()
+            .unwrap()
+            .split(' ')
+            .next()
+            .unwrap()
+            .parse::<u32>()
+            .unwrap()
     };
     let entries_before = count_entries();
     for phone in ["12345", ""] {
@@ -193,7 +286,10 @@ fn a_test_message_goes_out_at_once_and_is_limited_and_logged(server: &Server) {
     assert_eq!(send("139 0431 0002", "first").ok(200), sent);
     let outbox = server.get("/api/test-outbox").ok(200);
     assert_eq!((outbox.as_array().unwrap().len(), &outbox[0]["phone"]), (1, &json!("13904310002")));
-    assert!(outbox[0]["text"].as_str().unwrap().contains(sent["code"].as_str().unwrap()), "{outbox}");
+    assert!(
+        outbox[0]["text"].as_str().unwrap().contains(sent["code"].as_str().unwrap()),
+        "{outbox}"
+    );
 
     for key in ["2", "3", "4", "5"] {
         send("13904310002", key).ok(200);
@@ -208,11 +304,20 @@ fn a_test_message_that_is_not_sent_says_why() {
     let gateway = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = Server::with_gateway(None, &format!("http://{}/", gateway.local_addr().unwrap()));
     std::thread::spawn(move || gateway.incoming().for_each(drop));
-    let result = server.operator().post("/api/v1/system/test-messages", &json!({ "phone": "13904310002" })).ok(200);
-    assert!(result["code"].is_null() && !result["failure"]["zh"].as_str().unwrap().is_ascii(), "{result}");
+    let result = server
+        .operator()
+        .post("/api/v1/system/test-messages", &json!({ "phone": "13904310002" }))
+        .ok(200);
+    assert!(
+        result["code"].is_null() && !result["failure"]["zh"].as_str().unwrap().is_ascii(),
+        "{result}"
+    );
 }
 
-stories!(people_change_their_own_name_and_phone_and_the_chair_sees_it, a_test_message_goes_out_at_once_and_is_limited_and_logged);
+stories!(
+    people_change_their_own_name_and_phone_and_the_chair_sees_it,
+    a_test_message_goes_out_at_once_and_is_limited_and_logged
+);
 
 #[test]
 fn the_intact_audit_logs_of_many_estates_are_one_finding() {
@@ -221,5 +326,13 @@ fn the_intact_audit_logs_of_many_estates_are_one_finding() {
     (0..20).for_each(|_| drop(operator.founds("湖光小区")));
     let report = operator.get(CHECKS).ok(200);
     assert_eq!(find(&report, "audit logs")["state"]["en"], "21 are intact");
-    assert_eq!(report["findings"].as_array().unwrap().iter().filter(|finding| finding["topic"] == "audit_log").count(), 1);
+    assert_eq!(
+        report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|finding| finding["topic"] == "audit_log")
+            .count(),
+        1
+    );
 }

@@ -1,4 +1,5 @@
-//! The one list of an estate's tasks: what is in it, in which order, and that the office's overview says the same.
+//! The one list of an estate's tasks: what is in it, in which order, and that the office's overview
+//! says the same.
 
 use serde_json::{Value, json};
 
@@ -20,15 +21,30 @@ use crate::voting::polls::{ROLL, Stage, election, matter, time};
 
 /// The whole answer. No key stands in it twice.
 pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
-    let list = person.get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap())).ok(200);
-    let keys: Vec<&str> = list["tasks"].as_array().unwrap().iter().map(|task| task["key"].as_str().unwrap()).collect();
-    assert_eq!(keys.iter().collect::<std::collections::BTreeSet<_>>().len(), keys.len(), "{keys:?}");
+    let list = person
+        .get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap()))
+        .ok(200);
+    let keys: Vec<&str> = list["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|task| task["key"].as_str().unwrap())
+        .collect();
+    assert_eq!(
+        keys.iter().collect::<std::collections::BTreeSet<_>>().len(),
+        keys.len(),
+        "{keys:?}"
+    );
     list
 }
 
 /// The kinds of what the reader has to do, in their order.
 pub(crate) fn list_kinds(list: &Value) -> Vec<&str> {
-    let own = list["tasks"].as_array().unwrap().iter().filter(|task| task["mine"] == true && task["urgency"] != "optional");
+    let own = list["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|task| task["mine"] == true && task["urgency"] != "optional");
     own.map(|task| task["kind"].as_str().unwrap()).collect()
 }
 
@@ -53,17 +69,26 @@ pub(crate) fn hang_notice(chair: &Person<'_>, notice: &str) {
     seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
 }
 
-/// Types in a committee of five that is in office, and lets its last member resign `days` ago. Returns the term's path.
+/// Types in a committee of five that is in office, and lets its last member resign `days` ago.
+/// Returns the term's path.
 fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days: i64) -> String {
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
-    let body = json!({ "starts_on": day(server, -400), "ends_on": day(server, 900), "seats": 5, "members": members });
+    let body = json!({
+        "starts_on": day(server, -400),
+        "ends_on": day(server, 900),
+        "seats": 5,
+        "members": members
+    });
     let terms = format!("/api/v1/communities/{community}/terms");
     let made = chair.post(&terms, &body).ok(201);
     let term = format!("{terms}/{}", made["id"].as_str().unwrap());
-    let leaver = made["members"].as_array().unwrap().iter().find(|member| member["name"] == "钱八").unwrap();
-    let answer =
-        chair.post(&format!("{term}/events"), &json!({ "kind": "resigned", "member": leaver["id"], "day": day(server, -days) }));
+    let leaver =
+        made["members"].as_array().unwrap().iter().find(|member| member["name"] == "钱八").unwrap();
+    let answer = chair.post(
+        &format!("{term}/events"),
+        &json!({ "kind": "resigned", "member": leaver["id"], "day": day(server, -days) }),
+    );
     assert!(answer.status < 300, "{}", answer.text);
     term
 }
@@ -74,12 +99,18 @@ fn the_first_steps_follow_from_the_facts(server: &Server) {
     assert_eq!(list_kinds(&read_list(&operator, &community)), ["chair_missing"]);
     let chair = operator.brings(&community, "chair");
     assert_eq!(read_list(&operator, &community)["tasks"], json!([]));
-    assert_eq!(list_kinds(&read_list(&chair, &community)), ["member_missing", "roll_missing", "poll_missing"]);
+    assert_eq!(
+        list_kinds(&read_list(&chair, &community)),
+        ["member_missing", "roll_missing", "poll_missing"]
+    );
 
     let link = chair.invites(&community, "member");
     let invited = read_list(&chair, &community);
     assert_eq!(list_kinds(&invited), ["roll_missing", "poll_missing"]);
-    assert_eq!(find_task(&invited, "member_missing")["title"]["zh"], "邀请已经发出，对方还没有加入");
+    assert_eq!(
+        find_task(&invited, "member_missing")["title"]["zh"],
+        "邀请已经发出，对方还没有加入"
+    );
     let of_member = read_list(&server.accepts(&link), &community);
     assert_eq!(list_kinds(&of_member), ["roll_missing"]);
     let others = find_task(&of_member, "poll_missing");
@@ -88,14 +119,22 @@ fn the_first_steps_follow_from_the_facts(server: &Server) {
     // Whoever has no say in the estate's affairs learns nothing of them.
     Raised::new(server, &community, &leak());
     for role in ["teller", "canvasser", "auditor"] {
-        assert_eq!(read_list(&chair.brings(&community, role), &community)["tasks"], json!([]), "{role}");
+        assert_eq!(
+            read_list(&chair.brings(&community, role), &community)["tasks"],
+            json!([]),
+            "{role}"
+        );
     }
     // A committee in office is no newcomer, even with an import under way.
     chair.takes(&community, ROLL.as_bytes());
     enter_resignation(server, &chair, &community, 0);
     chair.uploads(&community, ROLL.replace("89.56", "98.56").as_bytes());
     let in_office = read_list(&chair, &community);
-    assert!(list_kinds(&in_office).contains(&"imports") && !in_office.to_string().contains("poll_missing"), "{in_office}");
+    assert!(
+        list_kinds(&in_office).contains(&"imports")
+            && !in_office.to_string().contains("poll_missing"),
+        "{in_office}"
+    );
     assert_eq!(in_office["committee"]["in_office"], true);
 }
 
@@ -115,15 +154,26 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
     stage.step("publish-roll", &json!({ "roll_version": version })).ok(200);
 
     let unwritten = read_list(&stage.chair, &community)["tasks"][0].take();
-    assert_eq!((&unwritten["title"]["zh"], &unwritten["screen"]), (&json!("写好《业主名册公示》"), &json!("notices/write/roll")));
+    assert_eq!(
+        (&unwritten["title"]["zh"], &unwritten["screen"]),
+        (&json!("写好《业主名册公示》"), &json!("notices/write/roll"))
+    );
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let planned = road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "roll_published").unwrap();
+    let planned = road["plan"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|stage| stage["state"] == "roll_published")
+        .unwrap();
     assert_eq!(unwritten["due"], planned["post_by"]);
     hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     // Waiting is no task; the poll's card says until when.
     let waiting = read_list(&stage.chair, &community);
     assert_eq!(list_kinds(&waiting), [""; 0]);
-    assert!(waiting["polls"][0]["note"]["zh"].as_str().unwrap().starts_with("公示到 "), "{waiting}");
+    assert!(
+        waiting["polls"][0]["note"]["zh"].as_str().unwrap().starts_with("公示到 "),
+        "{waiting}"
+    );
     stage.wait_for("roll");
     assert_eq!(kinds(&stage), "open_nomination");
     stage.objects("roll", "张三").ok(201);
@@ -143,7 +193,10 @@ fn missing_texts_and_undecided_flats_come_before_the_step(server: &Server) {
     assert_eq!(kinds(&stage), "finish_questions");
     let mut item = matter("是否换物业");
     item["text"] = json!("合同到期以后另选一家。");
-    stage.chair.put(&stage.poll, &stage.etag(), &json!({ "title": "业主大会", "items": [item] })).ok(200);
+    stage
+        .chair
+        .put(&stage.poll, &stage.etag(), &json!({ "title": "业主大会", "items": [item] }))
+        .ok(200);
     assert_eq!(kinds(&stage), "announce");
 }
 
@@ -154,7 +207,10 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let polls = format!("/api/v1/communities/{community}/polls");
     let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶" }]);
     for building in ["1", "2"] {
-        poll.chair.post(&polls, &json!({ "title": "屋顶维修", "items": items, "extent": [{ "building": building }] })).ok(201);
+        poll.chair.post(
+            &polls,
+            &json!({ "title": "屋顶维修", "items": items, "extent": [{ "building": building }] })
+        ).ok(201);
     }
     let (notice, _) = poll.notice();
     for place in BOARDS {
@@ -168,27 +224,55 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let list = read_list(&poll.chair, &community);
     let [issue, trustees] = ["issues_new", "name_trustees"].map(|kind| find_task(&list, kind));
     assert_eq!([&issue["urgency"], &trustees["urgency"]], ["normal", "soon"]);
-    let order: Vec<&str> = list_kinds(&list).into_iter().filter(|kind| ["issues_new", "name_trustees"].contains(kind)).collect();
+    let order: Vec<&str> = list_kinds(&list)
+        .into_iter()
+        .filter(|kind| ["issues_new", "name_trustees"].contains(kind))
+        .collect();
     assert_eq!(order, ["issues_new", "name_trustees"]);
     poll.wait(server, 19 * DAY);
-    let meeting = json!({ "day": day(server, 12), "time": "19:00", "place": "活动室", "agenda": ["补种草坪"] });
+    let meeting = json!({
+        "day": day(server, 12),
+        "time": "19:00",
+        "place": "活动室",
+        "agenda": ["补种草坪"]
+    });
     poll.chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
     let list = read_list(&poll.chair, &community);
     let first = &list["tasks"][0];
     let tasks = list["tasks"].as_array().unwrap();
-    assert_eq!((&first["kind"], &first["urgency"]), (&json!("name_trustees"), &json!("blocking")), "{list}");
+    assert_eq!(
+        (&first["kind"], &first["urgency"]),
+        (&json!("name_trustees"), &json!("blocking")),
+        "{list}"
+    );
     assert_eq!((&first["due"], &first["when"]["zh"]), (&json!(day(server, 1)), &json!("明天到期")));
     assert_eq!(tasks[1]["urgency"], "overdue");
-    assert_eq!(tasks.iter().filter(|task| task["kind"] == "finish_questions").count(), 2, "every draft is there");
+    assert_eq!(
+        tasks.iter().filter(|task| task["kind"] == "finish_questions").count(),
+        2,
+        "every draft is there"
+    );
 
     let row = read_first_row(server, &office);
     assert_eq!((&row["tasks"][0]["key"], &row["chair"]), (&first["key"], &json!(poll.chair.id)));
     assert_ne!(row["poll"]["title"], row["other_polls"][0]["title"]);
     let of_office = read_list(&server.signs_in(&office.1, PASSWORD), &community);
-    for kind in ["name_trustees", "post_accounts", "post_agenda", "return_papers", "fill_seat", "issues_new"] {
-        let [own, summarized, supervised] = [&list, &row, &of_office].map(|list| find_task(list, kind));
+    for kind in [
+        "name_trustees",
+        "post_accounts",
+        "post_agenda",
+        "return_papers",
+        "fill_seat",
+        "issues_new",
+    ] {
+        let [own, summarized, supervised] =
+            [&list, &row, &of_office].map(|list| find_task(list, kind));
         for field in ["key", "due", "law", "urgency", "count", "screen"] {
-            assert_eq!((&own[field], &own[field]), (&summarized[field], &supervised[field]), "{kind} {field}");
+            assert_eq!(
+                (&own[field], &own[field]),
+                (&summarized[field], &supervised[field]),
+                "{kind} {field}"
+            );
         }
         assert_eq!(supervised["mine"], kind == "issues_new", "{kind}");
     }
@@ -201,7 +285,12 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let next = |poll: &Announced<'_>| read_list(&poll.chair, &community)["tasks"][0]["kind"].take();
     make_key(server, &poll);
     assert_eq!(next(&poll), "lock_voters");
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     assert_eq!(next(&poll), "lock_opening");
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
     assert_ne!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "blocking");
@@ -215,26 +304,49 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
     let term = enter_resignation(server, &chair, &community, 0);
     let before = read_list(&chair, &community);
     let papers = find_task(&before, "return_papers");
-    assert_eq!((&papers["title"]["zh"], &papers["only_tick"]), (&json!("收回钱八保管的资料"), &json!(true)));
-    let tick = format!("/api/v1/communities/{community}/duties/return_papers/{}/tick", papers["subject"].as_str().unwrap());
+    assert_eq!(
+        (&papers["title"]["zh"], &papers["only_tick"]),
+        (&json!("收回钱八保管的资料"), &json!(true))
+    );
+    let tick = format!(
+        "/api/v1/communities/{community}/duties/return_papers/{}/tick",
+        papers["subject"].as_str().unwrap()
+    );
     chair.request("PUT", &tick).send().ok(204);
     let draft = chair.post(&format!("{term}/polls"), &json!({ "purpose": "by_election" })).ok(201);
 
     let after = read_list(&chair, &community);
-    assert_eq!((&after["done"][0]["title"], &after["done"][0]["subject"]), (&papers["title"], &papers["subject"]));
-    assert!(!list_kinds(&after).iter().any(|kind| ["return_papers", "fill_seat"].contains(kind)), "{after}");
+    assert_eq!(
+        (&after["done"][0]["title"], &after["done"][0]["subject"]),
+        (&papers["title"], &papers["subject"])
+    );
+    assert!(
+        !list_kinds(&after).iter().any(|kind| ["return_papers", "fill_seat"].contains(kind)),
+        "{after}"
+    );
     let seat = find_task(&before, "fill_seat");
     let step = find_task(&after, "publish_roll");
-    assert_eq!((&step["poll"], &step["due"], &step["law"]), (&draft["id"], &seat["due"], &seat["law"]));
+    assert_eq!(
+        (&step["poll"], &step["due"], &step["law"]),
+        (&draft["id"], &seat["due"], &seat["law"])
+    );
 
     // Whoever has sold keeps the flat's vote until the roll is corrected.
     let members = current(&chair, &community)["members"].take();
-    let seller = members.as_array().unwrap().iter().find(|member| member["name"] == "李四").unwrap();
-    let answer = chair.post(&format!("{term}/events"), &json!({ "kind": "sold_flat", "member": seller["id"] }));
+    let seller =
+        members.as_array().unwrap().iter().find(|member| member["name"] == "李四").unwrap();
+    let answer = chair
+        .post(&format!("{term}/events"), &json!({ "kind": "sold_flat", "member": seller["id"] }));
     assert!(answer.status < 300, "{}", answer.text);
     let sale = find_task(&read_list(&chair, &community), "record_sale").clone();
-    assert_eq!((&sale["title"]["zh"], &sale["screen"]), (&json!("把名册上的1栋1单元102改成新业主"), &json!("roll/1-1-102")));
-    chair.takes(&community, ROLL.replace("李四,990104196705178472", "王小明,99010419781216883X").as_bytes());
+    assert_eq!(
+        (&sale["title"]["zh"], &sale["screen"]),
+        (&json!("把名册上的1栋1单元102改成新业主"), &json!("roll/1-1-102"))
+    );
+    chair.takes(
+        &community,
+        ROLL.replace("李四,990104196705178472", "王小明,99010419781216883X").as_bytes(),
+    );
     assert!(!list_kinds(&read_list(&chair, &community)).contains(&"record_sale"));
 }
 
@@ -257,32 +369,59 @@ fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
 }
 
 fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
-    let by_election =
-        |seats: u16| json!({ "type": "committee", "title": "补选", "scope": "vacancies", "seats": seats, "alternates": 0 });
+    let by_election = |seats: u16| {
+        json!({
+            "type": "committee",
+            "title": "补选",
+            "scope": "vacancies",
+            "seats": seats,
+            "alternates": 0
+        })
+    };
     let stage = Stage::new(server, &[by_election(1)]);
     let chair = &stage.chair;
     let poll = &stage.poll;
     let community = stage.community.rsplit('/').next().unwrap();
     let version = chair.takes(community, ROLL.as_bytes())["id"].clone();
     let term = enter_resignation(server, chair, community, 5);
-    for (step, body) in
-        [("publish-roll", json!({ "roll_version": version })), ("open-nomination", json!({ "override_reason": "街道同意" }))]
-    {
-        chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(poll).etag()).json(&body).send().ok(200);
+    for (step, body) in [
+        ("publish-roll", json!({ "roll_version": version })),
+        ("open-nomination", json!({ "override_reason": "街道同意" })),
+    ] {
+        chair
+            .request("POST", &format!("{poll}/{step}"))
+            .header("If-Match", &chair.get(poll).etag())
+            .json(&body)
+            .send()
+            .ok(200);
     }
     let call = freeze_notice(chair, poll, "call_for_candidates");
-    let read_marks = || ["add_seats", "correct_call"].map(|kind| list_kinds(&read_list(chair, community)).contains(&kind));
+    let read_marks = || {
+        ["add_seats", "correct_call"]
+            .map(|kind| list_kinds(&read_list(chair, community)).contains(&kind))
+    };
     assert_eq!(read_marks(), [false, false]);
 
     let members = current(chair, community)["members"].take();
-    let leaver = members.as_array().unwrap().iter().find(|member| member["name"] == "孙七").unwrap();
-    chair.post(&format!("{term}/events"), &json!({ "kind": "resigned", "member": leaver["id"] })).ok(201);
-    assert_eq!((read_marks(), &current(chair, community)["outlook"]["polls"][0]["seats"]), ([true, false], &json!(1)));
-    chair.put(poll, &chair.get(poll).etag(), &json!({ "title": "补选", "items": [by_election(2)] })).ok(200);
+    let leaver =
+        members.as_array().unwrap().iter().find(|member| member["name"] == "孙七").unwrap();
+    chair
+        .post(&format!("{term}/events"), &json!({ "kind": "resigned", "member": leaver["id"] }))
+        .ok(201);
+    assert_eq!(
+        (read_marks(), &current(chair, community)["outlook"]["polls"][0]["seats"]),
+        ([true, false], &json!(1))
+    );
+    chair
+        .put(poll, &chair.get(poll).etag(), &json!({ "title": "补选", "items": [by_election(2)] }))
+        .ok(200);
     assert_eq!(read_marks(), [false, true]);
 
-    let (correction, draft) =
-        begun(chair, poll, &json!({ "kind": "correction", "corrects": chair.get(&call).ok(200)["digest"] }));
+    let (correction, draft) = begun(
+        chair,
+        poll,
+        &json!({ "kind": "correction", "corrects": chair.get(&call).ok(200)["digest"] }),
+    );
     chair.put(&correction, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
     froze(chair, &correction, "\"2\"").ok(200);
     let is_to_hang = || read_list(chair, community).to_string().contains("张贴《更正公告》");
@@ -296,28 +435,61 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let community = poll.community.clone();
     let announced = read_list(&poll.chair, &community);
     // Tellers take paper ballots from the first day on.
-    assert_eq!(find_task(&announced, "name_tellers")["due"], find_task(&announced, "name_trustees")["due"]);
+    assert_eq!(
+        find_task(&announced, "name_tellers")["due"],
+        find_task(&announced, "name_trustees")["due"]
+    );
     let public = format!("/api/v1/public/polls/{}", poll.poll);
     let others = format!("/api/v1/public/communities/{community}");
     let read_marks = || {
-        let [listed, estate] = [format!("{others}/polls"), others.clone()].map(|path| server.get(&path).ok(200));
-        [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]].map(|view| view["never_began"] == true)
+        let [listed, estate] =
+            [format!("{others}/polls"), others.clone()].map(|path| server.get(&path).ok(200));
+        [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]]
+            .map(|view| view["never_began"] == true)
     };
     let closes = time(server.get(&public).ok(200)["meeting"]["closes"].as_str().unwrap());
-    poll.wait(server, u32::try_from((closes - server.now().as_millisecond()) / 1000).unwrap() - 600);
+    poll.wait(
+        server,
+        u32::try_from((closes - server.now().as_millisecond()) / 1000).unwrap() - 600,
+    );
     let overdue = read_list(&poll.chair, &community);
-    assert!(overdue["polls"][0]["note"]["zh"].as_str().unwrap().ends_with("开始投票，现在还没有开始"), "{overdue}");
-    assert!(find_task(&overdue, "name_trustees")["details"].to_string().contains("原定的开始时间已经过了"), "{overdue}");
-    assert!(find_task(&overdue, "name_trustees")["details"].to_string().contains("剩下的时间不到规定的"), "{overdue}");
-    assert_eq!((read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")), ([false; 3], false));
+    assert!(
+        overdue["polls"][0]["note"]["zh"].as_str().unwrap().ends_with("开始投票，现在还没有开始"),
+        "{overdue}"
+    );
+    assert!(
+        find_task(&overdue, "name_trustees")["details"]
+            .to_string()
+            .contains("原定的开始时间已经过了"),
+        "{overdue}"
+    );
+    assert!(
+        find_task(&overdue, "name_trustees")["details"]
+            .to_string()
+            .contains("剩下的时间不到规定的"),
+        "{overdue}"
+    );
+    assert_eq!(
+        (read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")),
+        ([false; 3], false)
+    );
     // From the same minute on for the owners and for the staff.
     poll.wait(server, 660);
     assert_eq!(read_marks(), [true; 3]);
     let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
     assert_eq!((&road["plan"], &road["warnings"]), (&json!([]), &json!([])));
-    assert_eq!(road["next"]["blockers"].as_array().unwrap().iter().map(|one| &one["code"]).collect::<Vec<_>>(), ["too_late"]);
+    assert_eq!(
+        road["next"]["blockers"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| &one["code"])
+            .collect::<Vec<_>>(),
+        ["too_late"]
+    );
     let lapsed = read_list(&poll.chair, &community);
-    let of_poll = lapsed["tasks"].as_array().unwrap().iter().filter(|task| task["poll"] == poll.poll);
+    let of_poll =
+        lapsed["tasks"].as_array().unwrap().iter().filter(|task| task["poll"] == poll.poll);
     assert_eq!(of_poll.map(|task| &task["kind"]).collect::<Vec<_>>(), ["cancel_lapsed"]);
     assert_eq!(find_task(&lapsed, "cancel_lapsed")["urgency"], "blocking");
     assert_eq!(lapsed["polls"][0]["note"]["zh"], "投票时间已经过了，投票没有开始");
@@ -332,33 +504,73 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     desk.gives(0);
     desk.votes(1);
     let read_counts = |chair: &Person<'_>| {
-        let page = chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
+        let page =
+            chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
         let road = chair.get(&format!("{path}/road")).ok(200);
-        let warning = road["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == "undelivered").unwrap();
+        let warning = road["warnings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|warning| warning["code"] == "undelivered")
+            .unwrap();
         let task = find_task(&read_list(chair, &community), "deliveries").clone();
-        assert_eq!((&page["count"], &task["count"], &warning["words"]["zh"]), (&json!(4), &json!(4), &json!("4 户没有送达记录")));
+        assert_eq!(
+            (&page["count"], &task["count"], &warning["words"]["zh"]),
+            (&json!(4), &json!(4), &json!("4 户没有送达记录"))
+        );
         (task["urgency"].clone(), warning["overdue"].clone())
     };
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
     let voting = read_list(&desk.open.poll.chair, &community);
     let position = |kind| list_kinds(&voting).iter().position(|listed| *listed == kind).unwrap();
-    assert_eq!(position("deliveries") + 1, position("remind_voters"), "four of six have no slip: {voting}");
-    assert!(find_task(&voting, "deliveries")["hint"]["zh"].as_str().unwrap().starts_with("投票已经开始，请马上办"), "{voting}");
-    assert!(find_task(&voting, "remind_voters")["title"]["zh"].as_str().unwrap().starts_with("还差 3 人、"), "{voting}");
-    assert_eq!((&voting["polls"][0]["turnout"]["took_part"]["people"], &voting["polls"][0]["stage"]), (&json!(1), &json!(3)));
+    assert_eq!(
+        position("deliveries") + 1,
+        position("remind_voters"),
+        "four of six have no slip: {voting}"
+    );
+    assert!(
+        find_task(&voting, "deliveries")["hint"]["zh"]
+            .as_str()
+            .unwrap()
+            .starts_with("投票已经开始，请马上办"),
+        "{voting}"
+    );
+    assert!(
+        find_task(&voting, "remind_voters")["title"]["zh"]
+            .as_str()
+            .unwrap()
+            .starts_with("还差 3 人、"),
+        "{voting}"
+    );
+    assert_eq!(
+        (&voting["polls"][0]["turnout"]["took_part"]["people"], &voting["polls"][0]["stage"]),
+        (&json!(1), &json!(3))
+    );
 
     desk.closes();
     // They can still be recorded, so nothing is missed.
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
     let chair = &desk.open.poll.chair;
     let lists = format!("/api/v1/communities/{community}/lists");
-    let survey =
-        json!({ "purpose": "opinion", "title": "充电棚", "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
+    let survey = json!({
+        "purpose": "opinion",
+        "title": "充电棚",
+        "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }]
+    });
     let survey = chair.post(&lists, &survey).ok(201);
-    chair.request("POST", &format!("{lists}/{}/publish", survey["id"].as_str().unwrap())).send().ok(200);
+    chair
+        .request("POST", &format!("{lists}/{}/publish", survey["id"].as_str().unwrap()))
+        .send()
+        .ok(200);
     let counting = read_list(chair, &community);
-    assert_eq!((&counting["lists"][0]["id"], &counting["lists"][0]["title"]), (&survey["id"], &json!("充电棚")));
-    assert_eq!((&counting["tasks"][0]["kind"], &counting["tasks"][0]["screen"]), (&json!("finish_count"), &json!("count")));
+    assert_eq!(
+        (&counting["lists"][0]["id"], &counting["lists"][0]["title"]),
+        (&survey["id"], &json!("充电棚"))
+    );
+    assert_eq!(
+        (&counting["tasks"][0]["kind"], &counting["tasks"][0]["screen"]),
+        (&json!("finish_count"), &json!("count"))
+    );
     assert!(counting["tasks"][0]["details"].to_string().contains("不能再补送达记录"), "{counting}");
     assert_eq!(read_list(&desk.tellers[0], &community)["tasks"][0]["urgency"], "blocking");
     let row = read_first_row(server, &supervise(server, &community));
@@ -371,15 +583,25 @@ fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(serv
     let community = &open.poll.community;
     let path = &open.poll.path;
     let assert_count = |count: i64| {
-        let page = chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
-        assert_eq!((count_undelivered(chair, community), &page["count"]), (json!(count), &json!(count)));
+        let page =
+            chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
+        assert_eq!(
+            (count_undelivered(chair, community), &page["count"]),
+            (json!(count), &json!(count))
+        );
     };
     let deliver = |voter: usize| {
         let record = json!({ "serial": open.voters[voter].serial, "how": "letterbox" });
-        chair.post(&format!("{path}/slips/deliveries"), &record).ok(201)["id"].as_str().unwrap().to_owned()
+        chair.post(&format!("{path}/slips/deliveries"), &record).ok(201)["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     let retract = |id: &str| {
-        let answer = chair.post(&format!("{path}/slips/deliveries/{id}/take-back"), &json!({ "because": "other_slip" }));
+        let answer = chair.post(
+            &format!("{path}/slips/deliveries/{id}/take-back"),
+            &json!({ "because": "other_slip" }),
+        );
         assert!(answer.status < 300, "{}", answer.text);
     };
     assert_count(6);
@@ -390,19 +612,34 @@ fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(serv
     retract(&records[1]);
     assert_count(4);
     for voter in [1, 5] {
-        chair.post(&format!("{path}/voters/{}/slip/void", open.voters[voter].number), &json!({ "because": "other" })).ok(204);
+        chair
+            .post(
+                &format!("{path}/voters/{}/slip/void", open.voters[voter].number),
+                &json!({ "because": "other" }),
+            )
+            .ok(204);
     }
     assert_count(5);
 
     // Any message can stand for the one that carries a slip.
-    let sms = chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send().ok(202);
+    let sms = chair
+        .request("POST", &format!("/api/v1/communities/{community}/messages/trial"))
+        .send()
+        .ok(202);
     let message = sms["id"].as_str().unwrap();
     let number = open.voters[3].number;
-    alter(server, &format!("UPDATE slips SET sent = 'digest', message = '{message}' WHERE number = {number}"));
+    alter(
+        server,
+        &format!("UPDATE slips SET sent = 'digest', message = '{message}' WHERE number = {number}"),
+    );
     assert_count(4);
-    let is_sent = |row: &Value| row["id"] == message && row["state"] != "waiting" && row["state"] != "sending";
+    let is_sent = |row: &Value| {
+        row["id"] == message && row["state"] != "waiting" && row["state"] != "sending"
+    };
     let messages = format!("/api/v1/communities/{community}/messages");
-    wait_for("the message is sent", || chair.get(&messages).ok(200)["items"].as_array().unwrap().iter().any(is_sent));
+    wait_for("the message is sent", || {
+        chair.get(&messages).ok(200)["items"].as_array().unwrap().iter().any(is_sent)
+    });
     alter(server, "UPDATE messages SET state = 'failed', because = 'undeliverable'");
     assert_count(5);
 }
@@ -411,19 +648,31 @@ fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server:
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let roll_with = |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
+    let roll_with =
+        |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
     chair.takes(&community, roll_with(2).as_bytes());
     let polls = ["1", "2"].map(|building| {
-        let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶", "text": "重做防水。" }]);
-        let draft =
-            json!({ "title": "屋顶维修", "convener": "owners_committee", "items": items, "extent": [{ "building": building }] });
+        let items = json!([{
+            "type": "matter",
+            "subject": "use_of_fund",
+            "title": "是否维修屋顶",
+            "text": "重做防水。"
+        }]);
+        let draft = json!({
+            "title": "屋顶维修",
+            "convener": "owners_committee",
+            "items": items,
+            "extent": [{ "building": building }]
+        });
         chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201)["id"].take()
     });
     let read_titles = || {
         let list = read_list(&chair, &community);
-        polls
-            .each_ref()
-            .map(|id| list["tasks"].as_array().unwrap().iter().find(|task| task["poll"] == *id).unwrap()["title"]["zh"].clone())
+        polls.each_ref().map(|id| {
+            list["tasks"].as_array().unwrap().iter().find(
+                    |task| task["poll"] == *id
+                ).unwrap()["title"]["zh"].clone()
+        })
     };
     assert_eq!(read_titles(), ["定下 1 组房屋怎么算票", "公布业主名册"]);
     chair.takes(&community, roll_with(3).as_bytes());
@@ -436,7 +685,12 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     let mut chair = operator.brings(&community, "chair");
     chair.takes(&community, ROLL.as_bytes());
     let lists = format!("/api/v1/communities/{community}/lists");
-    let survey = json!({ "purpose": "opinion", "title": "充电棚", "days": 7, "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
+    let survey = json!({
+        "purpose": "opinion",
+        "title": "充电棚",
+        "days": 7,
+        "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }]
+    });
     let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
     for (days, is_ending) in [(1, false), (4, true), (3, false)] {
@@ -452,7 +706,10 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     chair.request("POST", &format!("{lists}/{id}/close")).send().ok(200);
     let ended = read_list(&chair, &community);
     assert_eq!(
-        (&find_task(&ended, "list_ended")["screen"], list_kinds(&ended).contains(&"lists_to_close")),
+        (
+            &find_task(&ended, "list_ended")["screen"],
+            list_kinds(&ended).contains(&"lists_to_close")
+        ),
         (&late["screen"], false)
     );
     wait_days(server, &mut chair, 8);
@@ -463,12 +720,18 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let mut chair = operator.brings(&community, "chair");
-    assert_eq!(read_list(&chair, &community)["voting_years"], json!({ "election": 2026, "other": 2026 }));
+    assert_eq!(
+        read_list(&chair, &community)["voting_years"],
+        json!({ "election": 2026, "other": 2026 })
+    );
     // To the middle of November: only an election takes until the new year.
     for _ in 0..6 {
         wait_days(server, &mut chair, 43);
     }
-    assert_eq!(read_list(&chair, &community)["voting_years"], json!({ "election": 2027, "other": 2026 }));
+    assert_eq!(
+        read_list(&chair, &community)["voting_years"],
+        json!({ "election": 2027, "other": 2026 })
+    );
     let term = enter_resignation(server, &chair, &community, 0);
     let draft = chair.post(&format!("{term}/polls"), &json!({ "purpose": "by_election" })).ok(201);
     assert_eq!(draft["title"], "湖光小区2027年补选业主委员会委员");
@@ -484,7 +747,11 @@ fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     assert_eq!((&of_chair["mine"], &of_chair["roles"]), (&json!(false), &json!(["teller"])));
     assert_ne!(of_chair["urgency"], "optional");
     tellers[0].post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
-    assert!([chair, &tellers[1]].iter().all(|person| !read_list(person, community).to_string().contains("print_papers")));
+    assert!(
+        [chair, &tellers[1]]
+            .iter()
+            .all(|person| !read_list(person, community).to_string().contains("print_papers"))
+    );
 }
 
 fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
@@ -497,7 +764,12 @@ fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
     let list = read_list(&stage.chair, &community);
     let row = read_first_row(server, &supervise(server, &community));
     for task in [&list, &row].map(|list| find_task(list, "objections")) {
-        assert!(last_day.is_string() && task["due"] == last_day && task["hint"]["zh"] == "答复完，才能进入下一步", "{task}");
+        assert!(
+            last_day.is_string()
+                && task["due"] == last_day
+                && task["hint"]["zh"] == "答复完，才能进入下一步",
+            "{task}"
+        );
     }
     // No rule sets that day, so nobody is called late.
     stage.wait_for("roll");
@@ -514,26 +786,42 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
     let draft = json!({ "title": "草稿", "items": [matter("是否维修屋顶")] });
     let draft = poll.chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201);
     let draft = format!("/api/v1/communities/{community}/polls/{}", draft["id"].as_str().unwrap());
-    let cancel = poll.chair.request("POST", &format!("{draft}/cancel")).header("If-Match", &poll.chair.get(&draft).etag());
+    let cancel = poll
+        .chair
+        .request("POST", &format!("{draft}/cancel"))
+        .header("If-Match", &poll.chair.get(&draft).etag());
     cancel.json(&json!({ "reason": "建错了" })).send().ok(200);
-    let is_asked = |poll: &Announced<'_>| list_kinds(&read_list(&poll.chair, &community)).contains(&"post_cancellation");
+    let is_asked = |poll: &Announced<'_>| {
+        list_kinds(&read_list(&poll.chair, &community)).contains(&"post_cancellation")
+    };
     assert!(!is_asked(&poll), "no owner has seen a draft");
 
     poll.step("cancel", &json!({ "reason": "名册有误" }));
     let list = read_list(&poll.chair, &community);
     assert_eq!(list_kinds(&list)[0], "post_cancellation");
     assert_eq!(list["tasks"][0]["screen"], format!("board/new?cancelled={}", poll.poll));
-    assert_eq!([&list["tasks"][0]["poll"], &find_task(&list, "poll_missing")["poll"]], [&json!(poll.poll); 2]);
+    assert_eq!(
+        [&list["tasks"][0]["poll"], &find_task(&list, "poll_missing")["poll"]],
+        [&json!(poll.poll); 2]
+    );
 
     // Two more polls are cancelled, one of them with the same title.
-    let version = poll.chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let version = poll.chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)
+        ["items"][0]["id"]
+        .clone();
     let [twin, lift] = ["业主大会", "业主大会（电梯）"].map(|title| {
         let polls = format!("/api/v1/communities/{community}/polls");
-        let id = poll.chair.post(&polls, &json!({ "title": title, "items": [matter("是否维修屋顶")] })).ok(201)["id"].clone();
+        let id = poll
+            .chair
+            .post(&polls, &json!({ "title": title, "items": [matter("是否维修屋顶")] }))
+            .ok(201)["id"]
+            .clone();
         let id = id.as_str().unwrap().to_owned();
         let path = format!("{polls}/{id}");
-        for (step, body) in [("publish-roll", json!({ "roll_version": version })), ("cancel", json!({ "reason": "名册有误" }))]
-        {
+        for (step, body) in [
+            ("publish-roll", json!({ "roll_version": version })),
+            ("cancel", json!({ "reason": "名册有误" })),
+        ] {
             let request = poll.chair.request("POST", &format!("{path}/{step}"));
             request.header("If-Match", &poll.chair.get(&path).etag()).json(&body).send().ok(200);
         }
@@ -549,7 +837,11 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
         let entry = json!({ "kind": "notice", "title": title, "text": text });
         poll.chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201);
         let list = read_list(&poll.chair, &community);
-        let tasks = list["tasks"].as_array().unwrap().iter().filter(|task| task["kind"] == "post_cancellation");
+        let tasks = list["tasks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|task| task["kind"] == "post_cancellation");
         let polls = tasks.map(|task| task["screen"].as_str().unwrap().rsplit('=').next().unwrap());
         assert_eq!(polls.collect::<Vec<_>>(), untold, "{title}");
     }
@@ -564,31 +856,51 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
     let path = enter_resignation(server, &chair, &community, 0);
     let find_id = |name: &str| {
         let term = current(&chair, &community);
-        term["members"].as_array().unwrap().iter().find(|member| member["name"] == name).unwrap()["id"].clone()
+        term["members"].as_array().unwrap().iter().find(
+            |member| member["name"] == name
+        ).unwrap()["id"].clone()
     };
     let set_deputy = |name: &str| {
         let term = current(&chair, &community);
         let offices = json!({
-            "starts_on": term["starts_on"], "ends_on": term["ends_on"], "director": find_id("张三"), "deputies": [find_id(name)],
+            "starts_on": term["starts_on"],
+            "ends_on": term["ends_on"],
+            "director": find_id("张三"),
+            "deputies": [find_id(name)],
         });
         chair.put(&path, &format!("\"{}\"", term["version"]), &offices).ok(200);
     };
     let is_asked = || list_kinds(&read_list(&chair, &community)).contains(&"choose_deputy");
     assert!(!is_asked(), "this committee never had one");
     set_deputy("李四");
-    let answer = chair.post(&format!("{path}/events"), &json!({ "kind": "resigned", "member": find_id("李四") }));
+    let answer = chair
+        .post(&format!("{path}/events"), &json!({ "kind": "resigned", "member": find_id("李四") }));
     assert!(answer.status < 300 && is_asked(), "{}", answer.text);
     set_deputy("赵六");
     assert!(!is_asked());
 
-    let meeting = json!({ "day": day(server, 12), "time": "19:00", "place": "活动室", "agenda": ["补种草坪"] });
-    let meeting = chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
+    let meeting = json!({
+        "day": day(server, 12),
+        "time": "19:00",
+        "place": "活动室",
+        "agenda": ["补种草坪"]
+    });
+    let meeting =
+        chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
     let coming = read_list(&chair, &community)["meetings"][0].take();
     assert_eq!((&coming["id"], &coming["note"]), (&meeting["id"], &json!("19:00 活动室")));
     assert_eq!(read_list(&chair.brings(&community, "teller"), &community)["meetings"], json!([]));
-    step(&chair, &format!("/api/v1/communities/{community}/meetings/{}", meeting["id"].as_str().unwrap()), "agenda").ok(200);
+    step(
+        &chair,
+        &format!("/api/v1/communities/{community}/meetings/{}", meeting["id"].as_str().unwrap()),
+        "agenda",
+    )
+    .ok(200);
     wait_days(server, &mut chair, 12);
-    assert_eq!(find_task(&read_list(&chair, &community), "post_resolutions")["hint"]["zh"], "会议定在今天 19:00，开完会再填");
+    assert_eq!(
+        find_task(&read_list(&chair, &community), "post_resolutions")["hint"]["zh"],
+        "会议定在今天 19:00，开完会再填"
+    );
     wait_days(server, &mut chair, 1);
     assert_eq!(read_list(&chair, &community)["meetings"], json!([]));
 }

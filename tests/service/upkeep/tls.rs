@@ -1,4 +1,5 @@
-//! A database that is reached by TLS only, as managed ones are, with certificates that were made here.
+//! A database that is reached by TLS only, as managed ones are, with certificates that were made
+//! here.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
@@ -9,8 +10,9 @@ use crate::support::cluster::{is_root, programs};
 use crate::support::server::program;
 use crate::upkeep::backups::{rotate, wrap_pg_dump};
 
-/// A cluster at a port of this machine that takes only encrypted connections with a password. `ca.crt` has signed the certificate of
-/// `localhost`; by order it takes one that has signed itself.
+/// A cluster at a port of this machine that takes only encrypted connections with a password.
+/// `ca.crt` has signed the certificate of `localhost`; by order it takes one that has signed
+/// itself.
 const KEEPER: &str = r#"
 set -eu
 bin=$1 dir=$2 port=$3
@@ -72,20 +74,36 @@ impl Encrypted {
         let mut first = String::new();
         said.read_line(&mut first).unwrap();
         let log = |name: &str| std::fs::read_to_string(dir.join(name)).unwrap_or_default();
-        assert_eq!(first.trim(), "ready", "{}{}{}", log("openssl.log"), log("start.log"), log("postgres.log"));
+        assert_eq!(
+            first.trim(),
+            "ready",
+            "{}{}{}",
+            log("openssl.log"),
+            log("start.log"),
+            log("postgres.log")
+        );
         Self { keeper, said, dir, port }
     }
 
     /// The server shows another certificate from now on.
     fn shows(&mut self, certificate: &str) {
-        self.keeper.stdin.as_mut().unwrap().write_all(format!("{certificate}\n").as_bytes()).unwrap();
+        self.keeper
+            .stdin
+            .as_mut()
+            .unwrap()
+            .write_all(format!("{certificate}\n").as_bytes())
+            .unwrap();
         let mut said = String::new();
         self.said.read_line(&mut said).unwrap();
         assert_eq!(said.trim(), "done");
     }
 
     fn url(&self, host: &str, mode: &str, root: &str) -> String {
-        let root = if root.is_empty() { String::new() } else { format!("&sslrootcert={}", self.dir.join(root).display()) };
+        let root = if root.is_empty() {
+            String::new()
+        } else {
+            format!("&sslrootcert={}", self.dir.join(root).display())
+        };
         format!("postgres://yepiao:a%3Ab%25c@{host}:{}/postgres?sslmode={mode}{root}", self.port)
     }
 }
@@ -104,15 +122,26 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
     let migrate = |url: &str| program(&["migrate", "--database", url]);
     assert!(migrate(&database.url("localhost", "disable", "")).impossible().contains("database"));
     assert!(migrate(&database.url("localhost", "require", "")).ok().contains("applied"));
-    for (host, mode, root) in [("localhost", "verify-full", "ca.crt"), ("127.0.0.1", "verify-ca", "ca.crt")] {
-        assert!(migrate(&database.url(host, mode, root)).ok().contains("nothing to do"), "{host} {mode} {root}");
+    for (host, mode, root) in
+        [("localhost", "verify-full", "ca.crt"), ("127.0.0.1", "verify-ca", "ca.crt")]
+    {
+        assert!(
+            migrate(&database.url(host, mode, root)).ok().contains("nothing to do"),
+            "{host} {mode} {root}"
+        );
     }
     // A backup takes the same way, and its password is on no command line.
     let backups = tempfile::tempdir().unwrap();
     wrap_pg_dump(backups.path(), r#"echo "$@" > "$0.arguments"; exec "$REAL" "$@""#);
-    rotate(&database.url("localhost", "verify-full", "ca.crt"), backups.path(), "", backups.path()).ok();
+    rotate(&database.url("localhost", "verify-full", "ca.crt"), backups.path(), "", backups.path())
+        .ok();
     let arguments = std::fs::read_to_string(backups.path().join("pg_dump.arguments")).unwrap();
-    assert!(arguments.contains("user='yepiao'") && !arguments.contains("a:b") && !arguments.contains("a%3Ab"), "{arguments}");
+    assert!(
+        arguments.contains("user='yepiao'")
+            && !arguments.contains("a:b")
+            && !arguments.contains("a%3Ab"),
+        "{arguments}"
+    );
     for (host, mode, root, why) in [
         ("127.0.0.1", "verify-full", "ca.crt", "not valid for name"),
         ("localhost", "verify-full", "other.crt", "UnknownIssuer"),
@@ -124,7 +153,8 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
         assert!(said.contains(why), "{host} {mode} {root}: {said}");
         assert!(!said.contains("a%3Ab") && !said.contains("a:b"), "no password in it: {said}");
     }
-    // Without `sslmode` TLS is tried first; with `allow` second. The first of two hosts does not answer.
+    // Without `sslmode` TLS is tried first; with `allow` second. The first of two hosts does not
+    // answer.
     let bare = database.url("localhost", "require", "").replace("sslmode=require", "");
     for url in [bare.clone(), format!("{bare}ssl=true"), format!("{bare}sslmode=allow")] {
         migrate(&url).ok();
@@ -132,8 +162,14 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
     let closed = TcpListener::bind("127.0.0.1:0").unwrap();
     let two = format!("127.0.0.1:{},localhost", closed.local_addr().unwrap().port());
     migrate(&format!("{}&connect_timeout=2", database.url(&two, "verify-full", "ca.crt"))).ok();
-    assert!(migrate(&database.url("localhost", "verify-ca", "")).impossible().contains("sslrootcert"));
-    assert!(migrate(&format!("{bare}channel_binding=require")).impossible().contains("channel_binding=require is not supported"));
+    assert!(
+        migrate(&database.url("localhost", "verify-ca", "")).impossible().contains("sslrootcert")
+    );
+    assert!(
+        migrate(&format!("{bare}channel_binding=require"))
+            .impossible()
+            .contains("channel_binding=require is not supported")
+    );
     let said = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).impossible();
     assert!(said.contains("%25") && !said.contains("Secret"), "{said}");
 
@@ -142,26 +178,57 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
         database.shows(certificate);
         migrate(&database.url("localhost", "require", "")).ok();
         for version in ["TLSv1.2", "TLSv1.3"] {
-            migrate(&format!("{}&ssl_max_protocol_version={version}", database.url("localhost", "verify-full", "ca.crt"))).ok();
+            migrate(&format!(
+                "{}&ssl_max_protocol_version={version}",
+                database.url("localhost", "verify-full", "ca.crt")
+            ))
+            .ok();
         }
-        assert!(migrate(&database.url("127.0.0.1", "verify-full", "ca.crt")).impossible().contains("not valid for name"));
-        assert!(migrate(&database.url("localhost", "verify-full", "namesake.crt")).impossible().contains("TLS"));
+        assert!(
+            migrate(&database.url("127.0.0.1", "verify-full", "ca.crt"))
+                .impossible()
+                .contains("not valid for name")
+        );
+        assert!(
+            migrate(&database.url("localhost", "verify-full", "namesake.crt"))
+                .impossible()
+                .contains("TLS")
+        );
     }
     database.shows("elsewhere");
-    assert!(migrate(&database.url("localhost", "verify-full", "elsewhere.crt")).impossible().contains("not valid for name"));
+    assert!(
+        migrate(&database.url("localhost", "verify-full", "elsewhere.crt"))
+            .impossible()
+            .contains("not valid for name")
+    );
     database.shows("expired");
-    assert!(migrate(&database.url("localhost", "verify-full", "expired.crt")).impossible().contains("expired,"));
+    assert!(
+        migrate(&database.url("localhost", "verify-full", "expired.crt"))
+            .impossible()
+            .contains("expired,")
+    );
     database.shows("self");
     migrate(&database.url("localhost", "verify-full", "self.crt")).ok();
-    assert!(migrate(&database.url("127.0.0.1", "verify-full", "self.crt")).impossible().contains("not valid for name"));
+    assert!(
+        migrate(&database.url("127.0.0.1", "verify-full", "self.crt"))
+            .impossible()
+            .contains("not valid for name")
+    );
     migrate(&database.url("localhost", "verify-full", "ca.crt")).impossible();
 
     // The password can stand in the library's file, by the server's own host and port.
     let file = database.dir.join("pgpass");
-    std::fs::write(&file, format!("localhost:{}:postgres:yepiao:a\\:b%c\n", database.port)).unwrap();
+    std::fs::write(&file, format!("localhost:{}:postgres:yepiao:a\\:b%c\n", database.port))
+        .unwrap();
     std::fs::set_permissions(&file, std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
-    let url = database.url("localhost", "require", "").replace("yepiao:a%3Ab%25c@", "") + "&user=yepiao";
+    let url =
+        database.url("localhost", "require", "").replace("yepiao:a%3Ab%25c@", "") + "&user=yepiao";
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-    let out = command.args(["migrate", "--database", &url]).env_clear().env("PGPASSFILE", &file).output().unwrap();
+    let out = command
+        .args(["migrate", "--database", &url])
+        .env_clear()
+        .env("PGPASSFILE", &file)
+        .output()
+        .unwrap();
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
 }

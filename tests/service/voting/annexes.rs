@@ -1,4 +1,5 @@
-//! Annexes: uploaded by the staff, named by a poll, and open to everybody from the announcement until the record is erased.
+//! Annexes: uploaded by the staff, named by a poll, and open to everybody from the announcement
+//! until the record is erased.
 
 use std::io::{Cursor, Write as _};
 
@@ -30,7 +31,11 @@ fn path_of(annex: &Value) -> String {
 
 fn zip_of(name: &str, content: &[u8]) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
-    zip.start_file(name, zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored)).unwrap();
+    zip.start_file(
+        name,
+        zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored),
+    )
+    .unwrap();
     zip.write_all(content).unwrap();
     zip.finish().unwrap().into_inner()
 }
@@ -38,13 +43,23 @@ fn zip_of(name: &str, content: &[u8]) -> Vec<u8> {
 fn the_digest_is_that_of_the_stored_file(server: &Server) {
     let Stage { chair, community, .. } = Stage::new(server, &[matter("是否续聘")]);
     let contract = attach(&chair, &community, "合同", PAPER.as_bytes());
-    assert_eq!(contract, json!({ "title": "合同", "sha256": Digest::of(PAPER.as_bytes()).to_string(), "bytes": PAPER.len() }));
+    assert_eq!(
+        contract,
+        json!({
+            "title": "合同",
+            "sha256": Digest::of(PAPER.as_bytes()).to_string(),
+            "bytes": PAPER.len()
+        })
+    );
     assert_eq!(attach(&chair, &community, "合同", PAPER.as_bytes()), contract);
     assert_eq!(chair.get(&format!("{community}{}", path_of(&contract))).text, PAPER);
 
     let picture = attach(&chair, &community, "屋顶", &photo(60, 80));
     let stored = chair.get(&format!("{community}{}", path_of(&picture))).bytes;
-    assert_eq!((&picture["sha256"], &picture["bytes"]), (&json!(Digest::of(&stored).to_string()), &json!(stored.len())));
+    assert_eq!(
+        (&picture["sha256"], &picture["bytes"]),
+        (&json!(Digest::of(&stored).to_string()), &json!(stored.len()))
+    );
     assert!(!contains(&stored, GPS.as_bytes()));
     let log = chair.get(&format!("{community}/audit?limit=200")).text;
     assert_eq!(log.matches("\"annex.uploaded\"").count(), 2);
@@ -88,7 +103,12 @@ pub(crate) fn pdf(words: &str) -> Vec<u8> {
 /// A poll with an annex in each place: its own, a matter's, a choice's and an offer's.
 fn naming([meeting, contract, plan, offer]: [&Value; 4]) -> Value {
     json!({ "title": "业主大会", "annexes": [meeting], "items": [
-        { "type": "matter", "subject": "property_company", "title": "是否解聘", "annexes": [contract] },
+        {
+            "type": "matter",
+            "subject": "property_company",
+            "title": "是否解聘",
+            "annexes": [contract]
+        },
         { "type": "choice", "subject": "property_company", "title": "选聘哪一家", "annexes": [plan],
             "offers": [{ "name": "安和物业" }, { "name": "绿园物业", "annexes": [offer] }] },
     ] })
@@ -119,16 +139,23 @@ fn a_draft_names_only_files_of_its_estate_with_their_size(server: &Server) {
         let id = operator.founds(name);
         (operator.brings(&id, "chair"), format!("/api/v1/communities/{id}"))
     });
-    let [ours, theirs] = [&here, &there].map(|(chair, community)| attach(chair, community, "合同", &pdf(community)));
+    let [ours, theirs] =
+        [&here, &there].map(|(chair, community)| attach(chair, community, "合同", &pdf(community)));
     let mut resized = ours.clone();
     resized["bytes"] = json!(1);
     let create = |annexes| here.0.post(&format!("{}/polls", here.1), &naming(annexes));
-    for (index, parent) in ["", "/items/0", "/items/1", "/items/1/offers/1"].into_iter().enumerate() {
-        for (wrong, field, code) in [(&theirs, "sha256", "annex_unknown"), (&resized, "bytes", "annex_size")] {
+    for (index, parent) in ["", "/items/0", "/items/1", "/items/1/offers/1"].into_iter().enumerate()
+    {
+        for (wrong, field, code) in
+            [(&theirs, "sha256", "annex_unknown"), (&resized, "bytes", "annex_size")]
+        {
             let mut annexes = [&ours; 4];
             annexes[index] = wrong;
             let error = &create(annexes).problem(422, "field_invalid")["errors"][0];
-            assert_eq!((&error["pointer"], &error["code"]), (&json!(format!("{parent}/annexes/0/{field}")), &json!(code)));
+            assert_eq!(
+                (&error["pointer"], &error["code"]),
+                (&json!(format!("{parent}/annexes/0/{field}")), &json!(code))
+            );
         }
     }
     assert_eq!(create([&ours; 4]).ok(201)["annexes"], json!([ours]));
@@ -162,23 +189,39 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
     stage.edits(&naming([&meeting, &unnamed, &plan, &offer])).problem(409, "wrong_state");
 
     let file = stage.public(&path_of(&contract));
-    let name = format!("inline; filename=\"annex.pdf\"; filename*=UTF-8''{}%5F%5F{}%5F.pdf", encoded("合同"), encoded("草案"));
-    assert_eq!((file.header("content-type"), file.header("content-disposition")), (Some("application/pdf"), Some(name.as_str())));
+    let name = format!(
+        "inline; filename=\"annex.pdf\"; filename*=UTF-8''{}%5F%5F{}%5F.pdf",
+        encoded("合同"),
+        encoded("草案")
+    );
+    assert_eq!(
+        (file.header("content-type"), file.header("content-disposition")),
+        (Some("application/pdf"), Some(name.as_str()))
+    );
     assert_eq!(file.header("x-content-type-options"), Some("nosniff"));
     let policy = file.header("content-security-policy").unwrap();
     assert!(policy.starts_with("default-src 'none'") && !policy.contains("script"), "{policy}");
     assert_eq!(stage.public(&path_of(&plan)).header("content-type"), Some("image/jpeg"));
-    let again = || server.request("GET", &format!("/api/v1/public/polls/{}{}", stage.id, path_of(&contract)));
+    let again = || {
+        server.request("GET", &format!("/api/v1/public/polls/{}{}", stage.id, path_of(&contract)))
+    };
     assert_eq!(again().header("If-None-Match", &file.etag()).send().status, 304);
     let rest = again().header("Range", "bytes=5-").send();
     assert_eq!((rest.status, rest.bytes.as_slice()), (206, &file.bytes[5..]));
 
     let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "meeting" }));
     stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(["北门"]))).ok(200);
-    let digest = froze(&stage.chair, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap().to_owned();
+    let digest =
+        froze(&stage.chair, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap().to_owned();
     let printed = server.get(&format!("/api/v1/public/notices/{digest}/print")).text;
-    let lines =
-        ["附件目录（4 份）", "1. 会议议程", "2. 合同/&lt;草案&gt;", "3. 屋顶照片", "4. 绿园报价", "第 2 项“绿园物业”的附件"];
+    let lines = [
+        "附件目录（4 份）",
+        "1. 会议议程",
+        "2. 合同/&lt;草案&gt;",
+        "3. 屋顶照片",
+        "4. 绿园报价",
+        "第 2 项“绿园物业”的附件",
+    ];
     assert!(lines.map(|line| printed.find(line).unwrap_or_else(|| panic!("{line}"))).is_sorted());
     let digits = offer["sha256"].as_str().unwrap();
     assert!(printed.contains(&format!("文件校验码 {} {} ", &digits[..8], &digits[8..16])));
@@ -188,7 +231,8 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
 
 fn a_file_is_kept_while_a_poll_names_it(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否续聘")]);
-    let [contract, shared, unnamed, renewed] = ["合同", "图纸", "没有用上", "又传一次"].map(|title| stage.attaches(title));
+    let [contract, shared, unnamed, renewed] =
+        ["合同", "图纸", "没有用上", "又传一次"].map(|title| stage.attaches(title));
     stage.edits(&naming([&shared, &contract, &contract, &contract])).ok(200);
     wait_days(server, &mut stage.chair, 6);
     stage.attaches("又传一次");
@@ -200,7 +244,9 @@ fn a_file_is_kept_while_a_poll_names_it(server: &Server) {
     stage.announces();
     stage.step("cancel", &json!({ "reason": "重新表决" })).ok(200);
     stage.chair.post(&format!("{}/polls", stage.community), &naming([&shared; 4])).ok(201);
-    let upcoming = |stage: &Stage<'_>| stage.chair.get(&format!("{}/retention", stage.community)).ok(200)["upcoming"].clone();
+    let upcoming = |stage: &Stage<'_>| {
+        stage.chair.get(&format!("{}/retention", stage.community)).ok(200)["upcoming"].clone()
+    };
     wait_days(server, &mut stage.chair, 3 * 365);
     wait_for("the erasure is announced", || upcoming(&stage) != json!([]));
     assert_eq!(stage.public(&path_of(&contract)).bytes, pdf("合同"));

@@ -25,15 +25,27 @@ fn choice() -> Value {
 }
 
 fn offer_names(item: &Value) -> Vec<String> {
-    item["offers"].as_array().unwrap().iter().map(|offer| offer["name"].as_str().unwrap().to_owned()).collect()
+    item["offers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|offer| offer["name"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn read_package(poll: &Announced<'_>) -> Value {
-    serde_json::from_str(&poll.chair.get(&format!("/api/v1/public/polls/{}/package.json", poll.poll)).text).unwrap()
+    serde_json::from_str(
+        &poll.chair.get(&format!("/api/v1/public/polls/{}/package.json", poll.poll)).text,
+    )
+    .unwrap()
 }
 
 fn answer_position(open: &Open<'_>, answer: &str) -> usize {
-    open.election.parameters().questions[0].answers.iter().position(|known| known == answer).unwrap()
+    open.election.parameters().questions[0]
+        .answers
+        .iter()
+        .position(|known| known == answer)
+        .unwrap()
 }
 
 fn create_run_off(poll: &Announced<'_>) -> Answer {
@@ -44,7 +56,8 @@ fn is_run_off_offered(poll: &Announced<'_>) -> bool {
     poll.chair.get("/api/v1/work").text.contains("\"run_off\"")
 }
 
-/// Each voter in turn casts one of the answers. Then the poll is counted and published. Returns the result of its first item.
+/// Each voter in turn casts one of the answers. Then the poll is counted and published. Returns the
+/// result of its first item.
 fn vote_and_publish(open: &mut Open<'_>, answers: &[&str]) -> Value {
     let teller = open.poll.appoints("teller");
     for (voter, answer) in answers.iter().enumerate() {
@@ -63,12 +76,22 @@ fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
     let create = |field: &str, value: Value| {
         let mut item = choice();
         item[field] = value;
-        chair.post(&format!("/api/v1/communities/{community}/polls"), &json!({ "title": "业主大会", "items": [item] }))
+        chair.post(
+            &format!("/api/v1/communities/{community}/polls"),
+            &json!({ "title": "业主大会", "items": [item] }),
+        )
     };
-    let pasted = json!({ "name": " 绿园\u{200b}物业\t", "cells": ["1.80 元\r\n含电梯费", ""], "amount": 1_200_000 });
+    let pasted = json!({
+        "name": " 绿园\u{200b}物业\t",
+        "cells": ["1.80 元\r\n含电梯费", ""],
+        "amount": 1_200_000
+    });
     let draft = create("offers", json!([pasted, offer("万家物业")])).ok(201);
     let item = &draft["items"][0];
-    assert_eq!(item["offers"][0], json!({ "name": "绿园物业", "cells": ["1.80 元\n含电梯费", ""], "amount": 1_200_000 }));
+    assert_eq!(
+        item["offers"][0],
+        json!({ "name": "绿园物业", "cells": ["1.80 元\n含电梯费", ""], "amount": 1_200_000 })
+    );
     assert_eq!((&item["offers"][1], &item["majority"]), (&offer("万家物业"), &json!("ordinary")));
     for absent in ["offer_seed", "follows", "run_off", "extent", "annexes"] {
         assert!(draft.get(absent).is_none(), "{absent}");
@@ -88,7 +111,8 @@ fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
     }
 
     // Offers may come in while the roll is published, but the announcement needs two.
-    let poll = create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
+    let poll =
+        create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
     let version = chair.takes(&community, roll(3).as_bytes())["id"].clone();
     let path = format!("/api/v1/communities/{community}/polls/{poll}");
     let poll = Announced { chair, community, poll, path, waited: 0 };
@@ -103,7 +127,10 @@ fn a_poll_that_uses_nothing_new_has_the_package_of_version_1(server: &Server) {
         r#"{{"community":"湖光小区","items":[{{"subject":"property_company","text":"","title":"是否选聘绿园物业","type":"matter"}}],"roll":{},"rules":{},"text":"","title":"业主大会","version":1}}"#,
         view["roll"]["digest"], view["rules"]["digest"]
     );
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}/package.json", poll.poll)).text, expected);
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}/package.json", poll.poll)).text,
+        expected
+    );
     assert!(view.get("offer_seed").is_none());
 }
 
@@ -113,25 +140,40 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
     item["offers"] = (1..=9).map(|number| offer(&format!("第{number}家"))).collect();
     let poll = Announced::asking(server, &roll(3), &json!([item]));
     let view = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
-    let announced_at: jiff::Timestamp = view["meeting"]["announced_at"].as_str().unwrap().parse().unwrap();
+    let announced_at: jiff::Timestamp =
+        view["meeting"]["announced_at"].as_str().unwrap().parse().unwrap();
     let seed = format!("{}-{}", poll.poll, announced_at.as_millisecond());
     assert_eq!(view["offer_seed"], seed);
     let mut drawn = offer_names(&item);
-    drawn.sort_by_key(|name| Digest::of(format!("yepiao/draw/v1|{seed}|{name}").as_bytes()).to_string());
+    drawn.sort_by_key(|name| {
+        Digest::of(format!("yepiao/draw/v1|{seed}|{name}").as_bytes()).to_string()
+    });
     let package = read_package(&poll);
     let expected: Value = drawn.iter().map(|name| offer(name)).collect();
-    assert_eq!((&view["items"][0]["offers"], &package["items"][0]["offers"]), (&expected, &expected));
+    assert_eq!(
+        (&view["items"][0]["offers"], &package["items"][0]["offers"]),
+        (&expected, &expected)
+    );
     assert_eq!(package["version"], 2);
 
     // Nobody is elected, so nothing asks for candidates.
     for path in [format!("{}/road", poll.path), "/api/v1/work".to_owned()] {
         let text = poll.chair.get(&path).text;
-        assert!(!text.contains("nominat") && !text.contains("candidate") && !text.contains("候选人"), "{text}");
+        assert!(
+            !text.contains("nominat") && !text.contains("candidate") && !text.contains("候选人"),
+            "{text}"
+        );
     }
-    let notice = poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": "meeting" })).text;
-    assert!(drawn.iter().all(|name| notice.contains(name)) && !notice.contains("候选人"), "{notice}");
+    let notice =
+        poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": "meeting" })).text;
     assert!(
-        ["得票最多不等于选定", "可以就前两名的方案进行第二轮表决", "方案对比表"].iter().all(|text| notice.contains(text)),
+        drawn.iter().all(|name| notice.contains(name)) && !notice.contains("候选人"),
+        "{notice}"
+    );
+    assert!(
+        ["得票最多不等于选定", "可以就前两名的方案进行第二轮表决", "方案对比表"]
+            .iter()
+            .all(|text| notice.contains(text)),
         "{notice}"
     );
 }
@@ -145,11 +187,18 @@ fn record_mandate(desk: &Desk<'_>, voter: usize, mut mandate: Value) {
     teller.request("POST", &folder).raw("application/pdf", PAPER.as_bytes()).send().ok(201);
 }
 
-/// Eleven of twelve vote, in every way there is: five for the first offer, four for the second, one for the third, one for none.
+/// Eleven of twelve vote, in every way there is: five for the first offer, four for the second, one
+/// for the third, one for none.
 fn count_first_round(desk: &mut Desk<'_>) -> Value {
     let [first, second, third] = OFFERS;
-    record_mandate(desk, 3, json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false }));
-    for (voter, answer) in [first, first, first, first, second, second, second, NONE_OF_THESE].into_iter().enumerate() {
+    record_mandate(
+        desk,
+        3,
+        json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false }),
+    );
+    for (voter, answer) in
+        [first, first, first, first, second, second, second, NONE_OF_THESE].into_iter().enumerate()
+    {
         desk.open.votes(&desk.tellers[0], voter, answer_position(&desk.open, answer), 1);
     }
     let proxy = json!({ "kind": "proxy", "agent": "司马代理", "id_number": "990104196705178472", "property_staff": false,
@@ -157,7 +206,10 @@ fn count_first_round(desk: &mut Desk<'_>) -> Value {
     record_mandate(desk, 9, proxy);
     let proxy_paper = desk.gives(9);
     let form = desk.does(0, "forms", &json!({})).text;
-    assert!(OFFERS.iter().chain(&[NONE_OF_THESE, "弃权"]).all(|answer| form.contains(answer)), "{form}");
+    assert!(
+        OFFERS.iter().chain(&[NONE_OF_THESE, "弃权"]).all(|answer| form.contains(answer)),
+        "{form}"
+    );
     assert_eq!(desk.takes(&proxy_paper, "by_agent").ok(200)["fate"], "valid");
     desk.votes(8);
     desk.votes(10);
@@ -191,12 +243,19 @@ fn open_draft<'s>(server: &'s Server, before: &Announced<'s>, draft: &Value) -> 
 }
 
 fn announce<'s>(server: &'s Server, poll: &mut Announced<'s>) {
-    let version = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"]["roll_version"].clone();
+    let version =
+        poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"]["roll_version"].clone();
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
-    let dates = |days| json!({ "opens": later(poll.waited, days), "closes": later(poll.waited, days + 10) });
+    let dates = |days| {
+        json!({
+            "opens": later(poll.waited, days),
+            "closes": later(poll.waited, days + 10)
+        })
+    };
     let request = poll.chair.request("POST", &format!("{}/announce", poll.path));
-    let hasty = request.header("If-Match", &poll.chair.get(&poll.path).etag()).json(&dates(2)).send();
+    let hasty =
+        request.header("If-Match", &poll.chair.get(&poll.path).etag()).json(&dates(2)).send();
     assert_eq!(hasty.status, 409, "a run-off has its own notice period: {}", hasty.text);
     poll.step("announce", &dates(21));
 }
@@ -208,14 +267,24 @@ fn assert_filed_sheets_name_the_offers(chair: &Person<'_>, path: &str, offers: &
         assert!(offers.iter().all(|offer| text.contains(offer)), "{sheet}: {text}");
     }
     let filing = chair.get(&format!("{path}/filing")).text;
-    assert!(["selection", "bids", "contract"].iter().all(|paper| filing.contains(&format!("\"{paper}\""))), "{filing}");
+    assert!(
+        ["selection", "bids", "contract"]
+            .iter()
+            .all(|paper| filing.contains(&format!("\"{paper}\""))),
+        "{filing}"
+    );
     assert_eq!(chair.get(&format!("{path}/filing/bundle")).status, 200);
 }
 
 /// A calendar that knows all years of two rounds.
 fn long_calendar() -> Vec<Value> {
     let years: Vec<i16> = (2020..2100).collect();
-    let calendar = json!({ "utc_offset_minutes": 480, "years": years, "holidays": [], "working_weekends": [] });
+    let calendar = json!({
+        "utc_offset_minutes": 480,
+        "years": years,
+        "holidays": [],
+        "working_weekends": []
+    });
     vec![json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "测试" })]
 }
 
@@ -224,19 +293,32 @@ fn three_companies_need_a_run_off(server: &Server) {
     let mut desk = Desk::asking(server, 12, &json!([choice()]), &long_calendar(), 3);
     let certified = count_first_round(&mut desk);
     let item = &certified["items"][0];
-    let people = OFFERS.map(|name| item["options"][answer_position(&desk.open, name)]["both"]["people"].as_u64().unwrap());
-    assert_eq!((people, &item["readings"]["by_rule"]["verdict"]), ([5, 4, 1], &json!("no_decision")), "{item}");
+    let people = OFFERS.map(|name| {
+        item["options"][answer_position(&desk.open, name)]["both"]["people"].as_u64().unwrap()
+    });
+    assert_eq!(
+        (people, &item["readings"]["by_rule"]["verdict"]),
+        ([5, 4, 1], &json!("no_decision")),
+        "{item}"
+    );
     assert_eq!(certified["participation"]["assisted"]["people"], 1);
     let round_one = &desk.open.poll;
     // Each of the three papers is the whole total of its answer.
-    assert_eq!(round_one.chair.get(&format!("{}/secrecy", round_one.path)).ok(200)["paper"]["exposed"], 3);
+    assert_eq!(
+        round_one.chair.get(&format!("{}/secrecy", round_one.path)).ok(200)["paper"]["exposed"],
+        3
+    );
     create_run_off(round_one).problem(409, "not_published");
     assert!(!is_run_off_offered(round_one));
     desk.open.step("publish-result").ok(200);
     assert!(is_run_off_offered(round_one));
     let list = read_list(&round_one.chair, &round_one.community);
-    let is_filing = |task: &Value| task["kind"] == "file_result" || task["kind"] == "report_decision";
-    assert!(!list["tasks"].as_array().unwrap().iter().any(is_filing), "nothing was decided: {list}");
+    let is_filing =
+        |task: &Value| task["kind"] == "file_result" || task["kind"] == "report_decision";
+    assert!(
+        !list["tasks"].as_array().unwrap().iter().any(is_filing),
+        "nothing was decided: {list}"
+    );
     assert_filed_sheets_name_the_offers(&round_one.chair, &round_one.path, &OFFERS);
 
     // A run-off that is cancelled does not use up the one that is allowed.
@@ -245,21 +327,34 @@ fn three_companies_need_a_run_off(server: &Server) {
     assert!(!is_run_off_offered(round_one));
     cancelled.step("cancel", &json!({ "reason": "建错了" }));
     assert!(is_run_off_offered(round_one));
-    let begin_again = || cancelled.chair.request("POST", &format!("{}/begin-again", cancelled.path)).send();
+    let begin_again =
+        || cancelled.chair.request("POST", &format!("{}/begin-again", cancelled.path)).send();
     let draft = begin_again().ok(201);
     begin_again().problem(409, "run_off_begun");
     let mut names = offer_names(&draft["items"][0]);
     names.sort_by_key(|name| name != first);
-    assert_eq!((names, &draft["follows"]), (vec![first.to_owned(), second.to_owned()], &json!(round_one.poll)));
+    assert_eq!(
+        (names, &draft["follows"]),
+        (vec![first.to_owned(), second.to_owned()], &json!(round_one.poll))
+    );
     let mut round_two = open_draft(server, round_one, &draft);
-    let public_link = || server.get(&format!("/api/v1/public/polls/{}", round_one.poll)).ok(200)["run_off"].clone();
-    assert_eq!((&round_one.chair.get(&round_one.path).ok(200)["run_off"], public_link()), (&draft["id"], Value::Null));
+    let public_link = || {
+        server.get(&format!("/api/v1/public/polls/{}", round_one.poll)).ok(200)["run_off"].clone()
+    };
+    assert_eq!(
+        (&round_one.chair.get(&round_one.path).ok(200)["run_off"], public_link()),
+        (&draft["id"], Value::Null)
+    );
 
     let update = |offers: &Value| {
         let mut item = choice();
         item["offers"] = offers.clone();
         let etag = round_two.chair.get(&round_two.path).etag();
-        round_two.chair.put(&round_two.path, &etag, &json!({ "title": "第二轮表决", "items": [item] }))
+        round_two.chair.put(
+            &round_two.path,
+            &etag,
+            &json!({ "title": "第二轮表决", "items": [item] }),
+        )
     };
     let mut cheaper = draft["items"][0]["offers"].clone();
     cheaper[0]["cells"][0] = json!("降价");
@@ -267,9 +362,18 @@ fn three_companies_need_a_run_off(server: &Server) {
     update(&choice()["offers"]).problem(409, "run_off_fixed");
     update(&draft["items"][0]["offers"]).ok(200);
     announce(server, &mut round_two);
-    assert_eq!((public_link(), &read_package(&round_two)["follows"]), (draft["id"].clone(), &json!(round_one.poll)));
-    let notice = round_two.chair.post(&format!("{}/notices", round_two.path), &json!({ "kind": "meeting" })).ok(201);
-    let printed = round_two.chair.get(&format!("{}/notices/{}/sheet", round_two.path, notice["id"].as_str().unwrap())).text;
+    assert_eq!(
+        (public_link(), &read_package(&round_two)["follows"]),
+        (draft["id"].clone(), &json!(round_one.poll))
+    );
+    let notice = round_two
+        .chair
+        .post(&format!("{}/notices", round_two.path), &json!({ "kind": "meeting" }))
+        .ok(201);
+    let printed = round_two
+        .chair
+        .get(&format!("{}/notices/{}/sheet", round_two.path, notice["id"].as_str().unwrap()))
+        .text;
     for text in [
         "本次是“业主大会”的第二轮表决",
         "不再进行第三轮",
@@ -283,11 +387,26 @@ fn three_companies_need_a_run_off(server: &Server) {
     let timeline = round_two.chair.get(&format!("{}/road", round_two.path)).text;
     assert!(timeline.contains("trustees_missing"), "a run-off needs keys of its own: {timeline}");
     let mut open = Open::planned(server, round_two, &json!({}));
-    assert!(open.voters.iter().all(|voter| desk.open.voters.iter().all(|before| before.credential != voter.credential)));
-    let item = vote_and_publish(&mut open, &[second, second, second, second, second, second, first, first, first]);
+    assert!(
+        open.voters.iter().all(|voter| desk
+            .open
+            .voters
+            .iter()
+            .all(|before| before.credential != voter.credential))
+    );
+    let item = vote_and_publish(
+        &mut open,
+        &[second, second, second, second, second, second, first, first, first],
+    );
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried", "{item}");
     assert_filed_sheets_name_the_offers(&open.poll.chair, &open.poll.path, &[first, second]);
-    assert!(open.poll.chair.get(&format!("{}/sheets/summary", open.poll.path)).text.contains("已选定：万家物业"));
+    assert!(
+        open.poll
+            .chair
+            .get(&format!("{}/sheets/summary", open.poll.path))
+            .text
+            .contains("已选定：万家物业")
+    );
     create_run_off(&open.poll).problem(409, "no_run_off");
 }
 

@@ -1,5 +1,6 @@
-//! From the close to the end of the objections: trustees who check the public record with their own programs, sign and decrypt; the result;
-//! and the record, which the library's audit and `belenios-tool` accept.
+//! From the close to the end of the objections: trustees who check the public record with their own
+//! programs, sign and decrypt; the result; and the record, which the library's audit and
+//! `belenios-tool` accept.
 
 use std::io::Cursor;
 
@@ -22,7 +23,8 @@ use crate::voting::opening::{Program, TRUSTEES};
 
 const DAY: u32 = 24 * 3600;
 
-/// A second opinion beside `yepiao verify`. The stories also run without it; CI fails where it is not installed.
+/// A second opinion beside `yepiao verify`. The stories also run without it; CI fails where it is
+/// not installed.
 fn ask_installed_belenios(archive: &std::path::Path) {
     for tool in Tool::installed() {
         tool.agrees(archive).unwrap();
@@ -53,7 +55,9 @@ struct Left {
 /// Voters of whom the database still has a credential or a phone, as whoever owns it would look.
 fn secrets_left(database: &str) -> i64 {
     use diesel::{Connection as _, RunQueryDsl as _};
-    let left = diesel::sql_query("SELECT count(*) AS count FROM poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL");
+    let left = diesel::sql_query(
+        "SELECT count(*) AS count FROM poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL",
+    );
     let left: Result<Left, _> = match database.strip_prefix("sqlite:") {
         Some(path) => left.get_result(&mut connect_sqlite(path)),
         None => left.get_result(&mut diesel::PgConnection::establish(database).unwrap()),
@@ -65,7 +69,10 @@ impl Program {
     pub(crate) fn what(&mut self, what: &ToDecrypt) -> Value {
         self.custody.lock(&what.statement).unwrap();
         let signed = self.custody.sign(what, &mut rng()).unwrap();
-        json!({ "secret": self.secret, "signature": String::from_utf8(to_canonical(&signed).unwrap()).unwrap() })
+        json!({
+            "secret": self.secret,
+            "signature": String::from_utf8(to_canonical(&signed).unwrap()).unwrap()
+        })
     }
 
     /// Signs what there is to sign.
@@ -79,7 +86,8 @@ impl Program {
     }
 
     pub(crate) fn gives(&self, server: &Server, share: &str) -> Answer {
-        server.post("/api/v1/public/trustee/share", &json!({ "secret": self.secret, "share": share }))
+        server
+            .post("/api/v1/public/trustee/share", &json!({ "secret": self.secret, "share": share }))
     }
 }
 
@@ -118,10 +126,21 @@ impl Open<'_> {
     #[track_caller]
     pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
         let answer = self.server.get(&self.path("record"));
-        assert_eq!((answer.status, answer.header("content-type")), (200, Some("application/zip")), "{}", answer.text);
+        assert_eq!(
+            (answer.status, answer.header("content-type")),
+            (200, Some("application/zip")),
+            "{}",
+            answer.text
+        );
         let record = Record::open(Cursor::new(answer.bytes)).unwrap();
         let audited = audit(&record, &mut |_| {});
-        let wrong: Vec<String> = audited.report.checks.iter().flat_map(|ran| &ran.findings).map(|f| format!("{f:?}")).collect();
+        let wrong: Vec<String> = audited
+            .report
+            .checks
+            .iter()
+            .flat_map(|ran| &ran.findings)
+            .map(|f| format!("{f:?}"))
+            .collect();
         assert!(audited.report.is_valid(), "{wrong:?}");
         assert_eq!(audited.report.stage, stage);
         audited
@@ -166,15 +185,24 @@ impl Open<'_> {
         program(&["verify", record.to_str().unwrap()]).ok();
         for archive in ["people.bel", "area.bel"] {
             let (file, answer) = kept(archive, archive);
-            assert_eq!(result["certified"]["files"][archive], Digest::of(&answer.bytes).to_string());
+            assert_eq!(
+                result["certified"]["files"][archive],
+                Digest::of(&answer.bytes).to_string()
+            );
             program(&["verify", file.to_str().unwrap()]).ok();
             ask_installed_belenios(&file);
         }
         let certificate = self.server.get(&self.path("certificate.jws"));
-        assert_eq!(result["certificate_digest"], Digest::of(certificate.text.as_bytes()).to_string());
+        assert_eq!(
+            result["certificate_digest"],
+            Digest::of(certificate.text.as_bytes()).to_string()
+        );
         let expected = counted.decision.unwrap();
         assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
-        assert_eq!(result["certified"]["participation"], serde_json::to_value(expected.participation).unwrap());
+        assert_eq!(
+            result["certified"]["participation"],
+            serde_json::to_value(expected.participation).unwrap()
+        );
         result
     }
 
@@ -185,26 +213,39 @@ impl Open<'_> {
         let whole = self.server.get(&path);
         let etag = whole.etag();
         let length = whole.bytes.len();
-        assert_eq!((whole.header("accept-ranges"), whole.header("content-length")), (Some("bytes"), Some(&*length.to_string())));
+        assert_eq!(
+            (whole.header("accept-ranges"), whole.header("content-length")),
+            (Some("bytes"), Some(&*length.to_string()))
+        );
         let asks = |method: &str, headers: &[(&str, &str)]| {
             let asked = self.server.request(method, &path);
             headers.iter().fold(asked, |asked, (name, value)| asked.header(name, value)).send()
         };
         let middle = length / 2;
-        for (range, part) in
-            [("bytes=0-0", 0..1), (&*format!("bytes={middle}-"), middle..length), ("bytes=-100", length - 100..length)]
-        {
+        for (range, part) in [
+            ("bytes=0-0", 0..1),
+            (&*format!("bytes={middle}-"), middle..length),
+            ("bytes=-100", length - 100..length),
+        ] {
             let got = asks("GET", &[("Range", range), ("If-Range", &etag)]);
             let named = format!("bytes {}-{}/{length}", part.start, part.end - 1);
-            assert_eq!((got.status, got.header("content-range"), got.etag()), (206, Some(&*named), etag.clone()), "{range}");
+            assert_eq!(
+                (got.status, got.header("content-range"), got.etag()),
+                (206, Some(&*named), etag.clone()),
+                "{range}"
+            );
             assert_eq!(got.header("content-length"), Some(&*part.len().to_string()));
             assert!(got.bytes == whole.bytes[part], "{range}: other bytes");
         }
         let beyond = asks("GET", &[("Range", &format!("bytes={length}-"))]);
         beyond.problem(416, "range_beyond_end");
         assert_eq!(beyond.header("content-range"), Some(&*format!("bytes */{length}")));
-        // Of what is another file by now, of several parts, and of what is not asked by GET, there are no parts.
-        for headers in [[("Range", "bytes=5-"), ("If-Range", "\"00\"")], [("Range", "bytes=0-1,4-5"), ("Accept", "*/*")]] {
+        // Of what is another file by now, of several parts, and of what is not asked by GET, there
+        // are no parts.
+        for headers in [
+            [("Range", "bytes=5-"), ("If-Range", "\"00\"")],
+            [("Range", "bytes=0-1,4-5"), ("Accept", "*/*")],
+        ] {
             let got = asks("GET", &headers);
             assert!((got.status, got.bytes == whole.bytes) == (200, true), "{headers:?}");
         }
@@ -217,7 +258,8 @@ impl Open<'_> {
         assert_eq!(wrong.header("allow"), Some("GET, HEAD"));
     }
 
-    /// A head that was fetched now, when the log has gone on behind the record, is compared with the entries since.
+    /// A head that was fetched now, when the log has gone on behind the record, is compared with
+    /// the entries since.
     pub(crate) fn a_head_of_today_holds(&self, state: &str) {
         let folder = tempfile::tempdir().unwrap();
         let kept = |name: &str, path: &str| {
@@ -230,7 +272,11 @@ impl Open<'_> {
         let alone = program(&["verify", &record, "--checkpoint", &head]);
         assert_eq!(alone.code, Some(1), "{alone:?}");
         assert!(!alone.out.contains("is false"), "nobody is accused: {}", alone.out);
-        let address = alone.out.lines().find_map(|line| line.strip_prefix("https://vote.example.cn")).expect("an address");
+        let address = alone
+            .out
+            .lines()
+            .find_map(|line| line.strip_prefix("https://vote.example.cn"))
+            .expect("an address");
         let later = kept("later.json", address);
         let told = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
         // Wherever the line is broken.
@@ -238,7 +284,8 @@ impl Open<'_> {
         assert!(words.contains(&format!("the poll came to: {state}")), "{told}");
     }
 
-    /// Everybody but the last of six is on the list, by room; of what they chose it says nothing, nor by which way.
+    /// Everybody but the last of six is on the list, by room; of what they chose it says nothing,
+    /// nor by which way.
     #[track_caller]
     fn says_who_took_part(&self, result: &Value) {
         let list = |rest: &str| self.server.get(&self.path(&format!("participants{rest}")));
@@ -249,11 +296,22 @@ impl Open<'_> {
         );
         let told = all.ok(200);
         let took_part = &result["certified"]["participation"]["took_part"];
-        assert_eq!(told["took_part"], json!({ "people": took_part["people"], "area_centi_m2": took_part["area"] }), "{told}");
-        assert_eq!((&told["published_at"], &told["until"]), (&result["published_at"], &result["comments_until"]));
+        assert_eq!(
+            told["took_part"],
+            json!({ "people": took_part["people"], "area_centi_m2": took_part["area"] }),
+            "{told}"
+        );
+        assert_eq!(
+            (&told["published_at"], &told["until"]),
+            (&result["published_at"], &result["comments_until"])
+        );
         let rooms = |told: &Value| -> Vec<String> {
             let unit = |voter: &Value| {
-                format!("{}-{}", voter["units"][0]["building"].as_str().unwrap(), voter["units"][0]["room"].as_str().unwrap())
+                format!(
+                    "{}-{}",
+                    voter["units"][0]["building"].as_str().unwrap(),
+                    voter["units"][0]["room"].as_str().unwrap()
+                )
             };
             told["voters"]["items"].as_array().unwrap().iter().map(unit).collect()
         };
@@ -261,10 +319,17 @@ impl Open<'_> {
         assert_eq!(told["voters"]["items"][0]["name"], "业**");
         // Who looks for the own flat, as they write it; and who did not vote is not there.
         assert_eq!(rooms(&list("?room=2-1-101").ok(200)), ["2-101"]);
-        assert_eq!(list("?building=2%E5%8F%B7%E6%A5%BC&stair=1&room=103").ok(200)["voters"]["items"], json!([]));
+        assert_eq!(
+            list("?building=2%E5%8F%B7%E6%A5%BC&stair=1&room=103").ok(200)["voters"]["items"],
+            json!([])
+        );
         let first = list("?limit=2").ok(200);
-        let next = list(&format!("?limit=4&cursor={}", first["voters"]["next"].as_str().unwrap())).ok(200);
-        assert_eq!((rooms(&first).len(), rooms(&next)), (2, vec!["1-103".into(), "2-101".into(), "2-102".into()]));
+        let next =
+            list(&format!("?limit=4&cursor={}", first["voters"]["next"].as_str().unwrap())).ok(200);
+        assert_eq!(
+            (rooms(&first).len(), rooms(&next)),
+            (2, vec!["1-103".into(), "2-101".into(), "2-102".into()])
+        );
         for hidden in [
             "option",
             "favour",
@@ -279,17 +344,30 @@ impl Open<'_> {
 
     pub(crate) fn step(&self, step: &str) -> Answer {
         let etag = self.poll.chair.get(&self.poll.path).etag();
-        self.poll.chair.request("POST", &format!("{}/{step}", self.poll.path)).header("If-Match", &etag).send()
+        self.poll
+            .chair
+            .request("POST", &format!("{}/{step}", self.poll.path))
+            .header("If-Match", &etag)
+            .send()
     }
 }
 
 fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Server) {
-    // A calendar that knows all years of the story: without it nobody can say when a period is over.
-    let calendar =
-        json!({ "utc_offset_minutes": 480, "years": (2020..2100).collect::<Vec<i16>>(), "holidays": [], "working_weekends": [] });
+    // A calendar that knows all years of the story: without it nobody can say when a period is
+    // over.
+    let calendar = json!({
+        "utc_offset_minutes": 480,
+        "years": (2020..2100).collect::<Vec<i16>>(),
+        "holidays": [],
+        "working_weekends": []
+    });
     let calendar = json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
-    let matter =
-        json!([{ "type": "matter", "subject": "management_rules", "title": "是否通过管理规约", "text": "第一条　爱护<公物>。" }]);
+    let matter = json!([{
+        "type": "matter",
+        "subject": "management_rules",
+        "title": "是否通过管理规约",
+        "text": "第一条　爱护<公物>。"
+    }]);
     let mut open = Open::ruled(server, 6, &matter, &[calendar]);
     let teller = open.poll.appoints("teller");
     for voter in 0..5 {
@@ -303,10 +381,16 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     open.ends(None);
 
     let count = open.count();
-    assert_eq!((count["ballots"].as_u64(), count["threshold"].as_u64()), (Some(5), Some(2)), "{count}");
+    assert_eq!(
+        (count["ballots"].as_u64(), count["threshold"].as_u64()),
+        (Some(5), Some(2)),
+        "{count}"
+    );
     let what = open.to_decrypt(RecordStage::Closed);
     assert_eq!(count["statement"], what.statement.to_string());
-    let seen = server.post("/api/v1/public/trustee/count", &json!({ "secret": open.trustees[1].secret })).ok(200);
+    let seen = server
+        .post("/api/v1/public/trustee/count", &json!({ "secret": open.trustees[1].secret }))
+        .ok(200);
     assert_eq!((&seen["place"], &seen["name"]), (&json!(2), &json!(TRUSTEES[1])));
     assert_eq!(seen["count"]["statement_digest"], what.statement.digest().to_string());
 
@@ -314,9 +398,13 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let first = open.trustees[0].what(&what);
     let mut forged = first.clone();
     forged["secret"] = json!(open.trustees[2].secret);
-    let refused = server.post("/api/v1/public/trustee/signature", &forged).problem(422, "field_invalid");
+    let refused =
+        server.post("/api/v1/public/trustee/signature", &forged).problem(422, "field_invalid");
     let named = refused["errors"][0]["detail"].as_str().unwrap();
-    assert!(named.contains(TRUSTEES[2]) && refused["errors"][0]["code"] == "other_trustee", "{refused}");
+    assert!(
+        named.contains(TRUSTEES[2]) && refused["errors"][0]["code"] == "other_trustee",
+        "{refused}"
+    );
     server.post("/api/v1/public/trustee/signature", &first).ok(200);
     server.post("/api/v1/public/trustee/signature", &first).ok(200);
     let again = open.trustees[0].what(&what);
@@ -339,7 +427,8 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[0]), "{refused}");
     assert_eq!(refused["errors"][0]["code"], "strong");
     let stolen = json!({ "secret": open.trustees[2].secret, "share": share });
-    let refused = server.post("/api/v1/public/trustee/share", &stolen).problem(422, "field_invalid");
+    let refused =
+        server.post("/api/v1/public/trustee/share", &stolen).problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["code"], "other_trustee");
     open.trustees[0].gives(server, &share).ok(200);
     open.trustees[0].gives(server, &share).ok(200);
@@ -355,23 +444,37 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let result = open.result();
     assert_eq!(result["state"], "counted");
     let item = &result["certified"]["items"][0];
-    assert_eq!(item["options"][0]["both"], json!({ "people": 4, "area": 8000 + 8200 + 8400 + 8100 }), "{item}");
+    assert_eq!(
+        item["options"][0]["both"],
+        json!({ "people": 4, "area": 8000 + 8200 + 8400 + 8100 }),
+        "{item}"
+    );
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried");
     assert!(item["sentences"][1]["zh"].as_str().unwrap().contains("通过"), "{item}");
     let again = server.get(&open.path("record"));
-    let same = server.request("GET", &open.path("record")).header("If-None-Match", &again.etag()).send();
+    let same =
+        server.request("GET", &open.path("record")).header("If-None-Match", &again.etag()).send();
     assert_eq!((same.status, same.bytes.len()), (304, 0));
     assert_eq!(again.header("cache-control"), Some("public, max-age=3600"));
 
     open.goes_on_with_a_download("record");
     open.goes_on_with_a_download("people.bel");
 
-    // It hangs out, somebody objects, and it is final when the time is over and the objection is answered.
+    // It hangs out, somebody objects, and it is final when the time is over and the objection is
+    // answered.
     let ahead = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
-    assert_eq!((&ahead["next"]["action"], &ahead["next"]["ready"]), (&json!("publish_result"), &json!(true)), "{ahead}");
+    assert_eq!(
+        (&ahead["next"]["action"], &ahead["next"]["ready"]),
+        (&json!("publish_result"), &json!(true)),
+        "{ahead}"
+    );
     server.get(&open.path("participants")).problem(409, "not_published");
-    let duties =
-        || crate::governance::meetings::duties(&open.poll.chair).iter().map(|open| open["duty"].clone()).collect::<Vec<_>>();
+    let duties = || {
+        crate::governance::meetings::duties(&open.poll.chair)
+            .iter()
+            .map(|open| open["duty"].clone())
+            .collect::<Vec<_>>()
+    };
     assert_eq!(duties(), ["post_result"]);
     open.step("publish-result").ok(200);
     let result = server.get(&open.path("result")).ok(200);
@@ -380,7 +483,11 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let work = open.poll.chair.get("/api/v1/work").ok(200);
     assert_eq!(work["communities"][0]["polls"][0]["until"], result["comments_until"], "{work}");
     assert_eq!(duties(), ["report_decision"]);
-    let notice = open.poll.chair.post(&format!("{}/notices", open.poll.path), &json!({ "kind": "result" })).ok(201);
+    let notice = open
+        .poll
+        .chair
+        .post(&format!("{}/notices", open.poll.path), &json!({ "kind": "result" }))
+        .ok(201);
     let decided = notice["parts"][3]["text"].as_str().unwrap();
     assert!(
         decided.contains("表决结果如下：参加表决的业主 ")
@@ -394,25 +501,51 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
     let text = "第一条　爱护&lt;公物&gt;。";
     assert!(minutes.contains("计票受托人") && minutes.contains("没有发出纸质选票"), "{minutes}");
     assert!(minutes.contains("按规则应有的名册公示期：2026年"), "{minutes}");
-    assert!(!minutes.contains(" 0 户") && !minutes.contains("印制") && !minutes.contains(" 0 人、0.00"), "{minutes}");
-    assert!(sheet("sheets/covenant").text.contains(text) && !sheet("sheets/procedure").text.contains(text));
-    assert!(sheet("sheets/covenant").text.contains("管理规约</h2>"), "the community's name comes with the title");
-    assert!(crate::support::pictures::contains(&sheet("filing/bundle").bytes, "11-管理规约.html".as_bytes()));
+    assert!(
+        !minutes.contains(" 0 户") && !minutes.contains("印制") && !minutes.contains(" 0 人、0.00"),
+        "{minutes}"
+    );
+    assert!(
+        sheet("sheets/covenant").text.contains(text)
+            && !sheet("sheets/procedure").text.contains(text)
+    );
+    assert!(
+        sheet("sheets/covenant").text.contains("管理规约</h2>"),
+        "the community's name comes with the title"
+    );
+    assert!(crate::support::pictures::contains(
+        &sheet("filing/bundle").bytes,
+        "11-管理规约.html".as_bytes()
+    ));
     open.says_who_took_part(&result);
-    let objection =
-        json!({ "about": "result", "name": "王小明", "room": "1栋1单元101", "contact": "13904317788", "text": "票数不对" });
+    let objection = json!({
+        "about": "result",
+        "name": "王小明",
+        "room": "1栋1单元101",
+        "contact": "13904317788",
+        "text": "票数不对"
+    });
     server.post(&open.path("objections"), &objection).ok(201);
     open.poll.wait(server, 30 * DAY);
     wait_for_round(&[server], &[Job::Scheduler]);
     let due = open.poll.chair.get(&format!("{}/opening", open.poll.path)).ok(200);
-    let ending = due["due"].as_array().unwrap().iter().find(|due| due["action"] == "final").unwrap();
+    let ending =
+        due["due"].as_array().unwrap().iter().find(|due| due["action"] == "final").unwrap();
     assert_eq!(ending["refused"], "objections_unanswered", "{due}");
     // The time for objections is over: nobody holds the result up for ever.
     server.post(&open.path("objections"), &objection).problem(409, "objections_over");
-    let answer = json!({ "decision": "rejected", "summary": "对票数的异议", "answer": "已复核", "disputed": { "people": 1, "area_centi_m2": 8000 } });
+    let answer = json!({
+        "decision": "rejected",
+        "summary": "对票数的异议",
+        "answer": "已复核",
+        "disputed": { "people": 1, "area_centi_m2": 8000 }
+    });
     assert_eq!(secrets_left(server.database()), 6);
     // The answer brings the next attempt forward.
-    open.poll.chair.put(&format!("{}/objections/1/answer", open.poll.path), "\"1\"", &answer).ok(200);
+    open.poll
+        .chair
+        .put(&format!("{}/objections/1/answer", open.poll.path), "\"1\"", &answer)
+        .ok(200);
     open.poll.comes_to("final");
     // Whoever reads the database from now on can vote for nobody.
     assert_eq!(secrets_left(server.database()), 0);
@@ -451,7 +584,11 @@ fn a_poll_called_off_while_people_vote_has_a_record_without_a_result(server: &Se
     let etag = server.get(&open.path("record")).etag();
     server.wait(20 * DAY);
     wait_for_round(&[server], &[Job::Scheduler, Job::Counting]);
-    assert_eq!(server.beside().get(&open.path("record")).etag(), etag, "the same bytes from another instance");
+    assert_eq!(
+        server.beside().get(&open.path("record")).etag(),
+        etag,
+        "the same bytes from another instance"
+    );
 }
 
 fn a_poll_called_off_while_trustees_sign_keeps_its_sums_sealed(server: &Server) {
@@ -491,30 +628,55 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     let there = beside.get(&open.path("record"));
     assert_eq!((here.status, here.etag()), (200, there.etag()));
     let tasks = read_list(&open.poll.chair, &open.poll.community);
-    assert!(find_task(&tasks, "finish_count")["details"].to_string().contains("离三分之二还差 1 人"), "{tasks}");
+    assert!(
+        find_task(&tasks, "finish_count")["details"].to_string().contains("离三分之二还差 1 人"),
+        "{tasks}"
+    );
     open.opens();
     let result = open.result();
-    assert_eq!(result["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "too_few_took_part");
+    assert_eq!(
+        result["certified"]["items"][0]["readings"]["by_rule"]["verdict"],
+        "too_few_took_part"
+    );
     assert_eq!(beside.get(&open.path("record")).etag(), server.get(&open.path("record")).etag());
     wait_for_round(&[server, &beside], &[Job::Scheduler, Job::Counting]);
     let steps = open.poll.chair.get(&format!("{}/steps", open.poll.path)).ok(200);
     for action in ["close", "count"] {
-        assert_eq!(steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == action).count(), 1, "{steps}");
+        assert_eq!(
+            steps["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|step| step["action"] == action)
+                .count(),
+            1,
+            "{steps}"
+        );
     }
     let entries = server.get(&open.path("log/entries?limit=200")).ok(200)["items"].clone();
-    let sheets =
-        entries.as_array().unwrap().iter().filter(|entry| entry["entry"].as_str().unwrap().contains("\"type\":\"sheet\""));
+    let sheets = entries
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["entry"].as_str().unwrap().contains("\"type\":\"sheet\""));
     assert_eq!(sheets.count(), 1);
-    // The chair ends the time for objections with a reason, where the holidays of that year are not known yet.
+    // The chair ends the time for objections with a reason, where the holidays of that year are not
+    // known yet.
     let end = |reason: Value| {
         let etag = open.poll.chair.get(&open.poll.path).etag();
         let path = format!("{}/make-final", open.poll.path);
         open.poll.chair.request("POST", &path).header("If-Match", &etag).json(&reason).send()
     };
     end(json!({})).problem(409, "wrong_state");
-    // Somebody says that they never voted, and nobody has answered: the result does not pass over it in silence.
-    let denial =
-        json!({ "about": "ballot", "name": "王小明", "room": "1栋1单元101", "contact": "13904317788", "text": "我没投过" });
+    // Somebody says that they never voted, and nobody has answered: the result does not pass over
+    // it in silence.
+    let denial = json!({
+        "about": "ballot",
+        "name": "王小明",
+        "room": "1栋1单元101",
+        "contact": "13904317788",
+        "text": "我没投过"
+    });
     server.post(&open.path("objections"), &denial).ok(201);
     open.step("publish-result").problem(409, "objections_unanswered");
     let road = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
@@ -523,13 +685,25 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     open.poll.step("publish-result-before-answers", &json!({ "reason": reason }));
     assert_eq!(server.get(&open.path("result")).ok(200)["objections_unanswered"], 1);
     assert_eq!(
-        server.get(&open.path("steps?limit=200")).ok(200)["items"].as_array().unwrap().last().unwrap()["override_reason"],
+        server.get(&open.path("steps?limit=200")).ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .last()
+            .unwrap()["override_reason"],
         reason
     );
     let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
     assert!(notice.to_string().contains("还有 1 条异议没有答复"), "{notice}");
-    let answer = json!({ "decision": "rejected", "summary": "称未投票", "answer": "已核对签收", "disputed": { "people": 1, "area_centi_m2": 8000 } });
-    open.poll.chair.put(&format!("{}/objections/1/answer", open.poll.path), "\"1\"", &answer).ok(200);
+    let answer = json!({
+        "decision": "rejected",
+        "summary": "称未投票",
+        "answer": "已核对签收",
+        "disputed": { "people": 1, "area_centi_m2": 8000 }
+    });
+    open.poll
+        .chair
+        .put(&format!("{}/objections/1/answer", open.poll.path), "\"1\"", &answer)
+        .ok(200);
     assert_eq!(end(json!({})).status, 409);
     assert_eq!(end(json!({ "override_reason": "公示期满，街道确认" })).ok(200)["state"], "final");
     drop(beside);
@@ -537,35 +711,58 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     // A poll that decided nothing has no filing, and can be repeated.
     let chair = &open.poll.chair;
     let path = &open.poll.path;
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["decided_nothing"], true);
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["decided_nothing"],
+        true
+    );
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert!(
-        road["can_repeat"] == true && road["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
+        road["can_repeat"] == true
+            && road["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
         "{road}"
     );
     let again = chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
-    assert_eq!((&again["items"], &again["decided_nothing"]), (&chair.get(path).ok(200)["items"], &Value::Null));
+    assert_eq!(
+        (&again["items"], &again["decided_nothing"]),
+        (&chair.get(path).ok(200)["items"], &Value::Null)
+    );
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
 
-    // Its notice tells those who voted that they have to vote again, and does not call a new question undecided.
+    // Its notice tells those who voted that they have to vote again, and does not call a new
+    // question undecided.
     let new_path = path.replace(&open.poll.poll, again["id"].as_str().unwrap());
     let items = ["是否解聘旧物业", "是否选聘绿园物业"]
         .map(|title| json!({ "type": "matter", "subject": "property_company", "title": title }));
     let draft = json!({ "title": again["title"], "items": items });
     chair.put(&new_path, &chair.get(&new_path).etag(), &draft).ok(200);
     let read_road = || chair.get(&format!("{new_path}/road")).ok(200);
-    step(chair, &new_path, "publish-roll", &json!({ "roll_version": read_road()["next"]["roll_version"] })).ok(200);
+    step(
+        chair,
+        &new_path,
+        "publish-roll",
+        &json!({ "roll_version": read_road()["next"]["roll_version"] }),
+    )
+    .ok(200);
     let mut voting = read_road()["proposed_voting"].take();
     voting["override_reason"] = json!("街道同意");
     step(chair, &new_path, "announce", &voting).ok(200);
     let notice = begun(chair, &new_path, &json!({ "kind": "meeting" })).1.to_string();
-    assert!(notice.contains("下列第 2 项在“") && notice.contains("上次投过票的，也请再投一次"), "{notice}");
+    assert!(
+        notice.contains("下列第 2 项在“") && notice.contains("上次投过票的，也请再投一次"),
+        "{notice}"
+    );
 }
 
 fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {
-    let matter = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let revote = json!({ "key": "revote", "value": "until_close", "basis": "S", "source": "业主大会议事规则 9" });
+    let matter =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let revote = json!({
+        "key": "revote",
+        "value": "until_close",
+        "basis": "S",
+        "source": "业主大会议事规则 9"
+    });
     let mut open = Open::ruled(server, 4, &matter, &[revote]);
     let teller = open.poll.appoints("teller");
     for voter in 0..4 {
@@ -574,7 +771,10 @@ fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {
     // Somebody says that it was another hand: the ballot is taken out, and the voter votes anew.
     let number = open.voters[1].number;
     let void = |reason: &str| {
-        open.poll.chair.post(&format!("{}/voters/{number}/void-ballot", open.poll.path), &json!({ "reason": reason }))
+        open.poll.chair.post(
+            &format!("{}/voters/{number}/void-ballot", open.poll.path),
+            &json!({ "reason": reason }),
+        )
     };
     void("").problem(422, "field_invalid");
     assert!(void("本人说没有投过").ok(200)["index"].is_u64());
@@ -591,7 +791,10 @@ fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {
     assert_eq!((log.log.ballots, log.log.counting, log.voids.len()), (7, 4, 1));
     let item = &result["certified"]["items"][0];
     assert_eq!(item["options"][0]["both"], json!({ "people": 2, "area": 8100 + 8200 }), "{item}");
-    assert_eq!(item["readings"]["by_rule"]["approval"]["standing"], json!({ "people": "exactly", "area": "exactly" }));
+    assert_eq!(
+        item["readings"]["by_rule"]["approval"]["standing"],
+        json!({ "people": "exactly", "area": "exactly" })
+    );
     assert_eq!(item["readings"]["by_rule"]["verdict"], "no_decision");
 }
 

@@ -1,4 +1,5 @@
-//! Steps that rest on notices, objections and legal periods: each of them looks, and whoever goes on says why for each period.
+//! Steps that rest on notices, objections and legal periods: each of them looks, and whoever goes
+//! on says why for each period.
 
 use serde_json::{Value, json};
 
@@ -15,7 +16,12 @@ use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339
 /// An announced poll with everything but photos of its notice from all boards; the notice.
 fn prepared<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
     let poll = Announced::new(server);
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     make_key(server, &poll);
     poll.chair.post(&format!("{}/opening", poll.path), plan).ok(201);
     let (notice, _) = poll.notice();
@@ -30,11 +36,18 @@ fn hangs(poll: &Announced<'_>, notice: &str, board: &str) {
 /// The chair takes a step, whatever comes of it.
 fn tries(poll: &Announced<'_>, step: &str, body: &Value) -> Answer {
     let etag = poll.chair.get(&poll.path).etag();
-    poll.chair.request("POST", &format!("{}/{step}", poll.path)).header("If-Match", &etag).json(body).send()
+    poll.chair
+        .request("POST", &format!("{}/{step}", poll.path))
+        .header("If-Match", &etag)
+        .json(body)
+        .send()
 }
 
 fn blockers(poll: &Announced<'_>) -> Vec<Value> {
-    poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"]["blockers"].as_array().unwrap().clone()
+    poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"]["blockers"]
+        .as_array()
+        .unwrap()
+        .clone()
 }
 
 fn codes(blockers: &[Value]) -> Vec<&str> {
@@ -42,7 +55,12 @@ fn codes(blockers: &[Value]) -> Vec<&str> {
 }
 
 fn pointers(problem: &Value) -> Vec<&str> {
-    problem["errors"].as_array().unwrap().iter().map(|error| error["pointer"].as_str().unwrap()).collect()
+    problem["errors"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|error| error["pointer"].as_str().unwrap())
+        .collect()
 }
 
 /// What `GET /api/v1/work` says about the poll.
@@ -65,8 +83,16 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
     assert_eq!(codes(&missing), ["too_early", "notice_not_posted"]);
     assert!(missing[1]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]), "{missing:?}");
     let work = waiting(&poll);
-    assert!(work["opening_lacks"][0]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]), "{work}");
-    let kinds: Vec<&str> = work["tasks"].as_array().unwrap().iter().map(|task| task["kind"].as_str().unwrap()).collect();
+    assert!(
+        work["opening_lacks"][0]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]),
+        "{work}"
+    );
+    let kinds: Vec<&str> = work["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|task| task["kind"].as_str().unwrap())
+        .collect();
     assert!(kinds.contains(&"opening_blocked") && kinds.contains(&"notices_to_post"), "{work}");
 
     // The last photo comes so late that the fifteen days end after the announced beginning.
@@ -74,14 +100,24 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
     hangs(&poll, &notice, BOARDS[1]);
     let late = blockers(&poll);
     assert_eq!(codes(&late), ["too_early", "period_runs"]);
-    assert_eq!((&late[1]["period"], &late[1]["can_be_set_aside"]), (&json!("notice"), &json!(true)));
+    assert_eq!(
+        (&late[1]["period"], &late[1]["can_be_set_aside"]),
+        (&json!("notice"), &json!(true))
+    );
     // What the road says can be done.
-    assert_eq!(pointers(&tries(&poll, "open", &json!({})).problem(422, "field_invalid")), ["/override_reasons/notice"]);
+    assert_eq!(
+        pointers(&tries(&poll, "open", &json!({})).problem(422, "field_invalid")),
+        ["/override_reasons/notice"]
+    );
     let reason = "2号楼公告栏维修，照片晚了";
     let shown = poll.step("open", &json!({ "override_reasons": { "notice": reason } }));
-    assert_eq!((&shown["state"], &shown["overrides"][0]["period"]), (&json!("announced"), &json!("notice")));
+    assert_eq!(
+        (&shown["state"], &shown["overrides"][0]["period"]),
+        (&json!("announced"), &json!("notice"))
+    );
     assert_eq!(codes(&blockers(&poll)), ["too_early"]);
-    tries(&poll, "open", &json!({ "override_reasons": { "notice": reason } })).problem(409, "too_early");
+    tries(&poll, "open", &json!({ "override_reasons": { "notice": reason } }))
+        .problem(409, "too_early");
     assert_eq!(waiting(&poll)["opening_lacks"], json!([]));
 
     // It begins at its time and has all its days.
@@ -93,17 +129,22 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
 
     // An extension names the latest end; it does not open the poll again.
     let road = |poll: &Announced<'_>| -> Value {
-        let stops = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["stops"].as_array().unwrap().clone();
+        let stops = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["stops"]
+            .as_array()
+            .unwrap()
+            .clone();
         stops.into_iter().find(|stop| stop["state"] == "open").unwrap()["reached_at"].clone()
     };
     let opened = road(&poll);
-    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 300) })).problem(422, "extension_too_long");
+    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 300) }))
+        .problem(422, "extension_too_long");
     assert_eq!(time(refused["latest"].as_str().unwrap()), time(&latest), "{refused}");
     poll.wait(server, DAY);
     tries(&poll, "extend", &json!({ "until": refused["latest"] })).ok(200);
     assert_eq!(road(&poll), opened);
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].clone();
-    let window = periods.as_array().unwrap().iter().find(|own| own["period"] == "vote_window").unwrap();
+    let window =
+        periods.as_array().unwrap().iter().find(|own| own["period"] == "vote_window").unwrap();
     assert_eq!(window["ends"], refused["latest"]);
 }
 
@@ -119,9 +160,13 @@ fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
     let short = tries(&poll, "open", &json!({})).problem(422, "vote_window");
     assert_eq!(pointers(&short), ["/override_reasons/vote_window"]);
     let shown = poll.step("open", &json!({ "override_reason": "照片晚交，业主同意缩短" }));
-    assert_eq!((&shown["state"], &shown["overrides"][0]["period"]), (&json!("open"), &json!("vote_window")));
+    assert_eq!(
+        (&shown["state"], &shown["overrides"][0]["period"]),
+        (&json!("open"), &json!("vote_window"))
+    );
     // Nobody said how long it may be extended, and the answer names the field.
-    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 6) })).problem(409, "no_extension");
+    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 6) }))
+        .problem(409, "no_extension");
     assert!(refused["detail"].as_str().unwrap().contains("extend_until"), "{refused}");
     // It closes by itself.
     poll.wait(server, 5 * DAY);
@@ -134,24 +179,46 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     // The office's overview has the notice that holds the voting up, with the same day.
     let office = supervise(server, &poll.community);
     let [own, summarized] =
-        [read_list(&poll.chair, &poll.community), read_first_row(server, &office)].map(|list| list["tasks"][0].clone());
-    assert_eq!((&own["key"], &own["due"], &own["subject"]), (&summarized["key"], &summarized["due"], &json!("meeting")));
+        [read_list(&poll.chair, &poll.community), read_first_row(server, &office)]
+            .map(|list| list["tasks"][0].clone());
+    assert_eq!(
+        (&own["key"], &own["due"], &own["subject"]),
+        (&summarized["key"], &summarized["due"], &json!("meeting"))
+    );
     hangs(&poll, &notice, BOARDS[1]);
     assert!(!read_first_row(server, &office).to_string().contains("post_notice"));
-    let read_task = |poll: &Announced<'_>| find_task(&read_list(&poll.chair, &poll.community), "decide_opening").clone();
-    let is_advised_to_wait =
-        |task: Value| task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional";
+    let read_task = |poll: &Announced<'_>| {
+        find_task(&read_list(&poll.chair, &poll.community), "decide_opening").clone()
+    };
+    let is_advised_to_wait = |task: Value| {
+        task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional"
+    };
     assert!(is_advised_to_wait(read_task(&poll)), "{}", read_task(&poll));
     // The owners learn the day: online at once, and on the boards by a task.
     let public = format!("/api/v1/public/polls/{}", poll.poll);
     let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
-    assert_eq!([&server.get(&public).ok(200)["expected_start"], &estate["polls"][0]["expected_start"]], ["2026-04-08"; 2]);
-    assert!(poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({})).text.contains("预计4月8日"));
-    let is_owed = |poll: &Announced<'_>| list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"post_delay");
+    assert_eq!(
+        [&server.get(&public).ok(200)["expected_start"], &estate["polls"][0]["expected_start"]],
+        ["2026-04-08"; 2]
+    );
+    assert!(
+        poll.chair
+            .post(&format!("{}/slips/sheet", poll.path), &json!({}))
+            .text
+            .contains("预计4月8日")
+    );
+    let is_owed = |poll: &Announced<'_>| {
+        list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"post_delay")
+    };
     let title = poll.chair.get(&poll.path).ok(200)["title"].as_str().unwrap().to_owned();
     for text in ["停水推迟一天".to_owned(), format!("《{title}》推迟开始投票")] {
         assert!(is_owed(&poll));
-        let entry = json!({ "kind": "notice", "title": "通知", "text": text, "signer": "preparatory_group" });
+        let entry = json!({
+            "kind": "notice",
+            "title": "通知",
+            "text": text,
+            "signer": "preparatory_group"
+        });
         poll.chair.post(&format!("/api/v1/communities/{}/board", poll.community), &entry).ok(201);
     }
     assert!(!is_owed(&poll));
@@ -162,7 +229,10 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     poll.wait(server, DAY);
     let task = read_task(&poll);
     let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
-    assert_eq!((&task["step"], &task["days_left"], &road["next"]["blockers"]), (&json!("open"), &json!(0), &json!([])));
+    assert_eq!(
+        (&task["step"], &task["days_left"], &road["next"]["blockers"]),
+        (&json!("open"), &json!(0), &json!([]))
+    );
     assert!(!road["warnings"].to_string().contains("periods_overlap"), "{road}");
     let shown = poll.step("open", &json!({}));
     assert_eq!((&shown["state"], &shown["overrides"]), (&json!("open"), &json!([])));
@@ -177,7 +247,10 @@ fn a_cancelled_poll_remembers_when_its_notice_was_hung(server: &Server) {
     // It hung in time, though one that is hung today would not.
     poll.wait(server, 10 * DAY);
     let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
-    assert_eq!((&estate["polls"][0]["state"], &estate["polls"][0]["start_delayed"]), (&json!("announced"), &Value::Null));
+    assert_eq!(
+        (&estate["polls"][0]["state"], &estate["polls"][0]["start_delayed"]),
+        (&json!("announced"), &Value::Null)
+    );
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].take();
     assert_eq!(poll.step("cancel", &json!({ "reason": "事项写错了" }))["periods"], periods);
 }
@@ -186,7 +259,8 @@ fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server:
     let (mut poll, _) = prepared(server, &json!({}));
     poll.wait(server, 21 * DAY + 60);
     still_announced(server, &poll);
-    let refused = tries(&poll, "open", &json!({ "override_reason": "公告栏已拆除" })).problem(422, "field_invalid");
+    let refused = tries(&poll, "open", &json!({ "override_reason": "公告栏已拆除" }))
+        .problem(422, "field_invalid");
     assert_eq!(pointers(&refused), ["/override_reasons/notice"]);
     poll.step("open", &json!({ "override_reasons": { "notice": "2号楼公告栏已拆除" } }));
     assert_eq!(poll.state(), "open");
@@ -194,15 +268,30 @@ fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server:
 
 fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
     let poll = Announced::new(server);
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     make_key(server, &poll);
     let opening = format!("{}/opening", poll.path);
-    let refused =
-        poll.chair.post(&opening, &json!({ "extend_until": later(poll.waited, 400) })).problem(422, "extension_not_allowed");
+    let refused = poll
+        .chair
+        .post(&opening, &json!({ "extend_until": later(poll.waited, 400) }))
+        .problem(422, "extension_not_allowed");
     let closes = poll.chair.get(&poll.path).ok(200)["meeting"]["closes"].clone();
-    assert_eq!(time(refused["latest"].as_str().unwrap()), time(closes.as_str().unwrap()) + 15 * MILLIS, "{refused}");
+    assert_eq!(
+        time(refused["latest"].as_str().unwrap()),
+        time(closes.as_str().unwrap()) + 15 * MILLIS,
+        "{refused}"
+    );
     let offered = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["extension_ends"].take();
-    assert_eq!((offered.as_array().unwrap().len(), &offered[14]), (15, &refused["latest"]), "{offered}");
+    assert_eq!(
+        (offered.as_array().unwrap().len(), &offered[14]),
+        (15, &refused["latest"]),
+        "{offered}"
+    );
     poll.chair.post(&opening, &json!({ "extend_until": refused["latest"] })).ok(201);
 }
 
@@ -210,15 +299,21 @@ fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     let now = stage.now();
-    let mut meeting =
-        json!({ "opens": rfc3339(now + 3 * MILLIS), "closes": rfc3339(now + 13 * MILLIS), "override_reason": "街道要求" });
+    let mut meeting = json!({
+        "opens": rfc3339(now + 3 * MILLIS),
+        "closes": rfc3339(now + 13 * MILLIS),
+        "override_reason": "街道要求"
+    });
     let both = ["/override_reasons/roll", "/override_reasons/notice"];
     assert_eq!(pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")), both);
     // Without any reason the first period is named as before, and the others beside it.
     meeting.as_object_mut().unwrap().remove("override_reason");
     assert_eq!(pointers(&stage.step("announce", &meeting).problem(409, "period_runs")), both);
     meeting["override_reasons"] = json!({ "roll": "名册去年核对过" });
-    assert_eq!(pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")), both[1..]);
+    assert_eq!(
+        pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")),
+        both[1..]
+    );
     meeting["override_reasons"]["weather"] = json!("下雪");
     stage.step("announce", &meeting).problem(400, "bad_body");
     meeting["override_reasons"] = json!({ "roll": "名册去年核对过", "notice": "水管爆裂，等不了" });
@@ -232,7 +327,10 @@ fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
         .collect();
     assert_eq!(said, [("roll", "名册去年核对过"), ("notice", "水管爆裂，等不了")]);
     let steps = stage.public("/steps").ok(200);
-    assert_eq!(steps["items"][1]["override_reason"], "名册公示期：名册去年核对过\n会议公告期：水管爆裂，等不了");
+    assert_eq!(
+        steps["items"][1]["override_reason"],
+        "名册公示期：名册去年核对过\n会议公告期：水管爆裂，等不了"
+    );
 }
 
 fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
@@ -254,7 +352,10 @@ fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
     stage.wait_until(stage.now() + MILLIS);
     stage.publishes(&corrected);
     // Only the old version hangs on the boards.
-    assert_eq!((&stage.period("roll")["waits_for_notice"], &stage.period("roll")["ends"]), (&json!(true), &Value::Null));
+    assert_eq!(
+        (&stage.period("roll")["waits_for_notice"], &stage.period("roll")["ends"]),
+        (&json!(true), &Value::Null)
+    );
     stage.wait_until(stage.now() + 20 * MILLIS);
     assert_eq!(stage.road()["blockers"][0]["code"], "notice_not_posted");
     stage.step("open-nomination", &json!({})).problem(409, "notice_not_posted");
@@ -274,25 +375,43 @@ fn a_corrected_roll_hangs_before_anybody_is_nominated(server: &Server) {
 
 fn a_cancelled_poll_is_begun_again_with_what_it_had(server: &Server) {
     let election = Election::nominating(server);
-    let [accepted, rejected, gone] = ["101", "102", "103"].map(|room| election.nominates(room, &form()));
+    let [accepted, rejected, gone] =
+        ["101", "102", "103"].map(|room| election.nominates(room, &form()));
     election.accept(&accepted);
     for member in &election.members {
-        let verdict = json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": "欠费" });
+        let verdict =
+            json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": "欠费" });
         election.does(member, &rejected, "reviews", &verdict).ok(200);
     }
     gone.asks(server, "POST", "/withdraw").send().ok(204);
     let again = format!("{}/begin-again", election.path());
     election.chair.request("POST", &again).send().problem(409, "wrong_state");
     let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站" });
-    election.chair.put(&format!("{}/contact", election.path()), &election.chair.get(&election.path()).etag(), &contact).ok(200);
+    election
+        .chair
+        .put(
+            &format!("{}/contact", election.path()),
+            &election.chair.get(&election.path()).etag(),
+            &contact,
+        )
+        .ok(200);
     let before = election.step("cancel", &json!({ "reason": "公告贴晚了" })).ok(200);
     let made = election.chair.request("POST", &again).send();
     let poll = made.ok(201);
     assert_eq!((poll["state"].as_str(), poll["id"] == before["id"]), (Some("draft"), false));
-    assert_eq!((&poll["title"], &poll["items"], &poll["rules"]), (&before["title"], &before["items"], &before["rules"]));
+    assert_eq!(
+        (&poll["title"], &poll["items"], &poll["rules"]),
+        (&before["title"], &before["items"], &before["rules"])
+    );
     assert_eq!(poll["contact"]["name"], "王书记");
-    let listed = election.chair.get(&format!("{}/nominations", made.header("location").unwrap())).ok(200);
-    let standing: Vec<&str> = listed["items"].as_array().unwrap().iter().map(|one| one["standing"].as_str().unwrap()).collect();
+    let listed =
+        election.chair.get(&format!("{}/nominations", made.header("location").unwrap())).ok(200);
+    let standing: Vec<&str> = listed["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["standing"].as_str().unwrap())
+        .collect();
     assert_eq!(standing, ["accepted"], "{listed}");
 }
 

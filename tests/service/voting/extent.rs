@@ -29,7 +29,13 @@ fn estate() -> String {
 }
 
 fn roof() -> Value {
-    json!({ "type": "matter", "subject": "use_of_fund", "title": "维修屋顶", "text": "重做防水。", "amount": 1_000_000 })
+    json!({
+        "type": "matter",
+        "subject": "use_of_fund",
+        "title": "维修屋顶",
+        "text": "重做防水。",
+        "amount": 1_000_000
+    })
 }
 
 fn content(extent: &Value, item: &Value) -> Value {
@@ -63,12 +69,18 @@ fn update(poll: &Announced<'_>, content: &Value) -> Answer {
 }
 
 fn publish_roll(poll: &Announced<'_>) {
-    poll.step("publish-roll", &json!({ "roll_version": get(poll, "road").ok(200)["next"]["roll_version"] }));
+    poll.step(
+        "publish-roll",
+        &json!({ "roll_version": get(poll, "road").ok(200)["next"]["roll_version"] }),
+    );
 }
 
 fn announce<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     poll.wait(server, 13 * DAY);
-    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    poll.step(
+        "announce",
+        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+    );
 }
 
 fn read_card(poll: &Announced<'_>, flat: &str) -> Value {
@@ -78,7 +90,10 @@ fn read_card(poll: &Announced<'_>, flat: &str) -> Value {
 fn correct(poll: &Announced<'_>, flat: &str, mut change: Value) {
     let unit = read_card(poll, flat)["unit"]["id"].as_str().unwrap().to_owned();
     change["reason"] = json!("房产证");
-    let corrected = poll.chair.post(&format!("/api/v1/communities/{}/roll/units/{unit}/correct", poll.community), &change);
+    let corrected = poll.chair.post(
+        &format!("/api/v1/communities/{}/roll/units/{unit}/correct", poll.community),
+        &change,
+    );
     assert!((200..300).contains(&corrected.status), "{}", corrected.text);
 }
 
@@ -87,7 +102,8 @@ fn column(rows: &Value, field: &str) -> Value {
 }
 
 fn print_notice(poll: &Announced<'_>, kind: &str) -> (Value, String) {
-    let notice = poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": kind })).ok(201);
+    let notice =
+        poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": kind })).ok(201);
     let page = get(poll, &format!("notices/{}/sheet", notice["id"].as_str().unwrap())).text;
     (notice, page)
 }
@@ -112,24 +128,37 @@ fn assert_result_is_listed_as_a_decision(server: &Server, poll: &Announced<'_>) 
     let board = format!("/api/v1/public/communities/{}/board", poll.community);
     let decisions = server.get(&format!("{board}?kind=decision")).ok(200)["items"].take();
     assert_eq!(column(&decisions, "digest"), json!([correction, result]));
-    assert_eq!((&decisions[1]["poll_result"], &decisions[1]["poll_title"]), (&json!(true), &json!("屋顶维修（限3栋业主）")));
+    assert_eq!(
+        (&decisions[1]["poll_result"], &decisions[1]["poll_title"]),
+        (&json!(true), &json!("屋顶维修（限3栋业主）"))
+    );
     assert!(server.get(&format!("{board}?kind=notice")).text.contains(result.as_str().unwrap()));
 }
 
 fn an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll(server: &Server) {
     let poll = draft(server, &estate(), &content(&building_3(), &roof()));
-    let stairs = poll.chair.get(&format!("/api/v1/communities/{}/roll/stairs", poll.community)).ok(200);
+    let stairs =
+        poll.chair.get(&format!("/api/v1/communities/{}/roll/stairs", poll.community)).ok(200);
     assert_eq!(column(&stairs["items"], "voters"), json!([[1, 2], [3], [1, 4]]));
     assert_eq!(column(&stairs["items"], "area_centi_m2"), json!([13_135, 9_040, 17_040]));
 
-    let refusal = |extent: Value, item: &Value| update(&poll, &content(&extent, item)).problem(422, "field_invalid");
+    let refusal = |extent: Value, item: &Value| {
+        update(&poll, &content(&extent, item)).problem(422, "field_invalid")
+    };
     for unknown in [json!({ "building": "4" }), json!({ "building": "5", "stair": "2" })] {
         let refused = refusal(json!([{ "building": "3" }, unknown]), &roof());
-        assert_eq!((&refused["errors"][0]["pointer"], &refused["errors"][0]["code"]), (&json!("/extent/1"), &json!("no_unit")));
+        assert_eq!(
+            (&refused["errors"][0]["pointer"], &refused["errors"][0]["code"]),
+            (&json!("/extent/1"), &json!("no_unit"))
+        );
     }
     let matter = |subject| json!({ "type": "matter", "subject": subject, "title": "是否同意" });
     let election = json!({ "type": "committee", "title": "选举", "scope": "whole", "seats": 5 });
-    for item in ["property_company", "rules_of_procedure", "management_rules"].map(matter).into_iter().chain([election]) {
+    for item in ["property_company", "rules_of_procedure", "management_rules"]
+        .map(matter)
+        .into_iter()
+        .chain([election])
+    {
         refusal(building_3(), &item);
         update(&poll, &content(&json!([]), &item)).ok(200);
     }
@@ -146,7 +175,10 @@ fn an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll(server: &Serv
     poll.step("go-back", &json!({ "to": "draft", "reason": "范围选错了" }));
     update(&poll, &content(&json!([{ "building": "5" }]), &roof())).ok(200);
     publish_roll(&poll);
-    assert_eq!(column(&get_public(server, &poll, "roll").ok(200)["voters"]["items"], "area_centi_m2"), json!([9_040, 8_000]));
+    assert_eq!(
+        column(&get_public(server, &poll, "roll").ok(200)["voters"]["items"], "area_centi_m2"),
+        json!([9_040, 8_000])
+    );
 }
 
 fn fewer_than_thirty_voters_get_a_warning_before_anything_is_published(server: &Server) {
@@ -163,20 +195,39 @@ fn the_roll_of_an_extent_is_derived_again_after_corrections(server: &Server) {
     let mut poll = draft(server, &estate(), &content(&building_3(), &roof()));
     publish_roll(&poll);
     let published = get_public(server, &poll, "roll").ok(200);
-    assert_eq!(column(&published["voters"]["items"], "area_centi_m2"), json!([5_810, 7_325, 9_040]));
+    assert_eq!(
+        column(&published["voters"]["items"], "area_centi_m2"),
+        json!([5_810, 7_325, 9_040])
+    );
     assert_eq!(published["with_parking"], json!({ "people": 3, "area_centi_m2": 22_175 }));
-    assert_eq!(read_card(&poll, "3-1-101")["voter"]["area_centi_m2"], 14_850, "the estate's newest roll stays whole");
-    let outside = get_public(server, &poll, "roll?building=5&stair=1&room=101").problem(422, "outside_extent");
+    assert_eq!(
+        read_card(&poll, "3-1-101")["voter"]["area_centi_m2"],
+        14_850,
+        "the estate's newest roll stays whole"
+    );
+    let outside = get_public(server, &poll, "roll?building=5&stair=1&room=101")
+        .problem(422, "outside_extent");
     assert_has(&outside.to_string(), &["3栋"]);
-    assert_eq!(get_public(server, &poll, "roll?building=3&room=999").ok(200)["voters"]["items"], json!([]));
+    assert_eq!(
+        get_public(server, &poll, "roll?building=3&room=999").ok(200)["voters"]["items"],
+        json!([])
+    );
     let (notice, page) = print_notice(&poll, "roll");
     assert_eq!(notice["places"], json!(["3栋公告栏"]));
-    assert_has(&page, &["3栋全体业主：", "表决范围：3栋。", "表决范围内业主 3 人", "屋顶维修（限3栋业主）"]);
+    assert_has(
+        &page,
+        &["3栋全体业主：", "表决范围：3栋。", "表决范围内业主 3 人", "屋顶维修（限3栋业主）"],
+    );
     assert!(page.contains("3栋1单元101") && !page.contains("5栋1单元101"), "{page}");
     let whole_estate = json!({ "title": "全小区的事", "items": [roof()] });
     let next = poll.chair.post(&format!("{}/next", poll.path), &whole_estate).ok(201);
-    let notices = format!("/api/v1/communities/{}/polls/{}/notices", poll.community, next["id"].as_str().unwrap());
-    let places = poll.chair.post(&notices, &json!({ "kind": "group_formed" })).ok(201)["places"].clone();
+    let notices = format!(
+        "/api/v1/communities/{}/polls/{}/notices",
+        poll.community,
+        next["id"].as_str().unwrap()
+    );
+    let places =
+        poll.chair.post(&notices, &json!({ "kind": "group_formed" })).ok(201)["places"].clone();
     assert_eq!(places, json!(["3栋公告栏", "5栋公告栏"]));
 
     correct(&poll, "5-1-102", json!({ "area_centi_m2": 8_100 }));
@@ -214,22 +265,39 @@ fn a_new_file_stops_the_announcement_only_if_it_differs_inside(server: &Server) 
 }
 
 fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server) {
-    let parking = format!("{}3,1,C01,12.00,张三,{},车位\n3,1,C02,12.00,孙七,{},车位\n", estate(), number(0), number(4));
-    let offers = [("甲公司", 2_457_500), ("乙公司", 4_915_000)].map(|(name, amount)| json!({ "name": name, "amount": amount }));
-    let choice = json!({ "type": "choice", "subject": "use_of_fund", "title": "选施工单位", "offers": offers });
+    let parking = format!(
+        "{}3,1,C01,12.00,张三,{},车位\n3,1,C02,12.00,孙七,{},车位\n",
+        estate(),
+        number(0),
+        number(4)
+    );
+    let offers = [("甲公司", 2_457_500), ("乙公司", 4_915_000)]
+        .map(|(name, amount)| json!({ "name": name, "amount": amount }));
+    let choice = json!({
+        "type": "choice",
+        "subject": "use_of_fund",
+        "title": "选施工单位",
+        "offers": offers
+    });
     let mut poll = draft(server, &parking, &content(&building_3(), &choice));
     let shares = get(&poll, "shares").ok(200);
-    assert_eq!((&shares["unit_count"], column(&shares["costs"], "offer")), (&json!(5), json!([0, 1])));
+    assert_eq!(
+        (&shares["unit_count"], column(&shares["costs"], "offer")),
+        (&json!(5), json!([0, 1]))
+    );
     let amounts = [581_000, 732_500, 120_000, 120_000, 904_000].map(|amount| [amount, 2 * amount]);
     assert_eq!(column(&shares["items"], "amounts"), json!(amounts));
     let first_page = get(&poll, "shares?limit=3").ok(200);
-    let rest = get(&poll, &format!("shares?cursor={}", first_page["next"].as_str().unwrap())).ok(200);
+    let rest =
+        get(&poll, &format!("shares?cursor={}", first_page["next"].as_str().unwrap())).ok(200);
     assert_eq!(column(&rest["items"], "room"), json!(["C02", "201"]));
 
     let mut agreed = roof();
-    let upload = poll.chair.request("POST", &format!("/api/v1/communities/{}/annexes", poll.community));
+    let upload =
+        poll.chair.request("POST", &format!("/api/v1/communities/{}/annexes", poll.community));
     let file = upload.raw("application/pdf", PAPER.as_bytes()).send().ok(201);
-    agreed["annexes"] = json!([{ "title": "3栋约定分摊表", "sha256": file["sha256"], "bytes": file["bytes"] }]);
+    agreed["annexes"] =
+        json!([{ "title": "3栋约定分摊表", "sha256": file["sha256"], "bytes": file["bytes"] }]);
     let mut lawsuit = roof();
     lawsuit["subject"] = json!("other_major");
     for item in [agreed, lawsuit] {
@@ -243,8 +311,15 @@ fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server)
     announce(server, &mut poll);
     let open = Open::planned(server, poll, &json!({}));
     let own = open.begin(&open.voters[0]).ok(201)["shares"].clone();
-    let cheaper = open.election.parameters().questions[0].answers.iter().position(|name| name == "甲公司").unwrap();
-    assert_eq!((&own[cheaper]["amount"], &own[1 - cheaper]["amount"]), (&json!(701_000), &json!(1_402_000)));
+    let cheaper = open.election.parameters().questions[0]
+        .answers
+        .iter()
+        .position(|name| name == "甲公司")
+        .unwrap();
+    assert_eq!(
+        (&own[cheaper]["amount"], &own[1 - cheaper]["amount"]),
+        (&json!(701_000), &json!(1_402_000))
+    );
     assert_eq!(column(&own[cheaper]["units"], "room"), json!(["101", "C01"]));
     let slips = open.poll.chair.post(&format!("{}/slips/sheet", open.poll.path), &json!({})).text;
     assert_has(&slips, &["您家预计分摊 7,010.00 至 14,020.00 元"]);
@@ -270,13 +345,17 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     let folder = format!("{path}/documents/{}", recorded["folder"].as_str().unwrap());
     teller.request("POST", &folder).raw("application/pdf", PAPER.as_bytes()).send().ok(201);
     let serial = desk.gives(2);
-    assert_has(&desk.does(0, "forms", &json!({})).text, &["屋顶维修（限3栋业主）", "金额：10,000.00 元。"]);
+    assert_has(
+        &desk.does(0, "forms", &json!({})).text,
+        &["屋顶维修（限3栋业主）", "金额：10,000.00 元。"],
+    );
     assert_eq!(desk.takes(&serial, "by_agent").ok(200)["fate"], "valid");
     assert_eq!(desk.open.turnout(), 3);
 
     desk.closes();
     for teller in 0..2 {
-        desk.does(teller, "tally", &tally([0, 2, 0, 0], &weight(1, 7_325), &weight(2, 16_365))).ok(200);
+        desk.does(teller, "tally", &tally([0, 2, 0, 0], &weight(1, 7_325), &weight(2, 16_365)))
+            .ok(200);
     }
     desk.does(1, "seal", &desk.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
     desk.open.count_comes_to("signing");
@@ -288,9 +367,15 @@ fn one_building_decides_on_its_roof(server: &Server) {
     publish_roll(&poll);
     announce(server, &mut poll);
     let shares = get_public(server, &poll, "shares");
-    assert_eq!(column(&shares.ok(200)["items"], "amounts"), json!([[262_007], [330_327], [407_666]]));
+    assert_eq!(
+        column(&shares.ok(200)["items"], "amounts"),
+        json!([[262_007], [330_327], [407_666]])
+    );
     assert!(!shares.text.contains('张'));
-    assert_eq!(column(&get_public(server, &poll, "shares?room=3-1-102").ok(200)["items"], "amounts"), json!([[330_327]]));
+    assert_eq!(
+        column(&get_public(server, &poll, "shares?room=3-1-102").ok(200)["items"], "amounts"),
+        json!([[330_327]])
+    );
     get_public(server, &poll, "shares?room=5-1-102").problem(422, "outside_extent");
     assert_has(
         &print_notice(&poll, "meeting").1,
@@ -301,13 +386,19 @@ fn one_building_decides_on_its_roof(server: &Server) {
     let open = &desk.open;
     let poll = &desk.open.poll;
     let session = open.begin(&open.voters[0]).ok(201);
-    assert_eq!((&session["voter"]["area"], &session["shares"][0]["amount"]), (&json!(5_810), &json!(262_007)));
+    assert_eq!(
+        (&session["voter"]["area"], &session["shares"][0]["amount"]),
+        (&json!(5_810), &json!(262_007))
+    );
     let slips = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({})).text;
     assert_has(&slips, &["屋顶维修（限3栋业主）", "您家预计分摊 2,620.07 元"]);
     let doors = get(poll, "doors/register").text;
     assert!(doors.contains("201") && !doors.contains("赵*"), "{doors}");
     let ask_for_slip = |building: &str| {
-        server.post(&open.path("voter-requests"), &json!({ "building": building, "stair": "1", "room": "101", "wants": "slip" }))
+        server.post(
+            &open.path("voter-requests"),
+            &json!({ "building": building, "stair": "1", "room": "101", "wants": "slip" }),
+        )
     };
     ask_for_slip("5").problem(422, "outside_extent");
     assert!(ask_for_slip("3").status < 300);
@@ -316,25 +407,42 @@ fn one_building_decides_on_its_roof(server: &Server) {
 
     vote_for_the_roof(&mut desk);
     let certified = desk.open.result()["certified"].clone();
-    assert_eq!((&certified["extent"], &certified["participation"]["entitled"]), (&building_3(), &weight(3, 22_175)));
+    assert_eq!(
+        (&certified["extent"], &certified["participation"]["entitled"]),
+        (&building_3(), &weight(3, 22_175))
+    );
     assert_eq!(certified["items"][0]["readings"]["by_rule"]["verdict"], "carried");
     desk.open.step("publish-result").ok(200);
     assert_result_is_listed_as_a_decision(server, &desk.open.poll);
     let participants = server.get(&desk.open.path("participants")).ok(200);
-    assert_eq!(column(&participants["voters"]["items"], "area_centi_m2"), json!([5_810, 7_325, 9_040]));
+    assert_eq!(
+        column(&participants["voters"]["items"], "area_centi_m2"),
+        json!([5_810, 7_325, 9_040])
+    );
 
     let poll = &mut desk.open.poll;
     for sheet in ["summary", "minutes", "details"] {
         let text = get(poll, &format!("sheets/{sheet}")).text;
-        assert!(text.contains("表决范围内的业主") && !text.contains("全体业主 "), "{sheet}: {text}");
+        assert!(
+            text.contains("表决范围内的业主") && !text.contains("全体业主 "),
+            "{sheet}: {text}"
+        );
     }
-    let mut record = zip::ZipArchive::new(Cursor::new(get_public(server, poll, "record").bytes)).unwrap();
-    assert!(std::io::read_to_string(record.by_name("README.zh.txt").unwrap()).unwrap().starts_with("请用新版的业票核对"));
+    let mut record =
+        zip::ZipArchive::new(Cursor::new(get_public(server, poll, "record").bytes)).unwrap();
+    assert!(
+        std::io::read_to_string(record.by_name("README.zh.txt").unwrap())
+            .unwrap()
+            .starts_with("请用新版的业票核对")
+    );
     assert_has(&get(poll, "filing").text, &["fund_plan", "fund_offers", "fund_shares"]);
     let mut bundle = zip::ZipArchive::new(Cursor::new(get(poll, "filing/bundle").bytes)).unwrap();
     let mut workbook = Vec::new();
     bundle.by_name("分摊/各户预计分摊表.xlsx").unwrap().read_to_end(&mut workbook).unwrap();
-    assert_eq!(read_last_column(&workbook), [2_620.07, 3_303.27, 4_076.66, 10_000.0].map(Data::Float));
+    assert_eq!(
+        read_last_column(&workbook),
+        [2_620.07, 3_303.27, 4_076.66, 10_000.0].map(Data::Float)
+    );
 
     get(poll, "shares/sheet?final_sum=887000").problem(409, "cost_not_carried");
     poll.wait(server, 20 * DAY);
@@ -346,39 +454,81 @@ fn one_building_decides_on_its_roof(server: &Server) {
     let settled = read_last_column(&get(poll, "shares/workbook?final_sum=887000").bytes);
     assert_eq!(settled, [2_324.0, 2_930.0, 3_616.0, 8_870.0].map(Data::Float));
 
-    let (board, id) = poll.path.split_once("/polls/").map(|(community, id)| (format!("{community}/board"), id)).unwrap();
+    let (board, id) = poll
+        .path
+        .split_once("/polls/")
+        .map(|(community, id)| (format!("{community}/board"), id))
+        .unwrap();
     let works = poll.chair.get(&format!("{board}/defaults")).ok(200)["works"].clone();
-    assert_eq!((column(&works, "poll"), column(&works, "voted_sum")), (json!([id]), json!([1_000_000])));
+    assert_eq!(
+        (column(&works, "poll"), column(&works, "voted_sum")),
+        (json!([id]), json!([1_000_000]))
+    );
     let post_final_sum = |amount: u64| {
         let final_sum = json!({ "poll": id, "item": 0, "amount": amount });
-        poll.chair.post(&board, &json!({ "kind": "fund", "title": "屋顶维修结算", "final_sum": final_sum }))
+        poll.chair.post(
+            &board,
+            &json!({ "kind": "fund", "title": "屋顶维修结算", "final_sum": final_sum }),
+        )
     };
-    assert_eq!(post_final_sum(1_000_001).problem(422, "field_invalid")["errors"][0]["code"], "above_vote");
+    assert_eq!(
+        post_final_sum(1_000_001).problem(422, "field_invalid")["errors"][0]["code"],
+        "above_vote"
+    );
     let entry = post_final_sum(887_000).ok(201);
-    assert_eq!(post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"], "settled_already");
-    let entry = format!("{}/{}", board.replace("/v1/", "/v1/public/"), entry["id"].as_str().unwrap());
-    let share_of = |flat: &str| column(&server.get(&format!("{entry}/shares?room={flat}")).ok(200)["items"], "amounts");
+    assert_eq!(
+        post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"],
+        "settled_already"
+    );
+    let entry =
+        format!("{}/{}", board.replace("/v1/", "/v1/public/"), entry["id"].as_str().unwrap());
+    let share_of = |flat: &str| {
+        column(&server.get(&format!("{entry}/shares?room={flat}")).ok(200)["items"], "amounts")
+    };
     assert_eq!((share_of("3-1-102"), share_of("5-1-101")), (json!([[293_000]]), json!([])));
-    assert_has(&server.get(&format!("{entry}/print")).text, &["结算 8,870.00 元", "各户结算分摊表", "3,616.00"]);
+    assert_has(
+        &server.get(&format!("{entry}/print")).text,
+        &["结算 8,870.00 元", "各户结算分摊表", "3,616.00"],
+    );
 
-    // Taking the entry down hides neither the sum nor the shares, and makes no room for a second sum.
+    // Taking the entry down hides neither the sum nor the shares, and makes no room for a second
+    // sum.
     let take_down = format!("{}/take-down", entry.replace("/v1/public/", "/v1/"));
     let left = poll.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
-    assert_eq!((&left["remainder"]["settlement"]["final_sum"], share_of("3-1-102")), (&json!(887_000), json!([[293_000]])));
-    assert_eq!(post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"], "settled_already");
+    assert_eq!(
+        (&left["remainder"]["settlement"]["final_sum"], share_of("3-1-102")),
+        (&json!(887_000), json!([[293_000]]))
+    );
+    assert_eq!(
+        post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"],
+        "settled_already"
+    );
 
     // A sum above the vote has to be confirmed, and says so wherever it is shown.
     let post_above = |amount: u64| {
         let final_sum = json!({ "poll": id, "item": 0, "amount": amount, "above_vote": true });
-        poll.chair
-            .post(&board, &json!({ "kind": "fund", "title": "屋顶维修结算", "final_sum": final_sum, "corrects": left["id"] }))
+        poll.chair.post(
+            &board,
+            &json!({
+                "kind": "fund",
+                "title": "屋顶维修结算",
+                "final_sum": final_sum,
+                "corrects": left["id"]
+            }),
+        )
     };
     post_above(u64::MAX).problem(422, "field_invalid");
     let public_board = board.replace("/v1/", "/v1/public/");
     let above = format!("{public_board}/{}", post_above(1_200_000).ok(201)["id"].as_str().unwrap());
     let printed = server.get(&format!("{above}/print")).text;
-    assert_has(&printed, &["结算比表决通过的金额多", "要由业主另行表决", "含未经表决的 2,000.00 元"]);
-    assert_eq!(column(&server.get(&format!("{public_board}?kind=fund")).ok(200)["items"], "above_vote"), json!([true, false]));
+    assert_has(
+        &printed,
+        &["结算比表决通过的金额多", "要由业主另行表决", "含未经表决的 2,000.00 元"],
+    );
+    assert_eq!(
+        column(&server.get(&format!("{public_board}?kind=fund")).ok(200)["items"], "above_vote"),
+        json!([true, false])
+    );
 }
 
 stories!(

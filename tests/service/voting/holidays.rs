@@ -1,4 +1,5 @@
-//! A year whose holidays were announced after this program was made: an operator hands them over in a file.
+//! A year whose holidays were announced after this program was made: an operator hands them over in
+//! a file.
 
 use serde_json::{Value, json};
 
@@ -15,7 +16,8 @@ const DECEMBER: &str = "2089-12-25T01:00:00Z";
 /// So many hours later on that day. The clock takes some weeks at once.
 fn comes_to_december(server: &Server, hours: i64) {
     let then: jiff::Timestamp = DECEMBER.parse().unwrap();
-    let mut left = u32::try_from(then.as_second() + hours * 3600 - unset_clock().as_second()).unwrap();
+    let mut left =
+        u32::try_from(then.as_second() + hours * 3600 - unset_clock().as_second()).unwrap();
     while left > 0 {
         let weeks = left.min(48 * 24 * 3600);
         server.wait(weeks);
@@ -25,7 +27,13 @@ fn comes_to_december(server: &Server, hours: i64) {
 
 fn calendar(chair: &Person<'_>, poll: &str) -> Value {
     let rules = chair.get(&format!("{poll}/rules")).ok(200);
-    rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == "calendar").unwrap().clone()
+    rules["rules"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|rule| rule["key"] == "calendar")
+        .unwrap()
+        .clone()
 }
 
 /// Publishes the roll; what is known of the period in which it hangs.
@@ -33,7 +41,13 @@ fn publishes(chair: &Person<'_>, poll: &str, version: &Value) -> Value {
     let etag = chair.get(poll).etag();
     let step = chair.request("POST", &format!("{poll}/publish-roll")).header("If-Match", &etag);
     let shown = step.json(&json!({ "roll_version": version })).send().ok(200);
-    shown["periods"].as_array().unwrap().iter().find(|period| period["period"] == "roll").unwrap().clone()
+    shown["periods"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|period| period["period"] == "roll")
+        .unwrap()
+        .clone()
 }
 
 fn goes_on_in_january(postgres: Option<Database>) {
@@ -46,14 +60,19 @@ fn goes_on_in_january(postgres: Option<Database>) {
     let chair = server.signs_in(&chair.login, PASSWORD);
     let polls = format!("/api/v1/communities/{community}/polls");
     let begin = |chair: &Person<'_>| {
-        let matter = json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+        let matter =
+            json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
         let made = chair.post(&polls, &json!({ "title": "业主大会", "items": [matter] })).ok(201);
         format!("{polls}/{}", made["id"].as_str().unwrap())
     };
     let [hanging, draft] = [0, 1].map(|_| begin(&chair));
     // Without the table nobody can say when the period is over, and says so.
     let period = publishes(&chair, &hanging, &version);
-    assert_eq!((&period["lacks_holidays_of"], &period["last_day"]), (&json!(2090), &Value::Null), "{period}");
+    assert_eq!(
+        (&period["lacks_holidays_of"], &period["last_day"]),
+        (&json!(2090), &Value::Null),
+        "{period}"
+    );
     let before = calendar(&chair, &draft);
     let login = chair.login.clone();
     drop((operator, chair));
@@ -63,7 +82,8 @@ fn goes_on_in_january(postgres: Option<Database>) {
     std::fs::write(&file, TABLE).unwrap();
     let file = file.to_str().unwrap().to_owned();
     let server = server.started_again_with(&["--holidays", &file]);
-    // Later than anything before, however slow the machine was: the clock begins anew with each start of the program.
+    // Later than anything before, however slow the machine was: the clock begins anew with each
+    // start of the program.
     comes_to_december(&server, 1);
     let chair = server.signs_in(&login, PASSWORD);
     // What hangs keeps the rules that it was published under.
@@ -78,7 +98,11 @@ fn goes_on_in_january(postgres: Option<Database>) {
     assert_eq!(calendar(&chair, &draft), before);
     for poll in [&draft, &new] {
         let period = publishes(&chair, poll, &version);
-        assert_eq!((&period["last_day"], &period["lacks_holidays_of"]), (&json!("2090-01-03"), &Value::Null), "{period}");
+        assert_eq!(
+            (&period["last_day"], &period["lacks_holidays_of"]),
+            (&json!("2090-01-03"), &Value::Null),
+            "{period}"
+        );
         assert_eq!(calendar(&chair, poll), taken);
     }
     let entries = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).text;
@@ -86,25 +110,50 @@ fn goes_on_in_january(postgres: Option<Database>) {
     // Back in the draft the one that hung takes it too.
     let etag = chair.get(&hanging).etag();
     let back = json!({ "to": "draft", "reason": "补上放假安排" });
-    chair.request("POST", &format!("{hanging}/go-back")).header("If-Match", &etag).json(&back).send().ok(200);
+    chair
+        .request("POST", &format!("{hanging}/go-back"))
+        .header("If-Match", &etag)
+        .json(&back)
+        .send()
+        .ok(200);
     assert_eq!(publishes(&chair, &hanging, &version)["last_day"], "2090-01-03");
 
     // Whose dates go beyond the table is found before.
     let secrets = server.folder().join("secrets.toml");
     let doctor = |more: &[&str]| {
-        let doctor = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
+        let doctor = [
+            "doctor",
+            "--database",
+            server.database(),
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+        ];
         program(&[doctor.as_slice(), more].concat())
     };
     let told = doctor(&["--holidays", &file]).ok();
     let id = new.rsplit('/').next().unwrap();
-    assert!(told.contains(&format!("NOTE  holidays {id}: ")) && told.contains("goes back to the draft"), "{told}");
+    assert!(
+        told.contains(&format!("NOTE  holidays {id}: ")) && told.contains("goes back to the draft"),
+        "{told}"
+    );
     let broken = server.folder().join("broken.toml");
     std::fs::write(&broken, TABLE.replace("years = [2089, 2090]", "years = []")).unwrap();
     let told = doctor(&["--holidays", broken.to_str().unwrap()]);
     assert_eq!(told.code, Some(1), "{told:?}");
-    assert!(told.out.contains("BAD   holidays: ") && told.out.contains("calendar.value.years"), "{told:?}");
-    let serve = ["serve", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock"];
-    let refused = program(&[serve.as_slice(), &["--holidays", broken.to_str().unwrap()]].concat()).impossible();
+    assert!(
+        told.out.contains("BAD   holidays: ") && told.out.contains("calendar.value.years"),
+        "{told:?}"
+    );
+    let serve = [
+        "serve",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--test-clock",
+    ];
+    let refused = program(&[serve.as_slice(), &["--holidays", broken.to_str().unwrap()]].concat())
+        .impossible();
     assert!(refused.contains("is no table of holidays: calendar.value.years"), "{refused}");
     std::fs::write(&broken, "\u{feff}[calendar]\r\nbasis = “S”\r\n").unwrap();
     let told = doctor(&["--holidays", broken.to_str().unwrap()]);

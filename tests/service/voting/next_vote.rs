@@ -1,4 +1,5 @@
-//! The votes after the first: their convener, what they take over, the estate's own rules, and two of them at once.
+//! The votes after the first: their convener, what they take over, the estate's own rules, and two
+//! of them at once.
 
 use serde_json::{Value, json};
 
@@ -10,21 +11,36 @@ use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
 use crate::voting::paper::Desk;
 
 fn renewal(title: &str) -> Value {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业", "text": "续聘三年。" });
+    let item = json!({
+        "type": "matter",
+        "subject": "property_company",
+        "title": "是否续聘绿园物业",
+        "text": "续聘三年。"
+    });
     json!({ "title": title, "items": [item] })
 }
 
 fn roll_days(count: u32) -> Value {
-    json!({ "key": "roll_publish_days", "value": { "count": count, "unit": "days" }, "basis": "S", "source": "议事规则第九条" })
+    json!({
+        "key": "roll_publish_days",
+        "value": { "count": count, "unit": "days" },
+        "basis": "S",
+        "source": "议事规则第九条"
+    })
 }
 
 fn path_of(poll: &Value) -> String {
-    format!("/api/v1/communities/{}/polls/{}", poll["community"].as_str().unwrap(), poll["id"].as_str().unwrap())
+    format!(
+        "/api/v1/communities/{}/polls/{}",
+        poll["community"].as_str().unwrap(),
+        poll["id"].as_str().unwrap()
+    )
 }
 
 fn rule_of(chair: &Person<'_>, poll: &str, key: &str) -> Value {
     let rules = chair.get(&format!("{poll}/rules")).ok(200);
-    rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap()["value"].clone()
+    rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap()["value"]
+        .clone()
 }
 
 fn change(chair: &Person<'_>, poll: &str, rest: &str, body: &Value) -> Answer {
@@ -32,7 +48,9 @@ fn change(chair: &Person<'_>, poll: &str, rest: &str, body: &Value) -> Answer {
 }
 
 fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
-    let request = chair.request("POST", &format!("{poll}/publish-roll")).header("If-Match", &chair.get(poll).etag());
+    let request = chair
+        .request("POST", &format!("{poll}/publish-roll"))
+        .header("If-Match", &chair.get(poll).etag());
     request.json(&json!({ "roll_version": version })).send()
 }
 
@@ -68,29 +86,49 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
         assert_eq!(change(&chair, &poll, "", &body).ok(200)["convener"], convener);
         let parts = begun(&chair, &poll, &json!({ "kind": "roll" })).1["parts"].clone();
         assert!(parts.as_array().unwrap().iter().any(|part| part["text"] == signature), "{parts}");
-        assert!(parts.to_string().contains(&format!("向{name}书面提出")) && !parts.to_string().contains("筹备组"), "{parts}");
-        assert!(!parts.to_string().contains("第十二条"), "the article on the preparatory group: {parts}");
+        assert!(
+            parts.to_string().contains(&format!("向{name}书面提出"))
+                && !parts.to_string().contains("筹备组"),
+            "{parts}"
+        );
+        assert!(
+            !parts.to_string().contains("第十二条"),
+            "the article on the preparatory group: {parts}"
+        );
         let form = chair.get(&format!("{poll}/sheets/objection_form")).text;
         assert!(form.contains(&format!("交给{name}")) && !form.contains("筹备组"), "{form}");
     }
     // A program that does not know the field does not change it, and what is frozen stays.
-    assert_eq!(change(&chair, &poll, "", &renewal("业主大会")).ok(200)["convener"], "street_office");
+    assert_eq!(
+        change(&chair, &poll, "", &renewal("业主大会")).ok(200)["convener"],
+        "street_office"
+    );
     assert_eq!(
         server.get(&format!("/api/v1/public/polls/{}", first["id"].as_str().unwrap())).ok(200)["convener"],
         "street_office"
     );
     assert_eq!(chair.get(&notice).ok(200)["parts"], frozen["parts"]);
 
-    let cancel = chair.request("POST", &format!("{poll}/cancel")).header("If-Match", &chair.get(&poll).etag());
+    let cancel = chair
+        .request("POST", &format!("{poll}/cancel"))
+        .header("If-Match", &chair.get(&poll).etag());
     cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
-    assert_eq!(chair.request("POST", &format!("{poll}/begin-again")).send().ok(201)["convener"], "street_office");
+    assert_eq!(
+        chair.request("POST", &format!("{poll}/begin-again")).send().ok(201)["convener"],
+        "street_office"
+    );
 }
 
 fn the_next_vote_begins_from_the_last(server: &Server) {
     let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_days(10)]);
     let chair = &last.chair;
     let next = format!("{}/next", last.path);
-    let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站", "boxes": ["3栋门厅"] });
+    let contact = json!({
+        "name": "王书记",
+        "phone": "0431-88880000",
+        "place": "社区服务站",
+        "boxes": ["3栋门厅"]
+    });
     change(chair, &last.path, "/contact", &contact).ok(200);
     let (notice, draft) = begun(chair, &last.path, &json!({ "kind": "meeting" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门", "活动室"]))).ok(200);
@@ -102,28 +140,51 @@ fn the_next_vote_begins_from_the_last(server: &Server) {
     let newest = chair.takes(&last.community, roll(5).as_bytes())["id"].clone();
 
     let handover = chair.get(&next).ok(200);
-    assert_eq!((&handover["roll"]["version"], &handover["roll"]["changed_units"]), (&newest, &json!(1)), "{handover}");
+    assert_eq!(
+        (&handover["roll"]["version"], &handover["roll"]["changed_units"]),
+        (&newest, &json!(1)),
+        "{handover}"
+    );
     assert_eq!(handover["trustees"], json!({ "names": TRUSTEES, "needed": 2 }));
-    assert_eq!(handover["rules"], json!({ "saved": false, "changes": [roll_days(10)], "dropped": [] }));
+    assert_eq!(
+        handover["rules"],
+        json!({ "saved": false, "changes": [roll_days(10)], "dropped": [] })
+    );
     assert_eq!(handover["staff"].as_array().unwrap().len(), 1, "{handover}");
 
     let made = chair.post(&next, &renewal("续聘表决")).ok(201);
     let poll = path_of(&made);
-    assert_eq!((&made["state"], &made["began_from"], &made["contact"]), (&json!("draft"), &json!(last.poll), &contact));
+    assert_eq!(
+        (&made["state"], &made["began_from"], &made["contact"]),
+        (&json!("draft"), &json!(last.poll), &contact)
+    );
     // Nobody was elected.
     assert_eq!(made["convener"], "preparatory_group");
     assert_eq!(rule_of(chair, &poll, "roll_publish_days")["count"], 10);
     let staff = chair.get(&format!("{poll}/staff")).ok(200)["items"].clone();
-    assert_eq!((staff.as_array().unwrap().len(), &staff[0]["account"]), (1, &json!(teller.id)), "{staff}");
+    assert_eq!(
+        (staff.as_array().unwrap().len(), &staff[0]["account"]),
+        (1, &json!(teller.id)),
+        "{staff}"
+    );
     // A draft has no trustees and notices of its own, and passes on those of the vote before it.
     let further = chair.get(&format!("{poll}/next")).ok(200);
-    assert_eq!((&further["trustees"], &further["notice_places"]), (&handover["trustees"], &json!(["东门", "活动室"])));
+    assert_eq!(
+        (&further["trustees"], &further["notice_places"]),
+        (&handover["trustees"], &json!(["东门", "活动室"]))
+    );
     publish_roll(chair, &poll, &newest).ok(200);
-    assert_eq!(begun(chair, &poll, &json!({ "kind": "roll" })).1["places"], json!(["东门", "活动室"]));
-    server.get(&format!("/api/v1/public/polls/{}/trustees", made["id"].as_str().unwrap())).problem(404, "not_found");
+    assert_eq!(
+        begun(chair, &poll, &json!({ "kind": "roll" })).1["places"],
+        json!(["东门", "活动室"])
+    );
+    server
+        .get(&format!("/api/v1/public/polls/{}/trustees", made["id"].as_str().unwrap()))
+        .problem(404, "not_found");
 
     // Only a chair appoints.
-    let by_member = chair.brings(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
+    let by_member =
+        chair.brings(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
     assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
 }
 
@@ -133,24 +194,50 @@ pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newes
     assert_eq!((&handover["erased"], &handover["staff"]), (&json!(true), &json!([])), "{handover}");
     assert_eq!(handover["roll"], json!({ "version": newest_roll }));
     assert_eq!(handover["trustees"]["names"], json!(TRUSTEES));
-    assert_eq!(chair.post(&format!("{erased}/next"), &renewal("续聘表决")).ok(201)["state"], "draft");
+    assert_eq!(
+        chair.post(&format!("{erased}/next"), &renewal("续聘表决")).ok(201)["state"],
+        "draft"
+    );
 }
 
 fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
     let (estate, chair, _) = estate(server);
     let create = || path_of(&chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201));
-    let save = |changes: &Value| chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": changes })).send();
+    let save = |changes: &Value| {
+        chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": changes })).send()
+    };
     let before = create();
     let usual = rule_of(&chair, &before, "roll_publish_days");
-    let too_short = json!({ "key": "notice_days", "value": { "count": 3, "unit": "days" }, "basis": "S", "source": "议事规则" });
-    assert_eq!(save(&json!([too_short])).problem(422, "field_invalid")["errors"][0]["code"], "fixed_by_law");
+    let too_short = json!({
+        "key": "notice_days",
+        "value": { "count": 3, "unit": "days" },
+        "basis": "S",
+        "source": "议事规则"
+    });
+    assert_eq!(
+        save(&json!([too_short])).problem(422, "field_invalid")["errors"][0]["code"],
+        "fixed_by_law"
+    );
 
     // The desk sends every rule that is not the statute's. Only those that differ are the estate's.
-    let parking = json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则第十条" });
-    let mut changes = chair.get(&format!("{before}/rules")).ok(200)["rules"].as_array().unwrap().clone();
-    changes.retain(|rule| rule["basis"] != "L" && rule["key"] != "roll_publish_days" && rule["key"] != "parking_as_area");
+    let parking = json!({
+        "key": "parking_as_area",
+        "value": true,
+        "basis": "S",
+        "source": "议事规则第十条"
+    });
+    let mut changes =
+        chair.get(&format!("{before}/rules")).ok(200)["rules"].as_array().unwrap().clone();
+    changes.retain(|rule| {
+        rule["basis"] != "L"
+            && rule["key"] != "roll_publish_days"
+            && rule["key"] != "parking_as_area"
+    });
     changes.extend([roll_days(12), parking.clone()]);
-    assert_eq!(save(&json!(changes)).ok(200), json!({ "saved": true, "changes": [roll_days(12), parking], "dropped": [] }));
+    assert_eq!(
+        save(&json!(changes)).ok(200),
+        json!({ "saved": true, "changes": [roll_days(12), parking], "dropped": [] })
+    );
     assert_eq!(rule_of(&chair, &before, "roll_publish_days"), usual);
     let after = create();
     assert_eq!(rule_of(&chair, &after, "roll_publish_days")["count"], 12);
@@ -171,11 +258,24 @@ fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
     let community = operator.founds_under("湖光小区", "national");
     let estate = format!("/api/v1/communities/{community}");
     let chair = operator.brings(&community, "chair");
-    let parking = json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则第十条" });
-    chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": [roll_days(3), parking] })).send().ok(200);
+    let parking = json!({
+        "key": "parking_as_area",
+        "value": true,
+        "basis": "S",
+        "source": "议事规则第十条"
+    });
+    chair
+        .request("PUT", &format!("{estate}/rules"))
+        .json(&json!({ "changes": [roll_days(3), parking] }))
+        .send()
+        .ok(200);
     let own = chair.get(&estate).ok(200);
-    let moved =
-        json!({ "name": own["name"], "address": own["address"], "rules": "jilin-changchun", "time_zone": own["time_zone"] });
+    let moved = json!({
+        "name": own["name"],
+        "address": own["address"],
+        "rules": "jilin-changchun",
+        "time_zone": own["time_zone"]
+    });
     change(&chair, &estate, "", &moved).ok(200);
     let rules = chair.get(&format!("{estate}/rules")).ok(200);
     assert_eq!((&rules["changes"], &rules["dropped"]), (&json!([parking]), &json!([roll_days(3)])));
@@ -218,9 +318,23 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
     let [(first, first_keys), (mut second, second_keys)] = [first, second].map(|made| {
         let chair = server.signs_in(&chair.login, PASSWORD);
         let poll = made["id"].as_str().unwrap().to_owned();
-        let poll = Announced { chair, community: community.clone(), poll, path: path_of(&made), waited: 13 * DAY };
-        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
-        poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+        let poll = Announced {
+            chair,
+            community: community.clone(),
+            poll,
+            path: path_of(&made),
+            waited: 13 * DAY,
+        };
+        poll.step(
+            "announce",
+            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+        );
+        poll.chair
+            .post(
+                &format!("{}/voters", poll.path),
+                &json!({ "made_by": "service", "because": "业主同意" }),
+            )
+            .ok(201);
         let keys = make_key(server, &poll);
         poll.prepares();
         (poll, keys)
@@ -230,13 +344,23 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
     let [first, mut second] = [first, Open::after(server, second, second_keys, 1)].map(Desk::of);
 
     let work = first.tellers[0].get("/api/v1/work").ok(200);
-    let titles: Vec<&Value> = work["communities"][0]["polls"].as_array().unwrap().iter().map(|poll| &poll["title"]).collect();
+    let titles: Vec<&Value> = work["communities"][0]["polls"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|poll| &poll["title"])
+        .collect();
     assert_eq!(titles, ["续聘表决", "物业费表决"]);
     // A slip, a paper and a teller belong to one poll.
     second.open.begin(&first.open.voters[0]).problem(403, "not_proven");
     first.does(0, "", &json!({ "count": 2 })).ok(201);
     second.takes(&first.gives(3), "sound").problem(404, "paper_unknown");
-    assert_eq!(first.tellers[0].post(&format!("{}/papers", second.open.poll.path), &json!({ "count": 1 })).status, 403);
+    assert_eq!(
+        first.tellers[0]
+            .post(&format!("{}/papers", second.open.poll.path), &json!({ "count": 1 }))
+            .status,
+        403
+    );
     // Having voted in one is nothing to the other.
     first.open.votes(&first.tellers[0], 0, 0, 1);
     for voter in 0..3 {
@@ -246,17 +370,31 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
 
     second.open.ends(None);
     second.open.opens();
-    assert_eq!(second.open.result()["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "carried");
+    assert_eq!(
+        second.open.result()["certified"]["items"][0]["readings"]["by_rule"]["verdict"],
+        "carried"
+    );
     for sheet in ["summary", "details", "minutes", "poster"] {
-        let text = second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;
-        assert!(text.contains("物业费表决") && text.contains("业主委员会") && !text.contains("筹备组"), "{sheet}: {text}");
+        let text =
+            second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;
+        assert!(
+            text.contains("物业费表决") && text.contains("业主委员会") && !text.contains("筹备组"),
+            "{sheet}: {text}"
+        );
         assert!(!text.contains("代录"), "{sheet}: {text}");
     }
     // The same sheets in the name of an authority.
-    crate::voting::casting::world::alter(server, "UPDATE poll_origins SET convener = 'street_office'");
+    crate::voting::casting::world::alter(
+        server,
+        "UPDATE poll_origins SET convener = 'street_office'",
+    );
     for sheet in ["summary", "details", "minutes", "poster"] {
-        let text = second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;
-        assert!(text.contains("街道办事处") && text.contains("［小区工作人员代录］"), "{sheet}: {text}");
+        let text =
+            second.open.poll.chair.get(&format!("{}/sheets/{sheet}", second.open.poll.path)).text;
+        assert!(
+            text.contains("街道办事处") && text.contains("［小区工作人员代录］"),
+            "{sheet}: {text}"
+        );
     }
 }
 

@@ -26,24 +26,46 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
     server.wait(61);
     let sent = election.asks_for_code("103", "王小明").ok(202);
     let code = next_code(server, "13900000003", before);
-    let again = election.tries(("103", "王小明"), &sent["challenge"], &code, &form()).problem(409, "nominated_already");
+    let again = election
+        .tries(("103", "王小明"), &sent["challenge"], &code, &form())
+        .problem(409, "nominated_already");
     assert!(again["title"].as_str().unwrap().contains("撤回"), "{again}");
 
     // The photo belongs to what is reviewed.
-    election.does(&election.members[0], &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
+    election
+        .does(&election.members[0], &nominee, "reviews", &json!({ "verdict": "accept" }))
+        .ok(200);
     let taken = photo(1600, 1200);
-    nominee.asks(server, "POST", "/photo").raw("image/jpeg", PAPER.as_bytes()).send().problem(415, "file_kind");
+    nominee
+        .asks(server, "POST", "/photo")
+        .raw("image/jpeg", PAPER.as_bytes())
+        .send()
+        .problem(415, "file_kind");
     let own = nominee.asks(server, "POST", "/photo").raw("image/jpeg", &taken).send().ok(200);
     let digest = own["form"]["photo"].as_str().unwrap().to_owned();
-    let looked = election.chair.request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id)).send().ok(200);
+    let looked = election
+        .chair
+        .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
+        .send()
+        .ok(200);
     assert_eq!(looked["nominee"]["reviews"], json!([]));
-    assert_eq!((&looked["nominee"]["phone"], &looked["nominee"]["identified_by_code"]), (&json!("13900000003"), &json!(true)));
+    assert_eq!(
+        (&looked["nominee"]["phone"], &looked["nominee"]["identified_by_code"]),
+        (&json!("13900000003"), &json!(true))
+    );
     assert_eq!(looked["photos"][0]["digest"], json!(digest));
-    let path = format!("{}/nominations/{}/photos/{}", election.path(), nominee.id, looked["photos"][0]["id"].as_str().unwrap());
+    let path = format!(
+        "{}/nominations/{}/photos/{}",
+        election.path(),
+        nominee.id,
+        looked["photos"][0]["id"].as_str().unwrap()
+    );
     assert_eq!(election.chair.get(&path).status, 200);
 
     // One who is not decided keeps all waiting.
-    election.step("publish-candidates", &json!({ "rule": "strokes" })).problem(409, "nominations_undecided");
+    election
+        .step("publish-candidates", &json!({ "rule": "strokes" }))
+        .problem(409, "nominations_undecided");
     election.accept(&nominee);
     assert_eq!(nominee.sees(server)["standing"], "accepted");
     election.candidates().problem(404, "not_found");
@@ -54,10 +76,15 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
     assert_eq!(
         list["candidates"],
         json!([{ "name": "王小明", "building": "1栋", "age_band": "60-69",
-            "political_status": "中共党员", "occupation": "退休教师", "resume": "在湖光住了二十年。",
+            "political_status": "中共党员",
+            "occupation": "退休教师",
+            "resume": "在湖光住了二十年。",
             "plans": "先修水泵，\n再谈物业费。", "photo": digest }])
     );
-    assert_eq!((list["rule"].as_str(), list["digest"].as_str().map(str::len)), (Some("strokes"), Some(64)));
+    assert_eq!(
+        (list["rule"].as_str(), list["digest"].as_str().map(str::len)),
+        (Some("strokes"), Some(64))
+    );
     assert_eq!(list["warnings"][0]["code"], "fewer_than_seats");
     let public = server.get(&shown);
     assert_eq!((public.status, public.header("content-type")), (200, Some("image/jpeg")));
@@ -65,13 +92,31 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
     assert_eq!(image::load_from_memory(&public.bytes).unwrap().width(), 1200);
 
     let poll = format!("/api/v1/communities/{}/polls/{}", election.community, election.poll);
-    let (notice, _) = crate::voting::notices::begun(&election.chair, &poll, &json!({ "kind": "candidates" }));
+    let (notice, _) =
+        crate::voting::notices::begun(&election.chair, &poll, &json!({ "kind": "candidates" }));
     let poster = election.chair.get(&format!("{notice}/sheet")).text;
-    assert!(poster.contains(&format!("src=\"{shown}\"")) && poster.contains("在湖光住了二十年。"), "{poster}");
+    assert!(
+        poster.contains(&format!("src=\"{shown}\"")) && poster.contains("在湖光住了二十年。"),
+        "{poster}"
+    );
 
-    let log = election.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", election.community)).ok(200);
-    let actions: Vec<&str> = log["items"].as_array().unwrap().iter().map(|entry| entry["action"].as_str().unwrap()).collect();
-    for action in ["nomination.made", "nomination.changed", "nomination.reviewed", "looked.nomination", "poll.moved"] {
+    let log = election
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", election.community))
+        .ok(200);
+    let actions: Vec<&str> = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|entry| entry["action"].as_str().unwrap())
+        .collect();
+    for action in [
+        "nomination.made",
+        "nomination.changed",
+        "nomination.reviewed",
+        "looked.nomination",
+        "poll.moved",
+    ] {
         assert!(actions.contains(&action), "{action}");
     }
     for personal in ["王小明", "13900000003"] {
@@ -84,10 +129,18 @@ fn what_a_form_lacks_is_said_before_the_code_is_used(server: &Server) {
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let tries = |form: &Value| election.tries(("101", "张三"), &sent["challenge"], &code, form);
-    let lacking = json!({ "sex": "male", "birth": { "year": 2015, "month": 13 }, "resume": "倒着\u{202e}的字" });
+    let lacking = json!({
+        "sex": "male",
+        "birth": { "year": 2015, "month": 13 },
+        "resume": "倒着\u{202e}的字"
+    });
     let problem = tries(&lacking).problem(422, "field_invalid");
-    let mut pointers: Vec<&str> =
-        problem["errors"].as_array().unwrap().iter().map(|error| error["pointer"].as_str().unwrap()).collect();
+    let mut pointers: Vec<&str> = problem["errors"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|error| error["pointer"].as_str().unwrap())
+        .collect();
     pointers.sort_unstable();
     assert_eq!(
         pointers,
@@ -104,7 +157,8 @@ fn what_a_form_lacks_is_said_before_the_code_is_used(server: &Server) {
         ]
     );
     assert!(problem["errors"].as_array().unwrap().iter().all(|error| error["detail"].is_string()));
-    tries(&with(form(), "birth", json!({ "year": 2010, "month": 5 }))).problem(422, "field_invalid");
+    tries(&with(form(), "birth", json!({ "year": 2010, "month": 5 })))
+        .problem(422, "field_invalid");
     tries(&form()).ok(201);
     tries(&form()).problem(410, "code_worthless");
 }
@@ -114,25 +168,37 @@ fn codes_are_worth_nothing_elsewhere_and_after_five_attempts(server: &Server) {
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     // Another name, another flat: the code is bound to both.
-    election.tries(("101", "李四"), &sent["challenge"], &code, &form()).problem(410, "code_worthless");
-    election.tries(("102", "张三"), &sent["challenge"], &code, &form()).problem(410, "code_worthless");
+    election
+        .tries(("101", "李四"), &sent["challenge"], &code, &form())
+        .problem(410, "code_worthless");
+    election
+        .tries(("102", "张三"), &sent["challenge"], &code, &form())
+        .problem(410, "code_worthless");
     let wrong = if code == "000000" { "000001" } else { "000000" };
     for _ in 0..3 {
-        election.tries(("101", "张三"), &sent["challenge"], wrong, &form()).problem(422, "code_wrong");
+        election
+            .tries(("101", "张三"), &sent["challenge"], wrong, &form())
+            .problem(422, "code_wrong");
     }
-    election.tries(("101", "张三"), &sent["challenge"], &code, &form()).problem(410, "code_worthless");
+    election
+        .tries(("101", "张三"), &sent["challenge"], &code, &form())
+        .problem(410, "code_worthless");
     server.wait(61);
     let again = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 1);
     server.wait(600);
-    election.tries(("101", "张三"), &again["challenge"], &code, &form()).problem(410, "code_worthless");
+    election
+        .tries(("101", "张三"), &again["challenge"], &code, &form())
+        .problem(410, "code_worthless");
 }
 
 fn nobody_learns_from_a_code_who_is_on_the_roll(server: &Server) {
     let election = Election::nominating(server);
     let mut shapes = BTreeSet::new();
     // With a phone, without one, with another name, a flat that is not there.
-    for (room, name) in [("101", "张三"), ("107", "孙七"), ("101", "孙七"), ("999", "张三"), ("102", "李四")] {
+    for (room, name) in
+        [("101", "张三"), ("107", "孙七"), ("101", "孙七"), ("999", "张三"), ("102", "李四")]
+    {
         let asked = |who: (&str, &str)| election.asks_for_code(who.0, who.1);
         let answer = asked((room, name));
         let mut sent = answer.ok(202);
@@ -140,9 +206,11 @@ fn nobody_learns_from_a_code_who_is_on_the_roll(server: &Server) {
         let challenge = sent["challenge"].take();
         (sent["expires_at"], sent["again_at"]) = (Value::Null, Value::Null);
         let mut soon = asked((room, name)).problem(429, "code_too_soon");
-        let mut wrong = election.tries((room, name), &challenge, "12345x", &form()).problem(422, "code_wrong");
+        let mut wrong =
+            election.tries((room, name), &challenge, "12345x", &form()).problem(422, "code_wrong");
         (soon["instance"], wrong["instance"]) = (Value::Null, Value::Null);
-        let headers: BTreeSet<String> = answer.headers.iter().map(|(name, _)| name.to_lowercase()).collect();
+        let headers: BTreeSet<String> =
+            answer.headers.iter().map(|(name, _)| name.to_lowercase()).collect();
         shapes.insert(format!("{sent} {soon} {wrong} {headers:?}"));
     }
     assert_eq!(shapes.len(), 1, "{shapes:?}");
@@ -152,24 +220,42 @@ fn somebody_recommended_agrees_first(server: &Server) {
     let election = Election::nominating(server);
     let nominations = format!("{}/nominations", election.path());
     let bare = json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } });
-    let entry = |origin: Value| json!({ "origin": origin, "unit": unit("101"), "name": "张三", "form": bare });
+    let entry = |origin: Value| {
+        json!({
+            "origin": origin,
+            "unit": unit("101"),
+            "name": "张三",
+            "form": bare
+        })
+    };
     for voters in [json!([]), json!([2, 1]), json!([1, 1]), json!([99])] {
-        let refused = election.members[0].post(&nominations, &entry(json!({ "type": "owners", "voters": voters })));
+        let refused = election.members[0]
+            .post(&nominations, &entry(json!({ "type": "owners", "voters": voters })));
         refused.problem(422, "recommenders");
     }
-    let made = election.members[0].post(&nominations, &entry(json!({ "type": "owners", "voters": [2, 3] })));
+    let made = election.members[0]
+        .post(&nominations, &entry(json!({ "type": "owners", "voters": [2, 3] })));
     let handed = Nominee::of(&made.ok(201));
     assert_eq!(handed.sees(server)["standing"], "awaits_consent");
     // Nobody agrees for another: not by a review, not by a photo, not with the link alone.
-    election.does(&election.chair, &handed, "reviews", &json!({ "verdict": "accept" })).problem(409, "not_identified");
+    election
+        .does(&election.chair, &handed, "reviews", &json!({ "verdict": "accept" }))
+        .problem(409, "not_identified");
     election.does(&election.chair, &handed, "identify", &json!({})).problem(409, "no_consent");
-    handed.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().problem(409, "no_consent");
+    handed
+        .asks(server, "POST", "/photo")
+        .raw("image/jpeg", &photo(40, 30))
+        .send()
+        .problem(409, "no_consent");
     let agree = |challenge: &Value, code: &str, form: &Value| {
         let body = json!({ "challenge": challenge, "code": code, "form": form });
         handed.asks(server, "POST", "/consent").header("Idempotency-Key", "1").json(&body).send()
     };
     // Silence keeps nobody waiting.
-    assert_eq!(election.chair.get(&format!("{}/candidates", election.path())).ok(200)["undecided"], 0);
+    assert_eq!(
+        election.chair.get(&format!("{}/candidates", election.path())).ok(200)["undecided"],
+        0
+    );
     let sent = handed.asks(server, "POST", "/consent/code").send().ok(202);
     let code = next_code(server, "13900000001", 0);
     agree(&sent["challenge"], &code, &bare).problem(422, "field_invalid");
@@ -189,21 +275,34 @@ fn somebody_recommended_agrees_first(server: &Server) {
 fn without_a_phone_two_people_see_the_document(server: &Server) {
     let election = Election::nominating(server);
     let nominations = format!("{}/nominations", election.path());
-    let entry = |room: &str, name: &str| json!({ "origin": { "type": "self_nominated" }, "unit": unit(room), "name": name, "form": form() });
+    let entry = |room: &str, name: &str| {
+        json!({
+            "origin": { "type": "self_nominated" },
+            "unit": unit(room),
+            "name": name,
+            "form": form()
+        })
+    };
     let [one, two] = &election.members;
     let unknown = one.post(&nominations, &entry("101", "孙七")).problem(422, "field_invalid");
     assert_eq!(unknown["errors"][0]["pointer"], "/name");
     let nominee = Nominee::of(&one.post(&nominations, &entry("107", "孙七")).ok(201));
-    election.does(two, &nominee, "reviews", &json!({ "verdict": "accept" })).problem(409, "not_identified");
+    election
+        .does(two, &nominee, "reviews", &json!({ "verdict": "accept" }))
+        .problem(409, "not_identified");
     election.does(one, &nominee, "identify", &json!({})).problem(409, "identified_already");
     let tasks = format!("{}/tasks", election.path().split("/polls/").next().unwrap());
-    let waits_for_colleague = |member: &Person<'_>| member.get(&tasks).ok(200).to_string().contains("1 份报名等同事审查");
+    let waits_for_colleague =
+        |member: &Person<'_>| member.get(&tasks).ok(200).to_string().contains("1 份报名等同事审查");
     assert_eq!([one, two].map(waits_for_colleague), [true, false]);
     election.does(two, &nominee, "identify", &json!({})).ok(200);
     assert!(!waits_for_colleague(one));
     let path = format!("{nominations}/{}/photo", nominee.id);
-    let photographed =
-        one.request("POST", &path).header("If-Match", &election.etag(&nominee)).raw("image/jpeg", &photo(40, 30)).send();
+    let photographed = one
+        .request("POST", &path)
+        .header("If-Match", &election.etag(&nominee))
+        .raw("image/jpeg", &photo(40, 30))
+        .send();
     photographed.ok(200);
     election.accept(&nominee);
     assert_eq!(nominee.sees(server)["standing"], "accepted");
@@ -218,15 +317,34 @@ fn a_rejection_has_reasons_and_a_third_decides_where_two_differ(server: &Server)
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     let [one, two] = &election.members;
-    let reject = |reasons: Value, note: &str| json!({ "verdict": "reject", "reasons": reasons, "note": note });
+    let reject = |reasons: Value, note: &str| {
+        json!({
+            "verdict": "reject",
+            "reasons": reasons,
+            "note": note
+        })
+    };
     election.does(one, &nominee, "reviews", &reject(json!([]), "")).problem(409, "reasons");
-    election.does(one, &nominee, "reviews", &reject(json!(["local_rule"]), "")).problem(409, "note");
-    election.does(one, &nominee, "reviews", &reject(json!(["ugly"]), "")).problem(422, "field_invalid");
     election
-        .does(one, &nominee, "reviews", &json!({ "verdict": "accept", "reasons": ["not_an_owner"] }))
+        .does(one, &nominee, "reviews", &reject(json!(["local_rule"]), ""))
+        .problem(409, "note");
+    election
+        .does(one, &nominee, "reviews", &reject(json!(["ugly"]), ""))
         .problem(422, "field_invalid");
-    election.does(one, &nominee, "reviews", &reject(json!(["owes_property_fee"]), "欠 2025 年物业费")).ok(200);
-    election.does(one, &nominee, "reviews", &json!({ "verdict": "accept" })).problem(409, "reviewed_twice");
+    election
+        .does(
+            one,
+            &nominee,
+            "reviews",
+            &json!({ "verdict": "accept", "reasons": ["not_an_owner"] }),
+        )
+        .problem(422, "field_invalid");
+    election
+        .does(one, &nominee, "reviews", &reject(json!(["owes_property_fee"]), "欠 2025 年物业费"))
+        .ok(200);
+    election
+        .does(one, &nominee, "reviews", &json!({ "verdict": "accept" }))
+        .problem(409, "reviewed_twice");
     assert_eq!(nominee.sees(server)["reasons"], json!([]), "nothing is told before it is decided");
     election.does(two, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
     let decided = election.does(
@@ -237,13 +355,23 @@ fn a_rejection_has_reasons_and_a_third_decides_where_two_differ(server: &Server)
     );
     assert_eq!(decided.ok(200)["standing"], "rejected");
     let told = nominee.sees(server);
-    assert_eq!((told["standing"].as_str(), &told["reasons"]), (Some("rejected"), &json!(["owes_property_fee", "local_rule"])));
+    assert_eq!(
+        (told["standing"].as_str(), &told["reasons"]),
+        (Some("rejected"), &json!(["owes_property_fee", "local_rule"]))
+    );
     assert!(!told.to_string().contains(&election.chair.id));
-    election.step("publish-candidates", &json!({ "rule": "strokes" })).problem(409, "no_candidates");
+    election
+        .step("publish-candidates", &json!({ "rule": "strokes" }))
+        .problem(409, "no_candidates");
     // Mended, it is reviewed from the beginning.
     let etag = nominee.asks(server, "GET", "").send().etag();
     let mended = with(form(), "plans", json!("已补缴物业费。"));
-    nominee.asks(server, "PUT", "").header("If-Match", "\"0\"").json(&mended).send().problem(412, "stale");
+    nominee
+        .asks(server, "PUT", "")
+        .header("If-Match", "\"0\"")
+        .json(&mended)
+        .send()
+        .problem(412, "stale");
     nominee.asks(server, "PUT", "").header("If-Match", &etag).json(&mended).send().ok(200);
     election.accept(&nominee);
     election.does(one, &nominee, "reopen", &Value::Null).ok(200);
@@ -260,7 +388,10 @@ fn two_who_review_at_once_both_count(server: &Server) {
             .members
             .iter()
             .map(|member| {
-                let request = member.request("POST", &path).header("If-Match", &etag).json(&json!({ "verdict": "accept" }));
+                let request = member
+                    .request("POST", &path)
+                    .header("If-Match", &etag)
+                    .json(&json!({ "verdict": "accept" }));
                 scope.spawn(|| request.send().status)
             })
             .collect();
@@ -274,17 +405,32 @@ fn whoever_prepares_or_counts_leaves_before_standing(server: &Server) {
     // 赵六 has the phone that everybody of the staff has here.
     let sent = election.asks_for_code("106", "赵六").ok(202);
     let code = next_code(server, "13804312345", 0);
-    election.tries(("106", "赵六"), &sent["challenge"], &code, &form()).problem(409, "candidate_in_group");
-    let entry =
-        json!({ "origin": { "type": "body", "name": "湖光社区居委会" }, "unit": unit("106"), "name": "赵六", "form": form() });
-    election.chair.post(&format!("{}/nominations", election.path()), &entry).problem(409, "candidate_in_group");
+    election
+        .tries(("106", "赵六"), &sent["challenge"], &code, &form())
+        .problem(409, "candidate_in_group");
+    let entry = json!({
+        "origin": { "type": "body", "name": "湖光社区居委会" },
+        "unit": unit("106"),
+        "name": "赵六",
+        "form": form()
+    });
+    election
+        .chair
+        .post(&format!("{}/nominations", election.path()), &entry)
+        .problem(409, "candidate_in_group");
 }
 
 fn whoever_has_left_the_group_may_stand(server: &Server) {
     let election = Election::nominating(server);
-    let body = json!({ "secret": election.chair.invites(&election.community, "member"), "login": "zhang-san", "name": "张三",
+    let body = json!({ "secret": election.chair.invites(
+        &election.community,
+        "member"
+    ), "login": "zhang-san", "name": "张三",
             "phone": "13900000001", "password": crate::support::server::PASSWORD });
-    let account = server.post("/api/v1/invitations/accept", &body).ok(201)["account"].as_str().unwrap().to_owned();
+    let account = server.post("/api/v1/invitations/accept", &body).ok(201)["account"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let tries = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
@@ -304,31 +450,67 @@ fn whoever_stands_counts_no_votes(server: &Server) {
     let tellers = ["13900000001", "13900000099"].map(|phone| {
         let link = election.chair.invites(&election.community, "teller");
         let login = format!("teller-{phone}");
-        let body = json!({ "secret": link, "login": login, "name": "张三", "phone": phone, "password": crate::support::server::PASSWORD });
-        server.post("/api/v1/invitations/accept", &body).ok(201)["account"].as_str().unwrap().to_owned()
+        let body = json!({
+            "secret": link,
+            "login": login,
+            "name": "张三",
+            "phone": phone,
+            "password": crate::support::server::PASSWORD
+        });
+        server.post("/api/v1/invitations/accept", &body).ok(201)["account"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     });
-    let name = |account: &str| election.chair.request("PUT", &format!("{}/staff/{account}/roles/teller", election.path())).send();
+    let name = |account: &str| {
+        election
+            .chair
+            .request("PUT", &format!("{}/staff/{account}/roles/teller", election.path()))
+            .send()
+    };
     name(&tellers[0]).problem(422, "candidate_serves");
     let candidate = server.signs_in("teller-13900000001", crate::support::server::PASSWORD);
-    candidate.post(&format!("{}/papers", election.path()), &json!({ "count": 1 })).problem(403, "not_serving");
+    candidate
+        .post(&format!("{}/papers", election.path()), &json!({ "count": 1 }))
+        .problem(403, "not_serving");
     assert_eq!(name(&tellers[1]).status, 204, "the same name is no more than something to look at");
-    let looked = election.chair.request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id)).send().ok(200);
-    assert_eq!((&looked["offices"], &looked["same_name"]), (&json!(["teller"]), &json!(["teller", "teller"])));
+    let looked = election
+        .chair
+        .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
+        .send()
+        .ok(200);
+    assert_eq!(
+        (&looked["offices"], &looked["same_name"]),
+        (&json!(["teller"]), &json!(["teller", "teller"]))
+    );
     // Nor is anybody published who holds an office by then.
     election.accept(&nominee);
-    election.step("publish-candidates", &json!({ "rule": "strokes" })).problem(409, "candidate_touches_ballots");
+    election
+        .step("publish-candidates", &json!({ "rule": "strokes" }))
+        .problem(409, "candidate_touches_ballots");
     nominee.asks(server, "POST", "/withdraw").send().ok(204);
     assert_eq!(name(&tellers[0]).status, 204);
 }
 
 fn a_list_that_is_no_longer_true_is_not_announced(server: &Server) {
     let election = Election::nominating(server);
-    let nominees: Vec<Nominee> = ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
+    let nominees: Vec<Nominee> =
+        ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
-    let at = |days: i64| jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string();
-    let announce = || election.step("announce", &json!({ "opens": at(20), "closes": at(40), "override_reason": "街道同意" }));
+    let at = |days: i64| {
+        jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
+    };
+    let announce = || {
+        election.step(
+            "announce",
+            &json!({ "opens": at(20), "closes": at(40), "override_reason": "街道同意" }),
+        )
+    };
     let next = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
-    assert_eq!((next()["action"].as_str(), next()["ready"].as_bool()), (Some("publish_candidates"), Some(true)));
+    assert_eq!(
+        (next()["action"].as_str(), next()["ready"].as_bool()),
+        (Some("publish_candidates"), Some(true))
+    );
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     nominees[0].asks(server, "POST", "/withdraw").send().ok(204);
     announce().problem(409, "candidates_changed");
@@ -345,29 +527,43 @@ fn a_list_that_is_no_longer_true_is_not_announced(server: &Server) {
     // From now on the name stays on the ballot, whatever the nominee does.
     nominees[1].asks(server, "POST", "/withdraw").send().ok(204);
     let told = nominees[1].sees(server);
-    assert_eq!((told["standing"].as_str(), told["stays_on_ballot"].as_bool()), (Some("withdrawn"), Some(true)));
+    assert_eq!(
+        (told["standing"].as_str(), told["stays_on_ballot"].as_bool()),
+        (Some("withdrawn"), Some(true))
+    );
     assert_eq!(election.names().len(), 2);
     // Everybody sees at once that it can no longer be elected.
     let struck = server.get(election.public("").trim_end_matches('/')).ok(200)["struck"].clone();
-    assert_eq!((struck.as_array().unwrap().len(), struck[0]["cause"].as_str()), (1, Some("withdrew")), "{struck}");
+    assert_eq!(
+        (struck.as_array().unwrap().len(), struck[0]["cause"].as_str()),
+        (1, Some("withdrew")),
+        "{struck}"
+    );
     assert_eq!(struck[0]["authority"], struck[0]["name"]);
 }
 
 fn candidates_stand_by_strokes_and_a_changed_list_hangs_again(server: &Server) {
     let election = Election::nominating(server);
     let rooms = ["101", "102", "103", "104", "105"];
-    let nominees: Vec<Nominee> = rooms.iter().map(|room| election.nominates(room, &form())).collect();
+    let nominees: Vec<Nominee> =
+        rooms.iter().map(|room| election.nominates(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
     let proposed = election.chair.get(&format!("{}/candidates", election.path())).ok(200);
-    let groups: Vec<&str> =
-        proposed["groups"].as_array().unwrap().iter().map(|group| group["members"][0]["name"].as_str().unwrap()).collect();
+    let groups: Vec<&str> = proposed["groups"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|group| group["members"][0]["name"].as_str().unwrap())
+        .collect();
     let strokes = ["丁一", "王小明", "李四", "张三", "欧阳春"];
     assert_eq!(groups, strokes);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     assert_eq!(election.names(), strokes);
     let first = election.candidates().ok(200);
     assert_eq!(first["warnings"][0]["code"], "no_choice");
-    election.step("publish-candidates", &json!({ "rule": "strokes" })).problem(409, "same_as_published");
+    election
+        .step("publish-candidates", &json!({ "rule": "strokes" }))
+        .problem(409, "same_as_published");
 
     // One withdraws: the list is another one, published for its whole period again.
     server.wait(3 * DAY);
@@ -377,7 +573,10 @@ fn candidates_stand_by_strokes_and_a_changed_list_hangs_again(server: &Server) {
     assert_eq!(nominees[2].sees(server)["standing"], "withdrawn");
     nominees[2].asks(server, "POST", "/withdraw").send().problem(409, "nomination_withdrawn");
     assert_eq!(election.names(), strokes, "what hangs, hangs until another list does");
-    assert_eq!(election.chair.get(&format!("{}/candidates", election.path())).ok(200)["differs"], true);
+    assert_eq!(
+        election.chair.get(&format!("{}/candidates", election.path())).ok(200)["differs"],
+        true
+    );
     let before = election.chair.get(&election.path()).ok(200);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     let after = election.chair.get(&election.path()).ok(200);
@@ -385,14 +584,20 @@ fn candidates_stand_by_strokes_and_a_changed_list_hangs_again(server: &Server) {
     assert_eq!(after["round"].as_u64(), before["round"].as_u64().map(|round| round + 1));
     let published = |list: &Value| list["published_at"].as_str().unwrap().to_owned();
     assert!(published(&election.candidates().ok(200)) > published(&first));
-    assert_eq!(election.chair.get(&format!("{}/candidates", election.path())).ok(200)["differs"], false);
+    assert_eq!(
+        election.chair.get(&format!("{}/candidates", election.path())).ok(200)["differs"],
+        false
+    );
 }
 
 fn names_that_the_rule_does_not_tell_apart_stand_as_somebody_says_why(server: &Server) {
     let election = Election::nominating(server);
     // Whoever is called the same: one more 张三, in another building, by a claim.
-    let claim =
-        crate::owners::claims::submit(server, &election.community, &crate::owners::claims::of("2-1-201", "张三", "13900000009"));
+    let claim = crate::owners::claims::submit(
+        server,
+        &election.community,
+        &crate::owners::claims::of("2-1-201", "张三", "13900000009"),
+    );
     let claims = format!("/api/v1/communities/{}/claims", election.community);
     let id = election.chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     let looked = election.chair.request("POST", &format!("{claims}/{id}/look")).send();
@@ -409,12 +614,16 @@ fn names_that_the_rule_does_not_tell_apart_stand_as_somebody_says_why(server: &S
     // The registration is on the public roll at once, and its owner can stand.
     let found = server.get(&election.public("roll?room=2-1-201")).ok(200);
     assert_eq!(
-        (&found["voters"]["items"][0]["units"][0]["corrected"], &found["without_parking"]["people"]),
+        (
+            &found["voters"]["items"][0]["units"][0]["corrected"],
+            &found["without_parking"]["people"]
+        ),
         (&json!(true), &json!(8))
     );
     let sent = election.asks_for_code("2-201", "张三").ok(202);
     let code = next_code(server, "13900000009", 0);
-    let other = Nominee::of(&election.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201));
+    let other =
+        Nominee::of(&election.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201));
     let one = election.nominates("101", &form());
     let third = election.nominates("105", &form());
     [&one, &other, &third].into_iter().for_each(|nominee| election.accept(nominee));
@@ -438,16 +647,26 @@ fn names_that_the_rule_does_not_tell_apart_stand_as_somebody_says_why(server: &S
     publish(Some(numbers([&third, &other, &one])), None).problem(422, "field_invalid");
     publish(Some(numbers([&third, &other, &one])), Some("按出生先后")).ok(200);
     let list = election.candidates().ok(200);
-    assert_eq!((&list["undecided"], list["reason"].as_str()), (&json!([["张三", "张三"]]), Some("按出生先后")));
+    assert_eq!(
+        (&list["undecided"], list["reason"].as_str()),
+        (&json!([["张三", "张三"]]), Some("按出生先后"))
+    );
 }
 
 fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
     let election = Election::nominating(server);
-    let nominees: Vec<Nominee> = ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
+    let nominees: Vec<Nominee> =
+        ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
     let lots = format!("{}/candidates/lots", election.path());
-    let at = |seconds: i64| jiff::Timestamp::from_second(server.now().as_second() + seconds).unwrap().to_string();
-    let announce =
-        |seconds: i64| election.chair.post(&lots, &json!({ "source": "双色球 2026034 期开奖号码", "seed_from": at(seconds) }));
+    let at = |seconds: i64| {
+        jiff::Timestamp::from_second(server.now().as_second() + seconds).unwrap().to_string()
+    };
+    let announce = |seconds: i64| {
+        election.chair.post(
+            &lots,
+            &json!({ "source": "双色球 2026034 期开奖号码", "seed_from": at(seconds) }),
+        )
+    };
     let seed = |seed: &str| election.chair.post(&format!("{lots}/seed"), &json!({ "seed": seed }));
     announce(600).problem(409, "nominations_undecided");
     nominees.iter().for_each(|nominee| election.accept(nominee));
@@ -475,7 +694,10 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
         .map(|entrant| {
             let entrant = entrant.as_str().unwrap();
             let line = format!("yepiao/draw/v1|{}|{entrant}", lot["seed"].as_str().unwrap());
-            (hex::encode(ring::digest::digest(&ring::digest::SHA256, line.as_bytes())), entrant.to_owned())
+            (
+                hex::encode(ring::digest::digest(&ring::digest::SHA256, line.as_bytes())),
+                entrant.to_owned(),
+            )
         })
         .collect();
     tickets.sort();
@@ -490,7 +712,14 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
     nominees[0].asks(server, "POST", "/withdraw").send().ok(204);
     announce(600).problem(409, "drawn_already");
     election.step("publish-candidates", &json!({ "rule": "draw" })).ok(200);
-    assert_eq!(election.names(), order.iter().filter(|name| **name != "张三").map(|name| (*name).clone()).collect::<Vec<_>>());
+    assert_eq!(
+        election.names(),
+        order
+            .iter()
+            .filter(|name| **name != "张三")
+            .map(|name| (*name).clone())
+            .collect::<Vec<_>>()
+    );
 }
 
 fn what_is_withdrawn_before_it_was_published_is_erased(server: &Server) {
@@ -500,7 +729,11 @@ fn what_is_withdrawn_before_it_was_published_is_erased(server: &Server) {
     nominee.asks(server, "POST", "/withdraw").send().ok(204);
     let told = nominee.sees(server);
     assert_eq!((told["standing"].as_str(), &told["form"]), (Some("withdrawn"), &Value::Null));
-    let looked = election.chair.request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id)).send().ok(200);
+    let looked = election
+        .chair
+        .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
+        .send()
+        .ok(200);
     assert_eq!((&looked["nominee"], &looked["photos"]), (&Value::Null, &json!([])));
     // And may come back.
     server.wait(61);
@@ -516,14 +749,25 @@ fn nothing_is_nominated_before_or_after_its_time(server: &Server) {
     election.accept(&nominee);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     election.asks_for_code("102", "李四").problem(409, "nomination_closed");
-    let entry = json!({ "origin": { "type": "self_nominated" }, "unit": unit("102"), "name": "李四", "form": form() });
-    election.chair.post(&format!("{}/nominations", election.path()), &entry).problem(409, "nomination_closed");
+    let entry = json!({
+        "origin": { "type": "self_nominated" },
+        "unit": unit("102"),
+        "name": "李四",
+        "form": form()
+    });
+    election
+        .chair
+        .post(&format!("{}/nominations", election.path()), &entry)
+        .problem(409, "nomination_closed");
     election.step("go-back", &json!({ "to": "nominating", "reason": "报名人数不足" })).ok(200);
     election.candidates().problem(404, "not_found");
     assert_eq!(nominee.sees(server)["standing"], "accepted");
     election.asks_for_code("102", "李四").ok(202);
     server
-        .post("/api/v1/public/polls/nowhere/nominations/code", &json!({ "unit": unit("101"), "name": "张三" }))
+        .post(
+            "/api/v1/public/polls/nowhere/nominations/code",
+            &json!({ "unit": unit("101"), "name": "张三" }),
+        )
         .problem(404, "not_found");
 }
 
@@ -554,7 +798,8 @@ fn a_thousand_guesses_of_a_secret_are_stopped_after_a_few() {
     let nominee = election.nominates("101", &form());
     let guess = |guess: u32| Nominee { secret: format!("guess{guess}"), ..nominee.clone() };
     let begun = std::time::Instant::now();
-    let statuses: Vec<u16> = (0..1000).map(|number| guess(number).asks(&server, "GET", "").send().status).collect();
+    let statuses: Vec<u16> =
+        (0..1000).map(|number| guess(number).asks(&server, "GET", "").send().status).collect();
     // One more attempt is allowed each second, however long a busy machine takes.
     let allowed = 62 + usize::try_from(begun.elapsed().as_secs()).unwrap();
     let looked_at = statuses.iter().filter(|status| **status == 404).count();

@@ -18,7 +18,8 @@ fn world(server: &Server) -> (String, Person<'_>) {
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
         2,1,101,89.56,张三,990104194702218134\n10,1,102,70.10,李四,990104196705178472\n";
     chair.takes(&community, roll.as_bytes());
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
+    let item =
+        json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
     let polls = format!("/api/v1/communities/{community}/polls");
     let poll = chair.post(&polls, &json!({ "title": "2026年业主大会", "items": [item] })).ok(201);
     (format!("{polls}/{}", poll["id"].as_str().unwrap()), chair)
@@ -57,7 +58,10 @@ pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String,
 
 /// Records what was seen, with a photo.
 pub(crate) fn seen(person: &Person<'_>, notice: &str, query: &str) -> Answer {
-    person.request("POST", &format!("{notice}/postings?{query}")).raw("application/octet-stream", &photo(64, 48)).send()
+    person
+        .request("POST", &format!("{notice}/postings?{query}"))
+        .raw("application/octet-stream", &photo(64, 48))
+        .send()
 }
 
 fn sha256(bytes: &[u8]) -> String {
@@ -73,9 +77,17 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
     let (poll, chair) = world(server);
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     let place = |n: usize| draft["places"][n].as_str().unwrap();
-    assert!(place(0).starts_with('2') && place(1).starts_with("10") && place(1).ends_with("公告栏"), "{draft}");
+    assert!(
+        place(0).starts_with('2') && place(1).starts_with("10") && place(1).ends_with("公告栏"),
+        "{draft}"
+    );
     assert_eq!(draft["parts"][0], json!({ "part": "title", "text": "湖光小区筹备组成立公告" }));
-    let missing: Vec<&str> = draft["missing"].as_array().unwrap().iter().map(|fault| fault["code"].as_str().unwrap()).collect();
+    let missing: Vec<&str> = draft["missing"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|fault| fault["code"].as_str().unwrap())
+        .collect();
     assert_eq!(missing, ["part_unfinished", "part_unfinished"], "{draft}");
     let refused = froze(&chair, &notice, "\"1\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text", "{refused}");
@@ -84,31 +96,69 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
     body["parts"][3]["text"] = json!("筹备组<script>alert(1)</script>已成立。\n组长：王小明。");
     chair.put(&notice, "\"7\"", &body).problem(412, "stale");
     let changed = chair.put(&notice, "\"1\"", &body);
-    assert_eq!((changed.ok(200)["missing"].clone(), changed.etag()), (json!([]), "\"2\"".to_owned()));
+    assert_eq!(
+        (changed.ok(200)["missing"].clone(), changed.etag()),
+        (json!([]), "\"2\"".to_owned())
+    );
     server.get(&format!("/api/v1/public/notices/{}", "0".repeat(64))).problem(404, "not_found");
     froze(&chair, &notice, "\"1\"").problem(412, "stale");
     let frozen = froze(&chair, &notice, "\"2\"").ok(200);
     let digest = frozen["digest"].as_str().unwrap();
     let public = format!("/api/v1/public/notices/{digest}");
     let bytes = server.get(&format!("{public}/frozen"));
-    assert_eq!((sha256(bytes.text.as_bytes()).as_str(), bytes.header("content-type")), (digest, Some("application/json")));
+    assert_eq!(
+        (sha256(bytes.text.as_bytes()).as_str(), bytes.header("content-type")),
+        (digest, Some("application/json"))
+    );
     let shown = server.get(&public).ok(200);
-    assert_eq!((&shown["digest"], &shown["places"]), (&json!(digest), &json!(["1号楼公告栏", "2号楼公告栏"])));
-    assert!(server.get(&format!("{public}/text")).text.starts_with("湖光小区筹备组成立公告\n\n全体业主："));
+    assert_eq!(
+        (&shown["digest"], &shown["places"]),
+        (&json!(digest), &json!(["1号楼公告栏", "2号楼公告栏"]))
+    );
+    assert!(
+        server
+            .get(&format!("{public}/text"))
+            .text
+            .starts_with("湖光小区筹备组成立公告\n\n全体业主：")
+    );
     let page = server.get(&format!("{public}/print"));
     assert_eq!(page.header("content-type"), Some("text/html; charset=utf-8"));
     let policy = page.header("content-security-policy").unwrap();
-    assert!(policy.starts_with("default-src 'none'; style-src 'sha256-") && !policy.contains("unsafe"), "{policy}");
+    assert!(
+        policy.starts_with("default-src 'none'; style-src 'sha256-") && !policy.contains("unsafe"),
+        "{policy}"
+    );
     // The only script is that of the print button, and the policy allows it by its hash.
-    let [text, script] = page.text.split("<script>").collect::<Vec<_>>()[..] else { panic!("{}", page.text) };
-    assert!(text.contains("&lt;script&gt;") && !text.contains("<script") && text.contains("<button id=\"print\""), "{text}");
-    let hash = ring::digest::digest(&ring::digest::SHA256, script.split_once("</script>").unwrap().0.as_bytes());
-    assert!(policy.contains(&format!("; script-src 'sha256-{}';", STANDARD.encode(hash))), "{policy}");
-    assert!(page.text.contains("<svg") && page.text.contains("公告校验码") && page.text.contains(&digest[..8]));
+    let [text, script] = page.text.split("<script>").collect::<Vec<_>>()[..] else {
+        panic!("{}", page.text)
+    };
+    assert!(
+        text.contains("&lt;script&gt;")
+            && !text.contains("<script")
+            && text.contains("<button id=\"print\""),
+        "{text}"
+    );
+    let hash = ring::digest::digest(
+        &ring::digest::SHA256,
+        script.split_once("</script>").unwrap().0.as_bytes(),
+    );
+    assert!(
+        policy.contains(&format!("; script-src 'sha256-{}';", STANDARD.encode(hash))),
+        "{policy}"
+    );
+    assert!(
+        page.text.contains("<svg")
+            && page.text.contains("公告校验码")
+            && page.text.contains(&digest[..8])
+    );
     // Frozen is frozen.
     chair.put(&notice, "\"3\"", &body).problem(409, "notice_frozen");
     froze(&chair, &notice, "\"3\"").problem(409, "notice_frozen");
-    chair.request("DELETE", &notice).header("If-Match", "\"3\"").send().problem(409, "notice_frozen");
+    chair
+        .request("DELETE", &notice)
+        .header("If-Match", "\"3\"")
+        .send()
+        .problem(409, "notice_frozen");
     assert_eq!(server.get(&format!("{public}/frozen")).text, bytes.text);
 }
 
@@ -116,11 +166,22 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     let (poll, mut chair) = world(server);
     let (community, id) = poll.split_once("/polls/").unwrap();
     let text = "第一条　业主<大会>".repeat(200);
-    let item = json!({ "type": "matter", "subject": "rules_of_procedure", "title": "是否通过议事规则", "text": text });
+    let item = json!({
+        "type": "matter",
+        "subject": "rules_of_procedure",
+        "title": "是否通过议事规则",
+        "text": text
+    });
     chair.put(&poll, "\"1\"", &json!({ "title": "2026年业主大会", "items": [item] })).ok(200);
-    let version = chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let version =
+        chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
     let step = |chair: &Person<'_>, step: &str, body: Value| {
-        chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(&poll).etag()).json(&body).send().ok(200);
+        chair
+            .request("POST", &format!("{poll}/{step}"))
+            .header("If-Match", &chair.get(&poll).etag())
+            .json(&body)
+            .send()
+            .ok(200);
     };
     // The paths of a frozen notice's sheets: that of the staff, and the public one.
     let freeze = |chair: &Person<'_>, kind: &str| {
@@ -128,7 +189,10 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
         assert!(chair.get(&format!("{notice}/sheet")).text.contains("不能张贴"));
         chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门"]))).ok(200);
         let frozen = froze(chair, &notice, "\"2\"").ok(200);
-        (format!("{notice}/sheet"), format!("/api/v1/public/notices/{}/print", frozen["digest"].as_str().unwrap()))
+        (
+            format!("{notice}/sheet"),
+            format!("/api/v1/public/notices/{}/print", frozen["digest"].as_str().unwrap()),
+        )
     };
     let full = text.replace('<', "&lt;").replace('>', "&gt;");
     assert!(server.get(&freeze(&chair, "draft_rules").1).text.contains(&full));
@@ -138,24 +202,41 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     let line = "<td>张**</td><td class=\"n\">89.56</td>";
     let page = server.get(&public).text;
     assert!(
-        page.contains(line) && page.contains("10栋1单元102") && !page.contains("张三") && !page.contains("不能张贴"),
+        page.contains(line)
+            && page.contains("10栋1单元102")
+            && !page.contains("张三")
+            && !page.contains("不能张贴"),
         "{page}"
     );
-    assert!(page.contains("特此公告") && page.contains("扫码查自己家") && page.contains(&format!("/p/{id}\"")), "{page}");
+    assert!(
+        page.contains("特此公告")
+            && page.contains("扫码查自己家")
+            && page.contains(&format!("/p/{id}\"")),
+        "{page}"
+    );
     assert!(!server.get(&format!("{public}?annexes=false")).text.contains(line));
     // After its period the roll is no longer public, but staff can still hang it.
     server.wait(40 * 24 * 3600);
     chair = server.signs_in(&chair.login, PASSWORD);
     let page = server.get(&public);
-    assert!(page.status == 200 && !page.text.contains(line) && chair.get(&staff).text.contains(line));
+    assert!(
+        page.status == 200 && !page.text.contains(line) && chair.get(&staff).text.contains(line)
+    );
     assert!(page.text.contains("附件已经不在网上"));
 
-    let at = |days: i64| jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string();
+    let at = |days: i64| {
+        jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
+    };
     step(&chair, "announce", json!({ "opens": at(20), "closes": at(40) }));
     let page = server.get(&freeze(&chair, "meeting").1).text;
-    assert!(page.contains(&full) && page.contains("不能用于投票") && !page.contains("防改码"), "{page}");
+    assert!(
+        page.contains(&full) && page.contains("不能用于投票") && !page.contains("防改码"),
+        "{page}"
+    );
     assert!(!page.contains("编号 ") && !page.contains("0.00 平方米"), "{page}");
-    for (form, field) in [("nomination_form", "履职设想"), ("objection_form", "联系电话"), ("pledge_form", "现承诺")] {
+    for (form, field) in
+        [("nomination_form", "履职设想"), ("objection_form", "联系电话"), ("pledge_form", "现承诺")]
+    {
         assert!(chair.get(&format!("{poll}/sheets/{form}")).text.contains(field), "{form}");
     }
 }
@@ -163,15 +244,31 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
 fn a_draft_says_what_the_service_knows(server: &Server) {
     let (poll, chair) = world(server);
     let said = |kind: &str, part: usize| {
-        begun(&chair, &poll, &json!({ "kind": kind })).1["parts"][part]["text"].as_str().unwrap().to_owned()
+        begun(&chair, &poll, &json!({ "kind": kind })).1["parts"][part]["text"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     // The chair's account is called 王小明; nobody else is in the group, and nobody helps yet.
-    assert!(said("group_formed", 3).contains("组长：王小明；成员：【请填写】。联系地点：【请填写】；电话：【请填写】。"));
-    let contact = json!({ "name": "李大姐", "phone": "0431-88881111", "place": "居委会", "boxes": ["3栋门厅", "社区服务站"] });
+    assert!(
+        said("group_formed", 3)
+            .contains("组长：王小明；成员：【请填写】。联系地点：【请填写】；电话：【请填写】。")
+    );
+    let contact = json!({
+        "name": "李大姐",
+        "phone": "0431-88881111",
+        "place": "居委会",
+        "boxes": ["3栋门厅", "社区服务站"]
+    });
     chair.put(&format!("{poll}/contact"), &chair.get(&poll).etag(), &contact).ok(200);
     assert!(said("group_formed", 3).ends_with("联系地点：居委会；电话：0431-88881111。"));
-    assert!(said("group_formed", 4).contains("受理人：李大姐；地点：居委会；电话：0431-88881111。"));
-    assert!(said("call_for_candidates", 5).contains("也可以到居委会填写报名表。咨询电话：0431-88881111。"));
+    assert!(
+        said("group_formed", 4).contains("受理人：李大姐；地点：居委会；电话：0431-88881111。")
+    );
+    assert!(
+        said("call_for_candidates", 5)
+            .contains("也可以到居委会填写报名表。咨询电话：0431-88881111。")
+    );
 }
 
 fn the_very_same_text_is_frozen_once(server: &Server) {
@@ -193,10 +290,18 @@ fn a_mistake_is_mended_by_a_notice_that_names_it(server: &Server) {
     let digest = wrong["digest"].as_str().unwrap();
     let notices = format!("{poll}/notices");
     chair.post(&notices, &json!({ "kind": "correction" })).problem(422, "field_invalid");
-    chair.post(&notices, &json!({ "kind": "roll", "corrects": digest })).problem(422, "field_invalid");
-    chair.post(&notices, &json!({ "kind": "correction", "corrects": "0".repeat(64) })).problem(422, "no_such_notice");
-    let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "correction", "corrects": digest }));
-    assert!(draft["parts"][3]["text"].as_str().unwrap().contains("《湖光小区筹备组成立公告》更正如下"), "{draft}");
+    chair
+        .post(&notices, &json!({ "kind": "roll", "corrects": digest }))
+        .problem(422, "field_invalid");
+    chair
+        .post(&notices, &json!({ "kind": "correction", "corrects": "0".repeat(64) }))
+        .problem(422, "no_such_notice");
+    let (notice, draft) =
+        begun(&chair, &poll, &json!({ "kind": "correction", "corrects": digest }));
+    assert!(
+        draft["parts"][3]["text"].as_str().unwrap().contains("《湖光小区筹备组成立公告》更正如下"),
+        "{draft}"
+    );
     assert_eq!(draft["places"], json!(["1号楼公告栏"]), "where the one before hangs");
     let public = format!("/api/v1/public/notices/{digest}");
     chair.put(&notice, "\"1\"", &filled(&draft, &draft["places"])).ok(200);
@@ -208,8 +313,19 @@ fn a_mistake_is_mended_by_a_notice_that_names_it(server: &Server) {
 
 fn what_the_poll_has_not_come_to_is_not_announced(server: &Server) {
     let (poll, chair) = world(server);
-    for kind in ["roll", "candidates", "meeting", "voting_opens", "extension", "counting", "result", "filing"] {
-        chair.post(&format!("{poll}/notices"), &json!({ "kind": kind })).problem(409, "notice_too_early");
+    for kind in [
+        "roll",
+        "candidates",
+        "meeting",
+        "voting_opens",
+        "extension",
+        "counting",
+        "result",
+        "filing",
+    ] {
+        chair
+            .post(&format!("{poll}/notices"), &json!({ "kind": kind }))
+            .problem(409, "notice_too_early");
     }
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "candidate_method" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!([]))).ok(200);
@@ -228,7 +344,10 @@ fn where_it_hung_is_on_record_with_photos(server: &Server) {
     let two = encoded("2号楼公告栏");
     seen(&chair, &draft, &format!("place={one}&seen=hangs")).problem(409, "notice_not_frozen");
     let (notice, made) = frozen(&chair, &poll, &json!(["1号楼公告栏", "2号楼公告栏"]));
-    assert_eq!(made["hung"], json!({ "missing": ["1号楼公告栏", "2号楼公告栏"], "interrupted": [] }));
+    assert_eq!(
+        made["hung"],
+        json!({ "missing": ["1号楼公告栏", "2号楼公告栏"], "interrupted": [] })
+    );
     for (query, status, code) in [
         (format!("place={}&seen=hangs", encoded("3号楼")), 422, "field_invalid"),
         ("seen=hangs".to_owned(), 422, "field_invalid"),
@@ -249,7 +368,10 @@ fn where_it_hung_is_on_record_with_photos(server: &Server) {
     let second = seen(&chair, &notice, &format!("place={two}&seen=hangs")).ok(201);
     let public = format!("/api/v1/public/notices/{}", made["digest"].as_str().unwrap());
     // Since it hangs at the last of its places.
-    assert_eq!(server.get(&public).ok(200)["hung"], json!({ "since": second["at"], "missing": [], "interrupted": [] }));
+    assert_eq!(
+        server.get(&public).ok(200)["hung"],
+        json!({ "since": second["at"], "missing": [], "interrupted": [] })
+    );
     seen(&chair, &notice, &format!("place={one}&seen=gone")).ok(201);
     assert_eq!(server.get(&public).ok(200)["hung"]["interrupted"], json!(["1号楼公告栏"]));
     seen(&chair, &notice, &format!("place={one}&seen=hangs")).ok(201);
@@ -263,8 +385,15 @@ fn where_it_hung_is_on_record_with_photos(server: &Server) {
     assert!(!contains(&kept.bytes, GPS.as_bytes()));
     let community = poll.split('/').nth(4).unwrap();
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
-    let actions: Vec<&str> = log["items"].as_array().unwrap().iter().map(|entry| entry["action"].as_str().unwrap()).collect();
-    for action in ["notice.begun", "notice.changed", "notice.frozen", "notice.posted", "looked.posting"] {
+    let actions: Vec<&str> = log["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|entry| entry["action"].as_str().unwrap())
+        .collect();
+    for action in
+        ["notice.begun", "notice.changed", "notice.frozen", "notice.posted", "looked.posting"]
+    {
         assert!(actions.contains(&action), "{action}: {actions:?}");
     }
 }
@@ -280,7 +409,10 @@ fn the_same_photo_sent_twice_is_one_entry(server: &Server) {
     let first = sent();
     server.wait(60);
     assert_eq!(sent(), first);
-    assert_eq!(chair.get(&format!("{notice}/postings")).ok(200)["items"].as_array().unwrap().len(), 1);
+    assert_eq!(
+        chair.get(&format!("{notice}/postings")).ok(200)["items"].as_array().unwrap().len(),
+        1
+    );
 }
 
 stories!(

@@ -1,4 +1,5 @@
-//! From an announced poll to an open one: trustees with their own programs, voters with credentials made outside or here, and the hour.
+//! From an announced poll to an open one: trustees with their own programs, voters with credentials
+//! made outside or here, and the hour.
 
 use std::collections::BTreeSet;
 
@@ -55,13 +56,28 @@ impl<'s> Announced<'s> {
     }
 
     /// Names somebody for this poll (`PUT`), or dismisses them (`DELETE`).
-    pub(crate) fn office(&self, method: &str, person: &Person<'_>, role: &str) -> crate::support::server::Answer {
-        self.chair.request(method, &format!("{}/staff/{}/roles/{role}", self.path, person.id)).send()
+    pub(crate) fn office(
+        &self,
+        method: &str,
+        person: &Person<'_>,
+        role: &str,
+    ) -> crate::support::server::Answer {
+        self.chair
+            .request(method, &format!("{}/staff/{}/roles/{role}", self.path, person.id))
+            .send()
     }
 
     /// Opens in 21 days, closes 10 days later.
     pub(crate) fn new(server: &'s Server) -> Self {
-        Self::asking(server, ROLL, &json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]))
+        Self::asking(
+            server,
+            ROLL,
+            &json!([{
+                "type": "matter",
+                "subject": "property_company",
+                "title": "是否选聘绿园物业"
+            }]),
+        )
     }
 
     /// The same with this roll and these items.
@@ -100,22 +116,36 @@ impl<'s> Announced<'s> {
         changes: &[Value],
     ) -> Self {
         let polls = format!("/api/v1/communities/{community}/polls");
-        let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+        let poll =
+            chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
+                .as_str()
+                .unwrap()
+                .to_owned();
         let path = format!("{polls}/{poll}");
         let mut poll = Self { chair, community, poll, path, waited };
         if !changes.is_empty() {
             let etag = poll.chair.get(&poll.path).etag();
-            poll.chair.put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes })).ok(200);
+            poll.chair
+                .put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes }))
+                .ok(200);
         }
         poll.step("publish-roll", &json!({ "roll_version": version }));
         poll.wait(server, 13 * DAY);
-        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+        poll.step(
+            "announce",
+            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+        );
         poll
     }
 
     pub(crate) fn step(&self, step: &str, body: &Value) -> Value {
         let etag = self.chair.get(&self.path).etag();
-        self.chair.request("POST", &format!("{}/{step}", self.path)).header("If-Match", &etag).json(body).send().ok(200)
+        self.chair
+            .request("POST", &format!("{}/{step}", self.path))
+            .header("If-Match", &etag)
+            .json(body)
+            .send()
+            .ok(200)
     }
 
     /// Time passes, and the chair signs in again.
@@ -134,7 +164,11 @@ impl<'s> Announced<'s> {
     pub(crate) fn comes_to(&self, state: &str) {
         retry(|| {
             let actual = self.state();
-            if actual == state { Ok(()) } else { Err(format!("the poll is {actual} and not {state}")) }
+            if actual == state {
+                Ok(())
+            } else {
+                Err(format!("the poll is {actual} and not {state}"))
+            }
         });
     }
 
@@ -142,8 +176,14 @@ impl<'s> Announced<'s> {
     fn names(&self) -> Vec<String> {
         let named = json!({ "members": TRUSTEES, "threshold": 2 });
         let made = self.chair.post(&format!("{}/trustees", self.path), &named).ok(201);
-        let secret =
-            |link: &Value| link["link"].as_str().unwrap().strip_prefix("https://vote.example.cn/trustee#").unwrap().to_owned();
+        let secret = |link: &Value| {
+            link["link"]
+                .as_str()
+                .unwrap()
+                .strip_prefix("https://vote.example.cn/trustee#")
+                .unwrap()
+                .to_owned()
+        };
         made["links"].as_array().unwrap().iter().map(secret).collect()
     }
 
@@ -196,7 +236,8 @@ impl Program {
 
     /// Looks at the table, says what comes next; the joint key once it is made.
     fn visit(&mut self, server: &Server) -> Option<Vec<u8>> {
-        let seen = server.post("/api/v1/public/trustee/table", &json!({ "secret": self.secret })).ok(200);
+        let seen =
+            server.post("/api/v1/public/trustee/table", &json!({ "secret": self.secret })).ok(200);
         let mut table = Table::default();
         for message in seen["table"]["messages"].as_array().unwrap() {
             let step = Step::ALL[usize::try_from(message["step"].as_u64().unwrap()).unwrap() - 1];
@@ -212,7 +253,12 @@ impl Program {
         progress.joint
     }
 
-    fn hand_in(&self, server: &Server, step: usize, message: &str) -> crate::support::server::Answer {
+    fn hand_in(
+        &self,
+        server: &Server,
+        step: usize,
+        message: &str,
+    ) -> crate::support::server::Answer {
         let body = json!({ "secret": self.secret, "step": step, "message": message });
         server.post("/api/v1/public/trustee/messages", &body)
     }
@@ -221,7 +267,8 @@ impl Program {
 /// Three programs make the key.
 pub(crate) fn make_key(server: &Server, poll: &Announced<'_>) -> Vec<Program> {
     let secrets = poll.names();
-    let mut programs: Vec<Program> = (1..).zip(&secrets).map(|(member, secret)| Program::new(secret, member)).collect();
+    let mut programs: Vec<Program> =
+        (1..).zip(&secrets).map(|(member, secret)| Program::new(secret, member)).collect();
     // Who goes first waits, and who sends something wrong is told so; it is not kept.
     let wrong = programs[1].hand_in(server, 1, "{}").problem(422, "field_invalid");
     assert!(wrong["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[1]), "{wrong}");
@@ -232,7 +279,10 @@ pub(crate) fn make_key(server: &Server, poll: &Announced<'_>) -> Vec<Program> {
         }
     }
     programs[0].hand_in(server, 1, "{}").problem(409, "message_given");
-    let list = poll.chair.get(&format!("{}/trustees", poll.path)).ok(200)["list"].as_str().unwrap().to_owned();
+    let list = poll.chair.get(&format!("{}/trustees", poll.path)).ok(200)["list"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let joint = programs[0].visit(server).unwrap();
     assert_eq!(list.as_bytes(), [b"[", joint.as_slice(), b"]"].concat());
     assert_eq!(Trustees::parse(list.as_bytes()).1, []);
@@ -240,7 +290,8 @@ pub(crate) fn make_key(server: &Server, poll: &Announced<'_>) -> Vec<Program> {
     let again = json!({ "members": TRUSTEES, "threshold": 2 });
     poll.chair.post(&format!("{}/trustees", poll.path), &again).problem(409, "trustees_began");
     // A trustee who lost the link gets another, and the old one is worth nothing.
-    let another = poll.chair.request("POST", &format!("{}/trustees/2/link", poll.path)).send().ok(201);
+    let another =
+        poll.chair.request("POST", &format!("{}/trustees/2/link", poll.path)).send().ok(201);
     programs[1].hand_in(server, 1, "{}").problem(410, "trustee_link_worthless");
     programs[1].secret = another["link"].as_str().unwrap().split_once('#').unwrap().1.to_owned();
     programs
@@ -251,7 +302,10 @@ fn verify(server: &Server, poll: &Announced<'_>, prepared: &Value) -> Credential
     let opening = poll.files(server, "opening.json");
     let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
     let digest = Digest::of(opening.as_bytes()).to_string();
-    assert_eq!((prepared["digest"].as_str(), prepared["phi"].as_str()), (Some(digest.as_str()), Some(election.phi())));
+    assert_eq!(
+        (prepared["digest"].as_str(), prepared["phi"].as_str()),
+        (Some(digest.as_str()), Some(election.phi()))
+    );
     let named = format!("yepiao/opening/v1:{digest}");
     assert_eq!(election.parameters().credential_authority.as_ref(), Some(&named));
     let opening = Opening::parse(opening.as_bytes()).unwrap();
@@ -274,14 +328,20 @@ fn slips_are_printed_by_building_and_by_stair(server: &Server) {
         id_number(2),
         id_number(3),
     );
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll, &items);
     let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
     poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
     let print = |which: &Value| poll.chair.post(&format!("{}/slips/print", poll.path), which);
     let rooms = |which: &Value| -> Vec<String> {
         let printed = print(which).ok(200);
-        printed["slips"].as_array().unwrap().iter().map(|slip| slip["room"].as_str().unwrap().to_owned()).collect()
+        printed["slips"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|slip| slip["room"].as_str().unwrap().to_owned())
+            .collect()
     };
     assert_eq!(rooms(&json!({})), ["1-1-101", "1-2-101", "2-2-101"]);
     assert_eq!(rooms(&json!({ "building": "1" })), ["1-1-101", "1-2-101"]);
@@ -312,8 +372,12 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     let asked = Voters::parse(exported.text.as_bytes()).unwrap();
     let list = PrivateList::make(&asked, &mut ChaCha20Rng::from_seed([7; 32]));
     let points = list.points().unwrap();
-    let import =
-        |bytes: &[u8]| poll.chair.request("POST", &format!("{voters}/points")).raw("application/octet-stream", bytes).send();
+    let import = |bytes: &[u8]| {
+        poll.chair
+            .request("POST", &format!("{voters}/points"))
+            .raw("application/octet-stream", bytes)
+            .send()
+    };
     let mut short = points.clone();
     short.points.pop();
     let refused = import(&short.to_bytes().unwrap()).problem(422, "field_invalid");
@@ -338,8 +402,12 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
         assert!(area.find(&entry.point).is_some());
     }
     // Slips without credentials: the service has none.
-    let printed = poll.chair.post(&format!("{}/slips/print", poll.path), &json!({ "building": "1" })).ok(200);
-    assert!(printed["slips"].as_array().unwrap().iter().all(|slip| slip.get("link").is_none()), "{printed}");
+    let printed =
+        poll.chair.post(&format!("{}/slips/print", poll.path), &json!({ "building": "1" })).ok(200);
+    assert!(
+        printed["slips"].as_array().unwrap().iter().all(|slip| slip.get("link").is_none()),
+        "{printed}"
+    );
 
     let code = poll.chair.request("POST", &format!("{}/voters/1/slip/code", poll.path)).send();
     code.problem(409, "made_by_authority");
@@ -352,7 +420,8 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     poll.comes_to("open");
     wait_for_round(&[server, &beside], &[Job::Scheduler]);
     let steps = poll.chair.get(&format!("{}/steps", poll.path)).ok(200);
-    let opened = steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == "open").count();
+    let opened =
+        steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == "open").count();
     assert_eq!(opened, 1, "{steps}");
     // A voter with a slip that the authority has printed.
     let slips = list.slips();
@@ -360,7 +429,8 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     let voter = Voter::with(link, 1, &poll.poll);
     let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
     let begun = Opening::parse(poll.files(server, "opening.json").as_bytes()).unwrap();
-    let open = Open { server, poll, election, opening: begun, voters: vec![voter], trustees: Vec::new() };
+    let open =
+        Open { server, poll, election, opening: begun, voters: vec![voter], trustees: Vec::new() };
     let teller = open.poll.appoints("teller");
     let token = open.token(&teller, &open.voters[0]);
     let cast = open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).ok(201);
@@ -371,17 +441,30 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     poll.wait(server, 10 * DAY);
     poll.comes_to("closed");
     let shown = poll.chair.get(&opening).ok(200);
-    assert!(shown["due"].as_array().unwrap().iter().all(|due| due["done_at"].is_string()), "{shown}");
+    assert!(
+        shown["due"].as_array().unwrap().iter().all(|due| due["done_at"].is_string()),
+        "{shown}"
+    );
     drop(beside);
 }
 
 fn a_poll_whose_notice_nobody_saw_hanging_does_not_open(server: &Server) {
     let mut poll = Announced::new(server);
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     let blockers = |poll: &Announced<'_>| -> Vec<String> {
         let next = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"].clone();
         assert_eq!(next["action"], "open");
-        next["blockers"].as_array().unwrap().iter().map(|one| one["code"].as_str().unwrap().to_owned()).collect()
+        next["blockers"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["code"].as_str().unwrap().to_owned())
+            .collect()
     };
     assert_eq!(blockers(&poll), ["trustees_missing", "too_early", "notice_not_posted"]);
     let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
@@ -408,8 +491,13 @@ fn a_poll_whose_notice_nobody_saw_hanging_does_not_open(server: &Server) {
 fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     let mut poll = Announced::new(server);
     let voters = format!("{}/voters", poll.path);
-    poll.chair.post(&voters, &json!({ "made_by": "service", "because": "" })).problem(422, "field_invalid");
-    let frozen = poll.chair.post(&voters, &json!({ "made_by": "service", "because": "业主同意由系统制作" })).ok(201);
+    poll.chair
+        .post(&voters, &json!({ "made_by": "service", "because": "" }))
+        .problem(422, "field_invalid");
+    let frozen = poll
+        .chair
+        .post(&voters, &json!({ "made_by": "service", "because": "业主同意由系统制作" }))
+        .ok(201);
     assert_eq!(frozen["waiting"], 0);
     poll.chair.request("POST", &format!("{voters}/export")).send().problem(409, "made_by_service");
     make_key(server, &poll);
@@ -421,7 +509,8 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     let mut points = BTreeSet::new();
     for slip in &slips {
         let link = slip["link"].as_str().unwrap().to_owned();
-        let fragment = link.strip_prefix(&format!("https://vote.example.cn/v/{}#", poll.poll)).unwrap();
+        let fragment =
+            link.strip_prefix(&format!("https://vote.example.cn/v/{}#", poll.poll)).unwrap();
         let (credential, serial) = fragment.split_once('.').unwrap();
         let secret = PrivateCredential::parse(credential).unwrap().secret(&poll.poll);
         let point = Point::generator_times(&secret).encode();
@@ -430,27 +519,51 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
         assert_eq!(Serial::parse(slip["serial"].as_str().unwrap()).unwrap().to_string(), serial);
     }
     assert_eq!(points.len(), 2);
-    assert_eq!(print(json!({ "building": "1", "stair": "1" })).ok(200)["slips"].as_array().unwrap().len(), 2);
+    assert_eq!(
+        print(json!({ "building": "1", "stair": "1" })).ok(200)["slips"].as_array().unwrap().len(),
+        2
+    );
     print(json!({ "building": "9" })).problem(422, "field_invalid");
 
     // As a page for the printer: a code for each, nothing loaded, nothing run.
-    let asked = json!({ "building": "1", "boxes": ["社区服务站"], "contact": "王书记 0431-88880000", "hours": "每天9点到17点" });
+    let asked = json!({
+        "building": "1",
+        "boxes": ["社区服务站"],
+        "contact": "王书记 0431-88880000",
+        "hours": "每天9点到17点"
+    });
     let page = poll.chair.post(&format!("{}/slips/sheet", poll.path), &asked);
     assert!(page.text.contains("请找 王书记 0431-88880000（每天9点到17点）。投票箱：社区服务站。"));
     // Where nothing is said, the poll's own.
-    let contact = json!({ "name": "李大姐", "phone": "0431-88881111", "place": "居委会", "hours": "周末", "boxes": ["3栋门厅"] });
+    let contact = json!({
+        "name": "李大姐",
+        "phone": "0431-88881111",
+        "place": "居委会",
+        "hours": "周末",
+        "boxes": ["3栋门厅"]
+    });
     let path = format!("{}/contact", poll.path);
     poll.chair.put(&path, &poll.chair.get(&poll.path).etag(), &contact).ok(200);
     let own = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({}));
     assert!(own.text.contains("请找 李大姐 0431-88881111（周末）。投票箱：3栋门厅。"));
-    let other = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({ "contact": "赵老师 12345" }));
+    let other = poll
+        .chair
+        .post(&format!("{}/slips/sheet", poll.path), &json!({ "contact": "赵老师 12345" }));
     assert!(other.text.contains("请找 赵老师 12345。投票箱：3栋门厅。"));
     let many = json!({ "boxes": ["1", "2", "3", "4", "5"] });
     poll.chair.post(&format!("{}/slips/sheet", poll.path), &many).problem(422, "field_invalid");
-    assert_eq!((page.status, page.header("content-type")), (200, Some("text/html; charset=utf-8")), "{}", page.text);
+    assert_eq!(
+        (page.status, page.header("content-type")),
+        (200, Some("text/html; charset=utf-8")),
+        "{}",
+        page.text
+    );
     assert_eq!(page.text.matches("<svg").count(), 2 * 2, "a slip and its stub have a code each");
     assert!(slips.iter().all(|slip| page.text.contains(slip["serial"].as_str().unwrap())));
-    assert!(!page.text.contains("<script") && page.header("content-security-policy").unwrap().starts_with("default-src 'none'"));
+    assert!(
+        !page.text.contains("<script")
+            && page.header("content-security-policy").unwrap().starts_with("default-src 'none'")
+    );
 
     // A lost slip: another serial, the same credential.
     let first = slips[0]["number"].as_i64().unwrap();
@@ -458,12 +571,17 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     poll.chair.post(&lost, &json!({ "because": "lost" })).ok(204);
     let again = print(json!({ "number": first })).ok(200)["slips"][0].clone();
     assert_ne!(again["serial"], slips[0]["serial"]);
-    let credential = |slip: &Value| slip["link"].as_str().unwrap().rsplit_once('.').unwrap().0.to_owned();
+    let credential =
+        |slip: &Value| slip["link"].as_str().unwrap().rsplit_once('.').unwrap().0.to_owned();
     assert_eq!(credential(&again), credential(&slips[0]));
-    poll.chair.post(&format!("{}/voters/99/slip", poll.path), &json!({ "because": "lost" })).problem(404, "not_found");
+    poll.chair
+        .post(&format!("{}/voters/99/slip", poll.path), &json!({ "because": "lost" }))
+        .problem(404, "not_found");
 
-    // What lies on the disk, in the audit log and among the figures: no credential, no serial, no link of a trustee.
-    let audit = poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", poll.community)).text;
+    // What lies on the disk, in the audit log and among the figures: no credential, no serial, no
+    // link of a trustee.
+    let audit =
+        poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", poll.community)).text;
     assert!(audit.contains("looked.credentials"), "{audit}");
     let mut places = vec![("audit", audit), ("figures", server.get("/metrics").text)];
     places.extend(server.stolen().map(|text| ("database", text)));
@@ -504,8 +622,10 @@ fn trustees_who_begin_at_the_same_moment_are_not_replaced_by_a_slip_of_the_hand(
     );
     meets(&server, &hands_in, names, "").problem(409, "trustees_began");
     // As the chair does who names others: the link of whoever hands in meanwhile is worth nothing.
-    let named = "CREATE TEMP TABLE named AS SELECT * FROM trustee_boards; DELETE FROM trustee_messages; DELETE FROM trustee_seats; \
-        DELETE FROM trustee_boards; INSERT INTO trustee_boards SELECT * FROM named";
+    let named = "CREATE TEMP TABLE named AS SELECT * FROM trustee_boards; DELETE FROM \
+        trustee_messages; DELETE FROM trustee_seats; DELETE FROM trustee_boards; INSERT INTO \
+        trustee_boards SELECT * FROM named";
     let program = Program::new(&secrets[0], 1);
-    meets(&server, named, || program.hand_in(&server, 1, "{}"), "").problem(410, "trustee_link_worthless");
+    meets(&server, named, || program.hand_in(&server, 1, "{}"), "")
+        .problem(410, "trustee_link_worthless");
 }

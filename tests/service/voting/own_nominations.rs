@@ -13,7 +13,11 @@ const ZHANG: (&str, &str, &str) = ("101", "张三", "13900000001");
 const WANG: (&str, &str, &str) = ("103", "王小明", "13900000003");
 
 fn stand(server: &Server, election: &Election<'_>, pass: &str, form: &Value) -> Answer {
-    server.request("POST", &election.public("nominations/own")).header("Yepiao-Secret", pass).json(form).send()
+    server
+        .request("POST", &election.public("nominations/own"))
+        .header("Yepiao-Secret", pass)
+        .json(form)
+        .send()
 }
 
 fn read_own(server: &Server, election: &Election<'_>, pass: &str) -> Answer {
@@ -32,8 +36,13 @@ fn a_code_stands_and_withdraws_and_a_remembered_owner_only_reads(server: &Server
     let remembered = browser.resume();
     read_own(server, &election, &pass).problem(404, "nomination_unknown");
     stand(server, &election, &remembered, &form()).problem(403, "owner_code_needed");
-    stand(server, &election, &pass, &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } }))
-        .problem(422, "field_invalid");
+    stand(
+        server,
+        &election,
+        &pass,
+        &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } }),
+    )
+    .problem(422, "field_invalid");
     let own = stand(server, &election, &pass, &form()).ok(201);
     assert_eq!((&own["standing"], &own["form"]["name"]), (&json!("in_review"), &json!("张三")));
     stand(server, &election, &pass, &form()).problem(409, "nominated_already");
@@ -52,11 +61,21 @@ fn a_code_stands_and_withdraws_and_a_remembered_owner_only_reads(server: &Server
 fn somebody_recommended_agrees_without_the_link(server: &Server) {
     let election = Election::nominating(server);
     let bare = json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } });
-    let entry = json!({ "origin": { "type": "owners", "voters": [2, 3] }, "unit": unit("101"), "name": "张三", "form": bare });
-    let handed = Nominee::of(&election.members[0].post(&format!("{}/nominations", election.path()), &entry).ok(201));
+    let entry = json!({
+        "origin": { "type": "owners", "voters": [2, 3] },
+        "unit": unit("101"),
+        "name": "张三",
+        "form": bare
+    });
+    let handed = Nominee::of(
+        &election.members[0].post(&format!("{}/nominations", election.path()), &entry).ok(201),
+    );
     let pass = sign_in(server, &election, ZHANG);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "awaits_consent");
-    assert_eq!(stand(server, &election, &pass, &form()).ok(201)["number"], handed.number.replace('-', ""));
+    assert_eq!(
+        stand(server, &election, &pass, &form()).ok(201)["number"],
+        handed.number.replace('-', "")
+    );
     handed.asks(server, "GET", "").send().problem(404, "nomination_unknown");
     election.accept(&handed);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "accepted");

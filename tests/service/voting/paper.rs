@@ -33,7 +33,13 @@ impl<'s> Desk<'s> {
         Self::asking(server, voters, &matter(), rules, stock)
     }
 
-    pub(crate) fn asking(server: &'s Server, voters: u32, items: &Value, rules: &[Value], stock: u32) -> Self {
+    pub(crate) fn asking(
+        server: &'s Server,
+        voters: u32,
+        items: &Value,
+        rules: &[Value],
+        stock: u32,
+    ) -> Self {
         let desk = Self::of(Open::ruled(server, voters, items, rules));
         let printed = desk.does(0, "", &json!({ "count": stock })).ok(201);
         assert_eq!(printed["serials"].as_array().unwrap().len(), usize::try_from(stock).unwrap());
@@ -86,7 +92,12 @@ impl<'s> Desk<'s> {
 
     /// Area of voters together, in 0.01 m².
     pub(crate) fn area(&self, voters: &[usize]) -> u64 {
-        let printed = self.open.poll.chair.post(&format!("{}/slips/print", self.open.poll.path), &json!({})).ok(200);
+        let printed = self
+            .open
+            .poll
+            .chair
+            .post(&format!("{}/slips/print", self.open.poll.path), &json!({}))
+            .ok(200);
         let of = |voter: &usize| {
             let number = self.open.voters[*voter].number;
             let slips = printed["slips"].as_array().unwrap();
@@ -107,11 +118,15 @@ impl<'s> Desk<'s> {
     pub(crate) fn closes_in(&mut self, seconds: u32) {
         self.open.poll.wait(self.server, seconds);
         self.open.poll.comes_to("closed");
-        self.tellers = self.tellers.each_ref().map(|teller| self.server.signs_in(&teller.login, PASSWORD));
+        self.tellers =
+            self.tellers.each_ref().map(|teller| self.server.signs_in(&teller.login, PASSWORD));
     }
 
     pub(crate) fn scans(&self, teller: usize, bytes: &[u8]) -> Answer {
-        self.tellers[teller].request("PUT", &self.path("scan")).raw("application/octet-stream", bytes).send()
+        self.tellers[teller]
+            .request("PUT", &self.path("scan"))
+            .raw("application/octet-stream", bytes)
+            .send()
     }
 }
 
@@ -136,10 +151,21 @@ pub(crate) fn tally(pile: [u64; 4], favour: &Value, all: &Value) -> Value {
 /// A page that loads and runs nothing.
 #[track_caller]
 fn is_only_shown(page: &Answer) {
-    assert_eq!((page.status, page.header("content-type")), (200, Some("text/html; charset=utf-8")), "{}", page.text);
+    assert_eq!(
+        (page.status, page.header("content-type")),
+        (200, Some("text/html; charset=utf-8")),
+        "{}",
+        page.text
+    );
     let policy = page.header("content-security-policy").unwrap();
     assert_eq!(policy, "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
-    assert!(!page.text.contains("<script") && !page.text.contains("<link") && !page.text.contains("src="), "{}", page.text);
+    assert!(
+        !page.text.contains("<script")
+            && !page.text.contains("<link")
+            && !page.text.contains("src="),
+        "{}",
+        page.text
+    );
 }
 
 fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server: &Server) {
@@ -153,23 +179,35 @@ fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server
     is_only_shown(&page);
     assert!(page.text.contains(&first) && !page.text.contains(&returned), "only what is out");
     assert_eq!(page.text.matches("<section").count(), 1);
-    // What is above the line is cut off. Below there is nothing by which anybody could be known but the area.
+    // What is above the line is cut off. Below there is nothing by which anybody could be known but
+    // the area.
     let (label, ballot) = page.text.split_once("class=\"mark\"").unwrap();
     assert!(label.contains("<svg") && label.contains("业**") && label.contains("101"), "{label}");
-    assert!(ballot.contains("是否选聘绿园物业") && ballot.contains("同意</b> □") && ballot.contains("平方米"), "{ballot}");
+    assert!(
+        ballot.contains("是否选聘绿园物业")
+            && ballot.contains("同意</b> □")
+            && ballot.contains("平方米"),
+        "{ballot}"
+    );
     for hidden in [first.as_str(), "<svg", "业**", "101"] {
         assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
     }
     // Another paper takes the place of the first, which is void.
     let again = json!({ "voters": [{ "number": desk.open.voters[0].number }], "again": true });
-    let second = desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
+    let second =
+        desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
     let page = print(1, json!({ "number": desk.open.voters[0].number }));
     assert!(page.text.contains(&second) && !page.text.contains(&first), "{}", page.text);
     print(0, json!({ "building": "9" })).problem(422, "field_invalid");
     // Only tellers who were named for the poll, and not after the end.
     let other = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
     other.post(&desk.path("forms"), &json!({})).problem(403, "not_serving");
-    let trail = desk.open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community)).text;
+    let trail = desk
+        .open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
+        .text;
     assert_eq!(trail.matches("papers.forms_printed").count(), 2, "{trail}");
 }
 
@@ -188,20 +226,29 @@ fn the_first_vote_counts_whichever_it_is(server: &Server) {
     let open = &desk.open;
     // Paper, then electronic.
     let received = desk.votes(0);
-    assert_eq!((received["fate"].as_str(), received["replaces_ballot"].as_bool()), (Some("valid"), Some(false)), "{received}");
+    assert_eq!(
+        (received["fate"].as_str(), received["replaces_ballot"].as_bool()),
+        (Some("valid"), Some(false)),
+        "{received}"
+    );
     let token = open.token(&desk.tellers[0], &open.voters[0]);
     open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).problem(409, "voted_on_paper");
     // Electronic, then paper: the envelope stays sealed, and the teller is told what to do.
     let token = open.token(&desk.tellers[0], &open.voters[1]);
     open.cast(&token, &open.ballot(&open.voters[1], 0, 1), None).ok(201);
     let received = desk.votes(1);
-    assert_eq!((received["fate"].as_str(), received["because"].as_str()), (Some("duplicate"), Some("voted_electronically")));
+    assert_eq!(
+        (received["fate"].as_str(), received["because"].as_str()),
+        (Some("duplicate"), Some("voted_electronically"))
+    );
     assert!(received["said"]["zh"].as_str().unwrap().contains("不拆封"), "{received}");
     // A second paper of one voter.
     let again = json!({ "voters": [{ "number": open.voters[0].number }], "handed": true });
     desk.does(0, "issue", &again).problem(409, "paper_issued");
-    let again = json!({ "voters": [{ "number": open.voters[0].number }], "handed": true, "again": true });
-    let second = desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
+    let again =
+        json!({ "voters": [{ "number": open.voters[0].number }], "handed": true, "again": true });
+    let second =
+        desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
     assert_eq!(desk.takes(&second, "sound").ok(200)["because"], "voted_on_paper");
     assert_eq!(open.turnout(), 2);
     // The opening, a ballot, a paper: the duplicates are not in the log.
@@ -221,7 +268,11 @@ fn paper_prevails_where_the_rules_say_so(server: &Server) {
     let token = open.token(&desk.tellers[0], &open.voters[0]);
     open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).ok(201);
     let received = desk.votes(0);
-    assert_eq!((received["fate"].as_str(), received["replaces_ballot"].as_bool()), (Some("valid"), Some(true)), "{received}");
+    assert_eq!(
+        (received["fate"].as_str(), received["replaces_ballot"].as_bool()),
+        (Some("valid"), Some(true)),
+        "{received}"
+    );
     assert!(received["said"]["zh"].as_str().unwrap().contains("以纸质选票为准"), "{received}");
     // Whose vote it was learns of it from the service, not from whoever took the envelope in.
     is_told_of(server, "13804310000", "paper_received");
@@ -245,21 +296,38 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
     assert_eq!(papers.len(), 2, "{issued}");
     desk.does(0, "issue", &json!({ "building": "1" })).problem(409, "papers_complete");
     let nowhere = desk.does(0, "issue", &json!({ "building": "99" })).problem(422, "field_invalid");
-    assert_eq!((&nowhere["errors"][0]["pointer"], &nowhere["errors"][0]["code"]), (&json!("/building"), &json!("unknown")));
+    assert_eq!(
+        (&nowhere["errors"][0]["pointer"], &nowhere["errors"][0]["code"]),
+        (&json!("/building"), &json!("unknown"))
+    );
     assert!(nowhere["errors"][0]["detail"].is_string(), "{nowhere}");
     // With a serial in hand, that of another is refused, and so is what was never printed.
     let listed = desk.tellers[0].get(&desk.path("list")).ok(200);
-    let unused = listed["items"].as_array().unwrap().iter().find(|paper| paper["state"] == "unused").unwrap()["serial"].clone();
+    let unused = listed["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|paper| paper["state"] == "unused")
+        .unwrap()["serial"]
+        .clone();
     let without = papers.iter().map(|paper| paper["number"].as_i64().unwrap()).collect::<Vec<_>>();
-    let without = desk.open.voters.iter().map(|voter| voter.number).find(|number| !without.contains(number)).unwrap();
+    let without = desk
+        .open
+        .voters
+        .iter()
+        .map(|voter| voter.number)
+        .find(|number| !without.contains(number))
+        .unwrap();
     let with = |serial: &Value| json!({ "voters": [{ "number": without, "serial": serial }] });
     desk.does(0, "issue", &with(&papers[0]["serial"])).problem(409, "paper_issued");
     let unknown = desk.does(0, "issue", &with(&json!("K7P4-92XD"))).problem(422, "field_invalid");
     assert_eq!(unknown["errors"][0]["pointer"], "/voters/0/serial");
     let one = desk.does(0, "issue", &with(&unused)).ok(200);
     assert_eq!(one["papers"][0]["serial"], unused);
-    let everybody: Vec<Value> = desk.open.voters.iter().map(|voter| json!({ "number": voter.number })).collect();
-    desk.does(0, "issue", &json!({ "voters": everybody, "again": true })).problem(409, "papers_out");
+    let everybody: Vec<Value> =
+        desk.open.voters.iter().map(|voter| json!({ "number": voter.number })).collect();
+    desk.does(0, "issue", &json!({ "voters": everybody, "again": true }))
+        .problem(409, "papers_out");
     // A canvasser hands over, in the buildings assigned, once named for the poll.
     let canvasser = chair.brings(&desk.open.poll.community, "canvasser");
     let paper = json!({ "serial": papers[0]["serial"] });
@@ -268,33 +336,52 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
     canvasser.post(&desk.path("hand-over"), &paper).problem(403, "other_building");
     canvasser.get(&desk.path("")).problem(403, "forbidden");
     // Those assigned, however the chair writes them.
-    let buildings = format!("/api/v1/communities/{}/staff/{}/roles/canvasser/buildings", desk.open.poll.community, canvasser.id);
+    let buildings = format!(
+        "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
+        desk.open.poll.community, canvasser.id
+    );
     chair.put(&buildings, "\"1\"", &json!({ "buildings": ["1号楼"] })).ok(200);
     let other = json!({ "serial": papers[1]["serial"] });
-    assert_eq!(canvasser.post(&desk.path("hand-over"), &other).ok(200)["number"], papers[1]["number"]);
+    assert_eq!(
+        canvasser.post(&desk.path("hand-over"), &other).ok(200)["number"],
+        papers[1]["number"]
+    );
     assert_eq!(desk.does(1, "hand-over", &paper).ok(200)["number"], papers[0]["number"]);
     desk.does(1, "hand-over", &json!({ "serial": "K7P4-92XD" })).problem(404, "paper_unknown");
     // Whoever handed it out does not take it in, but the other one.
-    let back =
-        |teller, envelope: &str| desk.does(teller, "return", &json!({ "serial": papers[0]["serial"], "envelope": envelope }));
+    let back = |teller, envelope: &str| {
+        desk.does(teller, "return", &json!({ "serial": papers[0]["serial"], "envelope": envelope }))
+    };
     back(1, "sound").problem(403, "paper_same_hand");
     let received = back(0, "unsigned").ok(200);
-    assert_eq!((received["fate"].as_str(), received["because"].as_str()), (Some("void"), Some("unsigned")));
+    assert_eq!(
+        (received["fate"].as_str(), received["because"].as_str()),
+        (Some("void"), Some("unsigned"))
+    );
     back(0, "sound").problem(409, "paper_returned");
-    // A void paper hinders nobody: the voter gets another one. What is lost and found again is void.
+    // A void paper hinders nobody: the voter gets another one. What is lost and found again is
+    // void.
     let serial = |answer: &Value| answer["papers"][0]["serial"].as_str().unwrap().to_owned();
-    let again = |number: &Value| json!({ "voters": [{ "number": number }], "again": true, "handed": true });
+    let again =
+        |number: &Value| json!({ "voters": [{ "number": number }], "again": true, "handed": true });
     let newer = serial(&desk.does(0, "issue", &again(&papers[1]["number"])).ok(200));
-    let old = desk.does(1, "return", &json!({ "serial": papers[1]["serial"], "envelope": "sound" })).ok(200);
+    let old = desk
+        .does(1, "return", &json!({ "serial": papers[1]["serial"], "envelope": "sound" }))
+        .ok(200);
     assert_eq!(old["because"], "replaced");
     assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "valid");
     // Nothing was given out with this one.
     let left = desk.tellers[0].get(&desk.path("list")).ok(200);
-    let left = left["items"].as_array().unwrap().iter().find(|paper| paper["state"] == "unused").unwrap()["serial"].clone();
+    let left =
+        left["items"].as_array().unwrap().iter().find(|paper| paper["state"] == "unused").unwrap()
+            ["serial"]
+            .clone();
     desk.takes(left.as_str().unwrap(), "sound").problem(409, "paper_not_issued");
     // The serial of a slip is none of a paper.
     desk.takes(&desk.open.voters[0].serial, "sound").problem(404, "paper_unknown");
-    let audit = chair.get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community)).text;
+    let audit = chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
+        .text;
     for word in ["papers.printed", "papers.issued", "papers.handed_over", "papers.returned"] {
         assert!(audit.contains(word), "{word}");
     }
@@ -305,7 +392,12 @@ fn an_envelope_that_nobody_brought_counts_for_nobody(server: &Server) {
     let desk = Desk::new(server, 4, &[], 4);
     // Labelled for a building, and still in the office.
     let issued = desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
-    let serials: Vec<&str> = issued["papers"].as_array().unwrap().iter().map(|paper| paper["serial"].as_str().unwrap()).collect();
+    let serials: Vec<&str> = issued["papers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|paper| paper["serial"].as_str().unwrap())
+        .collect();
     let before = desk.open.checkpoint().size;
     desk.takes(serials[0], "sound").problem(409, "paper_not_handed_over");
     // To say that one brought it oneself does not help.
@@ -313,7 +405,8 @@ fn an_envelope_that_nobody_brought_counts_for_nobody(server: &Server) {
     desk.takes(serials[0], "sound").problem(403, "paper_same_hand");
     assert_eq!(desk.open.checkpoint().size, before);
     assert_eq!(desk.state()["balance"]["returned"], 0);
-    // Somebody else did, and it is as it should be. What counts for nobody is taken in without that.
+    // Somebody else did, and it is as it should be. What counts for nobody is taken in without
+    // that.
     desk.does(0, "hand-over", &json!({ "serial": serials[1] })).ok(200);
     assert_eq!(desk.takes(serials[1], "sound").ok(200)["fate"], "valid");
     let issued = desk.does(0, "issue", &json!({ "building": "2" })).ok(200);
@@ -339,23 +432,36 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     desk.closes();
     assert_eq!(desk.takes(&late, "sound").ok(200)["because"], "late");
     // A pile that is not what was recorded, and totals that nobody's papers can have.
-    let wrong = desk.does(0, "tally", &tally([1, 3, 1, 0], &two, &all)).problem(422, "field_invalid");
-    assert_eq!((&wrong["errors"][0]["pointer"], &wrong["errors"][0]["code"]), (&json!("/pile/unused"), &json!("unbalanced")));
-    let wrong = desk.does(0, "tally", &tally(pile, &weight(2, 1), &all)).problem(422, "field_invalid");
+    let wrong =
+        desk.does(0, "tally", &tally([1, 3, 1, 0], &two, &all)).problem(422, "field_invalid");
+    assert_eq!(
+        (&wrong["errors"][0]["pointer"], &wrong["errors"][0]["code"]),
+        (&json!("/pile/unused"), &json!("unbalanced"))
+    );
+    let wrong =
+        desk.does(0, "tally", &tally(pile, &weight(2, 1), &all)).problem(422, "field_invalid");
     assert_eq!(wrong["errors"][0]["pointer"], "/questions/0/options/0");
     // A slip of 0.01 m² in adding up: within what two of them can have, but no two have it.
     let slip = areas.iter().min().unwrap() + 1;
     assert!(areas.iter().any(|area| *area > slip) && !areas.contains(&slip), "{areas:?}");
-    let wrong = desk.does(0, "tally", &tally(pile, &weight(2, slip), &all)).problem(422, "field_invalid");
+    let wrong =
+        desk.does(0, "tally", &tally(pile, &weight(2, slip), &all)).problem(422, "field_invalid");
     assert_eq!(
         (&wrong["errors"][0]["pointer"], &wrong["errors"][0]["code"]),
         (&json!("/questions/0/options/0"), &json!("impossible"))
     );
-    desk.does(0, "tally", &json!({ "pile": { "unused": 2, "valid": 3, "void": 1, "duplicate": 0 }, "questions": [] }))
-        .problem(422, "field_invalid");
+    desk.does(
+        0,
+        "tally",
+        &json!({ "pile": { "unused": 2, "valid": 3, "void": 1, "duplicate": 0 }, "questions": [] }),
+    )
+    .problem(422, "field_invalid");
     // The first one is in; the other sees that, and nothing of it.
     let entered = desk.does(0, "tally", &tally(pile, &two, &all)).ok(200);
-    assert_eq!((entered["entered"].as_array().unwrap().len(), &entered["agreed"]), (1, &json!(false)));
+    assert_eq!(
+        (entered["entered"].as_array().unwrap().len(), &entered["agreed"]),
+        (1, &json!(false))
+    );
     desk.does(0, "tally", &tally(pile, &two, &all)).problem(409, "tally_given");
     desk.tellers[1].get(&desk.path("totals")).problem(409, "papers_not_agreed");
     assert!(!desk.tellers[1].get(&desk.path("")).text.contains(&two["area"].to_string()));
@@ -365,7 +471,12 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     // The second one miscounts: both are told where, not what, and count again.
     let differs = desk.does(1, "tally", &tally(pile, &one, &all)).ok(200);
     assert_eq!((&differs["round"], &differs["agreed"]), (&json!(2), &json!(false)));
-    let places = json!(["/0/options/0/people", "/0/options/0/area", "/0/options/1/people", "/0/options/1/area"]);
+    let places = json!([
+        "/0/options/0/people",
+        "/0/options/0/area",
+        "/0/options/1/people",
+        "/0/options/1/area"
+    ]);
     assert_eq!(differs["differences"], places);
     desk.does(1, "tally", &tally(pile, &two, &all)).ok(200);
     desk.scans(1, &photo(60, 40)).problem(409, "papers_not_agreed");
@@ -377,13 +488,26 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     let none = json!({ "voters": 0, "few": false });
     let few = json!({ "voters": 5, "few": true });
     let paper = json!({ "voters": 3, "few": true, "exposed": 3 });
-    assert_eq!(secrecy(), json!({ "entitled": few, "unique_areas": 5, "electronic": none, "paper": paper }));
+    assert_eq!(
+        secrecy(),
+        json!({ "entitled": few, "unique_areas": 5, "electronic": none, "paper": paper })
+    );
     // The same to be printed and signed by hand.
     let sheet = desk.tellers[1].get(&desk.path("sheet"));
     is_only_shown(&sheet);
-    assert!(sheet.text.contains("是否选聘绿园物业") && sheet.text.contains("<tr><td>同意</td><td>2</td>"), "{}", sheet.text);
+    assert!(
+        sheet.text.contains("是否选聘绿园物业")
+            && sheet.text.contains("<tr><td>同意</td><td>2</td>"),
+        "{}",
+        sheet.text
+    );
     assert_eq!(totals["questions"][0]["options"][0], two);
-    let names: Vec<&str> = totals["tellers"].as_array().unwrap().iter().map(|teller| teller["name"].as_str().unwrap()).collect();
+    let names: Vec<&str> = totals["tellers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|teller| teller["name"].as_str().unwrap())
+        .collect();
     assert_ne!(names[0], names[1]);
     // The signed sheet: one brings the scan, the other seals what they have seen.
     desk.does(0, "seal", &json!({ "scan": "00" })).problem(409, "scan_missing");
@@ -406,7 +530,10 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     let item = &result["certified"]["items"][0];
     assert_eq!((&item["options"][0]["paper"], &item["options"][0]["both"]), (&two, &two), "{item}");
     assert_eq!(
-        (&result["certified"]["participation"]["paper"], &result["certified"]["participation"]["took_part"]),
+        (
+            &result["certified"]["participation"]["paper"],
+            &result["certified"]["participation"]["took_part"]
+        ),
         (&all, &all)
     );
 }
@@ -431,7 +558,10 @@ fn if_a_teller_falls_ill_two_others_count_anew(server: &Server) {
     third.post(&desk.path("seal"), &json!({ "scan": scan })).problem(403, "counted_by_others");
     third.post(&desk.path("begin-anew"), &json!({ "reason": " " })).problem(422, "field_invalid");
     let begun = third.post(&desk.path("begin-anew"), &reason).ok(200);
-    assert_eq!((&begun["round"], &begun["agreed"], &begun["scan"]), (&json!(2), &json!(false), &Value::Null));
+    assert_eq!(
+        (&begun["round"], &begun["agreed"], &begun["scan"]),
+        (&json!(2), &json!(false), &Value::Null)
+    );
     assert_eq!(begun["begun_anew"][0]["reason"], reason["reason"]);
     desk.tellers[1] = third;
     for teller in [1, 0] {
@@ -454,12 +584,13 @@ stories!(
     if_a_teller_falls_ill_two_others_count_anew
 );
 
-/// Serials are in no log, audit entry, figure or database; what a teller counted is in no log and audit entry, and nothing that is kept
-/// has a voter beside a choice.
+/// Serials are in no log, audit entry, figure or database; what a teller counted is in no log and
+/// audit entry, and nothing that is kept has a voter beside a choice.
 fn privacy(server: Server) {
     let mut desk = Desk::new(&server, 3, &[], 4);
     let serial = desk.gives(0);
-    let mut errors = vec![desk.does(0, "return", &json!({ "serial": serial, "envelope": "sound" }))];
+    let mut errors =
+        vec![desk.does(0, "return", &json!({ "serial": serial, "envelope": "sound" }))];
     desk.takes(&serial, "sound").ok(200);
     errors.push(desk.takes(&serial, "sound"));
     errors.push(desk.does(0, "return", &json!({ "serial": serial, "envelope": serial })));
@@ -470,8 +601,17 @@ fn privacy(server: Server) {
     for teller in [0, 1] {
         desk.does(teller, "tally", &tally).ok(200);
     }
-    assert_eq!(desk.state()["shows_choices"], true, "one paper shows a choice, and whoever counts is warned");
-    let audit = desk.open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community)).text;
+    assert_eq!(
+        desk.state()["shows_choices"],
+        true,
+        "one paper shows a choice, and whoever counts is warned"
+    );
+    let audit = desk
+        .open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
+        .text;
     let metrics = server.get("/metrics").text;
     let plain = serial.replace('-', "");
     let what = [("serial", serial.as_str()), ("serial", plain.as_str())];
@@ -505,7 +645,8 @@ fn nothing_of_papers_is_in_logs_errors_or_figures_postgres() {
     privacy(Server::of_the_program(Some(Database::new())));
 }
 
-/// The teller has to be told that the ballot was cast, or the voter would be told that there was none.
+/// The teller has to be told that the ballot was cast, or the voter would be told that there was
+/// none.
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_paper_replaces_a_ballot_that_was_cast_at_the_same_moment() {
@@ -517,6 +658,16 @@ fn a_paper_replaces_a_ballot_that_was_cast_at_the_same_moment() {
     let credential = voter.credential.to_string();
     // As whoever casts holds the log, and notes the voter.
     let casts = format!("INSERT INTO participation VALUES ('{poll}', '{credential}', 1, 0, NULL)");
-    let received = meets(&server, "UPDATE logs SET appended = appended", || desk.takes(&serial, "sound"), &casts).ok(200);
-    assert_eq!((received["fate"].as_str(), received["replaces_ballot"].as_bool()), (Some("valid"), Some(true)), "{received}");
+    let received = meets(
+        &server,
+        "UPDATE logs SET appended = appended",
+        || desk.takes(&serial, "sound"),
+        &casts,
+    )
+    .ok(200);
+    assert_eq!(
+        (received["fate"].as_str(), received["replaces_ballot"].as_bool()),
+        (Some("valid"), Some(true)),
+        "{received}"
+    );
 }

@@ -16,7 +16,12 @@ fn days(count: u16) -> Value {
 }
 
 fn seats(min: u16, small_seats: u16) -> Value {
-    json!({ "min": min, "max": 11, "small_households": if small_seats == 0 { 0 } else { 100 }, "small_seats": small_seats })
+    json!({
+        "min": min,
+        "max": 11,
+        "small_households": if small_seats == 0 { 0 } else { 100 },
+        "small_seats": small_seats
+    })
 }
 
 fn choice(key: &str, value: &Value) -> Value {
@@ -30,7 +35,14 @@ fn rule(stage: &Stage<'_>, key: &str) -> Value {
 
 /// Stores these rules with the poll, as an earlier program did.
 fn store_rules(stage: &Stage<'_>, text: &str) {
-    execute(stage.server, &format!("UPDATE polls SET rules = '{}' WHERE id = '{}';", text.replace('\'', "''"), stage.id));
+    execute(
+        stage.server,
+        &format!(
+            "UPDATE polls SET rules = '{}' WHERE id = '{}';",
+            text.replace('\'', "''"),
+            stage.id
+        ),
+    );
 }
 
 fn each_place_has_its_own_law_with_the_article(server: &Server) {
@@ -42,7 +54,12 @@ fn each_place_has_its_own_law_with_the_article(server: &Server) {
     for (place, key, value, article) in [
         ("jilin-changchun", "tie", json!("lot"), "《吉林省物业管理条例》第 45 条"),
         ("jilin-changchun", "result_publish_days", days(7), "《吉林省物业管理条例》第 39 条"),
-        ("jilin-changchun", "chair_body", json!("named_by_subdistrict"), "《吉林省物业管理条例》第 26 条"),
+        (
+            "jilin-changchun",
+            "chair_body",
+            json!("named_by_subdistrict"),
+            "《吉林省物业管理条例》第 26 条",
+        ),
         ("beijing", "channel", json!("official_only"), "《北京市物业管理条例》第 35 条"),
         ("chongqing", "proxy_cap", json!(3), "《重庆市物业管理条例》第 22 条"),
         ("henan-zhengzhou", "prep_limit_days", days(60), "《郑州市物业管理条例》第 15 条"),
@@ -53,13 +70,24 @@ fn each_place_has_its_own_law_with_the_article(server: &Server) {
     ] {
         moves(&stage, place).ok(200);
         let polls = format!("{}/polls", stage.community);
-        let made = stage.chair.post(&polls, &json!({ "title": "业主大会", "items": [matter("是否续聘")] })).ok(201);
+        let made = stage
+            .chair
+            .post(&polls, &json!({ "title": "业主大会", "items": [matter("是否续聘")] }))
+            .ok(201);
         assert_eq!(made["rules"]["id"], place);
         stage.poll = format!("{polls}/{}", made["id"].as_str().unwrap());
         let found = rule(&stage, key);
-        assert_eq!((&found["value"], found["basis"].as_str()), (&value, Some("L")), "{place} {key}");
+        assert_eq!(
+            (&found["value"], found["basis"].as_str()),
+            (&value, Some("L")),
+            "{place} {key}"
+        );
         assert!(found["source"].as_str().unwrap().starts_with(article), "{found}");
-        assert_eq!(rule(&stage, "non_response")["value"], "not_participating", "the national rule stays in {place}");
+        assert_eq!(
+            rule(&stage, "non_response")["value"],
+            "not_participating",
+            "the national rule stays in {place}"
+        );
         stage.chooses(&[choice("notice_days", &days(20))]).ok(200);
     }
     moves(&stage, "shenzhen").problem(422, "field_invalid");
@@ -85,24 +113,37 @@ fn a_poll_chooses_whatever_keeps_the_statute(server: &Server) {
         assert!(refused["errors"][0].to_string().contains(words), "{refused}");
         assert_eq!(rule(&stage, key)["value"], lawful);
     }
-    assert_eq!(rule(&stage, "tie")["basis"], "L", "choosing what the statute says does not hide the statute");
+    assert_eq!(
+        rule(&stage, "tie")["basis"],
+        "L",
+        "choosing what the statute says does not hide the statute"
+    );
 }
 
 fn a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let mut chosen = UNCORRECTED.replacen("value = 3\n", "value = 2\n", 1);
     for key in ["proxy_cap", "tie", "result_publish_days"] {
-        chosen = chosen.replacen(&format!("[{key}]\n"), &format!("[{key}]\n# Chosen for this poll.\n"), 1);
+        chosen = chosen.replacen(
+            &format!("[{key}]\n"),
+            &format!("[{key}]\n# Chosen for this poll.\n"),
+            1,
+        );
     }
     store_rules(&stage, &chosen);
-    let values = || ["proxy_cap", "tie", "result_publish_days"].map(|key| rule(&stage, key)["value"].clone());
+    let values = || {
+        ["proxy_cap", "tie", "result_publish_days"].map(|key| rule(&stage, key)["value"].clone())
+    };
     assert_eq!(values(), [json!(2), json!("lot"), days(7)]);
     stage.publishes(ROLL);
     assert_eq!(values(), [json!(2), json!("lot"), days(7)]);
 
     store_rules(&stage, UNCORRECTED);
     assert_eq!(values(), [json!(3), json!("revote"), days(3)]);
-    assert_eq!(stage.seen()["rules"]["digest"], RuleSet::parse(UNCORRECTED.as_bytes()).unwrap().digest().to_string());
+    assert_eq!(
+        stage.seen()["rules"]["digest"],
+        RuleSet::parse(UNCORRECTED.as_bytes()).unwrap().digest().to_string()
+    );
 }
 
 stories!(

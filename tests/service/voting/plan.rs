@@ -18,7 +18,11 @@ fn read_road(chair: &Person<'_>, poll: &str) -> Value {
 fn list_warnings(answer: &Value) -> Vec<String> {
     let line = |warning: &Value| {
         let mark = (warning["overdue"] == true).then_some("!");
-        [warning["code"].as_str(), warning["notice"].as_str(), mark].into_iter().flatten().collect::<Vec<_>>().join(" ")
+        [warning["code"].as_str(), warning["notice"].as_str(), mark]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(" ")
     };
     answer["warnings"].as_array().unwrap().iter().map(line).collect()
 }
@@ -53,7 +57,12 @@ fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(serve
 
     let now = road(&stage);
     let preview = |days: &Value| {
-        stage.step("preview", &json!({ "step": "announce", "opens": days["opens"], "closes": days["closes"] })).ok(200)
+        stage
+            .step(
+                "preview",
+                &json!({ "step": "announce", "opens": days["opens"], "closes": days["closes"] }),
+            )
+            .ok(200)
     };
     let earliest = preview(&now["next"]);
     assert!(list_warnings(&earliest).contains(&"voting_short".to_owned()), "{earliest}");
@@ -65,11 +74,17 @@ fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(serve
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 2 * DAY);
     assert_eq!(list_warnings(&road(&stage)), ["notice_unposted meeting"]);
-    assert_eq!([stage.period("roll"), stage.period("notice")].map(|period| period["lacks_photos"] == true), [false, true]);
+    assert_eq!(
+        [stage.period("roll"), stage.period("notice")].map(|period| period["lacks_photos"] == true),
+        [false, true]
+    );
     post(&stage.chair, &notice, &BOARDS);
     assert_eq!(list_warnings(&road(&stage)), [""; 0]);
     assert_eq!(stage.period("notice")["lacks_photos"], false);
-    assert!(time(stage.period("notice")["ends"].as_str().unwrap()) <= time(now["proposed_voting"]["opens"].as_str().unwrap()));
+    assert!(
+        time(stage.period("notice")["ends"].as_str().unwrap())
+            <= time(now["proposed_voting"]["opens"].as_str().unwrap())
+    );
 }
 
 fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
@@ -78,12 +93,19 @@ fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
     stage.chair.takes(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
     let is_warned = |days_ago: i64| {
         let formed = &rfc3339(stage.now() - days_ago * DAY)[..10];
-        let estate = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "jilin-changchun", "group_formed_on": formed });
+        let estate = json!({
+            "name": "湖光小区",
+            "address": "湖光路1号",
+            "rules": "jilin-changchun",
+            "group_formed_on": formed
+        });
         stage.chair.put(path, &stage.chair.get(path).etag(), &estate).ok(200);
         if days_ago == 0 {
             post(&stage.chair, &freeze(&stage.chair, &stage.poll, "group_formed"), &BOARDS);
         }
-        find_task(&read_list(&stage.chair, &stage.community), "publish_roll")["details"].to_string().contains("筹备期限")
+        find_task(&read_list(&stage.chair, &stage.community), "publish_roll")["details"]
+            .to_string()
+            .contains("筹备期限")
     };
     assert_eq!([0, 80].map(is_warned), [false, true]);
 }
@@ -101,18 +123,29 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
     stage.step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 4 * DAY);
-    assert_eq!(list_warnings(&road(&stage)), ["notice_unposted roll !", "notice_unposted meeting !"]);
-    // Everybody learns at once that the voting will not begin by itself, not only when all is locked.
+    assert_eq!(
+        list_warnings(&road(&stage)),
+        ["notice_unposted roll !", "notice_unposted meeting !"]
+    );
+    // Everybody learns at once that the voting will not begin by itself, not only when all is
+    // locked.
     let read_marks = |stage: &Stage<'_>, kind: &str| {
         let list = read_list(&stage.chair, &stage.community);
         let texts = [
             &list["polls"][0]["note"],
-            &list["tasks"].as_array().unwrap().iter().rfind(|task| task["kind"] == kind && task["subject"] != "roll").unwrap()["details"],
+            &list["tasks"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .rfind(|task| task["kind"] == kind && task["subject"] != "roll")
+                .unwrap()["details"],
         ];
-        let (community, poll) = stage.poll.trim_start_matches("/api/v1/").split_once("/polls/").unwrap();
-        let [estate, public] =
-            [community, &format!("polls/{poll}")].map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
-        let marks = [&road(stage), &estate["polls"][0], &public].map(|view| view["start_delayed"] == true);
+        let (community, poll) =
+            stage.poll.trim_start_matches("/api/v1/").split_once("/polls/").unwrap();
+        let [estate, public] = [community, &format!("polls/{poll}")]
+            .map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
+        let marks =
+            [&road(stage), &estate["polls"][0], &public].map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
     assert_eq!(read_marks(&stage, "post_notice"), ([true; 2], [true; 3]));
@@ -122,13 +155,17 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
     assert_eq!(read_marks(&stage, "name_trustees"), ([false; 2], [false; 3]));
     let late = road(&stage);
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
-    let tasks = stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
+    let tasks =
+        stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
     assert!(tasks.contains("notices_to_post"), "{tasks}");
     let filing = stage.chair.get(&format!("{}/filing", stage.poll)).ok(200);
     let sheet = stage.chair.get(&format!("{}/sheets/checklist", stage.poll));
     for warning in late["warnings"].as_array().unwrap() {
         let words = warning["words"]["zh"].as_str().unwrap();
-        assert!(filing["warnings"].to_string().contains(words) && sheet.text.contains(words), "{words}");
+        assert!(
+            filing["warnings"].to_string().contains(words) && sheet.text.contains(words),
+            "{words}"
+        );
     }
 }
 
@@ -139,21 +176,39 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
     let roll = format!("{}2,1,201,80.00,张三,{},13900000050\n", roll(), id_number(50));
     let version = chair.takes(&community, roll.as_bytes())["id"].clone();
-    let made =
-        chair.post(&format!("/api/v1/communities/{community}/polls"), &json!({ "title": "首次业主大会", "items": [election()] }));
-    let poll = Election { server, community, chair, members, poll: made.ok(201)["id"].as_str().unwrap().into() };
+    let made = chair.post(
+        &format!("/api/v1/communities/{community}/polls"),
+        &json!({ "title": "首次业主大会", "items": [election()] }),
+    );
+    let poll = Election {
+        server,
+        community,
+        chair,
+        members,
+        poll: made.ok(201)["id"].as_str().unwrap().into(),
+    };
     let chair = &poll.chair;
     let path = poll.path();
     assert_eq!(list_warnings(&read_road(chair, &path)), ["notice_unwritten group_formed"]);
     poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
 
-    let ends = || time(server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["nomination_ends"].as_str().unwrap());
+    let ends = || {
+        time(
+            server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["nomination_ends"]
+                .as_str()
+                .unwrap(),
+        )
+    };
     let proposed = ends();
     assert!(proposed > server.now().as_millisecond() + 10 * DAY);
     let (notice, mut draft) = begun(chair, &path, &json!({ "kind": "call_for_candidates" }));
-    assert_eq!(draft["window"]["until"], find_stage(&read_road(chair, &path), "nominating")["until"]);
-    // The deadline on the boards is the one that holds. Midnight in Beijing is 16:00 UTC of the day that ends.
+    assert_eq!(
+        draft["window"]["until"],
+        find_stage(&read_road(chair, &path), "nominating")["until"]
+    );
+    // The deadline on the boards is the one that holds. Midnight in Beijing is 16:00 UTC of the day
+    // that ends.
     draft["window"]["until"] = json!(rfc3339(proposed + 3 * DAY)[..10]);
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
     froze(chair, &notice, "\"2\"").ok(200);
@@ -163,23 +218,40 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     poll.accept(&poll.nominates("101", &form()));
     let sent = poll.asks_for_code("2-201", "张三").ok(202);
     let code = next_code(server, "13900000050", 0);
-    poll.accept(&Nominee::of(&poll.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201)));
-    let expected = ["nomination_runs", "notice_unwritten group_formed !", "notice_unwritten roll !", "namesakes"];
+    poll.accept(&Nominee::of(
+        &poll.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201),
+    ));
+    let expected = [
+        "nomination_runs",
+        "notice_unwritten group_formed !",
+        "notice_unwritten roll !",
+        "namesakes",
+    ];
     assert_eq!(list_warnings(&read_road(chair, &path)), expected);
-    let numbers: Vec<Value> = chair.get(&format!("{path}/candidates")).ok(200)["groups"][0]["members"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|one| one["number"].clone())
-        .collect();
+    let numbers: Vec<Value> =
+        chair.get(&format!("{path}/candidates")).ok(200)["groups"][0]["members"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["number"].clone())
+            .collect();
     // Warnings forbid nothing.
-    poll.step("publish-candidates", &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" })).ok(200);
+    poll.step(
+        "publish-candidates",
+        &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" }),
+    )
+    .ok(200);
 
     let warns_of = |trustees: [&str; 3]| {
-        chair.post(&format!("{path}/trustees"), &json!({ "members": trustees, "threshold": 2 })).ok(201);
+        chair
+            .post(&format!("{path}/trustees"), &json!({ "members": trustees, "threshold": 2 }))
+            .ok(201);
         list_warnings(&read_road(chair, &path)).contains(&"candidate_trustee".to_owned())
     };
-    assert_eq!([warns_of(["街道小马", "张 三", "老刘"]), warns_of(["街道小马", "张三丰", "老刘"])], [true, false]);
+    assert_eq!(
+        [warns_of(["街道小马", "张 三", "老刘"]), warns_of(["街道小马", "张三丰", "老刘"])],
+        [true, false]
+    );
 }
 
 fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Server) {
@@ -187,7 +259,10 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
     let chair = &poll.chair;
     let path = poll.path.as_str();
     let blockers = read_road(chair, path)["next"]["blockers"].clone();
-    assert_eq!([&blockers[0]["code"], &blockers[1]["code"]], ["trustees_missing", "voters_not_frozen"]);
+    assert_eq!(
+        [&blockers[0]["code"], &blockers[1]["code"]],
+        ["trustees_missing", "voters_not_frozen"]
+    );
     let warned_of = |trustees: Value| {
         chair.post(&format!("{path}/trustees"), &trustees).ok(201);
         list_warnings(&read_road(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
@@ -198,7 +273,10 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
 
     let draft = |kind: &str, part: &str| {
         let parts = begun(chair, path, &json!({ "kind": kind })).1["parts"].clone();
-        parts.as_array().unwrap().iter().find(|text| text["part"] == part).unwrap()["text"].as_str().unwrap().to_owned()
+        parts.as_array().unwrap().iter().find(|text| text["part"] == part).unwrap()["text"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     let is_open = |kind: &str, part: &str| draft(kind, part).contains("【请填写】");
     assert!(is_open("voting_opens", "place_and_way") && is_open("counting", "matter"));

@@ -20,7 +20,13 @@ pub(crate) fn matter(title: &str) -> Value {
 }
 
 pub(crate) fn election() -> Value {
-    json!({ "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 2 })
+    json!({
+        "type": "committee",
+        "title": "选举业主委员会委员",
+        "scope": "whole",
+        "seats": 5,
+        "alternates": 2
+    })
 }
 
 /// A poll on its way, and the chair who conducts it.
@@ -34,13 +40,16 @@ pub(crate) struct Stage<'s> {
 }
 
 impl<'s> Stage<'s> {
-    /// A draft that asks these items. Its calendar knows all years, so that a story may be told on any day.
+    /// A draft that asks these items. Its calendar knows all years, so that a story may be told on
+    /// any day.
     pub(crate) fn new(server: &'s Server, items: &[Value]) -> Self {
         let operator = server.operator();
         let id = operator.founds("湖光小区");
         let chair = operator.brings(&id, "chair");
         let community = format!("/api/v1/communities/{id}");
-        let made = chair.post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": items })).ok(201);
+        let made = chair
+            .post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": items }))
+            .ok(201);
         let id = made["id"].as_str().unwrap().to_owned();
         let poll = format!("{community}/polls/{id}");
         let stage = Self { server, community, chair, id, poll };
@@ -51,10 +60,20 @@ impl<'s> Stage<'s> {
     /// The chair chooses rules.
     pub(crate) fn chooses(&self, more: &[Value]) -> Answer {
         let years: Vec<i16> = (2020..2060).collect();
-        let calendar = json!({ "utc_offset_minutes": 480, "years": years, "holidays": [], "working_weekends": [] });
-        let mut changes = vec![json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" })];
+        let calendar = json!({
+            "utc_offset_minutes": 480,
+            "years": years,
+            "holidays": [],
+            "working_weekends": []
+        });
+        let mut changes =
+            vec![json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" })];
         changes.extend_from_slice(more);
-        self.chair.put(&format!("{}/rules", self.poll), &self.etag(), &json!({ "changes": changes }))
+        self.chair.put(
+            &format!("{}/rules", self.poll),
+            &self.etag(),
+            &json!({ "changes": changes }),
+        )
     }
 
     pub(crate) fn etag(&self) -> String {
@@ -67,13 +86,18 @@ impl<'s> Stage<'s> {
 
     /// The chair takes a step, knowing the newest version.
     pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
-        self.chair.request("POST", &format!("{}/{step}", self.poll)).header("If-Match", &self.etag()).json(body).send()
+        self.chair
+            .request("POST", &format!("{}/{step}", self.poll))
+            .header("If-Match", &self.etag())
+            .json(body)
+            .send()
     }
 
     /// The chair takes a roll and publishes it; the version.
     pub(crate) fn publishes(&self, roll: &str) -> String {
         let community = self.community.rsplit('/').next().unwrap();
-        let version = self.chair.takes(community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let version =
+            self.chair.takes(community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
         self.step("publish-roll", &json!({ "roll_version": version })).ok(200);
         version
     }
@@ -123,11 +147,19 @@ impl<'s> Stage<'s> {
 
     pub(crate) fn objects(&self, about: &str, name: &str) -> Answer {
         let text = "我家的面积与房产证不符，见 13904317788";
-        let body = json!({ "about": about, "name": name, "room": "1栋101", "contact": "13904317788", "text": text });
+        let body = json!({
+            "about": about,
+            "name": name,
+            "room": "1栋101",
+            "contact": "13904317788",
+            "text": text
+        });
         let path = format!("/api/v1/public/polls/{}/objections", self.id);
         static KEY: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
         let key = KEY.fetch_add(1, std::sync::atomic::Ordering::Relaxed).to_string();
-        let send = || self.server.request("POST", &path).header("Idempotency-Key", &key).json(&body).send();
+        let send = || {
+            self.server.request("POST", &path).header("Idempotency-Key", &key).json(&body).send()
+        };
         let answer = send();
         // A phone whose connection broke asks again: it is one objection.
         if answer.status == 201 {
@@ -152,7 +184,12 @@ pub(crate) fn rfc3339(millis: i64) -> String {
 }
 
 fn codes(next: &Value) -> Vec<&str> {
-    next["blockers"].as_array().unwrap().iter().map(|blocker| blocker["code"].as_str().unwrap()).collect()
+    next["blockers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|blocker| blocker["code"].as_str().unwrap())
+        .collect()
 }
 
 fn a_poll_is_begun_and_written_and_nobody_overwrites_another(server: &Server) {
@@ -161,8 +198,12 @@ fn a_poll_is_begun_and_written_and_nobody_overwrites_another(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let member = chair.brings(&community, "member");
     let polls = format!("/api/v1/communities/{community}/polls");
-    let fund = |title: &str| json!({ "type": "matter", "subject": "raising_of_fund", "title": title });
-    let made = member.post(&polls, &json!({ "title": "首次业主大会", "items": [election(), fund("是否续筹维修资金")] }));
+    let fund =
+        |title: &str| json!({ "type": "matter", "subject": "raising_of_fund", "title": title });
+    let made = member.post(
+        &polls,
+        &json!({ "title": "首次业主大会", "items": [election(), fund("是否续筹维修资金")] }),
+    );
     let poll = made.ok(201);
     let path = format!("{polls}/{}", poll["id"].as_str().unwrap());
     assert_eq!(made.header("location"), Some(path.as_str()));
@@ -183,15 +224,27 @@ fn a_poll_is_begun_and_written_and_nobody_overwrites_another(server: &Server) {
     for (items, pointer, code) in [
         (json!([fund("同一个题目"), fund("同一个题目")]), "/items/1/title", "same_as"),
         (json!([fund("倒着\u{202e}的字")]), "/items/0/title", "unusable_characters"),
-        (json!([{ "type": "matter", "subject": "committee", "title": "选举" }]), "/items/0/subject", "committee_as_matter"),
-        (json!([{ "type": "committee", "title": "选举", "scope": "whole", "seats": 6 }]), "/items/0/seats", "seats"),
         (
-            json!([election(), { "type": "committee", "title": "再选一次", "scope": "whole", "seats": 5 }]),
+            json!([{ "type": "matter", "subject": "committee", "title": "选举" }]),
+            "/items/0/subject",
+            "committee_as_matter",
+        ),
+        (
+            json!([{ "type": "committee", "title": "选举", "scope": "whole", "seats": 6 }]),
+            "/items/0/seats",
+            "seats",
+        ),
+        (
+            json!([
+                election(),
+                { "type": "committee", "title": "再选一次", "scope": "whole", "seats": 5 }
+            ]),
             "/items/1",
             "second_election",
         ),
     ] {
-        let refused = chair.put(&path, &changed.etag(), &json!({ "title": "业主大会", "items": items }));
+        let refused =
+            chair.put(&path, &changed.etag(), &json!({ "title": "业主大会", "items": items }));
         let refused = refused.problem(422, "field_invalid");
         assert_eq!(
             (refused["errors"][0]["pointer"].as_str(), refused["errors"][0]["code"].as_str()),
@@ -206,7 +259,10 @@ fn a_poll_is_begun_and_written_and_nobody_overwrites_another(server: &Server) {
     // Nothing of it is public.
     let id = poll["id"].as_str().unwrap();
     server.get(&format!("/api/v1/public/polls/{id}")).problem(404, "not_found");
-    assert_eq!(server.get(&format!("/api/v1/public/communities/{community}/polls")).ok(200)["items"], json!([]));
+    assert_eq!(
+        server.get(&format!("/api/v1/public/communities/{community}/polls")).ok(200)["items"],
+        json!([])
+    );
 }
 
 fn from_the_draft_to_the_announcement(server: &Server) {
@@ -215,24 +271,41 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     let version = stage.publishes(ROLL);
     let seen = stage.seen();
     assert_eq!((seen["state"].as_str(), &seen["round"]), (Some("roll_published"), &json!(1)));
-    // Seven days, of which the first is not counted, to the end of the last one in Beijing; not on a weekend.
+    // Seven days, of which the first is not counted, to the end of the last one in Beijing; not on
+    // a weekend.
     let roll = stage.period("roll");
     let began = time(roll["began"].as_str().unwrap());
     let ends = time(roll["ends"].as_str().unwrap());
-    assert!(ends - began > 7 * DAY && ends - began <= 10 * DAY && (ends + 8 * 3_600_000) % DAY == 0, "{roll}");
+    assert!(
+        ends - began > 7 * DAY && ends - began <= 10 * DAY && (ends + 8 * 3_600_000) % DAY == 0,
+        "{roll}"
+    );
 
     // The road says what is missing and until when; the step itself says the same.
     let next = stage.road();
-    assert_eq!((next["action"].as_str(), codes(&next).as_slice()), (Some("announce"), ["period_runs"].as_slice()));
+    assert_eq!(
+        (next["action"].as_str(), codes(&next).as_slice()),
+        (Some("announce"), ["period_runs"].as_slice())
+    );
     assert_eq!(next["blockers"][0]["until"], roll["ends"]);
     assert_eq!(next["earliest"], roll["ends"]);
     assert!(time(next["opens"].as_str().unwrap()) - ends > 15 * DAY);
     let refused = stage.step("announce", &stage.meeting()).problem(409, "period_runs");
-    assert!(refused["detail"].as_str().unwrap().contains(roll["last_day"].as_str().unwrap()), "{refused}");
+    assert!(
+        refused["detail"].as_str().unwrap().contains(roll["last_day"].as_str().unwrap()),
+        "{refused}"
+    );
     // Nobody stands: nomination is not of this road.
-    stage.step("open-nomination", &json!({ "override_reason": "试一下" })).problem(409, "nothing_to_elect");
+    stage
+        .step("open-nomination", &json!({ "override_reason": "试一下" }))
+        .problem(409, "nothing_to_elect");
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let states: Vec<&str> = road["stops"].as_array().unwrap().iter().map(|stop| stop["state"].as_str().unwrap()).collect();
+    let states: Vec<&str> = road["stops"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|stop| stop["state"].as_str().unwrap())
+        .collect();
     assert_eq!(states[..4], ["draft", "roll_published", "announced", "open"]);
 
     // An objection is in the way until it is answered.
@@ -240,7 +313,11 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     stage.wait_for("roll");
     assert_eq!(codes(&stage.road()), ["objections_unanswered"]);
     stage.step("announce", &stage.meeting()).problem(409, "objections_unanswered");
-    let answer = json!({ "decision": "rejected", "summary": "某户面积", "answer": "已核对登记簿，面积无误" });
+    let answer = json!({
+        "decision": "rejected",
+        "summary": "某户面积",
+        "answer": "已核对登记簿，面积无误"
+    });
     stage.answers(number, "\"1\"", &answer).ok(200);
     assert_eq!(stage.road()["ready"], true);
 
@@ -250,7 +327,9 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     stage.step("announce", &soon).problem(409, "period_runs");
     let short = json!({ "opens": rfc3339(now + 30 * DAY), "closes": rfc3339(now + 31 * DAY) });
     stage.step("announce", &short).problem(422, "vote_window");
-    stage.step("announce", &json!({ "opens": "bald", "closes": "später" })).problem(422, "field_invalid");
+    stage
+        .step("announce", &json!({ "opens": "bald", "closes": "später" }))
+        .problem(422, "field_invalid");
     // What nobody decided about a file is not waited for any more.
     let community = stage.community.rsplit('/').next().unwrap();
     let import = stage.chair.uploads(community, CORRECTED.as_bytes());
@@ -278,12 +357,22 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     );
 
     // Roll, items and rules stand.
-    stage.chair.put(&stage.poll, &stage.etag(), &json!({ "title": "另一个", "items": [] })).problem(409, "wrong_state");
+    stage
+        .chair
+        .put(&stage.poll, &stage.etag(), &json!({ "title": "另一个", "items": [] }))
+        .problem(409, "wrong_state");
     stage.chooses(&[]).problem(409, "other_rules");
-    stage.step("go-back", &json!({ "to": "draft", "reason": "想改题目" })).problem(409, "wrong_state");
+    stage
+        .step("go-back", &json!({ "to": "draft", "reason": "想改题目" }))
+        .problem(409, "wrong_state");
     stage.step("publish-roll", &json!({ "roll_version": version })).problem(409, "wrong_state");
     let steps = stage.public("/steps").ok(200);
-    let actions: Vec<&str> = steps["items"].as_array().unwrap().iter().map(|step| step["action"].as_str().unwrap()).collect();
+    let actions: Vec<&str> = steps["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|step| step["action"].as_str().unwrap())
+        .collect();
     assert_eq!(actions, ["publish_roll", "announce"]);
     // Nobody has voted yet, so nobody can have voted in somebody's name.
     stage.objects("ballot", "王小明").problem(409, "not_published");
@@ -320,7 +409,8 @@ fn another_roll_taken_since_the_publication_is_not_passed_over(server: &Server) 
     stage.chair.takes(&community, CORRECTED.as_bytes());
     let refused = stage.step("announce", &stage.meeting()).problem(409, "newer_roll");
     assert!(
-        !refused["errors"].as_array().unwrap().is_empty() && refused["detail"].as_str().unwrap().contains(&published),
+        !refused["errors"].as_array().unwrap().is_empty()
+            && refused["detail"].as_str().unwrap().contains(&published),
         "{refused}"
     );
     let mut meeting = stage.meeting();
@@ -331,9 +421,16 @@ fn another_roll_taken_since_the_publication_is_not_passed_over(server: &Server) 
 
 fn owners_are_told_who_helps_them_also_after_the_announcement(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
-    let says = |stage: &Stage<'_>, body: &Value| stage.chair.put(&format!("{}/contact", stage.poll), &stage.etag(), body);
+    let says = |stage: &Stage<'_>, body: &Value| {
+        stage.chair.put(&format!("{}/contact", stage.poll), &stage.etag(), body)
+    };
     assert!(stage.seen().get("contact").is_none());
-    let helper = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站", "boxes": ["社区服务站", "3栋门厅"] });
+    let helper = json!({
+        "name": "王书记",
+        "phone": "0431-88880000",
+        "place": "社区服务站",
+        "boxes": ["社区服务站", "3栋门厅"]
+    });
     assert_eq!(says(&stage, &helper).ok(200)["contact"], helper);
     stage.publishes(ROLL);
     assert_eq!(stage.public("").ok(200)["contact"], helper);
@@ -342,14 +439,26 @@ fn owners_are_told_who_helps_them_also_after_the_announcement(server: &Server) {
     let package = stage.public("/package.json").text;
     let stale = stage.etag();
     // Somebody falls ill. What was announced stays as it is.
-    let other =
-        json!({ "name": "李大姐", "phone": "+86 431 8888 1111", "place": "居委会", "hours": "每天9点到17点", "boxes": [] });
+    let other = json!({
+        "name": "李大姐",
+        "phone": "+86 431 8888 1111",
+        "place": "居委会",
+        "hours": "每天9点到17点",
+        "boxes": []
+    });
     says(&stage, &other).ok(200);
-    assert_eq!((stage.public("").ok(200)["contact"].clone(), stage.public("/package.json").text), (other.clone(), package));
+    assert_eq!(
+        (stage.public("").ok(200)["contact"].clone(), stage.public("/package.json").text),
+        (other.clone(), package)
+    );
     stage.chair.put(&format!("{}/contact", stage.poll), &stale, &helper).problem(412, "stale");
-    for (field, wrong) in
-        [("phone", "8888"), ("phone", "找王书记就行"), ("phone", "0431-8888转3"), ("name", ""), ("place", "倒着\u{202e}写")]
-    {
+    for (field, wrong) in [
+        ("phone", "8888"),
+        ("phone", "找王书记就行"),
+        ("phone", "0431-8888转3"),
+        ("name", ""),
+        ("place", "倒着\u{202e}写"),
+    ] {
         let mut body = other.clone();
         body[field] = wrong.into();
         let refused = says(&stage, &body).problem(422, "field_invalid");
@@ -366,8 +475,12 @@ fn whoever_does_not_wait_says_why_in_public(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     stage.publishes(ROLL);
     stage.step("open-nomination", &json!({})).problem(409, "period_runs");
-    stage.step("open-nomination", &json!({ "override_reason": " " })).problem(422, "reason_missing");
-    stage.step("open-nomination", &json!({ "override_reason": "倒着\u{202e}写" })).problem(422, "reason_text");
+    stage
+        .step("open-nomination", &json!({ "override_reason": " " }))
+        .problem(422, "reason_missing");
+    stage
+        .step("open-nomination", &json!({ "override_reason": "倒着\u{202e}写" }))
+        .problem(422, "reason_text");
     let reason = "街道要求年前完成";
     stage.step("open-nomination", &json!({ "override_reason": reason })).ok(200);
     let public = stage.public("").ok(200);
@@ -395,21 +508,35 @@ fn going_back_begins_every_period_again(server: &Server) {
     stage.public("/roll").ok(200);
     stage.step("open-nomination", &json!({})).problem(409, "period_runs");
     // The same roll is not published once more; another one is, and its period begins.
-    stage.step("publish-roll", &json!({ "roll_version": version })).problem(409, "same_as_published");
+    stage
+        .step("publish-roll", &json!({ "roll_version": version }))
+        .problem(409, "same_as_published");
     stage.wait_until(stage.now() + DAY);
     let before = stage.period("roll");
     stage.publishes(CORRECTED);
-    assert!(time(stage.period("roll")["began"].as_str().unwrap()) > time(before["began"].as_str().unwrap()));
+    assert!(
+        time(stage.period("roll")["began"].as_str().unwrap())
+            > time(before["began"].as_str().unwrap())
+    );
     assert_eq!(stage.seen()["round"], 3);
     // Back to the draft, the rules may be others; what was published is not shown any more.
     stage.step("go-back", &json!({ "to": "draft", "reason": "改用逐人表决" })).ok(200);
-    stage.chooses(&[json!({ "key": "candidate_vote", "value": "each", "basis": "S", "source": "议事规则" })]).ok(200);
+    stage
+        .chooses(&[
+            json!({ "key": "candidate_vote", "value": "each", "basis": "S", "source": "议事规则" }),
+        ])
+        .ok(200);
     let seen = stage.seen();
     assert_eq!((seen["items"][0]["vote"].as_str(), &seen["round"]), (Some("each"), &json!(4)));
     assert!(seen["roll"].is_null());
     stage.public("/roll").problem(404, "not_found");
     let steps = stage.public("/steps").ok(200);
-    let reasons: Vec<&str> = steps["items"].as_array().unwrap().iter().filter_map(|step| step["reason"].as_str()).collect();
+    let reasons: Vec<&str> = steps["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|step| step["reason"].as_str())
+        .collect();
     assert_eq!(reasons, ["名册漏了一户", "改用逐人表决"]);
 }
 
@@ -425,7 +552,11 @@ fn two_chairs_at_once_take_one_step(server: &Server) {
             "cancel" => json!({ "reason": "不再需要" }),
             _ => json!({}),
         };
-        let asked = stage.chair.request("POST", &format!("{}/{step}", stage.poll)).header("If-Match", &etag).json(&body);
+        let asked = stage
+            .chair
+            .request("POST", &format!("{}/{step}", stage.poll))
+            .header("If-Match", &etag)
+            .json(&body);
         asked.send().problem(412, "stale");
     }
 }
@@ -436,55 +567,111 @@ fn a_cancelled_poll_says_why_and_goes_nowhere(server: &Server) {
     stage.publishes(ROLL);
     stage.step("cancel", &json!({ "reason": "业主已经同意续聘" })).ok(200);
     let public = stage.public("").ok(200);
-    assert_eq!((public["state"].as_str(), public["cancelled"].as_str()), (Some("cancelled"), Some("业主已经同意续聘")));
+    assert_eq!(
+        (public["state"].as_str(), public["cancelled"].as_str()),
+        (Some("cancelled"), Some("业主已经同意续聘"))
+    );
     stage.public("/roll").problem(410, "roll_taken_down");
     stage.step("cancel", &json!({ "reason": "再一次" })).problem(409, "wrong_state");
     stage.step("go-back", &json!({ "to": "draft", "reason": "再来" })).problem(409, "wrong_state");
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let states: Vec<&str> = road["stops"].as_array().unwrap().iter().map(|stop| stop["state"].as_str().unwrap()).collect();
-    assert_eq!((states, &road["next"]), (vec!["draft", "roll_published", "cancelled"], &Value::Null));
+    let states: Vec<&str> = road["stops"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|stop| stop["state"].as_str().unwrap())
+        .collect();
+    assert_eq!(
+        (states, &road["next"]),
+        (vec!["draft", "roll_published", "cancelled"], &Value::Null)
+    );
     stage.objects("roll", "王小明").problem(409, "objections_over");
 }
 
 fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     let days = json!({ "count": 10, "unit": "working_days" });
-    let ten = |key: &str| json!({ "key": key, "value": days, "basis": "S", "source": "某市业主大会规则 12" });
+    let ten = |key: &str| {
+        json!({
+            "key": key,
+            "value": days,
+            "basis": "S",
+            "source": "某市业主大会规则 12"
+        })
+    };
     stage.chooses(&[ten("roll_publish_days")]).ok(200);
     let rules = stage.chair.get(&format!("{}/rules", stage.poll)).ok(200);
-    let rule = |key: &str| rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap().clone();
+    let rule = |key: &str| {
+        rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap().clone()
+    };
     assert_eq!(
         rule("roll_publish_days"),
-        json!({ "key": "roll_publish_days", "value": days, "basis": "S", "source": "某市业主大会规则 12" })
+        json!({
+            "key": "roll_publish_days",
+            "value": days,
+            "basis": "S",
+            "source": "某市业主大会规则 12"
+        })
     );
     assert_eq!(rule("notice_days")["basis"], "L");
     assert_eq!(rules["digest"], stage.seen()["rules"]["digest"]);
     for (change, pointer, code) in [
         (ten("notice_days"), "/changes/1/key", "fixed_by_law"),
         (ten("no_such_rule"), "/changes/1/key", "unknown"),
-        (json!({ "key": "proxy_cap", "value": 0, "basis": "A", "source": "试" }), "/changes/1/value", "not_allowed"),
         (
-            json!({ "key": "seats", "value": { "min": 7, "max": 9 }, "basis": "A", "source": "试" }),
+            json!({ "key": "proxy_cap", "value": 0, "basis": "A", "source": "试" }),
             "/changes/1/value",
             "not_allowed",
         ),
-        (json!({ "key": "conflict", "value": "electronic", "basis": "A", "source": "试" }), "/changes/1/value", "not_allowed"),
-        (json!({ "key": "proxy_cap", "value": 1.5, "basis": "A", "source": "试" }), "/changes/1/value", "malformed"),
+        (
+            json!({
+                "key": "seats",
+                "value": { "min": 7, "max": 9 },
+                "basis": "A",
+                "source": "试"
+            }),
+            "/changes/1/value",
+            "not_allowed",
+        ),
+        (
+            json!({ "key": "conflict", "value": "electronic", "basis": "A", "source": "试" }),
+            "/changes/1/value",
+            "not_allowed",
+        ),
+        (
+            json!({ "key": "proxy_cap", "value": 1.5, "basis": "A", "source": "试" }),
+            "/changes/1/value",
+            "malformed",
+        ),
         // The items of before would not fit.
-        (json!({ "key": "alternates", "value": "none", "basis": "A", "source": "试" }), "/changes", "alternates"),
+        (
+            json!({ "key": "alternates", "value": "none", "basis": "A", "source": "试" }),
+            "/changes",
+            "alternates",
+        ),
     ] {
         let refused = stage.chooses(std::slice::from_ref(&change)).problem(422, "field_invalid");
         let first = &refused["errors"][0];
-        assert_eq!((first["pointer"].as_str(), first["code"].as_str()), (Some(pointer), Some(code)), "{change} {refused}");
+        assert_eq!(
+            (first["pointer"].as_str(), first["code"].as_str()),
+            (Some(pointer), Some(code)),
+            "{change} {refused}"
+        );
     }
     // A rule with a claim to be statute is not taken.
     let law = json!({ "key": "proxy_cap", "value": 5, "basis": "L", "source": "民法典" });
     stage.chooses(&[law]).problem(400, "bad_body");
     // By which rule the roll counts is the poll's.
-    stage.chooses(&[json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则" })]).ok(200);
+    stage
+        .chooses(&[
+            json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则" }),
+        ])
+        .ok(200);
     let community = stage.community.rsplit('/').next().unwrap();
     let version = stage.chair.takes(community, ROLL.as_bytes())["id"].clone();
-    stage.step("publish-roll", &json!({ "roll_version": version })).problem(409, "roll_counts_otherwise");
+    stage
+        .step("publish-roll", &json!({ "roll_version": version }))
+        .problem(409, "roll_counts_otherwise");
     assert_eq!(codes(&stage.road()), ["roll_counts_otherwise"]);
 }
 
@@ -504,7 +691,9 @@ fn polls_of_other_communities_are_not_there(server: &Server) {
     // Nor is another community's roll.
     let community = other.community.rsplit('/').next().unwrap();
     let theirs = other.chair.takes(community, ROLL.as_bytes())["id"].clone();
-    let refused = stage.step("publish-roll", &json!({ "roll_version": theirs })).problem(422, "field_invalid");
+    let refused = stage
+        .step("publish-roll", &json!({ "roll_version": theirs }))
+        .problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/roll_version");
 }
 
@@ -513,7 +702,9 @@ fn whoever_has_an_interest_handles_no_votes(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let polls = format!("/api/v1/communities/{community}/polls");
-    let made = chair.post(&polls, &json!({ "title": "业主大会", "items": [matter("是否选聘绿园物业")] })).ok(201);
+    let made = chair
+        .post(&polls, &json!({ "title": "业主大会", "items": [matter("是否选聘绿园物业")] }))
+        .ok(201);
     let staff = format!("{polls}/{}/staff", made["id"].as_str().unwrap());
     let teller = chair.brings(&community, "teller");
     let member = chair.brings(&community, "member");
@@ -534,9 +725,13 @@ fn whoever_has_an_interest_handles_no_votes(server: &Server) {
     chair.request("DELETE", &office(&teller, "teller")).send().problem(404, "not_found");
     // Who works for the property company stays out, in whatever other role that was said.
     let invitations = format!("/api/v1/communities/{community}/invitations");
-    let link = chair.post(&invitations, &json!({ "role": "auditor", "property_staff": true })).ok(201);
+    let link =
+        chair.post(&invitations, &json!({ "role": "auditor", "property_staff": true })).ok(201);
     let manager = server.accepts(&secret(link["link"].as_str().unwrap()));
-    let joined = manager.post("/api/v1/invitations/join", &json!({ "secret": chair.invites(&community, "teller") }));
+    let joined = manager.post(
+        "/api/v1/invitations/join",
+        &json!({ "secret": chair.invites(&community, "teller") }),
+    );
     joined.ok(204);
     name(&manager, "teller").problem(422, "conflict_of_interest");
     // Somebody of another community is nobody here.
@@ -556,9 +751,17 @@ fn whoever_stands_handles_no_votes_either(server: &Server) {
     assert_eq!(codes(&road()), ["nominations_undecided", "no_candidates"]);
     // Invited afterwards, and known by the phone that the nomination was made with.
     let link = election.chair.invites(&election.community, "teller");
-    let account =
-        json!({ "secret": link, "login": "wang-xiaoming", "name": "王小明", "phone": "13900000003", "password": PASSWORD });
-    let account = server.post("/api/v1/invitations/accept", &account).ok(201)["account"].as_str().unwrap().to_owned();
+    let account = json!({
+        "secret": link,
+        "login": "wang-xiaoming",
+        "name": "王小明",
+        "phone": "13900000003",
+        "password": PASSWORD
+    });
+    let account = server.post("/api/v1/invitations/accept", &account).ok(201)["account"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let office = format!("{}/staff/{account}/roles/teller", election.path());
     election.chair.request("PUT", &office).send().problem(422, "candidate_serves");
     election.accept(&nominee);

@@ -1,4 +1,5 @@
-//! What owners read while a poll is prepared: its first notices, and texts without the hints of their models.
+//! What owners read while a poll is prepared: its first notices, and texts without the hints of
+//! their models.
 
 use serde_json::{Value, json};
 
@@ -19,7 +20,10 @@ fn the_public_page_lists_notices_from_the_first_one_on(server: &Server) {
 
     let (_, notice) = frozen(&stage.chair, &stage.poll, &json!(["东门"]));
     let listed = server.get(&format!("{public}/notices")).ok(200);
-    assert_eq!((listed["items"].as_array().unwrap().len(), &listed["items"][0]["digest"]), (1, &notice["digest"]));
+    assert_eq!(
+        (listed["items"].as_array().unwrap().len(), &listed["items"][0]["digest"]),
+        (1, &notice["digest"])
+    );
     // The questions are still a draft, and nothing is published to which one could object online.
     server.get(&public).problem(404, "not_found");
     assert!(!notice.to_string().contains("在网上提出"), "{notice}");
@@ -27,9 +31,14 @@ fn the_public_page_lists_notices_from_the_first_one_on(server: &Server) {
 
 fn hints_are_no_part_of_a_question_or_a_notice(server: &Server) {
     let mut item = matter("是否通过《管理规约》");
-    item["text"] = json!(format!("管理规约（草案）\r\n{HINT}\r\n第一条　【共有部分】归全体业主。{HINT}\n第二条"));
+    item["text"] = json!(format!(
+        "管理规约（草案）\r\n{HINT}\r\n第一条　【共有部分】归全体业主。{HINT}\n第二条"
+    ));
     let stage = Stage::new(server, &[item]);
-    assert_eq!(stage.seen()["items"][0]["text"], "管理规约（草案）\n第一条　【共有部分】归全体业主。\n第二条");
+    assert_eq!(
+        stage.seen()["items"][0]["text"],
+        "管理规约（草案）\n第一条　【共有部分】归全体业主。\n第二条"
+    );
 
     let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
     let mut body = filled(&draft, &json!(["东门"]));
@@ -44,11 +53,20 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
     let mut item = matter("是否通过《管理规约》");
     item["text"] = json!("管理规约（草案）\n第一条");
     let stage = Stage::new(server, &[item]);
-    alter(server, &format!("UPDATE polls SET items = replace(items, '第一条', '{HINT}\\n第一条　爱护公物。')"));
+    alter(
+        server,
+        &format!(
+            "UPDATE polls SET items = replace(items, '第一条', '{HINT}\\n第一条　爱护公物。')"
+        ),
+    );
     assert_eq!(stage.seen()["items"][0]["text"], "管理规约（草案）\n第一条　爱护公物。");
     stage.publishes(ROLL);
     let now = server.now().as_millisecond();
-    let days = json!({ "opens": rfc3339(now + 20 * DAY), "closes": rfc3339(now + 30 * DAY), "override_reason": "街道同意" });
+    let days = json!({
+        "opens": rfc3339(now + 20 * DAY),
+        "closes": rfc3339(now + 30 * DAY),
+        "override_reason": "街道同意"
+    });
     stage.step("announce", &days).ok(200);
     for rest in ["", "/package.json"] {
         let public = server.get(&format!("/api/v1/public/polls/{}{rest}", stage.id)).text;
@@ -56,14 +74,22 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
     }
 }
 
-fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected(server: &Server) {
+fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected(
+    server: &Server,
+) {
     let poll = Election::nominating(server);
     let chair = &poll.chair;
     let path = poll.path();
     let elect = |alternates: u16| {
         let mut item = election();
         (item["seats"], item["alternates"]) = (json!(5), json!(alternates));
-        chair.put(&path, &chair.get(&path).etag(), &json!({ "title": "首次业主大会", "items": [item] })).ok(200);
+        chair
+            .put(
+                &path,
+                &chair.get(&path).etag(),
+                &json!({ "title": "首次业主大会", "items": [item] }),
+            )
+            .ok(200);
     };
     let publish = |kind: &Value| {
         let (notice, draft) = begun(chair, &path, kind);
@@ -72,7 +98,12 @@ fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corr
     };
     let find_warning = || {
         let road = chair.get(&format!("{path}/road")).ok(200);
-        road["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == "seats_changed").map(Value::to_string)
+        road["warnings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|warning| warning["code"] == "seats_changed")
+            .map(Value::to_string)
     };
     elect(2);
     let call = publish(&json!({ "kind": "call_for_candidates" }));

@@ -17,7 +17,10 @@ fn the_roll_hangs_out_masked_for_its_period(server: &Server) {
     assert_eq!(roll["without_parking"], json!({ "people": 2, "area_centi_m2": 20_966 }));
     assert_eq!(roll["until"], stage.period("roll")["ends"]);
     let voters = roll["voters"]["items"].as_array().unwrap();
-    assert_eq!((voters[0]["name"].as_str(), voters[1]["name"].as_str()), (Some("张**"), Some("李**")));
+    assert_eq!(
+        (voters[0]["name"].as_str(), voters[1]["name"].as_str()),
+        (Some("张**"), Some("李**"))
+    );
     assert_eq!(voters[1]["units"].as_array().unwrap().len(), 2);
     for secret in ["张三", "李四", "990104194702218134", "8134"] {
         assert!(!answer.text.contains(secret), "{secret}");
@@ -29,8 +32,13 @@ fn the_roll_hangs_out_masked_for_its_period(server: &Server) {
     let again = format!("/api/v1/public/polls/{}/roll", stage.id);
     let again = server.request("GET", &again).header("If-None-Match", &answer.etag()).send();
     assert_eq!((again.status, again.text.as_str()), (304, ""));
-    // Somebody looks for the own flat as they write it, and finds all that is counted together with it.
-    for room in ["?building=1%E5%8F%B7%E6%A5%BC&stair=1&room=102", "?building=1&stair=1&room=102%E5%AE%A4", "?room=1-1-102"] {
+    // Somebody looks for the own flat as they write it, and finds all that is counted together with
+    // it.
+    for room in [
+        "?building=1%E5%8F%B7%E6%A5%BC&stair=1&room=102",
+        "?building=1&stair=1&room=102%E5%AE%A4",
+        "?room=1-1-102",
+    ] {
         let found = stage.public(&format!("/roll{room}")).ok(200);
         let found = found["voters"]["items"].as_array().unwrap();
         assert_eq!((found.len(), found[0]["area_centi_m2"].as_u64()), (1, Some(12_010)), "{room}");
@@ -40,7 +48,10 @@ fn the_roll_hangs_out_masked_for_its_period(server: &Server) {
     let first = stage.public("/roll?limit=1").ok(200);
     let cursor = first["voters"]["next"].as_str().unwrap();
     let second = stage.public(&format!("/roll?limit=1&cursor={cursor}")).ok(200);
-    assert_eq!((second["voters"]["items"][0]["number"].as_u64(), &second["voters"]["next"]), (Some(2), &Value::Null));
+    assert_eq!(
+        (second["voters"]["items"][0]["number"].as_u64(), &second["voters"]["next"]),
+        (Some(2), &Value::Null)
+    );
     stage.public("/roll?cursor=nonsense").problem(400, "bad_page");
 
     stage.wait_for("roll");
@@ -68,32 +79,56 @@ fn anybody_objects_and_is_answered_in_public(server: &Server) {
     let listed = stage.chair.get(&format!("{list}?answered=false"));
     assert_eq!(listed.ok(200)["items"].as_array().unwrap().len(), 2);
     for secret in ["张三", "赵六", "13904317788", "1栋101"] {
-        assert!(!listed.text.contains(secret) && !stage.public("/objections").text.contains(secret), "{secret}");
+        assert!(
+            !listed.text.contains(secret) && !stage.public("/objections").text.contains(secret),
+            "{secret}"
+        );
     }
     // Who looks at it is noted first.
     let looked = stage.chair.request("POST", &format!("{list}/1/look")).send().ok(200);
-    assert_eq!((looked["name"].as_str(), looked["contact"].as_str()), (Some("张三"), Some("13904317788")));
+    assert_eq!(
+        (looked["name"].as_str(), looked["contact"].as_str()),
+        (Some("张三"), Some("13904317788"))
+    );
     let audit = stage.chair.get(&format!("{}/audit?limit=200", stage.community));
-    assert!(audit.text.contains("looked.objection") && !audit.text.contains("13904317788"), "{}", audit.text);
+    assert!(
+        audit.text.contains("looked.objection") && !audit.text.contains("13904317788"),
+        "{}",
+        audit.text
+    );
 
-    let answer = json!({ "decision": "upheld", "summary": "某户面积与证不符", "answer": "已按房产证改正，名册将重新公示" });
+    let answer = json!({
+        "decision": "upheld",
+        "summary": "某户面积与证不符",
+        "answer": "已按房产证改正，名册将重新公示"
+    });
     stage.answers(1, "\"9\"", &answer).problem(412, "stale");
     stage.answers(9, "\"1\"", &answer).problem(404, "not_found");
-    let refused = stage.answers(1, "\"1\"", &json!({ "decision": "perhaps", "summary": "a", "answer": "b" }));
+    let refused =
+        stage.answers(1, "\"1\"", &json!({ "decision": "perhaps", "summary": "a", "answer": "b" }));
     assert_eq!(refused.problem(422, "field_invalid")["errors"][0]["pointer"], "/decision");
     // Nothing to bound before the announcement.
     let mut bounded = answer.clone();
     bounded["disputed"] = json!({ "people": 1, "area_centi_m2": 100 });
     stage.answers(1, "\"1\"", &bounded).problem(422, "field_invalid");
     let done = stage.answers(1, "\"1\"", &answer);
-    assert_eq!((done.etag().as_str(), done.ok(200)["answer"]["decision"].as_str()), ("\"2\"", Some("upheld")));
+    assert_eq!(
+        (done.etag().as_str(), done.ok(200)["answer"]["decision"].as_str()),
+        ("\"2\"", Some("upheld"))
+    );
     let public = stage.public("/objections").ok(200);
     assert_eq!(
         (public["items"][0]["name"].as_str(), public["items"][0]["answer"]["summary"].as_str()),
         (Some("张**"), Some("某户面积与证不符"))
     );
     assert!(public["items"][1]["answer"].is_null());
-    assert_eq!(stage.chair.get(&format!("{list}?answered=true")).ok(200)["items"].as_array().unwrap().len(), 1);
+    assert_eq!(
+        stage.chair.get(&format!("{list}?answered=true")).ok(200)["items"]
+            .as_array()
+            .unwrap()
+            .len(),
+        1
+    );
 }
 
 fn a_late_objection_is_bounded_by_what_it_could_concern(server: &Server) {
@@ -104,16 +139,30 @@ fn a_late_objection_is_bounded_by_what_it_could_concern(server: &Server) {
     stage.objects("roll", "王小明").ok(201);
     stage.objects("notice", "王小明").ok(201);
     let listed = stage.chair.get(&format!("{}/objections", stage.poll)).ok(200);
-    assert_eq!((&listed["items"][0]["late"], listed["items"][0]["state"].as_str()), (&json!(true), Some("announced")));
-    let mut answer = json!({ "decision": "partly", "summary": "一户未列入", "answer": "面积有出入，不影响结果" });
+    assert_eq!(
+        (&listed["items"][0]["late"], listed["items"][0]["state"].as_str()),
+        (&json!(true), Some("announced"))
+    );
+    let mut answer = json!({
+        "decision": "partly",
+        "summary": "一户未列入",
+        "answer": "面积有出入，不影响结果"
+    });
     let refused = stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
     let refused = &refused["errors"][0];
-    assert_eq!((&refused["pointer"], &refused["code"]), (&json!("/disputed"), &json!("empty")), "{refused}");
+    assert_eq!(
+        (&refused["pointer"], &refused["code"]),
+        (&json!("/disputed"), &json!("empty")),
+        "{refused}"
+    );
     answer["disputed"] = json!({ "people": 3, "area_centi_m2": 1 });
     stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
     answer["disputed"] = json!({ "people": 1, "area_centi_m2": 8_956 });
     stage.answers(1, "\"1\"", &answer).ok(200);
-    assert_eq!(stage.public("/objections").ok(200)["items"][0]["answer"]["disputed"], answer["disputed"]);
+    assert_eq!(
+        stage.public("/objections").ok(200)["items"][0]["answer"]["disputed"],
+        answer["disputed"]
+    );
 }
 
 stories!(
@@ -124,7 +173,8 @@ stories!(
 
 /// Whoever writes objections without end is stopped.
 fn too_many(database: Option<Database>) {
-    let server = Server::with(database, Rates { address: 1_000_000, attempts: 12, account: 1_000_000 });
+    let server =
+        Server::with(database, Rates { address: 1_000_000, attempts: 12, account: 1_000_000 });
     let stage = Stage::new(&server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     let statuses: Vec<u16> = (0..20).map(|_| stage.objects("roll", "王小明").status).collect();
@@ -143,8 +193,14 @@ fn objections_without_end_are_stopped_postgres() {
 }
 
 /// What a person of the public, or of the roll, would not want to find anywhere.
-const SECRETS: [&str; 6] =
-    ["欧阳不在名册", "13904317788", "七栋一单元九零九", "隔壁老赵的面积也不对", "990104194702218134", "张三"];
+const SECRETS: [&str; 6] = [
+    "欧阳不在名册",
+    "13904317788",
+    "七栋一单元九零九",
+    "隔壁老赵的面积也不对",
+    "990104194702218134",
+    "张三",
+];
 
 /// Nothing of it stands in a log, an error, a list or the database.
 fn nothing_personal(server: Server) {
@@ -152,9 +208,11 @@ fn nothing_personal(server: Server) {
     let stage = Stage::new(&server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     let path = format!("/api/v1/public/polls/{}/objections", stage.id);
-    let good = json!({ "about": "roll", "name": name, "room": room, "contact": contact, "text": text });
+    let good =
+        json!({ "about": "roll", "name": name, "room": room, "contact": contact, "text": text });
     server.post(&path, &good).ok(201);
-    let mut told = vec![stage.public("").text, stage.public("/roll").text, stage.public("/objections").text];
+    let mut told =
+        vec![stage.public("").text, stage.public("/roll").text, stage.public("/objections").text];
     for (field, value) in [
         ("about", json!(name)),
         ("name", json!({ "name": name })),
@@ -168,7 +226,11 @@ fn nothing_personal(server: Server) {
         told.push(answer.text);
     }
     told.push(stage.public(&format!("/roll?cursor={contact}")).text);
-    let look = stage.chair.request("POST", &format!("{}/objections/1/look", stage.poll)).header("Idempotency-Key", "once").send();
+    let look = stage
+        .chair
+        .request("POST", &format!("{}/objections/1/look", stage.poll))
+        .header("Idempotency-Key", "once")
+        .send();
     assert_eq!(look.ok(200)["text"], text, "the test looks for the right thing");
     let answer = json!({ "decision": "rejected", "summary": "某户面积", "answer": "已核对登记簿" });
     stage.answers(1, "\"1\"", &answer).ok(200);

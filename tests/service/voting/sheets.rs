@@ -1,5 +1,5 @@
-//! The frame of all sheets: issuer, date, the place for the seal and the rehearsal's mark. `support/sheets.rs` checks the
-//! letterhead of each sheet that any story prints.
+//! The frame of all sheets: issuer, date, the place for the seal and the rehearsal's mark.
+//! `support/sheets.rs` checks the letterhead of each sheet that any story prints.
 
 use serde_json::json;
 
@@ -15,14 +15,33 @@ const LETTERHEAD: &str = "<p class=\"issuer\">湖光小区业主大会筹备组<
 
 /// The names of a poll's sheets, from the API's document.
 fn list_sheet_names() -> Vec<String> {
-    let (.., operation) = operations(&document()).into_iter().find(|(path, ..)| path.ends_with("{poll}/sheets/{sheet}")).unwrap();
-    let sheet = operation["parameters"].as_array().unwrap().iter().find(|parameter| parameter["name"] == "sheet").unwrap();
-    sheet["schema"]["enum"].as_array().unwrap().iter().map(|name| name.as_str().unwrap().to_owned()).collect()
+    let (.., operation) = operations(&document())
+        .into_iter()
+        .find(|(path, ..)| path.ends_with("{poll}/sheets/{sheet}"))
+        .unwrap();
+    let sheet = operation["parameters"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|parameter| parameter["name"] == "sheet")
+        .unwrap();
+    sheet["schema"]["enum"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|name| name.as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server) {
     let text = "第一条　业主应当爱护共有部分。\n".repeat(40);
-    let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "维修屋顶", "text": text, "amount": 1_000_000 }]);
+    let items = json!([{
+        "type": "matter",
+        "subject": "use_of_fund",
+        "title": "维修屋顶",
+        "text": text,
+        "amount": 1_000_000
+    }]);
     let desk = Desk::asking(server, 3, &items, &[], 1);
     let chair = &desk.open.poll.chair;
     let path = &desk.open.poll.path;
@@ -31,10 +50,16 @@ fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server
     let ballot = desk.does(0, "forms", &json!({})).text;
     assert!(ballot.contains("见张贴的会议公告的附件") && !ballot.contains("爱护"), "{ballot}");
     assert_eq!(ballot.matches("<section").count(), 1, "a long text takes no second sheet");
-    let [shares, register] = ["shares/sheet", "doors/register"].map(|sheet| chair.get(&format!("{path}/{sheet}")).text);
+    let [shares, register] =
+        ["shares/sheet", "doors/register"].map(|sheet| chair.get(&format!("{path}/{sheet}")).text);
     assert!(shares.contains("盖章处"), "{shares}");
     for sheet in [slips, ballot, shares, register] {
-        assert!(sheet.contains(LETTERHEAD) && sheet.contains("1栋1单元101") && !sheet.contains("1-1-101"), "{sheet}");
+        assert!(
+            sheet.contains(LETTERHEAD)
+                && sheet.contains("1栋1单元101")
+                && !sheet.contains("1-1-101"),
+            "{sheet}"
+        );
     }
 }
 
@@ -52,9 +77,14 @@ fn each_sheet_of_a_poll_has_issuer_date_and_seal(server: &Server) {
     assert!(names.len() >= 16, "{names:?}");
     for name in names {
         let sheet = chair.get(&format!("{path}/sheets/{name}")).text;
-        let (_, signature) = sheet.split_once("湖光小区业主大会筹备组<br>").unwrap_or_else(|| panic!("{name}: {sheet}"));
+        let (_, signature) = sheet
+            .split_once("湖光小区业主大会筹备组<br>")
+            .unwrap_or_else(|| panic!("{name}: {sheet}"));
         let (date, _) = signature.split_once("</span>").unwrap();
-        assert!(sheet.contains(LETTERHEAD) && date.contains('年') && date.contains('日'), "{name}: {sheet}");
+        assert!(
+            sheet.contains(LETTERHEAD) && date.contains('年') && date.contains('日'),
+            "{name}: {sheet}"
+        );
         assert_eq!(sheet.contains("盖章处"), !name.ends_with("_form"), "{name}");
         assert!(!sheet.contains("1-1-101"), "{name}");
     }
@@ -66,13 +96,24 @@ fn a_rehearsal_marks_each_sheet_once(server: &Server) {
     chair.takes(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
     let rehearsal = chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
     let estate = format!("/api/v1/communities/{}", rehearsal["id"].as_str().unwrap());
-    let poll = chair.post(&format!("{estate}/polls"), &json!({ "title": "业主大会", "items": [matter("换物业")] })).ok(201);
+    let poll = chair
+        .post(
+            &format!("{estate}/polls"),
+            &json!({ "title": "业主大会", "items": [matter("换物业")] }),
+        )
+        .ok(201);
     let poll = format!("{estate}/polls/{}", poll["id"].as_str().unwrap());
-    let forms = list_sheet_names().into_iter().filter(|name| name.ends_with("_form")).map(|name| format!("{poll}/sheets/{name}"));
+    let forms = list_sheet_names()
+        .into_iter()
+        .filter(|name| name.ends_with("_form"))
+        .map(|name| format!("{poll}/sheets/{name}"));
     for path in forms.chain([format!("{estate}/board/poster")]) {
         let page = chair.get(&path).text;
         let (style, body) = page.split_once("<body>").unwrap();
-        assert!(style.contains(&format!("content:'{REHEARSAL_MARK}'")), "{path}: the margin of each page has it too");
+        assert!(
+            style.contains(&format!("content:'{REHEARSAL_MARK}'")),
+            "{path}: the margin of each page has it too"
+        );
         assert_eq!(body.matches(REHEARSAL_MARK).count(), 1, "{path}: {body}");
     }
 }

@@ -1,5 +1,5 @@
-//! All instances are down when something is due. Whenever they are started again it happens, once: the opening, the end that was put
-//! off, the close, the count.
+//! All instances are down when something is due. Whenever they are started again it happens, once:
+//! the opening, the end that was put off, the close, the count.
 
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
@@ -16,7 +16,8 @@ impl Open<'_> {
     /// Entries of the public log that say this.
     pub(crate) fn logged(&self, what: &str) -> usize {
         let entries = self.server.get(&self.path("log/entries?limit=200")).ok(200)["items"].clone();
-        let says = |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
+        let says =
+            |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
         entries.as_array().unwrap().iter().filter(|entry| says(entry)).count()
     }
 
@@ -43,7 +44,8 @@ fn woken(server: &Server, away: PutAway, days: u32) -> Woken<'_> {
 /// Everything is ready for the opening, and nobody is there at its hour, nor on the day after.
 fn all_sleep_through_the_opening(postgres: Option<Database>) {
     let mut server = Server::of_the_program(postgres);
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let (community, poll, path, login, waited) = {
         let poll = Announced::asking(&server, &roll(3), &items);
         let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
@@ -59,11 +61,16 @@ fn all_sleep_through_the_opening(postgres: Option<Database>) {
     for instance in [&server, &beside] {
         instance.catch_up(waited);
     }
-    let poll = Announced { chair: server.signs_in(&login, PASSWORD), community, poll, path, waited };
+    let poll =
+        Announced { chair: server.signs_in(&login, PASSWORD), community, poll, path, waited };
     poll.comes_to("open");
     wait_for_round(&[&server, &beside], &[Job::Scheduler]);
     let steps = poll.chair.get(&format!("{}/steps?limit=200", poll.path)).ok(200)["items"].clone();
-    assert_eq!(steps.as_array().unwrap().iter().filter(|step| step["action"] == "open").count(), 1, "{steps}");
+    assert_eq!(
+        steps.as_array().unwrap().iter().filter(|step| step["action"] == "open").count(),
+        1,
+        "{steps}"
+    );
     for instance in [&server, &beside] {
         let head = instance.get(&format!("/api/v1/public/polls/{}/log/checkpoint", poll.poll)).text;
         assert_eq!(head.lines().nth(1), Some("1"), "{head}");
@@ -83,7 +90,8 @@ fn all_sleep_through_the_opening_postgres() {
 
 fn all_sleep_through_every_hour(postgres: Option<Database>) {
     let mut server = Server::of_the_program(postgres);
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let away = {
         let poll = Announced::asking(&server, &roll(6), &items);
         let until = json!({ "extend_until": later(poll.waited, 41) });
@@ -96,7 +104,12 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
         let until = |days: u32| json!({ "until": later(open.poll.waited, days) });
         let extend = |until: &Value| {
             let etag = open.poll.chair.get(&open.poll.path).etag();
-            open.poll.chair.request("POST", &format!("{}/extend", open.poll.path)).header("If-Match", &etag).json(until).send()
+            open.poll
+                .chair
+                .request("POST", &format!("{}/extend", open.poll.path))
+                .header("If-Match", &etag)
+                .json(until)
+                .send()
         };
         extend(&until(9)).problem(422, "extension_too_long");
         extend(&until(25)).problem(422, "extension_too_long");
@@ -127,7 +140,10 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
         open.poll.comes_to("closed");
         open.count_comes_to("signing");
         wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
-        assert_eq!((open.logged("\"extend\""), open.logged("\"close\""), open.logged("\"sheet\"")), (1, 1, 1));
+        assert_eq!(
+            (open.logged("\"extend\""), open.logged("\"close\""), open.logged("\"sheet\"")),
+            (1, 1, 1)
+        );
         assert_eq!((open.steps("extend"), open.steps("close")), (1, 1));
         assert_eq!(open.begin(&open.voters[5]).ok(201)["hindrance"], "voting_ended");
         let what = open.to_decrypt(RecordStage::Closed);
@@ -141,7 +157,8 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
             let share = open.trustees[trustee].share(&what, &closing);
             open.trustees[trustee].gives(&server, &share).ok(200);
         }
-        // All that is needed is there, and the power goes before the sums are opened, or in the middle.
+        // All that is needed is there, and the power goes before the sums are opened, or in the
+        // middle.
         server.kill();
         beside.kill();
         open.put_away()
@@ -150,10 +167,16 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
     let Woken { open, beside } = woken(&server, away, 1);
     open.poll.comes_to("counted");
     wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
-    assert_eq!((open.logged("\"counted\""), open.steps("count"), open.logged("\"close\"")), (1, 1, 1));
+    assert_eq!(
+        (open.logged("\"counted\""), open.steps("count"), open.logged("\"close\"")),
+        (1, 1, 1)
+    );
     let result = open.result();
     let options = &result["certified"]["items"][0]["options"];
-    assert_eq!((&options[0]["both"]["people"], &options[1]["both"]["people"]), (&json!(3), &json!(2)));
+    assert_eq!(
+        (&options[0]["both"]["people"], &options[1]["both"]["people"]),
+        (&json!(3), &json!(2))
+    );
 }
 
 #[test]

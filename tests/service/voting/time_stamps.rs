@@ -13,14 +13,26 @@ use crate::voting::casting::world::Open;
 pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--tsa-url", tsa_url];
-    let printed = program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out;
+    let command = [
+        "doctor",
+        "--database",
+        server.database(),
+        "--secrets-file",
+        secrets.to_str().unwrap(),
+        "--tsa-url",
+        tsa_url,
+    ];
+    let printed =
+        program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out;
     printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
 }
 
 /// The `openssl` commands in the output of `yepiao verify`.
 pub(crate) fn find_commands(printed: &str) -> Vec<&str> {
-    printed.lines().filter_map(|line| line.find("openssl ts -verify").map(|start| &line[start..])).collect()
+    printed
+        .lines()
+        .filter_map(|line| line.find("openssl ts -verify").map(|start| &line[start..]))
+        .collect()
 }
 
 fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
@@ -28,8 +40,12 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     authority.set_mood(Mood::IsDown);
     let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
     let mut open = Open::new(&server, 3);
-    let is_told = |words: &str| find_doctors_line(&server, &authority.url).is_some_and(|line| line.starts_with(words));
-    wait_for("the failure is told", || is_told("NOTE  time stamps: the authority gave none (HTTP 503), 1 waiting"));
+    let is_told = |words: &str| {
+        find_doctors_line(&server, &authority.url).is_some_and(|line| line.starts_with(words))
+    };
+    wait_for("the failure is told", || {
+        is_told("NOTE  time stamps: the authority gave none (HTTP 503), 1 waiting")
+    });
 
     // People vote and the count goes on without the authority. After a day the operator is alerted.
     open.votes(&open.poll.appoints("teller"), 0, 0, 1);
@@ -48,22 +64,32 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     assert!(is_told("good  time stamps: no request has failed, 0 waiting"));
     assert!(server.get(&open.path("record")).bytes == record, "the record keeps its bytes");
     let listed = server.get(&open.path("time-stamps")).ok(200);
-    let stamps = [("opening", "opening/opening.json"), ("certificate", "certificate.jws")].map(|(name, file)| {
-        let stamp = server.get(&open.path(&format!("{name}.tsr")));
-        let stamped = server.get(&open.path(file)).bytes;
-        assert_eq!(stamp.header("content-type"), Some("application/timestamp-reply"));
-        assert_eq!(listed[name]["digest"], Digest::of(&stamped).to_string());
-        let path = authority.keep(&format!("{name}.tsr"), &stamp.bytes);
-        authority.keep("stamped", &stamped);
-        assert!(authority.verifies(&format!("openssl ts -verify -in {name}.tsr -data stamped -CAfile ROOT.pem")), "{name}");
-        path
-    });
+    let stamps = [("opening", "opening/opening.json"), ("certificate", "certificate.jws")].map(
+        |(name, file)| {
+            let stamp = server.get(&open.path(&format!("{name}.tsr")));
+            let stamped = server.get(&open.path(file)).bytes;
+            assert_eq!(stamp.header("content-type"), Some("application/timestamp-reply"));
+            assert_eq!(listed[name]["digest"], Digest::of(&stamped).to_string());
+            let path = authority.keep(&format!("{name}.tsr"), &stamp.bytes);
+            authority.keep("stamped", &stamped);
+            assert!(
+                authority.verifies(&format!(
+                    "openssl ts -verify -in {name}.tsr -data stamped -CAfile ROOT.pem"
+                )),
+                "{name}"
+            );
+            path
+        },
+    );
 
     // The verifier compares the digests, and its commands check the signatures.
     let record = authority.keep("record.zip", &record);
     let printed = program(&["verify", &record, "--stamp", &stamps[0], "--stamp", &stamps[1]]).ok();
     let commands = find_commands(&printed);
-    assert!(commands.len() == 2 && commands.iter().all(|command| authority.verifies(command)), "{printed}");
+    assert!(
+        commands.len() == 2 && commands.iter().all(|command| authority.verifies(command)),
+        "{printed}"
+    );
     let mut forged = std::fs::read(&stamps[0]).unwrap();
     let digest = hex::decode(listed["opening"]["digest"].as_str().unwrap()).unwrap();
     let start = forged.windows(32).position(|window| window == digest).unwrap();
@@ -90,5 +116,8 @@ fn no_authority_is_the_default_and_a_wrong_address_is_named() {
     let server = Server::of_the_program(None);
     assert_eq!(find_doctors_line(&server, ""), None);
     let line = find_doctors_line(&server, "ftp://127.0.0.1/").unwrap();
-    assert!(line.starts_with("BAD ") && line.contains("(--tsa-url) has to begin with https://"), "{line}");
+    assert!(
+        line.starts_with("BAD ") && line.contains("(--tsa-url) has to begin with https://"),
+        "{line}"
+    );
 }

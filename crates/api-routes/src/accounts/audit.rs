@@ -7,7 +7,10 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::audit_labels;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339};
+use yepiao_api::{
+    Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    parse_cursor_key, to_rfc3339,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
@@ -23,7 +26,8 @@ struct AuditEntry {
     seq: i64,
     #[schema(format = DateTime)]
     at: String,
-    /// The account that performed the action. Missing for actions of the command line or the service itself.
+    /// The account that performed the action. Missing for actions of the command line or the
+    /// service itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<String>,
     /// The account's name. Present only if the request has `names=true`.
@@ -36,8 +40,9 @@ struct AuditEntry {
     words: BilingualText,
     /// The id of the affected object.
     object: String,
-    /// The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed owners, claims or
-    /// nominations or changed a flat's phone number, and only if the caller may see that data.
+    /// The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
+    /// owners, claims or nominations or changed a flat's phone number, and only if the caller may
+    /// see that data.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     room: Option<String>,
@@ -45,7 +50,8 @@ struct AuditEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     address: Option<Address>,
-    /// The nominee's masked name. Present only if the caller may see nominations and the nomination's form is not yet erased.
+    /// The nominee's masked name. Present only if the caller may see nominations and the
+    /// nomination's form is not yet erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     nominee: Option<String>,
@@ -62,14 +68,21 @@ struct AuditEntry {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct NamesQuery {
-    /// Whether each entry includes the name of the account that acted. The log itself stores no names.
+    /// Whether each entry includes the name of the account that acted. The log itself stores no
+    /// names.
     #[serde(default)]
     names: bool,
 }
 
 impl AuditEntry {
-    fn new(AuditRecord { entry, account_name: name, unit, nominee_name: nominee }: AuditRecord, include_name: bool) -> Self {
-        let words = audit_labels::label(&entry).unwrap_or([entry.action.as_str(); 2]).map(str::to_owned).into();
+    fn new(
+        AuditRecord { entry, account_name: name, unit, nominee_name: nominee }: AuditRecord,
+        include_name: bool,
+    ) -> Self {
+        let words = audit_labels::label(&entry)
+            .unwrap_or([entry.action.as_str(); 2])
+            .map(str::to_owned)
+            .into();
         // The details are always a JSON object; the log's digests protect them from changes.
         let details = RawValue::from_string(entry.details).unwrap_or_default();
         Self {
@@ -93,21 +106,32 @@ impl AuditEntry {
 impl ListRow for AuditRecord {
     const NAME: &'static str = "audit";
     const TITLE: Text = ["操作记录", "Audit log"];
-    const STATES: &'static [(&'static str, Text)] =
-        &[("look", ["查看个人信息", "Looks at personal data"]), ("change", ["其他操作", "Other actions"])];
-    const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |record| pad_for_sorting(record.entry.seq))];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("look", ["查看个人信息", "Looks at personal data"]),
+        ("change", ["其他操作", "Other actions"]),
+    ];
+    const ORDERS: &'static [Order<Self>] = &[
+        Order::Natural("oldest"),
+        Order::Desc("newest", |record| pad_for_sorting(record.entry.seq)),
+    ];
     const FILTERS: &'static [&'static str] = &["names"];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["序号", "Number"], |record| Cell::Number(record.entry.seq)),
         Column(["时间", "Time"], |record| Cell::Time(record.entry.at)),
-        Column(["谁", "Who"], |record| Cell::from_option(record.account_name.as_deref(), Cell::text)),
-        Column(["做了什么", "What"], |record| {
-            audit_labels::label(&record.entry).map_or_else(|| Cell::text(&record.entry.action), Cell::Label)
+        Column(["谁", "Who"], |record| {
+            Cell::from_option(record.account_name.as_deref(), Cell::text)
         }),
-        Column(["房号", "Room"], |record| Cell::from_option(record.unit.as_ref(), |unit| Cell::Text(unit.to_string()))),
+        Column(["做了什么", "What"], |record| {
+            audit_labels::label(&record.entry)
+                .map_or_else(|| Cell::text(&record.entry.action), Cell::Label)
+        }),
+        Column(["房号", "Room"], |record| {
+            Cell::from_option(record.unit.as_ref(), |unit| Cell::Text(unit.to_string()))
+        }),
         Column(["细节", "Details"], |record| Cell::text(&record.entry.details)),
-        Column(["报名人", "Nominee"], |record| Cell::from_option(record.nominee_name.as_deref(), Cell::text)),
+        Column(["报名人", "Nominee"], |record| {
+            Cell::from_option(record.nominee_name.as_deref(), Cell::text)
+        }),
     ];
 
     fn key(&self) -> Vec<String> {
@@ -115,7 +139,11 @@ impl ListRow for AuditRecord {
     }
 
     fn state(&self) -> &str {
-        if self.entry.action.starts_with("looked.") || self.entry.action == "list.exported" { "look" } else { "change" }
+        if self.entry.action.starts_with("looked.") || self.entry.action == "list.exported" {
+            "look"
+        } else {
+            "change"
+        }
     }
 
     fn matches(&self, search: &Search) -> bool {
@@ -133,9 +161,18 @@ pub(crate) fn routes(router: &mut Router) {
 /// List the entries of the audit log.
 ///
 /// Only the chair, supervisors and auditors may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/audit",
-    tag = "audit", operation_id = "list", params(CommunityPath, NamesQuery, ListQuery<AuditRecord>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<AuditEntry>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/audit",
+    tag = "audit",
+    operation_id = "list",
+    params(CommunityPath, NamesQuery, ListQuery<AuditRecord>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<AuditEntry>)
+    ))
+)]
 fn list_audit_entries(
     call: Call,
     path: PathParams<CommunityPath>,

@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    to_rfc3339,
+    Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::Right;
 use yepiao_flows::accounts::communities::CommunitySearch;
@@ -44,15 +44,17 @@ pub(crate) struct CommunityBody {
     name: String,
     #[schema(min_length = 1, max_length = 200)]
     address: String,
-    /// The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`, `henan-zhengzhou`, `shaanxi-xian`, `shandong`,
-    /// `shanghai`, `tianjin`, or `national` for any other region.
+    /// The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`,
+    /// `henan-zhengzhou`, `shaanxi-xian`, `shandong`, `shanghai`, `tianjin`, or `national` for any
+    /// other region.
     #[schema(example = "jilin-changchun")]
     rules: String,
     /// IANA name of the time zone.
     #[serde(default = "usual_time_zone")]
     #[schema(default = "Asia/Shanghai")]
     time_zone: String,
-    /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the value is not changed.
+    /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
+    /// value is not changed.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, format = Date)]
     group_formed_on: Option<Option<String>>,
@@ -128,7 +130,10 @@ impl From<CommunityBody> for communities::CommunityInput {
     }
 }
 
-fn community_reply(status: u16, row: community::Community) -> Result<Reply, yepiao_api::http::failure::Failure> {
+fn community_reply(
+    status: u16,
+    row: community::Community,
+) -> Result<Reply, yepiao_api::http::failure::Failure> {
     let version = row.version;
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
@@ -139,22 +144,40 @@ fn created_reply(row: community::Community) -> Result<Reply, yepiao_api::http::f
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, list_communities, create_community, show_community, update_community, begin_rehearsal, end_rehearsal);
+    add_routes!(
+        router,
+        list_communities,
+        create_community,
+        show_community,
+        update_community,
+        begin_rehearsal,
+        end_rehearsal
+    );
     add_routes!(router, create_in_office);
 }
 
 /// List communities.
 ///
-/// Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
-#[utoipa::path(get, path = "/api/v1/communities",
-    tag = "communities", operation_id = "list", params(CommunitiesQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>))))]
+/// Returns the communities in which the caller has a role, and those of the caller's offices.
+/// Operators get all communities.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities",
+    tag = "communities",
+    operation_id = "list",
+    params(CommunitiesQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>)))
+)]
 fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
-        let search = CommunitySearch { words: query.q.as_deref(), office: query.office.as_deref(), community: None };
+        let search = CommunitySearch {
+            words: query.q.as_deref(),
+            office: query.office.as_deref(),
+            community: None,
+        };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], Community::from))
     })
@@ -163,9 +186,19 @@ fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> Pending
 /// Create a community.
 ///
 /// Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/communities",
-    tag = "communities", operation_id = "found", request_body = CommunityBody,
-    responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities",
+    tag = "communities",
+    operation_id = "found",
+    request_body = CommunityBody,
+    responses((
+        status = 201,
+        description = "Entered",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
 fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
@@ -176,10 +209,24 @@ fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
 /// Create a community that belongs to a street office.
 ///
 /// Operators, the office's staff and those of its district may do this.
-#[utoipa::path(post, path = "/api/v1/offices/{office}/communities",
-    tag = "communities", params(OfficePath), request_body = CommunityBody,
-    responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
-fn create_in_office(call: Call, path: PathParams<OfficePath>, body: Body<CommunityBody>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/communities",
+    tag = "communities",
+    params(OfficePath),
+    request_body = CommunityBody,
+    responses((
+        status = 201,
+        description = "Entered",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_in_office(
+    call: Call,
+    path: PathParams<OfficePath>,
+    body: Body<CommunityBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         created_reply(communities::create_in_office(ctx, &access, body.read()?.into())?)
@@ -187,9 +234,19 @@ fn create_in_office(call: Call, path: PathParams<OfficePath>, body: Body<Communi
 }
 
 /// Get a community.
-#[utoipa::path(get, path = "/api/v1/communities/{community}",
-    tag = "communities", operation_id = "show", params(CommunityPath),
-    responses((status = 200, description = "The community", body = Community, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}",
+    tag = "communities",
+    operation_id = "show",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "The community",
+        body = Community,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -200,11 +257,20 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 /// Change a community's data.
 ///
 /// Only operators, the chair, and the staff of its street office or district may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}",
-    tag = "communities", operation_id = "change", params(CommunityPath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}",
+    tag = "communities",
+    operation_id = "change",
+    params(CommunityPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = CommunityBody,
-    responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String)))))]
-fn update_community(call: Call, path: PathParams<CommunityPath>, body: Body<CommunityBody>) -> PendingAnswer {
+    responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String))))
+)]
+fn update_community(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CommunityBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Change)?;
@@ -214,11 +280,21 @@ fn update_community(call: Call, path: PathParams<CommunityPath>, body: Body<Comm
 
 /// Begin a rehearsal (彩排).
 ///
-/// Creates a separate community with the same flats, the same staff and fictional owners. Legal waiting periods do not apply in
-/// it, and it is deleted after a week. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/rehearsal",
-    tag = "communities", operation_id = "rehearse", params(CommunityPath),
-    responses((status = 201, description = "Begun", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+/// Creates a separate community with the same flats, the same staff and fictional owners. Legal
+/// waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities",
+    operation_id = "rehearse",
+    params(CommunityPath),
+    responses((
+        status = 201,
+        description = "Begun",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
 fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -228,9 +304,16 @@ fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 
 /// End a rehearsal.
 ///
-/// Deletes the community in the URL with all its data. That community must be a rehearsal. Only its chair may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/rehearsal",
-    tag = "communities", operation_id = "end_rehearsal", params(CommunityPath), responses((status = 204, description = "Deleted")))]
+/// Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
+/// chair may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities",
+    operation_id = "end_rehearsal",
+    params(CommunityPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn end_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;

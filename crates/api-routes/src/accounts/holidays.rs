@@ -26,7 +26,8 @@ struct ServiceHolidays {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct HolidayYear {
-    /// The current year or one of the next two. Neither the program nor the file of `--holidays` may have it.
+    /// The current year or one of the next two. Neither the program nor the file of `--holidays`
+    /// may have it.
     #[schema(minimum = 2000, maximum = 2100)]
     year: i16,
     /// They must include 1 January, 1 May and 1 October.
@@ -53,32 +54,59 @@ struct HolidayDays {
 /// Get the years of holidays that were entered, and the next one that is missing.
 ///
 /// Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/system/holidays",
-    tag = "system", responses((status = 200, description = "The years", body = ServiceHolidays)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/holidays",
+    tag = "system",
+    responses((status = 200, description = "The years", body = ServiceHolidays))
+)]
 fn show_holidays(call: Call) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::require_operator(caller)?;
         let KnownYears { missing, is_due, entered } = holidays::load_known_years(ctx)?;
         let to_view = |(year, YearDays { holidays, working_weekends }): (i16, YearDays)| {
-            let holidays = holidays.into_iter().map(|DaysOff { name, from, to }| HolidayDays { name, from, to }).collect();
+            let holidays = holidays
+                .into_iter()
+                .map(|DaysOff { name, from, to }| HolidayDays { name, from, to })
+                .collect();
             HolidayYear { year, holidays, working_weekends }
         };
-        reply::json(200, &ServiceHolidays { missing_year: missing, is_due, entered: entered.into_iter().map(to_view).collect() })
+        reply::json(
+            200,
+            &ServiceHolidays {
+                missing_year: missing,
+                is_due,
+                entered: entered.into_iter().map(to_view).collect(),
+            },
+        )
     })
 }
 
 /// Enter or correct the holidays of a year.
 ///
-/// They apply at once on all instances, to every poll whose roll is not published yet. A poll whose roll is published keeps its
-/// rules and its deadlines. Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/system/holidays",
-    tag = "system", request_body = HolidayYear, responses((status = 204, description = "Entered")))]
+/// They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
+/// roll is published keeps its rules and its deadlines. Only operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/system/holidays",
+    tag = "system",
+    request_body = HolidayYear,
+    responses((status = 204, description = "Entered"))
+)]
 fn enter_holidays(call: Call, body: Body<HolidayYear>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let HolidayYear { year, holidays: days_off, working_weekends } = body.read()?;
-        let days_off = days_off.into_iter().map(|HolidayDays { name, from, to }| DaysOff { name, from, to }).collect();
-        holidays::enter_year(ctx, caller, year, &YearDays { holidays: days_off, working_weekends })?;
+        let days_off = days_off
+            .into_iter()
+            .map(|HolidayDays { name, from, to }| DaysOff { name, from, to })
+            .collect();
+        holidays::enter_year(
+            ctx,
+            caller,
+            year,
+            &YearDays { holidays: days_off, working_weekends },
+        )?;
         Ok(reply::no_content())
     })
 }

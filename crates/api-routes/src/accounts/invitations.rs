@@ -1,4 +1,5 @@
-//! Redeeming one-time links. The secret is the part of the link after `#`; it is sent in the body, never in a path.
+//! Redeeming one-time links. The secret is the part of the link after `#`; it is sent in the body,
+//! never in a path.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -82,19 +83,23 @@ struct LinkDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     login: Option<String>,
-    /// The link's creator, who can issue a new one. Missing if the operator created the link on the server.
+    /// The link's creator, who can issue a new one. Missing if the operator created the link on the
+    /// server.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     made_by: Option<String>,
-    /// The invited person's name, if the link's creator entered one. Clients should suggest it for the new account.
+    /// The invited person's name, if the link's creator entered one. Clients should suggest it for
+    /// the new account.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     name: Option<String>,
     #[schema(format = DateTime)]
     expires_at: String,
-    /// Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove a number at its first sign-in.
+    /// Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
+    /// a number at its first sign-in.
     needs_code: bool,
-    /// Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee. Missing if not.
+    /// Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
+    /// Missing if not.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_committee: bool,
@@ -107,50 +112,80 @@ pub(crate) fn routes(router: &mut Router) {
 /// Create an account with the role that a link grants.
 ///
 /// The new user has to sign in afterwards.
-#[utoipa::path(post, path = "/api/v1/invitations/accept",
-    tag = "invitations", operation_id = "accept", security(()), request_body = AcceptBody,
-    responses((status = 201, description = "The account", body = CreatedAccount)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/invitations/accept",
+    tag = "invitations",
+    operation_id = "accept",
+    security(()),
+    request_body = AcceptBody,
+    responses((status = 201, description = "The account", body = CreatedAccount))
+)]
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     call.check_attempt_limit()?;
-    let AcceptBody { secret, login, name, phone, password } = body.read().map_err(|failure| call.problem(failure))?;
+    let AcceptBody { secret, login, name, phone, password } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
     let secret_copy = secret.clone();
     let password_copy = password.clone();
     let user_copy = new_user.clone();
-    call.query_anonymous_value(move |ctx| Ok(join::validate_request(ctx, &secret_copy, Some(&user_copy), &password_copy)?))
-        .await?;
+    call.query_anonymous_value(move |ctx| {
+        Ok(join::validate_request(ctx, &secret_copy, Some(&user_copy), &password_copy)?)
+    })
+    .await?;
     let password_hash = call.hash_password(password).await?;
     let account = call
-        .write_anonymous_value(move |ctx| Ok(join::create_account(ctx, &secret, new_user.clone(), password_hash.clone())?))
+        .write_anonymous_value(move |ctx| {
+            Ok(join::create_account(ctx, &secret, new_user.clone(), password_hash.clone())?)
+        })
         .await?;
-    let response = reply::json(201, &CreatedAccount { account }).map_err(|failure| call.problem(failure))?;
+    let response =
+        reply::json(201, &CreatedAccount { account }).map_err(|failure| call.problem(failure))?;
     Ok(reply::send(response))
 }
 
 /// Set a new password through a link.
 ///
 /// Ends all sessions of the account, forgets its browsers and revokes its tokens.
-#[utoipa::path(post, path = "/api/v1/invitations/reset",
-    tag = "invitations", operation_id = "reset", security(()), request_body = ResetBody, responses((status = 204, description = "Changed")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/invitations/reset",
+    tag = "invitations",
+    operation_id = "reset",
+    security(()),
+    request_body = ResetBody,
+    responses((status = 204, description = "Changed"))
+)]
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
     let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
     let secret_copy = secret.clone();
     let password_copy = password.clone();
-    call.query_anonymous_value(move |ctx| Ok(join::validate_request(ctx, &secret_copy, None, &password_copy)?)).await?;
+    call.query_anonymous_value(move |ctx| {
+        Ok(join::validate_request(ctx, &secret_copy, None, &password_copy)?)
+    })
+    .await?;
     let password_hash = call.hash_password(password).await?;
-    call.write_anonymous_value(move |ctx| Ok(join::reset_password(ctx, &secret, &password_hash)?)).await?;
+    call.write_anonymous_value(move |ctx| Ok(join::reset_password(ctx, &secret, &password_hash)?))
+        .await?;
     Ok(reply::send(reply::no_content()))
 }
 
 /// Get the details of a one-time link.
 ///
-/// This does not consume the link. It also works for an invalid link, so the holder knows whom to ask for a new one.
-#[utoipa::path(post, path = "/api/v1/invitations/look",
-    tag = "invitations", operation_id = "look_at_link", security(()), request_body = LinkBody,
-    responses((status = 200, description = "The link", body = LinkDetails)))]
+/// This does not consume the link. It also works for an invalid link, so the holder knows whom to
+/// ask for a new one.
+#[utoipa::path(
+    post,
+    path = "/api/v1/invitations/look",
+    tag = "invitations",
+    operation_id = "look_at_link",
+    security(()),
+    request_body = LinkBody,
+    responses((status = 200, description = "The link", body = LinkDetails))
+)]
 async fn look_at_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
@@ -174,8 +209,14 @@ async fn look_at_link(call: Call, body: Body<LinkBody>) -> Answer {
 }
 
 /// Give the caller's account the role that a link grants.
-#[utoipa::path(post, path = "/api/v1/invitations/join",
-    tag = "invitations", operation_id = "join_in", request_body = LinkBody, responses((status = 204, description = "Changed")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/invitations/join",
+    tag = "invitations",
+    operation_id = "join_in",
+    request_body = LinkBody,
+    responses((status = 204, description = "Changed"))
+)]
 async fn join_community(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {

@@ -23,11 +23,13 @@ struct Me {
     /// Whether this is an operator's account.
     operator: bool,
     roles: Vec<CommunityRole>,
-    /// The communities in which the account answers for the property company. Missing if there are none.
+    /// The communities in which the account answers for the property company. Missing if there are
+    /// none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     company_of: Vec<ServedCommunity>,
-    /// The offices on whose staff the account is. It supervises their communities, which `roles` does not list.
+    /// The offices on whose staff the account is. It supervises their communities, which `roles`
+    /// does not list.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     offices: Vec<OfficeView>,
@@ -59,12 +61,13 @@ pub(crate) struct Profile {
     /// The name that colleagues see.
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A mobile number. Leave it out to have none stored, which is refused while the second factor is on.
+    /// A mobile number. Leave it out to have none stored, which is refused while the second factor
+    /// is on.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     phone: Option<Zeroizing<String>>,
-    /// To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent to the old number, if there is
-    /// one. It is never in a reply.
+    /// To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
+    /// to the old number, if there is one. It is never in a reply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     code: Option<Zeroizing<String>>,
@@ -89,16 +92,25 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get the caller's account and roles.
-#[utoipa::path(get, path = "/api/v1/me",
-    tag = "me", operation_id = "show", responses((status = 200, description = "The account", body = Me)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me",
+    tag = "me",
+    operation_id = "show",
+    responses((status = 200, description = "The account", body = Me))
+)]
 fn show_account(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
         let (_, account) = access::authenticate(ctx, &caller.session)?;
         let roles = me::roles(ctx, caller)?;
-        let roles =
-            roles.into_iter().map(|row| CommunityRole { community: row.community, role: row.role, buildings: row.buildings });
+        let roles = roles.into_iter().map(|row| CommunityRole {
+            community: row.community,
+            role: row.role,
+            buildings: row.buildings,
+        });
         let served = company::list_communities(ctx, caller)?.into_iter();
-        let company_of = served.map(|row| ServedCommunity { community: row.id, name: row.name }).collect();
+        let company_of =
+            served.map(|row| ServedCommunity { community: row.id, name: row.name }).collect();
         let me = Me {
             id: account.id,
             login: account.login,
@@ -113,12 +125,24 @@ fn show_account(call: Call) -> PendingAnswer {
 }
 
 fn profile_reply((me::Profile { name, phone }, version): (me::Profile, i64)) -> Result<Reply> {
-    Ok(reply::with_version(reply::json(200, &Profile { name, phone, code: None, new_phone_code: None })?, version))
+    Ok(reply::with_version(
+        reply::json(200, &Profile { name, phone, code: None, new_phone_code: None })?,
+        version,
+    ))
 }
 
 /// Get the caller's name and phone number.
-#[utoipa::path(get, path = "/api/v1/me/profile",
-    tag = "me", responses((status = 200, description = "The profile", body = Profile, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/profile",
+    tag = "me",
+    responses((
+        status = 200,
+        description = "The profile",
+        body = Profile,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_profile(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| profile_reply(me::get_profile(ctx, caller)?))
 }
@@ -126,9 +150,14 @@ fn show_profile(call: Call) -> PendingAnswer {
 /// Change the caller's name and phone number.
 ///
 /// The audit log of each community in which the caller has a role records the change.
-#[utoipa::path(put, path = "/api/v1/me/profile",
-    tag = "me", params(("If-Match" = String, Header, description = "The ETag read last")), request_body = Profile,
-    responses((status = 200, description = "Changed", body = Profile, headers(("ETag" = String)))))]
+#[utoipa::path(
+    put,
+    path = "/api/v1/me/profile",
+    tag = "me",
+    params(("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = Profile,
+    responses((status = 200, description = "Changed", body = Profile, headers(("ETag" = String))))
+)]
 fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
@@ -144,22 +173,35 @@ fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
 
 /// Change the caller's password.
 ///
-/// Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay valid.
-#[utoipa::path(put, path = "/api/v1/me/password",
-    tag = "me", request_body = NewPassword, responses((status = 204, description = "Changed")))]
+/// Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+/// valid.
+#[utoipa::path(
+    put,
+    path = "/api/v1/me/password",
+    tag = "me",
+    request_body = NewPassword,
+    responses((status = 204, description = "Changed"))
+)]
 async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
-    let account = call.write_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1)).await?;
+    let account = call
+        .write_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1))
+        .await?;
     call.check_attempt_limit()?;
     let NewPassword { old, password } = body.read().map_err(|failure| call.problem(failure))?;
     let new_password = Password::new(password);
     new_password.validate(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
     let login = account.login.clone();
     let origin = read_origin(&call);
-    let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
+    let attempt = call
+        .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
+        .await?;
     let is_valid = call.check_password(Password::new(old), attempt.password_hash.clone()).await?;
-    let new_hash = if is_valid { call.hash_password(new_password.into()).await? } else { String::new() };
+    let new_hash =
+        if is_valid { call.hash_password(new_password.into()).await? } else { String::new() };
     let result = call
-        .write_signed_in_value(move |ctx, caller| Ok(session::change_password(ctx, caller, &attempt, is_valid, &new_hash)?))
+        .write_signed_in_value(move |ctx, caller| {
+            Ok(session::change_password(ctx, caller, &attempt, is_valid, &new_hash)?)
+        })
         .await?;
     result.map_err(|refusal| call.problem(refusal.into()))?;
     Ok(reply::send(reply::no_content()))

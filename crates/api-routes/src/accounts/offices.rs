@@ -6,8 +6,8 @@ use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::views::offices::OfficeView;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Router, add_routes,
+    Answer, Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams,
+    PendingAnswer, QueryParams, Result, Router, add_routes,
 };
 use yepiao_flows::Right;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -74,7 +74,8 @@ struct OfficeStaffMember {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOfficeInvitation {
-    /// The invited person's name. It is only a label: anyone who has the link can use it under any name.
+    /// The invited person's name. It is only a label: anyone who has the link can use it under any
+    /// name.
     #[schema(max_length = 40)]
     name: Option<String>,
 }
@@ -97,7 +98,12 @@ struct OfficeAssignment {
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_offices, create_office, show_office, update_office);
     add_routes!(router, list_office_staff, remove_office_staff, create_office_reset_link);
-    add_routes!(router, create_office_invitation, list_office_invitations, withdraw_office_invitation);
+    add_routes!(
+        router,
+        create_office_invitation,
+        list_office_invitations,
+        withdraw_office_invitation
+    );
     add_routes!(router, list_offices_above, assign_office, leave_office);
 }
 
@@ -107,38 +113,73 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 
 /// List offices.
 ///
-/// Returns those on whose staff the caller is, and the street offices of the caller's districts. Operators get all.
-#[utoipa::path(get, path = "/api/v1/offices",
-    tag = "offices", params(PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>))))]
+/// Returns those on whose staff the caller is, and the street offices of the caller's districts.
+/// Operators get all.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices",
+    tag = "offices",
+    params(PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>)))
+)]
 fn list_offices(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::page(ctx, caller, &after, limit)?;
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], |row| OfficeView::from(&row)))
+        reply::json(
+            200,
+            &Page::new(rows, limit, |row| [row.id.clone()], |row| OfficeView::from(&row)),
+        )
     })
 }
 
 /// Create a street office or a district.
 ///
 /// Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/offices",
-    tag = "offices", request_body = NewOffice,
-    responses((status = 201, description = "Created", body = OfficeView, headers(("Location" = String), ("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices",
+    tag = "offices",
+    request_body = NewOffice,
+    responses((
+        status = 201,
+        description = "Created",
+        body = OfficeView,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
 fn create_office(call: Call, body: Body<NewOffice>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let NewOffice { kind, name, district, address } = body.read()?;
-        let office = offices::create(ctx, caller, fields::parse_enum("kind", &kind)?, OfficeInput { name, district, address })?;
-        Ok(reply::with_header(office_reply(201, &office)?, "Location", format!("/api/v1/offices/{}", office.id)))
+        let office = offices::create(
+            ctx,
+            caller,
+            fields::parse_enum("kind", &kind)?,
+            OfficeInput { name, district, address },
+        )?;
+        Ok(reply::with_header(
+            office_reply(201, &office)?,
+            "Location",
+            format!("/api/v1/offices/{}", office.id),
+        ))
     })
 }
 
 /// Get an office.
-#[utoipa::path(get, path = "/api/v1/offices/{office}",
-    tag = "offices", params(OfficePath),
-    responses((status = 200, description = "The office", body = OfficeView, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}",
+    tag = "offices",
+    params(OfficePath),
+    responses((
+        status = 200,
+        description = "The office",
+        body = OfficeView,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_office(call: Call, path: PathParams<OfficePath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
@@ -149,33 +190,60 @@ fn show_office(call: Call, path: PathParams<OfficePath>) -> PendingAnswer {
 /// Change an office's name, district or address.
 ///
 /// Only operators may do this.
-#[utoipa::path(put, path = "/api/v1/offices/{office}",
-    tag = "offices", params(OfficePath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/offices/{office}",
+    tag = "offices",
+    params(OfficePath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = OfficeUpdate,
-    responses((status = 200, description = "Changed", body = OfficeView, headers(("ETag" = String)))))]
-fn update_office(call: Call, path: PathParams<OfficePath>, body: Body<OfficeUpdate>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Changed",
+        body = OfficeView,
+        headers(("ETag" = String))
+    ))
+)]
+fn update_office(
+    call: Call,
+    path: PathParams<OfficePath>,
+    body: Body<OfficeUpdate>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let access = access::authorize_office(ctx, caller, &path.office)?;
         let version = version?;
         let OfficeUpdate { name, district, address } = body.read()?;
-        let office = offices::update(ctx, &access, version, OfficeInput { name, district, address })?;
+        let office =
+            offices::update(ctx, &access, version, OfficeInput { name, district, address })?;
         office_reply(200, &office)
     })
 }
 
 /// List an office's staff.
-#[utoipa::path(get, path = "/api/v1/offices/{office}/staff",
-    tag = "offices", params(OfficePath, PageQuery),
-    responses((status = 200, description = "A page, ordered by account", body = inline(Page<OfficeStaffMember>))))]
-fn list_office_staff(call: Call, path: PathParams<OfficePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/staff",
+    tag = "offices",
+    params(OfficePath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account",
+        body = inline(Page<OfficeStaffMember>)
+    ))
+)]
+fn list_office_staff(
+    call: Call,
+    path: PathParams<OfficePath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, &access, &after, limit)?;
-        let to_view = |OfficeAccount { id, login, name }| OfficeStaffMember { account: id, login, name };
+        let to_view =
+            |OfficeAccount { id, login, name }| OfficeStaffMember { account: id, login, name };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_view))
     })
 }
@@ -183,8 +251,13 @@ fn list_office_staff(call: Call, path: PathParams<OfficePath>, page: QueryParams
 /// Take an account off an office's staff.
 ///
 /// This takes effect immediately in all its estates. Only operators may do this.
-#[utoipa::path(delete, path = "/api/v1/offices/{office}/staff/{account}",
-    tag = "offices", params(OfficeAccountPath), responses((status = 204, description = "Removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/offices/{office}/staff/{account}",
+    tag = "offices",
+    params(OfficeAccountPath),
+    responses((status = 204, description = "Removed"))
+)]
 fn remove_office_staff(call: Call, path: PathParams<OfficeAccountPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
@@ -196,14 +269,22 @@ fn remove_office_staff(call: Call, path: PathParams<OfficeAccountPath>) -> Pendi
 /// Create a password reset link for somebody of an office's staff.
 ///
 /// Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/offices/{office}/staff/{account}/reset",
-    tag = "offices", params(OfficeAccountPath), responses((status = 201, description = "The link", body = Link)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/staff/{account}/reset",
+    tag = "offices",
+    params(OfficeAccountPath),
+    responses((status = 201, description = "The link", body = Link))
+)]
 async fn create_office_reset_link(call: Call, path: PathParams<OfficeAccountPath>) -> Answer {
     let service = call.shared_service();
     let account = path.account.clone();
     let link = call.write_signed_in_reply(NO_BODY, move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        reply::json(201, &Link::new(&service, invite::create_office_reset(ctx, &access, &path.account)?))
+        reply::json(
+            201,
+            &Link::new(&service, invite::create_office_reset(ctx, &access, &path.account)?),
+        )
     });
     staff_sms::send_reset_link(&call, link.await?, account).await
 }
@@ -211,39 +292,67 @@ async fn create_office_reset_link(call: Call, path: PathParams<OfficeAccountPath
 /// Invite somebody to an office's staff.
 ///
 /// They become a supervisor of all its estates, also of later ones. Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/offices/{office}/invitations",
-    tag = "offices", params(OfficePath), request_body = NewOfficeInvitation,
-    responses((status = 201, description = "The link", body = Link)))]
-fn create_office_invitation(call: Call, path: PathParams<OfficePath>, body: Body<NewOfficeInvitation>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/invitations",
+    tag = "offices",
+    params(OfficePath),
+    request_body = NewOfficeInvitation,
+    responses((status = 201, description = "The link", body = Link))
+)]
+fn create_office_invitation(
+    call: Call,
+    path: PathParams<OfficePath>,
+    body: Body<NewOfficeInvitation>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        reply::json(201, &Link::new(&service, invite::create_for_office(ctx, &access, body.read()?.name)?))
+        reply::json(
+            201,
+            &Link::new(&service, invite::create_for_office(ctx, &access, body.read()?.name)?),
+        )
     })
 }
 
 /// List an office's invitations, without their links.
 ///
 /// Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/offices/{office}/invitations",
-    tag = "offices", params(OfficePath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>))))]
-fn list_office_invitations(call: Call, path: PathParams<OfficePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/invitations",
+    tag = "offices",
+    params(OfficePath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
+)]
+fn list_office_invitations(
+    call: Call,
+    path: PathParams<OfficePath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = invite::office_page(ctx, &access, &after, limit)?;
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
+        reply::json(
+            200,
+            &Page::new(rows, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)),
+        )
     })
 }
 
 /// Withdraw an office's unused invitation.
 ///
 /// Only operators may do this.
-#[utoipa::path(delete, path = "/api/v1/offices/{office}/invitations/{invitation}",
-    tag = "offices", params(OfficeInvitationPath), responses((status = 204, description = "Withdrawn")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/offices/{office}/invitations/{invitation}",
+    tag = "offices",
+    params(OfficeInvitationPath),
+    responses((status = 204, description = "Withdrawn"))
+)]
 fn withdraw_office_invitation(call: Call, path: PathParams<OfficeInvitationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
@@ -253,21 +362,41 @@ fn withdraw_office_invitation(call: Call, path: PathParams<OfficeInvitationPath>
 }
 
 /// Get the offices whose staff supervise a community.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/office",
-    tag = "offices", params(CommunityPath), responses((status = 200, description = "The offices", body = OfficesAbove)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    responses((status = 200, description = "The offices", body = OfficesAbove))
+)]
 fn list_offices_above(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        reply::json(200, &OfficesAbove { offices: offices::list_above(ctx, &access)?.iter().map(OfficeView::from).collect() })
+        reply::json(
+            200,
+            &OfficesAbove {
+                offices: offices::list_above(ctx, &access)?.iter().map(OfficeView::from).collect(),
+            },
+        )
     })
 }
 
 /// Put a community into a street office.
 ///
 /// The staff of its earlier office lose their access immediately. Only operators may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/office",
-    tag = "offices", params(CommunityPath), request_body = OfficeAssignment, responses((status = 204, description = "Changed")))]
-fn assign_office(call: Call, path: PathParams<CommunityPath>, body: Body<OfficeAssignment>) -> PendingAnswer {
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    request_body = OfficeAssignment,
+    responses((status = 204, description = "Changed"))
+)]
+fn assign_office(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<OfficeAssignment>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         access::require_operator(caller)?;
@@ -279,8 +408,13 @@ fn assign_office(call: Call, path: PathParams<CommunityPath>, body: Body<OfficeA
 /// Take a community out of its street office.
 ///
 /// Only operators may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/office",
-    tag = "offices", params(CommunityPath), responses((status = 204, description = "It belongs to no office")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    responses((status = 204, description = "It belongs to no office"))
+)]
 fn leave_office(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;

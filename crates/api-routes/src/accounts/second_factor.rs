@@ -19,7 +19,8 @@ const MAX_CODE_LEN: usize = 40;
 /// How the caller's account is protected.
 #[derive(Serialize, ToSchema)]
 struct AccountSecurity {
-    /// Whether the second factor is on. Then a new browser, a new phone number and a new token each need a code.
+    /// Whether the second factor is on. Then a new browser, a new phone number and a new token each
+    /// need a code.
     needs_code: bool,
     /// How many other sessions the account has.
     other_sessions: i64,
@@ -29,7 +30,8 @@ struct AccountSecurity {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct OwnCodeRequest {
-    /// The number that is to replace the account's. Leave it out for a code to the number that the account has.
+    /// The number that is to replace the account's. Leave it out for a code to the number that the
+    /// account has.
     #[serde(default)]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     phone: Option<Zeroizing<String>>,
@@ -46,7 +48,8 @@ struct SecondFactorState {
     obstacle: Option<BilingualText>,
     /// How many accounts have no phone. While it is on, each names one at its next sign-in.
     accounts_without_phone: i64,
-    /// The logins that a program has used with a password in the last 30 days, and that have no token. At most 50.
+    /// The logins that a program has used with a password in the last 30 days, and that have no
+    /// token. At most 50.
     programs: Vec<String>,
 }
 
@@ -66,8 +69,12 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get how the caller's account is protected.
-#[utoipa::path(get, path = "/api/v1/me/security",
-    tag = "me", responses((status = 200, description = "The state", body = AccountSecurity)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/security",
+    tag = "me",
+    responses((status = 200, description = "The state", body = AccountSecurity))
+)]
 fn show_security(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
         let needs_code = second_factor::is_on(ctx)?;
@@ -78,10 +85,15 @@ fn show_security(call: Call) -> PendingAnswer {
 
 /// Send the caller a code.
 ///
-/// While the second factor is on, a new phone number and a new token need one. An operator also needs one to turn it on or off. A
-/// phone gets one code a minute and ten a day.
-#[utoipa::path(post, path = "/api/v1/me/codes",
-    tag = "me", request_body = OwnCodeRequest, responses((status = 201, description = "Sent", body = StaffCodeSent)))]
+/// While the second factor is on, a new phone number and a new token need one. An operator also
+/// needs one to turn it on or off. A phone gets one code a minute and ten a day.
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/codes",
+    tag = "me",
+    request_body = OwnCodeRequest,
+    responses((status = 201, description = "Sent", body = StaffCodeSent))
+)]
 async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
     let bytes = body.raw_bytes();
     if let Some(stored_reply) = call.find_stored_reply(bytes.clone()).await? {
@@ -90,7 +102,11 @@ async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
     let recipient = call
         .query_signed_in_value(move |ctx, caller| {
             let OwnCodeRequest { phone } = body.read()?;
-            Ok(second_factor::find_own_recipient(ctx, caller, phone.as_deref().map(String::as_str))?)
+            Ok(second_factor::find_own_recipient(
+                ctx,
+                caller,
+                phone.as_deref().map(String::as_str),
+            )?)
         })
         .await?;
     let sent = staff_sms::send_code(&call, recipient).await?;
@@ -98,16 +114,22 @@ async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
 }
 
 fn state_reply(ctx: &mut Context<'_>, service: &Service) -> Result<Reply> {
-    let second_factor::Readiness { is_on, accounts_without_phone, programs } = second_factor::load_readiness(ctx)?;
-    let obstacle = service.sms().check_can_send(StaffText::Code).err().map(|SmsFault(words)| words.into());
+    let second_factor::Readiness { is_on, accounts_without_phone, programs } =
+        second_factor::load_readiness(ctx)?;
+    let obstacle =
+        service.sms().check_can_send(StaffText::Code).err().map(|SmsFault(words)| words.into());
     reply::json(200, &SecondFactorState { is_on, obstacle, accounts_without_phone, programs })
 }
 
 /// Get the state of the second factor.
 ///
 /// Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/system/second-factor",
-    tag = "system", responses((status = 200, description = "The state", body = SecondFactorState)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/second-factor",
+    tag = "system",
+    responses((status = 200, description = "The state", body = SecondFactorState))
+)]
 fn show_second_factor(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
@@ -118,9 +140,15 @@ fn show_second_factor(call: Call) -> PendingAnswer {
 
 /// Turn the second factor on or off.
 ///
-/// It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go on. Only operators may do this.
-#[utoipa::path(put, path = "/api/v1/system/second-factor",
-    tag = "system", request_body = SecondFactorSwitch, responses((status = 200, description = "The state", body = SecondFactorState)))]
+/// It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
+/// on. Only operators may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/system/second-factor",
+    tag = "system",
+    request_body = SecondFactorSwitch,
+    responses((status = 200, description = "The state", body = SecondFactorState))
+)]
 fn switch_second_factor(call: Call, body: Body<SecondFactorSwitch>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {

@@ -1,15 +1,17 @@
 //! Signing in, refreshing the session and signing out.
 //!
-//! The access token is kept in the page's memory and sent in the `Authorization` header. The refresh token is a cookie that
-//! scripts cannot read and that is sent only to these routes. Another site cannot set the header that a refresh requires, because
-//! CORS is disabled. In addition, `SameSite=Strict` stops browsers from sending the cookie with cross-site requests.
+//! The access token is kept in the page's memory and sent in the `Authorization` header. The
+//! refresh token is a cookie that scripts cannot read and that is sent only to these routes.
+//! Another site cannot set the header that a refresh requires, because CORS is disabled. In
+//! addition, `SameSite=Strict` stops browsers from sending the cookie with cross-site requests.
 
 use actix_web::HttpResponse;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_api::http::problem::Problem;
 use yepiao_api::http::session::{
-    COOKIE_NAME, Session, browser_cookie, browser_cookie_name, read_origin, refresh_cookie, session_response,
+    COOKIE_NAME, Session, browser_cookie, browser_cookie_name, read_origin, refresh_cookie,
+    session_response,
 };
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::staff_codes::StaffCodeSent;
@@ -72,29 +74,43 @@ async fn try_password(
         return Err(call.problem(Refusal::SignInFailed.into()));
     }
     let origin = read_origin(call);
-    let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
-    let is_valid = call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
+    let attempt = call
+        .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
+        .await?;
+    let is_valid =
+        call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
     Ok((attempt, is_valid))
 }
 
 /// Sign in.
 ///
-/// If the operator has turned the second factor on, the right password on a browser that is new to the account gets 403
-/// `sign_in_code_required`, or `phone_required` if the account has no phone. Ask for a code then, and repeat the request with it. A
-/// program sends its token as the password, and needs no code.
-#[utoipa::path(post, path = "/api/v1/sessions",
-    tag = "sessions", operation_id = "open", security(()), request_body = SignIn,
-    responses((status = 201, description = "Signed in", body = Session)))]
+/// If the operator has turned the second factor on, the right password on a browser that is new to
+/// the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
+/// Ask for a code then, and repeat the request with it. A program sends its token as the password,
+/// and needs no code.
+#[utoipa::path(
+    post,
+    path = "/api/v1/sessions",
+    tag = "sessions",
+    operation_id = "open",
+    security(()),
+    request_body = SignIn,
+    responses((status = 201, description = "Signed in", body = Session))
+)]
 async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     call.check_attempt_limit()?;
-    let SignIn { login, password, code, phone, remember } = body.read().map_err(|failure| call.problem(failure))?;
+    let SignIn { login, password, code, phone, remember } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let refuse = |refusal: Refusal| call.problem(refusal.into());
     if program_tokens::has_prefix(&password) {
         let login = login.clone();
         let token = password.clone();
         let origin = read_origin(&call);
-        let opened =
-            call.write_anonymous_value(move |ctx| Ok(program_tokens::open_session(ctx, &login, &token, &origin)?)).await?;
+        let opened = call
+            .write_anonymous_value(move |ctx| {
+                Ok(program_tokens::open_session(ctx, &login, &token, &origin)?)
+            })
+            .await?;
         if let Some(tokens) = opened {
             return session_response(&call, tokens.map_err(refuse)?);
         }
@@ -103,59 +119,102 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     let browser_secret = call.cookie(&cookie_name).map(Zeroizing::new);
     let proof = SecondProof { browser_secret, code, phone, remembers: remember.unwrap_or(true) };
     let (attempt, is_valid) = try_password(&call, login, password).await?;
-    let opened = call.write_anonymous_value(move |ctx| Ok(sign_in::finish(ctx, &attempt, is_valid, &proof)?)).await?;
+    let opened = call
+        .write_anonymous_value(move |ctx| Ok(sign_in::finish(ctx, &attempt, is_valid, &proof)?))
+        .await?;
     let (tokens, new_browser) = opened.map_err(refuse)?;
     let mut response = session_response(&call, tokens)?;
     if let Some(browser) = new_browser {
-        response.add_cookie(&browser_cookie(&call, cookie_name, &browser)).map_err(|_| call.problem(Code::Internal.into()))?;
+        response
+            .add_cookie(&browser_cookie(&call, cookie_name, &browser))
+            .map_err(|_| call.problem(Code::Internal.into()))?;
     }
     Ok(response)
 }
 
 /// Send a code to sign in with.
 ///
-/// It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and ten a day.
-#[utoipa::path(post, path = "/api/v1/sessions/codes",
-    tag = "sessions", security(()), request_body = SignInCodeRequest,
-    responses((status = 201, description = "Sent", body = StaffCodeSent)))]
+/// It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
+/// ten a day.
+#[utoipa::path(
+    post,
+    path = "/api/v1/sessions/codes",
+    tag = "sessions",
+    security(()),
+    request_body = SignInCodeRequest,
+    responses((status = 201, description = "Sent", body = StaffCodeSent))
+)]
 async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let SignInCodeRequest { login, password, phone } = body.read().map_err(|failure| call.problem(failure))?;
+    let SignInCodeRequest { login, password, phone } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let (attempt, is_valid) = try_password(&call, login, password).await?;
     let recipient = call
         .write_anonymous_value(move |ctx| {
-            Ok(second_factor::find_sign_in_recipient(ctx, &attempt, is_valid, phone.as_deref().map(String::as_str))?)
+            Ok(second_factor::find_sign_in_recipient(
+                ctx,
+                &attempt,
+                is_valid,
+                phone.as_deref().map(String::as_str),
+            )?)
         })
         .await?;
-    let sent = staff_sms::send_code(&call, recipient.map_err(|refusal| call.problem(refusal.into()))?).await?;
+    let sent =
+        staff_sms::send_code(&call, recipient.map_err(|refusal| call.problem(refusal.into()))?)
+            .await?;
     Ok(reply::send(reply::json(201, &sent).map_err(|failure| call.problem(failure))?))
 }
 
 /// Refresh the session.
 ///
 /// Returns a new access token, and a new cookie that replaces the one used.
-#[utoipa::path(post, path = "/api/v1/sessions/refresh",
-    tag = "sessions", operation_id = "refresh", security(()),
-    params(("Yepiao-Session" = String, Header, description = "Always `refresh`. Pages of other sites cannot send this header"),
-        ("Yepiao-Attempt" = Option<String>, Header, nullable = false, description = "A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated")),
-    responses((status = 201, description = "Continued", body = Session)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/sessions/refresh",
+    tag = "sessions",
+    operation_id = "refresh",
+    security(()),
+    params(
+        (
+            "Yepiao-Session" = String,
+            Header,
+            description = "Always `refresh`. Pages of other sites cannot send this header"
+        ),
+        (
+            "Yepiao-Attempt" = Option<String>,
+            Header,
+            nullable = false,
+            description = "A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated"
+        )
+    ),
+    responses((status = 201, description = "Continued", body = Session))
+)]
 async fn refresh_session(call: Call) -> Answer {
     if call.header("yepiao-session") != Some("refresh") {
         return Err(call.problem(Code::NoRefreshHeader.into()));
     }
     call.check_attempt_limit()?;
-    let Some(secret) = call.cookie(COOKIE_NAME) else { return Err(call.problem(Refusal::SessionEnded.into())) };
+    let Some(secret) = call.cookie(COOKIE_NAME) else {
+        return Err(call.problem(Refusal::SessionEnded.into()));
+    };
     let secret = Zeroizing::new(secret);
     let key = call.header("yepiao-attempt").filter(|key| !key.is_empty()).map(str::to_owned);
-    let tokens = call.write_anonymous_value(move |ctx| Ok(session::refresh(ctx, &secret, key.as_deref())?)).await?;
+    let tokens = call
+        .write_anonymous_value(move |ctx| Ok(session::refresh(ctx, &secret, key.as_deref())?))
+        .await?;
     session_response(&call, tokens.map_err(|refusal| call.problem(refusal.into()))?)
 }
 
 /// Sign out.
 ///
 /// The session's tokens become invalid.
-#[utoipa::path(delete, path = "/api/v1/sessions/current",
-    tag = "sessions", operation_id = "close", responses((status = 204, description = "Signed out")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/sessions/current",
+    tag = "sessions",
+    operation_id = "close",
+    responses((status = 204, description = "Signed out"))
+)]
 async fn end_session(call: Call) -> Answer {
     call.write_signed_in_value(|ctx, caller| Ok(session::end(ctx, caller)?)).await?;
     let mut response = HttpResponse::NoContent();

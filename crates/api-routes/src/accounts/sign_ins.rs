@@ -4,7 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Call, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Router, SearchQuery, add_routes, to_rfc3339,
+    Call, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Router, SearchQuery,
+    add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEvent};
@@ -17,7 +18,8 @@ struct SignInEntry {
     id: String,
     #[schema(format = DateTime)]
     at: String,
-    /// What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+    /// What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
+    /// may be added later.
     event: SignInEvent,
     /// Missing if no account has the login that was typed.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -36,7 +38,16 @@ struct SignInEntry {
 }
 
 impl From<LoggedSignIn> for SignInEntry {
-    fn from(LoggedSignIn { id, at, event, login, origin: Origin { address, client }, is_current }: LoggedSignIn) -> Self {
+    fn from(
+        LoggedSignIn {
+            id,
+            at,
+            event,
+            login,
+            origin: Origin { address, client },
+            is_current
+        }: LoggedSignIn,
+    ) -> Self {
         Self { id, at: to_rfc3339(at), event, login, address, client, current: is_current }
     }
 }
@@ -52,8 +63,17 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
 /// List the sign-ins, failures and lock-outs of the caller's account.
 ///
 /// They are kept for six months.
-#[utoipa::path(get, path = "/api/v1/me/sign-ins",
-    tag = "me", params(PageQuery), responses((status = 200, description = "A page, newest first", body = inline(Page<SignInEntry>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/sign-ins",
+    tag = "me",
+    params(PageQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<SignInEntry>)
+    ))
+)]
 fn list_own_sign_ins(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let [before] = query.after_key()?;
@@ -64,8 +84,14 @@ fn list_own_sign_ins(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer
 
 /// End the caller's other sessions.
 ///
-/// The account's other browsers are forgotten too, so they need a code again. Tokens of programs stay valid.
-#[utoipa::path(delete, path = "/api/v1/me/other-sessions", tag = "me", responses((status = 204, description = "Ended")))]
+/// The account's other browsers are forgotten too, so they need a code again. Tokens of programs
+/// stay valid.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/other-sessions",
+    tag = "me",
+    responses((status = 204, description = "Ended"))
+)]
 fn end_other_sessions(call: Call) -> PendingAnswer {
     call.write_signed_in(NO_BODY, |ctx, caller| {
         session::end_others(ctx, caller)?;
@@ -76,9 +102,17 @@ fn end_other_sessions(call: Call) -> PendingAnswer {
 /// List the sign-ins, failures and lock-outs of all accounts.
 ///
 /// With `q`, only those of the account that has exactly this login. Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/system/sign-ins",
-    tag = "system", params(SearchQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<SignInEntry>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/sign-ins",
+    tag = "system",
+    params(SearchQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<SignInEntry>)
+    ))
+)]
 fn list_sign_ins(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::require_operator(caller)?;

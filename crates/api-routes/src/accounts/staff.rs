@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Router, add_routes,
 };
 use yepiao_flows::Error;
 use yepiao_flows::accounts::roles::{Right, Role};
@@ -81,9 +82,10 @@ struct RoleView {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewInvitation {
-    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-    /// or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
-    /// invite a `chair`, unless it has a committee that is able to work.
+    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
+    /// `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
+    /// assigned to it. The staff of the community's office can invite a `chair`, unless it has a
+    /// committee that is able to work.
     #[schema(example = "canvasser")]
     role: String,
     /// The buildings to assign if the role is `canvasser`.
@@ -93,7 +95,8 @@ struct NewInvitation {
     /// Whether the person works for the property management company.
     #[serde(default)]
     property_staff: bool,
-    /// The invited person's name. It is only a label: anyone who has the link can use it under any name.
+    /// The invited person's name. It is only a label: anyone who has the link can use it under any
+    /// name.
     #[schema(max_length = 40, nullable = false)]
     name: Option<String>,
 }
@@ -145,10 +148,23 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 /// List the staff.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/staff",
-    tag = "staff", operation_id = "list", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, ordered by account and role", body = inline(Page<StaffMember>))))]
-fn list_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/staff",
+    tag = "staff",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account and role",
+        body = inline(Page<StaffMember>)
+    ))
+)]
+fn list_staff(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let limit = page.fetch_limit()?;
@@ -163,7 +179,9 @@ fn list_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
             property_staff: row.membership.property_staff,
             version: row.membership.version,
         };
-        let key = |row: &StaffRow| [row.membership.account_id.clone(), row.membership.role.as_str().to_owned()];
+        let key = |row: &StaffRow| {
+            [row.membership.account_id.clone(), row.membership.role.as_str().to_owned()]
+        };
         reply::json(200, &Page::new(records, limit, key, to_item))
     })
 }
@@ -171,11 +189,23 @@ fn list_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
 /// Assign buildings to a canvasser.
 ///
 /// Replaces the buildings assigned earlier. Only the chair may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
-    tag = "staff", operation_id = "assign", params(RolePath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
+    tag = "staff",
+    operation_id = "assign",
+    params(
+        RolePath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = Assignment,
-    responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String)))))]
-fn assign_buildings(call: Call, path: PathParams<RolePath>, body: Body<Assignment>) -> PendingAnswer {
+    responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String))))
+)]
+fn assign_buildings(
+    call: Call,
+    path: PathParams<RolePath>,
+    body: Body<Assignment>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
@@ -190,9 +220,17 @@ fn assign_buildings(call: Call, path: PathParams<RolePath>, body: Body<Assignmen
 /// Remove a role.
 ///
 /// This takes effect immediately. The caller must be allowed to grant the role.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
-    tag = "staff", operation_id = "remove", params(RolePath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
-    responses((status = 204, description = "Removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
+    tag = "staff",
+    operation_id = "remove",
+    params(
+        RolePath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
+    responses((status = 204, description = "Removed"))
+)]
 fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -206,9 +244,15 @@ fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
 /// Get a staff member's phone number.
 ///
 /// The request and its purpose are recorded in the audit log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/contact",
-    tag = "staff", operation_id = "contact", params(AccountPath), request_body = Purpose,
-    responses((status = 200, description = "The phone number", body = Contact)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/staff/{account}/contact",
+    tag = "staff",
+    operation_id = "contact",
+    params(AccountPath),
+    request_body = Purpose,
+    responses((status = 200, description = "The phone number", body = Contact))
+)]
 fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeContacts)?;
@@ -219,9 +263,16 @@ fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) ->
 
 /// Create a password reset link for a staff member.
 ///
-/// The caller must be allowed to grant every role that the account has. With the fourth set of templates, its phone is told.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/reset",
-    tag = "staff", operation_id = "reset", params(AccountPath), responses((status = 201, description = "The link", body = Link)))]
+/// The caller must be allowed to grant every role that the account has. With the fourth set of
+/// templates, its phone is told.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/staff/{account}/reset",
+    tag = "staff",
+    operation_id = "reset",
+    params(AccountPath),
+    responses((status = 201, description = "The link", body = Link))
+)]
 async fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> Answer {
     let service = call.shared_service();
     let account = path.account.clone();
@@ -234,11 +285,22 @@ async fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> Answer 
 
 /// Invite somebody to take a role.
 ///
-/// An operator who is also the chair can accept the link with their own account through `POST /api/v1/invitations/join`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/invitations",
-    tag = "staff", operation_id = "invite_somebody", params(CommunityPath), request_body = NewInvitation,
-    responses((status = 201, description = "The link", body = Link)))]
-fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<NewInvitation>) -> PendingAnswer {
+/// An operator who is also the chair can accept the link with their own account through
+/// `POST /api/v1/invitations/join`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/invitations",
+    tag = "staff",
+    operation_id = "invite_somebody",
+    params(CommunityPath),
+    request_body = NewInvitation,
+    responses((status = 201, description = "The link", body = Link))
+)]
+fn create_invitation(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewInvitation>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
@@ -247,29 +309,51 @@ fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<New
             invite::create_for_company(ctx, &access, &buildings, name)?
         } else {
             let role = fields::parse_enum("role", &role)?;
-            invite::create_for_role(ctx, &access, invite::RoleOffer { role, buildings, property_staff, name })?
+            invite::create_for_role(
+                ctx,
+                &access,
+                invite::RoleOffer { role, buildings, property_staff, name },
+            )?
         };
         reply::json(201, &Link::new(&service, invitation))
     })
 }
 
 /// List invitations, without their links.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/invitations",
-    tag = "staff", operation_id = "invitations", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>))))]
-fn list_invitations(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/invitations",
+    tag = "staff",
+    operation_id = "invitations",
+    params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
+)]
+fn list_invitations(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let records = invite::page(ctx, &access, &after, limit)?;
-        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
+        reply::json(
+            200,
+            &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)),
+        )
     })
 }
 
 /// Withdraw an unused invitation.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/invitations/{invitation}",
-    tag = "staff", operation_id = "withdraw", params(InvitationPath), responses((status = 204, description = "Withdrawn")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/invitations/{invitation}",
+    tag = "staff",
+    operation_id = "withdraw",
+    params(InvitationPath),
+    responses((status = 204, description = "Withdrawn"))
+)]
 fn withdraw_invitation(call: Call, path: PathParams<InvitationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;

@@ -6,7 +6,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::http::session::read_origin;
 use yepiao_api::{
-    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::password::Password;
@@ -41,7 +42,8 @@ struct NewProgramToken {
 #[derive(Serialize, ToSchema)]
 struct CreatedProgramToken {
     id: String,
-    /// The program sends this as the `password` of `POST /api/v1/sessions`, with the account's login.
+    /// The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
+    /// login.
     token: String,
 }
 
@@ -74,31 +76,55 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
-    reply::json(200, &Page::new(tokens, limit, |listed| [listed.token.id.clone()], ProgramToken::from))
+    reply::json(
+        200,
+        &Page::new(tokens, limit, |listed| [listed.token.id.clone()], ProgramToken::from),
+    )
 }
 
 /// Make a token for a program.
 ///
-/// The program signs in with it in the place of the password, needs no code, and has the rights of the caller's account. A token is
-/// valid until it is revoked, or until the password is set through a reset link.
-#[utoipa::path(post, path = "/api/v1/me/tokens",
-    tag = "me", request_body = NewProgramToken, responses((status = 201, description = "The token", body = CreatedProgramToken)))]
+/// The program signs in with it in the place of the password, needs no code, and has the rights of
+/// the caller's account. A token is valid until it is revoked, or until the password is set through
+/// a reset link.
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/tokens",
+    tag = "me",
+    request_body = NewProgramToken,
+    responses((status = 201, description = "The token", body = CreatedProgramToken))
+)]
 async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
-    let login = call.query_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1.login)).await?;
+    let login = call
+        .query_signed_in_value(|ctx, caller| {
+            Ok(access::authenticate(ctx, &caller.session)?.1.login)
+        })
+        .await?;
     call.check_attempt_limit()?;
-    let NewProgramToken { name, password, code } = body.read().map_err(|failure| call.problem(failure))?;
+    let NewProgramToken { name, password, code } =
+        body.read().map_err(|failure| call.problem(failure))?;
     // A stored reply keeps a quick digest of its request, so the password is left out of that.
     let request = Bytes::from(name.clone());
     if let Some(stored_reply) = call.find_stored_reply(request.clone()).await? {
         return Ok(reply::send(stored_reply));
     }
     let origin = read_origin(&call);
-    let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
-    let password_ok = call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
+    let attempt = call
+        .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
+        .await?;
+    let password_ok =
+        call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
     call.write_signed_in_or_refuse(request, move |ctx, caller| {
-        let request = TokenRequest { name: &name, attempt: &attempt, password_ok, code: code.as_deref().map(String::as_str) };
+        let request = TokenRequest {
+            name: &name,
+            attempt: &attempt,
+            password_ok,
+            code: code.as_deref().map(String::as_str),
+        };
         match program_tokens::create(ctx, caller, &request)? {
-            Ok((id, token)) => reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok),
+            Ok((id, token)) => {
+                reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok)
+            }
             Err(refusal) => Ok(Err(refusal)),
         }
     })
@@ -106,8 +132,17 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
 }
 
 /// List the valid tokens of the caller's account.
-#[utoipa::path(get, path = "/api/v1/me/tokens",
-    tag = "me", params(PageQuery), responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/tokens",
+    tag = "me",
+    params(PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<ProgramToken>)
+    ))
+)]
 fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let [after] = query.after_key()?;
@@ -119,9 +154,17 @@ fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
 /// List the valid tokens of all accounts.
 ///
 /// Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/system/tokens",
-    tag = "system", params(PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/tokens",
+    tag = "system",
+    params(PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<ProgramToken>)
+    ))
+)]
 fn list_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let [after] = query.after_key()?;
@@ -132,9 +175,15 @@ fn list_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
 
 /// Revoke a token.
 ///
-/// The sessions that it opened end at once. Everybody may revoke their own, and operators anybody's.
-#[utoipa::path(delete, path = "/api/v1/tokens/{token}",
-    tag = "me", params(TokenPath), responses((status = 204, description = "Revoked")))]
+/// The sessions that it opened end at once. Everybody may revoke their own, and operators
+/// anybody's.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/tokens/{token}",
+    tag = "me",
+    params(TokenPath),
+    responses((status = 204, description = "Revoked"))
+)]
 fn revoke_token(call: Call, path: PathParams<TokenPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         program_tokens::revoke(ctx, caller, &path.token)?;

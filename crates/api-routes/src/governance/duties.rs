@@ -1,4 +1,5 @@
-//! Routes that mark a legal duty as done (a tick) or remove the mark. `/api/v1/work` lists the duties.
+//! Routes that mark a legal duty as done (a tick) or remove the mark. `/api/v1/work` lists the
+//! duties.
 
 use serde::Deserialize;
 use yepiao_api::http::reply;
@@ -24,10 +25,15 @@ struct DutyPath {
 
 /// Mark a duty as done.
 ///
-/// The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
-/// own.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings", params(DutyPath), responses((status = 204, description = "Marked as done")))]
+/// The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
+/// lists, and each marks only its own.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
+    tag = "meetings",
+    params(DutyPath),
+    responses((status = 204, description = "Marked as done"))
+)]
 fn tick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -37,8 +43,13 @@ fn tick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
 }
 
 /// Mark a duty as not done.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings", params(DutyPath), responses((status = 204, description = "The duty is open again")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
+    tag = "meetings",
+    params(DutyPath),
+    responses((status = 204, description = "The duty is open again"))
+)]
 fn untick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;

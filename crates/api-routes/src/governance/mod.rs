@@ -1,4 +1,5 @@
-//! Routes for the work between polls: the committee, its meetings, the board, issues, lists and petitions.
+//! Routes for the work between polls: the committee, its meetings, the board, issues, lists and
+//! petitions.
 
 pub(super) mod board;
 pub(super) mod duties;

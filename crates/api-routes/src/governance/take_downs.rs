@@ -6,8 +6,8 @@ use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    to_rfc3339,
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::board::EntryKind;
 use yepiao_flows::Right;
@@ -18,7 +18,14 @@ use yepiao_flows::governance::take_downs::{self, Mark, Request, files, undo};
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, take_text_down, undo_take_down, list_take_downs, read_taken_down_text, download_taken_down_file);
+    add_routes!(
+        router,
+        take_text_down,
+        undo_take_down,
+        list_take_downs,
+        read_taken_down_text,
+        download_taken_down_file
+    );
     add_routes!(router, read_text_to_put_back);
 }
 
@@ -46,15 +53,17 @@ struct TakenDownFilePath {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTakeDown {
-    /// `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a reply to an issue.
+    /// `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
+    /// reply to an issue.
     subject: Subject,
-    /// The id of the entry, list or petition. For a comment, the id of its list. For a reply, the number of its issue.
+    /// The id of the entry, list or petition. For a comment, the id of its list. For a reply, the
+    /// number of its issue.
     #[schema(max_length = 100)]
     id: String,
     /// The number of the comment, or the position of the reply, from 1.
     number: Option<u32>,
-    /// `text` is the default, and includes the annexes. An entry and a list also take `files`, for the annexes alone. A list also
-    /// takes `everything`, for its title and questions too.
+    /// `text` is the default, and includes the annexes. An entry and a list also take `files`, for
+    /// the annexes alone. A list also takes `everything`, for its title and questions too.
     scope: Option<Scope>,
     /// The reason that everybody sees.
     ground: Option<Ground>,
@@ -78,7 +87,8 @@ struct TakeDownItem {
     subject: Subject,
     /// The id of the entry, list, petition or issue.
     subject_id: String,
-    /// The title or summary of the subject, as far as it is public. Empty for an entry whose text is down.
+    /// The title or summary of the subject, as far as it is public. Empty for an entry whose text
+    /// is down.
     title: String,
     /// The number of an entry or an issue.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -101,7 +111,17 @@ impl From<(Mark, SubjectName)> for TakeDownItem {
     fn from((mark, SubjectName { number, kind, title }): (Mark, SubjectName)) -> Self {
         let (mark, row) = (TakeDownMark::from(&mark), mark.row);
         let erase_at = row.erase_at.map(to_rfc3339);
-        Self { id: row.id, subject: row.subject, subject_id: row.subject_id, title, number, kind, part: row.part, mark, erase_at }
+        Self {
+            id: row.id,
+            subject: row.subject,
+            subject_id: row.subject_id,
+            title,
+            number,
+            kind,
+            part: row.part,
+            mark,
+            erase_at,
+        }
     }
 }
 
@@ -142,21 +162,35 @@ struct TakenDownReader {
 
 /// Take a public text down.
 ///
-/// The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors can read
-/// it for three years, and during a hold. Figures and results stay public.
+/// The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
+/// can read it for three years, and during a hold. Figures and results stay public.
 ///
-/// The chair, members, supervisors and the operator may do this. A petition's text, a list's title and a notice about the
-/// committee's members need a supervisor or operator who is not on the committee.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/take-downs",
-    tag = "notices", params(CommunityPath), request_body = NewTakeDown,
-    responses((status = 200, description = "Taken down", body = TakeDownDone)))]
-fn take_text_down(call: Call, path: PathParams<CommunityPath>, body: Body<NewTakeDown>) -> PendingAnswer {
+/// The chair, members, supervisors and the operator may do this. A petition's text, a list's title
+/// and a notice about the committee's members need a supervisor or operator who is not on the
+/// committee.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/take-downs",
+    tag = "notices",
+    params(CommunityPath),
+    request_body = NewTakeDown,
+    responses((status = 200, description = "Taken down", body = TakeDownDone))
+)]
+fn take_text_down(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewTakeDown>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
         let NewTakeDown { subject, id, number, scope, ground, reason } = body.read()?;
         let part = number.map_or(0, i64::from);
         let scope = scope.unwrap_or(Scope::Text);
-        let annexes = take_downs::take_down(ctx, &access, &Request { subject, id, part, scope, ground, reason })?;
+        let annexes = take_downs::take_down(
+            ctx,
+            &access,
+            &Request { subject, id, part, scope, ground, reason },
+        )?;
         let still_named = files::list_still_named(ctx, access.community(), annexes)?;
         reply::json(200, &TakeDownDone { still_named: convert_all(&still_named) })
     })
@@ -164,13 +198,20 @@ fn take_text_down(call: Call, path: PathParams<CommunityPath>, body: Body<NewTak
 
 /// Undo a take-down.
 ///
-/// The text and its annexes are public again, and its mark says who put them back and when. The chair and members may undo what
-/// one of them took down, for 7 days. A supervisor who is not on the committee may undo all but the operator's, and the operator
-/// only those. Otherwise the status is `403`.
+/// The text and its annexes are public again, and its mark says who put them back and when. The
+/// chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
+/// the committee may undo all but the operator's, and the operator only those. Otherwise the status
+/// is `403`.
 ///
-/// Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is erased, the status is `410`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/take-downs/{take_down}/undo",
-    tag = "notices", params(TakeDownPath), responses((status = 204, description = "The text is back")))]
+/// Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
+/// erased, the status is `410`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/take-downs/{take_down}/undo",
+    tag = "notices",
+    params(TakeDownPath),
+    responses((status = 204, description = "The text is back"))
+)]
 fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
@@ -181,50 +222,91 @@ fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
 
 /// Read the text that undoing a take-down would put back.
 ///
-/// It is refused whenever undoing would be, and with `409` once the take-down is undone. The access is recorded with the copy, and
-/// in the audit log unless the text is a petition's.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/take-downs/{take_down}/text",
-    tag = "notices", params(TakeDownPath), responses((status = 200, description = "The text", body = TextToPutBack)))]
+/// It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
+/// is recorded with the copy, and in the audit log unless the text is a petition's.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/take-downs/{take_down}/text",
+    tag = "notices",
+    params(TakeDownPath),
+    responses((status = 200, description = "The text", body = TextToPutBack))
+)]
 async fn read_text_to_put_back(call: Call, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
-        let Original { title, text, annexes, .. } = undo::load_text_and_log_access(ctx, &access, &path.take_down)?;
+        let Original { title, text, annexes, .. } =
+            undo::load_text_and_log_access(ctx, &access, &path.take_down)?;
         reply::json(200, &TextToPutBack { title, text, annexes: convert_all(&annexes) })
     });
     Ok(reply::send(reply_future.await?))
 }
 
 /// List what was taken down, as a supervisor.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/take-downs",
-    tag = "notices", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<TakeDownItem>))))]
-fn list_take_downs(call: Call, path: PathParams<CommunityPath>, query: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/take-downs",
+    tag = "notices",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<TakeDownItem>)
+    ))
+)]
+fn list_take_downs(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
         let limit = query.fetch_limit()?;
         let [before] = query.after_key()?;
         let rows = listing::list_page(ctx, &access, &before, limit)?;
-        reply::json(200, &Page::new(rows, limit, |(mark, _)| [mark.row.id.clone()], TakeDownItem::from))
+        reply::json(
+            200,
+            &Page::new(rows, limit, |(mark, _)| [mark.row.id.clone()], TakeDownItem::from),
+        )
     })
 }
 
 /// Read a text that was taken down, as a supervisor.
 ///
-/// The access is recorded with the copy, and in the audit log unless the text is a petition's. Once the copy is erased, the status
-/// is `410`.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/take-downs/{take_down}",
-    tag = "notices", params(TakeDownPath), responses((status = 200, description = "The copy", body = TakenDownText)))]
+/// The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
+/// the copy is erased, the status is `410`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/take-downs/{take_down}",
+    tag = "notices",
+    params(TakeDownPath),
+    responses((status = 200, description = "The copy", body = TakenDownText))
+)]
 async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
-        let (row, KeptCopy { original, reason, readers: readings }) = copies::load_and_log_access(ctx, &access, &path.take_down)?;
+        let (row, KeptCopy { original, reason, readers: readings }) =
+            copies::load_and_log_access(ctx, &access, &path.take_down)?;
         let mut readers = Vec::new();
         for (account, at) in readings {
-            readers.push(TakenDownReader { name: copies::load_name(ctx, &account)?, at: to_rfc3339(at) });
+            readers.push(TakenDownReader {
+                name: copies::load_name(ctx, &account)?,
+                at: to_rfc3339(at),
+            });
         }
         let taken_by = copies::load_name(ctx, row.account_id.as_deref().unwrap_or_default())?;
         let Original { title, text, annexes, frozen, .. } = original;
-        reply::json(200, &TakenDownText { title, text, annexes: convert_all(&annexes), frozen, taken_by, reason, readers })
+        reply::json(
+            200,
+            &TakenDownText {
+                title,
+                text,
+                annexes: convert_all(&annexes),
+                frozen,
+                taken_by,
+                reason,
+                readers,
+            },
+        )
     });
     Ok(reply::send(reply_future.await?))
 }
@@ -232,9 +314,17 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
 /// Download an annex that was taken down, as a supervisor.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}",
-    tag = "notices", params(TakenDownFilePath),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}",
+    tag = "notices",
+    params(TakenDownFilePath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
 async fn download_taken_down_file(call: Call, path: PathParams<TakenDownFilePath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;

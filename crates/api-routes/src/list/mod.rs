@@ -1,8 +1,9 @@
-//! Lists for the staff. A list describes its rows once ([`ListRow`]); searching, filtering, sorting, counting and spreadsheet
-//! export are derived from that description.
+//! Lists for the staff. A list describes its rows once ([`ListRow`]); searching, filtering,
+//! sorting, counting and spreadsheet export are derived from that description.
 //!
-//! A plain request reads one page from the database. A request that uses one of these features reads all rows and filters them in
-//! this module, because the names that people search for are encrypted in the database.
+//! A plain request reads one page from the database. A request that uses one of these features
+//! reads all rows and filters them in this module, because the names that people search for are
+//! encrypted in the database.
 
 mod query;
 mod read;
@@ -49,7 +50,8 @@ pub(crate) trait ListRow: Send + Sized + 'static {
         ""
     }
 
-    /// Whether the filter for a state shows this row. A list whose states overlap decides that itself.
+    /// Whether the filter for a state shows this row. A list whose states overlap decides that
+    /// itself.
     fn is_in_state(&self, state: &str) -> bool {
         self.state() == state
     }
@@ -108,7 +110,10 @@ pub(crate) struct Column<R>(pub(crate) Text, pub(crate) fn(&R) -> Cell);
 
 /// The cell with the label of a code, or with the code itself if it has no label.
 pub(crate) fn label_cell(labels: &[(&str, Text)], code: &str) -> Cell {
-    labels.iter().find(|(key, _)| *key == code).map_or_else(|| Cell::text(code), |(_, label)| Cell::Label(*label))
+    labels
+        .iter()
+        .find(|(key, _)| *key == code)
+        .map_or_else(|| Cell::text(code), |(_, label)| Cell::Label(*label))
 }
 
 /// One page of a list for staff.
@@ -116,7 +121,8 @@ pub(crate) fn label_cell(labels: &[(&str, Text)], code: &str) -> Cell {
 pub(crate) struct ListPage<T> {
     /// The items, in the requested order.
     items: Vec<T>,
-    /// The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
+    /// The `cursor` for the next page; use it with the same filter and order. Missing on the last
+    /// page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next: Option<String>,
@@ -126,10 +132,12 @@ pub(crate) struct ListPage<T> {
     count: Option<usize>,
 }
 
-/// Responds with a page of a list or, if the caller accepts a spreadsheet, with all matching rows as `.xlsx`. `job` checks
-/// the caller's permission and runs the [`ListReader`]; `to_view` converts a row to its JSON form.
+/// Responds with a page of a list or, if the caller accepts a spreadsheet, with all matching rows
+/// as `.xlsx`. `job` checks the caller's permission and runs the [`ListReader`]; `to_view` converts
+/// a row to its JSON form.
 ///
-/// The audit log records each export, each search that matches the masked part of names, and each page with full names.
+/// The audit log records each export, each search that matches the masked part of names, and each
+/// page with full names.
 pub(crate) fn send_list<R: ListRow, T: Serialize + 'static>(
     call: Call,
     query: ListQuery<R>,
@@ -172,7 +180,8 @@ pub(crate) fn send_impersonal_list<R: ListRow, T: Serialize + 'static>(
 ) -> PendingAnswer {
     let reader = ListReader::new(query, accepts_workbook(&call));
     Box::pin(async move {
-        let found = call.query_signed_in_value(move |ctx, caller| job(ctx, caller, &reader)).await?;
+        let found =
+            call.query_signed_in_value(move |ctx, caller| job(ctx, caller, &reader)).await?;
         send_rows(&call, found, to_view, 0).await
     })
 }
@@ -185,7 +194,11 @@ async fn send_rows<R: ListRow, T: Serialize>(
 ) -> Answer {
     let ListRows { rows, next, count, .. } = found;
     if !accepts_workbook(call) {
-        let page = ListPage { items: rows.into_iter().map(to_view).collect(), next: next.as_deref().map(encode_cursor), count };
+        let page = ListPage {
+            items: rows.into_iter().map(to_view).collect(),
+            next: next.as_deref().map(encode_cursor),
+            count,
+        };
         return call.to_response(reply::json(200, &page));
     }
     send_workbook(call, rows, utc_offset).await
@@ -193,16 +206,25 @@ async fn send_rows<R: ListRow, T: Serialize>(
 
 /// Whether the caller asks for a spreadsheet.
 pub(crate) fn accepts_workbook(call: &Call) -> bool {
-    let accepted_types = call.header("accept").unwrap_or("").split(',').filter_map(|media| media.split(';').next());
+    let accepted_types =
+        call.header("accept").unwrap_or("").split(',').filter_map(|media| media.split(';').next());
     accepted_types.map(str::trim).any(|media| media.eq_ignore_ascii_case(XLSX_MEDIA_TYPE))
 }
 
-/// Sends these rows as an `.xlsx` file. Times are shown with the UTC offset `utc_offset`, in minutes.
-pub(crate) async fn send_workbook<R: ListRow>(call: &Call, rows: Vec<R>, utc_offset: i32) -> Answer {
+/// Sends these rows as an `.xlsx` file. Times are shown with the UTC offset `utc_offset`, in
+/// minutes.
+pub(crate) async fn send_workbook<R: ListRow>(
+    call: &Call,
+    rows: Vec<R>,
+    utc_offset: i32,
+) -> Answer {
     let language = requested_language(call.header("accept-language"));
     let build = move || {
-        let headings: Vec<&str> = R::COLUMNS.iter().map(|Column(heading, _)| language.select(*heading)).collect();
-        let rows = rows.into_iter().map(|row| R::COLUMNS.iter().map(|Column(_, cell)| cell(&row)).collect());
+        let headings: Vec<&str> =
+            R::COLUMNS.iter().map(|Column(heading, _)| language.select(*heading)).collect();
+        let rows = rows
+            .into_iter()
+            .map(|row| R::COLUMNS.iter().map(|Column(_, cell)| cell(&row)).collect());
         build_table_xlsx(language.select(R::TITLE), &headings, rows, language, utc_offset)
     };
 

@@ -52,7 +52,8 @@ impl<'de, R: ListRow> Deserialize<'de> for ListQuery<R> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let mut params = BTreeMap::new();
         for (name, value) in Vec::<(String, String)>::deserialize(deserializer)? {
-            let is_known = COMMON_PARAMS.contains(&name.as_str()) || R::FILTERS.contains(&name.as_str());
+            let is_known =
+                COMMON_PARAMS.contains(&name.as_str()) || R::FILTERS.contains(&name.as_str());
             if !is_known || params.insert(name, value).is_some() {
                 return Err(D::Error::custom("a parameter that is unknown or repeated"));
             }
@@ -72,7 +73,10 @@ fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -
     invalid_param(
         name,
         "unknown",
-        [format!("{name} 只能是：{}", allowed.join("、")), format!("{name} is one of: {}", allowed.join(", "))],
+        [
+            format!("{name} 只能是：{}", allowed.join("、")),
+            format!("{name} is one of: {}", allowed.join(", ")),
+        ],
     )
 }
 
@@ -86,7 +90,8 @@ impl<R: ListRow> ListQuery<R> {
         PageQuery::new(self.params.get("cursor").cloned(), self.params.get("limit").cloned())
     }
 
-    /// The allowed values of `state`: the list's states, `open` if some of them need action, and `all`.
+    /// The allowed values of `state`: the list's states, `open` if some of them need action, and
+    /// `all`.
     fn states() -> impl Iterator<Item = &'static str> {
         let open_state = (!R::OPEN.is_empty()).then_some("open");
         open_state.into_iter().chain(R::STATES.iter().map(|(name, _)| *name)).chain(["all"])
@@ -96,7 +101,10 @@ impl<R: ListRow> ListQuery<R> {
     pub(super) fn parse_selection(&self) -> Result<Selection<R>> {
         let search = self.text("q");
         if search.is_some_and(|text| text.chars().count() > MAX_SEARCH_LEN) {
-            let message = [format!("q 最多 {MAX_SEARCH_LEN} 个字"), format!("q has at most {MAX_SEARCH_LEN} characters")];
+            let message = [
+                format!("q 最多 {MAX_SEARCH_LEN} 个字"),
+                format!("q has at most {MAX_SEARCH_LEN} characters"),
+            ];
             return Err(invalid_param("q", "too_long", message));
         }
         let states = match self.text("state") {
@@ -111,7 +119,8 @@ impl<R: ListRow> ListQuery<R> {
             None => R::ORDERS.first(),
             Some(name) => R::ORDERS.iter().find(|order| order.name() == name),
         };
-        let order = order.ok_or_else(|| unknown_value_error("order", R::ORDERS.iter().map(Order::name)))?;
+        let order =
+            order.ok_or_else(|| unknown_value_error("order", R::ORDERS.iter().map(Order::name)))?;
         let count = match self.text("count") {
             None | Some("false") => false,
             Some("true") => true,
@@ -120,16 +129,23 @@ impl<R: ListRow> ListQuery<R> {
         Ok(Selection { search: search.map(Search::new), states, order, wants_count: count })
     }
 
-    /// A digest of the filter and the order, so that a cursor cannot be used with a different query.
+    /// A digest of the filter and the order, so that a cursor cannot be used with a different
+    /// query.
     pub(super) fn fingerprint(&self) -> String {
-        let parts: Vec<_> = self.params.iter().filter(|(name, _)| !PAGING_PARAMS.contains(&name.as_str())).collect();
-        let mut digest = Digest::of(serde_json::to_string(&parts).unwrap_or_default().as_bytes()).to_string();
+        let parts: Vec<_> = self
+            .params
+            .iter()
+            .filter(|(name, _)| !PAGING_PARAMS.contains(&name.as_str()))
+            .collect();
+        let mut digest =
+            Digest::of(serde_json::to_string(&parts).unwrap_or_default().as_bytes()).to_string();
         digest.truncate(16);
         digest
     }
 
-    /// Decodes the cursor into the sort value and key of the previous page's last row. `fingerprint` identifies the filter and
-    /// the order; it is `None` for an unfiltered list in its default order.
+    /// Decodes the cursor into the sort value and key of the previous page's last row.
+    /// `fingerprint` identifies the filter and the order; it is `None` for an unfiltered list in
+    /// its default order.
     pub(super) fn decode_cursor<const N: usize>(
         &self,
         page: &PageQuery,
@@ -138,20 +154,30 @@ impl<R: ListRow> ListQuery<R> {
         let Some(parts) = page.cursor_parts()? else { return Ok(None) };
         let has_fingerprint = parts.len() == N.saturating_add(2);
         let mut parts = parts.into_iter();
-        if has_fingerprint != fingerprint.is_some() || (has_fingerprint && parts.next().as_deref() != fingerprint) {
+        if has_fingerprint != fingerprint.is_some()
+            || (has_fingerprint && parts.next().as_deref() != fingerprint)
+        {
             let chinese_text = "这个 cursor 属于另一种筛选或排序，请从第一页开始";
-            let english_text = "The cursor belongs to another filter or order; begin with the first page";
-            return Err(invalid_param("cursor", "of_another_list", [chinese_text, english_text].map(str::to_owned)));
+            let english_text =
+                "The cursor belongs to another filter or order; begin with the first page";
+            return Err(invalid_param(
+                "cursor",
+                "of_another_list",
+                [chinese_text, english_text].map(str::to_owned),
+            ));
         }
         let text = if has_fingerprint { parts.next() } else { None };
         let key: Vec<String> = parts.collect();
         Ok(Some((text.unwrap_or_default(), key.try_into().map_err(|_| Code::BadCursor)?)))
     }
 
-    /// The filter as recorded in the audit log. The search text is left out, because it can be a name or an address.
+    /// The filter as recorded in the audit log. The search text is left out, because it can be a
+    /// name or an address.
     pub(super) fn audit_filter(&self) -> Vec<(&'static str, String)> {
         let names = ["state", "order"].into_iter().chain(R::FILTERS.iter().copied());
-        let mut filter: Vec<_> = names.filter_map(|name| Some((name, self.text(name)?.chars().take(40).collect()))).collect();
+        let mut filter: Vec<_> = names
+            .filter_map(|name| Some((name, self.text(name)?.chars().take(40).collect())))
+            .collect();
         if self.text("q").is_some() {
             filter.push(("searched", "true".to_owned()));
         }
@@ -162,14 +188,22 @@ impl<R: ListRow> ListQuery<R> {
 impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
     fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
         let string_schema = || ObjectBuilder::new().schema_type(Type::String);
-        let format_names =
-            |names: &mut dyn Iterator<Item = &str>| names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
+        let format_names = |names: &mut dyn Iterator<Item = &str>| {
+            names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+        };
         let default_order = R::ORDERS.first().map_or("", Order::name);
         let search = "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.";
         let state = format!("Only rows in this state: {}.", format_names(&mut Self::states()));
-        let order = format!("The order: {}; by default `{default_order}`.", format_names(&mut R::ORDERS.iter().map(Order::name)));
+        let order = format!(
+            "The order: {}; by default `{default_order}`.",
+            format_names(&mut R::ORDERS.iter().map(Order::name))
+        );
         let int64 = SchemaFormat::KnownFormat(KnownFormat::Int64);
-        let limit = ObjectBuilder::new().schema_type(Type::Integer).format(Some(int64)).minimum(Some(1)).maximum(Some(200));
+        let limit = ObjectBuilder::new()
+            .schema_type(Type::Integer)
+            .format(Some(int64))
+            .minimum(Some(1))
+            .maximum(Some(200));
         let mut parameters = vec![
             ("q", search.to_owned(), string_schema().max_length(Some(MAX_SEARCH_LEN))),
             ("state", state, string_schema()),
@@ -188,7 +222,10 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
         ];
         parameters.retain(|(name, ..)| *name != "state" || !R::STATES.is_empty());
         let params = parameters.into_iter().map(|(name, description, schema)| {
-            let parameter = ParameterBuilder::new().name(name).parameter_in(ParameterIn::Query).required(Required::False);
+            let parameter = ParameterBuilder::new()
+                .name(name)
+                .parameter_in(ParameterIn::Query)
+                .required(Required::False);
             parameter.description(Some(description)).schema(Some(schema.build())).build()
         });
         params.collect()

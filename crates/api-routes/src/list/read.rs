@@ -14,7 +14,8 @@ use crate::list::{ListRow, Order, pad_for_sorting};
 
 /// Number of rows per batch when a whole list is searched.
 const BATCH_SIZE: usize = 2000;
-/// Maximum number of rows in a spreadsheet. No community has this many flats, but an audit log can have more entries.
+/// Maximum number of rows in a spreadsheet. No community has this many flats, but an audit log can
+/// have more entries.
 const MAX_EXPORT_ROWS: usize = 100_000;
 
 /// Reads the rows that match a query.
@@ -60,10 +61,15 @@ type SortPosition = (String, Vec<String>);
 /// Compares two positions. Rows with the same sort value stay in their default order.
 fn compare_positions<R>(order: &Order<R>, a: &SortPosition, b: &SortPosition) -> Ordering {
     let key = |position: &SortPosition| -> Vec<String> {
-        position.1.iter().map(|part| part.parse::<u64>().map_or_else(|_| part.clone(), pad_for_sorting)).collect()
+        position
+            .1
+            .iter()
+            .map(|part| part.parse::<u64>().map_or_else(|_| part.clone(), pad_for_sorting))
+            .collect()
     };
     let text_order = a.0.cmp(&b.0);
-    let text_order = if matches!(order, Order::Desc(..)) { text_order.reverse() } else { text_order };
+    let text_order =
+        if matches!(order, Order::Desc(..)) { text_order.reverse() } else { text_order };
     text_order.then_with(|| key(a).cmp(&key(b)))
 }
 
@@ -76,7 +82,12 @@ struct RowScanner<'c, R: 'static, P> {
 
 impl<R: ListRow, P> RowScanner<'_, R, P> {
     fn matches(&mut self, ctx: &Context<'_>, row: &R) -> Result<bool, Error> {
-        if self.selection.states.as_ref().is_some_and(|states| !states.iter().any(|state| row.is_in_state(state))) {
+        if self
+            .selection
+            .states
+            .as_ref()
+            .is_some_and(|states| !states.iter().any(|state| row.is_in_state(state)))
+        {
             return Ok(false);
         }
         let Some(search) = &self.selection.search else { return Ok(true) };
@@ -102,7 +113,8 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
         loop {
-            let rows = (self.fetch_page)(ctx, after, i64::try_from(batch_size).unwrap_or(i64::MAX))?;
+            let rows =
+                (self.fetch_page)(ctx, after, i64::try_from(batch_size).unwrap_or(i64::MAX))?;
             let is_last = rows.len() < batch_size;
             after = key_to_array(rows.last().map(ListRow::key))?;
             for row in rows {
@@ -118,7 +130,11 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     }
 
     /// Returns up to `max` matching rows, in the requested order.
-    fn collect_sorted_rows<const N: usize>(&mut self, ctx: &mut Context<'_>, max: usize) -> Result<Vec<(SortPosition, R)>>
+    fn collect_sorted_rows<const N: usize>(
+        &mut self,
+        ctx: &mut Context<'_>,
+        max: usize,
+    ) -> Result<Vec<(SortPosition, R)>>
     where
         P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
@@ -134,7 +150,8 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         Ok(rows)
     }
 
-    /// Reads up to `limit` rows after a key, in the default order. Also returns the total number of matches if requested.
+    /// Reads up to `limit` rows after a key, in the default order. Also returns the total number of
+    /// matches if requested.
     fn read_default_page<const N: usize>(
         &mut self,
         ctx: &mut Context<'_>,
@@ -156,7 +173,8 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
                 continue_if(true)
             })?;
         }
-        // The first batch may be all that is needed, also of a search: the database has done some searches already.
+        // The first batch may be all that is needed, also of a search: the database has done some
+        // searches already.
         let batch_size = if count_while_reading { BATCH_SIZE } else { limit };
         self.for_each(ctx, (after.map_or_else(|| key_to_array(None), Ok)?, batch_size), |row| {
             if count_while_reading {
@@ -193,7 +211,9 @@ impl<R: ListRow> ListReader<R> {
 
     /// Whether the query searches for a name, so that [`ListRow::names`] may be called.
     pub(crate) fn is_name_search(&self) -> bool {
-        self.query.parse_selection().is_ok_and(|selection| selection.search.is_some_and(|search| search.is_for_name()))
+        self.query
+            .parse_selection()
+            .is_ok_and(|selection| selection.search.is_some_and(|search| search.is_for_name()))
     }
 
     /// The words to search for, for a list that the database can search.
@@ -211,7 +231,8 @@ impl<R: ListRow> ListReader<R> {
         self.read_with_total(ctx, access, None, fetch)
     }
 
-    /// Like [`Self::read`], for a list that knows how many rows `fetch` has in all. Counting them then reads none.
+    /// Like [`Self::read`], for a list that knows how many rows `fetch` has in all. Counting them
+    /// then reads none.
     pub(crate) fn read_with_total<const N: usize>(
         &self,
         ctx: &mut Context<'_>,
@@ -220,13 +241,22 @@ impl<R: ListRow> ListReader<R> {
         mut fetch: impl FnMut(&mut Context<'_>, &CommunityAccess, [String; N], i64) -> Result<Vec<R>>,
     ) -> Result<ListResult<R>> {
         let total = total.and_then(|total| usize::try_from(total).ok());
-        let found = self.read_rows_with_total::<N>(ctx, total, |ctx, after, limit| fetch(ctx, &access, after, limit))?;
-        let utc_offset = if self.is_export { communities::load_utc_offset(ctx, &access)? } else { 0 };
-        Ok(ListResult { access, audit_action: found.has_searched_names.then_some(Action::LookedForName), found, utc_offset })
+        let found = self.read_rows_with_total::<N>(ctx, total, |ctx, after, limit| {
+            fetch(ctx, &access, after, limit)
+        })?;
+        let utc_offset =
+            if self.is_export { communities::load_utc_offset(ctx, &access)? } else { 0 };
+        Ok(ListResult {
+            access,
+            audit_action: found.has_searched_names.then_some(Action::LookedForName),
+            found,
+            utc_offset,
+        })
     }
 
-    /// Reads the rows. `fetch` returns rows in their default order, starting after a key ([`ListRow::key`]). Its last parameter
-    /// is the row limit; it returns fewer rows only at the end of the list.
+    /// Reads the rows. `fetch` returns rows in their default order, starting after a key
+    /// ([`ListRow::key`]). Its last parameter is the row limit; it returns fewer rows only at the
+    /// end of the list.
     pub(crate) fn read_rows<const N: usize>(
         &self,
         ctx: &mut Context<'_>,
@@ -247,10 +277,12 @@ impl<R: ListRow> ListReader<R> {
         let page = self.query.page_query();
         // Fetch one extra row to find out whether there is another page.
         let limit = usize::try_from(page.fetch_limit()?).unwrap_or(usize::MAX);
-        // For an unfiltered list in its default order, the cursor holds only the key, as it did before filters were added.
+        // For an unfiltered list in its default order, the cursor holds only the key, as it did
+        // before filters were added.
         let fingerprint = (!selection.is_default()).then(|| self.query.fingerprint());
         let after = self.query.decode_cursor::<N>(&page, fingerprint.as_deref())?;
-        let mut scanner = RowScanner { selection: &selection, fetch_page: fetch, has_searched_names: false };
+        let mut scanner =
+            RowScanner { selection: &selection, fetch_page: fetch, has_searched_names: false };
         let (mut rows, count) = if self.is_export {
             let rows = scanner.collect_sorted_rows::<N>(ctx, MAX_EXPORT_ROWS.saturating_add(1))?;
             if rows.len() > MAX_EXPORT_ROWS {
@@ -264,7 +296,8 @@ impl<R: ListRow> ListReader<R> {
             (rows, count)
         } else if matches!(selection.order, Order::Natural(_)) {
             let must_count = selection.wants_count && total.is_none();
-            let (rows, count) = scanner.read_default_page(ctx, after.map(|(_, key)| key), limit, must_count)?;
+            let (rows, count) =
+                scanner.read_default_page(ctx, after.map(|(_, key)| key), limit, must_count)?;
             (rows, total.unwrap_or(count))
         } else {
             let mut rows = scanner.collect_sorted_rows::<N>(ctx, usize::MAX)?;
@@ -284,11 +317,18 @@ impl<R: ListRow> ListReader<R> {
         if !self.is_export && rows.len() >= limit {
             rows.truncate(limit.saturating_sub(1));
             next = rows.last().map(|((text, key), _)| match fingerprint {
-                Some(fingerprint) => [fingerprint, text.clone()].into_iter().chain(key.iter().cloned()).collect(),
+                Some(fingerprint) => {
+                    [fingerprint, text.clone()].into_iter().chain(key.iter().cloned()).collect()
+                }
                 None => key.clone(),
             });
         }
         let rows = rows.into_iter().map(|(_, row)| row).collect();
-        Ok(ListRows { rows, next, count: selection.wants_count.then_some(count), has_searched_names: scanner.has_searched_names })
+        Ok(ListRows {
+            rows,
+            next,
+            count: selection.wants_count.then_some(count),
+            has_searched_names: scanner.has_searched_names,
+        })
     }
 }

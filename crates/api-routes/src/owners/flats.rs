@@ -30,10 +30,19 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// List an estate's buildings, and the units of one.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/flats",
-    tag = "public", security(()), params(CommunityPath, FlatsQuery),
-    responses((status = 200, description = "The addresses", body = EstateFlats)))]
-fn list_flats(call: Call, path: PathParams<CommunityPath>, query: QueryParams<FlatsQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/flats",
+    tag = "public",
+    security(()),
+    params(CommunityPath, FlatsQuery),
+    responses((status = 200, description = "The addresses", body = EstateFlats))
+)]
+fn list_flats(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<FlatsQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let buildings = flats::list_buildings(ctx, &path.community)?;
         let flats = match query.building.as_ref().filter(|building| buildings.contains(building)) {

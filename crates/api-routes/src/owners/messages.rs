@@ -7,7 +7,8 @@ use yepiao_api::outside::signature::SignedRequest;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::Message;
 use yepiao_api::{
-    Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer,
+    QueryParams, Router, add_routes,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -61,7 +62,8 @@ impl ListRow for message::Message {
         ("delivered", ["送到了", "Delivered"]),
         ("failed", ["没有送到", "Failed"]),
     ];
-    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |message| message.id.clone())];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Desc("newest", |message| message.id.clone())];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["时间", "Time"], |message| Cell::Time(message.created_at)),
         Column(["内容", "About"], |message| label_cell(TEMPLATE_LABELS, message.kind.as_str())),
@@ -81,7 +83,10 @@ impl ListRow for message::Message {
     }
 
     fn matches(&self, search: &Search) -> bool {
-        let names = TEMPLATE_LABELS.iter().find(|(kind, _)| *kind == self.kind.as_str()).map_or(["", ""], |(_, labels)| *labels);
+        let names = TEMPLATE_LABELS
+            .iter()
+            .find(|(kind, _)| *kind == self.kind.as_str())
+            .map_or(["", ""], |(_, labels)| *labels);
         names.iter().any(|name| search.is_in(name))
     }
 }
@@ -121,10 +126,23 @@ pub(crate) fn routes(router: &mut Router) {
 /// List the community's messages.
 ///
 /// Only the preparatory group, supervisors and operators may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/messages",
-    tag = "messages", operation_id = "list", params(CommunityPath, ListQuery<message::Message>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Message>))))]
-fn list_messages(call: Call, path: PathParams<CommunityPath>, query: QueryParams<ListQuery<message::Message>>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/messages",
+    tag = "messages",
+    operation_id = "list",
+    params(CommunityPath, ListQuery<message::Message>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<Message>)
+    ))
+)]
+fn list_messages(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<ListQuery<message::Message>>,
+) -> PendingAnswer {
     send_list(call, query.into_inner(), Message::from, move |ctx, caller, list| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeMessages)?;
         let total = message::count_listed(ctx.conn, access.community())?;
@@ -136,10 +154,16 @@ fn list_messages(call: Call, path: PathParams<CommunityPath>, query: QueryParams
 
 /// Send a test message to the caller's own phone.
 ///
-/// Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an hour. Only the chair and operators may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/messages/trial",
-    tag = "messages", operation_id = "try_out", params(CommunityPath),
-    responses((status = 202, description = "Queued", body = Message)))]
+/// Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+/// hour. Only the chair and operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/messages/trial",
+    tag = "messages",
+    operation_id = "try_out",
+    params(CommunityPath),
+    responses((status = 202, description = "Queued", body = Message))
+)]
 fn send_trial(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::TryMessages)?;
@@ -149,14 +173,27 @@ fn send_trial(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 
 /// Report the delivery of messages.
 ///
-/// The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of `yepiao/gateway/v1|report|SECONDS|BODY`,
-/// with a key that the gateway shares with this service. It is safe to send a report twice.
-#[utoipa::path(post, path = "/api/v1/messages/reports",
-    tag = "messages", operation_id = "report", security(()), request_body = Reports,
-    params(("Yepiao-Timestamp" = i64, Header, description = "Seconds since 1970; at most five minutes off"),
+/// The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of
+/// `yepiao/gateway/v1|report|SECONDS|BODY`, with a key that the gateway shares with this service.
+/// It is safe to send a report twice.
+#[utoipa::path(
+    post,
+    path = "/api/v1/messages/reports",
+    tag = "messages",
+    operation_id = "report",
+    security(()),
+    request_body = Reports,
+    params(
+        (
+            "Yepiao-Timestamp" = i64,
+            Header,
+            description = "Seconds since 1970; at most five minutes off"
+        ),
         ("Yepiao-Key" = String, Header, description = "Name of the key"),
-        ("Yepiao-Signature" = String, Header, description = "The signature")),
-    responses((status = 204, description = "Recorded")))]
+        ("Yepiao-Signature" = String, Header, description = "The signature")
+    ),
+    responses((status = 204, description = "Recorded"))
+)]
 async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
     let bytes = body.try_bytes().map_err(|code| call.problem(code.into()))?;
     let report = SignedRequest::new(|name| call.header(name), &bytes);

@@ -1,11 +1,14 @@
-//! An owner's pass for the estate's page. Until the code is entered, no reply reveals whether somebody is on the roll.
+//! An owner's pass for the estate's page. Until the code is entered, no reply reveals whether
+//! somebody is on the roll.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::views::rolls::{Address, Unit};
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::Context;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::codes::SentCode;
@@ -36,7 +39,8 @@ struct OwnerResendRequest {
     challenge: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+/// The reply to a request for a code. It does not reveal whether the roll has a phone number for
+/// this person.
 #[derive(Serialize, ToSchema)]
 struct OwnerCodeSent {
     /// Identifies this request. Send it back together with the code.
@@ -51,7 +55,11 @@ struct OwnerCodeSent {
 
 impl From<SentCode> for OwnerCodeSent {
     fn from(sent: SentCode) -> Self {
-        Self { challenge: sent.challenge, expires_at: to_rfc3339(sent.expires_at), again_at: to_rfc3339(sent.resend_at) }
+        Self {
+            challenge: sent.challenge,
+            expires_at: to_rfc3339(sent.expires_at),
+            again_at: to_rfc3339(sent.resend_at),
+        }
     }
 }
 
@@ -69,7 +77,8 @@ struct OwnerProof {
     /// The six-digit code from the SMS.
     #[schema(value_type = String, max_length = 20)]
     code: Zeroizing<String>,
-    /// Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is not remembered.
+    /// Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
+    /// not remembered.
     remember: Option<bool>,
 }
 
@@ -102,8 +111,8 @@ impl OwnerPass {
     }
 }
 
-/// Why an owner is no longer remembered: the staff changed their number, the newest roll no longer has them for the flat, or
-/// they signed out everywhere.
+/// Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
+/// has them for the flat, or they signed out everywhere.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum SignInEnd {
@@ -133,7 +142,13 @@ impl EndedSignIn {
             End::SignedOut => (SignInEnd::SignedOut, None),
         };
         let id = remembered::derive_id(ctx, community, owner);
-        Self { id, name: owner.name.to_string(), unit: owner.unit.clone().into(), reason, changed_at }
+        Self {
+            id,
+            name: owner.name.to_string(),
+            unit: owner.unit.clone().into(),
+            reason,
+            changed_at,
+        }
     }
 }
 
@@ -150,26 +165,49 @@ struct RememberedOwners {
 struct OwnerSignOut {
     /// The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
     id: Option<String>,
-    /// Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass must be for a code.
+    /// Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
+    /// must be for a code.
     everywhere: Option<bool>,
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, request_owner_code, request_owner_code_again, create_owner_pass, resume_owners, sign_owner_out);
+    add_routes!(
+        router,
+        request_owner_code,
+        request_owner_code_again,
+        create_owner_pass,
+        resume_owners,
+        sign_owner_out
+    );
 }
 
 /// Request an SMS code, as an owner.
 ///
-/// The code is sent to the owner's phone number on the roll. A former owner of the flat gets one too, to see their lines. The
-/// reply does not reveal whether there is such a number.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/owner/code",
-    tag = "public", security(()), params(CommunityPath), request_body = OwnerCodeRequest,
-    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent)))]
-async fn request_owner_code(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerCodeRequest>) -> Answer {
+/// The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
+/// too, to see their lines. The reply does not reveal whether there is such a number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/code",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    request_body = OwnerCodeRequest,
+    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
+)]
+async fn request_owner_code(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<OwnerCodeRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerCodeRequest { unit, name } = body.read()?;
-        let sent = pass::send_code(ctx, &path.community, &ClaimedIdentity { unit: unit.into(), name }, None)?;
+        let sent = pass::send_code(
+            ctx,
+            &path.community,
+            &ClaimedIdentity { unit: unit.into(), name },
+            None,
+        )?;
         Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
     })
     .await
@@ -178,10 +216,20 @@ async fn request_owner_code(call: Call, path: PathParams<CommunityPath>, body: B
 /// Request an owner's code again.
 ///
 /// This is possible only once, and at least a minute after the first request.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/owner/code/again",
-    tag = "public", security(()), params(CommunityPath), request_body = OwnerResendRequest,
-    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent)))]
-async fn request_owner_code_again(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerResendRequest>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/code/again",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    request_body = OwnerResendRequest,
+    responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
+)]
+async fn request_owner_code_again(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<OwnerResendRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerResendRequest { unit, name, challenge } = body.read()?;
@@ -194,12 +242,22 @@ async fn request_owner_code_again(call: Call, path: PathParams<CommunityPath>, b
 
 /// Exchange the SMS code for an owner's pass.
 ///
-/// The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
-/// With `remember`, the reply also sets the cookie `yepiao_owner`.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/owner/pass",
-    tag = "public", security(()), params(CommunityPath), request_body = OwnerProof,
-    responses((status = 201, description = "The pass", body = OwnerPass)))]
-async fn create_owner_pass(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerProof>) -> Answer {
+/// The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
+/// phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/pass",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    request_body = OwnerProof,
+    responses((status = 201, description = "The pass", body = OwnerPass))
+)]
+async fn create_owner_pass(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<OwnerProof>,
+) -> Answer {
     call.check_attempt_limit()?;
     let cookie = VisitorCookie::of_owner(&call);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -221,30 +279,61 @@ async fn create_owner_pass(call: Call, path: PathParams<CommunityPath>, body: Bo
 
 /// Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
 ///
-/// Such a pass is valid for an hour. Routes that need a fresh code refuse it with `owner_code_needed`. Without a cookie, both
-/// lists are empty.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/owner/resume",
-    tag = "public", security(()), params(CommunityPath),
-    responses((status = 200, description = "The passes", body = RememberedOwners)))]
+/// Such a pass is valid for an hour. Routes that need a fresh code refuse it with
+/// `owner_code_needed`. Without a cookie, both lists are empty.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/owner/resume",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The passes", body = RememberedOwners))
+)]
 fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_owner(&call);
     call.query_anonymous(move |ctx| {
         let resumed = remembered::resume(ctx, &path.community, &cookie.value)?;
-        let owners = resumed.passes.iter().map(|issued| OwnerPass::new(ctx, &path.community, issued)).collect();
-        let ended = resumed.ended.iter().map(|(owner, end)| EndedSignIn::new(ctx, &path.community, owner, end)).collect();
+        let owners = resumed
+            .passes
+            .iter()
+            .map(|issued| OwnerPass::new(ctx, &path.community, issued))
+            .collect();
+        let ended = resumed
+            .ended
+            .iter()
+            .map(|(owner, end)| EndedSignIn::new(ctx, &path.community, owner, end))
+            .collect();
         reply::json(200, &RememberedOwners { owners, ended })
     })
 }
 
 /// Make this browser forget an owner, or sign them out everywhere.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/owner/leave",
-    tag = "public", security(()), request_body = OwnerSignOut,
-    params(CommunityPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "The owner's pass, for `everywhere`")),
-    responses((status = 204, description = "Signed out")))]
-async fn sign_owner_out(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerSignOut>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/owner/leave",
+    tag = "public",
+    security(()),
+    request_body = OwnerSignOut,
+    params(
+        CommunityPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "The owner's pass, for `everywhere`"
+        )
+    ),
+    responses((status = 204, description = "Signed out"))
+)]
+async fn sign_owner_out(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<OwnerSignOut>,
+) -> Answer {
     let cookie = VisitorCookie::of_owner(&call);
     let secret = call.secret();
-    // The reply has the cookie of those who stay, so only the same browser may get it again by an `Idempotency-Key`.
+    // The reply has the cookie of those who stay, so only the same browser may get it again by an
+    // `Idempotency-Key`.
     let request = [body.raw_bytes().as_ref(), cookie.value.as_bytes()].concat();
     call.write_anonymous(request.into(), move |ctx| {
         let OwnerSignOut { id, everywhere } = body.read()?;

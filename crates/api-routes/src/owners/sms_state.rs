@@ -7,7 +7,8 @@ use yepiao_api::{Call, PendingAnswer, Router, add_routes};
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::sms_health;
 
-/// Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault ends within their ten minutes.
+/// Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
+/// ends within their ten minutes.
 #[derive(Serialize, ToSchema)]
 struct SmsState {
     /// The codes with which owners vote.
@@ -25,8 +26,13 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get whether SMS are out.
-#[utoipa::path(get, path = "/api/v1/public/sms",
-    tag = "public", security(()), responses((status = 200, description = "The state of the service's SMS", body = SmsState)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/sms",
+    tag = "public",
+    security(()),
+    responses((status = 200, description = "The state of the service's SMS", body = SmsState))
+)]
 fn show_sms_state(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {

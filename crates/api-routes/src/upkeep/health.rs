@@ -23,17 +23,30 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Check that the process responds.
-#[utoipa::path(get, path = "/health/live",
-    tag = "health", operation_id = "live", security(()), responses((status = 200, description = "The service runs", body = Health)))]
+#[utoipa::path(
+    get,
+    path = "/health/live",
+    tag = "health",
+    operation_id = "live",
+    security(()),
+    responses((status = 200, description = "The service runs", body = Health))
+)]
 async fn check_live(_call: Call) -> Answer {
     Ok(HttpResponse::Ok().json(Health { status: "up" }))
 }
 
-/// Check that the database is reachable, writable and up to date, that its disk has free space, and that the clock is plausible.
+/// Check that the database is reachable, writable and up to date, that its disk has free space, and
+/// that the clock is plausible.
 ///
 /// An empty database beside the backups of another one is taken for lost, and is not ready.
-#[utoipa::path(get, path = "/health/ready",
-    tag = "health", operation_id = "ready", security(()), responses((status = 200, description = "Requests can be served", body = Health)))]
+#[utoipa::path(
+    get,
+    path = "/health/ready",
+    tag = "health",
+    operation_id = "ready",
+    security(()),
+    responses((status = 200, description = "Requests can be served", body = Health))
+)]
 async fn check_ready(call: Call) -> Answer {
     let service = call.shared_service();
     let is_ready = call.query_anonymous_value(move |ctx| match store::pending_names(ctx.conn) {
@@ -42,26 +55,47 @@ async fn check_ready(call: Call) -> Answer {
             if service.backup_folder().is_some_and(|folder| folder.shows_lost_database(ctx.conn)) {
                 return Err(Refusal::DatabaseEmpty.into());
             }
-            if store::is_read_only(ctx.conn)? { Err(store::StoreError::ReadOnly.into()) } else { Ok(true) }
+            if store::is_read_only(ctx.conn)? {
+                Err(store::StoreError::ReadOnly.into())
+            } else {
+                Ok(true)
+            }
         }
         Ok(_) => Ok(false),
-        Err(store::MigrationFault::Store(error)) => Err(Error::Internal(Fault::Store(error)).into()),
+        Err(store::MigrationFault::Store(error)) => {
+            Err(Error::Internal(Fault::Store(error)).into())
+        }
         Err(_) => Ok(false),
     });
     if !is_ready.await? {
         return Err(call.problem(Code::Busy.into()));
     }
-    if DiskSpace::for_database(call.service().database_url()).is_some_and(|disk| disk.free_space_level() == FreeSpace::Full) {
+    if DiskSpace::for_database(call.service().database_url())
+        .is_some_and(|disk| disk.free_space_level() == FreeSpace::Full)
+    {
         return Err(call.problem(Code::DiskFull.into()));
     }
-    Ok(reply::send(reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?))
+    Ok(reply::send(
+        reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?,
+    ))
 }
 
 /// Get Prometheus metrics.
 ///
 /// The reverse proxy should not expose the metrics to the public.
-#[utoipa::path(get, path = "/metrics",
-    tag = "health", operation_id = "metrics", security(()), responses((status = 200, description = "The metrics in Prometheus text format", body = String, content_type = "text/plain")))]
+#[utoipa::path(
+    get,
+    path = "/metrics",
+    tag = "health",
+    operation_id = "metrics",
+    security(()),
+    responses((
+        status = 200,
+        description = "The metrics in Prometheus text format",
+        body = String,
+        content_type = "text/plain"
+    ))
+)]
 async fn show_metrics(call: Call) -> Answer {
     let service = call.shared_service();
     let text = call.wait_for(move || render_metrics(&service)).await?;
@@ -76,7 +110,11 @@ fn render_metrics(service: &Service) -> String {
     metrics.set_version(service.version());
     if let Some(folder) = folder {
         // Without a backup the age counts from 1970, so that one rule finds both faults.
-        let made_at = folder.list_past_backups(now).unwrap_or_default().last().map_or(0, |backup| backup.made_at);
+        let made_at = folder
+            .list_past_backups(now)
+            .unwrap_or_default()
+            .last()
+            .map_or(0, |backup| backup.made_at);
         metrics.set_backup_age(now.saturating_sub(made_at));
     }
     for (name, disk) in [

@@ -9,7 +9,9 @@ use yepiao_api::views::nominations::OwnNominationRow;
 use yepiao_api::views::own_statements::{OwnIssueView, OwnObjectionView};
 use yepiao_api::views::requests::OwnRequest;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::list::Purpose;
 use yepiao_election::roll::UnitUse;
 use yepiao_flows::accounts::communities;
@@ -17,7 +19,8 @@ use yepiao_flows::owners::phone_changes::removal;
 use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
 
-/// What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed or opened a petition.
+/// What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
+/// or opened a petition.
 #[derive(Serialize, ToSchema)]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none, and the code went to a co-owner.
@@ -28,12 +31,14 @@ struct OwnerHome {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
-    /// The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
-    /// named at the sign-in.
+    /// The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
+    /// phone, only the one that was named at the sign-in.
     units: Vec<HomeUnit>,
-    /// The ids of the polls that cover one of these units, from the publication of the roll until the voting ends.
+    /// The ids of the polls that cover one of these units, from the publication of the roll until
+    /// the voting ends.
     polls: Vec<String>,
-    /// The lists that ask the owner now, and those with a response for their flats. Of the ended lists, the newest 20 are searched.
+    /// The lists that ask the owner now, and those with a response for their flats. Of the ended
+    /// lists, the newest 20 are searched.
     lists: Vec<HomeList>,
     issues: Vec<OwnIssueView>,
     objections: Vec<OwnObjectionView>,
@@ -97,7 +102,14 @@ impl From<home::HomeList> for HomeList {
         let id = list.row.id;
         let title = list.content.title;
         let purpose = list.row.purpose;
-        Self { id, title, purpose, takes_lines, shared: is_shared, response: response.map(HomeResponse::from) }
+        Self {
+            id,
+            title,
+            purpose,
+            takes_lines,
+            shared: is_shared,
+            response: response.map(HomeResponse::from),
+        }
     }
 }
 
@@ -143,9 +155,14 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get your flats, what waits for you and what you did, as an owner.
 ///
 /// A remembered pass is enough. A former owner of the flat is refused.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/owner/home",
-    tag = "public", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The owner's page", body = OwnerHome)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/owner/home",
+    tag = "public",
+    security(()),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((status = 200, description = "The owner's page", body = OwnerHome))
+)]
 fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let secret = call.secret();
     call.query_anonymous(move |ctx| {
@@ -157,11 +174,17 @@ fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 
 /// Remove your mobile numbers from the roll, as an owner.
 ///
-/// It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the numbers that they have frozen,
-/// and a roll file that lists the number brings it back. Nothing happens if the roll has no number of this owner.
-#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/owner/phone",
-    tag = "public", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 204, description = "The roll has no mobile number of this owner")))]
+/// It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
+/// numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
+/// happens if the roll has no number of this owner.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/communities/{community}/owner/phone",
+    tag = "public",
+    security(()),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((status = 204, description = "The roll has no mobile number of this owner"))
+)]
 async fn remove_owner_phone(call: Call, path: PathParams<CommunityPath>) -> Answer {
     let secret = call.secret();
     let removed = call.write_anonymous_value(move |ctx| {

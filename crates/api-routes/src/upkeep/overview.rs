@@ -12,14 +12,17 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::{access, offices};
-use yepiao_flows::upkeep::overview::{self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview};
+use yepiao_flows::upkeep::overview::{
+    self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview,
+};
 use yepiao_flows::upkeep::tasks::label_duty;
 use yepiao_flows::voting::casting::turnout::Turnout;
 use yepiao_store::TextEnum as _;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};
 
-/// The summary includes `figures` by default only up to this number of estates, because it must load every estate.
+/// The summary includes `figures` by default only up to this number of estates, because it must
+/// load every estate.
 const MAX_ESTATES_FOR_DEFAULT_FIGURES: i64 = 200;
 
 /// The status of one estate in an office's overview.
@@ -35,11 +38,13 @@ struct OverviewRow {
     #[schema(nullable = false)]
     owners: Option<u64>,
     has_chair: bool,
-    /// The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the phone, and logs the look.
+    /// The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
+    /// phone, and logs the look.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     chair: Option<String>,
-    /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
+    /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+    /// chair.
     chair_invited: bool,
     /// Whether there is a submitted petition that the supervisors have not marked as handled.
     has_petition: bool,
@@ -47,7 +52,8 @@ struct OverviewRow {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_term_proposal: bool,
-    /// The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
+    /// The poll that is open for voting, or else the newest active poll. A poll is active until it
+    /// is filed or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<OverviewPoll>,
@@ -71,8 +77,9 @@ struct OverviewRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     term_ends_on: Option<String>,
-    /// The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or from its result, objections,
-    /// issues, and a missing chair or roll. `GET /api/v1/communities/{community}/tasks` has all of them.
+    /// The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
+    /// from its result, objections, issues, and a missing chair or roll.
+    /// `GET /api/v1/communities/{community}/tasks` has all of them.
     tasks: Vec<EstateTask>,
 }
 
@@ -102,8 +109,9 @@ struct OverviewPoll {
 /// A deadline, or the date of a scheduled event.
 #[derive(Serialize, ToSchema)]
 struct OverviewDate {
-    /// One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`, `publication_ends` or `term_proposal`.
-    /// `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
+    /// One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`,
+    /// `publication_ends` or `term_proposal`. `publication_ends` is the earliest possible date: the
+    /// period ends later if its notice was posted late.
     kind: &'static str,
     words: BilingualText,
     #[schema(format = Date)]
@@ -141,8 +149,8 @@ struct OverviewFigures {
     owners: u64,
     /// The number of polls that are neither filed nor cancelled.
     polls: usize,
-    /// The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
-    /// the other states in the same way.
+    /// The number of estates that the overview lists for `state=attention`. The fields `overdue`,
+    /// `waiting` and `voting` count the other states in the same way.
     attention: usize,
     overdue: usize,
     waiting: usize,
@@ -173,21 +181,47 @@ fn describe_deadline_kind(kind: DeadlineKind) -> (&'static str, Text) {
         DeadlineKind::VotingBegins => ("voting_begins", ["开始投票", "voting begins"]),
         DeadlineKind::VotingEnds => ("voting_ends", ["投票截止", "voting ends"]),
         DeadlineKind::PublicationEnds => ("publication_ends", ["最早期满", "earliest end"]),
-        DeadlineKind::TermProposal => ("term_proposal", ["确认业委会的变动", "confirm a change of the committee"]),
+        DeadlineKind::TermProposal => {
+            ("term_proposal", ["确认业委会的变动", "confirm a change of the committee"])
+        }
     }
 }
 
 impl From<&Deadline> for OverviewDate {
     fn from(deadline: &Deadline) -> Self {
         let (kind, words) = describe_deadline_kind(deadline.kind);
-        Self { kind, words: words.into(), day: deadline.day.to_string(), poll: deadline.poll.clone() }
+        Self {
+            kind,
+            words: words.into(),
+            day: deadline.day.to_string(),
+            poll: deadline.poll.clone(),
+        }
     }
 }
 
 impl From<PollOverview> for OverviewPoll {
-    fn from(PollOverview { id, title, phase, stages: (stage, stages), has_decided_nothing, turnout }: PollOverview) -> Self {
-        let (took_part, entitled) = turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
-        Self { id, title, state: phase, stage, stages, decided_nothing: has_decided_nothing, took_part, entitled }
+    fn from(
+        PollOverview {
+            id,
+            title,
+            phase,
+            stages: (stage, stages),
+            has_decided_nothing,
+            turnout
+        }: PollOverview,
+    ) -> Self {
+        let (took_part, entitled) =
+            turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
+        Self {
+            id,
+            title,
+            state: phase,
+            stage,
+            stages,
+            decided_nothing: has_decided_nothing,
+            took_part,
+            entitled,
+        }
     }
 }
 
@@ -217,12 +251,24 @@ impl From<EstateOverview> for OverviewRow {
     }
 }
 
-/// The sort key for urgency. The order is: overdue, waiting for the office, needing attention, voting, with an active poll, the
-/// rest. Within each group, the earliest deadline comes first.
+/// The sort key for urgency. The order is: overdue, waiting for the office, needing attention,
+/// voting, with an active poll, the rest. Within each group, the earliest deadline comes first.
 fn urgency_sort_key(row: &EstateOverview) -> String {
-    let ranks = [row.is_overdue(), row.needs_office_action(), row.needs_attention(), row.is_voting(), row.poll.is_some(), true];
+    let ranks = [
+        row.is_overdue(),
+        row.needs_office_action(),
+        row.needs_attention(),
+        row.is_voting(),
+        row.poll.is_some(),
+        true,
+    ];
     let rank = ranks.iter().position(|applies| *applies).unwrap_or_default();
-    format!("{rank} {}", row.deadlines.first().map_or_else(|| "none".to_owned(), |deadline| deadline.day.to_string()))
+    format!(
+        "{rank} {}",
+        row.deadlines
+            .first()
+            .map_or_else(|| "none".to_owned(), |deadline| deadline.day.to_string())
+    )
 }
 
 fn count_cell(count: impl TryInto<i64>) -> Cell {
@@ -241,13 +287,15 @@ fn kind_cell(deadline: Option<&Deadline>) -> Cell {
     Cell::from_option(deadline, |deadline| Cell::Label(describe_deadline_kind(deadline.kind).1))
 }
 
-/// The cells for what is overdue longest, and its day. An estate can be late with a task that is no deadline.
+/// The cells for what is overdue longest, and its day. An estate can be late with a task that is no
+/// deadline.
 fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
     let deadline = row.overdue_deadlines().next();
     match row.overdue_tasks().filter_map(|task| task.due).min().filter(|_| deadline.is_none()) {
-        Some(day) => {
-            (Cell::Label(["表决的公告、准备或异议", "a vote’s notice, preparations or objections"]), Cell::Text(day.to_string()))
-        }
+        Some(day) => (
+            Cell::Label(["表决的公告、准备或异议", "a vote’s notice, preparations or objections"]),
+            Cell::Text(day.to_string()),
+        ),
         None => (kind_cell(deadline), day_cell(deadline)),
     }
 }
@@ -278,19 +326,30 @@ impl ListRow for EstateOverview {
         ("waiting", ["等街道处理", "Waiting for the office"]),
         ("voting", ["投票中", "Voting"]),
     ];
-    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Asc("urgency", urgency_sort_key)];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Asc("urgency", urgency_sort_key)];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["街道", "Street office"], |row| Cell::text(&row.street)),
         Column(["小区", "Estate"], |row| Cell::text(&row.name)),
         Column(["业主", "Owners"], |row| Cell::from_option(row.owners, count_cell)),
-        Column(["事项", "Vote"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))),
-        Column(["进行到", "Stage"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(phase_label(poll.phase)))),
-        Column(["参与人数", "People who voted"], |row| turnout_cell(row, |turnout| count_cell(turnout.took_part.people))),
-        Column(["总人数", "All people"], |row| turnout_cell(row, |turnout| count_cell(turnout.entitled.people))),
+        Column(["事项", "Vote"], |row| {
+            Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))
+        }),
+        Column(["进行到", "Stage"], |row| {
+            Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(phase_label(poll.phase)))
+        }),
+        Column(["参与人数", "People who voted"], |row| {
+            turnout_cell(row, |turnout| count_cell(turnout.took_part.people))
+        }),
+        Column(["总人数", "All people"], |row| {
+            turnout_cell(row, |turnout| count_cell(turnout.entitled.people))
+        }),
         Column(["参与面积（㎡）", "Area that voted (m²)"], |row| {
             turnout_cell(row, |turnout| Cell::Area(turnout.took_part.area))
         }),
-        Column(["总面积（㎡）", "All area (m²)"], |row| turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))),
+        Column(["总面积（㎡）", "All area (m²)"], |row| {
+            turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))
+        }),
         Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
         Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
         Column(["逾期件数", "Overdue"], |row| count_cell(row.count_overdue())),
@@ -298,8 +357,12 @@ impl ListRow for EstateOverview {
         Column(["原定期限", "Was due on"], |row| describe_overdue(row).1),
         Column(["等街道处理", "Waiting for the office"], office_action_cell),
         Column(["等小区处理", "Waiting for the estate"], missing_setup_cell),
-        Column(["待答复的异议", "Unanswered objections"], |row| Cell::Number(row.objection_count)),
-        Column(["业委会任期到", "Term ends"], |row| Cell::from_option(row.term_ends_on, |day| Cell::Text(day.to_string()))),
+        Column(["待答复的异议", "Unanswered objections"], |row| {
+            Cell::Number(row.objection_count)
+        }),
+        Column(["业委会任期到", "Term ends"], |row| {
+            Cell::from_option(row.term_ends_on, |day| Cell::Text(day.to_string()))
+        }),
     ];
 
     fn key(&self) -> Vec<String> {
@@ -327,39 +390,67 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List the status of each estate of an office.
 ///
-/// Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
-/// page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
-/// estates, and is slower.
-#[utoipa::path(get, path = "/api/v1/offices/{office}/overview",
-    tag = "offices", params(OfficePath, ListQuery<EstateOverview>),
-    responses((status = 200, description = "A page of estates", body = inline(ListPage<OverviewRow>))))]
-fn list_overview(call: Call, path: PathParams<OfficePath>, query: QueryParams<ListQuery<EstateOverview>>) -> PendingAnswer {
+/// Only staff of the office or of its district may do this. `q` searches the estate's name and
+/// address. The time for a default page does not depend on the number of estates. Filtering by
+/// state, sorting in another order or requesting a count loads all estates, and is slower.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/overview",
+    tag = "offices",
+    params(OfficePath, ListQuery<EstateOverview>),
+    responses((
+        status = 200,
+        description = "A page of estates",
+        body = inline(ListPage<OverviewRow>)
+    ))
+)]
+fn list_overview(
+    call: Call,
+    path: PathParams<OfficePath>,
+    query: QueryParams<ListQuery<EstateOverview>>,
+) -> PendingAnswer {
     send_impersonal_list(call, query.into_inner(), OverviewRow::from, move |ctx, caller, reader| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
-        reader.read_rows(ctx, |ctx, [after], limit| Ok(overview::page(ctx, &access, reader.search_text(), &after, limit)?))
+        reader.read_rows(ctx, |ctx, [after], limit| {
+            Ok(overview::page(ctx, &access, reader.search_text(), &after, limit)?)
+        })
     })
 }
 
 /// Get statistics of an office's estates.
 ///
 /// Only staff of the office or of its district may do this.
-#[utoipa::path(get, path = "/api/v1/offices/{office}/summary",
-    tag = "offices", params(OfficePath, SummaryQuery),
-    responses((status = 200, description = "The statistics", body = OverviewSummary)))]
-fn show_summary(call: Call, path: PathParams<OfficePath>, query: QueryParams<SummaryQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/summary",
+    tag = "offices",
+    params(OfficePath, SummaryQuery),
+    responses((status = 200, description = "The statistics", body = OverviewSummary))
+)]
+fn show_summary(
+    call: Call,
+    path: PathParams<OfficePath>,
+    query: QueryParams<SummaryQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
         let estates = offices::count_estates(ctx, &access)?;
         let includes_figures = query.complete || estates <= MAX_ESTATES_FOR_DEFAULT_FIGURES;
-        let rows = includes_figures.then(|| overview::page(ctx, &access, None, "", i64::MAX)).transpose()?;
-        reply::json(200, &OverviewSummary { estates, figures: rows.as_deref().map(compute_figures) })
+        let rows = includes_figures
+            .then(|| overview::page(ctx, &access, None, "", i64::MAX))
+            .transpose()?;
+        reply::json(
+            200,
+            &OverviewSummary { estates, figures: rows.as_deref().map(compute_figures) },
+        )
     })
 }
 
 fn compute_figures(rows: &[EstateOverview]) -> OverviewFigures {
-    let count = |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
+    let count =
+        |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
     OverviewFigures {
         owners: rows.iter().filter_map(|row| row.owners).sum(),
         polls: rows.iter().map(EstateOverview::count_polls).sum(),

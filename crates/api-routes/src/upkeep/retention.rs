@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::{Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::roles::Right;
 use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
@@ -23,7 +25,8 @@ struct DataRetention {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     hold: Option<ErasureHold>,
-    /// Whether the caller is a supervisor who is not on the committee. A hold that they place is a supervisor's hold.
+    /// Whether the caller is a supervisor who is not on the committee. A hold that they place is a
+    /// supervisor's hold.
     acts_as_supervisor: bool,
 }
 
@@ -47,7 +50,8 @@ impl From<&DataKind> for PersonalDataKind {
     }
 }
 
-/// A scheduled erasure, either of one poll's personal data or of several items that have the same `kind`.
+/// A scheduled erasure, either of one poll's personal data or of several items that have the same
+/// `kind`.
 #[derive(Serialize, ToSchema)]
 struct UpcomingErasure {
     /// The kind of data to erase. `roll` means the older versions of the roll.
@@ -60,7 +64,8 @@ struct UpcomingErasure {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     title: Option<String>,
-    /// Present, and true, if the lists are petitions. Only supervisors who are not on the committee get such an entry.
+    /// Present, and true, if the lists are petitions. Only supervisors who are not on the committee
+    /// get such an entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     of_petitions: Option<bool>,
@@ -91,7 +96,8 @@ struct ErasureHold {
     reason: Zeroizing<String>,
     #[schema(format = DateTime)]
     since: String,
-    /// Whether a supervisor placed the hold or took it over. Only a supervisor can then change or lift it.
+    /// Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
+    /// lift it.
     by_supervisor: bool,
 }
 
@@ -117,12 +123,24 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get the retention periods of personal data and the upcoming erasures.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/retention",
-    tag = "communities", params(CommunityPath), responses((status = 200, description = "The retention periods, upcoming erasures and any hold", body = DataRetention)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/retention",
+    tag = "communities",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "The retention periods, upcoming erasures and any hold",
+        body = DataRetention
+    ))
+)]
 fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeErasures)?;
-        let upcoming_erasures = erasure::list_upcoming_erasures(ctx, &access)?.into_iter().map(UpcomingErasure::from).collect();
+        let upcoming_erasures = erasure::list_upcoming_erasures(ctx, &access)?
+            .into_iter()
+            .map(UpcomingErasure::from)
+            .collect();
         let retention = DataRetention {
             kinds: DATA_KINDS.iter().map(PersonalDataKind::from).collect(),
             upcoming: upcoming_erasures,
@@ -135,11 +153,22 @@ fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// Put erasure on hold because of a dispute.
 ///
-/// The community's polls, named lists, petitions, roll versions, decided claims and issues are kept during the hold. Only the
-/// chair and supervisors may do this. A supervisor takes over a hold that exists; the chair cannot replace a supervisor's hold.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities", params(CommunityPath), request_body = NewErasureHold, responses((status = 204, description = "Erasure is on hold")))]
-fn place_hold(call: Call, path: PathParams<CommunityPath>, body: Body<NewErasureHold>) -> PendingAnswer {
+/// The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
+/// during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
+/// exists; the chair cannot replace a supervisor's hold.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/retention/hold",
+    tag = "communities",
+    params(CommunityPath),
+    request_body = NewErasureHold,
+    responses((status = 204, description = "Erasure is on hold"))
+)]
+fn place_hold(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewErasureHold>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;
         hold::place_hold(ctx, &access, &body.read()?.reason)?;
@@ -149,10 +178,15 @@ fn place_hold(call: Call, path: PathParams<CommunityPath>, body: Body<NewErasure
 
 /// Remove the hold that blocks erasure.
 ///
-/// Overdue erasures are announced again and carried out 30 days later. Only the chair and supervisors may do this, and only a
-/// supervisor lifts a supervisor's hold.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities", params(CommunityPath), responses((status = 204, description = "The hold was removed")))]
+/// Overdue erasures are announced again and carried out 30 days later. Only the chair and
+/// supervisors may do this, and only a supervisor lifts a supervisor's hold.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/retention/hold",
+    tag = "communities",
+    params(CommunityPath),
+    responses((status = 204, description = "The hold was removed"))
+)]
 fn lift_hold(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;

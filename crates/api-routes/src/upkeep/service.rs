@@ -1,4 +1,5 @@
-//! Information about the service itself. Pages show it, so that nobody mistakes a demo for a real vote.
+//! Information about the service itself. Pages show it, so that nobody mistakes a demo for a real
+//! vote.
 
 use actix_web::HttpResponse;
 use serde::Serialize;
@@ -12,7 +13,8 @@ use yepiao_flows::owners::phone_changes::notices;
 #[derive(Serialize, ToSchema)]
 #[schema(as = Service)]
 struct ServiceInfo {
-    /// Whether this is the demo: one process generated all keys and credentials, and nothing is secret.
+    /// Whether this is the demo: one process generated all keys and credentials, and nothing is
+    /// secret.
     demo: bool,
     /// Whether anybody can set the service's clock.
     test_clock: bool,
@@ -30,12 +32,13 @@ struct ServiceInfo {
 struct SmsInfo {
     /// The sender's name, shown in 【】 at the start of each message.
     signature: String,
-    /// Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions.
+    /// Whether the provider sends only one-time codes: no slips, reminders, confirmations of a
+    /// ballot or decisions.
     codes_only: bool,
     /// Whether the message with a slip's serial number includes a link to the page for entering it.
     slip_has_link: bool,
-    /// How many old numbers of an estate are told in a day that imports, or corrections, have replaced them. 0 if the provider or
-    /// the registered templates cannot carry that notice.
+    /// How many old numbers of an estate are told in a day that imports, or corrections, have
+    /// replaced them. 0 if the provider or the registered templates cannot carry that notice.
     phone_change_notices: i64,
     /// Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
     tells_decisions: bool,
@@ -57,14 +60,22 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// Get the service's current time, and whether the service is used for real votes.
-#[utoipa::path(get, path = "/api/v1/public/service",
-    tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "Information about the service", body = ServiceInfo)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/service",
+    tag = "public",
+    operation_id = "shown",
+    security(()),
+    responses((status = 200, description = "Information about the service", body = ServiceInfo))
+)]
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
     let demo = service.clock().is_demo();
     let test_clock = service.clock().is_movable();
     let pages = service.pages().offline_digests();
-    let offline_pages = pages.map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() }).collect();
+    let offline_pages = pages
+        .map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() })
+        .collect();
     let sender = service.sms();
     let sms = SmsInfo {
         signature: sender.signature().to_owned(),
@@ -74,5 +85,11 @@ async fn show_service(call: Call) -> Answer {
         tells_decisions: sender.coverage().includes(Topic::Decision(Decision::ClaimConfirmed)),
         tells_replies: sender.coverage().includes(Topic::Decision(Decision::IssueAnswered)),
     };
-    Ok(HttpResponse::Ok().json(ServiceInfo { demo, test_clock, now: to_rfc3339(service.now()), offline_pages, sms }))
+    Ok(HttpResponse::Ok().json(ServiceInfo {
+        demo,
+        test_clock,
+        now: to_rfc3339(service.now()),
+        offline_pages,
+        sms,
+    }))
 }

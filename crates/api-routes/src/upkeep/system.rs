@@ -37,7 +37,8 @@ struct SystemFinding {
 
 impl From<Finding> for SystemFinding {
     fn from(Finding { topic, level, subject, state, advice }: Finding) -> Self {
-        // The page shows the advice on its own line, so remove the punctuation that joins the state to the advice.
+        // The page shows the advice on its own line, so remove the punctuation that joins the state
+        // to the advice.
         let state = state.map(|text| text.trim_end_matches([' ', ';', '；', ':', '：']).to_owned());
         let advice = Some(advice).filter(|[zh, _]| !zh.is_empty()).map(BilingualText::from);
         Self { topic, level, subject: subject.into(), state: state.into(), advice }
@@ -80,34 +81,53 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// Check certificate, disks, clock, backups, messages and database.
 ///
-/// This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
-/// this.
-#[utoipa::path(get, path = "/api/v1/system/checks",
-    tag = "system", params(ChecksQuery), responses((status = 200, description = "The results of the checks", body = SystemReport)))]
+/// This can take a few seconds, because the service connects to its public address and to the SMS
+/// provider. Only operators may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/checks",
+    tag = "system",
+    params(ChecksQuery),
+    responses((status = 200, description = "The results of the checks", body = SystemReport))
+)]
 async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
     let service = call.shared_service();
     let must_be_new = query.fresh == Some(true);
-    let Report { checked_at, findings } = call.wait_for(move || checks::report(&service, must_be_new)).await?;
+    let Report { checked_at, findings } =
+        call.wait_for(move || checks::report(&service, must_be_new)).await?;
     let findings = findings.into_iter().map(SystemFinding::from).collect();
     let version = call.service().version().to_owned();
-    call.to_response(reply::json(200, &SystemReport { checked_at: to_rfc3339(checked_at), findings, version }))
+    call.to_response(reply::json(
+        200,
+        &SystemReport { checked_at: to_rfc3339(checked_at), findings, version },
+    ))
 }
 
 /// Send a test message to a phone.
 ///
-/// The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
-/// minutes. Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/system/test-messages",
-    tag = "system", request_body = TestMessageInput,
-    responses((status = 200, description = "The code, or why nothing was sent", body = TestMessageResult)))]
+/// The message is sent immediately, with the template for voting codes. After five messages, one
+/// more is allowed every twelve minutes. Only operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/system/test-messages",
+    tag = "system",
+    request_body = TestMessageInput,
+    responses((
+        status = 200,
+        description = "The code, or why nothing was sent",
+        body = TestMessageResult
+    ))
+)]
 async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
     if let Some(stored_reply) = call.find_stored_reply(body.raw_bytes()).await? {
         return Ok(reply::send(stored_reply));
     }
     let input = body.read().map_err(|failure| call.problem(failure))?;
-    let phone = Zeroizing::new(fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?);
+    let phone = Zeroizing::new(
+        fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?,
+    );
     if !call.service().limits().allow_test_message() {
         return Err(call.problem(Code::TooMany.into()));
     }
@@ -118,7 +138,10 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {
         Ok(code) => TestMessageResult { code: Some(code), failure: None },
         Err(SmsFault(words)) => {
-            call.write_signed_in_value(move |ctx, _| Ok(system::refund_test_message(ctx, spent_at)?)).await?;
+            call.write_signed_in_value(move |ctx, _| {
+                Ok(system::refund_test_message(ctx, spent_at)?)
+            })
+            .await?;
             TestMessageResult { code: None, failure: Some(words.into()) }
         }
     };

@@ -22,11 +22,13 @@ struct EstateTasks {
     today: String,
     /// The caller's own tasks, most urgent first, and then those of others in the same order.
     tasks: Vec<EstateTask>,
-    /// The polls that are neither filed nor cancelled: first those that are being voted on or counted, then the oldest.
+    /// The polls that are neither filed nor cancelled: first those that are being voted on or
+    /// counted, then the oldest.
     polls: Vec<RunningPoll>,
     /// The named lists that are announced or take answers.
     lists: Vec<RunningList>,
-    /// The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee.
+    /// The committee's meetings that are still to be held, the next one first. Empty if the caller
+    /// may not see the committee.
     meetings: Vec<RunningMeeting>,
     /// The 20 duties that the caller's side has marked as done last, newest first.
     done: Vec<DoneTask>,
@@ -147,10 +149,30 @@ impl From<tasks::RunningPoll> for RunningPoll {
 }
 
 impl From<tasks::EstateTasks> for EstateTasks {
-    fn from(tasks::EstateTasks { today, tasks, polls, lists, meetings, done, term, voting_years }: tasks::EstateTasks) -> Self {
-        let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting { id, title, tag: tag.into(), note };
-        let to_list =
-            |list: tasks::RunningList| RunningList { id: list.id, title: list.title, kind: list.purpose, note: list.note.into() };
+    fn from(
+        tasks::EstateTasks {
+            today,
+            tasks,
+            polls,
+            lists,
+            meetings,
+            done,
+            term,
+            voting_years
+        }: tasks::EstateTasks,
+    ) -> Self {
+        let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting {
+            id,
+            title,
+            tag: tag.into(),
+            note,
+        };
+        let to_list = |list: tasks::RunningList| RunningList {
+            id: list.id,
+            title: list.title,
+            kind: list.purpose,
+            note: list.note.into(),
+        };
         let to_done = |done: tasks::DoneTask| DoneTask {
             kind: done.duty.as_str(),
             subject: done.subject,
@@ -165,7 +187,8 @@ impl From<tasks::EstateTasks> for EstateTasks {
             meetings: meetings.into_iter().map(to_meeting).collect(),
             done: done.into_iter().map(to_done).collect(),
             voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
-            // Its number is left out, because the estate may have had committees that the service does not know.
+            // Its number is left out, because the estate may have had committees that the service
+            // does not know.
             committee: term.map(|stored_term| CommitteeInBrief {
                 name: ["本届业委会", "The committee"].into(),
                 in_office: !stored_term.term.has_ended(today),
@@ -180,11 +203,15 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List everything that has to be done in an estate, most urgent first.
 ///
-/// Each task stands once, has at most one date, and can be done now. Chairs, members and supervisors also get each other's
-/// tasks; other roles and operators get only their own.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/tasks",
-    tag = "communities", params(CommunityPath),
-    responses((status = 200, description = "The tasks, and what is under way", body = EstateTasks)))]
+/// Each task stands once, has at most one date, and can be done now. Chairs, members and
+/// supervisors also get each other's tasks; other roles and operators get only their own.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/tasks",
+    tag = "communities",
+    params(CommunityPath),
+    responses((status = 200, description = "The tasks, and what is under way", body = EstateTasks))
+)]
 fn list_tasks(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;

@@ -1,4 +1,5 @@
-//! Sets the clock forward. Exists only in the demo and under `serve --test-clock`, so it is not in the OpenAPI document.
+//! Sets the clock forward. Exists only in the demo and under `serve --test-clock`, so it is not in
+//! the OpenAPI document.
 
 use actix_web::http::Method;
 use serde::Deserialize;

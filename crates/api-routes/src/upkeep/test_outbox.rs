@@ -1,5 +1,5 @@
-//! Lists the messages that would have been sent. Exists only in the demo and under `serve --test-clock` without a gateway, so it
-//! is not in the OpenAPI document.
+//! Lists the messages that would have been sent. Exists only in the demo and under
+//! `serve --test-clock` without a gateway, so it is not in the OpenAPI document.
 
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
@@ -20,8 +20,10 @@ struct OutboxQuery {
 }
 
 async fn list(call: Call, query: web::Query<OutboxQuery>) -> Answer {
-    let mut messages: Vec<TestMessage> = call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
-    let skip_count = query.last.map_or(0, |wanted_count| messages.len().saturating_sub(wanted_count));
+    let mut messages: Vec<TestMessage> =
+        call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
+    let skip_count =
+        query.last.map_or(0, |wanted_count| messages.len().saturating_sub(wanted_count));
     messages.drain(..skip_count);
     Ok(HttpResponse::Ok().json(messages))
 }

@@ -13,7 +13,10 @@ use yepiao_flows::base::fields;
 use yepiao_flows::owners::sms_budget::Share;
 use yepiao_flows::upkeep::usage::{self, EstateUse, Month, ServiceUse, ShareUse};
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting, send_impersonal_list};
+use crate::list::{
+    Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting,
+    send_impersonal_list,
+};
 
 /// The key of a spreadsheet's last row.
 const TOTAL_KEY: &str = "total";
@@ -32,7 +35,8 @@ struct MonthQuery {
 struct ServiceUsage {
     /// The month, such as `2027-03`.
     month: String,
-    /// All messages that the provider took in the month, with those of petitions and those of no estate.
+    /// All messages that the provider took in the month, with those of petitions and those of no
+    /// estate.
     sent_in_month: i64,
     /// Today's messages, by part of the budget. More parts may be added later.
     today: Vec<ShareUsage>,
@@ -48,7 +52,8 @@ struct ServiceUsage {
     database_mib: Option<i64>,
     /// The limits that an operator has set. The others come from options.
     own_limits: Vec<LimitName>,
-    /// The room that the database has left. Missing if its disk cannot be measured and `database_mib` is not set.
+    /// The room that the database has left. Missing if its disk cannot be measured and
+    /// `database_mib` is not set.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     free_bytes: Option<u64>,
@@ -113,10 +118,20 @@ impl UsageRow {
     }
 
     fn into_view(self) -> Option<EstateUsage> {
-        let EstateUse { id, name, sent_in_month, sent_today, sms_per_day, storage, own_limits } = self.estate?;
+        let EstateUse { id, name, sent_in_month, sent_today, sms_per_day, storage, own_limits } =
+            self.estate?;
         let stored_bytes = storage.used_bytes;
         let quota_bytes = storage.quota_bytes;
-        Some(EstateUsage { id, name, sent_in_month, sent_today, sms_per_day, stored_bytes, quota_bytes, own_limits })
+        Some(EstateUsage {
+            id,
+            name,
+            sent_in_month,
+            sent_today,
+            sms_per_day,
+            stored_bytes,
+            quota_bytes,
+            own_limits,
+        })
     }
 }
 
@@ -126,21 +141,32 @@ impl ListRow for UsageRow {
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
         Order::Desc("messages", |row| pad_for_sorting(row.sent_in_month)),
-        Order::Desc("storage", |row| pad_for_sorting(row.estate.as_ref().map_or(i64::MAX, |estate| estate.storage.used_bytes))),
+        Order::Desc("storage", |row| {
+            pad_for_sorting(
+                row.estate.as_ref().map_or(i64::MAX, |estate| estate.storage.used_bytes),
+            )
+        }),
     ];
     const FILTERS: &'static [&'static str] = &["month"];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["小区", "Estate"], |row| match &row.estate {
             Some(estate) => Cell::text(&estate.name),
-            None => {
-                Cell::Label(["整个系统（含联名、登录和报警的短信）", "The whole service, with petitions, sign-ins and alerts"])
-            }
+            None => Cell::Label([
+                "整个系统（含联名、登录和报警的短信）",
+                "The whole service, with petitions, sign-ins and alerts",
+            ]),
         }),
         Column(["月份", "Month"], |row| Cell::Text(row.month.to_string())),
         Column(["短信（条）", "Messages"], |row| Cell::Number(row.sent_in_month)),
-        Column(["每天的短信额度", "Messages allowed a day"], |row| row.number_cell(|estate| estate.sms_per_day)),
-        Column(["现有文件（MB）", "Files now (MiB)"], |row| row.number_cell(|estate| estate.storage.used_bytes >> 20)),
-        Column(["文件额度（MB）", "Files allowed (MiB)"], |row| row.number_cell(|estate| estate.storage.quota_bytes >> 20)),
+        Column(["每天的短信额度", "Messages allowed a day"], |row| {
+            row.number_cell(|estate| estate.sms_per_day)
+        }),
+        Column(["现有文件（MB）", "Files now (MiB)"], |row| {
+            row.number_cell(|estate| estate.storage.used_bytes >> 20)
+        }),
+        Column(["文件额度（MB）", "Files allowed (MiB)"], |row| {
+            row.number_cell(|estate| estate.storage.quota_bytes >> 20)
+        }),
     ];
 
     fn key(&self) -> Vec<String> {
@@ -160,17 +186,26 @@ pub(crate) fn routes(router: &mut Router) {
 /// Get the SMS and the disk that the service uses, with their limits.
 ///
 /// Only operators may do this.
-#[utoipa::path(get, path = "/api/v1/system/usage",
-    tag = "system", params(MonthQuery), responses((status = 200, description = "Use and limits", body = ServiceUsage)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/usage",
+    tag = "system",
+    params(MonthQuery),
+    responses((status = 200, description = "Use and limits", body = ServiceUsage))
+)]
 fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::require_operator(caller)?;
         let month = Month::parse(query.month.as_deref(), ctx.now)?;
-        let ServiceUse { sent_in_month, today, limits, own_limits, room } = usage::load_service_use(ctx, caller, month)?;
+        let ServiceUse { sent_in_month, today, limits, own_limits, room } =
+            usage::load_service_use(ctx, caller, month)?;
         let view = ServiceUsage {
             month: month.to_string(),
             sent_in_month,
-            today: today.into_iter().map(|ShareUse { share, sent, limit }| ShareUsage { share, sent, limit }).collect(),
+            today: today
+                .into_iter()
+                .map(|ShareUse { share, sent, limit }| ShareUsage { share, sent, limit })
+                .collect(),
             sms_per_day: limits.sms_per_day,
             sms_per_estate: limits.sms_per_estate,
             estate_mib: limits.estate_mib,
@@ -185,47 +220,81 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
 
 /// List the SMS and the files of each estate.
 ///
-/// Only operators may do this. `q` searches the estate's name and address. Messages of petitions are left out; the spreadsheet has
-/// a row with the service's total. The time for a default page does not depend on the number of estates. Another order or a count
-/// loads all estates.
-#[utoipa::path(get, path = "/api/v1/system/usage/communities",
-    tag = "system", params(MonthQuery, ListQuery<UsageRow>),
-    responses((status = 200, description = "A page of estates", body = inline(ListPage<EstateUsage>))))]
-fn list_estate_usage(call: Call, options: QueryParams<MonthQuery>, query: QueryParams<ListQuery<UsageRow>>) -> PendingAnswer {
+/// Only operators may do this. `q` searches the estate's name and address. Messages of petitions
+/// are left out; the spreadsheet has a row with the service's total. The time for a default page
+/// does not depend on the number of estates. Another order or a count loads all estates.
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/usage/communities",
+    tag = "system",
+    params(MonthQuery, ListQuery<UsageRow>),
+    responses((
+        status = 200,
+        description = "A page of estates",
+        body = inline(ListPage<EstateUsage>)
+    ))
+)]
+fn list_estate_usage(
+    call: Call,
+    options: QueryParams<MonthQuery>,
+    query: QueryParams<ListQuery<UsageRow>>,
+) -> PendingAnswer {
     let has_total = accepts_workbook(&call);
-    send_impersonal_list(call, query.into_inner(), UsageRow::into_view, move |ctx, caller, reader| {
-        access::require_operator(caller)?;
-        let month = Month::parse(options.month.as_deref(), ctx.now)?;
-        let estate_count = usize::try_from(usage::count_estates(ctx)?).ok();
-        reader.read_rows_with_total(ctx, estate_count, |ctx, [after], limit| {
-            if after == TOTAL_KEY {
-                return Ok(Vec::new());
-            }
-            let estates = usage::page_estates(ctx, caller, (month, reader.search_text()), &after, limit)?;
-            let to_row = |estate: EstateUse| UsageRow { month, sent_in_month: estate.sent_in_month, estate: Some(estate) };
-            let mut rows: Vec<UsageRow> = estates.into_iter().map(to_row).collect();
-            if has_total && i64::try_from(rows.len()).is_ok_and(|count| count < limit) {
-                rows.push(UsageRow {
+    send_impersonal_list(
+        call,
+        query.into_inner(),
+        UsageRow::into_view,
+        move |ctx, caller, reader| {
+            access::require_operator(caller)?;
+            let month = Month::parse(options.month.as_deref(), ctx.now)?;
+            let estate_count = usize::try_from(usage::count_estates(ctx)?).ok();
+            reader.read_rows_with_total(ctx, estate_count, |ctx, [after], limit| {
+                if after == TOTAL_KEY {
+                    return Ok(Vec::new());
+                }
+                let estates =
+                    usage::page_estates(ctx, caller, (month, reader.search_text()), &after, limit)?;
+                let to_row = |estate: EstateUse| UsageRow {
                     month,
-                    sent_in_month: usage::load_service_use(ctx, caller, month)?.sent_in_month,
-                    estate: None,
-                });
-            }
-            Ok(rows)
-        })
-    })
+                    sent_in_month: estate.sent_in_month,
+                    estate: Some(estate),
+                };
+                let mut rows: Vec<UsageRow> = estates.into_iter().map(to_row).collect();
+                if has_total && i64::try_from(rows.len()).is_ok_and(|count| count < limit) {
+                    rows.push(UsageRow {
+                        month,
+                        sent_in_month: usage::load_service_use(ctx, caller, month)?.sent_in_month,
+                        estate: None,
+                    });
+                }
+                Ok(rows)
+            })
+        },
+    )
 }
 
 /// Set a limit on SMS or files.
 ///
-/// It applies at once on all instances, and goes before the option of the same name. Only operators may do this.
-#[utoipa::path(post, path = "/api/v1/system/limits",
-    tag = "system", request_body = LimitInput, responses((status = 204, description = "Set")))]
+/// It applies at once on all instances, and goes before the option of the same name. Only operators
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/system/limits",
+    tag = "system",
+    request_body = LimitInput,
+    responses((status = 204, description = "Set"))
+)]
 fn set_limit(call: Call, body: Body<LimitInput>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let LimitInput { limit, community, amount } = body.read()?;
-        usage::set_limit(ctx, caller, community.as_deref(), fields::parse_enum("limit", &limit)?, amount)?;
+        usage::set_limit(
+            ctx,
+            caller,
+            community.as_deref(),
+            fields::parse_enum("limit", &limit)?,
+            amount,
+        )?;
         Ok(reply::no_content())
     })
 }

@@ -6,21 +6,26 @@ use yepiao_api::http::{problem, reply};
 use yepiao_api::views::law::Citation;
 use yepiao_api::views::plan::PlanStage;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Office;
 use yepiao_flows::accounts::communities::{self, CommunitySearch};
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::governance::duties;
-use yepiao_flows::upkeep::tasks::backlogs::{self, Backlog, BacklogKind, EstateBacklogs, PollBacklogs};
+use yepiao_flows::upkeep::tasks::backlogs::{
+    self, Backlog, BacklogKind, EstateBacklogs, PollBacklogs,
+};
 use yepiao_flows::{Explanation, Refusal};
 
 /// The default page size. It is large, because older clients do not know that this list has pages.
 const DEFAULT_LIMIT: &str = "200";
 
 /// Query parameters that select the communities to list.
-// Unknown parameters are ignored for compatibility: earlier releases had no parameters here and ignored all of them.
+// Unknown parameters are ignored for compatibility: earlier releases had no parameters here and
+// ignored all of them.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct WorkQuery {
@@ -42,7 +47,8 @@ struct WorkQuery {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Work)]
 struct PendingWork {
-    /// A page of the communities in which the caller has a role, oldest first. Operators get all communities.
+    /// A page of the communities in which the caller has a role, oldest first. Operators get all
+    /// communities.
     communities: Vec<CommunityWork>,
     /// `cursor` for the next page; missing on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -56,11 +62,13 @@ struct CommunityWork {
     /// The community's id.
     community: String,
     name: String,
-    /// The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
+    /// The preparatory group's deadline for holding the first assembly. Missing if the group's
+    /// founding date is unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     group_until: Option<String>,
-    /// The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline.
+    /// The proposed schedule for an election. Present only before the first poll and before the
+    /// preparatory group's deadline.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     plan: Vec<PlanStage>,
@@ -74,11 +82,13 @@ struct CommunityWork {
     rehearsal_until: Option<String>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
-    /// Whether the caller is on the staff of the community's street office or district. Missing if not.
+    /// Whether the caller is on the staff of the community's street office or district. Missing if
+    /// not.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     office_staff: bool,
-    /// Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not as 组长 and 成员. Missing if not.
+    /// Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
+    /// as 组长 and 成员. Missing if not.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_committee: bool,
@@ -101,7 +111,8 @@ struct CommunityWork {
 struct OpenDuty {
     /// The kind of duty. More kinds may be added later.
     duty: Duty,
-    /// The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
+    /// The id of the related poll, term, event, meeting or petition. For a periodic duty, the last
+    /// day of the period.
     subject: String,
     /// A display name for the subject, in Chinese: a title, a name or a period.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -111,8 +122,8 @@ struct OpenDuty {
     #[schema(format = Date)]
     due: String,
     law: Citation,
-    /// Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
-    /// service.
+    /// Whether staff can mark the duty as done by hand. Other duties disappear automatically when
+    /// the action is done in this service.
     takes_tick: bool,
 }
 
@@ -121,7 +132,14 @@ impl From<duties::OpenDuty> for OpenDuty {
         let due = open_duty.due.value.to_string();
         let law = Citation::new(&open_duty.due);
         let takes_tick = open_duty.can_be_ticked();
-        Self { duty: open_duty.duty, subject: open_duty.subject, about: open_duty.about, due, law, takes_tick }
+        Self {
+            duty: open_duty.duty,
+            subject: open_duty.subject,
+            about: open_duty.about,
+            due,
+            law,
+            takes_tick,
+        }
     }
 }
 
@@ -133,7 +151,8 @@ struct PollWork {
     title: String,
     /// The poll's state.
     state: Phase,
-    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has
+    /// nothing to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
@@ -141,7 +160,8 @@ struct PollWork {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
-    /// The conditions that prevent the voting from starting on time. Listed only after the announcement.
+    /// The conditions that prevent the voting from starting on time. Listed only after the
+    /// announcement.
     opening_lacks: Vec<OpeningBlocker>,
     tasks: Vec<Task>,
 }
@@ -158,7 +178,10 @@ struct OpeningBlocker {
 impl From<(Refusal, Option<Explanation>)> for OpeningBlocker {
     fn from((refusal, explanation): (Refusal, Option<Explanation>)) -> Self {
         let (code, messages) = problem::describe_refusal(refusal);
-        Self { code, words: explanation.map_or(messages, |explanation| explanation.messages).into() }
+        Self {
+            code,
+            words: explanation.map_or(messages, |explanation| explanation.messages).into(),
+        }
     }
 }
 
@@ -173,7 +196,8 @@ struct Task {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     oldest: Option<String>,
-    /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
+    /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
+    /// them. Missing for other kinds.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
@@ -197,13 +221,31 @@ impl From<PollBacklogs> for PollWork {
         let until = until.map(to_rfc3339);
         let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
         let decided_nothing = poll.has_decided_nothing();
-        Self { poll: poll.row.id, title, state, decided_nothing, until, opening_lacks: blockers, tasks: to_task_views(tasks) }
+        Self {
+            poll: poll.row.id,
+            title,
+            state,
+            decided_nothing,
+            until,
+            opening_lacks: blockers,
+            tasks: to_task_views(tasks),
+        }
     }
 }
 
 impl From<EstateBacklogs> for CommunityWork {
     fn from(summary: EstateBacklogs) -> Self {
-        let EstateBacklogs { community, group_deadline, plan, roles, is_office_staff, titles, tasks, duties, polls } = summary;
+        let EstateBacklogs {
+            community,
+            group_deadline,
+            plan,
+            roles,
+            is_office_staff,
+            titles,
+            tasks,
+            duties,
+            polls,
+        } = summary;
         Self {
             community: community.id,
             name: community.name,
@@ -228,19 +270,38 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List the caller's pending tasks in all communities and polls.
 ///
-/// These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their words, dates and order.
-#[utoipa::path(get, path = "/api/v1/work",
-    tag = "me", operation_id = "list_work", params(WorkQuery),
-    responses((status = 200, description = "The tasks, grouped by community and poll", body = PendingWork)))]
+/// These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
+/// words, dates and order.
+#[utoipa::path(
+    get,
+    path = "/api/v1/work",
+    tag = "me",
+    operation_id = "list_work",
+    params(WorkQuery),
+    responses((
+        status = 200,
+        description = "The tasks, grouped by community and poll",
+        body = PendingWork
+    ))
+)]
 fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let page = PageQuery::new(query.cursor.clone(), Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()));
+        let page = PageQuery::new(
+            query.cursor.clone(),
+            Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()),
+        );
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
-        let search = CommunitySearch { words: query.q.as_deref(), community: query.community.as_deref(), office: None };
+        let search = CommunitySearch {
+            words: query.q.as_deref(),
+            community: query.community.as_deref(),
+            office: None,
+        };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
-        let (estates, next_cursor) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
-        let communities = backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
+        let (estates, next_cursor) =
+            Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+        let communities =
+            backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
         reply::json(200, &PendingWork { communities, next: next_cursor })
     })
 }

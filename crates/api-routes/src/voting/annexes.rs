@@ -49,16 +49,27 @@ struct AnnexFile {
 
 /// Upload the file of an annex.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
-/// list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/annexes",
-    tag = "polls", params(CommunityPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
-    responses((status = 201, description = "Stored", body = AnnexFile)))]
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
+/// without metadata. Any poll, list or board entry of the community can then name the file by
+/// `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/annexes",
+    tag = "polls",
+    params(CommunityPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The PDF or picture"
+    ),
+    responses((status = 201, description = "Stored", body = AnnexFile))
+)]
 async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payload) -> Answer {
     let community = path.community.clone();
-    call.query_signed_in_value(move |ctx, caller| Ok(access::authorize(ctx, caller, &community, Right::Prepare).map(drop)?))
-        .await?;
+    call.query_signed_in_value(move |ctx, caller| {
+        Ok(access::authorize(ctx, caller, &community, Right::Prepare).map(drop)?)
+    })
+    .await?;
     let upload = call.receive_upload(payload, files::Kind::Annex, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -71,9 +82,17 @@ async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payl
 /// Download an annex as staff, also before the announcement.
 ///
 /// A file that was taken down is not found.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/annexes/{sha256}",
-    tag = "polls", params(AnnexPath),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/annexes/{sha256}",
+    tag = "polls",
+    params(AnnexPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
 async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -88,14 +107,33 @@ async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
 /// Open an annex of an announced poll.
 ///
 /// Not found before the announcement. Once the poll's record is erased, the answer is `410`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
-    tag = "public", security(()),
-    params(PublicAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))),
-        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
+    tag = "public",
+    security(()),
+    params(
+        PublicAnnexPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
-    let (title, annex) = call.query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?)).await?;
+    let (title, annex) = call
+        .query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?))
+        .await?;
     send_annex(&call, &title, annex).await
 }

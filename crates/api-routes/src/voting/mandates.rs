@@ -7,7 +7,9 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::MANDATE_KIND_LABELS;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
@@ -18,7 +20,9 @@ use yepiao_flows::{Context, Error, Refusal, Right};
 use yepiao_store::voting::mandate::MandateKind;
 use zeroize::Zeroizing;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list};
+use crate::list::{
+    Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
+};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_mandates, record_mandate, withdraw_mandate);
@@ -35,7 +39,8 @@ struct MandatePath {
     mandate: String,
 }
 
-/// The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are stored only as keyed digests.
+/// The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are
+/// stored only as keyed digests.
 #[derive(Deserialize, ToSchema)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
 enum NewMandate {
@@ -48,11 +53,14 @@ enum NewMandate {
         id_number: String,
         /// Whether the agent works for the property management company.
         property_staff: bool,
-        /// The positions of the items on which the agent may vote, starting at 0. The other items count as blank votes.
+        /// The positions of the items on which the agent may vote, starting at 0. The other items
+        /// count as blank votes.
         items: Vec<usize>,
-        /// Whether the agent has to follow the owner's instructions. If `false`, the agent may choose freely.
+        /// Whether the agent has to follow the owner's instructions. If `false`, the agent may
+        /// choose freely.
         instructed: bool,
-        /// When the mandate expires. The envelope with the paper ballot has to arrive before this time.
+        /// When the mandate expires. The envelope with the paper ballot has to arrive before this
+        /// time.
         #[schema(format = DateTime)]
         until: String,
     },
@@ -80,16 +88,32 @@ impl TryFrom<NewMandate> for mandates::NewMandate {
 
     fn try_from(new: NewMandate) -> Result<Self, Refusal> {
         Ok(match new {
-            NewMandate::Proxy { number, agent, id_number, property_staff, items, instructed, until } => {
-                let terms = Terms::Proxy { agent, items, instructed, until: parse_time_field("until", &until)? };
+            NewMandate::Proxy {
+                number,
+                agent,
+                id_number,
+                property_staff,
+                items,
+                instructed,
+                until,
+            } => {
+                let terms = Terms::Proxy {
+                    agent,
+                    items,
+                    instructed,
+                    until: parse_time_field("until", &until)?,
+                };
                 Self { number, terms, id_number, property_staff }
             }
             NewMandate::Guardian { number, agent, id_number } => {
                 Self { number, terms: Terms::Guardian { agent }, id_number, property_staff: false }
             }
-            NewMandate::Help { number, witnesses, property_staff } => {
-                Self { number, terms: Terms::Help { witnesses }, id_number: String::new(), property_staff }
-            }
+            NewMandate::Help { number, witnesses, property_staff } => Self {
+                number,
+                terms: Terms::Help { witnesses },
+                id_number: String::new(),
+                property_staff,
+            },
         })
     }
 }
@@ -139,7 +163,9 @@ impl From<Mandate> for MandateView {
         let names = mask_names(&mandate);
         let Mandate { row, terms, unit, owner, area, folder, state, .. } = mandate;
         let authority = match terms {
-            Terms::Proxy { items, instructed, until, .. } => Some(ProxyAuthority { items, instructed, until: to_rfc3339(until) }),
+            Terms::Proxy { items, instructed, until, .. } => {
+                Some(ProxyAuthority { items, instructed, until: to_rfc3339(until) })
+            }
             Terms::Guardian { .. } | Terms::Help { .. } => None,
         };
         let room = unit.to_string();
@@ -180,7 +206,9 @@ impl ListRow for Mandate {
         Column(["业主", "Owner"], |item| Cell::text(&item.owner)),
         Column(["面积（㎡）", "Area (m²)"], |item| Cell::Area(item.area)),
         Column(["类别", "Kind"], |item| label_cell(MANDATE_KIND_LABELS, item.row.kind.as_str())),
-        Column(["代理人或见证人", "Agent or witnesses"], |item| Cell::Text(mask_names(item))),
+        Column(["代理人或见证人", "Agent or witnesses"], |item| {
+            Cell::Text(mask_names(item))
+        }),
         Column(["情况", "State"], Self::state_cell),
         Column(["登记时间", "Recorded"], |item| Cell::Time(item.row.recorded_at)),
     ];
@@ -205,40 +233,82 @@ impl ListRow for Mandate {
 /// List mandates: proxies, guardians and help at home.
 ///
 /// Canvassers see only their own buildings. Auditors have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    tag = "papers", params(PollPath, ListQuery<Mandate>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<MandateView>))))]
-fn list_mandates(call: Call, path: PathParams<PollPath>, query: QueryParams<ListQuery<Mandate>>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/mandates",
+    tag = "papers",
+    params(PollPath, ListQuery<Mandate>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<MandateView>)
+    ))
+)]
+fn list_mandates(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<ListQuery<Mandate>>,
+) -> PendingAnswer {
     send_list(call, query.into_inner(), MandateView::from, move |ctx, caller, list| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeMandates)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeMandates)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        list.read(ctx, access, |ctx, access, [after], rows| Ok(mandates::list(ctx, access, &poll, &after, rows)?))
+        list.read(ctx, access, |ctx, access, [after], rows| {
+            Ok(mandates::list(ctx, access, &poll, &after, rows)?)
+        })
     })
 }
 
 /// Record a proxy, a guardian or help at home.
 ///
-/// The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies and can forbid some people to
-/// act as a proxy. An envelope returned under the mandate is accepted once a scan of the mandate is uploaded.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    tag = "papers", params(PollPath), request_body = NewMandate,
-    responses((status = 201, description = "Recorded", body = MandateView)))]
+/// The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
+/// and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
+/// once a scan of the mandate is uploaded.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/mandates",
+    tag = "papers",
+    params(PollPath),
+    request_body = NewMandate,
+    responses((status = 201, description = "Recorded", body = MandateView))
+)]
 fn record_mandate(call: Call, path: PathParams<PollPath>, body: Body<NewMandate>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandOverPapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Right::HandOverPapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        reply::json(201, &MandateView::from(mandates::record(ctx, &access, &poll, body.read()?.try_into()?)?))
+        reply::json(
+            201,
+            &MandateView::from(mandates::record(ctx, &access, &poll, body.read()?.try_into()?)?),
+        )
     })
 }
 
 /// Withdraw a mandate.
 ///
-/// The poll's tellers and canvassers may do this until the mandate has been used to vote. The mandate stays in the list.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
-    tag = "papers", params(MandatePath), responses((status = 204, description = "Withdrawn")))]
+/// The poll's tellers and canvassers may do this until the mandate has been used to vote. The
+/// mandate stays in the list.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
+    tag = "papers",
+    params(MandatePath),
+    responses((status = 204, description = "Withdrawn"))
+)]
 fn withdraw_mandate(call: Call, path: PathParams<MandatePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandOverPapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Right::HandOverPapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         mandates::withdraw(ctx, &access, &poll, &path.mandate)?;
         Ok(reply::no_content())

@@ -10,8 +10,8 @@ use yepiao_api::render::workbook::XLSX_MEDIA_TYPE;
 use yepiao_api::views::rolls::{VotersFilter, VotersQuery};
 use yepiao_api::views::shares::Shares;
 use yepiao_api::{
-    Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes,
-    parse_cursor_key,
+    Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams,
+    Router, add_routes, parse_cursor_key,
 };
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls;
@@ -39,7 +39,11 @@ fn load_poll(ctx: &mut Context<'_>, caller: &Caller, path: &PollPath) -> Result<
     polls::load(ctx, &access, &path.poll)
 }
 
-fn load_table(ctx: &mut Context<'_>, poll: &Poll, query: &FinalSumQuery) -> Result<Arc<ShareTable>, Error> {
+fn load_table(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    query: &FinalSumQuery,
+) -> Result<Arc<ShareTable>, Error> {
     match query.final_sum {
         Some(amount) => shares::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount),
         None => Ok(shares::find_table(ctx, poll)?.ok_or(Refusal::NoShares)?),
@@ -48,11 +52,27 @@ fn load_table(ctx: &mut Context<'_>, poll: &Poll, query: &FinalSumQuery) -> Resu
 
 /// List each unit's estimated share of a poll's costs.
 ///
-/// The list has no names. It exists from the announcement until the result is final, if the poll has a cost to split.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/shares",
-    tag = "public", operation_id = "shares", security(()), params(PublicPollPath, VotersQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = Shares, headers(("ETag" = String)))))]
-fn list_public_shares(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
+/// The list has no names. It exists from the announcement until the result is final, if the poll
+/// has a cost to split.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/shares",
+    tag = "public",
+    operation_id = "shares",
+    security(()),
+    params(PublicPollPath, VotersQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stair and room",
+        body = Shares,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_public_shares(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number, unit } = query.parse()?;
         let (poll, community) = polls::load_public(ctx, &path.poll)?;
@@ -60,10 +80,21 @@ fn list_public_shares(call: Call, path: PathParams<PublicPollPath>, query: Query
         if let Some(unit) = &unit {
             polls::check_in_extent(ctx, &poll, unit)?;
         }
-        let unit = unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
-        let view = Shares::new(&table, unit.as_ref(), usize::try_from(after_number).unwrap_or(usize::MAX), limit);
-        // Forbid indexing: the list is public only for some weeks, and a search engine would keep it longer.
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
+        let unit =
+            unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
+        let view = Shares::new(
+            &table,
+            unit.as_ref(),
+            usize::try_from(after_number).unwrap_or(usize::MAX),
+            limit,
+        );
+        // Forbid indexing: the list is public only for some weeks, and a search engine would keep
+        // it longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
         Ok(reply::with_one_minute_cache(response))
     })
 }
@@ -71,10 +102,18 @@ fn list_public_shares(call: Call, path: PathParams<PublicPollPath>, query: Query
 /// List each unit's estimated share of a poll's costs, for staff.
 ///
 /// The shares of a draft follow the newest version of the roll.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/shares",
-    tag = "polls", params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = Shares)))]
-fn list_shares(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares",
+    tag = "polls",
+    params(PollPath, PageQuery),
+    responses((status = 200, description = "A page, by building, stair and room", body = Shares))
+)]
+fn list_shares(
+    call: Call,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let poll = load_poll(ctx, caller, &path)?;
         let limit = page.fetch_limit()?;
@@ -86,10 +125,18 @@ fn list_shares(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQue
 }
 
 /// Get the table of shares as a printable page.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
-    tag = "polls", params(PollPath, FinalSumQuery),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-fn print_shares(call: Call, path: PathParams<PollPath>, query: QueryParams<FinalSumQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
+    tag = "polls",
+    params(PollPath, FinalSumQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_shares(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<FinalSumQuery>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let poll = load_poll(ctx, caller, &path)?;
@@ -99,11 +146,23 @@ fn print_shares(call: Call, path: PathParams<PollPath>, query: QueryParams<Final
 }
 
 /// Download the table of shares as `.xlsx`.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
-    tag = "polls", params(PollPath, FinalSumQuery),
-    responses((status = 200, description = "A spreadsheet", body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
-async fn export_shares(call: Call, path: PathParams<PollPath>, query: QueryParams<FinalSumQuery>) -> Answer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
+    tag = "polls",
+    params(PollPath, FinalSumQuery),
+    responses((
+        status = 200,
+        description = "A spreadsheet",
+        body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+    ))
+)]
+async fn export_shares(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<FinalSumQuery>,
+) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
         let poll = load_poll(ctx, caller, &path)?;
         let table = load_table(ctx, &poll, &query)?;

@@ -1,4 +1,5 @@
-//! Monitors the free space on the disks that the service writes to, so that it can warn before one is full.
+//! Monitors the free space on the disks that the service writes to, so that it can warn before one
+//! is full.
 
 use std::path::{Path, PathBuf};
 
@@ -38,7 +39,9 @@ impl DiskSpace {
     /// The disk of a SQLite database. `None` for PostgreSQL, which manages its own disk.
     pub fn for_database(url: &str) -> Option<Self> {
         let path = Path::new(store::sqlite_path(url)?);
-        Self::for_folder(path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new(".")))
+        Self::for_folder(
+            path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new(".")),
+        )
     }
 
     /// The disk that holds temporary files, such as election records.
@@ -58,13 +61,24 @@ impl DiskSpace {
 
 /// Logs the disks that are low on space.
 pub(crate) fn log_low_space(service: &Service) {
-    for disk in [DiskSpace::for_database(service.database_url()), DiskSpace::for_temp_files()].into_iter().flatten() {
+    for disk in [DiskSpace::for_database(service.database_url()), DiskSpace::for_temp_files()]
+        .into_iter()
+        .flatten()
+    {
         let folder = disk.folder.display();
         let free_mib = disk.free_bytes >> 20;
         match disk.free_space_level() {
             FreeSpace::Enough => {}
-            FreeSpace::Low => tracing::warn!(%folder, free_mib, "the disk is getting full: make room"),
-            FreeSpace::Full => tracing::error!(%folder, free_mib, "the disk is full: nothing can be stored until there is room"),
+            FreeSpace::Low => {
+                tracing::warn!(%folder, free_mib, "the disk is getting full: make room");
+            }
+            FreeSpace::Full => {
+                tracing::error!(
+                    %folder,
+                    free_mib,
+                    "the disk is full: nothing can be stored until there is room"
+                );
+            }
         }
     }
 }
@@ -75,7 +89,9 @@ mod tests {
 
     #[test]
     fn a_disk_is_small_before_it_is_full() {
-        let free_space = |mib: u64| DiskSpace { folder: PathBuf::new(), free_bytes: mib << 20 }.free_space_level();
+        let free_space = |mib: u64| {
+            DiskSpace { folder: PathBuf::new(), free_bytes: mib << 20 }.free_space_level()
+        };
         assert_eq!(
             [0, 31, 32, 1023, 1024].map(free_space),
             [FreeSpace::Full, FreeSpace::Full, FreeSpace::Low, FreeSpace::Low, FreeSpace::Enough]

@@ -1,4 +1,5 @@
-//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts and time stamps.
+//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts
+//! and time stamps.
 
 pub mod alerts;
 pub mod backups;

@@ -24,10 +24,11 @@ use crate::state::transaction;
 
 /// Pause between two checks.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// Interval between two checks for expired personal data, on the service's clock. A check begins a pass over all communities,
-/// unless the last one is still under way.
+/// Interval between two checks for expired personal data, on the service's clock. A check begins a
+/// pass over all communities, unless the last one is still under way.
 const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
-/// So many communities are looked at when a pass begins. Then one follows in each round, because each costs a dozen statements.
+/// So many communities are looked at when a pass begins. Then one follows in each round, because
+/// each costs a dozen statements.
 const FIRST_ERASURE_BATCH: usize = 10;
 /// So many lists are closed in one round, because each opens a roll and the polls must not wait.
 const LISTS_PER_ROUND: usize = 10;
@@ -41,9 +42,11 @@ struct Backlog {
     erasure_checked_at: Option<Millis>,
     /// The communities that the current pass has not reached yet.
     unchecked_communities: VecDeque<String>,
-    /// The lists that could not be closed. They are tried again once a minute, and keep no other list waiting.
+    /// The lists that could not be closed. They are tried again once a minute, and keep no other
+    /// list waiting.
     failed_lists: HashSet<String>,
-    /// The last community whose older roll could not be indexed. Those behind it go on; it is tried again once a minute.
+    /// The last community whose older roll could not be indexed. Those behind it go on; it is tried
+    /// again once a minute.
     failed_index: String,
 }
 
@@ -72,9 +75,13 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     if should_log {
         disk::log_low_space(service);
     }
-    // Errors are ignored here. If the database is unreachable, the next step fails too and logs the error.
+    // Errors are ignored here. If the database is unreachable, the next step fails too and logs the
+    // error.
     if let Ok(sessions @ 1..) = service.pool().with_connection(store::end_stalled_sessions) {
-        tracing::warn!(sessions, "ended the database sessions of an instance that stopped while it held locks");
+        tracing::warn!(
+            sessions,
+            "ended the database sessions of an instance that stopped while it held locks"
+        );
     }
     match check_clock(service) {
         Ok(None) => {}
@@ -83,10 +90,11 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
         Ok(Some(_)) => return,
         Err(error) => return tracing::error!(%error, "the clock cannot be compared"),
     }
-    let mut due = match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
-        Ok(due) => due,
-        Err(error) => return tracing::error!(%error, "what is due cannot be read"),
-    };
+    let mut due =
+        match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
+            Ok(due) => due,
+            Err(error) => return tracing::error!(%error, "what is due cannot be read"),
+        };
     for timer in &due {
         run_timer(service, timer);
     }
@@ -115,7 +123,9 @@ fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
     };
     due.retain(|(_, list)| !failed_lists.contains(list));
     for (community, list) in due.into_iter().take(LISTS_PER_ROUND) {
-        if let Err(error) = transaction::write(service, |ctx| ending::close_due_list(ctx, &community, &list)) {
+        if let Err(error) =
+            transaction::write(service, |ctx| ending::close_due_list(ctx, &community, &list))
+        {
             tracing::error!(%list, %error, "a list cannot be closed");
             failed_lists.insert(list);
         }
@@ -124,12 +134,15 @@ fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
 
 /// Indexes one batch of a roll that an older program stored.
 fn index_older_roll(service: &Service, failed: &mut String) {
-    let community = match transaction::read(service, |ctx| lookup::find_unindexed_community(ctx, failed.as_str())) {
+    let community = match transaction::read(service, |ctx| {
+        lookup::find_unindexed_community(ctx, failed.as_str())
+    }) {
         Ok(Some(community)) => community,
         Ok(None) => return,
         Err(error) => return tracing::error!(%error, "rolls without an index cannot be read"),
     };
-    if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community)) {
+    if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community))
+    {
         tracing::error!(%community, %error, "a roll cannot be indexed");
         *failed = community;
     }
@@ -137,24 +150,33 @@ fn index_older_roll(service: &Service, failed: &mut String) {
 
 /// Applies the elections that an older program made final, which knew of no terms.
 fn update_terms(service: &Service) {
-    let communities = match transaction::read(service, yepiao_flows::governance::terms::list_communities_with_unapplied_polls) {
+    let communities = match transaction::read(
+        service,
+        yepiao_flows::governance::terms::list_communities_with_unapplied_polls,
+    ) {
         Ok(communities) => communities,
         Err(error) => return tracing::error!(%error, "final elections cannot be read"),
     };
     for community in communities {
-        if let Err(error) = transaction::write(service, |ctx| yepiao_flows::governance::terms::apply_final_polls(ctx, &community))
-        {
-            tracing::error!(%community, %error, "a final election cannot be applied to the committee's term");
+        if let Err(error) = transaction::write(service, |ctx| {
+            yepiao_flows::governance::terms::apply_final_polls(ctx, &community)
+        }) {
+            tracing::error!(
+                %community,
+                %error,
+                "a final election cannot be applied to the committee's term"
+            );
         }
     }
 }
 
-/// Announces upcoming erasures and erases expired personal data, in the next communities of the pass. A failure in one community
-/// does not block the others.
+/// Announces upcoming erasures and erases expired personal data, in the next communities of the
+/// pass. A failure in one community does not block the others.
 fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     let now = service.now();
     let mut batch_size = 1;
-    let is_check_due = backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
+    let is_check_due =
+        backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
@@ -173,7 +195,11 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     for community in backlog.unchecked_communities.drain(..batch_size) {
         let due = transaction::read(service, |ctx| erasure::has_pending_work(ctx, &community));
         let result = due.and_then(|due| {
-            if due { transaction::write(service, |ctx| erasure::process_erasures(ctx, &community)) } else { Ok(()) }
+            if due {
+                transaction::write(service, |ctx| erasure::process_erasures(ctx, &community))
+            } else {
+                Ok(())
+            }
         });
         if let Err(error) = result {
             tracing::error!(%community, %error, "expired data cannot be erased");
@@ -197,7 +223,9 @@ fn remove_incomplete_data(service: &Service) {
         match remove_batch() {
             Ok(true) => {}
             Ok(false) => return,
-            Err(error) => return tracing::error!(%error, "what was not written to its end cannot be removed"),
+            Err(error) => {
+                return tracing::error!(%error, "what was not written to its end cannot be removed");
+            }
         }
     }
 }
@@ -228,7 +256,9 @@ fn send_reminders(service: &Service) {
         Err(error) => return tracing::error!(%error, "reminders cannot be read"),
     };
     for (poll, numbers) in due {
-        if let Err(error) = transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers)) {
+        if let Err(error) =
+            transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers))
+        {
             tracing::error!(%poll, %error, "reminders cannot be sent");
         }
     }
@@ -254,12 +284,15 @@ fn run_timer(service: &Service, timer: &Timer) {
     match transaction::write(service, |ctx| schedule::run(ctx, timer)) {
         Ok(true) => tracing::info!(%poll, %action, "done in time"),
         Ok(false) => {}
-        // Do not schedule a retry while the clock may be wrong, because the retry could get a due time as late as 2099.
+        // Do not schedule a retry while the clock may be wrong, because the retry could get a due
+        // time as late as 2099.
         Err(Error::Refused(yepiao_flows::Refusal::ClockDoubted)) => {}
         Err(Error::Refused(refusal)) => {
             let code = problem::refusal_code(refusal);
             tracing::warn!(%poll, %action, code, "refused at its time");
-            if let Err(error) = transaction::write(service, |ctx| schedule::record_refusal(ctx, timer, refusal, code)) {
+            if let Err(error) = transaction::write(service, |ctx| {
+                schedule::record_refusal(ctx, timer, refusal, code)
+            }) {
                 tracing::error!(%poll, %action, %error, "a refusal cannot be noted");
             }
         }

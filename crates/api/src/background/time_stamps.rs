@@ -1,4 +1,5 @@
-//! Fetches the time stamps that are due. This runs apart from the scheduler, so a slow authority keeps no poll from opening.
+//! Fetches the time stamps that are due. This runs apart from the scheduler, so a slow authority
+//! keeps no poll from opening.
 
 use std::time::Duration;
 
@@ -12,7 +13,8 @@ use crate::StampAuthority;
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Pause between two looks at the database. Each look fetches one stamp at most, so a backlog does not flood the authority.
+/// Pause between two looks at the database. Each look fetches one stamp at most, so a backlog does
+/// not flood the authority.
 const TICK: Duration = Duration::from_millis(500);
 /// How long the authority is left alone after a failure, on the service's clock.
 const PAUSE_MS: Millis = MINUTE_MS;
@@ -27,10 +29,17 @@ pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
             continue;
         }
         let service = service.clone();
-        let run_round = move || service.stamp_authority().map_or(Ok(None), |authority| fetch_next(&service, authority));
+        let run_round = move || {
+            service.stamp_authority().map_or(Ok(None), |authority| fetch_next(&service, authority))
+        };
         match web::block(run_round).await {
             Ok(Ok(None)) => continue,
-            Ok(Ok(Some(failure))) => tracing::warn!(%failure, "the authority gave no time stamp; it is asked again later"),
+            Ok(Ok(Some(failure))) => {
+                tracing::warn!(
+                    %failure,
+                    "the authority gave no time stamp; it is asked again later"
+                );
+            }
             Ok(Err(error)) => tracing::error!(%error, "time stamps cannot be read or stored"),
             Err(_) => return,
         }

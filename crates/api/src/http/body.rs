@@ -25,8 +25,8 @@ pub const DEFAULT_MAX_BYTES: usize = 64 * 1024;
 /// Size limit for bodies with long texts: 1 MiB.
 pub const LARGE_BODY_LIMIT: usize = 1024 * 1024;
 
-/// Time limit for receiving a body of at most `max_bytes` bytes. It is long enough for a phone with a bad connection, but stops
-/// clients that send very slowly to keep a connection open.
+/// Time limit for receiving a body of at most `max_bytes` bytes. It is long enough for a phone with
+/// a bad connection, but stops clients that send very slowly to keep a connection open.
 const fn receive_timeout(max_bytes: usize) -> Duration {
     match max_bytes {
         0..=DEFAULT_MAX_BYTES => Duration::from_secs(20),
@@ -40,8 +40,9 @@ const fn receive_timeout(max_bytes: usize) -> Duration {
 #[schema(value_type = Value)]
 pub struct IgnoredField(IgnoredAny);
 
-/// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the connection fails. Other errors
-/// are reported after the access check, so that unauthorized callers cannot learn what a route accepts.
+/// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the
+/// connection fails. Other errors are reported after the access check, so that unauthorized callers
+/// cannot learn what a route accepts.
 pub struct Body<T, const MAX: usize = DEFAULT_MAX_BYTES> {
     bytes: Result<Bytes, Code>,
     marker: PhantomData<fn() -> T>,
@@ -69,17 +70,25 @@ async fn receive_body(
     mut payload: dev::Payload,
     max_bytes: usize,
 ) -> actix_web::Result<Result<Bytes, Code>> {
-    let is_json = request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(|value| {
-        let media_type = value.split(';').next().unwrap_or("").trim();
-        media_type.eq_ignore_ascii_case("application/json")
-    });
+    let is_json =
+        request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(
+            |value| {
+                let media_type = value.split(';').next().unwrap_or("").trim();
+                media_type.eq_ignore_ascii_case("application/json")
+            },
+        );
     let payload = Payload::from_request(&request, &mut payload).await?;
     let permit = match request
         .app_data::<Data<Service>>()
         .filter(|service| max_bytes > DEFAULT_MAX_BYTES && needs_permit(&request, service))
     {
         Some(service) => {
-            match service.uploads().json_body_slots.acquire(middleware::client_address(&request, service.proxy_count())).await {
+            match service
+                .uploads()
+                .json_body_slots
+                .acquire(middleware::client_address(&request, service.proxy_count()))
+                .await
+            {
                 Ok(permit) => Some(permit),
                 Err(code) => return Ok(Err(code)),
             }
@@ -92,14 +101,16 @@ async fn receive_body(
             None => bytes,
         }),
         Ok(Ok(Ok(_))) => Err(Code::NotJson),
-        // A truncated body closes the connection, so fail at once. A later reply would no longer reach the client.
+        // A truncated body closes the connection, so fail at once. A later reply would no longer
+        // reach the client.
         Ok(Ok(Err(_))) => return Err(Problem::new(&request, Code::BadRequest).into()),
         Ok(Err(_)) => Err(Code::TooLarge),
         Err(_) => Err(Code::TooSlow),
     })
 }
 
-/// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so they cannot exhaust memory.
+/// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so
+/// they cannot exhaust memory.
 fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
     let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
     let is_small_body = header("content-length")
@@ -109,16 +120,23 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
         let tokens = service.tokens();
         let now = service.now();
         tokens.verify(token, now).is_some()
-            || request.match_info().get("poll").is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
+            || request
+                .match_info()
+                .get("poll")
+                .is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
     };
-    !is_small_body && !header("authorization").and_then(|value| value.split_whitespace().nth(1)).is_some_and(is_valid_token)
+    !is_small_body
+        && !header("authorization")
+            .and_then(|value| value.split_whitespace().nth(1))
+            .is_some_and(is_valid_token)
 }
 
 impl<T: DeserializeOwned, const MAX: usize> Body<T, MAX> {
     /// Parses the body. An error says which field is invalid, but never includes its value.
     pub fn read(&self) -> Result<T> {
         let bytes = self.bytes.as_ref().map_err(|code| *code)?;
-        // All bodies of this API are objects; serde alone would also accept an array of the fields' values.
+        // All bodies of this API are objects; serde alone would also accept an array of the fields'
+        // values.
         if bytes.iter().find(|byte| !byte.is_ascii_whitespace()) != Some(&b'{') {
             return Err(Failure::Body(String::new()));
         }
@@ -127,14 +145,16 @@ impl<T: DeserializeOwned, const MAX: usize> Body<T, MAX> {
             return Err(Failure::Body(String::new()));
         }
         let mut deserializer = serde_json::Deserializer::from_slice(bytes);
-        let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| Failure::Body(error_pointer(&error)))?;
+        let value = serde_path_to_error::deserialize(&mut deserializer)
+            .map_err(|error| Failure::Body(error_pointer(&error)))?;
         deserializer.end().map_err(|_| Failure::Body(String::new()))?;
         Ok(value)
     }
 }
 
 impl<T, const MAX: usize> Body<T, MAX> {
-    /// The raw bytes, if the content type is JSON and the size is within the limit. Used for signed bodies.
+    /// The raw bytes, if the content type is JSON and the size is within the limit. Used for signed
+    /// bodies.
     pub fn try_bytes(&self) -> Result<Bytes, Code> {
         self.bytes.clone()
     }
@@ -145,7 +165,8 @@ impl<T, const MAX: usize> Body<T, MAX> {
     }
 }
 
-/// Returns the JSON pointer to an error. For an unknown field it points to the parent, as the field's name is untrusted input.
+/// Returns the JSON pointer to an error. For an unknown field it points to the parent, as the
+/// field's name is untrusted input.
 fn error_pointer(error: &serde_path_to_error::Error<serde_json::Error>) -> String {
     let mut pointer = json_pointer(error.path());
     if error.inner().to_string().starts_with("unknown field")
@@ -162,7 +183,9 @@ fn json_pointer(path: &serde_path_to_error::Path) -> String {
     for segment in path.iter().take(16) {
         let part = match segment {
             Segment::Seq { index } => index.to_string(),
-            Segment::Map { key } => key.chars().take(64).collect::<String>().replace('~', "~0").replace('/', "~1"),
+            Segment::Map { key } => {
+                key.chars().take(64).collect::<String>().replace('~', "~0").replace('/', "~1")
+            }
             Segment::Enum { variant } => variant.chars().take(64).collect(),
             Segment::Unknown => continue,
         };

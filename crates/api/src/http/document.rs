@@ -5,7 +5,9 @@ use utoipa::openapi::header::HeaderBuilder;
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityRequirement, SecurityScheme};
-use utoipa::openapi::{Content, ContentBuilder, OpenApi as Document, Ref, RefOr, Required, ResponseBuilder};
+use utoipa::openapi::{
+    Content, ContentBuilder, OpenApi as Document, Ref, RefOr, Required, ResponseBuilder,
+};
 
 use crate::http::problem::{FieldProblem, ProblemBody};
 use crate::http::tags;
@@ -31,15 +33,23 @@ struct BaseDocument;
 pub fn base() -> Document {
     let mut document = BaseDocument::openapi();
     document.info.version = env!("CARGO_PKG_VERSION").to_owned();
-    document.info.license =
-        Some(utoipa::openapi::LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build());
+    document.info.license = Some(
+        utoipa::openapi::LicenseBuilder::new()
+            .name("Apache-2.0")
+            .identifier(Some("Apache-2.0"))
+            .build(),
+    );
     document.info.contact = None;
     tags::add_tags(&mut document);
     document
 }
 
 fn header_param(name: &str, description: &str) -> Parameter {
-    let text = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(100)).pattern(Some("^[!-~]+$"));
+    let text = ObjectBuilder::new()
+        .schema_type(Type::String)
+        .min_length(Some(1))
+        .max_length(Some(100))
+        .pattern(Some("^[!-~]+$"));
     ParameterBuilder::new()
         .name(name)
         .parameter_in(ParameterIn::Header)
@@ -52,9 +62,13 @@ fn header_param(name: &str, description: &str) -> Parameter {
 /// Describes file bodies as binary strings. By default, utoipa describes them as arrays of numbers.
 fn describe_file_bodies(operation: &mut Operation) {
     let mark_as_binary = |(media, content): (&String, &mut RefOr<Content>)| {
-        if media != "application/json" && media != "application/problem+json" && !media.starts_with("text/") {
-            let file =
-                ObjectBuilder::new().schema_type(Type::String).format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary)));
+        if media != "application/json"
+            && media != "application/problem+json"
+            && !media.starts_with("text/")
+        {
+            let file = ObjectBuilder::new()
+                .schema_type(Type::String)
+                .format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary)));
             *content = ContentBuilder::new().schema(Some(file)).build().into();
         }
     };
@@ -68,9 +82,14 @@ fn describe_file_bodies(operation: &mut Operation) {
     }
 }
 
-/// Adds the spreadsheet response to lists that can be exported. Such lists are recognised by their `count` parameter.
+/// Adds the spreadsheet response to lists that can be exported. Such lists are recognised by their
+/// `count` parameter.
 fn add_workbook_response(operation: &mut Operation) {
-    let has_count = operation.parameters.iter().flatten().any(|param| matches!(param, RefOr::T(param) if param.name == "count"));
+    let has_count = operation
+        .parameters
+        .iter()
+        .flatten()
+        .any(|param| matches!(param, RefOr::T(param) if param.name == "count"));
     if has_count && let Some(RefOr::T(page)) = operation.responses.responses.get_mut("200") {
         page.description.push_str("; or all rows that fit as `.xlsx`, if `Accept` asks for it");
         page.content.insert(XLSX_MEDIA_TYPE.to_owned(), ContentBuilder::new().build().into());
@@ -78,13 +97,15 @@ fn add_workbook_response(operation: &mut Operation) {
 }
 
 /// Operation ids of the dry runs. They change nothing, so they need no `Idempotency-Key`.
-const DRY_RUN_OPERATION_IDS: [&str; 3] = ["notices_preview_entry", "polls_preview_step", "units_effects"];
+const DRY_RUN_OPERATION_IDS: [&str; 3] =
+    ["notices_preview_entry", "polls_preview_step", "units_effects"];
 
 /// Adds the parts that all operations have in common. `is_public` marks routes for visitors.
 fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
     add_workbook_response(operation);
     describe_file_bodies(operation);
-    // Handlers in different files can have the same name, so the tag is added as a prefix to make the operation id unique.
+    // Handlers in different files can have the same name, so the tag is added as a prefix to make
+    // the operation id unique.
     let tag = operation.tags.iter().flatten().next().cloned().unwrap_or_default();
     operation.operation_id = operation.operation_id.take().map(|name| format!("{tag}_{name}"));
     // A summary is shown on one line, even if its doc comment is wrapped.
@@ -99,20 +120,31 @@ fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
             "A problem: 401 without a session, 403 or 404 if the account has no access"
         })
         .content("application/problem+json", problem)
-        .header("Yepiao-Request", HeaderBuilder::new().description(Some("The request's id, as in the service's log")).build());
+        .header(
+            "Yepiao-Request",
+            HeaderBuilder::new()
+                .description(Some("The request's id, as in the service's log"))
+                .build(),
+        );
     operation.responses.responses.insert("default".into(), RefOr::T(error_response.build()));
     let has_json_body = match &operation.request_body {
         Some(RefOr::T(body)) => body.content.contains_key("application/json"),
         _ => false,
     };
-    // Replies to voters' pages and trustees' programs are not stored, because repeating their requests is harmless. The same
-    // ballot gets the same receipt, the same share is counted only once, and a proof of possession works only once. Also, these
-    // replies contain tokens and credentials, which should not be stored for a day.
+    // Replies to voters' pages and trustees' programs are not stored, because repeating their
+    // requests is harmless. The same ballot gets the same receipt, the same share is counted only
+    // once, and a proof of possession works only once. Also, these replies contain tokens and
+    // credentials, which should not be stored for a day.
     let is_idempotent = matches!(tag.as_str(), "voting" | "trustees" | "counting");
-    let is_dry_run = operation.operation_id.as_deref().is_some_and(|id| DRY_RUN_OPERATION_IDS.contains(&id));
-    if is_post && !is_dry_run && (!needs_no_session || is_public && has_json_body && !is_idempotent) {
+    let is_dry_run =
+        operation.operation_id.as_deref().is_some_and(|id| DRY_RUN_OPERATION_IDS.contains(&id));
+    if is_post && !is_dry_run && (!needs_no_session || is_public && has_json_body && !is_idempotent)
+    {
         let text = "Repeating the request with the same key within a day returns the same reply and changes nothing.";
-        operation.parameters.get_or_insert_default().push(RefOr::T(header_param("Idempotency-Key", text)));
+        operation
+            .parameters
+            .get_or_insert_default()
+            .push(RefOr::T(header_param("Idempotency-Key", text)));
     }
 }
 
@@ -124,7 +156,12 @@ pub fn finish_document(mut document: Document) -> Document {
     document.security = Some(vec![SecurityRequirement::new::<_, [&str; 0], &str>("session", [])]);
     for (path, item) in &mut document.paths.paths {
         let is_public = path.starts_with("/api/v1/public/");
-        let methods = [(&mut item.get, false), (&mut item.put, false), (&mut item.post, true), (&mut item.delete, false)];
+        let methods = [
+            (&mut item.get, false),
+            (&mut item.put, false),
+            (&mut item.post, true),
+            (&mut item.delete, false),
+        ];
         for (operation, is_post) in methods {
             if let Some(operation) = operation {
                 add_common_parts(operation, is_post, is_public);

@@ -1,4 +1,5 @@
-//! Sends a large file so that a download can be resumed ([`RequestedRange`]) and is not repeated (`ETag`).
+//! Sends a large file so that a download can be resumed ([`RequestedRange`]) and is not repeated
+//! (`ETag`).
 
 use std::sync::Arc;
 
@@ -11,9 +12,10 @@ use crate::http::range::RequestedRange;
 use crate::state::annex_cache;
 use crate::{Answer, Call, Code};
 
-/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn the viewer of PDFs off.
-const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; \
-    frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn
+/// the viewer of PDFs off.
+const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src \
+    'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
 /// The headers that describe a file.
 pub struct Download {
@@ -37,15 +39,20 @@ impl Download {
         let etag = format!("\"{etag}\"");
         let client_etags = call.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
         let not_modified = client_etags.split(',').any(|tag| tag.trim() == etag);
-        // If the file has changed, a range would not match what the client already has, so the whole file is sent.
+        // If the file has changed, a range would not match what the client already has, so the
+        // whole file is sent.
         let if_range_matches = call.header(header::IF_RANGE.as_str()).is_none_or(|tag| tag == etag);
-        let range_header = call.header(header::RANGE.as_str()).filter(|_| if_range_matches && call.is_get());
-        let range = range_header.map_or(RequestedRange::Whole, |value| RequestedRange::parse(value, length));
+        let range_header =
+            call.header(header::RANGE.as_str()).filter(|_| if_range_matches && call.is_get());
+        let range = range_header
+            .map_or(RequestedRange::Whole, |value| RequestedRange::parse(value, length));
         let mut response = match &range {
             _ if not_modified => HttpResponse::NotModified(),
             RequestedRange::Whole => HttpResponse::Ok(),
             RequestedRange::Bytes(_) => HttpResponse::PartialContent(),
-            RequestedRange::Unsatisfiable => return Err(call.problem(Code::BeyondTheEnd { length }.into())),
+            RequestedRange::Unsatisfiable => {
+                return Err(call.problem(Code::BeyondTheEnd { length }.into()));
+            }
         };
         response.insert_header((header::ETAG, etag)).insert_header((header::CACHE_CONTROL, cache));
         response.insert_header((header::ACCEPT_RANGES, "bytes"));
@@ -58,7 +65,10 @@ impl Download {
         let range = match range {
             RequestedRange::Bytes(range) => {
                 let last = range.end.saturating_sub(1);
-                response.insert_header((header::CONTENT_RANGE, format!("bytes {}-{last}/{length}", range.start)));
+                response.insert_header((
+                    header::CONTENT_RANGE,
+                    format!("bytes {}-{last}/{length}", range.start),
+                ));
                 range
             }
             RequestedRange::Whole | RequestedRange::Unsatisfiable => 0..length,
@@ -67,7 +77,8 @@ impl Download {
     }
 }
 
-/// Sends an annex that everybody may open. A browser asks each time whether its copy is still good: a file can be taken down.
+/// Sends an annex that everybody may open. A browser asks each time whether its copy is still good:
+/// a file can be taken down.
 pub async fn send_annex(call: &Call, title: &str, annex: File) -> Answer {
     let download = Download {
         media: annex.media.as_str(),
@@ -80,19 +91,34 @@ pub async fn send_annex(call: &Call, title: &str, annex: File) -> Answer {
     download.send(call, &content.map_err(|failure| call.problem(failure))?)
 }
 
-/// A `Content-Disposition` that shows a file in the browser, and saves it under a title in any script (RFC 6266). Clients that
-/// cannot read the encoded name use `fallback`, which must be plain ASCII.
+/// A `Content-Disposition` that shows a file in the browser, and saves it under a title in any
+/// script (RFC 6266). Clients that cannot read the encoded name use `fallback`, which must be plain
+/// ASCII.
 pub(crate) fn inline_disposition(title: &str, fallback: &str, extension: &str) -> String {
     // File systems allow 255 bytes, and a character has up to four.
     const MAX_NAME_LEN: usize = 60;
-    let to_legal = |character: char| if character.is_control() || r#"/\:*?"<>|"#.contains(character) { '_' } else { character };
-    // Titles are often the names of files. A picture may have been stored in another format than it was sent in.
-    let is_ending =
-        |ending: &str| [extension, "pdf", "jpg", "jpeg", "png", "webp"].iter().any(|known| known.eq_ignore_ascii_case(ending));
-    let title =
-        title.rsplit_once('.').filter(|(stem, ending)| !stem.is_empty() && is_ending(ending)).map_or(title, |(stem, _)| stem);
+    let to_legal = |character: char| {
+        if character.is_control() || r#"/\:*?"<>|"#.contains(character) { '_' } else { character }
+    };
+    // Titles are often the names of files. A picture may have been stored in another format than it
+    // was sent in.
+    let is_ending = |ending: &str| {
+        [extension, "pdf", "jpg", "jpeg", "png", "webp"]
+            .iter()
+            .any(|known| known.eq_ignore_ascii_case(ending))
+    };
+    let title = title
+        .rsplit_once('.')
+        .filter(|(stem, ending)| !stem.is_empty() && is_ending(ending))
+        .map_or(title, |(stem, _)| stem);
     let name: String = title.chars().take(MAX_NAME_LEN).map(to_legal).collect();
-    let encode = |byte: u8| if byte.is_ascii_alphanumeric() { char::from(byte).to_string() } else { format!("%{byte:02X}") };
+    let encode = |byte: u8| {
+        if byte.is_ascii_alphanumeric() {
+            char::from(byte).to_string()
+        } else {
+            format!("%{byte:02X}")
+        }
+    };
     let encoded: String = name.bytes().map(encode).collect();
     format!("inline; filename=\"{fallback}.{extension}\"; filename*=UTF-8''{encoded}.{extension}")
 }

@@ -1,4 +1,5 @@
-//! Middleware around every request: request id, rate limit by address, security headers, log line and metrics.
+//! Middleware around every request: request id, rate limit by address, security headers, log line
+//! and metrics.
 
 use std::net::IpAddr;
 use std::sync::Once;
@@ -15,7 +16,8 @@ use crate::state::clock::to_rfc3339;
 use crate::state::service::Service;
 
 /// The value of a warning header that the demo adds to every response.
-const DEMO_WARNING: &str = "all keys and credentials were made in one process; nothing here is secret";
+const DEMO_WARNING: &str =
+    "all keys and credentials were made in one process; nothing here is secret";
 
 /// Machines ask these every few seconds, so only a failure gets a line in the log.
 const MONITORING_ROUTES: [&str; 3] = ["/health/live", "/health/ready", "/metrics"];
@@ -31,7 +33,8 @@ pub(crate) fn request_id(request: &HttpRequest) -> String {
     request.extensions().get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default()
 }
 
-/// The client's IP address: the peer address or, behind `proxy_count` trusted proxies, the one from `X-Forwarded-For`.
+/// The client's IP address: the peer address or, behind `proxy_count` trusted proxies, the one from
+/// `X-Forwarded-For`.
 pub(crate) fn client_address(request: &HttpRequest, proxy_count: u8) -> Option<IpAddr> {
     let peer = request.peer_addr().map(|peer| peer.ip());
     let Some(hops) = usize::from(proxy_count).checked_sub(1) else { return peer };
@@ -63,11 +66,13 @@ pub(crate) async fn middleware(
     let method = request.method().as_str().to_owned();
     if service.proxy_count() == 0 && request.headers().contains_key("x-forwarded-for") {
         PROXY_WARNING.call_once(|| {
-            tracing::warn!("requests come through a proxy, and --proxies is 0: all owners share one rate limit. Say --proxies 1");
+            tracing::warn!(
+                "requests come through a proxy, and --proxies is 0: all owners share one rate limit. Say --proxies 1"
+            );
         });
     }
-    let allowed =
-        client_address(request.request(), service.proxy_count()).is_none_or(|address| service.limits().allow_address(address));
+    let allowed = client_address(request.request(), service.proxy_count())
+        .is_none_or(|address| service.limits().allow_address(address));
     // No valid id contains a null character, and PostgreSQL does not accept one.
     let has_nul = request.path().contains("%00") || request.query_string().contains("%00");
     let error_code = match (allowed, has_nul) {
@@ -81,15 +86,18 @@ pub(crate) async fn middleware(
     } else {
         match next.call(request).await {
             Ok(response) => response.map_into_left_body(),
-            // Extractor errors have already been converted to responses. This arm handles errors that have no request attached.
+            // Extractor errors have already been converted to responses. This arm handles errors
+            // that have no request attached.
             Err(error) => return Err(error),
         }
     };
-    // Use the route pattern instead of the path, because patterns contain no ids and there are few of them.
+    // Use the route pattern instead of the path, because patterns contain no ids and there are few
+    // of them.
     let route = response.request().match_pattern().unwrap_or_else(|| "none".into());
     let status = response.status().as_u16();
     let elapsed = started_at.elapsed();
-    if let Some(problem) = response.response().error().and_then(|error| error.as_error::<Problem>()) {
+    if let Some(problem) = response.response().error().and_then(|error| error.as_error::<Problem>())
+    {
         service.metrics().record_refusal(&problem.to_string());
     }
     service.metrics().record_request(&method, &route, status, elapsed);
@@ -106,13 +114,16 @@ pub(crate) async fn middleware(
         && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
     {
         headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
-        // Days can pass within the minute for which a browser keeps a public answer. It never reuses one that varies by `*`.
-        if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60")) {
+        // Days can pass within the minute for which a browser keeps a public answer. It never
+        // reuses one that varies by `*`.
+        if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60"))
+        {
             headers.append(VARY, HeaderValue::from_static("*"));
         }
     }
     if service.clock().is_demo() {
-        headers.insert(HeaderName::from_static("yepiao-demo"), HeaderValue::from_static(DEMO_WARNING));
+        headers
+            .insert(HeaderName::from_static("yepiao-demo"), HeaderValue::from_static(DEMO_WARNING));
     }
     Ok(response)
 }

@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
-// These types are renamed because utoipa's macro recognises the names `Path` and `Query`. It would generate code for them that
-// fails the lints.
+// These types are renamed because utoipa's macro recognises the names `Path` and `Query`. It would
+// generate code for them that fails the lints.
 pub use actix_web::web::Path as PathParams;
 pub use actix_web::web::Query as QueryParams;
 use base64::Engine as _;
@@ -74,14 +74,21 @@ impl PageQuery {
     pub fn fetch_limit(&self) -> Result<i64, Code> {
         let limit = match &self.limit {
             None => DEFAULT_LIMIT,
-            Some(text) => text.parse().ok().filter(|limit| (1..=MAX_LIMIT).contains(limit)).ok_or(Code::BadCursor)?,
+            Some(text) => text
+                .parse()
+                .ok()
+                .filter(|limit| (1..=MAX_LIMIT).contains(limit))
+                .ok_or(Code::BadCursor)?,
         };
         Ok(limit.saturating_add(1))
     }
 
-    /// The pagination key of the previous page's last row, as `N` strings; empty strings for the first page.
+    /// The pagination key of the previous page's last row, as `N` strings; empty strings for the
+    /// first page.
     pub fn after_key<const N: usize>(&self) -> Result<[String; N], Code> {
-        let Some(parts) = self.cursor_parts()? else { return Ok(std::array::from_fn(|_| String::new())) };
+        let Some(parts) = self.cursor_parts()? else {
+            return Ok(std::array::from_fn(|_| String::new()));
+        };
         parts.try_into().map_err(|_| Code::BadCursor)
     }
 
@@ -101,7 +108,8 @@ impl PageQuery {
     }
 }
 
-/// Parses a number from a cursor. Returns `default` if the text is empty, as it is on the first page.
+/// Parses a number from a cursor. Returns `default` if the text is empty, as it is on the first
+/// page.
 pub fn parse_cursor_key<T: FromStr>(text: &str, default: T) -> Result<T, Code> {
     if text.is_empty() { Ok(default) } else { text.parse().map_err(|_| Code::BadCursor) }
 }
@@ -111,7 +119,8 @@ pub fn encode_cursor(parts: &[String]) -> String {
 }
 
 impl<T> Page<T> {
-    /// Builds a page from at most `fetch_limit` rows. `key` gives the key after which the next page begins.
+    /// Builds a page from at most `fetch_limit` rows. `key` gives the key after which the next page
+    /// begins.
     pub fn new<R, const N: usize>(
         mut fetched: Vec<R>,
         fetch_limit: i64,
@@ -154,7 +163,11 @@ mod tests {
     #[test]
     fn hostile_pages_are_refused() {
         for cursor in ["%%%", "AAAA", "WzFd", &"A".repeat(4001), &BASE64.encode("[\"a\\u0000\"]")] {
-            assert_eq!(query(Some(cursor), None).after_key::<1>(), Err(Code::BadCursor), "{cursor}");
+            assert_eq!(
+                query(Some(cursor), None).after_key::<1>(),
+                Err(Code::BadCursor),
+                "{cursor}"
+            );
         }
         for limit in ["0", "201", "-1", "x", ""] {
             assert_eq!(query(None, Some(limit)).fetch_limit(), Err(Code::BadCursor), "{limit}");

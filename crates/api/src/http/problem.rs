@@ -23,32 +23,158 @@ refusals! {
         /// A flow rejected one or more fields, each with its own message.
         Unfit => Refusal::Field { field: "", reason: FieldFault::Unknown }.describe(),
         NotSignedIn => (401, "not_signed_in", ["请先登录", "Sign in first"]),
-        NotFound => (404, "not_found", ["没有这个内容，或者您无权查看；请核对网址，或者换有权限的账号登录", "It is not there, or not for you to see; check the address, or sign in with another account"]),
-        MethodNotAllowed => (405, "method_not_allowed", ["这个网址不支持这种操作；支持的写在应答头 Allow 里", "This address does not support that method; the header Allow names those that it does"]),
-        BadRequest => (400, "bad_request", ["请求的写法不对；请刷新页面再试，写程序的请对照接口说明", "The request is malformed; load the page again, or compare your program with the interface's description"]),
-        BadBody => (400, "bad_body", ["提交的内容写法不对；请刷新页面再试，写程序的请看 errors 里指出的位置", "The content is malformed; load the page again, or look in your program at the place that errors names"]),
-        NotJson => (415, "not_json", ["提交的内容要用 JSON（application/json）", "The content has to be JSON (application/json)"]),
-        TooLarge => (413, "too_large", ["提交的内容太大；请分成几次，或者换小一点的文件", "The content is too large; send it in parts, or a smaller file"]),
+        NotFound => (
+            404,
+            "not_found",
+            [
+                "没有这个内容，或者您无权查看；请核对网址，或者换有权限的账号登录",
+                "It is not there, or not for you to see; check the address, or sign in with another account"
+            ]
+        ),
+        MethodNotAllowed => (
+            405,
+            "method_not_allowed",
+            [
+                "这个网址不支持这种操作；支持的写在应答头 Allow 里",
+                "This address does not support that method; the header Allow names those that it does"
+            ]
+        ),
+        BadRequest => (
+            400,
+            "bad_request",
+            [
+                "请求的写法不对；请刷新页面再试，写程序的请对照接口说明",
+                "The request is malformed; load the page again, or compare your program with the interface's description"
+            ]
+        ),
+        BadBody => (
+            400,
+            "bad_body",
+            [
+                "提交的内容写法不对；请刷新页面再试，写程序的请看 errors 里指出的位置",
+                "The content is malformed; load the page again, or look in your program at the place that errors names"
+            ]
+        ),
+        NotJson => (
+            415,
+            "not_json",
+            [
+                "提交的内容要用 JSON（application/json）",
+                "The content has to be JSON (application/json)"
+            ]
+        ),
+        TooLarge => (
+            413,
+            "too_large",
+            [
+                "提交的内容太大；请分成几次，或者换小一点的文件",
+                "The content is too large; send it in parts, or a smaller file"
+            ]
+        ),
         /// The body did not arrive in time.
-        TooSlow => (408, "too_slow", ["内容没有收完，网络可能太慢；请再试一次", "The content did not arrive in time; try again"]),
-        BadCursor => (400, "bad_page", [format!("网址里的参数不对：翻页的位置、条数（1 到 {MAX_LIMIT}），或者多写、重复了参数；请回到第一页"), format!("A parameter of the address is wrong: the cursor, the limit (1 to {MAX_LIMIT}), or one that is unknown or stands twice; begin at the first page")]),
-        BadKey => (400, "bad_idempotency_key", [format!("Idempotency-Key 要用 1 到 {MAX_IDEMPOTENCY_KEY_LEN} 个可见的 ASCII 字符"), format!("Idempotency-Key has to be 1 to {MAX_IDEMPOTENCY_KEY_LEN} visible ASCII characters")]),
-        NoVersion => (428, "version_required", ["请先读取最新内容，再带上 If-Match 提交", "Read it first, then send If-Match with its ETag"]),
-        NoRefreshHeader => (403, "header_required", ["缺少请求头 Yepiao-Session: refresh", "The header Yepiao-Session: refresh is missing"]),
-        BadSignature => (401, "bad_signature", ["签名不对、太旧，或者没有签名；请核对密钥和时钟，再签一次", "The signature is missing, wrong or too old; check key and clock and sign again"]),
+        TooSlow => (
+            408,
+            "too_slow",
+            [
+                "内容没有收完，网络可能太慢；请再试一次",
+                "The content did not arrive in time; try again"
+            ]
+        ),
+        BadCursor => (
+            400,
+            "bad_page",
+            [
+                format!(
+                    "网址里的参数不对：翻页的位置、条数（1 到 {MAX_LIMIT}），或者多写、重复了参数；请回到第一页"
+                ),
+                format!(
+                    "A parameter of the address is wrong: the cursor, the limit (1 to {MAX_LIMIT}), or one that is unknown or stands twice; begin at the first page"
+                )
+            ]
+        ),
+        BadKey => (
+            400,
+            "bad_idempotency_key",
+            [
+                format!("Idempotency-Key 要用 1 到 {MAX_IDEMPOTENCY_KEY_LEN} 个可见的 ASCII 字符"),
+                format!(
+                    "Idempotency-Key has to be 1 to {MAX_IDEMPOTENCY_KEY_LEN} visible ASCII characters"
+                )
+            ]
+        ),
+        NoVersion => (
+            428,
+            "version_required",
+            [
+                "请先读取最新内容，再带上 If-Match 提交",
+                "Read it first, then send If-Match with its ETag"
+            ]
+        ),
+        NoRefreshHeader => (
+            403,
+            "header_required",
+            ["缺少请求头 Yepiao-Session: refresh", "The header Yepiao-Session: refresh is missing"]
+        ),
+        BadSignature => (
+            401,
+            "bad_signature",
+            [
+                "签名不对、太旧，或者没有签名；请核对密钥和时钟，再签一次",
+                "The signature is missing, wrong or too old; check key and clock and sign again"
+            ]
+        ),
         /// The requested bytes are beyond the end of the file.
         BeyondTheEnd {
             length: u64,
-        } => (416, "range_beyond_end", ["文件没有这么长；请从头下载", "The file is not that long; download it from its beginning"]),
-        TooMany => (429, "too_many_requests", ["操作太频繁，请稍后再试", "Too many requests; try again later"]),
+        } => (
+            416,
+            "range_beyond_end",
+            [
+                "文件没有这么长；请从头下载",
+                "The file is not that long; download it from its beginning"
+            ]
+        ),
+        TooMany => (
+            429,
+            "too_many_requests",
+            ["操作太频繁，请稍后再试", "Too many requests; try again later"]
+        ),
         /// Visitors from this address have used up their daily upload quota.
-        UploadQuota => (429, "upload_quota", ["这个网络今天上传的文件太多了，这一份没有保存。请换一个网络或明天再传，也可以把材料直接交给工作人员", "Too many files came from this network today, and this one was not saved. Use another network, try tomorrow, or take the papers to the staff"]),
+        UploadQuota => (
+            429,
+            "upload_quota",
+            [
+                "这个网络今天上传的文件太多了，这一份没有保存。请换一个网络或明天再传，也可以把材料直接交给工作人员",
+                "Too many files came from this network today, and this one was not saved. Use another network, try tomorrow, or take the papers to the staff"
+            ]
+        ),
         Busy => (503, "busy", ["系统正忙，请稍后再试", "The service is busy; try again later"]),
         /// The disk of the database is full.
-        DiskFull => (507, "disk_full", ["服务器的磁盘满了，刚才的内容没有保存。请告诉管理系统的人腾出空间，过一会儿再试", "The server's disk is full, and nothing was saved. Tell whoever runs the service to make room, then try again"]),
+        DiskFull => (
+            507,
+            "disk_full",
+            [
+                "服务器的磁盘满了，刚才的内容没有保存。请告诉管理系统的人腾出空间，过一会儿再试",
+                "The server's disk is full, and nothing was saved. Tell whoever runs the service to make room, then try again"
+            ]
+        ),
         /// The demo has no slip left for a visitor.
-        NoDemoSlip => (409, "no_demo_slip", ["演示里没用过的投票通知单都用完了；请在演示的首页重新开始", "The demo has no unused slip left; begin again on its front page"]),
-        Internal => (500, "internal", ["系统出错了，不是您的问题；请把编号告诉管理员", "The service failed, it is not your fault; tell the operator the number"]),
+        NoDemoSlip => (
+            409,
+            "no_demo_slip",
+            [
+                "演示里没用过的投票通知单都用完了；请在演示的首页重新开始",
+                "The demo has no unused slip left; begin again on its front page"
+            ]
+        ),
+        Internal => (
+            500,
+            "internal",
+            [
+                "系统出错了，不是您的问题；请把编号告诉管理员",
+                "The service failed, it is not your fault; tell the operator the number"
+            ]
+        ),
     }
 }
 
@@ -56,14 +182,18 @@ refusals! {
 pub fn describe_refusal(refusal: Refusal) -> (&'static str, Text<String>) {
     let Description { code, text, .. } = refusal.describe();
     match refusal {
-        Refusal::Course(refusal) => (code, [refusal.words(Language::Chinese), refusal.words(Language::English)]),
+        Refusal::Course(refusal) => {
+            (code, [refusal.words(Language::Chinese), refusal.words(Language::English)])
+        }
         _ => (code, text),
     }
 }
 
-/// The language that a request's `Accept-Language` header asks for: English if it begins with `en`, otherwise Chinese.
+/// The language that a request's `Accept-Language` header asks for: English if it begins with `en`,
+/// otherwise Chinese.
 pub fn requested_language(accept_language: Option<&str>) -> Language {
-    let is_english = accept_language.is_some_and(|value| value.trim_start().to_ascii_lowercase().starts_with("en"));
+    let is_english = accept_language
+        .is_some_and(|value| value.trim_start().to_ascii_lowercase().starts_with("en"));
     if is_english { Language::English } else { Language::Chinese }
 }
 
@@ -93,7 +223,8 @@ pub struct ProblemBody {
     status: u16,
     /// A stable, machine-readable error code.
     code: &'static str,
-    /// A short human-readable text. It is in English if `Accept-Language` begins with `en`, otherwise in Chinese.
+    /// A short human-readable text. It is in English if `Accept-Language` begins with `en`,
+    /// otherwise in Chinese.
     title: String,
     /// A more detailed human-readable explanation.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -126,7 +257,8 @@ pub struct FieldProblem {
 impl Problem {
     /// Creates an error response for a request.
     pub fn new(request: &HttpRequest, code: Code) -> Self {
-        let accept_language = request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
+        let accept_language =
+            request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
         Self {
             code: Box::new(code),
             pointer: None,
@@ -166,7 +298,11 @@ impl Problem {
 
     fn field_problem(&self, field: &InvalidField) -> FieldProblem {
         let detail = self.language.select(field.messages.each_ref());
-        FieldProblem { pointer: field.pointer.clone(), code: field.code, detail: Some(detail.clone()) }
+        FieldProblem {
+            pointer: field.pointer.clone(),
+            code: field.code,
+            detail: Some(detail.clone()),
+        }
     }
 
     /// A message that says when the request can be tried again.
@@ -209,7 +345,8 @@ impl std::fmt::Display for Problem {
 
 impl ResponseError for Problem {
     fn status_code(&self) -> StatusCode {
-        StatusCode::from_u16(self.code.describe().status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+        StatusCode::from_u16(self.code.describe().status)
+            .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
     }
 
     fn error_response(&self) -> HttpResponse {
@@ -217,13 +354,23 @@ impl ResponseError for Problem {
         let errors = match (*self.code, &self.pointer) {
             (Code::Refused(Refusal::Field { field, reason }), _) => {
                 let detail = self.language.select(reason.messages());
-                vec![FieldProblem { pointer: format!("/{field}"), code: reason.code(), detail: Some(detail) }]
+                vec![FieldProblem {
+                    pointer: format!("/{field}"),
+                    code: reason.code(),
+                    detail: Some(detail),
+                }]
             }
-            (_, Some(pointer)) => vec![FieldProblem { pointer: pointer.to_string(), code: "malformed", detail: None }],
-            (_, None) => self.invalid_fields.iter().map(|field| self.field_problem(field)).collect(),
+            (_, Some(pointer)) => {
+                vec![FieldProblem { pointer: pointer.to_string(), code: "malformed", detail: None }]
+            }
+            (_, None) => {
+                self.invalid_fields.iter().map(|field| self.field_problem(field)).collect()
+            }
         };
         let detail = match (&self.explanation, *self.code) {
-            (Some(explanation), _) => Some(self.language.select(explanation.messages.each_ref()).clone()),
+            (Some(explanation), _) => {
+                Some(self.language.select(explanation.messages.each_ref()).clone())
+            }
             (None, Code::Refused(Refusal::Course(refusal))) => Some(refusal.words(self.language)),
             (None, Code::Refused(_)) => self.retry_after().map(|wait| self.retry_message(wait)),
             _ => None,
@@ -234,7 +381,11 @@ impl ResponseError for Problem {
             code,
             title: self.language.select(text),
             detail,
-            latest: self.explanation.as_ref().and_then(|explanation| explanation.latest).map(to_rfc3339),
+            latest: self
+                .explanation
+                .as_ref()
+                .and_then(|explanation| explanation.latest)
+                .map(to_rfc3339),
             instance: format!("urn:uuid:{}", self.request_id),
             errors,
         };
@@ -268,8 +419,9 @@ pub fn refusal_code(refusal: Refusal) -> &'static str {
     refusal.describe().code
 }
 
-/// Adds security headers to a response, but keeps those that are already set. Pages set their own content security policy, so
-/// that they can load files from this service. The policy of API responses allows nothing to be loaded.
+/// Adds security headers to a response, but keeps those that are already set. Pages set their own
+/// content security policy, so that they can load files from this service. The policy of API
+/// responses allows nothing to be loaded.
 pub(crate) fn add_security_headers(headers: &mut HeaderMap, is_https: bool) {
     let mut set_header = |name: &'static str, value: &'static str| {
         let name = header::HeaderName::from_static(name);
@@ -277,7 +429,10 @@ pub(crate) fn add_security_headers(headers: &mut HeaderMap, is_https: bool) {
             headers.insert(name, HeaderValue::from_static(value));
         }
     };
-    set_header("content-security-policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'");
+    set_header(
+        "content-security-policy",
+        "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
+    );
     set_header("x-content-type-options", "nosniff");
     set_header("referrer-policy", "no-referrer");
     set_header("cross-origin-opener-policy", "same-origin");
@@ -297,7 +452,8 @@ mod tests {
 
     use super::*;
 
-    /// A new refusal needs no line in the snapshot. A line changes only when a text is reworded on purpose.
+    /// A new refusal needs no line in the snapshot. A line changes only when a text is reworded on
+    /// purpose.
     #[test]
     fn refusals_keep_their_status_code_and_texts() {
         let mut lines = BTreeSet::new();
@@ -313,8 +469,15 @@ mod tests {
         for fault in FieldFault::samples() {
             add("field", fault.describe());
         }
-        let snapshot = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/snapshots/refusals.tsv"));
+        let snapshot = include_str!(concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../tests/data/snapshots/refusals.tsv"
+        ));
         let changed: Vec<&str> = snapshot.lines().filter(|line| !lines.contains(*line)).collect();
-        assert!(changed.is_empty(), "no refusal gives these lines any more:\n{}", changed.join("\n"));
+        assert!(
+            changed.is_empty(),
+            "no refusal gives these lines any more:\n{}",
+            changed.join("\n")
+        );
     }
 }

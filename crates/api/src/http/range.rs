@@ -5,7 +5,8 @@ use std::ops::Range;
 /// The requested part of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestedRange {
-    /// The whole file. Also used if the header is not understood or has several ranges, as RFC 9110, 14.2 permits.
+    /// The whole file. Also used if the header is not understood or has several ranges, as RFC
+    /// 9110, 14.2 permits.
     Whole,
     /// A non-empty byte range.
     Bytes(Range<u64>),
@@ -16,15 +17,20 @@ pub enum RequestedRange {
 impl RequestedRange {
     /// Parses the `Range` header for a file of this length.
     pub fn parse(header: &str, length: u64) -> Self {
-        let range = header.trim().split_once('=').filter(|(unit, _)| unit.eq_ignore_ascii_case("bytes"));
-        let Some((first, last)) = range.and_then(|(_, range)| range.trim().split_once('-')) else { return Self::Whole };
+        let range =
+            header.trim().split_once('=').filter(|(unit, _)| unit.eq_ignore_ascii_case("bytes"));
+        let Some((first, last)) = range.and_then(|(_, range)| range.trim().split_once('-')) else {
+            return Self::Whole;
+        };
         let first = parse_bound(first);
         let last = parse_bound(last);
         let bytes = match (first, last) {
             // The last `count` bytes.
             (RangeBound::Empty, RangeBound::Number(count)) => length.saturating_sub(count)..length,
             (RangeBound::Number(first), RangeBound::Empty) => first..length,
-            (RangeBound::Number(first), RangeBound::Number(last)) if first <= last => first..last.saturating_add(1).min(length),
+            (RangeBound::Number(first), RangeBound::Number(last)) if first <= last => {
+                first..last.saturating_add(1).min(length)
+            }
             _ => return Self::Whole,
         };
         if bytes.start < bytes.end { Self::Bytes(bytes) } else { Self::Unsatisfiable }
@@ -40,7 +46,9 @@ enum RangeBound {
 fn parse_bound(text: &str) -> RangeBound {
     match text {
         "" => RangeBound::Empty,
-        digits if digits.bytes().all(|b| b.is_ascii_digit()) => digits.parse().map_or(RangeBound::Invalid, RangeBound::Number),
+        digits if digits.bytes().all(|b| b.is_ascii_digit()) => {
+            digits.parse().map_or(RangeBound::Invalid, RangeBound::Number)
+        }
         _ => RangeBound::Invalid,
     }
 }

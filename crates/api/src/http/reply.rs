@@ -64,12 +64,17 @@ pub fn with_version(reply: Reply, version: i64) -> Reply {
     with_header(reply, "ETag", format!("\"{version}\""))
 }
 
-/// A download response. The file is never shown inline, so its content cannot run under this service's origin.
+/// A download response. The file is never shown inline, so its content cannot run under this
+/// service's origin.
 pub fn file(media: &str, name: &str, bytes: &[u8]) -> HttpResponse {
     let mut response = HttpResponse::Ok();
     response.content_type(media);
-    response.insert_header((header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")));
-    response.insert_header((header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"));
+    response
+        .insert_header((header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")));
+    response.insert_header((
+        header::CONTENT_SECURITY_POLICY,
+        "sandbox; default-src 'none'; frame-ancestors 'none'",
+    ));
     response.body(bytes.to_vec())
 }
 
@@ -78,12 +83,14 @@ pub fn with_one_minute_cache(reply: Reply) -> Reply {
     with_header(with_etag(reply), "Cache-Control", "public, max-age=60".into())
 }
 
-/// Adds an ETag computed from the body. Caches must revalidate each time, so that users see changes at once.
+/// Adds an ETag computed from the body. Caches must revalidate each time, so that users see changes
+/// at once.
 pub fn with_no_cache(reply: Reply) -> Reply {
     with_header(with_etag(reply), "Cache-Control", "no-cache".into())
 }
 
-/// Adds an ETag from the body, and lets caches keep the reply for ever, because the content at this URL never changes.
+/// Adds an ETag from the body, and lets caches keep the reply for ever, because the content at this
+/// URL never changes.
 pub fn with_immutable_cache(reply: Reply) -> Reply {
     with_header(with_etag(reply), "Cache-Control", "public, max-age=31536000, immutable".into())
 }
@@ -96,7 +103,10 @@ fn with_etag(reply: Reply) -> Reply {
 }
 
 /// Converts a reply to an HTTP response with a streamed body.
-pub fn to_streamed_response(reply: Reply, chunks: impl Iterator<Item = io::Result<String>> + Send + 'static) -> HttpResponse {
+pub fn to_streamed_response(
+    reply: Reply,
+    chunks: impl Iterator<Item = io::Result<String>> + Send + 'static,
+) -> HttpResponse {
     send(Reply { body: String::new(), ..reply }).set_body(BoxBody::new(StreamingBody::new(chunks)))
 }
 

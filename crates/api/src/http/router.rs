@@ -1,6 +1,7 @@
 //! Collects routes, and adds them to the server and to the OpenAPI document.
 //!
-//! Handlers are boxed here, so that actix's service types are compiled once. actix's `#[get]` would compile them for each route.
+//! Handlers are boxed here, so that actix's service types are compiled once. actix's `#[get]` would
+//! compile them for each route.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -23,12 +24,18 @@ macro_rules! add_routes {
     };
 }
 
-/// actix tries the routes in order, each with a regular expression. To save time, each of these prefixes is matched once for all
-/// its routes. The first match wins, so longer prefixes come first. The voters' prefix gets the most requests.
-const SCOPE_PREFIXES: [&str; 3] =
-    ["/api/v1/public/polls/{poll}", "/api/v1/communities/{community}/polls/{poll}", "/api/v1/communities/{community}"];
+/// actix tries the routes in order, each with a regular expression. To save time, each of these
+/// prefixes is matched once for all its routes. The first match wins, so longer prefixes come
+/// first. The voters' prefix gets the most requests.
+const SCOPE_PREFIXES: [&str; 3] = [
+    "/api/v1/public/polls/{poll}",
+    "/api/v1/communities/{community}/polls/{poll}",
+    "/api/v1/communities/{community}",
+];
 
-type BoxedHandler = Rc<dyn Fn(HttpRequest, Payload) -> Pin<Box<dyn Future<Output = actix_web::Result<HttpResponse>>>>>;
+type BoxedHandler = Rc<
+    dyn Fn(HttpRequest, Payload) -> Pin<Box<dyn Future<Output = actix_web::Result<HttpResponse>>>>,
+>;
 
 struct Route {
     method: Method,
@@ -36,7 +43,8 @@ struct Route {
     handler: BoxedHandler,
 }
 
-/// A list of routes. Those below [`SCOPE_PREFIXES`] are tried first. Within each group, routes keep their insertion order.
+/// A list of routes. Those below [`SCOPE_PREFIXES`] are tried first. Within each group, routes keep
+/// their insertion order.
 #[derive(Default)]
 pub struct Router {
     routes: Vec<Route>,
@@ -45,8 +53,11 @@ pub struct Router {
 
 impl Router {
     /// Adds a route that appears in the OpenAPI document. Called by [`add_routes`].
-    pub fn add<D, Args>(&mut self, description: &'static D, handler: impl Handler<Args, Output = Answer>)
-    where
+    pub fn add<D, Args>(
+        &mut self,
+        description: &'static D,
+        handler: impl Handler<Args, Output = Answer>,
+    ) where
         D: utoipa::Path + OpenApiFactory,
         Args: FromRequest + 'static,
     {
@@ -55,15 +66,23 @@ impl Router {
     }
 
     /// Adds a route that the OpenAPI document does not describe.
-    pub fn add_undocumented<Args>(&mut self, method: Method, path: &str, handler: impl Handler<Args, Output = Answer>)
-    where
+    pub fn add_undocumented<Args>(
+        &mut self,
+        method: Method,
+        path: &str,
+        handler: impl Handler<Args, Output = Answer>,
+    ) where
         Args: FromRequest + 'static,
     {
         self.routes.push(Route { method, path: path.to_owned(), handler: box_handler(handler) });
     }
 
     fn add_methods(&mut self, methods: &[HttpMethod], path: &str, handler: &BoxedHandler) {
-        let route = |method| Route { method: convert_method(method), path: path.to_owned(), handler: handler.clone() };
+        let route = |method| Route {
+            method: convert_method(method),
+            path: path.to_owned(),
+            handler: handler.clone(),
+        };
         self.routes.extend(methods.iter().map(route));
     }
 
@@ -87,8 +106,9 @@ impl Router {
     pub fn mount(mut self, config: &mut web::ServiceConfig) {
         for prefix in SCOPE_PREFIXES {
             let scoped_routes = self.routes.extract_if(.., |route| route.path.starts_with(prefix));
-            config
-                .service(web::scope(prefix).service(scoped_routes.map(|route| route.into_resource(prefix)).collect::<Vec<_>>()));
+            config.service(web::scope(prefix).service(
+                scoped_routes.map(|route| route.into_resource(prefix)).collect::<Vec<_>>(),
+            ));
         }
         for route in self.routes {
             config.service(route.into_resource(""));
@@ -99,13 +119,17 @@ impl Router {
 impl Route {
     fn into_resource(self, prefix: &str) -> Resource {
         let Self { method, path, handler } = self;
-        web::resource(path.trim_start_matches(prefix))
-            .guard(guard::Method(method))
-            .to(move |request: HttpRequest, payload: web::Payload| handler(request, payload.into_inner()))
+        web::resource(path.trim_start_matches(prefix)).guard(guard::Method(method)).to(
+            move |request: HttpRequest, payload: web::Payload| {
+                handler(request, payload.into_inner())
+            },
+        )
     }
 }
 
-fn box_handler<Args: FromRequest + 'static>(handler: impl Handler<Args, Output = Answer>) -> BoxedHandler {
+fn box_handler<Args: FromRequest + 'static>(
+    handler: impl Handler<Args, Output = Answer>,
+) -> BoxedHandler {
     Rc::new(move |request, mut payload| {
         let handler = handler.clone();
         Box::pin(async move {

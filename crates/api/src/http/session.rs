@@ -1,5 +1,6 @@
-//! The response that starts or refreshes a staff session: the access token, and the cookie with the refresh token. Also the
-//! cookie by which a browser is known again, and where a sign-in comes from.
+//! The response that starts or refreshes a staff session: the access token, and the cookie with the
+//! refresh token. Also the cookie by which a browser is known again, and where a sign-in comes
+//! from.
 
 use actix_web::HttpResponse;
 use actix_web::cookie::time::{Duration, OffsetDateTime};
@@ -34,7 +35,8 @@ pub struct Session {
 }
 
 pub fn read_origin(call: &Call) -> Origin {
-    let client = call.header("user-agent").map(|client| client.chars().take(MAX_CLIENT_LEN).collect());
+    let client =
+        call.header("user-agent").map(|client| client.chars().take(MAX_CLIENT_LEN).collect());
     Origin { address: call.client_ip().map(|address| address.to_canonical().to_string()), client }
 }
 
@@ -44,7 +46,11 @@ pub fn browser_cookie_name(login: &str) -> String {
     format!("yepiao_browser_{}", hex::encode(digest).chars().take(12).collect::<String>())
 }
 
-pub fn browser_cookie(call: &Call, cookie_name: String, browser: &BrowserSecret) -> Cookie<'static> {
+pub fn browser_cookie(
+    call: &Call,
+    cookie_name: String,
+    browser: &BrowserSecret,
+) -> Cookie<'static> {
     build_cookie(call, cookie_name, &browser.secret, browser.expires_at)
 }
 
@@ -53,8 +59,10 @@ pub fn refresh_cookie(call: &Call, value: &str, expires_at: i64) -> Cookie<'stat
 }
 
 fn build_cookie(call: &Call, name: String, value: &str, expires_at: i64) -> Cookie<'static> {
-    let expires = OffsetDateTime::from_unix_timestamp(expires_at.div_euclid(1000)).unwrap_or(OffsetDateTime::UNIX_EPOCH);
-    // Also set `Max-Age`, which overrides `Expires`, because the browser's clock may differ from the service's (as in the demo).
+    let expires = OffsetDateTime::from_unix_timestamp(expires_at.div_euclid(1000))
+        .unwrap_or(OffsetDateTime::UNIX_EPOCH);
+    // Also set `Max-Age`, which overrides `Expires`, because the browser's clock may differ from
+    // the service's (as in the demo).
     let lifetime = Duration::milliseconds(expires_at.saturating_sub(call.service().now()).max(0));
     Cookie::build(name, value.to_owned())
         .path(COOKIE_PATH)

@@ -1,4 +1,5 @@
-//! The steps of a request that send an SMS to a member of the staff. They wait for the provider, so they hold no connection.
+//! The steps of a request that send an SMS to a member of the staff. They wait for the provider, so
+//! they hold no connection.
 
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::second_factor::CodeRecipient;
@@ -14,7 +15,8 @@ pub async fn send_code(call: &Call, recipient: CodeRecipient) -> Result<StaffCod
     sent.map(StaffCodeSent::from).map_err(|error| call.problem(error.into()))
 }
 
-/// Answers with a new reset link, after telling the account's phone of it. A repeated request tells nobody again.
+/// Answers with a new reset link, after telling the account's phone of it. A repeated request tells
+/// nobody again.
 pub async fn send_reset_link(call: &Call, link: Reply, account: String) -> Answer {
     if link.headers.iter().all(|(name, _)| name != "Idempotent-Replayed") {
         let service = call.shared_service();

@@ -1,5 +1,6 @@
-//! A response body that is generated in chunks while it is sent, outside the threads that serve requests. The next chunk is
-//! generated only when the client has received the previous one, so the whole body is never in memory.
+//! A response body that is generated in chunks while it is sent, outside the threads that serve
+//! requests. The next chunk is generated only when the client has received the previous one, so the
+//! whole body is never in memory.
 
 use std::future::Future as _;
 use std::io;
@@ -33,7 +34,10 @@ impl MessageBody for StreamingBody {
         BodySize::Stream
     }
 
-    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<io::Result<Bytes>>> {
+    fn poll_next(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<io::Result<Bytes>>> {
         if let Some(mut chunks) = self.chunks.take() {
             self.task = Some(spawn_blocking(move || {
                 let chunk = chunks.next();

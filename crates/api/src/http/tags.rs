@@ -1,6 +1,8 @@
-//! The table of contents of the OpenAPI document: its tags, grouped by what people do and in the order of a vote.
+//! The table of contents of the OpenAPI document: its tags, grouped by what people do and in the
+//! order of a vote.
 //!
-//! A tag's name begins the ids of its operations, so it never changes. Its title and description may.
+//! A tag's name begins the ids of its operations, so it never changes. Its title and description
+//! may.
 
 use serde_json::{Value, json};
 use utoipa::openapi::OpenApi;
@@ -13,68 +15,174 @@ type Tag = (&'static str, &'static str, &'static str);
 #[rustfmt::skip]
 const GROUPS: [(&str, &[Tag]); 11] = [
     ("Sign in", &[
-        ("invitations", "Invitations", "Accept an invitation to get an account, or reset a password."),
+        (
+            "invitations",
+            "Invitations",
+            "Accept an invitation to get an account, or reset a password."
+        ),
         ("sessions", "Sessions", "Sign in to get an access token, refresh it, and sign out."),
-        ("me", "My account", "Read and change your own account, and list the tasks that wait for you."),
+        (
+            "me",
+            "My account",
+            "Read and change your own account, and list the tasks that wait for you."
+        ),
     ]),
     ("Set up an estate", &[
-        ("communities", "Estates", "Create an estate 小区 (a community, in paths), start a rehearsal, and see how long its data are kept."),
+        (
+            "communities",
+            "Estates",
+            "Create an estate 小区 (a community, in paths), start a rehearsal, and see how long its data are kept."
+        ),
         ("staff", "Staff", "Invite the staff of an estate and give them roles."),
     ]),
     ("Register owners", &[
-        ("imports", "Roll imports", "Upload a spreadsheet, resolve its flagged rows, and make it the owner roll 业主名册."),
-        ("claims", "Self-registration", "Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim."),
+        (
+            "imports",
+            "Roll imports",
+            "Upload a spreadsheet, resolve its flagged rows, and make it the owner roll 业主名册."
+        ),
+        (
+            "claims",
+            "Self-registration",
+            "Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim."
+        ),
         ("units", "Units", "Look up and correct the flats and other units of the newest roll."),
-        ("rolls", "Roll versions", "Compare and restore versions of the roll, and list the voters of each."),
+        (
+            "rolls",
+            "Roll versions",
+            "Compare and restore versions of the roll, and list the voters of each."
+        ),
     ]),
     ("Call a vote", &[
-        ("polls", "Polls", "Draft a poll 表决, choose its rules, and take it through its states, from publishing the roll to filing."),
-        ("nominations", "Nominations", "Owners nominate themselves or others 自荐、推荐; staff review them and publish the candidates."),
-        ("notices", "Notices", "Write notices 公告, record where they were posted, and keep the estate's notice board."),
+        (
+            "polls",
+            "Polls",
+            "Draft a poll 表决, choose its rules, and take it through its states, from publishing the roll to filing."
+        ),
+        (
+            "nominations",
+            "Nominations",
+            "Owners nominate themselves or others 自荐、推荐; staff review them and publish the candidates."
+        ),
+        (
+            "notices",
+            "Notices",
+            "Write notices 公告, record where they were posted, and keep the estate's notice board."
+        ),
     ]),
     ("Prepare the voting", &[
-        ("voters", "Voter list", "Freeze the voter list of a poll, and have its credentials generated."),
-        ("trustees", "Trustees", "Appoint the trustees 计票受托人, who generate the poll's key together."),
-        ("opening", "Opening", "Sign the opening, which fixes everything decided before the voting, or extend the voting."),
-        ("slips", "Slips and QR links", "Print, deliver and replace the slips 投票通知单 that carry each voter's QR link."),
+        (
+            "voters",
+            "Voter list",
+            "Freeze the voter list of a poll, and have its credentials generated."
+        ),
+        (
+            "trustees",
+            "Trustees",
+            "Appoint the trustees 计票受托人, who generate the poll's key together."
+        ),
+        (
+            "opening",
+            "Opening",
+            "Sign the opening, which fixes everything decided before the voting, or extend the voting."
+        ),
+        (
+            "slips",
+            "Slips and QR links",
+            "Print, deliver and replace the slips 投票通知单 that carry each voter's QR link."
+        ),
     ]),
     ("Vote", &[
-        ("voting", "Online voting", "Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt; follow the turnout."),
-        ("papers", "Paper ballots and proxies", "Issue, take back and count paper ballots 纸质选票, and record proxies."),
+        (
+            "voting",
+            "Online voting",
+            "Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt; follow the turnout."
+        ),
+        (
+            "papers",
+            "Paper ballots and proxies",
+            "Issue, take back and count paper ballots 纸质选票, and record proxies."
+        ),
     ]),
     ("Count and verify", &[
-        ("counting", "Count and result", "Trustees sign and decrypt the totals 计票; anybody downloads the signed result and the record that proves it."),
+        (
+            "counting",
+            "Count and result",
+            "Trustees sign and decrypt the totals 计票; anybody downloads the signed result and the record that proves it."
+        ),
         ("log", "Public log", "Read the log of a poll, and get proofs that a ballot is in it."),
-        ("objections", "Objections", "Read and answer objections 异议 to what a poll has published."),
-        ("filing", "Filing", "Prepare the filing 备案 with the street office, and record its answer."),
+        (
+            "objections",
+            "Objections",
+            "Read and answer objections 异议 to what a poll has published."
+        ),
+        (
+            "filing",
+            "Filing",
+            "Prepare the filing 备案 with the street office, and record its answer."
+        ),
     ]),
     ("Follow as an owner", &[
-        ("public", "Public pages", "Read what estates and polls publish, raise an objection, or get an owner's pass. No account is needed."),
+        (
+            "public",
+            "Public pages",
+            "Read what estates and polls publish, raise an objection, or get an owner's pass. No account is needed."
+        ),
     ]),
     ("Govern between votes", &[
-        ("terms", "Committee terms", "Record the terms 任期 of the owners' committee: members, changes and the hand-over."),
-        ("meetings", "Meetings and duties", "Hold meetings of the committee 业委会会议, and track its legal duties."),
-        ("lists", "Surveys and signed votes", "Collect named lists 签名册: surveys of opinions, comments on drafts, and signed votes."),
-        ("petitions", "Petitions", "Owners open, sign and hand in petitions 联名 without the committee."),
+        (
+            "terms",
+            "Committee terms",
+            "Record the terms 任期 of the owners' committee: members, changes and the hand-over."
+        ),
+        (
+            "meetings",
+            "Meetings and duties",
+            "Hold meetings of the committee 业委会会议, and track its legal duties."
+        ),
+        (
+            "lists",
+            "Surveys and signed votes",
+            "Collect named lists 签名册: surveys of opinions, comments on drafts, and signed votes."
+        ),
+        (
+            "petitions",
+            "Petitions",
+            "Owners open, sign and hand in petitions 联名 without the committee."
+        ),
         ("issues", "Issues", "Owners raise issues 议事厅 or object to a named list; staff reply."),
     ]),
     ("Supervise", &[
-        ("offices", "Street offices", "Manage street offices 街道 and districts 区, whose staff supervise many estates."),
+        (
+            "offices",
+            "Street offices",
+            "Manage street offices 街道 and districts 区, whose staff supervise many estates."
+        ),
         ("audit", "Audit log", "Read what the staff of an estate did."),
     ]),
     ("Run the service", &[
         ("health", "Health", "Check that the service runs, and read its metrics."),
         ("system", "System checks", "Operators check the installation and send a test message."),
-        ("messages", "Text messages", "Follow the delivery of SMS, and receive the reports of gateways."),
+        (
+            "messages",
+            "Text messages",
+            "Follow the delivery of SMS, and receive the reports of gateways."
+        ),
     ]),
 ];
 
-/// Adds the tags. OpenAPI 3.1 has no titles or groups of tags, so these go into the two extensions that most viewers read.
+/// Adds the tags. OpenAPI 3.1 has no titles or groups of tags, so these go into the two extensions
+/// that most viewers read.
 pub(crate) fn add_tags(document: &mut OpenApi) {
-    let tags = GROUPS.iter().flat_map(|(_, tags)| tags.iter()).map(|&(name, title, description)| {
-        let title = Extensions::from_iter([("x-displayName", title)]);
-        TagBuilder::new().name(name).description(Some(description)).extensions(Some(title)).build()
-    });
+    let tags =
+        GROUPS.iter().flat_map(|(_, tags)| tags.iter()).map(|&(name, title, description)| {
+            let title = Extensions::from_iter([("x-displayName", title)]);
+            TagBuilder::new()
+                .name(name)
+                .description(Some(description))
+                .extensions(Some(title))
+                .build()
+        });
     document.tags = Some(tags.collect());
     let groups = GROUPS.iter().map(|(title, tags)| {
         let names: Vec<&str> = tags.iter().map(|&(name, ..)| name).collect();

@@ -1,5 +1,6 @@
-//! The cookies by which an estate's page knows an owner or a petition's initiator again. The service sets them, because browsers
-//! soon drop what a script has stored. Each is sent only below one path of one estate, and only from the service's own pages.
+//! The cookies by which an estate's page knows an owner or a petition's initiator again. The
+//! service sets them, because browsers soon drop what a script has stored. Each is sent only below
+//! one path of one estate, and only from the service's own pages.
 
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
@@ -28,16 +29,23 @@ impl VisitorCookie {
     }
 
     fn read(call: &Call, kind: &'static str) -> Self {
-        // `SameSite` lets a cookie through from a neighbouring subdomain. Old browsers do not send this header.
+        // `SameSite` lets a cookie through from a neighbouring subdomain. Old browsers do not send
+        // this header.
         let is_own_page = call.header("sec-fetch-site").is_none_or(|site| site == "same-origin");
         let header = call.header("cookie").filter(|_| is_own_page).unwrap_or_default();
         let prefix = format!("yepiao_{kind}");
         let cookies = header.split(';').filter_map(|cookie| cookie.trim().split_once('='));
-        let values: Vec<&str> = cookies.filter(|(name, _)| name.starts_with(&prefix)).map(|(_, value)| value).collect();
-        Self { kind, is_https: call.service().is_https(), value: Zeroizing::new(values.join(SEPARATOR)) }
+        let values: Vec<&str> =
+            cookies.filter(|(name, _)| name.starts_with(&prefix)).map(|(_, value)| value).collect();
+        Self {
+            kind,
+            is_https: call.service().is_https(),
+            value: Zeroizing::new(values.join(SEPARATOR)),
+        }
     }
 
-    /// Adds the header that replaces the cookie. `community` must be the id of an estate that exists.
+    /// Adds the header that replaces the cookie. `community` must be the id of an estate that
+    /// exists.
     pub fn set(&self, response: Reply, community: &str, cookie: &NewCookie, now: Millis) -> Reply {
         // A lifetime instead of a date, because the browser's clock may differ from the service's.
         let seconds = cookie.until.saturating_sub(now).max(0).div_euclid(1000);
@@ -46,7 +54,9 @@ impl VisitorCookie {
         let secure = if self.is_https { "; Secure" } else { "" };
         let path = format!("/api/v1/public/communities/{community}/{kind}");
         let name = format!("yepiao_{kind}{}", cookie.name_end);
-        let header = format!("{name}={value}; Path={path}; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}");
+        let header = format!(
+            "{name}={value}; Path={path}; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}"
+        );
         reply::with_header(response, "Set-Cookie", header)
     }
 }

@@ -1,10 +1,11 @@
-//! Identifies voters through a real-name service (实名认证; level `official`). [`yepiao_flows::voting::casting::official`] decides
-//! what to do with its report.
+//! Identifies voters through a real-name service (实名认证; level `official`).
+//! [`yepiao_flows::voting::casting::official`] decides what to do with its report.
 //!
-//! The real-name service is reached through an adapter, called the bridge. No provider's library is used, because every provider
-//! has its own interface and each operator uses only one provider. The voter's page links to the bridge with a reference that
-//! identifies the session. The bridge asks the provider to check the person, and reports who it was. The operator writes the
-//! small bridge, which converts the provider's result to this report:
+//! The real-name service is reached through an adapter, called the bridge. No provider's library is
+//! used, because every provider has its own interface and each operator uses only one provider. The
+//! voter's page links to the bridge with a reference that identifies the session. The bridge asks
+//! the provider to check the person, and reports who it was. The operator writes the small bridge,
+//! which converts the provider's result to this report:
 //!
 //! ```text
 //! GET https://id.example.cn/yepiao?reference=…       opened by the voter; set with `--identity-url`
@@ -17,16 +18,16 @@
 //! {"reference":"…","name":"王小明","last_four":"123X"}
 //! ```
 //!
-//! The reply is 204 if the report was recorded, now or earlier. It does not say whether the person was the voter, because the
-//! bridge must not learn who has which slip. 410 means that the reference has expired. 401 means that the signature is missing or
-//! invalid.
+//! The reply is 204 if the report was recorded, now or earlier. It does not say whether the person
+//! was the voter, because the bridge must not learn who has which slip. 410 means that the
+//! reference has expired. 401 means that the signature is missing or invalid.
 //!
-//! The report contains the name and only the last four characters of the ID number. The service stores only a keyed digest and
-//! these four characters, and data that is not sent cannot leak. To use another person's slip, an attacker would need the same
-//! name and the same four characters.
+//! The report contains the name and only the last four characters of the ID number. The service
+//! stores only a keyed digest and these four characters, and data that is not sent cannot leak. To
+//! use another person's slip, an attacker would need the same name and the same four characters.
 //!
-//! Like a code, a reference can be passed on to another person. So the bridge's page must first say whose vote it is:
-//! 「您正在为自己的投票确认身份。链接是别人发来的，请关闭。」
+//! Like a code, a reference can be passed on to another person. So the bridge's page must first say
+//! whose vote it is: 「您正在为自己的投票确认身份。链接是别人发来的，请关闭。」
 
 use std::fmt;
 
@@ -44,7 +45,8 @@ const REFERENCE_PLACEHOLDER: &str = "{reference}";
 trait Provider: Send + Sync {
     /// The URL of the page on which a voter proves their identity.
     fn url(&self, reference: &str) -> String;
-    /// Whether a report has a valid signature from the provider, with a timestamp close to `now` (milliseconds UTC).
+    /// Whether a report has a valid signature from the provider, with a timestamp close to `now`
+    /// (milliseconds UTC).
     fn verify_report(&self, report: &SignedRequest<'_>, now: i64) -> bool;
 }
 
@@ -79,24 +81,29 @@ impl IdentityService {
     pub fn new(address: Option<&str>, secrets: &Secrets) -> Result<Self, StartFault> {
         let Some(address) = address else { return Ok(Self(None)) };
         // Voters open this URL on their own devices, so localhost would not reach the bridge.
-        let is_url_allowed = urls::is_allowed(address, secrets.is_test) && (secrets.is_test || address.starts_with("https://"));
+        let is_url_allowed = urls::is_allowed(address, secrets.is_test)
+            && (secrets.is_test || address.starts_with("https://"));
         if !is_url_allowed || address.matches(REFERENCE_PLACEHOLDER).count() != 1 {
-            let text =
-                "the real-name service's address has to begin with https:// (http:// only for tests) and to have one {reference}";
+            let text = "the real-name service's address has to begin with https:// (http:// only for tests) and to have one {reference}";
             return Err(StartFault::Identity(text.into()));
         }
         let key_ring = secrets.identity.as_ref().ok_or_else(|| {
-            StartFault::Secrets("identity: there are no keys; add such a section as `yepiao secrets` writes".into())
+            StartFault::Secrets(
+                "identity: there are no keys; add such a section as `yepiao secrets` writes".into(),
+            )
         })?;
-        Ok(Self(Some(Box::new(Bridge { url: address.to_owned(), signature_keys: SignatureKeys::new(key_ring) }))))
+        Ok(Self(Some(Box::new(Bridge {
+            url: address.to_owned(),
+            signature_keys: SignatureKeys::new(key_ring),
+        }))))
     }
 
     pub const fn is_configured(&self) -> bool {
         self.0.is_some()
     }
 
-    /// Returns the URL at which a voter proves their identity, for this reference. The reference is not secret: whoever uses it
-    /// can only prove their own identity.
+    /// Returns the URL at which a voter proves their identity, for this reference. The reference is
+    /// not secret: whoever uses it can only prove their own identity.
     pub fn url(&self, reference: &str) -> Option<Zeroizing<String>> {
         self.0.as_ref().map(|provider| Zeroizing::new(provider.url(reference)))
     }
@@ -107,7 +114,8 @@ impl IdentityService {
     }
 }
 
-/// Validates the URL of the real-name verification service and its keys. Returns whether such a service is configured.
+/// Validates the URL of the real-name verification service and its keys. Returns whether such a
+/// service is configured.
 pub fn check_identity(address: Option<&str>, keys: &Keys) -> Result<bool, StartFault> {
     Ok(IdentityService::new(address, &keys.parse()?)?.is_configured())
 }
@@ -119,12 +127,27 @@ mod tests {
     #[test]
     fn the_address_is_safe_and_has_a_place_for_the_reference() {
         let secrets = Secrets::demo();
-        let identity = IdentityService::new(Some("https://id.example.cn/yepiao?reference={reference}"), &secrets).unwrap();
-        assert_eq!(identity.url("K7P4").unwrap().as_str(), "https://id.example.cn/yepiao?reference=K7P4");
-        for address in
-            ["https://id.example.cn/", "https://id.example.cn/{reference}/{reference}", "ftp://id.example.cn/{reference}"]
-        {
-            assert!(matches!(IdentityService::new(Some(address), &secrets), Err(StartFault::Identity(_))), "{address}");
+        let identity = IdentityService::new(
+            Some("https://id.example.cn/yepiao?reference={reference}"),
+            &secrets,
+        )
+        .unwrap();
+        assert_eq!(
+            identity.url("K7P4").unwrap().as_str(),
+            "https://id.example.cn/yepiao?reference=K7P4"
+        );
+        for address in [
+            "https://id.example.cn/",
+            "https://id.example.cn/{reference}/{reference}",
+            "ftp://id.example.cn/{reference}",
+        ] {
+            assert!(
+                matches!(
+                    IdentityService::new(Some(address), &secrets),
+                    Err(StartFault::Identity(_))
+                ),
+                "{address}"
+            );
         }
         let without_keys = Secrets { identity: None, ..Secrets::demo() };
         assert!(matches!(

@@ -1,12 +1,16 @@
-//! Serves the pages of `src/web`. In a release, `build.rs` builds them and they are embedded in the program. A debug build reads
-//! them from `src/web/dist`, where `npm ci --prefix src/web` puts them.
+//! Serves the pages of `src/web`. In a release, `build.rs` builds them and they are embedded in the
+//! program. A debug build reads them from `src/web/dist`, where `npm ci --prefix src/web` puts
+//! them.
 //!
-//! Each page is the same file for every poll. Only the public pages of a poll and of an estate get a title and link preview
-//! ([`share_card`]). Pages load all data from the API, and the part of a URL after `#` never reaches the server.
-//! Every page that is not for use offline gets the site's footer ([`Site`]).
-//! File names below `/assets/` contain a digest of the content, so browsers may cache these files for ever.
+//! Each page is the same file for every poll. Only the public pages of a poll and of an estate get
+//! a title and link preview ([`share_card`]). Pages load all data from the API, and the part of a
+//! URL after `#` never reaches the server. Every page that is not for use offline gets the site's
+//! footer ([`Site`]).
+//! File names below `/assets/` contain a digest of the content, so browsers may cache these files
+//! for ever.
 //!
-//! A program compiled with `YEPIAO_PAGES=none` has no pages and says so when one is requested. Everything else works.
+//! A program compiled with `YEPIAO_PAGES=none` has no pages and says so when one is requested.
+//! Everything else works.
 
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -31,7 +35,8 @@ use crate::render::site::privacy::{self, Recipients};
 use crate::render::site::{Site, privacy_path};
 use crate::state::service::Service;
 
-/// The output of the pages' build. The root crate embeds it and passes it in, so that changing a page does not recompile this crate.
+/// The output of the pages' build. The root crate embeds it and passes it in, so that changing a
+/// page does not recompile this crate.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltPages {
     /// Lists the names of all files.
@@ -44,13 +49,14 @@ pub struct BuiltPages {
 const START_PAGE: &str = "start.html";
 const PUBLIC_PAGE: &str = "public.html";
 const ESTATE_PAGE: &str = "estate.html";
-/// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the stubs of slips.
+/// The page for door-to-door visits. Only this page may use the camera, which it needs to scan the
+/// stubs of slips.
 const DOORS_PAGE: &str = "doors.html";
 /// The viewer of the OpenAPI document.
 const API_DOCS_PAGE: &str = "api-docs.html";
-/// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter their slip's serial. People
-/// often type incomplete paths, so `/v` and `/p` are pages too. They also type trailing slashes, so [`mount`] adds each path with
-/// a trailing slash as well.
+/// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter
+/// their slip's serial. People often type incomplete paths, so `/v` and `/p` are pages too. They
+/// also type trailing slashes, so [`mount`] adds each path with a trailing slash as well.
 const PAGES: [(&str, &str); 26] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
@@ -64,7 +70,8 @@ const PAGES: [(&str, &str); 26] = [
     ("/", START_PAGE),
     ("/desk", "desk.html"),
     ("/doors", DOORS_PAGE),
-    // This worker caches `/doors` on the phone. A service worker controls only the paths below its own folder.
+    // This worker caches `/doors` on the phone. A service worker controls only the paths below its
+    // own folder.
     ("/doors-worker.js", "doors-worker.js"),
     // One-time links for the staff. The secret comes after `#`.
     ("/invite", "desk.html"),
@@ -89,35 +96,44 @@ const OFFLINE_PAGES: [&str; 3] = ["yepiao-credentials.html", "yepiao-trustee.htm
 
 /// The auditor's page in both forms. They show the program's version.
 const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
-/// The version is inserted behind this text. It is outside the script, whose digest the offline page's policy lists. The build
-/// cannot insert it: the pages are part of the library, which would then be compiled again for each commit.
+/// The version is inserted behind this text. It is outside the script, whose digest the offline
+/// page's policy lists. The build cannot insert it: the pages are part of the library, which would
+/// then be compiled again for each commit.
 const VERSION_MARK: &str = r#"name="generator" content="yepiao"#;
 
-/// Content security policy of the pages. They may load from and connect to this service only, and may not run inline scripts.
-/// Pictures may also come from `data:` (QR codes drawn by a page) and `blob:` (photos just taken). `child-src` is set because
-/// Safari before 15.5 uses it for workers.
-const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; worker-src 'self'; child-src 'self'; \
-    connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-/// Content security policy of the API viewer. Unlike our own pages it needs `style` attributes; it has no workers and no photos.
-const API_DOCS_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
-    connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-/// Content security policy of offline pages. Each page embeds its script and style, and lists their digests in its own policy.
+/// Content security policy of the pages. They may load from and connect to this service only, and
+/// may not run inline scripts. Pictures may also come from `data:` (QR codes drawn by a page) and
+/// `blob:` (photos just taken). `child-src` is set because Safari before 15.5 uses it for workers.
+const PAGE_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; worker-src \
+    'self'; child-src 'self'; connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; \
+    form-action 'none'; frame-ancestors 'none'";
+/// Content security policy of the API viewer. Unlike our own pages it needs `style` attributes; it
+/// has no workers and no photos.
+const API_DOCS_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
+    style-src-attr 'unsafe-inline'; connect-src 'self'; img-src data:; base-uri 'none'; \
+    form-action 'none'; frame-ancestors 'none'";
+/// Content security policy of offline pages. Each page embeds its script and style, and lists their
+/// digests in its own policy.
 const OFFLINE_POLICY: &str = "sandbox allow-downloads allow-scripts; frame-ancestors 'none'";
-/// Content security policy of the audit worker; a worker uses the policy sent with its own script. Unlike pages, it may compile
-/// WebAssembly. It may not open connections.
-const WORKER_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'";
+/// Content security policy of the audit worker; a worker uses the policy sent with its own script.
+/// Unlike pages, it may compile WebAssembly. It may not open connections.
+const WORKER_POLICY: &str =
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'";
 /// Allows caching for one year, the longest time that HTTP caches support.
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
-/// Browsers must revalidate a page each time, because it refers to the current assets. An unchanged page is not sent again.
+/// Browsers must revalidate a page each time, because it refers to the current assets. An unchanged
+/// page is not sent again.
 const NO_CACHE: &str = "no-cache";
 
 /// A file ready to be sent.
 struct StaticFile {
     media_type: &'static str,
-    /// Computed on first use, because hashing all pages would slow down every command that opens the service.
+    /// Computed on first use, because hashing all pages would slow down every command that opens
+    /// the service.
     digest: OnceLock<Digest>,
     uncompressed: Bytes,
-    /// The gzip-compressed content, if it is smaller than the original. Computed on the first request, to keep startup fast.
+    /// The gzip-compressed content, if it is smaller than the original. Computed on the first
+    /// request, to keep startup fast.
     gzip: OnceLock<Option<Bytes>>,
     /// The Brotli content, if the frontend build produced it.
     brotli: Option<Bytes>,
@@ -148,7 +164,9 @@ impl StaticFile {
     fn gzipped(&self) -> Option<&Bytes> {
         self.gzip
             .get_or_init(|| {
-                compress_gzip(&self.uncompressed).filter(|gzipped| gzipped.len() < self.uncompressed.len()).map(Bytes::from)
+                compress_gzip(&self.uncompressed)
+                    .filter(|gzipped| gzipped.len() < self.uncompressed.len())
+                    .map(Bytes::from)
             })
             .as_ref()
     }
@@ -167,7 +185,10 @@ impl GeneratedFile {
     }
 
     fn serve(&self, request: &HttpRequest) -> HttpResponse {
-        match self.file.get_or_init(|| (self.generate)().map(|text| StaticFile::new(self.path, text))) {
+        match self
+            .file
+            .get_or_init(|| (self.generate)().map(|text| StaticFile::new(self.path, text)))
+        {
             Ok(file) => serve_file(request, file, PAGE_POLICY, NO_CACHE),
             Err(error) => {
                 tracing::error!("{} cannot be generated: {error}", self.path);
@@ -178,7 +199,8 @@ impl GeneratedFile {
 
     pub fn mount(&'static self, config: &mut web::ServiceConfig) {
         let handler = move |request: HttpRequest| async move { self.serve(&request) };
-        let resource = web::resource(self.path).route(web::get().to(handler)).route(web::head().to(handler));
+        let resource =
+            web::resource(self.path).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
 }
@@ -218,7 +240,11 @@ fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
     if !VERSIONED_PAGES.contains(&name) {
         return Some(built);
     }
-    Some(String::from_utf8_lossy(&built).replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1).into())
+    Some(
+        String::from_utf8_lossy(&built)
+            .replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1)
+            .into(),
+    )
 }
 
 pub struct PageFiles {
@@ -238,7 +264,10 @@ impl PageFiles {
         let read = |name: Cow<'static, str>| {
             let content = read_asset(source, &name)?;
             let brotli = read_asset(source, &format!("{name}.br"));
-            Some((name.clone().into_owned(), StaticFile { brotli, ..StaticFile::new(&name, content) }))
+            Some((
+                name.clone().into_owned(),
+                StaticFile { brotli, ..StaticFile::new(&name, content) },
+            ))
         };
         let names = (source.list)().into_iter().filter(|name| !name.ends_with(".br"));
 
@@ -247,15 +276,19 @@ impl PageFiles {
         pages
     }
 
-    /// Writes the program's version and this site's footer into the pages. The offline pages get no footer: people compare their
-    /// digests, which therefore depend on the program alone.
+    /// Writes the program's version and this site's footer into the pages. The offline pages get no
+    /// footer: people compare their digests, which therefore depend on the program alone.
     pub(crate) fn fill_in(&mut self, site: &Site, version: &str) {
         for (name, file) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
             let Some(built) = read_page(self.source, name, version) else { continue };
             if OFFLINE_PAGES.contains(&name.as_str()) {
                 *file = StaticFile::new(name, built);
-            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>") {
-                *file = StaticFile::new(name, format!("{body}{}</body>{end}", site.render_footers(help_path(name))));
+            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>")
+            {
+                *file = StaticFile::new(
+                    name,
+                    format!("{body}{}</body>{end}", site.render_footers(help_path(name))),
+                );
             }
         }
     }
@@ -266,7 +299,11 @@ impl PageFiles {
 
     /// Whether all pages are present.
     pub(crate) fn has_all_pages(&self) -> bool {
-        PAGES.iter().map(|(_, file)| *file).chain(OFFLINE_PAGES).all(|file| self.files.contains_key(file))
+        PAGES
+            .iter()
+            .map(|(_, file)| *file)
+            .chain(OFFLINE_PAGES)
+            .all(|file| self.files.contains_key(file))
     }
 
     /// Names and digests of the pages that work offline.
@@ -287,23 +324,43 @@ fn help_path(page: &str) -> &'static str {
 
 /// Names and contents of the offline pages; `None` if the program was compiled without pages.
 pub fn offline_pages(source: BuiltPages, version: &str) -> Option<Vec<(&'static str, Vec<u8>)>> {
-    OFFLINE_PAGES.into_iter().map(|name| Some((name, read_page(source, name, version)?.to_vec()))).collect()
+    OFFLINE_PAGES
+        .into_iter()
+        .map(|name| Some((name, read_page(source, name, version)?.to_vec())))
+        .collect()
 }
 
 /// Whether the client accepts a content coding.
 fn accepts_encoding(request: &HttpRequest, encoding: &str) -> bool {
-    let accepted_encodings = request.headers().get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or("");
+    let accepted_encodings = request
+        .headers()
+        .get(header::ACCEPT_ENCODING)
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
     accepted_encodings.split(',').any(|entry| {
         let (coding, parameters) = entry.split_once(';').unwrap_or((entry, ""));
-        let is_refused = parameters.trim().strip_prefix("q=").is_some_and(|q| q.trim_end_matches(['0', '.']).is_empty());
+        let is_refused = parameters
+            .trim()
+            .strip_prefix("q=")
+            .is_some_and(|q| q.trim_end_matches(['0', '.']).is_empty());
         coding.trim().eq_ignore_ascii_case(encoding) && !is_refused
     })
 }
 
-fn serve_file(request: &HttpRequest, file: &StaticFile, policy: &'static str, cache_control: &'static str) -> HttpResponse {
+fn serve_file(
+    request: &HttpRequest,
+    file: &StaticFile,
+    policy: &'static str,
+    cache_control: &'static str,
+) -> HttpResponse {
     let own_etag = file.etag();
-    let client_etags = request.headers().get(header::IF_NONE_MATCH).and_then(|value| value.to_str().ok()).unwrap_or("");
-    let is_cached = client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
+    let client_etags = request
+        .headers()
+        .get(header::IF_NONE_MATCH)
+        .and_then(|value| value.to_str().ok())
+        .unwrap_or("");
+    let is_cached =
+        client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
     let mut response = if is_cached { HttpResponse::NotModified() } else { HttpResponse::Ok() };
     response
         .insert_header((header::ETAG, own_etag))
@@ -318,7 +375,9 @@ fn serve_file(request: &HttpRequest, file: &StaticFile, policy: &'static str, ca
         return response.insert_header((header::CONTENT_ENCODING, "br")).body(brotli.clone());
     }
     match accepts_encoding(request, "gzip").then(|| file.gzipped()).flatten() {
-        Some(gzipped) => response.insert_header((header::CONTENT_ENCODING, "gzip")).body(gzipped.clone()),
+        Some(gzipped) => {
+            response.insert_header((header::CONTENT_ENCODING, "gzip")).body(gzipped.clone())
+        }
         None => response.body(file.uncompressed.clone()),
     }
 }
@@ -326,44 +385,61 @@ fn serve_file(request: &HttpRequest, file: &StaticFile, policy: &'static str, ca
 /// The response if the program was compiled without pages.
 fn no_pages_response() -> HttpResponse {
     HttpResponse::ServiceUnavailable().content_type("text/html; charset=utf-8").body(
-        "<!doctype html><html lang=\"zh-CN\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
-         <title>业票 Yepiao</title><h1>这个程序没有网页</h1><p>编译时没有带上网页。请管理员先运行 <code>npm ci --prefix src/web</code>，\
-         再重新编译。投票不受影响：纸质选票照常有效。</p><h2 lang=\"en\">This program has no pages</h2><p lang=\"en\">It was compiled without \
-         them. The operator runs <code>npm ci --prefix src/web</code> and compiles again. Paper ballots count as ever.</p></html>",
+        "<!doctype html><html lang=\"zh-CN\"><meta charset=\"utf-8\"><meta name=\"viewport\" \
+         content=\"width=device-width\"><title>业票 \
+         Yepiao</title><h1>这个程序没有网页</h1><p>编译时没有带上网页。请管理员先运行 <code>npm \
+         ci --prefix src/web</code>，再重新编译。投票不受影响：纸质选票照常有效。</p><h2 \
+         lang=\"en\">This program has no pages</h2><p lang=\"en\">It was compiled without them. \
+         The operator runs <code>npm ci --prefix src/web</code> and compiles again. Paper ballots \
+         count as ever.</p></html>",
     )
 }
 
 fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpResponse {
     let policy = if name == API_DOCS_PAGE { API_DOCS_POLICY } else { PAGE_POLICY };
-    let mut response =
-        service.pages().files.get(name).map_or_else(no_pages_response, |file| serve_file(request, file, policy, NO_CACHE));
+    let mut response = service
+        .pages()
+        .files
+        .get(name)
+        .map_or_else(no_pages_response, |file| serve_file(request, file, policy, NO_CACHE));
     if name == DOORS_PAGE {
-        let camera_policy = header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
+        let camera_policy =
+            header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
         response.headers_mut().insert(header::PERMISSIONS_POLICY, camera_policy);
     }
     response
 }
 
-/// The public page of a poll or an estate with its link preview. `None` for other pages, for what is not public, and if the
-/// database does not answer; the page also works without the preview.
+/// The public page of a poll or an estate with its link preview. `None` for other pages, for what
+/// is not public, and if the database does not answer; the page also works without the preview.
 async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Option<HttpResponse> {
     let (title, description) = match name {
         PUBLIC_PAGE => {
             let id = call.path_param("poll")?.to_owned();
-            let (community, title) =
-                call.query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?)).await.ok()??;
+            let (community, title) = call
+                .query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?))
+                .await
+                .ok()??;
             (format!("{community} · {title}"), share_card::POLL_DESCRIPTION)
         }
         ESTATE_PAGE => {
             let id = call.path_param("community")?.to_owned();
-            let community = call.query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?)).await.ok()?;
+            let community = call
+                .query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?))
+                .await
+                .ok()?;
             (community.name, share_card::ESTATE_DESCRIPTION)
         }
         _ => return None,
     };
     let service = call.service();
     let title = service.title_for_print(&title);
-    let html = share_card::with_link_preview(service.pages().text(name)?, &title, description, service.web_origin())?;
+    let html = share_card::with_link_preview(
+        service.pages().text(name)?,
+        &title,
+        description,
+        service.web_origin(),
+    )?;
     Some(serve_file(request, &StaticFile::new(name, html), PAGE_POLICY, NO_CACHE))
 }
 
@@ -380,10 +456,13 @@ async fn serve_favicon(request: HttpRequest, service: web::Data<Service>) -> Htt
     }
 }
 
-/// The 404 response for browsers: the start page, which links to the other pages. `None` for API clients, which get a JSON error.
+/// The 404 response for browsers: the start page, which links to the other pages. `None` for API
+/// clients, which get a JSON error.
 pub fn not_found_page(request: &HttpRequest, service: &Service) -> Option<HttpResponse> {
-    let accept_header = request.headers().get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or("");
-    let wants_html = matches!(*request.method(), Method::GET | Method::HEAD) && accept_header.contains("text/html");
+    let accept_header =
+        request.headers().get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or("");
+    let wants_html = matches!(*request.method(), Method::GET | Method::HEAD)
+        && accept_header.contains("text/html");
     if !wants_html || request.path().starts_with("/api/") {
         return None;
     }
@@ -397,9 +476,12 @@ pub fn not_found_page(request: &HttpRequest, service: &Service) -> Option<HttpRe
 fn serve_offline_page(request: &HttpRequest, service: &Service, name: &str) -> HttpResponse {
     let Some(file) = service.pages().files.get(name) else { return no_pages_response() };
     let mut response = serve_file(request, file, OFFLINE_POLICY, NO_CACHE);
-    // All offline pages except the verifier handle secrets. Users should download them and check their digest first.
+    // All offline pages except the verifier handle secrets. Users should download them and check
+    // their digest first.
     if name != VERIFIER_PAGE {
-        response.headers_mut().insert(header::CONTENT_DISPOSITION, header::HeaderValue::from_static("attachment"));
+        response
+            .headers_mut()
+            .insert(header::CONTENT_DISPOSITION, header::HeaderValue::from_static("attachment"));
     }
     response
 }
@@ -407,27 +489,41 @@ fn serve_offline_page(request: &HttpRequest, service: &Service, name: &str) -> H
 async fn serve_asset(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
     let name = request.path().trim_start_matches('/');
     match service.pages().files.get(name) {
-        Some(file) if name.starts_with("assets/worker-") => serve_file(&request, file, WORKER_POLICY, CACHE_FOREVER),
+        Some(file) if name.starts_with("assets/worker-") => {
+            serve_file(&request, file, WORKER_POLICY, CACHE_FOREVER)
+        }
         Some(file) => serve_file(&request, file, PAGE_POLICY, CACHE_FOREVER),
         None => Problem::new(&request, Code::NotFound).error_response(),
     }
 }
 
-fn serve_privacy_notice(request: &HttpRequest, service: &Service, language: Language) -> HttpResponse {
+fn serve_privacy_notice(
+    request: &HttpRequest,
+    service: &Service,
+    language: Language,
+) -> HttpResponse {
     let recipients = Recipients {
         sms_provider: service.sms().recipient_name(),
         has_real_name_service: service.identity_service().is_configured(),
     };
-    let page = StaticFile::new("privacy.html", privacy::render(service.site(), recipients, language));
+    let page =
+        StaticFile::new("privacy.html", privacy::render(service.site(), recipients, language));
     serve_file(request, &page, PAGE_POLICY, NO_CACHE)
 }
 
 async fn serve_privacy_style(request: HttpRequest) -> HttpResponse {
-    serve_file(&request, &StaticFile::new(privacy::STYLE_PATH, privacy::STYLE), PAGE_POLICY, NO_CACHE)
+    serve_file(
+        &request,
+        &StaticFile::new(privacy::STYLE_PATH, privacy::STYLE),
+        PAGE_POLICY,
+        NO_CACHE,
+    )
 }
 
 async fn method_not_allowed(request: HttpRequest) -> HttpResponse {
-    Problem::new(&request, Code::MethodNotAllowed).with_allow_header("GET, HEAD".into()).error_response()
+    Problem::new(&request, Code::MethodNotAllowed)
+        .with_allow_header("GET, HEAD".into())
+        .error_response()
 }
 
 /// Adds the pages to the server. They are not part of the API or the OpenAPI document.
@@ -438,13 +534,17 @@ pub fn mount(config: &mut web::ServiceConfig) {
             preview_page.unwrap_or_else(|| serve_page(&request, call.service(), name))
         };
         let paths = [path.to_owned(), format!("{}/", path.trim_end_matches('/'))];
-        let resource = web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
+        let resource =
+            web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
     for name in OFFLINE_PAGES {
-        let handler =
-            move |request: HttpRequest, service: web::Data<Service>| async move { serve_offline_page(&request, &service, name) };
-        let resource = web::resource(format!("/{name}")).route(web::get().to(handler)).route(web::head().to(handler));
+        let handler = move |request: HttpRequest, service: web::Data<Service>| async move {
+            serve_offline_page(&request, &service, name)
+        };
+        let resource = web::resource(format!("/{name}"))
+            .route(web::get().to(handler))
+            .route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
     for language in [Language::Chinese, Language::English] {
@@ -452,15 +552,21 @@ pub fn mount(config: &mut web::ServiceConfig) {
             serve_privacy_notice(&request, &service, language)
         };
         let paths = [privacy_path(language).to_owned(), format!("{}/", privacy_path(language))];
-        let resource = web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
+        let resource =
+            web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
-    let style =
-        web::resource(privacy::STYLE_PATH).route(web::get().to(serve_privacy_style)).route(web::head().to(serve_privacy_style));
+    let style = web::resource(privacy::STYLE_PATH)
+        .route(web::get().to(serve_privacy_style))
+        .route(web::head().to(serve_privacy_style));
     config.service(style.default_service(web::to(method_not_allowed)));
-    let icon = web::resource("/favicon.ico").route(web::get().to(serve_favicon)).route(web::head().to(serve_favicon));
+    let icon = web::resource("/favicon.ico")
+        .route(web::get().to(serve_favicon))
+        .route(web::head().to(serve_favicon));
     config.service(icon.default_service(web::to(method_not_allowed)));
-    let assets = web::resource("/assets/{file}").route(web::get().to(serve_asset)).route(web::head().to(serve_asset));
+    let assets = web::resource("/assets/{file}")
+        .route(web::get().to(serve_asset))
+        .route(web::head().to(serve_asset));
     config.service(assets.default_service(web::to(method_not_allowed)));
 }
 
@@ -479,7 +585,10 @@ mod tests {
         };
         let gzipped = get("accept-encoding", "br, gzip;q=0.5");
         assert_eq!(gzipped.headers().get("content-encoding").unwrap(), "gzip");
-        assert_eq!(gzipped.headers().get("content-type").unwrap(), "text/javascript; charset=utf-8");
+        assert_eq!(
+            gzipped.headers().get("content-type").unwrap(),
+            "text/javascript; charset=utf-8"
+        );
         assert!(get("accept-encoding", "gzip;q=0").headers().get("content-encoding").is_none());
         assert!(get("accept-encoding", "identity").headers().get("content-encoding").is_none());
         assert_eq!(get("if-none-match", &format!("\"x\", W/{}", file.etag())).status(), 304);
@@ -490,11 +599,21 @@ mod tests {
 
     #[test]
     fn brotli_is_sent_only_where_it_is_accepted() {
-        let file = StaticFile { brotli: Some(Bytes::from_static(b"br")), ..StaticFile::new("a.js", b"let a = 1;".repeat(100)) };
-        for (accepted, coding) in [("gzip, deflate, br", "br"), ("gzip, br;q=0", "gzip"), ("gzip", "gzip")] {
-            let request = TestRequest::default().insert_header(("accept-encoding", accepted)).to_http_request();
+        let file = StaticFile {
+            brotli: Some(Bytes::from_static(b"br")),
+            ..StaticFile::new("a.js", b"let a = 1;".repeat(100))
+        };
+        for (accepted, coding) in
+            [("gzip, deflate, br", "br"), ("gzip, br;q=0", "gzip"), ("gzip", "gzip")]
+        {
+            let request = TestRequest::default()
+                .insert_header(("accept-encoding", accepted))
+                .to_http_request();
             assert_eq!(
-                serve_file(&request, &file, PAGE_POLICY, CACHE_FOREVER).headers().get("content-encoding").unwrap(),
+                serve_file(&request, &file, PAGE_POLICY, CACHE_FOREVER)
+                    .headers()
+                    .get("content-encoding")
+                    .unwrap(),
                 coding
             );
         }
@@ -502,6 +621,10 @@ mod tests {
 
     #[test]
     fn the_policy_names_no_other_host_and_no_text_that_runs() {
-        assert!(!PAGE_POLICY.contains("unsafe") && !PAGE_POLICY.contains("://") && !PAGE_POLICY.contains('*'));
+        assert!(
+            !PAGE_POLICY.contains("unsafe")
+                && !PAGE_POLICY.contains("://")
+                && !PAGE_POLICY.contains('*')
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Renders the links on slips as QR codes (ISO/IEC 18004, level M). SVG is used for printing. PNG is for people who design slips
-//! in another program.
+//! Renders the links on slips as QR codes (ISO/IEC 18004, level M). SVG is used for printing. PNG
+//! is for people who design slips in another program.
 
 use std::fmt::Write as _;
 
@@ -13,7 +13,8 @@ const QUIET_ZONE: usize = 4;
 /// Pixels per module in a PNG. At 300 dpi, a code of 45 modules with its quiet zone is 36 mm wide.
 const PIXELS_PER_MODULE: usize = 8;
 
-/// Encodes a text as a QR code. Returns the width and the modules, or `None` if the text is too long.
+/// Encodes a text as a QR code. Returns the width and the modules, or `None` if the text is too
+/// long.
 fn encode(text: &str) -> Option<(usize, Vec<Color>)> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
     Some((code.width(), code.to_colors()))
@@ -26,13 +27,15 @@ pub(crate) fn svg(text: &str) -> Option<Zeroizing<String>> {
     let mut svg = Zeroizing::new(String::with_capacity(colors.len().saturating_mul(12)));
     let _ = write!(
         svg,
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side_len} {side_len}\" width=\"34mm\" height=\"34mm\" \
-         shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 0h{side_len}v{side_len}H0z\"/><path d=\""
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side_len} {side_len}\" \
+         width=\"34mm\" height=\"34mm\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 \
+         0h{side_len}v{side_len}H0z\"/><path d=\""
     );
     for (row, line) in colors.chunks(width.max(1)).enumerate() {
         let mut x = QUIET_ZONE;
         let y = row.saturating_add(QUIET_ZONE);
-        // Draw adjacent dark modules as one bar. This halves the SVG's size and avoids visible lines between modules.
+        // Draw adjacent dark modules as one bar. This halves the SVG's size and avoids visible
+        // lines between modules.
         for run in line.chunk_by(PartialEq::eq) {
             let length = run.len();
             if run.first() == Some(&Color::Dark) {
@@ -48,13 +51,20 @@ pub(crate) fn svg(text: &str) -> Option<Zeroizing<String>> {
 /// The QR code as PNG, black on white with its quiet zone; `None` if the text is too long.
 pub fn png(text: &str) -> Option<Zeroizing<Vec<u8>>> {
     let (width, colors) = encode(text)?;
-    let side_px = width.saturating_add(QUIET_ZONE.saturating_mul(2)).saturating_mul(PIXELS_PER_MODULE);
+    let side_px =
+        width.saturating_add(QUIET_ZONE.saturating_mul(2)).saturating_mul(PIXELS_PER_MODULE);
     let mut pixels = Zeroizing::new(Vec::with_capacity(side_px.saturating_mul(side_px)));
     for y in 0..side_px {
         for x in 0..side_px {
-            let module_at =
-                |pixel: usize| pixel.div_euclid(PIXELS_PER_MODULE).checked_sub(QUIET_ZONE).filter(|module| *module < width);
-            let index = module_at(y).zip(module_at(x)).map(|(row, column)| row.saturating_mul(width).saturating_add(column));
+            let module_at = |pixel: usize| {
+                pixel
+                    .div_euclid(PIXELS_PER_MODULE)
+                    .checked_sub(QUIET_ZONE)
+                    .filter(|module| *module < width)
+            };
+            let index = module_at(y)
+                .zip(module_at(x))
+                .map(|(row, column)| row.saturating_mul(width).saturating_add(column));
             let is_dark = index.and_then(|index| colors.get(index)) == Some(&Color::Dark);
             pixels.push(if is_dark { 0 } else { u8::MAX });
         }
@@ -69,7 +79,8 @@ pub fn png(text: &str) -> Option<Zeroizing<Vec<u8>>> {
 mod tests {
     use super::*;
 
-    const TEXT: &str = "https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234";
+    const TEXT: &str =
+        "https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234";
 
     #[test]
     fn a_code_has_its_quiet_zone_and_every_dark_module() {
@@ -98,8 +109,10 @@ mod tests {
         let picture = image::load_from_memory(&png(TEXT).unwrap()).unwrap().to_luma8();
         assert_eq!(picture.width(), u32::try_from((width + 8) * PIXELS_PER_MODULE).unwrap());
         let dark = |row: usize, column: usize| {
-            let center =
-                |module: usize| u32::try_from((module + QUIET_ZONE) * PIXELS_PER_MODULE + PIXELS_PER_MODULE / 2).unwrap();
+            let center = |module: usize| {
+                u32::try_from((module + QUIET_ZONE) * PIXELS_PER_MODULE + PIXELS_PER_MODULE / 2)
+                    .unwrap()
+            };
             picture.get_pixel(center(column), center(row)).0[0] == 0
         };
         for (index, color) in colors.iter().enumerate() {

@@ -1,14 +1,19 @@
-//! The link preview that a chat app shows when somebody shares the public page of a poll or an estate.
+//! The link preview that a chat app shows when somebody shares the public page of a poll or an
+//! estate.
 //!
-//! For a site without a WeChat official account and its script, WeChat uses the page's title. Depending on its version and on
-//! where the link is shared from, it also uses the Open Graph tags or the first image of at least 300 pixels. Link crawlers run
-//! no scripts, so all of this has to be in the HTML.
+//! For a site without a WeChat official account and its script, WeChat uses the page's title.
+//! Depending on its version and on where the link is shared from, it also uses the Open Graph tags
+//! or the first image of at least 300 pixels. Link crawlers run no scripts, so all of this has to
+//! be in the HTML.
 
 use maud::Render as _;
 
-/// The text of the link preview. It must not depend on the poll's state, because chat apps cache previews for a long time.
-pub(crate) const POLL_DESCRIPTION: &str = "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
-pub(crate) const ESTATE_DESCRIPTION: &str = "小区的公开页：业委会、公告、账目、表决和议事，都在这里。";
+/// The text of the link preview. It must not depend on the poll's state, because chat apps cache
+/// previews for a long time.
+pub(crate) const POLL_DESCRIPTION: &str =
+    "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
+pub(crate) const ESTATE_DESCRIPTION: &str =
+    "小区的公开页：业委会、公告、账目、表决和议事，都在这里。";
 
 /// Returns the path of the first image on a page.
 pub(crate) fn first_image_path(html: &str) -> Option<&str> {
@@ -17,17 +22,25 @@ pub(crate) fn first_image_path(html: &str) -> Option<&str> {
     attributes.split('"').find(|value| value.starts_with("/assets/"))
 }
 
-/// Returns the page with this title and link preview tags. `origin` is `https://host`. `None` if the page has no `<title>`.
-pub(crate) fn with_link_preview(html: &str, title: &str, description: &'static str, origin: &str) -> Option<String> {
+/// Returns the page with this title and link preview tags. `origin` is `https://host`. `None` if
+/// the page has no `<title>`.
+pub(crate) fn with_link_preview(
+    html: &str,
+    title: &str,
+    description: &'static str,
+    origin: &str,
+) -> Option<String> {
     let (before, rest) = html.split_once("<title>")?;
     let (_, after) = rest.split_once("</title>")?;
     let title = title.render().0;
-    let image_tag =
-        first_image_path(html).map(|path| format!("<meta property=\"og:image\" content=\"{}{path}\">", origin.render().0));
+    let image_tag = first_image_path(html).map(|path| {
+        format!("<meta property=\"og:image\" content=\"{}{path}\">", origin.render().0)
+    });
     Some(format!(
-        "{before}<title>{title}</title><meta name=\"description\" content=\"{description}\">\
-         <meta property=\"og:type\" content=\"website\"><meta property=\"og:site_name\" content=\"业票\">\
-         <meta property=\"og:title\" content=\"{title}\"><meta property=\"og:description\" content=\"{description}\">{}{after}",
+        "{before}<title>{title}</title><meta name=\"description\" content=\"{description}\"><meta \
+         property=\"og:type\" content=\"website\"><meta property=\"og:site_name\" \
+         content=\"业票\"><meta property=\"og:title\" content=\"{title}\"><meta \
+         property=\"og:description\" content=\"{description}\">{}{after}",
         image_tag.unwrap_or_default()
     ))
 }
@@ -40,19 +53,37 @@ mod tests {
 
     #[test]
     fn a_title_stays_text_and_the_picture_has_a_whole_address() {
-        let page = with_link_preview(PAGE, "</title><b>\"湖光\" & 南湖", POLL_DESCRIPTION, "https://vote.example.cn").unwrap();
+        let page = with_link_preview(
+            PAGE,
+            "</title><b>\"湖光\" & 南湖",
+            POLL_DESCRIPTION,
+            "https://vote.example.cn",
+        )
+        .unwrap();
         let title = "&lt;/title&gt;&lt;b&gt;&quot;湖光&quot; &amp; 南湖";
         assert!(page.starts_with(&format!("<head><title>{title}</title>")), "{page}");
-        assert!(page.contains(&format!("<meta property=\"og:title\" content=\"{title}\">")), "{page}");
-        assert!(page.contains("<meta property=\"og:image\" content=\"https://vote.example.cn/assets/base-0123.png\"></head>"));
+        assert!(
+            page.contains(&format!("<meta property=\"og:title\" content=\"{title}\">")),
+            "{page}"
+        );
+        assert!(
+            page.contains(
+                "<meta property=\"og:image\" content=\"https://vote.example.cn/assets/base-0123.png\"></head>"
+            )
+        );
     }
 
     #[test]
     fn a_page_without_a_picture_names_none() {
         assert!(
-            !with_link_preview("<title>业票</title>", "湖光", POLL_DESCRIPTION, "https://vote.example.cn")
-                .unwrap()
-                .contains("og:image")
+            !with_link_preview(
+                "<title>业票</title>",
+                "湖光",
+                POLL_DESCRIPTION,
+                "https://vote.example.cn"
+            )
+            .unwrap()
+            .contains("og:image")
         );
     }
 }

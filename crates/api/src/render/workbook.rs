@@ -9,7 +9,8 @@ const MAX_CELL_LEN: usize = 32_000;
 /// Minimum and maximum column width. The unit is the width of one digit.
 const COLUMN_WIDTH_RANGE: (u16, u16) = (8, 60);
 
-pub const XLSX_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+pub const XLSX_MEDIA_TYPE: &str =
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 /// A cell of a spreadsheet.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,7 +39,8 @@ impl Cell {
     }
 }
 
-/// The formats of cells. Text cells get the text format, so that `=1+1` or `0101` stays text when somebody edits the cell.
+/// The formats of cells. Text cells get the text format, so that `=1+1` or `0101` stays text when
+/// somebody edits the cell.
 struct Formats {
     heading: Format,
     text: Format,
@@ -48,7 +50,9 @@ struct Formats {
 
 /// The display width of a text, in digit widths. Wide characters such as Chinese count as two.
 fn display_width(text: &str) -> u16 {
-    text.chars().fold(0_u16, |sum, character| sum.saturating_add(if u32::from(character) < 0x1100 { 1 } else { 2 }))
+    text.chars().fold(0_u16, |sum, character| {
+        sum.saturating_add(if u32::from(character) < 0x1100 { 1 } else { 2 })
+    })
 }
 
 /// Writes a cell and returns its display width, in digit widths.
@@ -69,12 +73,22 @@ fn write_cell(
         Cell::Area(hundredths) | Cell::Money(hundredths) => {
             // Parsed from a decimal string, to avoid rounding errors.
             let text = format!("{}.{:02}", hundredths.div_euclid(100), hundredths.rem_euclid(100));
-            sheet.write_number_with_format(row, column, text.parse::<f64>().unwrap_or_default(), &formats.area)?;
+            sheet.write_number_with_format(
+                row,
+                column,
+                text.parse::<f64>().unwrap_or_default(),
+                &formats.area,
+            )?;
             return Ok(display_width(&text).saturating_add(2));
         }
         Cell::Time(at) => {
             let seconds = at.div_euclid(1000).saturating_add(i64::from(offset).saturating_mul(60));
-            sheet.write_datetime_with_format(row, column, ExcelDateTime::from_timestamp(seconds)?, &formats.time)?;
+            sheet.write_datetime_with_format(
+                row,
+                column,
+                ExcelDateTime::from_timestamp(seconds)?,
+                &formats.time,
+            )?;
             return Ok(16);
         }
     };
@@ -82,7 +96,8 @@ fn write_cell(
     Ok(text.lines().map(display_width).max().unwrap_or(0))
 }
 
-/// Builds a workbook with one sheet and returns its bytes. `offset` is the UTC offset of its times in minutes.
+/// Builds a workbook with one sheet and returns its bytes. `offset` is the UTC offset of its times
+/// in minutes.
 pub fn build_table_xlsx(
     title: &str,
     headings: &[&str],
@@ -106,11 +121,15 @@ pub fn build_table_xlsx(
     }
     for (line, row) in (1_u32..).zip(rows) {
         for ((column, cell), max_width) in (0_u16..).zip(row).zip(&mut widths) {
-            *max_width = write_cell(sheet, (line, column), cell, (&formats, language, offset))?.max(*max_width);
+            *max_width = write_cell(sheet, (line, column), cell, (&formats, language, offset))?
+                .max(*max_width);
         }
     }
     for (column, max_width) in (0_u16..).zip(widths) {
-        sheet.set_column_width(column, max_width.saturating_add(2).clamp(COLUMN_WIDTH_RANGE.0, COLUMN_WIDTH_RANGE.1))?;
+        sheet.set_column_width(
+            column,
+            max_width.saturating_add(2).clamp(COLUMN_WIDTH_RANGE.0, COLUMN_WIDTH_RANGE.1),
+        )?;
     }
     sheet.set_freeze_panes(1, 0)?;
     workbook.save_to_buffer()

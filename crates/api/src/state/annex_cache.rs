@@ -1,5 +1,5 @@
-//! Keeps public annexes in unnamed temporary files. When a whole estate opens the same contract, it is unsealed once, and slow
-//! phones hold no copy of it in memory.
+//! Keeps public annexes in unnamed temporary files. When a whole estate opens the same contract, it
+//! is unsealed once, and slow phones hold no copy of it in memory.
 
 use std::io::Write as _;
 use std::sync::Arc;
@@ -17,7 +17,9 @@ use crate::state::transaction;
 pub(crate) fn get_or_unseal(service: &Service, annex: &File) -> Result<Arc<CachedFile>> {
     let unseal = || -> Result<CachedFile, Error> {
         let _slot = service.caches().annex_loads.wait();
-        let (_, bytes) = transaction::read(service, |ctx| annexes::open(ctx, &annex.community_id, &annex.digest))?;
+        let (_, bytes) = transaction::read(service, |ctx| {
+            annexes::open(ctx, &annex.community_id, &annex.digest)
+        })?;
         service.metrics().record_load("annex");
         write_temp_file(&bytes)
     };

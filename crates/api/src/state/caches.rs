@@ -4,7 +4,8 @@ use yepiao_flows::base::cache::{Cache, LoadSlots};
 
 use crate::state::open_files;
 
-/// Temporary files may take this many times the limit of the memory, because one large record has some hundred megabytes.
+/// Temporary files may take this many times the limit of the memory, because one large record has
+/// some hundred megabytes.
 const FILE_BYTES_FACTOR: u64 = 8;
 /// Two, so that one large estate does not hold up the others.
 const PARALLEL_LOADS: usize = 2;

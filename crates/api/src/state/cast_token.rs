@@ -1,5 +1,6 @@
-//! Voting tokens. They are JWTs like staff tokens, but have a different audience and are valid for ten minutes. A token contains
-//! the verified credential and the session. It can be used only to cast a ballot in one poll.
+//! Voting tokens. They are JWTs like staff tokens, but have a different audience and are valid for
+//! ten minutes. A token contains the verified credential and the session. It can be used only to
+//! cast a ballot in one poll.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
@@ -10,7 +11,8 @@ use yepiao_flows::voting::casting::session::IdentifiedVoter;
 
 use crate::state::token::TokenService;
 
-/// Lifetime of a token in seconds. The voter gets a new token by proving possession of the credential again.
+/// Lifetime of a token in seconds. The voter gets a new token by proving possession of the
+/// credential again.
 const LIFETIME_SECS: i64 = 10 * 60;
 const AUDIENCE: &str = "cast";
 
@@ -62,27 +64,53 @@ pub struct Jwk {
 }
 
 impl TokenService {
-    /// Issues a token to an identified voter. Returns it with its expiry in milliseconds, or `None` if signing fails.
-    pub fn issue_cast_token(&self, poll: &str, voter: IdentifiedVoter, now: i64) -> Option<(String, i64)> {
+    /// Issues a token to an identified voter. Returns it with its expiry in milliseconds, or `None`
+    /// if signing fails.
+    pub fn issue_cast_token(
+        &self,
+        poll: &str,
+        voter: IdentifiedVoter,
+        now: i64,
+    ) -> Option<(String, i64)> {
         let iat = now.div_euclid(1000);
         let exp = iat.saturating_add(LIFETIME_SECS).min(voter.renew_until.div_euclid(1000));
         let IdentifiedVoter { session: sid, credential: sub, slip, level, .. } = voter;
-        let claims = CastClaims { aud: AUDIENCE.into(), sub, poll: poll.to_owned(), sid, slip, level, iat, exp };
-        let header = Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
+        let claims = CastClaims {
+            aud: AUDIENCE.into(),
+            sub,
+            poll: poll.to_owned(),
+            sid,
+            slip,
+            level,
+            iat,
+            exp,
+        };
+        let header =
+            Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()?;
         Some((token, exp.saturating_mul(1000)))
     }
 
     /// The token's claims, if it is valid for voting in this poll and has not expired.
-    pub(crate) fn verify_cast_token(&self, poll: &str, token: &str, now: i64) -> Option<CastClaims> {
+    pub(crate) fn verify_cast_token(
+        &self,
+        poll: &str,
+        token: &str,
+        now: i64,
+    ) -> Option<CastClaims> {
         if token.len() > 2048 {
             return None;
         }
         let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
-        let claims =
-            jsonwebtoken::decode::<CastClaims>(token, self.verifying_keys.get(&kid)?, &self.voting_validation).ok()?.claims;
-        let is_in_valid_period =
-            claims.exp.saturating_mul(1000) > now && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
+        let claims = jsonwebtoken::decode::<CastClaims>(
+            token,
+            self.verifying_keys.get(&kid)?,
+            &self.voting_validation,
+        )
+        .ok()?
+        .claims;
+        let is_in_valid_period = claims.exp.saturating_mul(1000) > now
+            && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
         (is_in_valid_period && claims.poll == poll).then_some(claims)
     }
 
@@ -90,7 +118,14 @@ impl TokenService {
     pub fn jwks(&self) -> Vec<Jwk> {
         let to_jwk = |(kid, key): (&String, &jsonwebtoken::DecodingKey)| {
             let x = BASE64.encode(key.try_get_as_bytes().ok()?);
-            Some(Jwk { kty: "OKP", crv: "Ed25519", x, kid: kid.clone(), alg: "EdDSA", purpose: "sig" })
+            Some(Jwk {
+                kty: "OKP",
+                crv: "Ed25519",
+                x,
+                kid: kid.clone(),
+                alg: "EdDSA",
+                purpose: "sig",
+            })
         };
         self.verifying_keys.iter().filter_map(to_jwk).collect()
     }
@@ -122,7 +157,10 @@ mod tests {
         let (token, expires_at) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
         assert_eq!(expires_at, NOW + 600_000);
         let claims = tokens.verify_cast_token("p", &token, NOW).unwrap();
-        assert_eq!((claims.sub.as_str(), claims.sid.as_str(), claims.level), ("c", "s", Identification::Sms));
+        assert_eq!(
+            (claims.sub.as_str(), claims.sid.as_str(), claims.level),
+            ("c", "s", Identification::Sms)
+        );
         assert!(tokens.verify_cast_token("p", &token, expires_at - 1).is_some());
         assert!(tokens.verify_cast_token("p", &token, expires_at).is_none(), "too old");
         assert!(tokens.verify_cast_token("q", &token, NOW).is_none(), "another poll");
@@ -130,7 +168,11 @@ mod tests {
         let staff = tokens.issue("a", "s", NOW).unwrap();
         assert!(tokens.verify_cast_token("p", &staff, NOW).is_none(), "no token of a voter");
         let late = IdentifiedVoter { renew_until: NOW + 60_000, ..voter() };
-        assert_eq!(tokens.issue_cast_token("p", late, NOW).unwrap().1, NOW + 60_000, "not beyond the session");
+        assert_eq!(
+            tokens.issue_cast_token("p", late, NOW).unwrap().1,
+            NOW + 60_000,
+            "not beyond the session"
+        );
     }
 
     #[test]
@@ -146,9 +188,18 @@ mod tests {
         for (name, forged) in [
             ("algorithm none", format!("{}.{claims}.", header(r#"{"alg":"none","kid":"demo"}"#))),
             ("HMAC with the public key", format!("{hmac}.{claims}.{tag}")),
-            ("unknown key", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA","kid":"other"}"#))),
+            (
+                "unknown key",
+                format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA","kid":"other"}"#)),
+            ),
             ("no key", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA"}"#))),
-            ("a key of its own", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA","kid":"demo","jwk":{}}"#))),
+            (
+                "a key of its own",
+                format!(
+                    "{}.{claims}.{signature}",
+                    header(r#"{"alg":"EdDSA","kid":"demo","jwk":{}}"#)
+                ),
+            ),
             ("no signature", format!("{}.{claims}.", token.split('.').next().unwrap())),
         ] {
             assert!(tokens.verify_cast_token("p", &forged, NOW).is_none(), "{name}");

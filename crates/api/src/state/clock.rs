@@ -1,4 +1,5 @@
-//! The service's clock. Production uses the system time; an adjustable clock allows testing of legal waiting periods.
+//! The service's clock. Production uses the system time; an adjustable clock allows testing of
+//! legal waiting periods.
 
 use std::io;
 use std::path::PathBuf;
@@ -14,11 +15,12 @@ use yepiao_flows::{FieldFault, Refusal};
 pub enum Time {
     /// The system time. Used in production.
     Machine,
-    /// The system time plus this offset in milliseconds, which may be negative. Any caller can move this clock forward, so it is
-    /// allowed only with test keys.
+    /// The system time plus this offset in milliseconds, which may be negative. Any caller can move
+    /// this clock forward, so it is allowed only with test keys.
     Movable(i64),
-    /// An adjustable clock for the demo. It starts weeks in the past, so that the demo's poll is open today. The file stores the
-    /// offset from the system time in milliseconds, as a decimal number, so that the offset survives a restart.
+    /// An adjustable clock for the demo. It starts weeks in the past, so that the demo's poll is
+    /// open today. The file stores the offset from the system time in milliseconds, as a decimal
+    /// number, so that the offset survives a restart.
     Demo(PathBuf),
 }
 
@@ -39,21 +41,29 @@ impl Clock {
     pub fn new(time: Time) -> io::Result<Self> {
         Ok(match time {
             Time::Machine => Self::System,
-            Time::Movable(offset_ms) => Self::Movable { offset_ms: AtomicI64::new(offset_ms), file: None },
+            Time::Movable(offset_ms) => {
+                Self::Movable { offset_ms: AtomicI64::new(offset_ms), file: None }
+            }
             Time::Demo(path) => {
                 let text = std::fs::read_to_string(&path)?;
-                let offset_ms = text.trim().parse().map_err(|_| io::Error::other("the file of the clock holds no number"))?;
+                let offset_ms = text
+                    .trim()
+                    .parse()
+                    .map_err(|_| io::Error::other("the file of the clock holds no number"))?;
                 Self::Movable { offset_ms: AtomicI64::new(offset_ms), file: Some(Mutex::new(path)) }
             }
         })
     }
 
     pub fn now(&self) -> i64 {
-        let system_ms = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
+        let system_ms =
+            SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis());
         let system_ms = i64::try_from(system_ms).unwrap_or(i64::MAX);
         match self {
             Self::System => system_ms,
-            Self::Movable { offset_ms, .. } => system_ms.saturating_add(offset_ms.load(Ordering::SeqCst)),
+            Self::Movable { offset_ms, .. } => {
+                system_ms.saturating_add(offset_ms.load(Ordering::SeqCst))
+            }
         }
     }
 
@@ -66,7 +76,8 @@ impl Clock {
         matches!(self, Self::Movable { file: Some(_), .. })
     }
 
-    /// Moves the clock forward. It cannot go back, because existing signatures would then have future timestamps.
+    /// Moves the clock forward. It cannot go back, because existing signatures would then have
+    /// future timestamps.
     pub fn advance(&self, millis: u32) -> io::Result<()> {
         let Self::Movable { offset_ms, file } = self else { return Ok(()) };
         let Some(file) = file else {
@@ -75,7 +86,8 @@ impl Clock {
         };
         let path = file.lock().unwrap_or_else(PoisonError::into_inner);
         let new_offset = offset_ms.load(Ordering::SeqCst).saturating_add(millis.into());
-        // Write the file first: after a crash the clock may be ahead of its last value, but never behind.
+        // Write the file first: after a crash the clock may be ahead of its last value, but never
+        // behind.
         std::fs::write(&*path, format!("{new_offset}\n"))?;
         offset_ms.store(new_offset, Ordering::SeqCst);
         Ok(())
@@ -94,11 +106,18 @@ pub fn parse_time_field(field: &'static str, text: &str) -> Result<i64, Refusal>
 
 /// Formats a time as RFC 3339, UTC.
 pub fn to_rfc3339(millis: i64) -> String {
-    jiff::Timestamp::from_millisecond(millis).map_or_else(|_| String::new(), |time| time.to_string())
+    jiff::Timestamp::from_millisecond(millis)
+        .map_or_else(|_| String::new(), |time| time.to_string())
 }
 
-/// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which scripts read too.
+/// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which
+/// scripts read too.
 pub fn describe_time(millis: i64) -> Text<String> {
     let local = yepiao_election::time::to_beijing_time(millis);
-    [local.map_or_else(String::new, |time| time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()), to_rfc3339(millis)]
+    [
+        local.map_or_else(String::new, |time| {
+            time.strftime("北京时间 %Y年%-m月%-d日 %H:%M").to_string()
+        }),
+        to_rfc3339(millis),
+    ]
 }

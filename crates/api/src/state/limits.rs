@@ -1,5 +1,5 @@
-//! Rate limits: requests per IP address, password and link attempts per IP address, and requests per account. Also daily limits
-//! on uploads and submissions per IP address.
+//! Rate limits: requests per IP address, password and link attempts per IP address, and requests
+//! per account. Also daily limits on uploads and submissions per IP address.
 
 use std::fmt;
 use std::hash::Hash;
@@ -11,9 +11,11 @@ use std::time::Duration;
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 use yepiao_election::time::DAY_MS;
 
-/// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a few hundred photos.
+/// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a
+/// few hundred photos.
 const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
-/// An IP address counts as a frequent submitter if it sends more than this many submissions of one kind per day.
+/// An IP address counts as a frequent submitter if it sends more than this many submissions of one
+/// kind per day.
 const SUBMISSIONS_PER_DAY: u32 = 10;
 /// So many test messages can be sent at once, and as many more in each hour. Each one costs money.
 const TEST_MESSAGES_PER_HOUR: u32 = 5;
@@ -46,7 +48,8 @@ pub struct Rates {
 }
 
 impl Default for Rates {
-    /// The defaults are high enough for an office that shares one IP address, but too low for brute-force guessing.
+    /// The defaults are high enough for an office that shares one IP address, but too low for
+    /// brute-force guessing.
     fn default() -> Self {
         Self { address: 1200, attempts: 30, account: 600 }
     }
@@ -64,7 +67,10 @@ impl<K: Hash + Eq + Clone> KeyedLimiter<K> {
     }
 
     fn with_daily_limit(max: u32) -> Self {
-        let quota = DAY.checked_div(max).and_then(Quota::with_period).unwrap_or(Quota::per_hour(NonZeroU32::MIN));
+        let quota = DAY
+            .checked_div(max)
+            .and_then(Quota::with_period)
+            .unwrap_or(Quota::per_hour(NonZeroU32::MIN));
         Self::with_quota(quota.allow_burst(to_non_zero(max)))
     }
 
@@ -114,7 +120,9 @@ impl Limits {
             account: KeyedLimiter::new(rates.account),
             uploads: KeyedLimiter::with_daily_limit(UPLOAD_KIB_PER_DAY),
             submissions: KeyedLimiter::with_daily_limit(SUBMISSIONS_PER_DAY),
-            test_messages: KeyedLimiter::with_quota(Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR))),
+            test_messages: KeyedLimiter::with_quota(Quota::per_hour(to_non_zero(
+                TEST_MESSAGES_PER_HOUR,
+            ))),
         }
     }
 
@@ -123,14 +131,18 @@ impl Limits {
         self.address.try_acquire(&client_network(address))
     }
 
-    /// Counts an attempt to use a password or a secret link from this IP address. Returns whether it is allowed.
+    /// Counts an attempt to use a password or a secret link from this IP address. Returns whether
+    /// it is allowed.
     pub(crate) fn allow_attempt(&self, address: IpAddr) -> bool {
         self.attempts.try_acquire(&client_network(address))
     }
 
     /// Counts a visitor's upload against the quota. Returns whether the file may be stored.
     pub(crate) fn allow_upload(&self, address: IpAddr, bytes: usize) -> bool {
-        self.uploads.try_acquire_many(&client_network(address), u32::try_from(bytes.div_ceil(1024)).unwrap_or(u32::MAX))
+        self.uploads.try_acquire_many(
+            &client_network(address),
+            u32::try_from(bytes.div_ceil(1024)).unwrap_or(u32::MAX),
+        )
     }
 
     /// Counts a submission. Returns whether the IP address is within the daily limit for this kind.
@@ -178,7 +190,9 @@ mod tests {
         assert!(limits.allow_address(ip) && limits.allow_address(ip) && !limits.allow_address(ip));
         assert!(limits.allow_address(address("203.0.113.2")));
         assert!(limits.allow_attempt(ip) && !limits.allow_attempt(ip));
-        assert!(limits.allow_account("a") && !limits.allow_account("a") && limits.allow_account("b"));
+        assert!(
+            limits.allow_account("a") && !limits.allow_account("a") && limits.allow_account("b")
+        );
     }
 
     #[test]
@@ -188,14 +202,26 @@ mod tests {
         let other_ip = address("203.0.113.2");
         assert_eq!((0..30).filter(|_| limits.allow_upload(ip, 10 << 20)).count(), 20);
         assert!(limits.allow_upload(other_ip, 10 << 20));
-        assert_eq!((0..30).filter(|_| limits.allow_submission(ip, Submission::Objection)).count(), 10);
-        assert!(limits.allow_submission(ip, Submission::Denial) && limits.allow_submission(other_ip, Submission::Objection));
+        assert_eq!(
+            (0..30).filter(|_| limits.allow_submission(ip, Submission::Objection)).count(),
+            10
+        );
+        assert!(
+            limits.allow_submission(ip, Submission::Denial)
+                && limits.allow_submission(other_ip, Submission::Objection)
+        );
     }
 
     #[test]
     fn a_network_of_ipv6_is_one_and_a_mapped_address_is_its_own() {
-        assert_eq!(client_network(address("2001:db8:1:2:3:4:5:6")), client_network(address("2001:db8:1:2::1")));
-        assert_ne!(client_network(address("2001:db8:1:2::1")), client_network(address("2001:db8:1:3::1")));
+        assert_eq!(
+            client_network(address("2001:db8:1:2:3:4:5:6")),
+            client_network(address("2001:db8:1:2::1"))
+        );
+        assert_ne!(
+            client_network(address("2001:db8:1:2::1")),
+            client_network(address("2001:db8:1:3::1"))
+        );
         assert_eq!(client_network(address("::ffff:203.0.113.1")), address("203.0.113.1"));
     }
 }

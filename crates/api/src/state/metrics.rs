@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use prometheus::{
-    Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, TextEncoder,
+    Encoder as _, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec,
+    Opts, Registry, TextEncoder,
 };
 use yepiao_store::Pool;
 
@@ -41,36 +42,76 @@ impl Metrics {
     /// Creates the metrics. Fails only if two have the same name.
     pub fn new() -> Result<Self, prometheus::Error> {
         let registry = Registry::new();
-        let requests_total =
-            IntCounterVec::new(Opts::new("yepiao_requests_total", "Requests answered."), &["method", "route", "status"])?;
+        let requests_total = IntCounterVec::new(
+            Opts::new("yepiao_requests_total", "Requests answered."),
+            &["method", "route", "status"],
+        )?;
         let buckets = vec![0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
         let seconds = HistogramVec::new(
-            HistogramOpts::new("yepiao_request_seconds", "Time until the answer was made.").buckets(buckets),
+            HistogramOpts::new("yepiao_request_seconds", "Time until the answer was made.")
+                .buckets(buckets),
             &["method", "route"],
         )?;
-        let refusals_total = IntCounterVec::new(Opts::new("yepiao_refusals_total", "Problems answered, by code."), &["code"])?;
-        let connections = IntGauge::new("yepiao_database_connections", "Open connections to the database.")?;
-        let idle_connections = IntGauge::new("yepiao_database_connections_idle", "Those of them that are free.")?;
-        let messages_total =
-            IntCounterVec::new(Opts::new("yepiao_messages_total", "Attempts to send a message."), &["template", "outcome"])?;
-        let waiting_messages = IntGauge::new("yepiao_messages_waiting", "Messages that are not sent yet.")?;
-        let overdue_seconds =
-            IntGauge::new("yepiao_messages_overdue_seconds", "For how long the message that is due for the longest has been.")?;
-        let statements_total = IntCounter::new("yepiao_database_statements_total", "Statements sent to the database.")?;
-        let cache_bytes = IntGaugeVec::new(Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."), &["place"])?;
-        let cache_loads_total =
-            IntCounterVec::new(Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."), &["kind"])?;
-        let checked_ballots_total = IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
-        let ballot_commits_total = IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
-        let scheduler_rounds_total = IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
-        let counting_rounds_total = IntCounter::new("yepiao_counting_rounds_total", "Finished checks for counting steps.")?;
-        let sms_rounds_total = IntCounter::new("yepiao_sms_rounds_total", "Finished checks for messages to send.")?;
-        let build_info = IntGaugeVec::new(Opts::new("yepiao_build_info", "Always 1."), &["version"])?;
-        let backup_age_seconds = IntGaugeVec::new(Opts::new("yepiao_backup_age_seconds", "Age of the last good backup."), &[])?;
-        let disk_free_bytes = IntGaugeVec::new(Opts::new("yepiao_disk_free_bytes", "Free room on a disk."), &["disk"])?;
-        let sms_holds = IntGauge::new("yepiao_sms_holds", "Refusals of the account or of a template for which messages wait.")?;
-        let sms_failing = IntGauge::new("yepiao_sms_failing", "1 if most recent messages have failed.")?;
-        let restore_waiting = IntGauge::new("yepiao_restore_waiting", "1 if a restore waits for `yepiao admin resume`.")?;
+        let refusals_total = IntCounterVec::new(
+            Opts::new("yepiao_refusals_total", "Problems answered, by code."),
+            &["code"],
+        )?;
+        let connections =
+            IntGauge::new("yepiao_database_connections", "Open connections to the database.")?;
+        let idle_connections =
+            IntGauge::new("yepiao_database_connections_idle", "Those of them that are free.")?;
+        let messages_total = IntCounterVec::new(
+            Opts::new("yepiao_messages_total", "Attempts to send a message."),
+            &["template", "outcome"],
+        )?;
+        let waiting_messages =
+            IntGauge::new("yepiao_messages_waiting", "Messages that are not sent yet.")?;
+        let overdue_seconds = IntGauge::new(
+            "yepiao_messages_overdue_seconds",
+            "For how long the message that is due for the longest has been.",
+        )?;
+        let statements_total = IntCounter::new(
+            "yepiao_database_statements_total",
+            "Statements sent to the database.",
+        )?;
+        let cache_bytes = IntGaugeVec::new(
+            Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."),
+            &["place"],
+        )?;
+        let cache_loads_total = IntCounterVec::new(
+            Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."),
+            &["kind"],
+        )?;
+        let checked_ballots_total =
+            IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
+        let ballot_commits_total =
+            IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
+        let scheduler_rounds_total =
+            IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
+        let counting_rounds_total =
+            IntCounter::new("yepiao_counting_rounds_total", "Finished checks for counting steps.")?;
+        let sms_rounds_total =
+            IntCounter::new("yepiao_sms_rounds_total", "Finished checks for messages to send.")?;
+        let build_info =
+            IntGaugeVec::new(Opts::new("yepiao_build_info", "Always 1."), &["version"])?;
+        let backup_age_seconds = IntGaugeVec::new(
+            Opts::new("yepiao_backup_age_seconds", "Age of the last good backup."),
+            &[],
+        )?;
+        let disk_free_bytes = IntGaugeVec::new(
+            Opts::new("yepiao_disk_free_bytes", "Free room on a disk."),
+            &["disk"],
+        )?;
+        let sms_holds = IntGauge::new(
+            "yepiao_sms_holds",
+            "Refusals of the account or of a template for which messages wait.",
+        )?;
+        let sms_failing =
+            IntGauge::new("yepiao_sms_failing", "1 if most recent messages have failed.")?;
+        let restore_waiting = IntGauge::new(
+            "yepiao_restore_waiting",
+            "1 if a restore waits for `yepiao admin resume`.",
+        )?;
         for gauges in [&build_info, &backup_age_seconds, &disk_free_bytes] {
             registry.register(Box::new(gauges.clone()))?;
         }
@@ -134,13 +175,19 @@ impl Metrics {
         self.messages_total.with_label_values(&[template, outcome]).inc();
     }
 
-    /// Sets the number of waiting messages, and the time in milliseconds by which the oldest one is overdue.
+    /// Sets the number of waiting messages, and the time in milliseconds by which the oldest one is
+    /// overdue.
     pub(crate) fn set_backlog(&self, (waiting_count, overdue_ms): (i64, i64)) {
         self.waiting_messages.set(waiting_count);
         self.overdue_seconds.set(overdue_ms.div_euclid(1000));
     }
 
-    pub(crate) fn set_troubles(&self, hold_count: usize, is_sms_failing: bool, is_restore_waiting: bool) {
+    pub(crate) fn set_troubles(
+        &self,
+        hold_count: usize,
+        is_sms_failing: bool,
+        is_restore_waiting: bool,
+    ) {
         self.sms_holds.set(i64::try_from(hold_count).unwrap_or(i64::MAX));
         self.sms_failing.set(is_sms_failing.into());
         self.restore_waiting.set(is_restore_waiting.into());
@@ -156,7 +203,9 @@ impl Metrics {
     }
 
     pub fn set_free_bytes(&self, disk: &str, free_bytes: u64) {
-        self.disk_free_bytes.with_label_values(&[disk]).set(i64::try_from(free_bytes).unwrap_or(i64::MAX));
+        self.disk_free_bytes
+            .with_label_values(&[disk])
+            .set(i64::try_from(free_bytes).unwrap_or(i64::MAX));
     }
 
     /// Records that something was missing in a cache and had to be loaded.
@@ -188,7 +237,9 @@ impl Metrics {
     pub fn render(&self, pool: &Pool, caches: &Caches) -> String {
         self.statements_total.inc_by(pool.take_statement_count());
         for (place, cache) in [("memory", &caches.memory), ("files", &caches.files)] {
-            self.cache_bytes.with_label_values(&[place]).set(i64::try_from(cache.used_bytes()).unwrap_or(i64::MAX));
+            self.cache_bytes
+                .with_label_values(&[place])
+                .set(i64::try_from(cache.used_bytes()).unwrap_or(i64::MAX));
         }
         let (connections, idle) = pool.connection_counts();
         self.connections.set(connections.into());

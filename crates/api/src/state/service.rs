@@ -46,19 +46,21 @@ use crate::{AlertWebhook, StampAuthority};
 
 /// How many times a command tries to write if a running service keeps the database busy.
 const MAX_WRITE_ATTEMPTS: u8 = 10;
-/// How long a request waits for the database. After that, the request is refused, and the client can retry.
+/// How long a request waits for the database. After that, the request is refused, and the client
+/// can retry.
 const DB_TIMEOUT: Duration = Duration::from_secs(1);
 /// The scheduler's interval in the demo. See [`Service::polling_interval`].
 const DEMO_POLLING_INTERVAL: Duration = Duration::from_millis(150);
-/// The database timeout in a debug build or with a movable clock. It is longer because tests and the demo share their machine
-/// with compilers and browsers.
+/// The database timeout in a debug build or with a movable clock. It is longer because tests and
+/// the demo share their machine with compilers and browsers.
 const TEST_DB_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The source of the keys.
 pub enum Keys {
     /// The output of `yepiao secrets`.
     Text(Zeroizing<String>),
-    /// Publicly known keys, for the demo and for tests. With [`Time::Movable`], password hashing is fast and therefore weak.
+    /// Publicly known keys, for the demo and for tests. With [`Time::Movable`], password hashing is
+    /// fast and therefore weak.
     Demo,
 }
 
@@ -99,7 +101,8 @@ pub struct Settings {
     pub rates: Rates,
     /// How SMS are sent.
     pub sms: Sms,
-    /// The URL of a real-name service's page, with the placeholder `{reference}`. `None` disables real-name identification.
+    /// The URL of a real-name service's page, with the placeholder `{reference}`. `None` disables
+    /// real-name identification.
     pub identity_url: Option<String>,
     /// Number of threads that serve requests.
     pub workers: usize,
@@ -117,7 +120,9 @@ pub enum StartFault {
     #[error("a clock that can be set is only for secrets made with `yepiao secrets --test`")]
     TestClock,
     /// The public URL is invalid.
-    #[error("the public address has to begin with https:// (http:// only for localhost and tests), without a path")]
+    #[error(
+        "the public address has to begin with https:// (http:// only for localhost and tests), without a path"
+    )]
     PublicUrl,
     /// The settings for SMS are invalid.
     #[error("{0}")]
@@ -174,7 +179,8 @@ impl From<Error> for StartFault {
 pub struct Service {
     database_url: String,
     pool: Pool,
-    /// The queue of writers. It is used only with SQLite, because PostgreSQL allows concurrent writers.
+    /// The queue of writers. It is used only with SQLite, because PostgreSQL allows concurrent
+    /// writers.
     write_queue: Option<WriteQueue>,
     replication: Replication,
     written_heads: WrittenHeads,
@@ -230,7 +236,8 @@ impl Service {
         Ok(self)
     }
 
-    /// Sends a test message at once and returns the code in it. If the provider takes it, held messages are tried again.
+    /// Sends a test message at once and returns the code in it. If the provider takes it, held
+    /// messages are tried again.
     pub fn send_test_sms(&self, phone: &str) -> Result<String, SmsFault> {
         let code = self.sms.send_test(phone, self.now())?;
         // The message is out in any case, and holds also end by themselves.
@@ -240,8 +247,8 @@ impl Service {
         Ok(code)
     }
 
-    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times as much. The default is
-    /// 256 MiB.
+    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times
+    /// as much. The default is 256 MiB.
     #[must_use]
     pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
         Self { caches: Caches::new(max_bytes), ..self }
@@ -253,7 +260,8 @@ impl Service {
         Self { site, ..self }
     }
 
-    /// Sets the version that the desk and the auditor's page show. The default is the library's, without a commit.
+    /// Sets the version that the desk and the auditor's page show. The default is the library's,
+    /// without a commit.
     pub fn with_version(mut self, version: &'static str) -> Self {
         self.pages.fill_in(&self.site, version);
         Self { version, ..self }
@@ -294,7 +302,8 @@ impl Service {
         Self { tour: Some(tour), ..self }
     }
 
-    /// The interval between two checks for due work. It is shorter in the demo, where days pass in seconds.
+    /// The interval between two checks for due work. It is shorter in the demo, where days pass in
+    /// seconds.
     pub(crate) fn polling_interval(&self, default: Duration) -> Duration {
         if self.tour.is_some() { default.min(DEMO_POLLING_INTERVAL) } else { default }
     }
@@ -306,7 +315,11 @@ impl Service {
 
     /// Reads the keys, opens the database and applies missing migrations.
     /// The replication setting must be known before the first database connection.
-    pub fn open(settings: Settings, replication: Replication, pages: BuiltPages) -> Result<Self, StartFault> {
+    pub fn open(
+        settings: Settings,
+        replication: Replication,
+        pages: BuiltPages,
+    ) -> Result<Self, StartFault> {
         let secrets = settings.keys.parse()?;
         if settings.time != Time::Machine && !secrets.is_test {
             return Err(StartFault::TestClock);
@@ -314,7 +327,8 @@ impl Service {
         if !urls::is_origin(&settings.public_url, secrets.is_test) {
             return Err(StartFault::PublicUrl);
         }
-        let tokens = TokenService::new(&secrets).ok_or_else(|| StartFault::Secrets("tokens: not a key".into()))?;
+        let tokens = TokenService::new(&secrets)
+            .ok_or_else(|| StartFault::Secrets("tokens: not a key".into()))?;
         let vault = Vault::new(&secrets)?;
         let post = SmsSender::new(&settings.sms, &secrets, &settings.public_url)?;
         let identity = IdentityService::new(settings.identity_url.as_deref(), &secrets)?;
@@ -341,18 +355,22 @@ impl Service {
         for name in store::migrate(&mut connection)? {
             tracing::info!(name, "migration applied");
         }
-        if let Some([chinese, english]) = flows::upkeep::moving::find_startup_blocker(&mut connection)? {
+        if let Some([chinese, english]) =
+            flows::upkeep::moving::find_startup_blocker(&mut connection)?
+        {
             return Err(StartFault::Database(format!("{chinese} ({english})")));
         }
         drop(connection);
         let timeout = database_timeout(&settings.time);
-        // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its time waiting for the disk.
+        // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its
+        // time waiting for the disk.
         let durability = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Demo(_)) => store::Durability::Relaxed,
             _ => store::Durability::Full,
         };
         let pool = Pool::open(&settings.database, settings.connections, timeout, durability)?;
-        // Only tests get cheap hashing. `serve` uses `Keys::Text` and the demo uses `Time::Demo`, so both hash at full cost.
+        // Only tests get cheap hashing. `serve` uses `Keys::Text` and the demo uses `Time::Demo`,
+        // so both hash at full cost.
         let password_cost = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Movable(_)) => HashCost::ForTests,
             _ => HashCost::Full,
@@ -363,7 +381,8 @@ impl Service {
             pool,
             replication,
             written_heads: WrittenHeads::default(),
-            clock: Clock::new(settings.time).map_err(|error| StartFault::Machine(format!("clock: {error}")))?,
+            clock: Clock::new(settings.time)
+                .map_err(|error| StartFault::Machine(format!("clock: {error}")))?,
             vault,
             holidays: settings.holidays,
             caches: Caches::new(DEFAULT_CACHE_BYTES),
@@ -399,7 +418,12 @@ impl Service {
     }
 
     /// Builds the context in which a flow runs inside a transaction.
-    pub(crate) fn context<'w>(&'w self, conn: &'w mut Connection, now: i64, rng: &'w mut ChaCha20Rng) -> Context<'w> {
+    pub(crate) fn context<'w>(
+        &'w self,
+        conn: &'w mut Connection,
+        now: i64,
+        rng: &'w mut ChaCha20Rng,
+    ) -> Context<'w> {
         Context {
             conn,
             now,
@@ -413,8 +437,12 @@ impl Service {
         }
     }
 
-    /// Runs a flow for the command line. If the database is busy, it retries more often than an HTTP request does.
-    pub(super) fn run_flow<T>(&self, job: impl Fn(&mut Context<'_>) -> Result<T, Error>) -> Result<T, StartFault> {
+    /// Runs a flow for the command line. If the database is busy, it retries more often than an
+    /// HTTP request does.
+    pub(super) fn run_flow<T>(
+        &self,
+        job: impl Fn(&mut Context<'_>) -> Result<T, Error>,
+    ) -> Result<T, StartFault> {
         for _ in 0..MAX_WRITE_ATTEMPTS {
             match transaction::write(self, &job) {
                 Err(Error::Internal(Fault::Store(StoreError::Busy))) => {}
@@ -432,13 +460,22 @@ impl Service {
 
     /// Creates the only valid link for the first operator. `None` if an operator has an account.
     pub fn invite_first_operator(&self) -> Result<Option<Zeroizing<String>>, StartFault> {
-        Ok(self.run_flow(invite::create_for_first_operator)?.map(|invitation| self.invitation_link(&invitation.secret)))
+        Ok(self
+            .run_flow(invite::create_for_first_operator)?
+            .map(|invitation| self.invitation_link(&invitation.secret)))
     }
 
-    /// Creates a one-time link that grants a role in a community. `role` is the role's name, such as `chair`.
-    pub fn invite_into(&self, community: &str, role: &str) -> Result<Zeroizing<String>, StartFault> {
-        let role = Role::parse(role).ok_or_else(|| StartFault::Refused(format!("there is no role {role:?}")))?;
-        let invitation = self.run_flow(|ctx| invite::create_from_cli(ctx, Some(community), Some(role)))?;
+    /// Creates a one-time link that grants a role in a community. `role` is the role's name, such
+    /// as `chair`.
+    pub fn invite_into(
+        &self,
+        community: &str,
+        role: &str,
+    ) -> Result<Zeroizing<String>, StartFault> {
+        let role = Role::parse(role)
+            .ok_or_else(|| StartFault::Refused(format!("there is no role {role:?}")))?;
+        let invitation =
+            self.run_flow(|ctx| invite::create_from_cli(ctx, Some(community), Some(role)))?;
         Ok(self.invitation_link(&invitation.secret))
     }
 
@@ -448,18 +485,25 @@ impl Service {
         Ok(self.invitation_link(&invitation.secret))
     }
 
-    /// Erases a community and all its data, but only if `confirmed_name` matches the community's name.
-    pub fn erase_community(&self, id: &str, confirmed_name: Option<&str>) -> Result<estate::EraseOutcome, StartFault> {
+    /// Erases a community and all its data, but only if `confirmed_name` matches the community's
+    /// name.
+    pub fn erase_community(
+        &self,
+        id: &str,
+        confirmed_name: Option<&str>,
+    ) -> Result<estate::EraseOutcome, StartFault> {
         self.run_flow(|ctx| estate::erase(ctx, id, confirmed_name))
     }
 
-    /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of values changed.
+    /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of
+    /// values changed.
     pub fn reseal(&self) -> Result<u64, StartFault> {
         let mut changed: u64 = 0;
         for column in store::upkeep::sealed::COLUMNS {
             let mut after = String::new();
             loop {
-                let (next, count) = self.run_flow(|ctx| flows::upkeep::reseal::reseal_column(ctx, *column, &after))?;
+                let (next, count) = self
+                    .run_flow(|ctx| flows::upkeep::reseal::reseal_column(ctx, *column, &after))?;
                 changed = changed.saturating_add(count);
                 match next {
                     Some(next) => after = next,
@@ -470,27 +514,38 @@ impl Service {
         Ok(changed)
     }
 
-    /// Verifies a restored database against the latest signed checkpoints that people saved. Returns the number of logs that
-    /// still need a checkpoint. When that is 0, the service resumes signing.
+    /// Verifies a restored database against the latest signed checkpoints that people saved.
+    /// Returns the number of logs that still need a checkpoint. When that is 0, the service resumes
+    /// signing.
     pub fn resume(&self, checkpoints: &[Vec<u8>]) -> Result<usize, StartFault> {
-        let parse = |bytes: &Vec<u8>| Note::parse(bytes).map_err(|fault| StartFault::Refused(fault.to_string()));
+        let parse = |bytes: &Vec<u8>| {
+            Note::parse(bytes).map_err(|fault| StartFault::Refused(fault.to_string()))
+        };
         let notes = checkpoints.iter().map(parse).collect::<Result<Vec<Note>, StartFault>>()?;
         self.record_proven_losses(&notes)?;
         for note in &notes {
-            if let (_, RestoreVerdict::Lost { accepted: false, .. }) = self.confirm_log(note, false)? {
+            if let (_, RestoreVerdict::Lost { accepted: false, .. }) =
+                self.confirm_log(note, false)?
+            {
                 return Err(StartFault::Refused(problem::refusal_message(Refusal::CopyTooOld)));
             }
         }
         Ok(self.list_unconfirmed_logs()?.len())
     }
 
-    /// Records the loss of log entries, if these checkpoints and receipts prove one. Refusals are ignored here, because
-    /// [`Self::confirm_log`] reports them.
+    /// Records the loss of log entries, if these checkpoints and receipts prove one. Refusals are
+    /// ignored here, because [`Self::confirm_log`] reports them.
     pub fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {
         for note in notes {
-            self.run_flow(|ctx| match flows::voting::log::record_proven_loss(ctx, note, flows::voting::opening::load_log_key) {
-                Err(Error::Refused(_)) => Ok(()),
-                result => result,
+            self.run_flow(|ctx| {
+                match flows::voting::log::record_proven_loss(
+                    ctx,
+                    note,
+                    flows::voting::opening::load_log_key,
+                ) {
+                    Err(Error::Refused(_)) => Ok(()),
+                    result => result,
+                }
             })?;
         }
         Ok(())
@@ -502,16 +557,32 @@ impl Service {
         Ok(latest.filter(|row| row.cleared_at.is_none()).and_then(|row| row.kept_until))
     }
 
-    /// Confirms one restored log against its latest signed checkpoint or receipt. Returns the poll's id and the verdict.
-    pub fn confirm_log(&self, checkpoint: &Note, accept_loss: bool) -> Result<(String, RestoreVerdict), StartFault> {
+    /// Confirms one restored log against its latest signed checkpoint or receipt. Returns the
+    /// poll's id and the verdict.
+    pub fn confirm_log(
+        &self,
+        checkpoint: &Note,
+        accept_loss: bool,
+    ) -> Result<(String, RestoreVerdict), StartFault> {
         self.run_flow_with_message(|ctx| {
-            flows::voting::log::confirm_restore(ctx, checkpoint, accept_loss, flows::voting::opening::load_log_key)
+            flows::voting::log::confirm_restore(
+                ctx,
+                checkpoint,
+                accept_loss,
+                flows::voting::opening::load_log_key,
+            )
         })
     }
 
     /// Resumes a restored log for which nobody has a checkpoint.
-    pub fn resume_without_checkpoint(&self, poll: &str, accept_loss: bool) -> Result<Option<RestoreVerdict>, StartFault> {
-        self.run_flow_with_message(|ctx| flows::voting::log::resume_without_checkpoint(ctx, poll, accept_loss))
+    pub fn resume_without_checkpoint(
+        &self,
+        poll: &str,
+        accept_loss: bool,
+    ) -> Result<Option<RestoreVerdict>, StartFault> {
+        self.run_flow_with_message(|ctx| {
+            flows::voting::log::resume_without_checkpoint(ctx, poll, accept_loss)
+        })
     }
 
     /// Like [`Self::list_unconfirmed_logs`], but it never ends the restore.
@@ -524,33 +595,42 @@ impl Service {
         self.run_flow(flows::voting::log::waiting_polls)
     }
 
-    /// Accepts the machine's time as correct, even if it differs greatly from the latest time that the service has seen.
+    /// Accepts the machine's time as correct, even if it differs greatly from the latest time that
+    /// the service has seen.
     pub fn confirm_clock(&self) -> Result<String, StartFault> {
         self.run_flow(flows::base::clock::confirm)?;
         Ok(to_rfc3339(self.now()))
     }
 
     /// Runs a flow for the command line, and turns a refusal into a readable message.
-    fn run_flow_with_message<T>(&self, job: impl Fn(&mut Context<'_>) -> Result<T, Error>) -> Result<T, StartFault> {
+    fn run_flow_with_message<T>(
+        &self,
+        job: impl Fn(&mut Context<'_>) -> Result<T, Error>,
+    ) -> Result<T, StartFault> {
         transaction::write(self, job).map_err(|error| match error {
             Error::Refused(refusal) => StartFault::Refused(problem::refusal_message(refusal)),
             error => error.into(),
         })
     }
 
-    /// Compares the machine's clock with the last stored time. `is_starting` is true when the service starts. A movable clock is
-    /// not checked.
+    /// Compares the machine's clock with the last stored time. `is_starting` is true when the
+    /// service starts. A movable clock is not checked.
     pub(crate) fn check_clock(&self, is_starting: bool) -> Result<(), StartFault> {
         if self.clock.is_movable() {
             return self.run_flow(flows::base::clock::disable);
         }
-        if let Some(jump) = self.run_flow(if is_starting { flows::base::clock::start } else { flows::base::clock::resume })? {
+        if let Some(jump) = self.run_flow(if is_starting {
+            flows::base::clock::start
+        } else {
+            flows::base::clock::resume
+        })? {
             schedule::log_clock_jump(jump);
         }
         Ok(())
     }
 
-    /// Builds an invitation link. The secret comes after `#`, so that it never appears in server or proxy logs.
+    /// Builds an invitation link. The secret comes after `#`, so that it never appears in server or
+    /// proxy logs.
     pub fn invitation_link(&self, secret: &str) -> Zeroizing<String> {
         Zeroizing::new(format!("{}/invite#{secret}", self.public_url))
     }
@@ -567,7 +647,8 @@ impl Service {
 
     /// Returns `host[:port]` in lower case. It is part of each log's name.
     pub fn host(&self) -> String {
-        let host = self.public_url.split_once("://").map_or(self.public_url.as_str(), |(_, host)| host);
+        let host =
+            self.public_url.split_once("://").map_or(self.public_url.as_str(), |(_, host)| host);
         host.to_ascii_lowercase()
     }
 
@@ -604,7 +685,10 @@ impl Service {
 
     /// Waits until this thread may write.
     pub(crate) fn wait_to_write(&self) -> Result<Option<WritePermit<'_>>, StoreError> {
-        self.write_queue.as_ref().map(|queue| queue.wait(self.pool.timeout()).ok_or(StoreError::Busy)).transpose()
+        self.write_queue
+            .as_ref()
+            .map(|queue| queue.wait(self.pool.timeout()).ok_or(StoreError::Busy))
+            .transpose()
     }
 
     pub const fn vault(&self) -> &Vault {
@@ -637,10 +721,14 @@ impl Service {
         &self.identity
     }
 
-    /// Returns a title for printing. The demo adds a "demo, not valid" prefix, so that nobody mistakes the printout for a real
-    /// one.
+    /// Returns a title for printing. The demo adds a "demo, not valid" prefix, so that nobody
+    /// mistakes the printout for a real one.
     pub(crate) fn title_for_print(&self, title: &str) -> String {
-        if self.clock.is_demo() { format!("【演示，不算数】{title}") } else { title.to_owned() }
+        if self.clock.is_demo() {
+            format!("【演示，不算数】{title}")
+        } else {
+            title.to_owned()
+        }
     }
 
     pub const fn pages(&self) -> &PageFiles {
@@ -664,12 +752,14 @@ impl Service {
         &self.uploads
     }
 
-    /// Allows only one picture to be re-encoded at a time, so that visitors' uploads never use all [`Self::memory_permits`].
+    /// Allows only one picture to be re-encoded at a time, so that visitors' uploads never use all
+    /// [`Self::memory_permits`].
     pub(crate) const fn image_permits(&self) -> &Semaphore {
         &self.image_permits
     }
 
-    /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one spreadsheet or picture.
+    /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one
+    /// spreadsheet or picture.
     pub(crate) const fn memory_permits(&self) -> &Semaphore {
         &self.memory_permits
     }

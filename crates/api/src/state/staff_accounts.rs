@@ -1,4 +1,5 @@
-//! What the service does for a staff account outside a request's transaction: the SMS about it, and the commands of `yepiao admin`.
+//! What the service does for a staff account outside a request's transaction: the SMS about it, and
+//! the commands of `yepiao admin`.
 
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
@@ -20,26 +21,35 @@ impl Service {
         };
         self.sms().check_can_send(StaffText::Code).map_err(refuse)?;
         let code = transaction::write(self, |ctx| staff::create(ctx, recipient))?;
-        if let Err(fault) = self.sms().send_to_staff(StaffText::Code, &code.phone, Some(code.code.as_str()), self.now()) {
+        if let Err(fault) = self.sms().send_to_staff(
+            StaffText::Code,
+            &code.phone,
+            Some(code.code.as_str()),
+            self.now(),
+        ) {
             transaction::write(self, |ctx| staff::cancel(ctx, &code))?;
             return Err(refuse(fault));
         }
         Ok(code)
     }
 
-    /// Tells an account's phone that a reset link was made, where the templates have a text for it. A failure is only logged: the
-    /// link exists, and the account's log of sign-ins shows it. It blocks until the provider has answered.
+    /// Tells an account's phone that a reset link was made, where the templates have a text for it.
+    /// A failure is only logged: the link exists, and the account's log of sign-ins shows it. It
+    /// blocks until the provider has answered.
     pub fn notify_of_reset_link(&self, account: &str) {
         if self.sms().check_can_send(StaffText::ResetLinkMade).is_err() {
             return;
         }
-        let failure = match transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account)) {
-            Ok(Some(phone)) => {
-                self.sms().send_to_staff(StaffText::ResetLinkMade, &phone, None, self.now()).err().map(|fault| fault.to_string())
-            }
-            Ok(None) => None,
-            Err(error) => Some(error.to_string()),
-        };
+        let failure =
+            match transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account)) {
+                Ok(Some(phone)) => self
+                    .sms()
+                    .send_to_staff(StaffText::ResetLinkMade, &phone, None, self.now())
+                    .err()
+                    .map(|fault| fault.to_string()),
+                Ok(None) => None,
+                Err(error) => Some(error.to_string()),
+            };
         if let Some(fault) = failure {
             tracing::warn!(cause = %fault, "a member of the staff was not told of a reset link");
         }
@@ -69,6 +79,8 @@ impl Service {
     /// Gives an account another phone. Returns false if that is no number that can get a code.
     pub fn replace_lost_phone(&self, account: &str, phone: &str) -> Result<bool, StartFault> {
         let Ok(phone) = second_factor::parse_phone(phone) else { return Ok(false) };
-        self.run_flow(|ctx| second_factor::replace_lost_phone(ctx, account, phone.clone()).map(|()| true))
+        self.run_flow(|ctx| {
+            second_factor::replace_lost_phone(ctx, account, phone.clone()).map(|()| true)
+        })
     }
 }

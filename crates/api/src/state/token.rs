@@ -1,7 +1,8 @@
-//! Staff access tokens: JWTs (RFC 7519) that are always signed with EdDSA and are valid for 15 minutes.
+//! Staff access tokens: JWTs (RFC 7519) that are always signed with EdDSA and are valid for 15
+//! minutes.
 //!
-//! A token identifies the account and the session. Roles are read from the database on each request. The audience claim
-//! distinguishes staff tokens from voting tokens.
+//! A token identifies the account and the session. Roles are read from the database on each
+//! request. The audience claim distinguishes staff tokens from voting tokens.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -30,9 +31,13 @@ pub struct Claims {
     exp: i64,
 }
 
-/// Makes the JWT library sign and verify with [`yepiao_crypto`] instead of its built-in cryptography.
-static CRYPTO_PROVIDER: CryptoProvider =
-    CryptoProvider { signer_factory: signer, verifier_factory: create_verifier, key_utils: KeyUtils::new_unimplemented() };
+/// Makes the JWT library sign and verify with [`yepiao_crypto`] instead of its built-in
+/// cryptography.
+static CRYPTO_PROVIDER: CryptoProvider = CryptoProvider {
+    signer_factory: signer,
+    verifier_factory: create_verifier,
+    key_utils: KeyUtils::new_unimplemented(),
+};
 
 struct EdSigner(SigningKey);
 
@@ -62,7 +67,11 @@ impl JwtVerifier for EdVerifier {
     }
 }
 
-fn key_bytes(algorithm: Algorithm, family: AlgorithmFamily, bytes: &[u8]) -> Result<[u8; 32], Error> {
+fn key_bytes(
+    algorithm: Algorithm,
+    family: AlgorithmFamily,
+    bytes: &[u8],
+) -> Result<[u8; 32], Error> {
     if algorithm != Algorithm::EdDSA || family != AlgorithmFamily::Ed {
         return Err(ErrorKind::InvalidAlgorithm.into());
     }
@@ -75,9 +84,13 @@ fn signer(algorithm: &Algorithm, key: &EncodingKey) -> Result<Box<dyn JwtSigner>
     Ok(Box::new(EdSigner(key)))
 }
 
-fn create_verifier(algorithm: &Algorithm, key: &DecodingKey) -> Result<Box<dyn JwtVerifier>, Error> {
+fn create_verifier(
+    algorithm: &Algorithm,
+    key: &DecodingKey,
+) -> Result<Box<dyn JwtVerifier>, Error> {
     let bytes = key_bytes(*algorithm, key.family(), key.try_get_as_bytes()?)?;
-    // The key needs no validation, because `TokenService::new` derived it from one of the service's own seeds.
+    // The key needs no validation, because `TokenService::new` derived it from one of the service's
+    // own seeds.
     Ok(Box::new(EdVerifier(VerifyingKey::from_checked_bytes(bytes))))
 }
 
@@ -99,7 +112,8 @@ impl fmt::Debug for TokenService {
 impl TokenService {
     /// Prepares the keys. Returns `None` if one of them is invalid.
     pub fn new(secrets: &Secrets) -> Option<Self> {
-        // This fails if the provider is already installed in this process. That is harmless, so the error is ignored.
+        // This fails if the provider is already installed in this process. That is harmless, so the
+        // error is ignored.
         let _ = CRYPTO_PROVIDER.install_default();
         let key_ring = &secrets.tokens;
         let mut verifying_keys = BTreeMap::new();
@@ -110,7 +124,8 @@ impl TokenService {
         let mut validation = Validation::new(Algorithm::EdDSA);
         validation.set_audience(&[AUDIENCE]);
         validation.set_required_spec_claims(&["aud", "exp", "sub"]);
-        // Disable the library's expiry check, because `verify` checks the expiry against the service's own clock.
+        // Disable the library's expiry check, because `verify` checks the expiry against the
+        // service's own clock.
         validation.validate_exp = false;
         let signing_key = EncodingKey::from_ed_der(key_ring.current_key()?.as_slice());
         let cast_validation = super::cast_token::validation();
@@ -127,8 +142,10 @@ impl TokenService {
     pub fn issue(&self, account: &str, session: &str, now: i64) -> Option<String> {
         let iat = now.div_euclid(1000);
         let exp = iat.saturating_add(LIFETIME_SECS);
-        let claims = Claims { aud: AUDIENCE.into(), sub: account.into(), sid: session.into(), iat, exp };
-        let header = Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
+        let claims =
+            Claims { aud: AUDIENCE.into(), sub: account.into(), sid: session.into(), iat, exp };
+        let header =
+            Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
         jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()
     }
 
@@ -138,8 +155,13 @@ impl TokenService {
             return None;
         }
         let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
-        let claims = jsonwebtoken::decode::<Claims>(token, self.verifying_keys.get(&kid)?, &self.validation).ok()?.claims;
-        (claims.exp.saturating_mul(1000) > now && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000)).then_some(claims)
+        let claims =
+            jsonwebtoken::decode::<Claims>(token, self.verifying_keys.get(&kid)?, &self.validation)
+                .ok()?
+                .claims;
+        (claims.exp.saturating_mul(1000) > now
+            && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000))
+        .then_some(claims)
     }
 }
 
@@ -201,7 +223,13 @@ mod tests {
     #[test]
     fn a_token_for_another_audience_is_refused() {
         let tokens = tokens();
-        let claims = Claims { aud: "cast".into(), sub: "a".into(), sid: "s".into(), iat: NOW / 1000, exp: NOW / 1000 + 60 };
+        let claims = Claims {
+            aud: "cast".into(),
+            sub: "a".into(),
+            sid: "s".into(),
+            iat: NOW / 1000,
+            exp: NOW / 1000 + 60,
+        };
         let header = Header { kid: Some("demo".into()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &tokens.signing_key).unwrap();
         assert!(tokens.verify(&token, NOW).is_none());

@@ -1,12 +1,13 @@
-//! State shared between the demo's routes and the program that simulates its users. The service only records which job the
-//! visitor requested; the simulator runs it.
+//! State shared between the demo's routes and the program that simulates its users. The service
+//! only records which job the visitor requested; the simulator runs it.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::Serialize;
 use yepiao_election::serial::Serial;
 
-/// A job that a visitor asks the demo's simulator to run. The variants are listed from lowest to highest priority.
+/// A job that a visitor asks the demo's simulator to run. The variants are listed from lowest to
+/// highest priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Job {
     /// Skip ahead to the end of the voting.
@@ -63,7 +64,8 @@ impl Tour {
     /// Sets the poll that the demo shows to visitors.
     pub fn set_poll(&self, community: &str, poll: &str, slips: Vec<SpareSlip>) {
         let mut state = self.lock();
-        (state.status.community_id, state.status.poll_id, state.slips) = (community.to_owned(), poll.to_owned(), slips);
+        (state.status.community_id, state.status.poll_id, state.slips) =
+            (community.to_owned(), poll.to_owned(), slips);
     }
 
     /// Requests a job, unless a job with the same or higher priority is pending or running.
@@ -77,7 +79,8 @@ impl Tour {
         self.lock().status.job
     }
 
-    /// Marks a job as finished. If another job was requested in the meantime, that job stays pending.
+    /// Marks a job as finished. If another job was requested in the meantime, that job stays
+    /// pending.
     pub fn finish_job(&self, job: Job, failure: Option<JobFailure>) {
         let status = &mut self.lock().status;
         if status.job == Some(job) {
@@ -89,8 +92,12 @@ impl Tour {
         self.lock().status.clone()
     }
 
-    /// Returns the link of the next slip for which `is_unused` is true. Slips are used in turn, so visitors get different ones.
-    pub fn next_slip_link<E>(&self, mut is_unused: impl FnMut(&Serial) -> Result<bool, E>) -> Result<Option<String>, E> {
+    /// Returns the link of the next slip for which `is_unused` is true. Slips are used in turn, so
+    /// visitors get different ones.
+    pub fn next_slip_link<E>(
+        &self,
+        mut is_unused: impl FnMut(&Serial) -> Result<bool, E>,
+    ) -> Result<Option<String>, E> {
         let slips = &mut self.lock().slips;
         for _ in 0..slips.len() {
             slips.rotate_left(1);

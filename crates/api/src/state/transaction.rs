@@ -1,5 +1,5 @@
-//! Runs flows in a transaction, with the service's clock and a new random generator. Retries after a conflict with a concurrent
-//! transaction.
+//! Runs flows in a transaction, with the service's clock and a new random generator. Retries after
+//! a conflict with a concurrent transaction.
 //!
 //! Requests, the scheduler and the command line all use this module, so that all of them retry.
 
@@ -37,11 +37,15 @@ where
 }
 
 /// Runs a flow that changes data. Either all of its changes are stored or none.
-pub fn write<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+pub fn write<T, E>(
+    service: &Service,
+    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E>
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
-    // Queue before taking a connection, so that waiting writers do not use up the connections that readers need.
+    // Queue before taking a connection, so that waiting writers do not use up the connections that
+    // readers need.
     let _permit = service.wait_to_write()?;
     run(service, true, &job)
 }
@@ -71,19 +75,27 @@ impl<T, E: From<StoreError>> From<StoreError> for DryRunOutcome<T, E> {
 }
 
 /// Runs a flow that changes data, then rolls back all of its changes. Returns the flow's result.
-pub(crate) fn dry_run<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+pub(crate) fn dry_run<T, E>(
+    service: &Service,
+    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E>
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
-    let result: Result<Infallible, DryRunOutcome<T, E>> =
-        write(service, |ctx| Err(job(ctx).map_or_else(DryRunOutcome::Failed, DryRunOutcome::Succeeded)));
+    let result: Result<Infallible, DryRunOutcome<T, E>> = write(service, |ctx| {
+        Err(job(ctx).map_or_else(DryRunOutcome::Failed, DryRunOutcome::Succeeded))
+    });
     match result {
         Err(DryRunOutcome::Succeeded(value)) => Ok(value),
         Err(DryRunOutcome::Failed(error)) => Err(error),
     }
 }
 
-fn run<T, E>(service: &Service, is_write: bool, job: &dyn Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+fn run<T, E>(
+    service: &Service,
+    is_write: bool,
+    job: &dyn Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E>
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
@@ -92,27 +104,42 @@ where
     value.ok_or_else(|| Error::from(Fault::Impossible("a transaction without a result")).into())
 }
 
-/// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled again for each flow.
-fn run_with_retries<E>(service: &Service, is_write: bool, job: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>) -> Result<(), E>
+/// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled
+/// again for each flow.
+fn run_with_retries<E>(
+    service: &Service,
+    is_write: bool,
+    job: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>,
+) -> Result<(), E>
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
     let mut attempts = 1;
     loop {
         let mut rng = new_rng()?;
-        let check = |connection: &mut Connection| pause_logs_if_stale(service, connection).map_err(E::from);
+        let check =
+            |connection: &mut Connection| pause_logs_if_stale(service, connection).map_err(E::from);
         let result = service.pool().with_checked_connection(is_write, check, |connection| {
-            let run_job = |connection: &mut Connection| job(&mut service.context(connection, service.now(), &mut rng));
-            if is_write { store::write(connection, run_job) } else { store::read(connection, run_job) }
+            let run_job = |connection: &mut Connection| {
+                job(&mut service.context(connection, service.now(), &mut rng))
+            };
+            if is_write {
+                store::write(connection, run_job)
+            } else {
+                store::read(connection, run_job)
+            }
         });
         match result {
-            Err(error) if error.is_contention() && attempts < MAX_ATTEMPTS => attempts = attempts.saturating_add(1),
+            Err(error) if error.is_contention() && attempts < MAX_ATTEMPTS => {
+                attempts = attempts.saturating_add(1);
+            }
             result => return result,
         }
     }
 }
 
-/// Pauses the public logs if the database of a new connection may be missing the newest log entries.
+/// Pauses the public logs if the database of a new connection may be missing the newest log
+/// entries.
 fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result<(), Error> {
     let identity = Identity::query(connection);
     let now = service.now();
@@ -126,7 +153,12 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
     }
     let replication = service.replication();
     if store::write(connection, |conn| {
-        continuity::adopt_database(&mut service.context(conn, now, &mut rng), identity, &heads, replication)
+        continuity::adopt_database(
+            &mut service.context(conn, now, &mut rng),
+            identity,
+            &heads,
+            replication,
+        )
     })? {
         tracing::error!(
             "the database is a backup or a promoted standby and may lack votes: polls take none until `yepiao admin resume`; `yepiao doctor` lists them"

@@ -1,5 +1,6 @@
-//! Limits concurrent uploads of large bodies. There are few slots, because each body stays in memory until it is stored, and a
-//! slow phone needs minutes to send it. Visitors and staff have separate slots, and one IP address can use only some of them.
+//! Limits concurrent uploads of large bodies. There are few slots, because each body stays in
+//! memory until it is stored, and a slow phone needs minutes to send it. Visitors and staff have
+//! separate slots, and one IP address can use only some of them.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -34,14 +35,23 @@ pub struct UploadSlot {
 
 impl UploadSlots {
     fn new(total: usize, max_per_address: usize) -> Self {
-        Self { shared_slots: Arc::new(Semaphore::new(total)), max_per_address, slots_by_address: Mutex::default() }
+        Self {
+            shared_slots: Arc::new(Semaphore::new(total)),
+            max_per_address,
+            slots_by_address: Mutex::default(),
+        }
     }
 
-    /// Waits for a per-address slot and then for a shared slot, so that one address cannot fill the shared queue.
+    /// Waits for a per-address slot and then for a shared slot, so that one address cannot fill the
+    /// shared queue.
     pub(crate) async fn acquire(&self, address: Option<IpAddr>) -> Result<UploadSlot, Code> {
         let address_slots = self.semaphore_for(address.map(client_network));
-        let acquire_permits =
-            async { Some([address_slots.acquire_owned().await.ok()?, self.shared_slots.clone().acquire_owned().await.ok()?]) };
+        let acquire_permits = async {
+            Some([
+                address_slots.acquire_owned().await.ok()?,
+                self.shared_slots.clone().acquire_owned().await.ok()?,
+            ])
+        };
         timeout(SLOT_TIMEOUT, acquire_permits)
             .await
             .ok()
@@ -86,9 +96,11 @@ pub struct Uploads {
     pub(crate) staff_slots: UploadSlots,
     /// The slots for files from people without an account.
     pub(crate) visitor_slots: UploadSlots,
-    /// The slots for large JSON bodies in requests that have no access token, such as a trustee's share.
+    /// The slots for large JSON bodies in requests that have no access token, such as a trustee's
+    /// share.
     pub(crate) json_body_slots: UploadSlots,
-    /// SQLite has a single writer. This lock lets one file be stored at a time, so that a ballot waits for at most one file.
+    /// SQLite has a single writer. This lock lets one file be stored at a time, so that a ballot
+    /// waits for at most one file.
     store_lock: Arc<Semaphore>,
     /// Visitors take this lock first, so that a staff upload waits for at most one visitor upload.
     visitor_store_lock: Arc<Semaphore>,
@@ -125,7 +137,12 @@ impl Uploads {
     }
 
     /// Waits until this file may be stored.
-    pub(crate) async fn wait_to_store(&self, sender: Uploader, slot: UploadSlot, file: SanitisedFile) -> Result<Upload, Code> {
+    pub(crate) async fn wait_to_store(
+        &self,
+        sender: Uploader,
+        slot: UploadSlot,
+        file: SanitisedFile,
+    ) -> Result<Upload, Code> {
         let visitor_permit = match sender {
             Uploader::Staff => None,
             Uploader::Visitor => self.visitor_store_lock.clone().acquire_owned().await.ok(),
@@ -135,7 +152,8 @@ impl Uploads {
     }
 }
 
-/// An uploaded file that holds the storage lock. Other uploads cannot be stored until this value is dropped.
+/// An uploaded file that holds the storage lock. Other uploads cannot be stored until this value is
+/// dropped.
 pub struct Upload {
     file: SanitisedFile,
     _permits: (UploadSlot, Option<OwnedSemaphorePermit>, OwnedSemaphorePermit),
@@ -160,8 +178,10 @@ mod tests {
     fn an_address_that_waits_keeps_no_place_from_another() {
         actix_web::rt::System::new().block_on(async {
             let slots = UploadSlots::new(2, 1);
-            let [address_a, address_b] = ["203.0.113.1", "203.0.113.2"].map(|address| address.parse().ok());
-            let bytes = slots.acquire(address_a).await.unwrap().attach_to(Bytes::from_static(b"file"));
+            let [address_a, address_b] =
+                ["203.0.113.1", "203.0.113.2"].map(|address| address.parse().ok());
+            let bytes =
+                slots.acquire(address_a).await.unwrap().attach_to(Bytes::from_static(b"file"));
             let mut second = pin!(slots.acquire(address_a));
             assert!(second.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
             let _other = slots.acquire(address_b).await.unwrap();

@@ -1,7 +1,7 @@
 //! Checks URLs that an operator configures: the service's own and those of external services.
 
-/// Whether requests may be sent to this URL. It must use https (or http for localhost and tests) and have no user name, password
-/// or fragment.
+/// Whether requests may be sent to this URL. It must use https (or http for localhost and tests)
+/// and have no user name, password or fragment.
 pub(crate) fn is_allowed(url: &str, is_test: bool) -> bool {
     let (rest, is_secure) = match (url.strip_prefix("https://"), url.strip_prefix("http://")) {
         (Some(rest), _) => (rest, true),
@@ -15,15 +15,20 @@ pub(crate) fn is_allowed(url: &str, is_test: bool) -> bool {
     is_secure && !host.is_empty() && !rest.contains(['#', ' ', '@'])
 }
 
-/// Whether the URL's host is a name without a dot, as containers on one network have. No host of the internet has such a name.
+/// Whether the URL's host is a name without a dot, as containers on one network have. No host of
+/// the internet has such a name.
 pub(crate) fn names_neighbour(url: &str) -> bool {
-    let host = url.split_once("://").and_then(|(_, rest)| rest.split(['/', ':', '?']).next()).unwrap_or("");
+    let host = url
+        .split_once("://")
+        .and_then(|(_, rest)| rest.split(['/', ':', '?']).next())
+        .unwrap_or("");
     // A resolver reads a number without dots as an IP address.
     host.starts_with(|c: char| c.is_ascii_alphabetic())
         && host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'))
 }
 
-/// Whether this is a valid public URL for the service: it passes [`is_allowed`] and has nothing after the host and port.
+/// Whether this is a valid public URL for the service: it passes [`is_allowed`] and has nothing
+/// after the host and port.
 pub(crate) fn is_origin(url: &str, is_test: bool) -> bool {
     let has_no_path = url.split_once("://").is_some_and(|(_, rest)| !rest.contains(['/', '?']));
     has_no_path && is_allowed(url, is_test)

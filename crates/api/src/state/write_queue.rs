@@ -1,5 +1,5 @@
-//! A first-come, first-served queue for writers. SQLite allows one writer at a time and makes the others retry later, so without
-//! this queue a writer could starve.
+//! A first-come, first-served queue for writers. SQLite allows one writer at a time and makes the
+//! others retry later, so without this queue a writer could starve.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};

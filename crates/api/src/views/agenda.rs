@@ -1,4 +1,5 @@
-//! The JSON types for a poll's extent, annexes and offers. They have the same shapes as in `package.json`.
+//! The JSON types for a poll's extent, annexes and offers. They have the same shapes as in
+//! `package.json`.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -73,7 +74,12 @@ pub struct Offer {
 
 impl From<&package::Offer> for Offer {
     fn from(offer: &package::Offer) -> Self {
-        Self { name: offer.name.clone(), cells: offer.cells.clone(), amount: offer.amount, annexes: convert_all(&offer.annexes) }
+        Self {
+            name: offer.name.clone(),
+            cells: offer.cells.clone(),
+            amount: offer.amount,
+            annexes: convert_all(&offer.annexes),
+        }
     }
 }
 

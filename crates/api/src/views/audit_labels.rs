@@ -10,8 +10,13 @@ use yepiao_store::voting::poll_step::StepAction;
 /// The label of an entry's action. `None` if the action was added in a later version.
 pub fn label(entry: &Entry) -> Option<Text> {
     let action = Action::parse(&entry.action)?;
-    // All steps of a poll are logged as one action. The field `action` of the details says which step it was.
-    let read_step = || StepAction::parse(serde_json::from_str::<Value>(&entry.details).ok()?.get("action")?.as_str()?);
+    // All steps of a poll are logged as one action. The field `action` of the details says which
+    // step it was.
+    let read_step = || {
+        StepAction::parse(
+            serde_json::from_str::<Value>(&entry.details).ok()?.get("action")?.as_str()?,
+        )
+    };
     Some((action == Action::PollMoved).then(read_step).flatten().map_or(action.label(), step_label))
 }
 
@@ -30,9 +35,10 @@ const fn step_label(step: StepAction) -> Text {
         StepAction::File => ["记下已经备案", "Filing recorded"],
         StepAction::GoBack => ["退回到前面的步骤", "Went back to an earlier step"],
         StepAction::Cancel => ["取消这次表决", "Vote cancelled"],
-        StepAction::ExcuseNotice => {
-            ["公告没有贴够，写明理由后照常投票", "Gave a reason to vote although the notice has not hung as required"]
-        }
+        StepAction::ExcuseNotice => [
+            "公告没有贴够，写明理由后照常投票",
+            "Gave a reason to vote although the notice has not hung as required",
+        ],
     }
 }
 
@@ -58,12 +64,23 @@ mod tests {
         }
     }
 
-    /// A new action needs no line in the snapshot. A line changes only when a label is reworded on purpose.
+    /// A new action needs no line in the snapshot. A line changes only when a label is reworded on
+    /// purpose.
     #[test]
     fn actions_and_steps_keep_their_words_and_labels() {
-        for line in include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/snapshots/audit_actions.tsv")).lines() {
-            let [kind, word, chinese, english]: [&str; 4] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
-            let entry = if kind == "step" { entry("poll.moved", &json!({ "action": word })) } else { entry(word, &json!({})) };
+        for line in include_str!(concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../tests/data/snapshots/audit_actions.tsv"
+        ))
+        .lines()
+        {
+            let [kind, word, chinese, english]: [&str; 4] =
+                line.split('\t').collect::<Vec<_>>().try_into().unwrap();
+            let entry = if kind == "step" {
+                entry("poll.moved", &json!({ "action": word }))
+            } else {
+                entry(word, &json!({}))
+            };
             assert_eq!(label(&entry), Some([chinese, english]), "{word}");
         }
         assert_eq!(label(&entry("added.later", &json!({}))), None);

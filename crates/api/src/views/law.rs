@@ -8,7 +8,8 @@ use yepiao_election::rules::{Basis, Ruled};
 /// The source of a value.
 #[derive(Serialize, ToSchema)]
 pub struct Citation {
-    /// `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law.
+    /// `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
+    /// law.
     #[schema(value_type = String)]
     basis: Basis,
     /// The statute and its article, or a sentence that says that this is a default.

@@ -54,10 +54,14 @@ impl From<Question> for ListQuestion {
 /// Reads the answers of a request from whichever of its two fields has them.
 pub fn parse_answers(answers: Vec<Option<usize>>, choices: Vec<Vec<usize>>) -> Result<Vec<Answer>> {
     if choices.is_empty() {
-        return Ok(answers.into_iter().map(|option| option.map_or(Answer::Skipped, Answer::One)).collect());
+        return Ok(answers
+            .into_iter()
+            .map(|option| option.map_or(Answer::Skipped, Answer::One))
+            .collect());
     }
     if !answers.is_empty() {
-        let messages = ["answers 和 choices 只能给一个", "Give either answers or choices, not both"];
+        let messages =
+            ["answers 和 choices 只能给一个", "Give either answers or choices, not both"];
         return Err(Error::field("/choices", "unknown", messages));
     }
     Ok(choices.into_iter().map(Answer::new).collect())
@@ -65,7 +69,10 @@ pub fn parse_answers(answers: Vec<Option<usize>>, choices: Vec<Vec<usize>>) -> R
 
 /// The fields `answers` and `choices` of a response.
 pub fn to_answer_fields(answers: &[Answer]) -> (Vec<Option<usize>>, Vec<Vec<usize>>) {
-    answers.iter().map(|answer| (answer.options().first().copied(), answer.options().to_vec())).unzip()
+    answers
+        .iter()
+        .map(|answer| (answer.options().first().copied(), answer.options().to_vec()))
+        .unzip()
 }
 
 /// The totals of a list, by people and area.
@@ -92,7 +99,8 @@ pub struct TotalsView {
 /// The totals of one question.
 #[derive(Serialize, ToSchema)]
 struct ListQuestionTotals {
-    /// The totals for each option, in the order of the question's options. A voter who chose several counts in each.
+    /// The totals for each option, in the order of the question's options. A voter who chose
+    /// several counts in each.
     options: Vec<PeopleAndArea>,
     /// The voters who responded to the list but skipped this question.
     skipped: PeopleAndArea,
@@ -119,12 +127,14 @@ impl TotalsView {
     }
 }
 
-/// What a result says beside its totals: how the electorate changed after the publication, and how the responses came.
+/// What a result says beside its totals: how the electorate changed after the publication, and how
+/// the responses came.
 #[derive(Serialize, ToSchema)]
 struct ListDisclosure {
     /// The eligible voters at the publication.
     published: PeopleAndArea,
-    /// The voters who were taken off the roll since. A sale or a changed area counts as removed and as added.
+    /// The voters who were taken off the roll since. A sale or a changed area counts as removed and
+    /// as added.
     removed: PeopleAndArea,
     added: PeopleAndArea,
     /// The number of voters who stayed, with other names or co-owners.
@@ -153,16 +163,18 @@ struct ListDisclosure {
     own_replaced: usize,
     /// The number of other voters for whom the staff entered differing lines.
     entered_replaced: usize,
-    /// The number of voters whose last line came from a number that the staff gave them after the publication.
+    /// The number of voters whose last line came from a number that the staff gave them after the
+    /// publication.
     from_changed_numbers: usize,
-    /// The number of voters for whom a line from such a number was kept from replacing an earlier one.
+    /// The number of voters for whom a line from such a number was kept from replacing an earlier
+    /// one.
     held_back: usize,
     /// The verdict by the roll of the publication. Present only if it differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     verdict_as_published: Option<MatterVerdict>,
-    /// The verdict without changed numbers, and with each owner's own response in place of an entered one. Present only if it
-    /// differs.
+    /// The verdict without changed numbers, and with each owner's own response in place of an
+    /// entered one. Present only if it differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     verdict_by_own_lines: Option<MatterVerdict>,
@@ -180,8 +192,18 @@ struct ListDisclosureRemark {
 
 impl From<Disclosure> for ListDisclosure {
     fn from(disclosure: Disclosure) -> Self {
-        let Disclosure { electorate, earlier, lines, verdict_as_published, verdict_by_own_lines, .. } = disclosure;
-        let to_remark = |Remark { text, is_warning }| ListDisclosureRemark { words: text.into(), warns: is_warning };
+        let Disclosure {
+            electorate,
+            earlier,
+            lines,
+            verdict_as_published,
+            verdict_by_own_lines,
+            ..
+        } = disclosure;
+        let to_remark = |Remark { text, is_warning }| ListDisclosureRemark {
+            words: text.into(),
+            warns: is_warning,
+        };
         Self {
             published: electorate.published.into(),
             removed: electorate.removed.into(),
@@ -232,7 +254,8 @@ impl From<&HeadCount> for ListHeadCount {
     }
 }
 
-/// A named list (签名册). This view contains no owners' names, and is the same for the staff and the public.
+/// A named list (签名册). This view contains no owners' names, and is the same for the staff and
+/// the public.
 #[derive(Serialize, ToSchema)]
 #[schema(as = NamedList)]
 pub struct ListView {
@@ -240,12 +263,13 @@ pub struct ListView {
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     purpose: Purpose,
-    /// A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
+    /// A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
+    /// reached.
     state: State,
     title: String,
     text: String,
-    /// The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
-    /// other lists.
+    /// The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
+    /// by number, from 1. Empty for other lists.
     paragraphs: Vec<String>,
     /// The buildings and stairs whose owners are asked. Empty for the whole estate.
     extent: Vec<ExtentPart>,
@@ -272,7 +296,8 @@ pub struct ListView {
     /// The deadline for responses (exclusive). For a draft, this assumes that it is published now.
     #[schema(format = DateTime)]
     closes_at: String,
-    /// Until when the staff can enter responses that were signed in time. The list then closes by itself. Missing in a draft.
+    /// Until when the staff can enter responses that were signed in time. The list then closes by
+    /// itself. Missing in a draft.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     entry_ends_at: Option<String>,
@@ -314,12 +339,13 @@ pub struct ListView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     digest: Option<String>,
-    /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
+    /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an
+    /// `evidence.zip`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
-    /// Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
-    /// templates.
+    /// Whether owners get an SMS when the staff enter a response for them. This depends on the
+    /// operator's SMS provider and templates.
     tells_owner: bool,
 }
 
@@ -335,7 +361,11 @@ impl ListView {
             state: list.state(ctx.now),
             title: content.title.clone(),
             text: content.text.clone(),
-            paragraphs: content.paragraphs().filter(|_| row.purpose == Purpose::Comments).map(str::to_owned).collect(),
+            paragraphs: content
+                .paragraphs()
+                .filter(|_| row.purpose == Purpose::Comments)
+                .map(str::to_owned)
+                .collect(),
             extent: convert_all(&content.extent),
             annexes: convert_all(&content.annexes),
             questions: convert_all(content.questions.clone()),

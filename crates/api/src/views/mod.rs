@@ -57,13 +57,15 @@ pub struct Message {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     recipient: Option<String>,
-    /// The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
-    /// the phone, or `failed`.
+    /// The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
+    /// the carrier, `delivered` to the phone, or `failed`.
     state: MessageStatus,
-    /// When the message reached this state. If the state is `waiting`, this is the earliest time of the next attempt.
+    /// When the message reached this state. If the state is `waiting`, this is the earliest time of
+    /// the next attempt.
     #[schema(format = DateTime)]
     at: String,
-    /// The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
+    /// The number of failed attempts so far. It is meaningful only while the message is waiting or
+    /// being sent.
     failures: i64,
     /// Why sending failed.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -93,7 +95,11 @@ impl From<message::Message> for Message {
 #[serde(deny_unknown_fields)]
 pub struct NewLot {
     /// The source of the seed: something that everybody can look up, but nobody knows yet.
-    #[schema(min_length = 1, max_length = 200, example = "2026-03-25 双色球开奖号码，格式：03 08 11 19 25 31 + 07")]
+    #[schema(
+        min_length = 1,
+        max_length = 200,
+        example = "2026-03-25 双色球开奖号码，格式：03 08 11 19 25 31 + 07"
+    )]
     source: String,
     /// The earliest time at which the seed can be known.
     #[schema(format = DateTime)]
@@ -121,8 +127,9 @@ pub struct NewSeed {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Text)]
 pub struct NoticePart {
-    /// Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`, `place_and_way`, `counting_rules`,
-    /// `effect_of_silence`, `objections`, `annexes`, `signature` or `date`.
+    /// Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
+    /// `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
+    /// or `date`.
     #[schema(value_type = String, example = "matter")]
     part: notice::Part,
     #[schema(max_length = 20_000)]

@@ -20,6 +20,11 @@ pub struct OwnNominationRow {
 
 impl From<ListedNomination> for OwnNominationRow {
     fn from(ListedNomination { row, poll_title }: ListedNomination) -> Self {
-        Self { poll: row.poll_id, poll_title, standing: row.standing, created_at: to_rfc3339(row.created_at) }
+        Self {
+            poll: row.poll_id,
+            poll_title,
+            standing: row.standing,
+            created_at: to_rfc3339(row.created_at),
+        }
     }
 }

@@ -51,11 +51,13 @@ struct LatestIssueReply {
 
 impl From<OwnIssue> for OwnIssueView {
     fn from(OwnIssue { progress, statement }: OwnIssue) -> Self {
-        let reply = progress
-            .replies
-            .into_iter()
-            .rev()
-            .find_map(|reply| Some(LatestIssueReply { party: reply.party, relayed: reply.is_relayed, text: reply.text? }));
+        let reply = progress.replies.into_iter().rev().find_map(|reply| {
+            Some(LatestIssueReply {
+                party: reply.party,
+                relayed: reply.is_relayed,
+                text: reply.text?,
+            })
+        });
         let row = progress.row;
         Self {
             number: row.number,
@@ -119,11 +121,13 @@ impl From<OwnObjection> for OwnObjectionView {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewAddition {
-    /// It is appended to the text under today's date, and is not published. A withdrawal needs none.
+    /// It is appended to the text under today's date, and is not published. A withdrawal needs
+    /// none.
     #[serde(default)]
     #[schema(value_type = String, max_length = 2000)]
     text: Zeroizing<String>,
-    /// Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one.
+    /// Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
+    /// not a remembered one.
     #[serde(default)]
     withdraws: bool,
 }

@@ -1,4 +1,5 @@
-//! A poll's proposed schedule and its warnings, as shown in the timeline and in the preview of a step.
+//! A poll's proposed schedule and its warnings, as shown in the timeline and in the preview of a
+//! step.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -14,14 +15,16 @@ use crate::views::polls::BilingualText;
 #[derive(Serialize, ToSchema)]
 pub struct PlanStage {
     state: Phase,
-    /// The day on which the poll reached this state. For a future state, the day on which the poll can reach it.
+    /// The day on which the poll reached this state. For a future state, the day on which the poll
+    /// can reach it.
     #[schema(format = Date)]
     from: String,
     /// The last day for posting this phase's notice at all places.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     post_by: Option<String>,
-    /// The last day of the publication, nomination or voting period. For `filed`, the filing deadline. Missing if it has passed.
+    /// The last day of the publication, nomination or voting period. For `filed`, the filing
+    /// deadline. Missing if it has passed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     until: Option<String>,
@@ -39,10 +42,12 @@ impl From<Stage> for PlanStage {
 /// A warning about a step. It does not block the step.
 #[derive(Serialize, ToSchema)]
 pub struct StepWarning {
-    /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-    /// `seats_changed`, `petition_limit`, `candidate_trustee`,
-    /// `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
-    /// `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
+    /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
+    /// `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
+    /// `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
+    /// `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
+    /// `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
+    /// added.
     code: &'static str,
     /// A description of the problem.
     words: BilingualText,
@@ -50,7 +55,8 @@ pub struct StepWarning {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     advice: Option<BilingualText>,
-    /// The step that the warning applies to. Missing if the warning is about a general duty and applies to every step.
+    /// The step that the warning applies to. Missing if the warning is about a general duty and
+    /// applies to every step.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     step: Option<WarnedStep>,

@@ -94,7 +94,8 @@ pub enum PollItem {
         seats: u16,
         /// Maximum number of alternates (候补).
         alternates: u16,
-        /// With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark each one 同意, 反对 or 弃权.
+        /// With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark
+        /// each one 同意, 反对 or 弃权.
         vote: CommitteeVote,
         /// The candidates in the published order; empty before they are published.
         candidates: Vec<Candidate>,
@@ -106,8 +107,8 @@ pub enum PollItem {
         /// The question as printed on the ballot.
         title: String,
         text: String,
-        /// The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
-        /// three quarters.
+        /// The majority required among participants, both by people and by area. `ordinary`: more
+        /// than half; `special`: at least three quarters.
         majority: Majority,
         /// What the matter costs the owners together, in fen.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -128,7 +129,8 @@ pub enum PollItem {
         majority: Majority,
         /// The headings under which the offers are compared.
         columns: Vec<String>,
-        /// The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`.
+        /// The offers in the order entered. From the announcement on, they are in the order drawn
+        /// with `offer_seed`.
         offers: Vec<Offer>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
@@ -241,8 +243,9 @@ pub struct PeriodView {
     name: BilingualText,
     #[schema(format = DateTime)]
     began: String,
-    /// The last day of the period, in local time. The whole day is included, except for `vote_window`, which ends at `ends`.
-    /// Missing if the rule set has no holiday calendar for that year, or if the notice is not posted yet.
+    /// The last day of the period, in local time. The whole day is included, except for
+    /// `vote_window`, which ends at `ends`. Missing if the rule set has no holiday calendar for
+    /// that year, or if the notice is not posted yet.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     last_day: Option<String>,
@@ -250,9 +253,11 @@ pub struct PeriodView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     ends: Option<String>,
-    /// Whether the notice still has to be posted at some places. If so, the end of the period is not known yet.
+    /// Whether the notice still has to be posted at some places. If so, the end of the period is
+    /// not known yet.
     waits_for_notice: bool,
-    /// Whether the period has started although some places lack a photo of the posted notice. If so, its end could be delayed.
+    /// Whether the period has started although some places lack a photo of the posted notice. If
+    /// so, its end could be delayed.
     lacks_photos: bool,
     /// The year for which the rule set has no holiday calendar, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -265,7 +270,8 @@ pub struct PeriodView {
 #[schema(as = OverrideShown)]
 struct OverrideView {
     period: LegalPeriod,
-    /// When the period would have ended. Missing if the rule set has no holiday calendar for that year.
+    /// When the period would have ended. Missing if the rule set has no holiday calendar for that
+    /// year.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
@@ -304,7 +310,8 @@ struct RemovedCandidateView {
     authority: String,
     #[schema(format = DateTime)]
     at: String,
-    /// The index of the log entry that records the removal's digest. Missing until the voting begins.
+    /// The index of the log entry that records the removal's digest. Missing until the voting
+    /// begins.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     index: Option<i64>,
@@ -313,7 +320,15 @@ struct RemovedCandidateView {
 impl From<&polls::RemovedCandidate> for RemovedCandidateView {
     fn from(removed: &polls::RemovedCandidate) -> Self {
         let Strike { candidate, name, cause, reason, authority, .. } = removed.strike.clone();
-        Self { candidate, name, cause, reason, authority, at: to_rfc3339(removed.at), index: removed.log_index }
+        Self {
+            candidate,
+            name,
+            cause,
+            reason,
+            authority,
+            at: to_rfc3339(removed.at),
+            index: removed.log_index,
+        }
     }
 }
 
@@ -335,7 +350,8 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     follows: Option<String>,
-    /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
+    /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is
+    /// public.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     run_off: Option<String>,
@@ -347,8 +363,9 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     annexes: Vec<Annex>,
-    /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
-    /// the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+    /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the
+    /// announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
+    /// the announcement, or if there are no offers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer_seed: Option<String>,
@@ -366,11 +383,13 @@ pub struct PollSummary {
     began_from: Option<String>,
     state: Phase,
     state_name: BilingualText,
-    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has
+    /// nothing to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
-    /// The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
+    /// The round number, starting at 1. It increases when the poll returns to an earlier state or a
+    /// list is published again.
     round: u32,
     rules: RuleSetSummary,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -450,7 +469,11 @@ impl From<&polls::Poll> for PollSummary {
             text: row.text.clone(),
             revote_of: poll.revote_of.clone(),
             follows: poll.follows.clone(),
-            run_off: poll.run_off.as_ref().filter(|run_off| run_off.is_public).map(|run_off| run_off.id.clone()),
+            run_off: poll
+                .run_off
+                .as_ref()
+                .filter(|run_off| run_off.is_public)
+                .map(|run_off| run_off.id.clone()),
             extent: convert_all(&poll.extent),
             annexes: convert_all(&poll.annexes),
             offer_seed: poll.offer_seed(),
@@ -462,15 +485,20 @@ impl From<&polls::Poll> for PollSummary {
             state_name: course.phase().names().into(),
             decided_nothing: poll.has_decided_nothing(),
             round: course.version(),
-            rules: RuleSetSummary { id: rules.id.clone(), name: rules.name.clone(), digest: poll.rules.digest().to_string() },
+            rules: RuleSetSummary {
+                id: rules.id.clone(),
+                name: rules.name.clone(),
+                digest: poll.rules.digest().to_string(),
+            },
             roll: course.roll().map(|roll| PublishedRoll {
                 digest: roll.digest.to_string(),
                 masked_digest: row.masked_digest.clone(),
                 published_at: to_rfc3339(roll.at),
             }),
-            candidates: course
-                .candidates()
-                .map(|list| PublishedCandidates { digest: list.digest.to_string(), published_at: to_rfc3339(list.at) }),
+            candidates: course.candidates().map(|list| PublishedCandidates {
+                digest: list.digest.to_string(),
+                published_at: to_rfc3339(list.at),
+            }),
             meeting: course.announced().map(to_meeting),
             periods: poll.timetable().into_iter().map(|dates| period_view(poll, dates)).collect(),
             overrides: overrides.collect(),
@@ -529,11 +557,13 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     rehearsal: bool,
-    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    /// Whether the time for voting has passed without its opening. The state stays `announced`
+    /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because
+    /// its notice was late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
@@ -549,12 +579,13 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     roll_corrected: bool,
-    /// How many voters get their codes at a phone number that the staff changed or first gave in the 90 days before the roll was
-    /// frozen. Missing if there are none.
+    /// How many voters get their codes at a phone number that the staff changed or first gave in
+    /// the 90 days before the roll was frozen. Missing if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     changed_phones: Option<i64>,
-    /// Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again.
+    /// Entries that were lost when the log was restored from a backup. Anyone who voted in the lost
+    /// period has to vote again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     losses: Vec<LostEntries>,
@@ -562,24 +593,27 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     lost_receipts: Option<u64>,
-    // This field has no doc comment, because one would make the generated schema both a string and an object.
+    // This field has no doc comment, because one would make the generated schema both a string and
+    // an object.
     #[schema(inline)]
     record_access: RecordAccess,
     /// The time until which the record is public. Missing until the poll is final or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     record_public_until: Option<String>,
-    /// Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
-    /// should check their ballot.
+    /// Lists every time the log was restored from a backup or a standby, even if no loss is known.
+    /// Anyone who voted after `since` should check their ballot.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     restorations: Vec<LogRestoration>,
-    /// The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
-    /// nominations are accepted until the candidates are published.
+    /// The nomination deadline that was announced to owners. Present only in the state
+    /// `nominating`. Even after this deadline, nominations are accepted until the candidates are
+    /// published.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     nomination_ends: Option<String>,
-    /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.
+    /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
+    /// the voting ends.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     takes_requests: bool,
@@ -674,10 +708,16 @@ impl PublicPoll {
         Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
     }
 
-    /// Sets whether the voting's start is delayed, and whether its time has passed without its opening.
+    /// Sets whether the voting's start is delayed, and whether its time has passed without its
+    /// opening.
     pub fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
         let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
-        Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), expected_start, ..self }
+        Self {
+            never_began: poll.has_lapsed(now),
+            start_delayed: poll.is_start_delayed(now),
+            expected_start,
+            ..self
+        }
     }
 
     pub fn with_repeat(self, repeated_by: Option<String>) -> Self {
@@ -695,7 +735,10 @@ impl PublicPoll {
     }
 
     /// Adds one entry for each time that the poll's log was restored from a backup or a standby.
-    pub fn with_restorations(self, rows: &[yepiao_store::voting::restoration::RestoredLog]) -> Self {
+    pub fn with_restorations(
+        self,
+        rows: &[yepiao_store::voting::restoration::RestoredLog],
+    ) -> Self {
         let restorations = rows.iter().map(|row| LogRestoration {
             entries: row.kept,
             since: row.kept_until.map(to_rfc3339),
@@ -705,7 +748,8 @@ impl PublicPoll {
     }
 }
 
-/// The preparatory group's contact details for owners. They are public: printed on slips and shown on the owners' page.
+/// The preparatory group's contact details for owners. They are public: printed on slips and shown
+/// on the owners' page.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PollContact {

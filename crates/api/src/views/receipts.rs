@@ -12,11 +12,13 @@ use crate::to_rfc3339;
 pub struct ListReceipt {
     /// The line's number in its list, from 1.
     number: i64,
-    /// A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take it.
+    /// A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
+    /// it.
     note: String,
     /// The estate's public key, which signed it.
     key: String,
-    /// The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway.
+    /// The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
+    /// shows anyway.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<String>,
@@ -33,7 +35,8 @@ impl From<IssuedReceipt> for ListReceipt {
 pub struct ListSignedEnd {
     /// SHA-256 of the signed text.
     digest: String,
-    /// From when changes would show: the publication, or the upgrade if a program before 0.4.0 published it.
+    /// From when changes would show: the publication, or the upgrade if a program before 0.4.0
+    /// published it.
     #[schema(format = DateTime)]
     proved_from: String,
 }

@@ -7,7 +7,8 @@ use yepiao_flows::voting::casting::requests::Way;
 
 use crate::to_rfc3339;
 
-/// What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted.
+/// What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+/// has voted.
 #[derive(Serialize, ToSchema)]
 pub struct OwnRequest {
     /// The poll's id.
@@ -20,13 +21,15 @@ pub struct OwnRequest {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
-    /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+    /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
+    /// in the state `delivered`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     issued_at: Option<String>,
     /// Whether the voting has ended or was cancelled.
     voting_over: bool,
-    /// The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
+    /// The name of the canvasser who will come. Missing if the building has none, or if no visit is
+    /// pending.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     canvasser: Option<String>,
@@ -42,7 +45,17 @@ pub struct OwnRequest {
 
 impl From<RequestProgress> for OwnRequest {
     fn from(progress: RequestProgress) -> Self {
-        let RequestProgress { poll, way, state, requested_at, due_at, issued_at, is_voting_over, canvasser, contact } = progress;
+        let RequestProgress {
+            poll,
+            way,
+            state,
+            requested_at,
+            due_at,
+            issued_at,
+            is_voting_over,
+            canvasser,
+            contact,
+        } = progress;
         let (contact_name, contact_phone) = contact.unzip();
         Self {
             poll,

@@ -64,7 +64,10 @@ impl From<Weight> for Weights {
 
 /// The string that serde writes for an enum value.
 pub fn serde_name(value: impl Serialize) -> String {
-    serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    serde_json::to_value(value)
+        .ok()
+        .and_then(|value| value.as_str().map(str::to_owned))
+        .unwrap_or_default()
 }
 
 /// A voter as shown on the public roll.
@@ -88,7 +91,8 @@ struct RollVoterUnit {
     area_centi_m2: u64,
     /// Whether the unit's area counts towards the voter's weight.
     counts: bool,
-    /// Whether the unit was added or corrected after the roll was published. This field appears only on the public roll.
+    /// Whether the unit was added or corrected after the roll was published. This field appears
+    /// only on the public roll.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     corrected: bool,
@@ -143,7 +147,11 @@ struct PublicUnit {
 
 impl From<Change> for RollChange {
     fn from(change: Change) -> Self {
-        let to_view = |unit: roll::Shown| PublicUnit { purpose: unit.purpose, area_centi_m2: unit.area, name: unit.name };
+        let to_view = |unit: roll::Shown| PublicUnit {
+            purpose: unit.purpose,
+            area_centi_m2: unit.area,
+            name: unit.name,
+        };
         Self {
             unit: change.address.into(),
             before: change.before.map(to_view),
@@ -191,7 +199,15 @@ impl VotersQuery {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let after = parse_cursor_key(&after, 0)?;
-        let unit = UnitAddress { building: self.building.clone(), stair: self.stair.clone(), room: self.room.clone() };
-        Ok(VotersFilter { limit, after_number: after, unit: (!self.room.trim().is_empty()).then_some(unit) })
+        let unit = UnitAddress {
+            building: self.building.clone(),
+            stair: self.stair.clone(),
+            room: self.room.clone(),
+        };
+        Ok(VotersFilter {
+            limit,
+            after_number: after,
+            unit: (!self.room.trim().is_empty()).then_some(unit),
+        })
     }
 }

@@ -9,7 +9,8 @@ use yepiao_flows::voting::shares::{ShareTable, UnitShares, VoterShare};
 use crate::http::page::Page;
 use crate::views::rolls::Address;
 
-/// The costs of a poll, and a page of the units over which they are split by area. All shares are estimates.
+/// The costs of a poll, and a page of the units over which they are split by area. All shares are
+/// estimates.
 #[derive(Serialize, ToSchema)]
 pub struct Shares {
     costs: Vec<SharedCost>,
@@ -50,11 +51,17 @@ struct UnitShare {
 
 impl Shares {
     /// The page that begins after `skip` rows. With an `address`, it has only that unit.
-    pub fn new(table: &ShareTable, address: Option<&UnitAddress>, skip: usize, fetch_limit: i64) -> Self {
+    pub fn new(
+        table: &ShareTable,
+        address: Option<&UnitAddress>,
+        skip: usize,
+        fetch_limit: i64,
+    ) -> Self {
         let to_cost = |Cost { item, offer, name, amount }| SharedCost { item, offer, name, amount };
         let rows = (1_usize..).zip(&table.units).skip(skip);
         let rows = rows.filter(|(_, unit)| address.is_none_or(|address| *address == unit.address));
-        let rows: Vec<(usize, &UnitShares)> = rows.take(usize::try_from(fetch_limit).unwrap_or(0)).collect();
+        let rows: Vec<(usize, &UnitShares)> =
+            rows.take(usize::try_from(fetch_limit).unwrap_or(0)).collect();
         let to_view = |(_, unit): (usize, &UnitShares)| UnitShare {
             unit: unit.address.clone().into(),
             purpose: unit.purpose,
@@ -95,7 +102,10 @@ struct OwnUnitShare {
 
 impl From<VoterShare> for OwnShare {
     fn from(VoterShare { item, offer, amount, units }: VoterShare) -> Self {
-        let units = units.into_iter().map(|(unit, amount)| OwnUnitShare { unit: unit.into(), amount }).collect();
+        let units = units
+            .into_iter()
+            .map(|(unit, amount)| OwnUnitShare { unit: unit.into(), amount })
+            .collect();
         Self { item, offer, amount, units }
     }
 }

@@ -20,7 +20,12 @@ pub struct StaffCodeSent {
 
 impl From<IssuedCode> for StaffCodeSent {
     fn from(code: IssuedCode) -> Self {
-        let phone_end = code.phone.chars().skip(code.phone.chars().count().saturating_sub(4)).collect();
-        Self { phone_end, expires_at: to_rfc3339(code.expires_at), resend_at: to_rfc3339(code.resend_at) }
+        let phone_end =
+            code.phone.chars().skip(code.phone.chars().count().saturating_sub(4)).collect();
+        Self {
+            phone_end,
+            expires_at: to_rfc3339(code.expires_at),
+            resend_at: to_rfc3339(code.resend_at),
+        }
     }
 }

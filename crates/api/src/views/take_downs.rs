@@ -20,8 +20,8 @@ pub struct TakeDownMark {
     at: String,
     /// The role that did it. `staff` if that was not recorded.
     by: Enterer,
-    /// `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title and questions too. `replaced`: a
-    /// new text stands in its place.
+    /// `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
+    /// and questions too. `replaced`: a new text stands in its place.
     scope: Scope,
     /// Missing if none was given.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -33,7 +33,8 @@ pub struct TakeDownMark {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     put_back: Option<PutBack>,
-    /// The roles that can undo it now. A supervisor or operator who is also chair or member counts as that.
+    /// The roles that can undo it now. A supervisor or operator who is also chair or member counts
+    /// as that.
     undoable_by: Vec<Enterer>,
     /// When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -74,6 +75,9 @@ impl TakeDownMark {
 
     /// The marks of a list's comments, by their numbers.
     pub fn of_parts(ctx: &mut Context<'_>, id: &str) -> Result<HashMap<i64, Self>> {
-        Ok(take_downs::load_marks(ctx, id)?.iter().map(|(part, mark)| (*part, Self::from(mark))).collect())
+        Ok(take_downs::load_marks(ctx, id)?
+            .iter()
+            .map(|(part, mark)| (*part, Self::from(mark)))
+            .collect())
     }
 }

@@ -14,9 +14,11 @@ use crate::views::polls::BilingualText;
 /// Something that somebody in an estate can do now.
 #[derive(Serialize, ToSchema)]
 pub struct EstateTask {
-    /// Unique in the estate. It is the same from day to day, for every caller, and in the office's overview.
+    /// Unique in the estate. It is the same from day to day, for every caller, and in the office's
+    /// overview.
     key: String,
-    /// The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be added later.
+    /// The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be
+    /// added later.
     kind: &'static str,
     /// What it is about. More areas may be added later.
     #[schema(schema_with = yepiao_enums::schema::words::<Area>)]
@@ -34,7 +36,8 @@ pub struct EstateTask {
     details: Vec<BilingualText>,
     /// The words on its button.
     button: BilingualText,
-    /// `blocking`: a voting or a count stands still, or will within a week. `optional`: a suggestion, or news.
+    /// `blocking`: a voting or a count stands still, or will within a week. `optional`: a
+    /// suggestion, or news.
     #[schema(schema_with = yepiao_enums::schema::words::<Urgency>)]
     urgency: Urgency,
     /// When it is due or how long it has waited, in a few words.
@@ -67,7 +70,8 @@ pub struct EstateTask {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
-    /// What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member.
+    /// What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
+    /// id of a member.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     subject: Option<String>,
@@ -79,7 +83,8 @@ pub struct EstateTask {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     member: Option<String>,
-    /// The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+    /// The duty that the caller can mark as done, together with `subject`. Missing if the task
+    /// takes no mark.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     tickable_duty: Option<Duty>,

@@ -25,7 +25,8 @@ pub struct Claim {
     basis: Basis,
     /// Whether it asks for nothing but another phone number.
     is_phone_change: bool,
-    /// The day by which the claimant was promised an answer. Only a waiting change of number has one.
+    /// The day by which the claimant was promised an answer. Only a waiting change of number has
+    /// one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
@@ -78,7 +79,8 @@ pub struct SlipListItem {
     address: Address,
     /// Masked name.
     name: String,
-    /// `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).
+    /// `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
+    /// or `void` (and not replaced).
     state: SlipState,
     /// All delivery records of this voter, including earlier slips and records marked as wrong.
     deliveries: Vec<DeliveryListItem>,
@@ -101,7 +103,8 @@ struct DeliveryListItem {
     recorded_at: String,
     /// Whether the delivered slip is the voter's currently valid one.
     current: bool,
-    /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it is correct.
+    /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
+    /// is correct.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(schema_with = yepiao_enums::schema::words::<CorrectionReason>)]
     taken_back: Option<CorrectionReason>,
@@ -127,7 +130,16 @@ impl From<SlipSummary> for SlipListItem {
         let room = unit.to_string();
         let deliveries = records.into_iter().map(DeliveryListItem::from).collect();
         let address = unit.clone().into();
-        Self { number, building: unit.building, stair: unit.stair, room, address, name, state, deliveries }
+        Self {
+            number,
+            building: unit.building,
+            stair: unit.stair,
+            room,
+            address,
+            name,
+            state,
+            deliveries,
+        }
     }
 }
 

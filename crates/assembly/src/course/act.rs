@@ -27,7 +27,8 @@ pub struct Act {
     pub at: i64,
     /// What.
     pub action: Action,
-    /// The reason for not waiting for a legal period. Becomes public. `None`: the period has to be waited for.
+    /// The reason for not waiting for a legal period. Becomes public. `None`: the period has to be
+    /// waited for.
     pub override_reason: Option<String>,
 }
 
@@ -175,11 +176,17 @@ impl CheckedPackage {
     /// Like [`Self::of`], for a package of either version.
     pub fn from_agenda(package: &Agenda, rules: &RuleSet) -> Result<Self, AgendaFault> {
         package.check_rules(rules)?;
-        Ok(Self { digest: package.digest()?, roll: package.roll, rules: package.rules, candidates: package.candidates_digest()? })
+        Ok(Self {
+            digest: package.digest()?,
+            roll: package.roll,
+            rules: package.rules,
+            candidates: package.candidates_digest()?,
+        })
     }
 }
 
-/// The digests and times that an opening fixes. `Opening::faults` checked before that it fits election, trustees and lists.
+/// The digests and times that an opening fixes. `Opening::faults` checked before that it fits
+/// election, trustees and lists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OpeningSummary {
     pub(super) digest: Digest,
@@ -191,7 +198,8 @@ pub struct OpeningSummary {
 }
 
 impl OpeningSummary {
-    /// Takes them from an opening. Times beyond the calendar become the last one, which no announcement has.
+    /// Takes them from an opening. Times beyond the calendar become the last one, which no
+    /// announcement has.
     pub fn of(opening: &Opening) -> Result<Self, JsonFault> {
         let time = |ms: u64| i64::try_from(ms).unwrap_or(i64::MAX);
         Ok(Self {

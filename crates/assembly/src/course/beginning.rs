@@ -1,8 +1,10 @@
-//! How the voting begins: by itself at the announced time if everything is ready, or later by a decision of the chair.
+//! How the voting begins: by itself at the announced time if everything is ready, or later by a
+//! decision of the chair.
 //!
-//! The end of the voting is fixed by the announcement and the opening, so a late beginning takes days from the owners. That is
-//! never done without a person: see [`Step::open`]. The chair can also decide before the announced time that a notice which hangs
-//! too late is no reason to wait ([`Course::excuse_notice`]); then the voting keeps its length.
+//! The end of the voting is fixed by the announcement and the opening, so a late beginning takes
+//! days from the owners. That is never done without a person: see [`Step::open`]. The chair can
+//! also decide before the announced time that a notice which hangs too late is no reason to wait
+//! ([`Course::excuse_notice`]); then the voting keeps its length.
 
 use yepiao_election::rules::RuleSet;
 use yepiao_election::time::{DAY_MS, HOUR_MS};
@@ -16,11 +18,14 @@ use crate::role::Role;
 impl Course {
     /// Whether the notice period was set aside at such a time.
     fn notice_set_aside(&self, when: impl Fn(i64) -> bool) -> bool {
-        self.overrides.iter().any(|set_aside| set_aside.period == LegalPeriod::Notice && when(set_aside.at))
+        self.overrides
+            .iter()
+            .any(|set_aside| set_aside.period == LegalPeriod::Notice && when(set_aside.at))
     }
 
-    /// Sets the notice period aside before the voting, with a public reason: it then begins at its announced time.
-    /// `notice_since` as for [`Action::Open`](super::Action::Open). Refused as too early if nothing is missing.
+    /// Sets the notice period aside before the voting, with a public reason: it then begins at its
+    /// announced time. `notice_since` as for [`Action::Open`](super::Action::Open). Refused as too
+    /// early if nothing is missing.
     pub fn excuse_notice(
         &self,
         (by, at): (Actor, i64),
@@ -36,34 +41,50 @@ impl Course {
         unless(at < announced.opens, CourseRefusal::TooLate)?;
         unless(!self.notice_set_aside(|at| at > announced.at), CourseRefusal::TooEarly)?;
         let rules = rules.rules();
-        let ends = |since: i64| due(&rules.calendar.value, since.max(announced.at), rules.notice_days.value);
+        let ends = |since: i64| {
+            due(&rules.calendar.value, since.max(announced.at), rules.notice_days.value)
+        };
         let due = notice_since.and_then(|since| ends(since).ok()).map(|(_, due)| due);
         let planned = self.notice_set_aside(|at| at == announced.at) && notice_since.is_some();
         unless(!planned && due.is_none_or(|due| due > announced.opens), CourseRefusal::TooEarly)?;
         let mut next = Self { last: at, ..self.clone() };
         // Later than the announcement, so that it is not taken for a part of it.
         let at = at.max(announced.at.saturating_add(1));
-        next.overrides.push(Override { period: LegalPeriod::Notice, due, at, reason: checked(reason)? });
+        next.overrides.push(Override {
+            period: LegalPeriod::Notice,
+            due,
+            at,
+            reason: checked(reason)?,
+        });
         Ok(next)
     }
 }
 
 impl Step<'_> {
-    pub(super) fn open(&mut self, opening: Option<&OpeningSummary>, notice_since: Option<i64>) -> Result<(), CourseRefusal> {
+    pub(super) fn open(
+        &mut self,
+        opening: Option<&OpeningSummary>,
+        notice_since: Option<i64>,
+    ) -> Result<(), CourseRefusal> {
         let announced = self.next.announced.ok_or(CourseRefusal::WrongPhase(Phase::Announced))?;
         unless(self.act.at >= announced.opens, CourseRefusal::TooEarly)?;
         unless(self.act.at < announced.closes, CourseRefusal::TooLate)?;
         // A notice that was set aside between announcement and voting is not asked for again.
         let excused = self.next.notice_set_aside(|at| at > announced.at);
         if notice_since.is_none() && !excused {
-            // Without photos nobody can say how much of the period is missing, so this needs a reason that names the notice.
+            // Without photos nobody can say how much of the period is missing, so this needs a
+            // reason that names the notice.
             let evidence = self.evidence;
-            let reason = evidence.reasons.get(&LegalPeriod::Notice).ok_or(CourseRefusal::NoticeNotPosted)?;
+            let reason =
+                evidence.reasons.get(&LegalPeriod::Notice).ok_or(CourseRefusal::NoticeNotPosted)?;
             self.record_override(LegalPeriod::Notice, None, reason)?;
         }
         let opening = opening.ok_or(CourseRefusal::NoOpening)?;
         unless(opening.package == announced.package, CourseRefusal::OpeningDiffers("package"))?;
-        unless(self.next.roll.is_some_and(|roll| roll.digest == opening.roll), CourseRefusal::OpeningDiffers("roll"))?;
+        unless(
+            self.next.roll.is_some_and(|roll| roll.digest == opening.roll),
+            CourseRefusal::OpeningDiffers("roll"),
+        )?;
         unless(opening.rules == self.digest, CourseRefusal::OpeningDiffers("rules"))?;
         unless(opening.closes == announced.closes, CourseRefusal::OpeningDiffers("closing"))?;
         let most = self.extend_until_most(announced.closes);
@@ -81,11 +102,16 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Checks that the notice of the meeting has hung for the whole period, or as long as the chair planned with a reason.
+    /// Checks that the notice of the meeting has hung for the whole period, or as long as the chair
+    /// planned with a reason.
     ///
-    /// By itself the voting begins only if this was so at the announced time. A later beginning would take days from the voting,
-    /// so a person decides about it.
-    fn notice_has_hung(&mut self, announced: Announcement, since: i64) -> Result<(), CourseRefusal> {
+    /// By itself the voting begins only if this was so at the announced time. A later beginning
+    /// would take days from the voting, so a person decides about it.
+    fn notice_has_hung(
+        &mut self,
+        announced: Announcement,
+        since: i64,
+    ) -> Result<(), CourseRefusal> {
         let by = if self.act.by == Actor::Schedule { announced.opens } else { self.act.at };
         if self.next.notice_set_aside(|at| at == announced.at) {
             return unless(since <= by, CourseRefusal::NoticeNotPosted);
@@ -97,9 +123,12 @@ impl Step<'_> {
         self.wait_from(LegalPeriod::Notice, since, by, self.rules.notice_days.value)
     }
 
-    /// Checks that a late beginning leaves as many days as the rules ask for; with fewer, the chair needs a reason. Some hours that a
-    /// failure of the service cost need none.
-    fn lasts_as_announced(&mut self, Announcement { opens, closes, .. }: Announcement) -> Result<(), CourseRefusal> {
+    /// Checks that a late beginning leaves as many days as the rules ask for; with fewer, the chair
+    /// needs a reason. Some hours that a failure of the service cost need none.
+    fn lasts_as_announced(
+        &mut self,
+        Announcement { opens, closes, .. }: Announcement,
+    ) -> Result<(), CourseRefusal> {
         let window = self.rules.vote_window_days.value;
         let least = days(window.min).min(closes.saturating_sub(opens));
         let late = self.act.at.saturating_sub(opens);
@@ -107,7 +136,11 @@ impl Step<'_> {
         let failed = self.act.by == Actor::Schedule && late < DAY_MS;
         if left.saturating_add(HOUR_MS) < least && !failed {
             let refusal = CourseRefusal::VoteWindow { min: window.min, max: window.max };
-            self.set_aside(LegalPeriod::VoteWindow, Some(self.act.at.saturating_add(least)), refusal)?;
+            self.set_aside(
+                LegalPeriod::VoteWindow,
+                Some(self.act.at.saturating_add(least)),
+                refusal,
+            )?;
         }
         Ok(())
     }

@@ -1,4 +1,5 @@
-//! What legal periods are judged by, beside the action itself: where their notices hang, and why the chair does not wait.
+//! What legal periods are judged by, beside the action itself: where their notices hang, and why
+//! the chair does not wait.
 
 use std::collections::BTreeMap;
 
@@ -28,12 +29,21 @@ pub struct PeriodEvidence {
 }
 
 impl Course {
-    /// The periods that `act` would set aside if there was a reason for each, in the order in which they are judged. The refusal
-    /// if the action is not possible even then.
-    pub fn short_periods(&self, act: &Act, evidence: &PeriodEvidence, rules: &RuleSet) -> Result<Vec<Override>, CourseRefusal> {
+    /// The periods that `act` would set aside if there was a reason for each, in the order in which
+    /// they are judged. The refusal if the action is not possible even then.
+    pub fn short_periods(
+        &self,
+        act: &Act,
+        evidence: &PeriodEvidence,
+        rules: &RuleSet,
+    ) -> Result<Vec<Override>, CourseRefusal> {
         let reasons = LegalPeriod::ALL.map(|period| (period, "?".to_owned())).into();
         let act = Act { override_reason: None, ..act.clone() };
-        let next = self.apply_with(&act, &PeriodEvidence { notices: evidence.notices.clone(), reasons }, rules)?;
+        let next = self.apply_with(
+            &act,
+            &PeriodEvidence { notices: evidence.notices.clone(), reasons },
+            rules,
+        )?;
         Ok(next.overrides().get(self.overrides().len()..).unwrap_or_default().to_vec())
     }
 }

@@ -8,15 +8,20 @@ use yepiao_election::time::DAY_MS;
 use super::act::{Act, Action, Actor, CheckedPackage, Objections};
 use super::timetable::due;
 use super::{
-    Announcement, Course, CourseRefusal, Late, LegalPeriod, NoticeRecord, Override, PeriodEvidence, Phase, Publication,
-    VotingExtension,
+    Announcement, Course, CourseRefusal, Late, LegalPeriod, NoticeRecord, Override, PeriodEvidence,
+    Phase, Publication, VotingExtension,
 };
 use crate::role::Role;
 
 /// Characters of a reason.
 const REASON: usize = 1_000;
 
-pub(super) fn step(course: &Course, act: &Act, evidence: &PeriodEvidence, rules: &RuleSet) -> Result<Course, CourseRefusal> {
+pub(super) fn step(
+    course: &Course,
+    act: &Act,
+    evidence: &PeriodEvidence,
+    rules: &RuleSet,
+) -> Result<Course, CourseRefusal> {
     may(act, evidence)?;
     if act.at < course.last {
         return Err(CourseRefusal::ClockWentBack);
@@ -36,19 +41,30 @@ pub(super) fn step(course: &Course, act: &Act, evidence: &PeriodEvidence, rules:
     Ok(step.next)
 }
 
-/// Checks who may do what. Only the schedule and the chair change the state of a poll; tellers may also count.
+/// Checks who may do what. Only the schedule and the chair change the state of a poll; tellers may
+/// also count.
 fn may(act: &Act, evidence: &PeriodEvidence) -> Result<(), CourseRefusal> {
     let allowed = match act.by {
         Actor::Person(Role::Chair) => true,
         Actor::Person(Role::Teller) => matches!(act.action, Action::Count { .. }),
         Actor::Schedule => {
-            matches!(act.action, Action::Open { .. } | Action::Close | Action::Count { .. } | Action::MakeFinal { .. })
+            matches!(
+                act.action,
+                Action::Open { .. }
+                    | Action::Close
+                    | Action::Count { .. }
+                    | Action::MakeFinal { .. }
+            )
         }
         Actor::Person(_) => false,
     };
     // Only a person may set a period aside, because somebody has to answer for it.
     let gives_reasons = act.override_reason.is_some() || !evidence.reasons.is_empty();
-    if allowed && (!gives_reasons || act.by == Actor::Person(Role::Chair)) { Ok(()) } else { Err(CourseRefusal::WrongRole) }
+    if allowed && (!gives_reasons || act.by == Actor::Person(Role::Chair)) {
+        Ok(())
+    } else {
+        Err(CourseRefusal::WrongRole)
+    }
 }
 
 pub(super) struct Step<'a> {
@@ -73,9 +89,10 @@ impl Step<'_> {
                 self.next.phase = Phase::Nominating;
                 Ok(())
             }
-            (Action::PublishCandidates { candidates, count, undecided }, Phase::Nominating | Phase::CandidatesPublished) => {
-                self.publish_candidates(*candidates, *count, *undecided)
-            }
+            (
+                Action::PublishCandidates { candidates, count, undecided },
+                Phase::Nominating | Phase::CandidatesPublished,
+            ) => self.publish_candidates(*candidates, *count, *undecided),
             (
                 Action::Announce { package, frozen_roll, objections, opens, closes },
                 Phase::RollPublished | Phase::CandidatesPublished,
@@ -84,10 +101,13 @@ impl Step<'_> {
                 self.fits(package, *frozen_roll)?;
                 self.announce(package.digest, *opens, *closes)
             }
-            (Action::Open { opening, notice_since }, Phase::Announced) => self.open(opening.as_ref(), *notice_since),
+            (Action::Open { opening, notice_since }, Phase::Announced) => {
+                self.open(opening.as_ref(), *notice_since)
+            }
             (Action::Extend { until }, Phase::Open) => self.extend(*until),
             (Action::Close, Phase::Open) => {
-                // Never before the announced end, even if everybody has voted: the end is what was announced.
+                // Never before the announced end, even if everybody has voted: the end is what was
+                // announced.
                 let ends = self.next.ends().ok_or(CourseRefusal::WrongPhase(from))?;
                 unless(self.act.at >= ends, CourseRefusal::TooEarly)?;
                 self.next.phase = Phase::Closed;
@@ -103,15 +123,27 @@ impl Step<'_> {
             (Action::PublishResult { certificate }, Phase::Counted) => {
                 let counted = self.next.counted.ok_or(CourseRefusal::WrongPhase(from))?;
                 unless(counted.digest == *certificate, CourseRefusal::CertificateDiffers)?;
-                self.note_late(LegalPeriod::ResultPublish, counted.at, self.rules.result_publish_days.value);
+                self.note_late(
+                    LegalPeriod::ResultPublish,
+                    counted.at,
+                    self.rules.result_publish_days.value,
+                );
                 self.next.result = Some(Publication { digest: *certificate, at: self.act.at });
                 self.next.phase = Phase::Published;
                 Ok(())
             }
             (Action::MakeFinal { objections }, Phase::Published) => {
                 let result = self.next.result.ok_or(CourseRefusal::WrongPhase(from))?;
-                unless(objections.unanswered == 0, CourseRefusal::ObjectionsUnanswered(objections.unanswered))?;
-                self.wait(LegalPeriod::ResultComment, result.at, self.act.at, self.rules.result_comment_days.value)?;
+                unless(
+                    objections.unanswered == 0,
+                    CourseRefusal::ObjectionsUnanswered(objections.unanswered),
+                )?;
+                self.wait(
+                    LegalPeriod::ResultComment,
+                    result.at,
+                    self.act.at,
+                    self.rules.result_comment_days.value,
+                )?;
                 self.next.phase = Phase::Final;
                 Ok(())
             }
@@ -122,9 +154,10 @@ impl Step<'_> {
                 self.next.phase = Phase::Filed;
                 Ok(())
             }
-            (Action::GoBack { to, reason }, Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished) => {
-                self.go_back(*to, reason)
-            }
+            (
+                Action::GoBack { to, reason },
+                Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished,
+            ) => self.go_back(*to, reason),
             (Action::Cancel { reason }, phase) if phase < Phase::Counted => {
                 self.next.cancelled = Some(checked(reason)?);
                 // No later step will record since when the present notice hung.
@@ -142,7 +175,10 @@ impl Step<'_> {
 
     fn publish_roll(&mut self, roll: Digest, waiting_rows: u32) -> Result<(), CourseRefusal> {
         unless(waiting_rows == 0, CourseRefusal::RowsWaiting(waiting_rows))?;
-        unless(self.next.roll.is_none_or(|before| before.digest != roll), CourseRefusal::SameAsPublished)?;
+        unless(
+            self.next.roll.is_none_or(|before| before.digest != roll),
+            CourseRefusal::SameAsPublished,
+        )?;
         if self.next.phase == Phase::RollPublished {
             self.raise_version();
         }
@@ -155,7 +191,10 @@ impl Step<'_> {
 
     /// Checks that the roll's publication period is over and that no objection is open.
     fn roll_period_over(&mut self, objections: Objections) -> Result<(), CourseRefusal> {
-        unless(objections.unanswered == 0, CourseRefusal::ObjectionsUnanswered(objections.unanswered))?;
+        unless(
+            objections.unanswered == 0,
+            CourseRefusal::ObjectionsUnanswered(objections.unanswered),
+        )?;
         if self.next.phase == Phase::RollPublished {
             let roll = self.next.roll.ok_or(CourseRefusal::RollNotFrozen)?;
             self.wait(LegalPeriod::Roll, roll.at, self.act.at, self.rules.roll_publish_days.value)?;
@@ -163,10 +202,18 @@ impl Step<'_> {
         Ok(())
     }
 
-    fn publish_candidates(&mut self, candidates: Digest, count: u32, undecided: u32) -> Result<(), CourseRefusal> {
+    fn publish_candidates(
+        &mut self,
+        candidates: Digest,
+        count: u32,
+        undecided: u32,
+    ) -> Result<(), CourseRefusal> {
         unless(undecided == 0, CourseRefusal::NominationsUndecided(undecided))?;
         unless(count > 0, CourseRefusal::NoCandidates)?;
-        unless(self.next.candidates.is_none_or(|before| before.digest != candidates), CourseRefusal::SameAsPublished)?;
+        unless(
+            self.next.candidates.is_none_or(|before| before.digest != candidates),
+            CourseRefusal::SameAsPublished,
+        )?;
         if self.next.phase == Phase::CandidatesPublished {
             // A changed list starts again.
             self.raise_version();
@@ -177,9 +224,13 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Checks that the package has the frozen roll, the rules and the published candidates, and that the candidates were
-    /// published long enough.
-    fn fits(&mut self, package: &CheckedPackage, frozen_roll: Option<Digest>) -> Result<(), CourseRefusal> {
+    /// Checks that the package has the frozen roll, the rules and the published candidates, and
+    /// that the candidates were published long enough.
+    fn fits(
+        &mut self,
+        package: &CheckedPackage,
+        frozen_roll: Option<Digest>,
+    ) -> Result<(), CourseRefusal> {
         let frozen = frozen_roll.ok_or(CourseRefusal::RollNotFrozen)?;
         unless(
             self.next.roll.is_some_and(|roll| roll.digest == frozen && roll.digest == package.roll),
@@ -192,7 +243,12 @@ impl Step<'_> {
             (Some(_), None) => Err(CourseRefusal::NoElection),
             (Some(published), Some(candidates)) => {
                 unless(published.digest == candidates, CourseRefusal::CandidatesDiffer)?;
-                self.wait(LegalPeriod::Candidates, published.at, self.act.at, self.rules.candidate_publish_days.value)
+                self.wait(
+                    LegalPeriod::Candidates,
+                    published.at,
+                    self.act.at,
+                    self.rules.candidate_publish_days.value,
+                )
             }
         }
     }
@@ -206,7 +262,11 @@ impl Step<'_> {
         let lasts = closes.saturating_sub(opens);
         if lasts < days(window.min) || lasts > days(window.max) {
             let due = Some(opens.saturating_add(days(window.min)));
-            self.set_aside(LegalPeriod::VoteWindow, due, CourseRefusal::VoteWindow { min: window.min, max: window.max })?;
+            self.set_aside(
+                LegalPeriod::VoteWindow,
+                due,
+                CourseRefusal::VoteWindow { min: window.min, max: window.max },
+            )?;
         }
         self.next.announced = Some(Announcement { package, at: self.act.at, opens, closes });
         self.next.phase = Phase::Announced;
@@ -230,7 +290,8 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Returns to an earlier state. This starts a new version: lists are published again for their whole period.
+    /// Returns to an earlier state. This starts a new version: lists are published again for their
+    /// whole period.
     fn go_back(&mut self, to: Phase, reason: &str) -> Result<(), CourseRefusal> {
         checked(reason)?;
         unless(to < self.next.phase, CourseRefusal::NotEarlier)?;
@@ -253,13 +314,21 @@ impl Step<'_> {
         self.next.version = self.next.version.saturating_add(1);
     }
 
-    /// Checks that a period is over at `at`, or is set aside with a reason. It began with the publication, or when its notice hung at
-    /// the last of its places.
-    fn wait(&mut self, period: LegalPeriod, published: i64, at: i64, length: Period) -> Result<(), CourseRefusal> {
+    /// Checks that a period is over at `at`, or is set aside with a reason. It began with the
+    /// publication, or when its notice hung at the last of its places.
+    fn wait(
+        &mut self,
+        period: LegalPeriod,
+        published: i64,
+        at: i64,
+        length: Period,
+    ) -> Result<(), CourseRefusal> {
         let evidence = self.evidence;
         match evidence.notices.get(&period) {
             None => self.wait_from(period, published, at, length),
-            Some(NoticeRecord::Incomplete) => self.set_aside(period, None, CourseRefusal::NoticeNotPosted),
+            Some(NoticeRecord::Incomplete) => {
+                self.set_aside(period, None, CourseRefusal::NoticeNotPosted)
+            }
             Some(NoticeRecord::HangsSince(since)) => {
                 if *since > published {
                     self.next.began.insert(period, *since);
@@ -269,7 +338,13 @@ impl Step<'_> {
         }
     }
 
-    pub(super) fn wait_from(&mut self, period: LegalPeriod, start: i64, at: i64, length: Period) -> Result<(), CourseRefusal> {
+    pub(super) fn wait_from(
+        &mut self,
+        period: LegalPeriod,
+        start: i64,
+        at: i64,
+        length: Period,
+    ) -> Result<(), CourseRefusal> {
         let (due, refusal) = match due(&self.rules.calendar.value, start, length) {
             Ok((last_day, due)) => (Some(due), CourseRefusal::PeriodRuns { period, last_day }),
             // Without the holidays of a year nobody can say whether the period is over.
@@ -278,7 +353,8 @@ impl Step<'_> {
         if due.is_some_and(|due| at >= due) { Ok(()) } else { self.set_aside(period, due, refusal) }
     }
 
-    /// Sets a period aside with the reason that names it, or with the act's own reason if that has set nothing else aside.
+    /// Sets a period aside with the reason that names it, or with the act's own reason if that has
+    /// set nothing else aside.
     pub(super) fn set_aside(
         &mut self,
         period: LegalPeriod,
@@ -298,14 +374,24 @@ impl Step<'_> {
         self.record_override(period, due, reason)
     }
 
-    pub(super) fn record_override(&mut self, period: LegalPeriod, due: Option<i64>, reason: &str) -> Result<(), CourseRefusal> {
-        self.next.overrides.push(Override { period, due, at: self.act.at, reason: checked(reason)? });
+    pub(super) fn record_override(
+        &mut self,
+        period: LegalPeriod,
+        due: Option<i64>,
+        reason: &str,
+    ) -> Result<(), CourseRefusal> {
+        self.next.overrides.push(Override {
+            period,
+            due,
+            at: self.act.at,
+            reason: checked(reason)?,
+        });
         Ok(())
     }
 
-    /// Records a missed time limit; it does not block the action. Without the holidays of a year nobody can say when the limit
-    /// was, and a period that ends on a rest day is longer than it looks. Nothing is recorded then, and the periods of the poll
-    /// name the year.
+    /// Records a missed time limit; it does not block the action. Without the holidays of a year
+    /// nobody can say when the limit was, and a period that ends on a rest day is longer than it
+    /// looks. Nothing is recorded then, and the periods of the poll name the year.
     fn note_late(&mut self, period: LegalPeriod, start: i64, length: Period) {
         let Ok((_, due)) = due(&self.rules.calendar.value, start, length) else { return };
         if self.act.at >= due {

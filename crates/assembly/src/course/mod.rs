@@ -1,14 +1,16 @@
 //! The course of a poll: its states, the transitions between them, and the legal periods.
 //!
-//! Why a pure function: [`Course::apply`] takes who acts, when and with which evidence, and returns the next course or one
-//! refusal with its code. It has no clock and reads nothing else, so the same rules decide in the service, in a test and in
-//! court. The evidence for an action is a value that can only be made from the checked document ([`CheckedPackage`],
-//! [`OpeningSummary`]).
+//! Why a pure function: [`Course::apply`] takes who acts, when and with which evidence, and returns
+//! the next course or one refusal with its code. It has no clock and reads nothing else, so the
+//! same rules decide in the service, in a test and in court. The evidence for an action is a value
+//! that can only be made from the checked document ([`CheckedPackage`], [`OpeningSummary`]).
 //!
-//! Legal periods are local days of the rule set (民法典 200-204, [`yepiao_election::rules::Calendar`]). Before the end of a period
-//! the chair may continue only with a reason for this period, which is public ([`Course::overrides`]). A period whose notice
-//! hangs on boards begins when it hangs at the last of them ([`PeriodEvidence`]). An action after its time limit is not refused,
-//! because then it could never be done: it is recorded as late ([`Course::late`]).
+//! Legal periods are local days of the rule set (民法典 200-204,
+//! [`yepiao_election::rules::Calendar`]). Before the end of a period the chair may continue only
+//! with a reason for this period, which is public ([`Course::overrides`]). A period whose notice
+//! hangs on boards begins when it hangs at the last of them ([`PeriodEvidence`]). An action after
+//! its time limit is not refused, because then it could never be done: it is recorded as late
+//! ([`Course::late`]).
 
 mod act;
 mod beginning;
@@ -94,7 +96,8 @@ pub enum LegalPeriod {
 pub struct Override {
     /// Which.
     pub period: LegalPeriod,
-    /// When it would have ended, UTC milliseconds; `None` if the rule set has no holidays of that year, so that nobody can say.
+    /// When it would have ended, UTC milliseconds; `None` if the rule set has no holidays of that
+    /// year, so that nobody can say.
     pub due: Option<i64>,
     /// When it was set aside.
     pub at: i64,
@@ -133,16 +136,23 @@ pub struct Course {
     overrides: Vec<Override>,
     late: Vec<Late>,
     cancelled: Option<String>,
-    /// When periods began whose notices were hung after the publication, UTC milliseconds. Kept when a step has judged them.
-    /// Also when a voting began that the chair opened late.
+    /// When periods began whose notices were hung after the publication, UTC milliseconds. Kept
+    /// when a step has judged them. Also when a voting began that the chair opened late.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     began: BTreeMap<LegalPeriod, i64>,
 }
 
 impl LegalPeriod {
     /// All of them.
-    pub const ALL: [Self; 7] =
-        [Self::Roll, Self::Candidates, Self::Notice, Self::VoteWindow, Self::ResultPublish, Self::ResultComment, Self::Filing];
+    pub const ALL: [Self; 7] = [
+        Self::Roll,
+        Self::Candidates,
+        Self::Notice,
+        Self::VoteWindow,
+        Self::ResultPublish,
+        Self::ResultComment,
+        Self::Filing,
+    ];
 }
 
 impl Course {
@@ -168,13 +178,20 @@ impl Course {
         }
     }
 
-    /// Performs `act`: returns the next course, or the refusal. The act's own reason sets one period aside and no other.
+    /// Performs `act`: returns the next course, or the refusal. The act's own reason sets one
+    /// period aside and no other.
     pub fn apply(&self, act: &Act, rules: &RuleSet) -> Result<Self, CourseRefusal> {
         self.apply_with(act, &PeriodEvidence::default(), rules)
     }
 
-    /// The same, with the notices of the periods and a reason for each period that is not waited for.
-    pub fn apply_with(&self, act: &Act, evidence: &PeriodEvidence, rules: &RuleSet) -> Result<Self, CourseRefusal> {
+    /// The same, with the notices of the periods and a reason for each period that is not waited
+    /// for.
+    pub fn apply_with(
+        &self,
+        act: &Act,
+        evidence: &PeriodEvidence,
+        rules: &RuleSet,
+    ) -> Result<Self, CourseRefusal> {
         guard::step(self, act, evidence, rules)
     }
 
@@ -193,7 +210,8 @@ impl Course {
         self.rules
     }
 
-    /// The same course with a corrected roll: single units were corrected after its publication. Its period goes on.
+    /// The same course with a corrected roll: single units were corrected after its publication.
+    /// Its period goes on.
     pub fn with_corrected_roll(self, digest: Digest) -> Self {
         Self { roll: self.roll.map(|published| Publication { digest, ..published }), ..self }
     }
@@ -223,18 +241,26 @@ impl Course {
         self.extended
     }
 
-    /// The beginning of the voting, UTC milliseconds: as announced, unless the chair began it later.
+    /// The beginning of the voting, UTC milliseconds: as announced, unless the chair began it
+    /// later.
     #[doc(hidden)]
     pub fn begins(&self) -> Option<i64> {
-        self.began.get(&LegalPeriod::VoteWindow).copied().or(self.announced.map(|announced| announced.opens))
+        self.began
+            .get(&LegalPeriod::VoteWindow)
+            .copied()
+            .or(self.announced.map(|announced| announced.opens))
     }
 
-    /// The end of the voting, extended or not, UTC milliseconds: from this moment on it is too late.
+    /// The end of the voting, extended or not, UTC milliseconds: from this moment on it is too
+    /// late.
     pub fn ends(&self) -> Option<i64> {
-        self.extended.map(|extended| extended.until).or(self.announced.map(|announced| announced.closes))
+        self.extended
+            .map(|extended| extended.until)
+            .or(self.announced.map(|announced| announced.closes))
     }
 
-    /// The latest end that the opening allows by extension, UTC milliseconds; `None` if it allows none.
+    /// The latest end that the opening allows by extension, UTC milliseconds; `None` if it allows
+    /// none.
     pub const fn latest_end(&self) -> Option<i64> {
         self.extend_until
     }
@@ -254,7 +280,8 @@ impl Course {
         &self.late
     }
 
-    /// Judges the filing by when its papers reached the office, not by when the answer was recorded.
+    /// Judges the filing by when its papers reached the office, not by when the answer was
+    /// recorded.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub fn date_filing(&mut self, handed_in: i64) {

@@ -1,8 +1,8 @@
 //! Lists everything that blocks an action on a poll, not only the first refusal.
 //!
-//! How: the action is tried on a copy. Each refusal is noted and its cause removed there (an objection answered, a period
-//! waited for), and the action is tried again. Why: the list comes from the same conditions that decide about the real action,
-//! so the two cannot disagree.
+//! How: the action is tried on a copy. Each refusal is noted and its cause removed there (an
+//! objection answered, a period waited for), and the action is tried again. Why: the list comes
+//! from the same conditions that decide about the real action, so the two cannot disagree.
 
 use yepiao_election::rules::RuleSet;
 use yepiao_election::time::DAY_MS;
@@ -29,8 +29,9 @@ pub struct Obstacle {
 pub struct Outlook {
     /// The current obstacles.
     pub obstacles: Vec<Obstacle>,
-    /// The action at its earliest possible time, if all obstacles that do not end by themselves were removed now. For an
-    /// announcement also the earliest beginning and end of the voting. `None` if nobody can say when.
+    /// The action at its earliest possible time, if all obstacles that do not end by themselves
+    /// were removed now. For an announcement also the earliest beginning and end of the voting.
+    /// `None` if nobody can say when.
     pub earliest: Option<Act>,
 }
 
@@ -52,10 +53,15 @@ impl Course {
             };
             let before = act.at;
             let gone = self.take_away(&mut act, refusal, rules);
-            // Impossible days in an announcement are for its author to correct, so they are not listed.
+            // Impossible days in an announcement are for its author to correct, so they are not
+            // listed.
             if !(gone && matches!(act.action, Action::Announce { .. }) && is_about_days(refusal)) {
                 let until = (act.at > before).then_some(act.at);
-                obstacles.push(Obstacle { refusal, until, can_be_set_aside: refusal.is_about_a_period() });
+                obstacles.push(Obstacle {
+                    refusal,
+                    until,
+                    can_be_set_aside: refusal.is_about_a_period(),
+                });
             }
             if !gone {
                 break;
@@ -68,21 +74,33 @@ impl Course {
     fn take_away(&self, act: &mut Act, refusal: CourseRefusal, rules: &RuleSet) -> bool {
         let set = rules.rules();
         match (refusal, &mut act.action) {
-            (CourseRefusal::RowsWaiting(_), Action::PublishRoll { waiting_rows, .. }) => *waiting_rows = 0,
+            (CourseRefusal::RowsWaiting(_), Action::PublishRoll { waiting_rows, .. }) => {
+                *waiting_rows = 0;
+            }
             (
                 CourseRefusal::ObjectionsUnanswered(_),
-                Action::OpenNomination { objections } | Action::Announce { objections, .. } | Action::MakeFinal { objections },
+                Action::OpenNomination { objections }
+                | Action::Announce { objections, .. }
+                | Action::MakeFinal { objections },
             ) => objections.unanswered = 0,
-            (CourseRefusal::NominationsUndecided(_), Action::PublishCandidates { undecided, .. }) => *undecided = 0,
+            (
+                CourseRefusal::NominationsUndecided(_),
+                Action::PublishCandidates { undecided, .. },
+            ) => *undecided = 0,
             (CourseRefusal::NoCandidates, Action::PublishCandidates { count, .. }) => *count = 1,
-            (CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day }, Action::Announce { opens, .. }) => {
+            (
+                CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day },
+                Action::Announce { opens, .. },
+            ) => {
                 let Ok(end) = set.calendar.value.end_of(last_day) else { return false };
                 *opens = end;
             }
             (CourseRefusal::VoteWindow { min, .. }, Action::Announce { opens, closes, .. }) => {
                 *closes = opens.saturating_add(i64::from(min).saturating_mul(DAY_MS));
             }
-            (CourseRefusal::EndsBeforeBeginning, Action::Announce { opens, closes, .. }) => *closes = opens.saturating_add(1),
+            (CourseRefusal::EndsBeforeBeginning, Action::Announce { opens, closes, .. }) => {
+                *closes = opens.saturating_add(1);
+            }
             (CourseRefusal::TooLate, Action::Announce { opens, .. }) => *opens = act.at,
             // By itself the voting begins at its time or not at all.
             (CourseRefusal::PeriodRuns { .. }, Action::Open { .. }) => return false,

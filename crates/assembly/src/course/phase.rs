@@ -50,7 +50,8 @@ impl Phase {
         Self::Cancelled,
     ];
 
-    /// The `state` in the poll's public log, for states after its `open` (protocol.md Part I section 5).
+    /// The `state` in the poll's public log, for states after its `open` (protocol.md Part I
+    /// section 5).
     pub const fn logged(self) -> Option<State> {
         match self {
             Self::Closed => Some(State::Closed),
@@ -59,9 +60,12 @@ impl Phase {
             Self::Final => Some(State::Final),
             Self::Filed => Some(State::Filed),
             Self::Cancelled => Some(State::Cancelled),
-            Self::Draft | Self::RollPublished | Self::Nominating | Self::CandidatesPublished | Self::Announced | Self::Open => {
-                None
-            }
+            Self::Draft
+            | Self::RollPublished
+            | Self::Nominating
+            | Self::CandidatesPublished
+            | Self::Announced
+            | Self::Open => None,
         }
     }
 

@@ -45,7 +45,8 @@ pub enum CourseRefusal {
         /// Its last day; it ends at 24:00 local time.
         last_day: Date,
     },
-    /// The voting would be shorter or longer than the rule set allows. May be set aside with a reason.
+    /// The voting would be shorter or longer than the rule set allows. May be set aside with a
+    /// reason.
     VoteWindow {
         /// Days at least.
         min: u16,
@@ -115,9 +116,16 @@ impl LegalPeriod {
 }
 
 impl CourseRefusal {
-    /// Whether a legal period is the reason, so that the chair may go on with a public reason for this period.
+    /// Whether a legal period is the reason, so that the chair may go on with a public reason for
+    /// this period.
     pub const fn is_about_a_period(&self) -> bool {
-        matches!(self, Self::PeriodRuns { .. } | Self::VoteWindow { .. } | Self::NoticeNotPosted | Self::Calendar(_))
+        matches!(
+            self,
+            Self::PeriodRuns { .. }
+                | Self::VoteWindow { .. }
+                | Self::NoticeNotPosted
+                | Self::Calendar(_)
+        )
     }
 
     /// The stable code.
@@ -166,10 +174,14 @@ impl CourseRefusal {
     fn both(&self) -> Text<String> {
         let plain = |chinese: &str, english: &str| [chinese.to_owned(), english.to_owned()];
         match self {
-            Self::WrongRole => plain("您的身份不能做这一步，请找组长。", "Your office may not do this; ask the chair."),
-            Self::ClockWentBack => {
-                plain("时间早于上一步，请检查服务器的时钟。", "This is before the last step; check the server's clock.")
-            }
+            Self::WrongRole => plain(
+                "您的身份不能做这一步，请找组长。",
+                "Your office may not do this; ask the chair.",
+            ),
+            Self::ClockWentBack => plain(
+                "时间早于上一步，请检查服务器的时钟。",
+                "This is before the last step; check the server's clock.",
+            ),
             Self::OtherRules => plain(
                 "规则已在名册公示时确定，不能更换；要换，请退回草稿重新公示名册。",
                 "The rules were fixed when the roll was published; to change them, go back to the draft.",
@@ -181,10 +193,13 @@ impl CourseRefusal {
                     format!("Not possible while the poll is at: {english}. Look at its next step."),
                 ]
             }
-            Self::RowsWaiting(rows) => {
-                [format!("名册还有 {rows} 行待核实，请先处理。"), format!("{rows} rows of the roll wait for a decision.")]
+            Self::RowsWaiting(rows) => [
+                format!("名册还有 {rows} 行待核实，请先处理。"),
+                format!("{rows} rows of the roll wait for a decision."),
+            ],
+            Self::SameAsPublished => {
+                plain("与已公示的内容相同，不用重新公示。", "The same is published already.")
             }
-            Self::SameAsPublished => plain("与已公示的内容相同，不用重新公示。", "The same is published already."),
             Self::ObjectionsUnanswered(count) => [
                 format!("还有 {count} 条异议没有答复，请先答复。"),
                 format!("{count} objections have no answer; answer them first."),
@@ -197,10 +212,13 @@ impl CourseRefusal {
                 format!("还有 {count} 份报名没有审核完，请先审核。"),
                 format!("{count} nominations are not decided; review them first."),
             ],
-            Self::RollNotFrozen => plain("名册还没有公示；请先公示名册。", "The roll is not frozen; publish it first."),
-            Self::RollDiffers => {
-                plain("锁定的名册与公示的名册不同，请重新公示。", "The roll is not the one that was published; publish it again.")
+            Self::RollNotFrozen => {
+                plain("名册还没有公示；请先公示名册。", "The roll is not frozen; publish it first.")
             }
+            Self::RollDiffers => plain(
+                "锁定的名册与公示的名册不同，请重新公示。",
+                "The roll is not the one that was published; publish it again.",
+            ),
             Self::CandidatesDiffer => plain(
                 "候选人或其次序与公示的不同，请重新公示。",
                 "The candidates are not those that were published; publish them again.",
@@ -225,22 +243,34 @@ impl CourseRefusal {
             }
             Self::VoteWindow { min, max } => [
                 format!("投票期应为 {min} 到 {max} 天。不同的须写明理由，理由会公开。"),
-                format!("The voting lasts {min} to {max} days, unless a reason is given that becomes public."),
+                format!(
+                    "The voting lasts {min} to {max} days, unless a reason is given that becomes public."
+                ),
             ],
-            Self::EndsBeforeBeginning => plain("截止时间要晚于开始时间。", "The voting must end after it begins."),
+            Self::EndsBeforeBeginning => {
+                plain("截止时间要晚于开始时间。", "The voting must end after it begins.")
+            }
             Self::TooEarly => plain("时间还没有到。", "It is not time yet."),
             Self::TooLate => plain("时间已经过了。", "It is too late."),
             Self::NoOpening => plain(
                 "还没有“全部锁定”；请在“受托人与开票准备”里做完剩下的步骤。",
                 "The preparations are not locked yet; finish the remaining steps under “Trustees and slips”.",
             ),
-            Self::OpeningDiffers(_) => {
-                plain("投票开始前准备的内容与公告不同。", "What is prepared for opening is not what was announced.")
-            }
-            Self::NoticeNotPosted => plain("会议公告还没有张贴记录。", "The notice of the meeting is not recorded as posted."),
+            Self::OpeningDiffers(_) => plain(
+                "投票开始前准备的内容与公告不同。",
+                "What is prepared for opening is not what was announced.",
+            ),
+            Self::NoticeNotPosted => plain(
+                "会议公告还没有张贴记录。",
+                "The notice of the meeting is not recorded as posted.",
+            ),
             Self::NoExtension => plain("规则不允许延期。", "The rules allow no extension."),
-            Self::ExtendedBefore => plain("已经延期过一次，不能再延。", "It was extended once already."),
-            Self::ExtensionTooLong => plain("延期太长，或没有延后。", "The extension is too long, or none."),
+            Self::ExtendedBefore => {
+                plain("已经延期过一次，不能再延。", "It was extended once already.")
+            }
+            Self::ExtensionTooLong => {
+                plain("延期太长，或没有延后。", "The extension is too long, or none.")
+            }
             Self::SheetMissing => plain(
                 "纸质选票的计票单还没有登记；请两名计票人先录完。",
                 "The sheet of the paper ballots is missing; two tellers enter and seal it first.",
@@ -253,7 +283,9 @@ impl CourseRefusal {
                 "公布的结果与计票结果不同；请重新读取结果再公布。",
                 "This is not the result that was counted; read the result again.",
             ),
-            Self::NotEarlier => plain("只能退回到更早的阶段。", "One can only go back to an earlier state."),
+            Self::NotEarlier => {
+                plain("只能退回到更早的阶段。", "One can only go back to an earlier state.")
+            }
             Self::ReasonMissing => plain("请写明理由。", "A reason is needed."),
             Self::Reason(fault) => {
                 let [chinese, english] = fault.words();
@@ -262,7 +294,9 @@ impl CourseRefusal {
             Self::Calendar(fault @ CalendarFault::NoTable(_)) => {
                 let [chinese, english] = fault.words();
                 [
-                    format!("{chinese}已经定了规则的表决用不上，由组长写明理由后继续，理由会公开。"),
+                    format!(
+                        "{chinese}已经定了规则的表决用不上，由组长写明理由后继续，理由会公开。"
+                    ),
                     format!(
                         "{english} A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public."
                     ),

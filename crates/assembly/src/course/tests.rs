@@ -1,4 +1,5 @@
-//! The life of a poll of 2026 under the national rules, every way that is no way, and every guard taken away.
+//! The life of a poll of 2026 under the national rules, every way that is no way, and every guard
+//! taken away.
 
 mod beginning;
 mod outlook;
@@ -37,7 +38,8 @@ fn package(candidates: Option<&str>) -> CheckedPackage {
     }
 }
 
-// Monday 2 March: the roll. 16 March: nominations. 23 March: candidates. 1 April: the notice. 20 April to 10 May: the voting.
+// Monday 2 March: the roll. 16 March: nominations. 23 March: candidates. 1 April: the notice. 20
+// April to 10 May: the voting.
 const OPENS: &str = "04-20";
 const CLOSES: &str = "05-10";
 
@@ -93,7 +95,10 @@ fn straight() -> Vec<(Act, Phase)> {
         (chair(day(OPENS), open()), Phase::Open),
         (chair(day(CLOSES), Action::Close), Phase::Closed),
         (chair(day("05-11"), count()), Phase::Counted),
-        (chair(day("05-12"), Action::PublishResult { certificate: digest("certificate") }), Phase::Published),
+        (
+            chair(day("05-12"), Action::PublishResult { certificate: digest("certificate") }),
+            Phase::Published,
+        ),
         (chair(day("05-25"), Action::MakeFinal { objections }), Phase::Final),
         (chair(day("05-26"), Action::File), Phase::Filed),
     ]
@@ -107,7 +112,9 @@ fn refused(course: &Course, act: &Act) -> CourseRefusal {
 fn at(phase: Phase) -> Course {
     let mut course = Course::draft(day("03-01"));
     if phase == Phase::Cancelled {
-        return course.apply(&chair(day("03-02"), Action::Cancel { reason: "重做".into() }), &rules()).unwrap();
+        return course
+            .apply(&chair(day("03-02"), Action::Cancel { reason: "重做".into() }), &rules())
+            .unwrap();
     }
     for (act, _) in straight() {
         if course.phase() == phase {
@@ -135,21 +142,26 @@ fn an_election_goes_from_draft_to_filed() {
 
 #[test]
 fn a_poll_without_an_election_skips_the_candidates() {
-    let course = at(Phase::RollPublished).apply(&chair(day("03-16"), announce(None)), &rules()).unwrap();
+    let course =
+        at(Phase::RollPublished).apply(&chair(day("03-16"), announce(None)), &rules()).unwrap();
     assert_eq!(course.phase(), Phase::Announced);
     // But an election cannot skip them, nor can candidates be forgotten.
     assert_eq!(
         refused(&at(Phase::RollPublished), &chair(day("03-16"), announce(Some("candidates")))),
         CourseRefusal::NotNominated
     );
-    assert_eq!(refused(&at(Phase::CandidatesPublished), &chair(day("04-01"), announce(None))), CourseRefusal::NoElection);
+    assert_eq!(
+        refused(&at(Phase::CandidatesPublished), &chair(day("04-01"), announce(None))),
+        CourseRefusal::NoElection
+    );
 }
 
 #[test]
 fn all_pairs_of_state_and_action() {
     use Phase::*;
-    // In the order of the columns: publish roll, nominate, publish candidates, announce, open, extend, close, count, publish result,
-    // make final, file, back to draft, back to the roll, back to nominating, cancel. A dot is refused as `wrong_state`.
+    // In the order of the columns: publish roll, nominate, publish candidates, announce, open,
+    // extend, close, count, publish result, make final, file, back to draft, back to the roll, back
+    // to nominating, cancel. A dot is refused as `wrong_state`.
     let expected: [(Phase, &str); 12] = [
         (Draft, "r............ .x"),
         (RollPublished, "rn.a.......d. .x"),
@@ -171,7 +183,11 @@ fn all_pairs_of_state_and_action() {
         let last = course.last.max(day("03-02"));
         // Other lists than those published, so that they are not the same.
         let candidates = if phase == Nominating { "candidates" } else { "changed" };
-        let roll = if phase == Draft { publish_roll() } else { Action::PublishRoll { roll: digest("new"), waiting_rows: 0 } };
+        let roll = if phase == Draft {
+            publish_roll()
+        } else {
+            Action::PublishRoll { roll: digest("new"), waiting_rows: 0 }
+        };
         let to_announce = announce(course.candidates().map(|_| "candidates"));
         let actions = [
             (last, roll),
@@ -196,8 +212,11 @@ fn all_pairs_of_state_and_action() {
             let act = chair(at, action);
             let next = course.apply(&act, &rules()).map(|next| next.phase());
             let wanted = match (letter, &act.action) {
-                // Going back is possible from these states, only not to a state that is not earlier.
-                ('.', Action::GoBack { .. }) if matches!(phase, RollPublished | Nominating | CandidatesPublished) => {
+                // Going back is possible from these states, only not to a state that is not
+                // earlier.
+                ('.', Action::GoBack { .. })
+                    if matches!(phase, RollPublished | Nominating | CandidatesPublished) =>
+                {
                     Err(CourseRefusal::NotEarlier)
                 }
                 ('.', _) => Err(CourseRefusal::WrongPhase(phase)),
@@ -225,17 +244,26 @@ fn only_the_chair_and_time_move_a_poll() {
         let before = straight()
             .into_iter()
             .take(index)
-            .fold(Course::draft(day("03-01")), |course, (act, _)| course.apply(&act, &rules()).unwrap());
+            .fold(Course::draft(day("03-01")), |course, (act, _)| {
+                course.apply(&act, &rules()).unwrap()
+            });
         for role in Role::ALL {
             let other = Act { by: Actor::Person(role), ..act.clone() };
-            let may = role == Role::Chair || role == Role::Teller && matches!(act.action, Action::Count { .. });
+            let may = role == Role::Chair
+                || role == Role::Teller && matches!(act.action, Action::Count { .. });
             assert_eq!(before.apply(&other, &rules()).is_ok(), may, "{role:?} {act:?}");
         }
         let by_time = before.apply(&Act { by: Actor::Schedule, ..act.clone() }, &rules());
-        let timed = matches!(act.action, Action::Open { .. } | Action::Close | Action::Count { .. } | Action::MakeFinal { .. });
+        let timed = matches!(
+            act.action,
+            Action::Open { .. } | Action::Close | Action::Count { .. } | Action::MakeFinal { .. }
+        );
         assert_eq!(by_time.is_ok(), timed, "{act:?}");
     }
-    let cancel = Act { by: Actor::Person(Role::Operator), ..chair(day("03-02"), Action::Cancel { reason: "x".into() }) };
+    let cancel = Act {
+        by: Actor::Person(Role::Operator),
+        ..chair(day("03-02"), Action::Cancel { reason: "x".into() })
+    };
     assert_eq!(refused(&Course::draft(day("03-01")), &cancel), CourseRefusal::WrongRole);
 }
 
@@ -246,17 +274,36 @@ fn periods_end_at_midnight_of_their_last_day() {
     let act = |at| chair(at, Action::OpenNomination { objections: Objections::default() });
     let course = at(Phase::RollPublished);
     let last_day = "2026-03-09".parse().unwrap();
-    assert_eq!(refused(&course, &act(midnight - 1)), CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, last_day });
+    assert_eq!(
+        refused(&course, &act(midnight - 1)),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, last_day }
+    );
     assert!(course.apply(&act(midnight), &rules()).is_ok());
 
-    // The notice of 1 April: fifteen days end on Thursday the 16th; the 17th is the first day of voting.
+    // The notice of 1 April: fifteen days end on Thursday the 16th; the 17th is the first day of
+    // voting.
     let course = at(Phase::CandidatesPublished);
     let announce = |opens: i64| {
-        let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates")) else { panic!() };
-        chair(day("04-01"), Action::Announce { package, frozen_roll, objections, opens, closes: opens + 10 * DAY_MS })
+        let Action::Announce { package, frozen_roll, objections, .. } =
+            announce(Some("candidates"))
+        else {
+            panic!()
+        };
+        chair(
+            day("04-01"),
+            Action::Announce {
+                package,
+                frozen_roll,
+                objections,
+                opens,
+                closes: opens + 10 * DAY_MS,
+            },
+        )
     };
     let first = day("04-16") + 14 * HOUR_MS;
-    let CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day } = refused(&course, &announce(first - 1)) else {
+    let CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day } =
+        refused(&course, &announce(first - 1))
+    else {
         panic!()
     };
     assert_eq!(last_day.to_string(), "2026-04-16");
@@ -265,23 +312,38 @@ fn periods_end_at_midnight_of_their_last_day() {
 
 #[test]
 fn a_changed_list_is_published_for_its_whole_period_again() {
-    let course = at(Phase::CandidatesPublished).apply(&chair(day("03-30"), publish_candidates("changed")), &rules()).unwrap();
+    let course = at(Phase::CandidatesPublished)
+        .apply(&chair(day("03-30"), publish_candidates("changed")), &rules())
+        .unwrap();
     assert_eq!(course.version(), 2);
     let act = chair(day("04-01"), announce(Some("changed")));
-    assert!(matches!(refused(&course, &act), CourseRefusal::PeriodRuns { period: LegalPeriod::Candidates, .. }));
+    assert!(matches!(
+        refused(&course, &act),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Candidates, .. }
+    ));
     // Nor does the old list come through behind it.
-    assert_eq!(refused(&course, &chair(day("04-07"), announce(Some("candidates")))), CourseRefusal::CandidatesDiffer);
+    assert_eq!(
+        refused(&course, &chair(day("04-07"), announce(Some("candidates")))),
+        CourseRefusal::CandidatesDiffer
+    );
 
     let corrected = Action::PublishRoll { roll: digest("corrected"), waiting_rows: 0 };
     let course = at(Phase::RollPublished).apply(&chair(day("03-12"), corrected), &rules()).unwrap();
     let act = chair(day("03-16"), Action::OpenNomination { objections: Objections::default() });
-    assert!(matches!(refused(&course, &act), CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, .. }));
+    assert!(matches!(
+        refused(&course, &act),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, .. }
+    ));
 
     let back = |to| chair(day("03-24"), Action::GoBack { to, reason: "漏了 3 栋".into() });
-    let course = at(Phase::CandidatesPublished).apply(&back(Phase::RollPublished), &rules()).unwrap();
+    let course =
+        at(Phase::CandidatesPublished).apply(&back(Phase::RollPublished), &rules()).unwrap();
     assert_eq!((course.version(), course.candidates()), (2, None));
     let act = chair(day("03-30"), Action::OpenNomination { objections: Objections::default() });
-    assert!(matches!(refused(&course, &act), CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, .. }));
+    assert!(matches!(
+        refused(&course, &act),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, .. }
+    ));
     let course = at(Phase::CandidatesPublished).apply(&back(Phase::Draft), &rules()).unwrap();
     assert_eq!((course.roll(), course.rules()), (None, None));
 }
@@ -290,7 +352,10 @@ fn a_changed_list_is_published_for_its_whole_period_again() {
 fn every_guard_stands() {
     let objections = Objections { unanswered: 2 };
     let unanswered = CourseRefusal::ObjectionsUnanswered(2);
-    let Action::Announce { package, frozen_roll, opens, closes, .. } = announce(Some("candidates")) else { panic!() };
+    let Action::Announce { package, frozen_roll, opens, closes, .. } = announce(Some("candidates"))
+    else {
+        panic!()
+    };
     let announced = |package, frozen_roll, opens, closes| {
         let objections = Objections::default();
         chair(day("04-01"), Action::Announce { package, frozen_roll, objections, opens, closes })
@@ -301,10 +366,17 @@ fn every_guard_stands() {
         chair(day(OPENS), Action::Open { opening: Some(opening), notice_since: Some(day("04-02")) })
     };
     let counting = |sheet_logged, audit_passed| {
-        chair(day("05-11"), Action::Count { sheet_logged, audit_passed, certificate: digest("certificate") })
+        chair(
+            day("05-11"),
+            Action::Count { sheet_logged, audit_passed, certificate: digest("certificate") },
+        )
     };
     let window = CourseRefusal::VoteWindow { min: 5, max: 60 };
-    let publish = |count, undecided| Action::PublishCandidates { candidates: digest("candidates"), count, undecided };
+    let publish = |count, undecided| Action::PublishCandidates {
+        candidates: digest("candidates"),
+        count,
+        undecided,
+    };
     for (phase, act, refusal) in [
         (
             Phase::Draft,
@@ -312,31 +384,80 @@ fn every_guard_stands() {
             CourseRefusal::RowsWaiting(4),
         ),
         (Phase::RollPublished, chair(day("03-16"), publish_roll()), CourseRefusal::SameAsPublished),
-        (Phase::RollPublished, chair(day("03-16"), Action::OpenNomination { objections }), unanswered),
-        (Phase::Nominating, chair(day("03-23"), publish(0, 0)), CourseRefusal::NoCandidates),
-        (Phase::Nominating, chair(day("03-23"), publish(7, 1)), CourseRefusal::NominationsUndecided(1)),
-        (Phase::CandidatesPublished, chair(day("03-24"), publish_candidates("candidates")), CourseRefusal::SameAsPublished),
         (
-            Phase::CandidatesPublished,
-            chair(day("04-01"), Action::Announce { package, frozen_roll, objections, opens, closes }),
+            Phase::RollPublished,
+            chair(day("03-16"), Action::OpenNomination { objections }),
             unanswered,
         ),
-        (Phase::CandidatesPublished, announced(package, None, opens, closes), CourseRefusal::RollNotFrozen),
-        (Phase::CandidatesPublished, announced(package, Some(digest("other")), opens, closes), CourseRefusal::RollDiffers),
+        (Phase::Nominating, chair(day("03-23"), publish(0, 0)), CourseRefusal::NoCandidates),
+        (
+            Phase::Nominating,
+            chair(day("03-23"), publish(7, 1)),
+            CourseRefusal::NominationsUndecided(1),
+        ),
         (
             Phase::CandidatesPublished,
-            announced(CheckedPackage { roll: digest("other"), ..package }, frozen_roll, opens, closes),
+            chair(day("03-24"), publish_candidates("candidates")),
+            CourseRefusal::SameAsPublished,
+        ),
+        (
+            Phase::CandidatesPublished,
+            chair(
+                day("04-01"),
+                Action::Announce { package, frozen_roll, objections, opens, closes },
+            ),
+            unanswered,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(package, None, opens, closes),
+            CourseRefusal::RollNotFrozen,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(package, Some(digest("other")), opens, closes),
             CourseRefusal::RollDiffers,
         ),
         (
             Phase::CandidatesPublished,
-            announced(CheckedPackage { rules: digest("other"), ..package }, frozen_roll, opens, closes),
+            announced(
+                CheckedPackage { roll: digest("other"), ..package },
+                frozen_roll,
+                opens,
+                closes,
+            ),
+            CourseRefusal::RollDiffers,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(
+                CheckedPackage { rules: digest("other"), ..package },
+                frozen_roll,
+                opens,
+                closes,
+            ),
             CourseRefusal::OtherRules,
         ),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens), CourseRefusal::EndsBeforeBeginning),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, day("03-31"), closes), CourseRefusal::TooLate),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 5 * DAY_MS - 1), window),
-        (Phase::CandidatesPublished, announced(package, frozen_roll, opens, opens + 60 * DAY_MS + 1), window),
+        (
+            Phase::CandidatesPublished,
+            announced(package, frozen_roll, opens, opens),
+            CourseRefusal::EndsBeforeBeginning,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(package, frozen_roll, day("03-31"), closes),
+            CourseRefusal::TooLate,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(package, frozen_roll, opens, opens + 5 * DAY_MS - 1),
+            window,
+        ),
+        (
+            Phase::CandidatesPublished,
+            announced(package, frozen_roll, opens, opens + 60 * DAY_MS + 1),
+            window,
+        ),
         (Phase::Announced, chair(day(OPENS) - 1, open()), CourseRefusal::TooEarly),
         (Phase::Announced, chair(day(CLOSES), open()), CourseRefusal::TooLate),
         (
@@ -349,18 +470,42 @@ fn every_guard_stands() {
             chair(day(OPENS), Action::Open { opening: Some(opening()), notice_since: None }),
             CourseRefusal::NoticeNotPosted,
         ),
-        (Phase::Announced, other(&|opening| opening.package = digest("other")), CourseRefusal::OpeningDiffers("package")),
-        (Phase::Announced, other(&|opening| opening.roll = digest("other")), CourseRefusal::OpeningDiffers("roll")),
-        (Phase::Announced, other(&|opening| opening.rules = digest("other")), CourseRefusal::OpeningDiffers("rules")),
-        (Phase::Announced, other(&|opening| opening.closes += DAY_MS), CourseRefusal::OpeningDiffers("closing")),
+        (
+            Phase::Announced,
+            other(&|opening| opening.package = digest("other")),
+            CourseRefusal::OpeningDiffers("package"),
+        ),
+        (
+            Phase::Announced,
+            other(&|opening| opening.roll = digest("other")),
+            CourseRefusal::OpeningDiffers("roll"),
+        ),
+        (
+            Phase::Announced,
+            other(&|opening| opening.rules = digest("other")),
+            CourseRefusal::OpeningDiffers("rules"),
+        ),
+        (
+            Phase::Announced,
+            other(&|opening| opening.closes += DAY_MS),
+            CourseRefusal::OpeningDiffers("closing"),
+        ),
         (
             Phase::Announced,
             other(&|opening| opening.extend_until = Some(day(CLOSES) + 16 * DAY_MS)),
             CourseRefusal::OpeningDiffers("extension"),
         ),
         (Phase::Open, chair(day(CLOSES) - 1, Action::Close), CourseRefusal::TooEarly),
-        (Phase::Open, chair(day(CLOSES), Action::Extend { until: day(CLOSES) + DAY_MS }), CourseRefusal::TooLate),
-        (Phase::Open, chair(day("05-01"), Action::Extend { until: day(CLOSES) }), CourseRefusal::ExtensionTooLong),
+        (
+            Phase::Open,
+            chair(day(CLOSES), Action::Extend { until: day(CLOSES) + DAY_MS }),
+            CourseRefusal::TooLate,
+        ),
+        (
+            Phase::Open,
+            chair(day("05-01"), Action::Extend { until: day(CLOSES) }),
+            CourseRefusal::ExtensionTooLong,
+        ),
         (
             Phase::Open,
             chair(day("05-01"), Action::Extend { until: day(CLOSES) + 15 * DAY_MS + 1 }),
@@ -375,34 +520,50 @@ fn every_guard_stands() {
         ),
         (Phase::Published, chair(day("05-25"), Action::MakeFinal { objections }), unanswered),
         (Phase::Open, chair(day("03-01"), Action::Close), CourseRefusal::ClockWentBack),
-        (Phase::Open, chair(day("05-01"), Action::Cancel { reason: " \n".into() }), CourseRefusal::ReasonMissing),
+        (
+            Phase::Open,
+            chair(day("05-01"), Action::Cancel { reason: " \n".into() }),
+            CourseRefusal::ReasonMissing,
+        ),
     ] {
         assert_eq!(refused(&at(phase), &act), refusal, "{phase:?} {:?}", act.action);
     }
     let other = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
-    assert_eq!(at(Phase::RollPublished).apply(&straight()[1].0, &other), Err(CourseRefusal::OtherRules));
+    assert_eq!(
+        at(Phase::RollPublished).apply(&straight()[1].0, &other),
+        Err(CourseRefusal::OtherRules)
+    );
 }
 
 #[test]
 fn the_notice_has_to_have_hung_for_its_whole_period() {
-    // Announced on 1 April, but the last board got it on Monday the 6th only: to Tuesday the 21st, one day too late for the 20th.
-    let late = |at| chair(at, Action::Open { opening: Some(opening()), notice_since: Some(day("04-06")) });
+    // Announced on 1 April, but the last board got it on Monday the 6th only: to Tuesday the 21st,
+    // one day too late for the 20th.
+    let late =
+        |at| chair(at, Action::Open { opening: Some(opening()), notice_since: Some(day("04-06")) });
     let announced = at(Phase::Announced);
     let last_day = "2026-04-21".parse().unwrap();
-    assert_eq!(refused(&announced, &late(day(OPENS))), CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day });
+    assert_eq!(
+        refused(&announced, &late(day(OPENS))),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day }
+    );
     assert!(announced.apply(&late(day("04-22")), &rules()).is_ok());
     let hurried = Act { override_reason: Some("2 栋公告栏维修".into()), ..late(day(OPENS)) };
     assert_eq!(announced.apply(&hurried, &rules()).unwrap().overrides().len(), 1);
 
     // Announced for a shorter time with a reason: the reason is asked for once.
-    let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates")) else { panic!() };
+    let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
+    else {
+        panic!()
+    };
     let opens = day("04-08");
     let closes = day("04-20");
     let soon = Action::Announce { package, frozen_roll, objections, opens, closes };
     let soon = Act { override_reason: Some("临时会议".into()), ..chair(day("04-01"), soon) };
     let announced = at(Phase::CandidatesPublished).apply(&soon, &rules()).unwrap();
     let opening = OpeningSummary { closes, extend_until: None, ..opening() };
-    let open = chair(opens, Action::Open { opening: Some(opening), notice_since: Some(day("04-01")) });
+    let open =
+        chair(opens, Action::Open { opening: Some(opening), notice_since: Some(day("04-01")) });
     assert_eq!(announced.apply(&open, &rules()).unwrap().overrides().len(), 1);
 }
 
@@ -412,14 +573,20 @@ fn one_extension_announced_before_the_end() {
     let extend = |at, until| chair(at, Action::Extend { until });
     let longer = open.apply(&extend(day(CLOSES) - 1, day("05-20")), &rules()).unwrap();
     assert_eq!((longer.phase(), longer.ends()), (Phase::Open, Some(day("05-20"))));
-    assert_eq!(refused(&longer, &extend(day("05-11"), day("05-22"))), CourseRefusal::ExtendedBefore);
+    assert_eq!(
+        refused(&longer, &extend(day("05-11"), day("05-22"))),
+        CourseRefusal::ExtendedBefore
+    );
     assert_eq!(refused(&longer, &chair(day(CLOSES), Action::Close)), CourseRefusal::TooEarly);
     assert!(longer.apply(&chair(day("05-20"), Action::Close), &rules()).is_ok());
 
     // Opened without the possibility: none, whatever the rule set says.
     let act = chair(
         day(OPENS),
-        Action::Open { opening: Some(OpeningSummary { extend_until: None, ..opening() }), notice_since: Some(day("04-02")) },
+        Action::Open {
+            opening: Some(OpeningSummary { extend_until: None, ..opening() }),
+            notice_since: Some(day("04-02")),
+        },
     );
     let fixed = at(Phase::Announced).apply(&act, &rules()).unwrap();
     assert_eq!(refused(&fixed, &extend(day("05-01"), day("05-20"))), CourseRefusal::NoExtension);
@@ -433,7 +600,10 @@ fn one_extension_announced_before_the_end() {
         let opening = OpeningSummary { rules: shenzhen.digest(), extend_until, ..opening() };
         chair(day(OPENS), Action::Open { opening: Some(opening), notice_since: Some(day("04-02")) })
     };
-    assert_eq!(course.apply(&opened(opening().extend_until), &shenzhen), Err(CourseRefusal::OpeningDiffers("extension")));
+    assert_eq!(
+        course.apply(&opened(opening().extend_until), &shenzhen),
+        Err(CourseRefusal::OpeningDiffers("extension"))
+    );
     assert!(course.apply(&opened(None), &shenzhen).is_ok());
 }
 
@@ -441,21 +611,29 @@ fn one_extension_announced_before_the_end() {
 fn a_period_is_set_aside_only_by_the_chair_with_a_reason_for_everyone_to_read() {
     let mut act = chair(day("03-05"), Action::OpenNomination { objections: Objections::default() });
     let course = at(Phase::RollPublished);
-    for (reason, refusal) in [("", CourseRefusal::ReasonMissing), (" ", CourseRefusal::ReasonMissing)] {
+    for (reason, refusal) in
+        [("", CourseRefusal::ReasonMissing), (" ", CourseRefusal::ReasonMissing)]
+    {
         act.override_reason = Some(reason.into());
         assert_eq!(refused(&course, &act), refusal);
     }
     act.override_reason = Some("街道要求\u{202e}提前".into());
     assert!(matches!(refused(&course, &act), CourseRefusal::Reason(_)));
     act.override_reason = Some("街道要求提前".into());
-    let by_time = Act { by: Actor::Schedule, ..chair(day("05-14"), Action::MakeFinal { objections: Objections::default() }) };
+    let by_time = Act {
+        by: Actor::Schedule,
+        ..chair(day("05-14"), Action::MakeFinal { objections: Objections::default() })
+    };
     let hurried = Act { override_reason: Some("x".into()), ..by_time };
     assert_eq!(refused(&at(Phase::Published), &hurried), CourseRefusal::WrongRole);
 
     let next = course.apply(&act, &rules()).unwrap();
     let midnight = day("03-09") + 14 * HOUR_MS;
     let reason = "街道要求提前".to_owned();
-    assert_eq!(next.overrides(), [Override { period: LegalPeriod::Roll, due: Some(midnight), at: day("03-05"), reason }]);
+    assert_eq!(
+        next.overrides(),
+        [Override { period: LegalPeriod::Roll, due: Some(midnight), at: day("03-05"), reason }]
+    );
     // What was not needed is not recorded.
     act.at = day("03-16");
     assert_eq!(course.apply(&act, &rules()).unwrap().overrides(), []);
@@ -471,7 +649,10 @@ fn what_is_late_is_done_and_said() {
     let course = at(Phase::Counted);
     let act = chair(day("05-20"), Action::PublishResult { certificate: digest("certificate") });
     let late = course.apply(&act, &rules()).unwrap();
-    assert_eq!(late.late().iter().map(|late| late.period).collect::<Vec<_>>(), [LegalPeriod::ResultPublish]);
+    assert_eq!(
+        late.late().iter().map(|late| late.period).collect::<Vec<_>>(),
+        [LegalPeriod::ResultPublish]
+    );
     // 30 days from 11 May: 10 June.
     let course = at(Phase::Final);
     assert_eq!(course.apply(&chair(day("06-10"), Action::File), &rules()).unwrap().late(), []);
@@ -480,7 +661,8 @@ fn what_is_late_is_done_and_said() {
 
 #[test]
 fn nobody_is_late_by_a_year_whose_holidays_are_not_known() {
-    // Counted on 30 December: three days later is a rest day, and which day follows it nobody has said.
+    // Counted on 30 December: three days later is a rest day, and which day follows it nobody has
+    // said.
     let mut kept = serde_json::to_value(at(Phase::Counted)).unwrap();
     kept["counted"]["at"] = day("12-30").into();
     let course: Course = serde_json::from_value(kept).unwrap();
@@ -524,7 +706,10 @@ fn refusals_say_what_to_do() {
     let course = at(Phase::RollPublished);
     let act = chair(day("03-05"), Action::OpenNomination { objections: Objections::default() });
     let refusal = refused(&course, &act);
-    assert_eq!(refusal.words(Language::Chinese), "名册公示期到 2026-03-09 24:00 才满。提前须写明理由，理由会公开。");
+    assert_eq!(
+        refusal.words(Language::Chinese),
+        "名册公示期到 2026-03-09 24:00 才满。提前须写明理由，理由会公开。"
+    );
     assert_eq!(
         refusal.words(Language::English),
         "Not before the publication of the roll has lasted to the end of 2026-03-09, unless a reason is given that becomes public."

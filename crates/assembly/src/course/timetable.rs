@@ -12,7 +12,8 @@ pub struct PeriodDates {
     pub period: LegalPeriod,
     /// When it began; its first day is not counted (民法典 201).
     pub began: i64,
-    /// The last day and the first moment after it; an error if the rule set has no holidays of that year.
+    /// The last day and the first moment after it; an error if the rule set has no holidays of that
+    /// year.
     pub ends: Result<(Date, i64), CalendarFault>,
 }
 
@@ -36,18 +37,31 @@ impl Course {
             Some(PeriodDates { period, began, ends: due(calendar, began, length) })
         };
         let voting = self.begins().zip(self.ends()).map(|(began, ends)| {
-            // The end of the voting is a day named in the announcement. It is not a period, so it does not move for holidays.
+            // The end of the voting is a day named in the announcement. It is not a period, so it
+            // does not move for holidays.
             let ends = calendar.date_at(ends.saturating_sub(1)).map(|day| (day, ends));
             PeriodDates { period: LegalPeriod::VoteWindow, began, ends }
         });
         let counted = self.counted.map(|counted| counted.at);
         let all = [
             timed(LegalPeriod::Roll, self.roll.map(|roll| roll.at), rules.roll_publish_days.value),
-            timed(LegalPeriod::Candidates, self.candidates.map(|list| list.at), rules.candidate_publish_days.value),
-            timed(LegalPeriod::Notice, self.announced.map(|announced| announced.at), rules.notice_days.value),
+            timed(
+                LegalPeriod::Candidates,
+                self.candidates.map(|list| list.at),
+                rules.candidate_publish_days.value,
+            ),
+            timed(
+                LegalPeriod::Notice,
+                self.announced.map(|announced| announced.at),
+                rules.notice_days.value,
+            ),
             voting,
             timed(LegalPeriod::ResultPublish, counted, rules.result_publish_days.value),
-            timed(LegalPeriod::ResultComment, self.result.map(|result| result.at), rules.result_comment_days.value),
+            timed(
+                LegalPeriod::ResultComment,
+                self.result.map(|result| result.at),
+                rules.result_comment_days.value,
+            ),
             timed(LegalPeriod::Filing, counted, rules.filing_days.value),
         ];
         all.into_iter().flatten().collect()
@@ -55,7 +69,11 @@ impl Course {
 }
 
 /// The last day of a period and its end, UTC milliseconds.
-pub(super) fn due(calendar: &Calendar, start: i64, length: Period) -> Result<(Date, i64), CalendarFault> {
+pub(super) fn due(
+    calendar: &Calendar,
+    start: i64,
+    length: Period,
+) -> Result<(Date, i64), CalendarFault> {
     let last_day = calendar.last_day(calendar.date_at(start)?, length)?;
     Ok((last_day, calendar.end_of(last_day)?))
 }

@@ -1,10 +1,11 @@
-//! What a decision about the property company means. The law has one subject for all of them, so the meaning is known only for a
-//! question that is worded as the desk's templates word it.
+//! What a decision about the property company means. The law has one subject for all of them, so
+//! the meaning is known only for a question that is worded as the desk's templates word it.
 
 /// The template's question about how a company is chosen, without its 是否.
 const PLAN_QUESTION: &str = "通过《物业服务企业选聘方案》";
 /// What follows a template's verb is more than a company's name if it has one of these.
-const SIGNS_OF_MORE: [&str; 14] = ["，", ",", "；", ";", "、", "并", "或", "还是", "聘", "方案", "招标", "新的", "另", "其他"];
+const SIGNS_OF_MORE: [&str; 14] =
+    ["，", ",", "；", ";", "、", "并", "或", "还是", "聘", "方案", "招标", "新的", "另", "其他"];
 
 /// What the owners have decided about the property company.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,7 +31,8 @@ impl CompanyDecision {
         }
         let is_name = |rest: &str| !SIGNS_OF_MORE.iter().any(|sign| rest.contains(sign));
         let verbs = [("续聘", Self::Renewal), ("解聘", Self::Dismissal), ("选聘", Self::Hire)];
-        let found = verbs.into_iter().find(|(verb, _)| question.strip_prefix(verb).is_some_and(is_name));
+        let found =
+            verbs.into_iter().find(|(verb, _)| question.strip_prefix(verb).is_some_and(is_name));
         found.map_or(Self::Unknown, |(_, meaning)| meaning)
     }
 

@@ -1,9 +1,10 @@
-//! What the law of a place asks between two polls: thresholds of petitions, the committee's term and meetings, and one table of
-//! duties with their periods.
+//! What the law of a place asks between two polls: thresholds of petitions, the committee's term
+//! and meetings, and one table of duties with their periods.
 //!
-//! The values have the form of a rule set's (value, basis, source), but a file of their own: a rule set enters the record, and its
-//! readers refuse unknown keys. These only steer screens and reminders. A place without a value has the national one, and where
-//! national law is silent too, a default of ours, whose source says so and cites no article.
+//! The values have the form of a rule set's (value, basis, source), but a file of their own: a rule
+//! set enters the record, and its readers refuse unknown keys. These only steer screens and
+//! reminders. A place without a value has the national one, and where national law is silent too, a
+//! default of ours, whose source says so and cites no article.
 
 mod company;
 mod phone_votes;
@@ -42,8 +43,12 @@ const PLACES: [(&str, &str); 9] = [
     ("tianjin", include_str!("places/tianjin.toml")),
 ];
 
-static LAWS: LazyLock<BTreeMap<&str, Law>> =
-    LazyLock::new(|| PLACES.into_iter().filter_map(|(id, differences)| Some((id, parse_law(differences).ok()?))).collect());
+static LAWS: LazyLock<BTreeMap<&str, Law>> = LazyLock::new(|| {
+    PLACES
+        .into_iter()
+        .filter_map(|(id, differences)| Some((id, parse_law(differences).ok()?)))
+        .collect()
+});
 
 /// The values of one place. `national.toml` says what each means.
 #[derive(Debug, Deserialize)]
@@ -52,10 +57,12 @@ pub struct Law {
     pub(crate) first_meeting_petition: Ruled<Threshold>,
     pub(crate) meeting_petition: Ruled<Threshold>,
     pub(crate) recall_petition: Ruled<Threshold>,
-    /// The time for answering a petition for a recall, where it differs from that for other petitions.
+    /// The time for answering a petition for a recall, where it differs from that for other
+    /// petitions.
     pub(crate) recall_answer: Option<Ruled<Offset>>,
-    /// Whether votes by internet have to use the government's platform, where only a secondary source says so. It warns; a
-    /// statute that was read sets the rule set's `channel`, which refuses.
+    /// Whether votes by internet have to use the government's platform, where only a secondary
+    /// source says so. It warns; a statute that was read sets the rule set's `channel`, which
+    /// refuses.
     official_platform: Option<Ruled<bool>>,
     /// Whether the place asks that owners vote under their names 实名.
     pub named_votes: Option<Ruled<bool>>,
@@ -72,7 +79,8 @@ pub struct Law {
     pub absent_votes: Ruled<bool>,
     pub absence: Ruled<Fraction>,
     pub accounts_months: Ruled<u8>,
-    /// The time for answering an objection to what was disclosed to the owners, where the place sets one.
+    /// The time for answering an objection to what was disclosed to the owners, where the place
+    /// sets one.
     disclosure_answer_days: Option<Ruled<Period>>,
     duties: BTreeMap<Duty, Ruled<Deadline>>,
 }
@@ -93,7 +101,10 @@ impl Law {
 
     /// The rows of the duties that an event brings.
     pub fn duties_of(&self, event: Event) -> impl Iterator<Item = (Duty, &Ruled<Deadline>)> {
-        self.duties.iter().filter(move |(_, row)| row.value.event == event).map(|(duty, row)| (*duty, row))
+        self.duties
+            .iter()
+            .filter(move |(_, row)| row.value.event == event)
+            .map(|(duty, row)| (*duty, row))
     }
 
     /// The last day for a duty whose event is on `day`.
@@ -101,7 +112,8 @@ impl Law {
         self.duty(duty)?.value.offset.add_to(day)
     }
 
-    /// The last day for answering an objection to a disclosure that was raised on `day`. `rules` has the holidays.
+    /// The last day for answering an objection to a disclosure that was raised on `day`. `rules`
+    /// has the holidays.
     pub fn disclosure_due(&self, rules: &Rules, day: Date) -> Option<Ruled<Date>> {
         let period = self.disclosure_answer_days.as_ref()?;
         let due = match period.value.unit {
@@ -126,7 +138,9 @@ fn parse_law(differences: &str) -> Result<Law, toml::de::Error> {
     let mut values: toml::Table = NATIONAL.parse()?;
     for (key, value) in differences.parse::<toml::Table>()? {
         match (values.get_mut(&key), value) {
-            (Some(toml::Value::Table(rows)), toml::Value::Table(changed)) if key == "duties" => rows.extend(changed),
+            (Some(toml::Value::Table(rows)), toml::Value::Table(changed)) if key == "duties" => {
+                rows.extend(changed);
+            }
             (_, value) => {
                 values.insert(key, value);
             }

@@ -1,5 +1,5 @@
-//! Whether owners may vote by phone in this service. Polls and signed votes get the same answer, whatever their subject, because
-//! both are meetings of the assembly.
+//! Whether owners may vote by phone in this service. Polls and signed votes get the same answer,
+//! whatever their subject, because both are meetings of the assembly.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
@@ -13,7 +13,8 @@ use super::find_law;
 pub enum PhoneVotes {
     #[default]
     Taken,
-    /// Taken with a warning: only a secondary source says that the place allows just its official platform.
+    /// Taken with a warning: only a secondary source says that the place allows just its official
+    /// platform.
     Doubted {
         source: String,
     },
@@ -27,7 +28,9 @@ impl PhoneVotes {
         if !rules.takes_electronic_votes() {
             return Self::Refused { source: rules.channel.source.clone() };
         }
-        let reported = find_law(&rules.id).and_then(|law| law.official_platform.as_ref()).filter(|rule| rule.value);
+        let reported = find_law(&rules.id)
+            .and_then(|law| law.official_platform.as_ref())
+            .filter(|rule| rule.value);
         reported.map_or(Self::Taken, |rule| Self::Doubted { source: rule.source.clone() })
     }
 
@@ -44,13 +47,16 @@ impl PhoneVotes {
                     "据一份资料，本地的网上表决要通过政府的平台，在这里用手机表决可能不被认可。请先问街道，或者在纸上签字。出处：{source}"
                 ),
                 format!(
-                    "One source says that votes by internet must use the government's platform here, so an answer by phone may \
-                     not be accepted. Ask the subdistrict first, or sign on paper. Source: {source}"
+                    "One source says that votes by internet must use the government's platform \
+                     here, so an answer by phone may not be accepted. Ask the subdistrict first, \
+                     or sign on paper. Source: {source}"
                 ),
             ]),
             Self::Refused { source } => Some([
                 format!("这次表决不能用手机，请在纸上签字，或者等工作人员上门。依据：{source}"),
-                format!("This vote takes no answers by phone. Sign on paper, or at your door. Source: {source}"),
+                format!(
+                    "This vote takes no answers by phone. Sign on paper, or at your door. Source: {source}"
+                ),
             ]),
         }
     }

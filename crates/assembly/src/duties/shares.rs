@@ -15,7 +15,8 @@ pub enum Fraction {
 impl Fraction {
     /// The least number that is this share of `total`.
     pub(crate) fn least_of(self, total: usize) -> usize {
-        let (Self::MoreThan([numerator, denominator]) | Self::AtLeast([numerator, denominator])) = self;
+        let (Self::MoreThan([numerator, denominator]) | Self::AtLeast([numerator, denominator])) =
+            self;
         let parts = total.saturating_mul(usize::from(numerator));
         let denominator = usize::from(denominator).max(1);
         match self {

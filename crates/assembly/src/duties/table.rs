@@ -6,7 +6,17 @@ use serde::{Deserialize, Serialize};
 
 /// Something that has to be done by a day.
 #[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::IntoStaticStr, strum::VariantArray,
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    strum::IntoStaticStr,
+    strum::VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
@@ -108,7 +118,8 @@ pub enum Offset {
 }
 
 impl Offset {
-    /// The result is not moved out of rest days, because most of these dates lie beyond the table of holidays.
+    /// The result is not moved out of rest days, because most of these dates lie beyond the table
+    /// of holidays.
     pub fn add_to(self, day: Date) -> Option<Date> {
         let span = match self {
             Self::Days(days) => Span::new().try_days(days),
@@ -118,11 +129,15 @@ impl Offset {
     }
 }
 
-/// The first and last days of the periods of so many months that follow each other from `first_day` and are over.
+/// The first and last days of the periods of so many months that follow each other from `first_day`
+/// and are over.
 pub fn list_ended_periods(first_day: Date, months: u8, today: Date) -> Vec<(Date, Date)> {
     // Each is counted from the first day, so that a short month does not move the later ones.
-    let begin = |number: i16| Offset::Months(number.checked_mul(i16::from(months.max(1)))?).add_to(first_day);
-    let period = |number: i16| Some((begin(number)?, begin(number.checked_add(1)?)?.yesterday().ok()?));
+    let begin = |number: i16| {
+        Offset::Months(number.checked_mul(i16::from(months.max(1)))?).add_to(first_day)
+    };
+    let period =
+        |number: i16| Some((begin(number)?, begin(number.checked_add(1)?)?.yesterday().ok()?));
     (0..i16::MAX).map_while(period).take_while(|(_, until)| *until < today).collect()
 }
 

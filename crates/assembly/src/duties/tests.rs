@@ -24,7 +24,12 @@ fn a_default_says_so_and_everything_else_names_its_text() {
         let lines: Vec<&str> = text.lines().collect();
         for pair in lines.windows(2).filter(|pair| pair[0].starts_with("basis = ")) {
             let is_default = pair[0] == "basis = \"A\"";
-            assert_eq!((pair[1].contains("默认值"), pair[1].contains('《')), (is_default, !is_default), "{}", pair[1]);
+            assert_eq!(
+                (pair[1].contains("默认值"), pair[1].contains('《')),
+                (is_default, !is_default),
+                "{}",
+                pair[1]
+            );
         }
     }
 }
@@ -36,16 +41,22 @@ fn a_place_changes_single_rows_of_the_national_table() {
     assert_eq!(basis("jilin-changchun", Duty::AnswerIssue), Some(Basis::A));
     assert_eq!(basis("national", Duty::TellResidents), None);
     assert_eq!(law("shaanxi-xian").recall, law("national").recall);
-    let around_a_meeting: Vec<Duty> = law("jilin-changchun").duties_of(Event::Meeting).map(|(duty, _)| duty).collect();
+    let around_a_meeting: Vec<Duty> =
+        law("jilin-changchun").duties_of(Event::Meeting).map(|(duty, _)| duty).collect();
     assert_eq!(around_a_meeting, [Duty::PostAgenda, Duty::TellResidents, Duty::PostResolutions]);
 }
 
 #[test]
 fn only_a_templates_question_about_the_company_says_what_a_yes_means() {
-    let fill = |template: &str| template.lines().next().unwrap().replace("【请填写：物业公司全称】", "绿园物业服务有限公司");
-    let renewal = fill(include_str!("../../../../src/web/src/desk/next-vote/templates/renewal.txt"));
-    let dismissal = fill(include_str!("../../../../src/web/src/desk/next-vote/templates/dismissal.txt"));
-    let plan = fill(include_str!("../../../../src/web/src/desk/next-vote/templates/selection_plan.txt"));
+    let fill = |template: &str| {
+        template.lines().next().unwrap().replace("【请填写：物业公司全称】", "绿园物业服务有限公司")
+    };
+    let renewal =
+        fill(include_str!("../../../../src/web/src/desk/next-vote/templates/renewal.txt"));
+    let dismissal =
+        fill(include_str!("../../../../src/web/src/desk/next-vote/templates/dismissal.txt"));
+    let plan =
+        fill(include_str!("../../../../src/web/src/desk/next-vote/templates/selection_plan.txt"));
     for (title, meaning) in [
         (renewal.as_str(), CompanyDecision::Renewal),
         (dismissal.as_str(), CompanyDecision::Dismissal),
@@ -71,7 +82,12 @@ fn months_end_on_the_same_day_or_the_last() {
 
 #[test]
 fn a_period_of_accounts_is_over_after_its_last_day() {
-    let ends = |today| list_ended_periods(date(2027, 4, 1), 3, today).into_iter().map(|(_, until)| until).collect::<Vec<_>>();
+    let ends = |today| {
+        list_ended_periods(date(2027, 4, 1), 3, today)
+            .into_iter()
+            .map(|(_, until)| until)
+            .collect::<Vec<_>>()
+    };
     assert_eq!(ends(date(2027, 6, 30)), []);
     assert_eq!(ends(date(2028, 1, 1)), [date(2027, 6, 30), date(2027, 9, 30), date(2027, 12, 31)]);
 }
@@ -80,14 +96,21 @@ fn a_period_of_accounts_is_over_after_its_last_day() {
 fn a_petition_reaches_its_threshold_with_the_figure_itself() {
     let total = (780, 6_240_000);
     let either = Threshold::Share { percent: 20, of: Measure::Either };
-    let thresholds = [law("national").meeting_petition.value, law("jilin-changchun").meeting_petition.value, either];
+    let thresholds = [
+        law("national").meeting_petition.value,
+        law("jilin-changchun").meeting_petition.value,
+        either,
+    ];
     let reached = |signed| thresholds.map(|threshold| threshold.is_reached(signed, total));
     assert_eq!(reached((155, 1_300_000)), [false, false, true]);
     assert_eq!(reached((156, 1_247_999)), [true, false, true]);
     assert_eq!(reached((156, 1_248_000)), [true, true, true]);
     assert_eq!(reached((155, 1_247_999)), [false, false, false]);
     assert_eq!(thresholds[0].needed((781, 6_240_000)), (157, None));
-    assert_eq!(law("jilin-changchun").first_meeting_petition.value.needed(total), (39, Some(312_000)));
+    assert_eq!(
+        law("jilin-changchun").first_meeting_petition.value.needed(total),
+        (39, Some(312_000))
+    );
     let ten_owners = law("henan-zhengzhou").first_meeting_petition.value;
     assert_eq!([9, 10].map(|people| ten_owners.is_reached((people, 0), total)), [false, true]);
     assert!(!either.is_reached((1, 5_810), (780, 0)));
@@ -101,10 +124,21 @@ fn under_half_of_the_seats_are_too_few() {
 
 /// Every value of a place that is not a default, as `name value article`.
 fn list_values(law: &Law) -> Vec<String> {
-    fn show<T>(name: &str, rule: Option<&Ruled<T>>, value: impl Fn(&T) -> String) -> Option<String> {
+    fn show<T>(
+        name: &str,
+        rule: Option<&Ruled<T>>,
+        value: impl Fn(&T) -> String,
+    ) -> Option<String> {
         let rule = rule.filter(|rule| rule.basis != Basis::A)?;
-        let article = rule.source.split_once("第 ").map_or("-", |(_, rest)| rest.split_once(" 条").unwrap().0);
-        Some(format!("{name} {} {article}{}", value(&rule.value), if rule.basis == Basis::S { "?" } else { "" }))
+        let article = rule
+            .source
+            .split_once("第 ")
+            .map_or("-", |(_, rest)| rest.split_once(" 条").unwrap().0);
+        Some(format!(
+            "{name} {} {article}{}",
+            value(&rule.value),
+            if rule.basis == Basis::S { "?" } else { "" }
+        ))
     }
     let threshold = |value: &Threshold| match value {
         Threshold::Share { percent, of } => format!("{percent}%{of:?}"),
@@ -137,9 +171,14 @@ fn list_values(law: &Law) -> Vec<String> {
         show("absent_votes", Some(&law.absent_votes), bool::to_string),
         show("absence", Some(&law.absence), fraction),
         show("accounts", Some(&law.accounts_months), u8::to_string),
-        show("disclosure", law.disclosure_answer_days.as_ref(), |period| format!("{}{:?}", period.count, period.unit)),
+        show("disclosure", law.disclosure_answer_days.as_ref(), |period| {
+            format!("{}{:?}", period.count, period.unit)
+        }),
     ];
-    let duties = law.duties.iter().map(|(duty, row)| show((*duty).into(), Some(row), |deadline| offset(&deadline.offset)));
+    let duties = law
+        .duties
+        .iter()
+        .map(|(duty, row)| show((*duty).into(), Some(row), |deadline| offset(&deadline.offset)));
     values.into_iter().chain(duties).flatten().collect()
 }
 
@@ -148,56 +187,65 @@ const VALUES: [(&str, &str); 9] = [
     ("national", "meeting 20%People 13, recall 20%People 13, years 1-5 -?, first_meeting 7d 32?"),
     (
         "beijing",
-        "first 5%Either 30, meeting 20%People 35, recall 20%People 35, years 1-5 41, too_few >=1/2 48, seat_ends true 46, \
-         quorum >1/2 45, majority >1/2 45, absence >=1/2 46, accounts 12 70, first_meeting 7d 42, file_change 30d 50, \
-         begin_renewal -6m 49, tell_residents -5d 45, post_resolutions 3d 45, regular_meeting 2m 45, vote_on_contract -6m 75, \
-         form_group 60d 31",
+        "first 5%Either 30, meeting 20%People 35, recall 20%People 35, years 1-5 41, too_few \
+         >=1/2 48, seat_ends true 46, quorum >1/2 45, majority >1/2 45, absence >=1/2 46, \
+         accounts 12 70, first_meeting 7d 42, file_change 30d 50, begin_renewal -6m 49, \
+         tell_residents -5d 45, post_resolutions 3d 45, regular_meeting 2m 45, vote_on_contract \
+         -6m 75, form_group 60d 31",
     ),
     (
         "chongqing",
-        "first 20%People 16, meeting 20%People 24, recall 20%People 35, years 5-5 25, too_few >=1/2 37, seat_ends true 34, \
-         after_term true 38, pause true 38, quorum >1/2 32, majority >1/2 32, accounts 6 30, first_meeting 7d 32?, \
-         hand_over 10d 41, return_papers 10d 41, file_change 30d 27, begin_renewal -90d 38, post_resolutions 3d 32, \
-         regular_meeting 3m 31, vote_on_contract -90d 66",
+        "first 20%People 16, meeting 20%People 24, recall 20%People 35, years 5-5 25, too_few \
+         >=1/2 37, seat_ends true 34, after_term true 38, pause true 38, quorum >1/2 32, majority \
+         >1/2 32, accounts 6 30, first_meeting 7d 32?, hand_over 10d 41, return_papers 10d 41, \
+         file_change 30d 27, begin_renewal -90d 38, post_resolutions 3d 32, regular_meeting 3m \
+         31, vote_on_contract -90d 66",
     ),
     (
         "henan-zhengzhou",
-        "first 10 14, meeting 20%People 17, recall 20%People 33, named true 28, years 1-5 19, seat_ends true 34, quorum >1/2 30, \
-         majority >=1/2 30, accounts 3 19, disclosure 7WorkingDays 19, first_meeting 7d 32?, hand_over 10d 35, \
-         return_papers 3d 35, file_change 30d 20, begin_renewal -90d 25, post_resolutions 3d 30, vote_on_contract -90d 55, \
-         form_group 30d 14",
+        "first 10 14, meeting 20%People 17, recall 20%People 33, named true 28, years 1-5 19, \
+         seat_ends true 34, quorum >1/2 30, majority >=1/2 30, accounts 3 19, disclosure \
+         7WorkingDays 19, first_meeting 7d 32?, hand_over 10d 35, return_papers 3d 35, \
+         file_change 30d 20, begin_renewal -90d 25, post_resolutions 3d 30, vote_on_contract -90d \
+         55, form_group 30d 14",
     ),
     (
         "jilin-changchun",
-        "first 5%Either 25, meeting 20%Both 36, recall 20%Both 36, years 1-5 42, members_notice 7 42, alternate_notice 7 45, \
-         seat_ends true 51, after_term true 53, quorum >1/2 48, majority >1/2 48, absence >=1/2 52, accounts 12 94, \
-         disclosure 7Days 81, report_decision 7d 39, first_meeting 7d 42, hand_over 10d 53, return_papers 3d 53, \
-         file_change 30d 46, begin_renewal -3m 53, post_agenda -7d 49, tell_residents -5d 49, post_resolutions 3d 48, \
+        "first 5%Either 25, meeting 20%Both 36, recall 20%Both 36, years 1-5 42, members_notice 7 \
+         42, alternate_notice 7 45, seat_ends true 51, after_term true 53, quorum >1/2 48, \
+         majority >1/2 48, absence >=1/2 52, accounts 12 94, disclosure 7Days 81, report_decision \
+         7d 39, first_meeting 7d 42, hand_over 10d 53, return_papers 3d 53, file_change 30d 46, \
+         begin_renewal -3m 53, post_agenda -7d 49, tell_residents -5d 49, post_resolutions 3d 48, \
          demanded_meeting 7d 48, form_group 60d 25",
     ),
     (
         "shaanxi-xian",
-        "first 20 10, meeting 20%Both 41, recall 20%People 56, recall_answer 30d 56, named true 39, years 3-5 24, \
-         seat_ends true 49, quorum >1/2 54, majority >=1/2 54, absent_votes true 54, accounts 6 30, first_meeting 15d 24, \
-         hand_over 10d 55, return_papers 3d 32, file_change 15d 25, begin_renewal -3m 31, post_agenda -3d 53, \
-         tell_residents -3d 53, post_resolutions 3d 29, regular_meeting 3m 52, vote_on_contract -90d 71, form_group 30d 10",
+        "first 20 10, meeting 20%Both 41, recall 20%People 56, recall_answer 30d 56, named true \
+         39, years 3-5 24, seat_ends true 49, quorum >1/2 54, majority >=1/2 54, absent_votes \
+         true 54, accounts 6 30, first_meeting 15d 24, hand_over 10d 55, return_papers 3d 32, \
+         file_change 15d 25, begin_renewal -3m 31, post_agenda -3d 53, tell_residents -3d 53, \
+         post_resolutions 3d 29, regular_meeting 3m 52, vote_on_contract -90d 71, form_group 30d \
+         10",
     ),
     (
         "shandong",
-        "meeting 20%People 28, recall 20%People 34, years 1-5 30, seat_ends false 34, quorum >=2/3 32, majority >1/2 32, \
-         first_meeting 7d 30, file_change 30d 31, begin_renewal -90d 33, post_resolutions 3d 32",
+        "meeting 20%People 28, recall 20%People 34, years 1-5 30, seat_ends false 34, quorum \
+         >=2/3 32, majority >1/2 32, first_meeting 7d 30, file_change 30d 31, begin_renewal -90d \
+         33, post_resolutions 3d 32",
     ),
     (
         "shanghai",
-        "first 1 17, meeting 20%People 29, recall 20%People 29, platform true 21?, years 3-5 23, too_few >=1/2 38, \
-         seat_ends true 36, pause true 33, quorum >1/2 30, majority >1/2 30, absence >=1/2 36, accounts 3 80, \
-         first_meeting 7d 32?, return_papers 10d 35, file_change 30d 39, begin_renewal -5m 33, post_resolutions 3d 30, \
-         regular_meeting 2m 30, form_group 60d 18, post_accounts 15d 14",
+        "first 1 17, meeting 20%People 29, recall 20%People 29, platform true 21?, years 3-5 23, \
+         too_few >=1/2 38, seat_ends true 36, pause true 33, quorum >1/2 30, majority >1/2 30, \
+         absence >=1/2 36, accounts 3 80, first_meeting 7d 32?, return_papers 10d 35, file_change \
+         30d 39, begin_renewal -5m 33, post_resolutions 3d 30, regular_meeting 2m 30, form_group \
+         60d 18, post_accounts 15d 14",
     ),
     (
         "tianjin",
-        "first 1 17, meeting 20%People 23, recall 20%People 23, years 1-5 -?, seat_ends true 29, quorum >1/2 28, \
-         majority >=1/2 28, first_meeting 7d 32?, hand_over 20d 30, return_papers 5d 30, file_change 30d 27, form_group 1m 17",
+        "first 1 17, meeting 20%People 23, recall 20%People 23, years 1-5 -?, seat_ends true 29, \
+         quorum >1/2 28, majority >=1/2 28, first_meeting 7d 32?, hand_over 20d 30, return_papers \
+         5d 30, file_change 30d 27, form_group 1m 17",
     ),
 ];
 

@@ -1,7 +1,8 @@
-//! What a result says beside its totals: how the electorate changed, how the lines came, and how the list ended.
+//! What a result says beside its totals: how the electorate changed, how the lines came, and how
+//! the list ended.
 //!
-//! The staff keep the roll and enter lines, and they must be able to. So each such act that could have decided something is
-//! published, as a number without names.
+//! The staff keep the roll and enter lines, and they must be able to. So each such act that could
+//! have decided something is published, as a number without names.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
@@ -14,7 +15,8 @@ use super::{LineCounts, Totals};
 /// With fewer answers, the count of a cancelled vote would show what single neighbours chose.
 const MIN_ANSWERS_SHOWN: u64 = 5;
 
-/// Changes of the roll in so many days before the publication are disclosed too, because the staff choose when to publish.
+/// Changes of the roll in so many days before the publication are disclosed too, because the staff
+/// choose when to publish.
 pub const DAYS_BEFORE_PUBLICATION: i64 = 30;
 
 /// How a list ended.
@@ -30,8 +32,9 @@ pub enum Ending {
     Cancelled,
 }
 
-/// How the voters at the end differ from those at the publication. A voter with other flats or another area is both removed and
-/// added, so `published - removed + added` is the electorate at the end.
+/// How the voters at the end differ from those at the publication. A voter with other flats or
+/// another area is both removed and added, so `published - removed + added` is the electorate at
+/// the end.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ElectorateChanges {
     pub published: Weight,
@@ -41,7 +44,8 @@ pub struct ElectorateChanges {
     pub renamed: usize,
     /// Voters for whom the staff changed or added a phone number.
     pub numbers_changed: usize,
-    /// The versions of the roll that were made meanwhile. It shows a change that was undone before the end.
+    /// The versions of the roll that were made meanwhile. It shows a change that was undone before
+    /// the end.
     pub roll_versions: u64,
 }
 
@@ -78,7 +82,8 @@ pub struct Remark {
     pub is_warning: bool,
 }
 
-/// How many had answered a signed vote when it was cancelled. It has no areas, because they would show who chose what.
+/// How many had answered a signed vote when it was cancelled. It has no areas, because they would
+/// show who chose what.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HeadCount {
     pub entitled: u64,
@@ -89,8 +94,10 @@ pub struct HeadCount {
 
 impl HeadCount {
     pub fn new(totals: &Totals) -> Self {
-        let question = totals.questions.first().filter(|_| totals.answered.people >= MIN_ANSWERS_SHOWN);
-        let options = question.map(|question| question.options.iter().map(|weight| weight.people).collect());
+        let question =
+            totals.questions.first().filter(|_| totals.answered.people >= MIN_ANSWERS_SHOWN);
+        let options =
+            question.map(|question| question.options.iter().map(|weight| weight.people).collect());
         Self { entitled: totals.entitled.people, answered: totals.answered.people, options }
     }
 
@@ -118,26 +125,42 @@ impl Disclosure {
     pub fn describe(&self) -> Vec<Remark> {
         let as_published = self.verdict_as_published.map(name_verdict).map(|[zh, en]| {
             [
-                format!("请注意：结果取决于发布以后对名册的更正。按发布时的名册计算，结果是“{zh}”。"),
-                format!("The verdict depends on corrections of the roll. By the roll at the publication it would be: {en}."),
+                format!(
+                    "请注意：结果取决于发布以后对名册的更正。按发布时的名册计算，结果是“{zh}”。"
+                ),
+                format!(
+                    "The verdict depends on corrections of the roll. By the roll at the publication it would be: {en}."
+                ),
             ]
         });
         let by_own_lines = self.verdict_by_own_lines.map(name_verdict).map(|[zh, en]| {
             [
-                format!("请注意：如果不算发布以后更改或补登的手机号发来的答复，并且以业主自己用手机作的答复为准，结果是“{zh}”。"),
+                format!(
+                    "请注意：如果不算发布以后更改或补登的手机号发来的答复，并且以业主自己用手机作的答复为准，结果是“{zh}”。"
+                ),
                 format!(
                     "If numbers that were changed or added since did not count, and owners’ own answers by phone stood, it would be: {en}."
                 ),
             ]
         });
-        let warnings = as_published.into_iter().chain(by_own_lines).map(|text| Remark { text, is_warning: true });
+        let warnings = as_published
+            .into_iter()
+            .chain(by_own_lines)
+            .map(|text| Remark { text, is_warning: true });
         let facts = self.describe_electorate().into_iter().chain(self.describe_earlier_changes());
         let facts = facts.chain(self.describe_lines()).chain(self.describe_ending());
         warnings.chain(facts.map(|text| Remark { text, is_warning: false })).collect()
     }
 
     fn describe_electorate(&self) -> Vec<Text<String>> {
-        let ElectorateChanges { published, removed, added, renamed, numbers_changed, roll_versions } = self.electorate;
+        let ElectorateChanges {
+            published,
+            removed,
+            added,
+            renamed,
+            numbers_changed,
+            roll_versions,
+        } = self.electorate;
         let roll = if removed != Weight::ZERO || added != Weight::ZERO {
             let [published_zh, published_en] = spell(published);
             let [removed_zh, removed_en] = spell(removed);
@@ -153,16 +176,30 @@ impl Disclosure {
         } else if roll_versions > 0 {
             [
                 format!("进行期间名册更正过 {roll_versions} 次，最后的人数和面积与发布时相同。"),
-                format!("Corrections of the roll while it ran: {roll_versions}. People and area ended as they began."),
+                format!(
+                    "Corrections of the roll while it ran: {roll_versions}. People and area ended as they began."
+                ),
             ]
         } else {
-            ["从发布到截止，业主的人数和面积没有变动。".to_owned(), "People and area did not change while it ran.".to_owned()]
+            [
+                "从发布到截止，业主的人数和面积没有变动。".to_owned(),
+                "People and area did not change while it ran.".to_owned(),
+            ]
         };
         let counted = [
-            (renamed, ["户在发布以后改了姓名或共有人。", "Homes whose names or co-owners changed after the publication"]),
+            (
+                renamed,
+                [
+                    "户在发布以后改了姓名或共有人。",
+                    "Homes whose names or co-owners changed after the publication",
+                ],
+            ),
             (
                 numbers_changed,
-                ["户的手机号在发布以后由工作人员更改或补登。", "Homes whose phone number the staff changed or added"],
+                [
+                    "户的手机号在发布以后由工作人员更改或补登。",
+                    "Homes whose phone number the staff changed or added",
+                ],
             ),
         ];
         [roll].into_iter().chain(counted.into_iter().filter_map(describe_count)).collect()
@@ -182,7 +219,9 @@ impl Disclosure {
         }
         (removed > 0 || added > 0 || numbers > 0).then(|| {
             [
-                format!("发布前 {DAYS_BEFORE_PUBLICATION} 天内，名册减少 {removed} 户，增加 {added} 户；有 {numbers} 户更改或补登了手机号。"),
+                format!(
+                    "发布前 {DAYS_BEFORE_PUBLICATION} 天内，名册减少 {removed} 户，增加 {added} 户；有 {numbers} 户更改或补登了手机号。"
+                ),
                 format!(
                     "In the {DAYS_BEFORE_PUBLICATION} days before the publication, homes removed: {removed}; added: {added}; numbers changed or added: {numbers}."
                 ),
@@ -193,7 +232,9 @@ impl Disclosure {
     fn describe_lines(&self) -> Vec<Text<String>> {
         let LineCounts { phone, door, paper, mandate, .. } = self.lines;
         let ways = [
-            format!("答复的方式：手机 {phone} 户；由工作人员登记的，上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"),
+            format!(
+                "答复的方式：手机 {phone} 户；由工作人员登记的，上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"
+            ),
             format!(
                 "Answers by phone: {phone}. Entered by the staff: {door} at the door, {paper} on paper, {mandate} by mandate."
             ),
@@ -201,7 +242,10 @@ impl Disclosure {
         let counted = [
             (
                 self.lines.own_replaced,
-                ["户的手机答复被工作人员登记的答复或撤回取代。", "Answers by phone that an entry of the staff replaced"],
+                [
+                    "户的手机答复被工作人员登记的答复或撤回取代。",
+                    "Answers by phone that an entry of the staff replaced",
+                ],
             ),
             (
                 self.lines.entered_corrected,
@@ -217,7 +261,10 @@ impl Disclosure {
                     "Homes for which the staff entered differing answers, of which the one signed last counts",
                 ],
             ),
-            (self.lines.entered_late, ["户是截止以后补录的。", "Homes that were entered after the deadline"]),
+            (
+                self.lines.entered_late,
+                ["户是截止以后补录的。", "Homes that were entered after the deadline"],
+            ),
             (
                 self.lines.from_changed_numbers,
                 [
@@ -238,12 +285,16 @@ impl Disclosure {
 
     fn describe_ending(&self) -> Option<Text<String>> {
         let text = match self.ending {
-            Ending::Early => ["由工作人员在截止时间以前结束。", "The staff closed it before the deadline."],
+            Ending::Early => {
+                ["由工作人员在截止时间以前结束。", "The staff closed it before the deadline."]
+            }
             Ending::DuringLateEntry => [
                 "截止以前签好的答复，截止以后还可以补录两天；工作人员没有等满两天就结束了。",
                 "What was signed in time could be entered for two more days. The staff closed it before they were over.",
             ],
-            Ending::ByItself => ["补录期满，由系统自动结束。", "It closed by itself when late entry ended."],
+            Ending::ByItself => {
+                ["补录期满，由系统自动结束。", "It closed by itself when late entry ended."]
+            }
             Ending::Cancelled => return None,
         };
         Some(text.map(str::to_owned))

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::evidence::count::{Line, Signer, SignerLines, Source, Status, group_by_signer, rank};
+use yepiao_election::evidence::count::{
+    Line, Signer, SignerLines, Source, Status, group_by_signer, rank,
+};
 
 use super::Way;
 
@@ -11,7 +13,8 @@ use super::Way;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LineMark {
-    /// It came from a number that the staff gave the voter after the list was published, or shortly before a petition.
+    /// It came from a number that the staff gave the voter after the list was published, or shortly
+    /// before a petition.
     ChangedNumber,
     /// It stands although another line came from a changed number.
     KeptOverChangedNumber,
@@ -78,7 +81,8 @@ pub struct LineCounts {
     pub entered_late: usize,
     pub own_replaced: usize,
     pub entered_replaced: usize,
-    /// Those of `entered_replaced` that the staff declared to be corrections of a typing mistake. Nothing proves that.
+    /// Those of `entered_replaced` that the staff declared to be corrections of a typing mistake.
+    /// Nothing proves that.
     #[serde(default)]
     pub(crate) entered_corrected: usize,
     pub from_changed_numbers: usize,
@@ -94,22 +98,35 @@ impl LineCounts {
             Source::Entered { way, .. } => way,
         };
         let count_way = |way: Way| {
-            lines.iter().zip(&statuses).filter(|(line, status)| **status == Status::Counts && find_way(line) == way).count()
+            lines
+                .iter()
+                .zip(&statuses)
+                .filter(|(line, status)| **status == Status::Counts && find_way(line) == way)
+                .count()
         };
         // Withdrawals are included, because they too can take an owner's answer away.
         let count_mark = |wanted: LineMark| {
-            let standing =
-                marks.iter().zip(&statuses).filter(|(_, status)| matches!(status, Status::Counts | Status::Withdrawal));
+            let standing = marks
+                .iter()
+                .zip(&statuses)
+                .filter(|(_, status)| matches!(status, Status::Counts | Status::Withdrawal));
             standing.filter(|(marks, _)| marks.contains(&wanted)).count()
         };
-        // This mark also counts on a lapsed line, so that changing the roll afterwards cannot hide it.
-        let own_replaced = marks.iter().filter(|marks| marks.contains(&LineMark::ReplacesOwnLine)).count();
+        // This mark also counts on a lapsed line, so that changing the roll afterwards cannot hide
+        // it.
+        let own_replaced =
+            marks.iter().filter(|marks| marks.contains(&LineMark::ReplacesOwnLine)).count();
         // One differing line that was not declared mistyped keeps the voter out of this count.
         let is_corrected = |group: &&SignerLines<'_>| {
             group.last.is_some_and(|(position, last)| {
                 matches!(last.signer, Signer::Voter(_))
-                    && marks.get(position).is_some_and(|marks| marks.contains(&LineMark::ReplacesEnteredLine))
-                    && group.admitted.iter().all(|line| line.answers == last.answers || line.is_mistyped())
+                    && marks
+                        .get(position)
+                        .is_some_and(|marks| marks.contains(&LineMark::ReplacesEnteredLine))
+                    && group
+                        .admitted
+                        .iter()
+                        .all(|line| line.answers == last.answers || line.is_mistyped())
             })
         };
         Self {
@@ -127,13 +144,17 @@ impl LineCounts {
     }
 }
 
-/// The lines without those from changed numbers, and without those that the staff entered for owners who answered themselves.
+/// The lines without those from changed numbers, and without those that the staff entered for
+/// owners who answered themselves.
 pub fn prefer_own_lines<'l>(lines: &[Line<'l>]) -> Vec<Line<'l>> {
     let is_own = |line: &Line<'l>| line.source.is_direct() && !line.source.is_number_changed();
-    let with_own_line: BTreeSet<Signer<'l>> = lines.iter().filter(|line| is_own(line)).map(|line| line.signer).collect();
+    let with_own_line: BTreeSet<Signer<'l>> =
+        lines.iter().filter(|line| is_own(line)).map(|line| line.signer).collect();
     lines
         .iter()
-        .filter(|line| is_own(line) || !(line.source.is_direct() || with_own_line.contains(&line.signer)))
+        .filter(|line| {
+            is_own(line) || !(line.source.is_direct() || with_own_line.contains(&line.signer))
+        })
         .copied()
         .collect()
 }

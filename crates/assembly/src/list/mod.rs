@@ -1,7 +1,8 @@
 //! Named lists 签名册: what they ask, when they are open, and how their lines are counted.
 //!
-//! A list is not secret. Its lines get receipts and it ends with a signed tally ([`yepiao_election::evidence`]), but that an owner
-//! gave a line rests on the service's word and on the signatures.
+//! A list is not secret. Its lines get receipts and it ends with a signed tally
+//! ([`yepiao_election::evidence`]), but that an owner gave a line rests on the service's word and
+//! on the signatures.
 
 pub mod disclosure;
 mod marks;
@@ -16,7 +17,9 @@ use jiff::civil::Date;
 pub use marks::{LineCounts, LineMark, mark, prefer_own_lines};
 pub use question::{Question, count};
 use serde::{Deserialize, Serialize};
-pub use yepiao_election::evidence::count::{Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank};
+pub use yepiao_election::evidence::count::{
+    Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank,
+};
 pub use yepiao_election::evidence::list::Purpose;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{Annex, Part};
@@ -35,7 +38,8 @@ pub enum State {
     Draft,
     /// The text is public and frozen, and the notice period runs.
     Published,
-    /// From the opening until the list is closed, at the latest when the time for entering papers after the last day is up.
+    /// From the opening until the list is closed, at the latest when the time for entering papers
+    /// after the last day is up.
     Open,
     Closed,
     Cancelled,
@@ -64,9 +68,15 @@ impl Content {
     }
 }
 
-/// When a list that is published at `now` opens, and the first instant at which an owner is too late. A signed vote is a meeting in
-/// writing, so it waits for the notice period (物业管理条例 14), and a long holiday lengthens it as it does a poll's voting.
-pub fn schedule(rules: &Rules, purpose: Purpose, days: u16, now: i64) -> Result<(i64, i64), CalendarFault> {
+/// When a list that is published at `now` opens, and the first instant at which an owner is too
+/// late. A signed vote is a meeting in writing, so it waits for the notice period (物业管理条例
+/// 14), and a long holiday lengthens it as it does a poll's voting.
+pub fn schedule(
+    rules: &Rules,
+    purpose: Purpose,
+    days: u16,
+    now: i64,
+) -> Result<(i64, i64), CalendarFault> {
     let calendar = &rules.calendar.value;
     let today = calendar.date_at(now)?;
     if purpose != Purpose::SignedVote {
@@ -77,12 +87,17 @@ pub fn schedule(rules: &Rules, purpose: Purpose, days: u16, now: i64) -> Result<
     Ok((calendar.end_of(last_notice_day)?, calendar.end_of(add_days(last_notice_day, days)?)?))
 }
 
-/// In a year whose holidays are unknown, the notice hangs so long that no holiday could make the period longer.
+/// In a year whose holidays are unknown, the notice hangs so long that no holiday could make the
+/// period longer.
 fn find_last_notice_day(rules: &Rules, today: Date) -> Result<Date, CalendarFault> {
     let period = rules.notice_days.value;
     match rules.calendar.value.last_day(today, period) {
         Err(CalendarFault::NoTable(_)) => {
-            let days = i64::from(period.count).saturating_mul(if period.unit == DayUnit::Days { 1 } else { 2 });
+            let days = i64::from(period.count).saturating_mul(if period.unit == DayUnit::Days {
+                1
+            } else {
+                2
+            });
             add_days(today, days.saturating_add(LONGEST_REST_DAYS))
         }
         last_day => last_day,

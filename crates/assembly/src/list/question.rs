@@ -22,13 +22,21 @@ impl Question {
 
     /// The chosen options in words. `None` if the question was skipped.
     pub fn name_choices(&self, answer: &Answer) -> Option<String> {
-        let names: Vec<&str> =
-            answer.options().iter().filter_map(|option| self.options.get(*option)).map(String::as_str).collect();
+        let names: Vec<&str> = answer
+            .options()
+            .iter()
+            .filter_map(|option| self.options.get(*option))
+            .map(String::as_str)
+            .collect();
         (!names.is_empty()).then(|| names.join("；"))
     }
 }
 
 /// Adds up the lines that count. `areas` has the area of each voter of the roll.
-pub fn count(questions: &[Question], areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+pub fn count(
+    questions: &[Question],
+    areas: &[u64],
+    lines: &[Line<'_>],
+) -> Result<Totals, OutcomeFault> {
     add_up(questions.iter().map(|question| question.options.len()), areas, lines)
 }

@@ -8,28 +8,47 @@ use super::disclosure::{Disclosure, HeadCount};
 use super::{Content, Purpose, Totals};
 use crate::extent::shorten_label;
 
-/// The title and the text of a closed list's entry on the estate's board. Lists that an older program closed have no disclosure.
-pub fn write_result(purpose: Purpose, content: &Content, totals: &Totals, disclosure: Option<&Disclosure>) -> (String, String) {
+/// The title and the text of a closed list's entry on the estate's board. Lists that an older
+/// program closed have no disclosure.
+pub fn write_result(
+    purpose: Purpose,
+    content: &Content,
+    totals: &Totals,
+    disclosure: Option<&Disclosure>,
+) -> (String, String) {
     let name = match purpose {
         Purpose::Opinion => "意见调查",
         Purpose::Comments => "草案意见",
         Purpose::Petition => "联名",
         Purpose::SignedVote => "记名表决",
     };
-    let extent = if content.extent.is_empty() { "全小区".to_owned() } else { shorten_label(&content.extent) };
+    let extent = if content.extent.is_empty() {
+        "全小区".to_owned()
+    } else {
+        shorten_label(&content.extent)
+    };
     let entitled = spell_chinese(totals.entitled);
     let answered = spell_chinese(totals.answered);
     let silent = spell_chinese(totals.silent);
-    let mut lines = vec![format!("这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。")];
+    let mut lines = vec![format!(
+        "这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。"
+    )];
     for (question, sums) in content.questions.iter().zip(&totals.questions) {
-        let options =
-            question.options.iter().zip(&sums.options).map(|(option, sum)| format!("“{option}” {}", spell_chinese(*sum)));
-        let skipped = (sums.skipped.people > 0).then(|| format!("没有选的 {}", spell_chinese(sums.skipped)));
+        let options = question
+            .options
+            .iter()
+            .zip(&sums.options)
+            .map(|(option, sum)| format!("“{option}” {}", spell_chinese(*sum)));
+        let skipped =
+            (sums.skipped.people > 0).then(|| format!("没有选的 {}", spell_chinese(sums.skipped)));
         lines.push(format!("“{}”：", question.label()));
         lines.extend(options.chain(skipped));
     }
     if content.questions.iter().any(|question| question.allows_several) {
-        lines.push("可多选的题，一位业主选了几项就在每一项里各算一次，各项相加可能多于答复的人数和面积。".to_owned());
+        lines.push(
+            "可多选的题，一位业主选了几项就在每一项里各算一次，各项相加可能多于答复的人数和面积。"
+                .to_owned(),
+        );
     }
     if totals.lapsed > 0 {
         lines.push(format!("另有 {} 人答复以后不再是名册上的业主，没有计入。", totals.lapsed));
@@ -49,9 +68,14 @@ pub fn write_result(purpose: Purpose, content: &Content, totals: &Totals, disclo
 }
 
 /// The title and the text of the entry for a signed vote that was cancelled after owners had voted.
-pub fn write_cancellation(content: &Content, head_count: &HeadCount, disclosure: &Disclosure) -> (String, String) {
+pub fn write_cancellation(
+    content: &Content,
+    head_count: &HeadCount,
+    disclosure: &Disclosure,
+) -> (String, String) {
     let [count, _] = head_count.describe();
-    let mut lines = vec!["这次记名表决已经取消，不产生决定。取消的理由见小区页面。".to_owned(), count];
+    let mut lines =
+        vec!["这次记名表决已经取消，不产生决定。取消的理由见小区页面。".to_owned(), count];
     lines.extend(write_disclosure(disclosure));
     (format!("记名表决取消：{}", content.title), lines.join("\n"))
 }
@@ -67,7 +91,10 @@ fn spell_chinese(weight: Weight) -> String {
 
 pub(super) fn spell(weight: Weight) -> Text<String> {
     let noun = if weight.people == 1 { "owner" } else { "owners" };
-    [spell_chinese(weight), format!("{} {noun} with {} m²", weight.people, SquareMetres(weight.area))]
+    [
+        spell_chinese(weight),
+        format!("{} {noun} with {} m²", weight.people, SquareMetres(weight.area)),
+    ]
 }
 
 pub const fn name_verdict(verdict: MatterVerdict) -> Text {

@@ -27,18 +27,31 @@ impl TableRow {
     /// `手机`, or with marks `手机（号码改过）`.
     pub fn describe_way(&self) -> String {
         let marks: Vec<&str> = self.marks.iter().copied().map(LineMark::name).collect();
-        if marks.is_empty() { self.way.name().to_owned() } else { format!("{}（{}）", self.way.name(), marks.join("；")) }
+        if marks.is_empty() {
+            self.way.name().to_owned()
+        } else {
+            format!("{}（{}）", self.way.name(), marks.join("；"))
+        }
     }
 }
 
 /// `3栋1单元101`.
 pub fn label_unit(unit: &UnitAddress) -> String {
-    format!("{}{}", Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label(), unit.room)
+    format!(
+        "{}{}",
+        Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label(),
+        unit.room
+    )
 }
 
-/// Writes the table as CSV that Excel opens. Each row comes with its local date. Without `salt`, the neighbours of a small stair
-/// could try all answers against the published digest.
-pub fn write_csv(title: &str, questions: &[Question], rows: &[(&TableRow, Date)], salt: &str) -> String {
+/// Writes the table as CSV that Excel opens. Each row comes with its local date. Without `salt`,
+/// the neighbours of a small stair could try all answers against the published digest.
+pub fn write_csv(
+    title: &str,
+    questions: &[Question],
+    rows: &[(&TableRow, Date)],
+    salt: &str,
+) -> String {
     let labels: Vec<String> = questions.iter().map(Question::label).collect();
     let mut head = vec!["房号", "姓名", "面积（平方米）"];
     head.extend(labels.iter().map(String::as_str));
@@ -51,7 +64,9 @@ pub fn write_csv(title: &str, questions: &[Question], rows: &[(&TableRow, Date)]
         let date = date.to_string();
         let way = row.describe_way();
         let answers = questions.iter().zip(&row.answers);
-        let choices: Vec<String> = answers.map(|(question, answer)| question.name_choices(answer).unwrap_or_default()).collect();
+        let choices: Vec<String> = answers
+            .map(|(question, answer)| question.name_choices(answer).unwrap_or_default())
+            .collect();
         let mut cells = vec![units.as_str(), row.name.as_str(), area.as_str()];
         cells.extend(choices.iter().map(String::as_str));
         cells.extend([date.as_str(), way.as_str()]);

@@ -17,18 +17,27 @@ static ANSWERS: [[Answer; 1]; 3] = [[Answer::One(0)], [Answer::One(1)], [Answer:
 
 fn question() -> [Question; 1] {
     [Question {
-        text: "加装电梯".into(), options: ["同意", "反对", "弃权"].map(String::from).into(), allows_several: false
+        text: "加装电梯".into(),
+        options: ["同意", "反对", "弃权"].map(String::from).into(),
+        allows_several: false,
     }]
 }
 
-/// A stair of 12 small and 12 large flats. Both arguments count small and large flats; who takes part and is not in favour is against.
+/// A stair of 12 small and 12 large flats. Both arguments count small and large flats; who takes
+/// part and is not in favour is against.
 fn vote_on_lift(took_part: [usize; 2], in_favour: [usize; 2]) -> (Totals, MatterVerdict) {
     let areas = [[SMALL; 12], [LARGE; 12]].concat();
     let mut lines = Vec::new();
     for (size, (taking_part, agreeing)) in took_part.into_iter().zip(in_favour).enumerate() {
         for flat in 0..taking_part {
             let answers = Some(ANSWERS[usize::from(flat >= agreeing)].as_slice());
-            lines.push(Line { signer: Signer::Voter(size * 12 + flat), signed_at: 0, number: 0, answers, source: ON_PAPER });
+            lines.push(Line {
+                signer: Signer::Voter(size * 12 + flat),
+                signed_at: 0,
+                number: 0,
+                answers,
+                source: ON_PAPER,
+            });
         }
     }
     let totals = count(&question(), &areas, &lines).unwrap();
@@ -48,12 +57,21 @@ fn a_lift_needs_two_thirds_to_take_part_and_three_quarters_of_them() {
     ] {
         let (totals, verdict) = vote_on_lift(took_part, in_favour);
         let pair = |weight: Weight| (weight.people, weight.area);
-        assert_eq!((pair(totals.answered), pair(totals.questions[0].options[0]), verdict), (answered, favour, expected));
+        assert_eq!(
+            (pair(totals.answered), pair(totals.questions[0].options[0]), verdict),
+            (answered, favour, expected)
+        );
         assert_eq!(pair(totals.silent), (24 - answered.0, 157_620 - answered.1));
         assert_eq!(totals.verdict, None, "counting alone decides nothing");
     }
-    assert_eq!(decide(Subject::UseOfFund, &vote_on_lift([8, 8], [7, 5]).0), Ok(MatterVerdict::Carried));
-    assert_eq!(decide(Subject::Rebuilding, &count(&question(), &[], &[]).unwrap()), Ok(MatterVerdict::TooFewTookPart));
+    assert_eq!(
+        decide(Subject::UseOfFund, &vote_on_lift([8, 8], [7, 5]).0),
+        Ok(MatterVerdict::Carried)
+    );
+    assert_eq!(
+        decide(Subject::Rebuilding, &count(&question(), &[], &[]).unwrap()),
+        Ok(MatterVerdict::TooFewTookPart)
+    );
 }
 
 #[test]
@@ -77,7 +95,10 @@ fn the_time_of_signing_decides_and_a_seller_counts_no_more() {
     use Status::{Counts, Lapsed, Replaced, Withdrawal};
     assert_eq!(rank(&lines), [Counts, Replaced, Replaced, Withdrawal, Replaced, Lapsed]);
     let totals = count(&question(), &[SMALL, LARGE], &lines).unwrap();
-    assert_eq!(totals.questions[0].options, [Weight::ZERO, Weight { people: 1, area: SMALL }, Weight::ZERO]);
+    assert_eq!(
+        totals.questions[0].options,
+        [Weight::ZERO, Weight { people: 1, area: SMALL }, Weight::ZERO]
+    );
     assert_eq!((totals.silent, totals.lapsed), (Weight { people: 1, area: LARGE }, 1));
 }
 
@@ -105,19 +126,34 @@ fn arrival_decides_between_lines_by_phone_unless_the_number_was_changed() {
         line(3, 20, 8, Some(1), BY_PHONE),
         line(3, 21, 9, None, ON_PAPER),
     ];
-    assert_eq!(rank(&lines), [Replaced, Withdrawal, Counts, Replaced, Replaced, Counts, Replaced, Replaced, Withdrawal]);
-    let expected = LineCounts { phone: 2, own_replaced: 1, from_changed_numbers: 1, held_back: 2, ..LineCounts::default() };
+    assert_eq!(
+        rank(&lines),
+        [Replaced, Withdrawal, Counts, Replaced, Replaced, Counts, Replaced, Replaced, Withdrawal]
+    );
+    let expected = LineCounts {
+        phone: 2,
+        own_replaced: 1,
+        from_changed_numbers: 1,
+        held_back: 2,
+        ..LineCounts::default()
+    };
     assert_eq!(LineCounts::new(&lines), expected);
-    assert_eq!(prefer_own_lines(&lines).iter().map(|line| line.number).collect::<Vec<_>>(), [1, 2, 3, 8]);
+    assert_eq!(
+        prefer_own_lines(&lines).iter().map(|line| line.number).collect::<Vec<_>>(),
+        [1, 2, 3, 8]
+    );
 }
 
 proptest! {
-    /// Acts happen one after the other, and each is written on a board over the voter's earlier one. Those by phone arrive at once,
-    /// those at the door or on paper at any time later.
+    /// Acts happen one after the other, and each is written on a board over the voter's earlier
+    /// one. Those by phone arrive at once, those at the door or on paper at any time later.
     #[test]
     fn in_any_order_of_arrival_each_voter_counts_once_with_the_last_word(
         areas in prop::collection::vec(1..20_000_u64, 6),
-        acts in prop::collection::vec((0..6_usize, prop::option::of(0..3_usize), prop::option::of(0..60_i64)), 0..40),
+        acts in prop::collection::vec(
+            (0..6_usize, prop::option::of(0..3_usize), prop::option::of(0..60_i64)),
+            0..40
+        ),
     ) {
         let mut board = [None; 6];
         let mut by_phone = Vec::new();
@@ -125,20 +161,34 @@ proptest! {
         for (signed_at, &(voter, option, delay)) in (0..).zip(&acts) {
             board[voter] = option;
             let answers = option.map(|option| ANSWERS[option].as_slice());
-            let line = Line { signer: Signer::Voter(voter), signed_at, number: signed_at, answers, source: BY_PHONE };
+            let line = Line {
+                signer: Signer::Voter(voter),
+                signed_at,
+                number: signed_at,
+                answers,
+                source: BY_PHONE
+            };
             by_phone.push(line);
             let source = if delay.is_some() { ON_PAPER } else { BY_PHONE };
-            by_any_way.push(Line { number: (signed_at + delay.unwrap_or(0)) * 100 + signed_at, source, ..line });
+            by_any_way.push(
+                Line { number: (signed_at + delay.unwrap_or(0)) * 100 + signed_at, source, ..line }
+            );
         }
         by_any_way.sort_by_key(|line| line.number);
         let totals = count(&question(), &areas, &by_any_way).unwrap();
         let sum = |wanted: Option<usize>| {
             let chosen = board.iter().zip(&areas).filter(|(option, _)| **option == wanted);
-            chosen.fold(Weight::ZERO, |sum, (_, &area)| sum.plus(Weight { people: 1, area }).unwrap())
+            chosen.fold(
+                Weight::ZERO,
+                |sum, (_, &area)| sum.plus(Weight { people: 1, area }).unwrap()
+            )
         };
         prop_assert_eq!(&totals.questions[0].options, &[sum(Some(0)), sum(Some(1)), sum(Some(2))]);
         prop_assert_eq!(totals.silent, sum(None));
-        prop_assert_eq!(totals.answered.plus(totals.silent), Some(Weight { people: 6, area: areas.iter().sum() }));
+        prop_assert_eq!(
+            totals.answered.plus(totals.silent),
+            Some(Weight { people: 6, area: areas.iter().sum() })
+        );
         prop_assert_eq!(totals, count(&question(), &areas, &by_phone).unwrap());
     }
 }
@@ -146,7 +196,9 @@ proptest! {
 #[test]
 fn only_a_signed_vote_waits_for_the_notice_period() {
     let set = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
-    let at = |time: &str| format!("{time}:00+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond();
+    let at = |time: &str| {
+        format!("{time}:00+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
+    };
     for (purpose, now, opens, closes) in [
         (Purpose::Opinion, "2026-03-02T09:00", "2026-03-02T09:00", "2026-03-10T00:00"),
         (Purpose::SignedVote, "2026-03-02T09:00", "2026-03-18T00:00", "2026-03-25T00:00"),
@@ -155,18 +207,34 @@ fn only_a_signed_vote_waits_for_the_notice_period() {
         // No holidays are known for this year.
         (Purpose::SignedVote, "2050-03-02T09:00", "2050-03-28T00:00", "2050-04-04T00:00"),
     ] {
-        assert_eq!(schedule(set.rules(), purpose, 7, at(now)), Ok((at(opens), at(closes))), "{purpose:?} {now}");
+        assert_eq!(
+            schedule(set.rules(), purpose, 7, at(now)),
+            Ok((at(opens), at(closes))),
+            "{purpose:?} {now}"
+        );
     }
 }
 
 #[test]
 fn the_table_keeps_text_as_text() {
-    let unit = |room: &str| UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() };
+    let unit =
+        |room: &str| UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() };
     let units = vec![unit("101"), unit("102")];
     let name = "=王\"一\",".to_owned();
-    let row = TableRow { units, name, area: SMALL, answers: vec![Answer::One(1)], at: 0, way: Way::Door, marks: Vec::new() };
+    let row = TableRow {
+        units,
+        name,
+        area: SMALL,
+        answers: vec![Answer::One(1)],
+        at: 0,
+        way: Way::Door,
+        marks: Vec::new(),
+    };
     let csv = write_csv("电梯", &question(), &[(&row, jiff::civil::date(2026, 3, 18))], "ab12");
     let lines: Vec<&str> = csv.lines().collect();
-    assert_eq!(lines[2], r#""3栋1单元101、3栋1单元102","'=王""一"",","58.10","反对","2026-03-18","上门""#);
+    assert_eq!(
+        lines[2],
+        r#""3栋1单元101、3栋1单元102","'=王""一"",","58.10","反对","2026-03-18","上门""#
+    );
     assert!(lines[3].ends_with("\"ab12\""));
 }

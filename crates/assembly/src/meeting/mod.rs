@@ -1,7 +1,8 @@
 //! A meeting of the owners' committee: whether enough came, and what it has resolved.
 //!
-//! Both are counted against all members, not those present. Only who came can agree, unless the place lets absent members vote;
-//! they never count as present. In a matter of the owners, the committee can only resolve to put it to them.
+//! Both are counted against all members, not those present. Only who came can agree, unless the
+//! place lets absent members vote; they never count as present. In a matter of the owners, the
+//! committee can only resolve to put it to them.
 
 pub mod powers;
 pub mod words;
@@ -34,8 +35,8 @@ pub struct Attendee {
     /// As papers say it: 主任.
     pub office: String,
     pub is_present: bool,
-    /// The day on which the member had left, as known when the minutes were entered. They still count, because that was posted
-    /// only after the meeting.
+    /// The day on which the member had left, as known when the minutes were entered. They still
+    /// count, because that was posted only after the meeting.
     #[serde(default, with = "crate::term::day::optional")]
     pub left_on: Option<Date>,
 }
@@ -45,11 +46,12 @@ pub struct Resolution {
     pub text: String,
     /// Ids of members, each once.
     pub agreed: Vec<String>,
-    /// Ids of the members who voted against. Those present who did neither have abstained. `None` if only the votes in favour
-    /// were recorded.
+    /// Ids of the members who voted against. Those present who did neither have abstained. `None`
+    /// if only the votes in favour were recorded.
     #[serde(default)]
     pub opposed: Option<Vec<String>>,
-    /// Whether only the owners can decide it, so that it is a motion to the assembly (提请业主大会表决).
+    /// Whether only the owners can decide it, so that it is a motion to the assembly
+    /// (提请业主大会表决).
     #[serde(default)]
     pub is_owners_matter: bool,
 }
@@ -68,15 +70,20 @@ impl Resolution {
 pub struct Needed {
     pub present: usize,
     pub agreed: usize,
-    /// How many would have to agree if empty seats counted. No text that was read says whether they do.
+    /// How many would have to agree if empty seats counted. No text that was read says whether they
+    /// do.
     pub agreed_of_seats: usize,
 }
 
 impl Needed {
     pub fn new(law: &Law, members: usize, seats: usize) -> Self {
-        // A committee that has to be elected anew decides nothing: it would need more members than it has.
-        let present =
-            if law.has_too_few(members, seats) { law.too_few.value.least_of(seats) } else { law.quorum.value.least_of(members) };
+        // A committee that has to be elected anew decides nothing: it would need more members than
+        // it has.
+        let present = if law.has_too_few(members, seats) {
+            law.too_few.value.least_of(seats)
+        } else {
+            law.quorum.value.least_of(members)
+        };
         Self {
             present: present.max(1),
             agreed: law.majority.value.least_of(members).max(1),
@@ -85,8 +92,8 @@ impl Needed {
     }
 }
 
-/// What a meeting has done. It keeps the members and the numbers of its day, so that neither a later change of the committee nor
-/// of the law changes a verdict.
+/// What a meeting has done. It keeps the members and the numbers of its day, so that neither a
+/// later change of the committee nor of the law changes a verdict.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Minutes {
     pub seats: usize,
@@ -129,9 +136,9 @@ impl Minutes {
     }
 
     pub fn has_passed_any(&self) -> bool {
-        self.resolutions
-            .iter()
-            .any(|resolution| matches!(self.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty))
+        self.resolutions.iter().any(|resolution| {
+            matches!(self.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty)
+        })
     }
 }
 
@@ -144,8 +151,14 @@ pub struct Absence {
 
 impl Absence {
     pub fn count(member: &str, meetings: &[Minutes]) -> Self {
-        let seats = meetings.iter().flat_map(|minutes| &minutes.members).filter(|attendee| attendee.id == member);
-        Self { missed: seats.clone().filter(|attendee| !attendee.is_present).count(), meetings: seats.count() }
+        let seats = meetings
+            .iter()
+            .flat_map(|minutes| &minutes.members)
+            .filter(|attendee| attendee.id == member);
+        Self {
+            missed: seats.clone().filter(|attendee| !attendee.is_present).count(),
+            meetings: seats.count(),
+        }
     }
 
     pub fn reaches(self, limit: Fraction) -> bool {

@@ -72,18 +72,30 @@ fn the_words_suggest_whose_matter_it_is() {
     ] {
         assert!(powers::suggests_owners_matter(text), "{text}");
     }
-    for text in ["请物业在月底前修好东门的门禁", "请物业更换 3 栋的灯泡", "四月补种中心花园的草坪", "公布维修资金的余额"]
-    {
+    for text in [
+        "请物业在月底前修好东门的门禁",
+        "请物业更换 3 栋的灯泡",
+        "四月补种中心花园的草坪",
+        "公布维修资金的余额",
+    ] {
         assert!(!powers::suggests_owners_matter(text), "{text}");
     }
 }
 
 #[test]
 fn only_the_meetings_of_ones_own_time_can_be_missed() {
-    let year = [meet(JILIN, (5, 7), 3, 0), meet(JILIN, (5, 7), 4, 0), meet(JILIN, (6, 7), 5, 0), meet(JILIN, (6, 7), 6, 0)];
+    let year = [
+        meet(JILIN, (5, 7), 3, 0),
+        meet(JILIN, (5, 7), 4, 0),
+        meet(JILIN, (6, 7), 5, 0),
+        meet(JILIN, (6, 7), 6, 0),
+    ];
     let limit = find_law(JILIN).unwrap().absence.value;
     let absences = ["3", "4", "5", "6"].map(|member| Absence::count(member, &year));
-    assert_eq!(absences.map(|absence| (absence.missed, absence.meetings)), [(1, 4), (2, 4), (1, 2), (0, 0)]);
+    assert_eq!(
+        absences.map(|absence| (absence.missed, absence.meetings)),
+        [(1, 4), (2, 4), (1, 2), (0, 0)]
+    );
     assert_eq!(absences.map(|absence| absence.reaches(limit)), [false, true, true, false]);
 }
 
@@ -91,6 +103,11 @@ fn only_the_meetings_of_ones_own_time_can_be_missed() {
 fn a_leaver_who_is_counted_is_pointed_out() {
     // The third member came, the fourth agreed in writing, and the fifth did neither.
     let minutes = meet(JILIN, (5, 5), 3, 4);
-    let explain = |index: usize| words::explain_departure(&minutes, &minutes.members[index], jiff::civil::date(2026, 3, 1));
-    assert_eq!([2, 3, 4].map(|index| explain(index).contains("不算他，结果可能不同")), [true, true, false]);
+    let explain = |index: usize| {
+        words::explain_departure(&minutes, &minutes.members[index], jiff::civil::date(2026, 3, 1))
+    };
+    assert_eq!(
+        [2, 3, 4].map(|index| explain(index).contains("不算他，结果可能不同")),
+        [true, true, false]
+    );
 }

@@ -6,15 +6,21 @@ use crate::meeting::powers::suggests_owners_matter;
 use crate::meeting::{Attendee, Minutes, Plan, Resolution, Verdict};
 use crate::notice::draft::spoken;
 
-pub const LIMIT_OF_POWERS: &str = "业主委员会只在职责范围内作决定。选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、\
-    制定和修改议事规则和管理规约、选举和更换委员，只能由业主共同决定（《民法典》第 278 条）。";
+pub const LIMIT_OF_POWERS: &str = "业主委员会只在职责范围内作决定。\
+    选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、制定和修改议事规则和管理规约、选举和更换委员，\
+    只能由业主共同决定（《民法典》第 278 条）。";
 
 pub fn title(day: Date) -> String {
     format!("{}业主委员会会议", spoken(day))
 }
 
 pub fn announce(day: Date, plan: &Plan) -> String {
-    let mut lines = vec![format!("业主委员会定于{} {} 在{}召开会议，议程如下：", spoken(day), plan.time, plan.place)];
+    let mut lines = vec![format!(
+        "业主委员会定于{} {} 在{}召开会议，议程如下：",
+        spoken(day),
+        plan.time,
+        plan.place
+    )];
     lines.extend(number_agenda(plan));
     lines.push("业主对议程有意见和建议的，请在会前向业主委员会提出。".to_owned());
     lines.join("\n")
@@ -25,12 +31,18 @@ pub fn number_agenda(plan: &Plan) -> Vec<String> {
 }
 
 pub fn call_off(day: Date, plan: &Plan, reason: &str) -> String {
-    format!("原定于{} {} 在{}召开的业主委员会会议取消。\n原因：{reason}", spoken(day), plan.time, plan.place)
+    format!(
+        "原定于{} {} 在{}召开的业主委员会会议取消。\n原因：{reason}",
+        spoken(day),
+        plan.time,
+        plan.place
+    )
 }
 
 /// Why a member who left on `day` is still counted.
 pub fn explain_departure(minutes: &Minutes, member: &Attendee, day: Date) -> String {
-    // A departure that is entered afterwards must not overturn a resolution, so it is only pointed out.
+    // A departure that is entered afterwards must not overturn a resolution, so it is only pointed
+    // out.
     let warning = if member.is_present {
         "这里的出席和表决人数把他算在内；不算他，结果可能不同。"
     } else if minutes.resolutions.iter().any(|resolution| resolution.agreed.contains(&member.id)) {
@@ -38,18 +50,38 @@ pub fn explain_departure(minutes: &Minutes, member: &Attendee, day: Date) -> Str
     } else {
         ""
     };
-    format!("{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。{warning}", member.name, spoken(day))
+    format!(
+        "{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。{warning}",
+        member.name,
+        spoken(day)
+    )
 }
 
-/// The notice of what a meeting has resolved. `find_departure` gives the day on which a member had left.
-pub fn report(day: Date, plan: &Plan, minutes: &Minutes, find_departure: impl Fn(&Attendee) -> Option<Date>) -> String {
-    let mut lines = vec![format!("业主委员会于{}在{}召开会议。{}", spoken(day), plan.place, describe_attendance(minutes))];
+/// The notice of what a meeting has resolved. `find_departure` gives the day on which a member had
+/// left.
+pub fn report(
+    day: Date,
+    plan: &Plan,
+    minutes: &Minutes,
+    find_departure: impl Fn(&Attendee) -> Option<Date>,
+) -> String {
+    let mut lines = vec![format!(
+        "业主委员会于{}在{}召开会议。{}",
+        spoken(day),
+        plan.place,
+        describe_attendance(minutes)
+    )];
     lines.push(format!("出席：{}。", list_names(minutes, |member| member.is_present)));
     let is_absent = |member: &Attendee| !member.is_present && find_departure(member).is_none();
     if minutes.members.iter().any(is_absent) {
         lines.push(format!("缺席：{}。", list_names(minutes, is_absent)));
     }
-    lines.extend(minutes.members.iter().filter_map(|member| Some(explain_departure(minutes, member, find_departure(member)?))));
+    lines.extend(
+        minutes
+            .members
+            .iter()
+            .filter_map(|member| Some(explain_departure(minutes, member, find_departure(member)?))),
+    );
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("{number}. {}", resolution.text));
         lines.push(format!("表决结果：{}", describe_verdict(minutes, resolution)));
@@ -71,27 +103,40 @@ pub fn describe_attendance(minutes: &Minutes) -> String {
         format!("全体委员 {members} 人")
     };
     if minutes.is_quorate() {
-        format!("{all}，出席 {present} 人，达到开会所需的 {} 人；一项决定须有 {} 人同意。", needed.present, needed.agreed)
+        format!(
+            "{all}，出席 {present} 人，达到开会所需的 {} 人；一项决定须有 {} 人同意。",
+            needed.present, needed.agreed
+        )
     } else if members < needed.present {
-        format!("{all}，出席 {present} 人。在任委员不足 {} 人，不能作出决定，需要重新选举业主委员会。", needed.present)
+        format!(
+            "{all}，出席 {present} 人。在任委员不足 {} 人，不能作出决定，需要重新选举业主委员会。",
+            needed.present
+        )
     } else {
         format!("{all}，出席 {present} 人，不足开会所需的 {} 人，不能作出决定。", needed.present)
     }
 }
 
-/// The count of a resolution and what follows from it. It names the absent members who agreed, so that they and the owners can
-/// check it.
+/// The count of a resolution and what follows from it. It names the absent members who agreed, so
+/// that they and the owners can check it.
 pub fn describe_verdict(minutes: &Minutes, resolution: &Resolution) -> String {
     let mut text = describe_count(minutes, resolution);
-    let agreed_in_absence = |member: &Attendee| !member.is_present && resolution.agreed.contains(&member.id);
+    let agreed_in_absence =
+        |member: &Attendee| !member.is_present && resolution.agreed.contains(&member.id);
     if minutes.members.iter().any(agreed_in_absence) {
-        text = format!("{text}没有到会、以书面或者委托方式同意的：{}。", list_names(minutes, agreed_in_absence));
+        text = format!(
+            "{text}没有到会、以书面或者委托方式同意的：{}。",
+            list_names(minutes, agreed_in_absence)
+        );
     }
-    let has_passed = matches!(minutes.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty);
+    let has_passed =
+        matches!(minutes.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty);
     if has_passed && resolution.is_owners_matter {
         text.push_str("这是业主共同决定的事项（《民法典》第 278 条），业主大会同意以前不生效。");
     } else if has_passed && suggests_owners_matter(&resolution.text) {
-        text.push_str("提示：从文字看，这一项可能要由业主共同决定（《民法典》第 278 条）；业主委员会没有提请业主大会表决。");
+        text.push_str(
+            "提示：从文字看，这一项可能要由业主共同决定（《民法典》第 278 条）；业主委员会没有提请业主大会表决。"
+        );
     }
     text
 }
@@ -101,8 +146,10 @@ fn describe_count(minutes: &Minutes, resolution: &Resolution) -> String {
     let needed = minutes.needed;
     let mut shortfall = "不足";
     if let Some(opposed) = &resolution.opposed {
-        let abstained = minutes.members.iter().filter(|member| resolution.has_abstained(member)).count();
-        (votes, shortfall) = (format!("{votes}、{} 人反对、{abstained} 人弃权", opposed.len()), "同意的不足");
+        let abstained =
+            minutes.members.iter().filter(|member| resolution.has_abstained(member)).count();
+        (votes, shortfall) =
+            (format!("{votes}、{} 人反对、{abstained} 人弃权", opposed.len()), "同意的不足");
     }
     let outcome = if resolution.is_owners_matter { "提请业主大会表决" } else { "通过" };
     match minutes.decide(resolution) {
@@ -120,13 +167,24 @@ fn describe_count(minutes: &Minutes, resolution: &Resolution) -> String {
 
 /// Who voted how. Only the minutes have these names.
 pub fn list_votes(minutes: &Minutes, resolution: &Resolution) -> String {
-    let agreed = format!("同意的委员：{}", list_names(minutes, |member| resolution.agreed.contains(&member.id)));
+    let agreed = format!(
+        "同意的委员：{}",
+        list_names(minutes, |member| resolution.agreed.contains(&member.id))
+    );
     let Some(opposed) = &resolution.opposed else { return agreed };
     let opposed = list_names(minutes, |member| opposed.contains(&member.id));
-    format!("{agreed}；反对的委员：{opposed}；弃权的委员：{}", list_names(minutes, |member| resolution.has_abstained(member)))
+    format!(
+        "{agreed}；反对的委员：{opposed}；弃权的委员：{}",
+        list_names(minutes, |member| resolution.has_abstained(member))
+    )
 }
 
 pub fn list_names(minutes: &Minutes, is_meant: impl Fn(&Attendee) -> bool) -> String {
-    let names: Vec<&str> = minutes.members.iter().filter(|member| is_meant(member)).map(|member| member.name.as_str()).collect();
+    let names: Vec<&str> = minutes
+        .members
+        .iter()
+        .filter(|member| is_meant(member))
+        .map(|member| member.name.as_str())
+        .collect();
     if names.is_empty() { "无".to_owned() } else { names.join("、") }
 }

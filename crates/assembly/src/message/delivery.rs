@@ -1,13 +1,15 @@
 //! The delivery of a message: its states, and when a failed attempt is repeated.
 //!
-//! It is a pure function of past events, so a service that was killed in the middle continues where it was. Every attempt hands
-//! the message to the gateway with the same id, so a gateway that answered too late does not send it twice.
+//! It is a pure function of past events, so a service that was killed in the middle continues where
+//! it was. Every attempt hands the message to the gateway with the same id, so a gateway that
+//! answered too late does not send it twice.
 
 use serde::{Deserialize, Serialize};
 
 /// Attempts at most.
 pub const ATTEMPTS: u32 = 6;
-/// Pause after the first failed attempt, in milliseconds; four times as long after each further one.
+/// Pause after the first failed attempt, in milliseconds; four times as long after each further
+/// one.
 const FIRST_PAUSE: i64 = 30_000;
 /// The longest pause.
 const LONGEST_PAUSE: i64 = 3_600_000;
@@ -96,16 +98,22 @@ impl Delivery {
         matches!(self, Self::Delivered { .. } | Self::Failed { .. })
     }
 
-    /// Returns the state after `event` at `now`. `expires`: when the message becomes useless. An event that cannot follow
-    /// changes nothing, because reports come late, twice and out of order.
+    /// Returns the state after `event` at `now`. `expires`: when the message becomes useless. An
+    /// event that cannot follow changes nothing, because reports come late, twice and out of order.
     #[must_use]
     pub const fn after(self, event: Event, now: i64, expires: Option<i64>) -> Self {
         let expired = matches!(expires, Some(expires) if expires <= now);
         match (self, event) {
-            (Self::Waiting { .. }, Event::Send) if expired => Self::Failed { at: now, because: Failure::Expired },
-            (Self::Waiting { failed, at }, Event::Send) if at <= now => Self::Sending { failed, since: now },
+            (Self::Waiting { .. }, Event::Send) if expired => {
+                Self::Failed { at: now, because: Failure::Expired }
+            }
+            (Self::Waiting { failed, at }, Event::Send) if at <= now => {
+                Self::Sending { failed, since: now }
+            }
             (Self::Sending { .. }, Event::Taken) => Self::Accepted { at: now },
-            (Self::Sending { .. }, Event::Refused) => Self::Failed { at: now, because: Failure::Refused },
+            (Self::Sending { .. }, Event::Refused) => {
+                Self::Failed { at: now, because: Failure::Refused }
+            }
             (Self::Sending { failed, .. }, Event::Unreachable) => {
                 let failed = failed.saturating_add(1);
                 let at = now.saturating_add(pause(failed));
@@ -117,19 +125,22 @@ impl Delivery {
                     Self::Waiting { failed, at }
                 }
             }
-            // A report may overtake the gateway's own answer, or follow an attempt whose answer was lost.
-            (Self::Sending { .. } | Self::Accepted { .. } | Self::Waiting { failed: 1.., .. }, Event::Arrived) => {
-                Self::Delivered { at: now }
-            }
-            (Self::Sending { .. } | Self::Accepted { .. } | Self::Waiting { failed: 1.., .. }, Event::NotArrived) => {
-                Self::Failed { at: now, because: Failure::Undeliverable }
-            }
+            // A report may overtake the gateway's own answer, or follow an attempt whose answer was
+            // lost.
+            (
+                Self::Sending { .. } | Self::Accepted { .. } | Self::Waiting { failed: 1.., .. },
+                Event::Arrived,
+            ) => Self::Delivered { at: now },
+            (
+                Self::Sending { .. } | Self::Accepted { .. } | Self::Waiting { failed: 1.., .. },
+                Event::NotArrived,
+            ) => Self::Failed { at: now, because: Failure::Undeliverable },
             (state, _) => state,
         }
     }
 
-    /// Returns the state after the gateway said that it is still at work on an earlier attempt. It is asked again later. If it
-    /// still says so when no attempt is left, it has the message.
+    /// Returns the state after the gateway said that it is still at work on an earlier attempt. It
+    /// is asked again later. If it still says so when no attempt is left, it has the message.
     #[must_use]
     pub const fn at_work(self, now: i64, expires: Option<i64>) -> Self {
         match (self, self.after(Event::Unreachable, now, expires)) {
@@ -138,14 +149,16 @@ impl Delivery {
         }
     }
 
-    /// Returns the state of a one-time code after an attempt that failed. Somebody is waiting for it, so it is tried after the
-    /// shortest pause each time, until it `expires`.
+    /// Returns the state of a one-time code after an attempt that failed. Somebody is waiting for
+    /// it, so it is tried after the shortest pause each time, until it `expires`.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub const fn retry_code(self, now: i64, expires: i64) -> Self {
         let at = now.saturating_add(FIRST_PAUSE);
         match self {
-            Self::Sending { .. } if expires <= at => Self::Failed { at: now, because: Failure::Expired },
+            Self::Sending { .. } if expires <= at => {
+                Self::Failed { at: now, because: Failure::Expired }
+            }
             Self::Sending { failed, .. } => Self::Waiting { failed: failed.saturating_add(1), at },
             state => state,
         }
@@ -161,7 +174,8 @@ impl Delivery {
     }
 }
 
-/// How long to wait after so many failed attempts, in milliseconds: 30 s, 2 min, 8 min, 32 min, 1 h.
+/// How long to wait after so many failed attempts, in milliseconds: 30 s, 2 min, 8 min, 32 min, 1
+/// h.
 pub const fn pause(failed: u32) -> i64 {
     let times = 4_i64.saturating_pow(failed.saturating_sub(1));
     let pause = FIRST_PAUSE.saturating_mul(times);
@@ -178,17 +192,28 @@ mod tests {
         assert_eq!(sent, Delivery::Accepted { at: 101 });
         assert_eq!(sent.after(Event::Arrived, 105, None), Delivery::Delivered { at: 105 });
         // The report came first, then the gateway's answer.
-        let overtaken = Delivery::new(0).after(Event::Send, 0, None).after(Event::Arrived, 1, None).after(Event::Taken, 2, None);
+        let overtaken = Delivery::new(0)
+            .after(Event::Send, 0, None)
+            .after(Event::Arrived, 1, None)
+            .after(Event::Taken, 2, None);
         assert_eq!(overtaken, Delivery::Delivered { at: 1 });
         assert!(overtaken.is_over() && !sent.is_over());
     }
 
     #[test]
     fn a_report_counts_though_the_answer_was_lost() {
-        let waiting = Delivery::new(0).after(Event::Send, 0, None).after(Event::Unreachable, 5, None);
+        let waiting =
+            Delivery::new(0).after(Event::Send, 0, None).after(Event::Unreachable, 5, None);
         assert_eq!(waiting.after(Event::Arrived, 9, None), Delivery::Delivered { at: 9 });
-        assert_eq!(waiting.after(Event::NotArrived, 9, None), Delivery::Failed { at: 9, because: Failure::Undeliverable });
-        assert_eq!(Delivery::new(0).after(Event::Arrived, 9, None), Delivery::new(0), "it was never sent");
+        assert_eq!(
+            waiting.after(Event::NotArrived, 9, None),
+            Delivery::Failed { at: 9, because: Failure::Undeliverable }
+        );
+        assert_eq!(
+            Delivery::new(0).after(Event::Arrived, 9, None),
+            Delivery::new(0),
+            "it was never sent"
+        );
     }
 
     #[test]
@@ -233,17 +258,24 @@ mod tests {
         let mut attempts = 0;
         while let Delivery::Waiting { at, .. } = message {
             now = now.max(at);
-            message = message.after(Event::Send, now, None).after(Event::Unreachable, now + 5, None);
+            message =
+                message.after(Event::Send, now, None).after(Event::Unreachable, now + 5, None);
             attempts += 1;
         }
-        assert_eq!((attempts, message), (ATTEMPTS, Delivery::Failed { at: now + 5, because: Failure::Attempts }));
+        assert_eq!(
+            (attempts, message),
+            (ATTEMPTS, Delivery::Failed { at: now + 5, because: Failure::Attempts })
+        );
     }
 
     #[test]
     fn a_code_that_would_come_too_late_is_not_sent() {
         let expires = Some(20_000);
         let sending = Delivery::new(0).after(Event::Send, 0, expires);
-        assert_eq!(sending.after(Event::Unreachable, 5, expires), Delivery::Failed { at: 5, because: Failure::Expired });
+        assert_eq!(
+            sending.after(Event::Unreachable, 5, expires),
+            Delivery::Failed { at: 5, because: Failure::Expired }
+        );
         assert_eq!(
             Delivery::new(0).after(Event::Send, 20_000, expires),
             Delivery::Failed { at: 20_000, because: Failure::Expired }
@@ -253,7 +285,9 @@ mod tests {
     #[test]
     fn a_refused_or_undeliverable_message_is_not_repeated() {
         let sending = Delivery::new(0).after(Event::Send, 0, None);
-        for (event, because) in [(Event::Refused, Failure::Refused), (Event::NotArrived, Failure::Undeliverable)] {
+        for (event, because) in
+            [(Event::Refused, Failure::Refused), (Event::NotArrived, Failure::Undeliverable)]
+        {
             let failed = sending.after(event, 1, None);
             assert_eq!(failed, Delivery::Failed { at: 1, because });
             for later in [Event::Send, Event::Taken, Event::Unreachable, Event::Arrived] {

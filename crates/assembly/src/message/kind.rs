@@ -17,7 +17,8 @@ pub enum Kind {
     BallotReceived,
     /// 票单编号: the slip of an owner who is far away, with `serial`.
     SlipSent,
-    /// 票单作废: a slip that was sent is void and no other one was sent in its place, with its `serial`.
+    /// 票单作废: a slip that was sent is void and no other one was sent in its place, with its
+    /// `serial`.
     SlipVoided,
     /// 选票作废: the ballot of this voter that counted was taken out. No variables.
     BallotVoided,
@@ -59,13 +60,17 @@ impl Kind {
     pub const fn purpose(self) -> Purpose {
         match self {
             Self::Code => Purpose::Asked,
-            Self::Trial | Self::SlipSent | Self::SlipVoided | Self::BallotReceived | Self::BallotVoided | Self::PaperReceived => {
-                Purpose::Notice
-            }
+            Self::Trial
+            | Self::SlipSent
+            | Self::SlipVoided
+            | Self::BallotReceived
+            | Self::BallotVoided
+            | Self::PaperReceived => Purpose::Notice,
         }
     }
 
-    /// The template: `signature` is the text in 【】, `host` the fixed address of the service, without `https://`.
+    /// The template: `signature` is the text in 【】, `host` the fixed address of the service,
+    /// without `https://`.
     pub fn template(self, signature: &str, host: &str) -> Result<Template, TemplateFault> {
         Template::parse(&self.words(signature, host))
     }
@@ -78,23 +83,38 @@ impl Kind {
                     "【{signature}】验证码 {{code}}，用于{{purpose}}，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。"
                 )
             }
-            Self::SlipSent => format!(
-                "【{signature}】您的电子票单编号是 {{serial}}。投票期间请打开 {host}/r ，输入编号投票，届时另发验证码。请不要把编号和验证码告诉任何人。也可以用纸质票。"
-            ),
-            // The serial opens nothing any more, and says which one is meant if another message overtakes this one.
-            Self::SlipVoided => format!(
-                "【{signature}】您的电子票单编号 {{serial}} 已作废。要投票请向筹备组领新票单或纸质票；不知道原因，请联系居委会。"
-            ),
-            Self::BallotReceived => {
-                format!("【{signature}】已收到您的电子选票。如果您没有投票，请马上联系筹备组，或到 {host} 查看联系方式。")
+            Self::SlipSent => {
+                format!(
+                    "【{signature}】您的电子票单编号是 {{serial}}。投票期间请打开 {host}/r ，输入编号投票，届时另发验证码。请不要把编号和验证码告诉任何人。也可以用纸质票。"
+                )
             }
-            Self::BallotVoided => format!(
-                "【{signature}】您的电子选票已被筹备组作废，不再计票，您可以重新投票。如果您不知道原因，请马上联系居委会，或到 {host} 查看公开的记录。"
-            ),
-            Self::PaperReceived => format!(
-                "【{signature}】已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会，或到 {host} 查看联系方式。"
-            ),
-            Self::Trial => format!("【{signature}】这是一条测试短信，收到它说明短信能送到您的手机。业主表决的网址是 {host} 。"),
+            // The serial opens nothing any more, and says which one is meant if another message
+            // overtakes this one.
+            Self::SlipVoided => {
+                format!(
+                    "【{signature}】您的电子票单编号 {{serial}} 已作废。要投票请向筹备组领新票单或纸质票；不知道原因，请联系居委会。"
+                )
+            }
+            Self::BallotReceived => {
+                format!(
+                    "【{signature}】已收到您的电子选票。如果您没有投票，请马上联系筹备组，或到 {host} 查看联系方式。"
+                )
+            }
+            Self::BallotVoided => {
+                format!(
+                    "【{signature}】您的电子选票已被筹备组作废，不再计票，您可以重新投票。如果您不知道原因，请马上联系居委会，或到 {host} 查看公开的记录。"
+                )
+            }
+            Self::PaperReceived => {
+                format!(
+                    "【{signature}】已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会，或到 {host} 查看联系方式。"
+                )
+            }
+            Self::Trial => {
+                format!(
+                    "【{signature}】这是一条测试短信，收到它说明短信能送到您的手机。业主表决的网址是 {host} 。"
+                )
+            }
         }
     }
 }
@@ -113,7 +133,9 @@ mod tests {
             let expected: &[&str] = match kind {
                 Kind::Code => &["code", "purpose"],
                 Kind::SlipSent | Kind::SlipVoided => &["serial"],
-                Kind::Trial | Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived => &[],
+                Kind::Trial | Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived => {
+                    &[]
+                }
             };
             assert_eq!(variables, expected, "{kind:?}");
         }
@@ -123,9 +145,14 @@ mod tests {
 
     #[test]
     fn that_a_slip_is_void_is_said_in_one_piece_under_the_longest_signature() {
-        let template = Kind::SlipVoided.template("长春市朝阳区湖光业主大会", "vote.example.cn").unwrap();
-        let values = [("serial".to_owned(), zeroize::Zeroizing::new("K7P4-92XD".to_owned()))].into();
+        let template =
+            Kind::SlipVoided.template("长春市朝阳区湖光业主大会", "vote.example.cn").unwrap();
+        let values =
+            [("serial".to_owned(), zeroize::Zeroizing::new("K7P4-92XD".to_owned()))].into();
         assert_eq!(template.render(&values).unwrap().segments(), 1);
-        assert!(Kind::SlipVoided.template("长春市朝阳区湖光业主大会堂", "vote.example.cn").is_err(), "there is no longer one");
+        assert!(
+            Kind::SlipVoided.template("长春市朝阳区湖光业主大会堂", "vote.example.cn").is_err(),
+            "there is no longer one"
+        );
     }
 }

@@ -1,6 +1,7 @@
-//! SMS messages to owners: the kinds of messages ([`kind`]), their texts ([`text`], [`template`], and `set` for the sets in
-//! which they are registered), which signatures carriers refuse (`signature`), which numbers take them ([`phone`]), quiet hours
-//! ([`quiet`]), how often a phone gets a code ([`turn`]), and how a failed delivery is repeated ([`delivery`]). A gateway above
+//! SMS messages to owners: the kinds of messages ([`kind`]), their texts ([`text`], [`template`],
+//! and `set` for the sets in which they are registered), which signatures carriers refuse
+//! (`signature`), which numbers take them ([`phone`]), quiet hours ([`quiet`]), how often a phone
+//! gets a code ([`turn`]), and how a failed delivery is repeated ([`delivery`]). A gateway above
 //! this layer sends them.
 
 pub mod delivery;

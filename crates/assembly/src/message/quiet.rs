@@ -1,7 +1,8 @@
 //! Quiet hours: no message from 21:00 to 08:00 local time.
 //!
-//! One-time codes and receipts are sent at any time: quiet hours protect owners from being disturbed, and an owner who asks for
-//! a code at 22:00 is waiting with the phone in hand. All other messages wait until the morning.
+//! One-time codes and receipts are sent at any time: quiet hours protect owners from being
+//! disturbed, and an owner who asks for a code at 22:00 is waiting with the phone in hand. All
+//! other messages wait until the morning.
 
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
@@ -14,14 +15,16 @@ const AWAKE: [i64; 2] = [MORNING_HOUR, 21];
 /// Whether an owner is waiting for a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// The owner asked for it a moment ago and waits for it: a one-time code, the receipt of a ballot cast now.
+    /// The owner asked for it a moment ago and waits for it: a one-time code, the receipt of a
+    /// ballot cast now.
     Asked,
     /// Everything else waits for the morning.
     Notice,
 }
 
-/// When a message that is ready at `at` (UTC milliseconds) may be sent: at once, or at the next 08:00. `utc_offset_minutes` is
-/// local time minus UTC; China has no summer time, so it is the same all year.
+/// When a message that is ready at `at` (UTC milliseconds) may be sent: at once, or at the next
+/// 08:00. `utc_offset_minutes` is local time minus UTC; China has no summer time, so it is the same
+/// all year.
 pub fn send_at(purpose: Purpose, at: i64, utc_offset_minutes: i32) -> i64 {
     if matches!(purpose, Purpose::Asked) {
         return at;
@@ -34,7 +37,9 @@ pub fn send_at(purpose: Purpose, at: i64, utc_offset_minutes: i32) -> i64 {
     } else if since_midnight < evening.saturating_mul(HOUR_MS) {
         at
     } else {
-        at.saturating_add(DAY_MS).saturating_add(morning.saturating_mul(HOUR_MS)).saturating_sub(since_midnight)
+        at.saturating_add(DAY_MS)
+            .saturating_add(morning.saturating_mul(HOUR_MS))
+            .saturating_sub(since_midnight)
     }
 }
 
@@ -59,8 +64,14 @@ mod tests {
             assert_eq!(send_at(Purpose::Asked, time(ready), 480), time(ready));
         }
         // In Ürümqi, two hours behind, eight o'clock comes when it is ten in Beijing.
-        assert_eq!(send_at(Purpose::Notice, time("2026-03-17T08:00:00+08:00"), 360), time("2026-03-17T10:00:00+08:00"));
-        assert_eq!(send_at(Purpose::Notice, time("2026-03-17T22:59:00+08:00"), 360), time("2026-03-17T22:59:00+08:00"));
+        assert_eq!(
+            send_at(Purpose::Notice, time("2026-03-17T08:00:00+08:00"), 360),
+            time("2026-03-17T10:00:00+08:00")
+        );
+        assert_eq!(
+            send_at(Purpose::Notice, time("2026-03-17T22:59:00+08:00"), 360),
+            time("2026-03-17T22:59:00+08:00")
+        );
         assert!(send_at(Purpose::Notice, i64::MAX, 480) > 0);
     }
 }

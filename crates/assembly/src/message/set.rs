@@ -1,9 +1,11 @@
-//! The sets of templates that an operator can have registered, and the texts of the third and fourth set.
+//! The sets of templates that an operator can have registered, and the texts of the third and
+//! fourth set.
 //!
-//! The third set follows the carriers' rules as the second does ([`super::text`]). It uses the words of the screens, and says
-//! 工作人员 for whoever convenes the meeting, because that may be a preparatory group, a committee or the street office. A name
-//! belongs to one text for ever, so that a gateway cannot confuse two sets. The fourth set is the third with two more
-//! [`Decision`]s, the [`Alert`]s and the [`StaffText`]s, and with another text for a paper ballot.
+//! The third set follows the carriers' rules as the second does ([`super::text`]). It uses the
+//! words of the screens, and says 工作人员 for whoever convenes the meeting, because that may be a
+//! preparatory group, a committee or the street office. A name belongs to one text for ever, so
+//! that a gateway cannot confuse two sets. The fourth set is the third with two more [`Decision`]s,
+//! the [`Alert`]s and the [`StaffText`]s, and with another text for a paper ballot.
 
 use yepiao_election::language;
 use zeroize::Zeroizing;
@@ -18,13 +20,15 @@ pub enum TemplateSet {
     First,
     Second,
     Third,
-    /// The third set for operators whose carrier does not approve or deliver a link. Only the slip's message differs.
+    /// The third set for operators whose carrier does not approve or deliver a link. Only the
+    /// slip's message differs.
     ThirdWithoutLink,
     Fourth,
     FourthWithoutLink,
 }
 
-/// What became of something that an owner handed in. The first and second set have no texts for these.
+/// What became of something that an owner handed in. The first and second set have no texts for
+/// these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
@@ -36,13 +40,15 @@ pub enum Decision {
     ObjectionAnswered,
     /// Somebody entered a line in a named list for the owner.
     LineEntered,
-    /// An issue, a comment on a draft, or an objection to a named list has a new reply. Only in the fourth set.
+    /// An issue, a comment on a draft, or an objection to a named list has a new reply. Only in the
+    /// fourth set.
     IssueAnswered,
     /// The staff have answered a request for a slip, for paper or for help. Only in the fourth set.
     RequestAnswered,
 }
 
-/// Something that the staff did and that an owner should check. Only the fourth set has texts for these.
+/// Something that the staff did and that an owner should check. Only the fourth set has texts for
+/// these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Alert {
@@ -50,18 +56,21 @@ pub enum Alert {
     PhoneChanged,
 }
 
-/// A message to a member of the staff or to the operator. It belongs to no estate. Only the fourth set has texts for these.
+/// A message to a member of the staff or to the operator. It belongs to no estate. Only the fourth
+/// set has texts for these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StaffText {
     /// Has the value `code`, with which staff sign in or change their account's phone.
     Code,
     /// Somebody made a link that sets a new password for the recipient's account.
     ResetLinkMade,
-    /// The checks found something bad. It does not say what, because a provider may allow no variable in a notice.
+    /// The checks found something bad. It does not say what, because a provider may allow no
+    /// variable in a notice.
     Trouble,
 }
 
-/// What an owner needs a code for. A provider can refuse the template of one use and take the others.
+/// What an owner needs a code for. A provider can refuse the template of one use and take the
+/// others.
 #[derive(Debug, Clone, Copy)]
 pub enum CodeUse {
     Voting,
@@ -129,7 +138,8 @@ pub const PAPER_RECORDED: Text = Text::new(
     Category::Notice,
     "已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会。",
 );
-/// Owners who had not voted by phone took [`PAPER_RECORDED`] to say that somebody had done so in their name.
+/// Owners who had not voted by phone took [`PAPER_RECORDED`] to say that somebody had done so in
+/// their name.
 const PAPER_ACCEPTED: Text = Text::new(
     "paper_accepted",
     Category::Notice,
@@ -140,7 +150,8 @@ const VOTING_OPEN: Text = Text::new(
     Category::Notice,
     "业主大会正在投票，请在截止前用投票通知单或纸质选票投票。投不投、怎么投由您决定；已经投过的不用再投。",
 );
-const PHONE_REACHED: Text = Text::new("phone_reached", Category::Notice, "您的手机可以收到业主大会的短信通知，不用回复。");
+const PHONE_REACHED: Text =
+    Text::new("phone_reached", Category::Notice, "您的手机可以收到业主大会的短信通知，不用回复。");
 
 /// The purposes of the codes with which somebody votes, as the flows name them.
 const VOTING_PURPOSES: [&str; 2] = ["业主大会投票", "打开您的电子选票"];
@@ -150,7 +161,8 @@ const NUMBER_RULE: language::Text = [
     "register as 通知 (notice): one variable of up to 6 digits, no link",
 ];
 
-/// What a template of the third or fourth set is for, in Chinese. Those of the older sets are known by their names.
+/// What a template of the third or fourth set is for, in Chinese. Those of the older sets are known
+/// by their names.
 pub fn template_title(name: &str) -> &str {
     match name {
         "otp_vote" => "投票验证码",
@@ -285,7 +297,14 @@ impl TemplateSet {
     pub const WORDS: [&'static str; 6] = ["1", "2", "3", "3-no-link", "4", "4-no-link"];
 
     pub fn parse(word: &str) -> Option<Self> {
-        let sets = [Self::First, Self::Second, Self::Third, Self::ThirdWithoutLink, Self::Fourth, Self::FourthWithoutLink];
+        let sets = [
+            Self::First,
+            Self::Second,
+            Self::Third,
+            Self::ThirdWithoutLink,
+            Self::Fourth,
+            Self::FourthWithoutLink,
+        ];
         Self::WORDS.into_iter().zip(sets).find_map(|(name, set)| (name == word).then_some(set))
     }
 
@@ -308,23 +327,42 @@ impl TemplateSet {
         !matches!(self, Self::ThirdWithoutLink | Self::FourthWithoutLink)
     }
 
-    /// Every template that the service can send with this set. `host` is the service's address without `https://`.
+    /// Every template that the service can send with this set. `host` is the service's address
+    /// without `https://`.
     pub fn registrations(self, signature: &str, host: &str) -> Vec<Registration> {
-        let register =
-            |name, words: String, is_code, rule| Registration { name, variables: variables(&words), words, is_code, rule };
+        let register = |name, words: String, is_code, rule| Registration {
+            name,
+            variables: variables(&words),
+            words,
+            is_code,
+            rule,
+        };
         let register_text = |text: Text| {
-            let rule = if text == Decision::ObjectionAnswered.text() { NUMBER_RULE } else { text.category.rule() };
-            register(text.name, text.words(signature, host), text.category == Category::Code, Some(rule))
+            let rule = if text == Decision::ObjectionAnswered.text() {
+                NUMBER_RULE
+            } else {
+                text.category.rule()
+            };
+            register(
+                text.name,
+                text.words(signature, host),
+                text.category == Category::Code,
+                Some(rule),
+            )
         };
         match self {
             Self::First => Kind::ALL
                 .into_iter()
-                .map(|kind| register(kind.word(), kind.words(signature, host), kind == Kind::Code, None))
+                .map(|kind| {
+                    register(kind.word(), kind.words(signature, host), kind == Kind::Code, None)
+                })
                 .chain([register_text(Text::REMINDER)])
                 .collect(),
-            Self::Second => {
-                Text::ALL.into_iter().chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE]).map(register_text).collect()
-            }
+            Self::Second => Text::ALL
+                .into_iter()
+                .chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE])
+                .map(register_text)
+                .collect(),
             Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => [
                 VOTING_CODE,
                 OWNER_CODE,
@@ -338,7 +376,12 @@ impl TemplateSet {
                 PHONE_REACHED,
             ]
             .into_iter()
-            .chain(Decision::ALL.into_iter().filter(|decision| self.includes_decision(*decision)).map(Decision::text))
+            .chain(
+                Decision::ALL
+                    .into_iter()
+                    .filter(|decision| self.includes_decision(*decision))
+                    .map(Decision::text),
+            )
             .chain(Alert::ALL.into_iter().filter(|_| self.is_fourth()).map(Alert::text))
             .chain(StaffText::ALL.into_iter().filter(|_| self.is_fourth()).map(StaffText::text))
             .map(register_text)
@@ -364,7 +407,9 @@ impl TemplateSet {
         match (self, code_use) {
             (Self::First, _) => &["code"],
             (Self::Second, CodeUse::Voting) => &["code_vote", "code_slip"],
-            (Self::Second, CodeUse::Nomination) => &["code_nomination", "code_consent", "code_record"],
+            (Self::Second, CodeUse::Nomination) => {
+                &["code_nomination", "code_consent", "code_record"]
+            }
             (Self::Second, CodeUse::Estate) => &[Text::ESTATE_CODE.name],
             (_, CodeUse::Voting) => &[VOTING_CODE.name],
             (_, CodeUse::Nomination) => &[OWNER_CODE.name],
@@ -372,22 +417,41 @@ impl TemplateSet {
         }
     }
 
-    /// The name, template and values of a message that was queued with `values`. `None` if these do not fit the kind.
-    pub fn select(self, kind: Kind, values: &Values, signature: &str, host: &str) -> Option<(&'static str, Template, Values)> {
+    /// The name, template and values of a message that was queued with `values`. `None` if these do
+    /// not fit the kind.
+    pub fn select(
+        self,
+        kind: Kind,
+        values: &Values,
+        signature: &str,
+        host: &str,
+    ) -> Option<(&'static str, Template, Values)> {
         let (text, values) = match self {
-            Self::First => return Some((kind.word(), kind.template(signature, host).ok()?, values.clone())),
+            Self::First => {
+                return Some((kind.word(), kind.template(signature, host).ok()?, values.clone()));
+            }
             Self::Second => Text::of(kind, values)?,
-            Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => self.select_third(kind, values)?,
+            Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => {
+                self.select_third(kind, values)?
+            }
         };
         Some((text.name, text.template(signature, host).ok()?, values))
     }
 
     fn select_third(self, kind: Kind, values: &Values) -> Option<(Text, Values)> {
         let value = |name: &str| values.get(name).map(|value| value.as_str());
-        let halves = || value("serial")?.split_once('-').map(|(first, second)| vec![("first", first), ("second", second)]);
+        let halves = || {
+            value("serial")?
+                .split_once('-')
+                .map(|(first, second)| vec![("first", first), ("second", second)])
+        };
         let (text, pairs) = match kind {
-            Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => (VOTING_CODE, vec![("code", value("code")?)]),
-            Kind::Code if value("purpose")? == ESTATE_PURPOSE => (ESTATE_CODE, vec![("code", value("code")?)]),
+            Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => {
+                (VOTING_CODE, vec![("code", value("code")?)])
+            }
+            Kind::Code if value("purpose")? == ESTATE_PURPOSE => {
+                (ESTATE_CODE, vec![("code", value("code")?)])
+            }
             Kind::Code => (OWNER_CODE, vec![("code", value("code")?)]),
             Kind::SlipSent => (self.slip(), halves()?),
             Kind::SlipVoided => (SLIP_VOID, halves()?),
@@ -396,11 +460,18 @@ impl TemplateSet {
             Kind::PaperReceived => (self.paper(), Vec::new()),
             Kind::Trial => (PHONE_REACHED, Vec::new()),
         };
-        Some((text, pairs.into_iter().map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).collect()))
+        Some((
+            text,
+            pairs
+                .into_iter()
+                .map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned())))
+                .collect(),
+        ))
     }
 }
 
-/// The names between braces. It does not parse the template, so that it also works under a signature that is not valid.
+/// The names between braces. It does not parse the template, so that it also works under a
+/// signature that is not valid.
 pub fn variables(words: &str) -> Vec<String> {
     words.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0.to_owned())).collect()
 }
@@ -416,31 +487,52 @@ mod tests {
 
     #[test]
     fn the_newer_sets_follow_the_carriers_rules_and_name_no_convener() {
-        for set in [TemplateSet::Third, TemplateSet::ThirdWithoutLink, TemplateSet::Fourth, TemplateSet::FourthWithoutLink] {
-            for Registration { name, words, variables, is_code, .. } in set.registrations(SIGNATURE, HOST) {
+        for set in [
+            TemplateSet::Third,
+            TemplateSet::ThirdWithoutLink,
+            TemplateSet::Fourth,
+            TemplateSet::FourthWithoutLink,
+        ] {
+            for Registration { name, words, variables, is_code, .. } in
+                set.registrations(SIGNATURE, HOST)
+            {
                 assert_eq!(Template::parse(&words).unwrap().variables(), variables, "{words}");
                 assert_eq!(words.contains("验证码"), is_code, "{words}");
-                assert!(!is_code || (variables == ["code"] && !words.contains("联系") && !words.contains("电话")), "{words}");
+                assert!(
+                    !is_code
+                        || (variables == ["code"]
+                            && !words.contains("联系")
+                            && !words.contains("电话")),
+                    "{words}"
+                );
                 assert_eq!(words.contains(HOST), name == "slip_with_link", "{words}");
-                for word in ["筹备组", "业委会", "业主委员会", "票单", "纸质票", "测试", "}{"] {
+                for word in ["筹备组", "业委会", "业主委员会", "票单", "纸质票", "测试", "}{"]
+                {
                     assert!(!words.contains(word), "{words}");
                 }
             }
         }
         assert!(
-            TemplateSet::ThirdWithoutLink.registrations(SIGNATURE, HOST).iter().all(|template| !template.words.contains(HOST))
+            TemplateSet::ThirdWithoutLink
+                .registrations(SIGNATURE, HOST)
+                .iter()
+                .all(|template| !template.words.contains(HOST))
         );
     }
 
     #[test]
     fn the_fourth_set_adds_to_the_third_and_replaces_one_text() {
-        for (third, fourth) in
-            [(TemplateSet::Third, TemplateSet::Fourth), (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink)]
-        {
+        for (third, fourth) in [
+            (TemplateSet::Third, TemplateSet::Fourth),
+            (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink),
+        ] {
             let third = third.registrations(SIGNATURE, HOST);
             let fourth = fourth.registrations(SIGNATURE, HOST);
             let subtract = |all: &[Registration], others: &[Registration]| -> Vec<&str> {
-                all.iter().filter(|template| !others.contains(template)).map(|template| template.name).collect()
+                all.iter()
+                    .filter(|template| !others.contains(template))
+                    .map(|template| template.name)
+                    .collect()
             };
             assert_eq!(subtract(&third, &fourth), ["paper_recorded"]);
             let added = subtract(&fourth, &third);
@@ -460,30 +552,44 @@ mod tests {
     #[test]
     fn a_name_belongs_to_one_text() {
         let sets = TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap());
-        let all: Vec<Registration> = sets.into_iter().flat_map(|set| set.registrations(SIGNATURE, HOST)).collect();
+        let all: Vec<Registration> =
+            sets.into_iter().flat_map(|set| set.registrations(SIGNATURE, HOST)).collect();
         let names: BTreeSet<&str> = all.iter().map(|template| template.name).collect();
-        let texts: BTreeSet<(&str, &str)> = all.iter().map(|template| (template.name, template.words.as_str())).collect();
+        let texts: BTreeSet<(&str, &str)> =
+            all.iter().map(|template| (template.name, template.words.as_str())).collect();
         assert_eq!(names.len(), texts.len());
     }
 
     #[test]
     fn every_kind_is_sent_with_a_template_that_its_set_lists() {
         for set in TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap()) {
-            let names: Vec<&str> = set.registrations(SIGNATURE, HOST).iter().map(|template| template.name).collect();
+            let names: Vec<&str> =
+                set.registrations(SIGNATURE, HOST).iter().map(|template| template.name).collect();
             for kind in Kind::ALL {
                 let pairs: &[(&str, &str)] = match kind {
                     Kind::Code => &[("code", "402917"), ("purpose", "业主大会投票")],
                     Kind::SlipSent | Kind::SlipVoided => &[("serial", "K7P4-92XD")],
-                    Kind::Trial | Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived => &[],
+                    Kind::Trial
+                    | Kind::BallotReceived
+                    | Kind::BallotVoided
+                    | Kind::PaperReceived => &[],
                 };
-                let values: Values =
-                    pairs.iter().map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned()))).collect();
+                let values: Values = pairs
+                    .iter()
+                    .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
+                    .collect();
                 let (name, template, values) = set.select(kind, &values, SIGNATURE, HOST).unwrap();
-                assert!(names.contains(&name) && template.render(&values).is_ok(), "{set:?} {kind:?}");
+                assert!(
+                    names.contains(&name) && template.render(&values).is_ok(),
+                    "{set:?} {kind:?}"
+                );
             }
             assert!(names.contains(&set.reminder().name));
             for code_use in [CodeUse::Voting, CodeUse::Nomination, CodeUse::Estate] {
-                assert!(set.code_templates(code_use).iter().all(|name| names.contains(name)), "{set:?} {code_use:?}");
+                assert!(
+                    set.code_templates(code_use).iter().all(|name| names.contains(name)),
+                    "{set:?} {code_use:?}"
+                );
             }
         }
     }

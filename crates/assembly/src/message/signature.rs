@@ -1,15 +1,18 @@
 //! Which signatures (短信签名) carriers refuse to register.
 //!
-//! Alibaba Cloud (`CreateSmsSign`) and Tencent Cloud (`AddSmsSign`) take an organisation's name, its abbreviation or a trademark.
-//! Only the provider knows whether a name is one of these, so a signature without a fault here can still be refused.
+//! Alibaba Cloud (`CreateSmsSign`) and Tencent Cloud (`AddSmsSign`) take an organisation's name,
+//! its abbreviation or a trademark. Only the provider knows whether a name is one of these, so a
+//! signature without a fault here can still be refused.
 
 use std::ops::RangeInclusive;
 
 use yepiao_election::language::Text;
 
 const LENGTH: RangeInclusive<usize> = 2..=12;
-/// Names of a kind of body, which say nothing about who sends. The first is the default of `--sms-signature`.
-const GENERIC: [&str; 8] = ["业主大会", "业主委员会", "业委会", "筹备组", "居委会", "街道办", "物业", "业票"];
+/// Names of a kind of body, which say nothing about who sends. The first is the default of
+/// `--sms-signature`.
+const GENERIC: [&str; 8] =
+    ["业主大会", "业主委员会", "业委会", "筹备组", "居委会", "街道办", "物业", "业票"];
 
 /// Why carriers refuse a signature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! Approved SMS templates: a carrier reviews the fixed words once, only the variables change.
 //!
-//! A template begins with the signature 【…】. Links are in the fixed words, never in a variable. A variable holds at most a
-//! short code, so no message can transport a token. Advertising and advice on how to vote are refused.
+//! A template begins with the signature 【…】. Links are in the fixed words, never in a variable. A
+//! variable holds at most a short code, so no message can transport a token. Advertising and advice
+//! on how to vote are refused.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -21,8 +22,22 @@ const VALUE: usize = 20;
 /// Letters and digits in a row in a value: a serial has 8. More would be a token.
 const CODE: usize = 8;
 /// Words by which carriers know advertising, and which have no place here.
-const SELLING: [&str; 14] =
-    ["优惠", "促销", "折扣", "红包", "中奖", "抽奖", "免费领", "限时", "特价", "秒杀", "退订", "回T", "拒收请回复", "返现"];
+const SELLING: [&str; 14] = [
+    "优惠",
+    "促销",
+    "折扣",
+    "红包",
+    "中奖",
+    "抽奖",
+    "免费领",
+    "限时",
+    "特价",
+    "秒杀",
+    "退订",
+    "回T",
+    "拒收请回复",
+    "返现",
+];
 /// Words that tell how to vote.
 const STEERING: [&str; 5] = ["请投同意", "请投反对", "请投弃权", "请支持", "务必同意"];
 
@@ -110,14 +125,20 @@ impl Template {
     /// Reads a template.
     pub fn parse(text: &str) -> Result<Self, TemplateFault> {
         check_line(text, ONE_PIECE.saturating_mul(PIECES)).map_err(TemplateFault::Text)?;
-        let (signature, body) = text.strip_prefix('【').and_then(|rest| rest.split_once('】')).ok_or(TemplateFault::Signature)?;
-        if !SIGNATURE.contains(&signature.chars().count()) || signature.contains(['{', '}', '【']) || body.contains(['【', '】'])
+        let (signature, body) = text
+            .strip_prefix('【')
+            .and_then(|rest| rest.split_once('】'))
+            .ok_or(TemplateFault::Signature)?;
+        if !SIGNATURE.contains(&signature.chars().count())
+            || signature.contains(['{', '}', '【'])
+            || body.contains(['【', '】'])
         {
             return Err(TemplateFault::Signature);
         }
         // A carrier's reader does not see spaces either.
         let bare: String = text.chars().filter(|c| !c.is_whitespace()).collect();
-        let found = |words: &[&'static str]| words.iter().find(|word| bare.contains(**word)).copied();
+        let found =
+            |words: &[&'static str]| words.iter().find(|word| bare.contains(**word)).copied();
         if let Some(word) = found(&SELLING) {
             return Err(TemplateFault::Selling(word));
         }
@@ -144,14 +165,18 @@ impl Template {
     }
 
     /// The message with these values, exactly one for each variable.
-    pub fn render(&self, values: &BTreeMap<String, Zeroizing<String>>) -> Result<Rendered, TemplateFault> {
+    pub fn render(
+        &self,
+        values: &BTreeMap<String, Zeroizing<String>>,
+    ) -> Result<Rendered, TemplateFault> {
         let names = self.variables();
         if let Some(extra) = values.keys().find(|name| !names.contains(&name.as_str())) {
             return Err(TemplateFault::Variable(extra.clone()));
         }
         let given: usize = values.values().map(|value| value.len()).fold(0, usize::saturating_add);
         // Enough from the beginning, so that no copy of a code is left behind when it grows.
-        let room = self.fixed_bytes().saturating_add(given.saturating_mul(self.pieces.len().max(1)));
+        let room =
+            self.fixed_bytes().saturating_add(given.saturating_mul(self.pieces.len().max(1)));
         let mut text = Zeroizing::new(String::with_capacity(room));
         text.push('【');
         text.push_str(&self.signature);
@@ -160,7 +185,8 @@ impl Template {
             match piece {
                 Piece::Fixed(fixed) => text.push_str(fixed),
                 Piece::Variable(name) => {
-                    let value = values.get(name).ok_or_else(|| TemplateFault::Variable(name.clone()))?;
+                    let value =
+                        values.get(name).ok_or_else(|| TemplateFault::Variable(name.clone()))?;
                     if !fits(value) {
                         return Err(TemplateFault::Value(name.clone()));
                     }
@@ -169,7 +195,11 @@ impl Template {
             }
         }
         let length = units(&text);
-        if segments(length) > PIECES { Err(TemplateFault::TooLong(length)) } else { Ok(Rendered(text)) }
+        if segments(length) > PIECES {
+            Err(TemplateFault::TooLong(length))
+        } else {
+            Ok(Rendered(text))
+        }
     }
 
     fn fixed(&self) -> impl Iterator<Item = &str> {
@@ -201,7 +231,8 @@ fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
             return Ok(pieces);
         };
         let (name, after) = after.split_once('}').ok_or(TemplateFault::Braces)?;
-        let named = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
+        let named =
+            !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
         if fixed.contains('}') || !named {
             return Err(TemplateFault::Braces);
         }
@@ -215,11 +246,16 @@ fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
 fn fits(value: &str) -> bool {
     let mut run = 0_usize;
     let long_run = value.chars().any(|c| {
-        run = if c.is_ascii_alphanumeric() || matches!(c, '_' | '+' | '=' | '-') { run.saturating_add(1) } else { 0 };
+        run = if c.is_ascii_alphanumeric() || matches!(c, '_' | '+' | '=' | '-') {
+            run.saturating_add(1)
+        } else {
+            0
+        };
         // A serial in print has a hyphen in its middle.
         run > CODE.saturating_add(1)
     });
-    let link = value.contains([':', '/', '\\', '【', '】', '{', '}', '#', '?', '@']) || has_domain(value);
+    let link =
+        value.contains([':', '/', '\\', '【', '】', '{', '}', '#', '?', '@']) || has_domain(value);
     check_line(value, VALUE).is_ok() && !long_run && !link
 }
 
@@ -243,15 +279,23 @@ mod tests {
     const VOTE: &str = "【湖光业主大会】{community}业主大会{day}开始投票。网址 vote.example.cn ，票号 {serial}。也可领纸质票。";
 
     fn values(pairs: &[(&str, &str)]) -> BTreeMap<String, Zeroizing<String>> {
-        pairs.iter().map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned()))).collect()
+        pairs
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
+            .collect()
     }
 
     #[test]
     fn an_approved_template_with_its_values() {
         let template = Template::parse(VOTE).unwrap();
         assert_eq!(template.variables(), ["community", "day", "serial"]);
-        let message =
-            template.render(&values(&[("community", "湖光示范小区"), ("day", "4月20日"), ("serial", "K7P4-92XD")])).unwrap();
+        let message = template
+            .render(&values(&[
+                ("community", "湖光示范小区"),
+                ("day", "4月20日"),
+                ("serial", "K7P4-92XD"),
+            ]))
+            .unwrap();
         assert_eq!(
             message.text(),
             "【湖光业主大会】湖光示范小区业主大会4月20日开始投票。网址 vote.example.cn ，票号 K7P4-92XD。也可领纸质票。"
@@ -259,7 +303,10 @@ mod tests {
         assert_eq!(message.segments(), 1);
         // A code never reaches a log by way of Debug.
         let code = Template::parse("【湖光业主大会】验证码 {code}，5 分钟内有效。").unwrap();
-        assert!(!format!("{:?}", code.render(&values(&[("code", "493021")])).unwrap()).contains("493021"));
+        assert!(
+            !format!("{:?}", code.render(&values(&[("code", "493021")])).unwrap())
+                .contains("493021")
+        );
     }
 
     #[test]
@@ -305,7 +352,10 @@ mod tests {
             assert!(template.render(&values(&[("serial", value)])).is_ok(), "{value}");
         }
         assert_eq!(template.render(&values(&[])).unwrap_err().code(), "sms_variable");
-        assert_eq!(template.render(&values(&[("serial", "K7P4"), ("name", "王")])).unwrap_err().code(), "sms_variable");
+        assert_eq!(
+            template.render(&values(&[("serial", "K7P4"), ("name", "王")])).unwrap_err().code(),
+            "sms_variable"
+        );
     }
 
     #[test]

@@ -1,10 +1,13 @@
 //! Texts of SMS as carriers approve them now. Each says one thing, and what may vary is short.
 //!
-//! The rules are those that Alibaba Cloud, Tencent Cloud and Huawei Cloud publish; `docs/operate/sms.md` links them. A text with a code
-//! is registered as 验证码: it names its purpose, has the code as its only value, and neither a link nor anybody to call. Every other
-//! text is a notice 通知: it does not mention codes, a link is part of the fixed words, and a value has at most six letters and digits.
+//! The rules are those that Alibaba Cloud, Tencent Cloud and Huawei Cloud publish;
+//! `docs/operate/sms.md` links them. A text with a code is registered as 验证码: it names its
+//! purpose, has the code as its only value, and neither a link nor anybody to call. Every other
+//! text is a notice 通知: it does not mention codes, a link is part of the fixed words, and a value
+//! has at most six letters and digits.
 //!
-//! [`Kind::words`] has the texts of the first release. What was registered with them stays in use until the operator changes it.
+//! [`Kind::words`] has the texts of the first release. What was registered with them stays in use
+//! until the operator changes it.
 
 use std::collections::BTreeMap;
 
@@ -71,7 +74,8 @@ pub struct Text {
 }
 
 const fn code(name: &'static str, purpose: &'static str) -> Text {
-    let body = "验证码 {code}，用于{purpose}，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。";
+    let body =
+        "验证码 {code}，用于{purpose}，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。";
     Text { name, category: Category::Code, kind: Some(Kind::Code), purpose, body }
 }
 
@@ -86,7 +90,8 @@ impl Text {
         Self { name, category, kind: None, purpose: "", body }
     }
 
-    /// 催票: the reminder to vote. It is younger than [`Kind`], so the first and the second set share this text.
+    /// 催票: the reminder to vote. It is younger than [`Kind`], so the first and the second set
+    /// share this text.
     pub const REMINDER: Self = Self {
         name: "vote_reminder",
         category: Category::Notice,
@@ -95,7 +100,8 @@ impl Text {
         body: "业主大会正在投票，请在截止前用票单或纸质票投票。投不投、怎么投由您决定；已经投过的不用再投。",
     };
 
-    /// The code of an owner who wants a record. It is younger than [`Self::ALL`], whose length is fixed.
+    /// The code of an owner who wants a record. It is younger than [`Self::ALL`], whose length is
+    /// fixed.
     #[doc(hidden)]
     pub const RECORD_CODE: Self = code("code_record", "下载选举档案");
 
@@ -139,10 +145,16 @@ impl Text {
             Kind::PaperReceived,
             "已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会。",
         ),
-        notice("phone_confirmed", Category::Notice, Kind::Trial, "您的手机可以收到业主大会的短信通知，不用回复。"),
+        notice(
+            "phone_confirmed",
+            Category::Notice,
+            Kind::Trial,
+            "您的手机可以收到业主大会的短信通知，不用回复。",
+        ),
     ];
 
-    /// The text for a message, with its values. `None` for a code whose purpose this version does not know.
+    /// The text for a message, with its values. `None` for a code whose purpose this version does
+    /// not know.
     pub fn of(kind: Kind, values: &Values) -> Option<(Self, Values)> {
         let value = |name: &str| values.get(name).map_or("", |value| value.as_str());
         let text = Self::ALL
@@ -157,17 +169,26 @@ impl Text {
                 vec![("first", first), ("second", second)]
             }
         };
-        Some((text, own.into_iter().map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).collect()))
+        Some((
+            text,
+            own.into_iter()
+                .map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned())))
+                .collect(),
+        ))
     }
 
-    /// The template: `signature` is the text in 【】, `host` the fixed address of the service, without `https://`.
+    /// The template: `signature` is the text in 【】, `host` the fixed address of the service,
+    /// without `https://`.
     pub fn template(self, signature: &str, host: &str) -> Result<Template, TemplateFault> {
         Template::parse(&self.words(signature, host))
     }
 
     /// The template's text, for the carrier's review.
     pub fn words(self, signature: &str, host: &str) -> String {
-        format!("【{signature}】{}", self.body.replace("{purpose}", self.purpose).replace("{host}", host))
+        format!(
+            "【{signature}】{}",
+            self.body.replace("{purpose}", self.purpose).replace("{host}", host)
+        )
     }
 }
 
@@ -179,24 +200,35 @@ mod tests {
     const HOST: &str = "vote.example.cn";
 
     fn values(pairs: &[(&str, &str)]) -> Values {
-        pairs.iter().map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned()))).collect()
+        pairs
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
+            .collect()
     }
 
     fn sent(kind: Kind, pairs: &[(&str, &str)]) -> (&'static str, String) {
         let (text, values) = Text::of(kind, &values(pairs)).unwrap();
-        assert!(values.values().all(|value| value.len() <= 6 && value.bytes().all(|byte| byte.is_ascii_alphanumeric())));
+        assert!(values.values().all(
+            |value| value.len() <= 6 && value.bytes().all(|byte| byte.is_ascii_alphanumeric())
+        ));
         let message = text.template(SIGNATURE, HOST).unwrap().render(&values).unwrap();
         (text.name, message.text().to_owned())
     }
 
     #[test]
     fn every_text_follows_the_rule_that_it_names() {
-        for text in Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE]) {
+        for text in
+            Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE])
+        {
             let words = text.words(SIGNATURE, HOST);
             let template = text.template(SIGNATURE, HOST).unwrap();
             let is_code = text.category == Category::Code;
             let is_link = text.category == Category::Link;
-            assert_eq!(["验证码", "注册码", "校验码", "动态码"].iter().any(|word| words.contains(word)), is_code, "{words}");
+            assert_eq!(
+                ["验证码", "注册码", "校验码", "动态码"].iter().any(|word| words.contains(word)),
+                is_code,
+                "{words}"
+            );
             assert_eq!(words.contains(HOST), is_link, "{words}");
             assert!(!(is_code && (words.contains("联系") || words.contains("电话"))), "{words}");
             let expected: &[&str] = match text.category {
@@ -205,7 +237,8 @@ mod tests {
                 Category::Values | Category::Link => &["first", "second"],
             };
             assert_eq!(template.variables(), expected, "{words}");
-            // A signature is refused anywhere else, and so are two variables without words between them.
+            // A signature is refused anywhere else, and so are two variables without words between
+            // them.
             assert_eq!((words.matches('【').count(), words.contains("}{")), (1, false), "{words}");
             assert!(words.chars().count() <= 500 && !words.contains("测试"), "{words}");
             assert_eq!(
@@ -225,9 +258,19 @@ mod tests {
     fn every_message_has_its_text() {
         let code = sent(Kind::Code, &[("code", "402917"), ("purpose", "业主大会投票")]);
         assert_eq!(code.0, "code_vote");
-        assert!(code.1.starts_with("【长春市朝阳区湖光业主大会】验证码 402917，用于业主大会投票，10 分钟内有效。"), "{}", code.1);
+        assert!(
+            code.1.starts_with(
+                "【长春市朝阳区湖光业主大会】验证码 402917，用于业主大会投票，10 分钟内有效。"
+            ),
+            "{}",
+            code.1
+        );
         let slip = sent(Kind::SlipSent, &[("serial", "K7P4-92XD")]);
-        assert!(slip.0 == "slip_number" && slip.1.contains("前四位 K7P4，后四位 92XD。"), "{}", slip.1);
+        assert!(
+            slip.0 == "slip_number" && slip.1.contains("前四位 K7P4，后四位 92XD。"),
+            "{}",
+            slip.1
+        );
         assert_eq!(sent(Kind::SlipVoided, &[("serial", "K7P4-92XD")]).0, "slip_cancelled");
         for kind in [Kind::BallotReceived, Kind::BallotVoided, Kind::PaperReceived, Kind::Trial] {
             sent(kind, &[]);

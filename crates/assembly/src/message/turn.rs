@@ -1,5 +1,6 @@
-//! How often a phone gets a code. Carriers pass on one code a minute to a phone number, five an hour and ten a day, and drop the
-//! others without a word. So codes to one number wait for their turn, whoever asked for them.
+//! How often a phone gets a code. Carriers pass on one code a minute to a phone number, five an
+//! hour and ten a day, and drop the others without a word. So codes to one number wait for their
+//! turn, whoever asked for them.
 
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 
@@ -10,7 +11,8 @@ pub const KEPT: usize = 10;
 /// Added to each time, in milliseconds: one code may be on its way a little longer than the next.
 const MARGIN: i64 = 2_000;
 
-/// When the next code to a phone can go out, from `now` on. `turns`: when the last ones went out or will go out, in ascending order.
+/// When the next code to a phone can go out, from `now` on. `turns`: when the last ones went out or
+/// will go out, in ascending order.
 pub fn next_turn(turns: &[i64], now: i64) -> i64 {
     let turns = || turns.iter().rev();
     let free = LIMITS.iter().filter_map(|(most, within)| {
@@ -40,9 +42,18 @@ mod tests {
         let turns = turns(25);
         assert_eq!((turns[0], turns[1]), (0, 62 * SECOND));
         for (most, within) in LIMITS {
-            assert!(turns.windows(most + 1).all(|some| some[most] - some[0] > within), "{most}: {turns:?}");
+            assert!(
+                turns.windows(most + 1).all(|some| some[most] - some[0] > within),
+                "{most}: {turns:?}"
+            );
         }
-        assert!(turns[4] < 5 * 62 * SECOND && turns[5] > HOUR_MS && turns[9] < 2 * HOUR_MS && turns[10] > DAY_MS, "{turns:?}");
+        assert!(
+            turns[4] < 5 * 62 * SECOND
+                && turns[5] > HOUR_MS
+                && turns[9] < 2 * HOUR_MS
+                && turns[10] > DAY_MS,
+            "{turns:?}"
+        );
     }
 
     #[test]

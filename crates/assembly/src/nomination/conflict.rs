@@ -1,7 +1,8 @@
 //! Offices that one person may not hold in the same poll.
 //!
-//! Candidates may neither run the preparation nor handle ballots, and the property company's staff may not handle ballots
-//! either: they want a certain result. Supervisor, auditor and operator decide nothing and handle no ballots.
+//! Candidates may neither run the preparation nor handle ballots, and the property company's staff
+//! may not handle ballots either: they want a certain result. Supervisor, auditor and operator
+//! decide nothing and handle no ballots.
 
 use crate::role::Role;
 
@@ -38,15 +39,18 @@ impl Conflict {
     /// The message for people, in Chinese and English: what it means and what to do.
     pub const fn words(self) -> [&'static str; 2] {
         match self {
-            Self::CandidateTouchesBallots => {
-                ["候选人不能担任监票、计票或上门工作。", "A candidate may not be teller or canvasser of this poll."]
-            }
-            Self::PropertyStaffTouchesBallots => {
-                ["物业企业人员不能担任监票、计票或上门工作。", "Staff of the property company may not be teller or canvasser."]
-            }
-            Self::CandidateInGroup => {
-                ["本次表决的组长、成员要参选，须先退出这项工作。", "A chair or member who stands must give up that role first."]
-            }
+            Self::CandidateTouchesBallots => [
+                "候选人不能担任监票、计票或上门工作。",
+                "A candidate may not be teller or canvasser of this poll.",
+            ],
+            Self::PropertyStaffTouchesBallots => [
+                "物业企业人员不能担任监票、计票或上门工作。",
+                "Staff of the property company may not be teller or canvasser.",
+            ],
+            Self::CandidateInGroup => [
+                "本次表决的组长、成员要参选，须先退出这项工作。",
+                "A chair or member who stands must give up that role first.",
+            ],
         }
     }
 }
@@ -54,14 +58,19 @@ impl Conflict {
 /// Checks that a person with these interests may have this office in the poll.
 pub const fn may_hold(role: Role, interests: Interests) -> Result<(), Conflict> {
     match role {
-        Role::Teller | Role::Canvasser if interests.stands => Err(Conflict::CandidateTouchesBallots),
-        Role::Teller | Role::Canvasser if interests.property_staff => Err(Conflict::PropertyStaffTouchesBallots),
+        Role::Teller | Role::Canvasser if interests.stands => {
+            Err(Conflict::CandidateTouchesBallots)
+        }
+        Role::Teller | Role::Canvasser if interests.property_staff => {
+            Err(Conflict::PropertyStaffTouchesBallots)
+        }
         Role::Chair | Role::Member if interests.stands => Err(Conflict::CandidateInGroup),
         _ => Ok(()),
     }
 }
 
-/// Checks that a person with these offices may stand as a candidate. Some offices have to be given up first.
+/// Checks that a person with these offices may stand as a candidate. Some offices have to be given
+/// up first.
 pub fn may_stand(offices: &[Role]) -> Result<(), Conflict> {
     let interests = Interests { stands: true, property_staff: false };
     offices.iter().try_for_each(|office| may_hold(*office, interests))

@@ -1,7 +1,8 @@
 //! The nomination form 自荐表、推荐表: the candidate's statements, and which of them are published.
 //!
-//! The fields are those of forms in use. The telephone number is not part of it: it is needed to reach the person, not to
-//! decide anything (个人信息保护法 6, 19). Only [`Form::public`] is published, and only with separate consent (个人信息保护法 25).
+//! The fields are those of forms in use. The telephone number is not part of it: it is needed to
+//! reach the person, not to decide anything (个人信息保护法 6, 19). Only [`Form::public`] is
+//! published, and only with separate consent (个人信息保护法 25).
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -19,7 +20,8 @@ const ADULT: i16 = 18;
 /// Stands in a package for the building where the roll names none. It is never shown.
 const NO_BUILDING: &str = "本小区";
 
-/// The building to show beside a candidate's name or ballot label, unless there is none or the label has it already.
+/// The building to show beside a candidate's name or ballot label, unless there is none or the
+/// label has it already.
 pub fn shown_building<'c>(candidate: &'c Candidate, label: &str) -> Option<&'c str> {
     (label == candidate.name && candidate.building != NO_BUILDING).then_some(&candidate.building)
 }
@@ -45,7 +47,8 @@ pub struct Birth {
 }
 
 impl Birth {
-    /// Full years on a day. The day of birth is not asked, so the whole month of birth counts as not yet reached.
+    /// Full years on a day. The day of birth is not asked, so the whole month of birth counts as
+    /// not yet reached.
     pub fn age(self, on: Date) -> i16 {
         let years = on.year().saturating_sub(self.year);
         if on.month() > self.month { years } else { years.saturating_sub(1) }
@@ -65,7 +68,8 @@ impl Birth {
     }
 }
 
-/// The answers that the form asks for; `None`: not answered. `true` is the answer that speaks against the person.
+/// The answers that the form asks for; `None`: not answered. `true` is the answer that speaks
+/// against the person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Statements {
@@ -139,8 +143,13 @@ impl Lack {
             Self::Text(_, fault) => return [text_words(*fault), format!("The text {fault}.")],
             Self::Birth => ["出生年月不对。", "The month of birth is not right."],
             Self::UnderAge => ["未满十八周岁。", "Not of age."],
-            Self::NotOnRoll => ["公示的名册上，这一户没有这个人。", "On the published roll this unit is not this person's."],
-            Self::Statement(_) => ["这一项要回答“是”或“否”。", "This has to be answered with yes or no."],
+            Self::NotOnRoll => [
+                "公示的名册上，这一户没有这个人。",
+                "On the published roll this unit is not this person's.",
+            ],
+            Self::Statement(_) => {
+                ["这一项要回答“是”或“否”。", "This has to be answered with yes or no."]
+            }
             Self::Pledge => ["没有确认承诺书。", "The pledge is not confirmed."],
             Self::Consent => ["没有同意公开。", "There is no consent to publication."],
         };
@@ -183,10 +192,13 @@ fn text_words(fault: TextFault) -> String {
 }
 
 impl Form {
-    /// Returns every fault of the form on a day. `on_roll`: whether the roll has this person as a right holder of this unit.
+    /// Returns every fault of the form on a day. `on_roll`: whether the roll has this person as a
+    /// right holder of this unit.
     pub fn lacks(&self, on: Date, on_roll: bool) -> Vec<Lack> {
         let mut lacks = Vec::new();
-        let optional = |value: &Option<String>| value.as_ref().map_or(Ok(()), |value| check_line(value, SHORT));
+        let optional = |value: &Option<String>| {
+            value.as_ref().map_or(Ok(()), |value| check_line(value, SHORT))
+        };
         let texts = [
             ("name", check_line(&self.name, SHORT)),
             ("building", check_line(self.building(), SHORT)),
@@ -196,8 +208,14 @@ impl Form {
             ("resume", check_text(&self.resume, LONG)),
             ("plans", check_text(&self.plans, LONG)),
         ];
-        lacks.extend(texts.into_iter().filter_map(|(field, checked)| checked.err().map(|fault| Lack::Text(field, fault))));
-        if !(1..=12).contains(&self.birth.month) || !(0..130).contains(&on.year().saturating_sub(self.birth.year)) {
+        lacks.extend(
+            texts
+                .into_iter()
+                .filter_map(|(field, checked)| checked.err().map(|fault| Lack::Text(field, fault))),
+        );
+        if !(1..=12).contains(&self.birth.month)
+            || !(0..130).contains(&on.year().saturating_sub(self.birth.year))
+        {
             lacks.push(Lack::Birth);
         } else if self.birth.age(on) < ADULT {
             lacks.push(Lack::UnderAge);
@@ -206,7 +224,11 @@ impl Form {
             lacks.push(Lack::NotOnRoll);
         }
         lacks.extend(
-            self.statements.all().into_iter().filter(|(_, answer)| answer.is_none()).map(|(name, _)| Lack::Statement(name)),
+            self.statements
+                .all()
+                .into_iter()
+                .filter(|(_, answer)| answer.is_none())
+                .map(|(name, _)| Lack::Statement(name)),
         );
         if !self.pledged {
             lacks.push(Lack::Pledge);
@@ -223,7 +245,8 @@ impl Form {
         if self.unit.building.is_empty() { NO_BUILDING } else { &self.unit.building }
     }
 
-    /// The published part: name, photo, building, age band, 政治面貌, occupation, résumé, plans. `None` without consent.
+    /// The published part: name, photo, building, age band, 政治面貌, occupation, résumé, plans.
+    /// `None` without consent.
     pub fn public(&self, on: Date) -> Option<Candidate> {
         self.publishable.then(|| Candidate {
             name: self.name.clone(),

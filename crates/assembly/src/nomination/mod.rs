@@ -1,8 +1,10 @@
-//! Nominations: from the form of an owner who wants to serve to a candidate on the ballot (指导规则 10-12, 31).
+//! Nominations: from the form of an owner who wants to serve to a candidate on the ballot (指导规则
+//! 10-12, 31).
 //!
-//! A nomination is 自荐 or 推荐, with the nominee's own consent. Two people review it ([`review`]), and it is published in an order
-//! fixed by a rule ([`order`]). If a reviewed form changes, the reviews are void. If a published list changes,
-//! [`Course`](super::course::Course) publishes the new list for the whole period again.
+//! A nomination is 自荐 or 推荐, with the nominee's own consent. Two people review it ([`review`]),
+//! and it is published in an order fixed by a rule ([`order`]). If a reviewed form changes, the
+//! reviews are void. If a published list changes, [`Course`](super::course::Course) publishes the
+//! new list for the whole period again.
 
 pub mod conflict;
 mod form;
@@ -64,8 +66,9 @@ pub struct Nomination {
 pub struct Withdrawal {
     /// When, UTC milliseconds.
     pub at: i64,
-    /// Withdrawn after the meeting was announced. The name stays on the ballot, because items are fixed from then on; the
-    /// notice board announces the withdrawal, and a person who is elected anyway has declined.
+    /// Withdrawn after the meeting was announced. The name stays on the ballot, because items are
+    /// fixed from then on; the notice board announces the withdrawal, and a person who is elected
+    /// anyway has declined.
     pub stays_on_ballot: bool,
 }
 
@@ -132,7 +135,8 @@ pub struct Circumstances<'a> {
 }
 
 impl Nomination {
-    /// Makes a new nomination while nominations are open. For a self-nomination, sending the form is the consent.
+    /// Makes a new nomination while nominations are open. For a self-nomination, sending the form
+    /// is the consent.
     pub fn new(
         origin: Origin,
         parties: Vec<Person>,
@@ -148,7 +152,8 @@ impl Nomination {
             return Err(NominationRefusal::Recommenders);
         }
         let consented = origin == Origin::SelfNominated;
-        let nomination = Self { origin, parties, form, consented, reviews: Vec::new(), withdrawn: None };
+        let nomination =
+            Self { origin, parties, form, consented, reviews: Vec::new(), withdrawn: None };
         nomination.complete(circumstances)?;
         Ok(nomination)
     }
@@ -164,20 +169,35 @@ impl Nomination {
     }
 
     /// The recommended person agrees, with the form as that person completed it.
-    pub fn consent(&self, form: Form, circumstances: Circumstances<'_>) -> Result<Self, NominationRefusal> {
+    pub fn consent(
+        &self,
+        form: Form,
+        circumstances: Circumstances<'_>,
+    ) -> Result<Self, NominationRefusal> {
         self.amend(form, circumstances)
     }
 
-    /// The nominee changes the form. Existing reviews become void, because they were of another form.
-    pub fn amend(&self, form: Form, circumstances: Circumstances<'_>) -> Result<Self, NominationRefusal> {
+    /// The nominee changes the form. Existing reviews become void, because they were of another
+    /// form.
+    pub fn amend(
+        &self,
+        form: Form,
+        circumstances: Circumstances<'_>,
+    ) -> Result<Self, NominationRefusal> {
         self.changeable(circumstances.phase)?;
         let changed = Self { form, consented: true, reviews: Vec::new(), ..self.clone() };
         changed.complete(circumstances)?;
         Ok(changed)
     }
 
-    /// Adds a review. `standing`: the accounts of all who stand in this poll; they do not review one another.
-    pub fn review(&self, review: Review, standing: &[Person], phase: Phase) -> Result<Self, NominationRefusal> {
+    /// Adds a review. `standing`: the accounts of all who stand in this poll; they do not review
+    /// one another.
+    pub fn review(
+        &self,
+        review: Review,
+        standing: &[Person],
+        phase: Phase,
+    ) -> Result<Self, NominationRefusal> {
         self.changeable(phase)?;
         if !self.consented {
             return Err(NominationRefusal::NoConsent);
@@ -195,7 +215,8 @@ impl Nomination {
         Ok(Self { reviews: Vec::new(), ..self.clone() })
     }
 
-    /// The nominee withdraws. Possible until the count, but it changes the ballot only before the announcement.
+    /// The nominee withdraws. Possible until the count, but it changes the ballot only before the
+    /// announcement.
     pub fn withdraw(&self, at: i64, phase: Phase) -> Result<Self, NominationRefusal> {
         if self.withdrawn.is_some() {
             return Err(NominationRefusal::Withdrawn);
@@ -203,7 +224,8 @@ impl Nomination {
         if !(Phase::Nominating..=Phase::Closed).contains(&phase) {
             return Err(NominationRefusal::WrongPhase(phase));
         }
-        let stays_on_ballot = phase >= Phase::Announced && review::outcome(&self.reviews) == ReviewOutcome::Accepted;
+        let stays_on_ballot =
+            phase >= Phase::Announced && review::outcome(&self.reviews) == ReviewOutcome::Accepted;
         Ok(Self { withdrawn: Some(Withdrawal { at, stays_on_ballot }), ..self.clone() })
     }
 
@@ -227,8 +249,8 @@ impl Nomination {
         }
     }
 
-    /// Whether it is in review, so that the list of candidates cannot be published yet. A recommendation that the nominee has
-    /// not accepted does not delay the list.
+    /// Whether it is in review, so that the list of candidates cannot be published yet. A
+    /// recommendation that the nominee has not accepted does not delay the list.
     pub fn is_undecided(&self) -> bool {
         matches!(self.standing(), Standing::InReview(_))
     }

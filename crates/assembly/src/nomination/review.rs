@@ -1,7 +1,9 @@
-//! The review of a nomination 资格审查: two people of the preparatory group accept or reject it, with codes as reasons.
+//! The review of a nomination 资格审查: two people of the preparatory group accept or reject it,
+//! with codes as reasons.
 //!
-//! Why two: one person who alone decides who may stand would decide the election. Why codes: a rejection must be answerable,
-//! and the same for all. If the two differ, a third decides. Nobody reviews their own nomination or one that they recommended.
+//! Why two: one person who alone decides who may stand would decide the election. Why codes: a
+//! rejection must be answerable, and the same for all. If the two differ, a third decides. Nobody
+//! reviews their own nomination or one that they recommended.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::text::check_text;
@@ -16,7 +18,8 @@ const NOTE: usize = 1_000;
 #[serde(transparent)]
 pub struct Person(pub String);
 
-/// Why a nomination is rejected. The conditions of a committee member: 指导规则 31; more by local rule or 议事规则.
+/// Why a nomination is rejected. The conditions of a committee member: 指导规则 31; more by local
+/// rule or 议事规则.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
@@ -50,13 +53,18 @@ impl Reason {
         match self {
             Self::NotAnOwner => ["不是本小区业主", "not an owner here"],
             Self::NoFullCapacity => ["不具有完全民事行为能力", "without full legal capacity"],
-            Self::ServesPropertyCompany => ["在本小区物业企业任职", "works for the property company"],
+            Self::ServesPropertyCompany => {
+                ["在本小区物业企业任职", "works for the property company"]
+            }
             Self::OwesPropertyFee => ["欠缴物业费", "owes property fees"],
             Self::OwesMaintenanceFund => ["欠缴维修资金", "owes to the maintenance fund"],
             Self::IllegalBuilding => ["有违法搭建未改正", "illegal building not removed"],
             Self::DishonestOrConvicted => ["有失信或刑事记录", "dishonest debtor or convicted"],
             Self::UntrueStatement => ["报名陈述不属实", "an untrue statement"],
-            Self::ConflictOfOffice => ["仍是本次表决的组长、成员，或担任监票、计票、上门工作", "holds an office in this poll"],
+            Self::ConflictOfOffice => [
+                "仍是本次表决的组长、成员，或担任监票、计票、上门工作",
+                "holds an office in this poll",
+            ],
             Self::ObjectionUpheld => ["公示异议成立", "an objection was upheld"],
             Self::LocalRule => ["不符合议事规则或地方规定", "excluded by local rule"],
         }
@@ -126,17 +134,26 @@ impl ReviewRefusal {
     /// The message for people, in Chinese and English.
     pub const fn words(self) -> [&'static str; 2] {
         match self {
-            Self::NotInGroup => ["只有组长和成员审查；请他们来审", "Only chair and members review; ask one of them"],
-            Self::Twice => {
-                ["您已经审查过这份报名；还要另一位成员审查", "You have reviewed this nomination; another member has to, too"]
+            Self::NotInGroup => {
+                ["只有组长和成员审查；请他们来审", "Only chair and members review; ask one of them"]
             }
+            Self::Twice => [
+                "您已经审查过这份报名；还要另一位成员审查",
+                "You have reviewed this nomination; another member has to, too",
+            ],
             Self::Partial => [
                 "参选人和推荐人不参加审查；请另一位成员来审",
                 "Whoever stands, or recommended the nominee, does not review; ask another member",
             ],
-            Self::Decided => ["审查已经有结论，不用再审", "The review is decided; nothing needs to be done"],
-            Self::Reasons => ["不通过要写明理由，同一理由只写一次", "A rejection needs reasons, each once"],
-            Self::Note => ["这个理由要写明查到了什么", "This reason needs a note that says what was found"],
+            Self::Decided => {
+                ["审查已经有结论，不用再审", "The review is decided; nothing needs to be done"]
+            }
+            Self::Reasons => {
+                ["不通过要写明理由，同一理由只写一次", "A rejection needs reasons, each once"]
+            }
+            Self::Note => {
+                ["这个理由要写明查到了什么", "This reason needs a note that says what was found"]
+            }
         }
     }
 
@@ -164,8 +181,13 @@ pub fn outcome(reviews: &[Review]) -> ReviewOutcome {
     }
 }
 
-/// Whether `review` may be added. `partial`: those who stand in this poll or recommended this nominee.
-pub(super) fn admit(reviews: &[Review], review: &Review, partial: &[Person]) -> Result<(), ReviewRefusal> {
+/// Whether `review` may be added. `partial`: those who stand in this poll or recommended this
+/// nominee.
+pub(super) fn admit(
+    reviews: &[Review],
+    review: &Review,
+    partial: &[Person],
+) -> Result<(), ReviewRefusal> {
     let unless = |good, refusal| if good { Ok(()) } else { Err(refusal) };
     unless(matches!(review.role, Role::Chair | Role::Member), ReviewRefusal::NotInGroup)?;
     unless(matches!(outcome(reviews), ReviewOutcome::Waiting(_)), ReviewRefusal::Decided)?;
@@ -173,7 +195,10 @@ pub(super) fn admit(reviews: &[Review], review: &Review, partial: &[Person]) -> 
     unless(!partial.contains(&review.by), ReviewRefusal::Partial)?;
     unless(check_text(&review.note, NOTE).is_ok(), ReviewRefusal::Note)?;
     if let Verdict::Reject(reasons) = &review.verdict {
-        let repeated = reasons.iter().enumerate().any(|(index, reason)| reasons.iter().take(index).any(|other| other == reason));
+        let repeated = reasons
+            .iter()
+            .enumerate()
+            .any(|(index, reason)| reasons.iter().take(index).any(|other| other == reason));
         unless(!reasons.is_empty() && !repeated, ReviewRefusal::Reasons)?;
         let noted = !review.note.is_empty() || !reasons.iter().any(|reason| reason.needs_note());
         unless(noted, ReviewRefusal::Note)?;

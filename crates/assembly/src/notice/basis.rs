@@ -12,7 +12,11 @@ const FIRST_MEETING: &str = "首次会议另见";
 
 /// The citations for a notice of the poll with this title.
 pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, convener: Convener) -> String {
-    let national = if convener == Convener::PreparatoryGroup { kind.legal_basis() } else { cite_for_later_meeting(kind) };
+    let national = if convener == Convener::PreparatoryGroup {
+        kind.legal_basis()
+    } else {
+        cite_for_later_meeting(kind)
+    };
     let is_first = title.contains("首次") || title.contains("第一次");
     let articles: BTreeSet<(&str, u8)> = list_sources(kind, rules)
         .into_iter()
@@ -34,14 +38,19 @@ pub(super) fn cite(kind: Kind, rules: &Rules, title: &str, convener: Convener) -
 /// National law without articles 10 to 12 of 指导规则, which are about the preparatory group.
 const fn cite_for_later_meeting(kind: Kind) -> &'static str {
     match kind {
-        Kind::Roll => "《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条",
+        Kind::Roll => {
+            "《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条"
+        }
         Kind::DraftRules => "《中华人民共和国民法典》第二百七十八条",
-        Kind::CandidateMethod | Kind::CallForCandidates | Kind::Candidates => "《业主大会和业主委员会指导规则》第三十一条",
+        Kind::CandidateMethod | Kind::CallForCandidates | Kind::Candidates => {
+            "《业主大会和业主委员会指导规则》第三十一条"
+        }
         _ => kind.legal_basis(),
     }
 }
 
-/// The sources of the rules that a notice carries out; `None` for one that was not read in the statute itself.
+/// The sources of the rules that a notice carries out; `None` for one that was not read in the
+/// statute itself.
 fn list_sources(kind: Kind, rules: &Rules) -> Vec<Option<&str>> {
     fn statute<T>(rule: &Ruled<T>) -> Option<&str> {
         (rule.basis == Basis::L).then_some(&rule.source)
@@ -49,33 +58,51 @@ fn list_sources(kind: Kind, rules: &Rules) -> Vec<Option<&str>> {
     match kind {
         Kind::GroupFormed => vec![statute(&rules.chair_body)],
         Kind::Roll => vec![statute(&rules.roll_publish_days), statute(&rules.merge_owner)],
-        Kind::CandidateMethod | Kind::CallForCandidates => vec![statute(&rules.seats), statute(&rules.alternates)],
+        Kind::CandidateMethod | Kind::CallForCandidates => {
+            vec![statute(&rules.seats), statute(&rules.alternates)]
+        }
         Kind::Candidates => vec![statute(&rules.candidate_publish_days)],
         Kind::Meeting => vec![statute(&rules.notice_days), statute(&rules.channel)],
         Kind::VotingOpens | Kind::Reminder | Kind::Extension => vec![statute(&rules.channel)],
         Kind::Result => vec![statute(&rules.result_publish_days)],
         Kind::Filing => vec![statute(&rules.filing_days)],
-        Kind::DraftRules | Kind::Counting | Kind::FirstCommitteeMeeting | Kind::Correction => Vec::new(),
+        Kind::DraftRules | Kind::Counting | Kind::FirstCommitteeMeeting | Kind::Correction => {
+            Vec::new()
+        }
     }
 }
 
-/// The law and articles at the start of a source such as `《吉林省物业管理条例》第 37、38 条：…`; none if it has another form.
+/// The law and articles at the start of a source such as `《吉林省物业管理条例》第 37、38 条：…`;
+/// none if it has another form.
 fn parse_articles(source: &str) -> Vec<(&str, u8)> {
-    let Some(law) = source.split_inclusive('》').next().filter(|law| law.starts_with('《')) else { return Vec::new() };
-    let numbers = source.strip_prefix(law).and_then(|rest| rest.strip_prefix('第')?.split_once('条'));
+    let Some(law) = source.split_inclusive('》').next().filter(|law| law.starts_with('《'))
+    else {
+        return Vec::new();
+    };
+    let numbers =
+        source.strip_prefix(law).and_then(|rest| rest.strip_prefix('第')?.split_once('条'));
     let numbers = numbers.into_iter().flat_map(|(numbers, _)| numbers.split('、'));
     numbers.filter_map(|number| Some((law, number.trim().parse().ok()?))).collect()
 }
 
 /// `三十七`. From 100 on, digits.
 fn format_numeral(number: u8) -> String {
-    let digit = |value: u8| "一二三四五六七八九".chars().zip(1..).find(|(_, known)| *known == value).map(|(digit, _)| digit);
+    let digit = |value: u8| {
+        "一二三四五六七八九"
+            .chars()
+            .zip(1..)
+            .find(|(_, known)| *known == value)
+            .map(|(digit, _)| digit)
+    };
     let tens = number.div_euclid(10);
     let ones = number.rem_euclid(10);
     if tens > 9 {
         return number.to_string();
     }
-    [digit(tens).filter(|_| tens > 1), (tens > 0).then_some('十'), digit(ones)].into_iter().flatten().collect()
+    [digit(tens).filter(|_| tens > 1), (tens > 0).then_some('十'), digit(ones)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 #[cfg(test)]
@@ -87,19 +114,37 @@ mod tests {
     #[test]
     fn a_notice_cites_what_the_law_of_its_place_says() {
         let local = |text: &str, kind: Kind, title: &str| {
-            let cited = cite(kind, RuleSet::parse(text.as_bytes()).unwrap().rules(), title, Convener::PreparatoryGroup);
+            let cited = cite(
+                kind,
+                RuleSet::parse(text.as_bytes()).unwrap().rules(),
+                title,
+                Convener::PreparatoryGroup,
+            );
             cited.strip_prefix(kind.legal_basis()).unwrap().to_owned()
         };
         let jilin = include_str!("../../../election/src/rules/jilin-changchun.toml");
-        assert_eq!(local(jilin, Kind::Meeting, ""), "；《吉林省物业管理条例》第三十七条、第三十八条");
+        assert_eq!(
+            local(jilin, Kind::Meeting, ""),
+            "；《吉林省物业管理条例》第三十七条、第三十八条"
+        );
         assert_eq!(local(jilin, Kind::Roll, ""), "；《吉林省物业管理条例》第二十八条、第三十二条");
         let shanghai = find_place("shanghai").unwrap();
-        assert_eq!(local(shanghai, Kind::Meeting, "首次业主大会"), "；《上海市住宅物业管理规定》第十九条");
+        assert_eq!(
+            local(shanghai, Kind::Meeting, "首次业主大会"),
+            "；《上海市住宅物业管理规定》第十九条"
+        );
         assert_eq!(local(shanghai, Kind::Meeting, "临时会议"), "");
         // The days are assumed there, though the source names an article.
         assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");
         for kind in Kind::ALL {
-            assert_eq!(local(include_str!("../../../election/src/rules/national.toml"), kind, "首次业主大会"), "");
+            assert_eq!(
+                local(
+                    include_str!("../../../election/src/rules/national.toml"),
+                    kind,
+                    "首次业主大会"
+                ),
+                ""
+            );
         }
         assert_eq!([7, 10, 20, 112].map(format_numeral), ["七", "十", "二十", "112"]);
     }

@@ -16,8 +16,12 @@ pub(super) fn has_choice(package: &Agenda) -> bool {
 /// When an offer is chosen, without a full stop.
 pub(super) const fn choice_words(majority: Majority) -> &'static str {
     match majority {
-        Majority::Ordinary => "一个方案须经参与表决面积过半数且人数过半数同意才算选定，得票最多不等于选定",
-        Majority::Special => "一个方案须经参与表决面积四分之三以上且人数四分之三以上同意才算选定，得票最多不等于选定",
+        Majority::Ordinary => {
+            "一个方案须经参与表决面积过半数且人数过半数同意才算选定，得票最多不等于选定"
+        }
+        Majority::Special => {
+            "一个方案须经参与表决面积四分之三以上且人数四分之三以上同意才算选定，得票最多不等于选定"
+        }
     }
 }
 
@@ -30,8 +34,9 @@ pub(super) fn describe_run_off(package: &Agenda, rules: &Rules) -> String {
         format!("{REJECTION}本轮仍没有选定的，不再进行第三轮。")
     } else {
         format!(
-            "{REJECTION}参与表决达到三分之二、既没有选定也没有否决的，可以就前两名的方案进行第二轮表决，另行公告，只限一次。\
-             名次{}；与第二名并列的，以及得票人数或面积最多的，也进入第二轮。",
+            "{REJECTION}参与表决达到三分之二、既没有选定也没有否决的，\
+             可以就前两名的方案进行第二轮表决，另行公告，只限一次。名次{}；与第二名并列的，\
+             以及得票人数或面积最多的，也进入第二轮。",
             order_words(rules)
         )
     }

@@ -1,20 +1,26 @@
-//! Drafts a notice: fills in everything that follows from the poll, and marks with [`GAP`] what a person has to add.
+//! Drafts a notice: fills in everything that follows from the poll, and marks with [`GAP`] what a
+//! person has to add.
 //!
-//! Why drafts are made here and not from an old file: disputes turn on how votes count, what silence means, until when one may
-//! object and what exactly is published. These sentences follow from rule set and package, and a copy of last year's notice has
-//! last year's. A draft is a proposal: people may change every word before it is frozen. Notices are in Chinese, because they
+//! Why drafts are made here and not from an old file: disputes turn on how votes count, what
+//! silence means, until when one may object and what exactly is published. These sentences follow
+//! from rule set and package, and a copy of last year's notice has last year's. A draft is a
+//! proposal: people may change every word before it is frozen. Notices are in Chinese, because they
 //! hang on a board in China.
 
 use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::outcome::{Language, Subject};
-use yepiao_election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package, Scope};
+use yepiao_election::package::{
+    Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package, Scope,
+};
 use yepiao_election::rules::{Calendar, Rules};
 
 use super::choice::{describe_run_off, has_choice, introduce_run_off};
 use super::known::{listed, or_gap};
 use super::period::{describe_late_posting, provisional_last_day};
-use super::words::{counting_words_by_number, describe_counting, describe_least_number, ranking_words};
+use super::words::{
+    counting_words_by_number, describe_counting, describe_least_number, ranking_words,
+};
 use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
 use crate::course::Course;
 use crate::nomination::shown_building;
@@ -34,7 +40,8 @@ const CONDITIONS: &str = "报名条件：本小区业主，年满 18 周岁，�
 pub struct Facts<'f, P = Package> {
     /// The poll's id.
     pub poll: &'f str,
-    /// The package, as announced or as it would be announced now, with the community's name and the published candidates.
+    /// The package, as announced or as it would be announced now, with the community's name and the
+    /// published candidates.
     pub package: &'f P,
     /// The state of the poll.
     pub course: &'f Course,
@@ -67,8 +74,8 @@ impl<'f> Facts<'f> {
     }
 }
 
-/// Makes the draft. `None` if the poll has not got that far: no notice of a meeting that is not announced, or of a result that
-/// is not published.
+/// Makes the draft. `None` if the poll has not got that far: no notice of a meeting that is not
+/// announced, or of a result that is not published.
 pub fn draft(kind: Kind, facts: &Facts<'_>) -> Option<Notice> {
     draft_with(kind, &facts.with_package(&facts.package.into()), &Known::default())
 }
@@ -94,7 +101,8 @@ pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Optio
     })
 }
 
-/// The digests that a notice of this kind has to name now; `None` if what it would publish is not there.
+/// The digests that a notice of this kind has to name now; `None` if what it would publish is not
+/// there.
 pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
     let course = facts.course;
     Some(match kind {
@@ -117,7 +125,11 @@ pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
             course.result()?;
             Vec::new()
         }
-        Kind::GroupFormed | Kind::DraftRules | Kind::CandidateMethod | Kind::CallForCandidates | Kind::Correction => Vec::new(),
+        Kind::GroupFormed
+        | Kind::DraftRules
+        | Kind::CandidateMethod
+        | Kind::CallForCandidates
+        | Kind::Correction => Vec::new(),
     })
 }
 
@@ -128,27 +140,37 @@ pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
     let course = facts.course;
     let days = |from: i64, until: i64| {
         // The end is the first moment that is too late.
-        Some(Window { from: calendar.date_at(from).ok()?, until: calendar.date_at(until.saturating_sub(1)).ok()? })
+        Some(Window {
+            from: calendar.date_at(from).ok()?,
+            until: calendar.date_at(until.saturating_sub(1)).ok()?,
+        })
     };
     match kind {
         Kind::Meeting => days(course.announced()?.opens, course.ends()?),
         Kind::VotingOpens | Kind::Reminder => days(course.begins()?, course.ends()?),
         Kind::Extension => days(course.announced()?.closes, course.extended()?.until),
-        Kind::Roll | Kind::Candidates | Kind::Result => {
-            Some(Window { from: today, until: provisional_last_day(kind, today, facts.rules).ok()?? })
-        }
+        Kind::Roll | Kind::Candidates | Kind::Result => Some(Window {
+            from: today,
+            until: provisional_last_day(kind, today, facts.rules).ok()??,
+        }),
         Kind::Counting => {
             let day = calendar.date_at(course.ends()?).ok()?;
             Some(Window { from: day, until: day })
         }
-        Kind::DraftRules | Kind::CandidateMethod | Kind::CallForCandidates | Kind::FirstCommitteeMeeting => {
-            Some(Window { from: today, until: today })
-        }
+        Kind::DraftRules
+        | Kind::CandidateMethod
+        | Kind::CallForCandidates
+        | Kind::FirstCommitteeMeeting => Some(Window { from: today, until: today }),
         Kind::GroupFormed | Kind::Filing | Kind::Correction => None,
     }
 }
 
-fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), window: Option<Window>) -> String {
+fn text(
+    kind: Kind,
+    part: Part,
+    (facts, known): (&Facts<'_, Agenda>, &Known),
+    window: Option<Window>,
+) -> String {
     let community = &facts.package.community;
     match part {
         Part::Title => format!("{community}{}", kind.names()[0]),
@@ -158,24 +180,33 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), wi
         Part::TimeWindow => time(kind, facts, window),
         Part::PlaceAndWay => place(kind, facts, known),
         Part::CountingRules if kind == Kind::Meeting => {
-            let ranking =
-                election(facts.package).map(|item| ranking_words(facts.rules) + &describe_least_number(item, facts.rules));
+            let ranking = election(facts.package)
+                .map(|item| ranking_words(facts.rules) + &describe_least_number(item, facts.rules));
             let ranking = ranking.unwrap_or_default();
-            format!("{}{ranking}{}", counting_words_by_number(facts.package), describe_run_off(facts.package, facts.rules))
+            format!(
+                "{}{ranking}{}",
+                counting_words_by_number(facts.package),
+                describe_run_off(facts.package, facts.rules)
+            )
         }
         Part::CountingRules if kind == Kind::Result => {
-            let least = election(facts.package).map(|item| describe_least_number(item, facts.rules));
+            let least =
+                election(facts.package).map(|item| describe_least_number(item, facts.rules));
             counting_words_by_number(facts.package) + &least.unwrap_or_default()
         }
         Part::CountingRules => describe_counting(Language::Chinese, facts.package),
-        Part::EffectOfSilence => silence_words(Language::Chinese, facts.rules.non_response.value).into(),
+        Part::EffectOfSilence => {
+            silence_words(Language::Chinese, facts.rules.non_response.value).into()
+        }
         Part::Objections => objections(kind, facts, known, window),
         Part::Annexes if kind == Kind::Meeting && has_choice(facts.package) => {
             format!("方案对比表、{}", annexes(kind, facts.package))
         }
         Part::Annexes => annexes(kind, facts.package),
         Part::Signature => known.convener.signature(community),
-        Part::Date => facts.rules.calendar.value.date_at(facts.now).map_or_else(|_| GAP.into(), spoken),
+        Part::Date => {
+            facts.rules.calendar.value.date_at(facts.now).map_or_else(|_| GAP.into(), spoken)
+        }
     }
 }
 
@@ -187,8 +218,13 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
             let [chairs, members] = known.group.each_ref().map(|names| listed(names));
             let place = or_gap(&known.place);
             let phone = or_gap(&known.phone);
-            let day = known.formed.map_or_else(|| GAP.into(), |day| format!("{}年{}月{}日", day.year(), day.month(), day.day()));
-            format!("业主大会筹备组已于{day}成立。组长：{chairs}；成员：{members}。联系地点：{place}；电话：{phone}。")
+            let day = known.formed.map_or_else(
+                || GAP.into(),
+                |day| format!("{}年{}月{}日", day.year(), day.month(), day.day()),
+            );
+            format!(
+                "业主大会筹备组已于{day}成立。组长：{chairs}；成员：{members}。联系地点：{place}；电话：{phone}。"
+            )
         }
         Kind::Roll => format!(
             "业主名册（房号、面积、姓名首字）现予公示，用来确定“{}”中谁有表决权、有多少面积。\
@@ -200,8 +236,13 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::CallForCandidates => election(package).map_or_else(
             || GAP.into(),
             |item| {
-                let reason = if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
-                let copied = if known.has_copied_nominations { "上一次的报名仍然有效，不用重报；不再参选的，请退出。" } else { "" };
+                let reason =
+                    if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
+                let copied = if known.has_copied_nominations {
+                    "上一次的报名仍然有效，不用重报；不再参选的，请退出。"
+                } else {
+                    ""
+                };
                 format!(
                     "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。{copied}\n{CONDITIONS}{convener}据此审查。",
                     format_seats(item)
@@ -209,31 +250,52 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
             },
         ),
         Kind::Candidates => {
-            format!("业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}", profiles(package), candidates(package))
+            format!(
+                "业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}",
+                profiles(package),
+                candidates(package)
+            )
         }
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round);
             let title = &package.title;
             let items = items(package);
             let repeat = known.explain_repeat(package.items.len());
-            format!("{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
+            format!(
+                "{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}"
+            )
         }
         Kind::VotingOpens => format!("业主大会“{}”现在开始投票。", package.title),
-        Kind::Reminder => format!("业主大会“{}”正在投票。还没有投票的业主，请在截止前投票。", package.title),
-        Kind::Extension => format!("业主大会“{}”的投票时间延长。已经投出的选票有效，不用再投。开箱、计票相应推后。", package.title),
+        Kind::Reminder => {
+            format!("业主大会“{}”正在投票。还没有投票的业主，请在截止前投票。", package.title)
+        }
+        Kind::Extension => format!(
+            "业主大会“{}”的投票时间延长。已经投出的选票有效，不用再投。开箱、计票相应推后。",
+            package.title
+        ),
         Kind::Counting => {
-            format!("业主大会“{}”投票截止后公开开箱、计票，欢迎业主到场监督。监票人：{}。", package.title, listed(&known.tellers))
+            format!(
+                "业主大会“{}”投票截止后公开开箱、计票，欢迎业主到场监督。监票人：{}。",
+                package.title,
+                listed(&known.tellers)
+            )
         }
         Kind::Result => format!("业主大会“{}”的表决结果如下：{}", package.title, known.result()),
-        Kind::FirstCommitteeMeeting => format!("业主委员会召开首次会议，推选主任、副主任。会议内容：{GAP}"),
+        Kind::FirstCommitteeMeeting => {
+            format!("业主委员会召开首次会议，推选主任、副主任。会议内容：{GAP}")
+        }
         Kind::Filing => {
-            let day = known.filed.and_then(|at| facts.rules.calendar.value.date_at(at).ok()).map_or_else(|| GAP.into(), spoken);
+            let day = known
+                .filed
+                .and_then(|at| facts.rules.calendar.value.date_at(at).ok())
+                .map_or_else(|| GAP.into(), spoken);
             let committee = if election(package).is_some() { "和业主委员会" } else { "" };
             format!("业主大会的决定{committee}已于{day}向{GAP}备案。")
         }
-        Kind::Correction => facts
-            .corrected
-            .map_or_else(|| GAP.into(), |(_, title, day)| format!("{}的《{title}》更正如下，其余内容不变：{GAP}", spoken(day))),
+        Kind::Correction => facts.corrected.map_or_else(
+            || GAP.into(),
+            |(_, title, day)| format!("{}的《{title}》更正如下，其余内容不变：{GAP}", spoken(day)),
+        ),
     }
 }
 
@@ -241,19 +303,30 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
     let calendar = &facts.rules.calendar.value;
     let course = facts.course;
     let both = |from: Option<i64>, until: Option<i64>| {
-        let times = from.zip(until).and_then(|(from, until)| Some((beginning(calendar, from)?, end(calendar, until)?)));
+        let times = from
+            .zip(until)
+            .and_then(|(from, until)| Some((beginning(calendar, from)?, end(calendar, until)?)));
         times.map_or_else(|| GAP.to_owned(), |(from, until)| format!("{from} 至 {until}"))
     };
     let announced = course.announced();
     match kind {
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder => {
-            let from = if kind == Kind::Meeting { announced.map(|meeting| meeting.opens) } else { course.begins() };
+            let from = if kind == Kind::Meeting {
+                announced.map(|meeting| meeting.opens)
+            } else {
+                course.begins()
+            };
             format!("投票时间：{}。", both(from, course.ends()))
         }
         Kind::Extension => format!(
             "原定 {} 截止，延长到 {}。",
-            announced.and_then(|meeting| end(calendar, meeting.closes)).unwrap_or_else(|| GAP.into()),
-            course.extended().and_then(|extended| end(calendar, extended.until)).unwrap_or_else(|| GAP.into()),
+            announced
+                .and_then(|meeting| end(calendar, meeting.closes))
+                .unwrap_or_else(|| GAP.into()),
+            course
+                .extended()
+                .and_then(|extended| end(calendar, extended.until))
+                .unwrap_or_else(|| GAP.into()),
         ),
         Kind::Roll | Kind::Candidates | Kind::Result => window.map_or_else(
             || format!("公示期：{GAP}。"),
@@ -268,7 +341,8 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
         ),
         Kind::Counting => {
             let ends = course.ends().and_then(|at| end(calendar, at)).unwrap_or_else(|| GAP.into());
-            // The tellers' task begins when the voting ends. Only at midnight does somebody have to choose a later hour.
+            // The tellers' task begins when the voting ends. Only at midnight does somebody have to
+            // choose a later hour.
             let opening = if ends.ends_with("24:00") { GAP } else { "截止后随即开箱" };
             format!("投票 {ends} 截止，开箱时间：{opening}。")
         }
@@ -280,7 +354,9 @@ fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let host = facts.host;
     let office = or_gap(&known.place);
     match kind {
-        Kind::Roll | Kind::Candidates => format!("附件随本公告张贴，也可以扫下方的二维码查看，网址 {host} 。"),
+        Kind::Roll | Kind::Candidates => {
+            format!("附件随本公告张贴，也可以扫下方的二维码查看，网址 {host} 。")
+        }
         Kind::DraftRules => format!("全文随本公告张贴，也可以到{office}查看。"),
         Kind::CallForCandidates => {
             format!(
@@ -303,15 +379,29 @@ fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     }
 }
 
-fn objections(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known, window: Option<Window>) -> String {
-    let opens = facts.course.announced().and_then(|meeting| end(&facts.rules.calendar.value, meeting.opens));
+fn objections(
+    kind: Kind,
+    facts: &Facts<'_, Agenda>,
+    known: &Known,
+    window: Option<Window>,
+) -> String {
+    let opens = facts
+        .course
+        .announced()
+        .and_then(|meeting| end(&facts.rules.calendar.value, meeting.opens));
     let until = match (kind, window, opens) {
-        (Kind::Roll | Kind::Candidates | Kind::Result, Some(window), _) => format!("{} 24:00 ", spoken(window.until)),
+        (Kind::Roll | Kind::Candidates | Kind::Result, Some(window), _) => {
+            format!("{} 24:00 ", spoken(window.until))
+        }
         // An objection to the notice that nobody has answered keeps the voting from opening.
         (Kind::Meeting, _, Some(opens)) => format!("投票开始（{opens}）"),
         _ => GAP.into(),
     };
-    let later = if matches!(kind, Kind::Roll | Kind::Candidates) { "（晚贴出的，到公示期满）" } else { "" };
+    let later = if matches!(kind, Kind::Roll | Kind::Candidates) {
+        "（晚贴出的，到公示期满）"
+    } else {
+        ""
+    };
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
     let convener = known.convener.name();
     // The public page takes objections only to what a step of the poll has published.
@@ -324,8 +414,12 @@ fn objections(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known, window: Opti
 /// The rules of the owners on which the poll decides.
 fn drafts(package: &Agenda) -> String {
     let name = |item: &AgendaItem| match item {
-        AgendaItem::Matter(AgendaMatter { subject: Subject::RulesOfProcedure, .. }) => Some("业主大会议事规则".to_owned()),
-        AgendaItem::Matter(AgendaMatter { subject: Subject::ManagementRules, .. }) => Some("管理规约".to_owned()),
+        AgendaItem::Matter(AgendaMatter { subject: Subject::RulesOfProcedure, .. }) => {
+            Some("业主大会议事规则".to_owned())
+        }
+        AgendaItem::Matter(AgendaMatter { subject: Subject::ManagementRules, .. }) => {
+            Some("管理规约".to_owned())
+        }
         _ => None,
     };
     listed(&package.items.iter().filter_map(name).collect::<Vec<_>>())
@@ -340,7 +434,10 @@ fn annexes(kind: Kind, package: &Agenda) -> String {
                 0 => String::new(),
                 count => format!("附件目录（{count} 份）、"),
             };
-            format!("表决事项全文、{files}{}选票样张", if election(package).is_some() { "候选人简历、" } else { "" })
+            format!(
+                "表决事项全文、{files}{}选票样张",
+                if election(package).is_some() { "候选人简历、" } else { "" }
+            )
         }
         Kind::Result => "表决结果公告（图表）".into(),
         Kind::DraftRules => "草案全文".into(),
@@ -357,14 +454,19 @@ fn election(package: &Agenda) -> Option<&CommitteeItem> {
 
 /// What the annex has of the candidates.
 fn profiles(package: &Agenda) -> &'static str {
-    let has_photos = election(package).is_some_and(|item| item.candidates.iter().any(|candidate| candidate.photo.is_some()));
+    let has_photos = election(package)
+        .is_some_and(|item| item.candidates.iter().any(|candidate| candidate.photo.is_some()));
     if has_photos { "照片和简历" } else { "简历" }
 }
 
 /// `应选 5 人，候补不超过 2 人`.
 #[doc(hidden)]
 pub fn format_seats(&CommitteeItem { seats, alternates, .. }: &CommitteeItem) -> String {
-    if alternates == 0 { format!("应选 {seats} 人") } else { format!("应选 {seats} 人，候补不超过 {alternates} 人") }
+    if alternates == 0 {
+        format!("应选 {seats} 人")
+    } else {
+        format!("应选 {seats} 人，候补不超过 {alternates} 人")
+    }
 }
 
 pub(super) fn candidates(package: &Agenda) -> String {
@@ -374,7 +476,9 @@ pub(super) fn candidates(package: &Agenda) -> String {
     });
     let line = |(index, (candidate, label)): (usize, (&Candidate, String))| {
         let job = candidate.occupation.as_deref().map(|job| format!("，{job}")).unwrap_or_default();
-        let building = shown_building(candidate, &label).map(|building| format!("，{building}")).unwrap_or_default();
+        let building = shown_building(candidate, &label)
+            .map(|building| format!("，{building}"))
+            .unwrap_or_default();
         format!("{}. {label}{building}，{} 岁{job}", index.saturating_add(1), candidate.age_band)
     };
     all.enumerate().map(line).collect::<Vec<_>>().join("\n")
@@ -390,8 +494,13 @@ fn items(package: &Agenda) -> String {
             }
             AgendaItem::Matter(item) => format!("{number}. {}", item.title),
             AgendaItem::Choice(item) => {
-                let names: Vec<&str> = item.offers.iter().map(|offer| offer.name.as_str()).collect();
-                format!("{number}. {}。可选：{}、都不同意、弃权，只选一项。方案的次序由抽签决定。", item.title, names.join("、"))
+                let names: Vec<&str> =
+                    item.offers.iter().map(|offer| offer.name.as_str()).collect();
+                format!(
+                    "{number}. {}。可选：{}、都不同意、弃权，只选一项。方案的次序由抽签决定。",
+                    item.title,
+                    names.join("、")
+                )
             }
         }
     };
@@ -403,7 +512,8 @@ pub fn spoken(date: Date) -> String {
     format!("{}年{}月{}日", date.year(), date.month(), date.day())
 }
 
-/// When something begins: `2026年4月20日 08:00`. Midnight belongs to the day that begins: `2026年4月20日 00:00`.
+/// When something begins: `2026年4月20日 08:00`. Midnight belongs to the day that begins:
+/// `2026年4月20日 00:00`.
 #[doc(hidden)]
 pub fn beginning(calendar: &Calendar, at: i64) -> Option<String> {
     match calendar.end_at(at).ok()? {

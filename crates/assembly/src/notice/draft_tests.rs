@@ -1,4 +1,5 @@
-//! Drafts of notices of 2026: what follows from the poll stands in them, what only people know is a gap.
+//! Drafts of notices of 2026: what follows from the poll stands in them, what only people know is a
+//! gap.
 
 use jiff::civil::date;
 use yepiao_election::outcome::Subject;
@@ -25,8 +26,11 @@ impl World {
     /// A draft on the first of March.
     fn new() -> Self {
         let rules = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
-        let matter =
-            MatterItem { subject: Subject::PropertyCompany, title: "是否选聘绿园物业".into(), text: String::new() };
+        let matter = MatterItem {
+            subject: Subject::PropertyCompany,
+            title: "是否选聘绿园物业".into(),
+            text: String::new(),
+        };
         let package = Package {
             version: 1,
             community: "湖光小区".into(),
@@ -42,7 +46,12 @@ impl World {
 
     fn act(&mut self, at: &str, action: Action) {
         self.now = time(at);
-        let act = Act { by: Actor::Person(Role::Chair), at: self.now, action, override_reason: Some("不等".into()) };
+        let act = Act {
+            by: Actor::Person(Role::Chair),
+            at: self.now,
+            action,
+            override_reason: Some("不等".into()),
+        };
         self.course = self.course.apply(&act, &self.rules).unwrap();
     }
 
@@ -89,8 +98,12 @@ fn part(notice: &Notice, part: Part) -> &str {
 
 #[test]
 fn a_voting_that_begins_at_midnight_begins_on_its_first_day() {
-    let meeting = draft(Kind::Meeting, &World::announced_from("2026-04-20T00:00:00+08:00").facts()).unwrap();
-    assert_eq!(part(&meeting, Part::TimeWindow), "投票时间：2026年4月20日 00:00 至 2026年5月10日 24:00。");
+    let meeting =
+        draft(Kind::Meeting, &World::announced_from("2026-04-20T00:00:00+08:00").facts()).unwrap();
+    assert_eq!(
+        part(&meeting, Part::TimeWindow),
+        "投票时间：2026年4月20日 00:00 至 2026年5月10日 24:00。"
+    );
 }
 
 #[test]
@@ -101,7 +114,10 @@ fn the_notice_of_the_meeting_says_what_the_poll_says() {
     assert_eq!(meeting.window, Some(Window { from: date(2026, 4, 20), until: date(2026, 5, 10) }));
     assert_eq!(part(&meeting, Part::Title), "湖光小区业主大会会议公告");
     // What ends at midnight ends with the day before.
-    assert_eq!(part(&meeting, Part::TimeWindow), "投票时间：2026年4月20日 08:00 至 2026年5月10日 24:00。");
+    assert_eq!(
+        part(&meeting, Part::TimeWindow),
+        "投票时间：2026年4月20日 08:00 至 2026年5月10日 24:00。"
+    );
     assert!(part(&meeting, Part::Matter).ends_with("\n1. 是否选聘绿园物业"));
     assert!(part(&meeting, Part::CountingRules).contains("过半数"));
     assert!(part(&meeting, Part::EffectOfSilence).contains("没有投票的"));
@@ -127,23 +143,40 @@ fn what_the_service_knows_leaves_no_gap() {
         boxes: vec!["3栋门厅".into(), "社区服务站".into()],
         ..Known::default()
     };
-    let meeting = draft_with(Kind::Meeting, &world.facts().with_package(&world.package.clone().into()), &known).unwrap();
+    let meeting = draft_with(
+        Kind::Meeting,
+        &world.facts().with_package(&world.package.clone().into()),
+        &known,
+    )
+    .unwrap();
     meeting.freeze().unwrap();
     assert!(part(&meeting, Part::PlaceAndWay).contains("投票箱在：3栋门厅、社区服务站。"));
     assert!(part(&meeting, Part::PlaceAndWay).contains("请打电话 0431-88881111，"));
-    assert!(part(&meeting, Part::Objections).starts_with("有异议的，请在投票开始（2026年4月20日 08:00）前"));
+    assert!(
+        part(&meeting, Part::Objections)
+            .starts_with("有异议的，请在投票开始（2026年4月20日 08:00）前")
+    );
 }
 
 #[test]
 fn the_call_for_a_by_election_says_that_it_is_one() {
     let mut world = World::new();
-    for (scope, opening) in
-        [(Scope::Whole, "业主委员会委员应选 5 人。"), (Scope::Vacancies, "业主委员会委员有空缺，现在补选，应选 5 人。")]
-    {
+    for (scope, opening) in [
+        (Scope::Whole, "业主委员会委员应选 5 人。"),
+        (Scope::Vacancies, "业主委员会委员有空缺，现在补选，应选 5 人。"),
+    ] {
         let title = "选举委员".into();
         let text = String::new();
         let vote = CommitteeVote::Each;
-        let item = CommitteeItem { title, text, scope, seats: 5, alternates: 0, vote, candidates: Vec::new() };
+        let item = CommitteeItem {
+            title,
+            text,
+            scope,
+            seats: 5,
+            alternates: 0,
+            vote,
+            candidates: Vec::new(),
+        };
         world.package.items = vec![Item::Committee(item)];
         let call = draft(Kind::CallForCandidates, &world.facts()).unwrap();
         assert!(part(&call, Part::Matter).starts_with(opening), "{call:?}");
@@ -155,7 +188,10 @@ fn the_boxes_are_opened_at_once_unless_the_voting_ends_at_midnight() {
     let by_day = World::announced_for("2026-04-20T09:00:00+08:00", "2026-05-10T17:00:00+08:00");
     for (world, opening) in [(by_day, "截止后随即开箱"), (World::announced(), GAP)] {
         let notice = draft(Kind::Counting, &world.facts()).unwrap();
-        assert!(part(&notice, Part::TimeWindow).ends_with(&format!("开箱时间：{opening}。")), "{notice:?}");
+        assert!(
+            part(&notice, Part::TimeWindow).ends_with(&format!("开箱时间：{opening}。")),
+            "{notice:?}"
+        );
     }
 }
 
@@ -163,30 +199,66 @@ fn the_boxes_are_opened_at_once_unless_the_voting_ends_at_midnight() {
 fn candidates_of_one_name_are_called_as_on_the_ballot() {
     let mut world = World::announced();
     let candidate = |building: &str| {
-        let own =
-            serde_json::json!({ "name": "张伟", "building": building, "age_band": "60-69", "resume": "教师", "plans": "修路" });
+        let own = serde_json::json!({
+            "name": "张伟",
+            "building": building,
+            "age_band": "60-69",
+            "resume": "教师",
+            "plans": "修路"
+        });
         serde_json::from_value(own).unwrap()
     };
     let title = "选举".to_owned();
     let candidates = vec![candidate("3栋"), candidate("5栋")];
     let scope = Scope::Whole;
     let vote = CommitteeVote::UpToSeats;
-    let election = CommitteeItem { title, text: String::new(), scope, seats: 5, alternates: 0, vote, candidates };
+    let election = CommitteeItem {
+        title,
+        text: String::new(),
+        scope,
+        seats: 5,
+        alternates: 0,
+        vote,
+        candidates,
+    };
     let labels = election.labels().join("、");
     world.package.items.insert(0, Item::Committee(election));
     let meeting = draft(Kind::Meeting, &world.facts()).unwrap();
-    assert!(part(&meeting, Part::Matter).contains(&format!("候选人：{labels}。")) && labels != "张伟、张伟");
-    assert_eq!(draft::candidates(&(&world.package).into()), "1. 张伟（3栋），60-69 岁\n2. 张伟（5栋），60-69 岁");
-    assert!(part(&meeting, Part::CountingRules).contains("按名次当选。第2项，须经参与表决面积过半数且人数过半数同意。"));
-    assert!(part(&meeting, Part::CountingRules).contains("候选人的名次先比得票人数，再比面积；并列而影响当选的，"));
+    assert!(
+        part(&meeting, Part::Matter).contains(&format!("候选人：{labels}。"))
+            && labels != "张伟、张伟"
+    );
+    assert_eq!(
+        draft::candidates(&(&world.package).into()),
+        "1. 张伟（3栋），60-69 岁\n2. 张伟（5栋），60-69 岁"
+    );
+    assert!(
+        part(&meeting, Part::CountingRules)
+            .contains("按名次当选。第2项，须经参与表决面积过半数且人数过半数同意。")
+    );
+    assert!(
+        part(&meeting, Part::CountingRules)
+            .contains("候选人的名次先比得票人数，再比面积；并列而影响当选的，")
+    );
 }
 
 #[test]
 fn the_result_says_the_turnout_once_and_points_to_the_other_reading() {
-    let item = |title: &str, sentences: &[&str]| (title.to_owned(), sentences.iter().map(|own| (*own).to_owned()).collect());
+    let item = |title: &str, sentences: &[&str]| {
+        (title.to_owned(), sentences.iter().map(|own| (*own).to_owned()).collect())
+    };
     let turnout = "参加 9 人，表决有效（民法典第二百七十八条）。";
     let decided = vec![
-        item("甲", &[turnout, "当选 1 人。", "丁一得到 9 人同意。", "王伟得到 1 人同意。", "对照：未通过。"]),
+        item(
+            "甲",
+            &[
+                turnout,
+                "当选 1 人。",
+                "丁一得到 9 人同意。",
+                "王伟得到 1 人同意。",
+                "对照：未通过。",
+            ],
+        ),
         item("乙", &[turnout, "乙：通过。"]),
         item("丙", &["参加 8 人。"]),
     ];
@@ -203,11 +275,18 @@ fn every_kind_is_drafted_with_all_its_parts_or_comes_too_early() {
     for kind in Kind::ALL {
         let mut facts = world.facts();
         if kind == Kind::Correction {
-            facts.corrected = Some((Digest::of(b"notice"), "湖光小区业主大会会议公告", date(2026, 4, 1)));
+            facts.corrected =
+                Some((Digest::of(b"notice"), "湖光小区业主大会会议公告", date(2026, 4, 1)));
         }
         let Some(made) = draft(kind, &facts) else {
-            let early =
-                matches!(kind, Kind::Candidates | Kind::Extension | Kind::Result | Kind::FirstCommitteeMeeting | Kind::Filing);
+            let early = matches!(
+                kind,
+                Kind::Candidates
+                    | Kind::Extension
+                    | Kind::Result
+                    | Kind::FirstCommitteeMeeting
+                    | Kind::Filing
+            );
             assert!(early && names(kind, &facts).is_none(), "{kind:?}");
             continue;
         };
@@ -227,10 +306,18 @@ fn every_kind_is_drafted_with_all_its_parts_or_comes_too_early() {
 #[test]
 fn a_publication_hangs_for_its_whole_period() {
     let mut world = World::new();
-    world.act("2026-03-02T10:00:00+08:00", Action::PublishRoll { roll: Digest::of(b"roll"), waiting_rows: 0 });
+    world.act(
+        "2026-03-02T10:00:00+08:00",
+        Action::PublishRoll { roll: Digest::of(b"roll"), waiting_rows: 0 },
+    );
     let roll = draft(Kind::Roll, &world.facts()).unwrap();
     assert_eq!(roll.names, [Digest::of(b"masked")], "people compare the list that they see");
-    assert_eq!(part(&roll, Part::TimeWindow), "公示期：2026年3月2日 至 2026年3月9日 24:00。晚贴出的，贴好以后仍要公示满 7 天。");
-    assert!(part(&roll, Part::Objections).contains("2026年3月9日 24:00 前（晚贴出的，到公示期满）"));
+    assert_eq!(
+        part(&roll, Part::TimeWindow),
+        "公示期：2026年3月2日 至 2026年3月9日 24:00。晚贴出的，贴好以后仍要公示满 7 天。"
+    );
+    assert!(
+        part(&roll, Part::Objections).contains("2026年3月9日 24:00 前（晚贴出的，到公示期满）")
+    );
     assert_eq!(period::check(&roll, date(2026, 3, 2), world.rules.rules()), Ok(()));
 }

@@ -61,7 +61,9 @@ impl NoticeFault {
     /// The part concerned, if it is one.
     pub const fn part(&self) -> Option<Part> {
         match self {
-            Self::Missing(part) | Self::Order(part) | Self::Gap(part) | Self::Text { part, .. } => Some(*part),
+            Self::Missing(part) | Self::Order(part) | Self::Gap(part) | Self::Text { part, .. } => {
+                Some(*part)
+            }
             Self::Json(_) | Self::Version(_) | Self::Window | Self::Names | Self::Corrects => None,
         }
     }

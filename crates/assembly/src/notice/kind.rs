@@ -141,7 +141,12 @@ impl Kind {
             Phase::Announced => &[Self::Meeting],
             Phase::Open => &[Self::VotingOpens, Self::Counting],
             Phase::Published => &[Self::Result],
-            Phase::Draft | Phase::Closed | Phase::Counted | Phase::Final | Phase::Filed | Phase::Cancelled => &[],
+            Phase::Draft
+            | Phase::Closed
+            | Phase::Counted
+            | Phase::Final
+            | Phase::Filed
+            | Phase::Cancelled => &[],
         }
     }
 
@@ -181,7 +186,9 @@ impl Kind {
             Self::Extension => ["投票延期公告", "extension of the voting"],
             Self::Counting => ["开箱计票公告", "opening of the boxes and count"],
             Self::Result => ["表决结果公示", "publication of the result"],
-            Self::FirstCommitteeMeeting => ["首次业主委员会会议公告", "first meeting of the committee"],
+            Self::FirstCommitteeMeeting => {
+                ["首次业主委员会会议公告", "first meeting of the committee"]
+            }
             Self::Filing => ["备案公告", "filing"],
             Self::Correction => ["更正公告", "correction"],
         }
@@ -195,9 +202,10 @@ impl Kind {
                 &[Part::TimeWindow, Part::PlaceAndWay, Part::Objections, Part::Annexes]
             }
             Self::CandidateMethod => &[Part::TimeWindow, Part::Objections],
-            Self::CallForCandidates | Self::Counting | Self::FirstCommitteeMeeting | Self::Reminder => {
-                &[Part::TimeWindow, Part::PlaceAndWay]
-            }
+            Self::CallForCandidates
+            | Self::Counting
+            | Self::FirstCommitteeMeeting
+            | Self::Reminder => &[Part::TimeWindow, Part::PlaceAndWay],
             Self::Meeting => &[
                 Part::TimeWindow,
                 Part::PlaceAndWay,
@@ -206,18 +214,31 @@ impl Kind {
                 Part::Objections,
                 Part::Annexes,
             ],
-            Self::VotingOpens => &[Part::TimeWindow, Part::PlaceAndWay, Part::CountingRules, Part::EffectOfSilence],
+            Self::VotingOpens => {
+                &[Part::TimeWindow, Part::PlaceAndWay, Part::CountingRules, Part::EffectOfSilence]
+            }
             Self::Extension => &[Part::TimeWindow, Part::PlaceAndWay, Part::EffectOfSilence],
-            Self::Result => &[Part::TimeWindow, Part::CountingRules, Part::Objections, Part::Annexes],
+            Self::Result => {
+                &[Part::TimeWindow, Part::CountingRules, Part::Objections, Part::Annexes]
+            }
             Self::Correction => &[],
         };
         let common = |part: &Part| {
-            matches!(part, Part::Title | Part::Salutation | Part::LegalBasis | Part::Matter | Part::Signature | Part::Date)
+            matches!(
+                part,
+                Part::Title
+                    | Part::Salutation
+                    | Part::LegalBasis
+                    | Part::Matter
+                    | Part::Signature
+                    | Part::Date
+            )
         };
         Part::ALL.into_iter().filter(|part| common(part) || own.contains(part)).collect()
     }
 
-    /// Whether it publishes a document by its digest: the masked roll, the candidates, the package or the certificate.
+    /// Whether it publishes a document by its digest: the masked roll, the candidates, the package
+    /// or the certificate.
     pub const fn names_digest(self) -> bool {
         matches!(self, Self::Roll | Self::Candidates | Self::Meeting | Self::Result)
     }
@@ -227,7 +248,8 @@ impl Kind {
         matches!(self, Self::Meeting | Self::VotingOpens | Self::Reminder | Self::Extension)
     }
 
-    /// The legal period for which it has to hang, or that has to pass between it and the announced event.
+    /// The legal period for which it has to hang, or that has to pass between it and the announced
+    /// event.
     pub const fn period(self) -> Option<LegalPeriod> {
         match self {
             Self::Roll => Some(LegalPeriod::Roll),
@@ -238,8 +260,9 @@ impl Kind {
         }
     }
 
-    /// The first sentence of the part 法律依据. It has national law only; a draft adds the place's own. The articles of 指导规则
-    /// are known from secondary sources: the preparatory group confirms them before the first notice hangs.
+    /// The first sentence of the part 法律依据. It has national law only; a draft adds the place's
+    /// own. The articles of 指导规则 are known from secondary sources: the preparatory group
+    /// confirms them before the first notice hangs.
     pub const fn legal_basis(self) -> &'static str {
         match self {
             Self::GroupFormed | Self::CandidateMethod | Self::CallForCandidates => {
@@ -248,11 +271,15 @@ impl Kind {
             Self::Roll => {
                 "《业主大会和业主委员会指导规则》第十二条；《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条"
             }
-            Self::DraftRules => "《中华人民共和国民法典》第二百七十八条；《业主大会和业主委员会指导规则》第十二条",
-            Self::Candidates => "《业主大会和业主委员会指导规则》第十二条、第三十一条",
-            Self::Meeting | Self::VotingOpens | Self::Reminder | Self::Extension | Self::Counting => {
-                "《中华人民共和国民法典》第二百七十八条；《物业管理条例》第十四条"
+            Self::DraftRules => {
+                "《中华人民共和国民法典》第二百七十八条；《业主大会和业主委员会指导规则》第十二条"
             }
+            Self::Candidates => "《业主大会和业主委员会指导规则》第十二条、第三十一条",
+            Self::Meeting
+            | Self::VotingOpens
+            | Self::Reminder
+            | Self::Extension
+            | Self::Counting => "《中华人民共和国民法典》第二百七十八条；《物业管理条例》第十四条",
             Self::Result => "《中华人民共和国民法典》第二百七十八条",
             Self::FirstCommitteeMeeting => "《业主大会和业主委员会指导规则》第三十二条",
             Self::Filing => "《物业管理条例》第十六条",

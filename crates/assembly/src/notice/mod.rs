@@ -1,9 +1,11 @@
-//! Public notices 公告: their kinds and parts, frozen texts with a digest, and the record of where they hung.
+//! Public notices 公告: their kinds and parts, frozen texts with a digest, and the record of where
+//! they hung.
 //!
-//! Why as data: disputes turn on whether the notice said how votes count, what silence means and where to object, and whether
-//! it hung long enough. So a text can be frozen only if it has all parts of its [`Kind`]. A frozen text is never changed; a
-//! [`Kind::Correction`] names the notice that it corrects. How long a notice hung is proved by [`posting`] entries with photos.
-//! Kinds and parts are those in use; the periods come from the rule set.
+//! Why as data: disputes turn on whether the notice said how votes count, what silence means and
+//! where to object, and whether it hung long enough. So a text can be frozen only if it has all
+//! parts of its [`Kind`]. A frozen text is never changed; a [`Kind::Correction`] names the notice
+//! that it corrects. How long a notice hung is proved by [`posting`] entries with photos. Kinds and
+//! parts are those in use; the periods come from the rule set.
 
 mod basis;
 mod choice;
@@ -91,10 +93,15 @@ impl Notice {
         notice.faults().into_iter().next().map_or(Ok(notice), Err)
     }
 
-    /// Freezes the notice: its bytes, whose digest is printed on it and logged; or everything that is missing.
+    /// Freezes the notice: its bytes, whose digest is printed on it and logged; or everything that
+    /// is missing.
     pub fn freeze(&self) -> Result<Vec<u8>, Vec<NoticeFault>> {
         let faults = self.faults();
-        if faults.is_empty() { to_jcs(self).map_err(|fault| vec![fault.into()]) } else { Err(faults) }
+        if faults.is_empty() {
+            to_jcs(self).map_err(|fault| vec![fault.into()])
+        } else {
+            Err(faults)
+        }
     }
 
     /// Returns every fault of the notice.
@@ -109,7 +116,9 @@ impl Notice {
         });
         faults.extend(out_of_order);
         let given = |part: &Part| self.parts.iter().any(|text| text.part == *part);
-        faults.extend(self.kind.parts().into_iter().filter(|part| !given(part)).map(NoticeFault::Missing));
+        faults.extend(
+            self.kind.parts().into_iter().filter(|part| !given(part)).map(NoticeFault::Missing),
+        );
         for PartText { part, text } in &self.parts {
             let checked = match part {
                 _ if part.is_one_line() => check_line(text, LINE),
@@ -153,7 +162,11 @@ mod day {
         serializer.collect_str(date)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Date, D::Error> {
-        std::borrow::Cow::<'de, str>::deserialize(deserializer)?.parse().map_err(|_| de::Error::custom("not a date"))
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Date, D::Error> {
+        std::borrow::Cow::<'de, str>::deserialize(deserializer)?
+            .parse()
+            .map_err(|_| de::Error::custom("not a date"))
     }
 }

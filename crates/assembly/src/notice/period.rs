@@ -25,13 +25,18 @@ impl PeriodFault {
     pub fn words(&self) -> [String; 2] {
         let chinese = match self {
             Self::TooShort(day) => format!("按规则要公示到 {} 24:00", spoken(*day)),
-            Self::BeginsTooEarly(day) => format!("公告期到 {} 24:00 才满，投票不能更早开始", spoken(*day)),
+            Self::BeginsTooEarly(day) => {
+                format!("公告期到 {} 24:00 才满，投票不能更早开始", spoken(*day))
+            }
             Self::Calendar(CalendarFault::NoTable(year)) => {
                 return [
-                    format!("还没有 {year} 年的放假安排，期限暂时只按周末算。最后一天遇到节假日的，请把日期往后改。"),
                     format!(
-                        "The holidays of {year} are not known yet, so the period is provisional and counts only weekends. If its \
-                         last day is a holiday, choose a later one."
+                        "还没有 {year} 年的放假安排，期限暂时只按周末算。最后一天遇到节假日的，请把日期往后改。"
+                    ),
+                    format!(
+                        "The holidays of {year} are not known yet, so the period is provisional \
+                         and counts only weekends. If its last day is a holiday, choose a later \
+                         one."
                     ),
                 ];
             }
@@ -41,7 +46,8 @@ impl PeriodFault {
     }
 }
 
-/// The last day of the period that this kind needs, if it hangs from `posted` on; `None` if it needs none.
+/// The last day of the period that this kind needs, if it hangs from `posted` on; `None` if it
+/// needs none.
 pub fn last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>, CalendarFault> {
     let Some(period) = length(kind, rules) else { return Ok(None) };
     let calendar: &Calendar = &rules.calendar.value;
@@ -49,13 +55,22 @@ pub fn last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>,
 }
 
 /// Like [`last_day`], but in a year whose holidays the rules lack, only weekends rest.
-pub(crate) fn provisional_last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>, CalendarFault> {
-    length(kind, rules).map(|period| rules.calendar.value.provisional_last_day(posted, period)).transpose()
+pub(crate) fn provisional_last_day(
+    kind: Kind,
+    posted: Date,
+    rules: &Rules,
+) -> Result<Option<Date>, CalendarFault> {
+    length(kind, rules)
+        .map(|period| rules.calendar.value.provisional_last_day(posted, period))
+        .transpose()
 }
 
 /// Checks the window of a notice that hangs from `posted` on.
 pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodFault> {
-    let (Some(last_day), Some(window)) = (last_day(notice.kind, posted, rules)?, notice.window) else { return Ok(()) };
+    let (Some(last_day), Some(window)) = (last_day(notice.kind, posted, rules)?, notice.window)
+    else {
+        return Ok(());
+    };
     match notice.kind {
         // Its window is the voting, which comes after the period.
         Kind::Meeting if window.from <= last_day => Err(PeriodFault::BeginsTooEarly(last_day)),
@@ -65,7 +80,8 @@ pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodF
     }
 }
 
-/// What holds if a notice is hung late. Its end does not simply move by the delay, because the printed one may follow a holiday.
+/// What holds if a notice is hung late. Its end does not simply move by the delay, because the
+/// printed one may follow a holiday.
 pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
     let Some(Period { count, unit }) = length(kind, rules) else { return String::new() };
     let unit = if unit == DayUnit::WorkingDays { "个工作日" } else { "天" };

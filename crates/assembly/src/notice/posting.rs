@@ -1,7 +1,7 @@
 //! The posting log: where and when a notice hung, with photos as proof.
 //!
-//! Entries are only added. A legal period begins when the notice hangs at the last of the required places, so that owners of
-//! every building have the whole time.
+//! Entries are only added. A legal period begins when the notice hangs at the last of the required
+//! places, so that owners of every building have the whole time.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -64,7 +64,8 @@ pub struct PostingSummary {
     pub missing: Vec<String>,
     /// Since when it hangs everywhere, UTC milliseconds; `None` while a place is missing.
     pub since: Option<i64>,
-    /// Places where it was found gone or was taken down before `until`, and not seen hanging afterwards.
+    /// Places where it was found gone or was taken down before `until`, and not seen hanging
+    /// afterwards.
     pub interrupted: Vec<String>,
 }
 
@@ -73,8 +74,10 @@ pub fn hung(postings: &[Posting], notice: Digest, places: &[String], until: i64)
     let mut hung = PostingSummary { missing: Vec::new(), since: None, interrupted: Vec::new() };
     let mut since = None;
     for place in places {
-        let mut here: Vec<&Posting> =
-            postings.iter().filter(|entry| entry.notice == notice && entry.place == *place && entry.at <= until).collect();
+        let mut here: Vec<&Posting> = postings
+            .iter()
+            .filter(|entry| entry.notice == notice && entry.place == *place && entry.at <= until)
+            .collect();
         here.sort_by_key(|entry| entry.at);
         match here.iter().find(|entry| entry.seen == Seen::Hangs) {
             Some(first) => since = since.max(Some(first.at)),

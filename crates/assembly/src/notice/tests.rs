@@ -68,30 +68,49 @@ fn what_would_mislead_is_refused() {
     let backwards = Window { from: date(2026, 5, 10), until: date(2026, 4, 20) };
     assert_eq!(fault(&|notice| notice.window = Some(backwards)), NoticeFault::Window);
     assert_eq!(fault(&|notice| notice.parts.swap(2, 3)), NoticeFault::Order(Part::LegalBasis));
-    assert_eq!(fault(&|notice| notice.parts.insert(1, notice.parts[0].clone())), NoticeFault::Order(Part::Title));
+    assert_eq!(
+        fault(&|notice| notice.parts.insert(1, notice.parts[0].clone())),
+        NoticeFault::Order(Part::Title)
+    );
     assert_eq!(fault(&|notice| notice.corrects = Some(Digest::of(b"x"))), NoticeFault::Corrects);
     assert_eq!(fault(&|notice| notice.kind = Kind::Correction), NoticeFault::Corrects);
     assert_eq!(fault(&|notice| notice.version = 2), NoticeFault::Version(2));
     let hidden = fault(&|notice| notice.parts[3].text = "选聘\u{202e}物业".into());
     assert_eq!(hidden.to_string(), "matter has a hidden character, U+202E");
-    assert_eq!(fault(&|notice| notice.parts[7].text.clear()).to_string(), "effect of silence is empty");
+    assert_eq!(
+        fault(&|notice| notice.parts[7].text.clear()).to_string(),
+        "effect of silence is empty"
+    );
     let bytes = notice(Kind::Meeting).freeze().unwrap();
     let text = String::from_utf8(bytes).unwrap();
-    assert!(matches!(Notice::parse(text.replacen("2026-04-20", "2026-4-20", 1).as_bytes()), Err(NoticeFault::Json(_))));
-    assert!(matches!(Notice::parse(text.replacen("2026-04-20", "2026-02-30", 1).as_bytes()), Err(NoticeFault::Json(_))));
+    assert!(matches!(
+        Notice::parse(text.replacen("2026-04-20", "2026-4-20", 1).as_bytes()),
+        Err(NoticeFault::Json(_))
+    ));
+    assert!(matches!(
+        Notice::parse(text.replacen("2026-04-20", "2026-02-30", 1).as_bytes()),
+        Err(NoticeFault::Json(_))
+    ));
 }
 
 #[test]
 fn the_days_printed_are_enough_or_the_fault_says_which() {
     let rules = rules();
     let rules = rules.rules();
-    // Posted on Saturday 4 April: fifteen days end on Sunday the 19th, so on Monday the 20th (民法典 203).
+    // Posted on Saturday 4 April: fifteen days end on Sunday the 19th, so on Monday the 20th
+    // (民法典 203).
     assert_eq!(last_day(Kind::Meeting, date(2026, 4, 4), rules), Ok(Some(date(2026, 4, 20))));
-    assert_eq!(check(&notice(Kind::Meeting), date(2026, 4, 4), rules), Err(PeriodFault::BeginsTooEarly(date(2026, 4, 20))));
+    assert_eq!(
+        check(&notice(Kind::Meeting), date(2026, 4, 4), rules),
+        Err(PeriodFault::BeginsTooEarly(date(2026, 4, 20)))
+    );
     assert_eq!(check(&notice(Kind::Meeting), date(2026, 4, 2), rules), Ok(()));
     let mut list = notice(Kind::Candidates);
     list.window = Some(Window { from: date(2026, 3, 23), until: date(2026, 3, 29) });
-    assert_eq!(check(&list, date(2026, 3, 23), rules), Err(PeriodFault::TooShort(date(2026, 3, 30))));
+    assert_eq!(
+        check(&list, date(2026, 3, 23), rules),
+        Err(PeriodFault::TooShort(date(2026, 3, 30)))
+    );
     list.window = Some(Window { from: date(2026, 3, 23), until: date(2026, 3, 30) });
     assert_eq!(check(&list, date(2026, 3, 23), rules), Ok(()));
     assert_eq!(last_day(Kind::Reminder, date(2026, 3, 23), rules), Ok(None));
@@ -124,18 +143,26 @@ fn a_period_begins_where_the_notice_came_last() {
     let torn = [entry(0, Seen::Hangs, 10), entry(1, Seen::Hangs, 10), entry(1, Seen::Gone, 50)];
     assert_eq!(hung(&torn, meeting, &places, 99).interrupted, [places[1].clone()]);
     let again = [torn.as_slice(), &[entry(1, Seen::Hangs, 60)]].concat();
-    assert_eq!(hung(&again, meeting, &places, 99), PostingSummary { missing: vec![], since: Some(10), interrupted: vec![] });
+    assert_eq!(
+        hung(&again, meeting, &places, 99),
+        PostingSummary { missing: vec![], since: Some(10), interrupted: vec![] }
+    );
 }
 
 #[test]
 fn the_words_of_counting_follow_the_items() {
-    let item = |subject, title: &str| Item::Matter(MatterItem { subject, title: title.into(), text: String::new() });
+    let item = |subject, title: &str| {
+        Item::Matter(MatterItem { subject, title: title.into(), text: String::new() })
+    };
     let package = Package {
         version: 1,
         community: "湖光示范小区".into(),
         title: "业主大会".into(),
         text: String::new(),
-        items: vec![item(Subject::PropertyCompany, "是否选聘绿园物业"), item(Subject::RaisingOfFund, "是否续筹维修资金")],
+        items: vec![
+            item(Subject::PropertyCompany, "是否选聘绿园物业"),
+            item(Subject::RaisingOfFund, "是否续筹维修资金"),
+        ],
         rules: rules().digest(),
         roll: Digest::of(b"roll"),
     };

@@ -26,17 +26,29 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
         let majority = item.subject().majority();
         text.push_str(&match (language, item, majority) {
             (Language::Chinese, AgendaItem::Committee(item), _) => {
-                format!("\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。", item.seats)
+                format!(
+                    "\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。",
+                    item.seats
+                )
             }
             (Language::English, AgendaItem::Committee(item), _) => {
-                format!("\n{title}: with more than half of both of those who took part, elected by rank; {} seats.", item.seats)
+                format!(
+                    "\n{title}: with more than half of both of those who took part, elected by rank; {} seats.",
+                    item.seats
+                )
             }
-            (Language::Chinese, AgendaItem::Choice(_), _) => format!("\n{title}：{}。", choice_words(majority)),
-            (Language::Chinese, _, Majority::Ordinary) => format!("\n{title}：须经参与表决面积过半数且人数过半数同意。"),
+            (Language::Chinese, AgendaItem::Choice(_), _) => {
+                format!("\n{title}：{}。", choice_words(majority))
+            }
+            (Language::Chinese, _, Majority::Ordinary) => {
+                format!("\n{title}：须经参与表决面积过半数且人数过半数同意。")
+            }
             (Language::Chinese, _, Majority::Special) => {
                 format!("\n{title}：须经参与表决面积四分之三以上且人数四分之三以上同意。")
             }
-            (Language::English, _, Majority::Ordinary) => format!("\n{title}: more than half of both of those who took part."),
+            (Language::English, _, Majority::Ordinary) => {
+                format!("\n{title}: more than half of both of those who took part.")
+            }
             (Language::English, _, Majority::Special) => {
                 format!("\n{title}: at least three quarters of both of those who took part.")
             }
@@ -62,7 +74,8 @@ pub(super) fn counting_words_by_number(package: &Agenda) -> String {
             None => groups.push((rule, vec![number.to_string()])),
         }
     }
-    let sentences = groups.iter().map(|(rule, numbers)| format!("第{}项，{rule}。", numbers.join("、")));
+    let sentences =
+        groups.iter().map(|(rule, numbers)| format!("第{}项，{rule}。", numbers.join("、")));
     std::iter::once(QUORUM.to_owned()).chain(sentences).collect()
 }
 
@@ -85,7 +98,8 @@ pub(super) fn ranking_words(rules: &Rules) -> String {
     format!("候选人的名次{order}；并列而影响当选的，{tie}决定。")
 }
 
-/// How many have to be elected for a committee to come about. Empty for a by-election, where any number will do.
+/// How many have to be elected for a committee to come about. Empty for a by-election, where any
+/// number will do.
 pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> String {
     match item.committee(rules).least {
         0 | 1 => String::new(),
@@ -98,17 +112,24 @@ pub(super) fn is_comparison(sentence: &str) -> bool {
     sentence.starts_with("对照")
 }
 
-/// An item's signed sentences as a paper says them: those on the result, and those on the other reading.
+/// An item's signed sentences as a paper says them: those on the result, and those on the other
+/// reading.
 ///
 /// Where no committee came about, the signed sentences call those with both majorities 当选.
-/// Verifiers compare them byte for byte, so they cannot be changed, but owners would take those candidates for members.
-pub fn reword_for_paper<'s>(sentences: impl IntoIterator<Item = &'s str>) -> (Vec<String>, Vec<&'s str>) {
+/// Verifiers compare them byte for byte, so they cannot be changed, but owners would take those
+/// candidates for members.
+pub fn reword_for_paper<'s>(
+    sentences: impl IntoIterator<Item = &'s str>,
+) -> (Vec<String>, Vec<&'s str>) {
     const FAILURE: &str = "不足最低人数，业主委员会未能产生。";
-    let (comparison, sentences): (_, Vec<&str>) = sentences.into_iter().partition(|sentence| is_comparison(sentence));
+    let (comparison, sentences): (_, Vec<&str>) =
+        sentences.into_iter().partition(|sentence| is_comparison(sentence));
     let has_failed = sentences.iter().any(|sentence| sentence.ends_with(FAILURE));
     let reword = |sentence: &str| match sentence {
         _ if !has_failed => sentence.to_owned(),
-        _ if sentence.ends_with(FAILURE) => sentence.replace("，当选 ", "，得票过半的 ") + "得票过半的也不就任，要重新选举。",
+        _ if sentence.ends_with(FAILURE) => {
+            sentence.replace("，当选 ", "，得票过半的 ") + "得票过半的也不就任，要重新选举。"
+        }
         _ => sentence.replace("，当选（民法典第二百七十八条）", "，因为不足最低人数，不就任"),
     };
     (sentences.into_iter().map(reword).collect(), comparison)
@@ -117,11 +138,15 @@ pub fn reword_for_paper<'s>(sentences: impl IntoIterator<Item = &'s str>) -> (Ve
 /// 不投票的后果.
 pub const fn silence_words(language: Language, rule: NonResponse) -> &'static str {
     match (language, rule) {
-        (Language::Chinese, NonResponse::NotParticipating) => "没有投票的，不计入参与表决，也不算同意。",
+        (Language::Chinese, NonResponse::NotParticipating) => {
+            "没有投票的，不计入参与表决，也不算同意。"
+        }
         (Language::Chinese, NonResponse::FollowsMajority) => {
             "没有投票的，不计入参与表决。按议事规则，选票已送达而没有投票的，另行统计时计入多数意见，该统计单独公布。"
         }
-        (Language::English, NonResponse::NotParticipating) => "Who does not vote does not take part and is not in favour.",
+        (Language::English, NonResponse::NotParticipating) => {
+            "Who does not vote does not take part and is not in favour."
+        }
         (Language::English, NonResponse::FollowsMajority) => {
             "Who does not vote does not take part. By the rules of procedure a second, separate count adds those who were handed a ballot to the majority."
         }

@@ -12,13 +12,15 @@ pub(super) fn longest_run(text: &str) -> usize {
 pub(super) fn is_code(text: &str) -> bool {
     text.len() >= 10 && {
         let text = tight(text);
-        longest_run(&text) >= 10 || (text.is_ascii() && text.bytes().filter(u8::is_ascii_alphanumeric).count() >= 16)
+        longest_run(&text) >= 10
+            || (text.is_ascii() && text.bytes().filter(u8::is_ascii_alphanumeric).count() >= 16)
     }
 }
 
 /// Whether a heading promises the number of a record rather than that of a door.
 pub(super) fn is_record_heading(heading: &str) -> bool {
-    ["编", "代码", "户号", "房屋号"].iter().any(|word| heading.contains(word)) && !word::is_villa(heading)
+    ["编", "代码", "户号", "房屋号"].iter().any(|word| heading.contains(word))
+        && !word::is_villa(heading)
 }
 
 /// Whether a text is a floor and a door: `501`, `1202室`.
@@ -27,17 +29,19 @@ pub(super) fn is_room_number(text: &str) -> bool {
     (3..=4).contains(&room.len()) && room.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Building, stair and room, if a cell has a whole address. Dates, phones and codes have dashes too.
+/// Building, stair and room, if a cell has a whole address. Dates, phones and codes have dashes
+/// too.
 pub(super) fn read_flat(text: &str) -> Option<[String; 3]> {
     let divided = place::address(text).or_else(|| place::address(&part::split(text)?.1));
     let flat = divided.or_else(|| Some(split_behind_name(text)?.1))?;
     let [building, stair, room] = &flat;
-    let has_short_parts = longest_run(building) <= 3 && longest_run(stair) <= 2 && longest_run(room) <= 5;
+    let has_short_parts =
+        longest_run(building) <= 3 && longest_run(stair) <= 2 && longest_run(room) <= 5;
     (has_short_parts && (room.len() >= 3 || !text.is_ascii())).then_some(flat)
 }
 
-/// Divides an address that has no word for the building into the name of its street or estate and the flat: `湖光路88弄12号501室`,
-/// `翠湖天地3-2-501`.
+/// Divides an address that has no word for the building into the name of its street or estate and
+/// the flat: `湖光路88弄12号501室`, `翠湖天地3-2-501`.
 pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
     let text = place::room(text);
     let front = text.trim_end_matches(|sign: char| sign.is_ascii_alphanumeric() || sign == '-');
@@ -50,7 +54,10 @@ pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
         (name, [place::building(building), place::stair(stair), rest.to_owned()])
     };
     let [building, _, room] = &flat;
-    let is_certain = !front.is_empty() && !building.is_empty() && is_room_number(room) && word::purpose_of_title(name).is_none();
+    let is_certain = !front.is_empty()
+        && !building.is_empty()
+        && is_room_number(room)
+        && word::purpose_of_title(name).is_none();
     is_certain.then(|| (name.to_owned(), flat))
 }
 
@@ -58,5 +65,6 @@ pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
 pub(super) fn read_building(text: &str) -> Option<[String; 2]> {
     let text = tight(text);
     let (_, building, rest) = place::building_in(&text)?;
-    (rest.is_empty() || (rest.ends_with("单元") && rest.chars().count() <= 4)).then(|| [building, place::stair(rest)])
+    (rest.is_empty() || (rest.ends_with("单元") && rest.chars().count() <= 4))
+        .then(|| [building, place::stair(rest)])
 }

@@ -1,4 +1,5 @@
-//! Names buildings and rooms by what all rows show together: parts of the estate, villas, and levels.
+//! Names buildings and rooms by what all rows show together: parts of the estate, villas, and
+//! levels.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -25,49 +26,83 @@ fn is_home(draft: &Draft) -> bool {
     draft.likely_use() == UnitUse::Residential && !draft.address.room.is_empty()
 }
 
-/// Divides addresses such as `湖光路88弄12号501`, if no home has a building otherwise. Where the streets differ, they stay in the
-/// buildings' names.
+/// Divides addresses such as `湖光路88弄12号501`, if no home has a building otherwise. Where the
+/// streets differ, they stay in the buildings' names.
 pub(super) fn divide_behind_names(reading: &mut Reading) {
     // A building that somebody typed into one row must not change how the others are read.
-    if reading.drafts.iter().any(|draft| is_home(draft) && !draft.room_typed && !draft.address.building.is_empty()) {
+    if reading
+        .drafts
+        .iter()
+        .any(|draft| is_home(draft) && !draft.room_typed && !draft.address.building.is_empty())
+    {
         return;
     }
-    let whole = reading.drafts.iter_mut().filter(|draft| draft.address.building.is_empty() && draft.address.stair.is_empty());
-    let divided: Vec<_> = whole.filter_map(|draft| Some((split_behind_name(&draft.address.room)?, draft))).collect();
-    let has_one_name = divided.iter().map(|((name, _), _)| name).collect::<BTreeSet<_>>().len() == 1;
+    let whole = reading
+        .drafts
+        .iter_mut()
+        .filter(|draft| draft.address.building.is_empty() && draft.address.stair.is_empty());
+    let divided: Vec<_> =
+        whole.filter_map(|draft| Some((split_behind_name(&draft.address.room)?, draft))).collect();
+    let has_one_name =
+        divided.iter().map(|((name, _), _)| name).collect::<BTreeSet<_>>().len() == 1;
     for ((name, [building, stair, room]), draft) in divided {
-        let street = name.split_once(['区', '县']).map(|(_, street)| street).filter(|street| !street.is_empty());
-        let building = if has_one_name { building } else { part::building_name(street.unwrap_or(&name), &building) };
+        let street = name
+            .split_once(['区', '县'])
+            .map(|(_, street)| street)
+            .filter(|street| !street.is_empty());
+        let building = if has_one_name {
+            building
+        } else {
+            part::building_name(street.unwrap_or(&name), &building)
+        };
         let before = std::mem::replace(&mut draft.address, UnitAddress { building, stair, room });
         let after = draft.address.to_string();
         draft.correct(Field::Room, &before.room, &after, Repair::AddressDivided);
     }
 }
 
-/// Makes rows wait whose place is no flat's: a code, an area, a description. Without any building less is enough, because then the
-/// room is all that an owner finds the flat by. A single tower with rooms such as `501` is an estate.
+/// Makes rows wait whose place is no flat's: a code, an area, a description. Without any building
+/// less is enough, because then the room is all that an owner finds the flat by. A single tower
+/// with rooms such as `501` is an estate.
 pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
     let is_unusual = |draft: &Draft| {
         let room = &draft.address.room;
-        let is_record = layouts.get(draft.at.table).is_some_and(|layout| is_record_heading(layout.heading_of(Field::Room)));
+        let is_record = layouts
+            .get(draft.at.table)
+            .is_some_and(|layout| is_record_heading(layout.heading_of(Field::Room)));
         longest_run(room) >= 6
             || (!room.is_ascii() && room.chars().count() > 8)
-            || (is_record && room.is_ascii() && !room.contains('-') && !is_room_number(room) && draft.area < Some(HOUSE))
+            || (is_record
+                && room.is_ascii()
+                && !room.contains('-')
+                && !is_room_number(room)
+                && draft.area < Some(HOUSE))
     };
     let homes: Vec<&Draft> = reading.drafts.iter().filter(|draft| is_home(draft)).collect();
-    let lacks_buildings =
-        homes.len() >= SEVERAL && homes.iter().all(|draft| draft.room_typed || draft.address.building.is_empty());
+    let lacks_buildings = homes.len() >= SEVERAL
+        && homes.iter().all(|draft| draft.room_typed || draft.address.building.is_empty());
     let is_senseless = lacks_buildings
-        && homes.iter().filter(|draft| draft.room_typed || is_unusual(draft)).count().saturating_mul(2) > homes.len();
-    let is_tower = homes.len() >= SEVERAL && homes.iter().all(|draft| draft.address.building.is_empty());
+        && homes
+            .iter()
+            .filter(|draft| draft.room_typed || is_unusual(draft))
+            .count()
+            .saturating_mul(2)
+            > homes.len();
+    let is_tower =
+        homes.len() >= SEVERAL && homes.iter().all(|draft| draft.address.building.is_empty());
     reading.notes.extend(is_tower.then(Note::no_buildings));
-    for draft in reading.drafts.iter_mut().filter(|draft| !draft.room_typed && !draft.address.room.is_empty()) {
+    for draft in reading
+        .drafts
+        .iter_mut()
+        .filter(|draft| !draft.room_typed && !draft.address.room.is_empty())
+    {
         let UnitAddress { building, stair, room } = &draft.address;
-        let is_area = room
-            .split_once('.')
-            .is_some_and(|(whole, part)| whole.len() > 1 && [whole, part].iter().all(|own| own.parse::<u32>().is_ok()));
-        let is_odd =
-            [building, stair, room].into_iter().any(|part| is_code(part)) || is_area || room.chars().count() >= LONG_ROOM;
+        let is_area = room.split_once('.').is_some_and(|(whole, part)| {
+            whole.len() > 1 && [whole, part].iter().all(|own| own.parse::<u32>().is_ok())
+        });
+        let is_odd = [building, stair, room].into_iter().any(|part| is_code(part))
+            || is_area
+            || room.chars().count() >= LONG_ROOM;
         if is_odd || (is_senseless && is_home(draft) && is_unusual(draft)) {
             let found = draft.address.to_string();
             draft.doubts.has_odd_place = true;
@@ -76,25 +111,36 @@ pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
     }
 }
 
-/// Puts the part before each building, if the estate has several. An estate of one part keeps its plain numbers.
+/// Puts the part before each building, if the estate has several. An estate of one part keeps its
+/// plain numbers.
 pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
-    let parts: BTreeSet<&String> = reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
+    let parts: BTreeSet<&String> =
+        reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
     let parts: Vec<String> = parts.into_iter().cloned().collect();
     // The first part often has no name: `3栋` and `二期3栋`.
     let is_later = |part: &String| part.ends_with(['期', '区', '团']) && !part.ends_with("小区");
-    let units =
-        |named: bool| reading.drafts.iter().filter(move |draft| draft.part.is_empty() != named).map(|draft| &draft.address);
+    let units = |named: bool| {
+        reading
+            .drafts
+            .iter()
+            .filter(move |draft| draft.part.is_empty() != named)
+            .map(|draft| &draft.address)
+    };
     let collides = || {
         let unnamed: std::collections::HashSet<_> = units(false).collect();
         units(true).any(|unit| unnamed.contains(unit))
     };
-    if parts.is_empty() || !(has_parts || parts.len() > 1 || (parts.iter().any(is_later) && collides())) {
+    if parts.is_empty()
+        || !(has_parts || parts.len() > 1 || (parts.iter().any(is_later) && collides()))
+    {
         return;
     }
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.part.is_empty()) {
         let own = &draft.address.building;
-        let name =
-            part::building_name(&draft.part, &part::split(own).map_or_else(|| own.clone(), |(_, rest)| place::building(&rest)));
+        let name = part::building_name(
+            &draft.part,
+            &part::split(own).map_or_else(|| own.clone(), |(_, rest)| place::building(&rest)),
+        );
         let before = draft.address.to_string();
         draft.address.building.clone_from(&name);
         for correction in &mut draft.corrections {
@@ -104,16 +150,25 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
                 correction.to = draft.address.to_string();
             }
         }
-        draft.corrections.retain(|correction| correction.column != Field::Building || correction.from != name);
+        draft
+            .corrections
+            .retain(|correction| correction.column != Field::Building || correction.from != name);
     }
     reading.notes.insert(Note::parts(&parts));
 }
 
-/// Divides rooms such as `1-1-2-201`, if all of four parts repeat their floor. Otherwise the first number may be a part of the estate.
+/// Divides rooms such as `1-1-2-201`, if all of four parts repeat their floor. Otherwise the first
+/// number may be a part of the estate.
 pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
-    let is_whole = |draft: &&mut Draft| draft.address.building.is_empty() && draft.address.stair.is_empty();
-    let rows = reading.drafts.iter_mut().filter(is_whole).filter(|draft| draft.address.room.matches('-').count() == 3);
-    let divided: Option<Vec<_>> = rows.map(|draft| Some((place::address_with_floor(&draft.address.room)?, draft))).collect();
+    let is_whole =
+        |draft: &&mut Draft| draft.address.building.is_empty() && draft.address.stair.is_empty();
+    let rows = reading
+        .drafts
+        .iter_mut()
+        .filter(is_whole)
+        .filter(|draft| draft.address.room.matches('-').count() == 3);
+    let divided: Option<Vec<_>> =
+        rows.map(|draft| Some((place::address_with_floor(&draft.address.room)?, draft))).collect();
     for ([building, stair, room], draft) in divided.unwrap_or_default() {
         let before = std::mem::replace(&mut draft.address, UnitAddress { building, stair, room });
         let after = draft.address.to_string();
@@ -121,7 +176,8 @@ pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
     }
 }
 
-/// Puts the level before the parking spaces and storage rooms of a building, if their numbers begin anew on each level.
+/// Puts the level before the parking spaces and storage rooms of a building, if their numbers begin
+/// anew on each level.
 pub(super) fn add_levels(reading: &mut Reading) {
     let has_level = |draft: &Draft| {
         !draft.level.is_empty()
@@ -136,14 +192,19 @@ pub(super) fn add_levels(reading: &mut Reading) {
             repeating.insert(draft.address.building.clone());
         }
     }
-    for draft in reading.drafts.iter_mut().filter(|draft| has_level(draft) && repeating.contains(&draft.address.building)) {
+    for draft in reading
+        .drafts
+        .iter_mut()
+        .filter(|draft| has_level(draft) && repeating.contains(&draft.address.building))
+    {
         let room = place::room_on_level(&draft.level, &draft.address.room);
         let before = std::mem::replace(&mut draft.address.room, room.clone());
         draft.correct(Field::Room, &before, &room, Repair::Place);
     }
 }
 
-/// A building is one unit if no row gives it a room or a stair, all give it one area, and it is called a villa or is as large.
+/// A building is one unit if no row gives it a room or a stair, all give it one area, and it is
+/// called a villa or is as large.
 pub(super) fn find_villas(reading: &mut Reading) {
     let mut buildings: BTreeMap<String, Vec<_>> = BTreeMap::new();
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.address.building.is_empty()) {

@@ -1,4 +1,5 @@
-//! Groups the rows that wait by their cause: 780 rows without an ID number are one question to a person, not 780.
+//! Groups the rows that wait by their cause: 780 rows without an ID number are one question to a
+//! person, not 780.
 
 use std::collections::BTreeMap;
 
@@ -31,12 +32,20 @@ impl Cause {
     /// What a decision about all rows says about their word, if that holds for other files too.
     pub fn word_meaning(&self, actions: &[Action]) -> Option<WordMeaning> {
         let meaning = match (self.code, actions) {
-            (RowCode::ColumnUnknown, [Action::Fix { column, text }]) if Some(*column) == self.column => text.clone(),
-            (RowCode::IdMissing, [Action::Confirm { .. }]) if self.word == HIDDEN_NUMBER => String::new(),
+            (RowCode::ColumnUnknown, [Action::Fix { column, text }])
+                if Some(*column) == self.column =>
+            {
+                text.clone()
+            }
+            (RowCode::IdMissing, [Action::Confirm { .. }]) if self.word == HIDDEN_NUMBER => {
+                String::new()
+            }
             _ => return None,
         };
         // Words are stored unsealed, and a name or a sentence may have slipped into the column.
-        let is_word = |text: &str| text.chars().count() <= 12 && !(self.rows.len() == 1 && surname::is_full_name(text));
+        let is_word = |text: &str| {
+            text.chars().count() <= 12 && !(self.rows.len() == 1 && surname::is_full_name(text))
+        };
         (is_word(&self.word) && meaning.chars().count() <= 12).then_some(WordMeaning {
             column: self.column?,
             word: self.word.clone(),
@@ -49,12 +58,14 @@ impl Cause {
 type Key<'w> = (RowCode, Option<Field>, &'w str, Option<Topic>);
 
 impl Waiting {
-    /// Rows with the same key have the same answer. Only words tell rows apart that the roll does not know; names and numbers
-    /// differ from row to row.
+    /// Rows with the same key have the same answer. Only words tell rows apart that the roll does
+    /// not know; names and numbers differ from row to row.
     fn key(&self, topic: Option<Topic>) -> Key<'_> {
         let word = match (self.code, self.column) {
             (RowCode::ColumnUnknown, Some(_)) => self.found.trim(),
-            (RowCode::OwnerPlaceholder, _) if self.is_outdated() || owner::is_word(&self.found) => self.found.trim(),
+            (RowCode::OwnerPlaceholder, _) if self.is_outdated() || owner::is_word(&self.found) => {
+                self.found.trim()
+            }
             (RowCode::IdMissing, _) if self.found == HIDDEN_NUMBER => HIDDEN_NUMBER,
             _ => "",
         };

@@ -18,7 +18,12 @@ pub(super) struct Cells<'a> {
 }
 
 impl<'a> Cells<'a> {
-    pub(super) const fn new(layout: &'a Layout, habits: &'a Habits, line: &'a Line, fixes: Vec<(Field, &'a str)>) -> Self {
+    pub(super) const fn new(
+        layout: &'a Layout,
+        habits: &'a Habits,
+        line: &'a Line,
+        fixes: Vec<(Field, &'a str)>,
+    ) -> Self {
         Self { layout, habits, line, fixes }
     }
 
@@ -28,26 +33,35 @@ impl<'a> Cells<'a> {
     }
 
     /// The cells with content in the columns of a role, with their headings.
-    pub(super) fn with_role(&self, field: Field, role: Role) -> impl Iterator<Item = (&'a str, &'a Cell)> {
+    pub(super) fn with_role(
+        &self,
+        field: Field,
+        role: Role,
+    ) -> impl Iterator<Item = (&'a str, &'a Cell)> {
         let layout = self.layout;
         let line = self.line;
-        let cells = layout
-            .with_role(field, role)
-            .filter_map(move |index| Some((layout.columns.get(index)?.heading.as_str(), line.cell(index)?)));
+        let cells = layout.with_role(field, role).filter_map(move |index| {
+            Some((layout.columns.get(index)?.heading.as_str(), line.cell(index)?))
+        });
         cells.filter(|(_, cell)| !cell.is_blank())
     }
 
-    /// The further owners that this row names in columns of their own. None if a person typed the owners.
+    /// The further owners that this row names in columns of their own. None if a person typed the
+    /// owners.
     pub(super) fn co_owners(&self) -> Vec<Role> {
         let is_named = |role: &Role| {
             let name = width::tight(&self.own_cell(Field::Name, *role).text);
             let is_first = name == width::tight(&self.own_cell(Field::Name, Role::Whole).text);
-            name.contains(char::is_alphabetic) && !owner::is_word(&name) && !name.contains("单独") && !is_first
+            name.contains(char::is_alphabetic)
+                && !owner::is_word(&name)
+                && !name.contains("单独")
+                && !is_first
         };
         self.layout.co_owners().filter(|_| !self.is_typed(Field::Name)).filter(is_named).collect()
     }
 
-    /// The cell of a field. Names, numbers and shares of co-owners follow the first owner's, as if all stood in one cell.
+    /// The cell of a field. Names, numbers and shares of co-owners follow the first owner's, as if
+    /// all stood in one cell.
     pub(super) fn cell(&self, field: Field) -> Cell {
         if let Some((_, text)) = self.fixes.iter().rev().find(|(fixed, _)| *fixed == field) {
             return Cell::text(*text);
@@ -55,7 +69,13 @@ impl<'a> Cells<'a> {
         let mut cell = self.own_cell(field, Role::Whole);
         if matches!(field, Field::Name | Field::IdNumber | Field::Share) {
             // A missing number keeps its place, so that the others stay with their owners.
-            let text = |cell: Cell| if field == Field::IdNumber && numbers(&cell).is_empty() { "无".into() } else { cell.text };
+            let text = |cell: Cell| {
+                if field == Field::IdNumber && numbers(&cell).is_empty() {
+                    "无".into()
+                } else {
+                    cell.text
+                }
+            };
             for role in self.co_owners() {
                 let further = text(self.own_cell(field, role));
                 if !further.is_empty() {
@@ -72,7 +92,9 @@ impl<'a> Cells<'a> {
         let first = cells.next().cloned().unwrap_or_default();
         // A column for cards and one for companies; whoever has both numbers is asked about.
         match cells.next().filter(|_| field == Field::IdNumber) {
-            Some(second) if second.text != first.text => Cell::text(format!("{}、{}", first.text, second.text)),
+            Some(second) if second.text != first.text => {
+                Cell::text(format!("{}、{}", first.text, second.text))
+            }
             _ => first,
         }
     }
@@ -82,9 +104,12 @@ impl<'a> Cells<'a> {
         self.layout.marks.get(&self.line.number).copied()
     }
 
-    /// All remarks. Those from other columns than 备注 have their heading, without which `是` says nothing.
+    /// All remarks. Those from other columns than 备注 have their heading, without which `是` says
+    /// nothing.
     pub(super) fn remarks(&self) -> String {
-        let headed = [Role::Standing, Role::Relation].into_iter().flat_map(|role| self.with_role(Field::Remark, role));
+        let headed = [Role::Standing, Role::Relation]
+            .into_iter()
+            .flat_map(|role| self.with_role(Field::Remark, role));
         let headed = headed.map(|(heading, cell)| match heading {
             "" => cell.text.trim().to_owned(),
             _ => format!("{heading}：{}", cell.text.trim()),
@@ -107,7 +132,11 @@ impl<'a> Cells<'a> {
         if self.is_typed(field) {
             return self.text(field);
         }
-        let texts = self.layout.of(field).filter_map(|column| self.line.cell(column)).map(|cell| cell.text.trim());
+        let texts = self
+            .layout
+            .of(field)
+            .filter_map(|column| self.line.cell(column))
+            .map(|cell| cell.text.trim());
         texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("/")
     }
 }
@@ -155,7 +184,8 @@ pub struct RowCell {
 
 /// All cells of a line with content.
 pub(super) fn whole(layout: &Layout, line: &Line) -> Vec<RowCell> {
-    let cells = layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.text.trim().is_empty());
+    let cells =
+        layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.text.trim().is_empty());
     let cells = cells.map(|(column, cell)| RowCell {
         letter: column.letter.clone(),
         heading: column.heading.clone(),
@@ -165,13 +195,16 @@ pub(super) fn whole(layout: &Layout, line: &Line) -> Vec<RowCell> {
     cells.collect()
 }
 
-/// A text of [`Waiting`](super::Waiting) or [`Correction`](super::Correction) for somebody who does not need to know whom it is
-/// about: names are cut to the first character and remarks are left out. Organisations and words that are not a name
-/// (`空置`) stay.
+/// A text of [`Waiting`](super::Waiting) or [`Correction`](super::Correction) for somebody who does
+/// not need to know whom it is about: names are cut to the first character and remarks are left
+/// out. Organisations and words that are not a name (`空置`) stay.
 pub fn discreet(column: Option<Field>, text: &str) -> String {
     match column {
         Some(Field::Name | Field::Representative | Field::Guardian) if !owner::is_word(text) => {
-            let names = text.split(['、', '，', ',', ';', '；', '/', '\n']).map(str::trim).filter(|name| !name.is_empty());
+            let names = text
+                .split(['、', '，', ',', ';', '；', '/', '\n'])
+                .map(str::trim)
+                .filter(|name| !name.is_empty());
             names.map(discreet_name).collect::<Vec<_>>().join("、")
         }
         Some(Field::Remark) if !text.is_empty() => "**".into(),
@@ -180,14 +213,19 @@ pub fn discreet(column: Option<Field>, text: &str) -> String {
     }
 }
 
-/// A person's name masked, an organisation's whole. What stands behind an organisation's name is left out, because it may name a person.
+/// A person's name masked, an organisation's whole. What stands behind an organisation's name is
+/// left out, because it may name a person.
 pub fn discreet_name(name: &str) -> String {
     let first = name.split_whitespace().next().unwrap_or_default();
-    let bare = first.strip_suffix([')', '）']).and_then(|rest| rest.rsplit_once(['(', '（'])).map_or(first, |(bare, _)| bare);
+    let bare = first
+        .strip_suffix([')', '）'])
+        .and_then(|rest| rest.rsplit_once(['(', '（']))
+        .map_or(first, |(bare, _)| bare);
     if owner::is_organisation(bare) { bare.to_owned() } else { masked_name(name, None) }
 }
 
-/// A text for display: numbers of cards and phones are masked, in whatever column they were written.
+/// A text for display: numbers of cards and phones are masked, in whatever column they were
+/// written.
 pub(super) fn shown(column: Option<Field>, text: &str) -> String {
     let text: String = text.chars().take(200).collect();
     match column {

@@ -1,11 +1,12 @@
-//! Codes: why a row waits for a person's decision, and which corrections were made without one. They are part of the JSON of
-//! `yepiao roll check`.
+//! Codes: why a row waits for a person's decision, and which corrections were made without one.
+//! They are part of the JSON of `yepiao roll check`.
 
 use serde::{Deserialize, Serialize};
 
 use super::field::Field;
 
-/// Most other rows that a row is compared with or refers to: a file may give thousands of rows one room or one number.
+/// Most other rows that a row is compared with or refers to: a file may give thousands of rows one
+/// room or one number.
 pub(super) const OTHERS: usize = 20;
 
 /// Why a row needs a person's decision.
@@ -28,7 +29,8 @@ pub enum RowCode {
     UnitTwice,
     /// No room, or a place that no flat has, such as the code of a record.
     UnitMissing,
-    /// A word instead of a name. With the column [`Field::Remark`]: the file says that the row is no longer true (已注销).
+    /// A word instead of a name. With the column [`Field::Remark`]: the file says that the row is
+    /// no longer true (已注销).
     OwnerPlaceholder,
     /// No name.
     OwnerMissing,
@@ -73,7 +75,11 @@ impl RowCode {
             | Self::MinorWithoutGuardian
             | Self::TwoOwnersUnclear
             | Self::ColumnUnknown => true,
-            Self::IdLostDigits | Self::AreaMissing | Self::AreaNotPositive | Self::UnitMissing | Self::OwnerMissing => false,
+            Self::IdLostDigits
+            | Self::AreaMissing
+            | Self::AreaNotPositive
+            | Self::UnitMissing
+            | Self::OwnerMissing => false,
         }
     }
 }
@@ -135,7 +141,8 @@ pub struct Waiting {
     pub code: RowCode,
     /// In which column, if in one.
     pub column: Option<Field>,
-    /// The text of the cell, with numbers of cards and phones masked; for an unknown column its heading and letter.
+    /// The text of the cell, with numbers of cards and phones masked; for an unknown column its
+    /// heading and letter.
     pub found: String,
     /// Lines of other rows that it is about, in the same sheet or not; at most 20.
     pub others: Vec<RowPosition>,

@@ -1,4 +1,5 @@
-//! Tells a second list of the same flats (a copied sheet, the ledger of fees) from a sheet for a further building.
+//! Tells a second list of the same flats (a copied sheet, the ledger of fees) from a sheet for a
+//! further building.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -18,7 +19,8 @@ use super::value::place;
 pub(super) struct Copies {
     /// For each copy, the table that has most of its rows.
     originals: BTreeMap<usize, usize>,
-    /// Rows of copies that say nothing new. Other rows stay, and wait if they contradict the original.
+    /// Rows of copies that say nothing new. Other rows stay, and wait if they contradict the
+    /// original.
     repeated: BTreeSet<RowPosition>,
 }
 
@@ -31,7 +33,13 @@ fn entries(draft: &Draft) -> impl Iterator<Item = (Key<'_>, Option<&Owner>)> {
     let unit = &draft.address;
     owners.map(move |owner| {
         (
-            [&*draft.part, &unit.building, &unit.stair, unit.room.trim_start_matches('0'), owner.map_or("", |owner| &owner.name)],
+            [
+                &*draft.part,
+                &unit.building,
+                &unit.stair,
+                unit.room.trim_start_matches('0'),
+                owner.map_or("", |owner| &owner.name),
+            ],
             owner,
         )
     })
@@ -39,44 +47,68 @@ fn entries(draft: &Draft) -> impl Iterator<Item = (Key<'_>, Option<&Owner>)> {
 
 impl Copies {
     pub(super) fn find(layouts: &[Layout], drafts: &[Draft]) -> Self {
-        let mut tables: Vec<&[Draft]> = drafts.chunk_by(|first, second| first.at.table == second.at.table).collect();
+        let mut tables: Vec<&[Draft]> =
+            drafts.chunk_by(|first, second| first.at.table == second.at.table).collect();
         // The table that says most is the original, wherever it stands.
         tables.sort_by_cached_key(|rows| {
-            let count = |has: fn(&Owner) -> bool| rows.iter().flat_map(|draft| &draft.owners).filter(|owner| has(owner)).count();
+            let count = |has: fn(&Owner) -> bool| {
+                rows.iter().flat_map(|draft| &draft.owners).filter(|owner| has(owner)).count()
+            };
             let placed = rows.iter().any(|draft| !draft.address.building.is_empty());
-            let sheet = rows.first().and_then(|draft| layouts.get(draft.at.table)).map(|layout| &layout.sheet);
-            (Reverse((count(|owner| owner.identity.is_some()), placed, count(|owner| !owner.phones.is_empty()))), sheet)
+            let sheet = rows
+                .first()
+                .and_then(|draft| layouts.get(draft.at.table))
+                .map(|layout| &layout.sheet);
+            (
+                Reverse((
+                    count(|owner| owner.identity.is_some()),
+                    placed,
+                    count(|owner| !owner.phones.is_empty()),
+                )),
+                sheet,
+            )
         });
         let mut copies = Self::default();
         let mut known: HashMap<Key<'_>, (&Draft, Option<&Owner>)> = HashMap::new();
         for rows in tables {
             let mut shared = Vec::new();
             let mut repeated = Vec::new();
-            let other_areas = rows.first().and_then(|draft| layouts.get(draft.at.table)).is_some_and(Layout::has_other_areas);
+            let other_areas = rows
+                .first()
+                .and_then(|draft| layouts.get(draft.at.table))
+                .is_some_and(Layout::has_other_areas);
             for draft in rows {
-                let twin = |key| known.get(&key).filter(|(first, _)| may_be_one_unit(layouts, first, draft));
+                let twin = |key| {
+                    known.get(&key).filter(|(first, _)| may_be_one_unit(layouts, first, draft))
+                };
                 shared.extend(
                     entries(draft)
                         .filter(|(_, owner)| owner.is_some())
                         .find_map(|(key, _)| twin(key))
                         .map(|(first, _)| first.at.table),
                 );
-                if entries(draft)
-                    .all(|(key, owner)| twin(key).is_some_and(|first| adds_nothing(*first, (draft, owner), other_areas)))
-                {
+                if entries(draft).all(|(key, owner)| {
+                    twin(key).is_some_and(|first| adds_nothing(*first, (draft, owner), other_areas))
+                }) {
                     repeated.push(draft.at);
                 }
             }
             shared.sort_unstable();
-            let most = shared.chunk_by(usize::eq).max_by_key(|same| same.len()).and_then(|same| same.first());
-            if let Some((original, first)) = most.zip(rows.first()).filter(|_| shared.len().saturating_mul(2) > rows.len()) {
+            let most = shared
+                .chunk_by(usize::eq)
+                .max_by_key(|same| same.len())
+                .and_then(|same| same.first());
+            if let Some((original, first)) =
+                most.zip(rows.first()).filter(|_| shared.len().saturating_mul(2) > rows.len())
+            {
                 copies.originals.insert(first.at.table, copies.original(*original));
                 copies.repeated.extend(repeated);
             }
             for draft in rows {
                 for (key @ [_, building, stair, room, name], owner) in entries(draft) {
                     // A second list often leaves out the part or the building.
-                    for key in [key, ["", building, stair, room, name], ["", "", stair, room, name]] {
+                    for key in [key, ["", building, stair, room, name], ["", "", stair, room, name]]
+                    {
                         known.entry(key).or_insert((draft, owner));
                     }
                 }
@@ -89,41 +121,65 @@ impl Copies {
         self.originals.get(&table).copied().unwrap_or(table)
     }
 
-    /// Takes the repeated rows out. If several other sheets remain, rows without a building get their sheet's name for it.
+    /// Takes the repeated rows out. If several other sheets remain, rows without a building get
+    /// their sheet's name for it.
     pub(super) fn apply(&self, layouts: &[Layout], reading: &mut Reading) {
         let sheet = |table: usize| layouts.get(table).map_or("", |layout| layout.sheet.as_str());
         for (copy, original) in &self.originals {
             let note = |rows| Note::table_repeated(sheet(*copy), sheet(*original), rows);
-            reading.skip(|draft| draft.at.table == *copy && self.repeated.contains(&draft.at), note);
+            reading
+                .skip(|draft| draft.at.table == *copy && self.repeated.contains(&draft.at), note);
         }
-        let homes = reading.drafts.iter().filter(|draft| draft.likely_use() == UnitUse::Residential);
-        let several = homes.map(|draft| sheet(self.original(draft.at.table))).collect::<BTreeSet<_>>().len() > 1;
+        let homes =
+            reading.drafts.iter().filter(|draft| draft.likely_use() == UnitUse::Residential);
+        let several =
+            homes.map(|draft| sheet(self.original(draft.at.table))).collect::<BTreeSet<_>>().len()
+                > 1;
         let mut buildings: BTreeMap<usize, BTreeSet<(String, String)>> = BTreeMap::new();
         for draft in &reading.drafts {
-            buildings.entry(draft.at.table).or_default().insert((draft.part.clone(), draft.address.building.clone()));
+            buildings
+                .entry(draft.at.table)
+                .or_default()
+                .insert((draft.part.clone(), draft.address.building.clone()));
         }
-        for draft in reading.drafts.iter_mut().filter(|draft| draft.address.building.is_empty() && draft.part.is_empty()) {
+        for draft in reading
+            .drafts
+            .iter_mut()
+            .filter(|draft| draft.address.building.is_empty() && draft.part.is_empty())
+        {
             let original = self.original(draft.at.table);
-            let has_column =
-                layouts.get(original).is_some_and(|layout| layout.has(Field::Building) || layout.has(Field::Address));
-            let only = buildings.get(&original).filter(|all| all.len() == 1).and_then(BTreeSet::first);
-            if let Some(only) = only.filter(|(part, building)| !part.is_empty() || !building.is_empty()) {
+            let has_column = layouts
+                .get(original)
+                .is_some_and(|layout| layout.has(Field::Building) || layout.has(Field::Address));
+            let only =
+                buildings.get(&original).filter(|all| all.len() == 1).and_then(BTreeSet::first);
+            if let Some(only) =
+                only.filter(|(part, building)| !part.is_empty() || !building.is_empty())
+            {
                 (draft.part, draft.address.building) = only.clone();
-            } else if several && !has_column && layouts.get(original).is_some_and(|layout| layout.section.stair.is_empty()) {
+            } else if several
+                && !has_column
+                && layouts.get(original).is_some_and(|layout| layout.section.stair.is_empty())
+            {
                 (draft.address.building, draft.titled) = (place::building(sheet(original)), true);
             }
         }
     }
 }
 
-/// A flat and its cellar have one number and one owner, and so do a developer's flats on the sheets `1` and `2`.
+/// A flat and its cellar have one number and one owner, and so do a developer's flats on the sheets
+/// `1` and `2`.
 fn may_be_one_unit(layouts: &[Layout], first: &Draft, later: &Draft) -> bool {
     let building = |draft: &Draft| {
         let sheet = &layouts.get(draft.at.table)?.sheet;
-        (draft.address.building.is_empty() && (sheet.len() <= 3 || sheet.ends_with(['楼', '栋', '幢', '座']))).then_some(sheet)
+        (draft.address.building.is_empty()
+            && (sheet.len() <= 3 || sheet.ends_with(['楼', '栋', '幢', '座'])))
+        .then_some(sheet)
     };
     let same_use = first.likely_use() == later.likely_use()
-        || (later.purpose.is_none() && later.likely_use() == UnitUse::Residential && first.area == later.area);
+        || (later.purpose.is_none()
+            && later.likely_use() == UnitUse::Residential
+            && first.area == later.area);
     same_use && building(first).zip(building(later)).is_none_or(|(first, later)| first == later)
 }
 
@@ -133,7 +189,8 @@ fn adds_nothing(
     other_areas: bool,
 ) -> bool {
     let [first_number, number] = [first_owner, owner].map(|owner| owner?.identity.as_ref());
-    let has_died = |draft: &Draft| draft.waits.iter().any(|wait| wait.code == RowCode::OwnerDeceased);
+    let has_died =
+        |draft: &Draft| draft.waits.iter().any(|wait| wait.code == RowCode::OwnerDeceased);
     number.or(first_number) == first_number
         && (other_areas || later.area.or(first.area) == first.area)
         && later.developer.or(first.developer) == first.developer

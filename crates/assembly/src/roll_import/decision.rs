@@ -1,4 +1,5 @@
-//! People's decisions about rows. They are stored beside the file and applied again at every preview.
+//! People's decisions about rows. They are stored beside the file and applied again at every
+//! preview.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -111,12 +112,23 @@ impl<'a> DecisionsByRow<'a> {
         let is_used = |decision: &Decision| match &decision.action {
             Action::LeaveOut => left_out.binary_search(&decision.at).is_ok(),
             Action::Fix { .. } => used.contains_key(&decision.at),
-            Action::Confirm { code: RowCode::ColumnUnknown } if !used.contains_key(&decision.at) => {
-                let heading = layouts.get(decision.at.table).map(|layout| layout.heading_line.unwrap_or(1));
-                heading == Some(decision.at.line) && !waiting.iter().any(|wait| wait.at == decision.at)
+            Action::Confirm { code: RowCode::ColumnUnknown }
+                if !used.contains_key(&decision.at) =>
+            {
+                let heading =
+                    layouts.get(decision.at.table).map(|layout| layout.heading_line.unwrap_or(1));
+                heading == Some(decision.at.line)
+                    && !waiting.iter().any(|wait| wait.at == decision.at)
             }
-            Action::Confirm { code } => used.get(&decision.at).is_some_and(|codes| codes.contains(code)),
+            Action::Confirm { code } => {
+                used.get(&decision.at).is_some_and(|codes| codes.contains(code))
+            }
         };
-        self.all.iter().enumerate().filter(|(_, decision)| !is_used(decision)).map(|(position, _)| position).collect()
+        self.all
+            .iter()
+            .enumerate()
+            .filter(|(_, decision)| !is_used(decision))
+            .map(|(position, _)| position)
+            .collect()
     }
 }

@@ -1,5 +1,5 @@
-//! What is known of a row that is not in, beyond its [`Waiting`]: enough to ask one question about it and to offer only answers
-//! that work.
+//! What is known of a row that is not in, beyond its [`Waiting`]: enough to ask one question about
+//! it and to offer only answers that work.
 
 use std::fmt;
 
@@ -39,7 +39,8 @@ pub(super) struct Doubts {
     /// The rows of the unit could be its co-owners', if they gave one area.
     pub(super) only_areas_differ: bool,
     pub(super) has_odd_place: bool,
-    /// The cells of names and ID numbers, masked as in [`Waiting::found`], if the row waits by itself.
+    /// The cells of names and ID numbers, masked as in [`Waiting::found`], if the row waits by
+    /// itself.
     pub(super) written: Option<[String; 2]>,
 }
 
@@ -79,7 +80,9 @@ impl Preview {
             _ if wait.is_outdated() => Some(Topic::Outdated),
             RowCode::UnitMissing if doubts.has_odd_place => Some(Topic::OddPlace),
             RowCode::TwoOwnersUnclear if doubts.lone_number.is_some() => Some(Topic::OneNumber),
-            RowCode::TwoOwnersUnclear if doubts.disputed_number.is_some() => Some(Topic::NumberTwice),
+            RowCode::TwoOwnersUnclear if doubts.disputed_number.is_some() => {
+                Some(Topic::NumberTwice)
+            }
             _ => None,
         }
     }

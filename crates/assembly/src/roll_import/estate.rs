@@ -28,6 +28,9 @@ pub struct WordMeaning {
 
 impl Estate {
     pub(super) fn explain(&self, column: Field, text: &str) -> Option<&WordMeaning> {
-        self.words.iter().rev().find(|known| known.column == column && tight(&known.word) == tight(text))
+        self.words
+            .iter()
+            .rev()
+            .find(|known| known.column == column && tight(&known.word) == tight(text))
     }
 }

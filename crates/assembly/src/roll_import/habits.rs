@@ -1,4 +1,5 @@
-//! How a whole table is written. One cell cannot show it: stars in one ID number are a fault, stars in all of them are discretion.
+//! How a whole table is written. One cell cannot show it: stars in one ID number are a fault, stars
+//! in all of them are discretion.
 
 use super::field::Field;
 use super::layout::{Layout, Role};
@@ -20,12 +21,21 @@ pub(super) struct Habits {
 
 impl Habits {
     pub(super) fn of(layout: &Layout, rows: &[&Line]) -> Self {
-        let texts = |index: usize| rows.iter().map(move |line| line.cell(index).map_or("", |cell| cell.text.trim()));
-        let count = |field, is: fn(&str) -> bool| layout.of(field).flat_map(texts).filter(|text| is(text)).count();
-        let is_once = |index| !texts(index).zip(texts(index).skip(1)).any(|(above, own)| !own.is_empty() && above == own);
+        let texts = |index: usize| {
+            rows.iter().map(move |line| line.cell(index).map_or("", |cell| cell.text.trim()))
+        };
+        let count = |field, is: fn(&str) -> bool| {
+            layout.of(field).flat_map(texts).filter(|text| is(text)).count()
+        };
+        let is_once = |index| {
+            !texts(index)
+                .zip(texts(index).skip(1))
+                .any(|(above, own)| !own.is_empty() && above == own)
+        };
         let hidden = count(Field::IdNumber, identity::is_hidden);
         Self {
-            hides_numbers: hidden >= 3 || hidden.saturating_mul(2) > count(Field::IdNumber, |text| !text.is_empty()),
+            hides_numbers: hidden >= 3
+                || hidden.saturating_mul(2) > count(Field::IdNumber, |text| !text.is_empty()),
             decimal_comma: count(Field::Area, area::has_decimal_comma)
                 > count(Field::Area, |text| text.contains('.') && !text.contains(',')).max(1),
             building_once: layout.of(Field::Building).all(is_once),

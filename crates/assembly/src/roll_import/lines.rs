@@ -1,4 +1,5 @@
-//! Separates the rows of the roll from other lines of a sheet: headings repeated on every page, titles, examples, sums, signatures.
+//! Separates the rows of the roll from other lines of a sheet: headings repeated on every page,
+//! titles, examples, sums, signatures.
 
 use super::field::Field;
 use super::layout::Layout;
@@ -50,7 +51,8 @@ const NOTES: [&str; 16] = [
 ];
 
 /// Words that mark a template's example.
-const EXAMPLES: [&str; 11] = ["如", "示范", "示例", "样例", "范例", "举例", "例如", "例子", "填写示例", "填表示例", "例"];
+const EXAMPLES: [&str; 11] =
+    ["如", "示范", "示例", "样例", "范例", "举例", "例如", "例子", "填写示例", "填表示例", "例"];
 
 /// What a line below the headings is.
 #[derive(PartialEq, Eq)]
@@ -64,8 +66,14 @@ pub(super) enum LineKind {
 }
 
 pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
-    let own = |field| layout.of(field).filter_map(|column| line.cell(column)).filter(|cell| !cell.merged && !cell.is_blank());
-    let has_facts = own(Field::Area).any(|cell| area(&cell.text) != Area::Missing) || own(Field::IdNumber).any(is_id_number);
+    let own = |field| {
+        layout
+            .of(field)
+            .filter_map(|column| line.cell(column))
+            .filter(|cell| !cell.merged && !cell.is_blank())
+    };
+    let has_facts = own(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
+        || own(Field::IdNumber).any(is_id_number);
     // Explanations at the side of a table have examples too, but no heading.
     let headed = layout
         .columns
@@ -73,21 +81,30 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
         .zip(&line.cells)
         .enumerate()
         .filter(|(index, (column, _))| *index == 0 || !column.heading.is_empty());
-    if headed.into_iter().any(|(_, (column, cell))| marks_example(&cell.text, column.field == Some(Field::Remark))) {
+    if headed
+        .into_iter()
+        .any(|(_, (column, cell))| marks_example(&cell.text, column.field == Some(Field::Remark)))
+    {
         return LineKind::Example;
     }
     if !has_facts {
         let is_unit = |cell: &Cell| {
             let room = place::room(&cell.text);
-            let is_short = room.chars().count() <= 10 && room.ends_with(|last: char| last.is_ascii_alphanumeric());
+            let is_short = room.chars().count() <= 10
+                && room.ends_with(|last: char| last.is_ascii_alphanumeric());
             !is_prose(cell) && (is_short || place::address(&cell.text).is_some())
         };
         // `1 | 车库` and `2 | 五楼东` are rows that nobody filled in; `1号楼 | 共4户` is a title.
-        let is_placed = own(Field::Building).any(|cell| place::building(&cell.text).is_ascii() && !is_prose(cell))
-            && own(Field::Room)
-                .any(|cell| !is_prose(cell) && !cell.text.contains(['共', '计', '元', '长', '册']) && !is_count(&cell.text));
+        let is_placed = own(Field::Building)
+            .any(|cell| place::building(&cell.text).is_ascii() && !is_prose(cell))
+            && own(Field::Room).any(|cell| {
+                !is_prose(cell)
+                    && !cell.text.contains(['共', '计', '元', '长', '册'])
+                    && !is_count(&cell.text)
+            });
         let has_unit = is_placed || own(Field::Room).chain(own(Field::Address)).any(is_unit);
-        let has_name = own(Field::Name).any(|cell| surname::is_full_name(&tight(&cell.text)) || owner::is_word(&cell.text));
+        let has_name = own(Field::Name)
+            .any(|cell| surname::is_full_name(&tight(&cell.text)) || owner::is_word(&cell.text));
         let is_total = line.cells.iter().any(|cell| is_sum(&tight(&cell.text)));
         if !has_unit
             && !has_name
@@ -100,8 +117,13 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
             let text = tight(&cell.text);
             text.ends_with(':') || NOTES.contains(&text.trim_end_matches('人'))
         };
-        let is_note = if has_name { line.cells.iter().any(is_label) } else { line.cells.iter().any(is_prose) };
-        let is_alone = line.cells.iter().filter(|cell| !cell.is_blank()).count() == 1 && own(Field::Name).next().is_none();
+        let is_note = if has_name {
+            line.cells.iter().any(is_label)
+        } else {
+            line.cells.iter().any(is_prose)
+        };
+        let is_alone = line.cells.iter().filter(|cell| !cell.is_blank()).count() == 1
+            && own(Field::Name).next().is_none();
         if !has_unit && (is_note || is_alone) {
             return LineKind::Other;
         }
@@ -109,7 +131,8 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
     if is_row(layout, line) { LineKind::Row } else { LineKind::Other }
 }
 
-/// `示例`, `例:1`, `张三(示例)`, `此行为示例`; not `示例房地产公司`, and not a remark that gives an example of something.
+/// `示例`, `例:1`, `张三(示例)`, `此行为示例`; not `示例房地产公司`, and not a remark that gives an
+/// example of something.
 fn marks_example(text: &str, is_remark: bool) -> bool {
     if !text.contains(['例', '如', '范']) {
         return text.eq_ignore_ascii_case("example");
@@ -121,13 +144,17 @@ fn marks_example(text: &str, is_remark: bool) -> bool {
         (!text.contains(':') || text.contains(['填', '删'])) && words.next().is_some_and(is_mark)
     } else {
         words.any(is_mark)
-    }) || ["为示例", "为样例", "是示例", "示例行", "示例数据"].iter().any(|words| text.contains(words))
+    }) || ["为示例", "为样例", "是示例", "示例行", "示例数据"]
+        .iter()
+        .any(|words| text.contains(words))
 }
 
 /// A label, a sentence, a date, or a template's hint.
 fn is_prose(cell: &Cell) -> bool {
     let text = tight(&cell.text);
-    cell.kind == Kind::Date || text.contains([':', ',', '填', '页']) || (text.contains('年') && text.contains('月'))
+    cell.kind == Kind::Date
+        || text.contains([':', ',', '填', '页'])
+        || (text.contains('年') && text.contains('月'))
 }
 
 fn is_id_number(cell: &Cell) -> bool {
@@ -136,26 +163,52 @@ fn is_id_number(cell: &Cell) -> bool {
 }
 
 fn is_row(layout: &Layout, line: &Line) -> bool {
-    let own = |field| layout.of(field).filter_map(|column| line.cell(column)).any(|cell| !cell.merged && !cell.is_blank());
-    if ![Field::Room, Field::Address, Field::Name, Field::IdNumber, Field::Area].into_iter().any(own) {
+    let own = |field| {
+        layout
+            .of(field)
+            .filter_map(|column| line.cell(column))
+            .any(|cell| !cell.merged && !cell.is_blank())
+    };
+    if ![Field::Room, Field::Address, Field::Name, Field::IdNumber, Field::Area]
+        .into_iter()
+        .any(own)
+    {
         return false;
     }
-    if layout.of(Field::IdNumber).filter_map(|column| line.cell(column)).any(|cell| !cell.merged && is_id_number(cell)) {
+    if layout
+        .of(Field::IdNumber)
+        .filter_map(|column| line.cell(column))
+        .any(|cell| !cell.merged && is_id_number(cell))
+    {
         return true;
     }
     // Not what stands in remarks: those are about a row.
     let spoken = line.cells.iter().enumerate().filter(|(column, cell)| {
         let field = layout.columns.get(*column).and_then(|column| column.field);
-        !cell.merged && !matches!(field, Some(Field::Remark | Field::Certificate | Field::Guardian | Field::Representative))
+        !cell.merged
+            && !matches!(
+                field,
+                Some(Field::Remark | Field::Certificate | Field::Guardian | Field::Representative)
+            )
     });
-    let cells: Vec<String> = spoken.map(|(_, cell)| tight(&cell.text).to_lowercase()).filter(|text| !text.is_empty()).collect();
-    let mut places = layout.of(Field::Room).chain(layout.of(Field::Address)).filter_map(|column| line.cell(column));
+    let cells: Vec<String> = spoken
+        .map(|(_, cell)| tight(&cell.text).to_lowercase())
+        .filter(|text| !text.is_empty())
+        .collect();
+    let mut places = layout
+        .of(Field::Room)
+        .chain(layout.of(Field::Address))
+        .filter_map(|column| line.cell(column));
     let mut names = layout.of(Field::Name).filter_map(|column| line.cell(column));
     // `合计 | 1200.5 | 12户` has something in both columns, too.
-    let identified = places.any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
+    let identified = places
+        .any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
         && names.any(|cell| !cell.merged && cell.text.trim().starts_with(char::is_alphabetic));
-    // A number under the areas and nothing else, not even a cell merged with the line above: their sum.
-    let bare = cells.len() == 1 && own(Field::Area) && !line.cells.iter().any(|cell| cell.merged && !cell.is_blank());
+    // A number under the areas and nothing else, not even a cell merged with the line above: their
+    // sum.
+    let bare = cells.len() == 1
+        && own(Field::Area)
+        && !line.cells.iter().any(|cell| cell.merged && !cell.is_blank());
     let is_sum = !identified && cells.iter().any(|text| is_sum(text));
     let stamped = |text: &String| ["盖章", "签章", "(章)"].iter().any(|word| text.contains(word));
     let begins = cells.first().is_some_and(|text| NOTES.iter().any(|word| text.starts_with(word)));
@@ -165,7 +218,8 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
 
 /// `小计`, `3号楼合计`, `合计：780户`; not a name or a room that has such a word somewhere.
 fn is_sum(text: &str) -> bool {
-    (SUMS.iter().any(|word| text.starts_with(word) || text.ends_with(word)) && text.chars().count() <= 30)
+    (SUMS.iter().any(|word| text.starts_with(word) || text.ends_with(word))
+        && text.chars().count() <= 30)
         || text.strip_prefix('共').is_some_and(is_count)
 }
 
@@ -177,11 +231,14 @@ fn is_count(text: &str) -> bool {
 /// The headings once more: three cells, or the only two, are headings of their own column.
 fn is_heading(layout: &Layout, line: &Line) -> bool {
     // Most rows have an area, and words need not be looked up for them.
-    let measured = |cell: &Cell| cell.text.trim_start().starts_with(|first: char| first.is_ascii_digit());
+    let measured =
+        |cell: &Cell| cell.text.trim_start().starts_with(|first: char| first.is_ascii_digit());
     if layout.of(Field::Area).filter_map(|column| line.cell(column)).any(measured) {
         return false;
     }
-    let own = layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.merged && !cell.is_blank());
-    let (same, other): (Vec<_>, Vec<_>) = own.partition(|(column, cell)| column.is_headed(&cell.text));
+    let own =
+        layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.merged && !cell.is_blank());
+    let (same, other): (Vec<_>, Vec<_>) =
+        own.partition(|(column, cell)| column.is_headed(&cell.text));
     same.len() >= 3 || (same.len() == 2 && other.is_empty())
 }

@@ -1,4 +1,5 @@
-//! Sentences that tell the clerk what was assumed about a file and what was left out. They quote headings and sheets, never owners.
+//! Sentences that tell the clerk what was assumed about a file and what was left out. They quote
+//! headings and sheets, never owners.
 
 use serde::Serialize;
 use yepiao_election::language::Text;
@@ -24,7 +25,8 @@ pub struct Note {
 /// Names in quotes, in Chinese and in English.
 fn listed(names: &[String]) -> Text<String> {
     let quoted = names.iter().take(LISTED).map(|name| format!("“{name}”"));
-    let quoted: Vec<String> = quoted.chain((names.len() > LISTED).then(|| "…".to_owned())).collect();
+    let quoted: Vec<String> =
+        quoted.chain((names.len() > LISTED).then(|| "…".to_owned())).collect();
     [quoted.concat(), quoted.join(", ")]
 }
 
@@ -62,7 +64,9 @@ impl Note {
         }
         Self::warning(
             "table_unread",
-            format!("{zh}第 {first}–{last} 行未采用：找不齐房号、面积、业主三列。如果是名册的一部分，请补上这三列再导入。"),
+            format!(
+                "{zh}第 {first}–{last} 行未采用：找不齐房号、面积、业主三列。如果是名册的一部分，请补上这三列再导入。"
+            ),
             format!(
                 "Lines {first}–{last} of {en} are not used: room, area or owner has no column. If they belong to the roll, add it and import again."
             ),
@@ -73,14 +77,18 @@ impl Note {
         Self::warning(
             "sheet_hidden",
             format!("工作表“{name}”是隐藏的，未采用。如果要用，请取消隐藏再导入。"),
-            format!("Sheet “{name}” is hidden and not used. If it belongs to the roll, unhide it and import again."),
+            format!(
+                "Sheet “{name}” is hidden and not used. If it belongs to the roll, unhide it and import again."
+            ),
         )
     }
 
     pub(super) fn formulas_unread(name: &str, count: usize) -> Self {
         Self::warning(
             "formulas_unread",
-            format!("工作表“{name}”有 {count} 个公式没有结果，按空白处理。如果缺了内容，请用 Excel 或 WPS 打开，保存后再导入。"),
+            format!(
+                "工作表“{name}”有 {count} 个公式没有结果，按空白处理。如果缺了内容，请用 Excel 或 WPS 打开，保存后再导入。"
+            ),
             format!(
                 "Formulas without a result in sheet “{name}” count as empty ({count}). If something is missing, open the file in Excel or WPS, save it and import again."
             ),
@@ -91,14 +99,17 @@ impl Note {
         Self::new(
             "characters_broken",
             format!("有 {lines} 行带着残缺的字（最先是第 {first} 行），其余内容照常读入。"),
-            format!("Lines with a broken character: {lines} (the first is line {first}). The rest of them is read."),
+            format!(
+                "Lines with a broken character: {lines} (the first is line {first}). The rest of them is read."
+            ),
         )
     }
 
     pub(super) fn characters_private(name: &str, lines: &[u32]) -> Self {
         let [zh, en] = sheet(name);
         let numbers = lines.iter().take(LISTED).map(u32::to_string);
-        let numbers: Vec<String> = numbers.chain((lines.len() > LISTED).then(|| "…".to_owned())).collect();
+        let numbers: Vec<String> =
+            numbers.chain((lines.len() > LISTED).then(|| "…".to_owned())).collect();
         Self::warning(
             "characters_private",
             format!(
@@ -138,7 +149,9 @@ impl Note {
         Self::new(
             "sheets_linked",
             format!("房屋取自“{units}”，业主取自“{owners}”，按“{key}”对应。"),
-            format!("Units come from “{units}” and their owners from “{owners}”, matched by “{key}”."),
+            format!(
+                "Units come from “{units}” and their owners from “{owners}”, matched by “{key}”."
+            ),
         )
     }
 
@@ -156,30 +169,47 @@ impl Note {
         Self::new(
             "column_guessed",
             format!("“{column}”一列按内容当作{}。", field.title()),
-            format!("Column “{column}” is read as {}, by its content.", field.key().replace('_', " ")),
+            format!(
+                "Column “{column}” is read as {}, by its content.",
+                field.key().replace('_', " ")
+            ),
         )
     }
 
     pub(super) fn columns_unused(columns: &[String]) -> Self {
         let [zh, en] = listed(columns);
-        Self::new("columns_unused", format!("没有用到的列：{zh}。"), format!("Columns that are not used: {en}."))
+        Self::new(
+            "columns_unused",
+            format!("没有用到的列：{zh}。"),
+            format!("Columns that are not used: {en}."),
+        )
     }
 
     pub(super) fn area_chosen(column: &str, others: &[String]) -> Self {
         let [zh, en] = listed(others);
-        Self::new("area_chosen", format!("面积按“{column}”；另有{zh}，未采用。"), format!("The area is “{column}”, not {en}."))
+        Self::new(
+            "area_chosen",
+            format!("面积按“{column}”；另有{zh}，未采用。"),
+            format!("The area is “{column}”, not {en}."),
+        )
     }
 
     pub(super) fn areas_added(columns: &[String]) -> Self {
         let [zh, en] = listed(columns);
-        Self::new("areas_added", format!("面积按{zh}相加。"), format!("The area is the sum of {en}."))
+        Self::new(
+            "areas_added",
+            format!("面积按{zh}相加。"),
+            format!("The area is the sum of {en}."),
+        )
     }
 
     pub(super) fn area_uncertain(column: &str) -> Self {
         Self::warning(
             "area_uncertain",
             format!("面积按“{column}”。表决要按房产证上的面积，请核对两者是否一样。"),
-            format!("The area is “{column}”. Votes count by the area on the certificate: check that it is the same."),
+            format!(
+                "The area is “{column}”. Votes count by the area on the certificate: check that it is the same."
+            ),
         )
     }
 
@@ -204,7 +234,9 @@ impl Note {
         Self::warning(
             "owners_uncertain",
             format!("业主按“{column}”。请核对他们是不是产权人：租户和家属没有表决权。"),
-            format!("The owners are “{column}”. Check that they hold the titles: tenants and relatives have no vote."),
+            format!(
+                "The owners are “{column}”. Check that they hold the titles: tenants and relatives have no vote."
+            ),
         )
     }
 
@@ -221,7 +253,9 @@ impl Note {
         Self::new(
             "one_certificate",
             format!("同一套房、同一个权证号的几个人算作共有人（{rows} 行）。"),
-            format!("People with the same unit and the same certificate own it together ({rows} rows)."),
+            format!(
+                "People with the same unit and the same certificate own it together ({rows} rows)."
+            ),
         )
     }
 
@@ -243,7 +277,10 @@ impl Note {
 
     pub(super) fn numbers_hidden(accepted: bool) -> Self {
         let (zh, en) = if accepted {
-            ("按先前的决定，不写号码收进名册", "As decided before, these owners are taken without numbers")
+            (
+                "按先前的决定，不写号码收进名册",
+                "As decided before, these owners are taken without numbers",
+            )
         } else {
             (
                 "可以要一份完整的，也可以一次全部不写号码收进名册",
@@ -258,7 +295,11 @@ impl Note {
     }
 
     pub(super) fn stair_is_room(column: &str) -> Self {
-        Self::new("stair_is_room", format!("“{column}”一列当作房号。"), format!("Column “{column}” is the flat, not the stair."))
+        Self::new(
+            "stair_is_room",
+            format!("“{column}”一列当作房号。"),
+            format!("Column “{column}” is the flat, not the stair."),
+        )
     }
 
     pub(super) fn floor_in_room(columns: &[String]) -> Self {
@@ -307,7 +348,9 @@ impl Note {
     pub(super) fn use_assumed(rows: usize) -> Self {
         Self::new(
             "use_assumed",
-            format!("{rows} 行没有写明用途：标题、楼栋或房号里有车位、商铺、储藏字样的照此算，其余算住宅。"),
+            format!(
+                "{rows} 行没有写明用途：标题、楼栋或房号里有车位、商铺、储藏字样的照此算，其余算住宅。"
+            ),
             format!(
                 "Rows that name no use ({rows}) are homes, unless their title, building or room says parking, shop or storage."
             ),
@@ -326,7 +369,9 @@ impl Note {
         Self::new(
             "parking_without_area",
             format!("{rows} 个车位没有面积，未收进名册；按本小区的规则，车位不计入表决。"),
-            format!("Parking spaces without an area are left out ({rows}); by the estate's rules parking does not count."),
+            format!(
+                "Parking spaces without an area are left out ({rows}); by the estate's rules parking does not count."
+            ),
         )
     }
 

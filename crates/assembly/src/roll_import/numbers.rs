@@ -8,24 +8,41 @@ use super::code::{OTHERS, RowCode, RowPosition};
 use super::draft::Draft;
 use super::field::Field;
 
-/// If one number has two names, all of its rows wait for a decision: one is wrong, and the file does not say which.
+/// If one number has two names, all of its rows wait for a decision: one is wrong, and the file
+/// does not say which.
 pub(super) fn compare(drafts: &mut [Draft]) {
     let mut names: BTreeMap<String, BTreeSet<(String, IdentityKind)>> = BTreeMap::new();
     let mut rows: BTreeMap<String, BTreeSet<RowPosition>> = BTreeMap::new();
     for draft in drafts.iter() {
         for owner in &draft.owners {
             if let Some(identity) = &owner.identity {
-                names.entry(identity.number.clone()).or_default().insert((owner.name.clone(), identity.kind));
+                names
+                    .entry(identity.number.clone())
+                    .or_default()
+                    .insert((owner.name.clone(), identity.kind));
                 rows.entry(identity.number.clone()).or_default().insert(draft.at);
             }
         }
     }
     names.retain(|_, names| names.len() > 1);
     for draft in drafts.iter_mut() {
-        let numbers = draft.owners.iter().filter_map(|owner| owner.identity.as_ref()).map(|identity| identity.number.clone());
-        let Some(number) = numbers.into_iter().find(|number| names.contains_key(number)) else { continue };
+        let numbers = draft
+            .owners
+            .iter()
+            .filter_map(|owner| owner.identity.as_ref())
+            .map(|identity| identity.number.clone());
+        let Some(number) = numbers.into_iter().find(|number| names.contains_key(number)) else {
+            continue;
+        };
         let at = draft.at;
-        let others = rows.get(&number).into_iter().flatten().copied().filter(|other| *other != at).take(OTHERS).collect();
+        let others = rows
+            .get(&number)
+            .into_iter()
+            .flatten()
+            .copied()
+            .filter(|other| *other != at)
+            .take(OTHERS)
+            .collect();
         // Not to be confirmed: the roll could not hold it.
         draft.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &number, others);
         draft.doubts.disputed_number = Some(number);

@@ -1,5 +1,5 @@
-//! Turns a cause into single questions, each with the answers that settle it. An answer is a list of ordinary decisions, so it is
-//! stored, logged and undone like any other.
+//! Turns a cause into single questions, each with the answers that settle it. An answer is a list
+//! of ordinary decisions, so it is stored, logged and undone like any other.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -105,9 +105,16 @@ pub struct Question {
 
 impl Question {
     /// The same answer to the other questions, as many as `room` decisions allow.
-    pub fn list_alike<'q>(&self, offer: &Offer, all: &'q [Self], room: usize) -> Vec<(&'q Self, &'q Offer)> {
+    pub fn list_alike<'q>(
+        &self,
+        offer: &Offer,
+        all: &'q [Self],
+        room: usize,
+    ) -> Vec<(&'q Self, &'q Offer)> {
         let others = all.iter().filter(|other| offer.repeats && other.at != self.at);
-        let alike = others.filter_map(|other| Some((other, other.offers.iter().find(|own| own.repeats && own.id == offer.id)?)));
+        let alike = others.filter_map(|other| {
+            Some((other, other.offers.iter().find(|own| own.repeats && own.id == offer.id)?))
+        });
         let mut count = offer.decisions.len();
         let fits = |(_, own): &(&Self, &Offer)| {
             count = count.saturating_add(own.decisions.len());
@@ -140,7 +147,10 @@ const fn leave_out(at: RowPosition) -> Decision {
 }
 
 /// Gives each owner of a row this number, or none.
-fn set_numbers<'n>(at: RowPosition, numbers: impl Iterator<Item = Option<&'n str>>) -> Vec<Decision> {
+fn set_numbers<'n>(
+    at: RowPosition,
+    numbers: impl Iterator<Item = Option<&'n str>>,
+) -> Vec<Decision> {
     let numbers: Vec<&str> = numbers.map(|number| number.unwrap_or(NO_NUMBER)).collect();
     vec![fix(at, Field::IdNumber, numbers.join("、")), confirm(at, RowCode::IdMissing)]
 }
@@ -154,24 +164,33 @@ fn list_names(row: &OpenRow) -> Vec<String> {
 }
 
 fn offer_no_number(at: RowPosition) -> Offer {
-    Offer::new("no_number", OfferKind::NoNumber, vec![fix(at, Field::IdNumber, ""), confirm(at, RowCode::IdMissing)])
+    Offer::new(
+        "no_number",
+        OfferKind::NoNumber,
+        vec![fix(at, Field::IdNumber, ""), confirm(at, RowCode::IdMissing)],
+    )
 }
 
 fn offer_unknown_owner(at: RowPosition) -> Offer {
-    let mut decisions = vec![fix(at, Field::Name, UNKNOWN_OWNER), confirm(at, RowCode::OwnerPlaceholder)];
+    let mut decisions =
+        vec![fix(at, Field::Name, UNKNOWN_OWNER), confirm(at, RowCode::OwnerPlaceholder)];
     decisions.extend(offer_no_number(at).decisions);
     Offer::new("owner_unknown", OfferKind::OwnerUnknown, decisions)
 }
 
 fn offer_leaving_out(at: RowPosition) -> Offer {
-    Offer { reason: "不属于本名册", ..Offer::new("leave_out", OfferKind::LeaveOut, vec![leave_out(at)]) }
+    Offer {
+        reason: "不属于本名册",
+        ..Offer::new("leave_out", OfferKind::LeaveOut, vec![leave_out(at)])
+    }
 }
 
 impl Preview {
     /// Whether confirming a reason settles it in this row.
     #[doc(hidden)]
     pub fn may_confirm(&self, at: RowPosition, code: RowCode) -> bool {
-        code.may_be_confirmed() && self.open_row(at).is_none_or(|row| !row.doubts.firm.contains(&code))
+        code.may_be_confirmed()
+            && self.open_row(at).is_none_or(|row| !row.doubts.firm.contains(&code))
     }
 
     /// The reason for which a row belongs to a cause.
@@ -198,14 +217,16 @@ impl Preview {
             let numbers: Vec<&str> = row.owners.iter().filter_map(number_of).collect();
             [String::new(), shown(Some(Field::IdNumber), &numbers.join("、"))]
         });
-        let is_read = !row.owners.is_empty() && (row.doubts.other_names.is_empty() || written_names.is_empty());
+        let is_read = !row.owners.is_empty()
+            && (row.doubts.other_names.is_empty() || written_names.is_empty());
         let names = if is_read { list_names(row).join("、") } else { written_names };
         let unit = self.find_row(at)?.unit.clone();
         let remarks = shown(Some(Field::Remark), &row.remarks);
         Some(ShownRow { unit, names, id_numbers, area: row.area, remarks })
     }
 
-    /// The questions of a cause, in the order of the file. None for columns that are not understood.
+    /// The questions of a cause, in the order of the file. None for columns that are not
+    /// understood.
     #[doc(hidden)]
     pub fn list_questions(&self, cause: &Cause) -> Vec<Question> {
         match (cause.code, self.topic_of_cause(cause)) {
@@ -213,11 +234,16 @@ impl Preview {
             (_, Some(Topic::NumberTwice)) => self.ask_about_numbers(cause),
             (RowCode::UnitTwice, _) => {
                 let units = self.group_by_unit(cause.rows.iter().copied());
-                let mut questions: Vec<Question> = units.values().filter_map(|rows| self.ask_about_unit(rows)).collect();
+                let mut questions: Vec<Question> =
+                    units.values().filter_map(|rows| self.ask_about_unit(rows)).collect();
                 questions.sort_by_key(|question| question.at);
                 questions
             }
-            _ => cause.rows.iter().filter_map(|at| self.ask_about_row(self.find_reason(cause, *at)?)).collect(),
+            _ => cause
+                .rows
+                .iter()
+                .filter_map(|at| self.ask_about_row(self.find_reason(cause, *at)?))
+                .collect(),
         }
     }
 
@@ -230,7 +256,10 @@ impl Preview {
         self.rows.get(self.rows.binary_search_by_key(&at, |row| row.at).ok()?)
     }
 
-    fn group_by_unit(&self, rows: impl Iterator<Item = RowPosition>) -> HashMap<&UnitAddress, Vec<RowPosition>> {
+    fn group_by_unit(
+        &self,
+        rows: impl Iterator<Item = RowPosition>,
+    ) -> HashMap<&UnitAddress, Vec<RowPosition>> {
         let mut units: HashMap<&UnitAddress, Vec<RowPosition>> = HashMap::new();
         for row in rows.filter_map(|at| self.find_row(at)).filter(|row| !row.unit.room.is_empty()) {
             units.entry(&row.unit).or_default().push(row.at);
@@ -238,7 +267,8 @@ impl Preview {
         units
     }
 
-    /// A typed name counts as the new owner, so it would also answer whether the old one has sold or died.
+    /// A typed name counts as the new owner, so it would also answer whether the old one has sold
+    /// or died.
     fn may_rename(&self, at: RowPosition) -> bool {
         !self.list_reasons(at).any(|wait| wait.is_outdated() || wait.code == RowCode::OwnerDeceased)
     }
@@ -247,33 +277,57 @@ impl Preview {
         let at = wait.at;
         let row = self.open_row(wait.at)?;
         let confirmed = |kind| {
-            let offer = Offer { names: list_names(row), ..Offer::new("confirm", kind, vec![confirm(at, wait.code)]) };
+            let offer = Offer {
+                names: list_names(row),
+                ..Offer::new("confirm", kind, vec![confirm(at, wait.code)])
+            };
             self.may_confirm(at, wait.code).then_some(offer)
         };
         let mut offers = Vec::new();
         match (wait.code, self.topic(wait)) {
             (_, Some(Topic::OddPlace)) => {
                 let room = &self.find_row(at)?.unit.room;
-                offers.push(Offer::new("confirm", OfferKind::Confirm, vec![fix(at, Field::Room, room)]));
+                offers.push(Offer::new(
+                    "confirm",
+                    OfferKind::Confirm,
+                    vec![fix(at, Field::Room, room)],
+                ));
             }
             (_, Some(Topic::OneNumber)) => {
-                offers.extend(row.owners.iter().enumerate().take(MAX_SHOWN).map(|(position, owner)| {
-                    let numbers = (0..row.owners.len()).map(|own| row.doubts.lone_number.as_deref().filter(|_| own == position));
-                    let offer = Offer::new(format!("number_of:{position}"), OfferKind::NumberOf, set_numbers(at, numbers));
-                    Offer { names: vec![owner.name.clone()], position: Some(position), ..offer }
-                }));
+                offers.extend(row.owners.iter().enumerate().take(MAX_SHOWN).map(
+                    |(position, owner)| {
+                        let numbers = (0..row.owners.len()).map(|own| {
+                            row.doubts.lone_number.as_deref().filter(|_| own == position)
+                        });
+                        let offer = Offer::new(
+                            format!("number_of:{position}"),
+                            OfferKind::NumberOf,
+                            set_numbers(at, numbers),
+                        );
+                        Offer { names: vec![owner.name.clone()], position: Some(position), ..offer }
+                    },
+                ));
                 offers.push(offer_no_number(at));
             }
             (RowCode::IdMissing, _) => offers.extend(confirmed(OfferKind::NoNumber)),
             (RowCode::IdLostDigits | RowCode::IdCheckDigit, _) => {
-                offers.extend(confirmed(OfferKind::Confirm).into_iter().chain([offer_no_number(at)]));
+                offers
+                    .extend(confirmed(OfferKind::Confirm).into_iter().chain([offer_no_number(at)]));
             }
-            (RowCode::OwnerPlaceholder | RowCode::OwnerMissing, _) => offers.push(offer_unknown_owner(at)),
-            (RowCode::OwnerDeceased, _) if row.owners.is_empty() => offers.push(offer_unknown_owner(at)),
+            (RowCode::OwnerPlaceholder | RowCode::OwnerMissing, _) => {
+                offers.push(offer_unknown_owner(at));
+            }
+            (RowCode::OwnerDeceased, _) if row.owners.is_empty() => {
+                offers.push(offer_unknown_owner(at));
+            }
             (RowCode::TwoOwnersUnclear, _) => {
                 let names = &row.doubts.other_names;
                 if !names.is_empty() && wait.column == Some(Field::Name) && self.may_rename(at) {
-                    let offer = Offer::new("names", OfferKind::Names, vec![fix(at, Field::Name, names.join("、"))]);
+                    let offer = Offer::new(
+                        "names",
+                        OfferKind::Names,
+                        vec![fix(at, Field::Name, names.join("、"))],
+                    );
                     offers.push(Offer { names: names.clone(), ..offer });
                 }
                 offers.extend(confirmed(OfferKind::Confirm));
@@ -288,7 +342,11 @@ impl Preview {
                 };
                 offers.extend(words.iter().enumerate().map(|(position, word)| Offer {
                     word: Some(*word),
-                    ..Offer::new(format!("word:{position}"), OfferKind::Word, vec![fix(at, column, *word)])
+                    ..Offer::new(
+                        format!("word:{position}"),
+                        OfferKind::Word,
+                        vec![fix(at, column, *word)],
+                    )
                 }));
             }
             _ => offers.extend(confirmed(OfferKind::Confirm)),
@@ -298,35 +356,56 @@ impl Preview {
     }
 
     fn ask_about_outdated_rows(&self, cause: &Cause) -> Vec<Question> {
-        let current = self.rows.iter().map(|row| row.at).filter(|at| !self.list_reasons(*at).any(Waiting::is_outdated));
+        let current = self
+            .rows
+            .iter()
+            .map(|row| row.at)
+            .filter(|at| !self.list_reasons(*at).any(Waiting::is_outdated));
         let units = self.group_by_unit(current);
         let ask = |at: RowPosition| {
             let others = units.get(&self.find_row(at)?.unit).map(Vec::as_slice).unwrap_or_default();
-            // A flat without another row still counts in the totals, so leaving it out is not the first thing to offer.
+            // A flat without another row still counts in the totals, so leaving it out is not the
+            // first thing to offer.
             let mut offers = vec![match others {
                 [] => offer_unknown_owner(at),
-                _ => Offer { reason: "旧的记录", ..Offer::new("drop", OfferKind::DropRow, vec![leave_out(at)]) },
+                _ => Offer {
+                    reason: "旧的记录",
+                    ..Offer::new("drop", OfferKind::DropRow, vec![leave_out(at)])
+                },
             }];
-            let still_true = Offer::new("confirm", OfferKind::Confirm, vec![confirm(at, RowCode::OwnerPlaceholder)]);
+            let still_true = Offer::new(
+                "confirm",
+                OfferKind::Confirm,
+                vec![confirm(at, RowCode::OwnerPlaceholder)],
+            );
             offers.push(Offer { names: list_names(self.open_row(at)?), ..still_true });
             offers.extend(others.is_empty().then(|| offer_leaving_out(at)));
-            Some(Question { at, rows: [at].into_iter().chain(others.iter().copied()).take(MAX_SHOWN).collect(), offers })
+            Some(Question {
+                at,
+                rows: [at].into_iter().chain(others.iter().copied()).take(MAX_SHOWN).collect(),
+                offers,
+            })
         };
         cause.rows.iter().copied().filter_map(ask).collect()
     }
 
     fn ask_about_unit(&self, all: &[RowPosition]) -> Option<Question> {
-        let rows: Vec<(RowPosition, &OpenRow)> = all.iter().filter_map(|at| Some((*at, self.open_row(*at)?))).collect();
+        let rows: Vec<(RowPosition, &OpenRow)> =
+            all.iter().filter_map(|at| Some((*at, self.open_row(*at)?))).collect();
         let (at, first) = *rows.first()?;
         let is_newcomer = |row: &OpenRow| tells_newcomer(&row.remarks, &list_names(row).concat());
         let has_one_newcomer = rows.iter().filter(|(_, row)| is_newcomer(row)).count() == 1;
         let has_one_owner = rows.iter().all(|(_, row)| list_names(row) == list_names(first));
         let mut offers = Vec::new();
         // With many rows the columns are misread, and one click must not leave them all out.
-        for (position, (kept, row)) in rows.iter().enumerate().filter(|_| rows.len() <= MAX_SHOWN).rev() {
+        for (position, (kept, row)) in
+            rows.iter().enumerate().filter(|_| rows.len() <= MAX_SHOWN).rev()
+        {
             let matches_remark = has_one_newcomer && !has_one_owner && is_newcomer(row);
-            let id = if matches_remark { "new_owner".to_owned() } else { format!("keep:{position}") };
-            let decisions = all.iter().copied().filter(|other| other != kept).map(leave_out).collect();
+            let id =
+                if matches_remark { "new_owner".to_owned() } else { format!("keep:{position}") };
+            let decisions =
+                all.iter().copied().filter(|other| other != kept).map(leave_out).collect();
             let reason = match (has_one_owner, matches_remark || position > 0) {
                 (true, _) => "重复登记",
                 (false, true) => "已经过户",
@@ -336,24 +415,48 @@ impl Preview {
             let repeats = matches_remark && rows.len() == 2;
             let position = Some(position);
             let offer = Offer::new(id, OfferKind::KeepRow, decisions);
-            offers.push(Offer { names: list_names(row), position, matches_remark, reason, repeats, ..offer });
+            offers.push(Offer {
+                names: list_names(row),
+                position,
+                matches_remark,
+                reason,
+                repeats,
+                ..offer
+            });
         }
-        let repeats = rows.len() <= MAX_SHOWN && !rows.iter().any(|(_, row)| tells_change(&row.remarks) || is_newcomer(row));
+        let repeats = rows.len() <= MAX_SHOWN
+            && !rows.iter().any(|(_, row)| tells_change(&row.remarks) || is_newcomer(row));
         let confirmed = || all.iter().map(|at| confirm(*at, RowCode::UnitTwice));
         if self.may_confirm(at, RowCode::UnitTwice) {
-            offers.push(Offer { repeats, ..Offer::new("together", OfferKind::Together, confirmed().collect()) });
+            offers.push(Offer {
+                repeats,
+                ..Offer::new("together", OfferKind::Together, confirmed().collect())
+            });
         } else if first.doubts.only_areas_differ && rows.len() <= MAX_SHOWN {
             let mut areas: BTreeSet<u64> = rows.iter().filter_map(|(_, row)| row.area).collect();
             // Some lists give each co-owner their part of the area.
             areas.insert(rows.iter().filter_map(|(_, row)| row.area).fold(0, u64::saturating_add));
             offers.extend(areas.into_iter().map(|area| {
-                let decisions = all.iter().map(|at| fix(*at, Field::Area, SquareMetres(area).to_string())).chain(confirmed());
-                let offer = Offer::new(format!("together:{area}"), OfferKind::Together, decisions.collect());
+                let decisions = all
+                    .iter()
+                    .map(|at| fix(*at, Field::Area, SquareMetres(area).to_string()))
+                    .chain(confirmed());
+                let offer = Offer::new(
+                    format!("together:{area}"),
+                    OfferKind::Together,
+                    decisions.collect(),
+                );
                 Offer { area: Some(area), repeats: false, ..offer }
             }));
         }
-        for (position, (dropped, row)) in rows.iter().enumerate().take(MAX_SHOWN).filter(|_| rows.len() > 2) {
-            let offer = Offer::new(format!("drop:{position}"), OfferKind::DropRow, vec![leave_out(*dropped)]);
+        for (position, (dropped, row)) in
+            rows.iter().enumerate().take(MAX_SHOWN).filter(|_| rows.len() > 2)
+        {
+            let offer = Offer::new(
+                format!("drop:{position}"),
+                OfferKind::DropRow,
+                vec![leave_out(*dropped)],
+            );
             offers.push(Offer {
                 names: list_names(row),
                 position: Some(position),
@@ -379,7 +482,12 @@ impl Preview {
         cause.rows.iter().filter_map(ask).collect()
     }
 
-    fn ask_about_number(&self, at: RowPosition, number: &str, rows: &[(RowPosition, &OpenRow)]) -> Question {
+    fn ask_about_number(
+        &self,
+        at: RowPosition,
+        number: &str,
+        rows: &[(RowPosition, &OpenRow)],
+    ) -> Question {
         let has_number = |owner: &Owner| number_of(owner) == Some(number);
         // A developer may have hundreds of rows: one for each name is shown.
         let mut people: Vec<(&str, RowPosition)> = Vec::new();
@@ -394,24 +502,42 @@ impl Preview {
             let loses = |owner: &Owner| has_number(owner) && Some(owner.name.as_str()) != name;
             let rows = rows.iter().filter(|(_, row)| row.owners.iter().any(loses));
             rows.flat_map(|(own, row)| {
-                set_numbers(*own, row.owners.iter().map(|owner| number_of(owner).filter(|_| !loses(owner))))
+                set_numbers(
+                    *own,
+                    row.owners.iter().map(|owner| number_of(owner).filter(|_| !loses(owner))),
+                )
             })
             .collect()
         };
-        let may_be_one = rows.iter().all(|(own, row)| row.owners.len() == 1 && self.may_rename(*own));
+        let may_be_one =
+            rows.iter().all(|(own, row)| row.owners.len() == 1 && self.may_rename(*own));
         let mut offers = Vec::new();
         for (position, (name, _)) in people.iter().enumerate().filter(|_| people.len() > 1) {
             let names = vec![(*name).to_owned()];
-            let offer = Offer::new(format!("number_of:{position}"), OfferKind::NumberOf, take_from_all_but(Some(*name)));
+            let offer = Offer::new(
+                format!("number_of:{position}"),
+                OfferKind::NumberOf,
+                take_from_all_but(Some(*name)),
+            );
             offers.push(Offer { names: names.clone(), ..offer });
             if may_be_one {
                 let others = rows.iter().filter(|(_, row)| list_names(row) != names);
                 let decisions = others.map(|(own, _)| fix(*own, Field::Name, *name)).collect();
-                offers.push(Offer { names, ..Offer::new(format!("same_person:{position}"), OfferKind::SamePerson, decisions) });
+                offers.push(Offer {
+                    names,
+                    ..Offer::new(
+                        format!("same_person:{position}"),
+                        OfferKind::SamePerson,
+                        decisions,
+                    )
+                });
             }
         }
         offers.sort_by_key(|offer| offer.kind == OfferKind::SamePerson);
-        offers.extend([Offer::new("no_number", OfferKind::NoNumber, take_from_all_but(None)), offer_leaving_out(at)]);
+        offers.extend([
+            Offer::new("no_number", OfferKind::NoNumber, take_from_all_but(None)),
+            offer_leaving_out(at),
+        ]);
         for offer in &mut offers {
             offer.repeats = false;
         }

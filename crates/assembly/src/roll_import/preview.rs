@@ -1,12 +1,16 @@
-//! Makes a roll from cells as a preview, before anything is stored: every row is in, corrected (and shown), or waiting.
+//! Makes a roll from cells as a preview, before anything is stored: every row is in, corrected (and
+//! shown), or waiting.
 //!
-//! Pure and deterministic: the same file, mapping, decisions, rule and day give the same preview. This file compares rows about
-//! one unit or one number with each other; [`super::draft`] reads single rows.
+//! Pure and deterministic: the same file, mapping, decisions, rule and day give the same preview.
+//! This file compares rows about one unit or one number with each other; [`super::draft`] reads
+//! single rows.
 
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use yepiao_election::roll::{AreaBasis, Counting, HolderRow, Roll, RollFault, UnitAddress, UnitUse};
+use yepiao_election::roll::{
+    AreaBasis, Counting, HolderRow, Roll, RollFault, UnitAddress, UnitUse,
+};
 
 use super::cells::{RowCell, whole};
 use super::code::{Correction, Repair, RowCode, RowPosition, Waiting};
@@ -54,18 +58,20 @@ pub struct Preview {
     pub waiting: Vec<Waiting>,
     /// The readable parts of the rows of [`Self::waiting`] and [`Self::held`]; sorted.
     pub rows: Vec<Row>,
-    /// Rows without a fault that are held back because another row of their unit waits: a flat must not become one co-owner's
-    /// because the other's number is missing. Sorted.
+    /// Rows without a fault that are held back because another row of their unit waits: a flat must
+    /// not become one co-owner's because the other's number is missing. Sorted.
     pub held: Vec<RowPosition>,
     /// Automatic corrections; sorted.
     pub corrected: Vec<Correction>,
-    /// Lines below the headings that are no rows: sums, titles, examples, tenants, rows of a copied sheet.
+    /// Lines below the headings that are no rows: sums, titles, examples, tenants, rows of a copied
+    /// sheet.
     pub skipped: Vec<RowPosition>,
     /// Rows that a person left out.
     pub left_out: Vec<RowPosition>,
     /// Positions of decisions that had no effect: no such row, or nothing to confirm.
     pub unused: Vec<usize>,
-    /// Columns that no sheet has and whose content was taken for granted: use by place, basis by certificate.
+    /// Columns that no sheet has and whose content was taken for granted: use by place, basis by
+    /// certificate.
     pub assumed: Vec<Field>,
     /// The roll of what is in.
     pub roll: Result<Roll, Vec<RollFault>>,
@@ -102,14 +108,22 @@ pub fn preview_for_estate(
     buildings::find_villas(&mut reading);
     buildings::doubt_odd_places(&mut reading, &layouts);
     units::compare(&mut reading);
-    // A decision may turn a row into one that is dropped below: a parking space without an area, or a repetition.
+    // A decision may turn a row into one that is dropped below: a parking space without an area, or
+    // a repetition.
     let mut used = decided.list_used(&reading.drafts);
     if !counting.parking_as_area {
-        reading.skip(|draft| draft.likely_use() == UnitUse::Parking && draft.area.is_none(), Note::parking_without_area);
+        reading.skip(
+            |draft| draft.likely_use() == UnitUse::Parking && draft.area.is_none(),
+            Note::parking_without_area,
+        );
     }
-    let is_assumed = |draft: &&Draft| draft.purpose.is_none() && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use));
+    let is_assumed = |draft: &&Draft| {
+        draft.purpose.is_none() && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use))
+    };
     reading.note(reading.drafts.iter().filter(is_assumed).count(), Note::use_assumed);
-    reading.notes.extend(layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed));
+    reading.notes.extend(
+        layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed),
+    );
     let Reading { mut drafts, mut skipped, left_out, notes } = reading;
     skipped.sort_unstable();
     if let Some(first) = layouts.first_mut() {
@@ -132,7 +146,12 @@ pub fn preview_for_estate(
         } else {
             let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
             rows.push(Row { at: draft.at, unit: draft.address.clone(), names });
-            let row = OpenRow { owners: draft.owners, area: draft.area, remarks: draft.remarks, doubts: draft.doubts };
+            let row = OpenRow {
+                owners: draft.owners,
+                area: draft.area,
+                remarks: draft.remarks,
+                doubts: draft.doubts,
+            };
             if let Some(layout) = layouts.get_mut(draft.at.table) {
                 layout.open_rows.insert(draft.at.line, row);
             }
@@ -144,24 +163,43 @@ pub fn preview_for_estate(
     corrected.sort();
     rows.sort_by_key(|row| row.at);
     let holders: Vec<&HolderRow> = taken.iter().map(|taken| &taken.row).collect();
-    let assumed = [Field::Use, Field::AreaBasis].into_iter().filter(|field| !layouts.iter().any(|layout| layout.has(*field)));
+    let assumed = [Field::Use, Field::AreaBasis]
+        .into_iter()
+        .filter(|field| !layouts.iter().any(|layout| layout.has(*field)));
     let assumed = assumed.collect();
     let roll = Roll::build_borrowed(&holders, counting);
     let held = held.into_iter().collect();
-    Ok(Preview { layouts, taken, waiting, rows, held, corrected, skipped, left_out, unused, assumed, roll })
+    Ok(Preview {
+        layouts,
+        taken,
+        waiting,
+        rows,
+        held,
+        corrected,
+        skipped,
+        left_out,
+        unused,
+        assumed,
+        roll,
+    })
 }
 
 impl Preview {
     /// What was assumed about the file and what was left out; first what somebody should check.
     pub fn notes(&self) -> Vec<&Note> {
         let mut seen = BTreeSet::new();
-        let mut notes: Vec<&Note> =
-            self.layouts.iter().flat_map(|layout| &layout.notes).filter(|note| seen.insert(*note)).collect();
+        let mut notes: Vec<&Note> = self
+            .layouts
+            .iter()
+            .flat_map(|layout| &layout.notes)
+            .filter(|note| seen.insert(*note))
+            .collect();
         notes.sort_by_key(|note| note.rank());
         notes
     }
 
-    /// The cells of a row of the book that this preview was made from. `None` if there is no such line below the headings.
+    /// The cells of a row of the book that this preview was made from. `None` if there is no such
+    /// line below the headings.
     pub fn cells(&self, book: &Book, at: RowPosition) -> Option<Vec<RowCell>> {
         let layout = self.layouts.get(at.table)?;
         let line = layout.lines(book).iter().find(|line| line.number == at.line)?;
@@ -177,14 +215,26 @@ impl Preview {
             return Some(row.unit.clone());
         }
         let cells = self.cells(book, at)?;
-        let text = |field| cells.iter().find(|cell| cell.field == Some(field)).map(|cell| cell.text.clone()).unwrap_or_default();
-        let room = Some(text(Field::Room)).filter(|room| !room.is_empty()).unwrap_or_else(|| text(Field::Address));
-        Some(typed::address(&UnitAddress { building: text(Field::Building), stair: text(Field::Stair), room }))
+        let text = |field| {
+            cells
+                .iter()
+                .find(|cell| cell.field == Some(field))
+                .map(|cell| cell.text.clone())
+                .unwrap_or_default()
+        };
+        let room = Some(text(Field::Room))
+            .filter(|room| !room.is_empty())
+            .unwrap_or_else(|| text(Field::Address));
+        Some(typed::address(&UnitAddress {
+            building: text(Field::Building),
+            stair: text(Field::Stair),
+            room,
+        }))
     }
 }
 
-/// Fills in use and basis of the area, which a roll needs: use by the place's name, basis by whether there is a certificate.
-/// Shown as a correction if the file has such a column.
+/// Fills in use and basis of the area, which a roll needs: use by the place's name, basis by
+/// whether there is a certificate. Shown as a correction if the file has such a column.
 fn assume(draft: &mut Draft, layouts: &[Layout]) {
     let has = |field| layouts.get(draft.at.table).is_some_and(|layout| layout.has(field));
     let use_column = has(Field::Use);
@@ -197,7 +247,8 @@ fn assume(draft: &mut Draft, layouts: &[Layout]) {
         }
     }
     if draft.basis.is_none() {
-        let basis = if draft.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };
+        let basis =
+            if draft.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };
         draft.basis = Some(basis);
         if basis_column {
             let from = std::mem::take(&mut draft.basis_text);
@@ -206,8 +257,8 @@ fn assume(draft: &mut Draft, layouts: &[Layout]) {
     }
 }
 
-/// Columns with content that are not recognised and that nobody has confirmed. They wait for a decision, so their content is
-/// never left out silently.
+/// Columns with content that are not recognised and that nobody has confirmed. They wait for a
+/// decision, so their content is never left out silently.
 fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Waiting> {
     let mut waiting = Vec::new();
     for (table, layout) in layouts.iter().enumerate() {
@@ -217,7 +268,13 @@ fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Wait
         }
         for column in layout.columns.iter().filter(|column| column.field.is_none()) {
             let found = format!("{} {}", column.letter, column.heading).trim().to_owned();
-            waiting.push(Waiting { at, code: RowCode::ColumnUnknown, column: None, found, others: Vec::new() });
+            waiting.push(Waiting {
+                at,
+                code: RowCode::ColumnUnknown,
+                column: None,
+                found,
+                others: Vec::new(),
+            });
         }
     }
     waiting

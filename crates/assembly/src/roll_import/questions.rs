@@ -1,13 +1,15 @@
-//! Asks the people who have the data (developer, property company) about the rows that wait: a workbook goes out, they fill in
-//! what is missing, and it comes back.
+//! Asks the people who have the data (developer, property company) about the rows that wait: a
+//! workbook goes out, they fill in what is missing, and it comes back.
 //!
-//! Each line names its row by a code, so lines may be sorted or deleted on the way. The code contains a part of the file's digest:
-//! answers to another file are not taken for answers to this one.
+//! Each line names its row by a code, so lines may be sorted or deleted on the way. The code
+//! contains a part of the file's digest: answers to another file are not taken for answers to this
+//! one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use rust_xlsxwriter::{
-    Color, DataValidation, DocProperties, ExcelDateTime, Format, FormatBorder, Workbook, Worksheet, XlsxError,
+    Color, DataValidation, DocProperties, ExcelDateTime, Format, FormatBorder, Workbook, Worksheet,
+    XlsxError,
 };
 
 use super::cells::discreet;
@@ -58,11 +60,14 @@ pub enum AnswersFault {
 const fn asked(code: RowCode, column: Option<Field>) -> &'static [Field] {
     match code {
         RowCode::IdLostDigits | RowCode::IdCheckDigit | RowCode::IdMissing => &[Field::IdNumber],
-        RowCode::AreaMissing | RowCode::AreaNotPositive | RowCode::AreaImplausible => &[Field::Area],
-        RowCode::UnitMissing => &[Field::Building, Field::Stair, Field::Room],
-        RowCode::OwnerPlaceholder | RowCode::OwnerMissing | RowCode::OwnerDeceased | RowCode::TwoOwnersUnclear => {
-            &[Field::Name, Field::IdNumber]
+        RowCode::AreaMissing | RowCode::AreaNotPositive | RowCode::AreaImplausible => {
+            &[Field::Area]
         }
+        RowCode::UnitMissing => &[Field::Building, Field::Stair, Field::Room],
+        RowCode::OwnerPlaceholder
+        | RowCode::OwnerMissing
+        | RowCode::OwnerDeceased
+        | RowCode::TwoOwnersUnclear => &[Field::Name, Field::IdNumber],
         RowCode::MinorWithoutGuardian => &[Field::Guardian],
         RowCode::ColumnUnknown if matches!(column, Some(Field::Developer)) => &[Field::Developer],
         RowCode::ColumnUnknown => &[Field::Use],
@@ -73,7 +78,9 @@ const fn asked(code: RowCode, column: Option<Field>) -> &'static [Field] {
 /// The question, as it is put to a stranger.
 fn question(wait: &Waiting) -> &'static str {
     match wait.code {
-        RowCode::OwnerPlaceholder if wait.is_outdated() => "这一行标着已注销、过户或迁出：现在的业主是谁？",
+        RowCode::OwnerPlaceholder if wait.is_outdated() => {
+            "这一行标着已注销、过户或迁出：现在的业主是谁？"
+        }
         RowCode::IdLostDigits => "证件号码少了几位，请填全",
         RowCode::IdCheckDigit => "证件号码有一位不对，请核对",
         RowCode::IdMissing => "缺证件号码",
@@ -91,7 +98,8 @@ fn question(wait: &Waiting) -> &'static str {
     }
 }
 
-/// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet takes it for a date.
+/// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet
+/// takes it for a date.
 fn code_of(at: RowPosition, file: &str) -> String {
     format!("R{}-{}-{}", at.table.saturating_add(1), at.line, file.get(..MARK).unwrap_or(file))
 }
@@ -103,12 +111,17 @@ fn row_of(code: &str) -> Option<(RowPosition, String)> {
     let table = parts.next()?.parse::<usize>().ok()?;
     let line = parts.next()?.parse().ok()?;
     let mark = parts.next()?;
-    (parts.next().is_none()).then_some((RowPosition { table: table.checked_sub(1)?, line }, mark.to_owned()))
+    (parts.next().is_none())
+        .then_some((RowPosition { table: table.checked_sub(1)?, line }, mark.to_owned()))
 }
 
-/// A workbook that asks about rows. `file`: hexadecimal digest of the imported file. `wanted`: the rows; those that do not wait are
-/// left out.
-pub fn questions(preview: &Preview, file: &str, wanted: &BTreeSet<RowPosition>) -> Result<Vec<u8>, XlsxError> {
+/// A workbook that asks about rows. `file`: hexadecimal digest of the imported file. `wanted`: the
+/// rows; those that do not wait are left out.
+pub fn questions(
+    preview: &Preview,
+    file: &str,
+    wanted: &BTreeSet<RowPosition>,
+) -> Result<Vec<u8>, XlsxError> {
     let mut reasons: BTreeMap<RowPosition, Vec<&Waiting>> = BTreeMap::new();
     for wait in preview.waiting.iter().filter(|wait| wanted.contains(&wait.at)) {
         reasons.entry(wait.at).or_default().push(wait);
@@ -119,7 +132,9 @@ pub fn questions(preview: &Preview, file: &str, wanted: &BTreeSet<RowPosition>) 
     let all: BTreeSet<Field> = rows.iter().flat_map(|(_, reasons)| fields(reasons)).collect();
     let mut workbook = Workbook::new();
     // Otherwise the time of making would stand in it.
-    workbook.set_properties(&DocProperties::new().set_creation_datetime(&ExcelDateTime::from_ymd(2026, 1, 1)?));
+    workbook.set_properties(
+        &DocProperties::new().set_creation_datetime(&ExcelDateTime::from_ymd(2026, 1, 1)?),
+    );
     write(workbook.add_worksheet(), &rows, &all.into_iter().collect::<Vec<_>>(), file)?;
     workbook.save_to_buffer()
 }
@@ -128,18 +143,41 @@ fn fields<'w>(reasons: &'w [&Waiting]) -> impl Iterator<Item = Field> + 'w {
     reasons.iter().flat_map(|wait| asked(wait.code, wait.column)).copied()
 }
 
-fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], file: &str) -> Result<(), XlsxError> {
-    // A text stays a text, also after somebody has clicked into its cell: no formula begins from a name.
+fn write(
+    sheet: &mut Worksheet,
+    rows: &[(&Row, &Vec<&Waiting>)],
+    all: &[Field],
+    file: &str,
+) -> Result<(), XlsxError> {
+    // A text stays a text, also after somebody has clicked into its cell: no formula begins from a
+    // name.
     let text = Format::new().set_num_format("@").set_quote_prefix();
     let heading = text.clone().set_bold().set_text_wrap();
     let soft = text.clone().set_font_color(Color::Gray);
-    let empty = Format::new().set_num_format("@").set_background_color(Color::RGB(0x00FF_F2B3)).set_border(FormatBorder::Thin);
+    let empty = Format::new()
+        .set_num_format("@")
+        .set_background_color(Color::RGB(0x00FF_F2B3))
+        .set_border(FormatBorder::Thin);
     sheet.set_name("请补填")?;
-    sheet.write_string_with_format(0, 0, "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。", &text.clone().set_bold())?;
-    let known =
-        [(CODE, 16), ("楼栋", 8), ("单元", 8), ("房号", 10), ("权利人姓名", 16), ("请核对什么", 40), ("名册上现在写的", 24)];
+    sheet.write_string_with_format(
+        0,
+        0,
+        "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。",
+        &text.clone().set_bold(),
+    )?;
+    let known = [
+        (CODE, 16),
+        ("楼栋", 8),
+        ("单元", 8),
+        ("房号", 10),
+        ("权利人姓名", 16),
+        ("请核对什么", 40),
+        ("名册上现在写的", 24),
+    ];
     let titles = known.map(|(title, width)| (title.to_owned(), width)).into_iter();
-    let titles = titles.chain(all.iter().map(|field| (format!("{FILL}{}", field.title()), 24))).chain([(VERDICT.to_owned(), 18)]);
+    let titles = titles
+        .chain(all.iter().map(|field| (format!("{FILL}{}", field.title()), 24)))
+        .chain([(VERDICT.to_owned(), 18)]);
     for (column, (title, width)) in (0_u16..).zip(titles) {
         sheet.write_string_with_format(1, column, title, &heading)?;
         sheet.set_column_width(column, width)?;
@@ -147,16 +185,31 @@ fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], 
     let verdict = u16::try_from(known.len().saturating_add(all.len())).unwrap_or(u16::MAX);
     for (line, (row, reasons)) in (2_u32..).zip(rows) {
         let questions: Vec<&str> = reasons.iter().copied().map(question).collect();
-        let found = reasons
-            .iter()
-            .filter(|wait| !matches!(wait.code, RowCode::UnitTwice | RowCode::OwnerDeceased) && !wait.is_outdated());
-        let found: BTreeSet<String> = found.map(|wait| discreet(wait.column, &wait.found)).collect();
-        let found = found.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join("；");
+        let found = reasons.iter().filter(|wait| {
+            !matches!(wait.code, RowCode::UnitTwice | RowCode::OwnerDeceased) && !wait.is_outdated()
+        });
+        let found: BTreeSet<String> =
+            found.map(|wait| discreet(wait.column, &wait.found)).collect();
+        let found =
+            found.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join("；");
         let names = row.names.join("、");
         let unit = &row.unit;
-        let cells = [&code_of(row.at, file), &unit.building, &unit.stair, &unit.room, &names, &questions.join("；"), &found];
+        let cells = [
+            &code_of(row.at, file),
+            &unit.building,
+            &unit.stair,
+            &unit.room,
+            &names,
+            &questions.join("；"),
+            &found,
+        ];
         for (column, cell) in (0_u16..).zip(cells) {
-            sheet.write_string_with_format(line, column, cell, if column == 0 { &soft } else { &text })?;
+            sheet.write_string_with_format(
+                line,
+                column,
+                cell,
+                if column == 0 { &soft } else { &text },
+            )?;
         }
         let wanted: BTreeSet<Field> = fields(reasons).collect();
         for (column, field) in (u16::try_from(known.len()).unwrap_or(u16::MAX)..).zip(all) {
@@ -167,24 +220,36 @@ fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], 
         sheet.write_blank(line, verdict, &empty)?;
     }
     let last = u32::try_from(rows.len()).unwrap_or(u32::MAX).saturating_add(1).max(2);
-    sheet.add_data_validation(2, verdict, last, verdict, &DataValidation::new().allow_list_strings(&[RIGHT, WRONG])?)?;
+    sheet.add_data_validation(
+        2,
+        verdict,
+        last,
+        verdict,
+        &DataValidation::new().allow_list_strings(&[RIGHT, WRONG])?,
+    )?;
     sheet.set_freeze_panes(2, 1)?;
     Ok(())
 }
 
-/// Reads the answers in a workbook that [`questions`] made, or in a text that a spreadsheet program made of it.
+/// Reads the answers in a workbook that [`questions`] made, or in a text that a spreadsheet program
+/// made of it.
 pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> {
     let mut all = Vec::new();
     let mut asked = false;
     let mut others = false;
     for sheet in &book.sheets {
         let headed = sheet.lines.iter().take(HEAD).enumerate();
-        let Some((head, headings)) = headed.map(|(index, line)| (index, Headings::of(line))).find(|(_, own)| own.code.is_some())
+        let Some((head, headings)) = headed
+            .map(|(index, line)| (index, Headings::of(line)))
+            .find(|(_, own)| own.code.is_some())
         else {
             continue;
         };
         for line in sheet.lines.iter().skip(head.saturating_add(1)) {
-            let code = headings.code.and_then(|column| line.cell(column)).and_then(|cell| row_of(&cell.text));
+            let code = headings
+                .code
+                .and_then(|column| line.cell(column))
+                .and_then(|cell| row_of(&cell.text));
             let Some((at, mark)) = code else { continue };
             asked = true;
             if file.get(..MARK) == Some(mark.as_str()) {
@@ -214,13 +279,19 @@ impl Headings {
         let titles: Vec<String> = line.cells.iter().map(|cell| tight(&cell.text)).collect();
         let at = |title: &str| titles.iter().position(|own| *own == tight(title));
         let field = |title: &String| Field::named(title.strip_prefix(tight(FILL).as_str())?);
-        let texts = titles.iter().enumerate().filter_map(|(column, title)| Some((column, field(title)?))).collect();
+        let texts = titles
+            .iter()
+            .enumerate()
+            .filter_map(|(column, title)| Some((column, field(title)?)))
+            .collect();
         Self { code: at(CODE), verdict: at(VERDICT), texts }
     }
 
     fn answer(&self, at: RowPosition, line: &Line) -> Option<RowAnswer> {
         // A date was a room or a share once; which, nobody knows any more.
-        let text = |column: usize| line.cell(column).filter(|cell| cell.kind != Kind::Date).map(|cell| plain(&cell.text));
+        let text = |column: usize| {
+            line.cell(column).filter(|cell| cell.kind != Kind::Date).map(|cell| plain(&cell.text))
+        };
         let texts = self.texts.iter().filter_map(|(column, field)| Some((*field, text(*column)?)));
         let texts: Vec<(Field, String)> = texts.filter(|(_, text)| !text.is_empty()).collect();
         let verdict = self.verdict.and_then(text).and_then(|verdict| match tight(&verdict) {
@@ -257,14 +328,23 @@ mod tests {
 
     #[test]
     fn what_is_filled_in_comes_back() {
-        let preview = of("1,1,101,50,张三,\n1,1,102,,李四,990104196705178472\n1,1,103,50,王五,99010419781216883X\n");
+        let preview = of(
+            "1,1,101,50,张三,\n1,1,102,,李四,990104196705178472\n1,1,103,50,王五,99010419781216883X\n",
+        );
         let mut book = read(&asked(&preview)).unwrap();
         assert_eq!(answers(&book, FILE).err(), Some(AnswersFault::Empty));
         let lines = &mut book.sheets[0].lines;
         let titles: Vec<String> = lines[1].cells.iter().map(|cell| cell.text.clone()).collect();
         assert_eq!(
             titles[4..],
-            ["权利人姓名", "请核对什么", "名册上现在写的", "请填：专有面积", "请填：证件号码", "或者选一个答复"]
+            [
+                "权利人姓名",
+                "请核对什么",
+                "名册上现在写的",
+                "请填：专有面积",
+                "请填：证件号码",
+                "或者选一个答复"
+            ]
         );
         assert_eq!((lines.len(), lines[2].cells[4].text.as_str()), (4, "张三"));
         for line in &mut lines[2..] {
@@ -279,7 +359,10 @@ mod tests {
         let number = (Field::IdNumber, "990104194702218134".to_owned());
         assert!(answered[1] == RowAnswer { at: at(2), texts: vec![number], verdict: None });
         assert_eq!(answers(&book, "ffffffff").err(), Some(AnswersFault::OtherFile));
-        assert_eq!(answers(&read("房号,姓名\n1,2\n".as_bytes()).unwrap(), FILE).err(), Some(AnswersFault::NoQuestions));
+        assert_eq!(
+            answers(&read("房号,姓名\n1,2\n".as_bytes()).unwrap(), FILE).err(),
+            Some(AnswersFault::NoQuestions)
+        );
     }
 
     #[test]
@@ -294,7 +377,10 @@ mod tests {
         parts.by_name("xl/styles.xml").unwrap().read_to_string(&mut text).unwrap();
         assert!(text.contains("quotePrefix=\"1\""));
         let lines = read(&bytes).unwrap().sheets.remove(0).lines;
-        let cells: Vec<String> = lines.iter().flat_map(|line| line.cells.iter().map(|cell| cell.text.to_string())).collect();
+        let cells: Vec<String> = lines
+            .iter()
+            .flat_map(|line| line.cells.iter().map(|cell| cell.text.to_string()))
+            .collect();
         assert!(cells.iter().any(|cell| cell == "=**"), "{cells:?}");
     }
 }

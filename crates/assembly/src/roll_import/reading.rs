@@ -1,4 +1,5 @@
-//! Reads the lines of all tables as rows, each with the title above it and people's decisions about it.
+//! Reads the lines of all tables as rows, each with the title above it and people's decisions about
+//! it.
 
 use std::collections::BTreeSet;
 
@@ -22,8 +23,15 @@ use super::value::{identity, owner};
 const EXAMPLES: usize = 4;
 
 /// What a row says of its owner rather than of the flat.
-const OWNERS_FIELDS: [Field; 7] =
-    [Field::IdKind, Field::IdNumber, Field::Phone, Field::Share, Field::Certificate, Field::Representative, Field::Guardian];
+const OWNERS_FIELDS: [Field; 7] = [
+    Field::IdKind,
+    Field::IdNumber,
+    Field::Phone,
+    Field::Share,
+    Field::Certificate,
+    Field::Representative,
+    Field::Guardian,
+];
 
 /// The rows of a file, each read by itself.
 #[derive(Default)]
@@ -36,7 +44,13 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    pub(super) fn of(book: &Book, layouts: &[Layout], decided: &DecisionsByRow<'_>, estate: &Estate, today: Date) -> Self {
+    pub(super) fn of(
+        book: &Book,
+        layouts: &[Layout],
+        decided: &DecisionsByRow<'_>,
+        estate: &Estate,
+        today: Date,
+    ) -> Self {
         let read = |decided| {
             let mut reading = Self::default();
             for (table, layout) in layouts.iter().enumerate() {
@@ -46,17 +60,29 @@ impl Reading {
         };
         let mut reading = read(decided);
         if layouts.len() > 1 {
-            // Copies are found in the file as it came: a row that somebody corrects must not come back from its copy.
+            // Copies are found in the file as it came: a row that somebody corrects must not come
+            // back from its copy.
             let undecided = DecisionsByRow::new(&[]);
             let original = (!decided.is_empty()).then(|| read(&undecided));
-            Copies::find(layouts, &original.as_ref().unwrap_or(&reading).drafts).apply(layouts, &mut reading);
+            Copies::find(layouts, &original.as_ref().unwrap_or(&reading).drafts)
+                .apply(layouts, &mut reading);
         }
-        let titled: BTreeSet<&String> =
-            reading.drafts.iter().filter(|draft| draft.titled).map(|draft| &draft.address.building).collect();
+        let titled: BTreeSet<&String> = reading
+            .drafts
+            .iter()
+            .filter(|draft| draft.titled)
+            .map(|draft| &draft.address.building)
+            .collect();
         if !titled.is_empty() {
-            reading.notes.insert(Note::buildings_from_titles(&titled.into_iter().cloned().collect::<Vec<_>>()));
+            reading.notes.insert(Note::buildings_from_titles(
+                &titled.into_iter().cloned().collect::<Vec<_>>(),
+            ));
         }
-        reading.left_out = reading.drafts.extract_if(.., |draft| decided.leaves_out(draft.at)).map(|draft| draft.at).collect();
+        reading.left_out = reading
+            .drafts
+            .extract_if(.., |draft| decided.leaves_out(draft.at))
+            .map(|draft| draft.at)
+            .collect();
         reading
     }
 
@@ -69,34 +95,47 @@ impl Reading {
         estate: &Estate,
         today: Date,
     ) {
-        let mut lines: Vec<(&Line, LineKind)> = lines.iter().map(|line| (line, classify(layout, line))).collect();
-        let examples: Vec<&mut LineKind> =
-            lines.iter_mut().map(|(_, kind)| kind).filter(|kind| **kind == LineKind::Example).collect();
+        let mut lines: Vec<(&Line, LineKind)> =
+            lines.iter().map(|line| (line, classify(layout, line))).collect();
+        let examples: Vec<&mut LineKind> = lines
+            .iter_mut()
+            .map(|(_, kind)| kind)
+            .filter(|kind| **kind == LineKind::Example)
+            .collect();
         if examples.len() > EXAMPLES {
             examples.into_iter().for_each(|kind| *kind = LineKind::Row);
         }
-        let of_kind = |wanted| lines.iter().filter(move |(_, kind)| *kind == wanted).map(|(line, _)| *line);
+        let of_kind =
+            |wanted| lines.iter().filter(move |(_, kind)| *kind == wanted).map(|(line, _)| *line);
         let habits = Habits::of(layout, &of_kind(LineKind::Row).collect::<Vec<_>>());
-        let accepts_hidden = habits.hides_numbers && estate.explain(Field::IdNumber, HIDDEN_NUMBER).is_some();
+        let accepts_hidden =
+            habits.hides_numbers && estate.explain(Field::IdNumber, HIDDEN_NUMBER).is_some();
         self.note(of_kind(LineKind::Example).count(), Note::examples);
         self.notes.extend(habits.hides_numbers.then(|| Note::numbers_hidden(accepts_hidden)));
         self.notes.extend(habits.decimal_comma.then(Note::decimal_comma));
         let mut section = layout.section.clone();
         let mut above = RowAbove::default();
-        let first = lines.iter().find(|(_, kind)| matches!(kind, LineKind::Row | LineKind::Title(_)));
-        let begins_divided = matches!(first, Some((_, LineKind::Title(title))) if !title.building.is_empty());
+        let first =
+            lines.iter().find(|(_, kind)| matches!(kind, LineKind::Row | LineKind::Title(_)));
+        let begins_divided =
+            matches!(first, Some((_, LineKind::Title(title))) if !title.building.is_empty());
         let mut has_rows = false;
         for (line, kind) in lines {
             let at = RowPosition { table, line: line.number };
             if kind != LineKind::Row {
-                self.skipped.extend(line.cells.iter().any(|cell| !cell.merged && !cell.is_blank()).then_some(at));
+                self.skipped.extend(
+                    line.cells.iter().any(|cell| !cell.merged && !cell.is_blank()).then_some(at),
+                );
                 if let LineKind::Title(title) = kind {
                     let before = section.clone();
-                    let ends_use =
-                        has_rows && title.purpose.is_none() && !title.building.is_empty() && title.building != before.building;
+                    let ends_use = has_rows
+                        && title.purpose.is_none()
+                        && !title.building.is_empty()
+                        && title.building != before.building;
                     section.follow(title);
                     if ends_use {
-                        // Only a table of shops or garages that is divided into buildings from its start keeps its use.
+                        // Only a table of shops or garages that is divided into buildings from its
+                        // start keeps its use.
                         section.purpose = layout.section.purpose.filter(|_| begins_divided);
                     }
                     has_rows = false;
@@ -119,8 +158,12 @@ impl Reading {
                 }
             }
             let mut confirmed = decided.confirmed(at);
-            let is_kept = confirmed.contains(&RowCode::OwnerPlaceholder) && !owner::is_word(&cells.text(Field::Name));
-            if matches!(cells.mark(), Some(Mark::Outdated(_))) && cells.is_typed(Field::Name) && !is_kept {
+            let is_kept = confirmed.contains(&RowCode::OwnerPlaceholder)
+                && !owner::is_word(&cells.text(Field::Name));
+            if matches!(cells.mark(), Some(Mark::Outdated(_)))
+                && cells.is_typed(Field::Name)
+                && !is_kept
+            {
                 // The seller's phone must not get the buyer's codes.
                 for field in OWNERS_FIELDS {
                     if !cells.is_typed(field) {
@@ -128,7 +171,10 @@ impl Reading {
                     }
                 }
             }
-            confirmed.extend((accepts_hidden && identity::is_hidden(&cells.text(Field::IdNumber))).then_some(RowCode::IdMissing));
+            confirmed.extend(
+                (accepts_hidden && identity::is_hidden(&cells.text(Field::IdNumber)))
+                    .then_some(RowCode::IdMissing),
+            );
             self.drafts.push(draft(at, &cells, &mut above, confirmed, &section, today));
         }
     }
@@ -139,8 +185,13 @@ impl Reading {
     }
 
     /// Takes rows out that belong in no roll, and says so.
-    pub(super) fn skip(&mut self, is_skipped: impl Fn(&Draft) -> bool, note: impl FnOnce(usize) -> Note) {
-        let rows: Vec<RowPosition> = self.drafts.extract_if(.., |draft| is_skipped(draft)).map(|draft| draft.at).collect();
+    pub(super) fn skip(
+        &mut self,
+        is_skipped: impl Fn(&Draft) -> bool,
+        note: impl FnOnce(usize) -> Note,
+    ) {
+        let rows: Vec<RowPosition> =
+            self.drafts.extract_if(.., |draft| is_skipped(draft)).map(|draft| draft.at).collect();
         self.note(rows.len(), note);
         self.skipped.extend(rows);
     }

@@ -1,4 +1,5 @@
-//! Shows what stands in a column to the person who says what it means, without showing whom it is about.
+//! Shows what stands in a column to the person who says what it means, without showing whom it is
+//! about.
 
 use std::collections::BTreeMap;
 
@@ -18,12 +19,22 @@ const SAMPLES: usize = 3;
 const SHARED: usize = 10;
 
 impl Preview {
-    /// Up to three different texts of each column, by sheet and column. Names, ID numbers and phone numbers are masked; in a
-    /// column that is not understood, so is every text that may be a person's name.
+    /// Up to three different texts of each column, by sheet and column. Names, ID numbers and phone
+    /// numbers are masked; in a column that is not understood, so is every text that may be a
+    /// person's name.
     pub fn samples(&self, book: &Book) -> Vec<Vec<Vec<String>>> {
         let of_layout = |layout: &Layout| {
-            let rows: Vec<&Line> = layout.lines(book).iter().filter(|line| classify(layout, line) == LineKind::Row).collect();
-            layout.columns.iter().enumerate().map(|(index, column)| of_column(&rows, index, column)).collect()
+            let rows: Vec<&Line> = layout
+                .lines(book)
+                .iter()
+                .filter(|line| classify(layout, line) == LineKind::Row)
+                .collect();
+            layout
+                .columns
+                .iter()
+                .enumerate()
+                .map(|(index, column)| of_column(&rows, index, column))
+                .collect()
         };
         self.layouts.iter().map(of_layout).collect()
     }
@@ -31,11 +42,16 @@ impl Preview {
 
 /// A cell that lists several names may have a person's among them.
 fn names_only_an_organisation(text: &str) -> bool {
-    is_organisation(text) && text.chars().all(|sign| sign.is_alphanumeric() || "（）()".contains(sign))
+    is_organisation(text)
+        && text.chars().all(|sign| sign.is_alphanumeric() || "（）()".contains(sign))
 }
 
 fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
-    let texts = rows.iter().filter_map(|line| line.cell(index)).map(|cell| cell.text.trim()).filter(|text| !text.is_empty());
+    let texts = rows
+        .iter()
+        .filter_map(|line| line.cell(index))
+        .map(|cell| cell.text.trim())
+        .filter(|text| !text.is_empty());
     let known = column.field.filter(|field| *field != Field::Ignored);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     if known.is_none() {
@@ -44,12 +60,17 @@ fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
             *count = count.saturating_add(1);
         }
     }
-    let may_be_name = |text: &str| text.chars().any(char::is_alphabetic) && counts.get(text).is_some_and(|count| *count < SHARED);
+    let may_be_name = |text: &str| {
+        text.chars().any(char::is_alphabetic)
+            && counts.get(text).is_some_and(|count| *count < SHARED)
+    };
     let mut samples = Vec::new();
     for text in texts {
         let sample = match known {
             Some(field) => discreet(Some(field), &shown(Some(field), text)),
-            None if may_be_name(text) && !names_only_an_organisation(text) => masked_name(text, None),
+            None if may_be_name(text) && !names_only_an_organisation(text) => {
+                masked_name(text, None)
+            }
             None => shown(None, text),
         };
         if !samples.contains(&sample) {

@@ -1,4 +1,5 @@
-//! What a title or a sheet's name says about the rows below it: `二期`, `3号楼2单元业主名册`, `地下车位登记`.
+//! What a title or a sheet's name says about the rows below it: `二期`, `3号楼2单元业主名册`,
+//! `地下车位登记`.
 
 use yepiao_election::roll::UnitUse;
 
@@ -22,8 +23,12 @@ impl Section {
 
     /// `None` if the line is no title, or says nothing about place and use.
     pub(super) fn of_line(line: &Line) -> Option<Self> {
-        let own: Vec<&str> =
-            line.cells.iter().filter(|cell| !cell.merged && !cell.is_blank()).map(|cell| cell.text.as_str()).collect();
+        let own: Vec<&str> = line
+            .cells
+            .iter()
+            .filter(|cell| !cell.merged && !cell.is_blank())
+            .map(|cell| cell.text.as_str())
+            .collect();
         let is_sentence = |text: &&str| {
             text.chars().count() > 40
                 || text.split(['（', '(']).take(1).any(|front| front.contains(['，', ',', '。']))
@@ -44,7 +49,8 @@ impl Section {
         let text = tight(text);
         // `一、1幢` counts the titles.
         let counted = text.split_once('、').filter(|(count, rest)| {
-            "一二三四五六七八九十".contains(count) && !rest.starts_with(|first| "二三四五六七八九十".contains(first))
+            "一二三四五六七八九十".contains(count)
+                && !rest.starts_with(|first| "二三四五六七八九十".contains(first))
         });
         let text = counted.map_or(text.as_str(), |(_, rest)| rest);
         if text.chars().count() == 2
@@ -54,11 +60,14 @@ impl Section {
         {
             return Some(Self { building: place::building(text), ..Self::default() });
         }
-        let (front, building, rest) = place::building_in(text).unwrap_or((text, String::new(), text));
-        let (stair, rest) = split_stair(rest, !building.is_empty()).unwrap_or((String::new(), rest));
+        let (front, building, rest) =
+            place::building_in(text).unwrap_or((text, String::new(), text));
+        let (stair, rest) =
+            split_stair(rest, !building.is_empty()).unwrap_or((String::new(), rest));
         // `3栋501` is a flat, and `1-6号楼` and `1栋、2栋` are several buildings.
-        let goes_on = rest.trim_start_matches('-').trim_end_matches(['室', '号']).parse::<u32>().is_ok()
-            || place::building_in(rest).is_some();
+        let goes_on =
+            rest.trim_start_matches('-').trim_end_matches(['室', '号']).parse::<u32>().is_ok()
+                || place::building_in(rest).is_some();
         if goes_on
             || (!building.is_empty()
                 && front.ends_with(['-', '~', '、', '至', '到', '共'])
@@ -66,14 +75,23 @@ impl Section {
         {
             return None;
         }
-        let section = Self { part: part::in_title(front), building, stair, purpose: word::purpose_of_title(rest) };
+        let section = Self {
+            part: part::in_title(front),
+            building,
+            stair,
+            purpose: word::purpose_of_title(rest),
+        };
         (section != Self::default()).then_some(section)
     }
 
-    /// Goes on below the next title. A new part ends the building, a new building ends the stair and the use.
+    /// Goes on below the next title. A new part ends the building, a new building ends the stair
+    /// and the use.
     pub(super) fn follow(&mut self, title: Self) {
         if !title.part.is_empty() && title.part != self.part {
-            *self = Self { part: title.part, ..if self.part.is_empty() { self.clone() } else { Self::default() } };
+            *self = Self {
+                part: title.part,
+                ..if self.part.is_empty() { self.clone() } else { Self::default() }
+            };
         }
         if !title.building.is_empty() && title.building != self.building {
             self.purpose = self.purpose.filter(|_| self.building.is_empty());
@@ -86,11 +104,12 @@ impl Section {
     }
 }
 
-/// The stair that a title names, and the text behind it: `2单元`, `东单元`; behind a building also `2门` and `A座`.
+/// The stair that a title names, and the text behind it: `2单元`, `东单元`; behind a building also
+/// `2门` and `A座`.
 fn split_stair(text: &str, has_building: bool) -> Option<(String, &str)> {
-    let short = text
-        .split_once(['门', '座'])
-        .filter(|(front, _)| has_building && !front.is_empty() && front.chars().all(place::is_numeral));
+    let short = text.split_once(['门', '座']).filter(|(front, _)| {
+        has_building && !front.is_empty() && front.chars().all(place::is_numeral)
+    });
     let (front, rest) = text.split_once("单元").or(short)?;
     let is_word = front.chars().count() == 1 && "东南西北中甲乙丙丁".contains(front);
     Some((place::stair(if is_word { front } else { place::split_number(front).1 }), rest))

@@ -18,7 +18,8 @@ pub(super) const MAX_CELLS: usize = 2_000_000;
 pub(super) const MAX_CELL: usize = 2_000;
 /// Most bytes of a file.
 pub const MAX_FILE: usize = 16 << 20;
-/// Most bytes of a workbook's parts when unpacked, and of the memory for reading it: a packed file can claim a thousand times its size.
+/// Most bytes of a workbook's parts when unpacked, and of the memory for reading it: a packed file
+/// can claim a thousand times its size.
 pub(super) const MAX_UNPACKED: u64 = 256 << 20;
 
 /// Stands for bytes that are no character.
@@ -72,7 +73,8 @@ fn bounded(mut text: String) -> String {
     text
 }
 
-/// Omits the text: cells hold names, numbers of identity cards and phones, which must not appear in a log.
+/// Omits the text: cells hold names, numbers of identity cards and phones, which must not appear in
+/// a log.
 impl fmt::Debug for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:?}({} bytes)", self.kind, self.text.len())
@@ -116,8 +118,9 @@ pub(crate) struct Unread {
     pub(crate) formulas: usize,
 }
 
-/// The sheets of a file. Sheets hidden in the spreadsheet program have no lines, because nobody who looked at the file saw them.
-/// Hidden lines and columns are read, because a filter that was left on must not take the vote from anybody.
+/// The sheets of a file. Sheets hidden in the spreadsheet program have no lines, because nobody who
+/// looked at the file saw them. Hidden lines and columns are read, because a filter that was left
+/// on must not take the vote from anybody.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Book {
     #[doc(hidden)]
@@ -154,7 +157,9 @@ pub enum ImportRefusal {
     #[error("the file is empty")]
     Empty,
     /// An encrypted workbook.
-    #[error("the workbook is protected by a password; open it, remove the password and save it again")]
+    #[error(
+        "the workbook is protected by a password; open it, remove the password and save it again"
+    )]
     Password,
     /// A format older than Excel 97, or an `.xls` whose wrapping cannot be read.
     #[error("an .xls that is damaged or older than Excel 97; open it and save it as .xlsx")]

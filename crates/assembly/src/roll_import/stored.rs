@@ -1,5 +1,6 @@
-//! Stores the cells of a file while people decide about its rows, as bytes that the caller encrypts. Faster to read than the
-//! file, and without data that no roll needs (formats, pictures, hidden sheets, the author).
+//! Stores the cells of a file while people decide about its rows, as bytes that the caller
+//! encrypts. Faster to read than the file, and without data that no roll needs (formats, pictures,
+//! hidden sheets, the author).
 
 use std::borrow::Cow;
 
@@ -10,7 +11,11 @@ use super::sheet::{Book, Cell, Kind, Line, Sheet, Unread};
 
 /// Name and lines of a sheet.
 #[derive(Serialize, Deserialize)]
-struct StoredSheet<'b>(#[serde(borrow)] Cow<'b, str>, #[serde(borrow)] Vec<StoredLine<'b>>, #[serde(default)] Unread);
+struct StoredSheet<'b>(
+    #[serde(borrow)] Cow<'b, str>,
+    #[serde(borrow)] Vec<StoredLine<'b>>,
+    #[serde(default)] Unread,
+);
 
 /// Number and cells of a line.
 #[derive(Serialize, Deserialize)]
@@ -49,17 +54,23 @@ impl Book {
         fn line(line: &Line) -> StoredLine<'_> {
             StoredLine(line.number, line.cells.iter().map(StoredCell::of).collect())
         }
-        let sheets = self
-            .sheets
-            .iter()
-            .map(|sheet| StoredSheet(Cow::Borrowed(&sheet.name), sheet.lines.iter().map(line).collect(), sheet.unread));
+        let sheets = self.sheets.iter().map(|sheet| {
+            StoredSheet(
+                Cow::Borrowed(&sheet.name),
+                sheet.lines.iter().map(line).collect(),
+                sheet.unread,
+            )
+        });
         Ok(Zeroizing::new(serde_json::to_vec(&sheets.collect::<Vec<_>>())?))
     }
 
     /// Of [`Self::to_bytes`].
     pub fn of_bytes(bytes: &[u8]) -> Result<Self, serde_json::Error> {
         let sheets: Vec<StoredSheet<'_>> = serde_json::from_slice(bytes)?;
-        let line = |StoredLine(number, cells)| Line { number, cells: cells.into_iter().map(StoredCell::cell).collect() };
+        let line = |StoredLine(number, cells)| Line {
+            number,
+            cells: cells.into_iter().map(StoredCell::cell).collect(),
+        };
         let sheet = |StoredSheet(name, lines, unread)| Sheet {
             unread,
             name: name.into_owned(),

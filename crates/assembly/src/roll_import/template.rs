@@ -1,8 +1,12 @@
-//! Makes the empty roll to download: the columns, a sheet that explains them, and lists for cells with fixed words.
+//! Makes the empty roll to download: the columns, a sheet that explains them, and lists for cells
+//! with fixed words.
 //!
-//! Cells for numbers of cards, phones and rooms are texts from the start, so that no digit and no zero is lost.
+//! Cells for numbers of cards, phones and rooms are texts from the start, so that no digit and no
+//! zero is lost.
 
-use rust_xlsxwriter::{DataValidation, DocProperties, ExcelDateTime, Format, Workbook, Worksheet, XlsxError};
+use rust_xlsxwriter::{
+    DataValidation, DocProperties, ExcelDateTime, Format, Workbook, Worksheet, XlsxError,
+};
 
 use super::field::Field;
 
@@ -48,16 +52,24 @@ fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
 }
 
 const fn is_required(field: Field) -> bool {
-    matches!(field, Field::Building | Field::Room | Field::Use | Field::Area | Field::Name | Field::IdNumber)
+    matches!(
+        field,
+        Field::Building | Field::Room | Field::Use | Field::Area | Field::Name | Field::IdNumber
+    )
 }
 
 const fn words(field: Field) -> Option<&'static [&'static str]> {
     match field {
         Field::Use => Some(&["住宅", "商铺", "车位", "储藏"]),
         Field::AreaBasis => Some(&["登记", "实测", "合同"]),
-        Field::IdKind => {
-            Some(&["居民身份证", "统一社会信用代码", "护照", "港澳居民来往内地通行证", "台湾居民来往大陆通行证", "其他"])
-        }
+        Field::IdKind => Some(&[
+            "居民身份证",
+            "统一社会信用代码",
+            "护照",
+            "港澳居民来往内地通行证",
+            "台湾居民来往大陆通行证",
+            "其他",
+        ]),
         Field::Developer => Some(&["未售", "未交付"]),
         _ => None,
     }

@@ -1,4 +1,5 @@
-//! Converts what a person types about a unit or a right holder to the form in the roll, so that both can be compared.
+//! Converts what a person types about a unit or a right holder to the form in the roll, so that
+//! both can be compared.
 
 use yepiao_election::roll::Identity;
 
@@ -6,12 +7,13 @@ use super::value::identity::{self, Number};
 use super::value::owner::{self, Owners, owners};
 use super::value::width;
 pub use crate::spelling::address::{
-    address, building, building_on_roll, exact_addresses, full_address, full_building, may_mean_building, part_of,
-    partial_addresses,
+    address, building, building_on_roll, exact_addresses, full_address, full_building,
+    may_mean_building, part_of, partial_addresses,
 };
 pub use crate::spelling::phone::mobile;
 
-/// A name as a roll stores it: without the spaces and signs that differ from one keyboard to the next.
+/// A name as a roll stores it: without the spaces and signs that differ from one keyboard to the
+/// next.
 pub fn name(typed: &str) -> String {
     match owners(typed) {
         Owners::Named(names) | Owners::Deceased(names) => names.join("、"),
@@ -53,17 +55,30 @@ mod tests {
 
     #[test]
     fn parts_and_villas_are_typed_as_they_are_uploaded() {
-        for typed in ["二期3栋2单元501", "2期3号楼2-501", "湖光小区第二期3-2-501", "二期3栋-2-501"] {
-            assert_eq!(full_address(&three("", "", typed)), three("二期3栋", "2", "501"), "{typed}");
+        for typed in ["二期3栋2单元501", "2期3号楼2-501", "湖光小区第二期3-2-501", "二期3栋-2-501"]
+        {
+            assert_eq!(
+                full_address(&three("", "", typed)),
+                three("二期3栋", "2", "501"),
+                "{typed}"
+            );
         }
-        for typed in [three("1号别墅", "", ""), three("", "", "1号别墅整栋"), three("", "", "1号别墅-整栋")] {
+        for typed in
+            [three("1号别墅", "", ""), three("", "", "1号别墅整栋"), three("", "", "1号别墅-整栋")]
+        {
             assert_eq!(full_address(&typed), three("1号别墅", "", "整栋"));
         }
         let on = |typed, known: &[&str]| {
-            building_on_roll(&full_building(typed), &known.iter().map(|own| (*own).into()).collect::<Vec<_>>())
+            building_on_roll(
+                &full_building(typed),
+                &known.iter().map(|own| (*own).into()).collect::<Vec<_>>(),
+            )
         };
         let parts = ["一期3栋", "二期3栋", "二期4栋"];
-        assert_eq!(["2期3#", "4", "3", "一期4栋"].map(|typed| on(typed, &parts)), ["二期3栋", "二期4栋", "3", "一期4栋"]);
+        assert_eq!(
+            ["2期3#", "4", "3", "一期4栋"].map(|typed| on(typed, &parts)),
+            ["二期3栋", "二期4栋", "3", "一期4栋"]
+        );
         // As rolls of one part are stored.
         assert_eq!([on("香樟苑5号", &["5"]), on("1期3栋", &["一期3号楼"])], ["5", "一期3号楼"]);
         assert_eq!(on("二期5栋", &["5", "二期3栋"]), "二期5栋");
@@ -72,14 +87,28 @@ mod tests {
     #[test]
     fn an_address_is_found_however_the_roll_divides_it() {
         for (on_roll, spellings) in [
-            (three("", "", "北桥路7"), vec![three("", "", "北桥路7号"), three("北桥路", "", "７号"), three("", "", "北桥路 7")]),
+            (
+                three("", "", "北桥路7"),
+                vec![
+                    three("", "", "北桥路7号"),
+                    three("北桥路", "", "７号"),
+                    three("", "", "北桥路 7"),
+                ],
+            ),
             (
                 three("3", "", "2-501"),
-                vec![three("3栋", "2单元", "501室"), three("", "", "3-2-501"), three("3号楼", "", "2-501")],
+                vec![
+                    three("3栋", "2单元", "501室"),
+                    three("", "", "3-2-501"),
+                    three("3号楼", "", "2-501"),
+                ],
             ),
             (three("", "2", "501"), vec![three("", "", "2单元501"), three("", "", "2-501")]),
             (three("1", "1", "201"), vec![three("", "", "1-1-2-201"), three("1", "1", "0201")]),
-            (three("", "", "1-3-2-501"), vec![three("", "", "１－３－２－５０１"), three("1", "3", "2-501")]),
+            (
+                three("", "", "1-3-2-501"),
+                vec![three("", "", "１－３－２－５０１"), three("1", "3", "2-501")],
+            ),
         ] {
             for typed in spellings {
                 assert!(exact_addresses(&typed).contains(&on_roll), "{typed:?}");
@@ -100,10 +129,15 @@ mod tests {
 
     #[test]
     fn what_is_typed_is_what_the_roll_says() {
-        for typed in [three("3号楼", "二单元", "501室"), three(" 3# ", "２", "５０１"), three("", "", "3-2-501")] {
+        for typed in [
+            three("3号楼", "二单元", "501室"),
+            three(" 3# ", "２", "５０１"),
+            three("", "", "3-2-501"),
+        ] {
             assert_eq!(address(&typed), three("3", "2", "501"));
         }
-        for typed in ["商业-1", "商业1", " 商业 １ ", "商业1号", "商业-1号商铺", "商业1室"] {
+        for typed in ["商业-1", "商业1", " 商业 １ ", "商业1号", "商业-1号商铺", "商业1室"]
+        {
             assert_eq!(address(&three("", "", typed)), three("商业", "", "1"), "{typed}");
         }
         assert_eq!(address(&three("", "", "地库b001")), three("地库", "", "B001"));

@@ -15,7 +15,8 @@ use super::value::area::{Area, area};
 use super::value::date;
 use super::value::relation::Relation;
 
-/// Brings the rooms and the developer's units into one form, and completes the rows of a unit from each other.
+/// Brings the rooms and the developer's units into one form, and completes the rows of a unit from
+/// each other.
 pub(super) fn compare(reading: &mut Reading) {
     days(&mut reading.drafts);
     leading_zeros(&mut reading.drafts);
@@ -27,20 +28,27 @@ pub(super) fn compare(reading: &mut Reading) {
     unlike_the_others(&mut reading.drafts);
 }
 
-/// People on one certificate own the unit together, unless a remark speaks of a sale. Returns the number of their rows.
+/// People on one certificate own the unit together, unless a remark speaks of a sale. Returns the
+/// number of their rows.
 fn one_certificate(drafts: &mut [Draft]) -> usize {
     let mut count = 0_usize;
     for mut rows in several(drafts) {
-        rows.retain(|row| drafts.get(*row).is_some_and(|draft| draft.relation != Some(Relation::Other)));
+        rows.retain(|row| {
+            drafts.get(*row).is_some_and(|draft| draft.relation != Some(Relation::Other))
+        });
         // Words such as 办理中 are no number of a certificate.
-        let certificate = only(drafts, &rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
+        let certificate =
+            only(drafts, &rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
         let is_one_owner = only(drafts, &rows, |draft| Some(draft.owners.clone())).is_some();
         if certificate.bytes().filter(u8::is_ascii_digit).count() >= 3
             && !is_one_owner
             && only(drafts, &rows, |draft| Some(draft.resold)) == Some(false)
         {
             for row in rows {
-                if let Some(draft) = drafts.get_mut(row).filter(|draft| draft.owners.iter().all(|owner| owner.share.is_none())) {
+                if let Some(draft) = drafts
+                    .get_mut(row)
+                    .filter(|draft| draft.owners.iter().all(|owner| owner.share.is_none()))
+                {
                     draft.co_owned = true;
                     count = count.saturating_add(1);
                 }
@@ -50,14 +58,19 @@ fn one_certificate(drafts: &mut [Draft]) -> usize {
     count
 }
 
-/// Leaves out relatives and tenants. Where the file names no owner beside them, the unit waits for one and does not vanish.
+/// Leaves out relatives and tenants. Where the file names no owner beside them, the unit waits for
+/// one and does not vanish.
 fn skip_non_owners(reading: &mut Reading) {
     let is_other = |draft: &Draft| draft.relation == Some(Relation::Other);
     if !reading.drafts.iter().any(is_other) {
         return;
     }
-    let owned: HashSet<UnitAddress> =
-        reading.drafts.iter().filter(|draft| !is_other(draft)).map(|draft| draft.address.clone()).collect();
+    let owned: HashSet<UnitAddress> = reading
+        .drafts
+        .iter()
+        .filter(|draft| !is_other(draft))
+        .map(|draft| draft.address.clone())
+        .collect();
     reading.skip(|draft| is_other(draft) && owned.contains(&draft.address), Note::non_owners);
     for draft in reading.drafts.iter_mut().filter(|draft| is_other(draft)) {
         draft.wait(RowCode::OwnerPlaceholder, Some(Field::Name), "家属或租户", Vec::new());
@@ -69,16 +82,27 @@ const USUAL: usize = 20;
 /// How many times larger or smaller than the middle one no home is by itself.
 const UNUSUAL: u64 = 5;
 
-/// A home of 895.6 m² among flats of 90 has a wrong decimal point, although a villa may be as large.
+/// A home of 895.6 m² among flats of 90 has a wrong decimal point, although a villa may be as
+/// large.
 fn unlike_the_others(drafts: &mut [Draft]) {
     let is_home = |draft: &Draft| draft.likely_use() == UnitUse::Residential && !draft.villa;
-    let mut areas: Vec<u64> = drafts.iter().filter(|draft| is_home(draft)).filter_map(|draft| draft.area).collect();
+    let mut areas: Vec<u64> =
+        drafts.iter().filter(|draft| is_home(draft)).filter_map(|draft| draft.area).collect();
     areas.sort_unstable();
-    let Some(middle) = areas.get(areas.len().div_euclid(2)).copied().filter(|_| areas.len() >= USUAL) else { return };
+    let Some(middle) =
+        areas.get(areas.len().div_euclid(2)).copied().filter(|_| areas.len() >= USUAL)
+    else {
+        return;
+    };
     for draft in drafts.iter_mut().filter(|draft| is_home(draft)) {
         let Some(area) = draft.area else { continue };
         if area > middle.saturating_mul(UNUSUAL) || area.saturating_mul(UNUSUAL) < middle {
-            draft.wait(RowCode::AreaImplausible, Some(Field::Area), &SquareMetres(area).to_string(), Vec::new());
+            draft.wait(
+                RowCode::AreaImplausible,
+                Some(Field::Area),
+                &SquareMetres(area).to_string(),
+                Vec::new(),
+            );
         }
     }
 }
@@ -102,12 +126,18 @@ fn days(drafts: &mut [Draft]) {
 fn leading_zeros(drafts: &mut [Draft]) {
     let digits = |room: &str| !room.is_empty() && room.bytes().all(|byte| byte.is_ascii_digit());
     let mut widths: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-    for draft in drafts.iter().filter(|draft| digits(&draft.address.room) && draft.address.room.starts_with('0')) {
+    for draft in drafts
+        .iter()
+        .filter(|draft| digits(&draft.address.room) && draft.address.room.starts_with('0'))
+    {
         widths.entry(draft.address.building.clone()).or_default().insert(draft.address.room.len());
     }
     for draft in drafts.iter_mut().filter(|draft| digits(&draft.address.room)) {
         // Several widths say nothing about the others.
-        let Some(widths) = widths.get(&draft.address.building).filter(|widths| widths.len() == 1) else { continue };
+        let Some(widths) = widths.get(&draft.address.building).filter(|widths| widths.len() == 1)
+        else {
+            continue;
+        };
         let width = widths.first().copied().unwrap_or(0);
         if draft.address.room.len() < width {
             let room = format!("{:0>width$}", draft.address.room);
@@ -120,7 +150,10 @@ fn leading_zeros(drafts: &mut [Draft]) {
 /// `开发商` in a unit marked unsold is the developer, if the roll knows exactly one.
 fn developer(drafts: &mut [Draft]) {
     let mut known: BTreeMap<Identity, String> = BTreeMap::new();
-    for draft in drafts.iter().filter(|draft| draft.developer == Some(DeveloperHolding::Unsold) && draft.waits.is_empty()) {
+    for draft in drafts
+        .iter()
+        .filter(|draft| draft.developer == Some(DeveloperHolding::Unsold) && draft.waits.is_empty())
+    {
         if let [owner] = draft.owners.as_slice()
             && let Some(identity) = &owner.identity
         {
@@ -131,8 +164,12 @@ fn developer(drafts: &mut [Draft]) {
     for draft in drafts.iter_mut().filter(|draft| draft.nicknamed) {
         match only {
             Some((identity, name)) => {
-                let owner =
-                    super::draft::Owner { name: name.clone(), identity: Some(identity.clone()), share: None, phones: Vec::new() };
+                let owner = super::draft::Owner {
+                    name: name.clone(),
+                    identity: Some(identity.clone()),
+                    share: None,
+                    phones: Vec::new(),
+                };
                 draft.owners = vec![owner];
                 draft.correct(Field::Name, "开发商", name, Repair::OwnerPlaceholder);
             }
@@ -144,7 +181,9 @@ fn developer(drafts: &mut [Draft]) {
 /// Positions of the rows of each unit, of units with several rows only.
 fn several(drafts: &[Draft]) -> Vec<Vec<usize>> {
     let mut units: BTreeMap<[&str; 3], Vec<usize>> = BTreeMap::new();
-    for (position, draft) in drafts.iter().enumerate().filter(|(_, draft)| !draft.address.room.is_empty()) {
+    for (position, draft) in
+        drafts.iter().enumerate().filter(|(_, draft)| !draft.address.room.is_empty())
+    {
         let UnitAddress { building, stair, room } = &draft.address;
         units.entry([building, stair, room]).or_default().push(position);
     }
@@ -152,7 +191,11 @@ fn several(drafts: &[Draft]) -> Vec<Vec<usize>> {
 }
 
 /// The one value that rows give; `None` if they give none or several.
-fn only<T: PartialEq + Clone>(drafts: &[Draft], rows: &[usize], of: impl Fn(&Draft) -> Option<T>) -> Option<T> {
+fn only<T: PartialEq + Clone>(
+    drafts: &[Draft],
+    rows: &[usize],
+    of: impl Fn(&Draft) -> Option<T>,
+) -> Option<T> {
     let mut values = rows.iter().filter_map(|row| drafts.get(*row)).filter_map(of);
     let first = values.next()?;
     values.all(|value| value == first).then_some(first)
@@ -172,14 +215,23 @@ fn from_same_unit(drafts: &mut [Draft]) {
     for rows in several(drafts) {
         let area = only(drafts, &rows, |draft| draft.area);
         let purpose = only(drafts, &rows, |draft| draft.purpose);
-        let basis = rows.iter().filter_map(|row| drafts.get(*row)?.basis).min_by_key(|basis| rank(*basis));
+        let basis =
+            rows.iter().filter_map(|row| drafts.get(*row)?.basis).min_by_key(|basis| rank(*basis));
         let representative = only(drafts, &rows, |draft| draft.representative.clone());
-        let certificate = rows.iter().filter_map(|row| drafts.get(*row)).map(|draft| draft.certificate.clone()).max();
+        let certificate = rows
+            .iter()
+            .filter_map(|row| drafts.get(*row))
+            .map(|draft| draft.certificate.clone())
+            .max();
         let holding = only(drafts, &rows, |draft| draft.developer);
         for row in rows {
             let Some(draft) = drafts.get_mut(row) else { continue };
-            let empty =
-                |draft: &Draft| draft.waits.iter().any(|wait| wait.code == RowCode::AreaMissing && wait.found.trim().is_empty());
+            let empty = |draft: &Draft| {
+                draft
+                    .waits
+                    .iter()
+                    .any(|wait| wait.code == RowCode::AreaMissing && wait.found.trim().is_empty())
+            };
             if let Some(centi) = area.filter(|_| draft.area.is_none() && empty(draft)) {
                 draft.area = Some(centi);
                 draft.waits.retain(|wait| wait.code != RowCode::AreaMissing);
@@ -198,8 +250,8 @@ fn from_same_unit(drafts: &mut [Draft]) {
     }
 }
 
-/// Drops repeated rows, makes rows wait that are not plainly co-owners, and finds the rows that are held because another row of
-/// their unit waits.
+/// Drops repeated rows, makes rows wait that are not plainly co-owners, and finds the rows that are
+/// held because another row of their unit waits.
 pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowPosition>) {
     let mut repeated = Vec::new();
     let mut gone: BTreeSet<RowPosition> = BTreeSet::new();
@@ -207,7 +259,11 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
         let mut kept: Vec<usize> = Vec::new();
         for row in rows {
             let Some(draft) = drafts.get(row) else { continue };
-            let first = kept.iter().take(OTHERS).filter_map(|kept| drafts.get(*kept)).find(|first| repeats(first, draft));
+            let first = kept
+                .iter()
+                .take(OTHERS)
+                .filter_map(|kept| drafts.get(*kept))
+                .find(|first| repeats(first, draft));
             match first {
                 Some(first) => {
                     gone.insert(draft.at);
@@ -257,7 +313,12 @@ fn half_owned(drafts: &mut [Draft]) {
     }
     for draft in drafts.iter_mut().filter(|draft| !draft.owners.is_empty()) {
         if shares.get(&key(draft)).copied().flatten().is_some_and(|sum| sum > 0 && sum < 9_900) {
-            let found = draft.owners.iter().filter_map(|owner| owner.share.clone()).collect::<Vec<_>>().join("、");
+            let found = draft
+                .owners
+                .iter()
+                .filter_map(|owner| owner.share.clone())
+                .collect::<Vec<_>>()
+                .join("、");
             draft.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &found, Vec::new());
         }
     }
@@ -266,20 +327,31 @@ fn half_owned(drafts: &mut [Draft]) {
 /// Whether a row says nothing that another does not say. Phones may differ.
 fn repeats(first: &Draft, later: &Draft) -> bool {
     let owners = |draft: &Draft| {
-        let names = draft.owners.iter().map(|owner| (owner.name.clone(), owner.identity.clone(), owner.share.clone()));
+        let names = draft
+            .owners
+            .iter()
+            .map(|owner| (owner.name.clone(), owner.identity.clone(), owner.share.clone()));
         names.collect::<BTreeSet<_>>()
     };
-    let same_facts = first.area == later.area && first.likely_use() == later.likely_use() && first.developer == later.developer;
-    let known = !later.owners.is_empty() && later.owners.iter().all(|owner| owner.identity.is_some());
+    let same_facts = first.area == later.area
+        && first.likely_use() == later.likely_use()
+        && first.developer == later.developer;
+    let known =
+        !later.owners.is_empty() && later.owners.iter().all(|owner| owner.identity.is_some());
     let calm = first.waits.is_empty() && later.waits.is_empty();
-    calm && known && same_facts && owners(first) == owners(later) && first.representative == later.representative
+    calm && known
+        && same_facts
+        && owners(first) == owners(later)
+        && first.representative == later.representative
 }
 
-/// Whether rows of one unit are plainly its co-owners: they agree about the unit, name different people, and the roll says that
-/// these own it together (shares that make a whole, a representative among them, one merged cell, or the word).
+/// Whether rows of one unit are plainly its co-owners: they agree about the unit, name different
+/// people, and the roll says that these own it together (shares that make a whole, a representative
+/// among them, one merged cell, or the word).
 fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     let of = |drafts: &[Draft], of: &dyn Fn(&Draft) -> String| {
-        rows.iter().filter_map(|row| drafts.get(*row)).map(of).collect::<BTreeSet<String>>().len() == 1
+        rows.iter().filter_map(|row| drafts.get(*row)).map(of).collect::<BTreeSet<String>>().len()
+            == 1
     };
     let has_one_area = of(drafts, &|draft| draft.area.unwrap_or(0).to_string());
     let agree = of(drafts, &|draft| format!("{:?}", draft.developer))
@@ -288,7 +360,10 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     let mut holders = BTreeSet::new();
     let mut twice = false;
     for owner in rows.iter().filter_map(|row| drafts.get(*row)).flat_map(|draft| &draft.owners) {
-        let key = owner.identity.as_ref().map_or_else(|| owner.name.clone(), |identity| identity.number.clone());
+        let key = owner
+            .identity
+            .as_ref()
+            .map_or_else(|| owner.name.clone(), |identity| identity.number.clone());
         twice |= !holders.insert(key);
     }
     if !agree || twice || !has_one_area {
@@ -300,7 +375,9 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
         }
         return false;
     }
-    let confirmed = rows.iter().any(|row| drafts.get(*row).is_some_and(|draft| draft.confirmed.contains(&RowCode::UnitTwice)));
+    let confirmed = rows.iter().any(|row| {
+        drafts.get(*row).is_some_and(|draft| draft.confirmed.contains(&RowCode::UnitTwice))
+    });
     if confirmed {
         for row in rows {
             if let Some(draft) = drafts.get_mut(*row) {
@@ -311,20 +388,27 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     }
     let units: Vec<&Draft> = rows.iter().filter_map(|row| drafts.get(*row)).collect();
     let representative = units.iter().filter_map(|draft| draft.representative.as_ref()).next();
-    let represented =
-        representative.is_some_and(|name| units.iter().flat_map(|draft| &draft.owners).any(|owner| owner.name == *name));
+    let represented = representative.is_some_and(|name| {
+        units.iter().flat_map(|draft| &draft.owners).any(|owner| owner.name == *name)
+    });
     let later = units.iter().skip(1).all(|draft| draft.co_owned);
     let said = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
     // 共有 in the buyers' row does not make the seller one of them.
-    let has_one_history = units.iter().map(|draft| tells_change(&draft.remarks)).collect::<BTreeSet<bool>>().len() == 1;
-    represented || (has_one_history && (later || (said && shares_allow(&units)))) || shares_make_a_whole(&units)
+    let has_one_history =
+        units.iter().map(|draft| tells_change(&draft.remarks)).collect::<BTreeSet<bool>>().len()
+            == 1;
+    represented
+        || (has_one_history && (later || (said && shares_allow(&units))))
+        || shares_make_a_whole(&units)
 }
 
 /// The word 共有 says it, unless shares contradict.
 fn shares_allow(units: &[&Draft]) -> bool {
     let owners = units.iter().flat_map(|draft| &draft.owners);
     let shares: Vec<&String> = owners.filter_map(|owner| owner.share.as_ref()).collect();
-    shares.is_empty() || shares_make_a_whole(units) || shares.iter().all(|share| per_ten_thousand(share).is_none())
+    shares.is_empty()
+        || shares_make_a_whole(units)
+        || shares.iter().all(|share| per_ten_thousand(share).is_none())
 }
 
 /// Every owner has a share, and together they are one.
@@ -358,7 +442,8 @@ fn per_ten_thousand(share: &str) -> Option<u64> {
 }
 
 fn make_wait(drafts: &mut [Draft], rows: &[usize]) {
-    let all: Vec<RowPosition> = rows.iter().filter_map(|row| drafts.get(*row)).map(|draft| draft.at).collect();
+    let all: Vec<RowPosition> =
+        rows.iter().filter_map(|row| drafts.get(*row)).map(|draft| draft.at).collect();
     for row in rows {
         if let Some(draft) = drafts.get_mut(*row) {
             let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();

@@ -8,9 +8,11 @@ use super::{part, pieces, place, width};
 /// A room in a building that has a name in place of a number: `商业-1`, `商业1号铺`, `地库B001`.
 fn in_named_building(typed: &str) -> Option<[String; 3]> {
     let text = width::tight(typed);
-    let (name, room) = text.split_at_checked(text.find(|sign: char| sign.is_ascii_alphanumeric())?)?;
+    let (name, room) =
+        text.split_at_checked(text.find(|sign: char| sign.is_ascii_alphanumeric())?)?;
     let name = name.trim_end_matches('-');
-    let room = ["号商铺", "号铺", "铺"].iter().find_map(|end| room.strip_suffix(end)).unwrap_or(room);
+    let room =
+        ["号商铺", "号铺", "铺"].iter().find_map(|end| room.strip_suffix(end)).unwrap_or(room);
     let is_name = name.chars().count() > 1 && !name.ends_with("单元");
     is_name.then(|| [place::building(name), String::new(), place::room(room)])
 }
@@ -20,15 +22,21 @@ pub fn address(typed: &UnitAddress) -> UnitAddress {
     let UnitAddress { building, stair, room } = typed;
     if building.trim().is_empty()
         && stair.trim().is_empty()
-        && let Some([building, stair, room]) = place::address(room).or_else(|| in_named_building(room))
+        && let Some([building, stair, room]) =
+            place::address(room).or_else(|| in_named_building(room))
     {
         return UnitAddress { building, stair, room };
     }
-    UnitAddress { building: place::building(building), stair: place::stair(stair), room: place::room(room) }
+    UnitAddress {
+        building: place::building(building),
+        stair: place::stair(stair),
+        room: place::room(room),
+    }
 }
 
-/// Like [`address`], but the building keeps its part of the estate (`2期3号楼` → `二期3栋`), and a villa needs no room. Whether the
-/// roll names its buildings by parts is for [`building_on_roll`] to say.
+/// Like [`address`], but the building keeps its part of the estate (`2期3号楼` → `二期3栋`), and a
+/// villa needs no room. Whether the roll names its buildings by parts is for [`building_on_roll`]
+/// to say.
 pub fn full_address(typed: &UnitAddress) -> UnitAddress {
     let mut own = typed.clone();
     let is_whole = own.building.trim().is_empty() && own.stair.trim().is_empty();
@@ -48,14 +56,18 @@ pub fn full_address(typed: &UnitAddress) -> UnitAddress {
     unit
 }
 
-/// The addresses under which a roll may have a typed unit, the likeliest first: as written, in full, as a whole building, and divided
-/// otherwise; then the same for its plainest spelling.
+/// The addresses under which a roll may have a typed unit, the likeliest first: as written, in
+/// full, as a whole building, and divided otherwise; then the same for its plainest spelling.
 pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
-    let [building, stair, room] = [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
+    let [building, stair, room] =
+        [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
     // A room below the ground would lose its sign.
     let plainest = (!room.trim_start().starts_with('-')).then(|| respell(typed));
-    let written =
-        if is_divided_by_blank(typed) { Vec::new() } else { vec![typed.clone(), UnitAddress { building, stair, room }] };
+    let written = if is_divided_by_blank(typed) {
+        Vec::new()
+    } else {
+        vec![typed.clone(), UnitAddress { building, stair, room }]
+    };
     let mut all = vec![typed.clone()];
     for address in written.iter().chain(&plainest).flat_map(list_written_addresses) {
         if !all.contains(&address) {
@@ -66,11 +78,17 @@ pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
 }
 
 fn is_divided_by_blank(typed: &UnitAddress) -> bool {
-    [&typed.building, &typed.stair, &typed.room].into_iter().any(|text| pieces::is_divided_by_blank(text))
+    [&typed.building, &typed.stair, &typed.room]
+        .into_iter()
+        .any(|text| pieces::is_divided_by_blank(text))
 }
 
 pub(super) fn respell(typed: &UnitAddress) -> UnitAddress {
-    UnitAddress { building: String::new(), stair: String::new(), room: pieces::write(&pieces::read_address(typed)) }
+    UnitAddress {
+        building: String::new(),
+        stair: String::new(),
+        room: pieces::write(&pieces::read_address(typed)),
+    }
 }
 
 fn list_written_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
@@ -78,29 +96,44 @@ fn list_written_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
         ("", name) | (name, "" | "无" | "-" | "/") => Some(name),
         _ => None,
     };
-    let villa =
-        name.map(|name| UnitAddress { building: full_building(name), stair: String::new(), room: place::WHOLE_BUILDING.into() });
+    let villa = name.map(|name| UnitAddress {
+        building: full_building(name),
+        stair: String::new(),
+        room: place::WHOLE_BUILDING.into(),
+    });
     let full = full_address(typed);
     let others = other_addresses(typed, &full);
     [full].into_iter().chain(villa).chain(others).collect()
 }
 
-/// A file's address is divided only where that is certain, so a roll may have `北桥路7` or `2-501` as a room.
+/// A file's address is divided only where that is certain, so a roll may have `北桥路7` or `2-501`
+/// as a room.
 fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> {
     let unit = |building: &str, stair: &str, room: &str| UnitAddress {
         building: building.into(),
         stair: stair.into(),
         room: room.into(),
     };
-    let undivided = unit(&full_building(&typed.building), &place::stair(&typed.stair), &place::room(&typed.room));
+    let undivided = unit(
+        &full_building(&typed.building),
+        &place::stair(&typed.stair),
+        &place::room(&typed.room),
+    );
     let whole = place::room(&[typed.building.as_str(), &typed.stair, &typed.room].concat());
     let mut all = vec![undivided.clone()];
     // `1` and `101` are not room 1101.
     all.extend((!whole.is_ascii()).then(|| unit("", "", &whole)));
-    all.extend(place::stair_and_room(&typed.room).map(|[stair, room]| unit(&undivided.building, &stair, &room)));
+    all.extend(
+        place::stair_and_room(&typed.room)
+            .map(|[stair, room]| unit(&undivided.building, &stair, &room)),
+    );
     for text in [undivided.to_string(), full.to_string()] {
         all.extend(divisions(&text));
-        all.extend(place::address_with_floor(&text).map(|[building, stair, room]| UnitAddress { building, stair, room }));
+        all.extend(place::address_with_floor(&text).map(|[building, stair, room]| UnitAddress {
+            building,
+            stair,
+            room,
+        }));
     }
     // A spreadsheet drops the zero of `0101`, and so do people.
     let room = full.room.strip_prefix('0').map_or_else(|| format!("0{}", full.room), str::to_owned);
@@ -113,21 +146,30 @@ fn divisions(text: &str) -> Vec<UnitAddress> {
     let pieces: Vec<&str> = text.splitn(5, '-').collect();
     let join = |from: usize, to: usize| pieces.get(from..to).unwrap_or_default().join("-");
     let cuts = (0..pieces.len()).flat_map(|room| (0..=room).rev().map(move |stair| (stair, room)));
-    cuts.map(|(stair, room)| UnitAddress { building: join(0, stair), stair: join(stair, room), room: join(room, pieces.len()) })
-        .collect()
+    cuts.map(|(stair, room)| UnitAddress {
+        building: join(0, stair),
+        stair: join(stair, room),
+        room: join(room, pieces.len()),
+    })
+    .collect()
 }
 
-/// The addresses under which a roll of one building may have a typed unit. Its owners need not name that building, and may name one
-/// where the roll names none.
+/// The addresses under which a roll of one building may have a typed unit. Its owners need not name
+/// that building, and may name one where the roll names none.
 #[cfg(feature = "service")]
 pub fn addresses_in_only_building(typed: &UnitAddress, building: &str) -> Vec<UnitAddress> {
-    let all = exact_addresses(typed).into_iter().filter(|own| own.building.is_empty() || building.is_empty());
+    let all = exact_addresses(typed)
+        .into_iter()
+        .filter(|own| own.building.is_empty() || building.is_empty());
     all.map(|own| UnitAddress { building: building.to_owned(), ..own }).collect()
 }
 
 /// Like [`building`], with its part of the estate.
 pub fn full_building(typed: &str) -> String {
-    part::split(typed).map_or_else(|| building(typed), |(part, rest)| part::building_name(&part, &building(&rest)))
+    part::split(typed).map_or_else(
+        || building(typed),
+        |(part, rest)| part::building_name(&part, &building(&rest)),
+    )
 }
 
 /// The part of the estate in a building's name.
@@ -135,18 +177,24 @@ pub fn part_of(building: &str) -> Option<String> {
     part::split(building).map(|(part, _)| part)
 }
 
-/// The name that a roll has for a [`full_building`]. A roll of one part knows `香樟苑5栋` as `5`, and one of several parts finds `5`
-/// if only one part has such a building. Returns `typed` itself if no building is certainly meant.
+/// The name that a roll has for a [`full_building`]. A roll of one part knows `香樟苑5栋` as `5`,
+/// and one of several parts finds `5` if only one part has such a building. Returns `typed` itself
+/// if no building is certainly meant.
 pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     if known.iter().any(|own| own == typed) {
         return typed.to_owned();
     }
-    let divided =
-        |name: &str| part::split(name).map_or_else(|| (String::new(), name.to_owned()), |(part, rest)| (part, building(&rest)));
+    let divided = |name: &str| {
+        part::split(name).map_or_else(
+            || (String::new(), name.to_owned()),
+            |(part, rest)| (part, building(&rest)),
+        )
+    };
     let (part, number) = divided(typed);
     let known: Vec<_> = known.iter().map(|name| (name, divided(name))).collect();
     let is_meant = |own: &str| !own.is_empty() && (own.ends_with(&part) || part.ends_with(own));
-    let mut same = known.iter().filter(|(_, (own, own_number))| *own_number == number && is_meant(own));
+    let mut same =
+        known.iter().filter(|(_, (own, own_number))| *own_number == number && is_meant(own));
     match (same.next(), same.next()) {
         (Some((name, _)), None) => (*name).clone(),
         _ if known.iter().any(|(_, (own, _))| is_meant(own)) => typed.to_owned(),
@@ -154,25 +202,31 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     }
 }
 
-/// Whether somebody who searches for a [`full_building`] may mean this one. A part that only one of them names does not matter.
+/// Whether somebody who searches for a [`full_building`] may mean this one. A part that only one of
+/// them names does not matter.
 pub fn may_mean_building(asked: &str, own: &str) -> bool {
     asked == own
         || (!(asked.is_ascii() && own.is_ascii())
-            && (part_of(own).is_some_and(|part| part == asked) || building_on_roll(asked, &[own.to_owned()]) == own))
+            && (part_of(own).is_some_and(|part| part == asked)
+                || building_on_roll(asked, &[own.to_owned()]) == own))
 }
 
-/// What somebody may mean by a part of an address; parts that were not typed are empty. `501` can be a room or a building, `3-2` the
-/// second stair of building 3 or a room there.
+/// What somebody may mean by a part of an address; parts that were not typed are empty. `501` can
+/// be a room or a building, `3-2` the second stair of building 3 or a room there.
 pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
-    let mut all = if pieces::is_divided_by_blank(typed) { Vec::new() } else { list_written_parts(typed) };
+    let mut all =
+        if pieces::is_divided_by_blank(typed) { Vec::new() } else { list_written_parts(typed) };
     if width::plain(typed).starts_with('-') {
         return all;
     }
     let plainest = pieces::write(&pieces::read(typed));
     // `2-501` may leave out the building as well as the stair.
-    let in_stair = plainest.split_once('-').and_then(|(stair, room)| place::stair_and_room(&format!("{stair}单元{room}")));
+    let in_stair = plainest
+        .split_once('-')
+        .and_then(|(stair, room)| place::stair_and_room(&format!("{stair}单元{room}")));
     let in_stair = in_stair.filter(|[_, room]| place::is_flat_number(room));
-    let in_stair = in_stair.map(|[stair, room]| UnitAddress { building: String::new(), stair, room });
+    let in_stair =
+        in_stair.map(|[stair, room]| UnitAddress { building: String::new(), stair, room });
     for address in list_written_parts(&plainest).into_iter().chain(in_stair) {
         if !all.contains(&address) {
             all.push(address);
@@ -185,11 +239,15 @@ fn list_written_parts(typed: &str) -> Vec<UnitAddress> {
     let unit = |[building, stair, room]: [String; 3]| UnitAddress { building, stair, room };
     let none = String::new;
     if let Some((part, rest)) = part::split(typed) {
-        let in_part = |own: UnitAddress| UnitAddress { building: part::building_name(&part, &own.building), ..own };
+        let in_part = |own: UnitAddress| UnitAddress {
+            building: part::building_name(&part, &own.building),
+            ..own
+        };
         return list_written_parts(&rest).into_iter().map(in_part).collect();
     }
     if let Some([building, stair, room]) = place::address(typed) {
-        let in_stair = stair.is_empty().then(|| unit([building.clone(), place::stair(&room), none()]));
+        let in_stair =
+            stair.is_empty().then(|| unit([building.clone(), place::stair(&room), none()]));
         return in_stair.into_iter().chain([unit([building, stair, room])]).collect();
     }
     if let Some([building, stair]) = place::building_and_stair(typed) {

@@ -4,7 +4,8 @@ use super::fold::fold_character;
 use super::numeral;
 
 /// Behind a number, these show that it belongs to the item's words.
-const COUNTED: [&str; 12] = ["号", "栋", "幢", "座", "#", "单元", "期", "楼", "层", "区", "月", "季度"];
+const COUNTED: [&str; 12] =
+    ["号", "栋", "幢", "座", "#", "单元", "期", "楼", "层", "区", "月", "季度"];
 const BULLETS: [char; 7] = ['•', '·', '●', '■', '◆', '▪', '*'];
 
 fn is_digit(character: char) -> bool {
@@ -24,19 +25,21 @@ fn strip_number(text: &str) -> Option<(&str, bool)> {
 }
 
 fn strip_sign<'t>(text: &'t str, signs: &str) -> Option<&'t str> {
-    text.trim_start().strip_prefix(|sign| fold_character(sign).is_some_and(|sign| signs.contains(sign)))
+    text.trim_start()
+        .strip_prefix(|sign| fold_character(sign).is_some_and(|sign| signs.contains(sign)))
 }
 
 fn is_counted(text: &str) -> bool {
     COUNTED.iter().any(|word| text.trim_start().starts_with(word))
 }
 
-/// Whether the text behind a number and its dot goes on with that number, as in `8.2号楼`, `1.5 米` and `三、四号楼`.
+/// Whether the text behind a number and its dot goes on with that number, as in `8.2号楼`, `1.5 米`
+/// and `三、四号楼`.
 fn continues_number(rest: &str, is_digits: bool) -> bool {
     if is_digits {
-        let is_year = rest
-            .split_once('年')
-            .is_some_and(|(year, _)| year.trim_end().chars().count() == 4 && year.trim_end().chars().all(is_digit));
+        let is_year = rest.split_once('年').is_some_and(|(year, _)| {
+            year.trim_end().chars().count() == 4 && year.trim_end().chars().all(is_digit)
+        });
         return rest.starts_with(is_digit) && !is_year;
     }
     let behind = rest.trim_start_matches(|next| is_numeral(next) || next == '、');
@@ -44,22 +47,24 @@ fn continues_number(rest: &str, is_digits: bool) -> bool {
 }
 
 fn strip_one(item: &str) -> Option<&str> {
-    if let Some(rest) =
-        item.strip_prefix(|first| matches!(first, '①'..='⒛' | '❶'..='❿' | '㈠'..='㈩') || BULLETS.contains(&first))
-    {
+    if let Some(rest) = item.strip_prefix(|first| {
+        matches!(first, '①'..='⒛' | '❶'..='❿' | '㈠'..='㈩') || BULLETS.contains(&first)
+    }) {
         return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
     }
     if let Some(inside) = strip_sign(item, "([【") {
         let rest = strip_sign(strip_number(inside.trim_start())?.0, ")]】")?;
         return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
     }
-    if let Some(numbered) = ["议题", "议程", "第"].iter().find_map(|word| item.strip_prefix(word)) {
+    if let Some(numbered) = ["议题", "议程", "第"].iter().find_map(|word| item.strip_prefix(word))
+    {
         let (rest, _) = strip_number(numbered.trim_start())?;
         let rest = rest.strip_prefix('项').or(Some(rest).filter(|_| !item.starts_with('第')))?;
         return strip_sign(rest, ".、:,").or_else(|| rest.strip_prefix(' '));
     }
     let (rest, is_digits) = strip_number(item)?;
-    strip_sign(rest, ")").or_else(|| strip_sign(rest, ".、,:").filter(|rest| !continues_number(rest, is_digits)))
+    strip_sign(rest, ")")
+        .or_else(|| strip_sign(rest, ".、,:").filter(|rest| !continues_number(rest, is_digits)))
 }
 
 /// `（三）停车` → `停车`. An item that is nothing but a number stays.

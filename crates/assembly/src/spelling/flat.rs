@@ -15,15 +15,20 @@ const OTHER_UNITS: [&str; 9] = ["车位", "车库", "铺", "储", "阁楼", "地
 fn strip_remark(room: &str) -> String {
     let room = fold(room);
     let is_remark = |text: &str| {
-        pieces::split(text).iter().any(|piece| piece.kind == Kind::Word) && !OTHER_UNITS.iter().any(|word| text.contains(word))
+        pieces::split(text).iter().any(|piece| piece.kind == Kind::Word)
+            && !OTHER_UNITS.iter().any(|word| text.contains(word))
     };
     let has_digit = |text: &str| text.contains(|sign: char| sign.is_ascii_digit());
-    let bracketed = room.trim_end().strip_suffix([')', ']', '】']).and_then(|rest| rest.rsplit_once(['(', '[', '【']));
+    let bracketed = room
+        .trim_end()
+        .strip_suffix([')', ']', '】'])
+        .and_then(|rest| rest.rsplit_once(['(', '[', '【']));
     let trailing = || {
         let last = pieces::split(&room).into_iter().rfind(|piece| piece.kind != Kind::Word)?;
         room.split_at_checked(last.span.end).filter(|_| last.text.len() > 2)
     };
-    let divided = bracketed.or_else(trailing).filter(|(front, remark)| has_digit(front) && is_remark(remark));
+    let divided =
+        bracketed.or_else(trailing).filter(|(front, remark)| has_digit(front) && is_remark(remark));
     divided.map_or(room.as_str(), |(front, _)| front).to_owned()
 }
 
@@ -37,11 +42,14 @@ pub fn to_key(unit: &UnitAddress) -> String {
     list_values(unit).join("-")
 }
 
-/// The form in which a typed address is stored if no roll corrects it. It has the key of what was typed: `3 2 501` does not become
-/// room 32501.
+/// The form in which a typed address is stored if no roll corrects it. It has the key of what was
+/// typed: `3 2 501` does not become room 32501.
 pub fn read_declared(typed: &UnitAddress) -> UnitAddress {
     let readings = [address::full_address(typed), address::full_address(&address::respell(typed))];
-    readings.into_iter().find(|reading| to_key(reading) == to_key(typed)).unwrap_or_else(|| typed.clone())
+    readings
+        .into_iter()
+        .find(|reading| to_key(reading) == to_key(typed))
+        .unwrap_or_else(|| typed.clone())
 }
 
 /// The flats that were counted, each with the name that was given for it.
@@ -55,17 +63,25 @@ pub struct CountedFlats {
 }
 
 impl CountedFlats {
-    /// Returns whether the flat is new. `3栋501` and `3栋2单元501` can be two flats, but not under one name.
+    /// Returns whether the flat is new. `3栋501` and `3栋2单元501` can be two flats, but not under
+    /// one name.
     pub fn insert(&mut self, unit: &UnitAddress, owner: &str) -> bool {
         let values = list_values(unit);
         let owner = name::to_first_key(owner);
         let whole = (owner.clone(), values.concat());
         let leave_out = |position: usize| -> String {
-            values.iter().enumerate().filter(|(other, _)| *other != position).map(|(_, value)| value.as_str()).collect()
+            values
+                .iter()
+                .enumerate()
+                .filter(|(other, _)| *other != position)
+                .map(|(_, value)| value.as_str())
+                .collect()
         };
         let front_len = values.len().saturating_sub(1);
-        let shortened = (0..front_len).map(leave_out).chain(values.last().cloned().filter(|_| front_len > 1));
-        let shortened: Vec<(String, String)> = shortened.map(|text| (owner.clone(), text)).collect();
+        let shortened =
+            (0..front_len).map(leave_out).chain(values.last().cloned().filter(|_| front_len > 1));
+        let shortened: Vec<(String, String)> =
+            shortened.map(|text| (owner.clone(), text)).collect();
         let is_known_owner = self.whole.contains(&whole)
             || self.shortened.contains(&whole)
             || shortened.iter().any(|key| self.whole.contains(key));

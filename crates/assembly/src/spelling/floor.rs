@@ -1,4 +1,5 @@
-//! Reads the floor in a room's number. Some numbers have two readings, so the other rooms of the stair are asked too.
+//! Reads the floor in a room's number. Some numbers have two readings, so the other rooms of the
+//! stair are asked too.
 
 use std::collections::HashMap;
 
@@ -26,7 +27,10 @@ enum Numbering {
 fn read_numbering(room: &str) -> Option<Numbering> {
     let room = fold(room);
     // These are below the ground, or have a letter that may be anything.
-    if room.trim_start().starts_with(|first: char| first.is_ascii_lowercase() || "-负地".contains(first)) {
+    if room
+        .trim_start()
+        .starts_with(|first: char| first.is_ascii_lowercase() || "-负地".contains(first))
+    {
         return None;
     }
     let pieces = pieces::split(&room);
@@ -34,7 +38,9 @@ fn read_numbering(room: &str) -> Option<Numbering> {
     if let Some(floor) = pieces.iter().rfind(|piece| piece.role == Some(Role::Floor)) {
         return number(floor).map(Numbering::Plain);
     }
-    if let Some(room) = pieces.iter().rfind(|piece| piece.kind == Kind::Digits && piece.text.len() > 2) {
+    if let Some(room) =
+        pieces.iter().rfind(|piece| piece.kind == Kind::Digits && piece.text.len() > 2)
+    {
         let floor = room.text.get(..room.text.len().saturating_sub(2))?;
         return match (floor.len(), room.value().len()) {
             (_, 4) => floor.parse().ok().map(Numbering::FourDigits),
@@ -61,7 +67,8 @@ fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
         match *numbering {
             Numbering::FourDigits(floor) => hundreds.push(floor),
             Numbering::Pair { first, second } => {
-                (highest_first, highest_second) = (highest_first.max(first), highest_second.max(second));
+                (highest_first, highest_second) =
+                    (highest_first.max(first), highest_second.max(second));
             }
             Numbering::Plain(_) => {}
         }
@@ -77,11 +84,19 @@ fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
         Numbering::Plain(floor) | Numbering::FourDigits(floor) => Some(floor),
         Numbering::Pair { first, .. } => has_floors_first.then_some(first),
     };
-    rooms.iter().map(|room| room.as_ref().and_then(to_floor).filter(|floor| (1..=MAX_FLOOR).contains(floor))).collect()
+    rooms
+        .iter()
+        .map(|room| {
+            room.as_ref().and_then(to_floor).filter(|floor| (1..=MAX_FLOOR).contains(floor))
+        })
+        .collect()
 }
 
-/// The floor of each of these flats that is above the ground and plainly numbered. The ground floor is 1.
-pub fn find_floors<'u>(units: impl IntoIterator<Item = &'u UnitAddress>) -> HashMap<UnitAddress, u16> {
+/// The floor of each of these flats that is above the ground and plainly numbered. The ground floor
+/// is 1.
+pub fn find_floors<'u>(
+    units: impl IntoIterator<Item = &'u UnitAddress>,
+) -> HashMap<UnitAddress, u16> {
     let mut stairs: HashMap<(&str, &str), Vec<&UnitAddress>> = HashMap::new();
     for unit in units {
         stairs.entry((&unit.building, &unit.stair)).or_default().push(unit);
@@ -89,7 +104,12 @@ pub fn find_floors<'u>(units: impl IntoIterator<Item = &'u UnitAddress>) -> Hash
     let mut floors = HashMap::new();
     for units in stairs.into_values() {
         let rooms: Vec<_> = units.iter().map(|unit| read_numbering(&unit.room)).collect();
-        floors.extend(units.into_iter().zip(read_stair(&rooms)).filter_map(|(unit, floor)| Some((unit.clone(), floor?))));
+        floors.extend(
+            units
+                .into_iter()
+                .zip(read_stair(&rooms))
+                .filter_map(|(unit, floor)| Some((unit.clone(), floor?))),
+        );
     }
     floors
 }

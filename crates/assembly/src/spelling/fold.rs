@@ -11,13 +11,19 @@ pub(super) fn fold_character(character: char) -> Option<char> {
     if character.is_ascii_graphic() {
         return Some(character.to_ascii_lowercase());
     }
-    // Variation selectors and the frame of a keycap only change how the character before them is drawn.
+    // Variation selectors and the frame of a keycap only change how the character before them is
+    // drawn.
     if matches!(character, '\u{fe00}'..='\u{fe0f}' | '\u{e0100}'..='\u{e01ef}' | '\u{20e3}') {
         return None;
     }
-    if let Some((first, _, value)) = STYLED_DIGITS.iter().find(|(first, last, _)| (*first..=*last).contains(&character)) {
+    if let Some((first, _, value)) =
+        STYLED_DIGITS.iter().find(|(first, last, _)| (*first..=*last).contains(&character))
+    {
         return char::from_digit(
-            u32::from(character).saturating_sub(u32::from(*first)).saturating_add(*value).rem_euclid(10),
+            u32::from(character)
+                .saturating_sub(u32::from(*first))
+                .saturating_add(*value)
+                .rem_euclid(10),
             10,
         );
     }
@@ -47,11 +53,14 @@ pub fn fold(text: &str) -> String {
     list_folded(text).into_iter().map(|(_, character)| character).collect()
 }
 
-/// Like [`fold`], without blanks and with digits for Chinese numbers: `南湖花園 二期` → `南湖花园2期`.
+/// Like [`fold`], without blanks and with digits for Chinese numbers: `南湖花園 二期` →
+/// `南湖花园2期`.
 pub fn fold_for_search(text: &str) -> String {
     let characters: Vec<char> = text.chars().filter_map(fold_character).collect();
     let mut folded = String::with_capacity(text.len());
-    for run in characters.chunk_by(|left, right| numeral::is_common(*left) == numeral::is_common(*right)) {
+    for run in
+        characters.chunk_by(|left, right| numeral::is_common(*left) == numeral::is_common(*right))
+    {
         let run: String = run.iter().filter(|character| **character != ' ').collect();
         folded.push_str(&numeral::arabic(&run).unwrap_or(run));
     }

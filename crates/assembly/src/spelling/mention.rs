@@ -1,4 +1,5 @@
-//! Finds a person's name, flat and phone number in a text, however they are written, and leaves the rest.
+//! Finds a person's name, flat and phone number in a text, however they are written, and leaves the
+//! rest.
 
 use std::ops::Range;
 
@@ -11,7 +12,8 @@ use super::pieces::{self, Kind, Piece, Role};
 
 /// What stands in the place of a hidden detail.
 const HIDDEN: &str = "***";
-/// What people write in the place of a name, or around it. One that is part of another comes after it.
+/// What people write in the place of a name, or around it. One that is part of another comes after
+/// it.
 const NO_NAMES: [&str; 28] = [
     "不愿透露姓名",
     "不便透露",
@@ -45,11 +47,13 @@ const NO_NAMES: [&str; 28] = [
 const TITLES: [&str; 6] = ["先生", "女士", "小姐", "阿姨", "师傅", "老师"];
 /// Behind a bare number, these show that it is no room.
 const UNITS: [&str; 22] = [
-    "元", "块", "万", "平", "㎡", "m", "米", "年", "月", "日", "天", "个", "人", "票", "次", "度", "条", "张", "份", "路", "%",
-    "多",
+    "元", "块", "万", "平", "㎡", "m", "米", "年", "月", "日", "天", "个", "人", "票", "次", "度",
+    "条", "张", "份", "路", "%", "多",
 ];
 /// These only begin like one of [`UNITS`].
-const NO_UNITS: [&str; 12] = ["平时", "平常", "天花", "天天", "天台", "天然", "年年", "日常", "日夜", "多次", "多年", "万一"];
+const NO_UNITS: [&str; 12] = [
+    "平时", "平常", "天花", "天天", "天台", "天然", "年年", "日常", "日夜", "多次", "多年", "万一",
+];
 /// An address has no more pieces.
 const MAX_PIECES: usize = 8;
 /// A shorter contact would be found in unrelated words.
@@ -79,20 +83,31 @@ impl Person {
     /// Adds one name or several. A word such as 业主 is no name.
     pub fn add_name(&mut self, typed: &str) {
         for part in fold(typed).split(['、', ',', ';', '/', '&', '(', ')']) {
-            let words: Vec<&str> = part.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-            let whole = NO_NAMES.iter().fold(name::to_key(part), |rest, word| rest.replace(word, " "));
+            let words: Vec<&str> = part
+                .split(|sign: char| !sign.is_alphanumeric())
+                .filter(|word| !word.is_empty())
+                .collect();
+            let whole =
+                NO_NAMES.iter().fold(name::to_key(part), |rest, word| rest.replace(word, " "));
             let mut names: Vec<String> = whole.split(' ').map(str::to_owned).collect();
-            names.extend(TITLES.iter().filter_map(|title| whole.strip_suffix(title)).map(str::to_owned));
+            names.extend(
+                TITLES.iter().filter_map(|title| whole.strip_suffix(title)).map(str::to_owned),
+            );
             if part.is_ascii() {
                 names.push(words.iter().rev().copied().collect());
             } else {
                 names.extend(list_inner_names(&whole, &words).into_iter().map(str::to_owned));
             }
             // A single character is in many words, and 3栋业主 is no name either.
-            let is_place =
-                |name: &str| pieces::split(name).first().is_some_and(|piece| piece.role.is_some() && piece.kind == Kind::Digits);
+            let is_place = |name: &str| {
+                pieces::split(name)
+                    .first()
+                    .is_some_and(|piece| piece.role.is_some() && piece.kind == Kind::Digits)
+            };
             names.retain(|name| {
-                name.chars().count() > 1 && !is_place(name) && !name.contains(|sign: char| sign.is_ascii_digit() || sign == '*')
+                name.chars().count() > 1
+                    && !is_place(name)
+                    && !name.contains(|sign: char| sign.is_ascii_digit() || sign == '*')
             });
             self.names.extend(names);
         }
@@ -120,8 +135,12 @@ impl Person {
         self.add_numbers(typed);
         let typed = fold(typed);
         self.numbers.push(typed.chars().filter(char::is_ascii_digit).collect());
-        let words = typed.split(|sign: char| !sign.is_ascii_graphic() || ":,;/()".contains(sign)).chain([typed.as_str()]);
-        let is_handle = |key: &String| key.chars().count() >= MIN_HANDLE_LEN && key.contains(char::is_alphabetic);
+        let words = typed
+            .split(|sign: char| !sign.is_ascii_graphic() || ":,;/()".contains(sign))
+            .chain([typed.as_str()]);
+        let is_handle = |key: &String| {
+            key.chars().count() >= MIN_HANDLE_LEN && key.contains(char::is_alphabetic)
+        };
         self.handles.extend(words.map(name::to_key).filter(is_handle));
     }
 
@@ -129,13 +148,21 @@ impl Person {
     fn find_in_folded(&self, text: &str) -> Vec<(Detail, Range<usize>)> {
         let mut found = Vec::new();
         for (detail, keys) in [(Detail::Name, &self.names), (Detail::Contact, &self.handles)] {
-            found.extend(keys.iter().flat_map(|key| find_word(text, key)).map(|span| (detail, span)));
+            found.extend(
+                keys.iter().flat_map(|key| find_word(text, key)).map(|span| (detail, span)),
+            );
         }
         let numbers = find_numbers(text, &self.numbers);
         let mut all = pieces::split(text);
-        let is_in_number = |piece: &Piece| numbers.iter().any(|number| number.span.contains(&piece.span.start));
+        let is_in_number =
+            |piece: &Piece| numbers.iter().any(|number| number.span.contains(&piece.span.start));
         all.retain(|piece| !is_in_number(piece) && !matches!(piece.text.as_str(), "第" | "的"));
-        found.extend(self.flats.iter().flat_map(|flat| find_flat(text, &all, flat)).map(|span| (Detail::Flat, span)));
+        found.extend(
+            self.flats
+                .iter()
+                .flat_map(|flat| find_flat(text, &all, flat))
+                .map(|span| (Detail::Flat, span)),
+        );
         for number in numbers {
             let is_own = self.numbers.iter().any(|own| is_same_number(own, &number.digits));
             found.push((if is_own { Detail::Contact } else { Detail::OtherNumber }, number.span));
@@ -154,10 +181,15 @@ impl Person {
             offsets.push((folded.len(), at));
             folded.push(if is_full_stop { '。' } else { character });
         }
-        let to_original =
-            |at: usize| offsets.get(offsets.partition_point(|(own, _)| *own < at)).map_or(text.len(), |(_, at)| *at);
+        let to_original = |at: usize| {
+            offsets
+                .get(offsets.partition_point(|(own, _)| *own < at))
+                .map_or(text.len(), |(_, at)| *at)
+        };
         let found = self.find_in_folded(&folded).into_iter();
-        let mut found: Vec<_> = found.map(|(detail, span)| (detail, to_original(span.start)..to_original(span.end))).collect();
+        let mut found: Vec<_> = found
+            .map(|(detail, span)| (detail, to_original(span.start)..to_original(span.end)))
+            .collect();
         found.sort_by_key(|(_, span)| span.start);
         found
     }
@@ -178,20 +210,24 @@ impl Person {
     }
 }
 
-/// The names within what was typed as one: both halves of 阿依古丽·买买提, each of `李明 王芳` and `李明和王芳`, and that in `601室杜春生`.
+/// The names within what was typed as one: both halves of 阿依古丽·买买提, each of `李明 王芳` and
+/// `李明和王芳`, and that in `601室杜春生`.
 fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
     let is_long = |word: &str| word.chars().count() > 1;
     let are_all_long = words.iter().all(|word| is_long(word));
     let mut names = words.to_vec();
     names.retain(|word| (are_all_long || word.chars().count() > 2) && whole.contains(*word));
-    if let Some((first, second)) =
-        whole.split_once(['和', '与', '及']).filter(|(first, second)| is_long(first) && is_long(second))
+    if let Some((first, second)) = whole
+        .split_once(['和', '与', '及'])
+        .filter(|(first, second)| is_long(first) && is_long(second))
     {
         names.extend([first, second]);
     }
     if whole.contains(|sign: char| sign.is_ascii_digit()) {
         let beside_numbers = whole.split(|sign: char| sign.is_ascii_digit() || sign == ' ');
-        names.extend(beside_numbers.map(|rest| rest.trim_start_matches(|sign: char| "栋幢座号楼单元门层室房户".contains(sign))));
+        names.extend(beside_numbers.map(|rest| {
+            rest.trim_start_matches(|sign: char| "栋幢座号楼单元门层室房户".contains(sign))
+        }));
     }
     names
 }
@@ -203,14 +239,19 @@ fn find_word(text: &str, key: &str) -> Vec<Range<usize>> {
     let find_at = |start: usize| {
         let (front, mut rest) = text.split_at_checked(start)?;
         for character in key.chars() {
-            rest = rest.strip_prefix(character).or_else(|| rest.trim_start_matches(is_between).strip_prefix(character))?;
+            rest = rest
+                .strip_prefix(character)
+                .or_else(|| rest.trim_start_matches(is_between).strip_prefix(character))?;
         }
         // Li is not in `lift`.
         let is_in_word = (key.starts_with(is_letter) && front.ends_with(is_letter))
             || (key.ends_with(is_letter) && rest.starts_with(is_letter));
         (!is_in_word).then(|| start..text.len().saturating_sub(rest.len()))
     };
-    text.char_indices().filter(|(_, character)| key.starts_with(*character)).filter_map(|(start, _)| find_at(start)).collect()
+    text.char_indices()
+        .filter(|(_, character)| key.starts_with(*character))
+        .filter_map(|(start, _)| find_at(start))
+        .collect()
 }
 
 fn gap<'t>(text: &'t str, left: &Piece, right: &Piece) -> &'t str {
@@ -231,32 +272,48 @@ fn is_linked(text: &str, left: &Piece, right: &Piece) -> bool {
 fn is_within(short: &[Piece], long: &[Piece]) -> bool {
     let mut rest = long.iter();
     let is_same = |one: &Piece, other: &Piece| {
-        one.value() == other.value() && one.role.zip(other.role).is_none_or(|(one, other)| one == other)
+        one.value() == other.value()
+            && one.role.zip(other.role).is_none_or(|(one, other)| one == other)
     };
     short.iter().all(|piece| rest.any(|other| is_same(piece, other)))
 }
 
-/// Whether a number without a mark is a quantity, part of a longer figure, or one of a list of rooms.
-fn is_something_else(text: &str, (before, room, after): (Option<&Piece>, &Piece, Option<&Piece>), is_alone: bool) -> bool {
+/// Whether a number without a mark is a quantity, part of a longer figure, or one of a list of
+/// rooms.
+fn is_something_else(
+    text: &str,
+    (before, room, after): (Option<&Piece>, &Piece, Option<&Piece>),
+    is_alone: bool,
+) -> bool {
     let behind = text.get(room.span.end..).unwrap_or_default().trim_start();
     let is_listed = |left: &Piece, right: &Piece, other: &Piece| {
-        is_room_number(&other.text) && matches!(gap(text, left, right).trim(), "" | "、" | "," | "/" | "-" | "~")
+        is_room_number(&other.text)
+            && matches!(gap(text, left, right).trim(), "" | "、" | "," | "/" | "-" | "~")
     };
     let has_more_digits = after.is_some_and(|next| {
-        next.kind == Kind::Digits && matches!(gap(text, room, next), "." | "-" | "/") && !is_room_number(&next.text)
+        next.kind == Kind::Digits
+            && matches!(gap(text, room, next), "." | "-" | "/")
+            && !is_room_number(&next.text)
     });
-    let has_unit = UNITS.iter().any(|unit| behind.starts_with(unit)) && !NO_UNITS.iter().any(|word| behind.starts_with(word));
+    let has_unit = UNITS.iter().any(|unit| behind.starts_with(unit))
+        && !NO_UNITS.iter().any(|word| behind.starts_with(word));
     // A whole address is followed by any word.
     let is_quantity = (is_alone || room.value().len() < 3) && has_unit;
-    let is_in_list =
-        before.is_some_and(|other| is_listed(other, room, other)) || after.is_some_and(|other| is_listed(room, other, other));
+    let is_in_list = before.is_some_and(|other| is_listed(other, room, other))
+        || after.is_some_and(|other| is_listed(room, other, other));
     has_more_digits || is_quantity || (is_alone && is_in_list)
 }
 
-/// Where the pieces of a text name this flat: by its room, with nothing in front that belongs to another flat.
+/// Where the pieces of a text name this flat: by its room, with nothing in front that belongs to
+/// another flat.
 fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
     // Words behind the last number are remarks: `601室(租户)`.
-    let flat = flat.get(..flat.iter().rposition(|piece| piece.kind != Kind::Word).map_or(0, |last| last.saturating_add(1)));
+    let flat = flat.get(
+        ..flat
+            .iter()
+            .rposition(|piece| piece.kind != Kind::Word)
+            .map_or(0, |last| last.saturating_add(1)),
+    );
     let Some((room, front)) = flat.and_then(<[Piece]>::split_last) else { return Vec::new() };
     if !matches!(room.role, None | Some(Role::Room)) {
         return Vec::new();
@@ -265,13 +322,19 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
         let (last, earlier) = all.get(..=end)?.split_last()?;
         let mut chain = vec![last.clone()];
         for piece in earlier.iter().rev().take(MAX_PIECES) {
-            // Only a building's own name is part of the address, and other words may be glued to it.
-            let own_word = front.iter().find(|own| own.kind == Kind::Word && piece.text.ends_with(&own.text));
-            if (piece.kind == Kind::Word && own_word.is_none()) || !is_linked(text, piece, chain.first()?) {
+            // Only a building's own name is part of the address, and other words may be glued to
+            // it.
+            let own_word =
+                front.iter().find(|own| own.kind == Kind::Word && piece.text.ends_with(&own.text));
+            if (piece.kind == Kind::Word && own_word.is_none())
+                || !is_linked(text, piece, chain.first()?)
+            {
                 break;
             }
-            let to_own =
-                |own: &Piece| Piece { span: piece.span.end.saturating_sub(own.text.len())..piece.span.end, ..own.clone() };
+            let to_own = |own: &Piece| Piece {
+                span: piece.span.end.saturating_sub(own.text.len())..piece.span.end,
+                ..own.clone()
+            };
             chain.insert(0, own_word.map_or_else(|| piece.clone(), to_own));
         }
         loop {
@@ -282,12 +345,16 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
             }
             if is_within(named_front, front) || is_within(front, named_front) {
                 // `1` and `A` name a flat only with all that belongs in front of them.
-                let is_enough = room.value().len() > 2 || (!front.is_empty() && named_front.len() >= front.len().min(2));
+                let is_enough = room.value().len() > 2
+                    || (!front.is_empty() && named_front.len() >= front.len().min(2));
                 let around = (earlier.last(), last, all.get(end.saturating_add(1)));
-                let is_other = last.role.is_none() && is_something_else(text, around, chain.len() == 1);
-                return (is_enough && !is_other).then_some(chain.first()?.span.start..last.span.end);
+                let is_other =
+                    last.role.is_none() && is_something_else(text, around, chain.len() == 1);
+                return (is_enough && !is_other)
+                    .then_some(chain.first()?.span.start..last.span.end);
             }
-            // A number that only happens to stand in front, as the day in `10月18日 3 601`, is no part of it.
+            // A number that only happens to stand in front, as the day in `10月18日 3 601`, is no
+            // part of it.
             let [first, second, ..] = chain.as_slice() else { return None };
             if matches!(first.role, Some(Role::Building | Role::Stair | Role::Part))
                 || (first.role.is_none() && gap(text, first, second) == "-" && chain.len() <= 3)

@@ -1,8 +1,10 @@
-//! Reads and compares names, flats, floors, phone numbers and sums as people write them, and finds them in a text.
+//! Reads and compares names, flats, floors, phone numbers and sums as people write them, and finds
+//! them in a text.
 //!
-//! There are two kinds of functions here. [`width`], [`place`], [`part`], [`phone`] and [`address::full_address`] give the form that
-//! is *stored*: digests are made of it, so a change there changes who is who on a roll. All others only *find* something. Their
-//! folded forms are never stored, and do not decide who counts as the same owner.
+//! There are two kinds of functions here. [`width`], [`place`], [`part`], [`phone`] and
+//! [`address::full_address`] give the form that is *stored*: digests are made of it, so a change
+//! there changes who is who on a roll. All others only *find* something. Their folded forms are
+//! never stored, and do not decide who counts as the same owner.
 
 pub mod address;
 #[cfg(feature = "service")]

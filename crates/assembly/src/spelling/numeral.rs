@@ -6,14 +6,19 @@ const FORMAL: &str = "壹贰叁肆伍陆柒捌玖拾佰";
 
 /// 叁 → 三; any other character as it is.
 pub(super) fn to_common(character: char) -> char {
-    FORMAL.chars().zip(COMMON.chars()).find(|(formal, _)| *formal == character).map_or(character, |(_, common)| common)
+    FORMAL
+        .chars()
+        .zip(COMMON.chars())
+        .find(|(formal, _)| *formal == character)
+        .map_or(character, |(_, common)| common)
 }
 
 pub(super) fn is_common(character: char) -> bool {
     character == '零' || COMMON.contains(character)
 }
 
-/// The common numeral for a numeral of any kind, also for 幺, which is 1 in a number that is read out.
+/// The common numeral for a numeral of any kind, also for 幺, which is 1 in a number that is read
+/// out.
 pub(super) fn read_numeral(character: char) -> Option<char> {
     match character {
         '幺' => Some('一'),

@@ -1,38 +1,66 @@
-//! Reads the part of an estate (期, 区, 组团, 苑). Parts count their buildings anew, so the part belongs to a building's name.
+//! Reads the part of an estate (期, 区, 组团, 苑). Parts count their buildings anew, so the part
+//! belongs to a building's name.
 
 use super::place;
 use super::width::tight;
 
 /// Ends of the names of parts.
-const ENDS: [&str; 18] =
-    ["期", "区", "组团", "地块", "苑", "园", "庭", "阁", "里", "府", "院", "居", "轩", "湾", "城", "新村", "村", "公馆"];
+const ENDS: [&str; 18] = [
+    "期", "区", "组团", "地块", "苑", "园", "庭", "阁", "里", "府", "院", "居", "轩", "湾", "城",
+    "新村", "村", "公馆",
+];
 /// Ends of what stands before a part: the street and the estate.
-const BEFORE: [&str; 14] = ["市", "县", "镇", "路", "街", "大道", "弄", "号", "小区", "社区", "花园", "家园", "新村", "公馆"];
+const BEFORE: [&str; 14] = [
+    "市", "县", "镇", "路", "街", "大道", "弄", "号", "小区", "社区", "花园", "家园", "新村",
+    "公馆",
+];
 
 pub(crate) fn is_part(text: &str) -> bool {
     (2..=12).contains(&text.chars().count()) && ENDS.iter().any(|end| text.ends_with(end))
 }
 
-/// The part that a text ends with, in one form: `湖光路8号湖光小区第2期` → `二期`. Empty if there is none.
+/// The part that a text ends with, in one form: `湖光路8号湖光小区第2期` → `二期`. Empty if there
+/// is none.
 pub(crate) fn at_end(text: &str) -> String {
     let text = tight(text).to_uppercase().replace(['第', '(', ')', '·', '-'], "");
     let rests = BEFORE.iter().filter_map(|end| text.rsplit_once(end)).map(|(_, rest)| rest);
-    let own = rests.chain([text.as_str()]).filter(|rest| is_part(rest) && !ENDS.contains(rest)).min_by_key(|rest| rest.len());
+    let own = rests
+        .chain([text.as_str()])
+        .filter(|rest| is_part(rest) && !ENDS.contains(rest))
+        .min_by_key(|rest| rest.len());
     let piece = |piece: &str| {
         let (front, number) = place::split_number(piece.strip_suffix(['期', '区'])?);
         let word = "零一二三四五六七八九十".chars().nth(number.parse().ok()?)?;
         Some(format!("{front}{word}{}", piece.chars().last()?))
     };
-    own.unwrap_or_default().split_inclusive(['期', '区']).map(|own| piece(own).unwrap_or_else(|| own.to_owned())).collect()
+    own.unwrap_or_default()
+        .split_inclusive(['期', '区'])
+        .map(|own| piece(own).unwrap_or_else(|| own.to_owned()))
+        .collect()
 }
 
 /// The part that a title names. The name of the whole estate is none.
 pub(crate) fn in_title(title: &str) -> String {
-    let front = ["业主", "住户", "住宅", "花名册", "明细", "台账", "清册", "信息", "名册", "名单", "登记", "("]
-        .iter()
-        .fold(title, |front, word| front.split(word).next().unwrap_or(front));
+    let front = [
+        "业主",
+        "住户",
+        "住宅",
+        "花名册",
+        "明细",
+        "台账",
+        "清册",
+        "信息",
+        "名册",
+        "名单",
+        "登记",
+        "(",
+    ]
+    .iter()
+    .fold(title, |front, word| front.split(word).next().unwrap_or(front));
     let part = at_end(front);
-    let is_estate = BEFORE.iter().any(|end| part.ends_with(end)) || part.ends_with("日期") || part.contains(':');
+    let is_estate = BEFORE.iter().any(|end| part.ends_with(end))
+        || part.ends_with("日期")
+        || part.contains(':');
     let is_certain = part.ends_with(['期', '区', '团', '块', '苑']) || part == title;
     if is_certain && !is_estate { part } else { String::new() }
 }
@@ -45,10 +73,13 @@ pub(crate) fn in_column(heading: &str, text: &str) -> String {
     }
     let end = ENDS.iter().chain(&["弄"]).find(|end| heading.contains(**end)).unwrap_or(&"区");
     let is_number = text.is_ascii() || text.chars().count() == 1;
-    Some(at_end(&if is_number { format!("{text}{end}") } else { text.clone() })).filter(|part| !part.is_empty()).unwrap_or(text)
+    Some(at_end(&if is_number { format!("{text}{end}") } else { text.clone() }))
+        .filter(|part| !part.is_empty())
+        .unwrap_or(text)
 }
 
-/// Divides `二期3栋101` into the part and the rest. `None` if no part stands before a building's number.
+/// Divides `二期3栋101` into the part and the rest. `None` if no part stands before a building's
+/// number.
 pub(crate) fn split(text: &str) -> Option<(String, String)> {
     if text.is_ascii() {
         return None;

@@ -16,12 +16,21 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
             continue;
         }
         // Numbers divided by names, dashes or nothing at all.
-        let runs: Vec<&str> = part.split(|character: char| !character.is_ascii_digit()).filter(|run| !run.is_empty()).collect();
+        let runs: Vec<&str> = part
+            .split(|character: char| !character.is_ascii_digit())
+            .filter(|run| !run.is_empty())
+            .collect();
         let several: Vec<&str> = runs.iter().copied().filter(|run| is_phone(run)).collect();
-        let halves = digits.split_at_checked(11).filter(|(first, second)| is_phone(first) && is_phone(second));
+        let halves = digits
+            .split_at_checked(11)
+            .filter(|(first, second)| is_phone(first) && is_phone(second));
         match (several.len(), halves, phone(&digits)) {
-            (2.., ..) if several.len() == runs.len() => found.extend(several.into_iter().map(str::to_owned)),
-            (_, Some((first, second)), _) if runs.len() == 1 => found.extend([first.to_owned(), second.to_owned()]),
+            (2.., ..) if several.len() == runs.len() => {
+                found.extend(several.into_iter().map(str::to_owned));
+            }
+            (_, Some((first, second)), _) if runs.len() == 1 => {
+                found.extend([first.to_owned(), second.to_owned()]);
+            }
             // Somebody hid the middle.
             (_, _, Some(number)) if !part.contains('*') => found.push(number),
             _ => all = false,
@@ -35,7 +44,8 @@ pub(crate) fn is_phone(text: &str) -> bool {
     text.len() == 11 && text.starts_with('1') && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// A number of Hong Kong, Macao or Taiwan with its region's code, as it is dialled from the mainland: `0085291234567`.
+/// A number of Hong Kong, Macao or Taiwan with its region's code, as it is dialled from the
+/// mainland: `0085291234567`.
 pub(super) fn regional(digits: &str) -> Option<String> {
     let digits = digits.strip_prefix("00").unwrap_or(digits);
     [("852", 8), ("853", 8), ("886", 9)].into_iter().find_map(|(region, length)| {
@@ -44,18 +54,24 @@ pub(super) fn regional(digits: &str) -> Option<String> {
     })
 }
 
-/// One mobile number of the mainland, or a number of Hong Kong, Macao or Taiwan with its region's code; digits only.
+/// One mobile number of the mainland, or a number of Hong Kong, Macao or Taiwan with its region's
+/// code; digits only.
 pub fn mobile(typed: &str) -> Option<String> {
     let (numbers, understood) = phones(typed);
-    let [number] = <[String; 1]>::try_from(numbers).ok().filter(|_| understood && !typed.contains(char::is_alphabetic))?;
+    let [number] = <[String; 1]>::try_from(numbers)
+        .ok()
+        .filter(|_| understood && !typed.contains(char::is_alphabetic))?;
     (is_phone(&number) || regional(&number).is_some()).then_some(number)
 }
 
 /// A mobile number, or a fixed line with its area code.
 fn phone(digits: &str) -> Option<String> {
-    let digits =
-        digits.strip_prefix("0086").or_else(|| digits.strip_prefix("86").filter(|rest| is_phone(rest))).unwrap_or(digits);
-    let fixed = (7..=8).contains(&digits.len()) || (digits.starts_with('0') && (10..=12).contains(&digits.len()));
+    let digits = digits
+        .strip_prefix("0086")
+        .or_else(|| digits.strip_prefix("86").filter(|rest| is_phone(rest)))
+        .unwrap_or(digits);
+    let fixed = (7..=8).contains(&digits.len())
+        || (digits.starts_with('0') && (10..=12).contains(&digits.len()));
     (is_phone(digits) || fixed).then(|| digits.to_owned()).or_else(|| regional(digits))
 }
 
@@ -67,9 +83,12 @@ mod tests {
     fn several_numbers_are_several() {
         let read = |text| phones(text);
         let two = vec!["13800000001".to_owned(), "13900000002".to_owned()];
-        for text in
-            ["13800000001/13900000002", "13800000001、13900000002", "13800000001 13900000002", "138-0000-0001；139 0000 0002"]
-        {
+        for text in [
+            "13800000001/13900000002",
+            "13800000001、13900000002",
+            "13800000001 13900000002",
+            "138-0000-0001；139 0000 0002",
+        ] {
             assert_eq!(read(text), (two.clone(), true), "{text}");
         }
         assert_eq!(read("+86 138 0000 0001"), (vec!["13800000001".into()], true));

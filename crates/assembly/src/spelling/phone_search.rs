@@ -1,5 +1,5 @@
-//! Finds phone numbers in a text, with anything or nothing between their digits, and leaves dates, sums and lists of rooms alone.
-//! Numbers of ID cards and bank cards are found too.
+//! Finds phone numbers in a text, with anything or nothing between their digits, and leaves dates,
+//! sums and lists of rooms alone. Numbers of ID cards and bank cards are found too.
 
 use std::ops::Range;
 
@@ -30,7 +30,13 @@ pub(super) struct FoundNumber {
 }
 
 fn read_digit(character: char) -> Option<u32> {
-    let position = |numeral| "零一二三四五六七八九".chars().zip(0..).find(|(known, _)| *known == numeral).map(|(_, value)| value);
+    let position = |numeral| {
+        "零一二三四五六七八九"
+            .chars()
+            .zip(0..)
+            .find(|(known, _)| *known == numeral)
+            .map(|(_, value)| value)
+    };
     character.to_digit(10).or_else(|| position(numeral::read_numeral(character)?))
 }
 
@@ -40,27 +46,39 @@ fn gap<'t>(text: &'t str, left: &Group, right: &Group) -> &'t str {
 
 fn is_date(text: &str, year: &Group, month: &Group, day: &Group) -> bool {
     let is_within = |group: &Group, len: usize, most: u32| {
-        group.digits.len() <= len && group.digits.parse().is_ok_and(|value| (1..=most).contains(&value))
+        group.digits.len() <= len
+            && group.digits.parse().is_ok_and(|value| (1..=most).contains(&value))
     };
     matches!(year.digits.as_bytes(), [b'1', b'9', _, _] | [b'2', b'0', _, _])
         && is_within(month, 2, 12)
         && is_within(day, 2, 31)
-        && matches!((gap(text, year, month), gap(text, month, day)), ("-", "-") | (".", ".") | ("/", "/"))
+        && matches!(
+            (gap(text, year, month), gap(text, month, day)),
+            ("-", "-") | (".", ".") | ("/", "/")
+        )
 }
 
 /// `1,300,000.50`, `89.56`.
 fn is_amount(text: &str) -> bool {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
-    let is_grouped = |(first, rest): (&str, &str)| first.len() <= 3 && rest.split(',').all(|group| group.len() == 3);
+    let is_grouped = |(first, rest): (&str, &str)| {
+        first.len() <= 3 && rest.split(',').all(|group| group.len() == 3)
+    };
     decimals.len() <= 2 && whole.split_once(',').map_or(!decimals.is_empty(), is_grouped)
 }
 
 fn list_groups(text: &str) -> Vec<Group> {
     let (mut groups, mut was_ascii): (Vec<Group>, _) = (Vec::new(), false);
     for (at, character) in text.char_indices() {
-        let Some(digit) = read_digit(character).and_then(|digit| char::from_digit(digit, 10)) else { continue };
+        let Some(digit) = read_digit(character).and_then(|digit| char::from_digit(digit, 10))
+        else {
+            continue;
+        };
         let end = at.saturating_add(character.len_utf8());
-        match groups.last_mut().filter(|last| last.span.end == at && was_ascii == character.is_ascii()) {
+        match groups
+            .last_mut()
+            .filter(|last| last.span.end == at && was_ascii == character.is_ascii())
+        {
             Some(last) => {
                 last.digits.push(digit);
                 last.span.end = end;
@@ -69,7 +87,9 @@ fn list_groups(text: &str) -> Vec<Group> {
         }
         was_ascii = character.is_ascii();
     }
-    let dates = groups.windows(3).filter(|run| matches!(run, [year, month, day] if is_date(text, year, month, day)));
+    let dates = groups
+        .windows(3)
+        .filter(|run| matches!(run, [year, month, day] if is_date(text, year, month, day)));
     let amounts = groups.chunk_by(|left, right| matches!(gap(text, left, right), "." | ","));
     let amounts = amounts.filter(|run| text.get(span_of(run)).is_some_and(is_amount));
     let figures: Vec<Range<usize>> = dates.chain(amounts).map(span_of).collect();
@@ -80,19 +100,24 @@ fn list_groups(text: &str) -> Vec<Group> {
 }
 
 fn span_of(groups: &[Group]) -> Range<usize> {
-    groups.first().map_or(0, |first| first.span.start)..groups.last().map_or(0, |last| last.span.end)
+    groups.first().map_or(0, |first| first.span.start)
+        ..groups.last().map_or(0, |last| last.span.end)
 }
 
 /// `501`, `0501`, `1302`. The first group of a mobile number, 130 to 199, is none.
 pub(super) fn is_room_number(digits: &str) -> bool {
-    let is_usual = |number: u32| (1..=60).contains(&number.div_euclid(100)) && (1..=20).contains(&number.rem_euclid(100));
+    let is_usual = |number: u32| {
+        (1..=60).contains(&number.div_euclid(100)) && (1..=20).contains(&number.rem_euclid(100))
+    };
     (3..=4).contains(&digits.len()) && digits.parse().is_ok_and(is_usual)
 }
 
 /// Whether several groups are likelier rooms, floors or sums than one number.
 fn is_list(groups: &[Group], behind: &str) -> bool {
-    let values: Option<Vec<u64>> =
-        groups.iter().map(|group| group.digits.parse().ok().filter(|_| !group.digits.starts_with('0'))).collect();
+    let values: Option<Vec<u64>> = groups
+        .iter()
+        .map(|group| group.digits.parse().ok().filter(|_| !group.digits.starts_with('0')))
+        .collect();
     let is_series = values.is_some_and(|values| {
         values.iter().all(|value| value.is_multiple_of(100))
             || (values.len() > 3 && values.is_sorted_by(|lower, higher| lower < higher))
@@ -106,10 +131,15 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
     if groups.len() == 1 && digits.len() >= MOBILE_DIGITS {
         return true;
     }
-    let has_code = groups.first().is_some_and(|first| ["86", "086", "0086"].iter().any(|code| first.digits.starts_with(code)));
-    let national = if has_code { digits.trim_start_matches('0').trim_start_matches("86") } else { digits };
+    let has_code = groups.first().is_some_and(|first| {
+        ["86", "086", "0086"].iter().any(|code| first.digits.starts_with(code))
+    });
+    let national =
+        if has_code { digits.trim_start_matches('0').trim_start_matches("86") } else { digits };
     let lens: Vec<usize> = groups.iter().map(|group| group.digits.len()).collect();
-    if takes_sms(national) && matches!(lens.as_slice(), [.., 3, 4, 4] | [.., 3, 8] | [.., 7, 4] | [_, 11]) {
+    if takes_sms(national)
+        && matches!(lens.as_slice(), [.., 3, 4, 4] | [.., 3, 8] | [.., 7, 4] | [_, 11])
+    {
         return true;
     }
     // Only now, because `601，199 0001 0002` begins like a figure with thousands.
@@ -120,11 +150,18 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
         [b'1', b'0', ..] | [b'2', ..] => 2,
         _ => 3,
     };
-    let local_len = national.strip_prefix('0').or(has_code.then_some(national)).and_then(|rest| rest.len().checked_sub(area_len));
-    let is_divided_at_area = has_code || lens.len() == 1 || lens.first().is_some_and(|len| len.saturating_sub(1) == area_len);
-    let is_fixed = matches!(local_len, Some(7 | 8)) && is_divided_at_area && !national.starts_with("00");
+    let local_len = national
+        .strip_prefix('0')
+        .or(has_code.then_some(national))
+        .and_then(|rest| rest.len().checked_sub(area_len));
+    let is_divided_at_area = has_code
+        || lens.len() == 1
+        || lens.first().is_some_and(|len| len.saturating_sub(1) == area_len);
+    let is_fixed =
+        matches!(local_len, Some(7 | 8)) && is_divided_at_area && !national.starts_with("00");
     let has_cue = || {
-        let near: String = front.chars().rev().take(6).collect::<Vec<_>>().into_iter().rev().collect();
+        let near: String =
+            front.chars().rev().take(6).collect::<Vec<_>>().into_iter().rev().collect();
         CUES.iter().any(|cue| near.contains(cue))
     };
     let is_local = matches!(lens.as_slice(), [7 | 8] | [3 | 4, 4])
@@ -134,8 +171,10 @@ fn is_number(groups: &[Group], digits: &str, (front, behind): (&str, &str)) -> b
     let is_regional = phone::regional(digits).is_some() && matches!(lens.as_slice(), [3 | 5, ..]);
     let is_id = matches!(lens.as_slice(), [6, 8, 3 | 4] | [6, 4, 4, 3 | 4] | [6, 4, 2, 2, 3 | 4])
         && matches!(digits.get(6..8), Some("19" | "20"));
-    let is_card = matches!(lens.as_slice(), [4, 4, 4, 4] | [4, 4, 4, 4, 3]) && digits.starts_with("62");
-    (takes_sms(national) || is_fixed || is_local || is_regional || is_id || is_card) && !is_list(groups, behind)
+    let is_card =
+        matches!(lens.as_slice(), [4, 4, 4, 4] | [4, 4, 4, 4, 3]) && digits.starts_with("62");
+    (takes_sms(national) || is_fixed || is_local || is_regional || is_id || is_card)
+        && !is_list(groups, behind)
 }
 
 /// Whether two numbers are one, with or without the codes of country and area.
@@ -156,22 +195,29 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
         let span = span_of(taken);
         let front = text.get(..span.start)?;
         let behind = text.get(span.end..)?;
-        let is_known = digits.len() >= LOCAL_DIGITS && known.iter().any(|number| number.ends_with(&digits));
+        let is_known =
+            digits.len() >= LOCAL_DIGITS && known.iter().any(|number| number.ends_with(&digits));
         if is_known || is_number(taken, &digits, (front, behind)) {
-            let has_open_bracket = text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
-            let start = front.trim_end_matches(|sign| sign == '+' || (sign == '(' && has_open_bracket)).len();
-            let end = span.end.saturating_add(usize::from(digits.len() == 17 && behind.starts_with('x')));
+            let has_open_bracket =
+                text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
+            let start = front
+                .trim_end_matches(|sign| sign == '+' || (sign == '(' && has_open_bracket))
+                .len();
+            let end =
+                span.end.saturating_add(usize::from(digits.len() == 17 && behind.starts_with('x')));
             longest = Some((count, FoundNumber { digits: digits.clone(), span: start..end }));
         }
     }
     longest
 }
 
-/// The numbers in a folded text. The `known` ones are found even where they look like something else.
+/// The numbers in a folded text. The `known` ones are found even where they look like something
+/// else.
 pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
     let is_linked = |left: &Group, right: &Group| {
         let signs = gap(text, left, right).replace(' ', "");
-        signs.chars().count() <= 3 && !signs.contains(|sign: char| sign.is_alphanumeric() || sign == ':' || sign == '%')
+        signs.chars().count() <= 3
+            && !signs.contains(|sign: char| sign.is_alphanumeric() || sign == ':' || sign == '%')
     };
     let groups = list_groups(text);
     let mut found = Vec::new();
@@ -187,6 +233,8 @@ pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
 
 /// The first number in a text that can get an SMS, digits only.
 pub fn find_mobile(text: &str) -> Option<String> {
-    let to_mobile = |number: FoundNumber| phone::phones(&number.digits).0.into_iter().find(|number| takes_sms(number));
+    let to_mobile = |number: FoundNumber| {
+        phone::phones(&number.digits).0.into_iter().find(|number| takes_sms(number))
+    };
     find_numbers(&fold(text), &[]).into_iter().find_map(to_mobile)
 }

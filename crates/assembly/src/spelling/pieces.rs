@@ -21,8 +21,14 @@ pub(super) enum Role {
 /// One that begins another comes after it.
 const MARKS: [(Role, &[&str]); 5] = [
     (Role::Part, &["期", "区"]),
-    (Role::Building, &["#号楼", "号楼", "号栋", "号幢", "号座", "#楼", "#栋", "#幢", "楼栋", "栋", "幢", "座"]),
-    (Role::Stair, &["号单元", "#单元", "单元门", "单元", "号门", "号梯", "门洞", "门栋", "门", "梯"]),
+    (
+        Role::Building,
+        &["#号楼", "号楼", "号栋", "号幢", "号座", "#楼", "#栋", "#幢", "楼栋", "栋", "幢", "座"],
+    ),
+    (
+        Role::Stair,
+        &["号单元", "#单元", "单元门", "单元", "号门", "号梯", "门洞", "门栋", "门", "梯"],
+    ),
     (Role::Floor, &["层", "楼"]),
     (Role::Room, &["号房", "号室", "房间", "室", "号", "房", "户"]),
 ];
@@ -40,7 +46,8 @@ pub(super) enum Kind {
 
 #[derive(Debug, Clone)]
 pub(super) struct Piece {
-    /// Chinese numbers are in digits. Only a part of the estate keeps its mark, because 2期 and 2栋 can both come first.
+    /// Chinese numbers are in digits. Only a part of the estate keeps its mark, because 2期 and 2栋
+    /// can both come first.
     pub(super) text: String,
     pub(super) kind: Kind,
     pub(super) role: Option<Role>,
@@ -61,10 +68,14 @@ impl Piece {
 fn strip_mark(text: &str) -> Option<(Role, &str)> {
     let text = text.trim_start_matches([' ', ')', ']', '】']);
     // `15F03`. In `15F` the letter may be a door.
-    if let Some(door) = text.strip_prefix('f').filter(|door| door.starts_with(|first: char| first.is_ascii_digit())) {
+    if let Some(door) =
+        text.strip_prefix('f').filter(|door| door.starts_with(|first: char| first.is_ascii_digit()))
+    {
         return Some((Role::Floor, door));
     }
-    MARKS.iter().find_map(|(role, marks)| Some((*role, marks.iter().find_map(|mark| text.strip_prefix(mark))?)))
+    MARKS.iter().find_map(|(role, marks)| {
+        Some((*role, marks.iter().find_map(|mark| text.strip_prefix(mark))?))
+    })
 }
 
 fn is_numeral(character: char) -> bool {
@@ -77,9 +88,13 @@ fn take_piece(text: &str) -> Option<(Kind, &str)> {
     let behind = text.strip_prefix(first)?;
     Some(match first {
         '0'..='9' => (Kind::Digits, text.trim_start_matches(|next: char| next.is_ascii_digit())),
-        'a'..='z' => (Kind::Letters, text.trim_start_matches(|next: char| next.is_ascii_lowercase())),
+        'a'..='z' => {
+            (Kind::Letters, text.trim_start_matches(|next: char| next.is_ascii_lowercase()))
+        }
         _ if is_numeral(first) => (Kind::Digits, text.trim_start_matches(is_numeral)),
-        _ if STEMS.contains(first) && (strip_mark(behind).is_some() || !behind.starts_with(is_in_word)) => {
+        _ if STEMS.contains(first)
+            && (strip_mark(behind).is_some() || !behind.starts_with(is_in_word)) =>
+        {
             (Kind::Letters, behind)
         }
         _ => (Kind::Word, behind.trim_start_matches(is_in_word)),
@@ -103,17 +118,30 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
         if let Some((Role::Part, end)) = mark {
             text.extend(behind.strip_suffix(end).and_then(|mark| mark.chars().next_back()));
         }
-        let continues = |last: &Piece| last.role.is_none() && last.kind != Kind::Word && last.kind != kind;
-        let is_joined = start.len() == rest.len() && kind != Kind::Word && pieces.last().is_some_and(continues);
+        let continues =
+            |last: &Piece| last.role.is_none() && last.kind != Kind::Word && last.kind != kind;
+        let is_joined =
+            start.len() == rest.len() && kind != Kind::Word && pieces.last().is_some_and(continues);
         rest = mark.map_or(behind, |(_, end)| end);
-        pieces.push(Piece { text, kind, role: mark.map(|(role, _)| role), is_joined, span: offset(start)..offset(rest) });
+        pieces.push(Piece {
+            text,
+            kind,
+            role: mark.map(|(role, _)| role),
+            is_joined,
+            span: offset(start)..offset(rest),
+        });
     }
 }
 
-/// The pieces of one address: without fillers, with the floor as part of the room, and with the roles that their order implies.
+/// The pieces of one address: without fillers, with the floor as part of the room, and with the
+/// roles that their order implies.
 pub(super) fn tidy(mut pieces: Vec<Piece>) -> Vec<Piece> {
-    pieces.retain(|piece| piece.is_joined || !(piece.value().is_empty() || FILLERS.contains(&piece.value())));
-    let is_plain = |piece: &Piece| piece.kind != Kind::Word && piece.role != Some(Role::Part) && !piece.is_joined;
+    pieces.retain(|piece| {
+        piece.is_joined || !(piece.value().is_empty() || FILLERS.contains(&piece.value()))
+    });
+    let is_plain = |piece: &Piece| {
+        piece.kind != Kind::Word && piece.role != Some(Role::Part) && !piece.is_joined
+    };
     if let [.., building, stair, floor, room] = pieces.as_mut_slice()
         && [&*building, &*stair, &*floor, &*room].into_iter().all(is_plain)
         && (room.text.len() <= 2 || repeats_floor(room, floor))
@@ -142,7 +170,9 @@ fn repeats_floor(room: &Piece, floor: &Piece) -> bool {
 /// `5楼501` and `5楼1号` → `501`. In `3楼2单元501` it is the building.
 fn merge_floor(pieces: &mut Vec<Piece>) {
     let Some((room, front)) = pieces.split_last_mut() else { return };
-    let Some(position) = front.iter().rposition(|piece| piece.role == Some(Role::Floor)) else { return };
+    let Some(position) = front.iter().rposition(|piece| piece.role == Some(Role::Floor)) else {
+        return;
+    };
     let is_before_room = position.saturating_add(1) == front.len();
     let Some(floor) = front.get_mut(position) else { return };
     if is_before_room && room.kind == Kind::Digits && room.value().len() <= 2 {
@@ -163,7 +193,11 @@ fn merge_floor(pieces: &mut Vec<Piece>) {
 /// Like [`split`], without the street and the estate's name in front.
 fn split_without_estate(text: &str) -> Vec<Piece> {
     let text = fold(text);
-    let rests = place::ESTATE.iter().filter(|end| **end != "苑").filter_map(|end| text.rsplit_once(end)).map(|(_, rest)| rest);
+    let rests = place::ESTATE
+        .iter()
+        .filter(|end| **end != "苑")
+        .filter_map(|end| text.rsplit_once(end))
+        .map(|(_, rest)| rest);
     split(rests.min_by_key(|rest| rest.len()).unwrap_or(&text))
 }
 
@@ -174,20 +208,32 @@ pub(super) fn read(text: &str) -> Vec<Piece> {
 
 /// The pieces of an address, however it is spread over the three fields.
 pub(super) fn read_address(UnitAddress { building, stair, room }: &UnitAddress) -> Vec<Piece> {
-    let [mut building, mut stair, room] = [building, stair, room].map(|text| split_without_estate(text));
+    let [mut building, mut stair, room] =
+        [building, stair, room].map(|text| split_without_estate(text));
     if let [only] = building.as_mut_slice()
         && only.role == Some(Role::Floor)
     {
         only.role = Some(Role::Building);
     }
     // People fill in each field, and then write the whole address as the room.
-    let repeats = |field: &[Piece]| matches!((field, room.first()), ([only], Some(first)) if only.value() == first.value());
+    let repeats = |field: &[Piece]| {
+        matches!(
+            (field, room.first()),
+            ([only], Some(first)) if only.value() == first.value()
+        )
+    };
     let names = |role| room.len() > 1 && room.first().is_some_and(|first| first.role == Some(role));
-    if repeats(&building) && (room.iter().filter(|piece| !piece.is_joined).count() > 2 || names(Role::Building)) {
+    if repeats(&building)
+        && (room.iter().filter(|piece| !piece.is_joined).count() > 2 || names(Role::Building))
+    {
         building.clear();
         stair.clear();
     } else if repeats(&stair)
-        && (names(Role::Stair) || matches!(room.as_slice(), [first, last] if first.role.is_none() && last.text.len() > 2))
+        && (names(Role::Stair)
+            || matches!(
+                room.as_slice(),
+                [first, last] if first.role.is_none() && last.text.len() > 2
+            ))
     {
         stair.clear();
     }
@@ -215,11 +261,15 @@ pub(super) fn write(pieces: &[Piece]) -> String {
     text.to_uppercase()
 }
 
-/// Whether a blank stands between two numbers, as in `1 101`. Without the blank that would be another room. `5 0 1` is one number.
+/// Whether a blank stands between two numbers, as in `1 101`. Without the blank that would be
+/// another room. `5 0 1` is one number.
 pub(super) fn is_divided_by_blank(text: &str) -> bool {
     let text = fold(text);
     let is_digit = |character: char| character.is_ascii_digit() || is_numeral(character);
     let words = text.trim_end().trim_end_matches(['室', '号', '房']).split_whitespace();
     words.clone().any(|word| word.chars().count() > 1)
-        && words.clone().zip(words.skip(1)).any(|(left, right)| left.ends_with(is_digit) && right.starts_with(is_digit))
+        && words
+            .clone()
+            .zip(words.skip(1))
+            .any(|(left, right)| left.ends_with(is_digit) && right.starts_with(is_digit))
 }

@@ -1,4 +1,5 @@
-//! Reads building, stair and room 楼栋, 单元, 房号 and brings them into one form: `3号楼`, `3#` and `三栋` are the same building.
+//! Reads building, stair and room 楼栋, 单元, 房号 and brings them into one form: `3号楼`, `3#` and
+//! `三栋` are the same building.
 
 use super::date;
 use super::numeral::{self, arabic};
@@ -28,11 +29,13 @@ const BUILDING: [&str; 20] = [
     "#",
 ];
 /// The same for a stair.
-const STAIR: [&str; 10] = ["号单元", "#单元", "单元门", "单元", "号门", "门栋", "门", "梯", "单", "#"];
+const STAIR: [&str; 10] =
+    ["号单元", "#单元", "单元门", "单元", "号门", "门栋", "门", "梯", "单", "#"];
 /// The same for a room.
 const ROOM: [&str; 5] = ["号房", "室", "号", "房", "户"];
 
-/// Ends of names of estates: what stands behind one is the building. Not 期 or 区, which tell buildings of one number apart.
+/// Ends of names of estates: what stands behind one is the building. Not 期 or 区, which tell
+/// buildings of one number apart.
 pub(super) const ESTATE: [&str; 7] = ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
 
 /// The room of a unit that is a whole building.
@@ -43,12 +46,16 @@ const SHOP: [&str; 6] = ["门市", "商铺", "店铺", "店面", "底商", "网�
 
 /// Whether a text names a house that is one unit.
 pub(crate) fn is_villa(text: &str) -> bool {
-    !text.is_ascii() && ["墅", "独栋", "联排", "双拼", "合院"].iter().any(|word| text.contains(word))
+    !text.is_ascii()
+        && ["墅", "独栋", "联排", "双拼", "合院"].iter().any(|word| text.contains(word))
 }
 
 /// A sign or word that says: as in the line above.
 pub(crate) fn is_ditto(text: &str) -> bool {
-    matches!(tight(text).as_str(), "〃" | "″" | "\"" | "”" | "“" | "''" | "々" | "仝" | "同上" | "同前")
+    matches!(
+        tight(text).as_str(),
+        "〃" | "″" | "\"" | "”" | "“" | "''" | "々" | "仝" | "同上" | "同前"
+    )
 }
 
 /// Most cells are a number that needs no further look.
@@ -65,7 +72,11 @@ pub(crate) fn building(text: &str) -> String {
     if is_ditto(&text) {
         return String::new();
     }
-    let own = ESTATE.iter().filter_map(|end| text.rsplit_once(end)).map(|(_, rest)| rest).min_by_key(|rest| rest.len());
+    let own = ESTATE
+        .iter()
+        .filter_map(|end| text.rsplit_once(end))
+        .map(|(_, rest)| rest)
+        .min_by_key(|rest| rest.len());
     // `湖光小区3栋`, but not an estate that is called 3苑.
     match own.map(|own| (own, normal(own, &BUILDING))) {
         Some((own, number)) if own != number && is_number(&number) => number,
@@ -76,11 +87,13 @@ pub(crate) fn building(text: &str) -> String {
 /// Building and stair written into one cell: `3栋2单元`.
 pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
     let text = tight(text).to_uppercase();
-    let (front, rest) = ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
+    let (front, rest) =
+        ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
     let building_text = format!("{front}栋");
     let stair_text = rest.trim_start_matches(['楼', '-']);
     let [building, stair] = [building(&building_text), stair(stair_text)];
-    (stair_text.ends_with("单元") && is_number(&building) && is_number(&stair)).then_some([building, stair])
+    (stair_text.ends_with("单元") && is_number(&building) && is_number(&stair))
+        .then_some([building, stair])
 }
 
 /// Stair and room written into one cell: `2单元501`.
@@ -97,7 +110,9 @@ pub(crate) fn stair(text: &str) -> String {
         return text.to_owned();
     }
     match normal(text, &STAIR) {
-        text if matches!(text.as_str(), "无" | "-" | "/" | "0") || is_ditto(&text) => String::new(),
+        text if matches!(text.as_str(), "无" | "-" | "/" | "0") || is_ditto(&text) => {
+            String::new()
+        }
         text => text,
     }
 }
@@ -113,12 +128,16 @@ pub(crate) fn room(text: &str) -> String {
         bare.ends_with(|last: char| last.is_ascii_alphanumeric()).then_some(bare)
     });
     let bare = bare.unwrap_or(&text);
-    if is_ditto(&text) || bare.chars().all(|character| "-/.无".contains(character)) || date::month_and_day(bare).is_some() {
+    if is_ditto(&text)
+        || bare.chars().all(|character| "-/.无".contains(character))
+        || date::month_and_day(bare).is_some()
+    {
         return String::new();
     }
     // `101.0` was a number in a program that wrote it out; `三〇一` is one in words.
     let bare = whole(bare).unwrap_or(bare);
-    let words = bare.chars().count() >= 3 && bare.chars().all(|character| "零一二三四五六七八九".contains(character));
+    let words = bare.chars().count() >= 3
+        && bare.chars().all(|character| "零一二三四五六七八九".contains(character));
     arabic(bare).filter(|_| words).unwrap_or_else(|| bare.to_owned())
 }
 
@@ -133,9 +152,12 @@ pub(crate) fn split_number(text: &str) -> (&str, &str) {
     (front, text.strip_prefix(front).unwrap_or_default())
 }
 
-/// The building that a title names, with the text before and behind it: `3号楼`, `楼栋:3`. `3楼` is a floor.
+/// The building that a title names, with the text before and behind it: `3号楼`, `楼栋:3`. `3楼` is
+/// a floor.
 pub(crate) fn building_in(text: &str) -> Option<(&str, String, &str)> {
-    let marks = ["号楼", "号栋", "号幢", "#", "栋", "幢", "座"].into_iter().flat_map(|mark| text.match_indices(mark));
+    let marks = ["号楼", "号栋", "号幢", "#", "栋", "幢", "座"]
+        .into_iter()
+        .flat_map(|mark| text.match_indices(mark));
     let marked = marks.filter_map(|(at, mark)| {
         let (front, number) = split_number(text.get(..at)?);
         Some((front, number, text.get(at..)?.strip_prefix(mark)?.trim_start_matches('楼')))
@@ -178,7 +200,10 @@ fn whole(text: &str) -> Option<&str> {
 fn normal(text: &str, suffixes: &[&str]) -> String {
     let text = common(&tight(text).to_uppercase());
     let before = |rest: &&str| rest.starts_with(|first: char| first.is_ascii_digit());
-    let numbered = ["NO.", "NO", "#", "№", "单元"].iter().filter_map(|prefix| text.strip_prefix(prefix)).find(before);
+    let numbered = ["NO.", "NO", "#", "№", "单元"]
+        .iter()
+        .filter_map(|prefix| text.strip_prefix(prefix))
+        .find(before);
     let text = numbered.or(text.strip_prefix('第')).unwrap_or(&text);
     let text = whole(text).unwrap_or(text);
     let lower = text.to_lowercase();
@@ -190,7 +215,9 @@ fn normal(text: &str, suffixes: &[&str]) -> String {
     let bare = bare.unwrap_or(text);
     let digits = arabic(bare).unwrap_or_else(|| bare.to_owned());
     match digits.trim_start_matches('0') {
-        trimmed if !trimmed.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()) => trimmed.to_owned(),
+        trimmed if !trimmed.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()) => {
+            trimmed.to_owned()
+        }
         _ => digits,
     }
 }
@@ -207,11 +234,13 @@ fn common(text: &str) -> String {
 /// Digits, letters and what divides them, or a Chinese number, or one of the ten stems.
 fn is_number(text: &str) -> bool {
     let latin = text.chars().all(|character| character.is_ascii_alphanumeric() || character == '-');
-    let stem = text.chars().count() == 1 && text.chars().all(|character| "甲乙丙丁戊己庚辛壬癸东南西北".contains(character));
+    let stem = text.chars().count() == 1
+        && text.chars().all(|character| "甲乙丙丁戊己庚辛壬癸东南西北".contains(character));
     !text.is_empty() && (latin || stem || arabic(text).is_some())
 }
 
-/// An address in one cell: `3号楼2单元501室`, `3-2-501`, `湖光小区3栋501`. `None` if its parts are not certain.
+/// An address in one cell: `3号楼2单元501室`, `3-2-501`, `湖光小区3栋501`. `None` if its parts are
+/// not certain.
 pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     if is_plain_number(text) {
         return None;
@@ -219,34 +248,49 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     let text = tight(text).to_uppercase();
     let dashed: Vec<&str> = text.split(['-', '_', '/']).collect();
     match dashed.as_slice() {
-        [building_text, stair_text, room_text] if dashed.iter().all(|part| is_number(&building(part))) => {
+        [building_text, stair_text, room_text]
+            if dashed.iter().all(|part| is_number(&building(part))) =>
+        {
             return Some([building(building_text), stair(stair_text), room(room_text)]);
         }
-        [building_text, room_text] if !text.contains('/') && dashed.iter().all(|part| is_number(&building(part))) => {
+        [building_text, room_text]
+            if !text.contains('/') && dashed.iter().all(|part| is_number(&building(part))) =>
+        {
             return Some([building(building_text), String::new(), room(room_text)]);
         }
         _ => {}
     }
-    let (front, rest) = ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
+    let (front, rest) =
+        ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
     let rest = rest.trim_start_matches(['楼', '-']);
     // Only the number before the mark: the name of the estate may stand in front of it.
     let number = Some(split_number(front).1).filter(|number| !number.is_empty())?;
-    let (stair_text, room_text) = ["单元", "门", "-"].iter().find_map(|mark| rest.split_once(mark)).unwrap_or(("", rest));
+    let (stair_text, room_text) =
+        ["单元", "门", "-"].iter().find_map(|mark| rest.split_once(mark)).unwrap_or(("", rest));
     // In `5楼506` the floor says nothing that the room does not say; in `5楼6号` it does.
     let floor = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let behind = ['楼', '层'].into_iter().find_map(|mark| room_text.split_once(mark)).filter(|(number, _)| floor(number));
+    let behind = ['楼', '层']
+        .into_iter()
+        .find_map(|mark| room_text.split_once(mark))
+        .filter(|(number, _)| floor(number));
     let room_text = room(behind.map_or(room_text, |(_, room)| room).trim_start_matches('-'));
-    let certain = !room_text.is_empty() && room_text.chars().all(|character| character.is_ascii_alphanumeric());
-    let room_text =
-        behind.filter(|_| is_door_number(&room_text)).map(|(floor, _)| room_on_floor(floor, &room_text)).unwrap_or(room_text);
+    let certain = !room_text.is_empty()
+        && room_text.chars().all(|character| character.is_ascii_alphanumeric());
+    let room_text = behind
+        .filter(|_| is_door_number(&room_text))
+        .map(|(floor, _)| room_on_floor(floor, &room_text))
+        .unwrap_or(room_text);
     // Beijing names the floor before the stair: `5层2单元501`.
     let stair_text = stair_text
         .split_once('层')
         .filter(|(number, _)| floor(number) && room_text.starts_with(number))
         .map_or(stair_text, |(_, stair)| stair);
     // `东1栋` and `西1栋` are two buildings.
-    let name =
-        if matches!(split_number(front).0, "东" | "南" | "西" | "北") { format!("{front}栋") } else { building(number) };
+    let name = if matches!(split_number(front).0, "东" | "南" | "西" | "北") {
+        format!("{front}栋")
+    } else {
+        building(number)
+    };
     if certain {
         return Some([name, stair(stair_text), room_text]);
     }
@@ -256,21 +300,28 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
 
 /// `门市1`, `1号商铺`.
 fn is_shop(text: &str) -> bool {
-    let mut numbers = SHOP.iter().filter_map(|word| text.strip_prefix(word).or_else(|| text.strip_suffix(word)));
+    let mut numbers =
+        SHOP.iter().filter_map(|word| text.strip_prefix(word).or_else(|| text.strip_suffix(word)));
     numbers.any(|number| is_number(number.trim_end_matches(['号', '室'])))
 }
 
 /// Building, stair, floor and room, where the room repeats the floor: `1-1-2-201`.
 pub(crate) fn address_with_floor(text: &str) -> Option<[String; 3]> {
-    let [building_text, stair_text, floor, room_text] = <[&str; 4]>::try_from(text.split('-').collect::<Vec<_>>()).ok()?;
+    let [building_text, stair_text, floor, room_text] =
+        <[&str; 4]>::try_from(text.split('-').collect::<Vec<_>>()).ok()?;
     let door = room_text.trim_start_matches('0').strip_prefix(floor.trim_start_matches('0'))?;
-    let is_certain = door.len() == 2 && [building_text, stair_text, floor, room_text].into_iter().all(is_number);
+    let is_certain =
+        door.len() == 2 && [building_text, stair_text, floor, room_text].into_iter().all(is_number);
     is_certain.then(|| [building(building_text), stair(stair_text), room(room_text)])
 }
 
 /// A parking space with its level: `负一层` and `25` → `B125`, `A025` → `B1-A025`.
 pub(crate) fn room_on_level(level: &str, room: &str) -> String {
-    if is_door_number(room) { room_on_floor(level, room) } else { room_on_floor(level, &format!("-{room}")) }
+    if is_door_number(room) {
+        room_on_floor(level, room)
+    } else {
+        room_on_floor(level, &format!("-{room}"))
+    }
 }
 
 /// Whether a floor is below the ground.
@@ -285,8 +336,21 @@ mod tests {
 
     #[test]
     fn one_building_however_written() {
-        for text in ["3", "3号楼", "3#", "三栋", "3栋", "３＃", "3幢", "第3栋", "三号楼", "03", "3#楼", "3 号楼", "3座"]
-        {
+        for text in [
+            "3",
+            "3号楼",
+            "3#",
+            "三栋",
+            "3栋",
+            "３＃",
+            "3幢",
+            "第3栋",
+            "三号楼",
+            "03",
+            "3#楼",
+            "3 号楼",
+            "3座",
+        ] {
             assert_eq!(building(text), "3", "{text}");
         }
         for (text, name) in [
@@ -311,9 +375,15 @@ mod tests {
             assert_eq!(stair(text), "2", "{text}");
         }
         assert_eq!(stair("/"), "");
-        for (text, name) in
-            [("３０２", "302"), ("302室", "302"), ("0101", "0101"), ("b001", "B001"), ("1号", "1"), ("-", ""), ("车库", "车库")]
-        {
+        for (text, name) in [
+            ("３０２", "302"),
+            ("302室", "302"),
+            ("0101", "0101"),
+            ("b001", "B001"),
+            ("1号", "1"),
+            ("-", ""),
+            ("车库", "车库"),
+        ] {
             assert_eq!(room(text), name, "{text}");
         }
     }

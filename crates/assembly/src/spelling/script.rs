@@ -1,9 +1,11 @@
-//! Gives the traditional, simplified and regional forms of a Chinese character one form, by the tables of OpenCC.
+//! Gives the traditional, simplified and regional forms of a Chinese character one form, by the
+//! tables of OpenCC.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-/// Each line has a character, a tab, and its other forms. The traditional table comes first, so that simplified forms win.
+/// Each line has a character, a tab, and its other forms. The traditional table comes first, so
+/// that simplified forms win.
 const TABLES: [&str; 4] = [
     include_str!("opencc/TSCharacters.txt"),
     include_str!("opencc/TWVariants.txt"),
@@ -11,13 +13,20 @@ const TABLES: [&str; 4] = [
     include_str!("opencc/CJK_Compatibility_Ideographs.txt"),
 ];
 
-/// Leads from a form towards the one that stands for it. No chain returns to its start, because only ends of chains are linked.
+/// Leads from a form towards the one that stands for it. No chain returns to its start, because
+/// only ends of chains are linked.
 static LINKS: LazyLock<HashMap<char, char>> = LazyLock::new(|| {
     let mut links = HashMap::new();
-    for line in TABLES.iter().flat_map(|table| table.lines()).filter(|line| !line.starts_with('#')) {
-        let forms: Vec<char> = line.chars().filter(|character| !character.is_whitespace()).collect();
+    for line in TABLES.iter().flat_map(|table| table.lines()).filter(|line| !line.starts_with('#'))
+    {
+        let forms: Vec<char> =
+            line.chars().filter(|character| !character.is_whitespace()).collect();
         let Some(&first) = forms.first() else { continue };
-        let preferred = if links.contains_key(&first) { Some(&first) } else { forms.iter().find(|form| **form != first) };
+        let preferred = if links.contains_key(&first) {
+            Some(&first)
+        } else {
+            forms.iter().find(|form| **form != first)
+        };
         let target = follow_links(&links, *preferred.unwrap_or(&first));
         for form in forms {
             let end = follow_links(&links, form);
@@ -36,7 +45,8 @@ fn follow_links(links: &HashMap<char, char>, mut character: char) -> char {
     character
 }
 
-/// 陳 → 陈. Forms that share a simplified one become equal too (鍾, 鐘, 锺), so the result is for comparing, not for showing.
+/// 陳 → 陈. Forms that share a simplified one become equal too (鍾, 鐘, 锺), so the result is for
+/// comparing, not for showing.
 pub(super) fn simplify(character: char) -> char {
     if character.is_ascii() { character } else { follow_links(&LINKS, character) }
 }

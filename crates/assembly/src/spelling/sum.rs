@@ -1,4 +1,5 @@
-//! Finds the cost that a text names. A wrong sum in a form is worse than an empty one, so any doubt gives none.
+//! Finds the cost that a text names. A wrong sum in a form is worse than an empty one, so any doubt
+//! gives none.
 
 use super::fold::fold;
 use super::numeral;
@@ -6,31 +7,38 @@ use super::numeral;
 /// The largest sum that the service takes, in fen.
 const MAX_FEN: u64 = 1_000_000_000_000;
 /// In a clause with one of these words, a sum is not the whole cost.
-const PARTIAL: [&str; 17] =
-    ["每", "补", "维保", "保养", "单价", "押金", "定金", "首付", "首期", "其中", "另", "电费", "年费", "均", "一户", "/", "奖"];
+const PARTIAL: [&str; 17] = [
+    "每", "补", "维保", "保养", "单价", "押金", "定金", "首付", "首期", "其中", "另", "电费",
+    "年费", "均", "一户", "/", "奖",
+];
 /// Behind a number, these show that it counts something else than money.
 const COUNTED: [char; 8] = ['平', '㎡', 'm', '人', '户', '次', '度', '米'];
 /// Between two numbers, these make a range or a calculation.
 const LINKS: [char; 9] = ['-', '~', '至', '到', '或', '+', '×', '*', '加'];
 
-/// Reads `12,000.50` or `1.2万`, folded and without a currency. Returns fen. `src/web/src/desk/items/amount.ts` reads the same.
+/// Reads `12,000.50` or `1.2万`, folded and without a currency. Returns fen.
+/// `src/web/src/desk/items/amount.ts` reads the same.
 fn read_figure(text: &str) -> Option<u64> {
     let (figure, places) = [("万", 6), ("w", 6), ("亿", 10), ("", 2)]
         .into_iter()
         .find_map(|(unit, places)| Some((text.strip_suffix(unit)?, places)))?;
     let (whole, decimals) = figure.split_once('.').unwrap_or((figure, ""));
-    let is_grouped = whole
-        .split_once(',')
-        .is_none_or(|(first, rest)| (1..=3).contains(&first.len()) && rest.split(',').all(|group| group.len() == 3));
+    let is_grouped = whole.split_once(',').is_none_or(|(first, rest)| {
+        (1..=3).contains(&first.len()) && rest.split(',').all(|group| group.len() == 3)
+    });
     let decimals = decimals.trim_end_matches('0');
     let digits = format!("{}{decimals:0<places$}", whole.replace(',', ""));
-    let is_plain =
-        !whole.is_empty() && is_grouped && decimals.len() <= places && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let is_plain = !whole.is_empty()
+        && is_grouped
+        && decimals.len() <= places
+        && digits.bytes().all(|byte| byte.is_ascii_digit());
     digits.parse().ok().filter(|fen| is_plain && (1..=MAX_FEN).contains(fen))
 }
 
 fn is_figure(character: char) -> bool {
-    character.is_ascii_digit() || numeral::read_numeral(character).is_some() || "万亿".contains(character)
+    character.is_ascii_digit()
+        || numeral::read_numeral(character).is_some()
+        || "万亿".contains(character)
 }
 
 /// The clauses of a text, folded and without blanks. A comma between digits stays in its clause.
@@ -66,7 +74,8 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
             || (has_digit && behind.starts_with('块'))
             || front.ends_with(['¥', '￥']);
         // 万一 and 千万 are words.
-        let has_unit = figure.contains(['万', '亿', 'w']) && !figure.starts_with(['万', '亿', '千']);
+        let has_unit =
+            figure.contains(['万', '亿', 'w']) && !figure.starts_with(['万', '亿', '千']);
         // Longer numbers, and those behind a dash, are phones.
         let is_large = (5..=7).contains(&figure.bytes().filter(u8::is_ascii_digit).count())
             && !front.ends_with('-')
@@ -75,7 +84,9 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
             let is_in_doubt = !(has_currency || has_unit)
                 || front.ends_with(LINKS)
                 || behind.starts_with(LINKS)
-                || behind.trim_start_matches(['元', '圆', '块']).starts_with(|next: char| next.is_ascii_digit())
+                || behind
+                    .trim_start_matches(['元', '圆', '块'])
+                    .starts_with(|next: char| next.is_ascii_digit())
                 || PARTIAL.iter().any(|word| clause.contains(word));
             sums.push(read_figure(figure).filter(|_| !is_in_doubt));
         }

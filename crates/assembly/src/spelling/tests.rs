@@ -20,16 +20,15 @@ fn raiser() -> Person {
 
 #[test]
 fn the_words_that_are_looked_for_survive_folding() {
-    let words = "期区号楼栋幢座单元门洞梯层房间室户甲乙丙丁戊东南西北中左右无没有第的之零一二三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰幺两\
-                 千仟万亿元圆块钱多几每补维保养价押金定首付其另电费年均奖平人次度米至到或加话固致联系拨打月日天个票条张份路时\
-                 不愿透露姓名便方业委会本小位全体热心普通匿主住居民邻群众租代表家属密某们物先生女士姐阿姨师傅老和与及跟花园新村社公馆负地余";
+    let words = "期区号楼栋幢座单元门洞梯层房间室户甲乙丙丁戊东南西北中左右无没有第的之零一二三四五六七八九十百壹贰叁肆伍陆柒捌玖拾佰幺两千仟万亿元圆块钱多几每补维保养价押金定首付其另电费年均奖平人次度米至到或加话固致联系拨打月日天个票条张份路时不愿透露姓名便方业委会本小位全体热心普通匿主住居民邻群众租代表家属密某们物先生女士姐阿姨师傅老和与及跟花园新村社公馆负地余";
     assert_eq!(fold::fold(words), words);
     assert_eq!(fold::fold("叄號樓貳單元陸層"), "叁号楼贰单元陆层");
 }
 
 #[test]
 fn a_name_is_found_in_any_script_case_and_company() {
-    let names = ["陈国华", "ANNA BERG", "阿依古丽·买买提", "鲁大为", "宋美琴", "鍾啟峯"].map(str::to_owned);
+    let names =
+        ["陈国华", "ANNA BERG", "阿依古丽·买买提", "鲁大为", "宋美琴", "鍾啟峯"].map(str::to_owned);
     for (typed, expected) in [
         ("陳國華", &[0][..]),
         ("陈\u{200b} 国华\u{fe00}", &[0]),
@@ -50,7 +49,10 @@ fn a_name_is_found_in_any_script_case_and_company() {
         assert_eq!(name::find_several(typed, &names), expected, "{typed}");
     }
     let twins = ["钟云", "鍾雲"].map(str::to_owned);
-    assert_eq!(["钟云", "鍾雲", "鐘云"].map(|typed| name::find(typed, &twins)), [Some(0), Some(1), None]);
+    assert_eq!(
+        ["钟云", "鍾雲", "鐘云"].map(|typed| name::find(typed, &twins)),
+        [Some(0), Some(1), None]
+    );
 }
 
 #[test]
@@ -79,7 +81,10 @@ fn one_flat_counts_once() {
     }
     assert_eq!(flat::to_key(&unit("十二栋", "两单元", "一千五百零三")), "12-2-1503");
     for (building, stair, room) in [("3", "", "501"), ("", "", "501"), ("", "", "32501")] {
-        assert!(!counted.insert(&unit(building, stair, room), "杜 春生"), "{building} {stair} {room}");
+        assert!(
+            !counted.insert(&unit(building, stair, room), "杜 春生"),
+            "{building} {stair} {room}"
+        );
     }
     for (building, stair, room) in [
         ("3", "1", "501"),
@@ -89,7 +94,10 @@ fn one_flat_counts_once() {
         ("3", "2", "501A"),
         ("3", "2", "501（车位）"),
     ] {
-        assert!(counted.insert(&unit(building, stair, room), "杜春生"), "{building} {stair} {room}");
+        assert!(
+            counted.insert(&unit(building, stair, room), "杜春生"),
+            "{building} {stair} {room}"
+        );
     }
 }
 
@@ -101,10 +109,26 @@ fn floors_are_read_where_the_numbering_is_plain() {
         units.iter().map(|unit| floors.get(unit).copied().unwrap_or(0)).collect::<Vec<_>>()
     };
     assert_eq!(
-        read(&["501", "0501", "501室", "5A", "5楼东", "五层西户", "5东", "1-501", "5-1", "10501", "1-5-2", "501B"]),
+        read(&[
+            "501",
+            "0501",
+            "501室",
+            "5A",
+            "5楼东",
+            "五层西户",
+            "5东",
+            "1-501",
+            "5-1",
+            "10501",
+            "1-5-2",
+            "501B"
+        ]),
         [5; 12]
     );
-    assert_eq!(read(&["1203", "21203", "12", "001", "B101", "-101", "负1层2", "门市1", ""]), [12, 12, 0, 0, 0, 0, 0, 0, 0]);
+    assert_eq!(
+        read(&["1203", "21203", "12", "001", "B101", "-101", "负1层2", "门市1", ""]),
+        [12, 12, 0, 0, 0, 0, 0, 0, 0]
+    );
     assert_eq!(read(&["2101", "2102", "2201", "2202", "2301", "2302"]), [1, 1, 2, 2, 3, 3]);
     assert_eq!(read(&["1-1", "1-12", "2-12"]), [0; 3]);
 }
@@ -138,19 +162,36 @@ fn a_sum_is_taken_only_without_doubt() {
 
 #[test]
 fn the_pages_read_the_same() {
-    let vectors: serde_json::Value = serde_json::from_str(include_str!("../../../../tests/vectors/typed-v1.json")).unwrap();
+    let vectors: serde_json::Value =
+        serde_json::from_str(include_str!("../../../../tests/vectors/typed-v1.json")).unwrap();
     for case in vectors["sums"].as_array().unwrap() {
-        assert_eq!(sum::find_only_sum(case["typed"].as_str().unwrap()), case["fen"].as_u64(), "{case}");
+        assert_eq!(
+            sum::find_only_sum(case["typed"].as_str().unwrap()),
+            case["fen"].as_u64(),
+            "{case}"
+        );
     }
     for case in vectors["contacts"].as_array().unwrap() {
-        assert_eq!(phone_search::find_mobile(case["typed"].as_str().unwrap()).as_deref(), case["mobile"].as_str(), "{case}");
+        assert_eq!(
+            phone_search::find_mobile(case["typed"].as_str().unwrap()).as_deref(),
+            case["mobile"].as_str(),
+            "{case}"
+        );
     }
     for case in vectors["buildings"].as_array().unwrap() {
-        assert_eq!(flat::to_key(&unit(case["typed"].as_str().unwrap(), "", "")), case["key"].as_str().unwrap(), "{case}");
+        assert_eq!(
+            flat::to_key(&unit(case["typed"].as_str().unwrap(), "", "")),
+            case["key"].as_str().unwrap(),
+            "{case}"
+        );
     }
     for case in vectors["floors"].as_array().unwrap() {
         let flat = unit("3", "1", case["typed"].as_str().unwrap());
-        assert_eq!(floor::find_floors([&flat]).get(&flat).copied().map(u64::from), case["floor"].as_u64(), "{case}");
+        assert_eq!(
+            floor::find_floors([&flat]).get(&flat).copied().map(u64::from),
+            case["floor"].as_u64(),
+            "{case}"
+        );
     }
 }
 
@@ -190,7 +231,10 @@ fn an_item_is_numbered_once() {
     ] {
         assert_eq!(agenda::strip_numbering(item), item);
     }
-    assert_eq!(["2.2027年预算", "一、3号楼", "1. 3、4号楼"].map(agenda::strip_numbering), ["2027年预算", "3号楼", "3、4号楼"]);
+    assert_eq!(
+        ["2.2027年预算", "一、3号楼", "1. 3、4号楼"].map(agenda::strip_numbering),
+        ["2027年预算", "3号楼", "3、4号楼"]
+    );
 }
 
 #[test]
@@ -221,9 +265,16 @@ fn a_person_is_found_however_written() {
     ] {
         assert_eq!(raiser().hide_in(&format!("请找{detail}，谢谢")), "请找***，谢谢", "{detail}");
     }
-    assert_eq!(raiser().hide_in("我是3-1-601杜春生，座机88881234。601。2楼"), "我是***，座机***。***。2楼");
+    assert_eq!(
+        raiser().hide_in("我是3-1-601杜春生，座机88881234。601。2楼"),
+        "我是***，座机***。***。2楼"
+    );
     assert_eq!(raiser().hide_in("3栋第1单元的601，199 0001 0002"), "***，***");
-    let details: Vec<Detail> = raiser().find_in("199-0001-0000 19900010002").into_iter().map(|(detail, _)| detail).collect();
+    let details: Vec<Detail> = raiser()
+        .find_in("199-0001-0000 19900010002")
+        .into_iter()
+        .map(|(detail, _)| detail)
+        .collect();
     assert_eq!(details, [Detail::Contact, Detail::OtherNumber]);
 }
 
@@ -234,7 +285,10 @@ fn a_name_is_found_beside_another_and_a_room_before_any_word() {
         person.add_name(typed);
         assert_eq!(person.hide_in("李明说3栋的室外灯坏了"), "***说3栋的室外灯坏了", "{typed}");
     }
-    assert_eq!(raiser().hide_in("601天花板漏水，601多次报修，等了601天"), "***天花板漏水，***多次报修，等了601天");
+    assert_eq!(
+        raiser().hide_in("601天花板漏水，601多次报修，等了601天"),
+        "***天花板漏水，***多次报修，等了601天"
+    );
 }
 
 #[test]
@@ -266,18 +320,30 @@ fn the_rest_is_left_alone() {
 
 #[test]
 fn flats_without_a_usual_number_are_found() {
-    for (flat, text) in
-        [("A座5B", "我住a座5b"), ("商业-1", "我住商业1号"), ("3栋2单元5楼东", "我住3-2-5东"), ("601室（租户）", "我住601")]
-    {
+    for (flat, text) in [
+        ("A座5B", "我住a座5b"),
+        ("商业-1", "我住商业1号"),
+        ("3栋2单元5楼东", "我住3-2-5东"),
+        ("601室（租户）", "我住601"),
+    ] {
         let mut person = Person::default();
         person.add_typed_flat(flat);
-        assert_eq!((person.hide_in(text), person.find_in("第 1 号异议，5 天").len()), ("我住***".to_owned(), 0), "{flat}");
+        assert_eq!(
+            (person.hide_in(text), person.find_in("第 1 号异议，5 天").len()),
+            ("我住***".to_owned(), 0),
+            "{flat}"
+        );
     }
 }
 
 fn write_number(number: u32, style: usize) -> String {
-    let map =
-        |digits: &str| number.to_string().bytes().map(|digit| digits.chars().nth(usize::from(digit - b'0')).unwrap()).collect();
+    let map = |digits: &str| {
+        number
+            .to_string()
+            .bytes()
+            .map(|digit| digits.chars().nth(usize::from(digit - b'0')).unwrap())
+            .collect()
+    };
     match style {
         0 => number.to_string(),
         1 => format!("0{number}"),
@@ -289,7 +355,8 @@ fn write_number(number: u32, style: usize) -> String {
 
 fn list_estate() -> Vec<UnitAddress> {
     let rooms = ["101", "102", "201", "1101", "1102", "1201"];
-    let stairs = ["1", "2", "11"].into_iter().flat_map(|building| ["1", "2"].map(|stair| (building, stair)));
+    let stairs =
+        ["1", "2", "11"].into_iter().flat_map(|building| ["1", "2"].map(|stair| (building, stair)));
     stairs.flat_map(|(building, stair)| rooms.map(|room| unit(building, stair, room))).collect()
 }
 
@@ -299,25 +366,52 @@ proptest! {
         flat in select(list_estate()),
         styles in proptest::array::uniform3(0..5_usize),
         estate in select(vec!["", "湖光小区", "湖光路88号湖光花园"]),
-        building_mark in select(vec!["栋", "幢", "座", "号楼", "#", "#楼", "棟", "號樓", "-", " ", "/", "栋-"]),
+        building_mark in select(vec![
+            "栋",
+            "幢",
+            "座",
+            "号楼",
+            "#",
+            "#楼",
+            "棟",
+            "號樓",
+            "-",
+            " ",
+            "/",
+            "栋-"
+        ]),
         stair_mark in select(vec!["单元", "單元", "门", "梯", "-", " ", "/", "单元 "]),
         room_mark in select(vec!["", "室", "号", "房", "\u{200b}"]),
         is_one_field in any::<bool>(),
     ) {
-        let mut numbers = [&flat.building, &flat.stair, &flat.room].into_iter().zip(styles).map(|(number, style)| write_number(number.parse().unwrap(), style));
-        let [building, stair, room] = [building_mark, stair_mark, room_mark].map(|mark| format!("{}{mark}", numbers.next().unwrap()));
+        let mut numbers = [&flat.building, &flat.stair, &flat.room].into_iter().zip(styles).map(
+            |(number, style)| write_number(number.parse().unwrap(), style)
+        );
+        let [building, stair, room] = [building_mark, stair_mark, room_mark].map(
+            |mark| format!("{}{mark}", numbers.next().unwrap())
+        );
         let text = format!("{estate}{building}{stair}{room}");
         let typed = if is_one_field { unit("", "", &text) } else { unit(&building, &stair, &room) };
         let on_roll = list_estate();
-        let found: Vec<UnitAddress> = address::exact_addresses(&typed).into_iter().filter(|address| on_roll.contains(address)).collect();
+        let found: Vec<UnitAddress> = address::exact_addresses(&typed).into_iter().filter(
+            |address| on_roll.contains(address)
+        ).collect();
         prop_assert_eq!(&found, std::slice::from_ref(&flat), "{:?}", typed);
         let search = Search::new(&text);
-        prop_assert_eq!(on_roll.iter().filter(|unit| search.is_unit(unit)).collect::<Vec<_>>(), [&flat], "{}", text);
+        prop_assert_eq!(
+            on_roll.iter().filter(|unit| search.is_unit(unit)).collect::<Vec<_>>(),
+            [&flat],
+            "{}",
+            text
+        );
         prop_assert_eq!(flat::to_key(&typed), flat::to_key(&flat));
         prop_assert_eq!(flat::to_key(&flat::read_declared(&typed)), flat::to_key(&flat));
         let mut person = Person::default();
         person.add_flat(&flat);
-        prop_assert_eq!(person.hide_in(&format!("我住{building}{stair}{room}，漏水")), "我住***，漏水");
+        prop_assert_eq!(
+            person.hide_in(&format!("我住{building}{stair}{room}，漏水")),
+            "我住***，漏水"
+        );
     }
 
     #[test]
@@ -325,15 +419,50 @@ proptest! {
         number in "1[3-9][0-9]{9}",
         code in select(vec!["", "+86", "+86 ", "0086-", "(+86)"]),
         cuts in select(vec![[3, 7], [3, 3], [7, 7], [11, 11]]),
-        separators in proptest::array::uniform2(select(vec!["", " ", "　", "  ", "-", "－", "—", ".", "。", "·", "/", "_", ",", "、", " - ", "\n", "\u{200b}", "*"])),
+        separators in proptest::array::uniform2(select(vec![
+            "",
+            " ",
+            "　",
+            "  ",
+            "-",
+            "－",
+            "—",
+            ".",
+            "。",
+            "·",
+            "/",
+            "_",
+            ",",
+            "、",
+            " - ",
+            "\n",
+            "\u{200b}",
+            "*"
+        ])),
         is_wide in any::<bool>(),
     ) {
         let [first, second] = cuts;
-        let written = format!("{}{}{}{}{}", &number[..first], separators[0], &number[first..second], separators[1], &number[second..]);
-        let widen = |sign: char| if is_wide && sign.is_ascii_digit() { char::from_u32(u32::from(sign) + 0xfee0).unwrap() } else { sign };
-        let text: String = format!("3栋 601 电话{code}{written}一直没人接").chars().map(widen).collect();
+        let written = format!(
+            "{}{}{}{}{}",
+            &number[..first],
+            separators[0],
+            &number[first..second],
+            separators[1],
+            &number[second..]
+        );
+        let widen = |sign: char| if is_wide && sign.is_ascii_digit() {
+            char::from_u32(u32::from(sign) + 0xfee0).unwrap()
+        } else { sign };
+        let text: String = format!(
+            "3栋 601 电话{code}{written}一直没人接"
+        ).chars().map(widen).collect();
         let hidden = fold::fold(&Person::default().hide_in(&text));
-        prop_assert!(hidden.starts_with("3栋 601 电话***") && hidden.ends_with("一直没人接"), "{} {}", text, hidden);
+        prop_assert!(
+            hidden.starts_with("3栋 601 电话***") && hidden.ends_with("一直没人接"),
+            "{} {}",
+            text,
+            hidden
+        );
         prop_assert_eq!(hidden.matches(|sign: char| sign.is_ascii_digit()).count(), 4, "{}", text);
         prop_assert_eq!(phone_search::find_mobile(&text), Some(number));
     }
@@ -354,8 +483,14 @@ proptest! {
     }
 
     #[test]
-    fn no_text_is_lost_or_panics(text in "[0-9a杜春生栋单元楼室一十零万元()+.,。 #\u{200b}İ-]{0,24}") {
-        prop_assert!(raiser().find_in(&text).into_iter().all(|(_, span)| text.get(span).is_some_and(|found| !found.is_empty())));
+    fn no_text_is_lost_or_panics(
+        text in "[0-9a杜春生栋单元楼室一十零万元()+.,。 #\u{200b}İ-]{0,24}"
+    ) {
+        prop_assert!(
+            raiser().find_in(&text).into_iter().all(
+                |(_, span)| text.get(span).is_some_and(|found| !found.is_empty())
+            )
+        );
         prop_assert!(text.ends_with(agenda::strip_numbering(&text)));
         let typed = unit("", "", &text);
         prop_assert_eq!(address::exact_addresses(&typed).first().cloned(), Some(typed.clone()));

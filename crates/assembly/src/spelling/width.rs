@@ -4,8 +4,8 @@ use yepiao_election::text::is_hidden;
 
 use crate::pasted::standard_character;
 
-/// The text as a reader sees it: full-width ASCII made half-width, invisible characters removed, every run of spaces and line
-/// breaks one space, none at the ends.
+/// The text as a reader sees it: full-width ASCII made half-width, invisible characters removed,
+/// every run of spaces and line breaks one space, none at the ends.
 pub(crate) fn plain(text: &str) -> String {
     // Most cells are empty, or a number.
     if text.bytes().all(|byte| byte.is_ascii_graphic()) {

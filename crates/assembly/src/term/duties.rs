@@ -36,7 +36,9 @@ impl Term {
             let departures = self.events.iter().filter(|event| self.ends_seat(event));
             let changed_on = departures.map(|event| event.day).max().unwrap_or(self.starts_on);
             let leaderless_since = self.find_directors_departure().unwrap_or(self.starts_on);
-            open.extend(self.director().is_none().then_some((Duty::FirstMeeting, leaderless_since)));
+            open.extend(
+                self.director().is_none().then_some((Duty::FirstMeeting, leaderless_since)),
+            );
             open.extend(self.awaits_hand_over(law).then_some((Duty::HandOver, self.known_since())));
             if self.has_too_few(law) {
                 open.push((Duty::ElectAnew, changed_on));
@@ -45,7 +47,12 @@ impl Term {
             }
         }
         open.push((Duty::BeginRenewal, self.ends_on));
-        let of_term = open.into_iter().map(|(duty, since)| TermDuty { duty, since, event: None, member: None });
+        let of_term = open.into_iter().map(|(duty, since)| TermDuty {
+            duty,
+            since,
+            event: None,
+            member: None,
+        });
         of_term.chain(self.events.iter().flat_map(|event| self.list_event_duties(event))).collect()
     }
 
@@ -61,25 +68,41 @@ impl Term {
 
     /// A member who leaves keeps the office that they had.
     fn find_directors_departure(&self) -> Option<Date> {
-        self.members.iter().filter(|member| member.office == Office::Director).filter_map(|member| member.left_on).max()
+        self.members
+            .iter()
+            .filter(|member| member.office == Office::Director)
+            .filter_map(|member| member.left_on)
+            .max()
     }
 
     /// A committee that is typed in after the day for its hand-over is in office already.
     fn awaits_hand_over(&self, law: &Law) -> bool {
-        let is_entered_late = law.due(Duty::HandOver, self.starts_on).zip(self.recorded_on).is_some_and(|(due, day)| due < day);
+        let is_entered_late = law
+            .due(Duty::HandOver, self.starts_on)
+            .zip(self.recorded_on)
+            .is_some_and(|(due, day)| due < day);
         self.handed_over_on.is_none() && (self.poll.is_some() || !is_entered_late)
     }
 
     /// An alternate who leaves frees no seat.
     fn ends_seat(&self, event: &Event) -> bool {
-        event.kind.is_departure() && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())
+        event.kind.is_departure()
+            && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())
     }
 
     fn list_event_duties(&self, event: &Event) -> Vec<TermDuty> {
-        let duties: &[Duty] = if self.ends_seat(event) { &[Duty::ReturnPapers, Duty::FileChange] } else { &[Duty::FileChange] };
+        let duties: &[Duty] = if self.ends_seat(event) {
+            &[Duty::ReturnPapers, Duty::FileChange]
+        } else {
+            &[Duty::FileChange]
+        };
         let member = self.find_member(&event.member).map(|member| member.name.clone());
-        let to_duty =
-            |duty: &Duty| TermDuty { duty: *duty, since: event.day, event: Some(event.id.clone()), member: member.clone() };
+        let to_duty = |duty: &Duty| TermDuty {
+            duty: *duty,
+            since: event.day,
+            event: Some(event.id.clone()),
+            member: member.clone(),
+        };
         duties.iter().map(to_duty).collect()
     }
 }

@@ -1,11 +1,13 @@
 //! Reads the length of a term out of an estate's rules of procedure.
 
-const NUMERALS: [(&str, u8); 5] = [("一1１", 1), ("二两2２", 2), ("三3３", 3), ("四4４", 4), ("五5５", 5)];
+const NUMERALS: [(&str, u8); 5] =
+    [("一1１", 1), ("二两2２", 2), ("三3３", 3), ("四4４", 4), ("五5５", 5)];
 
 /// The years in words such as 每届任期三年. `None` if the text names none, or different ones.
 pub fn read_years(text: &str) -> Option<u8> {
     let mut named = text.split("任期").skip(1).filter_map(|rest| {
-        let mut letters = rest.chars().filter(|letter| !letter.is_whitespace() && !"为是：:".contains(*letter));
+        let mut letters =
+            rest.chars().filter(|letter| !letter.is_whitespace() && !"为是：:".contains(*letter));
         let numeral = letters.next().filter(|_| letters.next() == Some('年'))?;
         NUMERALS.iter().find(|(spellings, _)| spellings.contains(numeral)).map(|(_, years)| *years)
     });

@@ -1,4 +1,5 @@
-//! The term (任期) of an owners' committee: its seats, members and alternates, and the dated events that change them.
+//! The term (任期) of an owners' committee: its seats, members and alternates, and the dated events
+//! that change them.
 
 pub(super) mod day;
 mod duties;
@@ -83,7 +84,8 @@ pub struct Member {
     pub invitation: Option<String>,
     /// Whether a chair made that invitation.
     pub is_invited_by_chair: bool,
-    /// The accounts that gave up this member's name while the seat had no account. A recall still binds them.
+    /// The accounts that gave up this member's name while the seat had no account. A recall still
+    /// binds them.
     #[serde(default)]
     pub former_namesakes: Vec<String>,
 }
@@ -102,16 +104,20 @@ impl Member {
         format!("是否罢免{}的业主委员会委员职务", self.name)
     }
 
-    /// Whether `renamed` could be this member with the name corrected. Otherwise somebody else would get the seat.
+    /// Whether `renamed` could be this member with the name corrected. Otherwise somebody else
+    /// would get the seat.
     pub fn may_be_same_person(&self, renamed: &Self) -> bool {
         match (&self.holding, &renamed.holding) {
-            (Some(old), Some(new)) => old.holder.resembles(&new.holder) || (old.is_in_doubt && old.unit == new.unit),
+            (Some(old), Some(new)) => {
+                old.holder.resembles(&new.holder) || (old.is_in_doubt && old.unit == new.unit)
+            }
             (Some(_), None) => false,
             (None, _) => self.name.chars().any(|character| renamed.name.contains(character)),
         }
     }
 
-    /// Whether the roll has changed so that a person has to say whether this member is still an owner.
+    /// Whether the roll has changed so that a person has to say whether this member is still an
+    /// owner.
     pub fn is_in_doubt(&self) -> bool {
         self.left_on.is_none() && self.holding.as_ref().is_some_and(|holding| holding.is_in_doubt)
     }
@@ -231,19 +237,22 @@ pub struct Term {
     pub entered_by: Option<Side>,
     #[serde(default)]
     pub typist: Option<Typist>,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that.
+    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
+    /// confirmed that.
     #[serde(default)]
     pub is_unconfirmed: bool,
     #[serde(default)]
     pub proposals: Vec<Proposal>,
     #[serde(default)]
     recall_drafts: Vec<RecallDraft>,
-    /// Those whose taking a seat was undone, each with the days on which the owners were told that they had it.
+    /// Those whose taking a seat was undone, each with the days on which the owners were told that
+    /// they had it.
     #[serde(default)]
     undone_seats: Vec<Member>,
 }
 
-/// The last day of a term of so many years: the same day of the month, or the month's last (民法典 202).
+/// The last day of a term of so many years: the same day of the month, or the month's last (民法典
+/// 202).
 pub fn add_years(starts_on: Date, years: u8) -> Option<Date> {
     starts_on.checked_add(Span::new().try_years(years).ok()?).ok()
 }
@@ -294,24 +303,33 @@ impl Term {
     fn sitting_on(&self, day: Date) -> Vec<&Member> {
         let day = day.max(self.starts_on);
         let sits = |member: &&Member| {
-            member.seated_on.is_some_and(|since| since <= day) && member.left_on.is_none_or(|until| day < until)
+            member.seated_on.is_some_and(|since| since <= day)
+                && member.left_on.is_none_or(|until| day < until)
         };
         self.members.iter().filter(sits).collect()
     }
 
-    /// Who counts at a meeting on a day. A change counts only from the day on which it was posted, so that nobody can make a
-    /// meeting quorate afterwards.
+    /// Who counts at a meeting on a day. A change counts only from the day on which it was posted,
+    /// so that nobody can make a meeting quorate afterwards.
     pub fn deciding_on(&self, day: Date) -> Vec<&Member> {
         let has_happened = |member: &Member, on: Option<Date>, is_departure: bool| {
             let mut events = self.events.iter().filter(|event| event.member == member.id);
-            let posted_on = events.rfind(|event| event.kind.is_departure() == is_departure).and_then(|event| event.posted_on);
-            on.is_some_and(|on| on <= day.max(self.starts_on)) && posted_on.is_none_or(|posted_on| posted_on <= day)
+            let posted_on = events
+                .rfind(|event| event.kind.is_departure() == is_departure)
+                .and_then(|event| event.posted_on);
+            on.is_some_and(|on| on <= day.max(self.starts_on))
+                && posted_on.is_none_or(|posted_on| posted_on <= day)
         };
-        let counts =
-            |member: &&Member| has_happened(member, member.seated_on, false) && !has_happened(member, member.left_on, true);
+        let counts = |member: &&Member| {
+            has_happened(member, member.seated_on, false)
+                && !has_happened(member, member.left_on, true)
+        };
         let mut members: Vec<&Member> = self.members.iter().filter(counts).collect();
         for undone in &self.undone_seats {
-            let counted = undone.seated_on.zip(undone.left_on).is_some_and(|(since, until)| (since..until).contains(&day));
+            let counted = undone
+                .seated_on
+                .zip(undone.left_on)
+                .is_some_and(|(since, until)| (since..until).contains(&day));
             if counted && members.iter().all(|member| member.id != undone.id) {
                 members.push(undone);
             }
@@ -319,13 +337,20 @@ impl Term {
         members
     }
 
-    /// Keeps for past meetings that an event seated a member. Call it before the event is taken back.
+    /// Keeps for past meetings that an event seated a member. Call it before the event is taken
+    /// back.
     pub fn keep_undone_seat(&mut self, event: &Event, today: Date) {
         let since = event.posted_on.unwrap_or(event.day).max(event.day);
         if let Some(member) = self.find_member(&event.member).filter(|_| since < today) {
             let id = member.id.clone();
             let name = member.name.clone();
-            self.undone_seats.push(Member { id, name, seated_on: Some(since), left_on: Some(today), ..Member::default() });
+            self.undone_seats.push(Member {
+                id,
+                name,
+                seated_on: Some(since),
+                left_on: Some(today),
+                ..Member::default()
+            });
         }
     }
 
@@ -334,7 +359,8 @@ impl Term {
         self.sitting().find(|member| member.account.as_deref() == Some(account))
     }
 
-    /// Whether a supervisor brought this account in as chair. It stops being a caretaker's if it becomes the director's.
+    /// Whether a supervisor brought this account in as chair. It stops being a caretaker's if it
+    /// becomes the director's.
     pub fn is_caretaker(&self, account: &str) -> bool {
         let newest = self.caretaker.iter().filter_map(|caretaker| caretaker.account.as_ref());
         self.caretakers.iter().chain(newest).any(|caretaker| caretaker == account)
@@ -365,8 +391,13 @@ impl Term {
     pub fn apply(&mut self, event: Event) -> Result<(), TermFault> {
         let member = self.find_member(&event.member).ok_or(TermFault::NotSitting)?;
         match (event.kind, member.standing()) {
-            (EventKind::SteppedIn | EventKind::Elected, Standing::Alternate) => self.check_vacancy(&event)?,
-            (EventKind::Resigned | EventKind::SoldFlat | EventKind::Incapacity, Standing::Alternate) => {}
+            (EventKind::SteppedIn | EventKind::Elected, Standing::Alternate) => {
+                self.check_vacancy(&event)?;
+            }
+            (
+                EventKind::Resigned | EventKind::SoldFlat | EventKind::Incapacity,
+                Standing::Alternate,
+            ) => {}
             (kind, Standing::Sitting) if kind.is_departure() => {}
             _ => return Err(TermFault::NotSitting),
         }
@@ -387,18 +418,31 @@ impl Term {
         if self.count_vacancies() == 0 {
             return Err(TermFault::NoVacancy);
         }
-        if event.kind == EventKind::SteppedIn && self.next_alternate().is_none_or(|next| next.id != event.member) {
+        if event.kind == EventKind::SteppedIn
+            && self.next_alternate().is_none_or(|next| next.id != event.member)
+        {
             return Err(TermFault::NotNext);
         }
-        // The seat must be empty from that day on, or more members than seats would have decided at a meeting.
-        let days = self.events.iter().map(|earlier| earlier.day).filter(|day| *day > event.day).chain([event.day]);
+        // The seat must be empty from that day on, or more members than seats would have decided at
+        // a meeting.
+        let days = self
+            .events
+            .iter()
+            .map(|earlier| earlier.day)
+            .filter(|day| *day > event.day)
+            .chain([event.day]);
         let most_sitting = days.map(|day| self.sitting_on(day).len()).max().unwrap_or(0);
         if most_sitting < usize::from(self.seats) { Ok(()) } else { Err(TermFault::Day) }
     }
 
     /// Takes back an event that was recorded by mistake, and returns it.
     pub fn withdraw(&mut self, id: &str) -> Result<Event, TermFault> {
-        let event = self.events.iter().find(|event| event.id == id).cloned().ok_or(TermFault::EventStands)?;
+        let event = self
+            .events
+            .iter()
+            .find(|event| event.id == id)
+            .cloned()
+            .ok_or(TermFault::EventStands)?;
         let members_newest = self.events.iter().rfind(|other| other.member == event.member);
         if event.poll.is_some() || members_newest.is_some_and(|newest| newest.id != id) {
             return Err(TermFault::EventStands);
@@ -425,12 +469,18 @@ impl Term {
     }
 
     /// Gives the offices to these members. Everybody else is a plain member.
-    pub fn set_offices(&mut self, director: Option<&str>, deputies: &[String]) -> Result<(), TermFault> {
+    pub fn set_offices(
+        &mut self,
+        director: Option<&str>,
+        deputies: &[String],
+    ) -> Result<(), TermFault> {
         let mut named = director.into_iter().chain(deputies.iter().map(String::as_str));
         if !named.all(|id| self.sitting().any(|member| member.id == id)) {
             return Err(TermFault::NotSitting);
         }
-        for member in self.members.iter_mut().filter(|member| member.standing() == Standing::Sitting) {
+        for member in
+            self.members.iter_mut().filter(|member| member.standing() == Standing::Sitting)
+        {
             member.office = match &member.id {
                 id if director == Some(id.as_str()) => Office::Director,
                 id if deputies.contains(id) => Office::Deputy,
@@ -446,7 +496,10 @@ impl Term {
             return Err(TermFault::Day);
         }
         for member in &mut self.members {
-            let came_later = self.events.iter().any(|event| event.member == member.id && !event.kind.is_departure());
+            let came_later = self
+                .events
+                .iter()
+                .any(|event| event.member == member.id && !event.kind.is_departure());
             if member.seated_on.is_some() && !came_later {
                 member.seated_on = Some(starts_on);
             }

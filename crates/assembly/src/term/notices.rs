@@ -1,4 +1,5 @@
-//! The texts that tell the owners of a committee and its changes. Each is a title and one paragraph a line.
+//! The texts that tell the owners of a committee and its changes. Each is a title and one paragraph
+//! a line.
 
 use jiff::civil::Date;
 
@@ -14,10 +15,15 @@ fn join_names<'m>(members: impl Iterator<Item = &'m Member>) -> String {
 }
 
 fn list_members(term: &Term) -> String {
-    let with_office = |office: Office| (office.title(), join_names(term.sitting().filter(|member| member.office == office)));
+    let with_office = |office: Office| {
+        (office.title(), join_names(term.sitting().filter(|member| member.office == office)))
+    };
     let offices = [Office::Director, Office::Deputy, Office::Member].map(with_office);
-    let groups = offices.into_iter().chain([("候补委员（按递补顺序）", join_names(term.alternates()))]);
-    let lines = groups.filter(|(_, names)| !names.is_empty()).map(|(title, names)| format!("{title}：{names}"));
+    let groups =
+        offices.into_iter().chain([("候补委员（按递补顺序）", join_names(term.alternates()))]);
+    let lines = groups
+        .filter(|(_, names)| !names.is_empty())
+        .map(|(title, names)| format!("{title}：{names}"));
     lines.chain(term.is_unconfirmed.then(|| UNCONFIRMED.to_owned())).collect::<Vec<_>>().join("\n")
 }
 
@@ -26,9 +32,15 @@ pub fn describe_members(term: &Term) -> (String, String) {
     let until = spoken(term.ends_on);
     let seats = term.seats;
     let sitting = term.sitting().count();
-    let vacancy = if sitting < usize::from(seats) { format!("，现有 {sitting} 名") } else { String::new() };
-    let text =
-        format!("本届业主委员会任期自{from}至{until}，设委员 {seats} 名{vacancy}。成员和分工如下。\n{}", list_members(term));
+    let vacancy = if sitting < usize::from(seats) {
+        format!("，现有 {sitting} 名")
+    } else {
+        String::new()
+    };
+    let text = format!(
+        "本届业主委员会任期自{from}至{until}，设委员 {seats} 名{vacancy}。成员和分工如下。\n{}",
+        list_members(term)
+    );
     ("业主委员会成员和分工公告".to_owned(), text)
 }
 
@@ -46,16 +58,32 @@ fn describe_change(name: &str, event: &Event) -> String {
 }
 
 /// The notice of an event that `term` already includes.
-pub fn describe_event(term: &Term, law: &Law, name: &str, event: &Event, today: Date) -> (String, String) {
+pub fn describe_event(
+    term: &Term,
+    law: &Law,
+    name: &str,
+    event: &Event,
+    today: Date,
+) -> (String, String) {
     let sitting = term.sitting().count();
     let seats = term.seats;
-    let shortage = if term.has_too_few(law) { "在任委员人数不足，需要重新选举业主委员会。" } else { "" };
+    let shortage = if term.has_too_few(law) {
+        "在任委员人数不足，需要重新选举业主委员会。"
+    } else {
+        ""
+    };
     let change = describe_change(name, event);
     // The notice of a meeting in between names the members as they were.
     let is_backdated = event.day < today && event.poll.is_none();
-    let meetings = if is_backdated { "公告当天以前的业主委员会会议，仍按原来的委员计算。" } else { "" };
-    let text =
-        format!("{change}。{meetings}\n业主委员会设委员 {seats} 名，现有 {sitting} 名。{shortage}\n{}", list_members(term));
+    let meetings = if is_backdated {
+        "公告当天以前的业主委员会会议，仍按原来的委员计算。"
+    } else {
+        ""
+    };
+    let text = format!(
+        "{change}。{meetings}\n业主委员会设委员 {seats} 名，现有 {sitting} 名。{shortage}\n{}",
+        list_members(term)
+    );
     (format!("业主委员会成员变动公告（{name}）"), text)
 }
 
@@ -67,7 +95,11 @@ fn describe_settings(term: &Term, settings: &Settings) -> String {
     let period = |from, until| format!("{}至{}", spoken(from), spoken(until));
     let old = period(term.starts_on, term.ends_on);
     let new = period(settings.starts_on, settings.ends_on);
-    let dates = if old == new { format!("任期不变：{old}。") } else { format!("任期由{old}，改为{new}。") };
+    let dates = if old == new {
+        format!("任期不变：{old}。")
+    } else {
+        format!("任期由{old}，改为{new}。")
+    };
     let director = settings.director.as_deref().map_or("空缺", |id| find_name(term, id));
     let deputies: Vec<&str> = settings.deputies.iter().map(|id| find_name(term, id)).collect();
     let deputies = if deputies.is_empty() { "无".to_owned() } else { deputies.join("、") };
@@ -82,16 +114,23 @@ pub fn describe_proposal(term: &Term, change: &Change) -> String {
         Change::Settings(settings) => describe_settings(term, settings),
         Change::Details(details) => {
             let name = find_name(term, &details.member);
-            let renaming = (name != details.name).then(|| format!("把{name}改为{}。", details.name));
-            let linking = details.account.is_some().then(|| format!("把{name}的席位交给下面的账号。"));
+            let renaming =
+                (name != details.name).then(|| format!("把{name}改为{}。", details.name));
+            let linking =
+                details.account.is_some().then(|| format!("把{name}的席位交给下面的账号。"));
             renaming.into_iter().chain(linking).collect()
         }
-        Change::Event(event) => format!("{}。", describe_change(find_name(term, &event.member), event)),
+        Change::Event(event) => {
+            format!("{}。", describe_change(find_name(term, &event.member), event))
+        }
         Change::NewMember(member, event) => format!("{}。", describe_change(&member.name, event)),
         Change::Undo(id) => {
             let event = term.events.iter().find(|event| event.id == *id);
             let change = event.map(|event| describe_change(find_name(term, &event.member), event));
-            change.map_or_else(|| "撤销一项已经不在的变动。".to_owned(), |change| format!("撤销“{change}”。"))
+            change.map_or_else(
+                || "撤销一项已经不在的变动。".to_owned(),
+                |change| format!("撤销“{change}”。"),
+            )
         }
         Change::InForce => describe_members(term).1,
     }
@@ -99,6 +138,10 @@ pub fn describe_proposal(term: &Term, change: &Change) -> String {
 
 /// The notice that takes an event back.
 pub fn describe_withdrawal(term: &Term, name: &str, event: &Event) -> (String, String) {
-    let text = format!("此前公告的“{}”有误，现予撤销。现任成员如下。\n{}", describe_change(name, event), list_members(term));
+    let text = format!(
+        "此前公告的“{}”有误，现予撤销。现任成员如下。\n{}",
+        describe_change(name, event),
+        list_members(term)
+    );
     (format!("更正：业主委员会成员变动公告（{name}）"), text)
 }

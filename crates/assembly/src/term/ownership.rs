@@ -1,7 +1,8 @@
 //! Tells from a new roll whether a member is still an owner.
 //!
-//! A roll does not say why a name changed. A sale ends the seat by itself and is announced, so it is assumed only if no other
-//! reading is plausible. Whatever could be a correction is left to a person.
+//! A roll does not say why a name changed. A sale ends the seat by itself and is announced, so it
+//! is assumed only if no other reading is plausible. Whatever could be a correction is left to a
+//! person.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::UnitAddress;
@@ -52,7 +53,8 @@ impl Holder {
 
     /// Whether the two could be one person, on another flat.
     pub fn resembles(&self, other: &Self) -> bool {
-        self.has_identity_of(other) || (self.name == other.name && (self.identity.is_none() || other.identity.is_none()))
+        self.has_identity_of(other)
+            || (self.name == other.name && (self.identity.is_none() || other.identity.is_none()))
     }
 
     /// Whether `other` could be this entry with its spelling corrected.
@@ -74,13 +76,26 @@ fn is_simplified(name: &str) -> bool {
 
 impl OwnedUnit {
     fn to_holding(&self, holder: &Holder) -> Holding {
-        let co_owners = self.holders.iter().filter(|other| *other != holder).map(|other| other.name.clone()).collect();
-        Holding { unit: self.address.clone(), holder: holder.clone(), co_owners, is_in_doubt: false }
+        let co_owners = self
+            .holders
+            .iter()
+            .filter(|other| *other != holder)
+            .map(|other| other.name.clone())
+            .collect();
+        Holding {
+            unit: self.address.clone(),
+            holder: holder.clone(),
+            co_owners,
+            is_in_doubt: false,
+        }
     }
 
     /// The holding of the right holder with this name.
     pub fn find_holding(&self, name: &str) -> Option<Holding> {
-        self.holders.iter().find(|holder| holder.has_name(name)).map(|holder| self.to_holding(holder))
+        self.holders
+            .iter()
+            .find(|holder| holder.has_name(name))
+            .map(|holder| self.to_holding(holder))
     }
 }
 
@@ -90,31 +105,45 @@ pub fn find_only_holding(units: &[OwnedUnit], name: &str) -> Option<Holding> {
         units.iter().filter_map(|unit| Some((unit.is_flat, unit.find_holding(name)?))).collect();
     found.sort_by_key(|(is_flat, _)| !is_flat);
     let ((_, first), others) = found.split_first()?;
-    others.iter().all(|(_, other)| other.holder.has_identity_of(&first.holder)).then(|| first.clone())
+    others
+        .iter()
+        .all(|(_, other)| other.holder.has_identity_of(&first.holder))
+        .then(|| first.clone())
 }
 
 impl Holding {
     /// This holding as `unit` has it now, if the member's ID number or name is still there.
     pub fn renew(&self, unit: &OwnedUnit) -> Option<Self> {
         let by_identity = unit.holders.iter().find(|holder| holder.has_identity_of(&self.holder));
-        let mut holding = by_identity.map(|holder| unit.to_holding(holder)).or_else(|| unit.find_holding(&self.holder.name))?;
+        let mut holding = by_identity
+            .map(|holder| unit.to_holding(holder))
+            .or_else(|| unit.find_holding(&self.holder.name))?;
         // A file without ID numbers must not make the member's other flats unrecognisable later.
         holding.holder.identity = holding.holder.identity.or_else(|| self.holder.identity.clone());
         Some(holding)
     }
 
-    /// Compares this holding with a new roll: with its own unit, if that still exists, and with the units of `others` that have
-    /// somebody who [resembles](Holder::resembles) the member.
+    /// Compares this holding with a new roll: with its own unit, if that still exists, and with the
+    /// units of `others` that have somebody who [resembles](Holder::resembles) the member.
     pub fn compare(&self, own: Option<&OwnedUnit>, others: &[OwnedUnit]) -> Ownership {
-        let has_identity =
-            |unit: &&OwnedUnit| unit.is_flat && unit.holders.iter().any(|holder| holder.has_identity_of(&self.holder));
-        if let Some(holding) = own.into_iter().chain(others.iter().filter(has_identity)).find_map(|unit| self.renew(unit)) {
+        let has_identity = |unit: &&OwnedUnit| {
+            unit.is_flat && unit.holders.iter().any(|holder| holder.has_identity_of(&self.holder))
+        };
+        if let Some(holding) = own
+            .into_iter()
+            .chain(others.iter().filter(has_identity))
+            .find_map(|unit| self.renew(unit))
+        {
             return Ownership::Kept(holding);
         }
         // A flat that vanished was not sold: the addresses have changed, or the file is incomplete.
         let Some(own) = own else { return Ownership::Unclear };
-        let mut newcomers = own.holders.iter().filter(|holder| !self.co_owners.contains(&holder.name));
-        let may_own_another = others.iter().flat_map(|unit| &unit.holders).any(|holder| holder.resembles(&self.holder));
+        let mut newcomers =
+            own.holders.iter().filter(|holder| !self.co_owners.contains(&holder.name));
+        let may_own_another = others
+            .iter()
+            .flat_map(|unit| &unit.holders)
+            .any(|holder| holder.resembles(&self.holder));
         if may_own_another || newcomers.any(|holder| self.holder.may_be_respelled_as(holder)) {
             Ownership::Unclear
         } else {

@@ -63,9 +63,9 @@ impl Change {
     /// Whether both are about the same thing, so that the later one replaces the earlier.
     fn has_subject_of(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::NewTerm(_), Self::NewTerm(_)) | (Self::Settings(_), Self::Settings(_)) | (Self::InForce, Self::InForce) => {
-                true
-            }
+            (Self::NewTerm(_), Self::NewTerm(_))
+            | (Self::Settings(_), Self::Settings(_))
+            | (Self::InForce, Self::InForce) => true,
             (Self::Details(one), Self::Details(other)) => one.member == other.member,
             (Self::Event(one), Self::Event(other)) => one.member == other.member,
             (Self::NewMember(one, _), Self::NewMember(other, _)) => one.name == other.name,
@@ -102,14 +102,15 @@ impl Proposal {
     }
 }
 
-/// Who typed a term's dates last. They can correct them on that day, even if the term has ended by their mistake.
+/// Who typed a term's dates last. They can correct them on that day, even if the term has ended by
+/// their mistake.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Typist {
     pub account: String,
     #[serde(with = "day")]
     pub on: Date,
-    /// The latest end that a correction can set without a second party. `None` if the whole term needed none. A correction must
-    /// not achieve more than the entry could have.
+    /// The latest end that a correction can set without a second party. `None` if the whole term
+    /// needed none. A correction must not achieve more than the entry could have.
     #[serde(with = "day::optional")]
     pub latest_end: Option<Date>,
 }
@@ -120,14 +121,18 @@ impl Term {
         self.proposals.iter().filter(move |proposal| proposal.is_open(today))
     }
 
-    /// Keeps a proposal in place of its author's earlier one about the same thing, and drops those that have lapsed. An author has
-    /// at most twice as many as there are seats, so that nobody can make the term grow without end.
+    /// Keeps a proposal in place of its author's earlier one about the same thing, and drops those
+    /// that have lapsed. An author has at most twice as many as there are seats, so that nobody can
+    /// make the term grow without end.
     pub fn propose(&mut self, proposal: Proposal) {
-        let is_replaced =
-            |old: &Proposal| old.change.has_subject_of(&proposal.change) && (old.by == proposal.by || old.is_in_force());
+        let is_replaced = |old: &Proposal| {
+            old.change.has_subject_of(&proposal.change)
+                && (old.by == proposal.by || old.is_in_force())
+        };
         self.proposals.retain(|old| old.is_open(proposal.on) && !is_replaced(old));
         let is_by_author = |old: &Proposal| old.by == proposal.by;
-        if self.proposals.iter().filter(|old| is_by_author(old)).count() >= usize::from(self.seats).saturating_mul(2)
+        if self.proposals.iter().filter(|old| is_by_author(old)).count()
+            >= usize::from(self.seats).saturating_mul(2)
             && let Some(oldest) = self.proposals.iter().position(is_by_author)
         {
             self.proposals.remove(oldest);

@@ -10,7 +10,11 @@ const START: Date = date(2027, 5, 31);
 /// Seven members `m0` to `m6`, and the alternates `m7` and `m8`.
 fn term() -> Term {
     let mut term = Term::new(START, add_years(START, 5).unwrap(), 7, None);
-    let member = |number: u8| Member { id: format!("m{number}"), seated_on: (number < 7).then_some(START), ..Member::default() };
+    let member = |number: u8| Member {
+        id: format!("m{number}"),
+        seated_on: (number < 7).then_some(START),
+        ..Member::default()
+    };
     term.members = (0..9).map(member).collect();
     term.set_offices(Some("m0"), &[]).unwrap();
     term.handed_over_on = Some(START);
@@ -39,7 +43,9 @@ fn months_end_on_the_same_day_or_the_last() {
     let term = term();
     let law = find_law("jilin-changchun").unwrap();
     assert_eq!(term.ends_on, date(2032, 5, 31));
-    assert!(!term.is_renewal_due(law, date(2032, 2, 28)) && term.is_renewal_due(law, date(2032, 2, 29)));
+    assert!(
+        !term.is_renewal_due(law, date(2032, 2, 28)) && term.is_renewal_due(law, date(2032, 2, 29))
+    );
     assert!(!term.has_ended(date(2032, 5, 31)) && term.has_ended(date(2032, 6, 1)));
     assert_eq!(add_years(date(2028, 2, 29), 5), Some(date(2033, 2, 28)));
     assert_eq!(add_years(date(9999, 1, 1), 1), None);
@@ -132,6 +138,8 @@ fn only_a_change_that_cannot_be_a_correction_is_a_sale() {
 
 #[test]
 fn a_name_finds_a_flat_unless_it_has_a_namesake() {
-    assert!(find_only_holding(&[flat("101", &["张三/a"]), flat("102", &["张三/a"])], "张三").is_some());
+    assert!(
+        find_only_holding(&[flat("101", &["张三/a"]), flat("102", &["张三/a"])], "张三").is_some()
+    );
     assert!(find_only_holding(&[flat("101", &["张三"]), flat("102", &["张三"])], "张三").is_none());
 }

@@ -1,14 +1,16 @@
-//! Eight points of edwards25519 at once, by the formulas of RFC 8032 section 5.1. These are complete: they hold for all points of the
-//! curve, so no lane needs a case of its own.
+//! Eight points of edwards25519 at once, by the formulas of RFC 8032 section 5.1. These are
+//! complete: they hold for all points of the curve, so no lane needs a case of its own.
 
 use std::arch::x86_64::{__mmask8 as Mask, _mm512_cmplt_epi64_mask, _mm512_setzero_si512};
 
 use super::field::{Bytes, Field, load_words};
 
 /// d = −121665/121666.
-const D: Bytes = from_halves(0x52036cee_2b6ffe73_8cc74079_7779e898, 0x00700a4d_4141d8ab_75eb4dca_135978a3);
+const D: Bytes =
+    from_halves(0x52036cee_2b6ffe73_8cc74079_7779e898, 0x00700a4d_4141d8ab_75eb4dca_135978a3);
 /// 2^((p − 1)/4), a square root of −1.
-const ROOT_OF_MINUS_ONE: Bytes = from_halves(0x2b832480_4fc1df0b_2b4d0099_3dfbd7a7, 0x2f431806_ad2fe478_c4ee1b27_4a0ea0b0);
+const ROOT_OF_MINUS_ONE: Bytes =
+    from_halves(0x2b832480_4fc1df0b_2b4d0099_3dfbd7a7, 0x2f431806_ad2fe478_c4ee1b27_4a0ea0b0);
 
 const fn from_halves(high: u128, low: u128) -> Bytes {
     let mut bytes = [0; 32];
@@ -62,7 +64,8 @@ impl Points {
         self.t = self.t.replace(lanes, &other.t);
     }
 
-    /// The points of the whole curve with these encodings, canonical or not (section 5.1.3). The error is the first lane without a point.
+    /// The points of the whole curve with these encodings, canonical or not (section 5.1.3). The
+    /// error is the first lane without a point.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn decode(encodings: &[Bytes; 8]) -> Result<Self, u32> {
         let zero = Field::of(0);
@@ -80,7 +83,8 @@ impl Points {
             return Err((is_root | needs_factor).trailing_ones());
         }
         let x = x.replace(!is_root, &x.times(&Field::from_bytes([&ROOT_OF_MINUS_ONE; 8])));
-        let signs = _mm512_cmplt_epi64_mask(load_words(encodings.each_ref())[3], _mm512_setzero_si512());
+        let signs =
+            _mm512_cmplt_epi64_mask(load_words(encodings.each_ref())[3], _mm512_setzero_si512());
         let x = x.replace(x.is_odd() ^ signs, &zero.minus(&x));
         Ok(Self { x, y, z: one, t: x.times(&y) })
     }
@@ -96,7 +100,9 @@ impl Points {
         }
         let mut inverse = product.invert();
         let mut encodings = vec![[[0; 32]; 8]; all.len()];
-        for ((points, before), encodings) in all.iter().zip(&products_before).zip(&mut encodings).rev() {
+        for ((points, before), encodings) in
+            all.iter().zip(&products_before).zip(&mut encodings).rev()
+        {
             let over_z = inverse.times(before);
             inverse = inverse.times(&points.z);
             *encodings = points.y.times(&over_z).to_bytes();
@@ -159,7 +165,8 @@ impl Points {
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn negate([y_plus_x, y_minus_x, _, two_dt]: &mut Summands, lanes: Mask) {
-    (*y_plus_x, *y_minus_x) = (y_plus_x.replace(lanes, y_minus_x), y_minus_x.replace(lanes, y_plus_x));
+    (*y_plus_x, *y_minus_x) =
+        (y_plus_x.replace(lanes, y_minus_x), y_minus_x.replace(lanes, y_plus_x));
     *two_dt = two_dt.replace(lanes, &Field::of(0).minus(two_dt));
 }
 

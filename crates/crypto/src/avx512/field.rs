@@ -1,15 +1,19 @@
 //! Eight integers modulo p = 2^255 − 19 at once, one in each 64-bit lane of a vector.
 //!
-//! A number is `Σ limb_i · 2^(51·i)`. **Every limb is below 2^51 + 2^18**, because every operation ends with [`Field::carry`]. So limbs
-//! fit the multiplier, which reads 52 bits, and nothing overflows a lane.
+//! A number is `Σ limb_i · 2^(51·i)`. **Every limb is below 2^51 + 2^18**, because every operation
+//! ends with [`Field::carry`]. So limbs fit the multiplier, which reads 52 bits, and nothing
+//! overflows a lane.
 //!
-//! Where time counts, macros write the limbs out: their speed then does not depend on whether the compiler unrolls loops or inlines.
+//! Where time counts, macros write the limbs out: their speed then does not depend on whether the
+//! compiler unrolls loops or inlines.
 
 use std::arch::x86_64::{
-    __m256i, __m512i as Vector, __mmask8 as Mask, _mm256_extract_epi64 as word, _mm512_add_epi64 as add, _mm512_and_si512 as and,
-    _mm512_cmpeq_epi64_mask, _mm512_extracti64x4_epi64, _mm512_madd52hi_epu64 as add_high, _mm512_madd52lo_epu64 as add_low,
-    _mm512_mask_blend_epi64 as blend, _mm512_or_si512 as or, _mm512_permutex2var_epi64 as pick, _mm512_set1_epi64 as splat,
-    _mm512_setr_epi64, _mm512_slli_epi64 as left, _mm512_srli_epi64 as right, _mm512_sub_epi64 as sub, _mm512_test_epi64_mask,
+    __m256i, __m512i as Vector, __mmask8 as Mask, _mm256_extract_epi64 as word,
+    _mm512_add_epi64 as add, _mm512_and_si512 as and, _mm512_cmpeq_epi64_mask,
+    _mm512_extracti64x4_epi64, _mm512_madd52hi_epu64 as add_high, _mm512_madd52lo_epu64 as add_low,
+    _mm512_mask_blend_epi64 as blend, _mm512_or_si512 as or, _mm512_permutex2var_epi64 as pick,
+    _mm512_set1_epi64 as splat, _mm512_setr_epi64, _mm512_slli_epi64 as left,
+    _mm512_srli_epi64 as right, _mm512_sub_epi64 as sub, _mm512_test_epi64_mask,
 };
 
 /// An integer of 256 bits, little-endian.
@@ -46,10 +50,21 @@ macro_rules! products {
     }};
 }
 
-/// The number `Σ (low_k + 2^52·high_k) · 2^(51·k)` of nine columns. Each `low` and `high` is below 5·2^52.
+/// The number `Σ (low_k + 2^52·high_k) · 2^(51·k)` of nine columns. Each `low` and `high` is below
+/// 5·2^52.
 macro_rules! sum_columns {
     ($columns:expr) => {{
-        let [(l0, h0), (l1, h1), (l2, h2), (l3, h3), (l4, h4), (l5, h5), (l6, h6), (l7, h7), (l8, h8)] = $columns;
+        let [
+            (l0, h0),
+            (l1, h1),
+            (l2, h2),
+            (l3, h3),
+            (l4, h4),
+            (l5, h5),
+            (l6, h6),
+            (l7, h7),
+            (l8, h8),
+        ] = $columns;
         // A high half counts twice in the next column, which stays below 2^56.
         let column = |low, high| add(low, add(high, high));
         // 2^255 is 19. The sums stay below 2^61.
@@ -216,7 +231,8 @@ impl Field {
         square!(self)
     }
 
-    /// Moves what exceeds 51 bits to the next limb. That is at most 13 bits, and with the factor 19 at most 18.
+    /// Moves what exceeds 51 bits to the next limb. That is at most 13 bits, and with the factor 19
+    /// at most 18.
     #[inline]
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn carry([a, b, c, d, e]: [Vector; 5]) -> Self {
@@ -271,7 +287,9 @@ fn times_19(number: Vector) -> Vector {
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn load_words([a, b, c, d, e, f, g, h]: [&Bytes; 8]) -> [Vector; 4] {
-    let read = |number: &Bytes, index| number.as_chunks().0.get(index).copied().map_or(0, i64::from_le_bytes);
+    let read = |number: &Bytes, index| {
+        number.as_chunks().0.get(index).copied().map_or(0, i64::from_le_bytes)
+    };
     // The compiler joins neighbouring words into wider loads.
     macro_rules! load_two {
         ($a:ident $b:ident) => {
@@ -302,8 +320,9 @@ fn store_words(words: [Vector; 4]) -> [Bytes; 8] {
     store!(ab 0, ab 1, cd 0, cd 1, ef 0, ef 1, gh 0, gh 1)
 }
 
-/// Of 32 words, first those at even places, then those at odd places. That rotates the five bits of each word's place to the right. So
-/// twice turns eight numbers of four words into four words of eight numbers, and three times more turns them back.
+/// Of 32 words, first those at even places, then those at odd places. That rotates the five bits of
+/// each word's place to the right. So twice turns eight numbers of four words into four words of
+/// eight numbers, and three times more turns them back.
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn deal([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {

@@ -1,7 +1,9 @@
-//! [`Arithmetic`] on eight points at once, for processors with AVX-512 IFMA. Variable time: for public values only.
+//! [`Arithmetic`] on eight points at once, for processors with AVX-512 IFMA. Variable time: for
+//! public values only.
 //!
-//! Why not the curve's library: it takes square roots one at a time, and accepts no coordinates that were computed elsewhere. The tests
-//! compare every function here with the library's. There is no unsafe code: `fearless_simd` asks the processor, and makes the calls.
+//! Why not the curve's library: it takes square roots one at a time, and accepts no coordinates
+//! that were computed elsewhere. The tests compare every function here with the library's. There is
+//! no unsafe code: `fearless_simd` asks the processor, and makes the calls.
 
 mod curve;
 mod field;
@@ -54,12 +56,16 @@ impl Arithmetic for Vectors {
 
     fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding> {
         // No input makes it fail. Should a change to the code do so, the library decides.
-        encode_commitments(self.0, y, branches).unwrap_or_else(|| Library.encode_commitments(y, branches))
+        encode_commitments(self.0, y, branches)
+            .unwrap_or_else(|| Library.encode_commitments(y, branches))
     }
 }
 
 /// The items in groups of eight; `filler` completes the last group.
-fn group_by_eight<T: Copy>(items: impl Iterator<Item = T>, filler: T) -> impl Iterator<Item = [T; 8]> {
+fn group_by_eight<T: Copy>(
+    items: impl Iterator<Item = T>,
+    filler: T,
+) -> impl Iterator<Item = [T; 8]> {
     let mut items = items.peekable();
     std::iter::from_fn(move || {
         items.peek()?;
@@ -70,14 +76,19 @@ fn group_by_eight<T: Copy>(items: impl Iterator<Item = T>, filler: T) -> impl It
 }
 
 fn group_encodings(encodings: &[Encoding]) -> impl Iterator<Item = [Bytes; 8]> {
-    group_by_eight(encodings.iter().map(|encoding| *encoding.as_bytes()), *Encoding::IDENTITY.as_bytes())
+    group_by_eight(
+        encodings.iter().map(|encoding| *encoding.as_bytes()),
+        *Encoding::IDENTITY.as_bytes(),
+    )
 }
 
 kernel! {
     fn decode_times_eight(_proof: Avx512, eighths: &[Encoding]) -> Result<Vec<Coordinates>, usize> {
         let mut all = Vec::with_capacity(eighths.len().next_multiple_of(8));
         for group in group_encodings(eighths) {
-            let mut points = Points::decode(&group).map_err(|lane| all.len().saturating_add(lane.try_into().unwrap_or(0)))?;
+            let mut points = Points::decode(&group).map_err(
+                |lane| all.len().saturating_add(lane.try_into().unwrap_or(0))
+            )?;
             points.double(3);
             all.extend_from_slice(&points.store());
         }
@@ -99,7 +110,10 @@ kernel! {
 
 kernel! {
     fn encode_all(_proof: Avx512, points: &[Coordinates]) -> Vec<Encoding> {
-        let groups: Vec<Points> = group_by_eight(points.iter().copied(), IDENTITY).map(|group| Points::load(&group)).collect();
+        let groups: Vec<Points> = group_by_eight(
+            points.iter().copied(),
+            IDENTITY
+        ).map(|group| Points::load(&group)).collect();
         Points::encode_all(&groups).into_iter().flatten().take(points.len()).map(Encoding::from_bytes).collect()
     }
 }
@@ -113,22 +127,40 @@ kernel! {
 
 kernel! {
     /// Each lane takes one ciphertext, and each round one of its branches.
-    fn encode_commitments(_proof: Avx512, y: &PublicBase, branches: &[Branch<'_>]) -> Option<Vec<Encoding>> {
+    fn encode_commitments(
+        _proof: Avx512,
+        y: &PublicBase,
+        branches: &[Branch<'_>]
+    ) -> Option<Vec<Encoding>> {
         let mut numbered: Vec<(usize, &Branch<'_>)> = branches.iter().enumerate().collect();
         numbered.sort_by_key(|(_, branch)| ptr::from_ref(branch.ciphertext));
-        let mut lanes: Vec<_> = numbered.chunk_by(|(_, a), (_, b)| ptr::eq(a.ciphertext, b.ciphertext)).collect();
+        let mut lanes: Vec<_> = numbered.chunk_by(
+            |(_, a), (_, b)| ptr::eq(a.ciphertext, b.ciphertext)
+        ).collect();
         // Eight lanes take as many rounds as the longest of them.
         lanes.sort_by_key(|lane| lane.len());
-        let ciphertexts = lanes.iter().filter_map(|lane| lane.first()).map(|(_, branch)| branch.ciphertext);
-        let (alphas, betas): (Vec<&Point>, Vec<&Point>) = ciphertexts.map(|both| (&both.alpha, &both.beta)).unzip();
+        let ciphertexts = lanes.iter().filter_map(|lane| lane.first()).map(
+            |(_, branch)| branch.ciphertext
+        );
+        let (alphas, betas): (Vec<&Point>, Vec<&Point>) = ciphertexts.map(
+            |both| (&both.alpha, &both.beta)
+        ).unzip();
         // The library gives coordinates only as encodings.
-        let [alphas, betas, bases] = [alphas, betas, vec![&Point::generator(), &y.point()]].map(|all| Encoding::of_all(&all));
-        let [generator, key] = FixedBase::of_two(Points::decode(&group_encodings(&bases).next()?).ok()?);
+        let [alphas, betas, bases] = [
+            alphas,
+            betas,
+            vec![&Point::generator(), &y.point()]
+        ].map(|all| Encoding::of_all(&all));
+        let [generator, key] = FixedBase::of_two(
+            Points::decode(&group_encodings(&bases).next()?).ok()?
+        );
         let mut alpha = SharedPoints::new();
         let mut beta = SharedPoints::new();
         let mut commitments = Vec::new();
         let mut rounds = Vec::new();
-        for (lanes, (alphas, betas)) in lanes.chunks(8).zip(group_encodings(&alphas).zip(group_encodings(&betas))) {
+        for (lanes, (alphas, betas)) in lanes.chunks(8).zip(
+            group_encodings(&alphas).zip(group_encodings(&betas))
+        ) {
             alpha.fill(Points::decode(&alphas).ok()?);
             beta.fill(Points::decode(&betas).ok()?);
             for number in 0..lanes.last()?.len() {
@@ -138,7 +170,9 @@ kernel! {
                 };
                 let c = scalars(|branch| branch.proof.challenge);
                 let t = scalars(|branch| branch.proof.response);
-                let shift = scalars(|branch| -(branch.proof.challenge * Scalar::from(branch.value)));
+                let shift = scalars(
+                    |branch| -(branch.proof.challenge * Scalar::from(branch.value))
+                );
                 // A = t·G + c·alpha, and B = t·y + c·(beta − value·G).
                 commitments.push(alpha.combine(&c, &[(&generator, t)])?);
                 commitments.push(beta.combine(&c, &[(&key, t), (&generator, shift)])?);
@@ -148,7 +182,9 @@ kernel! {
         let mut found = Vec::with_capacity(branches.len());
         for (round, [a, b]) in rounds.iter().zip(Points::encode_all(&commitments).as_chunks().0) {
             let lanes = round.iter().zip(a.iter().zip(b));
-            found.extend(lanes.filter_map(|(lane, (a, b))| lane.map(|(index, _)| (*index, [*a, *b]))));
+            found.extend(
+                lanes.filter_map(|(lane, (a, b))| lane.map(|(index, _)| (*index, [*a, *b])))
+            );
         }
         found.sort_by_key(|(index, _)| *index);
         Some(found.into_iter().flat_map(|(_, both)| both).map(Encoding::from_bytes).collect())

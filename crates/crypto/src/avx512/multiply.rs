@@ -1,21 +1,25 @@
-//! `c·P + t·G` for eight points P at once, digit by digit from tables of small multiples (Straus's method).
+//! `c·P + t·G` for eight points P at once, digit by digit from tables of small multiples (Straus's
+//! method).
 
 use std::arch::x86_64::{
-    __m512i as Vector, _mm512_abs_epi64, _mm512_and_si512, _mm512_cmplt_epi64_mask, _mm512_set1_epi64 as splat,
-    _mm512_srli_epi64, _mm512_sub_epi64,
+    __m512i as Vector, _mm512_abs_epi64, _mm512_and_si512, _mm512_cmplt_epi64_mask,
+    _mm512_set1_epi64 as splat, _mm512_srli_epi64, _mm512_sub_epi64,
 };
 
 use super::curve::{Coordinates, Points, load_fields, negate, store_fields};
 use super::field::{Bytes, Field, load_words};
 
-/// Adds `half` to each byte of `scalar`, with carries. Taking half the base off each digit of the result gives the scalar's signed digits.
-/// A scalar is below 2^253, so the sum fits.
+/// Adds `half` to each byte of `scalar`, with carries. Taking half the base off each digit of the
+/// result gives the scalar's signed digits. A scalar is below 2^253, so the sum fits.
 fn add_halves(scalar: &Bytes, half: u8) -> Bytes {
     let mut sum = *scalar;
     let halves = u128::from_le_bytes([half; 16]);
     if let ([low, high], _) = sum.as_chunks_mut() {
         let (lower, carry) = u128::from_le_bytes(*low).overflowing_add(halves);
-        *high = u128::from_le_bytes(*high).wrapping_add(halves).wrapping_add(carry.into()).to_le_bytes();
+        *high = u128::from_le_bytes(*high)
+            .wrapping_add(halves)
+            .wrapping_add(carry.into())
+            .to_le_bytes();
         *low = lower.to_le_bytes();
     }
     sum
@@ -73,8 +77,8 @@ impl Multiples {
     }
 }
 
-/// Eight points that are multiplied several times: a table of `2^(64·w)·point` for each word w of a scalar. The doublings for these
-/// are done once, and 60 are left for each multiplication.
+/// Eight points that are multiplied several times: a table of `2^(64·w)·point` for each word w of a
+/// scalar. The doublings for these are done once, and 60 are left for each multiplication.
 pub(super) struct SharedPoints([Multiples; 4]);
 
 impl SharedPoints {
@@ -93,10 +97,16 @@ impl SharedPoints {
 
     /// `scalar·point + Σ factor·base` in each lane. `None` would be an index outside its table.
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    pub(super) fn combine(&self, scalars: &[Bytes; 8], bases: &[(&FixedBase, [Bytes; 8])]) -> Option<Points> {
+    pub(super) fn combine(
+        &self,
+        scalars: &[Bytes; 8],
+        bases: &[(&FixedBase, [Bytes; 8])],
+    ) -> Option<Points> {
         let digits = split_digits(scalars);
         let bases = bases.iter().filter(|(_, factors)| *factors != [[0; 32]; 8]);
-        let bases: Vec<_> = bases.map(|(base, factors)| (base, factors.map(|factor| add_halves(&factor, 0x80)))).collect();
+        let bases: Vec<_> = bases
+            .map(|(base, factors)| (base, factors.map(|factor| add_halves(&factor, 0x80))))
+            .collect();
         let mut sum = Points::identity();
         for place in (0..16).rev() {
             sum.double(if place == 15 { 0 } else { 4 });
@@ -113,8 +123,8 @@ impl SharedPoints {
     }
 }
 
-/// A point that all lanes multiply: 0 to 128 times `2^(64·w)·point` for each word w of a scalar, as summands. So it takes one addition
-/// for each byte of a scalar.
+/// A point that all lanes multiply: 0 to 128 times `2^(64·w)·point` for each word w of a scalar, as
+/// summands. So it takes one addition for each byte of a scalar.
 pub(super) struct FixedBase([Vec<Coordinates>; 4]);
 
 impl FixedBase {
@@ -139,7 +149,8 @@ impl FixedBase {
         [Self([a0, a1, a2, a3]), Self([b0, b1, b2, b3])]
     }
 
-    /// Adds the multiples for one byte of each word. The bytes of `factors`, less 128, are signed digits.
+    /// Adds the multiples for one byte of each word. The bytes of `factors`, less 128, are signed
+    /// digits.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], place: usize) -> Option<()> {
         for (table, index) in self.0.iter().zip((place..32).step_by(8)) {

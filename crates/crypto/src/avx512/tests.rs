@@ -1,4 +1,5 @@
-//! Every operation gives what the library gives. The tests are ignored, because they need AVX-512; `tests/run` runs them where it is.
+//! Every operation gives what the library gives. The tests are ignored, because they need AVX-512;
+//! `tests/run` runs them where it is.
 
 use proptest::prelude::*;
 
@@ -10,10 +11,12 @@ pub(super) fn find_vectors() -> Vectors {
     Vectors::detect().expect("this processor has no AVX-512 IFMA")
 }
 
-/// Any scalar, one of 128 bits, one at either end, or one whose digits all carry or all just do not.
+/// Any scalar, one of 128 bits, one at either end, or one whose digits all carry or all just do
+/// not.
 fn scalar() -> impl Strategy<Value = Scalar> {
     let wide = |mut bytes: [u8; 64]| Scalar::from_wide_bytes(&mut bytes);
-    let of_bytes = move |low: &[u8]| wide([&[0; 64][low.len()..], low].concat().try_into().unwrap());
+    let of_bytes =
+        move |low: &[u8]| wide([&[0; 64][low.len()..], low].concat().try_into().unwrap());
     prop_oneof![
         3 => any::<[u8; 64]>().prop_map(wide),
         3 => any::<[u8; 16]>().prop_map(move |low| of_bytes(&low)),
@@ -39,12 +42,19 @@ fn eighth() -> impl Strategy<Value = Encoding> {
     prop_oneof![on_curve, point().prop_map(|point| point.encode())]
 }
 
-fn decode_and_encode(arithmetic: impl Arithmetic, eighths: &[Encoding]) -> Result<Vec<Encoding>, usize> {
+fn decode_and_encode(
+    arithmetic: impl Arithmetic,
+    eighths: &[Encoding],
+) -> Result<Vec<Encoding>, usize> {
     arithmetic.decode_times_eight(eighths).map(|points| arithmetic.encode_all(&points))
 }
 
 /// The plain sum and the weighted sum.
-fn sum_both_ways(arithmetic: impl Arithmetic, scalars: &[Scalar], eighths: &[Encoding]) -> Vec<Encoding> {
+fn sum_both_ways(
+    arithmetic: impl Arithmetic,
+    scalars: &[Scalar],
+    eighths: &[Encoding],
+) -> Vec<Encoding> {
     let points = arithmetic.decode_times_eight(eighths).unwrap();
     let terms: Vec<_> = scalars.iter().copied().zip(&points).collect();
     arithmetic.encode_all(&[arithmetic.sum(&points), arithmetic.weighted_sum(&terms)])
@@ -78,7 +88,10 @@ fn a_point_is_added_to_itself_and_to_its_negative() {
     for other in [point, -point] {
         let eighths = Encoding::of_all(&[point, other]);
         let scalars = [Scalar::from(0x1234); 2];
-        assert_eq!(sum_both_ways(vectors, &scalars, &eighths), sum_both_ways(Library, &scalars, &eighths));
+        assert_eq!(
+            sum_both_ways(vectors, &scalars, &eighths),
+            sum_both_ways(Library, &scalars, &eighths)
+        );
     }
 }
 
@@ -103,7 +116,10 @@ proptest! {
     fn sums_are_the_same(terms in prop::collection::vec((scalar(), eighth()), 0..27)) {
         let vectors = find_vectors();
         let (scalars, eighths): (Vec<_>, Vec<_>) = terms.into_iter().unzip();
-        prop_assert_eq!(sum_both_ways(vectors, &scalars, &eighths), sum_both_ways(Library, &scalars, &eighths));
+        prop_assert_eq!(
+            sum_both_ways(vectors, &scalars, &eighths),
+            sum_both_ways(Library, &scalars, &eighths)
+        );
     }
 
     #[test]
@@ -111,15 +127,31 @@ proptest! {
     fn commitments_are_the_same(
         y in point(),
         ciphertexts in prop::collection::vec((point(), point()), 1..12),
-        branches in prop::collection::vec((any::<prop::sample::Index>(), prop_oneof![0..3_u64, any::<u64>()], scalar(), scalar()), 0..24),
+        branches in prop::collection::vec(
+            (any::<prop::sample::Index>(), prop_oneof![0..3_u64, any::<u64>()], scalar(), scalar()),
+            0..24
+        ),
     ) {
         let vectors = find_vectors();
-        let ciphertexts: Vec<_> = ciphertexts.into_iter().map(|(alpha, beta)| Ciphertext { alpha, beta }).collect();
-        let proofs: Vec<_> = branches.iter().map(|&(.., challenge, response)| Proof { challenge, response }).collect();
+        let ciphertexts: Vec<_> = ciphertexts.into_iter().map(
+            |(alpha, beta)| Ciphertext { alpha, beta }
+        ).collect();
+        let proofs: Vec<_> = branches.iter().map(
+            |&(.., challenge, response)| Proof { challenge, response }
+        ).collect();
         let branches = branches.iter().zip(&proofs);
         let branches: Vec<_> =
-            branches.map(|((source, value, ..), proof)| Branch { ciphertext: source.get(&ciphertexts), value: *value, proof }).collect();
+            branches.map(
+                |((source, value, ..), proof)| Branch {
+                    ciphertext: source.get(&ciphertexts),
+                    value: *value,
+                    proof
+                }
+            ).collect();
         let y = PublicBase::new(y);
-        prop_assert_eq!(encode_commitments(vectors.0, &y, &branches), Some(Library.encode_commitments(&y, &branches)));
+        prop_assert_eq!(
+            encode_commitments(vectors.0, &y, &branches),
+            Some(Library.encode_commitments(&y, &branches))
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! `Σ scalar·point` for many points (Pippenger's method). Each lane takes one byte of the scalars, so it adds each point once.
+//! `Σ scalar·point` for many points (Pippenger's method). Each lane takes one byte of the scalars,
+//! so it adds each point once.
 
 use std::arch::x86_64::{_MM_HINT_T0, _mm_prefetch};
 use std::ptr;
@@ -9,14 +10,18 @@ use super::group_by_eight;
 
 /// The sum, in every lane.
 #[target_feature(enable = "avx512ifma,avx512dq")]
-pub(super) fn sum_weighted(scalars: &[&Bytes], points: impl Iterator<Item = Coordinates>) -> Points {
+pub(super) fn sum_weighted(
+    scalars: &[&Bytes],
+    points: impl Iterator<Item = Coordinates>,
+) -> Points {
     let mut summands = Vec::with_capacity(scalars.len().next_multiple_of(8));
     for group in group_by_eight(points, IDENTITY) {
         summands.extend_from_slice(&store_fields(Points::load(&group).prepare().each_ref()));
     }
     let mut total = Points::identity();
     for word in [24, 16, 8, 0] {
-        let lanes = [0, 1, 2, 3, 4, 5, 6, 7].map(|byte| sort_by_byte(scalars, &summands, word | byte));
+        let lanes =
+            [0, 1, 2, 3, 4, 5, 6, 7].map(|byte| sort_by_byte(scalars, &summands, word | byte));
         for sum in sum_lanes(&lanes).store().into_iter().rev() {
             total.double(8);
             total.add(&Points::load(&[sum; 8]).prepare());
@@ -28,7 +33,8 @@ pub(super) fn sum_weighted(scalars: &[&Bytes], points: impl Iterator<Item = Coor
 /// Summands with their factors, the greatest first. None has the factor 0.
 type Lane<'s> = Vec<(u8, &'s Coordinates)>;
 
-/// Each summand with this byte of its scalar. A counting sort, because it runs 32 times for each sum.
+/// Each summand with this byte of its scalar. A counting sort, because it runs 32 times for each
+/// sum.
 fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usize) -> Lane<'s> {
     let read = |scalar: &Bytes| scalar.get(index).copied().unwrap_or(0);
     // First how many have each factor, then where the next of them goes.
@@ -55,7 +61,8 @@ fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usiz
     lane
 }
 
-/// `Σ factor·summand` in each lane, as the sum over f from 1 to 255 of all summands whose factor is f or more.
+/// `Σ factor·summand` in each lane, as the sum over f from 1 to 255 of all summands whose factor is
+/// f or more.
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
     let nothing = store_fields(Points::identity().prepare().each_ref())[0];
@@ -63,14 +70,18 @@ fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
     let mut partial_sums = vec![Points::identity(); 255];
     let mut running = Points::identity();
     let mut factors_before = [0; 8];
-    // In the step after its last summand a lane has the factor 0, and so gives the rest of its partial sums.
+    // In the step after its last summand a lane has the factor 0, and so gives the rest of its
+    // partial sums.
     for step in 0..=lanes.iter().map(Vec::len).max().unwrap_or(0) {
         let mut summands = [&nothing; 8];
         let mut mask = 1;
         for ((lane, before), summand) in lanes.iter().zip(&mut factors_before).zip(&mut summands) {
             let (factor, next) = lane.get(step).copied().unwrap_or((0, &nothing));
             if factor < *before {
-                for complete in partial_sums.get_mut(usize::from(factor)..usize::from(*before)).unwrap_or_default() {
+                for complete in partial_sums
+                    .get_mut(usize::from(factor)..usize::from(*before))
+                    .unwrap_or_default()
+                {
                     complete.copy_lanes(mask, &running);
                 }
             }

@@ -7,8 +7,8 @@ use yepiao_crypto::hash::Digest;
 
 use crate::count::Count;
 
-/// Kind of an event, in the order of an election: `Setup Ballot* (EndBallots (EncryptedTally (PartialDecryption*
-/// Result?)?)?)?`.
+/// Kind of an event, in the order of an election: `Setup Ballot* (EndBallots (EncryptedTally
+/// (PartialDecryption* Result?)?)?)?`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum EventKind {
     /// Election, trustees and credentials are fixed.
@@ -26,14 +26,17 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Whether this event may come next when the election has got as far as `furthest`. The independent tool does not check the
-    /// order: there a second Setup or an early EndBallots makes ballots vanish from the count.
+    /// Whether this event may come next when the election has got as far as `furthest`. The
+    /// independent tool does not check the order: there a second Setup or an early EndBallots makes
+    /// ballots vanish from the count.
     pub(super) fn may_follow(self, furthest: Option<Self>) -> bool {
         match furthest {
             None => self == Self::Setup,
             Some(Self::Setup | Self::Ballot) => matches!(self, Self::Ballot | Self::EndBallots),
             Some(Self::EndBallots) => self == Self::EncryptedTally,
-            Some(Self::EncryptedTally | Self::PartialDecryption) => matches!(self, Self::PartialDecryption | Self::Result),
+            Some(Self::EncryptedTally | Self::PartialDecryption) => {
+                matches!(self, Self::PartialDecryption | Self::Result)
+            }
             Some(Self::Result) => false,
         }
     }
@@ -48,7 +51,8 @@ impl fmt::Display for EventKind {
 
 /// One event: `{?"parent","height","type",?"payload"}`. Its identity is the SHA-256 of this JSON.
 ///
-/// Unknown fields are not denied here: canonical JSON refuses them anyway, and an event that has one can still be read on.
+/// Unknown fields are not denied here: canonical JSON refuses them anyway, and an event that has
+/// one can still be read on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
     /// SHA-256 of the JSON of the event before; absent in the first.
@@ -81,8 +85,9 @@ impl Chain {
         Event { parent: self.parent, height: self.height, kind, payload }
     }
 
-    /// Continues after `event`, whose JSON has this `digest`, even if it does not continue the chain: one fault is then
-    /// reported once and not again at each later event. Without faults this is the same as counting from the beginning.
+    /// Continues after `event`, whose JSON has this `digest`, even if it does not continue the
+    /// chain: one fault is then reported once and not again at each later event. Without faults
+    /// this is the same as counting from the beginning.
     pub(super) fn advance(&mut self, event: &Event, digest: Digest) {
         self.parent = Some(digest);
         self.height = event.height.saturating_add(1);
@@ -146,7 +151,8 @@ pub(super) struct SetupData {
     pub(super) credentials: Digest,
 }
 
-/// Payload of `EncryptedTally`. The independent tool compares only the digest: both numbers must be recomputed by the reader.
+/// Payload of `EncryptedTally`. The independent tool compares only the digest: both numbers must be
+/// recomputed by the reader.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SizedEncryptedTally {
     /// Ballots counted, one for each voter who cast any.
@@ -207,7 +213,16 @@ mod tests {
             })
         };
         assert!(admitted(&[Setup, EndBallots, EncryptedTally, Result]));
-        assert!(admitted(&[Setup, Ballot, Ballot, EndBallots, EncryptedTally, PartialDecryption, PartialDecryption, Result]));
+        assert!(admitted(&[
+            Setup,
+            Ballot,
+            Ballot,
+            EndBallots,
+            EncryptedTally,
+            PartialDecryption,
+            PartialDecryption,
+            Result
+        ]));
         for wrong in [
             &[Ballot][..],
             &[Setup, Setup],

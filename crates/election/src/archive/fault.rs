@@ -6,10 +6,12 @@ use super::event::{EventKind, Role};
 use super::member::{HeaderField, MAX_MEMBER};
 use crate::json::JsonFault;
 
-/// The four questions an audit answers about an archive as a container, each with its own line in the report.
+/// The four questions an audit answers about an archive as a container, each with its own line in
+/// the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FaultClass {
-    /// Is every byte that carries no content as the format forces it? Headers, padding, sizes, end of file, time.
+    /// Is every byte that carries no content as the format forces it? Headers, padding, sizes, end
+    /// of file, time.
     Bytes,
     /// Does every content have the digest that names it? Names of members, references to payloads.
     Digests,
@@ -19,8 +21,9 @@ pub enum FaultClass {
     Grammar,
 }
 
-/// One thing wrong with an archive. `offset` is always a byte position in the file, counted from 0; `name` is a member's name as
-/// it stands in its header, bytes other than printable ASCII escaped; `height` is an event's number.
+/// One thing wrong with an archive. `offset` is always a byte position in the file, counted from 0;
+/// `name` is a member's name as it stands in its header, bytes other than printable ASCII escaped;
+/// `height` is an event's number.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ArchiveFault {
     /// The input could not be read further. Reading stops.
@@ -50,13 +53,15 @@ pub enum ArchiveFault {
         /// How many data members stand after the last event.
         members: usize,
     },
-    /// A block of zeros instead of a member: ordinary tar marks its end so, an archive never. Reading stops.
+    /// A block of zeros instead of a member: ordinary tar marks its end so, an archive never.
+    /// Reading stops.
     #[error("byte {offset}: a block of zeros stands where a member would begin")]
     Zeros {
         /// Offset of the block.
         offset: u64,
     },
-    /// The size in a header is not 11 octal digits, so nobody knows where the next member begins. Reading stops.
+    /// The size in a header is not 11 octal digits, so nobody knows where the next member begins.
+    /// Reading stops.
     #[error("byte {offset}: the size of member \"{name}\" is not 11 octal digits")]
     Size {
         /// Offset of the size.
@@ -74,8 +79,9 @@ pub enum ArchiveFault {
         /// Bytes its header announces.
         size: u64,
     },
-    /// A byte of a header that differs from the one header for this name, size and time. The checksum is named only if nothing
-    /// else is wrong; but a wrong name or size shows as a wrong checksum (and in what follows).
+    /// A byte of a header that differs from the one header for this name, size and time. The
+    /// checksum is named only if nothing else is wrong; but a wrong name or size shows as a wrong
+    /// checksum (and in what follows).
     #[error("byte {offset}: wrong byte in the header of member \"{name}\" ({field})")]
     Header {
         /// The first wrong byte.
@@ -118,7 +124,9 @@ pub enum ArchiveFault {
         found: u32,
     },
     /// The time in the first member's body is not the one in its header.
-    #[error("byte {offset}: the header of BELENIOS does not carry the time in its body, {timestamp}")]
+    #[error(
+        "byte {offset}: the header of BELENIOS does not carry the time in its body, {timestamp}"
+    )]
     HeadTime {
         /// Offset of the time in the header.
         offset: u64,
@@ -176,7 +184,8 @@ pub enum ArchiveFault {
         /// Its type.
         kind: EventKind,
     },
-    /// A payload that refers to others (`setup_data`, `sized_encrypted_tally`, `owned`) is not the canonical JSON of its fields.
+    /// A payload that refers to others (`setup_data`, `sized_encrypted_tally`, `owned`) is not the
+    /// canonical JSON of its fields.
     #[error("byte {offset}: event {height}: its {role}: {fault}")]
     Reference {
         /// Offset of the payload's member.
@@ -188,9 +197,11 @@ pub enum ArchiveFault {
         /// The fault.
         fault: JsonFault,
     },
-    /// `setup_data` with the optional field `credentials_certificate` of the independent tool 3.3. It is refused: older
-    /// releases cannot read it, and what it certifies is not checked here.
-    #[error("byte {offset}: setup_data has the field credentials_certificate, which is not admitted")]
+    /// `setup_data` with the optional field `credentials_certificate` of the independent tool 3.3.
+    /// It is refused: older releases cannot read it, and what it certifies is not checked here.
+    #[error(
+        "byte {offset}: setup_data has the field credentials_certificate, which is not admitted"
+    )]
     CredentialsCertificate {
         /// Offset of the payload's member.
         offset: u64,
@@ -217,7 +228,11 @@ pub enum ArchiveFault {
         found: u64,
     },
     /// An event that does not name the one before it as its parent.
-    #[error("byte {offset}: event {height} has parent {} instead of {}", or_none(.found), or_none(.expected))]
+    #[error(
+        "byte {offset}: event {height} has parent {} instead of {}",
+        or_none(.found),
+        or_none(.expected)
+    )]
     Parent {
         /// Offset of the event.
         offset: u64,
@@ -242,7 +257,9 @@ pub enum ArchiveFault {
         after: Option<EventKind>,
     },
     /// The payloads of one event are in another order than the format's.
-    #[error("byte {offset}: event {height}: its {role} stands in the wrong place among its payloads")]
+    #[error(
+        "byte {offset}: event {height}: its {role} stands in the wrong place among its payloads"
+    )]
     MemberOrder {
         /// Offset of the payload's member.
         offset: u64,
@@ -284,7 +301,9 @@ impl ArchiveFault {
             | Self::Reference { .. }
             | Self::CredentialsCertificate { .. } => FaultClass::Digests,
             Self::EventJson { .. } | Self::Height { .. } | Self::Parent { .. } => FaultClass::Chain,
-            Self::Order { .. } | Self::MemberOrder { .. } | Self::NoSetup { .. } => FaultClass::Grammar,
+            Self::Order { .. } | Self::MemberOrder { .. } | Self::NoSetup { .. } => {
+                FaultClass::Grammar
+            }
         }
     }
 }

@@ -1,8 +1,9 @@
 //! The data members before one event, and the role of each.
 //!
-//! Order inside a group (Belenios 3.x archive format): Setup: election, trustees, credentials, setup_data | Ballot: ballot |
-//! EndBallots: nothing | EncryptedTally: encrypted_tally, sized_encrypted_tally | PartialDecryption: partial_decryption, owned |
-//! Result: result. Then the event, which refers to the last of them; that one refers to the others.
+//! Order inside a group (Belenios 3.x archive format): Setup: election, trustees, credentials,
+//! setup_data | Ballot: ballot | EndBallots: nothing | EncryptedTally: encrypted_tally,
+//! sized_encrypted_tally | PartialDecryption: partial_decryption, owned | Result: result. Then the
+//! event, which refers to the last of them; that one refers to the others.
 
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
@@ -13,7 +14,8 @@ use super::fault::ArchiveFault;
 use super::member::{Member, MemberName};
 use crate::json::{JsonFault, from_canonical};
 
-/// The payloads of one event: bytes exactly as in the file. `None`: missing or unreadable; a fault says why.
+/// The payloads of one event: bytes exactly as in the file. `None`: missing or unreadable; a fault
+/// says why.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Payload {
     /// The parts of the election.
@@ -55,8 +57,8 @@ pub(super) struct Group {
 }
 
 impl Group {
-    /// More data members than any event refers to: a file with more of them before an event is handed out in pieces, so that
-    /// memory stays bounded.
+    /// More data members than any event refers to: a file with more of them before an event is
+    /// handed out in pieces, so that memory stays bounded.
     const FULL: usize = 8;
 
     pub(super) fn push(&mut self, member: Member) {
@@ -76,9 +78,16 @@ impl Group {
         self.members.first()?.as_ref().map(|member| member.offset)
     }
 
-    /// Gives the members the roles that `event`, standing at byte `offset`, refers to; reports what is missing, left or misplaced.
-    pub(super) fn resolve(self, event: &Event, offset: u64, faults: &mut Vec<ArchiveFault>) -> Payload {
-        let mut roles = Roles { group: self, offset, height: event.height, claimed: Vec::new(), faults };
+    /// Gives the members the roles that `event`, standing at byte `offset`, refers to; reports what
+    /// is missing, left or misplaced.
+    pub(super) fn resolve(
+        self,
+        event: &Event,
+        offset: u64,
+        faults: &mut Vec<ArchiveFault>,
+    ) -> Payload {
+        let mut roles =
+            Roles { group: self, offset, height: event.height, claimed: Vec::new(), faults };
         let payload = roles.payload(event);
         roles.check_order();
         roles.group.report_unreferenced(roles.faults);
@@ -88,15 +97,21 @@ impl Group {
     /// Reports every member that nothing refers to.
     pub(super) fn report_unreferenced(self, faults: &mut Vec<ArchiveFault>) {
         let left = self.members.into_iter().flatten();
-        faults.extend(left.map(|member| ArchiveFault::Unreferenced { offset: member.offset, name: member.label }));
+        faults.extend(left.map(|member| ArchiveFault::Unreferenced {
+            offset: member.offset,
+            name: member.label,
+        }));
     }
 
-    /// Takes the unclaimed member with this content. If there is none, takes the one whose name claims this digest: its fault
-    /// was reported already, and the check of the payload can say more about it.
+    /// Takes the unclaimed member with this content. If there is none, takes the one whose name
+    /// claims this digest: its fault was reported already, and the check of the payload can say
+    /// more about it.
     fn take(&mut self, digest: Digest) -> Option<(usize, Member)> {
-        let find = |wanted: &dyn Fn(&Member) -> bool| self.members.iter().position(|member| member.as_ref().is_some_and(wanted));
-        let at =
-            find(&|member| member.digest == digest).or_else(|| find(&|member| member.name == Some(MemberName::Data(digest))))?;
+        let find = |wanted: &dyn Fn(&Member) -> bool| {
+            self.members.iter().position(|member| member.as_ref().is_some_and(wanted))
+        };
+        let at = find(&|member| member.digest == digest)
+            .or_else(|| find(&|member| member.name == Some(MemberName::Data(digest))))?;
         Some((at, self.members.get_mut(at)?.take()?))
     }
 }
@@ -113,14 +128,23 @@ struct Roles<'a> {
 }
 
 impl Roles<'_> {
-    /// Takes the payloads in the order of the file, except that a payload which refers to others is taken before them.
+    /// Takes the payloads in the order of the file, except that a payload which refers to others is
+    /// taken before them.
     fn payload(&mut self, event: &Event) -> Payload {
         match (event.kind, event.payload) {
             (EventKind::EndBallots, None) => {}
             (EventKind::EndBallots, Some(_)) => {
-                self.faults.push(ArchiveFault::StrayReference { offset: self.offset, height: self.height, kind: event.kind });
+                self.faults.push(ArchiveFault::StrayReference {
+                    offset: self.offset,
+                    height: self.height,
+                    kind: event.kind,
+                });
             }
-            (kind, None) => self.faults.push(ArchiveFault::NoReference { offset: self.offset, height: self.height, kind }),
+            (kind, None) => self.faults.push(ArchiveFault::NoReference {
+                offset: self.offset,
+                height: self.height,
+                kind,
+            }),
             (_, Some(_)) => {}
         }
         match event.kind {
@@ -130,15 +154,20 @@ impl Roles<'_> {
                 Payload::Setup {
                     election: self.bytes(Role::Election, setup.map(|setup| setup.election)),
                     trustees: self.bytes(Role::Trustees, setup.map(|setup| setup.trustees)),
-                    credentials: self.bytes(Role::Credentials, setup.map(|setup| setup.credentials)),
+                    credentials: self
+                        .bytes(Role::Credentials, setup.map(|setup| setup.credentials)),
                 }
             }
             EventKind::Ballot => Payload::Ballot(self.bytes(Role::Ballot, event.payload)),
             EventKind::EndBallots => Payload::EndBallots,
             EventKind::EncryptedTally => {
-                let sized = self.referring::<SizedEncryptedTally>(Role::SizedEncryptedTally, event.payload);
+                let sized =
+                    self.referring::<SizedEncryptedTally>(Role::SizedEncryptedTally, event.payload);
                 let digest = sized.as_ref().map(|sized| sized.encrypted_tally);
-                Payload::EncryptedTally { encrypted_tally: self.bytes(Role::EncryptedTally, digest), sized }
+                Payload::EncryptedTally {
+                    encrypted_tally: self.bytes(Role::EncryptedTally, digest),
+                    sized,
+                }
             }
             EventKind::PartialDecryption => {
                 let owned = self.referring::<Owned>(Role::Owned, event.payload);
@@ -155,7 +184,12 @@ impl Roles<'_> {
     fn claim(&mut self, role: Role, digest: Option<Digest>) -> Option<Member> {
         let digest = digest?;
         let Some((at, member)) = self.group.take(digest) else {
-            self.faults.push(ArchiveFault::Missing { offset: self.offset, height: self.height, role, digest });
+            self.faults.push(ArchiveFault::Missing {
+                offset: self.offset,
+                height: self.height,
+                role,
+                digest,
+            });
             return None;
         };
         self.claimed.push((role, at, member.offset));
@@ -167,7 +201,11 @@ impl Roles<'_> {
     }
 
     /// A payload that refers to others. It is used even if its text is not the canonical one.
-    fn referring<T: Serialize + DeserializeOwned>(&mut self, role: Role, digest: Option<Digest>) -> Option<T> {
+    fn referring<T: Serialize + DeserializeOwned>(
+        &mut self,
+        role: Role,
+        digest: Option<Digest>,
+    ) -> Option<T> {
         let member = self.claim(role, digest)?;
         let (value, fault) = read_json(&member.body);
         if let Some(fault) = fault {
@@ -181,13 +219,12 @@ impl Roles<'_> {
         value
     }
 
-    /// Checks the order in the file. A payload that refers to others was claimed before them but must come after them.
+    /// Checks the order in the file. A payload that refers to others was claimed before them but
+    /// must come after them.
     fn check_order(&mut self) {
-        if self
-            .claimed
-            .first()
-            .is_some_and(|(role, ..)| matches!(role, Role::SetupData | Role::SizedEncryptedTally | Role::Owned))
-        {
+        if self.claimed.first().is_some_and(|(role, ..)| {
+            matches!(role, Role::SetupData | Role::SizedEncryptedTally | Role::Owned)
+        }) {
             self.claimed.rotate_left(1);
         }
         let misplaced = self.claimed.windows(2).find_map(|pair| match pair {
@@ -200,8 +237,11 @@ impl Roles<'_> {
     }
 }
 
-/// The value in `bytes` and what is wrong with its text; both, if the text is readable but not canonical.
-pub(super) fn read_json<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> (Option<T>, Option<JsonFault>) {
+/// The value in `bytes` and what is wrong with its text; both, if the text is readable but not
+/// canonical.
+pub(super) fn read_json<T: Serialize + DeserializeOwned>(
+    bytes: &[u8],
+) -> (Option<T>, Option<JsonFault>) {
     match from_canonical(bytes) {
         Ok(value) => (Some(value), None),
         Err(fault) => (serde_json::from_slice(bytes).ok(), Some(fault)),
@@ -214,5 +254,6 @@ fn has_certificate(setup_data: &[u8]) -> bool {
     struct Certified {
         credentials_certificate: Option<IgnoredAny>,
     }
-    serde_json::from_slice::<Certified>(setup_data).is_ok_and(|setup| setup.credentials_certificate.is_some())
+    serde_json::from_slice::<Certified>(setup_data)
+        .is_ok_and(|setup| setup.credentials_certificate.is_some())
 }

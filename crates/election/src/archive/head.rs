@@ -1,4 +1,5 @@
-//! The first member of an archive, `BELENIOS`: the version of the format and the one time all members carry.
+//! The first member of an archive, `BELENIOS`: the version of the format and the one time all
+//! members carry.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
@@ -9,7 +10,8 @@ use crate::json::from_canonical;
 /// The only version of the format there is in the stable releases.
 const VERSION: u32 = 1;
 
-/// Time of an archive: seconds since 1970 UTC, at most 8¹¹ − 1 (year 2242), because a member's header has 11 octal digits.
+/// Time of an archive: seconds since 1970 UTC, at most 8¹¹ − 1 (year 2242), because a member's
+/// header has 11 octal digits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Timestamp(u64);
 
@@ -38,12 +40,13 @@ impl<'de> Deserialize<'de> for Timestamp {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = std::borrow::Cow::<'de, str>::deserialize(deserializer)?;
         let Count(seconds) = text.parse().map_err(de::Error::custom)?;
-        Self::new(seconds).ok_or_else(|| de::Error::custom("a time beyond the 11 octal digits of a header"))
+        Self::new(seconds)
+            .ok_or_else(|| de::Error::custom("a time beyond the 11 octal digits of a header"))
     }
 }
 
-/// Body of the first member: `{"version":1,"timestamp":"1795375819"}`. A number as timestamp, which the independent tool also
-/// reads, is refused: two texts for one archive.
+/// Body of the first member: `{"version":1,"timestamp":"1795375819"}`. A number as timestamp, which
+/// the independent tool also reads, is refused: two texts for one archive.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Head {
     version: u32,

@@ -1,7 +1,9 @@
-//! Members of the tar file an archive is: a 512-byte header, the body, zeros up to the next multiple of 512.
+//! Members of the tar file an archive is: a 512-byte header, the body, zeros up to the next
+//! multiple of 512.
 //!
-//! Name, size and time determine every byte of a header (Belenios 3.x archive format: an old-style tar header without "ustar",
-//! mode 0000644, owner and group 0). So it is not checked field by field but written again and compared.
+//! Name, size and time determine every byte of a header (Belenios 3.x archive format: an old-style
+//! tar header without "ustar", mode 0000644, owner and group 0). So it is not checked field by
+//! field but written again and compared.
 
 use std::fmt;
 use std::io::Read;
@@ -11,7 +13,8 @@ use yepiao_crypto::hash::Digest;
 use super::fault::ArchiveFault;
 use super::head::Timestamp;
 
-/// Bytes in the body of a member, at most: 64 MiB, some 800 000 credentials. A member is the least that must fit in memory.
+/// Bytes in the body of a member, at most: 64 MiB, some 800 000 credentials. A member is the least
+/// that must fit in memory.
 pub const MAX_MEMBER: u64 = 64 << 20;
 
 /// Bytes of a header, and what every member's length is a multiple of.
@@ -106,10 +109,13 @@ impl fmt::Display for HeaderField {
 
 /// The one header for this name (at most 100 bytes), size (at most [`MAX_MEMBER`]) and time.
 fn header(name: &[u8], size: u64, time: Timestamp) -> Vec<u8> {
-    let pad = |block: &mut Vec<u8>, length| block.extend_from_slice([0; BLOCK].get(block.len()..length).unwrap_or_default());
+    let pad = |block: &mut Vec<u8>, length| {
+        block.extend_from_slice([0; BLOCK].get(block.len()..length).unwrap_or_default());
+    };
     let fields = format!("0000644\x000000000\x000000000\0{size:011o}\0{:011o}\0", time.seconds());
     // The checksum counts its own field as spaces; the `0` behind it is the type of a regular file.
-    let sum: u64 = [name, fields.as_bytes(), b"        0"].concat().into_iter().map(u64::from).sum();
+    let sum: u64 =
+        [name, fields.as_bytes(), b"        0"].concat().into_iter().map(u64::from).sum();
     let mut block = Vec::with_capacity(BLOCK);
     block.extend_from_slice(name);
     pad(&mut block, 100);
@@ -118,13 +124,20 @@ fn header(name: &[u8], size: u64, time: Timestamp) -> Vec<u8> {
     block
 }
 
-/// The first byte that is not as expected. A wrong byte elsewhere makes the checksum differ from the expected one as well, so the
-/// checksum is the culprit only if nothing else is.
+/// The first byte that is not as expected. A wrong byte elsewhere makes the checksum differ from
+/// the expected one as well, so the checksum is the culprit only if nothing else is.
 fn first_wrong(block: &[u8], expected: &[u8]) -> Option<usize> {
     if block == expected {
         return None;
     }
-    let wrong = || block.iter().zip(expected).enumerate().filter(|(_, (found, expected))| found != expected).map(|(at, _)| at);
+    let wrong = || {
+        block
+            .iter()
+            .zip(expected)
+            .enumerate()
+            .filter(|(_, (found, expected))| found != expected)
+            .map(|(at, _)| at)
+    };
     wrong().find(|&at| HeaderField::at(at) != HeaderField::Checksum).or_else(|| wrong().next())
 }
 
@@ -169,12 +182,14 @@ impl Member {
     }
 }
 
-/// The members of a file one after the other. Goes on after every fault that leaves the next member's place known.
+/// The members of a file one after the other. Goes on after every fault that leaves the next
+/// member's place known.
 pub(super) struct Members<R> {
     pub(super) input: R,
     /// Bytes read.
     pub(super) offset: u64,
-    /// The time every header must carry. If the first member leaves it open, the second one decides.
+    /// The time every header must carry. If the first member leaves it open, the second one
+    /// decides.
     pub(super) time: Option<Timestamp>,
     /// No further member can be found, although the file continues or ends too early.
     pub(super) lost: bool,
@@ -198,7 +213,10 @@ impl<R: Read> Members<R> {
     }
 
     /// `Err`: the position of the next member is unknown.
-    fn read_member(&mut self, faults: &mut Vec<ArchiveFault>) -> Result<Option<Member>, ArchiveFault> {
+    fn read_member(
+        &mut self,
+        faults: &mut Vec<ArchiveFault>,
+    ) -> Result<Option<Member>, ArchiveFault> {
         let start = self.offset;
         let block = self.read_up_to(512)?;
         // An empty file is cut off too: it lacks its first member.
@@ -210,7 +228,12 @@ impl<R: Read> Members<R> {
             return Err(truncated(self.offset));
         }
 
-        let raw_name = block.get(..100).unwrap_or_default().split(|&byte| byte == 0).next().unwrap_or_default();
+        let raw_name = block
+            .get(..100)
+            .unwrap_or_default()
+            .split(|&byte| byte == 0)
+            .next()
+            .unwrap_or_default();
         let name = MemberName::parse(raw_name);
         let label = raw_name.escape_ascii().to_string();
         let size = self.size(&block, start, &label);
@@ -225,7 +248,11 @@ impl<R: Read> Members<R> {
         let expected = header(raw_name, size, self.time.or(time).unwrap_or_default());
         if let Some(at) = first_wrong(&block, &expected) {
             let offset = start.saturating_add(u64::try_from(at).unwrap_or(u64::MAX));
-            faults.push(ArchiveFault::Header { offset, name: label.clone(), field: HeaderField::at(at) });
+            faults.push(ArchiveFault::Header {
+                offset,
+                name: label.clone(),
+                field: HeaderField::at(at),
+            });
         }
         if (name == Some(MemberName::Head)) != (start == 0) || name.is_none() {
             faults.push(ArchiveFault::Name { offset: start, name: label.clone() });
@@ -234,7 +261,9 @@ impl<R: Read> Members<R> {
         let body = self.read_up_to(size)?;
         let body_end = self.offset;
         let zeros = self.read_up_to(padding(size))?;
-        if self.offset != start.saturating_add(512).saturating_add(size).saturating_add(padding(size)) {
+        if self.offset
+            != start.saturating_add(512).saturating_add(size).saturating_add(padding(size))
+        {
             return Err(truncated(self.offset));
         }
         if let Some(at) = zeros.iter().position(|&byte| byte != 0) {
@@ -246,7 +275,11 @@ impl<R: Read> Members<R> {
         if let Some(MemberName::Data(claimed) | MemberName::Event(claimed)) = name
             && claimed != digest
         {
-            faults.push(ArchiveFault::Digest { offset: start, name: label.clone(), actual: digest });
+            faults.push(ArchiveFault::Digest {
+                offset: start,
+                name: label.clone(),
+                actual: digest,
+            });
         }
         Ok(Some(Member { offset: start, label, name, time, body, digest }))
     }
@@ -259,18 +292,23 @@ impl<R: Read> Members<R> {
         match octal(block.get(124..135)) {
             Some(size) if size <= MAX_MEMBER => Ok(size),
             Some(size) => Err(ArchiveFault::TooBig { offset: start, name: label.into(), size }),
-            None => Err(ArchiveFault::Size { offset: start.saturating_add(124), name: label.into() }),
+            None => {
+                Err(ArchiveFault::Size { offset: start.saturating_add(124), name: label.into() })
+            }
         }
     }
 
-    /// `length` bytes, or fewer where the file ends. Memory follows what really comes, not what `length` promises.
+    /// `length` bytes, or fewer where the file ends. Memory follows what really comes, not what
+    /// `length` promises.
     fn read_up_to(&mut self, length: u64) -> Result<Vec<u8>, ArchiveFault> {
         let mut bytes = Vec::new();
         let outcome = (&mut self.input).take(length).read_to_end(&mut bytes);
         self.offset = self.offset.saturating_add(u64::try_from(bytes.len()).unwrap_or(u64::MAX));
         match outcome {
             Ok(_) => Ok(bytes),
-            Err(error) => Err(ArchiveFault::Read { offset: self.offset, reason: error.to_string() }),
+            Err(error) => {
+                Err(ArchiveFault::Read { offset: self.offset, reason: error.to_string() })
+            }
         }
     }
 }
@@ -301,7 +339,13 @@ mod tests {
         for name in ["BELENIOS", &format!("{hex}.data.json"), &format!("{hex}.event.json")] {
             assert_eq!(MemberName::parse(name.as_bytes()).unwrap().to_string(), name);
         }
-        for wrong in ["", "belenios", hex, &format!("{hex}.json"), &format!("{}.data.json", hex.to_uppercase())] {
+        for wrong in [
+            "",
+            "belenios",
+            hex,
+            &format!("{hex}.json"),
+            &format!("{}.data.json", hex.to_uppercase()),
+        ] {
             assert_eq!(MemberName::parse(wrong.as_bytes()), None, "{wrong}");
         }
     }
@@ -327,6 +371,9 @@ mod tests {
         let file = header(b"BELENIOS", MAX_MEMBER + 1, Timestamp::default());
         let mut faults = Vec::new();
         assert!(Members::new(&file[..]).next(&mut faults).is_none());
-        assert!(matches!(faults[..], [ArchiveFault::TooBig { size: 67_108_865, .. }]), "{faults:?}");
+        assert!(
+            matches!(faults[..], [ArchiveFault::TooBig { size: 67_108_865, .. }]),
+            "{faults:?}"
+        );
     }
 }

@@ -26,7 +26,8 @@ pub enum Comparison {
         /// Number of the event it ends in, counted from 0; `None` in the member `BELENIOS`.
         event: Option<u64>,
     },
-    /// The older one does not end after a complete event, or is not an archive. All its bytes are in the newer one.
+    /// The older one does not end after a complete event, or is not an archive. All its bytes are
+    /// in the newer one.
     Torn {
         /// Length of the older one.
         offset: u64,
@@ -44,9 +45,11 @@ pub enum CompareError {
     Newer(#[source] io::Error),
 }
 
-/// Compares an `older` copy of an archive with a `newer` one: nothing may have been taken away or changed, only events added.
+/// Compares an `older` copy of an archive with a `newer` one: nothing may have been taken away or
+/// changed, only events added.
 ///
-/// Neither archive is checked for faults. Memory is bounded as for [`Reader`]; pass buffered readers.
+/// Neither archive is checked for faults. Memory is bounded as for [`Reader`]; pass buffered
+/// readers.
 pub fn is_prefix(older: impl Read, newer: impl Read) -> Result<Comparison, CompareError> {
     let both = Both { older, newer, same: 0, split: None, error: None, scratch: Vec::new() };
     let mut reader = Reader::new(both);
@@ -62,7 +65,11 @@ pub fn is_prefix(older: impl Read, newer: impl Read) -> Result<Comparison, Compa
     let events = reader.events();
     let mut both = reader.into_input();
     // The bytes after the position where the reader stopped are compared too.
-    let rest = if both.split.is_none() && both.error.is_none() { io::copy(&mut both, &mut io::sink()) } else { Ok(0) };
+    let rest = if both.split.is_none() && both.error.is_none() {
+        io::copy(&mut both, &mut io::sink())
+    } else {
+        Ok(0)
+    };
     match (both.error, rest, both.split) {
         (Some(error), ..) => Err(error),
         (None, Err(error), _) => Err(CompareError::Older(error)),
@@ -111,7 +118,8 @@ impl<O: Read, N: Read> Read for Both<O, N> {
             self.error = Some(CompareError::Newer(error));
             return Err(kind.into());
         }
-        let same = buffer.iter().zip(&self.scratch).take_while(|(older, newer)| older == newer).count();
+        let same =
+            buffer.iter().zip(&self.scratch).take_while(|(older, newer)| older == newer).count();
         self.same = self.same.saturating_add(u64::try_from(same).unwrap_or(u64::MAX));
         if same < self.scratch.len() {
             self.split = Some(Split::Differs);

@@ -18,7 +18,8 @@ pub struct Entry {
     pub offset: u64,
     /// The event with its payloads. `None`: no event, or an unreadable one; `faults` says why.
     pub content: Option<Content>,
-    /// Faults found; empty in a sound archive. The first entry also has the faults of the member `BELENIOS`.
+    /// Faults found; empty in a sound archive. The first entry also has the faults of the member
+    /// `BELENIOS`.
     pub faults: Vec<ArchiveFault>,
 }
 
@@ -33,8 +34,8 @@ pub struct Content {
     pub payload: Payload,
 }
 
-/// The end of a sound archive, with everything that is needed to append to it. Only a [`Reader`] or a [`Writer`](super::Writer)
-/// makes one.
+/// The end of a sound archive, with everything that is needed to append to it. Only a [`Reader`] or
+/// a [`Writer`](super::Writer) makes one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tip {
     pub(super) time: Timestamp,
@@ -43,9 +44,10 @@ pub struct Tip {
 
 /// Reads an archive event by event; an iterator of [`Entry`].
 ///
-/// After a fault it continues if the position of the next member is known, and returns what it found together with the faults.
-/// It stops after [`ArchiveFault::Read`], `NotAnArchive`, `Truncated`, `Zeros`, `Size` and `TooBig`. Memory is bounded by the
-/// largest group of members, not by their number. Reads are many and small: pass a [`std::io::BufReader`].
+/// After a fault it continues if the position of the next member is known, and returns what it
+/// found together with the faults. It stops after [`ArchiveFault::Read`], `NotAnArchive`,
+/// `Truncated`, `Zeros`, `Size` and `TooBig`. Memory is bounded by the largest group of members,
+/// not by their number. Reads are many and small: pass a [`std::io::BufReader`].
 pub struct Reader<R> {
     members: Members<R>,
     time: Option<Timestamp>,
@@ -84,9 +86,12 @@ impl<R: Read> Reader<R> {
                 if head.time == Some(time) {
                     self.members.time = Some(time);
                 } else {
-                    // The next member shows which of the two times is right, so there is one fault and not one for every
-                    // member.
-                    self.faults.push(ArchiveFault::HeadTime { offset: HeaderField::TIME, timestamp: time.seconds() });
+                    // The next member shows which of the two times is right, so there is one fault
+                    // and not one for every member.
+                    self.faults.push(ArchiveFault::HeadTime {
+                        offset: HeaderField::TIME,
+                        timestamp: time.seconds(),
+                    });
                 }
             }
             Err(_) if head.name != Some(MemberName::Head) => {
@@ -101,7 +106,8 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// The time in the first member, which every header must carry; `None` if it cannot be read there.
+    /// The time in the first member, which every header must carry; `None` if it cannot be read
+    /// there.
     pub fn timestamp(&self) -> Option<Timestamp> {
         self.time
     }
@@ -138,7 +144,11 @@ impl<R: Read> Reader<R> {
         self.events = self.events.saturating_add(1);
         let (event, fault) = read_json::<Event>(&member.body);
         if let Some(fault) = fault {
-            self.faults.push(ArchiveFault::EventJson { offset: member.offset, height: self.chain.height, fault });
+            self.faults.push(ArchiveFault::EventJson {
+                offset: member.offset,
+                height: self.chain.height,
+                fault,
+            });
         }
         let offset = group.offset().unwrap_or(member.offset);
         let content = match event {
@@ -159,13 +169,27 @@ impl<R: Read> Reader<R> {
     fn check_chain(&mut self, event: &Event, offset: u64) {
         let Chain { parent, height, furthest } = self.chain;
         if event.height != height {
-            self.faults.push(ArchiveFault::Height { offset, expected: height, found: event.height });
+            self.faults.push(ArchiveFault::Height {
+                offset,
+                expected: height,
+                found: event.height,
+            });
         }
         if event.parent != parent {
-            self.faults.push(ArchiveFault::Parent { offset, height: event.height, expected: parent, found: event.parent });
+            self.faults.push(ArchiveFault::Parent {
+                offset,
+                height: event.height,
+                expected: parent,
+                found: event.parent,
+            });
         }
         if !event.kind.may_follow(furthest) {
-            self.faults.push(ArchiveFault::Order { offset, height: event.height, kind: event.kind, after: furthest });
+            self.faults.push(ArchiveFault::Order {
+                offset,
+                height: event.height,
+                kind: event.kind,
+                after: furthest,
+            });
         }
     }
 
@@ -176,7 +200,10 @@ impl<R: Read> Reader<R> {
         let offset = group.offset().unwrap_or(self.members.offset);
         if !self.members.lost {
             if group.len() > 0 {
-                self.faults.push(ArchiveFault::EndsInsideGroup { offset: self.members.offset, members: group.len() });
+                self.faults.push(ArchiveFault::EndsInsideGroup {
+                    offset: self.members.offset,
+                    members: group.len(),
+                });
             }
             group.report_unreferenced(&mut self.faults);
             if self.events == 0 {

@@ -1,4 +1,5 @@
-//! What holds for whole archives. `mini.bel` was made by the independent tool (3.3, with single and threshold trustees).
+//! What holds for whole archives. `mini.bel` was made by the independent tool (3.3, with single and
+//! threshold trustees).
 
 mod samples;
 mod tampered;
@@ -24,7 +25,8 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
             let election = election.unwrap();
             let trustees = trustees.unwrap();
             let credentials = credentials.unwrap();
-            let setup = SetupFiles { election: &election, trustees: &trustees, credentials: &credentials };
+            let setup =
+                SetupFiles { election: &election, trustees: &trustees, credentials: &credentials };
             assert!(writer.is_none());
             writer = Some(Writer::create(Vec::new(), time, setup).unwrap());
             continue;
@@ -36,7 +38,11 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
             Payload::EndBallots => writer.end_ballots(),
             Payload::EncryptedTally { encrypted_tally, sized } => {
                 let sized = sized.unwrap();
-                writer.encrypted_tally(&encrypted_tally.unwrap(), sized.num_tallied, sized.total_weight)
+                writer.encrypted_tally(
+                    &encrypted_tally.unwrap(),
+                    sized.num_tallied,
+                    sized.total_weight,
+                )
             }
             Payload::PartialDecryption { partial_decryption, owner } => {
                 writer.partial_decryption(&partial_decryption.unwrap(), owner.unwrap())
@@ -57,7 +63,8 @@ fn sound_archives_have_no_faults_and_are_written_again_byte_by_byte() {
         assert!(rewrite(archive) == archive);
     }
     assert_eq!(Reader::new(MINI).timestamp(), Timestamp::new(1_795_375_820));
-    let kinds: Vec<_> = Reader::new(MINI).filter_map(|entry| Some(entry.content?.event.kind)).collect();
+    let kinds: Vec<_> =
+        Reader::new(MINI).filter_map(|entry| Some(entry.content?.event.kind)).collect();
     assert_eq!(kinds.first(), Some(&EventKind::Setup));
     assert_eq!(kinds.last(), Some(&EventKind::Result));
 }
@@ -75,7 +82,10 @@ fn entries_say_where_and_what() {
     }
     assert_eq!(content(1).payload, Payload::Ballot(Some(b"one".into())));
     assert_eq!(content(1).event.payload, Some(Digest::of(b"one")));
-    assert_eq!(content(7).payload, Payload::PartialDecryption { partial_decryption: Some(Vec::new()), owner: Some(2) });
+    assert_eq!(
+        content(7).payload,
+        Payload::PartialDecryption { partial_decryption: Some(Vec::new()), owner: Some(2) }
+    );
     let Payload::EncryptedTally { sized: Some(sized), .. } = &content(5).payload else { panic!() };
     assert_eq!((sized.num_tallied, sized.total_weight), (2, Count(1 << 30)));
 }
@@ -114,7 +124,8 @@ fn an_archive_can_be_resumed_at_every_event() {
 #[test]
 fn the_writer_refuses_what_the_grammar_does_not_admit() {
     let mut writer = Writer::create(Vec::new(), time(), SETUP).unwrap();
-    let refused = |result: Result<Digest, WriteError>| matches!(result, Err(WriteError::Order { .. }));
+    let refused =
+        |result: Result<Digest, WriteError>| matches!(result, Err(WriteError::Order { .. }));
     assert!(refused(writer.result(b"")));
     assert!(refused(writer.encrypted_tally(b"", 0, Count(0))));
     writer.end_ballots().unwrap();
@@ -161,7 +172,10 @@ impl Read for Failing<'_> {
 fn a_failing_input_is_told_from_a_short_one() {
     let mut reader = Reader::new(Failing(&MINI[..2000]));
     let entry = reader.next().unwrap();
-    assert_eq!(entry.faults, [ArchiveFault::Read { offset: 2000, reason: "the disk is on fire".into() }]);
+    assert_eq!(
+        entry.faults,
+        [ArchiveFault::Read { offset: 2000, reason: "the disk is on fire".into() }]
+    );
     assert_eq!(reader.next(), None);
 }
 
@@ -174,12 +188,18 @@ fn an_older_copy_is_recognised() {
         assert_eq!(compare(&archive[..end as usize], &archive), Comparison::Continues { events });
     }
     assert_eq!(compare(&archive[..1023], &archive), Comparison::Torn { offset: 1023 });
-    assert_eq!(compare(&archive[..ends[0] as usize + 1024], &archive), Comparison::Torn { offset: ends[0] + 1024 });
+    assert_eq!(
+        compare(&archive[..ends[0] as usize + 1024], &archive),
+        Comparison::Torn { offset: ends[0] + 1024 }
+    );
     assert_eq!(compare(b"", &archive), Comparison::Torn { offset: 0 });
     assert_eq!(compare(&archive, b""), Comparison::Shorter { offset: 0, event: None });
     let cut = &archive[..ends[2] as usize];
     assert_eq!(compare(&archive, cut), Comparison::Shorter { offset: ends[2], event: Some(3) });
-    assert_eq!(compare(&archive, &archive[..ends[2] as usize + 5]), Comparison::Shorter { offset: ends[2] + 5, event: Some(3) });
+    assert_eq!(
+        compare(&archive, &archive[..ends[2] as usize + 5]),
+        Comparison::Shorter { offset: ends[2] + 5, event: Some(3) }
+    );
 
     for at in (0..archive.len()).step_by(7) {
         let mut newer = archive.clone();
@@ -196,7 +216,10 @@ fn an_older_copy_is_recognised() {
     older.extend(b"1");
     assert_eq!(compare(&older, &older), Comparison::Torn { offset: archive.len() as u64 + 513 });
     newer.extend(b"2");
-    assert_eq!(compare(&older, &newer), Comparison::Differs { offset: archive.len() as u64 + 512, event: Some(9) });
+    assert_eq!(
+        compare(&older, &newer),
+        Comparison::Differs { offset: archive.len() as u64 + 512, event: Some(9) }
+    );
 
     assert!(matches!(is_prefix(Failing(cut), &archive[..]), Err(CompareError::Older(_))));
     assert!(matches!(is_prefix(&archive[..], Failing(cut)), Err(CompareError::Newer(_))));
@@ -229,7 +252,14 @@ proptest! {
 
     #[test]
     fn no_damage_makes_it_panic_or_goes_unnoticed(
-        edits in prop::collection::vec((any::<prop::sample::Index>(), 0..1500_usize, prop::collection::vec(any::<u8>(), 0..1500)), 1..4),
+        edits in prop::collection::vec(
+            (
+                any::<prop::sample::Index>(),
+                0..1500_usize,
+                prop::collection::vec(any::<u8>(), 0..1500)
+            ),
+            1..4
+        ),
     ) {
         let archive = ours();
         let mut damaged = archive.clone();
@@ -247,11 +277,19 @@ proptest! {
         is_prefix(&damaged[..], &archive[..]).unwrap();
     }
 
-    /// Hostile content in sound members: whatever JSON stands where an event or a payload should, reading goes on.
+    /// Hostile content in sound members: whatever JSON stands where an event or a payload should,
+    /// reading goes on.
     #[test]
-    fn any_content_is_read_to_the_end(contents in prop::collection::vec((any::<bool>(), content()), 0..30)) {
+    fn any_content_is_read_to_the_end(
+        contents in prop::collection::vec((any::<bool>(), content()), 0..30)
+    ) {
         let mut archive = Vec::new();
-        write_member(&mut archive, MemberName::Head, br#"{"version":1,"timestamp":"1795375819"}"#, time());
+        write_member(
+            &mut archive,
+            MemberName::Head,
+            br#"{"version":1,"timestamp":"1795375819"}"#,
+            time()
+        );
         for (event, body) in contents {
             let digest = Digest::of(body.as_bytes());
             let name = if event { MemberName::Event(digest) } else { MemberName::Data(digest) };
@@ -276,7 +314,11 @@ proptest! {
     ) {
         let [election, trustees, credentials] = &setup;
         let time = Timestamp::new(seconds).unwrap();
-        let mut writer = Writer::create(Vec::new(), time, SetupFiles { election, trustees, credentials }).unwrap();
+        let mut writer = Writer::create(
+            Vec::new(),
+            time,
+            SetupFiles { election, trustees, credentials }
+        ).unwrap();
         for ballot in &ballots {
             writer.ballot(ballot).unwrap();
         }
@@ -302,12 +344,25 @@ fn content() -> impl Strategy<Value = String> {
         Just("null".into()),
         Just("7".into()),
     ];
-    let kind = prop::sample::select(vec!["Setup", "Ballot", "EndBallots", "EncryptedTally", "PartialDecryption", "Result", "X"]);
-    let height =
-        prop_oneof![Just("0".to_owned()), Just("18446744073709551615".to_owned()), any::<i64>().prop_map(|h| h.to_string())];
+    let kind = prop::sample::select(vec![
+        "Setup",
+        "Ballot",
+        "EndBallots",
+        "EncryptedTally",
+        "PartialDecryption",
+        "Result",
+        "X",
+    ]);
+    let height = prop_oneof![
+        Just("0".to_owned()),
+        Just("18446744073709551615".to_owned()),
+        any::<i64>().prop_map(|h| h.to_string())
+    ];
     prop_oneof![
         (digest.clone(), height, kind, digest).prop_map(|(parent, height, kind, payload)| {
-            format!(r#"{{"parent":{parent},"height":{height},"type":"{kind}","payload":{payload}}}"#)
+            format!(
+                r#"{{"parent":{parent},"height":{height},"type":"{kind}","payload":{payload}}}"#
+            )
         }),
         Just("{}".into()),
         Just("[".repeat(1000)),

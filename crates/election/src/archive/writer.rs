@@ -32,7 +32,8 @@ pub enum WriteError {
     /// A value has no JSON. Nothing was written.
     #[error(transparent)]
     Json(#[from] JsonFault),
-    /// The output failed. A part of the event may have been written: read the archive again before continuing.
+    /// The output failed. A part of the event may have been written: read the archive again before
+    /// continuing.
     #[error(transparent)]
     Io(#[from] io::Error),
     /// The output has failed before.
@@ -51,9 +52,11 @@ pub struct SetupFiles<'a> {
     pub credentials: &'a [u8],
 }
 
-/// Appends events to an archive. Refuses an event that is out of order; does not check the payloads.
+/// Appends events to an archive. Refuses an event that is out of order; does not check the
+/// payloads.
 ///
-/// Each event goes out with its payloads in one `write_all`. Every method returns the event's identity, SHA-256 of its JSON.
+/// Each event goes out with its payloads in one `write_all`. Every method returns the event's
+/// identity, SHA-256 of its JSON.
 pub struct Writer<W> {
     out: W,
     time: Timestamp,
@@ -72,7 +75,11 @@ impl<W: Write> Writer<W> {
         })?;
         let mut bytes = Vec::new();
         write_member(&mut bytes, MemberName::Head, &to_canonical(&Head::new(time))?, time);
-        writer.append(bytes, EventKind::Setup, &[setup.election, setup.trustees, setup.credentials, &data])?;
+        writer.append(
+            bytes,
+            EventKind::Setup,
+            &[setup.election, setup.trustees, setup.credentials, &data],
+        )?;
         Ok(writer)
     }
 
@@ -98,12 +105,21 @@ impl<W: Write> Writer<W> {
         num_tallied: u64,
         total_weight: Count,
     ) -> Result<Digest, WriteError> {
-        let sized = SizedEncryptedTally { num_tallied, total_weight, encrypted_tally: Digest::of(encrypted_tally) };
+        let sized = SizedEncryptedTally {
+            num_tallied,
+            total_weight,
+            encrypted_tally: Digest::of(encrypted_tally),
+        };
         self.append_referring(EventKind::EncryptedTally, encrypted_tally, &sized)
     }
 
-    /// Appends the partial decryption of trustee `owner`: 1-based position in the list of all verification keys.
-    pub fn partial_decryption(&mut self, partial_decryption: &[u8], owner: u32) -> Result<Digest, WriteError> {
+    /// Appends the partial decryption of trustee `owner`: 1-based position in the list of all
+    /// verification keys.
+    pub fn partial_decryption(
+        &mut self,
+        partial_decryption: &[u8],
+        owner: u32,
+    ) -> Result<Digest, WriteError> {
         let owned = Owned { owner, payload: Digest::of(partial_decryption) };
         self.append_referring(EventKind::PartialDecryption, partial_decryption, &owned)
     }
@@ -118,13 +134,23 @@ impl<W: Write> Writer<W> {
         self.out
     }
 
-    fn append_referring<T: Serialize>(&mut self, kind: EventKind, payload: &[u8], referring: &T) -> Result<Digest, WriteError> {
+    fn append_referring<T: Serialize>(
+        &mut self,
+        kind: EventKind,
+        payload: &[u8],
+        referring: &T,
+    ) -> Result<Digest, WriteError> {
         let referring = to_canonical(referring)?;
         self.append(Vec::new(), kind, &[payload, &referring])
     }
 
     /// Writes `bytes`, the data members and the event that refers to the last of them.
-    fn append(&mut self, mut bytes: Vec<u8>, kind: EventKind, data: &[&[u8]]) -> Result<Digest, WriteError> {
+    fn append(
+        &mut self,
+        mut bytes: Vec<u8>,
+        kind: EventKind,
+        data: &[&[u8]],
+    ) -> Result<Digest, WriteError> {
         if self.broken {
             return Err(WriteError::Broken);
         }

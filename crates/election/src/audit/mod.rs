@@ -1,12 +1,14 @@
 //! Audits one archive `.bel`: runs every check that an archive alone allows.
 //!
-//! [`audit`] reads the archive once, from front to back, and runs every [`Check`]; a failed one does not stop the others. The
-//! reader's memory does not grow with the number of ballots. The audit holds one chunk of them, 64 bytes for each ciphertext
-//! that counts at the moment (1.2 kB for a voter with 19), and some 50 bytes a ballot to recognise copies.
+//! [`audit`] reads the archive once, from front to back, and runs every [`Check`]; a failed one
+//! does not stop the others. The reader's memory does not grow with the number of ballots. The
+//! audit holds one chunk of them, 64 bytes for each ciphertext that counts at the moment (1.2 kB
+//! for a voter with 19), and some 50 bytes a ballot to recognise copies.
 //!
-//! An archive alone cannot show whether ballots were left out or all thrown away (an older copy, the public log and receipts
-//! show it), whether the weights are those of the owners' roll, or who held the credentials. Nor does version 1 of the protocol
-//! bind a decryption to its ciphertext; the record's strong proof does. The caller says so with every report.
+//! An archive alone cannot show whether ballots were left out or all thrown away (an older copy,
+//! the public log and receipts show it), whether the weights are those of the owners' roll, or who
+//! held the credentials. Nor does version 1 of the protocol bind a decryption to its ciphertext;
+//! the record's strong proof does. The caller says so with every report.
 
 mod report;
 mod run;
@@ -21,60 +23,73 @@ pub use run::{Progress, audit};
 /// One question that the audit answers. The order is the order of the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Check {
-    /// Every byte that carries no content (headers, padding, times, the end of the file) is the one the format forces. Otherwise
-    /// two different files could claim to be the same election.
+    /// Every byte that carries no content (headers, padding, times, the end of the file) is the one
+    /// the format forces. Otherwise two different files could claim to be the same election.
     ///
-    /// Stricter than the independent tool: the time is a text of digits (not a number), no member exceeds 64 MiB, and nothing
-    /// follows the last event, not even the blocks of zeros that end an ordinary tar.
+    /// Stricter than the independent tool: the time is a text of digits (not a number), no member
+    /// exceeds 64 MiB, and nothing follows the last event, not even the blocks of zeros that end an
+    /// ordinary tar.
     Bytes,
     /// Every payload has the SHA-256 that names it, and every payload belongs to an event.
     ///
-    /// Stricter than the independent tool 3.3: a Setup with `credentials_certificate` is refused, because what it certifies is not
-    /// checked here.
+    /// Stricter than the independent tool 3.3: a Setup with `credentials_certificate` is refused,
+    /// because what it certifies is not checked here.
     Digests,
-    /// Every event names the one before by its SHA-256 and has the next number: nothing was exchanged, removed or inserted
-    /// without making all later events anew.
+    /// Every event names the one before by its SHA-256 and has the next number: nothing was
+    /// exchanged, removed or inserted without making all later events anew.
     Chain,
-    /// The events are `Setup Ballot* (EndBallots (EncryptedTally (PartialDecryption* Result?)?)?)?`. The independent tool does
-    /// not ask this, and counts only part of the ballots where the order is another.
+    /// The events are `Setup Ballot* (EndBallots (EncryptedTally (PartialDecryption*
+    /// Result?)?)?)?`. The independent tool does not ask this, and counts only part of the ballots
+    /// where the order is another.
     Grammar,
-    /// The election is of version 1, group Ed25519, with homomorphic questions that can be answered and a proper public key.
+    /// The election is of version 1, group Ed25519, with homomorphic questions that can be answered
+    /// and a proper public key.
     ///
-    /// Stricter than the independent tool: its JSON must be canonical, though φ would bind any text; and no ballot may need more
-    /// than 16,384 ciphertexts and branches, so that a few bytes cannot ask for gigabytes.
+    /// Stricter than the independent tool: its JSON must be canonical, though φ would bind any
+    /// text; and no ballot may need more than 16,384 ciphertexts and branches, so that a few bytes
+    /// cannot ask for gigabytes.
     Election,
-    /// Every trustee proved to know their secret key; joint keys were made as the protocol says and signed by their members.
+    /// Every trustee proved to know their secret key; joint keys were made as the protocol says and
+    /// signed by their members.
     Trustees,
     /// The election's public key is the sum of the trustees' keys: nobody else can decrypt.
     ElectionKey,
     /// The credentials are distinct points of prime order with plain decimal weights.
     ///
-    /// Decisions: an entry without a weight counts 1, as the format says, also among others with weights; and any order is
-    /// admitted. Both are the author's free choice and bound by the chain. Whether the weights are the right ones only the
-    /// owners' roll can show; the sum is printed so that it can be compared. A weight of 0 is a weight.
+    /// Decisions: an entry without a weight counts 1, as the format says, also among others with
+    /// weights; and any order is admitted. Both are the author's free choice and bound by the
+    /// chain. Whether the weights are the right ones only the owners' roll can show; the sum is
+    /// printed so that it can be compared. A weight of 0 is a weight.
     ///
-    /// Stricter than the independent tool: weights are plain decimal, and their sum is at most 2^63 − 1.
+    /// Stricter than the independent tool: weights are plain decimal, and their sum is at most 2^63
+    /// − 1.
     Credentials,
-    /// Every ballot is canonical, made for this election, with proofs that each choice is 0 or 1 and their number is allowed,
-    /// and signed by its credential. The independent tool's `verify` does not refuse all others; its `verify-ballot` does.
+    /// Every ballot is canonical, made for this election, with proofs that each choice is 0 or 1
+    /// and their number is allowed, and signed by its credential. The independent tool's `verify`
+    /// does not refuse all others; its `verify-ballot` does.
     ///
-    /// Decision: a ciphertext with randomness 0 (alpha is the identity) is refused: it is well-formed, but no secret to anybody.
+    /// Decision: a ciphertext with randomness 0 (alpha is the identity) is refused: it is
+    /// well-formed, but no secret to anybody.
     Ballots,
     /// Every ballot's credential is listed.
     BallotCredentials,
-    /// No ballot is there twice, byte for byte: a copied ballot would undo a later one of the same voter.
+    /// No ballot is there twice, byte for byte: a copied ballot would undo a later one of the same
+    /// voter.
     BallotCopies,
-    /// The encrypted tally is the sum of the last ballot of every voter, each times its weight, recomputed here.
+    /// The encrypted tally is the sum of the last ballot of every voter, each times its weight,
+    /// recomputed here.
     EncryptedTally,
-    /// The number of voters and the total weight that the archive states are those of the ballots counted. The independent tool
-    /// does not compare them.
+    /// The number of voters and the total weight that the archive states are those of the ballots
+    /// counted. The independent tool does not compare them.
     TallySize,
     /// Every partial decryption is by a trustee, with proofs made with that trustee's key.
     ///
-    /// Decisions: more shares than needed are admitted if all of them are valid (3.3 of the independent tool ignores invalid ones)
-    /// and those of a joint key fit one polynomial. A second share of the same trustee is refused: nobody could say which one
-    /// counts. The proofs of version 1 do not bind the ciphertext (weak Fiat–Shamir), so a trustee together with the last voter
-    /// can forge them; where no surplus share contradicts, this check passes then, and only the record's strong proof fails.
+    /// Decisions: more shares than needed are admitted if all of them are valid (3.3 of the
+    /// independent tool ignores invalid ones) and those of a joint key fit one polynomial. A second
+    /// share of the same trustee is refused: nobody could say which one counts. The proofs of
+    /// version 1 do not bind the ciphertext (weak Fiat–Shamir), so a trustee together with the last
+    /// voter can forge them; where no surplus share contradicts, this check passes then, and only
+    /// the record's strong proof fails.
     Shares,
     /// Enough trustees took part: every single one, and of each joint key at least the threshold.
     Quorum,

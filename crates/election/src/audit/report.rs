@@ -139,7 +139,9 @@ pub enum Fault {
     #[error("encrypted tally: not one ciphertext for each answer")]
     TallyShape,
     /// The encrypted tally is not the sum of the ballots.
-    #[error("encrypted tally: [{question}][{answer}]: not the weighted sum of the ballots that count")]
+    #[error(
+        "encrypted tally: [{question}][{answer}]: not the weighted sum of the ballots that count"
+    )]
     TallyDiffers {
         /// Index of the question.
         question: usize,
@@ -245,6 +247,12 @@ impl CheckFindings {
             (0, false, false) => Status::NotReached,
             (0, false, true) => Status::Impossible,
         };
-        CheckResult { check, status, examined: self.examined, failures: self.failures, findings: self.findings }
+        CheckResult {
+            check,
+            status,
+            examined: self.examined,
+            failures: self.failures,
+            findings: self.findings,
+        }
     }
 }

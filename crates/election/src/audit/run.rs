@@ -20,7 +20,8 @@ use crate::credential::CredentialList;
 use crate::json;
 use crate::parameters::Election;
 use crate::tally::{
-    ElectionResult, EncryptedTally, PartialDecryption, Shares, check_result, check_share, check_surplus, combine, fits, solve,
+    ElectionResult, EncryptedTally, PartialDecryption, Shares, check_result, check_share,
+    check_surplus, combine, fits, solve,
 };
 use crate::trustees::Trustees;
 
@@ -45,7 +46,8 @@ pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Re
     let mut chunk = read_chunk(&mut reader);
     while !chunk.is_empty() {
         // Read on while the chunk in hand is checked.
-        let (next, looked) = rayon::join(|| read_chunk(&mut reader), || audit.look(chunk, &HashMap::new()));
+        let (next, looked) =
+            rayon::join(|| read_chunk(&mut reader), || audit.look(chunk, &HashMap::new()));
         audit.take_all(looked);
         progress(Progress { bytes: reader.bytes_read(), ballots: audit.ballots });
         chunk = next;
@@ -53,8 +55,9 @@ pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Re
     audit.close(&reader, Solving::Yes).report
 }
 
-/// Audits two archives that should hold the same ballots, `people.bel` first. A ballot that both have, byte for byte, at about
-/// the same position is checked once; each archive still has its own report. `progress` counts both together.
+/// Audits two archives that should hold the same ballots, `people.bel` first. A ballot that both
+/// have, byte for byte, at about the same position is checked once; each archive still has its own
+/// report. `progress` counts both together.
 pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
     people: P,
     area: A,
@@ -66,11 +69,13 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
     let mut area = Audit::default();
     let mut chunks = (read_chunk(&mut people_reader), read_chunk(&mut area_reader));
     while !chunks.0.is_empty() || !chunks.1.is_empty() {
-        let read = || rayon::join(|| read_chunk(&mut people_reader), || read_chunk(&mut area_reader));
+        let read =
+            || rayon::join(|| read_chunk(&mut people_reader), || read_chunk(&mut area_reader));
         let look = || {
             let first = people.look(chunks.0, &HashMap::new());
             // The result of a ballot's check can be reused only for the same election.
-            let same = people.election().map(Election::fingerprint) == area.election().map(Election::fingerprint);
+            let same = people.election().map(Election::fingerprint)
+                == area.election().map(Election::fingerprint);
             let known = if same { known(&first) } else { HashMap::new() };
             let second = area.look(chunks.1, &known);
             (first, second)
@@ -90,16 +95,23 @@ type Known<'k> = HashMap<Digest, &'k Result<Countable, BallotFault>>;
 fn known(looked: &[ExaminedEntry]) -> Known<'_> {
     // Without faults the digest is that of the very bytes which were checked.
     let sound = looked.iter().filter(|looked| looked.entry.faults.is_empty());
-    sound.filter_map(|looked| Some((looked.entry.content.as_ref()?.event.payload?, looked.ballot.as_ref()?))).collect()
+    sound
+        .filter_map(|looked| {
+            Some((looked.entry.content.as_ref()?.event.payload?, looked.ballot.as_ref()?))
+        })
+        .collect()
 }
 
-/// The next entries: a chunk of ballots, or everything up to and with a Setup, which ballots cannot be checked without.
+/// The next entries: a chunk of ballots, or everything up to and with a Setup, which ballots cannot
+/// be checked without.
 fn read_chunk<R: Read>(reader: &mut Reader<R>) -> Vec<Entry> {
     let mut entries = Vec::new();
     let mut bytes = 0_usize;
     for entry in reader {
         let kind = entry.content.as_ref().map(|content| content.event.kind);
-        bytes = bytes.saturating_add(entry.content.as_ref().map_or(0, |content| payload_bytes(&content.payload)));
+        bytes = bytes.saturating_add(
+            entry.content.as_ref().map_or(0, |content| payload_bytes(&content.payload)),
+        );
         entries.push(entry);
         if kind == Some(EventKind::Setup) || entries.len() >= CHUNK || bytes >= CHUNK_BYTES {
             break;
@@ -108,14 +120,14 @@ fn read_chunk<R: Read>(reader: &mut Reader<R>) -> Vec<Entry> {
     entries
 }
 
-/// Bytes that an entry holds in memory, of whatever kind: large shares in place of ballots must not fill it either.
+/// Bytes that an entry holds in memory, of whatever kind: large shares in place of ballots must not
+/// fill it either.
 fn payload_bytes(payload: &Payload) -> usize {
     let parts = match payload {
         Payload::Setup { election, trustees, credentials } => [election, trustees, credentials],
         Payload::Ballot(part) | Payload::Result(part) => [part, &None, &None],
-        Payload::EncryptedTally { encrypted_tally: part, .. } | Payload::PartialDecryption { partial_decryption: part, .. } => {
-            [part, &None, &None]
-        }
+        Payload::EncryptedTally { encrypted_tally: part, .. }
+        | Payload::PartialDecryption { partial_decryption: part, .. } => [part, &None, &None],
         Payload::EndBallots => [&None; 3],
     };
     parts.into_iter().flatten().map(Vec::len).fold(0, usize::saturating_add)
@@ -127,8 +139,8 @@ struct ExaminedEntry {
     ballot: Option<Result<Countable, BallotFault>>,
 }
 
-/// Whether to compute totals that are not published yet. A record states its result in its certificate; before there is one,
-/// its audit does not need the numbers.
+/// Whether to compute totals that are not published yet. A record states its result in its
+/// certificate; before there is one, its audit does not need the numbers.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Solving {
     Yes,
@@ -210,15 +222,25 @@ impl Audit {
 
     /// Checks the ballots of a chunk, in parallel, except those already known.
     fn look(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
-        let mut looked: Vec<_> = chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
-        let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else { return looked };
+        let mut looked: Vec<_> =
+            chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
+        let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else {
+            return looked;
+        };
         let mut open = Vec::new();
         let mut verdicts = Vec::new();
         for ExaminedEntry { entry, ballot } in &mut looked {
-            let Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }) = &entry.content else { continue };
-            // A payload that was found by its name only may have another content, which is a fault. So a known result is used
-            // only for an entry without faults.
-            match event.payload.and_then(|digest| known.get(&digest)).filter(|_| entry.faults.is_empty()) {
+            let Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }) = &entry.content
+            else {
+                continue;
+            };
+            // A payload that was found by its name only may have another content, which is a fault.
+            // So a known result is used only for an entry without faults.
+            match event
+                .payload
+                .and_then(|digest| known.get(&digest))
+                .filter(|_| entry.faults.is_empty())
+            {
                 Some(known) => *ballot = Some((*known).clone()),
                 None => {
                     open.push(bytes.as_slice());
@@ -227,7 +249,10 @@ impl Audit {
             }
         }
         let checked = check_all(election, credentials, &open);
-        verdicts.into_par_iter().zip(checked).for_each(|(verdict, checked)| *verdict = Some(checked.map(Countable::from)));
+        verdicts
+            .into_par_iter()
+            .zip(checked)
+            .for_each(|(verdict, checked)| *verdict = Some(checked.map(Countable::from)));
         looked
     }
 
@@ -254,7 +279,8 @@ impl Audit {
             self.findings_of(check).examine(1);
         }
         self.place = (entry.offset, Some(event.height));
-        // Out of order counts as a fault of the grammar, reported by the reader; what is counted then is what came in order.
+        // Out of order counts as a fault of the grammar, reported by the reader; what is counted
+        // then is what came in order.
         let in_order = self.last <= Some(event.kind);
         match payload {
             Payload::Setup { election, trustees, credentials } if self.setup.is_none() => {
@@ -285,9 +311,18 @@ impl Audit {
         self.findings_of(check).fail(offset, height, fault);
     }
 
-    fn take_setup(&mut self, election: Option<&[u8]>, trustees: Option<&[u8]>, credentials: Option<&[u8]>) {
+    fn take_setup(
+        &mut self,
+        election: Option<&[u8]>,
+        trustees: Option<&[u8]>,
+        credentials: Option<&[u8]>,
+    ) {
         let bytes = |part: Option<&[u8]>| part.unwrap_or_default().to_vec();
-        self.facts.setup = SetupBytes { election: bytes(election), trustees: bytes(trustees), credentials: bytes(credentials) };
+        self.facts.setup = SetupBytes {
+            election: bytes(election),
+            trustees: bytes(trustees),
+            credentials: bytes(credentials),
+        };
         let election = election.and_then(|bytes| {
             self.findings_of(Check::Election).examine(1);
             Election::parse(bytes).map_err(|fault| self.fail(Check::Election, fault)).ok()
@@ -311,7 +346,8 @@ impl Audit {
                 self.fail(Check::ElectionKey, Fault::ElectionKey);
             }
         }
-        let ballots = election.as_ref().map(|election| BallotBox::new(election, credentials.entries().len()));
+        let ballots =
+            election.as_ref().map(|election| BallotBox::new(election, credentials.entries().len()));
         if ballots.is_some() {
             // An empty ballot box is a checked one.
             [Check::Ballots, Check::BallotCredentials, Check::BallotCopies]
@@ -321,11 +357,19 @@ impl Audit {
         self.setup = Some(Setup { election, trustees, credentials, ballots });
     }
 
-    fn take_ballot(&mut self, digest: Option<Digest>, height: u64, ballot: Result<Countable, BallotFault>, in_order: bool) {
+    fn take_ballot(
+        &mut self,
+        digest: Option<Digest>,
+        height: u64,
+        ballot: Result<Countable, BallotFault>,
+        in_order: bool,
+    ) {
         for check in [Check::Ballots, Check::BallotCopies] {
             self.findings_of(check).examine(1);
         }
-        let Some(Setup { credentials, ballots: Some(ballots), .. }) = &mut self.setup else { return };
+        let Some(Setup { credentials, ballots: Some(ballots), .. }) = &mut self.setup else {
+            return;
+        };
         let first = digest.and_then(|digest| match self.seen.entry(digest) {
             Slot::Occupied(first) => Some(*first.get()),
             Slot::Vacant(slot) => {
@@ -343,7 +387,10 @@ impl Audit {
             Ok(ballot) => {
                 listed = 1;
                 match credentials.find(&ballot.credential) {
-                    None => faults.push((Check::BallotCredentials, Fault::NotListed(ballot.credential))),
+                    None => {
+                        faults
+                            .push((Check::BallotCredentials, Fault::NotListed(ballot.credential)));
+                    }
                     Some((position, credential)) if in_order && first.is_none() => {
                         self.facts.voted.push(ballot.credential);
                         ballots.count(position, credential.weight, ballot);
@@ -357,11 +404,15 @@ impl Audit {
     }
 
     fn take_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
-        // A second one is a fault of the grammar; adding everything up for it again would be work for nothing.
+        // A second one is a fault of the grammar; adding everything up for it again would be work
+        // for nothing.
         if std::mem::replace(&mut self.tallied, true) {
             return;
         }
-        let Some(Setup { election: Some(election), ballots: Some(ballots), .. }) = &mut self.setup else { return };
+        let Some(Setup { election: Some(election), ballots: Some(ballots), .. }) = &mut self.setup
+        else {
+            return;
+        };
         let recomputed = ballots.tally(election);
         let (voters, weight) = ballots.counted();
         self.facts.tally.clone_from(&recomputed);
@@ -369,28 +420,43 @@ impl Audit {
         if let Some(bytes) = bytes {
             match json::from_canonical::<EncryptedTally>(bytes) {
                 Err(fault) => faults.push((Check::EncryptedTally, Fault::TallyJson(fault))),
-                Ok(published) if !fits(election, &published) => faults.push((Check::EncryptedTally, Fault::TallyShape)),
+                Ok(published) if !fits(election, &published) => {
+                    faults.push((Check::EncryptedTally, Fault::TallyShape));
+                }
                 Ok(published) => {
                     for (question, (row, own)) in published.iter().zip(&recomputed).enumerate() {
                         for (answer, (ciphertext, own)) in row.iter().zip(own).enumerate() {
                             if *ciphertext != own.encode() {
-                                faults.push((Check::EncryptedTally, Fault::TallyDiffers { question, answer }));
+                                faults.push((
+                                    Check::EncryptedTally,
+                                    Fault::TallyDiffers { question, answer },
+                                ));
                             }
                         }
                     }
-                    let decode = |row: &Vec<EncodedCiphertext>| row.iter().map(|c| c.decode().ok()).collect::<Option<Vec<_>>>();
+                    let decode = |row: &Vec<EncodedCiphertext>| {
+                        row.iter().map(|c| c.decode().ok()).collect::<Option<Vec<_>>>()
+                    };
                     self.published = published.iter().map(decode).collect();
                 }
             }
             self.findings_of(Check::EncryptedTally).examine(length(&recomputed.concat()));
         }
-        if let Some(SizedEncryptedTally { num_tallied: stated, total_weight: Count(stated_weight), .. }) = sized {
+        if let Some(SizedEncryptedTally {
+            num_tallied: stated,
+            total_weight: Count(stated_weight),
+            ..
+        }) = sized
+        {
             self.findings_of(Check::TallySize).examine(2);
             if stated != voters {
                 faults.push((Check::TallySize, Fault::NumTallied { stated, counted: voters }));
             }
             if stated_weight != weight {
-                faults.push((Check::TallySize, Fault::TotalWeight { stated: stated_weight, counted: weight }));
+                faults.push((
+                    Check::TallySize,
+                    Fault::TotalWeight { stated: stated_weight, counted: weight },
+                ));
             }
         }
         // Without a readable published tally the shares are checked against the recomputed one.
@@ -400,19 +466,26 @@ impl Audit {
 
     fn take_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
         self.findings_of(Check::Shares).examine(1);
-        let (Some(bytes), Some(owner)) = (bytes, owner.and_then(|owner| usize::try_from(owner).ok())) else { return };
+        let (Some(bytes), Some(owner)) =
+            (bytes, owner.and_then(|owner| usize::try_from(owner).ok()))
+        else {
+            return;
+        };
         let (Some(setup), Some(tally)) = (&self.setup, &self.published) else { return };
         let Some(election) = &setup.election else { return };
         let share = match json::from_canonical::<PartialDecryption>(bytes) {
             Ok(share) => share,
             Err(fault) => return self.fail(Check::Shares, Fault::ShareJson(fault)),
         };
-        let Some(trustee) = setup.trustees.owner(owner) else { return self.fail(Check::Shares, Fault::ShareOwner { owner }) };
+        let Some(trustee) = setup.trustees.owner(owner) else {
+            return self.fail(Check::Shares, Fault::ShareOwner { owner });
+        };
         // A second one is refused before its proofs cost anything.
         if !self.sharers.insert(owner) {
             return self.fail(Check::Shares, Fault::ShareTwice { owner });
         }
-        let checked = trustee.key.as_ref().map(|key| check_share(election.phi(), key, tally, &share));
+        let checked =
+            trustee.key.as_ref().map(|key| check_share(election.phi(), key, tally, &share));
         match checked {
             Some(Ok(factors)) => {
                 self.shares.insert(owner, factors);
@@ -436,7 +509,9 @@ impl Audit {
     /// Combines the shares and compares with the result; returns the totals.
     fn open(&mut self, solving: Solving) -> Option<Totals> {
         let published = self.result.take();
-        let numbers = |result: &ElectionResult| result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect();
+        let numbers = |result: &ElectionResult| {
+            result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
+        };
         let (Some(setup), Some(tally)) = (&self.setup, &self.published) else {
             return published.as_ref().map(|result| Totals::Published(numbers(result)));
         };
@@ -465,9 +540,13 @@ impl Audit {
                 self.fail(Check::Quorum, fault);
                 Some(Totals::Published(numbers(&result)))
             }
-            // Enough shares but no result yet: the numbers are there for everybody to find. To look for them costs by the weights,
-            // which anybody can write as great as they like, so not in an archive that is refused anyway.
-            (None, Ok(opened)) if solving == Solving::Yes && self.findings.values().all(CheckFindings::is_clean) => {
+            // Enough shares but no result yet: the numbers are there for everybody to find. To look
+            // for them costs by the weights, which anybody can write as great as they like, so not
+            // in an archive that is refused anyway.
+            (None, Ok(opened))
+                if solving == Solving::Yes
+                    && self.findings.values().all(CheckFindings::is_clean) =>
+            {
                 solve(&opened, bound).map(|result| Totals::Opened(numbers(&result)))
             }
             (None, _) => None,
@@ -489,17 +568,23 @@ impl Audit {
             found.close(check, stage >= needs(check))
         });
         let checks = checks.collect();
-        let mut order: Vec<(u64, Digest)> = self.seen.iter().map(|(digest, height)| (*height, *digest)).collect();
+        let mut order: Vec<(u64, Digest)> =
+            self.seen.iter().map(|(digest, height)| (*height, *digest)).collect();
         order.sort_unstable();
         self.facts.ballots = order.into_iter().map(|(_, digest)| digest).collect();
         let setup = self.setup.as_ref();
-        let entitled = setup.map_or((0, 0), |s| (length(s.credentials.entries()), s.credentials.total_weight()));
+        let entitled = setup
+            .map_or((0, 0), |s| (length(s.credentials.entries()), s.credentials.total_weight()));
         let report = Report {
             checks,
             stage,
             timestamp: reader.timestamp(),
-            election: self.election().map(|election| (election.parameters().clone(), election.phi().to_owned())),
-            trustees: setup.map_or_else(Vec::new, |s| s.trustees.owners().iter().map(|o| o.name.clone()).collect()),
+            election: self
+                .election()
+                .map(|election| (election.parameters().clone(), election.phi().to_owned())),
+            trustees: setup.map_or_else(Vec::new, |s| {
+                s.trustees.owners().iter().map(|o| o.name.clone()).collect()
+            }),
             entitled,
             ballots: self.ballots,
             counted: setup.and_then(|s| s.ballots.as_ref()).map_or((0, 0), BallotBox::counted),
@@ -507,7 +592,8 @@ impl Audit {
         };
         let mut facts = self.facts;
         if let Some(setup) = self.setup {
-            (facts.election, facts.trustees, facts.credentials) = (setup.election, setup.trustees, setup.credentials);
+            (facts.election, facts.trustees, facts.credentials) =
+                (setup.election, setup.trustees, setup.credentials);
         }
         AuditedArchive { report, facts }
     }

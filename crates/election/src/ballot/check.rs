@@ -12,25 +12,34 @@ use super::{Ballot, BallotFault, CheckedBallot, Part, Place, check_shape};
 use crate::credential::CredentialList;
 use crate::parameters::Election;
 
-/// Checks everything that a ballot alone shows: canonical bytes, this election, points, proofs, signature.
+/// Checks everything that a ballot alone shows: canonical bytes, this election, points, proofs,
+/// signature.
 ///
-/// Returns the first fault. The caller checks that the credential is listed and that the ballot is not a copy.
+/// Returns the first fault. The caller checks that the credential is listed and that the ballot is
+/// not a copy.
 pub fn check(election: &Election, bytes: &[u8]) -> Result<CheckedBallot, BallotFault> {
     check_listed(election, &CredentialList::default(), bytes)
 }
 
-/// As [`check`], but a listed credential's point is not checked again: that was done when the list was read. A credential that
-/// is not listed is checked as usual.
-pub fn check_listed(election: &Election, credentials: &CredentialList, bytes: &[u8]) -> Result<CheckedBallot, BallotFault> {
-    let ballot = DecodedBallot::new(election, read_signed(election, credentials, bytes)?, Encoding::decode)?;
+/// As [`check`], but a listed credential's point is not checked again: that was done when the list
+/// was read. A credential that is not listed is checked as usual.
+pub fn check_listed(
+    election: &Election,
+    credentials: &CredentialList,
+    bytes: &[u8],
+) -> Result<CheckedBallot, BallotFault> {
+    let ballot =
+        DecodedBallot::new(election, read_signed(election, credentials, bytes)?, Encoding::decode)?;
     let proved = check_proofs(Library, election, &[&ballot]).pop();
     ballot.finish(proved)
 }
 
-/// Ballots whose proofs are checked together: eight, so that the same ciphertext of each ballot fills a vector's lanes.
+/// Ballots whose proofs are checked together: eight, so that the same ciphertext of each ballot
+/// fills a vector's lanes.
 const TOGETHER: usize = 8;
 
-/// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are decoded together.
+/// What [`check_listed`] gives for each ballot, on all processors. The points of all ballots are
+/// decoded together.
 #[doc(hidden)]
 pub fn check_all(
     election: &Election,
@@ -49,10 +58,18 @@ pub(super) fn check_all_with(
     credentials: &CredentialList,
     ballots: &[&[u8]],
 ) -> Vec<Result<CheckedBallot, BallotFault>> {
-    let signed: Vec<_> = ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
-    let choices = signed.iter().flatten().flat_map(|(ballot, _)| &ballot.answers).flat_map(|answer| &answer.choices);
-    let points = DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
-    let decode = |signed: Result<_, BallotFault>| DecodedBallot::new(election, signed?, |encoding| points.get(encoding));
+    let signed: Vec<_> =
+        ballots.par_iter().map(|bytes| read_signed(election, credentials, bytes)).collect();
+    let choices = signed
+        .iter()
+        .flatten()
+        .flat_map(|(ballot, _)| &ballot.answers)
+        .flat_map(|answer| &answer.choices);
+    let points =
+        DecodedPoints::new(choices.flat_map(EncodedCiphertext::encodings).copied().collect());
+    let decode = |signed: Result<_, BallotFault>| {
+        DecodedBallot::new(election, signed?, |encoding| points.get(encoding))
+    };
     let check = |signed: Vec<_>| {
         let decoded: Vec<_> = signed.into_iter().map(decode).collect();
         let sound: Vec<&DecodedBallot> = decoded.iter().flatten().collect();
@@ -64,10 +81,15 @@ pub(super) fn check_all_with(
 }
 
 /// A ballot of this election that its credential has signed, and its digest.
-fn read_signed(election: &Election, credentials: &CredentialList, bytes: &[u8]) -> Result<(Ballot, Digest), BallotFault> {
+fn read_signed(
+    election: &Election,
+    credentials: &CredentialList,
+    bytes: &[u8],
+) -> Result<(Ballot, Digest), BallotFault> {
     let ballot = Ballot::parse(bytes)?;
     check_shape(election, &ballot)?;
-    // Before the proofs, because it costs a fiftieth of them: without a credential nobody can cause that work.
+    // Before the proofs, because it costs a fiftieth of them: without a credential nobody can cause
+    // that work.
     let digest = check_signature(credentials, &ballot, bytes)?;
     Ok((ballot, digest))
 }
@@ -92,14 +114,19 @@ impl DecodedBallot {
 
     /// The verdict, given what [`check_proofs`] said. A ballot of which it said nothing is refused.
     fn finish(self, proved: Option<Result<(), Place>>) -> Result<CheckedBallot, BallotFault> {
-        proved.unwrap_or(Err(Place { question: 0, part: Part::Overall })).map_err(BallotFault::Proof)?;
+        proved
+            .unwrap_or(Err(Place { question: 0, part: Part::Overall }))
+            .map_err(BallotFault::Proof)?;
         let choices = self.points.into_iter().map(|own| own.choices).collect();
         Ok(CheckedBallot { credential: self.ballot.credential, digest: self.digest, choices })
     }
 }
 
 /// The ciphertexts as points of the group.
-pub(super) fn read_points(election: &Election, ballot: &Ballot) -> Result<Vec<Points>, BallotFault> {
+pub(super) fn read_points(
+    election: &Election,
+    ballot: &Ballot,
+) -> Result<Vec<Points>, BallotFault> {
     read_points_by(election, ballot, Encoding::decode)
 }
 
@@ -109,21 +136,33 @@ fn read_points_by(
     decode: impl Fn(&Encoding) -> Result<Point, NotAPoint>,
 ) -> Result<Vec<Points>, BallotFault> {
     let mut all = Vec::with_capacity(ballot.answers.len());
-    for (question, (answer, asked)) in ballot.answers.iter().zip(&election.parameters().questions).enumerate() {
+    for (question, (answer, asked)) in
+        ballot.answers.iter().zip(&election.parameters().questions).enumerate()
+    {
         let read = |(choice, encoded): (usize, &EncodedCiphertext)| {
-            let point = |encoding| decode(encoding).map_err(|fault| BallotFault::Ciphertext { question, choice, fault });
+            let point = |encoding| {
+                decode(encoding).map_err(|fault| BallotFault::Ciphertext {
+                    question,
+                    choice,
+                    fault,
+                })
+            };
             Ok(Ciphertext { alpha: point(&encoded.alpha)?, beta: point(&encoded.beta)? })
         };
-        let choices = answer.choices.iter().enumerate().map(read).collect::<Result<_, BallotFault>>()?;
+        let choices =
+            answer.choices.iter().enumerate().map(read).collect::<Result<_, BallotFault>>()?;
         all.push(Points::new(choices, asked.allows_blank()));
     }
     Ok(all)
 }
 
-/// Randomness 0 is refused in any ciphertext: see the module's decision. The encodings must be known to be canonical.
+/// Randomness 0 is refused in any ciphertext: see the module's decision. The encodings must be
+/// known to be canonical.
 pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
     for (question, answer) in ballot.answers.iter().enumerate() {
-        if let Some(choice) = answer.choices.iter().position(|ciphertext| ciphertext.alpha == Encoding::IDENTITY) {
+        if let Some(choice) =
+            answer.choices.iter().position(|ciphertext| ciphertext.alpha == Encoding::IDENTITY)
+        {
             return Err(BallotFault::NotHidden { question, choice });
         }
     }
@@ -131,7 +170,11 @@ pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
 }
 
 /// For each ballot, the place of its first false proof, if it has one.
-fn check_proofs(arithmetic: impl Arithmetic, election: &Election, ballots: &[&DecodedBallot]) -> Vec<Result<(), Place>> {
+fn check_proofs(
+    arithmetic: impl Arithmetic,
+    election: &Election,
+    ballots: &[&DecodedBallot],
+) -> Vec<Result<(), Place>> {
     let mut branches = Vec::new();
     let mut claimed = Vec::with_capacity(ballots.len());
     for DecodedBallot { ballot, points, .. } in ballots {
@@ -141,14 +184,21 @@ fn check_proofs(arithmetic: impl Arithmetic, election: &Election, ballots: &[&De
         claimed.push((claims, before.saturating_mul(2)..branches.len().saturating_mul(2)));
     }
     let commitments = arithmetic.encode_commitments(election.public_key(), &branches);
-    claimed.into_iter().map(|(claims, own)| check_challenges(&claims, commitments.get(own).unwrap_or_default())).collect()
+    claimed
+        .into_iter()
+        .map(|(claims, own)| check_challenges(&claims, commitments.get(own).unwrap_or_default()))
+        .collect()
 }
 
-/// The challenges of each claim add up to the hash of its commitments, which are given for all claims together. The error is the place
-/// of the first claim for which they do not.
-pub(super) fn check_challenges(claims: &[Claim<'_>], mut commitments: &[Encoding]) -> Result<(), Place> {
+/// The challenges of each claim add up to the hash of its commitments, which are given for all
+/// claims together. The error is the place of the first claim for which they do not.
+pub(super) fn check_challenges(
+    claims: &[Claim<'_>],
+    mut commitments: &[Encoding],
+) -> Result<(), Place> {
     for claim in claims {
-        let own = commitments.split_off(..claim.proofs.len().saturating_mul(2)).ok_or(claim.place)?;
+        let own =
+            commitments.split_off(..claim.proofs.len().saturating_mul(2)).ok_or(claim.place)?;
         if !proof::challenges_add_up(&claim.prefix, own, claim.proofs) {
             return Err(claim.place);
         }
@@ -162,7 +212,10 @@ pub(super) fn encode_sums(points: &[Points]) -> Vec<EncodedCiphertext> {
 }
 
 /// The branches of a claim, each with its ciphertext and its proof.
-pub(super) fn list_branches<'b>(claim: &Claim<'b>, points: &'b [Points]) -> impl Iterator<Item = Branch<'b>> {
+pub(super) fn list_branches<'b>(
+    claim: &Claim<'b>,
+    points: &'b [Points],
+) -> impl Iterator<Item = Branch<'b>> {
     let points = points.get(claim.place.question);
     claim.branches.iter().zip(claim.proofs).filter_map(move |(branch, proof)| {
         let ciphertext = match branch.source {
@@ -173,8 +226,13 @@ pub(super) fn list_branches<'b>(claim: &Claim<'b>, points: &'b [Points]) -> impl
     })
 }
 
-/// The hash is of this ballot, and the credential's owner signed it. Returns the digest of the whole ballot.
-pub(super) fn check_signature(credentials: &CredentialList, ballot: &Ballot, bytes: &[u8]) -> Result<Digest, BallotFault> {
+/// The hash is of this ballot, and the credential's owner signed it. Returns the digest of the
+/// whole ballot.
+pub(super) fn check_signature(
+    credentials: &CredentialList,
+    ballot: &Ballot,
+    bytes: &[u8],
+) -> Result<Digest, BallotFault> {
     let credential = match credentials.find(&ballot.credential) {
         Some((_, listed)) => listed.point,
         None => ballot.credential.decode().map_err(BallotFault::Credential)?,
@@ -186,7 +244,11 @@ pub(super) fn check_signature(credentials: &CredentialList, ballot: &Ballot, byt
     if ballot.signature.hash != unsigned.to_base64() {
         return Err(BallotFault::SignatureHash);
     }
-    if !signature::verify(&credential, &Ballot::signed_text(&ballot.signature.hash), &ballot.signature.proof) {
+    if !signature::verify(
+        &credential,
+        &Ballot::signed_text(&ballot.signature.hash),
+        &ballot.signature.proof,
+    ) {
         return Err(BallotFault::Signature);
     }
     Ok(whole)

@@ -1,4 +1,5 @@
-//! The claims that a ballot proves: for each proof its prefix and branches, in the order of the JSON.
+//! The claims that a ballot proves: for each proof its prefix and branches, in the order of the
+//! JSON.
 
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao_crypto::proof::Proof;
@@ -85,8 +86,9 @@ impl Statements {
         (prefix, [0, 1].map(|value| Branch { source: Source::Choice(choice), value }).to_vec())
     }
 
-    /// The number of answers is allowed, or the vote is blank: `prove|φ|credential|all choices|sum|` where blank is not
-    /// possible, else `bproof1|φ|credential|all choices|` with "is blank" as the first branch.
+    /// The number of answers is allowed, or the vote is blank:
+    /// `prove|φ|credential|all choices|sum|` where blank is not possible, else
+    /// `bproof1|φ|credential|all choices|` with "is blank" as the first branch.
     pub(super) fn overall(&self, branches: usize) -> (Vec<u8>, Vec<Branch>) {
         let mut prefix = self.over_all_choices(if self.allows_blank { "bproof1" } else { "prove" });
         if !self.allows_blank {
@@ -101,7 +103,13 @@ impl Statements {
     /// Not blank, or nothing chosen: `bproof0|φ|credential|all choices|`.
     pub(super) fn blank(&self) -> (Vec<u8>, Vec<Branch>) {
         let prefix = self.over_all_choices("bproof0");
-        (prefix, vec![Branch { source: Source::Choice(0), value: 0 }, Branch { source: Source::Sum, value: 0 }])
+        (
+            prefix,
+            vec![
+                Branch { source: Source::Choice(0), value: 0 },
+                Branch { source: Source::Sum, value: 0 },
+            ],
+        )
     }
 
     fn over_all_choices(&self, name: &str) -> Vec<u8> {
@@ -114,7 +122,9 @@ impl Statements {
 
 /// Appends the points' texts, separated by commas.
 fn append<'a>(prefix: &mut Vec<u8>, ciphertexts: impl IntoIterator<Item = &'a EncodedCiphertext>) {
-    for (index, encoding) in ciphertexts.into_iter().flat_map(EncodedCiphertext::encodings).enumerate() {
+    for (index, encoding) in
+        ciphertexts.into_iter().flat_map(EncodedCiphertext::encodings).enumerate()
+    {
         if index > 0 {
             prefix.push(b',');
         }
@@ -122,11 +132,17 @@ fn append<'a>(prefix: &mut Vec<u8>, ciphertexts: impl IntoIterator<Item = &'a En
     }
 }
 
-/// All claims of a ballot whose shape is right, question by question: each choice, the number of answers, blank.
-pub(super) fn of_ballot<'b>(election: &Election, ballot: &'b Ballot, sums: &[EncodedCiphertext]) -> Vec<Claim<'b>> {
+/// All claims of a ballot whose shape is right, question by question: each choice, the number of
+/// answers, blank.
+pub(super) fn of_ballot<'b>(
+    election: &Election,
+    ballot: &'b Ballot,
+    sums: &[EncodedCiphertext],
+) -> Vec<Claim<'b>> {
     let mut claims = Vec::new();
     for (question, (answer, sum)) in ballot.answers.iter().zip(sums).enumerate() {
-        let statements = Statements::new(election, question, &ballot.credential, &answer.choices, *sum);
+        let statements =
+            Statements::new(election, question, &ballot.credential, &answer.choices, *sum);
         let mut claim = |part, (prefix, branches), proofs| {
             claims.push(Claim { place: Place { question, part }, prefix, branches, proofs });
         };

@@ -1,22 +1,26 @@
 //! Checks many ballots at once, with the help of eighth-point hints.
 //!
-//! A compact proof cannot be batched alone, because its hash needs each commitment. Beside the ballot a client may send hints,
-//! which are neither signed nor kept: for each point P below, the encoding of P/8. Hints for one question after another: alpha
-//! and beta of every choice; A and B of every branch of the individual proofs; of the overall proof; of the blank proof. Text:
-//! the 32-byte RFC 8032 strings one after another, in base64 (RFC 4648 section 4, with padding).
+//! A compact proof cannot be batched alone, because its hash needs each commitment. Beside the
+//! ballot a client may send hints, which are neither signed nor kept: for each point P below, the
+//! encoding of P/8. Hints for one question after another: alpha and beta of every choice; A and B
+//! of every branch of the individual proofs; of the overall proof; of the blank proof. Text: the
+//! 32-byte RFC 8032 strings one after another, in base64 (RFC 4648 section 4, with padding).
 //!
-//! Why eighths: 8H is in the subgroup of prime order whatever point H is, so no point needs a subgroup check of its own. A hint
-//! reveals nothing: anybody can multiply the public P by 1/8.
+//! Why eighths: 8H is in the subgroup of prime order whatever point H is, so no point needs a
+//! subgroup check of its own. A hint reveals nothing: anybody can multiply the public P by 1/8.
 //!
-//! The check of a batch, step by step: (0) canonical JSON, this election, shape, hash; (1) each signature by itself; (2) P = 8H,
-//! and P's encoding must be the ballot's own text for alpha and beta; (3) sums of ciphertexts from these P; (4) every
-//! `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over the P's encodings; (5) with a fresh 128-bit weight for each equation
-//! `A_j − t_j·G − c_j·alpha = 0` and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`, drawn after all hints are fixed, the weighted sum is
-//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability at most 2^-128. Nothing
-//! in this needs one key y for all equations, so the service puts ballots of several elections into one batch.
+//! The check of a batch, step by step: (0) canonical JSON, this election, shape, hash; (1) each
+//! signature by itself; (2) P = 8H, and P's encoding must be the ballot's own text for alpha and
+//! beta; (3) sums of ciphertexts from these P; (4) every `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over the
+//! P's encodings; (5) with a fresh 128-bit weight for each equation `A_j − t_j·G − c_j·alpha = 0`
+//! and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`, drawn after all hints are fixed, the weighted sum is
+//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability
+//! at most 2^-128. Nothing in this needs one key y for all equations, so the service puts ballots
+//! of several elections into one batch.
 //!
-//! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly. Bad hints never decide about
-//! a ballot: a ballot is admitted here if and only if [`check`](super::check::check) admits it.
+//! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly.
+//! Bad hints never decide about a ballot: a ballot is admitted here if and only if
+//! [`check`](super::check::check) admits it.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -27,7 +31,9 @@ use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 
-use super::check::{check_challenges, check_listed, check_signature, encode_sums, hide, list_branches, read_points};
+use super::check::{
+    check_challenges, check_listed, check_signature, encode_sums, hide, list_branches, read_points,
+};
 use super::claims::{self, Branch, Source};
 use super::{Ballot, BallotFault, CheckedBallot, check_shape};
 use crate::credential::CredentialList;
@@ -67,7 +73,11 @@ impl Hints {
     pub fn parse(text: &str) -> Result<Self, HintsFault> {
         let bytes = STANDARD.decode(text).map_err(|_| HintsFault::Text)?;
         let (hints, rest) = bytes.as_chunks();
-        if rest.is_empty() { Ok(Self(hints.iter().copied().map(Encoding::from_bytes).collect())) } else { Err(HintsFault::Text) }
+        if rest.is_empty() {
+            Ok(Self(hints.iter().copied().map(Encoding::from_bytes).collect()))
+        } else {
+            Err(HintsFault::Text)
+        }
     }
 
     /// The base64 text.
@@ -85,7 +95,8 @@ impl Hints {
         for (question, own) in points.iter().enumerate() {
             all.extend(own.choices.iter().flat_map(|c| [c.alpha, c.beta]));
             let of_question = claims.iter().filter(|claim| claim.place.question == question);
-            let branches: Vec<_> = of_question.flat_map(|claim| list_branches(claim, &points)).collect();
+            let branches: Vec<_> =
+                of_question.flat_map(|claim| list_branches(claim, &points)).collect();
             all.extend(recompute(election.public_key(), &branches));
         }
         let eighth = Scalar::from(8).invert().unwrap_or_default();
@@ -116,9 +127,9 @@ pub struct Verdict {
     pub hints: Result<(), HintsFault>,
 }
 
-/// Checks a batch of ballots with their hints. `credentials` saves the check of listed points, which was done when the list was
-/// read; unlisted credentials are checked too, so the list may be empty. `rng` gives the weights: the operating system's
-/// generator in production.
+/// Checks a batch of ballots with their hints. `credentials` saves the check of listed points,
+/// which was done when the list was read; unlisted credentials are checked too, so the list may be
+/// empty. `rng` gives the weights: the operating system's generator in production.
 pub fn check_batch<R: CryptoRng + ?Sized>(
     election: &Election,
     credentials: &CredentialList,
@@ -142,11 +153,14 @@ pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
         let ballot = Ballot::parse(hinted.ballot).map_err(BallotFault::from)?;
         stage(arithmetic, election, credentials, hinted, &ballot)
     };
-    let verdicts = judge(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| ballot.to_checked(arithmetic));
-    let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
-        Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
-        Err(stop) => stop.decide(election, credentials, hinted),
-    };
+    let verdicts = judge(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| {
+        ballot.to_checked(arithmetic)
+    });
+    let verdict =
+        |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
+            Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
+            Err(stop) => stop.decide(election, credentials, hinted),
+        };
     batch.iter().zip(verdicts).map(verdict).collect()
 }
 
@@ -161,8 +175,9 @@ pub struct Submission<'a> {
     pub parsed: &'a Ballot,
 }
 
-/// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as points: the service stores only bytes, and
-/// converting the points would cost it much time. The ballots may belong to different elections.
+/// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as
+/// points: the service stores only bytes, and converting the points would cost it much time. The
+/// ballots may belong to different elections.
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub fn admit_batch<R: CryptoRng + ?Sized>(
@@ -176,7 +191,8 @@ pub fn admit_batch<R: CryptoRng + ?Sized>(
     let verdict = |(submission, verdict): (&Submission<'_>, Result<(), Stop>)| match verdict {
         Ok(()) => (Ok(()), Ok(())),
         Err(stop) => {
-            let Verdict { ballot, hints } = stop.decide(submission.election, submission.credentials, &submission.hinted);
+            let Verdict { ballot, hints } =
+                stop.decide(submission.election, submission.credentials, &submission.hinted);
             (ballot.map(drop), hints)
         }
     };
@@ -189,7 +205,9 @@ fn judge_submissions<R: CryptoRng + ?Sized>(
     batch: &[Submission<'_>],
     rng: &mut R,
 ) -> Vec<Result<(), Stop>> {
-    let staged = batch.iter().map(|one| stage(arithmetic, one.election, one.credentials, &one.hinted, one.parsed));
+    let staged = batch
+        .iter()
+        .map(|one| stage(arithmetic, one.election, one.credentials, &one.hinted, one.parsed));
     judge(arithmetic, staged.collect(), rng, |_| Ok(()))
 }
 
@@ -251,10 +269,18 @@ enum Stop {
 
 impl Stop {
     /// The verdict, by the compact check if the hints were at fault.
-    fn decide(self, election: &Election, credentials: &CredentialList, hinted: &HintedBallot<'_>) -> Verdict {
+    fn decide(
+        self,
+        election: &Election,
+        credentials: &CredentialList,
+        hinted: &HintedBallot<'_>,
+    ) -> Verdict {
         match self {
             Self::Ballot(fault) => Verdict { ballot: Err(fault), hints: Ok(()) },
-            Self::Hints(fault) => Verdict { ballot: check_listed(election, credentials, hinted.ballot), hints: Err(fault) },
+            Self::Hints(fault) => Verdict {
+                ballot: check_listed(election, credentials, hinted.ballot),
+                hints: Err(fault),
+            },
         }
     }
 }
@@ -296,11 +322,19 @@ fn stage<A: Arithmetic>(
     for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
         let all = ..hints_of_answer(answer);
         let of_choices = ..answer.choices.len().saturating_mul(2);
-        let (mut points, mut hints) = points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
-        let (choices, eighths) = points.split_off(of_choices).zip(hints.split_off(of_choices)).ok_or(HintsFault::Proofs)?;
+        let (mut points, mut hints) =
+            points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
+        let (choices, eighths) = points
+            .split_off(of_choices)
+            .zip(hints.split_off(of_choices))
+            .ok_or(HintsFault::Proofs)?;
         let choices = choices.as_chunks().0.to_vec();
         let eighths = eighths.as_chunks().0.to_vec();
-        answers.push(PreparedAnswer { choices, eighths, first_answer: usize::from(asked.allows_blank()) });
+        answers.push(PreparedAnswer {
+            choices,
+            eighths,
+            first_answer: usize::from(asked.allows_blank()),
+        });
         commitments.extend_from_slice(points);
     }
 
@@ -309,13 +343,18 @@ fn stage<A: Arithmetic>(
     let mut all = [commitments.as_slice(), &sums].concat();
     all.extend(answers.iter().flat_map(|answer| answer.choices.as_flattened()));
     let encoded = arithmetic.encode_all(&all);
-    let (encoded_commitments, others) = encoded.split_at_checked(commitments.len()).unwrap_or_default();
+    let (encoded_commitments, others) =
+        encoded.split_at_checked(commitments.len()).unwrap_or_default();
     let (sums, ciphertexts) = others.split_at_checked(sums.len()).unwrap_or_default();
-    let texts = ballot.answers.iter().flat_map(|answer| answer.choices.iter().flat_map(EncodedCiphertext::encodings));
+    let texts = ballot
+        .answers
+        .iter()
+        .flat_map(|answer| answer.choices.iter().flat_map(EncodedCiphertext::encodings));
     if !ciphertexts.iter().eq(texts) {
         return Err(HintsFault::Ciphertexts.into());
     }
-    // From here on the points are proved to be the ballot's own: a fault in them is the ballot's, not the hints'.
+    // From here on the points are proved to be the ballot's own: a fault in them is the ballot's,
+    // not the hints'.
     hide(ballot)?;
     let claims = claims::of_ballot(election, ballot, &EncodedCiphertext::from_pairs(sums));
     check_challenges(&claims, encoded_commitments).map_err(|_| HintsFault::Proofs)?;
@@ -323,7 +362,11 @@ fn stage<A: Arithmetic>(
     for claim in claims {
         let question = claim.place.question;
         let branches = claim.branches.iter().zip(claim.proofs);
-        equations.extend(branches.map(|(branch, proof)| Equation { question, branch: *branch, proof: *proof }));
+        equations.extend(branches.map(|(branch, proof)| Equation {
+            question,
+            branch: *branch,
+            proof: *proof,
+        }));
     }
     Ok(PreparedBallot {
         key: election.public_key().point(),
@@ -349,19 +392,24 @@ impl<A: Arithmetic> PreparedAnswer<A> {
     /// Alpha and beta of the sum of the choices that are answers.
     fn sum(&self, arithmetic: A) -> [A::Point; 2] {
         let answers = self.choices.iter().skip(self.first_answer);
-        let (alphas, betas): (Vec<_>, Vec<_>) = answers.map(|[alpha, beta]| (*alpha, *beta)).unzip();
+        let (alphas, betas): (Vec<_>, Vec<_>) =
+            answers.map(|[alpha, beta]| (*alpha, *beta)).unzip();
         [arithmetic.sum(&alphas), arithmetic.sum(&betas)]
     }
 }
 
 impl<A: Arithmetic> PreparedBallot<A> {
     fn to_checked(&self, arithmetic: A) -> Result<CheckedBallot, HintsFault> {
-        let export = |point, eighth| arithmetic.export(point, eighth).map_err(|_| HintsFault::Ciphertexts);
+        let export =
+            |point, eighth| arithmetic.export(point, eighth).map_err(|_| HintsFault::Ciphertexts);
         let mut choices = Vec::with_capacity(self.answers.len());
         for answer in &self.answers {
             let mut own = Vec::with_capacity(answer.choices.len());
             for ([alpha, beta], [of_alpha, of_beta]) in answer.choices.iter().zip(&answer.eighths) {
-                own.push(Ciphertext { alpha: export(alpha, of_alpha)?, beta: export(beta, of_beta)? });
+                own.push(Ciphertext {
+                    alpha: export(alpha, of_alpha)?,
+                    beta: export(beta, of_beta)?,
+                });
             }
             choices.push(own);
         }
@@ -370,19 +418,28 @@ impl<A: Arithmetic> PreparedBallot<A> {
 }
 
 /// Step 5: whether the weighted sum of all equations of these ballots is the identity.
-fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(arithmetic: A, ballots: &[&PreparedBallot<A>], rng: &mut R) -> bool {
+fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
+    arithmetic: A,
+    ballots: &[&PreparedBallot<A>],
+    rng: &mut R,
+) -> bool {
     let mut terms: Vec<(Scalar, &A::Point)> = Vec::new();
-    // The generator and the keys are on the other side of the equation: each key, its coefficient, and that of the generator.
+    // The generator and the keys are on the other side of the equation: each key, its coefficient,
+    // and that of the generator.
     let mut keys: Vec<(Point, Scalar, Scalar)> = Vec::new();
     for ballot in ballots {
         // Neighbours with the same key share one multiplication.
-        let (key, mut of_key, mut of_generator) =
-            keys.pop_if(|(key, ..)| *key == ballot.key).unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
-        // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added to every choice in it.
+        let (key, mut of_key, mut of_generator) = keys
+            .pop_if(|(key, ..)| *key == ballot.key)
+            .unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
+        // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added
+        // to every choice in it.
         let choices = ballot.answers.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
         let mut of_choices: Vec<Vec<[Scalar; 2]>> = choices.collect();
         let mut of_sums = vec![[Scalar::ZERO; 2]; ballot.answers.len()];
-        for (Equation { question, branch, proof }, [a, b]) in ballot.equations.iter().zip(ballot.commitments.as_chunks().0) {
+        for (Equation { question, branch, proof }, [a, b]) in
+            ballot.equations.iter().zip(ballot.commitments.as_chunks().0)
+        {
             let Proof { challenge: c, response: t } = *proof;
             let [weight_a, weight_b] = [Scalar::random_128(rng), Scalar::random_128(rng)];
             terms.extend([(weight_a, a), (weight_b, b)]);
@@ -395,22 +452,30 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(arithmetic: A, ballots: 
             of_key = of_key + weight_b * t;
             let coefficients = match branch.source {
                 Source::Sum => of_sums.get_mut(*question),
-                Source::Choice(choice) => of_choices.get_mut(*question).and_then(|row| row.get_mut(choice)),
+                Source::Choice(choice) => {
+                    of_choices.get_mut(*question).and_then(|row| row.get_mut(choice))
+                }
             };
             let Some([alpha, beta]) = coefficients else { return false };
             (*alpha, *beta) = (*alpha - weight_a_c, *beta - weight_b_c);
         }
-        for ((own, of_choices), [sum_alpha, sum_beta]) in ballot.answers.iter().zip(of_choices).zip(of_sums) {
-            for (choice, (points, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate() {
+        for ((own, of_choices), [sum_alpha, sum_beta]) in
+            ballot.answers.iter().zip(of_choices).zip(of_sums)
+        {
+            for (choice, (points, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate()
+            {
                 let in_sum = choice >= own.first_answer;
-                let scalars = if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] };
+                let scalars =
+                    if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] };
                 terms.extend(scalars.into_iter().zip(points));
             }
         }
         keys.push((key, of_key, of_generator));
     }
-    let expected: Point =
-        keys.iter().map(|(key, of_key, of_generator)| key.times_plus_generator_times(of_key, of_generator)).sum();
+    let expected: Point = keys
+        .iter()
+        .map(|(key, of_key, of_generator)| key.times_plus_generator_times(of_key, of_generator))
+        .sum();
     arithmetic.encode_all(&[arithmetic.weighted_sum(&terms)]) == [expected.encode()]
 }
 
@@ -431,7 +496,15 @@ mod tests {
             let bytes = cast(&election, &[Selection::Answers(vec![true, false])], seed);
             let hints = Hints::of_ballot(&election, &bytes).unwrap().to_text();
             let hinted = HintedBallot { ballot: &bytes, hints: &hints };
-            stage(Library, &election, &CredentialList::default(), &hinted, &Ballot::parse(&bytes).unwrap()).ok().unwrap()
+            stage(
+                Library,
+                &election,
+                &CredentialList::default(),
+                &hinted,
+                &Ballot::parse(&bytes).unwrap(),
+            )
+            .ok()
+            .unwrap()
         };
         let hold = |ballots: &[PreparedBallot<Library>]| {
             let ballots: Vec<&PreparedBallot<Library>> = ballots.iter().collect();

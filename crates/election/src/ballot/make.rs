@@ -75,7 +75,8 @@ pub enum SealFault {
 #[doc(hidden)]
 pub use SealedBallot as Sealed;
 
-/// A sealed ballot that is not signed yet. The voter may still have it checked instead of casting it.
+/// A sealed ballot that is not signed yet. The voter may still have it checked instead of casting
+/// it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealedBallot {
     election_uuid: String,
@@ -85,7 +86,8 @@ pub struct SealedBallot {
 }
 
 impl SealedBallot {
-    /// The part that will be signed; its hash is shown before the voter decides to cast or to check.
+    /// The part that will be signed; its hash is shown before the voter decides to cast or to
+    /// check.
     pub fn unsigned(&self) -> Unsigned<'_> {
         Unsigned {
             election_uuid: &self.election_uuid,
@@ -96,12 +98,22 @@ impl SealedBallot {
     }
 
     /// Signs with the credential's secret key. The nonce is always fresh.
-    pub fn sign<R: CryptoRng + ?Sized>(self, secret: &Scalar, rng: &mut R) -> Result<Ballot, JsonFault> {
+    pub fn sign<R: CryptoRng + ?Sized>(
+        self,
+        secret: &Scalar,
+        rng: &mut R,
+    ) -> Result<Ballot, JsonFault> {
         let hash = self.unsigned().hash()?;
         let nonce = Zeroizing::new(Scalar::random(rng));
         let proof = signature::sign(secret, &Ballot::signed_text(&hash), &nonce);
         let Self { election_uuid, election_hash, credential, answers } = self;
-        Ok(Ballot { election_uuid, election_hash, credential, answers, signature: Signature { hash, proof } })
+        Ok(Ballot {
+            election_uuid,
+            election_hash,
+            credential,
+            answers,
+            signature: Signature { hash, proof },
+        })
     }
 }
 
@@ -117,9 +129,15 @@ impl<'e> Sealer<'e> {
         Self { election, y: SecretBase::new(&election.public_key().point()) }
     }
 
-    /// Seals one selection for each question. All randomness comes from the seed, so equal input gives equal bytes. The seed
-    /// must be fresh at every sealing ([`Seed`] says why) and is consumed.
-    pub fn seal(&self, credential: &Point, selections: &[Selection], seed: Seed) -> Result<SealedBallot, SealFault> {
+    /// Seals one selection for each question. All randomness comes from the seed, so equal input
+    /// gives equal bytes. The seed must be fresh at every sealing ([`Seed`] says why) and is
+    /// consumed.
+    pub fn seal(
+        &self,
+        credential: &Point,
+        selections: &[Selection],
+        seed: Seed,
+    ) -> Result<SealedBallot, SealFault> {
         let parameters = self.election.parameters();
         let found = selections.len();
         let expected = parameters.questions.len();
@@ -149,8 +167,10 @@ impl<'e> Sealer<'e> {
         plaintext: &[u64],
         randomness: &Randomness<'_>,
     ) -> Answer {
-        let r: Vec<Zeroizing<Scalar>> = (0..plaintext.len()).map(|choice| randomness.encryption(choice)).collect();
-        let encrypt = |(r, m): (&Zeroizing<Scalar>, &u64)| Ciphertext::encrypt(&self.y, r, &Scalar::from(*m));
+        let r: Vec<Zeroizing<Scalar>> =
+            (0..plaintext.len()).map(|choice| randomness.encryption(choice)).collect();
+        let encrypt =
+            |(r, m): (&Zeroizing<Scalar>, &u64)| Ciphertext::encrypt(&self.y, r, &Scalar::from(*m));
         let ciphertexts: Vec<Ciphertext> = r.iter().zip(plaintext).map(encrypt).collect();
         let blank = usize::from(asked.allows_blank());
         let sum: Ciphertext = ciphertexts.iter().skip(blank).copied().sum();
@@ -158,43 +178,70 @@ impl<'e> Sealer<'e> {
         let r_sum: Zeroizing<Scalar> = Zeroizing::new(r.iter().skip(blank).map(|r| **r).sum());
 
         let choices: Vec<_> = ciphertexts.iter().map(Ciphertext::encode).collect();
-        let statements = Statements::new(self.election, question, credential, &choices, sum.encode());
+        let statements =
+            Statements::new(self.election, question, credential, &choices, sum.encode());
         let open = |branch: &Branch| {
             let (randomness, encrypted) = match branch.source {
                 Source::Sum => (r_sum.clone(), chosen),
-                Source::Choice(choice) => {
-                    (r.get(choice).cloned().unwrap_or_default(), plaintext.get(choice).copied().unwrap_or_default())
-                }
+                Source::Choice(choice) => (
+                    r.get(choice).cloned().unwrap_or_default(),
+                    plaintext.get(choice).copied().unwrap_or_default(),
+                ),
             };
-            Secret { randomness, excess: Zeroizing::new(Scalar::from(encrypted) - Scalar::from(branch.value)) }
+            Secret {
+                randomness,
+                excess: Zeroizing::new(Scalar::from(encrypted) - Scalar::from(branch.value)),
+            }
         };
-        let prove = |(prefix, branches): (Vec<u8>, Vec<Branch>), true_branch: usize, kind, answer| {
-            let secrets: Vec<Secret> = branches.iter().map(open).collect();
-            proof::prove(&self.y, &prefix, &secrets, true_branch, &mut randomness.of_proof(kind, answer))
-        };
+        let prove =
+            |(prefix, branches): (Vec<u8>, Vec<Branch>), true_branch: usize, kind, answer| {
+                let secrets: Vec<Secret> = branches.iter().map(open).collect();
+                proof::prove(
+                    &self.y,
+                    &prefix,
+                    &secrets,
+                    true_branch,
+                    &mut randomness.of_proof(kind, answer),
+                )
+            };
 
         let index = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
         let is_blank = asked.allows_blank() && plaintext.first() == Some(&1);
-        let individual = |(choice, m): (usize, &u64)| prove(statements.individual(choice), index(*m), "individual", choice);
+        let individual = |(choice, m): (usize, &u64)| {
+            prove(statements.individual(choice), index(*m), "individual", choice)
+        };
         let count_branch = index(chosen.saturating_sub(u64::from(asked.min))).saturating_add(blank);
         let overall_branch = if is_blank { 0 } else { count_branch };
         Answer {
             individual_proofs: plaintext.iter().enumerate().map(individual).collect(),
-            overall_proof: prove(statements.overall(index(asked.overall_branches())), overall_branch, "overall", 0),
-            blank_proof: asked.allows_blank().then(|| prove(statements.blank(), usize::from(is_blank), "blank", 0)),
+            overall_proof: prove(
+                statements.overall(index(asked.overall_branches())),
+                overall_branch,
+                "overall",
+                0,
+            ),
+            blank_proof: asked
+                .allows_blank()
+                .then(|| prove(statements.blank(), usize::from(is_blank), "blank", 0)),
             choices,
         }
     }
 }
 
 /// The numbers to encrypt: "blank" first where the question allows it, then 0 or 1 for each answer.
-fn plaintext(question: usize, asked: &Question, selection: &Selection) -> Result<Zeroizing<Vec<u64>>, SealFault> {
+fn plaintext(
+    question: usize,
+    asked: &Question,
+    selection: &Selection,
+) -> Result<Zeroizing<Vec<u64>>, SealFault> {
     let mut numbers = Zeroizing::new(Vec::with_capacity(asked.ciphertexts()));
     if asked.allows_blank() {
         numbers.push(u64::from(*selection == Selection::Blank));
     }
     match selection {
-        Selection::Blank if !asked.allows_blank() => return Err(SealFault::BlankNotAllowed { question }),
+        Selection::Blank if !asked.allows_blank() => {
+            return Err(SealFault::BlankNotAllowed { question });
+        }
         Selection::Blank => numbers.extend(asked.answers.iter().map(|_| 0)),
         Selection::Answers(marks) => {
             let found = marks.len();
@@ -202,7 +249,8 @@ fn plaintext(question: usize, asked: &Question, selection: &Selection) -> Result
             if found != expected {
                 return Err(SealFault::AnswerCount { question, found, expected });
             }
-            let chosen = u32::try_from(marks.iter().filter(|mark| **mark).count()).unwrap_or(u32::MAX);
+            let chosen =
+                u32::try_from(marks.iter().filter(|mark| **mark).count()).unwrap_or(u32::MAX);
             if !(asked.min..=asked.max).contains(&chosen) {
                 return Err(SealFault::OutOfRange { question, min: asked.min, max: asked.max });
             }

@@ -1,12 +1,14 @@
 //! Ballots: the JSON that a voter's browser sends, how it is made and how it is checked.
 //!
-//! Why there are two ways of checking: a ballot's JSON holds challenges and responses only (compact proofs), so each commitment
-//! has to be recomputed by itself ([`check`]). With hints beside the ballot ([`hints`]) all equations of many ballots become
-//! one sum. Both use the same list of claims (`claims`) and admit exactly the same ballots; a property test checks that.
+//! Why there are two ways of checking: a ballot's JSON holds challenges and responses only (compact
+//! proofs), so each commitment has to be recomputed by itself ([`check`]). With hints beside the
+//! ballot ([`hints`]) all equations of many ballots become one sum. Both use the same list of
+//! claims (`claims`) and admit exactly the same ballots; a property test checks that.
 //!
-//! Decision: a ciphertext whose alpha is the identity is refused, here and therefore in the audit. It is a well-formed
-//! encryption with randomness 0, which everybody can read. The independent tool accepts it. No honest program makes one, and
-//! refusing it protects a voter whose program is broken.
+//! Decision: a ciphertext whose alpha is the identity is refused, here and therefore in the audit.
+//! It is a well-formed encryption with randomness 0, which everybody can read. The independent tool
+//! accepts it. No honest program makes one, and refusing it protects a voter whose program is
+//! broken.
 
 pub mod check;
 mod claims;
@@ -101,12 +103,14 @@ impl Ballot {
         }
     }
 
-    /// The digests of the ballot without its signature and of the whole, given the canonical bytes that it was read from: the
-    /// signature is the last field, so the ballot without it is a prefix of the bytes and a brace. Saves writing it again.
+    /// The digests of the ballot without its signature and of the whole, given the canonical bytes
+    /// that it was read from: the signature is the last field, so the ballot without it is a prefix
+    /// of the bytes and a brace. Saves writing it again.
     fn digests(&self, bytes: &[u8]) -> Result<[Digest; 2], JsonFault> {
         let signature = json::to_canonical(&self.signature)?.len();
         let tail = signature.saturating_add(r#","signature":}"#.len());
-        let (unsigned, rest) = bytes.split_at_checked(bytes.len().saturating_sub(tail)).unwrap_or_default();
+        let (unsigned, rest) =
+            bytes.split_at_checked(bytes.len().saturating_sub(tail)).unwrap_or_default();
         Ok(Digest::of_two(unsigned, [b"}", rest]))
     }
 
@@ -132,7 +136,8 @@ pub enum Part {
     Blank,
 }
 
-/// A claim's place in a ballot. `Display` writes the path in the JSON, e.g. `answers[0].individual_proofs[3]`.
+/// A claim's place in a ballot. `Display` writes the path in the JSON, e.g.
+/// `answers[0].individual_proofs[3]`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Place {
     /// Index of the question.
@@ -182,7 +187,8 @@ pub enum BallotFault {
         /// Ciphertexts wanted.
         expected: usize,
     },
-    /// Not one individual proof for each ciphertext, or a proof without the right number of branches.
+    /// Not one individual proof for each ciphertext, or a proof without the right number of
+    /// branches.
     #[error("answers[{question}]: a proof is missing, too many, or has another number of branches")]
     ProofCount {
         /// Index of the question.
@@ -238,7 +244,8 @@ pub struct CheckedBallot {
     pub choices: Vec<Vec<Ciphertext>>,
 }
 
-/// Checks the election and the number of parts, in the order of the fields: everything that needs no arithmetic on points.
+/// Checks the election and the number of parts, in the order of the fields: everything that needs
+/// no arithmetic on points.
 fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> {
     let parameters = election.parameters();
     if ballot.election_uuid != parameters.uuid {
@@ -252,13 +259,15 @@ fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> 
     if found != expected {
         return Err(BallotFault::AnswerCount { found, expected });
     }
-    for (question, (answer, asked)) in ballot.answers.iter().zip(&parameters.questions).enumerate() {
+    for (question, (answer, asked)) in ballot.answers.iter().zip(&parameters.questions).enumerate()
+    {
         let found = answer.choices.len();
         let expected = asked.ciphertexts();
         if found != expected {
             return Err(BallotFault::ChoiceCount { question, found, expected });
         }
-        let individual = answer.individual_proofs.len() == expected && answer.individual_proofs.iter().all(|p| p.len() == 2);
+        let individual = answer.individual_proofs.len() == expected
+            && answer.individual_proofs.iter().all(|p| p.len() == 2);
         let overall = u64::try_from(answer.overall_proof.len()) == Ok(asked.overall_branches());
         let blank = answer.blank_proof.as_ref().map(Vec::len) == asked.allows_blank().then_some(2);
         if !(individual && overall && blank) {

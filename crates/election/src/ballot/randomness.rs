@@ -1,9 +1,12 @@
-//! All randomness of a sealed ballot from one seed, so that "cast or check" can rebuild it byte for byte.
+//! All randomness of a sealed ballot from one seed, so that "cast or check" can rebuild it byte for
+//! byte.
 //!
-//! Each value is HKDF-SHA-512 of the seed with info `yepiao/ballot/v1|φ|credential|question|answer|role|branch`: question,
-//! answer and branch are decimal indices, 0 where they do not apply. Roles: `r` of the encryption; `individual-c`,
-//! `individual-t`, `individual-w` of the 0/1 proofs, likewise `overall-…` and `blank-…`: simulated challenge, simulated
-//! response, commitment nonce of the true branch. The signature's nonce never comes from here: it is always fresh.
+//! Each value is HKDF-SHA-512 of the seed with info
+//! `yepiao/ballot/v1|φ|credential|question|answer|role|branch`: question, answer and branch are
+//! decimal indices, 0 where they do not apply. Roles: `r` of the encryption; `individual-c`,
+//! `individual-t`, `individual-w` of the 0/1 proofs, likewise `overall-…` and `blank-…`: simulated
+//! challenge, simulated response, commitment nonce of the true branch. The signature's nonce never
+//! comes from here: it is always fresh.
 
 use yepiao_crypto::group::Scalar;
 use yepiao_crypto::proof::Nonces;
@@ -18,7 +21,12 @@ pub(super) struct Randomness<'a> {
 }
 
 impl<'a> Randomness<'a> {
-    pub(super) fn new(seed: &'a Seed, phi: &str, credential: &impl std::fmt::Display, question: usize) -> Self {
+    pub(super) fn new(
+        seed: &'a Seed,
+        phi: &str,
+        credential: &impl std::fmt::Display,
+        question: usize,
+    ) -> Self {
         Self { seed, scope: format!("yepiao/ballot/v1|{phi}|{credential}|{question}|") }
     }
 

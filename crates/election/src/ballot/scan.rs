@@ -1,9 +1,10 @@
 //! Parses a ballot's canonical text in one pass.
 //!
-//! Why not only [`json`](crate::json), which parses any JSON and then writes it again to compare: that takes three
-//! times as long, a fifteenth of the check of a ballot in a batch. Here every byte is either a fixed literal or part of a value
-//! with one text, so only canonical bytes are accepted. If this parser returns nothing, `json` decides and names the fault; a
-//! property test and a fuzz target check that both agree.
+//! Why not only [`json`](crate::json), which parses any JSON and then writes it again to compare:
+//! that takes three times as long, a fifteenth of the check of a ballot in a batch. Here every byte
+//! is either a fixed literal or part of a value with one text, so only canonical bytes are
+//! accepted. If this parser returns nothing, `json` decides and names the fault; a property test
+//! and a fuzz target check that both agree.
 
 use yepiao_crypto::elgamal::EncodedCiphertext;
 use yepiao_crypto::group::{Encoding, Scalar};
@@ -27,7 +28,13 @@ pub(super) fn ballot(bytes: &[u8]) -> Option<Ballot> {
     scan.literal(r#","proof":"#)?;
     let signature = Signature { hash, proof: scan.proof()? };
     scan.literal("}}")?;
-    scan.0.is_empty().then_some(Ballot { election_uuid, election_hash, credential, answers, signature })
+    scan.0.is_empty().then_some(Ballot {
+        election_uuid,
+        election_hash,
+        credential,
+        answers,
+        signature,
+    })
 }
 
 /// The rest of the text, not parsed yet.
@@ -39,13 +46,15 @@ impl<'a> Scan<'a> {
         Some(())
     }
 
-    /// A text in quotation marks, of printable ASCII without a backslash: anything else would have to be unescaped or might have
-    /// been escaped, and is left to the other parser.
+    /// A text in quotation marks, of printable ASCII without a backslash: anything else would have
+    /// to be unescaped or might have been escaped, and is left to the other parser.
     fn text(&mut self) -> Option<&'a str> {
-        self.quoted().filter(|text| text.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'\\'))
+        self.quoted()
+            .filter(|text| text.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'\\'))
     }
 
-    /// Whatever stands between two quotation marks. Points and scalars refuse every character but their digits.
+    /// Whatever stands between two quotation marks. Points and scalars refuse every character but
+    /// their digits.
     fn quoted(&mut self) -> Option<&'a str> {
         self.literal("\"")?;
         let (text, rest) = self.0.split_at_checked(memchr::memchr(b'"', self.0)?)?;

@@ -15,7 +15,13 @@ use crate::credential::{CredentialList, PrivateCredential};
 use crate::parameters::Question;
 
 pub(super) fn question(answers: usize, blank: Option<bool>, min: u32, max: u32) -> Question {
-    Question { answers: (0..answers).map(|i| format!("A{i}")).collect(), blank, min, max, question: "Q".into() }
+    Question {
+        answers: (0..answers).map(|i| format!("A{i}")).collect(),
+        blank,
+        min,
+        max,
+        question: "Q".into(),
+    }
 }
 
 pub(super) fn election(questions: &[Question]) -> Election {
@@ -38,7 +44,8 @@ pub(super) fn cast(election: &Election, selections: &[Selection], seed: u8) -> V
     let mut rng = ChaCha20Rng::from_seed([seed; 32]);
     let secret = PrivateCredential::random(&mut rng).secret(&election.parameters().uuid);
     let sealer = Sealer::new(election);
-    let sealed = sealer.seal(&Point::generator_times(&secret), selections, Seed::new([seed; 32])).unwrap();
+    let sealed =
+        sealer.seal(&Point::generator_times(&secret), selections, Seed::new([seed; 32])).unwrap();
     json::to_canonical(&sealed.sign(&secret, &mut rng).unwrap()).unwrap()
 }
 
@@ -65,8 +72,12 @@ fn every_permitted_choice_on_every_kind_of_question_is_admitted() {
             let checked = check(&election, &ballot).unwrap();
             let hints = Hints::of_ballot(&election, &ballot).unwrap().to_text();
             let hinted = HintedBallot { ballot: &ballot, hints: &hints };
-            let verdicts =
-                check_batch(&election, &CredentialList::default(), &[hinted, hinted], &mut ChaCha20Rng::from_seed([9; 32]));
+            let verdicts = check_batch(
+                &election,
+                &CredentialList::default(),
+                &[hinted, hinted],
+                &mut ChaCha20Rng::from_seed([9; 32]),
+            );
             assert_eq!(verdicts, vec![hints::Verdict { ballot: Ok(checked), hints: Ok(()) }; 2]);
         }
     }
@@ -76,20 +87,36 @@ fn every_permitted_choice_on_every_kind_of_question_is_admitted() {
 fn choices_that_are_not_permitted_cannot_be_sealed() {
     let election = election(&[question(3, None, 1, 2), question(2, Some(true), 1, 1)]);
     let sealer = Sealer::new(&election);
-    let seal = |selections: &[Selection]| sealer.seal(&Point::generator(), selections, Seed::new([0; 32])).unwrap_err();
+    let seal = |selections: &[Selection]| {
+        sealer.seal(&Point::generator(), selections, Seed::new([0; 32])).unwrap_err()
+    };
     assert_eq!(seal(&[]), SealFault::QuestionCount { found: 0, expected: 2 });
-    assert_eq!(seal(&[marks(2, 1), marks(2, 1)]), SealFault::AnswerCount { question: 0, found: 2, expected: 3 });
+    assert_eq!(
+        seal(&[marks(2, 1), marks(2, 1)]),
+        SealFault::AnswerCount { question: 0, found: 2, expected: 3 }
+    );
     assert_eq!(seal(&[Selection::Blank, marks(2, 1)]), SealFault::BlankNotAllowed { question: 0 });
-    assert_eq!(seal(&[marks(3, 0), marks(2, 1)]), SealFault::OutOfRange { question: 0, min: 1, max: 2 });
-    assert_eq!(seal(&[marks(3, 3), marks(2, 1)]), SealFault::OutOfRange { question: 0, min: 1, max: 2 });
-    assert_eq!(seal(&[marks(3, 1), marks(2, 0)]), SealFault::OutOfRange { question: 1, min: 1, max: 1 });
+    assert_eq!(
+        seal(&[marks(3, 0), marks(2, 1)]),
+        SealFault::OutOfRange { question: 0, min: 1, max: 2 }
+    );
+    assert_eq!(
+        seal(&[marks(3, 3), marks(2, 1)]),
+        SealFault::OutOfRange { question: 0, min: 1, max: 2 }
+    );
+    assert_eq!(
+        seal(&[marks(3, 1), marks(2, 0)]),
+        SealFault::OutOfRange { question: 1, min: 1, max: 1 }
+    );
 }
 
 #[test]
 fn the_seed_rebuilds_the_sealed_ballot_and_nothing_else_does() {
     let election = election(&[question(3, Some(true), 1, 2)]);
     let sealer = Sealer::new(&election);
-    let seal = |chosen, seed| sealer.seal(&Point::generator(), &[marks(3, chosen)], Seed::new([seed; 32])).unwrap();
+    let seal = |chosen, seed| {
+        sealer.seal(&Point::generator(), &[marks(3, chosen)], Seed::new([seed; 32])).unwrap()
+    };
     let hash = |sealed: &make::SealedBallot| sealed.unsigned().hash().unwrap();
     assert_eq!(hash(&seal(1, 5)), hash(&seal(1, 5)));
     assert_ne!(hash(&seal(1, 5)), hash(&seal(2, 5)));
@@ -145,11 +172,21 @@ fn sign_again(ballot: &mut Ballot, seed: u8) -> Vec<u8> {
     let secret = PrivateCredential::random(&mut rng).secret(&ballot.election_uuid);
     ballot.signature.hash = ballot.unsigned().hash().unwrap();
     let nonce = zeroize::Zeroizing::new(Scalar::from(rng.next_u64()));
-    ballot.signature.proof = yepiao_crypto::signature::sign(&secret, &Ballot::signed_text(&ballot.signature.hash), &nonce);
+    ballot.signature.proof = yepiao_crypto::signature::sign(
+        &secret,
+        &Ballot::signed_text(&ballot.signature.hash),
+        &nonce,
+    );
     json::to_canonical(ballot).unwrap()
 }
 
-fn spoil(election: &Election, good: &[u8], other_hints: &Hints, seed: u8, fault: &Fault) -> (Vec<u8>, String) {
+fn spoil(
+    election: &Election,
+    good: &[u8],
+    other_hints: &Hints,
+    seed: u8,
+    fault: &Fault,
+) -> (Vec<u8>, String) {
     let mut ballot = good.to_vec();
     let mut hints = Hints::of_ballot(election, good).unwrap();
     let count = hints.0.len();
@@ -194,7 +231,8 @@ fn spoil(election: &Election, good: &[u8], other_hints: &Hints, seed: u8, fault:
             let mut parsed = Ballot::parse(good).unwrap();
             let proofs = &mut parsed.answers[0].individual_proofs;
             let count = proofs.len();
-            proofs[at % count][at / count % 2].response = proofs[at % count][at / count % 2].response + Scalar::ONE;
+            proofs[at % count][at / count % 2].response =
+                proofs[at % count][at / count % 2].response + Scalar::ONE;
             ballot = sign_again(&mut parsed, seed);
             hints = Hints::of_ballot(election, &ballot).unwrap();
         }
@@ -233,7 +271,11 @@ fn shapes() -> impl Strategy<Value = Vec<Question>> {
 /// `min` answers of each question, or all blank.
 fn vote(questions: &[Question], blank: bool) -> Vec<Selection> {
     let select = |q: &Question| {
-        if blank && q.allows_blank() { Selection::Blank } else { marks(q.answers.len(), q.min.max(1) as usize) }
+        if blank && q.allows_blank() {
+            Selection::Blank
+        } else {
+            marks(q.answers.len(), q.min.max(1) as usize)
+        }
     };
     questions.iter().map(select).collect()
 }
@@ -254,31 +296,59 @@ proptest! {
             let good = cast(&election, &vote(&questions, *blank), seed);
             spoil(&election, &good, &other_hints, seed, fault)
         }).collect();
-        let batch: Vec<_> = spoiled.iter().map(|(ballot, hints)| HintedBallot { ballot, hints }).collect();
-        let entries = if listed { vec![(Ballot::parse(&other).unwrap().credential, 1)] } else { Vec::new() };
+        let batch: Vec<_> = spoiled.iter().map(
+            |(ballot, hints)| HintedBallot { ballot, hints }
+        ).collect();
+        let entries = if listed {
+            vec![(Ballot::parse(&other).unwrap().credential, 1)]
+        } else { Vec::new() };
         let (credentials, _) = CredentialList::parse(&CredentialList::to_json(&entries).unwrap());
-        let verdicts = check_batch(&election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights));
+        let verdicts = check_batch(
+            &election,
+            &credentials,
+            &batch,
+            &mut ChaCha20Rng::from_seed(weights)
+        );
         let ballots: Vec<_> = batch.iter().map(|hinted| hinted.ballot).collect();
         let together = check_all(&election, &credentials, &ballots);
         #[cfg(feature = "service")]
         {
             let parse = |(hinted, verdict): (&HintedBallot<'_>, &hints::Verdict)| {
-                Some((Ballot::parse(hinted.ballot).ok()?, (verdict.ballot.clone().map(drop), verdict.hints)))
+                Some((
+                    Ballot::parse(hinted.ballot).ok()?,
+                    (verdict.ballot.clone().map(drop), verdict.hints)
+                ))
             };
             let (parsed, expected): (Vec<_>, Vec<_>) = batch.iter().zip(&verdicts).filter_map(parse).unzip();
             let readable = batch.iter().filter(|hinted| Ballot::parse(hinted.ballot).is_ok());
             let readable: Vec<_> = readable.copied().zip(&parsed).map(|(hinted, parsed)| {
                 hints::Submission { election: &election, credentials: &credentials, hinted, parsed }
             }).collect();
-            prop_assert_eq!(hints::admit_batch(&readable, &mut ChaCha20Rng::from_seed(weights)), expected);
+            prop_assert_eq!(
+                hints::admit_batch(&readable, &mut ChaCha20Rng::from_seed(weights)),
+                expected
+            );
         }
         if let Some(vectors) = detect_vectors() {
-            prop_assert_eq!(&check_batch_with(vectors, &election, &credentials, &batch, &mut ChaCha20Rng::from_seed(weights)), &verdicts);
+            prop_assert_eq!(
+                &check_batch_with(
+                    vectors,
+                    &election,
+                    &credentials,
+                    &batch,
+                    &mut ChaCha20Rng::from_seed(weights)
+                ),
+                &verdicts
+            );
             prop_assert_eq!(&check_all_with(vectors, &election, &credentials, &ballots), &together);
         }
         prop_assert!(together.iter().eq(verdicts.iter().map(|verdict| &verdict.ballot)));
         for ((hinted, verdict), (fault, _)) in batch.iter().zip(verdicts).zip(&faults) {
-            prop_assert_eq!(&verdict.ballot, &check(&election, hinted.ballot), "the verdict, and the fault it names");
+            prop_assert_eq!(
+                &verdict.ballot,
+                &check(&election, hinted.ballot),
+                "the verdict, and the fault it names"
+            );
             match fault {
                 Fault::None | Fault::HintTorsion(_) => {
                     prop_assert!(verdict.ballot.is_ok());
@@ -290,7 +360,10 @@ proptest! {
                 }
                 Fault::FalseProof(_) | Fault::TwoVotes(_) => prop_assert!(verdict.ballot.is_err()),
                 Fault::NotHidden(_) => {
-                    let is_named = matches!(verdict.ballot, Err(BallotFault::NotHidden { question: 0, .. }));
+                    let is_named = matches!(
+                        verdict.ballot,
+                        Err(BallotFault::NotHidden { question: 0, .. })
+                    );
                     prop_assert!(is_named && verdict.hints.is_ok());
                 }
                 Fault::BallotByte(..) | Fault::HintsSwapped(..) => {}
@@ -305,15 +378,21 @@ fn a_point_of_another_order_is_named_among_many_ballots() {
     let election = election(&[question(20, None, 0, 1)]);
     let mut ballots: Vec<_> = (0..10).map(|seed| cast(&election, &[marks(20, 1)], seed)).collect();
     let judge = |ballots: &[Vec<u8>]| {
-        check_all(&election, &CredentialList::default(), &ballots.iter().map(Vec::as_slice).collect::<Vec<_>>())
+        check_all(
+            &election,
+            &CredentialList::default(),
+            &ballots.iter().map(Vec::as_slice).collect::<Vec<_>>(),
+        )
     };
-    let mut expected: Vec<_> = ballots.iter().map(|ballot| Ok(check(&election, ballot).unwrap())).collect();
+    let mut expected: Vec<_> =
+        ballots.iter().map(|ballot| Ok(check(&election, ballot).unwrap())).collect();
     assert_eq!(judge(&ballots), expected);
     let mut spoiled = Ballot::parse(&ballots[6]).unwrap();
     // y = 0: of order 4.
     spoiled.answers[0].choices[13].beta = Encoding::from_bytes([0; 32]);
     ballots[6] = sign_again(&mut spoiled, 6);
-    expected[6] = Err(BallotFault::Ciphertext { question: 0, choice: 13, fault: NotAPoint::NotPrimeOrder });
+    expected[6] =
+        Err(BallotFault::Ciphertext { question: 0, choice: 13, fault: NotAPoint::NotPrimeOrder });
     assert_eq!(judge(&ballots), expected);
 }
 
@@ -323,19 +402,26 @@ fn a_false_proof_is_named_in_its_own_ballot() {
     let election = election(&[question(3, Some(true), 1, 2)]);
     let mut ballots: Vec<_> = (0..12).map(|seed| cast(&election, &[marks(3, 1)], seed)).collect();
     let hints = Hints::of_ballot(&election, &ballots[0]).unwrap();
-    for (at, fault) in [(2, Fault::NotHidden(0)), (5, Fault::FalseProof(1)), (10, Fault::FalseProof(3))] {
-        ballots[usize::from(at)] = spoil(&election, &ballots[usize::from(at)], &hints, at, &fault).0;
+    for (at, fault) in
+        [(2, Fault::NotHidden(0)), (5, Fault::FalseProof(1)), (10, Fault::FalseProof(3))]
+    {
+        ballots[usize::from(at)] =
+            spoil(&election, &ballots[usize::from(at)], &hints, at, &fault).0;
     }
     let ballots: Vec<_> = ballots.iter().map(Vec::as_slice).collect();
     let expected: Vec<_> = ballots.iter().map(|ballot| check(&election, ballot)).collect();
     assert_eq!((0..12).filter(|at| expected[*at].is_err()).collect::<Vec<_>>(), [2, 5, 10]);
     assert_eq!(check_all(&election, &CredentialList::default(), &ballots), expected);
     if let Some(vectors) = detect_vectors() {
-        assert_eq!(check_all_with(vectors, &election, &CredentialList::default(), &ballots), expected);
+        assert_eq!(
+            check_all_with(vectors, &election, &CredentialList::default(), &ballots),
+            expected
+        );
     }
 }
 
-/// Once the identity as eight times a hint was taken for the ballot's own alpha, and a valid ballot refused.
+/// Once the identity as eight times a hint was taken for the ballot's own alpha, and a valid ballot
+/// refused.
 #[test]
 fn hints_of_small_order_do_not_spoil_a_ballot() {
     let election = election(&[question(1, Some(true), 0, 1)]);
@@ -343,7 +429,8 @@ fn hints_of_small_order_do_not_spoil_a_ballot() {
     let good = Hints::of_ballot(&election, &ballot).unwrap();
     // y = 0, 1, −1 and the two of order 8, with either sign.
     let order_8 = "7a03ac9277fdc74ec6cc392cfa53202a0f67100d760b3cba4fd84d3d706a17c7";
-    let smalls = ["00", "01", "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec", order_8];
+    let smalls =
+        ["00", "01", "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec", order_8];
     for small in smalls.map(|text| format!("{text:0>64}")) {
         for sign in [0, 0x80] {
             let mut bytes = *small.parse::<Encoding>().unwrap().as_bytes();
@@ -353,9 +440,16 @@ fn hints_of_small_order_do_not_spoil_a_ballot() {
                 let mut hints = good.clone();
                 hints.0[position] = Encoding::from_bytes(bytes);
                 let hinted = HintedBallot { ballot: &ballot, hints: &hints.to_text() };
-                let verdict =
-                    &check_batch(&election, &CredentialList::default(), &[hinted], &mut ChaCha20Rng::from_seed([9; 32]))[0];
-                assert!(verdict.ballot.is_ok() && verdict.hints.is_err(), "{small} at {position}: {verdict:?}");
+                let verdict = &check_batch(
+                    &election,
+                    &CredentialList::default(),
+                    &[hinted],
+                    &mut ChaCha20Rng::from_seed([9; 32]),
+                )[0];
+                assert!(
+                    verdict.ballot.is_ok() && verdict.hints.is_err(),
+                    "{small} at {position}: {verdict:?}"
+                );
             }
         }
     }
@@ -363,7 +457,10 @@ fn hints_of_small_order_do_not_spoil_a_ballot() {
 
 proptest! {
     #[test]
-    fn the_quick_reader_reads_exactly_the_canonical_texts(questions in shapes(), edits in prop::collection::vec((any::<usize>(), any::<u8>(), 0..3_u8), 0..3)) {
+    fn the_quick_reader_reads_exactly_the_canonical_texts(
+        questions in shapes(),
+        edits in prop::collection::vec((any::<usize>(), any::<u8>(), 0..3_u8), 0..3)
+    ) {
         let election = election(&questions);
         let mut bytes = cast(&election, &vote(&questions, false), 1);
         for (at, byte, kind) in edits {
@@ -375,8 +472,11 @@ proptest! {
             }
         }
         let slow: Option<Ballot> = json::from_canonical(&bytes).ok();
-        // What it leaves to the other parser is odd text in the three fields that must equal a known one anyway.
-        let plain = |b: &Ballot| [&b.election_uuid, &b.election_hash, &b.signature.hash].iter().all(|t| t.bytes().all(|b| matches!(b, b' '..=b'~') && b != b'"' && b != b'\\'));
+        // What it leaves to the other parser is odd text in the three fields that must equal a
+        // known one anyway.
+        let plain = |b: &Ballot| [&b.election_uuid, &b.election_hash, &b.signature.hash].iter().all(
+            |t| t.bytes().all(|b| matches!(b, b' '..=b'~') && b != b'"' && b != b'\\')
+        );
         prop_assert_eq!(scan::ballot(&bytes), slow.filter(plain));
     }
 }

@@ -29,7 +29,8 @@ pub struct Certificate {
     pub participation: Participation,
     /// The outcome of each item, in the order of the package.
     pub items: Vec<ItemResult>,
-    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it (protocol.md Part I, 7).
+    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it
+    /// (protocol.md Part I, 7).
     pub checkpoint: Head,
 }
 
@@ -52,7 +53,8 @@ pub enum ItemResult {
     Matter(MatterResult),
 }
 
-/// The ballots for an item by channel. Ballots made with help are decrypted together with the other electronic ones.
+/// The ballots for an item by channel. Ballots made with help are decrypted together with the other
+/// electronic ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct TurnoutByChannel {
     /// Ballots, decrypted.
@@ -66,7 +68,8 @@ pub struct TurnoutByChannel {
 /// Votes for one answer by channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OptionTotals {
-    /// `favour`, `against` or `abstain`, or a candidate's name or the answer of a choice as the ballot has it.
+    /// `favour`, `against` or `abstain`, or a candidate's name or the answer of a choice as the
+    /// ballot has it.
     pub name: String,
     /// Ballots, decrypted.
     pub electronic: Weight,
@@ -98,7 +101,8 @@ pub struct MatterResult {
     pub turnout: TurnoutByChannel,
     /// 同意, 反对, 弃权.
     pub options: [OptionTotals; 3],
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other reading.
+    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
+    /// reading.
     pub readings: Readings<MatterReading>,
     /// Whether enough took part, and the outcome.
     pub sentences: Vec<Sentence>,
@@ -121,14 +125,15 @@ pub struct CommitteeResult {
     pub turnout: TurnoutByChannel,
     /// Votes in favour of each candidate, in the published order.
     pub options: Vec<OptionTotals>,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other reading; candidates are positions
-    /// in the published order.
+    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
+    /// reading; candidates are positions in the published order.
     pub readings: Readings<CommitteeReading>,
     /// Those certain of a seat, by rank.
     pub elected: Vec<Candidate>,
     /// Those certain to be alternates, by rank.
     pub alternates: Vec<Candidate>,
-    /// Whether enough took part, the outcome of the election, and that of every candidate in the published order.
+    /// Whether enough took part, the outcome of the election, and that of every candidate in the
+    /// published order.
     pub sentences: Vec<Sentence>,
 }
 

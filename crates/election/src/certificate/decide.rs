@@ -1,15 +1,19 @@
 //! Computes the outcome of every item from the decrypted totals and the sheet of the paper ballots.
 //!
-//! Electronic and paper totals are added only where the law counts both together: who took part, and who was in favour.
+//! Electronic and paper totals are added only where the law counts both together: who took part,
+//! and who was in favour.
 
-use super::content::{Candidate, CommitteeResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel};
+use super::content::{
+    Candidate, CommitteeResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
+};
 use super::decision::{ChoiceResult, DecisionItem};
 use super::items::{CountedChoice, CountedItem};
 use crate::channels::turnout::Participation;
 use crate::outcome::{
-    Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVotes, Language, Matter, MatterReading, MatterVotes,
-    OutcomeFault, Readings, Subject, Turnout, candidate_sentence, choice_sentences, committee_sentence, matter_sentence,
-    nobody_sentence, participation_sentence, reading_label, struck_sentence,
+    Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVotes, Language, Matter,
+    MatterReading, MatterVotes, OutcomeFault, Readings, Subject, Turnout, candidate_sentence,
+    choice_sentences, committee_sentence, matter_sentence, nobody_sentence, participation_sentence,
+    reading_label, struck_sentence,
 };
 use crate::paper::{QuestionTotals, Sheet};
 use crate::parameters::Question;
@@ -36,7 +40,8 @@ pub enum Kind {
         committee: Committee,
         /// Names as the ballot has them, in the published order.
         candidates: Vec<String>,
-        /// 同意, 反对, 弃权 on each candidate, a question for each; otherwise one question, choose up to as many as seats.
+        /// 同意, 反对, 弃权 on each candidate, a question for each; otherwise one question, choose
+        /// up to as many as seats.
         each: bool,
     },
     /// 同意, 反对, 弃权 on a matter, one question.
@@ -77,7 +82,8 @@ pub enum DecideFault {
     /// There are more questions than the items have.
     #[error("there are more questions than the items have")]
     MoreQuestions,
-    /// Papers that are valid for one candidate and not for another. A candidate without a mark on a valid paper is 弃权.
+    /// Papers that are valid for one candidate and not for another. A candidate without a mark on a
+    /// valid paper is 弃权.
     #[error("items[{item}]: valid, blank and invalid papers are not the same for all candidates")]
     Uneven {
         /// Position of the item.
@@ -102,18 +108,27 @@ struct Answers {
 }
 
 /// Decides all items.
-pub(super) fn decide(items: &[CountedItem], totals: &Totals<'_>, strikes: &[Strike]) -> Result<Vec<DecisionItem>, DecideFault> {
+pub(super) fn decide(
+    items: &[CountedItem],
+    totals: &Totals<'_>,
+    strikes: &[Strike],
+) -> Result<Vec<DecisionItem>, DecideFault> {
     let mut results = Vec::with_capacity(items.len());
     let mut next = 0_usize;
     for (at, item) in items.iter().enumerate() {
         let count = match item {
-            CountedItem::Plain(Item { kind: Kind::Committee { candidates, each: true, .. }, .. }) => candidates.len(),
+            CountedItem::Plain(Item {
+                kind: Kind::Committee { candidates, each: true, .. },
+                ..
+            }) => candidates.len(),
             CountedItem::Plain(_) | CountedItem::Choice(_) => 1,
         };
         let questions = next..next.saturating_add(count);
         next = questions.end;
         let fits = |asked: &&Question| fits(item, asked);
-        let answers = |question: usize| totals.answers(question, totals.questions.get(question).filter(fits)?);
+        let answers = |question: usize| {
+            totals.answers(question, totals.questions.get(question).filter(fits)?)
+        };
         let answers = questions.map(|question| answers(question).ok_or(Refusal::Shape));
         let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
         let result = answers.collect::<Result<Vec<_>, _>>();
@@ -124,16 +139,29 @@ pub(super) fn decide(items: &[CountedItem], totals: &Totals<'_>, strikes: &[Stri
             Refusal::Outcome(fault) => DecideFault::Outcome { item: at, fault },
         })?);
     }
-    let lengths = [totals.questions.len(), totals.people.result.len(), totals.area.result.len(), totals.paper.questions.len()];
-    if lengths.iter().any(|length| *length != next) { Err(DecideFault::MoreQuestions) } else { Ok(results) }
+    let lengths = [
+        totals.questions.len(),
+        totals.people.result.len(),
+        totals.area.result.len(),
+        totals.paper.questions.len(),
+    ];
+    if lengths.iter().any(|length| *length != next) {
+        Err(DecideFault::MoreQuestions)
+    } else {
+        Ok(results)
+    }
 }
 
-/// Whether a question is the one of this item (protocol.md Part I, 3): the meaning of each total depends on it.
+/// Whether a question is the one of this item (protocol.md Part I, 3): the meaning of each total
+/// depends on it.
 fn fits(item: &CountedItem, asked: &Question) -> bool {
     let max = usize::try_from(asked.max).unwrap_or(usize::MAX);
     let takes_one = !asked.allows_blank() && asked.min == 1 && asked.max == 1;
     match item {
-        CountedItem::Plain(Item { kind: Kind::Committee { committee, candidates, each: false }, .. }) => {
+        CountedItem::Plain(Item {
+            kind: Kind::Committee { committee, candidates, each: false },
+            ..
+        }) => {
             // With fewer candidates than seats, `max` may be any number from one to the other.
             let all = (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
             asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && all
@@ -157,19 +185,25 @@ impl From<OutcomeFault> for Refusal {
 }
 
 impl Totals<'_> {
-    /// The electronic and paper totals of one question; `None` if a result or the sheet has another shape.
+    /// The electronic and paper totals of one question; `None` if a result or the sheet has another
+    /// shape.
     fn answers(&self, question: usize, asked: &Question) -> Option<Answers> {
         let people = self.people.result.get(question)?;
         let area = self.area.result.get(question)?;
         if people.len() != asked.ciphertexts() || area.len() != asked.ciphertexts() {
             return None;
         }
-        let mut electronic = people.iter().zip(area).map(|(people, area)| Weight { people: people.0, area: area.0 });
+        let mut electronic =
+            people.iter().zip(area).map(|(people, area)| Weight { people: people.0, area: area.0 });
         let ballots = self.participation.ballots()?;
         let blank = if asked.allows_blank() { electronic.next()? } else { Weight::ZERO };
-        let valid = Weight { people: ballots.people.checked_sub(blank.people)?, area: ballots.area.checked_sub(blank.area)? };
+        let valid = Weight {
+            people: ballots.people.checked_sub(blank.people)?,
+            area: ballots.area.checked_sub(blank.area)?,
+        };
         let total = self.participation.entitled;
-        let QuestionTotals { options, valid: on_paper, blank: left_empty, invalid } = self.paper.questions.get(question)?;
+        let QuestionTotals { options, valid: on_paper, blank: left_empty, invalid } =
+            self.paper.questions.get(question)?;
         if options.len() != asked.answers.len() {
             return None;
         }
@@ -188,28 +222,45 @@ fn decide_item(
     struck: &[&Strike],
 ) -> Result<DecisionItem, Refusal> {
     match (item, answers) {
-        (CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, candidates, each }, .. }), _) => {
+        (
+            CountedItem::Plain(
+                item @ Item { kind: Kind::Committee { committee, candidates, each }, .. },
+            ),
+            _,
+        ) => {
             let (turnout, options) = favour(answers, candidates, *each)?;
             Ok(DecisionItem::Committee(elect(item, committee, *each, (turnout, options), struck)?))
         }
         (CountedItem::Plain(Item { title, kind: Kind::Matter { subject } }), [answers]) => {
             Ok(DecisionItem::Matter(matter(title, *subject, answers, blank)?))
         }
-        (CountedItem::Choice(choice), [answers]) => Ok(DecisionItem::Choice(choose(choice, answers, blank)?)),
+        (CountedItem::Choice(choice), [answers]) => {
+            Ok(DecisionItem::Choice(choose(choice, answers, blank)?))
+        }
         _ => Err(Refusal::Shape),
     }
 }
 
 /// The turnout of an election, and the votes in favour of every candidate.
-fn favour(answers: &[Answers], candidates: &[String], each: bool) -> Result<(TurnoutByChannel, Vec<OptionTotals>), Refusal> {
+fn favour(
+    answers: &[Answers],
+    candidates: &[String],
+    each: bool,
+) -> Result<(TurnoutByChannel, Vec<OptionTotals>), Refusal> {
     let first = answers.first().ok_or(Refusal::Shape)?;
     let turnout = turnout(first)?;
     let votes: Vec<(Weight, Weight)> = if each {
-        if answers.iter().any(|other| (other.paper, other.electronic) != (first.paper, first.electronic)) {
+        if answers
+            .iter()
+            .any(|other| (other.paper, other.electronic) != (first.paper, first.electronic))
+        {
             return Err(Refusal::Uneven);
         }
         // As for a matter: the three answers are all valid ballots.
-        answers.iter().map(|answers| three(answers).map(|[favour, ..]| favour)).collect::<Result<_, _>>()?
+        answers
+            .iter()
+            .map(|answers| three(answers).map(|[favour, ..]| favour))
+            .collect::<Result<_, _>>()?
     } else {
         first.options.clone()
     };
@@ -246,9 +297,15 @@ fn option(name: &str, (electronic, paper): (Weight, Weight)) -> Result<OptionTot
     Ok(OptionTotals { name: name.to_owned(), electronic, paper, both })
 }
 
-fn matter(title: &str, subject: Subject, answers: &Answers, blank: BlankBallots) -> Result<MatterResult, Refusal> {
+fn matter(
+    title: &str,
+    subject: Subject,
+    answers: &Answers,
+    blank: BlankBallots,
+) -> Result<MatterResult, Refusal> {
     let [favour, against, abstain] = three(answers)?;
-    let options = [option("favour", favour)?, option("against", against)?, option("abstain", abstain)?];
+    let options =
+        [option("favour", favour)?, option("against", against)?, option("abstain", abstain)?];
     let turnout = turnout(answers)?;
     let [favour, against, abstain] = options.each_ref().map(|option| option.both);
     let votes = MatterVotes { turnout: turnout.both, favour, against, abstain };
@@ -260,20 +317,35 @@ fn matter(title: &str, subject: Subject, answers: &Answers, blank: BlankBallots)
             matter_sentence(language, title, majority, favour, reading),
         ]
     });
-    Ok(MatterResult { title: title.to_owned(), subject, majority, turnout, options, readings, sentences })
+    Ok(MatterResult {
+        title: title.to_owned(),
+        subject,
+        majority,
+        turnout,
+        options,
+        readings,
+        sentences,
+    })
 }
 
-fn choose(item: &CountedChoice, answers: &Answers, blank: BlankBallots) -> Result<ChoiceResult, Refusal> {
+fn choose(
+    item: &CountedChoice,
+    answers: &Answers,
+    blank: BlankBallots,
+) -> Result<ChoiceResult, Refusal> {
     check_sums(answers)?;
-    let options = item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
+    let options =
+        item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
     let options = options.collect::<Result<Vec<_>, _>>()?;
     let turnout = turnout(answers)?;
     let majority = item.subject.majority();
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
-    let Choice { readings, .. } = Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
+    let Choice { readings, .. } =
+        Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
     let named: Vec<(&str, Weight)> = item.answers.iter().map(String::as_str).zip(votes).collect();
     let sentences = sentences(&readings, blank, |language, reading: &ChoiceReading| {
-        let mut said = vec![participation_sentence(language, reading.took_part, turnout.both.total)];
+        let mut said =
+            vec![participation_sentence(language, reading.took_part, turnout.both.total)];
         said.extend(choice_sentences(language, &item.title, majority, &named, reading));
         said
     });
@@ -291,7 +363,9 @@ fn choose(item: &CountedChoice, answers: &Answers, blank: BlankBallots) -> Resul
 }
 
 fn name_positions(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidate> {
-    let candidate = |position: &usize| Some(Candidate { position: *position, name: options.get(*position)?.name.clone() });
+    let candidate = |position: &usize| {
+        Some(Candidate { position: *position, name: options.get(*position)?.name.clone() })
+    };
     positions.iter().filter_map(candidate).collect()
 }
 
@@ -302,23 +376,31 @@ fn elect(
     (turnout, options): (TurnoutByChannel, Vec<OptionTotals>),
     struck: &[&Strike],
 ) -> Result<CommitteeResult, Refusal> {
-    let votes = CommitteeVotes { turnout: turnout.both, favour: options.iter().map(|option| option.both).collect() };
+    let votes = CommitteeVotes {
+        turnout: turnout.both,
+        favour: options.iter().map(|option| option.both).collect(),
+    };
     let positions: Vec<usize> = struck.iter().map(|strike| strike.candidate).collect();
     let readings = committee.decide_without(&votes, &positions)?;
-    let sentences = sentences(&readings, committee.blank, |language, reading: &CommitteeReading| {
-        let candidates = options.iter().enumerate();
-        let candidates = candidates.map(|(at, option)| match struck.iter().find(|strike| strike.candidate == at) {
-            Some(strike) => struck_sentence(language, option.both, reading, strike),
-            None if reading.took_part == Weight::ZERO => nobody_sentence(language, &option.name),
-            None => candidate_sentence(language, &option.name, option.both, reading, at),
+    let sentences =
+        sentences(&readings, committee.blank, |language, reading: &CommitteeReading| {
+            let candidates = options.iter().enumerate();
+            let candidates = candidates.map(|(at, option)| {
+                match struck.iter().find(|strike| strike.candidate == at) {
+                    Some(strike) => struck_sentence(language, option.both, reading, strike),
+                    None if reading.took_part == Weight::ZERO => {
+                        nobody_sentence(language, &option.name)
+                    }
+                    None => candidate_sentence(language, &option.name, option.both, reading, at),
+                }
+            });
+            let mut said = vec![
+                participation_sentence(language, reading.took_part, turnout.both.total),
+                committee_sentence(language, committee.seats, reading),
+            ];
+            said.extend(candidates);
+            said
         });
-        let mut said = vec![
-            participation_sentence(language, reading.took_part, turnout.both.total),
-            committee_sentence(language, committee.seats, reading),
-        ];
-        said.extend(candidates);
-        said
-    });
     Ok(CommitteeResult {
         title: item.title.clone(),
         seats: committee.seats,
@@ -334,7 +416,8 @@ fn elect(
     })
 }
 
-/// The sentences of the result. If blank and invalid ballots change who took part, also those of the other reading, labelled.
+/// The sentences of the result. If blank and invalid ballots change who took part, also those of
+/// the other reading, labelled.
 pub(super) fn sentences<T: PartialEq>(
     readings: &Readings<T>,
     blank: BlankBallots,
@@ -344,8 +427,11 @@ pub(super) fn sentences<T: PartialEq>(
         BlankBallots::Participates => BlankBallots::DoesNotParticipate,
         BlankBallots::DoesNotParticipate => BlankBallots::Participates,
     };
-    let both = |reading: &T| say(Language::Chinese, reading).into_iter().zip(say(Language::English, reading));
-    let mut sentences: Vec<Sentence> = both(&readings.by_rule).map(|(zh, en)| Sentence { zh, en }).collect();
+    let both = |reading: &T| {
+        say(Language::Chinese, reading).into_iter().zip(say(Language::English, reading))
+    };
+    let mut sentences: Vec<Sentence> =
+        both(&readings.by_rule).map(|(zh, en)| Sentence { zh, en }).collect();
     if readings.otherwise != readings.by_rule {
         let label = |language| reading_label(language, Some(other));
         let labelled = |(zh, en)| Sentence {

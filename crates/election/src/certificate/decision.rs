@@ -6,14 +6,16 @@ use serde::Serialize;
 use yepiao_crypto::hash::Digest;
 
 use super::content::{
-    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
+    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
+    Sentence, TurnoutByChannel,
 };
 use crate::channels::turnout::Participation;
 use crate::outcome::{ChoiceReading, Majority, Readings, Subject};
 use crate::package::Part;
 use crate::roll;
 
-/// The payload of a certificate. Without a choice and an extent it has the same bytes as a [`Certificate`].
+/// The payload of a certificate. Without a choice and an extent it has the same bytes as a
+/// [`Certificate`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Decision {
@@ -36,7 +38,8 @@ pub struct Decision {
     pub participation: Participation,
     /// The outcome of each item, in the order of the package.
     pub items: Vec<DecisionItem>,
-    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it (protocol.md Part I, 7).
+    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it
+    /// (protocol.md Part I, 7).
     pub checkpoint: Head,
 }
 
@@ -66,7 +69,8 @@ pub struct ChoiceResult {
     pub turnout: TurnoutByChannel,
     /// The offers in the published order, 都不同意 and 弃权, named as on the ballot.
     pub options: Vec<OptionTotals>,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other reading.
+    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
+    /// reading.
     pub readings: Readings<ChoiceReading>,
     /// The offer that won by the rule set's reading.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -80,14 +84,35 @@ pub struct ChoiceResult {
 impl Decision {
     /// The same as a [`Certificate`]; `None` if it has a choice or an extent.
     pub fn to_certificate(&self) -> Option<Certificate> {
-        let Self { phi, uuid, origin, files, rules, extent, roll, participation, items, checkpoint } = self.clone();
+        let Self {
+            phi,
+            uuid,
+            origin,
+            files,
+            rules,
+            extent,
+            roll,
+            participation,
+            items,
+            checkpoint,
+        } = self.clone();
         let convert = |item| match item {
             DecisionItem::Committee(result) => Some(ItemResult::Committee(result)),
             DecisionItem::Matter(result) => Some(ItemResult::Matter(result)),
             DecisionItem::Choice(_) => None,
         };
         let items = items.into_iter().map(convert).collect::<Option<_>>()?;
-        extent.is_empty().then_some(Certificate { phi, uuid, origin, files, rules, roll, participation, items, checkpoint })
+        extent.is_empty().then_some(Certificate {
+            phi,
+            uuid,
+            origin,
+            files,
+            rules,
+            roll,
+            participation,
+            items,
+            checkpoint,
+        })
     }
 }
 
@@ -138,9 +163,32 @@ impl DecisionItem {
 }
 
 impl From<Certificate> for Decision {
-    fn from(Certificate { phi, uuid, origin, files, rules, roll, participation, items, checkpoint }: Certificate) -> Self {
+    fn from(
+        Certificate {
+            phi,
+            uuid,
+            origin,
+            files,
+            rules,
+            roll,
+            participation,
+            items,
+            checkpoint
+        }: Certificate,
+    ) -> Self {
         let items = items.into_iter().map(DecisionItem::from).collect();
-        Self { phi, uuid, origin, files, rules, extent: Vec::new(), roll, participation, items, checkpoint }
+        Self {
+            phi,
+            uuid,
+            origin,
+            files,
+            rules,
+            extent: Vec::new(),
+            roll,
+            participation,
+            items,
+            checkpoint,
+        }
     }
 }
 

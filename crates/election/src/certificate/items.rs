@@ -30,15 +30,26 @@ impl CountedItem {
         let convert = |item: &AgendaItem| {
             let title = item.title().to_owned();
             match item {
-                AgendaItem::Matter(matter) => Self::Plain(Item { title, kind: Kind::Matter { subject: matter.subject } }),
+                AgendaItem::Matter(matter) => {
+                    Self::Plain(Item { title, kind: Kind::Matter { subject: matter.subject } })
+                }
                 AgendaItem::Committee(election) => {
                     let each = election.vote == CommitteeVote::Each;
-                    let kind = Kind::Committee { committee: election.committee(rules), candidates: election.labels(), each };
+                    let kind = Kind::Committee {
+                        committee: election.committee(rules),
+                        candidates: election.labels(),
+                        each,
+                    };
                     Self::Plain(Item { title, kind })
                 }
                 AgendaItem::Choice(choice) => {
                     let run_off = agenda.follows.is_none().then_some(rules.ranking.value);
-                    Self::Choice(CountedChoice { title, subject: choice.subject, answers: choice.answers(), run_off })
+                    Self::Choice(CountedChoice {
+                        title,
+                        subject: choice.subject,
+                        answers: choice.answers(),
+                        run_off,
+                    })
                 }
             }
         };

@@ -1,11 +1,13 @@
 //! The certificate: the signed tally (protocol.md Part I, 14).
 //!
-//! A court or the authority keeps this one document of the service. It names every file of the record by its digest, who could
-//! vote, who did, the totals of each item by people, area and channel, and the outcome in the words of the law. Every field
-//! follows from the other files of the record, so a verifier builds the same certificate ([`expected`]) and compares
-//! ([`check`]). Nothing in it has to be believed, and no program reads it for anything but this comparison.
+//! A court or the authority keeps this one document of the service. It names every file of the
+//! record by its digest, who could vote, who did, the totals of each item by people, area and
+//! channel, and the outcome in the words of the law. Every field follows from the other files of
+//! the record, so a verifier builds the same certificate ([`expected`]) and compares ([`check`]).
+//! Nothing in it has to be believed, and no program reads it for anything but this comparison.
 //!
-//! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice and no extent, and converts into it.
+//! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice
+//! and no extent, and converts into it.
 
 mod compare;
 mod content;
@@ -21,7 +23,8 @@ use std::collections::BTreeMap;
 
 pub use compare::Difference;
 pub use content::{
-    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
+    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
+    Sentence, TurnoutByChannel,
 };
 pub use decide::{DecideFault, Item, Kind, Totals};
 pub use decision::{ChoiceResult, Decision, DecisionItem};
@@ -129,16 +132,53 @@ pub fn expected(parts: Parts<'_>) -> Result<Certificate, CertificateFault> {
 }
 
 /// The certificate of a record with these strikes.
-pub fn expected_without(parts: Parts<'_>, strikes: &[Strike]) -> Result<Certificate, CertificateFault> {
-    let Parts { opening, election, items, rules, roll, participation, people, area, paper, history, files } = parts;
-    let sources = Sources { opening, election, rules, roll, participation, people, area, paper, history, files };
-    // Only the question of a choice could keep it from being a `Certificate`, and these items have none.
-    Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?.to_certificate().ok_or(DecideFault::MoreQuestions)?)
+pub fn expected_without(
+    parts: Parts<'_>,
+    strikes: &[Strike],
+) -> Result<Certificate, CertificateFault> {
+    let Parts {
+        opening,
+        election,
+        items,
+        rules,
+        roll,
+        participation,
+        people,
+        area,
+        paper,
+        history,
+        files,
+    } = parts;
+    let sources = Sources {
+        opening,
+        election,
+        rules,
+        roll,
+        participation,
+        people,
+        area,
+        paper,
+        history,
+        files,
+    };
+    // Only the question of a choice could keep it from being a `Certificate`, and these items have
+    // none.
+    Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?
+        .to_certificate()
+        .ok_or(DecideFault::MoreQuestions)?)
 }
 
-fn decide_all(parts: Sources<'_>, items: &[CountedItem], strikes: &[Strike]) -> Result<Decision, CertificateFault> {
+fn decide_all(
+    parts: Sources<'_>,
+    items: &[CountedItem],
+    strikes: &[Strike],
+) -> Result<Decision, CertificateFault> {
     let sheet = parts.history.sheet.ok_or(CertificateFault::NotCounted)?;
-    let counted = if parts.roll.parking_counts { parts.roll.with_parking } else { parts.roll.without_parking };
+    let counted = if parts.roll.parking_counts {
+        parts.roll.with_parking
+    } else {
+        parts.roll.without_parking
+    };
     if counted != parts.participation.entitled {
         return Err(CertificateFault::Roll);
     }
@@ -166,14 +206,22 @@ fn decide_all(parts: Sources<'_>, items: &[CountedItem], strikes: &[Strike]) -> 
 
 impl Decision {
     /// The certificate that follows from a record with this package and these strikes.
-    pub fn of(sources: Sources<'_>, agenda: &Agenda, strikes: &[Strike]) -> Result<Self, CertificateFault> {
+    pub fn of(
+        sources: Sources<'_>,
+        agenda: &Agenda,
+        strikes: &[Strike],
+    ) -> Result<Self, CertificateFault> {
         let items = CountedItem::list(agenda, sources.rules.rules());
-        let mut decision = Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
+        let mut decision =
+            Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
         if !agenda.extent.is_empty() {
             // Every item says it, because its sentences are quoted without the others.
             let say = |language| extent_sentence(language, &extent_label(&agenda.extent));
             let sentence = Sentence { zh: say(Language::Chinese), en: say(Language::English) };
-            decision.items.iter_mut().for_each(|item| item.sentences_mut().insert(0, sentence.clone()));
+            decision
+                .items
+                .iter_mut()
+                .for_each(|item| item.sentences_mut().insert(0, sentence.clone()));
         }
         Ok(decision)
     }
@@ -183,7 +231,8 @@ impl Decision {
         Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
     }
 
-    /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in each field of the whole.
+    /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in
+    /// each field of the whole.
     pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
         compared(bytes, key, self).unwrap_or_else(|fault| vec![fault])
     }
@@ -196,20 +245,30 @@ impl Certificate {
     }
 }
 
-/// Checks that `bytes` are the certificate that follows from the record, signed by `key`. Returns the first field that differs.
-pub fn check(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Result<(), CertificateFault> {
+/// Checks that `bytes` are the certificate that follows from the record, signed by `key`. Returns
+/// the first field that differs.
+pub fn check(
+    bytes: &[u8],
+    key: &VerifyingKey,
+    expected: &Certificate,
+) -> Result<(), CertificateFault> {
     faults(bytes, key, expected).into_iter().next().map_or(Ok(()), Err)
 }
 
-/// As [`check`], but returns the first difference in each field of the whole: a wrong outcome and a wrong list of files are two
-/// faults.
+/// As [`check`], but returns the first difference in each field of the whole: a wrong outcome and a
+/// wrong list of files are two faults.
 pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<CertificateFault> {
     Decision::from(expected.clone()).faults(bytes, key)
 }
 
-fn compared(bytes: &[u8], key: &VerifyingKey, expected: &Decision) -> Result<Vec<CertificateFault>, CertificateFault> {
+fn compared(
+    bytes: &[u8],
+    key: &VerifyingKey,
+    expected: &Decision,
+) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
-    let first = expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
+    let first =
+        expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
     let first = first.map(|first| to_jcs(&first)).transpose()?;
     let expected = to_jcs(expected)?;
     if found == expected || first.is_some_and(|first| found == first) {
@@ -217,7 +276,8 @@ fn compared(bytes: &[u8], key: &VerifyingKey, expected: &Decision) -> Result<Vec
     }
     let length = |bytes: &[u8]| format!("{} bytes", bytes.len());
     let whole = Difference { path: ".".into(), expected: length(&expected), found: length(&found) };
-    // A much longer text is not parsed only to name a field: a few bytes of JSON can take a hundred times their size.
+    // A much longer text is not parsed only to name a field: a few bytes of JSON can take a hundred
+    // times their size.
     if found.len() > expected.len().saturating_mul(2) {
         return Err(whole.into());
     }

@@ -1,17 +1,17 @@
-//! The second tally, in which owners who did not vote are added to the majority. Only where the rule set says so
-//! (`non_response`).
+//! The second tally, in which owners who did not vote are added to the majority. Only where the
+//! rule set says so (`non_response`).
 //!
-//! It is not part of the certificate, which only says what follows from the record. No record shows whether each of these
-//! owners got the ballot with proof and was warned of what silence means.
+//! It is not part of the certificate, which only says what follows from the record. No record shows
+//! whether each of these owners got the ballot with proof and was warned of what silence means.
 
 use super::content::{ItemResult, Sentence};
 use super::decide::{Item, Kind};
 use super::decision::{ChoiceResult, DecisionItem};
 use super::items::CountedItem;
 use crate::outcome::{
-    Choice, CommitteeVotes, Language, Matter, MatterVotes, OutcomeFault, candidate_sentence, choice_sentences,
-    committee_sentence, followed_choice, followed_committee_without, followed_matter, matter_sentence, participation_sentence,
-    reading_label, struck_sentence,
+    Choice, CommitteeVotes, Language, Matter, MatterVotes, OutcomeFault, candidate_sentence,
+    choice_sentences, committee_sentence, followed_choice, followed_committee_without,
+    followed_matter, matter_sentence, participation_sentence, reading_label, struck_sentence,
 };
 use crate::rules::BlankBallots;
 use crate::strike::Strike;
@@ -22,8 +22,8 @@ use crate::weight::Weight;
 pub struct SecondTallyItem {
     /// As the package has it.
     pub title: String,
-    /// The outcome in words, labelled so that it is never taken for the result. Empty if no side has a majority that could be
-    /// followed.
+    /// The outcome in words, labelled so that it is never taken for the result. Empty if no side
+    /// has a majority that could be followed.
     pub sentences: Vec<Sentence>,
 }
 
@@ -56,21 +56,30 @@ pub(crate) fn follow_majorities(
     (silent, blank): (Weight, BlankBallots),
 ) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
     let one = |(at, (item, result)): (usize, (&CountedItem, &DecisionItem))| match (item, result) {
-        (CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, .. }, .. }), DecisionItem::Committee(result)) => {
+        (
+            CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, .. }, .. }),
+            DecisionItem::Committee(result),
+        ) => {
             let turnout = result.turnout.both;
-            let votes = CommitteeVotes { turnout, favour: result.options.iter().map(|option| option.both).collect() };
+            let votes = CommitteeVotes {
+                turnout,
+                favour: result.options.iter().map(|option| option.both).collect(),
+            };
             let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
             let positions: Vec<usize> = struck.iter().map(|strike| strike.candidate).collect();
-            let (votes, reading) = followed_committee_without(committee, &votes, &positions, silent)?;
+            let (votes, reading) =
+                followed_committee_without(committee, &votes, &positions, silent)?;
             let say = |language| {
                 let mut said = vec![
                     participation_sentence(language, reading.took_part, turnout.total),
                     committee_sentence(language, committee.seats, &reading),
                 ];
                 let candidates = result.options.iter().zip(&votes.favour).enumerate();
-                said.extend(candidates.map(|(at, (option, favour))| match struck.iter().find(|strike| strike.candidate == at) {
-                    Some(strike) => struck_sentence(language, *favour, &reading, strike),
-                    None => candidate_sentence(language, &option.name, *favour, &reading, at),
+                said.extend(candidates.map(|(at, (option, favour))| {
+                    match struck.iter().find(|strike| strike.candidate == at) {
+                        Some(strike) => struck_sentence(language, *favour, &reading, strike),
+                        None => candidate_sentence(language, &option.name, *favour, &reading, at),
+                    }
                 }));
                 said
             };
@@ -79,32 +88,53 @@ pub(crate) fn follow_majorities(
         (CountedItem::Plain(item), DecisionItem::Matter(result)) => {
             let [favour, against, abstain] = result.options.each_ref().map(|option| option.both);
             let turnout = result.turnout.both;
-            let matter = Matter::decide(result.majority, MatterVotes { turnout, favour, against, abstain }, blank)?;
+            let matter = Matter::decide(
+                result.majority,
+                MatterVotes { turnout, favour, against, abstain },
+                blank,
+            )?;
             let sentences = followed_matter(&matter, silent)?.map(|(votes, reading)| {
                 labelled(|language| {
                     vec![
                         participation_sentence(language, reading.took_part, turnout.total),
-                        matter_sentence(language, &result.title, result.majority, votes.favour, &reading),
+                        matter_sentence(
+                            language,
+                            &result.title,
+                            result.majority,
+                            votes.favour,
+                            &reading,
+                        ),
                     ]
                 })
             });
-            Ok(SecondTallyItem { title: item.title.clone(), sentences: sentences.unwrap_or_default() })
+            Ok(SecondTallyItem {
+                title: item.title.clone(),
+                sentences: sentences.unwrap_or_default(),
+            })
         }
-        (CountedItem::Choice(_), DecisionItem::Choice(result)) => follow_choice(result, silent, blank),
+        (CountedItem::Choice(_), DecisionItem::Choice(result)) => {
+            follow_choice(result, silent, blank)
+        }
         // Results are those of the items.
         _ => Err(OutcomeFault::OtherItem),
     };
     items.iter().zip(results).enumerate().map(one).collect()
 }
 
-fn follow_choice(result: &ChoiceResult, silent: Weight, blank: BlankBallots) -> Result<SecondTallyItem, OutcomeFault> {
+fn follow_choice(
+    result: &ChoiceResult,
+    silent: Weight,
+    blank: BlankBallots,
+) -> Result<SecondTallyItem, OutcomeFault> {
     let ChoiceResult { title, majority, turnout, options, .. } = result;
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
     let choice = Choice::decide(*majority, None, turnout.both, &votes, blank)?;
     let sentences = followed_choice(&choice, silent)?.map(|(votes, reading)| {
-        let named: Vec<(&str, Weight)> = options.iter().map(|option| option.name.as_str()).zip(votes).collect();
+        let named: Vec<(&str, Weight)> =
+            options.iter().map(|option| option.name.as_str()).zip(votes).collect();
         labelled(|language| {
-            let mut said = vec![participation_sentence(language, reading.took_part, turnout.both.total)];
+            let mut said =
+                vec![participation_sentence(language, reading.took_part, turnout.both.total)];
             said.extend(choice_sentences(language, title, *majority, &named, &reading));
             said
         })
@@ -115,5 +145,9 @@ fn follow_choice(result: &ChoiceResult, silent: Weight, blank: BlankBallots) -> 
 fn labelled(say: impl Fn(Language) -> Vec<String>) -> Vec<Sentence> {
     let label = |language, text: String| format!("{}{text}", reading_label(language, None));
     let both = say(Language::Chinese).into_iter().zip(say(Language::English));
-    both.map(|(zh, en)| Sentence { zh: label(Language::Chinese, zh), en: label(Language::English, en) }).collect()
+    both.map(|(zh, en)| Sentence {
+        zh: label(Language::Chinese, zh),
+        en: label(Language::English, en),
+    })
+    .collect()
 }

@@ -52,8 +52,9 @@ pub enum ChannelsFault {
     },
 }
 
-/// Returns every contradiction between `lines`, which are in order, and the log. `levels`: the ways in which the rule set lets
-/// voters of ballots prove who they are. A voter on paper is recognised by a teller, so `levels` does not apply there.
+/// Returns every contradiction between `lines`, which are in order, and the log. `levels`: the ways
+/// in which the rule set lets voters of ballots prove who they are. A voter on paper is recognised
+/// by a teller, so `levels` does not apply there.
 pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> Vec<ChannelsFault> {
     let mut faults = Vec::new();
     let entries = entries(history);
@@ -67,7 +68,13 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         };
         let Some(entry) = entries.get(at) else { continue };
         // Both ascend, so the entries in between have no line.
-        faults.extend(entries.get(seen..at).into_iter().flatten().map(|entry| ChannelsFault::Missing { index: entry.index }));
+        faults.extend(
+            entries
+                .get(seen..at)
+                .into_iter()
+                .flatten()
+                .map(|entry| ChannelsFault::Missing { index: entry.index }),
+        );
         seen = at.saturating_add(1);
         if entry.paper != (line.channel == Channel::Paper) {
             faults.push(ChannelsFault::Channel { index });
@@ -78,12 +85,19 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         if !entry.paper && !levels.contains(&line.level) {
             faults.push(ChannelsFault::Level { index });
         }
-        let (other, credential) = *serials.entry(line.serial_digest).or_insert((index, entry.credential));
+        let (other, credential) =
+            *serials.entry(line.serial_digest).or_insert((index, entry.credential));
         if credential != entry.credential {
             faults.push(ChannelsFault::Serial { index, other });
         }
     }
-    faults.extend(entries.get(seen..).into_iter().flatten().map(|entry| ChannelsFault::Missing { index: entry.index }));
+    faults.extend(
+        entries
+            .get(seen..)
+            .into_iter()
+            .flatten()
+            .map(|entry| ChannelsFault::Missing { index: entry.index }),
+    );
     faults
 }
 
@@ -97,8 +111,10 @@ struct Entry {
 
 /// All ballots and papers in the order of the log.
 fn entries(history: &History) -> Vec<Entry> {
-    let ballots = history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
-    let papers = history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
+    let ballots =
+        history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
+    let papers =
+        history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
     let entry = |(index, time, credential, paper)| Entry { index, time, credential, paper };
     let mut entries: Vec<Entry> = ballots.chain(papers).map(entry).collect();
     entries.sort_by_key(|entry| entry.index);

@@ -1,7 +1,8 @@
-//! `ballots.jsonl`: one line for every ballot and every paper of the log, in its order, with the channel and how the voter was
-//! recognised.
+//! `ballots.jsonl`: one line for every ballot and every paper of the log, in its order, with the
+//! channel and how the voter was recognised.
 //!
-//! A line is the canonical JSON (RFC 8785) of [`Line`] and ends with a line feed, also the last. Indices ascend.
+//! A line is the canonical JSON (RFC 8785) of [`Line`] and ends with a line feed, also the last.
+//! Indices ascend.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -39,14 +40,15 @@ pub struct Line {
     pub index: u64,
     /// The channel.
     pub channel: Channel,
-    /// How the voter was recognised, besides the slip. For paper: how the person who handed it in was recognised.
+    /// How the voter was recognised, besides the slip. For paper: how the person who handed it in
+    /// was recognised.
     pub level: Identification,
     /// The leaf's time, Unix milliseconds UTC, rounded down to the minute.
     pub time: u64,
     /// Digest of the slip's serial: [`serial_digest`].
     pub serial_digest: Digest,
-    /// The witnesses, by the names in the notice of the tellers. Required for the level `witness` and for a ballot cast with
-    /// help.
+    /// The witnesses, by the names in the notice of the tellers. Required for the level `witness`
+    /// and for a ballot cast with help.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub attested_by: Vec<String>,
 }
@@ -56,8 +58,9 @@ pub const fn minute(time: u64) -> u64 {
     time.saturating_sub(time.rem_euclid(MINUTE))
 }
 
-/// SHA-256 of a secret of the poll, `yepiao/serial/v1|φ|` and the serial. Why a secret: a serial has only 35 bits and could be
-/// found from its digest alone. With the secret one can show later which slip was used.
+/// SHA-256 of a secret of the poll, `yepiao/serial/v1|φ|` and the serial. Why a secret: a serial
+/// has only 35 bits and could be found from its digest alone. With the secret one can show later
+/// which slip was used.
 pub fn serial_digest(secret: &[u8; 32], phi: &str, serial: &str) -> Digest {
     Digest::of_parts(&[secret, b"yepiao/serial/v1|", phi.as_bytes(), b"|", serial.as_bytes()])
 }
@@ -94,13 +97,17 @@ pub enum LineProblem {
     #[error("attested_by: nobody is named")]
     NotAttested,
     /// Too many names, one twice, or one that is empty, too long or with control characters.
-    #[error("attested_by: not one to {MAX_ATTESTORS} names of at most {MAX_NAME} characters, each once")]
+    #[error(
+        "attested_by: not one to {MAX_ATTESTORS} names of at most {MAX_NAME} characters, each once"
+    )]
     Attestors,
 }
 
 /// Whether a witness can be named so.
 pub(crate) fn is_plain_name(name: &str) -> bool {
-    !name.trim().is_empty() && name.chars().nth(MAX_NAME).is_none() && !name.chars().any(char::is_control)
+    !name.trim().is_empty()
+        && name.chars().nth(MAX_NAME).is_none()
+        && !name.chars().any(char::is_control)
 }
 
 impl Line {
@@ -114,7 +121,10 @@ impl Line {
             return Err(LineProblem::NotAttested);
         }
         let once = |(at, name): (usize, &String)| !names.iter().take(at).any(|other| other == name);
-        if names.len() > MAX_ATTESTORS || !names.iter().all(|name| is_plain_name(name)) || !names.iter().enumerate().all(once) {
+        if names.len() > MAX_ATTESTORS
+            || !names.iter().all(|name| is_plain_name(name))
+            || !names.iter().enumerate().all(once)
+        {
             return Err(LineProblem::Attestors);
         }
         Ok(())

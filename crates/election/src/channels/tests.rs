@@ -49,8 +49,16 @@ fn history() -> History {
 }
 
 fn line(index: u64, channel: Channel, level: Identification, serial: &str) -> Line {
-    let attested_by = if level == Identification::Witness { vec!["李大姐".to_owned()] } else { Vec::new() };
-    Line { index, channel, level, time: index * MINUTE, serial_digest: serial_digest(&[9; 32], "φ", serial), attested_by }
+    let attested_by =
+        if level == Identification::Witness { vec!["李大姐".to_owned()] } else { Vec::new() };
+    Line {
+        index,
+        channel,
+        level,
+        time: index * MINUTE,
+        serial_digest: serial_digest(&[9; 32], "φ", serial),
+        attested_by,
+    }
 }
 
 fn lines() -> Vec<Line> {
@@ -74,7 +82,12 @@ fn a_file_has_one_text() {
     assert_eq!(text.lines().count(), 5);
     let first = text.lines().next().unwrap();
     let digest = serial_digest(&[9; 32], "φ", "7K2M9PQ4");
-    assert_eq!(first, format!(r#"{{"channel":"electronic","index":1,"level":"sms","serial_digest":"{digest}","time":60000}}"#));
+    assert_eq!(
+        first,
+        format!(
+            r#"{{"channel":"electronic","index":1,"level":"sms","serial_digest":"{digest}","time":60000}}"#
+        )
+    );
 
     let changed = |from: &str, to: &str| {
         let other = text.replacen(from, to, 1);
@@ -94,12 +107,26 @@ fn a_file_has_one_text() {
     ] {
         let fault = changed(from, to);
         assert!(
-            matches!(fault, LineFault { line: found, problem: LineProblem::Json(JsonFault::Shape { .. } | JsonFault::NotCanonical { .. }) } if found == line),
+            matches!(
+                fault,
+                LineFault {
+                    line: found,
+                    problem: LineProblem::Json(
+                        JsonFault::Shape { .. } | JsonFault::NotCanonical { .. }
+                    )
+                } if found == line
+            ),
             "{to}: {fault}"
         );
     }
-    assert_eq!(changed("\"index\":4", "\"index\":3"), LineFault { line: 3, problem: LineProblem::Order(3) });
-    assert_eq!(changed("\"time\":60000", "\"time\":60001"), LineFault { line: 1, problem: LineProblem::Minute });
+    assert_eq!(
+        changed("\"index\":4", "\"index\":3"),
+        LineFault { line: 3, problem: LineProblem::Order(3) }
+    );
+    assert_eq!(
+        changed("\"time\":60000", "\"time\":60001"),
+        LineFault { line: 1, problem: LineProblem::Minute }
+    );
     let cut = parse(&text.as_bytes()[..text.len() - 1]).unwrap_err();
     assert_eq!(cut, LineFault { line: 5, problem: LineProblem::NoEnd });
     assert!(parse(b"\xff\n").is_err());
@@ -126,10 +153,23 @@ fn a_witness_and_a_helper_are_named() {
         line.attested_by.clear();
     };
     assert_eq!(with(&alone), Some(LineProblem::NotAttested));
-    for wrong in [&[""][..], &["  "], &["甲", "甲"], &["a\u{1b}[2J"], &["1", "2", "3", "4", "5", "6", "7", "8", "9"]] {
-        assert_eq!(with(&|line| line.attested_by = names(wrong)), Some(LineProblem::Attestors), "{wrong:?}");
+    for wrong in [
+        &[""][..],
+        &["  "],
+        &["甲", "甲"],
+        &["a\u{1b}[2J"],
+        &["1", "2", "3", "4", "5", "6", "7", "8", "9"],
+    ] {
+        assert_eq!(
+            with(&|line| line.attested_by = names(wrong)),
+            Some(LineProblem::Attestors),
+            "{wrong:?}"
+        );
     }
-    assert_eq!(with(&|line| line.attested_by = vec!["长".repeat(MAX_NAME + 1)]), Some(LineProblem::Attestors));
+    assert_eq!(
+        with(&|line| line.attested_by = vec!["长".repeat(MAX_NAME + 1)]),
+        Some(LineProblem::Attestors)
+    );
     assert_eq!(with(&|line| line.attested_by = vec!["长".repeat(MAX_NAME)]), None);
     assert_eq!(with(&|line| line.attested_by = names(&["甲", "乙"])), None);
     assert_eq!(with(&|line| line.index = 1), Some(LineProblem::Order(1)));
@@ -139,7 +179,10 @@ fn a_witness_and_a_helper_are_named() {
 fn a_serial_is_told_only_to_who_has_the_secret() {
     let digest = |secret: u8, phi: &str, serial: &str| serial_digest(&[secret; 32], phi, serial);
     assert_eq!(digest(1, "φ", "A"), digest(1, "φ", "A"));
-    assert!(![digest(2, "φ", "A"), digest(1, "ψ", "A"), digest(1, "φ", "B")].contains(&digest(1, "φ", "A")));
+    assert!(
+        ![digest(2, "φ", "A"), digest(1, "ψ", "A"), digest(1, "φ", "B")]
+            .contains(&digest(1, "φ", "A"))
+    );
 }
 
 #[test]
@@ -154,7 +197,10 @@ fn every_ballot_and_paper_has_its_line() {
     for (at, index) in [(0, 1), (2, 4), (4, 7)] {
         assert_eq!(with(&|lines| drop(lines.remove(at))), [ChannelsFault::Missing { index }]);
     }
-    assert_eq!(with(&|lines| lines.clear()), [1, 3, 4, 5, 7].map(|index| ChannelsFault::Missing { index }));
+    assert_eq!(
+        with(&|lines| lines.clear()),
+        [1, 3, 4, 5, 7].map(|index| ChannelsFault::Missing { index })
+    );
     // A line too many: for a leaf of another kind, or beyond the log.
     assert_eq!(
         with(&|lines| {
@@ -165,15 +211,36 @@ fn every_ballot_and_paper_has_its_line() {
     );
     // A line moved to another place of the log is both.
     let moved = with(&|lines| lines[3].index = 6);
-    assert_eq!(moved, [ChannelsFault::NoSuchEntry { index: 6 }, ChannelsFault::Missing { index: 5 }]);
-    assert_eq!(with(&|lines| lines[0].channel = Channel::Paper), [ChannelsFault::Channel { index: 1 }]);
-    assert_eq!(with(&|lines| lines[4].channel = Channel::Electronic), [ChannelsFault::Channel { index: 7 }]);
-    assert_eq!(with(&|lines| lines[4].channel = Channel::Assisted), [ChannelsFault::Channel { index: 7 }]);
+    assert_eq!(
+        moved,
+        [ChannelsFault::NoSuchEntry { index: 6 }, ChannelsFault::Missing { index: 5 }]
+    );
+    assert_eq!(
+        with(&|lines| lines[0].channel = Channel::Paper),
+        [ChannelsFault::Channel { index: 1 }]
+    );
+    assert_eq!(
+        with(&|lines| lines[4].channel = Channel::Electronic),
+        [ChannelsFault::Channel { index: 7 }]
+    );
+    assert_eq!(
+        with(&|lines| lines[4].channel = Channel::Assisted),
+        [ChannelsFault::Channel { index: 7 }]
+    );
     assert_eq!(with(&|lines| lines[2].time += MINUTE), [ChannelsFault::Time { index: 4 }]);
-    assert_eq!(with(&|lines| lines[0].level = Identification::Digits), [ChannelsFault::Level { index: 1 }]);
-    assert_eq!(faults(&lines(), &history(), &[Identification::Sms]), [ChannelsFault::Level { index: 3 }]);
+    assert_eq!(
+        with(&|lines| lines[0].level = Identification::Digits),
+        [ChannelsFault::Level { index: 1 }]
+    );
+    assert_eq!(
+        faults(&lines(), &history(), &[Identification::Sms]),
+        [ChannelsFault::Level { index: 3 }]
+    );
     let serial = lines()[0].serial_digest;
-    assert_eq!(with(&|lines| lines[4].serial_digest = serial), [ChannelsFault::Serial { index: 7, other: 1 }]);
+    assert_eq!(
+        with(&|lines| lines[4].serial_digest = serial),
+        [ChannelsFault::Serial { index: 7, other: 1 }]
+    );
 }
 
 #[test]
@@ -182,12 +249,19 @@ fn who_took_part_by_which_way() {
     let one = |voter: usize| Weight { people: 1, area: AREAS[voter] };
     let took_part = Weight { people: 3, area: AREAS[0] + AREAS[1] + AREAS[3] };
     let entitled = Weight { people: 5, area: AREAS.iter().sum() };
-    assert_eq!(participation, Participation { entitled, took_part, electronic: one(0), assisted: one(1), paper: one(3) });
+    assert_eq!(
+        participation,
+        Participation { entitled, took_part, electronic: one(0), assisted: one(1), paper: one(3) }
+    );
     assert_eq!(participation.ballots(), Some(Weight { people: 2, area: AREAS[0] + AREAS[1] }));
     assert_eq!(paper_voters(&history(), &areas()), Ok(vec![(credential(3), one(3))]));
     let bytes = participation.to_bytes().unwrap();
     assert_eq!(Participation::parse(&bytes), Ok(participation));
-    assert!(String::from_utf8(bytes).unwrap().starts_with(r#"{"assisted":{"area":12050,"people":1},"electronic":"#));
+    assert!(
+        String::from_utf8(bytes)
+            .unwrap()
+            .starts_with(r#"{"assisted":{"area":12050,"people":1},"electronic":"#)
+    );
 
     // The way of a vote that does not count is of no account.
     let mut replaced = lines();
@@ -201,11 +275,24 @@ fn who_took_part_by_which_way() {
         Participation::of(&history, &lines, &areas()).unwrap_err()
     };
     assert_eq!(refused(&|_, lines| drop(lines.remove(1))), TurnoutFault::NoLine { index: 3 });
-    assert_eq!(refused(&|_, lines| lines[1].channel = Channel::Paper), TurnoutFault::NoLine { index: 3 });
-    assert_eq!(refused(&|history, _| history.ballots[1].credential = credential(9)), TurnoutFault::NotListed { index: 3 });
-    assert_eq!(refused(&|history, _| history.papers[0].credential = credential(9)), TurnoutFault::NotListed { index: 7 });
-    assert_eq!(refused(&|history, _| history.papers[0].credential = credential(0)), TurnoutFault::Twice { index: 7 });
-    let huge = CredentialList::parse(&CredentialList::to_json(&[(credential(0), 1 << 60)]).unwrap()).0;
+    assert_eq!(
+        refused(&|_, lines| lines[1].channel = Channel::Paper),
+        TurnoutFault::NoLine { index: 3 }
+    );
+    assert_eq!(
+        refused(&|history, _| history.ballots[1].credential = credential(9)),
+        TurnoutFault::NotListed { index: 3 }
+    );
+    assert_eq!(
+        refused(&|history, _| history.papers[0].credential = credential(9)),
+        TurnoutFault::NotListed { index: 7 }
+    );
+    assert_eq!(
+        refused(&|history, _| history.papers[0].credential = credential(0)),
+        TurnoutFault::Twice { index: 7 }
+    );
+    let huge =
+        CredentialList::parse(&CredentialList::to_json(&[(credential(0), 1 << 60)]).unwrap()).0;
     let only = History { ballots: history().ballots[2..3].to_vec(), ..History::default() };
     assert_eq!(Participation::of(&only, &lines(), &huge), Err(TurnoutFault::TooLarge));
 }

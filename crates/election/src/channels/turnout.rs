@@ -1,4 +1,5 @@
-//! `turnout.json`: how many voters took part, by people, area and channel; canonical JSON (RFC 8785).
+//! `turnout.json`: how many voters took part, by people, area and channel; canonical JSON (RFC
+//! 8785).
 //!
 //! A voter took part if the log has a ballot of theirs that counts, or a `paper`.
 
@@ -57,8 +58,13 @@ pub enum TurnoutFault {
 }
 
 impl Participation {
-    /// Computes participation from the log, the lines of `ballots.jsonl` and the credentials with their areas.
-    pub fn of(history: &History, lines: &[Line], area: &CredentialList) -> Result<Self, TurnoutFault> {
+    /// Computes participation from the log, the lines of `ballots.jsonl` and the credentials with
+    /// their areas.
+    pub fn of(
+        history: &History,
+        lines: &[Line],
+        area: &CredentialList,
+    ) -> Result<Self, TurnoutFault> {
         let mut by_channel: HashMap<Channel, Weight> = HashMap::new();
         let mut add = |channel, weight| {
             let sum = by_channel.entry(channel).or_default();
@@ -67,9 +73,14 @@ impl Participation {
         };
         for ballot in history.counting() {
             let index = ballot.index;
-            let line = lines.binary_search_by_key(&index, |line| line.index).ok().and_then(|at| lines.get(at));
-            let channel = line.map(|line| line.channel).filter(|channel| *channel != Channel::Paper);
-            let weight = weight(area, &ballot.credential).ok_or(TurnoutFault::NotListed { index })?;
+            let line = lines
+                .binary_search_by_key(&index, |line| line.index)
+                .ok()
+                .and_then(|at| lines.get(at));
+            let channel =
+                line.map(|line| line.channel).filter(|channel| *channel != Channel::Paper);
+            let weight =
+                weight(area, &ballot.credential).ok_or(TurnoutFault::NotListed { index })?;
             add(channel.ok_or(TurnoutFault::NoLine { index })?, weight)?;
         }
         for (_, weight) in paper_voters(history, area)? {
@@ -99,14 +110,19 @@ impl Participation {
         to_jcs(self)
     }
 
-    /// Voters with an electronic ballot, cast with or without help: these ballots are decrypted together.
+    /// Voters with an electronic ballot, cast with or without help: these ballots are decrypted
+    /// together.
     pub fn ballots(&self) -> Option<Weight> {
         self.electronic.plus(self.assisted)
     }
 }
 
-/// The voters on paper with their weights, in the order of the log. Each must be listed and have no ballot that counts.
-pub fn paper_voters(history: &History, area: &CredentialList) -> Result<Vec<(Encoding, Weight)>, TurnoutFault> {
+/// The voters on paper with their weights, in the order of the log. Each must be listed and have no
+/// ballot that counts.
+pub fn paper_voters(
+    history: &History,
+    area: &CredentialList,
+) -> Result<Vec<(Encoding, Weight)>, TurnoutFault> {
     let voted: HashSet<Encoding> = history.counting().map(|ballot| ballot.credential).collect();
     let voter = |paper: &LoggedPaper| {
         let index = paper.index;

@@ -16,7 +16,8 @@ use crate::log::tree;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum BoardLeaf {
-    /// Leaf 0. The board is proved from `at` on; entries below the number `next` were posted before.
+    /// Leaf 0. The board is proved from `at` on; entries below the number `next` were posted
+    /// before.
     Start {
         at: i64,
         next: i64,
@@ -41,7 +42,9 @@ impl BoardLeaf {
 
     const fn time(&self) -> i64 {
         match *self {
-            Self::Start { at, .. } | Self::Restore { at, .. } | Self::Entry { posted_at: at, .. } => at,
+            Self::Start { at, .. }
+            | Self::Restore { at, .. }
+            | Self::Entry { posted_at: at, .. } => at,
         }
     }
 
@@ -58,8 +61,8 @@ pub(super) fn find_last_number(leaves: &[BoardLeaf]) -> i64 {
     leaves.iter().rev().find_map(BoardLeaf::entry_number).unwrap_or(0)
 }
 
-/// The board's checkpoint 公告栏防改码. [`fmt::Display`] writes its text. It says how far the board had come, so that a verifier
-/// can tell a restore or an older file from a rewritten board.
+/// The board's checkpoint 公告栏防改码. [`fmt::Display`] writes its text. It says how far the board
+/// had come, so that a verifier can tell a restore or an older file from a rewritten board.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BoardHead {
     pub tree: Checkpoint,

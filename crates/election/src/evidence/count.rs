@@ -1,4 +1,5 @@
-//! Which lines count, their totals, and the verdict of a signed vote. The service and the verifier share this one count.
+//! Which lines count, their totals, and the verdict of a signed vote. The service and the verifier
+//! share this one count.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -76,7 +77,8 @@ pub enum Signer<'l> {
 /// Who sent a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source<'l> {
-    /// It reached the service in the moment in which it was made: from an owner's phone, or in a petition.
+    /// It reached the service in the moment in which it was made: from an owner's phone, or in a
+    /// petition.
     Direct {
         /// Stands for the phone number, where that is known.
         phone: Option<&'l str>,
@@ -115,7 +117,8 @@ pub struct Line<'l> {
 }
 
 impl Line<'_> {
-    /// Whether a later line corrects it. Its date may be the mistake, so it comes with the earliest of all times.
+    /// Whether a later line corrects it. Its date may be the mistake, so it comes with the earliest
+    /// of all times.
     pub const fn is_mistyped(&self) -> bool {
         self.signed_at == i64::MIN
     }
@@ -173,12 +176,18 @@ impl<'l> SignerLines<'l> {
     /// Lines have to be added in the order of their arrival.
     fn add(&mut self, position: usize, line: Line<'l>) {
         if let Source::Direct { phone, is_number_changed: true } = line.source
-            && self.admitted.iter().any(|earlier| matches!(earlier.source, Source::Direct { phone: other, .. } if other != phone))
+            && self.admitted.iter().any(|earlier| {
+                matches!(
+                    earlier.source,
+                    Source::Direct { phone: other, .. } if other != phone
+                )
+            })
         {
             self.has_held_back = true;
             return;
         }
-        // A direct line was made after all that arrived before it, whatever the clocks of two instances say.
+        // A direct line was made after all that arrived before it, whatever the clocks of two
+        // instances say.
         if line.source.is_direct() || line.signed_at >= self.latest {
             (self.last, self.latest) = (Some((position, line)), self.latest.max(line.signed_at));
         }
@@ -192,7 +201,12 @@ pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLin
     by_arrival.sort_by_key(|(_, line)| line.number);
     let mut groups = BTreeMap::new();
     for (position, line) in by_arrival {
-        let empty = || SignerLines { last: None, admitted: Vec::new(), has_held_back: false, latest: i64::MIN };
+        let empty = || SignerLines {
+            last: None,
+            admitted: Vec::new(),
+            has_held_back: false,
+            latest: i64::MIN,
+        };
         groups.entry(line.signer).or_insert_with(empty).add(position, line);
     }
     groups
@@ -200,8 +214,11 @@ pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLin
 
 /// The status of each line, in the same order. A voter's last line counts.
 pub fn rank(lines: &[Line<'_>]) -> Vec<Status> {
-    let standing: BTreeSet<usize> =
-        group_by_signer(lines).values().filter_map(|group| group.last).map(|(position, _)| position).collect();
+    let standing: BTreeSet<usize> = group_by_signer(lines)
+        .values()
+        .filter_map(|group| group.last)
+        .map(|(position, _)| position)
+        .collect();
     let find_status = |(position, line): (usize, &Line<'_>)| match (line.answers, line.signer) {
         _ if !standing.contains(&position) => Status::Replaced,
         (None, _) => Status::Withdrawal,
@@ -211,9 +228,17 @@ pub fn rank(lines: &[Line<'_>]) -> Vec<Status> {
     lines.iter().enumerate().map(find_status).collect()
 }
 
-/// Adds up the lines that count. `option_counts` has the number of options of each question, and `areas` the area of each voter.
-pub fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
-    let empty = |option_count| QuestionTotals { options: vec![Weight::ZERO; option_count], skipped: Weight::ZERO };
+/// Adds up the lines that count. `option_counts` has the number of options of each question, and
+/// `areas` the area of each voter.
+pub fn add_up(
+    option_counts: impl Iterator<Item = usize>,
+    areas: &[u64],
+    lines: &[Line<'_>],
+) -> Result<Totals, OutcomeFault> {
+    let empty = |option_count| QuestionTotals {
+        options: vec![Weight::ZERO; option_count],
+        skipped: Weight::ZERO,
+    };
     let mut totals = Totals {
         entitled: Weight::ZERO,
         answered: Weight::ZERO,
@@ -225,25 +250,32 @@ pub fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: 
     let mut answers_by_voter = BTreeMap::new();
     for (line, status) in lines.iter().zip(rank(lines)) {
         match (status, line.signer, line.answers) {
-            (Status::Counts, Signer::Voter(voter), Some(answers)) => answers_by_voter.extend([(voter, answers)]),
+            (Status::Counts, Signer::Voter(voter), Some(answers)) => {
+                answers_by_voter.extend([(voter, answers)]);
+            }
             (Status::Lapsed, ..) => totals.lapsed = totals.lapsed.saturating_add(1),
             _ => {}
         }
     }
     for (voter, &area) in areas.iter().enumerate() {
-        let add = |sum: &mut Weight| sum.plus(Weight { people: 1, area }).map(|new| *sum = new).ok_or(OutcomeFault::TooLarge);
+        let add = |sum: &mut Weight| {
+            sum.plus(Weight { people: 1, area }).map(|new| *sum = new).ok_or(OutcomeFault::TooLarge)
+        };
         add(&mut totals.entitled)?;
         let Some(answers) = answers_by_voter.get(&voter) else {
             add(&mut totals.silent)?;
             continue;
         };
         add(&mut totals.answered)?;
-        for (index, QuestionTotals { options, skipped }) in totals.questions.iter_mut().enumerate() {
+        for (index, QuestionTotals { options, skipped }) in totals.questions.iter_mut().enumerate()
+        {
             let chosen = answers.get(index).map(Answer::options).unwrap_or_default();
             if chosen.is_empty() {
                 add(skipped)?;
             }
-            for (_, sum) in options.iter_mut().enumerate().filter(|(option, _)| chosen.contains(option)) {
+            for (_, sum) in
+                options.iter_mut().enumerate().filter(|(option, _)| chosen.contains(option))
+            {
                 add(sum)?;
             }
         }
@@ -253,16 +285,27 @@ pub fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: 
 
 /// The verdict of a signed vote, whose one question has the options 同意, 反对 and 弃权.
 pub fn decide(subject: Subject, totals: &Totals) -> Result<MatterVerdict, OutcomeFault> {
-    let Some(&[favour, against, abstain]) = totals.questions.first().map(|question| question.options.as_slice()) else {
+    let Some(&[favour, against, abstain]) =
+        totals.questions.first().map(|question| question.options.as_slice())
+    else {
         return Err(OutcomeFault::OptionsDiffer);
     };
     // An extent can lose all its voters, and nobody is two thirds of nobody.
     if totals.answered == Weight::ZERO {
         return Ok(MatterVerdict::TooFewTookPart);
     }
-    // A line without an answer is refused, so there is nothing blank, and both readings of blank ballots agree.
-    let turnout = Turnout { total: totals.entitled, valid: totals.answered, blank: Weight::ZERO, invalid: Weight::ZERO };
-    let matter =
-        Matter::decide(subject.majority(), MatterVotes { turnout, favour, against, abstain }, BlankBallots::Participates)?;
+    // A line without an answer is refused, so there is nothing blank, and both readings of blank
+    // ballots agree.
+    let turnout = Turnout {
+        total: totals.entitled,
+        valid: totals.answered,
+        blank: Weight::ZERO,
+        invalid: Weight::ZERO,
+    };
+    let matter = Matter::decide(
+        subject.majority(),
+        MatterVotes { turnout, favour, against, abstain },
+        BlankBallots::Participates,
+    )?;
     Ok(matter.readings.by_rule.verdict)
 }

@@ -38,7 +38,8 @@ const MIB: u64 = 1 << 20;
 /// The most bytes that a file of this name may have. `None` if there is no such file.
 pub fn find_limit(name: &str) -> Option<u64> {
     match name {
-        MANIFEST | MANIFEST_NOTE | README | CHECKPOINT | ENTRY | OPENING | END | WORDING | END_STAMP => Some(MIB),
+        MANIFEST | MANIFEST_NOTE | README | CHECKPOINT | ENTRY | OPENING | END | WORDING
+        | END_STAMP => Some(MIB),
         LEAVES | VOTERS | TABLE => Some(64 * MIB),
         HASHES => Some(128 * MIB),
         LINES => Some(256 * MIB),
@@ -49,8 +50,11 @@ pub fn find_limit(name: &str) -> Option<u64> {
 
 pub(super) fn is_attachment(name: &str) -> bool {
     let is_allowed = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.' | b'-');
-    name.strip_prefix(NAMED_FOLDER)
-        .is_some_and(|rest| (1..=80).contains(&rest.len()) && !rest.starts_with(['.', '-']) && rest.bytes().all(is_allowed))
+    name.strip_prefix(NAMED_FOLDER).is_some_and(|rest| {
+        (1..=80).contains(&rest.len())
+            && !rest.starts_with(['.', '-'])
+            && rest.bytes().all(is_allowed)
+    })
 }
 
 /// The number of leaves of the checkpoint that a file of this name stamps.
@@ -84,8 +88,8 @@ pub(super) fn write_manifest_text(manifest: Digest) -> String {
     format!("{FORMAT}\n{manifest}\n")
 }
 
-/// What goes into a file: an entry of the board, a list that has ended, or both. Its form is full if it has anything that is not
-/// public.
+/// What goes into a file: an entry of the board, a list that has ended, or both. Its form is full
+/// if it has anything that is not public.
 #[derive(Default)]
 pub struct Contents {
     pub board: Option<BoardFiles>,
@@ -99,7 +103,8 @@ pub struct BoardFiles {
     pub number: i64,
     /// The entry's JSON as it was hashed. `None` if it was taken down.
     pub entry: Option<String>,
-    /// Files that the entry names and that are not public, each with a name of `a-z 0-9 . -`. They need the entry.
+    /// Files that the entry names and that are not public, each with a name of `a-z 0-9 . -`. They
+    /// need the entry.
     pub attachments: Vec<(String, Vec<u8>)>,
     /// Time stamps, each with the number of leaves of its checkpoint.
     pub stamps: Vec<(u64, Vec<u8>)>,
@@ -142,17 +147,28 @@ impl BoardFiles {
         files.insert(CHECKPOINT.to_owned(), checkpoint.to_string().into_bytes());
         files.insert(LEAVES.to_owned(), write_lines(&self.leaves)?);
         files.extend(self.entry.map(|entry| (ENTRY.to_owned(), entry.into_bytes())));
-        files.extend(self.attachments.into_iter().map(|(name, bytes)| (format!("{NAMED_FOLDER}{name}"), bytes)));
-        files.extend(self.stamps.into_iter().map(|(size, bytes)| (format!("stamps/board-{size}.tsr"), bytes)));
+        files.extend(
+            self.attachments
+                .into_iter()
+                .map(|(name, bytes)| (format!("{NAMED_FOLDER}{name}"), bytes)),
+        );
+        files.extend(
+            self.stamps
+                .into_iter()
+                .map(|(size, bytes)| (format!("stamps/board-{size}.tsr"), bytes)),
+        );
         Ok(())
     }
 }
 
 impl ListFiles {
     fn add_to(self, files: &mut Files) -> Result<(), JsonFault> {
-        let hashes: Vec<String> = self.hashes.iter().map(|(number, hash)| format!("{number} {hash}\n")).collect();
+        let hashes: Vec<String> =
+            self.hashes.iter().map(|(number, hash)| format!("{number} {hash}\n")).collect();
         let (lines, voters, table) = match self.full {
-            Some(FullListFiles { lines, voters, table }) => (Some(write_lines(&lines)?), voters, table),
+            Some(FullListFiles { lines, voters, table }) => {
+                (Some(write_lines(&lines)?), voters, table)
+            }
             None => (None, None, None),
         };
         let optional_files = [
@@ -165,13 +181,19 @@ impl ListFiles {
             (VOTERS, voters.map(String::into_bytes)),
             (TABLE, table.map(String::into_bytes)),
         ];
-        files.extend(optional_files.into_iter().filter_map(|(name, bytes)| Some((name.to_owned(), bytes?))));
+        files.extend(
+            optional_files.into_iter().filter_map(|(name, bytes)| Some((name.to_owned(), bytes?))),
+        );
         Ok(())
     }
 }
 
 /// Packs and signs `evidence.zip`. `made_at` is when the board was read, in milliseconds.
-pub fn pack(Contents { board, list }: Contents, signer: &NoteSigner, made_at: i64) -> Result<Vec<u8>, WriteFault> {
+pub fn pack(
+    Contents { board, list }: Contents,
+    signer: &NoteSigner,
+    made_at: i64,
+) -> Result<Vec<u8>, WriteFault> {
     let mut files = Files::from([(README.to_owned(), include_bytes!("readme.txt").to_vec())]);
     let entry = board.as_ref().map(|board| board.number);
     if let Some(board) = board {
@@ -180,12 +202,26 @@ pub fn pack(Contents { board, list }: Contents, signer: &NoteSigner, made_at: i6
     if let Some(list) = list {
         list.add_to(&mut files)?;
     }
-    let form = if files.keys().any(|name| name == LINES || name.starts_with(NAMED_FOLDER)) { Form::Full } else { Form::Public };
+    let form = if files.keys().any(|name| name == LINES || name.starts_with(NAMED_FOLDER)) {
+        Form::Full
+    } else {
+        Form::Public
+    };
     let digests = files.iter().map(|(name, bytes)| (name.clone(), Digest::of(bytes))).collect();
-    let manifest = Manifest { format: FORMAT.to_owned(), form, key: signer.key().to_string(), made_at, entry, files: digests };
+    let manifest = Manifest {
+        format: FORMAT.to_owned(),
+        form,
+        key: signer.key().to_string(),
+        made_at,
+        entry,
+        files: digests,
+    };
     let manifest = to_jcs(&manifest)?;
     let note = sign_text(write_manifest_text(Digest::of(&manifest)), signer)?;
-    files.extend([(MANIFEST.to_owned(), manifest), (MANIFEST_NOTE.to_owned(), note.to_string().into_bytes())]);
+    files.extend([
+        (MANIFEST.to_owned(), manifest),
+        (MANIFEST_NOTE.to_owned(), note.to_string().into_bytes()),
+    ]);
     let mut writer = Writer::new(Cursor::new(Vec::new()));
     for (name, bytes) in &files {
         writer.file(name, |out| out.write_all(bytes).map_err(PackError::from))?;

@@ -10,7 +10,8 @@ use super::board::{BoardHead, BoardLeaf, find_last_number};
 use super::list::LineReceipt;
 use crate::log::note::{Note, NoteFault};
 
-/// For so long after an entry's time, a file can be packed without it: the entry's transaction may still have been running.
+/// For so long after an entry's time, a file can be packed without it: the entry's transaction may
+/// still have been running.
 const POSTING_MS: i64 = 60_000;
 
 /// What a kept note claims.
@@ -57,7 +58,9 @@ impl Outcome {
         match self {
             Self::Included => Verdict::Valid,
             Self::Unrelated | Self::Lost | Self::Newer => Verdict::Incomplete,
-            Self::OtherKey | Self::FalseNote | Self::ReceiptFork | Self::CheckpointFork => Verdict::Invalid,
+            Self::OtherKey | Self::FalseNote | Self::ReceiptFork | Self::CheckpointFork => {
+                Verdict::Invalid
+            }
         }
     }
 }
@@ -65,7 +68,8 @@ impl Outcome {
 /// The note in the fragment of a link.
 fn decode_link(link: &str) -> Option<String> {
     let (_, fragment) = link.split_once('#')?;
-    let value = fragment.split(['?', '&']).find_map(|parameter| parameter.strip_prefix(LINK_PARAMETER))?;
+    let value =
+        fragment.split(['?', '&']).find_map(|parameter| parameter.strip_prefix(LINK_PARAMETER))?;
     String::from_utf8(URL_SAFE_NO_PAD.decode(value.split_whitespace().next()?).ok()?).ok()
 }
 
@@ -74,7 +78,9 @@ impl Kept {
     pub fn parse(text: &str) -> Result<Self, NoteFault> {
         let note = Note::parse_copy(decode_link(text).as_deref().unwrap_or(text))?;
         let receipt = LineReceipt::parse(note.text()).map(Claim::Receipt);
-        let claim = receipt.or_else(|| BoardHead::parse(note.text()).map(Claim::Checkpoint)).ok_or(NoteFault::Form)?;
+        let claim = receipt
+            .or_else(|| BoardHead::parse(note.text()).map(Claim::Checkpoint))
+            .ok_or(NoteFault::Form)?;
         Ok(Self { note, claim })
     }
 
@@ -100,18 +106,31 @@ impl Kept {
             Err(_) => return Outcome::FalseNote,
         }
         match (&self.claim, &evidence.list, &evidence.board) {
-            (Claim::Receipt(receipt), Some(list), _) if receipt.list == list.end.list => compare_receipt(receipt, list),
-            (Claim::Checkpoint(head), ..) if head.tree.origin != evidence.key.name() => Outcome::FalseNote,
-            (Claim::Checkpoint(head), _, Some(board)) => compare_checkpoint(head, board, evidence.made_at),
+            (Claim::Receipt(receipt), Some(list), _) if receipt.list == list.end.list => {
+                compare_receipt(receipt, list)
+            }
+            (Claim::Checkpoint(head), ..) if head.tree.origin != evidence.key.name() => {
+                Outcome::FalseNote
+            }
+            (Claim::Checkpoint(head), _, Some(board)) => {
+                compare_checkpoint(head, board, evidence.made_at)
+            }
             _ => Outcome::Unrelated,
         }
     }
 }
 
 fn compare_receipt(receipt: &LineReceipt, list: &CheckedList) -> Outcome {
-    if receipt.opening == list.end.opening && list.hashes.get(&receipt.number) == Some(&receipt.hash) {
+    if receipt.opening == list.end.opening
+        && list.hashes.get(&receipt.number) == Some(&receipt.hash)
+    {
         Outcome::Included
-    } else if list.end.restores.iter().any(|restore| receipt.number > restore.kept && receipt.recorded_at <= restore.at) {
+    } else if list
+        .end
+        .restores
+        .iter()
+        .any(|restore| receipt.number > restore.kept && receipt.recorded_at <= restore.at)
+    {
         Outcome::Lost
     } else {
         Outcome::ReceiptFork
@@ -123,12 +142,19 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> O
     let size = usize::try_from(head.tree.size).unwrap_or(usize::MAX);
     let explains = |(position, leaf): (usize, &BoardLeaf)| {
         let BoardLeaf::Restore { at, next } = *leaf else { return false };
-        let is_skipped =
-            || head.last_number < next && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number;
-        // A real restore skips the numbers that it lost. So none can be declared in front of an entry that was rewritten.
-        let is_number_reused = || leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number));
+        let is_skipped = || {
+            head.last_number < next
+                && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number
+        };
+        // A real restore skips the numbers that it lost. So none can be declared in front of an
+        // entry that was rewritten.
+        let is_number_reused = || {
+            leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number))
+        };
         // A backup from before the log began has no start, so that even leaf 0 is a new one.
-        (position < size || at == board.proved_from) && (head.last_time < at || is_skipped()) && !is_number_reused()
+        (position < size || at == board.proved_from)
+            && (head.last_time < at || is_skipped())
+            && !is_number_reused()
     };
     // After a restore, a newer board can have fewer leaves.
     let is_ahead = size > leaves.len() || head.last_number > find_last_number(leaves);

@@ -1,6 +1,8 @@
-//! A named list as a tree: its opening, its lines, the receipt for a line, and the signed end. Times are in milliseconds.
+//! A named list as a tree: its opening, its lines, the receipt for a line, and the signed end.
+//! Times are in milliseconds.
 //!
-//! These types are apart from those that the service stores, so that a change there cannot change a hash.
+//! These types are apart from those that the service stores, so that a change there cannot change a
+//! hash.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -177,7 +179,9 @@ impl LineReceipt {
 
     /// Reads a note's text. It checks no signature.
     pub fn parse(text: &str) -> Option<Self> {
-        let [RECEIPT_FORMAT, list, opening, number, hash, recorded_at] = split_lines(text)? else { return None };
+        let [RECEIPT_FORMAT, list, opening, number, hash, recorded_at] = split_lines(text)? else {
+            return None;
+        };
         Some(Self {
             list: list.to_owned(),
             opening: parse_base64_digest(opening)?,
@@ -245,7 +249,8 @@ impl End {
         let [END_FORMAT, json] = split_lines(text)? else { return None };
         let end: Self = parse_json(json.as_bytes())?;
         let has_figures = [end.totals.is_some(), end.voters.is_some(), end.table.is_some()];
-        ((1..=MAX_SIZE).contains(&end.size) && has_figures == [end.state == EndState::Closed; 3]).then_some(end)
+        ((1..=MAX_SIZE).contains(&end.size) && has_figures == [end.state == EndState::Closed; 3])
+            .then_some(end)
     }
 }
 

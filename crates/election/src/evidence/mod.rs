@@ -1,7 +1,9 @@
-//! Evidence for an estate's board and its named lists: what the estate's key signs, the file `evidence.zip`, and its audit.
+//! Evidence for an estate's board and its named lists: what the estate's key signs, the file
+//! `evidence.zip`, and its audit.
 //!
-//! It shows that something was changed afterwards, not that an owner really gave a line. `docs/spec/evidence.md` specifies every
-//! byte. Owners keep receipts for years, so nothing that is hashed or signed here may change its form.
+//! It shows that something was changed afterwards, not that an owner really gave a line.
+//! `docs/spec/evidence.md` specifies every byte. Owners keep receipts for years, so nothing that is
+//! hashed or signed here may change its form.
 
 pub mod audit;
 pub mod board;
@@ -77,7 +79,8 @@ fn parse_base64_digest(text: &str) -> Option<Digest> {
     STANDARD.decode(text).ok()?.try_into().ok().map(Digest)
 }
 
-/// Reads canonical JSON without negative numbers. The types are signed, because the service's times and numbers are.
+/// Reads canonical JSON without negative numbers. The types are signed, because the service's times
+/// and numbers are.
 fn parse_json<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     let mut is_in_string = false;
     let mut is_escaped = false;

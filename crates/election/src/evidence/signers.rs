@@ -12,11 +12,14 @@ pub struct People<'p> {
 }
 
 impl People<'_> {
-    /// Whether one of `others` is among these. A lookup key changes when an ID number is added or corrected, so a name of the
-    /// same plain spelling matches too.
+    /// Whether one of `others` is among these. A lookup key changes when an ID number is added or
+    /// corrected, so a name of the same plain spelling matches too.
     pub fn includes_any(self, others: People<'_>, spell: impl Fn(&str) -> String) -> bool {
         others.holders.iter().any(|holder| self.holders.contains(holder))
-            || others.names.iter().any(|name| self.names.iter().any(|own| spell(own) == spell(name)))
+            || others
+                .names
+                .iter()
+                .any(|name| self.names.iter().any(|own| spell(own) == spell(name)))
     }
 }
 
@@ -29,7 +32,10 @@ pub struct VoterIndex {
 
 impl VoterIndex {
     /// `voters` gives the key and the flats of each.
-    pub fn new<'v>(has_roll: bool, voters: impl Iterator<Item = (&'v str, &'v [UnitAddress])>) -> Self {
+    pub fn new<'v>(
+        has_roll: bool,
+        voters: impl Iterator<Item = (&'v str, &'v [UnitAddress])>,
+    ) -> Self {
         let mut position_by_key = HashMap::new();
         let mut position_by_unit = HashMap::new();
         for (position, (key, units)) in voters.enumerate() {
@@ -47,10 +53,16 @@ impl VoterIndex {
         self.position_by_unit.get(unit).copied()
     }
 
-    /// Finds the voters for whom a line counts: the one with its key, and each who has one of its flats and, by `has_signer`,
-    /// one of its signers. There are two if a co-owner was added to one of the signer's two flats. Without a roll only the key
-    /// matches, because anybody could enter a neighbour's flat and name.
-    pub fn find_signers(&self, key: &str, units: &[UnitAddress], has_signer: impl Fn(usize) -> bool) -> BTreeSet<usize> {
+    /// Finds the voters for whom a line counts: the one with its key, and each who has one of its
+    /// flats and, by `has_signer`, one of its signers. There are two if a co-owner was added to one
+    /// of the signer's two flats. Without a roll only the key matches, because anybody could enter
+    /// a neighbour's flat and name.
+    pub fn find_signers(
+        &self,
+        key: &str,
+        units: &[UnitAddress],
+        has_signer: impl Fn(usize) -> bool,
+    ) -> BTreeSet<usize> {
         let mut positions: BTreeSet<usize> = self.find_by_key(key).into_iter().collect();
         if !self.has_roll {
             return positions;

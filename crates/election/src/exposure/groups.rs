@@ -1,8 +1,9 @@
 //! Finds the voters who are in every group that fits a total, and those who are in none.
 //!
-//! Voters with the same area cannot be told apart, so each question is asked once for such a class. A voter may be outside if the
-//! others can make the total, and inside if they can make the rest of it. That needs the table of sums of all voters but one, for
-//! each class. [`search`] gets them by halving, in voters × log(classes) additions at most, and far fewer where many groups fit.
+//! Voters with the same area cannot be told apart, so each question is asked once for such a class.
+//! A voter may be outside if the others can make the total, and inside if they can make the rest of
+//! it. That needs the table of sums of all voters but one, for each class. [`search`] gets them by
+//! halving, in voters × log(classes) additions at most, and far fewer where many groups fit.
 
 use std::collections::HashMap;
 
@@ -40,7 +41,8 @@ struct Class {
     size: usize,
 }
 
-/// A total as the smaller of its two sides, in areas above the smallest: that keeps the table small.
+/// A total as the smaller of its two sides, in areas above the smallest: that keeps the table
+/// small.
 struct Case {
     total: Weight,
     target: Target,
@@ -84,22 +86,32 @@ impl Voters {
         self.classes.iter().map(|class| u64::try_from(class.size).unwrap_or_default())
     }
 
-    /// The membership of each class in each total. A total that no group has is left out, where that is found.
-    pub(super) fn find_memberships(&self, totals: &[Weight], budget: u64) -> HashMap<Weight, Vec<Membership>> {
+    /// The membership of each class in each total. A total that no group has is left out, where
+    /// that is found.
+    pub(super) fn find_memberships(
+        &self,
+        totals: &[Weight],
+        budget: u64,
+    ) -> HashMap<Weight, Vec<Membership>> {
         let (mut exact, mut rough, limit) = self.admit(totals, budget);
         // The table of all voters but one of each class.
         let sums = self.add_up(limit, 1);
         search(&sums, &self.classes, &mut exact.iter_mut().collect::<Vec<_>>());
         for case in &mut rough {
-            case.ways = self.classes.iter().map(|class| self.estimate(class, case.target)).collect();
+            case.ways =
+                self.classes.iter().map(|class| self.estimate(class, case.target)).collect();
         }
-        let possible = exact.into_iter().chain(rough).filter(|case| case.ways.iter().all(|ways| ways.with || ways.without));
+        let possible = exact
+            .into_iter()
+            .chain(rough)
+            .filter(|case| case.ways.iter().all(|ways| ways.with || ways.without));
         let memberships = |case: Case| {
-            let membership = |ways: &Ways| match (ways.with && ways.without, ways.with == case.is_complement) {
-                (true, _) => Membership::Unknown,
-                (false, true) => Membership::Outside,
-                (false, false) => Membership::Inside,
-            };
+            let membership =
+                |ways: &Ways| match (ways.with && ways.without, ways.with == case.is_complement) {
+                    (true, _) => Membership::Unknown,
+                    (false, true) => Membership::Outside,
+                    (false, false) => Membership::Inside,
+                };
             (case.total, case.ways.iter().map(membership).collect())
         };
         possible.map(memberships).collect()
@@ -111,31 +123,49 @@ impl Voters {
         let (exact, rough, limit) = self.admit(totals, budget);
         let sums = self.add_up(limit, 0);
         let may_fit = |case: &&Case| {
-            self.classes.iter().map(|class| self.estimate(class, case.target)).all(|ways| ways.with || ways.without)
+            self.classes
+                .iter()
+                .map(|class| self.estimate(class, case.target))
+                .all(|ways| ways.with || ways.without)
         };
-        let possible = exact.iter().filter(|case| sums.contains(case.target)).chain(rough.iter().filter(may_fit));
+        let possible = exact
+            .iter()
+            .filter(|case| sums.contains(case.target))
+            .chain(rough.iter().filter(may_fit));
         let possible: Vec<Weight> = possible.map(|case| case.total).collect();
         totals.iter().filter(|total| !possible.contains(total)).copied().collect()
     }
 
     /// All voters.
     fn all(&self) -> Target {
-        Target { count: self.least.len().saturating_sub(1), sum: self.least.last().copied().unwrap_or_default() }
+        Target {
+            count: self.least.len().saturating_sub(1),
+            sum: self.least.last().copied().unwrap_or_default(),
+        }
     }
 
     /// `None` if the total is less or more than so many voters can have in any case.
     fn reduce(&self, total: Weight) -> Option<Case> {
         let all = self.all();
         let count = usize::try_from(total.people).ok()?;
-        let own = Target { count, sum: total.area.checked_sub(total.people.checked_mul(self.smallest)?)? };
-        let others = Target { count: all.count.checked_sub(own.count)?, sum: all.sum.checked_sub(own.sum)? };
+        let own = Target {
+            count,
+            sum: total.area.checked_sub(total.people.checked_mul(self.smallest)?)?,
+        };
+        let others =
+            Target { count: all.count.checked_sub(own.count)?, sum: all.sum.checked_sub(own.sum)? };
         let target = own.min(others);
         let ways = vec![Ways::default(); self.classes.len()];
-        (target.count > 0 || target.sum == 0).then_some(Case { total, target, is_complement: others < own, ways })
+        (target.count > 0 || target.sum == 0).then_some(Case {
+            total,
+            target,
+            is_complement: others < own,
+            ways,
+        })
     }
 
-    /// Admits totals from the cheapest on, as long as one table for all of them is within the budget. Returns them, the others, and
-    /// the limit of that table.
+    /// Admits totals from the cheapest on, as long as one table for all of them is within the
+    /// budget. Returns them, the others, and the limit of that table.
     fn admit(&self, totals: &[Weight], budget: u64) -> (Vec<Case>, Vec<Case>, Target) {
         let mut cases: Vec<Case> = totals.iter().filter_map(|total| self.reduce(*total)).collect();
         cases.sort_by_key(|case| (case.target.cost(), case.target));
@@ -170,11 +200,14 @@ impl Voters {
         Ways { with: remainder(target, class).is_some_and(may_make), without: may_make(target) }
     }
 
-    /// Whether the target lies between the least and the most that the voters beside one of `class` can make, and, if it is
-    /// that of one voter, whether there is such a voter. `None` if they are too few.
+    /// Whether the target lies between the least and the most that the voters beside one of `class`
+    /// can make, and, if it is that of one voter, whether there is such a voter. `None` if they are
+    /// too few.
     fn others_may_make(&self, class: &Class, target: Target) -> Option<bool> {
         if target.count == 1 {
-            let found = self.classes.get(self.classes.binary_search_by_key(&target.sum, |other| other.excess).ok()?)?;
+            let found = self
+                .classes
+                .get(self.classes.binary_search_by_key(&target.sum, |other| other.excess).ok()?)?;
             return Some(found.index != class.index || found.size > 1);
         }
         let least = |count: usize| {
@@ -210,16 +243,23 @@ fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
     if classes.len() < 2 {
         return;
     }
-    // Every other class, so that each half has small and large areas and most totals are settled after a step or two.
-    let [even, odd] = [0, 1].map(|first| classes.iter().skip(first).step_by(2).copied().collect::<Vec<Class>>());
+    // Every other class, so that each half has small and large areas and most totals are settled
+    // after a step or two.
+    let [even, odd] =
+        [0, 1].map(|first| classes.iter().skip(first).step_by(2).copied().collect::<Vec<Class>>());
     for (half, others) in [(&even, &odd), (&odd, &even)] {
         let is_open = |case: &Case, class: &Class| {
             let ways = case.ways.get(class.index).copied().unwrap_or_default();
             !ways.without || (!ways.with && remainder(case.target, class).is_some())
         };
-        let mut open: Vec<&mut Case> =
-            cases.iter_mut().map(|case| &mut **case).filter(|case| half.iter().any(|class| is_open(case, class))).collect();
-        let Some(limit) = open.iter().map(|case| case.target).reduce(Target::cover) else { continue };
+        let mut open: Vec<&mut Case> = cases
+            .iter_mut()
+            .map(|case| &mut **case)
+            .filter(|case| half.iter().any(|class| is_open(case, class)))
+            .collect();
+        let Some(limit) = open.iter().map(|case| case.target).reduce(Target::cover) else {
+            continue;
+        };
         let mut sums = sums.crop(limit);
         others.iter().for_each(|class| sums.add(class.excess));
         search(&sums, half, &mut open);

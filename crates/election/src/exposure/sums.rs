@@ -1,6 +1,8 @@
-//! Which sums so many of some numbers can have: the table of the subset-sum problem, one bit for each sum.
+//! Which sums so many of some numbers can have: the table of the subset-sum problem, one bit for
+//! each sum.
 
-/// Row j has bit s set if j of the numbers added so far have the sum s. A row grows with its greatest sum, up to `width` words.
+/// Row j has bit s set if j of the numbers added so far have the sum s. A row grows with its
+/// greatest sum, up to `width` words.
 pub(super) struct Sums {
     rows: Vec<Vec<u64>>,
     width: usize,
@@ -19,15 +21,21 @@ impl Target {
         Self { count: self.count.max(other.count), sum: self.sum.max(other.sum) }
     }
 
-    /// The steps that adding one number to this target's table takes: a row costs its words, and as much as 8 more to begin.
+    /// The steps that adding one number to this target's table takes: a row costs its words, and as
+    /// much as 8 more to begin.
     pub(super) fn cost(self) -> u64 {
-        u64::try_from(self.count).unwrap_or(u64::MAX).saturating_mul(self.sum.div_euclid(64).saturating_add(8))
+        u64::try_from(self.count)
+            .unwrap_or(u64::MAX)
+            .saturating_mul(self.sum.div_euclid(64).saturating_add(8))
     }
 }
 
 /// The word and the bit of a sum.
 fn locate(sum: u64) -> (usize, u32) {
-    (usize::try_from(sum.div_euclid(64)).unwrap_or(usize::MAX), u32::try_from(sum.rem_euclid(64)).unwrap_or_default())
+    (
+        usize::try_from(sum.div_euclid(64)).unwrap_or(usize::MAX),
+        u32::try_from(sum.rem_euclid(64)).unwrap_or_default(),
+    )
 }
 
 impl Sums {
@@ -47,7 +55,10 @@ impl Sums {
 
     pub(super) fn contains(&self, target: Target) -> bool {
         let (word, bit) = locate(target.sum);
-        self.rows.get(target.count).and_then(|row| row.get(word)).is_some_and(|word| word.wrapping_shr(bit) & 1 == 1)
+        self.rows
+            .get(target.count)
+            .and_then(|row| row.get(word))
+            .is_some_and(|word| word.wrapping_shr(bit) & 1 == 1)
     }
 
     pub(super) fn add(&mut self, number: u64) {
@@ -66,7 +77,8 @@ impl Sums {
     }
 }
 
-/// `target |= source << bits`. With patterns and not iterators, which take ten times as long in a debug build.
+/// `target |= source << bits`. With patterns and not iterators, which take ten times as long in a
+/// debug build.
 fn merge_shifted(mut target: &mut [u64], mut source: &[u64], bits: u32) {
     let high = u64::MAX.wrapping_shl(bits);
     let mut carry = 0;

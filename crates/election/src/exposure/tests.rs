@@ -18,13 +18,22 @@ fn count_by_brute_force(channel: &ChannelTotals) -> u64 {
     let everybody = (1_u32 << channel.areas.len()) - 1;
     let mut exposed = 0_u32;
     for question in &channel.questions {
-        let groups: Vec<Vec<u32>> = question.totals().map(|total| list_groups(&channel.areas, total)).collect();
-        let sometimes: Vec<u32> = groups.iter().map(|groups| groups.iter().fold(0, |any, group| any | group)).collect();
-        exposed |= groups.iter().fold(0, |any, groups| any | groups.iter().fold(everybody, |all, group| all & group));
+        let groups: Vec<Vec<u32>> =
+            question.totals().map(|total| list_groups(&channel.areas, total)).collect();
+        let sometimes: Vec<u32> =
+            groups.iter().map(|groups| groups.iter().fold(0, |any, group| any | group)).collect();
+        exposed |= groups
+            .iter()
+            .fold(0, |any, groups| any | groups.iter().fold(everybody, |all, group| all & group));
         for voter in 0..channel.areas.len() {
-            let may_be_in = |totals: &[u32]| totals.iter().filter(|group| *group >> voter & 1 == 1).count();
+            let may_be_in =
+                |totals: &[u32]| totals.iter().filter(|group| *group >> voter & 1 == 1).count();
             let options = &sometimes[..question.options.len()];
-            let is_known = if question.are_marks { may_be_in(options) < options.len() } else { may_be_in(&sometimes) == 1 };
+            let is_known = if question.are_marks {
+                may_be_in(options) < options.len()
+            } else {
+                may_be_in(&sometimes) == 1
+            };
             exposed |= u32::from(is_known) << voter;
         }
     }
@@ -33,22 +42,37 @@ fn count_by_brute_force(channel: &ChannelTotals) -> u64 {
 
 /// Few different areas, close ones, and some that are many words of the table apart.
 fn areas() -> impl Strategy<Value = Vec<u64>> {
-    let spread = prop_oneof![Just((3_u64, 1_u64)), Just((4, 64)), Just((6, 37)), Just((12, 1)), Just((300, 1))];
-    spread.prop_flat_map(|(kinds, step)| prop::collection::vec((0..kinds).prop_map(move |kind| 5000 + kind * step), 0..=10))
+    let spread = prop_oneof![
+        Just((3_u64, 1_u64)),
+        Just((4, 64)),
+        Just((6, 37)),
+        Just((12, 1)),
+        Just((300, 1))
+    ];
+    spread.prop_flat_map(|(kinds, step)| {
+        prop::collection::vec((0..kinds).prop_map(move |kind| 5000 + kind * step), 0..=10)
+    })
 }
 
-/// One question, so that no other hides a voter who was missed. A vote is 0 to 7: two marks, or one of three answers; or nothing.
+/// One question, so that no other hides a voter who was missed. A vote is 0 to 7: two marks, or one
+/// of three answers; or nothing.
 fn channel() -> impl Strategy<Value = ChannelTotals> {
-    (areas(), prop::collection::vec(0..8_u8, 10), any::<bool>()).prop_map(|(areas, votes, are_marks)| {
-        let total = |chosen: &[u8]| {
-            let voters = votes.iter().enumerate().filter(|(_, vote)| chosen.contains(vote));
-            total_of(&areas, voters.fold(0, |group, (voter, _)| group | 1 << voter))
-        };
-        let options: &[&[u8]] = if are_marks { &[&[0, 1, 2, 3], &[2, 3, 4, 5]] } else { &[&[0, 1, 2], &[3, 4], &[5]] };
-        let options = options.iter().map(|chosen| total(chosen)).collect();
-        let questions = vec![Answers { are_marks, options, empty: [total(&[6]), total(&[7])] }];
-        ChannelTotals { areas, questions }
-    })
+    (areas(), prop::collection::vec(0..8_u8, 10), any::<bool>()).prop_map(
+        |(areas, votes, are_marks)| {
+            let total = |chosen: &[u8]| {
+                let voters = votes.iter().enumerate().filter(|(_, vote)| chosen.contains(vote));
+                total_of(&areas, voters.fold(0, |group, (voter, _)| group | 1 << voter))
+            };
+            let options: &[&[u8]] = if are_marks {
+                &[&[0, 1, 2, 3], &[2, 3, 4, 5]]
+            } else {
+                &[&[0, 1, 2], &[3, 4], &[5]]
+            };
+            let options = options.iter().map(|chosen| total(chosen)).collect();
+            let questions = vec![Answers { are_marks, options, empty: [total(&[6]), total(&[7])] }];
+            ChannelTotals { areas, questions }
+        },
+    )
 }
 
 proptest! {
@@ -60,7 +84,11 @@ proptest! {
     }
 
     #[test]
-    fn a_total_is_impossible_only_if_no_group_has_it(areas in areas(), group in 0..1024_u32, slip in 0..3_u64) {
+    fn a_total_is_impossible_only_if_no_group_has_it(
+        areas in areas(),
+        group in 0..1024_u32,
+        slip in 0..3_u64
+    ) {
         let total = total_of(&areas, group);
         let total = Weight { area: total.area + slip, ..total };
         let is_possible = !list_groups(&areas, total).is_empty();
@@ -78,15 +106,21 @@ fn both_verifiers_count_as_the_vectors_say() {
         questions: Vec<(bool, Vec<(u64, u64)>)>,
         exposed: u64,
     }
-    let vectors: Vec<Vector> = serde_json::from_str(include_str!("../../../../tests/vectors/exposure-v1.json")).unwrap();
+    let vectors: Vec<Vector> =
+        serde_json::from_str(include_str!("../../../../tests/vectors/exposure-v1.json")).unwrap();
     assert!(vectors.len() > 10);
     for Vector { name, areas, questions, exposed } in vectors {
         let questions = questions.into_iter().map(|(are_marks, totals)| {
-            let mut options: Vec<Weight> = totals.into_iter().map(|(people, area)| Weight { people, area }).collect();
+            let mut options: Vec<Weight> =
+                totals.into_iter().map(|(people, area)| Weight { people, area }).collect();
             let empty = options.split_off(options.len() - 2).try_into().unwrap();
             Answers { are_marks, options, empty }
         });
-        assert_eq!(ChannelTotals { areas, questions: questions.collect() }.count_exposed(), exposed, "{name}");
+        assert_eq!(
+            ChannelTotals { areas, questions: questions.collect() }.count_exposed(),
+            exposed,
+            "{name}"
+        );
     }
 }
 

@@ -1,5 +1,5 @@
-//! Checkpoints (C2SP tlog-checkpoint v1): the length of the log and the root of its tree, signed by the log's key and by
-//! cosigners who watch it.
+//! Checkpoints (C2SP tlog-checkpoint v1): the length of the log and the root of its tree, signed by
+//! the log's key and by cosigners who watch it.
 //!
 //! ```text
 //! <host>/<uuid>
@@ -7,8 +7,9 @@
 //! CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=
 //! ```
 //!
-//! The log's key and, by cosignature/v1, its cosigners' sign this text as a [`Note`]. Stricter than the specification: no
-//! extension lines (nobody can audit them), and the log's key must bear the name of the origin.
+//! The log's key and, by cosignature/v1, its cosigners' sign this text as a [`Note`]. Stricter than
+//! the specification: no extension lines (nobody can audit them), and the log's key must bear the
+//! name of the origin.
 
 use std::fmt;
 
@@ -43,7 +44,8 @@ pub enum CheckpointFault {
     /// Of another log.
     #[error("of the log {0}")]
     Origin(String),
-    /// The log is shorter than when the checkpoint was signed: entries were removed, or this is an earlier copy.
+    /// The log is shorter than when the checkpoint was signed: entries were removed, or this is an
+    /// earlier copy.
     #[error("the checkpoint counts {size} entries, the log has only {length}")]
     Shortened {
         /// Entries by the checkpoint.
@@ -51,7 +53,8 @@ pub enum CheckpointFault {
         /// Entries in the log.
         length: u64,
     },
-    /// The log has other entries than when the checkpoint was signed. If the log's key signed both heads, they prove it.
+    /// The log has other entries than when the checkpoint was signed. If the log's key signed both
+    /// heads, they prove it.
     #[error("the first {size} entries of the log are not those that the checkpoint was signed for")]
     Forked {
         /// Entries by the checkpoint.
@@ -107,7 +110,8 @@ impl Checkpoint {
         Ok((checkpoint, note.verify(cosigners)?))
     }
 
-    /// Checks that a log with these leaf hashes once had this head. Otherwise it was shortened or changed since.
+    /// Checks that a log with these leaf hashes once had this head. Otherwise it was shortened or
+    /// changed since.
     pub fn agrees_with(&self, leaf_hashes: &[Digest]) -> Result<(), CheckpointFault> {
         let known = usize::try_from(self.size).ok().and_then(|size| leaf_hashes.get(..size));
         match known {

@@ -1,12 +1,15 @@
-//! The closing statement: the trustees sign which two encrypted tallies they will decrypt (protocol.md Part I, 7).
+//! The closing statement: the trustees sign which two encrypted tallies they will decrypt
+//! (protocol.md Part I, 7).
 //!
-//! `C = "yepiao/close/v1|" ‖ φ ‖ "|" ‖ size ‖ "|" ‖ root ‖ "|" ‖ hP ‖ "|" ‖ hA`: the tree whose last leaf is the paper sheet, and
-//! for people and area the digest of each archive's event EncryptedTally. `closing.json` is the canonical JSON (RFC 8785)
-//! `{"signatures":[{"challenge","owner","response"}],"statement":C}`, signatures by ascending owner.
+//! `C = "yepiao/close/v1|" ‖ φ ‖ "|" ‖ size ‖ "|" ‖ root ‖ "|" ‖ hP ‖ "|" ‖ hA`: the tree whose
+//! last leaf is the paper sheet, and for people and area the digest of each archive's event
+//! EncryptedTally. `closing.json` is the canonical JSON (RFC 8785)
+//! `{"signatures":[{"challenge","owner","response"}],"statement":C}`, signatures by ascending
+//! owner.
 //!
-//! Why: decrypting a second tally that differs in one ballot or one weight would reveal that ballot by subtraction. No trustee
-//! decrypts before enough have signed the same statement C. More than half of each joint key must sign, so a second C needs a
-//! member who signs twice.
+//! Why: decrypting a second tally that differs in one ballot or one weight would reveal that ballot
+//! by subtraction. No trustee decrypts before enough have signed the same statement C. More than
+//! half of each joint key must sign, so a second C needs a member who signs twice.
 
 use std::fmt;
 use std::str::FromStr;
@@ -53,7 +56,9 @@ impl FromStr for Statement {
 
     fn from_str(text: &str) -> Result<Self, ClosingFault> {
         let parts: Vec<&str> = text.split('|').collect();
-        let [TAG, phi, size, root, people, area] = parts[..] else { return Err(ClosingFault::Statement) };
+        let [TAG, phi, size, root, people, area] = parts[..] else {
+            return Err(ClosingFault::Statement);
+        };
         let digest = |text: &str| text.parse::<Digest>().map_err(|_| ClosingFault::Statement);
         let Count(size) = size.parse().map_err(|_| ClosingFault::Statement)?;
         let phi = phi.to_owned();
@@ -62,7 +67,8 @@ impl FromStr for Statement {
 }
 
 impl Statement {
-    /// The statement for a log that ends with `sheet` and for the events EncryptedTally of the two archives, people first.
+    /// The statement for a log that ends with `sheet` and for the events EncryptedTally of the two
+    /// archives, people first.
     pub fn new(phi: &str, sheet: &LoggedSheet, [people, area]: [Digest; 2]) -> Self {
         Self { phi: phi.to_owned(), size: sheet.size, root: sheet.root, people, area }
     }
@@ -72,13 +78,15 @@ impl Statement {
         Digest::of(self.to_string().as_bytes())
     }
 
-    /// The text that a trustee with the public key X signs: `yepiao/close-sig/v1|hex H(C)|X|`, followed by the commitment.
+    /// The text that a trustee with the public key X signs: `yepiao/close-sig/v1|hex H(C)|X|`,
+    /// followed by the commitment.
     fn signed_text(&self, key: &Encoding) -> String {
         format!("yepiao/close-sig/v1|{}|{key}|", self.digest())
     }
 
-    /// Signs as trustee `owner` with the secret x (Single key, or a member's share of a joint key). The nonce w must be fresh
-    /// and uniform. The caller must have locked the key to this statement before.
+    /// Signs as trustee `owner` with the secret x (Single key, or a member's share of a joint key).
+    /// The nonce w must be fresh and uniform. The caller must have locked the key to this statement
+    /// before.
     pub fn sign(&self, owner: u32, x: &Scalar, w: &Zeroizing<Scalar>) -> ClosingSignature {
         let key = Point::generator_times(x).encode();
         let Proof { challenge, response } = signature::sign(x, &self.signed_text(&key), w);
@@ -86,13 +94,21 @@ impl Statement {
     }
 
     /// Checks that `signature` was made by the trustee whose number it has.
-    pub fn verify(&self, trustees: &Trustees, signature: &ClosingSignature) -> Result<(), ClosingFault> {
+    pub fn verify(
+        &self,
+        trustees: &Trustees,
+        signature: &ClosingSignature,
+    ) -> Result<(), ClosingFault> {
         let owner = usize::try_from(signature.owner).unwrap_or(usize::MAX);
         let trustee = trustees.owner(owner).ok_or(ClosingFault::NoSuchTrustee { owner })?;
         let key = trustee.key.ok_or(ClosingFault::NoSuchTrustee { owner })?;
         let proof = Proof { challenge: signature.challenge, response: signature.response };
         let text = self.signed_text(&key.encode());
-        if signature::verify(&key, &text, &proof) { Ok(()) } else { Err(ClosingFault::Signature { owner }) }
+        if signature::verify(&key, &text, &proof) {
+            Ok(())
+        } else {
+            Err(ClosingFault::Signature { owner })
+        }
     }
 }
 
@@ -161,8 +177,8 @@ pub enum ClosingFault {
         /// The threshold.
         needed: usize,
     },
-    /// Half of a joint key's members or fewer can decrypt, so that two statements could be signed without anybody signing
-    /// twice.
+    /// Half of a joint key's members or fewer can decrypt, so that two statements could be signed
+    /// without anybody signing twice.
     #[error("joint key {item}: the threshold must be more than half of its members")]
     Threshold {
         /// The item's position in the list of trustees, from 1.
@@ -187,21 +203,25 @@ impl Closing {
         to_jcs(self)
     }
 
-    /// Checks that these trustees may decrypt the tallies in `expected`, which the verifier computed: all signatures are valid,
-    /// every Single trustee signed, and of each joint key `threshold` members, which are more than half. Returns every fault.
+    /// Checks that these trustees may decrypt the tallies in `expected`, which the verifier
+    /// computed: all signatures are valid, every Single trustee signed, and of each joint key
+    /// `threshold` members, which are more than half. Returns every fault.
     pub fn faults(&self, trustees: &Trustees, expected: &Statement) -> Vec<ClosingFault> {
         match self.statement.parse::<Statement>() {
             Err(fault) => return vec![fault],
             Ok(statement) if statement != *expected => return vec![ClosingFault::OtherStatement],
             Ok(_) => {}
         }
-        // First, because it bounds the work: without repeated trustees there are no more signatures to verify than trustees.
+        // First, because it bounds the work: without repeated trustees there are no more signatures
+        // to verify than trustees.
         if !self.signatures.is_sorted_by(|a, b| a.owner < b.owner) {
             return vec![ClosingFault::Order];
         }
         let verify = |signature| expected.verify(trustees, signature).err();
         let mut faults: Vec<ClosingFault> = self.signatures.iter().filter_map(verify).collect();
-        let signed = |owner: usize| self.signatures.iter().any(|signature| usize::try_from(signature.owner) == Ok(owner));
+        let signed = |owner: usize| {
+            self.signatures.iter().any(|signature| usize::try_from(signature.owner) == Ok(owner))
+        };
         for (item, group) in (1..).zip(trustees.groups()) {
             match *group {
                 Group::Single(owner) if signed(owner) => {}

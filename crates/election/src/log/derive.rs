@@ -1,7 +1,9 @@
-//! Makes both archives from opening, log and ballots. Everybody who does it gets the same bytes (protocol.md Part I, 5).
+//! Makes both archives from opening, log and ballots. Everybody who does it gets the same bytes
+//! (protocol.md Part I, 5).
 //!
-//! Why the archives are made after the close and not while people vote: a ballot can be voided until then, and an archive has
-//! no way to remove one. Only ballots that count are written, in the order of the log.
+//! Why the archives are made after the close and not while people vote: a ballot can be voided
+//! until then, and an archive has no way to remove one. Only ballots that count are written, in the
+//! order of the log.
 
 use std::io::Write;
 
@@ -60,12 +62,14 @@ pub enum DeriveFault {
     Pair(#[from] PairFault),
 }
 
-/// Writes both archives up to the encrypted tallies and returns the pair, ready for the trustees' shares. For a poll that was
-/// cancelled before its close it writes the ballots only: a tally that will never be decrypted is not computed.
+/// Writes both archives up to the encrypted tallies and returns the pair, ready for the trustees'
+/// shares. For a poll that was cancelled before its close it writes the ballots only: a tally that
+/// will never be decrypted is not computed.
 ///
-/// `opening` is the digest of `opening.json`, which [`super::opening::Opening::faults`] checks. `fetch` returns the bytes of
-/// the ballot with a given SHA-256; it is called for the ballots that count, in the order of the log. Each ballot is checked
-/// again compactly. Stops at the first fault; discard the output then.
+/// `opening` is the digest of `opening.json`, which [`super::opening::Opening::faults`] checks.
+/// `fetch` returns the bytes of the ballot with a given SHA-256; it is called for the ballots that
+/// count, in the order of the log. Each ballot is checked again compactly. Stops at the first
+/// fault; discard the output then.
 pub fn derive<W: Write>(
     files: &PairFiles<'_>,
     opening: Digest,
@@ -91,7 +95,8 @@ pub fn derive<W: Write>(
 
     let counting: Vec<&LoggedBallot> = history.counting().collect();
     for chunk in counting.chunks(CHUNK) {
-        let fetched = chunk.iter().map(|ballot| Ok((*ballot, fetch(ballot.sha256).ok_or(missing(ballot))?)));
+        let fetched =
+            chunk.iter().map(|ballot| Ok((*ballot, fetch(ballot.sha256).ok_or(missing(ballot))?)));
         let fetched = fetched.collect::<Result<Vec<_>, DeriveFault>>()?;
         let election = pair.election();
         let checked = fetched.par_iter().map(|(ballot, bytes)| recheck(election, ballot, bytes));
@@ -111,11 +116,19 @@ fn missing(ballot: &LoggedBallot) -> DeriveFault {
     DeriveFault::Missing { index: ballot.index }
 }
 
-fn recheck(election: &Election, ballot: &LoggedBallot, bytes: &[u8]) -> Result<CheckedBallot, DeriveFault> {
+fn recheck(
+    election: &Election,
+    ballot: &LoggedBallot,
+    bytes: &[u8],
+) -> Result<CheckedBallot, DeriveFault> {
     let index = ballot.index;
     if Digest::of(bytes) != ballot.sha256 {
         return Err(DeriveFault::OtherBallot { index });
     }
     let checked = check(election, bytes).map_err(|fault| DeriveFault::Ballot { index, fault })?;
-    if checked.credential == ballot.credential { Ok(checked) } else { Err(DeriveFault::OtherBallot { index }) }
+    if checked.credential == ballot.credential {
+        Ok(checked)
+    } else {
+        Err(DeriveFault::OtherBallot { index })
+    }
 }

@@ -1,4 +1,5 @@
-//! The contents of a log after replay: which ballots count and why others do not, who voted on paper, when the voting ended.
+//! The contents of a log after replay: which ballots count and why others do not, who voted on
+//! paper, when the voting ended.
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
@@ -73,7 +74,8 @@ pub struct Cancellation {
     pub reason: String,
 }
 
-/// The sheet of the paper ballots, and the tree that ends with it. The closing statement names both.
+/// The sheet of the paper ballots, and the tree that ends with it. The closing statement names
+/// both.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LoggedSheet {
     /// SHA-256 of `paper.json`.
@@ -130,11 +132,15 @@ impl History {
 
     /// The ballot of a leaf.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
-        self.ballots.binary_search_by_key(&index, |ballot| ballot.index).ok().and_then(|at| self.ballots.get(at))
+        self.ballots
+            .binary_search_by_key(&index, |ballot| ballot.index)
+            .ok()
+            .and_then(|at| self.ballots.get(at))
     }
 
-    /// The time that both archives carry, in whole seconds: that of `close`, or where the poll was cancelled before it, that of the
-    /// cancellation. `None` while people vote, or beyond the year 2242.
+    /// The time that both archives carry, in whole seconds: that of `close`, or where the poll was
+    /// cancelled before it, that of the cancellation. `None` while people vote, or beyond the
+    /// year 2242.
     pub fn timestamp(&self) -> Option<Timestamp> {
         let cancelled = self.cancelled.as_ref().map(|cancelled| cancelled.time);
         Timestamp::new(self.closed.or(cancelled)? / 1000)

@@ -1,8 +1,8 @@
 //! The leaves of a log: every kind of entry and its JSON (protocol.md Part I, 5).
 //!
-//! A leaf is canonical JSON (RFC 8785): `index`, `nonce`, `time`, `type` and the fields of its type, and no others. Its hash in
-//! the tree is [`super::tree::leaf_hash`] of these bytes. Until the close only hashes are public. The nonce prevents finding a
-//! leaf by hashing guesses.
+//! A leaf is canonical JSON (RFC 8785): `index`, `nonce`, `time`, `type` and the fields of its
+//! type, and no others. Its hash in the tree is [`super::tree::leaf_hash`] of these bytes. Until
+//! the close only hashes are public. The nonce prevents finding a leaf by hashing guesses.
 
 use std::fmt;
 
@@ -159,7 +159,8 @@ impl<'de> Deserialize<'de> for Nonce {
         let text = std::borrow::Cow::<'de, str>::deserialize(deserializer)?;
         let mut bytes = [0; 16];
         // Upper case is refused with everything else that is not canonical.
-        hex::decode_to_slice(text.as_bytes(), &mut bytes).map_err(|_| de::Error::custom("not 32 hexadecimal digits"))?;
+        hex::decode_to_slice(text.as_bytes(), &mut bytes)
+            .map_err(|_| de::Error::custom("not 32 hexadecimal digits"))?;
         Ok(Self(bytes))
     }
 }

@@ -1,9 +1,10 @@
-//! What a log lost (protocol.md Part I, 6): the service was restored from a backup that lacks the newest entries, and nobody has
-//! them any more.
+//! What a log lost (protocol.md Part I, 6): the service was restored from a backup that lacks the
+//! newest entries, and nobody has them any more.
 //!
-//! The service had signed a longer tree. So that its signature is no contradiction that somebody has to discover, the log says so
-//! itself: with a `notice` whose digest is that of the signed tree and of the number of entries kept of it. The file `losses.json` of
-//! the record says in plain figures what the digest stands for.
+//! The service had signed a longer tree. So that its signature is no contradiction that somebody
+//! has to discover, the log says so itself: with a `notice` whose digest is that of the signed tree
+//! and of the number of entries kept of it. The file `losses.json` of the record says in plain
+//! figures what the digest stands for.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -49,14 +50,15 @@ impl Loss {
         (self.kept..self.size).contains(&receipt.leaf.index)
     }
 
-    /// Whether this explains that the log is another one than when a checkpoint was signed. Of a smaller one than that of the notice
-    /// only the size can be compared.
+    /// Whether this explains that the log is another one than when a checkpoint was signed. Of a
+    /// smaller one than that of the notice only the size can be compared.
     pub fn explains_checkpoint(&self, checkpoint: &Checkpoint) -> bool {
         let within = self.kept < checkpoint.size && checkpoint.size < self.size;
         within || (checkpoint.size, checkpoint.root) == (self.size, self.root)
     }
 
-    /// Whether the figures are possible: something is lost, and what was kept stands before the notice.
+    /// Whether the figures are possible: something is lost, and what was kept stands before the
+    /// notice.
     pub const fn is_possible(&self) -> bool {
         self.kept < self.size && self.kept <= self.index
     }
@@ -83,16 +85,26 @@ mod tests {
         let text = format!(r#"[{{"index":12,"kept":10,"root":"{}","size":15}}]"#, loss.root);
         assert_eq!(Loss::to_bytes(&[loss]).unwrap(), text.as_bytes());
         assert_eq!(Loss::parse_all(text.as_bytes()).unwrap(), [loss]);
-        assert_eq!(loss.digest(), Digest::of(format!("yepiao/loss/v1|10|15|{}", loss.root).as_bytes()));
+        assert_eq!(
+            loss.digest(),
+            Digest::of(format!("yepiao/loss/v1|10|15|{}", loss.root).as_bytes())
+        );
         assert!(loss.is_possible());
         // The same for both languages.
-        let vector: serde_json::Value = serde_json::from_str(include_str!("../../../../tests/vectors/losses-v1.json")).unwrap();
+        let vector: serde_json::Value =
+            serde_json::from_str(include_str!("../../../../tests/vectors/losses-v1.json")).unwrap();
         let bytes = |name: &str| vector[name].as_str().unwrap().as_bytes().to_vec();
         let [same] = Loss::parse_all(&bytes("file")).unwrap()[..] else { panic!() };
         let notice = Leaf::parse(&bytes("notice")).unwrap();
-        assert_eq!((notice.index, notice.entry), (same.index, Entry::Notice { sha256: same.digest() }));
-        assert!(!Loss { size: 10, ..loss }.is_possible() && !Loss { kept: 13, ..loss }.is_possible());
-        let explains = |size, root| loss.explains_checkpoint(&Checkpoint { origin: "o".into(), size, root });
+        assert_eq!(
+            (notice.index, notice.entry),
+            (same.index, Entry::Notice { sha256: same.digest() })
+        );
+        assert!(
+            !Loss { size: 10, ..loss }.is_possible() && !Loss { kept: 13, ..loss }.is_possible()
+        );
+        let explains =
+            |size, root| loss.explains_checkpoint(&Checkpoint { origin: "o".into(), size, root });
         let other = Digest::of(b"another");
         assert!(explains(15, loss.root) && explains(11, other));
         assert!(!explains(15, other) && !explains(10, other) && !explains(16, loss.root));

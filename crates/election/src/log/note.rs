@@ -6,9 +6,10 @@
 //! — name base64(key id ‖ signature)
 //! ```
 //!
-//! Two kinds of keys: plain Ed25519 over the text (type 0x01), and the timestamped cosignature/v1 of C2SP tlog-cosignature (type
-//! 0x04) over `cosignature/v1`, `time <seconds>` and the text. A key's id is the beginning of
-//! `SHA-256(name ‖ 0x0A ‖ type ‖ public key)`; its text is `<name>+<id, 8 hexadecimal digits>+<base64(type ‖ public key)>`.
+//! Two kinds of keys: plain Ed25519 over the text (type 0x01), and the timestamped cosignature/v1
+//! of C2SP tlog-cosignature (type 0x04) over `cosignature/v1`, `time <seconds>` and the text. A
+//! key's id is the beginning of `SHA-256(name ‖ 0x0A ‖ type ‖ public key)`; its text is
+//! `<name>+<id, 8 hexadecimal digits>+<base64(type ‖ public key)>`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -75,7 +76,8 @@ impl NoteKey {
         if !is_name(name) {
             return Err(NoteKeyFault::Name);
         }
-        let Digest([a, b, c, d, ..]) = Digest::of_parts(&[name.as_bytes(), b"\n", &[kind.byte()], key.as_bytes()]);
+        let Digest([a, b, c, d, ..]) =
+            Digest::of_parts(&[name.as_bytes(), b"\n", &[kind.byte()], key.as_bytes()]);
         Ok(Self { name: name.to_owned(), kind, key, id: [a, b, c, d] })
     }
 
@@ -94,7 +96,8 @@ impl NoteKey {
         self.name == line.name && self.id == line.id
     }
 
-    /// Verifies a signature of `text`. `None`: false. Otherwise the time that it states, if it is a cosignature.
+    /// Verifies a signature of `text`. `None`: false. Otherwise the time that it states, if it is a
+    /// cosignature.
     fn verify(&self, text: &str, bytes: &[u8]) -> Option<Option<u64>> {
         match self.kind {
             KeyKind::Note => self.key.verify(text.as_bytes(), bytes).then_some(None),
@@ -102,14 +105,16 @@ impl NoteKey {
                 let (time, signature) = bytes.split_first_chunk()?;
                 let time = u64::from_be_bytes(*time);
                 // "MUST NOT exceed 2^63 - 1".
-                let holds = i64::try_from(time).is_ok() && self.key.verify(cosigned(time, text).as_bytes(), signature);
+                let holds = i64::try_from(time).is_ok()
+                    && self.key.verify(cosigned(time, text).as_bytes(), signature);
                 holds.then_some(Some(time))
             }
         }
     }
 }
 
-/// The specification's words: not empty, no Unicode spaces, no plus; control characters have no place in a note anyway.
+/// The specification's words: not empty, no Unicode spaces, no plus; control characters have no
+/// place in a note anyway.
 fn is_name(name: &str) -> bool {
     !name.is_empty() && !name.chars().any(|c| c.is_whitespace() || c == '+' || u32::from(c) < 0x20)
 }
@@ -172,7 +177,10 @@ impl NoteSigner {
         let NoteKey { name, kind, id, .. } = &self.public;
         let bytes = match kind {
             KeyKind::Note => self.secret.sign(text.as_bytes()).to_vec(),
-            KeyKind::Cosignature => [&time.to_be_bytes()[..], &self.secret.sign(cosigned(time, text).as_bytes())].concat(),
+            KeyKind::Cosignature => {
+                [&time.to_be_bytes()[..], &self.secret.sign(cosigned(time, text).as_bytes())]
+                    .concat()
+            }
         };
         SignatureLine { name: name.clone(), id: *id, bytes }
     }
@@ -191,7 +199,11 @@ impl SignatureLine {
         let (name, signature) = line.strip_prefix("— ")?.split_once(' ')?;
         let signature = STANDARD.decode(signature).ok()?;
         let (id, bytes) = signature.split_first_chunk()?;
-        (is_name(name) && !bytes.is_empty()).then(|| Self { name: name.to_owned(), id: *id, bytes: bytes.to_vec() })
+        (is_name(name) && !bytes.is_empty()).then(|| Self {
+            name: name.to_owned(),
+            id: *id,
+            bytes: bytes.to_vec(),
+        })
     }
 }
 
@@ -258,7 +270,8 @@ pub struct NoteSignature<'a> {
 }
 
 impl Note {
-    /// A note that nobody has signed yet. `text` ends in a line feed and has no other control characters.
+    /// A note that nobody has signed yet. `text` ends in a line feed and has no other control
+    /// characters.
     pub fn new(text: String) -> Result<Self, NoteFault> {
         match () {
             () if text.len() > MAX_NOTE => Err(NoteFault::TooLong),
@@ -273,11 +286,17 @@ impl Note {
         if bytes.len() > MAX_NOTE {
             return Err(NoteFault::TooLong);
         }
-        let whole = std::str::from_utf8(bytes).ok().filter(|text| is_plain(text)).ok_or(NoteFault::NotText)?;
+        let whole = std::str::from_utf8(bytes)
+            .ok()
+            .filter(|text| is_plain(text))
+            .ok_or(NoteFault::NotText)?;
         // The last empty line ends the text; the text may have others.
         let at = whole.rfind("\n\n").ok_or(NoteFault::Form)?;
         let (text, rest) = whole.split_at_checked(at.saturating_add(1)).ok_or(NoteFault::Form)?;
-        let lines = rest.strip_prefix('\n').and_then(|lines| lines.strip_suffix('\n')).ok_or(NoteFault::Form)?;
+        let lines = rest
+            .strip_prefix('\n')
+            .and_then(|lines| lines.strip_suffix('\n'))
+            .ok_or(NoteFault::Form)?;
         let mut signatures = Vec::new();
         for (number, line) in (1..).zip(lines.split('\n')) {
             if number > MAX_SIGNATURES {
@@ -288,19 +307,27 @@ impl Note {
         Ok(Self { text: text.to_owned(), signatures })
     }
 
-    /// Parses a receipt or a checkpoint without what editors, mail programs and chats do to it: other line ends, blanks and invisible
-    /// marks around a line, more or fewer empty lines. The signature is of the text as it was sent, so nothing can be smuggled in so.
+    /// Parses a receipt or a checkpoint without what editors, mail programs and chats do to it:
+    /// other line ends, blanks and invisible marks around a line, more or fewer empty lines. The
+    /// signature is of the text as it was sent, so nothing can be smuggled in so.
     #[doc(hidden)]
     pub fn parse_copy(copy: &str) -> Result<Self, NoteFault> {
         let is_padding = |sign: char| sign.is_whitespace() || is_hidden(sign);
-        let lines = copy.split(['\n', '\r']).map(|line| line.trim_matches(is_padding)).filter(|line| !line.is_empty());
+        let lines = copy
+            .split(['\n', '\r'])
+            .map(|line| line.trim_matches(is_padding))
+            .filter(|line| !line.is_empty());
         let mut text = String::new();
         let mut is_signed = false;
         for line in lines {
             // Old tables of GBK give U+2015 for the dash.
             match line.strip_prefix(['—', '―']) {
                 Some(signature) => {
-                    text.push_str(if std::mem::replace(&mut is_signed, true) { "—" } else { "\n—" });
+                    text.push_str(if std::mem::replace(&mut is_signed, true) {
+                        "—"
+                    } else {
+                        "\n—"
+                    });
                     text.push_str(&signature.replace('\u{a0}', " "));
                 }
                 None => text.push_str(line),
@@ -320,14 +347,16 @@ impl Note {
         self.signatures.push(signer.sign(&self.text, time));
     }
 
-    /// Verifies the signatures by known keys and returns each of these keys once, in the order of the lines. Signatures by
-    /// unknown keys are ignored, also under a known name or id (but not both). One false signature that names a known key makes
-    /// the whole note invalid.
+    /// Verifies the signatures by known keys and returns each of these keys once, in the order of
+    /// the lines. Signatures by unknown keys are ignored, also under a known name or id (but not
+    /// both). One false signature that names a known key makes the whole note invalid.
     pub fn verify<'a>(&self, known: &'a [NoteKey]) -> Result<Vec<NoteSignature<'a>>, NoteFault> {
         let mut found: Vec<NoteSignature<'a>> = Vec::new();
         for line in &self.signatures {
             let Some(key) = known.iter().find(|key| key.is_named_by(line)) else { continue };
-            let time = key.verify(&self.text, &line.bytes).ok_or_else(|| NoteFault::False { name: key.name.clone() })?;
+            let time = key
+                .verify(&self.text, &line.bytes)
+                .ok_or_else(|| NoteFault::False { name: key.name.clone() })?;
             if !found.iter().any(|signed| signed.key == key) {
                 found.push(NoteSignature { key, time });
             }

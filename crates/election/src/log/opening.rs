@@ -1,10 +1,13 @@
-//! The opening statement: everything that is fixed before the voting begins (protocol.md Part I, 4).
+//! The opening statement: everything that is fixed before the voting begins (protocol.md Part I,
+//! 4).
 //!
-//! `opening.json` is canonical JSON (RFC 8785). The election names its digest as `credential_authority`, so φ, every ballot and
-//! every decryption commit to it. Why: φ alone covers questions and key, but not who may vote or with what weight. Anyone who
-//! could change a weight after a vote could compute that vote from the difference of two totals.
+//! `opening.json` is canonical JSON (RFC 8785). The election names its digest as
+//! `credential_authority`, so φ, every ballot and every decryption commit to it. Why: φ alone
+//! covers questions and key, but not who may vote or with what weight. Anyone who could change a
+//! weight after a vote could compute that vote from the difference of two totals.
 //!
-//! The service's keys are certified here and nowhere else; the address that served them proves nothing.
+//! The service's keys are certified here and nowhere else; the address that served them proves
+//! nothing.
 
 use std::collections::HashSet;
 
@@ -40,7 +43,8 @@ pub struct Opening {
     pub package: Digest,
     /// Digest of the masked roll: rooms, areas and masked names.
     pub masked_roll: Digest,
-    /// `SHA-256(32-byte salt ‖ canonical full roll)`. The salt stays with the roll, so that names cannot be guessed.
+    /// `SHA-256(32-byte salt ‖ canonical full roll)`. The salt stays with the roll, so that names
+    /// cannot be guessed.
     pub roll: Digest,
     /// The service's keys.
     pub keys: Keys,
@@ -96,8 +100,9 @@ pub struct Cosigner {
     pub key: VerifyingKey,
 }
 
-/// The parts of a record that the opening is checked against. Election, trustees and lists were parsed without faults before;
-/// that check covers that their points are of prime order and not the identity, and that credentials are distinct.
+/// The parts of a record that the opening is checked against. Election, trustees and lists were
+/// parsed without faults before; that check covers that their points are of prime order and not the
+/// identity, and that credentials are distinct.
 pub struct Materials<'a> {
     /// The election.
     pub election: &'a Election,
@@ -230,23 +235,36 @@ impl Opening {
 
     /// The keys that cosign checkpoints.
     pub fn cosigner_keys(&self) -> Result<Vec<NoteKey>, NoteKeyFault> {
-        self.cosigners.iter().map(|cosigner| NoteKey::new(&cosigner.name, KeyKind::Cosignature, cosigner.key)).collect()
+        self.cosigners
+            .iter()
+            .map(|cosigner| NoteKey::new(&cosigner.name, KeyKind::Cosignature, cosigner.key))
+            .collect()
     }
 
-    /// Checks that the rule set allows the extension that the opening provides for; `election`: whether a committee is elected.
-    /// A day is 24 hours, because the rule set's zone has a fixed offset.
+    /// Checks that the rule set allows the extension that the opening provides for; `election`:
+    /// whether a committee is elected. A day is 24 hours, because the rule set's zone has a fixed
+    /// offset.
     pub fn check_extension(&self, rule: Extension, election: bool) -> Result<(), OpeningFault> {
         let Some(until) = self.closing.extend_until else { return Ok(()) };
-        let longest =
-            rule.days(election).map(|days| self.closing.at.saturating_add(u64::from(days).saturating_mul(DAY_MS.unsigned_abs())));
-        if longest.is_some_and(|longest| until <= longest) { Ok(()) } else { Err(OpeningFault::Extension) }
+        let longest = rule.days(election).map(|days| {
+            self.closing.at.saturating_add(u64::from(days).saturating_mul(DAY_MS.unsigned_abs()))
+        });
+        if longest.is_some_and(|longest| until <= longest) {
+            Ok(())
+        } else {
+            Err(OpeningFault::Extension)
+        }
     }
 
     /// Returns every contradiction within the opening, and between it and the record.
     pub fn faults(&self, materials: &Materials<'_>) -> Vec<OpeningFault> {
         let mut faults = self.own_faults();
         let parameters = materials.election.parameters();
-        if self.authority().ok().is_none_or(|authority| parameters.credential_authority.as_ref() != Some(&authority)) {
+        if self
+            .authority()
+            .ok()
+            .is_none_or(|authority| parameters.credential_authority.as_ref() != Some(&authority))
+        {
             faults.push(OpeningFault::NotBound);
         }
         if self.uuid != parameters.uuid {
@@ -260,7 +278,9 @@ impl Opening {
             (Named::Package, self.package, materials.package),
             (Named::MaskedRoll, self.masked_roll, materials.masked_roll),
         ];
-        let differs = |(named, opened, found): (Named, Digest, Digest)| (opened != found).then_some(OpeningFault::Digest(named));
+        let differs = |(named, opened, found): (Named, Digest, Digest)| {
+            (opened != found).then_some(OpeningFault::Digest(named))
+        };
         faults.extend(digests.into_iter().filter_map(differs));
         faults.extend(list_faults(materials));
         faults
@@ -269,8 +289,14 @@ impl Opening {
     /// Contradictions within the opening.
     fn own_faults(&self) -> Vec<OpeningFault> {
         let mut faults = Vec::new();
-        let host = self.origin.split_once('/').filter(|(_, uuid)| *uuid == self.uuid).map(|(host, _)| host);
-        let in_host = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b':');
+        let host = self
+            .origin
+            .split_once('/')
+            .filter(|(_, uuid)| *uuid == self.uuid)
+            .map(|(host, _)| host);
+        let in_host = |byte: u8| {
+            byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b':')
+        };
         if !host.is_some_and(|host| !host.is_empty() && host.bytes().all(in_host)) {
             faults.push(OpeningFault::Origin);
         }
@@ -326,7 +352,9 @@ fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
         areas.sort_unstable();
         areas
     };
-    if sorted(area.entries().iter().map(|entry| entry.weight).collect()) != sorted(materials.areas.to_vec()) {
+    if sorted(area.entries().iter().map(|entry| entry.weight).collect())
+        != sorted(materials.areas.to_vec())
+    {
         faults.push(OpeningFault::Areas);
     }
     faults

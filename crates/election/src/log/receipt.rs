@@ -11,10 +11,11 @@
 //! <the leaf's JSON>
 //! ```
 //!
-//! as a [`Note`] signed with the receipt key of the opening, whose name is the origin. The service promises that every
-//! checkpoint of more than `index` entries has this leaf at this index. A receipt shows that a ballot was accepted, never its
-//! choices. Index, hash, tracker and time repeat the leaf for people and for programs that do not read JSON; a receipt in which
-//! they differ from the leaf is refused.
+//! as a [`Note`] signed with the receipt key of the opening, whose name is the origin. The service
+//! promises that every checkpoint of more than `index` entries has this leaf at this index. A
+//! receipt shows that a ballot was accepted, never its choices. Index, hash, tracker and time
+//! repeat the leaf for people and for programs that do not read JSON; a receipt in which they
+//! differ from the leaf is refused.
 
 use yepiao_crypto::hash::Digest;
 
@@ -83,13 +84,18 @@ pub enum ReceiptFault {
 impl Receipt {
     /// The eight lines.
     fn text(&self) -> Result<String, ReceiptFault> {
-        let Entry::Ballot { sha256, .. } = &self.leaf.entry else { return Err(ReceiptFault::NotABallot) };
+        let Entry::Ballot { sha256, .. } = &self.leaf.entry else {
+            return Err(ReceiptFault::NotABallot);
+        };
         let Self { origin, phi, leaf } = self;
         let bytes = leaf.to_bytes()?;
         let json = std::str::from_utf8(&bytes).map_err(|_| ReceiptFault::Form)?;
         let hash = leaf_hash(&bytes);
         let tracker = sha256.to_base64();
-        Ok(format!("{FIRST_LINE}\n{origin}\n{phi}\n{}\n{hash}\n{tracker}\n{}\n{json}\n", leaf.index, leaf.time))
+        Ok(format!(
+            "{FIRST_LINE}\n{origin}\n{phi}\n{}\n{hash}\n{tracker}\n{}\n{json}\n",
+            leaf.index, leaf.time
+        ))
     }
 
     /// The receipt signed by the service.
@@ -99,24 +105,31 @@ impl Receipt {
         Ok(note)
     }
 
-    /// Reads a receipt and checks that `key` signed it, for the log that the key is named after and the election φ.
+    /// Reads a receipt and checks that `key` signed it, for the log that the key is named after and
+    /// the election φ.
     pub fn open(note: &Note, key: &NoteKey, phi: &str) -> Result<Self, ReceiptFault> {
         note.verify_by(key)?;
         let lines: Vec<&str> = note.text().split('\n').collect();
-        let [FIRST_LINE, origin, own_phi, _, _, _, _, json, ""] = lines[..] else { return Err(ReceiptFault::Form) };
+        let [FIRST_LINE, origin, own_phi, _, _, _, _, json, ""] = lines[..] else {
+            return Err(ReceiptFault::Form);
+        };
         if origin != key.name() || own_phi != phi {
             return Err(ReceiptFault::OtherElection);
         }
         let leaf = Leaf::parse(json.as_bytes())?;
         let receipt = Self { origin: origin.to_owned(), phi: phi.to_owned(), leaf };
         let expected = receipt.text()?;
-        match (1..).zip(lines.iter().zip(expected.split('\n'))).find(|(_, (found, expected))| *found != expected) {
+        match (1..)
+            .zip(lines.iter().zip(expected.split('\n')))
+            .find(|(_, (found, expected))| *found != expected)
+        {
             Some((line, _)) => Err(ReceiptFault::Differs { line }),
             None => Ok(receipt),
         }
     }
 
-    /// Checks that the log with the head `checkpoint` contains the leaf; `proof` is the service's proof of inclusion.
+    /// Checks that the log with the head `checkpoint` contains the leaf; `proof` is the service's
+    /// proof of inclusion.
     pub fn verify_in(&self, checkpoint: &Checkpoint, proof: &[Digest]) -> Result<(), ReceiptFault> {
         let Checkpoint { origin, size, root } = checkpoint;
         let index = self.leaf.index;

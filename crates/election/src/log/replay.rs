@@ -1,15 +1,17 @@
-//! Replays a log: decides which ballots count, who voted on paper and when the voting ended (protocol.md Part I, 5).
+//! Replays a log: decides which ballots count, who voted on paper and when the voting ended
+//! (protocol.md Part I, 5).
 //!
-//! The same rules apply while people vote ([`Replay::append`] refuses a leaf) and when a record is audited ([`Replay::read`]
-//! notes the fault and continues, so that every culprit is named; a faulty leaf keeps its place in the tree and has no other
-//! effect).
+//! The same rules apply while people vote ([`Replay::append`] refuses a leaf) and when a record is
+//! audited ([`Replay::read`] notes the fault and continues, so that every culprit is named; a
+//! faulty leaf keeps its place in the tree and has no other effect).
 //!
-//! Order: exactly one `open`, the first. `ballot`, `paper`, `void` and `extend` only before `close`; one `close`; after it one
-//! `sheet`; `state`, `notice` and `objection` anywhere. Times: no ballot at or after the end, no `close` before it. Paper may be
-//! logged after the end and before `close`, because envelopes handed in are registered then.
+//! Order: exactly one `open`, the first. `ballot`, `paper`, `void` and `extend` only before
+//! `close`; one `close`; after it one `sheet`; `state`, `notice` and `objection` anywhere. Times:
+//! no ballot at or after the end, no `close` before it. Paper may be logged after the end and
+//! before `close`, because envelopes handed in are registered then.
 //!
-//! A poll that is cancelled while people vote ends there: no further entry of the voting, no `close` and no sheet. Envelopes
-//! stay sealed.
+//! A poll that is cancelled while people vote ends there: no further entry of the voting, no
+//! `close` and no sheet. Envelopes stay sealed.
 
 use std::collections::{BTreeSet, HashMap};
 use std::convert::Infallible;
@@ -20,7 +22,9 @@ pub use LogProblem as Problem;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
-pub use super::history::{Cancellation, Fate, History, LoggedBallot, LoggedPaper, LoggedSheet, LoggedVoid};
+pub use super::history::{
+    Cancellation, Fate, History, LoggedBallot, LoggedPaper, LoggedSheet, LoggedVoid,
+};
 use super::leaf::{Entry, Leaf, State};
 use super::rules::Rules;
 use super::stage::{Lookup, Stage, Standing};
@@ -59,8 +63,8 @@ pub enum LogProblem {
     /// Anything of the voting after the poll was cancelled.
     #[error("the poll was cancelled before")]
     AfterCancel,
-    /// The reason for voiding a ballot or cancelling the poll, or the name of who decided it, is missing, too long or not
-    /// printable.
+    /// The reason for voiding a ballot or cancelling the poll, or the name of who decided it, is
+    /// missing, too long or not printable.
     #[error("{field}: {fault}")]
     Words {
         /// `reason` or `authority`.
@@ -74,7 +78,8 @@ pub enum LogProblem {
     /// A second sheet.
     #[error("there is a sheet of the paper ballots already, entry {0}")]
     SheetAgain(u64),
-    /// A ballot where the rule set has electronic votes cast on the official platform only (`channel`).
+    /// A ballot where the rule set has electronic votes cast on the official platform only
+    /// (`channel`).
     #[error("by the rule set no electronic ballots are cast here, only on the official platform")]
     OfficialOnly,
     /// A ballot at or after the end.
@@ -107,10 +112,12 @@ pub enum LogProblem {
     /// The voting was closed before its end.
     #[error("the voting was closed before its end")]
     ClosedEarly,
-    /// Its time is earlier than that of the entry before: order and times would contradict each other.
+    /// Its time is earlier than that of the entry before: order and times would contradict each
+    /// other.
     #[error("its time is before that of the entry before it")]
     Earlier,
-    /// A state that cannot follow: they ascend after the close, and a poll is cancelled only before it was counted.
+    /// A state that cannot follow: they ascend after the close, and a poll is cancelled only before
+    /// it was counted.
     #[error("the poll cannot come to the state {0:?} here")]
     State(State),
 }
@@ -162,7 +169,9 @@ impl Replay {
     /// Reads the next leaf of an existing log. A fault is noted and reading goes on.
     pub fn read(&mut self, bytes: &[u8]) {
         let index = self.tree.size();
-        let leaf = Leaf::parse(bytes).map_err(LogProblem::from).and_then(|leaf| self.check(&leaf).map(|()| leaf));
+        let leaf = Leaf::parse(bytes)
+            .map_err(LogProblem::from)
+            .and_then(|leaf| self.check(&leaf).map(|()| leaf));
         self.push(leaf_hash(bytes));
         match leaf {
             Ok(leaf) => self.apply(leaf),
@@ -227,7 +236,13 @@ impl Replay {
             }
             Entry::Ballot { credential, sha256 } => {
                 let position = self.history.ballots.len();
-                self.history.ballots.push(LoggedBallot { index, time, credential, sha256, fate: Fate::Counts });
+                self.history.ballots.push(LoggedBallot {
+                    index,
+                    time,
+                    credential,
+                    sha256,
+                    fate: Fate::Counts,
+                });
                 self.by_index.insert(index, (position, None));
                 self.by_digest.insert(sha256, index);
                 self.voters.entry(credential).or_default().ballots.insert(position);
@@ -237,22 +252,34 @@ impl Replay {
                 self.voters.entry(credential).or_default().paper = Some(index);
             }
             Entry::Void { voided, reason, authority } => {
-                self.history.voids.push(LoggedVoid { index, time, ballot: voided, reason, authority });
+                self.history.voids.push(LoggedVoid {
+                    index,
+                    time,
+                    ballot: voided,
+                    reason,
+                    authority,
+                });
                 let Some((position, void)) = self.by_index.get_mut(&voided) else { return };
                 *void = Some(index);
-                let voter = self.history.ballots.get(*position).and_then(|ballot| self.voters.get_mut(&ballot.credential));
+                let voter = self
+                    .history
+                    .ballots
+                    .get(*position)
+                    .and_then(|ballot| self.voters.get_mut(&ballot.credential));
                 if let Some(voter) = voter {
                     voter.ballots.remove(position);
                 }
             }
             Entry::Close => self.history.closed = Some(time),
             Entry::Sheet { sha256 } => {
-                self.history.sheet = Some(LoggedSheet { sha256, size: self.tree.size(), root: self.tree.root() });
+                self.history.sheet =
+                    Some(LoggedSheet { sha256, size: self.tree.size(), root: self.tree.root() });
             }
             Entry::State { state, reason } => {
                 self.history.states.push((index, state));
                 if state == State::Cancelled {
-                    self.history.cancelled = Some(Cancellation { index, time, reason: reason.unwrap_or_default() });
+                    self.history.cancelled =
+                        Some(Cancellation { index, time, reason: reason.unwrap_or_default() });
                 }
             }
             Entry::Extend { until } => self.history.extended = Some(until),
@@ -265,8 +292,11 @@ impl Lookup for Replay {
     type Fault = Infallible;
 
     fn standing(&mut self, credential: &Encoding) -> Result<Standing, Infallible> {
-        let standing =
-            |voter: &Voter| Standing { ballots: voter.ballots.len(), last: self.last_ballot(voter), paper: voter.paper };
+        let standing = |voter: &Voter| Standing {
+            ballots: voter.ballots.len(),
+            last: self.last_ballot(voter),
+            paper: voter.paper,
+        };
         Ok(self.voters.get(credential).map(standing).unwrap_or_default())
     }
 

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules;
 
-/// Which vote counts if somebody votes electronically and on paper. "The electronic ballot" is not offered: paper that was
-/// opened cannot be taken back.
+/// Which vote counts if somebody votes electronically and on paper. "The electronic ballot" is not
+/// offered: paper that was opened cannot be taken back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ConflictRule {
     /// `first_valid`: paper that comes after a counting ballot stays sealed and is not logged.
@@ -14,7 +14,8 @@ pub enum ConflictRule {
     Paper,
 }
 
-/// How often a voter may vote electronically. The last ballot counts. Voided ballots are not included.
+/// How often a voter may vote electronically. The last ballot counts. Voided ballots are not
+/// included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum RevoteRule {
     /// `no`: once only.
@@ -25,7 +26,8 @@ pub enum RevoteRule {
     UntilClose,
 }
 
-/// When the voting ends, as the opening fixes it. Unix milliseconds UTC; the end itself is too late.
+/// When the voting ends, as the opening fixes it. Unix milliseconds UTC; the end itself is too
+/// late.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schedule {

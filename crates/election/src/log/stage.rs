@@ -1,7 +1,8 @@
 //! Decides whether a leaf may be the next one of a log.
 //!
-//! An audit replays a log in memory ([`super::replay`]), and the service appends to one in a database. Both use these rules.
-//! They need only a few facts of the log, which can be looked up ([`Lookup`]).
+//! An audit replays a log in memory ([`super::replay`]), and the service appends to one in a
+//! database. Both use these rules. They need only a few facts of the log, which can be looked up
+//! ([`Lookup`]).
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
@@ -70,7 +71,11 @@ impl Stage {
     }
 
     /// Whether `leaf` may be the next one.
-    pub fn check<L: Lookup>(&self, leaf: &Leaf, lookup: &mut L) -> Result<Result<(), LogProblem>, L::Fault> {
+    pub fn check<L: Lookup>(
+        &self,
+        leaf: &Leaf,
+        lookup: &mut L,
+    ) -> Result<Result<(), LogProblem>, L::Fault> {
         if let Err(problem) = self.check_order(leaf) {
             return Ok(Err(problem));
         }
@@ -86,7 +91,8 @@ impl Stage {
                 None => Err(LogProblem::NothingToVoid(*voided)),
                 Some(Some(_)) => Err(LogProblem::VoidAgain(*voided)),
                 Some(None) => said(reason).and_then(|()| {
-                    check_line(authority, AUTHORITY).map_err(|fault| LogProblem::Words { field: "authority", fault })
+                    check_line(authority, AUTHORITY)
+                        .map_err(|fault| LogProblem::Words { field: "authority", fault })
                 }),
             },
             _ => Ok(()),
@@ -105,7 +111,10 @@ impl Stage {
             return Err(LogProblem::Earlier);
         }
         let closes = matches!(leaf.entry, Entry::Close);
-        let votes = matches!(leaf.entry, Entry::Ballot { .. } | Entry::Paper { .. } | Entry::Void { .. } | Entry::Extend { .. });
+        let votes = matches!(
+            leaf.entry,
+            Entry::Ballot { .. } | Entry::Paper { .. } | Entry::Void { .. } | Entry::Extend { .. }
+        );
         if (votes || closes) && self.closed {
             return Err(LogProblem::AfterClose);
         }
@@ -117,10 +126,16 @@ impl Stage {
             Entry::Extend { until } => self.check_extension(leaf.time, *until),
             Entry::Close if leaf.time < self.end() => Err(LogProblem::ClosedEarly),
             Entry::Sheet { .. } if !self.closed => Err(LogProblem::SheetBeforeClose),
-            Entry::Sheet { .. } => self.sheet.map_or(Ok(()), |index| Err(LogProblem::SheetAgain(index))),
+            Entry::Sheet { .. } => {
+                self.sheet.map_or(Ok(()), |index| Err(LogProblem::SheetAgain(index)))
+            }
             Entry::State { state, reason } => {
                 self.check_state(*state)?;
-                if *state == State::Cancelled { said(reason.as_deref().unwrap_or_default()) } else { Ok(()) }
+                if *state == State::Cancelled {
+                    said(reason.as_deref().unwrap_or_default())
+                } else {
+                    Ok(())
+                }
             }
             _ => Ok(()),
         }
@@ -153,17 +168,24 @@ impl Stage {
 
     fn check_extension(&self, time: u64, until: u64) -> Result<(), LogProblem> {
         let schedule = self.rules.schedule;
-        let allowed = schedule.extend_until.is_some_and(|latest| until > schedule.at && until <= latest);
-        if allowed && time < schedule.at && self.extended.is_none() { Ok(()) } else { Err(LogProblem::Extend) }
+        let allowed =
+            schedule.extend_until.is_some_and(|latest| until > schedule.at && until <= latest);
+        if allowed && time < schedule.at && self.extended.is_none() {
+            Ok(())
+        } else {
+            Err(LogProblem::Extend)
+        }
     }
 
-    /// States follow in their order, and only after `close`, except `closed` itself. A poll can be cancelled until it is
-    /// counted; no state follows then.
+    /// States follow in their order, and only after `close`, except `closed` itself. A poll can be
+    /// cancelled until it is counted; no state follows then.
     fn check_state(&self, state: State) -> Result<(), LogProblem> {
         let follows = match (self.state, state) {
             (Some(State::Cancelled), _) => false,
             (last, State::Cancelled) => last.is_none_or(|last| last < State::Counted),
-            (last, state) => (state == State::Closed || self.closed) && last.is_none_or(|last| last <= state),
+            (last, state) => {
+                (state == State::Closed || self.closed) && last.is_none_or(|last| last <= state)
+            }
         };
         if follows { Ok(()) } else { Err(LogProblem::State(state)) }
     }
@@ -184,5 +206,9 @@ impl Stage {
 /// Checks that a reason is given and printable.
 fn said(reason: &str) -> Result<(), LogProblem> {
     let words = |fault| LogProblem::Words { field: "reason", fault };
-    if reason.trim().is_empty() { Err(words(TextFault::Empty)) } else { check_text(reason, REASON).map_err(words) }
+    if reason.trim().is_empty() {
+        Err(words(TextFault::Empty))
+    } else {
+        check_text(reason, REASON).map_err(words)
+    }
 }

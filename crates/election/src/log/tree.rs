@@ -1,8 +1,9 @@
 //! The Merkle tree of RFC 6962 section 2.1 over SHA-256, as RFC 9162 section 2.1 writes its proofs.
 //!
-//! A leaf's hash is `SHA-256(0x00 ‖ leaf)`, a node's `SHA-256(0x01 ‖ left ‖ right)`, the empty tree's root `SHA-256("")`; the
-//! left part of n leaves is the greatest power of two below n. [`Frontier`] appends leaves and computes the root in memory
-//! O(log n). Proofs are made from the hashes of the leaves and verified without them.
+//! A leaf's hash is `SHA-256(0x00 ‖ leaf)`, a node's `SHA-256(0x01 ‖ left ‖ right)`, the empty
+//! tree's root `SHA-256("")`; the left part of n leaves is the greatest power of two below n.
+//! [`Frontier`] appends leaves and computes the root in memory O(log n). Proofs are made from the
+//! hashes of the leaves and verified without them.
 
 use yepiao_crypto::hash::Digest;
 
@@ -24,7 +25,8 @@ pub struct Frontier {
 }
 
 impl Frontier {
-    /// A tree of so many leaves with these parts, the largest first. `None` if there cannot be so many parts.
+    /// A tree of so many leaves with these parts, the largest first. `None` if there cannot be so
+    /// many parts.
     pub fn of_parts(size: u64, parts: Vec<Digest>) -> Option<Self> {
         (u32::try_from(parts.len()) == Ok(size.count_ones())).then_some(Self { size, parts })
     }
@@ -67,8 +69,8 @@ pub fn root(leaf_hashes: &[Digest]) -> Digest {
     tree.root()
 }
 
-/// The proof that leaf `index` is in the tree over these leaves: the siblings from the leaf to the root, `PATH` of RFC 6962
-/// section 2.1.1. `None` if there is no such leaf.
+/// The proof that leaf `index` is in the tree over these leaves: the siblings from the leaf to the
+/// root, `PATH` of RFC 6962 section 2.1.1. `None` if there is no such leaf.
 pub fn inclusion_proof(leaf_hashes: &[Digest], index: u64) -> Option<Vec<Digest>> {
     let index = usize::try_from(index).ok().filter(|index| *index < leaf_hashes.len())?;
     let mut proof = Vec::new();
@@ -87,10 +89,12 @@ fn path(leaves: &[Digest], index: usize, proof: &mut Vec<Digest>) {
     }
 }
 
-/// The proof that the tree over the first `old_size` of these leaves is a beginning of the tree over all: `PROOF` of RFC 6962
-/// section 2.1.2. `None` if `old_size` is 0 (everything begins with nothing: there is no such proof) or too great.
+/// The proof that the tree over the first `old_size` of these leaves is a beginning of the tree
+/// over all: `PROOF` of RFC 6962 section 2.1.2. `None` if `old_size` is 0 (everything begins with
+/// nothing: there is no such proof) or too great.
 pub fn consistency_proof(leaf_hashes: &[Digest], old_size: u64) -> Option<Vec<Digest>> {
-    let old_size = usize::try_from(old_size).ok().filter(|size| (1..=leaf_hashes.len()).contains(size))?;
+    let old_size =
+        usize::try_from(old_size).ok().filter(|size| (1..=leaf_hashes.len()).contains(size))?;
     let mut proof = Vec::new();
     subproof(leaf_hashes, old_size, true, &mut proof);
     Some(proof)
@@ -118,8 +122,8 @@ fn subproof(leaves: &[Digest], old_size: usize, known: bool, proof: &mut Vec<Dig
 /// Leaves whose root is a hash of a proof.
 pub type Leaves = std::ops::Range<u64>;
 
-/// The ranges of leaves whose roots make up [`inclusion_proof`], in its order: for a caller who does not have all leaves in
-/// memory.
+/// The ranges of leaves whose roots make up [`inclusion_proof`], in its order: for a caller who
+/// does not have all leaves in memory.
 pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;
@@ -204,10 +208,19 @@ pub enum ProofFault {
     OldRoot,
 }
 
-/// Verifies that the leaf with this hash stands at `index` in the tree of `size` leaves with this root (RFC 9162 section
-/// 2.1.3.2).
-pub fn verify_inclusion(leaf_hash: Digest, index: u64, size: u64, proof: &[Digest], root: Digest) -> Result<(), ProofFault> {
-    let last = size.checked_sub(1).filter(|last| index <= *last).ok_or(ProofFault::NoSuchLeaf { index, size })?;
+/// Verifies that the leaf with this hash stands at `index` in the tree of `size` leaves with this
+/// root (RFC 9162 section 2.1.3.2).
+pub fn verify_inclusion(
+    leaf_hash: Digest,
+    index: u64,
+    size: u64,
+    proof: &[Digest],
+    root: Digest,
+) -> Result<(), ProofFault> {
+    let last = size
+        .checked_sub(1)
+        .filter(|last| index <= *last)
+        .ok_or(ProofFault::NoSuchLeaf { index, size })?;
     let mut climb = Climb { node: index, last };
     let mut hash = leaf_hash;
     for sibling in proof {
@@ -220,8 +233,8 @@ pub fn verify_inclusion(leaf_hash: Digest, index: u64, size: u64, proof: &[Diges
     if hash == root { Ok(()) } else { Err(ProofFault::Root) }
 }
 
-/// Verifies that the tree of `old_size` leaves with the first root is a beginning of the tree of `new_size` leaves with the
-/// second (RFC 9162 section 2.1.4.2).
+/// Verifies that the tree of `old_size` leaves with the first root is a beginning of the tree of
+/// `new_size` leaves with the second (RFC 9162 section 2.1.4.2).
 pub fn verify_consistency(
     (old_size, old_root): (u64, Digest),
     (new_size, new_root): (u64, Digest),
@@ -271,7 +284,8 @@ enum Side {
     Right,
 }
 
-/// The path from a node to the root: the numbers of the node and of the last one on the current level.
+/// The path from a node to the root: the numbers of the node and of the last one on the current
+/// level.
 struct Climb {
     node: u64,
     last: u64,

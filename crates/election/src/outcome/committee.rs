@@ -1,4 +1,5 @@
-//! Decides the election of a committee 业主委员会: first each candidate needs a majority like a matter, then the seats are filled.
+//! Decides the election of a committee 业主委员会: first each candidate needs a majority like a
+//! matter, then the seats are filled.
 
 use std::cmp::Ordering;
 
@@ -49,7 +50,8 @@ pub struct Committee {
     pub blank: BlankBallots,
 }
 
-/// Candidates with equal votes where the order matters. The rule set decides by a re-vote or a lot; nothing is decided here.
+/// Candidates with equal votes where the order matters. The rule set decides by a re-vote or a lot;
+/// nothing is decided here.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Tie {
     /// Positions in the published order, ascending.
@@ -66,7 +68,8 @@ pub struct Tie {
 pub enum CommitteeVerdict {
     /// 未达参与比例: no effective decision.
     TooFewTookPart,
-    /// Fewer candidates than the least number of members have both majorities: no committee comes about.
+    /// Fewer candidates than the least number of members have both majorities: no committee comes
+    /// about.
     TooFewElected,
     /// All seats would be filled, but equal votes leave open by whom.
     Tied,
@@ -97,26 +100,45 @@ pub struct CommitteeReading {
 
 impl Committee {
     /// Decides an election (民法典 278 (3), 指导规则 31).
-    pub fn decide(&self, votes: &CommitteeVotes) -> Result<Readings<CommitteeReading>, OutcomeFault> {
+    pub fn decide(
+        &self,
+        votes: &CommitteeVotes,
+    ) -> Result<Readings<CommitteeReading>, OutcomeFault> {
         self.decide_without(votes, &[])
     }
 
-    /// As [`Self::decide`], but candidates who were struck off (`struck`, positions) get no seat and no place as alternate: the next
-    /// by rank follow.
-    pub fn decide_without(&self, votes: &CommitteeVotes, struck: &[usize]) -> Result<Readings<CommitteeReading>, OutcomeFault> {
+    /// As [`Self::decide`], but candidates who were struck off (`struck`, positions) get no seat
+    /// and no place as alternate: the next by rank follow.
+    pub fn decide_without(
+        &self,
+        votes: &CommitteeVotes,
+        struck: &[usize],
+    ) -> Result<Readings<CommitteeReading>, OutcomeFault> {
         if self.seats == 0 || self.seats < self.least {
             return Err(OutcomeFault::Seats);
         }
-        if let Some(candidate) = votes.favour.iter().position(|favour| !favour.within(votes.turnout.valid)) {
+        if let Some(candidate) =
+            votes.favour.iter().position(|favour| !favour.within(votes.turnout.valid))
+        {
             return Err(OutcomeFault::MoreThanBallots(candidate));
         }
-        Readings::of(self.blank, |rule| Ok(self.read(votes, struck, votes.turnout.took_part(rule)?)))
+        Readings::of(self.blank, |rule| {
+            Ok(self.read(votes, struck, votes.turnout.took_part(rule)?))
+        })
     }
 
-    pub(super) fn read(&self, votes: &CommitteeVotes, struck: &[usize], took_part: Weight) -> CommitteeReading {
+    pub(super) fn read(
+        &self,
+        votes: &CommitteeVotes,
+        struck: &[usize],
+        took_part: Weight,
+    ) -> CommitteeReading {
         let participation = Participation::of(took_part, votes.turnout.total);
-        let approvals: Vec<Approval> =
-            votes.favour.iter().map(|favour| Majority::Ordinary.approval(*favour, took_part)).collect();
+        let approvals: Vec<Approval> = votes
+            .favour
+            .iter()
+            .map(|favour| Majority::Ordinary.approval(*favour, took_part))
+            .collect();
         let mut reading = CommitteeReading {
             took_part,
             participation: participation.standing,
@@ -135,10 +157,13 @@ impl Committee {
     fn seat(&self, votes: &CommitteeVotes, struck: &[usize], reading: &mut CommitteeReading) {
         let took_part = reading.took_part;
         let order = |a: Weight, b: Weight| compare(self.ranking, a, b, took_part);
-        let stands = |candidate: &usize, approval: &Approval| approval.carried && !struck.contains(candidate);
+        let stands = |candidate: &usize, approval: &Approval| {
+            approval.carried && !struck.contains(candidate)
+        };
         let all = votes.favour.iter().zip(&reading.approvals).enumerate();
         let carried = all.filter(|(candidate, (_, approval))| stands(candidate, approval));
-        let mut passed: Vec<(usize, Weight)> = carried.map(|(candidate, (favour, _))| (candidate, *favour)).collect();
+        let mut passed: Vec<(usize, Weight)> =
+            carried.map(|(candidate, (favour, _))| (candidate, *favour)).collect();
         passed.sort_by(|(a, first), (b, second)| order(*first, *second).then(a.cmp(b)));
 
         let mut seats = self.seats;
@@ -149,7 +174,8 @@ impl Committee {
             let standing = candidates.len().saturating_sub(seated).min(places);
             seats = seats.saturating_sub(seated);
             places = places.saturating_sub(standing);
-            // Equal votes do no harm where everyone gets a seat, or nobody anything. Among alternates the order decides who moves up.
+            // Equal votes do no harm where everyone gets a seat, or nobody anything. Among
+            // alternates the order decides who moves up.
             if seated == candidates.len() {
                 reading.elected.extend(candidates);
             } else if standing == candidates.len() && standing == 1 {
@@ -190,9 +216,10 @@ fn ratios(favour: Weight, took_part: Weight) -> u128 {
     times(favour.people, took_part.area).saturating_add(times(favour.area, took_part.people))
 }
 
-/// Whether "choose at most `seats` of `candidates`" makes more than half of the votes practically unreachable for that many
-/// people: with at least twice as many candidates as seats the average share of votes is at most one half (a real 54-choose-8
-/// failed). Voting 同意/反对/弃权 on each candidate avoids it.
+/// Whether "choose at most `seats` of `candidates`" makes more than half of the votes practically
+/// unreachable for that many people: with at least twice as many candidates as seats the average
+/// share of votes is at most one half (a real 54-choose-8 failed). Voting 同意/反对/弃权 on each
+/// candidate avoids it.
 pub fn choose_up_to_is_unreachable(candidates: usize, seats: usize) -> bool {
     candidates >= seats.saturating_mul(2)
 }

@@ -1,9 +1,9 @@
-//! The second tally: owners who did not vote are added to the majority, where 议事规则 says so. Always published apart from the
-//! first, and labelled.
+//! The second tally: owners who did not vote are added to the majority, where 议事规则 says so.
+//! Always published apart from the first, and labelled.
 //!
-//! It may only be published if these owners got the ballot with proof and were warned of what silence means. They are added to
-//! those who took part, and to the side that already has more than half of both counts. If no side has, there is no second
-//! tally.
+//! It may only be published if these owners got the ballot with proof and were warned of what
+//! silence means. They are added to those who took part, and to the side that already has more than
+//! half of both counts. If no side has, there is no second tally.
 
 use super::choice::{self, Choice, ChoiceReading};
 use super::committee::{Committee, CommitteeReading, CommitteeVotes};
@@ -12,9 +12,12 @@ use super::matter::{Matter, MatterReading, MatterVotes, read};
 use super::turnout::{OutcomeFault, Turnout};
 use crate::weight::Weight;
 
-/// Adds the silent to the majority of a matter and decides it again. `None` if neither 同意 nor 反对 nor 弃权 has more than half of
-/// both counts.
-pub fn followed_matter(matter: &Matter, silent: Weight) -> Result<Option<(MatterVotes, MatterReading)>, OutcomeFault> {
+/// Adds the silent to the majority of a matter and decides it again. `None` if neither 同意 nor
+/// 反对 nor 弃权 has more than half of both counts.
+pub fn followed_matter(
+    matter: &Matter,
+    silent: Weight,
+) -> Result<Option<(MatterVotes, MatterReading)>, OutcomeFault> {
     let took_part = matter.readings.by_rule.took_part;
     let after = added(&matter.votes.turnout, took_part, silent)?;
     let leads = |votes: Weight| Majority::Ordinary.approval(votes, took_part).carried;
@@ -32,21 +35,31 @@ pub fn followed_matter(matter: &Matter, silent: Weight) -> Result<Option<(Matter
     Ok(Some((votes, read(matter.majority, &votes, after))))
 }
 
-/// Adds the silent to the answer of a choice that has more than half of both counts, and decides it again. Returns the votes for
-/// each answer and the reading, or `None` if no answer has. Several offers together are no majority that could be followed.
-pub fn followed_choice(choice: &Choice, silent: Weight) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
+/// Adds the silent to the answer of a choice that has more than half of both counts, and decides it
+/// again. Returns the votes for each answer and the reading, or `None` if no answer has. Several
+/// offers together are no majority that could be followed.
+pub fn followed_choice(
+    choice: &Choice,
+    silent: Weight,
+) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
     let Matter { majority, votes, .. } = choice.offers.first().ok_or(OutcomeFault::OtherItem)?;
     let took_part = choice.readings.by_rule.took_part;
     let after = added(&votes.turnout, took_part, silent)?;
     let offers = choice.offers.iter().map(|offer| offer.votes.favour);
     let mut answers: Vec<Weight> = offers.chain([votes.against, choice.abstain]).collect();
-    let Some(leader) = answers.iter_mut().find(|answer| Majority::Ordinary.approval(**answer, took_part).carried) else {
+    let Some(leader) =
+        answers.iter_mut().find(|answer| Majority::Ordinary.approval(**answer, took_part).carried)
+    else {
         return Ok(None);
     };
     *leader = leader.plus(silent).ok_or(OutcomeFault::TooLarge)?;
     let [offers @ .., against, _] = answers.as_slice() else { return Err(OutcomeFault::OtherItem) };
-    let read_offer =
-        |favour: &Weight| (*favour, read(*majority, &MatterVotes { favour: *favour, against: *against, ..*votes }, after));
+    let read_offer = |favour: &Weight| {
+        (
+            *favour,
+            read(*majority, &MatterVotes { favour: *favour, against: *against, ..*votes }, after),
+        )
+    };
     let reading = choice::read(&offers.iter().map(read_offer).collect::<Vec<_>>(), None)?;
     Ok(Some((answers, reading)))
 }
@@ -60,8 +73,8 @@ pub fn followed_committee(
     followed_committee_without(committee, votes, &[], silent)
 }
 
-/// Adds the silent to the votes of each candidate whom more than half of both counts chose, and to those who took part, and
-/// decides the election again.
+/// Adds the silent to the votes of each candidate whom more than half of both counts chose, and to
+/// those who took part, and decides the election again.
 pub fn followed_committee_without(
     committee: &Committee,
     votes: &CommitteeVotes,
@@ -80,9 +93,11 @@ pub fn followed_committee_without(
     Ok((votes, reading))
 }
 
-/// Those who took part and the silent. An owner whose ballot was received, even a void one, is not silent.
+/// Those who took part and the silent. An owner whose ballot was received, even a void one, is not
+/// silent.
 fn added(turnout: &Turnout, took_part: Weight, silent: Weight) -> Result<Weight, OutcomeFault> {
-    let returned = Weight::sum([turnout.valid, turnout.blank, turnout.invalid, silent]).ok_or(OutcomeFault::TooLarge)?;
+    let returned = Weight::sum([turnout.valid, turnout.blank, turnout.invalid, silent])
+        .ok_or(OutcomeFault::TooLarge)?;
     if !returned.within(turnout.total) {
         return Err(OutcomeFault::MoreThanRoll);
     }

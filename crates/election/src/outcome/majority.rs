@@ -1,7 +1,7 @@
 //! The three thresholds of 民法典 278, and which of them each subject needs.
 //!
-//! 以上 includes the figure and 过半数 does not (民法典 1259): exactly two thirds and exactly three quarters are reached, exactly
-//! one half is not exceeded.
+//! 以上 includes the figure and 过半数 does not (民法典 1259): exactly two thirds and exactly three
+//! quarters are reached, exactly one half is not exceeded.
 
 use std::cmp::Ordering;
 
@@ -42,7 +42,8 @@ impl Both<Standing> {
     }
 }
 
-/// The subject of an item: the nine that owners decide jointly, in the order of 民法典 278, first paragraph.
+/// The subject of an item: the nine that owners decide jointly, in the order of 民法典 278, first
+/// paragraph.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Subject {
@@ -67,7 +68,8 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// The majority it needs (second paragraph): three quarters for (6) to (8), more than half for all others.
+    /// The majority it needs (second paragraph): three quarters for (6) to (8), more than half for
+    /// all others.
     pub const fn majority(self) -> Majority {
         match self {
             Self::RaisingOfFund | Self::Rebuilding | Self::CommonParts => Majority::Special,
@@ -87,7 +89,8 @@ impl Subject {
 pub enum Majority {
     /// 过半数, more than one half: 民法典 278 (1)-(5) and (9).
     Ordinary,
-    /// 四分之三以上, three quarters or more: 民法典 278 (6) raising the maintenance fund, (7) rebuilding, (8) changing the use of common parts.
+    /// 四分之三以上, three quarters or more: 民法典 278 (6) raising the maintenance fund, (7)
+    /// rebuilding, (8) changing the use of common parts.
     Special,
 }
 
@@ -134,16 +137,20 @@ pub(super) fn participates(took_part: Weight, total: Weight) -> bool {
 /// The least people and area that reach two thirds of all voters.
 pub fn least_participation(total: Weight) -> Weight {
     // Rounded up, without a product that could overflow: of 3q + r the least is 2q + r.
-    let least = |whole: u64| whole.div_euclid(3).saturating_mul(2).saturating_add(whole.rem_euclid(3));
+    let least =
+        |whole: u64| whole.div_euclid(3).saturating_mul(2).saturating_add(whole.rem_euclid(3));
     Weight { people: least(total.people), area: least(total.area) }
 }
 
 fn against(fraction: (u64, u64), part: Weight, whole: Weight) -> Both<Standing> {
-    Both { people: compare(fraction, part.people, whole.people), area: compare(fraction, part.area, whole.area) }
+    Both {
+        people: compare(fraction, part.people, whole.people),
+        area: compare(fraction, part.area, whole.area),
+    }
 }
 
-/// Compares `part` with `numerator / denominator` of `whole`, as `denominator·part` with `numerator·whole`. The products of a
-/// u64 and a number up to 4 are far below 2¹²⁸.
+/// Compares `part` with `numerator / denominator` of `whole`, as `denominator·part` with
+/// `numerator·whole`. The products of a u64 and a number up to 4 are far below 2¹²⁸.
 fn compare((numerator, denominator): (u64, u64), part: u64, whole: u64) -> Standing {
     match times(denominator, part).cmp(&times(numerator, whole)) {
         Ordering::Less => Standing::Below,

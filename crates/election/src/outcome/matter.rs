@@ -73,12 +73,18 @@ pub struct Matter {
 
 impl Matter {
     /// Decides a matter (民法典 278).
-    pub fn decide(majority: Majority, votes: MatterVotes, blank: BlankBallots) -> Result<Self, OutcomeFault> {
-        let options = Weight::sum([votes.favour, votes.against, votes.abstain]).ok_or(OutcomeFault::TooLarge)?;
+    pub fn decide(
+        majority: Majority,
+        votes: MatterVotes,
+        blank: BlankBallots,
+    ) -> Result<Self, OutcomeFault> {
+        let options = Weight::sum([votes.favour, votes.against, votes.abstain])
+            .ok_or(OutcomeFault::TooLarge)?;
         if options != votes.turnout.valid {
             return Err(OutcomeFault::OptionsDiffer);
         }
-        let readings = Readings::of(blank, |rule| Ok(read(majority, &votes, votes.turnout.took_part(rule)?)))?;
+        let readings =
+            Readings::of(blank, |rule| Ok(read(majority, &votes, votes.turnout.took_part(rule)?)))?;
         Ok(Self { majority, votes, readings })
     }
 }

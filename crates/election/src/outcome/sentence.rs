@@ -15,12 +15,18 @@ fn figures(language: Language, weight: Weight) -> String {
     let area = SquareMetres(weight.area);
     match language {
         Chinese => format!("{people} 人、面积 {area} ㎡"),
-        English => format!("{people} {} with {area} m²", if people == 1 { "owner" } else { "owners" }),
+        English => {
+            format!("{people} {} with {area} m²", if people == 1 { "owner" } else { "owners" })
+        }
     }
 }
 
 /// Both counts compared with one threshold, in the words that `words` gives for each.
-fn both(language: Language, standing: Both<Standing>, words: impl Fn(Standing) -> &'static str) -> String {
+fn both(
+    language: Language,
+    standing: Both<Standing>,
+    words: impl Fn(Standing) -> &'static str,
+) -> String {
     let people = words(standing.people);
     let area = words(standing.area);
     match (language, people == area) {
@@ -64,41 +70,71 @@ pub fn participation_sentence(language: Language, took_part: Weight, total: Weig
     if took_part == Weight::ZERO {
         let all = figures(language, total);
         return match language {
-            Chinese => format!("无人参加表决（全体 {all}），未达参与比例，未形成有效决定（民法典第二百七十八条）。"),
-            English => format!("Nobody took part (of {all}): too few for an effective decision (Civil Code, article 278)."),
+            Chinese => format!(
+                "无人参加表决（全体 {all}），未达参与比例，未形成有效决定（民法典第二百七十八条）。"
+            ),
+            English => format!(
+                "Nobody took part (of {all}): too few for an effective decision (Civil Code, article 278)."
+            ),
         };
     }
     participation_in_figures(language, took_part, total)
 }
 
-/// The outcome for a title or name about which nobody voted. Fractions of nobody would say that every majority was reached.
+/// The outcome for a title or name about which nobody voted. Fractions of nobody would say that
+/// every majority was reached.
 pub(crate) fn nobody_sentence(language: Language, about: &str) -> String {
     match language {
         Chinese => format!("{about}：无人参加表决，未形成有效决定（民法典第二百七十八条）。"),
-        English => format!("{about}: nobody took part, no effective decision (Civil Code, article 278)."),
+        English => {
+            format!("{about}: nobody took part, no effective decision (Civil Code, article 278).")
+        }
     }
 }
 
-/// As [`participation_sentence`], with figures even if nobody took part: so it stands in certificates of the first release.
-pub(crate) fn participation_in_figures(language: Language, took_part: Weight, total: Weight) -> String {
+/// As [`participation_sentence`], with figures even if nobody took part: so it stands in
+/// certificates of the first release.
+pub(crate) fn participation_in_figures(
+    language: Language,
+    took_part: Weight,
+    total: Weight,
+) -> String {
     let participation = super::turnout::Participation::of(took_part, total);
     let part = figures(language, took_part);
     let all = figures(language, total);
     let standing = both(language, participation.standing, of_two_thirds(language));
     match (language, participation.reached) {
-        (Chinese, true) => format!("参加表决的业主 {part}（全体 {all}），{standing}，表决有效（民法典第二百七十八条）。"),
-        (Chinese, false) => {
-            format!("参加表决的业主 {part}（全体 {all}），{standing}，未达参与比例，未形成有效决定（民法典第二百七十八条）。")
+        (Chinese, true) => {
+            format!(
+                "参加表决的业主 {part}（全体 {all}），{standing}，表决有效（民法典第二百七十八条）。"
+            )
         }
-        (English, true) => format!("{part} took part of {all}, {standing}: the vote is valid (Civil Code, article 278)."),
+        (Chinese, false) => {
+            format!(
+                "参加表决的业主 {part}（全体 {all}），{standing}，未达参与比例，未形成有效决定（民法典第二百七十八条）。"
+            )
+        }
+        (English, true) => {
+            format!(
+                "{part} took part of {all}, {standing}: the vote is valid (Civil Code, article 278)."
+            )
+        }
         (English, false) => {
-            format!("{part} took part of {all}, {standing}: too few for an effective decision (Civil Code, article 278).")
+            format!(
+                "{part} took part of {all}, {standing}: too few for an effective decision (Civil Code, article 278)."
+            )
         }
     }
 }
 
 /// The outcome of a matter called `title`.
-pub fn matter_sentence(language: Language, title: &str, majority: Majority, favour: Weight, reading: &MatterReading) -> String {
+pub fn matter_sentence(
+    language: Language,
+    title: &str,
+    majority: Majority,
+    favour: Weight,
+    reading: &MatterReading,
+) -> String {
     if reading.took_part == Weight::ZERO {
         return nobody_sentence(language, title);
     }
@@ -126,13 +162,17 @@ pub(crate) fn matter_in_figures(
         (English, MatterVerdict::NoDecision) => "no effective decision",
     };
     match language {
-        Chinese => format!("{title}：同意 {votes}，{standing}，{verdict}（民法典第二百七十八条）。"),
-        English => format!("{title}: {votes} in favour, {standing} of those who took part: {verdict} (Civil Code, article 278)."),
+        Chinese => {
+            format!("{title}：同意 {votes}，{standing}，{verdict}（民法典第二百七十八条）。")
+        }
+        English => format!(
+            "{title}: {votes} in favour, {standing} of those who took part: {verdict} (Civil Code, article 278)."
+        ),
     }
 }
 
-/// The outcome for the candidate at a position of the published order; empty if there is none. If nobody took part, a result says
-/// [`nobody_sentence`] instead.
+/// The outcome for the candidate at a position of the published order; empty if there is none. If
+/// nobody took part, a result says [`nobody_sentence`] instead.
 pub fn candidate_sentence(
     language: Language,
     name: &str,
@@ -163,13 +203,22 @@ pub fn candidate_sentence(
     };
     let [chinese, english] = place;
     match language {
-        Chinese => format!("{name}得到 {votes}同意，{standing}，{chinese}（民法典第二百七十八条）。"),
-        English => format!("{name}: {votes} in favour, {standing} of those who took part: {english} (Civil Code, article 278)."),
+        Chinese => {
+            format!("{name}得到 {votes}同意，{standing}，{chinese}（民法典第二百七十八条）。")
+        }
+        English => format!(
+            "{name}: {votes} in favour, {standing} of those who took part: {english} (Civil Code, article 278)."
+        ),
     }
 }
 
 /// The outcome for a candidate who was struck off; empty if the reading has no such candidate.
-pub fn struck_sentence(language: Language, favour: Weight, reading: &CommitteeReading, strike: &Strike) -> String {
+pub fn struck_sentence(
+    language: Language,
+    favour: Weight,
+    reading: &CommitteeReading,
+    strike: &Strike,
+) -> String {
     let Some(approval) = reading.approvals.get(strike.candidate) else { return String::new() };
     let name = &strike.name;
     let votes = figures(language, favour);
@@ -184,12 +233,16 @@ pub fn struck_sentence(language: Language, favour: Weight, reading: &CommitteeRe
     };
     match language {
         Chinese => {
-            let reason = strike.reason.as_ref().map_or_else(String::new, |reason| format!("（{reason}）"));
+            let reason =
+                strike.reason.as_ref().map_or_else(String::new, |reason| format!("（{reason}）"));
             format!("{name}得到 {votes}同意，{standing}；{cause}，不能当选{reason}。")
         }
         English => {
-            let reason = strike.reason.as_ref().map_or_else(String::new, |reason| format!(" ({reason})"));
-            format!("{name}: {votes} in favour, {standing} of those who took part; {cause} and gets no seat{reason}.")
+            let reason =
+                strike.reason.as_ref().map_or_else(String::new, |reason| format!(" ({reason})"));
+            format!(
+                "{name}: {votes} in favour, {standing} of those who took part; {cause} and gets no seat{reason}."
+            )
         }
     }
 }
@@ -199,26 +252,39 @@ pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeR
     let elected = reading.elected.len();
     let open: usize = reading.ties.iter().map(|tie| tie.seats).sum();
     match (language, reading.verdict) {
-        (Chinese, CommitteeVerdict::TooFewTookPart) => "业主委员会选举未达参与比例，未形成有效决定。".to_owned(),
+        (Chinese, CommitteeVerdict::TooFewTookPart) => {
+            "业主委员会选举未达参与比例，未形成有效决定。".to_owned()
+        }
         (Chinese, CommitteeVerdict::TooFewElected) => {
             format!("应选 {seats} 人，当选 {elected} 人，不足最低人数，业主委员会未能产生。")
         }
-        (Chinese, CommitteeVerdict::Tied) => format!("应选 {seats} 人，当选 {elected} 人，另有 {open} 席得票相同，待定。"),
-        (Chinese, CommitteeVerdict::SeatsEmpty) => format!("应选 {seats} 人，当选 {elected} 人，有缺额。"),
+        (Chinese, CommitteeVerdict::Tied) => {
+            format!("应选 {seats} 人，当选 {elected} 人，另有 {open} 席得票相同，待定。")
+        }
+        (Chinese, CommitteeVerdict::SeatsEmpty) => {
+            format!("应选 {seats} 人，当选 {elected} 人，有缺额。")
+        }
         (Chinese, CommitteeVerdict::Complete) => format!("应选 {seats} 人，当选 {elected} 人。"),
         (English, CommitteeVerdict::TooFewTookPart) => {
             "Election of the committee: too few took part, no effective decision.".to_owned()
         }
         (English, CommitteeVerdict::TooFewElected) => {
-            format!("{elected} elected for {seats} seats, fewer than the least number: no committee comes about.")
+            format!(
+                "{elected} elected for {seats} seats, fewer than the least number: no committee comes about."
+            )
         }
-        (English, CommitteeVerdict::Tied) => format!("{elected} elected for {seats} seats; a tie leaves {open} open."),
-        (English, CommitteeVerdict::SeatsEmpty) => format!("{elected} elected for {seats} seats; the others stay empty."),
+        (English, CommitteeVerdict::Tied) => {
+            format!("{elected} elected for {seats} seats; a tie leaves {open} open.")
+        }
+        (English, CommitteeVerdict::SeatsEmpty) => {
+            format!("{elected} elected for {seats} seats; the others stay empty.")
+        }
         (English, CommitteeVerdict::Complete) => format!("{elected} elected for {seats} seats."),
     }
 }
 
-/// The outcome of a choice called `title`, then the votes for each offer. `answers`: names and votes of the offers, 都不同意 and 弃权.
+/// The outcome of a choice called `title`, then the votes for each offer. `answers`: names and
+/// votes of the offers, 都不同意 and 弃权.
 pub fn choice_sentences(
     language: Language,
     title: &str,
@@ -240,20 +306,37 @@ pub fn choice_sentences(
     std::iter::once(choice_sentence(language, title, answers, reading)).chain(offers).collect()
 }
 
-fn choice_sentence(language: Language, title: &str, answers: &[(&str, Weight)], reading: &ChoiceReading) -> String {
+fn choice_sentence(
+    language: Language,
+    title: &str,
+    answers: &[(&str, Weight)],
+    reading: &ChoiceReading,
+) -> String {
     let quote = |offers: &[usize]| {
-        let names = offers.iter().filter_map(|offer| answers.get(*offer)).map(|(name, _)| format!("“{name}”"));
+        let names = offers
+            .iter()
+            .filter_map(|offer| answers.get(*offer))
+            .map(|(name, _)| format!("“{name}”"));
         names.collect::<Vec<_>>().join(if language == Chinese { "、" } else { ", " })
     };
     let winner = quote(reading.winner.as_slice());
     let run_off = quote(&reading.run_off);
-    let against = figures(language, answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes));
+    let against = figures(
+        language,
+        answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes),
+    );
     let verdict = match (language, reading.verdict) {
         (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),
         (Chinese, MatterVerdict::Carried) => format!("选定{winner}"),
-        (Chinese, MatterVerdict::Rejected) => format!("{against}选择“都不同意”，都过半数，各方案均未通过"),
-        (Chinese, MatterVerdict::NoDecision) => "没有一个方案的人数和面积都达到所需的多数，未形成有效决定".to_owned(),
-        (English, MatterVerdict::TooFewTookPart) => "too few took part, no effective decision".to_owned(),
+        (Chinese, MatterVerdict::Rejected) => {
+            format!("{against}选择“都不同意”，都过半数，各方案均未通过")
+        }
+        (Chinese, MatterVerdict::NoDecision) => {
+            "没有一个方案的人数和面积都达到所需的多数，未形成有效决定".to_owned()
+        }
+        (English, MatterVerdict::TooFewTookPart) => {
+            "too few took part, no effective decision".to_owned()
+        }
         (English, MatterVerdict::Carried) => format!("{winner} is chosen"),
         (English, MatterVerdict::Rejected) => {
             format!("{against} chose none of them, both more than half: all offers are rejected")
@@ -264,9 +347,15 @@ fn choice_sentence(language: Language, title: &str, answers: &[(&str, Weight)], 
     };
     match (language, run_off.is_empty()) {
         (Chinese, true) => format!("{title}：{verdict}（民法典第二百七十八条）。"),
-        (Chinese, false) => format!("{title}：{verdict}（民法典第二百七十八条）。可以就{run_off}再次表决。"),
+        (Chinese, false) => {
+            format!("{title}：{verdict}（民法典第二百七十八条）。可以就{run_off}再次表决。")
+        }
         (English, true) => format!("{title}: {verdict} (Civil Code, article 278)."),
-        (English, false) => format!("{title}: {verdict} (Civil Code, article 278). A run-off may be held among {run_off}."),
+        (English, false) => {
+            format!(
+                "{title}: {verdict} (Civil Code, article 278). A run-off may be held among {run_off}."
+            )
+        }
     }
 }
 
@@ -274,19 +363,29 @@ fn choice_sentence(language: Language, title: &str, answers: &[(&str, Weight)], 
 pub(crate) fn extent_sentence(language: Language, extent: &str) -> String {
     match language {
         Chinese => format!("表决范围：{extent}。以下的“全体”指这个范围内的业主。"),
-        English => format!("Extent of the vote: {extent}. All totals below are those of its owners."),
+        English => {
+            format!("Extent of the vote: {extent}. All totals below are those of its owners.")
+        }
     }
 }
 
-/// The label before the sentences of a reading that is not the rule set's, so that it is never taken for the result. `None`:
-/// the second tally, in which the silent follow the majority.
+/// The label before the sentences of a reading that is not the rule set's, so that it is never
+/// taken for the result. `None`: the second tally, in which the silent follow the majority.
 pub fn reading_label(language: Language, blank: Option<BlankBallots>) -> &'static str {
     match (language, blank) {
         (Chinese, Some(BlankBallots::Participates)) => "对照（空白票、无效票计入参加表决）：",
-        (Chinese, Some(BlankBallots::DoesNotParticipate)) => "对照（空白票、无效票不计入参加表决）：",
+        (Chinese, Some(BlankBallots::DoesNotParticipate)) => {
+            "对照（空白票、无效票不计入参加表决）："
+        }
         (Chinese, None) => "另计（按议事规则，已送达而未表决的计入多数）：",
-        (English, Some(BlankBallots::Participates)) => "For comparison, if blank and invalid ballots take part: ",
-        (English, Some(BlankBallots::DoesNotParticipate)) => "For comparison, if blank and invalid ballots do not take part: ",
-        (English, None) => "Counted apart, with the silent added to the majority by the rules of procedure: ",
+        (English, Some(BlankBallots::Participates)) => {
+            "For comparison, if blank and invalid ballots take part: "
+        }
+        (English, Some(BlankBallots::DoesNotParticipate)) => {
+            "For comparison, if blank and invalid ballots do not take part: "
+        }
+        (English, None) => {
+            "Counted apart, with the silent added to the majority by the rules of procedure: "
+        }
     }
 }

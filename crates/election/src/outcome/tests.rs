@@ -37,8 +37,13 @@ fn plain(majority: Majority, favour: u64, took_part: u64, total: u64) -> MatterV
     verdict(majority, votes(both(total), both(favour), Weight::ZERO, both(took_part - favour)))
 }
 
-const FIVE: Committee =
-    Committee { seats: 5, least: 5, alternates: 5, ranking: Ranking::PeopleThenArea, blank: BlankBallots::Participates };
+const FIVE: Committee = Committee {
+    seats: 5,
+    least: 5,
+    alternates: 5,
+    ranking: Ranking::PeopleThenArea,
+    blank: BlankBallots::Participates,
+};
 
 /// An election in which everyone on the roll voted.
 fn election(everyone: Weight, favour: &[(u64, u64)]) -> CommitteeVotes {

@@ -22,7 +22,11 @@ pub struct Turnout {
 impl Turnout {
     /// Those who took part, by the given reading of blank and invalid ballots.
     pub fn took_part(&self, rule: BlankBallots) -> Result<Weight, OutcomeFault> {
-        let all = self.valid.plus(self.blank).and_then(|sum| sum.plus(self.invalid)).ok_or(OutcomeFault::TooLarge)?;
+        let all = self
+            .valid
+            .plus(self.blank)
+            .and_then(|sum| sum.plus(self.invalid))
+            .ok_or(OutcomeFault::TooLarge)?;
         if !self.total.within(Weight { people: MAX, area: MAX }) {
             return Err(OutcomeFault::TooLarge);
         }
@@ -63,7 +67,8 @@ impl Participation {
     }
 }
 
-/// An outcome by the rule set's reading of blank and invalid ballots, and by the other. Both are published.
+/// An outcome by the rule set's reading of blank and invalid ballots, and by the other. Both are
+/// published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Readings<T> {
     /// By the rule set: this is the result.
@@ -111,7 +116,8 @@ pub enum OutcomeFault {
 /// The limit of the released reports.
 const FEW_PAPERS: u64 = 10;
 
-/// Whether one to nine voted on paper. More do not hide their choices either, up to about 200 (protocol.md Part I section 16).
+/// Whether one to nine voted on paper. More do not hide their choices either, up to about 200
+/// (protocol.md Part I section 16).
 pub fn few_paper_ballots_show_choices(paper_voters: u64) -> bool {
     (1..FEW_PAPERS).contains(&paper_voters)
 }

@@ -1,4 +1,5 @@
-//! The package in either version. Version 2 adds an extent, annexes, amounts, a choice among offers, a recall and the run-off.
+//! The package in either version. Version 2 adds an extent, annexes, amounts, a choice among
+//! offers, a recall and the run-off.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -19,7 +20,8 @@ use crate::rules::RuleSet;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Agenda {
-    /// Version of this form: always [`Agenda::least_version`], so that older verifiers read every package that they can.
+    /// Version of this form: always [`Agenda::least_version`], so that older verifiers read every
+    /// package that they can.
     pub version: u32,
     /// Name of the community 小区.
     pub community: String,
@@ -75,8 +77,8 @@ pub struct AgendaMatter {
 }
 
 impl Agenda {
-    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself. [`Agenda::check_rules`] checks it
-    /// under a rule set.
+    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself.
+    /// [`Agenda::check_rules`] checks it under a rule set.
     pub fn parse(bytes: &[u8]) -> Result<Self, AgendaFault> {
         check_length(bytes)?;
         let agenda: Self = from_jcs(bytes)?;
@@ -99,7 +101,8 @@ impl Agenda {
 
     /// SHA-256 of the candidates as published ([`candidates_digest`]); `None` without an election.
     pub fn candidates_digest(&self) -> Result<Option<Digest>, JsonFault> {
-        let elections: Vec<&[Candidate]> = self.elections().map(|(_, item)| item.candidates.as_slice()).collect();
+        let elections: Vec<&[Candidate]> =
+            self.elections().map(|(_, item)| item.candidates.as_slice()).collect();
         if elections.is_empty() { Ok(None) } else { candidates_digest(&elections).map(Some) }
     }
 
@@ -108,8 +111,8 @@ impl Agenda {
         check::alone(self, check::Stage::Whole)
     }
 
-    /// Checks a package that is still being written: refuses everything that adding items, candidates and offers could not make
-    /// valid under this rule set.
+    /// Checks a package that is still being written: refuses everything that adding items,
+    /// candidates and offers could not make valid under this rule set.
     pub fn check_draft(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
         check::alone(self, check::Stage::Draft)?;
         check::rules(self, rules)
@@ -131,9 +134,14 @@ impl Agenda {
         self.elections().next().is_some()
     }
 
-    /// Returns every contradiction between the package and the rule set, opening and election of its record. `Opening::faults`
-    /// checks that the election names the opening.
-    pub fn faults(&self, opening: &Opening, rules: &RuleSet, election: &Parameters) -> Vec<AgendaFault> {
+    /// Returns every contradiction between the package and the rule set, opening and election of
+    /// its record. `Opening::faults` checks that the election names the opening.
+    pub fn faults(
+        &self,
+        opening: &Opening,
+        rules: &RuleSet,
+        election: &Parameters,
+    ) -> Vec<AgendaFault> {
         check::record(self, opening, rules, election)
     }
 
@@ -147,7 +155,8 @@ impl Agenda {
         extent_covers(&self.extent, unit)
     }
 
-    /// The annexes of the poll, then those of each item and its offers. One file may stand in several places.
+    /// The annexes of the poll, then those of each item and its offers. One file may stand in
+    /// several places.
     pub fn all_annexes(&self) -> impl Iterator<Item = &Annex> {
         self.annexes.iter().chain(self.items.iter().flat_map(AgendaItem::annexes))
     }
@@ -156,7 +165,15 @@ impl Agenda {
     pub fn to_package(&self) -> Option<Package> {
         let Self { version, community, title, text, items, rules, roll, .. } = self.clone();
         let items = items.iter().map(AgendaItem::to_item).collect::<Option<_>>()?;
-        (self.least_version() == 1).then_some(Package { version, community, title, text, items, rules, roll })
+        (self.least_version() == 1).then_some(Package {
+            version,
+            community,
+            title,
+            text,
+            items,
+            rules,
+            roll,
+        })
     }
 
     /// The elections with their positions among the items.
@@ -169,10 +186,17 @@ impl Agenda {
 
     /// The path of the first field that version 1 does not have.
     pub(super) fn find_newer_field(&self) -> Option<String> {
-        let own =
-            [("extent", !self.extent.is_empty()), ("annexes", !self.annexes.is_empty()), ("follows", self.follows.is_some())];
-        let of_item = |(index, item): (usize, &AgendaItem)| Some(format!("items[{index}].{}", item.find_newer_field()?));
-        find_used(own).map(str::to_owned).or_else(|| self.items.iter().enumerate().find_map(of_item))
+        let own = [
+            ("extent", !self.extent.is_empty()),
+            ("annexes", !self.annexes.is_empty()),
+            ("follows", self.follows.is_some()),
+        ];
+        let of_item = |(index, item): (usize, &AgendaItem)| {
+            Some(format!("items[{index}].{}", item.find_newer_field()?))
+        };
+        find_used(own)
+            .map(str::to_owned)
+            .or_else(|| self.items.iter().enumerate().find_map(of_item))
     }
 }
 
@@ -209,7 +233,11 @@ impl AgendaItem {
         match self {
             Self::Committee(_) => Vec::new(),
             Self::Matter(item) => item.annexes.iter().collect(),
-            Self::Choice(item) => item.annexes.iter().chain(item.offers.iter().flat_map(|offer| &offer.annexes)).collect(),
+            Self::Choice(item) => item
+                .annexes
+                .iter()
+                .chain(item.offers.iter().flat_map(|offer| &offer.annexes))
+                .collect(),
         }
     }
 
@@ -217,7 +245,9 @@ impl AgendaItem {
     pub fn to_item(&self) -> Option<Item> {
         match self.clone() {
             Self::Committee(election) => Some(Item::Committee(election)),
-            Self::Matter(AgendaMatter { subject, title, text, .. }) if self.find_newer_field().is_none() => {
+            Self::Matter(AgendaMatter { subject, title, text, .. })
+                if self.find_newer_field().is_none() =>
+            {
                 Some(Item::Matter(MatterItem { subject, title, text }))
             }
             Self::Matter(_) | Self::Choice(_) => None,
@@ -242,13 +272,28 @@ fn find_used(fields: [(&'static str, bool); 3]) -> Option<&'static str> {
 }
 
 pub(super) fn check_length(bytes: &[u8]) -> Result<(), AgendaFault> {
-    if bytes.len() > MAX_BYTES { Err(AgendaFault::at(".", PackageProblem::TooLong(MAX_BYTES))) } else { Ok(()) }
+    if bytes.len() > MAX_BYTES {
+        Err(AgendaFault::at(".", PackageProblem::TooLong(MAX_BYTES)))
+    } else {
+        Ok(())
+    }
 }
 
 impl From<Package> for Agenda {
     fn from(Package { version, community, title, text, items, rules, roll }: Package) -> Self {
         let items = items.into_iter().map(AgendaItem::from).collect();
-        Self { version, community, title, text, items, rules, roll, extent: Vec::new(), annexes: Vec::new(), follows: None }
+        Self {
+            version,
+            community,
+            title,
+            text,
+            items,
+            rules,
+            roll,
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
+        }
     }
 }
 
@@ -262,9 +307,13 @@ impl From<Item> for AgendaItem {
     fn from(item: Item) -> Self {
         match item {
             Item::Committee(election) => Self::Committee(election),
-            Item::Matter(MatterItem { subject, title, text }) => {
-                Self::Matter(AgendaMatter { subject, title, text, amount: None, annexes: Vec::new() })
-            }
+            Item::Matter(MatterItem { subject, title, text }) => Self::Matter(AgendaMatter {
+                subject,
+                title,
+                text,
+                amount: None,
+                annexes: Vec::new(),
+            }),
         }
     }
 }

@@ -69,12 +69,19 @@ impl Agenda {
         let mut asked = Vec::new();
         for (item, content) in self.items.iter().enumerate() {
             match content {
-                AgendaItem::Matter(matter) => asked.push((AgendaTopic::Matter { item }, three_way(matter.title.clone()))),
+                AgendaItem::Matter(matter) => {
+                    asked.push((AgendaTopic::Matter { item }, three_way(matter.title.clone())));
+                }
                 AgendaItem::Choice(choice) => {
-                    asked.push((AgendaTopic::Choice { item }, one_of(choice.title.clone(), choice.answers())));
+                    asked.push((
+                        AgendaTopic::Choice { item },
+                        one_of(choice.title.clone(), choice.answers()),
+                    ));
                 }
                 AgendaItem::Committee(committee) => match committee.vote {
-                    CommitteeVote::UpToSeats => asked.push((AgendaTopic::Committee { item }, up_to_seats(committee))),
+                    CommitteeVote::UpToSeats => {
+                        asked.push((AgendaTopic::Committee { item }, up_to_seats(committee)));
+                    }
                     CommitteeVote::Each => {
                         let labels = committee.labels().into_iter().enumerate();
                         asked.extend(labels.map(|(candidate, label)| {
@@ -99,7 +106,9 @@ impl Package {
     pub fn asked(&self) -> Vec<(QuestionTopic, Question)> {
         let convert = |(topic, question)| match topic {
             AgendaTopic::Committee { item } => Some((QuestionTopic::Committee { item }, question)),
-            AgendaTopic::Candidate { item, candidate } => Some((QuestionTopic::Candidate { item, candidate }, question)),
+            AgendaTopic::Candidate { item, candidate } => {
+                Some((QuestionTopic::Candidate { item, candidate }, question))
+            }
             AgendaTopic::Matter { item } => Some((QuestionTopic::Matter { item }, question)),
             AgendaTopic::Choice { .. } => None,
         };
@@ -115,14 +124,19 @@ impl Package {
 impl ChoiceItem {
     /// The answers on the ballot: the offers, 都不同意 and 弃权.
     pub fn answers(&self) -> Vec<String> {
-        self.offers.iter().map(|offer| offer.name.clone()).chain(NONE_ABSTAIN.map(str::to_owned)).collect()
+        self.offers
+            .iter()
+            .map(|offer| offer.name.clone())
+            .chain(NONE_ABSTAIN.map(str::to_owned))
+            .collect()
     }
 }
 
 impl CommitteeItem {
     /// The name of each candidate on the ballot, with the building if two have the same name.
     pub fn labels(&self) -> Vec<String> {
-        let shared = |name: &str| self.candidates.iter().filter(|other| other.name == name).nth(1).is_some();
+        let shared =
+            |name: &str| self.candidates.iter().filter(|other| other.name == name).nth(1).is_some();
         let label = |Candidate { name, building, .. }: &Candidate| {
             if shared(name) { format!("{name}（{building}）") } else { name.clone() }
         };
@@ -130,8 +144,8 @@ impl CommitteeItem {
     }
 }
 
-/// A vote has at least one choice or is blank; an empty one is not possible. `max` is never more than the number of candidates,
-/// else a ballot could not be proved.
+/// A vote has at least one choice or is blank; an empty one is not possible. `max` is never more
+/// than the number of candidates, else a ballot could not be proved.
 fn up_to_seats(item: &CommitteeItem) -> Question {
     let answers = item.labels();
     let max = u32::from(item.seats).min(u32::try_from(answers.len()).unwrap_or(u32::MAX));

@@ -128,7 +128,9 @@ pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
         let at = |field: &str| format!("items[{index}].{field}");
         line(&at("title"), item.title(), TITLE)?;
         text(&at("text"), item.text(), TEXT)?;
-        if let Some(first) = package.items.iter().take(index).position(|other| other.title() == item.title()) {
+        if let Some(first) =
+            package.items.iter().take(index).position(|other| other.title() == item.title())
+        {
             return Err(AgendaFault::at(at("title"), PackageProblem::SameAs(first)));
         }
         match item {
@@ -139,7 +141,9 @@ pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
     }
     check_additions::poll(package)?;
     let questions = package.questions();
-    let sizes = questions.iter().map(|q| u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches()));
+    let sizes = questions.iter().map(|q| {
+        u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
+    });
     if sizes.fold(0, u64::saturating_add) > MAX_BALLOT {
         return Err(AgendaFault::at("items", PackageProblem::BallotTooLarge));
     }
@@ -156,7 +160,16 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Age
     }
     for (number, candidate) in item.candidates.iter().enumerate() {
         let at = |field: &str| format!("items[{index}].candidates[{number}].{field}");
-        let Candidate { name, building, age_band, political_status, occupation, resume, plans, photo: _ } = candidate;
+        let Candidate {
+            name,
+            building,
+            age_band,
+            political_status,
+            occupation,
+            resume,
+            plans,
+            photo: _,
+        } = candidate;
         line(&at("name"), name, NAME)?;
         line(&at("building"), building, NAME)?;
         line(&at("age_band"), age_band, NAME)?;
@@ -182,7 +195,10 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
         let odd = item.seats.rem_euclid(2) == 1;
         let allowed = match item.scope {
             // `households` checks with the roll whether the estate is small enough.
-            Scope::Whole => (seats.min..=seats.max).contains(&item.seats) && odd || item.seats == seats.small_seats,
+            Scope::Whole => {
+                (seats.min..=seats.max).contains(&item.seats) && odd
+                    || item.seats == seats.small_seats
+            }
             Scope::Vacancies => item.seats <= seats.max,
         };
         if !allowed {
@@ -190,7 +206,10 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
         }
         let most = rules.alternates.value.most(usize::from(item.seats));
         if usize::from(item.alternates) > most {
-            return Err(AgendaFault::at(at("alternates"), PackageProblem::Alternates { given: item.alternates, most }));
+            return Err(AgendaFault::at(
+                at("alternates"),
+                PackageProblem::Alternates { given: item.alternates, most },
+            ));
         }
         if item.vote != CommitteeVote::from(rules.candidate_vote.value) {
             return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
@@ -200,7 +219,11 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
 }
 
 /// Checks the seats for an estate with so many households: small estates may have fewer seats.
-pub(super) fn households(package: &Agenda, set: &RuleSet, households: usize) -> Result<(), AgendaFault> {
+pub(super) fn households(
+    package: &Agenda,
+    set: &RuleSet,
+    households: usize,
+) -> Result<(), AgendaFault> {
     let seats = set.rules().seats.value;
     let most = seats.small_households;
     for (index, item) in package.elections() {
@@ -214,7 +237,12 @@ pub(super) fn households(package: &Agenda, set: &RuleSet, households: usize) -> 
 }
 
 /// Returns every contradiction between the package and the rest of its record.
-pub(super) fn record(package: &Agenda, opening: &Opening, set: &RuleSet, election: &Parameters) -> Vec<AgendaFault> {
+pub(super) fn record(
+    package: &Agenda,
+    opening: &Opening,
+    set: &RuleSet,
+    election: &Parameters,
+) -> Vec<AgendaFault> {
     let mut faults: Vec<AgendaFault> = rules(package, set).err().into_iter().collect();
     let digest = package.to_bytes().map(|bytes| Digest::of(&bytes));
     let named = [
@@ -224,8 +252,9 @@ pub(super) fn record(package: &Agenda, opening: &Opening, set: &RuleSet, electio
         ("title", election.name == package.title, "election"),
         ("text", election.description == package.text, "election"),
     ];
-    let differs =
-        |(path, same, other): (&str, bool, &'static str)| (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)));
+    let differs = |(path, same, other): (&str, bool, &'static str)| {
+        (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)))
+    };
     faults.extend(named.into_iter().filter_map(differs));
     let asked = package.questions();
     let longest = asked.len().max(election.questions.len());
@@ -236,7 +265,10 @@ pub(super) fn record(package: &Agenda, opening: &Opening, set: &RuleSet, electio
 }
 
 /// Refuses the first value that an earlier one repeats. `path` names the value at a position.
-pub(super) fn distinct<T: PartialEq>(values: impl Iterator<Item = T>, path: impl Fn(usize) -> String) -> Result<(), AgendaFault> {
+pub(super) fn distinct<T: PartialEq>(
+    values: impl Iterator<Item = T>,
+    path: impl Fn(usize) -> String,
+) -> Result<(), AgendaFault> {
     let mut earlier = Vec::new();
     for value in values {
         if let Some(first) = earlier.iter().position(|other| *other == value) {
@@ -248,7 +280,11 @@ pub(super) fn distinct<T: PartialEq>(values: impl Iterator<Item = T>, path: impl
 }
 
 pub(super) fn count(path: &str, count: usize, most: usize) -> Result<(), AgendaFault> {
-    if (1..=most).contains(&count) { Ok(()) } else { Err(AgendaFault::at(path, PackageProblem::Count { count, most })) }
+    if (1..=most).contains(&count) {
+        Ok(())
+    } else {
+        Err(AgendaFault::at(path, PackageProblem::Count { count, most }))
+    }
 }
 
 pub(super) fn line(path: &str, value: &str, most: usize) -> Result<(), AgendaFault> {

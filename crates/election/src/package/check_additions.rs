@@ -2,7 +2,10 @@
 
 use super::ask::NONE_ABSTAIN;
 use super::check::{NAME, Stage, TITLE, count, distinct, line, text};
-use super::{Agenda, AgendaFault, AgendaMatter, AgendaProblem, Annex, ChoiceItem, Offer, PackageProblem, may_have_extent};
+use super::{
+    Agenda, AgendaFault, AgendaMatter, AgendaProblem, Annex, ChoiceItem, Offer, PackageProblem,
+    may_have_extent,
+};
 use crate::outcome::Subject;
 use crate::parameters::is_uuid;
 
@@ -23,7 +26,9 @@ const MAX_AMOUNT: u64 = 1_000_000_000_000;
 pub(super) fn version(agenda: &Agenda) -> Result<(), AgendaFault> {
     match (agenda.version, agenda.find_newer_field()) {
         (1, None) | (2, Some(_)) => Ok(()),
-        (1, Some(path)) if path.ends_with(".subject") => Err(AgendaFault::at(path, PackageProblem::CommitteeAsMatter)),
+        (1, Some(path)) if path.ends_with(".subject") => {
+            Err(AgendaFault::at(path, PackageProblem::CommitteeAsMatter))
+        }
         (1, Some(path)) => Err(AgendaFault::at(path, AgendaProblem::NeedsVersion2)),
         (2, None) => Err(AgendaFault::at("version", AgendaProblem::NeedlessVersion2)),
         (other, _) => Err(AgendaFault::at("version", PackageProblem::Version(other))),
@@ -35,14 +40,21 @@ pub(super) fn poll(agenda: &Agenda) -> Result<(), AgendaFault> {
     at_most("extent", agenda.extent.len(), MAX_PARTS)?;
     for (index, part) in agenda.extent.iter().enumerate() {
         line(&format!("extent[{index}].building"), &part.building, NAME)?;
-        part.stair.iter().try_for_each(|stair| line(&format!("extent[{index}].stair"), stair, NAME))?;
+        part.stair
+            .iter()
+            .try_for_each(|stair| line(&format!("extent[{index}].stair"), stair, NAME))?;
         let is_apart = !agenda.extent.iter().take(index).any(|earlier| earlier.overlaps(part));
         ensure(is_apart, &format!("extent[{index}]"), AgendaProblem::Overlap)?;
     }
-    let is_allowed = agenda.extent.is_empty() || agenda.items.iter().all(|item| may_have_extent(item.subject()));
+    let is_allowed =
+        agenda.extent.is_empty() || agenda.items.iter().all(|item| may_have_extent(item.subject()));
     ensure(is_allowed, "extent", AgendaProblem::WholeEstateOnly)?;
     annexes("annexes", &agenda.annexes)?;
-    ensure(agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME), "follows", AgendaProblem::Follows)
+    ensure(
+        agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME),
+        "follows",
+        AgendaProblem::Follows,
+    )
 }
 
 pub(super) fn matter(index: usize, item: &AgendaMatter) -> Result<(), AgendaFault> {
@@ -56,14 +68,23 @@ pub(super) fn choice(index: usize, item: &ChoiceItem, stage: Stage) -> Result<()
     annexes(&at("annexes"), &item.annexes)?;
     at_most(&at("columns"), item.columns.len(), MAX_COLUMNS)?;
     let column_at = |number: usize| at(&format!("columns[{number}]"));
-    item.columns.iter().enumerate().try_for_each(|(number, column)| line(&column_at(number), column, NAME))?;
+    item.columns
+        .iter()
+        .enumerate()
+        .try_for_each(|(number, column)| line(&column_at(number), column, NAME))?;
     distinct(item.columns.iter(), column_at)?;
     let least = if stage == Stage::Whole { 2 } else { 0 };
-    ensure((least..=MAX_OFFERS).contains(&item.offers.len()), &at("offers"), AgendaProblem::Offers)?;
+    ensure(
+        (least..=MAX_OFFERS).contains(&item.offers.len()),
+        &at("offers"),
+        AgendaProblem::Offers,
+    )?;
     for (number, entry) in item.offers.iter().enumerate() {
         offer(&at(&format!("offers[{number}]")), entry, item.columns.len())?;
     }
-    distinct(item.offers.iter().map(|entry| &entry.name), |number| at(&format!("offers[{number}].name")))
+    distinct(item.offers.iter().map(|entry| &entry.name), |number| {
+        at(&format!("offers[{number}].name"))
+    })
 }
 
 fn offer(path: &str, offer: &Offer, columns: usize) -> Result<(), AgendaFault> {
@@ -71,7 +92,11 @@ fn offer(path: &str, offer: &Offer, columns: usize) -> Result<(), AgendaFault> {
     line(&at("name"), &offer.name, NAME)?;
     ensure(!NONE_ABSTAIN.contains(&offer.name.as_str()), &at("name"), AgendaProblem::ReservedName)?;
     ensure(offer.cells.len() == columns, &at("cells"), AgendaProblem::Cells)?;
-    offer.cells.iter().enumerate().try_for_each(|(number, cell)| text(&at(&format!("cells[{number}]")), cell, CELL))?;
+    offer
+        .cells
+        .iter()
+        .enumerate()
+        .try_for_each(|(number, cell)| text(&at(&format!("cells[{number}]")), cell, CELL))?;
     amount(&at("amount"), offer.amount)?;
     annexes(&at("annexes"), &offer.annexes)
 }

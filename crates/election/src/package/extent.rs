@@ -1,4 +1,5 @@
-//! The extent 表决范围 of a poll: the buildings and stairs whose owners decide alone (吉林省物业管理条例 98).
+//! The extent 表决范围 of a poll: the buildings and stairs whose owners decide alone
+//! (吉林省物业管理条例 98).
 
 use serde::{Deserialize, Serialize};
 
@@ -19,13 +20,19 @@ pub struct Part {
 impl Part {
     /// Whether the unit lies in this part.
     pub fn covers(&self, unit: &UnitAddress) -> bool {
-        self.building == unit.building && self.stair.as_ref().is_none_or(|stair| *stair == unit.stair)
+        self.building == unit.building
+            && self.stair.as_ref().is_none_or(|stair| *stair == unit.stair)
     }
 
-    /// `3栋` or `3栋2单元`, also where the roll has only `3` and `2`. Certificates have this text, so it must never change.
+    /// `3栋` or `3栋2单元`, also where the roll has only `3` and `2`. Certificates have this text,
+    /// so it must never change.
     pub fn label(&self) -> String {
         let with_word = |name: &str, word: &str| {
-            if name.ends_with(|last: char| last.is_ascii_alphanumeric()) { format!("{name}{word}") } else { name.to_owned() }
+            if name.ends_with(|last: char| last.is_ascii_alphanumeric()) {
+                format!("{name}{word}")
+            } else {
+                name.to_owned()
+            }
         };
         let stair = self.stair.as_deref().map(|stair| with_word(stair, "单元"));
         format!("{}{}", with_word(&self.building, "栋"), stair.unwrap_or_default())
@@ -33,7 +40,8 @@ impl Part {
 
     /// Whether a unit can lie in both.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
-        self.building == other.building && (self.stair.is_none() || other.stair.is_none() || self.stair == other.stair)
+        self.building == other.building
+            && (self.stair.is_none() || other.stair.is_none() || self.stair == other.stair)
     }
 }
 
@@ -47,7 +55,14 @@ pub fn extent_label(extent: &[Part]) -> String {
     extent.iter().map(Part::label).collect::<Vec<_>>().join("、")
 }
 
-/// Whether a part of the estate may decide this alone. Committee, property company and both sets of rules bind every owner.
+/// Whether a part of the estate may decide this alone. Committee, property company and both sets of
+/// rules bind every owner.
 pub const fn may_have_extent(subject: Subject) -> bool {
-    !matches!(subject, Subject::Committee | Subject::PropertyCompany | Subject::RulesOfProcedure | Subject::ManagementRules)
+    !matches!(
+        subject,
+        Subject::Committee
+            | Subject::PropertyCompany
+            | Subject::RulesOfProcedure
+            | Subject::ManagementRules
+    )
 }

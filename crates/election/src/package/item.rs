@@ -77,7 +77,8 @@ impl From<CandidateVote> for CommitteeVote {
     }
 }
 
-/// A candidate as published: the fields that forms in use make public, given by the candidate with consent, and no others.
+/// A candidate as published: the fields that forms in use make public, given by the candidate with
+/// consent, and no others.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Candidate {

@@ -1,12 +1,14 @@
 //! The announced package: the exact items, texts and candidates that will be voted on.
 //!
-//! `package.json` is canonical JSON (RFC 8785) of the items, their texts, the candidates in their published order, and the
-//! digests of rule set and roll. It has no dates and no keys: an extension changes no item, and trustees may make their keys up
-//! to the opening. The notice of the meeting and the opening have its SHA-256 (protocol.md Part I section 4), so the items
-//! announced fifteen days before are the ones on the ballot (物业管理条例 14; nothing else may be voted on). [`ask`] makes the
-//! questions from it.
+//! `package.json` is canonical JSON (RFC 8785) of the items, their texts, the candidates in their
+//! published order, and the digests of rule set and roll. It has no dates and no keys: an extension
+//! changes no item, and trustees may make their keys up to the opening. The notice of the meeting
+//! and the opening have its SHA-256 (protocol.md Part I section 4), so the items announced fifteen
+//! days before are the ones on the ballot (物业管理条例 14; nothing else may be voted on). [`ask`]
+//! makes the questions from it.
 //!
-//! [`Agenda`] is a package of either version and has all the rules. [`Package`] is version 1 alone, and converts into it.
+//! [`Agenda`] is a package of either version and has all the rules. [`Package`] is version 1 alone,
+//! and converts into it.
 
 mod agenda;
 pub mod ask;
@@ -65,8 +67,8 @@ pub struct Package {
 }
 
 impl Package {
-    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself. [`Package::check_rules`] checks
-    /// it under a rule set.
+    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself.
+    /// [`Package::check_rules`] checks it under a rule set.
     pub fn parse(bytes: &[u8]) -> Result<Self, PackageFault> {
         agenda::check_length(bytes)?;
         let package: Self = from_jcs(bytes)?;
@@ -94,8 +96,8 @@ impl Package {
         Ok(self.to_agenda()?.check()?)
     }
 
-    /// Checks a package that is still being written: refuses everything that adding items and candidates could not make valid
-    /// under this rule set.
+    /// Checks a package that is still being written: refuses everything that adding items and
+    /// candidates could not make valid under this rule set.
     pub fn check_draft(&self, rules: &RuleSet) -> Result<(), PackageFault> {
         Ok(self.to_agenda()?.check_draft(rules)?)
     }
@@ -116,20 +118,33 @@ impl Package {
         self.items.iter().any(|item| matches!(item, Item::Committee(_)))
     }
 
-    /// Returns every contradiction between the package and the rule set, opening and election of its record. `Opening::faults`
-    /// checks that the election names the opening.
-    pub fn faults(&self, opening: &Opening, rules: &RuleSet, election: &Parameters) -> Vec<PackageFault> {
-        Agenda::from(self).faults(opening, rules, election).into_iter().map(PackageFault::from).collect()
+    /// Returns every contradiction between the package and the rule set, opening and election of
+    /// its record. `Opening::faults` checks that the election names the opening.
+    pub fn faults(
+        &self,
+        opening: &Opening,
+        rules: &RuleSet,
+        election: &Parameters,
+    ) -> Vec<PackageFault> {
+        Agenda::from(self)
+            .faults(opening, rules, election)
+            .into_iter()
+            .map(PackageFault::from)
+            .collect()
     }
 
     /// The same as an [`Agenda`], which alone may have another version than 1.
     fn to_agenda(&self) -> Result<Agenda, AgendaFault> {
-        if self.version == 1 { Ok(self.into()) } else { Err(AgendaFault::at("version", PackageProblem::Version(self.version))) }
+        if self.version == 1 {
+            Ok(self.into())
+        } else {
+            Err(AgendaFault::at("version", PackageProblem::Version(self.version)))
+        }
     }
 }
 
-/// SHA-256 of the canonical JSON of the candidates, in their order, one list for each election. 候选人公示 shows it, so that
-/// everybody can see that the package has the same candidates.
+/// SHA-256 of the canonical JSON of the candidates, in their order, one list for each election.
+/// 候选人公示 shows it, so that everybody can see that the package has the same candidates.
 pub fn candidates_digest(elections: &[&[Candidate]]) -> Result<Digest, JsonFault> {
     Ok(Digest::of(&to_jcs(&elections)?))
 }

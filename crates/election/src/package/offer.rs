@@ -5,7 +5,8 @@ use yepiao_crypto::hash::Digest;
 
 use crate::outcome::Subject;
 
-/// One of several: property companies, contractors, plans. An offer wins only with the majority of its subject (民法典 278).
+/// One of several: property companies, contractors, plans. An offer wins only with the majority of
+/// its subject (民法典 278).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChoiceItem {

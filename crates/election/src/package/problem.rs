@@ -86,7 +86,8 @@ impl AgendaProblem {
         self.describe().1
     }
 
-    /// The problem that became this `reason` of a [`JsonFault::Shape`] when its fault was converted to a [`PackageFault`].
+    /// The problem that became this `reason` of a [`JsonFault::Shape`] when its fault was converted
+    /// to a [`PackageFault`].
     #[doc(hidden)]
     pub fn from_reason(reason: &str) -> Option<Self> {
         Self::OF_VERSION_2.into_iter().find(|problem| problem.to_string() == reason)
@@ -95,28 +96,46 @@ impl AgendaProblem {
     fn describe(&self) -> (&'static str, Text<String>) {
         let (code, chinese, english) = match self {
             Self::Package(problem) => return (problem.code(), problem.words()),
-            Self::NeedsVersion2 => ("needs_version_2", "版本 1 不能有这项内容", "version 1 cannot have this"),
-            Self::NeedlessVersion2 => {
-                ("needless_version_2", "没有用到版本 2 的内容，应写版本 1", "nothing of version 2 is used, so it must be 1")
+            Self::NeedsVersion2 => {
+                ("needs_version_2", "版本 1 不能有这项内容", "version 1 cannot have this")
             }
+            Self::NeedlessVersion2 => (
+                "needless_version_2",
+                "没有用到版本 2 的内容，应写版本 1",
+                "nothing of version 2 is used, so it must be 1",
+            ),
             Self::Offers => ("offers", "应有 2 到 9 个方案", "2 to 9 offers are needed"),
             Self::Cells => ("cells", "每个比较项目应各有一格", "not one cell for each column"),
-            Self::ReservedName => {
-                ("reserved_name", "选票上已有“都不同意”和“弃权”，不必写成方案", "the ballot has 都不同意 and 弃权 already")
-            }
-            Self::CommitteeAsChoice => {
-                ("committee_as_choice", "选举业委会要用选举事项", "a choice cannot be the election of a committee")
-            }
-            Self::Amount => ("amount", "金额应大于 0，且不超过 100 亿元", "must be more than 0 and at most 10 billion yuan"),
+            Self::ReservedName => (
+                "reserved_name",
+                "选票上已有“都不同意”和“弃权”，不必写成方案",
+                "the ballot has 都不同意 and 弃权 already",
+            ),
+            Self::CommitteeAsChoice => (
+                "committee_as_choice",
+                "选举业委会要用选举事项",
+                "a choice cannot be the election of a committee",
+            ),
+            Self::Amount => (
+                "amount",
+                "金额应大于 0，且不超过 100 亿元",
+                "must be more than 0 and at most 10 billion yuan",
+            ),
             Self::EmptyAnnex => ("empty_annex", "附件是空文件", "the annex is an empty file"),
-            Self::Overlap => ("overlap", "与前面的楼栋或单元重复", "overlaps an earlier building or stair"),
+            Self::Overlap => {
+                ("overlap", "与前面的楼栋或单元重复", "overlaps an earlier building or stair")
+            }
             Self::WholeEstateOnly => (
                 "whole_estate_only",
                 "业委会、物业公司、议事规则和管理规约要由全小区表决，不能只由部分楼栋表决",
                 "the whole estate decides on the committee, the property company and its rules",
             ),
             Self::Follows => ("follows", "不是一次表决的编号", "not the uuid of a poll"),
-            Self::OutsideExtent => ("outside_extent", "这套房屋不在公告的表决范围内", "a unit outside the announced extent"),
+            Self::OutsideExtent => (
+                "outside_extent",
+                "这套房屋不在公告的表决范围内",
+                "a unit outside the announced extent",
+            ),
         };
         (code, [chinese.to_owned(), english.to_owned()])
     }
@@ -137,13 +156,18 @@ impl From<PackageProblem> for AgendaProblem {
     }
 }
 
-/// [`PackageProblem`] is closed, so the problems of version 2 become faults of shape, with the same path and message.
+/// [`PackageProblem`] is closed, so the problems of version 2 become faults of shape, with the same
+/// path and message.
 impl From<AgendaFault> for PackageFault {
     fn from(fault: AgendaFault) -> Self {
         match fault {
             AgendaFault::Json(fault) => Self::Json(fault),
-            AgendaFault::At { path, problem: AgendaProblem::Package(problem) } => Self::At { path, problem },
-            AgendaFault::At { path, problem } => Self::Json(JsonFault::Shape { path, reason: problem.to_string() }),
+            AgendaFault::At { path, problem: AgendaProblem::Package(problem) } => {
+                Self::At { path, problem }
+            }
+            AgendaFault::At { path, problem } => {
+                Self::Json(JsonFault::Shape { path, reason: problem.to_string() })
+            }
         }
     }
 }

@@ -25,7 +25,9 @@ fn candidate(name: &str, building: &str) -> Candidate {
 fn package() -> Package {
     let names = ["丁一", "王小明", "张伟", "张伟", "欧阳春", "赵丽", "钱进"];
     let buildings = ["1栋", "2栋", "3栋", "5栋", "2栋", "6栋", "7栋"];
-    let matter = |subject, title: &str| Item::Matter(MatterItem { subject, title: title.into(), text: String::new() });
+    let matter = |subject, title: &str| {
+        Item::Matter(MatterItem { subject, title: title.into(), text: String::new() })
+    };
     Package {
         version: 1,
         community: "湖光示范小区".into(),
@@ -39,7 +41,11 @@ fn package() -> Package {
                 seats: 5,
                 alternates: 2,
                 vote: CommitteeVote::UpToSeats,
-                candidates: names.iter().zip(buildings).map(|(name, building)| candidate(name, building)).collect(),
+                candidates: names
+                    .iter()
+                    .zip(buildings)
+                    .map(|(name, building)| candidate(name, building))
+                    .collect(),
             }),
             matter(crate::outcome::Subject::PropertyCompany, "是否选聘绿园物业"),
             matter(crate::outcome::Subject::RaisingOfFund, "是否续筹维修资金"),
@@ -66,10 +72,17 @@ fn what_is_announced_is_what_is_asked() {
     let about: Vec<QuestionTopic> = asked.iter().map(|(about, _)| *about).collect();
     assert_eq!(
         about,
-        [QuestionTopic::Committee { item: 0 }, QuestionTopic::Matter { item: 1 }, QuestionTopic::Matter { item: 2 }]
+        [
+            QuestionTopic::Committee { item: 0 },
+            QuestionTopic::Matter { item: 1 },
+            QuestionTopic::Matter { item: 2 }
+        ]
     );
     let committee = &asked[0].1;
-    assert_eq!(committee.answers, ["丁一", "王小明", "张伟（3栋）", "张伟（5栋）", "欧阳春", "赵丽", "钱进"]);
+    assert_eq!(
+        committee.answers,
+        ["丁一", "王小明", "张伟（3栋）", "张伟（5栋）", "欧阳春", "赵丽", "钱进"]
+    );
     // Blank is the only way to be empty (protocol.md Part I section 3).
     assert_eq!((committee.min, committee.max, committee.blank), (1, 5, Some(true)));
     assert_eq!(asked[1].1.answers, ["同意", "反对", "弃权"]);
@@ -85,7 +98,9 @@ fn each_candidate_can_be_a_question_of_its_own() {
     assert_eq!(asked[3].1.question, "选举业主委员会委员：张伟（5栋）");
     assert!(matches!(
         package.check_rules(&rules()),
-        Err(PackageFault::At { path, problem: PackageProblem::OtherVote }) if path == "items[0].vote"
+        Err(
+            PackageFault::At { path, problem: PackageProblem::OtherVote }
+        ) if path == "items[0].vote"
     ));
 }
 
@@ -123,15 +138,27 @@ fn the_bytes_are_the_only_ones() {
 fn what_could_mislead_on_a_ballot_is_refused() {
     let fault = |package: Package| package.check().unwrap_err().to_string();
     for (package, message) in [
-        (elected(|item| item.candidates.clear()), "items[0].candidates: 0 entries, 1 to 500 are allowed"),
+        (
+            elected(|item| item.candidates.clear()),
+            "items[0].candidates: 0 entries, 1 to 500 are allowed",
+        ),
         (elected(|item| item.seats = 0), "items[0].seats: no seats"),
-        (elected(|item| item.candidates[3].building = "3栋".into()), "items[0].candidates[3].name: the same as entry 2"),
+        (
+            elected(|item| item.candidates[3].building = "3栋".into()),
+            "items[0].candidates[3].name: the same as entry 2",
+        ),
         (
             elected(|item| item.candidates[1].name = "王\u{200b}小明".into()),
             "items[0].candidates[1].name: has a hidden character, U+200B",
         ),
-        (elected(|item| item.candidates[1].name = String::new()), "items[0].candidates[1].name: is empty"),
-        (elected(|item| item.title = "是否选聘绿园物业".into()), "items[1].title: the same as entry 0"),
+        (
+            elected(|item| item.candidates[1].name = String::new()),
+            "items[0].candidates[1].name: is empty",
+        ),
+        (
+            elected(|item| item.title = "是否选聘绿园物业".into()),
+            "items[1].title: the same as entry 0",
+        ),
         (
             elected(|item| item.candidates[0].plans = "好".repeat(5_001)),
             "items[0].candidates[0].plans: has more than 5000 characters",
@@ -149,10 +176,14 @@ fn what_could_mislead_on_a_ballot_is_refused() {
     assert_eq!(fault(empty), "items: 0 entries, 1 to 50 are allowed");
     // 200 × 60 answers and numbers of answers: nobody's phone could prove that.
     let mut huge = package();
-    let many = elected(|item| item.candidates = (0..500).map(|n| candidate(&format!("候选{n}"), "1栋")).collect());
+    let many = elected(|item| {
+        item.candidates = (0..500).map(|n| candidate(&format!("候选{n}"), "1栋")).collect();
+    });
     huge.items = (0..40)
         .map(|n| {
-            let Some(Item::Committee(mut item)) = many.items.first().cloned() else { unreachable!() };
+            let Some(Item::Committee(mut item)) = many.items.first().cloned() else {
+                unreachable!()
+            };
             item.title = format!("选举{n}");
             Item::Committee(item)
         })
@@ -173,27 +204,41 @@ fn the_rule_set_limits_seats_and_alternates() {
     for seats in [1, 3, 4, 6, 12, 13] {
         assert_eq!(refused(elected(|item| item.seats = seats)), PackageProblem::Seats(seats));
     }
-    assert_eq!(refused(elected(|item| item.alternates = 6)), PackageProblem::Alternates { given: 6, most: 5 });
+    assert_eq!(
+        refused(elected(|item| item.alternates = 6)),
+        PackageProblem::Alternates { given: 6, most: 5 }
+    );
     let mut other = package();
     other.rules = Digest::of(b"another rule set");
     assert_eq!(refused(other), PackageProblem::OtherRules);
 
     // Two vacant seats are no committee of two.
-    let by_election = elected(|item| (item.scope, item.seats, item.alternates) = (Scope::Vacancies, 2, 0));
+    let by_election =
+        elected(|item| (item.scope, item.seats, item.alternates) = (Scope::Vacancies, 2, 0));
     by_election.check_rules(&rules()).unwrap();
     let Some(Item::Committee(item)) = by_election.items.first() else { panic!() };
-    assert_eq!((item.committee(rules().rules()).seats, item.committee(rules().rules()).least), (2, 1));
+    assert_eq!(
+        (item.committee(rules().rules()).seats, item.committee(rules().rules()).least),
+        (2, 1)
+    );
     let whole = package();
     let Some(Item::Committee(item)) = whole.items.first() else { panic!() };
-    assert_eq!((item.committee(rules().rules()).seats, item.committee(rules().rules()).least), (5, 5));
+    assert_eq!(
+        (item.committee(rules().rules()).seats, item.committee(rules().rules()).least),
+        (5, 5)
+    );
 }
 
 #[test]
 fn what_should_be_seen_before_printing() {
     use crate::outcome::Language;
-    let many =
-        |count: usize| elected(|item| item.candidates = (0..count).map(|n| candidate(&format!("候选{n}"), "1栋")).collect());
-    let codes = |package: Package| package.warnings().into_iter().map(Warning::code).collect::<Vec<_>>();
+    let many = |count: usize| {
+        elected(|item| {
+            item.candidates = (0..count).map(|n| candidate(&format!("候选{n}"), "1栋")).collect();
+        })
+    };
+    let codes =
+        |package: Package| package.warnings().into_iter().map(Warning::code).collect::<Vec<_>>();
     assert_eq!(codes(many(3)), ["fewer_than_seats"]);
     assert_eq!(codes(many(5)), ["no_choice"]);
     assert_eq!(codes(many(9)), [""; 0]);
@@ -217,7 +262,8 @@ fn another_program_writes_the_same_package_and_questions() {
         candidates: Digest,
         questions: Vec<crate::parameters::Question>,
     }
-    let vectors: Vec<Vector> = serde_json::from_str(include_str!("../../../../tests/vectors/package-v1.json")).unwrap();
+    let vectors: Vec<Vector> =
+        serde_json::from_str(include_str!("../../../../tests/vectors/package-v1.json")).unwrap();
     assert_eq!(vectors.len(), 2);
     for vector in vectors {
         let package = Package::parse(vector.package.as_bytes()).unwrap();

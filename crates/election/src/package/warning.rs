@@ -1,4 +1,5 @@
-//! Warnings about items that are allowed but probably a mistake, to be shown before anything is printed.
+//! Warnings about items that are allowed but probably a mistake, to be shown before anything is
+//! printed.
 
 use super::item::{CommitteeItem, CommitteeVote, Item};
 use super::{Agenda, AgendaItem, Package};
@@ -7,8 +8,9 @@ use crate::outcome::{Language, choose_up_to_is_unreachable};
 /// A warning about an item, which counts from 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Warning {
-    /// More than half of the votes is practically out of reach, with so many candidates and so few choices (a real 54-choose-8
-    /// failed): let owners vote 同意/反对/弃权 on each candidate instead.
+    /// More than half of the votes is practically out of reach, with so many candidates and so few
+    /// choices (a real 54-choose-8 failed): let owners vote 同意/反对/弃权 on each candidate
+    /// instead.
     Unreachable {
         /// The item.
         item: usize,
@@ -26,7 +28,8 @@ pub enum Warning {
         /// Seats.
         seats: usize,
     },
-    /// As many candidates as seats: 等额选举. Many local rules ask for more candidates than seats 差额选举.
+    /// As many candidates as seats: 等额选举. Many local rules ask for more candidates than seats
+    /// 差额选举.
     NoChoice {
         /// The item.
         item: usize,
@@ -70,7 +73,11 @@ fn warning(item: usize, committee: &CommitteeItem) -> Option<Warning> {
         Some(Warning::NoChoice { item })
     } else {
         let up_to = committee.vote == CommitteeVote::UpToSeats;
-        (up_to && choose_up_to_is_unreachable(candidates, seats)).then_some(Warning::Unreachable { item, candidates, seats })
+        (up_to && choose_up_to_is_unreachable(candidates, seats)).then_some(Warning::Unreachable {
+            item,
+            candidates,
+            seats,
+        })
     }
 }
 
@@ -97,7 +104,9 @@ impl Warning {
                     "候选人只有 {candidates} 人，应选 {seats} 人，会有缺额；选整个业委会的，不足最低人数就选不成。请再动员业主报名。"
                 )
             }
-            (Language::Chinese, Self::NoChoice { .. }) => "候选人数与应选人数相同。当地若要求差额选举，请增加候选人。".to_owned(),
+            (Language::Chinese, Self::NoChoice { .. }) => {
+                "候选人数与应选人数相同。当地若要求差额选举，请增加候选人。".to_owned()
+            }
             (Language::English, Self::Unreachable { candidates, seats, .. }) => {
                 format!(
                     "{candidates} candidates and at most {seats} choices: perhaps nobody gets more than half. Let owners vote on each."

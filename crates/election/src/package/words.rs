@@ -35,7 +35,9 @@ impl PackageProblem {
             Self::NoSeats => "应选人数不能为 0".to_owned(),
             Self::BallotTooLarge => "选票太大，请减少事项或候选人".to_owned(),
             Self::OtherRules => "与本次表决的规则不符".to_owned(),
-            Self::Seats(seats) => format!("应选人数不能是 {seats}：应为单数，并在规则的范围内（指导规则 31）"),
+            Self::Seats(seats) => {
+                format!("应选人数不能是 {seats}：应为单数，并在规则的范围内（指导规则 31）")
+            }
             Self::NotSmall { seats, households, most } => {
                 format!("{seats} 名委员只适用于不超过 {most} 户的小区，名册有 {households} 户")
             }

@@ -61,7 +61,9 @@ pub enum PaperFault {
         question: usize,
     },
     /// A total that none of the groups of voters on paper can have given.
-    #[error("questions[{question}].{field}: no group of the voters on paper has these people and this area")]
+    #[error(
+        "questions[{question}].{field}: no group of the voters on paper has these people and this area"
+    )]
     Impossible {
         /// Index of the question.
         question: usize,
@@ -88,9 +90,16 @@ pub enum PaperFault {
     },
 }
 
-/// Returns every fault of a sheet. `bytes` is the file `paper.json` that it was read from; `areas` are those of the voters on
-/// paper in any order, in 0.01 m² ([`crate::channels::turnout::paper_voters`]).
-pub fn faults(sheet: &Sheet, bytes: &[u8], election: &Election, history: &History, areas: &[u64]) -> Vec<PaperFault> {
+/// Returns every fault of a sheet. `bytes` is the file `paper.json` that it was read from; `areas`
+/// are those of the voters on paper in any order, in 0.01 m²
+/// ([`crate::channels::turnout::paper_voters`]).
+pub fn faults(
+    sheet: &Sheet,
+    bytes: &[u8],
+    election: &Election,
+    history: &History,
+    areas: &[u64],
+) -> Vec<PaperFault> {
     let mut faults = Vec::new();
     match history.sheet {
         None => faults.push(PaperFault::NotLogged),
@@ -107,7 +116,11 @@ pub fn faults(sheet: &Sheet, bytes: &[u8], election: &Election, history: &Histor
 }
 
 /// Returns the totals that voters on paper with these areas cannot have given.
-pub fn counted(counted: &[QuestionTotals], questions: &[Question], areas: &[u64]) -> Vec<PaperFault> {
+pub fn counted(
+    counted: &[QuestionTotals],
+    questions: &[Question],
+    areas: &[u64],
+) -> Vec<PaperFault> {
     let shape = counted.iter().map(|counted| counted.options.len());
     if !shape.eq(questions.iter().map(|question| question.answers.len())) {
         return vec![PaperFault::Shape];
@@ -119,8 +132,11 @@ pub fn counted(counted: &[QuestionTotals], questions: &[Question], areas: &[u64]
 
 /// Whether the papers balance.
 fn serials(serials: &Serials, voters: usize) -> Vec<PaperFault> {
-    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = *serials;
-    let is = |whole: u64, parts: &[u64]| parts.iter().try_fold(0_u64, |sum, part| sum.checked_add(*part)) == Some(whole);
+    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
+        *serials;
+    let is = |whole: u64, parts: &[u64]| {
+        parts.iter().try_fold(0_u64, |sum, part| sum.checked_add(*part)) == Some(whole)
+    };
     let logged = u64::try_from(voters).unwrap_or(u64::MAX);
     let checks = [
         (is(printed, &[issued, unused]), PaperFault::Printed),
@@ -137,8 +153,11 @@ fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
         return if sheet.serials.returned > 0 { vec![PaperFault::NoTellers] } else { Vec::new() };
     };
     let [first, second] = &counting.tellers;
-    let plain =
-        |name: &str| !name.trim().is_empty() && name.chars().nth(MAX_NAME).is_none() && !name.chars().any(char::is_control);
+    let plain = |name: &str| {
+        !name.trim().is_empty()
+            && name.chars().nth(MAX_NAME).is_none()
+            && !name.chars().any(char::is_control)
+    };
     let mut faults = Vec::new();
     if first.name == second.name || !plain(&first.name) || !plain(&second.name) {
         faults.push(PaperFault::Tellers);
@@ -150,27 +169,40 @@ fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
 }
 
 /// Whether the totals of a question can be those of the voters on paper.
-fn totals(question: usize, counted: &QuestionTotals, asked: &Question, voters: &Voters) -> Vec<PaperFault> {
+fn totals(
+    question: usize,
+    counted: &QuestionTotals,
+    asked: &Question,
+    voters: &Voters,
+) -> Vec<PaperFault> {
     let QuestionTotals { options, valid, blank, invalid } = counted;
     let mut faults = Vec::new();
     if Weight::sum([*valid, *blank, *invalid]) != Some(voters.all()) {
         faults.push(PaperFault::NotAll { question });
     }
-    let named = [("valid", valid), ("blank", blank), ("invalid", invalid)].map(|(name, weight)| (name.to_owned(), weight));
-    let answers = options.iter().enumerate().map(|(answer, weight)| (format!("options[{answer}]"), weight));
-    let impossible = named.into_iter().chain(answers).filter(|(_, weight)| !voters.can_be(**weight));
+    let named = [("valid", valid), ("blank", blank), ("invalid", invalid)]
+        .map(|(name, weight)| (name.to_owned(), weight));
+    let answers =
+        options.iter().enumerate().map(|(answer, weight)| (format!("options[{answer}]"), weight));
+    let impossible =
+        named.into_iter().chain(answers).filter(|(_, weight)| !voters.can_be(**weight));
     faults.extend(impossible.map(|(field, _)| PaperFault::Impossible { question, field }));
     let more = options.iter().enumerate().filter(|(_, weight)| !weight.within(*valid));
     faults.extend(more.map(|(answer, _)| PaperFault::MoreThanValid { question, answer }));
-    // Each valid paper has min to max answers, whoever gave it: so for people, and for area as well.
+    // Each valid paper has min to max answers, whoever gave it: so for people, and for area as
+    // well.
     let min = asked.min;
     let max = asked.max;
-    let sum = |of: fn(&Weight) -> u64| options.iter().map(|weight| u128::from(of(weight))).fold(0, u128::saturating_add);
+    let sum = |of: fn(&Weight) -> u64| {
+        options.iter().map(|weight| u128::from(of(weight))).fold(0, u128::saturating_add)
+    };
     let within = |sum: u128, valid: u64| {
         let times = |count: u32| u128::from(valid).saturating_mul(u128::from(count));
         (times(min)..=times(max)).contains(&sum)
     };
-    if !within(sum(|weight| weight.people), valid.people) || !within(sum(|weight| weight.area), valid.area) {
+    if !within(sum(|weight| weight.people), valid.people)
+        || !within(sum(|weight| weight.area), valid.area)
+    {
         faults.push(PaperFault::Choices { question, min, max });
     }
     faults
@@ -197,10 +229,13 @@ impl Voters {
         Weight { people, area: self.least.last().copied().unwrap_or_default() }
     }
 
-    /// Whether some of them could have this weight together: false if the area is outside of what so many people can have.
+    /// Whether some of them could have this weight together: false if the area is outside of what
+    /// so many people can have.
     fn can_be(&self, weight: Weight) -> bool {
         let Ok(people) = usize::try_from(weight.people) else { return false };
-        let (Some(least), Some(most)) = (self.least.get(people), self.most.get(people)) else { return false };
+        let (Some(least), Some(most)) = (self.least.get(people), self.most.get(people)) else {
+            return false;
+        };
         (*least..=*most).contains(&weight.area)
     }
 }

@@ -17,14 +17,16 @@ pub struct Sheet {
     pub phi: String,
     /// Where the printed papers are.
     pub serials: Serials,
-    /// Who counted, and when. Absent only if no envelope came back: then there was nothing to count.
+    /// Who counted, and when. Absent only if no envelope came back: then there was nothing to
+    /// count.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub counting: Option<Counting>,
     /// The totals: one entry for each question of the election, in its order, also when empty.
     pub questions: Vec<QuestionTotals>,
 }
 
-/// How many papers there are of each kind. Every paper has a serial, so that none can be added or lost unseen.
+/// How many papers there are of each kind. Every paper has a serial, so that none can be added or
+/// lost unseen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Serials {
@@ -38,7 +40,8 @@ pub struct Serials {
     pub returned: u64,
     /// 未收回.
     pub outstanding: u64,
-    /// 有效: its voter took part, so that there is an entry `paper` in the log for it. Items on it may still be blank or invalid.
+    /// 有效: its voter took part, so that there is an entry `paper` in the log for it. Items on it
+    /// may still be blank or invalid.
     pub valid: u64,
     /// 作废: came back, but its voter did not take part with it, e.g. unsigned or too late.
     pub void: u64,

@@ -1,7 +1,7 @@
 //! Compares a teller's count with the recorded numbers of papers and with another teller's count.
 //!
-//! Tellers enter totals and never single papers: a list of papers with their areas would show the choices of everybody whose area is
-//! unique.
+//! Tellers enter totals and never single papers: a list of papers with their areas would show the
+//! choices of everybody whose area is unique.
 
 use serde::{Deserialize, Serialize};
 
@@ -31,13 +31,17 @@ impl Pile {
             ("void", self.void, recorded.void),
             ("duplicate", self.duplicate, recorded.duplicate),
         ];
-        pairs.into_iter().filter(|(_, counted, recorded)| counted != recorded).map(|(name, ..)| name).collect()
+        pairs
+            .into_iter()
+            .filter(|(_, counted, recorded)| counted != recorded)
+            .map(|(name, ..)| name)
+            .collect()
     }
 }
 
-/// The places where two tellers' totals differ, as JSON pointers (RFC 6901) into a list of questions, e.g. `/0/options/2/area`.
-/// The totals themselves are not in it, so that both count again and neither copies. Both lists must have the same shape
-/// ([`super::check::counted`]).
+/// The places where two tellers' totals differ, as JSON pointers (RFC 6901) into a list of
+/// questions, e.g. `/0/options/2/area`. The totals themselves are not in it, so that both count
+/// again and neither copies. Both lists must have the same shape ([`super::check::counted`]).
 pub fn differences(first: &[QuestionTotals], second: &[QuestionTotals]) -> Vec<String> {
     let mut places = Vec::new();
     for (at, (first, second)) in first.iter().zip(second).enumerate() {
@@ -79,14 +83,29 @@ mod tests {
         let first = [counted([(2, 200), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (1, 80))];
         let second = [counted([(2, 201), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (2, 90))];
         assert_eq!(differences(&first, &first), Vec::<String>::new());
-        assert_eq!(differences(&first, &second), ["/0/options/0/area", "/1/invalid/people", "/1/invalid/area"]);
+        assert_eq!(
+            differences(&first, &second),
+            ["/0/options/0/area", "/1/invalid/people", "/1/invalid/area"]
+        );
     }
 
     #[test]
     fn a_pile_is_held_against_the_records() {
-        let recorded = Serials { printed: 9, issued: 6, unused: 3, returned: 5, outstanding: 1, valid: 3, void: 1, duplicate: 1 };
+        let recorded = Serials {
+            printed: 9,
+            issued: 6,
+            unused: 3,
+            returned: 5,
+            outstanding: 1,
+            valid: 3,
+            void: 1,
+            duplicate: 1,
+        };
         let pile = Pile { unused: 3, valid: 3, void: 1, duplicate: 1 };
         assert!(pile.unbalanced(&recorded).is_empty());
-        assert_eq!(Pile { unused: 2, duplicate: 0, ..pile }.unbalanced(&recorded), ["unused", "duplicate"]);
+        assert_eq!(
+            Pile { unused: 2, duplicate: 0, ..pile }.unbalanced(&recorded),
+            ["unused", "duplicate"]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Three voters on paper, and every way in which a sheet can say something else than what they can have done.
+//! Three voters on paper, and every way in which a sheet can say something else than what they can
+//! have done.
 
 use proptest::prelude::*;
 use yepiao_crypto::ed25519::SigningKey;
@@ -39,7 +40,10 @@ fn election() -> Election {
         name: "湖光小区".into(),
         group: "Ed25519".into(),
         public_key: Point::generator().encode(),
-        questions: vec![question(&["甲", "乙", "丙"], Some(true), 2), question(&["同意", "反对", "弃权"], None, 1)],
+        questions: vec![
+            question(&["甲", "乙", "丙"], Some(true), 2),
+            question(&["同意", "反对", "弃权"], None, 1),
+        ],
         uuid: "oX3JHbEwRLoXJh1oX3JHbE".into(),
         administrator: None,
         credential_authority: None,
@@ -48,13 +52,22 @@ fn election() -> Election {
     Election::parse(&to_canonical(&parameters).unwrap()).unwrap()
 }
 
-/// The one with 8950 chose 甲 and 乙 and 同意; the one with 12050 left the first empty and chose 同意; the one with 30000 chose 甲
-/// and marked the second twice.
+/// The one with 8950 chose 甲 and 乙 and 同意; the one with 12050 left the first empty and chose
+/// 同意; the one with 30000 chose 甲 and marked the second twice.
 fn sheet() -> Sheet {
     let teller = |name: &str, entered| Teller { name: name.into(), entered };
     Sheet {
         phi: election().phi().into(),
-        serials: Serials { printed: 10, issued: 6, unused: 4, returned: 5, outstanding: 1, valid: 3, void: 1, duplicate: 1 },
+        serials: Serials {
+            printed: 10,
+            issued: 6,
+            unused: 4,
+            returned: 5,
+            outstanding: 1,
+            valid: 3,
+            void: 1,
+            duplicate: 1,
+        },
         counting: Some(Counting {
             tellers: [teller("陈静", CLOSED + 60_000), teller("刘洋", CLOSED + 90_000)],
             scan: Digest::of(b"scan"),
@@ -106,7 +119,10 @@ fn a_sheet_is_signed_and_read_back() {
     let refused = Sheet::open(certificate.as_bytes(), &key().verifying_key());
     assert_eq!(refused, Err(JwsFault::Header { member: "typ" }));
     let other = SigningKey::from_seed(&[5; 32]).unwrap();
-    assert_eq!(Sheet::open(&bytes, &other.verifying_key()), Err(JwsFault::Header { member: "kid" }));
+    assert_eq!(
+        Sheet::open(&bytes, &other.verifying_key()),
+        Err(JwsFault::Header { member: "kid" })
+    );
     assert!(sheet().shows_choices());
 }
 
@@ -120,7 +136,8 @@ fn there_is_a_sheet_when_nobody_votes_on_paper() {
     assert_eq!(judge(&empty, &[100]), [PaperFault::Voters { valid: 0, logged: 1 }, all(0), all(1)]);
     // Papers that were printed and never came back need no tellers.
     let mut printed = empty.clone();
-    printed.serials = Serials { printed: 9, issued: 5, unused: 4, outstanding: 5, ..Serials::default() };
+    printed.serials =
+        Serials { printed: 9, issued: 5, unused: 4, outstanding: 5, ..Serials::default() };
     assert_eq!(judge(&printed, &[]), []);
     // Papers that came back do, also when none of them counts.
     printed.serials = Serials { printed: 1, issued: 1, returned: 1, void: 1, ..Serials::default() };
@@ -142,7 +159,10 @@ fn the_papers_balance() {
     refused(|sheet| sheet.serials.unused -= 1, &[PaperFault::Printed]);
     refused(|sheet| sheet.serials.outstanding += 1, &[PaperFault::Issued]);
     refused(|sheet| sheet.serials.duplicate -= 1, &[PaperFault::Returned]);
-    refused(|sheet| (sheet.serials.valid, sheet.serials.void) = (2, 2), &[PaperFault::Voters { valid: 2, logged: 3 }]);
+    refused(
+        |sheet| (sheet.serials.valid, sheet.serials.void) = (2, 2),
+        &[PaperFault::Voters { valid: 2, logged: 3 }],
+    );
     // Sums beyond 2^64 are no sums.
     let most = (1 << 53) - 1;
     let flood = |sheet: &mut Sheet| {
@@ -157,20 +177,27 @@ fn the_papers_balance() {
 
 #[test]
 fn two_tellers_counted_after_the_close() {
-    let change = |act: fn(&mut Counting)| move |sheet: &mut Sheet| act(sheet.counting.as_mut().unwrap());
+    let change =
+        |act: fn(&mut Counting)| move |sheet: &mut Sheet| act(sheet.counting.as_mut().unwrap());
     refused(|sheet| sheet.counting = None, &[PaperFault::NoTellers]);
     refused(change(|counting| counting.tellers[1].name = "陈静".into()), &[PaperFault::Tellers]);
     refused(change(|counting| counting.tellers[1].name = " ".into()), &[PaperFault::Tellers]);
     refused(change(|counting| counting.tellers[0].name = "a\n".into()), &[PaperFault::Tellers]);
     refused(change(|counting| counting.tellers[0].name = "长".repeat(65)), &[PaperFault::Tellers]);
-    refused(change(|counting| counting.tellers[1].entered = CLOSED - 1), &[PaperFault::Early { teller: 1 }]);
+    refused(
+        change(|counting| counting.tellers[1].entered = CLOSED - 1),
+        &[PaperFault::Early { teller: 1 }],
+    );
     refused(change(|counting| counting.tellers[1].entered = CLOSED), &[]);
 }
 
 #[test]
 fn totals_are_some_that_these_voters_can_have_given() {
     // Somebody who did not vote on paper.
-    refused(|sheet| sheet.questions[1].invalid = w(2, 30_000), &[PaperFault::NotAll { question: 1 }]);
+    refused(
+        |sheet| sheet.questions[1].invalid = w(2, 30_000),
+        &[PaperFault::NotAll { question: 1 }],
+    );
     // Nobody on paper has so little.
     refused(|sheet| sheet.questions[0].options[2] = w(1, 8_949), &[impossible(0, "options[2]")]);
     refused(
@@ -187,23 +214,36 @@ fn totals_are_some_that_these_voters_can_have_given() {
     // More in favour than there are valid papers.
     refused(
         |sheet| sheet.questions[1].options[0] = w(2, 42_050),
-        &[PaperFault::MoreThanValid { question: 1, answer: 0 }, PaperFault::Choices { question: 1, min: 1, max: 1 }],
+        &[
+            PaperFault::MoreThanValid { question: 1, answer: 0 },
+            PaperFault::Choices { question: 1, min: 1, max: 1 },
+        ],
     );
     // A matter has exactly one answer on each valid paper, by people and by area.
-    refused(|sheet| sheet.questions[1].options[1] = w(1, 8_950), &[PaperFault::Choices { question: 1, min: 1, max: 1 }]);
-    refused(|sheet| sheet.questions[1].options[0] = w(1, 12_050), &[PaperFault::Choices { question: 1, min: 1, max: 1 }]);
+    refused(
+        |sheet| sheet.questions[1].options[1] = w(1, 8_950),
+        &[PaperFault::Choices { question: 1, min: 1, max: 1 }],
+    );
+    refused(
+        |sheet| sheet.questions[1].options[0] = w(1, 12_050),
+        &[PaperFault::Choices { question: 1, min: 1, max: 1 }],
+    );
     refused(
         |sheet| sheet.questions[1].options[0] = w(2, 20_999),
         &[impossible(1, "options[0]"), PaperFault::Choices { question: 1, min: 1, max: 1 }],
     );
-    // An election has at most as many as seats, and at least one: all three chosen by both is one too many.
+    // An election has at most as many as seats, and at least one: all three chosen by both is one
+    // too many.
     refused(
         |sheet| {
             sheet.questions[0].options = vec![w(2, 38_950), w(2, 38_950), w(1, 8_950)];
         },
         &[PaperFault::Choices { question: 0, min: 1, max: 2 }],
     );
-    refused(|sheet| sheet.questions[0].options[0] = Weight::ZERO, &[PaperFault::Choices { question: 0, min: 1, max: 2 }]);
+    refused(
+        |sheet| sheet.questions[0].options[0] = Weight::ZERO,
+        &[PaperFault::Choices { question: 0, min: 1, max: 2 }],
+    );
     // By area alone: people would allow it.
     refused(
         |sheet| sheet.questions[0].options = vec![w(1, 8_950), w(1, 8_950), Weight::ZERO],
@@ -224,25 +264,39 @@ fn totals_are_some_that_these_voters_can_have_given() {
     assert!(huge.sign(&key()).is_err());
 }
 
-/// One paper: for the election a set of answers or none, for the matter one answer, none or a void mark.
+/// One paper: for the election a set of answers or none, for the matter one answer, none or a void
+/// mark.
 type Paper = (u64, Option<[bool; 3]>, Option<usize>, bool);
 
 fn count(papers: &[Paper]) -> Sheet {
     let honest = sheet();
     let mut sheet = Sheet::empty(election().phi(), [3, 3]);
     let number = u64::try_from(papers.len()).unwrap();
-    sheet.serials = Serials { printed: number, issued: number, returned: number, valid: number, ..Serials::default() };
+    sheet.serials = Serials {
+        printed: number,
+        issued: number,
+        returned: number,
+        valid: number,
+        ..Serials::default()
+    };
     sheet.counting = honest.counting;
     let add = |to: &mut Weight, area: u64| *to = to.plus(w(1, area)).unwrap();
     let [first, second] = &mut sheet.questions[..] else { panic!() };
     for (area, chosen, answer, void) in papers {
         match chosen {
             None => add(&mut first.blank, *area),
-            Some(marks) if marks.iter().filter(|mark| **mark).count() > 2 => add(&mut first.invalid, *area),
+            Some(marks) if marks.iter().filter(|mark| **mark).count() > 2 => {
+                add(&mut first.invalid, *area);
+            }
             Some([false, false, false]) => add(&mut first.blank, *area),
             Some(marks) => {
                 add(&mut first.valid, *area);
-                first.options.iter_mut().zip(marks).filter(|(_, mark)| **mark).for_each(|(option, _)| add(option, *area));
+                first
+                    .options
+                    .iter_mut()
+                    .zip(marks)
+                    .filter(|(_, mark)| **mark)
+                    .for_each(|(option, _)| add(option, *area));
             }
         }
         match answer {
@@ -258,9 +312,20 @@ fn count(papers: &[Paper]) -> Sheet {
 }
 
 proptest! {
-    /// Whatever papers say, an honest count of them passes; with one voter fewer or another area it does not.
+    /// Whatever papers say, an honest count of them passes; with one voter fewer or another area it
+    /// does not.
     #[test]
-    fn an_honest_count_passes(papers in proptest::collection::vec((1_u64..100_000, any::<Option<[bool; 3]>>(), proptest::option::of(0_usize..3), any::<bool>()), 1..12)) {
+    fn an_honest_count_passes(
+        papers in proptest::collection::vec(
+            (
+                1_u64..100_000,
+                any::<Option<[bool; 3]>>(),
+                proptest::option::of(0_usize..3),
+                any::<bool>()
+            ),
+            1..12
+        )
+    ) {
         let areas: Vec<u64> = papers.iter().map(|(area, ..)| *area).collect();
         let sheet = count(&papers);
         prop_assert_eq!(judge(&sheet, &areas), []);

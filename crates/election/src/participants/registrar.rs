@@ -1,12 +1,14 @@
 //! Makes the voters' credentials outside of the service (protocol.md Part I, 11).
 //!
-//! Whoever generates the credentials could vote for owners who do not. So for a binding poll the service exports the list of
-//! voters ([`Voters`]), and a machine of the owners' makes the credentials, keeps the private ones ([`PrivateList`]) and
-//! returns only public points ([`Points`]). The slip carries credential and serial. The serial is the service's; issuing a new
+//! Whoever generates the credentials could vote for owners who do not. So for a binding poll the
+//! service exports the list of voters ([`Voters`]), and a machine of the owners' makes the
+//! credentials, keeps the private ones ([`PrivateList`]) and returns only public points
+//! ([`Points`]). The slip carries credential and serial. The serial is the service's; issuing a new
 //! one voids a lost slip.
 //!
-//! All three are canonical JSON (RFC 8785). Points are returned with the voters' numbers, because the service has to know whose
-//! slip was issued again. The published list is sorted by point and does not show the voter (protocol.md Part I, 4).
+//! All three are canonical JSON (RFC 8785). Points are returned with the voters' numbers, because
+//! the service has to know whose slip was issued again. The published list is sorted by point and
+//! does not show the voter (protocol.md Part I, 4).
 
 use std::collections::HashSet;
 use std::fmt;
@@ -166,7 +168,8 @@ impl Voters {
         for (index, voter) in self.voters.iter().enumerate() {
             let Voter { name, room, serial, voter, weight } = voter;
             for (field, text) in [("name", name), ("room", room), ("voter", voter)] {
-                if text.is_empty() || text.chars().count() > TEXT || text.contains(char::is_control) {
+                if text.is_empty() || text.chars().count() > TEXT || text.contains(char::is_control)
+                {
                     return Err(VotersFault::Text { index, field });
                 }
             }
@@ -183,7 +186,8 @@ impl Voters {
     }
 }
 
-/// The private credentials with the other texts of their slips. A secret: anyone who has it can vote for everybody.
+/// The private credentials with the other texts of their slips. A secret: anyone who has it can
+/// vote for everybody.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 pub struct PrivateList {
@@ -221,14 +225,21 @@ impl PrivateList {
             let serial = serial.to_string();
             slips.push(Slip { voter, room, name, serial, credential });
         }
-        Self { format: PRIVATE.into(), uuid: voters.uuid.clone(), weborigin: voters.weborigin.clone(), slips }
+        Self {
+            format: PRIVATE.into(),
+            uuid: voters.uuid.clone(),
+            weborigin: voters.weborigin.clone(),
+            slips,
+        }
     }
 
     /// Reads the text.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotAPrivateList> {
         let list: Self = json::from_canonical_secret(bytes).map_err(|_| NotAPrivateList)?;
-        let usable = list.slips.iter().all(|slip| PrivateCredential::parse(&slip.credential).is_ok());
-        let distinct = list.slips.iter().map(|slip| &slip.credential).collect::<HashSet<_>>().len() == list.slips.len();
+        let usable =
+            list.slips.iter().all(|slip| PrivateCredential::parse(&slip.credential).is_ok());
+        let distinct = list.slips.iter().map(|slip| &slip.credential).collect::<HashSet<_>>().len()
+            == list.slips.len();
         if list.format == PRIVATE && usable && distinct { Ok(list) } else { Err(NotAPrivateList) }
     }
 
@@ -261,25 +272,51 @@ impl PrivateList {
     pub fn points(&self) -> Result<Points, NotACredential> {
         let point = |slip: &Slip| {
             let secret = PrivateCredential::parse(&slip.credential)?.secret(&self.uuid);
-            Ok(VoterPoint { point: Point::generator_times(&secret).encode(), voter: slip.voter.clone() })
+            Ok(VoterPoint {
+                point: Point::generator_times(&secret).encode(),
+                voter: slip.voter.clone(),
+            })
         };
         let points = self.slips.par_iter().map(point).collect::<Result<_, _>>()?;
         Ok(Points { format: POINTS.into(), points, uuid: self.uuid.clone() })
     }
 
-    /// The slips to print: a table in CSV (RFC 4180) with room, name, serial and the link for the QR code; the first line has
-    /// the names of the columns. A secret.
+    /// The slips to print: a table in CSV (RFC 4180) with room, name, serial and the link for the
+    /// QR code; the first line has the names of the columns. A secret.
     pub fn slips(&self) -> Zeroizing<String> {
-        let length = self.slips.iter().map(|slip| slip.room.len().saturating_add(slip.name.len())).fold(0, usize::saturating_add);
+        let length = self
+            .slips
+            .iter()
+            .map(|slip| slip.room.len().saturating_add(slip.name.len()))
+            .fold(0, usize::saturating_add);
         // Quotation marks double at worst; the rest of a line is short.
-        let line = self.weborigin.len().saturating_add(self.uuid.len()).saturating_add(80).saturating_mul(self.slips.len());
-        let mut text = Zeroizing::new(String::with_capacity(length.saturating_mul(2).saturating_add(line).saturating_add(80)));
+        let line = self
+            .weborigin
+            .len()
+            .saturating_add(self.uuid.len())
+            .saturating_add(80)
+            .saturating_mul(self.slips.len());
+        let mut text = Zeroizing::new(String::with_capacity(
+            length.saturating_mul(2).saturating_add(line).saturating_add(80),
+        ));
         text.push_str("room,name,serial,link\r\n");
         for Slip { room, name, serial, credential, .. } in &self.slips {
             quoted(room, &mut text);
             text.push(',');
             quoted(name, &mut text);
-            for part in [",", serial, ",", &self.weborigin, "/v/", &self.uuid, "#", credential, ".", serial, "\r\n"] {
+            for part in [
+                ",",
+                serial,
+                ",",
+                &self.weborigin,
+                "/v/",
+                &self.uuid,
+                "#",
+                credential,
+                ".",
+                serial,
+                "\r\n",
+            ] {
                 text.push_str(part);
             }
         }
@@ -287,7 +324,8 @@ impl PrivateList {
     }
 }
 
-/// A cell in quotation marks. A first character that a spreadsheet takes for a formula gets an apostrophe.
+/// A cell in quotation marks. A first character that a spreadsheet takes for a formula gets an
+/// apostrophe.
 fn quoted(cell: &str, text: &mut String) {
     text.push('"');
     if cell.starts_with(['=', '+', '-', '@']) {
@@ -337,8 +375,13 @@ pub enum PointsFault {
 }
 
 impl Points {
-    /// Checks that there is one proper credential for each of these voters of the poll `uuid`, and for nobody else.
-    pub fn check<'v>(&self, uuid: &str, voters: impl IntoIterator<Item = &'v str>) -> Result<(), PointsFault> {
+    /// Checks that there is one proper credential for each of these voters of the poll `uuid`, and
+    /// for nobody else.
+    pub fn check<'v>(
+        &self,
+        uuid: &str,
+        voters: impl IntoIterator<Item = &'v str>,
+    ) -> Result<(), PointsFault> {
         let mut waiting: HashSet<&str> = voters.into_iter().collect();
         if self.format != POINTS {
             return Err(PointsFault::Format);
@@ -360,7 +403,8 @@ impl Points {
                 return Err(PointsFault::Twice(index));
             }
         }
-        let proper = |entry: &VoterPoint| entry.point.decode().is_ok_and(|point| !point.is_identity());
+        let proper =
+            |entry: &VoterPoint| entry.point.decode().is_ok_and(|point| !point.is_identity());
         match self.points.par_iter().position_first(|entry| !proper(entry)) {
             Some(index) => Err(PointsFault::Point(index)),
             None => Ok(()),
@@ -384,7 +428,9 @@ mod tests {
         let voter = |number: u64| Voter {
             name: format!("王{number}*"),
             room: format!("7 号楼 {number}01"),
-            serial: Serial::random(&mut ChaCha20Rng::from_seed([u8::try_from(number).unwrap(); 32])),
+            serial: Serial::random(&mut ChaCha20Rng::from_seed(
+                [u8::try_from(number).unwrap(); 32],
+            )),
             voter: format!("voter-{number}"),
             weight: Weight { people: 1, area: 8_900 + number },
         };
@@ -410,12 +456,16 @@ mod tests {
         let again = PrivateList::parse(&text).unwrap();
         let points = again.points().unwrap();
         assert_eq!(points, list.points().unwrap());
-        assert_eq!(points.points.iter().map(|point| point.voter.as_str()).collect::<Vec<_>>(), ["voter-1", "voter-2", "voter-3"]);
+        assert_eq!(
+            points.points.iter().map(|point| point.voter.as_str()).collect::<Vec<_>>(),
+            ["voter-1", "voter-2", "voter-3"]
+        );
         assert_eq!(points.points.iter().map(|point| point.point).collect::<HashSet<_>>().len(), 3);
         let public = String::from_utf8(points.to_bytes().unwrap()).unwrap();
         for (slip, point) in list.slips.iter().zip(&points.points) {
             assert!(!public.contains(&slip.credential));
-            let secret = PrivateCredential::parse(&slip.credential).unwrap().secret("o3JHbEwRLoXJh1");
+            let secret =
+                PrivateCredential::parse(&slip.credential).unwrap().secret("o3JHbEwRLoXJh1");
             assert_eq!(Point::generator_times(&secret).encode(), point.point);
         }
         assert_eq!(format!("{list:?}"), "PrivateList(3 credentials, …)");
@@ -436,7 +486,9 @@ mod tests {
                 Twice { index: 2, first: 0, field: "voter" },
                 (|v| v.voters[2].voter = v.voters[0].voter.clone()) as fn(&mut Voters),
             ),
-            (Twice { index: 2, first: 1, field: "serial" }, |v| v.voters[2].serial = v.voters[1].serial),
+            (Twice { index: 2, first: 1, field: "serial" }, |v| {
+                v.voters[2].serial = v.voters[1].serial;
+            }),
             (Weight { index: 1 }, |v| v.voters[1].weight.people = 2),
             (Weight { index: 1 }, |v| v.voters[1].weight.area = 0),
             (Text { index: 0, field: "room" }, |v| v.voters[0].room.clear()),
@@ -470,10 +522,22 @@ mod tests {
         assert_eq!(fault(|points| points.points.reverse()), None);
         assert_eq!(fault(|points| points.format = VOTERS.into()), Some(PointsFault::Format));
         assert_eq!(fault(|points| points.uuid = "o3JHbEwRLoXJh2".into()), Some(PointsFault::Uuid));
-        assert_eq!(fault(|points| drop(points.points.pop())), Some(PointsFault::Count { found: 2, expected: 3 }));
-        assert_eq!(fault(|points| points.points[1].voter = "voter-1".into()), Some(PointsFault::Voter(1)));
-        assert_eq!(fault(|points| points.points[2].voter = "voter-4".into()), Some(PointsFault::Voter(2)));
-        assert_eq!(fault(|points| points.points[2].point = points.points[0].point), Some(PointsFault::Twice(2)));
+        assert_eq!(
+            fault(|points| drop(points.points.pop())),
+            Some(PointsFault::Count { found: 2, expected: 3 })
+        );
+        assert_eq!(
+            fault(|points| points.points[1].voter = "voter-1".into()),
+            Some(PointsFault::Voter(1))
+        );
+        assert_eq!(
+            fault(|points| points.points[2].voter = "voter-4".into()),
+            Some(PointsFault::Voter(2))
+        );
+        assert_eq!(
+            fault(|points| points.points[2].point = points.points[0].point),
+            Some(PointsFault::Twice(2))
+        );
         let identity = format!("{}1", "0".repeat(63)).parse().unwrap();
         let mut points = list.points().unwrap();
         points.points[0].point = identity;
@@ -486,7 +550,12 @@ mod tests {
         let text = String::from_utf8(list.to_json().unwrap().to_vec()).unwrap();
         let first = &list.slips[0].credential;
         let second = &list.slips[1].credential;
-        for wrong in [text.replace(first, second), text.replace(first, "x"), text.replace("/v1", "/v2"), format!("{text} ")] {
+        for wrong in [
+            text.replace(first, second),
+            text.replace(first, "x"),
+            text.replace("/v1", "/v2"),
+            format!("{text} "),
+        ] {
             assert_eq!(PrivateList::parse(wrong.as_bytes()).err(), Some(NotAPrivateList));
         }
         let mut text = String::new();

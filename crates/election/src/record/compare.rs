@@ -13,7 +13,8 @@ use crate::log::tree::leaf_hash;
 /// The result of comparing a newer record with an older one of the same poll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordComparison {
-    /// The newer log begins with all leaves of the older one, and the trustees signed nothing else since.
+    /// The newer log begins with all leaves of the older one, and the trustees signed nothing else
+    /// since.
     Continues {
         /// Leaves of the older one.
         leaves: u64,
@@ -34,11 +35,13 @@ pub enum RecordComparison {
     },
     /// The trustees signed another statement in the older one: somebody signed twice.
     OtherStatement,
-    /// The older record is at a later stage: the trustees' shares or the certificate were removed since.
+    /// The older record is at a later stage: the trustees' shares or the certificate were removed
+    /// since.
     Withdrawn,
 }
 
-/// Compares an `older` record with the log and the files of a newer one. Neither record is checked for faults.
+/// Compares an `older` record with the log and the files of a newer one. Neither record is checked
+/// for faults.
 ///
 /// `leaf_hashes` are those of the newer log, [`super::AuditedRecord::leaf_hashes`].
 pub fn compare<O: Read + Seek, N: Read + Seek>(
@@ -60,18 +63,24 @@ pub fn compare<O: Read + Seek, N: Read + Seek>(
     if leaf_hashes.len() < known.len() {
         return Ok(RecordComparison::Shorter { leaves: count(leaf_hashes.len()) });
     }
-    let signed = |file: Option<super::reader::File>| Some(Closing::parse(&file?.bytes).ok()?.statement);
-    if let (Some(first), Some(second)) = (signed(older.file(CLOSING)?), signed(newer.file(CLOSING)?))
+    let signed =
+        |file: Option<super::reader::File>| Some(Closing::parse(&file?.bytes).ok()?.statement);
+    if let (Some(first), Some(second)) =
+        (signed(older.file(CLOSING)?), signed(newer.file(CLOSING)?))
         && first != second
     {
         return Ok(RecordComparison::OtherStatement);
     }
-    let later = |name: &&str| matches!(*name, CLOSING | CERTIFICATE) || files::strong_owner(name).is_some();
+    let later =
+        |name: &&str| matches!(*name, CLOSING | CERTIFICATE) || files::strong_owner(name).is_some();
     let has = |name: &str| newer.container().lists(name);
     if older.container().names().filter(later).any(|name| !has(name)) {
         return Ok(RecordComparison::Withdrawn);
     }
-    Ok(RecordComparison::Continues { leaves: count(known.len()), same: known.len() == leaf_hashes.len() })
+    Ok(RecordComparison::Continues {
+        leaves: count(known.len()),
+        same: known.len() == leaf_hashes.len(),
+    })
 }
 
 /// The hashes of a log's leaves, whatever they say.

@@ -65,7 +65,8 @@ pub enum RecordFault {
     /// The masked roll's totals are not the sums of its voters.
     #[error("totals: not the sums of the voters")]
     RollTotals,
-    /// The masked roll's voters are not numbered from 1, or an area is not the sum of the units that count.
+    /// The masked roll's voters are not numbered from 1, or an area is not the sum of the units
+    /// that count.
     #[error("voters[{0}]: the number or the area is not that of the units listed")]
     RollVoter(usize),
     /// A voter without a unit that counts, or whose units count otherwise than the rules say.

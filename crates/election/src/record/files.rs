@@ -39,17 +39,20 @@ pub const TURNOUT: &str = "turnout.json";
 pub const CLOSING: &str = "closing.json";
 /// The signed tally, [`crate::certificate`].
 pub const CERTIFICATE: &str = "certificate.jws";
-/// What the log lost when the service was restored from a backup, [`crate::log::loss`]; only where it did.
+/// What the log lost when the service was restored from a backup, [`crate::log::loss`]; only where
+/// it did.
 pub const LOSSES: &str = "losses.json";
 /// Receipts that voters handed in for lost ballots; only where there are any.
 pub const LOST_RECEIPTS: &str = "lost-receipts.json";
 /// Head of the log, signed by the service and cosigned, [`crate::log::checkpoint`].
 pub const CHECKPOINT: &str = "checkpoint";
 
-/// The files of every record, in the order in which they are written; [`PAPER`] is missing if the poll was cancelled before the
-/// count.
-pub const ALWAYS: [&str; 14] =
-    [README_ZH, README_EN, OPENING, RULES, PACKAGE, ROLL, LOG, CAST, CHANNELS, PEOPLE, AREA, PAPER, TURNOUT, CHECKPOINT];
+/// The files of every record, in the order in which they are written; [`PAPER`] is missing if the
+/// poll was cancelled before the count.
+pub const ALWAYS: [&str; 14] = [
+    README_ZH, README_EN, OPENING, RULES, PACKAGE, ROLL, LOG, CAST, CHANNELS, PEOPLE, AREA, PAPER,
+    TURNOUT, CHECKPOINT,
+];
 
 /// The file of a trustee's strong proof, [`crate::strong`].
 pub fn strong(owner: usize) -> String {
@@ -65,8 +68,9 @@ pub fn strong_owner(name: &str) -> Option<usize> {
 
 /// The most bytes a file may have; `None`: no record has a file of this name.
 ///
-/// Files that are read as a whole are short; the log, the ballots and the archives are read piece by piece. `roll.json` and
-/// `ballots.jsonl` have room for [`super::MAX_VOTERS`] voters with three or four units each, who vote twice.
+/// Files that are read as a whole are short; the log, the ballots and the archives are read piece
+/// by piece. `roll.json` and `ballots.jsonl` have room for [`super::MAX_VOTERS`] voters with three
+/// or four units each, who vote twice.
 pub fn limit(name: &str) -> Option<u64> {
     const KIB: u64 = 1 << 10;
     const MIB: u64 = 1 << 20;
@@ -83,7 +87,8 @@ pub fn limit(name: &str) -> Option<u64> {
     })
 }
 
-/// Whether the certificate names the digest of a file: of all but the certificate itself, the manifest and the README files.
+/// Whether the certificate names the digest of a file: of all but the certificate itself, the
+/// manifest and the README files.
 pub fn is_certified(name: &str) -> bool {
     !matches!(name, MANIFEST | CERTIFICATE | README_ZH | README_EN)
 }

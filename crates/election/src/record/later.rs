@@ -1,10 +1,12 @@
 //! Checks log entries that were added after a record was made.
 //!
-//! Why they are not in the record: the certificate names the digest of `log.jsonl`, and that the poll was counted, posted and
-//! objected to is logged after it. A record that grew with its log would be another file every week; nobody could print its
-//! digest, and the copy at the street office would be one of many. So the record stays as it was certified. To check a head
-//! that was signed later, one adds the entries since then, as the service shows them to everybody. Why entries and not a proof
-//! of consistency: they say what happened, for instance that the poll was cancelled after its record was made.
+//! Why they are not in the record: the certificate names the digest of `log.jsonl`, and that the
+//! poll was counted, posted and objected to is logged after it. A record that grew with its log
+//! would be another file every week; nobody could print its digest, and the copy at the street
+//! office would be one of many. So the record stays as it was certified. To check a head that was
+//! signed later, one adds the entries since then, as the service shows them to everybody. Why
+//! entries and not a proof of consistency: they say what happened, for instance that the poll was
+//! cancelled after its record was made.
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
@@ -31,7 +33,9 @@ pub struct ContinuedLog {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LaterFault {
     /// The record's log has not ended, or cannot be read: nothing can be said of what follows.
-    #[error("the log of the record has not ended, so that nothing can be compared with what came later")]
+    #[error(
+        "the log of the record has not ended, so that nothing can be compared with what came later"
+    )]
     NotEnded,
     /// Not an entry.
     #[error("{0}")]
@@ -48,17 +52,22 @@ pub enum LaterFault {
 }
 
 impl AuditedRecord {
-    /// Appends later entries to the record's log and checks each by the rules of the log. Entries that the record has already
-    /// may be among them, if they are the same.
+    /// Appends later entries to the record's log and checks each by the rules of the log. Entries
+    /// that the record has already may be among them, if they are the same.
     pub fn grown<L: AsRef<[u8]>>(&self, entries: &[L]) -> Result<ContinuedLog, LaterFault> {
-        let stage = self.log_stage.as_ref().filter(|stage| stage.closed || stage.state == Some(State::Cancelled));
+        let stage = self
+            .log_stage
+            .as_ref()
+            .filter(|stage| stage.closed || stage.state == Some(State::Cancelled));
         let mut stage = stage.ok_or(LaterFault::NotEnded)?.clone();
         let mut leaf_hashes = self.leaf_hashes.clone();
         for entry in entries {
             let leaf = Leaf::parse(entry.as_ref())?;
             let index = leaf.index;
             let hash = leaf_hash(entry.as_ref());
-            if let Some(known) = usize::try_from(index).ok().and_then(|index| leaf_hashes.get(index)) {
+            if let Some(known) =
+                usize::try_from(index).ok().and_then(|index| leaf_hashes.get(index))
+            {
                 if *known != hash {
                     return Err(LaterFault::Differs { index });
                 }
@@ -71,11 +80,16 @@ impl AuditedRecord {
             leaf_hashes.push(hash);
         }
         let later = leaf_hashes.len().saturating_sub(self.leaf_hashes.len());
-        Ok(ContinuedLog { leaf_hashes, later: u64::try_from(later).unwrap_or(u64::MAX), state: stage.state })
+        Ok(ContinuedLog {
+            leaf_hashes,
+            later: u64::try_from(later).unwrap_or(u64::MAX),
+            state: stage.state,
+        })
     }
 }
 
-/// No voter has to be looked up after the end of the voting: entries that would need it are refused before.
+/// No voter has to be looked up after the end of the voting: entries that would need it are refused
+/// before.
 struct Ended;
 
 impl Lookup for Ended {

@@ -11,8 +11,8 @@ use crate::json::{JsonFault, shown};
 
 /// The value of `format`.
 pub const FORMAT: &str = "yepiao/record/v1";
-/// The value of `format` where candidates were struck off. Programs that only know [`FORMAT`] would name the wrong people as elected,
-/// and are told so by it.
+/// The value of `format` where candidates were struck off. Programs that only know [`FORMAT`] would
+/// name the wrong people as elected, and are told so by it.
 pub const FORMAT_2: &str = "yepiao/record/v2";
 
 /// The manifest: canonical JSON (RFC 8785).
@@ -63,7 +63,10 @@ impl Manifest {
         match format_of(&manifest.files) {
             format if manifest.format == format => Ok(manifest),
             FORMAT => Err(ManifestFault::Format),
-            format => Err(JsonFault::Shape { path: "format".into(), reason: format!("not {format}") }.into()),
+            format => {
+                Err(JsonFault::Shape { path: "format".into(), reason: format!("not {format}") }
+                    .into())
+            }
         }
     }
 

@@ -23,16 +23,18 @@
 //! | `certificate.jws` | the signed tally, [`crate::certificate`] | from `counted` on |
 //! | `manifest.json` | SHA-256 of every other file, [`Manifest`] | always, the last |
 //!
-//! Election, trustees and credentials are only in the archives' Setup events, so that nothing is stored twice.
+//! Election, trustees and credentials are only in the archives' Setup events, so that nothing is
+//! stored twice.
 //!
-//! Why every ballot is there again beside the archives: those hold only ballots that count. From the log and the ballots
-//! anybody can rebuild both archives, and so see that nothing was left out of them. Why one zip: it is passed on, filed and
-//! kept as one thing.
+//! Why every ballot is there again beside the archives: those hold only ballots that count. From
+//! the log and the ballots anybody can rebuild both archives, and so see that nothing was left out
+//! of them. Why one zip: it is passed on, filed and kept as one thing.
 //!
-//! A record may end at an earlier stage ([`RecordStage`]): the files of that stage must be there, and all files are checked.
-//! [`RecordWriter`] writes, [`Record`] reads, [`audit()`] checks everything ([`RecordCheck`]), [`compare()`] compares a newer
-//! record with an older one, [`AuditedRecord::grown`] adds later entries of the log. All of them work on any seekable input or
-//! output; the caller opens the files.
+//! A record may end at an earlier stage ([`RecordStage`]): the files of that stage must be there,
+//! and all files are checked. [`RecordWriter`] writes, [`Record`] reads, [`audit()`] checks
+//! everything ([`RecordCheck`]), [`compare()`] compares a newer record with an older one,
+//! [`AuditedRecord::grown`] adds later entries of the log. All of them work on any seekable input
+//! or output; the caller opens the files.
 
 mod audit;
 mod check;
@@ -64,7 +66,9 @@ pub use readme::VERSION_2_NOTES;
 #[doc(hidden)]
 pub use readme::revised_readmes;
 pub use readme::{README_EN, README_ZH};
-pub use remarks::{ChosenBy, ExposedChoice, Remarks, RulesSummary, SecondTally, TallyPart, VoteWindow};
+pub use remarks::{
+    ChosenBy, ExposedChoice, Remarks, RulesSummary, SecondTally, TallyPart, VoteWindow,
+};
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
 pub use writer::{RecordError, RecordWriter};

@@ -42,12 +42,17 @@ impl<R: Read + Seek> Record<R> {
 
     /// Bytes of all files together, by their headers.
     pub fn size(&self) -> u64 {
-        self.container.names().filter_map(|name| self.container.size(name)).fold(0, u64::saturating_add)
+        self.container
+            .names()
+            .filter_map(|name| self.container.size(name))
+            .fold(0, u64::saturating_add)
     }
 
     /// A whole file that is not read piece by piece. `None` if it is not there.
     pub fn file(&self, name: &str) -> io::Result<Option<File>> {
-        let Some(mut stream) = self.stream(name).filter(|_| !files::is_long(name)) else { return Ok(None) };
+        let Some(mut stream) = self.stream(name).filter(|_| !files::is_long(name)) else {
+            return Ok(None);
+        };
         let mut bytes = Vec::new();
         stream.read_to_end(&mut bytes)?;
         let (digest, fault) = stream.finish()?;
@@ -77,7 +82,8 @@ pub struct Stream<'r, R> {
 }
 
 impl<R: Read + Seek> Stream<'_, R> {
-    /// Reads what is left, and gives the digest of the whole and what is wrong with it in the container.
+    /// Reads what is left, and gives the digest of the whole and what is wrong with it in the
+    /// container.
     pub fn finish(mut self) -> io::Result<(Digest, Option<EntryFault>)> {
         io::copy(&mut self, &mut io::sink())?;
         Ok((self.hasher.finish(), self.entry.fault()))

@@ -1,12 +1,13 @@
-//! Remarks to be shown beside a valid result: how well choices are hidden, how voters were recognised, and the second tally if
-//! the rule set has one.
+//! Remarks to be shown beside a valid result: how well choices are hidden, how voters were
+//! recognised, and the second tally if the rule set has one.
 
 use std::collections::{BTreeMap, HashMap};
 
 use yepiao_crypto::group::Encoding;
 
 use crate::certificate::{
-    CountedItem, Decision, DecisionItem, OptionTotals, SecondTallyItem, TurnoutByChannel, follow_majorities,
+    CountedItem, Decision, DecisionItem, OptionTotals, SecondTallyItem, TurnoutByChannel,
+    follow_majorities,
 };
 use crate::channels::line::Line;
 use crate::channels::turnout::Participation;
@@ -30,16 +31,19 @@ pub struct Remarks {
     pub parking: Option<roll::Totals>,
     /// How long people could vote.
     pub window: Option<VoteWindow>,
-    /// Cosigners named in the opening who did not sign the head of the log. A forked log would lack their signatures too.
+    /// Cosigners named in the opening who did not sign the head of the log. A forked log would lack
+    /// their signatures too.
     pub uncosigned: Vec<String>,
-    /// Voters with an area unlike all others: exact weights link their credential with their home, so the log shows that they
-    /// voted and when (protocol.md Part I, 16).
+    /// Voters with an area unlike all others: exact weights link their credential with their home,
+    /// so the log shows that they voted and when (protocol.md Part I, 16).
     pub unique_areas: u64,
-    /// One to nine voted on paper. The totals of more can show choices too (protocol.md Part I, 16).
+    /// One to nine voted on paper. The totals of more can show choices too (protocol.md Part I,
+    /// 16).
     pub few_papers: bool,
     /// Those who took part, by what proved who they were.
     pub levels: BTreeMap<Identification, Weight>,
-    /// Answers that one voter of a channel chose, all but one, or all. Other totals can show choices too.
+    /// Answers that one voter of a channel chose, all but one, or all. Other totals can show
+    /// choices too.
     pub exposed: Vec<ExposedChoice>,
     /// The second tally, where the rule set lets the silent follow the majority.
     pub second: Option<SecondTally>,
@@ -56,8 +60,8 @@ pub struct RulesSummary {
     pub assumed: Vec<&'static str>,
 }
 
-/// How long people could vote. A length outside of the rule set's days is not a fault, because the chair may allow it with a
-/// reason. Times in Unix milliseconds UTC.
+/// How long people could vote. A length outside of the rule set's days is not a fault, because the
+/// chair may allow it with a reason. Times in Unix milliseconds UTC.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VoteWindow {
     /// The `open` of the log.
@@ -70,7 +74,8 @@ pub struct VoteWindow {
     pub kept: bool,
 }
 
-/// A part of the votes with totals of its own: the ballots, which are decrypted together, or the paper.
+/// A part of the votes with totals of its own: the ballots, which are decrypted together, or the
+/// paper.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TallyPart {
     /// Ballots, also those made with help.
@@ -101,13 +106,13 @@ pub struct ExposedChoice {
     pub apart: TallyPart,
     /// By whom.
     pub chosen_by: ChosenBy,
-    /// How many voters of this part have exactly the area of the one voter whose choice is revealed: 1 identifies a home. 0 if
-    /// all chose the same.
+    /// How many voters of this part have exactly the area of the one voter whose choice is
+    /// revealed: 1 identifies a home. 0 if all chose the same.
     pub among: u64,
 }
 
-/// The second tally. An owner who did not vote counts in it only with proof of delivery and a warning. No record has these, so
-/// this tally includes all of them, the most that there can be.
+/// The second tally. An owner who did not vote counts in it only with proof of delivery and a
+/// warning. No record has these, so this tally includes all of them, the most that there can be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SecondTally {
     /// Everybody who did not answer.
@@ -136,7 +141,11 @@ impl Remarks {
         let papers = u64::try_from(facts.history.papers.len()).unwrap_or(u64::MAX);
         let Rules { id, name, .. } = facts.rules;
         Self {
-            rules: Some(RulesSummary { id: id.clone(), name: name.clone(), assumed: facts.rules.assumed() }),
+            rules: Some(RulesSummary {
+                id: id.clone(),
+                name: name.clone(),
+                assumed: facts.rules.assumed(),
+            }),
             parking: facts.roll.filter(|totals| totals.with_parking != totals.without_parking),
             window: window(facts),
             uncosigned: uncosigned(facts),
@@ -161,7 +170,11 @@ fn window(facts: &RecordFacts<'_>) -> Option<VoteWindow> {
 }
 
 fn uncosigned(facts: &RecordFacts<'_>) -> Vec<String> {
-    let named = facts.opening.into_iter().flat_map(|opening| &opening.cosigners).map(|cosigner| &cosigner.name);
+    let named = facts
+        .opening
+        .into_iter()
+        .flat_map(|opening| &opening.cosigners)
+        .map(|cosigner| &cosigner.name);
     named.filter(|name| !facts.cosigned.contains(name)).cloned().collect()
 }
 
@@ -179,7 +192,11 @@ fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
     let ballots = facts.history.counting().map(|ballot| (ballot.index, ballot.credential));
     let papers = facts.history.papers.iter().map(|paper| (paper.index, paper.credential));
     for (index, credential) in ballots.chain(papers) {
-        let line = facts.lines.binary_search_by_key(&index, |line| line.index).ok().and_then(|at| facts.lines.get(at));
+        let line = facts
+            .lines
+            .binary_search_by_key(&index, |line| line.index)
+            .ok()
+            .and_then(|at| facts.lines.get(at));
         let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
         let sum = levels.entry(line.level).or_default();
         *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
@@ -192,10 +209,18 @@ fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
 }
 
 fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice> {
-    let areas = |credentials: Vec<Encoding>| counts(credentials.iter().filter_map(|credential| area(facts, credential)));
+    let areas = |credentials: Vec<Encoding>| {
+        counts(credentials.iter().filter_map(|credential| area(facts, credential)))
+    };
     let groups = [
-        (TallyPart::Electronic, areas(facts.history.counting().map(|ballot| ballot.credential).collect())),
-        (TallyPart::Paper, areas(facts.history.papers.iter().map(|paper| paper.credential).collect())),
+        (
+            TallyPart::Electronic,
+            areas(facts.history.counting().map(|ballot| ballot.credential).collect()),
+        ),
+        (
+            TallyPart::Paper,
+            areas(facts.history.papers.iter().map(|paper| paper.credential).collect()),
+        ),
     ];
     let mut exposed = Vec::new();
     for (at, item) in items.iter().enumerate() {
@@ -231,7 +256,11 @@ fn all(apart: TallyPart, turnout: TurnoutByChannel) -> Weight {
 }
 
 /// Every answer with its votes, the blank ones too.
-fn answers(apart: TallyPart, turnout: TurnoutByChannel, options: &[OptionTotals]) -> Vec<(Option<usize>, Weight)> {
+fn answers(
+    apart: TallyPart,
+    turnout: TurnoutByChannel,
+    options: &[OptionTotals],
+) -> Vec<(Option<usize>, Weight)> {
     let votes = |option: &OptionTotals| match apart {
         TallyPart::Electronic => option.electronic,
         TallyPart::Paper => option.paper,
@@ -240,7 +269,8 @@ fn answers(apart: TallyPart, turnout: TurnoutByChannel, options: &[OptionTotals]
     chosen.chain([(None, group(apart, turnout).blank)]).collect()
 }
 
-/// Whether `votes` out of `all` reveal a choice, and how many voters have the area of the one it belongs to.
+/// Whether `votes` out of `all` reveal a choice, and how many voters have the area of the one it
+/// belongs to.
 fn chosen_by(votes: Weight, all: Weight, areas: &HashMap<u64, u64>) -> Option<(ChosenBy, u64)> {
     let with = |area: u64| areas.get(&area).copied().unwrap_or_default();
     let rest = all.less(votes);

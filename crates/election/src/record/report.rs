@@ -20,8 +20,8 @@ const KEPT: usize = 20;
 /// How far a poll had come when the record was made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RecordStage {
-    /// The voting was closed and the paper counted; nobody has signed anything. Trustees check a record of this stage before
-    /// they sign.
+    /// The voting was closed and the paper counted; nobody has signed anything. Trustees check a
+    /// record of this stage before they sign.
     Closed,
     /// Cancelled 取消: there is and will be no result.
     Cancelled,
@@ -51,8 +51,8 @@ pub struct RecordReport {
     pub cancelled: Option<Cancellation>,
     /// Who took part, recomputed.
     pub participation: Option<Participation>,
-    /// The expected certificate, recomputed from the totals. With a choice or an extent it is `None`, and only
-    /// [`super::AuditedRecord::decision`] has it.
+    /// The expected certificate, recomputed from the totals. With a choice or an extent it is
+    /// `None`, and only [`super::AuditedRecord::decision`] has it.
     pub outcome: Option<Certificate>,
     /// Remarks on the result that are not faults.
     pub remarks: Remarks,
@@ -104,12 +104,13 @@ pub struct RecordFinding {
 impl RecordReport {
     /// Whether no check failed or was impossible, in the record and in both archives.
     pub fn is_valid(&self) -> bool {
-        let wrong = |ran: &RecordCheckResult| matches!(ran.status, Status::Failed | Status::Impossible);
+        let wrong =
+            |ran: &RecordCheckResult| matches!(ran.status, Status::Failed | Status::Impossible);
         self.archives.iter().all(Report::is_valid) && !self.checks.iter().any(wrong)
     }
 
-    /// Whether the zip contradicts its own headers or checksums. One flipped bit in a download does that, and most other checks then
-    /// fail, too, and blame somebody who did nothing.
+    /// Whether the zip contradicts its own headers or checksums. One flipped bit in a download does
+    /// that, and most other checks then fail, too, and blame somebody who did nothing.
     pub fn is_damaged(&self) -> bool {
         self.of(RecordCheck::Container).is_some_and(|ran| ran.status == Status::Failed)
     }
@@ -149,9 +150,13 @@ impl RecordFindings {
     }
 
     /// `reached`: the record goes as far as this check needs.
-    pub(super) fn close(&mut self, reached: impl Fn(RecordCheck) -> bool) -> Vec<RecordCheckResult> {
+    pub(super) fn close(
+        &mut self,
+        reached: impl Fn(RecordCheck) -> bool,
+    ) -> Vec<RecordCheckResult> {
         let ran = |check: RecordCheck| {
-            let CheckFindings { ran, examined, failures, findings } = self.0.remove(&check).unwrap_or_default();
+            let CheckFindings { ran, examined, failures, findings } =
+                self.0.remove(&check).unwrap_or_default();
             let status = match (failures, ran, reached(check)) {
                 (1.., ..) => Status::Failed,
                 (0, true, _) => Status::Passed,

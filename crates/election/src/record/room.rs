@@ -1,15 +1,19 @@
-//! Checks before a poll begins that its record can be written: nobody should vote in a poll that cannot be proved.
+//! Checks before a poll begins that its record can be written: nobody should vote in a poll that
+//! cannot be proved.
 //!
-//! A record is a plain zip of at most 4 GiB, and its short files are read as a whole. So it is for at most [`MAX_VOTERS`] voters,
-//! five times the largest estate, and for so many ballots of such a size that three files of them fit: those cast, and both
-//! archives. Hexadecimal and decimal digits, which ballots consist of, deflate to less than 0.6 of their length.
+//! A record is a plain zip of at most 4 GiB, and its short files are read as a whole. So it is for
+//! at most [`MAX_VOTERS`] voters, five times the largest estate, and for so many ballots of such a
+//! size that three files of them fit: those cast, and both archives. Hexadecimal and decimal
+//! digits, which ballots consist of, deflate to less than 0.6 of their length.
 
 use crate::parameters::Question;
 
-/// Voters that a record has at most. Rolls and lists of so many stay within the limits of their files.
+/// Voters that a record has at most. Rolls and lists of so many stay within the limits of their
+/// files.
 pub const MAX_VOTERS: u64 = 50_000;
 
-/// Bytes of all logged ballots as they stand in an archive, at most: three times as many, deflated, are below 4 GiB.
+/// Bytes of all logged ballots as they stand in an archive, at most: three times as many, deflated,
+/// are below 4 GiB.
 const MAX_BALLOTS: u64 = 2 << 30;
 
 /// `{"alpha":"…","beta":"…"},`: two points of 64 digits.
@@ -35,12 +39,15 @@ pub enum NoRoom {
     },
 }
 
-/// Whether a record has room for `voters` who cast `ballots` with these questions, re-votes included.
+/// Whether a record has room for `voters` who cast `ballots` with these questions, re-votes
+/// included.
 pub fn has_room(questions: &[Question], voters: u64, ballots: u64) -> Result<(), NoRoom> {
     if voters > MAX_VOTERS {
         return Err(NoRoom::Voters);
     }
-    let most = MAX_BALLOTS.checked_div(ballot_bytes(questions).saturating_add(ARCHIVED)).unwrap_or_default();
+    let most = MAX_BALLOTS
+        .checked_div(ballot_bytes(questions).saturating_add(ARCHIVED))
+        .unwrap_or_default();
     if ballots > most { Err(NoRoom::Ballots { most }) } else { Ok(()) }
 }
 
@@ -49,8 +56,14 @@ fn ballot_bytes(questions: &[Question]) -> u64 {
     let of = |question: &Question| {
         let ciphertexts = u64::try_from(question.ciphertexts()).unwrap_or(u64::MAX);
         let blank = if question.allows_blank() { 2 } else { 0 };
-        let branches = ciphertexts.saturating_mul(2).saturating_add(question.overall_branches()).saturating_add(blank);
-        ciphertexts.saturating_mul(CIPHERTEXT).saturating_add(branches.saturating_mul(BRANCH)).saturating_add(FRAME)
+        let branches = ciphertexts
+            .saturating_mul(2)
+            .saturating_add(question.overall_branches())
+            .saturating_add(blank);
+        ciphertexts
+            .saturating_mul(CIPHERTEXT)
+            .saturating_add(branches.saturating_mul(BRANCH))
+            .saturating_add(FRAME)
     };
     questions.iter().map(of).fold(FRAME.saturating_mul(4), u64::saturating_add)
 }
@@ -82,10 +95,15 @@ mod tests {
     fn a_ballot_is_never_longer_than_reckoned_and_not_much_shorter() {
         let election = reference();
         let secret = Scalar::from(815);
-        let marks = |answers: usize| Selection::Answers((0..answers).map(|answer| answer == 0).collect());
+        let marks =
+            |answers: usize| Selection::Answers((0..answers).map(|answer| answer == 0).collect());
         let selections = [marks(9), marks(3), marks(3), marks(3)];
-        let sealed = Sealer::new(&election).seal(&Point::generator_times(&secret), &selections, Seed::new([5; 32])).unwrap();
-        let ballot = to_canonical(&sealed.sign(&secret, &mut ChaCha20Rng::from_seed([6; 32])).unwrap()).unwrap();
+        let sealed = Sealer::new(&election)
+            .seal(&Point::generator_times(&secret), &selections, Seed::new([5; 32]))
+            .unwrap();
+        let ballot =
+            to_canonical(&sealed.sign(&secret, &mut ChaCha20Rng::from_seed([6; 32])).unwrap())
+                .unwrap();
         let length = ballot.len() as u64;
         let reckoned = ballot_bytes(&election.parameters().questions);
         assert!(length <= reckoned && reckoned < length + 2_000, "{length} {reckoned}");
@@ -102,6 +120,9 @@ mod tests {
         assert_eq!(has_room(questions, 10, most + 1), Err(NoRoom::Ballots { most }));
         // A ballot with a hundred matters, and everybody votes twice.
         let matter = questions[1].clone();
-        assert!(matches!(has_room(&vec![matter; 100], MAX_VOTERS, 2 * MAX_VOTERS), Err(NoRoom::Ballots { .. })));
+        assert!(matches!(
+            has_room(&vec![matter; 100], MAX_VOTERS, 2 * MAX_VOTERS),
+            Err(NoRoom::Ballots { .. })
+        ));
     }
 }

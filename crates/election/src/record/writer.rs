@@ -34,10 +34,12 @@ pub enum RecordError {
     },
 }
 
-/// Writes a record file by file; the order given is the order in the zip. The same files in the same order are the same bytes.
+/// Writes a record file by file; the order given is the order in the zip. The same files in the
+/// same order are the same bytes.
 ///
-/// Only the names are checked: run [`super::audit()`] on the record before you publish it. `W` holds no valid record before
-/// [`Self::finish`], so write to a temporary file and rename it afterwards.
+/// Only the names are checked: run [`super::audit()`] on the record before you publish it. `W`
+/// holds no valid record before [`Self::finish`], so write to a temporary file and rename it
+/// afterwards.
 pub struct RecordWriter<W> {
     container: Writer<W>,
     digests: BTreeMap<String, Digest>,
@@ -55,7 +57,9 @@ impl<W: Write + Seek> RecordWriter<W> {
         if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > limit {
             return Err(RecordError::TooLong { name: name.to_owned(), size: bytes.len(), limit });
         }
-        self.stream(name, |out| Ok::<_, RecordError>(out.write_all(bytes).map_err(PackError::from)?))
+        self.stream(name, |out| {
+            Ok::<_, RecordError>(out.write_all(bytes).map_err(PackError::from)?)
+        })
     }
 
     /// Adds a file that `write` writes piece by piece.
@@ -67,8 +71,10 @@ impl<W: Write + Seek> RecordWriter<W> {
         if name == MANIFEST || files::limit(name).is_none() || self.digests.contains_key(name) {
             return Err(RecordError::Name(name.to_owned()).into());
         }
-        let (digest, ()) =
-            self.container.file(name, |out| write(out).map_err(Refused::Caller)).map_err(|refused| match refused {
+        let (digest, ()) = self
+            .container
+            .file(name, |out| write(out).map_err(Refused::Caller))
+            .map_err(|refused| match refused {
                 Refused::Caller(error) => error,
                 Refused::Pack(error) => RecordError::from(error).into(),
             })?;
@@ -78,7 +84,11 @@ impl<W: Write + Seek> RecordWriter<W> {
 
     /// The digests of the files so far that the certificate names.
     pub fn certified(&self) -> BTreeMap<String, Digest> {
-        self.digests.iter().filter(|(name, _)| files::is_certified(name)).map(|(name, digest)| (name.clone(), *digest)).collect()
+        self.digests
+            .iter()
+            .filter(|(name, _)| files::is_certified(name))
+            .map(|(name, digest)| (name.clone(), *digest))
+            .collect()
     }
 
     /// Adds the manifest and ends the record.

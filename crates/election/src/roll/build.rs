@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use serde::Serialize;
 
 use super::finding::{Finding, RollFault};
-use super::row::{AreaBasis, DeveloperHolding, HolderRow, Identity, IdentityKind, UnitAddress, UnitUse};
+use super::row::{
+    AreaBasis, DeveloperHolding, HolderRow, Identity, IdentityKind, UnitAddress, UnitUse,
+};
 use super::{order, related};
 use crate::weight::Weight;
 
@@ -91,7 +93,8 @@ pub struct Roll {
     findings: Vec<Finding>,
 }
 
-/// The identity of a right holder: the number. Without a number it is the unit and name of the row, so that nothing merges.
+/// The identity of a right holder: the number. Without a number it is the unit and name of the row,
+/// so that nothing merges.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Key<'r> {
     Number(&'r String),
@@ -123,12 +126,17 @@ impl Unit {
     fn find_owner(&self, unsold: &BTreeSet<Vec<usize>>) -> Owner {
         let set = self.list_holders();
         // Units of the developer without the mark belong to the same voter: it is the same person.
-        if self.developer.is_some() || unsold.contains(&set) { Owner::Developer } else { Owner::Holders(set) }
+        if self.developer.is_some() || unsold.contains(&set) {
+            Owner::Developer
+        } else {
+            Owner::Holders(set)
+        }
     }
 }
 
 impl Roll {
-    /// Makes the roll, or returns every fault of the rows. An area is a voter's weight only if it counts by `counting`.
+    /// Makes the roll, or returns every fault of the rows. An area is a voter's weight only if it
+    /// counts by `counting`.
     pub fn build(rows: &[HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         Self::build_borrowed(&Vec::from_iter(rows), counting)
     }
@@ -138,8 +146,12 @@ impl Roll {
     pub fn build_borrowed(rows: &[&HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         let mut faults = faults_of_rows(rows);
         let grouped = group(rows, &mut faults);
-        let total =
-            Weight::sum(grouped.iter().filter_map(|(_, rows)| rows.first()).map(|(_, row)| Weight { people: 1, area: row.area }));
+        let total = Weight::sum(
+            grouped
+                .iter()
+                .filter_map(|(_, rows)| rows.first())
+                .map(|(_, row)| Weight { people: 1, area: row.area }),
+        );
         if total.is_none() {
             faults.push(RollFault::TotalTooLarge);
         }
@@ -149,14 +161,25 @@ impl Roll {
         let (holders, positions) = holders_of(rows);
         let mut units = Vec::with_capacity(grouped.len());
         units.extend(grouped.into_iter().filter_map(move |(_, rows)| unit(&rows, &positions)));
-        let mut roll = Self { counting, units, holders, voters: Vec::new(), total: Weight::ZERO, findings: Vec::new() };
+        let mut roll = Self {
+            counting,
+            units,
+            holders,
+            voters: Vec::new(),
+            total: Weight::ZERO,
+            findings: Vec::new(),
+        };
         roll.gather();
         Ok(roll)
     }
 
     /// The sets of right holders that have unsold units.
     fn find_developers(&self) -> BTreeSet<Vec<usize>> {
-        self.units.iter().filter(|unit| unit.developer == Some(DeveloperHolding::Unsold)).map(Unit::list_holders).collect()
+        self.units
+            .iter()
+            .filter(|unit| unit.developer == Some(DeveloperHolding::Unsold))
+            .map(Unit::list_holders)
+            .collect()
     }
 
     /// People and area of all voters, if units counted by this rule.
@@ -187,7 +210,8 @@ impl Roll {
         let area = self.voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
         self.total = Weight { people, area };
         if unsold.len() > 1 {
-            let names: BTreeSet<String> = unsold.iter().flatten().filter_map(|holder| self.name(*holder)).collect();
+            let names: BTreeSet<String> =
+                unsold.iter().flatten().filter_map(|holder| self.name(*holder)).collect();
             self.findings.push(Finding::SeveralDevelopers { names: names.into_iter().collect() });
         }
         self.findings.extend(related::find_overlaps(&self.voters, &self.holders));
@@ -199,15 +223,22 @@ impl Roll {
         let developer = owner == Owner::Developer;
         let holders = match owner {
             Owner::Holders(holders) => holders,
-            // Buyers of undelivered units do not vote for them yet: they are not this voter's right holders.
+            // Buyers of undelivered units do not vote for them yet: they are not this voter's right
+            // holders.
             Owner::Developer => {
-                let unsold = own.iter().filter(|unit| unit.developer != Some(DeveloperHolding::Undelivered));
-                let named: BTreeSet<usize> = unsold.flat_map(|unit| unit.holders.iter().map(|(holder, _)| *holder)).collect();
+                let unsold =
+                    own.iter().filter(|unit| unit.developer != Some(DeveloperHolding::Undelivered));
+                let named: BTreeSet<usize> = unsold
+                    .flat_map(|unit| unit.holders.iter().map(|(holder, _)| *holder))
+                    .collect();
                 named.into_iter().collect()
             }
         };
-        let names = |holders: &[usize]| holders.iter().filter_map(|holder| self.name(*holder)).collect::<Vec<_>>();
-        let counting: Vec<&&Unit> = own.iter().filter(|unit| self.counting.counts(unit.purpose)).collect();
+        let names = |holders: &[usize]| {
+            holders.iter().filter_map(|holder| self.name(*holder)).collect::<Vec<_>>()
+        };
+        let counting: Vec<&&Unit> =
+            own.iter().filter(|unit| self.counting.counts(unit.purpose)).collect();
         if counting.is_empty() {
             let units = own.iter().map(|unit| unit.address.to_string()).collect();
             let names = names(&holders);
@@ -216,8 +247,10 @@ impl Roll {
         }
         let number = u32::try_from(self.voters.len()).unwrap_or(u32::MAX).saturating_add(1);
         let area = counting.iter().fold(0_u64, |sum, unit| sum.saturating_add(unit.area));
-        let named: BTreeSet<&String> = own.iter().filter_map(|unit| unit.representative.as_ref()).collect();
-        let representative = if named.len() == 1 { named.first().map(|name| (*name).clone()) } else { None };
+        let named: BTreeSet<&String> =
+            own.iter().filter_map(|unit| unit.representative.as_ref()).collect();
+        let representative =
+            if named.len() == 1 { named.first().map(|name| (*name).clone()) } else { None };
         if named.len() > 1 {
             let names = named.into_iter().cloned().collect();
             self.findings.push(Finding::RepresentativesDiffer { voter: number, names });
@@ -266,9 +299,11 @@ fn faults_of_rows(rows: &[&HolderRow]) -> Vec<RollFault> {
     let mut names: HashMap<&str, (usize, &HolderRow)> = HashMap::new();
     for (row, content) in rows.iter().enumerate() {
         let number = content.identity.as_ref().map(|identity| identity.number.as_str());
-        for (what, text) in
-            [("room", Some(content.address.room.as_str())), ("name", Some(&content.name)), ("identity number", number)]
-        {
+        for (what, text) in [
+            ("room", Some(content.address.room.as_str())),
+            ("name", Some(&content.name)),
+            ("identity number", number),
+        ] {
             if text.is_some_and(|text| text.trim().is_empty()) {
                 faults.push(RollFault::Empty { row, what });
             }
@@ -291,7 +326,8 @@ type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 /// The rows of each unit, units in order.
 fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
     // Collected in row order, because sorting is quick if the roll is sorted already.
-    let (mut units, mut places): (Grouped<'a>, _) = (Vec::with_capacity(rows.len()), HashMap::with_capacity(rows.len()));
+    let (mut units, mut places): (Grouped<'a>, _) =
+        (Vec::with_capacity(rows.len()), HashMap::with_capacity(rows.len()));
     for (row, content) in rows.iter().enumerate() {
         let place = *places.entry(&content.address).or_insert_with(|| {
             units.push((&content.address, Vec::with_capacity(1)));
@@ -306,11 +342,12 @@ fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a>
                 ("developer", other.developer != content.developer),
                 ("representative", other.representative != content.representative),
             ];
-            faults.extend(differences.into_iter().filter(|(_, differs)| *differs).map(|(what, _)| RollFault::UnitDiffers {
-                row,
-                first,
-                what,
-            }));
+            faults.extend(
+                differences
+                    .into_iter()
+                    .filter(|(_, differs)| *differs)
+                    .map(|(what, _)| RollFault::UnitDiffers { row, first, what }),
+            );
         }
         let key = Key::of(content);
         if let Some((first, _)) = unit.iter().find(|(_, other)| Key::of(other) == key) {
@@ -325,7 +362,8 @@ fn group<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a>
 fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, HashMap<Key<'r>, usize>) {
     let mut holders: BTreeMap<(&String, Key<'r>), Holder> = BTreeMap::new();
     for row in rows {
-        let new = || Holder { name: row.name.clone(), identity: row.identity.clone(), guardian: None };
+        let new =
+            || Holder { name: row.name.clone(), identity: row.identity.clone(), guardian: None };
         let holder = holders.entry((&row.name, Key::of(row))).or_insert_with(new);
         // The smallest text and not the first row's, because the order of the rows must not matter.
         holder.guardian = match (holder.guardian.take(), row.guardian.clone()) {
@@ -333,18 +371,22 @@ fn holders_of<'r>(rows: &[&'r HolderRow]) -> (Vec<Holder>, HashMap<Key<'r>, usiz
             (a, b) => a.or(b),
         };
     }
-    let positions = holders.keys().enumerate().map(|(position, (_, key))| (*key, position)).collect();
+    let positions =
+        holders.keys().enumerate().map(|(position, (_, key))| (*key, position)).collect();
     (holders.into_values().collect(), positions)
 }
 
 fn unit(rows: &[(usize, &HolderRow)], positions: &HashMap<Key<'_>, usize>) -> Option<Unit> {
     let (_, first) = rows.first()?;
-    let mut holders: Vec<(usize, Option<String>)> =
-        rows.iter().filter_map(|(_, row)| Some((*positions.get(&Key::of(row))?, row.share.clone()))).collect();
+    let mut holders: Vec<(usize, Option<String>)> = rows
+        .iter()
+        .filter_map(|(_, row)| Some((*positions.get(&Key::of(row))?, row.share.clone())))
+        .collect();
     holders.sort();
     // A vector begins with room for four, and most units have one right holder.
     holders.shrink_to_fit();
-    let certificates: BTreeSet<&String> = rows.iter().map(|(_, row)| &row.certificate).filter(|text| !text.is_empty()).collect();
+    let certificates: BTreeSet<&String> =
+        rows.iter().map(|(_, row)| &row.certificate).filter(|text| !text.is_empty()).collect();
     Some(Unit {
         address: first.address.clone(),
         purpose: first.purpose,

@@ -1,4 +1,5 @@
-//! Lists the differences between two versions of a roll, unit by unit, in a form that may be published.
+//! Lists the differences between two versions of a roll, unit by unit, in a form that may be
+//! published.
 
 use std::collections::BTreeSet;
 
@@ -59,8 +60,8 @@ pub struct Change {
 }
 
 impl Roll {
-    /// The differences from `older`, by building, stair and room. If there are none, both have the same voters, provided that
-    /// they count by the same rule.
+    /// The differences from `older`, by building, stair and room. If there are none, both have the
+    /// same voters, provided that they count by the same rule.
     pub fn changes_since(&self, older: &Self) -> Vec<Change> {
         let mut old = older.units.iter().peekable();
         let mut new = self.units.iter().peekable();
@@ -75,7 +76,9 @@ impl Roll {
             let before = old.next_if(|unit| unit.address == *address);
             let after = new.next_if(|unit| unit.address == *address);
             let facets = match (before, after) {
-                (Some(before), Some(after)) if older.to_plain(before) == self.to_plain(after) => continue,
+                (Some(before), Some(after)) if older.to_plain(before) == self.to_plain(after) => {
+                    continue;
+                }
                 (Some(before), Some(after)) => facets(&older.facts(before), &self.facts(after)),
                 _ => BTreeSet::new(),
             };
@@ -91,12 +94,14 @@ impl Roll {
 
     fn shown(&self, unit: &Unit) -> Shown {
         let holders = unit.holders.iter().filter_map(|(holder, _)| self.holders.get(*holder));
-        let mut names: Vec<String> = holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
+        let mut names: Vec<String> =
+            holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
         names.sort();
         Shown { purpose: unit.purpose, area: unit.area, name: names.join("、") }
     }
 
-    /// A unit with its right holders resolved, comparable across versions. Most units are unchanged, and this is cheaper than their facts.
+    /// A unit with its right holders resolved, comparable across versions. Most units are
+    /// unchanged, and this is cheaper than their facts.
     fn to_plain(&self, unit: &Unit) -> (Unit, Vec<Option<&super::Holder>>) {
         let holders = unit.holders.iter().map(|(holder, _)| self.holders.get(*holder)).collect();
         let mut unit = unit.clone();
@@ -107,13 +112,17 @@ impl Roll {
     /// All facts of a unit as texts to compare, with holders by identity instead of position.
     fn facts(&self, unit: &Unit) -> [(Facet, String); 9] {
         let each = |of: &dyn Fn(&super::Holder, &Option<String>) -> String| {
-            let holders = unit.holders.iter().filter_map(|(holder, share)| Some((self.holders.get(*holder)?, share)));
+            let holders = unit
+                .holders
+                .iter()
+                .filter_map(|(holder, share)| Some((self.holders.get(*holder)?, share)));
             let mut texts: Vec<String> = holders.map(|(holder, share)| of(holder, share)).collect();
             texts.sort();
             format!("{texts:?}")
         };
         let who = |holder: &super::Holder| {
-            let number = holder.identity.as_ref().map(|identity| (identity.kind, identity.number.as_str()));
+            let number =
+                holder.identity.as_ref().map(|identity| (identity.kind, identity.number.as_str()));
             format!("{:?} {number:?}", holder.name)
         };
         [
@@ -131,7 +140,11 @@ impl Roll {
 }
 
 fn facets(before: &[(Facet, String); 9], after: &[(Facet, String); 9]) -> BTreeSet<Facet> {
-    let pairs = before.iter().zip(after).filter(|(before, after)| before != after).map(|((facet, _), _)| *facet);
+    let pairs = before
+        .iter()
+        .zip(after)
+        .filter(|(before, after)| before != after)
+        .map(|((facet, _), _)| *facet);
     let mut facets: BTreeSet<Facet> = pairs.collect();
     // Other holders have other shares and guardians: one change, not three.
     if facets.contains(&Facet::Holders) {

@@ -50,12 +50,14 @@ pub enum RollFault {
     TotalTooLarge,
 }
 
-/// A finding that the preparatory group 筹备组 should look at; none was decided silently. Voters are numbers from 1.
+/// A finding that the preparatory group 筹备组 should look at; none was decided silently. Voters
+/// are numbers from 1.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "finding", rename_all = "snake_case")]
 pub enum Finding {
-    /// Two voters share some right holders, but not all. They stay two voters until a recorded decision says otherwise. Where more than ten
-    /// voters share a right holder, each is paired with the next only.
+    /// Two voters share some right holders, but not all. They stay two voters until a recorded
+    /// decision says otherwise. Where more than ten voters share a right holder, each is paired
+    /// with the next only.
     PartialOverlap {
         /// The two voters, the smaller number first.
         voters: [u32; 2],
@@ -88,7 +90,8 @@ pub enum Finding {
         /// The names, sorted.
         names: Vec<String>,
     },
-    /// Right holders of units that do not count as area, and of nothing else: no vote under this rule.
+    /// Right holders of units that do not count as area, and of nothing else: no vote under this
+    /// rule.
     OnlyUncountedUnits {
         /// Building, stair and room of each.
         units: Vec<String>,

@@ -13,16 +13,23 @@ enum Part<'t> {
     Text(&'t str),
 }
 
-/// Orders addresses as people do. Addresses that only differ in leading zeros keep an order by their texts.
+/// Orders addresses as people do. Addresses that only differ in leading zeros keep an order by
+/// their texts.
 pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
-    let [one, other] = [one, other].map(|address| [&address.building, &address.stair, &address.room]);
-    let mut natural = one.iter().zip(other).filter(|(one, other)| *one != other).map(|(one, other)| parts(one).cmp(parts(other)));
+    let [one, other] =
+        [one, other].map(|address| [&address.building, &address.stair, &address.room]);
+    let mut natural = one
+        .iter()
+        .zip(other)
+        .filter(|(one, other)| *one != other)
+        .map(|(one, other)| parts(one).cmp(parts(other)));
     natural.find(|order| order.is_ne()).unwrap_or_else(|| one.cmp(&other))
 }
 
 impl UnitAddress {
-    /// A text of hexadecimal digits that orders units as people count, in any collation of a database. Different addresses have
-    /// different texts. At most 2,000 bytes for parts of 40 characters.
+    /// A text of hexadecimal digits that orders units as people count, in any collation of a
+    /// database. Different addresses have different texts. At most 2,000 bytes for parts of 40
+    /// characters.
     pub fn sort_key(&self) -> String {
         let texts = [&self.building, &self.stair, &self.room];
         let mut bytes = Vec::new();
@@ -45,7 +52,9 @@ impl UnitAddress {
             bytes.push(0);
         }
         // Leading zeros apart.
-        let digest = Digest::of_parts(&texts.map(|text| Digest::of(text.as_bytes()).0).each_ref().map(<[u8; 32]>::as_slice));
+        let digest = Digest::of_parts(
+            &texts.map(|text| Digest::of(text.as_bytes()).0).each_ref().map(<[u8; 32]>::as_slice),
+        );
         bytes.extend(digest.0.iter().take(8));
         hex::encode(bytes)
     }
@@ -82,7 +91,11 @@ mod tests {
             let unit = |[building, stair, room]: [String; 3]| UnitAddress { building, stair, room };
             let first = unit(first);
             let second = unit(second);
-            let texts = [(&first.building, &second.building), (&first.stair, &second.stair), (&first.room, &second.room)];
+            let texts = [
+                (&first.building, &second.building),
+                (&first.stair, &second.stair),
+                (&first.room, &second.room)
+            ];
             let a = first.sort_key();
             let b = second.sort_key();
             prop_assert_eq!(a == b, first == second);

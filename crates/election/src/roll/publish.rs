@@ -64,7 +64,8 @@ pub struct MaskedUnit {
     pub counts: bool,
 }
 
-/// Digests `,"NAME":[…]` one element at a time: the whole text of a large roll would double its memory.
+/// Digests `,"NAME":[…]` one element at a time: the whole text of a large roll would double its
+/// memory.
 fn digest_list<T: Serialize>(hasher: &mut Hasher, name: &str, list: &[T]) -> Result<(), JsonFault> {
     hasher.update(format!(r#","{name}":["#).as_bytes());
     for (position, element) in list.iter().enumerate() {
@@ -83,7 +84,8 @@ impl MaskedRoll {
         Ok(Digest::of(&to_jcs(self)?))
     }
 
-    /// How many households 户 there are: homes and shops. A parking space or a storage room is nobody's household.
+    /// How many households 户 there are: homes and shops. A parking space or a storage room is
+    /// nobody's household.
     pub fn households(&self) -> usize {
         let units = self.voters.iter().flat_map(|voter| &voter.units);
         units.filter(|unit| matches!(unit.purpose, UnitUse::Residential | UnitUse::Shop)).count()
@@ -91,12 +93,14 @@ impl MaskedRoll {
 }
 
 impl Roll {
-    /// SHA-256(salt ‖ canonical full roll): binds the names and numbers that are not published. The salt, drawn afresh and kept
-    /// with the roll, prevents guessing them (protocol.md Part I section 4).
+    /// SHA-256(salt ‖ canonical full roll): binds the names and numbers that are not published. The
+    /// salt, drawn afresh and kept with the roll, prevents guessing them (protocol.md Part I
+    /// section 4).
     pub fn digest(&self, salt: &[u8; SALT_BYTES]) -> Result<Digest, JsonFault> {
         let mut hasher = Hasher::default();
         hasher.update(salt);
-        // The fields that decide who votes with what weight, sorted by name. Findings are derived from them.
+        // The fields that decide who votes with what weight, sorted by name. Findings are derived
+        // from them.
         hasher.update(br#"{"counting":"#);
         hasher.update(&to_jcs(&self.counting)?);
         digest_list(&mut hasher, "holders", &self.holders)?;
@@ -106,28 +110,40 @@ impl Roll {
         Ok(hasher.finish())
     }
 
-    /// Both totals. A set of right holders that has nothing but parking is a voter only where parking counts.
+    /// Both totals. A set of right holders that has nothing but parking is a voter only where
+    /// parking counts.
     pub fn totals(&self) -> Totals {
         let with = |parking_as_area| self.total_by(Counting { parking_as_area });
-        Totals { parking_counts: self.counting.parking_as_area, with_parking: with(true), without_parking: with(false) }
+        Totals {
+            parking_counts: self.counting.parking_as_area,
+            with_parking: with(true),
+            without_parking: with(false),
+        }
     }
 
     /// The public list.
     pub fn masked(&self) -> MaskedRoll {
-        MaskedRoll { totals: self.totals(), voters: self.voters.iter().map(|voter| self.masked_voter(voter)).collect() }
+        MaskedRoll {
+            totals: self.totals(),
+            voters: self.voters.iter().map(|voter| self.masked_voter(voter)).collect(),
+        }
     }
 
     fn masked_voter(&self, voter: &Voter) -> MaskedVoter {
         let holders = voter.holders.iter().filter_map(|holder| self.holders.get(*holder));
-        let names: Vec<String> = holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
+        let names: Vec<String> =
+            holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
         let mut units = Vec::with_capacity(voter.units.len());
-        units.extend(voter.units.iter().filter_map(|unit| self.units.get(*unit)).map(|unit| MaskedUnit {
-            address: unit.address.clone(),
-            purpose: unit.purpose,
-            area: unit.area,
-            counts: self.counting.counts(unit.purpose),
+        units.extend(voter.units.iter().filter_map(|unit| self.units.get(*unit)).map(|unit| {
+            MaskedUnit {
+                address: unit.address.clone(),
+                purpose: unit.purpose,
+                area: unit.area,
+                counts: self.counting.counts(unit.purpose),
+            }
         }));
-        // Only undelivered units: their buyers are no voters yet, and the developer is not named in the rows.
+        // Only undelivered units: their buyers are no voters yet, and the developer is not named in
+        // the rows.
         let name = if names.is_empty() { "建设单位".to_owned() } else { names.join("、") };
         MaskedVoter { number: voter.number, name, area: voter.area, units }
     }

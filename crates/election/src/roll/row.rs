@@ -1,7 +1,7 @@
 //! The rows that a roll is built from: one for each unit and right holder.
 //!
-//! There is no phone number: it does not say who owns what, it changes while the roll is frozen, and data that is not needed is
-//! not kept (个人信息保护法 6, 19).
+//! There is no phone number: it does not say who owns what, it changes while the roll is frozen,
+//! and data that is not needed is not kept (个人信息保护法 6, 19).
 
 use serde::{Deserialize, Serialize};
 
@@ -63,8 +63,8 @@ pub enum IdentityKind {
     Organisation,
 }
 
-/// The number by which a right holder is one and the same in several rows. The reader of the spreadsheet has brought it into
-/// one form (no spaces, half-width, upper-case X).
+/// The number by which a right holder is one and the same in several rows. The reader of the
+/// spreadsheet has brought it into one form (no spaces, half-width, upper-case X).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Identity {

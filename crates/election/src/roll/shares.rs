@@ -1,25 +1,33 @@
 //! Splits an amount over units by area (民法典 283), to the fen.
 //!
-//! No law says how to round. Each share is rounded down, and the fen left over go to the largest remainders, so the shares add up
-//! to the amount and each is less than one fen from exact.
+//! No law says how to round. Each share is rounded down, and the fen left over go to the largest
+//! remainders, so the shares add up to the amount and each is less than one fen from exact.
 
 use super::order::compare;
 use super::row::UnitAddress;
 
-/// The share of each unit in fen, in the order given. Of equal remainders the earlier address gets the fen. Without any area all
-/// shares are 0.
+/// The share of each unit in fen, in the order given. Of equal remainders the earlier address gets
+/// the fen. Without any area all shares are 0.
 pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
     let total = units.iter().map(|(_, area)| u128::from(*area)).fold(0, u128::saturating_add);
     let divide = |(address, area): &(_, u64)| {
         let product = u128::from(amount).saturating_mul(u128::from(*area));
-        Some((u64::try_from(product.checked_div(total)?).ok()?, product.checked_rem(total)?, *address))
+        Some((
+            u64::try_from(product.checked_div(total)?).ok()?,
+            product.checked_rem(total)?,
+            *address,
+        ))
     };
-    let Some(mut shares) = units.iter().map(divide).collect::<Option<Vec<(u64, u128, &UnitAddress)>>>() else {
+    let Some(mut shares) =
+        units.iter().map(divide).collect::<Option<Vec<(u64, u128, &UnitAddress)>>>()
+    else {
         return vec![0; units.len()];
     };
     let left = shares.iter().fold(amount, |left, (floor, ..)| left.saturating_sub(*floor));
     let mut ranked: Vec<_> = shares.iter_mut().collect();
-    ranked.sort_by(|(_, first, one), (_, second, other)| second.cmp(first).then_with(|| compare(one, other)));
+    ranked.sort_by(|(_, first, one), (_, second, other)| {
+        second.cmp(first).then_with(|| compare(one, other))
+    });
     for (share, ..) in ranked.into_iter().take(usize::try_from(left).unwrap_or(usize::MAX)) {
         *share = share.saturating_add(1);
     }

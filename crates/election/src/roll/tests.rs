@@ -32,7 +32,13 @@ fn row(at: &str, area: u64, name: &str, identity: Option<Identity>) -> HolderRow
     }
 }
 
-fn developer(at: &str, area: u64, name: &str, number: &str, holding: DeveloperHolding) -> HolderRow {
+fn developer(
+    at: &str,
+    area: u64,
+    name: &str,
+    number: &str,
+    holding: DeveloperHolding,
+) -> HolderRow {
     let identity = Some(Identity { kind: IdentityKind::Organisation, number: number.into() });
     HolderRow { developer: Some(holding), ..row(at, area, name, identity) }
 }
@@ -43,7 +49,10 @@ fn parking(at: &str, area: u64, name: &str, number: &str) -> HolderRow {
 
 fn voters(roll: &Roll) -> Vec<(u32, u64, Vec<String>)> {
     let unit = |unit: &usize| roll.units()[*unit].address.to_string();
-    roll.voters().iter().map(|voter| (voter.number, voter.area, voter.units.iter().map(unit).collect())).collect()
+    roll.voters()
+        .iter()
+        .map(|voter| (voter.number, voter.area, voter.units.iter().map(unit).collect()))
+        .collect()
 }
 
 #[test]
@@ -54,15 +63,23 @@ fn several_units_of_one_owner_are_one_person() {
         row("2-1-301", 5300, "张三", person("A")),
     ];
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
-    assert_eq!(voters(&roll), [(1, 12_366, vec!["2-1-301".to_owned(), "2-1-1001".into()]), (2, 5000, vec!["10-1-101".into()])]);
+    assert_eq!(
+        voters(&roll),
+        [
+            (1, 12_366, vec!["2-1-301".to_owned(), "2-1-1001".into()]),
+            (2, 5000, vec!["10-1-101".into()])
+        ]
+    );
     assert_eq!(roll.total(), Weight { people: 2, area: 17_366 });
     assert_eq!(roll.findings(), []);
 }
 
 #[test]
 fn a_co_owned_unit_is_one_person_and_overlaps_stay_apart() {
-    let couple =
-        |at: &str, name, number| HolderRow { representative: Some("张三".into()), ..row(at, 9000, name, person(number)) };
+    let couple = |at: &str, name, number| HolderRow {
+        representative: Some("张三".into()),
+        ..row(at, 9000, name, person(number))
+    };
     let rows = [
         couple("1-1-101", "张三", "A"),
         couple("1-1-101", "李四", "B"),
@@ -74,13 +91,20 @@ fn a_co_owned_unit_is_one_person_and_overlaps_stay_apart() {
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(roll.total(), Weight { people: 2, area: 26_000 });
     assert_eq!(roll.voters()[0].representative.as_deref(), Some("张三"));
-    assert_eq!(roll.findings(), [Finding::PartialOverlap { voters: [1, 2], shared: vec!["张三".into()] }]);
+    assert_eq!(
+        roll.findings(),
+        [Finding::PartialOverlap { voters: [1, 2], shared: vec!["张三".into()] }]
+    );
 }
 
 /// Flats that an agency owns together with each buyer.
 fn share_with_agency(flats: u32) -> Vec<HolderRow> {
-    let owners = |flat: u32| [(format!("王{flat}"), flat.to_string()), ("保障房中心".into(), "agency".into())];
-    let rows = |flat| owners(flat).map(|(name, number)| row(&format!("1-1-{flat}"), 8000, &name, person(&number)));
+    let owners = |flat: u32| {
+        [(format!("王{flat}"), flat.to_string()), ("保障房中心".into(), "agency".into())]
+    };
+    let rows = |flat| {
+        owners(flat).map(|(name, number)| row(&format!("1-1-{flat}"), 8000, &name, person(&number)))
+    };
     (1..=flats).flat_map(rows).collect()
 }
 
@@ -96,7 +120,8 @@ fn list_overlaps(rows: &[HolderRow]) -> Vec<([u32; 2], String)> {
 fn ten_voters_with_one_co_owner_are_all_paired_and_more_each_with_the_next() {
     assert_eq!(list_overlaps(&share_with_agency(10)).len(), 45);
     for flats in [11, 5000] {
-        let chain: Vec<_> = (1..flats).map(|voter| ([voter, voter + 1], "保障房中心".to_owned())).collect();
+        let chain: Vec<_> =
+            (1..flats).map(|voter| ([voter, voter + 1], "保障房中心".to_owned())).collect();
         assert_eq!(list_overlaps(&share_with_agency(flats)), chain);
     }
 }
@@ -112,9 +137,11 @@ fn a_pair_among_many_is_found_by_its_other_co_owner_and_names_both() {
 
 #[test]
 fn thousands_of_rows_with_one_name_and_no_number_each_name_ten_others() {
-    let rows: Vec<_> = (1..=5000).map(|flat| row(&format!("1-1-{flat}"), 8000, "湖光置业", None)).collect();
+    let rows: Vec<_> =
+        (1..=5000).map(|flat| row(&format!("1-1-{flat}"), 8000, "湖光置业", None)).collect();
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
-    let finding = |voter, same_name| Finding::Unidentified { voter, name: "湖光置业".into(), same_name };
+    let finding =
+        |voter, same_name| Finding::Unidentified { voter, name: "湖光置业".into(), same_name };
     assert_eq!(roll.findings().len(), 5000);
     assert_eq!(roll.findings()[0], finding(1, (2..=11).collect()));
     assert_eq!(roll.findings()[4999], finding(5000, (1..=10).collect()));
@@ -138,7 +165,10 @@ fn co_owners_need_one_representative() {
     let names = vec!["王五".into(), "赵六".into()];
     assert_eq!(
         roll.findings(),
-        [Finding::RepresentativeMissing { voter: 1 }, Finding::RepresentativesDiffer { voter: 2, names }]
+        [
+            Finding::RepresentativeMissing { voter: 1 },
+            Finding::RepresentativesDiffer { voter: 2, names }
+        ]
     );
     assert_eq!(roll.voters()[1].representative, None);
 }
@@ -149,9 +179,15 @@ fn all_units_of_the_developer_are_one_person() {
         developer("1-1-101", 9000, "示范房地产", "D", DeveloperHolding::Unsold),
         developer("1-1-102", 8000, "示范房地产", "D", DeveloperHolding::Unsold),
         // Sold, but not handed over: the buyer does not vote for it yet.
-        HolderRow { developer: Some(DeveloperHolding::Undelivered), ..row("1-1-103", 7000, "张三", person("A")) },
+        HolderRow {
+            developer: Some(DeveloperHolding::Undelivered),
+            ..row("1-1-103", 7000, "张三", person("A"))
+        },
         // The developer's own flat, without a mark.
-        HolderRow { developer: None, ..developer("1-1-104", 6000, "示范房地产", "D", DeveloperHolding::Unsold) },
+        HolderRow {
+            developer: None,
+            ..developer("1-1-104", 6000, "示范房地产", "D", DeveloperHolding::Unsold)
+        },
         row("1-1-105", 5000, "张三", person("A")),
     ];
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
@@ -163,16 +199,22 @@ fn all_units_of_the_developer_are_one_person() {
     let mut other = rows.to_vec();
     other[1] = developer("1-1-102", 8000, "另一房地产", "E", DeveloperHolding::Unsold);
     let roll = Roll::build(&other, NO_PARKING).unwrap();
-    assert!(matches!(&roll.findings()[0], Finding::SeveralDevelopers { names } if names.len() == 2));
+    assert!(
+        matches!(&roll.findings()[0], Finding::SeveralDevelopers { names } if names.len() == 2)
+    );
 }
 
 #[test]
 fn nobody_without_a_number_is_merged() {
-    let rows =
-        [row("1-1-101", 9000, "张三", None), row("1-1-102", 8000, "张三", None), row("1-1-103", 7000, "张三", person("A"))];
+    let rows = [
+        row("1-1-101", 9000, "张三", None),
+        row("1-1-102", 8000, "张三", None),
+        row("1-1-103", 7000, "张三", person("A")),
+    ];
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(roll.total(), Weight { people: 3, area: 24_000 });
-    let finding = |voter, same_name| Finding::Unidentified { voter, name: "张三".into(), same_name };
+    let finding =
+        |voter, same_name| Finding::Unidentified { voter, name: "张三".into(), same_name };
     assert_eq!(roll.findings(), [finding(1, vec![2, 3]), finding(2, vec![1, 3])]);
 }
 
@@ -185,12 +227,16 @@ fn parking_counts_by_the_rule_and_both_totals_are_known() {
     ];
     let without = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(without.total(), Weight { people: 1, area: 9000 });
-    let only = Finding::OnlyUncountedUnits { units: vec!["地库-B003".into()], names: vec!["李四".into()] };
+    let only = Finding::OnlyUncountedUnits {
+        units: vec!["地库-B003".into()],
+        names: vec!["李四".into()],
+    };
     assert_eq!(without.findings(), [only]);
     let with = Roll::build(&rows, PARKING).unwrap();
     assert_eq!(with.total(), Weight { people: 2, area: 11_556 });
     for (roll, parking_counts) in [(&without, false), (&with, true)] {
-        let totals = Totals { parking_counts, with_parking: with.total(), without_parking: without.total() };
+        let totals =
+            Totals { parking_counts, with_parking: with.total(), without_parking: without.total() };
         assert_eq!(roll.totals(), totals);
     }
     assert_ne!(without.digest(&[0; 32]).unwrap(), with.digest(&[0; 32]).unwrap());
@@ -232,12 +278,18 @@ fn names_are_masked() {
     assert_eq!(masked_name("王小明", Some(IdentityKind::Person)), "王**");
     assert_eq!(masked_name("欧阳修", None), "欧**");
     assert_eq!(masked_name("", None), "**");
-    assert_eq!(masked_name("长春示范商贸有限公司", Some(IdentityKind::Organisation)), "长春示范商贸有限公司");
+    assert_eq!(
+        masked_name("长春示范商贸有限公司", Some(IdentityKind::Organisation)),
+        "长春示范商贸有限公司"
+    );
 }
 
 #[test]
 fn what_is_published_and_digested_is_fixed() {
-    let share = |name, number| HolderRow { share: Some("50%".into()), ..row("2-3-502", 5633, name, person(number)) };
+    let share = |name, number| HolderRow {
+        share: Some("50%".into()),
+        ..row("2-3-502", 5633, name, person(number))
+    };
     let rows = [share("戴勇梅", "990104199706045106"), share("陈晓平", "990104197609170037")];
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     let masked = to_jcs(&roll.masked()).unwrap();
@@ -301,7 +353,8 @@ fn a_new_version_shows_what_changed_and_nobody_s_number() {
     assert_ne!(old.masked().digest().unwrap(), new.masked().digest().unwrap());
 }
 
-/// An extract of a sample roll with fictitious people: 栋, 单元, 房号, 用途, 面积, 依据, 权利人, 证件类型, 证件号码, 持有, 代表.
+/// An extract of a sample roll with fictitious people: 栋, 单元, 房号, 用途, 面积, 依据, 权利人,
+/// 证件类型, 证件号码, 持有, 代表.
 const EXTRACT: &str = "\
 2,1,101,住宅,65.65,登记,刘杰,居民身份证,990104198507171738,,刘杰
 2,1,101,住宅,65.65,登记,吴宇超,居民身份证,990104197812081363,,刘杰
@@ -316,7 +369,12 @@ const EXTRACT: &str = "\
 fn a_sheet_of_practice_fits_the_types() {
     let rows: Vec<HolderRow> = EXTRACT.lines().map(read).collect();
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
-    let listed: Vec<_> = roll.masked().voters.into_iter().map(|voter| (voter.name, voter.area, voter.units.len())).collect();
+    let listed: Vec<_> = roll
+        .masked()
+        .voters
+        .into_iter()
+        .map(|voter| (voter.name, voter.area, voter.units.len()))
+        .collect();
     assert_eq!(
         listed,
         [
@@ -327,15 +385,26 @@ fn a_sheet_of_practice_fits_the_types() {
         ]
     );
     assert_eq!(roll.totals().with_parking.area, roll.total().area + 1256);
-    assert_eq!(roll.findings(), [Finding::PartialOverlap { voters: [1, 3], shared: vec!["刘杰".into()] }]);
+    assert_eq!(
+        roll.findings(),
+        [Finding::PartialOverlap { voters: [1, 3], shared: vec!["刘杰".into()] }]
+    );
 }
 
 fn read(line: &str) -> HolderRow {
     let cells: Vec<&str> = line.split(',').collect();
     let text = |cell: &str| (!cell.is_empty()).then(|| cell.to_owned());
-    let kind = if cells[7] == "居民身份证" { IdentityKind::Person } else { IdentityKind::Organisation };
+    let kind = if cells[7] == "居民身份证" {
+        IdentityKind::Person
+    } else {
+        IdentityKind::Organisation
+    };
     HolderRow {
-        address: UnitAddress { building: cells[0].into(), stair: cells[1].into(), room: cells[2].into() },
+        address: UnitAddress {
+            building: cells[0].into(),
+            stair: cells[1].into(),
+            room: cells[2].into(),
+        },
         purpose: match cells[3] {
             "住宅" => UnitUse::Residential,
             "商铺" => UnitUse::Shop,
@@ -369,7 +438,9 @@ proptest! {
         });
         prop_assert_eq!(&Roll::build(&shuffled, NO_PARKING).unwrap(), &roll);
         // Every counting area is one voter's, once.
-        let counted: u64 = roll.units().iter().filter(|unit| NO_PARKING.counts(unit.purpose)).map(|unit| unit.area).sum();
+        let counted: u64 = roll.units().iter().filter(
+            |unit| NO_PARKING.counts(unit.purpose)
+        ).map(|unit| unit.area).sum();
         prop_assert_eq!(roll.total().area, counted);
         let people = u64::try_from(roll.voters().len()).unwrap();
         prop_assert_eq!(roll.total().people, people);

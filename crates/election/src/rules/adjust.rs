@@ -1,8 +1,9 @@
 //! Changes single rules of a rule set for one poll.
 //!
-//! Why the result is a new text and not a list of differences: one text with one digest is frozen, and a reader needs nothing
-//! else. A rule of the statute itself (basis `L`) takes only values that still keep it, such as more days than its least
-//! number. The others differ by place. Each change states its source.
+//! Why the result is a new text and not a list of differences: one text with one digest is frozen,
+//! and a reader needs nothing else. A rule of the statute itself (basis `L`) takes only values that
+//! still keep it, such as more days than its least number. The others differ by place. Each change
+//! states its source.
 
 use serde_json::Value;
 
@@ -45,17 +46,20 @@ pub enum AdjustFault {
     Profile,
 }
 
-/// The text of `profile` with other values. [`super::RuleSet::parse`] checks afterwards whether they are allowed.
+/// The text of `profile` with other values. [`super::RuleSet::parse`] checks afterwards whether
+/// they are allowed.
 pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, AdjustFault> {
     let table: toml::Table = profile.parse().map_err(|_| AdjustFault::Profile)?;
     let mut text = profile.to_owned();
     for (position, adjustment) in adjustments.iter().enumerate() {
         let key = adjustment.key.as_str();
-        let rule = table.get(key).and_then(toml::Value::as_table).ok_or(AdjustFault::Unknown(position))?;
+        let rule =
+            table.get(key).and_then(toml::Value::as_table).ok_or(AdjustFault::Unknown(position))?;
         let by_statute = rule.get("basis").and_then(toml::Value::as_str) == Some("L");
         let law = rule.get("value").filter(|_| by_statute).map(json);
         let is_law = law.as_ref() == Some(&adjustment.value);
-        let breaks_law = !is_law && law.is_some_and(|law| !Latitude::new(key).allows(&law, &adjustment.value));
+        let breaks_law =
+            !is_law && law.is_some_and(|law| !Latitude::new(key).allows(&law, &adjustment.value));
         if breaks_law || adjustment.basis == Basis::L {
             return Err(AdjustFault::Fixed(position));
         }
@@ -67,10 +71,12 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
             continue;
         }
         let mut value = String::new();
-        write(&adjustment.value, key == "calendar", &mut value).ok_or(AdjustFault::Value(position))?;
+        write(&adjustment.value, key == "calendar", &mut value)
+            .ok_or(AdjustFault::Value(position))?;
         let basis = if adjustment.basis == Basis::S { "S" } else { "A" };
         let source = quoted(&adjustment.source);
-        let section = format!("[{key}]\n{CHOSEN}\nvalue = {value}\nbasis = \"{basis}\"\nsource = {source}\n");
+        let section =
+            format!("[{key}]\n{CHOSEN}\nvalue = {value}\nbasis = \"{basis}\"\nsource = {source}\n");
         text = replaced(&text, key, &section);
     }
     Ok(text)
@@ -120,7 +126,8 @@ fn write(value: &Value, dates: bool, text: &mut String) -> Option<()> {
             text.push('{');
             for (position, (name, value)) in fields.iter().enumerate() {
                 text.push_str(if position == 0 { " " } else { ", " });
-                let plain = !name.is_empty() && name.bytes().all(|b| b.is_ascii_lowercase() || b == b'_');
+                let plain =
+                    !name.is_empty() && name.bytes().all(|b| b.is_ascii_lowercase() || b == b'_');
                 plain.then(|| text.push_str(name))?;
                 text.push_str(" = ");
                 write(value, dates && name != "name", text)?;
@@ -138,7 +145,11 @@ fn quoted(text: &str) -> String {
 
 /// `2027-01-01`.
 fn is_date(text: &str) -> bool {
-    text.len() == 10 && text.bytes().enumerate().all(|(at, b)| if matches!(at, 4 | 7) { b == b'-' } else { b.is_ascii_digit() })
+    text.len() == 10
+        && text
+            .bytes()
+            .enumerate()
+            .all(|(at, b)| if matches!(at, 4 | 7) { b == b'-' } else { b.is_ascii_digit() })
 }
 
 #[cfg(test)]
@@ -149,7 +160,12 @@ mod tests {
     use crate::rules::{BuiltIn, RuleSet};
 
     fn one(key: &str, value: Value) -> Adjustment {
-        Adjustment { key: key.into(), value, basis: Basis::S, source: "某市规定 \"7\"\n第二行".into() }
+        Adjustment {
+            key: key.into(),
+            value,
+            basis: Basis::S,
+            source: "某市规定 \"7\"\n第二行".into(),
+        }
     }
 
     #[test]
@@ -158,7 +174,9 @@ mod tests {
             let before = RuleSet::parse(profile.as_bytes()).unwrap();
             let days = json!({ "count": 10, "unit": "working_days" });
             let year = json!({
-                "utc_offset_minutes": 480, "years": [2026, 2027], "working_weekends": ["2027-01-03"],
+                "utc_offset_minutes": 480,
+                "years": [2026, 2027],
+                "working_weekends": ["2027-01-03"],
                 "holidays": [{ "name": "2027-01-01", "from": "2027-01-01", "to": "2027-01-02" }],
             });
             let changes = [
@@ -168,7 +186,8 @@ mod tests {
                 one("parking_as_area", json!(true)),
             ];
             let text = adjusted(profile, &changes).unwrap();
-            let after = RuleSet::parse(text.as_bytes()).unwrap_or_else(|faults| panic!("{faults:?}\n{text}"));
+            let after = RuleSet::parse(text.as_bytes())
+                .unwrap_or_else(|faults| panic!("{faults:?}\n{text}"));
             assert_ne!(before.digest(), after.digest());
             let old = before.rules().clone();
             let new = after.rules().clone();
@@ -203,7 +222,9 @@ mod tests {
         }
         let twice = one("roll_publish_days", days);
         assert_eq!(fault(&[twice.clone(), twice]), AdjustFault::Twice(1));
-        for value in [json!(null), json!(1.5), json!({ "a b": 1 }), json!([null]), json!({ "x\n[id]": 1 })] {
+        for value in
+            [json!(null), json!(1.5), json!({ "a b": 1 }), json!([null]), json!({ "x\n[id]": 1 })]
+        {
             assert_eq!(fault(&[one("proxy_cap", value)]), AdjustFault::Value(0));
         }
     }
@@ -214,7 +235,10 @@ mod tests {
             let change = Adjustment { source: text.into(), ..one("proxy_cap", json!(5)) };
             let text = adjusted(BuiltIn::National.text(), &[change]).unwrap();
             let set = RuleSet::parse(text.as_bytes()).unwrap();
-            assert_eq!(set.rules().seats, RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap().rules().seats);
+            assert_eq!(
+                set.rules().seats,
+                RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap().rules().seats
+            );
         }
     }
 }

@@ -1,13 +1,16 @@
 //! The legal calendar: computes the last day of a period in local days (民法典 200-204).
 //!
-//! How article 203 is read here. 201: the day on which a period begins is not counted. 203: if the last day is a statutory rest day
-//! 法定休假日, the day after the rest ends is the last; it ends at 24:00. Rest days are Saturdays and Sundays and the holidays of
-//! the State Council's yearly arrangement, without the weekend days that it makes working days. Nothing else moves: rest days
-//! inside a period count, and a day that an announcement names (the close of the vote) is no period and stays. The move is
-//! applied to least periods (publication, notice) as well as to limits (filing): it never gives owners less time.
+//! How article 203 is read here. 201: the day on which a period begins is not counted. 203: if the
+//! last day is a statutory rest day 法定休假日, the day after the rest ends is the last; it ends at
+//! 24:00. Rest days are Saturdays and Sundays and the holidays of the State Council's yearly
+//! arrangement, without the weekend days that it makes working days. Nothing else moves: rest days
+//! inside a period count, and a day that an announcement names (the close of the vote) is no period
+//! and stays. The move is applied to least periods (publication, notice) as well as to limits
+//! (filing): it never gives owners less time.
 //!
-//! Mainland China has one time zone and no summer time since 1991, so the zone is a fixed offset in the data; no time zone
-//! database, whose versions differ between machines, has a part in a legal date. Dates are of `jiff`, without its clock.
+//! Mainland China has one time zone and no summer time since 1991, so the zone is a fixed offset in
+//! the data; no time zone database, whose versions differ between machines, has a part in a legal
+//! date. Dates are of `jiff`, without its clock.
 
 use jiff::Timestamp;
 use jiff::civil::{Date, Weekday};
@@ -68,12 +71,15 @@ impl CalendarFault {
                         "规则里没有 {year} 年的放假安排，算不出期限。国务院在 {before} 年 11 月公布；公布以后，请系统管理员在“系统”里录入。"
                     ),
                     format!(
-                        "The rules lack the holidays of {year}, so the period cannot be computed. The State Council announces them in \
-                         November {before}; then the operator enters them under “System”."
+                        "The rules lack the holidays of {year}, so the period cannot be computed. \
+                         The State Council announces them in November {before}; then the operator \
+                         enters them under “System”."
                     ),
                 ]
             }
-            Self::OutOfRange => ["日期超出范围。".to_owned(), "The date is out of range.".to_owned()],
+            Self::OutOfRange => {
+                ["日期超出范围。".to_owned(), "The date is out of range.".to_owned()]
+            }
         }
     }
 }
@@ -92,7 +98,8 @@ impl Calendar {
         Ok(time.as_millisecond())
     }
 
-    /// The local day and minute at which something ends. Midnight is minute 1,440 of the day before.
+    /// The local day and minute at which something ends. Midnight is minute 1,440 of the day
+    /// before.
     pub fn end_at(&self, utc_ms: i64) -> Result<(Date, i64), CalendarFault> {
         let day = self.date_at(utc_ms.saturating_sub(1))?;
         // Days have 24 hours here.
@@ -104,7 +111,10 @@ impl Calendar {
     pub fn end_in_words(&self, utc_ms: i64) -> Result<[String; 2], CalendarFault> {
         let (day, minutes) = self.end_at(utc_ms)?;
         let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
-        Ok([format!("{}年{}月{}日 {time}", day.year(), day.month(), day.day()), format!("{day} {time}")])
+        Ok([
+            format!("{}年{}月{}日 {time}", day.year(), day.month(), day.day()),
+            format!("{day} {time}"),
+        ])
     }
 
     /// The last day of a period that begins on `start`, moved out of rest days as article 203 says.
@@ -140,7 +150,10 @@ impl Calendar {
     pub fn find_delaying_holiday(&self, start: Date, period: Period) -> Option<&Holiday> {
         let last = self.last_day(start, period).ok()?;
         let usual = Self { holidays: Vec::new(), ..self.clone() }.last_day(start, period).ok()?;
-        self.holidays.iter().rev().find(|holiday| usual < last && start < holiday.to && holiday.from < last)
+        self.holidays
+            .iter()
+            .rev()
+            .find(|holiday| usual < last && start < holiday.to && holiday.from < last)
     }
 
     /// Whether a day is 法定休假日.
@@ -162,7 +175,10 @@ impl Calendar {
     /// Checks the table of holidays.
     pub(super) fn check(&self) -> Result<(), String> {
         if !(-720..=840).contains(&self.utc_offset_minutes) {
-            return Err(format!("utc_offset_minutes: {} is not allowed, -720 to 840 is", self.utc_offset_minutes));
+            return Err(format!(
+                "utc_offset_minutes: {} is not allowed, -720 to 840 is",
+                self.utc_offset_minutes
+            ));
         }
         for Holiday { name, from, to } in &self.holidays {
             if from > to {
@@ -174,9 +190,12 @@ impl Calendar {
             }
         }
         for day in &self.working_weekends {
-            let holiday = self.holidays.iter().any(|holiday| holiday.from <= *day && *day <= holiday.to);
+            let holiday =
+                self.holidays.iter().any(|holiday| holiday.from <= *day && *day <= holiday.to);
             if !is_weekend(*day) || holiday || !self.years.contains(&day.year()) {
-                return Err(format!("working_weekends: {day} is not a weekend day of `years` outside the holidays"));
+                return Err(format!(
+                    "working_weekends: {day} is not a weekend day of `years` outside the holidays"
+                ));
             }
         }
         Ok(())
@@ -190,7 +209,9 @@ pub(super) fn is_weekend(day: Date) -> bool {
 /// TOML's local date, and nothing with a time or zone.
 fn civil<E: de::Error>(value: toml::value::Datetime) -> Result<Date, E> {
     let wrong = || E::custom(format!("`{value}` is not a date, e.g. 2026-10-01"));
-    let toml::value::Datetime { date: Some(date), time: None, offset: None } = value else { return Err(wrong()) };
+    let toml::value::Datetime { date: Some(date), time: None, offset: None } = value else {
+        return Err(wrong());
+    };
     let number = |part: u8| i8::try_from(part).map_err(|_| wrong());
     let year = i16::try_from(date.year).map_err(|_| wrong())?;
     Date::new(year, number(date.month)?, number(date.day)?).map_err(|_| wrong())

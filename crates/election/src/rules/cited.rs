@@ -26,7 +26,12 @@ pub fn cited(text: &str) -> Option<Vec<Cited>> {
 
 fn rule_of(key: &str, rule: &toml::Value) -> Option<Cited> {
     let text = |name: &str| rule.get(name).and_then(toml::Value::as_str).map(str::to_owned);
-    Some(Cited { key: key.to_owned(), value: json(rule.get("value")?), basis: text("basis")?, source: text("source")? })
+    Some(Cited {
+        key: key.to_owned(),
+        value: json(rule.get("value")?),
+        basis: text("basis")?,
+        source: text("source")?,
+    })
 }
 
 pub(super) fn json(value: &toml::Value) -> Value {
@@ -35,7 +40,9 @@ pub(super) fn json(value: &toml::Value) -> Value {
         toml::Value::Integer(number) => Value::from(*number),
         toml::Value::Boolean(truth) => Value::from(*truth),
         toml::Value::Array(values) => values.iter().map(json).collect(),
-        toml::Value::Table(fields) => fields.iter().map(|(name, value)| (name.clone(), json(value))).collect(),
+        toml::Value::Table(fields) => {
+            fields.iter().map(|(name, value)| (name.clone(), json(value))).collect()
+        }
         toml::Value::Datetime(date) => Value::from(date.to_string()),
         // No rule is a float.
         toml::Value::Float(_) => Value::Null,
@@ -54,7 +61,10 @@ mod tests {
             assert_eq!(rules.first().unwrap().key, "chair_body");
             assert_eq!(rules.last().unwrap().key, "calendar");
             assert_eq!(rules.len(), 28);
-            assert!(rules.iter().all(|rule| !rule.source.is_empty() && matches!(rule.basis.as_str(), "L" | "S" | "A")));
+            assert!(
+                rules.iter().all(|rule| !rule.source.is_empty()
+                    && matches!(rule.basis.as_str(), "L" | "S" | "A"))
+            );
             let calendar = &rules.last().unwrap().value;
             assert_eq!(calendar["holidays"][0]["from"], "2026-01-01");
         }

@@ -1,8 +1,10 @@
-//! Adds the holidays of later years to a rule set, from a file of the same form as the rule set's own table.
+//! Adds the holidays of later years to a rule set, from a file of the same form as the rule set's
+//! own table.
 //!
-//! Why a file: the State Council announces the holidays of a year in the November before it, and a service that was installed
-//! earlier has to work in January. The table is added to the text of a rule set before that text is frozen, so the record
-//! contains all data that its dates were computed from, with its source. A frozen rule set is not changed.
+//! Why a file: the State Council announces the holidays of a year in the November before it, and a
+//! service that was installed earlier has to work in January. The table is added to the text of a
+//! rule set before that text is frozen, so the record contains all data that its dates were
+//! computed from, with its source. A frozen rule set is not changed.
 
 use std::ops::RangeInclusive;
 
@@ -34,48 +36,74 @@ struct File {
 }
 
 impl HolidayTable {
-    /// Reads the bytes of a file, and tries the table on every rule set that comes with the program.
+    /// Reads the bytes of a file, and tries the table on every rule set that comes with the
+    /// program.
     pub fn parse(bytes: &[u8]) -> Result<Self, RulesFault> {
         let fault = |key: &str, reason: String| RulesFault { key: key.to_owned(), reason };
-        let text = std::str::from_utf8(bytes).map_err(|error| fault(".", format!("not UTF-8: {error}")))?;
-        let document = toml::Deserializer::parse(text).map_err(|error| fault(".", error.to_string().trim_end().to_owned()))?;
-        let File { calendar } = serde_path_to_error::deserialize(document)
-            .map_err(|error| fault(&error.path().to_string(), error.inner().message().trim_end().to_owned()))?;
+        let text = std::str::from_utf8(bytes)
+            .map_err(|error| fault(".", format!("not UTF-8: {error}")))?;
+        let document = toml::Deserializer::parse(text)
+            .map_err(|error| fault(".", error.to_string().trim_end().to_owned()))?;
+        let File { calendar } = serde_path_to_error::deserialize(document).map_err(|error| {
+            fault(&error.path().to_string(), error.inner().message().trim_end().to_owned())
+        })?;
         let Ruled { value, basis, source } = calendar;
         if value.years.is_empty() || value.years.iter().any(|year| !YEARS.contains(year)) {
-            return Err(fault("calendar.value.years", format!("years from {} to {}, one at least", YEARS.start(), YEARS.end())));
+            return Err(fault(
+                "calendar.value.years",
+                format!("years from {} to {}, one at least", YEARS.start(), YEARS.end()),
+            ));
         }
         let known = |year: i16| value.years.contains(&year);
         if let Some(stray) = value.holidays.iter().find(|holiday| !touches(holiday, known)) {
-            return Err(fault("calendar.value.holidays", format!("{} lies in no year of `years`", stray.name)));
+            return Err(fault(
+                "calendar.value.holidays",
+                format!("{} lies in no year of `years`", stray.name),
+            ));
         }
         if let Some(stray) = value.working_weekends.iter().find(|day| !belongs(**day, known)) {
-            return Err(fault("calendar.value.working_weekends", format!("{stray} lies in no year of `years`")));
+            return Err(fault(
+                "calendar.value.working_weekends",
+                format!("{stray} lies in no year of `years`"),
+            ));
         }
-        // A year without a day off is a file that somebody meant to fill in. 全国年节及纪念日放假办法 has some in every year.
+        // A year without a day off is a file that somebody meant to fill in.
+        // 全国年节及纪念日放假办法 has some in every year.
         for year in &value.years {
-            if !value.holidays.iter().any(|holiday| holiday.from.year() == *year || holiday.to.year() == *year) {
+            if !value
+                .holidays
+                .iter()
+                .any(|holiday| holiday.from.year() == *year || holiday.to.year() == *year)
+            {
                 return Err(fault("calendar.value.holidays", format!("{year} has none")));
             }
         }
         if source.trim().is_empty() {
             return Err(fault("calendar.source", "must not be empty".into()));
         }
-        // Basis `L` is refused: no statute has these dates, so a rule from a file must not claim one.
+        // Basis `L` is refused: no statute has these dates, so a rule from a file must not claim
+        // one.
         if basis == Basis::L {
-            return Err(fault("calendar.basis", "`S` for what the State Council announced, `A` for what is only assumed".into()));
+            return Err(fault(
+                "calendar.basis",
+                "`S` for what the State Council announced, `A` for what is only assumed".into(),
+            ));
         }
         let table = Self { value, basis, source };
         for built_in in BuiltIn::ALL {
             let text = table.joined(built_in.text())?;
             if let Err(faults) = RuleSet::parse(text.as_bytes()) {
-                return Err(faults.into_iter().next().unwrap_or_else(|| fault(".", "no rule set can take it".into())));
+                return Err(faults
+                    .into_iter()
+                    .next()
+                    .unwrap_or_else(|| fault(".", "no rule set can take it".into())));
             }
         }
         Ok(table)
     }
 
-    /// A table of what the State Council announced. It is not checked until it is put into a rule set.
+    /// A table of what the State Council announced. It is not checked until it is put into a rule
+    /// set.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub const fn announced(value: Calendar, source: String) -> Self {
@@ -90,7 +118,8 @@ impl HolidayTable {
         Some(text.get(..span.start)?.matches('\n').count().saturating_add(1))
     }
 
-    /// The text of a rule set with this table joined to its own; the same text where it has it already.
+    /// The text of a rule set with this table joined to its own; the same text where it has it
+    /// already.
     pub fn joined(&self, text: &str) -> Result<String, RulesFault> {
         self.put_into(text, |_| true)
     }
@@ -103,13 +132,19 @@ impl HolidayTable {
     /// With the years that are `taken`, by whether the text knows them.
     fn put_into(&self, text: &str, taken: fn(bool) -> bool) -> Result<String, RulesFault> {
         let set = RuleSet::parse(text.as_bytes());
-        let set = set.map_err(|faults| faults.into_iter().next().unwrap_or_else(|| broken("no rule set")))?;
+        let set = set
+            .map_err(|faults| faults.into_iter().next().unwrap_or_else(|| broken("no rule set")))?;
         let own = &set.rules().calendar;
         if own.value.utc_offset_minutes != self.value.utc_offset_minutes {
-            let reason = format!("{}: the rule sets have {}", self.value.utc_offset_minutes, own.value.utc_offset_minutes);
+            let reason = format!(
+                "{}: the rule sets have {}",
+                self.value.utc_offset_minutes, own.value.utc_offset_minutes
+            );
             return Err(RulesFault { key: "calendar.value.utc_offset_minutes".into(), reason });
         }
-        let value = self.over(&own.value, |year| self.value.years.contains(&year) && taken(own.value.years.contains(&year)));
+        let value = self.over(&own.value, |year| {
+            self.value.years.contains(&year) && taken(own.value.years.contains(&year))
+        });
         if value == own.value {
             return Ok(text.to_owned());
         }
@@ -119,20 +154,24 @@ impl HolidayTable {
         adjusted(text, &[change]).map_err(|fault| broken(&fault.to_string()))
     }
 
-    /// Merges this table into another one; for the selected years this one wins. Sorted by time, so that equal tables have
-    /// equal texts.
+    /// Merges this table into another one; for the selected years this one wins. Sorted by time, so
+    /// that equal tables have equal texts.
     fn over(&self, own: &Calendar, ours: impl Fn(i16) -> bool) -> Calendar {
         let mut years = own.years.clone();
         years.extend(self.value.years.iter().filter(|year| ours(**year)));
         years.sort_unstable();
         years.dedup();
         let kept = own.holidays.iter().filter(|holiday| !touches(holiday, &ours));
-        let mut holidays: Vec<Holiday> =
-            kept.chain(self.value.holidays.iter().filter(|holiday| touches(holiday, &ours))).cloned().collect();
+        let mut holidays: Vec<Holiday> = kept
+            .chain(self.value.holidays.iter().filter(|holiday| touches(holiday, &ours)))
+            .cloned()
+            .collect();
         holidays.sort_by_key(|holiday| (holiday.from, holiday.to));
         let kept = own.working_weekends.iter().filter(|day| !ours(day.year()));
-        let mut working_weekends: Vec<_> =
-            kept.chain(self.value.working_weekends.iter().filter(|day| belongs(**day, &ours))).copied().collect();
+        let mut working_weekends: Vec<_> = kept
+            .chain(self.value.working_weekends.iter().filter(|day| belongs(**day, &ours)))
+            .copied()
+            .collect();
         working_weekends.sort_unstable();
         working_weekends.dedup();
         Calendar { utc_offset_minutes: own.utc_offset_minutes, years, holidays, working_weekends }
@@ -144,7 +183,8 @@ fn touches(holiday: &Holiday, ours: impl Fn(i16) -> bool) -> bool {
     ours(holiday.from.year()) || ours(holiday.to.year())
 }
 
-/// Whether a worked weekend day belongs to such a year. For the days off of New Year one may be worked in December.
+/// Whether a worked weekend day belongs to such a year. For the days off of New Year one may be
+/// worked in December.
 fn belongs(day: Date, ours: impl Fn(i16) -> bool) -> bool {
     ours(day.year()) || day.month() == 12 && day.year().checked_add(1).is_some_and(ours)
 }
@@ -155,7 +195,13 @@ fn broken(reason: &str) -> RulesFault {
 
 /// As an adjustment has it.
 fn written(calendar: &Calendar) -> Value {
-    let holiday = |Holiday { name, from, to }: &Holiday| json!({ "name": name, "from": from.to_string(), "to": to.to_string() });
+    let holiday = |Holiday { name, from, to }: &Holiday| {
+        json!({
+            "name": name,
+            "from": from.to_string(),
+            "to": to.to_string()
+        })
+    };
     json!({
         "utc_offset_minutes": calendar.utc_offset_minutes,
         "years": calendar.years,
@@ -185,9 +231,15 @@ mod tests {
         for built_in in BuiltIn::ALL {
             let calendar = calendar(built_in.text());
             // The Spring Festival lasts until Saturday the 13th, and the Sunday after it is worked.
-            assert_eq!(calendar.last_day(date(2027, 2, 1), Period { count: 7, unit: DayUnit::Days }), Ok(date(2027, 2, 14)));
+            assert_eq!(
+                calendar.last_day(date(2027, 2, 1), Period { count: 7, unit: DayUnit::Days }),
+                Ok(date(2027, 2, 14))
+            );
             let [chinese, english] = calendar.is_rest_day(date(2090, 3, 1)).unwrap_err().words();
-            assert!(chinese.contains("2089 年 11 月") && english.contains("System"), "{chinese} {english}");
+            assert!(
+                chinese.contains("2089 年 11 月") && english.contains("System"),
+                "{chinese} {english}"
+            );
         }
     }
 
@@ -198,17 +250,25 @@ mod tests {
             let text = table.joined(built_in.text()).unwrap();
             let before = calendar(built_in.text());
             let after = calendar(&text);
-            let days = |year: i16, count| after.last_day(date(year, 1, 25), Period { count, unit: DayUnit::Days });
+            let days = |year: i16, count| {
+                after.last_day(date(year, 1, 25), Period { count, unit: DayUnit::Days })
+            };
             assert_eq!(days(2090, 7), Ok(date(2090, 2, 6)), "out of the whole holiday");
             assert_eq!(days(2091, 7), Err(CalendarFault::NoTable(2091)));
             assert_eq!(after.is_rest_day(date(2090, 1, 7)), Ok(false), "a Saturday that is worked");
             for holiday in &before.holidays {
                 assert!(after.holidays.contains(holiday), "{}", holiday.name);
             }
-            assert_eq!(before.working_weekends, after.working_weekends[..before.working_weekends.len()]);
+            assert_eq!(
+                before.working_weekends,
+                after.working_weekends[..before.working_weekends.len()]
+            );
             let set = RuleSet::parse(text.as_bytes()).unwrap();
             let source = &set.rules().calendar.source;
-            assert!(source.contains("2026年") && source.ends_with("; 某年放假安排的通知"), "{source}");
+            assert!(
+                source.contains("2026年") && source.ends_with("; 某年放假安排的通知"),
+                "{source}"
+            );
             // Joined twice it is the same, and nothing is lacking then.
             assert_eq!(table.joined(&text).unwrap(), text);
             assert_eq!(table.completed(&text).unwrap(), text);
@@ -223,26 +283,44 @@ mod tests {
         let year = before.years[0];
         let file = FILE.replace("2090", &year.to_string()).replace("2089", &(year - 1).to_string());
         // 2026-01-07 is a Wednesday.
-        let file = file.replace(&format!("working_weekends = [{year}-01-07]"), "working_weekends = []");
+        let file =
+            file.replace(&format!("working_weekends = [{year}-01-07]"), "working_weekends = []");
         let text = HolidayTable::parse(file.as_bytes()).unwrap().joined(own.text()).unwrap();
         let after = calendar(&text);
-        let holidays_of_others = before.holidays.iter().filter(|holiday| holiday.to.year() != year).count();
-        let weekends_of_others = before.working_weekends.iter().filter(|day| day.year() != year).count();
-        assert_eq!((after.holidays.len(), after.working_weekends.len()), (holidays_of_others + 2, weekends_of_others));
+        let holidays_of_others =
+            before.holidays.iter().filter(|holiday| holiday.to.year() != year).count();
+        let weekends_of_others =
+            before.working_weekends.iter().filter(|day| day.year() != year).count();
+        assert_eq!(
+            (after.holidays.len(), after.working_weekends.len()),
+            (holidays_of_others + 2, weekends_of_others)
+        );
         assert_eq!(after.years, before.years);
         // Unless somebody chose what is there.
-        assert_eq!(HolidayTable::parse(file.as_bytes()).unwrap().completed(own.text()).unwrap(), own.text());
+        assert_eq!(
+            HolidayTable::parse(file.as_bytes()).unwrap().completed(own.text()).unwrap(),
+            own.text()
+        );
     }
 
     #[test]
     fn what_the_next_year_takes_from_december_comes_along() {
         let year = *calendar(BuiltIn::National.text()).years.last().unwrap();
-        let december = (25..=31).find_map(|day| Some(date(year, 12, day)).filter(|day| crate::rules::calendar::is_weekend(*day)));
+        let december = (25..=31).find_map(|day| {
+            Some(date(year, 12, day)).filter(|day| crate::rules::calendar::is_weekend(*day))
+        });
         let december = december.unwrap();
         let file = FILE.replace("2090-01-07", &december.to_string());
-        let file = file.replace("[2090]", &format!("[{}]", year + 1)).replace("2090", &(year + 1).to_string());
+        let file = file
+            .replace("[2090]", &format!("[{}]", year + 1))
+            .replace("2090", &(year + 1).to_string());
         let file = file.replace("2089", &year.to_string());
-        let after = calendar(&HolidayTable::parse(file.as_bytes()).unwrap().joined(BuiltIn::National.text()).unwrap());
+        let after = calendar(
+            &HolidayTable::parse(file.as_bytes())
+                .unwrap()
+                .joined(BuiltIn::National.text())
+                .unwrap(),
+        );
         assert_eq!(after.is_rest_day(december), Ok(false));
         assert_eq!(after.is_rest_day(date(year, 12, 31)), Ok(true));
     }
@@ -255,8 +333,18 @@ mod tests {
             ("[2090]", "[20900]", "calendar.value.years", "2000 to 2100"),
             ("480", "360", "calendar.value.utc_offset_minutes", "the rule sets have 480"),
             ("\"S\"", "\"L\"", "calendar.basis", "State Council"),
-            ("2090-01-07", "2088-01-07", "calendar.value.working_weekends", "2088-01-07 lies in no year"),
-            ("2090-01-30, to = 2090-02-05", "2088-01-30, to = 2088-02-05", "calendar.value.holidays", "春节 lies in no year"),
+            (
+                "2090-01-07",
+                "2088-01-07",
+                "calendar.value.working_weekends",
+                "2088-01-07 lies in no year",
+            ),
+            (
+                "2090-01-30, to = 2090-02-05",
+                "2088-01-30, to = 2088-02-05",
+                "calendar.value.holidays",
+                "春节 lies in no year",
+            ),
             ("2090-01-07", "2090-01-09", "calendar.value", "2090-01-09 is not a weekend day"),
             ("2090-01-30", "2090-02-30", "", ""),
             ("to = 2090-02-05", "to = 2090-01-29", "calendar.value", "春节 ends before it begins"),
@@ -267,7 +355,10 @@ mod tests {
             assert!(FILE.contains(from), "{from}");
             let file = FILE.replacen(from, to, 1);
             let fault = HolidayTable::parse(file.as_bytes()).unwrap_err();
-            assert!(fault.key.starts_with(key) && fault.reason.contains(reason), "{from} -> {to}: {fault}");
+            assert!(
+                fault.key.starts_with(key) && fault.reason.contains(reason),
+                "{from} -> {to}: {fault}"
+            );
         }
         for wrong in [&b""[..], b"\xff", b"[calendar]\n", BuiltIn::National.text().as_bytes()] {
             HolidayTable::parse(wrong).unwrap_err();

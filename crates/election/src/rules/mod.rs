@@ -1,9 +1,11 @@
-//! The rule set of a poll: the rules that differ by place, as data with a source for every value, frozen with the election.
+//! The rule set of a poll: the rules that differ by place, as data with a source for every value,
+//! frozen with the election.
 //!
-//! Why data: national law fixes the fractions (they are code, in [`super::outcome`], and no file can change them); cities fix
-//! days, channels and ranks, and change them. A rule set is a TOML text. The opening has the digest of its exact bytes
-//! (protocol.md Part I section 4), so the rules of a count cannot be changed afterwards. Each value says how sure its source
-//! is, and an assumed value must be shown as assumed.
+//! Why data: national law fixes the fractions (they are code, in [`super::outcome`], and no file
+//! can change them); cities fix days, channels and ranks, and change them. A rule set is a TOML
+//! text. The opening has the digest of its exact bytes (protocol.md Part I section 4), so the rules
+//! of a count cannot be changed afterwards. Each value says how sure its source is, and an assumed
+//! value must be shown as assumed.
 
 mod adjust;
 mod calendar;
@@ -34,6 +36,7 @@ pub use places::list_places;
 pub use places::update::{list_choices, update_rules};
 pub use profile::{BuiltIn, RuleSet, Rules, RulesFault};
 pub use values::{
-    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, DayUnit, Extension, Identification,
-    LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention, Revote, Ruled, Seats, TieRule, Window,
+    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, DayUnit,
+    Extension, Identification, LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking,
+    Retention, Revote, Ruled, Seats, TieRule, Window,
 };

@@ -6,8 +6,9 @@ use yepiao_crypto::hash::Digest;
 use super::calendar::Calendar;
 use super::check;
 use super::values::{
-    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, Extension, Identification, LiveTurnout,
-    MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention, Revote, Ruled, Seats, TieRule, Window,
+    Alternates, Basis, BlankBallots, CandidateVote, ChairBody, Channel, Conflict, Extension,
+    Identification, LiveTurnout, MergeOwner, NonResponse, Period, ProxyBan, Ranking, Retention,
+    Revote, Ruled, Seats, TieRule, Window,
 };
 
 /// The values, every one with its source. All keys are required, no other is allowed.
@@ -113,8 +114,10 @@ impl RuleSet {
     /// Reads the exact bytes of a `rules.toml`. Returns every rule that a readable text breaks.
     pub fn parse(bytes: &[u8]) -> Result<Self, Vec<RulesFault>> {
         let whole = |reason: String| vec![RulesFault { key: ".".into(), reason }];
-        let text = std::str::from_utf8(bytes).map_err(|error| whole(format!("not UTF-8: {error}")))?;
-        let document = toml::Deserializer::parse(text).map_err(|error| whole(error.to_string().trim_end().to_owned()))?;
+        let text =
+            std::str::from_utf8(bytes).map_err(|error| whole(format!("not UTF-8: {error}")))?;
+        let document = toml::Deserializer::parse(text)
+            .map_err(|error| whole(error.to_string().trim_end().to_owned()))?;
         let rules: Rules = serde_path_to_error::deserialize(document).map_err(|error| {
             let key = error.path().to_string();
             let reason = check::reason(&key, error.inner().message());

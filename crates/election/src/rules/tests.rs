@@ -13,7 +13,11 @@ fn national() -> RuleSet {
 fn faults(from: &str, to: &str) -> Vec<String> {
     let text = BuiltIn::National.text();
     assert!(text.contains(from), "{from}");
-    RuleSet::parse(text.replacen(from, to, 1).as_bytes()).unwrap_err().iter().map(ToString::to_string).collect()
+    RuleSet::parse(text.replacen(from, to, 1).as_bytes())
+        .unwrap_err()
+        .iter()
+        .map(ToString::to_string)
+        .collect()
 }
 
 #[test]
@@ -38,7 +42,11 @@ fn what_the_law_does_not_allow_is_refused_with_the_reason() {
             "count = 14",
             "notice_days.value.count: 14 is not allowed, 15 to 366 is (物业管理条例 14: at least 15 days before the meeting)",
         ),
-        ("count = 30", "count = 31", "filing_days.value.count: 31 is not allowed, 1 to 30 is (物业管理条例 16: within 30 days)"),
+        (
+            "count = 30",
+            "count = 31",
+            "filing_days.value.count: 31 is not allowed, 1 to 30 is (物业管理条例 16: within 30 days)",
+        ),
         (
             "value = \"first_valid\"",
             "value = \"electronic\"",
@@ -59,12 +67,20 @@ fn what_the_law_does_not_allow_is_refused_with_the_reason() {
             "small_seats = 3",
             "seats.value.small_seats: odd, at least 3 and below min, or 0 together with small_households",
         ),
-        ("min = 5, max = 60", "min = 61, max = 60", "vote_window_days.value: 1 <= min <= max <= 366 is needed"),
+        (
+            "min = 5, max = 60",
+            "min = 61, max = 60",
+            "vote_window_days.value: 1 <= min <= max <= 366 is needed",
+        ),
         ("[\"sms\", ", "[\"witness\", ", "identity_level.value: at least one level, each once"),
         ("after_result = 3", "after_result = 2", "retention_years.value.after_result: at least 3"),
         ("source = \"物业管理条例 14\"", "source = \" \"", "notice_days.source: must not be empty"),
         ("schema = 1", "schema = 2", "schema: only 1 is known"),
-        ("from = 2026-01-01", "from = 2026-01-04", "calendar.value: holidays: 元旦 ends before it begins"),
+        (
+            "from = 2026-01-01",
+            "from = 2026-01-04",
+            "calendar.value: holidays: 元旦 ends before it begins",
+        ),
         (
             "    2026-01-04",
             "    2026-01-05",
@@ -83,7 +99,9 @@ fn what_the_law_does_not_allow_is_refused_with_the_reason() {
 #[test]
 fn keys_are_exactly_those_known() {
     assert!(faults("schema = 1", "schema = 1\nquorum = 1")[0].contains("unknown field `quorum`"));
-    assert!(faults("basis = \"L\"", "basis = \"L\"\nnote = \"x\"")[0].contains("unknown field `note`"));
+    assert!(
+        faults("basis = \"L\"", "basis = \"L\"\nnote = \"x\"")[0].contains("unknown field `note`")
+    );
     assert!(faults("[tie]\n", "[tie_rule]\n")[0].contains("unknown field `tie_rule`"));
     assert!(faults("basis = \"L\"", "basis = \"X\"")[0].contains("unknown variant `X`"));
     assert!(faults("value = 3\n", "value = -3\n")[0].starts_with("proxy_cap.value: "));
@@ -106,10 +124,22 @@ fn a_period_ends_as_the_civil_code_says() {
     for (start, count, unit, last, why) in [
         (date(2026, 3, 2), 15, Days, date(2026, 3, 17), "the first day is not counted (201)"),
         (date(2026, 3, 7), 7, Days, date(2026, 3, 16), "the last day is a Saturday: Monday (203)"),
-        (date(2026, 9, 24), 7, Days, date(2026, 10, 8), "the last day is National Day: the day after the rest"),
+        (
+            date(2026, 9, 24),
+            7,
+            Days,
+            date(2026, 10, 8),
+            "the last day is National Day: the day after the rest",
+        ),
         (date(2026, 2, 7), 7, Days, date(2026, 2, 14), "a Saturday that is worked"),
         (date(2026, 2, 7), 9, Days, date(2026, 2, 24), "New Year: out of the whole holiday"),
-        (date(2026, 4, 30), 5, WorkingDays, date(2026, 5, 11), "Labour Day is skipped, Saturday the 9th is worked"),
+        (
+            date(2026, 4, 30),
+            5,
+            WorkingDays,
+            date(2026, 5, 11),
+            "Labour Day is skipped, Saturday the 9th is worked",
+        ),
         (date(2026, 5, 6), 0, Days, date(2026, 5, 6), "nothing to wait for"),
     ] {
         assert_eq!(last_day(start, count, unit), Ok(last), "{why}");
@@ -136,7 +166,11 @@ fn days_are_local() {
 
 #[test]
 fn alternates_are_at_most_so_many() {
-    assert_eq!([Alternates::None, Alternates::HalfOfSeats, Alternates::AsManyAsSeats].map(|rule| rule.most(7)), [0, 3, 7]);
+    assert_eq!(
+        [Alternates::None, Alternates::HalfOfSeats, Alternates::AsManyAsSeats]
+            .map(|rule| rule.most(7)),
+        [0, 3, 7]
+    );
 }
 
 /// The rules in which a place differs from the national ones, as `key value basis article`.
@@ -147,55 +181,68 @@ fn list_differences(place: &str) -> Vec<String> {
             Some(min) => format!("{min}-{}/{}", rule.value["max"], rule.value["small_seats"]),
             None => rule.value.get("count").unwrap_or(&rule.value).to_string().replace('"', ""),
         };
-        let article = rule.source.split_once("第 ").map_or("-", |(_, rest)| rest.split_once(" 条").unwrap().0);
+        let article = rule
+            .source
+            .split_once("第 ")
+            .map_or("-", |(_, rest)| rest.split_once(" 条").unwrap().0);
         format!("{} {value} {}{article}", rule.key.trim_end_matches("_days"), rule.basis)
     };
-    cited(find_place(place).unwrap()).unwrap().iter().filter(|rule| !national.contains(rule)).map(show).collect()
+    cited(find_place(place).unwrap())
+        .unwrap()
+        .iter()
+        .filter(|rule| !national.contains(rule))
+        .map(show)
+        .collect()
 }
 
 /// Model-labelled from public copies of the texts.
 const DIFFERENCES: [(&str, &str); 8] = [
     (
         "beijing",
-        "chair_body named_by_subdistrict L31, prep_limit 60 L32, roll_publish 7 A32, candidate_publish 7 A32, notice 15 L35, \
-         result_publish 3 L37, filing 30 L43, seats 5-11/3 L39, alternates as_many_as_seats L39, channel official_only L35",
+        "chair_body named_by_subdistrict L31, prep_limit 60 L32, roll_publish 7 A32, \
+         candidate_publish 7 A32, notice 15 L35, result_publish 3 L37, filing 30 L43, seats \
+         5-11/3 L39, alternates as_many_as_seats L39, channel official_only L35",
     ),
     (
         "chongqing",
-        "chair_body subdistrict L17, prep_limit 180 A19, roll_publish 7 A18, candidate_publish 7 A18, notice 15 L14, \
-         filing 30 L27, seats 5-11/0 L25, merge_owner identical_sets L20, channel electronic_and_paper A21, proxy_cap 3 L22",
+        "chair_body subdistrict L17, prep_limit 180 A19, roll_publish 7 A18, candidate_publish 7 \
+         A18, notice 15 L14, filing 30 L27, seats 5-11/0 L25, merge_owner identical_sets L20, \
+         channel electronic_and_paper A21, proxy_cap 3 L22",
     ),
     (
         "henan-zhengzhou",
-        "chair_body subdistrict L14, prep_limit 60 L15, roll_publish 7 L23, candidate_publish 7 L19, notice 15 L14, \
-         filing 30 L20, seats 5-11/0 S19, channel electronic_and_paper L17",
+        "chair_body subdistrict L14, prep_limit 60 L15, roll_publish 7 L23, candidate_publish 7 \
+         L19, notice 15 L14, filing 30 L20, seats 5-11/0 S19, channel electronic_and_paper L17",
     ),
     (
         "jilin-changchun",
-        "chair_body named_by_subdistrict L26, prep_limit 90 L29, roll_publish 7 L28, candidate_publish 7 L28, notice 15 L37, \
-         result_publish 7 L39, result_comment 7 A42, filing 30 L46, seats 5-11/0 L42, alternates as_many_as_seats L45, \
-         ranking people_then_area A45, tie lot L45, parking_as_area false A32, merge_owner identical_sets L32, \
-         channel electronic_and_paper L37、38, proxy_cap 3 A38, proxy_ban property_staff A38",
+        "chair_body named_by_subdistrict L26, prep_limit 90 L29, roll_publish 7 L28, \
+         candidate_publish 7 L28, notice 15 L37, result_publish 7 L39, result_comment 7 A42, \
+         filing 30 L46, seats 5-11/0 L42, alternates as_many_as_seats L45, ranking \
+         people_then_area A45, tie lot L45, parking_as_area false A32, merge_owner identical_sets \
+         L32, channel electronic_and_paper L37、38, proxy_cap 3 A38, proxy_ban property_staff A38",
     ),
     (
         "shaanxi-xian",
-        "chair_body subdistrict L12, prep_limit 90 L14, roll_publish 7 A13, candidate_publish 7 A13, notice 15 L14, \
-         filing 30 L25, seats 5-11/0 S24, channel electronic_and_paper L22",
+        "chair_body subdistrict L12, prep_limit 90 L14, roll_publish 7 A13, candidate_publish 7 \
+         A13, notice 15 L14, filing 30 L25, seats 5-11/0 S24, channel electronic_and_paper L22",
     ),
     (
         "shandong",
-        "prep_limit 90 L22, roll_publish 7 A22, candidate_publish 7 A22, notice 15 L14, result_publish 3 L32, filing 30 L31, \
-         seats 5-11/0 L30, merge_owner identical_sets L25, channel electronic_and_paper L26",
+        "prep_limit 90 L22, roll_publish 7 A22, candidate_publish 7 A22, notice 15 L14, \
+         result_publish 3 L32, filing 30 L31, seats 5-11/0 L30, merge_owner identical_sets L25, \
+         channel electronic_and_paper L26",
     ),
     (
         "shanghai",
-        "chair_body subdistrict L18, prep_limit 90 L19, roll_publish 7 A19, candidate_publish 7 A19, notice 15 L14, \
-         result_publish 3 L24, filing 30 L26, seats 5-11/0 L23, channel electronic_and_paper S21",
+        "chair_body subdistrict L18, prep_limit 90 L19, roll_publish 7 A19, candidate_publish 7 \
+         A19, notice 15 L14, result_publish 3 L24, filing 30 L26, seats 5-11/0 L23, channel \
+         electronic_and_paper S21",
     ),
     (
         "tianjin",
-        "chair_body subdistrict L17, roll_publish 7 A18, candidate_publish 7 A18, notice 15 L14, filing 30 L27, \
-         seats 5-11/0 L25, channel electronic_and_paper A20",
+        "chair_body subdistrict L17, roll_publish 7 A18, candidate_publish 7 A18, notice 15 L14, \
+         filing 30 L27, seats 5-11/0 L25, channel electronic_and_paper A20",
     ),
 ];
 
@@ -210,10 +257,17 @@ fn every_place_has_the_rules_of_its_texts() {
 fn only_a_holiday_that_moves_the_last_day_is_named() {
     let set = national();
     let find = |start, count, unit| {
-        set.rules().calendar.value.find_delaying_holiday(start, Period { count, unit }).map(|holiday| holiday.name.as_str())
+        set.rules()
+            .calendar
+            .value
+            .find_delaying_holiday(start, Period { count, unit })
+            .map(|holiday| holiday.name.as_str())
     };
     assert_eq!(find(date(2026, 2, 10), 7, DayUnit::Days), Some("春节"));
     assert_eq!(find(date(2026, 2, 12), 5, DayUnit::WorkingDays), Some("春节"));
     // The holiday lies within the period; only a weekend moves the end.
-    assert_eq!([find(date(2026, 2, 12), 15, DayUnit::Days), find(date(2026, 3, 7), 7, DayUnit::Days)], [None, None]);
+    assert_eq!(
+        [find(date(2026, 2, 12), 15, DayUnit::Days), find(date(2026, 3, 7), 7, DayUnit::Days)],
+        [None, None]
+    );
 }

@@ -89,7 +89,8 @@ pub struct Extension {
 }
 
 impl Extension {
-    /// By how many days the voting may be extended; `election`: whether a committee is elected. `None`: not at all.
+    /// By how many days the voting may be extended; `election`: whether a committee is elected.
+    /// `None`: not at all.
     pub const fn days(self, election: bool) -> Option<u16> {
         if self.max_days > 0 && (self.elections || !election) { Some(self.max_days) } else { None }
     }
@@ -160,8 +161,8 @@ pub enum TieRule {
 pub enum NonResponse {
     /// They did not take part.
     NotParticipating,
-    /// A second, separately labelled tally adds them to the majority: only if 议事规则 says so, delivery is proven and the ballot
-    /// warned of what silence means.
+    /// A second, separately labelled tally adds them to the majority: only if 议事规则 says so,
+    /// delivery is proven and the ballot warned of what silence means.
     FollowsMajority,
 }
 
@@ -189,7 +190,8 @@ pub enum MergeOwner {
 pub enum Channel {
     /// Here and on paper.
     ElectronicAndPaper,
-    /// Electronically only on the government's platform: roll, paper and audit here, the official result imported.
+    /// Electronically only on the government's platform: roll, paper and audit here, the official
+    /// result imported.
     OfficialOnly,
 }
 

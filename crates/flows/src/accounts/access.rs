@@ -24,8 +24,8 @@ pub struct Caller {
     pub(crate) is_operator: bool,
 }
 
-/// A right that was checked for a request. The reply stored for an `Idempotency-Key` is sent again only if the caller still has
-/// all the rights that were checked for the original request.
+/// A right that was checked for a request. The reply stored for an `Idempotency-Key` is sent again
+/// only if the caller still has all the rights that were checked for the original request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CheckedRight {
     Community {
@@ -38,7 +38,8 @@ pub enum CheckedRight {
     },
     /// The caller must answer for the property company of the community with this id.
     Company { id: String },
-    /// The caller must be an operator, or on the staff of the office with this id or of its district.
+    /// The caller must be an operator, or on the staff of the office with this id or of its
+    /// district.
     Office { id: String },
     /// The caller must be appointed to a role in a poll.
     Poll {
@@ -60,7 +61,9 @@ impl CheckedRight {
                 let covers_buildings = match (access.allowed_buildings(), buildings) {
                     (None, _) => true,
                     (Some(_), None) => false,
-                    (Some(current), Some(required)) => required.iter().all(|building| current.contains(building)),
+                    (Some(current), Some(required)) => {
+                        required.iter().all(|building| current.contains(building))
+                    }
                 };
                 if covers_buildings { Ok(()) } else { Err(Refusal::Forbidden.into()) }
             }
@@ -82,8 +85,8 @@ impl CheckedRight {
     }
 }
 
-/// Proof that a caller may work in one community. Only this module can create it, so a flow that takes one cannot be called
-/// without an access check.
+/// Proof that a caller may work in one community. Only this module can create it, so a flow that
+/// takes one cannot be called without an access check.
 #[derive(Debug)]
 pub struct CommunityAccess {
     caller: Caller,
@@ -93,7 +96,8 @@ pub struct CommunityAccess {
     roles: Vec<Role>,
     /// The buildings assigned to a canvasser. Ignored for other roles.
     buildings: Vec<String>,
-    /// Whether the caller is on the staff of the community's street office or district, and so a supervisor.
+    /// Whether the caller is on the staff of the community's street office or district, and so a
+    /// supervisor.
     is_office_staff: bool,
 }
 
@@ -119,8 +123,9 @@ impl CommunityAccess {
         self.is_office_staff
     }
 
-    /// Returns this access, limited to the roles that apply in one poll. Once the chair has appointed a teller or a canvasser for
-    /// the poll, only the appointed people have that role in it.
+    /// Returns this access, limited to the roles that apply in one poll. Once the chair has
+    /// appointed a teller or a canvasser for the poll, only the appointed people have that role in
+    /// it.
     pub(crate) fn restrict_to_poll(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
         let mut roles = self.roles.clone();
         if roles.iter().copied().any(handles_votes) {
@@ -139,14 +144,20 @@ impl CommunityAccess {
     }
 
     /// Whether the caller has one of these roles and is appointed to it in a poll.
-    pub(crate) fn is_appointed(&self, ctx: &mut Context<'_>, poll: &str, required_roles: &[Role]) -> Result<bool> {
+    pub(crate) fn is_appointed(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &str,
+        required_roles: &[Role],
+    ) -> Result<bool> {
         Ok(appointed_roles(ctx, &self.caller, poll)?
             .iter()
             .any(|role| required_roles.contains(role) && self.roles.contains(role)))
     }
 
-    /// Refuses a witness who is not appointed for the poll. If the chair has appointed nobody, the check is skipped. This
-    /// exception is for older clients, which run polls without paper ballots and make no appointments.
+    /// Refuses a witness who is not appointed for the poll. If the chair has appointed nobody, the
+    /// check is skipped. This exception is for older clients, which run polls without paper ballots
+    /// and make no appointments.
     pub(crate) fn check_witness(&self, ctx: &mut Context<'_>, poll: &str) -> Result<()> {
         if poll_staff::assigned_roles(ctx.conn, &self.community, poll)?.is_empty() {
             return Ok(());
@@ -154,9 +165,14 @@ impl CommunityAccess {
         self.check_appointed(ctx, poll, &[Role::Teller, Role::Canvasser])
     }
 
-    /// Refuses the caller unless [`Self::is_appointed`] is true. Anybody who handles votes must be appointed, even if the chair
-    /// has not made any appointments yet.
-    pub(crate) fn check_appointed(&self, ctx: &mut Context<'_>, poll: &str, required_roles: &[Role]) -> Result<()> {
+    /// Refuses the caller unless [`Self::is_appointed`] is true. Anybody who handles votes must be
+    /// appointed, even if the chair has not made any appointments yet.
+    pub(crate) fn check_appointed(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &str,
+        required_roles: &[Role],
+    ) -> Result<()> {
         if !self.is_appointed(ctx, poll, required_roles)? {
             return Err(Refusal::NotServing.into());
         }
@@ -167,10 +183,12 @@ impl CommunityAccess {
 
     /// Whether the caller may grant or remove this role in the community.
     pub(crate) fn may_grant(&self, role: Role) -> bool {
-        self.caller.is_operator || self.roles.iter().any(|&own_role| roles::may_grant(own_role, role))
+        self.caller.is_operator
+            || self.roles.iter().any(|&own_role| roles::may_grant(own_role, role))
     }
 
-    /// Whether the caller has this right in the community. Any right can be tested, not only the one passed to `authorize`.
+    /// Whether the caller has this right in the community. Any right can be tested, not only the
+    /// one passed to `authorize`.
     pub fn has_right(&self, right: Right) -> bool {
         self.roles.iter().any(|&role| roles::has_right(role, right))
             || (self.caller.is_operator && operator_has_right(right))
@@ -179,30 +197,42 @@ impl CommunityAccess {
 
     /// Whether the caller may work in a building. The name must be spelled as on the roll.
     pub(crate) fn may_work_in(&self, building: &str) -> bool {
-        self.allowed_buildings().is_none_or(|buildings| buildings.iter().any(|name| name == building))
+        self.allowed_buildings()
+            .is_none_or(|buildings| buildings.iter().any(|name| name == building))
     }
 
-    /// The role under which the caller changes a poll's state: their highest role, or operator if they have none.
+    /// The role under which the caller changes a poll's state: their highest role, or operator if
+    /// they have none.
     pub(crate) fn actor(&self) -> Actor {
-        let roles_by_rank = [Role::Chair, Role::Teller, Role::Member, Role::Supervisor, Role::Canvasser, Role::Auditor];
+        let roles_by_rank = [
+            Role::Chair,
+            Role::Teller,
+            Role::Member,
+            Role::Supervisor,
+            Role::Canvasser,
+            Role::Auditor,
+        ];
         let highest_role = roles_by_rank.into_iter().find(|role| self.roles.contains(role));
         Actor::Person(highest_role.map_or(Office::Operator, Role::office))
     }
 
-    /// The buildings that the caller is limited to, spelled as on the roll. `None` means all buildings. Only callers whose sole
-    /// role is canvasser are limited.
+    /// The buildings that the caller is limited to, spelled as on the roll. `None` means all
+    /// buildings. Only callers whose sole role is canvasser are limited.
     pub(crate) fn allowed_buildings(&self) -> Option<&[String]> {
-        let is_limited = !self.roles.is_empty() && self.roles.iter().all(|role| *role == Role::Canvasser);
+        let is_limited =
+            !self.roles.is_empty() && self.roles.iter().all(|role| *role == Role::Canvasser);
         is_limited.then_some(self.buildings.as_slice())
     }
 }
 
-/// Returns the caller and account of an active session. Roles are read on every request, so removals apply immediately.
+/// Returns the caller and account of an active session. Roles are read on every request, so
+/// removals apply immediately.
 pub fn authenticate(ctx: &mut Context<'_>, session_id: &str) -> Result<(Caller, Account)> {
     let stored = session::by_id(ctx.conn, session_id)?.filter(|stored| is_valid(stored, ctx.now));
     let Some(stored) = stored else { return Err(Refusal::SessionEnded.into()) };
     let account = account::by_id(ctx.conn, &stored.account_id)?.ok_or(Refusal::SessionEnded)?;
-    let caller = Caller { account: account.id.clone(), session: stored.id, is_operator: account.operator };
+    let caller =
+        Caller { account: account.id.clone(), session: stored.id, is_operator: account.operator };
     Ok((caller, account))
 }
 
@@ -210,16 +240,22 @@ pub(crate) fn is_valid(session: &session::Session, now: Millis) -> bool {
     session.ended.is_none() && session.expires_at > now
 }
 
-/// Checks a right in a community and returns the access. Callers without a role there get [`Error::NotFound`], as if the
-/// community did not exist.
-pub fn authorize(ctx: &mut Context<'_>, caller: &Caller, community: &str, right: Right) -> Result<CommunityAccess> {
+/// Checks a right in a community and returns the access. Callers without a role there get
+/// [`Error::NotFound`], as if the community did not exist.
+pub fn authorize(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    community: &str,
+    right: Right,
+) -> Result<CommunityAccess> {
     let memberships = membership::list_in_community(ctx.conn, community, &caller.account)?;
     let mut roles = Vec::with_capacity(memberships.len());
     let mut buildings = Vec::new();
     for membership in &memberships {
         let role = membership.role;
         if role == Role::Canvasser {
-            // The chair may write `3号楼` where the roll has `3`, so building names are converted to the roll's spelling first.
+            // The chair may write `3号楼` where the roll has `3`, so building names are converted
+            // to the roll's spelling first.
             let names = super::staff::parse_buildings(&membership.buildings)?;
             buildings = normalize_buildings(ctx, community, &names)?;
         }
@@ -235,24 +271,40 @@ pub fn authorize(ctx: &mut Context<'_>, caller: &Caller, community: &str, right:
     if caller.is_operator && community::by_id(ctx.conn, community)?.is_none() {
         return Err(Error::NotFound);
     }
-    let access =
-        CommunityAccess { caller: caller.clone(), community: community.to_owned(), right, roles, buildings, is_office_staff };
+    let access = CommunityAccess {
+        caller: caller.clone(),
+        community: community.to_owned(),
+        right,
+        roles,
+        buildings,
+        is_office_staff,
+    };
     if !access.has_right(right) {
         return Err(Refusal::Forbidden.into());
     }
     guards::check_right_not_suspended(ctx, &access)?;
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
-    ctx.checked_rights.push(CheckedRight::Community { id: community.to_owned(), right, buildings, poll: None });
+    ctx.checked_rights.push(CheckedRight::Community {
+        id: community.to_owned(),
+        right,
+        buildings,
+        poll: None,
+    });
     Ok(access)
 }
 
 /// Whether an account is on the staff of a community's street office, or of the district of that.
-pub(crate) fn is_office_staff(ctx: &mut Context<'_>, account: &str, community: &str) -> Result<bool> {
+pub(crate) fn is_office_staff(
+    ctx: &mut Context<'_>,
+    account: &str,
+    community: &str,
+) -> Result<bool> {
     let offices = office::list_supervised(ctx.conn, account)?;
     Ok(!offices.is_empty() && community::belongs_to(ctx.conn, community, &offices)?)
 }
 
-/// Like [`authorize`], but uses the caller's roles in one poll. Poll routes that tellers or canvassers can call must use it.
+/// Like [`authorize`], but uses the caller's roles in one poll. Poll routes that tellers or
+/// canvassers can call must use it.
 pub fn authorize_poll(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -261,16 +313,23 @@ pub fn authorize_poll(
     right: Right,
 ) -> Result<CommunityAccess> {
     let access = authorize(ctx, caller, community, right)?.restrict_to_poll(ctx, poll)?;
-    // The caller does not have to be appointed in the poll to see data that is visible to all staff.
+    // The caller does not have to be appointed in the poll to see data that is visible to all
+    // staff.
     if right != Right::See && !access.has_right(right) {
         return Err(Refusal::NotServing.into());
     }
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
-    ctx.checked_rights.push(CheckedRight::Community { id: community.to_owned(), right, buildings, poll: Some(poll.to_owned()) });
+    ctx.checked_rights.push(CheckedRight::Community {
+        id: community.to_owned(),
+        right,
+        buildings,
+        poll: Some(poll.to_owned()),
+    });
     Ok(access)
 }
 
-/// Proof that a caller may work on a community's issues: as staff, or for the property company on those assigned to it.
+/// Proof that a caller may work on a community's issues: as staff, or for the property company on
+/// those assigned to it.
 #[derive(Debug)]
 pub struct IssueAccess {
     account: String,
@@ -294,18 +353,31 @@ impl IssueAccess {
 
 impl From<&CommunityAccess> for IssueAccess {
     fn from(access: &CommunityAccess) -> Self {
-        Self { account: access.caller.account.clone(), community: access.community.clone(), is_company: false }
+        Self {
+            account: access.caller.account.clone(),
+            community: access.community.clone(),
+            is_company: false,
+        }
     }
 }
 
-/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. No other check does.
-pub fn authorize_issues(ctx: &mut Context<'_>, caller: &Caller, community: &str) -> Result<IssueAccess> {
+/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. No other
+/// check does.
+pub fn authorize_issues(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    community: &str,
+) -> Result<IssueAccess> {
     match authorize(ctx, caller, community, Right::HandleIssues) {
         Err(Error::NotFound | Error::Refused(Refusal::Forbidden))
             if company_staff::contains(ctx.conn, community, &caller.account)? =>
         {
             ctx.checked_rights.push(CheckedRight::Company { id: community.to_owned() });
-            Ok(IssueAccess { account: caller.account.clone(), community: community.to_owned(), is_company: true })
+            Ok(IssueAccess {
+                account: caller.account.clone(),
+                community: community.to_owned(),
+                is_company: true,
+            })
         }
         staff => Ok(IssueAccess::from(&staff?)),
     }
@@ -336,7 +408,9 @@ impl OfficeAccess {
 
 /// Returns the caller's access to an office. Others are refused alike whether or not it exists.
 pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<OfficeAccess> {
-    let is_staff = office::list_supervised(ctx.conn, &caller.account)?.iter().any(|supervised| supervised == id);
+    let is_staff = office::list_supervised(ctx.conn, &caller.account)?
+        .iter()
+        .any(|supervised| supervised == id);
     if !is_staff {
         require_operator(caller)?;
     }
@@ -346,7 +420,10 @@ pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Res
 }
 
 fn appointed_roles(ctx: &mut Context<'_>, caller: &Caller, poll: &str) -> Result<Vec<Role>> {
-    Ok(poll_staff::list(ctx.conn, poll, &caller.account)?.iter().map(|appointment| appointment.role).collect())
+    Ok(poll_staff::list(ctx.conn, poll, &caller.account)?
+        .iter()
+        .map(|appointment| appointment.role)
+        .collect())
 }
 
 /// Refuses everybody but operators.
@@ -372,7 +449,10 @@ mod tests {
 
     #[test]
     fn a_canvasser_sees_the_buildings_assigned_and_no_others() {
-        assert_eq!(access_with(&[Role::Canvasser]).allowed_buildings(), Some(["3栋".to_owned()].as_slice()));
+        assert_eq!(
+            access_with(&[Role::Canvasser]).allowed_buildings(),
+            Some(["3栋".to_owned()].as_slice())
+        );
         assert_eq!(access_with(&[Role::Canvasser, Role::Member]).allowed_buildings(), None);
         assert_eq!(access_with(&[Role::Chair]).allowed_buildings(), None);
     }

@@ -1,12 +1,14 @@
-//! The staff audit log: who did what and when, and who looked at whose personal data. The log is append-only.
+//! The staff audit log: who did what and when, and who looked at whose personal data. The log is
+//! append-only.
 //!
-//! Each entry holds the digest of the previous one, in one hash chain per community and one for the service itself. [`verify`]
-//! detects an entry that was changed, removed or inserted. It detects truncation only if the chain's head was saved elsewhere,
-//! which is why `doctor` and `backup` print it. Entries refer to accounts and objects by id and hold no personal data, because
-//! they cannot be erased later.
+//! Each entry holds the digest of the previous one, in one hash chain per community and one for the
+//! service itself. [`verify`] detects an entry that was changed, removed or inserted. It detects
+//! truncation only if the chain's head was saved elsewhere, which is why `doctor` and `backup`
+//! print it. Entries refer to accounts and objects by id and hold no personal data, because they
+//! cannot be erased later.
 //!
-//! Not to be confused with the audit of a poll's record ([`yepiao_election::record`]) or of an archive
-//! ([`yepiao_election::audit`]).
+//! Not to be confused with the audit of a poll's record ([`yepiao_election::record`]) or of an
+//! archive ([`yepiao_election::audit`]).
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
@@ -20,13 +22,19 @@ use crate::{CommunityAccess, Context, Fault, Result};
 pub const SERVICE_CHAIN: &str = "service";
 
 text_enum! {
-    /// The reason why staff look up personal data. `Identity` is allowed only for owners' data, not for staff data.
+    /// The reason why staff look up personal data. `Identity` is allowed only for owners' data, not
+    /// for staff data.
     pub enum LookupPurpose { Call, Slips, Meeting, Complaint, Identity }
 }
 
-/// Defines a `text_enum!` and its method `label` from rows of the form `Variant => (stored word, [chinese, english]),`.
+/// Defines a `text_enum!` and its method `label` from rows of the form
+/// `Variant => (stored word, [chinese, english]),`.
 macro_rules! actions {
-    ($(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$doc:meta])* $variant:ident => ($word:literal, $label:expr),)+ }) => {
+    (
+        $(#[$meta:meta])* $vis:vis enum $name:ident {
+            $($(#[$doc:meta])* $variant:ident => ($word:literal, $label:expr),)+
+        }
+    ) => {
         text_enum! {
             $(#[$meta])*
             $vis enum $name { $($(#[$doc])* $variant = $word),+ }
@@ -50,19 +58,35 @@ actions! {
         /// A community's data were changed.
         CommunityChanged => ("community.changed", ["修改小区资料", "Estate's data changed"]),
         /// An estate was put into a street office, or taken out.
-        OfficeAssigned => ("community.office_assigned", ["更改小区所属的街道", "Estate's street office changed"]),
+        OfficeAssigned => (
+            "community.office_assigned",
+            ["更改小区所属的街道", "Estate's street office changed"]
+        ),
         OfficeCreated => ("office.created", ["新建街道或区", "Street office or district created"]),
-        OfficeChanged => ("office.changed", ["修改街道或区的资料", "Street office or district changed"]),
+        OfficeChanged => (
+            "office.changed",
+            ["修改街道或区的资料", "Street office or district changed"]
+        ),
         /// A rehearsal was started for the community.
         RehearsalBegun => ("rehearsal.begun", ["开始彩排", "Rehearsal begun"]),
         /// The community's rehearsal was deleted.
         RehearsalEnded => ("rehearsal.ended", ["彩排结束，已删除", "Rehearsal deleted"]),
         /// A member of the staff downloaded a record that is no longer public.
-        RecordDownloaded => ("looked.record", ["下载不再公开的选举档案", "Downloaded a record that is no longer public"]),
-        /// An owner downloaded a record that is no longer public. The audit entry's `object` is the owner's unit.
-        RecordDownloadedByOwner => ("looked.record_for_roll_unit", ["业主验证身份后下载选举档案", "An owner downloaded a record"]),
+        RecordDownloaded => (
+            "looked.record",
+            ["下载不再公开的选举档案", "Downloaded a record that is no longer public"]
+        ),
+        /// An owner downloaded a record that is no longer public. The audit entry's `object` is the
+        /// owner's unit.
+        RecordDownloadedByOwner => (
+            "looked.record_for_roll_unit",
+            ["业主验证身份后下载选举档案", "An owner downloaded a record"]
+        ),
         /// Personal data were erased because their retention period ended.
-        DataErased => ("retention.erased", ["保存期限已满，资料已删除", "Data erased at the end of their retention"]),
+        DataErased => (
+            "retention.erased",
+            ["保存期限已满，资料已删除", "Data erased at the end of their retention"]
+        ),
         /// Erasure was put on hold because of a dispute.
         HoldPlaced => ("retention.held", ["因争议暂停删除资料", "Erasure put on hold"]),
         /// The hold that blocked erasure was removed.
@@ -79,18 +103,48 @@ actions! {
         BuildingsAssigned => ("staff.buildings_assigned", ["分配楼栋", "Buildings assigned"]),
         RoleRemoved => ("staff.role_removed", ["取消一项工作", "Role removed"]),
         /// Somebody got the role that goes with their office on the committee.
-        RolePassedOn => ("staff.role_passed_on", ["按业委会的职务取得角色", "Role received with an office on the committee"]),
+        RolePassedOn => (
+            "staff.role_passed_on",
+            ["按业委会的职务取得角色", "Role received with an office on the committee"]
+        ),
         TermBegun => ("term.begun", ["登记一届业委会", "Committee's term begun"]),
         /// A term's dates or offices, or a member's details, were changed.
-        TermChanged => ("term.changed", ["修改业委会的任期、分工或委员资料", "Committee's dates, offices or members' details changed"]),
-        TermEventRecorded => ("term.event_recorded", ["登记委员变动", "Change of the committee recorded"]),
-        TermEventWithdrawn => ("term.event_withdrawn", ["撤销委员变动", "Change of the committee taken back"]),
-        TermProposed => ("term.proposed", ["登记业委会的变动，等另一方确认", "Change of the committee proposed"]),
-        TermProposalConfirmed => ("term.proposal_confirmed", ["确认业委会的变动", "Proposed change of the committee confirmed"]),
-        TermProposalRejected => ("term.proposal_rejected", ["不同意或撤回业委会的变动", "Proposed change of the committee turned down or withdrawn"]),
+        TermChanged => (
+            "term.changed",
+            [
+                "修改业委会的任期、分工或委员资料",
+                "Committee's dates, offices or members' details changed"
+            ]
+        ),
+        TermEventRecorded => (
+            "term.event_recorded",
+            ["登记委员变动", "Change of the committee recorded"]
+        ),
+        TermEventWithdrawn => (
+            "term.event_withdrawn",
+            ["撤销委员变动", "Change of the committee taken back"]
+        ),
+        TermProposed => (
+            "term.proposed",
+            ["登记业委会的变动，等另一方确认", "Change of the committee proposed"]
+        ),
+        TermProposalConfirmed => (
+            "term.proposal_confirmed",
+            ["确认业委会的变动", "Proposed change of the committee confirmed"]
+        ),
+        TermProposalRejected => (
+            "term.proposal_rejected",
+            [
+                "不同意或撤回业委会的变动",
+                "Proposed change of the committee turned down or withdrawn"
+            ]
+        ),
         TermHandedOver => ("term.handed_over", ["完成交接", "Roles handed over"]),
         /// A password reset link was created.
-        ResetMade => ("account.reset_made", ["生成重设密码的链接", "Link to reset a password made"]),
+        ResetMade => (
+            "account.reset_made",
+            ["生成重设密码的链接", "Link to reset a password made"]
+        ),
         PasswordReset => ("account.password_reset", ["用链接重设密码", "Password reset by a link"]),
         PasswordChanged => ("account.password_changed", ["修改密码", "Password changed"]),
         /// An account's owner changed the name that colleagues see.
@@ -98,26 +152,59 @@ actions! {
         /// An account's owner changed or removed the phone number.
         PhoneChanged => ("account.phone_changed", ["修改自己的手机号", "Own phone number changed"]),
         /// A refresh token was used a second time, so its session was ended.
-        TokenReused => ("session.token_reused", ["登录可能被人冒用，已退出登录", "A session's token was used twice; the session was ended"]),
+        TokenReused => (
+            "session.token_reused",
+            [
+                "登录可能被人冒用，已退出登录",
+                "A session's token was used twice; the session was ended"
+            ]
+        ),
         /// An account got another phone number on the command line.
-        PhoneReplaced => ("account.phone_replaced", ["系统管理员更换了工作人员的手机号", "Staff member's phone number replaced by the operator"]),
+        PhoneReplaced => (
+            "account.phone_replaced",
+            [
+                "系统管理员更换了工作人员的手机号",
+                "Staff member's phone number replaced by the operator"
+            ]
+        ),
         /// A code that stands in for the one by SMS was made on the command line.
-        SignInCodeMade => ("account.sign_in_code_made", ["生成临时验证码", "Code for a sign-in made by the operator"]),
-        OtherSessionsEnded => ("account.other_sessions_ended", ["在其他电脑和手机上退出", "Signed out everywhere else"]),
+        SignInCodeMade => (
+            "account.sign_in_code_made",
+            ["生成临时验证码", "Code for a sign-in made by the operator"]
+        ),
+        OtherSessionsEnded => (
+            "account.other_sessions_ended",
+            ["在其他电脑和手机上退出", "Signed out everywhere else"]
+        ),
         TokenCreated => ("account.token_created", ["生成程序令牌", "Token for a program made"]),
         TokenRevoked => ("account.token_revoked", ["作废程序令牌", "Token of a program revoked"]),
-        SecondFactorOn => ("service.second_factor_on", ["开启登录验证码", "Sign-in codes turned on"]),
-        SecondFactorOff => ("service.second_factor_off", ["关闭登录验证码", "Sign-in codes turned off"]),
+        SecondFactorOn => (
+            "service.second_factor_on",
+            ["开启登录验证码", "Sign-in codes turned on"]
+        ),
+        SecondFactorOff => (
+            "service.second_factor_off",
+            ["关闭登录验证码", "Sign-in codes turned off"]
+        ),
         /// An account was locked for a while after failed sign-ins.
-        SignInLocked => ("account.sign_in_locked", ["密码多次输错，暂停登录", "Sign-in locked after wrong passwords"]),
+        SignInLocked => (
+            "account.sign_in_locked",
+            ["密码多次输错，暂停登录", "Sign-in locked after wrong passwords"]
+        ),
         NoticeBegun => ("notice.begun", ["起草公告", "Notice drafted"]),
         NoticeChanged => ("notice.changed", ["修改公告草稿", "Draft of a notice changed"]),
         NoticeDiscarded => ("notice.discarded", ["删除公告草稿", "Draft of a notice discarded"]),
         NoticeFrozen => ("notice.frozen", ["公告定稿", "Notice frozen"]),
         /// Somebody recorded that a notice was posted or is no longer there.
-        NoticePosted => ("notice.posted", ["登记公告张贴或取下", "Notice recorded as hung or gone"]),
+        NoticePosted => (
+            "notice.posted",
+            ["登记公告张贴或取下", "Notice recorded as hung or gone"]
+        ),
         /// Somebody looked at the photo of a notice board.
-        LookedAtPosting => ("looked.posting", ["查看公告栏照片", "Looked at the photo of a notice board"]),
+        LookedAtPosting => (
+            "looked.posting",
+            ["查看公告栏照片", "Looked at the photo of a notice board"]
+        ),
         /// Somebody saved a list as a spreadsheet.
         ListExported => ("list.exported", ["把列表存为 Excel", "Saved a list as a spreadsheet"]),
         /// Somebody searched by name in a list that shows only masked names.
@@ -130,46 +217,94 @@ actions! {
         /// A roll file was uploaded.
         ImportBegun => ("roll.import_begun", ["上传名册文件", "Roll file uploaded"]),
         /// The column mapping of an import was corrected.
-        ImportMapped => ("roll.import_mapped", ["更正名册文件的列", "Columns of a roll file corrected"]),
+        ImportMapped => (
+            "roll.import_mapped",
+            ["更正名册文件的列", "Columns of a roll file corrected"]
+        ),
         /// A saved word replacement for roll imports was deleted.
-        WordForgotten => ("roll.word_forgotten", ["收回对名册用词的解释", "Meaning of a word in rolls taken back"]),
+        WordForgotten => (
+            "roll.word_forgotten",
+            ["收回对名册用词的解释", "Meaning of a word in rolls taken back"]
+        ),
         /// A decision was made about a row of an import.
         RowDecided => ("roll.row_decided", ["处理名册文件的一行", "Row of a roll file decided"]),
         /// A decision about a row was undone.
         RowUndone => ("roll.row_undone", ["撤销对一行的处理", "Decision about a row undone"]),
         /// Many rows of an import were decided together.
-        RowsDecided => ("roll.rows_decided", ["一次处理名册文件的多行", "Rows of a roll file decided together"]),
+        RowsDecided => (
+            "roll.rows_decided",
+            ["一次处理名册文件的多行", "Rows of a roll file decided together"]
+        ),
         /// Decisions about many rows were undone together.
-        RowsUndone => ("roll.rows_undone", ["撤销对多行的处理", "Decisions about many rows undone"]),
+        RowsUndone => (
+            "roll.rows_undone",
+            ["撤销对多行的处理", "Decisions about many rows undone"]
+        ),
         ImportDiscarded => ("roll.import_discarded", ["放弃导入", "Import discarded"]),
-        /// An import was saved as a new roll version, or was found to be identical to the newest version.
+        /// An import was saved as a new roll version, or was found to be identical to the newest
+        /// version.
         RollTaken => ("roll.taken", ["采用名册文件", "Roll file accepted"]),
         /// A decision was made about two voters that share right holders.
-        OverlapDecided => ("roll.overlap_decided", ["核对产权人部分相同的房屋", "Decided about voters who share owners"]),
+        OverlapDecided => (
+            "roll.overlap_decided",
+            ["核对产权人部分相同的房屋", "Decided about voters who share owners"]
+        ),
         /// Somebody looked at a row of an import.
-        LookedAtRow => ("looked.roll_row", ["查看名册文件的一行", "Looked at a row of a roll file"]),
-        /// Somebody downloaded the workbook of questions about an import's rows. It contains the owners' names.
-        LookedAtRows => ("looked.roll_rows", ["下载名册文件里待补的行", "Downloaded open rows of a roll file"]),
+        LookedAtRow => (
+            "looked.roll_row",
+            ["查看名册文件的一行", "Looked at a row of a roll file"]
+        ),
+        /// Somebody downloaded the workbook of questions about an import's rows. It contains the
+        /// owners' names.
+        LookedAtRows => (
+            "looked.roll_rows",
+            ["下载名册文件里待补的行", "Downloaded open rows of a roll file"]
+        ),
         /// Somebody viewed an import's data with the owners' names unmasked.
-        LookedAtRollNames => ("looked.roll_names", ["查看名册文件里的业主姓名", "Looked at owners' names in a roll file"]),
+        LookedAtRollNames => (
+            "looked.roll_names",
+            ["查看名册文件里的业主姓名", "Looked at owners' names in a roll file"]
+        ),
         /// Somebody looked at a unit's owners or their contact data.
-        LookedAtUnit => ("looked.roll_unit", ["查看一户的产权人和电话", "Looked at a flat's owners and phone numbers"]),
+        LookedAtUnit => (
+            "looked.roll_unit",
+            ["查看一户的产权人和电话", "Looked at a flat's owners and phone numbers"]
+        ),
         /// A version of the roll was made by amending the previous one.
         RollAmended => ("roll.amended", ["更正名册", "Roll corrected"]),
         /// An older version of the roll was restored as the current one.
-        RollRestored => ("roll.restored", ["恢复名册的旧版本", "Restored an older version of the roll"]),
-        /// An import or a restored version changed owners' numbers for SMS. The details count the owners, and the notices sent.
-        RollPhonesChanged => ("roll.phones_changed", ["换名册时更改业主的手机号", "Owners' phone numbers changed with the roll"]),
+        RollRestored => (
+            "roll.restored",
+            ["恢复名册的旧版本", "Restored an older version of the roll"]
+        ),
+        /// An import or a restored version changed owners' numbers for SMS. The details count the
+        /// owners, and the notices sent.
+        RollPhonesChanged => (
+            "roll.phones_changed",
+            ["换名册时更改业主的手机号", "Owners' phone numbers changed with the roll"]
+        ),
         /// The correction of a unit did so.
-        UnitPhoneChanged => ("roll_unit.phone_changed", ["更改业主的手机号", "Owner's phone number changed"]),
+        UnitPhoneChanged => (
+            "roll_unit.phone_changed",
+            ["更改业主的手机号", "Owner's phone number changed"]
+        ),
         /// An owner removed their own number, after a code to it.
-        OwnPhoneRemoved => ("roll_unit.phone_removed", ["业主删除自己的手机号", "Phone number removed by its owner"]),
+        OwnPhoneRemoved => (
+            "roll_unit.phone_removed",
+            ["业主删除自己的手机号", "Phone number removed by its owner"]
+        ),
         /// A confirmed claim did so.
-        ClaimPhoneChanged => ("claim.phone_changed", ["按业主登记更改手机号", "Phone number changed by a claim"]),
+        ClaimPhoneChanged => (
+            "claim.phone_changed",
+            ["按业主登记更改手机号", "Phone number changed by a claim"]
+        ),
         /// A teller or canvasser confirmed a voter's identity.
         VoterAttested => ("voting.voter_attested", ["确认业主身份", "Voter's identity confirmed"]),
         /// A real-name service reported the identity of the person in a voting session.
-        VoterIdentified => ("voting.voter_identified", ["实名核验了一位业主", "Voter identified by the real-name service"]),
+        VoterIdentified => (
+            "voting.voter_identified",
+            ["实名核验了一位业主", "Voter identified by the real-name service"]
+        ),
         /// A ballot was voided by a formal decision.
         BallotVoided => ("voting.ballot_voided", ["作废一张电子选票", "Ballot voided"]),
         /// Somebody submitted a claim to be registered as an owner.
@@ -183,22 +318,37 @@ actions! {
         /// A nominee accepted the nomination or changed the form, or a photo was added.
         NominationChanged => ("nomination.changed", ["修改报名表", "Nomination changed"]),
         /// A member of the staff checked a nominee's identity document.
-        NomineeIdentified => ("nomination.identified", ["核对候选人证件", "Nominee's identity checked"]),
+        NomineeIdentified => (
+            "nomination.identified",
+            ["核对候选人证件", "Nominee's identity checked"]
+        ),
         NominationReviewed => ("nomination.reviewed", ["审查报名", "Nomination reviewed"]),
         /// The reviews of a nomination were discarded.
-        NominationReopened => ("nomination.reopened", ["重新审查报名", "Reviews of a nomination set aside"]),
+        NominationReopened => (
+            "nomination.reopened",
+            ["重新审查报名", "Reviews of a nomination set aside"]
+        ),
         NominationWithdrawn => ("nomination.withdrawn", ["退出报名", "Nomination withdrawn"]),
         /// A random draw for the order of candidates was announced.
-        DrawAnnounced => ("candidates.draw_announced", ["公布抽签办法", "Lot for the order of candidates announced"]),
+        DrawAnnounced => (
+            "candidates.draw_announced",
+            ["公布抽签办法", "Lot for the order of candidates announced"]
+        ),
         /// The seed of a random draw was entered.
         DrawSeeded => ("candidates.draw_seeded", ["填写抽签号码", "Number of the lot entered"]),
         LookedAtNomination => ("looked.nomination", ["查看报名表", "Looked at a nomination"]),
         /// Somebody got the list of nominations with the nominees' names.
-        LookedAtNominees => ("looked.nominees", ["查看报名人的姓名", "Looked at the nominees' names"]),
+        LookedAtNominees => (
+            "looked.nominees",
+            ["查看报名人的姓名", "Looked at the nominees' names"]
+        ),
         /// Somebody looked at a claim's personal data or documents.
         LookedAtClaim => ("looked.claim", ["查看业主登记的材料", "Looked at a claim"]),
         /// Somebody looked at a staff member's contact data.
-        LookedAtContact => ("looked.staff_contact", ["查看同事的电话", "Looked at a colleague's phone number"]),
+        LookedAtContact => (
+            "looked.staff_contact",
+            ["查看同事的电话", "Looked at a colleague's phone number"]
+        ),
         PollBegun => ("poll.begun", ["新建表决", "Vote begun"]),
         /// A poll's questions were changed.
         PollChanged => ("poll.changed", ["修改表决事项", "Questions changed"]),
@@ -206,9 +356,15 @@ actions! {
         /// The rule overrides of a poll were set.
         RulesChosen => ("poll.rules_chosen", ["选择规则", "Rules chosen"]),
         /// A teller or canvasser was appointed for a poll.
-        PollStaffNamed => ("poll.staff_named", ["指定监票、计票或送票人员", "Teller or canvasser appointed"]),
+        PollStaffNamed => (
+            "poll.staff_named",
+            ["指定监票、计票或送票人员", "Teller or canvasser appointed"]
+        ),
         /// A teller or canvasser of a poll was dismissed.
-        PollStaffDismissed => ("poll.staff_dismissed", ["撤换监票、计票或送票人员", "Teller or canvasser dismissed"]),
+        PollStaffDismissed => (
+            "poll.staff_dismissed",
+            ["撤换监票、计票或送票人员", "Teller or canvasser dismissed"]
+        ),
         /// A poll moved to another state, forward or back.
         PollMoved => ("poll.moved", ["表决进入下一步或退回", "Vote moved to another step"]),
         /// The trustees of a poll were appointed, and each got a link.
@@ -218,170 +374,326 @@ actions! {
         /// A trustee's program submitted a message.
         TrusteeMessage => ("trustees.message", ["受托人完成一步", "Step of a trustee received"]),
         /// The trustees finished generating a poll's key.
-        TrusteesComplete => ("trustees.complete", ["开票钥匙已经做好", "Key of the vote completed"]),
+        TrusteesComplete => (
+            "trustees.complete",
+            ["开票钥匙已经做好", "Key of the vote completed"]
+        ),
         VotersFrozen => ("voters.frozen", ["锁定名册", "Roll frozen for the vote"]),
         /// The voter list was exported for the authority that generates the credentials.
-        VotersExported => ("voters.exported", ["导出名单给资格码制作方", "Voter list exported for the authority"]),
+        VotersExported => (
+            "voters.exported",
+            ["导出名单给资格码制作方", "Voter list exported for the authority"]
+        ),
         /// The public credentials from the credential authority were imported.
-        PointsImported => ("voters.points_imported", ["导入资格码的公开部分", "Public credentials imported"]),
+        PointsImported => (
+            "voters.points_imported",
+            ["导入资格码的公开部分", "Public credentials imported"]
+        ),
         /// A voter got a replacement slip.
         SlipReissued => ("slips.reissued", ["补一张通知单", "Slip replaced"]),
         /// A replacement slip was sent to a voter by SMS.
         SlipSent => ("slips.sent", ["用短信发通知单", "Slip sent by SMS"]),
-        /// The credential of a slip sent by SMS was handed out to somebody who entered the correct code.
-        CredentialReleased => ("slips.credential_released", ["业主凭编号取得通知单", "Slip released to its owner"]),
+        /// The credential of a slip sent by SMS was handed out to somebody who entered the correct
+        /// code.
+        CredentialReleased => (
+            "slips.credential_released",
+            ["业主凭编号取得通知单", "Slip released to its owner"]
+        ),
         /// A voter's slip was voided and not replaced.
         SlipVoided => ("slips.voided", ["作废通知单，不补", "Slip voided"]),
         SlipDelivered => ("slips.delivered", ["登记通知单送达", "Delivery of a slip recorded"]),
         /// A record of a slip's delivery was marked as wrong.
-        SlipDeliveryTakenBack => ("slips.delivery_taken_back", ["标明送达记录有误", "Delivery record marked as wrong"]),
+        SlipDeliveryTakenBack => (
+            "slips.delivery_taken_back",
+            ["标明送达记录有误", "Delivery record marked as wrong"]
+        ),
         /// A home visit was recorded.
         DoorVisited => ("slips.door_visited", ["登记上门情况", "Visit at a door recorded"]),
         /// A visit was marked as wrong.
         VisitTakenBack => ("slips.visit_taken_back", ["撤销上门记录", "Visit marked as wrong"]),
         /// The rule that says which deliveries need a photo was set.
-        PhotoRuleSet => ("slips.photo_rule_set", ["设定送达拍照要求", "Rule on photos of deliveries set"]),
+        PhotoRuleSet => (
+            "slips.photo_rule_set",
+            ["设定送达拍照要求", "Rule on photos of deliveries set"]
+        ),
         /// Somebody looked at recipients, signatures or photos of deliveries.
-        LookedAtDeliveries => ("looked.deliveries", ["查看签收人、签名或送达照片", "Looked at recipients or photos of deliveries"]),
+        LookedAtDeliveries => (
+            "looked.deliveries",
+            ["查看签收人、签名或送达照片", "Looked at recipients or photos of deliveries"]
+        ),
         /// The voters of a stair were reminded by SMS.
-        StairReminded => ("slips.stair_reminded", ["给一个单元发投票提醒", "Stair reminded to vote"]),
+        StairReminded => (
+            "slips.stair_reminded",
+            ["给一个单元发投票提醒", "Stair reminded to vote"]
+        ),
         /// A request for a paper ballot or a new slip was marked as done.
-        RequestDone => ("slips.request_done", ["办完业主要纸质选票或通知单的申请", "Request for a paper ballot or a slip marked as done"]),
-        LookedAtCallbacks => ("looked.callbacks", ["查看外地业主留的电话", "Looked at the numbers left by an owner who is away"]),
+        RequestDone => (
+            "slips.request_done",
+            [
+                "办完业主要纸质选票或通知单的申请",
+                "Request for a paper ballot or a slip marked as done"
+            ]
+        ),
+        LookedAtCallbacks => (
+            "looked.callbacks",
+            ["查看外地业主留的电话", "Looked at the numbers left by an owner who is away"]
+        ),
         /// Slips that do not contain credentials were exported for printing.
-        SlipsPrinted => ("slips.printed", ["导出没有资格码的通知单", "Slips without credentials exported"]),
+        SlipsPrinted => (
+            "slips.printed",
+            ["导出没有资格码的通知单", "Slips without credentials exported"]
+        ),
         /// Slips that contain service-generated credentials were exported for printing.
         LookedAtCredentials => ("looked.credentials", ["打印投票通知单", "Printed slips"]),
-        /// The opening (`opening.json`) was prepared. It records everything that must be fixed before the voting.
+        /// The opening (`opening.json`) was prepared. It records everything that must be fixed
+        /// before the voting.
         OpeningPrepared => ("opening.prepared", ["完成投票准备", "Voting prepared"]),
         /// The count was started after the count sheet of the paper ballots was logged.
         CountBegun => ("count.begun", ["开始计票", "Count begun"]),
         /// The encrypted sums by people and by area were computed.
         CountTallied => ("count.tallied", ["算出加密的总数", "Encrypted sums computed"]),
         /// A trustee signed the closing statement.
-        ClosingSigned => ("count.signed", ["受托人签字确认截止", "Trustee signed the closing statement"]),
+        ClosingSigned => (
+            "count.signed",
+            ["受托人签字确认截止", "Trustee signed the closing statement"]
+        ),
         /// A trustee submitted decryption shares for the sums by people and by area.
         ShareGiven => ("count.shared", ["受托人参加开票", "Trustee took part in the decryption"]),
         /// The sums by people and by area were decrypted, and the certificate was signed.
         Counted => ("count.counted", ["开票完成", "Result decrypted and signed"]),
         /// Paper ballots were printed.
         PapersPrinted => ("papers.printed", ["制作纸质选票编号", "Serials of paper ballots made"]),
-        /// Ballot forms with the questions were printed for the voters who were issued a paper ballot.
+        /// Ballot forms with the questions were printed for the voters who were issued a paper
+        /// ballot.
         PaperFormsPrinted => ("papers.forms_printed", ["打印纸质选票", "Paper ballots printed"]),
         /// Paper ballots were assigned to voters by their serials.
         PapersIssued => ("papers.issued", ["登记纸质选票给业主", "Paper ballots issued"]),
         /// A paper ballot was handed to its voter.
-        PaperHandedOver => ("papers.handed_over", ["把纸质选票交给业主", "Paper ballot handed over"]),
+        PaperHandedOver => (
+            "papers.handed_over",
+            ["把纸质选票交给业主", "Paper ballot handed over"]
+        ),
         PaperReturned => ("papers.returned", ["收回一张纸质选票", "Paper ballot returned"]),
         /// A teller entered a count of the paper ballots.
-        PapersTallied => ("papers.tallied", ["录入纸质选票计票结果", "Count of paper ballots entered"]),
+        PapersTallied => (
+            "papers.tallied",
+            ["录入纸质选票计票结果", "Count of paper ballots entered"]
+        ),
         /// A scan of the count sheet with two tellers' handwritten signatures was uploaded.
-        PaperSheetScanned => ("papers.sheet_scanned", ["上传签字的计票单", "Signed count sheet uploaded"]),
+        PaperSheetScanned => (
+            "papers.sheet_scanned",
+            ["上传签字的计票单", "Signed count sheet uploaded"]
+        ),
         /// The count sheet of the paper ballots was sealed and logged.
         PaperSheetSealed => ("papers.sheet_sealed", ["封存计票单", "Count sheet sealed"]),
         /// The count of the paper ballots was restarted after two tellers had agreed on it.
-        PapersBegunAnew => ("papers.begun_anew", ["重新计票", "Began the count of the papers anew"]),
+        PapersBegunAnew => (
+            "papers.begun_anew",
+            ["重新计票", "Began the count of the papers anew"]
+        ),
         ListDrafted => ("list.drafted", ["起草意见征集或记名表决", "Named list drafted"]),
-        ListChanged => ("list.changed", ["修改意见征集或记名表决的草稿", "Draft of a named list changed"]),
-        ListDiscarded => ("list.discarded", ["删除意见征集或记名表决的草稿", "Draft of a named list deleted"]),
+        ListChanged => (
+            "list.changed",
+            ["修改意见征集或记名表决的草稿", "Draft of a named list changed"]
+        ),
+        ListDiscarded => (
+            "list.discarded",
+            ["删除意见征集或记名表决的草稿", "Draft of a named list deleted"]
+        ),
         ListPublished => ("list.published", ["发布意见征集或记名表决", "Named list published"]),
         ListClosed => ("list.closed", ["结束意见征集或记名表决，公布结果", "Named list closed"]),
-        ListSharesSaved => ("list.shares_saved", ["保存记名表决的费用分摊", "Shares of a signed vote's cost saved"]),
+        ListSharesSaved => (
+            "list.shares_saved",
+            ["保存记名表决的费用分摊", "Shares of a signed vote's cost saved"]
+        ),
         ListCancelled => ("list.cancelled", ["取消意见征集或记名表决", "Named list cancelled"]),
         /// A signed sheet or a mandate was uploaded to a named list.
-        ListScanned => ("list.scanned", ["上传意见征集或记名表决的扫描件", "Scan of a named list uploaded"]),
+        ListScanned => (
+            "list.scanned",
+            ["上传意见征集或记名表决的扫描件", "Scan of a named list uploaded"]
+        ),
         /// The staff entered a line for an owner.
         LineEntered => ("list.line_entered", ["代业主登记答复", "Line entered for an owner"]),
-        CommentAnswered => ("list.comment_answered", ["答复草案意见", "Comment on a draft answered"]),
+        CommentAnswered => (
+            "list.comment_answered",
+            ["答复草案意见", "Comment on a draft answered"]
+        ),
         /// Somebody read the names, signatures or comments of a named list.
-        LookedAtLines => ("looked.list_lines", ["查看意见征集或记名表决里的姓名和意见", "Looked at the lines of a named list"]),
+        LookedAtLines => (
+            "looked.list_lines",
+            ["查看意见征集或记名表决里的姓名和意见", "Looked at the lines of a named list"]
+        ),
         /// The mandate of a proxy, guardian or helper was recorded.
-        MandateRecorded => ("mandate.recorded", ["登记委托、监护或帮扶", "Recorded a proxy, guardian or help"]),
+        MandateRecorded => (
+            "mandate.recorded",
+            ["登记委托、监护或帮扶", "Recorded a proxy, guardian or help"]
+        ),
         /// The mandate of a proxy, guardian or helper was withdrawn.
-        MandateWithdrawn => ("mandate.withdrawn", ["撤回委托、监护或帮扶", "Withdrew a proxy, guardian or help"]),
+        MandateWithdrawn => (
+            "mandate.withdrawn",
+            ["撤回委托、监护或帮扶", "Withdrew a proxy, guardian or help"]
+        ),
         /// The form for recording envelopes during a network outage was prepared.
-        OfflinePrepared => ("papers.offline_prepared", ["备好断网登记表", "Prepared the form for a network failure"]),
+        OfflinePrepared => (
+            "papers.offline_prepared",
+            ["备好断网登记表", "Prepared the form for a network failure"]
+        ),
         /// An envelope was first recorded offline and later entered into the service.
-        EnvelopeEntered => ("papers.entered_afterwards", ["补录信封", "Entered an envelope afterwards"]),
-        EnvelopeEntryDiscarded => ("papers.entry_discarded", ["删除没有确认的补录", "Discarded an unconfirmed entry"]),
+        EnvelopeEntered => (
+            "papers.entered_afterwards",
+            ["补录信封", "Entered an envelope afterwards"]
+        ),
+        EnvelopeEntryDiscarded => (
+            "papers.entry_discarded",
+            ["删除没有确认的补录", "Discarded an unconfirmed entry"]
+        ),
         /// The opening of the ballot boxes was recorded.
         BoxesOpened => ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the boxes"]),
         /// Paper ballots were issued for use with ballot boxes, which are emptied after the voting.
-        BoxesInUse => ("papers.boxes_in_use", ["票箱留到截止后再取信封", "Boxes will be emptied after the end"]),
+        BoxesInUse => (
+            "papers.boxes_in_use",
+            ["票箱留到截止后再取信封", "Boxes will be emptied after the end"]
+        ),
         /// Somebody confirmed the time at which a ballot box was sealed.
-        BoxSealConfirmed => ("papers.box_seal_confirmed", ["确认封箱时间", "Confirmed when a box was sealed"]),
-        MeetingDrafted => ("meeting.drafted", ["起草或修改业委会会议", "Meeting of the committee drafted"]),
-        MeetingDiscarded => ("meeting.discarded", ["删除没有公告的业委会会议", "Meeting deleted before anything was posted"]),
+        BoxSealConfirmed => (
+            "papers.box_seal_confirmed",
+            ["确认封箱时间", "Confirmed when a box was sealed"]
+        ),
+        MeetingDrafted => (
+            "meeting.drafted",
+            ["起草或修改业委会会议", "Meeting of the committee drafted"]
+        ),
+        MeetingDiscarded => (
+            "meeting.discarded",
+            ["删除没有公告的业委会会议", "Meeting deleted before anything was posted"]
+        ),
         MeetingCalled => ("meeting.called", ["公告业委会会议的议程", "Agenda of a meeting posted"]),
         MeetingCancelled => ("meeting.cancelled", ["取消业委会会议", "Meeting called off"]),
-        MeetingRecorded => ("meeting.recorded", ["填写业委会会议记录", "Minutes of a meeting entered"]),
-        MeetingPosted => ("meeting.posted", ["公告业委会会议的决定", "Resolutions of a meeting posted"]),
+        MeetingRecorded => (
+            "meeting.recorded",
+            ["填写业委会会议记录", "Minutes of a meeting entered"]
+        ),
+        MeetingPosted => (
+            "meeting.posted",
+            ["公告业委会会议的决定", "Resolutions of a meeting posted"]
+        ),
         DutyTicked => ("duty.ticked", ["把到期要办的事标为已办", "Duty ticked as done"]),
         DutyUnticked => ("duty.unticked", ["撤销“已办”", "Tick of a duty taken back"]),
         AnnexUploaded => ("annex.uploaded", ["上传附件", "Uploaded an annex"]),
         BoardPosted => ("board.posted", ["在公告栏发布公告", "Posted an entry on the board"]),
-        BoardTakenDown => ("board.taken_down", ["撤下公告栏的公告或附件", "Took down an entry of the board, or its files"]),
+        BoardTakenDown => (
+            "board.taken_down",
+            ["撤下公告栏的公告或附件", "Took down an entry of the board, or its files"]
+        ),
         /// Somebody took down a list's text or annexes, or a published comment.
-        TextTakenDown => ("text.taken_down", ["撤下调查、表决的正文或附件，或者一条意见", "Took down a list's text or annexes, or a comment"]),
+        TextTakenDown => (
+            "text.taken_down",
+            [
+                "撤下调查、表决的正文或附件，或者一条意见",
+                "Took down a list's text or annexes, or a comment"
+            ]
+        ),
         /// Somebody put back a text or annexes that had been taken down.
-        TakeDownUndone => ("text.put_back", ["恢复撤下的内容", "Put back something that was taken down"]),
+        TakeDownUndone => (
+            "text.put_back",
+            ["恢复撤下的内容", "Put back something that was taken down"]
+        ),
         /// A supervisor read the copy of something that was taken down.
-        LookedAtTakenDown => ("looked.taken_down", ["查看已撤下的内容", "Looked at something that was taken down"]),
+        LookedAtTakenDown => (
+            "looked.taken_down",
+            ["查看已撤下的内容", "Looked at something that was taken down"]
+        ),
         DocumentAdded => ("document.added", ["上传材料", "Uploaded a document"]),
         DocumentRemoved => ("document.removed", ["删除材料", "Deleted a document"]),
-        LookedAtMinutes => ("looked.minutes", ["下载会议记录的证据文件", "Downloaded the evidence file of a meeting's minutes"]),
+        LookedAtMinutes => (
+            "looked.minutes",
+            ["下载会议记录的证据文件", "Downloaded the evidence file of a meeting's minutes"]
+        ),
         LookedAtDocument => ("document.looked", ["查看材料", "Looked at a document"]),
         /// The meeting minutes were written.
         MinutesWritten => ("filing.minutes_written", ["填写会议记录", "Wrote the minutes"]),
         /// A communication with the government office was recorded.
-        DealingRecorded => ("filing.dealing_recorded", ["登记备案经过", "Recorded a dealing with the office"]),
+        DealingRecorded => (
+            "filing.dealing_recorded",
+            ["登记备案经过", "Recorded a dealing with the office"]
+        ),
         /// The record of a communication with the government office was deleted.
-        DealingRemoved => ("filing.dealing_removed", ["删除一条备案经过", "Deleted a dealing with the office"]),
+        DealingRemoved => (
+            "filing.dealing_removed",
+            ["删除一条备案经过", "Deleted a dealing with the office"]
+        ),
         /// The filing bundle was downloaded.
         FilingExported => ("filing.exported", ["下载备案包", "Downloaded the filing bundle"]),
         /// A candidate was removed after the announcement.
         CandidateStruck => ("candidates.struck", ["候选人退出或除名", "Struck a candidate off"]),
         /// Somebody looked at the scan of the count sheet.
-        LookedAtPaperSheet => ("looked.paper_sheet", ["查看签字的计票单", "Looked at the signed count sheet"]),
+        LookedAtPaperSheet => (
+            "looked.paper_sheet",
+            ["查看签字的计票单", "Looked at the signed count sheet"]
+        ),
         /// A member of the public raised an issue or objected to a named list.
         IssueRaised => ("issue.raised", ["议事厅收到问题或异议", "Issue received"]),
-        IssueAddedTo => ("issue.added_to", ["提出人补充问题或异议", "Issue added to by its raiser"]),
-        IssueWithdrawn => ("issue.withdrawn", ["提出人撤回对记名表决等的异议", "Objection to a list withdrawn"]),
+        IssueAddedTo => (
+            "issue.added_to",
+            ["提出人补充问题或异议", "Issue added to by its raiser"]
+        ),
+        IssueWithdrawn => (
+            "issue.withdrawn",
+            ["提出人撤回对记名表决等的异议", "Objection to a list withdrawn"]
+        ),
         /// An issue got its summary, responsible party and day, or one of them was changed.
         IssueAssigned => ("issue.assigned", ["受理问题，定下由谁办理", "Issue assigned"]),
         IssueAnswered => ("issue.answered", ["答复问题", "Issue answered"]),
         IssueReplyTakenDown => ("issue.reply_taken_down", ["撤下一条答复", "Reply taken down"]),
         /// An issue led to a meeting, a named list or a poll.
-        IssueLinked => ("issue.linked", ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or vote"]),
+        IssueLinked => (
+            "issue.linked",
+            ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or vote"]
+        ),
         /// Somebody looked at an issue's text, raiser or photos.
         LookedAtIssue => ("looked.issue", ["查看问题原文", "Looked at an issue"]),
         /// A member of the public raised an objection.
         ObjectionRaised => ("objection.raised", ["收到异议", "Objection received"]),
-        ObjectionAddedTo => ("objection.added_to", ["提出人补充异议", "Objection added to by the objector"]),
+        ObjectionAddedTo => (
+            "objection.added_to",
+            ["提出人补充异议", "Objection added to by the objector"]
+        ),
         ObjectionWithdrawn => ("objection.withdrawn", ["提出人撤回异议", "Objection withdrawn"]),
         ObjectionAnswered => ("objection.answered", ["答复异议", "Objection answered"]),
         /// Somebody looked at an objection's text and its author.
         LookedAtObjection => ("looked.objection", ["查看异议", "Looked at an objection"]),
         /// A supervisor looked at when and how the ballots of a flat came.
-        LookedAtCasts => ("looked.casts", ["查看一户的投票时间和方式", "Looked at when and how a flat voted"]),
+        LookedAtCasts => (
+            "looked.casts",
+            ["查看一户的投票时间和方式", "Looked at when and how a flat voted"]
+        ),
     }
 }
 
-/// Hashes all fields of an entry except its own digest. Each field is prefixed with its length, so that different entries never
-/// produce the same input.
+/// Hashes all fields of an entry except its own digest. Each field is prefixed with its length, so
+/// that different entries never produce the same input.
 fn entry_digest(entry: &Entry) -> String {
     let mut text = String::from("yepiao/audit/v1");
     let seq = entry.seq.to_string();
     let at = entry.at.to_string();
     let account = entry.account_id.as_deref().unwrap_or("");
-    for part in [&entry.chain, &seq, &at, account, &entry.action, &entry.object, &entry.details, &entry.previous] {
+    for part in [
+        &entry.chain,
+        &seq,
+        &at,
+        account,
+        &entry.action,
+        &entry.object,
+        &entry.details,
+        &entry.previous,
+    ] {
         text.push_str(&format!("|{}:{part}", part.len()));
     }
     hex::encode(digest(&SHA256, text.as_bytes()))
 }
 
-/// Appends an entry to a chain. Allocating its sequence number locks the chain until this transaction ends, so entries are
-/// written one after another.
+/// Appends an entry to a chain. Allocating its sequence number locks the chain until this
+/// transaction ends, so entries are written one after another.
 pub fn record(
     ctx: &mut Context<'_>,
     chain: &str,
@@ -390,9 +702,10 @@ pub fn record(
     object: &str,
     details: &[(&str, Value)],
 ) -> Result<()> {
-    let (seq, previous) =
-        audit::reserve_next_number(ctx.conn, chain)?.ok_or(Fault::Impossible("a community without an audit chain"))?;
-    let details: Map<String, Value> = details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
+    let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
+        .ok_or(Fault::Impossible("a community without an audit chain"))?;
+    let details: Map<String, Value> =
+        details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
     let mut entry = Entry {
         chain: chain.to_owned(),
         seq,
@@ -420,7 +733,12 @@ pub fn record_in_community(
 }
 
 /// Returns the entries of the caller's community, starting at entry number `from`.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, from: i64, limit: i64) -> Result<Vec<Entry>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    from: i64,
+    limit: i64,
+) -> Result<Vec<Entry>> {
     Ok(audit::page(ctx.conn, access.community(), from, limit)?)
 }
 
@@ -437,12 +755,14 @@ pub struct ChainStatus {
     pub fault: Option<&'static str>,
 }
 
-/// Checks every entry of every chain. It reads from one snapshot, so the service can keep writing in the meantime.
+/// Checks every entry of every chain. It reads from one snapshot, so the service can keep writing
+/// in the meantime.
 pub fn verify(conn: &mut Connection) -> Result<Vec<ChainStatus>, StoreError> {
     store::read(conn, verify_chains)
 }
 
-/// Identifies a database and all its copies by the digest of the first entry, which invited the first operator.
+/// Identifies a database and all its copies by the digest of the first entry, which invited the
+/// first operator.
 pub fn database_id(conn: &mut Connection) -> Result<Option<String>, StoreError> {
     Ok(audit::page(conn, SERVICE_CHAIN, 0, 1)?.pop().map(|entry| entry.digest))
 }
@@ -450,13 +770,15 @@ pub fn database_id(conn: &mut Connection) -> Result<Option<String>, StoreError> 
 pub(crate) fn verify_chains(conn: &mut Connection) -> Result<Vec<ChainStatus>, StoreError> {
     let mut chain_statuses = Vec::new();
     for (id, next_seq, head) in audit::list_heads(conn)? {
-        let unchecked = ChainStatus { id, valid_entry_count: 0, head_digest: String::new(), fault: None };
+        let unchecked =
+            ChainStatus { id, valid_entry_count: 0, head_digest: String::new(), fault: None };
         chain_statuses.push(verify_rest(conn, unchecked, next_seq, &head)?);
     }
     Ok(chain_statuses)
 }
 
-/// Checks the entries behind those that `chain` covers, and that they end at `next_seq` with the digest `head`.
+/// Checks the entries behind those that `chain` covers, and that they end at `next_seq` with the
+/// digest `head`.
 pub(super) fn verify_rest(
     conn: &mut Connection,
     mut chain: ChainStatus,

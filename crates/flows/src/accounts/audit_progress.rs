@@ -1,5 +1,6 @@
-//! Checks the audit logs from where the last check ended, so that a running service pays only for what is new. A change to an
-//! entry that was checked before is found by [`audit::verify`], which `doctor` and every backup run.
+//! Checks the audit logs from where the last check ended, so that a running service pays only for
+//! what is new. A change to an entry that was checked before is found by [`audit::verify`], which
+//! `doctor` and every backup run.
 
 use yepiao_store::accounts::audit::{self as rows, Chain};
 use yepiao_store::{self as store, Connection, StoreError};
@@ -14,15 +15,28 @@ pub struct AuditProgress {
     pub chains: Vec<ChainStatus>,
 }
 
-/// Checks the new entries, and names every log if there are at most `max_listed`. `conn` must be in no transaction.
-pub fn verify_new_entries(conn: &mut Connection, max_listed: usize) -> Result<AuditProgress, StoreError> {
+/// Checks the new entries, and names every log if there are at most `max_listed`. `conn` must be in
+/// no transaction.
+pub fn verify_new_entries(
+    conn: &mut Connection,
+    max_listed: usize,
+) -> Result<AuditProgress, StoreError> {
     let (mut progress, advanced) = store::read(conn, |conn| {
         let log_count = usize::try_from(rows::count_chains(conn)?).unwrap_or(usize::MAX);
-        let chains = if log_count <= max_listed { rows::chains(conn)? } else { rows::list_unchecked_chains(conn)? };
+        let chains = if log_count <= max_listed {
+            rows::chains(conn)?
+        } else {
+            rows::list_unchecked_chains(conn)?
+        };
         let mut statuses = Vec::new();
         let mut advanced = Vec::new();
         for Chain { id, next_seq, head, checked_count, checked_head } in chains {
-            let checked = ChainStatus { id, valid_entry_count: checked_count, head_digest: checked_head, fault: None };
+            let checked = ChainStatus {
+                id,
+                valid_entry_count: checked_count,
+                head_digest: checked_head,
+                fault: None,
+            };
             let status = audit::verify_rest(conn, checked, next_seq, &head)?;
             // A broken log keeps its place, so that every later check finds it again.
             if status.fault.is_none() && status.valid_entry_count > checked_count {
@@ -32,7 +46,8 @@ pub fn verify_new_entries(conn: &mut Connection, max_listed: usize) -> Result<Au
         }
         Ok::<_, StoreError>((AuditProgress { log_count, chains: statuses }, advanced))
     })?;
-    // A database that is full or read-only is reported by other checks. The next check then reads these entries again.
+    // A database that is full or read-only is reported by other checks. The next check then reads
+    // these entries again.
     if let Err(error) = rows::save_checked(conn, &advanced) {
         tracing::warn!(%error, "how far the audit logs were checked cannot be saved");
     }

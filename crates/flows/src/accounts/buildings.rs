@@ -1,4 +1,5 @@
-//! Spells the names of buildings as the roll does, so that a canvasser's assignment matches the units.
+//! Spells the names of buildings as the roll does, so that a canvasser's assignment matches the
+//! units.
 
 use yepiao_assembly::spelling::address;
 use yepiao_store::owners::roll_unit;
@@ -10,9 +11,14 @@ pub(crate) fn list_building_names(ctx: &mut Context<'_>, community: &str) -> Res
 }
 
 /// Returns these building names as they are spelled in the newest roll version.
-pub(crate) fn normalize_buildings(ctx: &mut Context<'_>, community: &str, names: &[String]) -> Result<Vec<String>> {
+pub(crate) fn normalize_buildings(
+    ctx: &mut Context<'_>,
+    community: &str,
+    names: &[String],
+) -> Result<Vec<String>> {
     let names: Vec<String> = names.iter().map(|name| address::full_building(name)).collect();
-    // Listing the buildings reads the whole roll, so skip it if no name includes a zone of the estate.
+    // Listing the buildings reads the whole roll, so skip it if no name includes a zone of the
+    // estate.
     if names.iter().all(|name| address::part_of(name).is_none()) {
         return Ok(names);
     }

@@ -21,15 +21,16 @@ pub struct CommunityInput {
     pub rules: String,
     /// The IANA name of the community's time zone.
     pub time_zone: String,
-    /// The day on which the preparatory group was formed. `None` keeps the stored value; `Some(None)` clears it.
+    /// The day on which the preparatory group was formed. `None` keeps the stored value;
+    /// `Some(None)` clears it.
     pub group_formed_on: Option<Option<String>>,
 }
 
 /// Maximum length of a community's name, in characters.
 pub const MAX_NAME_LEN: usize = 60;
 
-/// Accepted time zones with their UTC offset in minutes. Mainland China has one official time; Urumqi time is used in the west of
-/// the country. Neither has had summer time since 1991.
+/// Accepted time zones with their UTC offset in minutes. Mainland China has one official time;
+/// Urumqi time is used in the west of the country. Neither has had summer time since 1991.
 const TIME_ZONES: [(&str, i32); 2] = [("Asia/Shanghai", 480), ("Asia/Urumqi", 360)];
 
 /// UTC offset of a time zone in minutes.
@@ -44,14 +45,18 @@ pub fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -> Resul
 }
 
 fn rules(community: &Community) -> Result<RuleSet> {
-    let rule_set = find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
+    let rule_set =
+        find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
     Ok(rule_set.ok_or(Fault::Impossible("a community with an unknown rule set"))?)
 }
 
-/// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if the group's formation date is
-/// unknown, or if the rule set has no holiday data for that year.
+/// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
+/// the group's formation date is unknown, or if the rule set has no holiday data for that year.
 pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
-    let Some(formed_on) = community.group_formed_on.as_deref().and_then(|day| day.parse().ok()) else { return Ok(None) };
+    let Some(formed_on) = community.group_formed_on.as_deref().and_then(|day| day.parse().ok())
+    else {
+        return Ok(None);
+    };
     let rules = rules(community)?;
     let rules = rules.rules();
     Ok(rules.calendar.value.last_day(formed_on, rules.prep_limit_days.value).ok())
@@ -59,8 +64,10 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
 
 /// Today's date in the community.
 pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Date> {
-    let out_of_range =
-        |error: jiff::Error| Fault::Failed { context: "a time beyond the calendar", cause: error.to_string().into() };
+    let out_of_range = |error: jiff::Error| Fault::Failed {
+        context: "a time beyond the calendar",
+        cause: error.to_string().into(),
+    };
     let seconds = utc_offset(&community.time_zone).saturating_mul(60);
     let offset = jiff::tz::Offset::from_seconds(seconds).map_err(out_of_range)?;
     Ok(offset.to_datetime(jiff::Timestamp::from_millisecond(now).map_err(out_of_range)?).date())
@@ -69,12 +76,18 @@ pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Dat
 impl CommunityInput {
     fn validate(self) -> Result<Self> {
         let unknown_value = |field| Refusal::Field { field, reason: FieldFault::Unknown };
-        let rules =
-            if find_place(&self.rules).is_some() { Ok(self.rules) } else { Err(fields::refuse_choice("rules", &self.rules)) };
-        let time_zone =
-            Some(self.time_zone).filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone)).ok_or(unknown_value("time_zone"));
+        let rules = if find_place(&self.rules).is_some() {
+            Ok(self.rules)
+        } else {
+            Err(fields::refuse_choice("rules", &self.rules))
+        };
+        let time_zone = Some(self.time_zone)
+            .filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone))
+            .ok_or(unknown_value("time_zone"));
         let group_formed_on = match self.group_formed_on {
-            Some(Some(day)) if day.parse::<jiff::civil::Date>().is_err() => Err(unknown_value("group_formed_on")),
+            Some(Some(day)) if day.parse::<jiff::civil::Date>().is_err() => {
+                Err(unknown_value("group_formed_on"))
+            }
             day => Ok(day),
         };
         let name = fields::line("name", &self.name, MAX_NAME_LEN);
@@ -91,14 +104,23 @@ pub fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInput) -> 
 }
 
 /// Creates a community that belongs to a street office.
-pub fn create_in_office(ctx: &mut Context<'_>, access: &OfficeAccess, input: CommunityInput) -> Result<Community> {
+pub fn create_in_office(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    input: CommunityInput,
+) -> Result<Community> {
     if access.office().kind != OfficeKind::Street {
         return Err(offices::refuse_non_street());
     }
     insert(ctx, access.caller(), Some(access.office().id.clone()), input)
 }
 
-fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, input: CommunityInput) -> Result<Community> {
+fn insert(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    office_id: Option<String>,
+    input: CommunityInput,
+) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
     let id = ctx.new_id();
     let group_formed_on = group_formed_on.flatten();
@@ -118,7 +140,14 @@ fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, inp
     community::add(ctx.conn, &community)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &community.id)?;
     let details = community.office_id.as_deref().map(|office| ("office", office.into()));
-    audit::record(ctx, &community.id, Some(&caller.account), Action::CommunityFounded, &community.id, details.as_slice())?;
+    audit::record(
+        ctx,
+        &community.id,
+        Some(&caller.account),
+        Action::CommunityFounded,
+        &community.id,
+        details.as_slice(),
+    )?;
     Ok(community)
 }
 
@@ -159,30 +188,50 @@ pub fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community>
     community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)
 }
 
-/// A community whose page is public: every one but a rehearsal. Nobody can switch the page off, because owners open petitions
-/// against their committee there.
+/// A community whose page is public: every one but a rehearsal. Nobody can switch the page off,
+/// because owners open petitions against their committee there.
 pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> {
-    community::by_id(ctx.conn, id)?.filter(|community| community.rehearsal_of.is_none()).ok_or(Error::NotFound)
+    community::by_id(ctx.conn, id)?
+        .filter(|community| community.rehearsal_of.is_none())
+        .ok_or(Error::NotFound)
 }
 
 /// A page of the communities whose page is public, ordered by id.
-pub fn public_page(ctx: &mut Context<'_>, words: Option<&str>, after: &str, limit: i64) -> Result<Vec<Community>> {
+pub fn public_page(
+    ctx: &mut Context<'_>,
+    words: Option<&str>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Community>> {
     let filter = estate_search::build_public_filter(ctx, words)?;
     Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
 
 /// Updates the community's details, unless somebody else changed them since `version`.
-pub fn update(ctx: &mut Context<'_>, access: &CommunityAccess, version: i64, input: CommunityInput) -> Result<Community> {
+pub fn update(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    version: i64,
+    input: CommunityInput,
+) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
     let current = get(ctx, access)?;
     let earlier_place = current.rules.clone();
-    let name = if current.rehearsal_of.is_some() { rehearsal::add_title_prefix(&name, MAX_NAME_LEN) } else { name };
+    let name = if current.rehearsal_of.is_some() {
+        rehearsal::add_title_prefix(&name, MAX_NAME_LEN)
+    } else {
+        name
+    };
     let group_formed_on = group_formed_on.unwrap_or(current.group_formed_on);
-    let community = Community { version, name, address, rules, time_zone, group_formed_on, ..current };
+    let community =
+        Community { version, name, address, rules, time_zone, group_formed_on, ..current };
     if !community::update(ctx.conn, &community)? {
         return Err(Refusal::Stale.into());
     }
-    let details = [("version", community.version.saturating_add(1).into()), ("rules", community.rules.as_str().into())];
+    let details = [
+        ("version", community.version.saturating_add(1).into()),
+        ("rules", community.rules.as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::CommunityChanged, &community.id, &details)?;
     reactions::after_place_saved(ctx, access, &earlier_place, &community.rules)?;
     Ok(Community { version: community.version.saturating_add(1), ..community })

@@ -1,4 +1,5 @@
-//! Finds estates by a name as people say it: 南湖小区 for 南湖花园, or 春暉里2期 for 春晖里（二期）.
+//! Finds estates by a name as people say it: 南湖小区 for 南湖花园, or 春暉里2期 for
+//! 春晖里（二期）.
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::fold::{fold, fold_for_search};
@@ -13,7 +14,10 @@ const PUNCTUATION: [char; 9] = ['(', ')', '·', '•', '.', ',', '、', '-', '/'
 /// What people add to any estate's name.
 const ADDED_WORDS: [&str; 2] = ["小区", "社区"];
 /// The endings of names, which people mix up. One that is part of another comes after it.
-const ENDINGS: [&str; 14] = ["花园", "家园", "花苑", "公寓", "公馆", "新村", "大厦", "苑", "园", "村", "城", "府", "庭", "院"];
+const ENDINGS: [&str; 14] = [
+    "花园", "家园", "花苑", "公寓", "公馆", "新村", "大厦", "苑", "园", "村", "城", "府", "庭",
+    "院",
+];
 /// A single character would find a large part of a city.
 const MIN_LOOSE_LEN: usize = 2;
 /// A search that means more estates than this under other spellings has to be longer.
@@ -21,12 +25,16 @@ const MAX_RESPELLED: usize = 500;
 
 /// The ways to read a search, the strictest first. There is at least one.
 fn list_readings(search: &str) -> Vec<String> {
-    let remove = |text: &str, words: &[&str]| words.iter().fold(text.to_owned(), |rest, word| rest.replace(word, " "));
+    let remove = |text: &str, words: &[&str]| {
+        words.iter().fold(text.to_owned(), |rest, word| rest.replace(word, " "))
+    };
     let exact = typed::half_width(search).replace(PUNCTUATION, " ");
     let name = remove(&exact, &ADDED_WORDS);
     let stem = remove(&name, &ENDINGS);
     let characters: String = stem.chars().flat_map(|character| [character, ' ']).collect();
-    let is_long_enough = |reading: &String| reading.chars().filter(|character| *character != ' ').count() >= MIN_LOOSE_LEN;
+    let is_long_enough = |reading: &String| {
+        reading.chars().filter(|character| *character != ' ').count() >= MIN_LOOSE_LEN
+    };
     let mut readings = vec![exact];
     readings.extend([name, stem, characters].into_iter().filter(is_long_enough));
     readings.dedup();
@@ -37,9 +45,14 @@ fn has_words_in_order(mut text: &str, words: &[String]) -> bool {
     words.iter().all(|word| text.split_once(word.as_str()).map(|(_, rest)| text = rest).is_some())
 }
 
-/// Limits a filter to the estates that `search` means: those of the strictest reading that finds any. So a name that is typed
-/// exactly is not buried among similar ones. The choice does not depend on the page.
-pub(crate) fn narrow_filter(ctx: &mut Context<'_>, mut filter: Filter, search: Option<&str>) -> Result<Filter> {
+/// Limits a filter to the estates that `search` means: those of the strictest reading that finds
+/// any. So a name that is typed exactly is not buried among similar ones. The choice does not
+/// depend on the page.
+pub(crate) fn narrow_filter(
+    ctx: &mut Context<'_>,
+    mut filter: Filter,
+    search: Option<&str>,
+) -> Result<Filter> {
     let Some(search) = fields::query("q", search)? else { return Ok(filter) };
     let as_typed = list_readings(&search);
     filter.search = as_typed.first().and_then(|reading| Pattern::new(reading));
@@ -50,10 +63,14 @@ pub(crate) fn narrow_filter(ctx: &mut Context<'_>, mut filter: Filter, search: O
     filter.search = None;
     let to_key = |text: &str| fold_for_search(text).replace(PUNCTUATION, "");
     let estates = community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter();
-    let estates: Vec<_> = estates.map(|estate| ([to_key(&estate.name), to_key(&estate.address)], estate.id)).collect();
+    let estates: Vec<_> = estates
+        .map(|estate| ([to_key(&estate.name), to_key(&estate.address)], estate.id))
+        .collect();
     for reading in list_readings(&fold(&search)) {
         let words: Vec<String> = reading.split_whitespace().map(fold_for_search).collect();
-        let found = estates.iter().filter(|(texts, _)| texts.iter().any(|text| has_words_in_order(text, &words)));
+        let found = estates
+            .iter()
+            .filter(|(texts, _)| texts.iter().any(|text| has_words_in_order(text, &words)));
         let ids: Vec<String> = found.take(MAX_RESPELLED).map(|(_, id)| id.clone()).collect();
         if !ids.is_empty() {
             filter.search = Pattern::new(&reading).map(|pattern| pattern.with_communities(ids));

@@ -1,8 +1,9 @@
-//! Stores replies for `Idempotency-Key` (draft-ietf-httpapi-idempotency-key-header), so that a repeated request gets the same
-//! reply as the first one.
+//! Stores replies for `Idempotency-Key` (draft-ietf-httpapi-idempotency-key-header), so that a
+//! repeated request gets the same reply as the first one.
 //!
-//! The reply is stored in the same transaction as the request's changes, so either both are saved or neither is. If two requests
-//! with the same key run at once, the second waits or fails on the unique key. It is then retried and finds the stored reply.
+//! The reply is stored in the same transaction as the request's changes, so either both are saved
+//! or neither is. If two requests with the same key run at once, the second waits or fails on the
+//! unique key. It is then retried and finds the stored reply.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::time::DAY_MS;
@@ -50,7 +51,8 @@ pub struct IdempotentRequest {
 }
 
 impl IdempotentRequest {
-    /// Builds the identifier of a signed-in caller's request from its method, path and body. A key is valid for only one request.
+    /// Builds the identifier of a signed-in caller's request from its method, path and body. A key
+    /// is valid for only one request.
     pub fn new(caller: &Caller, key: &str, request: &[&[u8]]) -> Self {
         let mut hasher = ring::digest::Context::new(&ring::digest::SHA256);
         for part in request {
@@ -65,12 +67,18 @@ impl IdempotentRequest {
         }
     }
 
-    /// Identifies a request from a caller without an account. All visitors share one scope, so the key includes the request. A
-    /// visitor gets a stored reply only by repeating the same request, and two visitors can use the same key without conflict.
+    /// Identifies a request from a caller without an account. All visitors share one scope, so the
+    /// key includes the request. A visitor gets a stored reply only by repeating the same request,
+    /// and two visitors can use the same key without conflict.
     pub fn for_visitor(key: &str, request: &[&[u8]]) -> Self {
-        let visitor = Caller { account: "visitor".into(), session: String::new(), is_operator: false };
+        let visitor =
+            Caller { account: "visitor".into(), session: String::new(), is_operator: false };
         let base = Self::new(&visitor, key, request);
-        Self { key: token::sha256_hex(&format!("{}|{}", base.key, base.digest)), caller: None, ..base }
+        Self {
+            key: token::sha256_hex(&format!("{}|{}", base.key, base.digest)),
+            caller: None,
+            ..base
+        }
     }
 
     fn row_id(&self) -> String {
@@ -78,18 +86,25 @@ impl IdempotentRequest {
     }
 }
 
-/// Returns the stored reply to an earlier request with this key, if any. If the caller has lost a required right since then, the
-/// request is refused just like a new one, because replies can contain phone numbers and slip links.
+/// Returns the stored reply to an earlier request with this key, if any. If the caller has lost a
+/// required right since then, the request is refused just like a new one, because replies can
+/// contain phone numbers and slip links.
 pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<Option<Reply>> {
-    let Some(row) = stored_reply::find(ctx.conn, &request.scope, &request.key)? else { return Ok(None) };
+    let Some(row) = stored_reply::find(ctx.conn, &request.scope, &request.key)? else {
+        return Ok(None);
+    };
     if row.created_at.saturating_add(REPLY_TTL_MS) <= ctx.now {
-        stored_reply::delete_expired(ctx.conn, ctx.now.saturating_sub(REPLY_TTL_MS).saturating_add(1))?;
+        stored_reply::delete_expired(
+            ctx.conn,
+            ctx.now.saturating_sub(REPLY_TTL_MS).saturating_add(1),
+        )?;
         return Ok(None);
     }
     if row.request_digest != request.digest {
         return Err(Refusal::KeyReused.into());
     }
-    let stored: StoredReply = ctx.vault.open_json(StorageLocation("answers.answer", &request.row_id()), &row.answer)?;
+    let stored: StoredReply =
+        ctx.vault.open_json(StorageLocation("answers.answer", &request.row_id()), &row.answer)?;
     if let Some(caller) = &request.caller {
         check_rights(ctx, caller, &stored)?;
     }
@@ -99,8 +114,10 @@ pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<
 /// Checks that the caller still has the rights that the original request required.
 fn check_rights(ctx: &mut Context<'_>, caller: &Caller, stored: &StoredReply) -> Result<()> {
     let Some(rights) = &stored.rights else {
-        // This reply was stored without a list of rights. It expires within a day. Until then, the caller needs some role.
-        let is_staff = caller.is_operator || !membership::list_by_account(ctx.conn, &caller.account)?.is_empty();
+        // This reply was stored without a list of rights. It expires within a day. Until then, the
+        // caller needs some role.
+        let is_staff = caller.is_operator
+            || !membership::list_by_account(ctx.conn, &caller.account)?.is_empty();
         return if is_staff { Ok(()) } else { Err(Refusal::Forbidden.into()) };
     };
     if stored.operator && !caller.is_operator && rights.is_empty() {
@@ -109,7 +126,8 @@ fn check_rights(ctx: &mut Context<'_>, caller: &Caller, stored: &StoredReply) ->
     rights.iter().try_for_each(|right| right.check(ctx, caller))
 }
 
-/// Deletes replies older than a day. This matters because some replies contain printed slips with their credentials.
+/// Deletes replies older than a day. This matters because some replies contain printed slips with
+/// their credentials.
 pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
     Ok(stored_reply::delete_expired(ctx.conn, ctx.now.saturating_sub(REPLY_TTL_MS))?)
 }
@@ -117,8 +135,13 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
 pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -> Result<()> {
     delete_expired(ctx)?;
     let operator = request.caller.as_ref().is_some_and(|caller| caller.is_operator);
-    let stored = StoredReply { reply: reply.clone(), rights: Some(ctx.checked_rights.clone()), operator };
-    let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation("answers.answer", &request.row_id()), &stored)?;
+    let stored =
+        StoredReply { reply: reply.clone(), rights: Some(ctx.checked_rights.clone()), operator };
+    let sealed = ctx.vault.seal_json(
+        ctx.rng,
+        StorageLocation("answers.answer", &request.row_id()),
+        &stored,
+    )?;
     let row = ReplyRow {
         scope: request.scope.clone(),
         key: request.key.clone(),

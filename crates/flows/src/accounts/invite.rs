@@ -81,7 +81,11 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
     Ok(InvitationLink { id: row.id, secret, expires_at })
 }
 
-pub fn create_for_role(ctx: &mut Context<'_>, access: &CommunityAccess, offer: RoleOffer) -> Result<InvitationLink> {
+pub fn create_for_role(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    offer: RoleOffer,
+) -> Result<InvitationLink> {
     committee::check_may_change_staff(ctx, access)?;
     if !access.may_grant(offer.role) {
         if !access.is_office_staff() || offer.role != Role::Chair {
@@ -125,12 +129,21 @@ pub(crate) fn create_role_link(
         ttl_days: ROLE_LINK_TTL_DAYS,
     };
     let link = create_link(ctx, draft)?;
-    audit::record(ctx, community, invited_by, Action::Invited, &link.id, &[("role", offer.role.as_str().into())])?;
+    audit::record(
+        ctx,
+        community,
+        invited_by,
+        Action::Invited,
+        &link.id,
+        &[("role", offer.role.as_str().into())],
+    )?;
     Ok(link)
 }
 
 fn validate_name(name: Option<String>) -> Result<Option<String>, Refusal> {
-    name.filter(|name| !fields::is_blank(name)).map(|name| fields::line("name", &name, MAX_NAME_LEN)).transpose()
+    name.filter(|name| !fields::is_blank(name))
+        .map(|name| fields::line("name", &name, MAX_NAME_LEN))
+        .transpose()
 }
 
 /// Invites somebody to answer for the property company.
@@ -159,12 +172,22 @@ pub fn create_for_company(
         ttl_days: ROLE_LINK_TTL_DAYS,
     };
     let link = create_link(ctx, draft)?;
-    audit::record_in_community(ctx, access, Action::Invited, &link.id, &[("role", Grant::PropertyCompany.as_str().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::Invited,
+        &link.id,
+        &[("role", Grant::PropertyCompany.as_str().into())],
+    )?;
     Ok(link)
 }
 
 /// Invites somebody to an office's staff. Only operators may, as with every supervisor.
-pub fn create_for_office(ctx: &mut Context<'_>, access: &OfficeAccess, name: Option<String>) -> Result<InvitationLink> {
+pub fn create_for_office(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    name: Option<String>,
+) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
     let office = access.office().id.as_str();
     let by = Some(access.caller().account.as_str());
@@ -185,7 +208,12 @@ pub fn create_for_office(ctx: &mut Context<'_>, access: &OfficeAccess, name: Opt
     Ok(link)
 }
 
-pub fn office_page(ctx: &mut Context<'_>, access: &OfficeAccess, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+pub fn office_page(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Invitation>> {
     access::require_operator(access.caller())?;
     Ok(invitation::office_page(ctx.conn, &access.office().id, after, limit)?)
 }
@@ -195,36 +223,62 @@ pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &s
     if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
         return Err(Error::NotFound);
     }
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::InvitationWithdrawn, id, &[])
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&access.caller().account),
+        Action::InvitationWithdrawn,
+        id,
+        &[],
+    )
 }
 
 /// Creates a password reset link for somebody of an office's staff.
-pub fn create_office_reset(ctx: &mut Context<'_>, access: &OfficeAccess, account_id: &str) -> Result<InvitationLink> {
+pub fn create_office_reset(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    account_id: &str,
+) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
-    if office::list_by_account(ctx.conn, account_id)?.iter().all(|own| own.id != access.office().id) {
+    if office::list_by_account(ctx.conn, account_id)?.iter().all(|own| own.id != access.office().id)
+    {
         return Err(Error::NotFound);
     }
     if account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?.operator {
         return Err(Refusal::NotSuperior.into());
     }
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::ResetMade, account_id, &[])?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&access.caller().account),
+        Action::ResetMade,
+        account_id,
+        &[],
+    )?;
     Ok(link)
 }
 
-/// Whether an account is on the staff of any office. No chair is its superior, whatever role it has in that chair's estate.
+/// Whether an account is on the staff of any office. No chair is its superior, whatever role it has
+/// in that chair's estate.
 fn works_for_office(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
     Ok(!office::list_by_account(ctx.conn, account)?.is_empty())
 }
 
-/// Each community in which an account works, with the role that somebody must be able to grant in order to be its superior.
+/// Each community in which an account works, with the role that somebody must be able to grant in
+/// order to be its superior.
 fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)>> {
-    let roles = membership::list_by_account(ctx.conn, account)?.into_iter().map(|row| (row.community_id, row.role));
-    let companies = company_staff::list_communities(ctx.conn, account)?.into_iter().map(|community| (community, COMPANY_RANK));
+    let roles = membership::list_by_account(ctx.conn, account)?
+        .into_iter()
+        .map(|row| (row.community_id, row.role));
+    let companies = company_staff::list_communities(ctx.conn, account)?
+        .into_iter()
+        .map(|community| (community, COMPANY_RANK));
     Ok(roles.chain(companies).collect())
 }
 
-/// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still stand in some terminal.
+/// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still
+/// stand in some terminal.
 pub fn create_for_first_operator(ctx: &mut Context<'_>) -> Result<Option<InvitationLink>> {
     if !account::operators(ctx.conn)?.is_empty() {
         return Ok(None);
@@ -233,8 +287,13 @@ pub fn create_for_first_operator(ctx: &mut Context<'_>) -> Result<Option<Invitat
     create_from_cli(ctx, None, None).map(Some)
 }
 
-/// Creates an invitation from the command line: for an operator, or for the first chair of a community.
-pub fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, role: Option<Role>) -> Result<InvitationLink> {
+/// Creates an invitation from the command line: for an operator, or for the first chair of a
+/// community.
+pub fn create_from_cli(
+    ctx: &mut Context<'_>,
+    community: Option<&str>,
+    role: Option<Role>,
+) -> Result<InvitationLink> {
     match (community, role) {
         (None, None) => {
             let empty_list = || "[]".to_owned();
@@ -255,16 +314,27 @@ pub fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, role: Opt
             Ok(link)
         }
         (Some(community), Some(role)) => {
-            yepiao_store::accounts::community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-            create_role_link(ctx, community, None, RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None })
+            yepiao_store::accounts::community::by_id(ctx.conn, community)?
+                .ok_or(Error::NotFound)?;
+            create_role_link(
+                ctx,
+                community,
+                None,
+                RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None },
+            )
         }
         _ => Err(Error::NotFound),
     }
 }
 
-/// Creates a password reset link for a staff member. The caller must be allowed to grant every role that the account has in any
-/// community. Otherwise a chair could take over an account that has more rights elsewhere.
-pub fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id: &str) -> Result<InvitationLink> {
+/// Creates a password reset link for a staff member. The caller must be allowed to grant every role
+/// that the account has in any community. Otherwise a chair could take over an account that has
+/// more rights elsewhere.
+pub fn create_reset(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account_id: &str,
+) -> Result<InvitationLink> {
     committee::check_may_change_staff(ctx, access)?;
     committee::guards::check_may_displace(ctx, access, account_id)?;
     let ranks = list_ranks(ctx, account_id)?;
@@ -276,7 +346,10 @@ pub fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id:
         let in_scope = community == access.community() || access.caller().is_operator;
         in_scope && access.may_grant(*role)
     });
-    if account.operator || !may_grant_all || (!access.caller().is_operator && works_for_office(ctx, account_id)?) {
+    if account.operator
+        || !may_grant_all
+        || (!access.caller().is_operator && works_for_office(ctx, account_id)?)
+    {
         return Err(Refusal::NotSuperior.into());
     }
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
@@ -284,7 +357,8 @@ pub fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id:
     Ok(link)
 }
 
-/// Creates a password reset link for the account with this login. This is used from the command line and works for any account.
+/// Creates a password reset link for the account with this login. This is used from the command
+/// line and works for any account.
 pub fn create_cli_reset_link(ctx: &mut Context<'_>, login: &str) -> Result<InvitationLink> {
     let login = fields::login(login)?;
     let account = account::by_login(ctx.conn, &login)?.ok_or(Error::NotFound)?;
@@ -293,8 +367,13 @@ pub fn create_cli_reset_link(ctx: &mut Context<'_>, login: &str) -> Result<Invit
     Ok(link)
 }
 
-fn create_reset_link(ctx: &mut Context<'_>, account_id: &str, invited_by: Option<&Caller>) -> Result<InvitationLink> {
-    // Only the newest link is valid. The lock ensures that the second of two concurrent calls withdraws the first call's link.
+fn create_reset_link(
+    ctx: &mut Context<'_>,
+    account_id: &str,
+    invited_by: Option<&Caller>,
+) -> Result<InvitationLink> {
+    // Only the newest link is valid. The lock ensures that the second of two concurrent calls
+    // withdraws the first call's link.
     account::lock(ctx.conn, account_id)?;
     invitation::withdraw_reset_links(ctx.conn, account_id)?;
     sign_in_log::record(ctx, Some(account_id), SignInEvent::ResetLink, &Origin::default(), None)?;
@@ -325,7 +404,12 @@ pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Re
     audit::record_in_community(ctx, access, Action::InvitationWithdrawn, id, &[])
 }
 
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Invitation>> {
     let mut invitations = invitation::page(ctx.conn, access.community(), after, limit)?;
     for invitation in &mut invitations {
         withdraw_if_unauthorised(ctx, invitation)?;
@@ -343,8 +427,8 @@ pub const fn state(invitation: &Invitation, now: i64) -> InvitationState {
     }
 }
 
-/// Marks a link as withdrawn if its creator no longer has the right to create it. Otherwise a dismissed staff member could use
-/// their own link to regain access.
+/// Marks a link as withdrawn if its creator no longer has the right to create it. Otherwise a
+/// dismissed staff member could use their own link to regain access.
 pub(crate) fn withdraw_if_unauthorised(ctx: &mut Context<'_>, link: &mut Invitation) -> Result<()> {
     if link.ended.is_none() && !is_inviter_authorised(ctx, link)? {
         link.ended = Some(InvitationEndReason::Withdrawn);
@@ -353,7 +437,8 @@ pub(crate) fn withdraw_if_unauthorised(ctx: &mut Context<'_>, link: &mut Invitat
 }
 
 fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<bool> {
-    // Links created from the command line have no inviter. Access to the machine is sufficient authorisation.
+    // Links created from the command line have no inviter. Access to the machine is sufficient
+    // authorisation.
     let Some(inviter) = &link.invited_by else { return Ok(true) };
     if account::by_id(ctx.conn, inviter)?.is_some_and(|account| account.operator) {
         return Ok(true);
@@ -367,7 +452,8 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
     if let Some(community) = &link.community_id
         && let Some(inviter_role) = committee::find_inviter(ctx, community, &link.id)?
     {
-        return Ok(matches!(inviter_role, committee::Inviter::Chair) || committee::sides::supervises(ctx, community, inviter)?);
+        return Ok(matches!(inviter_role, committee::Inviter::Chair)
+            || committee::sides::supervises(ctx, community, inviter)?);
     }
     if let Some(community) = &link.community_id
         && link.role == Grant::Role(Role::Chair)
@@ -389,7 +475,8 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
     for (community, role) in roles {
         let inviter_memberships = membership::list_in_community(ctx.conn, &community, inviter)?;
         if !inviter_memberships.iter().any(|membership| roles::may_grant(membership.role, role))
-            || (link.community_id.is_none() && committee::guards::is_under_recall(ctx, &community, inviter)?)
+            || (link.community_id.is_none()
+                && committee::guards::is_under_recall(ctx, &community, inviter)?)
         {
             return Ok(false);
         }

@@ -1,4 +1,5 @@
-//! Redeems one-time links: creates an account, adds a role to an existing one, or sets a new password.
+//! Redeems one-time links: creates an account, adds a role to an existing one, or sets a new
+//! password.
 
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
@@ -47,7 +48,8 @@ pub struct LinkDetails {
     pub office: Option<String>,
     /// For a password reset: the account's login.
     pub login: Option<String>,
-    /// The name of the staff member who created the link; `None` if it was created from the command line.
+    /// The name of the staff member who created the link; `None` if it was created from the command
+    /// line.
     pub invited_by: Option<String>,
     /// The name of the invited person, if the inviter entered one.
     pub name: Option<String>,
@@ -59,18 +61,22 @@ pub struct LinkDetails {
     pub has_committee: bool,
 }
 
-/// Returns a link's details, even if the link is no longer valid, so that the user knows whom to ask for a new one.
+/// Returns a link's details, even if the link is no longer valid, so that the user knows whom to
+/// ask for a new one.
 pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
-    let mut row = invitation::by_digest(ctx.conn, &token::sha256_hex(secret))?.ok_or(Refusal::InvitationWorthless)?;
+    let mut row = invitation::by_digest(ctx.conn, &token::sha256_hex(secret))?
+        .ok_or(Refusal::InvitationWorthless)?;
     invite::withdraw_if_unauthorised(ctx, &mut row)?;
-    let mut find_account = |id: Option<&str>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
+    let mut find_account =
+        |id: Option<&str>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
     let target = find_account(row.account_id.as_deref())?;
     let invited_by = find_account(row.invited_by.as_deref())?;
     let community = match &row.community_id {
         Some(id) => community::by_id(ctx.conn, id)?.map(|community| community.name),
         None => None,
     };
-    let office = row.office_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
+    let office =
+        row.office_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
     let state = match invite::state(&row, ctx.now) {
         InvitationState::Open => LinkState::Good,
         InvitationState::Used => LinkState::Used,
@@ -95,8 +101,14 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
     })
 }
 
-/// Validates the link, the new user's fields and the password. This runs before the password is hashed, because hashing is slow.
-pub fn validate_request(ctx: &mut Context<'_>, secret: &str, new_user: Option<&NewUser>, password: &Password) -> Result<()> {
+/// Validates the link, the new user's fields and the password. This runs before the password is
+/// hashed, because hashing is slow.
+pub fn validate_request(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    new_user: Option<&NewUser>,
+    password: &Password,
+) -> Result<()> {
     let digest = token::sha256_hex(secret);
     let row = invitation::find_valid(ctx.conn, &digest, ctx.now)?;
     match (new_user, &require_valid_link(ctx, row)?.account_id) {
@@ -108,10 +120,17 @@ pub fn validate_request(ctx: &mut Context<'_>, secret: &str, new_user: Option<&N
                 return Err(Refusal::LoginTaken.into());
             }
             let password = password.validate(checked_login.as_ref().unwrap_or(login));
-            let phone = phone.as_ref().and_then(|phone| fields::phone(phone).map(Zeroizing::new).err());
-            fields::check_all(&[checked_login.err(), password.err(), phone, fields::line("name", name, MAX_NAME_LEN).err()])
+            let phone =
+                phone.as_ref().and_then(|phone| fields::phone(phone).map(Zeroizing::new).err());
+            fields::check_all(&[
+                checked_login.err(),
+                password.err(),
+                phone,
+                fields::line("name", name, MAX_NAME_LEN).err(),
+            ])
         }
-        (None, Some(id)) => Ok(password.validate(&account::by_id(ctx.conn, id)?.ok_or(Refusal::InvitationWorthless)?.login)?),
+        (None, Some(id)) => Ok(password
+            .validate(&account::by_id(ctx.conn, id)?.ok_or(Refusal::InvitationWorthless)?.login)?),
         _ => Err(Refusal::InvitationOfOtherKind.into()),
     }
 }
@@ -137,16 +156,22 @@ fn refuse_duplicate(error: StoreError) -> Error {
 
 fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> Result<()> {
     let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
-    let details = [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
+    let details =
+        [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
     match (&invitation.community_id, invitation.role) {
         (None, Grant::Operator) => account::make_operator(ctx.conn, account)?,
         (None, _) => {
             let office = invitation.office_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
             office::add_staff(ctx.conn, office, account, ctx.now).map_err(refuse_duplicate)?;
         }
-        (Some(_), Grant::Operator | Grant::Reset) => return Err(Refusal::InvitationOfOtherKind.into()),
+        (Some(_), Grant::Operator | Grant::Reset) => {
+            return Err(Refusal::InvitationOfOtherKind.into());
+        }
         (Some(community), Grant::PropertyCompany) => {
-            if membership::list_in_community(ctx.conn, community, account)?.iter().any(|row| handles_votes(row.role)) {
+            if membership::list_in_community(ctx.conn, community, account)?
+                .iter()
+                .any(|row| handles_votes(row.role))
+            {
                 return Err(Refusal::ConflictOfInterest.into());
             }
             company_staff::add(ctx.conn, community, account, ctx.now).map_err(refuse_duplicate)?;
@@ -172,8 +197,14 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
     audit::record(ctx, chain, Some(account), Action::Joined, account, &details)
 }
 
-/// Creates an account with the link's role. `password` is a hash in PHC format. Returns the account's id.
-pub fn create_account(ctx: &mut Context<'_>, secret: &str, new_user: NewUser, password: String) -> Result<String> {
+/// Creates an account with the link's role. `password` is a hash in PHC format. Returns the
+/// account's id.
+pub fn create_account(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    new_user: NewUser,
+    password: String,
+) -> Result<String> {
     let invitation = consume_invitation(ctx, secret)?;
     if invitation.account_id.is_some() {
         return Err(Refusal::InvitationOfOtherKind.into());
@@ -213,8 +244,8 @@ pub fn add_role(ctx: &mut Context<'_>, caller: &Caller, secret: &str) -> Result<
     grant_role(ctx, &invitation, &caller.account)
 }
 
-/// Sets a new password for the link's account. Somebody else may have had the old one, so all sessions end, all browsers are
-/// forgotten and all tokens revoked.
+/// Sets a new password for the link's account. Somebody else may have had the old one, so all
+/// sessions end, all browsers are forgotten and all tokens revoked.
 pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Result<()> {
     let invitation = consume_invitation(ctx, secret)?;
     let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;

@@ -1,4 +1,5 @@
-//! Remembers the browsers on which an account has given a code, so that they need only the password for a while.
+//! Remembers the browsers on which an account has given a code, so that they need only the password
+//! for a while.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -21,13 +22,18 @@ pub struct BrowserSecret {
 pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, BrowserSecret)> {
     let secret = token::generate(ctx.rng);
     let expires_at = ctx.now.saturating_add(TTL_MS);
-    let row = KnownBrowser { id: token::sha256_hex(&secret), account_id: account.to_owned(), expires_at };
+    let row =
+        KnownBrowser { id: token::sha256_hex(&secret), account_id: account.to_owned(), expires_at };
     known_browser::add(ctx.conn, &row)?;
     Ok((row.id, BrowserSecret { secret, expires_at }))
 }
 
 /// The id of the browser with this secret, if the account knows it.
-pub(super) fn find(ctx: &mut Context<'_>, account: &str, secret: Option<&str>) -> Result<Option<String>> {
+pub(super) fn find(
+    ctx: &mut Context<'_>,
+    account: &str,
+    secret: Option<&str>,
+) -> Result<Option<String>> {
     let Some(id) = secret.map(token::sha256_hex) else { return Ok(None) };
     Ok(known_browser::contains(ctx.conn, &id, account, ctx.now)?.then_some(id))
 }

@@ -35,11 +35,15 @@ pub fn get_profile(ctx: &mut Context<'_>, caller: &Caller) -> Result<(Profile, i
 
 pub(super) fn load_profile(ctx: &mut Context<'_>, id: &str) -> Result<(Profile, i64)> {
     let row = account::by_id(ctx.conn, id)?.ok_or(Refusal::SessionEnded)?;
-    let phone = row.phone.map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, id), &sealed)).transpose()?;
+    let phone = row
+        .phone
+        .map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, id), &sealed))
+        .transpose()?;
     Ok((Profile { name: row.name, phone }, row.version))
 }
 
-/// Replaces the caller's profile. A refused code is returned inside `Ok`, so that the attempt is counted.
+/// Replaces the caller's profile. A refused code is returned inside `Ok`, so that the attempt is
+/// counted.
 pub fn update_profile(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -48,7 +52,8 @@ pub fn update_profile(
     codes: &PhoneCodes,
 ) -> Result<Result<(), Refusal>> {
     let name = fields::line("name", &input.name, MAX_NAME_LEN);
-    let phone = input.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
+    let phone =
+        input.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
     accept_all!(name, phone);
     if get_profile(ctx, caller)?.0.name != name {
         committee::guards::note_renaming(ctx, &caller.account)?;
@@ -61,8 +66,12 @@ pub fn update_profile(
     }
     if phone != before.phone
         && second_factor::is_on(ctx)?
-        && let Err(refusal) =
-            second_factor::check_phone_change(ctx, &caller.account, phone.as_deref().map(String::as_str), codes)?
+        && let Err(refusal) = second_factor::check_phone_change(
+            ctx,
+            &caller.account,
+            phone.as_deref().map(String::as_str),
+            codes,
+        )?
     {
         return Ok(Err(refusal));
     }
@@ -70,16 +79,30 @@ pub fn update_profile(
 }
 
 /// Gives a locked account a phone that is already checked. `by` is `None` on the command line.
-pub(super) fn set_phone(ctx: &mut Context<'_>, id: &str, by: Option<&str>, phone: Zeroizing<String>) -> Result<()> {
+pub(super) fn set_phone(
+    ctx: &mut Context<'_>,
+    id: &str,
+    by: Option<&str>,
+    phone: Zeroizing<String>,
+) -> Result<()> {
     let (before, _) = load_profile(ctx, id)?;
     save_profile(ctx, id, by, &Profile { name: before.name, phone: Some(phone) })
 }
 
-/// Saves the profile of a locked account. Lists show the current name, so every community in which it works logs the change.
-fn save_profile(ctx: &mut Context<'_>, id: &str, by: Option<&str>, Profile { name, phone }: &Profile) -> Result<()> {
+/// Saves the profile of a locked account. Lists show the current name, so every community in which
+/// it works logs the change.
+fn save_profile(
+    ctx: &mut Context<'_>,
+    id: &str,
+    by: Option<&str>,
+    Profile { name, phone }: &Profile,
+) -> Result<()> {
     let (before, version) = load_profile(ctx, id)?;
     let location = StorageLocation(PHONE_COLUMN, id);
-    let sealed = phone.as_ref().map(|phone| ctx.vault.seal(ctx.rng, location, phone.as_bytes())).transpose()?;
+    let sealed = phone
+        .as_ref()
+        .map(|phone| ctx.vault.seal(ctx.rng, location, phone.as_bytes()))
+        .transpose()?;
     if !account::set_profile(ctx.conn, id, version, name, sealed.as_deref())? {
         return Err(Refusal::Stale.into());
     }
@@ -87,12 +110,22 @@ fn save_profile(ctx: &mut Context<'_>, id: &str, by: Option<&str>, Profile { nam
     let companies = company_staff::list_communities(ctx.conn, id)?;
     // An office has many estates. Only those in whose log the account stands show its name.
     let is_office_staff = !office::list_by_account(ctx.conn, id)?.is_empty();
-    let visited = if is_office_staff { store::accounts::audit::chains_by_account(ctx.conn, id)? } else { Vec::new() };
-    let mut communities: BTreeSet<&str> =
-        memberships.iter().map(|row| &row.community_id).chain(&companies).chain(&visited).map(String::as_str).collect();
+    let visited = if is_office_staff {
+        store::accounts::audit::chains_by_account(ctx.conn, id)?
+    } else {
+        Vec::new()
+    };
+    let mut communities: BTreeSet<&str> = memberships
+        .iter()
+        .map(|row| &row.community_id)
+        .chain(&companies)
+        .chain(&visited)
+        .map(String::as_str)
+        .collect();
     communities.remove(audit::SERVICE_CHAIN);
     let phone_action = if by.is_some() { Action::PhoneChanged } else { Action::PhoneReplaced };
-    let changes = [(Action::NameChanged, *name != before.name), (phone_action, *phone != before.phone)];
+    let changes =
+        [(Action::NameChanged, *name != before.name), (phone_action, *phone != before.phone)];
     for chain in communities.into_iter().chain([audit::SERVICE_CHAIN]) {
         for (action, _) in changes.into_iter().filter(|(_, is_changed)| *is_changed) {
             audit::record(ctx, chain, by, action, id, &[])?;

@@ -1,6 +1,8 @@
-//! Street offices (街道) and districts (区): the operator creates them, appoints their staff and puts estates into them.
+//! Street offices (街道) and districts (区): the operator creates them, appoints their staff and
+//! puts estates into them.
 //!
-//! An office's staff read the names on petitions, which may be against an estate's chair. So nobody in an estate has a say here.
+//! An office's staff read the names on petitions, which may be against an estate's chair. So nobody
+//! in an estate has a say here.
 
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
@@ -28,9 +30,12 @@ impl OfficeInput {
     fn validate(self, ctx: &mut Context<'_>, kind: OfficeKind) -> Result<Self> {
         let name = fields::line("name", &self.name, MAX_NAME_LEN)?;
         if let Some(id) = &self.district {
-            let is_district = office::by_id(ctx.conn, id)?.is_some_and(|row| row.kind == OfficeKind::District);
+            let is_district =
+                office::by_id(ctx.conn, id)?.is_some_and(|row| row.kind == OfficeKind::District);
             if kind != OfficeKind::Street || !is_district {
-                return Err(Refusal::Field { field: "district", reason: FieldFault::Unknown }.into());
+                return Err(
+                    Refusal::Field { field: "district", reason: FieldFault::Unknown }.into()
+                );
             }
         }
         let address = match &self.address {
@@ -42,35 +47,83 @@ impl OfficeInput {
     }
 }
 
-pub fn create(ctx: &mut Context<'_>, caller: &Caller, kind: OfficeKind, input: OfficeInput) -> Result<Office> {
+pub fn create(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    kind: OfficeKind,
+    input: OfficeInput,
+) -> Result<Office> {
     access::require_operator(caller)?;
     let OfficeInput { name, district, address } = input.validate(ctx, kind)?;
     let address = address.unwrap_or_default();
-    let row = Office { id: ctx.new_id(), version: 1, kind, name, district_id: district, created_at: ctx.now, address };
+    let row = Office {
+        id: ctx.new_id(),
+        version: 1,
+        kind,
+        name,
+        district_id: district,
+        created_at: ctx.now,
+        address,
+    };
     office::add(ctx.conn, &row)?;
     let details = [("district", row.district_id.clone().into())];
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::OfficeCreated, &row.id, &details)?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::OfficeCreated,
+        &row.id,
+        &details,
+    )?;
     Ok(row)
 }
 
 /// Changes name, address and district, unless somebody else changed them since `version`.
-pub fn update(ctx: &mut Context<'_>, access: &OfficeAccess, version: i64, input: OfficeInput) -> Result<Office> {
+pub fn update(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    version: i64,
+    input: OfficeInput,
+) -> Result<Office> {
     access::require_operator(access.caller())?;
     let current = access.office();
     let OfficeInput { name, district, address } = input.validate(ctx, current.kind)?;
     let address = address.unwrap_or_else(|| current.address.clone());
-    let row = Office { id: current.id.clone(), version, name, district_id: district, address, ..*current };
+    let row = Office {
+        id: current.id.clone(),
+        version,
+        name,
+        district_id: district,
+        address,
+        ..*current
+    };
     if !office::update(ctx.conn, &row)? {
         return Err(Refusal::Stale.into());
     }
     let details = [("district", row.district_id.clone().into())];
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::OfficeChanged, &row.id, &details)?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&access.caller().account),
+        Action::OfficeChanged,
+        &row.id,
+        &details,
+    )?;
     Ok(Office { version: version.saturating_add(1), ..row })
 }
 
 /// A page of the offices that the caller may see, ordered by id.
-pub fn page(ctx: &mut Context<'_>, caller: &Caller, after: &str, limit: i64) -> Result<Vec<Office>> {
-    let supervised = if caller.is_operator { None } else { Some(office::list_supervised(ctx.conn, &caller.account)?) };
+pub fn page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Office>> {
+    let supervised = if caller.is_operator {
+        None
+    } else {
+        Some(office::list_supervised(ctx.conn, &caller.account)?)
+    };
     Ok(office::page(ctx.conn, supervised.as_deref(), after, limit)?)
 }
 
@@ -81,11 +134,19 @@ pub fn list_own(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Office>> {
 
 /// The number of an office's estates; for a district, those of all its street offices.
 pub fn count_estates(ctx: &mut Context<'_>, access: &OfficeAccess) -> Result<i64> {
-    let streets: Vec<String> = office::list_streets(ctx.conn, &access.office().id)?.into_iter().map(|street| street.id).collect();
+    let streets: Vec<String> = office::list_streets(ctx.conn, &access.office().id)?
+        .into_iter()
+        .map(|street| street.id)
+        .collect();
     Ok(office::count_communities(ctx.conn, &streets)?)
 }
 
-pub fn staff_page(ctx: &mut Context<'_>, access: &OfficeAccess, after: &str, limit: i64) -> Result<Vec<OfficeAccount>> {
+pub fn staff_page(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<OfficeAccount>> {
     Ok(office::staff_page(ctx.conn, &access.office().id, after, limit)?)
 }
 
@@ -97,14 +158,22 @@ pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &str)
         return Err(Error::NotFound);
     }
     let by = Some(access.caller().account.as_str());
-    audit::record(ctx, audit::SERVICE_CHAIN, by, Action::RoleRemoved, account, &[("office", id.into())])
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        by,
+        Action::RoleRemoved,
+        account,
+        &[("office", id.into())],
+    )
 }
 
 /// The offices whose staff supervise an estate: its street office, then the district of that.
 pub fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Office>> {
     let Some(street) = communities::get(ctx, access)?.office_id else { return Ok(Vec::new()) };
     let street = office::by_id(ctx.conn, &street)?.ok_or(Error::NotFound)?;
-    let district = street.district_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
+    let district =
+        street.district_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
     Ok([street].into_iter().chain(district).collect())
 }
 
@@ -114,10 +183,17 @@ pub(crate) fn has_staff_above(ctx: &mut Context<'_>, estate: &str) -> Result<boo
 }
 
 /// Like [`has_staff_above`], but does not count the account `except`.
-pub(crate) fn has_other_staff_above(ctx: &mut Context<'_>, estate: &str, except: Option<&str>) -> Result<bool> {
+pub(crate) fn has_other_staff_above(
+    ctx: &mut Context<'_>,
+    estate: &str,
+    except: Option<&str>,
+) -> Result<bool> {
     let mut above = community::by_id(ctx.conn, estate)?.and_then(|row| row.office_id);
     while let Some(id) = above {
-        if office::staff_page(ctx.conn, &id, "", 2)?.iter().any(|row| Some(row.id.as_str()) != except) {
+        if office::staff_page(ctx.conn, &id, "", 2)?
+            .iter()
+            .any(|row| Some(row.id.as_str()) != except)
+        {
             return Ok(true);
         }
         above = office::by_id(ctx.conn, &id)?.and_then(|row| row.district_id);
@@ -126,12 +202,20 @@ pub(crate) fn has_other_staff_above(ctx: &mut Context<'_>, estate: &str, except:
 }
 
 /// Puts an estate into a street office, or with `None` takes it out of its own.
-pub fn assign_estate(ctx: &mut Context<'_>, access: &CommunityAccess, street: Option<&str>) -> Result<()> {
+pub fn assign_estate(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    street: Option<&str>,
+) -> Result<()> {
     access::require_operator(access.caller())?;
     let estate = communities::get(ctx, access)?;
     if let Some(id) = street {
         if estate.rehearsal_of.is_some() {
-            return Err(fields::invalid_field("office", "unknown", ["彩排不归街道管", "A rehearsal belongs to no office"]));
+            return Err(fields::invalid_field(
+                "office",
+                "unknown",
+                ["彩排不归街道管", "A rehearsal belongs to no office"],
+            ));
         }
         if office::by_id(ctx.conn, id)?.is_none_or(|row| row.kind != OfficeKind::Street) {
             return Err(refuse_non_street());
@@ -141,13 +225,22 @@ pub fn assign_estate(ctx: &mut Context<'_>, access: &CommunityAccess, street: Op
         return Ok(());
     }
     community::set_office(ctx.conn, &estate.id, street)?;
-    audit::record_in_community(ctx, access, Action::OfficeAssigned, &estate.id, &[("office", street.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::OfficeAssigned,
+        &estate.id,
+        &[("office", street.into())],
+    )
 }
 
 pub(crate) fn refuse_non_street() -> Error {
     fields::invalid_field(
         "office",
         "unknown",
-        ["请选一个街道：小区归街道管，不直接归区", "Choose a street office: estates belong to one, not to a district"],
+        [
+            "请选一个街道：小区归街道管，不直接归区",
+            "Choose a street office: estates belong to one, not to a district",
+        ],
     )
 }

@@ -1,7 +1,8 @@
-//! Hashes passwords with argon2id, using the parameters from OWASP's Password Storage Cheat Sheet (19 MiB, 2 passes, 1 lane).
+//! Hashes passwords with argon2id, using the parameters from OWASP's Password Storage Cheat Sheet
+//! (19 MiB, 2 passes, 1 lane).
 //!
-//! Hashing takes tens of milliseconds and 19 MiB. The caller must therefore not hold a database connection, and must limit the
-//! number of concurrent hashes.
+//! Hashing takes tens of milliseconds and 19 MiB. The caller must therefore not hold a database
+//! connection, and must limit the number of concurrent hashes.
 
 use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{PasswordHasher as _, PasswordVerifier as _};
@@ -20,9 +21,10 @@ impl Password {
         Self(text)
     }
 
-    /// Checks a new password. It must have 10 to 128 characters, of which at least 4 are different. It must not contain the login
-    /// or start with a very common password. There are no rules about character classes, because such rules lead to weaker
-    /// passwords (NIST SP 800-63B section 5.1.1.2).
+    /// Checks a new password. It must have 10 to 128 characters, of which at least 4 are different.
+    /// It must not contain the login or start with a very common password. There are no rules about
+    /// character classes, because such rules lead to weaker passwords (NIST SP 800-63B section
+    /// 5.1.1.2).
     pub fn validate(&self, login: &str) -> Result<(), Refusal> {
         let refuse = |reason| Err(Refusal::Field { field: "password", reason });
         let count = self.0.chars().count();
@@ -36,21 +38,34 @@ impl Password {
         let mut characters: Vec<char> = lowercase.chars().collect();
         characters.sort_unstable();
         characters.dedup();
-        let common_passwords =
-            ["1234567890", "0123456789", "qwertyuiop", "password123", "woaini1314", "woaini520", "88888888", "66666666"];
-        if characters.len() < 4 || lowercase.contains(login) || common_passwords.iter().any(|word| lowercase.starts_with(word)) {
+        let common_passwords = [
+            "1234567890",
+            "0123456789",
+            "qwertyuiop",
+            "password123",
+            "woaini1314",
+            "woaini520",
+            "88888888",
+            "66666666",
+        ];
+        if characters.len() < 4
+            || lowercase.contains(login)
+            || common_passwords.iter().any(|word| lowercase.starts_with(word))
+        {
             return refuse(FieldFault::Easy);
         }
         Ok(())
     }
 }
 
-/// How expensive a new hash is to compute. [`verify`] does not need this, because each hash includes its own parameters.
+/// How expensive a new hash is to compute. [`verify`] does not need this, because each hash
+/// includes its own parameters.
 #[derive(Clone, Copy, Debug)]
 pub enum HashCost {
     /// The hash parameters that OWASP recommends.
     Full,
-    /// Uses the cheapest hash parameters, because the tests hash thousands of passwords. These hashes are easy to crack.
+    /// Uses the cheapest hash parameters, because the tests hash thousands of passwords. These
+    /// hashes are easy to crack.
     ForTests,
 }
 
@@ -60,16 +75,18 @@ pub fn hash(rng: &mut ChaCha20Rng, password: &Password, cost: HashCost) -> Resul
     rng.fill_bytes(&mut salt);
     let params = match cost {
         HashCost::Full => Params::default(),
-        HashCost::ForTests => Params::new(Params::MIN_M_COST, 1, 1, None).or_fault("the password could not be hashed")?,
+        HashCost::ForTests => Params::new(Params::MIN_M_COST, 1, 1, None)
+            .or_fault("the password could not be hashed")?,
     };
     let hash = Argon2::from(params).hash_password_with_salt(password.0.as_bytes(), &salt);
     Ok(hash.or_fault("the password could not be hashed")?.to_string())
 }
 
-/// Whether a password matches a PHC hash. If there is no hash, the same work is still done, so that the response time does not
-/// reveal whether the account exists.
+/// Whether a password matches a PHC hash. If there is no hash, the same work is still done, so that
+/// the response time does not reveal whether the account exists.
 pub fn verify(password: &Password, password_hash: Option<&str>) -> bool {
-    // No account has such a long password, so rejecting it without hashing reveals nothing about accounts.
+    // No account has such a long password, so rejecting it without hashing reveals nothing about
+    // accounts.
     if password.0.len() > 1024 {
         return false;
     }
@@ -108,7 +125,11 @@ mod tests {
             ("aaaaaaaaaaaa", FieldFault::Easy),
             ("xx wangming xx", FieldFault::Easy),
         ] {
-            assert_eq!(password(text).validate("wangming"), Err(Refusal::Field { field: "password", reason }), "{text}");
+            assert_eq!(
+                password(text).validate("wangming"),
+                Err(Refusal::Field { field: "password", reason }),
+                "{text}"
+            );
         }
         assert_eq!(password("correct horse battery").validate("wangming"), Ok(()));
     }

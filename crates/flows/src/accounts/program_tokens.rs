@@ -1,6 +1,6 @@
-//! Tokens for programs, which cannot read an SMS. A program sends its token in the place of the password, so one that was written
-//! before there were codes needs only a new setting. It has the rights of the account, but cannot make another token, nor change
-//! the password.
+//! Tokens for programs, which cannot read an SMS. A program sends its token in the place of the
+//! password, so one that was written before there were codes needs only a new setting. It has the
+//! rights of the account, but cannot make another token, nor change the password.
 
 use yepiao_store as store;
 use yepiao_store::accounts::account;
@@ -37,7 +37,8 @@ pub struct TokenRequest<'r> {
     pub code: Option<&'r str>,
 }
 
-/// Returns the new token's id and secret. It takes all that a sign-in on a new browser takes, because it outlasts the session.
+/// Returns the new token's id and secret. It takes all that a sign-in on a new browser takes,
+/// because it outlasts the session.
 pub fn create(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -71,22 +72,34 @@ pub fn create(
         revoked_at: None,
     };
     program_token::add(ctx.conn, &row)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::TokenCreated, &row.id, &[])?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::TokenCreated,
+        &row.id,
+        &[],
+    )?;
     Ok(Ok((row.id, secret)))
 }
 
-/// Opens a session if `secret` is a token of this login. `None` if it is none, and so has to be checked as a password.
+/// Opens a session if `secret` is a token of this login. `None` if it is none, and so has to be
+/// checked as a password.
 ///
-/// A token cannot be guessed, so it ignores the login's lock. A revoked one does not count as a wrong password either: a program
-/// that keeps trying would lock the person out.
+/// A token cannot be guessed, so it ignores the login's lock. A revoked one does not count as a
+/// wrong password either: a program that keeps trying would lock the person out.
 pub fn open_session(
     ctx: &mut Context<'_>,
     login: &str,
     secret: &str,
     origin: &Origin,
 ) -> Result<Option<Result<SessionTokens, Refusal>>> {
-    let Some(row) = program_token::by_digest(ctx.conn, &token::sha256_hex(secret))? else { return Ok(None) };
-    if account::by_login(ctx.conn, &login.trim().to_lowercase())?.is_none_or(|account| account.id != row.account_id) {
+    let Some(row) = program_token::by_digest(ctx.conn, &token::sha256_hex(secret))? else {
+        return Ok(None);
+    };
+    if account::by_login(ctx.conn, &login.trim().to_lowercase())?
+        .is_none_or(|account| account.id != row.account_id)
+    {
         return Ok(None);
     }
     if !program_token::mark_used(ctx.conn, &row.id, ctx.now)? {
@@ -94,7 +107,13 @@ pub fn open_session(
         return Ok(Some(Err(Refusal::TokenRevoked)));
     }
     let tokens = session::open(ctx, &row.account_id, Some(row.id))?;
-    sign_in_log::record(ctx, Some(&row.account_id), SignInEvent::Token, origin, Some(&tokens.session))?;
+    sign_in_log::record(
+        ctx,
+        Some(&row.account_id),
+        SignInEvent::Token,
+        origin,
+        Some(&tokens.session),
+    )?;
     Ok(Some(Ok(tokens)))
 }
 
@@ -104,28 +123,47 @@ pub fn has_prefix(secret: &str) -> bool {
 }
 
 /// The caller's valid tokens with an id greater than `after`.
-pub fn own_page(ctx: &mut Context<'_>, caller: &Caller, after: &str, limit: i64) -> Result<Vec<ListedToken>> {
+pub fn own_page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ListedToken>> {
     load_page(ctx, Some(&caller.account), after, limit)
 }
 
 /// Like [`own_page`], with everybody's tokens. Only operators may.
-pub fn page(ctx: &mut Context<'_>, caller: &Caller, after: &str, limit: i64) -> Result<Vec<ListedToken>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ListedToken>> {
     access::require_operator(caller)?;
     load_page(ctx, None, after, limit)
 }
 
-fn load_page(ctx: &mut Context<'_>, account: Option<&str>, after: &str, limit: i64) -> Result<Vec<ListedToken>> {
+fn load_page(
+    ctx: &mut Context<'_>,
+    account: Option<&str>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ListedToken>> {
     let tokens = program_token::page(ctx.conn, account, after, limit)?;
     let ids: Vec<&str> = tokens.iter().map(|token| token.account_id.as_str()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
-    let to_listed =
-        |token: ProgramToken| ListedToken { login: logins.get(&token.account_id).cloned().unwrap_or_default(), token };
+    let to_listed = |token: ProgramToken| ListedToken {
+        login: logins.get(&token.account_id).cloned().unwrap_or_default(),
+        token,
+    };
     Ok(tokens.into_iter().map(to_listed).collect())
 }
 
-/// Revokes one of the caller's tokens, or for an operator anybody's, and ends the sessions that it opened.
+/// Revokes one of the caller's tokens, or for an operator anybody's, and ends the sessions that it
+/// opened.
 pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<()> {
-    let row = program_token::by_id(ctx.conn, id)?.filter(|row| caller.is_operator || row.account_id == caller.account);
+    let row = program_token::by_id(ctx.conn, id)?
+        .filter(|row| caller.is_operator || row.account_id == caller.account);
     let row = row.ok_or(Error::NotFound)?;
     if !program_token::revoke(ctx.conn, id, ctx.now)? {
         return Err(Error::NotFound);

@@ -1,5 +1,6 @@
-//! What other flows need to know about a rehearsal (彩排): how it is marked, and how its staff follow those of the real community.
-//! [`rehearsals`](crate::upkeep::rehearsals) begins and ends one.
+//! What other flows need to know about a rehearsal (彩排): how it is marked, and how its staff
+//! follow those of the real community. [`rehearsals`](crate::upkeep::rehearsals) begins and ends
+//! one.
 
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
@@ -29,13 +30,19 @@ pub(crate) fn is_rehearsal(ctx: &mut Context<'_>, community: &str) -> Result<boo
     Ok(community::by_id(ctx.conn, community)?.is_some_and(|row| row.rehearsal_of.is_some()))
 }
 
-/// Removes a role in the rehearsal after it was removed in the real community. A person with no role left in the real community
-/// loses all roles, including those granted only in the rehearsal.
-pub(crate) fn remove_role(ctx: &mut Context<'_>, (source, by): (&str, Option<&str>), account: &str, role: Role) -> Result<()> {
+/// Removes a role in the rehearsal after it was removed in the real community. A person with no
+/// role left in the real community loses all roles, including those granted only in the rehearsal.
+pub(crate) fn remove_role(
+    ctx: &mut Context<'_>,
+    (source, by): (&str, Option<&str>),
+    account: &str,
+    role: Role,
+) -> Result<()> {
     let Some(Community { id, .. }) = community::rehearsal(ctx.conn, source)? else { return Ok(()) };
     let has_left = membership::list_in_community(ctx.conn, source, account)?.is_empty();
-    for member in
-        membership::list_in_community(ctx.conn, &id, account)?.into_iter().filter(|member| has_left || member.role == role)
+    for member in membership::list_in_community(ctx.conn, &id, account)?
+        .into_iter()
+        .filter(|member| has_left || member.role == role)
     {
         for poll_id in poll_staff::polls_by_account(ctx.conn, account, member.role)? {
             if poll::by_id(ctx.conn, &poll_id)?.is_some_and(|row| row.community_id == id) {
@@ -45,25 +52,51 @@ pub(crate) fn remove_role(ctx: &mut Context<'_>, (source, by): (&str, Option<&st
         if !membership::remove(ctx.conn, (&id, account, member.role), member.version)? {
             return Err(Refusal::Stale.into());
         }
-        audit::record(ctx, &id, by, Action::RoleRemoved, account, &[("role", member.role.as_str().into())])?;
+        audit::record(
+            ctx,
+            &id,
+            by,
+            Action::RoleRemoved,
+            account,
+            &[("role", member.role.as_str().into())],
+        )?;
     }
     // A rehearsal needs a chair. Otherwise nobody could end it or start another one.
     if membership::count(ctx.conn, &id, Role::Chair)? == 0 {
         let staff = membership::page(ctx.conn, source, ("", ""), MAX_STAFF)?.into_iter();
-        for chair in staff.map(|colleague| colleague.membership).filter(|member| member.role == Role::Chair) {
-            membership::add(ctx.conn, &Membership { community_id: id.clone(), version: 1, granted_at: ctx.now, ..chair })?;
+        for chair in
+            staff.map(|colleague| colleague.membership).filter(|member| member.role == Role::Chair)
+        {
+            membership::add(
+                ctx.conn,
+                &Membership { community_id: id.clone(), version: 1, granted_at: ctx.now, ..chair },
+            )?;
         }
     }
     Ok(())
 }
 
-/// Copies a canvasser's building assignment from a real community to its rehearsal. `buildings` is JSON.
-pub(crate) fn assign_buildings(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, buildings: &str) -> Result<()> {
-    let Some(Community { id, .. }) = community::rehearsal(ctx.conn, access.community())? else { return Ok(()) };
-    for member in
-        membership::list_in_community(ctx.conn, &id, account)?.into_iter().filter(|member| member.role == Role::Canvasser)
+/// Copies a canvasser's building assignment from a real community to its rehearsal. `buildings` is
+/// JSON.
+pub(crate) fn assign_buildings(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+    buildings: &str,
+) -> Result<()> {
+    let Some(Community { id, .. }) = community::rehearsal(ctx.conn, access.community())? else {
+        return Ok(());
+    };
+    for member in membership::list_in_community(ctx.conn, &id, account)?
+        .into_iter()
+        .filter(|member| member.role == Role::Canvasser)
     {
-        if !membership::assign_buildings(ctx.conn, (&id, account, member.role), member.version, buildings)? {
+        if !membership::assign_buildings(
+            ctx.conn,
+            (&id, account, member.role),
+            member.version,
+            buildings,
+        )? {
             return Err(Refusal::Stale.into());
         }
     }

@@ -11,11 +11,21 @@ use crate::accounts::roles::Role;
 use crate::{Context, Result};
 
 /// Returns the account's role if it does not speak for `body`.
-pub fn find(ctx: &mut Context<'_>, community: &str, account: &str, body: Body) -> Result<Option<Enterer>> {
+pub fn find(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: &str,
+    body: Body,
+) -> Result<Option<Enterer>> {
     let role = find_role(ctx, community, account)?;
-    let Some(current) = committee::find_current(ctx, community)? else { return Ok(role.mark_for(body, false)) };
+    let Some(current) = committee::find_current(ctx, community)? else {
+        return Ok(role.mark_for(body, false));
+    };
     // A supervisor brings a caretaker in, who is chair without being on the committee.
-    if body == Body::Committee && current.term.is_caretaker(account) && current.term.find_seat(account).is_none() {
+    if body == Body::Committee
+        && current.term.is_caretaker(account)
+        && current.term.find_seat(account).is_none()
+    {
         return Ok(Some(role));
     }
     // The people of a committee whose term has ended do not become the group that replaces it.
@@ -23,19 +33,28 @@ pub fn find(ctx: &mut Context<'_>, community: &str, account: &str, body: Body) -
     Ok(role.mark_for(body, has_committee))
 }
 
-/// Like [`find`], for a poll and its notices. The group that held an election still has to publish and file its result, so it
-/// stays that group until it has handed over.
-pub(crate) fn find_in_poll(ctx: &mut Context<'_>, community: &str, account: &str, body: Body) -> Result<Option<Enterer>> {
-    let is_outgoing_group =
-        |term: &Term| term.poll.is_some() && term.handed_over_on.is_none() && term.find_seat(account).is_none();
-    if body == Body::StandIn && committee::find_current(ctx, community)?.is_some_and(|current| is_outgoing_group(&current.term)) {
+/// Like [`find`], for a poll and its notices. The group that held an election still has to publish
+/// and file its result, so it stays that group until it has handed over.
+pub(crate) fn find_in_poll(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: &str,
+    body: Body,
+) -> Result<Option<Enterer>> {
+    let is_outgoing_group = |term: &Term| {
+        term.poll.is_some() && term.handed_over_on.is_none() && term.find_seat(account).is_none()
+    };
+    if body == Body::StandIn
+        && committee::find_current(ctx, community)?
+            .is_some_and(|current| is_outgoing_group(&current.term))
+    {
         return Ok(find_role(ctx, community, account)?.mark_for(body, false));
     }
     find(ctx, community, account, body)
 }
 
-/// The role under which an account's acts are published. A role on the committee comes first: whoever has one is an interested
-/// party, whatever else they are.
+/// The role under which an account's acts are published. A role on the committee comes first:
+/// whoever has one is an interested party, whatever else they are.
 pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Enterer> {
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     let has_role = |role: Role| memberships.iter().any(|membership| membership.role == role);
@@ -54,12 +73,16 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -
 
 /// Owners know the people on the committee by their seats, not by their roles at the desk.
 fn find_title(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Option<Enterer>> {
-    let office = committee::find_current(ctx, community)?.and_then(|current| Some(current.term.find_seat(account)?.office));
-    Ok(office.map(|office| if office == Office::Director { Enterer::Director } else { Enterer::CommitteeMember }))
+    let office = committee::find_current(ctx, community)?
+        .and_then(|current| Some(current.term.find_seat(account)?.office));
+    Ok(office.map(|office| {
+        if office == Office::Director { Enterer::Director } else { Enterer::CommitteeMember }
+    }))
 }
 
 pub(crate) fn has_committee_in_office(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-    committee::find_current(ctx, community)?.map_or(Ok(false), |current| is_in_office(ctx, &current))
+    committee::find_current(ctx, community)?
+        .map_or(Ok(false), |current| is_in_office(ctx, &current))
 }
 
 fn is_in_office(ctx: &mut Context<'_>, current: &StoredTerm) -> Result<bool> {
@@ -67,7 +90,8 @@ fn is_in_office(ctx: &mut Context<'_>, current: &StoredTerm) -> Result<bool> {
     Ok(!current.term.has_ended(today))
 }
 
-/// The name with which a body signs an entry. The street office has its own, if the estate belongs to one.
+/// The name with which a body signs an entry. The street office has its own, if the estate belongs
+/// to one.
 pub fn name_signer(ctx: &mut Context<'_>, estate: &Community, signer: Convener) -> Result<String> {
     let street = estate.office_id.as_deref().filter(|_| signer == Convener::StreetOffice);
     Ok(match street.map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten() {

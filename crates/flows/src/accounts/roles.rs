@@ -1,4 +1,5 @@
-//! Roles, their rights, and which roles exclude each other. This module has only the rules and no database access.
+//! Roles, their rights, and which roles exclude each other. This module has only the rules and no
+//! database access.
 
 use serde::{Deserialize, Serialize};
 pub use yepiao_store::accounts::membership::Role;
@@ -11,7 +12,8 @@ pub enum Right {
     /// Change the community's data. An office's staff have this right too.
     Change,
     SeeStaff,
-    /// Assign buildings, reset passwords and remove roles, within the limits of [`Role::may_grant`].
+    /// Assign buildings, reset passwords and remove roles, within the limits of
+    /// [`Role::may_grant`].
     Staff,
     /// Make, list and withdraw invitations. An office's staff have this right too, for chairs.
     Invite,
@@ -26,7 +28,8 @@ pub enum Right {
     /// Confirm and reject owners' claims.
     DecideClaims,
     ReadAudit,
-    /// See how many voters voted and how many have a slip, per building and stair. Canvassers see only their own buildings.
+    /// See how many voters voted and how many have a slip, per building and stair. Canvassers see
+    /// only their own buildings.
     SeeTurnout,
     /// Record the delivery of slips. Canvassers may do this only in their own buildings.
     DeliverSlips,
@@ -46,7 +49,8 @@ pub enum Right {
     SeePetitions,
     /// See all petitions, and read who signed them.
     SeePetitioners,
-    /// See mandates (proxies, guardians, assisted voting), with masked names. Canvassers see only their own buildings.
+    /// See mandates (proxies, guardians, assisted voting), with masked names. Canvassers see only
+    /// their own buildings.
     SeeMandates,
     /// See and download the documents filed with the office. Each download is logged.
     SeeFiling,
@@ -67,9 +71,11 @@ pub enum Right {
     /// See objections. Each access to the objector's data is logged.
     SeeObjections,
     AnswerObjections,
-    /// See when and how the ballots of a flat came, after an objection about it. Each access is logged.
+    /// See when and how the ballots of a flat came, after an objection about it. Each access is
+    /// logged.
     SeeCastDetails,
-    /// Read, assign and answer issues and objections to named lists. Each access to the raiser's data is logged.
+    /// Read, assign and answer issues and objections to named lists. Each access to the raiser's
+    /// data is logged.
     HandleIssues,
     /// Import rolls: upload files, make decisions on their rows and complete imports.
     ImportRoll,
@@ -79,7 +85,8 @@ pub enum Right {
     SeeRoll,
     /// See units with masked names. Canvassers see only their own buildings.
     SeeUnits,
-    /// See a unit's owners and their contact data. Each access is logged. Canvassers see only names, and only in their buildings.
+    /// See a unit's owners and their contact data. Each access is logged. Canvassers see only
+    /// names, and only in their buildings.
     LookAtOwners,
     /// Download a record that is no longer public. Each download is logged.
     ReadRecord,
@@ -106,11 +113,20 @@ pub const fn has_right(role: Role, right: Right) -> bool {
         Right::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Right::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
         Right::SeeStaff => !matches!(role, Role::Canvasser),
-        Right::Change | Right::Staff | Right::Invite | Right::Conduct | Right::TryMessages => matches!(role, Role::Chair),
-        Right::Prepare | Right::AnswerObjections | Right::DecideClaims | Right::ReviewNominations => {
+        Right::Change | Right::Staff | Right::Invite | Right::Conduct | Right::TryMessages => {
+            matches!(role, Role::Chair)
+        }
+        Right::Prepare
+        | Right::AnswerObjections
+        | Right::DecideClaims
+        | Right::ReviewNominations => {
             matches!(role, Role::Chair | Role::Member)
         }
-        Right::SeeContacts | Right::SeeObjections | Right::SeeClaims | Right::SeeNominations | Right::SeeMessages => {
+        Right::SeeContacts
+        | Right::SeeObjections
+        | Right::SeeClaims
+        | Right::SeeNominations
+        | Right::SeeMessages => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
         }
         // Supervisors answer for the residents' committee and the party branch.
@@ -122,13 +138,19 @@ pub const fn has_right(role: Role, right: Right) -> bool {
         Right::SeeImports => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Right::SeeRoll => !matches!(role, Role::Canvasser),
         Right::SeeUnits => !matches!(role, Role::Auditor),
-        Right::LookAtOwners => matches!(role, Role::Chair | Role::Member | Role::Supervisor | Role::Canvasser),
+        Right::LookAtOwners => {
+            matches!(role, Role::Chair | Role::Member | Role::Supervisor | Role::Canvasser)
+        }
         Right::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
         Right::SeeTurnout => !matches!(role, Role::Auditor),
         Right::Attest | Right::HandOverPapers => handles_votes(role),
         Right::HandlePapers => matches!(role, Role::Teller),
-        Right::SeeLines | Right::SeePetitions => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::SeePetitioners | Right::SeeCastDetails | Right::ReadTakenDown => matches!(role, Role::Supervisor),
+        Right::SeeLines | Right::SeePetitions => {
+            matches!(role, Role::Chair | Role::Member | Role::Supervisor)
+        }
+        Right::SeePetitioners | Right::SeeCastDetails | Right::ReadTakenDown => {
+            matches!(role, Role::Supervisor)
+        }
         Right::TakeDown => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Right::EnterLines => matches!(role, Role::Chair | Role::Member | Role::Canvasser),
         Right::SeeMandates => !matches!(role, Role::Auditor),
@@ -138,14 +160,15 @@ pub const fn has_right(role: Role, right: Right) -> bool {
     }
 }
 
-/// Whether a person with this role may grant and remove the role `other`. No role may appoint a chair or a
-/// supervisor, so that nobody appoints their own superior.
+/// Whether a person with this role may grant and remove the role `other`. No role may appoint a
+/// chair or a supervisor, so that nobody appoints their own superior.
 pub(crate) const fn may_grant(role: Role, other: Role) -> bool {
     matches!(role, Role::Chair) && !matches!(other, Role::Chair | Role::Supervisor)
 }
 
-/// Whether an operator has this right in every community. Operators may set up a community and appoint the people responsible,
-/// but may not see personal data. They only run the server; the owners run the election.
+/// Whether an operator has this right in every community. Operators may set up a community and
+/// appoint the people responsible, but may not see personal data. They only run the server; the
+/// owners run the election.
 pub(crate) const fn operator_has_right(right: Right) -> bool {
     matches!(
         right,
@@ -160,7 +183,8 @@ pub(crate) const fn operator_has_right(right: Right) -> bool {
     )
 }
 
-/// Whether this role handles slips, ballots or counts. People with an interest in the outcome must not have it.
+/// Whether this role handles slips, ballots or counts. People with an interest in the outcome must
+/// not have it.
 pub(crate) const fn handles_votes(role: Role) -> bool {
     matches!(role, Role::Teller | Role::Canvasser)
 }
@@ -175,7 +199,10 @@ pub enum Exclusion {
 }
 
 /// Whether somebody may be teller or canvasser of a poll.
-pub(crate) const fn check_eligible(is_candidate: bool, property_staff: bool) -> Result<(), Exclusion> {
+pub(crate) const fn check_eligible(
+    is_candidate: bool,
+    property_staff: bool,
+) -> Result<(), Exclusion> {
     match (is_candidate, property_staff) {
         (true, _) => Err(Exclusion::Candidate),
         (_, true) => Err(Exclusion::PropertyStaff),
@@ -183,9 +210,14 @@ pub(crate) const fn check_eligible(is_candidate: bool, property_staff: bool) -> 
     }
 }
 
-/// The roles that somebody must give up before becoming a candidate: those that prepare or count the election.
+/// The roles that somebody must give up before becoming a candidate: those that prepare or count
+/// the election.
 pub(crate) fn roles_barring_candidacy(roles: &[Role]) -> Vec<Role> {
-    roles.iter().copied().filter(|role| matches!(role, Role::Chair | Role::Member) || handles_votes(*role)).collect()
+    roles
+        .iter()
+        .copied()
+        .filter(|role| matches!(role, Role::Chair | Role::Member) || handles_votes(*role))
+        .collect()
 }
 
 #[cfg(test)]
@@ -205,16 +237,24 @@ mod tests {
     #[test]
     fn nobody_makes_the_own_superior() {
         for &role in Role::ALL {
-            assert!(!may_grant(role, Role::Chair) && !may_grant(role, Role::Supervisor), "{role:?}");
+            assert!(
+                !may_grant(role, Role::Chair) && !may_grant(role, Role::Supervisor),
+                "{role:?}"
+            );
             assert_eq!(may_grant(role, Role::Teller), role == Role::Chair, "{role:?}");
         }
     }
 
     #[test]
     fn the_operator_sees_no_personal_data() {
-        for right in
-            [Right::SeeContacts, Right::ReadAudit, Right::SeeImports, Right::SeeRoll, Right::SeeUnits, Right::LookAtOwners]
-        {
+        for right in [
+            Right::SeeContacts,
+            Right::ReadAudit,
+            Right::SeeImports,
+            Right::SeeRoll,
+            Right::SeeUnits,
+            Right::LookAtOwners,
+        ] {
             assert!(!operator_has_right(right), "{right:?}");
         }
     }

@@ -1,10 +1,13 @@
-//! The second factor of staff accounts: a code by SMS. While the operator has it on, it is needed to sign in on a browser that is
-//! new to the account, to change the account's phone, and to make a token for a program.
+//! The second factor of staff accounts: a code by SMS. While the operator has it on, it is needed
+//! to sign in on a browser that is new to the account, to change the account's phone, and to make a
+//! token for a program.
 //!
-//! Links make accounts and set passwords, but open no session. So [`sign_in::finish`] is the only place where a person gets in.
+//! Links make accounts and set passwords, but open no session. So [`sign_in::finish`] is the only
+//! place where a person gets in.
 //!
-//! An account without a phone names one at its next sign-in, and proves it with a code. Refusing it would lock out people who work
-//! today. When SMS are out, the operator makes a code on the server, which stands in for the one to the account's phone.
+//! An account without a phone names one at its next sign-in, and proves it with a code. Refusing it
+//! would lock out people who work today. When SMS are out, the operator makes a code on the server,
+//! which stands in for the one to the account's phone.
 
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_election::time::DAY_MS;
@@ -45,7 +48,8 @@ pub(crate) struct EnteredCode<'c> {
 pub struct Readiness {
     pub is_on: bool,
     pub accounts_without_phone: i64,
-    /// The logins with which a program has lately signed in by password, and which have no token yet.
+    /// The logins with which a program has lately signed in by password, and which have no token
+    /// yet.
     pub programs: Vec<String>,
 }
 
@@ -54,7 +58,10 @@ pub fn is_on(ctx: &mut Context<'_>) -> Result<bool> {
 }
 
 /// The account's phone, if it can get a code.
-pub(crate) fn find_phone(ctx: &mut Context<'_>, account: &str) -> Result<Option<Zeroizing<String>>> {
+pub(crate) fn find_phone(
+    ctx: &mut Context<'_>,
+    account: &str,
+) -> Result<Option<Zeroizing<String>>> {
     Ok(me::load_profile(ctx, account)?.0.phone.filter(|phone| takes_sms(phone)))
 }
 
@@ -87,9 +94,13 @@ pub fn find_sign_in_recipient(
     })
 }
 
-/// Who gets the code for a change of the caller's account: their phone, or the one that is to replace it. While the second factor
-/// is off, only an operator needs a code, to turn it on.
-pub fn find_own_recipient(ctx: &mut Context<'_>, caller: &Caller, typed_phone: Option<&str>) -> Result<CodeRecipient> {
+/// Who gets the code for a change of the caller's account: their phone, or the one that is to
+/// replace it. While the second factor is off, only an operator needs a code, to turn it on.
+pub fn find_own_recipient(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    typed_phone: Option<&str>,
+) -> Result<CodeRecipient> {
     let is_turning_on = caller.is_operator && typed_phone.is_none();
     if !is_turning_on && !is_on(ctx)? {
         return Err(Refusal::CodeNotNeeded.into());
@@ -102,14 +113,26 @@ pub fn find_own_recipient(ctx: &mut Context<'_>, caller: &Caller, typed_phone: O
 }
 
 /// Checks and uses up a code that went to the account's phone, or that the operator made.
-pub(super) fn check_own_code(ctx: &mut Context<'_>, account: &str, code: Option<&str>) -> Result<Result<(), Refusal>> {
+pub(super) fn check_own_code(
+    ctx: &mut Context<'_>,
+    account: &str,
+    code: Option<&str>,
+) -> Result<Result<(), Refusal>> {
     let phone = find_phone(ctx, account)?;
-    let Some(input) = code else { return Ok(Err(if phone.is_some() { Refusal::CodeRequired } else { Refusal::PhoneRequired })) };
-    let entered = EnteredCode { phone: phone.as_deref().map(String::as_str), takes_operators: true, input };
+    let Some(input) = code else {
+        return Ok(Err(if phone.is_some() {
+            Refusal::CodeRequired
+        } else {
+            Refusal::PhoneRequired
+        }));
+    };
+    let entered =
+        EnteredCode { phone: phone.as_deref().map(String::as_str), takes_operators: true, input };
     reactions::check_staff_codes(ctx, account, &[entered])
 }
 
-/// Checks the code of a sign-in. An account without a phone gets the typed one, if the code went there.
+/// Checks the code of a sign-in. An account without a phone gets the typed one, if the code went
+/// there.
 pub(super) fn check_sign_in_code(
     ctx: &mut Context<'_>,
     account: &str,
@@ -117,10 +140,15 @@ pub(super) fn check_sign_in_code(
     typed_phone: Option<&str>,
 ) -> Result<Result<(), Refusal>> {
     let has_phone = match find_phone(ctx, account) {
-        // An old key is missing. The operator's code still lets people in, also the operator, who has to read of that key.
+        // An old key is missing. The operator's code still lets people in, also the operator, who
+        // has to read of that key.
         Err(Error::Internal(Fault::Vault(_))) => {
             let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
-            return reactions::check_staff_codes(ctx, account, &[EnteredCode { phone: None, takes_operators: true, input }]);
+            return reactions::check_staff_codes(
+                ctx,
+                account,
+                &[EnteredCode { phone: None, takes_operators: true, input }],
+            );
         }
         phone => phone?.is_some(),
     };
@@ -131,7 +159,8 @@ pub(super) fn check_sign_in_code(
         Ok(phone) => phone,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    // The operator's code proves nothing of the number, but the operator has vouched for whoever typed it.
+    // The operator's code proves nothing of the number, but the operator has vouched for whoever
+    // typed it.
     let entered = EnteredCode { phone: Some(phone.as_str()), takes_operators: true, input };
     let verdict = reactions::check_staff_codes(ctx, account, &[entered])?;
     if verdict.is_ok() {
@@ -140,23 +169,33 @@ pub(super) fn check_sign_in_code(
     Ok(verdict)
 }
 
-/// Checks the codes for a change of phone. The one to the old number stops whoever has only the session; the one to the new number
-/// stops a slip of the finger from locking the person out.
+/// Checks the codes for a change of phone. The one to the old number stops whoever has only the
+/// session; the one to the new number stops a slip of the finger from locking the person out.
 pub(super) fn check_phone_change(
     ctx: &mut Context<'_>,
     account: &str,
     new_phone: Option<&str>,
     codes: &me::PhoneCodes,
 ) -> Result<Result<(), Refusal>> {
-    let Some(new_phone) = new_phone.filter(|phone| takes_sms(phone)) else { return Ok(Err(Refusal::PhoneRequired)) };
+    let Some(new_phone) = new_phone.filter(|phone| takes_sms(phone)) else {
+        return Ok(Err(Refusal::PhoneRequired));
+    };
     let old_phone = find_phone(ctx, account)?;
     let mut entered = Vec::new();
     if let Some(old_phone) = &old_phone {
         let Some(input) = &codes.old else { return Ok(Err(Refusal::CodeRequired)) };
-        entered.push(EnteredCode { phone: Some(old_phone.as_str()), takes_operators: true, input: input.as_str() });
+        entered.push(EnteredCode {
+            phone: Some(old_phone.as_str()),
+            takes_operators: true,
+            input: input.as_str(),
+        });
     }
     let Some(input) = &codes.new else { return Ok(Err(Refusal::CodeRequired)) };
-    entered.push(EnteredCode { phone: Some(new_phone), takes_operators: false, input: input.as_str() });
+    entered.push(EnteredCode {
+        phone: Some(new_phone),
+        takes_operators: false,
+        input: input.as_str(),
+    });
     reactions::check_staff_codes(ctx, account, &entered)
 }
 
@@ -171,17 +210,28 @@ pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
     let ids: Vec<&str> = without_token.iter().map(String::as_str).collect();
     let mut programs: Vec<String> = account::logins(ctx.conn, &ids)?.into_values().collect();
     programs.sort_unstable();
-    Ok(Readiness { is_on: is_on(ctx)?, accounts_without_phone: account::count_without_phone(ctx.conn)?, programs })
+    Ok(Readiness {
+        is_on: is_on(ctx)?,
+        accounts_without_phone: account::count_without_phone(ctx.conn)?,
+        programs,
+    })
 }
 
-/// Turns the second factor on or off at the desk. The code shows that the operator can get in afterwards, and that it is not only
-/// a stolen session that turns it off.
-pub fn switch(ctx: &mut Context<'_>, caller: &Caller, turns_on: bool, code: Option<&str>) -> Result<Result<(), Refusal>> {
+/// Turns the second factor on or off at the desk. The code shows that the operator can get in
+/// afterwards, and that it is not only a stolen session that turns it off.
+pub fn switch(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    turns_on: bool,
+    code: Option<&str>,
+) -> Result<Result<(), Refusal>> {
     access::require_operator(caller)?;
     if is_on(ctx)? == turns_on {
         return Ok(Ok(()));
     }
-    let Some(phone) = find_phone(ctx, &caller.account)? else { return Ok(Err(Refusal::PhoneRequired)) };
+    let Some(phone) = find_phone(ctx, &caller.account)? else {
+        return Ok(Err(Refusal::PhoneRequired));
+    };
     let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
     let entered = EnteredCode { phone: Some(phone.as_str()), takes_operators: !turns_on, input };
     let verdict = reactions::check_staff_codes(ctx, &caller.account, &[entered])?;
@@ -191,7 +241,8 @@ pub fn switch(ctx: &mut Context<'_>, caller: &Caller, turns_on: bool, code: Opti
     Ok(verdict)
 }
 
-/// Turns the second factor on or off. `by` is `None` on the command line. Sessions go on, so that nobody loses their work.
+/// Turns the second factor on or off. `by` is `None` on the command line. Sessions go on, so that
+/// nobody loses their work.
 pub fn save_switch(ctx: &mut Context<'_>, by: Option<&str>, turns_on: bool) -> Result<()> {
     if is_on(ctx)? == turns_on {
         return Ok(());
@@ -206,8 +257,13 @@ pub fn save_switch(ctx: &mut Context<'_>, by: Option<&str>, turns_on: bool) -> R
     audit::record(ctx, audit::SERVICE_CHAIN, by, action, audit::SERVICE_CHAIN, &[])
 }
 
-/// Gives an account another phone, on the command line. The old one may be in other hands, and signed in, so all sessions end.
-pub fn replace_lost_phone(ctx: &mut Context<'_>, account: &str, phone: Zeroizing<String>) -> Result<()> {
+/// Gives an account another phone, on the command line. The old one may be in other hands, and
+/// signed in, so all sessions end.
+pub fn replace_lost_phone(
+    ctx: &mut Context<'_>,
+    account: &str,
+    phone: Zeroizing<String>,
+) -> Result<()> {
     account::lock(ctx.conn, account)?;
     session::end_all(ctx, account, accounts::session::SessionEndReason::SignedOut)?;
     me::set_phone(ctx, account, None, phone)

@@ -1,10 +1,12 @@
-//! Staff sessions. An access token is valid for 15 minutes, and is renewed with a single-use refresh token.
+//! Staff sessions. An access token is valid for 15 minutes, and is renewed with a single-use
+//! refresh token.
 //!
-//! A refresh token that is used twice is treated as stolen. The service cannot tell which use was the thief's, so the whole
-//! session ends and the user has to sign in again.
+//! A refresh token that is used twice is treated as stolen. The service cannot tell which use was
+//! the thief's, so the whole session ends and the user has to sign in again.
 //!
-//! If a response is lost, the client retries with the same key (`Yepiao-Attempt`). A thief who stole the cookie does not have
-//! that key. The new token is derived from the old token and the key, so all retries get the same token, in any order.
+//! If a response is lost, the client retries with the same key (`Yepiao-Attempt`). A thief who
+//! stole the cookie does not have that key. The new token is derived from the old token and the
+//! key, so all retries get the same token, in any order.
 
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::Millis;
@@ -32,18 +34,31 @@ pub struct SessionTokens {
     pub refresh_expires_at: Millis,
 }
 
-fn issue(ctx: &mut Context<'_>, session: &Session, refresh: Option<Zeroizing<String>>) -> Result<SessionTokens> {
+fn issue(
+    ctx: &mut Context<'_>,
+    session: &Session,
+    refresh: Option<Zeroizing<String>>,
+) -> Result<SessionTokens> {
     let refresh = refresh.unwrap_or_else(|| token::generate(ctx.rng));
     let expires_at = ctx.now.saturating_add(IDLE_TIMEOUT_MS).min(session.expires_at);
-    let row = RefreshToken { digest: token::sha256_hex(&refresh), session_id: session.id.clone(), expires_at };
+    let row = RefreshToken {
+        digest: token::sha256_hex(&refresh),
+        session_id: session.id.clone(),
+        expires_at,
+    };
     session::add_token(ctx.conn, &row)?;
     let account = session.account_id.clone();
     let session = session.id.clone();
     Ok(SessionTokens { account, session, refresh_token: refresh, refresh_expires_at: expires_at })
 }
 
-/// Opens a new session. The caller must have checked who it is. `credential_id` names a known browser or a program's token.
-pub(super) fn open(ctx: &mut Context<'_>, account: &str, credential_id: Option<String>) -> Result<SessionTokens> {
+/// Opens a new session. The caller must have checked who it is. `credential_id` names a known
+/// browser or a program's token.
+pub(super) fn open(
+    ctx: &mut Context<'_>,
+    account: &str,
+    credential_id: Option<String>,
+) -> Result<SessionTokens> {
     session::delete_expired(ctx.conn, ctx.now)?;
     let session = Session {
         id: ctx.new_id(),
@@ -57,9 +72,14 @@ pub(super) fn open(ctx: &mut Context<'_>, account: &str, credential_id: Option<S
     issue(ctx, &session, None)
 }
 
-/// Refreshes a session. `key` is the `Yepiao-Attempt` header, which stays the same when a request is retried. Refusals are
-/// returned inside `Ok`, so that the transaction still commits if this function ended the session.
-pub fn refresh(ctx: &mut Context<'_>, secret: &str, key: Option<&str>) -> Result<Result<SessionTokens, Refusal>> {
+/// Refreshes a session. `key` is the `Yepiao-Attempt` header, which stays the same when a request
+/// is retried. Refusals are returned inside `Ok`, so that the transaction still commits if this
+/// function ended the session.
+pub fn refresh(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    key: Option<&str>,
+) -> Result<Result<SessionTokens, Refusal>> {
     let digest = token::sha256_hex(secret);
     let next = key.map(|key| Zeroizing::new(ctx.vault.keyed_digest("refresh", &[secret, key])));
     if let Some(id) = session::consume_token(ctx.conn, &digest, ctx.now)? {
@@ -70,13 +90,16 @@ pub fn refresh(ctx: &mut Context<'_>, secret: &str, key: Option<&str>) -> Result
         };
     }
     if let Some(refresh) = next
-        && let Some((id, refresh_expires_at)) = session::find_session_and_expiry(ctx.conn, &token::sha256_hex(&refresh))?
+        && let Some((id, refresh_expires_at)) =
+            session::find_session_and_expiry(ctx.conn, &token::sha256_hex(&refresh))?
     {
-        // If the derived next token has already been used, this is an old attempt that the caller abandoned. It is refused, but
-        // the session stays valid.
-        let is_unused =
-            session::id_by_used_token(ctx.conn, &token::sha256_hex(&refresh))?.is_none() && refresh_expires_at > ctx.now;
-        let session = session::by_id(ctx.conn, &id)?.filter(|session| is_unused && is_valid(session, ctx.now));
+        // If the derived next token has already been used, this is an old attempt that the caller
+        // abandoned. It is refused, but the session stays valid.
+        let is_unused = session::id_by_used_token(ctx.conn, &token::sha256_hex(&refresh))?
+            .is_none()
+            && refresh_expires_at > ctx.now;
+        let session = session::by_id(ctx.conn, &id)?
+            .filter(|session| is_unused && is_valid(session, ctx.now));
         let tokens = session.map(|session| SessionTokens {
             account: session.account_id,
             session: id,
@@ -89,7 +112,14 @@ pub fn refresh(ctx: &mut Context<'_>, secret: &str, key: Option<&str>) -> Result
         && session::end(ctx.conn, &id, SessionEndReason::TokenReused)?
     {
         let account = session::by_id(ctx.conn, &id)?.map(|session| session.account_id);
-        audit::record(ctx, audit::SERVICE_CHAIN, account.as_deref(), Action::TokenReused, &id, &[])?;
+        audit::record(
+            ctx,
+            audit::SERVICE_CHAIN,
+            account.as_deref(),
+            Action::TokenReused,
+            &id,
+            &[],
+        )?;
     }
     Ok(Err(Refusal::SessionEnded))
 }
@@ -110,24 +140,38 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     // A sign-in holds this lock, so no session is opened on a browser that is just being forgotten.
     account::lock(ctx.conn, &caller.account)?;
     end_all_but_own(ctx, caller, SessionEndReason::SignedOut)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::OtherSessionsEnded, &caller.account, &[])
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::OtherSessionsEnded,
+        &caller.account,
+        &[],
+    )
 }
 
 /// Ends the caller's other sessions, and forgets their other browsers.
 fn end_all_but_own(ctx: &mut Context<'_>, caller: &Caller, reason: SessionEndReason) -> Result<()> {
-    let own_browser = session::by_id(ctx.conn, &caller.session)?.and_then(|own| own.credential_id).unwrap_or_default();
+    let own_browser = session::by_id(ctx.conn, &caller.session)?
+        .and_then(|own| own.credential_id)
+        .unwrap_or_default();
     known_browser::delete_all_except(ctx.conn, &caller.account, &own_browser)?;
     Ok(session::end_all_except(ctx.conn, &caller.account, &caller.session, reason)?)
 }
 
 /// Ends all sessions of an account, and forgets all its browsers.
-pub(super) fn end_all(ctx: &mut Context<'_>, account: &str, reason: SessionEndReason) -> Result<()> {
+pub(super) fn end_all(
+    ctx: &mut Context<'_>,
+    account: &str,
+    reason: SessionEndReason,
+) -> Result<()> {
     known_browser::delete_all_except(ctx.conn, account, "")?;
     Ok(session::end_all_except(ctx.conn, account, "", reason)?)
 }
 
-/// Changes the caller's password if the old one was correct, and ends all their other sessions. `attempt` and `password_ok` come
-/// from checking the old password as in a sign-in. `password` is the new password's hash in PHC format.
+/// Changes the caller's password if the old one was correct, and ends all their other sessions.
+/// `attempt` and `password_ok` come from checking the old password as in a sign-in. `password` is
+/// the new password's hash in PHC format.
 pub fn change_password(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -140,6 +184,13 @@ pub fn change_password(
     }
     account::set_password_hash(ctx.conn, &caller.account, password)?;
     end_all_but_own(ctx, caller, SessionEndReason::PasswordChanged)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::PasswordChanged, &caller.account, &[])?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::PasswordChanged,
+        &caller.account,
+        &[],
+    )?;
     Ok(Ok(()))
 }

@@ -1,10 +1,11 @@
-//! Sign-in with login and password. There are three steps, because no database connection may be held while hashing: [`begin`],
-//! then [`super::password::verify`], then [`finish`].
+//! Sign-in with login and password. There are three steps, because no database connection may be
+//! held while hashing: [`begin`], then [`super::password::verify`], then [`finish`].
 //!
-//! An attempt is counted before it is checked, so that parallel attempts cannot all see the same count. From the fifth failure
-//! on, the login is locked for 30 seconds, doubling each time up to 15 minutes. That stops guessing without locking anybody out
-//! for long. The lock is set when the fifth attempt begins, so only five of a thousand parallel attempts are checked. Unknown
-//! logins are counted and locked in the same way, so that responses do not reveal which logins exist.
+//! An attempt is counted before it is checked, so that parallel attempts cannot all see the same
+//! count. From the fifth failure on, the login is locked for 30 seconds, doubling each time up to
+//! 15 minutes. That stops guessing without locking anybody out for long. The lock is set when the
+//! fifth attempt begins, so only five of a thousand parallel attempts are checked. Unknown logins
+//! are counted and locked in the same way, so that responses do not reveal which logins exist.
 //!
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
@@ -73,8 +74,9 @@ fn lock_duration(failures: i64) -> i64 {
     FIRST_LOCK_MS.saturating_mul(1_i64.checked_shl(doublings).unwrap_or(1)).min(MAX_LOCK_MS)
 }
 
-/// Opens a session if the password was right, and the second proof too where one is needed. Also returns the secret of a browser
-/// that is remembered from now on. Refusals are returned inside `Ok`, so that the lock and the log are still committed.
+/// Opens a session if the password was right, and the second proof too where one is needed. Also
+/// returns the secret of a browser that is remembered from now on. Refusals are returned inside
+/// `Ok`, so that the lock and the log are still committed.
 pub fn finish(
     ctx: &mut Context<'_>,
     sign_in: &SignInAttempt,
@@ -85,8 +87,8 @@ pub fn finish(
         Ok(account) => account,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    let [browser_secret, code, phone] =
-        [&proof.browser_secret, &proof.code, &proof.phone].map(|text| text.as_deref().map(String::as_str));
+    let [browser_secret, code, phone] = [&proof.browser_secret, &proof.code, &proof.phone]
+        .map(|text| text.as_deref().map(String::as_str));
     let (event, browser_id, new_browser) = if !second_factor::is_on(ctx)? {
         (SignInEvent::Password, None, None)
     } else if let Some(id) = known_browsers::find(ctx, account, browser_secret)? {
@@ -96,7 +98,8 @@ pub fn finish(
         sign_in_log::record(ctx, Some(account), event, &sign_in.origin, None)?;
         return Ok(Err(refusal));
     } else {
-        let (id, secret) = proof.remembers.then(|| known_browsers::remember(ctx, account)).transpose()?.unzip();
+        let (id, secret) =
+            proof.remembers.then(|| known_browsers::remember(ctx, account)).transpose()?.unzip();
         (SignInEvent::Code, id, secret)
     };
     let tokens = session::open(ctx, account, browser_id)?;
@@ -110,17 +113,23 @@ pub fn open_demo_session(ctx: &mut Context<'_>, login: &str) -> Result<SessionTo
     session::open(ctx, &account.id, None)
 }
 
-/// Returns the account if the password was right and has not changed since, and resets the login's counter. Otherwise logs the
-/// failure. Locks the account until the transaction ends, or a session opened during a password change would stay valid after it.
+/// Returns the account if the password was right and has not changed since, and resets the login's
+/// counter. Otherwise logs the failure. Locks the account until the transaction ends, or a session
+/// opened during a password change would stay valid after it.
 pub(super) fn conclude<'a>(
     ctx: &mut Context<'_>,
     sign_in: &'a SignInAttempt,
     password_ok: bool,
 ) -> Result<Result<&'a str, Refusal>> {
     if let Some(account) = sign_in.account.as_deref().filter(|_| password_ok)
-        && account::lock(ctx.conn, account)?.is_some_and(|hash| Some(&hash) == sign_in.password_hash.as_ref())
+        && account::lock(ctx.conn, account)?
+            .is_some_and(|hash| Some(&hash) == sign_in.password_hash.as_ref())
     {
-        attempt::reset_count(ctx.conn, &sign_in.login_digest, ctx.now.saturating_sub(COUNTER_TTL_MS))?;
+        attempt::reset_count(
+            ctx.conn,
+            &sign_in.login_digest,
+            ctx.now.saturating_sub(COUNTER_TTL_MS),
+        )?;
         return Ok(Ok(account));
     }
     record_failure(ctx, sign_in)?;
@@ -135,7 +144,14 @@ fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> 
         attempt::lock(ctx.conn, &sign_in.login_digest, until)?;
         if let Some(account) = &sign_in.account {
             let details = [("failures", sign_in.failures.into())];
-            audit::record(ctx, audit::SERVICE_CHAIN, None, Action::SignInLocked, account, &details)?;
+            audit::record(
+                ctx,
+                audit::SERVICE_CHAIN,
+                None,
+                Action::SignInLocked,
+                account,
+                &details,
+            )?;
         }
     }
     let event = if is_locked { SignInEvent::Locked } else { SignInEvent::WrongPassword };

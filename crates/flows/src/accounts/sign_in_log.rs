@@ -1,5 +1,5 @@
-//! The log of sign-ins, failures and lock-outs. It has network addresses, which must be erased in time, so it is no part of the
-//! [`audit`](super::audit) chains.
+//! The log of sign-ins, failures and lock-outs. It has network addresses, which must be erased in
+//! time, so it is no part of the [`audit`](super::audit) chains.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::time::DAY_MS;
@@ -62,13 +62,25 @@ pub(crate) fn record(
     Ok(sign_in::add(ctx.conn, &row)?)
 }
 
-/// The caller's own entries before the id `before`, newest first. `before` is empty for the first page.
-pub fn own_page(ctx: &mut Context<'_>, caller: &Caller, before: &str, limit: i64) -> Result<Vec<LoggedSignIn>> {
+/// The caller's own entries before the id `before`, newest first. `before` is empty for the first
+/// page.
+pub fn own_page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<LoggedSignIn>> {
     load_page(ctx, caller, Some(&caller.account), before, limit)
 }
 
 /// Like [`own_page`], for operators: the entries of one login, or all.
-pub fn page(ctx: &mut Context<'_>, caller: &Caller, login: Option<&str>, before: &str, limit: i64) -> Result<Vec<LoggedSignIn>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    login: Option<&str>,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<LoggedSignIn>> {
     access::require_operator(caller)?;
     let Some(login) = login else { return load_page(ctx, caller, None, before, limit) };
     match account::by_login(ctx.conn, &login.trim().to_lowercase())? {
@@ -84,7 +96,8 @@ fn load_page(
     before: &str,
     limit: i64,
 ) -> Result<Vec<LoggedSignIn>> {
-    let rows = sign_in::page(ctx.conn, account, if before.is_empty() { LAST_ID } else { before }, limit)?;
+    let rows =
+        sign_in::page(ctx.conn, account, if before.is_empty() { LAST_ID } else { before }, limit)?;
     let ids: Vec<&str> = rows.iter().filter_map(|row| row.account_id.as_deref()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
     rows.into_iter()
@@ -93,7 +106,9 @@ fn load_page(
                 at: row.at,
                 event: row.event,
                 login: row.account_id.and_then(|id| logins.get(&id).cloned()),
-                origin: ctx.vault.open_json(StorageLocation(ORIGIN_COLUMN, &row.id), &row.origin)?,
+                origin: ctx
+                    .vault
+                    .open_json(StorageLocation(ORIGIN_COLUMN, &row.id), &row.origin)?,
                 is_current: row.session_id.as_ref() == Some(&caller.session),
                 id: row.id,
             })
@@ -102,5 +117,8 @@ fn load_page(
 }
 
 pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
-    Ok(sign_in::delete_before(ctx.conn, ctx.now.saturating_sub(SIGN_IN_RETENTION_DAYS.saturating_mul(DAY_MS)))?)
+    Ok(sign_in::delete_before(
+        ctx.conn,
+        ctx.now.saturating_sub(SIGN_IN_RETENTION_DAYS.saturating_mul(DAY_MS)),
+    )?)
 }

@@ -14,7 +14,9 @@ use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, rehearsal};
 use crate::base::{column, fields};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, reactions};
+use crate::{
+    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, reactions,
+};
 
 /// Parses the JSON list of building names that is stored with a membership.
 pub fn parse_buildings(json: &str) -> Result<Vec<String>> {
@@ -22,25 +24,39 @@ pub fn parse_buildings(json: &str) -> Result<Vec<String>> {
 }
 
 /// A page of the staff, ordered by account and role.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (&str, &str), limit: i64) -> Result<Vec<StaffRow>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: (&str, &str),
+    limit: i64,
+) -> Result<Vec<StaffRow>> {
     Ok(membership::page(ctx.conn, access.community(), after, limit)?)
 }
 
-/// Returns the login, name and role of every account, with operators first. Only the demo uses this.
+/// Returns the login, name and role of every account, with operators first. Only the demo uses
+/// this.
 pub fn list_demo_accounts(ctx: &mut Context<'_>) -> Result<Vec<(String, String, String)>> {
-    let operators =
-        account::operators(ctx.conn)?.into_iter().map(|row| (row.login, row.name, Grant::Operator.as_str().to_owned()));
-    let colleagues =
-        membership::all(ctx.conn, 100)?.into_iter().map(|row| (row.login, row.name, row.membership.role.as_str().to_owned()));
+    let operators = account::operators(ctx.conn)?
+        .into_iter()
+        .map(|row| (row.login, row.name, Grant::Operator.as_str().to_owned()));
+    let colleagues = membership::all(ctx.conn, 100)?
+        .into_iter()
+        .map(|row| (row.login, row.name, row.membership.role.as_str().to_owned()));
     Ok(operators.chain(colleagues).collect())
 }
 
-pub fn find_membership(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<Membership> {
+pub fn find_membership(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+    role: Role,
+) -> Result<Membership> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     memberships.into_iter().find(|member| member.role == role).ok_or(Error::NotFound)
 }
 
-/// Replaces a canvasser's assigned buildings. Fails if somebody else has changed them since `version`.
+/// Replaces a canvasser's assigned buildings. Fails if somebody else has changed them since
+/// `version`.
 pub fn assign_buildings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -58,20 +74,35 @@ pub fn assign_buildings(
     }
     let buildings = fields::buildings(buildings)?;
     let json = column::to_json("memberships.buildings", &buildings)?;
-    if !membership::assign_buildings(ctx.conn, (access.community(), account, role), version, &json)? {
+    if !membership::assign_buildings(ctx.conn, (access.community(), account, role), version, &json)?
+    {
         return Err(Refusal::Stale.into());
     }
-    audit::record_in_community(ctx, access, Action::BuildingsAssigned, account, &[("buildings", buildings.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::BuildingsAssigned,
+        account,
+        &[("buildings", buildings.into())],
+    )?;
     rehearsal::assign_buildings(ctx, access, account, &json)?;
     find_membership(ctx, access, account, role)
 }
 
-/// Removes a role, unless somebody else changed it since `version`. A community's last chair cannot be removed.
-pub fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, role): (&str, Role), version: i64) -> Result<()> {
+/// Removes a role, unless somebody else changed it since `version`. A community's last chair cannot
+/// be removed.
+pub fn remove(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (account, role): (&str, Role),
+    version: i64,
+) -> Result<()> {
     let member = find_membership(ctx, access, account, role)?;
-    // A director who stands again has to step down first, and should not need the operator for that.
-    let steps_down =
-        role == Role::Chair && account == access.caller().account && membership::count(ctx.conn, access.community(), role)? > 1;
+    // A director who stands again has to step down first, and should not need the operator for
+    // that.
+    let steps_down = role == Role::Chair
+        && account == access.caller().account
+        && membership::count(ctx.conn, access.community(), role)? > 1;
     if !access.may_grant(role) && !steps_down {
         return Err(Refusal::NotSuperior.into());
     }
@@ -86,8 +117,15 @@ pub fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, role): 
     }
     // Locks must always be taken in this order: first the polls, then the audit chain.
     reactions::before_role_removed(ctx, access, account, role)?;
-    // Write the audit entry before counting the chairs. It locks the audit chain, so concurrent removals are serialized.
-    audit::record_in_community(ctx, access, Action::RoleRemoved, account, &[("role", role.as_str().into())])?;
+    // Write the audit entry before counting the chairs. It locks the audit chain, so concurrent
+    // removals are serialized.
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::RoleRemoved,
+        account,
+        &[("role", role.as_str().into())],
+    )?;
     if role == Role::Chair && membership::count(ctx.conn, access.community(), role)? < 2 {
         return Err(Refusal::LastChair.into());
     }
@@ -97,8 +135,8 @@ pub fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, (account, role): 
     rehearsal::remove_role(ctx, (access.community(), Some(&access.caller().account)), account, role)
 }
 
-/// Returns a staff member's phone number. The access is recorded in the audit log first, with the `purpose` that the caller
-/// states.
+/// Returns a staff member's phone number. The access is recorded in the audit log first, with the
+/// `purpose` that the caller states.
 pub fn read_phone(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -112,13 +150,22 @@ pub fn read_phone(
         return Err(Error::NotFound);
     }
     let row = account::by_id(ctx.conn, account)?.ok_or(Error::NotFound)?;
-    audit::record_in_community(ctx, access, Action::LookedAtContact, account, &[("purpose", purpose.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtContact,
+        account,
+        &[("purpose", purpose.into())],
+    )?;
     let Some(sealed) = row.phone else { return Ok(None) };
     Ok(Some(ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?))
 }
 
 /// Canvasser names by building. Building names are spelled as on the roll.
-pub fn canvassers_by_building(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<HashMap<String, Vec<String>>> {
+pub fn canvassers_by_building(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<HashMap<String, Vec<String>>> {
     let mut names: HashMap<String, Vec<String>> = HashMap::new();
     for colleague in membership::page(ctx.conn, access.community(), ("", ""), i64::MAX)? {
         // There is no need to filter by role, because only canvassers have assigned buildings.

@@ -1,5 +1,6 @@
-//! Accounts of an estate that its supervisors should ask about: those that looked at many people's data in a day, and those that
-//! outlived their term. Neither is refused anything: both can be honest work, and an estate may have nobody else.
+//! Accounts of an estate that its supervisors should ask about: those that looked at many people's
+//! data in a day, and those that outlived their term. Neither is refused anything: both can be
+//! honest work, and an estate may have nobody else.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +20,8 @@ const LOOKBACK_MS: Millis = 7 * DAY_MS;
 /// At most so many of an account's newest looks are read.
 const MAX_LOOKS_READ: i64 = 2000;
 /// The looks that show one person's phone number.
-const LOOKS: [Action; 4] = [Action::LookedAtUnit, Action::LookedAtRow, Action::LookedAtClaim, Action::LookedAtContact];
+const LOOKS: [Action; 4] =
+    [Action::LookedAtUnit, Action::LookedAtRow, Action::LookedAtClaim, Action::LookedAtContact];
 
 /// An account that looked at many people's data.
 pub struct ManyLooks {
@@ -40,7 +42,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Warnings>
     if !access.roles().contains(&Role::Supervisor) {
         return Err(Refusal::Forbidden.into());
     }
-    Ok(Warnings { many_looks: list_many_looks(ctx, access)?, outlived: list_outlived(ctx, access.community())? })
+    Ok(Warnings {
+        many_looks: list_many_looks(ctx, access)?,
+        outlived: list_outlived(ctx, access.community())?,
+    })
 }
 
 fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ManyLooks>> {
@@ -52,23 +57,28 @@ fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Ve
         if usize::try_from(count)? < MANY_LOOKS {
             continue;
         }
-        let newest_first = look::list_times(ctx.conn, (access.community(), &id), &actions, since, MAX_LOOKS_READ)?;
+        let newest_first =
+            look::list_times(ctx.conn, (access.community(), &id), &actions, since, MAX_LOOKS_READ)?;
         let began_at = newest_first.windows(MANY_LOOKS).rev().find_map(|looks| {
             let (last, first) = looks.first().zip(looks.last())?;
             (last.saturating_sub(*first) < DAY_MS).then_some(*first)
         });
         if let Some(began_at) = began_at {
-            let name = account::by_id(ctx.conn, &id)?.map(|account| account.name).unwrap_or_default();
+            let name =
+                account::by_id(ctx.conn, &id)?.map(|account| account.name).unwrap_or_default();
             found.push(ManyLooks { name, count, began_at });
         }
     }
     Ok(found)
 }
 
-/// After a term's end, these are all who had a role then, and whom they brought in since. During a term, they are the members of the
-/// previous committee who have no seat now. A caretaker is never one.
+/// After a term's end, these are all who had a role then, and whom they brought in since. During a
+/// term, they are the members of the previous committee who have no seat now. A caretaker is never
+/// one.
 fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
-    let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?.into_iter().map(|stored| stored.term);
+    let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?
+        .into_iter()
+        .map(|stored| stored.term);
     let Some(current) = terms.next() else { return Ok(Vec::new()) };
     let estate = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let mut staff = membership::page(ctx.conn, community_id, ("", ""), i64::MAX)?;
@@ -78,7 +88,8 @@ fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String
     if current.has_ended(communities::local_date(&estate, ctx.now)?) {
         staff.sort_by_key(|row| row.membership.granted_at);
         for held in staff.iter().map(|row| &row.membership) {
-            let is_from_term = !current.has_ended(communities::local_date(&estate, held.granted_at)?);
+            let is_from_term =
+                !current.has_ended(communities::local_date(&estate, held.granted_at)?);
             if is_from_term || held.granted_by.as_ref().is_some_and(|by| outlived.contains(by)) {
                 outlived.insert(held.account_id.clone());
             }
@@ -88,5 +99,9 @@ fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String
         outlived.extend(accounts.filter(|account| current.find_seat(account).is_none()));
     }
     // Removing names each account once, even if it has both roles.
-    Ok(staff.into_iter().filter(|row| outlived.remove(&row.membership.account_id)).map(|row| row.name).collect())
+    Ok(staff
+        .into_iter()
+        .filter(|row| outlived.remove(&row.membership.account_id))
+        .map(|row| row.name)
+        .collect())
 }

@@ -1,5 +1,5 @@
-//! The limits on SMS and files. A limit that an operator has set on the page 系统 goes before the option, and one for a single
-//! estate goes before the one for all.
+//! The limits on SMS and files. A limit that an operator has set on the page 系统 goes before the
+//! option, and one for a single estate goes before the one for all.
 
 pub use yepiao_store::base::budget_limit::LimitName;
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
@@ -19,14 +19,20 @@ pub struct Limits {
     pub sms_per_address: i64,
     /// The files of one estate, in MiB.
     pub estate_mib: i64,
-    /// The size that the database may reach, in MiB. It is for a disk that the service cannot measure.
+    /// The size that the database may reach, in MiB. It is for a disk that the service cannot
+    /// measure.
     pub database_mib: Option<i64>,
 }
 
 impl Limits {
     /// An estate of 30,000 flats can vote in one day, and five of them on the same day.
-    pub const DEFAULT: Self =
-        Self { sms_per_day: 1_000_000, sms_per_estate: 200_000, sms_per_address: 30, estate_mib: 4096, database_mib: None };
+    pub const DEFAULT: Self = Self {
+        sms_per_day: 1_000_000,
+        sms_per_estate: 200_000,
+        sms_per_address: 30,
+        estate_mib: 4096,
+        database_mib: None,
+    };
 
     /// These limits with those of `stored` that apply to an estate, or to [`SERVICE_SCOPE`].
     pub(crate) fn with_stored(mut self, stored: &[StoredLimit], estate: &str) -> Self {

@@ -1,4 +1,5 @@
-//! A cache that is bounded by bytes and drops what was least used. Values of all kinds compete for the same room.
+//! A cache that is bounded by bytes and drops what was least used. Values of all kinds compete for
+//! the same room.
 
 use std::any::{Any, TypeId};
 use std::fmt;
@@ -8,10 +9,12 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 /// The limit unless the operator sets another: room for some 400 open polls of 2,000 flats.
 pub const DEFAULT_CACHE_BYTES: u64 = 256 << 20;
-/// With a larger estimate `quick_cache` splits the room between shards, and a large estate would fit into none of them.
+/// With a larger estimate `quick_cache` splits the room between shards, and a large estate would
+/// fit into none of them.
 const ESTIMATED_ENTRIES: usize = 32;
-/// A full cache keeps a new value only if it is used again soon. Hundreds of polls that are asked for in turn would then never
-/// replace those of last month. So one load in so many counts as two uses ("bimodal insertion": Qureshi et al., ISCA 2007).
+/// A full cache keeps a new value only if it is used again soon. Hundreds of polls that are asked
+/// for in turn would then never replace those of last month. So one load in so many counts as two
+/// uses ("bimodal insertion": Qureshi et al., ISCA 2007).
 const LOADS_PER_PROMOTION: u64 = 4;
 
 /// A value that can be kept in a [`Cache`].
@@ -37,7 +40,8 @@ impl quick_cache::Weighter<Key, Entry> for ByteWeighter {
     }
 }
 
-/// Keeps a value while somebody uses it. Otherwise a full cache would drop the very value that it has just loaded.
+/// Keeps a value while somebody uses it. Otherwise a full cache would drop the very value that it
+/// has just loaded.
 #[derive(Clone)]
 struct InUsePin;
 
@@ -77,9 +81,16 @@ impl Cache {
     /// A cache that also limits the number of its values.
     pub fn with_max_entries(max_bytes: u64, max_entries: u64) -> Self {
         Self {
-            entries: quick_cache::sync::Cache::with(ESTIMATED_ENTRIES, max_bytes, ByteWeighter, RandomState::new(), InUsePin),
+            entries: quick_cache::sync::Cache::with(
+                ESTIMATED_ENTRIES,
+                max_bytes,
+                ByteWeighter,
+                RandomState::new(),
+                InUsePin,
+            ),
             min_entry_bytes: max_bytes.div_ceil(max_entries.max(1)).max(1),
-            // A value that is larger than the cache is kept too, as nearly all of it. Otherwise each request would load it.
+            // A value that is larger than the cache is kept too, as nearly all of it. Otherwise
+            // each request would load it.
             max_entry_bytes: (max_bytes / 10).saturating_mul(9),
             load_count: AtomicU64::new(0),
         }
@@ -89,13 +100,19 @@ impl Cache {
         self.entries.get(&to_key::<T>(name))?.value.downcast().ok()
     }
 
-    /// Returns the value, and loads it if it is missing. Callers with the same name wait for that load; the others do not.
-    pub fn get_or_load<T: Cached, E>(&self, name: &str, mut load: impl FnMut() -> Result<T, E>) -> Result<Arc<T>, E> {
+    /// Returns the value, and loads it if it is missing. Callers with the same name wait for that
+    /// load; the others do not.
+    pub fn get_or_load<T: Cached, E>(
+        &self,
+        name: &str,
+        mut load: impl FnMut() -> Result<T, E>,
+    ) -> Result<Arc<T>, E> {
         let key = to_key::<T>(name);
         let mut should_promote = false;
         let entry = self.entries.get_or_insert_with(&key, || {
             let value = load()?;
-            should_promote = self.load_count.fetch_add(1, Ordering::Relaxed).is_multiple_of(LOADS_PER_PROMOTION);
+            should_promote =
+                self.load_count.fetch_add(1, Ordering::Relaxed).is_multiple_of(LOADS_PER_PROMOTION);
             Ok::<_, E>(self.to_entry(value))
         })?;
         if should_promote {
@@ -111,7 +128,9 @@ impl Cache {
 
     /// Removes an outdated value, but not one that has replaced it.
     pub fn discard<T: Cached>(&self, name: &str, outdated: &Arc<T>) {
-        self.entries.remove_if(&to_key::<T>(name), |entry| std::ptr::addr_eq(Arc::as_ptr(&entry.value), Arc::as_ptr(outdated)));
+        self.entries.remove_if(&to_key::<T>(name), |entry| {
+            std::ptr::addr_eq(Arc::as_ptr(&entry.value), Arc::as_ptr(outdated))
+        });
     }
 
     /// How much of the room is taken.
@@ -121,7 +140,10 @@ impl Cache {
 
     fn to_entry<T: Cached>(&self, value: T) -> Entry {
         let bytes = u64::try_from(value.size_in_bytes()).unwrap_or(u64::MAX);
-        Entry { value: Arc::new(value), bytes: bytes.min(self.max_entry_bytes).max(self.min_entry_bytes) }
+        Entry {
+            value: Arc::new(value),
+            bytes: bytes.min(self.max_entry_bytes).max(self.min_entry_bytes),
+        }
     }
 }
 
@@ -129,7 +151,8 @@ fn to_key<T: Cached>(name: &str) -> Key {
     (TypeId::of::<T>(), name.to_owned())
 }
 
-/// Limits how many loads run at once. Each takes a database connection, and more memory than its result.
+/// Limits how many loads run at once. Each takes a database connection, and more memory than its
+/// result.
 #[derive(Debug)]
 pub struct LoadSlots {
     free: Mutex<usize>,
@@ -146,7 +169,8 @@ impl LoadSlots {
 
     pub fn wait(&self) -> LoadSlot<'_> {
         let free = self.free.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut free = self.freed.wait_while(free, |free| *free == 0).unwrap_or_else(PoisonError::into_inner);
+        let mut free =
+            self.freed.wait_while(free, |free| *free == 0).unwrap_or_else(PoisonError::into_inner);
         *free = free.saturating_sub(1);
         LoadSlot(self)
     }
@@ -225,7 +249,8 @@ mod tests {
     #[test]
     fn a_load_does_not_hold_up_another_name() {
         let cache = Cache::new(1000);
-        let outer = cache.get_or_load("a", || cache.get_or_load("b", || Ok::<_, ()>(Blob(2))).map(|_| Blob(1)));
+        let outer = cache
+            .get_or_load("a", || cache.get_or_load("b", || Ok::<_, ()>(Blob(2))).map(|_| Blob(1)));
         assert_eq!(outer.unwrap().0, 1);
     }
 

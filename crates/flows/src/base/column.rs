@@ -1,5 +1,5 @@
-//! Reads and writes JSON columns. The `column` argument names the column (`table.column`) for error messages. For sealed columns,
-//! see [`Vault`](super::vault::Vault).
+//! Reads and writes JSON columns. The `column` argument names the column (`table.column`) for error
+//! messages. For sealed columns, see [`Vault`](super::vault::Vault).
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -15,7 +15,8 @@ pub fn to_json<T: Serialize + ?Sized>(column: &'static str, value: &T) -> Result
     serde_json::to_string(value).or_corrupt(column)
 }
 
-/// Returns the canonical JSON (RFC 8785) of a value. Use it for columns that are hashed or published.
+/// Returns the canonical JSON (RFC 8785) of a value. Use it for columns that are hashed or
+/// published.
 pub fn to_jcs<T: Serialize>(column: &'static str, value: &T) -> Result<String, Fault> {
     String::from_utf8(jcs::to_jcs(value).or_corrupt(column)?).or_corrupt(column)
 }

@@ -11,31 +11,43 @@ use crate::{Context, Refusal, Result};
 pub(crate) const RECORD_PUBLIC_DAYS: i64 = 30;
 /// How many days in advance an erasure is announced.
 pub const ERASURE_NOTICE_DAYS: i64 = 30;
-/// How many days a decided claim is kept. It covers the year in which an owner can sue (建筑物区分所有权司法解释 12).
+/// How many days a decided claim is kept. It covers the year in which an owner can sue
+/// (建筑物区分所有权司法解释 12).
 pub(crate) const CLAIM_RETENTION_DAYS: i64 = 366;
-/// How long sign-ins are logged. 网络安全法 asks for six months at least, and no six months have more days than this.
+/// How long sign-ins are logged. 网络安全法 asks for six months at least, and no six months have
+/// more days than this.
 pub(crate) const SIGN_IN_RETENTION_DAYS: i64 = 184;
-/// How many years an issue's sealed part is kept after its last change. This is the time limit for lawsuits (民法典 188).
+/// How many years an issue's sealed part is kept after its last change. This is the time limit for
+/// lawsuits (民法典 188).
 pub(crate) const ISSUE_RETENTION_YEARS: i64 = 3;
 /// How many days an unfinished import is kept before it is erased.
 pub(crate) const IMPORT_RETENTION_DAYS: i64 = 60;
-/// The longest possible term of a committee (业主大会和业主委员会指导规则 31). It is used because the actual term is unknown.
+/// The longest possible term of a committee (业主大会和业主委员会指导规则 31). It is used because
+/// the actual term is unknown.
 pub(crate) const MAX_TERM_YEARS: i64 = 5;
-/// How many years the names of a named list are kept after its end. This is the time limit for lawsuits (民法典 188).
+/// How many years the names of a named list are kept after its end. This is the time limit for
+/// lawsuits (民法典 188).
 pub(crate) const LIST_RETENTION_YEARS: i64 = 3;
 /// How many days a petition is kept that ended without being handed in.
 pub(crate) const PETITION_RETENTION_DAYS: i64 = 30;
-/// Minimum number of years to keep a replaced roll version. This is the time limit for lawsuits (民法典 188).
+/// Minimum number of years to keep a replaced roll version. This is the time limit for lawsuits
+/// (民法典 188).
 pub(crate) const ROLL_RETENTION_YEARS: i64 = 3;
 
 pub(crate) const fn add_days(at: Millis, days: i64) -> Millis {
     at.saturating_add(days.saturating_mul(DAY_MS))
 }
 
-/// Adds years to a time. Returns `Millis::MAX` (never) if the result is outside the calendar's range.
+/// Adds years to a time. Returns `Millis::MAX` (never) if the result is outside the calendar's
+/// range.
 pub(crate) fn add_years(at: Millis, years: i64) -> Millis {
-    let try_add_years =
-        || Timestamp::from_millisecond(at).ok()?.to_zoned(TimeZone::UTC).checked_add(Span::new().try_years(years).ok()?).ok();
+    let try_add_years = || {
+        Timestamp::from_millisecond(at)
+            .ok()?
+            .to_zoned(TimeZone::UTC)
+            .checked_add(Span::new().try_years(years).ok()?)
+            .ok()
+    };
     try_add_years().map_or(Millis::MAX, |later| later.timestamp().as_millisecond())
 }
 
@@ -46,5 +58,9 @@ pub(crate) fn issue_erasure_time(changed_at: Millis) -> Millis {
 
 /// Returns an error if the poll or roll version was erased.
 pub fn check_not_erased(ctx: &mut Context<'_>, subject: &str) -> Result<()> {
-    if store::upkeep::erasure::is_erased(ctx.conn, subject)? { Err(Refusal::Erased.into()) } else { Ok(()) }
+    if store::upkeep::erasure::is_erased(ctx.conn, subject)? {
+        Err(Refusal::Erased.into())
+    } else {
+        Ok(())
+    }
 }

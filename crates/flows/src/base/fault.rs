@@ -1,5 +1,5 @@
-//! Internal errors of the program or the machine. They are written to the log, so each message includes its cause but never any
-//! stored data.
+//! Internal errors of the program or the machine. They are written to the log, so each message
+//! includes its cause but never any stored data.
 
 use std::error::Error as StdError;
 use std::fmt;
@@ -21,8 +21,8 @@ pub enum Fault {
     /// A value could not be encrypted or decrypted.
     #[error(transparent)]
     Vault(#[from] VaultFault),
-    /// A column's value, or a file built from columns, cannot be read or written. `cause` contains only the error's kind and
-    /// position, because the value may be personal data.
+    /// A column's value, or a file built from columns, cannot be read or written. `cause` contains
+    /// only the error's kind and position, because the value may be personal data.
     #[error("{column} is corrupt: {cause}")]
     Corrupt { column: &'static str, cause: String },
     /// An operation failed unexpectedly.
@@ -41,7 +41,8 @@ pub fn write_error(cause: impl Into<Box<dyn StdError + Send + Sync>>) -> Error {
     Fault::Failed { context: "a record could not be written", cause: cause.into() }.into()
 }
 
-/// This conversion is needed because the databases have only signed integers, while the election code uses unsigned ones.
+/// This conversion is needed because the databases have only signed integers, while the election
+/// code uses unsigned ones.
 impl From<TryFromIntError> for Fault {
     #[track_caller]
     fn from(_: TryFromIntError) -> Self {
@@ -67,7 +68,8 @@ impl<E: StdError + 'static> StdError for Faults<E> {
 
 /// Turns any error into a [`Fault`] that keeps it as its cause.
 pub trait ResultExt<T> {
-    /// Converts an error that may contain the value of `column`. Only the error's kind and position are kept.
+    /// Converts an error that may contain the value of `column`. Only the error's kind and position
+    /// are kept.
     fn or_corrupt(self, column: &'static str) -> Result<T, Fault>;
     /// Converts an error that contains no personal or secret data. The full error is kept.
     fn or_fault(self, context: &'static str) -> Result<T, Fault>;
@@ -83,21 +85,36 @@ impl<T, E: StdError + Send + Sync + 'static> ResultExt<T> for Result<T, E> {
     }
 }
 
-/// Describes an error using only its kind, the kinds of its sources and its position. A parser's message would quote the input.
+/// Describes an error using only its kind, the kinds of its sources and its position. A parser's
+/// message would quote the input.
 fn describe_without_values(error: &(dyn StdError + 'static)) -> String {
     if let Some(error) = error.downcast_ref::<serde_json::Error>() {
-        return format!("JSON {:?} error at line {} column {}", error.classify(), error.line(), error.column());
+        return format!(
+            "JSON {:?} error at line {} column {}",
+            error.classify(),
+            error.line(),
+            error.column()
+        );
     }
     match error.downcast_ref::<JsonFault>() {
         Some(fault @ JsonFault::NotCanonical { .. }) => fault.to_string(),
         Some(JsonFault::Shape { reason, .. }) => {
-            let column = reason.rsplit_once(" column ").and_then(|(_, number)| number.parse::<usize>().ok());
-            format!("JSON of another shape{}", column.map(|column| format!(" at column {column}")).unwrap_or_default())
+            let column =
+                reason.rsplit_once(" column ").and_then(|(_, number)| number.parse::<usize>().ok());
+            format!(
+                "JSON of another shape{}",
+                column.map(|column| format!(" at column {column}")).unwrap_or_default()
+            )
         }
         None => {
-            // The `Debug` output starts with the name of the variant or type, followed by the values.
-            let kind: String = format!("{error:?}").chars().take_while(char::is_ascii_alphanumeric).collect();
-            error.source().map_or_else(|| kind.clone(), |source| format!("{kind}: {}", describe_without_values(source)))
+            // The `Debug` output starts with the name of the variant or type, followed by the
+            // values.
+            let kind: String =
+                format!("{error:?}").chars().take_while(char::is_ascii_alphanumeric).collect();
+            error.source().map_or_else(
+                || kind.clone(),
+                |source| format!("{kind}: {}", describe_without_values(source)),
+            )
         }
     }
 }
@@ -112,12 +129,25 @@ mod tests {
     fn a_corrupt_value_is_located_and_never_quoted() {
         let text = r#"[1,"Wang Fang"]"#;
         let plain = serde_json::from_str::<Vec<u8>>(text);
-        assert!(plain.as_ref().unwrap_err().to_string().contains("Wang Fang"), "the parser quotes it");
+        assert!(
+            plain.as_ref().unwrap_err().to_string().contains("Wang Fang"),
+            "the parser quotes it"
+        );
         let faults = [
             (plain.or_corrupt("t.c"), "JSON Data error at line 1 column 14"),
-            (from_canonical::<Vec<u8>>(text.as_bytes()).or_corrupt("t.c"), "JSON of another shape at column 14"),
-            (from_canonical::<Vec<u8>>(b"[1, 2]").or_corrupt("t.c"), "not canonical from byte 3 on"),
-            (Err::<Vec<u8>, _>(Faults(vec![VaultFault::NoKey("Wang Fang".into())])).or_corrupt("t.c"), "Faults: NoKey"),
+            (
+                from_canonical::<Vec<u8>>(text.as_bytes()).or_corrupt("t.c"),
+                "JSON of another shape at column 14",
+            ),
+            (
+                from_canonical::<Vec<u8>>(b"[1, 2]").or_corrupt("t.c"),
+                "not canonical from byte 3 on",
+            ),
+            (
+                Err::<Vec<u8>, _>(Faults(vec![VaultFault::NoKey("Wang Fang".into())]))
+                    .or_corrupt("t.c"),
+                "Faults: NoKey",
+            ),
         ];
         for (result, cause) in faults {
             let fault = result.unwrap_err();
@@ -128,7 +158,8 @@ mod tests {
 
     #[test]
     fn other_faults_name_their_cause_or_place() {
-        let failed = Err::<(), _>(std::io::Error::other("no room")).or_fault("cannot write").unwrap_err();
+        let failed =
+            Err::<(), _>(std::io::Error::other("no room")).or_fault("cannot write").unwrap_err();
         assert_eq!(Error::from(failed).to_string(), "cannot write: no room");
         let convert = |number: i64| -> Result<u64, Error> { Ok(u64::try_from(number)?) };
         assert!(convert(-1).unwrap_err().to_string().contains(file!()));

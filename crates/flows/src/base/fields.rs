@@ -1,4 +1,5 @@
-//! Cleans and validates text fields in requests. Limits their length and rejects characters that could disguise the text.
+//! Cleans and validates text fields in requests. Limits their length and rejects characters that
+//! could disguise the text.
 
 use std::collections::HashSet;
 
@@ -18,13 +19,15 @@ const fn fault(field: &'static str, reason: FieldFault) -> Refusal {
     Refusal::Field { field, reason }
 }
 
-/// Rebinds each variable to its `Ok` value, or returns an error that lists all invalid fields. This lets the user correct a whole
-/// form at once.
+/// Rebinds each variable to its `Ok` value, or returns an error that lists all invalid fields. This
+/// lets the user correct a whole form at once.
 macro_rules! accept_all {
     ($($checked:ident),+) => {
         let ($($checked),+) = match ($($checked),+) {
             ($(Ok($checked)),+) => ($($checked),+),
-            ($($checked),+) => return Err($crate::base::fields::combine_errors(&[$($checked.err()),+])),
+            ($($checked),+) => return Err(
+                $crate::base::fields::combine_errors(&[$($checked.err()),+])
+            ),
         };
     };
 }
@@ -35,15 +38,23 @@ pub(crate) fn check_all(refusals: &[Option<Refusal>]) -> Result<()> {
     if refusals.iter().all(Option::is_none) { Ok(()) } else { Err(combine_errors(refusals)) }
 }
 
-/// Combines all field errors into one error. If a refusal is not about a field, only that refusal is returned.
+/// Combines all field errors into one error. If a refusal is not about a field, only that refusal
+/// is returned.
 pub(crate) fn combine_errors(refusals: &[Option<Refusal>]) -> Error {
     let to_invalid_field = |refusal: &Refusal| match *refusal {
-        Refusal::Field { field, reason } => {
-            Ok(InvalidField { pointer: format!("/{field}"), code: reason.code(), messages: reason.messages() })
-        }
+        Refusal::Field { field, reason } => Ok(InvalidField {
+            pointer: format!("/{field}"),
+            code: reason.code(),
+            messages: reason.messages(),
+        }),
         other => Err(other),
     };
-    refusals.iter().flatten().map(to_invalid_field).collect::<Result<_, _>>().map_or_else(Error::Refused, Error::InvalidFields)
+    refusals
+        .iter()
+        .flatten()
+        .map(to_invalid_field)
+        .collect::<Result<_, _>>()
+        .map_or_else(Error::Refused, Error::InvalidFields)
 }
 
 /// Cleans and validates one line of text: 1 to `max_len` characters.
@@ -79,8 +90,16 @@ pub(crate) fn is_blank(text: &str) -> bool {
 }
 
 /// Like [`text`], but the input may be empty.
-pub(crate) fn text_or_empty(field: &'static str, input: &str, max_len: usize) -> Result<String, Refusal> {
-    if is_blank(input) && input.len() <= max_len { Ok(String::new()) } else { text(field, input, max_len) }
+pub(crate) fn text_or_empty(
+    field: &'static str,
+    input: &str,
+    max_len: usize,
+) -> Result<String, Refusal> {
+    if is_blank(input) && input.len() <= max_len {
+        Ok(String::new())
+    } else {
+        text(field, input, max_len)
+    }
 }
 
 /// Builds an error for an invalid field, with a custom message in Chinese and English.
@@ -93,7 +112,8 @@ pub(crate) fn witnesses(names: &[String], max_count: usize) -> Result<Vec<String
     if names.len() > max_count {
         return Err(fault("witnesses", FieldFault::Long).into());
     }
-    let names: Vec<String> = names.iter().map(|name| line("witnesses", name, MAX_NAME_LEN)).collect::<Result<_, _>>()?;
+    let names: Vec<String> =
+        names.iter().map(|name| line("witnesses", name, MAX_NAME_LEN)).collect::<Result<_, _>>()?;
     if names.len() < 2 || names.iter().collect::<HashSet<_>>().len() < names.len() {
         return Err(invalid_field(
             "witnesses",
@@ -114,11 +134,16 @@ pub(crate) const fn refuse_choice(field: &'static str, text: &str) -> Refusal {
     fault(field, if text.is_empty() { FieldFault::NotChosen } else { FieldFault::Unknown })
 }
 
-pub(crate) const fn require_future(field: &'static str, at: Millis, now: Millis) -> Result<(), Refusal> {
+pub(crate) const fn require_future(
+    field: &'static str,
+    at: Millis,
+    now: Millis,
+) -> Result<(), Refusal> {
     if at > now { Ok(()) } else { Err(fault(field, FieldFault::Past)) }
 }
 
-/// Validates a login and converts it to lower case. It has 3 to 40 characters: letters and digits of any script, and `. _ -`.
+/// Validates a login and converts it to lower case. It has 3 to 40 characters: letters and digits
+/// of any script, and `. _ -`.
 pub fn login(text: &str) -> Result<String, Refusal> {
     // Sign-in compares the login as typed, so hidden characters are refused instead of removed.
     if text.trim().chars().any(is_hidden) {
@@ -139,14 +164,16 @@ pub fn phone(text: &str) -> Result<String, Refusal> {
     yepiao_assembly::roll_import::typed::mobile(text).ok_or(fault("phone", FieldFault::NoMobile))
 }
 
-/// Validates names of buildings: at most 200, each of at most 40 characters. Removes duplicates and keeps the order.
+/// Validates names of buildings: at most 200, each of at most 40 characters. Removes duplicates and
+/// keeps the order.
 pub fn buildings(names: &[String]) -> Result<Vec<String>, Refusal> {
     if names.len() > 200 {
         return Err(fault("buildings", FieldFault::Long));
     }
     let mut unique_names: Vec<String> = Vec::with_capacity(names.len());
     for name in names {
-        // An empty name is allowed, because the roll of a community with only one building often has no building name.
+        // An empty name is allowed, because the roll of a community with only one building often
+        // has no building name.
         let name = if name.is_empty() { String::new() } else { line("buildings", name, 40)? };
         if !unique_names.contains(&name) {
             unique_names.push(name);
@@ -177,15 +204,26 @@ mod tests {
 
     #[test]
     fn phones_are_one_mobile_number() {
-        for valid in ["+86 138-0431-2345", "8613804312345", "008613804312345", "１３８０４３１２３４５"] {
+        for valid in
+            ["+86 138-0431-2345", "8613804312345", "008613804312345", "１３８０４３１２３４５"]
+        {
             assert_eq!(phone(valid).unwrap(), "13804312345");
         }
-        for (typed, normalised) in
-            [("+852 9123 4567", "0085291234567"), ("00853-66123456", "0085366123456"), ("+886 0912345678", "00886912345678")]
-        {
+        for (typed, normalised) in [
+            ("+852 9123 4567", "0085291234567"),
+            ("00853-66123456", "0085366123456"),
+            ("+886 0912345678", "00886912345678"),
+        ] {
             assert_eq!(phone(typed).unwrap(), normalised);
         }
-        for invalid in ["", "1380431234", "23804312345", "0431-88881234", "13804312345/13804312346", "138043123456"] {
+        for invalid in [
+            "",
+            "1380431234",
+            "23804312345",
+            "0431-88881234",
+            "13804312345/13804312346",
+            "138043123456",
+        ] {
             assert!(phone(invalid).is_err(), "{invalid}");
         }
     }

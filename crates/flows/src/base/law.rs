@@ -6,5 +6,6 @@ use yepiao_store::accounts::community::Community;
 use crate::{Fault, Result};
 
 pub fn of_community(community: &Community) -> Result<&'static Law> {
-    Ok(find_law(&community.rules).ok_or(Fault::Impossible("a place without its table of duties"))?)
+    Ok(find_law(&community.rules)
+        .ok_or(Fault::Impossible("a place without its table of duties"))?)
 }

@@ -1,7 +1,9 @@
-//! What somebody without an account tells the staff in an objection or an issue: who they are, and their text.
+//! What somebody without an account tells the staff in an objection or an issue: who they are, and
+//! their text.
 //!
-//! The sender is not looked up on the roll: the response would reveal who is on it, and people who are missing from it must be
-//! heard too. Senders often mention neighbours and numbers, so both parts are sealed and only a summary is published.
+//! The sender is not looked up on the roll: the response would reveal who is on it, and people who
+//! are missing from it must be heard too. Senders often mention neighbours and numbers, so both
+//! parts are sealed and only a summary is published.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::mention::{Detail, Person};
@@ -33,7 +35,8 @@ pub struct Objector {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[zeroize(skip)]
     pub flat: Option<UnitAddress>,
-    /// Present if the sender was signed in as an owner. Name, room and contact are then those of the roll.
+    /// Present if the sender was signed in as an owner. Name, room and contact are then those of
+    /// the roll.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[zeroize(skip)]
     pub sign_in: Option<SignIn>,
@@ -59,7 +62,8 @@ impl Objector {
     }
 }
 
-/// Refuses to publish what somebody said with their name, flat or contact in it, or with anybody's phone number.
+/// Refuses to publish what somebody said with their name, flat or contact in it, or with anybody's
+/// phone number.
 pub(crate) fn check_summary(sender: &Person, field: &str, text: &str) -> Result<()> {
     refuse_first_detail(field, sender.find_in(text).into_iter().map(|(detail, _)| detail))
 }
@@ -68,7 +72,11 @@ pub(crate) fn check_summary(sender: &Person, field: &str, text: &str) -> Result<
 pub(crate) fn check_answer(sender: &Person, field: &str, text: &str) -> Result<()> {
     refuse_first_detail(
         field,
-        sender.find_in(text).into_iter().map(|(detail, _)| detail).filter(|detail| *detail != Detail::OtherNumber),
+        sender
+            .find_in(text)
+            .into_iter()
+            .map(|(detail, _)| detail)
+            .filter(|detail| *detail != Detail::OtherNumber),
     )
 }
 
@@ -92,7 +100,9 @@ fn refuse_first_detail(field: &str, mut details: impl Iterator<Item = Detail>) -
 }
 
 fn validate_flat(flat: &UnitAddress) -> Result<UnitAddress, Refusal> {
-    let optional = |field, part: &str| if part.is_empty() { Ok(String::new()) } else { fields::line(field, part, 40) };
+    let optional = |field, part: &str| {
+        if part.is_empty() { Ok(String::new()) } else { fields::line(field, part, 40) }
+    };
     Ok(UnitAddress {
         building: optional("flat/building", &flat.building)?,
         stair: optional("flat/stair", &flat.stair)?,
@@ -117,7 +127,10 @@ impl Statement {
 
     /// What replaces a statement when its retention period is over.
     pub(crate) fn erased() -> Self {
-        Self { person: Objector::default(), text: Zeroizing::new("（保存期限已满，已删除）".to_owned()) }
+        Self {
+            person: Objector::default(),
+            text: Zeroizing::new("（保存期限已满，已删除）".to_owned()),
+        }
     }
 
     /// Returns the cleaned statement, or an error that lists all invalid fields.
@@ -138,11 +151,26 @@ impl Statement {
     }
 
     /// Returns the sealed person and the sealed text.
-    pub(crate) fn seal(&self, ctx: &mut Context<'_>, [person_at, text_at]: Locations<'_>) -> Result<[String; 2]> {
-        Ok([ctx.vault.seal_json(ctx.rng, person_at, &self.person)?, ctx.vault.seal(ctx.rng, text_at, self.text.as_bytes())?])
+    pub(crate) fn seal(
+        &self,
+        ctx: &mut Context<'_>,
+        [person_at, text_at]: Locations<'_>,
+    ) -> Result<[String; 2]> {
+        Ok([
+            ctx.vault.seal_json(ctx.rng, person_at, &self.person)?,
+            ctx.vault.seal(ctx.rng, text_at, self.text.as_bytes())?,
+        ])
     }
 
-    pub(crate) fn open(ctx: &Context<'_>, [person_at, text_at]: Locations<'_>, person: &str, text: &str) -> Result<Self> {
-        Ok(Self { person: ctx.vault.open_json(person_at, person)?, text: ctx.vault.open_text(text_at, text)? })
+    pub(crate) fn open(
+        ctx: &Context<'_>,
+        [person_at, text_at]: Locations<'_>,
+        person: &str,
+        text: &str,
+    ) -> Result<Self> {
+        Ok(Self {
+            person: ctx.vault.open_json(person_at, person)?,
+            text: ctx.vault.open_text(text_at, text)?,
+        })
     }
 }

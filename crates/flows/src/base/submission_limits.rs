@@ -1,5 +1,5 @@
-//! Limits the number of pending objections or claims. Visitors who submit very often are refused at the base limit. Other
-//! visitors are refused only at a higher limit.
+//! Limits the number of pending objections or claims. Visitors who submit very often are refused at
+//! the base limit. Other visitors are refused only at a higher limit.
 
 /// The kind of sender of an objection or claim.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -12,7 +12,8 @@ pub enum Submitter {
 }
 
 impl Submitter {
-    /// Whether to accept a submission when `pending` others are waiting. `limit` is more than an estate normally receives.
+    /// Whether to accept a submission when `pending` others are waiting. `limit` is more than an
+    /// estate normally receives.
     pub(crate) const fn may_submit(self, pending: i64, limit: i64) -> bool {
         match self {
             Self::Frequent => pending < limit,

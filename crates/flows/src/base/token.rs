@@ -14,7 +14,8 @@ pub(crate) fn generate(rng: &mut ChaCha20Rng) -> Zeroizing<String> {
     Zeroizing::new(BASE64.encode(bytes.as_slice()))
 }
 
-/// Returns the SHA-256 in hexadecimal. A plain hash is enough for secrets of 256 random bits, which cannot be guessed.
+/// Returns the SHA-256 in hexadecimal. A plain hash is enough for secrets of 256 random bits, which
+/// cannot be guessed.
 pub(crate) fn sha256_hex(text: &str) -> String {
     hex::encode(digest(&SHA256, text.as_bytes()))
 }

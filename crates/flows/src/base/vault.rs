@@ -1,9 +1,10 @@
-//! Encrypts personal data, so that a stolen database or backup does not reveal it. It uses AES-256-GCM from `ring`, and the keys
-//! are kept outside the database.
+//! Encrypts personal data, so that a stolen database or backup does not reveal it. It uses
+//! AES-256-GCM from `ring`, and the keys are kept outside the database.
 //!
-//! Format: `key.base64url(nonce ‖ ciphertext ‖ tag)`. The key's name comes first, so that keys can be rotated one value at a
-//! time. The associated data contain the table, column and row, so a value copied elsewhere cannot be decrypted. Nonces are 96
-//! random bits, which is safe for up to 2^32 values per key (NIST SP 800-38D section 8.3), far more than any city needs.
+//! Format: `key.base64url(nonce ‖ ciphertext ‖ tag)`. The key's name comes first, so that keys can
+//! be rotated one value at a time. The associated data contain the table, column and row, so a
+//! value copied elsewhere cannot be decrypted. Nonces are 96 random bits, which is safe for up to
+//! 2^32 values per key (NIST SP 800-38D section 8.3), far more than any city needs.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -37,7 +38,8 @@ pub enum VaultFault {
     /// The secrets contain no key of this name.
     #[error("the vault has no key {0:?}")]
     NoKey(String),
-    /// The value was changed, moved from another place, or sealed with a different key of the same name.
+    /// The value was changed, moved from another place, or sealed with a different key of the same
+    /// name.
     #[error("a sealed value does not open: {0}")]
     Corrupt(&'static str),
     /// The crypto library returned an error.
@@ -63,7 +65,8 @@ impl fmt::Debug for Vault {
 /// The stored form of an ID number.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredIdNumber {
-    /// The key's name, a dot, and the HMAC-SHA-256 of the ID number. It is used to look up the number within a community.
+    /// The key's name, a dot, and the HMAC-SHA-256 of the ID number. It is used to look up the
+    /// number within a community.
     pub digest: String,
     /// The last four characters of the ID number, for comparison with an identity document.
     pub last_four: String,
@@ -83,12 +86,20 @@ impl Vault {
         let mut fingerprints = BTreeMap::new();
         for (id, key) in &secrets.vault.keys {
             fingerprints.insert(format!("vault.{id}"), to_fingerprint(key.as_slice()));
-            let key = UnboundKey::new(&AES_256_GCM, key.as_slice()).map_err(|_| VaultFault::SealFailed)?;
+            let key = UnboundKey::new(&AES_256_GCM, key.as_slice())
+                .map_err(|_| VaultFault::SealFailed)?;
             keys.insert(id.clone(), LessSafeKey::new(key));
         }
-        let lookup = secrets.lookup.current_key().ok_or_else(|| VaultFault::NoKey(secrets.lookup.current.clone()))?;
-        fingerprints.insert(format!("lookup.{}", secrets.lookup.current), to_fingerprint(lookup.as_slice()));
-        let lookup = (secrets.lookup.current.clone(), hmac::Key::new(hmac::HMAC_SHA256, lookup.as_slice()));
+        let lookup = secrets
+            .lookup
+            .current_key()
+            .ok_or_else(|| VaultFault::NoKey(secrets.lookup.current.clone()))?;
+        fingerprints.insert(
+            format!("lookup.{}", secrets.lookup.current),
+            to_fingerprint(lookup.as_slice()),
+        );
+        let lookup =
+            (secrets.lookup.current.clone(), hmac::Key::new(hmac::HMAC_SHA256, lookup.as_slice()));
         Ok(Self { current: secrets.vault.current.clone(), keys, lookup, fingerprints })
     }
 
@@ -101,21 +112,33 @@ impl Vault {
         &self.lookup.0
     }
 
-    /// A digest by which the key `vault.NAME` or `lookup.NAME` is recognised. `None` if the secrets have no such key.
+    /// A digest by which the key `vault.NAME` or `lookup.NAME` is recognised. `None` if the secrets
+    /// have no such key.
     pub fn fingerprint(&self, id: &str) -> Option<&str> {
         self.fingerprints.get(id).map(String::as_str)
     }
 
     /// Encrypts a value and binds it to its storage location.
-    pub fn seal(&self, rng: &mut ChaCha20Rng, place: StorageLocation<'_>, plain: &[u8]) -> Result<String, VaultFault> {
-        let key = self.keys.get(&self.current).ok_or_else(|| VaultFault::NoKey(self.current.clone()))?;
+    pub fn seal(
+        &self,
+        rng: &mut ChaCha20Rng,
+        place: StorageLocation<'_>,
+        plain: &[u8],
+    ) -> Result<String, VaultFault> {
+        let key =
+            self.keys.get(&self.current).ok_or_else(|| VaultFault::NoKey(self.current.clone()))?;
         let mut nonce = [0; NONCE_LEN];
         rng.fill_bytes(&mut nonce);
-        let mut sealed = Vec::with_capacity(plain.len().saturating_add(NONCE_LEN).saturating_add(16));
+        let mut sealed =
+            Vec::with_capacity(plain.len().saturating_add(NONCE_LEN).saturating_add(16));
         sealed.extend_from_slice(&nonce);
         let mut text = Zeroizing::new(plain.to_vec());
         let tag = key
-            .seal_in_place_separate_tag(Nonce::assume_unique_for_key(nonce), Aad::from(place.associated_data()), &mut text)
+            .seal_in_place_separate_tag(
+                Nonce::assume_unique_for_key(nonce),
+                Aad::from(place.associated_data()),
+                &mut text,
+            )
             .map_err(|_| VaultFault::SealFailed)?;
         sealed.extend_from_slice(&text);
         sealed.extend_from_slice(tag.as_ref());
@@ -123,20 +146,35 @@ impl Vault {
     }
 
     /// Decrypts a value that was sealed for this storage location.
-    pub fn open(&self, place: StorageLocation<'_>, sealed: &str) -> Result<Zeroizing<Vec<u8>>, VaultFault> {
+    pub fn open(
+        &self,
+        place: StorageLocation<'_>,
+        sealed: &str,
+    ) -> Result<Zeroizing<Vec<u8>>, VaultFault> {
         let (id, value) = sealed.split_once('.').ok_or(VaultFault::Corrupt("it names no key"))?;
-        let key = self.keys.get(id).ok_or_else(|| VaultFault::NoKey(id.chars().take(32).collect()))?;
-        let mut bytes = Zeroizing::new(BASE64.decode(value).map_err(|_| VaultFault::Corrupt("it is no base64"))?);
+        let key =
+            self.keys.get(id).ok_or_else(|| VaultFault::NoKey(id.chars().take(32).collect()))?;
+        let mut bytes = Zeroizing::new(
+            BASE64.decode(value).map_err(|_| VaultFault::Corrupt("it is no base64"))?,
+        );
         let Some((nonce, sealed)) = bytes.split_first_chunk_mut::<NONCE_LEN>() else {
             return Err(VaultFault::Corrupt("it is cut off"));
         };
         let plain = key
-            .open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(place.associated_data()), sealed)
+            .open_in_place(
+                Nonce::assume_unique_for_key(*nonce),
+                Aad::from(place.associated_data()),
+                sealed,
+            )
             .map_err(|_| VaultFault::Corrupt("it was changed, or belongs elsewhere"))?;
         Ok(Zeroizing::new(plain.to_vec()))
     }
 
-    pub(crate) fn open_text(&self, place: StorageLocation<'_>, sealed: &str) -> Result<Zeroizing<String>, VaultFault> {
+    pub(crate) fn open_text(
+        &self,
+        place: StorageLocation<'_>,
+        sealed: &str,
+    ) -> Result<Zeroizing<String>, VaultFault> {
         let bytes = self.open(place, sealed)?;
         let text = std::str::from_utf8(&bytes).map_err(|_| VaultFault::Corrupt("it is no text"))?;
         Ok(Zeroizing::new(text.to_owned()))
@@ -154,7 +192,11 @@ impl Vault {
     }
 
     /// Decrypts what [`Self::seal_json`] wrote.
-    pub(crate) fn open_json<T: DeserializeOwned>(&self, place: StorageLocation<'_>, sealed: &str) -> Result<T, Fault> {
+    pub(crate) fn open_json<T: DeserializeOwned>(
+        &self,
+        place: StorageLocation<'_>,
+        sealed: &str,
+    ) -> Result<T, Fault> {
         serde_json::from_slice(&self.open(place, sealed)?).or_corrupt(place.0)
     }
 
@@ -163,8 +205,9 @@ impl Vault {
         sealed.split_once('.').is_none_or(|(id, _)| id != self.current)
     }
 
-    /// A keyed digest (HMAC-SHA-256, hexadecimal) for values that could be guessed, such as codes and phone numbers. `domain`
-    /// separates different uses. Each part is prefixed with its length, so that different lists never give the same input.
+    /// A keyed digest (HMAC-SHA-256, hexadecimal) for values that could be guessed, such as codes
+    /// and phone numbers. `domain` separates different uses. Each part is prefixed with its length,
+    /// so that different lists never give the same input.
     pub(crate) fn keyed_digest(&self, domain: &'static str, parts: &[&str]) -> String {
         let mut context = hmac::Context::with_key(&self.lookup.1);
         context.update(format!("yepiao/keyed/v1|{domain}").as_bytes());
@@ -175,19 +218,29 @@ impl Vault {
         hex::encode(context.sign())
     }
 
-    /// Converts an ID number to its stored form. The digest is keyed, because an attacker could otherwise try all ID numbers. It
-    /// includes the community, so that a person cannot be traced across communities.
+    /// Converts an ID number to its stored form. The digest is keyed, because an attacker could
+    /// otherwise try all ID numbers. It includes the community, so that a person cannot be traced
+    /// across communities.
     pub(crate) fn digest_id_number(&self, community: &str, number: &str) -> StoredIdNumber {
         let number = Zeroizing::new(number.trim().to_uppercase());
         let text = Zeroizing::new(format!("yepiao/id/v1|{community}|{}", *number));
         let tag = hmac::sign(&self.lookup.1, text.as_bytes());
         let mut last: Vec<char> = number.chars().rev().take(4).collect();
         last.reverse();
-        StoredIdNumber { digest: format!("{}.{}", self.lookup.0, hex::encode(tag)), last_four: last.into_iter().collect() }
+        StoredIdNumber {
+            digest: format!("{}.{}", self.lookup.0, hex::encode(tag)),
+            last_four: last.into_iter().collect(),
+        }
     }
 
-    /// Derives a lookup key from the unit (building, stair, room) and the name, for a right holder without an ID number.
-    pub(crate) fn holder_key_by_name(&self, community: &str, unit: [&str; 3], name: &str) -> String {
+    /// Derives a lookup key from the unit (building, stair, room) and the name, for a right holder
+    /// without an ID number.
+    pub(crate) fn holder_key_by_name(
+        &self,
+        community: &str,
+        unit: [&str; 3],
+        name: &str,
+    ) -> String {
         let [building, stair, room] = unit;
         let mut text = Zeroizing::new(String::from("yepiao/holder/v1"));
         for part in [community, building, stair, room, name] {
@@ -220,7 +273,9 @@ mod tests {
         let sealed = vault.seal(&mut rng(), PLACE, b"13804312345").unwrap();
         assert!(!sealed.contains("138"));
         assert_eq!(vault.open_text(PLACE, &sealed).unwrap().as_str(), "13804312345");
-        for other_place in [StorageLocation("accounts.phone", "a2"), StorageLocation("owners.phone", "a1")] {
+        for other_place in
+            [StorageLocation("accounts.phone", "a2"), StorageLocation("owners.phone", "a1")]
+        {
             assert!(matches!(vault.open(other_place, &sealed), Err(VaultFault::Corrupt(_))));
         }
     }
@@ -232,7 +287,10 @@ mod tests {
         assert_eq!(vault.open_text(PLACE, &sealed).unwrap().as_str(), r#"["Wang Fang"]"#);
         assert_eq!(vault.open_json::<Vec<String>>(PLACE, &sealed).unwrap(), ["Wang Fang"]);
         let fault = vault.open_json::<Vec<u8>>(PLACE, &sealed).unwrap_err();
-        assert_eq!(fault.to_string(), "accounts.phone is corrupt: JSON Data error at line 1 column 12");
+        assert_eq!(
+            fault.to_string(),
+            "accounts.phone is corrupt: JSON Data error at line 1 column 12"
+        );
     }
 
     #[test]
@@ -258,8 +316,9 @@ mod tests {
         let old = Vault::new(&Secrets::read(&old_text).unwrap()).unwrap();
         let sealed = old.seal(&mut rng(), PLACE, b"x").unwrap();
         assert!(!old.uses_old_key(&sealed));
-        let new_key =
-            BASE64.encode([0; 0]) + &base64::engine::general_purpose::STANDARD.encode(digest::digest(&digest::SHA256, b"new"));
+        let new_key = BASE64.encode([0; 0])
+            + &base64::engine::general_purpose::STANDARD
+                .encode(digest::digest(&digest::SHA256, b"new"));
         let text = old_text.replacen("current = \"k1\"", "current = \"k2\"", 1).replacen(
             "[vault.keys]",
             &format!("[vault.keys]\n\"k2\" = \"{new_key}\""),

@@ -1,4 +1,5 @@
-//! The hours from which a restore may have lost something. They are the same for all estates, so they tell nothing of a petition.
+//! The hours from which a restore may have lost something. They are the same for all estates, so
+//! they tell nothing of a petition.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;

@@ -1,4 +1,5 @@
-//! Flows for the work between polls: the committee, its meetings, the board, issues, lists and petitions.
+//! Flows for the work between polls: the committee, its meetings, the board, issues, lists and
+//! petitions.
 
 pub mod board;
 pub mod duties;

@@ -1,7 +1,8 @@
 //! Tells the owners when the estate's place changes.
 //!
-//! The place decides whether a vote takes phones, how many have to sign a petition and how many members have to agree. The chair
-//! can change it alone, because a wrong choice has to be correctable. So a change for one vote and back must not go unseen.
+//! The place decides whether a vote takes phones, how many have to sign a petition and how many
+//! members have to agree. The chair can change it alone, because a wrong choice has to be
+//! correctable. So a change for one vote and back must not go unseen.
 
 use yepiao_assembly::board::{EntryKind, Origin};
 
@@ -10,10 +11,19 @@ use crate::governance::board::{self, NewEntry};
 use crate::owners::rolls;
 use crate::{CommunityAccess, Context, Result};
 
-/// Posts a notice on the board. An estate without a roll and a committee is still being set up, and gets none.
-pub(crate) fn announce_change(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, after: &str) -> Result<()> {
+/// Posts a notice on the board. An estate without a roll and a committee is still being set up, and
+/// gets none.
+pub(crate) fn announce_change(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before: &str,
+    after: &str,
+) -> Result<()> {
     let community = access.community();
-    if before == after || (rolls::latest(ctx, community)?.is_none() && committee::find_current(ctx, community)?.is_none()) {
+    if before == after
+        || (rolls::latest(ctx, community)?.is_none()
+            && committee::find_current(ctx, community)?.is_none())
+    {
         return Ok(());
     }
     let text = format!(
@@ -23,7 +33,10 @@ pub(crate) fn announce_change(ctx: &mut Context<'_>, access: &CommunityAccess, b
         find_name(before)?,
         find_name(after)?
     );
-    let entry = NewEntry { origin: Origin::Setting, ..NewEntry::new(EntryKind::Notice, "小区适用的规定已更改", text) };
+    let entry = NewEntry {
+        origin: Origin::Setting,
+        ..NewEntry::new(EntryKind::Notice, "小区适用的规定已更改", text)
+    };
     board::post_entry(ctx, community, Some(&access.caller().account), entry).map(drop)
 }
 

@@ -1,4 +1,5 @@
-//! The name and unit by which a visitor says that they are an owner, and the phone that gets their code.
+//! The name and unit by which a visitor says that they are an owner, and the phone that gets their
+//! code.
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
@@ -14,8 +15,8 @@ use crate::owners::rolls::{Unit, version};
 use crate::owners::{claims, rolls};
 use crate::{Context, Refusal, Result};
 
-/// Codes for one owner of one flat, under all spellings together. It is as many as one spelling gets. The interval is negative, so
-/// that an instance whose clock is behind still sends.
+/// Codes for one owner of one flat, under all spellings together. It is as many as one spelling
+/// gets. The interval is negative, so that an instance whose clock is behind still sends.
 const CODES_PER_OWNER: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: -DAY_MS };
 
 /// The name and unit that a visitor entered, not verified yet.
@@ -44,15 +45,25 @@ impl ClaimedIdentity {
         Ok(Self { unit: claims::validate_unit(&self.unit)?, name })
     }
 
-    /// The string that binds a one-time code to this poll, unit and name. It does not depend on the roll, because the visitor is
-    /// told when its limit is reached.
+    /// The string that binds a one-time code to this poll, unit and name. It does not depend on the
+    /// roll, because the visitor is told when its limit is reached.
     pub fn subject(&self, poll: &str) -> String {
-        format!("{poll}|{}|{}", flat::to_key(&self.unit), name::to_first_key(&typed::name(&self.name)))
+        format!(
+            "{poll}|{}|{}",
+            flat::to_key(&self.unit),
+            name::to_first_key(&typed::name(&self.name))
+        )
     }
 
     /// The right holders of a unit who were named, in the order of the typed names.
-    pub(crate) fn list_named_owners(&self, ctx: &Context<'_>, community: &str, unit: &Unit) -> Vec<Owner> {
-        let names: Vec<String> = unit.content.owners.iter().map(|owner| typed::name(&owner.name)).collect();
+    pub(crate) fn list_named_owners(
+        &self,
+        ctx: &Context<'_>,
+        community: &str,
+        unit: &Unit,
+    ) -> Vec<Owner> {
+        let names: Vec<String> =
+            unit.content.owners.iter().map(|owner| typed::name(&owner.name)).collect();
         let mut positions = name::find_several(&typed::name(&self.name), &names);
         if positions.is_empty() {
             positions = name::find_several(&self.name, &names);
@@ -64,10 +75,15 @@ impl ClaimedIdentity {
             phone_lender: None,
             is_remembered: false,
         };
-        positions.into_iter().filter_map(|position| unit.content.owners.get(position)).map(to_owner).collect()
+        positions
+            .into_iter()
+            .filter_map(|position| unit.content.owners.get(position))
+            .map(to_owner)
+            .collect()
     }
 
-    /// Finds the person in a unit. Of several who were named, it is the first who has a number. `find_phone` takes a holder's key.
+    /// Finds the person in a unit. Of several who were named, it is the first who has a number.
+    /// `find_phone` takes a holder's key.
     pub(crate) fn find_in_unit(
         &self,
         ctx: &mut Context<'_>,
@@ -84,7 +100,11 @@ impl ClaimedIdentity {
         }
         let Some(owner) = first else { return Ok(None) };
         if fallback == Fallback::CoOwner {
-            for lender in unit.list_holder_keys(ctx.vault, community).into_iter().filter(|key| *key != owner.holder) {
+            for lender in unit
+                .list_holder_keys(ctx.vault, community)
+                .into_iter()
+                .filter(|key| *key != owner.holder)
+            {
                 if let Some(phone) = find_phone(ctx, &lender)? {
                     return Ok(Some((Owner { phone_lender: Some(lender), ..owner }, Some(phone))));
                 }
@@ -93,12 +113,20 @@ impl ClaimedIdentity {
         Ok(Some((owner, None)))
     }
 
-    /// Finds the person on the newest roll. For an owner's pass that may be somebody who has sold or was left out, because they must
-    /// still see their line in a list. Each list decides by its own electorate what a pass may do.
-    pub(crate) fn find_on_roll(&self, ctx: &mut Context<'_>, community: &str, purpose: Purpose) -> Result<Option<OwnerContact>> {
-        let find_phone = |ctx: &mut Context<'_>, holder: &str| rolls::find_sms_number(ctx, community, holder);
+    /// Finds the person on the newest roll. For an owner's pass that may be somebody who has sold
+    /// or was left out, because they must still see their line in a list. Each list decides by its
+    /// own electorate what a pass may do.
+    pub(crate) fn find_on_roll(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &str,
+        purpose: Purpose,
+    ) -> Result<Option<OwnerContact>> {
+        let find_phone =
+            |ctx: &mut Context<'_>, holder: &str| rolls::find_sms_number(ctx, community, holder);
         // A nomination is about the person, not about the flat.
-        let fallback = if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };
+        let fallback =
+            if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };
         if let Some(unit) = version::find_typed_unit(ctx, community, &self.unit)?
             && let Some(found) = self.find_in_unit(ctx, (community, &unit), fallback, find_phone)?
         {
@@ -106,7 +134,9 @@ impl ClaimedIdentity {
         }
         if purpose == Purpose::Owner {
             for unit in version::list_former_units(ctx, community, &self.unit)? {
-                if let Some(found) = self.find_in_unit(ctx, (community, &unit), Fallback::Nobody, find_phone)? {
+                if let Some(found) =
+                    self.find_in_unit(ctx, (community, &unit), Fallback::Nobody, find_phone)?
+                {
                     return Ok(Some(found));
                 }
             }
@@ -114,24 +144,44 @@ impl ClaimedIdentity {
         Ok(None)
     }
 
-    /// Returns the number for a new code, and counts the code. Beyond the owner's limit there is none, so a new spelling gives no
-    /// new guesses, and the visitor cannot tell.
-    pub(crate) fn reserve_phone(&self, ctx: &mut Context<'_>, scope: CodeScope<'_>) -> Result<Option<Zeroizing<String>>> {
-        let Some((owner, Some(phone))) = self.find_on_roll(ctx, scope.community, scope.purpose)? else { return Ok(None) };
-        let key = ctx.vault.keyed_digest("code_owner", &[scope.community, scope.purpose.as_str(), &owner.code_subject()]);
-        Ok(code::consume_rate_limit(ctx.conn, &key, ctx.now, CODES_PER_OWNER)?.is_none().then_some(phone))
+    /// Returns the number for a new code, and counts the code. Beyond the owner's limit there is
+    /// none, so a new spelling gives no new guesses, and the visitor cannot tell.
+    pub(crate) fn reserve_phone(
+        &self,
+        ctx: &mut Context<'_>,
+        scope: CodeScope<'_>,
+    ) -> Result<Option<Zeroizing<String>>> {
+        let Some((owner, Some(phone))) = self.find_on_roll(ctx, scope.community, scope.purpose)?
+        else {
+            return Ok(None);
+        };
+        let key = ctx.vault.keyed_digest(
+            "code_owner",
+            &[scope.community, scope.purpose.as_str(), &owner.code_subject()],
+        );
+        Ok(code::consume_rate_limit(ctx.conn, &key, ctx.now, CODES_PER_OWNER)?
+            .is_none()
+            .then_some(phone))
     }
 
-    /// Checks a code that went to this person's number on the roll, and returns the owner with that number. A refusal is returned
-    /// inside `Ok`, so that the transaction commits and the attempt is counted.
+    /// Checks a code that went to this person's number on the roll, and returns the owner with that
+    /// number. A refusal is returned inside `Ok`, so that the transaction commits and the attempt
+    /// is counted.
     pub(crate) fn check_code(
         &self,
         ctx: &mut Context<'_>,
         scope: CodeScope<'_>,
         code: (&str, &str),
     ) -> Result<Result<(Owner, Zeroizing<String>), Refusal>> {
-        let found = self.find_on_roll(ctx, scope.community, scope.purpose)?.and_then(|(owner, phone)| Some((owner, phone?)));
-        let checked = codes::check_sent_to(ctx, scope, found.as_ref().map(|(_, phone)| phone.as_str()), code)?;
+        let found = self
+            .find_on_roll(ctx, scope.community, scope.purpose)?
+            .and_then(|(owner, phone)| Some((owner, phone?)));
+        let checked = codes::check_sent_to(
+            ctx,
+            scope,
+            found.as_ref().map(|(_, phone)| phone.as_str()),
+            code,
+        )?;
         // Without a phone no code was sent, so a right one was guessed.
         Ok(checked.and(found.ok_or(Refusal::CodeWorthless)))
     }

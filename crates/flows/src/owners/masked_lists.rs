@@ -1,37 +1,43 @@
-//! Public lists of voters, cached in memory: the published roll (名册公示) and the participation list (参加名单).
+//! Public lists of voters, cached in memory: the published roll (名册公示) and the participation
+//! list (参加名单).
 //!
-//! A list can have tens of thousands of voters and never changes, and visitors see 50 voters at a time. So each list is read only
-//! once, and the cost of a page depends only on the page size.
+//! A list can have tens of thousands of voters and never changes, and visitors see 50 voters at a
+//! time. So each list is read only once, and the cost of a page depends only on the page size.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use yepiao_assembly::spelling::address;
-use yepiao_election::roll::{Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse};
+use yepiao_election::roll::{
+    Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse,
+};
 use yepiao_election::weight::Weight;
 
 use crate::base::cache::{Cache, Cached, LoadSlots};
 use crate::{Context, Result};
 
-/// One roll is read at a time, because it takes many times the memory of the list that is made of it.
+/// One roll is read at a time, because it takes many times the memory of the list that is made of
+/// it.
 pub(crate) static ROLL_LOADS: LoadSlots = LoadSlots::new(1);
 /// About what a short text occupies, with its allocation.
 pub(crate) const SHORT_TEXT_BYTES: usize = 40;
 
 /// A list of voters as published.
 ///
-/// It is stored as a few flat arrays. A [`MaskedRoll`] would need five small allocations per voter. These fragment the heap, so
-/// the memory of the source roll could not be freed.
+/// It is stored as a few flat arrays. A [`MaskedRoll`] would need five small allocations per voter.
+/// These fragment the heap, so the memory of the source roll could not be freed.
 pub struct MaskedList {
     totals: Totals,
-    /// All distinct masked names and address parts, sorted. Voters and units refer to them by index.
+    /// All distinct masked names and address parts, sorted. Voters and units refer to them by
+    /// index.
     strings: Vec<String>,
     voters: Vec<VoterRow>,
     /// All units, sorted by voter.
     units: Vec<UnitRow>,
     /// Positions in `units`, sorted by address, then by voter.
     by_address: Vec<usize>,
-    /// The buildings whose name includes a part of the community, such as a zone or a construction phase.
+    /// The buildings whose name includes a part of the community, such as a zone or a construction
+    /// phase.
     zoned_buildings: Vec<String>,
     /// The name of the building, if all units are in the same building.
     only_building: Option<String>,
@@ -61,15 +67,28 @@ const fn address_parts(address: &UnitAddress) -> [&String; 3] {
 impl MaskedList {
     /// Builds the list. The roll's voters must be sorted by number.
     fn new(roll: &MaskedRoll) -> Self {
-        let units = || roll.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (voter.number, unit)));
+        let units = || {
+            roll.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (voter.number, unit)))
+        };
         let names = roll.voters.iter().map(|voter| &voter.name);
-        let strings: BTreeSet<&String> = names.chain(units().flat_map(|(_, unit)| address_parts(&unit.address))).collect();
+        let strings: BTreeSet<&String> =
+            names.chain(units().flat_map(|(_, unit)| address_parts(&unit.address))).collect();
         let strings: Vec<String> = strings.into_iter().cloned().collect();
         let position = |text: &String| strings.partition_point(|other| other < text);
-        let buildings: BTreeSet<&String> = units().map(|(_, unit)| &unit.address.building).collect();
-        let only_building = buildings.first().filter(|_| buildings.len() == 1).map(|name| (*name).clone());
-        let zoned_buildings = buildings.into_iter().filter(|name| address::part_of(name).is_some()).cloned().collect();
-        let voter_row = |voter: &MaskedVoter| VoterRow { number: voter.number, name: position(&voter.name), area: voter.area };
+        let buildings: BTreeSet<&String> =
+            units().map(|(_, unit)| &unit.address.building).collect();
+        let only_building =
+            buildings.first().filter(|_| buildings.len() == 1).map(|name| (*name).clone());
+        let zoned_buildings = buildings
+            .into_iter()
+            .filter(|name| address::part_of(name).is_some())
+            .cloned()
+            .collect();
+        let voter_row = |voter: &MaskedVoter| VoterRow {
+            number: voter.number,
+            name: position(&voter.name),
+            area: voter.area,
+        };
         let unit_row = |(voter, &MaskedUnit { ref address, purpose, area, counts })| UnitRow {
             voter,
             address: address_parts(address).map(position),
@@ -81,20 +100,37 @@ impl MaskedList {
         let units: Vec<UnitRow> = units().map(unit_row).collect();
         let mut by_address: Vec<usize> = (0..units.len()).collect();
         by_address.sort_by_key(|index| units.get(*index).map(|unit| unit.address));
-        Self { totals: roll.totals, strings, voters, units, by_address, zoned_buildings, only_building, corrections: Vec::new() }
+        Self {
+            totals: roll.totals,
+            strings,
+            voters,
+            units,
+            by_address,
+            zoned_buildings,
+            only_building,
+            corrections: Vec::new(),
+        }
     }
 
     /// Converts an address entered by a user to the spelling used in this list.
     fn normalize_address(&self, unit: &UnitAddress) -> UnitAddress {
-        let single_building_forms =
-            self.only_building.iter().flat_map(|building| address::addresses_in_only_building(unit, building));
+        let single_building_forms = self
+            .only_building
+            .iter()
+            .flat_map(|building| address::addresses_in_only_building(unit, building));
         address::exact_addresses(unit)
             .into_iter()
             .chain(single_building_forms)
             .find(|address| !self.find_voter_numbers(address).is_empty())
             .unwrap_or_else(|| {
                 let full_address = address::full_address(unit);
-                UnitAddress { building: address::building_on_roll(&full_address.building, &self.zoned_buildings), ..full_address }
+                UnitAddress {
+                    building: address::building_on_roll(
+                        &full_address.building,
+                        &self.zoned_buildings,
+                    ),
+                    ..full_address
+                }
             })
     }
 
@@ -105,7 +141,11 @@ impl MaskedList {
 
     /// The people and area of all voters.
     pub const fn entitled(&self) -> Weight {
-        if self.totals.parking_counts { self.totals.with_parking } else { self.totals.without_parking }
+        if self.totals.parking_counts {
+            self.totals.with_parking
+        } else {
+            self.totals.without_parking
+        }
     }
 
     /// The corrections made since the list was published, sorted by unit.
@@ -113,31 +153,46 @@ impl MaskedList {
         &self.corrections
     }
 
-    /// Returns a page of voters with numbers greater than `after`. The optional `unit` filter accepts any spelling.
+    /// Returns a page of voters with numbers greater than `after`. The optional `unit` filter
+    /// accepts any spelling.
     pub fn page(&self, unit: Option<&UnitAddress>, after: u32, limit: usize) -> Vec<MaskedVoter> {
         let Some(unit) = unit.map(|unit| self.normalize_address(unit)) else {
             let first = self.voters.partition_point(|voter| voter.number <= after);
-            return self.voters.iter().skip(first).take(limit).map(|voter| self.unpack_voter(voter)).collect();
+            return self
+                .voters
+                .iter()
+                .skip(first)
+                .take(limit)
+                .map(|voter| self.unpack_voter(voter))
+                .collect();
         };
         self.find(&unit, after, limit)
     }
 
     /// Like `page`, but `unit` must be spelled exactly as in the list.
     pub(crate) fn find(&self, unit: &UnitAddress, after: u32, limit: usize) -> Vec<MaskedVoter> {
-        let numbers = self.find_voter_numbers(unit).into_iter().filter(|number| *number > after).take(limit);
-        let voters = numbers.filter_map(|number| self.voters.get(self.voters.partition_point(|voter| voter.number < number)));
+        let numbers =
+            self.find_voter_numbers(unit).into_iter().filter(|number| *number > after).take(limit);
+        let voters = numbers.filter_map(|number| {
+            self.voters.get(self.voters.partition_point(|voter| voter.number < number))
+        });
         voters.map(|voter| self.unpack_voter(voter)).collect()
     }
 
     /// Returns the numbers of the voters who own this unit, in list order.
     fn find_voter_numbers(&self, unit: &UnitAddress) -> Vec<u32> {
-        let [Ok(building), Ok(stair), Ok(room)] = address_parts(unit).map(|text| self.strings.binary_search(text)) else {
+        let [Ok(building), Ok(stair), Ok(room)] =
+            address_parts(unit).map(|text| self.strings.binary_search(text))
+        else {
             return Vec::new();
         };
         let address = [building, stair, room];
-        let first = self.by_address.partition_point(|index| self.units.get(*index).is_some_and(|unit| unit.address < address));
+        let first = self.by_address.partition_point(|index| {
+            self.units.get(*index).is_some_and(|unit| unit.address < address)
+        });
         let units = self.by_address.iter().skip(first).filter_map(|index| self.units.get(*index));
-        let mut numbers: Vec<u32> = units.take_while(|unit| unit.address == address).map(|unit| unit.voter).collect();
+        let mut numbers: Vec<u32> =
+            units.take_while(|unit| unit.address == address).map(|unit| unit.voter).collect();
         numbers.dedup();
         numbers
     }
@@ -149,7 +204,13 @@ impl MaskedList {
             MaskedUnit { address: UnitAddress { building, stair, room }, purpose, area, counts }
         };
         let first = self.units.partition_point(|unit| unit.voter < number);
-        let units = self.units.iter().skip(first).take_while(|unit| unit.voter == number).map(unpack_unit).collect();
+        let units = self
+            .units
+            .iter()
+            .skip(first)
+            .take_while(|unit| unit.voter == number)
+            .map(unpack_unit)
+            .collect();
         MaskedVoter { number, name: string_at(name), area, units }
     }
 }
@@ -168,8 +229,8 @@ impl Cached for MaskedList {
     }
 }
 
-/// Returns the list with this name; `read` loads it if it is not cached. The name identifies the content, so different content
-/// needs a different name.
+/// Returns the list with this name; `read` loads it if it is not cached. The name identifies the
+/// content, so different content needs a different name.
 pub(crate) fn get_list(
     ctx: &mut Context<'_>,
     name: &str,
@@ -207,9 +268,17 @@ mod tests {
             counts: true,
         };
         // Everybody has a flat, and a share of the one that the next voter has.
-        let voter =
-            |number| MaskedVoter { number, name: "王**".into(), area: 1, units: vec![unit(100 + number), unit(101 + number)] };
-        let totals = Totals { parking_counts: false, with_parking: Weight::default(), without_parking: Weight::default() };
+        let voter = |number| MaskedVoter {
+            number,
+            name: "王**".into(),
+            area: 1,
+            units: vec![unit(100 + number), unit(101 + number)],
+        };
+        let totals = Totals {
+            parking_counts: false,
+            with_parking: Weight::default(),
+            without_parking: Weight::default(),
+        };
         MaskedRoll { totals, voters: (1..=voters).map(voter).collect() }
     }
 
@@ -224,7 +293,11 @@ mod tests {
         assert_eq!(numbers(list.page(None, 7, 3)), [8, 9]);
         assert_eq!(numbers(list.page(Some(&address_of("105")), 0, 9)), [4, 5]);
         assert_eq!(numbers(list.page(Some(&address_of("105")), 4, 9)), [5]);
-        let written = UnitAddress { building: String::new(), stair: String::new(), room: "3栋1单元105".into() };
+        let written = UnitAddress {
+            building: String::new(),
+            stair: String::new(),
+            room: "3栋1单元105".into(),
+        };
         assert_eq!(numbers(list.page(Some(&written), 0, 1)), [4]);
         assert!(list.page(Some(&address_of("99")), 0, 9).is_empty());
     }
@@ -236,13 +309,23 @@ mod tests {
         roll.voters.retain(|voter| voter.number % 3 != 0);
         roll.voters[2].name = "欧阳*".into();
         roll.voters[2].area = 8956;
-        let address = UnitAddress { building: "地库".into(), stair: String::new(), room: "1".into() };
-        roll.voters[2]
-            .units
-            .insert(0, MaskedUnit { address: address.clone(), purpose: UnitUse::Parking, area: 1250, counts: false });
+        let address =
+            UnitAddress { building: "地库".into(), stair: String::new(), room: "1".into() };
+        roll.voters[2].units.insert(
+            0,
+            MaskedUnit {
+                address: address.clone(),
+                purpose: UnitUse::Parking,
+                area: 1250,
+                counts: false,
+            },
+        );
         let list = MaskedList::new(&roll);
         assert_eq!(list.page(None, 0, 99), roll.voters);
         assert_eq!(list.find(&address, 0, 99), roll.voters[2..3]);
-        assert!(list.find(&address_of("1"), 0, 99).is_empty(), "each part is known, but not the whole");
+        assert!(
+            list.find(&address_of("1"), 0, 99).is_empty(),
+            "each part is known, but not the whole"
+        );
     }
 }

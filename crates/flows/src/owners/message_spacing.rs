@@ -1,11 +1,12 @@
 //! Keeps equal notices to one phone apart.
 //!
-//! A family often shares a phone, and providers drop a text that a number has just had: Tencent Cloud within 30 seconds, Huawei
-//! Cloud after two in a minute or five in an hour. So an equal notice waits for its turn, as a code does. It is not merged with
-//! the one before, because each stands for a ballot, and an owner notices a ballot too many by counting them.
+//! A family often shares a phone, and providers drop a text that a number has just had: Tencent
+//! Cloud within 30 seconds, Huawei Cloud after two in a minute or five in an hour. So an equal
+//! notice waits for its turn, as a code does. It is not merged with the one before, because each
+//! stands for a ballot, and an owner notices a ballot too many by counting them.
 //!
-//! The turn is taken when a message is about to be sent, not when it is queued. Otherwise a queue that had to wait, for the
-//! morning or for the provider, would release them together.
+//! The turn is taken when a message is about to be sent, not when it is queued. Otherwise a queue
+//! that had to wait, for the morning or for the provider, would release them together.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::message::kind::Kind;
@@ -19,7 +20,8 @@ use crate::owners::sending::OutgoingMessage;
 use crate::{Context, Result};
 
 const TURNS_COLUMN: &str = "code_limits.turns";
-/// The number of equal notices in an hour. No more are remembered, because the daily limit of codes does not apply to notices.
+/// The number of equal notices in an hour. No more are remembered, because the daily limit of codes
+/// does not apply to notices.
 const KEPT_TURNS: usize = 5;
 
 /// When a text was last sent to a phone.
@@ -30,17 +32,26 @@ struct Turns {
     last_message: String,
 }
 
-/// Takes the turn of a message that is due. Returns `None` if it may be sent now, otherwise when to try again.
+/// Takes the turn of a message that is due. Returns `None` if it may be sent now, otherwise when to
+/// try again.
 ///
-/// The unlisted messages of petitions take turns among themselves, because staff would see that a listed one had to wait.
-pub(crate) fn take_turn(ctx: &mut Context<'_>, message: &OutgoingMessage, is_unlisted: bool) -> Result<Option<Millis>> {
-    // A code got its turn when it was asked for, and whoever tries the gateway twice wants to see what it does.
+/// The unlisted messages of petitions take turns among themselves, because staff would see that a
+/// listed one had to wait.
+pub(crate) fn take_turn(
+    ctx: &mut Context<'_>,
+    message: &OutgoingMessage,
+    is_unlisted: bool,
+) -> Result<Option<Millis>> {
+    // A code got its turn when it was asked for, and whoever tries the gateway twice wants to see
+    // what it does.
     if matches!(message.kind, Topic::Standard(Kind::Code | Kind::Trial)) {
         return Ok(None);
     }
     let mut parts = vec![message.phone.as_str(), message.kind.as_str()];
     parts.extend(message.values.values().map(|value| value.as_str()));
-    let key = ctx.vault.keyed_digest(if is_unlisted { "unlisted_notice_phone" } else { "notice_phone" }, &parts);
+    let key = ctx
+        .vault
+        .keyed_digest(if is_unlisted { "unlisted_notice_phone" } else { "notice_phone" }, &parts);
     let previous = code::find_phone_counter(ctx.conn, &key)?;
     let mut turns: Turns = match previous.as_ref().and_then(|row| row.turns.as_ref()) {
         Some(stored) => column::from_json(TURNS_COLUMN, stored)?,

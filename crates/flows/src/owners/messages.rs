@@ -1,13 +1,15 @@
-//! The SMS queue: stores messages, each with the share of the budget ([`sms_budget`]) from which it is paid.
-//! [`sending`](super::sending) takes them out.
+//! The SMS queue: stores messages, each with the share of the budget ([`sms_budget`]) from which it
+//! is paid. [`sending`](super::sending) takes them out.
 //!
-//! The phone number and template values are sealed in the row. They are deleted once the gateway accepts the message or no more
-//! attempts will be made. The row then keeps only the time and the recipient's id. For a built-in provider, `sms_reports` keeps
-//! the number until the delivery report has come.
+//! The phone number and template values are sealed in the row. They are deleted once the gateway
+//! accepts the message or no more attempts will be made. The row then keeps only the time and the
+//! recipient's id. For a built-in provider, `sms_reports` keeps the number until the delivery
+//! report has come.
 //!
-//! A bad message never affects other messages or the transaction that queues it. A message that cannot be built is stored as
-//! failed. A message that cannot be read is postponed, and the next one is sent. Every failure is logged and shown to staff in
-//! the list of messages, except for those of petitions.
+//! A bad message never affects other messages or the transaction that queues it. A message that
+//! cannot be built is stored as failed. A message that cannot be read is postponed, and the next
+//! one is sent. Every failure is logged and shown to staff in the list of messages, except for
+//! those of petitions.
 
 use std::collections::BTreeMap;
 
@@ -41,16 +43,19 @@ pub(crate) const PARAMETERS_COLUMN: &str = "messages.parameters";
 
 /// How long messages other than one-time codes may wait to be sent, in milliseconds: three days.
 const MESSAGE_TTL_MS: Millis = 3 * DAY_MS;
-/// An estate's test messages. Each costs money, and goes to whatever number the caller has put into their account. The interval is
-/// negative, so that an instance whose clock is behind still sends.
+/// An estate's test messages. Each costs money, and goes to whatever number the caller has put into
+/// their account. The interval is negative, so that an instance whose clock is behind still sends.
 const TEST_MESSAGE_LIMIT: RateLimit = RateLimit { max: 5, period: HOUR_MS, min_interval: -HOUR_MS };
-/// A sample sender name (SMS signature) and host. They are used to check that a message's values are valid for its template.
+/// A sample sender name (SMS signature) and host. They are used to check that a message's values
+/// are valid for its template.
 const SAMPLE_SIGNATURE_AND_HOST: [&str; 2] = ["业主大会", "localhost"];
 
-/// The share of the budget from which such a message is paid. Codes and petitions name theirs themselves.
+/// The share of the budget from which such a message is paid. Codes and petitions name theirs
+/// themselves.
 const fn budget_share(topic: Topic) -> Share {
     match topic {
-        Topic::Standard(Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived) | Topic::Alert(_) => Share::Warnings,
+        Topic::Standard(Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived)
+        | Topic::Alert(_) => Share::Warnings,
         Topic::Standard(_) | Topic::Reminder | Topic::Decision(_) => Share::Notices,
     }
 }
@@ -91,8 +96,8 @@ impl Coverage {
 pub struct NewMessage<'m> {
     /// What the message is about. This selects the template.
     pub kind: Topic,
-    /// The recipient's phone number, or `None` if none of their numbers is usable. If the number cannot receive SMS, the message
-    /// is stored as failed.
+    /// The recipient's phone number, or `None` if none of their numbers is usable. If the number
+    /// cannot receive SMS, the message is stored as failed.
     pub phone: Option<&'m str>,
     /// The values to insert into the message's template.
     pub values: &'m [(&'static str, &'m str)],
@@ -107,23 +112,39 @@ pub struct NewMessage<'m> {
 impl<'m> NewMessage<'m> {
     /// Builds a message that has no template values. Its stored row does not reveal the recipient.
     pub(crate) const fn without_values(kind: Kind, phone: Option<&'m str>) -> Self {
-        Self { kind: Topic::Standard(kind), phone, values: &[], recipient: None, not_before: 0, expires_at: None }
+        Self {
+            kind: Topic::Standard(kind),
+            phone,
+            values: &[],
+            recipient: None,
+            not_before: 0,
+            expires_at: None,
+        }
     }
 
     /// A reminder to vote, which expires when the voting ends.
     pub const fn reminder(phone: Option<&'m str>, ends_at: Option<Millis>) -> Self {
-        Self { kind: Topic::Reminder, phone, values: &[], recipient: None, not_before: 0, expires_at: ends_at }
+        Self {
+            kind: Topic::Reminder,
+            phone,
+            values: &[],
+            recipient: None,
+            not_before: 0,
+            expires_at: ends_at,
+        }
     }
 }
 
-/// Queues a message and returns its id. It is sent immediately, except that non-urgent messages are not sent at night.
-/// A message that the provider cannot send is refused.
+/// Queues a message and returns its id. It is sent immediately, except that non-urgent messages are
+/// not sent at night. A message that the provider cannot send is refused.
 pub fn queue(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) -> Result<String> {
-    queue_all(ctx, community_id, std::slice::from_ref(new))?.pop().ok_or_else(|| Refusal::SmsCodesOnly.into())
+    queue_all(ctx, community_id, std::slice::from_ref(new))?
+        .pop()
+        .ok_or_else(|| Refusal::SmsCodesOnly.into())
 }
 
-/// Tells somebody the decision on what they handed in. `contact` is free text. Without a mobile number in it nothing is queued,
-/// because the person has chosen another way to be reached.
+/// Tells somebody the decision on what they handed in. `contact` is free text. Without a mobile
+/// number in it nothing is queued, because the person has chosen another way to be reached.
 pub(crate) fn notify_of_decision(
     ctx: &mut Context<'_>,
     community_id: &str,
@@ -133,33 +154,55 @@ pub(crate) fn notify_of_decision(
 ) -> Result<()> {
     if let Some(phone) = find_mobile(contact).map(Zeroizing::new) {
         let kind = Topic::Decision(decision);
-        let new = NewMessage { kind, phone: Some(phone.as_str()), values, recipient: None, not_before: 0, expires_at: None };
+        let new = NewMessage {
+            kind,
+            phone: Some(phone.as_str()),
+            values,
+            recipient: None,
+            not_before: 0,
+            expires_at: None,
+        };
         queue_all(ctx, community_id, &[new])?;
     }
     Ok(())
 }
 
-/// Queues those messages that the provider and the templates cover, and returns their ids. Those that cannot be sent for another
-/// reason are stored as failed.
-pub(crate) fn queue_all(ctx: &mut Context<'_>, community_id: &str, new: &[NewMessage<'_>]) -> Result<Vec<String>> {
+/// Queues those messages that the provider and the templates cover, and returns their ids. Those
+/// that cannot be sent for another reason are stored as failed.
+pub(crate) fn queue_all(
+    ctx: &mut Context<'_>,
+    community_id: &str,
+    new: &[NewMessage<'_>],
+) -> Result<Vec<String>> {
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let coverage = ctx.sms;
     let covered = new.iter().filter(|new| coverage.includes(new.kind));
     let rows: Vec<_> = covered.map(|new| build_row(ctx, &community, new)).collect();
     message::add(ctx.conn, &rows)?;
     for batch in rows.chunk_by(|a, b| budget_share(a.kind) == budget_share(b.kind)) {
-        sms_budget::assign(ctx, &community, batch, batch.first().map_or(Share::Notices, |row| budget_share(row.kind)))?;
+        sms_budget::assign(
+            ctx,
+            &community,
+            batch,
+            batch.first().map_or(Share::Notices, |row| budget_share(row.kind)),
+        )?;
     }
     Ok(rows.into_iter().map(|row| row.id).collect())
 }
 
-/// Queues a message of a petition. Staff see it in no list, count or task, because its time alone could tell them who signed.
-pub(crate) fn queue_unlisted(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) -> Result<()> {
+/// Queues a message of a petition. Staff see it in no list, count or task, because its time alone
+/// could tell them who signed.
+pub(crate) fn queue_unlisted(
+    ctx: &mut Context<'_>,
+    community_id: &str,
+    new: &NewMessage<'_>,
+) -> Result<()> {
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     queue_from_share(ctx, &community, new, Share::Petitions)
 }
 
-/// Queues a message that is paid from this share of the budget, if the provider and the templates cover it.
+/// Queues a message that is paid from this share of the budget, if the provider and the templates
+/// cover it.
 pub(super) fn queue_from_share(
     ctx: &mut Context<'_>,
     community: &community::Community,
@@ -167,24 +210,32 @@ pub(super) fn queue_from_share(
     share: Share,
 ) -> Result<()> {
     if ctx.sms.includes(new.kind) {
-        let rows = [message::Message { unlisted: PETITION_SHARES.contains(&share), ..build_row(ctx, community, new) }];
+        let rows = [message::Message {
+            unlisted: PETITION_SHARES.contains(&share),
+            ..build_row(ctx, community, new)
+        }];
         message::add(ctx.conn, &rows)?;
         sms_budget::assign(ctx, community, &rows, share)?;
     }
     Ok(())
 }
 
-/// The earliest time at which a message of this kind would be sent if it were queued now. At night, a message is sent only if the
-/// recipient asked for it.
-pub(crate) fn earliest_send_time(ctx: &Context<'_>, community: &community::Community, kind: Kind) -> Millis {
+/// The earliest time at which a message of this kind would be sent if it were queued now. At night,
+/// a message is sent only if the recipient asked for it.
+pub(crate) fn earliest_send_time(
+    ctx: &Context<'_>,
+    community: &community::Community,
+    kind: Kind,
+) -> Millis {
     quiet::send_at(kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone))
 }
 
-/// Cancels an unsent message. Returns true only if the message will certainly not arrive. (A running or failed attempt may still
-/// have delivered it.)
+/// Cancels an unsent message. Returns true only if the message will certainly not arrive. (A
+/// running or failed attempt may still have delivered it.)
 pub fn cancel(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
     message::cancel(ctx.conn, &[id], ctx.now)?;
-    let row = message::by_id(ctx.conn, id)?.ok_or(Fault::Impossible("a message that was forgotten"))?;
+    let row =
+        message::by_id(ctx.conn, id)?.ok_or(Fault::Impossible("a message that was forgotten"))?;
     Ok(match (row.state, row.because) {
         (_, Some(Failure::Refused | Failure::Undeliverable)) => true,
         (MessageStatus::Waiting, _) | (_, Some(Failure::Expired)) => row.failures == 0,
@@ -193,10 +244,15 @@ pub fn cancel(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
 }
 
 /// Builds the row of a message. A message that cannot be sent gets a row too, marked as failed.
-fn build_row(ctx: &mut Context<'_>, community: &community::Community, new: &NewMessage<'_>) -> message::Message {
+fn build_row(
+    ctx: &mut Context<'_>,
+    community: &community::Community,
+    new: &NewMessage<'_>,
+) -> message::Message {
     let id = ctx.new_id();
     let latest_at = ctx.now.saturating_add(MESSAGE_TTL_MS);
-    let earliest_at = quiet::send_at(new.kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone));
+    let earliest_at =
+        quiet::send_at(new.kind.purpose(), ctx.now, communities::utc_offset(&community.time_zone));
     let (sealed, delivery) = match seal_message(ctx, &id, new) {
         Ok(sealed) => (Some(sealed), Delivery::new(earliest_at.max(new.not_before))),
         Err(reason) => (None, Delivery::Failed { at: ctx.now, because: reason }),
@@ -225,11 +281,18 @@ fn build_row(ctx: &mut Context<'_>, community: &community::Community, new: &NewM
 }
 
 /// Seals a new message's phone number and values, or returns why it cannot be sent.
-fn seal_message(ctx: &mut Context<'_>, id: &str, new: &NewMessage<'_>) -> Result<(String, String), Failure> {
+fn seal_message(
+    ctx: &mut Context<'_>,
+    id: &str,
+    new: &NewMessage<'_>,
+) -> Result<(String, String), Failure> {
     let phone = new.phone.and_then(|phone| fields::phone(phone).ok()).map(Zeroizing::new);
     let phone = phone.filter(|phone| takes_sms(phone)).ok_or(Failure::Undeliverable)?;
-    let values: Values =
-        new.values.iter().map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned()))).collect();
+    let values: Values = new
+        .values
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), Zeroizing::new((*value).to_owned())))
+        .collect();
     let [signature, host] = SAMPLE_SIGNATURE_AND_HOST;
     let template = match new.kind {
         Topic::Standard(kind) => kind.template(signature, host),
@@ -248,14 +311,21 @@ fn seal_message(ctx: &mut Context<'_>, id: &str, new: &NewMessage<'_>) -> Result
         .map_err(|error| log_and_refuse(error.into()))?;
     Ok((
         phone,
-        ctx.vault.seal_json(ctx.rng, StorageLocation(PARAMETERS_COLUMN, id), &plain_values(&values)).map_err(log_and_refuse)?,
+        ctx.vault
+            .seal_json(ctx.rng, StorageLocation(PARAMETERS_COLUMN, id), &plain_values(&values))
+            .map_err(log_and_refuse)?,
     ))
 }
 
 /// Logs that a message has failed permanently. The phone number and text are not logged.
 pub(super) fn log_failure(id: &str, topic: Topic, delivery: Delivery) {
     if let Some(reason) = to_stored_state(delivery).reason {
-        tracing::warn!(id, template = topic.as_str(), reason = reason.as_str(), "a message to a phone failed");
+        tracing::warn!(
+            id,
+            template = topic.as_str(),
+            reason = reason.as_str(),
+            "a message to a phone failed"
+        );
     }
 }
 
@@ -264,31 +334,49 @@ fn plain_values(values: &Values) -> BTreeMap<&str, &str> {
 }
 
 /// Sends a test message to the caller's own phone.
-pub fn send_test_message(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<message::Message> {
+pub fn send_test_message(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<message::Message> {
     let account_id = &access.caller().account;
-    let sealed = account::by_id(ctx.conn, account_id)?.and_then(|account| account.phone).ok_or(Refusal::NoPhone)?;
+    let sealed = account::by_id(ctx.conn, account_id)?
+        .and_then(|account| account.phone)
+        .ok_or(Refusal::NoPhone)?;
     let phone = ctx.vault.open_text(StorageLocation(ACCOUNT_PHONE, account_id), &sealed)?;
     let estate = stored_bytes::find_payer(ctx.conn, access.community())?;
     let key = ctx.vault.keyed_digest("test_messages", &[estate.as_str()]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, TEST_MESSAGE_LIMIT)? {
         return Err(Refusal::TestMessagesSpent { until }.into());
     }
-    let new = NewMessage { recipient: Some(account_id), ..NewMessage::without_values(Kind::Trial, Some(&phone)) };
+    let new = NewMessage {
+        recipient: Some(account_id),
+        ..NewMessage::without_values(Kind::Trial, Some(&phone))
+    };
     let id = queue(ctx, access.community(), &new)?;
     audit::record_in_community(ctx, access, Action::MessageTried, &id, &[])?;
-    message::by_id(ctx.conn, &id)?.ok_or_else(|| Fault::Impossible("a message that was just queued").into())
+    message::by_id(ctx.conn, &id)?
+        .ok_or_else(|| Fault::Impossible("a message that was just queued").into())
 }
 
-/// Returns a page of the community's messages, ordered by id. It shows their states, but no phone numbers or texts.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<message::Message>> {
+/// Returns a page of the community's messages, ordered by id. It shows their states, but no phone
+/// numbers or texts.
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<message::Message>> {
     Ok(message::page(ctx.conn, access.community(), after, limit)?)
 }
 
 pub(super) fn to_stored_state(delivery: Delivery) -> State {
-    let new_state = |state, failures: u32, at, reason| State { state, failures: failures.into(), at, reason };
+    let new_state =
+        |state, failures: u32, at, reason| State { state, failures: failures.into(), at, reason };
     match delivery {
         Delivery::Waiting { failed, at } => new_state(MessageStatus::Waiting, failed, at, None),
-        Delivery::Sending { failed, since } => new_state(MessageStatus::Sending, failed, since, None),
+        Delivery::Sending { failed, since } => {
+            new_state(MessageStatus::Sending, failed, since, None)
+        }
         Delivery::Accepted { at } => new_state(MessageStatus::Accepted, 0, at, None),
         Delivery::Delivered { at } => new_state(MessageStatus::Delivered, 0, at, None),
         Delivery::Failed { at, because } => new_state(MessageStatus::Failed, 0, at, Some(because)),

@@ -1,6 +1,7 @@
-//! How an owner without an account proves who they are on the estate's page: flat, name and a code to the phone on the roll
-//! give a pass. Until the code is entered, no reply reveals whether somebody is on the roll. A change of the owner's number
-//! ends the pass. A browser can also remember the owner ([`super::remembered`]), which gives passes of less power.
+//! How an owner without an account proves who they are on the estate's page: flat, name and a code
+//! to the phone on the roll give a pass. Until the code is entered, no reply reveals whether
+//! somebody is on the roll. A change of the owner's number ends the pass. A browser can also
+//! remember the owner ([`super::remembered`]), which gives passes of less power.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -30,10 +31,12 @@ pub struct Owner {
     pub unit: UnitAddress,
     /// The name as the roll has it.
     pub name: Zeroizing<String>,
-    /// The key of the co-owner whose phone got the code, because this owner has no number. That proves the one flat only.
+    /// The key of the co-owner whose phone got the code, because this owner has no number. That
+    /// proves the one flat only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) phone_lender: Option<String>,
-    /// Whether the pass came from the cookie. That follows from its scope, so that no earlier release takes it for a code's.
+    /// Whether the pass came from the cookie. That follows from its scope, so that no earlier
+    /// release takes it for a code's.
     #[serde(skip)]
     pub(crate) is_remembered: bool,
 }
@@ -56,11 +59,15 @@ impl Owner {
         Ok(own.saturating_add(phone_changes::find_number_version(ctx, community, lender)?))
     }
 
-    /// Whether the newest roll has this owner for the flat that they named, and the co-owner who lent the number.
+    /// Whether the newest roll has this owner for the flat that they named, and the co-owner who
+    /// lent the number.
     pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-        let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else { return Ok(false) };
+        let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else {
+            return Ok(false);
+        };
         let holders = unit.list_holder_keys(ctx.vault, community);
-        Ok(holders.contains(&self.holder) && self.phone_lender.iter().all(|lender| holders.contains(lender)))
+        Ok(holders.contains(&self.holder)
+            && self.phone_lender.iter().all(|lender| holders.contains(lender)))
     }
 }
 
@@ -69,8 +76,8 @@ impl Owner {
 pub(super) struct Claims {
     #[serde(flatten)]
     pub(super) owner: Owner,
-    /// How often the owner's number had been changed, or they had signed out everywhere. Passes of earlier releases lack it;
-    /// those releases counted no change.
+    /// How often the owner's number had been changed, or they had signed out everywhere. Passes of
+    /// earlier releases lack it; those releases counted no change.
     #[serde(default)]
     number_version: i64,
 }
@@ -108,7 +115,8 @@ pub(super) fn check_estate(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
 }
 
-/// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier request, sends its second code.
+/// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier
+/// request, sends its second code.
 pub fn send_code(
     ctx: &mut Context<'_>,
     community: &str,
@@ -117,7 +125,8 @@ pub fn send_code(
 ) -> Result<SentCode> {
     check_estate(ctx, community)?;
     let identity = identity.validate()?;
-    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    let scope =
+        CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
     let phone = identity.reserve_phone(ctx, scope)?;
     let phone = phone.as_deref().map(String::as_str);
     match challenge {
@@ -126,8 +135,8 @@ pub fn send_code(
     }
 }
 
-/// Checks the code, and returns a pass. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is
-/// counted.
+/// Checks the code, and returns a pass. A refusal is returned inside `Ok`, so that the transaction
+/// commits and the attempt is counted.
 pub fn issue_pass(
     ctx: &mut Context<'_>,
     community: &str,
@@ -136,13 +145,15 @@ pub fn issue_pass(
 ) -> Result<Result<IssuedPass, Refusal>> {
     check_estate(ctx, community)?;
     let identity = identity.validate()?;
-    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    let scope =
+        CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
     let (owner, phone) = match identity.check_code(ctx, scope, code)? {
         Ok(found) => found,
         Err(refusal) => return Ok(Err(refusal)),
     };
     let number_version = owner.find_number_version(ctx, community)?;
-    // On PostgreSQL a change can commit between two statements, and the version would then be the new number's.
+    // On PostgreSQL a change can commit between two statements, and the version would then be the
+    // new number's.
     if rolls::find_sms_number(ctx, community, owner.phone_holder())? != Some(phone) {
         return Ok(Err(Refusal::CodeWorthless));
     }
@@ -155,13 +166,20 @@ pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Resul
     if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
 }
 
-/// Like [`authenticate`], but also takes the pass of a remembered owner. A code's pass may be that of a former owner.
-pub fn authenticate_remembered(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+/// Like [`authenticate`], but also takes the pass of a remembered owner. A code's pass may be that
+/// of a former owner.
+pub fn authenticate_remembered(
+    ctx: &mut Context<'_>,
+    community: &str,
+    pass: &str,
+) -> Result<Owner> {
     let (claims, is_remembered): (Claims, _) = match read_pass(ctx, community, pass) {
         Ok(claims) => (claims, false),
         Err(_) => (read_pass(ctx, &remembered_scope(community), pass)?, true),
     };
-    if !claims.has_same_number(ctx, community)? || (is_remembered && !claims.owner.is_on_roll(ctx, community)?) {
+    if !claims.has_same_number(ctx, community)?
+        || (is_remembered && !claims.owner.is_on_roll(ctx, community)?)
+    {
         return Err(Refusal::OwnerPassEnded.into());
     }
     Ok(Owner { is_remembered, ..claims.owner })
@@ -169,19 +187,38 @@ pub fn authenticate_remembered(ctx: &mut Context<'_>, community: &str, pass: &st
 
 /// Refuses a former owner, whose pass only shows their old lines in lists.
 pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
-    if owner.is_remembered || owner.is_on_roll(ctx, community)? { Ok(()) } else { Err(Refusal::FormerOwner.into()) }
+    if owner.is_remembered || owner.is_on_roll(ctx, community)? {
+        Ok(())
+    } else {
+        Err(Refusal::FormerOwner.into())
+    }
 }
 
-/// Writes a pass that names `holder` until a time. It is good only where it is read with the same `scope`.
-pub fn write_pass<T: Serialize>(ctx: &Context<'_>, scope: &str, holder: &T, until: Millis) -> Result<Zeroizing<String>> {
+/// Writes a pass that names `holder` until a time. It is good only where it is read with the same
+/// `scope`.
+pub fn write_pass<T: Serialize>(
+    ctx: &Context<'_>,
+    scope: &str,
+    holder: &T,
+    until: Millis,
+) -> Result<Zeroizing<String>> {
     let claims = URL_SAFE_NO_PAD.encode(column::to_json("an owner's pass", &(holder, until))?);
     Ok(Zeroizing::new(format!("{claims}.{}", sign(ctx, scope, &claims))))
 }
 
 /// Returns whom a pass names, unless it is forged, of another scope, or too old.
-pub(crate) fn read_pass<T: DeserializeOwned>(ctx: &Context<'_>, scope: &str, pass: &str) -> Result<T> {
-    let is_signed = |(claims, signature): &(&str, &str)| sign(ctx, scope, claims).as_bytes().ct_eq(signature.as_bytes()).into();
-    let claims = pass.split_once('.').filter(is_signed).and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
+pub(crate) fn read_pass<T: DeserializeOwned>(
+    ctx: &Context<'_>,
+    scope: &str,
+    pass: &str,
+) -> Result<T> {
+    let is_signed = |(claims, signature): &(&str, &str)| {
+        sign(ctx, scope, claims).as_bytes().ct_eq(signature.as_bytes()).into()
+    };
+    let claims = pass
+        .split_once('.')
+        .filter(is_signed)
+        .and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
     match claims.and_then(|claims| serde_json::from_slice::<(T, Millis)>(&claims).ok()) {
         Some((holder, until)) if ctx.now < until => Ok(holder),
         _ => Err(Refusal::OwnerPassEnded.into()),

@@ -1,8 +1,10 @@
-//! Links an issue or an objection to the owner who raised it, so that they can read it again, add to it and hear of its answer.
+//! Links an issue or an objection to the owner who raised it, so that they can read it again, add
+//! to it and hear of its answer.
 //!
-//! The link is a keyed digest. If the owner was signed in, it is made of their key on the roll. Otherwise it is made of the name
-//! and the mobile number that were typed, and whoever signs in with both finds it. So nothing is looked up on the roll when a
-//! stranger writes, and the buyer of a flat inherits nothing.
+//! The link is a keyed digest. If the owner was signed in, it is made of their key on the roll.
+//! Otherwise it is made of the name and the mobile number that were typed, and whoever signs in
+//! with both finds it. So nothing is looked up on the roll when a stranger writes, and the buyer of
+//! a flat inherits nothing.
 
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
@@ -18,8 +20,8 @@ use crate::owners::pass::{self, Owner};
 use crate::owners::{messages, rolls};
 use crate::{Context, Error, Refusal, Result};
 
-/// How many of the newest statements are shown for each digest. Anybody can type a name and a number, so those have a limit of
-/// their own and cannot crowd out the others.
+/// How many of the newest statements are shown for each digest. Anybody can type a name and a
+/// number, so those have a limit of their own and cannot crowd out the others.
 const MAX_LISTED: i64 = 20;
 /// Maximum length of a text with all its additions, in characters.
 const MAX_TOTAL_LEN: usize = 8_000;
@@ -32,8 +34,14 @@ pub struct Addition {
 }
 
 impl Addition {
-    /// Returns the owner who makes it. A withdrawal cannot be undone, so a remembered browser is not enough for it.
-    pub fn authenticate(&self, ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+    /// Returns the owner who makes it. A withdrawal cannot be undone, so a remembered browser is
+    /// not enough for it.
+    pub fn authenticate(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &str,
+        pass: &str,
+    ) -> Result<Owner> {
         if self.withdraws {
             pass::authenticate(ctx, community, pass)
         } else {
@@ -41,8 +49,8 @@ impl Addition {
         }
     }
 
-    /// Appends it to the statement's text, under today's date. So it is shown, hidden from the property company and erased like
-    /// the rest.
+    /// Appends it to the statement's text, under today's date. So it is shown, hidden from the
+    /// property company and erased like the rest.
     pub(crate) fn append_to(
         &self,
         ctx: &mut Context<'_>,
@@ -51,7 +59,10 @@ impl Addition {
         statement: &mut Statement,
     ) -> Result<()> {
         // The chair can give an owner another number and get the code.
-        if self.withdraws && find_number(ctx, community, owner)? != find_mobile(&statement.person.contact).map(Zeroizing::new) {
+        if self.withdraws
+            && find_number(ctx, community, owner)?
+                != find_mobile(&statement.person.contact).map(Zeroizing::new)
+        {
             return Err(Refusal::ObjectionStands.into());
         }
         if self.withdraws && fields::is_blank(&self.text) {
@@ -63,17 +74,34 @@ impl Addition {
         let year = today.year();
         let month = today.month();
         let day = today.day();
-        statement.text = Zeroizing::new(format!("{}\n\n【{year}年{month}月{day}日补充】{}", *statement.text, *text));
-        if statement.text.chars().count() > MAX_TOTAL_LEN { Err(Refusal::StatementClosed.into()) } else { Ok(()) }
+        statement.text = Zeroizing::new(format!(
+            "{}\n\n【{year}年{month}月{day}日补充】{}",
+            *statement.text, *text
+        ));
+        if statement.text.chars().count() > MAX_TOTAL_LEN {
+            Err(Refusal::StatementClosed.into())
+        } else {
+            Ok(())
+        }
     }
 }
 
-fn find_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Option<Zeroizing<String>>> {
+fn find_number(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Option<Zeroizing<String>>> {
     rolls::find_sms_number(ctx, community, owner.phone_holder())
 }
 
-/// Replaces the sender's details by those of the owner whose pass this is. An empty pass changes nothing.
-pub fn sign_statement(ctx: &mut Context<'_>, community: &str, pass: &str, statement: &mut Statement) -> Result<()> {
+/// Replaces the sender's details by those of the owner whose pass this is. An empty pass changes
+/// nothing.
+pub fn sign_statement(
+    ctx: &mut Context<'_>,
+    community: &str,
+    pass: &str,
+    statement: &mut Statement,
+) -> Result<()> {
     if pass.is_empty() {
         return Ok(());
     }
@@ -85,11 +113,15 @@ pub fn sign_statement(ctx: &mut Context<'_>, community: &str, pass: &str, statem
     person.name = owner.name.chars().take(40).collect();
     person.room = owner.unit.to_string().chars().take(60).collect();
     person.contact = number.to_string();
-    person.sign_in = Some(SignIn { holder: owner.holder.clone(), phone_holder: owner.phone_holder().to_owned() });
+    person.sign_in = Some(SignIn {
+        holder: owner.holder.clone(),
+        phone_holder: owner.phone_holder().to_owned(),
+    });
     Ok(())
 }
 
-/// It names whose phone got the code, so that a co-owner's phone opens nothing that the owner wrote with their own.
+/// It names whose phone got the code, so that a co-owner's phone opens nothing that the owner wrote
+/// with their own.
 fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str, phone_holder: &str) -> String {
     ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
@@ -99,7 +131,8 @@ fn digest_typed(ctx: &Context<'_>, community: &str, name: &str, number: &str) ->
     ctx.vault.keyed_digest("typed_raiser", &[community, name.as_str(), number])
 }
 
-/// Stores whose a new statement is. It is nobody's if its sender was not signed in and gave no mobile number.
+/// Stores whose a new statement is. It is nobody's if its sender was not signed in and gave no
+/// mobile number.
 pub(crate) fn link_statement(
     ctx: &mut Context<'_>,
     community: &str,
@@ -115,12 +148,21 @@ pub(crate) fn link_statement(
 }
 
 fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {
-    let typed = find_number(ctx, community, owner)?.map(|number| digest_typed(ctx, community, &owner.name, &number));
-    Ok(typed.into_iter().chain([digest_holder(ctx, community, &owner.holder, owner.phone_holder())]).collect())
+    let typed = find_number(ctx, community, owner)?
+        .map(|number| digest_typed(ctx, community, &owner.name, &number));
+    Ok(typed
+        .into_iter()
+        .chain([digest_holder(ctx, community, &owner.holder, owner.phone_holder())])
+        .collect())
 }
 
 /// The ids of the owner's newest statements of this kind.
-pub(crate) fn list_own_ids(ctx: &mut Context<'_>, community: &str, owner: &Owner, kind: StatementKind) -> Result<Vec<String>> {
+pub(crate) fn list_own_ids(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    kind: StatementKind,
+) -> Result<Vec<String>> {
     let mut ids = Vec::new();
     for digest in list_digests(ctx, community, owner)? {
         ids.extend(raiser::list_ids(ctx.conn, community, kind, &digest, MAX_LISTED)?);
@@ -129,12 +171,22 @@ pub(crate) fn list_own_ids(ctx: &mut Context<'_>, community: &str, owner: &Owner
 }
 
 /// Fails with [`Error::NotFound`] unless the statement with this id is the owner's.
-pub(crate) fn check_is_own(ctx: &mut Context<'_>, community: &str, owner: &Owner, id: &str) -> Result<()> {
+pub(crate) fn check_is_own(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    id: &str,
+) -> Result<()> {
     let digest = raiser::find_digest(ctx.conn, id)?.ok_or(Error::NotFound)?;
-    if list_digests(ctx, community, owner)?.contains(&digest) { Ok(()) } else { Err(Error::NotFound) }
+    if list_digests(ctx, community, owner)?.contains(&digest) {
+        Ok(())
+    } else {
+        Err(Error::NotFound)
+    }
 }
 
-/// Tells the sender that there is an answer. An owner who was signed in is told at the number that the roll has now, if any.
+/// Tells the sender that there is an answer. An owner who was signed in is told at the number that
+/// the roll has now, if any.
 pub(crate) fn notify_sender(
     ctx: &mut Context<'_>,
     community: &str,
@@ -143,7 +195,9 @@ pub(crate) fn notify_sender(
     values: &[(&'static str, &str)],
 ) -> Result<()> {
     let contact = match &sender.sign_in {
-        Some(sign_in) => rolls::find_sms_number(ctx, community, &sign_in.phone_holder)?.unwrap_or_default(),
+        Some(sign_in) => {
+            rolls::find_sms_number(ctx, community, &sign_in.phone_holder)?.unwrap_or_default()
+        }
         None => Zeroizing::new(sender.contact.clone()),
     };
     messages::notify_of_decision(ctx, community, decision, &contact, values)

@@ -1,5 +1,6 @@
-//! The owners whom a browser remembers. There is no table of sessions: a cookie holds a signed entry for each, and every use
-//! compares it with the newest roll. An entry opens nothing by itself; it is exchanged for a pass.
+//! The owners whom a browser remembers. There is no table of sessions: a cookie holds a signed
+//! entry for each, and every use compares it with the newest roll. An entry opens nothing by
+//! itself; it is exchanged for a pass.
 
 use std::cmp::Reverse;
 
@@ -61,16 +62,28 @@ fn cookie_scope(community: &str) -> String {
 
 /// Names an owner of a flat to their own browser. It is no secret, and is stored nowhere.
 pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
-    ctx.vault.keyed_digest("remembered_owner", &[community, &owner.code_subject()]).chars().take(16).collect()
+    ctx.vault
+        .keyed_digest("remembered_owner", &[community, &owner.code_subject()])
+        .chars()
+        .take(16)
+        .collect()
 }
 
 /// Skips what is forged, too old or of another estate.
 fn read_cookie(ctx: &Context<'_>, community: &str, cookie: &str) -> Vec<SignIn> {
     let scope = cookie_scope(community);
-    cookie.split(SEPARATOR).take(MAX_OWNERS).filter_map(|entry| pass::read_pass(ctx, &scope, entry).ok()).collect()
+    cookie
+        .split(SEPARATOR)
+        .take(MAX_OWNERS)
+        .filter_map(|entry| pass::read_pass(ctx, &scope, entry).ok())
+        .collect()
 }
 
-fn write_cookie(ctx: &Context<'_>, community: &str, mut sign_ins: Vec<SignIn>) -> Result<NewCookie> {
+fn write_cookie(
+    ctx: &Context<'_>,
+    community: &str,
+    mut sign_ins: Vec<SignIn>,
+) -> Result<NewCookie> {
     sign_ins.sort_by_key(|sign_in| Reverse(sign_in.at));
     let mut cookie = NewCookie::default();
     for sign_in in sign_ins.iter().take(MAX_OWNERS) {
@@ -88,7 +101,11 @@ fn write_cookie(ctx: &Context<'_>, community: &str, mut sign_ins: Vec<SignIn>) -
     Ok(cookie)
 }
 
-fn find_end(ctx: &mut Context<'_>, community: &str, SignIn { claims, at }: &SignIn) -> Result<Option<End>> {
+fn find_end(
+    ctx: &mut Context<'_>,
+    community: &str,
+    SignIn { claims, at }: &SignIn,
+) -> Result<Option<End>> {
     if !claims.owner.is_on_roll(ctx, community)? {
         return Ok(Some(End::RollChanged));
     }
@@ -96,12 +113,22 @@ fn find_end(ctx: &mut Context<'_>, community: &str, SignIn { claims, at }: &Sign
         return Ok(None);
     }
     let own_change = phone_changes::find_last_change(ctx, community, &claims.owner.holder)?;
-    let change = own_change.max(phone_changes::find_last_change(ctx, community, claims.owner.phone_holder())?);
+    let change = own_change.max(phone_changes::find_last_change(
+        ctx,
+        community,
+        claims.owner.phone_holder(),
+    )?);
     Ok(Some(change.filter(|change| change >= at).map_or(End::SignedOut, End::NumberChanged)))
 }
 
-/// Adds the owner who has just entered a code to a cookie, and drops the sign-ins that have ended. A former owner is not added.
-pub fn remember(ctx: &mut Context<'_>, community: &str, cookie: &str, issued: &IssuedPass) -> Result<NewCookie> {
+/// Adds the owner who has just entered a code to a cookie, and drops the sign-ins that have ended.
+/// A former owner is not added.
+pub fn remember(
+    ctx: &mut Context<'_>,
+    community: &str,
+    cookie: &str,
+    issued: &IssuedPass,
+) -> Result<NewCookie> {
     let mut sign_ins = read_cookie(ctx, community, cookie);
     sign_ins.retain(|earlier| earlier.claims.owner.code_subject() != issued.owner().code_subject());
     sign_ins.insert(0, SignIn { claims: issued.claims.clone(), at: ctx.now });
@@ -114,13 +141,16 @@ pub fn remember(ctx: &mut Context<'_>, community: &str, cookie: &str, issued: &I
     write_cookie(ctx, community, lasting)
 }
 
-/// Exchanges a cookie for passes. Writes nothing, so nobody can tell later when an owner has looked.
+/// Exchanges a cookie for passes. Writes nothing, so nobody can tell later when an owner has
+/// looked.
 pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Resumed> {
     pass::check_estate(ctx, community)?;
     let mut resumed = Resumed::default();
     for sign_in in read_cookie(ctx, community, cookie) {
         match find_end(ctx, community, &sign_in)? {
-            None => resumed.passes.push(sign_in.claims.into_pass(ctx, &pass::remembered_scope(community))?),
+            None => resumed
+                .passes
+                .push(sign_in.claims.into_pass(ctx, &pass::remembered_scope(community))?),
             Some(end) => resumed.ended.push((sign_in.claims.owner, end)),
         }
     }
@@ -128,15 +158,22 @@ pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Re
 }
 
 /// Takes the owner with this id out of a cookie; without an id, everybody.
-pub fn forget(ctx: &mut Context<'_>, community: &str, cookie: &str, id: Option<&str>) -> Result<NewCookie> {
+pub fn forget(
+    ctx: &mut Context<'_>,
+    community: &str,
+    cookie: &str,
+    id: Option<&str>,
+) -> Result<NewCookie> {
     pass::check_estate(ctx, community)?;
     let mut sign_ins = read_cookie(ctx, community, cookie);
-    sign_ins.retain(|sign_in| id.is_some_and(|id| derive_id(ctx, community, &sign_in.claims.owner) != id));
+    sign_ins.retain(|sign_in| {
+        id.is_some_and(|id| derive_id(ctx, community, &sign_in.claims.owner) != id)
+    });
     write_cookie(ctx, community, sign_ins)
 }
 
-/// Ends every pass and cookie for which a code went to this owner's number on the roll. It takes a code's pass, so that whoever
-/// finds a remembered phone cannot lock the owner out.
+/// Ends every pass and cookie for which a code went to this owner's number on the roll. It takes a
+/// code's pass, so that whoever finds a remembered phone cannot lock the owner out.
 pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
     // A change of the roll writes the contact anew, with the count that it has read.

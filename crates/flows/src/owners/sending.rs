@@ -1,8 +1,10 @@
-//! Takes messages from the queue ([`super::messages`]) for the API layer to send, and records the results.
+//! Takes messages from the queue ([`super::messages`]) for the API layer to send, and records the
+//! results.
 //!
-//! Delivery is at least once. An attempt claims a message with `UPDATE … RETURNING`, so that only one instance gets it. An
-//! attempt that reports no result within [`LEASE_MS`] counts as failed. So a service that was killed between sending and
-//! recording sends the message again. The id stays the same, so the gateway can detect the duplicate.
+//! Delivery is at least once. An attempt claims a message with `UPDATE … RETURNING`, so that only
+//! one instance gets it. An attempt that reports no result within [`LEASE_MS`] counts as failed. So
+//! a service that was killed between sending and recording sends the message again. The id stays
+//! the same, so the gateway can detect the duplicate.
 
 use yepiao_assembly::message::delivery::{Delivery, Event};
 use yepiao_assembly::message::quiet;
@@ -16,14 +18,17 @@ use zeroize::Zeroizing;
 
 use crate::accounts::communities;
 use crate::base::token;
-use crate::owners::messages::{PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state};
+use crate::owners::messages::{
+    PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state,
+};
 use crate::owners::sms_holds::{self, HoldCause};
 use crate::owners::{message_spacing, sms_budget, sms_health, sms_reports};
 use crate::{Context, Error, Fault, Result, StorageLocation};
 
 /// Maximum duration of a send attempt, in milliseconds. It is longer than every gateway's timeout.
 pub(crate) const LEASE_MS: Millis = 60_000;
-/// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes that did not arrive.
+/// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes
+/// that did not arrive.
 const CODE_RETENTION_MS: Millis = 7 * DAY_MS;
 /// Maximum number of messages that one transaction puts back or recovers.
 const BATCH_SIZE: i64 = 50;
@@ -59,7 +64,8 @@ pub enum SendOutcome {
     Unreachable { pause: Millis },
     /// Like `Unreachable`, but the message may have been accepted.
     Unknown { pause: Millis },
-    /// A built-in provider accepted the message. `reference` is its id of the message, or `None` if it has no reports.
+    /// A built-in provider accepted the message. `reference` is its id of the message, or `None` if
+    /// it has no reports.
     Submitted { template: &'static str, reference: Option<String>, sent_at: Millis },
     /// The message has to wait for `pause` milliseconds. This does not count as an attempt.
     Postponed { pause: Millis },
@@ -94,30 +100,44 @@ impl Room {
     }
 }
 
-/// Whether a message is due for which there is room. This only reads, so that an idle queue causes no writes.
+/// Whether a message is due for which there is room. This only reads, so that an idle queue causes
+/// no writes.
 pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, StoreError> {
     let topics = sms_holds::sendable_topics(conn, now)?;
     for is_urgent in [true, false] {
-        if room.limit(is_urgent) > 0 && !message::due_ids(conn, &topics, is_urgent, now, 1)?.is_empty() {
+        if room.limit(is_urgent) > 0
+            && !message::due_ids(conn, &topics, is_urgent, now, 1)?.is_empty()
+        {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// Claims due messages, codes first. With `keeps_quiet`, notices that are due at night are put back until the morning: a
-/// provider's hold can end at any hour.
-pub fn claim_due(ctx: &mut Context<'_>, room: Room, keeps_quiet: bool) -> Result<Vec<OutgoingMessage>> {
+/// Claims due messages, codes first. With `keeps_quiet`, notices that are due at night are put back
+/// until the morning: a provider's hold can end at any hour.
+pub fn claim_due(
+    ctx: &mut Context<'_>,
+    room: Room,
+    keeps_quiet: bool,
+) -> Result<Vec<OutgoingMessage>> {
     let topics = sms_holds::sendable_topics(ctx.conn, ctx.now)?;
     let mut claimed = Vec::new();
     for is_urgent in [true, false] {
-        let wanted = Room { total: room.total.saturating_sub(claimed.len()), ..room }.limit(is_urgent);
+        let wanted =
+            Room { total: room.total.saturating_sub(claimed.len()), ..room }.limit(is_urgent);
         if wanted == 0 {
             continue;
         }
         let goal = claimed.len().saturating_add(wanted);
         // Some may be put back, or go to another instance.
-        for id in message::due_ids(ctx.conn, &topics, is_urgent, ctx.now, i64::try_from(wanted)?.saturating_add(BATCH_SIZE))? {
+        for id in message::due_ids(
+            ctx.conn,
+            &topics,
+            is_urgent,
+            ctx.now,
+            i64::try_from(wanted)?.saturating_add(BATCH_SIZE),
+        )? {
             claimed.extend(claim(ctx, &id, keeps_quiet)?);
             if claimed.len() == goal {
                 break;
@@ -127,7 +147,8 @@ pub fn claim_due(ctx: &mut Context<'_>, room: Room, keeps_quiet: bool) -> Result
     Ok(claimed)
 }
 
-/// Returns the message unless it has to wait. One that cannot be decrypted because its key is missing is retried later.
+/// Returns the message unless it has to wait. One that cannot be decrypted because its key is
+/// missing is retried later.
 fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<OutgoingMessage>> {
     let attempt = token::generate(ctx.rng);
     let Some(row) = message::claim(ctx.conn, id, ctx.now, &attempt)? else { return Ok(None) };
@@ -153,10 +174,15 @@ fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<Ou
     Ok(None)
 }
 
-/// Returns the state in which a claimed message waits for `pause` and through quiet hours, with no attempt used up.
+/// Returns the state in which a claimed message waits for `pause` and through quiet hours, with no
+/// attempt used up.
 fn postpone(ctx: &mut Context<'_>, row: &Message, pause: Millis) -> Result<Delivery> {
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let at = quiet::send_at(row.kind.purpose(), ctx.now.saturating_add(pause), communities::utc_offset(&community.time_zone));
+    let at = quiet::send_at(
+        row.kind.purpose(),
+        ctx.now.saturating_add(pause),
+        communities::utc_offset(&community.time_zone),
+    );
     Ok(Delivery::Waiting { failed: u32::try_from(row.failures).unwrap_or(u32::MAX), at })
 }
 
@@ -170,9 +196,14 @@ fn retry(row: &Message, now: Millis) -> Result<Delivery> {
     })
 }
 
-fn decrypt_message(ctx: &Context<'_>, row: &Message, attempt: &str) -> Result<OutgoingMessage, Fault> {
+fn decrypt_message(
+    ctx: &Context<'_>,
+    row: &Message,
+    attempt: &str,
+) -> Result<OutgoingMessage, Fault> {
     let sealed = row.phone.as_deref().zip(row.parameters.as_deref());
-    let (phone, parameters) = sealed.ok_or(Fault::Impossible("a message that waits without a phone"))?;
+    let (phone, parameters) =
+        sealed.ok_or(Fault::Impossible("a message that waits without a phone"))?;
     let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &row.id), phone)?;
     let values = ctx.vault.open_json(StorageLocation(PARAMETERS_COLUMN, &row.id), parameters)?;
     Ok(OutgoingMessage {
@@ -186,8 +217,13 @@ fn decrypt_message(ctx: &Context<'_>, row: &Message, attempt: &str) -> Result<Ou
     })
 }
 
-/// Records the result of a send attempt. Does nothing if the attempt has been abandoned in the meantime.
-pub fn record_result(ctx: &mut Context<'_>, message: &OutgoingMessage, result: &SendResult) -> Result<()> {
+/// Records the result of a send attempt. Does nothing if the attempt has been abandoned in the
+/// meantime.
+pub fn record_result(
+    ctx: &mut Context<'_>,
+    message: &OutgoingMessage,
+    result: &SendResult,
+) -> Result<()> {
     let Some(row) = find_attempt(ctx, &message.id, &message.attempt)? else { return Ok(()) };
     apply_outcome(ctx, &row, &result.outcome)?;
     if let SendOutcome::Submitted { reference: Some(reference), sent_at, .. } = &result.outcome {
@@ -196,8 +232,12 @@ pub fn record_result(ctx: &mut Context<'_>, message: &OutgoingMessage, result: &
     let (id, outcome) = match result.outcome {
         SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id, LegOutcome::Passed),
         SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_id(), LegOutcome::Failed),
-        SendOutcome::Unreachable { .. } | SendOutcome::Unknown { .. } => (ctx.new_id(), LegOutcome::Unanswered),
-        SendOutcome::InProgress | SendOutcome::Postponed { .. } | SendOutcome::Held(_) => return Ok(()),
+        SendOutcome::Unreachable { .. } | SendOutcome::Unknown { .. } => {
+            (ctx.new_id(), LegOutcome::Unanswered)
+        }
+        SendOutcome::InProgress | SendOutcome::Postponed { .. } | SendOutcome::Held(_) => {
+            return Ok(());
+        }
     };
     let stored = SmsResult {
         id,
@@ -221,9 +261,13 @@ fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) ->
     let expires = Some(row.expires_at);
     let next = match outcome {
         SendOutcome::Accepted => current.after(Event::Taken, ctx.now, expires),
-        SendOutcome::Refused | SendOutcome::NumberRefused => current.after(Event::Refused, ctx.now, expires),
+        SendOutcome::Refused | SendOutcome::NumberRefused => {
+            current.after(Event::Refused, ctx.now, expires)
+        }
         SendOutcome::InProgress => current.at_work(ctx.now, expires),
-        SendOutcome::Unreachable { pause } => retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause)),
+        SendOutcome::Unreachable { pause } => {
+            retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause))
+        }
         SendOutcome::Unknown { pause } => {
             message::mark_unsure(ctx.conn, &row.id, row.at)?;
             retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause))
@@ -241,12 +285,21 @@ fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) ->
     transition(ctx, row, next)
 }
 
-/// Records a delivery report from the carrier, for messages of any community. `code` is the carrier's reason, or empty. Unknown
-/// ids are ignored, because reports can arrive after the message was deleted.
-pub fn record_delivery_report(ctx: &mut Context<'_>, id: &str, is_delivered: bool, code: &str) -> Result<()> {
+/// Records a delivery report from the carrier, for messages of any community. `code` is the
+/// carrier's reason, or empty. Unknown ids are ignored, because reports can arrive after the
+/// message was deleted.
+pub fn record_delivery_report(
+    ctx: &mut Context<'_>,
+    id: &str,
+    is_delivered: bool,
+    code: &str,
+) -> Result<()> {
     let Some(row) = message::by_id(ctx.conn, id)? else { return Ok(()) };
-    let (event, outcome) =
-        if is_delivered { (Event::Arrived, LegOutcome::Passed) } else { (Event::NotArrived, LegOutcome::Failed) };
+    let (event, outcome) = if is_delivered {
+        (Event::Arrived, LegOutcome::Passed)
+    } else {
+        (Event::NotArrived, LegOutcome::Failed)
+    };
     let current = delivery_state(&row)?;
     let next = current.after(event, ctx.now, Some(row.expires_at));
     if next == current {
@@ -256,7 +309,8 @@ pub fn record_delivery_report(ctx: &mut Context<'_>, id: &str, is_delivered: boo
     let stored = SmsResult {
         id: ctx.new_id(),
         leg: Leg::Delivery,
-        // The time of sending. Failures are reported hours after deliveries, so by the time of the report they would always be last.
+        // The time of sending. Failures are reported hours after deliveries, so by the time of the
+        // report they would always be last.
         at: row.at.min(ctx.now),
         outcome,
         code: code.to_owned(),
@@ -272,9 +326,12 @@ pub fn needs_cleanup(conn: &mut Connection, now: Millis) -> Result<bool, StoreEr
     message::needs_cleanup(conn, now, now.saturating_sub(LEASE_MS))
 }
 
-/// Expires outdated messages, counts abandoned attempts as failed, and deletes old records of one-time codes and attempts.
+/// Expires outdated messages, counts abandoned attempts as failed, and deletes old records of
+/// one-time codes and attempts.
 pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
-    for (id, attempt) in message::list_abandoned_attempts(ctx.conn, ctx.now.saturating_sub(LEASE_MS), BATCH_SIZE)? {
+    for (id, attempt) in
+        message::list_abandoned_attempts(ctx.conn, ctx.now.saturating_sub(LEASE_MS), BATCH_SIZE)?
+    {
         if let Some(row) = find_attempt(ctx, &id, attempt.as_deref().unwrap_or(""))? {
             apply_outcome(ctx, &row, &SendOutcome::Unknown { pause: 0 })?;
         }
@@ -287,8 +344,9 @@ pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
     Ok(message::delete_old_urgent(ctx.conn, ctx.now.saturating_sub(CODE_RETENTION_MS))?)
 }
 
-/// Returns the number of messages that are queued or being sent, and how long the oldest one is overdue, in milliseconds. A
-/// message is also overdue while it waits for a provider that takes none.
+/// Returns the number of messages that are queued or being sent, and how long the oldest one is
+/// overdue, in milliseconds. A message is also overdue while it waits for a provider that takes
+/// none.
 pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), StoreError> {
     let (count, due_since) = message::backlog(conn, now)?;
     let standstill = if count > 0 { sms_health::find_standstill(conn, now)? } else { None };
@@ -296,10 +354,18 @@ pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), Stor
         Some(since) => message::oldest_waiting(conn)?.map(|queued_at| queued_at.max(since)),
         None => None,
     };
-    Ok((count, due_since.into_iter().chain(stuck_since).min().map_or(0, |since| now.saturating_sub(since).max(0))))
+    Ok((
+        count,
+        due_since
+            .into_iter()
+            .chain(stuck_since)
+            .min()
+            .map_or(0, |since| now.saturating_sub(since).max(0)),
+    ))
 }
 
-/// Moves a message to its next state. Fails with a conflict if another transaction changed it first. The caller can then retry.
+/// Moves a message to its next state. Fails with a conflict if another transaction changed it
+/// first. The caller can then retry.
 fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()> {
     if next == delivery_state(row)? {
         return Ok(());

@@ -1,8 +1,9 @@
 //! Tells from the latest results, across all estates, whether messages get through.
 //!
-//! The operator sees every trouble with its error code. Owners and staff only learn that SMS are out. That must say nothing about
-//! a person, and no visitor may bring it about. So it leaves out what may be due to one number, and once it is said it stays until
-//! a message gets through: asking for somebody's code cannot switch it on and off.
+//! The operator sees every trouble with its error code. Owners and staff only learn that SMS are
+//! out. That must say nothing about a person, and no visitor may bring it about. So it leaves out
+//! what may be due to one number, and once it is said it stays until a message gets through: asking
+//! for somebody's code cannot switch it on and off.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +50,10 @@ pub struct Trouble {
 impl Trouble {
     fn new(kind: TroubleKind, failures: &[&SmsResult], judged: usize, is_outage: bool) -> Self {
         let codes = || failures.iter().map(|result| &result.code);
-        let code = codes().max_by_key(|code| codes().filter(|other| other == code).count()).cloned().unwrap_or_default();
+        let code = codes()
+            .max_by_key(|code| codes().filter(|other| other == code).count())
+            .cloned()
+            .unwrap_or_default();
         Self { kind, failed: failures.len(), judged, code, is_outage }
     }
 
@@ -84,28 +88,40 @@ impl Trouble {
                 "Read the reasons in the provider's list of sent messages; often the signature's filing with the carriers has lapsed. This finding ends when later messages arrive",
             ],
         };
-        let [zh_code, en_code] =
-            if code.is_empty() { [String::new(), String::new()] } else { [format!("（{code}）"), format!(" ({code})")] };
+        let [zh_code, en_code] = if code.is_empty() {
+            [String::new(), String::new()]
+        } else {
+            [format!("（{code}）"), format!(" ({code})")]
+        };
         [format!("{zh}{zh_code}。{zh_advice}"), format!("{en}{en_code}. {en_advice}")]
     }
 }
 
 /// `attempts` are the newest first.
 fn find_silence(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
-    let run: Vec<&SmsResult> = attempts.iter().copied().take_while(|result| result.outcome == LegOutcome::Unanswered).collect();
-    let is_lasting = run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
-    (is_lasting || run.len() >= LONG_SILENCE).then(|| Trouble::new(TroubleKind::Unanswered, &run, run.len(), true))
+    let run: Vec<&SmsResult> = attempts
+        .iter()
+        .copied()
+        .take_while(|result| result.outcome == LegOutcome::Unanswered)
+        .collect();
+    let is_lasting =
+        run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
+    (is_lasting || run.len() >= LONG_SILENCE)
+        .then(|| Trouble::new(TroubleKind::Unanswered, &run, run.len(), true))
 }
 
 /// `results` are the newest first.
 fn find_majority(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
-    let answered: Vec<&SmsResult> = results.iter().copied().filter(|result| result.outcome != LegOutcome::Unanswered).collect();
-    let failures: Vec<&SmsResult> = answered.iter().copied().filter(|result| result.outcome == LegOutcome::Failed).collect();
+    let answered: Vec<&SmsResult> =
+        results.iter().copied().filter(|result| result.outcome != LegOutcome::Unanswered).collect();
+    let failures: Vec<&SmsResult> =
+        answered.iter().copied().filter(|result| result.outcome == LegOutcome::Failed).collect();
     if failures.len() < MIN_FAILURES || failures.len().saturating_mul(2) <= answered.len() {
         return None;
     }
     let phones: BTreeSet<&str> = failures.iter().map(|result| result.phone_tag.as_str()).collect();
-    let is_outage = phones.len() >= MIN_PHONES && answered.first().is_some_and(|newest| newest.outcome == LegOutcome::Failed);
+    let is_outage = phones.len() >= MIN_PHONES
+        && answered.first().is_some_and(|newest| newest.outcome == LegOutcome::Failed);
     Some(Trouble::new(kind, &failures, answered.len(), is_outage))
 }
 
@@ -141,7 +157,10 @@ impl SmsHealth {
 
     /// When the provider last accepted a queued message, if that is among the latest attempts.
     pub fn last_accepted_at(&self) -> Option<Millis> {
-        self.attempts.iter().find(|result| result.outcome == LegOutcome::Passed).map(|result| result.at)
+        self.attempts
+            .iter()
+            .find(|result| result.outcome == LegOutcome::Passed)
+            .map(|result| result.at)
     }
 }
 
@@ -182,18 +201,30 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
     let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1
         || health.holds.iter().any(Hold::covers_all)
         || health.judge(|result| !result.concerns_number).iter().any(|trouble| trouble.is_outage);
-    // The settings show a missing id without anybody asking for a code, so that hold would only tell that somebody has.
-    let held = health.holds.into_iter().filter(|hold| hold.topic.is_none() && hold.reason != HoldReason::NoTemplateId);
-    Ok(Outage { is_general, held_codes: held.map(|hold| hold.template).collect(), is_signature_unfiled: !faults.is_empty() })
+    // The settings show a missing id without anybody asking for a code, so that hold would only
+    // tell that somebody has.
+    let held = health
+        .holds
+        .into_iter()
+        .filter(|hold| hold.topic.is_none() && hold.reason != HoldReason::NoTemplateId);
+    Ok(Outage {
+        is_general,
+        held_codes: held.map(|hold| hold.template).collect(),
+        is_signature_unfiled: !faults.is_empty(),
+    })
 }
 
 /// Since when no message at all has got past the provider.
-pub(crate) fn find_standstill(conn: &mut Connection, now: Millis) -> Result<Option<Millis>, StoreError> {
+pub(crate) fn find_standstill(
+    conn: &mut Connection,
+    now: Millis,
+) -> Result<Option<Millis>, StoreError> {
     let health = read(conn, now)?;
     if let Some(hold) = health.holds.iter().find(|hold| hold.covers_all()) {
         return Ok(Some(hold.since));
     }
-    let is_silent = health.list_troubles().iter().any(|trouble| trouble.kind == TroubleKind::Unanswered);
+    let is_silent =
+        health.list_troubles().iter().any(|trouble| trouble.kind == TroubleKind::Unanswered);
     if is_silent { sms_result::find_silence_start(conn) } else { Ok(None) }
 }
 
@@ -205,8 +236,8 @@ pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
     Ok(sms_result::delete_old(ctx.conn, ctx.now.saturating_sub(RETENTION_MS))?)
 }
 
-/// Forgets what a test message that the provider accepted has disproved. A cause that remains shows again with the next
-/// messages. It proves nothing about delivery, so those results stay.
+/// Forgets what a test message that the provider accepted has disproved. A cause that remains shows
+/// again with the next messages. It proves nothing about delivery, so those results stay.
 pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
     sms_holds::lift_all(ctx)?;
     sms_result::delete_failed_attempts(ctx.conn)?;

@@ -1,8 +1,10 @@
-//! Holds messages back while the SMS provider refuses them for a reason that only the operator can remove.
+//! Holds messages back while the SMS provider refuses them for a reason that only the operator can
+//! remove.
 //!
-//! A fault of the account holds all messages. A fault of a template holds the messages of that template, so that an unapproved
-//! reminder does not keep voters from their codes. Holds are stored, so that all instances obey them and can say why. Twice a
-//! minute messages are tried, and the hold ends when the provider takes one.
+//! A fault of the account holds all messages. A fault of a template holds the messages of that
+//! template, so that an unapproved reminder does not keep voters from their codes. Holds are
+//! stored, so that all instances obey them and can say why. Twice a minute messages are tried, and
+//! the hold ends when the provider takes one.
 
 use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
@@ -16,7 +18,8 @@ use crate::{Context, Result};
 
 /// The pause before a held message is tried again.
 pub const RETRY_MS: Millis = 30_000;
-/// A hold that no message has confirmed for three days is no longer reported, because no message waits longer.
+/// A hold that no message has confirmed for three days is no longer reported, because no message
+/// waits longer.
 const STALE_MS: Millis = 3 * DAY_MS;
 
 /// Why the provider does not take a message now.
@@ -33,7 +36,8 @@ const fn concerns_one_template(reason: HoldReason) -> bool {
     matches!(reason, HoldReason::Template | HoldReason::NoTemplateId)
 }
 
-/// Says what is wrong and what to do, in Chinese and English. `detail` is the provider's error code or names templates.
+/// Says what is wrong and what to do, in Chinese and English. `detail` is the provider's error code
+/// or names templates.
 pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
     let [[zh, zh_advice], [en, en_advice]] = match reason {
         HoldReason::Balance => [
@@ -48,7 +52,10 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ],
         ],
         HoldReason::Keys => [
-            ["短信公司不认这对密钥", "请用 sudo yepiao setup 重新填写（或者改密钥文件里的 [sms]，再重启服务）"],
+            [
+                "短信公司不认这对密钥",
+                "请用 sudo yepiao setup 重新填写（或者改密钥文件里的 [sms]，再重启服务）",
+            ],
             [
                 "the provider does not accept the keys",
                 "Enter them again with sudo yepiao setup (or correct [sms] in the secrets file and restart the service)",
@@ -58,7 +65,9 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ["这对密钥或这台服务器没有权限", "请到短信公司的网站授权"],
             ["these keys or this server lack a permission", "Grant it on the provider's website"],
         ],
-        HoldReason::Clock => [["服务器的时间不准", "请校准时间"], ["the server's clock is wrong", "Set it"]],
+        HoldReason::Clock => {
+            [["服务器的时间不准", "请校准时间"], ["the server's clock is wrong", "Set it"]]
+        }
         HoldReason::DailyLimit => [
             ["已经达到账户的发送上限", "请到短信公司的网站调高上限"],
             ["the account's limit of messages is reached", "Raise it on the provider's website"],
@@ -94,7 +103,10 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ],
         ],
         HoldReason::NoTemplateId => [
-            ["有模板还没有填编号", "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）"],
+            [
+                "有模板还没有填编号",
+                "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）",
+            ],
             [
                 "the template has no id yet",
                 "Once it is approved, enter the id with sudo yepiao setup (or in --sms-template-ids, and restart the service)",
@@ -113,13 +125,19 @@ pub fn describe(hold: &Hold) -> Text<String> {
     let [zh, en] = explain(hold.reason, &hold.code);
     let template = &hold.template;
     // If the waiting messages have expired, nothing else shows that the cause is gone.
-    let zh = format!("{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发");
-    let en = format!("{en}. Messages then go on by themselves; a test message ends the hold at once");
+    let zh = format!(
+        "{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发"
+    );
+    let en =
+        format!("{en}. Messages then go on by themselves; a test message ends the hold at once");
     if hold.covers_all() {
         [format!("所有短信暂停发送：{zh}"), format!("all messages are held: {en}")]
     } else {
         let title = template_title(template);
-        [format!("模板“{title}”的短信暂停发送：{zh}"), format!("messages of the template {template} are held: {en}")]
+        [
+            format!("模板“{title}”的短信暂停发送：{zh}"),
+            format!("messages of the template {template} are held: {en}"),
+        ]
     }
 }
 
@@ -129,14 +147,23 @@ pub fn list(conn: &mut Connection, now: Millis) -> Result<Vec<Hold>, StoreError>
 }
 
 /// Returns the kinds of messages that may be tried now.
-pub(crate) fn sendable_topics(conn: &mut Connection, now: Millis) -> Result<Vec<Topic>, StoreError> {
+pub(crate) fn sendable_topics(
+    conn: &mut Connection,
+    now: Millis,
+) -> Result<Vec<Topic>, StoreError> {
     let holds = sms_hold::list(conn, now)?;
-    Ok(Topic::ALL.iter().copied().filter(|topic| !holds.iter().any(|hold| hold.covers(*topic))).collect())
+    Ok(Topic::ALL
+        .iter()
+        .copied()
+        .filter(|topic| !holds.iter().any(|hold| hold.covers(*topic)))
+        .collect())
 }
 
-/// Begins or renews a hold. `topic` is `None` for a code: codes of several templates share one topic, so each is tried by itself.
+/// Begins or renews a hold. `topic` is `None` for a code: codes of several templates share one
+/// topic, so each is tried by itself.
 pub(crate) fn place(ctx: &mut Context<'_>, cause: &HoldCause, topic: Option<Topic>) -> Result<()> {
-    let (template, topic) = if concerns_one_template(cause.reason) { (cause.template, topic) } else { ("", None) };
+    let (template, topic) =
+        if concerns_one_template(cause.reason) { (cause.template, topic) } else { ("", None) };
     let hold = Hold {
         template: template.to_owned(),
         topic: topic.map(|topic| topic.as_str().to_owned()),
@@ -159,7 +186,8 @@ pub(crate) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
     Ok(())
 }
 
-/// Ends all holds, after a good test message. One whose cause remains begins again with the next message.
+/// Ends all holds, after a good test message. One whose cause remains begins again with the next
+/// message.
 pub(crate) fn lift_all(ctx: &mut Context<'_>) -> Result<()> {
     Ok(sms_hold::delete_all(ctx.conn)?)
 }

@@ -1,7 +1,8 @@
 //! Schedules the questions to the SMS provider about what became of messages.
 //!
-//! Providers answer only by phone number, so the number stays sealed until the report has come, and for a day at most. The
-//! provider's id of the message stays for the whole day: it tells known messages from one whose answer was lost.
+//! Providers answer only by phone number, so the number stays sealed until the report has come, and
+//! for a day at most. The provider's id of the message stays for the whole day: it tells known
+//! messages from one whose answer was lost.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::owners::message::Message;
@@ -29,8 +30,18 @@ pub struct ReportQuery {
 }
 
 /// Notes that the report on an accepted message is to be fetched.
-pub(crate) fn schedule(ctx: &mut Context<'_>, message: &Message, phone: &str, reference: &str, sent_at: Millis) -> Result<()> {
-    let phone = ctx.vault.seal(ctx.rng, StorageLocation(REPORT_PHONE_COLUMN, &message.id), phone.as_bytes())?;
+pub(crate) fn schedule(
+    ctx: &mut Context<'_>,
+    message: &Message,
+    phone: &str,
+    reference: &str,
+    sent_at: Millis,
+) -> Result<()> {
+    let phone = ctx.vault.seal(
+        ctx.rng,
+        StorageLocation(REPORT_PHONE_COLUMN, &message.id),
+        phone.as_bytes(),
+    )?;
     let report = Report {
         id: message.id.clone(),
         community_id: message.community_id.clone(),
@@ -42,7 +53,8 @@ pub(crate) fn schedule(ctx: &mut Context<'_>, message: &Message, phone: &str, re
     Ok(sms_report::add(ctx.conn, &report)?)
 }
 
-/// Whether a question or a deletion is due. This check only reads, so that an idle service causes no writes.
+/// Whether a question or a deletion is due. This check only reads, so that an idle service causes
+/// no writes.
 pub fn has_due(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
     Ok(sms_report::first_due(conn, now)?.is_some())
 }
@@ -56,7 +68,12 @@ pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
     let is_claimed = sms_report::postpone(ctx.conn, &row, due_at)?;
     let Some(sealed) = row.phone.as_deref().filter(|_| is_claimed) else { return Ok(None) };
     match ctx.vault.open_text(StorageLocation(REPORT_PHONE_COLUMN, &row.id), sealed) {
-        Ok(phone) => Ok(Some(ReportQuery { id: row.id, phone, reference: row.reference, sent_at: row.sent_at })),
+        Ok(phone) => Ok(Some(ReportQuery {
+            id: row.id,
+            phone,
+            reference: row.reference,
+            sent_at: row.sent_at,
+        })),
         // An error would undo the postponement, and this row would block all others.
         Err(error) => {
             tracing::error!(%error, "the phone of a sent message cannot be read");
@@ -65,14 +82,26 @@ pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
     }
 }
 
-/// Records the provider's report and deletes the phone number. `code` is the carrier's reason for a failure.
-pub fn record(ctx: &mut Context<'_>, query: &ReportQuery, is_delivered: bool, code: &str) -> Result<()> {
+/// Records the provider's report and deletes the phone number. `code` is the carrier's reason for a
+/// failure.
+pub fn record(
+    ctx: &mut Context<'_>,
+    query: &ReportQuery,
+    is_delivered: bool,
+    code: &str,
+) -> Result<()> {
     sms_report::forget_phone(ctx.conn, &query.id, query.sent_at.saturating_add(RETENTION_MS))?;
     sending::record_delivery_report(ctx, &query.id, is_delivered, code)
 }
 
 /// Returns the first of the provider's ids that belongs to no message known to be accepted.
-pub fn find_unknown_reference(ctx: &mut Context<'_>, references: &[&str]) -> Result<Option<String>> {
+pub fn find_unknown_reference(
+    ctx: &mut Context<'_>,
+    references: &[&str],
+) -> Result<Option<String>> {
     let known = sms_report::known_references(ctx.conn, references)?;
-    Ok(references.iter().map(|reference| (*reference).to_owned()).find(|reference| !known.contains(reference)))
+    Ok(references
+        .iter()
+        .map(|reference| (*reference).to_owned())
+        .find(|reference| !known.contains(reference)))
 }

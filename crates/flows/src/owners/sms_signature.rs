@@ -1,7 +1,8 @@
 //! Remembers whether the signature is filed with the carriers (实名制报备).
 //!
-//! A filing lapses after six months without messages, and a new one takes 5 to 10 working days. An estate that votes once a year
-//! meets this each time. So the provider is asked every day and whenever a poll is announced, while there is still time.
+//! A filing lapses after six months without messages, and a new one takes 5 to 10 working days. An
+//! estate that votes once a year meets this each time. So the provider is asked every day and
+//! whenever a poll is announced, while there is still time.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
@@ -57,18 +58,25 @@ impl CarrierFault {
 
 /// Says what is wrong and what to do, in Chinese and English. `None` if nothing is.
 pub fn explain(faults: &[CarrierFault]) -> Option<Text<String>> {
-    let (zh, en): (Vec<String>, Vec<String>) = faults.iter().map(CarrierFault::describe).map(|[zh, en]| (zh, en)).unzip();
+    let (zh, en): (Vec<String>, Vec<String>) =
+        faults.iter().map(CarrierFault::describe).map(|[zh, en]| (zh, en)).unzip();
     let [zh_advice, en_advice] = if faults.iter().any(CarrierFault::needs_action) {
         [
             "请今天就到短信公司的网站，在“签名管理”里重新发起报备，要 5 到 10 个工作日。签名 6 个月没有发过短信，报备就会失效",
             "File it again today on the provider's website, under 签名管理; that takes 5 to 10 working days. A filing lapses after six months without messages",
         ]
     } else {
-        ["一般要 5 到 10 个工作日；请告诉快要投票的小区", "It takes 5 to 10 working days; tell the estates that vote soon"]
+        [
+            "一般要 5 到 10 个工作日；请告诉快要投票的小区",
+            "It takes 5 to 10 working days; tell the estates that vote soon",
+        ]
     };
     (!faults.is_empty()).then(|| {
         [
-            format!("短信签名在运营商的报备有问题（{}），这些运营商的手机可能收不到验证码。{zh_advice}", zh.join("、")),
+            format!(
+                "短信签名在运营商的报备有问题（{}），这些运营商的手机可能收不到验证码。{zh_advice}",
+                zh.join("、")
+            ),
             format!(
                 "the signature is not filed with all carriers ({}), whose phones may get no codes. {en_advice}",
                 en.join(", ")
@@ -83,7 +91,8 @@ pub fn list_faults(conn: &mut Connection) -> Result<Vec<CarrierFault>> {
     Ok(column::from_json(FAULTS_COLUMN, &state.faults)?)
 }
 
-/// Whether what is stored has to be renewed. `signature` is `None` if the provider cannot be asked about one.
+/// Whether what is stored has to be renewed. `signature` is `None` if the provider cannot be asked
+/// about one.
 pub fn is_check_due(conn: &mut Connection, signature: Option<&str>, now: Millis) -> Result<bool> {
     Ok(match sms_signature::find(conn)? {
         Some(state) => Some(state.signature.as_str()) != signature || state.due_at <= now,
@@ -97,8 +106,13 @@ pub(crate) fn request_check(ctx: &mut Context<'_>) -> Result<()> {
 }
 
 /// Stores the provider's answer. Without one, what it said of this signature before still stands.
-pub fn record(ctx: &mut Context<'_>, signature: Option<&str>, answer: Option<&[CarrierFault]>) -> Result<()> {
-    let earlier = sms_signature::find(ctx.conn)?.filter(|state| Some(state.signature.as_str()) == signature);
+pub fn record(
+    ctx: &mut Context<'_>,
+    signature: Option<&str>,
+    answer: Option<&[CarrierFault]>,
+) -> Result<()> {
+    let earlier =
+        sms_signature::find(ctx.conn)?.filter(|state| Some(state.signature.as_str()) == signature);
     sms_signature::delete(ctx.conn)?;
     let Some(signature) = signature else { return Ok(()) };
     let faults = match (answer, earlier) {
@@ -106,6 +120,10 @@ pub fn record(ctx: &mut Context<'_>, signature: Option<&str>, answer: Option<&[C
         _ => column::to_json(FAULTS_COLUMN, answer.unwrap_or_default())?,
     };
     let pause = if answer.is_some_and(<[CarrierFault]>::is_empty) { DAY_MS } else { HOUR_MS };
-    let state = SignatureState { signature: signature.to_owned(), faults, due_at: ctx.now.saturating_add(pause) };
+    let state = SignatureState {
+        signature: signature.to_owned(),
+        faults,
+        due_at: ctx.now.saturating_add(pause),
+    };
     Ok(sms_signature::add(ctx.conn, &state)?)
 }

@@ -32,7 +32,10 @@ pub fn is_due(due_at: Millis, now: Millis) -> bool {
 pub fn claim(ctx: &mut Context<'_>, channel: AlertChannel, subject: &str) -> Result<bool> {
     let retry_at = ctx.now.saturating_add(RETRY_MS);
     Ok(match alert::find_due_time(ctx.conn, channel, subject)? {
-        Some(due_at) => is_due(due_at, ctx.now) && alert::postpone(ctx.conn, channel, subject, due_at, retry_at)?,
+        Some(due_at) => {
+            is_due(due_at, ctx.now)
+                && alert::postpone(ctx.conn, channel, subject, due_at, retry_at)?
+        }
         None => {
             alert::add(ctx.conn, channel, subject, retry_at)?;
             true
@@ -57,12 +60,17 @@ pub fn record_outcome(
 }
 
 /// Why the channel's latest alert did not go out, if that was lately.
-pub fn find_failure(conn: &mut Connection, channel: AlertChannel, now: Millis) -> Result<Option<Text<String>>> {
+pub fn find_failure(
+    conn: &mut Connection,
+    channel: AlertChannel,
+    now: Millis,
+) -> Result<Option<Text<String>>> {
     let failure = alert::find_failure(conn, channel, now.saturating_sub(HOUR_MS))?;
     Ok(failure.map(|text| column::from_json(FAILURE_COLUMN, &text)).transpose()?)
 }
 
-/// Forgets why the latest alert by SMS failed, because its advice (to pay, for example) no longer holds.
+/// Forgets why the latest alert by SMS failed, because its advice (to pay, for example) no longer
+/// holds.
 pub fn forget_sms_failure(ctx: &mut Context<'_>) -> Result<()> {
     Ok(alert::clear_failures(ctx.conn, AlertChannel::Sms)?)
 }
@@ -73,12 +81,17 @@ pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
     forget_sms_failure(ctx)
 }
 
-/// The operators' mobile numbers, each once. One whose key is missing is left out, so that the others hear of that key.
-pub fn list_operator_phones(conn: &mut Connection, vault: &Vault) -> Result<Vec<Zeroizing<String>>, StoreError> {
+/// The operators' mobile numbers, each once. One whose key is missing is left out, so that the
+/// others hear of that key.
+pub fn list_operator_phones(
+    conn: &mut Connection,
+    vault: &Vault,
+) -> Result<Vec<Zeroizing<String>>, StoreError> {
     let mut phones = Vec::new();
     for operator in account::operators(conn)? {
         let location = StorageLocation(PHONE_COLUMN, &operator.id);
-        let phone = operator.phone.as_deref().and_then(|sealed| vault.open_text(location, sealed).ok());
+        let phone =
+            operator.phone.as_deref().and_then(|sealed| vault.open_text(location, sealed).ok());
         if let Some(phone) = phone.filter(|phone| takes_sms(phone) && !phones.contains(phone)) {
             phones.push(phone);
         }

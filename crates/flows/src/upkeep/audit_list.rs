@@ -1,4 +1,5 @@
-//! Prepares the audit log for display by adding the actor's name and the related flat to each entry.
+//! Prepares the audit log for display by adding the actor's name and the related flat to each
+//! entry.
 
 use std::collections::HashMap;
 
@@ -19,20 +20,33 @@ pub struct AuditRecord {
     pub entry: Entry,
     /// The current name of the account that performed the action.
     pub account_name: Option<String>,
-    /// The flat, if the entry is about viewing owners, a claim or a nomination. `None` if the caller may not see that data.
+    /// The flat, if the entry is about viewing owners, a claim or a nomination. `None` if the
+    /// caller may not see that data.
     pub unit: Option<UnitAddress>,
-    /// The nominee's masked name. Showing the full name would require logging every read of the audit log.
+    /// The nominee's masked name. Showing the full name would require logging every read of the
+    /// audit log.
     pub nominee_name: Option<String>,
 }
 
 /// Returns the audit log entries of the caller's community, starting at entry number `from`.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, from: i64, limit: i64) -> Result<Vec<AuditRecord>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    from: i64,
+    limit: i64,
+) -> Result<Vec<AuditRecord>> {
     let entries = audit::page(ctx, access, from, limit)?;
-    let account_ids: Vec<&str> = entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
-    let names_by_account: HashMap<String, String> = account::names(ctx.conn, &account_ids)?.into_iter().collect();
+    let account_ids: Vec<&str> =
+        entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
+    let names_by_account: HashMap<String, String> =
+        account::names(ctx.conn, &account_ids)?.into_iter().collect();
     let mut units = HashMap::new();
     let object_ids = |action_part: &str| -> Vec<&str> {
-        entries.iter().filter(|entry| entry.action.contains(action_part)).map(|entry| entry.object.as_str()).collect()
+        entries
+            .iter()
+            .filter(|entry| entry.action.contains(action_part))
+            .map(|entry| entry.object.as_str())
+            .collect()
     };
     if access.has_right(Right::SeeUnits) {
         let flats = object_ids("roll_unit");

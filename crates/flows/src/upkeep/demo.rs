@@ -29,7 +29,8 @@ pub fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
         result => result?,
     };
     Ok(match poll.phase() {
-        // Check the time too, because the poll stays open for about a second after the demo clock jumps past its end.
+        // Check the time too, because the poll stays open for about a second after the demo clock
+        // jumps past its end.
         Phase::Open if poll.course.ends().is_some_and(|ends| ctx.now < ends) => TourStage::Voting,
         Phase::Open | Phase::Closed | Phase::Counted => TourStage::Closed,
         Phase::Published | Phase::Final | Phase::Filed => TourStage::Result,
@@ -39,7 +40,12 @@ pub fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
 
 /// Whether a slip is valid and its voter has not voted yet, either with the slip or on paper.
 pub fn is_slip_unused(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<bool> {
-    let Some(SlipLookup::Valid { number, .. }) = slips::find(ctx, poll, serial)? else { return Ok(false) };
-    let Some(credential) = voter::by_number(ctx.conn, poll, number)?.and_then(|voter| voter.point) else { return Ok(false) };
+    let Some(SlipLookup::Valid { number, .. }) = slips::find(ctx, poll, serial)? else {
+        return Ok(false);
+    };
+    let Some(credential) = voter::by_number(ctx.conn, poll, number)?.and_then(|voter| voter.point)
+    else {
+        return Ok(false);
+    };
     Ok(log::participation(ctx.conn, poll, &credential)?.is_none())
 }

@@ -1,7 +1,8 @@
 //! 我家: what concerns one owner, from all areas.
 //!
-//! The chair can change a number on the roll and get that owner's code, so nothing is loaded that he could not read anyway. It
-//! reads no petition and nothing of a ballot. A remembered browser may open it, so it has no choice of a signed vote either.
+//! The chair can change a number on the roll and get that owner's code, so nothing is loaded that
+//! he could not read anyway. It reads no petition and nothing of a ballot. A remembered browser may
+//! open it, so it has no choice of a signed vote either.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
@@ -71,7 +72,8 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
     pass::check_on_roll(ctx, community, owner)?;
     let units = list_units(ctx, community, owner)?;
     Ok(Home {
-        phone: rolls::find_sms_number(ctx, community, &owner.holder)?.map(|number| mask_phone(&number)),
+        phone: rolls::find_sms_number(ctx, community, &owner.holder)?
+            .map(|number| mask_phone(&number)),
         phone_changed_at: phone_changes::find_last_change(ctx, community, &owner.holder)?,
         polls: list_polls(ctx, community, &units)?,
         lists: list_lists(ctx, community, owner, &units)?,
@@ -89,12 +91,19 @@ fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<V
     // A co-owner's phone proves only the flat that they share.
     units.retain(|unit| owner.phone_lender.is_none() || unit.address == owner.unit);
     let to_home_unit = |Unit { address, content }: Unit| {
-        let others = content.owners.iter().filter(|other| other.key(ctx.vault, community, &address) != owner.holder);
-        let co_owners = others.map(|other| masked_name(&other.name, other.identity().map(|identity| identity.kind))).collect();
+        let others = content
+            .owners
+            .iter()
+            .filter(|other| other.key(ctx.vault, community, &address) != owner.holder);
+        let co_owners = others
+            .map(|other| masked_name(&other.name, other.identity().map(|identity| identity.kind)))
+            .collect();
         HomeUnit { address, purpose: content.purpose, area: content.area, co_owners }
     };
     let mut units: Vec<HomeUnit> = units.into_iter().map(to_home_unit).collect();
-    units.sort_by_cached_key(|unit| (matches!(unit.purpose, UnitUse::Parking | UnitUse::Storage), unit.address.sort_key()));
+    units.sort_by_cached_key(|unit| {
+        (matches!(unit.purpose, UnitUse::Parking | UnitUse::Storage), unit.address.sort_key())
+    });
     Ok(units)
 }
 
@@ -108,10 +117,19 @@ fn list_polls(ctx: &mut Context<'_>, community: &str, units: &[HomeUnit]) -> Res
     Ok(polls.into_iter().map(|poll| poll.row.id).collect())
 }
 
-fn list_lists(ctx: &mut Context<'_>, community: &str, owner: &Owner, units: &[HomeUnit]) -> Result<Vec<HomeList>> {
-    let is_covered = |list: &NamedList| units.iter().any(|unit| extent_covers(&list.content.extent, &unit.address));
-    let (running, ended): (Vec<_>, Vec<_>) =
-        lists::list_public(ctx, community)?.into_iter().filter(is_covered).partition(|list| list.row.ended_at.is_none());
+fn list_lists(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    units: &[HomeUnit],
+) -> Result<Vec<HomeList>> {
+    let is_covered = |list: &NamedList| {
+        units.iter().any(|unit| extent_covers(&list.content.extent, &unit.address))
+    };
+    let (running, ended): (Vec<_>, Vec<_>) = lists::list_public(ctx, community)?
+        .into_iter()
+        .filter(is_covered)
+        .partition(|list| list.row.ended_at.is_none());
     let mut own_lists = Vec::new();
     for list in running.into_iter().chain(ended.into_iter().take(MAX_ENDED_LISTS)) {
         let participation = match own::load_participation(ctx, &list, owner) {
@@ -120,7 +138,9 @@ fn list_lists(ctx: &mut Context<'_>, community: &str, owner: &Owner, units: &[Ho
         };
         let takes_lines = list.accepts_responses(ctx.now);
         let response = summarize_response(&list, &participation);
-        let is_shared = units.iter().any(|unit| !unit.co_owners.is_empty() && participation.units.contains(&unit.address));
+        let is_shared = units
+            .iter()
+            .any(|unit| !unit.co_owners.is_empty() && participation.units.contains(&unit.address));
         if response.is_some() || (takes_lines && !participation.is_left_out) {
             own_lists.push(HomeList { list, takes_lines, is_shared, response });
         }
@@ -130,11 +150,19 @@ fn list_lists(ctx: &mut Context<'_>, community: &str, owner: &Owner, units: &[Ho
 
 fn summarize_response(list: &NamedList, participation: &Participation) -> Option<HomeResponse> {
     let Participation { last, comments, receipts, is_left_out, .. } = participation;
-    let at = last.as_ref().map(|line| line.row.signed_at).or_else(|| Some(comments.last()?.row.created_at))?;
-    let answers = last.iter().filter(|_| list.row.purpose == Purpose::Opinion).flat_map(|line| &line.content.statement.answers);
+    let at = last
+        .as_ref()
+        .map(|line| line.row.signed_at)
+        .or_else(|| Some(comments.last()?.row.created_at))?;
+    let answers = last
+        .iter()
+        .filter(|_| list.row.purpose == Purpose::Opinion)
+        .flat_map(|line| &line.content.statement.answers);
     let mut chosen = Vec::new();
     for (question, answer) in list.content.questions.iter().zip(answers) {
-        chosen.extend(answer.options().iter().filter_map(|option| question.options.get(*option)).cloned());
+        chosen.extend(
+            answer.options().iter().filter_map(|option| question.options.get(*option)).cloned(),
+        );
     }
     Some(HomeResponse {
         at,

@@ -1,7 +1,8 @@
 //! Compares the secrets with the data that were stored with them.
 //!
-//! Names alone prove nothing: a key is named by its day, so two files can have the same names. Samples of the sealed data are
-//! opened instead. The database then keeps a fingerprint of each key that it needs, and later checks read only those.
+//! Names alone prove nothing: a key is named by its day, so two files can have the same names.
+//! Samples of the sealed data are opened instead. The database then keeps a fingerprint of each key
+//! that it needs, and later checks read only those.
 
 use std::collections::BTreeMap;
 
@@ -49,14 +50,16 @@ impl KeyFault {
 pub enum KeyVerdict {
     /// It may. What depends on the listed keys cannot be read meanwhile.
     Usable(Vec<KeyFault>),
-    /// They belong to another database. What a service sealed with them could not be read with the right ones.
+    /// They belong to another database. What a service sealed with them could not be read with the
+    /// right ones.
     Foreign(Vec<KeyFault>),
 }
 
 /// How much of the sealed data is read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Depth {
-    /// Of the files only the oldest and the newest, so that the first start after an upgrade is quick.
+    /// Of the files only the oldest and the newest, so that the first start after an upgrade is
+    /// quick.
     WithoutFiles,
     Everything,
 }
@@ -69,7 +72,10 @@ struct Samples {
 }
 
 /// Compares the secrets with the stored fingerprints, in one statement.
-pub fn list_known_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFault>, StoreError> {
+pub fn list_known_faults(
+    conn: &mut Connection,
+    vault: &Vault,
+) -> Result<Vec<KeyFault>, StoreError> {
     Ok(list_faults(&known_key::list(conn)?, vault))
 }
 
@@ -80,19 +86,26 @@ pub fn search_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFaul
     Ok(list_faults(&list_needed_keys(conn, vault, &known, &samples)?, vault))
 }
 
-/// Checks the secrets of a service that starts, and notes the keys that it will use. The data are read only if the stored
-/// fingerprints do not vouch for the secrets. Call it outside a transaction, so that other instances can write meanwhile.
+/// Checks the secrets of a service that starts, and notes the keys that it will use. The data are
+/// read only if the stored fingerprints do not vouch for the secrets. Call it outside a
+/// transaction, so that other instances can write meanwhile.
 pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict, StoreError> {
     let known = known_key::list(conn)?;
     let current = format!("{VAULT_PREFIX}{}", vault.current_name());
     let mut keys = known.clone();
     let has_current = |keys: &[KnownKey]| keys.iter().any(|key| key.id == current);
     if known.is_empty() || !list_faults(&known, vault).is_empty() {
-        let samples = open_samples(conn, vault, if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything })?;
+        let samples = open_samples(
+            conn,
+            vault,
+            if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything },
+        )?;
         keys = list_needed_keys(conn, vault, &known, &samples)?;
-        let opens_nothing = !samples.is_empty() && samples.values().all(|samples| !samples.has_opened);
+        let opens_nothing =
+            !samples.is_empty() && samples.values().all(|samples| !samples.has_opened);
         let is_current_wrong = samples.get(&current).is_some_and(|samples| !samples.has_opened);
-        // Right after a change of key nothing is sealed with the new one, but the lookup key shows that it is the same file.
+        // Right after a change of key nothing is sealed with the new one, but the lookup key shows
+        // that it is the same file.
         if is_current_wrong || (opens_nothing && !has_same_lookup_key(conn, vault, &known)?) {
             return Ok(KeyVerdict::Foreign(list_faults(&keys, vault)));
         }
@@ -104,7 +117,9 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     }
     match store::write(conn, |conn| known_key::replace_all(conn, &keys)) {
         // An instance that starts at the same time has noted the same.
-        Ok(()) | Err(StoreError::Duplicate | StoreError::Conflict) => Ok(KeyVerdict::Usable(list_faults(&keys, vault))),
+        Ok(()) | Err(StoreError::Duplicate | StoreError::Conflict) => {
+            Ok(KeyVerdict::Usable(list_faults(&keys, vault)))
+        }
         Err(error) => Err(error),
     }
 }
@@ -118,16 +133,28 @@ fn is_in_vault(key: &KnownKey, vault: &Vault) -> bool {
 }
 
 fn list_faults(keys: &[KnownKey], vault: &Vault) -> Vec<KeyFault> {
-    let to_fault = |key: &KnownKey| KeyFault { id: key.id.clone(), is_missing: vault.fingerprint(&key.id).is_none() };
+    let to_fault = |key: &KnownKey| KeyFault {
+        id: key.id.clone(),
+        is_missing: vault.fingerprint(&key.id).is_none(),
+    };
     keys.iter().filter(|key| !is_in_vault(key, vault)).map(to_fault).collect()
 }
 
-/// Tries to open the first and the last value that each key has sealed in each column. Returns the outcome by the key's id.
-fn open_samples(conn: &mut Connection, vault: &Vault, depth: Depth) -> Result<BTreeMap<String, Samples>, StoreError> {
+/// Tries to open the first and the last value that each key has sealed in each column. Returns the
+/// outcome by the key's id.
+fn open_samples(
+    conn: &mut Connection,
+    vault: &Vault,
+    depth: Depth,
+) -> Result<BTreeMap<String, Samples>, StoreError> {
     let mut samples_by_key: BTreeMap<String, Samples> = BTreeMap::new();
     for &column in COLUMNS {
         let is_skimmed = depth == Depth::WithoutFiles && column.batch_size <= MAX_FILE_BATCH_SIZE;
-        let ids = if is_skimmed { known_key::list_ends(conn, column)? } else { known_key::list_ends_by_key(conn, column)? };
+        let ids = if is_skimmed {
+            known_key::list_ends(conn, column)?
+        } else {
+            known_key::list_ends_by_key(conn, column)?
+        };
         for id in ids {
             let Some(sealed) = known_key::find_sealed(conn, column, &id)? else { continue };
             let Some((name, _)) = sealed.split_once('.') else { continue };
@@ -140,7 +167,8 @@ fn open_samples(conn: &mut Connection, vault: &Vault, depth: Depth) -> Result<BT
     Ok(samples_by_key)
 }
 
-/// The keys that the samples need, those that another instance may be about to use, and the lookup key.
+/// The keys that the samples need, those that another instance may be about to use, and the lookup
+/// key.
 fn list_needed_keys(
     conn: &mut Connection,
     vault: &Vault,
@@ -152,27 +180,47 @@ fn list_needed_keys(
         keys.push(if samples.has_failed {
             // The fingerprint of the right key stays, for an instance that still has it.
             let right_key = known.iter().find(|key| key.id == *id && !is_in_vault(key, vault));
-            KnownKey { id: id.clone(), fingerprint: right_key.and_then(|key| key.fingerprint.clone()) }
+            KnownKey {
+                id: id.clone(),
+                fingerprint: right_key.and_then(|key| key.fingerprint.clone()),
+            }
         } else {
             to_own_key(vault, id.clone())
         });
     }
-    let is_unused = |key: &&KnownKey| key.id.starts_with(VAULT_PREFIX) && !samples_by_key.contains_key(&key.id);
+    let is_unused =
+        |key: &&KnownKey| key.id.starts_with(VAULT_PREFIX) && !samples_by_key.contains_key(&key.id);
     keys.extend(known.iter().filter(is_unused).filter(|key| is_in_vault(key, vault)).cloned());
-    let lookup_key = if known_key::has_roll(conn)? { find_lookup_key(conn, vault, known)? } else { None };
-    keys.push(lookup_key.unwrap_or_else(|| to_own_key(vault, format!("{LOOKUP_PREFIX}{}", vault.lookup_name()))));
+    let lookup_key =
+        if known_key::has_roll(conn)? { find_lookup_key(conn, vault, known)? } else { None };
+    keys.push(
+        lookup_key.unwrap_or_else(|| {
+            to_own_key(vault, format!("{LOOKUP_PREFIX}{}", vault.lookup_name()))
+        }),
+    );
     Ok(keys)
 }
 
-/// The lookup key with which this database was used. Digests cannot be opened, so an earlier release has left only its name.
-fn find_lookup_key(conn: &mut Connection, vault: &Vault, known: &[KnownKey]) -> Result<Option<KnownKey>, StoreError> {
-    if let Some(key) = known.iter().find(|key| key.id.starts_with(LOOKUP_PREFIX) && key.fingerprint.is_some()) {
+/// The lookup key with which this database was used. Digests cannot be opened, so an earlier
+/// release has left only its name.
+fn find_lookup_key(
+    conn: &mut Connection,
+    vault: &Vault,
+    known: &[KnownKey],
+) -> Result<Option<KnownKey>, StoreError> {
+    if let Some(key) =
+        known.iter().find(|key| key.id.starts_with(LOOKUP_PREFIX) && key.fingerprint.is_some())
+    {
         return Ok(Some(key.clone()));
     }
     let digest = known_key::find_holder_digest(conn)?.unwrap_or_default();
     Ok(digest.split_once('.').map(|(name, _)| to_own_key(vault, format!("{LOOKUP_PREFIX}{name}"))))
 }
 
-fn has_same_lookup_key(conn: &mut Connection, vault: &Vault, known: &[KnownKey]) -> Result<bool, StoreError> {
+fn has_same_lookup_key(
+    conn: &mut Connection,
+    vault: &Vault,
+    known: &[KnownKey],
+) -> Result<bool, StoreError> {
     Ok(find_lookup_key(conn, vault, known)?.is_some_and(|key| is_in_vault(&key, vault)))
 }

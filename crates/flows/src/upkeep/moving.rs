@@ -1,15 +1,16 @@
 //! Moves a stopped service from SQLite to PostgreSQL.
 //!
-//! If both databases signed log entries, two ballots could get the same log index. So each database records the state of the
-//! move, in this order:
+//! If both databases signed log entries, two ballots could get the same log index. So each database
+//! records the state of the move, in this order:
 //!
-//! 1. The target is marked: at once by a table of its own, and as `MovingIn` when it has its tables. The service refuses to start on it.
+//! 1. The target is marked: at once by a table of its own, and as `MovingIn` when it has its
+//!    tables. The service refuses to start on it.
 //! 2. The rows are copied and verified, in one transaction on the target.
 //! 3. The source is marked `MovedOut`. The service refuses to start on it.
 //! 4. The target's transaction commits, which also marks the target `MovedIn`.
 //!
-//! After an interruption at any step, at most one database is usable, the source still has all its rows, and the move can be run
-//! again.
+//! After an interruption at any step, at most one database is usable, the source still has all its
+//! rows, and the move can be run again.
 
 use yepiao_election::language::Text;
 use yepiao_store::base::identity::{self, IdentityChange};
@@ -38,7 +39,9 @@ pub enum MoveFault {
     TargetInUse,
     #[error("the table {0} is not the same in both databases; nothing was moved")]
     TableDiffers(String),
-    #[error("the log {0} does not lead to its head; nothing was moved. Keep the database and its backups, and run yepiao doctor")]
+    #[error(
+        "the log {0} does not lead to its head; nothing was moved. Keep the database and its backups, and run yepiao doctor"
+    )]
     LogBroken(String),
     #[error(transparent)]
     Migration(#[from] MigrationFault),
@@ -59,8 +62,13 @@ pub enum MoveOutcome {
     AlreadyMoved,
 }
 
-/// Copies all data from `source` to `target`. The move gets the id `new_id`, unless it resumes an interrupted move.
-pub fn move_database(source: &mut Connection, target: &mut Connection, new_id: &str) -> Result<MoveOutcome, MoveFault> {
+/// Copies all data from `source` to `target`. The move gets the id `new_id`, unless it resumes an
+/// interrupted move.
+pub fn move_database(
+    source: &mut Connection,
+    target: &mut Connection,
+    new_id: &str,
+) -> Result<MoveOutcome, MoveFault> {
     transfer::lock_exclusively(source).map_err(|error| match error {
         StoreError::Busy => MoveFault::SourceInUse,
         error => error.into(),
@@ -74,10 +82,16 @@ pub fn move_database(source: &mut Connection, target: &mut Connection, new_id: &
     store::migrate(source)?;
     store::migrate(target)?;
     let id = match (moving::find(source)?, moving::find(target)?) {
-        (Some(source_move), Some(Move { id, state: MoveState::MovedIn })) if id == source_move.id => {
+        (Some(source_move), Some(Move { id, state: MoveState::MovedIn }))
+            if id == source_move.id =>
+        {
             return Ok(MoveOutcome::AlreadyMoved);
         }
-        (Some(source_move), Some(Move { id, state: MoveState::MovingIn })) if id == source_move.id => id,
+        (Some(source_move), Some(Move { id, state: MoveState::MovingIn }))
+            if id == source_move.id =>
+        {
+            id
+        }
         (Some(_), _) => return Err(MoveFault::MovedElsewhere),
         (None, _) => {
             store::write(target, |target| claim_target(target, new_id, MoveState::MovingIn))?;
@@ -96,15 +110,16 @@ pub fn move_database(source: &mut Connection, target: &mut Connection, new_id: &
     })
 }
 
-/// Saves the move's state in the target, and fails if the target is not empty. Saving first takes a lock, so a concurrent move to
-/// the same target waits and then sees that it has data.
+/// Saves the move's state in the target, and fails if the target is not empty. Saving first takes a
+/// lock, so a concurrent move to the same target waits and then sees that it has data.
 fn claim_target(target: &mut Connection, id: &str, state: MoveState) -> Result<(), MoveFault> {
     moving::save(target, id, state)?;
     moving::clear_early_mark(target)?;
     if moving::has_accounts_or_estates(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
 }
 
-/// Verifies the audit logs and the polls' public logs against their stored head hashes. Returns the number of logs.
+/// Verifies the audit logs and the polls' public logs against their stored head hashes. Returns the
+/// number of logs.
 fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     let chains = audit::verify_chains(conn)?;
     if let Some(chain) = chains.iter().find(|chain| chain.fault.is_some()) {
@@ -119,9 +134,14 @@ fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     Ok(chains.len().saturating_add(polls.len()))
 }
 
-/// If a move makes this database unusable for the service and its nightly backup, returns the reason in Chinese and English.
+/// If a move makes this database unusable for the service and its nightly backup, returns the
+/// reason in Chinese and English.
 pub fn find_startup_blocker(conn: &mut Connection) -> Result<Option<Text>, StoreError> {
-    let state = if moving::has_early_mark(conn)? { Some(MoveState::MovingIn) } else { moving::find(conn)?.map(|row| row.state) };
+    let state = if moving::has_early_mark(conn)? {
+        Some(MoveState::MovingIn)
+    } else {
+        moving::find(conn)?.map(|row| row.state)
+    };
     Ok(state.and_then(|state| match state {
         MoveState::MovedIn => None,
         MoveState::MovingIn => Some([

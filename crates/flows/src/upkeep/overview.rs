@@ -1,6 +1,7 @@
 //! The overview of an office's estates: the status of each estate, and which estates need help.
 //!
-//! Each batch of estates is loaded with a fixed number of SQL queries. The overview therefore has only a part of each estate's
+//! Each batch of estates is loaded with a fixed number of SQL queries. The overview therefore has
+//! only a part of each estate's
 //! [`tasks`]: all legal duties, but no notices and none of the steps before the announcement.
 
 use std::collections::{HashMap, HashSet};
@@ -31,8 +32,8 @@ use crate::{Context, Error, Result};
 
 /// Number of estates whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;
-/// How long after its announced start a poll that has not opened counts as overdue, in milliseconds. Opening many polls at once
-/// takes some time.
+/// How long after its announced start a poll that has not opened counts as overdue, in
+/// milliseconds. Opening many polls at once takes some time.
 const OPENING_GRACE_MS: Millis = 15 * 60 * 1000;
 
 /// The event or duty that a deadline belongs to.
@@ -41,7 +42,8 @@ pub enum DeadlineKind {
     Duty(Duty),
     VotingBegins,
     VotingEnds,
-    /// The earliest possible end of a publication period. The period ends later if its notice was posted late.
+    /// The earliest possible end of a publication period. The period ends later if its notice was
+    /// posted late.
     PublicationEnds,
     /// The last day on which the office can confirm a change of the committee.
     TermProposal,
@@ -122,7 +124,8 @@ impl EstateOverview {
         self.deadlines.iter().filter(|deadline| deadline.is_overdue)
     }
 
-    /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are no deadline.
+    /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are
+    /// no deadline.
     pub fn count_overdue(&self) -> usize {
         self.overdue_deadlines().count().max(self.overdue_tasks().count())
     }
@@ -141,7 +144,9 @@ impl EstateOverview {
 
     /// Whether there is a submitted petition that the office has not marked as handled.
     pub fn has_unhandled_petition(&self) -> bool {
-        self.deadlines.iter().any(|deadline| matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition)))
+        self.deadlines.iter().any(|deadline| {
+            matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition))
+        })
     }
 
     /// Whether a change of the committee waits for the office to confirm it.
@@ -158,8 +163,13 @@ impl EstateOverview {
 
     pub fn needs_attention(&self) -> bool {
         let is_set_up = self.chair == ChairState::Joined && self.owners.is_some();
-        let is_stalled = self.tasks.iter().any(|task| task.rate_urgency(self.today) == Urgency::Blocking);
-        self.is_overdue() || self.needs_office_action() || self.objection_count > 0 || is_stalled || !is_set_up
+        let is_stalled =
+            self.tasks.iter().any(|task| task.rate_urgency(self.today) == Urgency::Blocking);
+        self.is_overdue()
+            || self.needs_office_action()
+            || self.objection_count > 0
+            || is_stalled
+            || !is_set_up
     }
 
     pub fn is_voting(&self) -> bool {
@@ -167,8 +177,8 @@ impl EstateOverview {
     }
 }
 
-/// Returns up to `limit` estates of an office, starting after the id `after`. With `search`, returns only estates whose name or
-/// address matches.
+/// Returns up to `limit` estates of an office, starting after the id `after`. With `search`,
+/// returns only estates whose name or address matches.
 pub fn page(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -177,8 +187,10 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<EstateOverview>> {
     access.require_staff()?;
-    let streets: HashMap<String, String> =
-        office::list_streets(ctx.conn, &access.office().id)?.into_iter().map(|street| (street.id, street.name)).collect();
+    let streets: HashMap<String, String> = office::list_streets(ctx.conn, &access.office().id)?
+        .into_iter()
+        .map(|street| (street.id, street.name))
+        .collect();
     let filter = Filter { offices: Some(streets.keys().cloned().collect()), ..Filter::default() };
     let filter = estate_search::narrow_filter(ctx, filter, search)?;
     let mut rows = Vec::new();
@@ -196,19 +208,22 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
     groups
 }
 
-/// Builds the active polls of some estates, each with its extent, its first round, its petition, its decisions and its meeting's notice.
+/// Builds the active polls of some estates, each with its extent, its first round, its petition,
+/// its decisions and its meeting's notice.
 fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
     let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
-    let mut petitions: HashMap<_, _> = overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
+    let mut petitions: HashMap<_, _> =
+        overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
     let mut polls = Vec::new();
     for row in rows {
         let mut poll = Poll::from_row(row)?;
         poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
         if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
-            (poll.extent, poll.follows) = (column::from_json("poll_agendas.extent", &agenda.extent)?, agenda.follows);
+            (poll.extent, poll.follows) =
+                (column::from_json("poll_agendas.extent", &agenda.extent)?, agenda.follows);
         }
         polls.push(poll);
     }
@@ -219,10 +234,15 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
 
 fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts> {
     let ids: Vec<&str> = polls.iter().map(|poll| poll.row.id.as_str()).collect();
-    let announced: Vec<&str> =
-        polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
-    let unfiled = polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
-    let mut filings = filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
+    let announced: Vec<&str> = polls
+        .iter()
+        .filter(|poll| poll.phase() == Phase::Announced)
+        .map(|poll| poll.row.id.as_str())
+        .collect();
+    let unfiled =
+        polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
+    let mut filings =
+        filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
     filings.retain(|_, history| matches!(history.wait, Some(FilingWait::Answer)));
     Ok(PollCounts {
         unanswered_filings: filings.into_keys().collect(),
@@ -233,16 +253,27 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
 }
 
 /// Loads what the duties of each estate follow from.
-fn load_estate_data(ctx: &mut Context<'_>, ids: &[&str], polls: Vec<Poll>) -> Result<Vec<EstateOverviewData>> {
+fn load_estate_data(
+    ctx: &mut Context<'_>,
+    ids: &[&str],
+    polls: Vec<Poll>,
+) -> Result<Vec<EstateOverviewData>> {
     let mut polls = group_by(polls, |poll| &poll.row.community_id);
     let mut terms = group_by(overview::newest_terms(ctx.conn, ids)?, |row| &row.community_id);
-    let mut petitions = group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
+    let mut petitions =
+        group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
     let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, ids)?, |row| &row.community_id);
     let mut all_data = Vec::new();
     for id in ids.iter().copied() {
         all_data.push(EstateOverviewData {
             polls: polls.remove(id).unwrap_or_default(),
-            term: terms.remove(id).into_iter().flatten().next().map(|row| StoredTerm::open(ctx, row)).transpose()?,
+            term: terms
+                .remove(id)
+                .into_iter()
+                .flatten()
+                .next()
+                .map(|row| StoredTerm::open(ctx, row))
+                .transpose()?,
             petitions: petitions.remove(id).unwrap_or_default(),
             ticks: ticks.remove(id).unwrap_or_default(),
         });
@@ -250,7 +281,11 @@ fn load_estate_data(ctx: &mut Context<'_>, ids: &[&str], polls: Vec<Poll>) -> Re
     Ok(all_data)
 }
 
-fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<String, String>) -> Result<Vec<EstateOverview>> {
+fn load_batch(
+    ctx: &mut Context<'_>,
+    estates: &[Community],
+    streets: &HashMap<String, String>,
+) -> Result<Vec<EstateOverview>> {
     let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
     let all_polls = load_polls(ctx, &ids)?;
     let counts = load_poll_counts(ctx, &all_polls)?;
@@ -260,7 +295,8 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
     let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
     let rolls = overview::newest_rolls(ctx.conn, &ids)?;
     let chairs = overview::list_chairs(ctx.conn, &ids)?;
-    let with_invited_chair = overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
+    let with_invited_chair =
+        overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
     let mut rows = Vec::new();
     for ((estate, data), open_duties) in with_data.into_iter().zip(&all_duties) {
         let id = &estate.id;
@@ -268,7 +304,10 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
         let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
         let main_poll = sorted_polls.pop();
-        let chair_account = chairs.iter().find(|(community, _)| community == id).map(|(_, account)| account.clone());
+        let chair_account = chairs
+            .iter()
+            .find(|(community, _)| community == id)
+            .map(|(_, account)| account.clone());
         let chair = if chair_account.is_some() {
             ChairState::Joined
         } else if with_invited_chair.iter().flatten().any(|invited_estate| invited_estate == id) {
@@ -276,15 +315,25 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
         } else {
             ChairState::Missing
         };
-        let roll_total = rolls.iter().find(|roll| roll.community_id == *id).map(rolls::read_total).transpose()?;
+        let roll_total = rolls
+            .iter()
+            .find(|roll| roll.community_id == *id)
+            .map(rolls::read_total)
+            .transpose()?;
         let issues = all_issues.remove(id).unwrap_or_default();
-        let proposals = data.term.iter().flat_map(|stored_term| stored_term.term.open_proposals(today));
-        let proposals: Vec<&Proposal> = proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
+        let proposals =
+            data.term.iter().flat_map(|stored_term| stored_term.term.open_proposals(today));
+        let proposals: Vec<&Proposal> =
+            proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
         let facts = EstateFacts {
             now: ctx.now,
             today,
             chair,
-            chairs: chairs.iter().filter(|(community, _)| community == id).map(|(_, account)| account.as_str()).collect(),
+            chairs: chairs
+                .iter()
+                .filter(|(community, _)| community == id)
+                .map(|(_, account)| account.as_str())
+                .collect(),
             has_roll: roll_total.is_some(),
             polls: &data.polls,
             counts: &counts,
@@ -299,15 +348,25 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
         rows.push(EstateOverview {
             id: id.clone(),
             name: estate.name.clone(),
-            street: estate.office_id.as_ref().and_then(|office| streets.get(office)).cloned().unwrap_or_default(),
+            street: estate
+                .office_id
+                .as_ref()
+                .and_then(|office| streets.get(office))
+                .cloned()
+                .unwrap_or_default(),
             owners: roll_total.map(|total| total.people),
             chair,
             chair_account,
             poll: main_poll.map(describe).transpose()?,
             other_polls: sorted_polls.into_iter().rev().map(describe).collect::<Result<_>>()?,
-            has_unanswered_filing: poll_ids.clone().any(|poll| counts.unanswered_filings.contains(poll)),
+            has_unanswered_filing: poll_ids
+                .clone()
+                .any(|poll| counts.unanswered_filings.contains(poll)),
             objection_count: poll_ids.clone().filter_map(|poll| counts.objections.get(poll)).sum(),
-            poll_with_objections: poll_ids.filter(|poll| counts.objections.contains_key(*poll)).min().cloned(),
+            poll_with_objections: poll_ids
+                .filter(|poll| counts.objections.contains_key(*poll))
+                .min()
+                .cloned(),
             deadlines: list_deadlines(&facts, &tasks, &proposals, ctx.now)?,
             term_ends_on: data.term.as_ref().map(|stored_term| stored_term.term.ends_on),
             today,
@@ -318,13 +377,18 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
 }
 
 fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
-    let weight = |people: i64, area: i64| Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? });
-    let turnout = match turnouts.iter().find(|row| row.poll_id == poll.row.id && poll.phase() >= Phase::Open) {
-        Some(row) => {
-            Some(Turnout { took_part: weight(row.people, row.area)?, entitled: weight(row.entitled_people, row.entitled_area)? })
-        }
-        None => None,
+    let weight = |people: i64, area: i64| {
+        Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
     };
+    let turnout =
+        match turnouts.iter().find(|row| row.poll_id == poll.row.id && poll.phase() >= Phase::Open)
+        {
+            Some(row) => Some(Turnout {
+                took_part: weight(row.people, row.area)?,
+                entitled: weight(row.entitled_people, row.entitled_area)?,
+            }),
+            None => None,
+        };
     Ok(PollOverview {
         id: poll.row.id.clone(),
         title: poll.title_with_extent(),
@@ -335,40 +399,73 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
     })
 }
 
-fn list_deadlines(facts: &EstateFacts<'_>, tasks: &[Task], proposals: &[&Proposal], now: Millis) -> Result<Vec<Deadline>> {
+fn list_deadlines(
+    facts: &EstateFacts<'_>,
+    tasks: &[Task],
+    proposals: &[&Proposal],
+    now: Millis,
+) -> Result<Vec<Deadline>> {
     let open_duties = facts.duties.iter().map(|open_duty| {
         let is_poll_duty = facts.polls.iter().any(|poll| poll.row.id == open_duty.subject);
         (open_duty.duty, open_duty.due.value, is_poll_duty.then(|| open_duty.subject.clone()))
     });
-    let issue_day = tasks.iter().filter(|task| task.area == Area::Issue).filter_map(|task| task.due).min();
+    let issue_day =
+        tasks.iter().filter(|task| task.area == Area::Issue).filter_map(|task| task.due).min();
     let mut deadlines: Vec<Deadline> = open_duties
         .chain(issue_day.map(|day| (Duty::AnswerIssue, day, None)))
-        .map(|(duty, day, poll)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < facts.today, poll })
+        .map(|(duty, day, poll)| Deadline {
+            kind: DeadlineKind::Duty(duty),
+            day,
+            is_overdue: day < facts.today,
+            poll,
+        })
         .collect();
     for poll in facts.polls {
         deadlines.extend(find_next_poll_deadline(poll, now)?);
     }
     let last_day = proposals.iter().copied().filter_map(Proposal::last_day).min();
-    deadlines.extend(last_day.map(|day| Deadline { kind: DeadlineKind::TermProposal, day, is_overdue: false, poll: None }));
+    deadlines.extend(last_day.map(|day| Deadline {
+        kind: DeadlineKind::TermProposal,
+        day,
+        is_overdue: false,
+        poll: None,
+    }));
     deadlines.sort_by_key(|deadline| deadline.day);
     Ok(deadlines)
 }
 
-/// The poll's next scheduled date: the start or end of voting, or the end of a publication period. Other deadlines after the
-/// count are listed as duties.
+/// The poll's next scheduled date: the start or end of voting, or the end of a publication period.
+/// Other deadlines after the count are listed as duties.
 fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
-    // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last day.
-    let last_moment = tasks::backlogs::current_period_end(poll, now).map(|end| end.saturating_sub(1));
+    // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last
+    // day.
+    let last_moment =
+        tasks::backlogs::current_period_end(poll, now).map(|end| end.saturating_sub(1));
     if let Some(day) = poll.find_expected_start(now) {
-        return Ok(Some(Deadline { kind: DeadlineKind::VotingBegins, day, is_overdue: false, poll: Some(poll.row.id.clone()) }));
+        return Ok(Some(Deadline {
+            kind: DeadlineKind::VotingBegins,
+            day,
+            is_overdue: false,
+            poll: Some(poll.row.id.clone()),
+        }));
     }
     let (kind, at) = match poll.phase() {
-        Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announcement| announcement.opens)),
+        Phase::Announced => (
+            DeadlineKind::VotingBegins,
+            poll.course.announced().map(|announcement| announcement.opens),
+        ),
         Phase::Open => (DeadlineKind::VotingEnds, last_moment),
-        Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => (DeadlineKind::PublicationEnds, last_moment),
+        Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => {
+            (DeadlineKind::PublicationEnds, last_moment)
+        }
         _ => return Ok(None),
     };
     let Some(at) = at else { return Ok(None) };
     let is_overdue = at.saturating_add(OPENING_GRACE_MS) < now;
-    Ok(Some(Deadline { kind, day: polls::local_day(poll, at)?, is_overdue, poll: Some(poll.row.id.clone()) }))
+    Ok(Some(Deadline {
+        kind,
+        day: polls::local_day(poll, at)?,
+        is_overdue,
+        poll: Some(poll.row.id.clone()),
+    }))
 }

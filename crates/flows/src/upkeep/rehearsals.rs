@@ -1,9 +1,11 @@
-//! Rehearsals 彩排: a preparatory group tries out a whole vote with its own staff and the flats of its estate.
+//! Rehearsals 彩排: a preparatory group tries out a whole vote with its own staff and the flats of
+//! its estate.
 //!
-//! A rehearsal is a separate community. Its owners are fictional, so it holds no owners' personal data. They all have the phone
-//! number of the person who started it, who therefore gets every code. Legal periods are waived automatically. Its name and poll
-//! titles have a prefix that marks them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It
-//! is deleted after a week.
+//! A rehearsal is a separate community. Its owners are fictional, so it holds no owners' personal
+//! data. They all have the phone number of the person who started it, who therefore gets every
+//! code. Legal periods are waived automatically. Its name and poll titles have a prefix that marks
+//! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
+//! deleted after a week.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -49,18 +51,37 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     community::add(ctx.conn, &rehearsal)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &rehearsal.id)?;
     for colleague in membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)? {
-        let member = Membership { community_id: rehearsal.id.clone(), version: 1, granted_at: ctx.now, ..colleague.membership };
+        let member = Membership {
+            community_id: rehearsal.id.clone(),
+            version: 1,
+            granted_at: ctx.now,
+            ..colleague.membership
+        };
         membership::add(ctx.conn, &member)?;
     }
-    let rehearsal_access = access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
+    let rehearsal_access =
+        access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
     let caller_account = &access.caller().account;
     let sealed_phone = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
     let phone = sealed_phone
-        .map(|sealed_phone| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed_phone))
+        .map(|sealed_phone| {
+            ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed_phone)
+        })
         .transpose()?;
-    rolls::copy_for_rehearsal(ctx, (access, &version), &rehearsal_access, phone.as_ref().map(|phone| phone.as_str()))?;
+    rolls::copy_for_rehearsal(
+        ctx,
+        (access, &version),
+        &rehearsal_access,
+        phone.as_ref().map(|phone| phone.as_str()),
+    )?;
     audit::record_in_community(ctx, access, Action::RehearsalBegun, &rehearsal.id, &[])?;
-    audit::record_in_community(ctx, &rehearsal_access, Action::CommunityFounded, &rehearsal.id, &[])?;
+    audit::record_in_community(
+        ctx,
+        &rehearsal_access,
+        Action::CommunityFounded,
+        &rehearsal.id,
+        &[],
+    )?;
     Ok(rehearsal)
 }
 

@@ -7,10 +7,18 @@ use crate::accounts::audit::{self, Action};
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Result};
 
-/// Logs that an operator sends a test message. The phone number is left out, because the log cannot be erased.
+/// Logs that an operator sends a test message. The phone number is left out, because the log cannot
+/// be erased.
 pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     access::require_operator(caller)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::MessageTried, &caller.account, &[])?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::MessageTried,
+        &caller.account,
+        &[],
+    )?;
     sms_budget::spend(ctx, Share::Operator)
 }
 

@@ -1,6 +1,7 @@
 //! Shows operators who uses how many SMS and how much of the disk, and lets them set the limits.
 //!
-//! An operator may also be on an estate's staff. So messages of petitions are only in the totals of the service.
+//! An operator may also be on an estate's staff. So messages of petitions are only in the totals of
+//! the service.
 
 use std::collections::HashMap;
 
@@ -33,10 +34,14 @@ impl Month {
     pub fn parse(text: Option<&str>, now: Millis) -> Result<Self> {
         let day = match text {
             Some(text) => format!("{text}-01").parse::<Date>().ok().filter(|_| text.len() == 7),
-            None => jiff::Span::new().try_days(sms_budget::to_day(now)).and_then(|days| FIRST_DAY.checked_add(days)).ok(),
+            None => jiff::Span::new()
+                .try_days(sms_budget::to_day(now))
+                .and_then(|days| FIRST_DAY.checked_add(days))
+                .ok(),
         };
         let messages = ["月份请写成 2027-03 的样子", "Write the month like 2027-03"];
-        day.map(|day| Self(day.first_of_month())).ok_or_else(|| Error::field("/month", "unknown", messages))
+        day.map(|day| Self(day.first_of_month()))
+            .ok_or_else(|| Error::field("/month", "unknown", messages))
     }
 
     /// Its first and last day, counted from 1970.
@@ -86,7 +91,11 @@ fn list_own_limits(stored: &[StoredLimit], scope: &str) -> Vec<LimitName> {
     stored.iter().filter(|limit| limit.scope == scope).map(|limit| limit.name).collect()
 }
 
-pub fn load_service_use(ctx: &mut Context<'_>, caller: &Caller, month: Month) -> Result<ServiceUse> {
+pub fn load_service_use(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    month: Month,
+) -> Result<ServiceUse> {
     access::require_operator(caller)?;
     let stored = budget_limit::list_for(ctx.conn, SERVICE_SCOPE)?;
     let limits = ctx.budgets.with_stored(&stored, SERVICE_SCOPE);
@@ -110,7 +119,8 @@ pub fn count_estates(ctx: &mut Context<'_>) -> Result<i64> {
     Ok(yepiao_store::upkeep::overview::count_estates(ctx.conn)?)
 }
 
-/// Returns up to `limit` estates after the id `after`, whose name or address has the words of `search`.
+/// Returns up to `limit` estates after the id `after`, whose name or address has the words of
+/// `search`.
 pub fn page_estates(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -119,23 +129,38 @@ pub fn page_estates(
     limit: i64,
 ) -> Result<Vec<EstateUse>> {
     access::require_operator(caller)?;
-    let filter = Filter { search: search.and_then(Pattern::new), without_rehearsals: true, ..Filter::default() };
+    let filter = Filter {
+        search: search.and_then(Pattern::new),
+        without_rehearsals: true,
+        ..Filter::default()
+    };
     let estates = community::page(ctx.conn, &filter, after, limit)?;
     let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
     let today = sms_budget::to_day(ctx.now);
-    let sent_in_month: HashMap<String, i64> = sms_count::sum_estates(ctx.conn, &ids, month.days())?.into_iter().collect();
-    let sent_today: HashMap<String, i64> = sms_count::sum_estates(ctx.conn, &ids, (today, today))?.into_iter().collect();
+    let sent_in_month: HashMap<String, i64> =
+        sms_count::sum_estates(ctx.conn, &ids, month.days())?.into_iter().collect();
+    let sent_today: HashMap<String, i64> =
+        sms_count::sum_estates(ctx.conn, &ids, (today, today))?.into_iter().collect();
     let counts = stored_bytes::list(ctx.conn, &ids)?;
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;
     let describe = |community::Community { id, name, .. }| {
-        let import_bytes =
-            imports.iter().filter(|(estate, _)| *estate == id).map(|(_, bytes)| *bytes).fold(0, i64::saturating_add);
+        let import_bytes = imports
+            .iter()
+            .filter(|(estate, _)| *estate == id)
+            .map(|(_, bytes)| *bytes)
+            .fold(0, i64::saturating_add);
         EstateUse {
             sent_in_month: sent_in_month.get(&id).copied().unwrap_or(0),
             sent_today: sent_today.get(&id).copied().unwrap_or(0),
             sms_per_day: ctx.budgets.with_stored(&stored, &id).sms_per_estate,
-            storage: Storage::new(ctx.budgets, &stored, &id, counts.iter().find(|count| count.community_id == id), import_bytes),
+            storage: Storage::new(
+                ctx.budgets,
+                &stored,
+                &id,
+                counts.iter().find(|count| count.community_id == id),
+                import_bytes,
+            ),
             own_limits: list_own_limits(&stored, &id),
             id,
             name,
@@ -144,7 +169,8 @@ pub fn page_estates(
     Ok(estates.into_iter().map(describe).collect())
 }
 
-/// Sets a limit for one estate, or for the service. Without an amount, the limit for all estates or the option applies again.
+/// Sets a limit for one estate, or for the service. Without an amount, the limit for all estates or
+/// the option applies again.
 pub fn set_limit(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -154,24 +180,43 @@ pub fn set_limit(
 ) -> Result<()> {
     access::require_operator(caller)?;
     if amount.is_some_and(|amount| !(1..=MAX_LIMIT).contains(&amount)) {
-        let messages = [format!("请填 1 到 {MAX_LIMIT} 的整数"), format!("Enter a whole number from 1 to {MAX_LIMIT}")];
+        let messages = [
+            format!("请填 1 到 {MAX_LIMIT} 的整数"),
+            format!("Enter a whole number from 1 to {MAX_LIMIT}"),
+        ];
         return Err(Error::field("/amount", "unknown", messages));
     }
     if let Some(estate) = estate {
         if matches!(name, LimitName::SmsPerDay | LimitName::DatabaseMib) {
-            let messages = ["这是整个系统的额度，请不要填小区", "This limit is the whole service's; leave the estate out"];
+            let messages = [
+                "这是整个系统的额度，请不要填小区",
+                "This limit is the whole service's; leave the estate out",
+            ];
             return Err(Error::field("/community", "unknown", messages));
         }
-        community::by_id(ctx.conn, estate)?.filter(|row| row.rehearsal_of.is_none()).ok_or(Error::NotFound)?;
+        community::by_id(ctx.conn, estate)?
+            .filter(|row| row.rehearsal_of.is_none())
+            .ok_or(Error::NotFound)?;
     }
     let scope = estate.unwrap_or(SERVICE_SCOPE);
     budget_limit::set(ctx.conn, scope, name, amount)?;
     if matches!(name, LimitName::SmsPerDay | LimitName::SmsPerEstate) {
         let send_at = quiet::send_at(quiet::Purpose::Notice, ctx.now, UTC_OFFSET);
-        message::bring_forward(ctx.conn, send_at, ctx.now.saturating_add(sms_budget::NOTICE_PAUSE_MS))?;
+        message::bring_forward(
+            ctx.conn,
+            send_at,
+            ctx.now.saturating_add(sms_budget::NOTICE_PAUSE_MS),
+        )?;
     }
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::LimitSet, scope, &details)
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::LimitSet,
+        scope,
+        &details,
+    )
 }
 
 /// Whose limit is nearly reached.
@@ -193,25 +238,45 @@ pub struct Shortage {
 }
 
 fn load_spender(conn: &mut Connection, estate: &str) -> Result<Spender, StoreError> {
-    Ok(community::by_id(conn, estate)?.map_or(Spender::SomeEstate, |row| Spender::Estate { name: row.name }))
+    Ok(community::by_id(conn, estate)?
+        .map_or(Spender::SomeEstate, |row| Spender::Estate { name: row.name }))
 }
 
 /// The smallest value that a limit has for anybody. Counts far below it need not be read.
 fn find_smallest(stored: &[StoredLimit], names: &[LimitName], option: i64) -> i64 {
-    stored.iter().filter(|limit| names.contains(&limit.name)).map(|limit| limit.amount).fold(option, i64::min)
+    stored
+        .iter()
+        .filter(|limit| names.contains(&limit.name))
+        .map(|limit| limit.amount)
+        .fold(option, i64::min)
 }
 
 /// The shares of today's SMS that are nearly spent.
-pub fn list_sms_shortages(conn: &mut Connection, options: Limits, now: Millis) -> Result<Vec<(Share, Shortage)>, StoreError> {
+pub fn list_sms_shortages(
+    conn: &mut Connection,
+    options: Limits,
+    now: Millis,
+) -> Result<Vec<(Share, Shortage)>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
-    let smallest =
-        find_smallest(&stored, &[LimitName::SmsPerDay, LimitName::SmsPerEstate], options.sms_per_day.min(options.sms_per_estate));
-    let smallest_part = Share::ALL.iter().filter_map(|&share| sms_budget::allowance(share, smallest)).min().unwrap_or(1);
+    let smallest = find_smallest(
+        &stored,
+        &[LimitName::SmsPerDay, LimitName::SmsPerEstate],
+        options.sms_per_day.min(options.sms_per_estate),
+    );
+    let smallest_part = Share::ALL
+        .iter()
+        .filter_map(|&share| sms_budget::allowance(share, smallest))
+        .min()
+        .unwrap_or(1);
     let mut shortages = Vec::new();
-    for count in sms_count::list_large(conn, sms_budget::to_day(now), warning_level(smallest_part))? {
+    for count in sms_count::list_large(conn, sms_budget::to_day(now), warning_level(smallest_part))?
+    {
         let limits = options.with_stored(&stored, &count.scope);
         let is_service = count.scope == SERVICE_SCOPE;
-        let part = sms_budget::allowance(count.share, if is_service { limits.sms_per_day } else { limits.sms_per_estate });
+        let part = sms_budget::allowance(
+            count.share,
+            if is_service { limits.sms_per_day } else { limits.sms_per_estate },
+        );
         let Some(limit) = part.filter(|part| count.sent >= warning_level(*part)) else { continue };
         let spender = if is_service {
             Spender::Service
@@ -226,14 +291,23 @@ pub fn list_sms_shortages(conn: &mut Connection, options: Limits, now: Millis) -
 }
 
 /// The estates whose files nearly fill their quota, in bytes.
-pub fn list_storage_shortages(conn: &mut Connection, options: Limits) -> Result<Vec<Shortage>, StoreError> {
+pub fn list_storage_shortages(
+    conn: &mut Connection,
+    options: Limits,
+) -> Result<Vec<Shortage>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
-    let smallest = mib_to_bytes(find_smallest(&stored, &[LimitName::EstateMib], options.estate_mib));
+    let smallest =
+        mib_to_bytes(find_smallest(&stored, &[LimitName::EstateMib], options.estate_mib));
     let mut shortages = Vec::new();
     for count in stored_bytes::list_large(conn, warning_level(smallest))? {
-        let Storage { used_bytes, quota_bytes } = Storage::new(options, &stored, &count.community_id, Some(&count), 0);
+        let Storage { used_bytes, quota_bytes } =
+            Storage::new(options, &stored, &count.community_id, Some(&count), 0);
         if used_bytes >= warning_level(quota_bytes) {
-            shortages.push(Shortage { spender: load_spender(conn, &count.community_id)?, used: used_bytes, limit: quota_bytes });
+            shortages.push(Shortage {
+                spender: load_spender(conn, &count.community_id)?,
+                used: used_bytes,
+                limit: quota_bytes,
+            });
         }
     }
     Ok(shortages)

@@ -1,7 +1,8 @@
-//! Annexes 附件: PDF files and pictures that a poll, a list or an entry of the board names by their digest.
+//! Annexes 附件: PDF files and pictures that a poll, a list or an entry of the board names by their
+//! digest.
 //!
-//! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody can delete one: it is kept
-//! as long as something names it.
+//! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody
+//! can delete one: it is kept as long as something names it.
 
 use yepiao_election::package::{AgendaItem, Annex};
 use yepiao_election::text::check_line;
@@ -42,7 +43,12 @@ pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
             AgendaItem::Choice(choice) => {
                 lists.push((&choice.annexes, number, None, pointer.clone()));
                 for (position, offer) in choice.offers.iter().enumerate() {
-                    lists.push((&offer.annexes, number, Some(offer.name.as_str()), format!("{pointer}/offers/{position}")));
+                    lists.push((
+                        &offer.annexes,
+                        number,
+                        Some(offer.name.as_str()),
+                        format!("{pointer}/offers/{position}"),
+                    ));
                 }
             }
         }
@@ -50,7 +56,12 @@ pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
     let mut placed = Vec::new();
     for (annexes, item, offer, parent) in lists {
         for (index, annex) in annexes.iter().enumerate() {
-            placed.push(PlacedAnnex { annex, item, offer, pointer: format!("{parent}/annexes/{index}") });
+            placed.push(PlacedAnnex {
+                annex,
+                item,
+                offer,
+                pointer: format!("{parent}/annexes/{index}"),
+            });
         }
     }
     placed
@@ -64,12 +75,20 @@ pub(crate) fn list_files(ctx: &mut Context<'_>, community: &str) -> Result<Vec<F
     files::list(ctx, owner(community))
 }
 
-pub(crate) fn find_file(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<Option<File>> {
+pub(crate) fn find_file(
+    ctx: &mut Context<'_>,
+    community: &str,
+    digest: &str,
+) -> Result<Option<File>> {
     Ok(list_files(ctx, community)?.into_iter().find(|file| file.digest == digest))
 }
 
 /// Stores a file. The same content is stored once.
-pub fn upload(ctx: &mut Context<'_>, access: &CommunityAccess, upload: &SanitisedFile) -> Result<File> {
+pub fn upload(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    upload: &SanitisedFile,
+) -> Result<File> {
     let community = access.community();
     let digest = upload.digest();
     community::lock(ctx.conn, community)?;
@@ -82,30 +101,56 @@ pub fn upload(ctx: &mut Context<'_>, access: &CommunityAccess, upload: &Sanitise
         Err(Error::Refused(Refusal::FilesFull)) => return Err(Refusal::AnnexesFull.into()),
         saved => saved?,
     };
-    audit::record_in_community(ctx, access, Action::AnnexUploaded, &file.id, &[("digest", digest.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::AnnexUploaded,
+        &file.id,
+        &[("digest", digest.into())],
+    )?;
     Ok(file)
 }
 
-/// Returns a community's file with its content. The caller must already have checked that the user may see it.
-pub fn open(ctx: &mut Context<'_>, community: &str, digest: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+/// Returns a community's file with its content. The caller must already have checked that the user
+/// may see it.
+pub fn open(
+    ctx: &mut Context<'_>,
+    community: &str,
+    digest: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let file = find_file(ctx, community, digest)?.ok_or(Error::NotFound)?;
     files::open(ctx, owner(community), &file.id)
 }
 
-/// Checks that the community has uploaded each file that a draft names, and that the size is the file's.
+/// Checks that the community has uploaded each file that a draft names, and that the size is the
+/// file's.
 pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let annexes = list(poll).into_iter().map(|PlacedAnnex { annex, pointer, .. }| (annex, pointer)).collect();
+    let annexes =
+        list(poll).into_iter().map(|PlacedAnnex { annex, pointer, .. }| (annex, pointer)).collect();
     check_stored(ctx, &poll.row.community_id, annexes)
 }
 
-/// Checks the annexes of a list or an entry: their number, their titles and their files. `pointer` leads to their array.
-pub(crate) fn check_named(ctx: &mut Context<'_>, community: &str, annexes: &[Annex], pointer: &str) -> Result<()> {
+/// Checks the annexes of a list or an entry: their number, their titles and their files. `pointer`
+/// leads to their array.
+pub(crate) fn check_named(
+    ctx: &mut Context<'_>,
+    community: &str,
+    annexes: &[Annex],
+    pointer: &str,
+) -> Result<()> {
     if annexes.len() > MAX_NAMED {
-        let messages = [format!("附件最多 {MAX_NAMED} 份"), format!("There are {MAX_NAMED} annexes at most")];
+        let messages =
+            [format!("附件最多 {MAX_NAMED} 份"), format!("There are {MAX_NAMED} annexes at most")];
         return Err(Error::field(pointer, "too_long", messages));
     }
-    let placed: Vec<_> = annexes.iter().enumerate().map(|(index, annex)| (annex, format!("{pointer}/{index}"))).collect();
-    if let Some((_, pointer)) = placed.iter().find(|(annex, _)| check_line(&annex.title, MAX_TITLE_LEN).is_err()) {
+    let placed: Vec<_> = annexes
+        .iter()
+        .enumerate()
+        .map(|(index, annex)| (annex, format!("{pointer}/{index}")))
+        .collect();
+    if let Some((_, pointer)) =
+        placed.iter().find(|(annex, _)| check_line(&annex.title, MAX_TITLE_LEN).is_err())
+    {
         let messages = [
             format!("请给附件起个名称：一行，最多 {MAX_TITLE_LEN} 个字"),
             format!("Give the annex a title: one line of at most {MAX_TITLE_LEN} characters"),
@@ -116,29 +161,40 @@ pub(crate) fn check_named(ctx: &mut Context<'_>, community: &str, annexes: &[Ann
 }
 
 /// Checks annexes, each with its JSON pointer, against the community's files.
-fn check_stored(ctx: &mut Context<'_>, community: &str, annexes: Vec<(&Annex, String)>) -> Result<()> {
+fn check_stored(
+    ctx: &mut Context<'_>,
+    community: &str,
+    annexes: Vec<(&Annex, String)>,
+) -> Result<()> {
     if annexes.is_empty() {
         return Ok(());
     }
-    // Erasure takes the same lock, so a file that is found here is still there when the draft is saved.
+    // Erasure takes the same lock, so a file that is found here is still there when the draft is
+    // saved.
     community::lock(ctx.conn, community)?;
     let stored = list_files(ctx, community)?;
     for (annex, pointer) in annexes {
         let digest = annex.sha256.to_string();
         let Some(file) = stored.iter().find(|file| file.digest == digest) else {
-            let messages =
-                ["本小区没有这份文件，请移除它，重新上传", "this estate has no such file; remove it and upload it again"];
+            let messages = [
+                "本小区没有这份文件，请移除它，重新上传",
+                "this estate has no such file; remove it and upload it again",
+            ];
             return Err(Error::field(format!("{pointer}/sha256"), "annex_unknown", messages));
         };
         if u64::try_from(file.bytes)? != annex.bytes {
-            let messages = [format!("这份文件有 {} 字节", file.bytes), format!("this file has {} bytes", file.bytes)];
+            let messages = [
+                format!("这份文件有 {} 字节", file.bytes),
+                format!("this file has {} bytes", file.bytes),
+            ];
             return Err(Error::field(format!("{pointer}/bytes"), "annex_size", messages));
         }
     }
     Ok(())
 }
 
-/// Returns the title and the file of an annex that everybody may open: its poll is announced and not yet erased.
+/// Returns the title and the file of an annex that everybody may open: its poll is announced and
+/// not yet erased.
 pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(String, File)> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
@@ -147,7 +203,8 @@ pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(S
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// Deletes a file that nothing names. The caller must have locked the community before checking that.
+/// Deletes a file that nothing names. The caller must have locked the community before checking
+/// that.
 pub fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     files::delete(ctx, owner(community), id)?;
     audit::record(ctx, community, None, Action::DataErased, id, &[("kind", "annex".into())])

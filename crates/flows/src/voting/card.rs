@@ -1,5 +1,5 @@
-//! Everything that staff need about a flat when its owner comes to the desk: its voting weight, the claims about it and, for each
-//! running poll, the owner's slip and paper ballots.
+//! Everything that staff need about a flat when its owner comes to the desk: its voting weight, the
+//! claims about it and, for each running poll, the owner's slip and paper ballots.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
@@ -35,20 +35,30 @@ pub struct FlatPollStatus {
     pub poll: Poll,
     /// Who generates the credentials.
     pub credential_source: Maker,
-    /// The voter's slip. `None` if the flat had no vote when the roll was frozen, or the slip goes to a building that the caller may
-    /// not see.
+    /// The voter's slip. `None` if the flat had no vote when the roll was frozen, or the slip goes
+    /// to a building that the caller may not see.
     pub slip: Option<SlipSummary>,
     /// The voter's paper ballots; `None` if the caller is not a teller of the poll.
     pub papers: Option<Vec<PaperSummary>>,
 }
 
 /// Finds the voter who owns a unit in the given roll version.
-fn find_voter(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, unit: &UnitAddress) -> Result<Option<MaskedVoter>> {
+fn find_voter(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    version: &str,
+    unit: &UnitAddress,
+) -> Result<Option<MaskedVoter>> {
     Ok(rolls::version::load_masked_roll(ctx, access.community(), version)?.find(unit, 0, 1).pop())
 }
 
-/// Returns the overview of the flat with this address. Any address format is accepted: `3-2-501`, `3栋2单元501`.
-pub fn load_overview(ctx: &mut Context<'_>, access: &CommunityAccess, address: &str) -> Result<FlatOverview> {
+/// Returns the overview of the flat with this address. Any address format is accepted: `3-2-501`,
+/// `3栋2单元501`.
+pub fn load_overview(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    address: &str,
+) -> Result<FlatOverview> {
     let unit = units::find_by_address(ctx, access, address)?;
     let address = unit.unit.clone();
     let latest_roll = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
@@ -62,17 +72,31 @@ pub fn load_overview(ctx: &mut Context<'_>, access: &CommunityAccess, address: &
             }
             let poll = polls::load(ctx, access, &id)?;
             let list = voter::find_voter_list(ctx.conn, &id)?;
-            let Some(list) = list.filter(|_| matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed)) else {
+            let Some(list) = list
+                .filter(|_| matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed))
+            else {
                 continue;
             };
-            let frozen_voter = polls::load_voter_list(ctx, &poll, &list.roll_version_id)?.find(&address, 0, 1).pop();
+            let frozen_voter = polls::load_voter_list(ctx, &poll, &list.roll_version_id)?
+                .find(&address, 0, 1)
+                .pop();
             let number = frozen_voter.map(|voter| i64::from(voter.number));
-            let slip = number.map(|number| deliveries::find_by_voter(ctx, access, &poll, number)).transpose()?.flatten();
+            let slip = number
+                .map(|number| deliveries::find_by_voter(ctx, access, &poll, number))
+                .transpose()?
+                .flatten();
             let papers = match number {
-                Some(number) if access.has_right(Right::HandlePapers) => load_voter_papers(ctx, access, &poll, number)?,
+                Some(number) if access.has_right(Right::HandlePapers) => {
+                    load_voter_papers(ctx, access, &poll, number)?
+                }
                 _ => None,
             };
-            poll_statuses.push(FlatPollStatus { poll, credential_source: list.made_by, slip, papers });
+            poll_statuses.push(FlatPollStatus {
+                poll,
+                credential_source: list.made_by,
+                slip,
+                papers,
+            });
         }
     }
     let UnitAddress { building, stair, room } = &address;
@@ -80,10 +104,16 @@ pub fn load_overview(ctx: &mut Context<'_>, access: &CommunityAccess, address: &
         true => Some(claim::list_by_unit(ctx.conn, access.community(), [building, stair, room])?),
         false => None,
     };
-    Ok(FlatOverview { unit, voter: current_voter.filter(|_| access.has_right(Right::SeeRoll)), claims, polls: poll_statuses })
+    Ok(FlatOverview {
+        unit,
+        voter: current_voter.filter(|_| access.has_right(Right::SeeRoll)),
+        claims,
+        polls: poll_statuses,
+    })
 }
 
-/// Loads the voter's paper ballots. `None` if the caller is not an appointed teller of this poll, or may not act as one.
+/// Loads the voter's paper ballots. `None` if the caller is not an appointed teller of this poll,
+/// or may not act as one.
 fn load_voter_papers(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -1,5 +1,5 @@
-//! Scans and photos that belong to a poll, in named folders. Each folder has its own rules for who may view and change it, and
-//! until when.
+//! Scans and photos that belong to a poll, in named folders. Each folder has its own rules for who
+//! may view and change it, and until when.
 
 use std::collections::{HashMap, HashSet};
 
@@ -52,11 +52,12 @@ pub fn check_access(
         if operation != Operation::View {
             mandates::check_appointed(ctx, access, poll)?;
         }
-        // An assisted voter can vote before the mandate's form is scanned, so the folder stays editable until it contains a scan.
+        // An assisted voter can vote before the mandate's form is scanned, so the folder stays
+        // editable until it contains a scan.
         poll.phase() > Phase::Closed || !mandate.is_open() && !mandate.scans.is_empty()
     } else if folder == BALLOT_BOX_FOLDER || folder == OFFLINE_FORMS_FOLDER {
-        // The filing needs photos of the opening, often after the tellers have left. So the preparatory group may add some, but
-        // cannot remove any.
+        // The filing needs photos of the opening, often after the tellers have left. So the
+        // preparatory group may add some, but cannot remove any.
         let is_added_for_filing = folder == BALLOT_BOX_FOLDER
             && operation == Operation::Add
             && poll.phase() >= Phase::Closed
@@ -67,12 +68,15 @@ pub fn check_access(
                 paper::check_teller(ctx, access, poll)?;
             }
         }
-        // The offline form is the evidence for the envelopes entered from it, so its scans can never be removed.
+        // The offline form is the evidence for the envelopes entered from it, so its scans can
+        // never be removed.
         poll.phase() >= Phase::Filed
-            || operation == Operation::Remove && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
+            || operation == Operation::Remove
+                && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
     } else {
         require_right(Right::SeeFiling, Right::Prepare)?;
-        let is_standard = list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
+        let is_standard =
+            list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
         if !is_standard
             && folder != filing::ANSWER_FOLDER
             && !filing::checklist(ctx, poll)?.iter().any(|item| item.folder == folder)
@@ -81,22 +85,34 @@ pub fn check_access(
         }
         operation == Operation::Remove && poll.phase() == Phase::Filed
     };
-    if is_locked && operation != Operation::View { Err(Refusal::DocumentsFixed.into()) } else { Ok(()) }
+    if is_locked && operation != Operation::View {
+        Err(Refusal::DocumentsFixed.into())
+    } else {
+        Ok(())
+    }
 }
 
 fn owner_id(poll: &str, folder: &str) -> String {
     format!("{poll}/{folder}")
 }
 
-/// Lists a folder's files, oldest first. The caller must already have checked that the user may see the folder.
+/// Lists a folder's files, oldest first. The caller must already have checked that the user may see
+/// the folder.
 pub fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
     files::list(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
 }
 
-/// The name of whoever added each of a poll's files, by the file's id. The audit log says it, which nobody can change.
+/// The name of whoever added each of a poll's files, by the file's id. The audit log says it, which
+/// nobody can change.
 pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, String>> {
-    let entries = audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, Action::DocumentAdded.as_str(), &poll.row.id)?;
-    let accounts: Vec<&str> = entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
+    let entries = audit_rows::list_actions_on(
+        ctx.conn,
+        &poll.row.community_id,
+        Action::DocumentAdded.as_str(),
+        &poll.row.id,
+    )?;
+    let accounts: Vec<&str> =
+        entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
     let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
     let mut uploaders = HashMap::new();
     for entry in &entries {
@@ -117,34 +133,65 @@ pub(crate) fn list_filled<'f>(
     ctx: &mut Context<'_>,
     folders: impl Iterator<Item = (&'f str, &'f str)>,
 ) -> Result<HashSet<(&'f str, &'f str)>> {
-    let by_owner: HashMap<String, _> = folders.map(|(poll, folder)| (owner_id(poll, folder), (poll, folder))).collect();
+    let by_owner: HashMap<String, _> =
+        folders.map(|(poll, folder)| (owner_id(poll, folder), (poll, folder))).collect();
     if by_owner.is_empty() {
         return Ok(HashSet::new());
     }
-    let filled = duty::list_filled_folders(ctx.conn, &by_owner.keys().map(String::as_str).collect::<Vec<_>>())?;
+    let filled = duty::list_filled_folders(
+        ctx.conn,
+        &by_owner.keys().map(String::as_str).collect::<Vec<_>>(),
+    )?;
     Ok(filled.iter().filter_map(|owner| by_owner.get(owner).copied()).collect())
 }
 
-/// Returns a file with its content. The caller must first check that the user may see it, and must log the access.
-pub fn open(ctx: &mut Context<'_>, poll: &Poll, folder: &str, id: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+/// Returns a file with its content. The caller must first check that the user may see it, and must
+/// log the access.
+pub fn open(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    folder: &str,
+    id: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
     files::open(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)
 }
 
-/// Adds a file, unless the folder already contains an identical one. The caller must have locked the poll.
-pub fn add(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, folder: &str, upload: &SanitisedFile) -> Result<File> {
+/// Adds a file, unless the folder already contains an identical one. The caller must have locked
+/// the poll.
+pub fn add(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    folder: &str,
+    upload: &SanitisedFile,
+) -> Result<File> {
     check_access(ctx, access, poll, folder, Operation::Add)?;
     let digest = upload.digest();
-    if let Some(existing) = list(ctx, poll, folder)?.into_iter().find(|file| file.digest == digest) {
+    if let Some(existing) = list(ctx, poll, folder)?.into_iter().find(|file| file.digest == digest)
+    {
         return Ok(existing);
     }
-    let file = files::save(ctx, access.community(), Owner(Kind::Document, &owner_id(&poll.row.id, folder)), upload, None)?;
-    let details = [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];
+    let file = files::save(
+        ctx,
+        access.community(),
+        Owner(Kind::Document, &owner_id(&poll.row.id, folder)),
+        upload,
+        None,
+    )?;
+    let details =
+        [("folder", folder.into()), ("file", file.id.as_str().into()), ("digest", digest.into())];
     audit::record_in_community(ctx, access, Action::DocumentAdded, &poll.row.id, &details)?;
     Ok(file)
 }
 
 /// Deletes a file. The caller must have locked the poll.
-pub fn remove(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, folder: &str, id: &str) -> Result<()> {
+pub fn remove(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    folder: &str,
+    id: &str,
+) -> Result<()> {
     check_access(ctx, access, poll, folder, Operation::Remove)?;
     files::delete(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
     audit::record_in_community(

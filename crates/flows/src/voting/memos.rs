@@ -32,7 +32,12 @@ pub struct Memo<T> {
 }
 
 /// Stores a memo. The caller must have locked the poll.
-pub(crate) fn add<T: MemoContent>(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, content: &T) -> Result<()> {
+pub(crate) fn add<T: MemoContent>(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    content: &T,
+) -> Result<()> {
     let existing_memos = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
     if existing_memos.len() >= MAX_MEMOS {
         return Err(Refusal::MemosFull.into());
@@ -52,10 +57,14 @@ pub(crate) fn add<T: MemoContent>(ctx: &mut Context<'_>, access: &CommunityAcces
 }
 
 /// The poll, id and content of these polls' memos of a kind, oldest first, with one statement.
-pub(crate) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<(String, String, T)>> {
+pub(crate) fn read_of_polls<T: MemoContent>(
+    ctx: &mut Context<'_>,
+    polls: &[&str],
+) -> Result<Vec<(String, String, T)>> {
     let mut memos = Vec::new();
     for row in memo::list_of_polls(ctx.conn, polls, T::KIND)? {
-        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        let content =
+            ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
         memos.push((row.poll_id, row.id, content));
     }
     Ok(memos)
@@ -65,8 +74,11 @@ pub(crate) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str
 pub(crate) fn list<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<T>>> {
     let rows = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
     let decrypt = |row: memo::Memo| {
-        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
-        let author = account::by_id(ctx.conn, &row.recorded_by)?.ok_or(Fault::Impossible("a memo of nobody"))?.name;
+        let content =
+            ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        let author = account::by_id(ctx.conn, &row.recorded_by)?
+            .ok_or(Fault::Impossible("a memo of nobody"))?
+            .name;
         Ok(Memo { id: row.id, author, recorded_at: row.recorded_at, content })
     };
     rows.into_iter().map(decrypt).collect()

@@ -1,7 +1,9 @@
-//! Begins a vote from an earlier one, so that an estate arranges only once who helps, where notices hang and who counts.
+//! Begins a vote from an earlier one, so that an estate arranges only once who helps, where notices
+//! hang and who counts.
 //!
-//! The roll is the estate's newest, as for any poll. Of the trustees only the names are proposed: keys and links belong to one
-//! poll. What was erased with the earlier poll's personal data (contact, notices, appointments) is simply not there to take over.
+//! The roll is the estate's newest, as for any poll. Of the trustees only the names are proposed:
+//! keys and links belong to one poll. What was erased with the earlier poll's personal data
+//! (contact, notices, appointments) is simply not there to take over.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -34,8 +36,8 @@ pub struct Handover {
 /// The estate's newest roll.
 pub struct CurrentRoll {
     pub version: String,
-    /// The version that the earlier poll used, and the number of units that differ from it. `None` if the poll published none,
-    /// or if that version was erased.
+    /// The version that the earlier poll used, and the number of units that differ from it. `None`
+    /// if the poll published none, or if that version was erased.
     pub changed_since: Option<(String, usize)>,
 }
 
@@ -53,13 +55,19 @@ pub struct TrusteeProposal {
 }
 
 /// Returns what [`begin`] would take over from `last`.
-pub fn load_handover(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Handover> {
+pub fn load_handover(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+) -> Result<Handover> {
     let community = communities::get(ctx, access)?;
     Ok(Handover {
         convener: propose_convener(ctx, last)?,
         roll: compare_rolls(ctx, access, last)?,
         rules: estate_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
-        notice_places: notices::find_latest_places(ctx, last)?.filter(|_| last.extent.is_empty()).unwrap_or_default(),
+        notice_places: notices::find_latest_places(ctx, last)?
+            .filter(|_| last.extent.is_empty())
+            .unwrap_or_default(),
         staff: list_returning_staff(ctx, access, last)?,
         trustees: polls::find_in_lineage(ctx, last, find_trustees)?,
         is_erased: erasure::is_erased(ctx.conn, &last.row.id)?,
@@ -67,7 +75,12 @@ pub fn load_handover(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Pol
 }
 
 /// Creates a draft with this content and the arrangements of `last`, which may be in any state.
-pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll, content: PollContent) -> Result<Poll> {
+pub fn begin(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+    content: PollContent,
+) -> Result<Poll> {
     let convener = content.convener.map_or_else(|| propose_convener(ctx, last), Ok)?;
     let poll = polls::create(ctx, access, content, Some(last))?;
     polls::record_origin(ctx, last, &poll.row.id, convener)?;
@@ -92,7 +105,11 @@ fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
     Ok(if has_committee { Convener::OwnersCommittee } else { last.origin.convener })
 }
 
-fn compare_rolls(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<CurrentRoll>> {
+fn compare_rolls(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+) -> Result<Option<CurrentRoll>> {
     let Some(latest) = rolls::latest(ctx, access.community())? else { return Ok(None) };
     let changed_since = match last.row.roll_version_id.clone() {
         Some(used) if used == latest.id => Some((used, 0)),
@@ -105,9 +122,13 @@ fn compare_rolls(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -
     Ok(Some(CurrentRoll { version: latest.id, changed_since }))
 }
 
-/// The tellers and canvassers of `last` who still have that role and no conflict of interest. Empty unless the caller may
-/// appoint them.
-fn list_returning_staff(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Vec<StaffMember>> {
+/// The tellers and canvassers of `last` who still have that role and no conflict of interest. Empty
+/// unless the caller may appoint them.
+fn list_returning_staff(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+) -> Result<Vec<StaffMember>> {
     let mut staff = Vec::new();
     if !access.has_right(Right::Conduct) {
         return Ok(staff);

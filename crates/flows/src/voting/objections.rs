@@ -1,11 +1,12 @@
-//! Objections (异议): anybody can object to what a poll publishes, without an account. The preparatory group answers with a
-//! reason.
+//! Objections (异议): anybody can object to what a poll publishes, without an account. The
+//! preparatory group answers with a reason.
 //!
 //! What the objector writes is a sealed [`Statement`]; only a summary is published with the answer.
 //!
-//! An unanswered objection blocks the poll's next step ([`Course`](yepiao_assembly::course::Course)). After the announcement, an
-//! objection can no longer change the roll or the lists. Its answer then states the maximum weight that it could affect, which is
-//! used by [`material_to_matter`](yepiao_election::outcome::material_to_matter).
+//! An unanswered objection blocks the poll's next step
+//! ([`Course`](yepiao_assembly::course::Course)). After the announcement, an objection can no
+//! longer change the roll or the lists. Its answer then states the maximum weight that it could
+//! affect, which is used by [`material_to_matter`](yepiao_election::outcome::material_to_matter).
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
@@ -19,7 +20,8 @@ use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::base::statement::{
-    self, DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED, Objector, Statement,
+    self, DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED,
+    Objector, Statement,
 };
 use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
@@ -47,7 +49,8 @@ pub(super) fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result
     Statement::open(ctx, locations(&objection.id), &objection.person, &objection.text)
 }
 
-/// Whether the objection's topic has been published. Objections to ballots are possible once the voting has begun.
+/// Whether the objection's topic has been published. Objections to ballots are possible once the
+/// voting has begun.
 fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
     match topic {
         ObjectionTopic::Roll => poll.course.roll().is_some(),
@@ -58,17 +61,24 @@ fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
     }
 }
 
-/// Submits an objection and returns its number. The answer is later published under this number. The response is the same for
-/// every objector. An exact duplicate of an unanswered objection gets the existing number.
-pub fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, submitter: Submitter) -> Result<i64> {
+/// Submits an objection and returns its number. The answer is later published under this number.
+/// The response is the same for every objector. An exact duplicate of an unanswered objection gets
+/// the existing number.
+pub fn submit(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    new: &ObjectionInput,
+    submitter: Submitter,
+) -> Result<i64> {
     let (unlocked_poll, community) = polls::load_public(ctx, poll)?;
     // Lock the poll, so that a step that counts open objections cannot run at the same time.
     let poll = polls::lock_as_system(ctx, &unlocked_poll.row.id)?;
     let topic = fields::parse_enum::<ObjectionTopic>("about", &new.about)?;
     let statement = new.statement.validate()?;
-    // No new objections are accepted after the deadline. Only earlier objections that are unanswered can still delay the result.
-    let is_past_deadline =
-        poll.phase() == Phase::Published && polls::objection_deadline(&poll).is_some_and(|until| ctx.now >= until);
+    // No new objections are accepted after the deadline. Only earlier objections that are
+    // unanswered can still delay the result.
+    let is_past_deadline = poll.phase() == Phase::Published
+        && polls::objection_deadline(&poll).is_some_and(|until| ctx.now >= until);
     if is_past_deadline || poll.phase() >= Phase::Final {
         return Err(Refusal::ObjectionsOver.into());
     }
@@ -76,7 +86,12 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, submitter
         return Err(Refusal::NotPublished.into());
     }
     let masked = statement.masked_name();
-    for previous_row in objection::newest_unanswered(ctx.conn, &poll.row.id, (topic, &masked), DUPLICATE_CHECK_LIMIT)? {
+    for previous_row in objection::newest_unanswered(
+        ctx.conn,
+        &poll.row.id,
+        (topic, &masked),
+        DUPLICATE_CHECK_LIMIT,
+    )? {
         if open_statement(ctx, &previous_row)? == statement {
             return Ok(previous_row.number);
         }
@@ -87,7 +102,10 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, submitter
         .copied()
         .filter(|other| (*other == ObjectionTopic::Ballot) == (topic == ObjectionTopic::Ballot))
         .collect();
-    if !submitter.may_submit(objection::count_unanswered(ctx.conn, &poll.row.id, &same_quota_topics)?, MAX_UNANSWERED) {
+    if !submitter.may_submit(
+        objection::count_unanswered(ctx.conn, &poll.row.id, &same_quota_topics)?,
+        MAX_UNANSWERED,
+    ) {
         return Err(Refusal::TooManyObjections.into());
     }
     let number = objection::reserve_next_number(ctx.conn, &poll.row.id)?.ok_or(Error::NotFound)?;
@@ -112,14 +130,25 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, submitter
         id,
     };
     objection::add(ctx.conn, &row)?;
-    raisers::link_statement(ctx, &community.id, (StatementKind::Objection, &row.id), &statement.person)?;
+    raisers::link_statement(
+        ctx,
+        &community.id,
+        (StatementKind::Objection, &row.id),
+        &statement.person,
+    )?;
     let details = [("number", number.into()), ("about", topic.as_str().into())];
     audit::record(ctx, &community.id, None, Action::ObjectionRaised, &poll.row.id, &details)?;
     Ok(number)
 }
 
 /// Returns a page of a poll's objections with numbers greater than `after`.
-pub fn page(ctx: &mut Context<'_>, poll: &Poll, answered: Option<bool>, after: i64, limit: i64) -> Result<Vec<Objection>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    answered: Option<bool>,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<Objection>> {
     Ok(objection::page(ctx.conn, &poll.row.id, answered, after, limit)?)
 }
 
@@ -128,7 +157,10 @@ pub fn find(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Objection
 }
 
 /// The objector's name, normalised like names on the roll, for searching.
-pub fn objector_name(ctx: &Context<'_>, objection: &Objection) -> Result<zeroize::Zeroizing<String>> {
+pub fn objector_name(
+    ctx: &Context<'_>,
+    objection: &Objection,
+) -> Result<zeroize::Zeroizing<String>> {
     Ok(zeroize::Zeroizing::new(typed::name(&decrypt_objector(ctx, objection)?.name)))
 }
 
@@ -137,14 +169,25 @@ fn decrypt_objector(ctx: &Context<'_>, objection: &Objection) -> Result<Objector
 }
 
 /// Returns the objector and the text. The access is recorded in the audit log first.
-pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &Objection) -> Result<Statement> {
+pub fn get_details(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    objection: &Objection,
+) -> Result<Statement> {
     let details = [("number", objection.number.into())];
-    audit::record_in_community(ctx, access, Action::LookedAtObjection, &objection.poll_id, &details)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtObjection,
+        &objection.poll_id,
+        &details,
+    )?;
     open_statement(ctx, objection)
 }
 
-/// Returns when and how the ballots came that an objection denies: those of the flat that it names, or else of the objector's own.
-/// The access is recorded in the audit log, with the voters' numbers. Objections to anything but ballots have none.
+/// Returns when and how the ballots came that an objection denies: those of the flat that it names,
+/// or else of the objector's own. The access is recorded in the audit log, with the voters'
+/// numbers. Objections to anything but ballots have none.
 pub fn load_casts_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -156,8 +199,13 @@ pub fn load_casts_and_log_access(
         return Err(Error::NotFound);
     }
     let objector = decrypt_objector(ctx, objection)?;
-    let own_flat = || UnitAddress { building: String::new(), stair: String::new(), room: objector.room.clone() };
-    let voters = cast_details::load_by_flat(ctx, poll, &objector.flat.clone().unwrap_or_else(own_flat))?;
+    let own_flat = || UnitAddress {
+        building: String::new(),
+        stair: String::new(),
+        room: objector.room.clone(),
+    };
+    let voters =
+        cast_details::load_by_flat(ctx, poll, &objector.flat.clone().unwrap_or_else(own_flat))?;
     let numbers: Vec<String> = voters.iter().map(|found| found.voter.number.to_string()).collect();
     let details = [("number", objection.number.into()), ("voter", numbers.join(", ").into())];
     audit::record_in_community(ctx, access, Action::LookedAtCasts, &objection.poll_id, &details)?;
@@ -173,12 +221,18 @@ pub struct Answer {
     pub summary: String,
     /// The answer and its reason.
     pub answer: String,
-    /// The maximum weight (people and area) that the objection could affect. Only set for objections made after the announcement.
+    /// The maximum weight (people and area) that the objection could affect. Only set for
+    /// objections made after the announcement.
     pub disputed: Option<Weight>,
 }
 
-/// Refuses an answer that would publish who objected. An objector whose details cannot be read must not keep the poll from going on.
-fn check_answer_is_anonymous(ctx: &Context<'_>, objection: &Objection, answer: &Answer) -> Result<()> {
+/// Refuses an answer that would publish who objected. An objector whose details cannot be read must
+/// not keep the poll from going on.
+fn check_answer_is_anonymous(
+    ctx: &Context<'_>,
+    objection: &Objection,
+    answer: &Answer,
+) -> Result<()> {
     let objector = decrypt_objector(ctx, objection).unwrap_or_default().to_person();
     statement::check_summary(&objector, "summary", &answer.summary)?;
     statement::check_answer(&objector, "answer", &answer.answer)
@@ -213,13 +267,18 @@ fn save_answer(
     (row.summary, row.answer) = (Some(summary), Some(text));
     let is_new_decision = row.decision.replace(decision) != Some(decision);
     row.answered_at = Some(ctx.now);
-    (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed) {
+    (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed)
+    {
         (false, None) => (None, None),
         (true, Some(disputed)) => disputed_columns(ctx, poll, disputed)?,
-        // Before the announcement, the roll and the lists can still be corrected. After it, the answer must state the maximum
-        // weight that the objection could affect.
-        (true, None) => return Err(Refusal::Field { field: "disputed", reason: FieldFault::Empty }.into()),
-        (false, Some(_)) => return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into()),
+        // Before the announcement, the roll and the lists can still be corrected. After it, the
+        // answer must state the maximum weight that the objection could affect.
+        (true, None) => {
+            return Err(Refusal::Field { field: "disputed", reason: FieldFault::Empty }.into());
+        }
+        (false, Some(_)) => {
+            return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into());
+        }
     };
     row.version = version;
     if !objection::save_answer(ctx.conn, &row)? {
@@ -234,13 +293,24 @@ fn save_answer(
     Ok(row)
 }
 
-/// Tells the objector that there is an answer. An objector whose details cannot be read must not keep the poll from going on.
-fn notify_objector(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &Objection) -> Result<()> {
+/// Tells the objector that there is an answer. An objector whose details cannot be read must not
+/// keep the poll from going on.
+fn notify_objector(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    objection: &Objection,
+) -> Result<()> {
     match decrypt_objector(ctx, objection) {
         Ok(objector) => {
             let number = objection.number.to_string();
             let values = [("number", number.as_str())];
-            raisers::notify_sender(ctx, access.community(), Decision::ObjectionAnswered, &objector, &values)
+            raisers::notify_sender(
+                ctx,
+                access.community(),
+                Decision::ObjectionAnswered,
+                &objector,
+                &values,
+            )
         }
         Err(error) => {
             tracing::error!(%error, "an objector's contact cannot be read");
@@ -249,12 +319,12 @@ fn notify_objector(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &
     }
 }
 
-/// An answer to more objections than this is not searched for their objectors. A flood could use common words as names, and then
-/// no answer would pass.
+/// An answer to more objections than this is not searched for their objectors. A flood could use
+/// common words as names, and then no answer would pass.
 const MAX_CHECKED_OBJECTORS: usize = 20;
 
-/// Gives the same answer to all of these objections that are still unanswered, and returns their numbers. `disputed` is stored
-/// only for those submitted after the announcement.
+/// Gives the same answer to all of these objections that are still unanswered, and returns their
+/// numbers. `disputed` is stored only for those submitted after the announcement.
 pub fn answer_many(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -271,8 +341,10 @@ pub fn answer_many(
         let unknown_error = Refusal::Field { field: "numbers", reason: FieldFault::Unknown };
         let row = objection::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown_error)?;
         if row.answered_at.is_none() {
-            let adjusted_answer =
-                Answer { disputed: template.disputed.filter(|_| is_after_announcement(&row)), ..template.clone() };
+            let adjusted_answer = Answer {
+                disputed: template.disputed.filter(|_| is_after_announcement(&row)),
+                ..template.clone()
+            };
             let row = save_answer(ctx, access, poll, (number, row.version), &adjusted_answer)?;
             if numbers.len() <= MAX_CHECKED_OBJECTORS {
                 check_answer_is_anonymous(ctx, &row, template)?;
@@ -293,15 +365,24 @@ pub(crate) fn erase_objectors(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> 
     Ok(())
 }
 
-/// Whether the objection came after the announcement, when roll and lists could no longer be corrected.
+/// Whether the objection came after the announcement, when roll and lists could no longer be
+/// corrected.
 pub fn is_after_announcement(objection: &Objection) -> bool {
     objection.state >= Phase::Announced
 }
 
 /// Converts the disputed weight to column values. Refused if it exceeds the roll's total.
-fn disputed_columns(ctx: &mut Context<'_>, poll: &Poll, disputed: Weight) -> Result<(Option<i64>, Option<i64>)> {
+fn disputed_columns(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    disputed: Weight,
+) -> Result<(Option<i64>, Option<i64>)> {
     let fault = Refusal::Field { field: "disputed", reason: FieldFault::Large };
-    let version = poll.row.roll_version_id.as_deref().ok_or(Fault::Impossible("an announced poll without a roll"))?;
+    let version = poll
+        .row
+        .roll_version_id
+        .as_deref()
+        .ok_or(Fault::Impossible("an announced poll without a roll"))?;
     if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());
     }

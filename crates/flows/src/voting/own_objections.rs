@@ -1,8 +1,8 @@
 //! Lets an owner read their own objections to polls, add to them and withdraw them.
 //!
-//! A withdrawn objection needs no answer, so it no longer holds up its poll. It stays in the public list, and the staff may still
-//! answer it. An objection to a ballot cannot be withdrawn: a forged vote concerns all owners, and nobody is to gain by talking
-//! the objector out of it.
+//! A withdrawn objection needs no answer, so it no longer holds up its poll. It stays in the public
+//! list, and the staff may still answer it. An objection to a ballot cannot be withdrawn: a forged
+//! vote concerns all owners, and nobody is to gain by talking the objector out of it.
 
 use std::cmp::Reverse;
 
@@ -25,19 +25,33 @@ pub struct OwnObjection {
 }
 
 /// The owner's objections to the estate's polls, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnObjection>> {
+pub fn list_own(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Vec<OwnObjection>> {
     let mut own = Vec::new();
     for id in raisers::list_own_ids(ctx, community, owner, StatementKind::Objection)? {
         let Some(row) = objection::by_id(ctx.conn, &id)? else { continue };
         let poll_title = poll::by_id(ctx.conn, &row.poll_id)?.ok_or(Error::NotFound)?.title;
-        own.push(OwnObjection { statement: objections::open_statement(ctx, &row)?, poll_title, row });
+        own.push(OwnObjection {
+            statement: objections::open_statement(ctx, &row)?,
+            poll_title,
+            row,
+        });
     }
     own.sort_by_key(|objection| Reverse((objection.row.at, objection.row.number)));
     Ok(own)
 }
 
 /// Adds to the objection of the owner whose pass this is, or withdraws it, while it has no answer.
-pub fn add_to_objection(ctx: &mut Context<'_>, poll: &str, pass: &str, number: i64, addition: &Addition) -> Result<()> {
+pub fn add_to_objection(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    pass: &str,
+    number: i64,
+    addition: &Addition,
+) -> Result<()> {
     let (unlocked_poll, community) = polls::load_public(ctx, poll)?;
     let owner = addition.authenticate(ctx, &community.id, pass)?;
     // Answers take the same lock.
@@ -52,7 +66,8 @@ pub fn add_to_objection(ctx: &mut Context<'_>, poll: &str, pass: &str, number: i
     }
     let mut statement = objections::open_statement(ctx, &row)?;
     addition.append_to(ctx, &community.id, &owner, &mut statement)?;
-    // On PostgreSQL the number can be changed back between two statements, so the pass is checked again.
+    // On PostgreSQL the number can be changed back between two statements, so the pass is checked
+    // again.
     addition.authenticate(ctx, &community.id, pass)?;
     let [_, text] = statement.seal(ctx, objections::locations(&row.id))?;
     row.text = text;

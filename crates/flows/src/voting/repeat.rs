@@ -1,4 +1,5 @@
-//! Asks again what a poll has left undecided (重新表决), in a new poll that goes through every step and period.
+//! Asks again what a poll has left undecided (重新表决), in a new poll that goes through every step
+//! and period.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::{AgendaItem, CommitteeItem};
@@ -19,15 +20,23 @@ pub enum Repeat {
     Begun(String),
 }
 
-/// The questions that a published result leaves open. What a second round is for, or has failed to settle, is not among them.
+/// The questions that a published result leaves open. What a second round is for, or has failed to
+/// settle, is not among them.
 fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p AgendaItem>> {
     let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
     let items: Vec<_> = poll.list_undecided().collect();
-    if items.is_empty() || poll.phase() < Phase::Published || is_second_round || erasure::is_erased(ctx.conn, &poll.row.id)? {
+    if items.is_empty()
+        || poll.phase() < Phase::Published
+        || is_second_round
+        || erasure::is_erased(ctx.conn, &poll.row.id)?
+    {
         return Ok(Vec::new());
     }
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
-    Ok(items.into_iter().filter(|item| !(has_run_off && matches!(item, AgendaItem::Choice(_)))).collect())
+    Ok(items
+        .into_iter()
+        .filter(|item| !(has_run_off && matches!(item, AgendaItem::Choice(_))))
+        .collect())
 }
 
 fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
@@ -44,14 +53,27 @@ pub fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
     find_repeat_of_items(ctx, poll, &open_items)
 }
 
-fn find_repeat_of_items(ctx: &mut Context<'_>, poll: &Poll, open_items: &[&AgendaItem]) -> Result<Repeat> {
+fn find_repeat_of_items(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    open_items: &[&AgendaItem],
+) -> Result<Repeat> {
     if open_items.is_empty() {
         return Ok(Repeat::Impossible);
     }
-    let later_rows = poll::page(ctx.conn, &poll.row.community_id, false, (poll.row.created_at, &poll.row.id), i64::MAX)?;
+    let later_rows = poll::page(
+        ctx.conn,
+        &poll.row.community_id,
+        false,
+        (poll.row.created_at, &poll.row.id),
+        i64::MAX,
+    )?;
     for row in later_rows.into_iter().filter(|row| row.state != Phase::Cancelled) {
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
-        if items.iter().any(|item| open_items.iter().any(|open_item| is_same_question(item, open_item))) {
+        if items
+            .iter()
+            .any(|item| open_items.iter().any(|open_item| is_same_question(item, open_item)))
+        {
             return Ok(Repeat::Begun(row.id));
         }
     }
@@ -59,18 +81,27 @@ fn find_repeat_of_items(ctx: &mut Context<'_>, poll: &Poll, open_items: &[&Agend
 }
 
 /// The numbers, from 1, of those items of `poll` that `last` has left open.
-pub(crate) fn list_repeated_numbers(ctx: &mut Context<'_>, last: &Poll, poll: &Poll) -> Result<Vec<usize>> {
+pub(crate) fn list_repeated_numbers(
+    ctx: &mut Context<'_>,
+    last: &Poll,
+    poll: &Poll,
+) -> Result<Vec<usize>> {
     let open_items = list_open_items(ctx, last)?;
     if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Begun(poll.row.id.clone()) {
         return Ok(Vec::new());
     }
     // Any later election settles a failed one, but 换届 does not repeat a by-election.
-    let is_same_scope = poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
+    let is_same_scope =
+        poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
     let is_repeated = |item: &AgendaItem| {
         (is_same_scope || !matches!(item, AgendaItem::Committee(_)))
             && open_items.iter().any(|open_item| is_same_question(item, open_item))
     };
-    Ok((1..).zip(&poll.items).filter(|(_, item)| is_repeated(item)).map(|(number, _)| number).collect())
+    Ok((1..)
+        .zip(&poll.items)
+        .filter(|(_, item)| is_repeated(item))
+        .map(|(number, _)| number)
+        .collect())
 }
 
 /// The id of the poll that asks again, once owners can see it.
@@ -89,8 +120,13 @@ fn to_new_item(item: &AgendaItem) -> NewItem {
     }
 }
 
-/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None` unless that is [`Repeat::Possible`].
-pub(super) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<Poll>> {
+/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None`
+/// unless that is [`Repeat::Possible`].
+pub(super) fn begin(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+) -> Result<Option<Poll>> {
     let open_items = list_open_items(ctx, last)?;
     if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Possible {
         return Ok(None);

@@ -1,8 +1,10 @@
-//! Restarts a cancelled poll by copying its texts, questions, rules, convener, contact and nominations to a new poll.
+//! Restarts a cancelled poll by copying its texts, questions, rules, convener, contact and
+//! nominations to a new poll.
 //!
-//! The new poll is a draft and goes through the usual steps. Roll, candidates and notice are published for their full periods,
-//! because everybody must be told again who may vote, who the candidates are and when the voting is. The roll belongs to the
-//! community, so its newest version is used.
+//! The new poll is a draft and goes through the usual steps. Roll, candidates and notice are
+//! published for their full periods, because everybody must be told again who may vote, who the
+//! candidates are and when the voting is. The roll belongs to the community, so its newest version
+//! is used.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::voting::poll;
@@ -12,9 +14,14 @@ use crate::voting::polls::Poll;
 use crate::voting::{nominations, polls, repeat, ties};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
-/// the first round. A poll that was counted can only be [repeated](repeat).
-pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll, wants_new_title: bool) -> Result<Poll> {
+/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the
+/// new one is created from the first round. A poll that was counted can only be [repeated](repeat).
+pub fn restart(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    last: &Poll,
+    wants_new_title: bool,
+) -> Result<Poll> {
     if last.phase() != Phase::Cancelled {
         let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
         return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());

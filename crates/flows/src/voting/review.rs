@@ -1,5 +1,6 @@
-//! The review before an irreversible step. The timeline, the preview of a step and the filing checklist all show its findings. It
-//! only warns: the rules that forbid a step are in the `course` module.
+//! The review before an irreversible step. The timeline, the preview of a step and the filing
+//! checklist all show its findings. It only warns: the rules that forbid a step are in the `course`
+//! module.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +34,8 @@ text_enum! {
 #[derive(Debug)]
 pub struct Concern {
     pub finding: Finding,
-    /// The step that the finding warns about. If `None`, it applies to every step until it is fixed.
+    /// The step that the finding warns about. If `None`, it applies to every step until it is
+    /// fixed.
     pub step: Option<WarnedStep>,
     /// The deadline for fixing the problem.
     pub due: Option<Millis>,
@@ -57,14 +59,23 @@ pub struct ReviewOptions<'i> {
 }
 
 /// Lists all warnings about continuing a poll, including required notices that are not posted.
-pub fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<'_>) -> Result<Vec<Concern>> {
-    if poll.phase() == Phase::Cancelled || poll.has_lapsed(ctx.now) || erasure::is_erased(ctx.conn, &poll.row.id)? {
+pub fn review(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    options: ReviewOptions<'_>,
+) -> Result<Vec<Concern>> {
+    if poll.phase() == Phase::Cancelled
+        || poll.has_lapsed(ctx.now)
+        || erasure::is_erased(ctx.conn, &poll.row.id)?
+    {
         return Ok(Vec::new());
     }
     let mut concerns = Vec::new();
-    // `read_history` returns `None` for rehearsals, because they need no posted notices or legal periods.
+    // `read_history` returns `None` for rehearsals, because they need no posted notices or legal
+    // periods.
     if let Some(history) = read_history(ctx, poll)? {
-        // Ignore dates outside the calendar's range. They can only come from user input, and the step itself will refuse them.
+        // Ignore dates outside the calendar's range. They can only come from user input, and the
+        // step itself will refuse them.
         concerns.extend(find_date_concerns(poll, &history, options.meeting).unwrap_or_default());
         for required in notices::list_required_notices(ctx, poll)? {
             concerns.extend(find_notice_concern(poll, &history, required, ctx.now)?);
@@ -82,17 +93,22 @@ pub fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<'_>) ->
     }
     let lacks_https = options.origin.is_some_and(|origin| !origin.starts_with("https://"));
     if lacks_https && poll.phase() == Phase::Announced {
-        let lacks_credentials =
-            opening::voters::find_frozen_list(ctx, &poll.row.id)?.is_none_or(|frozen| frozen.no_credential_count > 0);
-        concerns.extend(lacks_credentials.then_some(Concern::for_step(WarnedStep::FreezeVoters, Finding::NoHttps)));
+        let lacks_credentials = opening::voters::find_frozen_list(ctx, &poll.row.id)?
+            .is_none_or(|frozen| frozen.no_credential_count > 0);
+        concerns.extend(
+            lacks_credentials
+                .then_some(Concern::for_step(WarnedStep::FreezeVoters, Finding::NoHttps)),
+        );
     }
     Ok(concerns)
 }
 
-/// Reports voters with no recorded delivery. Before the count this is an open task. After the count it is a warning for filing.
+/// Reports voters with no recorded delivery. Before the count this is an open task. After the count
+/// it is a warning for filing.
 fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     // A delayed voting is begun by hand, and should not be before the slips are out.
-    let awaits_chair = poll.is_start_delayed(ctx.now) && store::voting::slip_delivery::has_slips(ctx.conn, &poll.row.id)?;
+    let awaits_chair = poll.is_start_delayed(ctx.now)
+        && store::voting::slip_delivery::has_slips(ctx.conn, &poll.row.id)?;
     if poll.phase() < Phase::Open && !awaits_chair {
         return Ok(None);
     }
@@ -100,24 +116,31 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
     let concern = if poll.phase() >= Phase::Counted {
         Concern::for_step(WarnedStep::File, Finding::Unreached(count))
     } else {
-        // Deliveries can still be recorded between the end of the voting and the count, so nothing is missed then.
+        // Deliveries can still be recorded between the end of the voting and the count, so nothing
+        // is missed then.
         let due = poll.course.ends().filter(|_| poll.phase() == Phase::Open);
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue: false }
     };
     Ok((count > 0).then_some(concern))
 }
 
-/// Warns before the roll is published, and again before the announcement, if the extent is too small to keep choices secret.
+/// Warns before the roll is published, and again before the announcement, if the extent is too
+/// small to keep choices secret.
 fn find_extent_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     if poll.phase() >= Phase::Announced {
         return Ok(None);
     }
-    let to_concern = |count| Concern { finding: Finding::FewVoters(count), step: None, due: None, is_overdue: false };
+    let to_concern = |count| Concern {
+        finding: Finding::FewVoters(count),
+        step: None,
+        due: None,
+        is_overdue: false,
+    };
     Ok(count_few_voters(ctx, poll)?.map(to_concern))
 }
 
-/// Warns before the roll is published, and again before the announcement, if the place may not accept votes by phone or secret
-/// ballots.
+/// Warns before the roll is published, and again before the announcement, if the place may not
+/// accept votes by phone or secret ballots.
 fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
     if poll.phase() >= Phase::Announced {
         return Vec::new();
@@ -127,41 +150,60 @@ fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
         PhoneVotes::Doubted { source } => Some(Finding::OfficialPlatform(source)),
         PhoneVotes::Taken | PhoneVotes::Refused { .. } => None,
     };
-    let named = find_law(&rules.id).and_then(|law| law.named_votes.as_ref()).filter(|rule| rule.value);
-    let findings = platform.into_iter().chain(named.map(|rule| Finding::NamedVotes(rule.source.clone())));
+    let named =
+        find_law(&rules.id).and_then(|law| law.named_votes.as_ref()).filter(|rule| rule.value);
+    let findings =
+        platform.into_iter().chain(named.map(|rule| Finding::NamedVotes(rule.source.clone())));
     let step = (poll.phase() != Phase::Draft).then_some(WarnedStep::Announce);
     findings.map(|finding| Concern { finding, step, due: None, is_overdue: false }).collect()
 }
 
-/// Warns if the count depends on a single person, or on a candidate. Applies only while the trustees can still be changed.
+/// Warns if the count depends on a single person, or on a candidate. Applies only while the
+/// trustees can still be changed.
 fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concern>> {
     if poll.phase() >= Phase::Open || store::voting::opening::is_prepared(ctx.conn, &poll.row.id)? {
         return Ok(Vec::new());
     }
-    let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else { return Ok(Vec::new()) };
+    let Some(state) = opening::trustees::load_ceremony_state(ctx, &poll.row.id)? else {
+        return Ok(Vec::new());
+    };
     let count = state.seats.len();
     let is_below_total = |needed: i64| usize::try_from(needed).is_ok_and(|needed| needed < count);
-    let has_spare_trustee = state.joint_holder_count() == count && state.ceremony.threshold.is_some_and(is_below_total);
+    let has_spare_trustee =
+        state.joint_holder_count() == count && state.ceremony.threshold.is_some_and(is_below_total);
     let finding = if count == 1 { Finding::SingleTrustee } else { Finding::NoSpareTrustee };
     let is_candidate = |trustee: &String| {
-        poll.election().is_some_and(|election| election.candidates.iter().any(|one| name::is_same(&one.name, trustee)))
+        poll.election().is_some_and(|election| {
+            election.candidates.iter().any(|one| name::is_same(&one.name, trustee))
+        })
     };
-    let candidates: Vec<String> = state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
-    let findings =
-        [(!has_spare_trustee).then_some(finding), (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates))];
-    Ok(findings.into_iter().flatten().map(|finding| Concern::for_step(WarnedStep::PrepareOpening, finding)).collect())
+    let candidates: Vec<String> =
+        state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
+    let findings = [
+        (!has_spare_trustee).then_some(finding),
+        (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates)),
+    ];
+    Ok(findings
+        .into_iter()
+        .flatten()
+        .map(|finding| Concern::for_step(WarnedStep::PrepareOpening, finding))
+        .collect())
 }
 
-/// Warns if owners could not tell this poll from another one. Applies only while the title can still be changed.
+/// Warns if owners could not tell this poll from another one. Applies only while the title can
+/// still be changed.
 fn find_title_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    let is_ambiguous = poll.phase() < Phase::Announced && store::voting::poll::has_running_namesake(ctx.conn, &poll.row)?;
+    let is_ambiguous = poll.phase() < Phase::Announced
+        && store::voting::poll::has_running_namesake(ctx.conn, &poll.row)?;
     Ok(is_ambiguous.then_some(Concern::for_step(WarnedStep::Announce, Finding::SameTitle)))
 }
 
 /// Checks that the officers of a newly elected committee have been recorded.
 pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     let is_full_election = poll.election().is_some_and(|election| election.scope == Scope::Whole);
-    let is_due = is_full_election && !poll.has_elected_nobody() && matches!(poll.phase(), Phase::Published | Phase::Final);
+    let is_due = is_full_election
+        && !poll.has_elected_nobody()
+        && matches!(poll.phase(), Phase::Published | Phase::Final);
     if !is_due || !documents::list(ctx, poll, MEMBERS_FOLDER)?.is_empty() {
         return Ok(None);
     }
@@ -174,13 +216,17 @@ pub(crate) fn list_text_findings(poll: &Poll) -> Vec<Finding> {
         let title = |item: &AgendaItem| match item {
             AgendaItem::Matter(matter) if is_faulty(&matter.text) => Some(matter.title.clone()),
             // The offers say what a choice is about, so it needs no text.
-            AgendaItem::Choice(choice) if !choice.text.is_empty() && is_faulty(&choice.text) => Some(choice.title.clone()),
+            AgendaItem::Choice(choice) if !choice.text.is_empty() && is_faulty(&choice.text) => {
+                Some(choice.title.clone())
+            }
             AgendaItem::Matter(_) | AgendaItem::Committee(_) | AgendaItem::Choice(_) => None,
         };
-        Some(poll.items.iter().filter_map(title).collect::<Vec<_>>()).filter(|titles| !titles.is_empty())
+        Some(poll.items.iter().filter_map(title).collect::<Vec<_>>())
+            .filter(|titles| !titles.is_empty())
     };
     let missing_finding = find_titles(|text| text.trim().is_empty()).map(Finding::TextMissing);
-    let unedited_finding = find_titles(|text| text.contains(MODEL_HINT_START)).map(Finding::TextUnadapted);
+    let unedited_finding =
+        find_titles(|text| text.contains(MODEL_HINT_START)).map(Finding::TextUnadapted);
     missing_finding.into_iter().chain(unedited_finding).collect()
 }
 
@@ -189,26 +235,48 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
     if poll.phase() >= Phase::Announced {
         return Ok(Vec::new());
     }
-    let mut concerns: Vec<_> =
-        list_text_findings(poll).into_iter().map(|finding| Concern::for_step(WarnedStep::Announce, finding)).collect();
+    let mut concerns: Vec<_> = list_text_findings(poll)
+        .into_iter()
+        .map(|finding| Concern::for_step(WarnedStep::Announce, finding))
+        .collect();
     let (step, candidates) = match poll.phase() {
-        Phase::Nominating => (WarnedStep::PublishCandidates, nominations::preview_candidates(ctx, poll)?.0),
-        _ => (WarnedStep::Announce, poll.election().map(|election| election.candidates.clone()).unwrap_or_default()),
+        Phase::Nominating => {
+            (WarnedStep::PublishCandidates, nominations::preview_candidates(ctx, poll)?.0)
+        }
+        _ => (
+            WarnedStep::Announce,
+            poll.election().map(|election| election.candidates.clone()).unwrap_or_default(),
+        ),
     };
-    concerns.extend(notices::find_outdated_seats(ctx, poll)?.map(|seats| Concern::for_step(step, Finding::SeatsChanged(seats))));
-    let mut seen = BTreeSet::new();
-    let duplicate_names: BTreeSet<String> =
-        candidates.into_iter().map(|candidate| candidate.name).filter(|name| !seen.insert(name.clone())).collect();
     concerns.extend(
-        (!duplicate_names.is_empty()).then(|| Concern::for_step(step, Finding::Namesakes(Vec::from_iter(duplicate_names)))),
+        notices::find_outdated_seats(ctx, poll)?
+            .map(|seats| Concern::for_step(step, Finding::SeatsChanged(seats))),
     );
-    concerns
-        .extend(poll.warnings().into_iter().map(|warning| Concern::for_step(WarnedStep::Announce, Finding::Candidates(warning))));
+    let mut seen = BTreeSet::new();
+    let duplicate_names: BTreeSet<String> = candidates
+        .into_iter()
+        .map(|candidate| candidate.name)
+        .filter(|name| !seen.insert(name.clone()))
+        .collect();
+    concerns.extend(
+        (!duplicate_names.is_empty())
+            .then(|| Concern::for_step(step, Finding::Namesakes(Vec::from_iter(duplicate_names)))),
+    );
+    concerns.extend(
+        poll.warnings()
+            .into_iter()
+            .map(|warning| Concern::for_step(WarnedStep::Announce, Finding::Candidates(warning))),
+    );
     Ok(concerns)
 }
 
-/// Checks the nomination deadline and, before the announcement, the voting dates (from `meeting`, or else from the plan).
-fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) -> Result<Vec<Concern>, CalendarFault> {
+/// Checks the nomination deadline and, before the announcement, the voting dates (from `meeting`,
+/// or else from the plan).
+fn find_date_concerns(
+    poll: &Poll,
+    history: &History,
+    meeting: Option<Meeting>,
+) -> Result<Vec<Concern>, CalendarFault> {
     let rules = poll.rules.rules();
     let mut findings = Vec::new();
     if history.voting.is_some() {
@@ -219,8 +287,8 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
     let (announced_on, first_date, last_date) = match meeting {
         None => {
             let stages = planner.plan(history)?;
-            let [announced, voting] =
-                [Phase::Announced, Phase::Open].map(|phase| stages.iter().find(|stage| stage.phase == phase));
+            let [announced, voting] = [Phase::Announced, Phase::Open]
+                .map(|phase| stages.iter().find(|stage| stage.phase == phase));
             let announced_on = announced.map_or(history.today, |stage| stage.from);
             (announced_on, voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
         }
@@ -228,38 +296,63 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
             let posting_deadline = planner.post_meeting_by(opens)?;
             if posting_deadline < history.today {
                 let last_day = planner.last_day(history.today, rules.notice_days.value)?;
-                findings.push(Finding::PeriodsOverlap { kind: Kind::Meeting, last_day, can_be_mended: false });
+                findings.push(Finding::PeriodsOverlap {
+                    kind: Kind::Meeting,
+                    last_day,
+                    can_be_mended: false,
+                });
             } else if posting_deadline < add_days(history.today, POSTING_DAYS)? {
                 findings.push(Finding::PostingTight(posting_deadline));
             }
             let last_date = calendar.date_at(closes.saturating_sub(1))?;
-            let days = last_date.duration_since(calendar.date_at(opens)?).as_hours().div_euclid(24).saturating_add(1);
+            let days = last_date
+                .duration_since(calendar.date_at(opens)?)
+                .as_hours()
+                .div_euclid(24)
+                .saturating_add(1);
             let recommended_days = MIN_VOTING_DAYS.min(rules.vote_window_days.value.max.into());
             findings.extend((days < recommended_days).then_some(Finding::VotingShort(days)));
             (history.today, Some(calendar.date_at(opens)?), Some(last_date))
         }
     };
     if let Some(limit) = history.petition_limit.filter(|limit| first_date > Some(*limit)) {
-        findings.push(Finding::PetitionLimit { limit, earliest: planner.find_earliest_voting(announced_on)? });
+        findings.push(Finding::PetitionLimit {
+            limit,
+            earliest: planner.find_earliest_voting(announced_on)?,
+        });
     }
     let limit = history.formed.map(|formed| planner.group_limit(formed)).transpose()?;
-    findings.extend(limit.filter(|limit| last_date.is_some_and(|last_date| last_date > *limit)).map(Finding::GroupLimit));
+    findings.extend(
+        limit
+            .filter(|limit| last_date.is_some_and(|last_date| last_date > *limit))
+            .map(Finding::GroupLimit),
+    );
     let nomination = history.nomination_until.filter(|until| history.today <= *until);
-    let nomination = nomination.map(|until| Concern::for_step(WarnedStep::PublishCandidates, Finding::NominationRuns(until)));
+    let nomination = nomination.map(|until| {
+        Concern::for_step(WarnedStep::PublishCandidates, Finding::NominationRuns(until))
+    });
     Ok(nomination
         .into_iter()
         .chain(findings.into_iter().map(|finding| Concern::for_step(WarnedStep::Announce, finding)))
         .collect())
 }
 
-/// The last day for posting the meeting's notice, so that the voting begins on time. `None` before the announcement.
+/// The last day for posting the meeting's notice, so that the voting begins on time. `None` before
+/// the announcement.
 pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
-    Ok(Planner::new(poll.rules.rules()).post_meeting_by(meeting.opens).ok().max(Some(local_day(poll, meeting.at)?)))
+    Ok(Planner::new(poll.rules.rules())
+        .post_meeting_by(meeting.opens)
+        .ok()
+        .max(Some(local_day(poll, meeting.at)?)))
 }
 
 /// The last day for posting a notice that is due in `phase`.
-pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (Kind, Phase)) -> Result<Option<Date>> {
+pub(crate) fn find_posting_day(
+    poll: &Poll,
+    history: &History,
+    (kind, phase): (Kind, Phase),
+) -> Result<Option<Date>> {
     let planner = Planner::new(poll.rules.rules());
     let start_date = history.reached.get(&phase).copied();
     Ok(match (kind, history.voting) {
@@ -267,18 +360,28 @@ pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (K
         (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),
         (Kind::GroupFormed, _) => None,
         // Owners who believe the voting to be over will not come.
-        (Kind::Extension, _) => poll.course.extended().map(|extension| local_day(poll, extension.at)).transpose()?,
-        _ => start_date.and_then(|start_date| planner.post_notice_by(phase, start_date, history).ok()),
+        (Kind::Extension, _) => {
+            poll.course.extended().map(|extension| local_day(poll, extension.at)).transpose()?
+        }
+        _ => start_date
+            .and_then(|start_date| planner.post_notice_by(phase, start_date, history).ok()),
     })
 }
 
 /// Reports a notice that is not posted everywhere, or was posted too late for its period.
-fn find_notice_concern(poll: &Poll, history: &History, required: RequiredNotice, now: Millis) -> Result<Option<Concern>> {
+fn find_notice_concern(
+    poll: &Poll,
+    history: &History,
+    required: RequiredNotice,
+    now: Millis,
+) -> Result<Option<Concern>> {
     let RequiredNotice { kind, phase, status } = required;
     let finding = match status {
         PostingStatus::Unwritten | PostingStatus::Draft => Finding::NoticeUnwritten(kind),
         PostingStatus::Unposted { missing, .. } => Finding::NoticeUnposted(kind, missing),
-        PostingStatus::Posted(since) => return find_period_concern(poll, history, (kind, phase), since),
+        PostingStatus::Posted(since) => {
+            return find_period_concern(poll, history, (kind, phase), since);
+        }
     };
     let last_day = find_posting_day(poll, history, (kind, phase))?;
     let due = last_day.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok());
@@ -286,8 +389,14 @@ fn find_notice_concern(poll: &Poll, history: &History, required: RequiredNotice,
     Ok(Some(Concern { finding, step: None, due, is_overdue }))
 }
 
-/// Checks whether the poll's next state begins before a notice's period ends. `since` is when it was posted in all places.
-fn find_period_concern(poll: &Poll, history: &History, (kind, phase): (Kind, Phase), since: Millis) -> Result<Option<Concern>> {
+/// Checks whether the poll's next state begins before a notice's period ends. `since` is when it
+/// was posted in all places.
+fn find_period_concern(
+    poll: &Poll,
+    history: &History,
+    (kind, phase): (Kind, Phase),
+    since: Millis,
+) -> Result<Option<Concern>> {
     let rules = poll.rules.rules();
     let period = match kind.period() {
         Some(LegalPeriod::Roll) => rules.roll_publish_days.value,
@@ -296,7 +405,8 @@ fn find_period_concern(poll: &Poll, history: &History, (kind, phase): (Kind, Pha
         Some(LegalPeriod::ResultComment) => rules.result_comment_days.value,
         _ => return Ok(None),
     };
-    let next_phase_date = history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);
+    let next_phase_date =
+        history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);
     let next = match history.voting {
         Some((opens, _)) if kind == Kind::Meeting && next_phase_date.is_none() => {
             Some(local_day(poll, opens)?.max(history.today))
@@ -304,8 +414,16 @@ fn find_period_concern(poll: &Poll, history: &History, (kind, phase): (Kind, Pha
         _ => next_phase_date,
     };
     let last_day = Planner::new(rules).last_day(local_day(poll, since)?, period).ok();
-    let Some(last_day) = last_day.filter(|last_day| next.is_some_and(|next| next <= *last_day)) else { return Ok(None) };
-    let is_waived = poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
-    let finding = Finding::PeriodsOverlap { kind, last_day, can_be_mended: next_phase_date.is_none() && !is_waived };
+    let Some(last_day) = last_day.filter(|last_day| next.is_some_and(|next| next <= *last_day))
+    else {
+        return Ok(None);
+    };
+    let is_waived =
+        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+    let finding = Finding::PeriodsOverlap {
+        kind,
+        last_day,
+        can_be_mended: next_phase_date.is_none() && !is_waived,
+    };
     Ok(Some(Concern { finding, step: None, due: None, is_overdue: true }))
 }

@@ -1,4 +1,5 @@
-//! Statistics that show staff how well a poll's totals hide individual choices. Staff see only counts, never an area or a home.
+//! Statistics that show staff how well a poll's totals hide individual choices. Staff see only
+//! counts, never an area or a home.
 
 use std::collections::HashSet;
 
@@ -25,7 +26,8 @@ pub fn read_areas(ctx: &mut Context<'_>, poll: &str) -> Result<VoterAreas> {
         return Ok(areas);
     }
     let voted: HashSet<String> = log::voted_credentials(ctx.conn, poll)?.into_iter().collect();
-    let on_paper: HashSet<String> = log::paper_voter_credentials(ctx.conn, poll)?.into_iter().collect();
+    let on_paper: HashSet<String> =
+        log::paper_voter_credentials(ctx.conn, poll)?.into_iter().collect();
     for (credential, area) in voter::credentials_and_areas(ctx.conn, poll)? {
         let area = u64::try_from(area)?;
         areas.all.push(area);
@@ -38,17 +40,32 @@ pub fn read_areas(ctx: &mut Context<'_>, poll: &str) -> Result<VoterAreas> {
     Ok(areas)
 }
 
-/// Returns the paper totals (available once two tellers agree) and the electronic totals (available once decrypted).
-pub fn read_totals(ctx: &mut Context<'_>, poll: &Poll, areas: &VoterAreas) -> Result<ByChannel<ChannelTotals>> {
+/// Returns the paper totals (available once two tellers agree) and the electronic totals (available
+/// once decrypted).
+pub fn read_totals(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    areas: &VoterAreas,
+) -> Result<ByChannel<ChannelTotals>> {
     let paper = match paper::totals(ctx, poll) {
-        Ok(totals) => Some(ChannelTotals::from_papers(areas.paper.clone(), &totals.ballot_questions, &totals.questions)),
+        Ok(totals) => Some(ChannelTotals::from_papers(
+            areas.paper.clone(),
+            &totals.ballot_questions,
+            &totals.questions,
+        )),
         Err(Error::Refused(Refusal::PapersNotAgreed)) => None,
         Err(error) => return Err(error),
     };
-    let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else { return Ok(ByChannel { electronic: None, paper }) };
+    let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else {
+        return Ok(ByChannel { electronic: None, paper });
+    };
     let [people, area] = counting::parse_results(&outcome)?;
     let opened = opening::load_active_opening(ctx, poll)?;
-    let electronic =
-        ChannelTotals::from_ballots(areas.electronic.clone(), &opened.election.parameters().questions, &people, &area);
+    let electronic = ChannelTotals::from_ballots(
+        areas.electronic.clone(),
+        &opened.election.parameters().questions,
+        &people,
+        &area,
+    );
     Ok(ByChannel { electronic: Some(electronic), paper })
 }

@@ -1,7 +1,8 @@
-//! Each unit's share (分摊) of what a poll decides to spend. Shares follow from the amounts and the roll, so they are not stored.
+//! Each unit's share (分摊) of what a poll decides to spend. Shares follow from the amounts and the
+//! roll, so they are not stored.
 //!
-//! They are computed over all units of the extent. The published roll would not do: it lacks owners who have only a parking space
-//! and no vote, and their accounts pay too.
+//! They are computed over all units of the extent. The published roll would not do: it lacks owners
+//! who have only a parking space and no vote, and their accounts pay too.
 
 use std::sync::Arc;
 
@@ -55,7 +56,8 @@ pub struct VoterShare {
 
 impl ShareTable {
     fn new(roll: &Roll, costs: Vec<Cost>) -> Self {
-        let areas: Vec<(&UnitAddress, u64)> = roll.units().iter().map(|unit| (&unit.address, unit.area)).collect();
+        let areas: Vec<(&UnitAddress, u64)> =
+            roll.units().iter().map(|unit| (&unit.address, unit.area)).collect();
         let columns: Vec<Vec<u64>> = costs.iter().map(|cost| shares(cost.amount, &areas)).collect();
         let units = roll.units().iter().enumerate().map(|(position, unit)| UnitShares {
             address: unit.address.clone(),
@@ -63,7 +65,11 @@ impl ShareTable {
             area: unit.area,
             amounts: columns.iter().filter_map(|column| column.get(position).copied()).collect(),
         });
-        let by_voter = roll.voters().iter().flat_map(|voter| voter.units.iter().map(|unit| (voter.number, *unit))).collect();
+        let by_voter = roll
+            .voters()
+            .iter()
+            .flat_map(|voter| voter.units.iter().map(|unit| (voter.number, *unit)))
+            .collect();
         let area = areas.iter().map(|(_, area)| *area).fold(0, u64::saturating_add);
         Self { costs, units: units.collect(), area, is_final_sum: false, by_voter }
     }
@@ -71,11 +77,15 @@ impl ShareTable {
     /// The shares of the voter with this number, one for each cost.
     pub fn list_by_voter(&self, number: i64) -> Vec<VoterShare> {
         let first = self.by_voter.partition_point(|(voter, _)| i64::from(*voter) < number);
-        let positions = self.by_voter.iter().skip(first).take_while(|(voter, _)| i64::from(*voter) == number);
-        let own_units: Vec<&UnitShares> = positions.filter_map(|(_, position)| self.units.get(*position)).collect();
+        let positions =
+            self.by_voter.iter().skip(first).take_while(|(voter, _)| i64::from(*voter) == number);
+        let own_units: Vec<&UnitShares> =
+            positions.filter_map(|(_, position)| self.units.get(*position)).collect();
         let to_share = |(column, cost): (usize, &Cost)| {
-            let units: Vec<(UnitAddress, u64)> =
-                own_units.iter().filter_map(|unit| Some((unit.address.clone(), *unit.amounts.get(column)?))).collect();
+            let units: Vec<(UnitAddress, u64)> = own_units
+                .iter()
+                .filter_map(|unit| Some((unit.address.clone(), *unit.amounts.get(column)?)))
+                .collect();
             let amount = units.iter().map(|(_, amount)| *amount).fold(0, u64::saturating_add);
             VoterShare { item: cost.item, offer: cost.offer, amount, units }
         };
@@ -105,48 +115,76 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
     let name = format!("{version} {:?} {costs:?}", poll.extent);
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
-        Ok(ShareTable::new(&rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?, costs.clone()))
+        Ok(ShareTable::new(
+            &rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?,
+            costs.clone(),
+        ))
     };
     cache.get_or_load(&name, build).map(Some)
 }
 
-/// Like [`find_table`], for everybody. A table is public from the announcement until the result is final.
+/// Like [`find_table`], for everybody. A table is public from the announcement until the result is
+/// final.
 pub fn find_public_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<ShareTable>>> {
-    let is_public = matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed | Phase::Counted | Phase::Published);
+    let is_public = matches!(
+        poll.phase(),
+        Phase::Announced | Phase::Open | Phase::Closed | Phase::Counted | Phase::Published
+    );
     if is_public { find_table(ctx, poll) } else { Ok(None) }
 }
 
 /// The cost of an item, or of the offer that was chosen, if it was carried and the result is final.
-pub(crate) fn find_carried_cost(ctx: &mut Context<'_>, poll: &Poll, item: usize) -> Result<Option<Cost>> {
-    let costs: Vec<Cost> = list_costs(&poll.items).into_iter().filter(|cost| cost.item == item).collect();
+pub(crate) fn find_carried_cost(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+) -> Result<Option<Cost>> {
+    let costs: Vec<Cost> =
+        list_costs(&poll.items).into_iter().filter(|cost| cost.item == item).collect();
     if costs.is_empty() || !matches!(poll.phase(), Phase::Final | Phase::Filed) {
         return Ok(None);
     }
     let certificate = counting::certified_result(ctx, &poll.row.id)?.payload;
     let read = |path: &str| certificate.pointer(&format!("/items/{item}/{path}"));
     let is_carried = read("readings/by_rule/verdict").and_then(Value::as_str) == Some("carried");
-    let winner = read("winner/position").and_then(Value::as_u64).map(usize::try_from).transpose()?;
+    let winner =
+        read("winner/position").and_then(Value::as_u64).map(usize::try_from).transpose()?;
     Ok(costs.into_iter().find(|cost| is_carried && cost.offer == winner))
 }
 
-/// All costs that a community's polls have carried, each with the id and the title of its poll. The newest poll is first.
-pub fn list_carried_costs(ctx: &mut Context<'_>, community: &str) -> Result<Vec<(String, String, Cost)>> {
+/// All costs that a community's polls have carried, each with the id and the title of its poll. The
+/// newest poll is first.
+pub fn list_carried_costs(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Vec<(String, String, Cost)>> {
     let mut carried = Vec::new();
     for poll in polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?.iter().rev() {
         for item in 0..poll.items.len() {
-            carried.extend(find_carried_cost(ctx, poll, item)?.map(|cost| (poll.row.id.clone(), poll.title_with_extent(), cost)));
+            carried.extend(
+                find_carried_cost(ctx, poll, item)?
+                    .map(|cost| (poll.row.id.clone(), poll.title_with_extent(), cost)),
+            );
         }
     }
     Ok(carried)
 }
 
-/// Splits what the work of an item finally cost, over the same units. The sum must not exceed the amount that was carried.
-pub fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, amount: u64) -> Result<Arc<ShareTable>> {
+/// Splits what the work of an item finally cost, over the same units. The sum must not exceed the
+/// amount that was carried.
+pub fn split_final_sum(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+    amount: u64,
+) -> Result<Arc<ShareTable>> {
     let cost = find_carried_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
     if !(1..=cost.amount).contains(&amount) {
         let limit = Yuan(cost.amount);
         let messages = [
-            format!("结算金额要大于 0，并且不超过表决通过的 {limit} 元；确实超出的，请在公告栏发结算，并注明超出了表决金额"),
+            format!(
+                "结算金额要大于 0，并且不超过表决通过的 {limit} 元；确实超出的，请在公告栏发结算，并注明超出了表决金额"
+            ),
             format!(
                 "The final sum is above 0 and at most the {limit} yuan that were carried; post a higher one on the board, marked as above the vote"
             ),
@@ -156,18 +194,30 @@ pub fn split_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, amount: 
     split_any_final_sum(ctx, poll, item, amount)
 }
 
-/// Like [`split_final_sum`], for the board, which also publishes a sum above the vote. The cost's name then says so, because a
-/// page of the table can hang alone.
-pub(crate) fn split_any_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usize, amount: u64) -> Result<Arc<ShareTable>> {
+/// Like [`split_final_sum`], for the board, which also publishes a sum above the vote. The cost's
+/// name then says so, because a page of the table can hang alone.
+pub(crate) fn split_any_final_sum(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+    amount: u64,
+) -> Result<Arc<ShareTable>> {
     let mut cost = find_carried_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
     let version = poll.row.roll_version_id.as_deref().ok_or(Refusal::CostNotCarried)?;
     if !(1..=MAX_FIGURE).contains(&amount) {
-        let messages = ["结算金额要大于 0，最多 100 亿元", "The final sum is above 0, and at most 10 billion yuan"];
+        let messages = [
+            "结算金额要大于 0，最多 100 亿元",
+            "The final sum is above 0, and at most 10 billion yuan",
+        ];
         return Err(Error::field("/final_sum", "out_of_range", messages));
     }
     expiry::check_not_erased(ctx, &poll.row.id)?;
     if amount > cost.amount {
-        cost.name = format!("{}（含未经表决的 {} 元）", cost.name, Yuan(amount.saturating_sub(cost.amount)));
+        cost.name = format!(
+            "{}（含未经表决的 {} 元）",
+            cost.name,
+            Yuan(amount.saturating_sub(cost.amount))
+        );
     }
     let costs = vec![Cost { amount, ..cost }];
     let cache = ctx.cache;

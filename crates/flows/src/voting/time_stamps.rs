@@ -1,7 +1,8 @@
-//! Time stamps (时间戳) for a poll's opening and certificate, a board's checkpoints and a list's end.
+//! Time stamps (时间戳) for a poll's opening and certificate, a board's checkpoints and a list's
+//! end.
 //!
-//! An act only notes a digest, whether or not the operator has named an authority. The authority is asked in the background, so its
-//! failure blocks nothing.
+//! An act only notes a digest, whether or not the operator has named an authority. The authority is
+//! asked in the background, so its failure blocks nothing.
 
 use std::ops::RangeInclusive;
 
@@ -16,7 +17,8 @@ use crate::accounts::rehearsal;
 use crate::voting::polls::Poll;
 use crate::{Context, Result, ResultExt as _};
 
-/// The least time between two stamps of one board. Stamps cost money, and the staff may post as much as they like.
+/// The least time between two stamps of one board. Stamps cost money, and the staff may post as
+/// much as they like.
 const BOARD_INTERVAL_MS: Millis = 10 * MINUTE_MS;
 /// How long a digest waits after an attempt. Meanwhile no other instance asks for it.
 const RETRY_DELAY_MS: Millis = 5 * MINUTE_MS;
@@ -37,8 +39,14 @@ pub enum Subject<'s> {
     },
 }
 
-/// Notes that a text is to be stamped. The caller holds the lock of the board, list or poll. Rehearsals get no stamps.
-pub fn request(ctx: &mut Context<'_>, community: &str, subject: Subject<'_>, text: &str) -> Result<()> {
+/// Notes that a text is to be stamped. The caller holds the lock of the board, list or poll.
+/// Rehearsals get no stamps.
+pub fn request(
+    ctx: &mut Context<'_>,
+    community: &str,
+    subject: Subject<'_>,
+    text: &str,
+) -> Result<()> {
     let digest = Digest::of(text.as_bytes()).to_string();
     if rehearsal::is_rehearsal(ctx, community)? || time_stamp::exists(ctx.conn, &digest)? {
         return Ok(());
@@ -76,11 +84,20 @@ pub fn find_due(ctx: &mut Context<'_>) -> Result<Option<Digest>> {
 
 /// Takes a due digest for one attempt. Returns false if another instance has taken it.
 pub fn claim(ctx: &mut Context<'_>, digest: Digest) -> Result<bool> {
-    Ok(time_stamp::claim(ctx.conn, &digest.to_string(), ctx.now, ctx.now.saturating_add(RETRY_DELAY_MS))?)
+    Ok(time_stamp::claim(
+        ctx.conn,
+        &digest.to_string(),
+        ctx.now,
+        ctx.now.saturating_add(RETRY_DELAY_MS),
+    )?)
 }
 
 /// Stores the authority's reply, or why there is none.
-pub fn save_outcome(ctx: &mut Context<'_>, digest: Digest, outcome: &Result<Vec<u8>, String>) -> Result<()> {
+pub fn save_outcome(
+    ctx: &mut Context<'_>,
+    digest: Digest,
+    outcome: &Result<Vec<u8>, String>,
+) -> Result<()> {
     let digest = digest.to_string();
     match outcome {
         Ok(reply) => time_stamp::save_reply(ctx.conn, &digest, &STANDARD.encode(reply))?,
@@ -91,12 +108,22 @@ pub fn save_outcome(ctx: &mut Context<'_>, digest: Digest, outcome: &Result<Vec<
 
 /// The authority's reply for a text, if it has come.
 pub fn find_reply(ctx: &mut Context<'_>, text: &str) -> Result<Option<Vec<u8>>> {
-    time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?.as_deref().map(decode).transpose()
+    time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?
+        .as_deref()
+        .map(decode)
+        .transpose()
 }
 
 /// The reply for a poll's opening or certificate, if it has come.
-pub fn find_poll_reply(ctx: &mut Context<'_>, poll: &Poll, kind: StampedKind) -> Result<Option<Vec<u8>>> {
-    time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?.as_deref().map(decode).transpose()
+pub fn find_poll_reply(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    kind: StampedKind,
+) -> Result<Option<Vec<u8>>> {
+    time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?
+        .as_deref()
+        .map(decode)
+        .transpose()
 }
 
 /// The size and the reply of a board's smallest stamped checkpoint among these sizes.
@@ -106,7 +133,9 @@ pub(crate) fn find_board_reply(
     sizes: RangeInclusive<u64>,
 ) -> Result<Option<(u64, Vec<u8>)>> {
     let sizes = i64::try_from(*sizes.start())?..=i64::try_from(*sizes.end())?;
-    let Some((size, reply)) = time_stamp::find_board_reply(ctx.conn, community, sizes)? else { return Ok(None) };
+    let Some((size, reply)) = time_stamp::find_board_reply(ctx.conn, community, sizes)? else {
+        return Ok(None);
+    };
     Ok(Some((u64::try_from(size)?, decode(&reply)?)))
 }
 

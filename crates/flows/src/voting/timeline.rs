@@ -1,7 +1,9 @@
-//! The timeline of a poll (现在到哪一步、下一步是什么、还差什么、几号之前): the states it has reached, the next step, what blocks it, and when it is
-//! possible.
+//! The timeline of a poll (现在到哪一步、下一步是什么、还差什么、几号之前): the states it has
+//! reached, the next step, what blocks it, and when it is possible.
 
-use yepiao_assembly::course::{Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase};
+use yepiao_assembly::course::{
+    Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
+};
 use yepiao_assembly::role::Role;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::package::candidates_digest;
@@ -29,13 +31,15 @@ const HALF_HOUR_MS: Millis = 30 * 60_000;
 pub struct UpcomingStep {
     /// The action that the step performs.
     pub action: StepAction,
-    /// Preparatory work that is not done yet. The poll's state machine does not check these conditions.
+    /// Preparatory work that is not done yet. The poll's state machine does not check these
+    /// conditions.
     pub missing: Vec<Refusal>,
     /// The conditions for this step that the poll's state machine checks and that are not met yet.
     pub obstacles: Vec<Obstacle>,
     /// The earliest time at which the step is possible, if all remaining work were done now.
     pub earliest: Option<Millis>,
-    /// For an announcement step: the earliest start and end of the voting, if the poll is announced at `earliest`.
+    /// For an announcement step: the earliest start and end of the voting, if the poll is announced
+    /// at `earliest`.
     pub voting_window: Option<(Millis, Millis)>,
     /// The community's newest roll version, if the step publishes the roll.
     pub roll_version: Option<String>,
@@ -52,9 +56,11 @@ pub enum PhaseProgress {
     },
     /// The voting has ended, but the count is not complete.
     Counting {
-        /// Whether the paper ballots still have to be counted, or their sheet still has to be sealed.
+        /// Whether the paper ballots still have to be counted, or their sheet still has to be
+        /// sealed.
         papers_pending: bool,
-        /// The deadline for entering envelopes from ballot boxes. It is set while the count is waiting for them.
+        /// The deadline for entering envelopes from ballot boxes. It is set while the count is
+        /// waiting for them.
         entries_until: Option<Millis>,
         /// How many trustees are needed to decrypt the totals.
         required_trustee_count: usize,
@@ -69,14 +75,20 @@ pub enum PhaseProgress {
 pub struct Timeline {
     /// The states of the poll in order, with the time at which each was reached.
     pub milestones: Vec<Milestone>,
-    /// The next step. `None` if nothing follows, or if it happens automatically and nothing can block it.
+    /// The next step. `None` if nothing follows, or if it happens automatically and nothing can
+    /// block it.
     pub next: Option<UpcomingStep>,
-    /// The work that remains before the next automatic step. `None` if the state has no such work or the caller is an auditor.
+    /// The work that remains before the next automatic step. `None` if the state has no such work
+    /// or the caller is an auditor.
     pub progress: Option<PhaseProgress>,
 }
 
 /// Returns a poll's timeline and what blocks its next step.
-pub fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Timeline> {
+pub fn load_timeline(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Timeline> {
     let next = match poll.phase() {
         Phase::Draft => Some(build_publish_roll_step(ctx, access, poll)?),
         Phase::RollPublished if poll.election().is_some() => {
@@ -84,13 +96,20 @@ pub fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
             Some(build_chair_step(ctx, poll, Action::OpenNomination { objections }))
         }
         Phase::Nominating => Some(build_publish_candidates_step(ctx, poll)?),
-        Phase::RollPublished | Phase::CandidatesPublished => Some(build_announce_step(ctx, access, poll)?),
+        Phase::RollPublished | Phase::CandidatesPublished => {
+            Some(build_announce_step(ctx, access, poll)?)
+        }
         Phase::Counted => {
             let action = polls::build_publish_action(ctx, poll)?;
-            let Objections { unanswered } = polls::count_unanswered(ctx, poll, ObjectionTopic::ALL)?;
+            let Objections { unanswered } =
+                polls::count_unanswered(ctx, poll, ObjectionTopic::ALL)?;
             let refusal = CourseRefusal::ObjectionsUnanswered(unanswered);
             let mut next = build_chair_step(ctx, poll, action);
-            next.obstacles.extend((unanswered > 0).then_some(Obstacle { refusal, until: None, can_be_set_aside: true }));
+            next.obstacles.extend((unanswered > 0).then_some(Obstacle {
+                refusal,
+                until: None,
+                can_be_set_aside: true,
+            }));
             Some(next)
         }
         Phase::Published => {
@@ -102,20 +121,30 @@ pub fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
             Some(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)))
         }
         Phase::Announced => {
-            // The timer judges a notice by the announced time. The chair can begin without a reason once its period is over.
+            // The timer judges a notice by the announced time. The chair can begin without a reason
+            // once its period is over.
             let has_waited = poll.find_late_notice(ctx.now).is_some_and(|late| late.is_over);
-            Some(build_start_voting_step(if has_waited { Actor::Person(Role::Chair) } else { Actor::Schedule }, ctx, poll)?)
+            Some(build_start_voting_step(
+                if has_waited { Actor::Person(Role::Chair) } else { Actor::Schedule },
+                ctx,
+                poll,
+            )?)
         }
         _ => None,
     };
-    // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced time.
-    let is_rehearsal = poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, access.community())?;
-    let next = next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
-    let progress = if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
+    // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced
+    // time.
+    let is_rehearsal =
+        poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, access.community())?;
+    let next =
+        next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
+    let progress =
+        if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
 }
 
-/// The ends that the opening of an announced poll can allow for an extension: by one day, by two, and so on.
+/// The ends that the opening of an announced poll can allow for an extension: by one day, by two,
+/// and so on.
 pub fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
     let ends = poll.course.ends().filter(|_| poll.phase() == Phase::Announced);
     let max_days = poll.rules.rules().extension.value.days(poll.election().is_some());
@@ -124,28 +153,41 @@ pub fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
 }
 
 /// What a poll that is open or closed still needs.
-pub(crate) fn load_phase_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<PhaseProgress>> {
+pub(crate) fn load_phase_progress(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<PhaseProgress>> {
     let id = poll.row.id.as_str();
     Ok(match poll.phase() {
         Phase::Open => {
             let turnout = turnout::total(ctx, id)?;
-            Some(PhaseProgress::Voting { turnout, required_turnout: least_participation(turnout.entitled) })
+            Some(PhaseProgress::Voting {
+                turnout,
+                required_turnout: least_participation(turnout.entitled),
+            })
         }
         Phase::Closed => {
             let papers = paper::count(ctx.conn, id)?;
             let count = paper::find_count(ctx.conn, id)?;
             let papers_pending = papers > 0 && count.is_none_or(|count| count.sealed_at.is_none());
             let Progress { threshold, trustees, .. } = counting::progress(ctx, id)?;
-            // Decryption needs every trustee who has an individual key, plus `threshold` holders of the joint key.
-            let joint_holder_count =
-                opening::trustees::load_ceremony_state(ctx, id)?.map_or(0, |state| state.joint_holder_count());
+            // Decryption needs every trustee who has an individual key, plus `threshold` holders of
+            // the joint key.
+            let joint_holder_count = opening::trustees::load_ceremony_state(ctx, id)?
+                .map_or(0, |state| state.joint_holder_count());
             let threshold = threshold.and_then(|needed| usize::try_from(needed).ok()).unwrap_or(0);
             Some(PhaseProgress::Counting {
                 papers_pending,
                 entries_until: offline::envelope_deadline(ctx, poll)?,
-                required_trustee_count: trustees.len().saturating_sub(joint_holder_count).saturating_add(threshold),
+                required_trustee_count: trustees
+                    .len()
+                    .saturating_sub(joint_holder_count)
+                    .saturating_add(threshold),
                 signed_count: trustees.iter().filter(|trustee| trustee.signed_at.is_some()).count(),
-                submitted_count: trustees.iter().filter(|trustee| trustee.shares_submitted_at.is_some()).count(),
+                submitted_count: trustees
+                    .iter()
+                    .filter(|trustee| trustee.shares_submitted_at.is_some())
+                    .count(),
             })
         }
         _ => None,
@@ -160,13 +202,21 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 fn build_step(actor: Actor, ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingStep {
     let act = Act { by: actor, at: ctx.now, action, override_reason: None };
     let action_name = StepAction::from(&act.action);
-    let Outlook { obstacles, earliest } = poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
+    let Outlook { obstacles, earliest } =
+        poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
     let voting_window = earliest.as_ref().and_then(|act| match act.action {
         Action::Announce { opens, closes, .. } => Some((opens, closes)),
         _ => None,
     });
     let earliest = earliest.map(|act| act.at);
-    UpcomingStep { action: action_name, missing: Vec::new(), obstacles, earliest, voting_window, roll_version: None }
+    UpcomingStep {
+        action: action_name,
+        missing: Vec::new(),
+        obstacles,
+        earliest,
+        voting_window,
+        roll_version: None,
+    }
 }
 
 /// Adjusts a step for a rehearsal: legal periods are skipped, so voting can begin within an hour.
@@ -174,8 +224,12 @@ fn adjust_for_rehearsal(mut next: UpcomingStep, now: Millis) -> UpcomingStep {
     if next.missing.is_empty() {
         next.obstacles.retain(|obstacle| !obstacle.can_be_set_aside);
         next.earliest = Some(now);
-        let opens = now.saturating_add(2 * HALF_HOUR_MS).div_euclid(HALF_HOUR_MS).saturating_mul(HALF_HOUR_MS);
-        next.voting_window = (next.action == StepAction::Announce).then(|| (opens, opens.saturating_add(2 * HALF_HOUR_MS)));
+        let opens = now
+            .saturating_add(2 * HALF_HOUR_MS)
+            .div_euclid(HALF_HOUR_MS)
+            .saturating_mul(HALF_HOUR_MS);
+        next.voting_window = (next.action == StepAction::Announce)
+            .then(|| (opens, opens.saturating_add(2 * HALF_HOUR_MS)));
     }
     next
 }
@@ -192,12 +246,20 @@ fn build_blocked_step(action: StepAction, refusal: Refusal) -> UpcomingStep {
     }
 }
 
-fn build_publish_roll_step(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<UpcomingStep> {
+fn build_publish_roll_step(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<UpcomingStep> {
     const ACTION: StepAction = StepAction::PublishRoll;
-    let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(build_blocked_step(ACTION, Refusal::NoRoll)) };
+    let Some(version) = rolls::latest(ctx, access.community())? else {
+        return Ok(build_blocked_step(ACTION, Refusal::NoRoll));
+    };
     let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.extent)?;
     let next = match polls::check_publishable(ctx, access, poll, &roll) {
-        Ok(()) => build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 }),
+        Ok(()) => {
+            build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 })
+        }
         Err(Error::Refused(refusal)) => build_blocked_step(ACTION, refusal),
         Err(error) => return Err(error),
     };
@@ -208,14 +270,23 @@ fn build_publish_candidates_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<U
     let (candidates, undecided) = nominations::preview_candidates(ctx, poll)?;
     let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
     let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
-    Ok(build_chair_step(ctx, poll, Action::PublishCandidates { candidates: digest, count, undecided }))
+    Ok(build_chair_step(
+        ctx,
+        poll,
+        Action::PublishCandidates { candidates: digest, count, undecided },
+    ))
 }
 
-fn build_announce_step(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<UpcomingStep> {
+fn build_announce_step(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<UpcomingStep> {
     let meeting = polls::Meeting { opens: ctx.now, closes: ctx.now };
     match polls::prepare_announcement(ctx, access, poll, meeting) {
         Ok((action, _)) => Ok(build_chair_step(ctx, poll, action)),
-        // Objections and waiting periods might block this step too, but checking them needs the announcement package.
+        // Objections and waiting periods might block this step too, but checking them needs the
+        // announcement package.
         Err(Error::Refused(refusal)) => Ok(build_blocked_step(StepAction::Announce, refusal)),
         Err(error) => Err(error),
     }
@@ -224,7 +295,8 @@ fn build_announce_step(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &P
 /// What a poll lacks before everything can be locked, in the order in which the desk asks for it.
 pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str) -> Vec<Refusal> {
     let is_in = |polls: &[String]| polls.iter().any(|id| id == poll);
-    let has_keys = preparations.trustees.iter().find(|(id, _)| id == poll).map(|(_, has_keys)| *has_keys);
+    let has_keys =
+        preparations.trustees.iter().find(|(id, _)| id == poll).map(|(_, has_keys)| *has_keys);
     let has_voters = is_in(&preparations.with_voters);
     let missing = [
         has_keys.is_none().then_some(Refusal::TrusteesUnnamed),
@@ -235,24 +307,33 @@ pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str)
     missing.into_iter().flatten().collect()
 }
 
-/// Builds the step that starts the voting. That step runs automatically, unless preparations are missing.
-fn build_start_voting_step(actor: Actor, ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
+/// Builds the step that starts the voting. That step runs automatically, unless preparations are
+/// missing.
+fn build_start_voting_step(
+    actor: Actor,
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<UpcomingStep> {
     let id = poll.row.id.as_str();
     let (summary, missing) = match opening::find_opening(ctx, id)? {
         Some(opening) => (Some(opening::summary(&opening)?), Vec::new()),
-        None => (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, id)),
+        None => {
+            (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, id))
+        }
     };
     let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };
     Ok(UpcomingStep { missing, ..build_step(actor, ctx, poll, action) })
 }
 
-/// Lists what currently prevents the voting from beginning at its announced time; empty if nothing does.
+/// Lists what currently prevents the voting from beginning at its announced time; empty if nothing
+/// does.
 pub(crate) fn list_opening_blockers(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Refusal>> {
     if poll.phase() != Phase::Announced {
         return Ok(Vec::new());
     }
     let next = build_start_voting_step(Actor::Schedule, ctx, poll)?;
     let obstacles = next.obstacles.into_iter().map(|obstacle| obstacle.refusal);
-    let obstacles = obstacles.filter(|refusal| *refusal != CourseRefusal::TooEarly).map(Refusal::Course);
+    let obstacles =
+        obstacles.filter(|refusal| *refusal != CourseRefusal::TooEarly).map(Refusal::Course);
     Ok(next.missing.into_iter().chain(obstacles).collect())
 }

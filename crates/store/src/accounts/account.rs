@@ -39,19 +39,30 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Account>> {
 
 /// The accounts of operators, oldest first.
 pub fn operators(conn: &mut Connection) -> Result<Vec<Account>> {
-    let rows = accounts::table.filter(accounts::operator.eq(true)).order((accounts::created_at, accounts::id));
+    let rows = accounts::table
+        .filter(accounts::operator.eq(true))
+        .order((accounts::created_at, accounts::id));
     Ok(rows.select(Account::as_select()).load(conn)?)
 }
 
 /// Finds an account by its lower-case login.
 pub fn by_login(conn: &mut Connection, login: &str) -> Result<Option<Account>> {
-    Ok(accounts::table.filter(accounts::login.eq(login)).select(Account::as_select()).first(conn).optional()?)
+    Ok(accounts::table
+        .filter(accounts::login.eq(login))
+        .select(Account::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 pub fn names(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
     let mut names = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        names.extend(accounts::table.filter(accounts::id.eq_any(ids)).select((accounts::id, accounts::name)).load(conn)?);
+        names.extend(
+            accounts::table
+                .filter(accounts::id.eq_any(ids))
+                .select((accounts::id, accounts::name))
+                .load(conn)?,
+        );
     }
     Ok(names)
 }
@@ -60,7 +71,9 @@ pub fn names(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)
 pub fn logins(conn: &mut Connection, ids: &[&str]) -> Result<HashMap<String, String>> {
     let mut logins = HashMap::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows = accounts::table.filter(accounts::id.eq_any(ids)).select((accounts::id, accounts::login));
+        let rows = accounts::table
+            .filter(accounts::id.eq_any(ids))
+            .select((accounts::id, accounts::login));
         logins.extend(rows.load::<(String, String)>(conn)?);
     }
     Ok(logins)
@@ -68,26 +81,44 @@ pub fn logins(conn: &mut Connection, ids: &[&str]) -> Result<HashMap<String, Str
 
 /// Counts the accounts that have no phone, apart from erased ones.
 pub fn count_without_phone(conn: &mut Connection) -> Result<i64> {
-    Ok(accounts::table.filter(accounts::phone.is_null()).filter(accounts::password.ne("")).count().get_result(conn)?)
+    Ok(accounts::table
+        .filter(accounts::phone.is_null())
+        .filter(accounts::password.ne(""))
+        .count()
+        .get_result(conn)?)
 }
 
-/// Locks an account, so that its password cannot change until the transaction ends. Returns the password hash.
+/// Locks an account, so that its password cannot change until the transaction ends. Returns the
+/// password hash.
 pub fn lock(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both engines.
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
+    // engines.
     let row = diesel::update(accounts::table.find(id)).set(accounts::version.eq(accounts::version));
     Ok(row.returning(accounts::password).get_result(conn).optional()?)
 }
 
 pub fn set_password_hash(conn: &mut Connection, id: &str, password: &str) -> Result<()> {
-    let change = (accounts::password.eq(password), accounts::version.eq(plus_one(accounts::version)));
+    let change =
+        (accounts::password.eq(password), accounts::version.eq(plus_one(accounts::version)));
     diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
-/// Sets name and sealed phone number, unless the row was changed since `version`. Returns whether it was updated.
-pub fn set_profile(conn: &mut Connection, id: &str, version: i64, name: &str, phone: Option<&str>) -> Result<bool> {
+/// Sets name and sealed phone number, unless the row was changed since `version`. Returns whether
+/// it was updated.
+pub fn set_profile(
+    conn: &mut Connection,
+    id: &str,
+    version: i64,
+    name: &str,
+    phone: Option<&str>,
+) -> Result<bool> {
     let row = accounts::table.find(id).filter(accounts::version.eq(version));
-    let change = (accounts::name.eq(name), accounts::phone.eq(phone), accounts::version.eq(plus_one(accounts::version)));
+    let change = (
+        accounts::name.eq(name),
+        accounts::phone.eq(phone),
+        accounts::version.eq(plus_one(accounts::version)),
+    );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
@@ -98,11 +129,17 @@ pub fn make_operator(conn: &mut Connection, id: &str) -> Result<()> {
     Ok(())
 }
 
-/// Erases login, name, phone number and password. The row stays, because the service's audit log refers to its id.
+/// Erases login, name, phone number and password. The row stays, because the service's audit log
+/// refers to its id.
 pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
     // The new login contains a space, so nobody can sign in with it.
     let login = accounts::login.eq(format!("erased {id}"));
-    let change = (login, accounts::name.eq(""), accounts::password.eq(""), accounts::phone.eq(None::<String>));
+    let change = (
+        login,
+        accounts::name.eq(""),
+        accounts::password.eq(""),
+        accounts::phone.eq(None::<String>),
+    );
     diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }

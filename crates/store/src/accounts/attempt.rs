@@ -17,9 +17,14 @@ pub struct Attempts {
     pub locked_until: Millis,
 }
 
-/// Counts an attempt before the password is checked, so that parallel attempts get different counts. Returns `None` while the
-/// login is locked. If two attempts create the counter at once, one gets `StoreError::Duplicate` and can retry.
-pub fn increment_count(conn: &mut Connection, login_digest: &str, now: Millis) -> Result<Option<i64>> {
+/// Counts an attempt before the password is checked, so that parallel attempts get different
+/// counts. Returns `None` while the login is locked. If two attempts create the counter at once,
+/// one gets `StoreError::Duplicate` and can retry.
+pub fn increment_count(
+    conn: &mut Connection,
+    login_digest: &str,
+    now: Millis,
+) -> Result<Option<i64>> {
     let row = dsl::sign_in_attempts.find(login_digest).filter(dsl::locked_until.le(now));
     let failures = diesel::update(row)
         .set((dsl::failures.eq(plus_one(dsl::failures)), dsl::last_at.eq(now)))
@@ -32,7 +37,12 @@ pub fn increment_count(conn: &mut Connection, login_digest: &str, now: Millis) -
     if locked_until(conn, login_digest)?.is_some() {
         return Ok(None);
     }
-    let first = Attempts { login_digest: login_digest.to_owned(), failures: 1, last_at: now, locked_until: 0 };
+    let first = Attempts {
+        login_digest: login_digest.to_owned(),
+        failures: 1,
+        last_at: now,
+        locked_until: 0,
+    };
     diesel::insert_into(dsl::sign_in_attempts).values(first).execute(conn)?;
     Ok(Some(1))
 }
@@ -43,13 +53,16 @@ pub fn locked_until(conn: &mut Connection, login_digest: &str) -> Result<Option<
 }
 
 pub fn lock(conn: &mut Connection, login_digest: &str, until: Millis) -> Result<()> {
-    diesel::update(dsl::sign_in_attempts.find(login_digest)).set(dsl::locked_until.eq(until)).execute(conn)?;
+    diesel::update(dsl::sign_in_attempts.find(login_digest))
+        .set(dsl::locked_until.eq(until))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Resets this login's counter. Also deletes the counters that have had no attempts since `cutoff`.
 pub fn reset_count(conn: &mut Connection, login_digest: &str, cutoff: Millis) -> Result<()> {
     let old = dsl::last_at.lt(cutoff).and(dsl::locked_until.lt(cutoff));
-    diesel::delete(dsl::sign_in_attempts.filter(dsl::login_digest.eq(login_digest).or(old))).execute(conn)?;
+    diesel::delete(dsl::sign_in_attempts.filter(dsl::login_digest.eq(login_digest).or(old)))
+        .execute(conn)?;
     Ok(())
 }

@@ -33,7 +33,8 @@ pub fn create_chain(conn: &mut Connection, chain: &str) -> Result<()> {
     Ok(())
 }
 
-/// Reserves the next number and returns it with the digest of the previous entry. Locks the chain until the transaction ends.
+/// Reserves the next number and returns it with the digest of the previous entry. Locks the chain
+/// until the transaction ends.
 pub fn reserve_next_number(conn: &mut Connection, chain: &str) -> Result<Option<(i64, String)>> {
     let update = diesel::update(chains::table.find(chain))
         .set(chains::next_seq.eq(plus_one(chains::next_seq)))
@@ -45,19 +46,30 @@ pub fn reserve_next_number(conn: &mut Connection, chain: &str) -> Result<Option<
 /// Inserts an entry whose number was reserved by [`reserve_next_number`].
 pub fn add(conn: &mut Connection, entry: &Entry) -> Result<()> {
     diesel::insert_into(audit_entries::table).values(entry).execute(conn)?;
-    diesel::update(chains::table.find(&entry.chain)).set(chains::head.eq(&entry.digest)).execute(conn)?;
+    diesel::update(chains::table.find(&entry.chain))
+        .set(chains::head.eq(&entry.digest))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Up to `limit` entries of a chain, in order, starting at number `from`.
 pub fn page(conn: &mut Connection, chain: &str, from: i64, limit: i64) -> Result<Vec<Entry>> {
-    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::seq.ge(from));
+    let rows = audit_entries::table
+        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::seq.ge(from));
     Ok(rows.order(audit_entries::seq).limit(limit).select(Entry::as_select()).load(conn)?)
 }
 
 /// The entries of a chain with this action on this object.
-pub fn list_actions_on(conn: &mut Connection, chain: &str, action: &str, object: &str) -> Result<Vec<Entry>> {
-    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::action.eq(action));
+pub fn list_actions_on(
+    conn: &mut Connection,
+    chain: &str,
+    action: &str,
+    object: &str,
+) -> Result<Vec<Entry>> {
+    let rows = audit_entries::table
+        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::action.eq(action));
     Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
 }
 
@@ -79,9 +91,13 @@ pub fn chains(conn: &mut Connection) -> Result<Vec<Chain>> {
     Ok(chains::table.order(chains::id).select(Chain::as_select()).load(conn)?)
 }
 
-/// The end of every audit log: its id, the next entry number and the digest of the last entry. It reads a database of any age.
+/// The end of every audit log: its id, the next entry number and the digest of the last entry. It
+/// reads a database of any age.
 pub fn list_heads(conn: &mut Connection) -> Result<Vec<(String, i64, String)>> {
-    Ok(chains::table.order(chains::id).select((chains::id, chains::next_seq, chains::head)).load(conn)?)
+    Ok(chains::table
+        .order(chains::id)
+        .select((chains::id, chains::next_seq, chains::head))
+        .load(conn)?)
 }
 
 pub fn count_entries(conn: &mut Connection, chain: &str) -> Result<i64> {
@@ -98,7 +114,8 @@ pub fn list_unchecked_chains(conn: &mut Connection) -> Result<Vec<Chain>> {
     Ok(rows.order(chains::id).select(Chain::as_select()).load(conn)?)
 }
 
-/// Records for each chain how many entries were checked, and the digest of the last. It opens its own transactions.
+/// Records for each chain how many entries were checked, and the digest of the last. It opens its
+/// own transactions.
 pub fn save_checked(conn: &mut Connection, checked: &[(String, i64, String)]) -> Result<()> {
     // On PostgreSQL, holding several chains could deadlock with a request that writes to two.
     let batch_size = if matches!(conn, Connection::Postgres(_)) { 1 } else { BATCH_SIZE };
@@ -106,7 +123,9 @@ pub fn save_checked(conn: &mut Connection, checked: &[(String, i64, String)]) ->
         write(conn, |conn| -> Result<()> {
             for (id, count, head) in batch {
                 let row = chains::table.find(id).filter(chains::checked_count.lt(count));
-                diesel::update(row).set((chains::checked_count.eq(count), chains::checked_head.eq(head))).execute(conn)?;
+                diesel::update(row)
+                    .set((chains::checked_count.eq(count), chains::checked_head.eq(head)))
+                    .execute(conn)?;
             }
             Ok(())
         })?;
@@ -116,11 +135,17 @@ pub fn save_checked(conn: &mut Connection, checked: &[(String, i64, String)]) ->
 
 /// Returns the accounts that have entries in this chain.
 pub fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<String>> {
-    let rows = audit_entries::table.filter(audit_entries::chain.eq(chain)).filter(audit_entries::account_id.is_not_null());
+    let rows = audit_entries::table
+        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::account_id.is_not_null());
     Ok(rows.select(audit_entries::account_id.assume_not_null()).distinct().load(conn)?)
 }
 
 /// Returns the chains that contain entries by this account.
 pub fn chains_by_account(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
-    Ok(audit_entries::table.filter(audit_entries::account_id.eq(account)).select(audit_entries::chain).distinct().load(conn)?)
+    Ok(audit_entries::table
+        .filter(audit_entries::account_id.eq(account))
+        .select(audit_entries::chain)
+        .distinct()
+        .load(conn)?)
 }

@@ -54,28 +54,39 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
 }
 
 pub fn rehearsal(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
-    let rows = communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
+    let rows =
+        communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
     Ok(rows.first(conn).optional()?)
 }
 
 pub fn expired_rehearsals(conn: &mut Connection, now: Millis) -> Result<Vec<Community>> {
-    let rows = communities::table.filter(communities::rehearsal_of.is_not_null()).filter(communities::wipe_at.le(now));
+    let rows = communities::table
+        .filter(communities::rehearsal_of.is_not_null())
+        .filter(communities::wipe_at.le(now));
     Ok(rows.order(communities::wipe_at).limit(10).select(Community::as_select()).load(conn)?)
 }
 
-/// Locks the community until the transaction ends, so that only one transaction at a time assigns sequence numbers in it. Returns
-/// whether the community exists.
+/// Locks the community until the transaction ends, so that only one transaction at a time assigns
+/// sequence numbers in it. Returns whether the community exists.
 pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
-    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which diesel does not support on both engines.
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which diesel does not support on
+    // both engines.
     let row = diesel::update(communities::table.find(id));
     Ok(row.set(communities::version.eq(communities::version)).execute(conn)? == 1)
 }
 
 /// Returns a page of communities after the id `after`.
-pub fn page(conn: &mut Connection, filter: &Filter, after: &str, limit: i64) -> Result<Vec<Community>> {
+pub fn page(
+    conn: &mut Connection,
+    filter: &Filter,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Community>> {
     let mut rows = communities::table.select(Community::as_select()).into_boxed::<MultiBackend>();
     if let Some((account, offices)) = &filter.seen_by {
-        let with_role = memberships::table.filter(memberships::account_id.eq(account)).select(memberships::community_id);
+        let with_role = memberships::table
+            .filter(memberships::account_id.eq(account))
+            .select(memberships::community_id);
         rows = rows.filter(communities::id.eq_any(with_role));
         if !offices.is_empty() {
             rows = rows.or_filter(communities::office_id.eq_any(offices));
@@ -88,7 +99,8 @@ pub fn page(conn: &mut Connection, filter: &Filter, after: &str, limit: i64) -> 
         rows = rows.filter(communities::id.eq(id).or(communities::rehearsal_of.eq(id)));
     }
     if let Some(search) = &filter.search {
-        let has_words = matches_pattern!(communities::name, search).or(matches_pattern!(communities::address, search));
+        let has_words = matches_pattern!(communities::name, search)
+            .or(matches_pattern!(communities::address, search));
         rows = rows.filter(has_words.or(communities::id.eq_any(&search.communities)));
     }
     if filter.without_rehearsals {
@@ -99,18 +111,28 @@ pub fn page(conn: &mut Connection, filter: &Filter, after: &str, limit: i64) -> 
 
 /// Whether a community belongs to one of these offices.
 pub fn belongs_to(conn: &mut Connection, id: &str, offices: &[String]) -> Result<bool> {
-    Ok(communities::table.find(id).filter(communities::office_id.eq_any(offices)).count().get_result::<i64>(conn)? > 0)
+    Ok(communities::table
+        .find(id)
+        .filter(communities::office_id.eq_any(offices))
+        .count()
+        .get_result::<i64>(conn)?
+        > 0)
 }
 
 pub fn set_office(conn: &mut Connection, id: &str, office: Option<&str>) -> Result<()> {
-    let change = (communities::office_id.eq(office), communities::version.eq(plus_one(communities::version)));
+    let change = (
+        communities::office_id.eq(office),
+        communities::version.eq(plus_one(communities::version)),
+    );
     diesel::update(communities::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
-/// Updates a community, unless it was changed since `community.version`. Returns whether it was updated.
+/// Updates a community, unless it was changed since `community.version`. Returns whether it was
+/// updated.
 pub fn update(conn: &mut Connection, community: &Community) -> Result<bool> {
-    let row = communities::table.find(&community.id).filter(communities::version.eq(community.version));
+    let row =
+        communities::table.find(&community.id).filter(communities::version.eq(community.version));
     let change = (
         communities::name.eq(&community.name),
         communities::address.eq(&community.address),

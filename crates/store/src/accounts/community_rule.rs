@@ -6,7 +6,11 @@ use crate::{Connection, Result};
 
 /// The saved changes as JSON; `None` if the estate never saved any.
 pub fn find(conn: &mut Connection, community: &str) -> Result<Option<String>> {
-    Ok(community_rules::table.find(community).select(community_rules::changes).first(conn).optional()?)
+    Ok(community_rules::table
+        .find(community)
+        .select(community_rules::changes)
+        .first(conn)
+        .optional()?)
 }
 
 /// Sets or replaces the changes. The caller must have locked the community.

@@ -14,8 +14,11 @@ pub struct CompanyAccount {
 
 /// Returns `StoreError::Duplicate` if the account already answers for this community's company.
 pub fn add(conn: &mut Connection, community: &str, account: &str, now: Millis) -> Result<()> {
-    let row =
-        (company_staff::community_id.eq(community), company_staff::account_id.eq(account), company_staff::granted_at.eq(now));
+    let row = (
+        company_staff::community_id.eq(community),
+        company_staff::account_id.eq(account),
+        company_staff::granted_at.eq(now),
+    );
     diesel::insert_into(company_staff::table).values(row).execute(conn)?;
     Ok(())
 }
@@ -31,7 +34,12 @@ pub fn list_communities(conn: &mut Connection, account: &str) -> Result<Vec<Stri
 }
 
 /// A page of a community's company accounts, ordered by id.
-pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<CompanyAccount>> {
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<CompanyAccount>> {
     let rows = company_staff::table
         .inner_join(accounts::table)
         .filter(company_staff::community_id.eq(community))

@@ -6,7 +6,10 @@ use crate::{Connection, Result};
 
 /// Each year with its days as JSON, earliest first.
 pub fn list(conn: &mut Connection) -> Result<Vec<(i64, String)>> {
-    Ok(holiday_years::table.order(holiday_years::year).select((holiday_years::year, holiday_years::days)).load(conn)?)
+    Ok(holiday_years::table
+        .order(holiday_years::year)
+        .select((holiday_years::year, holiday_years::days))
+        .load(conn)?)
 }
 
 /// Stores a year, in the place of what was stored for it.

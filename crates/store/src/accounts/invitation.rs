@@ -18,7 +18,8 @@ pub enum Grant {
     Operator,
     /// The right to set a new password.
     Reset,
-    /// Answering for the property company of the link's community. This is not a [`Role`]: it has none of the staff's rights.
+    /// Answering for the property company of the link's community. This is not a [`Role`]: it has
+    /// none of the staff's rights.
     PropertyCompany,
     /// A role in the link's community.
     #[serde(untagged)]
@@ -58,7 +59,8 @@ pub struct Invitation {
     pub id: String,
     /// SHA-256 of the secret in the invitation link, hexadecimal.
     pub digest: String,
-    /// The community in which the role is granted. `None` for operators, offices and password resets.
+    /// The community in which the role is granted. `None` for operators, offices and password
+    /// resets.
     pub community_id: Option<String>,
     /// The right that the link grants.
     pub role: Grant,
@@ -99,26 +101,41 @@ pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Invitatio
     Ok(row.select(Invitation::as_select()).first(conn).optional()?)
 }
 
-/// Like [`find_valid`], but marks the invitation as used. If calls run concurrently, only one gets the invitation.
+/// Like [`find_valid`], but marks the invitation as used. If calls run concurrently, only one gets
+/// the invitation.
 pub fn consume(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<Invitation>> {
     let row = invitations::table
         .filter(invitations::digest.eq(digest))
         .filter(invitations::ended.is_null())
         .filter(invitations::expires_at.gt(now));
-    let update = diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Used)).returning(invitations::all_columns);
+    let update = diesel::update(row)
+        .set(invitations::ended.eq(InvitationEndReason::Used))
+        .returning(invitations::all_columns);
     Ok(update.get_result(conn).optional()?)
 }
 
 /// Withdraws an unused invitation of a community. Returns whether there was one.
 pub fn withdraw(conn: &mut Connection, community: &str, id: &str) -> Result<bool> {
-    let row = invitations::table.find(id).filter(invitations::community_id.eq(community)).filter(invitations::ended.is_null());
-    Ok(diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)? == 1)
+    let row = invitations::table
+        .find(id)
+        .filter(invitations::community_id.eq(community))
+        .filter(invitations::ended.is_null());
+    Ok(diesel::update(row)
+        .set(invitations::ended.eq(InvitationEndReason::Withdrawn))
+        .execute(conn)?
+        == 1)
 }
 
 /// Withdraws an unused invitation of an office. Returns whether there was one.
 pub fn withdraw_from_office(conn: &mut Connection, office: &str, id: &str) -> Result<bool> {
-    let row = invitations::table.find(id).filter(invitations::office_id.eq(office)).filter(invitations::ended.is_null());
-    Ok(diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)? == 1)
+    let row = invitations::table
+        .find(id)
+        .filter(invitations::office_id.eq(office))
+        .filter(invitations::ended.is_null());
+    Ok(diesel::update(row)
+        .set(invitations::ended.eq(InvitationEndReason::Withdrawn))
+        .execute(conn)?
+        == 1)
 }
 
 /// What an invitation of a community grants.
@@ -129,26 +146,46 @@ pub fn find_grant(conn: &mut Connection, community: &str, id: &str) -> Result<Op
 
 /// Withdraws all unused invitations of operators.
 pub fn withdraw_operator_links(conn: &mut Connection) -> Result<()> {
-    let rows = invitations::table.filter(invitations::role.eq(Grant::Operator)).filter(invitations::ended.is_null());
-    diesel::update(rows).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)?;
+    let rows = invitations::table
+        .filter(invitations::role.eq(Grant::Operator))
+        .filter(invitations::ended.is_null());
+    diesel::update(rows)
+        .set(invitations::ended.eq(InvitationEndReason::Withdrawn))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Withdraws all unused password reset links of an account.
 pub fn withdraw_reset_links(conn: &mut Connection, account: &str) -> Result<()> {
-    let row = invitations::table.filter(invitations::account_id.eq(account)).filter(invitations::ended.is_null());
+    let row = invitations::table
+        .filter(invitations::account_id.eq(account))
+        .filter(invitations::ended.is_null());
     diesel::update(row).set(invitations::ended.eq(InvitationEndReason::Withdrawn)).execute(conn)?;
     Ok(())
 }
 
 /// Up to `limit` invitations of a community with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Invitation>> {
-    let rows = invitations::table.filter(invitations::community_id.eq(community)).filter(invitations::id.gt(after));
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Invitation>> {
+    let rows = invitations::table
+        .filter(invitations::community_id.eq(community))
+        .filter(invitations::id.gt(after));
     Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
 }
 
 /// Like [`page`], for an office.
-pub fn office_page(conn: &mut Connection, office: &str, after: &str, limit: i64) -> Result<Vec<Invitation>> {
-    let rows = invitations::table.filter(invitations::office_id.eq(office)).filter(invitations::id.gt(after));
+pub fn office_page(
+    conn: &mut Connection,
+    office: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Invitation>> {
+    let rows = invitations::table
+        .filter(invitations::office_id.eq(office))
+        .filter(invitations::id.gt(after));
     Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
 }

@@ -19,13 +19,19 @@ pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
 }
 
 pub fn contains(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<bool> {
-    let row = known_browsers::table.find(id).filter(dsl::account_id.eq(account)).filter(dsl::expires_at.gt(now));
+    let row = known_browsers::table
+        .find(id)
+        .filter(dsl::account_id.eq(account))
+        .filter(dsl::expires_at.gt(now));
     Ok(row.count().get_result::<i64>(conn)? > 0)
 }
 
 /// Forgets all browsers of an account, except the one with the given id.
 pub fn delete_all_except(conn: &mut Connection, account: &str, except_id: &str) -> Result<()> {
-    diesel::delete(known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id))).execute(conn)?;
+    diesel::delete(
+        known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id)),
+    )
+    .execute(conn)?;
     Ok(())
 }
 

@@ -13,7 +13,10 @@ pub fn count_by_account(
     actions: &[&str],
     since: Millis,
 ) -> Result<Vec<(Option<String>, i64)>> {
-    let rows = audit_entries::table.filter(dsl::chain.eq(chain)).filter(dsl::action.eq_any(actions)).filter(dsl::at.ge(since));
+    let rows = audit_entries::table
+        .filter(dsl::chain.eq(chain))
+        .filter(dsl::action.eq_any(actions))
+        .filter(dsl::at.ge(since));
     Ok(rows.group_by(dsl::account_id).select((dsl::account_id, count_star())).load(conn)?)
 }
 
@@ -25,6 +28,14 @@ pub fn list_times(
     since: Millis,
     limit: i64,
 ) -> Result<Vec<Millis>> {
-    let rows = audit_entries::table.filter(dsl::chain.eq(chain)).filter(dsl::action.eq_any(actions)).filter(dsl::at.ge(since));
-    Ok(rows.filter(dsl::account_id.eq(account)).order(dsl::at.desc()).limit(limit).select(dsl::at).load(conn)?)
+    let rows = audit_entries::table
+        .filter(dsl::chain.eq(chain))
+        .filter(dsl::action.eq_any(actions))
+        .filter(dsl::at.ge(since));
+    Ok(rows
+        .filter(dsl::account_id.eq(account))
+        .order(dsl::at.desc())
+        .limit(limit)
+        .select(dsl::at)
+        .load(conn)?)
 }

@@ -72,20 +72,38 @@ pub fn add(conn: &mut Connection, membership: &Membership) -> Result<()> {
 
 pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Membership>> {
     let rows = memberships::table.filter(memberships::account_id.eq(account));
-    Ok(rows.order((memberships::community_id, memberships::role)).select(Membership::as_select()).load(conn)?)
+    Ok(rows
+        .order((memberships::community_id, memberships::role))
+        .select(Membership::as_select())
+        .load(conn)?)
 }
 
-pub fn list_in_community(conn: &mut Connection, community: &str, account: &str) -> Result<Vec<Membership>> {
-    let rows = memberships::table.filter(memberships::community_id.eq(community)).filter(memberships::account_id.eq(account));
+pub fn list_in_community(
+    conn: &mut Connection,
+    community: &str,
+    account: &str,
+) -> Result<Vec<Membership>> {
+    let rows = memberships::table
+        .filter(memberships::community_id.eq(community))
+        .filter(memberships::account_id.eq(account));
     Ok(rows.order(memberships::role).select(Membership::as_select()).load(conn)?)
 }
 
 /// A page of a community's staff, ordered by account and role.
-pub fn page(conn: &mut Connection, community: &str, after: (&str, &str), limit: i64) -> Result<Vec<StaffRow>> {
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    after: (&str, &str),
+    limit: i64,
+) -> Result<Vec<StaffRow>> {
     let rows = memberships::table
         .inner_join(accounts::table)
         .filter(memberships::community_id.eq(community))
-        .filter(memberships::account_id.gt(after.0).or(memberships::account_id.eq(after.0).and(memberships::role.gt(after.1))))
+        .filter(
+            memberships::account_id
+                .gt(after.0)
+                .or(memberships::account_id.eq(after.0).and(memberships::role.gt(after.1))),
+        )
         .order((memberships::account_id, memberships::role))
         .limit(limit)
         .select((Membership::as_select(), accounts::login, accounts::name));
@@ -94,30 +112,47 @@ pub fn page(conn: &mut Connection, community: &str, after: (&str, &str), limit: 
 
 /// Up to `limit` memberships of all communities with their accounts, oldest first.
 pub fn all(conn: &mut Connection, limit: i64) -> Result<Vec<StaffRow>> {
-    let rows = memberships::table.inner_join(accounts::table).order((memberships::granted_at, memberships::role)).limit(limit);
+    let rows = memberships::table
+        .inner_join(accounts::table)
+        .order((memberships::granted_at, memberships::role))
+        .limit(limit);
     Ok(rows.select((Membership::as_select(), accounts::login, accounts::name)).load(conn)?)
 }
 
-/// Sets a canvasser's buildings, unless the row was changed since `version`. Returns whether it was updated.
+/// Sets a canvasser's buildings, unless the row was changed since `version`. Returns whether it was
+/// updated.
 pub fn assign_buildings(
     conn: &mut Connection,
     (community, account, role): (&str, &str, Role),
     version: i64,
     buildings: &str,
 ) -> Result<bool> {
-    let row = memberships::table.find((community, account, role)).filter(memberships::version.eq(version));
-    let change = (memberships::buildings.eq(buildings), memberships::version.eq(plus_one(memberships::version)));
+    let row = memberships::table
+        .find((community, account, role))
+        .filter(memberships::version.eq(version));
+    let change = (
+        memberships::buildings.eq(buildings),
+        memberships::version.eq(plus_one(memberships::version)),
+    );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
 /// Removes a role, unless the row was changed since `version`. Returns whether it was removed.
-pub fn remove(conn: &mut Connection, (community, account, role): (&str, &str, Role), version: i64) -> Result<bool> {
-    let row = memberships::table.find((community, account, role)).filter(memberships::version.eq(version));
+pub fn remove(
+    conn: &mut Connection,
+    (community, account, role): (&str, &str, Role),
+    version: i64,
+) -> Result<bool> {
+    let row = memberships::table
+        .find((community, account, role))
+        .filter(memberships::version.eq(version));
     Ok(diesel::delete(row).execute(conn)? == 1)
 }
 
 /// Number of accounts that have the given role in a community.
 pub fn count(conn: &mut Connection, community: &str, role: Role) -> Result<i64> {
-    let rows = memberships::table.filter(memberships::community_id.eq(community)).filter(memberships::role.eq(role));
+    let rows = memberships::table
+        .filter(memberships::community_id.eq(community))
+        .filter(memberships::role.eq(role));
     Ok(rows.count().get_result(conn)?)
 }

@@ -48,7 +48,12 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Office>> {
 }
 
 /// A page of offices after the id `after`. `only` limits it to those with these ids.
-pub fn page(conn: &mut Connection, only: Option<&[String]>, after: &str, limit: i64) -> Result<Vec<Office>> {
+pub fn page(
+    conn: &mut Connection,
+    only: Option<&[String]>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Office>> {
     let mut rows = offices::table.select(Office::as_select()).into_boxed::<MultiBackend>();
     if let Some(ids) = only {
         rows = rows.filter(offices::id.eq_any(ids));
@@ -56,7 +61,8 @@ pub fn page(conn: &mut Connection, only: Option<&[String]>, after: &str, limit: 
     Ok(rows.filter(offices::id.gt(after)).order(offices::id).limit(limit).load(conn)?)
 }
 
-/// Updates name, address and district, unless the office was changed since `office.version`. Returns whether it was updated.
+/// Updates name, address and district, unless the office was changed since `office.version`.
+/// Returns whether it was updated.
 pub fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
     let row = offices::table.find(&office.id).filter(offices::version.eq(office.version));
     let change = (
@@ -75,21 +81,35 @@ pub fn list_streets(conn: &mut Connection, id: &str) -> Result<Vec<Office>> {
 }
 
 pub fn count_communities(conn: &mut Connection, streets: &[String]) -> Result<i64> {
-    Ok(communities::table.filter(communities::office_id.eq_any(streets)).count().get_result(conn)?)
+    Ok(communities::table
+        .filter(communities::office_id.eq_any(streets))
+        .count()
+        .get_result(conn)?)
 }
 
 /// The offices on whose staff an account is.
 pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Office>> {
-    let own = office_staff::table.filter(office_staff::account_id.eq(account)).select(office_staff::office_id);
-    Ok(offices::table.filter(offices::id.eq_any(own)).order(offices::id).select(Office::as_select()).load(conn)?)
+    let own = office_staff::table
+        .filter(office_staff::account_id.eq(account))
+        .select(office_staff::office_id);
+    Ok(offices::table
+        .filter(offices::id.eq_any(own))
+        .order(offices::id)
+        .select(Office::as_select())
+        .load(conn)?)
 }
 
 /// The ids of the offices on whose staff an account is, and of the street offices of its districts.
 pub fn list_supervised(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
-    let own = office_staff::table.filter(office_staff::account_id.eq(account)).select(office_staff::office_id);
+    let own = office_staff::table
+        .filter(office_staff::account_id.eq(account))
+        .select(office_staff::office_id);
     let mut ids: Vec<String> = own.load(conn)?;
     if !ids.is_empty() {
-        let streets = offices::table.filter(offices::district_id.eq_any(&ids)).select(offices::id).load::<String>(conn)?;
+        let streets = offices::table
+            .filter(offices::district_id.eq_any(&ids))
+            .select(offices::id)
+            .load::<String>(conn)?;
         ids.extend(streets);
     }
     Ok(ids)
@@ -97,16 +117,31 @@ pub fn list_supervised(conn: &mut Connection, account: &str) -> Result<Vec<Strin
 
 /// Returns `StoreError::Duplicate` if the account is already on the office's staff.
 pub fn add_staff(conn: &mut Connection, office: &str, account: &str, now: Millis) -> Result<()> {
-    let row = (office_staff::office_id.eq(office), office_staff::account_id.eq(account), office_staff::granted_at.eq(now));
+    let row = (
+        office_staff::office_id.eq(office),
+        office_staff::account_id.eq(account),
+        office_staff::granted_at.eq(now),
+    );
     diesel::insert_into(office_staff::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// A page of an office's staff, ordered by id.
-pub fn staff_page(conn: &mut Connection, office: &str, after: &str, limit: i64) -> Result<Vec<OfficeAccount>> {
-    let staff = office_staff::table.filter(office_staff::office_id.eq(office)).select(office_staff::account_id);
+pub fn staff_page(
+    conn: &mut Connection,
+    office: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<OfficeAccount>> {
+    let staff = office_staff::table
+        .filter(office_staff::office_id.eq(office))
+        .select(office_staff::account_id);
     let rows = accounts::table.filter(accounts::id.eq_any(staff)).filter(accounts::id.gt(after));
-    Ok(rows.order(accounts::id).limit(limit).select((accounts::id, accounts::login, accounts::name)).load(conn)?)
+    Ok(rows
+        .order(accounts::id)
+        .limit(limit)
+        .select((accounts::id, accounts::login, accounts::name))
+        .load(conn)?)
 }
 
 /// Returns whether the account was on the office's staff.

@@ -30,11 +30,21 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<ProgramToken>> {
 }
 
 pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<ProgramToken>> {
-    Ok(program_tokens::table.filter(dsl::digest.eq(digest)).select(ProgramToken::as_select()).first(conn).optional()?)
+    Ok(program_tokens::table
+        .filter(dsl::digest.eq(digest))
+        .select(ProgramToken::as_select())
+        .first(conn)
+        .optional()?)
 }
 
-/// Up to `limit` valid tokens with an id greater than `after`, ordered by id: those of one account, or all.
-pub fn page(conn: &mut Connection, account: Option<&str>, after: &str, limit: i64) -> Result<Vec<ProgramToken>> {
+/// Up to `limit` valid tokens with an id greater than `after`, ordered by id: those of one account,
+/// or all.
+pub fn page(
+    conn: &mut Connection,
+    account: Option<&str>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ProgramToken>> {
     let rows = program_tokens::table.filter(dsl::id.gt(after)).filter(dsl::revoked_at.is_null());
     let rows = rows.order(dsl::id).limit(limit).select(ProgramToken::as_select());
     Ok(match account {
@@ -43,7 +53,8 @@ pub fn page(conn: &mut Connection, account: Option<&str>, after: &str, limit: i6
     })
 }
 
-/// Returns false if the token is revoked. Locks the row, so that a revocation also finds the session that is opened now.
+/// Returns false if the token is revoked. Locks the row, so that a revocation also finds the
+/// session that is opened now.
 pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
     let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
     Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)
@@ -56,7 +67,8 @@ pub fn revoke(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
 }
 
 pub fn revoke_all(conn: &mut Connection, account: &str, now: Millis) -> Result<()> {
-    let rows = program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
+    let rows =
+        program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
     diesel::update(rows).set(dsl::revoked_at.eq(now)).execute(conn)?;
     Ok(())
 }

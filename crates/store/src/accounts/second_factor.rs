@@ -10,7 +10,9 @@ pub fn is_on(conn: &mut Connection) -> Result<bool> {
 
 /// Returns `StoreError::Duplicate` if it is on already.
 pub fn turn_on(conn: &mut Connection, now: Millis) -> Result<()> {
-    diesel::insert_into(second_factor::table).values((dsl::id.eq("sms"), dsl::turned_on_at.eq(now))).execute(conn)?;
+    diesel::insert_into(second_factor::table)
+        .values((dsl::id.eq("sms"), dsl::turned_on_at.eq(now)))
+        .execute(conn)?;
     Ok(())
 }
 

@@ -45,17 +45,28 @@ pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
     Ok(())
 }
 
-/// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the id.
+/// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the
+/// id.
 pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<String>> {
-    let row =
-        refresh_tokens::table.find(digest).filter(refresh_tokens::used_at.is_null()).filter(refresh_tokens::expires_at.gt(now));
-    let update = diesel::update(row).set(refresh_tokens::used_at.eq(now)).returning(refresh_tokens::session_id);
+    let row = refresh_tokens::table
+        .find(digest)
+        .filter(refresh_tokens::used_at.is_null())
+        .filter(refresh_tokens::expires_at.gt(now));
+    let update = diesel::update(row)
+        .set(refresh_tokens::used_at.eq(now))
+        .returning(refresh_tokens::session_id);
     Ok(update.get_result(conn).optional()?)
 }
 
-/// Returns the id of the session that a refresh token belongs to, and the time when the token expires.
-pub fn find_session_and_expiry(conn: &mut Connection, digest: &str) -> Result<Option<(String, Millis)>> {
-    let row = refresh_tokens::table.find(digest).select((refresh_tokens::session_id, refresh_tokens::expires_at));
+/// Returns the id of the session that a refresh token belongs to, and the time when the token
+/// expires.
+pub fn find_session_and_expiry(
+    conn: &mut Connection,
+    digest: &str,
+) -> Result<Option<(String, Millis)>> {
+    let row = refresh_tokens::table
+        .find(digest)
+        .select((refresh_tokens::session_id, refresh_tokens::expires_at));
     Ok(row.first(conn).optional()?)
 }
 
@@ -76,7 +87,12 @@ pub fn end(conn: &mut Connection, id: &str, reason: SessionEndReason) -> Result<
 }
 
 /// Ends all sessions of an account, except the one with the given id.
-pub fn end_all_except(conn: &mut Connection, account: &str, except_id: &str, reason: SessionEndReason) -> Result<()> {
+pub fn end_all_except(
+    conn: &mut Connection,
+    account: &str,
+    except_id: &str,
+    reason: SessionEndReason,
+) -> Result<()> {
     let rows = sessions::table
         .filter(sessions::account_id.eq(account))
         .filter(sessions::id.ne(except_id))
@@ -96,14 +112,24 @@ pub fn end_by_credential(conn: &mut Connection, account: &str, credential: &str)
 }
 
 /// Counts the sessions of an account that can still be refreshed, except the one with the given id.
-pub fn count_others(conn: &mut Connection, account: &str, except_id: &str, now: Millis) -> Result<i64> {
+pub fn count_others(
+    conn: &mut Connection,
+    account: &str,
+    except_id: &str,
+    now: Millis,
+) -> Result<i64> {
     let open = sessions::table
         .filter(sessions::account_id.eq(account))
         .filter(sessions::id.ne(except_id))
         .filter(sessions::ended.is_null());
     // A session has one unused token.
-    let tokens = refresh_tokens::table.filter(refresh_tokens::used_at.is_null()).filter(refresh_tokens::expires_at.gt(now));
-    Ok(tokens.filter(refresh_tokens::session_id.eq_any(open.select(sessions::id))).count().get_result(conn)?)
+    let tokens = refresh_tokens::table
+        .filter(refresh_tokens::used_at.is_null())
+        .filter(refresh_tokens::expires_at.gt(now));
+    Ok(tokens
+        .filter(refresh_tokens::session_id.eq_any(open.select(sessions::id)))
+        .count()
+        .get_result(conn)?)
 }
 
 /// Deletes expired sessions with their tokens.

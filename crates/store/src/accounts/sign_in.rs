@@ -53,8 +53,17 @@ pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {
 }
 
 /// Up to `limit` rows with an id less than `before`, newest first: those of one account, or all.
-pub fn page(conn: &mut Connection, account: Option<&str>, before: &str, limit: i64) -> Result<Vec<SignIn>> {
-    let rows = sign_ins::table.filter(dsl::id.lt(before)).order(dsl::id.desc()).limit(limit).select(SignIn::as_select());
+pub fn page(
+    conn: &mut Connection,
+    account: Option<&str>,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<SignIn>> {
+    let rows = sign_ins::table
+        .filter(dsl::id.lt(before))
+        .order(dsl::id.desc())
+        .limit(limit)
+        .select(SignIn::as_select());
     Ok(match account {
         Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn)?,
         None => rows.load(conn)?,
@@ -66,9 +75,15 @@ pub fn has_event(conn: &mut Connection, account: &str, event: SignInEvent) -> Re
     Ok(rows.select(dsl::id).first::<String>(conn).optional()?.is_some())
 }
 
-/// Up to `limit` accounts into which something other than a browser has signed in with the password alone since `since`.
-pub fn list_program_accounts(conn: &mut Connection, since: Millis, limit: i64) -> Result<Vec<String>> {
-    let rows = sign_ins::table.filter(dsl::at.ge(since)).filter(dsl::event.eq(SignInEvent::Password));
+/// Up to `limit` accounts into which something other than a browser has signed in with the password
+/// alone since `since`.
+pub fn list_program_accounts(
+    conn: &mut Connection,
+    since: Millis,
+    limit: i64,
+) -> Result<Vec<String>> {
+    let rows =
+        sign_ins::table.filter(dsl::at.ge(since)).filter(dsl::event.eq(SignInEvent::Password));
     let rows = rows.filter(dsl::from_browser.eq(false)).filter(dsl::account_id.is_not_null());
     Ok(rows.select(dsl::account_id.assume_not_null()).distinct().limit(limit).load(conn)?)
 }

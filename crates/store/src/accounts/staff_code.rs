@@ -1,4 +1,5 @@
-//! One-time codes of staff accounts. They are apart from the owners' codes, which each belong to an estate.
+//! One-time codes of staff accounts. They are apart from the owners' codes, which each belong to an
+//! estate.
 
 use crate::base::prelude::*;
 use crate::base::schema::code_limits;
@@ -24,10 +25,19 @@ pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
     Ok(())
 }
 
-/// Counts an attempt at each of a recipient's codes that has attempts left, and returns their ids and digests.
-pub fn increment_attempts(conn: &mut Connection, recipient: &str, now: Millis, max: i64) -> Result<Vec<(String, String)>> {
-    let rows = staff_codes::table.filter(dsl::recipient_digest.eq(recipient)).filter(dsl::expires_at.gt(now));
-    let update = diesel::update(rows.filter(dsl::attempts.lt(max))).set(dsl::attempts.eq(plus_one(dsl::attempts)));
+/// Counts an attempt at each of a recipient's codes that has attempts left, and returns their ids
+/// and digests.
+pub fn increment_attempts(
+    conn: &mut Connection,
+    recipient: &str,
+    now: Millis,
+    max: i64,
+) -> Result<Vec<(String, String)>> {
+    let rows = staff_codes::table
+        .filter(dsl::recipient_digest.eq(recipient))
+        .filter(dsl::expires_at.gt(now));
+    let update = diesel::update(rows.filter(dsl::attempts.lt(max)))
+        .set(dsl::attempts.eq(plus_one(dsl::attempts)));
     Ok(update.returning((dsl::id, dsl::digest)).load(conn)?)
 }
 
@@ -49,6 +59,8 @@ pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
 /// Takes one use off the rate limit for `key`.
 pub fn refund_rate_limit(conn: &mut Connection, key: &str) -> Result<()> {
     let row = code_limits::table.find(key).filter(code_limits::sent.gt(0));
-    diesel::update(row).set(code_limits::sent.eq(column_plus(code_limits::sent, -1))).execute(conn)?;
+    diesel::update(row)
+        .set(code_limits::sent.eq(column_plus(code_limits::sent, -1)))
+        .execute(conn)?;
     Ok(())
 }

@@ -20,7 +20,8 @@ pub struct ReplyRow {
     pub created_at: Millis,
 }
 
-/// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored one first.
+/// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored
+/// one first.
 pub fn add(conn: &mut Connection, reply: &ReplyRow) -> Result<()> {
     diesel::insert_into(answers::table).values(reply).execute(conn)?;
     Ok(())

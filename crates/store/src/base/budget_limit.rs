@@ -32,7 +32,8 @@ pub struct StoredLimit {
 
 /// The limits of the service and of one community.
 pub fn list_for(conn: &mut Connection, community: &str) -> Result<Vec<StoredLimit>> {
-    let rows = budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(community)));
+    let rows =
+        budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(community)));
     Ok(rows.select(StoredLimit::as_select()).load(conn)?)
 }
 
@@ -43,9 +44,12 @@ pub fn list_all(conn: &mut Connection) -> Result<Vec<StoredLimit>> {
 
 /// Sets a limit, or with `None` removes it.
 pub fn set(conn: &mut Connection, scope: &str, name: LimitName, amount: Option<i64>) -> Result<()> {
-    diesel::delete(budget_limits::table.filter(dsl::scope.eq(scope)).filter(dsl::name.eq(name))).execute(conn)?;
+    diesel::delete(budget_limits::table.filter(dsl::scope.eq(scope)).filter(dsl::name.eq(name)))
+        .execute(conn)?;
     if let Some(amount) = amount {
-        diesel::insert_into(budget_limits::table).values(StoredLimit { scope: scope.to_owned(), name, amount }).execute(conn)?;
+        diesel::insert_into(budget_limits::table)
+            .values(StoredLimit { scope: scope.to_owned(), name, amount })
+            .execute(conn)?;
     }
     Ok(())
 }

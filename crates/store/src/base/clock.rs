@@ -15,7 +15,9 @@ pub fn last_seen(conn: &mut Connection) -> Result<Option<Millis>> {
 /// Stores the latest time seen.
 pub fn set_last_seen(conn: &mut Connection, now: Millis) -> Result<()> {
     if diesel::update(dsl::clock.find(ROW_ID)).set(dsl::seen_at.eq(now)).execute(conn)? == 0 {
-        diesel::insert_into(dsl::clock).values((dsl::id.eq(ROW_ID), dsl::seen_at.eq(now))).execute(conn)?;
+        diesel::insert_into(dsl::clock)
+            .values((dsl::id.eq(ROW_ID), dsl::seen_at.eq(now)))
+            .execute(conn)?;
     }
     Ok(())
 }

@@ -11,16 +11,19 @@ use crate::base::postgres::{self, Link};
 
 /// A connection to PostgreSQL or SQLite.
 #[derive(diesel::MultiConnection)]
-// The derive macro generates a module that imports everything from this one, so this name must not clash with diesel's names.
+// The derive macro generates a module that imports everything from this one, so this name must not
+// clash with diesel's names.
 pub enum AnyConnection {
     Postgres(PgConnection),
     Sqlite(SqliteConnection),
 }
 
-/// Settings for every SQLite connection. `synchronous = FULL`, because a log must not lose acknowledged entries in a power
-/// failure. The busy timeout applies to CLI commands; a [`Pool`](crate::Pool) sets its own.
-const SQLITE_PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; \
-     PRAGMA trusted_schema = OFF; PRAGMA secure_delete = ON;";
+/// Settings for every SQLite connection. `synchronous = FULL`, because a log must not lose
+/// acknowledged entries in a power failure. The busy timeout applies to CLI commands; a
+/// [`Pool`](crate::Pool) sets its own.
+const SQLITE_PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA \
+    synchronous = FULL; PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA \
+    secure_delete = ON;";
 
 /// The statements that begin a transaction.
 struct BeginSql {
@@ -28,10 +31,13 @@ struct BeginSql {
     postgres: &'static str,
 }
 
-/// Under READ COMMITTED, each PostgreSQL statement sees all earlier commits, so a transaction that waited for a row sees its new
-/// content. Sequence numbers and counters rely on this, so the level is set explicitly.
-const BEGIN_WRITE: BeginSql = BeginSql { sqlite: "BEGIN IMMEDIATE", postgres: "BEGIN ISOLATION LEVEL READ COMMITTED" };
-/// Read transactions get a long idle timeout: they lock no rows, and a count can pause for minutes between statements.
+/// Under READ COMMITTED, each PostgreSQL statement sees all earlier commits, so a transaction that
+/// waited for a row sees its new content. Sequence numbers and counters rely on this, so the level
+/// is set explicitly.
+const BEGIN_WRITE: BeginSql =
+    BeginSql { sqlite: "BEGIN IMMEDIATE", postgres: "BEGIN ISOLATION LEVEL READ COMMITTED" };
+/// Read transactions get a long idle timeout: they lock no rows, and a count can pause for minutes
+/// between statements.
 const BEGIN_READ: BeginSql = BeginSql {
     sqlite: "BEGIN DEFERRED",
     postgres: "BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL idle_in_transaction_session_timeout = '1h'",
@@ -43,26 +49,38 @@ impl AnyConnection {
         Ok(Self::open_with_timeout(url, None)?.0)
     }
 
-    /// Like [`Self::open`], with a timeout for PostgreSQL's statements. Also returns the [`Link`] to the server.
-    pub fn open_with_timeout(url: &str, statement_timeout: Option<Duration>) -> Result<(Self, Link), StoreError> {
+    /// Like [`Self::open`], with a timeout for PostgreSQL's statements. Also returns the [`Link`]
+    /// to the server.
+    pub fn open_with_timeout(
+        url: &str,
+        statement_timeout: Option<Duration>,
+    ) -> Result<(Self, Link), StoreError> {
         if let Some(path) = sqlite_path(url) {
             if let Some(journal) = find_orphaned_journal(path) {
                 return Err(StoreError::OrphanedJournal(journal.display().to_string()));
             }
-            let mut conn = SqliteConnection::establish(path).map_err(|error| StoreError::NoConnection(error.to_string()))?;
+            let mut conn = SqliteConnection::establish(path)
+                .map_err(|error| StoreError::NoConnection(error.to_string()))?;
             conn.batch_execute(SQLITE_PRAGMAS)?;
             return Ok((Self::Sqlite(conn), Link::default()));
         }
         if is_postgres(url) {
-            return postgres::connect(url, statement_timeout).map(|(conn, link)| (Self::Postgres(conn), link));
+            return postgres::connect(url, statement_timeout)
+                .map(|(conn, link)| (Self::Postgres(conn), link));
         }
-        Err(StoreError::NoConnection("its URL begins neither with sqlite: nor with postgres://".into()))
+        Err(StoreError::NoConnection(
+            "its URL begins neither with sqlite: nor with postgres://".into(),
+        ))
     }
 
     fn begin(&mut self, begin: &BeginSql) -> Result<(), StoreError> {
         match self {
-            Self::Postgres(inner) => AnsiTransactionManager::begin_transaction_sql(inner, begin.postgres)?,
-            Self::Sqlite(inner) => AnsiTransactionManager::begin_transaction_sql(inner, begin.sqlite)?,
+            Self::Postgres(inner) => {
+                AnsiTransactionManager::begin_transaction_sql(inner, begin.postgres)?;
+            }
+            Self::Sqlite(inner) => {
+                AnsiTransactionManager::begin_transaction_sql(inner, begin.sqlite)?;
+            }
         }
         Ok(())
     }
@@ -75,7 +93,8 @@ impl AnyConnection {
         Ok(())
     }
 
-    /// Rolls back the transaction. Errors are ignored, because r2d2 then removes the broken connection from the pool.
+    /// Rolls back the transaction. Errors are ignored, because r2d2 then removes the broken
+    /// connection from the pool.
     fn roll_back(&mut self) {
         let _ = match self {
             Self::Postgres(inner) => AnsiTransactionManager::rollback_transaction(inner),
@@ -110,15 +129,20 @@ pub fn sqlite_path(url: &str) -> Option<&str> {
     url.strip_prefix("sqlite://").or_else(|| url.strip_prefix("sqlite:"))
 }
 
-/// Suffixes of the files that SQLite keeps next to a database. They hold the newest changes until the database is closed cleanly.
+/// Suffixes of the files that SQLite keeps next to a database. They hold the newest changes until
+/// the database is closed cleanly.
 pub const SIDECAR_SUFFIXES: [&str; 3] = ["-wal", "-shm", "-journal"];
 
 /// Whether the file of a SQLite database is missing. Returns false for an in-memory database.
 pub fn is_sqlite_file_missing(path: &str) -> bool {
-    !path.is_empty() && path != ":memory:" && !path.starts_with("file:") && !Path::new(path).exists()
+    !path.is_empty()
+        && path != ":memory:"
+        && !path.starts_with("file:")
+        && !Path::new(path).exists()
 }
 
-/// Finds a journal whose database is missing. SQLite would create an empty database there and discard the journal.
+/// Finds a journal whose database is missing. SQLite would create an empty database there and
+/// discard the journal.
 pub fn find_orphaned_journal(path: &str) -> Option<PathBuf> {
     if !is_sqlite_file_missing(path) {
         return None;
@@ -133,9 +157,10 @@ fn is_postgres(url: &str) -> bool {
 
 /// Runs a transaction that changes data. Either all of its changes are stored or none.
 ///
-/// SQLite takes its single write lock at the start. Otherwise a transaction that reads and then writes would fail with "database
-/// is locked", despite the timeout, if another one wrote in between. PostgreSQL runs transactions in parallel, so code that
-/// assigns numbers or counts must run `UPDATE … RETURNING` before it reads anything that depends on the number.
+/// SQLite takes its single write lock at the start. Otherwise a transaction that reads and then
+/// writes would fail with "database is locked", despite the timeout, if another one wrote in
+/// between. PostgreSQL runs transactions in parallel, so code that assigns numbers or counts must
+/// run `UPDATE … RETURNING` before it reads anything that depends on the number.
 pub fn write<T, E: From<StoreError>>(
     conn: &mut AnyConnection,
     f: impl FnOnce(&mut AnyConnection) -> Result<T, E>,
@@ -164,7 +189,9 @@ mod tests {
             synchronous: i32,
         }
         let folder = tempfile::tempdir().unwrap();
-        let mut conn = AnyConnection::open(&format!("sqlite:{}", folder.path().join("a.db").display())).unwrap();
+        let mut conn =
+            AnyConnection::open(&format!("sqlite:{}", folder.path().join("a.db").display()))
+                .unwrap();
         let pragma: Pragma = diesel::sql_query("PRAGMA synchronous").get_result(&mut conn).unwrap();
         // FULL (https://www.sqlite.org/pragma.html#pragma_synchronous).
         assert_eq!(pragma.synchronous, 2);

@@ -8,18 +8,21 @@ use crate::base::prelude::*;
 use crate::{Connection, Result};
 
 const SQLITE_FILE_SQL: &str = "SELECT file AS path FROM pragma_database_list WHERE name = 'main'";
-/// PostgreSQL shows the setting only to superusers and to members of `pg_read_all_settings`; others get no row. A folder of
-/// the same name on another machine would be another disk, so the connection has to be local.
-const POSTGRES_FOLDER_SQL: &str = "SELECT setting AS path FROM pg_settings WHERE name = 'data_directory' \
-     AND coalesce(inet_server_addr() << inet '127.0.0.0/8' OR inet_server_addr() = inet '::1', TRUE)";
-const SQLITE_SIZE_SQL: &str =
-    "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
-const SQLITE_REUSABLE_SQL: &str = "SELECT freelist_count * page_size AS bytes FROM pragma_freelist_count, pragma_page_size";
+/// PostgreSQL shows the setting only to superusers and to members of `pg_read_all_settings`; others
+/// get no row. A folder of the same name on another machine would be another disk, so the
+/// connection has to be local.
+const POSTGRES_FOLDER_SQL: &str = "SELECT setting AS path FROM pg_settings WHERE name = \
+    'data_directory' AND coalesce(inet_server_addr() << inet '127.0.0.0/8' OR inet_server_addr() \
+    = inet '::1', TRUE)";
+const SQLITE_SIZE_SQL: &str = "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
+const SQLITE_REUSABLE_SQL: &str =
+    "SELECT freelist_count * page_size AS bytes FROM pragma_freelist_count, pragma_page_size";
 const POSTGRES_SIZE_SQL: &str = "SELECT pg_database_size(current_database()) AS bytes";
 /// A poll that is announced opens by itself, so its voters count too.
-const MISSING_VOTES_SQL: &str = "SELECT CAST(coalesce(sum(voter_lists.people - coalesce(turnouts.people, 0)), 0) AS BIGINT) AS voters \
-     FROM polls JOIN voter_lists ON voter_lists.poll_id = polls.id LEFT JOIN turnouts ON turnouts.poll_id = polls.id \
-     WHERE polls.state IN ('announced', 'open')";
+const MISSING_VOTES_SQL: &str = "SELECT CAST(coalesce(sum(voter_lists.people - \
+    coalesce(turnouts.people, 0)), 0) AS BIGINT) AS voters FROM polls JOIN voter_lists ON \
+    voter_lists.poll_id = polls.id LEFT JOIN turnouts ON turnouts.poll_id = polls.id WHERE \
+    polls.state IN ('announced', 'open')";
 
 /// The size of a disk.
 #[derive(Debug, Clone, Copy)]
@@ -62,20 +65,26 @@ pub fn measure_folder(_: &Path) -> Option<Disk> {
 
 /// The disk of the database; `None` if it cannot be seen from this machine.
 pub fn measure_database_disk(conn: &mut Connection) -> Result<Option<Disk>> {
-    let sql = if matches!(conn, Connection::Sqlite(_)) { SQLITE_FILE_SQL } else { POSTGRES_FOLDER_SQL };
+    let sql =
+        if matches!(conn, Connection::Sqlite(_)) { SQLITE_FILE_SQL } else { POSTGRES_FOLDER_SQL };
     let rows: Vec<PathRow> = diesel::sql_query(sql).load(conn)?;
     Ok(rows.as_slice().first().and_then(|row| measure_folder(Path::new(&row.path))))
 }
 
 /// The size of the database. On PostgreSQL it includes the room of deleted rows.
 pub fn measure_database_bytes(conn: &mut Connection) -> Result<u64> {
-    let sql = if matches!(conn, Connection::Sqlite(_)) { SQLITE_SIZE_SQL } else { POSTGRES_SIZE_SQL };
+    let sql =
+        if matches!(conn, Connection::Sqlite(_)) { SQLITE_SIZE_SQL } else { POSTGRES_SIZE_SQL };
     query_bytes(conn, sql)
 }
 
 /// The room of deleted rows that SQLite fills before its file grows. PostgreSQL does not say.
 pub fn measure_reusable_bytes(conn: &mut Connection) -> Result<u64> {
-    if matches!(conn, Connection::Sqlite(_)) { query_bytes(conn, SQLITE_REUSABLE_SQL) } else { Ok(0) }
+    if matches!(conn, Connection::Sqlite(_)) {
+        query_bytes(conn, SQLITE_REUSABLE_SQL)
+    } else {
+        Ok(0)
+    }
 }
 
 fn query_bytes(conn: &mut Connection, sql: &str) -> Result<u64> {

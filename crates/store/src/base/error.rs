@@ -18,30 +18,36 @@ pub enum StoreError {
     #[error("no connection to the database: {0}")]
     NoConnection(String),
     /// The SQLite database file is missing, but its journal with the newest changes still exists.
-    #[error("{0} belongs to a database that is not there: put that back beside it, or move both away together")]
+    #[error(
+        "{0} belongs to a database that is not there: put that back beside it, or move both away together"
+    )]
     OrphanedJournal(String),
     #[error("the database is read-only")]
     ReadOnly,
     #[error("the disk of the database is full: {0}")]
     DiskFull(String),
-    /// Any other error. It holds the engine's message, but not the details, because they can contain row values.
+    /// Any other error. It holds the engine's message, but not the details, because they can
+    /// contain row values.
     #[error("the database failed: {0}")]
     Other(String),
 }
 
-/// Recognises PostgreSQL's error 40P01 (deadlock). Diesel has no `DatabaseErrorKind` for it, and the message depends on the
-/// server's language (`lc_messages`).
+/// Recognises PostgreSQL's error 40P01 (deadlock). Diesel has no `DatabaseErrorKind` for it, and
+/// the message depends on the server's language (`lc_messages`).
 fn is_deadlock(message: &str) -> bool {
     ["deadlock detected", "检测到死锁"].iter().any(|pattern| message.starts_with(pattern))
 }
 
-/// Recognises a full disk: SQLite's SQLITE_FULL, or PostgreSQL's error 53100, whose text ends with the operating system's error
-/// message. Diesel has no error kind for them.
+/// Recognises a full disk: SQLite's SQLITE_FULL, or PostgreSQL's error 53100, whose text ends with
+/// the operating system's error message. Diesel has no error kind for them.
 fn is_disk_full(message: &str) -> bool {
-    ["database or disk is full", "No space left on device", "设备上没有空间"].iter().any(|pattern| message.contains(pattern))
+    ["database or disk is full", "No space left on device", "设备上没有空间"]
+        .iter()
+        .any(|pattern| message.contains(pattern))
 }
 
-/// Recognises SQLite's SQLITE_BUSY and PostgreSQL's 55P03 (lock_not_available). Diesel has no error kind for them.
+/// Recognises SQLite's SQLITE_BUSY and PostgreSQL's 55P03 (lock_not_available). Diesel has no error
+/// kind for them.
 fn is_busy(message: &str) -> bool {
     let patterns = ["database is locked", "canceling statement due to lock timeout", "由于锁超时"];
     patterns.iter().any(|pattern| message.starts_with(pattern))
@@ -49,7 +55,9 @@ fn is_busy(message: &str) -> bool {
 
 /// Recognises the client library's messages for a closed connection.
 fn is_connection_closed(message: &str) -> bool {
-    ["server closed the connection", "no connection to the server"].iter().any(|pattern| message.contains(pattern))
+    ["server closed the connection", "no connection to the server"]
+        .iter()
+        .any(|pattern| message.contains(pattern))
 }
 
 impl From<Error> for StoreError {
@@ -58,23 +66,34 @@ impl From<Error> for StoreError {
             Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _) => Self::Duplicate,
             Error::DatabaseError(DatabaseErrorKind::SerializationFailure, _) => Self::Conflict,
             Error::DatabaseError(DatabaseErrorKind::ReadOnlyTransaction, _) => Self::ReadOnly,
-            Error::DatabaseError(_, info) if info.message() == "attempt to write a readonly database" => Self::ReadOnly,
+            Error::DatabaseError(_, info)
+                if info.message() == "attempt to write a readonly database" =>
+            {
+                Self::ReadOnly
+            }
             Error::DatabaseError(kind, info)
-                if matches!(kind, DatabaseErrorKind::ClosedConnection) || is_connection_closed(info.message()) =>
+                if matches!(kind, DatabaseErrorKind::ClosedConnection)
+                    || is_connection_closed(info.message()) =>
             {
                 Self::NoConnection(info.message().lines().next().unwrap_or_default().to_owned())
             }
             Error::DatabaseError(_, info) if is_deadlock(info.message()) => Self::Conflict,
-            Error::DatabaseError(_, info) if is_disk_full(info.message()) => Self::DiskFull(info.message().to_owned()),
+            Error::DatabaseError(_, info) if is_disk_full(info.message()) => {
+                Self::DiskFull(info.message().to_owned())
+            }
             Error::DatabaseError(_, info) if is_busy(info.message()) => Self::Busy,
             Error::DatabaseError(kind, info) => {
-                let constraint_suffix = info.constraint_name().map(|name| format!(", {name}")).unwrap_or_default();
+                let constraint_suffix =
+                    info.constraint_name().map(|name| format!(", {name}")).unwrap_or_default();
                 Self::Other(format!("{kind:?}{constraint_suffix}: {}", info.message()))
             }
-            // Diesel's message only names the column. The error's `source()` says what is wrong with the value.
-            Error::DeserializationError(error) => {
-                Self::Other(error.source().map_or_else(|| error.to_string(), |cause| format!("{error}: {cause}")))
-            }
+            // Diesel's message only names the column. The error's `source()` says what is wrong
+            // with the value.
+            Error::DeserializationError(error) => Self::Other(
+                error
+                    .source()
+                    .map_or_else(|| error.to_string(), |cause| format!("{error}: {cause}")),
+            ),
             other => Self::Other(other.to_string()),
         }
     }
@@ -86,8 +105,12 @@ mod tests {
 
     #[test]
     fn a_deadlock_and_a_full_disk_are_known_by_what_the_server_says() {
-        let classify =
-            |message: &str| StoreError::from(Error::DatabaseError(DatabaseErrorKind::Unknown, Box::new(message.to_owned())));
+        let classify = |message: &str| {
+            StoreError::from(Error::DatabaseError(
+                DatabaseErrorKind::Unknown,
+                Box::new(message.to_owned()),
+            ))
+        };
         assert!(matches!(classify("deadlock detected"), StoreError::Conflict));
         assert!(matches!(classify("检测到死锁"), StoreError::Conflict));
         assert!(matches!(classify("database is locked"), StoreError::Busy));

@@ -48,7 +48,8 @@ pub struct File {
     pub expires_at: Option<Millis>,
 }
 
-/// Inserts a file with its content. Returns `StoreError::Duplicate` if another file already has the same position.
+/// Inserts a file with its content. Returns `StoreError::Duplicate` if another file already has the
+/// same position.
 pub fn add(conn: &mut Connection, file: &File, sealed_content: &str) -> Result<()> {
     diesel::insert_into(files::table).values(file).execute(conn)?;
     let content = (file_contents::id.eq(&file.id), file_contents::sealed.eq(sealed_content));
@@ -70,7 +71,8 @@ pub fn content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
 /// Deletes files with their contents.
 pub fn remove(conn: &mut Connection, ids: &[String]) -> Result<()> {
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(ids))).execute(conn)?;
-    let delete = diesel::delete(files::table.filter(files::id.eq_any(ids))).returning((files::community_id, files::bytes));
+    let delete = diesel::delete(files::table.filter(files::id.eq_any(ids)))
+        .returning((files::community_id, files::bytes));
     for (community, bytes) in delete.load::<(String, i64)>(conn)? {
         stored_bytes::add(conn, &community, bytes.saturating_neg())?;
     }
@@ -78,7 +80,12 @@ pub fn remove(conn: &mut Connection, ids: &[String]) -> Result<()> {
 }
 
 /// Sets the expiry time of an object's files.
-pub fn set_expiry(conn: &mut Connection, kind: OwnerKind, owner: &str, at: Option<Millis>) -> Result<()> {
+pub fn set_expiry(
+    conn: &mut Connection,
+    kind: OwnerKind,
+    owner: &str,
+    at: Option<Millis>,
+) -> Result<()> {
     let rows = files::table.filter(files::owner_kind.eq(kind)).filter(files::owner_id.eq(owner));
     diesel::update(rows).set(files::expires_at.eq(at)).execute(conn)?;
     Ok(())

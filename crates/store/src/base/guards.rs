@@ -1,8 +1,10 @@
-//! Database triggers that protect append-only tables from changes and deletions. They differ between the engines, so they are
-//! defined here and not in `migrations/`, and created again at every start.
+//! Database triggers that protect append-only tables from changes and deletions. They differ
+//! between the engines, so they are defined here and not in `migrations/`, and created again at
+//! every start.
 //!
-//! They protect against bugs and careless manual changes. A database administrator can drop them, but the audit log's hash chain
-//! (`yepiao_flows::accounts::audit`) then shows the change. Only erasure disables them ([`crate::upkeep::wipe`]).
+//! They protect against bugs and careless manual changes. A database administrator can drop them,
+//! but the audit log's hash chain (`yepiao_flows::accounts::audit`) then shows the change. Only
+//! erasure disables them ([`crate::upkeep::wipe`]).
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
@@ -52,12 +54,17 @@ pub(crate) fn install_triggers(conn: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-/// Lets the current transaction change the append-only tables. On SQLite, call [`install_triggers`] afterwards in the same transaction.
+/// Lets the current transaction change the append-only tables. On SQLite, call [`install_triggers`]
+/// afterwards in the same transaction.
 pub(crate) fn disable_triggers(conn: &mut Connection) -> Result<()> {
     let sql = match conn {
         Connection::Postgres(_) => "SET LOCAL yepiao.wipes = 'on'".to_owned(),
         Connection::Sqlite(_) => APPEND_ONLY_TABLES
-            .map(|table| format!("DROP TRIGGER IF EXISTS {table}_no_delete; DROP TRIGGER IF EXISTS {table}_no_update;"))
+            .map(|table| {
+                format!(
+                    "DROP TRIGGER IF EXISTS {table}_no_delete; DROP TRIGGER IF EXISTS {table}_no_update;"
+                )
+            })
             .concat(),
     };
     Ok(conn.batch_execute(&sql)?)
@@ -74,9 +81,12 @@ pub fn unprotected_tables(conn: &mut Connection) -> Result<Vec<&'static str>> {
     let mut missing = Vec::new();
     for table in APPEND_ONLY_TABLES {
         let (query, expected) = match conn {
-            Connection::Postgres(_) => {
-                (format!("SELECT count(*) AS count FROM pg_trigger WHERE tgname = '{table}_no_change' AND tgenabled <> 'D'"), 1)
-            }
+            Connection::Postgres(_) => (
+                format!(
+                    "SELECT count(*) AS count FROM pg_trigger WHERE tgname = '{table}_no_change' AND tgenabled <> 'D'"
+                ),
+                1,
+            ),
             Connection::Sqlite(_) => (
                 format!(
                     "SELECT count(*) AS count FROM sqlite_master WHERE type = 'trigger' AND name IN ('{table}_no_update', '{table}_no_delete')"
@@ -102,7 +112,10 @@ mod tests {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         assert!(unprotected_tables(&mut conn).unwrap().is_empty());
-        conn.batch_execute("INSERT INTO audit_entries VALUES ('service', 0, 1, NULL, 'a', '', '{}', '', 'd')").unwrap();
+        conn.batch_execute(
+            "INSERT INTO audit_entries VALUES ('service', 0, 1, NULL, 'a', '', '{}', '', 'd')",
+        )
+        .unwrap();
         for statement in ["UPDATE audit_entries SET action = 'b'", "DELETE FROM audit_entries"] {
             let error = conn.batch_execute(statement).unwrap_err().to_string();
             assert!(error.contains("only grows"), "{error}");

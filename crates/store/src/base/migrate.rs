@@ -1,7 +1,8 @@
 //! Applies database migrations.
 //!
-//! diesel_migrations is not used: it takes no lock, so two instances that start together on PostgreSQL apply the same file twice,
-//! and it does not notice if a file was changed after it was applied. Our own implementation is short.
+//! diesel_migrations is not used: it takes no lock, so two instances that start together on
+//! PostgreSQL apply the same file twice, and it does not notice if a file was changed after it was
+//! applied. Our own implementation is short.
 
 use diesel::connection::SimpleConnection as _;
 use ring::digest::{SHA256, digest};
@@ -93,11 +94,11 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (80, "request-callbacks", include_str!("../../migrations/0080-request-callbacks.sql")),
 ];
 
-/// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server are unlikely to use.
+/// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server
+/// are unlikely to use.
 const LOCK_SQL: &str = "SELECT pg_advisory_xact_lock(133478225043823)";
 
-const CREATE_TABLE_SQL: &str =
-    "CREATE TABLE IF NOT EXISTS schema_migrations (number BIGINT PRIMARY KEY NOT NULL, digest TEXT NOT NULL)";
+const CREATE_TABLE_SQL: &str = "CREATE TABLE IF NOT EXISTS schema_migrations (number BIGINT PRIMARY KEY NOT NULL, digest TEXT NOT NULL)";
 
 diesel::table! {
     schema_migrations (number) {
@@ -112,7 +113,8 @@ pub enum MigrationFault {
     /// A newer version of the program migrated the database.
     #[error("the database was made by a newer yepiao (migration {0}); install that one")]
     Newer(i64),
-    /// The SQL of a migration in this program differs from the SQL that was applied to the database.
+    /// The SQL of a migration in this program differs from the SQL that was applied to the
+    /// database.
     #[error("migration {0} was applied with another text than this yepiao has")]
     Changed(i64),
     /// A database operation failed.
@@ -124,25 +126,38 @@ fn text_digest(text: &str) -> String {
     hex::encode(digest(&SHA256, text.as_bytes()))
 }
 
-/// Whether `digest` matches `text` with LF or CRLF line endings. Git for Windows may have converted the source files.
+/// Whether `digest` matches `text` with LF or CRLF line endings. Git for Windows may have converted
+/// the source files.
 fn is_digest_of(digest: &str, text: &str) -> bool {
     let text = text.replace("\r\n", "\n");
     text_digest(&text) == digest || text_digest(&text.replace('\n', "\r\n")) == digest
 }
 
-fn pending_migrations(conn: &mut Connection) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationFault> {
-    let applied_rows = schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn);
+fn pending_migrations(
+    conn: &mut Connection,
+) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationFault> {
+    let applied_rows =
+        schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn);
     let applied_rows = applied_rows.map_err(StoreError::from)?;
     for (number, digest) in &applied_rows {
-        let known = MIGRATIONS.iter().find(|(known, ..)| known == number).ok_or(MigrationFault::Newer(*number))?;
+        let known = MIGRATIONS
+            .iter()
+            .find(|(known, ..)| known == number)
+            .ok_or(MigrationFault::Newer(*number))?;
         if !is_digest_of(digest, known.2) {
             return Err(MigrationFault::Changed(*number));
         }
     }
-    Ok(MIGRATIONS.iter().filter(|(number, ..)| applied_rows.iter().all(|(applied_number, _)| applied_number != number)).collect())
+    Ok(MIGRATIONS
+        .iter()
+        .filter(|(number, ..)| {
+            applied_rows.iter().all(|(applied_number, _)| applied_number != number)
+        })
+        .collect())
 }
 
-/// Applies all pending migrations in one transaction and returns their names. Other instances wait meanwhile.
+/// Applies all pending migrations in one transaction and returns their names. Other instances wait
+/// meanwhile.
 pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
     write(conn, |conn| {
         if matches!(conn, Connection::Postgres(_)) {
@@ -152,8 +167,12 @@ pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFaul
         let mut names = Vec::new();
         for (number, name, text) in pending_migrations(conn)? {
             conn.batch_execute(text).map_err(StoreError::from)?;
-            let row = (schema_migrations::number.eq(*number), schema_migrations::digest.eq(text_digest(text)));
-            let insert_result = diesel::insert_into(schema_migrations::table).values(row).execute(conn);
+            let row = (
+                schema_migrations::number.eq(*number),
+                schema_migrations::digest.eq(text_digest(text)),
+            );
+            let insert_result =
+                diesel::insert_into(schema_migrations::table).values(row).execute(conn);
             insert_result.map_err(StoreError::from)?;
             names.push(*name);
         }
@@ -163,12 +182,14 @@ pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFaul
     })
 }
 
-/// Runs an update that matches no row. Fails with [`StoreError::ReadOnly`] if the database is read-only.
+/// Runs an update that matches no row. Fails with [`StoreError::ReadOnly`] if the database is
+/// read-only.
 pub fn check_writable(conn: &mut Connection) -> Result<()> {
     Ok(conn.batch_execute("UPDATE schema_migrations SET digest = digest WHERE number < 0")?)
 }
 
-/// Returns the names of the pending migrations. Fails if the database is newer or has different migrations.
+/// Returns the names of the pending migrations. Fails if the database is newer or has different
+/// migrations.
 pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
     Ok(pending_migrations(conn)?.into_iter().map(|(_, name, _)| *name).collect())
 }
@@ -180,10 +201,13 @@ mod tests {
     #[test]
     fn every_file_of_the_folder_is_known() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/migrations");
-        let mut files: Vec<String> =
-            std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+        let mut files: Vec<String> = std::fs::read_dir(folder)
+            .unwrap()
+            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+            .collect();
         files.sort();
-        let known: Vec<String> = MIGRATIONS.iter().map(|(number, name, _)| format!("{number:04}-{name}.sql")).collect();
+        let known: Vec<String> =
+            MIGRATIONS.iter().map(|(number, name, _)| format!("{number:04}-{name}.sql")).collect();
         assert_eq!(files, known);
     }
 
@@ -195,19 +219,20 @@ mod tests {
         }
         let insert = |id: &str, about: &str| {
             format!(
-                "INSERT INTO objections (id, poll_id, number, version, about, state, at, masked_name, person, text) \
-                 VALUES ('{id}', 'p', {}, 1, '{about}', 'open', 5, '王**', 'sealed person', 'sealed text');",
+                "INSERT INTO objections (id, poll_id, number, version, about, state, at, \
+                 masked_name, person, text) VALUES ('{id}', 'p', {}, 1, '{about}', 'open', 5, \
+                 '王**', 'sealed person', 'sealed text');",
                 id.len()
             )
         };
-        conn
-            .batch_execute(
-                "INSERT INTO communities (id, version, name, address, rules, time_zone, created_at) \
-                 VALUES ('c', 1, 'n', 'a', 'r', 'Asia/Shanghai', 0); \
-                 INSERT INTO polls (id, community_id, version, title, text, items, rules, course, state, next_step, next_objection, \
-                 created_at) VALUES ('p', 'c', 1, 't', '', '[]', 'r', '{}', 'open', 1, 1, 0);",
-            )
-            .unwrap();
+        conn.batch_execute(
+            "INSERT INTO communities (id, version, name, address, rules, time_zone, \
+                 created_at) VALUES ('c', 1, 'n', 'a', 'r', 'Asia/Shanghai', 0); INSERT INTO \
+                 polls (id, community_id, version, title, text, items, rules, course, state, \
+                 next_step, next_objection, created_at) VALUES ('p', 'c', 1, 't', '', '[]', 'r', \
+                 '{}', 'open', 1, 1, 0);",
+        )
+        .unwrap();
         conn.batch_execute(&insert("a", "notice")).unwrap();
         assert!(conn.batch_execute(&insert("bb", "ballot")).is_err());
         for (_, _, text) in MIGRATIONS.iter().filter(|(number, ..)| *number >= 14) {
@@ -216,7 +241,8 @@ mod tests {
         conn.batch_execute(&insert("bb", "ballot")).unwrap();
         assert!(conn.batch_execute(&insert("ccc", "weather")).is_err());
         let rows = crate::voting::objection::page(&mut conn, "p", None, 0, 10).unwrap();
-        let actual: Vec<(i64, &str, &str)> = rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
+        let actual: Vec<(i64, &str, &str)> =
+            rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
         assert_eq!(actual, [(1, "notice", "sealed text"), (2, "ballot", "sealed text")]);
     }
 
@@ -225,31 +251,46 @@ mod tests {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         for (number, _, text) in MIGRATIONS {
             if *number == 53 {
-                let insert = "INSERT INTO invitations (id, digest, role, buildings, property_staff, created_at, expires_at, name) \
-                              VALUES ('i', 'd', 'operator', '[]', FALSE, 1, 9, '王小明')";
+                let insert = "INSERT INTO invitations (id, digest, role, buildings, \
+                    property_staff, created_at, expires_at, name) VALUES ('i', 'd', 'operator', \
+                    '[]', FALSE, 1, 9, '王小明')";
                 conn.batch_execute(insert).unwrap();
             }
             conn.batch_execute(text).unwrap();
         }
         let row = crate::accounts::invitation::find_valid(&mut conn, "d", 8).unwrap().unwrap();
-        assert_eq!((row.id.as_str(), row.created_at, row.name.as_deref()), ("i", 1, Some("王小明")));
+        assert_eq!(
+            (row.id.as_str(), row.created_at, row.name.as_deref()),
+            ("i", 1, Some("王小明"))
+        );
     }
 
     /// Rows are inserted with `None` as NULL, so such a default would never apply.
     #[test]
     fn no_column_that_may_be_null_has_a_default() {
-        let lines = MIGRATIONS.iter().flat_map(|(.., text)| text.lines()).filter(|line| !line.trim_start().starts_with("--"));
+        let lines = MIGRATIONS
+            .iter()
+            .flat_map(|(.., text)| text.lines())
+            .filter(|line| !line.trim_start().starts_with("--"));
         let defaults: Vec<&str> = lines.filter(|line| line.contains(" DEFAULT ")).collect();
-        assert!(!defaults.is_empty() && defaults.iter().all(|line| line.contains("NOT NULL")), "{defaults:#?}");
+        assert!(
+            !defaults.is_empty() && defaults.iter().all(|line| line.contains("NOT NULL")),
+            "{defaults:#?}"
+        );
     }
 
     #[test]
     fn a_database_opens_that_was_migrated_with_windows_line_ends() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
-        let stored = text_digest(&MIGRATIONS[0].2.lines().map(|line| format!("{line}\r\n")).collect::<String>());
+        let stored = text_digest(
+            &MIGRATIONS[0].2.lines().map(|line| format!("{line}\r\n")).collect::<String>(),
+        );
         assert_ne!(stored, text_digest(MIGRATIONS[0].2));
-        conn.batch_execute(&format!("UPDATE schema_migrations SET digest = '{stored}' WHERE number = 1")).unwrap();
+        conn.batch_execute(&format!(
+            "UPDATE schema_migrations SET digest = '{stored}' WHERE number = 1"
+        ))
+        .unwrap();
         assert!(pending_names(&mut conn).unwrap().is_empty());
         assert!(is_digest_of(&text_digest("SELECT 1;\n"), "SELECT 1;\r\n"));
     }
@@ -262,7 +303,9 @@ mod tests {
         assert!(pending_names(&mut conn).unwrap().is_empty());
         conn.batch_execute("UPDATE schema_migrations SET digest = 'x' WHERE number = 1").unwrap();
         assert!(matches!(migrate(&mut conn), Err(MigrationFault::Changed(1))));
-        conn.batch_execute("INSERT INTO schema_migrations VALUES (99, 'y'); DELETE FROM schema_migrations WHERE number = 1")
+        conn.batch_execute(
+            "INSERT INTO schema_migrations VALUES (99, 'y'); DELETE FROM schema_migrations WHERE number = 1"
+        )
             .unwrap();
         assert!(matches!(pending_names(&mut conn), Err(MigrationFault::Newer(99))));
     }

@@ -6,16 +6,20 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use diesel::Connection as _;
-use diesel::connection::{InstrumentationEvent, SimpleConnection as _, get_default_instrumentation};
+use diesel::connection::{
+    InstrumentationEvent, SimpleConnection as _, get_default_instrumentation,
+};
 use diesel::r2d2::{self, ManageConnection, R2D2Connection as _};
 
 use crate::base::postgres::{self, Link};
 use crate::{Connection, Result, StoreError};
 
-/// The statement timeout on PostgreSQL. It must be long enough for the slowest statement, which erases a large community.
+/// The statement timeout on PostgreSQL. It must be long enough for the slowest statement, which
+/// erases a large community.
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(120);
-/// How long a read-only connection is kept. The time is short, because such a connection might remain read-only after the
-/// database is writable again, or might be connected to a server that is no longer the primary.
+/// How long a read-only connection is kept. The time is short, because such a connection might
+/// remain read-only after the database is writable again, or might be connected to a server that is
+/// no longer the primary.
 const READ_ONLY_LIFETIME: Duration = Duration::from_secs(1);
 
 /// A connection of the pool.
@@ -36,17 +40,19 @@ struct PoolEntry {
 pub enum Durability {
     /// A commit waits until the data is on disk, so no acknowledged write is lost.
     Full,
-    /// A power failure may undo the last commits, but does not corrupt the file. Only for demo and test data.
+    /// A power failure may undo the last commits, but does not corrupt the file. Only for demo and
+    /// test data.
     Relaxed,
 }
 
-/// Opens connections for the pool. Diesel's derived `establish` is not used: it tries each engine and hides the first error.
+/// Opens connections for the pool. Diesel's derived `establish` is not used: it tries each engine
+/// and hides the first error.
 struct ConnectionManager {
     url: String,
     timeout: Duration,
     durability: Durability,
-    /// Incremented when a connection stops responding. All connections of the old generation are then dropped, because testing
-    /// each one would take seconds.
+    /// Incremented when a connection stops responding. All connections of the old generation are
+    /// then dropped, because testing each one would take seconds.
     generation: AtomicU64,
     statement_count: Arc<AtomicU64>,
 }
@@ -66,12 +72,15 @@ impl ManageConnection for ConnectionManager {
     type Error = StoreError;
 
     fn connect(&self) -> Result<PoolEntry> {
-        let (mut connection, link) = Connection::open_with_timeout(&self.url, Some(STATEMENT_TIMEOUT))?;
+        let (mut connection, link) =
+            Connection::open_with_timeout(&self.url, Some(STATEMENT_TIMEOUT))?;
         let millis = self.timeout.as_millis();
         let settings = match connection {
-            // The default `random_page_cost` assumes spinning disks. With that value, PostgreSQL scans all voters of a community
-            // to find one small batch.
-            Connection::Postgres(_) => format!("SET lock_timeout = {millis}; SET random_page_cost = 1.1"),
+            // The default `random_page_cost` assumes spinning disks. With that value, PostgreSQL
+            // scans all voters of a community to find one small batch.
+            Connection::Postgres(_) => {
+                format!("SET lock_timeout = {millis}; SET random_page_cost = 1.1")
+            }
             Connection::Sqlite(_) if self.durability == Durability::Relaxed => {
                 format!("PRAGMA busy_timeout = {millis}; PRAGMA synchronous = NORMAL")
             }
@@ -90,7 +99,14 @@ impl ManageConnection for ConnectionManager {
             }
         });
         let generation = self.generation.load(Ordering::Relaxed);
-        Ok(PoolEntry { connection, link, opened_at: Instant::now(), generation, is_read_only: false, is_checked: false })
+        Ok(PoolEntry {
+            connection,
+            link,
+            opened_at: Instant::now(),
+            generation,
+            is_read_only: false,
+            is_checked: false,
+        })
     }
 
     fn is_valid(&self, entry: &mut PoolEntry) -> Result<()> {
@@ -102,11 +118,17 @@ impl ManageConnection for ConnectionManager {
             return Err(StoreError::NoConnection("the database does not answer".into()));
         }
         entry.is_read_only = read_only_result?;
-        if entry.is_read_only && entry.opened_at.elapsed() > READ_ONLY_LIFETIME { Err(StoreError::ReadOnly) } else { Ok(()) }
+        if entry.is_read_only && entry.opened_at.elapsed() > READ_ONLY_LIFETIME {
+            Err(StoreError::ReadOnly)
+        } else {
+            Ok(())
+        }
     }
 
     fn has_broken(&self, entry: &mut PoolEntry) -> bool {
-        self.invalidate_if_timed_out(entry) || std::thread::panicking() || entry.connection.is_broken()
+        self.invalidate_if_timed_out(entry)
+            || std::thread::panicking()
+            || entry.connection.is_broken()
     }
 }
 
@@ -125,12 +147,17 @@ impl fmt::Debug for Pool {
 }
 
 impl Pool {
-    /// Opens the pool, and fails at once if the database cannot be reached. `timeout` limits the wait for a free connection. It
-    /// also limits the wait for other transactions; if that wait times out, the error is [`StoreError::Busy`].
+    /// Opens the pool, and fails at once if the database cannot be reached. `timeout` limits the
+    /// wait for a free connection. It also limits the wait for other transactions; if that wait
+    /// times out, the error is [`StoreError::Busy`].
     pub fn open(url: &str, size: u32, timeout: Duration, durability: Durability) -> Result<Self> {
-        // Test the connection first. If it fails, r2d2 would retry for a long time and then not report the cause.
+        // Test the connection first. If it fails, r2d2 would retry for a long time and then not
+        // report the cause.
         drop(Connection::open(url)?);
-        let builder = r2d2::Pool::builder().max_size(size).min_idle(Some(1)).connection_timeout(Duration::from_secs(10));
+        let builder = r2d2::Pool::builder()
+            .max_size(size)
+            .min_idle(Some(1))
+            .connection_timeout(Duration::from_secs(10));
         let statement_count = Arc::new(AtomicU64::new(0));
         let manager = ConnectionManager {
             url: url.to_owned(),
@@ -139,7 +166,8 @@ impl Pool {
             generation: AtomicU64::new(0),
             statement_count: Arc::clone(&statement_count),
         };
-        let connections = builder.build(manager).map_err(|error| StoreError::NoConnection(error.to_string()))?;
+        let connections =
+            builder.build(manager).map_err(|error| StoreError::NoConnection(error.to_string()))?;
         Ok(Self { connections, statement_count, timeout })
     }
 
@@ -158,16 +186,21 @@ impl Pool {
     }
 
     fn acquire(&self) -> Result<r2d2::PooledConnection<ConnectionManager>> {
-        self.connections.get_timeout(self.timeout).map_err(|error| StoreError::NoConnection(error.to_string()))
+        self.connections
+            .get_timeout(self.timeout)
+            .map_err(|error| StoreError::NoConnection(error.to_string()))
     }
 
     /// Runs `f` with a free connection.
-    pub fn with_connection<T, E: From<StoreError>>(&self, f: impl FnOnce(&mut Connection) -> Result<T, E>) -> Result<T, E> {
+    pub fn with_connection<T, E: From<StoreError>>(
+        &self,
+        f: impl FnOnce(&mut Connection) -> Result<T, E>,
+    ) -> Result<T, E> {
         f(&mut self.acquire()?.connection)
     }
 
-    /// Like [`Self::with_connection`], but each connection must pass `check` once before its first write, because a new
-    /// connection may reach a different server.
+    /// Like [`Self::with_connection`], but each connection must pass `check` once before its first
+    /// write, because a new connection may reach a different server.
     pub fn with_checked_connection<T, E: From<StoreError>>(
         &self,
         is_write: bool,
@@ -175,7 +208,8 @@ impl Pool {
         f: impl FnOnce(&mut Connection) -> Result<T, E>,
     ) -> Result<T, E> {
         let mut entry = self.acquire()?;
-        // Reject the write here. The server might accept it, because a standby can be promoted without closing its sessions.
+        // Reject the write here. The server might accept it, because a standby can be promoted
+        // without closing its sessions.
         if entry.is_read_only && is_write {
             return Err(StoreError::ReadOnly.into());
         }

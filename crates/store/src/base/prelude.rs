@@ -1,8 +1,10 @@
-//! The diesel imports for queries. [`RunTypeErased`] replaces [`diesel::RunQueryDsl`], because it compiles faster.
+//! The diesel imports for queries. [`RunTypeErased`] replaces [`diesel::RunQueryDsl`], because it
+//! compiles faster.
 //!
-//! Diesel compiles the code that prepares, binds and runs a statement once for each type of query and each engine. Here a query
-//! becomes a trait object first, so that code is compiled once for each type of row. The compiler still checks columns and rows, and
-//! prepared statements are still cached, by their SQL.
+//! Diesel compiles the code that prepares, binds and runs a statement once for each type of query
+//! and each engine. Here a query becomes a trait object first, so that code is compiled once for
+//! each type of row. The compiler still checks columns and rows, and prepared statements are still
+//! cached, by their SQL.
 
 use std::marker::PhantomData;
 
@@ -11,8 +13,8 @@ pub(crate) use diesel::expression_methods::*;
 use diesel::query_builder::{AsQuery, AstPass, Query, QueryFragment, QueryId};
 use diesel::query_dsl::methods::{LimitDsl, LoadQuery};
 pub(crate) use diesel::{
-    AsChangeset, Insertable, JoinOnDsl, OptionalExtension, QueryDsl, QueryResult, Queryable, QueryableByName, Selectable,
-    SelectableHelper,
+    AsChangeset, Insertable, JoinOnDsl, OptionalExtension, QueryDsl, QueryResult, Queryable,
+    QueryableByName, Selectable, SelectableHelper,
 };
 
 use crate::base::connection::{AnyConnection, MultiBackend};
@@ -37,7 +39,8 @@ impl<R> Query for BoxedStatement<'_, R> {
 
 impl<R> diesel::RunQueryDsl<AnyConnection> for BoxedStatement<'_, R> {}
 
-/// The methods of [`diesel::RunQueryDsl`] that we use. Each one turns the query into a trait object before running it.
+/// The methods of [`diesel::RunQueryDsl`] that we use. Each one turns the query into a trait object
+/// before running it.
 pub(crate) trait RunTypeErased: Sized {
     /// Returns the number of changed rows.
     fn execute(self, conn: &mut AnyConnection) -> QueryResult<usize>
@@ -62,7 +65,10 @@ pub(crate) trait RunTypeErased: Sized {
         Self: AsQuery<Query: QueryFragment<MultiBackend> + 'q>,
         BoxedStatement<'q, Self::SqlType>: LoadQuery<'q, AnyConnection, U>,
     {
-        diesel::RunQueryDsl::get_result(BoxedStatement(Box::new(self.as_query()), PhantomData), conn)
+        diesel::RunQueryDsl::get_result(
+            BoxedStatement(Box::new(self.as_query()), PhantomData),
+            conn,
+        )
     }
 
     /// Like `get_result`, with `LIMIT 1`.

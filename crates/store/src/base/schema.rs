@@ -805,7 +805,8 @@ diesel::table! {
     }
 }
 
-// More columns of `messages`. A table has at most 16 for diesel, unless a feature is set that takes long to compile.
+// More columns of `messages`. A table has at most 16 for diesel, unless a feature is set that takes
+// long to compile.
 diesel::table! {
     #[sql_name = "messages"]
     message_payers (id) {
@@ -1252,7 +1253,8 @@ diesel::table! {
     }
 }
 
-// The columns of `claims` that filing writes. Those by which a claimant finds it again are only here, as a table has at most 16.
+// The columns of `claims` that filing writes. Those by which a claimant finds it again are only
+// here, as a table has at most 16.
 diesel::table! {
     #[sql_name = "claims"]
     filed_claims (id) {

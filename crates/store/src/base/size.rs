@@ -6,11 +6,10 @@ use crate::base::prelude::*;
 use crate::{Connection, Result};
 
 /// A copy has no free pages.
-const SQLITE_SQL: &str =
-    "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
-/// A dump has no indexes, and is compressed. Most of it is sealed data in base64, which shrink to three quarters.
-const POSTGRES_SQL: &str =
-    "SELECT CAST(coalesce(sum(pg_table_size(relid)), 0) * 3 / 4 AS BIGINT) AS bytes FROM pg_stat_user_tables";
+const SQLITE_SQL: &str = "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
+/// A dump has no indexes, and is compressed. Most of it is sealed data in base64, which shrink to
+/// three quarters.
+const POSTGRES_SQL: &str = "SELECT CAST(coalesce(sum(pg_table_size(relid)), 0) * 3 / 4 AS BIGINT) AS bytes FROM pg_stat_user_tables";
 
 #[derive(QueryableByName)]
 struct Size {

@@ -54,11 +54,18 @@ mod tests {
         let tables: Vec<Table> = query.load(&mut migrated()).unwrap();
         let mut lists = BTreeMap::new();
         for Table { name, sql } in tables {
-            let sql = sql.split_whitespace().collect::<Vec<_>>().join(" ").replace(" NOT NULL CHECK", " CHECK");
+            let sql = sql
+                .split_whitespace()
+                .collect::<Vec<_>>()
+                .join(" ")
+                .replace(" NOT NULL CHECK", " CHECK");
             for check in sql.split("TEXT CHECK (").skip(1) {
                 let (column, list) = check.split_once(" IN (").unwrap();
                 let list = list.split_once(')').unwrap().0.split(',');
-                lists.insert(format!("{name}.{}", column.trim()), list.map(|word| word.trim().replace('\'', "")).collect());
+                lists.insert(
+                    format!("{name}.{}", column.trim()),
+                    list.map(|word| word.trim().replace('\'', "")).collect(),
+                );
             }
         }
         lists
@@ -111,7 +118,10 @@ mod tests {
             ("rolls.origin", words::<crate::owners::roll::RollOrigin>(&[])),
             ("sessions.ended", words::<crate::accounts::session::SessionEndReason>(&[])),
             ("slip_deliveries.how", words::<crate::voting::slip_delivery::DeliveryMethod>(&[])),
-            ("slip_deliveries_taken_back.because", words::<crate::voting::slip_delivery::CorrectionReason>(&[])),
+            (
+                "slip_deliveries_taken_back.because",
+                words::<crate::voting::slip_delivery::CorrectionReason>(&[]),
+            ),
             ("slips.because", words::<crate::voting::slip::VoidReason>(&[])),
             ("voter_lists.made_by", words::<Maker>(&[])),
             ("voter_requests.wants", words::<crate::voting::voter_request::RequestKind>(&[])),

@@ -1,4 +1,5 @@
-//! Sends several changes to PostgreSQL as one statement, because for a single row the round trip costs more than the work.
+//! Sends several changes to PostgreSQL as one statement, because for a single row the round trip
+//! costs more than the work.
 
 use diesel::QueryResult;
 use diesel::query_builder::{AstPass, QueryFragment};
@@ -27,10 +28,11 @@ impl QueryFragment<MultiBackend> for Together<'_> {
 
 impl diesel::RunQueryDsl<Connection> for Together<'_> {}
 
-/// Runs changes of different tables. None may read what another one writes; foreign keys between them are fine, if each row
-/// comes after the one that it names.
+/// Runs changes of different tables. None may read what another one writes; foreign keys between
+/// them are fine, if each row comes after the one that it names.
 pub(crate) fn execute_together(conn: &mut Connection, changes: &[Change<'_>]) -> Result<()> {
-    let per_statement = if matches!(conn, Connection::Postgres(_)) { changes.len().max(1) } else { 1 };
+    let per_statement =
+        if matches!(conn, Connection::Postgres(_)) { changes.len().max(1) } else { 1 };
     for changes in changes.chunks(per_statement) {
         Together(changes).execute(conn)?;
     }

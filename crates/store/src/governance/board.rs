@@ -46,20 +46,36 @@ impl BoardEntryRow {
 
 pub fn add(conn: &mut Connection, row: &BoardEntryRow, content: &str) -> Result<()> {
     diesel::insert_into(board_entries::table).values(row).execute(conn)?;
-    diesel::update(board_entries::table.find(&row.id)).set(board_entries::content.eq(content)).execute(conn)?;
+    diesel::update(board_entries::table.find(&row.id))
+        .set(board_entries::content.eq(content))
+        .execute(conn)?;
     Ok(())
 }
 
 /// All entries of a community, newest first.
 pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardEntryRow>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).order(board_entries::number.desc());
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq(community))
+        .order(board_entries::number.desc());
     Ok(rows.select(BoardEntryRow::as_select()).load(conn)?)
 }
 
-/// The number, kind, time and digest of each of a community's entries up to the number `last`, oldest first.
-pub fn list_digests(conn: &mut Connection, community: &str, last: i64) -> Result<Vec<(i64, EntryKind, Millis, String)>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::number.le(last));
-    let columns = (board_entries::number, board_entries::kind, board_entries::posted_at, board_entries::digest);
+/// The number, kind, time and digest of each of a community's entries up to the number `last`,
+/// oldest first.
+pub fn list_digests(
+    conn: &mut Connection,
+    community: &str,
+    last: i64,
+) -> Result<Vec<(i64, EntryKind, Millis, String)>> {
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq(community))
+        .filter(board_entries::number.le(last));
+    let columns = (
+        board_entries::number,
+        board_entries::kind,
+        board_entries::posted_at,
+        board_entries::digest,
+    );
     Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
@@ -70,7 +86,11 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 
 /// The id of the entry that replaces this one.
 pub fn find_correction(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(board_entries::table.filter(board_entries::corrects.eq(id)).select(board_entries::id).first(conn).optional()?)
+    Ok(board_entries::table
+        .filter(board_entries::corrects.eq(id))
+        .select(board_entries::id)
+        .first(conn)
+        .optional()?)
 }
 
 /// Those of these entries that another one replaces.
@@ -82,7 +102,10 @@ pub fn list_corrected(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>
 /// The number of the newest entry; 0 if there is none.
 pub fn last_number(conn: &mut Connection, community: &str) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
-    Ok(rows.select(diesel::dsl::max(board_entries::number)).first::<Option<i64>>(conn)?.unwrap_or(0))
+    Ok(rows
+        .select(diesel::dsl::max(board_entries::number))
+        .first::<Option<i64>>(conn)?
+        .unwrap_or(0))
 }
 
 pub fn count_posted_after(conn: &mut Connection, community: &str, after: Millis) -> Result<i64> {
@@ -117,7 +140,9 @@ pub fn list_with_contents(
     community: &str,
     kind: EntryKind,
 ) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::kind.eq(kind));
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq(community))
+        .filter(board_entries::kind.eq(kind));
     let mut entries: Vec<(BoardEntryRow, Option<String>)> =
         rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?;
     // Asked to sort them, the database might go through the entries of all kinds.
@@ -127,7 +152,12 @@ pub fn list_with_contents(
 
 /// An entry's content as JSON. `None` if the entry was taken down.
 pub fn find_content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(board_entries::table.find(id).select(board_entries::content).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(board_entries::table
+        .find(id)
+        .select(board_entries::content)
+        .first::<Option<String>>(conn)
+        .optional()?
+        .flatten())
 }
 
 /// The id and the JSON of each of these entries that was not taken down.
@@ -138,19 +168,33 @@ pub fn list_contents(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String,
 }
 
 pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<BoardEntryRow>> {
-    Ok(load_where_in!(conn, board_entries::table.select(BoardEntryRow::as_select()), board_entries::id, ids))
+    Ok(load_where_in!(
+        conn,
+        board_entries::table.select(BoardEntryRow::as_select()),
+        board_entries::id,
+        ids
+    ))
 }
 
 pub fn take_files_down(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
-    let change = (board_entries::state.eq(EntryState::FilesTakenDown), board_entries::taken_down_at.eq(at));
+    let change =
+        (board_entries::state.eq(EntryState::FilesTakenDown), board_entries::taken_down_at.eq(at));
     diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
-/// Gives an entry its title and content back. Its files stay down if `files_taken_down_at` is given.
-pub fn put_back(conn: &mut Connection, id: &str, title: &str, content: &str, files_taken_down_at: Option<Millis>) -> Result<()> {
+/// Gives an entry its title and content back. Its files stay down if `files_taken_down_at` is
+/// given.
+pub fn put_back(
+    conn: &mut Connection,
+    id: &str,
+    title: &str,
+    content: &str,
+    files_taken_down_at: Option<Millis>,
+) -> Result<()> {
     let change = (
-        board_entries::state.eq(files_taken_down_at.map_or(EntryState::Posted, |_| EntryState::FilesTakenDown)),
+        board_entries::state
+            .eq(files_taken_down_at.map_or(EntryState::Posted, |_| EntryState::FilesTakenDown)),
         board_entries::taken_down_at.eq(files_taken_down_at),
         board_entries::title.eq(title),
         board_entries::remainder.eq(None::<String>),
@@ -161,7 +205,13 @@ pub fn put_back(conn: &mut Connection, id: &str, title: &str, content: &str, fil
 }
 
 /// Replaces an entry's title and content with what stays public.
-pub fn take_down(conn: &mut Connection, id: &str, title: &str, remainder: &str, at: Millis) -> Result<()> {
+pub fn take_down(
+    conn: &mut Connection,
+    id: &str,
+    title: &str,
+    remainder: &str,
+    at: Millis,
+) -> Result<()> {
     let change = (
         board_entries::state.eq(EntryState::TakenDown),
         board_entries::taken_down_at.eq(at),

@@ -1,4 +1,5 @@
-//! The leaves of a board's signed log that are no entries: where its proof starts, and each restore.
+//! The leaves of a board's signed log that are no entries: where its proof starts, and each
+//! restore.
 
 use crate::base::prelude::*;
 use crate::base::schema::board_marks;
@@ -15,8 +16,12 @@ pub struct BoardMark {
 
 /// The marks of a community's board, oldest first.
 pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardMark>> {
-    let rows = board_marks::table.filter(board_marks::community_id.eq(community)).order(board_marks::next_number);
-    Ok(rows.select((board_marks::next_number, board_marks::is_restore, board_marks::at)).load(conn)?)
+    let rows = board_marks::table
+        .filter(board_marks::community_id.eq(community))
+        .order(board_marks::next_number);
+    Ok(rows
+        .select((board_marks::next_number, board_marks::is_restore, board_marks::at))
+        .load(conn)?)
 }
 
 /// Marks a restore on all boards. Their numbers must have jumped already.
@@ -29,13 +34,17 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
 
 /// Gives all marks without a time this one.
 pub fn date_all(conn: &mut Connection, now: Millis) -> Result<()> {
-    diesel::update(board_marks::table.filter(board_marks::at.is_null())).set(board_marks::at.eq(now)).execute(conn)?;
+    diesel::update(board_marks::table.filter(board_marks::at.is_null()))
+        .set(board_marks::at.eq(now))
+        .execute(conn)?;
     Ok(())
 }
 
 /// The same for one community.
 pub fn date_in_community(conn: &mut Connection, community: &str, now: Millis) -> Result<()> {
-    let rows = board_marks::table.filter(board_marks::community_id.eq(community)).filter(board_marks::at.is_null());
+    let rows = board_marks::table
+        .filter(board_marks::community_id.eq(community))
+        .filter(board_marks::at.is_null());
     diesel::update(rows).set(board_marks::at.eq(now)).execute(conn)?;
     Ok(())
 }

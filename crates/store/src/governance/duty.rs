@@ -6,14 +6,17 @@ use yepiao_assembly::course::Phase;
 
 use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
-use crate::base::schema::{board_entries, company_staff, files, meetings, named_lists, poll_origins, polls, results};
+use crate::base::schema::{
+    board_entries, company_staff, files, meetings, named_lists, poll_origins, polls, results,
+};
 use crate::governance::board::BoardEntryRow;
 use crate::governance::meeting::MeetingState;
 use crate::governance::named_list::{ListRow, StoredListState};
 use crate::{Connection, Millis, Result};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
-const ABOUT_RULES: [&str; 2] = [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
+const ABOUT_RULES: [&str; 2] =
+    [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
 
 /// A poll without its rules and its course.
 #[derive(Queryable)]
@@ -37,15 +40,25 @@ pub struct MeetingPlanRow {
     pub plan: String,
 }
 
-/// The polls that are not cancelled, oldest first. A filed poll is left out if it was created before `filed_since`, unless it is
-/// about the property company.
-pub fn list_polls(conn: &mut Connection, communities: &[&str], filed_since: Millis) -> Result<Vec<PollItemsRow>> {
+/// The polls that are not cancelled, oldest first. A filed poll is left out if it was created
+/// before `filed_since`, unless it is about the property company.
+pub fn list_polls(
+    conn: &mut Connection,
+    communities: &[&str],
+    filed_since: Millis,
+) -> Result<Vec<PollItemsRow>> {
     let rows = polls::table
         .filter(polls::community_id.eq_any(communities))
         .filter(polls::state.ne(Phase::Cancelled))
-        .filter(polls::state.ne(Phase::Filed).or(polls::created_at.ge(filed_since)).or(polls::items.like(ABOUT_COMPANY)));
-    let mut rows: Vec<PollItemsRow> =
-        rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?;
+        .filter(
+            polls::state
+                .ne(Phase::Filed)
+                .or(polls::created_at.ge(filed_since))
+                .or(polls::items.like(ABOUT_COMPANY)),
+        );
+    let mut rows: Vec<PollItemsRow> = rows
+        .select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items))
+        .load(conn)?;
     rows.sort_by(|one, other| one.id.cmp(&other.id));
     Ok(rows)
 }
@@ -57,11 +70,16 @@ pub fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
         .filter(polls::items.like(procedure).or(polls::items.like(management)));
-    Ok(rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?)
+    Ok(rows
+        .select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items))
+        .load(conn)?)
 }
 
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
-pub fn list_answered_petitions(conn: &mut Connection, community: &str) -> Result<Vec<Option<String>>> {
+pub fn list_answered_petitions(
+    conn: &mut Connection,
+    community: &str,
+) -> Result<Vec<Option<String>>> {
     let rows = polls::table
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
@@ -70,14 +88,19 @@ pub fn list_answered_petitions(conn: &mut Connection, community: &str) -> Result
 }
 
 /// The id, the time of the count and the certificate of each of these polls that is counted.
-pub fn list_certificates(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, Millis, String)>> {
+pub fn list_certificates(
+    conn: &mut Connection,
+    polls: &[&str],
+) -> Result<Vec<(String, Millis, String)>> {
     let rows = results::table.filter(results::poll_id.eq_any(polls));
     Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
 }
 
 /// Those of these folders of documents that hold a file.
 pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Vec<String>> {
-    let rows = files::table.filter(files::owner_kind.eq(OwnerKind::PaperSheet)).filter(files::owner_id.eq_any(folders));
+    let rows = files::table
+        .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
+        .filter(files::owner_id.eq_any(folders));
     Ok(rows.select(files::owner_id).load(conn)?)
 }
 
@@ -88,27 +111,52 @@ pub fn list_signed_votes(conn: &mut Connection, communities: &[&str]) -> Result<
     let rows = named_lists::table
         .filter(named_lists::community_id.eq_any(communities))
         .filter(named_lists::state.eq_any([StoredListState::Published, StoredListState::Closed]))
-        .filter(content.like(ABOUT_COMPANY).or(content.like(procedure)).or(content.like(management)));
+        .filter(
+            content.like(ABOUT_COMPANY).or(content.like(procedure)).or(content.like(management)),
+        );
     Ok(rows.select(ListRow::as_select()).load(conn)?)
 }
 
-pub fn list_meetings(conn: &mut Connection, communities: &[&str], terms: &[&str]) -> Result<Vec<MeetingPlanRow>> {
-    let rows = meetings::table.filter(meetings::community_id.eq_any(communities)).filter(meetings::term_id.eq_any(terms));
-    Ok(rows.select((meetings::community_id, meetings::id, meetings::state, meetings::day, meetings::plan)).load(conn)?)
+pub fn list_meetings(
+    conn: &mut Connection,
+    communities: &[&str],
+    terms: &[&str],
+) -> Result<Vec<MeetingPlanRow>> {
+    let rows = meetings::table
+        .filter(meetings::community_id.eq_any(communities))
+        .filter(meetings::term_id.eq_any(terms));
+    Ok(rows
+        .select((
+            meetings::community_id,
+            meetings::id,
+            meetings::state,
+            meetings::day,
+            meetings::plan,
+        ))
+        .load(conn)?)
 }
 
-/// The contracts of the company, the accounts and the entries about the fund, each with its content as JSON.
-pub fn list_entries(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq_any(communities)).filter(board_entries::kind.eq_any([
-        EntryKind::ServiceContract,
-        EntryKind::Accounts,
-        EntryKind::Fund,
-    ]));
+/// The contracts of the company, the accounts and the entries about the fund, each with its content
+/// as JSON.
+pub fn list_entries(
+    conn: &mut Connection,
+    communities: &[&str],
+) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
+    let rows = board_entries::table.filter(board_entries::community_id.eq_any(communities)).filter(
+        board_entries::kind.eq_any([
+            EntryKind::ServiceContract,
+            EntryKind::Accounts,
+            EntryKind::Fund,
+        ]),
+    );
     Ok(rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?)
 }
 
 /// When each community last posted its rules on the board.
-pub fn list_rules_postings(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<Millis>)>> {
+pub fn list_rules_postings(
+    conn: &mut Connection,
+    communities: &[&str],
+) -> Result<Vec<(String, Option<Millis>)>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq_any(communities))
         .filter(board_entries::kind.eq(EntryKind::Rules))
@@ -117,7 +165,12 @@ pub fn list_rules_postings(conn: &mut Connection, communities: &[&str]) -> Resul
 }
 
 /// When each community's oldest account of the property company was admitted.
-pub fn list_company_admissions(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<Millis>)>> {
-    let rows = company_staff::table.filter(company_staff::community_id.eq_any(communities)).group_by(company_staff::community_id);
+pub fn list_company_admissions(
+    conn: &mut Connection,
+    communities: &[&str],
+) -> Result<Vec<(String, Option<Millis>)>> {
+    let rows = company_staff::table
+        .filter(company_staff::community_id.eq_any(communities))
+        .group_by(company_staff::community_id);
     Ok(rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)?)
 }

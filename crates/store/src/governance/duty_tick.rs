@@ -5,7 +5,8 @@ use crate::base::schema::duty_ticks;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
-    /// The owner of a list of duties. The committee and the supervisor can each tick only their own list.
+    /// The owner of a list of duties. The committee and the supervisor can each tick only their own
+    /// list.
     pub enum DutyHolder { Committee, Supervisor }
 }
 
@@ -26,13 +27,31 @@ pub fn add(conn: &mut Connection, tick: &DutyTick) -> Result<()> {
 }
 
 /// The duties that this party has ticked, as pairs of duty and subject.
-pub fn list(conn: &mut Connection, community: &str, party: DutyHolder) -> Result<Vec<(String, String)>> {
-    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq(community)).filter(duty_ticks::party.eq(party));
+pub fn list(
+    conn: &mut Connection,
+    community: &str,
+    party: DutyHolder,
+) -> Result<Vec<(String, String)>> {
+    let rows = duty_ticks::table
+        .filter(duty_ticks::community_id.eq(community))
+        .filter(duty_ticks::party.eq(party));
     Ok(rows.select((duty_ticks::duty, duty_ticks::subject)).load(conn)?)
 }
 
 /// Deletes a tick. Returns whether it existed.
-pub fn remove(conn: &mut Connection, community: &str, party: DutyHolder, duty: &str, subject: &str) -> Result<bool> {
-    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq(community)).filter(duty_ticks::party.eq(party));
-    Ok(diesel::delete(rows.filter(duty_ticks::duty.eq(duty)).filter(duty_ticks::subject.eq(subject))).execute(conn)? > 0)
+pub fn remove(
+    conn: &mut Connection,
+    community: &str,
+    party: DutyHolder,
+    duty: &str,
+    subject: &str,
+) -> Result<bool> {
+    let rows = duty_ticks::table
+        .filter(duty_ticks::community_id.eq(community))
+        .filter(duty_ticks::party.eq(party));
+    Ok(diesel::delete(
+        rows.filter(duty_ticks::duty.eq(duty)).filter(duty_ticks::subject.eq(subject)),
+    )
+    .execute(conn)?
+        > 0)
 }

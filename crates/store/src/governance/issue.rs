@@ -61,7 +61,8 @@ pub struct Issue {
     pub due: String,
     /// A summary that can be published.
     pub summary: Option<String>,
-    /// The replies, the links and the details that the reporter shares with the property company, as JSON.
+    /// The replies, the links and the details that the reporter shares with the property company,
+    /// as JSON.
     pub handling: String,
     /// When `person`, `text` and the photos will be erased. `None` after the erasure.
     pub erase_at: Option<Millis>,
@@ -82,9 +83,14 @@ pub enum IssueScope<'s> {
 
 /// The number for a new issue. The community must be locked.
 pub fn next_number(conn: &mut Connection, community: &str) -> Result<i64> {
-    let last_number: Option<i64> =
-        issues::table.filter(issues::community_id.eq(community)).select(max(issues::number)).first(conn)?;
-    Ok(last_number.unwrap_or(0).max(super::number_floor::last_issue(conn, community)?).saturating_add(1))
+    let last_number: Option<i64> = issues::table
+        .filter(issues::community_id.eq(community))
+        .select(max(issues::number))
+        .first(conn)?;
+    Ok(last_number
+        .unwrap_or(0)
+        .max(super::number_floor::last_issue(conn, community)?)
+        .saturating_add(1))
 }
 
 pub fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
@@ -102,7 +108,8 @@ pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Issue>> {
 }
 
 pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Issue>> {
-    let row = issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
+    let row =
+        issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
 }
 
@@ -131,43 +138,72 @@ pub fn page(
 }
 
 /// Returns the number of issues in this state, and the arrival time of the oldest.
-pub fn load_backlog(conn: &mut Connection, community: &str, scope: IssueScope<'_>, state: IssueState) -> Result<Backlog> {
-    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(state));
+pub fn load_backlog(
+    conn: &mut Connection,
+    community: &str,
+    scope: IssueScope<'_>,
+    state: IssueState,
+) -> Result<Backlog> {
+    let rows =
+        issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(state));
     let figures = (count_star(), min(issues::at));
     Ok(match scope {
         IssueScope::All => rows.select(figures).first(conn)?,
         IssueScope::Estate => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
-        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?,
-        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?,
+        IssueScope::List(list) => {
+            rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?
+        }
+        IssueScope::Party(party) => {
+            rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?
+        }
     })
 }
 
-/// Counts the issues that were due before `today`. An objection that the staff have accepted is never overdue, even if it is
-/// unresolved.
-pub fn load_overdue_backlog(conn: &mut Connection, community: &str, today: &str) -> Result<Backlog> {
+/// Counts the issues that were due before `today`. An objection that the staff have accepted is
+/// never overdue, even if it is unresolved.
+pub fn load_overdue_backlog(
+    conn: &mut Connection,
+    community: &str,
+    today: &str,
+) -> Result<Backlog> {
     let rows = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::due.lt(today))
-        .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
+        .filter(
+            issues::state
+                .eq(IssueState::New)
+                .or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())),
+        );
     Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
 }
 
 /// The newest issues with this masked name that the staff have not accepted yet.
-pub fn list_newest_waiting(conn: &mut Connection, community: &str, masked_name: &str, limit: i64) -> Result<Vec<Issue>> {
-    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
+pub fn list_newest_waiting(
+    conn: &mut Connection,
+    community: &str,
+    masked_name: &str,
+    limit: i64,
+) -> Result<Vec<Issue>> {
+    let rows = issues::table
+        .filter(issues::community_id.eq(community))
+        .filter(issues::state.eq(IssueState::New));
     let rows = rows.filter(issues::masked_name.eq(masked_name)).order(issues::number.desc());
     Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
 }
 
 /// The size in bytes of each photo that belongs to an issue which the staff have not accepted yet.
 pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
-    let waiting_issues = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
-    let rows =
-        files::table.filter(files::community_id.eq(community)).filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
+    let waiting_issues = issues::table
+        .filter(issues::community_id.eq(community))
+        .filter(issues::state.eq(IssueState::New));
+    let rows = files::table
+        .filter(files::community_id.eq(community))
+        .filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
     Ok(rows.select(files::bytes).load(conn)?)
 }
 
-/// Saves the columns that the staff can change, and increments the version. The community must be locked.
+/// Saves the columns that the staff can change, and increments the version. The community must be
+/// locked.
 pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     let change = (
         issues::state.eq(issue.state),
@@ -182,7 +218,8 @@ pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     Ok(())
 }
 
-/// Saves the columns that the reporter can change, and increments the version. The community must be locked.
+/// Saves the columns that the reporter can change, and increments the version. The community must
+/// be locked.
 pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
     let change = (
         issues::text.eq(&issue.text),
@@ -197,7 +234,8 @@ pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
 
 /// The number of withdrawn objections to a list.
 pub fn count_withdrawn(conn: &mut Connection, community: &str, list: &str) -> Result<i64> {
-    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
+    let rows =
+        issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
     // No reply can match, because its quotation marks are escaped.
     Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
 }
@@ -207,10 +245,20 @@ pub fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -> Resul
     Ok(())
 }
 
-/// The id and erasure time of each issue whose personal data are due for erasure by `cutoff`, earliest first.
-pub fn list_expiring(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<(String, Millis)>> {
-    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::erase_at.le(cutoff));
-    Ok(rows.order(issues::erase_at).select((issues::id, issues::erase_at.assume_not_null())).load(conn)?)
+/// The id and erasure time of each issue whose personal data are due for erasure by `cutoff`,
+/// earliest first.
+pub fn list_expiring(
+    conn: &mut Connection,
+    community: &str,
+    cutoff: Millis,
+) -> Result<Vec<(String, Millis)>> {
+    let rows = issues::table
+        .filter(issues::community_id.eq(community))
+        .filter(issues::erase_at.le(cutoff));
+    Ok(rows
+        .order(issues::erase_at)
+        .select((issues::id, issues::erase_at.assume_not_null()))
+        .load(conn)?)
 }
 
 pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {

@@ -32,20 +32,23 @@ pub fn set_entry(conn: &mut Connection, list: &str, entry: &str) -> Result<()> {
     Ok(())
 }
 
-/// Notes the last line of every running list and petition, and of every draft, which may have been published after the backup.
-/// The boards' numbers must have jumped already.
+/// Notes the last line of every running list and petition, and of every draft, which may have been
+/// published after the backup. The boards' numbers must have jumped already.
 pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
-    let insert = "INSERT INTO list_restores (list_id, next_number, kept) \
-         SELECT named_lists.id, number_floors.last_entry + 1, \
-             coalesce((SELECT max(number) FROM list_lines WHERE list_lines.list_id = named_lists.id), 0) \
-         FROM named_lists JOIN number_floors ON number_floors.community_id = named_lists.community_id \
-         WHERE named_lists.state IN ('draft', 'published')";
+    let insert = "INSERT INTO list_restores (list_id, next_number, kept) SELECT named_lists.id, \
+        number_floors.last_entry + 1, coalesce((SELECT max(number) FROM list_lines WHERE \
+        list_lines.list_id = named_lists.id), 0) FROM named_lists JOIN number_floors ON \
+        number_floors.community_id = named_lists.community_id WHERE named_lists.state IN \
+        ('draft', 'published')";
     diesel::sql_query(insert).execute(conn)?;
     Ok(())
 }
 
-/// For each restore while the list ran, oldest first: the number of the board's mark, and that of the last line that was kept.
+/// For each restore while the list ran, oldest first: the number of the board's mark, and that of
+/// the last line that was kept.
 pub fn list_restores(conn: &mut Connection, list: &str) -> Result<Vec<(i64, i64)>> {
-    let rows = list_restores::table.filter(list_restores::list_id.eq(list)).order(list_restores::next_number);
+    let rows = list_restores::table
+        .filter(list_restores::list_id.eq(list))
+        .order(list_restores::next_number);
     Ok(rows.select((list_restores::next_number, list_restores::kept)).load(conn)?)
 }

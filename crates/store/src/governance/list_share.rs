@@ -31,6 +31,8 @@ pub fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
 }
 
 pub fn erase_payers(conn: &mut Connection, list: &str) -> Result<()> {
-    diesel::update(list_shares::table.find(list)).set(list_shares::payers.eq(None::<String>)).execute(conn)?;
+    diesel::update(list_shares::table.find(list))
+        .set(list_shares::payers.eq(None::<String>))
+        .execute(conn)?;
     Ok(())
 }

@@ -50,21 +50,40 @@ pub fn find(conn: &mut Connection, community: &str, id: &str) -> Result<Option<M
     Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
 }
 
-/// One page of a community's meetings, latest first. The page starts after the meeting with this day and id.
-pub fn page(conn: &mut Connection, community: &str, (day, id): (&str, &str), limit: i64) -> Result<Vec<MeetingRow>> {
+/// One page of a community's meetings, latest first. The page starts after the meeting with this
+/// day and id.
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    (day, id): (&str, &str),
+    limit: i64,
+) -> Result<Vec<MeetingRow>> {
     let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));
     let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(is_earlier);
-    Ok(rows.order((meetings::day.desc(), meetings::id.desc())).limit(limit).select(MeetingRow::as_select()).load(conn)?)
+    Ok(rows
+        .order((meetings::day.desc(), meetings::id.desc()))
+        .limit(limit)
+        .select(MeetingRow::as_select())
+        .load(conn)?)
 }
 
 pub fn count(conn: &mut Connection, community: &str, term: &str) -> Result<i64> {
-    let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(meetings::term_id.eq(term));
+    let rows = meetings::table
+        .filter(meetings::community_id.eq(community))
+        .filter(meetings::term_id.eq(term));
     Ok(rows.count().get_result(conn)?)
 }
 
 /// The meetings of a term that have minutes and took place after the date `after`.
-pub fn list_held(conn: &mut Connection, community: &str, term: &str, after: &str) -> Result<Vec<MeetingRow>> {
-    let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(meetings::term_id.eq(term));
+pub fn list_held(
+    conn: &mut Connection,
+    community: &str,
+    term: &str,
+    after: &str,
+) -> Result<Vec<MeetingRow>> {
+    let rows = meetings::table
+        .filter(meetings::community_id.eq(community))
+        .filter(meetings::term_id.eq(term));
     let rows = rows.filter(meetings::minutes.is_not_null()).filter(meetings::day.gt(after));
     Ok(rows.select(MeetingRow::as_select()).load(conn)?)
 }

@@ -1,4 +1,5 @@
-//! Queries for the work between polls: the committee, its meetings, the board, issues, lists and petitions.
+//! Queries for the work between polls: the committee, its meetings, the board, issues, lists and
+//! petitions.
 
 pub mod board;
 pub mod board_mark;

@@ -1,4 +1,5 @@
-//! Named lists (签名册) with their lines, comments and final tables. A line is one response of one voter, and is never updated.
+//! Named lists (签名册) with their lines, comments and final tables. A line is one response of one
+//! voter, and is never updated.
 
 use diesel::dsl::{count_star, max, min};
 use yepiao_assembly::list::Purpose;
@@ -9,7 +10,8 @@ use crate::upkeep::task::Backlog;
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
 column_enum! {
-    /// The state of a list in the database. There is no `Open`: a published list is open from `opens_at`, without any write.
+    /// The state of a list in the database. There is no `Open`: a published list is open from
+    /// `opens_at`, without any write.
     pub enum StoredListState { Draft, Published, Closed, Cancelled }
 }
 
@@ -25,7 +27,8 @@ pub struct ListRow {
     pub state: StoredListState,
     /// Title, text, questions and other settings, as JSON.
     pub content: String,
-    /// The roll version at the time of publication. After closing, the version that was used for the count.
+    /// The roll version at the time of publication. After closing, the version that was used for
+    /// the count.
     pub roll_id: Option<String>,
     pub opens_at: Option<Millis>,
     /// The deadline for responses. A response at exactly this time is too late.
@@ -39,8 +42,8 @@ pub struct ListRow {
     /// The published totals, as JSON.
     pub figures: Option<String>,
     pub cancel_reason: Option<String>,
-    /// When late entry ends and the list closes by itself. `None` for a draft and a petition; 0 until the service has first
-    /// seen a list that an older program published.
+    /// When late entry ends and the list closes by itself. `None` for a draft and a petition; 0
+    /// until the service has first seen a list that an older program published.
     pub entry_ends_at: Option<Millis>,
 }
 
@@ -56,7 +59,8 @@ pub struct LineRow {
     pub voter: String,
     /// The voter's names, flats and answers, as encrypted JSON.
     pub content: String,
-    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent it.
+    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent
+    /// it.
     pub entered_by: Option<String>,
     pub signed_at: Millis,
     pub recorded_at: Millis,
@@ -131,13 +135,21 @@ pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
 
 /// The community and id of each published list, of all communities, whose late entry has ended.
 pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(String, String)>> {
-    let rows =
-        named_lists::table.filter(named_lists::state.eq(StoredListState::Published)).filter(named_lists::entry_ends_at.le(now));
-    Ok(rows.order(named_lists::entry_ends_at).select((named_lists::community_id, named_lists::id)).load(conn)?)
+    let rows = named_lists::table
+        .filter(named_lists::state.eq(StoredListState::Published))
+        .filter(named_lists::entry_ends_at.le(now));
+    Ok(rows
+        .order(named_lists::entry_ends_at)
+        .select((named_lists::community_id, named_lists::id))
+        .load(conn)?)
 }
 
 /// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
-pub fn load_overdue_backlog(conn: &mut Connection, community: &str, now: Millis) -> Result<Backlog> {
+pub fn load_overdue_backlog(
+    conn: &mut Connection,
+    community: &str,
+    now: Millis,
+) -> Result<Backlog> {
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::purpose.ne(Purpose::Petition))
@@ -177,16 +189,27 @@ pub fn find_line(conn: &mut Connection, list: &str, id: &str) -> Result<Option<L
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
-pub fn find_line_by_number(conn: &mut Connection, list: &str, number: i64) -> Result<Option<LineRow>> {
-    let row = list_lines::table.filter(list_lines::list_id.eq(list)).filter(list_lines::number.eq(number));
+pub fn find_line_by_number(
+    conn: &mut Connection,
+    list: &str,
+    number: i64,
+) -> Result<Option<LineRow>> {
+    let row = list_lines::table
+        .filter(list_lines::list_id.eq(list))
+        .filter(list_lines::number.eq(number));
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
 /// The lines that were stored under these voters' keys, in the order of arrival.
-pub fn list_lines_of_voters(conn: &mut Connection, list: &str, voters: &[&str]) -> Result<Vec<LineRow>> {
+pub fn list_lines_of_voters(
+    conn: &mut Connection,
+    list: &str,
+    voters: &[&str],
+) -> Result<Vec<LineRow>> {
     let mut lines = Vec::new();
     for voters in voters.chunks(BATCH_SIZE) {
-        let rows = list_lines::table.filter(list_lines::list_id.eq(list)).select(LineRow::as_select());
+        let rows =
+            list_lines::table.filter(list_lines::list_id.eq(list)).select(LineRow::as_select());
         let found: Vec<LineRow> = load_where_in!(conn, rows, list_lines::voter, voters);
         lines.extend(found);
     }
@@ -203,12 +226,23 @@ pub fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<Line
 
 /// The id and the encrypted evidence of each line of a list.
 pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
-    Ok(list_lines::table.filter(list_lines::list_id.eq(list)).select((list_lines::id, list_lines::evidence)).load(conn)?)
+    Ok(list_lines::table
+        .filter(list_lines::list_id.eq(list))
+        .select((list_lines::id, list_lines::evidence))
+        .load(conn)?)
 }
 
 /// Like [`list_evidence`], for the lines with these ids.
-pub fn list_evidence_of_lines(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
-    Ok(load_where_in!(conn, list_lines::table.select((list_lines::id, list_lines::evidence)), list_lines::id, ids))
+pub fn list_evidence_of_lines(
+    conn: &mut Connection,
+    ids: &[&str],
+) -> Result<Vec<(String, String)>> {
+    Ok(load_where_in!(
+        conn,
+        list_lines::table.select((list_lines::id, list_lines::evidence)),
+        list_lines::id,
+        ids
+    ))
 }
 
 pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
@@ -223,18 +257,24 @@ pub fn list_comments_in_order(conn: &mut Connection, list: &str) -> Result<Vec<C
 }
 
 pub fn find_comment(conn: &mut Connection, list: &str, number: i64) -> Result<Option<CommentRow>> {
-    let row = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::number.eq(number));
+    let row = list_comments::table
+        .filter(list_comments::list_id.eq(list))
+        .filter(list_comments::number.eq(number));
     Ok(row.select(CommentRow::as_select()).first(conn).optional()?)
 }
 
 /// The comments that have an answer, in the order of arrival.
 pub fn list_answered_comments(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
-    let rows = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_not_null());
+    let rows = list_comments::table
+        .filter(list_comments::list_id.eq(list))
+        .filter(list_comments::answer.is_not_null());
     Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
 }
 
 pub fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> Result<()> {
-    diesel::update(list_comments::table.find(comment)).set(list_comments::answer.eq(answer)).execute(conn)?;
+    diesel::update(list_comments::table.find(comment))
+        .set(list_comments::answer.eq(answer))
+        .execute(conn)?;
     Ok(())
 }
 
@@ -265,8 +305,9 @@ pub fn find_table(conn: &mut Connection, list: &str) -> Result<Option<String>> {
 
 /// Deletes a list's lines, its table, and the comments that were never published.
 pub fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
-    let unanswered_comments =
-        list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_null());
+    let unanswered_comments = list_comments::table
+        .filter(list_comments::list_id.eq(list))
+        .filter(list_comments::answer.is_null());
     diesel::delete(unanswered_comments).execute(conn)?;
     diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).execute(conn)?;
     diesel::delete(list_tables::table.find(list)).execute(conn)?;

@@ -1,10 +1,13 @@
-//! Petitions (联名). Each petition is also a named list; these tables hold only the additional data.
+//! Petitions (联名). Each petition is also a named list; these tables hold only the additional
+//! data.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::petition::PetitionKind;
 
 use crate::base::prelude::*;
-use crate::base::schema::{petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls};
+use crate::base::schema::{
+    petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls,
+};
 use crate::{Connection, Millis, Result, insert_many};
 
 /// A petition. Its phone directory is left out because it is large.
@@ -17,7 +20,8 @@ pub struct PetitionRow {
     pub kind: PetitionKind,
     /// The estate's rule set when the petition began.
     pub place: String,
-    /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied when the petition began.
+    /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied when
+    /// the petition began.
     pub rules: String,
     /// Keyed digest of the initiator's phone. `None` once the names are erased.
     pub initiator: Option<String>,
@@ -44,7 +48,12 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 }
 
 pub fn find_directory(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(petitions::table.find(id).select(petitions::directory).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(petitions::table
+        .find(id)
+        .select(petitions::directory)
+        .first::<Option<String>>(conn)
+        .optional()?
+        .flatten())
 }
 
 /// A part of a petition's copy of the phone numbers.
@@ -71,7 +80,11 @@ pub fn find_tally(conn: &mut Connection, id: &str) -> Result<Option<String>> {
 
 /// The petition must be locked.
 pub fn save_tally(conn: &mut Connection, id: &str, sealed: &str) -> Result<()> {
-    if diesel::update(petition_tallies::table.find(id)).set(petition_tallies::sealed.eq(sealed)).execute(conn)? == 0 {
+    if diesel::update(petition_tallies::table.find(id))
+        .set(petition_tallies::sealed.eq(sealed))
+        .execute(conn)?
+        == 0
+    {
         let values = (petition_tallies::id.eq(id), petition_tallies::sealed.eq(sealed));
         diesel::insert_into(petition_tallies::table).values(values).execute(conn)?;
     }
@@ -86,7 +99,10 @@ pub fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<P
 
 /// The petitions that were handed in, newest first. The committee may see only these.
 pub fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
-    Ok(list_by_community(conn, community)?.into_iter().filter(|row| row.handed_in_at.is_some()).collect())
+    Ok(list_by_community(conn, community)?
+        .into_iter()
+        .filter(|row| row.handed_in_at.is_some())
+        .collect())
 }
 
 pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
@@ -102,19 +118,27 @@ pub struct UnknownNames {
 }
 
 pub fn load_unknown_names(conn: &mut Connection, id: &str) -> Result<UnknownNames> {
-    let row = petitions::table.find(id).select((petitions::unknown_names, petitions::unknown_names_since));
+    let row = petitions::table
+        .find(id)
+        .select((petitions::unknown_names, petitions::unknown_names_since));
     let (count, since) = row.first::<(i64, Millis)>(conn)?;
     Ok(UnknownNames { count, since })
 }
 
 pub fn save_unknown_names(conn: &mut Connection, id: &str, names: UnknownNames) -> Result<()> {
-    let change = (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
+    let change =
+        (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
     diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 
 /// Records that this account has read the signers' names. Only the latest time is kept.
-pub fn record_name_access(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<()> {
+pub fn record_name_access(
+    conn: &mut Connection,
+    id: &str,
+    account: &str,
+    now: Millis,
+) -> Result<()> {
     let row = petition_readings::table.find((id, account));
     if diesel::update(row).set(petition_readings::read_at.eq(now)).execute(conn)? == 0 {
         let values = (
@@ -129,14 +153,18 @@ pub fn record_name_access(conn: &mut Connection, id: &str, account: &str, now: M
 
 /// Each account that has read the signers' names, with the time of its latest access.
 pub fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
-    let rows = petition_readings::table.filter(petition_readings::petition_id.eq(id)).order(petition_readings::read_at);
+    let rows = petition_readings::table
+        .filter(petition_readings::petition_id.eq(id))
+        .order(petition_readings::read_at);
     Ok(rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)?)
 }
 
 /// Deletes the phone numbers, and the records of who read the signers' names.
 pub fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
-    diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id))).execute(conn)?;
-    diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id))).execute(conn)?;
+    diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id)))
+        .execute(conn)?;
+    diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id)))
+        .execute(conn)?;
     diesel::delete(petition_tallies::table.find(id)).execute(conn)?;
     let change = (petitions::initiator.eq(None::<&str>), petitions::directory.eq(None::<&str>));
     diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
@@ -149,12 +177,21 @@ pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     Ok(())
 }
 
-/// The id of the public poll that answers a petition: the newest, and a cancelled one only if there is no other.
-pub fn find_answering_poll(conn: &mut Connection, community: &str, petition: &str) -> Result<Option<String>> {
+/// The id of the public poll that answers a petition: the newest, and a cancelled one only if there
+/// is no other.
+pub fn find_answering_poll(
+    conn: &mut Connection,
+    community: &str,
+    petition: &str,
+) -> Result<Option<String>> {
     let rows = polls::table
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
         .filter(poll_origins::petition_id.eq(petition))
         .filter(polls::public_since.is_not_null());
-    Ok(rows.order((polls::state.eq(Phase::Cancelled), polls::id.desc())).select(polls::id).first(conn).optional()?)
+    Ok(rows
+        .order((polls::state.eq(Phase::Cancelled), polls::id.desc()))
+        .select(polls::id)
+        .first(conn)
+        .optional()?)
 }

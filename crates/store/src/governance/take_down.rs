@@ -74,17 +74,26 @@ pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {
 }
 
 pub fn set_copy(conn: &mut Connection, id: &str, sealed_copy: &str) -> Result<()> {
-    diesel::update(take_downs::table.find(id)).set(take_downs::sealed.eq(sealed_copy)).execute(conn)?;
+    diesel::update(take_downs::table.find(id))
+        .set(take_downs::sealed.eq(sealed_copy))
+        .execute(conn)?;
     Ok(())
 }
 
 pub fn mark_undone(conn: &mut Connection, id: &str, at: Millis, by: Enterer) -> Result<()> {
-    diesel::update(take_downs::table.find(id)).set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by))).execute(conn)?;
+    diesel::update(take_downs::table.find(id))
+        .set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by)))
+        .execute(conn)?;
     Ok(())
 }
 
 pub fn find_copy(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    Ok(take_downs::table.find(id).select(take_downs::sealed).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(take_downs::table
+        .find(id)
+        .select(take_downs::sealed)
+        .first::<Option<String>>(conn)
+        .optional()?
+        .flatten())
 }
 
 pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<TakeDownRow>> {
@@ -100,28 +109,43 @@ pub fn list_by_subject(conn: &mut Connection, subject_id: &str) -> Result<Vec<Ta
 
 /// The take-downs of these subjects that are not undone.
 pub fn list_standing(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
-    let rows = take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
+    let rows =
+        take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
     Ok(load_where_in!(conn, rows, take_downs::subject_id, subject_ids))
 }
 
 /// One page of a community's take-downs of these subjects, with ids below `before`, newest first.
-pub fn page(conn: &mut Connection, community: &str, subjects: &[Subject], before: &str, limit: i64) -> Result<Vec<TakeDownRow>> {
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    subjects: &[Subject],
+    before: &str,
+    limit: i64,
+) -> Result<Vec<TakeDownRow>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::subject.eq_any(subjects))
         .filter(take_downs::id.lt(before));
-    Ok(rows.order(take_downs::id.desc()).limit(limit).select(TakeDownRow::as_select()).load(conn)?)
+    Ok(rows
+        .order(take_downs::id.desc())
+        .limit(limit)
+        .select(TakeDownRow::as_select())
+        .load(conn)?)
 }
 
 /// The take-downs that keep annexes.
 pub fn list_with_files(conn: &mut Connection, community: &str) -> Result<Vec<TakeDownRow>> {
-    let rows = take_downs::table.filter(take_downs::community_id.eq(community)).filter(take_downs::files.ne(""));
+    let rows = take_downs::table
+        .filter(take_downs::community_id.eq(community))
+        .filter(take_downs::files.ne(""));
     Ok(rows.select(TakeDownRow::as_select()).load(conn)?)
 }
 
 /// The ids of the copies that expire by `until`.
 pub fn list_expiring(conn: &mut Connection, community: &str, until: Millis) -> Result<Vec<String>> {
-    let rows = take_downs::table.filter(take_downs::community_id.eq(community)).filter(take_downs::erase_at.le(until));
+    let rows = take_downs::table
+        .filter(take_downs::community_id.eq(community))
+        .filter(take_downs::erase_at.le(until));
     Ok(rows.select(take_downs::id).load(conn)?)
 }
 
@@ -130,9 +154,14 @@ pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Resul
     Ok(())
 }
 
-/// Deletes the copy and releases its annexes. The row stays, because the public notice is made from it.
+/// Deletes the copy and releases its annexes. The row stays, because the public notice is made from
+/// it.
 pub fn erase_copy(conn: &mut Connection, id: &str) -> Result<()> {
-    let change = (take_downs::sealed.eq(None::<String>), take_downs::files.eq(""), take_downs::erase_at.eq(None::<Millis>));
+    let change = (
+        take_downs::sealed.eq(None::<String>),
+        take_downs::files.eq(""),
+        take_downs::erase_at.eq(None::<Millis>),
+    );
     diesel::update(take_downs::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }

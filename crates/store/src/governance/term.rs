@@ -29,8 +29,14 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 }
 
 /// The terms whose number is less than `before`, newest first.
-pub fn page(conn: &mut Connection, community: &str, before: i64, limit: i64) -> Result<Vec<TermRow>> {
-    let rows = terms::table.filter(terms::community_id.eq(community)).filter(terms::number.lt(before));
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<TermRow>> {
+    let rows =
+        terms::table.filter(terms::community_id.eq(community)).filter(terms::number.lt(before));
     Ok(rows.order(terms::number.desc()).limit(limit).select(TermRow::as_select()).load(conn)?)
 }
 
@@ -41,13 +47,18 @@ pub fn update(conn: &mut Connection, id: &str, content: &str) -> Result<()> {
     Ok(())
 }
 
-/// The final polls about a committee whose results are not applied yet, as pairs of community id and poll id, oldest first. If
-/// `community` is `None`, all communities are searched.
-pub fn list_unapplied_polls(conn: &mut Connection, community: Option<&str>) -> Result<Vec<(String, String)>> {
+/// The final polls about a committee whose results are not applied yet, as pairs of community id
+/// and poll id, oldest first. If `community` is `None`, all communities are searched.
+pub fn list_unapplied_polls(
+    conn: &mut Connection,
+    community: Option<&str>,
+) -> Result<Vec<(String, String)>> {
     let is_election = polls::items.like(r#"%"type":"committee"%"#);
     let rows = polls::table
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
-        .filter(diesel::dsl::not(diesel::dsl::exists(term_polls::table.filter(term_polls::poll_id.eq(polls::id)))))
+        .filter(diesel::dsl::not(diesel::dsl::exists(
+            term_polls::table.filter(term_polls::poll_id.eq(polls::id)),
+        )))
         .filter(is_election.or(polls::items.like(r#"%"subject":"committee"%"#)));
     let rows = rows.order((polls::created_at, polls::id)).select((polls::community_id, polls::id));
     Ok(match community {

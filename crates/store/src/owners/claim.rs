@@ -10,19 +10,29 @@ column_enum! {
 }
 
 column_enum! {
-    /// Why a claim is rejected. Anyone with the claim's secret can see the reason, and that person may be an impostor. For this
-    /// reason, no variant except `NothingToChange` reveals anything about the roll.
-    pub enum RejectionReason { NotProven, Unreadable, OtherHolder, UnitUnknown, Repeated, NothingToChange }
+    /// Why a claim is rejected. Anyone with the claim's secret can see the reason, and that person
+    /// may be an impostor. For this reason, no variant except `NothingToChange` reveals anything
+    /// about the roll.
+    pub enum RejectionReason {
+        NotProven,
+        Unreadable,
+        OtherHolder,
+        UnitUnknown,
+        Repeated,
+        NothingToChange
+    }
 }
 
 column_enum! {
-    /// The legal basis of a claim. 民法典 209, 229-231 and 建筑物区分所有权司法解释 1 define who counts as an owner.
+    /// The legal basis of a claim. 民法典 209, 229-231 and 建筑物区分所有权司法解释 1 define who
+    /// counts as an owner.
     pub enum Basis {
         /// A real estate ownership certificate (不动产权证书).
         Certificate,
         /// A purchase contract that was filed with the authorities (已备案的购房合同).
         Contract,
-        /// A final judgment, arbitration award or expropriation decision (生效的判决、裁决或征收决定).
+        /// A final judgment, arbitration award or expropriation decision
+        /// (生效的判决、裁决或征收决定).
         Judgment,
         /// The unit was inherited (继承).
         Inheritance,
@@ -118,7 +128,11 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 }
 
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Claim>> {
-    Ok(claims::table.filter(claims::number.eq(number)).select(Claim::as_select()).first(conn).optional()?)
+    Ok(claims::table
+        .filter(claims::number.eq(number))
+        .select(Claim::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 pub fn has_secret(conn: &mut Connection, id: &str, digest: &str) -> Result<bool> {
@@ -128,12 +142,15 @@ pub fn has_secret(conn: &mut Connection, id: &str, digest: &str) -> Result<bool>
 
 /// The right holder who was signed in when the claim was filed, or whom its confirmation is about.
 pub fn find_holder(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    let holder: Option<Option<String>> = filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
+    let holder: Option<Option<String>> =
+        filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
     Ok(holder.flatten())
 }
 
 pub fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
-    diesel::update(filed_claims::table.find(id)).set(filed_claims::holder.eq(holder)).execute(conn)?;
+    diesel::update(filed_claims::table.find(id))
+        .set(filed_claims::holder.eq(holder))
+        .execute(conn)?;
     Ok(())
 }
 
@@ -141,35 +158,72 @@ pub fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
 pub type Holders = Vec<(String, Option<String>)>;
 
 /// The newest claims with this digest of a phone.
-pub fn list_by_phone(conn: &mut Connection, community: &str, key: &str, limit: i64) -> Result<Holders> {
-    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::phone_key.eq(key));
-    Ok(rows.order(filed_claims::created_at.desc()).limit(limit).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+pub fn list_by_phone(
+    conn: &mut Connection,
+    community: &str,
+    key: &str,
+    limit: i64,
+) -> Result<Holders> {
+    let rows = filed_claims::table
+        .filter(filed_claims::community_id.eq(community))
+        .filter(filed_claims::phone_key.eq(key));
+    Ok(rows
+        .order(filed_claims::created_at.desc())
+        .limit(limit)
+        .select((filed_claims::id, filed_claims::holder))
+        .load(conn)?)
 }
 
 /// The newest claims of a right holder.
-pub fn list_by_holder(conn: &mut Connection, community: &str, holder: &str, limit: i64) -> Result<Holders> {
-    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::holder.eq(holder));
-    Ok(rows.order(filed_claims::created_at.desc()).limit(limit).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+pub fn list_by_holder(
+    conn: &mut Connection,
+    community: &str,
+    holder: &str,
+    limit: i64,
+) -> Result<Holders> {
+    let rows = filed_claims::table
+        .filter(filed_claims::community_id.eq(community))
+        .filter(filed_claims::holder.eq(holder));
+    Ok(rows
+        .order(filed_claims::created_at.desc())
+        .limit(limit)
+        .select((filed_claims::id, filed_claims::holder))
+        .load(conn)?)
 }
 
 /// The claims of earlier releases that are not erased yet. Only their sealed part has the phone.
 pub fn list_without_phone_key(conn: &mut Connection, community: &str) -> Result<Holders> {
-    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::phone_key.is_null());
-    Ok(rows.filter(filed_claims::person.is_not_null()).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+    let rows = filed_claims::table
+        .filter(filed_claims::community_id.eq(community))
+        .filter(filed_claims::phone_key.is_null());
+    Ok(rows
+        .filter(filed_claims::person.is_not_null())
+        .select((filed_claims::id, filed_claims::holder))
+        .load(conn)?)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Claim>> {
     let mut rows = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        rows.extend(claims::table.filter(claims::id.eq_any(ids)).select(Claim::as_select()).load(conn)?);
+        rows.extend(
+            claims::table.filter(claims::id.eq_any(ids)).select(Claim::as_select()).load(conn)?,
+        );
     }
     Ok(rows)
 }
 
 /// When the oldest undecided change of number arrived.
-pub fn find_oldest_open_phone_change(conn: &mut Connection, community: &str) -> Result<Option<Millis>> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
-    Ok(rows.filter(claims::is_phone_change.eq(true)).select(diesel::dsl::min(claims::created_at)).first(conn)?)
+pub fn find_oldest_open_phone_change(
+    conn: &mut Connection,
+    community: &str,
+) -> Result<Option<Millis>> {
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::state.eq(ClaimStatus::Open));
+    Ok(rows
+        .filter(claims::is_phone_change.eq(true))
+        .select(diesel::dsl::min(claims::created_at))
+        .first(conn)?)
 }
 
 /// Locks a claim until the transaction ends. Returns whether it is undecided.
@@ -178,10 +232,17 @@ pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
     Ok(diesel::update(row).set(claims::version.eq(plus_one(claims::version))).execute(conn)? == 1)
 }
 
-/// Stores a decision, unless the claim was changed since `version`. Returns whether the row was updated.
+/// Stores a decision, unless the claim was changed since `version`. Returns whether the row was
+/// updated.
 pub fn decide(conn: &mut Connection, id: &str, version: i64, decision: &Decision) -> Result<bool> {
-    let row = claims::table.find(id).filter(claims::version.eq(version)).filter(claims::state.eq(ClaimStatus::Open));
-    Ok(diesel::update(row).set((decision, claims::version.eq(plus_one(claims::version)))).execute(conn)? == 1)
+    let row = claims::table
+        .find(id)
+        .filter(claims::version.eq(version))
+        .filter(claims::state.eq(ClaimStatus::Open));
+    Ok(diesel::update(row)
+        .set((decision, claims::version.eq(plus_one(claims::version))))
+        .execute(conn)?
+        == 1)
 }
 
 /// Erases the personal data of a claim.
@@ -194,8 +255,14 @@ pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
 }
 
 /// Ids of a community's claims whose personal data must be erased by `cutoff`.
-pub fn ids_due_for_erasure(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<String>> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::erase_at.le(cutoff));
+pub fn ids_due_for_erasure(
+    conn: &mut Connection,
+    community: &str,
+    cutoff: Millis,
+) -> Result<Vec<String>> {
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::erase_at.le(cutoff));
     Ok(rows.order(claims::erase_at).select(claims::id).load(conn)?)
 }
 
@@ -207,16 +274,25 @@ pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Resul
 
 /// Number of undecided claims of a community.
 pub fn count_open_claims(conn: &mut Connection, community: &str) -> Result<i64> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::state.eq(ClaimStatus::Open));
     Ok(rows.count().get_result(conn)?)
 }
 
 /// Ids and addresses (building, stair, room) of these claims. Skips claims of other communities.
-pub fn addresses(conn: &mut Connection, community: &str, ids: &[&str]) -> Result<Vec<(String, String, String, String)>> {
+pub fn addresses(
+    conn: &mut Connection,
+    community: &str,
+    ids: &[&str],
+) -> Result<Vec<(String, String, String, String)>> {
     let mut addresses = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::id.eq_any(ids));
-        addresses.extend(rows.select((claims::id, claims::building, claims::stair, claims::room)).load(conn)?);
+        let rows =
+            claims::table.filter(claims::community_id.eq(community)).filter(claims::id.eq_any(ids));
+        addresses.extend(
+            rows.select((claims::id, claims::building, claims::stair, claims::room)).load(conn)?,
+        );
     }
     Ok(addresses)
 }
@@ -224,21 +300,28 @@ pub fn addresses(conn: &mut Connection, community: &str, ids: &[&str]) -> Result
 /// All claims of a unit, oldest first.
 pub fn list_by_unit(conn: &mut Connection, community: &str, unit: [&str; 3]) -> Result<Vec<Claim>> {
     let [building, stair, room] = unit;
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::building.eq(building));
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::building.eq(building));
     let rows = rows.filter(claims::stair.eq(stair)).filter(claims::room.eq(room));
     Ok(rows.order(claims::id).select(Claim::as_select()).load(conn)?)
 }
 
 /// Up to `limit` claims of a community with an id greater than `after`, ordered by id.
 pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Claim>> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
+    let rows =
+        claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
     Ok(rows.order(claims::id).limit(limit).select(Claim::as_select()).load(conn)?)
 }
 
 /// Returns the size in bytes of each file attached to a community's undecided claims.
 pub fn undecided_file_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
-    let open_ids =
-        claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open)).select(claims::id);
-    let rows = files::table.filter(files::owner_kind.eq(OwnerKind::Claim)).filter(files::owner_id.eq_any(open_ids));
+    let open_ids = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::state.eq(ClaimStatus::Open))
+        .select(claims::id);
+    let rows = files::table
+        .filter(files::owner_kind.eq(OwnerKind::Claim))
+        .filter(files::owner_id.eq_any(open_ids));
     Ok(rows.select(files::bytes).load(conn)?)
 }

@@ -29,7 +29,8 @@ column_enum! {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = codes, treat_none_as_default_value = false)]
 pub struct OneTimeCode {
-    /// Digest of the secret that identifies this request. The secret is returned to the client that asked for the code.
+    /// Digest of the secret that identifies this request. The secret is returned to the client that
+    /// asked for the code.
     pub id: String,
     pub community_id: String,
     /// The action that the code authorises.
@@ -60,24 +61,44 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<OneTimeCode>> {
 
 /// Returns the ids of the unused, unexpired codes for the given `subject_digest`, newest first.
 pub fn valid_ids(conn: &mut Connection, subject_digest: &str, now: Millis) -> Result<Vec<String>> {
-    let rows = codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
-    Ok(rows.filter(dsl::expires_at.gt(now)).order((dsl::sent_at.desc(), dsl::id)).select(dsl::id).load(conn)?)
+    let rows =
+        codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
+    Ok(rows
+        .filter(dsl::expires_at.gt(now))
+        .order((dsl::sent_at.desc(), dsl::id))
+        .select(dsl::id)
+        .load(conn)?)
 }
 
-/// Adds a second code, if there is none yet and the first code was sent before `cutoff`. Returns the expiry time of both codes,
-/// or `None` if no code was added.
-pub fn add_second_code(conn: &mut Connection, id: &str, now: Millis, cutoff: Millis, digest: &str) -> Result<Option<Millis>> {
-    let row = dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
+/// Adds a second code, if there is none yet and the first code was sent before `cutoff`. Returns
+/// the expiry time of both codes, or `None` if no code was added.
+pub fn add_second_code(
+    conn: &mut Connection,
+    id: &str,
+    now: Millis,
+    cutoff: Millis,
+    digest: &str,
+) -> Result<Option<Millis>> {
+    let row =
+        dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
     let row = row.filter(dsl::used_at.is_null()).filter(dsl::expires_at.gt(now));
     let change = (dsl::again_digest.eq(digest), dsl::sent_at.eq(now));
     Ok(diesel::update(row).set(change).returning(dsl::expires_at).get_result(conn).optional()?)
 }
 
-/// Increments the attempt counter before the entered code is checked. Returns `None` if no attempts are left.
-pub fn increment_attempts(conn: &mut Connection, id: &str, now: Millis, max: i64) -> Result<Option<OneTimeCode>> {
+/// Increments the attempt counter before the entered code is checked. Returns `None` if no attempts
+/// are left.
+pub fn increment_attempts(
+    conn: &mut Connection,
+    id: &str,
+    now: Millis,
+    max: i64,
+) -> Result<Option<OneTimeCode>> {
     let row = dsl::codes.find(id).filter(dsl::attempts.lt(max)).filter(dsl::used_at.is_null());
     let row = row.filter(dsl::expires_at.gt(now));
-    let update = diesel::update(row).set(dsl::attempts.eq(plus_one(dsl::attempts))).returning(codes::all_columns);
+    let update = diesel::update(row)
+        .set(dsl::attempts.eq(plus_one(dsl::attempts)))
+        .returning(codes::all_columns);
     Ok(update.get_result(conn).optional()?)
 }
 
@@ -102,14 +123,22 @@ pub struct RateLimit {
     pub min_interval: Millis,
 }
 
-/// Counts one request against the rate limit for `key`. Returns `None` if it is allowed, otherwise the time when it will be. If
-/// two requests create the counter concurrently, one fails with [`StoreError::Duplicate`] and can retry.
-pub fn consume_rate_limit(conn: &mut Connection, key: &str, now: Millis, limit: RateLimit) -> Result<Option<Millis>> {
+/// Counts one request against the rate limit for `key`. Returns `None` if it is allowed, otherwise
+/// the time when it will be. If two requests create the counter concurrently, one fails with
+/// [`StoreError::Duplicate`] and can retry.
+pub fn consume_rate_limit(
+    conn: &mut Connection,
+    key: &str,
+    now: Millis,
+    limit: RateLimit,
+) -> Result<Option<Millis>> {
     let period_start = now.saturating_sub(limit.period);
     let interval_start = now.saturating_sub(limit.min_interval);
     let row = limits::code_limits.find(key).filter(limits::last_at.le(interval_start));
-    let row_below_limit = row.filter(limits::began_at.gt(period_start)).filter(limits::sent.lt(limit.max));
-    let increment = diesel::update(row_below_limit).set((limits::sent.eq(plus_one(limits::sent)), limits::last_at.eq(now)));
+    let row_below_limit =
+        row.filter(limits::began_at.gt(period_start)).filter(limits::sent.lt(limit.max));
+    let increment = diesel::update(row_below_limit)
+        .set((limits::sent.eq(plus_one(limits::sent)), limits::last_at.eq(now)));
     if increment.execute(conn)? == 1 {
         return Ok(None);
     }
@@ -118,20 +147,39 @@ pub fn consume_rate_limit(conn: &mut Connection, key: &str, now: Millis, limit: 
     if reset.execute(conn)? == 1 {
         return Ok(None);
     }
-    let counter = limits::code_limits.find(key).select((limits::began_at, limits::sent, limits::last_at)).first(conn);
+    let counter = limits::code_limits
+        .find(key)
+        .select((limits::began_at, limits::sent, limits::last_at))
+        .first(conn);
     let counter: Option<(Millis, i64, Millis)> = counter.optional()?;
     let Some((began_at, sent, last)) = counter else {
-        let first = (limits::key.eq(key), limits::began_at.eq(now), limits::sent.eq(1), limits::last_at.eq(now));
+        let first = (
+            limits::key.eq(key),
+            limits::began_at.eq(now),
+            limits::sent.eq(1),
+            limits::last_at.eq(now),
+        );
         diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
         return Ok(None);
     };
     let next_allowed_at = last.saturating_add(limit.min_interval);
-    Ok(Some(if sent < limit.max { next_allowed_at } else { next_allowed_at.max(began_at.saturating_add(limit.period)) }))
+    Ok(Some(if sent < limit.max {
+        next_allowed_at
+    } else {
+        next_allowed_at.max(began_at.saturating_add(limit.period))
+    }))
 }
 
-/// When the period ends in which `key` has used up its limit; `None` if it has not. This counts nothing.
-pub fn find_rate_limit_end(conn: &mut Connection, key: &str, now: Millis, limit: RateLimit) -> Result<Option<Millis>> {
-    let row = limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
+/// When the period ends in which `key` has used up its limit; `None` if it has not. This counts
+/// nothing.
+pub fn find_rate_limit_end(
+    conn: &mut Connection,
+    key: &str,
+    now: Millis,
+    limit: RateLimit,
+) -> Result<Option<Millis>> {
+    let row =
+        limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
     let began_at: Option<Millis> = row.first(conn).optional()?;
     Ok(began_at.map(|began_at| began_at.saturating_add(limit.period)).filter(|end| *end > now))
 }
@@ -140,9 +188,11 @@ pub fn find_rate_limit_end(conn: &mut Connection, key: &str, now: Millis, limit:
 #[derive(Queryable)]
 pub struct PhoneCodeCounter {
     pub sent: i64,
-    /// The send time of the latest code. It is in the future if that code is scheduled but not sent yet.
+    /// The send time of the latest code. It is in the future if that code is scheduled but not sent
+    /// yet.
     pub last_at: Millis,
-    /// JSON array of the latest send times. `None` in rows written by older versions, which stored only the count.
+    /// JSON array of the latest send times. `None` in rows written by older versions, which stored
+    /// only the count.
     pub turns: Option<String>,
 }
 
@@ -152,22 +202,29 @@ pub fn find_phone_counter(conn: &mut Connection, key: &str) -> Result<Option<Pho
     Ok(row.first(conn).optional()?)
 }
 
-/// Reserves a phone's next send time. Fails if the row changed since `previous` was read; the caller can then retry.
+/// Reserves a phone's next send time. Fails if the row changed since `previous` was read; the
+/// caller can then retry.
 pub fn reserve_slot(
     conn: &mut Connection,
     key: &str,
     previous: Option<&PhoneCodeCounter>,
     (send_at, slots): (Millis, &str),
 ) -> Result<()> {
-    let times = (limits::began_at.eq(send_at), limits::last_at.eq(send_at), limits::turns.eq(slots));
+    let times =
+        (limits::began_at.eq(send_at), limits::last_at.eq(send_at), limits::turns.eq(slots));
     let Some(previous) = previous else {
         let (began_at, last_at, slots) = times;
         let first = (limits::key.eq(key), limits::sent.eq(1), began_at, last_at, slots);
         diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
         return Ok(());
     };
-    let row = limits::code_limits.find(key).filter(limits::sent.eq(previous.sent)).filter(limits::last_at.eq(previous.last_at));
-    let updated = diesel::update(row).set((limits::sent.eq(previous.sent.saturating_add(1)), times)).execute(conn)?;
+    let row = limits::code_limits
+        .find(key)
+        .filter(limits::sent.eq(previous.sent))
+        .filter(limits::last_at.eq(previous.last_at));
+    let updated = diesel::update(row)
+        .set((limits::sent.eq(previous.sent.saturating_add(1)), times))
+        .execute(conn)?;
     if updated == 1 { Ok(()) } else { Err(StoreError::Conflict) }
 }
 

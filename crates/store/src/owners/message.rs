@@ -1,5 +1,5 @@
-//! SMS messages. [`yepiao_assembly::message::delivery`] defines their states. A message has at most one send attempt at a time.
-//! If the result of an attempt arrives too late, it is ignored.
+//! SMS messages. [`yepiao_assembly::message::delivery`] defines their states. A message has at most
+//! one send attempt at a time. If the result of an attempt arrives too late, it is ignored.
 
 use yepiao_assembly::message::delivery::Failure;
 use yepiao_assembly::message::kind::Kind;
@@ -9,14 +9,17 @@ use yepiao_assembly::message::text::Text;
 
 use crate::base::prelude::*;
 use crate::base::schema::messages::{self, dsl};
-use crate::{BATCH_SIZE, Connection, Millis, Result, TextEnum, column_enum, insert_many, text_column};
+use crate::{
+    BATCH_SIZE, Connection, Millis, Result, TextEnum, column_enum, insert_many, text_column,
+};
 
 column_enum! {
     /// The delivery status of a message.
     pub enum MessageStatus { Waiting, Sending, Accepted, Delivered, Failed }
 }
 
-/// What a message is about. [`Kind`] is public API and cannot get new variants, so new topics are added to this enum.
+/// What a message is about. [`Kind`] is public API and cannot get new variants, so new topics are
+/// added to this enum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub enum Topic {
     /// A reminder to vote ([`Text::REMINDER`]).
@@ -94,7 +97,8 @@ pub struct Message {
     pub state: MessageStatus,
     /// Number of failed attempts.
     pub failures: i64,
-    /// For a waiting message, the earliest time to send it. For any other message, the time of its last state change.
+    /// For a waiting message, the earliest time to send it. For any other message, the time of its
+    /// last state change.
     pub at: Millis,
     /// Why sending the message failed.
     pub because: Option<Failure>,
@@ -115,7 +119,8 @@ pub struct State {
     pub state: MessageStatus,
     /// Number of failed attempts.
     pub failures: i64,
-    /// For a waiting message, the earliest time to send it. For any other message, the time of its last state change.
+    /// For a waiting message, the earliest time to send it. For any other message, the time of its
+    /// last state change.
     pub at: Millis,
     /// Why sending the message failed.
     pub reason: Option<Failure>,
@@ -130,21 +135,37 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Message>> {
     Ok(messages::table.find(id).select(Message::as_select()).first(conn).optional()?)
 }
 
-/// Returns the ids of up to `limit` due messages with these topics that are urgent or not, the most overdue first.
-pub fn due_ids(conn: &mut Connection, topics: &[Topic], is_urgent: bool, now: Millis, limit: i64) -> Result<Vec<String>> {
+/// Returns the ids of up to `limit` due messages with these topics that are urgent or not, the most
+/// overdue first.
+pub fn due_ids(
+    conn: &mut Connection,
+    topics: &[Topic],
+    is_urgent: bool,
+    now: Millis,
+    limit: i64,
+) -> Result<Vec<String>> {
     if topics.is_empty() || limit == 0 {
         return Ok(Vec::new());
     }
-    // This reads a single range of the index `messages_in_order`, no matter how many messages are waiting.
-    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(is_urgent));
-    // Skip unknown topics. During an upgrade, a newer instance may queue them, and they must not block other messages.
-    let rows = rows.filter(dsl::at.le(now)).filter(dsl::expires_at.gt(now)).filter(dsl::kind.eq_any(topics));
+    // This reads a single range of the index `messages_in_order`, no matter how many messages are
+    // waiting.
+    let rows = dsl::messages
+        .filter(dsl::state.eq(MessageStatus::Waiting))
+        .filter(dsl::urgent.eq(is_urgent));
+    // Skip unknown topics. During an upgrade, a newer instance may queue them, and they must not
+    // block other messages.
+    let rows = rows
+        .filter(dsl::at.le(now))
+        .filter(dsl::expires_at.gt(now))
+        .filter(dsl::kind.eq_any(topics));
     Ok(rows.order((dsl::at, dsl::id)).limit(limit).select(dsl::id).load(conn)?)
 }
 
-/// Lets the notices that were put back until `latest` at most be tried at `at` already. Those that have failed keep their pause.
+/// Lets the notices that were put back until `latest` at most be tried at `at` already. Those that
+/// have failed keep their pause.
 pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Result<()> {
-    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
+    let rows =
+        dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
     let rows = rows.filter(dsl::at.gt(at)).filter(dsl::at.le(latest)).filter(dsl::failures.eq(0));
     diesel::update(rows).set(dsl::at.eq(at)).execute(conn)?;
     Ok(())
@@ -152,27 +173,50 @@ pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Resul
 
 /// Claims a due message for a send attempt. If calls run concurrently, only one gets the message.
 ///
-/// The state is compared as an expression, so that PostgreSQL uses the primary key. Without statistics for this fast-growing
-/// table, PostgreSQL assumes that few messages are waiting, and would scan all of them through the index on the state.
-pub fn claim(conn: &mut Connection, id: &str, now: Millis, attempt: &str) -> Result<Option<Message>> {
+/// The state is compared as an expression, so that PostgreSQL uses the primary key. Without
+/// statistics for this fast-growing table, PostgreSQL assumes that few messages are waiting, and
+/// would scan all of them through the index on the state.
+pub fn claim(
+    conn: &mut Connection,
+    id: &str,
+    now: Millis,
+    attempt: &str,
+) -> Result<Option<Message>> {
     let is_waiting = dsl::state.concat("").eq(MessageStatus::Waiting);
-    let row = dsl::messages.find(id).filter(is_waiting).filter(dsl::at.le(now)).filter(dsl::expires_at.gt(now));
+    let row = dsl::messages
+        .find(id)
+        .filter(is_waiting)
+        .filter(dsl::at.le(now))
+        .filter(dsl::expires_at.gt(now));
     let update = diesel::update(row)
         .set((dsl::state.eq(MessageStatus::Sending), dsl::at.eq(now), dsl::attempt.eq(attempt)))
         .returning(messages::all_columns);
     Ok(update.get_result(conn).optional()?)
 }
 
-/// Returns the message id and attempt id of up to `limit` attempts that began before `cutoff` and have no result.
-pub fn list_abandoned_attempts(conn: &mut Connection, cutoff: Millis, limit: i64) -> Result<Vec<(String, Option<String>)>> {
-    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Sending)).filter(dsl::at.le(cutoff)).order(dsl::at).limit(limit);
+/// Returns the message id and attempt id of up to `limit` attempts that began before `cutoff` and
+/// have no result.
+pub fn list_abandoned_attempts(
+    conn: &mut Connection,
+    cutoff: Millis,
+    limit: i64,
+) -> Result<Vec<(String, Option<String>)>> {
+    let rows = dsl::messages
+        .filter(dsl::state.eq(MessageStatus::Sending))
+        .filter(dsl::at.le(cutoff))
+        .order(dsl::at)
+        .limit(limit);
     Ok(rows.select((dsl::id, dsl::attempt)).load(conn)?)
 }
 
-/// Ends a send attempt and stores the new state, unless the row changed since `old` was read. Deletes the sealed data unless the
-/// new state is `waiting`. Returns whether the row was updated. Like [`claim`], it forces a primary key lookup.
+/// Ends a send attempt and stores the new state, unless the row changed since `old` was read.
+/// Deletes the sealed data unless the new state is `waiting`. Returns whether the row was updated.
+/// Like [`claim`], it forces a primary key lookup.
 pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result<bool> {
-    let row = dsl::messages.find(&old.id).filter(dsl::state.concat("").eq(&old.state)).filter(dsl::at.eq(old.at));
+    let row = dsl::messages
+        .find(&old.id)
+        .filter(dsl::state.concat("").eq(&old.state))
+        .filter(dsl::at.eq(old.at));
     let null_text: Option<&str> = None;
     let change = (
         dsl::state.eq(new.state),
@@ -184,7 +228,9 @@ pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result
     let updated = if new.state == MessageStatus::Waiting {
         diesel::update(row).set(change).execute(conn)?
     } else {
-        diesel::update(row).set((change, dsl::phone.eq(null_text), dsl::parameters.eq(null_text))).execute(conn)?
+        diesel::update(row)
+            .set((change, dsl::phone.eq(null_text), dsl::parameters.eq(null_text)))
+            .execute(conn)?
     };
     Ok(updated == 1)
 }
@@ -198,7 +244,8 @@ pub fn mark_unsure(conn: &mut Connection, id: &str, since: Millis) -> Result<()>
 /// Marks expired waiting messages as failed. Returns their number.
 pub fn mark_expired_as_failed(conn: &mut Connection, now: Millis) -> Result<usize> {
     let null_text: Option<&str> = None;
-    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::expires_at.le(now));
+    let rows =
+        dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::expires_at.le(now));
     let change = (
         dsl::state.eq(MessageStatus::Failed),
         dsl::at.eq(now),
@@ -213,8 +260,9 @@ pub fn mark_expired_as_failed(conn: &mut Connection, now: Millis) -> Result<usiz
 pub fn failed_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
     let mut failed = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows =
-            dsl::messages.filter(dsl::id.eq_any(ids.iter().copied())).filter(dsl::state.concat("").eq(MessageStatus::Failed));
+        let rows = dsl::messages
+            .filter(dsl::id.eq_any(ids.iter().copied()))
+            .filter(dsl::state.concat("").eq(MessageStatus::Failed));
         failed.extend(rows.select(dsl::id).load::<String>(conn)?);
     }
     Ok(failed)
@@ -223,8 +271,11 @@ pub fn failed_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
 /// Sets the expiry time of unsent messages to `now`. The next cleanup marks them as failed.
 pub fn cancel(conn: &mut Connection, ids: &[&str], now: Millis) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows = dsl::messages.filter(dsl::id.eq_any(ids.iter().copied())).filter(dsl::expires_at.gt(now));
-        let rows = rows.filter(dsl::state.concat("").eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
+        let rows = dsl::messages
+            .filter(dsl::id.eq_any(ids.iter().copied()))
+            .filter(dsl::expires_at.gt(now));
+        let rows = rows
+            .filter(dsl::state.concat("").eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
         diesel::update(rows).set(dsl::expires_at.eq(now)).execute(conn)?;
     }
     Ok(())
@@ -234,11 +285,13 @@ pub fn cancel(conn: &mut Connection, ids: &[&str], now: Millis) -> Result<()> {
 pub fn needs_cleanup(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<bool> {
     let is_expired = dsl::state.eq(MessageStatus::Waiting).and(dsl::expires_at.le(now));
     let is_abandoned = dsl::state.eq(MessageStatus::Sending).and(dsl::at.le(cutoff));
-    let row = dsl::messages.filter(is_expired.or(is_abandoned)).select(dsl::id).first::<String>(conn);
+    let row =
+        dsl::messages.filter(is_expired.or(is_abandoned)).select(dsl::id).first::<String>(conn);
     Ok(row.optional()?.is_some())
 }
 
-/// Deletes urgent messages queued before `cutoff`. They only concern one-time codes, so there is no need to keep them.
+/// Deletes urgent messages queued before `cutoff`. They only concern one-time codes, so there is no
+/// need to keep them.
 pub fn delete_old_urgent(conn: &mut Connection, cutoff: Millis) -> Result<()> {
     let rows = dsl::messages.filter(dsl::urgent.eq(true)).filter(dsl::created_at.lt(cutoff));
     diesel::delete(rows).execute(conn)?;
@@ -247,24 +300,42 @@ pub fn delete_old_urgent(conn: &mut Connection, cutoff: Millis) -> Result<()> {
 
 /// The number of messages that are waiting or being sent, and the due time of the most overdue one.
 pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Option<Millis>)> {
-    let open = dsl::messages.filter(dsl::state.eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
+    let open =
+        dsl::messages.filter(dsl::state.eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
     let count = open.count().get_result(conn)?;
     let due = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::at.le(now));
     Ok((count, due.select(diesel::dsl::min(dsl::at)).first(conn)?))
 }
 
 /// Up to `limit` listed messages of a community with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Message>> {
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Message>> {
     let rows = messages::table.filter(dsl::community_id.eq(community)).filter(dsl::id.gt(after));
-    Ok(rows.filter(dsl::unlisted.eq(false)).order(dsl::id).limit(limit).select(Message::as_select()).load(conn)?)
+    Ok(rows
+        .filter(dsl::unlisted.eq(false))
+        .order(dsl::id)
+        .limit(limit)
+        .select(Message::as_select())
+        .load(conn)?)
 }
 
 /// How many rows [`page`] has in all.
 pub fn count_listed(conn: &mut Connection, community: &str) -> Result<i64> {
-    Ok(messages::table.filter(dsl::community_id.eq(community)).filter(dsl::unlisted.eq(false)).count().get_result(conn)?)
+    Ok(messages::table
+        .filter(dsl::community_id.eq(community))
+        .filter(dsl::unlisted.eq(false))
+        .count()
+        .get_result(conn)?)
 }
 
 /// When the oldest waiting message was queued.
 pub fn oldest_waiting(conn: &mut Connection) -> Result<Option<Millis>> {
-    Ok(dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).select(diesel::dsl::min(dsl::created_at)).first(conn)?)
+    Ok(dsl::messages
+        .filter(dsl::state.eq(MessageStatus::Waiting))
+        .select(diesel::dsl::min(dsl::created_at))
+        .first(conn)?)
 }

@@ -20,8 +20,8 @@ pub fn find(conn: &mut Connection, id: &str) -> Result<(String, Share)> {
     Ok(message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)?)
 }
 
-/// Counts the unexpired messages of a share that are in these states, for one estate or for all. Notices that wait are left out,
-/// because codes go before them.
+/// Counts the unexpired messages of a share that are in these states, for one estate or for all.
+/// Notices that wait are left out, because codes go before them.
 pub fn count_unsent(
     conn: &mut Connection,
     (estate, share): (Option<&str>, Share),
@@ -30,8 +30,11 @@ pub fn count_unsent(
 ) -> Result<i64> {
     let mut total = 0_i64;
     for &state in states {
-        let urgencies: &[bool] = if state == MessageStatus::Waiting { &[true] } else { &[true, false] };
-        let rows = message_payers::table.filter(dsl::state.eq(state)).filter(dsl::urgent.eq_any(urgencies));
+        let urgencies: &[bool] =
+            if state == MessageStatus::Waiting { &[true] } else { &[true, false] };
+        let rows = message_payers::table
+            .filter(dsl::state.eq(state))
+            .filter(dsl::urgent.eq_any(urgencies));
         let rows = rows.filter(dsl::share.eq(share)).filter(dsl::expires_at.gt(now));
         let count: i64 = match estate {
             Some(estate) => rows.filter(dsl::payer_id.eq(estate)).count().get_result(conn)?,

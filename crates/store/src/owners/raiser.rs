@@ -13,9 +13,18 @@ column_enum! {
     }
 }
 
-pub fn add(conn: &mut Connection, community: &str, (kind, id): (StatementKind, &str), digest: &str) -> Result<()> {
-    let row =
-        (raisers::statement_id.eq(id), raisers::community_id.eq(community), raisers::kind.eq(kind), raisers::digest.eq(digest));
+pub fn add(
+    conn: &mut Connection,
+    community: &str,
+    (kind, id): (StatementKind, &str),
+    digest: &str,
+) -> Result<()> {
+    let row = (
+        raisers::statement_id.eq(id),
+        raisers::community_id.eq(community),
+        raisers::kind.eq(kind),
+        raisers::digest.eq(digest),
+    );
     diesel::insert_into(raisers::table).values(row).execute(conn)?;
     Ok(())
 }
@@ -25,8 +34,16 @@ pub fn find_digest(conn: &mut Connection, id: &str) -> Result<Option<String>> {
 }
 
 /// The ids of the newest statements of this kind with this digest.
-pub fn list_ids(conn: &mut Connection, community: &str, kind: StatementKind, digest: &str, limit: i64) -> Result<Vec<String>> {
-    let rows = raisers::table.filter(raisers::community_id.eq(community)).filter(raisers::digest.eq(digest));
+pub fn list_ids(
+    conn: &mut Connection,
+    community: &str,
+    kind: StatementKind,
+    digest: &str,
+    limit: i64,
+) -> Result<Vec<String>> {
+    let rows = raisers::table
+        .filter(raisers::community_id.eq(community))
+        .filter(raisers::digest.eq(digest));
     let rows = rows.filter(raisers::kind.eq(kind)).order(raisers::statement_id.desc());
     Ok(rows.limit(limit).select(raisers::statement_id).load(conn)?)
 }

@@ -52,7 +52,8 @@ impl Version {
     }
 }
 
-/// Inserts a version. Returns `StoreError::Duplicate` if another transaction has just inserted one with this number.
+/// Inserts a version. Returns `StoreError::Duplicate` if another transaction has just inserted one
+/// with this number.
 pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
     diesel::insert_into(rolls::table).values(version).execute(conn)?;
     Ok(())
@@ -72,7 +73,8 @@ pub fn record_heartbeat(conn: &mut Connection, id: &str, now: Millis) -> Result<
 
 /// Whether a version of this community is being written.
 pub fn is_being_written(conn: &mut Connection, community: &str) -> Result<bool> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete.eq(false));
+    let rows =
+        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete.eq(false));
     Ok(diesel::select(diesel::dsl::exists(rows)).get_result(conn)?)
 }
 
@@ -95,19 +97,28 @@ pub fn latest_version_number(conn: &mut Connection, community: &str) -> Result<i
 }
 
 pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Version>> {
-    let rows = rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
+    let rows =
+        rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
 
 pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Version>> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
+    let rows =
+        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     let rows = rows.filter(rolls::complete);
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
 
 /// Returns up to `limit` versions with a number less than `below`, newest first.
-pub fn page(conn: &mut Connection, community: &str, before_number: i64, limit: i64) -> Result<Vec<Version>> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.lt(before_number));
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    before_number: i64,
+    limit: i64,
+) -> Result<Vec<Version>> {
+    let rows = rolls::table
+        .filter(rolls::community_id.eq(community))
+        .filter(rolls::number.lt(before_number));
     let rows = rows.filter(rolls::complete);
     Ok(rows.order(rolls::number.desc()).limit(limit).select(Version::as_select()).load(conn)?)
 }
@@ -119,7 +130,14 @@ pub fn erase_reason(conn: &mut Connection, id: &str) -> Result<()> {
 }
 
 /// The newest version that was made before `before`.
-pub fn find_latest_before(conn: &mut Connection, community: &str, before: Millis) -> Result<Option<Version>> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::made_at.lt(before)).filter(rolls::complete);
+pub fn find_latest_before(
+    conn: &mut Connection,
+    community: &str,
+    before: Millis,
+) -> Result<Option<Version>> {
+    let rows = rolls::table
+        .filter(rolls::community_id.eq(community))
+        .filter(rolls::made_at.lt(before))
+        .filter(rolls::complete);
     Ok(rows.order(rolls::number.desc()).select(Version::as_select()).first(conn).optional()?)
 }

@@ -17,7 +17,8 @@ pub struct Contact {
     pub phones: String,
     /// When the contact was last changed.
     pub changed_at: Millis,
-    /// Counts the changes of the number for SMS, and how often the right holder has signed out everywhere. Each ends their passes.
+    /// Counts the changes of the number for SMS, and how often the right holder has signed out
+    /// everywhere. Each ends their passes.
     pub number_version: i64,
     /// When the staff last changed or first gave that number.
     pub number_changed_at: Option<Millis>,
@@ -37,8 +38,14 @@ pub fn delete(conn: &mut Connection, ids: &[String]) -> Result<()> {
     Ok(())
 }
 
-pub fn increment_number_version(conn: &mut Connection, community: &str, holder: &str) -> Result<()> {
-    let Some(Contact { id, number_version, .. }) = find(conn, community, holder)? else { return Ok(()) };
+pub fn increment_number_version(
+    conn: &mut Connection,
+    community: &str,
+    holder: &str,
+) -> Result<()> {
+    let Some(Contact { id, number_version, .. }) = find(conn, community, holder)? else {
+        return Ok(());
+    };
     let next = roll_contacts::number_version.eq(number_version.saturating_add(1));
     diesel::update(roll_contacts::table.find(&id)).set(next).execute(conn)?;
     Ok(())
@@ -46,14 +53,23 @@ pub fn increment_number_version(conn: &mut Connection, community: &str, holder: 
 
 /// The phone numbers of one right holder.
 pub fn find(conn: &mut Connection, community: &str, holder: &str) -> Result<Option<Contact>> {
-    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community)).filter(roll_contacts::holder.eq(holder));
+    let rows = roll_contacts::table
+        .filter(roll_contacts::community_id.eq(community))
+        .filter(roll_contacts::holder.eq(holder));
     Ok(rows.select(Contact::as_select()).first(conn).optional()?)
 }
 
 /// Returns the phone numbers of the given right holders.
-pub fn list_by_holders(conn: &mut Connection, community: &str, holders: &[String]) -> Result<Vec<Contact>> {
+pub fn list_by_holders(
+    conn: &mut Connection,
+    community: &str,
+    holders: &[String],
+) -> Result<Vec<Contact>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
-    Ok(rows.filter(roll_contacts::holder.eq_any(holders)).select(Contact::as_select()).load(conn)?)
+    Ok(rows
+        .filter(roll_contacts::holder.eq_any(holders))
+        .select(Contact::as_select())
+        .load(conn)?)
 }
 
 /// The id and right holder of each contact of a community.
@@ -62,9 +78,16 @@ pub fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, St
     Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
 }
 
-/// The right holders whose number for SMS was changed at `since` or later, each with the last change.
-pub fn list_changed_since(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
+/// The right holders whose number for SMS was changed at `since` or later, each with the last
+/// change.
+pub fn list_changed_since(
+    conn: &mut Connection,
+    community: &str,
+    since: Millis,
+) -> Result<Vec<(String, Millis)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     let rows = rows.filter(roll_contacts::number_changed_at.ge(since));
-    Ok(rows.select((roll_contacts::holder, roll_contacts::number_changed_at.assume_not_null())).load(conn)?)
+    Ok(rows
+        .select((roll_contacts::holder, roll_contacts::number_changed_at.assume_not_null()))
+        .load(conn)?)
 }

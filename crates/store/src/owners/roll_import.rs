@@ -65,28 +65,45 @@ pub fn base_version_id(conn: &mut Connection, id: &str) -> Result<Option<String>
     Ok(roll_imports::table.find(id).select(roll_imports::base_id).first(conn)?)
 }
 
-pub fn state_and_version(conn: &mut Connection, community: &str, id: &str) -> Result<Option<(ImportStatus, i64)>> {
+pub fn state_and_version(
+    conn: &mut Connection,
+    community: &str,
+    id: &str,
+) -> Result<Option<(ImportStatus, i64)>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
     Ok(rows.select((roll_imports::state, roll_imports::version)).first(conn).optional()?)
 }
 
 /// Returns a page of imports with an id greater than `after`, oldest first.
-pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<ImportSummary>> {
-    let rows = roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::id.gt(after));
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ImportSummary>> {
+    let rows = roll_imports::table
+        .filter(roll_imports::community_id.eq(community))
+        .filter(roll_imports::id.gt(after));
     Ok(rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)?)
 }
 
 pub fn open_ids(conn: &mut Connection, community: &str) -> Result<Vec<String>> {
-    let rows =
-        roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::state.eq(ImportStatus::Open));
+    let rows = roll_imports::table
+        .filter(roll_imports::community_id.eq(community))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.order(roll_imports::id).select(roll_imports::id).load(conn)?)
 }
 
 /// Returns the ids of the open imports that were started before `cutoff`.
 pub fn stale_ids(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<String>> {
-    let rows =
-        roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::state.eq(ImportStatus::Open));
-    Ok(rows.filter(roll_imports::begun_at.lt(cutoff)).order(roll_imports::id).select(roll_imports::id).load(conn)?)
+    let rows = roll_imports::table
+        .filter(roll_imports::community_id.eq(community))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
+    Ok(rows
+        .filter(roll_imports::begun_at.lt(cutoff))
+        .order(roll_imports::id)
+        .select(roll_imports::id)
+        .load(conn)?)
 }
 
 /// Discards an open import without checking its row version.
@@ -103,29 +120,59 @@ pub fn discard(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
     Ok(())
 }
 
-/// Sets the column mapping, unless the import was changed since `version`. Returns whether it was updated.
+/// Sets the column mapping, unless the import was changed since `version`. Returns whether it was
+/// updated.
 pub fn set_mapping(conn: &mut Connection, id: &str, version: i64, mapping: &str) -> Result<bool> {
-    let row =
-        roll_imports::table.find(id).filter(roll_imports::version.eq(version)).filter(roll_imports::state.eq(ImportStatus::Open));
-    let change = (roll_imports::mapping.eq(mapping), roll_imports::version.eq(plus_one(roll_imports::version)));
-    Ok(diesel::update(row).set(change).execute(conn)? == 1)
-}
-
-/// Sets the decisions, unless the import was changed since `version`. Returns whether it was updated.
-pub fn set_decisions(conn: &mut Connection, id: &str, version: i64, decisions: &str) -> Result<bool> {
-    let row =
-        roll_imports::table.find(id).filter(roll_imports::version.eq(version)).filter(roll_imports::state.eq(ImportStatus::Open));
-    let change = (roll_imports::decisions.eq(decisions), roll_imports::version.eq(plus_one(roll_imports::version)));
-    Ok(diesel::update(row).set(change).execute(conn)? == 1)
-}
-
-/// Ends an import and deletes its cells and decisions, unless it was changed since `version`. `roll` is the roll version it
-/// created, or `None` if it was discarded. Returns whether the row was updated.
-pub fn finish(conn: &mut Connection, id: &str, version: i64, roll: Option<&str>, at: Millis) -> Result<bool> {
-    let row =
-        roll_imports::table.find(id).filter(roll_imports::version.eq(version)).filter(roll_imports::state.eq(ImportStatus::Open));
+    let row = roll_imports::table
+        .find(id)
+        .filter(roll_imports::version.eq(version))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
     let change = (
-        roll_imports::state.eq(if roll.is_some() { ImportStatus::Taken } else { ImportStatus::Discarded }),
+        roll_imports::mapping.eq(mapping),
+        roll_imports::version.eq(plus_one(roll_imports::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Sets the decisions, unless the import was changed since `version`. Returns whether it was
+/// updated.
+pub fn set_decisions(
+    conn: &mut Connection,
+    id: &str,
+    version: i64,
+    decisions: &str,
+) -> Result<bool> {
+    let row = roll_imports::table
+        .find(id)
+        .filter(roll_imports::version.eq(version))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
+    let change = (
+        roll_imports::decisions.eq(decisions),
+        roll_imports::version.eq(plus_one(roll_imports::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Ends an import and deletes its cells and decisions, unless it was changed since `version`.
+/// `roll` is the roll version it created, or `None` if it was discarded. Returns whether the row
+/// was updated.
+pub fn finish(
+    conn: &mut Connection,
+    id: &str,
+    version: i64,
+    roll: Option<&str>,
+    at: Millis,
+) -> Result<bool> {
+    let row = roll_imports::table
+        .find(id)
+        .filter(roll_imports::version.eq(version))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
+    let change = (
+        roll_imports::state.eq(if roll.is_some() {
+            ImportStatus::Taken
+        } else {
+            ImportStatus::Discarded
+        }),
         roll_imports::cells.eq(None::<String>),
         roll_imports::decisions.eq(None::<String>),
         roll_imports::roll_id.eq(roll),
@@ -136,12 +183,17 @@ pub fn finish(conn: &mut Connection, id: &str, version: i64, roll: Option<&str>,
 }
 
 pub fn saved_mapping(conn: &mut Connection, community: &str) -> Result<Option<String>> {
-    Ok(roll_mappings::table.find(community).select(roll_mappings::mapping).first(conn).optional()?)
+    Ok(roll_mappings::table
+        .find(community)
+        .select(roll_mappings::mapping)
+        .first(conn)
+        .optional()?)
 }
 
 /// Saves the column mapping, so that the next import can reuse it.
 pub fn save_mapping(conn: &mut Connection, community: &str, mapping: &str) -> Result<()> {
-    let update = diesel::update(roll_mappings::table.find(community)).set(roll_mappings::mapping.eq(mapping));
+    let update = diesel::update(roll_mappings::table.find(community))
+        .set(roll_mappings::mapping.eq(mapping));
     if update.execute(conn)? == 0 {
         let row = (roll_mappings::community_id.eq(community), roll_mappings::mapping.eq(mapping));
         diesel::insert_into(roll_mappings::table).values(row).execute(conn)?;
@@ -151,7 +203,8 @@ pub fn save_mapping(conn: &mut Connection, community: &str, mapping: &str) -> Re
 
 /// The open imports of a community, with the time at which each began.
 pub fn list_open_imports(conn: &mut Connection, community: &str) -> Result<Vec<(String, Millis)>> {
-    let rows =
-        roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::state.eq(ImportStatus::Open));
+    let rows = roll_imports::table
+        .filter(roll_imports::community_id.eq(community))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.select((roll_imports::id, roll_imports::begun_at)).load(conn)?)
 }

@@ -1,4 +1,5 @@
-//! The index that finds the units of one voter. `yepiao_flows::owners::rolls::lookup` makes its digests.
+//! The index that finds the units of one voter. `yepiao_flows::owners::rolls::lookup` makes its
+//! digests.
 
 use crate::base::prelude::*;
 use crate::base::schema::{roll_lookups, roll_units, rolls};
@@ -20,7 +21,8 @@ pub fn add(conn: &mut Connection, lookups: &[Lookup]) -> Result<()> {
 
 pub fn delete(conn: &mut Connection, unit_ids: &[&str]) -> Result<()> {
     for ids in unit_ids.chunks(BATCH_SIZE) {
-        diesel::delete(roll_lookups::table.filter(roll_lookups::unit_id.eq_any(ids))).execute(conn)?;
+        diesel::delete(roll_lookups::table.filter(roll_lookups::unit_id.eq_any(ids)))
+            .execute(conn)?;
     }
     Ok(())
 }
@@ -30,12 +32,21 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
     let mut ids = Vec::new();
     let mut units = Vec::new();
     for digests in digests.chunks(BATCH_SIZE) {
-        let found: Vec<String> =
-            load_where_in!(conn, roll_lookups::table.select(roll_lookups::unit_id), roll_lookups::digest, digests);
+        let found: Vec<String> = load_where_in!(
+            conn,
+            roll_lookups::table.select(roll_lookups::unit_id),
+            roll_lookups::digest,
+            digests
+        );
         ids.extend(found);
     }
     for ids in ids.chunks(BATCH_SIZE) {
-        let found: Vec<UnitRow> = load_where_in!(conn, roll_units::table.select(UnitRow::as_select()), roll_units::id, ids);
+        let found: Vec<UnitRow> = load_where_in!(
+            conn,
+            roll_units::table.select(UnitRow::as_select()),
+            roll_units::id,
+            ids
+        );
         units.extend(found);
     }
     Ok(units)
@@ -43,15 +54,28 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
 
 /// The sort key behind which the community's units may lack their digests. `None` if none does.
 pub fn find_unindexed_place(conn: &mut Connection, community: &str) -> Result<Option<String>> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
-    // A program that knows no digests may have added a version since, which starts from the beginning again.
-    Ok(rows.filter(rolls::complete).select(diesel::dsl::min(rolls::unindexed_after)).first::<Option<String>>(conn)?)
+    let rows =
+        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
+    // A program that knows no digests may have added a version since, which starts from the
+    // beginning again.
+    Ok(rows
+        .filter(rolls::complete)
+        .select(diesel::dsl::min(rolls::unindexed_after))
+        .first::<Option<String>>(conn)?)
 }
 
 /// Records how far the community's units have their digests. `None` says that all have.
-pub fn save_unindexed_place(conn: &mut Connection, community: &str, place: Option<&str>) -> Result<()> {
-    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
-    let progress = (rolls::is_indexed.eq(place.is_none()), rolls::unindexed_after.eq(place.unwrap_or_default()));
+pub fn save_unindexed_place(
+    conn: &mut Connection,
+    community: &str,
+    place: Option<&str>,
+) -> Result<()> {
+    let rows =
+        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
+    let progress = (
+        rolls::is_indexed.eq(place.is_none()),
+        rolls::unindexed_after.eq(place.unwrap_or_default()),
+    );
     diesel::update(rows.filter(rolls::complete)).set(progress).execute(conn)?;
     Ok(())
 }
@@ -64,6 +88,12 @@ pub fn mark_indexed(conn: &mut Connection, version: &str) -> Result<()> {
 
 /// The first community with an id greater than `after` whose units may lack their digests.
 pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Option<String>> {
-    let rows = rolls::table.filter(rolls::community_id.gt(after)).filter(rolls::is_indexed.eq(false));
-    Ok(rows.filter(rolls::complete).order(rolls::community_id).select(rolls::community_id).first(conn).optional()?)
+    let rows =
+        rolls::table.filter(rolls::community_id.gt(after)).filter(rolls::is_indexed.eq(false));
+    Ok(rows
+        .filter(rolls::complete)
+        .order(rolls::community_id)
+        .select(rolls::community_id)
+        .first(conn)
+        .optional()?)
 }

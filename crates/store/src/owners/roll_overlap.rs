@@ -4,7 +4,8 @@ use crate::base::prelude::*;
 use crate::base::schema::roll_overlaps;
 use crate::{Connection, Millis, Result};
 
-/// A decision about two voters who have right holders in common. Only the latest decision for a pair applies.
+/// A decision about two voters who have right holders in common. Only the latest decision for a
+/// pair applies.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = roll_overlaps, treat_none_as_default_value = false)]
 pub struct OverlapDecisionRow {
@@ -27,6 +28,8 @@ pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {
 
 /// All decisions of a community, oldest first.
 pub fn all(conn: &mut Connection, community: &str) -> Result<Vec<OverlapDecisionRow>> {
-    let rows = roll_overlaps::table.filter(roll_overlaps::community_id.eq(community)).order(roll_overlaps::id);
+    let rows = roll_overlaps::table
+        .filter(roll_overlaps::community_id.eq(community))
+        .order(roll_overlaps::id);
     Ok(rows.select(OverlapDecisionRow::as_select()).load(conn)?)
 }

@@ -38,12 +38,15 @@ impl UnitRow {
 /// Builds a query for the units in one version of a community's roll.
 macro_rules! units {
     ($community:expr, $number:expr) => {{
-        let rows = roll_units::table.filter(roll_units::community_id.eq($community)).filter(roll_units::since.le($number));
+        let rows = roll_units::table
+            .filter(roll_units::community_id.eq($community))
+            .filter(roll_units::since.le($number));
         rows.filter(roll_units::until.is_null().or(roll_units::until.gt($number)))
     }};
 }
 
-/// Inserts units in batches. Returns `StoreError::Duplicate` if the newest version already contains one of them.
+/// Inserts units in batches. Returns `StoreError::Duplicate` if the newest version already contains
+/// one of them.
 pub fn add(conn: &mut Connection, community: &str, units: &[UnitRow]) -> Result<()> {
     insert_many!(conn, roll_units::table, units);
     stored_bytes::add_units(conn, community, units.len(), 0)
@@ -52,24 +55,35 @@ pub fn add(conn: &mut Connection, community: &str, units: &[UnitRow]) -> Result<
 /// Removes these units from version `until` and all later versions.
 pub fn set_end_version(conn: &mut Connection, ids: &[String], until: i64) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows = roll_units::table.filter(roll_units::id.eq_any(ids)).filter(roll_units::until.is_null());
+        let rows = roll_units::table
+            .filter(roll_units::id.eq_any(ids))
+            .filter(roll_units::until.is_null());
         diesel::update(rows).set(roll_units::until.eq(until)).execute(conn)?;
     }
     Ok(())
 }
 
-/// Undoes up to `limit` changes of a version that was not completed. Returns whether there were any.
-pub fn roll_back_version(conn: &mut Connection, community: &str, number: i64, limit: i64) -> Result<bool> {
+/// Undoes up to `limit` changes of a version that was not completed. Returns whether there were
+/// any.
+pub fn roll_back_version(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+    limit: i64,
+) -> Result<bool> {
     let rows = roll_units::table.filter(roll_units::community_id.eq(community));
-    let added: Vec<String> = rows.filter(roll_units::since.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
+    let added: Vec<String> =
+        rows.filter(roll_units::since.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in added.chunks(BATCH_SIZE) {
-        let deleted = diesel::delete(roll_units::table.filter(roll_units::id.eq_any(ids))).execute(conn)?;
+        let deleted =
+            diesel::delete(roll_units::table.filter(roll_units::id.eq_any(ids))).execute(conn)?;
         stored_bytes::add_units(conn, community, 0, deleted)?;
     }
     if !added.is_empty() {
         return Ok(true);
     }
-    let ended: Vec<String> = rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
+    let ended: Vec<String> =
+        rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in ended.chunks(BATCH_SIZE) {
         let rows = roll_units::table.filter(roll_units::id.eq_any(ids));
         diesel::update(rows).set(roll_units::until.eq(None::<i64>)).execute(conn)?;
@@ -78,12 +92,22 @@ pub fn roll_back_version(conn: &mut Connection, community: &str, number: i64, li
 }
 
 /// Returns a page of a version's units with a sort key greater than `after`.
-pub fn page_by_version(conn: &mut Connection, community: &str, number: i64, after: &str, limit: i64) -> Result<Vec<UnitRow>> {
-    let rows = units!(community, number).filter(roll_units::place.gt(after)).order(roll_units::place).limit(limit);
+pub fn page_by_version(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<UnitRow>> {
+    let rows = units!(community, number)
+        .filter(roll_units::place.gt(after))
+        .order(roll_units::place)
+        .limit(limit);
     Ok(rows.select(UnitRow::as_select()).load(conn)?)
 }
 
-/// Returns a page of the newest version's units after the sort key `after`. `buildings` limits it to those buildings.
+/// Returns a page of the newest version's units after the sort key `after`. `buildings` limits it
+/// to those buildings.
 pub fn page(
     conn: &mut Connection,
     community: &str,
@@ -103,7 +127,8 @@ pub fn page(
     }
 }
 
-/// Stair and room of up to `limit` units of a building in the newest version, whose sort keys are in a range.
+/// Stair and room of up to `limit` units of a building in the newest version, whose sort keys are
+/// in a range.
 pub fn list_rooms(
     conn: &mut Connection,
     community: &str,
@@ -112,7 +137,9 @@ pub fn list_rooms(
     limit: i64,
 ) -> Result<Vec<(String, String)>> {
     let number = roll::latest_version_number(conn, community)?;
-    let rows = units!(community, number).filter(roll_units::place.gt(after)).filter(roll_units::place.lt(before));
+    let rows = units!(community, number)
+        .filter(roll_units::place.gt(after))
+        .filter(roll_units::place.lt(before));
     let rows = rows.filter(roll_units::building.eq(building)).order(roll_units::place).limit(limit);
     Ok(rows.select((roll_units::stair, roll_units::room)).load(conn)?)
 }
@@ -124,33 +151,71 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
 }
 
-/// Ids and addresses (building, stair, room) of these units, in any version. Skips units of other communities.
-pub fn addresses(conn: &mut Connection, community: &str, ids: &[&str]) -> Result<Vec<(String, String, String, String)>> {
+/// Ids and addresses (building, stair, room) of these units, in any version. Skips units of other
+/// communities.
+pub fn addresses(
+    conn: &mut Connection,
+    community: &str,
+    ids: &[&str],
+) -> Result<Vec<(String, String, String, String)>> {
     let mut addresses = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
-        let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::id.eq_any(ids));
-        addresses.extend(rows.select((roll_units::id, roll_units::building, roll_units::stair, roll_units::room)).load(conn)?);
+        let rows = roll_units::table
+            .filter(roll_units::community_id.eq(community))
+            .filter(roll_units::id.eq_any(ids));
+        addresses.extend(
+            rows.select((
+                roll_units::id,
+                roll_units::building,
+                roll_units::stair,
+                roll_units::room,
+            ))
+            .load(conn)?,
+        );
     }
     Ok(addresses)
 }
 
 /// Finds a unit by sort key in the newest version of the roll.
-pub fn by_sort_key(conn: &mut Connection, community: &str, sort_key: &str) -> Result<Option<UnitRow>> {
+pub fn by_sort_key(
+    conn: &mut Connection,
+    community: &str,
+    sort_key: &str,
+) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number).filter(roll_units::place.eq(sort_key)).select(UnitRow::as_select()).first(conn).optional()?)
+    Ok(units!(community, number)
+        .filter(roll_units::place.eq(sort_key))
+        .select(UnitRow::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 /// Returns those `keys` for which the newest version has a unit with that sort key.
-pub fn existing_sort_keys(conn: &mut Connection, community: &str, keys: &[String]) -> Result<Vec<String>> {
+pub fn existing_sort_keys(
+    conn: &mut Connection,
+    community: &str,
+    keys: &[String],
+) -> Result<Vec<String>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number).filter(roll_units::place.eq_any(keys)).select(roll_units::place).load(conn)?)
+    Ok(units!(community, number)
+        .filter(roll_units::place.eq_any(keys))
+        .select(roll_units::place)
+        .load(conn)?)
 }
 
-/// The rows with these sort keys that the version `number` no longer has. Of those with one key, the newest comes last.
-pub fn list_ended(conn: &mut Connection, community: &str, number: i64, keys: &[String]) -> Result<Vec<UnitRow>> {
+/// The rows with these sort keys that the version `number` no longer has. Of those with one key,
+/// the newest comes last.
+pub fn list_ended(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+    keys: &[String],
+) -> Result<Vec<UnitRow>> {
     let mut ended = Vec::new();
     for keys in keys.chunks(BATCH_SIZE) {
-        let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::place.eq_any(keys));
+        let rows = roll_units::table
+            .filter(roll_units::community_id.eq(community))
+            .filter(roll_units::place.eq_any(keys));
         let rows = rows.filter(roll_units::until.le(number)).order(roll_units::since);
         ended.extend(rows.select(UnitRow::as_select()).load::<UnitRow>(conn)?);
     }
@@ -158,21 +223,40 @@ pub fn list_ended(conn: &mut Connection, community: &str, number: i64, keys: &[S
 }
 
 /// Returns up to 500 units of the newest version that have one of these room numbers.
-pub fn list_by_rooms(conn: &mut Connection, community: &str, rooms: &[&str]) -> Result<Vec<UnitRow>> {
+pub fn list_by_rooms(
+    conn: &mut Connection,
+    community: &str,
+    rooms: &[&str],
+) -> Result<Vec<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number).filter(roll_units::room.eq_any(rooms)).limit(500).select(UnitRow::as_select()).load(conn)?)
+    Ok(units!(community, number)
+        .filter(roll_units::room.eq_any(rooms))
+        .limit(500)
+        .select(UnitRow::as_select())
+        .load(conn)?)
 }
 
-pub fn find_in_version(conn: &mut Connection, community: &str, number: i64, sort_key: &str) -> Result<Option<UnitRow>> {
+pub fn find_in_version(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+    sort_key: &str,
+) -> Result<Option<UnitRow>> {
     let rows = units!(community, number).filter(roll_units::place.eq(sort_key));
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
 }
 
 /// The rows of any version with these sort keys.
-pub fn list_by_places(conn: &mut Connection, community: &str, places: &[String]) -> Result<Vec<UnitRow>> {
+pub fn list_by_places(
+    conn: &mut Connection,
+    community: &str,
+    places: &[String],
+) -> Result<Vec<UnitRow>> {
     let mut units = Vec::new();
     for places in places.chunks(BATCH_SIZE) {
-        let rows = roll_units::table.filter(roll_units::community_id.eq(community)).select(UnitRow::as_select());
+        let rows = roll_units::table
+            .filter(roll_units::community_id.eq(community))
+            .select(UnitRow::as_select());
         let found: Vec<UnitRow> = load_where_in!(conn, rows, roll_units::place, places);
         units.extend(found);
     }
@@ -180,43 +264,78 @@ pub fn list_by_places(conn: &mut Connection, community: &str, places: &[String])
 }
 
 /// Up to `limit` sort keys greater than `after` that any version has, in order.
-pub fn page_places(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<String>> {
-    let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::place.gt(after));
-    Ok(rows.select(roll_units::place).distinct().order(roll_units::place).limit(limit).load(conn)?)
+pub fn page_places(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<String>> {
+    let rows = roll_units::table
+        .filter(roll_units::community_id.eq(community))
+        .filter(roll_units::place.gt(after));
+    Ok(rows
+        .select(roll_units::place)
+        .distinct()
+        .order(roll_units::place)
+        .limit(limit)
+        .load(conn)?)
 }
 
 /// The buildings of the newest version, with their number of units.
 pub fn buildings(conn: &mut Connection, community: &str) -> Result<Vec<(String, i64)>> {
-    let versions = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete).order(rolls::number.desc());
-    match versions.select((rolls::number, rolls::buildings)).first::<(i64, Option<String>)>(conn).optional()? {
+    let versions = rolls::table
+        .filter(rolls::community_id.eq(community))
+        .filter(rolls::complete)
+        .order(rolls::number.desc());
+    match versions
+        .select((rolls::number, rolls::buildings))
+        .first::<(i64, Option<String>)>(conn)
+        .optional()?
+    {
         None => Ok(Vec::new()),
-        Some((_, Some(kept))) => {
-            serde_json::from_str(&kept).map_err(|error| StoreError::Other(format!("rolls.buildings: {error}")))
-        }
+        Some((_, Some(kept))) => serde_json::from_str(&kept)
+            .map_err(|error| StoreError::Other(format!("rolls.buildings: {error}"))),
         Some((number, None)) => count_by_building(conn, community, number),
     }
 }
 
-fn count_by_building(conn: &mut Connection, community: &str, number: i64) -> Result<Vec<(String, i64)>> {
-    let rows = units!(community, number).group_by(roll_units::building).select((roll_units::building, diesel::dsl::count_star()));
+fn count_by_building(
+    conn: &mut Connection,
+    community: &str,
+    number: i64,
+) -> Result<Vec<(String, i64)>> {
+    let rows = units!(community, number)
+        .group_by(roll_units::building)
+        .select((roll_units::building, diesel::dsl::count_star()));
     Ok(rows.load(conn)?)
 }
 
 /// Counts a version's units by building once, for [`buildings`]. All its units must be written.
 pub fn keep_buildings(conn: &mut Connection, community: &str, number: i64) -> Result<()> {
     let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
-    let version = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
+    let version =
+        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     diesel::update(version).set(rolls::buildings.eq(counts)).execute(conn)?;
     Ok(())
 }
 
-pub fn page_all_versions(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<UnitRow>> {
-    let rows = roll_units::table.filter(roll_units::community_id.eq(community)).filter(roll_units::id.gt(after));
+pub fn page_all_versions(
+    conn: &mut Connection,
+    community: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<UnitRow>> {
+    let rows = roll_units::table
+        .filter(roll_units::community_id.eq(community))
+        .filter(roll_units::id.gt(after));
     Ok(rows.order(roll_units::id).limit(limit).select(UnitRow::as_select()).load(conn)?)
 }
 
-/// Deletes a unit row that belongs only to older versions. Rows of the newest version are never deleted.
+/// Deletes a unit row that belongs only to older versions. Rows of the newest version are never
+/// deleted.
 pub fn erase(conn: &mut Connection, unit: &UnitRow) -> Result<()> {
-    let deleted = diesel::delete(roll_units::table.find(&unit.id).filter(roll_units::until.is_not_null())).execute(conn)?;
+    let deleted =
+        diesel::delete(roll_units::table.find(&unit.id).filter(roll_units::until.is_not_null()))
+            .execute(conn)?;
     stored_bytes::add_units(conn, &unit.community_id, 0, deleted)
 }

@@ -34,5 +34,7 @@ pub fn add(conn: &mut Connection, replacement: &WordReplacement) -> Result<()> {
 
 /// Deletes a replacement. Returns whether it existed.
 pub fn delete(conn: &mut Connection, community: &str, id: &str) -> Result<bool> {
-    Ok(diesel::delete(roll_words::table.find(id).filter(roll_words::community_id.eq(community))).execute(conn)? == 1)
+    Ok(diesel::delete(roll_words::table.find(id).filter(roll_words::community_id.eq(community)))
+        .execute(conn)?
+        == 1)
 }

@@ -44,13 +44,19 @@ pub struct SmsCount {
     pub sent: i64,
 }
 
-/// Adds to a count and locks it. Returns whether it is new, or `StoreError::Duplicate` if two transactions begin it at once.
+/// Adds to a count and locks it. Returns whether it is new, or `StoreError::Duplicate` if two
+/// transactions begin it at once.
 pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64) -> Result<bool> {
-    let row = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope)).filter(dsl::share.eq(share));
+    let row = sms_counts::table
+        .filter(dsl::day.eq(day))
+        .filter(dsl::scope.eq(scope))
+        .filter(dsl::share.eq(share));
     if diesel::update(row).set(dsl::sent.eq(column_plus(dsl::sent, sent))).execute(conn)? == 1 {
         return Ok(false);
     }
-    diesel::insert_into(sms_counts::table).values(SmsCount { day, scope: scope.to_owned(), share, sent }).execute(conn)?;
+    diesel::insert_into(sms_counts::table)
+        .values(SmsCount { day, scope: scope.to_owned(), share, sent })
+        .execute(conn)?;
     Ok(true)
 }
 
@@ -68,13 +74,24 @@ pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<
 
 /// All messages of the service from the day `first` to the day `last`.
 pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i64> {
-    let rows = sms_counts::table.filter(dsl::scope.eq(SERVICE_SCOPE)).filter(dsl::day.ge(first)).filter(dsl::day.le(last));
+    let rows = sms_counts::table
+        .filter(dsl::scope.eq(SERVICE_SCOPE))
+        .filter(dsl::day.ge(first))
+        .filter(dsl::day.le(last));
     Ok(rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)?)
 }
 
-/// The messages of each of these estates from the day `first` to the day `last`, without those of petitions.
-pub fn sum_estates(conn: &mut Connection, estates: &[&str], (first, last): (i64, i64)) -> Result<Vec<(String, i64)>> {
-    let rows = sms_counts::table.filter(dsl::scope.eq_any(estates)).filter(dsl::day.ge(first)).filter(dsl::day.le(last));
+/// The messages of each of these estates from the day `first` to the day `last`, without those of
+/// petitions.
+pub fn sum_estates(
+    conn: &mut Connection,
+    estates: &[&str],
+    (first, last): (i64, i64),
+) -> Result<Vec<(String, i64)>> {
+    let rows = sms_counts::table
+        .filter(dsl::scope.eq_any(estates))
+        .filter(dsl::day.ge(first))
+        .filter(dsl::day.le(last));
     let rows = rows.filter(dsl::share.ne_all(PETITION_SHARES)).group_by(dsl::scope);
     Ok(rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)?)
 }

@@ -7,7 +7,18 @@ use crate::{Connection, Millis, Result, TextEnum as _, column_enum};
 
 column_enum! {
     /// What the operator has to put right.
-    pub enum HoldReason { Balance, Account, Keys, Permission, Clock, DailyLimit, Signature, TestSignature, Template, NoTemplateId }
+    pub enum HoldReason {
+        Balance,
+        Account,
+        Keys,
+        Permission,
+        Clock,
+        DailyLimit,
+        Signature,
+        TestSignature,
+        Template,
+        NoTemplateId
+    }
 }
 
 /// A hold on all messages, or on those of one template.
@@ -16,7 +27,8 @@ column_enum! {
 pub struct Hold {
     /// The template's name; empty if all messages are held.
     pub template: String,
-    /// The kind of the notices that use the template. It is text, because a newer instance may know more kinds.
+    /// The kind of the notices that use the template. It is text, because a newer instance may know
+    /// more kinds.
     pub topic: Option<String>,
     pub reason: HoldReason,
     /// The provider's error code; empty if the provider was not asked.
@@ -44,7 +56,11 @@ pub fn list(conn: &mut Connection, cutoff: Millis) -> Result<Vec<Hold>> {
 
 /// Stores a hold. One that exists keeps its beginning.
 pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
-    let change = (sms_holds::reason.eq(hold.reason), sms_holds::code.eq(&hold.code), sms_holds::retry_at.eq(hold.retry_at));
+    let change = (
+        sms_holds::reason.eq(hold.reason),
+        sms_holds::code.eq(&hold.code),
+        sms_holds::retry_at.eq(hold.retry_at),
+    );
     if diesel::update(sms_holds::table.find(&hold.template)).set(change).execute(conn)? == 0 {
         diesel::insert_into(sms_holds::table).values(hold).execute(conn)?;
     }
@@ -53,7 +69,8 @@ pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
 
 /// Deletes the hold on all messages and the hold on this template. Returns how many there were.
 pub fn delete(conn: &mut Connection, template: &str) -> Result<usize> {
-    Ok(diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template]))).execute(conn)?)
+    Ok(diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template])))
+        .execute(conn)?)
 }
 
 pub fn delete_all(conn: &mut Connection) -> Result<()> {

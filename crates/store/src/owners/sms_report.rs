@@ -46,7 +46,9 @@ pub fn forget_phone(conn: &mut Connection, id: &str, due_at: Millis) -> Result<(
 
 /// Deletes the due rows of messages that were sent at `cutoff` or before.
 pub fn delete_old(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<()> {
-    let rows = sms_reports::table.filter(sms_reports::due_at.le(now)).filter(sms_reports::sent_at.le(cutoff));
+    let rows = sms_reports::table
+        .filter(sms_reports::due_at.le(now))
+        .filter(sms_reports::sent_at.le(cutoff));
     diesel::delete(rows).execute(conn)?;
     Ok(())
 }

@@ -48,17 +48,28 @@ pub fn find_phone_tag(conn: &mut Connection, id: &str) -> Result<Option<String>>
 }
 
 /// Returns up to `limit` results after `cutoff`, the newest first.
-pub fn list_latest(conn: &mut Connection, leg: Leg, cutoff: Millis, limit: i64) -> Result<Vec<SmsResult>> {
-    let rows = sms_results::table.filter(sms_results::leg.eq(leg)).filter(sms_results::at.gt(cutoff));
+pub fn list_latest(
+    conn: &mut Connection,
+    leg: Leg,
+    cutoff: Millis,
+    limit: i64,
+) -> Result<Vec<SmsResult>> {
+    let rows =
+        sms_results::table.filter(sms_results::leg.eq(leg)).filter(sms_results::at.gt(cutoff));
     Ok(rows.order(sms_results::at.desc()).limit(limit).select(SmsResult::as_select()).load(conn)?)
 }
 
-/// When the first attempt was made after which no attempt got an answer. `None` if the latest one got one.
+/// When the first attempt was made after which no attempt got an answer. `None` if the latest one
+/// got one.
 pub fn find_silence_start(conn: &mut Connection) -> Result<Option<Millis>> {
     let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
     let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));
-    let answered_at: Option<Millis> = answered.order(sms_results::at.desc()).select(sms_results::at).first(conn).optional()?;
-    Ok(attempts.filter(sms_results::at.gt(answered_at.unwrap_or(0))).select(min(sms_results::at)).first(conn)?)
+    let answered_at: Option<Millis> =
+        answered.order(sms_results::at.desc()).select(sms_results::at).first(conn).optional()?;
+    Ok(attempts
+        .filter(sms_results::at.gt(answered_at.unwrap_or(0)))
+        .select(min(sms_results::at))
+        .first(conn)?)
 }
 
 /// Deletes the results up to `cutoff`.

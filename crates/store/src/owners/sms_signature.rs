@@ -1,4 +1,5 @@
-//! What the SMS provider last said of the signature's filing with the carriers. There is one row at most.
+//! What the SMS provider last said of the signature's filing with the carriers. There is one row at
+//! most.
 
 use crate::base::prelude::*;
 use crate::base::schema::sms_signatures;

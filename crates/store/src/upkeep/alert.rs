@@ -9,19 +9,35 @@ column_enum! {
     pub enum AlertChannel { Sms, Webhook }
 }
 
-pub fn find_due_time(conn: &mut Connection, channel: AlertChannel, subject: &str) -> Result<Option<Millis>> {
+pub fn find_due_time(
+    conn: &mut Connection,
+    channel: AlertChannel,
+    subject: &str,
+) -> Result<Option<Millis>> {
     Ok(alerts::table.find((channel, subject)).select(alerts::due_at).first(conn).optional()?)
 }
 
 /// Fails with a duplicate if another instance was first.
-pub fn add(conn: &mut Connection, channel: AlertChannel, subject: &str, due_at: Millis) -> Result<()> {
+pub fn add(
+    conn: &mut Connection,
+    channel: AlertChannel,
+    subject: &str,
+    due_at: Millis,
+) -> Result<()> {
     let row = (alerts::channel.eq(channel), alerts::subject.eq(subject), alerts::due_at.eq(due_at));
     diesel::insert_into(alerts::table).values(row).execute(conn)?;
     Ok(())
 }
 
-/// Moves the due time, unless another instance has moved it since it was read. Returns whether it was moved.
-pub fn postpone(conn: &mut Connection, channel: AlertChannel, subject: &str, from: Millis, to: Millis) -> Result<bool> {
+/// Moves the due time, unless another instance has moved it since it was read. Returns whether it
+/// was moved.
+pub fn postpone(
+    conn: &mut Connection,
+    channel: AlertChannel,
+    subject: &str,
+    from: Millis,
+    to: Millis,
+) -> Result<bool> {
     let row = alerts::table.find((channel, subject)).filter(alerts::due_at.eq(from));
     Ok(diesel::update(row).set(alerts::due_at.eq(to)).execute(conn)? == 1)
 }
@@ -39,14 +55,20 @@ pub fn set_outcome(
 }
 
 pub fn clear_failures(conn: &mut Connection, channel: AlertChannel) -> Result<()> {
-    let rows = alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
+    let rows =
+        alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
     diesel::update(rows).set(alerts::failure.eq(None::<String>)).execute(conn)?;
     Ok(())
 }
 
 /// The channel's newest failure among the alerts that were due again after `since`.
-pub fn find_failure(conn: &mut Connection, channel: AlertChannel, since: Millis) -> Result<Option<String>> {
-    let rows = alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
+pub fn find_failure(
+    conn: &mut Connection,
+    channel: AlertChannel,
+    since: Millis,
+) -> Result<Option<String>> {
+    let rows =
+        alerts::table.filter(alerts::channel.eq(channel)).filter(alerts::failure.is_not_null());
     let rows = rows.filter(alerts::due_at.gt(since)).order(alerts::due_at.desc());
     Ok(rows.select(alerts::failure).first::<Option<String>>(conn).optional()?.flatten())
 }

@@ -18,7 +18,8 @@ column_enum! {
     }
 }
 
-/// An announced or completed erasure of a poll's or a named list's personal data, of a roll version, or of an import.
+/// An announced or completed erasure of a poll's or a named list's personal data, of a roll
+/// version, or of an import.
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = erasures, treat_none_as_default_value = false)]
 pub struct Erasure {
@@ -39,7 +40,8 @@ pub struct LegalHold {
     /// The reason for the hold, encrypted.
     pub reason: String,
     pub placed_at: Millis,
-    /// Whether a supervisor placed the hold or took it over. The committee can then neither change nor lift it.
+    /// Whether a supervisor placed the hold or took it over. The committee can then neither change
+    /// nor lift it.
     pub by_supervisor: bool,
 }
 
@@ -51,13 +53,20 @@ pub fn add(conn: &mut Connection, erasure: &Erasure) -> Result<()> {
 
 /// All erasures of a community, the earliest first.
 pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<Erasure>> {
-    let rows = erasures::table.filter(erasures::community_id.eq(community)).order((erasures::due_at, erasures::subject));
+    let rows = erasures::table
+        .filter(erasures::community_id.eq(community))
+        .order((erasures::due_at, erasures::subject));
     Ok(rows.select(Erasure::as_select()).load(conn)?)
 }
 
 /// Whether this poll, list, roll version or import was erased.
 pub fn is_erased(conn: &mut Connection, subject: &str) -> Result<bool> {
-    Ok(erasures::table.find(subject).filter(erasures::done_at.is_not_null()).count().get_result::<i64>(conn)? > 0)
+    Ok(erasures::table
+        .find(subject)
+        .filter(erasures::done_at.is_not_null())
+        .count()
+        .get_result::<i64>(conn)?
+        > 0)
 }
 
 /// Marks an erasure as done.
@@ -68,7 +77,8 @@ pub fn finish(conn: &mut Connection, subject: &str, now: Millis) -> Result<()> {
 
 /// Cancels an announced erasure that is not done yet.
 pub fn cancel(conn: &mut Connection, subject: &str) -> Result<()> {
-    diesel::delete(erasures::table.find(subject).filter(erasures::done_at.is_null())).execute(conn)?;
+    diesel::delete(erasures::table.find(subject).filter(erasures::done_at.is_null()))
+        .execute(conn)?;
     Ok(())
 }
 
@@ -79,7 +89,11 @@ pub(crate) fn cancel_all(conn: &mut Connection) -> Result<()> {
 }
 
 pub fn find_hold(conn: &mut Connection, community: &str) -> Result<Option<LegalHold>> {
-    Ok(erasure_holds::table.find(community).select(LegalHold::as_select()).first(conn).optional()?)
+    Ok(erasure_holds::table
+        .find(community)
+        .select(LegalHold::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 pub fn add_hold(conn: &mut Connection, hold: &LegalHold) -> Result<()> {

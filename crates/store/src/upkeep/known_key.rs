@@ -16,7 +16,8 @@ pub const LOOKUP_PREFIX: &str = "lookup.";
 pub struct KnownKey {
     /// The section of the secrets file, a dot, and the key's name.
     pub id: String,
-    /// A digest of the key. `None` if no service has had a key that opens all that is stored under this name.
+    /// A digest of the key. `None` if no service has had a key that opens all that is stored under
+    /// this name.
     pub fingerprint: Option<String>,
 }
 
@@ -60,7 +61,9 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
         Connection::Postgres(_) => format!("split_part(substr({name}, 1, 33), '.', 1)"),
         Connection::Sqlite(_) => format!("substr({name}, 1, instr({name}, '.'))"),
     };
-    let sql = format!("SELECT min(id) AS first_id, max(id) AS last_id FROM {table} WHERE {name} IS NOT NULL GROUP BY {key}");
+    let sql = format!(
+        "SELECT min(id) AS first_id, max(id) AS last_id FROM {table} WHERE {name} IS NOT NULL GROUP BY {key}"
+    );
     let ranges: Vec<IdRange> = diesel::sql_query(sql).load(conn)?;
     Ok(ranges.into_iter().flat_map(|range| [range.first_id, range.last_id]).collect())
 }
@@ -70,7 +73,9 @@ pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
     let (table, name) = split_name(column);
     let mut ids = Vec::new();
     for order in ["ASC", "DESC"] {
-        let sql = format!("SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1");
+        let sql = format!(
+            "SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1"
+        );
         let rows: Vec<TextRow> = diesel::sql_query(sql).load(conn)?;
         ids.extend(rows.into_iter().map(|row| row.value));
     }
@@ -91,5 +96,9 @@ pub fn has_roll(conn: &mut Connection) -> Result<bool> {
 
 /// One of those digests. It begins with the name of its key.
 pub fn find_holder_digest(conn: &mut Connection) -> Result<Option<String>> {
-    Ok(roll_contacts::table.order(roll_contacts::id).select(roll_contacts::holder).first(conn).optional()?)
+    Ok(roll_contacts::table
+        .order(roll_contacts::id)
+        .select(roll_contacts::holder)
+        .first(conn)
+        .optional()?)
 }

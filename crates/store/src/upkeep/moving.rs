@@ -26,7 +26,8 @@ pub struct Move {
     pub state: MoveState,
 }
 
-/// A table that marks a target before it has the service's tables, because making those takes long enough to be interrupted.
+/// A table that marks a target before it has the service's tables, because making those takes long
+/// enough to be interrupted.
 const EARLY_MARK: &str = "move_begun";
 
 #[derive(QueryableByName)]
@@ -38,7 +39,9 @@ struct TableCount {
 fn has_table(conn: &mut Connection, name: &str) -> Result<bool> {
     let sql = match conn {
         Connection::Postgres(_) => "SELECT count(to_regclass($1)) AS found",
-        Connection::Sqlite(_) => "SELECT count(*) AS found FROM sqlite_master WHERE type = 'table' AND name = ?",
+        Connection::Sqlite(_) => {
+            "SELECT count(*) AS found FROM sqlite_master WHERE type = 'table' AND name = ?"
+        }
     };
     let count: TableCount = diesel::sql_query(sql).bind::<Text, _>(name).get_result(conn)?;
     Ok(count.found > 0)
@@ -68,7 +71,8 @@ pub fn clear_early_mark(target: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-/// The move in which this database took part. There is at most one. The database need not be migrated.
+/// The move in which this database took part. There is at most one. The database need not be
+/// migrated.
 pub fn find(conn: &mut Connection) -> Result<Option<Move>> {
     if !has_table(conn, "moves")? {
         return Ok(None);

@@ -8,8 +8,9 @@ use crate::accounts::invitation::Grant;
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, poll_origins,
-    poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
+    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions,
+    poll_agendas, poll_origins, poll_voters, polls, rolls, terms, trustee_boards, turnouts,
+    voter_lists,
 };
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::issue::IssueState;
@@ -20,10 +21,8 @@ use crate::voting::poll::Poll;
 use crate::voting::poll_agenda::PollAgenda;
 use crate::{Connection, Millis, Result};
 
-const IS_NEWEST_ROLL_SQL: &str =
-    "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
-const IS_NEWEST_TERM_SQL: &str =
-    "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
+const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
+const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
 
 /// A duty that its holder has marked as done.
 #[derive(Queryable)]
@@ -67,12 +66,16 @@ pub struct Preparations {
 }
 
 pub fn newest_rolls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Version>> {
-    let rows = rolls::table.filter(rolls::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
+    let rows = rolls::table
+        .filter(rolls::community_id.eq_any(communities))
+        .filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
     Ok(rows.select(Version::as_select()).load(conn)?)
 }
 
 pub fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TermRow>> {
-    let rows = terms::table.filter(terms::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
+    let rows = terms::table
+        .filter(terms::community_id.eq_any(communities))
+        .filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
     Ok(rows.select(TermRow::as_select()).load(conn)?)
 }
 
@@ -91,7 +94,9 @@ pub fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<P
 
 /// The community and the account of each chair, the one appointed last in front.
 pub fn list_chairs(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, String)>> {
-    let rows = memberships::table.filter(memberships::community_id.eq_any(communities)).filter(memberships::role.eq(Role::Chair));
+    let rows = memberships::table
+        .filter(memberships::community_id.eq_any(communities))
+        .filter(memberships::role.eq(Role::Chair));
     let rows = rows.order((memberships::granted_at.desc(), memberships::account_id));
     Ok(rows.select((memberships::community_id, memberships::account_id)).load(conn)?)
 }
@@ -111,51 +116,90 @@ pub fn list_communities_inviting(
     Ok(rows.select(invitations::community_id).load(conn)?)
 }
 
-pub fn handed_in_petitions(conn: &mut Connection, communities: &[&str]) -> Result<Vec<PetitionRow>> {
-    let rows = petitions::table.filter(petitions::community_id.eq_any(communities)).filter(petitions::handed_in_at.is_not_null());
+pub fn handed_in_petitions(
+    conn: &mut Connection,
+    communities: &[&str],
+) -> Result<Vec<PetitionRow>> {
+    let rows = petitions::table
+        .filter(petitions::community_id.eq_any(communities))
+        .filter(petitions::handed_in_at.is_not_null());
     Ok(rows.select(PetitionRow::as_select()).load(conn)?)
 }
 
 pub fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
-    Ok(rows.select((duty_ticks::community_id, duty_ticks::party, duty_ticks::duty, duty_ticks::subject)).load(conn)?)
+    Ok(rows
+        .select((
+            duty_ticks::community_id,
+            duty_ticks::party,
+            duty_ticks::duty,
+            duty_ticks::subject,
+        ))
+        .load(conn)?)
 }
 
 /// Counts each community's issues that are new, and those in hand. Covers the same issue states as
 /// [`crate::governance::issue::load_overdue_backlog`].
 pub fn count_issues(conn: &mut Connection, communities: &[&str]) -> Result<Vec<IssueBacklog>> {
-    let rows = issues::table
-        .filter(issues::community_id.eq_any(communities))
-        .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
-    let rows = rows.group_by((issues::community_id, issues::state)).order((issues::community_id, issues::state));
-    Ok(rows.select((issues::community_id, issues::state, count_star(), min(issues::due))).load(conn)?)
+    let rows = issues::table.filter(issues::community_id.eq_any(communities)).filter(
+        issues::state
+            .eq(IssueState::New)
+            .or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())),
+    );
+    let rows = rows
+        .group_by((issues::community_id, issues::state))
+        .order((issues::community_id, issues::state));
+    Ok(rows
+        .select((issues::community_id, issues::state, count_star(), min(issues::due)))
+        .load(conn)?)
 }
 
 pub fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAgenda>> {
-    Ok(poll_agendas::table.filter(poll_agendas::poll_id.eq_any(polls)).select(PollAgenda::as_select()).load(conn)?)
+    Ok(poll_agendas::table
+        .filter(poll_agendas::poll_id.eq_any(polls))
+        .select(PollAgenda::as_select())
+        .load(conn)?)
 }
 
 /// Each of these polls that was begun on a petition, with the petition's id.
-pub fn list_petition_answers(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, Option<String>)>> {
-    let rows = poll_origins::table.filter(poll_origins::poll_id.eq_any(polls)).filter(poll_origins::petition_id.is_not_null());
+pub fn list_petition_answers(
+    conn: &mut Connection,
+    polls: &[&str],
+) -> Result<Vec<(String, Option<String>)>> {
+    let rows = poll_origins::table
+        .filter(poll_origins::poll_id.eq_any(polls))
+        .filter(poll_origins::petition_id.is_not_null());
     Ok(rows.select((poll_origins::poll_id, poll_origins::petition_id)).load(conn)?)
 }
 
 pub fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Preparations> {
     let boards = trustee_boards::table.filter(trustee_boards::poll_id.eq_any(polls));
-    let lists = voter_lists::table.filter(voter_lists::poll_id.eq_any(polls)).filter(voter_lists::complete);
-    let waiting = poll_voters::table.filter(poll_voters::poll_id.eq_any(polls)).filter(poll_voters::point.is_null());
+    let lists =
+        voter_lists::table.filter(voter_lists::poll_id.eq_any(polls)).filter(voter_lists::complete);
+    let waiting = poll_voters::table
+        .filter(poll_voters::poll_id.eq_any(polls))
+        .filter(poll_voters::point.is_null());
     Ok(Preparations {
         without_credentials: waiting.select(poll_voters::poll_id).distinct().load(conn)?,
-        trustees: boards.select((trustee_boards::poll_id, trustee_boards::list.is_not_null())).load(conn)?,
+        trustees: boards
+            .select((trustee_boards::poll_id, trustee_boards::list.is_not_null()))
+            .load(conn)?,
         with_voters: lists.select(voter_lists::poll_id).load(conn)?,
-        prepared: openings::table.filter(openings::poll_id.eq_any(polls)).select(openings::poll_id).load(conn)?,
+        prepared: openings::table
+            .filter(openings::poll_id.eq_any(polls))
+            .select(openings::poll_id)
+            .load(conn)?,
     })
 }
 
 /// Counts the unanswered objections of each poll. Polls without any are left out.
-pub fn count_unanswered_objections(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, i64)>> {
-    let rows = objections::table.filter(objections::poll_id.eq_any(polls)).filter(objections::answered_at.is_null());
+pub fn count_unanswered_objections(
+    conn: &mut Connection,
+    polls: &[&str],
+) -> Result<Vec<(String, i64)>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq_any(polls))
+        .filter(objections::answered_at.is_null());
     Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
 }
 
@@ -164,13 +208,24 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Turnou
         .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
         .filter(turnouts::poll_id.eq_any(polls))
         .filter(voter_lists::poll_id.eq_any(polls));
-    Ok(rows.select((turnouts::poll_id, turnouts::people, turnouts::area, voter_lists::people, voter_lists::area)).load(conn)?)
+    Ok(rows
+        .select((
+            turnouts::poll_id,
+            turnouts::people,
+            turnouts::area,
+            voter_lists::people,
+            voter_lists::area,
+        ))
+        .load(conn)?)
 }
 
 /// How many communities there are, without rehearsals. Both counts need only an index.
 pub fn count_estates(conn: &mut Connection) -> Result<i64> {
     use crate::base::schema::communities;
     let all: i64 = communities::table.count().get_result(conn)?;
-    let rehearsals: i64 = communities::table.filter(communities::rehearsal_of.is_not_null()).count().get_result(conn)?;
+    let rehearsals: i64 = communities::table
+        .filter(communities::rehearsal_of.is_not_null())
+        .count()
+        .get_result(conn)?;
     Ok(all.saturating_sub(rehearsals))
 }

@@ -1,11 +1,13 @@
-//! All encrypted columns, listed for key rotation. Stored replies are left out, because they are deleted after a day.
+//! All encrypted columns, listed for key rotation. Stored replies are left out, because they are
+//! deleted after a day.
 
 use crate::base::prelude::*;
 use crate::base::schema::{
-    accounts, claims, door_photos, door_visits, erasure_holds, file_contents, issues, list_lines, list_shares, list_tables,
-    mandates, meetings, memos, messages, nominations, objections, papers, petition_phones, petition_tallies, petitions,
-    poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports,
-    take_downs, terms, voter_requests,
+    accounts, claims, door_photos, door_visits, erasure_holds, file_contents, issues, list_lines,
+    list_shares, list_tables, mandates, meetings, memos, messages, nominations, objections, papers,
+    petition_phones, petition_tallies, petitions, poll_keys, poll_voters, roll_contacts,
+    roll_imports, roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports, take_downs,
+    terms, voter_requests,
 };
 use crate::{Connection, Result};
 
@@ -15,7 +17,8 @@ type SealedValues = Vec<(String, String)>;
 /// An encrypted column that is read and written in batches.
 #[derive(Clone, Copy)]
 pub struct Column {
-    /// The column's name, as `table.column`. The vault identifies a value by this name and the row's id.
+    /// The column's name, as `table.column`. The vault identifies a value by this name and the
+    /// row's id.
     pub name: &'static str,
     /// Maximum number of values that are loaded into memory at once.
     pub batch_size: i64,
@@ -29,14 +32,23 @@ impl Column {
         (self.page)(conn, after, self.batch_size)
     }
 
-    /// Replaces a sealed value with its re-encrypted form, unless the stored value has changed in the meantime.
-    pub fn replace(self, conn: &mut Connection, id: &str, old_ciphertext: &str, new_ciphertext: &str) -> Result<()> {
+    /// Replaces a sealed value with its re-encrypted form, unless the stored value has changed in
+    /// the meantime.
+    pub fn replace(
+        self,
+        conn: &mut Connection,
+        id: &str,
+        old_ciphertext: &str,
+        new_ciphertext: &str,
+    ) -> Result<()> {
         (self.replace)(conn, id, old_ciphertext, new_ciphertext)
     }
 }
 
 macro_rules! column {
-    ($table:ident.$column:ident $(, $null_filter:ident)?) => { column!(200, $table.$column $(, $null_filter)?) };
+    (
+        $table:ident.$column:ident $(, $null_filter:ident)?
+    ) => { column!(200, $table.$column $(, $null_filter)?) };
     ($batch:literal, $table:ident.$column:ident $(, $null_filter:ident)?) => {
         Column {
             name: concat!(stringify!($table), ".", stringify!($column)),
@@ -44,7 +56,12 @@ macro_rules! column {
             page: |conn, after, limit| {
                 let rows = $table::table.filter($table::id.gt(after)).order($table::id).limit(limit);
                 $(let rows = rows.filter($table::$column.$null_filter());)?
-                Ok(rows.select(($table::id, column!(@select $table.$column $($null_filter)?))).load(conn)?)
+                Ok(
+                    rows.select((
+                        $table::id,
+                        column!(@select $table.$column $($null_filter)?)
+                    )).load(conn)?
+                )
             },
             replace: |conn, id, old, new| {
                 let row = $table::table.find(id).filter($table::$column.eq(old));
@@ -54,7 +71,9 @@ macro_rules! column {
         }
     };
     (@select $table:ident.$column:ident) => { $table::$column };
-    (@select $table:ident.$column:ident $null_filter:ident) => { $table::$column.assume_not_null() };
+    (
+        @select $table:ident.$column:ident $null_filter:ident
+    ) => { $table::$column.assume_not_null() };
 }
 
 /// All sealed columns. Nullable ones are marked with `is_not_null`.
@@ -119,19 +138,26 @@ mod tests {
         }
     }
 
-    /// A column that is missing from `COLUMNS` is not re-encrypted, so it becomes unreadable when its old key is deleted.
+    /// A column that is missing from `COLUMNS` is not re-encrypted, so it becomes unreadable when
+    /// its old key is deleted.
     #[test]
     fn every_encrypted_column_is_listed() {
         let mut texts = Vec::new();
         read_sources(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../flows/src")), &mut texts);
         // Skip test code, which uses made-up storage locations.
-        let texts: Vec<&str> = texts.iter().filter_map(|text| text.split("\n#[cfg(test)]").next()).collect();
+        let texts: Vec<&str> =
+            texts.iter().filter_map(|text| text.split("\n#[cfg(test)]").next()).collect();
         let mut used_columns = BTreeSet::new();
         for text in &texts {
             for (at, _) in text.match_indices("StorageLocation(") {
                 let rest: &str = text.get(at..).unwrap_or_default();
-                used_columns
-                    .insert(rest.trim_start_matches("StorageLocation(").split([',', ')']).next().unwrap_or_default().trim());
+                used_columns.insert(
+                    rest.trim_start_matches("StorageLocation(")
+                        .split([',', ')'])
+                        .next()
+                        .unwrap_or_default()
+                        .trim(),
+                );
             }
         }
         let mut locations = BTreeSet::new();
@@ -141,8 +167,10 @@ mod tests {
             }
             let name = if name == "ACCOUNT_PHONE" { "PHONE" } else { name };
             for text in &texts {
-                let declared_name =
-                    text.split(&format!("const {name}: &str = \"")).nth(1).and_then(|rest| rest.split('"').next());
+                let declared_name = text
+                    .split(&format!("const {name}: &str = \""))
+                    .nth(1)
+                    .and_then(|rest| rest.split('"').next());
                 locations.extend(declared_name.filter(|_| text.contains("StorageLocation(")));
             }
         }

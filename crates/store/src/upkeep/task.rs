@@ -1,4 +1,5 @@
-//! Queries for the staff's open tasks. Each returns how many tasks of one kind are open, and the time of the oldest one.
+//! Queries for the staff's open tasks. Each returns how many tasks of one kind are open, and the
+//! time of the oldest one.
 
 use diesel::dsl::{count_star, min};
 use yepiao_assembly::board::Origin;
@@ -7,8 +8,8 @@ use yepiao_assembly::list::Purpose;
 
 use crate::base::prelude::*;
 use crate::base::schema::{
-    board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices, objections, poll_steps, polls,
-    postings, roll_imports,
+    board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices,
+    objections, poll_steps, polls, postings, roll_imports,
 };
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::named_list::{ListRow, StoredListState};
@@ -24,60 +25,87 @@ pub type Backlog = (i64, Option<Millis>);
 
 /// Counts the owners' claims that are not decided yet.
 pub fn claim_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::state.eq(ClaimStatus::Open));
     Ok(rows.select((count_star(), min(claims::created_at))).first(conn)?)
 }
 
 /// Counts the roll imports that are still open.
 pub fn import_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
-    let rows =
-        roll_imports::table.filter(roll_imports::community_id.eq(community)).filter(roll_imports::state.eq(ImportStatus::Open));
+    let rows = roll_imports::table
+        .filter(roll_imports::community_id.eq(community))
+        .filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.select((count_star(), min(roll_imports::begun_at))).first(conn)?)
 }
 
-/// Counts the decided claims whose personal data must be erased by `cutoff`. Also returns the earliest erasure time.
-pub fn expiring_claim_backlog(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Backlog> {
-    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::erase_at.le(cutoff));
+/// Counts the decided claims whose personal data must be erased by `cutoff`. Also returns the
+/// earliest erasure time.
+pub fn expiring_claim_backlog(
+    conn: &mut Connection,
+    community: &str,
+    cutoff: Millis,
+) -> Result<Backlog> {
+    let rows = claims::table
+        .filter(claims::community_id.eq(community))
+        .filter(claims::erase_at.le(cutoff));
     Ok(rows.select((count_star(), min(claims::erase_at))).first(conn)?)
 }
 
-/// Counts the messages that have failed since `since`, except those hidden from the staff's message list.
-pub fn failed_message_backlog(conn: &mut Connection, community: &str, since: Millis) -> Result<Backlog> {
-    let rows = messages::table.filter(messages::community_id.eq(community)).filter(messages::state.eq(MessageStatus::Failed));
+/// Counts the messages that have failed since `since`, except those hidden from the staff's message
+/// list.
+pub fn failed_message_backlog(
+    conn: &mut Connection,
+    community: &str,
+    since: Millis,
+) -> Result<Backlog> {
+    let rows = messages::table
+        .filter(messages::community_id.eq(community))
+        .filter(messages::state.eq(MessageStatus::Failed));
     let rows = rows.filter(messages::unlisted.eq(false));
     Ok(rows.filter(messages::at.ge(since)).select((count_star(), min(messages::at))).first(conn)?)
 }
 
 /// Counts the unanswered objections.
 pub fn objection_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
-    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::answered_at.is_null());
     Ok(rows.select((count_star(), min(objections::at))).first(conn)?)
 }
 
 /// Counts the nominations whose reviews are not complete.
 pub fn nomination_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
-    let rows =
-        nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::standing.eq(NominationStatus::InReview));
+    let rows = nominations::table
+        .filter(nominations::poll_id.eq(poll))
+        .filter(nominations::standing.eq(NominationStatus::InReview));
     Ok(rows.select((count_star(), min(nominations::created_at))).first(conn)?)
 }
 
 pub fn draft_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
-    let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_null());
+    let rows =
+        notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_null());
     Ok(rows.select((count_star(), min(notices::created_at))).first(conn)?)
 }
 
 /// Counts the frozen notices for which no posting has been recorded.
 pub fn unposted_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
-    let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_not_null());
-    let unposted_rows = rows.filter(notices::id.ne_all(postings::table.select(postings::notice_id)));
+    let rows =
+        notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_not_null());
+    let unposted_rows =
+        rows.filter(notices::id.ne_all(postings::table.select(postings::notice_id)));
     Ok(unposted_rows.select((count_star(), min(notices::frozen_at))).first(conn)?)
 }
 
 /// Returns the ids of up to `limit` active polls of a community, oldest first.
 pub fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64) -> Result<Vec<String>> {
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]));
     let rows =
-        polls::table.filter(polls::community_id.eq(community)).filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]));
-    let rows = rows.filter(polls::id.ne_all(erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject)));
+        rows.filter(polls::id.ne_all(
+            erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject),
+        ));
     Ok(rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)?)
 }
 
@@ -89,17 +117,28 @@ pub struct Cancellation {
 }
 
 /// The public polls that were cancelled since then, oldest first.
-pub fn list_public_cancellations(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<Cancellation>> {
-    let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq(Phase::Cancelled));
-    let titles: Vec<(String, String)> =
-        rows.filter(polls::public_since.is_not_null()).select((polls::id, polls::title)).load(conn)?;
+pub fn list_public_cancellations(
+    conn: &mut Connection,
+    community: &str,
+    since: Millis,
+) -> Result<Vec<Cancellation>> {
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.eq(Phase::Cancelled));
+    let titles: Vec<(String, String)> = rows
+        .filter(polls::public_since.is_not_null())
+        .select((polls::id, polls::title))
+        .load(conn)?;
     if titles.is_empty() {
         return Ok(Vec::new());
     }
     let ids: Vec<&str> = titles.iter().map(|(id, _)| id.as_str()).collect();
-    let steps = poll_steps::table.filter(poll_steps::poll_id.eq_any(ids)).filter(poll_steps::action.eq(StepAction::Cancel));
+    let steps = poll_steps::table
+        .filter(poll_steps::poll_id.eq_any(ids))
+        .filter(poll_steps::action.eq(StepAction::Cancel));
     let steps = steps.filter(poll_steps::at.ge(since)).order((poll_steps::at, poll_steps::poll_id));
-    let times: Vec<(String, Millis)> = steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
+    let times: Vec<(String, Millis)> =
+        steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
     let with_title = |(poll, at): (String, Millis)| {
         let (_, title) = titles.iter().find(|(id, _)| *id == poll)?;
         Some(Cancellation { poll, title: title.clone(), at })
@@ -107,34 +146,60 @@ pub fn list_public_cancellations(conn: &mut Connection, community: &str, since: 
     Ok(times.into_iter().filter_map(with_title).collect())
 }
 
-/// The content and the time of each entry that the staff have written on the board since then, oldest first. Without those that
-/// were taken down.
-pub fn list_typed_entries(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
-    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::posted_at.ge(since));
-    let rows = rows.filter(board_entries::origin.eq(Origin::Typed)).filter(board_entries::content.is_not_null());
+/// The content and the time of each entry that the staff have written on the board since then,
+/// oldest first. Without those that were taken down.
+pub fn list_typed_entries(
+    conn: &mut Connection,
+    community: &str,
+    since: Millis,
+) -> Result<Vec<(String, Millis)>> {
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq(community))
+        .filter(board_entries::posted_at.ge(since));
+    let rows = rows
+        .filter(board_entries::origin.eq(Origin::Typed))
+        .filter(board_entries::content.is_not_null());
     let columns = (board_entries::content.assume_not_null(), board_entries::posted_at);
     Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
-/// The published lists whose deadline has not passed, the one that ends first in front. Petitions are excluded.
-pub fn list_running_lists(conn: &mut Connection, community: &str, now: Millis) -> Result<Vec<ListRow>> {
+/// The published lists whose deadline has not passed, the one that ends first in front. Petitions
+/// are excluded.
+pub fn list_running_lists(
+    conn: &mut Connection,
+    community: &str,
+    now: Millis,
+) -> Result<Vec<ListRow>> {
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::purpose.ne(Purpose::Petition))
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::closes_at.gt(now));
-    Ok(rows.order((named_lists::closes_at, named_lists::id)).select(ListRow::as_select()).load(conn)?)
+    Ok(rows
+        .order((named_lists::closes_at, named_lists::id))
+        .select(ListRow::as_select())
+        .load(conn)?)
 }
 
 /// The staff's lists that are open for late entry, and those that were closed since then.
-pub fn list_lists_past_deadline(conn: &mut Connection, community: &str, now: Millis, since: Millis) -> Result<Vec<ListRow>> {
-    let takes_late_entry = named_lists::state.eq(StoredListState::Published).and(named_lists::closes_at.le(now));
-    let is_just_closed = named_lists::state.eq(StoredListState::Closed).and(named_lists::ended_at.ge(since));
+pub fn list_lists_past_deadline(
+    conn: &mut Connection,
+    community: &str,
+    now: Millis,
+    since: Millis,
+) -> Result<Vec<ListRow>> {
+    let takes_late_entry =
+        named_lists::state.eq(StoredListState::Published).and(named_lists::closes_at.le(now));
+    let is_just_closed =
+        named_lists::state.eq(StoredListState::Closed).and(named_lists::ended_at.ge(since));
     let rows = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::purpose.ne(Purpose::Petition))
         .filter(takes_late_entry.or(is_just_closed));
-    Ok(rows.order((named_lists::closes_at, named_lists::id)).select(ListRow::as_select()).load(conn)?)
+    Ok(rows
+        .order((named_lists::closes_at, named_lists::id))
+        .select(ListRow::as_select())
+        .load(conn)?)
 }
 
 /// The duty, subject and time of a party's ticks, newest first.
@@ -144,7 +209,11 @@ pub fn list_newest_ticks(
     party: DutyHolder,
     limit: i64,
 ) -> Result<Vec<(String, String, Millis)>> {
-    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq(community)).filter(duty_ticks::party.eq(party));
-    let rows = rows.order((duty_ticks::ticked_at.desc(), duty_ticks::duty, duty_ticks::subject)).limit(limit);
+    let rows = duty_ticks::table
+        .filter(duty_ticks::community_id.eq(community))
+        .filter(duty_ticks::party.eq(party));
+    let rows = rows
+        .order((duty_ticks::ticked_at.desc(), duty_ticks::duty, duty_ticks::subject))
+        .limit(limit);
     Ok(rows.select((duty_ticks::duty, duty_ticks::subject, duty_ticks::ticked_at)).load(conn)?)
 }

@@ -1,27 +1,33 @@
 //! Copies all rows from SQLite to PostgreSQL, and compares them.
 //!
-//! Tables and columns are read from the system catalogue, so a new migration needs no change here. Rows are transferred as JSON:
-//! both databases can produce it, and PostgreSQL converts it to the column types.
+//! Tables and columns are read from the system catalogue, so a new migration needs no change here.
+//! Rows are transferred as JSON: both databases can produce it, and PostgreSQL converts it to the
+//! column types.
 
 use std::collections::BTreeMap;
 
 use diesel::connection::{DefaultLoadingMode, SimpleConnection as _};
 use diesel::pg::PgRowByRowLoadingMode;
 use diesel::sql_types::Text;
-use diesel::{PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query};
+use diesel::{
+    PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query,
+};
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 
 use crate::base::guards;
 use crate::{Connection, Result, StoreError};
 
-/// Lists the tables to copy. Leaves out the tables that describe the database itself, because each database keeps its own.
-const LIST_TABLES_SQL: &str = "SELECT name AS text FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' \
-     AND name NOT IN ('schema_migrations', 'database_identity', 'moves') ORDER BY name";
+/// Lists the tables to copy. Leaves out the tables that describe the database itself, because each
+/// database keeps its own.
+const LIST_TABLES_SQL: &str = "SELECT name AS text FROM sqlite_master WHERE type = 'table' AND \
+    name NOT LIKE 'sqlite%' AND name NOT IN ('schema_migrations', 'database_identity', 'moves') \
+    ORDER BY name";
 
-const LIST_FOREIGN_KEYS_SQL: &str = "SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS drop_sql, \
-     format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid)) AS add_sql \
-     FROM pg_constraint WHERE contype = 'f' AND conrelid = to_regclass($1)";
+const LIST_FOREIGN_KEYS_SQL: &str = "SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', \
+    conrelid::regclass, conname) AS drop_sql, format('ALTER TABLE %s ADD CONSTRAINT %I %s', \
+    conrelid::regclass, conname, pg_get_constraintdef(oid)) AS add_sql FROM pg_constraint WHERE \
+    contype = 'f' AND conrelid = to_regclass($1)";
 
 /// A batch of rows is inserted when its JSON reaches this many bytes.
 const BATCH_BYTES: usize = 1 << 22;
@@ -44,20 +50,26 @@ struct ForeignKey {
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Checksum {
     row_count: u64,
-    /// The sum of the rows' digests. A sum detects accidental changes only, which is enough: no attacker can choose rows during a
-    /// move.
+    /// The sum of the rows' digests. A sum detects accidental changes only, which is enough: no
+    /// attacker can choose rows during a move.
     sum: u128,
 }
 
 impl Checksum {
     fn add_row(&mut self, json: &str) -> Result<()> {
-        let row: BTreeMap<String, Value> = serde_json::from_str(json)
-            .map_err(|error| StoreError::Other(format!("a row is not JSON: {:?}", error.classify())))?;
+        let row: BTreeMap<String, Value> = serde_json::from_str(json).map_err(|error| {
+            StoreError::Other(format!("a row is not JSON: {:?}", error.classify()))
+        })?;
         // SQLite stores booleans as 0 and 1.
-        let normalize = |(name, value): (String, Value)| (name, value.as_bool().map_or(value, |flag| u8::from(flag).into()));
-        let Digest(digest) = Digest::of(row.into_iter().map(normalize).collect::<Value>().to_string().as_bytes());
+        let normalize = |(name, value): (String, Value)| {
+            (name, value.as_bool().map_or(value, |flag| u8::from(flag).into()))
+        };
+        let Digest(digest) =
+            Digest::of(row.into_iter().map(normalize).collect::<Value>().to_string().as_bytes());
         self.row_count = self.row_count.saturating_add(1);
-        self.sum = self.sum.wrapping_add(digest.first_chunk().map_or(0, |half| u128::from_be_bytes(*half)));
+        self.sum = self
+            .sum
+            .wrapping_add(digest.first_chunk().map_or(0, |half| u128::from_be_bytes(*half)));
         Ok(())
     }
 }
@@ -71,23 +83,31 @@ pub struct CopiedTable {
     pub is_equal: bool,
 }
 
-/// Locks a SQLite database exclusively until this connection closes. Fails with [`StoreError::Busy`] if another program has it
-/// open.
+/// Locks a SQLite database exclusively until this connection closes. Fails with
+/// [`StoreError::Busy`] if another program has it open.
 pub fn lock_exclusively(conn: &mut Connection) -> Result<()> {
-    Ok(conn.batch_execute("PRAGMA busy_timeout = 2000; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT")?)
+    Ok(conn.batch_execute(
+        "PRAGMA busy_timeout = 2000; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT",
+    )?)
 }
 
-/// Replaces the rows of `target` with those of `source`. Both must be migrated, and `target` must be in a transaction.
+/// Replaces the rows of `target` with those of `source`. Both must be migrated, and `target` must
+/// be in a transaction.
 pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<Vec<CopiedTable>> {
     guards::disable_triggers(target)?;
     let (Connection::Sqlite(source), Connection::Postgres(target)) = (source, target) else {
         return Err(StoreError::Other("rows are copied from SQLite to PostgreSQL only".into()));
     };
     let tables: Vec<TextRow> = sql_query(LIST_TABLES_SQL).load(source)?;
-    // Drop the foreign keys, so that tables can be filled in any order. Adding them back validates every row.
+    // Drop the foreign keys, so that tables can be filled in any order. Adding them back validates
+    // every row.
     let mut foreign_keys: Vec<ForeignKey> = Vec::new();
     for table in &tables {
-        foreign_keys.extend(sql_query(LIST_FOREIGN_KEYS_SQL).bind::<Text, _>(quote_identifier(&table.text)).load(target)?);
+        foreign_keys.extend(
+            sql_query(LIST_FOREIGN_KEYS_SQL)
+                .bind::<Text, _>(quote_identifier(&table.text))
+                .load(target)?,
+        );
     }
     foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.drop_sql))?;
     let mut copied_tables = Vec::new();
@@ -107,14 +127,24 @@ fn quote_identifier(name: &str) -> String {
     format!("\"{}\"", name.replace('"', "\"\""))
 }
 
-fn copy_table(source: &mut SqliteConnection, target: &mut PgConnection, name: &str) -> Result<Checksum> {
+fn copy_table(
+    source: &mut SqliteConnection,
+    target: &mut PgConnection,
+    name: &str,
+) -> Result<Checksum> {
     let table = quote_identifier(name);
-    let columns: Vec<TextRow> = sql_query("SELECT name AS text FROM pragma_table_info(?)").bind::<Text, _>(name).load(source)?;
-    let pairs: Vec<String> =
-        columns.iter().map(|column| format!("'{}', {}", column.text, quote_identifier(&column.text))).collect();
+    let columns: Vec<TextRow> = sql_query("SELECT name AS text FROM pragma_table_info(?)")
+        .bind::<Text, _>(name)
+        .load(source)?;
+    let pairs: Vec<String> = columns
+        .iter()
+        .map(|column| format!("'{}', {}", column.text, quote_identifier(&column.text)))
+        .collect();
     target.batch_execute(&format!("DELETE FROM {table}"))?;
     let mut insert_rows = |rows: &[String]| -> QueryResult<usize> {
-        let sql = format!("INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)");
+        let sql = format!(
+            "INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)"
+        );
         sql_query(sql).bind::<Text, _>(format!("[{}]", rows.join(","))).execute(target)
     };
     let mut checksum = Checksum::default();
@@ -132,13 +162,17 @@ fn copy_table(source: &mut SqliteConnection, target: &mut PgConnection, name: &s
         }
     }
     insert_rows(&batch)?;
-    // Update the statistics now. Otherwise the query planner assumes that the table is empty until autovacuum analyses it.
+    // Update the statistics now. Otherwise the query planner assumes that the table is empty until
+    // autovacuum analyses it.
     target.batch_execute(&format!("ANALYZE {table}"))?;
     Ok(checksum)
 }
 
 fn read_checksum(conn: &mut PgConnection, name: &str) -> Result<Checksum> {
-    let query = sql_query(format!("SELECT row_to_json(copied.*)::text AS text FROM {} AS copied", quote_identifier(name)));
+    let query = sql_query(format!(
+        "SELECT row_to_json(copied.*)::text AS text FROM {} AS copied",
+        quote_identifier(name)
+    ));
     let mut checksum = Checksum::default();
     for row in query.load_iter::<TextRow, PgRowByRowLoadingMode>(conn)? {
         checksum.add_row(&row?.text)?;

@@ -1,22 +1,26 @@
-//! Permanently deletes the personal data of a poll, or a community with all its data. `yepiao_flows::upkeep::retention` decides
-//! when this happens.
+//! Permanently deletes the personal data of a poll, or a community with all its data.
+//! `yepiao_flows::upkeep::retention` decides when this happens.
 
 use std::collections::HashSet;
 
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    announced_packages, audit_entries, ballots, board_entries, board_marks, budget_limits, candidate_draws, candidate_orders,
-    candidate_strikes, cast_sessions, chains, claims, closing_signatures, codes, communities, community_rules, company_staff,
-    counts, door_photos, door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds, erasures, file_contents,
-    files, held_receipts, invitations, issues, list_comments, list_lines, list_shares, list_tables, log_leaves, log_tiles, logs,
-    lost_receipts, mandates, meetings, memberships, memos, messages, named_lists, nominations, notices, number_floors,
-    objections, openings, paper_counts, paper_tallies, papers, participation, petition_readings, petitions, photo_rules,
-    poll_agendas, poll_contacts, poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
-    postings, published_rolls, raisers, releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings,
-    roll_overlaps, roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, sms_counts,
-    sms_reports, stair_reminders, stored_bytes, take_downs, term_polls, terms, tie_lots, time_stamps, trustee_boards,
-    trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
+    announced_packages, audit_entries, ballots, board_entries, board_marks, budget_limits,
+    candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains, claims,
+    closing_signatures, codes, communities, community_rules, company_staff, counts, door_photos,
+    door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds, erasures,
+    file_contents, files, held_receipts, invitations, issues, list_comments, list_lines,
+    list_shares, list_tables, log_leaves, log_tiles, logs, lost_receipts, mandates, meetings,
+    memberships, memos, messages, named_lists, nominations, notices, number_floors, objections,
+    openings, paper_counts, paper_tallies, papers, participation, petition_readings, petitions,
+    photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_origins, poll_staff,
+    poll_steps, poll_timers, poll_voters, polls, postings, published_rolls, raisers, releases,
+    restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps,
+    roll_units, roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers,
+    slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs, term_polls, terms,
+    tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats, trustee_shares,
+    turnouts, voter_lists, voter_reminders, voter_requests,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::{Connection, Result};
@@ -28,20 +32,30 @@ macro_rules! delete {
     };
 }
 
-/// Deletes a rehearsal. Returns false if the community is a real one, or if another instance has just deleted it.
+/// Deletes a rehearsal. Returns false if the community is a real one, or if another instance has
+/// just deleted it.
 pub fn delete_rehearsal(conn: &mut Connection, id: &str) -> Result<bool> {
     let row = communities::table.find(id).filter(communities::rehearsal_of.is_not_null());
     Ok(row.count().get_result::<i64>(conn)? > 0 && delete_community(conn, id)?)
 }
 
-/// Deletes the rows with personal data of these polls, but not their files. The append-only triggers must be disabled.
+/// Deletes the rows with personal data of these polls, but not their files. The append-only
+/// triggers must be disabled.
 fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
     // Tables with foreign keys are listed before the tables they reference.
     delete!(conn, poll_id = ids, [envelope_entries, envelope_notes, mandates, memos, papers]);
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
-    delete!(conn, poll_id = ids, [door_photos, door_visits, voter_reminders, voter_requests, cast_sessions]);
-    delete!(conn, poll_id = ids, [slip_deliveries_taken_back, slip_deliveries, slip_printers, slips]);
+    delete!(
+        conn,
+        poll_id = ids,
+        [door_photos, door_visits, voter_reminders, voter_requests, cast_sessions]
+    );
+    delete!(
+        conn,
+        poll_id = ids,
+        [slip_deliveries_taken_back, slip_deliveries, slip_printers, slips]
+    );
     delete!(conn, poll_id = ids, [participation, ballots, poll_voters, published_rolls]);
     let notice_ids = notices::table.filter(notices::poll_id.eq_any(ids)).select(notices::id);
     diesel::delete(postings::table.filter(postings::notice_id.eq_any(notice_ids))).execute(conn)?;
@@ -49,69 +63,118 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Deletes a poll's rows with personal data, their files, and the text of log entries about individual voters. Keeps the entries'
-/// hashes, and everything that the result and its certificate need.
+/// Deletes a poll's rows with personal data, their files, and the text of log entries about
+/// individual voters. Keeps the entries' hashes, and everything that the result and its certificate
+/// need.
 pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) -> Result<()> {
-    let mut file_owner_ids: HashSet<String> =
-        nominations::table.filter(nominations::poll_id.eq(poll)).select(nominations::id).load(conn)?.into_iter().collect();
+    let mut file_owner_ids: HashSet<String> = nominations::table
+        .filter(nominations::poll_id.eq(poll))
+        .select(nominations::id)
+        .load(conn)?
+        .into_iter()
+        .collect();
     let notice_ids = notices::table.filter(notices::poll_id.eq(poll)).select(notices::id);
-    file_owner_ids
-        .extend(postings::table.filter(postings::notice_id.eq_any(notice_ids)).select(postings::id).load::<String>(conn)?);
-    let community_files: Vec<(String, String)> =
-        files::table.filter(files::community_id.eq(community)).select((files::id, files::owner_id)).load(conn)?;
+    file_owner_ids.extend(
+        postings::table
+            .filter(postings::notice_id.eq_any(notice_ids))
+            .select(postings::id)
+            .load::<String>(conn)?,
+    );
+    let community_files: Vec<(String, String)> = files::table
+        .filter(files::community_id.eq(community))
+        .select((files::id, files::owner_id))
+        .load(conn)?;
     guards::disable_triggers(conn)?;
     release_door_photos(conn, community, &[poll.to_owned()])?;
     delete_personal_rows(conn, &[poll.to_owned()])?;
     // Scans belong to the poll itself or to one of its folders, `POLL/FOLDER`.
-    for (id, _) in
-        community_files.into_iter().filter(|(_, owner)| file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll))
-    {
+    for (id, _) in community_files.into_iter().filter(|(_, owner)| {
+        file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll)
+    }) {
         crate::base::file::remove(conn, &[id])?;
     }
-    let is_about_voter = log_leaves::leaf.like(r#"%"credential":%"#).or(log_leaves::leaf.like(r#"%"type":"void"%"#));
+    let is_about_voter =
+        log_leaves::leaf.like(r#"%"credential":%"#).or(log_leaves::leaf.like(r#"%"type":"void"%"#));
     let leaves = log_leaves::table.filter(log_leaves::poll_id.eq(poll)).filter(is_about_voter);
     diesel::update(leaves).set(log_leaves::leaf.eq("")).execute(conn)?;
     guards::install_triggers(conn)
 }
 
-/// Replaces a poll's candidates with the JSON in `names`, and deletes the announced package, which also lists them.
+/// Replaces a poll's candidates with the JSON in `names`, and deletes the announced package, which
+/// also lists them.
 pub fn replace_candidates(conn: &mut Connection, poll: &str, names: &str) -> Result<()> {
     diesel::update(polls::table.find(poll)).set(polls::candidates.eq(names)).execute(conn)?;
     delete!(conn, poll_id = [poll], [announced_packages]);
     Ok(())
 }
 
-/// Deletes a community and all its data. The community must not have a rehearsal. Returns whether it existed.
+/// Deletes a community and all its data. The community must not have a rehearsal. Returns whether
+/// it existed.
 pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
-    let ids: Vec<String> = polls::table.filter(polls::community_id.eq(id)).select(polls::id).load(conn)?;
+    let ids: Vec<String> =
+        polls::table.filter(polls::community_id.eq(id)).select(polls::id).load(conn)?;
     guards::disable_triggers(conn)?;
     release_door_photos(conn, id, &ids)?;
     release_community(conn, id)?;
     delete_personal_rows(conn, &ids)?;
-    delete!(conn, poll_id = &ids, [trustee_shares, closing_signatures, results, counts, paper_tallies, paper_counts]);
+    delete!(
+        conn,
+        poll_id = &ids,
+        [trustee_shares, closing_signatures, results, counts, paper_tallies, paper_counts]
+    );
     delete!(conn, poll_id = &ids, [photo_rules, stair_reminders, turnouts, log_tiles, log_leaves]);
-    delete!(conn, poll_id = &ids, [restored_logs, held_receipts, lost_receipts, logs, poll_timers, openings, poll_keys]);
+    delete!(
+        conn,
+        poll_id = &ids,
+        [restored_logs, held_receipts, lost_receipts, logs, poll_timers, openings, poll_keys]
+    );
     delete!(conn, poll_id = &ids, [voter_lists, trustee_messages, trustee_seats, trustee_boards]);
-    delete!(conn, poll_id = &ids, [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]);
+    delete!(
+        conn,
+        poll_id = &ids,
+        [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]
+    );
     delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes, term_polls]);
     delete!(conn, poll_id = &ids, [poll_origins, poll_agendas]);
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
-    let lists: Vec<String> = named_lists::table.filter(named_lists::community_id.eq(id)).select(named_lists::id).load(conn)?;
+    let lists: Vec<String> = named_lists::table
+        .filter(named_lists::community_id.eq(id))
+        .select(named_lists::id)
+        .load(conn)?;
     delete!(conn, list_id = &lists, [list_comments, list_lines]);
     delete!(conn, petition_id = &lists, [petition_readings]);
     // `list_ends` and `list_restores` go with their list.
-    // `petition_phones` and `petition_tallies` go with their petition, and `roll_lookups` with their unit.
+    // `petition_phones` and `petition_tallies` go with their petition, and `roll_lookups` with
+    // their unit.
     delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
-    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids))).execute(conn)?;
+    diesel::delete(file_contents::table.filter(file_contents::id.eq_any(file_ids)))
+        .execute(conn)?;
     delete!(
         conn,
         community_id = community,
-        [files, codes, messages, roll_overlaps, roll_mappings, roll_words, roll_imports, roll_contacts]
+        [
+            files,
+            codes,
+            messages,
+            roll_overlaps,
+            roll_mappings,
+            roll_words,
+            roll_imports,
+            roll_contacts
+        ]
     );
-    delete!(conn, community_id = community, [roll_units, rolls, invitations, memberships, erasures, board_entries]);
-    delete!(conn, community_id = community, [board_marks, number_floors, raisers, issues, company_staff, take_downs]);
+    delete!(
+        conn,
+        community_id = community,
+        [roll_units, rolls, invitations, memberships, erasures, board_entries]
+    );
+    delete!(
+        conn,
+        community_id = community,
+        [board_marks, number_floors, raisers, issues, company_staff, take_downs]
+    );
     delete!(conn, community_id = community, [terms]);
     delete!(conn, community_id = community, [time_stamps, meetings, duty_ticks]);
     delete!(conn, id = community, [erasure_holds]);

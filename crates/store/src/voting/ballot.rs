@@ -45,56 +45,87 @@ pub fn index_by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Resul
 
 /// The digests that begin with these hexadecimal digits.
 pub fn digests_with_prefix(conn: &mut Connection, poll: &str, prefix: &str) -> Result<Vec<String>> {
-    // Use a range, because `LIKE` would not use the index. The bounds are padded with hex digits instead of punctuation, because
-    // PostgreSQL's collations do not sort punctuation in byte order.
+    // Use a range, because `LIKE` would not use the index. The bounds are padded with hex digits
+    // instead of punctuation, because PostgreSQL's collations do not sort punctuation in byte
+    // order.
     let first = format!("{prefix:0<64}");
     let last = format!("{prefix:f<64}");
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.between(first, last));
+    let rows = ballots::table
+        .filter(ballots::poll_id.eq(poll))
+        .filter(ballots::digest.between(first, last));
     Ok(rows.order(ballots::digest).select(ballots::digest).load(conn)?)
 }
 
-/// Returns the digest of the last ballot cast with a credential, even if that ballot is not counted.
+/// Returns the digest of the last ballot cast with a credential, even if that ballot is not
+/// counted.
 pub fn last_digest(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<String>> {
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+    let rows =
+        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     Ok(rows.order(ballots::idx.desc()).select(ballots::digest).first(conn).optional()?)
 }
 
 /// Finds ballots by their digests. Returns the digests found, with their leaf indexes.
-pub fn indexes_by_digests(conn: &mut Connection, poll: &str, digests: &[String]) -> Result<Vec<(String, i64)>> {
+pub fn indexes_by_digests(
+    conn: &mut Connection,
+    poll: &str,
+    digests: &[String],
+) -> Result<Vec<(String, i64)>> {
     if digests.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq_any(digests));
+    let rows =
+        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq_any(digests));
     Ok(rows.select((ballots::digest, ballots::idx)).load(conn)?)
 }
 
-/// Returns the credential of the ballot at leaf `idx` and, if the ballot is void, the index of the leaf that voided it.
-pub fn credential_and_void_idx(conn: &mut Connection, poll: &str, idx: i64) -> Result<Option<(String, Option<i64>)>> {
-    Ok(ballots::table.find((poll, idx)).select((ballots::credential, ballots::void_idx)).first(conn).optional()?)
+/// Returns the credential of the ballot at leaf `idx` and, if the ballot is void, the index of the
+/// leaf that voided it.
+pub fn credential_and_void_idx(
+    conn: &mut Connection,
+    poll: &str,
+    idx: i64,
+) -> Result<Option<(String, Option<i64>)>> {
+    Ok(ballots::table
+        .find((poll, idx))
+        .select((ballots::credential, ballots::void_idx))
+        .first(conn)
+        .optional()?)
 }
 
 pub fn void(conn: &mut Connection, poll: &str, idx: i64, void_idx: i64) -> Result<()> {
-    diesel::update(ballots::table.find((poll, idx))).set(ballots::void_idx.eq(void_idx)).execute(conn)?;
+    diesel::update(ballots::table.find((poll, idx)))
+        .set(ballots::void_idx.eq(void_idx))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Leaf index of a voter's last ballot that is not void.
-pub fn last_valid_index(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<i64>> {
-    let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+pub fn last_valid_index(
+    conn: &mut Connection,
+    poll: &str,
+    credential: &str,
+) -> Result<Option<i64>> {
+    let rows =
+        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     let rows = rows.filter(ballots::void_idx.is_null()).order(ballots::idx.desc());
     Ok(rows.select(ballots::idx).first(conn).optional()?)
 }
 
 /// Returns the poll id and leaf index of the ballots whose voters have not been notified yet.
 pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(String, i64)>> {
-    let rows = ballots::table.filter(diesel::dsl::not(ballots::told)).order((ballots::poll_id, ballots::idx)).limit(limit);
+    let rows = ballots::table
+        .filter(diesel::dsl::not(ballots::told))
+        .order((ballots::poll_id, ballots::idx))
+        .limit(limit);
     Ok(rows.select((ballots::poll_id, ballots::idx)).load(conn)?)
 }
 
-/// Records that the voters of these ballots were notified. Returns the credentials of the newly marked ballots.
+/// Records that the voters of these ballots were notified. Returns the credentials of the newly
+/// marked ballots.
 pub fn mark_notified(conn: &mut Connection, poll: &str, leaves: &[i64]) -> Result<Vec<String>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
-    let update = diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
+    let update =
+        diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
     Ok(update.returning(ballots::credential).load(conn)?)
 }
 
@@ -114,18 +145,47 @@ pub struct CastMethod {
 
 /// How each ballot of a poll was cast, in log order.
 pub fn cast_methods(conn: &mut Connection, poll: &str) -> Result<Vec<CastMethod>> {
-    let columns = (ballots::idx, ballots::channel, ballots::level, ballots::serial_digest, ballots::attested_by);
-    Ok(ballots::table.filter(ballots::poll_id.eq(poll)).order(ballots::idx).select(columns).load(conn)?)
+    let columns = (
+        ballots::idx,
+        ballots::channel,
+        ballots::level,
+        ballots::serial_digest,
+        ballots::attested_by,
+    );
+    Ok(ballots::table
+        .filter(ballots::poll_id.eq(poll))
+        .order(ballots::idx)
+        .select(columns)
+        .load(conn)?)
 }
 
 /// How each ballot of one voter was cast.
-pub fn list_cast_methods_by_credential(conn: &mut Connection, poll: &str, credential: &str) -> Result<Vec<CastMethod>> {
-    let columns = (ballots::idx, ballots::channel, ballots::level, ballots::serial_digest, ballots::attested_by);
-    Ok(ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential)).select(columns).load(conn)?)
+pub fn list_cast_methods_by_credential(
+    conn: &mut Connection,
+    poll: &str,
+    credential: &str,
+) -> Result<Vec<CastMethod>> {
+    let columns = (
+        ballots::idx,
+        ballots::channel,
+        ballots::level,
+        ballots::serial_digest,
+        ballots::attested_by,
+    );
+    Ok(ballots::table
+        .filter(ballots::poll_id.eq(poll))
+        .filter(ballots::credential.eq(credential))
+        .select(columns)
+        .load(conn)?)
 }
 
 /// Up to `limit` ballots with a leaf index greater than `after`, with their indexes, in log order.
-pub fn page(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<(i64, String)>> {
+pub fn page(
+    conn: &mut Connection,
+    poll: &str,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<(i64, String)>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));
     Ok(rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)?)
 }

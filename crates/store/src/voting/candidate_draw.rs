@@ -35,7 +35,13 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Draw>> {
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.
-pub fn set_seed(conn: &mut Connection, poll: &str, seq: i64, seed: &str, at: Millis) -> Result<bool> {
+pub fn set_seed(
+    conn: &mut Connection,
+    poll: &str,
+    seq: i64,
+    seed: &str,
+    at: Millis,
+) -> Result<bool> {
     let row = candidate_draws::table.find((poll, seq)).filter(candidate_draws::seed.is_null());
     let change = (candidate_draws::seed.eq(seed), candidate_draws::seeded_at.eq(at));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)

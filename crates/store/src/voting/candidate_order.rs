@@ -5,7 +5,8 @@ use crate::base::schema::candidate_orders;
 use crate::{Connection, Result, column_enum};
 
 column_enum! {
-    /// How the candidates were ordered: by the surname's stroke count (姓氏笔画) or by a random draw.
+    /// How the candidates were ordered: by the surname's stroke count (姓氏笔画) or by a random
+    /// draw.
     pub enum OrderRule { Strokes, Draw }
 }
 

@@ -28,7 +28,9 @@ pub fn add(conn: &mut Connection, strike: &CandidateRemoval) -> Result<()> {
 
 /// The removed candidates of a poll, in the published order.
 pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<CandidateRemoval>> {
-    let rows = candidate_strikes::table.filter(candidate_strikes::poll_id.eq(poll)).order(candidate_strikes::candidate);
+    let rows = candidate_strikes::table
+        .filter(candidate_strikes::poll_id.eq(poll))
+        .order(candidate_strikes::candidate);
     Ok(rows.select(CandidateRemoval::as_select()).load(conn)?)
 }
 

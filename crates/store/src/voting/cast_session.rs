@@ -41,7 +41,8 @@ pub struct CastSession {
 }
 
 impl CastSession {
-    /// A shortened id for the audit log. It is long enough to tell sessions apart, but too short to access a session.
+    /// A shortened id for the audit log. It is long enough to tell sessions apart, but too short to
+    /// access a session.
     pub fn short_id(&self) -> String {
         self.id.chars().take(8).collect()
     }
@@ -51,7 +52,8 @@ pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
     Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
 }
 
-/// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used it.
+/// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used
+/// it.
 pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Millis) -> Result<()> {
     let row = (used_nonces::digest.eq(digest), used_nonces::expires_at.eq(expires_at));
     diesel::insert_into(used_nonces::table).values(row).execute(conn)?;
@@ -88,8 +90,12 @@ pub struct SessionStanding {
 
 /// Finds sessions by their ids, in no particular order.
 pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionStanding>> {
-    // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the rows of all polls instead.
-    let void_at = slips::table.filter(slips::id.eq(cast_sessions::slip_id)).select(slips::void_at).single_value();
+    // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the
+    // rows of all polls instead.
+    let void_at = slips::table
+        .filter(slips::id.eq(cast_sessions::slip_id))
+        .select(slips::void_at)
+        .single_value();
     let helper = mandates::table
         .filter(mandates::poll_id.eq(cast_sessions::poll_id))
         .filter(mandates::number.eq(cast_sessions::number))
@@ -98,7 +104,8 @@ pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Session
         .select(mandates::id)
         .single_value();
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
-    let rows: Vec<(CastSession, Option<Millis>, Option<String>)> = load_where_in!(conn, rows, cast_sessions::id, ids);
+    let rows: Vec<(CastSession, Option<Millis>, Option<String>)> =
+        load_where_in!(conn, rows, cast_sessions::id, ids);
     let standings = rows.into_iter().map(|(session, void_at, helper)| SessionStanding {
         session,
         is_slip_void: void_at.is_some(),
@@ -114,29 +121,46 @@ pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<Cas
 }
 
 /// Returns a slip's latest sessions that are still waiting for the second factor.
-pub fn list_unconfirmed(conn: &mut Connection, slip: &str, now: Millis) -> Result<Vec<CastSession>> {
-    let rows = cast_sessions::table.filter(cast_sessions::slip_id.eq(slip)).filter(cast_sessions::confirmed_at.is_null());
-    let rows = rows.filter(cast_sessions::expires_at.gt(now)).order(cast_sessions::begun_at.desc()).limit(8);
+pub fn list_unconfirmed(
+    conn: &mut Connection,
+    slip: &str,
+    now: Millis,
+) -> Result<Vec<CastSession>> {
+    let rows = cast_sessions::table
+        .filter(cast_sessions::slip_id.eq(slip))
+        .filter(cast_sessions::confirmed_at.is_null());
+    let rows = rows
+        .filter(cast_sessions::expires_at.gt(now))
+        .order(cast_sessions::begun_at.desc())
+        .limit(8);
     Ok(rows.select(CastSession::as_select()).load(conn)?)
 }
 
-/// Increments the attempt counter before the input is checked. Returns whether this attempt is allowed.
+/// Increments the attempt counter before the input is checked. Returns whether this attempt is
+/// allowed.
 pub fn increment_attempts(conn: &mut Connection, id: &str, max: i64) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::attempts.lt(max));
-    Ok(diesel::update(row).set(cast_sessions::attempts.eq(plus_one(cast_sessions::attempts))).execute(conn)? == 1)
+    Ok(diesel::update(row)
+        .set(cast_sessions::attempts.eq(plus_one(cast_sessions::attempts)))
+        .execute(conn)?
+        == 1)
 }
 
-/// Sets a new reference for the real-name service. Returns whether the session is still waiting for the second factor.
+/// Sets a new reference for the real-name service. Returns whether the session is still waiting for
+/// the second factor.
 pub fn set_reference(conn: &mut Connection, id: &str, reference: &str) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
-    let change = (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Millis>));
+    let change =
+        (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Millis>));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-/// Records that the real-name service identified somebody other than the session's voter. Returns false if the session has a new
-/// reference or was confirmed in the meantime.
+/// Records that the real-name service identified somebody other than the session's voter. Returns
+/// false if the session has a new reference or was confirmed in the meantime.
 pub fn mark_identity_mismatch(conn: &mut Connection, reference: &str, now: Millis) -> Result<bool> {
-    let row = cast_sessions::table.filter(cast_sessions::reference.eq(reference)).filter(cast_sessions::confirmed_at.is_null());
+    let row = cast_sessions::table
+        .filter(cast_sessions::reference.eq(reference))
+        .filter(cast_sessions::confirmed_at.is_null());
     Ok(diesel::update(row).set(cast_sessions::another_at.eq(now)).execute(conn)? == 1)
 }
 

@@ -102,15 +102,20 @@ const DUE_COUNTS_SQL: &str = "
     END
     ORDER BY polls.id";
 
-/// Lists the closed polls that wait neither for trustees nor for the tellers' count sheet. A log that still waits for envelopes
-/// is listed only if its voting ended at `ended_by` or before.
+/// Lists the closed polls that wait neither for trustees nor for the tellers' count sheet. A log
+/// that still waits for envelopes is listed only if its voting ended at `ended_by` or before.
 pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
     Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
 }
 
 /// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.
 pub fn begin(conn: &mut Connection, poll: &str, sheet: &str, at: Millis) -> Result<()> {
-    let row = (counts::poll_id.eq(poll), counts::handed_in.eq(0), counts::sheet.eq(sheet), counts::begun_at.eq(at));
+    let row = (
+        counts::poll_id.eq(poll),
+        counts::handed_in.eq(0),
+        counts::sheet.eq(sheet),
+        counts::begun_at.eq(at),
+    );
     diesel::insert_into(counts::table).values(row).execute(conn)?;
     Ok(())
 }
@@ -121,11 +126,13 @@ pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
 
 /// Like [`find`], but locks the count until the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
-    let update = diesel::update(counts::table.find(poll)).set(counts::handed_in.eq(plus_one(counts::handed_in)));
+    let update = diesel::update(counts::table.find(poll))
+        .set(counts::handed_in.eq(plus_one(counts::handed_in)));
     Ok(update.returning(counts::all_columns).get_result(conn).optional()?)
 }
 
-/// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they were already stored.
+/// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they
+/// were already stored.
 pub fn save_tally(conn: &mut Connection, poll: &str, tally: &Tally, at: Millis) -> Result<bool> {
     let row = counts::table.find(poll).filter(counts::statement.is_null());
     Ok(diesel::update(row).set((tally, counts::tallied_at.eq(at))).execute(conn)? == 1)
@@ -172,8 +179,11 @@ pub fn add_signature(conn: &mut Connection, poll: &str, submission: &SubmissionR
 
 /// All signatures, ordered by trustee number.
 pub fn signatures(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
-    let rows = closing_signatures::table.filter(closing_signatures::poll_id.eq(poll)).order(closing_signatures::place);
-    let columns = (closing_signatures::place, closing_signatures::signature, closing_signatures::at);
+    let rows = closing_signatures::table
+        .filter(closing_signatures::poll_id.eq(poll))
+        .order(closing_signatures::place);
+    let columns =
+        (closing_signatures::place, closing_signatures::signature, closing_signatures::at);
     Ok(rows.select(columns).load(conn)?)
 }
 
@@ -190,7 +200,8 @@ pub fn add_share(conn: &mut Connection, poll: &str, submission: &SubmissionRow) 
 
 /// All shares, ordered by trustee number.
 pub fn shares(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
-    let rows = trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
+    let rows =
+        trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
     let columns = (trustee_shares::place, trustee_shares::share, trustee_shares::at);
     Ok(rows.select(columns).load(conn)?)
 }

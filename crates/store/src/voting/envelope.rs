@@ -1,4 +1,5 @@
-//! Envelope entries that wait for a second teller, and the notes about envelopes that go into the poll's record.
+//! Envelope entries that wait for a second teller, and the notes about envelopes that go into the
+//! poll's record.
 
 use crate::base::prelude::*;
 use crate::base::schema::{envelope_entries as entries, envelope_notes as notes};
@@ -54,7 +55,9 @@ pub fn save_entry(conn: &mut Connection, entry: &Entry) -> Result<()> {
 
 /// All pending entries of a poll.
 pub fn entries(conn: &mut Connection, poll: &str) -> Result<Vec<Entry>> {
-    let rows = entries::table.filter(entries::poll_id.eq(poll)).order((entries::paper_id, entries::account_id));
+    let rows = entries::table
+        .filter(entries::poll_id.eq(poll))
+        .order((entries::paper_id, entries::account_id));
     Ok(rows.select(Entry::as_select()).load(conn)?)
 }
 
@@ -72,5 +75,9 @@ pub fn add_note(conn: &mut Connection, poll: &str, idx: i64, document: &str) -> 
 
 /// A poll's notes in the order of the log.
 pub fn notes(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
-    Ok(notes::table.filter(notes::poll_id.eq(poll)).order(notes::log_idx).select(notes::document).load(conn)?)
+    Ok(notes::table
+        .filter(notes::poll_id.eq(poll))
+        .order(notes::log_idx)
+        .select(notes::document)
+        .load(conn)?)
 }

@@ -1,5 +1,5 @@
-//! The public logs: their leaves, the Merkle tree and each voter's participation. `yepiao_flows::voting::log` decides which
-//! entries are allowed.
+//! The public logs: their leaves, the Merkle tree and each voter's participation.
+//! `yepiao_flows::voting::log` decides which entries are allowed.
 
 use std::ops::Range;
 
@@ -11,10 +11,14 @@ use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
-use crate::base::schema::{ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts};
+use crate::base::schema::{
+    ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts,
+};
 use crate::base::together::execute_together;
 use crate::voting::ballot::{self, Ballot};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one};
+use crate::{
+    BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one,
+};
 
 #[derive(Queryable, Selectable, Insertable, Clone)]
 #[diesel(table_name = logs, treat_none_as_default_value = false)]
@@ -66,7 +70,11 @@ pub struct Leaf {
 
 /// The participation of one voter according to the log.
 #[derive(Queryable, QueryableByName, Selectable, Insertable, AsChangeset, Clone)]
-#[diesel(table_name = participation, treat_none_as_default_value = false, treat_none_as_null = true)]
+#[diesel(
+    table_name = participation,
+    treat_none_as_default_value = false,
+    treat_none_as_null = true
+)]
 pub struct Participation {
     pub poll_id: String,
     /// The voter's public credential.
@@ -109,23 +117,35 @@ pub struct Growth {
 }
 
 impl Growth {
-    fn build_changes(&self) -> (impl QueryFragment<MultiBackend>, impl QueryFragment<MultiBackend>) {
-        let head = (logs::size.eq(self.size), logs::parts.eq(&self.parts), logs::last_at.eq(self.last_at));
-        (diesel::update(logs::table.find(&self.poll_id)).set(head), build_turnout_change(&self.poll_id, self.people, self.area))
+    fn build_changes(
+        &self,
+    ) -> (impl QueryFragment<MultiBackend>, impl QueryFragment<MultiBackend>) {
+        let head =
+            (logs::size.eq(self.size), logs::parts.eq(&self.parts), logs::last_at.eq(self.last_at));
+        (
+            diesel::update(logs::table.find(&self.poll_id)).set(head),
+            build_turnout_change(&self.poll_id, self.people, self.area),
+        )
     }
 }
 
 /// Inserts a new log.
 pub fn create(conn: &mut Connection, log: &Log) -> Result<()> {
     diesel::insert_into(logs::table).values(log).execute(conn)?;
-    let zero_turnout = (turnouts::poll_id.eq(&log.poll_id), turnouts::people.eq(0), turnouts::area.eq(0));
+    let zero_turnout =
+        (turnouts::poll_id.eq(&log.poll_id), turnouts::people.eq(0), turnouts::area.eq(0));
     diesel::insert_into(turnouts::table).values(zero_turnout).execute(conn)?;
     Ok(())
 }
 
-/// Returns the number and area (0.01 m²) of the voters who have an electronic or paper ballot that is not void.
+/// Returns the number and area (0.01 m²) of the voters who have an electronic or paper ballot that
+/// is not void.
 pub fn turnout(conn: &mut Connection, poll: &str) -> Result<Option<(i64, i64)>> {
-    Ok(turnouts::table.find(poll).select((turnouts::people, turnouts::area)).first(conn).optional()?)
+    Ok(turnouts::table
+        .find(poll)
+        .select((turnouts::people, turnouts::area))
+        .first(conn)
+        .optional()?)
 }
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
@@ -134,15 +154,19 @@ pub fn add_turnout(conn: &mut Connection, poll: &str, people: i64, area: i64) ->
 }
 
 fn build_turnout_change(poll: &str, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
-    let change =
-        (turnouts::people.eq(column_plus(turnouts::people, people)), turnouts::area.eq(column_plus(turnouts::area, area)));
+    let change = (
+        turnouts::people.eq(column_plus(turnouts::people, people)),
+        turnouts::area.eq(column_plus(turnouts::area, area)),
+    );
     diesel::update(turnouts::table.find(poll)).set(change)
 }
 
 /// Stores a batch of ballots. The caller must have locked their logs.
 pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<()> {
     // On a quiet service, most batches are one voter's first ballot.
-    if let ([leaf], [ballot], [voter], [growth]) = (&*rows.leaves, &*rows.ballots, &*rows.participations, &*rows.growths) {
+    if let ([leaf], [ballot], [voter], [growth]) =
+        (&*rows.leaves, &*rows.ballots, &*rows.participations, &*rows.growths)
+    {
         let add_leaf = diesel::insert_into(log_leaves::table).values(leaf);
         let add_ballot = diesel::insert_into(ballots::table).values(ballot);
         let add_voter = diesel::insert_into(participation::table).values(voter);
@@ -179,7 +203,10 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
         diesel::RunQueryDsl::execute(query, inner)?;
         return Ok(());
     }
-    growths.iter().map(Growth::build_changes).try_for_each(|(head, turnout)| execute_together(conn, &[&head, &turnout]))
+    growths
+        .iter()
+        .map(Growth::build_changes)
+        .try_for_each(|(head, turnout)| execute_together(conn, &[&head, &turnout]))
 }
 
 pub fn by_poll(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
@@ -190,32 +217,45 @@ pub fn by_poll(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
 pub fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
     let mut all = Vec::new();
     for polls in polls.chunks(BATCH_SIZE) {
-        let rows: Vec<Log> = load_where_in!(conn, logs::table.select(Log::as_select()), logs::poll_id, polls);
+        let rows: Vec<Log> =
+            load_where_in!(conn, logs::table.select(Log::as_select()), logs::poll_id, polls);
         all.extend(rows);
     }
     Ok(all)
 }
 
-/// Returns what can forbid a new entry: whether one of these logs waits for its checkpoint after a restore, and the latest time
-/// that the service has seen. It is one statement, because every batch of ballots asks.
+/// Returns what can forbid a new entry: whether one of these logs waits for its checkpoint after a
+/// restore, and the latest time that the service has seen. It is one statement, because every batch
+/// of ballots asks.
 pub fn find_obstacles(conn: &mut Connection, polls: &[&str]) -> Result<(bool, Option<Millis>)> {
     let waiting = restored_logs::table.filter(restored_logs::confirmed_at.is_null());
     let seen_at = clock::table.select(clock::seen_at).single_value();
     Ok(match polls {
-        [poll] => diesel::select((exists(waiting.filter(restored_logs::poll_id.eq(poll))), seen_at)).get_result(conn)?,
-        _ => diesel::select((exists(waiting.filter(restored_logs::poll_id.eq_any(polls))), seen_at)).get_result(conn)?,
+        [poll] => {
+            diesel::select((exists(waiting.filter(restored_logs::poll_id.eq(poll))), seen_at))
+                .get_result(conn)?
+        }
+        _ => {
+            diesel::select((exists(waiting.filter(restored_logs::poll_id.eq_any(polls))), seen_at))
+                .get_result(conn)?
+        }
     })
 }
 
 /// Finds a log by its origin, `<host>/<poll>`.
 pub fn by_origin(conn: &mut Connection, origin: &str) -> Result<Option<Log>> {
-    Ok(logs::table.filter(logs::origin.eq(origin)).select(Log::as_select()).first(conn).optional()?)
+    Ok(logs::table
+        .filter(logs::origin.eq(origin))
+        .select(Log::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 /// Returns the logs that can still get new entries.
 pub fn list_active(conn: &mut Connection) -> Result<Vec<Log>> {
     let ended = logs::state.eq_any([LogState::Filed, LogState::Cancelled]);
-    let rows = logs::table.filter(logs::state.is_null().or(diesel::dsl::not(ended.assume_not_null())));
+    let rows =
+        logs::table.filter(logs::state.is_null().or(diesel::dsl::not(ended.assume_not_null())));
     Ok(rows.order(logs::poll_id).select(Log::as_select()).load(conn)?)
 }
 
@@ -226,7 +266,8 @@ pub fn poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
 
 /// Locks a log for appending until the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
-    let update = diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));
+    let update =
+        diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));
     Ok(update.returning(logs::all_columns).get_result(conn).optional()?)
 }
 
@@ -286,36 +327,53 @@ pub fn hashes(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Ve
 /// The Merkle roots of a range of tiles (256 leaves each), in order.
 pub fn tile_roots(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<String>> {
     let rows = log_tiles::table.filter(log_tiles::poll_id.eq(poll));
-    let rows = rows.filter(log_tiles::number.ge(range.start)).filter(log_tiles::number.lt(range.end));
+    let rows =
+        rows.filter(log_tiles::number.ge(range.start)).filter(log_tiles::number.lt(range.end));
     Ok(rows.order(log_tiles::number).select(log_tiles::hash).load(conn)?)
 }
 
 /// Returns a voter's participation row, if the voter has one.
-pub fn participation(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<Participation>> {
+pub fn participation(
+    conn: &mut Connection,
+    poll: &str,
+    credential: &str,
+) -> Result<Option<Participation>> {
     let row = participation::table.find((poll, credential)).select(Participation::as_select());
     Ok(row.first(conn).optional()?)
 }
 
-/// Returns the participation rows that exist for these voters, given as poll and credential. A voter who is passed twice may be
-/// returned twice.
-pub fn participations(conn: &mut Connection, voters: &[(&str, String)]) -> Result<Vec<Participation>> {
+/// Returns the participation rows that exist for these voters, given as poll and credential. A
+/// voter who is passed twice may be returned twice.
+pub fn participations(
+    conn: &mut Connection,
+    voters: &[(&str, String)],
+) -> Result<Vec<Participation>> {
     if let (Connection::Postgres(inner), [_, _, ..]) = (&mut *conn, voters) {
-        // PostgreSQL plans this query before a poll has any rows. Without statistics, it would scan all of the poll's rows for
-        // each batch if we used a plain filter. A subquery with a limit forces an index lookup for each credential.
+        // PostgreSQL plans this query before a poll has any rows. Without statistics, it would scan
+        // all of the poll's rows for each batch if we used a plain filter. A subquery with a limit
+        // forces an index lookup for each credential.
         let query = diesel::sql_query(
-            "SELECT found.* FROM unnest($1, $2) AS wanted (poll, point), \
-             LATERAL (SELECT poll_id, credential, ballots, ballot_idx, paper_idx \
-             FROM participation WHERE poll_id = wanted.poll AND credential = wanted.point LIMIT 1) AS found",
+            "SELECT found.* FROM unnest($1, $2) AS wanted (poll, point), LATERAL (SELECT poll_id, \
+             credential, ballots, ballot_idx, paper_idx FROM participation WHERE poll_id = \
+             wanted.poll AND credential = wanted.point LIMIT 1) AS found",
         );
-        let (polls, credentials): (Vec<&str>, Vec<&str>) = voters.iter().map(|(poll, point)| (*poll, point.as_str())).unzip();
-        return Ok(diesel::RunQueryDsl::load(query.bind::<Array<Text>, _>(polls).bind::<Array<Text>, _>(credentials), inner)?);
+        let (polls, credentials): (Vec<&str>, Vec<&str>) =
+            voters.iter().map(|(poll, point)| (*poll, point.as_str())).unzip();
+        return Ok(diesel::RunQueryDsl::load(
+            query.bind::<Array<Text>, _>(polls).bind::<Array<Text>, _>(credentials),
+            inner,
+        )?);
     }
     let mut all = Vec::new();
     for voters in voters.chunk_by(|(poll, _), (next_poll, _)| poll == next_poll) {
         let Some((poll, _)) = voters.first() else { continue };
-        let credentials: Vec<&str> = voters.iter().map(|(_, credential)| credential.as_str()).collect();
-        let rows = participation::table.filter(participation::poll_id.eq(poll)).select(Participation::as_select());
-        let rows: Vec<Participation> = load_where_in!(conn, rows, participation::credential, credentials.as_slice());
+        let credentials: Vec<&str> =
+            voters.iter().map(|(_, credential)| credential.as_str()).collect();
+        let rows = participation::table
+            .filter(participation::poll_id.eq(poll))
+            .select(Participation::as_select());
+        let rows: Vec<Participation> =
+            load_where_in!(conn, rows, participation::credential, credentials.as_slice());
         all.extend(rows);
     }
     Ok(all)
@@ -330,7 +388,9 @@ pub fn voted_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String
 
 /// The public credentials of the voters with a valid paper ballot.
 pub fn paper_voter_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
-    let rows = participation::table.filter(participation::poll_id.eq(poll)).filter(participation::paper_idx.is_not_null());
+    let rows = participation::table
+        .filter(participation::poll_id.eq(poll))
+        .filter(participation::paper_idx.is_not_null());
     Ok(rows.select(participation::credential).load(conn)?)
 }
 

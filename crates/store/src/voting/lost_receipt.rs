@@ -7,7 +7,8 @@ use crate::{Connection, Result};
 
 /// Stores a receipt with the index of the log entry that contains its digest.
 pub fn add(conn: &mut Connection, poll: &str, digest: &str, idx: i64, receipt: &str) -> Result<()> {
-    let row = (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
+    let row =
+        (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
     diesel::insert_into(dsl::lost_receipts).values(row).execute(conn)?;
     Ok(())
 }
@@ -26,14 +27,25 @@ pub fn list(conn: &mut Connection, poll: &str, size: i64) -> Result<Vec<String>>
 /// Returns the number of submitted receipts, including pending ones.
 pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
     let logged: i64 = dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).count().get_result(conn)?;
-    let pending: i64 = held_receipts::table.filter(held_receipts::poll_id.eq(poll)).count().get_result(conn)?;
+    let pending: i64 =
+        held_receipts::table.filter(held_receipts::poll_id.eq(poll)).count().get_result(conn)?;
     Ok(logged.saturating_add(pending))
 }
 
-/// Stores a receipt as pending until it can be recorded in the log. Replaces a pending receipt with the same digest.
-pub fn add_pending_receipt(conn: &mut Connection, poll: &str, digest: &str, receipt: &str) -> Result<()> {
+/// Stores a receipt as pending until it can be recorded in the log. Replaces a pending receipt with
+/// the same digest.
+pub fn add_pending_receipt(
+    conn: &mut Connection,
+    poll: &str,
+    digest: &str,
+    receipt: &str,
+) -> Result<()> {
     diesel::delete(held_receipts::table.find((poll, digest))).execute(conn)?;
-    let row = (held_receipts::poll_id.eq(poll), held_receipts::digest.eq(digest), held_receipts::receipt.eq(receipt));
+    let row = (
+        held_receipts::poll_id.eq(poll),
+        held_receipts::digest.eq(digest),
+        held_receipts::receipt.eq(receipt),
+    );
     diesel::insert_into(held_receipts::table).values(row).execute(conn)?;
     Ok(())
 }

@@ -37,9 +37,9 @@ pub fn add(conn: &mut Connection, mandate: &Mandate) -> Result<()> {
 
 #[diesel::dsl::auto_type]
 fn join_voters() -> _ {
-    mandates::table.inner_join(
-        poll_voters::table.on(poll_voters::poll_id.eq(mandates::poll_id).and(poll_voters::number.eq(mandates::number))),
-    )
+    mandates::table.inner_join(poll_voters::table.on(
+        poll_voters::poll_id.eq(mandates::poll_id).and(poll_voters::number.eq(mandates::number)),
+    ))
 }
 
 /// A poll's mandates with an id greater than `after`, each with its voter's building.
@@ -48,13 +48,22 @@ pub fn list(conn: &mut Connection, poll: &str, after: &str) -> Result<Vec<(Strin
     Ok(rows.order(mandates::id).select((poll_voters::building, Mandate::as_select())).load(conn)?)
 }
 
-/// Returns the active `help` mandates of the voters with these credentials, as pairs of credential and mandate.
-pub fn list_help_mandates(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<Vec<(String, Mandate)>> {
+/// Returns the active `help` mandates of the voters with these credentials, as pairs of credential
+/// and mandate.
+pub fn list_help_mandates(
+    conn: &mut Connection,
+    poll: &str,
+    credentials: &[String],
+) -> Result<Vec<(String, Mandate)>> {
     if credentials.is_empty() {
         return Ok(Vec::new());
     }
-    let help_mandates = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(MandateKind::Help));
-    let rows = help_mandates.filter(mandates::withdrawn_at.is_null()).filter(poll_voters::point.eq_any(credentials));
+    let help_mandates = join_voters()
+        .filter(mandates::poll_id.eq(poll))
+        .filter(mandates::kind.eq(MandateKind::Help));
+    let rows = help_mandates
+        .filter(mandates::withdrawn_at.is_null())
+        .filter(poll_voters::point.eq_any(credentials));
     Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(conn)?)
 }
 
@@ -65,8 +74,13 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Manda
 
 /// A voter's mandate that is not withdrawn.
 pub fn find_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Mandate>> {
-    let row = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::number.eq(number));
-    Ok(row.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).first(conn).optional()?)
+    let row =
+        mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::number.eq(number));
+    Ok(row
+        .filter(mandates::withdrawn_at.is_null())
+        .select(Mandate::as_select())
+        .first(conn)
+        .optional()?)
 }
 
 /// Returns a poll's mandates of this kind, except those that were withdrawn.
@@ -83,6 +97,9 @@ pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
 
 /// Withdraws a mandate. Returns false if it was already used or withdrawn.
 pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
-    let row = mandates::table.find(id).filter(mandates::used_at.is_null()).filter(mandates::withdrawn_at.is_null());
+    let row = mandates::table
+        .find(id)
+        .filter(mandates::used_at.is_null())
+        .filter(mandates::withdrawn_at.is_null());
     Ok(diesel::update(row).set(mandates::withdrawn_at.eq(now)).execute(conn)? == 1)
 }

@@ -51,30 +51,49 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Nomin
 
 /// Finds a nomination by number and digest of the secret. Both have to match.
 pub fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Nomination>> {
-    let row = nominations::table.filter(nominations::number.eq(number)).filter(nominations::secret_digest.eq(digest));
+    let row = nominations::table
+        .filter(nominations::number.eq(number))
+        .filter(nominations::secret_digest.eq(digest));
     Ok(row.select(Nomination::as_select()).first(conn).optional()?)
 }
 
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
-    Ok(nominations::table.filter(nominations::number.eq(number)).select(Nomination::as_select()).first(conn).optional()?)
+    Ok(nominations::table
+        .filter(nominations::number.eq(number))
+        .select(Nomination::as_select())
+        .first(conn)
+        .optional()?)
 }
 
-/// A right holder's nominations in a community's public polls, newest first, each with its poll's title.
-pub fn list_public_by_holder(conn: &mut Connection, community: &str, holder: &str) -> Result<Vec<(Nomination, String)>> {
-    let rows = nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
+/// A right holder's nominations in a community's public polls, newest first, each with its poll's
+/// title.
+pub fn list_public_by_holder(
+    conn: &mut Connection,
+    community: &str,
+    holder: &str,
+) -> Result<Vec<(Nomination, String)>> {
+    let rows =
+        nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
     let rows: Vec<Nomination> = rows.select(Nomination::as_select()).load(conn)?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
-    let public_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::public_since.is_not_null());
-    let titles: Vec<(String, String)> = public_polls.select((polls::id, polls::title)).load(conn)?;
-    let add_title = |row: Nomination| titles.iter().find(|(id, _)| *id == row.poll_id).map(|(_, title)| (row, title.clone()));
+    let public_polls = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::public_since.is_not_null());
+    let titles: Vec<(String, String)> =
+        public_polls.select((polls::id, polls::title)).load(conn)?;
+    let add_title = |row: Nomination| {
+        titles.iter().find(|(id, _)| *id == row.poll_id).map(|(_, title)| (row, title.clone()))
+    };
     Ok(rows.into_iter().filter_map(add_title).collect())
 }
 
-/// Updates a nomination, unless it was changed since `nomination.version`. Returns whether it was updated.
+/// Updates a nomination, unless it was changed since `nomination.version`. Returns whether it was
+/// updated.
 pub fn update(conn: &mut Connection, nomination: &Nomination) -> Result<bool> {
-    let row = nominations::table.find(&nomination.id).filter(nominations::version.eq(nomination.version));
+    let row =
+        nominations::table.find(&nomination.id).filter(nominations::version.eq(nomination.version));
     let change = (
         nominations::secret_digest.eq(&nomination.secret_digest),
         nominations::account_id.eq(&nomination.account_id),
@@ -92,10 +111,14 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Nomination>> {
 
 /// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
 pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Nomination>> {
-    let rows = nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::id.gt(after));
+    let rows =
+        nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::id.gt(after));
     Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
 }
 
 pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Nomination>> {
-    Ok(nominations::table.filter(nominations::id.eq_any(ids.iter().copied())).select(Nomination::as_select()).load(conn)?)
+    Ok(nominations::table
+        .filter(nominations::id.eq_any(ids.iter().copied()))
+        .select(Nomination::as_select())
+        .load(conn)?)
 }

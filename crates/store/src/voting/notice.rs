@@ -34,7 +34,8 @@ pub struct Notice {
     pub relayed_by: Option<Enterer>,
 }
 
-/// The result of checking whether a notice is posted at a location. Rows are never changed ([`crate::base::guards`]).
+/// The result of checking whether a notice is posted at a location. Rows are never changed
+/// ([`crate::base::guards`]).
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = postings, treat_none_as_default_value = false)]
 pub struct Posting {
@@ -71,20 +72,43 @@ pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Notice>> 
     Ok(row.select(Notice::as_select()).first(conn).optional()?)
 }
 
-/// Returns a page of a poll's notices with an id greater than `after`, oldest first. `only_frozen` excludes drafts.
-pub fn page(conn: &mut Connection, poll: &str, only_frozen: bool, after: &str, limit: i64) -> Result<Vec<Notice>> {
+/// Returns a page of a poll's notices with an id greater than `after`, oldest first. `only_frozen`
+/// excludes drafts.
+pub fn page(
+    conn: &mut Connection,
+    poll: &str,
+    only_frozen: bool,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Notice>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::id.gt(after));
     let rows = rows.order(notices::id).limit(limit).select(Notice::as_select());
-    if only_frozen { Ok(rows.filter(notices::digest.is_not_null()).load(conn)?) } else { Ok(rows.load(conn)?) }
+    if only_frozen {
+        Ok(rows.filter(notices::digest.is_not_null()).load(conn)?)
+    } else {
+        Ok(rows.load(conn)?)
+    }
 }
 
 /// The frozen notices of one kind in these polls, and all their postings, oldest first.
-pub fn list_frozen_with_postings(conn: &mut Connection, polls: &[&str], kind: NoticeKind) -> Result<(Vec<Notice>, Vec<Posting>)> {
+pub fn list_frozen_with_postings(
+    conn: &mut Connection,
+    polls: &[&str],
+    kind: NoticeKind,
+) -> Result<(Vec<Notice>, Vec<Posting>)> {
     let frozen = || {
-        notices::table.filter(notices::poll_id.eq_any(polls)).filter(notices::kind.eq(kind)).filter(notices::digest.is_not_null())
+        notices::table
+            .filter(notices::poll_id.eq_any(polls))
+            .filter(notices::kind.eq(kind))
+            .filter(notices::digest.is_not_null())
     };
-    let rows = postings::table.filter(postings::notice_id.eq_any(frozen().select(notices::id))).order(postings::id);
-    Ok((frozen().select(Notice::as_select()).load(conn)?, rows.select(Posting::as_select()).load(conn)?))
+    let rows = postings::table
+        .filter(postings::notice_id.eq_any(frozen().select(notices::id)))
+        .order(postings::id);
+    Ok((
+        frozen().select(Notice::as_select()).load(conn)?,
+        rows.select(Posting::as_select()).load(conn)?,
+    ))
 }
 
 /// A frozen notice without its text.
@@ -108,16 +132,38 @@ pub fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenN
     let rows = rows.filter(polls::community_id.eq(community)).filter(notices::digest.is_not_null());
     let digest = notices::digest.assume_not_null();
     let frozen_at = notices::frozen_at.assume_not_null();
-    let columns =
-        (notices::id, notices::poll_id, digest, frozen_at, polls::public_since, polls::title, notices::kind, notices::corrects);
+    let columns = (
+        notices::id,
+        notices::poll_id,
+        digest,
+        frozen_at,
+        polls::public_since,
+        polls::title,
+        notices::kind,
+        notices::corrects,
+    );
     Ok(rows.select(columns).load(conn)?)
 }
 
 /// Whether another poll of the community has a frozen notice of this kind.
-pub fn is_frozen_in_other_poll(conn: &mut Connection, community: &str, poll: &str, kind: NoticeKind) -> Result<bool> {
-    let other_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::id.ne(poll)).select(polls::id);
-    let rows = notices::table.filter(notices::poll_id.eq_any(other_polls)).filter(notices::kind.eq(kind));
-    Ok(rows.filter(notices::digest.is_not_null()).select(notices::id).first::<String>(conn).optional()?.is_some())
+pub fn is_frozen_in_other_poll(
+    conn: &mut Connection,
+    community: &str,
+    poll: &str,
+    kind: NoticeKind,
+) -> Result<bool> {
+    let other_polls = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::id.ne(poll))
+        .select(polls::id);
+    let rows =
+        notices::table.filter(notices::poll_id.eq_any(other_polls)).filter(notices::kind.eq(kind));
+    Ok(rows
+        .filter(notices::digest.is_not_null())
+        .select(notices::id)
+        .first::<String>(conn)
+        .optional()?
+        .is_some())
 }
 
 /// The posting locations of a poll's newest notice.
@@ -129,20 +175,40 @@ pub fn latest_locations(conn: &mut Connection, poll: &str) -> Result<Option<Stri
 /// Digests of the frozen notices that correct this one.
 pub fn corrections(conn: &mut Connection, digest: &str) -> Result<Vec<String>> {
     let rows = notices::table.filter(notices::corrects.eq(digest)).order(notices::id);
-    Ok(rows.filter(notices::digest.is_not_null()).select(notices::digest.assume_not_null()).load(conn)?)
+    Ok(rows
+        .filter(notices::digest.is_not_null())
+        .select(notices::digest.assume_not_null())
+        .load(conn)?)
 }
 
-/// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns whether it was updated.
+/// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns
+/// whether it was updated.
 pub fn update(conn: &mut Connection, notice: &Notice) -> Result<bool> {
-    let row = notices::table.find(&notice.id).filter(notices::version.eq(notice.version)).filter(notices::digest.is_null());
-    let change =
-        (notices::text.eq(&notice.text), notices::places.eq(&notice.places), notices::version.eq(plus_one(notices::version)));
+    let row = notices::table
+        .find(&notice.id)
+        .filter(notices::version.eq(notice.version))
+        .filter(notices::digest.is_null());
+    let change = (
+        notices::text.eq(&notice.text),
+        notices::places.eq(&notice.places),
+        notices::version.eq(plus_one(notices::version)),
+    );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-/// Freezes a draft with its text and mark, unless the row was changed since `notice.version`. Returns whether it was frozen.
-pub fn freeze(conn: &mut Connection, notice: &Notice, digest: &str, at: Millis, account: &str) -> Result<bool> {
-    let row = notices::table.find(&notice.id).filter(notices::version.eq(notice.version)).filter(notices::digest.is_null());
+/// Freezes a draft with its text and mark, unless the row was changed since `notice.version`.
+/// Returns whether it was frozen.
+pub fn freeze(
+    conn: &mut Connection,
+    notice: &Notice,
+    digest: &str,
+    at: Millis,
+    account: &str,
+) -> Result<bool> {
+    let row = notices::table
+        .find(&notice.id)
+        .filter(notices::version.eq(notice.version))
+        .filter(notices::digest.is_null());
     let change = (
         notices::text.eq(&notice.text),
         notices::digest.eq(digest),
@@ -156,7 +222,10 @@ pub fn freeze(conn: &mut Connection, notice: &Notice, digest: &str, at: Millis, 
 
 /// Deletes a draft, unless it was changed since `version`. Returns whether it was deleted.
 pub fn discard(conn: &mut Connection, id: &str, version: i64) -> Result<bool> {
-    let row = notices::table.find(id).filter(notices::version.eq(version)).filter(notices::digest.is_null());
+    let row = notices::table
+        .find(id)
+        .filter(notices::version.eq(version))
+        .filter(notices::digest.is_null());
     Ok(diesel::delete(row).execute(conn)? == 1)
 }
 
@@ -166,8 +235,14 @@ pub fn add_posting(conn: &mut Connection, posting: &Posting) -> Result<()> {
 }
 
 /// Returns a page of a notice's postings with an id greater than `after`, oldest first.
-pub fn postings(conn: &mut Connection, notice: &str, after: &str, limit: i64) -> Result<Vec<Posting>> {
-    let rows = postings::table.filter(postings::notice_id.eq(notice)).filter(postings::id.gt(after));
+pub fn postings(
+    conn: &mut Connection,
+    notice: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Posting>> {
+    let rows =
+        postings::table.filter(postings::notice_id.eq(notice)).filter(postings::id.gt(after));
     Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
 }
 

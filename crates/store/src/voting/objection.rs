@@ -54,7 +54,8 @@ pub struct Objection {
     /// A summary that can be published.
     pub summary: Option<String>,
     pub answer: Option<String>,
-    /// The most people that the objection could affect. Set only for objections made after the announcement.
+    /// The most people that the objection could affect. Set only for objections made after the
+    /// announcement.
     pub disputed_people: Option<i64>,
     /// The largest area that the objection could affect, in 0.01 m².
     pub disputed_area: Option<i64>,
@@ -66,7 +67,8 @@ impl Objection {
         self.answered_at.filter(|_| self.decision.is_none())
     }
 
-    /// Whether it waits for its answer and the objector has added to it. Nothing else changes such a row.
+    /// Whether it waits for its answer and the objector has added to it. Nothing else changes such
+    /// a row.
     pub const fn has_additions(&self) -> bool {
         self.answered_at.is_none() && self.version > 1
     }
@@ -91,12 +93,21 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Objection>> {
 }
 
 pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Objection>> {
-    let row = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::number.eq(number));
+    let row = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::number.eq(number));
     Ok(row.select(Objection::as_select()).first(conn).optional()?)
 }
 
-/// Returns a page of objections after number `after`. `answered` selects only answered or only unanswered ones.
-pub fn page(conn: &mut Connection, poll: &str, answered: Option<bool>, after: i64, limit: i64) -> Result<Vec<Objection>> {
+/// Returns a page of objections after number `after`. `answered` selects only answered or only
+/// unanswered ones.
+pub fn page(
+    conn: &mut Connection,
+    poll: &str,
+    answered: Option<bool>,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<Objection>> {
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.gt(after))
@@ -110,9 +121,11 @@ pub fn page(conn: &mut Connection, poll: &str, answered: Option<bool>, after: i6
     })
 }
 
-/// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it was stored.
+/// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
+/// was stored.
 pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool> {
-    let row = objections::table.find(&objection.id).filter(objections::version.eq(objection.version));
+    let row =
+        objections::table.find(&objection.id).filter(objections::version.eq(objection.version));
     let change = (
         objections::answered_at.eq(objection.answered_at),
         objections::decision.eq(&objection.decision),
@@ -125,7 +138,8 @@ pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool>
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-/// Saves the columns that the objector can change, and increments the version. The poll must be locked.
+/// Saves the columns that the objector can change, and increments the version. The poll must be
+/// locked.
 pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()> {
     let change = (
         objections::text.eq(&objection.text),
@@ -138,9 +152,15 @@ pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()>
 }
 
 /// Number of unanswered objections with one of these topics.
-pub fn count_unanswered(conn: &mut Connection, poll: &str, topics: &[ObjectionTopic]) -> Result<i64> {
+pub fn count_unanswered(
+    conn: &mut Connection,
+    poll: &str,
+    topics: &[ObjectionTopic],
+) -> Result<i64> {
     let topic_names: Vec<&str> = topics.iter().map(|topic_names| topic_names.as_str()).collect();
-    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::answered_at.is_null());
     Ok(rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)?)
 }
 
@@ -151,14 +171,26 @@ pub fn newest_unanswered(
     (topic, masked_name): (ObjectionTopic, &str),
     limit: i64,
 ) -> Result<Vec<Objection>> {
-    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
-    let rows = rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
-    Ok(rows.order(objections::number.desc()).limit(limit).select(Objection::as_select()).load(conn)?)
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::answered_at.is_null());
+    let rows =
+        rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
+    Ok(rows
+        .order(objections::number.desc())
+        .limit(limit)
+        .select(Objection::as_select())
+        .load(conn)?)
 }
 
-/// Overwrites the objector's data and the text with the given sealed values, and clears the masked name.
+/// Overwrites the objector's data and the text with the given sealed values, and clears the masked
+/// name.
 pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
-    let change = (objections::person.eq(person), objections::text.eq(text), objections::masked_name.eq("**"));
+    let change = (
+        objections::person.eq(person),
+        objections::text.eq(text),
+        objections::masked_name.eq("**"),
+    );
     diesel::update(objections::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! Openings: the files that are fixed before the voting starts, exactly as they appear in the poll's record.
+//! Openings: the files that are fixed before the voting starts, exactly as they appear in the
+//! poll's record.
 
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
@@ -21,8 +22,9 @@ pub struct Opening {
     pub prepared_at: Millis,
 }
 
-/// The credential lists of an opening. They are read one at a time and only where needed, because they are megabytes long, and a
-/// PostgreSQL connection keeps a buffer as large as the longest row that it has read.
+/// The credential lists of an opening. They are read one at a time and only where needed, because
+/// they are megabytes long, and a PostgreSQL connection keeps a buffer as large as the longest row
+/// that it has read.
 #[derive(Debug, Insertable)]
 #[diesel(table_name = openings, treat_none_as_default_value = false)]
 pub struct CredentialFiles {
@@ -42,7 +44,8 @@ pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Opening>> {
     Ok(openings::table.find(poll).select(Opening::as_select()).first(conn).optional()?)
 }
 
-/// Returns one file of a poll's opening. `name` is the file name in the poll's record, such as `election.json`.
+/// Returns one file of a poll's opening. `name` is the file name in the poll's record, such as
+/// `election.json`.
 pub fn file(conn: &mut Connection, poll: &str, name: &str) -> Result<Option<String>> {
     let row = openings::table.find(poll);
     let text = match name {
@@ -62,5 +65,9 @@ pub fn is_prepared(conn: &mut Connection, poll: &str) -> Result<bool> {
 
 /// The announced `package.json`.
 pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
-    Ok(announced_packages::table.find(poll).select(announced_packages::package).first(conn).optional()?)
+    Ok(announced_packages::table
+        .find(poll)
+        .select(announced_packages::package)
+        .first(conn)
+        .optional()?)
 }

@@ -29,7 +29,9 @@ impl PaperStatus {
     pub const fn from_reason(reason: Option<InvalidReason>) -> Self {
         match reason {
             None => Self::Valid,
-            Some(InvalidReason::VotedElectronically | InvalidReason::VotedOnPaper) => Self::Duplicate,
+            Some(InvalidReason::VotedElectronically | InvalidReason::VotedOnPaper) => {
+                Self::Duplicate
+            }
             Some(_) => Self::Void,
         }
     }
@@ -91,7 +93,8 @@ pub struct Count {
     pub poll_id: String,
     /// The current round, from 1.
     pub round: i64,
-    /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous round.
+    /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous
+    /// round.
     pub differences: String,
     /// Whether two tellers have entered the same totals.
     pub agreed: bool,
@@ -134,7 +137,11 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Paper>> {
 
 /// Returns up to `limit` paper ballots of a poll with an id greater than `after`.
 pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Paper>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::id.gt(after)).order(papers::id).limit(limit);
+    let rows = papers::table
+        .filter(papers::poll_id.eq(poll))
+        .filter(papers::id.gt(after))
+        .order(papers::id)
+        .limit(limit);
     Ok(rows.select(Paper::as_select()).load(conn)?)
 }
 
@@ -145,7 +152,11 @@ pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
 
 /// Returns up to `limit` paper ballots that are not issued yet, in print order.
 pub fn list_unused_papers(conn: &mut Connection, poll: &str, limit: i64) -> Result<Vec<Paper>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_null()).order(papers::id).limit(limit);
+    let rows = papers::table
+        .filter(papers::poll_id.eq(poll))
+        .filter(papers::number.is_null())
+        .order(papers::id)
+        .limit(limit);
     Ok(rows.select(Paper::as_select()).load(conn)?)
 }
 
@@ -156,12 +167,18 @@ pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<V
 }
 
 /// The voter's number and the time of each paper ballot that was handed to one of these voters.
-pub fn list_hand_overs(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<(i64, Millis)>> {
+pub fn list_hand_overs(
+    conn: &mut Connection,
+    poll: &str,
+    numbers: &[i64],
+) -> Result<Vec<(i64, Millis)>> {
     if numbers.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
-    let rows: Vec<(Option<i64>, Option<Millis>)> = rows.select((papers::number, papers::handed_at)).load(conn)?;
+    let rows =
+        papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
+    let rows: Vec<(Option<i64>, Option<Millis>)> =
+        rows.select((papers::number, papers::handed_at)).load(conn)?;
     Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
 }
 
@@ -175,22 +192,46 @@ pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Opti
 }
 
 /// Issues a paper to a voter. Returns false if it was issued already.
-pub fn issue(conn: &mut Connection, id: &str, number: i64, account: &str, now: Millis) -> Result<bool> {
+pub fn issue(
+    conn: &mut Connection,
+    id: &str,
+    number: i64,
+    account: &str,
+    now: Millis,
+) -> Result<bool> {
     let row = papers::table.find(id).filter(papers::number.is_null());
-    let change = (papers::number.eq(number), papers::issued_by.eq(account), papers::issued_at.eq(now));
+    let change =
+        (papers::number.eq(number), papers::issued_by.eq(account), papers::issued_at.eq(now));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
 /// Records that the voter received the paper. Returns false if that was recorded already.
-pub fn mark_handed_over(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<bool> {
-    let row = papers::table.find(id).filter(papers::handed_at.is_null()).filter(papers::returned_at.is_null());
-    Ok(diesel::update(row).set((papers::handed_by.eq(account), papers::handed_at.eq(now))).execute(conn)? == 1)
+pub fn mark_handed_over(
+    conn: &mut Connection,
+    id: &str,
+    account: &str,
+    now: Millis,
+) -> Result<bool> {
+    let row = papers::table
+        .find(id)
+        .filter(papers::handed_at.is_null())
+        .filter(papers::returned_at.is_null());
+    Ok(diesel::update(row)
+        .set((papers::handed_by.eq(account), papers::handed_at.eq(now)))
+        .execute(conn)?
+        == 1)
 }
 
 /// Records the return of a paper. Returns false if it was never issued or was returned already.
 pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> Result<bool> {
-    let row = papers::table.find(id).filter(papers::number.is_not_null()).filter(papers::returned_at.is_null());
-    Ok(diesel::update(row).set((change, papers::fate.eq(PaperStatus::from_reason(change.because)))).execute(conn)? == 1)
+    let row = papers::table
+        .find(id)
+        .filter(papers::number.is_not_null())
+        .filter(papers::returned_at.is_null());
+    Ok(diesel::update(row)
+        .set((change, papers::fate.eq(PaperStatus::from_reason(change.because))))
+        .execute(conn)?
+        == 1)
 }
 
 /// The state of the count, if it has begun.
@@ -208,7 +249,8 @@ pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<
     Ok(())
 }
 
-/// Inserts a teller's totals. Returns `StoreError::Duplicate` if the teller already entered totals in this round.
+/// Inserts a teller's totals. Returns `StoreError::Duplicate` if the teller already entered totals
+/// in this round.
 pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
     diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
     Ok(())
@@ -216,7 +258,9 @@ pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
 
 /// The totals entered in a round, oldest first.
 pub fn tallies(conn: &mut Connection, poll: &str, round: i64) -> Result<Vec<Tally>> {
-    let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll)).filter(paper_tallies::round.eq(round));
+    let rows = paper_tallies::table
+        .filter(paper_tallies::poll_id.eq(poll))
+        .filter(paper_tallies::round.eq(round));
     let rows = rows.order((paper_tallies::entered_at, paper_tallies::account_id));
     Ok(rows.select(Tally::as_select()).load(conn)?)
 }

@@ -53,22 +53,34 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Poll>> {
 
 /// Locks a poll until the transaction ends. Returns whether it exists.
 pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
-    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both engines.
-    Ok(diesel::update(polls::table.find(id)).set(polls::next_step.eq(polls::next_step)).execute(conn)? == 1)
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
+    // engines.
+    Ok(diesel::update(polls::table.find(id))
+        .set(polls::next_step.eq(polls::next_step))
+        .execute(conn)?
+        == 1)
 }
 
 pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<String>> {
     Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
 }
 
-/// Whether another poll of the community has the same title, and is public and not yet final or cancelled.
+/// Whether another poll of the community has the same title, and is public and not yet final or
+/// cancelled.
 pub fn has_running_namesake(conn: &mut Connection, poll: &Poll) -> Result<bool> {
-    let rows = polls::table.filter(polls::community_id.eq(&poll.community_id)).filter(polls::id.ne(&poll.id));
+    let rows = polls::table
+        .filter(polls::community_id.eq(&poll.community_id))
+        .filter(polls::id.ne(&poll.id));
     let rows = rows.filter(polls::title.eq(&poll.title)).filter(polls::public_since.is_not_null());
-    Ok(rows.filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled])).count().get_result::<i64>(conn)? > 0)
+    Ok(rows
+        .filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled]))
+        .count()
+        .get_result::<i64>(conn)?
+        > 0)
 }
 
-/// Returns a page of a community's polls, oldest first. The page starts after the given time and id.
+/// Returns a page of a community's polls, oldest first. The page starts after the given time and
+/// id.
 pub fn page(
     conn: &mut Connection,
     community: &str,
@@ -98,8 +110,8 @@ pub struct PublicPoll {
     pub community: String,
 }
 
-/// Returns a page of public polls that are older than the cursor `(at, id)`, newest first. Rehearsals are excluded.
-/// `search` limits it to those whose title or community's name matches.
+/// Returns a page of public polls that are older than the cursor `(at, id)`, newest first.
+/// Rehearsals are excluded. `search` limits it to those whose title or community's name matches.
 pub fn public_page(
     conn: &mut Connection,
     search: Option<&Pattern>,
@@ -116,7 +128,8 @@ pub fn public_page(
         .limit(limit)
         .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
     let Some(search) = search else { return Ok(rows.load(conn)?) };
-    let has_words = matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
+    let has_words =
+        matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
     Ok(rows.filter(has_words.or(communities::id.eq_any(&search.communities))).load(conn)?)
 }
 

@@ -35,5 +35,8 @@ pub fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
 
 /// Returns the ids of the run-offs that were created for a poll, including cancelled ones.
 pub fn list_run_offs(conn: &mut Connection, first_round: &str) -> Result<Vec<String>> {
-    Ok(poll_agendas::table.filter(poll_agendas::follows.eq(first_round)).select(poll_agendas::poll_id).load(conn)?)
+    Ok(poll_agendas::table
+        .filter(poll_agendas::follows.eq(first_round))
+        .select(poll_agendas::poll_id)
+        .load(conn)?)
 }

@@ -6,7 +6,11 @@ use crate::{Connection, Result};
 
 /// A poll's contact details. All fields are public.
 #[derive(Debug, Queryable, Selectable, Insertable, AsChangeset)]
-#[diesel(table_name = poll_contacts, treat_none_as_default_value = false, treat_none_as_null = true)]
+#[diesel(
+    table_name = poll_contacts,
+    treat_none_as_default_value = false,
+    treat_none_as_null = true
+)]
 pub struct PollContact {
     pub poll_id: String,
     pub name: String,

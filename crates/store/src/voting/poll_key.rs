@@ -36,6 +36,7 @@ pub fn add(conn: &mut Connection, key: &PollKey) -> Result<()> {
 }
 
 pub fn find(conn: &mut Connection, poll: &str, purpose: Purpose) -> Result<Option<PollKey>> {
-    let rows = poll_keys::table.filter(poll_keys::poll_id.eq(poll)).filter(poll_keys::purpose.eq(purpose));
+    let rows =
+        poll_keys::table.filter(poll_keys::poll_id.eq(poll)).filter(poll_keys::purpose.eq(purpose));
     Ok(rows.select(PollKey::as_select()).first(conn).optional()?)
 }

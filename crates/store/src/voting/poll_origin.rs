@@ -21,7 +21,12 @@ pub struct Origin {
 
 /// The origin of a poll. A poll without a row has the default.
 pub fn get(conn: &mut Connection, poll: &str) -> Result<Origin> {
-    Ok(poll_origins::table.find(poll).select(Origin::as_select()).first(conn).optional()?.unwrap_or_default())
+    Ok(poll_origins::table
+        .find(poll)
+        .select(Origin::as_select())
+        .first(conn)
+        .optional()?
+        .unwrap_or_default())
 }
 
 /// Sets or replaces the origin. The caller must have locked or just created the poll.

@@ -17,11 +17,20 @@ pub struct Appointment {
     pub named_at: Millis,
 }
 
-/// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account has this role already.
+/// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account
+/// has this role already.
 pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
     diesel::insert_into(poll_staff::table).values(appointment).execute(conn)?;
-    if poll_offices::table.find((&appointment.poll_id, &appointment.role)).count().get_result::<i64>(conn)? == 0 {
-        let row = (poll_offices::poll_id.eq(&appointment.poll_id), poll_offices::role.eq(&appointment.role));
+    if poll_offices::table
+        .find((&appointment.poll_id, &appointment.role))
+        .count()
+        .get_result::<i64>(conn)?
+        == 0
+    {
+        let row = (
+            poll_offices::poll_id.eq(&appointment.poll_id),
+            poll_offices::role.eq(&appointment.role),
+        );
         diesel::insert_into(poll_offices::table).values(row).execute(conn)?;
     }
     Ok(())
@@ -30,26 +39,43 @@ pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
 /// Returns every role that was ever assigned in this poll. The poll must belong to the community.
 pub fn assigned_roles(conn: &mut Connection, community: &str, poll: &str) -> Result<Vec<Role>> {
     let rows = poll_offices::table.inner_join(polls::table.on(polls::id.eq(poll_offices::poll_id)));
-    Ok(rows.filter(polls::id.eq(poll)).filter(polls::community_id.eq(community)).select(poll_offices::role).load(conn)?)
+    Ok(rows
+        .filter(polls::id.eq(poll))
+        .filter(polls::community_id.eq(community))
+        .select(poll_offices::role)
+        .load(conn)?)
 }
 
 /// The polls of all communities in which an account has this role.
 pub fn polls_by_account(conn: &mut Connection, account: &str, role: Role) -> Result<Vec<String>> {
-    let rows = poll_staff::table.filter(poll_staff::account_id.eq(account)).filter(poll_staff::role.eq(role));
+    let rows = poll_staff::table
+        .filter(poll_staff::account_id.eq(account))
+        .filter(poll_staff::role.eq(role));
     Ok(rows.order(poll_staff::poll_id).select(poll_staff::poll_id).load(conn)?)
 }
 
 pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appointment>> {
-    let rows = poll_staff::table.filter(poll_staff::poll_id.eq(poll)).filter(poll_staff::account_id.eq(account));
+    let rows = poll_staff::table
+        .filter(poll_staff::poll_id.eq(poll))
+        .filter(poll_staff::account_id.eq(account));
     Ok(rows.order(poll_staff::role).select(Appointment::as_select()).load(conn)?)
 }
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
-pub fn page(conn: &mut Connection, poll: &str, after: (&str, &str), limit: i64) -> Result<Vec<(Appointment, String)>> {
+pub fn page(
+    conn: &mut Connection,
+    poll: &str,
+    after: (&str, &str),
+    limit: i64,
+) -> Result<Vec<(Appointment, String)>> {
     let rows = poll_staff::table
         .inner_join(accounts::table.on(accounts::id.eq(poll_staff::account_id)))
         .filter(poll_staff::poll_id.eq(poll))
-        .filter(poll_staff::account_id.gt(after.0).or(poll_staff::account_id.eq(after.0).and(poll_staff::role.gt(after.1))))
+        .filter(
+            poll_staff::account_id
+                .gt(after.0)
+                .or(poll_staff::account_id.eq(after.0).and(poll_staff::role.gt(after.1))),
+        )
         .order((poll_staff::account_id, poll_staff::role))
         .limit(limit)
         .select((Appointment::as_select(), accounts::name));

@@ -7,7 +7,8 @@ use crate::base::schema::poll_steps;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
-    /// A step either runs an [`Action`] of the state machine, or grants an exception for a notice not posted as required.
+    /// A step either runs an [`Action`] of the state machine, or grants an exception for a notice
+    /// not posted as required.
     pub enum StepAction {
         PublishRoll,
         OpenNomination,
@@ -75,13 +76,15 @@ pub fn add(conn: &mut Connection, step: &Step) -> Result<()> {
 
 /// Returns a page of a poll's steps with a number greater than `after`.
 pub fn page(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<Step>> {
-    let rows = poll_steps::table.filter(poll_steps::poll_id.eq(poll)).filter(poll_steps::seq.gt(after));
+    let rows =
+        poll_steps::table.filter(poll_steps::poll_id.eq(poll)).filter(poll_steps::seq.gt(after));
     Ok(rows.order(poll_steps::seq).limit(limit).select(Step::as_select()).load(conn)?)
 }
 
 /// When a poll became final or was cancelled.
 pub fn ended_at(conn: &mut Connection, poll: &str) -> Result<Option<Millis>> {
-    let rows =
-        poll_steps::table.filter(poll_steps::poll_id.eq(poll)).filter(poll_steps::state.eq_any([Phase::Final, Phase::Cancelled]));
+    let rows = poll_steps::table
+        .filter(poll_steps::poll_id.eq(poll))
+        .filter(poll_steps::state.eq_any([Phase::Final, Phase::Cancelled]));
     Ok(rows.select(diesel::dsl::min(poll_steps::at)).first(conn)?)
 }

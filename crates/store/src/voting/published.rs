@@ -1,4 +1,5 @@
-//! What a poll publishes. The masked roll is public for a limited time, and the announced package is public permanently.
+//! What a poll publishes. The masked roll is public for a limited time, and the announced package
+//! is public permanently.
 
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, published_rolls};
@@ -12,7 +13,8 @@ pub struct PublishedRoll {
     /// The masked roll, as canonical JSON.
     pub masked: String,
     pub published_at: Millis,
-    /// When the roll stops being public; `None` if it stays public until the poll leaves its current state.
+    /// When the roll stops being public; `None` if it stays public until the poll leaves its
+    /// current state.
     pub shown_until: Option<Millis>,
 }
 
@@ -33,15 +35,24 @@ pub fn publish_roll(conn: &mut Connection, roll: &PublishedRoll) -> Result<()> {
     Ok(())
 }
 
-/// Replaces the published roll with a corrected one. The end of the publication period does not change.
+/// Replaces the published roll with a corrected one. The end of the publication period does not
+/// change.
 pub fn correct_roll(conn: &mut Connection, poll: &str, masked: &str) -> Result<()> {
-    diesel::update(published_rolls::table.find(poll)).set(published_rolls::masked.eq(masked)).execute(conn)?;
+    diesel::update(published_rolls::table.find(poll))
+        .set(published_rolls::masked.eq(masked))
+        .execute(conn)?;
     Ok(())
 }
 
-/// When a poll's roll was published, and until when it is public. Does not load the roll, which is megabytes long.
-pub fn roll_publication_period(conn: &mut Connection, poll: &str) -> Result<Option<(Millis, Option<Millis>)>> {
-    let row = published_rolls::table.find(poll).select((published_rolls::published_at, published_rolls::shown_until));
+/// When a poll's roll was published, and until when it is public. Does not load the roll, which is
+/// megabytes long.
+pub fn roll_publication_period(
+    conn: &mut Connection,
+    poll: &str,
+) -> Result<Option<(Millis, Option<Millis>)>> {
+    let row = published_rolls::table
+        .find(poll)
+        .select((published_rolls::published_at, published_rolls::shown_until));
     Ok(row.first(conn).optional()?)
 }
 
@@ -63,5 +74,9 @@ pub fn save_package(conn: &mut Connection, package: &AnnouncedPackage) -> Result
 }
 
 pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<AnnouncedPackage>> {
-    Ok(announced_packages::table.find(poll).select(AnnouncedPackage::as_select()).first(conn).optional()?)
+    Ok(announced_packages::table
+        .find(poll)
+        .select(AnnouncedPackage::as_select())
+        .first(conn)
+        .optional()?)
 }

@@ -1,4 +1,5 @@
-//! One-time secrets. A voter gets one together with the credential, as proof that the second factor was checked.
+//! One-time secrets. A voter gets one together with the credential, as proof that the second factor
+//! was checked.
 
 use crate::base::prelude::*;
 use crate::base::schema::releases;
@@ -23,14 +24,18 @@ pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Millis) -
 
 /// Consumes a slip's one-time secret. If calls run concurrently, only one returns true.
 pub fn consume(conn: &mut Connection, id: &str, slip: &str, now: Millis) -> Result<bool> {
-    let row = releases::table.find(id).filter(releases::slip_id.eq(slip)).filter(releases::expires_at.gt(now));
+    let row = releases::table
+        .find(id)
+        .filter(releases::slip_id.eq(slip))
+        .filter(releases::expires_at.gt(now));
     Ok(diesel::delete(row).execute(conn)? == 1)
 }
 
 /// Deletes all one-time secrets of these slips.
 pub fn delete_by_slips(conn: &mut Connection, slips: &[&str]) -> Result<()> {
     for slips in slips.chunks(BATCH_SIZE) {
-        diesel::delete(releases::table.filter(releases::slip_id.eq_any(slips.iter().copied()))).execute(conn)?;
+        diesel::delete(releases::table.filter(releases::slip_id.eq_any(slips.iter().copied())))
+            .execute(conn)?;
     }
     Ok(())
 }

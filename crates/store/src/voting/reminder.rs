@@ -1,4 +1,5 @@
-//! Reminders that voters requested, and reminders sent to all homes of a stair (单元). Callers must lock the poll before writing.
+//! Reminders that voters requested, and reminders sent to all homes of a stair (单元). Callers must
+//! lock the poll before writing.
 
 use crate::base::prelude::*;
 use crate::base::schema::{stair_reminders, voter_reminders};
@@ -22,7 +23,9 @@ pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<
 
 /// The reminders of all stairs, oldest first.
 pub fn list_stair_reminders(conn: &mut Connection, poll: &str) -> Result<Vec<StairReminder>> {
-    let rows = stair_reminders::table.filter(stair_reminders::poll_id.eq(poll)).order(stair_reminders::sent_at);
+    let rows = stair_reminders::table
+        .filter(stair_reminders::poll_id.eq(poll))
+        .order(stair_reminders::sent_at);
     Ok(rows.select(StairReminder::as_select()).load(conn)?)
 }
 
@@ -35,18 +38,26 @@ pub fn add(conn: &mut Connection, poll: &str, voter: i64, at: Millis) -> Result<
 
 /// When a voter's reminder is or was due.
 pub fn find_due_time(conn: &mut Connection, poll: &str, voter: i64) -> Result<Option<Millis>> {
-    Ok(voter_reminders::table.find((poll, voter)).select(voter_reminders::due_at).first(conn).optional()?)
+    Ok(voter_reminders::table
+        .find((poll, voter))
+        .select(voter_reminders::due_at)
+        .first(conn)
+        .optional()?)
 }
 
 /// Records that the voter asked for the reminder on the voting page.
 pub fn mark_asked_online(conn: &mut Connection, poll: &str, voter: i64) -> Result<()> {
-    diesel::update(voter_reminders::table.find((poll, voter))).set(voter_reminders::asked_online.eq(true)).execute(conn)?;
+    diesel::update(voter_reminders::table.find((poll, voter)))
+        .set(voter_reminders::asked_online.eq(true))
+        .execute(conn)?;
     Ok(())
 }
 
-/// Deletes a voter's reminder, unless it was already sent or the voter requested it on the voting page.
+/// Deletes a voter's reminder, unless it was already sent or the voter requested it on the voting
+/// page.
 pub fn cancel(conn: &mut Connection, poll: &str, voter: i64) -> Result<()> {
-    let waiting = voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
+    let waiting =
+        voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
     diesel::delete(waiting.filter(voter_reminders::asked_online.eq(false))).execute(conn)?;
     Ok(())
 }
@@ -57,8 +68,14 @@ pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
 }
 
 /// Up to `limit` due reminders, as poll id and voter number.
-pub fn list_due_reminders(conn: &mut Connection, now: Millis, limit: i64) -> Result<Vec<(String, i64)>> {
-    let rows = voter_reminders::table.filter(voter_reminders::done.eq(false)).filter(voter_reminders::due_at.le(now));
+pub fn list_due_reminders(
+    conn: &mut Connection,
+    now: Millis,
+    limit: i64,
+) -> Result<Vec<(String, i64)>> {
+    let rows = voter_reminders::table
+        .filter(voter_reminders::done.eq(false))
+        .filter(voter_reminders::due_at.le(now));
     Ok(rows.select((voter_reminders::poll_id, voter_reminders::number)).limit(limit).load(conn)?)
 }
 

@@ -19,15 +19,19 @@ pub struct RestoredLog {
     pub kept: i64,
     /// Time of the last entry in the backup.
     pub kept_until: Option<Millis>,
-    /// When the log stopped waiting for its latest checkpoint, because the checkpoint was submitted or the wait was given up.
+    /// When the log stopped waiting for its latest checkpoint, because the checkpoint was submitted
+    /// or the wait was given up.
     pub confirmed_at: Option<Millis>,
-    /// Number of log entries that were signed before the restore. It is set only if the backup lacks some of them.
+    /// Number of log entries that were signed before the restore. It is set only if the backup
+    /// lacks some of them.
     pub lost_size: Option<i64>,
     /// Root hash of the signed log before entries were lost, hexadecimal.
     pub lost_root: Option<String>,
-    /// Index of the log entry that records the loss of entries. `None` until that entry has been appended.
+    /// Index of the log entry that records the loss of entries. `None` until that entry has been
+    /// appended.
     pub lost_idx: Option<i64>,
-    /// Number of signed entries that a checkpoint or receipt proves. It is 0 unless that number is greater than `kept`.
+    /// Number of signed entries that a checkpoint or receipt proves. It is 0 unless that number is
+    /// greater than `kept`.
     pub signed_size: i64,
     /// Size of the largest checkpoint that was submitted as proof.
     pub shown_size: i64,
@@ -40,14 +44,25 @@ pub struct RestoredLog {
 pub struct Restoration {
     /// The latest timestamp in the restored backup.
     pub kept_until: Option<Millis>,
-    /// When the restoration was finished, that is, when no restored log was waiting for its checkpoint any more.
+    /// When the restoration was finished, that is, when no restored log was waiting for its
+    /// checkpoint any more.
     pub cleared_at: Option<Millis>,
 }
 
-/// Marks the database as restored. Some logs may have had more entries than the backup contains. Such a log accepts no entries
-/// and signs nothing until somebody submits its latest signed checkpoint.
-pub fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source_digest: &str) -> Result<()> {
-    let row = (restorations::id.eq(id), restorations::at.eq(now), restorations::source_digest.eq(source_digest));
+/// Marks the database as restored. Some logs may have had more entries than the backup contains.
+/// Such a log accepts no entries and signs nothing until somebody submits its latest signed
+/// checkpoint.
+pub fn mark_restored(
+    conn: &mut Connection,
+    id: &str,
+    now: Millis,
+    source_digest: &str,
+) -> Result<()> {
+    let row = (
+        restorations::id.eq(id),
+        restorations::at.eq(now),
+        restorations::source_digest.eq(source_digest),
+    );
     let kept_until = restorations::kept_until.eq(last_write_time(conn, now)?);
     diesel::insert_into(restorations::table).values((row, kept_until)).execute(conn)?;
     let row = |poll_id: String, size, last_at| RestoredLog {
@@ -63,10 +78,15 @@ pub fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source_digest
         shown_size: 0,
         shown_root: None,
     };
-    let mut waiting: Vec<RestoredLog> =
-        log::list_active(conn)?.into_iter().map(|stored| row(stored.poll_id, stored.size, Some(stored.last_at))).collect();
-    // Polls that are due to open must wait for a checkpoint too, because they may have opened after the backup was made.
-    let due = poll_timers::table.filter(poll_timers::action.eq(TimerAction::Open)).filter(poll_timers::due_at.le(now));
+    let mut waiting: Vec<RestoredLog> = log::list_active(conn)?
+        .into_iter()
+        .map(|stored| row(stored.poll_id, stored.size, Some(stored.last_at)))
+        .collect();
+    // Polls that are due to open must wait for a checkpoint too, because they may have opened after
+    // the backup was made.
+    let due = poll_timers::table
+        .filter(poll_timers::action.eq(TimerAction::Open))
+        .filter(poll_timers::due_at.le(now));
     let due = due.filter(poll_timers::done_at.is_null()).select(poll_timers::poll_id);
     waiting.extend(due.load(conn)?.into_iter().map(|poll| row(poll, 0, None)));
     for row in waiting {
@@ -76,17 +96,21 @@ pub fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source_digest
     crate::governance::board_mark::add_restores(conn)?;
     crate::governance::list_end::add_restores(conn)?;
     identity::clear(conn)?;
-    // Like any other copy, a database that was moved away signs again only once its logs are confirmed.
+    // Like any other copy, a database that was moved away signs again only once its logs are
+    // confirmed.
     crate::upkeep::moving::clear_moved_out_state(conn)?;
-    // The restore lost any legal holds placed after the backup. So cancel all erasures; they must be announced again.
+    // The restore lost any legal holds placed after the backup. So cancel all erasures; they must
+    // be announced again.
     crate::upkeep::erasure::cancel_all(conn)?;
-    // The clock time stored in the backup is old. Clear it, so that it is not reported as a clock error.
+    // The clock time stored in the backup is old. Clear it, so that it is not reported as a clock
+    // error.
     clock::clear_last_seen(conn)
 }
 
 /// The latest time at which the service is known to have written to this database.
 fn last_write_time(conn: &mut Connection, now: Millis) -> Result<Option<Millis>> {
-    let last_audit_at: Option<Millis> = audit_entries::table.select(max(audit_entries::at)).first(conn)?;
+    let last_audit_at: Option<Millis> =
+        audit_entries::table.select(max(audit_entries::at)).first(conn)?;
     let last_log_at: Option<Millis> = logs::table.select(max(logs::last_at)).first(conn)?;
     // A quiet service may have written nothing else for weeks.
     let last_seen_at = clock::last_seen(conn)?.filter(|seen_at| *seen_at <= now);
@@ -100,13 +124,16 @@ pub fn list_times(conn: &mut Connection) -> Result<Vec<(Option<Millis>, Millis)>
 }
 
 pub fn latest(conn: &mut Connection) -> Result<Option<Restoration>> {
-    let rows = restorations::table.order((restorations::cleared_at.is_null().desc(), restorations::at.desc()));
+    let rows = restorations::table
+        .order((restorations::cleared_at.is_null().desc(), restorations::at.desc()));
     Ok(rows.select((restorations::kept_until, restorations::cleared_at)).first(conn).optional()?)
 }
 
-/// Returns the time of the oldest restoration whose logs are still waiting for checkpoints; `None` if there is none.
+/// Returns the time of the oldest restoration whose logs are still waiting for checkpoints; `None`
+/// if there is none.
 pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Millis>> {
-    let rows = restorations::table.filter(restorations::cleared_at.is_null()).order(restorations::at);
+    let rows =
+        restorations::table.filter(restorations::cleared_at.is_null()).order(restorations::at);
     Ok(rows.select(restorations::at).first(conn).optional()?)
 }
 
@@ -119,38 +146,57 @@ pub fn mark_all_cleared(conn: &mut Connection, now: Millis) -> Result<()> {
 
 /// Whether a poll's log waits for its latest checkpoint.
 pub fn awaits_checkpoint(conn: &mut Connection, poll: &str) -> Result<bool> {
-    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    let rows = restored_logs::table
+        .filter(restored_logs::poll_id.eq(poll))
+        .filter(restored_logs::confirmed_at.is_null());
     Ok(rows.count().get_result::<i64>(conn)? > 0)
 }
 
 /// The polls whose log waits for its latest checkpoint.
 pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<String>> {
-    let rows = restored_logs::table.filter(restored_logs::confirmed_at.is_null()).order(restored_logs::poll_id);
+    let rows = restored_logs::table
+        .filter(restored_logs::confirmed_at.is_null())
+        .order(restored_logs::poll_id);
     Ok(rows.select(restored_logs::poll_id).distinct().load(conn)?)
 }
 
 /// Every restoration of a poll's log, oldest first.
 pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RestoredLog>> {
-    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).order(restored_logs::restoration_id);
+    let rows = restored_logs::table
+        .filter(restored_logs::poll_id.eq(poll))
+        .order(restored_logs::restoration_id);
     Ok(rows.select(RestoredLog::as_select()).load(conn)?)
 }
 
 /// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
 pub fn confirm(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
-    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    let rows = restored_logs::table
+        .filter(restored_logs::poll_id.eq(poll))
+        .filter(restored_logs::confirmed_at.is_null());
     diesel::update(rows).set(restored_logs::confirmed_at.eq(now)).execute(conn)?;
     Ok(())
 }
 
-/// Records that `size` entries of a restored, unconfirmed log are proven to have been signed. `root` is set if the proof is a
-/// checkpoint. If a larger size is already stored, it is kept.
-pub fn record_signed_size(conn: &mut Connection, poll: &str, size: i64, root: Option<&str>) -> Result<()> {
-    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+/// Records that `size` entries of a restored, unconfirmed log are proven to have been signed.
+/// `root` is set if the proof is a checkpoint. If a larger size is already stored, it is kept.
+pub fn record_signed_size(
+    conn: &mut Connection,
+    poll: &str,
+    size: i64,
+    root: Option<&str>,
+) -> Result<()> {
+    let rows = restored_logs::table
+        .filter(restored_logs::poll_id.eq(poll))
+        .filter(restored_logs::confirmed_at.is_null());
     let rows = rows.filter(restored_logs::kept.lt(size));
-    diesel::update(rows.filter(restored_logs::signed_size.lt(size))).set(restored_logs::signed_size.eq(size)).execute(conn)?;
+    diesel::update(rows.filter(restored_logs::signed_size.lt(size)))
+        .set(restored_logs::signed_size.eq(size))
+        .execute(conn)?;
     if let Some(root) = root {
         let change = (restored_logs::shown_size.eq(size), restored_logs::shown_root.eq(root));
-        diesel::update(rows.filter(restored_logs::shown_size.lt(size))).set(change).execute(conn)?;
+        diesel::update(rows.filter(restored_logs::shown_size.lt(size)))
+            .set(change)
+            .execute(conn)?;
     }
     Ok(())
 }
@@ -161,6 +207,8 @@ pub fn record_lost_entries(conn: &mut Connection, row: &RestoredLog) -> Result<(
         restored_logs::lost_root.eq(&row.lost_root),
         restored_logs::lost_idx.eq(row.lost_idx),
     );
-    diesel::update(restored_logs::table.find((&row.restoration_id, &row.poll_id))).set(change).execute(conn)?;
+    diesel::update(restored_logs::table.find((&row.restoration_id, &row.poll_id)))
+        .set(change)
+        .execute(conn)?;
     Ok(())
 }

@@ -39,7 +39,8 @@ pub struct Slip {
     pub void_at: Option<Millis>,
     /// Why the slip was voided.
     pub because: Option<VoidReason>,
-    /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was sent by SMS.
+    /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was
+    /// sent by SMS.
     pub sent: Option<String>,
     /// Id of the SMS that contains the serial.
     pub message: Option<String>,
@@ -66,12 +67,19 @@ pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
 
 /// Returns the valid slips of a poll, ordered by voter number.
 pub fn list_valid(conn: &mut Connection, poll: &str) -> Result<Vec<Slip>> {
-    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null()).order(slips::number);
+    let rows = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::void_at.is_null())
+        .order(slips::number);
     Ok(rows.select(Slip::as_select()).load(conn)?)
 }
 
 /// The valid slips of the voters with numbers in `from..=to`.
-pub fn list_valid_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<ValidSlip>> {
+pub fn list_valid_in_range(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<ValidSlip>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
     let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
     Ok(rows.select(ValidSlip::as_select()).load(conn)?)
@@ -79,7 +87,10 @@ pub fn list_valid_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, 
 
 /// All slips of a voter, oldest first.
 pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Slip>> {
-    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).order(slips::id);
+    let rows = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::number.eq(number))
+        .order(slips::id);
     Ok(rows.select(Slip::as_select()).load(conn)?)
 }
 
@@ -88,20 +99,36 @@ pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Opti
     Ok(row.select(Slip::as_select()).first(conn).optional()?)
 }
 
-/// Finds a slip that was sent by SMS. `digest` is the digest of its serial, computed without the poll's id.
+/// Finds a slip that was sent by SMS. `digest` is the digest of its serial, computed without the
+/// poll's id.
 pub fn by_sms_digest(conn: &mut Connection, digest: &str) -> Result<Option<Slip>> {
-    Ok(slips::table.filter(slips::sent.eq(digest)).select(Slip::as_select()).first(conn).optional()?)
+    Ok(slips::table
+        .filter(slips::sent.eq(digest))
+        .select(Slip::as_select())
+        .first(conn)
+        .optional()?)
 }
 
-/// Returns the slip id and message id for each of a poll's slips that was sent by SMS, including void slips.
-pub fn list_sent_by_sms(conn: &mut Connection, poll: &str) -> Result<Vec<(String, Option<String>)>> {
+/// Returns the slip id and message id for each of a poll's slips that was sent by SMS, including
+/// void slips.
+pub fn list_sent_by_sms(
+    conn: &mut Connection,
+    poll: &str,
+) -> Result<Vec<(String, Option<String>)>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
     Ok(rows.select((slips::id, slips::message)).load(conn)?)
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
-pub fn set_message_id(conn: &mut Connection, (poll, number): (&str, i64), message: &str) -> Result<()> {
-    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
+pub fn set_message_id(
+    conn: &mut Connection,
+    (poll, number): (&str, i64),
+    message: &str,
+) -> Result<()> {
+    let row = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::number.eq(number))
+        .filter(slips::void_at.is_null());
     diesel::update(row).set(slips::message.eq(message)).execute(conn)?;
     Ok(())
 }
@@ -114,7 +141,10 @@ pub fn void(
     reason: VoidReason,
     now: Millis,
 ) -> Result<Option<Slip>> {
-    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
+    let row = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::number.eq(number))
+        .filter(slips::void_at.is_null());
     let change = (slips::void_by.eq(account), slips::void_at.eq(now), slips::because.eq(reason));
     let update = diesel::update(row).set(change).returning(slips::all_columns);
     Ok(update.get_result(conn).optional()?)
@@ -122,15 +152,19 @@ pub fn void(
 
 /// Takes slip ids and returns those of the slips that are void.
 pub fn voided_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
-    let rows = slips::table.filter(slips::id.eq_any(ids.iter().copied())).filter(slips::void_at.is_not_null());
+    let rows = slips::table
+        .filter(slips::id.eq_any(ids.iter().copied()))
+        .filter(slips::void_at.is_not_null());
     Ok(rows.select(slips::id).load(conn)?)
 }
 
 pub fn has_exported_credentials(conn: &mut Connection, poll: &str, account: &str) -> Result<bool> {
-    Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account)))).get_result(conn)?)
+    Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account))))
+        .get_result(conn)?)
 }
 
-/// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if this is already recorded.
+/// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
+/// this is already recorded.
 pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str) -> Result<()> {
     let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
     diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
@@ -138,7 +172,14 @@ pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
-pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Slip>> {
-    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.ge(from)).filter(slips::number.le(to));
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<Slip>> {
+    let rows = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::number.ge(from))
+        .filter(slips::number.le(to));
     Ok(rows.select(Slip::as_select()).load(conn)?)
 }

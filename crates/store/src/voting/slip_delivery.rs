@@ -5,7 +5,8 @@ use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
 
-/// SQL: whether the slip with the alias `slip` has a delivery that was not taken back. A macro, so that `concat!` takes it.
+/// SQL: whether the slip with the alias `slip` has a delivery that was not taken back. A macro, so
+/// that `concat!` takes it.
 macro_rules! is_delivered_sql {
     () => {
         "EXISTS (
@@ -97,12 +98,18 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Deliv
 
 /// All delivery records of a voter, for any slip, including those marked as wrong.
 pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Delivery>> {
-    let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll)).filter(slip_deliveries::number.eq(number));
+    let rows = slip_deliveries::table
+        .filter(slip_deliveries::poll_id.eq(poll))
+        .filter(slip_deliveries::number.eq(number));
     Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
 }
 
 /// The delivery records of the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Delivery>> {
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<Delivery>> {
     let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
     Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
@@ -121,13 +128,26 @@ pub fn retractions(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Retraction
 
 /// Whether slips have been made for a poll.
 pub fn has_slips(conn: &mut Connection, poll: &str) -> Result<bool> {
-    Ok(slips::table.filter(slips::poll_id.eq(poll)).select(slips::id).first::<String>(conn).optional()?.is_some())
+    Ok(slips::table
+        .filter(slips::poll_id.eq(poll))
+        .select(slips::id)
+        .first::<String>(conn)
+        .optional()?
+        .is_some())
 }
 
 /// The numbers in `from..=to` of the voters who were handed a paper ballot.
-pub fn list_voters_with_paper(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<i64>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::handed_at.is_not_null());
-    let numbers: Vec<Option<i64>> =
-        rows.filter(papers::number.ge(from)).filter(papers::number.le(to)).select(papers::number).load(conn)?;
+pub fn list_voters_with_paper(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<i64>> {
+    let rows =
+        papers::table.filter(papers::poll_id.eq(poll)).filter(papers::handed_at.is_not_null());
+    let numbers: Vec<Option<i64>> = rows
+        .filter(papers::number.ge(from))
+        .filter(papers::number.le(to))
+        .select(papers::number)
+        .load(conn)?;
     Ok(numbers.into_iter().flatten().collect())
 }

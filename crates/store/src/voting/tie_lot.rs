@@ -34,8 +34,15 @@ pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<TieDraw>> {
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.
-pub fn set_seed(conn: &mut Connection, poll: &str, seed: &str, at: Millis, index: i64) -> Result<bool> {
+pub fn set_seed(
+    conn: &mut Connection,
+    poll: &str,
+    seed: &str,
+    at: Millis,
+    index: i64,
+) -> Result<bool> {
     let row = tie_lots::table.find(poll).filter(tie_lots::seed.is_null());
-    let change = (tie_lots::seed.eq(seed), tie_lots::seeded_at.eq(at), tie_lots::seeded_index.eq(index));
+    let change =
+        (tie_lots::seed.eq(seed), tie_lots::seeded_at.eq(at), tie_lots::seeded_index.eq(index));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }

@@ -39,57 +39,85 @@ pub fn exists(conn: &mut Connection, digest: &str) -> Result<bool> {
 
 /// Deletes the checkpoints of a board that the authority was never asked for.
 pub fn delete_untried_checkpoints(conn: &mut Connection, community: &str) -> Result<()> {
-    let rows =
-        time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
+    let rows = time_stamps::table
+        .filter(time_stamps::community_id.eq(community))
+        .filter(time_stamps::kind.eq(StampedKind::Board));
     diesel::delete(rows.filter(time_stamps::tried_at.is_null())).execute(conn)?;
     Ok(())
 }
 
 /// When the authority was last asked for a checkpoint of this board.
 pub fn find_last_board_attempt(conn: &mut Connection, community: &str) -> Result<Option<Millis>> {
-    let rows =
-        time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
+    let rows = time_stamps::table
+        .filter(time_stamps::community_id.eq(community))
+        .filter(time_stamps::kind.eq(StampedKind::Board));
     Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Millis>>(conn)?)
 }
 
 /// The digest that became due last. So what happens now does not wait for a backlog.
 pub fn find_due(conn: &mut Connection, now: Millis) -> Result<Option<String>> {
-    let rows = time_stamps::table.filter(time_stamps::due_at.le(now)).order(time_stamps::due_at.desc());
+    let rows =
+        time_stamps::table.filter(time_stamps::due_at.le(now)).order(time_stamps::due_at.desc());
     Ok(rows.select(time_stamps::digest).first(conn).optional()?)
 }
 
 /// Notes an attempt, and when the next is due. Returns false if another instance was first.
 pub fn claim(conn: &mut Connection, digest: &str, now: Millis, retry_at: Millis) -> Result<bool> {
     let row = time_stamps::table.find(digest).filter(time_stamps::due_at.le(now));
-    Ok(diesel::update(row).set((time_stamps::tried_at.eq(now), time_stamps::due_at.eq(retry_at))).execute(conn)? == 1)
+    Ok(diesel::update(row)
+        .set((time_stamps::tried_at.eq(now), time_stamps::due_at.eq(retry_at)))
+        .execute(conn)?
+        == 1)
 }
 
 /// Stores a reply in base64. The first one is kept.
 pub fn save_reply(conn: &mut Connection, digest: &str, reply: &str) -> Result<()> {
     let row = time_stamps::table.find(digest).filter(time_stamps::reply.is_null());
-    let change = (time_stamps::reply.eq(reply), time_stamps::due_at.eq(None::<Millis>), time_stamps::failure.eq(None::<String>));
+    let change = (
+        time_stamps::reply.eq(reply),
+        time_stamps::due_at.eq(None::<Millis>),
+        time_stamps::failure.eq(None::<String>),
+    );
     diesel::update(row).set(change).execute(conn)?;
     Ok(())
 }
 
 pub fn save_failure(conn: &mut Connection, digest: &str, failure: &str) -> Result<()> {
-    diesel::update(time_stamps::table.find(digest)).set(time_stamps::failure.eq(failure)).execute(conn)?;
+    diesel::update(time_stamps::table.find(digest))
+        .set(time_stamps::failure.eq(failure))
+        .execute(conn)?;
     Ok(())
 }
 
 pub fn find_reply(conn: &mut Connection, digest: &str) -> Result<Option<String>> {
-    Ok(time_stamps::table.find(digest).select(time_stamps::reply).first::<Option<String>>(conn).optional()?.flatten())
+    Ok(time_stamps::table
+        .find(digest)
+        .select(time_stamps::reply)
+        .first::<Option<String>>(conn)
+        .optional()?
+        .flatten())
 }
 
 /// The reply for a poll's opening or certificate.
-pub fn find_poll_reply(conn: &mut Connection, community: &str, poll: &str, kind: StampedKind) -> Result<Option<String>> {
-    let rows = time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(kind));
+pub fn find_poll_reply(
+    conn: &mut Connection,
+    community: &str,
+    poll: &str,
+    kind: StampedKind,
+) -> Result<Option<String>> {
+    let rows = time_stamps::table
+        .filter(time_stamps::community_id.eq(community))
+        .filter(time_stamps::kind.eq(kind));
     let rows = rows.filter(time_stamps::poll_id.eq(poll));
     Ok(rows.select(time_stamps::reply).first::<Option<String>>(conn).optional()?.flatten())
 }
 
 /// The size and the reply of a board's smallest stamped checkpoint among these sizes.
-pub fn find_board_reply(conn: &mut Connection, community: &str, sizes: RangeInclusive<i64>) -> Result<Option<(i64, String)>> {
+pub fn find_board_reply(
+    conn: &mut Connection,
+    community: &str,
+    sizes: RangeInclusive<i64>,
+) -> Result<Option<(i64, String)>> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board))
@@ -97,16 +125,25 @@ pub fn find_board_reply(conn: &mut Connection, community: &str, sizes: RangeIncl
         .filter(time_stamps::board_size.le(*sizes.end()))
         .filter(time_stamps::reply.is_not_null())
         .order(time_stamps::board_size);
-    Ok(rows.select((time_stamps::board_size.assume_not_null(), time_stamps::reply.assume_not_null())).first(conn).optional()?)
+    Ok(rows
+        .select((time_stamps::board_size.assume_not_null(), time_stamps::reply.assume_not_null()))
+        .first(conn)
+        .optional()?)
 }
 
 pub fn count_waiting(conn: &mut Connection) -> Result<i64> {
     Ok(time_stamps::table.filter(time_stamps::due_at.is_not_null()).count().get_result(conn)?)
 }
 
-/// Of the waiting digests whose last attempt failed, the one that has waited longest: since when, and why it failed.
+/// Of the waiting digests whose last attempt failed, the one that has waited longest: since when,
+/// and why it failed.
 pub fn find_oldest_failure(conn: &mut Connection) -> Result<Option<(Millis, String)>> {
-    let rows = time_stamps::table.filter(time_stamps::due_at.is_not_null()).filter(time_stamps::failure.is_not_null());
+    let rows = time_stamps::table
+        .filter(time_stamps::due_at.is_not_null())
+        .filter(time_stamps::failure.is_not_null());
     let rows = rows.order(time_stamps::requested_at);
-    Ok(rows.select((time_stamps::requested_at, time_stamps::failure.assume_not_null())).first(conn).optional()?)
+    Ok(rows
+        .select((time_stamps::requested_at, time_stamps::failure.assume_not_null()))
+        .first(conn)
+        .optional()?)
 }

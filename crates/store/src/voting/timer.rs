@@ -25,33 +25,63 @@ pub struct Timer {
 }
 
 pub fn set(conn: &mut Connection, poll: &str, action: TimerAction, at: Millis) -> Result<()> {
-    let timer = Timer { poll_id: poll.to_owned(), action, due_at: at, try_at: at, refused: None, done_at: None };
+    let timer = Timer {
+        poll_id: poll.to_owned(),
+        action,
+        due_at: at,
+        try_at: at,
+        refused: None,
+        done_at: None,
+    };
     diesel::insert_into(dsl::poll_timers).values(&timer).execute(conn)?;
     Ok(())
 }
 
 /// Reschedules a timer that has not run yet. Returns whether such a timer existed.
-pub fn postpone(conn: &mut Connection, poll: &str, action: TimerAction, at: Millis) -> Result<bool> {
+pub fn postpone(
+    conn: &mut Connection,
+    poll: &str,
+    action: TimerAction,
+    at: Millis,
+) -> Result<bool> {
     let row = dsl::poll_timers.find((poll, action)).filter(dsl::done_at.is_null());
     Ok(diesel::update(row).set((dsl::due_at.eq(at), dsl::try_at.eq(at))).execute(conn)? == 1)
 }
 
 /// Returns the timers that are due to run, earliest first, beginning after this time and poll.
-pub fn list_due_timers(conn: &mut Connection, now: Millis, (at, poll): (Millis, &str), limit: i64) -> Result<Vec<Timer>> {
+pub fn list_due_timers(
+    conn: &mut Connection,
+    now: Millis,
+    (at, poll): (Millis, &str),
+    limit: i64,
+) -> Result<Vec<Timer>> {
     let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::try_at.between(at, now));
-    let rows = rows.filter(dsl::try_at.gt(at).or(dsl::poll_id.gt(poll))).order((dsl::try_at, dsl::poll_id));
+    let rows = rows
+        .filter(dsl::try_at.gt(at).or(dsl::poll_id.gt(poll)))
+        .order((dsl::try_at, dsl::poll_id));
     Ok(rows.limit(limit).select(Timer::as_select()).load(conn)?)
 }
 
-/// Claims a due timer. If several instances try, only one succeeds. The claim takes effect when its transaction commits.
+/// Claims a due timer. If several instances try, only one succeeds. The claim takes effect when its
+/// transaction commits.
 pub fn claim(conn: &mut Connection, poll: &str, action: TimerAction, now: Millis) -> Result<bool> {
-    let row = dsl::poll_timers.find((poll, action)).filter(dsl::done_at.is_null()).filter(dsl::due_at.le(now));
-    let update = diesel::update(row).set((dsl::done_at.eq(now), dsl::refused.eq(None::<String>))).returning(dsl::due_at);
+    let row = dsl::poll_timers
+        .find((poll, action))
+        .filter(dsl::done_at.is_null())
+        .filter(dsl::due_at.le(now));
+    let update = diesel::update(row)
+        .set((dsl::done_at.eq(now), dsl::refused.eq(None::<String>)))
+        .returning(dsl::due_at);
     Ok(update.get_result::<Millis>(conn).optional()?.is_some())
 }
 
 /// Records that the timer's action was refused, and when to try again.
-pub fn record_refusal(conn: &mut Connection, timer: &Timer, code: &str, try_at: Millis) -> Result<()> {
+pub fn record_refusal(
+    conn: &mut Connection,
+    timer: &Timer,
+    code: &str,
+    try_at: Millis,
+) -> Result<()> {
     let row = dsl::poll_timers.find((&timer.poll_id, &timer.action)).filter(dsl::done_at.is_null());
     diesel::update(row).set((dsl::try_at.eq(try_at), dsl::refused.eq(code))).execute(conn)?;
     Ok(())
@@ -59,14 +89,20 @@ pub fn record_refusal(conn: &mut Connection, timer: &Timer, code: &str, try_at: 
 
 /// Makes a poll's refused timers due now.
 pub fn retry_refused(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
-    let rows = dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null()).filter(dsl::refused.is_not_null());
-    diesel::update(rows.filter(dsl::due_at.le(now)).filter(dsl::try_at.gt(now))).set(dsl::try_at.eq(now)).execute(conn)?;
+    let rows = dsl::poll_timers
+        .filter(dsl::poll_id.eq(poll))
+        .filter(dsl::done_at.is_null())
+        .filter(dsl::refused.is_not_null());
+    diesel::update(rows.filter(dsl::due_at.le(now)).filter(dsl::try_at.gt(now)))
+        .set(dsl::try_at.eq(now))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Deletes a poll's pending timers. Used when the poll will not continue.
 pub fn delete_pending_timers(conn: &mut Connection, poll: &str) -> Result<()> {
-    diesel::delete(dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null())).execute(conn)?;
+    diesel::delete(dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null()))
+        .execute(conn)?;
     Ok(())
 }
 

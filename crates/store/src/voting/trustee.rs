@@ -29,7 +29,8 @@ pub struct TrusteeRow {
     pub place: i64,
     /// The trustee's name, which is public.
     pub name: String,
-    /// The trustee's number among the holders of the joint key, from 1. `None` if the trustee has an individual key.
+    /// The trustee's number among the holders of the joint key, from 1. `None` if the trustee has
+    /// an individual key.
     pub member: Option<i64>,
     /// SHA-256 of the secret in the trustee's access link, hexadecimal.
     pub link_digest: String,
@@ -51,9 +52,14 @@ pub struct Message {
 }
 
 /// Appoints the trustees. Replaces earlier ones and deletes their messages.
-pub fn appoint(conn: &mut Connection, ceremony: &KeyCeremony, trustees: &[TrusteeRow]) -> Result<()> {
+pub fn appoint(
+    conn: &mut Connection,
+    ceremony: &KeyCeremony,
+    trustees: &[TrusteeRow],
+) -> Result<()> {
     let poll = &ceremony.poll_id;
-    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll))).execute(conn)?;
+    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll)))
+        .execute(conn)?;
     diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
     diesel::delete(trustee_boards::table.find(poll)).execute(conn)?;
     diesel::insert_into(trustee_boards::table).values(ceremony).execute(conn)?;
@@ -67,29 +73,35 @@ pub fn find_ceremony(conn: &mut Connection, poll: &str) -> Result<Option<KeyCere
     Ok(trustee_boards::table.find(poll).select(KeyCeremony::as_select()).first(conn).optional()?)
 }
 
-/// Like [`find_ceremony`], but locks the row. Nobody can submit messages or appoint trustees until the transaction ends.
+/// Like [`find_ceremony`], but locks the row. Nobody can submit messages or appoint trustees until
+/// the transaction ends.
 pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
-    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both engines.
-    let row = diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::messages.eq(trustee_boards::messages));
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
+    // engines.
+    let row = diesel::update(trustee_boards::table.find(poll))
+        .set(trustee_boards::messages.eq(trustee_boards::messages));
     Ok(row.returning(trustee_boards::all_columns).get_result(conn).optional()?)
 }
 
 /// Like [`lock`], but also increments the message count.
 pub fn lock_and_increment(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
-    let update =
-        diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::messages.eq(plus_one(trustee_boards::messages)));
+    let update = diesel::update(trustee_boards::table.find(poll))
+        .set(trustee_boards::messages.eq(plus_one(trustee_boards::messages)));
     Ok(update.returning(trustee_boards::all_columns).get_result(conn).optional()?)
 }
 
 /// Completes the key ceremony by storing `trustees.json`.
 pub fn complete_ceremony(conn: &mut Connection, poll: &str, list: &str) -> Result<()> {
-    diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::list.eq(list)).execute(conn)?;
+    diesel::update(trustee_boards::table.find(poll))
+        .set(trustee_boards::list.eq(list))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Returns the trustees of a poll, ordered by number.
 pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<TrusteeRow>> {
-    let rows = trustee_seats::table.filter(trustee_seats::poll_id.eq(poll)).order(trustee_seats::place);
+    let rows =
+        trustee_seats::table.filter(trustee_seats::poll_id.eq(poll)).order(trustee_seats::place);
     Ok(rows.select(TrusteeRow::as_select()).load(conn)?)
 }
 

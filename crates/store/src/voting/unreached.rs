@@ -1,4 +1,5 @@
-//! The voters whom no slip has reached: it was neither delivered nor sent, and they were handed no paper ballot.
+//! The voters whom no slip has reached: it was neither delivered nor sent, and they were handed no
+//! paper ballot.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +7,9 @@ use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool};
 
 use crate::base::prelude::*;
-use crate::base::schema::{poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips};
+use crate::base::schema::{
+    poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
+};
 use crate::voting::slip_delivery;
 use crate::voting::voter::VoterSummary;
 use crate::{BATCH_SIZE, Connection, Result};
@@ -29,18 +32,22 @@ const HAS_RECORD_SQL: &str = "EXISTS (
     SELECT 1 FROM slip_deliveries delivery WHERE delivery.poll_id = poll_voters.poll_id AND delivery.number = poll_voters.number
 )";
 
-/// Counts them in a whole poll. Most voters are reached exactly if they have a record of delivery, which an index tells, so only
-/// the others are looked at one by one.
+/// Counts them in a whole poll. Most voters are reached exactly if they have a record of delivery,
+/// which an index tells, so only the others are looked at one by one.
 pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let records = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
-    let with_record: i64 = records.select(sql::<BigInt>("count(DISTINCT slip_deliveries.number)")).get_result(conn)?;
+    let with_record: i64 =
+        records.select(sql::<BigInt>("count(DISTINCT slip_deliveries.number)")).get_result(conn)?;
     let mut count = voters.count().get_result::<i64>(conn)?.saturating_sub(with_record);
     for numbers in list_exceptions(conn, poll)?.chunks(BATCH_SIZE) {
         let rows = voters.filter(poll_voters::number.eq_any(numbers));
-        let rows: Vec<(bool, bool)> = rows.select((sql::<Bool>(HAS_RECORD_SQL), sql::<Bool>(IS_UNREACHED_SQL))).load(conn)?;
+        let rows: Vec<(bool, bool)> =
+            rows.select((sql::<Bool>(HAS_RECORD_SQL), sql::<Bool>(IS_UNREACHED_SQL))).load(conn)?;
         for (has_record, is_unreached) in rows {
-            count = count.saturating_sub(i64::from(!has_record)).saturating_add(i64::from(is_unreached));
+            count = count
+                .saturating_sub(i64::from(!has_record))
+                .saturating_add(i64::from(is_unreached));
         }
     }
     Ok(count.max(0))
@@ -48,31 +55,53 @@ pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
 
 /// The numbers of the voters with a void slip, a slip by SMS, a retracted record or a paper ballot.
 fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
-    let unusual = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_not_null().or(slips::sent.is_not_null()));
-    let retracted_ids = retractions::table.filter(retractions::poll_id.eq(poll)).select(retractions::delivery_id);
+    let unusual = slips::table
+        .filter(slips::poll_id.eq(poll))
+        .filter(slips::void_at.is_not_null().or(slips::sent.is_not_null()));
+    let retracted_ids =
+        retractions::table.filter(retractions::poll_id.eq(poll)).select(retractions::delivery_id);
     let retracted = slip_deliveries::table.filter(slip_deliveries::id.eq_any(retracted_ids));
-    let mut numbers = BTreeSet::from_iter(slip_delivery::list_voters_with_paper(conn, poll, (i64::MIN, i64::MAX))?);
+    let mut numbers = BTreeSet::from_iter(slip_delivery::list_voters_with_paper(
+        conn,
+        poll,
+        (i64::MIN, i64::MAX),
+    )?);
     numbers.extend(unusual.select(slips::number).load::<i64>(conn)?);
     numbers.extend(retracted.select(slip_deliveries::number).load::<i64>(conn)?);
     Ok(Vec::from_iter(numbers))
 }
 
 pub fn count_in_buildings(conn: &mut Connection, poll: &str, buildings: &[String]) -> Result<i64> {
-    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::building.eq_any(buildings));
+    let voters = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::building.eq_any(buildings));
     Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
 }
 
 pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<VoterSummary>> {
-    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(sql::<Bool>(IS_UNREACHED_SQL));
+    let voters = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(sql::<Bool>(IS_UNREACHED_SQL));
     Ok(voters.select(VoterSummary::as_select()).load(conn)?)
 }
 
 /// Those whose room, in whichever building, is one of these.
-pub fn list_in_rooms(conn: &mut Connection, poll: &str, rooms: &[&str]) -> Result<Vec<VoterSummary>> {
+pub fn list_in_rooms(
+    conn: &mut Connection,
+    poll: &str,
+    rooms: &[&str],
+) -> Result<Vec<VoterSummary>> {
     let mut found = Vec::new();
     for rooms in rooms.chunks(BATCH_SIZE) {
-        let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::room.eq_any(rooms));
-        found.extend(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).select(VoterSummary::as_select()).load(conn)?);
+        let voters = poll_voters::table
+            .filter(poll_voters::poll_id.eq(poll))
+            .filter(poll_voters::room.eq_any(rooms));
+        found.extend(
+            voters
+                .filter(sql::<Bool>(IS_UNREACHED_SQL))
+                .select(VoterSummary::as_select())
+                .load(conn)?,
+        );
     }
     Ok(found)
 }

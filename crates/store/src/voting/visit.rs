@@ -90,7 +90,11 @@ pub struct Visit {
 pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {
     diesel::insert_into(door_visits::table).values(visit).execute(conn)?;
     if let Some(photo) = photo {
-        let row = (door_photos::id.eq(&visit.id), door_photos::poll_id.eq(&visit.poll_id), door_photos::sealed.eq(photo));
+        let row = (
+            door_photos::id.eq(&visit.id),
+            door_photos::poll_id.eq(&visit.poll_id),
+            door_photos::sealed.eq(photo),
+        );
         diesel::insert_into(door_photos::table).values(row).execute(conn)?;
     }
     Ok(())
@@ -102,28 +106,47 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Visit>> {
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Visit>> {
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
-    Ok(rows.order((door_visits::visited_at, door_visits::place)).select(Visit::as_select()).load(conn)?)
+    Ok(rows
+        .order((door_visits::visited_at, door_visits::place))
+        .select(Visit::as_select())
+        .load(conn)?)
 }
 
 /// The visits with one of these outcomes, oldest first, without withdrawn ones.
-pub fn list_by_outcomes(conn: &mut Connection, poll: &str, outcomes: &[Outcome]) -> Result<Vec<Visit>> {
-    let rows = door_visits::table.filter(door_visits::poll_id.eq(poll)).filter(door_visits::withdrawn_at.is_null());
-    let rows = rows.filter(door_visits::outcome.eq_any(outcomes)).order((door_visits::visited_at, door_visits::place));
+pub fn list_by_outcomes(
+    conn: &mut Connection,
+    poll: &str,
+    outcomes: &[Outcome],
+) -> Result<Vec<Visit>> {
+    let rows = door_visits::table
+        .filter(door_visits::poll_id.eq(poll))
+        .filter(door_visits::withdrawn_at.is_null());
+    let rows = rows
+        .filter(door_visits::outcome.eq_any(outcomes))
+        .order((door_visits::visited_at, door_visits::place));
     Ok(rows.select(Visit::as_select()).load(conn)?)
 }
 
 /// Marks the record of a visit as wrong.
 pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
-    diesel::update(door_visits::table.find(id)).set(door_visits::withdrawn_at.eq(now)).execute(conn)?;
+    diesel::update(door_visits::table.find(id))
+        .set(door_visits::withdrawn_at.eq(now))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Links a visit to the record of its delivery.
 pub fn link_delivery(conn: &mut Connection, id: &str, delivery: &str) -> Result<()> {
-    diesel::update(door_visits::table.find(id)).set(door_visits::delivery_id.eq(delivery)).execute(conn)?;
+    diesel::update(door_visits::table.find(id))
+        .set(door_visits::delivery_id.eq(delivery))
+        .execute(conn)?;
     Ok(())
 }
 

@@ -1,4 +1,5 @@
-//! The voters of each poll, with their credentials. They are copied from the roll when it is frozen for the poll.
+//! The voters of each poll, with their credentials. They are copied from the roll when it is frozen
+//! for the poll.
 
 use yepiao_election::log::opening::Maker;
 
@@ -13,7 +14,8 @@ pub struct VoterList {
     pub poll_id: String,
     pub roll_version_id: String,
     pub made_by: Maker,
-    /// The reason that staff gave for letting the service, instead of a credential authority, generate the credentials.
+    /// The reason that staff gave for letting the service, instead of a credential authority,
+    /// generate the credentials.
     pub because: Option<String>,
     /// The account that froze the voter list.
     pub frozen_by: String,
@@ -24,7 +26,8 @@ pub struct VoterList {
     pub area: i64,
     /// Whether all of its voters are written. Until then the list is hidden.
     pub complete: bool,
-    /// Number of voters whose frozen phone number the staff had changed or first given shortly before.
+    /// Number of voters whose frozen phone number the staff had changed or first given shortly
+    /// before.
     pub changed_phones: i64,
 }
 
@@ -54,7 +57,8 @@ pub struct Voter {
     pub credential: Option<String>,
     /// The sealed phone number, as it was when the voter list was frozen.
     pub phone: Option<String>,
-    /// JSON array of the addresses of the voter's other units. It lists only units whose area is counted.
+    /// JSON array of the addresses of the voter's other units. It lists only units whose area is
+    /// counted.
     pub other_units: String,
 }
 
@@ -122,20 +126,30 @@ pub fn mark_complete(conn: &mut Connection, poll: &str, now: Millis) -> Result<b
 
 /// Returns the poll id of an incomplete voter list that has not been written to since `since`.
 pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Option<String>> {
-    let rows = voter_lists::table.filter(voter_lists::complete.eq(false)).filter(voter_lists::frozen_at.lt(since));
+    let rows = voter_lists::table
+        .filter(voter_lists::complete.eq(false))
+        .filter(voter_lists::frozen_at.lt(since));
     Ok(rows.select(voter_lists::poll_id).first(conn).optional()?)
 }
 
-/// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left, deletes the list.
+/// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left,
+/// deletes the list.
 pub fn delete_abandoned_batch(conn: &mut Connection, poll: &str, limit: i64) -> Result<()> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number).limit(limit);
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .order(poll_voters::number)
+        .limit(limit);
     let numbers: Vec<i64> = rows.select(poll_voters::number).load(conn)?;
     let Some(last) = numbers.last() else {
-        diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false))).execute(conn)?;
+        diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false)))
+            .execute(conn)?;
         return Ok(());
     };
-    diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last))).execute(conn)?;
-    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.le(last));
+    diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last)))
+        .execute(conn)?;
+    let voters = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.le(last));
     diesel::delete(voters).execute(conn)?;
     Ok(())
 }
@@ -151,46 +165,76 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Voter>> {
     Ok(rows.select(Voter::as_select()).load(conn)?)
 }
 
-pub fn list_by_stair(conn: &mut Connection, poll: &str, building: &str, stair: &str) -> Result<Vec<Voter>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::building.eq(building));
+pub fn list_by_stair(
+    conn: &mut Connection,
+    poll: &str,
+    building: &str,
+    stair: &str,
+) -> Result<Vec<Voter>> {
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::building.eq(building));
     Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
 }
 
 pub fn list_addresses(conn: &mut Connection, poll: &str) -> Result<Vec<VoterAddresses>> {
-    Ok(poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(VoterAddresses::as_select()).load(conn)?)
+    Ok(poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .select(VoterAddresses::as_select())
+        .load(conn)?)
 }
 
 /// Public credential and area of every voter, without the other columns, which are much larger.
-pub fn credentials_and_areas(conn: &mut Connection, poll: &str) -> Result<Vec<(Option<String>, i64)>> {
+pub fn credentials_and_areas(
+    conn: &mut Connection,
+    poll: &str,
+) -> Result<Vec<(Option<String>, i64)>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     Ok(rows.select((poll_voters::point, poll_voters::area)).load(conn)?)
 }
 
 /// Returns the public credential and the voter number of every voter who has a credential.
 pub fn credentials(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64)>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::point.is_not_null());
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::point.is_not_null());
     Ok(rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)?)
 }
 
 /// The area (0.01 m²) of the voter with this public credential.
 pub fn area(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<i64>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::point.eq(credential));
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::point.eq(credential));
     Ok(rows.select(poll_voters::area).first(conn).optional()?)
 }
 
 /// Returns a page of voters with a number greater than `after`, in the order of the roll.
-pub fn summaries(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<VoterSummary>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.gt(after));
+pub fn summaries(
+    conn: &mut Connection,
+    poll: &str,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<VoterSummary>> {
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.gt(after));
     Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
 }
 
 pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Voter>> {
-    let row = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.eq(number));
+    let row = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.eq(number));
     Ok(row.select(Voter::as_select()).first(conn).optional()?)
 }
 
 /// Voters with these public credentials.
-pub fn by_credentials(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<Vec<Voter>> {
+pub fn by_credentials(
+    conn: &mut Connection,
+    poll: &str,
+    credentials: &[String],
+) -> Result<Vec<Voter>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(Voter::as_select());
     Ok(load_where_in!(conn, rows, poll_voters::point, credentials))
 }
@@ -218,7 +262,8 @@ pub fn set_credential(conn: &mut Connection, poll: &str, id: &str, point: &str) 
 /// Deletes the private credentials and phone numbers of a poll.
 pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    let change = (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
+    let change =
+        (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
     diesel::update(rows).set(change).execute(conn)?;
     Ok(())
 }

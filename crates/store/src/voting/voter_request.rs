@@ -30,8 +30,8 @@ pub struct VoterRequest {
     pub wants: RequestKind,
     /// Whether the voter used their slip to make the request.
     pub with_slip: bool,
-    /// Always written as false, because the column is `NOT NULL` without a default. It is never read: a request that a vote
-    /// hid would show the vote.
+    /// Always written as false, because the column is `NOT NULL` without a default. It is never
+    /// read: a request that a vote hid would show the vote.
     pub ends_with_vote: bool,
     /// When the voter first made the request.
     pub asked_at: Millis,
@@ -43,7 +43,8 @@ pub struct VoterRequest {
     pub is_remote: bool,
 }
 
-/// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of this kind.
+/// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of
+/// this kind.
 pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
     diesel::insert_into(voter_requests::table).values(request).execute(conn)?;
     Ok(())
@@ -55,9 +56,16 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Voter
 }
 
 /// Finds a voter's open request of this kind.
-pub fn find_open_request(conn: &mut Connection, (poll, number): (&str, i64), kind: RequestKind) -> Result<Option<VoterRequest>> {
-    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::number.eq(number));
-    let row = rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
+pub fn find_open_request(
+    conn: &mut Connection,
+    (poll, number): (&str, i64),
+    kind: RequestKind,
+) -> Result<Option<VoterRequest>> {
+    let rows = voter_requests::table
+        .filter(voter_requests::poll_id.eq(poll))
+        .filter(voter_requests::number.eq(number));
+    let row =
+        rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
     Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
 }
 
@@ -74,7 +82,9 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
 
 /// Ends a request, or with `None` opens it again.
 pub fn set_end(conn: &mut Connection, id: &str, ended_at: Option<Millis>) -> Result<()> {
-    diesel::update(voter_requests::table.find(id)).set(voter_requests::ended_at.eq(ended_at)).execute(conn)?;
+    diesel::update(voter_requests::table.find(id))
+        .set(voter_requests::ended_at.eq(ended_at))
+        .execute(conn)?;
     Ok(())
 }
 
@@ -85,35 +95,62 @@ pub fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
 }
 
 /// The requests of the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<VoterRequest>> {
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &str,
+    (from, to): (i64, i64),
+) -> Result<Vec<VoterRequest>> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
-    Ok(rows.order((voter_requests::asked_at, voter_requests::id)).select(VoterRequest::as_select()).load(conn)?)
+    Ok(rows
+        .order((voter_requests::asked_at, voter_requests::id))
+        .select(VoterRequest::as_select())
+        .load(conn)?)
 }
 
 /// The ids of a community's polls that are in one of these states.
 pub fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> Result<Vec<String>> {
-    let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
+    let rows =
+        polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
     Ok(rows.select(polls::id).load(conn)?)
 }
 
-/// Number and holders of those voters with a request whose holders contain this text. No other voter is read.
-pub fn list_requesters(conn: &mut Connection, poll: &str, holder: &str) -> Result<Vec<(i64, String)>> {
-    let numbers = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).select(voter_requests::number);
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.eq_any(numbers));
+/// Number and holders of those voters with a request whose holders contain this text. No other
+/// voter is read.
+pub fn list_requesters(
+    conn: &mut Connection,
+    poll: &str,
+    holder: &str,
+) -> Result<Vec<(i64, String)>> {
+    let numbers = voter_requests::table
+        .filter(voter_requests::poll_id.eq(poll))
+        .select(voter_requests::number);
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.eq_any(numbers));
     let rows = rows.filter(poll_voters::holders.like(format!("%{holder}%")));
     Ok(rows.select((poll_voters::number, poll_voters::holders)).load(conn)?)
 }
 
 /// The requests of a poll that have not ended, with their voters, oldest first.
-pub fn list_open_requests(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, VoterSummary)>> {
-    let same_voter = poll_voters::poll_id.eq(voter_requests::poll_id).and(poll_voters::number.eq(voter_requests::number));
+pub fn list_open_requests(
+    conn: &mut Connection,
+    poll: &str,
+) -> Result<Vec<(VoterRequest, VoterSummary)>> {
+    let same_voter = poll_voters::poll_id
+        .eq(voter_requests::poll_id)
+        .and(poll_voters::number.eq(voter_requests::number));
     let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
-    Ok(rows.order(voter_requests::id).select((VoterRequest::as_select(), VoterSummary::as_select())).load(conn)?)
+    let rows =
+        rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
+    Ok(rows
+        .order(voter_requests::id)
+        .select((VoterRequest::as_select(), VoterSummary::as_select()))
+        .load(conn)?)
 }
 
-/// The request is its voter's newest for a slip, and a printed slip was made for it that no delivery has brought yet.
+/// The request is its voter's newest for a slip, and a printed slip was made for it that no
+/// delivery has brought yet.
 const AWAITS_DELIVERY_SQL: &str = concat!(
     "(EXISTS (
     SELECT 1 FROM slips slip
@@ -127,11 +164,19 @@ const AWAITS_DELIVERY_SQL: &str = concat!(
 ))"
 );
 
-/// The ended requests of a poll whose new slip may still have to be brought, with their voters' buildings, oldest first.
-pub fn list_awaiting_delivery(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, String)>> {
-    let same_voter = poll_voters::poll_id.eq(voter_requests::poll_id).and(poll_voters::number.eq(voter_requests::number));
+/// The ended requests of a poll whose new slip may still have to be brought, with their voters'
+/// buildings, oldest first.
+pub fn list_awaiting_delivery(
+    conn: &mut Connection,
+    poll: &str,
+) -> Result<Vec<(VoterRequest, String)>> {
+    let same_voter = poll_voters::poll_id
+        .eq(voter_requests::poll_id)
+        .and(poll_voters::number.eq(voter_requests::number));
     let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
-    let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::wants.eq(RequestKind::Slip));
+    let rows = rows
+        .filter(voter_requests::poll_id.eq(poll))
+        .filter(voter_requests::wants.eq(RequestKind::Slip));
     let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
     Ok(rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)?)
 }

@@ -1,5 +1,5 @@
-//! Validates certificate files before they are given to Caddy. With bad files Caddy fails to start, and reports the reason only
-//! in its log.
+//! Validates certificate files before they are given to Caddy. With bad files Caddy fails to start,
+//! and reports the reason only in its log.
 
 use std::path::Path;
 
@@ -26,27 +26,40 @@ pub(super) struct CertificateChain {
 }
 
 fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let path = if Path::new(typed_path).exists() { typed_path.to_owned() } else { unquote(typed_path) };
+    let path =
+        if Path::new(typed_path).exists() { typed_path.to_owned() } else { unquote(typed_path) };
     if path.is_empty() {
-        let fault = lang.pick("请先把文件传到服务器上，再填它的完整路径", "copy the file to the server, then give its full path");
+        let fault = lang.pick(
+            "请先把文件传到服务器上，再填它的完整路径",
+            "copy the file to the server, then give its full path",
+        );
         return Err(Unusable(fault.into()));
     }
     files::read_text(Path::new(&path), lang)
 }
 
-pub(super) fn read_chain(typed_path: &str, domain: &Domain, lang: Language) -> Result<CertificateChain, Unusable> {
+pub(super) fn read_chain(
+    typed_path: &str,
+    domain: &Domain,
+    lang: Language,
+) -> Result<CertificateChain, Unusable> {
     let fault = |zh, en| Unusable(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
     let pem = read_pem(typed_path, lang)?;
-    let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>().unwrap_or_default();
-    let parsed_chain =
-        certificates.split_first().and_then(|(leaf, issuers)| Some((ParsedCertificate::try_from(leaf).ok()?, issuers)));
+    let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes())
+        .collect::<Result<_, _>>()
+        .unwrap_or_default();
+    let parsed_chain = certificates
+        .split_first()
+        .and_then(|(leaf, issuers)| Some((ParsedCertificate::try_from(leaf).ok()?, issuers)));
     let Some((leaf, issuers)) = parsed_chain else {
         return Err(fault(
             "这不是证书。请下载 Nginx 格式的证书，解压，用里面 .pem 或 .crt 结尾的文件",
             "this is no certificate. Download the one for Nginx, unpack it, and give the file that ends in .pem or .crt",
         ));
     };
-    if !ServerName::try_from(domain.name.as_str()).is_ok_and(|name| verify_server_name(&leaf, &name).is_ok()) {
+    if !ServerName::try_from(domain.name.as_str())
+        .is_ok_and(|name| verify_server_name(&leaf, &name).is_ok())
+    {
         return Err(fault(
             "这是别的域名的证书。请用上面填的域名申请",
             "this certificate is for another domain than the one above",
@@ -54,7 +67,13 @@ pub(super) fn read_chain(typed_path: &str, domain: &Domain, lang: Language) -> R
     }
     let roots = RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() };
     let algorithms = ring::default_provider().signature_verification_algorithms.all;
-    let verdict = verify_server_cert_signed_by_trust_anchor(&leaf, &roots, issuers, UnixTime::now(), algorithms);
+    let verdict = verify_server_cert_signed_by_trust_anchor(
+        &leaf,
+        &roots,
+        issuers,
+        UnixTime::now(),
+        algorithms,
+    );
     if let Err(Error::InvalidCertificate(
         CertificateError::Expired
         | CertificateError::ExpiredContext { .. }
@@ -78,25 +97,35 @@ impl CertificateChain {
 }
 
 /// Reads the private key of a chain.
-pub(super) fn read_key(typed_path: &str, chain: &CertificateChain, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn read_key(
+    typed_path: &str,
+    chain: &CertificateChain,
+    lang: Language,
+) -> Result<Zeroizing<String>, Unusable> {
     let pem = read_pem(typed_path, lang)?;
     match find_key_fault(&pem, chain) {
         None => Ok(pem),
-        Some(text) => Err(Unusable(format!("{}: {}", printable(typed_path, 200), lang.select(text)))),
+        Some(text) => {
+            Err(Unusable(format!("{}: {}", printable(typed_path, 200), lang.select(text))))
+        }
     }
 }
 
 fn find_key_fault(pem: &str, chain: &CertificateChain) -> Option<Text> {
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes()).ok();
-    // Caddy supports more key types than rustls, so an unsupported type is accepted. Only a definite mismatch is an error.
-    match key.map(|key| CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())) {
+    // Caddy supports more key types than rustls, so an unsupported type is accepted. Only a
+    // definite mismatch is an error.
+    match key.map(|key| {
+        CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())
+    }) {
         None => Some([
             "这不是私钥，或者私钥带密码。请用和证书一起下载的 .key 结尾的文件",
             "this is no private key, or it has a password. Give the file ending in .key that came with the certificate",
         ]),
-        Some(Err(Error::InconsistentKeys(_))) => {
-            Some(["这个私钥和证书不是一对。请用和证书一起下载的那个", "this key does not belong to the certificate"])
-        }
+        Some(Err(Error::InconsistentKeys(_))) => Some([
+            "这个私钥和证书不是一对。请用和证书一起下载的那个",
+            "this key does not belong to the certificate",
+        ]),
         Some(_) => None,
     }
 }

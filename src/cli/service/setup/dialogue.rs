@@ -1,4 +1,5 @@
-//! Gets each answer from its command-line flag or from the terminal. With `--yes`, a missing flag keeps the previous setting.
+//! Gets each answer from its command-line flag or from the terminal. With `--yes`, a missing flag
+//! keeps the previous setting.
 
 use std::io::{self, BufRead as _, Read as _};
 
@@ -50,11 +51,16 @@ impl Dialogue<'_> {
     }
 
     pub(super) fn warn(&self, words: Text<&str>) -> Result<(), Unusable> {
-        print(&hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)), self.lang)
+        print(
+            &hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)),
+            self.lang,
+        )
     }
 
     pub(super) fn cancellation_error(&self) -> Unusable {
-        Unusable(self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed.").into())
+        Unusable(
+            self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed.").into(),
+        )
     }
 
     /// Reads a line. `None` at the end of the input.
@@ -66,8 +72,8 @@ impl Dialogue<'_> {
         Ok((length > 0).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
     }
 
-    /// Gets an answer that `parse` accepts. After an invalid answer, asks again; an invalid flag or non-interactive answer is an
-    /// error.
+    /// Gets an answer that `parse` accepts. After an invalid answer, asks again; an invalid flag or
+    /// non-interactive answer is an error.
     pub(super) fn ask<T>(
         &self,
         flag: &str,
@@ -75,16 +81,23 @@ impl Dialogue<'_> {
         previous_answer: &str,
         parse: impl Fn(&str) -> Result<T, Unusable>,
     ) -> Result<T, Unusable> {
-        if let Some(given_answer) = self.flag(flag).or((!self.is_interactive).then_some(previous_answer)) {
-            return parse(given_answer).map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
+        if let Some(given_answer) =
+            self.flag(flag).or((!self.is_interactive).then_some(previous_answer))
+        {
+            return parse(given_answer)
+                .map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
         }
-        let offer = if previous_answer.is_empty() { String::new() } else { format!(" [{}]", printable(previous_answer, 200)) };
+        let offer = if previous_answer.is_empty() {
+            String::new()
+        } else {
+            format!(" [{}]", printable(previous_answer, 200))
+        };
         let prompt = format!("{}{offer}{}", self.pick(label), self.lang.pick("：", ": "));
         loop {
             let line = self.read_line(&prompt)?.ok_or_else(|| self.cancellation_error())?;
             let answer = match half_width(&line).as_str() {
-                // Invalid UTF-8 comes from a terminal with another encoding, or from a backspace that deleted only part of a
-                // character.
+                // Invalid UTF-8 comes from a terminal with another encoding, or from a backspace
+                // that deleted only part of a character.
                 _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(Unusable(
                     self.lang
                         .pick(
@@ -99,12 +112,15 @@ impl Dialogue<'_> {
             };
             match answer {
                 Ok(answer) => return Ok(answer),
-                Err(Unusable(why)) => print(&hanging(self.lang.pick("不对  ", "WRONG "), &why), self.lang)?,
+                Err(Unusable(why)) => {
+                    print(&hanging(self.lang.pick("不对  ", "WRONG "), &why), self.lang)?;
+                }
             }
         }
     }
 
-    /// Asks the operator to choose by number. Each of `choices` is a flag value with its description.
+    /// Asks the operator to choose by number. Each of `choices` is a flag value with its
+    /// description.
     pub(super) fn choose(
         &self,
         flag: &str,
@@ -116,16 +132,24 @@ impl Dialogue<'_> {
         for (number, (_, description)) in numbered_choices().filter(|_| is_asked) {
             print(&hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
         }
-        let previous_answer =
-            numbered_choices().find(|(_, (word, _))| *word == previous_answer).map(|(number, _)| number).unwrap_or_default();
+        let previous_answer = numbered_choices()
+            .find(|(_, (word, _))| *word == previous_answer)
+            .map(|(number, _)| number)
+            .unwrap_or_default();
         self.ask(flag, ["请输入序号", "Number"], &previous_answer, |typed_answer| {
             let typed_answer = half_width(typed_answer);
-            let chosen_entry = numbered_choices()
-                .find(|(number, (word, _))| *number == typed_answer.trim_end_matches('.') || *word == typed_answer);
+            let chosen_entry = numbered_choices().find(|(number, (word, _))| {
+                *number == typed_answer.trim_end_matches('.') || *word == typed_answer
+            });
             chosen_entry.map(|(_, (word, _))| *word).ok_or_else(|| {
-                let allowed_answers: Vec<String> =
-                    numbered_choices().map(|(number, (word, _))| if is_asked { number } else { (*word).into() }).collect();
-                Unusable(format!("{}{}", self.lang.pick("请选其中一个：", "choose one of: "), allowed_answers.join(", ")))
+                let allowed_answers: Vec<String> = numbered_choices()
+                    .map(|(number, (word, _))| if is_asked { number } else { (*word).into() })
+                    .collect();
+                Unusable(format!(
+                    "{}{}",
+                    self.lang.pick("请选其中一个：", "choose one of: "),
+                    allowed_answers.join(", ")
+                ))
             })
         })
     }
@@ -133,18 +157,27 @@ impl Dialogue<'_> {
     /// Asks a yes/no question. In non-interactive mode, returns `default`.
     pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, Unusable> {
         self.ask("", question, if default { "y" } else { "n" }, |typed_answer| {
-            parse_yes_or_no(typed_answer)
-                .ok_or_else(|| Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into()))
+            parse_yes_or_no(typed_answer).ok_or_else(|| {
+                Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())
+            })
         })
     }
 
     /// Reads a line without echoing it to the terminal.
     pub(super) fn read_hidden(&self, label: &str) -> Result<Zeroizing<String>, Unusable> {
-        let prompt =
-            format!("{label}{}", self.lang.pick("（不显示，粘贴后按回车）：", " (not shown; paste it and press Enter): "));
+        let prompt = format!(
+            "{label}{}",
+            self.lang
+                .pick("（不显示，粘贴后按回车）：", " (not shown; paste it and press Enter): ")
+        );
         rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof | io::ErrorKind::Interrupted => self.cancellation_error(),
-            _ => files::fault("/dev/tty".as_ref(), self.lang.pick("不能读取", "cannot be read"), &error, self.lang),
+            _ => files::fault(
+                "/dev/tty".as_ref(),
+                self.lang.pick("不能读取", "cannot be read"),
+                &error,
+                self.lang,
+            ),
         })
     }
 }

@@ -1,5 +1,5 @@
-//! Writes the configuration files. On a system without the Debian package, also installs the files that the package would
-//! provide.
+//! Writes the configuration files. On a system without the Debian package, also installs the files
+//! that the package would provide.
 
 use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
@@ -18,16 +18,30 @@ const SETTINGS: &str = "/etc/yepiao/yepiao.env";
 const DEFAULT_SETTINGS: &str = include_str!("../../../../debian/yepiao.env");
 const DEFAULT_SECRETS_FILE: &str = "/var/lib/yepiao/secrets/yepiao.toml";
 /// The paths where packages install the service's systemd unit.
-const PACKAGED_UNITS: [&str; 2] = ["/lib/systemd/system/yepiao.service", "/usr/lib/systemd/system/yepiao.service"];
+const PACKAGED_UNITS: [&str; 2] =
+    ["/lib/systemd/system/yepiao.service", "/usr/lib/systemd/system/yepiao.service"];
 /// The path, content and mode of the package's other files.
 const PACKAGE_FILES: [(&str, &str, u32); 4] = [
     ("/usr/sbin/yepiaoctl", include_str!("../../../../debian/yepiaoctl"), 0o755),
-    ("/etc/systemd/system/yepiao.service", include_str!("../../../../debian/yepiao.service"), 0o644),
-    ("/etc/systemd/system/yepiao-backup.service", include_str!("../../../../debian/yepiao-backup.service"), 0o644),
-    ("/etc/systemd/system/yepiao-backup.timer", include_str!("../../../../debian/yepiao-backup.timer"), 0o644),
+    (
+        "/etc/systemd/system/yepiao.service",
+        include_str!("../../../../debian/yepiao.service"),
+        0o644,
+    ),
+    (
+        "/etc/systemd/system/yepiao-backup.service",
+        include_str!("../../../../debian/yepiao-backup.service"),
+        0o644,
+    ),
+    (
+        "/etc/systemd/system/yepiao-backup.timer",
+        include_str!("../../../../debian/yepiao-backup.timer"),
+        0o644,
+    ),
 ];
 
-/// The configuration to write. It starts as the machine's current configuration, and the answers modify it.
+/// The configuration to write. It starts as the machine's current configuration, and the answers
+/// modify it.
 pub(super) struct SetupPlan {
     pub(super) settings: SettingsFile,
     /// The text of the secrets file.
@@ -39,12 +53,15 @@ pub(super) struct SetupPlan {
 impl SetupPlan {
     pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, Unusable> {
         let text = machine.read(SETTINGS)?;
-        let settings = SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
+        let settings =
+            SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
         let path = settings.get_or("YEPIAO_SECRETS_FILE", DEFAULT_SECRETS_FILE);
         let database = store::sqlite_path(settings.get_or("YEPIAO_DATABASE", "sqlite:yepiao.db"));
         let secrets = match machine.read(path)? {
             Some(text) => text,
-            None if database.is_some_and(|file| !machine.path(file).exists()) => secrets::generate(false, lang)?,
+            None if database.is_some_and(|file| !machine.path(file).exists()) => {
+                secrets::generate(false, lang)?
+            }
             None => {
                 let fault = lang.pick(
                     "密钥文件不在，而新的密钥打不开已有的数据库。请把保存的密钥文件放回这里，再运行一次",
@@ -54,7 +71,10 @@ impl SetupPlan {
             }
         };
         Secrets::read(&secrets).map_err(|fault| {
-            let what = lang.pick("密钥文件坏了，请换回保存的那一份", "the secrets file is damaged; put your copy back");
+            let what = lang.pick(
+                "密钥文件坏了，请换回保存的那一份",
+                "the secrets file is damaged; put your copy back",
+            );
             Unusable(format!("{path}: {what} ({fault})"))
         })?;
         Ok(Self { settings, secrets, domain: Domain::default(), https: HttpsMode::Automatic })
@@ -66,7 +86,10 @@ impl SetupPlan {
 
     /// The host and port for reaching the service from this machine.
     pub(super) fn local_address(&self) -> String {
-        self.settings.get_or("YEPIAO_LISTEN", "127.0.0.1:8080").replace("0.0.0.0:", "127.0.0.1:").replace("[::]:", "[::1]:")
+        self.settings
+            .get_or("YEPIAO_LISTEN", "127.0.0.1:8080")
+            .replace("0.0.0.0:", "127.0.0.1:")
+            .replace("[::]:", "[::1]:")
     }
 }
 
@@ -75,19 +98,38 @@ fn install_program(machine: &Machine, lang: Language) -> Result<(), Unusable> {
     if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running_program) {
         machine.write(PROGRAM, &files::read(&running_program, lang)?, 0o755, None)?;
     }
-    PACKAGE_FILES.into_iter().try_for_each(|(path, content, mode)| machine.write(path, content.as_bytes(), mode, None))
+    PACKAGE_FILES
+        .into_iter()
+        .try_for_each(|(path, content, mode)| machine.write(path, content.as_bytes(), mode, None))
 }
 
 fn add_user(lang: Language) -> Result<(), Unusable> {
-    let options = ["--system", "--user-group", "--home-dir", HOME, "--no-create-home", "--shell", "/sbin/nologin", USER];
+    let options = [
+        "--system",
+        "--user-group",
+        "--home-dir",
+        HOME,
+        "--no-create-home",
+        "--shell",
+        "/sbin/nologin",
+        USER,
+    ];
     let useradd_outcome = machine::run("useradd", &options);
     let fault = lang.pick("不能建立用户 yepiao", "the user yepiao cannot be made");
-    if useradd_outcome.is_success { Ok(()) } else { Err(Unusable(format!("{fault}: {}", useradd_outcome.last_error_line()))) }
+    if useradd_outcome.is_success {
+        Ok(())
+    } else {
+        Err(Unusable(format!("{fault}: {}", useradd_outcome.last_error_line())))
+    }
 }
 
-/// Writes all files. The settings file is written after the files and folders that it refers to, so the service can still start
-/// after an interruption. Returns whether Caddy must be restarted.
-pub(super) fn write_files(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<bool, Unusable> {
+/// Writes all files. The settings file is written after the files and folders that it refers to, so
+/// the service can still start after an interruption. Returns whether Caddy must be restarted.
+pub(super) fn write_files(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &SetupPlan,
+) -> Result<bool, Unusable> {
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }
@@ -99,14 +141,24 @@ pub(super) fn write_files(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Set
     if !PACKAGED_UNITS.into_iter().any(|unit| machine.path(unit).exists()) {
         install_program(machine, dialogue.lang)?;
     }
-    // The service writes checkpoints to the backup folder. The `-` prefix lets it start even if that folder is missing.
-    let permission = format!("# Written by `yepiao setup`.\n[Service]\nReadWritePaths=-{backups}\n");
+    // The service writes checkpoints to the backup folder. The `-` prefix lets it start even if
+    // that folder is missing.
+    let permission =
+        format!("# Written by `yepiao setup`.\n[Service]\nReadWritePaths=-{backups}\n");
     for unit in ["yepiao", "yepiao-backup"] {
-        machine.write(&format!("/etc/systemd/system/{unit}.service.d/backup-folder.conf"), permission.as_bytes(), 0o644, None)?;
+        machine.write(
+            &format!("/etc/systemd/system/{unit}.service.d/backup-folder.conf"),
+            permission.as_bytes(),
+            0o644,
+            None,
+        )?;
     }
     // Always rewrite the file, to fix its owner: a copy that root has restored belongs to root.
     machine.write(plan.secrets_file(), plan.secrets.as_bytes(), 0o600, owner)?;
     machine.write(SETTINGS, plan.settings.to_text().as_bytes(), 0o600, None)?;
-    dialogue.say([&format!("\n设置已保存：{SETTINGS}"), &format!("\nThe settings are saved: {SETTINGS}")])?;
+    dialogue.say([
+        &format!("\n设置已保存：{SETTINGS}"),
+        &format!("\nThe settings are saved: {SETTINGS}"),
+    ])?;
     caddy::configure(dialogue, machine, plan)
 }

@@ -31,26 +31,43 @@ pub(super) fn start_all(
             start_caddy(dialogue, plan)?;
         }
     } else {
-        require_success(dialogue, yepiao(&["migrate"]), ["数据库不能用", "the database cannot be used"])?;
+        require_success(
+            dialogue,
+            yepiao(&["migrate"]),
+            ["数据库不能用", "the database cannot be used"],
+        )?;
         dialogue.warn([
             "这里没有运行 systemd，所以什么都没有启动。请自己启动 yepiaoctl serve 和 Caddy，并每天运行 yepiaoctl backup --rotate",
             "systemd does not run here, so nothing was started. Start yepiaoctl serve and Caddy, and run yepiaoctl backup --rotate daily",
         ])?;
     }
     make_first_backup(dialogue, machine, plan)?;
-    dialogue.say(["\n检查结果（以后在工作台的“系统”里看）：", "\nChecks (the desk's page System repeats them):"])?;
-    let doctor_outcome = yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
+    dialogue.say([
+        "\n检查结果（以后在工作台的“系统”里看）：",
+        "\nChecks (the desk's page System repeats them):",
+    ])?;
+    let doctor_outcome =
+        yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
     print(&format!("{}{}", doctor_outcome.output, doctor_outcome.errors), dialogue.lang)?;
     if dialogue.is_interactive && !plan.settings.get(ALERT_VARIABLE).is_empty() {
         report(dialogue, &yepiao(&["admin", "alert-test"]))?;
     }
     let invite_outcome = yepiao(&["admin", "invite", "--role", "operator", "--first"]);
     let is_new = invite_outcome.is_success && !invite_outcome.output.trim().is_empty();
-    let was_sent =
-        dialogue.is_interactive && sms::find_provider(&plan.settings).is_some() && offer_test_message(dialogue, machine, plan)?;
-    // Where people work already, the operator turns it on, because their programs need tokens first.
+    let was_sent = dialogue.is_interactive
+        && sms::find_provider(&plan.settings).is_some()
+        && offer_test_message(dialogue, machine, plan)?;
+    // Where people work already, the operator turns it on, because their programs need tokens
+    // first.
     let turns_on = is_new && was_sent && confirm_arrival(dialogue)?;
-    report(dialogue, &yepiao(if turns_on { &["admin", "second-factor", "on"] } else { &["admin", "second-factor"] }))?;
+    report(
+        dialogue,
+        &yepiao(if turns_on {
+            &["admin", "second-factor", "on"]
+        } else {
+            &["admin", "second-factor"]
+        }),
+    )?;
     let secrets = plan.secrets_file();
     dialogue.say([
         &format!(
@@ -62,10 +79,17 @@ pub(super) fn start_all(
              This command shows it:\n  sudo cat {secrets}"
         ),
     ])?;
-    let link = require_success(dialogue, invite_outcome, ["不能生成邀请链接", "no invitation can be made"])?;
+    let link = require_success(
+        dialogue,
+        invite_outcome,
+        ["不能生成邀请链接", "no invitation can be made"],
+    )?;
     if link.trim().is_empty() {
         let desk = format!("https://{}/desk", plan.domain);
-        return dialogue.say([&format!("\n请用原来的账号登录：\n  {desk}"), &format!("\nSign in with your account:\n  {desk}")]);
+        return dialogue.say([
+            &format!("\n请用原来的账号登录：\n  {desk}"),
+            &format!("\nSign in with your account:\n  {desk}"),
+        ]);
     }
     dialogue.say([
         "\n最后一步：用手机扫码，或者在浏览器里打开下面的链接，设登录名和密码，您就是系统管理员。链接 7 天内有效，只能用一次，不要给别人。",
@@ -76,7 +100,11 @@ pub(super) fn start_all(
 }
 
 /// Returns a program's output if it succeeded. Otherwise returns an error that starts with `fault`.
-fn require_success(dialogue: &Dialogue<'_>, outcome: ProgramOutput, fault: Text<&str>) -> Result<String, Unusable> {
+fn require_success(
+    dialogue: &Dialogue<'_>,
+    outcome: ProgramOutput,
+    fault: Text<&str>,
+) -> Result<String, Unusable> {
     if outcome.is_success {
         Ok(outcome.output)
     } else {
@@ -93,13 +121,17 @@ fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusab
     }
 }
 
-/// Asks whether the test message has arrived. Only a typed yes counts, because a wrong one locks the operator out.
+/// Asks whether the test message has arrived. Only a typed yes counts, because a wrong one locks
+/// the operator out.
 fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, Unusable> {
     dialogue.say([
         "手机收到以后，业票就开启登录验证码：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。",
         "If it arrives, Yepiao turns sign-in codes on: on a new computer or phone, staff then give a code beside the password.",
     ])?;
-    let prompt = dialogue.lang.pick("收到了请输入 y，没收到就按回车：", "Type y if it has arrived, or else press Enter: ");
+    let prompt = dialogue.lang.pick(
+        "收到了请输入 y，没收到就按回车：",
+        "Type y if it has arrived, or else press Enter: ",
+    );
     Ok(dialogue.read_line(prompt)?.is_some_and(|answer| parse_yes_or_no(&answer) == Some(true)))
 }
 
@@ -123,7 +155,11 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
     dialogue.say(["正在启动……", "Starting…"])?;
     let fault = ["systemd 不接受服务", "systemd does not take the service"];
     require_success(dialogue, systemctl(&["daemon-reload"]), fault)?;
-    require_success(dialogue, systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]), fault)?;
+    require_success(
+        dialogue,
+        systemctl(&["enable", "yepiao.service", "yepiao-backup.timer"]),
+        fault,
+    )?;
     require_success(dialogue, systemctl(&["start", "yepiao-backup.timer"]), fault)?;
     // Reset the failure count, because systemd refuses to start a unit after several failed starts.
     systemctl(&["reset-failed", "yepiao.service"]);
@@ -132,7 +168,10 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
     {
         return Ok(());
     }
-    let log = machine::run("journalctl", &["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"]);
+    let log = machine::run(
+        "journalctl",
+        &["--unit", "yepiao.service", "--lines", "10", "--output", "cat", "--no-pager"],
+    );
     let fault = dialogue.lang.pick(
         "业票没有启动起来，原因见上面的日志。处理好以后，再运行 sudo yepiao setup；刚才的回答都还在",
         "Yepiao did not start; its log above says why. See to it and run sudo yepiao setup again; your answers are kept",
@@ -145,31 +184,42 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable
         systemctl(&["try-restart", "caddy.service"]);
         return Ok(());
     }
-    if !(systemctl(&["enable", "caddy.service"]).is_success && systemctl(&["restart", "caddy.service"]).is_success) {
+    if !(systemctl(&["enable", "caddy.service"]).is_success
+        && systemctl(&["restart", "caddy.service"]).is_success)
+    {
         return dialogue.warn([
-            "Caddy 没有启动起来，网站还打不开。多半是 Nginx、Apache 或宝塔占着 80、443 端口：请停掉它，再运行 sudo yepiao setup。\
-             详细原因：sudo journalctl -u caddy",
-            "Caddy did not start, so the site cannot be reached. Mostly Nginx or Apache has port 80 or 443: stop it and run sudo yepiao \
-             setup again. The cause is in: sudo journalctl -u caddy",
+            "Caddy 没有启动起来，网站还打不开。多半是 Nginx、Apache 或宝塔占着 80、443 \
+             端口：请停掉它，再运行 sudo yepiao setup。详细原因：sudo journalctl -u caddy",
+            "Caddy did not start, so the site cannot be reached. Mostly Nginx or Apache has port \
+             80 or 443: stop it and run sudo yepiao setup again. The cause is in: sudo journalctl \
+             -u caddy",
         ]);
     }
     if matches!(plan.https, HttpsMode::Automatic) && !plan.domain.is_local() {
-        dialogue.say(["正在申请证书，最多等一分钟……", "Getting the certificate, for a minute at most…"])?;
+        dialogue.say([
+            "正在申请证书，最多等一分钟……",
+            "Getting the certificate, for a minute at most…",
+        ])?;
         if !wait_until_reachable(&format!("https://{}/api/v1/public/service", plan.domain)) {
             dialogue.warn([
-                "从这台服务器还打不开网站。请核对：域名指向本服务器的公网 IP；安全组和防火墙放开了 80 和 443 端口；ICP 备案已经通过。\
-                 办好以后 Caddy 会自己再试",
-                "this server cannot open the site yet. Check that the domain leads here, that the firewalls open ports 80 and 443, and \
-                 that the ICP filing is through. Caddy keeps trying by itself",
+                "从这台服务器还打不开网站。请核对：域名指向本服务器的公网 IP；\
+                 安全组和防火墙放开了 80 和 443 端口；ICP 备案已经通过。办好以后 Caddy 会自己再试",
+                "this server cannot open the site yet. Check that the domain leads here, that the \
+                 firewalls open ports 80 and 443, and that the ICP filing is through. Caddy keeps \
+                 trying by itself",
             ])?;
         }
     }
     Ok(())
 }
 
-/// Makes a backup, but only if the folder has none. Otherwise, on a server that has lost its database, the newest backup would be
-/// empty.
-fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<(), Unusable> {
+/// Makes a backup, but only if the folder has none. Otherwise, on a server that has lost its
+/// database, the newest backup would be empty.
+fn make_first_backup(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &SetupPlan,
+) -> Result<(), Unusable> {
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
     let mut entries = std::fs::read_dir(machine.path(folder)).into_iter().flatten().flatten();
     if entries.any(|entry| entry.file_name().to_string_lossy().starts_with("yepiao-auto-")) {
@@ -182,20 +232,30 @@ fn make_first_backup(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPla
         machine.run_yepiao(&plan.settings, &["backup", "--rotate"], "")
     };
     if backup_outcome.is_success {
-        return dialogue.say([&format!("第一份备份已经存进 {folder}"), &format!("The first backup is in {folder}")]);
+        return dialogue.say([
+            &format!("第一份备份已经存进 {folder}"),
+            &format!("The first backup is in {folder}"),
+        ]);
     }
     let reason = backup_outcome.last_error_line();
     dialogue.warn([
         &format!("备份没有做成。请再运行 sudo yepiao setup，换一个备份文件夹（{reason}）"),
-        &format!("the backup failed. Run sudo yepiao setup again and choose another folder ({reason})"),
+        &format!(
+            "the backup failed. Run sudo yepiao setup again and choose another folder ({reason})"
+        ),
     ])
 }
 
 /// Returns whether the provider took a test message.
-fn offer_test_message(dialogue: &Dialogue<'_>, machine: &Machine, plan: &SetupPlan) -> Result<bool, Unusable> {
-    let prompt = dialogue
-        .lang
-        .pick("\n发一条测试短信。您的手机号（不发就按回车）：", "\nYour mobile number for a test message (Enter skips it): ");
+fn offer_test_message(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &SetupPlan,
+) -> Result<bool, Unusable> {
+    let prompt = dialogue.lang.pick(
+        "\n发一条测试短信。您的手机号（不发就按回车）：",
+        "\nYour mobile number for a test message (Enter skips it): ",
+    );
     while let Some(phone) = dialogue.read_line(prompt)?.filter(|phone| !phone.is_empty()) {
         let send_outcome = machine.run_yepiao(&plan.settings, &["admin", "sms-test"], &phone);
         if send_outcome.is_success {

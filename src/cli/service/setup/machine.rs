@@ -1,4 +1,5 @@
-//! Access to the server being set up: its files, users and programs. With `--root`, a folder simulates the server's file system.
+//! Access to the server being set up: its files, users and programs. With `--root`, a folder
+//! simulates the server's file system.
 
 use std::fs::{self, File, Permissions};
 use std::io::{self, Write as _};
@@ -45,9 +46,11 @@ pub(super) struct Machine {
 }
 
 fn run_and_capture(command: &mut Command, input: &str) -> ProgramOutput {
-    let spawn_result = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let spawn_result =
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let process_output = spawn_result.and_then(|mut child| {
-        // Ignore write errors: a program that exits without reading its input reports its own error.
+        // Ignore write errors: a program that exits without reading its input reports its own
+        // error.
         let _ = child.stdin.take().map(|mut stdin| stdin.write_all(input.as_bytes()));
         child.wait_with_output()
     });
@@ -58,7 +61,9 @@ fn run_and_capture(command: &mut Command, input: &str) -> ProgramOutput {
             output: text(&process_output.stdout),
             errors: text(&process_output.stderr),
         },
-        Err(error) => ProgramOutput { is_success: false, output: String::new(), errors: error.to_string() },
+        Err(error) => {
+            ProgramOutput { is_success: false, output: String::new(), errors: error.to_string() }
+        }
     }
 }
 
@@ -75,39 +80,56 @@ pub(super) fn run(program: &str, arguments: &[&str]) -> ProgramOutput {
 
 /// Creates the missing parent folders of a path with mode 0755, regardless of root's umask.
 fn create_parent_folders(path: &Path) -> io::Result<()> {
-    let missing_folders: Vec<&Path> = path.ancestors().skip(1).take_while(|folder| !folder.exists()).collect();
+    let missing_folders: Vec<&Path> =
+        path.ancestors().skip(1).take_while(|folder| !folder.exists()).collect();
     missing_folders.into_iter().rev().try_for_each(|folder| {
         fs::create_dir(folder)?;
         fs::set_permissions(folder, Permissions::from_mode(0o755))
     })
 }
 
-/// Sets owner and mode through the open file handle, so that nobody can replace the path with a symlink in between.
+/// Sets owner and mode through the open file handle, so that nobody can replace the path with a
+/// symlink in between.
 fn set_owner_and_mode(file: &File, mode: u32, owner: Option<FileOwner>) -> io::Result<()> {
     std::os::unix::fs::fchown(file, owner.map(|owner| owner.user), owner.map(|owner| owner.group))?;
     file.set_permissions(Permissions::from_mode(mode))
 }
 
-fn replace_file(path: &Path, content: &[u8], mode: u32, owner: Option<FileOwner>) -> io::Result<()> {
+fn replace_file(
+    path: &Path,
+    content: &[u8],
+    mode: u32,
+    owner: Option<FileOwner>,
+) -> io::Result<()> {
     create_parent_folders(path)?;
-    // The temporary file has a fixed name, so the next run removes a file left by an interrupted run.
+    // The temporary file has a fixed name, so the next run removes a file left by an interrupted
+    // run.
     let temp_path = path.with_file_name(".setup-draft");
     let _ = fs::remove_file(&temp_path);
     let mut file = File::options().write(true).create_new(true).mode(0o600).open(&temp_path)?;
-    let write_result =
-        file.write_all(content).and_then(|()| set_owner_and_mode(&file, mode, owner)).and_then(|()| file.sync_all());
-    write_result.and_then(|()| fs::rename(&temp_path, path)).inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
+    let write_result = file
+        .write_all(content)
+        .and_then(|()| set_owner_and_mode(&file, mode, owner))
+        .and_then(|()| file.sync_all());
+    write_result
+        .and_then(|()| fs::rename(&temp_path, path))
+        .inspect_err(|_| drop(fs::remove_file(&temp_path)))?;
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }
 
 impl Machine {
     pub(super) fn new(root: Option<&Path>, lang: Language) -> Result<Self, Unusable> {
         if root.is_none() && !rustix::process::geteuid().is_root() {
-            let fault =
-                lang.pick("需要管理员权限。请在命令前面加上 sudo 再运行", "this needs root. Run it again with sudo in front");
+            let fault = lang.pick(
+                "需要管理员权限。请在命令前面加上 sudo 再运行",
+                "this needs root. Run it again with sudo in front",
+            );
             return Err(Unusable(fault.into()));
         }
-        let root = root.map(std::path::absolute).transpose().map_err(|error| Unusable(format!("--root: {error}")))?;
+        let root = root
+            .map(std::path::absolute)
+            .transpose()
+            .map_err(|error| Unusable(format!("--root: {error}")))?;
         Ok(Self { root, lang })
     }
 
@@ -120,10 +142,13 @@ impl Machine {
         self.is_real() && Path::new("/run/systemd/system").is_dir()
     }
 
-    /// Resolves a server path, under `--root` if that is set. A relative path is relative to the service's home folder.
+    /// Resolves a server path, under `--root` if that is set. A relative path is relative to the
+    /// service's home folder.
     pub(super) fn path(&self, path: &str) -> PathBuf {
         let path = Path::new(HOME).join(path);
-        self.root.as_ref().map_or_else(|| path.clone(), |root| root.join(path.strip_prefix("/").unwrap_or(&path)))
+        self.root
+            .as_ref()
+            .map_or_else(|| path.clone(), |root| root.join(path.strip_prefix("/").unwrap_or(&path)))
     }
 
     /// The text of a file, or `None` if there is no such file.
@@ -132,7 +157,12 @@ impl Machine {
         match fs::read_to_string(&path) {
             Ok(text) => Ok(Some(Zeroizing::new(text))),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(files::fault(&path, self.lang.pick("不能读取", "cannot be read"), &error, self.lang)),
+            Err(error) => Err(files::fault(
+                &path,
+                self.lang.pick("不能读取", "cannot be read"),
+                &error,
+                self.lang,
+            )),
         }
     }
 
@@ -141,16 +171,29 @@ impl Machine {
     }
 
     /// Writes a file atomically.
-    pub(super) fn write(&self, path: &str, content: &[u8], mode: u32, owner: Option<FileOwner>) -> Result<(), Unusable> {
+    pub(super) fn write(
+        &self,
+        path: &str,
+        content: &[u8],
+        mode: u32,
+        owner: Option<FileOwner>,
+    ) -> Result<(), Unusable> {
         let path = self.path(path);
-        replace_file(&path, content, mode, owner).map_err(|error| self.describe_write_error(&path, &error))
+        replace_file(&path, content, mode, owner)
+            .map_err(|error| self.describe_write_error(&path, &error))
     }
 
-    /// Creates a folder that only the service's user can access. An existing folder gets the new owner and mode only if it is
-    /// empty.
-    pub(super) fn create_private_folder(&self, path: &str, owner: Option<FileOwner>) -> Result<(), Unusable> {
+    /// Creates a folder that only the service's user can access. An existing folder gets the new
+    /// owner and mode only if it is empty.
+    pub(super) fn create_private_folder(
+        &self,
+        path: &str,
+        owner: Option<FileOwner>,
+    ) -> Result<(), Unusable> {
         let path = self.path(path);
-        if path.is_symlink() || fs::read_dir(&path).is_ok_and(|mut entries| entries.next().is_some()) {
+        if path.is_symlink()
+            || fs::read_dir(&path).is_ok_and(|mut entries| entries.next().is_some())
+        {
             return Ok(());
         }
         let create_result = create_parent_folders(&path).and_then(|()| fs::create_dir_all(&path));
@@ -161,17 +204,32 @@ impl Machine {
 
     /// Looks up a system user's user id and group id.
     pub(super) fn find_user(&self, name: &str) -> Option<FileOwner> {
-        let number =
-            |option: &str| -> Option<u32> { self.is_real().then(|| run("id", &[option, name]))?.output.trim().parse().ok() };
+        let number = |option: &str| -> Option<u32> {
+            self.is_real().then(|| run("id", &[option, name]))?.output.trim().parse().ok()
+        };
         Some(FileOwner { user: number("-u")?, group: number("-g")? })
     }
 
-    /// Runs a Yepiao command as the service's user, like `yepiaoctl`. If root opened the database, it would create files that the
-    /// service cannot use.
-    pub(super) fn run_yepiao(&self, settings: &SettingsFile, arguments: &[&str], input: &str) -> ProgramOutput {
-        let program = if self.is_real() { PROGRAM.into() } else { std::env::current_exe().unwrap_or_default() };
+    /// Runs a Yepiao command as the service's user, like `yepiaoctl`. If root opened the database,
+    /// it would create files that the service cannot use.
+    pub(super) fn run_yepiao(
+        &self,
+        settings: &SettingsFile,
+        arguments: &[&str],
+        input: &str,
+    ) -> ProgramOutput {
+        let program = if self.is_real() {
+            PROGRAM.into()
+        } else {
+            std::env::current_exe().unwrap_or_default()
+        };
         let mut command = Command::new(program);
-        command.args(arguments).current_dir(self.path(HOME)).env_clear().env("PATH", search_path()).env("HOME", self.path(HOME));
+        command
+            .args(arguments)
+            .current_dir(self.path(HOME))
+            .env_clear()
+            .env("PATH", search_path())
+            .env("HOME", self.path(HOME));
         for (name, value) in settings.variables() {
             match value.strip_prefix("sqlite:") {
                 Some(file) => command.env(name, format!("sqlite:{}", self.path(file).display())),

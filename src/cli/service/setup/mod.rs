@@ -1,8 +1,8 @@
 //! `yepiao setup`: configures a new server, starts the service and prints the first invitation.
 //!
-//! There are three phases. [`questions`] collects the answers and changes nothing on the machine. [`install`] writes each file
-//! atomically. [`launch`] starts the services and checks them. A later run repeats all three, with the previous answers as
-//! defaults.
+//! There are three phases. [`questions`] collects the answers and changes nothing on the machine.
+//! [`install`] writes each file atomically. [`launch`] starts the services and checks them. A later
+//! run repeats all three, with the previous answers as defaults.
 
 mod caddy;
 mod certificate;
@@ -26,26 +26,43 @@ use yepiao_election::language::Language;
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
-    let answer =
-        |name: &'static str, value: &'static str, zh, en| Arg::new(name).long(name).value_name(value).help(lang.pick(zh, en));
+    let answer = |name: &'static str, value: &'static str, zh, en| {
+        Arg::new(name).long(name).value_name(value).help(lang.pick(zh, en))
+    };
     Command::new("setup")
-        .about(lang.pick("回答几个问题，把这台服务器设置好", "set this server up by answering a few questions"))
-        .arg(Arg::new("yes").long("yes").action(ArgAction::SetTrue).help(
-            lang.pick(
-                "不提问：用下面的选项，没有给的照旧",
-                "ask nothing: take the options below, and keep what they do not name",
-            ),
+        .about(lang.pick(
+            "回答几个问题，把这台服务器设置好",
+            "set this server up by answering a few questions",
         ))
+        .arg(Arg::new("yes").long("yes").action(ArgAction::SetTrue).help(lang.pick(
+            "不提问：用下面的选项，没有给的照旧",
+            "ask nothing: take the options below, and keep what they do not name",
+        )))
         .args([
-            answer("domain", "NAME[:PORT]", "域名，例如 vote.example.cn", "the domain, such as vote.example.cn"),
+            answer(
+                "domain",
+                "NAME[:PORT]",
+                "域名，例如 vote.example.cn",
+                "the domain, such as vote.example.cn",
+            ),
             answer(
                 "https",
                 "auto|files|proxy",
                 "证书：自动申请、用证书文件、自己配置反向代理",
                 "the certificate: automatic, from files, or at a proxy of your own",
             ),
-            answer("certificate", "FILE", "证书文件（PEM，含中间证书）", "the certificate with its chain (PEM)"),
-            answer("certificate-key", "FILE", "证书的私钥文件（PEM）", "the certificate's private key (PEM)"),
+            answer(
+                "certificate",
+                "FILE",
+                "证书文件（PEM，含中间证书）",
+                "the certificate with its chain (PEM)",
+            ),
+            answer(
+                "certificate-key",
+                "FILE",
+                "证书的私钥文件（PEM）",
+                "the certificate's private key (PEM)",
+            ),
             answer("operator", "TEXT", "运营单位", "who runs the service"),
             answer("operator-contact", "TEXT", "运营单位的联系方式", "how owners reach them"),
             answer("icp", "TEXT", "ICP 备案号", "the ICP number"),
@@ -69,13 +86,28 @@ pub(super) fn command(lang: Language) -> Command {
                 "用第几套短信模板；新设置的是 4",
                 "the set of templates; 4 for a new setup",
             ),
-            answer("sms-template-ids", "NAME=ID,…", "短信公司给每个模板的编号", "the provider's id of each template"),
+            answer(
+                "sms-template-ids",
+                "NAME=ID,…",
+                "短信公司给每个模板的编号",
+                "the provider's id of each template",
+            ),
             answer("sms-app-id", "ID", "腾讯云短信的 SDKAppID", "Tencent's SDKAppID"),
             answer("sms-region", "REGION", "腾讯云的地域", "Tencent's region"),
             answer("sms-url", "URL", "自己的短信网关的地址", "the address of your own gateway"),
-            answer("sms-endpoint", "URL", "不用短信公司默认的地址，改用这个", "an address to use instead of the provider's"),
+            answer(
+                "sms-endpoint",
+                "URL",
+                "不用短信公司默认的地址，改用这个",
+                "an address to use instead of the provider's",
+            ),
             answer("backup-dir", "FOLDER", "备份文件夹", "where backups go"),
-            answer("alert-url", "URL", "出了问题通知到哪个群：群机器人的网址", "the address of a group's robot that gets alerts"),
+            answer(
+                "alert-url",
+                "URL",
+                "出了问题通知到哪个群：群机器人的网址",
+                "the address of a group's robot that gets alerts",
+            ),
             answer(
                 "root",
                 "FOLDER",

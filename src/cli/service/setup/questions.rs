@@ -23,15 +23,32 @@ pub(super) const ALERT_VARIABLE: &str = "YEPIAO_ALERT_URL";
 const HTTPS_CHOICES: [(&str, Text); 3] = [
     ("auto", ["自动申请：免费，自动续期", "automatic: free, and renewed by itself"]),
     ("files", ["用自己的证书文件", "certificate files of my own"]),
-    ("proxy", ["我自己配置反向代理（已经有 Nginx、宝塔等）", "I run a proxy myself, such as Nginx"]),
+    (
+        "proxy",
+        ["我自己配置反向代理（已经有 Nginx、宝塔等）", "I run a proxy myself, such as Nginx"],
+    ),
 ];
 const ALERT_URL_IS_SET: Text = ["已设置", "set"];
 const DEFAULT_BACKUP_FOLDER: &str = "/var/backups/yepiao";
-/// Folders that must not hold backups: they are hidden by the systemd sandbox, are temporary, or contain the keys.
-const FORBIDDEN_BACKUP_FOLDERS: [&str; 9] =
-    ["/home", "/root", "/tmp", "/var/tmp", "/run", "/dev", "/proc", "/sys", "/var/lib/yepiao/secrets"];
+/// Folders that must not hold backups: they are hidden by the systemd sandbox, are temporary, or
+/// contain the keys.
+const FORBIDDEN_BACKUP_FOLDERS: [&str; 9] = [
+    "/home",
+    "/root",
+    "/tmp",
+    "/var/tmp",
+    "/run",
+    "/dev",
+    "/proc",
+    "/sys",
+    "/var/lib/yepiao/secrets",
+];
 
-pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<(), Unusable> {
+pub(super) fn ask_all(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &mut SetupPlan,
+) -> Result<(), Unusable> {
     dialogue.explain([
         "设置业票，一共六个问题。直接按回车，就用 [ ] 里的答案；输入 - 是清空。\n\
          最后保存以前不会改动任何东西，随时可以按 Ctrl-C 退出。\n(English: yepiao setup --lang en)",
@@ -51,7 +68,8 @@ pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Set
     ])?;
     let previous_answer = plan.settings.get_or("YEPIAO_BACKUP_DIR", DEFAULT_BACKUP_FOLDER);
     let parse = |answer: &str| parse_backup_folder(answer, machine, dialogue.lang);
-    let folder = dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous_answer, parse)?;
+    let folder =
+        dialogue.ask("backup-dir", ["备份文件夹", "Folder for backups"], previous_answer, parse)?;
     plan.settings.set("YEPIAO_BACKUP_DIR", &folder);
     ask_alert_url(dialogue, plan)?;
     print_summary(dialogue, plan, provider)?;
@@ -62,13 +80,20 @@ pub(super) fn ask_all(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut Set
     }
 }
 
-fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<(), Unusable> {
+fn ask_domain(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &mut SetupPlan,
+) -> Result<(), Unusable> {
     dialogue.explain([
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\nOwners open the site by it, such as vote.example.cn. It is printed on the slips, so keep it.",
     ])?;
-    let previous_answer = plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
-    let domain = dialogue.ask("domain", ["域名", "Domain"], previous_answer, |answer| Domain::parse(answer, dialogue.lang))?;
+    let previous_answer =
+        plan.settings.get("YEPIAO_PUBLIC_URL").strip_prefix("https://").unwrap_or_default();
+    let domain = dialogue.ask("domain", ["域名", "Domain"], previous_answer, |answer| {
+        Domain::parse(answer, dialogue.lang)
+    })?;
     if !previous_answer.is_empty() && previous_answer != domain.to_string() {
         dialogue.warn([
             "换了域名，已经发出的通知单和链接就打不开了；带网址的短信模板也要重新申请",
@@ -76,9 +101,11 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) 
         ])?;
     }
     if machine.is_real() && !domain.is_local() {
-        // A cloud server does not know its public IP address, so print the DNS result for the operator to check.
+        // A cloud server does not know its public IP address, so print the DNS result for the
+        // operator to check.
         let socket_addresses = (domain.name.as_str(), 0).to_socket_addrs().into_iter().flatten();
-        let addresses = socket_addresses.map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ");
+        let addresses =
+            socket_addresses.map(|address| address.ip().to_string()).collect::<Vec<_>>().join(", ");
         if addresses.is_empty() {
             dialogue.warn([
                 "查不到这个域名。请核对拼写，并在域名的管理页面添加 A 记录，指向这台服务器的公网 IP。可以先往下填",
@@ -87,7 +114,9 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) 
         } else {
             dialogue.say([
                 &format!("域名指向 {addresses}，这应当是本服务器的公网 IP。"),
-                &format!("The domain leads to {addresses}, which has to be this server's public address."),
+                &format!(
+                    "The domain leads to {addresses}, which has to be this server's public address."
+                ),
             ])?;
         }
     }
@@ -96,7 +125,12 @@ fn ask_domain(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) 
     Ok(())
 }
 
-fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan, was_behind_proxy: bool) -> Result<(), Unusable> {
+fn ask_https(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &mut SetupPlan,
+    was_behind_proxy: bool,
+) -> Result<(), Unusable> {
     dialogue.explain([
         "\n2/6 HTTPS 证书\n一般选 1，并在云服务器的安全组里放开 80 和 443 端口。7.1.1 以前的安卓手机不认自动申请的证书：这些业主可以换一部手机，\
          或者用纸质选票。要照顾他们，请买一张卖方写明支持旧安卓的证书，选 2。",
@@ -104,8 +138,10 @@ fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan, w
          trust the automatic certificate: those owners need another phone or a paper ballot. To serve them, buy a certificate whose \
          seller names old Android, and choose 2.",
     ])?;
-    let previous_answer = plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
-    let previous_answer = if dialogue.flag("certificate").is_some() { "files" } else { previous_answer };
+    let previous_answer =
+        plan.settings.get_or(HTTPS_VARIABLE, if was_behind_proxy { "proxy" } else { "auto" });
+    let previous_answer =
+        if dialogue.flag("certificate").is_some() { "files" } else { previous_answer };
     let choice = dialogue.choose("https", &HTTPS_CHOICES, previous_answer)?;
     plan.https = match choice {
         "files" => HttpsMode::Files(ask_certificate(dialogue, machine, &plan.domain)?),
@@ -119,22 +155,32 @@ fn ask_https(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan, w
     Ok(())
 }
 
-fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) -> Result<Zeroizing<String>, Unusable> {
+fn ask_certificate(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    domain: &Domain,
+) -> Result<Zeroizing<String>, Unusable> {
     dialogue.explain([
         "请下载 Nginx 格式的证书，把两个文件传到服务器上。证书到期以前，用新的文件再运行一次 sudo yepiao setup。",
         "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
     ])?;
     let lang = dialogue.lang;
     let copy = machine.path(caddy::CERTIFICATE);
-    let previous_answer = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
+    let previous_answer =
+        if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
     let label = ["证书文件（.pem 或 .crt）", "Certificate file (.pem or .crt)"];
-    let chain = dialogue.ask("certificate", label, &previous_answer, |path| certificate::read_chain(path, domain, lang))?;
+    let chain = dialogue.ask("certificate", label, &previous_answer, |path| {
+        certificate::read_chain(path, domain, lang)
+    })?;
     let key = if chain.has_key() {
         Zeroizing::default()
     } else {
-        dialogue.ask("certificate-key", ["私钥文件（.key）", "Key file (.key)"], "", |path| {
-            certificate::read_key(path, &chain, lang)
-        })?
+        dialogue.ask(
+            "certificate-key",
+            ["私钥文件（.key）", "Key file (.key)"],
+            "",
+            |path| certificate::read_key(path, &chain, lang),
+        )?
     };
     if !chain.is_trusted {
         dialogue.warn([
@@ -156,8 +202,14 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
     ] {
         let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
             let text = typed::parse_text(answer, dialogue.lang)?;
-            let missing_answer_error =
-                || Unusable(dialogue.lang.pick("这一项要填，业主会看到", "this is needed; owners will see it").into());
+            let missing_answer_error = || {
+                Unusable(
+                    dialogue
+                        .lang
+                        .pick("这一项要填，业主会看到", "this is needed; owners will see it")
+                        .into(),
+                )
+            };
             Some(text).filter(|text| !text.is_empty()).ok_or_else(missing_answer_error)
         })?;
         plan.settings.set(variable, &answer);
@@ -174,11 +226,13 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(
         ("icp", "YEPIAO_ICP", ["ICP 备案号", "ICP number"]),
         ("police-number", "YEPIAO_POLICE_NUMBER", ["公安备案号", "Police filing number"]),
     ] {
-        let number =
-            dialogue.ask(flag, label, plan.settings.get(variable), |answer| typed::parse_filing_number(answer, dialogue.lang))?;
+        let number = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
+            typed::parse_filing_number(answer, dialogue.lang)
+        })?;
         plan.settings.set(variable, &number);
     }
-    let value = |variable| Some(plan.settings.get(variable).to_owned()).filter(|value| !value.is_empty());
+    let value =
+        |variable| Some(plan.settings.get(variable).to_owned()).filter(|value| !value.is_empty());
     let site = Site {
         operator: value("YEPIAO_OPERATOR"),
         contact: value("YEPIAO_OPERATOR_CONTACT"),
@@ -194,11 +248,19 @@ fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(
     site.findings().into_iter().try_for_each(|words| dialogue.warn(words))
 }
 
-fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Result<String, Unusable> {
+fn parse_backup_folder(
+    answer: &str,
+    machine: &Machine,
+    lang: Language,
+) -> Result<String, Unusable> {
     let text = typed::unquote(answer);
     let path: PathBuf = Path::new(&text).components().collect();
-    let has_only_safe_chars = text.chars().all(|sign| sign.is_alphanumeric() || "/._-".contains(sign));
-    if !path.is_absolute() || !has_only_safe_chars || path.components().any(|part| part == Component::ParentDir) {
+    let has_only_safe_chars =
+        text.chars().all(|sign| sign.is_alphanumeric() || "/._-".contains(sign));
+    if !path.is_absolute()
+        || !has_only_safe_chars
+        || path.components().any(|part| part == Component::ParentDir)
+    {
         let fault = lang.pick(
             "请写以 / 开头的完整路径，不带空格和特殊符号，例如 /var/backups/yepiao",
             "give a full path that begins with /, without spaces or special signs, such as /var/backups/yepiao",
@@ -207,18 +269,25 @@ fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Resul
     }
     let on_disk = machine.path(&text);
     let nearest = on_disk.ancestors().find(|folder| folder.exists()).unwrap_or(&on_disk);
-    let resolved_path = nearest.canonicalize().ok().filter(|_| machine.is_real()).unwrap_or_default();
-    if FORBIDDEN_BACKUP_FOLDERS.into_iter().any(|folder| path.starts_with(folder) || resolved_path.starts_with(folder)) {
+    let resolved_path =
+        nearest.canonicalize().ok().filter(|_| machine.is_real()).unwrap_or_default();
+    if FORBIDDEN_BACKUP_FOLDERS
+        .into_iter()
+        .any(|folder| path.starts_with(folder) || resolved_path.starts_with(folder))
+    {
         let fault = lang.pick(
             "备份不能放在个人目录、临时目录或密钥旁边。请换一个，例如 /var/backups/yepiao",
             "backups cannot be in a home folder, a temporary one or beside the keys. Choose another, such as /var/backups/yepiao",
         );
         return Err(Unusable(fault.into()));
     }
-    tempfile::tempfile_in(nearest).map_err(|error| machine.describe_write_error(nearest, &error))?;
-    // An existing folder such as /mnt/data may be shared with other programs, so use a subfolder of it.
-    let is_owned_by_service =
-        on_disk.metadata().is_ok_and(|folder| machine.find_user(USER).is_some_and(|owner| owner.user == folder.uid()));
+    tempfile::tempfile_in(nearest)
+        .map_err(|error| machine.describe_write_error(nearest, &error))?;
+    // An existing folder such as /mnt/data may be shared with other programs, so use a subfolder of
+    // it.
+    let is_owned_by_service = on_disk.metadata().is_ok_and(|folder| {
+        machine.find_user(USER).is_some_and(|owner| owner.user == folder.uid())
+    });
     let is_shared = nearest == on_disk && !is_owned_by_service && !path.ends_with(USER);
     Ok(if is_shared { path.join(USER) } else { path }.to_string_lossy().into_owned())
 }
@@ -226,10 +295,12 @@ fn parse_backup_folder(answer: &str, machine: &Machine, lang: Language) -> Resul
 /// Whoever has the address can write to the group, so a saved one is never shown.
 fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
     dialogue.explain([
-        "出了问题通知到哪个群？短信欠费时，提醒短信也发不出去，所以最好再填一个。在企业微信、钉钉或飞书的群里添加机器人\
-         （安全设置选自定义关键词，填：业票），把它的网址粘贴在这里；不用就按回车。",
-        "Which group chat gets alerts? An empty SMS account cannot send its own alert. Add a robot to a WeCom, DingTalk or Feishu \
-         group (keyword: 业票) and paste its address; Enter skips it.",
+        "出了问题通知到哪个群？短信欠费时，提醒短信也发不出去，所以最好再填一个。\
+         在企业微信、钉钉或飞书的群里添加机器人（安全设置选自定义关键词，填：业票），\
+         把它的网址粘贴在这里；不用就按回车。",
+        "Which group chat gets alerts? An empty SMS account cannot send its own alert. Add a \
+         robot to a WeCom, DingTalk or Feishu group (keyword: 业票) and paste its address; Enter \
+         skips it.",
     ])?;
     let saved_url = plan.settings.get(ALERT_VARIABLE);
     let stand_in = dialogue.pick(ALERT_URL_IS_SET);
@@ -244,13 +315,23 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
         }
     };
     let previous_answer = if saved_url.is_empty() { "" } else { stand_in };
-    let url = dialogue.ask("alert-url", ["群机器人的网址", "Address of the group's robot"], previous_answer, parse)?;
+    let url = dialogue.ask(
+        "alert-url",
+        ["群机器人的网址", "Address of the group's robot"],
+        previous_answer,
+        parse,
+    )?;
     plan.settings.set(ALERT_VARIABLE, &url);
     Ok(())
 }
 
-fn print_summary(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Text<&str>) -> Result<(), Unusable> {
-    let setting = |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
+fn print_summary(
+    dialogue: &Dialogue<'_>,
+    plan: &SetupPlan,
+    provider: Text<&str>,
+) -> Result<(), Unusable> {
+    let setting =
+        |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
     let https = HTTPS_CHOICES.into_iter().find(|(word, _)| *word == setting(HTTPS_VARIABLE));
     let has_alert_url = !plan.settings.get(ALERT_VARIABLE).is_empty();
     let rows = [
@@ -262,8 +343,13 @@ fn print_summary(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Text<&str>
         (["公安备案号", "police number"], setting("YEPIAO_POLICE_NUMBER")),
         (["短信", "SMS"], dialogue.pick(provider)),
         (["备份文件夹", "backups"], setting("YEPIAO_BACKUP_DIR")),
-        (["群机器人", "group's robot"], if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) }),
+        (
+            ["群机器人", "group's robot"],
+            if has_alert_url { dialogue.pick(ALERT_URL_IS_SET) } else { setting(ALERT_VARIABLE) },
+        ),
     ];
-    let lines = rows.map(|(label, value)| format!("  {}{}\n", pad(dialogue.pick(label), 15), printable(value, 200)));
+    let lines = rows.map(|(label, value)| {
+        format!("  {}{}\n", pad(dialogue.pick(label), 15), printable(value, 200))
+    });
     print(&format!("\n{}", lines.concat()), dialogue.lang)
 }

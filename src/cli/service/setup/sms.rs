@@ -23,7 +23,10 @@ const PROVIDER_CHOICES: [(&str, Text); 5] = [
     ("aliyun", ["阿里云短信服务（要单位的证照）", "Alibaba Cloud SMS (for organisations)"]),
     (
         "aliyun-verify",
-        ["阿里云短信认证（个人也能开通，只能发验证码）", "Alibaba Cloud SMS verification (also for individuals; codes only)"],
+        [
+            "阿里云短信认证（个人也能开通，只能发验证码）",
+            "Alibaba Cloud SMS verification (also for individuals; codes only)",
+        ],
     ),
     ("tencent", ["腾讯云短信（要单位的证照）", "Tencent Cloud SMS (for organisations)"]),
     ("webhook", Provider::Webhook.labels()),
@@ -33,18 +36,27 @@ const PROVIDER_CHOICES: [(&str, Text); 5] = [
 /// The configured SMS provider, or `None` if SMS is not set up.
 pub(super) fn find_provider(settings: &SettingsFile) -> Option<Provider> {
     let provider = Provider::parse(settings.get_or("YEPIAO_SMS_PROVIDER", "webhook"))?;
-    (provider != Provider::Webhook || !settings.get("YEPIAO_SMS_URL").is_empty()).then_some(provider)
+    (provider != Provider::Webhook || !settings.get("YEPIAO_SMS_URL").is_empty())
+        .then_some(provider)
 }
 
 /// Asks the SMS questions until the settings are valid. Returns the label of the chosen option.
-pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPlan) -> Result<Text, Unusable> {
+pub(super) fn ask(
+    dialogue: &Dialogue<'_>,
+    machine: &Machine,
+    plan: &mut SetupPlan,
+) -> Result<Text, Unusable> {
     dialogue.explain([
         "\n5/6 短信\n业主投票时要收短信验证码。还没有短信账户，就选 5。",
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",
     ])?;
     loop {
         let previous_provider = find_provider(&plan.settings);
-        let word = dialogue.choose("sms-provider", &PROVIDER_CHOICES, previous_provider.map_or("later", Provider::as_str))?;
+        let word = dialogue.choose(
+            "sms-provider",
+            &PROVIDER_CHOICES,
+            previous_provider.map_or("later", Provider::as_str),
+        )?;
         let Some(provider) = Provider::parse(word) else {
             for variable in ["YEPIAO_SMS_PROVIDER", "YEPIAO_SMS_URL", "YEPIAO_SMS_TEMPLATE_IDS"] {
                 plan.settings.set(variable, "");
@@ -58,13 +70,19 @@ pub(super) fn ask(dialogue: &Dialogue<'_>, machine: &Machine, plan: &mut SetupPl
         ask_provider_settings(dialogue, machine, plan, provider, previous_provider)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
-            Err(Unusable(why)) if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() => {
+            Err(Unusable(why))
+                if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() =>
+            {
                 dialogue.warn([why.as_str(); 2])?;
                 continue;
             }
             Err(fault) => return Err(fault),
         };
-        if is_good || !dialogue.confirm(["重新填写短信的设置？y 是，n 先这样", "Enter the SMS settings again? y or n"], false)?
+        if is_good
+            || !dialogue.confirm(
+                ["重新填写短信的设置？y 是，n 先这样", "Enter the SMS settings again? y or n"],
+                false,
+            )?
         {
             return Ok(provider.labels());
         }
@@ -84,32 +102,50 @@ fn ask_provider_settings(
         plan.settings.set("YEPIAO_SMS_TEMPLATES", "4");
     }
     if previous_provider.is_some_and(|previous_provider| previous_provider != provider) {
-        for variable in ["YEPIAO_SMS_TEMPLATE_IDS", "YEPIAO_SMS_ENDPOINT", "YEPIAO_SMS_URL", "YEPIAO_SMS_CA_FILE"] {
+        for variable in [
+            "YEPIAO_SMS_TEMPLATE_IDS",
+            "YEPIAO_SMS_ENDPOINT",
+            "YEPIAO_SMS_URL",
+            "YEPIAO_SMS_CA_FILE",
+        ] {
             plan.settings.set(variable, "");
         }
     }
     plan.settings.set("YEPIAO_SMS_PROVIDER", provider.as_str());
-    for (flag, variable) in
-        [("sms-templates", "YEPIAO_SMS_TEMPLATES"), ("sms-region", "YEPIAO_SMS_REGION"), ("sms-endpoint", "YEPIAO_SMS_ENDPOINT")]
-    {
+    for (flag, variable) in [
+        ("sms-templates", "YEPIAO_SMS_TEMPLATES"),
+        ("sms-region", "YEPIAO_SMS_REGION"),
+        ("sms-endpoint", "YEPIAO_SMS_ENDPOINT"),
+    ] {
         if dialogue.flag(flag).is_some() {
-            plan.settings.set(variable, &dialogue.ask(flag, [flag; 2], "", |answer| typed::parse_token(answer, lang))?);
+            plan.settings.set(
+                variable,
+                &dialogue.ask(flag, [flag; 2], "", |answer| typed::parse_token(answer, lang))?,
+            );
         }
     }
     if provider != Provider::Webhook {
-        // Both Alibaba products use the same keys. Never keep the keys when the company changes, so that they are not sent to
-        // another company.
-        let is_same_company =
-            |other| other != Provider::Webhook && (other == Provider::Tencent) == (provider == Provider::Tencent);
+        // Both Alibaba products use the same keys. Never keep the keys when the company changes, so
+        // that they are not sent to another company.
+        let is_same_company = |other| {
+            other != Provider::Webhook
+                && (other == Provider::Tencent) == (provider == Provider::Tencent)
+        };
         ask_keys(dialogue, plan, provider, previous_provider.is_some_and(is_same_company))?;
     }
     let address = match provider {
-        Provider::Webhook => Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"])),
-        Provider::Tencent => Some(("sms-app-id", "YEPIAO_SMS_APP_ID", ["SDKAppID（在“应用管理”里）", "SDKAppID"])),
+        Provider::Webhook => {
+            Some(("sms-url", "YEPIAO_SMS_URL", ["短信网关的地址", "Address of the gateway"]))
+        }
+        Provider::Tencent => {
+            Some(("sms-app-id", "YEPIAO_SMS_APP_ID", ["SDKAppID（在“应用管理”里）", "SDKAppID"]))
+        }
         Provider::Aliyun | Provider::AliyunVerify => None,
     };
     if let Some((flag, variable, label)) = address {
-        let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| parse_required(dialogue, answer))?;
+        let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
+            parse_required(dialogue, answer)
+        })?;
         plan.settings.set(variable, &answer);
     }
     if provider == Provider::Tencent {
@@ -132,8 +168,11 @@ fn ask_provider_settings(
 }
 
 fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, Unusable> {
-    let missing_answer_error = || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
-    Some(typed::parse_token(answer, dialogue.lang)?).filter(|token| !token.is_empty()).ok_or_else(missing_answer_error)
+    let missing_answer_error =
+        || Unusable(dialogue.lang.pick("这一项要填", "this is needed").into());
+    Some(typed::parse_token(answer, dialogue.lang)?)
+        .filter(|token| !token.is_empty())
+        .ok_or_else(missing_answer_error)
 }
 
 fn ask_keys(
@@ -143,31 +182,50 @@ fn ask_keys(
     may_keep_saved_keys: bool,
 ) -> Result<(), Unusable> {
     let lang = dialogue.lang;
-    let may_keep_saved_keys = may_keep_saved_keys && Secrets::read(&plan.secrets).is_ok_and(|secrets| secrets.sms.is_some());
+    let may_keep_saved_keys = may_keep_saved_keys
+        && Secrets::read(&plan.secrets).is_ok_and(|secrets| secrets.sms.is_some());
     let [id, secret] = if let Some(path) = dialogue.flag("sms-keys-file") {
         let text = files::read_text(Path::new(path), lang)?;
-        let keys = text.split_whitespace().map(|key| parse_required(dialogue, key).map(Zeroizing::new));
-        let keys = keys.collect::<Result<Vec<_>, _>>().ok().and_then(|keys| <[_; 2]>::try_from(keys).ok());
-        let fault = lang.pick("要有两行：第一行 ID，第二行 Secret", "it needs two lines: the id, then the secret");
+        let keys =
+            text.split_whitespace().map(|key| parse_required(dialogue, key).map(Zeroizing::new));
+        let keys =
+            keys.collect::<Result<Vec<_>, _>>().ok().and_then(|keys| <[_; 2]>::try_from(keys).ok());
+        let fault = lang.pick(
+            "要有两行：第一行 ID，第二行 Secret",
+            "it needs two lines: the id, then the secret",
+        );
         keys.ok_or_else(|| Unusable(format!("--sms-keys-file: {fault}")))?
     } else if may_keep_saved_keys
-        && dialogue.confirm(["继续用已经保存的短信密钥？y 是，n 换一对", "Keep the provider's saved keys? y or n"], true)?
+        && dialogue.confirm(
+            ["继续用已经保存的短信密钥？y 是，n 换一对", "Keep the provider's saved keys? y or n"],
+            true,
+        )?
     {
         return Ok(());
     } else if dialogue.is_interactive {
-        let [id, secret] =
-            if provider == Provider::Tencent { ["SecretId", "SecretKey"] } else { ["AccessKey ID", "AccessKey Secret"] };
+        let [id, secret] = if provider == Provider::Tencent {
+            ["SecretId", "SecretKey"]
+        } else {
+            ["AccessKey ID", "AccessKey Secret"]
+        };
         [read_key(dialogue, id)?, read_key(dialogue, secret)?]
     } else {
-        return Err(Unusable(format!("--sms-keys-file: {}", lang.pick("少了短信公司的密钥", "the provider's keys are missing"))));
+        return Err(Unusable(format!(
+            "--sms-keys-file: {}",
+            lang.pick("少了短信公司的密钥", "the provider's keys are missing")
+        )));
     };
     plan.secrets = replace_keys(&plan.secrets, &id, &secret);
     Ok(())
 }
 
-/// Asks for the keys again while the provider rejects them, so that a mistyped key is found before the operator enters all the
-/// templates.
-fn ask_keys_until_accepted(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provider) -> Result<(), Unusable> {
+/// Asks for the keys again while the provider rejects them, so that a mistyped key is found before
+/// the operator enters all the templates.
+fn ask_keys_until_accepted(
+    dialogue: &Dialogue<'_>,
+    plan: &mut SetupPlan,
+    provider: Provider,
+) -> Result<(), Unusable> {
     let question = ["重新填写密钥？y 是，n 先这样", "Enter the keys again? y or n"];
     let now = current_time(dialogue)?;
     // Other errors in the settings are reported later, when all answers are in.
@@ -192,9 +250,13 @@ fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, U
     loop {
         match parse_required(dialogue, &dialogue.read_hidden(label)?).map(Zeroizing::new) {
             Ok(key) => {
-                // The input is hidden, so the length is the only sign that the key was pasted, and pasted only once.
+                // The input is hidden, so the length is the only sign that the key was pasted, and
+                // pasted only once.
                 let length = key.len();
-                dialogue.say([&format!("  收到 {length} 个字符"), &format!("  {length} characters received")])?;
+                dialogue.say([
+                    &format!("  收到 {length} 个字符"),
+                    &format!("  {length} characters received"),
+                ])?;
                 return Ok(key);
             }
             Err(Unusable(why)) => dialogue.warn([why.as_str(); 2])?,
@@ -215,12 +277,29 @@ fn replace_keys(secrets: &str, id: &str, secret: &str) -> Zeroizing<String> {
         }
     }
     let kept_lines = Zeroizing::new(kept_lines.join("\n"));
-    Zeroizing::new([kept_lines.trim_end(), "\n\n[sms]\nkey_id = \"", id, "\"\nkey_secret = \"", secret, "\"\n"].concat())
+    Zeroizing::new(
+        [
+            kept_lines.trim_end(),
+            "\n\n[sms]\nkey_id = \"",
+            id,
+            "\"\nkey_secret = \"",
+            secret,
+            "\"\n",
+        ]
+        .concat(),
+    )
 }
 
-fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provider) -> Result<(), Unusable> {
+fn ask_signature(
+    dialogue: &Dialogue<'_>,
+    plan: &mut SetupPlan,
+    provider: Provider,
+) -> Result<(), Unusable> {
     dialogue.explain(if provider.is_codes_only() {
-        ["签名请从阿里云“短信认证”赠送的签名里选一个。", "Choose one of the signatures that Alibaba gives with this product."]
+        [
+            "签名请从阿里云“短信认证”赠送的签名里选一个。",
+            "Choose one of the signatures that Alibaba gives with this product.",
+        ]
     } else {
         [
             "签名是短信开头【】里的字，要和在短信公司申请的一样。它还要在运营商报备，要 5 到 10 个工作日；6 个月没有发过短信，就要重新报备。",
@@ -228,13 +307,17 @@ fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provid
         ]
     })?;
     let previous_answer = plan.settings.get("YEPIAO_SMS_SIGNATURE");
-    let name = dialogue.ask("sms-signature", ["短信签名", "Signature"], previous_answer, |answer| {
-        let name = typed::parse_text(typed::remove_spaces(answer).trim_matches(['【', '】', '[', ']']), dialogue.lang)?;
-        if (2..=12).contains(&name.chars().count()) {
-            return Ok(name);
-        }
-        Err(Unusable(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
-    })?;
+    let name =
+        dialogue.ask("sms-signature", ["短信签名", "Signature"], previous_answer, |answer| {
+            let name = typed::parse_text(
+                typed::remove_spaces(answer).trim_matches(['【', '】', '[', ']']),
+                dialogue.lang,
+            )?;
+            if (2..=12).contains(&name.chars().count()) {
+                return Ok(name);
+            }
+            Err(Unusable(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
+        })?;
     // This is only a warning, because a signature that was approved under older rules still works.
     if let Some(fault) = signature::find_fault(&name).filter(|_| !provider.is_codes_only()) {
         dialogue.warn(fault.advice())?;
@@ -243,7 +326,10 @@ fn ask_signature(dialogue: &Dialogue<'_>, plan: &mut SetupPlan, provider: Provid
     Ok(())
 }
 
-fn find_template_set(dialogue: &Dialogue<'_>, settings: &SettingsFile) -> Result<TemplateSet, Unusable> {
+fn find_template_set(
+    dialogue: &Dialogue<'_>,
+    settings: &SettingsFile,
+) -> Result<TemplateSet, Unusable> {
     TemplateSet::parse(settings.get_or("YEPIAO_SMS_TEMPLATES", "1")).ok_or_else(|| {
         Unusable(format!(
             "--sms-templates: {}{}",
@@ -253,23 +339,42 @@ fn find_template_set(dialogue: &Dialogue<'_>, settings: &SettingsFile) -> Result
     })
 }
 
-/// Prints each template in the format of the provider's console, and asks for its id. Returns the ids as `name=id,name=id`.
-fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provider) -> Result<String, Unusable> {
+/// Prints each template in the format of the provider's console, and asks for its id. Returns the
+/// ids as `name=id,name=id`.
+fn ask_template_ids(
+    dialogue: &Dialogue<'_>,
+    plan: &SetupPlan,
+    provider: Provider,
+) -> Result<String, Unusable> {
     let lang = dialogue.lang;
     let previous_answer = typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS"));
     let ask_id = |name: &str| {
-        let previous_answer =
-            previous_answer.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();
-        let id = dialogue.ask("sms-template-ids", ["模板编号", "Template id"], previous_answer, |answer| {
-            let id = typed::remove_spaces(answer).to_uppercase();
-            let (prefix, example) = if provider == Provider::Aliyun { ("SMS_", "SMS_123456789") } else { ("", "100001") };
-            let digits = id.strip_prefix(prefix).unwrap_or(&id);
-            match digits.bytes().all(|byte| byte.is_ascii_digit()) {
-                true if digits.is_empty() => Ok(String::new()),
-                true => Ok(format!("{prefix}{digits}")),
-                false => Err(Unusable(format!("{}{example}", lang.pick("模板编号应当像 ", "an id looks like ")))),
-            }
-        })?;
+        let previous_answer = previous_answer
+            .split(',')
+            .find_map(|entry| entry.strip_prefix(name)?.strip_prefix('='))
+            .unwrap_or_default();
+        let id = dialogue.ask(
+            "sms-template-ids",
+            ["模板编号", "Template id"],
+            previous_answer,
+            |answer| {
+                let id = typed::remove_spaces(answer).to_uppercase();
+                let (prefix, example) = if provider == Provider::Aliyun {
+                    ("SMS_", "SMS_123456789")
+                } else {
+                    ("", "100001")
+                };
+                let digits = id.strip_prefix(prefix).unwrap_or(&id);
+                match digits.bytes().all(|byte| byte.is_ascii_digit()) {
+                    true if digits.is_empty() => Ok(String::new()),
+                    true => Ok(format!("{prefix}{digits}")),
+                    false => Err(Unusable(format!(
+                        "{}{example}",
+                        lang.pick("模板编号应当像 ", "an id looks like ")
+                    ))),
+                }
+            },
+        )?;
         Ok::<_, Unusable>((!id.is_empty()).then(|| format!("{name}={id}")))
     };
     if provider.is_codes_only() {
@@ -280,13 +385,16 @@ fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provide
         return Ok(ask_id("code")?.unwrap_or_default());
     }
     dialogue.say([
-        "下面是每个短信模板的全文。请照抄到短信公司的网站上申请，批下来会有一个模板编号（模板 CODE、模板 ID）。还没有的直接按回车，\
-         以后再运行 sudo yepiao setup 补上。第一个最要紧：没有它，业主收不到投票的验证码。",
-        "Each template follows. Register its text with the provider, who gives it an id. Press Enter where you have none yet, and run \
-         sudo yepiao setup again later. The first matters most: without it no owner gets the code for voting.",
+        "下面是每个短信模板的全文。请照抄到短信公司的网站上申请，批下来会有一个模板编号（模板 \
+         CODE、模板 ID）。还没有的直接按回车，以后再运行 sudo yepiao setup 补上。\
+         第一个最要紧：没有它，业主收不到投票的验证码。",
+        "Each template follows. Register its text with the provider, who gives it an id. Press \
+         Enter where you have none yet, and run sudo yepiao setup again later. The first matters \
+         most: without it no owner gets the code for voting.",
     ])?;
     let template_set = find_template_set(dialogue, &plan.settings)?;
-    let templates = template_set.registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
+    let templates = template_set
+        .registrations(plan.settings.get("YEPIAO_SMS_SIGNATURE"), &plan.domain.to_string());
     let mut ids = Vec::new();
     for (number, template) in (1..=templates.len()).zip(&templates) {
         let rule = template.rule.map_or("", |rule| dialogue.pick(rule));
@@ -304,11 +412,19 @@ fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provide
     Ok(ids.join(","))
 }
 
-/// Builds an SMS sender, which validates the settings in the same way as the service does at startup.
+/// Builds an SMS sender, which validates the settings in the same way as the service does at
+/// startup.
 fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, Unusable> {
     let value = |variable| plan.settings.get(variable).to_owned();
-    let sms = Sms { url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()), signature: value("YEPIAO_SMS_SIGNATURE") };
-    let sender = SmsSender::open(&sms, &Keys::Text(plan.secrets.clone()), plan.settings.get("YEPIAO_PUBLIC_URL"));
+    let sms = Sms {
+        url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()),
+        signature: value("YEPIAO_SMS_SIGNATURE"),
+    };
+    let sender = SmsSender::open(
+        &sms,
+        &Keys::Text(plan.secrets.clone()),
+        plan.settings.get("YEPIAO_PUBLIC_URL"),
+    );
     let mut sender = sender.map_err(|fault| describe_start_fault(&fault, dialogue.lang))?;
     sender.set_templates(find_template_set(dialogue, &plan.settings)?);
     let settings = ProviderSettings {
@@ -320,11 +436,14 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, U
         region: value("YEPIAO_SMS_REGION"),
         calls: value("YEPIAO_SMS_CALLS"),
     };
-    sender.set_provider(&settings).map_err(|SmsFault(words)| Unusable(printable(&dialogue.pick(words), 600)))?;
+    sender
+        .set_provider(&settings)
+        .map_err(|SmsFault(words)| Unusable(printable(&dialogue.pick(words), 600)))?;
     Ok(sender)
 }
 
-/// Checks the keys, signature and templates with the provider, and prints the findings. Returns false if any check failed.
+/// Checks the keys, signature and templates with the provider, and prints the findings. Returns
+/// false if any check failed.
 fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, Unusable> {
     let findings = sender.check_account(current_time(dialogue)?);
     for finding in &findings {

@@ -32,20 +32,30 @@ impl Domain {
     /// Parses a domain name, or extracts it from a full URL.
     pub(super) fn parse(typed_text: &str, lang: Language) -> Result<Self, Unusable> {
         let text = remove_spaces(typed_text).to_lowercase();
-        let host =
-            text.split_once("//").map_or(text.as_str(), |(_, rest)| rest).split(['/', '?', '#']).next().unwrap_or_default();
+        let host = text
+            .split_once("//")
+            .map_or(text.as_str(), |(_, rest)| rest)
+            .split(['/', '?', '#'])
+            .next()
+            .unwrap_or_default();
         let (name, port) = host.split_once(':').unwrap_or((host, "443"));
         let name = name.trim_end_matches('.');
         let is_label = |label: &str| {
-            let has_valid_chars = label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+            let has_valid_chars =
+                label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
             has_valid_chars && (1..=63).contains(&label.len()) && label.trim_matches('-') == label
         };
-        let is_name = name == "localhost" || (name.contains('.') && name.len() <= 253 && name.split('.').all(is_label));
+        let is_name = name == "localhost"
+            || (name.contains('.') && name.len() <= 253 && name.split('.').all(is_label));
         let fault = match port.parse::<u16>() {
-            _ if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') => lang.pick(
-                "这是 IP 地址。请填备案过的域名，例如 vote.example.cn",
-                "this is an IP address. Give the domain, such as vote.example.cn",
-            ),
+            _ if !name.is_empty()
+                && name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') =>
+            {
+                lang.pick(
+                    "这是 IP 地址。请填备案过的域名，例如 vote.example.cn",
+                    "this is an IP address. Give the domain, such as vote.example.cn",
+                )
+            }
             _ if !name.is_ascii() && name.contains('.') => lang.pick(
                 "中文域名请填它以 xn-- 开头的写法，域名的管理页面上有",
                 "write a domain with Chinese characters in its form with xn--, which the registrar shows",
@@ -53,7 +63,10 @@ impl Domain {
             Ok(port @ 1..) if is_name && port != 80 => {
                 return Ok(Self { name: name.to_owned(), port: (port != 443).then_some(port) });
             }
-            _ => lang.pick("请填一个域名，例如 vote.example.cn", "give one domain, such as vote.example.cn"),
+            _ => lang.pick(
+                "请填一个域名，例如 vote.example.cn",
+                "give one domain, such as vote.example.cn",
+            ),
         };
         Err(Unusable(fault.into()))
     }
@@ -73,13 +86,17 @@ pub(super) fn remove_spaces(typed_text: &str) -> String {
     unquote(typed_text).replace(' ', "")
 }
 
-/// Parses one line of display text. Replaces `'` and `\` with similar-looking characters, because the shell and systemd parse
-/// them differently.
+/// Parses one line of display text. Replaces `'` and `\` with similar-looking characters, because
+/// the shell and systemd parse them differently.
 pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unusable> {
     let text = clean_line(typed_text).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(is_obeyed) {
         return Err(Unusable(
-            lang.pick("请写成一行普通的文字，最多 200 个字", "write one plain line of 200 characters at most").into(),
+            lang.pick(
+                "请写成一行普通的文字，最多 200 个字",
+                "write one plain line of 200 characters at most",
+            )
+            .into(),
         ));
     }
     Ok(text)
@@ -87,15 +104,20 @@ pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unu
 
 /// Parses a filing number, and removes any label before a colon, as copied from a website.
 pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<String, Unusable> {
-    parse_text(&remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(), lang)
+    parse_text(
+        &remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(),
+        lang,
+    )
 }
 
 /// Parses an id or a URL. Allows only visible ASCII characters, except quotes and backslashes.
 pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, Unusable> {
     let token = unquote(typed_text);
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
-        let fault =
-            lang.pick("里面不能有汉字、空格或引号。请重新复制", "it has no spaces, quotes or Chinese characters. Copy it again");
+        let fault = lang.pick(
+            "里面不能有汉字、空格或引号。请重新复制",
+            "it has no spaces, quotes or Chinese characters. Copy it again",
+        );
         return Err(Unusable(fault.into()));
     }
     Ok(token)

@@ -44,7 +44,8 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
         let weight = Weight { people: 1, area: poll.voter(voter)?.area };
         let mut rng = source.of("paper", voter);
         for (question, counted) in questions.iter().zip(&mut sheet.questions) {
-            mark(counted, &choose(question, &mut rng), weight).ok_or_else(|| Failure::own("the paper is too heavy"))?;
+            mark(counted, &choose(question, &mut rng), weight)
+                .ok_or_else(|| Failure::own("the paper is too heavy"))?;
         }
     }
     let valid = u64::from(plan.papers);
@@ -99,9 +100,14 @@ pub(super) fn decrypt<W: io::Write>(
     let sheet = history.sheet.as_ref().ok_or_else(|| Failure::own("no sheet"))?;
     let statement = Statement::new(phi, sheet, events);
     let sign = |(owner, x): &(u32, Zeroizing<Scalar>)| {
-        statement.sign(*owner, x, &Zeroizing::new(Scalar::random(&mut source.of("signature", *owner))))
+        statement.sign(
+            *owner,
+            x,
+            &Zeroizing::new(Scalar::random(&mut source.of("signature", *owner))),
+        )
     };
-    let closing = Closing::new(&statement, poll.trustees.deciders.iter().map(sign).collect()).to_bytes()?;
+    let closing =
+        Closing::new(&statement, poll.trustees.deciders.iter().map(sign).collect()).to_bytes()?;
     let mut strong = Vec::new();
     for (number, x) in &poll.trustees.deciders {
         let mut rng = source.of("share", *number);
@@ -116,11 +122,16 @@ pub(super) fn decrypt<W: io::Write>(
             people: Side { event: people_event, tally: people, share: &first },
             area: Side { event: area_event, tally: area, share: &second },
         };
-        strong.push((*number, json::to_canonical(&decryption.prove(x, &mut rng).map_err(Failure::own)?)?));
+        strong.push((
+            *number,
+            json::to_canonical(&decryption.prove(x, &mut rng).map_err(Failure::own)?)?,
+        ));
         pair.share(owner, &first, &second)?;
     }
     let results = pair.result()?;
-    let numbers = |result: &ElectionResult| result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect();
+    let numbers = |result: &ElectionResult| {
+        result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
+    };
     let [people, area] = results.each_ref().map(numbers);
     Ok(Decrypted { people, area, results, closing, strong })
 }
@@ -136,7 +147,8 @@ pub(super) fn pack(
 ) -> Result<(), Failure> {
     let Outputs { people, area, cast, record } = outputs;
     let (credentials, _) = CredentialList::parse(&poll.area_list);
-    let participation = Participation::of(history, &log.lines, &credentials).map_err(Failure::own)?;
+    let participation =
+        Participation::of(history, &log.lines, &credentials).map_err(Failure::own)?;
     let mut writer = RecordWriter::new(BufWriter::new(record));
     let [zh, en] = revised_readmes();
     writer.file(files::README_ZH, zh.as_bytes())?;
@@ -186,7 +198,11 @@ pub(super) fn pack(
 /// The head of the whole log, with the witness's cosignature.
 fn checkpoint(poll: &Poll, history: &History) -> Result<Vec<u8>, Failure> {
     let size = u64::try_from(history.leaf_hashes.len()).map_err(Failure::own)?;
-    let head = Checkpoint { origin: poll.opening.origin.clone(), size, root: tree::root(&history.leaf_hashes) };
+    let head = Checkpoint {
+        origin: poll.opening.origin.clone(),
+        size,
+        root: tree::root(&history.leaf_hashes),
+    };
     let mut note = head.sign(&poll.log_signer).map_err(Failure::own)?;
     note.sign(&poll.witness, poll.end.div_euclid(1000).saturating_add(4 * 3600));
     Ok(note.to_string().into_bytes())

@@ -28,8 +28,13 @@ impl Log {
     /// The voting begins.
     pub(super) fn open(poll: &Poll, source: &Source) -> Result<Self, Failure> {
         let replay = Some(Replay::new(Rules::of(poll.rules.rules(), poll.opening.closing)));
-        let mut log =
-            Self { replay, source: source.0, leaves: Vec::new(), lines: Vec::new(), first: std::collections::HashMap::new() };
+        let mut log = Self {
+            replay,
+            source: source.0,
+            leaves: Vec::new(),
+            lines: Vec::new(),
+            first: std::collections::HashMap::new(),
+        };
         let opening = poll.opening.digest()?;
         log.append(poll.begin, Entry::Open { opening, phi: poll.election.phi().to_owned() })?;
         Ok(log)
@@ -63,7 +68,8 @@ impl Log {
             Act::Cast { voter, .. } => (voter, Channel::Electronic),
             Act::Paper { voter } => (voter, Channel::Paper),
             Act::Void { voter } => {
-                let voided = *self.first.get(&voter).ok_or_else(|| Failure::own("no ballot to take out"))?;
+                let voided =
+                    *self.first.get(&voter).ok_or_else(|| Failure::own("no ballot to take out"))?;
                 let reason = "本人说没有投过".to_owned();
                 let authority = "筹备组组长".to_owned();
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
@@ -83,14 +89,23 @@ impl Log {
             channel,
             level: if seen { Identification::Witness } else { Identification::Sms },
             time: minute(time),
-            serial_digest: serial_digest(&Source(self.source).bytes("serials"), poll.election.phi(), &serial),
+            serial_digest: serial_digest(
+                &Source(self.source).bytes("serials"),
+                poll.election.phi(),
+                &serial,
+            ),
             attested_by: if seen { vec!["网格长甲".to_owned()] } else { Vec::new() },
         });
         Ok(())
     }
 
     /// The voting ends, the paper is counted, and perhaps the result is known.
-    pub(super) fn close(&mut self, poll: &Poll, sheet: &[u8], counted: bool) -> Result<History, Failure> {
+    pub(super) fn close(
+        &mut self,
+        poll: &Poll,
+        sheet: &[u8],
+        counted: bool,
+    ) -> Result<History, Failure> {
         let after = |hours: u64| poll.end.saturating_add(hours.saturating_mul(HOUR));
         self.append(poll.end, Entry::Close)?;
         self.append(poll.end, Entry::State { state: State::Closed, reason: None })?;

@@ -65,9 +65,11 @@ impl Poll {
         let uuid: String = (0..22).map(|_| char::from(base58_character(&mut rng))).collect();
         let origin = format!("vote.example.cn/{uuid}");
         let rules_text = estate::rules(plan);
-        let rules = RuleSet::parse(rules_text.as_bytes()).map_err(|faults| Failure::own(format!("{faults:?}")))?;
+        let rules = RuleSet::parse(rules_text.as_bytes())
+            .map_err(|faults| Failure::own(format!("{faults:?}")))?;
         let counting = Counting { parking_as_area: rules.rules().parking_as_area.value };
-        let full = estate::roll(plan.voters, source, counting).map_err(|faults| Failure::own(format!("{faults:?}")))?;
+        let full = estate::roll(plan.voters, source, counting)
+            .map_err(|faults| Failure::own(format!("{faults:?}")))?;
         let roll = full.masked();
         let salted = full.digest(&source.bytes("salt"))?;
         let package = estate::package(plan, &rules, salted);
@@ -75,7 +77,9 @@ impl Poll {
         let trustees = trustees::make(plan, source)?;
         let trustees_json = json::to_canonical(&trustees.items)?;
         let list = |weight: fn(&Voter) -> u64| {
-            CredentialList::to_json(&voters.iter().map(|voter| (voter.encoding, weight(voter))).collect::<Vec<_>>())
+            CredentialList::to_json(
+                &voters.iter().map(|voter| (voter.encoding, weight(voter))).collect::<Vec<_>>(),
+            )
         };
         let people_list = list(|_| 1)?;
         let area_list = list(|voter| voter.area)?;
@@ -89,7 +93,11 @@ impl Poll {
         let opening = Opening {
             uuid: uuid.clone(),
             origin: origin.clone(),
-            credentials: Credentials { people: Digest::of(&people_list), area: Digest::of(&area_list), made_by: Maker::Service },
+            credentials: Credentials {
+                people: Digest::of(&people_list),
+                area: Digest::of(&area_list),
+                made_by: Maker::Service,
+            },
             trustees: Digest::of(&trustees_json),
             rules: rules.digest(),
             package: Digest::of(&package.to_bytes().map_err(Failure::own)?),
@@ -119,7 +127,8 @@ impl Poll {
         Ok(Self {
             election: Election::parse(&election_json)?,
             log_signer: NoteSigner::new(&origin, KeyKind::Note, log).map_err(Failure::own)?,
-            witness: NoteSigner::new(WITNESS, KeyKind::Cosignature, witness).map_err(Failure::own)?,
+            witness: NoteSigner::new(WITNESS, KeyKind::Cosignature, witness)
+                .map_err(Failure::own)?,
             certificate_key: certificate,
             paper_key: paper,
             begin: end.saturating_sub(WINDOW),

@@ -22,12 +22,16 @@ pub(super) fn write_object(checked: &Checked) -> String {
         "verdict": checked.verdict(),
         "fault": checked.audited.as_ref().err(),
         "evidence": checked.audited.as_ref().ok().map(describe_evidence),
-        "kept": checked.kept.iter().map(|(kept, outcome)| describe_kept(checked, kept, *outcome)).collect::<Vec<_>>(),
+        "kept": checked.kept.iter().map(
+            |(kept, outcome)| describe_kept(checked, kept, *outcome)
+        ).collect::<Vec<_>>(),
     }))
 }
 
 fn describe_evidence(Evidence { form, key, made_at, board, list, stamps }: &Evidence) -> Value {
-    let stamps = stamps.iter().map(|(file, stamp)| json!({ "file": file, "digest": stamp.digest, "time": stamp.time }));
+    let stamps = stamps
+        .iter()
+        .map(|(file, stamp)| json!({ "file": file, "digest": stamp.digest, "time": stamp.time }));
     json!({
         "form": form,
         "key": key.to_string(),
@@ -40,10 +44,14 @@ fn describe_evidence(Evidence { form, key, made_at, board, list, stamps }: &Evid
 }
 
 fn describe_board(board: &CheckedBoard) -> Value {
-    let entry = board
-        .entry
-        .as_ref()
-        .map(|entry| json!({ "title": entry.title, "text": entry.text, "signature": entry.signature, "date": entry.date }));
+    let entry = board.entry.as_ref().map(|entry| {
+        json!({
+            "title": entry.title,
+            "text": entry.text,
+            "signature": entry.signature,
+            "date": entry.date
+        })
+    });
     json!({
         "size": board.leaves.len(),
         "proved_from": board.proved_from,
@@ -58,8 +66,16 @@ fn describe_board(board: &CheckedBoard) -> Value {
     })
 }
 
-fn describe_list(CheckedList { opening, wording, end, digest, statuses, .. }: &CheckedList) -> Value {
-    json!({ "opening": opening, "wording": wording, "end": end, "digest": digest, "is_recounted": statuses.is_some() })
+fn describe_list(
+    CheckedList { opening, wording, end, digest, statuses, .. }: &CheckedList,
+) -> Value {
+    json!({
+        "opening": opening,
+        "wording": wording,
+        "end": end,
+        "digest": digest,
+        "is_recounted": statuses.is_some()
+    })
 }
 
 fn describe_kept(checked: &Checked, kept: &Kept, outcome: Outcome) -> Value {
@@ -68,5 +84,12 @@ fn describe_kept(checked: &Checked, kept: &Kept, outcome: Outcome) -> Value {
         Claim::Receipt(_) => "receipt",
         Claim::Checkpoint(_) => "checkpoint",
     };
-    json!({ "kind": kind, "number": kept.number(), "time": kept.time(), "outcome": outcome, "status": status, "line": line })
+    json!({
+        "kind": kind,
+        "number": kept.number(),
+        "time": kept.time(),
+        "outcome": outcome,
+        "status": status,
+        "line": line
+    })
 }

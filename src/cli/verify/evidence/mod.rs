@@ -46,8 +46,15 @@ impl Checked {
         if let Some(obstacle) = container.into_inner().obstacle() {
             return Err((path, obstacle));
         }
-        let digest = Input::open(path).and_then(Input::digest).map_err(|obstacle| (path, obstacle))?;
-        let compare = |kept: Kept| audited.as_ref().ok().map(|evidence| kept.compare(evidence)).map(|outcome| (kept, outcome));
+        let digest =
+            Input::open(path).and_then(Input::digest).map_err(|obstacle| (path, obstacle))?;
+        let compare = |kept: Kept| {
+            audited
+                .as_ref()
+                .ok()
+                .map(|evidence| kept.compare(evidence))
+                .map(|outcome| (kept, outcome))
+        };
         let kept = notes.into_iter().filter_map(compare).collect();
         Ok(Self { digest, audited, kept })
     }
@@ -59,14 +66,24 @@ impl Checked {
 
     /// The line of an included receipt in the full form, with its status if the list was counted.
     fn find_line(&self, kept: &Kept, outcome: Outcome) -> Option<(&LineLeaf, Option<Status>)> {
-        let (Claim::Receipt(receipt), Outcome::Included) = (&kept.claim, outcome) else { return None };
+        let (Claim::Receipt(receipt), Outcome::Included) = (&kept.claim, outcome) else {
+            return None;
+        };
         let list = self.audited.as_ref().ok()?.list.as_ref()?;
         let line = list.lines.iter().find(|line| line.number == receipt.number)?;
-        Some((line, list.statuses.as_ref().and_then(|statuses| statuses.get(&line.number)).copied()))
+        Some((
+            line,
+            list.statuses.as_ref().and_then(|statuses| statuses.get(&line.number)).copied(),
+        ))
     }
 
     /// Prints what was found out, and writes the page to `sheet_path`.
-    pub(super) fn report(&self, sheet_path: Option<&Path>, as_json: bool, lang: Language) -> Result<Exit, Unusable> {
+    pub(super) fn report(
+        &self,
+        sheet_path: Option<&Path>,
+        as_json: bool,
+        lang: Language,
+    ) -> Result<Exit, Unusable> {
         let sheet = report::build_sheet(self, lang);
         sheet_path.map(|path| sheet.save(path)).transpose()?;
         print(&if as_json { json::write_object(self) } else { sheet.to_text() }, lang)?;
@@ -78,9 +95,13 @@ impl Checked {
     }
 }
 
-/// Reads a file with a note or its link. The link of a QR code can also stand in place of the file's name.
+/// Reads a file with a note or its link. The link of a QR code can also stand in place of the
+/// file's name.
 fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
-    let bytes = match path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://")) {
+    let bytes = match path
+        .to_str()
+        .filter(|text| text.starts_with("https://") || text.starts_with("http://"))
+    {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)?.beginning(MAX_NOTE)?,
     };

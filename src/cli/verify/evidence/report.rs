@@ -10,7 +10,9 @@ use yepiao_election::language::{Language, Text};
 
 use super::{Checked, words};
 use crate::cli::terminal::printable;
-use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, format_time, label_option, name_verdict, shorten};
+use crate::cli::verify::sheet::{
+    Code, Finding, Row, Sheet, format_time, label_option, name_verdict, shorten,
+};
 
 /// The most characters of an entry's text that the report quotes.
 const MAX_QUOTE_LEN: usize = 200;
@@ -40,7 +42,11 @@ pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
 }
 
 fn add_finding(sheet: &mut Sheet, status: Status, name: Text, text: Text<String>) {
-    sheet.findings.push(Finding { status, name: sheet.lang.select(name), text: sheet.lang.select(text) });
+    sheet.findings.push(Finding {
+        status,
+        name: sheet.lang.select(name),
+        text: sheet.lang.select(text),
+    });
 }
 
 fn add_fault(sheet: &mut Sheet, fault: &EvidenceFault) {
@@ -51,41 +57,57 @@ fn add_fault(sheet: &mut Sheet, fault: &EvidenceFault) {
     add_finding(sheet, Status::Failed, ["证据文件", "Evidence file"], text);
     let advice = lang.pick(
         "这个文件不能采信。请从小区页面重新下载，再查一次；如果还是这样，请留着它，向街道、社区提出。",
-        "Do not rely on this file. Download it from the estate's page and check again; if nothing changes, keep it and tell the \
-         subdistrict office.",
+        "Do not rely on this file. Download it from the estate's page and check again; if nothing \
+         changes, keep it and tell the subdistrict office.",
     );
     sheet.caveat = advice.to_owned();
     sheet.limits.push([
         ["是谁改的", "文件可能在系统里就不对，也可能在转发、保存时被改动或损坏。"],
-        ["Who changed it", "The file may have been wrong in the service, or changed or damaged on its way."],
+        [
+            "Who changed it",
+            "The file may have been wrong in the service, or changed or damaged on its way.",
+        ],
     ]);
 }
 
 fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     let lang = sheet.lang;
     let time = format_time(evidence.made_at, lang);
-    let [form_zh, form_en] = if evidence.form == Form::Full { ["完整版", "Full"] } else { ["公开版", "Public"] };
+    let [form_zh, form_en] =
+        if evidence.form == Form::Full { ["完整版", "Full"] } else { ["公开版", "Public"] };
     let text = [
         format!("{form_zh}，{time} 生成。文件齐全，都与签过名的清单相符。"),
-        format!("{form_en} form, packed on {time}. Every file is as the signed list of files says."),
+        format!(
+            "{form_en} form, packed on {time}. Every file is as the signed list of files says."
+        ),
     ];
     add_finding(sheet, Status::Passed, ["文件", "Files"], text);
     let advice = lang.pick("应与楼道海报上的相同", "compare with the poster in the stair");
-    sheet.codes.push(Code { name: lang.pick("小区印记", "Estate's fingerprint"), value: fingerprint(&evidence.key), advice });
+    sheet.codes.push(Code {
+        name: lang.pick("小区印记", "Estate's fingerprint"),
+        value: fingerprint(&evidence.key),
+        advice,
+    });
     if let Some(board) = &evidence.board {
         add_board(sheet, board);
         // A list's report has figures of its own, and the entry's text is not compared with them.
         if let (Some(entry), None) = (&board.entry, &evidence.list) {
-            let text = printable(&entry.text.split_whitespace().collect::<Vec<_>>().join(" "), MAX_QUOTE_LEN);
-            sheet.notes.push(lang.select([format!("公告正文：“{text}”"), format!("The entry says: “{text}”")]));
+            let text = printable(
+                &entry.text.split_whitespace().collect::<Vec<_>>().join(" "),
+                MAX_QUOTE_LEN,
+            );
+            sheet.notes.push(
+                lang.select([format!("公告正文：“{text}”"), format!("The entry says: “{text}”")]),
+            );
         }
     }
     match &evidence.list {
         Some(list) => add_list(sheet, list),
         None => sheet.limits.push(words::TRUTH),
     }
-    let has_checkpoint =
-        checked.kept.iter().any(|(kept, outcome)| matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included)));
+    let has_checkpoint = checked.kept.iter().any(|(kept, outcome)| {
+        matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included))
+    });
     let rewritten = if has_checkpoint { words::LATER_BOARD } else { words::OTHER_BOARD };
     sheet.limits.extend(evidence.board.as_ref().map(|_| rewritten).into_iter().chain([words::KEY]));
     for (kept, outcome) in &checked.kept {
@@ -93,12 +115,19 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     }
     if checked.kept.is_empty() {
         let text = ["本次没有核对回执或印出的公告。", "No receipt or printed notice was compared."];
-        add_finding(sheet, Status::Impossible, ["回执、公告", "Kept notes"], text.map(str::to_owned));
+        add_finding(
+            sheet,
+            Status::Impossible,
+            ["回执、公告", "Kept notes"],
+            text.map(str::to_owned),
+        );
     }
     for (file, stamp) in &evidence.stamps {
         let time = format_time(stamp.time, lang);
         let text = [
-            format!("{file} 写的是 {time}，内容相符。没有核对时间戳机构的签名，请用下面的命令核对。"),
+            format!(
+                "{file} 写的是 {time}，内容相符。没有核对时间戳机构的签名，请用下面的命令核对。"
+            ),
             format!(
                 "{file} says {time}, for the right digest. The authority's signature was not checked: use the command below."
             ),
@@ -115,23 +144,35 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
     let has = |wanted: Outcome| checked.kept.iter().any(|(_, outcome)| *outcome == wanted);
     let [zh, en] = [
         "这不证明每份答复都出自业主本人：当时就伪造的，仍然只是工作人员的说法。名册也没有核对。",
-        "This does not prove that the owners gave the lines: one forged at the time is still only the staff's word. Nor is the \
-         roll proved.",
+        "This does not prove that the owners gave the lines: one forged at the time is still only \
+         the staff's word. Nor is the roll proved.",
     ];
     match (verdict, &evidence.list) {
         (Verdict::Invalid, _) if has(Outcome::ReceiptFork) || has(Outcome::CheckpointFork) => [
-            ["与您留存的对不上：事后被改过", "两份都有系统的签名，却互相矛盾。请留好两份，向街道、社区提出。"],
+            [
+                "与您留存的对不上：事后被改过",
+                "两份都有系统的签名，却互相矛盾。请留好两份，向街道、社区提出。",
+            ],
             [
                 "It was changed afterwards: it contradicts what you kept",
                 "The service signed both. Keep both, and tell the subdistrict office.",
             ],
         ],
         (Verdict::Invalid, _) => [
-            ["您留存的与这个文件不是同一个小区签的", "请把小区印记与楼道海报上的比对，看哪一份不对。"],
-            ["What you kept is not signed with this file's key", "Compare the fingerprint with the poster in the stair."],
+            [
+                "您留存的与这个文件不是同一个小区签的",
+                "请把小区印记与楼道海报上的比对，看哪一份不对。",
+            ],
+            [
+                "What you kept is not signed with this file's key",
+                "Compare the fingerprint with the poster in the stair.",
+            ],
         ],
         (Verdict::Incomplete, _) if has(Outcome::Lost) => [
-            ["您留存的内容在一次备份恢复中丢失了", "系统自己声明过这次恢复，文件的其余部分核对无误。请留好回执或印出的公告。"],
+            [
+                "您留存的内容在一次备份恢复中丢失了",
+                "系统自己声明过这次恢复，文件的其余部分核对无误。请留好回执或印出的公告。",
+            ],
             [
                 "What you kept was lost in a restore",
                 "The service declared the restore itself, and the rest of the file is in order. Keep your note.",
@@ -139,17 +180,25 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
         ],
         (Verdict::Incomplete, _) => [
             ["文件本身无误，但您留存的还没有比对", "请下载对应的、最新的证据文件，再查一次。"],
-            ["The file is in order, but what you kept is not compared yet", "Download the right, newest file and check again."],
+            [
+                "The file is in order, but what you kept is not compared yet",
+                "Download the right, newest file and check again.",
+            ],
         ],
-        (Verdict::Valid, Some(list)) if list.statuses.is_some() => {
-            [["检查全部通过，重算结果与公布的一致", zh], ["Every check passed, and the recount agrees", en]]
-        }
-        (Verdict::Valid, Some(_)) => {
-            [["检查全部通过，与结束时签名的一致", zh], ["Every check passed: it is as it was signed at its end", en]]
-        }
+        (Verdict::Valid, Some(list)) if list.statuses.is_some() => [
+            ["检查全部通过，重算结果与公布的一致", zh],
+            ["Every check passed, and the recount agrees", en],
+        ],
+        (Verdict::Valid, Some(_)) => [
+            ["检查全部通过，与结束时签名的一致", zh],
+            ["Every check passed: it is as it was signed at its end", en],
+        ],
         (Verdict::Valid, None) => [
             ["检查全部通过，与签过名的公告栏一致", "这不证明公告说的属实。"],
-            ["Every check passed: it is as the signed board has it", "This does not prove that the entry is true."],
+            [
+                "Every check passed: it is as the signed board has it",
+                "This does not prove that the entry is true.",
+            ],
         ],
     }
 }
@@ -163,16 +212,23 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
             sheet.subject = format!("{} {}", shorten(&entry.signature), shorten(&entry.title));
             ["内容与签过名的公告栏相符", "is as the signed board has it"]
         }
-        None => ["已经撤下，只核对了它在公告栏上的记录", "was taken down; only its place on the board was checked"],
+        None => [
+            "已经撤下，只核对了它在公告栏上的记录",
+            "was taken down; only its place on the board was checked",
+        ],
     };
-    let text =
-        [format!("第 {number} 号公告，{time} 发布，{state_zh}。"), format!("Entry {number}, posted on {time}, {state_en}.")];
+    let text = [
+        format!("第 {number} 号公告，{time} 发布，{state_zh}。"),
+        format!("Entry {number}, posted on {time}, {state_en}."),
+    ];
     add_finding(sheet, Status::Passed, ["公告", "Entry"], text);
     let advice = lang.pick("开头应与公告上印的相同", "begins as on the printed notice");
     sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Entry"), board.digest, advice));
     if let count @ 1.. = board.attachments.len() {
-        let text =
-            [format!("{count} 个文件都是公告写明的那一份。"), format!("The entry names each of the attached files: {count}.")];
+        let text = [
+            format!("{count} 个文件都是公告写明的那一份。"),
+            format!("The entry names each of the attached files: {count}."),
+        ];
         add_finding(sheet, Status::Passed, ["所附文件", "Attachments"], text);
     }
     if board.is_joined {
@@ -190,7 +246,9 @@ fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
     let count = times.len();
     let time = format_time(*last, sheet.lang);
     sheet.notes.push(sheet.lang.select([
-        format!("系统声明{zh}从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容丢失了。"),
+        format!(
+            "系统声明{zh}从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容丢失了。"
+        ),
         format!(
             "Restores of the {en} that the service declares: {count}, the last on {time}. What came after the backup was lost."
         ),
@@ -200,16 +258,25 @@ fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
 fn add_list(sheet: &mut Sheet, list: &CheckedList) {
     let lang = sheet.lang;
     let end = &list.end;
-    let title =
-        list.wording.as_ref().map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| wording.title.as_str());
+    let title = list
+        .wording
+        .as_ref()
+        .map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| {
+            wording.title.as_str()
+        });
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
     let count = list.hashes.len();
     let time = format_time(end.ended_at, lang);
-    let [state_zh, state_en] =
-        if end.totals.is_some() { ["结束", "closed"] } else { ["取消，没有结果", "cancelled without a result"] };
+    let [state_zh, state_en] = if end.totals.is_some() {
+        ["结束", "closed"]
+    } else {
+        ["取消，没有结果", "cancelled without a result"]
+    };
     let text = [
         format!("{time} {state_zh}。{count} 份答复（含改过、撤回的）与当时签名的一致，不多不少。"),
-        format!("It was {state_en} on {time}. Its lines are those that were signed then: {count}, with replaced ones."),
+        format!(
+            "It was {state_en} on {time}. Its lines are those that were signed then: {count}, with replaced ones."
+        ),
     ];
     add_finding(sheet, Status::Passed, ["签名册", "List"], text);
     if end.joined > 0 {
@@ -217,10 +284,16 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
         let time = format_time(end.proved_from, lang);
         sheet.notes.push(lang.select([
             format!("前 {count} 份答复收到得更早，只能证明它们从 {time} 起没有改过。"),
-            format!("The lines up to number {count} are older than the receipts: they are proved only from {time} on."),
+            format!(
+                "The lines up to number {count} are older than the receipts: they are proved only from {time} on."
+            ),
         ]));
     }
-    add_restores(sheet, ["签名册", "list"], &end.restores.iter().map(|restore| restore.at).collect::<Vec<_>>());
+    add_restores(
+        sheet,
+        ["签名册", "list"],
+        &end.restores.iter().map(|restore| restore.at).collect::<Vec<_>>(),
+    );
     sheet.limits.extend([words::OWN_WORD, words::OTHER_LINES]);
     if let Some(table) = end.table {
         let advice = lang.pick("应与汇总表上印的相同", "compare with the printed table");
@@ -242,7 +315,8 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         sheet.rows_heading = lang.pick("重算的结果", "The result, counted again");
     } else {
         sheet.limits.push(words::NOT_RECOUNTED);
-        sheet.rows_heading = lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
+        sheet.rows_heading =
+            lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
     }
     sheet.limits.push(words::OTHER_FIGURES);
     let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
@@ -257,7 +331,11 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         let wording = list.wording.as_ref().and_then(|wording| wording.questions.get(index));
         for (option, weight) in question.options.iter().enumerate() {
             let title = wording.filter(|_| option == 0).map(|question| question.text.as_str());
-            let label = label_option(index.saturating_add(1), title, &name_option(list, index, option, lang));
+            let label = label_option(
+                index.saturating_add(1),
+                title,
+                &name_option(list, index, option, lang),
+            );
             let verdict = totals.verdict.filter(|_| option == 0);
             sheet.rows.push(Row {
                 label,
@@ -269,9 +347,15 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
 }
 
 fn name_option(list: &CheckedList, question: usize, option: usize, lang: Language) -> String {
-    let name = list.wording.as_ref().and_then(|wording| wording.questions.get(question)?.options.get(option));
+    let name = list
+        .wording
+        .as_ref()
+        .and_then(|wording| wording.questions.get(question)?.options.get(option));
     let number = option.saturating_add(1);
-    name.map_or_else(|| lang.select([format!("第 {number} 项"), format!("option {number}")]), |name| shorten(name))
+    name.map_or_else(
+        || lang.select([format!("第 {number} 项"), format!("option {number}")]),
+        |name| shorten(name),
+    )
 }
 
 fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome) {
@@ -287,38 +371,65 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
     let (name, text) = match kept.claim {
         Claim::Receipt(_) => (
             ["您的回执", "Your receipt"],
-            [format!("第 {number} 号答复（{time}）：{zh}。"), format!("Line {number} ({time}): {en}.")],
+            [
+                format!("第 {number} 号答复（{time}）：{zh}。"),
+                format!("Line {number} ({time}): {en}."),
+            ],
         ),
         Claim::Checkpoint(_) => (
             ["留存的防改码", "Kept checkpoint"],
-            [format!("到第 {number} 号公告（{time}）：{zh}。"), format!("Up to entry {number} ({time}): {en}.")],
+            [
+                format!("到第 {number} 号公告（{time}）：{zh}。"),
+                format!("Up to entry {number} ({time}): {en}."),
+            ],
         ),
     };
     add_finding(sheet, status, name, text);
     let list = checked.audited.as_ref().ok().and_then(|evidence| evidence.list.as_ref());
     if let Some(((line, line_status), list)) = checked.find_line(kept, outcome).zip(list) {
-        let status = line_status.map(|status| lang.select(words::describe_status(status)).to_owned());
-        let parts: Vec<String> = describe_line(list, line, lang).into_iter().chain(status).collect();
+        let status =
+            line_status.map(|status| lang.select(words::describe_status(status)).to_owned());
+        let parts: Vec<String> =
+            describe_line(list, line, lang).into_iter().chain(status).collect();
         let text = format!("{}{}", parts.join(lang.pick("；", "; ")), lang.pick("。", "."));
-        sheet.findings.push(Finding { status: Status::Passed, name: lang.pick("您的答复", "Your line"), text });
+        sheet.findings.push(Finding {
+            status: Status::Passed,
+            name: lang.pick("您的答复", "Your line"),
+            text,
+        });
     } else if matches!((&kept.claim, outcome), (Claim::Receipt(_), Outcome::Included)) {
-        add_finding(sheet, Status::Impossible, ["您的答复", "Your line"], words::MAYBE_REPLACED.map(str::to_owned));
+        add_finding(
+            sheet,
+            Status::Impossible,
+            ["您的答复", "Your line"],
+            words::MAYBE_REPLACED.map(str::to_owned),
+        );
     }
 }
 
 /// Whose line it is, and what it says.
 fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<String> {
     let comma = lang.pick("、", ", ");
-    let flats =
-        line.units.iter().map(|unit| [&unit.building, &unit.stair, &unit.room].into_iter().filter(|part| !part.is_empty()));
-    let flats: Vec<String> = flats.map(|parts| parts.map(String::as_str).collect::<Vec<_>>().join("-")).collect();
-    let mut parts = vec![format!("{} {}", shorten(&flats.join(comma)), shorten(&line.names.join(comma)))];
-    for (question, options) in line.answers.iter().enumerate().filter(|(_, options)| !options.is_empty()) {
-        let names: Vec<String> = options.iter().map(|option| name_option(list, question, *option, lang)).collect();
+    let flats = line.units.iter().map(|unit| {
+        [&unit.building, &unit.stair, &unit.room].into_iter().filter(|part| !part.is_empty())
+    });
+    let flats: Vec<String> =
+        flats.map(|parts| parts.map(String::as_str).collect::<Vec<_>>().join("-")).collect();
+    let mut parts =
+        vec![format!("{} {}", shorten(&flats.join(comma)), shorten(&line.names.join(comma)))];
+    for (question, options) in
+        line.answers.iter().enumerate().filter(|(_, options)| !options.is_empty())
+    {
+        let names: Vec<String> =
+            options.iter().map(|option| name_option(list, question, *option, lang)).collect();
         parts.push(format!("{}. {}", question.saturating_add(1), shorten(&names.join(comma))));
     }
     parts.extend(line.comment.as_ref().map(|comment| format!("“{}”", shorten(&comment.text))));
     parts.extend(line.is_withdrawal.then(|| lang.pick("撤回", "withdrawn").to_owned()));
-    parts.extend(line.entered_by.as_ref().map(|_| lang.pick("由工作人员登记", "entered by the staff").to_owned()));
+    parts.extend(
+        line.entered_by
+            .as_ref()
+            .map(|_| lang.pick("由工作人员登记", "entered by the staff").to_owned()),
+    );
     parts
 }

@@ -6,16 +6,28 @@ use yepiao_election::evidence::kept::{Claim, Kept, Outcome};
 use yepiao_election::language::Text;
 
 pub(super) const OWN_WORD: Text<[&str; 2]> = [
-    ["是否本人答复", "当时就伪造的答复，这里查不出来，仍然只是工作人员的说法。须查签名原件，或问业主本人。"],
-    ["Who gave a line", "A line forged at the time is still only the staff's word. See the signed papers, or ask the owner."],
+    [
+        "是否本人答复",
+        "当时就伪造的答复，这里查不出来，仍然只是工作人员的说法。须查签名原件，或问业主本人。",
+    ],
+    [
+        "Who gave a line",
+        "A line forged at the time is still only the staff's word. See the signed papers, or ask the owner.",
+    ],
 ];
 pub(super) const OTHER_LINES: Text<[&str; 2]> = [
     ["是否漏了答复", "结束以前被改动或删去的答复，只有用那位业主留存的回执才查得出来。"],
-    ["Missing lines", "A line that was changed or removed before the end may show only against its owner's receipt."],
+    [
+        "Missing lines",
+        "A line that was changed or removed before the end may show only against its owner's receipt.",
+    ],
 ];
 pub(super) const NOT_RECOUNTED: Text<[&str; 2]> = [
     ["合计是否算对", "公开版里没有各户的答复，不能重算。须请有权查看的人核验完整版。"],
-    ["The totals", "The public form has no answers and cannot be counted again. Ask somebody who may read the full form."],
+    [
+        "The totals",
+        "The public form has no answers and cannot be counted again. Ask somebody who may read the full form.",
+    ],
 ];
 pub(super) const OTHER_FIGURES: Text<[&str; 2]> = [
     ["别处的数字", "公告正文和汇总表各行只核对了没有改过，没有与合计比对。以本报告的数字为准。"],
@@ -26,14 +38,20 @@ pub(super) const OTHER_FIGURES: Text<[&str; 2]> = [
 ];
 pub(super) const ROLL: Text<[&str; 2]> = [
     ["名册、程序是否无误", "须查不动产登记，以及公告、送达的原始材料。"],
-    ["Roll and procedure", "See the land register, and the original notices and proofs of delivery."],
+    [
+        "Roll and procedure",
+        "See the land register, and the original notices and proofs of delivery.",
+    ],
 ];
 pub(super) const TRUTH: Text<[&str; 2]> = [
     ["公告说的是否属实", "这里只核对公告有没有改过，不核对它说得对不对。"],
     ["Truth of the entry", "This shows whether the entry was changed, not whether it is true."],
 ];
 pub(super) const OTHER_BOARD: Text<[&str; 2]> = [
-    ["是否整个重写过", "管系统的人能重写公告栏再签名。只有以前印出的公告或留存的防改码才查得出来。"],
+    [
+        "是否整个重写过",
+        "管系统的人能重写公告栏再签名。只有以前印出的公告或留存的防改码才查得出来。",
+    ],
     [
         "A rewritten board",
         "Whoever runs the service can sign another board. Only a printed notice or a kept checkpoint shows it.",
@@ -41,11 +59,17 @@ pub(super) const OTHER_BOARD: Text<[&str; 2]> = [
 ];
 pub(super) const LATER_BOARD: Text<[&str; 2]> = [
     ["以后的是否重写过", "留存的防改码只管到它的那一号。以后的公告，须用更晚印出的公告核对。"],
-    ["Later entries", "A kept checkpoint covers the board up to its own number. Later entries need a later notice."],
+    [
+        "Later entries",
+        "A kept checkpoint covers the board up to its own number. Later entries need a later notice.",
+    ],
 ];
 pub(super) const KEY: Text<[&str; 2]> = [
     ["是否出自本小区", "谁都能做一份自己签名的文件。须把下面的小区印记与楼道海报上的比对。"],
-    ["Whose file it is", "Anybody can sign a file. Compare the estate's fingerprint below with the poster in the stair."],
+    [
+        "Whose file it is",
+        "Anybody can sign a file. Compare the estate's fingerprint below with the poster in the stair.",
+    ],
 ];
 
 /// For a receipt that was found in the public form.
@@ -55,33 +79,59 @@ pub(super) const MAYBE_REPLACED: Text = [
 ];
 
 pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
-    let [line_zh, line_en] = fault
-        .number
-        .map_or_else(|| ["有答复".to_owned(), "A line".to_owned()], |n| [format!("第 {n} 号答复"), format!("Line {n}")]);
+    let [line_zh, line_en] = fault.number.map_or_else(
+        || ["有答复".to_owned(), "A line".to_owned()],
+        |n| [format!("第 {n} 号答复"), format!("Line {n}")],
+    );
     let of_line = |[zh, en]: Text| [format!("{line_zh}{zh}"), format!("{line_en} {en}")];
     let text = match fault.check {
         Check::LineAdded => return of_line(["是多出来的", "was added"]),
         Check::LineDropped => return of_line(["不见了", "was dropped"]),
         Check::LineReordered => return of_line(["的次序被调换了", "was reordered"]),
         Check::LineChanged => return of_line(["被改过", "was changed"]),
-        Check::Container => ["压缩包损坏了，或者夹带了别的内容", "The zip is damaged, or hides something"],
+        Check::Container => {
+            ["压缩包损坏了，或者夹带了别的内容", "The zip is damaged, or hides something"]
+        }
         Check::FileUnknown => ["多了不该有的文件", "There is a file that does not belong"],
         Check::FileDoubled => ["同一个文件有两份", "A file is there twice"],
         Check::FileMissing => ["少了该有的文件", "A file is missing"],
-        Check::FileChanged => ["文件与签过名的清单不符", "A file is not as the signed list of files says"],
-        Check::Malformed => ["文件的格式不对，也可能是本程序太旧", "A file is not of its form, or this program is too old"],
+        Check::FileChanged => {
+            ["文件与签过名的清单不符", "A file is not as the signed list of files says"]
+        }
+        Check::Malformed => [
+            "文件的格式不对，也可能是本程序太旧",
+            "A file is not of its form, or this program is too old",
+        ],
         Check::Signature => ["电子签名不对", "A signature is false"],
-        Check::BoardRewritten => ["公告栏的记录与它的防改码不符", "The board was rewritten: it does not fit its checkpoint"],
+        Check::BoardRewritten => [
+            "公告栏的记录与它的防改码不符",
+            "The board was rewritten: it does not fit its checkpoint",
+        ],
         Check::EntryDropped => ["公告栏上有公告不见了", "An entry of the board was dropped"],
         Check::EntryRewritten => ["这份公告被改过", "The entry was rewritten"],
-        Check::OtherAttachment => ["所附的文件不是公告写明的那一份", "An attached file is not one that the entry names"],
-        Check::OtherEnd => ["签了名的合计不是这份签名册或这份公告的", "The signed end is not that of this list or this entry"],
-        Check::TextChanged => ["签名册的正文、问题或期限被改过", "The list's text, questions or dates were changed"],
-        Check::OtherElectorate => ["业主名单不是结束时的那一份", "The electorate is another than at the end"],
+        Check::OtherAttachment => {
+            ["所附的文件不是公告写明的那一份", "An attached file is not one that the entry names"]
+        }
+        Check::OtherEnd => [
+            "签了名的合计不是这份签名册或这份公告的",
+            "The signed end is not that of this list or this entry",
+        ],
+        Check::TextChanged => {
+            ["签名册的正文、问题或期限被改过", "The list's text, questions or dates were changed"]
+        }
+        Check::OtherElectorate => {
+            ["业主名单不是结束时的那一份", "The electorate is another than at the end"]
+        }
         Check::OtherTable => ["汇总表不是结束时的那一份", "The table is another than at the end"],
-        Check::OtherTotals => ["公布的合计与重算的不一致", "The signed totals are not those that follow"],
-        Check::OtherVerdict => ["公布的结论与合计不符", "The signed verdict does not follow from the totals"],
-        Check::OtherStamp => ["时间戳不是为这份内容盖的", "A time stamp is unreadable, or for another digest"],
+        Check::OtherTotals => {
+            ["公布的合计与重算的不一致", "The signed totals are not those that follow"]
+        }
+        Check::OtherVerdict => {
+            ["公布的结论与合计不符", "The signed verdict does not follow from the totals"]
+        }
+        Check::OtherStamp => {
+            ["时间戳不是为这份内容盖的", "A time stamp is unreadable, or for another digest"]
+        }
     };
     text.map(str::to_owned)
 }
@@ -89,13 +139,17 @@ pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
 pub(super) const fn describe_outcome(kept: &Kept, outcome: Outcome) -> Text {
     match (outcome, &kept.claim) {
         (Outcome::Included, Claim::Receipt(_)) => ["原样在签名册里", "is in the list, unchanged"],
-        (Outcome::Included, Claim::Checkpoint(_)) => ["公告栏到这里为止没有改过", "the board is unchanged up to there"],
-        (Outcome::Unrelated, Claim::Receipt(_)) => {
-            ["不是这份签名册的回执；请换用对应的证据文件", "is not of this list; use the evidence file of its own list"]
+        (Outcome::Included, Claim::Checkpoint(_)) => {
+            ["公告栏到这里为止没有改过", "the board is unchanged up to there"]
         }
-        (Outcome::Unrelated, Claim::Checkpoint(_)) => {
-            ["这个文件里没有公告栏；请换用一份公告的证据文件", "this file has no board; use the evidence file of an entry"]
-        }
+        (Outcome::Unrelated, Claim::Receipt(_)) => [
+            "不是这份签名册的回执；请换用对应的证据文件",
+            "is not of this list; use the evidence file of its own list",
+        ],
+        (Outcome::Unrelated, Claim::Checkpoint(_)) => [
+            "这个文件里没有公告栏；请换用一份公告的证据文件",
+            "this file has no board; use the evidence file of an entry",
+        ],
         (Outcome::Lost, Claim::Receipt(_)) => [
             "在系统声明过的一次备份恢复中丢失了，没有计入。后来没有重新答复的，请凭回执向街道、社区提出",
             "was lost in a restore that the service declared, and does not count. Unless you answered again, show the receipt to the subdistrict office",
@@ -104,14 +158,18 @@ pub(super) const fn describe_outcome(kept: &Kept, outcome: Outcome) -> Text {
             "这时的公告在系统声明过的一次备份恢复中丢失了。请留好印出的公告，请业委会重新发布",
             "was lost in a restore that the service declared. Keep the printed notice, and ask for it to be posted again",
         ],
-        (Outcome::Newer, _) => {
-            ["比这个文件新，还不能比对；请重新下载证据文件", "is newer than this file; download the file again"]
-        }
+        (Outcome::Newer, _) => [
+            "比这个文件新，还不能比对；请重新下载证据文件",
+            "is newer than this file; download the file again",
+        ],
         (Outcome::OtherKey, _) => [
             "上面的小区印记与这个文件的不同：两者不是出自同一个小区",
             "was signed with another key than this file: they are not from the same estate",
         ],
-        (Outcome::FalseNote, _) => ["电子签名不对；请用最初保存的那一份", "has a false signature; use it as it was first saved"],
+        (Outcome::FalseNote, _) => [
+            "电子签名不对；请用最初保存的那一份",
+            "has a false signature; use it as it was first saved",
+        ],
         (Outcome::ReceiptFork, _) => [
             "系统为它签过回执，但签名册里的不一样，或者没有了：事后被改过",
             "the service signed this receipt, but the list has another line or none: it was changed afterwards",
@@ -126,8 +184,14 @@ pub(super) const fn describe_outcome(kept: &Kept, outcome: Outcome) -> Text {
 pub(super) const fn describe_status(status: Status) -> Text {
     match status {
         Status::Counts => ["计入了结果", "it counts"],
-        Status::Replaced => ["没有计入：以这一户的另一份答复为准", "it does not count: another line of this home stands"],
+        Status::Replaced => [
+            "没有计入：以这一户的另一份答复为准",
+            "it does not count: another line of this home stands",
+        ],
         Status::Withdrawal => ["这一户因此算作没有答复", "so this home counts as silent"],
-        Status::Lapsed => ["没有计入：答复的人已不在名册上", "it does not count: the signer is no longer on the roll"],
+        Status::Lapsed => [
+            "没有计入：答复的人已不在名册上",
+            "it does not count: the signer is no longer on the roll",
+        ],
     }
 }

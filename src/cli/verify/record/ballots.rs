@@ -19,8 +19,18 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
     let mut text = String::new();
     for void in report.voids.iter().take(LISTED) {
         let line = match lang {
-            Language::Chinese => format!("第 {} 条的选票由第 {} 条作废。{}", void.ballot, void.index, why(void, lang)),
-            Language::English => format!("Ballot {} was taken out by entry {}. {}", void.ballot, void.index, why(void, lang)),
+            Language::Chinese => format!(
+                "第 {} 条的选票由第 {} 条作废。{}",
+                void.ballot,
+                void.index,
+                why(void, lang)
+            ),
+            Language::English => format!(
+                "Ballot {} was taken out by entry {}. {}",
+                void.ballot,
+                void.index,
+                why(void, lang)
+            ),
         };
         text.push_str(&hanging("  · ", &line));
     }
@@ -28,14 +38,18 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
     if more > 0 {
         text.push_str(&match lang {
             Language::Chinese => format!("  · 还有 {more} 张作废的选票，用 --json 看全部\n"),
-            Language::English => format!("  · and {more} more taken out; --json lists all of them\n"),
+            Language::English => {
+                format!("  · and {more} more taken out; --json lists all of them\n")
+            }
         });
     }
     if let Some(cancelled) = &report.cancelled {
         let reason = printable(&cancelled.reason, TEXT);
         let line = match lang {
             Language::Chinese => format!("第 {} 条：表决取消。理由：{reason}", cancelled.index),
-            Language::English => format!("Entry {}: the poll was cancelled. Reason: {reason}", cancelled.index),
+            Language::English => {
+                format!("Entry {}: the poll was cancelled. Reason: {reason}", cancelled.index)
+            }
         };
         text.push_str(&hanging("  · ", &line));
     }
@@ -50,29 +64,50 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
     };
     let Some(ballot) = record.ballot(index) else { return place };
     let voids = &record.report.voids;
-    let void = |by: u64| voids.binary_search_by_key(&by, |void| void.index).ok().and_then(|at| voids.get(at));
+    let void = |by: u64| {
+        voids.binary_search_by_key(&by, |void| void.index).ok().and_then(|at| voids.get(at))
+    };
     let became = match (ballot.fate, lang) {
-        (Fate::Counts, _) if record.report.stage == RecordStage::Cancelled => {
-            lang.pick("，表决已取消，所有选票都不计", "; the poll was cancelled, no ballot is counted").to_owned()
-        }
+        (Fate::Counts, _) if record.report.stage == RecordStage::Cancelled => lang
+            .pick("，表决已取消，所有选票都不计", "; the poll was cancelled, no ballot is counted")
+            .to_owned(),
         (Fate::Counts, _) => lang.pick("，计入结果", ", and counts").to_owned(),
         (Fate::Void(by), Language::Chinese) => {
-            format!("，没有计入：第 {by} 条把它作废了。{}", void(by).map(|void| why(void, lang)).unwrap_or_default())
+            format!(
+                "，没有计入：第 {by} 条把它作废了。{}",
+                void(by).map(|void| why(void, lang)).unwrap_or_default()
+            )
         }
         (Fate::Void(by), Language::English) => {
-            format!(", and does not count: entry {by} took it out. {}", void(by).map(|void| why(void, lang)).unwrap_or_default())
+            format!(
+                ", and does not count: entry {by} took it out. {}",
+                void(by).map(|void| why(void, lang)).unwrap_or_default()
+            )
         }
-        (Fate::Replaced(by), Language::Chinese) => format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准"),
-        (Fate::Replaced(by), Language::English) => format!(", and does not count: the voter voted again, entry {by} stands"),
-        (Fate::Paper(by), Language::Chinese) => format!("，没有计入：同一位业主用了纸质选票，见第 {by} 条"),
-        (Fate::Paper(by), Language::English) => format!(", and does not count: the voter voted on paper, entry {by}"),
+        (Fate::Replaced(by), Language::Chinese) => {
+            format!("，没有计入：同一位业主又投了一次，以第 {by} 条为准")
+        }
+        (Fate::Replaced(by), Language::English) => {
+            format!(", and does not count: the voter voted again, entry {by} stands")
+        }
+        (Fate::Paper(by), Language::Chinese) => {
+            format!("，没有计入：同一位业主用了纸质选票，见第 {by} 条")
+        }
+        (Fate::Paper(by), Language::English) => {
+            format!(", and does not count: the voter voted on paper, entry {by}")
+        }
     };
     format!("{place}{became}")
 }
 
 /// One sentence for each loss of the log, and one for the receipts that were handed in.
 pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) -> Vec<String> {
-    record.losses.iter().map(|one| loss(one, lang)).chain(record.lost_votes.map(|votes| lost_votes(votes, lang))).collect()
+    record
+        .losses
+        .iter()
+        .map(|one| loss(one, lang))
+        .chain(record.lost_votes.map(|votes| lost_votes(votes, lang)))
+        .collect()
 }
 
 /// That the log lost entries, and what that means for the voters.
@@ -82,12 +117,14 @@ fn loss(loss: &Loss, lang: Language) -> String {
     let last = size.saturating_sub(1);
     match lang {
         Language::Chinese => format!(
-            "服务器从备份恢复过，丢了 {entries} 条记录（原来的第 {kept} 条到第 {last} 条，见第 {index} 条）。这期间投的票没有计入，除非那位业主\
-             后来又投了一次：请问清楚有没有通知到他们。"
+            "服务器从备份恢复过，丢了 {entries} 条记录（原来的第 {kept} 条到第 {last} 条，见第 \
+             {index} 条）。这期间投的票没有计入，\
+             除非那位业主后来又投了一次：请问清楚有没有通知到他们。"
         ),
         Language::English => format!(
-            "The service was restored from a backup and lost {entries} entries (then {kept} to {last}; entry {index} says so). Votes \
-             cast in that time do not count, unless their voters voted again: ask whether all of them were told."
+            "The service was restored from a backup and lost {entries} entries (then {kept} to \
+             {last}; entry {index} says so). Votes cast in that time do not count, unless their \
+             voters voted again: ask whether all of them were told."
         ),
     }
 }
@@ -97,10 +134,16 @@ fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> S
     let people = uncounted.people;
     let area = SquareMetres(uncounted.area);
     match lang {
-        Language::Chinese => format!("业主交回了 {receipts} 份丢失选票的回执。其中 {people} 人（{area} 平方米）没有票计入结果。"),
-        Language::English => format!(
-            "Receipts handed in for lost ballots: {receipts}. Their voters without a vote in the result: {people} ({area} m²)."
-        ),
+        Language::Chinese => {
+            format!(
+                "业主交回了 {receipts} 份丢失选票的回执。其中 {people} 人（{area} 平方米）没有票计入结果。"
+            )
+        }
+        Language::English => {
+            format!(
+                "Receipts handed in for lost ballots: {receipts}. Their voters without a vote in the result: {people} ({area} m²)."
+            )
+        }
     }
 }
 
@@ -108,32 +151,59 @@ fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> S
 pub(super) fn lost_part(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, .. } = loss;
     match lang {
-        Language::Chinese => format!("签名时的第 {kept} 条以后，在服务器从备份恢复时丢了，公开记录第 {index} 条写明了"),
+        Language::Chinese => {
+            format!(
+                "签名时的第 {kept} 条以后，在服务器从备份恢复时丢了，公开记录第 {index} 条写明了"
+            )
+        }
         Language::English => {
-            format!("what it was signed for from entry {kept} on was lost in a restoration, as entry {index} says")
+            format!(
+                "what it was signed for from entry {kept} on was lost in a restoration, as entry {index} says"
+            )
         }
     }
 }
 
 /// That the ballot of a receipt was lost, and whether its voter voted again.
-pub(super) fn lost(record: &AuditedRecord, loss: &Loss, receipt: &Receipt, lang: Language) -> String {
+pub(super) fn lost(
+    record: &AuditedRecord,
+    loss: &Loss,
+    receipt: &Receipt,
+    lang: Language,
+) -> String {
     let again = match &receipt.leaf.entry {
-        Entry::Ballot { credential, .. } => {
-            record.ballots.iter().find(|ballot| ballot.credential == *credential && ballot.counts()).map(|ballot| ballot.index)
-        }
+        Entry::Ballot { credential, .. } => record
+            .ballots
+            .iter()
+            .find(|ballot| ballot.credential == *credential && ballot.counts())
+            .map(|ballot| ballot.index),
         _ => None,
     };
     let next = match (lang, again) {
-        (Language::Chinese, Some(again)) => format!("；这位业主后来又投了一次，第 {again} 条计入结果"),
-        (Language::English, Some(again)) => format!("; the voter voted again, and entry {again} counts"),
-        (Language::Chinese, None) => "；这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议".to_owned(),
+        (Language::Chinese, Some(again)) => {
+            format!("；这位业主后来又投了一次，第 {again} 条计入结果")
+        }
+        (Language::English, Some(again)) => {
+            format!("; the voter voted again, and entry {again} counts")
+        }
+        (Language::Chinese, None) => {
+            "；这位业主没有另外的电子选票：没有用纸质选票的话，请提出异议".to_owned()
+        }
         (Language::English, None) => {
-            "; the voter has no other electronic ballot: who did not vote on paper should object".to_owned()
+            "; the voter has no other electronic ballot: who did not vote on paper should object"
+                .to_owned()
         }
     };
     let lost = match lang {
-        Language::Chinese => format!("这张选票在服务器从备份恢复时丢了，没有计入（见第 {} 条）", loss.index),
-        Language::English => format!("the ballot was lost in a restoration and does not count, as entry {} says", loss.index),
+        Language::Chinese => {
+            format!("这张选票在服务器从备份恢复时丢了，没有计入（见第 {} 条）", loss.index)
+        }
+        Language::English => {
+            format!(
+                "the ballot was lost in a restoration and does not count, as entry {} says",
+                loss.index
+            )
+        }
     };
     format!("{lost}{next}")
 }

@@ -43,13 +43,18 @@ impl<'p> BesideFiles<'p> {
             let bytes = Input::open(path).and_then(|input| input.beginning(MAX_STAMP_BYTES));
             stamps.push((path, bytes.map_err(|obstacle| (path, obstacle))?));
         }
-        Ok(Self { stamps, extracts: given.extracts.iter().copied().map(note).collect::<Result<_, _>>()? })
+        Ok(Self {
+            stamps,
+            extracts: given.extracts.iter().copied().map(note).collect::<Result<_, _>>()?,
+        })
     }
 
     pub(super) fn check(&self, report: &RecordReport) -> Beside {
         let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampFault> {
             let stamp = Stamp::parse(reply)?;
-            let subject = [OPENING, CERTIFICATE].into_iter().find(|name| report.digests.get(*name) == Some(&stamp.digest));
+            let subject = [OPENING, CERTIFICATE]
+                .into_iter()
+                .find(|name| report.digests.get(*name) == Some(&stamp.digest));
             let command = stamp.openssl_command(&path.to_string_lossy());
             Ok(CheckedStamp { stamp, subject: subject.ok_or(StampFault::OtherDigest)?, command })
         };
@@ -82,7 +87,9 @@ impl Beside {
 
     pub(super) fn stamps_to_json(&self) -> Vec<Value> {
         let describe = |checked: &Result<CheckedStamp, StampFault>| match checked {
-            Ok(CheckedStamp { stamp, subject, .. }) => json!({ "holds": true, "of": subject, "time": stamp.time }),
+            Ok(CheckedStamp { stamp, subject, .. }) => {
+                json!({ "holds": true, "of": subject, "time": stamp.time })
+            }
             Err(fault) => json!({ "holds": false, "message": fault.to_string() }),
         };
         self.stamps.iter().map(describe).collect()
@@ -102,7 +109,9 @@ fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) ->
         Ok(CheckedStamp { stamp, subject, .. }) => {
             let time = format_time(stamp.time, lang);
             let text = [
-                format!("写的是北京时间 {time}，与 {subject} 相符。没有核对时间戳机构的签名，请用下面的命令核对。"),
+                format!(
+                    "写的是北京时间 {time}，与 {subject} 相符。没有核对时间戳机构的签名，请用下面的命令核对。"
+                ),
                 format!(
                     "says {time}, Beijing time, for {subject}. The authority's signature was not checked: use the command below."
                 ),
@@ -130,8 +139,9 @@ fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> 
                     "系统签名证明：{flats}（名册第 {voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么。"
                 ),
                 format!(
-                    "The service signed that a ballot of {flats} (number {voter} of the roll) was counted in this result. It does \
-                     not say who cast it, how, or what was chosen."
+                    "The service signed that a ballot of {flats} (number {voter} of the roll) was \
+                     counted in this result. It does not say who cast it, how, or what was \
+                     chosen."
                 ),
             ];
             (Status::Passed, text)

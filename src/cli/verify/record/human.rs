@@ -5,14 +5,16 @@ use yepiao_election::certificate::{Decision, DecisionItem};
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::Language;
 use yepiao_election::record::{
-    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
+    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport,
+    Side,
 };
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::{Checked, Given, ballots, remarks};
 use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
 use crate::cli::text::{
-    Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning, record_stage, state_word,
+    Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning,
+    record_stage, state_word,
 };
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
 use crate::cli::verify::sheet::Finding;
@@ -68,7 +70,10 @@ impl RecordPage<'_> {
         if let Some(rules) = &self.report.remarks.rules {
             let open = lang.pick("（", " (");
             let close = lang.pick("）", ")");
-            facts.push((lang.pick("规则", "Rules"), format!("{}{open}{}{close}", printable(&rules.name, TEXT), rules.id)));
+            facts.push((
+                lang.pick("规则", "Rules"),
+                format!("{}{open}{}{close}", printable(&rules.name, TEXT), rules.id),
+            ));
         }
         facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
         facts.push(checked_by(lang));
@@ -76,13 +81,18 @@ impl RecordPage<'_> {
             Language::Chinese => 10,
             Language::English => 11,
         };
-        let files = [(lang.pick("文件", "File"), Some(given.path)), (lang.pick("旧文件", "Older copy"), given.older)];
+        let files = [
+            (lang.pick("文件", "File"), Some(given.path)),
+            (lang.pick("旧文件", "Older copy"), given.older),
+        ];
         let mut text = String::new();
         for (label, file) in files {
             // A path is not wrapped: it is there to be copied.
             text.extend(file.map(|file| format!("{}  {}\n", pad(label, column), shown(file))));
         }
-        text.extend(facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)));
+        text.extend(
+            facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)),
+        );
         text
     }
 
@@ -90,7 +100,8 @@ impl RecordPage<'_> {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
         for ran in &self.report.checks {
-            let meaning = format!("{}{}", demand(ran.status, lang), record_meaning(ran.check, lang));
+            let meaning =
+                format!("{}{}", demand(ran.status, lang), record_meaning(ran.check, lang));
             text.push_str(&check(lang, ran.status, record_check(ran.check, lang), &meaning));
             text.push_str(&self.findings(ran));
         }
@@ -100,7 +111,8 @@ impl RecordPage<'_> {
         text
     }
 
-    /// What is damaged. The other checks fail because of that, and their findings would blame somebody.
+    /// What is damaged. The other checks fail because of that, and their findings would blame
+    /// somebody.
     fn damage(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("文件可能损坏", "The file may be damaged");
@@ -119,8 +131,11 @@ impl RecordPage<'_> {
         let mut text = String::new();
         for finding in &ran.findings {
             let fault = printable(&finding.fault.say(lang), TEXT);
-            let place =
-                if finding.file.is_empty() { String::new() } else { format!("{}{}", finding.file, lang.pick("：", ": ")) };
+            let place = if finding.file.is_empty() {
+                String::new()
+            } else {
+                format!("{}{}", finding.file, lang.pick("：", ": "))
+            };
             text.push_str(&hanging("    · ", &format!("{place}{fault}")));
         }
         let shown = u64::try_from(ran.findings.len()).unwrap_or(u64::MAX);
@@ -152,7 +167,12 @@ impl RecordPage<'_> {
         let mut text = check(lang, status, title, &summary);
         let page = Page { lang, report: archive };
         for ran in archive.checks.iter().filter(|ran| wrong(ran.status)) {
-            let line = format!("{}{}{}", name(ran.check, lang), lang.pick("：要求", ": required: "), meaning(ran.check, lang));
+            let line = format!(
+                "{}{}{}",
+                name(ran.check, lang),
+                lang.pick("：要求", ": required: "),
+                meaning(ran.check, lang)
+            );
             text.push_str(&hanging("  ✗ ", &line));
             text.push_str(&page.findings(ran));
         }
@@ -164,9 +184,10 @@ impl RecordPage<'_> {
         if self.report.is_valid() {
             return String::new();
         }
-        let text = self
-            .lang
-            .pick("  （档案有问题，以下数字不能采信）\n", "  (The record is not valid: do not rely on these numbers.)\n");
+        let text = self.lang.pick(
+            "  （档案有问题，以下数字不能采信）\n",
+            "  (The record is not valid: do not rely on these numbers.)\n",
+        );
         paint(BAD, text)
     }
 
@@ -200,7 +221,8 @@ impl RecordPage<'_> {
         text.push_str(&hanging("  ", &line));
         text.push_str(&ballots::decisions(self.report, lang));
         if !self.report.cosigned.is_empty() {
-            let names: Vec<String> = self.report.cosigned.iter().map(|name| printable(name, TEXT)).collect();
+            let names: Vec<String> =
+                self.report.cosigned.iter().map(|name| printable(name, TEXT)).collect();
             let names = names.join(lang.pick("、", ", "));
             let line = match lang {
                 Language::Chinese => format!("防改码另有见证人签名：{names}。"),
@@ -229,16 +251,33 @@ impl RecordPage<'_> {
         };
         let mut text = hanging(&head, &printable(item.title(), TEXT));
         // Both channels together: the totals of the smaller one alone would show choices.
-        let mut rows: Vec<(String, Weight)> =
-            item.options().iter().map(|option| (answer(item, &option.name, lang), option.both)).collect();
+        let mut rows: Vec<(String, Weight)> = item
+            .options()
+            .iter()
+            .map(|option| (answer(item, &option.name, lang), option.both))
+            .collect();
         let others = [
             (lang.pick("（空白票）", "(blank)"), turnout.both.blank),
             (lang.pick("（无效票）", "(invalid)"), turnout.both.invalid),
         ];
-        rows.extend(others.into_iter().filter(|(_, both)| *both != Weight::ZERO).map(|(name, both)| (name.to_owned(), both)));
-        let names = rows.iter().map(|(name, ..)| width(name)).filter(|width| *width <= ANSWER).max().unwrap_or(0);
+        rows.extend(
+            others
+                .into_iter()
+                .filter(|(_, both)| *both != Weight::ZERO)
+                .map(|(name, both)| (name.to_owned(), both)),
+        );
+        let names = rows
+            .iter()
+            .map(|(name, ..)| width(name))
+            .filter(|width| *width <= ANSWER)
+            .max()
+            .unwrap_or(0);
         let people = rows.iter().map(|(_, both)| both.people.to_string().len()).max().unwrap_or(0);
-        let area = rows.iter().map(|(_, both)| SquareMetres(both.area).to_string().len()).max().unwrap_or(0);
+        let area = rows
+            .iter()
+            .map(|(_, both)| SquareMetres(both.area).to_string().len())
+            .max()
+            .unwrap_or(0);
         for (name, both) in rows {
             let mut lines = if width(&name) > names { wrap(&name, ANSWER) } else { vec![name] };
             // The numbers stand beside the last line of a long name.
@@ -247,7 +286,11 @@ impl RecordPage<'_> {
             let square = SquareMetres(both.area).to_string();
             let owners = lang.pick("人", "people");
             let metres = lang.pick("㎡", "m²");
-            text.push_str(&format!("    {}  {:>people$} {owners}  {square:>area$} {metres}\n", pad(&last, names), both.people));
+            text.push_str(&format!(
+                "    {}  {:>people$} {owners}  {square:>area$} {metres}\n",
+                pad(&last, names),
+                both.people
+            ));
         }
         for sentence in item.sentences() {
             let said = match lang {
@@ -267,9 +310,17 @@ impl RecordPage<'_> {
             text.push_str(&self.warning());
             text.push_str(&remarks::second(second, self.lang));
         }
-        let mut said: String = ballots::describe_losses(record, self.lang).iter().map(|loss| hanging("  · ", loss)).collect();
-        said.extend(EnvelopeCounts::of(&record.envelopes).map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))));
-        said.extend(remarks::describe_exposure(record, self.lang).iter().map(|line| hanging("  · ", line)));
+        let mut said: String = ballots::describe_losses(record, self.lang)
+            .iter()
+            .map(|loss| hanging("  · ", loss))
+            .collect();
+        said.extend(
+            EnvelopeCounts::of(&record.envelopes)
+                .map(|counts| hanging("  · ", &remarks::envelopes(counts, self.lang))),
+        );
+        said.extend(
+            remarks::describe_exposure(record, self.lang).iter().map(|line| hanging("  · ", line)),
+        );
         said.push_str(&remarks::remarks(record, self.lang));
         if !said.is_empty() {
             text.push_str(&self.heading("还应该知道", "To be known besides"));
@@ -280,10 +331,14 @@ impl RecordPage<'_> {
 
     fn not_proven(&self) -> String {
         let lang = self.lang;
-        let mut text = self.heading("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
+        let mut text =
+            self.heading("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
         for (number, limit) in (1_u32..).zip(RECORD_LIMITS) {
             let gap = lang.pick("", " ");
-            text.push_str(&hanging(&format!("  {number}. "), &format!("{}{gap}{}", limit.what(lang), limit.remedy(lang))));
+            text.push_str(&hanging(
+                &format!("  {number}. "),
+                &format!("{}{gap}{}", limit.what(lang), limit.remedy(lang)),
+            ));
         }
         text
     }
@@ -295,7 +350,8 @@ impl RecordPage<'_> {
         let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
         // An address is not wrapped: it is there to be copied.
         let address = checked.later_at().filter(|_| checked.head_is_later());
-        let address = address.map_or_else(String::new, |address| format!("{}\n", printable(&address, ADDRESS)));
+        let address = address
+            .map_or_else(String::new, |address| format!("{}\n", printable(&address, ADDRESS)));
         format!("\n{}\n{address}", paint(style, lines.trim_end()))
     }
 }
@@ -306,19 +362,29 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
     let mut findings = Vec::new();
     if let Some(against) = checked.against {
         let holds = matches!(against, RecordComparison::Continues { .. });
-        findings.push(Finding::new(status(holds), lang.pick("旧文件比对", "Older copy"), &compared(against, lang)));
+        findings.push(Finding::new(
+            status(holds),
+            lang.pick("旧文件比对", "Older copy"),
+            &compared(against, lang),
+        ));
     }
     if let Some(outcome) = &checked.checkpoint {
         let found = match outcome {
             Ok(checkpoint) => match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => format!("the first {} entries of the log are those it was signed for", checkpoint.size),
+                Language::English => format!(
+                    "the first {} entries of the log are those it was signed for",
+                    checkpoint.size
+                ),
             },
             Err(fault) if checked.head_is_later() => {
                 format!(
                     "{}{}",
                     fault.say(lang),
-                    lang.pick("，要有后来的公开记录才能比对", "; the entries since are needed to compare")
+                    lang.pick(
+                        "，要有后来的公开记录才能比对",
+                        "; the entries since are needed to compare"
+                    )
                 )
             }
             Err(fault) => match &checked.lost.checkpoint {
@@ -326,7 +392,8 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                 None => printable(&fault.say(lang), TEXT),
             },
         };
-        let status = if checked.head_is_later() { Status::Impossible } else { status(outcome.is_ok()) };
+        let status =
+            if checked.head_is_later() { Status::Impossible } else { status(outcome.is_ok()) };
         findings.push(Finding::new(status, lang.pick("留存的防改码", "Kept head"), &found));
     }
     if let Some(outcome) = &checked.later {
@@ -334,7 +401,11 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
             Ok(grown) => since(grown, lang),
             Err(fault) => printable(&fault.say(lang), TEXT),
         };
-        findings.push(Finding::new(status(outcome.is_ok()), lang.pick("后来的记录", "Entries since"), &found));
+        findings.push(Finding::new(
+            status(outcome.is_ok()),
+            lang.pick("后来的记录", "Entries since"),
+            &found,
+        ));
     }
     if let Some(outcome) = &checked.receipt {
         let found = match outcome {
@@ -354,23 +425,24 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
 pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
     let sentence = if checked.is_undecided() {
         lang.pick(
-            "这份档案自身的检查都通过。您的防改码是档案做好以后签的，还没有比对：请下载后来的公开记录，加 --later 再查一次；\
-             下载不到，请提出异议。",
-            "The record's own checks passed. The head was signed after it was made and is not compared yet: fetch the entries \
-             since and check again with --later. If they cannot be had, object.",
+            "这份档案自身的检查都通过。您的防改码是档案做好以后签的，\
+             还没有比对：请下载后来的公开记录，加 --later 再查一次；下载不到，请提出异议。",
+            "The record's own checks passed. The head was signed after it was made and is not \
+             compared yet: fetch the entries since and check again with --later. If they cannot \
+             be had, object.",
         )
     } else if checked.is_only_lost() {
         lang.pick(
             "这份档案自身的检查都通过。您留存的内容在系统声明过的一次备份恢复中丢失了：请留好它；后来没有再投的，请提出异议。",
-            "The record's own checks passed. What you kept was lost in a restore that the service declared: keep it, and object \
-             unless you voted again.",
+            "The record's own checks passed. What you kept was lost in a restore that the service \
+             declared: keep it, and object unless you voted again.",
         )
     } else if checked.record.report.is_valid() && !checked.holds() {
         // Praise of the record would contradict what follows.
         lang.pick(
             "这份档案自身的检查都通过，但与您另外给的材料对不上：两者至少有一份是假的，请保留两份，提出异议。",
-            "The record's own checks passed, but it does not agree with what you gave beside it: one of them is false. Keep \
-             both, and object.",
+            "The record's own checks passed, but it does not agree with what you gave beside it: \
+             one of them is false. Keep both, and object.",
         )
     } else {
         return record_conclusion(&checked.record.report, lang);
@@ -412,9 +484,13 @@ fn figures(weight: Weight, lang: Language) -> String {
 fn since(grown: &ContinuedLog, lang: Language) -> String {
     let later = grown.later;
     match (grown.state.map(|state| state_word(state, lang)), lang) {
-        (Some(state), Language::Chinese) => format!("接在档案后面，多 {later} 条；表决后来到了“{state}”"),
+        (Some(state), Language::Chinese) => {
+            format!("接在档案后面，多 {later} 条；表决后来到了“{state}”")
+        }
         (None, Language::Chinese) => format!("接在档案后面，多 {later} 条"),
-        (Some(state), Language::English) => format!("{later} more, which continue the log; the poll came to: {state}"),
+        (Some(state), Language::English) => {
+            format!("{later} more, which continue the log; the poll came to: {state}")
+        }
         (None, Language::English) => format!("{later} more, which continue the log"),
     }
 }
@@ -422,7 +498,9 @@ fn since(grown: &ContinuedLog, lang: Language) -> String {
 /// What came of the comparison, in one sentence.
 fn compared(against: RecordComparison, lang: Language) -> String {
     match (against, lang) {
-        (RecordComparison::Continues { leaves, same: true }, Language::Chinese) => format!("公开记录完全相同，共 {leaves} 条"),
+        (RecordComparison::Continues { leaves, same: true }, Language::Chinese) => {
+            format!("公开记录完全相同，共 {leaves} 条")
+        }
         (RecordComparison::Continues { leaves, same: true }, Language::English) => {
             format!("the logs are the same: {leaves} entries")
         }
@@ -432,21 +510,32 @@ fn compared(against: RecordComparison, lang: Language) -> String {
         (RecordComparison::Continues { leaves, same: false }, Language::English) => {
             format!("begins with all {leaves} entries of it, unchanged")
         }
-        (RecordComparison::OtherPoll, _) => lang.pick("旧文件是另一次表决的档案", "the older copy is of another poll").to_owned(),
+        (RecordComparison::OtherPoll, _) => {
+            lang.pick("旧文件是另一次表决的档案", "the older copy is of another poll").to_owned()
+        }
         (RecordComparison::Differs { index }, Language::Chinese) => {
-            format!("公开记录第 {index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次")
+            format!(
+                "公开记录第 {index} 条起不同：其中一份损坏了，或者被改过；请都重新下载，再比一次"
+            )
         }
         (RecordComparison::Differs { index }, Language::English) => {
-            format!("the logs differ from entry {index} on: one is damaged or was changed; load both again and compare once more")
+            format!(
+                "the logs differ from entry {index} on: one is damaged or was changed; load both again and compare once more"
+            )
         }
         (RecordComparison::Shorter { leaves }, Language::Chinese) => {
             format!("这份的公开记录只有 {leaves} 条，旧文件还有更多：有的被删掉，或两份给反了")
         }
         (RecordComparison::Shorter { leaves }, Language::English) => {
-            format!("this log ends after {leaves} entries, the older one goes on: some were removed, or the files were swapped")
+            format!(
+                "this log ends after {leaves} entries, the older one goes on: some were removed, or the files were swapped"
+            )
         }
         (RecordComparison::Withdrawn, _) => lang
-            .pick("旧文件里受托人交来的内容或结果，新文件里没有了", "what trustees gave, or the result, is missing since")
+            .pick(
+                "旧文件里受托人交来的内容或结果，新文件里没有了",
+                "what trustees gave, or the result, is missing since",
+            )
             .to_owned(),
         (RecordComparison::OtherStatement, _) => lang
             .pick(

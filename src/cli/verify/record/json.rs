@@ -1,4 +1,5 @@
-//! The report on a record for machines, format `yepiao/verify-record/v1`; [`DESCRIPTION`] says what it holds.
+//! The report on a record for machines, format `yepiao/verify-record/v1`; [`DESCRIPTION`] says what
+//! it holds.
 
 use std::collections::BTreeMap;
 
@@ -234,19 +235,31 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             lost_votes: checked.record.lost_votes,
             envelopes: EnvelopeCounts::of(&checked.record.envelopes),
         },
-        participation: report.participation.as_ref().and_then(|participation| serde_json::to_value(participation).ok()),
+        participation: report
+            .participation
+            .as_ref()
+            .and_then(|participation| serde_json::to_value(participation).ok()),
         items: checked.record.decision.as_ref().map(|outcome| outcome.items.as_slice()),
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
         checks: report.checks.iter().map(ran).collect(),
         archives: Archives { people: checks(people), area: checks(area) },
         files: &report.digests,
-        against: given.older.zip(checked.against).map(|(file, against)| compared(file.to_string_lossy().into_owned(), against)),
+        against: given
+            .older
+            .zip(checked.against)
+            .map(|(file, against)| compared(file.to_string_lossy().into_owned(), against)),
         checkpoint: given.checkpoint.zip(checked.checkpoint.as_ref()).map(|(file, outcome)| {
             let size = outcome.as_ref().ok().map(|checkpoint| checkpoint.size);
             let message = outcome.as_ref().err().map(ToString::to_string);
             let lost_by = checked.lost.checkpoint.map(|loss| loss.index);
-            Kept { file: file.to_string_lossy().into_owned(), holds: message.is_none(), size, message, lost_by }
+            Kept {
+                file: file.to_string_lossy().into_owned(),
+                holds: message.is_none(),
+                size,
+                message,
+                lost_by,
+            }
         }),
         later: checked.later.as_ref().map(|outcome| Since {
             holds: outcome.is_ok(),
@@ -256,17 +269,30 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         }),
         receipt: given.receipt.zip(checked.receipt.as_ref()).map(|(file, outcome)| {
             let index = outcome.as_ref().ok().map(|receipt| receipt.leaf.index);
-            let fate = index.and_then(|index| checked.record.ballot(index)).map(|ballot| became(ballot.fate));
+            let fate = index
+                .and_then(|index| checked.record.ballot(index))
+                .map(|ballot| became(ballot.fate));
             let (fate, by) = (fate.map(|(fate, _)| fate), fate.and_then(|(_, by)| by));
             let message = outcome.as_ref().err().map(ToString::to_string);
             let lost_by = checked.lost.receipt.as_ref().map(|(loss, _)| loss.index);
-            KeptReceipt { file: file.to_string_lossy().into_owned(), holds: message.is_none(), index, fate, by, message, lost_by }
+            KeptReceipt {
+                file: file.to_string_lossy().into_owned(),
+                holds: message.is_none(),
+                index,
+                fate,
+                by,
+                message,
+                lost_by,
+            }
         }),
         stamps: checked.beside.stamps_to_json(),
         extracts: checked.beside.extracts_to_json(),
         not_proven: RECORD_LIMITS
             .iter()
-            .map(|limit| NotProven { code: limit.code(), text: limit.what(Language::English).to_owned() })
+            .map(|limit| NotProven {
+                code: limit.code(),
+                text: limit.what(Language::English).to_owned(),
+            })
             .collect(),
     })
 }

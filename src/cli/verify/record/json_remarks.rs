@@ -6,7 +6,9 @@ use serde::Serialize;
 use yepiao_election::certificate::{SecondTallyItem, Sentence};
 use yepiao_election::exposure::ByChannel;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::record::{AuditedRecord, ChosenBy, ExposedChoice, Remarks, RulesSummary, TallyPart, VoteWindow};
+use yepiao_election::record::{
+    AuditedRecord, ChosenBy, ExposedChoice, Remarks, RulesSummary, TallyPart, VoteWindow,
+};
 use yepiao_election::roll;
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::Weight;
@@ -65,7 +67,17 @@ struct SecondItem<'r> {
 
 pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
     let report = &record.report;
-    let Remarks { rules, parking, window, uncosigned, unique_areas, few_papers, levels, exposed, second } = &report.remarks;
+    let Remarks {
+        rules,
+        parking,
+        window,
+        uncosigned,
+        unique_areas,
+        few_papers,
+        levels,
+        exposed,
+        second,
+    } = &report.remarks;
     let one = |exposed: &ExposedChoice| ExposedObject {
         item: exposed.item,
         answer: exposed.answer,
@@ -81,7 +93,11 @@ pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
         among: exposed.among,
     };
     RemarksObject {
-        rules: rules.as_ref().map(|RulesSummary { id, name, assumed }| RulesObject { id, name, assumed }),
+        rules: rules.as_ref().map(|RulesSummary { id, name, assumed }| RulesObject {
+            id,
+            name,
+            assumed,
+        }),
         parking: *parking,
         window: window.map(|VoteWindow { from, until, days, kept }| WindowObject {
             from,
@@ -97,9 +113,10 @@ pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
         levels,
         exposed: exposed.iter().map(one).collect(),
         exposed_voters: record.totals.count_exposed(),
-        second: second
-            .as_ref()
-            .map(|second| Second { silent: second.silent, items: second.items.iter().map(second_item).collect() }),
+        second: second.as_ref().map(|second| Second {
+            silent: second.silent,
+            items: second.items.iter().map(second_item).collect(),
+        }),
     }
 }
 

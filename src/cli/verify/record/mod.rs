@@ -21,7 +21,9 @@ use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::{MAX_NOTE, Note, NoteFault};
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
-use yepiao_election::record::{AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare};
+use yepiao_election::record::{
+    AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare,
+};
 
 use self::beside::{Beside, BesideFiles};
 use super::input::{Input, Obstacle, Watched};
@@ -32,7 +34,10 @@ use crate::cli::vault::read_small;
 use crate::cli::{Exit, Unusable};
 
 /// Opens and checks a record for another command, which goes on with it if nothing is wrong.
-pub(in crate::cli) fn audited(path: &Path, lang: Language) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {
+pub(in crate::cli) fn audited(
+    path: &Path,
+    lang: Language,
+) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {
     let mut line = Line::new(lang, 0);
     let record = open(path).map_err(|(path, obstacle)| Unusable(obstacle.line(path, lang)))?;
     line.of(record.size());
@@ -68,10 +73,14 @@ pub(in crate::cli) fn receipt_within(
         extracts: Vec::new(),
     };
     let input = Input::open(path).map_err(|obstacle| trouble((path, obstacle)))?;
-    let Checked { record, checkpoint, receipt, .. } = Checked::new(&given, input, lang).map_err(trouble)?;
+    let Checked { record, checkpoint, receipt, .. } =
+        Checked::new(&given, input, lang).map_err(trouble)?;
     let placed = |receipt: Receipt| (ballots::found(&record, receipt.leaf.index, lang), receipt);
     // One was given.
-    let receipt = receipt.unwrap_or(Err(ReceiptFault::Form)).map(placed).map(|(words, receipt)| (receipt, words));
+    let receipt = receipt
+        .unwrap_or(Err(ReceiptFault::Form))
+        .map(placed)
+        .map(|(words, receipt)| (receipt, words));
     Ok(Within { sound: record.report.is_valid(), checkpoint, receipt })
 }
 
@@ -94,7 +103,8 @@ pub(super) struct Checked {
     checkpoint: Option<Result<Checkpoint, CheckpointFault>>,
     later: Option<Result<ContinuedLog, LaterFault>>,
     receipt: Option<Result<Receipt, ReceiptFault>>,
-    /// Why the log has not what the checkpoint or the receipt promises: the service was restored from a backup, and the log says so.
+    /// Why the log has not what the checkpoint or the receipt promises: the service was restored
+    /// from a backup, and the log says so.
     lost: Lost,
     beside: Beside,
 }
@@ -111,7 +121,11 @@ type Trouble<'p> = (&'p Path, Obstacle);
 
 impl Checked {
     /// Checks the record and what was given beside it.
-    pub(super) fn new<'p>(given: &Given<'p>, input: Input, lang: Language) -> Result<Self, Trouble<'p>> {
+    pub(super) fn new<'p>(
+        given: &Given<'p>,
+        input: Input,
+        lang: Language,
+    ) -> Result<Self, Trouble<'p>> {
         let path = given.path;
         let mut line = Line::new(lang, 0);
         let newer = input.record().map_err(|obstacle| (path, obstacle))?;
@@ -139,9 +153,11 @@ impl Checked {
         }
         let later = (!given.later.is_empty()).then(|| record.grown(&since));
         let known = later.as_ref().and_then(|later| later.as_ref().ok());
-        let known = known.map_or(record.leaf_hashes.as_slice(), |grown| grown.leaf_hashes.as_slice());
+        let known =
+            known.map_or(record.leaf_hashes.as_slice(), |grown| grown.leaf_hashes.as_slice());
         let mut lost = Lost::default();
-        let explains = |why: &dyn Fn(&Loss) -> bool| record.losses.iter().copied().find(|loss| why(loss));
+        let explains =
+            |why: &dyn Fn(&Loss) -> bool| record.losses.iter().copied().find(|loss| why(loss));
         let checkpoint = checkpoint.map(|note| {
             let checkpoint = head(&note, &record)?;
             checkpoint.agrees_with(known).inspect_err(|_| {
@@ -152,7 +168,8 @@ impl Checked {
         let receipt = receipt.map(|note| {
             let receipt = promise(&note, &record)?;
             receipt.agrees_with(&record.leaf_hashes).inspect_err(|_| {
-                lost.receipt = explains(&|loss| loss.explains_receipt(&receipt)).map(|loss| (loss, receipt.clone()));
+                lost.receipt = explains(&|loss| loss.explains_receipt(&receipt))
+                    .map(|loss| (loss, receipt.clone()));
             })?;
             Ok(receipt)
         });
@@ -163,35 +180,44 @@ impl Checked {
     /// Whether everything holds that was asked.
     pub(super) fn holds(&self) -> bool {
         self.record.report.is_valid()
-            && self.against.is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
+            && self
+                .against
+                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
             && self.checkpoint.as_ref().is_none_or(Result::is_ok)
             && self.later.as_ref().is_none_or(Result::is_ok)
             && self.receipt.as_ref().is_none_or(Result::is_ok)
             && self.beside.holds()
     }
 
-    /// Whether nothing is wrong but that something kept was lost in a restore, which the log declares.
+    /// Whether nothing is wrong but that something kept was lost in a restore, which the log
+    /// declares.
     fn is_only_lost(&self) -> bool {
         (self.lost.checkpoint.is_some() || self.lost.receipt.is_some())
             && self.record.report.is_valid()
-            && self.against.is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
-            && (self.lost.checkpoint.is_some() || self.checkpoint.as_ref().is_none_or(Result::is_ok))
+            && self
+                .against
+                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
+            && (self.lost.checkpoint.is_some()
+                || self.checkpoint.as_ref().is_none_or(Result::is_ok))
             && self.later.as_ref().is_none_or(Result::is_ok)
             && (self.lost.receipt.is_some() || self.receipt.as_ref().is_none_or(Result::is_ok))
             && self.beside.holds()
     }
 
-    /// Whether the head was signed for a longer log than the record has, and nobody gave what came since: it proves nothing yet,
-    /// neither for nor against the record.
+    /// Whether the head was signed for a longer log than the record has, and nobody gave what came
+    /// since: it proves nothing yet, neither for nor against the record.
     fn head_is_later(&self) -> bool {
-        self.later.is_none() && matches!(self.checkpoint, Some(Err(CheckpointFault::Shortened { .. })))
+        self.later.is_none()
+            && matches!(self.checkpoint, Some(Err(CheckpointFault::Shortened { .. })))
     }
 
     /// Whether nothing is wrong but that a head cannot be compared yet.
     fn is_undecided(&self) -> bool {
         self.head_is_later()
             && self.record.report.is_valid()
-            && self.against.is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
+            && self
+                .against
+                .is_none_or(|against| matches!(against, RecordComparison::Continues { .. }))
             && self.receipt.as_ref().is_none_or(Result::is_ok)
             && self.beside.holds()
     }
@@ -208,14 +234,19 @@ fn open(path: &Path) -> Result<Record<Watched<File>>, Trouble<'_>> {
 
 /// A signed note. What has not even the form of one says nothing about the record.
 fn note(path: &Path) -> Result<Note, Trouble<'_>> {
-    let bytes = Input::open(path).and_then(|input| input.beginning(MAX_NOTE)).map_err(|obstacle| (path, obstacle))?;
+    let bytes = Input::open(path)
+        .and_then(|input| input.beginning(MAX_NOTE))
+        .map_err(|obstacle| (path, obstacle))?;
     kept_note(&bytes).map_err(|fault| (path, Obstacle::NoNote(fault)))
 }
 
 /// Reads a note that somebody kept, however it came to them. A fault is told of the file as it is.
 pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
     let text = as_utf8(bytes.to_vec());
-    let copy = std::str::from_utf8(&text).ok().filter(|_| bytes.len() <= MAX_NOTE).and_then(|text| Note::parse_copy(text).ok());
+    let copy = std::str::from_utf8(&text)
+        .ok()
+        .filter(|_| bytes.len() <= MAX_NOTE)
+        .and_then(|text| Note::parse_copy(text).ok());
     copy.map_or_else(|| Note::parse(bytes), Ok)
 }
 
@@ -227,7 +258,11 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unu
 
 /// The head that somebody kept, if the service signed it.
 fn head(note: &Note, record: &AuditedRecord) -> Result<Checkpoint, CheckpointFault> {
-    let keys = record.report.opening.as_ref().and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
+    let keys = record
+        .report
+        .opening
+        .as_ref()
+        .and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
     // Without a readable opening nobody's signature can be believed.
     let (log, cosigners) = keys.ok_or(CheckpointFault::Form)?;
     let (checkpoint, _) = Checkpoint::open(note, &log, &cosigners)?;
@@ -237,9 +272,12 @@ fn head(note: &Note, record: &AuditedRecord) -> Result<Checkpoint, CheckpointFau
 /// The promise that a voter was given, if the service signed it.
 fn promise(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptFault> {
     let opening = record.report.opening.as_ref();
-    let key = opening.and_then(|opening| opening.receipt_key().ok()).ok_or(ReceiptFault::OtherElection)?;
+    let key = opening
+        .and_then(|opening| opening.receipt_key().ok())
+        .ok_or(ReceiptFault::OtherElection)?;
     let [people, _] = &record.report.archives;
-    let phi = people.election.as_ref().map(|(_, phi)| phi.as_str()).ok_or(ReceiptFault::OtherElection)?;
+    let phi =
+        people.election.as_ref().map(|(_, phi)| phi.as_str()).ok_or(ReceiptFault::OtherElection)?;
     Receipt::open(note, &key, phi)
 }
 
@@ -256,7 +294,8 @@ pub(super) fn report(
         let digest = digest.map_err(|obstacle| Unusable(obstacle.line(given.path, lang)))?;
         report::build_sheet(checked, digest, lang).save(sheet_path)?;
     }
-    let text = if as_json { json::object(given, checked) } else { human::report(given, checked, lang) };
+    let text =
+        if as_json { json::object(given, checked) } else { human::report(given, checked, lang) };
     print(&text, lang)?;
     Ok(if checked.holds() { Exit::Good } else { Exit::Invalid })
 }

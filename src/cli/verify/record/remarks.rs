@@ -5,7 +5,9 @@ use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::exposure::{SAFE_VOTERS, is_small};
 use yepiao_election::language::Language;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::record::{AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart};
+use yepiao_election::record::{
+    AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart,
+};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::{SquareMetres, Weight};
 
@@ -23,7 +25,9 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     said.extend(parking(report, lang));
     said.extend(uncosigned(report, lang));
     said.extend(assumed(report, lang));
-    said.extend(report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()));
+    said.extend(
+        report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()),
+    );
     said.extend(levels(report, lang));
     said.extend(unique(report, lang));
     if let Some(outcome) = &record.decision {
@@ -39,16 +43,21 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
 }
 
 /// The envelopes that did not come the usual way.
-pub(super) fn envelopes(EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts, lang: Language) -> String {
+pub(super) fn envelopes(
+    EnvelopeCounts { proxy, guardian, help, afterwards }: EnvelopeCounts,
+    lang: Language,
+) -> String {
     match lang {
         Language::Chinese => {
             format!(
                 "纸质选票里，委托代投 {proxy} 张，监护人代投 {guardian} 张，上门帮扶 {help} 张；两人事后补录 {afterwards} 张（含按时封箱、截止后取出的）。"
             )
         }
-        Language::English => format!(
-            "Of the papers, {proxy} came by proxy, {guardian} by guardian, {help} with help; {afterwards} entered afterwards by two, or taken from sealed boxes."
-        ),
+        Language::English => {
+            format!(
+                "Of the papers, {proxy} came by proxy, {guardian} by guardian, {help} with help; {afterwards} entered afterwards by two, or taken from sealed boxes."
+            )
+        }
     }
 }
 
@@ -60,8 +69,8 @@ const fn maker(maker: Maker, lang: Language) -> &'static str {
         ),
         Maker::Service => lang.pick(
             "投票资格码由投票系统自己制作：管系统的人能替没有投票的业主投票，请核对参加名单。",
-            "The credentials were made by the service itself: whoever runs it could vote for owners who did not. Check the list of \
-             those who took part.",
+            "The credentials were made by the service itself: whoever runs it could vote for \
+             owners who did not. Check the list of those who took part.",
         ),
     }
 }
@@ -77,11 +86,13 @@ fn window(report: &RecordReport, lang: Language) -> Option<String> {
     let most = window.days.max;
     Some(match lang {
         Language::Chinese => {
-            format!("投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。")
+            format!(
+                "投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。"
+            )
         }
         Language::English => format!(
-            "People could vote for {days} days and {hours} hours; the rules have {least} to {most} days. A reason must have been \
-             published: see the notices."
+            "People could vote for {days} days and {hours} hours; the rules have {least} to \
+             {most} days. A reason must have been published: see the notices."
         ),
     })
 }
@@ -91,26 +102,45 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     let totals = report.remarks.parking?;
     let figures = |weight: Weight| match lang {
         Language::Chinese => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
-        Language::English => format!("{} owners with {} m²", weight.people, SquareMetres(weight.area)),
+        Language::English => {
+            format!("{} owners with {} m²", weight.people, SquareMetres(weight.area))
+        }
     };
     let with = figures(totals.with_parking);
     let without = figures(totals.without_parking);
     Some(match (lang, totals.parking_counts) {
-        (Language::Chinese, true) => format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
-        (Language::Chinese, false) => format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
-        (Language::English, true) => format!("With parking as area, as the rules have it, all are {with}; without, {without}."),
+        (Language::Chinese, true) => {
+            format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。")
+        }
+        (Language::Chinese, false) => {
+            format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。")
+        }
+        (Language::English, true) => {
+            format!(
+                "With parking as area, as the rules have it, all are {with}; without, {without}."
+            )
+        }
         (Language::English, false) => {
-            format!("Without parking as area, as the rules have it, all are {without}; with it, {with}.")
+            format!(
+                "Without parking as area, as the rules have it, all are {without}; with it, {with}."
+            )
         }
     })
 }
 
 fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
-    let names: Vec<String> = report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
+    let names: Vec<String> =
+        report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
     let names = names.join(lang.pick("、", ", "));
     (!names.is_empty()).then(|| match lang {
-        Language::Chinese => format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。"),
-        Language::English => format!("The head of the log is not cosigned by {names}, whom the opening names: ask why."),
+        Language::Chinese => {
+            format!("约定的见证人没有在公开记录的防改码上签名：{names}。请问清楚原因。")
+        }
+        Language::English => {
+            format!(
+                "The head of the log is not cosigned by {names}, whom the opening names: ask why."
+            )
+        }
     })
 }
 
@@ -121,7 +151,9 @@ fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     let keys = assumed.join(lang.pick("、", ", "));
     (count > 0).then(|| match lang {
         Language::Chinese => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
-        Language::English => format!("{count} values of the rules are assumed, not found in any law: {keys}."),
+        Language::English => {
+            format!("{count} values of the rules are assumed, not found in any law: {keys}.")
+        }
     })
 }
 
@@ -154,7 +186,9 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
         Identification::Sms => lang.pick("短信验证码", "by a code sent to the phone"),
         Identification::Witness => lang.pick("当面看证件", "by somebody who saw an identity card"),
         Identification::Official => lang.pick("官方实名认证", "by an official real-name service"),
-        Identification::Digits => lang.pick("身份证号后四位", "by the last four digits of the id number (weak)"),
+        Identification::Digits => {
+            lang.pick("身份证号后四位", "by the last four digits of the id number (weak)")
+        }
     }
 }
 
@@ -163,12 +197,16 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
     let unique = report.remarks.unique_areas;
     let percent = unique.saturating_mul(100).checked_div(entitled)?;
     Some(match lang {
-        Language::Chinese => format!(
-            "{entitled} 位业主中有 {unique} 位（{percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。"
-        ),
-        Language::English => format!(
-            "{unique} of {entitled} owners ({percent}%) have an area unlike all others: the log shows whether and when they voted."
-        ),
+        Language::Chinese => {
+            format!(
+                "{entitled} 位业主中有 {unique} 位（{percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。"
+            )
+        }
+        Language::English => {
+            format!(
+                "{unique} of {entitled} owners ({percent}%) have an area unlike all others: the log shows whether and when they voted."
+            )
+        }
     })
 }
 
@@ -181,24 +219,24 @@ pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) 
         (lang.pick("用纸质选票", "on paper"), log.papers, exposed.paper),
     ];
     let of_channel = |(way, voters, exposed): (&str, u64, Option<u64>)| match (exposed, lang) {
-        (Some(count @ 1..), Language::Chinese) => {
-            Some(format!("{way}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"))
-        }
+        (Some(count @ 1..), Language::Chinese) => Some(format!(
+            "{way}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"
+        )),
         (Some(count @ 1..), Language::English) => Some(format!(
             "For at least {count} of the {voters} who voted {way}, at least one choice could be deduced from the totals."
         )),
         _ if !is_small(voters) => None,
-        (_, Language::Chinese) => {
-            Some(format!("{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"))
-        }
-        (_, Language::English) => {
-            Some(format!("Only {voters} voted {way}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."))
-        }
+        (_, Language::Chinese) => Some(format!(
+            "{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"
+        )),
+        (_, Language::English) => Some(format!(
+            "Only {voters} voted {way}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."
+        )),
     };
     let always = lang.pick(
         "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
-        "Single ballots are not published. Totals by area are, and they can show what a home chose, above all if few chose the same \
-         or few voted the same way (paper or phone).",
+        "Single ballots are not published. Totals by area are, and they can show what a home \
+         chose, above all if few chose the same or few voted the same way (paper or phone).",
     );
     channels.into_iter().filter_map(of_channel).chain([always.to_owned()]).collect()
 }
@@ -209,20 +247,34 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String 
         let item = outcome.items.get(exposed.item)?;
         Some(super::human::answer(item, &item.options().get(at)?.name, lang))
     };
-    let answer = exposed.answer.map_or_else(|| lang.pick("空白", "blank").to_owned(), |at| name(at).unwrap_or_default());
+    let answer = exposed
+        .answer
+        .map_or_else(|| lang.pick("空白", "blank").to_owned(), |at| name(at).unwrap_or_default());
     let apart = match exposed.apart {
         TallyPart::Electronic => lang.pick("网上", "electronic"),
         TallyPart::Paper => lang.pick("纸质", "paper"),
     };
     let answer = printable(&answer, TEXT);
     let what = match (lang, exposed.chosen_by) {
-        (Language::Chinese, ChosenBy::One) => format!("第 {number} 项“{answer}”，{apart}只有 1 人选"),
-        (Language::Chinese, ChosenBy::AllButOne) => format!("第 {number} 项“{answer}”，{apart}只有 1 人没有选"),
-        (Language::Chinese, ChosenBy::All) => format!("第 {number} 项“{answer}”，{apart}人人都选：各人的选择就都知道了"),
-        (Language::English, ChosenBy::One) => format!("Item {number}, {answer}: chosen by 1 ({apart})"),
-        (Language::English, ChosenBy::AllButOne) => format!("Item {number}, {answer}: chosen by all but 1 ({apart})"),
+        (Language::Chinese, ChosenBy::One) => {
+            format!("第 {number} 项“{answer}”，{apart}只有 1 人选")
+        }
+        (Language::Chinese, ChosenBy::AllButOne) => {
+            format!("第 {number} 项“{answer}”，{apart}只有 1 人没有选")
+        }
+        (Language::Chinese, ChosenBy::All) => {
+            format!("第 {number} 项“{answer}”，{apart}人人都选：各人的选择就都知道了")
+        }
+        (Language::English, ChosenBy::One) => {
+            format!("Item {number}, {answer}: chosen by 1 ({apart})")
+        }
+        (Language::English, ChosenBy::AllButOne) => {
+            format!("Item {number}, {answer}: chosen by all but 1 ({apart})")
+        }
         (Language::English, ChosenBy::All) => {
-            format!("Item {number}, {answer}: chosen by everybody ({apart}), so each choice is known")
+            format!(
+                "Item {number}, {answer}: chosen by everybody ({apart}), so each choice is known"
+            )
         }
     };
     let who = match (lang, exposed.chosen_by, exposed.among) {
@@ -241,13 +293,15 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
     let area = SquareMetres(second.silent.area);
     let intro = match lang {
         Language::Chinese => format!(
-            "规则里写明不表决的计入多数，所以另计一次。没有表决的业主 {people} 人、面积 {area} ㎡；只有送达有证明、事先告知过后果的才能这样算，\
-             档案里没有这些证明。以下按全部计入，是最多的情况，不是结果。"
+            "规则里写明不表决的计入多数，所以另计一次。没有表决的业主 {people} 人、面积 {area} \
+             ㎡；只有送达有证明、事先告知过后果的才能这样算，档案里没有这些证明。以下按全部计入，\
+             是最多的情况，不是结果。"
         ),
         Language::English => format!(
-            "The rules let the silent follow the majority, so there is a second tally, apart. {people} owners with {area} m² did not \
-             vote. Only those count whose ballot was delivered with proof and who were warned, and no record holds that proof: \
-             this is with all of them, the most there can be, and not the result."
+            "The rules let the silent follow the majority, so there is a second tally, apart. \
+             {people} owners with {area} m² did not vote. Only those count whose ballot was \
+             delivered with proof and who were warned, and no record holds that proof: this is \
+             with all of them, the most there can be, and not the result."
         ),
     };
     let mut text = hanging("  ", &intro);
@@ -258,7 +312,10 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
         };
         text.push_str(&hanging(&head, &printable(&item.title, TEXT)));
         if item.sentences.is_empty() {
-            let none = lang.pick("没有哪一方过半数，无从计入。", "No side has more than half, so there is nothing to follow.");
+            let none = lang.pick(
+                "没有哪一方过半数，无从计入。",
+                "No side has more than half, so there is nothing to follow.",
+            );
             text.push_str(&hanging("    → ", none));
         }
         for sentence in &item.sentences {

@@ -32,7 +32,10 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
     ],
     [
         ["名册、程序是否无误", "须查不动产登记，以及召集、公告、送达的原始材料。"],
-        ["Roll and procedure", "See the land register, and the original notices and proofs of delivery."],
+        [
+            "Roll and procedure",
+            "See the land register, and the original notices and proofs of delivery.",
+        ],
     ],
 ];
 
@@ -49,15 +52,24 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
         (Verdict::Valid, RecordStage::Counted) => {
             ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"]
         }
-        (Verdict::Valid, RecordStage::Cancelled) => ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"],
-        (Verdict::Valid, _) => ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"],
-        (Verdict::Incomplete, _) => {
-            ["档案本身无误，但还不能确认您留存的内容", "The record is valid, but does not confirm what you kept"]
+        (Verdict::Valid, RecordStage::Cancelled) => {
+            ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"]
         }
+        (Verdict::Valid, _) => {
+            ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"]
+        }
+        (Verdict::Incomplete, _) => [
+            "档案本身无误，但还不能确认您留存的内容",
+            "The record is valid, but does not confirm what you kept",
+        ],
         (Verdict::Invalid, _) => ["核验没有通过", "The verification failed"],
     };
     let [own_vote, caveat] = describe_credentials(report);
-    let caveat = if verdict == Verdict::Valid { lang.select(caveat).to_owned() } else { human::conclude(checked, lang) };
+    let caveat = if verdict == Verdict::Valid {
+        lang.select(caveat).to_owned()
+    } else {
+        human::conclude(checked, lang)
+    };
     let mut findings = list_groups(report, lang);
     findings.extend(human::list_given(checked, lang));
     let decision = checked.record.decision.as_ref().filter(|_| report.is_valid());
@@ -72,7 +84,11 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
     let [own_vote_zh, own_vote_en] = own_vote;
     Sheet {
         lang,
-        subject: people.election.as_ref().map(|(parameters, _)| shorten(&parameters.name)).unwrap_or_default(),
+        subject: people
+            .election
+            .as_ref()
+            .map(|(parameters, _)| shorten(&parameters.name))
+            .unwrap_or_default(),
         verdict,
         headline: lang.select(headline).to_owned(),
         caveat,
@@ -80,7 +96,10 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
         rows_heading: lang.pick("重算的结果", "The result, counted again"),
         rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
         notes,
-        limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]].into_iter().chain(LIMITS).collect(),
+        limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
+            .into_iter()
+            .chain(LIMITS)
+            .collect(),
         codes: list_codes(report, digest, lang),
         commands: checked.beside.list_commands(),
         file_name: "record.zip",
@@ -89,7 +108,11 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
 
 /// What the record cannot show of who voted: as a limit, and beside the verdict.
 fn describe_credentials(report: &RecordReport) -> [Text; 2] {
-    if report.opening.as_ref().is_some_and(|opening| opening.credentials.made_by == Maker::Authority) {
+    if report
+        .opening
+        .as_ref()
+        .is_some_and(|opening| opening.credentials.made_by == Maker::Authority)
+    {
         [
             [
                 "拿到别人投票通知单的人可能替他投票。须查参加名单。",
@@ -108,8 +131,9 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
             ],
             [
                 "这只说明档案里的票算对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
-                "This shows that the ballots were counted rightly, not that the owners cast them: whoever runs the service could \
-                 vote for owners who did not. See the list of those who took part.",
+                "This shows that the ballots were counted rightly, not that the owners cast them: \
+                 whoever runs the service could vote for owners who did not. See the list of \
+                 those who took part.",
             ],
         ]
     }
@@ -121,13 +145,18 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
     let paper = report.log.papers;
     let ballots = lang.select([
         format!("网上 {online} 张逐张验过，纸质 {paper} 张票数相符，没有重复计入。"),
-        format!("Each of {online} electronic ballots was checked, {paper} papers add up, and nobody counts twice."),
+        format!(
+            "Each of {online} electronic ballots was checked, {paper} papers add up, and nobody counts twice."
+        ),
     ]);
     let groups = [
         (
             RecordCheck::Container..=RecordCheck::Manifest,
             lang.pick("文件", "Files"),
-            lang.pick("选举档案齐全，每个文件都与清单相符。", "The record is complete, and each file is as its manifest says."),
+            lang.pick(
+                "选举档案齐全，每个文件都与清单相符。",
+                "The record is complete, and each file is as its manifest says.",
+            ),
         ),
         (
             RecordCheck::Rules..=RecordCheck::Threshold,
@@ -151,13 +180,19 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
     for (checks, name, meaning) in groups {
         let results = || report.checks.iter().filter(|result| checks.contains(&result.check));
         let find = |status: Status| results().find(|result| result.status == status);
-        let are_archives_wrong = checks.contains(&RecordCheck::Pair) && !report.archives.iter().all(Report::is_valid);
+        let are_archives_wrong =
+            checks.contains(&RecordCheck::Pair) && !report.archives.iter().all(Report::is_valid);
         findings.push(match find(Status::Failed).or_else(|| find(Status::Impossible)) {
-            Some(result) => Finding { status: result.status, name, text: describe_failure(result, lang) },
+            Some(result) => {
+                Finding { status: result.status, name, text: describe_failure(result, lang) }
+            }
             None if are_archives_wrong => Finding::new(
                 Status::Failed,
                 name,
-                lang.pick("加密选票的档案没有通过检查。", "An archive of the ballots is not valid."),
+                lang.pick(
+                    "加密选票的档案没有通过检查。",
+                    "An archive of the ballots is not valid.",
+                ),
             ),
             None if find(Status::NotReached).is_some() => Finding::new(
                 Status::NotReached,
@@ -175,7 +210,8 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
 }
 
 fn describe_failure(result: &RecordCheckResult, lang: Language) -> String {
-    let fault = result.findings.first().map(|finding| printable(&finding.fault.say(lang), MAX_FAULT_LEN));
+    let fault =
+        result.findings.first().map(|finding| printable(&finding.fault.say(lang), MAX_FAULT_LEN));
     let fault = fault.as_deref().unwrap_or(lang.pick("无法检查", "could not be checked"));
     format!("{}{}{fault}", record_check(result.check, lang), lang.pick("：", ": "))
 }
@@ -184,12 +220,16 @@ fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
     let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
     let mut rows = vec![
         row(lang.pick("全体业主", "All owners"), decision.participation.entitled),
-        row(lang.pick("参与表决（须达到三分之二）", "Took part (two thirds are needed)"), decision.participation.took_part),
+        row(
+            lang.pick("参与表决（须达到三分之二）", "Took part (two thirds are needed)"),
+            decision.participation.took_part,
+        ),
     ];
     for (number, item) in (1_usize..).zip(&decision.items) {
         for (index, (option, conclusion)) in choose_options(item, lang).into_iter().enumerate() {
             let title = (index == 0).then(|| item.title());
-            let label = label_option(number, title, &shorten(&human::answer(item, &option.name, lang)));
+            let label =
+                label_option(number, title, &shorten(&human::answer(item, &option.name, lang)));
             rows.push(Row { label, weight: option.both, conclusion });
         }
     }
@@ -199,18 +239,28 @@ fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
 /// The options of an item that decide it, each with its conclusion.
 fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'static str)> {
     let options = item.options();
-    let find_leader = |count: usize| options.iter().take(count).max_by_key(|option| (option.both.people, option.both.area));
+    let find_leader = |count: usize| {
+        options.iter().take(count).max_by_key(|option| (option.both.people, option.both.area))
+    };
     let (option, conclusion) = match item {
         DecisionItem::Committee(result) if !result.elected.is_empty() => {
-            let elected = result.elected.iter().filter_map(|candidate| options.get(candidate.position));
+            let elected =
+                result.elected.iter().filter_map(|candidate| options.get(candidate.position));
             return elected.map(|option| (option, lang.pick("当选", "elected"))).collect();
         }
-        DecisionItem::Committee(_) => (find_leader(options.len()), lang.pick("无人当选", "nobody is elected")),
-        DecisionItem::Matter(result) => (options.first(), name_verdict(result.readings.by_rule.verdict, lang)),
+        DecisionItem::Committee(_) => {
+            (find_leader(options.len()), lang.pick("无人当选", "nobody is elected"))
+        }
+        DecisionItem::Matter(result) => {
+            (options.first(), name_verdict(result.readings.by_rule.verdict, lang))
+        }
         DecisionItem::Choice(result) => {
             let reading = &result.readings.by_rule;
             let winner = reading.winner.and_then(|winner| options.get(winner));
-            (winner.or_else(|| find_leader(reading.approvals.len())), name_verdict(reading.verdict, lang))
+            (
+                winner.or_else(|| find_leader(reading.approvals.len())),
+                name_verdict(reading.verdict, lang),
+            )
         }
     };
     option.map(|option| (option, conclusion)).into_iter().collect()
@@ -218,7 +268,11 @@ fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'
 
 fn list_codes(report: &RecordReport, digest: Digest, lang: Language) -> Vec<Code> {
     let codes = [
-        (["文件校验码", "File"], Some(digest), ["相同即为同一份档案", "the same for the same record"]),
+        (
+            ["文件校验码", "File"],
+            Some(digest),
+            ["相同即为同一份档案", "the same for the same record"],
+        ),
         (
             ["名册校验码", "Roll"],
             report.opening.as_ref().map(|opening| opening.masked_roll),

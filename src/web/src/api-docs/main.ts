@@ -22,6 +22,7 @@ const status = document.querySelector('#status');
 showDocument().then(
   () => status?.remove(),
   (error: unknown) => {
-    if (status) status.textContent = `接口说明没有打开，请刷新。 The API reference did not load; reload the page. (${String(error)})`;
+    if (status)
+      status.textContent = `接口说明没有打开，请刷新。 The API reference did not load; reload the page. (${String(error)})`;
   },
 );

@@ -30,7 +30,8 @@ export interface paths {
         };
         /**
          * List communities.
-         * @description Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
+         * @description Returns the communities in which the caller has a role, and those of the caller's offices.
+         *     Operators get all communities.
          */
         get: operations["communities_list"];
         put?: never;
@@ -97,8 +98,9 @@ export interface paths {
         put?: never;
         /**
          * Upload the file of an annex.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
-         *     list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
+         *     without metadata. Any poll, list or board entry of the community can then name the file by
+         *     `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
          */
         post: operations["polls_upload_annex"];
         delete?: never;
@@ -159,7 +161,8 @@ export interface paths {
         put?: never;
         /**
          * Post an entry on the board.
-         * @description The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
+         * @description The entry is public at once and cannot be edited. To correct it, post a new entry with
+         *     `corrects`.
          */
         post: operations["notices_post_entry"];
         delete?: never;
@@ -213,7 +216,8 @@ export interface paths {
         put?: never;
         /**
          * Find the phone, ID and bank card numbers in a text before it is posted.
-         * @description Nothing is stored. Posting is never refused for them, because a notice may give an office's phone.
+         * @description Nothing is stored. Posting is never refused for them, because a notice may give an office's
+         *     phone.
          */
         post: operations["notices_preview_entry"];
         delete?: never;
@@ -267,8 +271,9 @@ export interface paths {
         put?: never;
         /**
          * Take down an entry or its files.
-         * @description This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date and figures,
-         *     and says that it was taken down. Supervisors can read it for three years. The result of a named list cannot be taken down.
+         * @description This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
+         *     and figures, and says that it was taken down. Supervisors can read it for three years. The
+         *     result of a named list cannot be taken down.
          */
         post: operations["notices_take_entry_down"];
         delete?: never;
@@ -427,8 +432,8 @@ export interface paths {
         get?: never;
         /**
          * Mark a duty as done.
-         * @description The duty must be open and have `takes_tick` set. The committee and the supervisor have separate lists, and each marks only its
-         *     own.
+         * @description The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
+         *     lists, and each marks only its own.
          */
         put: operations["meetings_tick_duty"];
         post?: never;
@@ -451,7 +456,8 @@ export interface paths {
         put?: never;
         /**
          * Invite somebody to take a role.
-         * @description An operator who is also the chair can accept the link with their own account through `POST /api/v1/invitations/join`.
+         * @description An operator who is also the chair can accept the link with their own account through
+         *     `POST /api/v1/invitations/join`.
          */
         post: operations["staff_invite_somebody"];
         delete?: never;
@@ -486,7 +492,8 @@ export interface paths {
         };
         /**
          * List issues and objections to named lists.
-         * @description The chair, members and supervisors get all issues. The property company gets only those assigned to it.
+         * @description The chair, members and supervisors get all issues. The property company gets only those assigned
+         *     to it.
          */
         get: operations["issues_list_issues"];
         put?: never;
@@ -565,7 +572,8 @@ export interface paths {
         put?: never;
         /**
          * Get an issue's text and the reporter's personal details.
-         * @description The access is recorded in the audit log. The property company may do this until the issue is closed.
+         * @description The access is recorded in the audit log. The property company may do this until the issue is
+         *     closed.
          */
         post: operations["issues_look_at_issue"];
         delete?: never;
@@ -605,8 +613,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a progress report or the answer to an issue.
-         * @description If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
-         *     SMS, where the registered templates allow it.
+         * @description If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+         *     withdrawn. The reporter is told by SMS, where the registered templates allow it.
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
@@ -627,8 +635,8 @@ export interface paths {
         post?: never;
         /**
          * Take down a reply's text.
-         * @description This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list without its text.
-         *     Only the chair, members and supervisors may do this.
+         * @description This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
+         *     without its text. Only the chair, members and supervisors may do this.
          */
         delete: operations["issues_take_down_issue_reply"];
         options?: never;
@@ -648,7 +656,8 @@ export interface paths {
         put?: never;
         /**
          * Create the draft of a named list.
-         * @description A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
+         * @description A list is independent of any poll. A community can have at most 30 lists that are drafts or
+         *     running.
          */
         post: operations["lists_create_list"];
         delete?: never;
@@ -687,8 +696,8 @@ export interface paths {
         put?: never;
         /**
          * Cancel a published list.
-         * @description The list stays public with the reason, and gets no `totals`. A signed vote in which owners have voted publishes its
-         *     `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+         * @description The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
+         *     voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
          */
         post: operations["lists_cancel_list"];
         delete?: never;
@@ -708,9 +717,10 @@ export interface paths {
         put?: never;
         /**
          * Close a named list and publish its totals.
-         * @description The responses are checked against the roll as it was at `closes_at`, and the totals and the table become final. A list can be
-         *     closed before `closes_at` only if it is an opinion survey or if every voter has responded; taking silent owners off the roll
-         *     does not help. At `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+         * @description The responses are checked against the roll as it was at `closes_at`, and the totals and the
+         *     table become final. A list can be closed before `closes_at` only if it is an opinion survey or
+         *     if every voter has responded; taking silent owners off the roll does not help. At
+         *     `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
          */
         post: operations["lists_close_list"];
         delete?: never;
@@ -768,8 +778,8 @@ export interface paths {
         };
         /**
          * Download the full `evidence.zip` of a list that has ended.
-         * @description It also has the lines with names and answers, the voters and the table, so the verifiers count it again. The download is
-         *     recorded in the audit log.
+         * @description It also has the lines with names and answers, the voters and the table, so the verifiers count
+         *     it again. The download is recorded in the audit log.
          */
         get: operations["lists_download_full_evidence"];
         put?: never;
@@ -789,7 +799,8 @@ export interface paths {
         };
         /**
          * List the voters of a named list.
-         * @description The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
+         * @description The result is not paged, so that a phone can store it for visits without a network. Canvassers
+         *     get only their own buildings.
          */
         get: operations["lists_list_households"];
         put?: never;
@@ -815,9 +826,10 @@ export interface paths {
         put?: never;
         /**
          * Enter a response (line) on behalf of an owner.
-         * @description Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed, at the
-         *     latest until `entry_ends_at`. It replaces a response that was signed later only if `corrects` is set. Canvassers may
-         *     enter responses only for their own buildings.
+         * @description Sending the same `id` again has no effect. A response signed before `closes_at` is accepted
+         *     until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
+         *     signed later only if `corrects` is set. Canvassers may enter responses only for their own
+         *     buildings.
          */
         post: operations["lists_enter_line"];
         delete?: never;
@@ -857,8 +869,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a named list.
-         * @description After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
-         *     Other lists open at once.
+         * @description After this, the content cannot be changed. A signed vote opens automatically after the notice
+         *     period in the estate's rules. Other lists open at once.
          */
         post: operations["lists_publish_list"];
         delete?: never;
@@ -879,7 +891,8 @@ export interface paths {
         put?: never;
         /**
          * Upload a scan of a signed sheet or of a proxy's mandate.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
+         *     have up to 500 scans.
          */
         post: operations["lists_upload_scan"];
         delete?: never;
@@ -923,8 +936,8 @@ export interface paths {
         put?: never;
         /**
          * Split the cost of a signed vote by weights.
-         * @description This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen go to the shares with the
-         *     largest remainders.
+         * @description This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
+         *     go to the shares with the largest remainders.
          */
         post: operations["lists_save_list_shares"];
         delete?: never;
@@ -942,8 +955,9 @@ export interface paths {
         };
         /**
          * Get a sheet of a published list as a printable page.
-         * @description After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
-         *     afterwards. The table contains names, so each access to it is recorded in the audit log.
+         * @description After the list is closed, the `notice` includes the totals. The `form` is available until the
+         *     list is closed, and the `table` afterwards. The table contains names, so each access to it is
+         *     recorded in the audit log.
          */
         get: operations["lists_print_list_sheet"];
         put?: never;
@@ -983,7 +997,8 @@ export interface paths {
         };
         /**
          * Download the table of a closed list.
-         * @description The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit log.
+         * @description The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
+         *     log.
          */
         get: operations["lists_download_table"];
         put?: never;
@@ -1003,7 +1018,8 @@ export interface paths {
         };
         /**
          * Download the table of a closed list as `.xlsx`.
-         * @description Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is recorded in the audit log.
+         * @description Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
+         *     recorded in the audit log.
          */
         get: operations["lists_export_list_table"];
         put?: never;
@@ -1026,7 +1042,8 @@ export interface paths {
         put?: never;
         /**
          * Draft a meeting of the committee.
-         * @description The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
+         * @description The estate must have a committee whose term has not ended. Use a past date to record a meeting
+         *     that has already taken place.
          */
         post: operations["meetings_create_meeting"];
         delete?: never;
@@ -1117,8 +1134,8 @@ export interface paths {
         };
         /**
          * Download the full `evidence.zip` of a meeting whose resolutions are posted.
-         * @description It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
-         *     audit log.
+         * @description It has their notice, the board's signed log, and the minutes and scans that the notice names.
+         *     The access is recorded in the audit log.
          */
         get: operations["meetings_download_meeting_evidence"];
         put?: never;
@@ -1140,8 +1157,8 @@ export interface paths {
         get: operations["meetings_print_meeting_minutes"];
         /**
          * Enter or correct the minutes of a meeting.
-         * @description This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
-         *     based on all members in office on that day, including absent ones.
+         * @description This is possible from the day of the meeting until a scan of the signed minutes is added. The
+         *     majority for a resolution is based on all members in office on that day, including absent ones.
          */
         put: operations["meetings_record_meeting"];
         post?: never;
@@ -1162,8 +1179,8 @@ export interface paths {
         put?: never;
         /**
          * Post the resolutions of a meeting on the estate's board.
-         * @description If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
-         *     scans. The minutes cannot be changed afterwards.
+         * @description If any resolution has passed, a scan of the signed minutes is required. The entry names the
+         *     digests of the minutes and the scans. The minutes cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_resolutions"];
         delete?: never;
@@ -1183,7 +1200,8 @@ export interface paths {
         put?: never;
         /**
          * Add a scan of the signed minutes.
-         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
+         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
+         *     not published.
          */
         post: operations["meetings_add_meeting_scan"];
         delete?: never;
@@ -1247,7 +1265,8 @@ export interface paths {
         put?: never;
         /**
          * Send a test message to the caller's own phone.
-         * @description Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an hour. Only the chair and operators may do this.
+         * @description Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+         *     hour. Only the chair and operators may do this.
          */
         post: operations["messages_try_out"];
         delete?: never;
@@ -1310,7 +1329,8 @@ export interface paths {
         };
         /**
          * Get a petition with the signers' names, as a supervisor.
-         * @description The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
+         * @description The initiator can see who has read the names. No audit entry is written, because the chair can
+         *     read the audit log.
          */
         get: operations["petitions_read_petition"];
         put?: never;
@@ -1411,7 +1431,8 @@ export interface paths {
         put?: never;
         /**
          * Announce the meeting (会议公告).
-         * @description After this, the roll, the questions and the rules can no longer be changed. Only the chair may do this.
+         * @description After this, the roll, the questions and the rules can no longer be changed. Only the chair may
+         *     do this.
          */
         post: operations["polls_announce"];
         delete?: never;
@@ -1451,11 +1472,13 @@ export interface paths {
         put?: never;
         /**
          * Restart a cancelled poll, or ask again what a poll left undecided.
-         * @description Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
-         *     withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
+         * @description Creates a draft with the same texts, questions, rules and contact, and all nominations that were
+         *     neither rejected nor withdrawn. The community's roll is published again, and all periods
+         *     restart. Only the chair may do this.
          *
-         *     After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
-         *     next vote takes over. The road's `can_repeat` says whether there are such questions, and no later poll asks them.
+         *     After a published result, the draft has only the undecided questions, always a title of its own,
+         *     and the arrangements that any next vote takes over. The road's `can_repeat` says whether there
+         *     are such questions, and no later poll asks them.
          */
         post: operations["polls_begin_again"];
         delete?: never;
@@ -1493,7 +1516,8 @@ export interface paths {
         };
         /**
          * Get the list of candidates as it would be published now.
-         * @description The list is sorted by the names' stroke count and includes warnings. Only the preparatory group and supervisors may get it.
+         * @description The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
+         *     and supervisors may get it.
          */
         get: operations["nominations_propose"];
         put?: never;
@@ -1515,8 +1539,8 @@ export interface paths {
         put?: never;
         /**
          * Announce a random draw for the order of candidates.
-         * @description Only the chair may do this, and only before anybody can know the seed. The announcement is public at once and never changes.
-         *     Another draw is possible only if there are new candidates.
+         * @description Only the chair may do this, and only before anybody can know the seed. The announcement is
+         *     public at once and never changes. Another draw is possible only if there are new candidates.
          */
         post: operations["nominations_announce"];
         delete?: never;
@@ -1536,7 +1560,8 @@ export interface paths {
         put?: never;
         /**
          * Enter the seed of the latest draw.
-         * @description The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair may do this.
+         * @description The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
+         *     may do this.
          */
         post: operations["nominations_enter_seed"];
         delete?: never;
@@ -1556,9 +1581,10 @@ export interface paths {
         put?: never;
         /**
          * Remove a candidate from the election after the announcement.
-         * @description Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on the ballot and its votes are
-         *     counted, but the seat goes to the next candidate by rank. The removal is public at once and cannot be undone. Only the chair
-         *     may do this, and only until the paper ballots are counted.
+         * @description Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
+         *     the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
+         *     removal is public at once and cannot be undone. Only the chair may do this, and only until the
+         *     paper ballots are counted.
          */
         post: operations["nominations_strike"];
         delete?: never;
@@ -1577,7 +1603,8 @@ export interface paths {
         get?: never;
         /**
          * Set the contact person whom owners can ask for help.
-         * @description Web pages show the change at once, but slips only if they are printed afterwards. Only the chair and members may do this.
+         * @description Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
+         *     and members may do this.
          */
         put: operations["polls_set"];
         post?: never;
@@ -1602,8 +1629,9 @@ export interface paths {
         put?: never;
         /**
          * Add a document to a folder.
-         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required role depends on the folder:
-         *     only the staff who are responsible for that kind of document may add one.
+         * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
+         *     role depends on the folder: only the staff who are responsible for that kind of document may add
+         *     one.
          */
         post: operations["filing_add_document"];
         delete?: never;
@@ -1687,8 +1715,8 @@ export interface paths {
         put?: never;
         /**
          * Draft the public notice for owners who were not reached (送达公告).
-         * @description The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is frozen and posted like any other
-         *     notice. Only the preparatory group may do this.
+         * @description The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
+         *     frozen and posted like any other notice. Only the preparatory group may do this.
          */
         post: operations["slips_draft_delivery_notice"];
         delete?: never;
@@ -1708,7 +1736,8 @@ export interface paths {
         put?: never;
         /**
          * Set which deliveries need a photo.
-         * @description A delivery without the required photo is still recorded, but it is marked in the register. Only the chair may set the rule.
+         * @description A delivery without the required photo is still recorded, but it is marked in the register. Only
+         *     the chair may set the rule.
          */
         post: operations["slips_set_photo_rule"];
         delete?: never;
@@ -1726,8 +1755,8 @@ export interface paths {
         };
         /**
          * Get the printable register of deliveries (送达登记表).
-         * @description It contains the recipients' names and signatures, so the access is recorded in the audit log. The preparatory group and
-         *     supervisors may get it, and so may canvassers for their own buildings.
+         * @description It contains the recipients' names and signatures, so the access is recorded in the audit log.
+         *     The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
          */
         get: operations["slips_print_register"];
         put?: never;
@@ -1749,7 +1778,8 @@ export interface paths {
         put?: never;
         /**
          * Extend the voting (延期).
-         * @description The chair may do this once, before the voting ends, up to the limit set in the opening. It is recorded in the public log.
+         * @description The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+         *     recorded in the public log.
          */
         post: operations["opening_extend"];
         delete?: never;
@@ -1807,7 +1837,8 @@ export interface paths {
         };
         /**
          * Download all documents for the filing office as `filing.zip`.
-         * @description The preparatory group and supervisors may do this after the count. Downloads are logged, as the file has personal data.
+         * @description The preparatory group and supervisors may do this after the count. Downloads are logged, as the
+         *     file has personal data.
          */
         get: operations["filing_download_bundle"];
         put?: never;
@@ -1829,7 +1860,8 @@ export interface paths {
         put?: never;
         /**
          * Record a submission to the filing office, or the office's response.
-         * @description This does not change the poll's state; use `…/file` for that. Only the preparatory group may call this route.
+         * @description This does not change the poll's state; use `…/file` for that. Only the preparatory group may
+         *     call this route.
          */
         post: operations["filing_record_dealing"];
         delete?: never;
@@ -1850,7 +1882,8 @@ export interface paths {
         post?: never;
         /**
          * Delete a contact with the filing office that was recorded by mistake.
-         * @description Its uploaded files are also deleted. Only the preparatory group may do this, and only until the result is filed.
+         * @description Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
+         *     result is filed.
          */
         delete: operations["filing_remove_dealing"];
         options?: never;
@@ -1868,7 +1901,8 @@ export interface paths {
         get?: never;
         /**
          * Save the minutes.
-         * @description The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the preparatory group may save.
+         * @description The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
+         *     preparatory group may save.
          */
         put: operations["filing_write_minutes"];
         post?: never;
@@ -1889,7 +1923,8 @@ export interface paths {
         put?: never;
         /**
          * Return a poll to an earlier state.
-         * @description Only the chair may do this, until the meeting is announced. Publishing a list again restarts its full publication period.
+         * @description Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
+         *     full publication period.
          */
         post: operations["polls_go_back"];
         delete?: never;
@@ -1909,8 +1944,9 @@ export interface paths {
         put?: never;
         /**
          * Make the result final (生效).
-         * @description This is needed if the rule set has no holiday calendar for the year, because the result then cannot become final
-         *     automatically. If a reason is given, it can also make the result final early. Only the chair may do this.
+         * @description This is needed if the rule set has no holiday calendar for the year, because the result then
+         *     cannot become final automatically. If a reason is given, it can also make the result final
+         *     early. Only the chair may do this.
          */
         post: operations["polls_make_final"];
         delete?: never;
@@ -1934,8 +1970,9 @@ export interface paths {
         put?: never;
         /**
          * Record a proxy, a guardian or help at home.
-         * @description The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies and can forbid some people to
-         *     act as a proxy. An envelope returned under the mandate is accepted once a scan of the mandate is uploaded.
+         * @description The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
+         *     and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
+         *     once a scan of the mandate is uploaded.
          */
         post: operations["papers_record_mandate"];
         delete?: never;
@@ -1956,7 +1993,8 @@ export interface paths {
         post?: never;
         /**
          * Withdraw a mandate.
-         * @description The poll's tellers and canvassers may do this until the mandate has been used to vote. The mandate stays in the list.
+         * @description The poll's tellers and canvassers may do this until the mandate has been used to vote. The
+         *     mandate stays in the list.
          */
         delete: operations["papers_withdraw_mandate"];
         options?: never;
@@ -1979,7 +2017,8 @@ export interface paths {
         put?: never;
         /**
          * Create a poll with the arrangements of this one.
-         * @description The earlier poll may be in any state and does not change. Only the chair and members may do this.
+         * @description The earlier poll may be in any state and does not change. Only the chair and members may do
+         *     this.
          */
         post: operations["polls_begin_next_vote"];
         delete?: never;
@@ -1997,13 +2036,15 @@ export interface paths {
         };
         /**
          * List a poll's nominations.
-         * @description The list contains no personal data unless names are requested. Only the preparatory group and supervisors may get it.
+         * @description The list contains no personal data unless names are requested. Only the preparatory group and
+         *     supervisors may get it.
          */
         get: operations["nominations_list"];
         put?: never;
         /**
          * Record a nomination that was submitted on paper.
-         * @description Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the nominee the returned secret.
+         * @description Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
+         *     nominee the returned secret.
          */
         post: operations["nominations_record"];
         delete?: never;
@@ -2123,8 +2164,9 @@ export interface paths {
         put?: never;
         /**
          * Review a nomination.
-         * @description The nomination is decided when two reviews have the same verdict. If the first two disagree, a third review decides. Only
-         *     members of the preparatory group may review, and only if they are not candidates and did not recommend the nominee.
+         * @description The nomination is decided when two reviews have the same verdict. If the first two disagree, a
+         *     third review decides. Only members of the preparatory group may review, and only if they are not
+         *     candidates and did not recommend the nominee.
          */
         post: operations["nominations_review"];
         delete?: never;
@@ -2165,7 +2207,8 @@ export interface paths {
         put?: never;
         /**
          * Draft a notice from the poll's data.
-         * @description Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may do this.
+         * @description Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
+         *     do this.
          */
         post: operations["notices_begin"];
         delete?: never;
@@ -2183,7 +2226,8 @@ export interface paths {
         };
         /**
          * Get a notice.
-         * @description For a draft, the reply lists what is still missing. For a frozen notice, it lists where the notice was posted.
+         * @description For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+         *     notice was posted.
          */
         get: operations["notices_show"];
         /**
@@ -2213,7 +2257,8 @@ export interface paths {
         put?: never;
         /**
          * Freeze a draft.
-         * @description The notice becomes public and never changes again. Mistakes are corrected by another notice. Only the chair may do this.
+         * @description The notice becomes public and never changes again. Mistakes are corrected by another notice.
+         *     Only the chair may do this.
          */
         post: operations["notices_freeze"];
         delete?: never;
@@ -2234,8 +2279,9 @@ export interface paths {
         put?: never;
         /**
          * Record that a frozen notice is posted or is no longer there.
-         * @description The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. A posting record cannot be
-         *     changed. Only the preparatory group, supervisors and canvassers may do this.
+         * @description The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+         *     A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
+         *     do this.
          */
         post: operations["notices_post"];
         delete?: never;
@@ -2273,8 +2319,8 @@ export interface paths {
         };
         /**
          * Get a notice as A4 pages to print, with its annexes.
-         * @description A draft is marked as a draft. Unlike the public page, this includes the published roll even after its publication period has
-         *     ended. Canvassers have no access.
+         * @description A draft is marked as a draft. Unlike the public page, this includes the published roll even
+         *     after its publication period has ended. Canvassers have no access.
          */
         get: operations["notices_sheet"];
         put?: never;
@@ -2356,8 +2402,9 @@ export interface paths {
         put?: never;
         /**
          * Get when and how the ballots came that an objection denies.
-         * @description They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
-         *     audit log. For an objection that is not about a ballot, the response is `404`.
+         * @description They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
+         *     and the access is recorded in the audit log. For an objection that is not about a ballot, the
+         *     response is `404`.
          */
         post: operations["objections_look_at_ballots"];
         delete?: never;
@@ -2397,10 +2444,11 @@ export interface paths {
         put?: never;
         /**
          * Open the voting manually (投票开始).
-         * @description The voting begins automatically at the announced time if the meeting notice was posted at all its places for the whole period.
-         *     If not, the chair (and nobody else) can open it with a reason in `override_reasons.notice`. Before the announced time, the
-         *     poll then stays `announced` and the voting runs as scheduled. After that time, the voting begins immediately. If fewer days
-         *     remain than the rules require, a reason in `override_reasons.vote_window` is needed too.
+         * @description The voting begins automatically at the announced time if the meeting notice was posted at all
+         *     its places for the whole period. If not, the chair (and nobody else) can open it with a reason
+         *     in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
+         *     voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
+         *     than the rules require, a reason in `override_reasons.vote_window` is needed too.
          */
         post: operations["polls_open_voting"];
         delete?: never;
@@ -2441,8 +2489,9 @@ export interface paths {
         put?: never;
         /**
          * Prepare the opening.
-         * @description This locks all decisions made before the voting. Only the chair may do this, and only once. The poll then opens automatically
-         *     at the announced time, if the posting records show that the meeting notice was posted for long enough.
+         * @description This locks all decisions made before the voting. Only the chair may do this, and only once. The
+         *     poll then opens automatically at the announced time, if the posting records show that the
+         *     meeting notice was posted for long enough.
          */
         post: operations["opening_prepare"];
         delete?: never;
@@ -2460,7 +2509,8 @@ export interface paths {
         };
         /**
          * Get the state of a poll's paper ballots.
-         * @description Shows the number of papers in each state and the progress of the count, but never the totals. Canvassers have no access.
+         * @description Shows the number of papers in each state and the progress of the count, but never the totals.
+         *     Canvassers have no access.
          */
         get: operations["papers_show"];
         put?: never;
@@ -2484,7 +2534,8 @@ export interface paths {
         };
         /**
          * List the areas of the valid papers.
-         * @description A client can use the list to check each area that is typed in. Only the poll's tellers may get it, during the paper count.
+         * @description A client can use the list to check each area that is typed in. Only the poll's tellers may get
+         *     it, during the paper count.
          */
         get: operations["papers_list_areas"];
         put?: never;
@@ -2506,8 +2557,9 @@ export interface paths {
         put?: never;
         /**
          * Restart the count of the papers.
-         * @description Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two tellers then count again. The
-         *     poll's tellers may do this until the sheet is sealed. The reason is stored with the count.
+         * @description Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
+         *     tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
+         *     is stored with the count.
          */
         post: operations["papers_begin_anew"];
         delete?: never;
@@ -2531,7 +2583,8 @@ export interface paths {
         put?: never;
         /**
          * Record the opening of ballot boxes.
-         * @description The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be recorded afterwards.
+         * @description The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+         *     recorded afterwards.
          */
         post: operations["papers_record_box_opening"];
         delete?: never;
@@ -2551,9 +2604,9 @@ export interface paths {
         put?: never;
         /**
          * Confirm when a box was sealed.
-         * @description The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once two tellers have entered the
-         *     same details, the box's envelopes can be recorded with `…/papers/return`. Until then, entering different details replaces the
-         *     earlier ones.
+         * @description The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+         *     two tellers have entered the same details, the box's envelopes can be recorded with
+         *     `…/papers/return`. Until then, entering different details replaces the earlier ones.
          */
         post: operations["papers_confirm_box"];
         delete?: never;
@@ -2573,8 +2626,9 @@ export interface paths {
         put?: never;
         /**
          * Get the paper ballots that were issued and not yet returned, as printable pages.
-         * @description Each A4 page has a label with the serial and the voter's address. The label is cut off and put on the envelope. The ballot
-         *     below it shows only the questions and the area. Only the poll's tellers may do this.
+         * @description Each A4 page has a label with the serial and the voter's address. The label is cut off and put
+         *     on the envelope. The ballot below it shows only the questions and the area. Only the poll's
+         *     tellers may do this.
          */
         post: operations["papers_forms"];
         delete?: never;
@@ -2594,7 +2648,8 @@ export interface paths {
         put?: never;
         /**
          * Record that a voter received the paper (已送达).
-         * @description Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned buildings.
+         * @description Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
+         *     buildings.
          */
         post: operations["papers_hand_over"];
         delete?: never;
@@ -2614,8 +2669,8 @@ export interface paths {
         put?: never;
         /**
          * Issue papers to voters.
-         * @description Issues papers to the listed voters or to everybody in a building. If no serials are given, the next unused ones are taken.
-         *     Only tellers of the poll may do this.
+         * @description Issues papers to the listed voters or to everybody in a building. If no serials are given, the
+         *     next unused ones are taken. Only tellers of the poll may do this.
          */
         post: operations["papers_issue"];
         delete?: never;
@@ -2633,7 +2688,8 @@ export interface paths {
         };
         /**
          * List all papers with their state.
-         * @description The papers are listed in the order in which they were printed. Only tellers of the poll may do this.
+         * @description The papers are listed in the order in which they were printed. Only tellers of the poll may do
+         *     this.
          */
         get: operations["papers_list"];
         put?: never;
@@ -2658,9 +2714,10 @@ export interface paths {
         get: operations["papers_show_offline"];
         /**
          * Prepare for a network outage.
-         * @description Only tellers of the poll may do this, and only before the voting ends. The paper form is at `…/sheets/offline_form`. After
-         *     this request, envelopes can still be entered after the voting, until the boxes are opened or 48 hours have passed. During that
-         *     time the count does not start, and the log shows only hashes.
+         * @description Only tellers of the poll may do this, and only before the voting ends. The paper form is at
+         *     `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+         *     until the boxes are opened or 48 hours have passed. During that time the count does not start,
+         *     and the log shows only hashes.
          */
         put: operations["papers_prepare_offline"];
         post?: never;
@@ -2701,8 +2758,9 @@ export interface paths {
         put?: never;
         /**
          * Enter an envelope that arrived while the network was down.
-         * @description Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The envelope is accepted when two
-         *     tellers have entered the same data. Only tellers of the poll may do this.
+         * @description Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
+         *     envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
+         *     do this.
          */
         post: operations["papers_enter_envelope"];
         delete?: never;
@@ -2722,8 +2780,9 @@ export interface paths {
         put?: never;
         /**
          * Record a returned envelope.
-         * @description A valid envelope that arrived in time is recorded in the public log. If the voter also voted electronically, the reply says
-         *     which vote counts. Only tellers of the poll may do this, but not the teller who handed out the paper.
+         * @description A valid envelope that arrived in time is recorded in the public log. If the voter also voted
+         *     electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
+         *     the teller who handed out the paper.
          */
         post: operations["papers_receive"];
         delete?: never;
@@ -2746,7 +2805,8 @@ export interface paths {
         get: operations["papers_show_scan"];
         /**
          * Upload the scan of the signed count sheet.
-         * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers who counted may do this.
+         * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
+         *     who counted may do this.
          */
         put: operations["papers_keep_scan"];
         post?: never;
@@ -2767,8 +2827,8 @@ export interface paths {
         put?: never;
         /**
          * Seal the count sheet.
-         * @description The service signs the sheet with the poll's key and records it in the public log. One teller uploads the scan of the sheet.
-         *     The other teller checks the scan and then calls this route.
+         * @description The service signs the sheet with the poll's key and records it in the public log. One teller
+         *     uploads the scan of the sheet. The other teller checks the scan and then calls this route.
          */
         post: operations["papers_seal"];
         delete?: never;
@@ -2808,8 +2868,8 @@ export interface paths {
         put?: never;
         /**
          * Enter a teller's totals.
-         * @description Totals are entered after the voting, by people and by area. If the two tellers' totals differ, the tellers see which entries
-         *     differ and count again. Only the poll's tellers may do this.
+         * @description Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
+         *     the tellers see which entries differ and count again. Only the poll's tellers may do this.
          */
         post: operations["papers_tally"];
         delete?: never;
@@ -2827,7 +2887,8 @@ export interface paths {
         };
         /**
          * Get the totals on which both tellers agree.
-         * @description The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no access.
+         * @description The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+         *     access.
          */
         get: operations["papers_totals"];
         put?: never;
@@ -2849,7 +2910,8 @@ export interface paths {
         put?: never;
         /**
          * Preview a step without performing it.
-         * @description The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only the chair may do this.
+         * @description The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
+         *     the chair may do this.
          */
         post: operations["polls_preview_step"];
         delete?: never;
@@ -2869,7 +2931,8 @@ export interface paths {
         put?: never;
         /**
          * Publish the list of candidates (候选人公示).
-         * @description If this replaces an earlier list, the full publication period starts again. Only the chair may do this.
+         * @description If this replaces an earlier list, the full publication period starts again. Only the chair may
+         *     do this.
          */
         post: operations["nominations_publish"];
         delete?: never;
@@ -2889,8 +2952,8 @@ export interface paths {
         put?: never;
         /**
          * Publish the result (结果公示).
-         * @description This starts the objection period, after which the result becomes final automatically. The request is refused while an
-         *     objection is unanswered. Only the chair may do this.
+         * @description This starts the objection period, after which the result becomes final automatically. The
+         *     request is refused while an objection is unanswered. Only the chair may do this.
          */
         post: operations["polls_publish_result"];
         delete?: never;
@@ -2910,7 +2973,8 @@ export interface paths {
         put?: never;
         /**
          * Publish the result although some objections are unanswered.
-         * @description Works like `publish-result`, but also publishes the reason and the number of missing answers. Only the chair may do this.
+         * @description Works like `publish-result`, but also publishes the reason and the number of missing answers.
+         *     Only the chair may do this.
          */
         post: operations["polls_publish_result_before_answers"];
         delete?: never;
@@ -2930,7 +2994,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a version of the roll (名册公示).
-         * @description A corrected version replaces the earlier one and restarts the publication period. Only the chair may do this.
+         * @description A corrected version replaces the earlier one and restarts the publication period. Only the chair
+         *     may do this.
          */
         post: operations["polls_publish_roll"];
         delete?: never;
@@ -2951,8 +3016,8 @@ export interface paths {
         put?: never;
         /**
          * Remind those voters of a stair who have not voted yet.
-         * @description The chair can do this at most once every three days per stair. Messages are not sent between 21:00 and 08:00, but delayed. The
-         *     reply does not reveal the recipients.
+         * @description The chair can do this at most once every three days per stair. Messages are not sent between
+         *     21:00 and 08:00, but delayed. The reply does not reveal the recipients.
          */
         post: operations["voting_remind_stair"];
         delete?: never;
@@ -2972,8 +3037,9 @@ export interface paths {
         put?: never;
         /**
          * Create a re-vote between tied candidates.
-         * @description This is possible once a result with a tie for seats is published, if the rule set allows re-votes. The re-vote starts as a
-         *     draft and follows the usual steps, but nobody else can be nominated. Only the chair may do this.
+         * @description This is possible once a result with a tie for seats is published, if the rule set allows
+         *     re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
+         *     nominated. Only the chair may do this.
          */
         post: operations["polls_begin_revote"];
         delete?: never;
@@ -3010,8 +3076,9 @@ export interface paths {
         get: operations["polls_rules_shown"];
         /**
          * Override rules for a poll.
-         * @description Only the chair may do this, until the roll is published. An override of a statutory rule (basis `L`) must still obey the law.
-         *     It can set a longer minimum period, an earlier deadline or a narrower limit, or add `follows_majority` as a second tally.
+         * @description Only the chair may do this, until the roll is published. An override of a statutory rule (basis
+         *     `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
+         *     narrower limit, or add `follows_majority` as a second tally.
          */
         put: operations["polls_choose_rules"];
         post?: never;
@@ -3032,9 +3099,10 @@ export interface paths {
         put?: never;
         /**
          * Create a run-off between the leading offers.
-         * @description This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
-         *     offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
-         *     own. Only the chair may do this.
+         * @description This is possible once a result is published in which a choice ended with `no_decision`. The
+         *     run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
+         *     be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
+         *     this.
          */
         post: operations["polls_create_run_off"];
         delete?: never;
@@ -3052,8 +3120,9 @@ export interface paths {
         };
         /**
          * Estimate how much the totals reveal about individual choices.
-         * @description The reply contains only counts of voters, never an area or an address. The figures for paper ballots are available once two
-         *     tellers agree, and those for electronic ballots once the poll is counted. Canvassers have no access.
+         * @description The reply contains only counts of voters, never an area or an address. The figures for paper
+         *     ballots are available once two tellers agree, and those for electronic ballots once the poll is
+         *     counted. Canvassers have no access.
          */
         get: operations["counting_show_secrecy"];
         put?: never;
@@ -3127,9 +3196,9 @@ export interface paths {
         };
         /**
          * Get a sheet as a printable page.
-         * @description Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary` (汇总表). Only the preparatory group
-         *     and supervisors can get the others. `details` (明细表) and `members` (当选名单) have personal data, so the audit log
-         *     records each access.
+         * @description Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
+         *     (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
+         *     `members` (当选名单) have personal data, so the audit log records each access.
          */
         get: operations["filing_print_sheet"];
         put?: never;
@@ -3155,8 +3224,9 @@ export interface paths {
         put?: never;
         /**
          * Record the delivery of a slip (送达).
-         * @description The people who delivered the slip or recorded the delivery are no longer allowed to confirm this voter's identity. Tellers and
-         *     the preparatory group may record deliveries, and so may canvassers for their own buildings.
+         * @description The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
+         *     voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
+         *     for their own buildings.
          */
         post: operations["slips_deliver"];
         delete?: never;
@@ -3174,8 +3244,9 @@ export interface paths {
         };
         /**
          * List each voter's slip with its delivery records.
-         * @description The list shows which slips are still to be delivered, and serves as proof of delivery for the others. Canvassers get only
-         *     their assigned buildings. The filter `open` leaves out the homes in `served`, which got a paper ballot or a public notice.
+         * @description The list shows which slips are still to be delivered, and serves as proof of delivery for the
+         *     others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
+         *     `served`, which got a paper ballot or a public notice.
          */
         get: operations["slips_list"];
         put?: never;
@@ -3197,8 +3268,9 @@ export interface paths {
         put?: never;
         /**
          * Mark a delivery record as wrong.
-         * @description The slip then counts as not delivered. The record is kept, and the people named in it still must not confirm the voter's
-         *     identity. Only the person who delivered the slip, the person who recorded the delivery, and the chair may do this.
+         * @description The slip then counts as not delivered. The record is kept, and the people named in it still must
+         *     not confirm the voter's identity. Only the person who delivered the slip, the person who
+         *     recorded the delivery, and the chair may do this.
          */
         post: operations["slips_take_back"];
         delete?: never;
@@ -3218,7 +3290,8 @@ export interface paths {
         put?: never;
         /**
          * Get slips for printing.
-         * @description If the service generates the credentials, the request is logged as an access to credentials. Only the chair may do this.
+         * @description If the service generates the credentials, the request is logged as an access to credentials.
+         *     Only the chair may do this.
          */
         post: operations["slips_print"];
         delete?: never;
@@ -3238,8 +3311,9 @@ export interface paths {
         put?: never;
         /**
          * Get a printable page of slips.
-         * @description Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one slip in a large font, with
-         *     pictures. Only the chair may do this. If an authority generates the credentials, it prints the slips instead.
+         * @description Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
+         *     slip in a large font, with pictures. Only the chair may do this. If an authority generates the
+         *     credentials, it prints the slips instead.
          */
         post: operations["slips_sheet"];
         delete?: never;
@@ -3278,8 +3352,8 @@ export interface paths {
         get?: never;
         /**
          * Appoint a teller or canvasser for a poll.
-         * @description The person must be on the community's staff. Candidates of the poll and staff of the property company are refused. Only the
-         *     chair may do this.
+         * @description The person must be on the community's staff. Candidates of the poll and staff of the property
+         *     company are refused. Only the chair may do this.
          */
         put: operations["polls_name"];
         post?: never;
@@ -3321,8 +3395,9 @@ export interface paths {
         put?: never;
         /**
          * Announce the random draw between tied candidates.
-         * @description This is possible after the count, if the rule set breaks ties by a draw. The announcement is published at once, is recorded in
-         *     the log and never changes. A poll has only one such draw. Only the chair may do this.
+         * @description This is possible after the count, if the rule set breaks ties by a draw. The announcement is
+         *     published at once, is recorded in the log and never changes. A poll has only one such draw. Only
+         *     the chair may do this.
          */
         post: operations["polls_announce_lot"];
         delete?: never;
@@ -3401,7 +3476,8 @@ export interface paths {
         };
         /**
          * Get turnout and delivered slips by building and stair.
-         * @description Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the `Accept` header asks for it.
+         * @description Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
+         *     `Accept` header asks for it.
          */
         get: operations["voting_by_stair"];
         put?: never;
@@ -3421,7 +3497,8 @@ export interface paths {
         };
         /**
          * Get the turnout by day.
-         * @description Paper ballots are included; voided ballots are not. Canvassers get only their assigned buildings.
+         * @description Paper ballots are included; voided ballots are not. Canvassers get only their assigned
+         *     buildings.
          */
         get: operations["voting_count_by_day"];
         put?: never;
@@ -3443,9 +3520,10 @@ export interface paths {
         put?: never;
         /**
          * Record a visit to a household.
-         * @description Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a second delivery is stored as
-         *     a conflict. The person who delivered the slip is no longer allowed to confirm this voter's identity. Tellers and the
-         *     preparatory group may record visits, and so may canvassers for their own buildings.
+         * @description Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a
+         *     second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
+         *     to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
+         *     may canvassers for their own buildings.
          */
         post: operations["slips_record_visit"];
         delete?: never;
@@ -3463,7 +3541,8 @@ export interface paths {
         };
         /**
          * Get the photo of a visit.
-         * @description The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is recorded in the audit log.
+         * @description The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
+         *     recorded in the audit log.
          */
         get: operations["slips_show_visit_photo"];
         put?: never;
@@ -3485,8 +3564,9 @@ export interface paths {
         put?: never;
         /**
          * Mark a visit as wrong.
-         * @description This also withdraws the delivery that the visit recorded. If a conflicting visit reported the same slip, that visit's delivery
-         *     counts instead. The request is idempotent. Only the person who made the visit and the chair may do this.
+         * @description This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
+         *     same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
+         *     made the visit and the chair may do this.
          */
         post: operations["slips_withdraw_visit"];
         delete?: never;
@@ -3504,7 +3584,8 @@ export interface paths {
         };
         /**
          * List the pending requests for paper ballots and new slips.
-         * @description This list is for the staff who deliver slips. Canvassers see only the requests from their assigned buildings.
+         * @description This list is for the staff who deliver slips. Canvassers see only the requests from their
+         *     assigned buildings.
          */
         get: operations["voting_list_requests"];
         put?: never;
@@ -3526,7 +3607,8 @@ export interface paths {
         put?: never;
         /**
          * Mark a request as done.
-         * @description This is not needed after replacing the slip or handing over the paper ballot, because these close the request automatically.
+         * @description This is not needed after replacing the slip or handing over the paper ballot, because these
+         *     close the request automatically.
          */
         post: operations["voting_finish_request"];
         delete?: never;
@@ -3567,7 +3649,8 @@ export interface paths {
         put?: never;
         /**
          * Freeze the announced roll as the poll's voter list.
-         * @description This also sets who generates the credentials, and issues a slip to every voter. Only the chair may do this.
+         * @description This also sets who generates the credentials, and issues a slip to every voter. Only the chair
+         *     may do this.
          */
         post: operations["voters_freeze"];
         delete?: never;
@@ -3587,7 +3670,8 @@ export interface paths {
         put?: never;
         /**
          * Export `voters.json` for the authority that generates the credentials.
-         * @description The file contains addresses, masked names and serials. Each export is logged. Only the chair may do this.
+         * @description The file contains addresses, masked names and serials. Each export is logged. Only the chair may
+         *     do this.
          */
         post: operations["voters_export"];
         delete?: never;
@@ -3607,7 +3691,8 @@ export interface paths {
         put?: never;
         /**
          * Import `points.json` from the credential authority.
-         * @description The file contains a public credential for each voter and replaces an earlier import. Only the chair may do this.
+         * @description The file contains a public credential for each voter and replaces an earlier import. Only the
+         *     chair may do this.
          */
         post: operations["voters_import"];
         delete?: never;
@@ -3627,8 +3712,8 @@ export interface paths {
         put?: never;
         /**
          * Replace a voter's slip.
-         * @description The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new slip has to be printed
-         *     afterwards. Only the chair may do this.
+         * @description The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
+         *     slip has to be printed afterwards. Only the chair may do this.
          */
         post: operations["slips_reissue"];
         delete?: never;
@@ -3648,7 +3733,8 @@ export interface paths {
         put?: never;
         /**
          * Get the QR code of a voter's slip as PNG.
-         * @description Only the chair may do this, and only if the service generates the credentials. It is logged as an access to credentials.
+         * @description Only the chair may do this, and only if the service generates the credentials. It is logged as
+         *     an access to credentials.
          */
         post: operations["slips_code"];
         delete?: never;
@@ -3668,9 +3754,10 @@ export interface paths {
         put?: never;
         /**
          * Send a slip by SMS to an owner who lives elsewhere.
-         * @description Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The new slip cannot be printed.
-         *     Only the chair may do this, and only if the service generates the credentials. Between 21:00 and 08:00, sending is delayed
-         *     until the morning. If the voting ends before then, the request is refused.
+         * @description Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
+         *     new slip cannot be printed. Only the chair may do this, and only if the service generates the
+         *     credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+         *     before then, the request is refused.
          */
         post: operations["slips_send"];
         delete?: never;
@@ -3690,8 +3777,8 @@ export interface paths {
         put?: never;
         /**
          * Void a voter's slip without replacing it.
-         * @description Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was sent by SMS, another SMS
-         *     tells the owner that it is void. Only the chair may do this.
+         * @description Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
+         *     sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
          */
         post: operations["slips_void"];
         delete?: never;
@@ -3711,7 +3798,8 @@ export interface paths {
         put?: never;
         /**
          * Void (作废) a ballot that somebody else cast in the voter's name.
-         * @description The decision is recorded in the public log. The voter can vote again until the voting ends. Only the chair may do this.
+         * @description The decision is recorded in the public log. The voter can vote again until the voting ends. Only
+         *     the chair may do this.
          */
         post: operations["voting_take_out"];
         delete?: never;
@@ -3731,13 +3819,14 @@ export interface paths {
         put?: never;
         /**
          * Begin a rehearsal (彩排).
-         * @description Creates a separate community with the same flats, the same staff and fictional owners. Legal waiting periods do not apply in
-         *     it, and it is deleted after a week. Only the chair may do this.
+         * @description Creates a separate community with the same flats, the same staff and fictional owners. Legal
+         *     waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
          */
         post: operations["communities_rehearse"];
         /**
          * End a rehearsal.
-         * @description Deletes the community in the URL with all its data. That community must be a rehearsal. Only its chair may do this.
+         * @description Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
+         *     chair may do this.
          */
         delete: operations["communities_end_rehearsal"];
         options?: never;
@@ -3776,14 +3865,15 @@ export interface paths {
         put?: never;
         /**
          * Put erasure on hold because of a dispute.
-         * @description The community's polls, named lists, petitions, roll versions, decided claims and issues are kept during the hold. Only the
-         *     chair and supervisors may do this. A supervisor takes over a hold that exists; the chair cannot replace a supervisor's hold.
+         * @description The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
+         *     during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
+         *     exists; the chair cannot replace a supervisor's hold.
          */
         post: operations["communities_place_hold"];
         /**
          * Remove the hold that blocks erasure.
-         * @description Overdue erasures are announced again and carried out 30 days later. Only the chair and supervisors may do this, and only a
-         *     supervisor lifts a supervisor's hold.
+         * @description Overdue erasures are announced again and carried out 30 days later. Only the chair and
+         *     supervisors may do this, and only a supervisor lifts a supervisor's hold.
          */
         delete: operations["communities_lift_hold"];
         options?: never;
@@ -3817,7 +3907,8 @@ export interface paths {
         };
         /**
          * Get an overview of one flat and its owner.
-         * @description Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their buildings. Auditors have no access.
+         * @description Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
+         *     buildings. Auditors have no access.
          */
         get: operations["units_card"];
         put?: never;
@@ -3840,8 +3931,9 @@ export interface paths {
         put?: never;
         /**
          * Upload a file with a roll and start an import.
-         * @description Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-         *     yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
+         * @description Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
+         *     name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
+         *     with `…/take`. Only the chair and members may do this.
          */
         post: operations["imports_begin"];
         delete?: never;
@@ -3882,7 +3974,8 @@ export interface paths {
         put?: never;
         /**
          * Upload the completed workbook of rows to review.
-         * @description The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
+         * @description The answers replace the file's cells and are checked like any other cell. Only the chair and
+         *     members may do this.
          */
         post: operations["imports_answer"];
         delete?: never;
@@ -3900,7 +3993,8 @@ export interface paths {
         };
         /**
          * List the reasons why rows of an import need a decision.
-         * @description The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it affects.
+         * @description The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
+         *     affects.
          */
         get: operations["imports_causes"];
         put?: never;
@@ -3922,7 +4016,8 @@ export interface paths {
         put?: never;
         /**
          * Answer a question about an import with one of its offered answers.
-         * @description The answer is stored as a batch of decisions, and undone like one. Only the chair and members may do this.
+         * @description The answer is stored as a batch of decisions, and undone like one. Only the chair and members
+         *     may do this.
          */
         post: operations["imports_answer_import_question"];
         delete?: never;
@@ -3942,7 +4037,8 @@ export interface paths {
         put?: never;
         /**
          * Apply one decision to all rows that have the same problem.
-         * @description If the decision does not solve a row's problem, that row stays unchanged. Only the chair and members may do this.
+         * @description If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
+         *     members may do this.
          */
         post: operations["imports_decide_cause"];
         delete?: never;
@@ -3996,7 +4092,8 @@ export interface paths {
         get: operations["imports_columns"];
         /**
          * Set which field each column of an import maps to.
-         * @description Replaces the previous mapping and is also used for the community's next file. Only the chair and members may do this.
+         * @description Replaces the previous mapping and is also used for the community's next file. Only the chair and
+         *     members may do this.
          */
         put: operations["imports_map"];
         post?: never;
@@ -4038,7 +4135,8 @@ export interface paths {
         put?: never;
         /**
          * Make a decision about a row of an import.
-         * @description A later decision of the same kind replaces an earlier one. Only the chair and members may do this.
+         * @description A later decision of the same kind replaces an earlier one. Only the chair and members may do
+         *     this.
          */
         post: operations["imports_take"];
         delete?: never;
@@ -4076,8 +4174,9 @@ export interface paths {
         };
         /**
          * Download an import's undecided rows as a workbook to fill in.
-         * @description Give it to those who have the data, such as the developer or the property company. It has addresses and owners' names, but no
-         *     ID or phone numbers. Only the chair and members may download it, and the download is recorded in the audit log.
+         * @description Give it to those who have the data, such as the developer or the property company. It has
+         *     addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
+         *     it, and the download is recorded in the audit log.
          */
         get: operations["imports_questions"];
         put?: never;
@@ -4097,7 +4196,8 @@ export interface paths {
         };
         /**
          * List the rows of an import that are not accepted.
-         * @description Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are not data rows.
+         * @description Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
+         *     not data rows.
          */
         get: operations["imports_list_rows"];
         put?: never;
@@ -4119,7 +4219,8 @@ export interface paths {
         put?: never;
         /**
          * Get a row of an import with its unmasked data.
-         * @description Use it to compare the row with documents. Only the chair and members may do this. The access is recorded in the audit log.
+         * @description Use it to compare the row with documents. Only the chair and members may do this. The access is
+         *     recorded in the audit log.
          */
         post: operations["imports_look"];
         delete?: never;
@@ -4139,8 +4240,9 @@ export interface paths {
         put?: never;
         /**
          * Make an import the next version of the roll.
-         * @description The request is refused while rows need a decision. It is also refused if the roll changed after the upload, unless `over` is
-         *     the id of the newest version. On success, the uploaded file is deleted. Only the chair and members may do this.
+         * @description The request is refused while rows need a decision. It is also refused if the roll changed after
+         *     the upload, unless `over` is the id of the newest version. On success, the uploaded file is
+         *     deleted. Only the chair and members may do this.
          */
         post: operations["imports_accept"];
         delete?: never;
@@ -4197,9 +4299,9 @@ export interface paths {
         put?: never;
         /**
          * Correct a unit of the roll without uploading a file.
-         * @description Creates a new roll version. Polls whose meeting is already announced keep their roll; other polls get the correction when they
-         *     are announced. A changed phone number is logged, told to the old number, and ends that owner's passes. Only the chair
-         *     and members may do this.
+         * @description Creates a new roll version. Polls whose meeting is already announced keep their roll; other
+         *     polls get the correction when they are announced. A changed phone number is logged, told to the
+         *     old number, and ends that owner's passes. Only the chair and members may do this.
          */
         post: operations["units_correct"];
         delete?: never;
@@ -4308,8 +4410,8 @@ export interface paths {
         };
         /**
          * List pairs of voters who share some right holders, but not all.
-         * @description The two voters are not merged, but somebody has to check each pair. If more than ten voters share one right holder, each of
-         *     them is paired only with the next one.
+         * @description The two voters are not merged, but somebody has to check each pair. If more than ten voters
+         *     share one right holder, each of them is paired only with the next one.
          */
         get: operations["rolls_list_overlaps"];
         put?: never;
@@ -4371,8 +4473,8 @@ export interface paths {
         put?: never;
         /**
          * Restore an older version of the roll.
-         * @description The content is copied into a new version, so no version is lost. Polls whose meeting was announced keep their roll. Only the
-         *     chair and members may do this.
+         * @description The content is copied into a new version, so no version is lost. Polls whose meeting was
+         *     announced keep their roll. Only the chair and members may do this.
          */
         post: operations["rolls_restore"];
         delete?: never;
@@ -4407,8 +4509,8 @@ export interface paths {
         };
         /**
          * List the saved word replacements for imports.
-         * @description If all rows with the same problem contain the same word, the decision about these rows is saved as a replacement. It is then
-         *     also applied to the community's other files.
+         * @description If all rows with the same problem contain the same word, the decision about these rows is saved
+         *     as a replacement. It is then also applied to the community's other files.
          */
         get: operations["imports_list_words"];
         put?: never;
@@ -4431,7 +4533,8 @@ export interface paths {
         post?: never;
         /**
          * Delete a saved word replacement.
-         * @description Unfinished and future imports then need a new decision about the word. Only the chair and members may do this.
+         * @description Unfinished and future imports then need a new decision about the word. Only the chair and
+         *     members may do this.
          */
         delete: operations["imports_forget_word"];
         options?: never;
@@ -4450,8 +4553,9 @@ export interface paths {
         get: operations["polls_show_estate_rules"];
         /**
          * Save the rules that the estate has adopted.
-         * @description Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
-         *     whatever repeats the rules of the place, is not saved. Only the chair may do this.
+         * @description Every new poll starts from them; existing polls do not change. The limits are those of a poll's
+         *     overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+         *     may do this.
          */
         put: operations["polls_save_estate_rules"];
         post?: never;
@@ -4512,7 +4616,8 @@ export interface paths {
         put?: never;
         /**
          * Create a password reset link for a staff member.
-         * @description The caller must be allowed to grant every role that the account has. With the fourth set of templates, its phone is told.
+         * @description The caller must be allowed to grant every role that the account has. With the fourth set of
+         *     templates, its phone is told.
          */
         post: operations["staff_reset"];
         delete?: never;
@@ -4573,11 +4678,12 @@ export interface paths {
         put?: never;
         /**
          * Take a public text down.
-         * @description The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors can read
-         *     it for three years, and during a hold. Figures and results stay public.
+         * @description The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
+         *     can read it for three years, and during a hold. Figures and results stay public.
          *
-         *     The chair, members, supervisors and the operator may do this. A petition's text, a list's title and a notice about the
-         *     committee's members need a supervisor or operator who is not on the committee.
+         *     The chair, members, supervisors and the operator may do this. A petition's text, a list's title
+         *     and a notice about the committee's members need a supervisor or operator who is not on the
+         *     committee.
          */
         post: operations["notices_take_text_down"];
         delete?: never;
@@ -4595,8 +4701,8 @@ export interface paths {
         };
         /**
          * Read a text that was taken down, as a supervisor.
-         * @description The access is recorded with the copy, and in the audit log unless the text is a petition's. Once the copy is erased, the status
-         *     is `410`.
+         * @description The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
+         *     the copy is erased, the status is `410`.
          */
         get: operations["notices_read_taken_down_text"];
         put?: never;
@@ -4636,8 +4742,8 @@ export interface paths {
         };
         /**
          * Read the text that undoing a take-down would put back.
-         * @description It is refused whenever undoing would be, and with `409` once the take-down is undone. The access is recorded with the copy, and
-         *     in the audit log unless the text is a petition's.
+         * @description It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
+         *     is recorded with the copy, and in the audit log unless the text is a petition's.
          */
         get: operations["notices_read_text_to_put_back"];
         put?: never;
@@ -4659,11 +4765,13 @@ export interface paths {
         put?: never;
         /**
          * Undo a take-down.
-         * @description The text and its annexes are public again, and its mark says who put them back and when. The chair and members may undo what
-         *     one of them took down, for 7 days. A supervisor who is not on the committee may undo all but the operator's, and the operator
-         *     only those. Otherwise the status is `403`.
+         * @description The text and its annexes are public again, and its mark says who put them back and when. The
+         *     chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
+         *     the committee may undo all but the operator's, and the operator only those. Otherwise the status
+         *     is `403`.
          *
-         *     Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is erased, the status is `410`.
+         *     Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
+         *     erased, the status is `410`.
          */
         post: operations["notices_undo_take_down"];
         delete?: never;
@@ -4681,8 +4789,8 @@ export interface paths {
         };
         /**
          * List everything that has to be done in an estate, most urgent first.
-         * @description Each task stands once, has at most one date, and can be done now. Chairs, members and supervisors also get each other's
-         *     tasks; other roles and operators get only their own.
+         * @description Each task stands once, has at most one date, and can be done now. Chairs, members and
+         *     supervisors also get each other's tasks; other roles and operators get only their own.
          */
         get: operations["communities_list_tasks"];
         put?: never;
@@ -4762,9 +4870,10 @@ export interface paths {
         put?: never;
         /**
          * Enter a committee that was elected outside this service.
-         * @description It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
-         *     term automatically when the result becomes final. Only the chair and the supervisor may change terms. If the estate has a
-         *     committee already, the new one can wait for a second party: see `…/term-proposals`.
+         * @description It becomes the current committee, and its members are posted on the estate's board. An election
+         *     on this service creates its term automatically when the result becomes final. Only the chair and
+         *     the supervisor may change terms. If the estate has a committee already, the new one can wait for
+         *     a second party: see `…/term-proposals`.
          */
         post: operations["terms_create_term"];
         delete?: never;
@@ -4804,7 +4913,8 @@ export interface paths {
         put?: never;
         /**
          * Record that a member has left, or that an alternate has filled a vacancy.
-         * @description The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
+         * @description The change is posted on the estate's board. A member who leaves loses the role of chair or
+         *     member at once.
          */
         post: operations["terms_record_event"];
         delete?: never;
@@ -4825,7 +4935,8 @@ export interface paths {
         post?: never;
         /**
          * Undo an event that was recorded by mistake.
-         * @description A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
+         * @description A correction is posted on the estate's board. An event that resulted from a poll cannot be
+         *     undone.
          */
         delete: operations["terms_withdraw_event"];
         options?: never;
@@ -4844,8 +4955,8 @@ export interface paths {
         put?: never;
         /**
          * Hand over (交接) to the new committee or the caretaker.
-         * @description Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
-         *     keeps a role. The request is refused unless a chair would remain.
+         * @description Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
+         *     has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
          */
         post: operations["terms_hand_over"];
         delete?: never;
@@ -4863,7 +4974,8 @@ export interface paths {
         };
         /**
          * Get the hand-over sheet (交接单) as a printable page.
-         * @description It names both sides and lists what changes hands. It can be printed before and after the hand-over.
+         * @description It names both sides and lists what changes hands. It can be printed before and after the
+         *     hand-over.
          */
         get: operations["terms_print_hand_over"];
         put?: never;
@@ -4885,9 +4997,10 @@ export interface paths {
         put?: never;
         /**
          * Create an invitation link for a committee member or a caretaker (a temporary chair).
-         * @description The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
-         *     outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
-         *     invited only while `outlook.needs_caretaker` is true.
+         * @description The director's link grants the role `chair`; the other members' links grant `member`. These
+         *     links stay valid after the outgoing committee has handed its roles over to the new committee or
+         *     the caretaker. A caretaker becomes chair, and can be invited only while
+         *     `outlook.needs_caretaker` is true.
          */
         post: operations["terms_invite_member"];
         delete?: never;
@@ -4944,7 +5057,8 @@ export interface paths {
         put?: never;
         /**
          * Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
-         * @description The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
+         * @description The draft copies the settings of the estate's latest poll. Only the chair and members may do
+         *     this.
          */
         post: operations["terms_begin_poll"];
         delete?: never;
@@ -4964,9 +5078,9 @@ export interface paths {
         put?: never;
         /**
          * Report the person whom a real-name service identified.
-         * @description Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256 of
-         *     `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a report twice is safe. The response
-         *     does not reveal whether the person was the voter.
+         * @description Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256
+         *     of `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a
+         *     report twice is safe. The response does not reveal whether the person was the voter.
          */
         post: operations["voting_report"];
         delete?: never;
@@ -5023,7 +5137,8 @@ export interface paths {
         put?: never;
         /**
          * Get the details of a one-time link.
-         * @description This does not consume the link. It also works for an invalid link, so the holder knows whom to ask for a new one.
+         * @description This does not consume the link. It also works for an invalid link, so the holder knows whom to
+         *     ask for a new one.
          */
         post: operations["invitations_look_at_link"];
         delete?: never;
@@ -5080,8 +5195,8 @@ export interface paths {
         put?: never;
         /**
          * Send the caller a code.
-         * @description While the second factor is on, a new phone number and a new token need one. An operator also needs one to turn it on or off. A
-         *     phone gets one code a minute and ten a day.
+         * @description While the second factor is on, a new phone number and a new token need one. An operator also
+         *     needs one to turn it on or off. A phone gets one code a minute and ten a day.
          */
         post: operations["me_send_own_code"];
         delete?: never;
@@ -5122,7 +5237,8 @@ export interface paths {
         post?: never;
         /**
          * End the caller's other sessions.
-         * @description The account's other browsers are forgotten too, so they need a code again. Tokens of programs stay valid.
+         * @description The account's other browsers are forgotten too, so they need a code again. Tokens of programs
+         *     stay valid.
          */
         delete: operations["me_end_other_sessions"];
         options?: never;
@@ -5140,7 +5256,8 @@ export interface paths {
         get?: never;
         /**
          * Change the caller's password.
-         * @description Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay valid.
+         * @description Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+         *     valid.
          */
         put: operations["me_change_password"];
         post?: never;
@@ -5220,8 +5337,9 @@ export interface paths {
         put?: never;
         /**
          * Make a token for a program.
-         * @description The program signs in with it in the place of the password, needs no code, and has the rights of the caller's account. A token is
-         *     valid until it is revoked, or until the password is set through a reset link.
+         * @description The program signs in with it in the place of the password, needs no code, and has the rights of
+         *     the caller's account. A token is valid until it is revoked, or until the password is set through
+         *     a reset link.
          */
         post: operations["me_create_token"];
         delete?: never;
@@ -5241,8 +5359,9 @@ export interface paths {
         put?: never;
         /**
          * Report the delivery of messages.
-         * @description The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of `yepiao/gateway/v1|report|SECONDS|BODY`,
-         *     with a key that the gateway shares with this service. It is safe to send a report twice.
+         * @description The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of
+         *     `yepiao/gateway/v1|report|SECONDS|BODY`, with a key that the gateway shares with this service.
+         *     It is safe to send a report twice.
          */
         post: operations["messages_report"];
         delete?: never;
@@ -5260,7 +5379,8 @@ export interface paths {
         };
         /**
          * List offices.
-         * @description Returns those on whose staff the caller is, and the street offices of the caller's districts. Operators get all.
+         * @description Returns those on whose staff the caller is, and the street offices of the caller's districts.
+         *     Operators get all.
          */
         get: operations["offices_list_offices"];
         put?: never;
@@ -5369,9 +5489,9 @@ export interface paths {
         };
         /**
          * List the status of each estate of an office.
-         * @description Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
-         *     page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
-         *     estates, and is slower.
+         * @description Only staff of the office or of its district may do this. `q` searches the estate's name and
+         *     address. The time for a default page does not depend on the number of estates. Filtering by
+         *     state, sorting in another order or requesting a count loads all estates, and is slower.
          */
         get: operations["offices_list_overview"];
         put?: never;
@@ -5491,8 +5611,8 @@ export interface paths {
         put?: never;
         /**
          * Add a photo or document to a claim.
-         * @description The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while the claim is undecided.
-         *     Location and camera data are removed from photos.
+         * @description The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while
+         *     the claim is undecided. Location and camera data are removed from photos.
          */
         post: operations["claims_attach"];
         delete?: never;
@@ -5527,7 +5647,8 @@ export interface paths {
         };
         /**
          * List the estates of this service.
-         * @description Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
+         * @description Owners can find their estate here even if its committee has published nothing. `q` searches
+         *     names and addresses.
          */
         get: operations["public_list_estates"];
         put?: never;
@@ -5652,8 +5773,8 @@ export interface paths {
         };
         /**
          * Download the public `evidence.zip` of an entry.
-         * @description It has the entry and the board's signed log. For the result of a named list it also has the list's signed end and the hashes
-         *     of its lines. `yepiao verify` and `/verify` check it.
+         * @description It has the entry and the board's signed log. For the result of a named list it also has the
+         *     list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
          */
         get: operations["public_download_entry_evidence"];
         put?: never;
@@ -5732,8 +5853,9 @@ export interface paths {
         put?: never;
         /**
          * Register as an owner.
-         * @description Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
-         *     who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
+         * @description Owners use this if they are missing from the roll or wrongly listed, or have another phone
+         *     number. The reply does not reveal who is on the roll. With an owner's pass in the header
+         *     `Yepiao-Secret`, the claim is listed in that owner's 我家.
          */
         post: operations["claims_submit"];
         delete?: never;
@@ -5807,7 +5929,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code to sign in again as an initiator.
-         * @description A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
+         * @description A code is sent only if this phone number has opened a petition in the estate. The reply does not
+         *     reveal whether it has.
          */
         post: operations["petitions_request_initiator_code"];
         delete?: never;
@@ -5862,7 +5985,8 @@ export interface paths {
         };
         /**
          * Get your own petition with the signers' names.
-         * @description While `area_is_withheld` is true, a signature has only the flat and the name that were typed for it.
+         * @description While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
+         *     it.
          */
         get: operations["petitions_show_own_petition"];
         put?: never;
@@ -5899,8 +6023,8 @@ export interface paths {
         };
         /**
          * Download the `evidence.zip` of your own petition, once it is handed in.
-         * @description It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
-         *     removed more than ten signers; supervisors still get it.
+         * @description It has what the roll says of everybody who signed or withdrew. So it is refused while
+         *     `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
          */
         get: operations["petitions_download_own_evidence"];
         put?: never;
@@ -5922,8 +6046,9 @@ export interface paths {
         put?: never;
         /**
          * Hand in a petition, as the initiator.
-         * @description The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`). Afterwards nobody can sign or
-         *     withdraw, the committee and the public can see the text and the totals, and the period for the official answer begins.
+         * @description The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
+         *     Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
+         *     totals, and the period for the official answer begins.
          */
         post: operations["petitions_hand_in_petition"];
         delete?: never;
@@ -5943,8 +6068,9 @@ export interface paths {
         put?: never;
         /**
          * Enter a signature collected on paper or at the door, as the initiator.
-         * @description The initiator keeps the signed sheets and gives them to the street office (街道). After an owner's withdrawal by phone this is
-         *     refused, unless the staff changed that number in the 90 days before the petition.
+         * @description The initiator keeps the signed sheets and gives them to the street office (街道). After an
+         *     owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
+         *     before the petition.
          */
         post: operations["petitions_enter_signature"];
         delete?: never;
@@ -5965,7 +6091,8 @@ export interface paths {
         post?: never;
         /**
          * Remove a signature, as the initiator.
-         * @description If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
+         * @description If the petition has a roll, a signature made by phone can be withdrawn only by the owner who
+         *     made it.
          */
         delete: operations["petitions_strike_signature"];
         options?: never;
@@ -6026,8 +6153,8 @@ export interface paths {
         put?: never;
         /**
          * Raise an issue, or object to a named list.
-         * @description Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
-         *     accepted yet gets the existing number.
+         * @description Anybody may do this, including people outside the buildings that the list covers. An exact
+         *     duplicate of an issue that is not accepted yet gets the existing number.
          */
         post: operations["issues_raise_issue"];
         delete?: never;
@@ -6084,8 +6211,8 @@ export interface paths {
         put?: never;
         /**
          * Add a photo to an issue.
-         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while the issue is not closed.
-         *     Location and camera data are removed. Photos are not published.
+         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while
+         *     the issue is not closed. Location and camera data are removed. Photos are not published.
          */
         post: operations["issues_add_issue_photo"];
         delete?: never;
@@ -6171,8 +6298,8 @@ export interface paths {
         };
         /**
          * Download the public `evidence.zip` of a list that has ended.
-         * @description It has the signed end and the salted hashes of the lines, and with a result also its entry and the board's log. It shows
-         *     whether a kept receipt is included, and no name or answer.
+         * @description It has the signed end and the salted hashes of the lines, and with a result also its entry and
+         *     the board's log. It shows whether a kept receipt is included, and no name or answer.
          */
         get: operations["lists_download_public_evidence"];
         put?: never;
@@ -6198,13 +6325,15 @@ export interface paths {
         put?: never;
         /**
          * Respond to a list, as an owner.
-         * @description The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
-         *     voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
+         * @description The response is not secret: the chair, the members and the supervisors can read it with the
+         *     owner's name. It replaces the voter's earlier response, except that comments on a draft
+         *     accumulate. A voter can send at most 30 responses to one list.
          *
-         *     If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
-         *     from another number.
+         *     If the staff gave the voter this phone number after the publication, the response is marked, and
+         *     it does not replace one from another number.
          *
-         *     A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
+         *     A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
+         *     response `remembered`.
          */
         post: operations["lists_add_own_line"];
         delete?: never;
@@ -6244,8 +6373,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code, as an owner.
-         * @description The code is sent to the owner's phone number on the roll. A former owner of the flat gets one too, to see their lines. The
-         *     reply does not reveal whether there is such a number.
+         * @description The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
+         *     too, to see their lines. The reply does not reveal whether there is such a number.
          */
         post: operations["public_request_owner_code"];
         delete?: never;
@@ -6303,7 +6432,8 @@ export interface paths {
         };
         /**
          * List your own issues, as an owner.
-         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+         *     your name and number.
          */
         get: operations["issues_list_own_issues"];
         put?: never;
@@ -6340,7 +6470,8 @@ export interface paths {
         };
         /**
          * List your own objections to an estate's polls, as an owner.
-         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+         *     your name and number.
          */
         get: operations["public_list_own_objections"];
         put?: never;
@@ -6362,8 +6493,8 @@ export interface paths {
         put?: never;
         /**
          * Exchange the SMS code for an owner's pass.
-         * @description The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
-         *     With `remember`, the reply also sets the cookie `yepiao_owner`.
+         * @description The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
+         *     phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
          */
         post: operations["public_create_owner_pass"];
         delete?: never;
@@ -6384,8 +6515,9 @@ export interface paths {
         post?: never;
         /**
          * Remove your mobile numbers from the roll, as an owner.
-         * @description It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the numbers that they have frozen,
-         *     and a roll file that lists the number brings it back. Nothing happens if the roll has no number of this owner.
+         * @description It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
+         *     numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
+         *     happens if the roll has no number of this owner.
          */
         delete: operations["public_remove_owner_phone"];
         options?: never;
@@ -6402,8 +6534,8 @@ export interface paths {
         };
         /**
          * Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
-         * @description Such a pass is valid for an hour. Routes that need a fresh code refuse it with `owner_code_needed`. Without a cookie, both
-         *     lists are empty.
+         * @description Such a pass is valid for an hour. Routes that need a fresh code refuse it with
+         *     `owner_code_needed`. Without a cookie, both lists are empty.
          */
         get: operations["public_resume_owners"];
         put?: never;
@@ -6446,8 +6578,9 @@ export interface paths {
         put?: never;
         /**
          * Open a petition, as an owner.
-         * @description No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-         *     threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
+         * @description No approval is needed, and the initiator becomes the first signer. The petition keeps the
+         *     current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
+         *     which leads back to this petition.
          */
         post: operations["petitions_open_petition"];
         delete?: never;
@@ -6487,8 +6620,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code to sign a petition or to check your signature.
-         * @description The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
-         *     staff do not see the message.
+         * @description The code goes to the phone that the roll had when the petition began. The reply does not reveal
+         *     whether a code was sent, and the staff do not see the message.
          */
         post: operations["petitions_request_signer_code"];
         delete?: never;
@@ -6545,15 +6678,16 @@ export interface paths {
         get: operations["petitions_show_own_signature"];
         /**
          * Sign a petition.
-         * @description The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing. Without a roll, a phone that has
-         *     signed for another flat is refused.
+         * @description The initiator and the supervisors can see the signer's flat and name. Signing again changes
+         *     nothing. Without a roll, a phone that has signed for another flat is refused.
          */
         put: operations["petitions_sign_petition"];
         post?: never;
         /**
          * Withdraw your signature.
-         * @description This is possible until the petition is handed in, even if the initiator entered the signature. A number that the
-         *     staff changed in the 90 days before the petition cannot withdraw a signature that the initiator has entered again.
+         * @description This is possible until the petition is handed in, even if the initiator entered the signature. A
+         *     number that the staff changed in the 90 days before the petition cannot withdraw a signature
+         *     that the initiator has entered again.
          */
         delete: operations["petitions_withdraw_signature"];
         options?: never;
@@ -6587,7 +6721,8 @@ export interface paths {
         };
         /**
          * Look up the line that a receipt names.
-         * @description This works for lists and petitions, also while they run. Compare the two hashes with those in the receipt.
+         * @description This works for lists and petitions, also while they run. Compare the two hashes with those in
+         *     the receipt.
          */
         get: operations["lists_show_receipt_status"];
         put?: never;
@@ -6626,8 +6761,8 @@ export interface paths {
         get: operations["nominations_show"];
         /**
          * Change the nomination form, as the nominee.
-         * @description This is possible until the meeting is announced. The review then starts again. If the nomination was already published, it has
-         *     to be published again for a full publication period.
+         * @description This is possible until the meeting is announced. The review then starts again. If the nomination
+         *     was already published, it has to be published again for a full publication period.
          */
         put: operations["nominations_amend"];
         post?: never;
@@ -6688,8 +6823,8 @@ export interface paths {
         put?: never;
         /**
          * Upload the nominee's photo.
-         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. The photo is reviewed with the
-         *     form.
+         * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+         *     The photo is reviewed with the form.
          */
         post: operations["nominations_photo"];
         delete?: never;
@@ -6709,7 +6844,8 @@ export interface paths {
         put?: never;
         /**
          * Withdraw a nomination, as the nominee.
-         * @description If it was never published, its personal data are erased at once. After the announcement the name stays on the ballot.
+         * @description If it was never published, its personal data are erased at once. After the announcement the name
+         *     stays on the ballot.
          */
         post: operations["nominations_withdraw"];
         delete?: never;
@@ -6764,8 +6900,8 @@ export interface paths {
         };
         /**
          * Get the notice as A4 pages to print.
-         * @description The notice's annexes are appended while they are public. An annex can be the roll by building, the full texts, the candidates,
-         *     a sample ballot or the result.
+         * @description The notice's annexes are appended while they are public. An annex can be the roll by building,
+         *     the full texts, the candidates, a sample ballot or the result.
          */
         get: operations["public_notice_print"];
         put?: never;
@@ -6884,8 +7020,8 @@ export interface paths {
         put?: never;
         /**
          * Cast a ballot.
-         * @description The response is sent once the ballot is permanently logged. Sending the same ballot again returns the same receipt.
-         *     `Authorization: Bearer …` has to contain the session's token.
+         * @description The response is sent once the ballot is permanently logged. Sending the same ballot again
+         *     returns the same receipt. `Authorization: Bearer …` has to contain the session's token.
          */
         post: operations["voting_cast_ballot"];
         delete?: never;
@@ -6996,8 +7132,8 @@ export interface paths {
         put?: never;
         /**
          * Confirm the voter's identity with the second factor.
-         * @description The factor is the code that was sent or, if the rule set allows it, the last four characters of the ID number. Returns a
-         *     token.
+         * @description The factor is the code that was sent or, if the rule set allows it, the last four characters of
+         *     the ID number. Returns a token.
          */
         post: operations["voting_confirm"];
         delete?: never;
@@ -7017,7 +7153,8 @@ export interface paths {
         put?: never;
         /**
          * Start identification through a real-name service.
-         * @description Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new request invalidates the URL.
+         * @description Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
+         *     request invalidates the URL.
          */
         post: operations["voting_refer"];
         delete?: never;
@@ -7037,8 +7174,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a reminder by SMS.
-         * @description The reminder is sent once, about two days before the voting ends. If fewer than four days are left, it is sent halfway through
-         *     the remaining time. No second factor is needed.
+         * @description The reminder is sent once, about two days before the voting ends. If fewer than four days are
+         *     left, it is sent halfway through the remaining time. No second factor is needed.
          */
         post: operations["voting_request_reminder"];
         delete?: never;
@@ -7058,7 +7195,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a paper ballot or a new slip, using the current slip.
-         * @description Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no duplicate.
+         * @description Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+         *     duplicate.
          */
         post: operations["voting_request_with_slip"];
         delete?: never;
@@ -7078,7 +7216,8 @@ export interface paths {
         put?: never;
         /**
          * Get or renew a voting token.
-         * @description Requires a new proof of possession. After a witness has confirmed the session, use this to get the first token.
+         * @description Requires a new proof of possession. After a witness has confirmed the session, use this to get
+         *     the first token.
          */
         post: operations["voting_renew"];
         delete?: never;
@@ -7096,7 +7235,8 @@ export interface paths {
         };
         /**
          * Download the signed certificate of the result.
-         * @description The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
+         * @description The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening
+         *     statement.
          */
         get: operations["counting_certificate"];
         put?: never;
@@ -7210,8 +7350,9 @@ export interface paths {
         };
         /**
          * List the log's entries.
-         * @description Until the voting has ended, only their hashes are returned. Once the record is no longer public, entries about individual
-         *     voters are also returned only as hashes, unless the caller may download the record.
+         * @description Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+         *     entries about individual voters are also returned only as hashes, unless the caller may download
+         *     the record.
          */
         get: operations["log_entries"];
         put?: never;
@@ -7250,8 +7391,9 @@ export interface paths {
         put?: never;
         /**
          * Submit the receipt of a lost ballot.
-         * @description Accepts any receipt that the service signed but that does not match the log. The log and the record then show that this voter
-         *     had voted; the choices cannot be recovered. Sending the same receipt again returns the same entry.
+         * @description Accepts any receipt that the service signed but that does not match the log. The log and the
+         *     record then show that this voter had voted; the choices cannot be recovered. Sending the same
+         *     receipt again returns the same entry.
          */
         post: operations["voting_hand_in_receipt"];
         delete?: never;
@@ -7271,7 +7413,8 @@ export interface paths {
         put?: never;
         /**
          * Submit a self-nomination (自荐).
-         * @description Only owners on the roll may do this. An incomplete form is refused before the SMS code is checked.
+         * @description Only owners on the roll may do this. An incomplete form is refused before the SMS code is
+         *     checked.
          */
         post: operations["nominations_nominate"];
         delete?: never;
@@ -7291,7 +7434,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code for a self-nomination.
-         * @description The code is sent to the person's phone number on the roll. The reply does not reveal whether there is such a number.
+         * @description The code is sent to the person's phone number on the roll. The reply does not reveal whether
+         *     there is such a number.
          */
         post: operations["nominations_ask"];
         delete?: never;
@@ -7332,7 +7476,8 @@ export interface paths {
         put?: never;
         /**
          * Stand as a candidate, with an owner's pass.
-         * @description If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
+         * @description If somebody has recommended the owner, this is their consent. The pass must come from a code to
+         *     the owner's own phone.
          */
         post: operations["nominations_submit_own_nomination"];
         delete?: never;
@@ -7373,7 +7518,8 @@ export interface paths {
         put?: never;
         /**
          * Object to something that was published for a poll.
-         * @description The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
+         * @description The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
+         *     returns its existing number.
          */
         post: operations["public_raise"];
         delete?: never;
@@ -7393,8 +7539,8 @@ export interface paths {
         put?: never;
         /**
          * Add to your own objection, or withdraw it.
-         * @description Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One that is about a ballot cannot be
-         *     withdrawn. Somebody else's objection gives `404`.
+         * @description Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
+         *     that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
          */
         post: operations["public_add_to_objection"];
         delete?: never;
@@ -7432,8 +7578,8 @@ export interface paths {
         };
         /**
          * Download one of the files that were locked before the voting in a public poll.
-         * @description The exact bytes are returned, and they never change. `people.json` and `area.json` list every voter, and are public only while
-         *     the election record is public.
+         * @description The exact bytes are returned, and they never change. `people.json` and `area.json` list every
+         *     voter, and are public only while the election record is public.
          */
         get: operations["public_file"];
         put?: never;
@@ -7453,7 +7599,8 @@ export interface paths {
         };
         /**
          * Download the exact bytes of `package.json`.
-         * @description It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the notice.
+         * @description It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the
+         *     notice.
          */
         get: operations["public_package"];
         put?: never;
@@ -7473,8 +7620,8 @@ export interface paths {
         };
         /**
          * List the participants with address, area and masked name.
-         * @description The list is available from the publication of the result until the result is final. After that, the response is `410`. An
-         *     owner who is listed but did not vote can object.
+         * @description The list is available from the publication of the result until the result is final. After that,
+         *     the response is `410`. An owner who is listed but did not vote can object.
          */
         get: operations["counting_list"];
         put?: never;
@@ -7534,10 +7681,12 @@ export interface paths {
         };
         /**
          * Download the record (选举档案) as `record.zip`.
-         * @description After the voting it contains the data that trustees check. After the count it also has the result. `yepiao verify` checks it.
+         * @description After the voting it contains the data that trustees check. After the count it also has the
+         *     result. `yepiao verify` checks it.
          *
-         *     The record and its archives stop being public 30 days after the poll is final or cancelled. A download then needs a staff
-         *     access token or an owner's pass (header `Yepiao-Secret`), and is logged. Other requests get `410`.
+         *     The record and its archives stop being public 30 days after the poll is final or cancelled. A
+         *     download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+         *     logged. Other requests get `410`.
          */
         get: operations["counting_record"];
         put?: never;
@@ -7559,7 +7708,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code for access to a record that is no longer public.
-         * @description The code is sent to the owner's phone number on the newest roll. The reply does not reveal whether there is such a number.
+         * @description The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+         *     whether there is such a number.
          */
         post: operations["counting_request_record_code"];
         delete?: never;
@@ -7579,7 +7729,8 @@ export interface paths {
         put?: never;
         /**
          * Exchange the SMS code for a pass.
-         * @description The pass gives access to the record and its archives for an hour. The audit log records each download and the owner's unit.
+         * @description The pass gives access to the record and its archives for an hour. The audit log records each
+         *     download and the owner's unit.
          */
         post: operations["counting_create_record_pass"];
         delete?: never;
@@ -7614,7 +7765,8 @@ export interface paths {
         };
         /**
          * List the voters on the published roll with address, area and masked name.
-         * @description Corrections of individual units appear immediately and are marked. Returns `410` after the publication period.
+         * @description Corrections of individual units appear immediately and are marked. Returns `410` after the
+         *     publication period.
          */
         get: operations["public_roll"];
         put?: never;
@@ -7634,7 +7786,8 @@ export interface paths {
         };
         /**
          * List the units that were added, corrected or removed since the roll was published.
-         * @description This list stays public after the roll's publication period. Returns `410` once the voting has ended.
+         * @description This list stays public after the roll's publication period. Returns `410` once the voting has
+         *     ended.
          */
         get: operations["public_roll_corrections"];
         put?: never;
@@ -7691,7 +7844,8 @@ export interface paths {
         };
         /**
          * List each unit's estimated share of a poll's costs.
-         * @description The list has no names. It exists from the announcement until the result is final, if the poll has a cost to split.
+         * @description The list has no names. It exists from the announcement until the result is final, if the poll
+         *     has a cost to split.
          */
         get: operations["public_shares"];
         put?: never;
@@ -7745,7 +7899,8 @@ export interface paths {
         };
         /**
          * Get the times of a poll's time stamps.
-         * @description A poll has time stamps only where the operator has named an authority. They come a few seconds after the opening and the count.
+         * @description A poll has time stamps only where the operator has named an authority. They come a few seconds
+         *     after the opening and the count.
          */
         get: operations["counting_show_time_stamps"];
         put?: never;
@@ -7765,7 +7920,8 @@ export interface paths {
         };
         /**
          * Find a ballot by its short code.
-         * @description A match does not prove that the ballot is logged. To verify that, fetch the receipt with the full tracker.
+         * @description A match does not prove that the ballot is logged. To verify that, fetch the receipt with the
+         *     full tracker.
          */
         get: operations["voting_find_trackers"];
         put?: never;
@@ -7821,8 +7977,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a paper ballot or a new slip, by address.
-         * @description Notifies the staff; nothing is voided. The response is the same for every address on the roll. A repeated request creates no
-         *     duplicate. The rate limit is the same as for sign-in attempts.
+         * @description Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+         *     repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_request_by_address"];
         delete?: never;
@@ -7843,8 +7999,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a slip or a paper ballot, and learn who will bring it and when.
-         * @description Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket for the open one. The rate
-         *     limit is the same as for sign-in attempts.
+         * @description Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
+         *     ticket for the open one. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_create_own_request"];
         delete?: never;
@@ -7862,8 +8018,9 @@ export interface paths {
         };
         /**
          * Download the signed extract (参加证明) of a participant.
-         * @description It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
-         *     against the record. It is available for as long as the list of participants. For other voters the response is `404`.
+         * @description It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+         *     `yepiao verify --extract` checks it against the record. It is available for as long as the list
+         *     of participants. For other voters the response is `404`.
          */
         get: operations["counting_download_extract"];
         put?: never;
@@ -7885,7 +8042,8 @@ export interface paths {
         put?: never;
         /**
          * Send a code for a slip that was delivered by SMS.
-         * @description The code goes to the phone that received the slip. The serial of a printed slip is treated as unknown and refused.
+         * @description The code goes to the phone that received the slip. The serial of a printed slip is treated as
+         *     unknown and refused.
          */
         post: operations["voting_ask_for_code"];
         delete?: never;
@@ -7905,7 +8063,8 @@ export interface paths {
         put?: never;
         /**
          * Get the credential of a slip that was delivered by SMS.
-         * @description Requires the serial, the code and the last four characters of the ID number. Each retrieval is logged.
+         * @description Requires the serial, the code and the last four characters of the ID number. Each retrieval is
+         *     logged.
          */
         post: operations["voting_release"];
         delete?: never;
@@ -7996,8 +8155,8 @@ export interface paths {
         put?: never;
         /**
          * Submit the decryption shares of both sums with their proofs.
-         * @description This is possible once enough trustees have signed the closing statement. The shares are checked before they are stored, and
-         *     can never be changed. Submitting them again has no effect.
+         * @description This is possible once enough trustees have signed the closing statement. The shares are checked
+         *     before they are stored, and can never be changed. Submitting them again has no effect.
          */
         post: operations["counting_share"];
         delete?: never;
@@ -8052,7 +8211,8 @@ export interface paths {
         };
         /**
          * Download the template for a roll.
-         * @description Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains them.
+         * @description Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
+         *     them.
          */
         get: operations["imports_template"];
         put?: never;
@@ -8074,9 +8234,10 @@ export interface paths {
         put?: never;
         /**
          * Sign in.
-         * @description If the operator has turned the second factor on, the right password on a browser that is new to the account gets 403
-         *     `sign_in_code_required`, or `phone_required` if the account has no phone. Ask for a code then, and repeat the request with it. A
-         *     program sends its token as the password, and needs no code.
+         * @description If the operator has turned the second factor on, the right password on a browser that is new to
+         *     the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
+         *     Ask for a code then, and repeat the request with it. A program sends its token as the password,
+         *     and needs no code.
          */
         post: operations["sessions_open"];
         delete?: never;
@@ -8096,7 +8257,8 @@ export interface paths {
         put?: never;
         /**
          * Send a code to sign in with.
-         * @description It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and ten a day.
+         * @description It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
+         *     ten a day.
          */
         post: operations["sessions_send_sign_in_code"];
         delete?: never;
@@ -8154,8 +8316,8 @@ export interface paths {
         };
         /**
          * Check certificate, disks, clock, backups, messages and database.
-         * @description This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
-         *     this.
+         * @description This can take a few seconds, because the service connects to its public address and to the SMS
+         *     provider. Only operators may do this.
          */
         get: operations["system_show_checks"];
         put?: never;
@@ -8181,8 +8343,8 @@ export interface paths {
         put?: never;
         /**
          * Enter or correct the holidays of a year.
-         * @description They apply at once on all instances, to every poll whose roll is not published yet. A poll whose roll is published keeps its
-         *     rules and its deadlines. Only operators may do this.
+         * @description They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
+         *     roll is published keeps its rules and its deadlines. Only operators may do this.
          */
         post: operations["system_enter_holidays"];
         delete?: never;
@@ -8202,7 +8364,8 @@ export interface paths {
         put?: never;
         /**
          * Set a limit on SMS or files.
-         * @description It applies at once on all instances, and goes before the option of the same name. Only operators may do this.
+         * @description It applies at once on all instances, and goes before the option of the same name. Only operators
+         *     may do this.
          */
         post: operations["system_set_limit"];
         delete?: never;
@@ -8225,7 +8388,8 @@ export interface paths {
         get: operations["system_show_second_factor"];
         /**
          * Turn the second factor on or off.
-         * @description It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go on. Only operators may do this.
+         * @description It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
+         *     on. Only operators may do this.
          */
         put: operations["system_switch_second_factor"];
         post?: never;
@@ -8266,8 +8430,8 @@ export interface paths {
         put?: never;
         /**
          * Send a test message to a phone.
-         * @description The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
-         *     minutes. Only operators may do this.
+         * @description The message is sent immediately, with the template for voting codes. After five messages, one
+         *     more is allowed every twelve minutes. Only operators may do this.
          */
         post: operations["system_send_test_message"];
         delete?: never;
@@ -8325,9 +8489,9 @@ export interface paths {
         };
         /**
          * List the SMS and the files of each estate.
-         * @description Only operators may do this. `q` searches the estate's name and address. Messages of petitions are left out; the spreadsheet has
-         *     a row with the service's total. The time for a default page does not depend on the number of estates. Another order or a count
-         *     loads all estates.
+         * @description Only operators may do this. `q` searches the estate's name and address. Messages of petitions
+         *     are left out; the spreadsheet has a row with the service's total. The time for a default page
+         *     does not depend on the number of estates. Another order or a count loads all estates.
          */
         get: operations["system_list_estate_usage"];
         put?: never;
@@ -8350,7 +8514,8 @@ export interface paths {
         post?: never;
         /**
          * Revoke a token.
-         * @description The sessions that it opened end at once. Everybody may revoke their own, and operators anybody's.
+         * @description The sessions that it opened end at once. Everybody may revoke their own, and operators
+         *     anybody's.
          */
         delete: operations["me_revoke_token"];
         options?: never;
@@ -8367,7 +8532,8 @@ export interface paths {
         };
         /**
          * List the caller's pending tasks in all communities and polls.
-         * @description These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their words, dates and order.
+         * @description These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
+         *     words, dates and order.
          */
         get: operations["me_list_work"];
         put?: never;
@@ -8444,7 +8610,8 @@ export interface components {
             address: string;
             /**
              * Format: date
-             * @description The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the value is not changed.
+             * @description The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
+             *     value is not changed.
              */
             group_formed_on?: string | null;
             /**
@@ -8452,9 +8619,12 @@ export interface components {
              * @example 湖光小区
              */
             name: string;
+            office?: components["schemas"]["IgnoredField"];
+            rehearsal_of?: components["schemas"]["IgnoredField"];
             /**
-             * @description The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`, `henan-zhengzhou`, `shaanxi-xian`, `shandong`,
-             *     `shanghai`, `tianjin`, or `national` for any other region.
+             * @description The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`,
+             *     `henan-zhengzhou`, `shaanxi-xian`, `shandong`, `shanghai`, `tianjin`, or `national` for any
+             *     other region.
              * @example jilin-changchun
              */
             rules: string;
@@ -8463,26 +8633,34 @@ export interface components {
              * @default Asia/Shanghai
              */
             time_zone: string;
+            wipe_at?: components["schemas"]["IgnoredField"];
         };
         /** @description A poll's texts and questions. */
         AboutPoll: {
             /** @description The annexes of the whole poll. */
             annexes?: components["schemas"]["Annex"][];
+            began_from?: components["schemas"]["IgnoredField"];
             /**
-             * @description Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
-             *     and `…/next` uses the one that it proposes.
+             * @description Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new
+             *     one gets `preparatory_group`, and `…/next` uses the one that it proposes.
              * @enum {string}
              */
             convener?: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            decided_nothing?: components["schemas"]["IgnoredField"];
             /** @description The buildings and stairs that decide alone. Leave it out if the whole estate decides. */
             extent?: components["schemas"]["ExtentPart"][];
+            follows?: components["schemas"]["IgnoredField"];
             /** @description The questions, in the order of the ballot. */
             items: components["schemas"]["NewItem"][];
+            offer_seed?: components["schemas"]["IgnoredField"];
             /**
-             * @description The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
-             *     a poll keeps the one that it has.
+             * @description The id of a petition that was handed in and that this poll answers. Its deadline then shapes
+             *     the proposed days. If omitted, a poll keeps the one that it has.
              */
             petition?: string | null;
+            relayed_by?: components["schemas"]["IgnoredField"];
+            run_off?: components["schemas"]["IgnoredField"];
+            struck?: components["schemas"]["IgnoredField"];
             /** @description The poll's description. It can be empty. */
             text?: string;
             /**
@@ -8511,7 +8689,10 @@ export interface components {
         };
         /** @description How the caller's account is protected. */
         AccountSecurity: {
-            /** @description Whether the second factor is on. Then a new browser, a new phone number and a new token each need a code. */
+            /**
+             * @description Whether the second factor is on. Then a new browser, a new phone number and a new token each
+             *     need a code.
+             */
             needs_code: boolean;
             /**
              * Format: int64
@@ -8521,7 +8702,10 @@ export interface components {
         };
         /** @description Who is behind the tasks `many_looks` and `accounts_outlived`. */
         AccountWarnings: {
-            /** @description Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The caller is left out. */
+            /**
+             * @description Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The
+             *     caller is left out.
+             */
             many_looks: components["schemas"]["ManyLooks"][];
             /** @description The names of the chairs and members whose term has ended. */
             outlived: string[];
@@ -8552,8 +8736,9 @@ export interface components {
         /** @description The request body for a step that is allowed only after a legally required period has ended. */
         Advance: {
             /**
-             * @description The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-             *     shorten several periods, give a reason for each in `override_reasons`.
+             * @description The reason for shortening a legal period. It is published. Without it, the step is refused
+             *     until the period ends. To shorten several periods, give a reason for each in
+             *     `override_reasons`.
              */
             override_reason?: string;
             override_reasons?: components["schemas"]["OverrideReasons"];
@@ -8594,8 +8779,9 @@ export interface components {
              */
             closes: string;
             /**
-             * @description The id of the published roll version. Set it to use that version for the vote even if a newer roll was imported later.
-             *     Corrections made to individual units since the publication are always included.
+             * @description The id of the published roll version. Set it to use that version for the vote even if a
+             *     newer roll was imported later. Corrections made to individual units since the publication
+             *     are always included.
              */
             keep_roll?: string;
             /**
@@ -8605,8 +8791,9 @@ export interface components {
              */
             opens: string;
             /**
-             * @description The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-             *     shorten several periods, give a reason for each in `override_reasons`.
+             * @description The reason for shortening a legal period. It is published. Without it, the step is refused
+             *     until the period ends. To shorten several periods, give a reason for each in
+             *     `override_reasons`.
              */
             override_reason?: string;
             override_reasons?: components["schemas"]["OverrideReasons"];
@@ -8617,7 +8804,10 @@ export interface components {
             at: string;
             /** @enum {string} */
             decision: "upheld" | "partly" | "rejected";
-            /** @description How many people and how much area the objection could affect at most. Only for objections after the announcement. */
+            /**
+             * @description How many people and how much area the objection could affect at most. Only for objections
+             *     after the announcement.
+             */
             disputed?: components["schemas"]["Weights"];
             /** @description A summary of the objection. */
             summary: string;
@@ -8702,7 +8892,10 @@ export interface components {
             until?: string;
             words: components["schemas"]["Words"];
         };
-        /** @description The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`. */
+        /**
+         * @description The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` +
+         *     `income` − `spent` = `closing`.
+         */
         BoardAccounts: {
             /**
              * Format: int64
@@ -8724,7 +8917,8 @@ export interface components {
             /** @description A signed note. */
             checkpoint: string;
             /**
-             * @description The key's fingerprint (小区印记), as it is printed on notices and on the poster for the stairs.
+             * @description The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
+             *     stairs.
              * @example 3f2a 91c0 77be 04d1 a9e5
              */
             fingerprint: string;
@@ -8750,8 +8944,8 @@ export interface components {
             period?: components["schemas"]["BoardPeriod"];
             /**
              * Format: int64
-             * @description The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
-             *     or posted later.
+             * @description The closing balance of the previous period. Present only if it differs from `opening`,
+             *     because that period was corrected or posted later.
              */
             previous_closing?: number;
             settlement?: components["schemas"]["BoardSettlement"];
@@ -8789,7 +8983,10 @@ export interface components {
             corrects?: string;
             /** @description SHA-256 of the entry's content as it was posted. */
             digest: string;
-            /** @description The accounts or the final cost as they were first posted, if this correction has other figures. */
+            /**
+             * @description The accounts or the final cost as they were first posted, if this correction has other
+             *     figures.
+             */
             first_figures?: components["schemas"]["BoardFigures"];
             id: string;
             /** @enum {string} */
@@ -8800,8 +8997,8 @@ export interface components {
              */
             number: number;
             /**
-             * @description Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be neither corrected nor
-             *     taken down.
+             * @description Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
+             *     neither corrected nor taken down.
              * @enum {string}
              */
             origin: "typed" | "meeting" | "term" | "result" | "setting";
@@ -8914,21 +9111,30 @@ export interface components {
             envelopes: number;
             /** Format: date-time */
             sealed_at: string;
-            /** @description The tellers who recorded the sealing of this box. The box is confirmed once two tellers have done so. */
+            /**
+             * @description The tellers who recorded the sealing of this box. The box is confirmed once two tellers have
+             *     done so.
+             */
             tellers: string[];
             /** @description The number of the box's envelopes that were recorded as valid so far. */
             valid: number;
         };
         /** @description The boxes of a poll. */
         Boxes: {
-            /** @description Whether some boxes are emptied only after the voting. This is the case if papers were issued with `boxes: true`. */
+            /**
+             * @description Whether some boxes are emptied only after the voting. This is the case if papers were issued
+             *     with `boxes: true`.
+             */
             emptied_afterwards: boolean;
             openings: components["schemas"]["BoxOpening"][];
             /** @description The number of photos of the opening. The filing needs at least one if envelopes came back. */
             photos: number;
             /** @description The boxes whose envelopes are recorded after the voting. */
             seals: components["schemas"]["BoxSeal"][];
-            /** @description Whether envelopes can still be recorded after the voting. This is no longer possible once the first box is opened. */
+            /**
+             * @description Whether envelopes can still be recorded after the voting. This is no longer possible once
+             *     the first box is opened.
+             */
             takes_entries: boolean;
         };
         /** @description A building with its number of units. */
@@ -8968,7 +9174,10 @@ export interface components {
         CandidateList: {
             /** @description The candidates, in the published order. */
             candidates: components["schemas"]["Candidate"][];
-            /** @description SHA-256 of the candidates' canonical JSON. The announced package contains the same candidates. */
+            /**
+             * @description SHA-256 of the candidates' canonical JSON. The announced package contains the same
+             *     candidates.
+             */
             digest: string;
             /**
              * Format: int64
@@ -9007,11 +9216,17 @@ export interface components {
         };
         /** @description Options for publishing the list of candidates. */
         CandidatePublication: {
-            /** @description All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and cannot order some candidates. */
+            /**
+             * @description All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
+             *     cannot order some candidates.
+             */
             order?: string[];
             /** @description The reason for the manually chosen `order`. It is published. */
             reason?: string;
-            /** @description How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by the latest `draw`. */
+            /**
+             * @description How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by
+             *     the latest `draw`.
+             */
             rule: components["schemas"]["OrderRule"];
         };
         /** @description A candidate. */
@@ -9025,11 +9240,20 @@ export interface components {
         };
         /** @description A request to remove a candidate from the election. */
         CandidateStrike: {
-            /** @description Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died` (去世). */
+            /**
+             * @description Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
+             *     (去世).
+             */
             cause: string;
-            /** @description The candidate's name as on the ballot. It is required so that the wrong person is not removed by mistake. */
+            /**
+             * @description The candidate's name as on the ballot. It is required so that the wrong person is not
+             *     removed by mistake.
+             */
             name: string;
-            /** @description The explanation, which is published and becomes part of the record. Required unless the candidate withdrew. */
+            /**
+             * @description The explanation, which is published and becomes part of the record. Required unless the
+             *     candidate withdrew.
+             */
             reason?: string;
         };
         /** @description The published candidates. */
@@ -9085,8 +9309,8 @@ export interface components {
             sends_at: string;
             /**
              * Format: int64
-             * @description Seconds until the code is sent. This is more than 0 if the phone has just received another code, for example for a family
-             *     member, because carriers deliver only one code per minute.
+             * @description Seconds until the code is sent. This is more than 0 if the phone has just received another
+             *     code, for example for a family member, because carriers deliver only one code per minute.
              */
             wait_seconds: number;
         };
@@ -9100,7 +9324,8 @@ export interface components {
              */
             expires_at: string;
             /**
-             * @description The error code that casting a ballot would return now. Missing if a ballot would be accepted.
+             * @description The error code that casting a ballot would return now. Missing if a ballot would be
+             *     accepted.
              * @example voted_already
              */
             hindrance?: string;
@@ -9120,8 +9345,9 @@ export interface components {
             /** @description The voter's estimated share of each cost. Missing if the poll splits none. */
             shares?: components["schemas"]["OwnShare"][];
             /**
-             * @description The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
-             *     there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
+             * @description The tracker (查票码) of the last ballot cast with this slip's credential, even if that
+             *     ballot does not count. Missing if there is none. Its receipt is at `receipts/{tracker}`,
+             *     with `-` and `_` instead of `+` and `/`.
              */
             tracker?: string;
             voter: components["schemas"]["SlipOf"];
@@ -9148,7 +9374,10 @@ export interface components {
         };
         /** @description The content of the signed certificate. */
         Certificate: {
-            /** @description The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots. */
+            /**
+             * @description The checkpoint that the trustees signed. It covers the log up to the entry for the count
+             *     sheet of the paper ballots.
+             */
             checkpoint: components["schemas"]["LogHead"];
             /** @description The buildings and stairs that decided alone. Missing if the whole estate decided. */
             extent?: components["schemas"]["ExtentPart"][];
@@ -9182,14 +9411,18 @@ export interface components {
         /** @description The decision on a choice among offers. */
         ChoiceDecided: {
             /**
-             * @description The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).
+             * @description The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+             *     quarters).
              * @enum {string}
              */
             majority: "ordinary" | "special";
             /** @description Votes for each offer in the announced order, then for 都不同意 and 弃权. */
             options: components["schemas"]["OptionCounted"][];
             readings: components["schemas"]["ChoiceOutcomes"];
-            /** @description The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`. */
+            /**
+             * @description The offers that go into a run-off, in the announced order. Empty unless a first round ended
+             *     with `no_decision`.
+             */
             run_off: components["schemas"]["NamedOffer"][];
             /** @description Sentences that describe the turnout, the outcome, and each offer. */
             sentences: components["schemas"]["SentenceSaid"][];
@@ -9203,7 +9436,10 @@ export interface components {
             /** @description The offer that was chosen. Missing if none has the majority. */
             winner?: components["schemas"]["NamedOffer"];
         };
-        /** @description A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order. */
+        /**
+         * @description A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
+         *     the announced order.
+         */
         ChoiceOutcome: {
             /** @description Whether each offer has the majority. */
             approvals: components["schemas"]["ApprovalReached"][];
@@ -9226,7 +9462,10 @@ export interface components {
         };
         /** @description The source of a value. */
         Citation: {
-            /** @description `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not law. */
+            /**
+             * @description `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
+             *     law.
+             */
             basis: string;
             /** @description The statute and its article, or a sentence that says that this is a default. */
             source: string;
@@ -9241,7 +9480,8 @@ export interface components {
             decided_at?: string;
             /**
              * Format: date
-             * @description The day by which the claimant was promised an answer. Only a waiting change of number has one.
+             * @description The day by which the claimant was promised an answer. Only a waiting change of number has
+             *     one.
              */
             due_on?: string;
             id: string;
@@ -9268,7 +9508,8 @@ export interface components {
         /** @description Number and secret of a new claim. They cannot be shown again. */
         ClaimMade: {
             /**
-             * @description The claim's number: 8 characters, of which the last is a check character. It identifies the claim but grants no access.
+             * @description The claim's number: 8 characters, of which the last is a check character. It identifies the
+             *     claim but grants no access.
              * @example K7P4-92XD
              */
             number: string;
@@ -9318,7 +9559,10 @@ export interface components {
         ClaimantPass: {
             /** @description Newest first, at most 50. */
             claims: components["schemas"]["OwnClaim"][];
-            /** @description For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`. */
+            /**
+             * @description For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
+             *     new one as `phone_pass`.
+             */
             secret: string;
         };
         /** @description The phone that is to get a code. */
@@ -9334,7 +9578,10 @@ export interface components {
             code: string;
             phone: string;
         };
-        /** @description The reply to a request for a code. It does not reveal whether the roll has a phone number for this person. */
+        /**
+         * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
+         *     this person.
+         */
         CodeSent: {
             /**
              * Format: date-time
@@ -9359,8 +9606,8 @@ export interface components {
              */
             name: string;
             /**
-             * @description The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
-             *     paper.
+             * @description The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300
+             *     box. Omit it for a signature on paper.
              */
             signature?: string | null;
             unit: components["schemas"]["Unit"];
@@ -9421,10 +9668,16 @@ export interface components {
             guests: string;
             /** @description Whether so few members remain that a new committee must be elected. */
             has_too_few: boolean;
-            /** @description The members in office on the day of the meeting. A change counts from the day on which it was posted. */
+            /**
+             * @description The members in office on the day of the meeting. A change counts from the day on which it
+             *     was posted.
+             */
             members: components["schemas"]["MeetingMember"][];
             needed: components["schemas"]["MeetingNumbers"];
-            /** @description A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`. */
+            /**
+             * @description A preview of the next board entry: the agenda if the meeting is a `draft`, or the
+             *     resolutions if it is `held`.
+             */
             next_notice?: string;
             /** @description The id of the board's entry with the resolutions or the cancellation. */
             notice_entry?: string;
@@ -9445,7 +9698,10 @@ export interface components {
              */
             version: number;
         };
-        /** @description An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order. */
+        /**
+         * @description An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
+         *     positions in the published order.
+         */
         CommitteeRead: {
             alternates: number[];
             approvals: components["schemas"]["ApprovalReached"][];
@@ -9464,7 +9720,10 @@ export interface components {
         };
         /** @description One answer to several objections. */
         CommonAnswer: {
-            /** @description The answer. Its `disputed` field applies to each objection that was submitted after the announcement. */
+            /**
+             * @description The answer. Its `disputed` field applies to each objection that was submitted after the
+             *     announcement.
+             */
             answer: components["schemas"]["NewAnswer"];
             /** @description The objections' numbers. Objections that are already answered are not changed. */
             numbers: number[];
@@ -9503,15 +9762,25 @@ export interface components {
             duties?: components["schemas"]["OpenDuty"][];
             /**
              * Format: date
-             * @description The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
+             * @description The preparatory group's deadline for holding the first assembly. Missing if the group's
+             *     founding date is unknown.
              */
             group_until?: string;
-            /** @description Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not as 组长 and 成员. Missing if not. */
+            /**
+             * @description Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
+             *     as 组长 and 成员. Missing if not.
+             */
             has_committee?: boolean;
             name: string;
-            /** @description Whether the caller is on the staff of the community's street office or district. Missing if not. */
+            /**
+             * @description Whether the caller is on the staff of the community's street office or district. Missing if
+             *     not.
+             */
             office_staff?: boolean;
-            /** @description The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline. */
+            /**
+             * @description The proposed schedule for an election. Present only before the first poll and before the
+             *     preparatory group's deadline.
+             */
             plan?: components["schemas"]["PlanStage"][];
             /** @description Polls that are not filed or cancelled, oldest first. */
             polls: components["schemas"]["PollWork"][];
@@ -9536,11 +9805,14 @@ export interface components {
         Confirmation: {
             /** @description The answer for the claimant. */
             answer: string;
-            /** @description The version of the roll on which the decision is based: the `base` that was shown with the claim. */
+            /**
+             * @description The version of the roll on which the decision is based: the `base` that was shown with the
+             *     claim.
+             */
             base: string;
             /**
-             * @description How the roll changes. `contact` changes only the phone number, `joins` adds a right holder, `replaces` replaces one or all
-             *     right holders, and `new_unit` adds a unit.
+             * @description How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
+             *     `replaces` replaces one or all right holders, and `new_unit` adds a unit.
              * @example joins
              */
             becomes: string;
@@ -9548,7 +9820,10 @@ export interface components {
             certificate?: string | null;
             /** @description The owner's guardian (监护人). */
             guardian?: string | null;
-            /** @description The ID number as written on the document. Only a keyed digest and the last four characters are stored. */
+            /**
+             * @description The ID number as written on the document. Only a keyed digest and the last four characters
+             *     are stored.
+             */
             id_number?: string | null;
             /** @description For `replaces`: the name of the holder to replace. If omitted, all holders are replaced. */
             instead_of?: string | null;
@@ -9602,8 +9877,8 @@ export interface components {
             poll: string;
             stage: components["schemas"]["CountStage"];
             /**
-             * @description The closing statement that the trustees sign. It covers both encrypted sums, and the log up to the entry for the count
-             *     sheet of the paper ballots.
+             * @description The closing statement that the trustees sign. It covers both encrypted sums, and the log up
+             *     to the entry for the count sheet of the paper ballots.
              */
             statement?: string;
             /** @description The SHA-256 of the closing statement. The trustees compare it with each other by telephone. */
@@ -9633,10 +9908,14 @@ export interface components {
         CountingNow: {
             /**
              * Format: date-time
-             * @description The deadline for entering envelopes from ballot boxes. Present only while the count waits for these envelopes.
+             * @description The deadline for entering envelopes from ballot boxes. Present only while the count waits
+             *     for these envelopes.
              */
             entries_until?: string;
-            /** @description Whether the paper ballots still have to be counted, or their count sheet still has to be sealed. */
+            /**
+             * @description Whether the paper ballots still have to be counted, or their count sheet still has to be
+             *     sealed.
+             */
             papers_open: boolean;
             /** @description How many trustees have submitted their shares. */
             shared: number;
@@ -9662,12 +9941,18 @@ export interface components {
         /** @description A new token. It cannot be shown again. */
         CreatedProgramToken: {
             id: string;
-            /** @description The program sends this as the `password` of `POST /api/v1/sessions`, with the account's login. */
+            /**
+             * @description The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
+             *     login.
+             */
             token: string;
         };
         /** @description How long a community's personal data is kept, and what will be erased next. */
         DataRetention: {
-            /** @description Whether the caller is a supervisor who is not on the committee. A hold that they place is a supervisor's hold. */
+            /**
+             * @description Whether the caller is a supervisor who is not on the committee. A hold that they place is a
+             *     supervisor's hold.
+             */
             acts_as_supervisor: boolean;
             hold?: components["schemas"]["ErasureHold"];
             /** @description All kinds of personal data that the service keeps. */
@@ -9692,7 +9977,10 @@ export interface components {
         DealingShown: {
             /** Format: date-time */
             at: string;
-            /** @description Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline. */
+            /**
+             * @description Present and true if it dates a handing in or an acceptance before the day of the count. Such
+             *     a record meets no deadline.
+             */
             before_count?: boolean;
             /** @enum {string} */
             event: "asked" | "handed_in" | "returned" | "accepted" | "refused";
@@ -9815,7 +10103,10 @@ export interface components {
             requests?: components["schemas"]["DoorRequest"][];
             /** @example 501 */
             room: string;
-            /** @description The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended. */
+            /**
+             * @description The serial on the slip's stub. For a replacement slip, it is missing until the voting has
+             *     ended.
+             */
             serial?: string;
             /** @description The id of the voter's printed slip that is currently valid. */
             slip?: string;
@@ -9838,7 +10129,10 @@ export interface components {
              */
             now: string;
             photo_rule: components["schemas"]["PhotoRule"];
-            /** @description The number of households that could not be reached and are not yet listed in a public notice. */
+            /**
+             * @description The number of households that could not be reached and are not yet listed in a public
+             *     notice.
+             */
             unreachable: number;
         };
         /** @description A request for a new slip or a paper ballot. */
@@ -9854,7 +10148,10 @@ export interface components {
             state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
             wants: components["schemas"]["VoterWants"];
         };
-        /** @description A withdrawal from a number that the staff changed in the 90 days before the petition. It may not be the owner's. */
+        /**
+         * @description A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
+         *     be the owner's.
+         */
         DoubtfulWithdrawal: {
             /** @description The name that was typed. */
             name: string;
@@ -9957,12 +10254,18 @@ export interface components {
         /** @description An envelope that still needs matching entries from two tellers. */
         EnvelopeWaiting: {
             serial: string;
-            /** @description The tellers who have entered this envelope. If more than one is listed, their entries do not match. */
+            /**
+             * @description The tellers who have entered this envelope. If more than one is listed, their entries do not
+             *     match.
+             */
             tellers: string[];
         };
         /** @description A legal hold: nothing is erased while a dispute is open. */
         ErasureHold: {
-            /** @description Whether a supervisor placed the hold or took it over. Only a supervisor can then change or lift it. */
+            /**
+             * @description Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
+             *     lift it.
+             */
             by_supervisor: boolean;
             reason: string;
             /** Format: date-time */
@@ -9982,7 +10285,10 @@ export interface components {
              * @description When the voting ends. Missing until the date is announced.
              */
             closes?: string;
-            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            /**
+             * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
+             *     nothing to file.
+             */
             decided_nothing?: boolean;
             /**
              * Format: date
@@ -9990,14 +10296,20 @@ export interface components {
              */
             expected_start?: string;
             id: string;
-            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+            /**
+             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+             *     until the poll is cancelled.
+             */
             never_began?: boolean;
             /**
              * Format: date-time
              * @description When the voting begins. Missing until the date is announced.
              */
             opens?: string;
-            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            /**
+             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
+             *     its notice was late.
+             */
             start_delayed?: boolean;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
@@ -10039,9 +10351,15 @@ export interface components {
             due?: string;
             /** @description Why it matters or how it is done, in a line. */
             hint: components["schemas"]["Words"];
-            /** @description Unique in the estate. It is the same from day to day, for every caller, and in the office's overview. */
+            /**
+             * @description Unique in the estate. It is the same from day to day, for every caller, and in the office's
+             *     overview.
+             */
             key: string;
-            /** @description The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be added later. */
+            /**
+             * @description The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be
+             *     added later.
+             */
             kind: string;
             /** @description Where the date comes from. Missing if it follows from the estate's own plans. */
             law?: components["schemas"]["Citation"];
@@ -10064,10 +10382,14 @@ export interface components {
              * @enum {string}
              */
             step?: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
-            /** @description What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member. */
+            /**
+             * @description What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
+             *     id of a member.
+             */
             subject?: string;
             /**
-             * @description The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+             * @description The duty that the caller can mark as done, together with `subject`. Missing if the task
+             *     takes no mark.
              * @enum {string}
              */
             tickable_duty?: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
@@ -10085,9 +10407,15 @@ export interface components {
             done: components["schemas"]["DoneTask"][];
             /** @description The named lists that are announced or take answers. */
             lists: components["schemas"]["RunningList"][];
-            /** @description The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee. */
+            /**
+             * @description The committee's meetings that are still to be held, the next one first. Empty if the caller
+             *     may not see the committee.
+             */
             meetings: components["schemas"]["RunningMeeting"][];
-            /** @description The polls that are neither filed nor cancelled: first those that are being voted on or counted, then the oldest. */
+            /**
+             * @description The polls that are neither filed nor cancelled: first those that are being voted on or
+             *     counted, then the oldest.
+             */
             polls: components["schemas"]["RunningPoll"][];
             /** @description The caller's own tasks, most urgent first, and then those of others in the same order. */
             tasks: components["schemas"]["EstateTask"][];
@@ -10103,8 +10431,9 @@ export interface components {
         ExposedVoters: {
             /**
              * Format: int64
-             * @description The minimum number of voters whose choice can be derived from the totals. There may be more, so 0 does not guarantee
-             *     secrecy. Present only for `electronic` and `paper`, once their totals are known.
+             * @description The minimum number of voters whose choice can be derived from the totals. There may be more,
+             *     so 0 does not guarantee secrecy. Present only for `electronic` and `paper`, once their
+             *     totals are known.
              */
             exposed?: number;
             /** @description Whether there are 1 to 199 voters. The totals of such a small group often reveal choices. */
@@ -10144,10 +10473,16 @@ export interface components {
             dealings: components["schemas"]["DealingShown"][];
             /** @description Other unmet requirements: `not_final`, `result_not_posted`, `objections`, `boxes`. */
             gaps: components["schemas"]["FilingLine"][];
-            /** @description Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group may add one. */
+            /**
+             * @description Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
+             *     may add one.
+             */
             lacks_box_photos: boolean;
             minutes: components["schemas"]["Minutes"];
-            /** @description The same `warnings` that the route `…/road` returns. They also appear on the printed checklist. */
+            /**
+             * @description The same `warnings` that the route `…/road` returns. They also appear on the printed
+             *     checklist.
+             */
             warnings: components["schemas"]["FilingLine"][];
         };
         /** @description A document or requirement of the filing office, in Chinese and English. */
@@ -10167,8 +10502,8 @@ export interface components {
             polls: components["schemas"]["VoterInPoll"][];
             unit: components["schemas"]["RollUnit"];
             /**
-             * @description The voter who owns the flat, with all their units, according to the newest roll. Missing if the flat has no vote or the
-             *     caller is a canvasser.
+             * @description The voter who owns the flat, with all their units, according to the newest roll. Missing if
+             *     the flat has no vote or the caller is a canvasser.
              */
             voter?: components["schemas"]["RollVoter"];
         };
@@ -10205,7 +10540,8 @@ export interface components {
             secret: string;
             /**
              * Format: int64
-             * @description The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the member's part of the joint key.
+             * @description The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
+             *     member's part of the joint key.
              */
             step: number;
         };
@@ -10250,11 +10586,15 @@ export interface components {
         Handover: {
             contact?: components["schemas"]["PollContact"];
             /**
-             * @description The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
+             * @description The owners' committee if the estate has one, the residents' committee after its term,
+             *     otherwise the poll's own convener.
              * @enum {string}
              */
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
-            /** @description Whether the poll's personal data were erased, and with them its contact, notices and appointments. */
+            /**
+             * @description Whether the poll's personal data were erased, and with them its contact, notices and
+             *     appointments.
+             */
             erased: boolean;
             /** @description Where notices are posted. */
             notice_places: string[];
@@ -10270,9 +10610,15 @@ export interface components {
         };
         /** @description The estate's newest roll, compared with that of the earlier poll. */
         HandoverRoll: {
-            /** @description The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them. */
+            /**
+             * @description The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
+             *     lists them.
+             */
             changed_units?: number;
-            /** @description The id of the version that the earlier poll used. Missing if it published none, or if that version was erased. */
+            /**
+             * @description The id of the version that the earlier poll used. Missing if it published none, or if that
+             *     version was erased.
+             */
             since?: string;
             /** @description The id of the newest version. */
             version: string;
@@ -10306,7 +10652,10 @@ export interface components {
         };
         /** @description A receipt that will be recorded when the log is resumed. */
         HeldReceipt: {
-            /** @description Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again. */
+            /**
+             * @description Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+             *     vote again.
+             */
             has_vote: boolean;
         };
         /** @description Up to 14 days off in a row. Those of New Year may begin in December. */
@@ -10329,7 +10678,8 @@ export interface components {
             working_weekends: string[];
             /**
              * Format: int32
-             * @description The current year or one of the next two. Neither the program nor the file of `--holidays` may have it.
+             * @description The current year or one of the next two. Neither the program nor the file of `--holidays`
+             *     may have it.
              */
             year: number;
         };
@@ -10384,10 +10734,16 @@ export interface components {
             missing: string[];
             /**
              * Format: date-time
-             * @description Since when the notice has been posted at all required places. Omitted if it is not posted at one of them.
+             * @description Since when the notice has been posted at all required places. Omitted if it is not posted at
+             *     one of them.
              */
             since?: string;
         };
+        /**
+         * @description A read-only field of the matching response. It is accepted with any value and ignored, so that
+         *     a client that does not know it can send back what it read.
+         */
+        IgnoredField: unknown;
         /** @description One problem of an import and the rows that have it. A row may have several problems. */
         ImportCause: {
             /** @description The problem's code, the same as in a row's list of reasons. */
@@ -10409,7 +10765,10 @@ export interface components {
         /** @description The problems that need a decision, each with the number of affected rows. */
         ImportCauses: {
             causes: components["schemas"]["ImportCause"][];
-            /** @description Number of rows that are held back only because another row of the same unit needs a decision. */
+            /**
+             * @description Number of rows that are held back only because another row of the same unit needs a
+             *     decision.
+             */
             held: number;
             /** @description Number of rows that are accepted so far. */
             taken: number;
@@ -10424,11 +10783,20 @@ export interface components {
             base?: string | null;
             /** @description Number of units that would change. */
             changed: number;
-            /** @description What the import would do to the owners if the file replaces the whole roll. Only with `base`, and without `kind` and `cursor`. */
+            /**
+             * @description What the import would do to the owners if the file replaces the whole roll. Only with
+             *     `base`, and without `kind` and `cursor`.
+             */
             effects?: components["schemas"]["RollEffects"];
-            /** @description The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those that it lacks. */
+            /**
+             * @description The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
+             *     that it lacks.
+             */
             effects_keeping_others?: components["schemas"]["RollEffects"];
-            /** @description Number of units that would be removed from the roll. Units with an undecided row are not counted. */
+            /**
+             * @description Number of units that would be removed from the roll. Units with an undecided row are not
+             *     counted.
+             */
             removed: number;
             /** @description The number of units in the `base` version. */
             units_before: number;
@@ -10439,7 +10807,10 @@ export interface components {
         };
         /** @description An assumption that the importer made about the file. */
         ImportNote: {
-            /** @description Whether somebody should check this note, because the roll may otherwise be wrong or incomplete. */
+            /**
+             * @description Whether somebody should check this note, because the roll may otherwise be wrong or
+             *     incomplete.
+             */
             check: boolean;
             /**
              * @description The kind of note.
@@ -10458,19 +10829,31 @@ export interface components {
         ImportPreview: {
             /** @description Fields that have no column in the file and therefore get default values. */
             assumed: string[];
-            /** @description The column mapping that users set by hand. Each key is a column's heading or letter, and each value is a field. */
+            /**
+             * @description The column mapping that users set by hand. Each key is a column's heading or letter, and
+             *     each value is a field.
+             */
             columns: components["schemas"]["BTreeMap"];
             /** @description Number of automatic corrections. */
             corrected: number;
-            /** @description Number of rows that are held back only because another row of the same unit needs a decision. */
+            /**
+             * @description Number of rows that are held back only because another row of the same unit needs a
+             *     decision.
+             */
             held: number;
             /** @description The number of rows that users excluded. */
             left_out: number;
-            /** @description Notes on what was assumed about the file and which parts were left out. Notes that need checking come first. */
+            /**
+             * @description Notes on what was assumed about the file and which parts were left out. Notes that need
+             *     checking come first.
+             */
             notes: components["schemas"]["ImportNote"][];
             /** @description Number of pairs of voters who share some right holders, but not all. */
             overlaps: number;
-            /** @description Whether the community's rule set counts parking spaces as area. The totals below cover only the accepted rows. */
+            /**
+             * @description Whether the community's rule set counts parking spaces as area. The totals below cover only
+             *     the accepted rows.
+             */
             parking_counts: boolean;
             sheets: components["schemas"]["Sheet"][];
             /** @description The number of lines that are not data rows, such as totals, repeated headings and notes. */
@@ -10488,7 +10871,10 @@ export interface components {
         };
         /** @description One question about a row, a flat or an ID number. */
         ImportQuestion: components["schemas"]["At"] & {
-            /** @description The answers that need no typing. Each is accepted; none is recommended. Send typed corrections to `…/causes/decisions`. */
+            /**
+             * @description The answers that need no typing. Each is accepted; none is recommended. Send typed
+             *     corrections to `…/causes/decisions`.
+             */
             answers: components["schemas"]["OfferedAnswer"][];
             /** @description The cause's id. */
             cause: string;
@@ -10524,27 +10910,34 @@ export interface components {
         };
         /** @description The summary, responsible party and deadline of an issue. All three are published. */
         IssueAssignment: {
+            added_at?: components["schemas"]["IgnoredField"];
             /**
              * Format: date
-             * @description The deadline for the answer. Omit it to keep the current deadline, which is initially calculated from the local rules.
-             *     That first deadline stays public.
+             * @description The deadline for the answer. Omit it to keep the current deadline, which is initially
+             *     calculated from the local rules. That first deadline stays public.
              */
             due?: string | null;
+            first_due?: components["schemas"]["IgnoredField"];
             /**
-             * @description The responsible party: `party_branch` (党支部), `residents_committee` (居委会), `owners_committee` (业委会) or
-             *     `property_company` (物业). An objection to a list cannot be assigned to the property company.
+             * @description The responsible party: `party_branch` (党支部), `residents_committee` (居委会),
+             *     `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
+             *     assigned to the property company.
              * @example property_company
              */
             party: string;
+            past_first_due?: components["schemas"]["IgnoredField"];
             /**
              * @description A summary without names.
              * @example 8 栋屋顶漏水
              */
             summary: string;
+            summary_replaced?: components["schemas"]["IgnoredField"];
+            withdrawn_at?: components["schemas"]["IgnoredField"];
         };
         /**
-         * @description A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
-         *     required, and are not checked against the owner roll. With a pass they are taken from the roll.
+         * @description A new issue. The text and the personal details are not published. Without an owner's pass,
+         *     `name`, `room` and `contact` are required, and are not checked against the owner roll. With a
+         *     pass they are taken from the roll.
          */
         IssueBody: {
             /** @description A phone number or another way to reach the reporter. */
@@ -10556,15 +10949,22 @@ export interface components {
             room?: string;
             /** @description Which of `name`, `room` and `contact` the property company may see. By default none. */
             shares?: string[];
-            /** @description A description of the problem. The property company can read it if the issue is assigned to the company. */
+            signed_in?: components["schemas"]["IgnoredField"];
+            /**
+             * @description A description of the problem. The property company can read it if the issue is assigned to
+             *     the company.
+             */
             text: string;
         };
-        /** @description The reporter's details and text. The property company gets empty strings for details that the reporter did not share. */
+        /**
+         * @description The reporter's details and text. The property company gets empty strings for details that the
+         *     reporter did not share.
+         */
         IssueDetails: {
             contact: string;
             /**
-             * @description The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
-             *     law sets such a deadline.
+             * @description The deadline that applies if the issue disputes information which the property company has
+             *     disclosed. Missing unless local law sets such a deadline.
              */
             disclosure_due?: components["schemas"]["DueDay"];
             name: string;
@@ -10573,7 +10973,10 @@ export interface components {
             room: string;
             /** @description The details that the reporter agreed to share with the property company. */
             shares: ("name" | "room" | "contact")[];
-            /** @description Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them. */
+            /**
+             * @description Whether the reporter was signed in as an owner. If not, name, room and contact are as
+             *     somebody typed them.
+             */
             signed_in: boolean;
             /** @description With the reporter's additions. */
             text: string;
@@ -10594,13 +10997,17 @@ export interface components {
             waiting: number;
             /**
              * Format: int64
-             * @description Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
+             * @description Among the objections to one list, the number that were withdrawn, if any. `closed` includes
+             *     them.
              */
             withdrawn?: number;
         };
         /** @description A meeting, named list or poll that resulted from an issue. */
         IssueLink: {
-            /** @description For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation. */
+            /**
+             * @description For a meeting, the id of its newest board entry: the agenda, the resolutions or the
+             *     cancellation.
+             */
             entry?: string;
             id: string;
             /** @enum {string} */
@@ -10754,15 +11161,27 @@ export interface components {
             community_name?: string;
             /** Format: date-time */
             expires_at: string;
-            /** @description Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee. Missing if not. */
+            /**
+             * @description Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
+             *     Missing if not.
+             */
             has_committee?: boolean;
             /** @description The login of the account whose password the link resets. */
             login?: string;
-            /** @description The link's creator, who can issue a new one. Missing if the operator created the link on the server. */
+            /**
+             * @description The link's creator, who can issue a new one. Missing if the operator created the link on the
+             *     server.
+             */
             made_by?: string;
-            /** @description The invited person's name, if the link's creator entered one. Clients should suggest it for the new account. */
+            /**
+             * @description The invited person's name, if the link's creator entered one. Clients should suggest it for
+             *     the new account.
+             */
             name?: string;
-            /** @description Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove a number at its first sign-in. */
+            /**
+             * @description Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
+             *     a number at its first sign-in.
+             */
             needs_code: boolean;
             /** @description The street office or district whose staff the link's holder joins. */
             office_name?: string;
@@ -10824,7 +11243,10 @@ export interface components {
             /** @description The number of comments received, including unanswered ones. */
             received: number;
         };
-        /** @description What a result says beside its totals: how the electorate changed after the publication, and how the responses came. */
+        /**
+         * @description What a result says beside its totals: how the electorate changed after the publication, and how
+         *     the responses came.
+         */
         ListDisclosure: {
             added: components["schemas"]["Counted"];
             /**
@@ -10838,9 +11260,15 @@ export interface components {
             entered_late: number;
             /** @description The number of other voters for whom the staff entered differing lines. */
             entered_replaced: number;
-            /** @description The number of voters whose last line came from a number that the staff gave them after the publication. */
+            /**
+             * @description The number of voters whose last line came from a number that the staff gave them after the
+             *     publication.
+             */
             from_changed_numbers: number;
-            /** @description The number of voters for whom a line from such a number was kept from replacing an earlier one. */
+            /**
+             * @description The number of voters for whom a line from such a number was kept from replacing an earlier
+             *     one.
+             */
             held_back: number;
             /** @description The number of valid responses by a proxy. */
             mandate: number;
@@ -10858,7 +11286,10 @@ export interface components {
             published: components["schemas"]["Counted"];
             /** @description All this in sentences, as on the board. */
             remarks: components["schemas"]["ListDisclosureRemark"][];
-            /** @description The voters who were taken off the roll since. A sale or a changed area counts as removed and as added. */
+            /**
+             * @description The voters who were taken off the roll since. A sale or a changed area counts as removed and
+             *     as added.
+             */
             removed: components["schemas"]["Counted"];
             /**
              * Format: int64
@@ -10878,8 +11309,8 @@ export interface components {
              */
             verdict_as_published?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
             /**
-             * @description The verdict without changed numbers, and with each owner's own response in place of an entered one. Present only if it
-             *     differs.
+             * @description The verdict without changed numbers, and with each owner's own response in place of an
+             *     entered one. Present only if it differs.
              * @enum {string}
              */
             verdict_by_own_lines?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
@@ -10890,11 +11321,15 @@ export interface components {
             warns: boolean;
             words: components["schemas"]["Words"];
         };
-        /** @description A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above the ground floor. */
+        /**
+         * @description A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above
+         *     the ground floor.
+         */
         ListFlat: {
             /**
              * Format: int32
-             * @description The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops have one.
+             * @description The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops
+             *     have one.
              */
             floor?: number;
             /** @description Whether the owner voted in favour (同意). Present once the vote is closed. */
@@ -10951,7 +11386,10 @@ export interface components {
             name: string;
             room: string;
             stair: string;
-            /** @description The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings. */
+            /**
+             * @description The voter's flats in the buildings that the list covers. Canvassers get only the flats in
+             *     their own buildings.
+             */
             units: components["schemas"]["Address"][];
             /** @description The voter's key. It stays the same when other flats of the roll change. */
             voter: string;
@@ -10978,7 +11416,10 @@ export interface components {
         /** @description One response (line) of a voter, with the owner's name. */
         ListLine: {
             agent?: string;
-            /** @description For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal. */
+            /**
+             * @description For each question, the index of the chosen option, or `null` for no answer. Empty for a
+             *     withdrawal.
+             */
             answers: (number | null)[];
             /**
              * Format: int64
@@ -10990,7 +11431,10 @@ export interface components {
              * @description When the owner signed.
              */
             at: string;
-            /** @description For each question, the indexes of all chosen options. Of several, `answers` has only the first. */
+            /**
+             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
+             *     first.
+             */
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
             /** @description The name of the staff member who entered the line. */
@@ -11009,7 +11453,8 @@ export interface components {
             scan?: string;
             signature?: string;
             /**
-             * @description Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer no longer owns the flat.
+             * @description Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
+             *     no longer owns the flat.
              * @enum {string}
              */
             status: "counts" | "replaced" | "withdrawal" | "lapsed";
@@ -11046,7 +11491,10 @@ export interface components {
         };
         /** @description The totals of one question. */
         ListQuestionTotals: {
-            /** @description The totals for each option, in the order of the question's options. A voter who chose several counts in each. */
+            /**
+             * @description The totals for each option, in the order of the question's options. A voter who chose
+             *     several counts in each.
+             */
             options: components["schemas"]["Counted"][];
             /** @description The voters who responded to the list but skipped this question. */
             skipped: components["schemas"]["Counted"];
@@ -11055,9 +11503,15 @@ export interface components {
         ListReceipt: {
             /** @description The estate's public key, which signed it. */
             key: string;
-            /** @description The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway. */
+            /**
+             * @description The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
+             *     shows anyway.
+             */
             line?: string;
-            /** @description A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take it. */
+            /**
+             * @description A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
+             *     it.
+             */
             note: string;
             /**
              * Format: int64
@@ -11065,11 +11519,20 @@ export interface components {
              */
             number: number;
         };
-        /** @description What the service has in the place that a receipt names: from its rows while the list runs, and then from the signed end. */
+        /**
+         * @description What the service has in the place that a receipt names: from its rows while the list runs, and
+         *     then from the signed end.
+         */
         ListReceiptStatus: {
-            /** @description Whether the list's public `evidence.zip` exists. It proves more than this reply, which is not signed. */
+            /**
+             * @description Whether the list's public `evidence.zip` exists. It proves more than this reply, which is
+             *     not signed.
+             */
             has_public_file: boolean;
-            /** @description The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such line. */
+            /**
+             * @description The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
+             *     line.
+             */
             line?: string;
             /** @description The hash of leaf 0, in hexadecimal. */
             opening: string;
@@ -11098,7 +11561,8 @@ export interface components {
             at: number;
             /**
              * Format: int64
-             * @description The number of the last line in the backup. Those that came between the backup and `at` are lost.
+             * @description The number of the last line in the backup. Those that came between the backup and `at` are
+             *     lost.
              */
             kept: number;
         };
@@ -11118,12 +11582,16 @@ export interface components {
         };
         /** @description The data for the form in which the staff enter cost shares. */
         ListSharePlan: {
-            /** @description All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed. */
+            /**
+             * @description All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+             *     that is running or has passed.
+             */
             flats: components["schemas"]["ListFlat"][];
             published?: components["schemas"]["PublicListShares"];
             /**
              * Format: int64
-             * @description The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
+             * @description The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
+             *     any doubt.
              */
             suggested_amount?: number;
         };
@@ -11133,7 +11601,8 @@ export interface components {
             digest: string;
             /**
              * Format: date-time
-             * @description From when changes would show: the publication, or the upgrade if a program before 0.4.0 published it.
+             * @description From when changes would show: the publication, or the upgrade if a program before 0.4.0
+             *     published it.
              */
             proved_from: string;
         };
@@ -11157,7 +11626,10 @@ export interface components {
              * @description When the owner signed.
              */
             at: string;
-            /** @description For each question, the indexes of all chosen options. Of several, `answers` has only the first. */
+            /**
+             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
+             *     first.
+             */
             choices: number[][];
             marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
             name: string;
@@ -11231,7 +11703,10 @@ export interface components {
              * @description The unit's area on the roll, in 0.01 m².
              */
             area_centi_m2?: number;
-            /** @description The newest version of the roll; missing if there is none. Send it as `base` when confirming the claim. */
+            /**
+             * @description The newest version of the roll; missing if there is none. Send it as `base` when confirming
+             *     the claim.
+             */
             base?: string;
             claim: components["schemas"]["Claim"];
             /** @description The claimant's personal data. Missing after the data has been erased. */
@@ -11239,7 +11714,10 @@ export interface components {
             files: components["schemas"]["KeptFile"][];
             /** @description Whether one of them has the claimant's name, in any script and case. */
             is_name_on_roll: boolean;
-            /** @description Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are. */
+            /**
+             * @description Whether the claimant entered a code that went to the phone they gave. That says nothing
+             *     about who they are.
+             */
             is_phone_proven: boolean;
             /** @description The unit's right holders; missing if the unit is not on the roll. */
             on_roll?: components["schemas"]["OnRoll"][];
@@ -11263,8 +11741,8 @@ export interface components {
             since?: string;
         };
         /**
-         * @description The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and entries of the board from this
-         *     time may be lost.
+         * @description The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
+         *     entries of the board from this time may be lost.
          */
         LostPeriod: {
             /** Format: date-time */
@@ -11276,7 +11754,10 @@ export interface components {
         };
         /** @description A receipt that is now recorded in the log. */
         LostReceipt: {
-            /** @description Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again. */
+            /**
+             * @description Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+             *     vote again.
+             */
             has_vote: boolean;
             /**
              * Format: int64
@@ -11285,8 +11766,9 @@ export interface components {
             index: number;
         };
         /**
-         * @description A random draw that decides the order. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-         *     entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+         * @description A random draw that decides the order. To verify it, run
+         *     `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+         *     exactly as given here, and sort the hashes in ascending order.
          */
         Lot: {
             /** Format: date-time */
@@ -11395,13 +11877,19 @@ export interface components {
         };
         /** @description The caller's account and roles. */
         Me: {
-            /** @description The communities in which the account answers for the property company. Missing if there are none. */
+            /**
+             * @description The communities in which the account answers for the property company. Missing if there are
+             *     none.
+             */
             company_of?: components["schemas"]["ServedCommunity"][];
             /** @description The account's id. */
             id: string;
             login: string;
             name: string;
-            /** @description The offices on whose staff the account is. It supervises their communities, which `roles` does not list. */
+            /**
+             * @description The offices on whose staff the account is. It supervises their communities, which `roles`
+             *     does not list.
+             */
             offices?: components["schemas"]["SupervisingOffice"][];
             /** @description Whether this is an operator's account. */
             operator: boolean;
@@ -11477,13 +11965,17 @@ export interface components {
             discussion?: string;
             /** @description Other people who attended without a vote (列席). */
             guests?: string;
+            owners_matter_cues?: components["schemas"]["IgnoredField"];
             /** @description The ids of the members who attended in person. */
             present: string[];
             resolutions: components["schemas"]["NewResolution"][];
         };
         /** @description The number of members who must attend (the quorum), and the number who must vote yes. */
         MeetingNumbers: {
-            /** @description The article that lets absent members vote in writing or through a proxy. Missing where only those present can vote. */
+            /**
+             * @description The article that lets absent members vote in writing or through a proxy. Missing where only
+             *     those present can vote.
+             */
             absent_votes?: components["schemas"]["Citation"];
             agreed: number;
             /** @description The number of yes votes that would be needed if vacant seats were counted as members. */
@@ -11498,14 +11990,18 @@ export interface components {
             agenda: string[];
             /**
              * Format: date
-             * @description The date of the meeting. It must be within the committee's term, or between its election's count and the term.
+             * @description The date of the meeting. It must be within the committee's term, or between its election's
+             *     count and the term.
              */
             day: string;
             /**
              * Format: date
-             * @description The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
+             * @description The date on which members requested this meeting. Setting it creates the duty
+             *     `demanded_meeting`.
              */
             demanded_on?: string | null;
+            discussion?: components["schemas"]["IgnoredField"];
+            owners_matter_cues?: components["schemas"]["IgnoredField"];
             place: string;
             /**
              * @description The start time, in the estate's time zone.
@@ -11516,14 +12012,20 @@ export interface components {
         MeetingResolution: {
             /** @description The ids of the members who voted yes. */
             agreed: string[];
-            /** @description The ids of the members who voted no. The others who attended have abstained. Missing if it was not recorded. */
+            /**
+             * @description The ids of the members who voted no. The others who attended have abstained. Missing if it
+             *     was not recorded.
+             */
             opposed?: string[];
-            /** @description Whether only the owners can decide the matter. To pass then means that the committee puts it to the assembly. */
+            /**
+             * @description Whether only the owners can decide the matter. To pass then means that the committee puts it
+             *     to the assembly.
+             */
             owners_matter: boolean;
             text: string;
             /**
-             * @description The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
-             *     seats.
+             * @description The result. `passed_with_seats_empty` means that the resolution has a majority of the
+             *     current members, but not of all seats.
              * @enum {string}
              */
             verdict: "passed" | "passed_with_seats_empty" | "not_passed" | "too_few_present";
@@ -11541,7 +12043,8 @@ export interface components {
             id: string;
             place: string;
             /**
-             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
+             *     are posted.
              * @enum {string}
              */
             state: "draft" | "called" | "held" | "posted" | "cancelled";
@@ -11565,7 +12068,8 @@ export interface components {
         Message: {
             /**
              * Format: date-time
-             * @description When the message reached this state. If the state is `waiting`, this is the earliest time of the next attempt.
+             * @description When the message reached this state. If the state is `waiting`, this is the earliest time of
+             *     the next attempt.
              */
             at: string;
             /**
@@ -11577,15 +12081,16 @@ export interface components {
             created_at: string;
             /**
              * Format: int64
-             * @description The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
+             * @description The number of failed attempts so far. It is meaningful only while the message is waiting or
+             *     being sent.
              */
             failures: number;
             id: string;
             /** @description The recipient's id. Missing if the message is a one-time code. */
             recipient?: string;
             /**
-             * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
-             *     the phone, or `failed`.
+             * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
+             *     the carrier, `delivered` to the phone, or `failed`.
              * @enum {string}
              */
             state: "waiting" | "sending" | "accepted" | "delivered" | "failed";
@@ -11617,7 +12122,10 @@ export interface components {
             /** @description The text in Chinese. */
             text: string;
         };
-        /** @description A named list (签名册). This view contains no owners' names, and is the same for the staff and the public. */
+        /**
+         * @description A named list (签名册). This view contains no owners' names, and is the same for the staff and
+         *     the public.
+         */
         NamedList: {
             annexes: components["schemas"]["Annex"][];
             cancel_reason?: string;
@@ -11646,7 +12154,8 @@ export interface components {
             entitled?: components["schemas"]["Counted"];
             /**
              * Format: date-time
-             * @description Until when the staff can enter responses that were signed in time. The list then closes by itself. Missing in a draft.
+             * @description Until when the staff can enter responses that were signed in time. The list then closes by
+             *     itself. Missing in a draft.
              */
             entry_ends_at?: string;
             /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
@@ -11660,8 +12169,8 @@ export interface components {
              */
             opens_at: string;
             /**
-             * @description The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
-             *     other lists.
+             * @description The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
+             *     by number, from 1. Empty for other lists.
              */
             paragraphs: string[];
             /** @description What the law of the place says about votes by phone, if it restricts them. */
@@ -11676,10 +12185,14 @@ export interface components {
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-            /** @description Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`. */
+            /**
+             * @description Present once it has ended, unless a program before 0.4.0 ended it. There is then an
+             *     `evidence.zip`.
+             */
             signed_end?: components["schemas"]["ListSignedEnd"];
             /**
-             * @description A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
+             * @description A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
+             *     reached.
              * @enum {string}
              */
             state: "draft" | "published" | "open" | "closed" | "cancelled";
@@ -11695,8 +12208,8 @@ export interface components {
             /** @description False for a signed vote in a place whose law allows votes by phone only on its own platform. */
             takes_phone: boolean;
             /**
-             * @description Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
-             *     templates.
+             * @description Whether owners get an SMS when the staff enter a response for them. This depends on the
+             *     operator's SMS provider and templates.
              */
             tells_owner: boolean;
             text: string;
@@ -11724,9 +12237,15 @@ export interface components {
         };
         /** @description More words about your own issue or objection, or the withdrawal of an objection. */
         NewAddition: {
-            /** @description It is appended to the text under today's date, and is not published. A withdrawal needs none. */
+            /**
+             * @description It is appended to the text under today's date, and is not published. A withdrawal needs
+             *     none.
+             */
             text?: string;
-            /** @description Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one. */
+            /**
+             * @description Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
+             *     not a remembered one.
+             */
             withdraws?: boolean;
         };
         /** @description An answer to an objection. All its fields are published. */
@@ -11739,8 +12258,8 @@ export interface components {
              */
             decision: string;
             /**
-             * @description The largest number of people and the largest area that the objection could affect. Required if the objection was submitted
-             *     after the announcement, and not allowed otherwise.
+             * @description The largest number of people and the largest area that the objection could affect. Required
+             *     if the objection was submitted after the announcement, and not allowed otherwise.
              */
             disputed?: components["schemas"]["Disputed"];
             /**
@@ -11753,7 +12272,10 @@ export interface components {
         NewBallot: {
             /** @description The ballot's JSON. It is sent as a string because the signature covers its exact bytes. */
             ballot: string;
-            /** @description Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid. */
+            /**
+             * @description Hints in base64 that speed up the check. They are not signed or stored and never decide
+             *     whether a ballot is valid.
+             */
             hints?: string | null;
         };
         /** @description A new entry for the notice board. */
@@ -11761,7 +12283,10 @@ export interface components {
             accounts?: components["schemas"]["BoardAccounts"] | null;
             /** @description Files that were uploaded as annexes. The kind `accounts` needs at least one. */
             annexes?: components["schemas"]["Annex"][];
-            /** @description The id of an entry of the same kind that this one replaces. The result of a named list cannot be replaced. */
+            /**
+             * @description The id of an entry of the same kind that this one replaces. The result of a named list
+             *     cannot be replaced.
+             */
             corrects?: string | null;
             final_sum?: components["schemas"]["NewFinalSum"] | null;
             /** @enum {string} */
@@ -11769,8 +12294,8 @@ export interface components {
             period?: components["schemas"]["BoardPeriod"] | null;
             signer?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
             /**
-             * @description The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
-             *     `annexes`, `accounts` or `final_sum`.
+             * @description The text, with one paragraph per line. The service adds greeting, signature and date. May be
+             *     empty if the entry has `annexes`, `accounts` or `final_sum`.
              */
             text?: string;
             /** @example 停水通知 */
@@ -11811,12 +12336,15 @@ export interface components {
         /** @description A claim by somebody who is missing from the roll or wrongly listed. */
         NewClaim: {
             /**
-             * @description The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
-             *     `handover` 已交付、尚未登记.
+             * @description The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
+             *     `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
              * @example certificate
              */
             basis: string;
-            /** @description Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days. */
+            /**
+             * @description Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
+             *     staff answer within three days.
+             */
             is_phone_change?: boolean | null;
             /**
              * @description The name as written on the document.
@@ -11827,16 +12355,20 @@ export interface components {
             note?: string | null;
             /** @description A mainland China mobile number. It is stored encrypted. */
             phone: string;
-            /** @description The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone. */
+            /**
+             * @description The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
+             *     has this phone.
+             */
             phone_pass?: string | null;
             unit: components["schemas"]["Unit"];
         };
         /** @description The mapping from the file's columns to roll fields. */
         NewColumns: {
             /**
-             * @description Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`, `room`, `address`, `use`, `area`,
-             *     `area_basis`, `certificate`, `name`, `id_kind`, `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`,
-             *     `remark`, `ignored`.
+             * @description Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`,
+             *     `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
+             *     `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`, `remark`,
+             *     `ignored`.
              */
             columns: components["schemas"]["BTreeMap"];
         };
@@ -11857,20 +12389,26 @@ export interface components {
              * @description The day on which the contact with the office took place. Send any timestamp on that day.
              */
             at: string;
+            before_count?: components["schemas"]["IgnoredField"];
             /**
-             * @description What happened: `asked` (the office wants another document, which is added to the checklist), `handed_in`, `returned` (the
-             *     office sent the filing back for correction), `accepted` or `refused`.
+             * @description What happened: `asked` (the office wants another document, which is added to the checklist),
+             *     `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
+             *     `refused`.
              * @example handed_in
              */
             event: string;
             office: string;
-            /** @description For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else an optional receipt number. */
+            /**
+             * @description For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
+             *     an optional receipt number.
+             */
             text: string;
         };
         /** @description A decision about a row. */
         NewDecision: {
             /**
-             * @description `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.
+             * @description `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+             *     `leave_out` excludes the row.
              * @example leave_out
              */
             action: string;
@@ -11878,7 +12416,8 @@ export interface components {
             column?: string | null;
             /**
              * Format: int32
-             * @description The row's line number in the spreadsheet. For an unrecognised column, this is the number of the heading line.
+             * @description The row's line number in the spreadsheet. For an unrecognised column, this is the number of
+             *     the heading line.
              * @example 2
              */
             line: number;
@@ -11931,7 +12470,10 @@ export interface components {
         };
         /** @description The final cost of a project that the owners approved. */
         NewFinalSum: {
-            /** @description Set to true to post a cost above the approved amount. The entry and its shares then say by how much. */
+            /**
+             * @description Set to true to post a cost above the approved amount. The entry and its shares then say by
+             *     how much.
+             */
             above_vote?: boolean;
             /**
              * Format: int64
@@ -11950,14 +12492,18 @@ export interface components {
         NewInvitation: {
             /** @description The buildings to assign if the role is `canvasser`. */
             buildings?: string[];
-            /** @description The invited person's name. It is only a label: anyone who has the link can use it under any name. */
+            /**
+             * @description The invited person's name. It is only a label: anyone who has the link can use it under any
+             *     name.
+             */
             name?: string;
             /** @description Whether the person works for the property management company. */
             property_staff?: boolean;
             /**
-             * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
-             *     or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
-             *     invite a `chair`, unless it has a committee that is able to work.
+             * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
+             *     `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
+             *     assigned to it. The staff of the community's office can invite a `chair`, unless it has a
+             *     committee that is able to work.
              * @example canvasser
              */
             role: string;
@@ -11967,11 +12513,15 @@ export interface components {
             /** @description Whether voters who already have a paper get a new one, which voids the old one. */
             again?: boolean;
             /**
-             * @description Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If so, and papers are still
-             *     outstanding when the voting ends, the count waits up to 48 hours for the box opening to be recorded.
+             * @description Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
+             *     so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
+             *     for the box opening to be recorded.
              */
             boxes?: boolean;
-            /** @description Issue papers to everybody in this building who has none yet. Use either this field or `voters`. */
+            /**
+             * @description Issue papers to everybody in this building who has none yet. Use either this field or
+             *     `voters`.
+             */
             building?: string;
             /** @description Whether the papers are handed to the voters immediately, at the desk where they are issued. */
             handed?: boolean;
@@ -11994,10 +12544,13 @@ export interface components {
             /** @description Whether this reply closes the issue. For an objection to a list, closed means answered. */
             closes?: boolean;
             /**
-             * @description The party that gives the reply. The default is the responsible party. The property company can reply only in its own name.
-             *     A reply that the staff enter for another party than their own is marked 代录.
+             * @description The party that gives the reply. The default is the responsible party. The property company
+             *     can reply only in its own name. A reply that the staff enter for another party than their
+             *     own is marked 代录.
              */
             party?: string | null;
+            relayed_by?: components["schemas"]["IgnoredField"];
+            taken_down?: components["schemas"]["IgnoredField"];
             text: string;
         };
         /** @description A question. */
@@ -12028,8 +12581,9 @@ export interface components {
             amount?: number;
             annexes?: components["schemas"]["Annex"][];
             /**
-             * @description The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`,
-             *     `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+             * @description The subject according to 民法典 278. It determines the majority. One of
+             *     `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`,
+             *     `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
              * @example property_company
              */
             subject: string;
@@ -12043,7 +12597,10 @@ export interface components {
             annexes?: components["schemas"]["Annex"][];
             /** @description The headings under which the offers are compared, such as price, services and term. */
             columns?: string[];
-            /** @description The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement. */
+            /**
+             * @description The offers; an announcement needs at least two. Their order on the ballot is drawn by
+             *     lot at the announcement.
+             */
             offers: components["schemas"]["NewOffer"][];
             /**
              * @description The subject according to 民法典 278, as for a matter.
@@ -12063,7 +12620,10 @@ export interface components {
             adopted: boolean;
             /** @description The reason for the decision. Required unless the comment is adopted. */
             reason?: string;
-            /** @description A summary that is published instead of the original text. Use it if the text reveals its author or names a person. */
+            /**
+             * @description A summary that is published instead of the original text. Use it if the text reveals its
+             *     author or names a person.
+             */
             summary?: string;
         };
         /** @description A response (line) that the staff enter on behalf of an owner. */
@@ -12074,24 +12634,31 @@ export interface components {
             answers?: (number | null)[];
             /**
              * Format: date-time
-             * @description When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
-             *     now.
+             * @description When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
+             *     future time is treated as now.
              */
             at?: string | null;
-            /** @description In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`. */
+            /**
+             * @description In place of `answers`: for each question, the indexes of all chosen options. Several need a
+             *     question with `multiple`.
+             */
             choices?: number[][];
             comment?: components["schemas"]["ListRemark"] | null;
             /**
-             * @description Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
-             *     than this one. Only `paper` and `mandate` lines can be corrected, also withdrawals; comments on a draft cannot.
+             * @description Set to true if the voter's latest line was entered wrongly. That line then stops counting,
+             *     even if it was signed later than this one. Only `paper` and `mandate` lines can be
+             *     corrected, also withdrawals; comments on a draft cannot.
              */
             corrects?: boolean;
             /** @description A random id that the client generates. */
             id: string;
+            marks?: components["schemas"]["IgnoredField"];
+            mistyped?: components["schemas"]["IgnoredField"];
             /** @description Required for `paper` and `mandate`: the id of the scan. */
             scan?: string | null;
             /**
-             * @description Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box. It needs a stroke.
+             * @description Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+             *     It needs a stroke.
              * @example M20 150L580 160
              */
             signature?: string | null;
@@ -12104,6 +12671,7 @@ export interface components {
             way: "phone" | "door" | "paper" | "mandate";
             /** @description Set to true if the owner withdraws their earlier response. */
             withdraw?: boolean;
+            withdraws?: components["schemas"]["IgnoredField"];
         };
         /** @description A total cost, and the flats that share it. */
         NewListShares: {
@@ -12132,13 +12700,22 @@ export interface components {
              */
             source: string;
         };
-        /** @description The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are stored only as keyed digests. */
+        /**
+         * @description The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are
+         *     stored only as keyed digests.
+         */
         NewMandate: {
             agent: string;
             id_number: string;
-            /** @description Whether the agent has to follow the owner's instructions. If `false`, the agent may choose freely. */
+            /**
+             * @description Whether the agent has to follow the owner's instructions. If `false`, the agent may
+             *     choose freely.
+             */
             instructed: boolean;
-            /** @description The positions of the items on which the agent may vote, starting at 0. The other items count as blank votes. */
+            /**
+             * @description The positions of the items on which the agent may vote, starting at 0. The other items
+             *     count as blank votes.
+             */
             items: number[];
             /** @enum {string} */
             kind: "proxy";
@@ -12148,7 +12725,8 @@ export interface components {
             property_staff: boolean;
             /**
              * Format: date-time
-             * @description When the mandate expires. The envelope with the paper ballot has to arrive before this time.
+             * @description When the mandate expires. The envelope with the paper ballot has to arrive before this
+             *     time.
              */
             until: string;
         } | {
@@ -12177,20 +12755,31 @@ export interface components {
              * @description The number of full days during which owners can respond. The default is 7.
              */
             days?: number | null;
+            disclosure?: components["schemas"]["IgnoredField"];
+            entry_ends_at?: components["schemas"]["IgnoredField"];
             /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
             extent?: components["schemas"]["ExtentPart"][];
+            head_count?: components["schemas"]["IgnoredField"];
+            phone_note?: components["schemas"]["IgnoredField"];
             /**
              * @description The kind of list. `petition` is not allowed, because only owners can open one.
              * @enum {string}
              */
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
             /**
-             * @description The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
-             *     (against) and 弃权 (abstain).
+             * @description The questions of an opinion survey. A signed vote automatically gets one question, with the
+             *     options 同意 (for), 反对 (against) and 弃权 (abstain).
              */
             questions?: components["schemas"]["ListQuestion"][];
+            relayed_by?: components["schemas"]["IgnoredField"];
+            signed_end?: components["schemas"]["IgnoredField"];
             subject?: ("rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major") | null;
-            /** @description The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey. */
+            taken_down?: components["schemas"]["IgnoredField"];
+            takes_phone?: components["schemas"]["IgnoredField"];
+            /**
+             * @description The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
+             *     survey.
+             */
             text?: string;
             /** @example 3栋1单元加装电梯 */
             title: string;
@@ -12198,7 +12787,10 @@ export interface components {
         /** @description A nomination that was submitted on paper. */
         NewNomination: {
             form: components["schemas"]["NominationForm"];
-            /** @description The ID number. It is used only to distinguish people with the same name in one unit, and is not stored. */
+            /**
+             * @description The ID number. It is used only to distinguish people with the same name in one unit, and is
+             *     not stored.
+             */
             id_number?: string | null;
             /** @description The name as written on the roll. */
             name: string;
@@ -12212,19 +12804,23 @@ export interface components {
             /** @description For a `correction`: the digest of the frozen notice that it corrects. */
             corrects?: string;
             /**
-             * @description `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`, `candidates`, `meeting`, `voting_opens`,
-             *     `reminder`, `extension`, `counting`, `result`, `first_committee_meeting`, `filing` or `correction`.
+             * @description `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
+             *     `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
+             *     `first_committee_meeting`, `filing` or `correction`.
              * @example meeting
              */
             kind: string;
+            relayed_by?: components["schemas"]["IgnoredField"];
         };
         /**
-         * @description An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
-         *     up on the roll. With a pass they are taken from the roll.
+         * @description An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
+         *     required, and the objector is not looked up on the roll. With a pass they are taken from the
+         *     roll.
          */
         NewObjection: {
             /**
-             * @description `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.
+             * @description `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted
+             *     but did not) or `result`.
              * @example roll
              */
             about: string;
@@ -12235,7 +12831,10 @@ export interface components {
             name?: string;
             /** @description The objector's room number (房号). Stored encrypted. */
             room?: string;
-            /** @description The objection's text, stored encrypted. Only a summary is published, together with the answer. */
+            /**
+             * @description The objection's text, stored encrypted. Only a summary is published, together with the
+             *     answer.
+             */
             text: string;
         };
         /** @description An offer, as entered. */
@@ -12298,14 +12897,17 @@ export interface components {
         };
         /** @description An invitation to an office's staff. */
         NewOfficeInvitation: {
-            /** @description The invited person's name. It is only a label: anyone who has the link can use it under any name. */
+            /**
+             * @description The invited person's name. It is only a label: anyone who has the link can use it under any
+             *     name.
+             */
             name?: string | null;
         };
         /** @description The chair's settings for opening the voting. */
         NewOpening: {
             /**
-             * @description Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
-             *     remarks on each party that is named here.
+             * @description Independent parties that are to cosign the public log. The service collects no cosignatures,
+             *     so the audit of its record remarks on each party that is named here.
              */
             cosigners?: components["schemas"]["NewCosigner"][];
             /**
@@ -12318,7 +12920,10 @@ export interface components {
         NewOwnLine: {
             /** @description For each question, the index of the chosen option (from 0), or `null` for no answer. */
             answers?: (number | null)[];
-            /** @description In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`. */
+            /**
+             * @description In place of `answers`: for each question, the indexes of all chosen options. Several need a
+             *     question with `multiple`.
+             */
             choices?: number[][];
             comment?: components["schemas"]["ListRemark"] | null;
             /** @description A random id that the client generates. Sending the same id again has no effect. */
@@ -12329,8 +12934,8 @@ export interface components {
         /** @description A request. It names the home by either `unit` or `session`. */
         NewOwnRequest: {
             /**
-             * @description The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for `sms`, `post` and `proxy`, and
-             *     refused otherwise.
+             * @description The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
+             *     `sms`, `post` and `proxy`, and refused otherwise.
              * @example 13900002468
              */
             phone?: string | null;
@@ -12367,8 +12972,8 @@ export interface components {
             code: string;
             entitled?: components["schemas"]["StatedOwners"] | null;
             /**
-             * @description `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
-             *     assembly (首次业主大会).
+             * @description `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and
+             *     `first_meeting` for the first assembly (首次业主大会).
              * @example meeting
              */
             kind: string;
@@ -12401,28 +13006,35 @@ export interface components {
             member: string;
         };
         NewResolution: {
-            /** @description The ids of the members who voted yes. They must have attended, unless the meeting has `needed.absent_votes`. */
+            /**
+             * @description The ids of the members who voted yes. They must have attended, unless the meeting has
+             *     `needed.absent_votes`.
+             */
             agreed: string[];
             /**
-             * @description The ids of the members who voted no, under the same condition. If it is given, the other members who attended count as
-             *     abstaining, and the notice has all three numbers.
+             * @description The ids of the members who voted no, under the same condition. If it is given, the other
+             *     members who attended count as abstaining, and the notice has all three numbers.
              */
             opposed?: string[] | null;
             /**
-             * @description Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted as a motion to the assembly. If
-             *     omitted, it is guessed from the text. If `false` although the text suggests otherwise, the notice tells the owners.
+             * @description Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
+             *     as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
+             *     the text suggests otherwise, the notice tells the owners.
              */
             owners_matter?: boolean | null;
             text: string;
         };
         /** @description A new review. */
         NewReview: {
-            /** @description The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and `local_rule`. */
+            /**
+             * @description The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and
+             *     `local_rule`.
+             */
             note?: string;
             /**
-             * @description Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`, `owes_property_fee`,
-             *     `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`, `untrue_statement`, `conflict_of_office`,
-             *     `objection_upheld` or `local_rule`.
+             * @description Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`,
+             *     `owes_property_fee`, `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`,
+             *     `untrue_statement`, `conflict_of_office`, `objection_upheld` or `local_rule`.
              */
             reasons?: string[];
             /** @description `accept` or `reject`. */
@@ -12443,8 +13055,8 @@ export interface components {
             nonce: string;
             proof: components["schemas"]["Possession"];
             /**
-             * @description The `release` value that was returned with the credential of a slip sent by SMS. With it, the voter counts as identified
-             *     and can get a token immediately.
+             * @description The `release` value that was returned with the credential of a slip sent by SMS. With it,
+             *     the voter counts as identified and can get a token immediately.
              */
             release?: string;
             /**
@@ -12470,7 +13082,10 @@ export interface components {
         /** @description A request to take a public text down. */
         NewTakeDown: {
             ground?: ("personal_data" | "abuse" | "other") | null;
-            /** @description The id of the entry, list or petition. For a comment, the id of its list. For a reply, the number of its issue. */
+            /**
+             * @description The id of the entry, list or petition. For a comment, the id of its list. For a reply, the
+             *     number of its issue.
+             */
             id: string;
             /**
              * Format: int32
@@ -12481,7 +13096,8 @@ export interface components {
             reason?: string;
             scope?: ("files" | "text" | "everything" | "replaced") | null;
             /**
-             * @description `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a reply to an issue.
+             * @description `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
+             *     reply to an issue.
              * @enum {string}
              */
             subject: "entry" | "list" | "comment" | "petition" | "issue";
@@ -12504,6 +13120,7 @@ export interface components {
              * @example 2025-05-31
              */
             starts_on: string;
+            unconfirmed?: components["schemas"]["IgnoredField"];
         };
         NewTermEvent: {
             /**
@@ -12512,7 +13129,8 @@ export interface components {
              */
             day?: string | null;
             /**
-             * @description The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
+             * @description The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
+             *     outside this service.
              * @enum {string}
              */
             kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
@@ -12526,6 +13144,7 @@ export interface components {
         NewTermMember: {
             name: string;
             office?: ("director" | "deputy" | "member") | null;
+            seated_on?: components["schemas"]["IgnoredField"];
             unit?: components["schemas"]["Unit"] | null;
         };
         NewTermPoll: {
@@ -12544,7 +13163,8 @@ export interface components {
             singles?: string[];
             /**
              * Format: int32
-             * @description How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0 if there is no joint key.
+             * @description How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0
+             *     if there is no joint key.
              */
             threshold?: number;
         };
@@ -12575,7 +13195,8 @@ export interface components {
         NewVisit: {
             /**
              * Format: date-time
-             * @description Time of the visit. A time in the future, or before the slips were created, is replaced by the nearest valid time.
+             * @description Time of the visit. A time in the future, or before the slips were created, is replaced by
+             *     the nearest valid time.
              */
             at: string;
             /**
@@ -12591,13 +13212,19 @@ export interface components {
              */
             number: number;
             outcome: components["schemas"]["VisitOutcome"];
-            /** @description A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is limited to 1 MiB. */
+            /**
+             * @description A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is
+             *     limited to 1 MiB.
+             */
             photo?: string;
             recipient?: components["schemas"]["SlipRecipient"];
             /** @description The slip's id, taken from the list of households. Required if the slip was delivered. */
             slip?: string;
         };
-        /** @description A request for a paper ballot or a new slip. It identifies the voter by address, which can be in any format. */
+        /**
+         * @description A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
+         *     any format.
+         */
         NewVoterRequest: {
             /** @example 3 */
             building: string;
@@ -12610,13 +13237,21 @@ export interface components {
             stair?: string;
             wants: components["schemas"]["VoterWants"];
         };
-        /** @description The party that generates the poll's credentials. Technically, it could vote in place of any owner who does not vote. */
+        /**
+         * @description The party that generates the poll's credentials. Technically, it could vote in place of any
+         *     owner who does not vote.
+         */
         NewVoters: {
+            changed_phones?: components["schemas"]["IgnoredField"];
             /** @enum {string} */
             made_by: "authority";
         } | {
-            /** @description Why the owners agree to let the service generate the credentials. This reason is published. */
+            /**
+             * @description Why the owners agree to let the service generate the credentials. This reason is
+             *     published.
+             */
             because: string;
+            changed_phones?: components["schemas"]["IgnoredField"];
             /** @enum {string} */
             made_by: "service";
         };
@@ -12633,17 +13268,22 @@ export interface components {
             closes?: string;
             /**
              * Format: date-time
-             * @description The earliest time for the step if all open tasks are done now. Missing if it cannot be computed.
+             * @description The earliest time for the step if all open tasks are done now. Missing if it cannot be
+             *     computed.
              */
             earliest?: string;
             /**
              * Format: date-time
-             * @description The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no day to post the notice.
+             * @description The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
+             *     day to post the notice.
              */
             opens?: string;
             /** @description Whether the step is possible now. */
             ready: boolean;
-            /** @description The id of the community's newest roll version. Present only if the next step is to publish the roll. */
+            /**
+             * @description The id of the community's newest roll version. Present only if the next step is to publish
+             *     the roll.
+             */
             roll_version?: string;
         };
         /** @description A nomination. It has no personal data unless the list is requested with names. */
@@ -12651,7 +13291,10 @@ export interface components {
             /** Format: date-time */
             created_at: string;
             id: string;
-            /** @description The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased. */
+            /**
+             * @description The nominee's name. Present only in lists requested with `names=true`, and only until the
+             *     data is erased.
+             */
             name?: string;
             /** @description The reference number that was given to the nominee. */
             number: string;
@@ -12666,10 +13309,12 @@ export interface components {
             version: number;
         };
         /**
-         * @description The nomination form, without name and unit. If `publishable` is set, the following is published after the review: name, photo,
-         *     building, age band, political status, occupation, résumé and plans.
+         * @description The nomination form, without name and unit. If `publishable` is set, the following is published
+         *     after the review: name, photo, building, age band, political status, occupation, résumé and
+         *     plans.
          */
         NominationForm: {
+            address?: components["schemas"]["IgnoredField"];
             birth: components["schemas"]["BirthMonth"];
             /** @description Level of education (文化程度). */
             education?: string | null;
@@ -12681,7 +13326,10 @@ export interface components {
             pledged?: boolean;
             /** @description Political affiliation (政治面貌). */
             political_status?: string | null;
-            /** @description Whether the nominee gave separate consent to the publication of this data (个人信息保护法, article 25). */
+            /**
+             * @description Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+             *     article 25).
+             */
             publishable?: boolean;
             /** @description Résumé (简历). */
             resume?: string;
@@ -12693,7 +13341,8 @@ export interface components {
             statements?: components["schemas"]["StatementAnswers"];
             /**
              * Format: int32
-             * @description The number of characters in the surname, needed only for unusual surnames. It affects sorting by stroke count.
+             * @description The number of characters in the surname, needed only for unusual surnames. It affects
+             *     sorting by stroke count.
              */
             surname?: number | null;
         };
@@ -12703,16 +13352,20 @@ export interface components {
             /** @description The nominee's personal data. Missing after it has been erased. */
             nominee?: components["schemas"]["Nominee"];
             /**
-             * @description The staff roles that the nominee holds and must give up. Staff accounts are matched by phone number and by their seat on
-             *     the committee.
+             * @description The staff roles that the nominee holds and must give up. Staff accounts are matched by phone
+             *     number and by their seat on the committee.
              */
             offices: string[];
             photos: components["schemas"]["PhotoKept"][];
-            /** @description The roles of staff members with the same name as the nominee. The reviewer should check if it is the same person. */
+            /**
+             * @description The roles of staff members with the same name as the nominee. The reviewer should check if
+             *     it is the same person.
+             */
             same_name: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
             /**
-             * @description What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot be accepted in this
-             *     by-election. `recalled`, `sold_flat`: left the committee for that reason. Missing otherwise.
+             * @description What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
+             *     be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
+             *     reason. Missing otherwise.
              * @enum {string}
              */
             seat?: "sitting" | "recalled" | "sold_flat";
@@ -12722,11 +13375,15 @@ export interface components {
             /** @description The nomination's id. */
             id: string;
             /**
-             * @description A reference number of 8 characters, of which the last is a check character. It gives no access to the nomination.
+             * @description A reference number of 8 characters, of which the last is a check character. It gives no
+             *     access to the nomination.
              * @example K7P4-92XD
              */
             number: string;
-            /** @description The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only the nominee should have it. */
+            /**
+             * @description The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
+             *     the nominee should have it.
+             */
             secret: string;
         };
         /** @description The origin of a nomination. */
@@ -12749,13 +13406,16 @@ export interface components {
             form: components["schemas"]["FormTold"];
             /** @description Accounts of the staff members who checked an identity document. */
             identified_by: string[];
-            /** @description Whether the nominee's identity was verified with a code sent to the phone number on the roll. */
+            /**
+             * @description Whether the nominee's identity was verified with a code sent to the phone number on the
+             *     roll.
+             */
             identified_by_code: boolean;
             phone?: string;
             /**
              * Format: date-time
-             * @description When the staff last changed or first gave that number, if it was in the 90 days before the nomination or later. Somebody
-             *     else may then have got the code.
+             * @description When the staff last changed or first gave that number, if it was in the 90 days before the
+             *     nomination or later. Somebody else may then have got the code.
              */
             phone_changed_at?: string;
             reviews: components["schemas"]["ReviewMade"][];
@@ -12780,8 +13440,9 @@ export interface components {
             /** @description What has to be completed before the draft can be frozen. */
             missing: components["schemas"]["Missing"][];
             /**
-             * @description The digests of the documents that the notice publishes, in the form in which they are printed on the notice. They are
-             *     computed when the draft is created, and again when it is frozen.
+             * @description The digests of the documents that the notice publishes, in the form in which they are
+             *     printed on the notice. They are computed when the draft is created, and again when it is
+             *     frozen.
              */
             names: string[];
             parts: components["schemas"]["Text"][];
@@ -12803,6 +13464,7 @@ export interface components {
             parts: components["schemas"]["Text"][];
             /** @description The places where the notice has to be posted, for example `3栋2单元公告栏`. */
             places: string[];
+            relayed_by?: components["schemas"]["IgnoredField"];
             /** @description First and last day of the period that the notice is about. */
             window?: components["schemas"]["Days"];
         };
@@ -12834,7 +13496,10 @@ export interface components {
         ObjectedVoter: {
             /** @description Oldest first. */
             ballots: components["schemas"]["ObjectedBallot"][];
-            /** @description The signed extract (参加证明), if the result is published and a ballot of this voter was counted. */
+            /**
+             * @description The signed extract (参加证明), if the result is published and a ballot of this voter was
+             *     counted.
+             */
             extract?: string;
             voter: components["schemas"]["RollVoter"];
         };
@@ -12842,7 +13507,10 @@ export interface components {
         ObjectionListed: components["schemas"]["ObjectionShown"] & {
             /** @description Whether it waits for its answer and the objector has added to the text. */
             added_to: boolean;
-            /** @description Whether the objection came after the announcement. If so, the answer must state the people and area it could affect. */
+            /**
+             * @description Whether the objection came after the announcement. If so, the answer must state the people
+             *     and area it could affect.
+             */
             late: boolean;
             /**
              * Format: int64
@@ -12857,7 +13525,10 @@ export interface components {
             flat?: components["schemas"]["Address"];
             name: string;
             room: string;
-            /** @description Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them. */
+            /**
+             * @description Whether the objector was signed in as an owner. If not, name, room and contact are as
+             *     somebody typed them.
+             */
             signed_in: boolean;
             /** @description With the objector's additions. */
             text: string;
@@ -12881,7 +13552,8 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /**
              * Format: date-time
-             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
+             *     same.
              */
             withdrawn_at?: string;
         };
@@ -12892,7 +13564,10 @@ export interface components {
         };
         /** @description Turnout of a whole poll. */
         OfAll: {
-            /** @description The turnout so far. It is missing during the voting if the rule set requires it to be hidden. */
+            /**
+             * @description The turnout so far. It is missing during the voting if the rule set requires it to be
+             *     hidden.
+             */
             turnout?: components["schemas"]["Turnout"];
         };
         /** @description The turnout of one stairwell (单元). */
@@ -12934,10 +13609,12 @@ export interface components {
             area_centi_m2?: number | null;
             id: string;
             /**
-             * @description `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`: the number is that of `names`.
-             *     `same_person`: all rows with the number are of `names`. `names`: the cell means `names`. `owner_unknown`: keep the flat without
-             *     its owner. `word`: the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are co-owners.
-             *     `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the row.
+             * @description `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
+             *     the number is that of `names`. `same_person`: all rows with the number are of `names`.
+             *     `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
+             *     the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
+             *     co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
+             *     row.
              * @enum {string}
              */
             kind: "confirm" | "no_number" | "number_of" | "same_person" | "names" | "owner_unknown" | "word" | "keep_row" | "together" | "drop_row" | "leave_out";
@@ -12982,7 +13659,8 @@ export interface components {
             prepared: boolean;
             /**
              * Format: date-time
-             * @description The deadline for entering envelopes. Present only between the end of the voting and the opening of the boxes.
+             * @description The deadline for entering envelopes. Present only between the end of the voting and the
+             *     opening of the boxes.
              */
             until?: string;
             waiting: components["schemas"]["EnvelopeWaiting"][];
@@ -13016,11 +13694,14 @@ export interface components {
              */
             duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             law: components["schemas"]["Citation"];
-            /** @description The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period. */
+            /**
+             * @description The id of the related poll, term, event, meeting or petition. For a periodic duty, the last
+             *     day of the period.
+             */
             subject: string;
             /**
-             * @description Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
-             *     service.
+             * @description Whether staff can mark the duty as done by hand. Other duties disappear automatically when
+             *     the action is done in this service.
              */
             takes_tick: boolean;
         };
@@ -13051,7 +13732,10 @@ export interface components {
         OptionCounted: {
             both: components["schemas"]["Votes"];
             electronic: components["schemas"]["Votes"];
-            /** @description The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot. */
+            /**
+             * @description The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
+             *     choice as printed on the ballot.
+             */
             name: string;
             paper: components["schemas"]["Votes"];
         };
@@ -13088,7 +13772,10 @@ export interface components {
             candidates?: string;
             /** @description The reason for shortening the notice period of the meeting (会议公告期). */
             notice?: string;
-            /** @description The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none. */
+            /**
+             * @description The reason for announcing a major matter while the committee is being renewed (换届), in
+             *     places whose law allows none.
+             */
             renewal?: string;
             /** @description The reason for shortening the publication period of the result (结果公示期). */
             result_comment?: string;
@@ -13103,7 +13790,8 @@ export interface components {
             at: string;
             /**
              * Format: date-time
-             * @description When the period would have ended. Missing if the rule set has no holiday calendar for that year.
+             * @description When the period would have ended. Missing if the rule set has no holiday calendar for that
+             *     year.
              */
             due?: string;
             /** @enum {string} */
@@ -13116,8 +13804,9 @@ export interface components {
             /** Format: date */
             day: string;
             /**
-             * @description One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`, `publication_ends` or `term_proposal`.
-             *     `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
+             * @description One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`,
+             *     `publication_ends` or `term_proposal`. `publication_ends` is the earliest possible date: the
+             *     period ends later if its notice was posted late.
              */
             kind: string;
             /** @description The id of the related poll. It can differ from the row's `poll`. */
@@ -13127,8 +13816,8 @@ export interface components {
         /** @description Totals for all estates of an office. */
         OverviewFigures: {
             /**
-             * @description The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
-             *     the other states in the same way.
+             * @description The number of estates that the overview lists for `state=attention`. The fields `overdue`,
+             *     `waiting` and `voting` count the other states in the same way.
              */
             attention: number;
             overdue: number;
@@ -13184,7 +13873,10 @@ export interface components {
         };
         /** @description Where a code is to go. */
         OwnCodeRequest: {
-            /** @description The number that is to replace the account's. Leave it out for a code to the number that the account has. */
+            /**
+             * @description The number that is to replace the account's. Leave it out for a code to the number that the
+             *     account has.
+             */
             phone?: string;
         };
         OwnHandOver: {
@@ -13234,7 +13926,10 @@ export interface components {
              * @description When the owner signed.
              */
             at: string;
-            /** @description For each question, the indexes of all chosen options. Of several, `answers` has only the first. */
+            /**
+             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
+             *     first.
+             */
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
             /** @description `kept_over_changed_number`: a response from a changed phone number did not replace this one. */
@@ -13252,18 +13947,22 @@ export interface components {
             area: number;
             /** @description The owner's comments on a draft. */
             comments: components["schemas"]["ListComment"][];
-            /** @description Whether the owner was taken off the roll between the publication and the deadline. The response then does not count. */
+            /**
+             * @description Whether the owner was taken off the roll between the publication and the deadline. The
+             *     response then does not count.
+             */
             left_out: boolean;
             /** @description The latest response, even if a co-owner or the staff entered it. */
             line?: components["schemas"]["OwnLine"];
             /**
-             * @description A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
-             *     0.4.0 ended the list.
+             * @description A receipt for each of the voter's lines, oldest first, also for those that the staff
+             *     entered. Empty if a program before 0.4.0 ended the list.
              */
             receipts: components["schemas"]["ListReceipt"][];
             /**
              * Format: int64
-             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
+             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
+             *     shares.
              */
             share?: number;
             /** @description The flats for which the owner answers. */
@@ -13280,7 +13979,10 @@ export interface components {
             reasons: ("not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule")[];
             /** @enum {string} */
             standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
-            /** @description Whether the nominee withdrew after the announcement. The name then stays on the ballot; the notice board explains this. */
+            /**
+             * @description Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
+             *     notice board explains this.
+             */
             stays_on_ballot: boolean;
             /**
              * Format: int64
@@ -13331,9 +14033,15 @@ export interface components {
             /** @description Newest first. */
             items: components["schemas"]["Petition"][];
         };
-        /** @description What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted. */
+        /**
+         * @description What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+         *     has voted.
+         */
         OwnRequest: {
-            /** @description The name of the canvasser who will come. Missing if the building has none, or if no visit is pending. */
+            /**
+             * @description The name of the canvasser who will come. Missing if the building has none, or if no visit is
+             *     pending.
+             */
             canvasser?: string;
             /** @description The name of the poll's contact. */
             contact_name?: string;
@@ -13346,7 +14054,8 @@ export interface components {
             due?: string;
             /**
              * Format: date-time
-             * @description When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+             * @description When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
+             *     in the state `delivered`.
              */
             issued_at?: string;
             /** @description The poll's id. */
@@ -13377,10 +14086,16 @@ export interface components {
         OwnSignature: {
             /** @description The owner's latest signature or withdrawal. */
             line?: components["schemas"]["OwnSignatureLine"];
-            /** @description The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0. */
+            /**
+             * @description The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
+             *     before 0.4.0.
+             */
             receipt?: components["schemas"]["ListReceipt"];
             signed: boolean;
-            /** @description True if there is no roll and this phone has signed for another flat, which `line` then names. A phone signs only once. */
+            /**
+             * @description True if there is no roll and this phone has signed for another flat, which `line` then
+             *     names. A phone signs only once.
+             */
             signed_for_other_flat?: boolean;
         };
         /** @description An owner's latest signature or withdrawal. */
@@ -13397,7 +14112,8 @@ export interface components {
             at: string;
             units: components["schemas"]["Address"][];
             /**
-             * @description How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
+             * @description How it was collected. `phone` means that the owner sent it; otherwise the initiator entered
+             *     it.
              * @enum {string}
              */
             way: "phone" | "door" | "paper" | "mandate";
@@ -13419,7 +14135,10 @@ export interface components {
             name: string;
             unit: components["schemas"]["Unit"];
         };
-        /** @description The reply to a request for a code. It does not reveal whether the roll has a phone number for this person. */
+        /**
+         * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
+         *     this person.
+         */
         OwnerCodeSent: {
             /**
              * Format: date-time
@@ -13434,21 +14153,33 @@ export interface components {
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
             /**
-             * @description The ID number as written on the document. If omitted, the right holder with this name keeps their ID number. Only a keyed
-             *     digest and the last four characters are stored.
+             * @description The ID number as written on the document. If omitted, the right holder with this name keeps
+             *     their ID number. Only a keyed digest and the last four characters are stored.
              */
             id_number?: string | null;
             name: string;
-            /** @description The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the mobile ones are removed. */
+            /**
+             * @description The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the
+             *     mobile ones are removed.
+             */
             phone?: string | null;
-            /** @description Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it. */
+            /**
+             * @description Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
+             *     behind it.
+             */
             replaces_phones?: boolean;
         };
-        /** @description What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed or opened a petition. */
+        /**
+         * @description What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
+         *     or opened a petition.
+         */
         OwnerHome: {
             claims: components["schemas"]["OwnClaim"][];
             issues: components["schemas"]["OwnIssue"][];
-            /** @description The lists that ask the owner now, and those with a response for their flats. Of the ended lists, the newest 20 are searched. */
+            /**
+             * @description The lists that ask the owner now, and those with a response for their flats. Of the ended
+             *     lists, the newest 20 are searched.
+             */
             lists: components["schemas"]["HomeList"][];
             nominations: components["schemas"]["OwnNominationRow"][];
             objections: components["schemas"]["OwnObjection"][];
@@ -13459,13 +14190,16 @@ export interface components {
              * @description When the number was last changed, or given after the estate's first roll.
              */
             phone_changed_at?: string;
-            /** @description The ids of the polls that cover one of these units, from the publication of the roll until the voting ends. */
+            /**
+             * @description The ids of the polls that cover one of these units, from the publication of the roll until
+             *     the voting ends.
+             */
             polls: string[];
             /** @description Requests for a slip or a paper ballot for the owner's flats. */
             requests: components["schemas"]["OwnRequest"][];
             /**
-             * @description The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
-             *     named at the sign-in.
+             * @description The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
+             *     phone, only the one that was named at the sign-in.
              */
             units: components["schemas"]["HomeUnit"][];
         };
@@ -13493,7 +14227,10 @@ export interface components {
              * @example 王小明
              */
             name: string;
-            /** @description Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is not remembered. */
+            /**
+             * @description Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
+             *     not remembered.
+             */
             remember?: boolean | null;
             unit: components["schemas"]["Unit"];
         };
@@ -13510,12 +14247,18 @@ export interface components {
         };
         /** @description Whom to sign out. */
         OwnerSignOut: {
-            /** @description Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass must be for a code. */
+            /**
+             * @description Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
+             *     must be for a code.
+             */
             everywhere?: boolean | null;
             /** @description The `id` of the owner whom this browser is to forget. Without it, the browser forgets all. */
             id?: string | null;
         };
-        /** @description A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of `objects`. */
+        /**
+         * @description A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
+         *     `objects`.
+         */
         OwnersMatterCue: {
             acts: string[];
             objects: string[];
@@ -13571,15 +14314,18 @@ export interface components {
         };
         /** @description A returned envelope. */
         PaperBack: {
-            /** @description The box, for an envelope recorded after the voting. Two tellers must have confirmed the box (`…/papers/boxes/seals`). */
+            /**
+             * @description The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+             *     (`…/papers/boxes/seals`).
+             */
             box?: string;
             envelope: components["schemas"]["EnvelopeSeen"];
             /** @example K7P4-92XD */
             serial: string;
         };
         /**
-         * @description The number of papers by state: printed = issued + unused, issued = returned + outstanding, returned = valid + void +
-         *     duplicate.
+         * @description The number of papers by state: printed = issued + unused, issued = returned + outstanding,
+         *     returned = valid + void + duplicate.
          */
         PaperBalance: {
             /** Format: int64 */
@@ -13680,7 +14426,8 @@ export interface components {
              */
             because?: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
             /**
-             * @description `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope stays sealed).
+             * @description `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
+             *     stays sealed).
              * @enum {string}
              */
             fate: "valid" | "void" | "duplicate";
@@ -13746,13 +14493,17 @@ export interface components {
             /** @description The restarts of the count that happened after two tellers had agreed on the totals. */
             begun_anew: components["schemas"]["PaperRestart"][];
             /**
-             * @description JSON pointers into `questions` that show where the two tellers' entries differed in the previous round.
+             * @description JSON pointers into `questions` that show where the two tellers' entries differed in the
+             *     previous round.
              * @example [
              *       "/0/options/1/area"
              *     ]
              */
             differences: string[];
-            /** @description The tellers who have entered totals in this round. The totals stay hidden until both tellers agree. */
+            /**
+             * @description The tellers who have entered totals in this round. The totals stay hidden until both tellers
+             *     agree.
+             */
             entered: components["schemas"]["PaperTeller"][];
             /** @description The number of invalid returned papers for each reason. */
             reasons: {
@@ -13813,18 +14564,25 @@ export interface components {
              * @description The year for which the rule set has no holiday calendar, if there is one.
              */
             lacks_holidays_of?: number;
-            /** @description Whether the period has started although some places lack a photo of the posted notice. If so, its end could be delayed. */
+            /**
+             * @description Whether the period has started although some places lack a photo of the posted notice. If
+             *     so, its end could be delayed.
+             */
             lacks_photos: boolean;
             /**
              * Format: date
-             * @description The last day of the period, in local time. The whole day is included, except for `vote_window`, which ends at `ends`.
-             *     Missing if the rule set has no holiday calendar for that year, or if the notice is not posted yet.
+             * @description The last day of the period, in local time. The whole day is included, except for
+             *     `vote_window`, which ends at `ends`. Missing if the rule set has no holiday calendar for
+             *     that year, or if the notice is not posted yet.
              */
             last_day?: string;
             name: components["schemas"]["Words"];
             /** @enum {string} */
             period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
-            /** @description Whether the notice still has to be posted at some places. If so, the end of the period is not known yet. */
+            /**
+             * @description Whether the notice still has to be posted at some places. If so, the end of the period is
+             *     not known yet.
+             */
             waits_for_notice: boolean;
         };
         /** @description A kind of personal data: why it is kept, who sees it, and until when. */
@@ -13839,16 +14597,20 @@ export interface components {
             /** @description The id of the newest public poll that answers it, unless that was cancelled. */
             answering_poll?: string;
             /**
-             * @description Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of the total, or withheld. Only
-             *     the initiator and supervisors get the exact area.
+             * @description Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
+             *     the total, or withheld. Only the initiator and supervisors get the exact area.
              */
             area_is_rounded: boolean;
             /**
-             * @description Whether the area in `signed` leaves out the areas that only the roll knows. It does for everybody but supervisors, until the
-             *     petition is handed in with the support of a threshold. Otherwise an initiator could look up any neighbour's area.
+             * @description Whether the area in `signed` leaves out the areas that only the roll knows. It does for
+             *     everybody but supervisors, until the petition is handed in with the support of a threshold.
+             *     Otherwise an initiator could look up any neighbour's area.
              */
             area_is_withheld: boolean;
-            /** @description The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`. */
+            /**
+             * @description The id of the newest poll that was to answer it and was cancelled, while there is no
+             *     `answering_poll`.
+             */
             cancelled_poll?: string;
             /**
              * Format: date-time
@@ -13857,8 +14619,8 @@ export interface components {
             closes_at: string;
             /**
              * Format: int64
-             * @description How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
-             *     `voting_day` and a supervisor has marked the duty as done.
+             * @description How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
+             *     there is no `voting_day` and a supervisor has marked the duty as done.
              */
             days_late?: number;
             /** @description SHA-256 of the table that was handed in. */
@@ -13868,7 +14630,10 @@ export interface components {
             entitled: components["schemas"]["Counted"];
             /** Format: date-time */
             handed_in_at?: string;
-            /** @description False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对). */
+            /**
+             * @description False if the estate had no roll when the petition began. All figures are then self-declared
+             *     and unverified (未核对).
+             */
             has_roll: boolean;
             id: string;
             /** @enum {string} */
@@ -13876,21 +14641,22 @@ export interface components {
             /** Format: date-time */
             opened_at: string;
             /**
-             * @description Whether the threshold is reached. Present only together with `signed`. A threshold whose `citation.basis` is not `L` does
-             *     not keep the petition from being handed in.
+             * @description Whether the threshold is reached. Present only together with `signed`. A threshold whose
+             *     `citation.basis` is not `L` does not keep the petition from being handed in.
              */
             reached?: boolean;
             /**
-             * @description The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
-             *     changes in the total area would reveal who signed.
+             * @description The number and area of the signers. Until the petition is handed in, only the initiator and
+             *     supervisors get it, because changes in the total area would reveal who signed.
              */
             signed?: components["schemas"]["Counted"];
             /** @description Present once it is handed in, unless that was under a program before 0.4.0. */
             signed_end?: components["schemas"]["ListSignedEnd"];
             /**
              * Format: int64
-             * @description The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
-             *     sign for a flat and see from the count whether that flat had already signed.
+             * @description The number of signers. For a petition without a roll, it is present only together with
+             *     `signed`. Otherwise anybody could sign for a flat and see from the count whether that flat
+             *     had already signed.
              */
             signers?: number;
             /** @enum {string} */
@@ -13904,7 +14670,8 @@ export interface components {
             threshold: components["schemas"]["PetitionThreshold"];
             /**
              * Format: date
-             * @description The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
+             * @description The first day of the voting of `answering_poll`, once it is announced. Missing while its
+             *     start is delayed.
              */
             voting_day?: string;
         };
@@ -13922,13 +14689,13 @@ export interface components {
         /** @description A petition with the signers' names. */
         PetitionDetails: {
             /**
-             * @description The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
-             *     be used to find out who is on the roll.
+             * @description The recount against the newest roll. The initiator gets it only after handing in the
+             *     petition, because it could otherwise be used to find out who is on the roll.
              */
             check?: components["schemas"]["PetitionCheck"];
             /**
-             * @description The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. The initiator does not
-             *     get it if a signature's area is withheld.
+             * @description The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+             *     bytes. The initiator does not get it if a signature's area is withheld.
              */
             csv?: string;
             /** @description The initiator can enter these signatures again, after asking the owners. */
@@ -13974,16 +14741,28 @@ export interface components {
             at: string;
             /** @description Whether such a number withdrew it, and the initiator entered it again. */
             entered_again: boolean;
-            /** @description Whether it was made by phone, with a number that the staff changed in the 90 days before the petition. */
+            /**
+             * @description Whether it was made by phone, with a number that the staff changed in the 90 days before the
+             *     petition.
+             */
             from_changed_number: boolean;
             id: string;
             /** @description Whether the initiator may remove this signature. */
             may_strike: boolean;
-            /** @description The names of all right holders. While the petition's `area_is_withheld` is true, the name that was typed. */
+            /**
+             * @description The names of all right holders. While the petition's `area_is_withheld` is true, the name
+             *     that was typed.
+             */
             name: string;
-            /** @description Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present. */
+            /**
+             * @description Whether the newest roll lists this name for this flat. Only supervisors get it, and only
+             *     when `check` is present.
+             */
             on_roll?: boolean;
-            /** @description All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was typed. */
+            /**
+             * @description All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
+             *     typed.
+             */
             units: components["schemas"]["Address"][];
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
@@ -14030,7 +14809,10 @@ export interface components {
              * @example 王小明
              */
             name: string;
-            /** @description Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored. */
+            /**
+             * @description Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+             *     ignored.
+             */
             phone?: string | null;
             unit: components["schemas"]["Unit"];
         };
@@ -14056,7 +14838,8 @@ export interface components {
         PlanStage: {
             /**
              * Format: date
-             * @description The day on which the poll reached this state. For a future state, the day on which the poll can reach it.
+             * @description The day on which the poll reached this state. For a future state, the day on which the poll
+             *     can reach it.
              */
             from: string;
             /**
@@ -14070,7 +14853,8 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /**
              * Format: date
-             * @description The last day of the publication, nomination or voting period. For `filed`, the filing deadline. Missing if it has passed.
+             * @description The last day of the publication, nomination or voting period. For `filed`, the filing
+             *     deadline. Missing if it has passed.
              */
             until?: string;
         };
@@ -14084,7 +14868,10 @@ export interface components {
             /** @description Warnings to check before anything is printed. */
             warnings: components["schemas"]["WarningShown"][];
         };
-        /** @description The preparatory group's contact details for owners. They are public: printed on slips and shown on the owners' page. */
+        /**
+         * @description The preparatory group's contact details for owners. They are public: printed on slips and shown
+         *     on the owners' page.
+         */
         PollContact: {
             /**
              * @description The locations of the ballot boxes.
@@ -14154,7 +14941,8 @@ export interface components {
             /** @enum {string} */
             type: "committee";
             /**
-             * @description With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark each one 同意, 反对 or 弃权.
+             * @description With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark
+             *     each one 同意, 反对 or 弃权.
              * @enum {string}
              */
             vote: "up_to_seats" | "each";
@@ -14166,8 +14954,8 @@ export interface components {
             amount?: number;
             annexes?: components["schemas"]["Annex"][];
             /**
-             * @description The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
-             *     three quarters.
+             * @description The majority required among participants, both by people and by area. `ordinary`: more
+             *     than half; `special`: at least three quarters.
              * @enum {string}
              */
             majority: "ordinary" | "special";
@@ -14190,7 +14978,10 @@ export interface components {
              * @enum {string}
              */
             majority: "ordinary" | "special";
-            /** @description The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`. */
+            /**
+             * @description The offers in the order entered. From the announcement on, they are in the order drawn
+             *     with `offer_seed`.
+             */
             offers: components["schemas"]["Offer"][];
             /**
              * @description The subject: one of the nine listed in 民法典 article 278.
@@ -14210,14 +15001,16 @@ export interface components {
             certified: components["schemas"]["Certificate"];
             /**
              * Format: date-time
-             * @description The deadline for objections. After it, the result becomes final automatically if all objections are answered.
+             * @description The deadline for objections. After it, the result becomes final automatically if all
+             *     objections are answered.
              */
             comments_until?: string;
             /** Format: date-time */
             counted_at: string;
             /**
              * Format: int32
-             * @description Number of objections to this poll, on any topic, that the preparatory group has not answered yet.
+             * @description Number of objections to this poll, on any topic, that the preparatory group has not answered
+             *     yet.
              */
             objections_unanswered: number;
             /** @description The poll's id. */
@@ -14238,7 +15031,10 @@ export interface components {
         };
         /** @description The timeline of a poll. */
         PollRoad: {
-            /** @description Whether the published result leaves questions open that `begin-again` would ask, and no later poll does. */
+            /**
+             * @description Whether the published result leaves questions open that `begin-again` would ask, and no
+             *     later poll does.
+             */
             can_repeat?: boolean;
             /** @description The progress of the count. Present only after the voting. */
             counting?: components["schemas"]["CountingNow"];
@@ -14248,19 +15044,28 @@ export interface components {
              */
             expected_start?: string;
             /**
-             * @description What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
-             *     announced, and if its rules allow an extension.
+             * @description What the opening can name as `extend_until`: the end after one more day, after two, and so
+             *     on. Present only while the poll is announced, and if its rules allow an extension.
              */
             extension_ends?: string[];
             /** @description The next step. Missing if no further step needs a decision by the preparatory group. */
             next?: components["schemas"]["NextStep"];
-            /** @description The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls. */
+            /**
+             * @description The schedule: actual dates for past states, proposed dates for future ones. Empty for
+             *     rehearsals and cancelled polls.
+             */
             plan: components["schemas"]["PlanStage"][];
-            /** @description The voting dates that would be suggested if the meeting were announced today. Missing after the announcement. */
+            /**
+             * @description The voting dates that would be suggested if the meeting were announced today. Missing after
+             *     the announcement.
+             */
             proposed_voting?: components["schemas"]["ProposedVoting"];
             /** @description The id of the later poll that asks such a question. */
             repeated_by?: string;
-            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            /**
+             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
+             *     its notice was late.
+             */
             start_delayed?: boolean;
             /**
              * @description The poll's state.
@@ -14269,9 +15074,15 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /** @description All states that this poll passes through, in order. */
             stops: components["schemas"]["RoadStop"][];
-            /** @description The current turnout and the turnout required for a valid vote. Present only during the voting. */
+            /**
+             * @description The current turnout and the turnout required for a valid vote. Present only during the
+             *     voting.
+             */
             voting?: components["schemas"]["VotingNow"];
-            /** @description Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them. */
+            /**
+             * @description Warnings that block no step, including warnings about overdue duties. Only the chair,
+             *     members and supervisors get them.
+             */
             warnings: components["schemas"]["StepWarning"][];
         };
         /** @description The rule set of a poll. */
@@ -14304,7 +15115,10 @@ export interface components {
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /** Format: date-time */
             created_at: string;
-            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            /**
+             * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
+             *     nothing to file.
+             */
             decided_nothing?: boolean;
             /** @description The buildings and stairs that decide alone. Missing if the whole estate decides. */
             extent?: components["schemas"]["ExtentPart"][];
@@ -14318,8 +15132,9 @@ export interface components {
             late: components["schemas"]["LateShown"][];
             meeting?: components["schemas"]["MeetingAnnounced"];
             /**
-             * @description The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
-             *     the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+             * @description The seed of the lot that ordered the offers: the poll's id and the millisecond of the
+             *     announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
+             *     the announcement, or if there are no offers.
              */
             offer_seed?: string;
             /** @description Legal periods that the chair overrode. */
@@ -14336,11 +15151,15 @@ export interface components {
             roll?: components["schemas"]["RollPublished"];
             /**
              * Format: int32
-             * @description The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
+             * @description The round number, starting at 1. It increases when the poll returns to an earlier state or a
+             *     list is published again.
              */
             round: number;
             rules: components["schemas"]["RuleSetNamed"];
-            /** @description The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public. */
+            /**
+             * @description The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is
+             *     public.
+             */
             run_off?: string;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
@@ -14369,9 +15188,15 @@ export interface components {
         };
         /** @description The caller's pending tasks in a poll. */
         PollWork: {
-            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            /**
+             * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
+             *     nothing to file.
+             */
             decided_nothing?: boolean;
-            /** @description The conditions that prevent the voting from starting on time. Listed only after the announcement. */
+            /**
+             * @description The conditions that prevent the voting from starting on time. Listed only after the
+             *     announcement.
+             */
             opening_lacks: components["schemas"]["OpeningLack"][];
             /** @description The poll's id. */
             poll: string;
@@ -14430,7 +15255,10 @@ export interface components {
              * @description The HTTP status.
              */
             status: number;
-            /** @description A short human-readable text. It is in English if `Accept-Language` begins with `en`, otherwise in Chinese. */
+            /**
+             * @description A short human-readable text. It is in English if `Accept-Language` begins with `en`,
+             *     otherwise in Chinese.
+             */
             title: string;
             /** @description A URI that identifies the problem type, relative to the service's URL. */
             type: string;
@@ -14438,15 +15266,18 @@ export interface components {
         /** @description The caller's name and phone number. */
         Profile: {
             /**
-             * @description To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent to the old number, if there is
-             *     one. It is never in a reply.
+             * @description To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
+             *     to the old number, if there is one. It is never in a reply.
              */
             code?: string;
             /** @description The name that colleagues see. */
             name: string;
             /** @description Likewise, the code that it sent to the new number. */
             new_phone_code?: string;
-            /** @description A mobile number. Leave it out to have none stored, which is refused while the second factor is on. */
+            /**
+             * @description A mobile number. Leave it out to have none stored, which is refused while the second factor
+             *     is on.
+             */
             phone?: string;
         };
         /** @description The hashes of a proof (RFC 6962), hexadecimal. */
@@ -14520,7 +15351,8 @@ export interface components {
             due: string;
             /**
              * Format: date
-             * @description The deadline that the issue had when it was raised. Present only if the staff have changed it.
+             * @description The deadline that the issue had when it was raised. Present only if the staff have changed
+             *     it.
              */
             first_due?: string;
             /** @description The meetings, named lists and polls that resulted from the issue. */
@@ -14535,12 +15367,16 @@ export interface components {
              * @enum {string}
              */
             party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-            /** @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end that. */
+            /**
+             * @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end
+             *     that.
+             */
             past_first_due: boolean;
             /** @description Progress reports and answers, oldest first. */
             replies: components["schemas"]["IssueReply"][];
             /**
-             * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
+             * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is
+             *     `closed`.
              * @enum {string}
              */
             state: "new" | "open" | "closed";
@@ -14550,7 +15386,8 @@ export interface components {
             summary_replaced?: components["schemas"]["TakeDownMark"];
             /**
              * Format: date-time
-             * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+             * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+             *     `party` if it was never accepted.
              */
             withdrawn_at?: string;
         };
@@ -14570,7 +15407,8 @@ export interface components {
                 due: string;
                 /**
                  * Format: date
-                 * @description The deadline that the issue had when it was raised. Present only if the staff have changed it.
+                 * @description The deadline that the issue had when it was raised. Present only if the staff have changed
+                 *     it.
                  */
                 first_due?: string;
                 /** @description The meetings, named lists and polls that resulted from the issue. */
@@ -14585,12 +15423,16 @@ export interface components {
                  * @enum {string}
                  */
                 party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-                /** @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end that. */
+                /**
+                 * @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end
+                 *     that.
+                 */
                 past_first_due: boolean;
                 /** @description Progress reports and answers, oldest first. */
                 replies: components["schemas"]["IssueReply"][];
                 /**
-                 * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
+                 * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is
+                 *     `closed`.
                  * @enum {string}
                  */
                 state: "new" | "open" | "closed";
@@ -14600,7 +15442,8 @@ export interface components {
                 summary_replaced?: components["schemas"]["TakeDownMark"];
                 /**
                  * Format: date-time
-                 * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+                 * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+                 *     `party` if it was never accepted.
                  */
                 withdrawn_at?: string;
             }[];
@@ -14609,7 +15452,10 @@ export interface components {
         } & {
             count: components["schemas"]["IssueFigures"];
         };
-        /** @description The published cost shares. They are given per floor, because a list of paying flats would reveal who voted in favour. */
+        /**
+         * @description The published cost shares. They are given per floor, because a list of paying flats would reveal
+         *     who voted in favour.
+         */
         PublicListShares: {
             /** @description Whether the shares were saved after the vote had passed. Otherwise they are an estimate. */
             agreed: boolean;
@@ -14658,8 +15504,8 @@ export interface components {
         /** @description The public view of an estate's petitions. */
         PublicPetitions: {
             /**
-             * @description Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
-             *     and an area.
+             * @description Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
+             *     signer declares a phone number and an area.
              */
             has_roll: boolean;
             /** @description The petitions that were handed in, newest first. Petitions without a roll are not listed. */
@@ -14675,8 +15521,8 @@ export interface components {
         PublicPoll: components["schemas"]["PollStands"] & {
             /**
              * Format: int64
-             * @description How many voters get their codes at a phone number that the staff changed or first gave in the 90 days before the roll was
-             *     frozen. Missing if there are none.
+             * @description How many voters get their codes at a phone number that the staff changed or first gave in
+             *     the 90 days before the roll was frozen. Missing if there are none.
              */
             changed_phones?: number;
             /** @description The name by which the community is commonly known. */
@@ -14686,19 +15532,26 @@ export interface components {
              * @description After a late notice: the day after its period, on which the chair can begin the voting.
              */
             expected_start?: string;
-            /** @description Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again. */
+            /**
+             * @description Entries that were lost when the log was restored from a backup. Anyone who voted in the lost
+             *     period has to vote again.
+             */
             losses?: components["schemas"]["LostEntries"][];
             /**
              * Format: int64
              * @description How many receipts for lost ballots were submitted. Missing if there are none.
              */
             lost_receipts?: number;
-            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+            /**
+             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+             *     until the poll is cancelled.
+             */
             never_began?: boolean;
             /**
              * Format: date-time
-             * @description The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
-             *     nominations are accepted until the candidates are published.
+             * @description The nomination deadline that was announced to owners. Present only in the state
+             *     `nominating`. Even after this deadline, nominations are accepted until the candidates are
+             *     published.
              */
             nomination_ends?: string;
             /**
@@ -14716,17 +15569,23 @@ export interface components {
             /** @description The id of the later public poll that asks again what this one left undecided. */
             repeated_by?: string;
             /**
-             * @description Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
-             *     should check their ballot.
+             * @description Lists every time the log was restored from a backup or a standby, even if no loss is known.
+             *     Anyone who voted after `since` should check their ballot.
              */
             restorations?: components["schemas"]["LogRestoration"][];
             /** @description Whether the roll has corrections that are currently public. */
             roll_corrected?: boolean;
             /** @description Whether owners who are away can ask for their slip by SMS. */
             slip_by_sms?: boolean;
-            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            /**
+             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
+             *     its notice was late.
+             */
             start_delayed?: boolean;
-            /** @description Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends. */
+            /**
+             * @description Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
+             *     the voting ends.
+             */
             takes_requests?: boolean;
         };
         PublicTerm: {
@@ -14744,13 +15603,19 @@ export interface components {
             has_too_few: boolean;
             /** @description The current members. The director comes first, then the deputy directors. */
             members: components["schemas"]["PublicMember"][];
-            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
+            /**
+             * @description The id of the poll that elected the committee. Missing if it was elected outside this
+             *     service.
+             */
             poll?: string;
             /** Format: int32 */
             seats: number;
             /** Format: date */
             starts_on: string;
-            /** @description Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认). */
+            /**
+             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
+             *     confirmed that (未经街道确认).
+             */
             unconfirmed: boolean;
         };
         /** @description The roll to be published. */
@@ -14801,10 +15666,11 @@ export interface components {
         /** @description Why a row needs a decision. */
         Reason: {
             /**
-             * @description The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`, `area_not_positive`,
-             *     `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`, `owner_missing`, `owner_deceased`,
-             *     `minor_without_guardian`, `two_owners_unclear`, `column_unknown`. `owner_placeholder` in the column `remark` means that the file
-             *     marks the row as no longer true.
+             * @description The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`,
+             *     `area_not_positive`, `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`,
+             *     `owner_missing`, `owner_deceased`, `minor_without_guardian`, `two_owners_unclear`,
+             *     `column_unknown`. `owner_placeholder` in the column `remark` means that the file marks the
+             *     row as no longer true.
              */
             code: string;
             /** @description The affected column, if exactly one is affected. */
@@ -14823,7 +15689,10 @@ export interface components {
             /** @description The tracker (查票码): the ballot's SHA-256 digest, encoded in base64. */
             tracker: string;
         };
-        /** @description The reply to a request for a code. It does not reveal whether the roll has a phone number for this person. */
+        /**
+         * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
+         *     this person.
+         */
         RecordCodeSent: {
             /** @description The client has to send this value back together with the code. */
             challenge: string;
@@ -14874,8 +15743,9 @@ export interface components {
             /** @description The answer for the claimant. */
             answer: string;
             /**
-             * @description `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or `nothing_to_change`. The last one reveals that
-             *     the claimant is on the roll, so use it only for claimants who proved their identity.
+             * @description `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or
+             *     `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
+             *     for claimants who proved their identity.
              * @example not_proven
              */
             reason: string;
@@ -14900,13 +15770,16 @@ export interface components {
         };
         /** @description The credential that is given to a verified voter. Only the voter's page may use it. */
         Released: {
-            /** @description The secret credential. In the link on a printed slip, this is the text between `#` and the serial. */
+            /**
+             * @description The secret credential. In the link on a printed slip, this is the text between `#` and the
+             *     serial.
+             */
             credential: string;
             /** @description The poll's id. */
             poll: string;
             /**
-             * @description A single-use secret that proves the code was entered. If the page sends it back when starting a session within ten
-             *     minutes, no second code is needed.
+             * @description A single-use secret that proves the code was entered. If the page sends it back when
+             *     starting a session within ten minutes, no second code is needed.
              */
             release: string;
         };
@@ -15022,18 +15895,22 @@ export interface components {
             changed_phones: number;
             /**
              * Format: int64
-             * @description How many answers in running surveys and signed votes would stop counting, because their signer loses the flat.
+             * @description How many answers in running surveys and signed votes would stop counting, because their
+             *     signer loses the flat.
              */
             lapsing_lines: number;
         };
         /** @description The published roll (名册公示). */
         RollHanging: {
             /**
-             * @description SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll object still has the digest of
-             *     the list as it was first published.
+             * @description SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
+             *     object still has the digest of the list as it was first published.
              */
             masked_digest: string;
-            /** @description Whether the area of parking spaces is counted. Totals are given both with and without them. Areas are in 0.01 m². */
+            /**
+             * @description Whether the area of parking spaces is counted. Totals are given both with and without them.
+             *     Areas are in 0.01 m².
+             */
             parking_counts: boolean;
             /** Format: date-time */
             published_at: string;
@@ -15108,7 +15985,10 @@ export interface components {
         };
         /** @description A version of the roll. */
         RollVersion: {
-            /** @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests before hashing. */
+            /**
+             * @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
+             *     before hashing.
+             */
             digest: string;
             id: string;
             /** Format: date-time */
@@ -15143,8 +16023,9 @@ export interface components {
         /** @description A roll version, with the number of possible problems of each kind. */
         RollVersionLooked: components["schemas"]["RollVersion"] & {
             /**
-             * @description The number of findings that need review, by kind: `partial_overlap`, `unidentified`, `representative_missing`,
-             *     `representatives_differ`, `several_developers`, `only_uncounted_units`.
+             * @description The number of findings that need review, by kind: `partial_overlap`, `unidentified`,
+             *     `representative_missing`, `representatives_differ`, `several_developers`,
+             *     `only_uncounted_units`.
              */
             findings: {
                 [key: string]: number;
@@ -15169,7 +16050,10 @@ export interface components {
         RollVoterUnit: components["schemas"]["Address"] & {
             /** Format: int64 */
             area_centi_m2: number;
-            /** @description Whether the unit was added or corrected after the roll was published. This field appears only on the public roll. */
+            /**
+             * @description Whether the unit was added or corrected after the roll was published. This field appears
+             *     only on the public roll.
+             */
             corrected?: boolean;
             /** @description Whether the unit's area counts towards the voter's weight. */
             counts: boolean;
@@ -15178,7 +16062,10 @@ export interface components {
         };
         /** @description A saved replacement: imports read the cell text `word` as `meaning`. */
         RollWord: {
-            /** @description The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for all masked ID numbers. */
+            /**
+             * @description The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for
+             *     all masked ID numbers.
+             */
             column: string;
             id: string;
             /** @description The import in which the replacement was defined. */
@@ -15198,7 +16085,8 @@ export interface components {
         /** @description What to do with a row. */
         RowAction: {
             /**
-             * @description `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.
+             * @description `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+             *     `leave_out` excludes the row.
              * @example leave_out
              */
             action: string;
@@ -15223,8 +16111,8 @@ export interface components {
         /** @description The result of applying a decision to a batch of rows. */
         RowsDecided: {
             /**
-             * @description The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one row, use that row's id from
-             *     the list of decisions.
+             * @description The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one
+             *     row, use that row's id from the list of decisions.
              */
             id: string;
             /** @description Number of rows decided. */
@@ -15234,11 +16122,17 @@ export interface components {
         };
         /** @description A rule. */
         Rule: {
-            /** @description How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary source; `A`: assumed. */
+            /**
+             * @description How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary
+             *     source; `A`: assumed.
+             */
             basis: string;
             /** @description The rule's key, for example `roll_publish_days`. */
             key: string;
-            /** @description The source of the value: a statute and its article, a local rule, or the reason for an assumption. */
+            /**
+             * @description The source of the value: a statute and its article, a local rule, or the reason for an
+             *     assumption.
+             */
             source: string;
             /** @description The value that applies. */
             value: unknown;
@@ -15310,12 +16204,18 @@ export interface components {
         };
         /** @description A column with the field that it maps to, and sample values. */
         SampledColumn: {
-            /** @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised. */
+            /**
+             * @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+             *     if it was not recognised.
+             */
             field?: string | null;
             heading: string;
             /** @description The column's letters in the spreadsheet program: `A`, `AB`. */
             letter: string;
-            /** @description Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the column is empty. */
+            /**
+             * @description Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the
+             *     column is empty.
+             */
             samples: string[];
         };
         /** @description A worksheet that contains a roll. */
@@ -15331,9 +16231,15 @@ export interface components {
         };
         /** @description The second factor. */
         SecondFactor: {
-            /** @description The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid code of this voter works. */
+            /**
+             * @description The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid
+             *     code of this voter works.
+             */
             challenge?: string;
-            /** @description The kind of second factor: `sms` for a code that was sent, `digits` for the last four characters of the ID number. */
+            /**
+             * @description The kind of second factor: `sms` for a code that was sent, `digits` for the last four
+             *     characters of the ID number.
+             */
             level: components["schemas"]["Level"];
             session: string;
             /** @description The code or characters that the voter typed. */
@@ -15350,7 +16256,10 @@ export interface components {
             is_on: boolean;
             /** @description Why no code can be sent with the service's settings, and what to do. Missing if one can. */
             obstacle?: components["schemas"]["Words"];
-            /** @description The logins that a program has used with a password in the last 30 days, and that have no token. At most 50. */
+            /**
+             * @description The logins that a program has used with a password in the last 30 days, and that have no
+             *     token. At most 50.
+             */
             programs: string[];
         };
         /** @description Turns the second factor on or off. */
@@ -15417,7 +16326,10 @@ export interface components {
         };
         /** @description Information about the service. */
         Service: {
-            /** @description Whether this is the demo: one process generated all keys and credentials, and nothing is secret. */
+            /**
+             * @description Whether this is the demo: one process generated all keys and credentials, and nothing is
+             *     secret.
+             */
             demo: boolean;
             /**
              * Format: date-time
@@ -15456,7 +16368,8 @@ export interface components {
             estate_mib: number;
             /**
              * Format: int64
-             * @description The room that the database has left. Missing if its disk cannot be measured and `database_mib` is not set.
+             * @description The room that the database has left. Missing if its disk cannot be measured and
+             *     `database_mib` is not set.
              */
             free_bytes?: number;
             /** @description The month, such as `2027-03`. */
@@ -15470,7 +16383,8 @@ export interface components {
             reserved_bytes: number;
             /**
              * Format: int64
-             * @description All messages that the provider took in the month, with those of petitions and those of no estate.
+             * @description All messages that the provider took in the month, with those of petitions and those of no
+             *     estate.
              */
             sent_in_month: number;
             /**
@@ -15531,7 +16445,10 @@ export interface components {
             /** @description The position of the offer, from 0. Missing for a matter. */
             offer?: number;
         };
-        /** @description The costs of a poll, and a page of the units over which they are split by area. All shares are estimates. */
+        /**
+         * @description The costs of a poll, and a page of the units over which they are split by area. All shares are
+         *     estimates.
+         */
         Shares: components["schemas"]["Page_UnitShare"] & {
             /**
              * Format: int64
@@ -15554,8 +16471,8 @@ export interface components {
             name: string;
         };
         /**
-         * @description Selects the slips to print, and sets the contact details printed on them for owners who do not vote by phone. By default, the
-         *     slips show the poll's own contact details and ballot boxes.
+         * @description Selects the slips to print, and sets the contact details printed on them for owners who do not
+         *     vote by phone. By default, the slips show the poll's own contact details and ballot boxes.
          */
         SheetAsked: {
             /**
@@ -15592,7 +16509,10 @@ export interface components {
         };
         /** @description A column and the field that it maps to. */
         SheetColumn: {
-            /** @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised. */
+            /**
+             * @description The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+             *     if it was not recognised.
+             */
             field?: string | null;
             heading: string;
             /** @description The column's letters in the spreadsheet program: `A`, `AB`. */
@@ -15623,8 +16543,8 @@ export interface components {
             phone?: string;
         };
         /**
-         * @description Why an owner is no longer remembered: the staff changed their number, the newest roll no longer has them for the flat, or
-         *     they signed out everywhere.
+         * @description Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
+         *     has them for the flat, or they signed out everywhere.
          * @enum {string}
          */
         SignInEnd: "number_changed" | "roll_changed" | "signed_out";
@@ -15652,7 +16572,8 @@ export interface components {
             room: string;
             stair: string;
             /**
-             * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).
+             * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
+             *     or `void` (and not replaced).
              * @enum {string}
              */
             state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
@@ -15669,7 +16590,10 @@ export interface components {
             name: string;
             /** @description The parts of each of `other_units`. */
             other_addresses?: components["schemas"]["Address"][];
-            /** @description The voter's other units that count towards `area`, written like `3-2-501`. Missing if there are none. */
+            /**
+             * @description The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
+             *     are none.
+             */
             other_units?: string[];
             room: string;
             stair: string;
@@ -15698,7 +16622,10 @@ export interface components {
              */
             area: number;
             building: string;
-            /** @description The link for the QR code. Missing if an external authority generates the credentials and prints the slips. */
+            /**
+             * @description The link for the QR code. Missing if an external authority generates the credentials and
+             *     prints the slips.
+             */
             link?: string;
             /** @description Masked name. */
             name: string;
@@ -15712,7 +16639,10 @@ export interface components {
             serial: string;
             stair: string;
         };
-        /** @description Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery record sets that state. */
+        /**
+         * @description Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
+         *     record sets that state.
+         */
         SlipsOfStair: {
             building: string;
             /** Format: int64 */
@@ -15751,12 +16681,15 @@ export interface components {
         };
         /** @description How the service sends SMS. */
         SmsInfo: {
-            /** @description Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions. */
+            /**
+             * @description Whether the provider sends only one-time codes: no slips, reminders, confirmations of a
+             *     ballot or decisions.
+             */
             codes_only: boolean;
             /**
              * Format: int64
-             * @description How many old numbers of an estate are told in a day that imports, or corrections, have replaced them. 0 if the provider or
-             *     the registered templates cannot carry that notice.
+             * @description How many old numbers of an estate are told in a day that imports, or corrections, have
+             *     replaced them. 0 if the provider or the registered templates cannot carry that notice.
              */
             phone_change_notices: number;
             /** @description The sender's name, shown in 【】 at the start of each message. */
@@ -15768,7 +16701,10 @@ export interface components {
             /** @description Whether owners are told of a reply to an issue or a request. */
             tells_replies: boolean;
         };
-        /** @description Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault ends within their ten minutes. */
+        /**
+         * @description Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
+         *     ends within their ten minutes.
+         */
         SmsState: {
             /** @description The codes for lists, petitions and issues. */
             estate_codes_out: boolean;
@@ -15795,7 +16731,10 @@ export interface components {
         StaffPetitions: {
             /** @description Newest first. */
             items: components["schemas"]["Petition"][];
-            /** @description Whether the caller may read the signers' names. Only supervisors who are not on the committee may. */
+            /**
+             * @description Whether the caller may read the signers' names. Only supervisors who are not on the
+             *     committee may.
+             */
             may_read_names: boolean;
         };
         /** @description A reminder for the voters of one stairwell (单元). */
@@ -15812,12 +16751,18 @@ export interface components {
         Stairs: {
             stairs: components["schemas"]["OfStair"][];
         };
-        /** @description Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by area. */
+        /**
+         * @description Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
+         *     area.
+         */
         Standings: {
             area: string;
             people: string;
         };
-        /** @description The number and total area of all owners, as declared by the initiator. Only for an estate without a roll. */
+        /**
+         * @description The number and total area of all owners, as declared by the initiator. Only for an estate
+         *     without a roll.
+         */
         StatedOwners: {
             /**
              * Format: int64
@@ -15827,9 +16772,15 @@ export interface components {
             /** Format: int64 */
             people: number;
         };
-        /** @description Answers to the form's eligibility questions. For every question, `true` counts against the nominee. */
+        /**
+         * @description Answers to the form's eligibility questions. For every question, `true` counts against the
+         *     nominee.
+         */
         StatementAnswers: {
-            /** @description Whether the nominee is on the courts' list of defaulters or has a criminal record (是否失信被执行人、是否受过刑事处罚). */
+            /**
+             * @description Whether the nominee is on the courts' list of defaulters or has a criminal record
+             *     (是否失信被执行人、是否受过刑事处罚).
+             */
             dishonest_or_convicted?: boolean | null;
             /** @description Whether the nominee has put up an illegal structure (是否违建). */
             illegal_building?: boolean | null;
@@ -15861,7 +16812,10 @@ export interface components {
              * @enum {string}
              */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-            /** @description The same warnings as in the timeline (`…/road`). For an announcement, warnings about its dates are included too. */
+            /**
+             * @description The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
+             *     dates are included too.
+             */
             warnings: components["schemas"]["StepWarning"][];
         };
         /** @description The step to preview, with the same fields as the request that performs it. */
@@ -15899,10 +16853,12 @@ export interface components {
             /** @description The consequences of the problem, and what to do about it. */
             advice?: components["schemas"]["Words"];
             /**
-             * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-             *     `seats_changed`, `petition_limit`, `candidate_trustee`,
-             *     `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
-             *     `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
+             * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
+             *     `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
+             *     `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
+             *     `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
+             *     `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
+             *     added.
              */
             code: string;
             /**
@@ -15918,14 +16874,18 @@ export interface components {
             /** @description Whether the deadline has passed. */
             overdue: boolean;
             /**
-             * @description The step that the warning applies to. Missing if the warning is about a general duty and applies to every step.
+             * @description The step that the warning applies to. Missing if the warning is about a general duty and
+             *     applies to every step.
              * @enum {string}
              */
             step?: "publish_candidates" | "announce" | "freeze_voters" | "prepare_opening" | "file";
             /** @description A description of the problem. */
             words: components["schemas"]["Words"];
         };
-        /** @description The candidates at one position in the stroke-count order. There are several if stroke count cannot decide their order. */
+        /**
+         * @description The candidates at one position in the stroke-count order. There are several if stroke count
+         *     cannot decide their order.
+         */
         StrokeGroup: {
             /** @description The Chinese character that makes the order of these names uncertain. */
             character?: string;
@@ -15948,7 +16908,8 @@ export interface components {
             cause: string;
             /**
              * Format: int64
-             * @description The index of the log entry that records the removal's digest. Missing until the voting begins.
+             * @description The index of the log entry that records the removal's digest. Missing until the voting
+             *     begins.
              */
             index?: number;
             /** @description The name as on the ballot. */
@@ -16014,8 +16975,8 @@ export interface components {
             /** @description The last time that a take-down of this text was undone. */
             put_back?: components["schemas"]["PutBack"];
             /**
-             * @description `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title and questions too. `replaced`: a
-             *     new text stands in its place.
+             * @description `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
+             *     and questions too. `replaced`: a new text stands in its place.
              * @enum {string}
              */
             scope: "files" | "text" | "everything" | "replaced";
@@ -16024,7 +16985,10 @@ export interface components {
              * @description When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
              */
             staff_undo_until?: string;
-            /** @description The roles that can undo it now. A supervisor or operator who is also chair or member counts as that. */
+            /**
+             * @description The roles that can undo it now. A supervisor or operator who is also chair or member counts
+             *     as that.
+             */
             undoable_by: ("chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member")[];
             /** @description Whether it was undone, so that the text is public again. */
             undone: boolean;
@@ -16061,21 +17025,27 @@ export interface components {
         /** @description Options for saving an import as a new version of the roll. */
         Taking: {
             /**
-             * @description Whether units that are not in the file stay on the roll unchanged. Use it if the file covers only part of the estate.
+             * @description Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
+             *     only part of the estate.
              * @default false
              */
             keep_others: boolean;
             /**
-             * @description The maximum number of units that the import may remove. Send the number from its list of changes. The default is ten, but
-             *     at most half of all units. If more would be removed, the request is refused and the problem's `errors` list them.
+             * @description The maximum number of units that the import may remove. Send the number from its list of
+             *     changes. The default is ten, but at most half of all units. If more would be removed, the
+             *     request is refused and the problem's `errors` list them.
              */
             most_removed?: number | null;
             /**
-             * @description The id of the newest roll version. It is required if the roll changed after the upload. By sending it, the caller confirms
-             *     that the changes made since the import's `base` version may be overwritten.
+             * @description The id of the newest roll version. It is required if the roll changed after the upload. By
+             *     sending it, the caller confirms that the changes made since the import's `base` version may
+             *     be overwritten.
              */
             over?: string | null;
-            /** @description Whether the area of parking spaces is counted. Defaults to the setting in the community's rule set. */
+            /**
+             * @description Whether the area of parking spaces is counted. Defaults to the setting in the community's
+             *     rule set.
+             */
             parking_as_area?: boolean | null;
         };
         /** @description A pending task. */
@@ -16087,7 +17057,8 @@ export interface components {
             count: number;
             /**
              * Format: date-time
-             * @description For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
+             * @description For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
+             *     them. Missing for other kinds.
              */
             due?: string;
             /**
@@ -16112,24 +17083,34 @@ export interface components {
             events: components["schemas"]["TermEvent"][];
             has_ended: boolean;
             id: string;
-            /** @description All members, former members and alternates. Alternates are in the order in which they fill vacancies. */
+            /**
+             * @description All members, former members and alternates. Alternates are in the order in which they fill
+             *     vacancies.
+             */
             members: components["schemas"]["TermMember"][];
             /** @description The id of the newest notice on the estate's board that lists the members. */
             notice?: string;
             /**
              * Format: int64
-             * @description The term's number among the terms recorded in this service. The current term has the highest number.
+             * @description The term's number among the terms recorded in this service. The current term has the highest
+             *     number.
              */
             number: number;
             /** @description Present only for the current term. */
             outlook?: components["schemas"]["TermOutlook"];
-            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
+            /**
+             * @description The id of the poll that elected the committee. Missing if it was elected outside this
+             *     service.
+             */
             poll?: string;
             /** Format: int32 */
             seats: number;
             /** Format: date */
             starts_on: string;
-            /** @description Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认). */
+            /**
+             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
+             *     confirmed that (未经街道确认).
+             */
             unconfirmed: boolean;
             /**
              * Format: int64
@@ -16143,7 +17124,10 @@ export interface components {
             due: string;
             /** @enum {string} */
             duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
-            /** @description The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done. */
+            /**
+             * @description The id of the event that caused the duty. Such a duty stays in the list until the committee
+             *     marks it as done.
+             */
             event?: string;
             /** @description The name of the member concerned. */
             member?: string;
@@ -16174,8 +17158,8 @@ export interface components {
             account?: string;
             id: string;
             /**
-             * @description True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
-             *     flag, record a sale or correct the member's details.
+             * @description True if the newest roll no longer lists the member. The cause may be a sale or a correction
+             *     of the roll. To clear the flag, record a sale or correct the member's details.
              */
             in_doubt: boolean;
             /** @description Whether the member has an unused invitation link. */
@@ -16192,16 +17176,20 @@ export interface components {
             seated_on?: string;
             /** @enum {string} */
             standing: "sitting" | "alternate" | "left";
-            /** @description The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat. */
+            /**
+             * @description The member's flat. Missing if the member was not found on the roll; the service then cannot
+             *     detect a sale of the flat.
+             */
             unit?: components["schemas"]["Address"];
         };
         TermMemberUpdate: {
             /**
-             * @description The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
-             *     the same.
+             * @description The id of the person's account, which must already have the role `chair` or `member`. If
+             *     omitted, the linked account stays the same.
              */
             account?: string | null;
             name: string;
+            seated_on?: components["schemas"]["IgnoredField"];
             unit?: components["schemas"]["Unit"] | null;
         };
         /** @description The current term's vacancies, running polls and open legal duties. */
@@ -16211,9 +17199,15 @@ export interface components {
             duties: components["schemas"]["TermDuty"][];
             /** @description Whether so few members are left that a whole committee has to be elected. */
             has_too_few: boolean;
-            /** @description The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`. */
+            /**
+             * @description The names of the people who would lose their roles in a hand-over. Missing until a successor
+             *     has the role `chair`.
+             */
             leaving?: string[];
-            /** @description Whether the caller typed the term's dates today, and so can correct them even if the term has ended. */
+            /**
+             * @description Whether the caller typed the term's dates today, and so can correct them even if the term
+             *     has ended.
+             */
             may_correct: boolean;
             /** @description Whether the supervisor may invite somebody from outside the committee as chair. */
             needs_caretaker: boolean;
@@ -16242,7 +17236,8 @@ export interface components {
             recalled: string[];
             /**
              * Format: int32
-             * @description The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+             * @description The number of seats that it elects. A by-election does not cover a seat that became vacant
+             *     later.
              */
             seats?: number;
             title: string;
@@ -16266,13 +17261,13 @@ export interface components {
             text: string;
             /**
              * Format: date
-             * @description The last day on which it can be confirmed. Missing if it is in force already, because the estate had no supervisor. To
-             *     confirm it then removes the term's mark `unconfirmed`.
+             * @description The last day on which it can be confirmed. Missing if it is in force already, because the
+             *     estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
              */
             until?: string;
             /**
-             * @description `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the operator only if there is no other
-             *     than the author.
+             * @description `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
+             *     operator only if there is no other than the author.
              * @enum {string}
              */
             waits_for: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
@@ -16292,9 +17287,11 @@ export interface components {
             ends_on: string;
             /**
              * Format: date
-             * @description The first day of the term. It cannot be changed if the committee was elected through this service.
+             * @description The first day of the term. It cannot be changed if the committee was elected through this
+             *     service.
              */
             starts_on: string;
+            unconfirmed?: components["schemas"]["IgnoredField"];
         };
         /** @description The recipient of a test message. */
         TestMessageInput: {
@@ -16310,8 +17307,9 @@ export interface components {
         /** @description A part of a notice. */
         Text: {
             /**
-             * @description Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`, `place_and_way`, `counting_rules`,
-             *     `effect_of_silence`, `objections`, `annexes`, `signature` or `date`.
+             * @description Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
+             *     `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
+             *     or `date`.
              * @example matter
              */
             part: string;
@@ -16333,8 +17331,9 @@ export interface components {
             session: string;
         };
         /**
-         * @description A random draw between tied candidates. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-         *     entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+         * @description A random draw between tied candidates. To verify it, run
+         *     `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+         *     exactly as given here, and sort the hashes in ascending order.
          */
         TieLot: {
             /** Format: date-time */
@@ -16360,8 +17359,8 @@ export interface components {
             seeded_at?: string;
             /**
              * Format: int64
-             * @description The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of the canonical JSON (RFC 8785)
-             *     of `{"announcement":…,"seed":…}`.
+             * @description The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
+             *     the canonical JSON (RFC 8785) of `{"announcement":…,"seed":…}`.
              */
             seeded_index?: number;
             /** @description The result of each tie, in order of rank. Missing until the seed is entered. */
@@ -16400,7 +17399,10 @@ export interface components {
         };
         /** @description The ballots that match a short code. */
         Trackers: {
-            /** @description The full trackers in base64. The list is empty if no ballot matches, and almost never has more than one entry. */
+            /**
+             * @description The full trackers in base64. The list is empty if no ballot matches, and almost never has
+             *     more than one entry.
+             */
             trackers: string[];
         };
         /** @description A trustee's link. Whoever has it can act as this trustee. */
@@ -16425,7 +17427,8 @@ export interface components {
             place: number;
             /**
              * Format: int64
-             * @description The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of the joint key).
+             * @description The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
+             *     the joint key).
              */
             step: number;
         };
@@ -16442,7 +17445,10 @@ export interface components {
              * @description When the trustee submitted the shares of both sums.
              */
             shared_at?: string;
-            /** @description The exact text of the signed statement. It saves the other trustees from loading and checking the record again. */
+            /**
+             * @description The exact text of the signed statement. It saves the other trustees from loading and
+             *     checking the record again.
+             */
             signature?: string;
             /**
              * Format: date-time
@@ -16454,7 +17460,8 @@ export interface components {
         TrusteeSeat: {
             /**
              * Format: int64
-             * @description The trustee's number among the joint key's holders, from 1. Missing for a trustee with an individual key.
+             * @description The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
+             *     individual key.
              */
             member?: number;
             name: string;
@@ -16507,7 +17514,10 @@ export interface components {
         };
         /** @description The turnout by day. */
         TurnoutDays: {
-            /** @description One entry per day, from the opening until today or the end of voting. The last entry is the total turnout. */
+            /**
+             * @description One entry per day, from the opening until today or the end of voting. The last entry is the
+             *     total turnout.
+             */
             days: components["schemas"]["TurnoutDay"][];
             entitled: components["schemas"]["Counted"];
         };
@@ -16546,7 +17556,8 @@ export interface components {
             /** @description The new, complete list of the unit's right holders. */
             owners?: components["schemas"]["OwnerCorrection"][] | null;
             /**
-             * @description The reason for the correction, and the document that supports it. It is stored with the new version of the roll.
+             * @description The reason for the correction, and the document that supports it. It is stored with the new
+             *     version of the roll.
              * @example 不动产权证书上是 89.56 平方米
              */
             reason: string;
@@ -16566,8 +17577,8 @@ export interface components {
             name: string;
             /**
              * Format: date-time
-             * @description When the staff last changed or first gave the number for SMS. Missing if it came with the first roll, or if the caller is a
-             *     canvasser.
+             * @description When the staff last changed or first gave the number for SMS. Missing if it came with the
+             *     first roll, or if the caller is a canvasser.
              */
             phone_changed_at?: string;
             /** @description Phone numbers, with the preferred one first. Empty if the caller is a canvasser. */
@@ -16588,7 +17599,10 @@ export interface components {
             /** @enum {string} */
             use: "residential" | "shop" | "parking" | "storage";
         };
-        /** @description A scheduled erasure, either of one poll's personal data or of several items that have the same `kind`. */
+        /**
+         * @description A scheduled erasure, either of one poll's personal data or of several items that have the same
+         *     `kind`.
+         */
         UpcomingErasure: {
             /** Format: int64 */
             count: number;
@@ -16602,7 +17616,10 @@ export interface components {
              * @enum {string}
              */
             kind: "poll" | "list" | "roll" | "import" | "claim" | "issue";
-            /** @description Present, and true, if the lists are petitions. Only supervisors who are not on the committee get such an entry. */
+            /**
+             * @description Present, and true, if the lists are petitions. Only supervisors who are not on the committee
+             *     get such an entry.
+             */
             of_petitions?: boolean;
             /** @description The poll's id. */
             poll?: string;
@@ -16629,7 +17646,10 @@ export interface components {
         VariantBasis: "S" | "A";
         /** @description Values that override rules of the rule set. */
         Variants: {
-            /** @description The full list of rules that differ from the regional rule set. An empty list removes all overrides. */
+            /**
+             * @description The full list of rules that differ from the regional rule set. An empty list removes all
+             *     overrides.
+             */
             changes: components["schemas"]["Variant"][];
         };
         /** @description A visit to a household. */
@@ -16640,7 +17660,10 @@ export interface components {
             by: string;
             /** Format: date-time */
             come_back_at?: string;
-            /** @description Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal. */
+            /**
+             * @description Whether this visit contradicts the recorded delivery, because it reports a second handover
+             *     or a later refusal.
+             */
             conflicts: boolean;
             /** @description Present and true if it asks for a paper ballot, and one was handed to the voter since. */
             got_paper?: boolean;
@@ -16665,7 +17688,10 @@ export interface components {
         };
         /** @description The reason for voiding a ballot. */
         Voiding: {
-            /** @description The reason, published with the name of the person who decided. It must not contain other people's names. */
+            /**
+             * @description The reason, published with the name of the person who decided. It must not contain other
+             *     people's names.
+             */
             reason: string;
         };
         /** @description The status of a flat's owner in a poll. */
@@ -16680,8 +17706,8 @@ export interface components {
             /** @description The poll's id. */
             poll: string;
             /**
-             * @description The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller is a canvasser who is not
-             *     assigned to the slip's building.
+             * @description The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
+             *     is a canvasser who is not assigned to the slip's building.
              */
             slip?: components["schemas"]["SlipListed"];
             /**
@@ -16720,7 +17746,8 @@ export interface components {
             because?: string;
             /**
              * Format: int64
-             * @description Number of voters whose phone number the staff changed or first gave in the 90 days before the freeze. It is public.
+             * @description Number of voters whose phone number the staff changed or first gave in the 90 days before
+             *     the freeze. It is public.
              */
             changed_phones: number;
             /** Format: date-time */
@@ -16749,7 +17776,8 @@ export interface components {
             entitled: components["schemas"]["Counted"];
             /**
              * Format: date-time
-             * @description The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+             * @description The latest end to which the voting can be extended. Missing if no extension is allowed, or
+             *     the only one was made.
              */
             extend_until?: string;
             /** @description The minimum turnout for a valid vote: two thirds of the people and two thirds of the area. */
@@ -16853,7 +17881,10 @@ export interface components {
         };
         /** @description The pending tasks of the caller. */
         Work: {
-            /** @description A page of the communities in which the caller has a role, oldest first. Operators get all communities. */
+            /**
+             * @description A page of the communities in which the caller has a role, oldest first. Operators get all
+             *     communities.
+             */
             communities: components["schemas"]["CommunityWork"][];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
@@ -17200,7 +18231,10 @@ export interface operations {
     audit_list: {
         parameters: {
             query?: {
-                /** @description Whether each entry includes the name of the account that acted. The log itself stores no names. */
+                /**
+                 * @description Whether each entry includes the name of the account that acted. The log itself stores no
+                 *     names.
+                 */
                 names?: boolean;
                 /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
@@ -17235,7 +18269,10 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description The account that performed the action. Missing for actions of the command line or the service itself. */
+                            /**
+                             * @description The account that performed the action. Missing for actions of the command line or the
+                             *     service itself.
+                             */
                             account?: string | null;
                             /** @description The name of the action. Names that begin with `looked.` record access to personal data. */
                             action: string;
@@ -17249,15 +18286,19 @@ export interface operations {
                             digest: string;
                             /** @description The account's name. Present only if the request has `names=true`. */
                             name?: string;
-                            /** @description The nominee's masked name. Present only if the caller may see nominations and the nomination's form is not yet erased. */
+                            /**
+                             * @description The nominee's masked name. Present only if the caller may see nominations and the
+                             *     nomination's form is not yet erased.
+                             */
                             nominee?: string;
                             /** @description The id of the affected object. */
                             object: string;
                             /** @description SHA-256 of the previous entry; empty for the first one. */
                             previous: string;
                             /**
-                             * @description The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed owners, claims or
-                             *     nominations or changed a flat's phone number, and only if the caller may see that data.
+                             * @description The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed
+                             *     owners, claims or nominations or changed a flat's phone number, and only if the caller may
+                             *     see that data.
                              */
                             room?: string;
                             /**
@@ -17268,7 +18309,10 @@ export interface operations {
                             /** @description A human-readable label of the action. */
                             words: components["schemas"]["Words"];
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -17290,7 +18334,10 @@ export interface operations {
     notices_list_board: {
         parameters: {
             query?: {
-                /** @description Only entries of this kind. The notices of polls count as `notice`, and their results also as `decision`. */
+                /**
+                 * @description Only entries of this kind. The notices of polls count as `notice`, and their results also as
+                 *     `decision`.
+                 */
                 kind?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -17676,7 +18723,8 @@ export interface operations {
                             decided_at?: string;
                             /**
                              * Format: date
-                             * @description The day by which the claimant was promised an answer. Only a waiting change of number has one.
+                             * @description The day by which the claimant was promised an answer. Only a waiting change of number has
+                             *     one.
                              */
                             due_on?: string;
                             id: string;
@@ -17700,7 +18748,10 @@ export interface operations {
                              */
                             version: number;
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -18898,7 +19949,10 @@ export interface operations {
     lists_list_households: {
         parameters: {
             query?: {
-                /** @description Returns only the voters of this flat, or of this building, stair or room, in any spelling: `3-1-0501`, `三栋一单元`, `501`. */
+                /**
+                 * @description Returns only the voters of this flat, or of this building, stair or room, in any spelling:
+                 *     `3-1-0501`, `三栋一单元`, `501`.
+                 */
                 q?: string;
             };
             header?: never;
@@ -19465,7 +20519,8 @@ export interface operations {
                             id: string;
                             place: string;
                             /**
-                             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+                             * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
+                             *     are posted.
                              * @enum {string}
                              */
                             state: "draft" | "called" | "held" | "posted" | "cancelled";
@@ -20087,7 +21142,8 @@ export interface operations {
                         items: {
                             /**
                              * Format: date-time
-                             * @description When the message reached this state. If the state is `waiting`, this is the earliest time of the next attempt.
+                             * @description When the message reached this state. If the state is `waiting`, this is the earliest time of
+                             *     the next attempt.
                              */
                             at: string;
                             /**
@@ -20099,15 +21155,16 @@ export interface operations {
                             created_at: string;
                             /**
                              * Format: int64
-                             * @description The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
+                             * @description The number of failed attempts so far. It is meaningful only while the message is waiting or
+                             *     being sent.
                              */
                             failures: number;
                             id: string;
                             /** @description The recipient's id. Missing if the message is a one-time code. */
                             recipient?: string;
                             /**
-                             * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
-                             *     the phone, or `failed`.
+                             * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
+                             *     the carrier, `delivered` to the phone, or `failed`.
                              * @enum {string}
                              */
                             state: "waiting" | "sending" | "accepted" | "delivered" | "failed";
@@ -20117,7 +21174,10 @@ export interface operations {
                              */
                             template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -20446,7 +21506,10 @@ export interface operations {
                             /** @description Whether the count has left every question undecided. */
                             decided_nothing?: boolean;
                             id: string;
-                            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+                            /**
+                             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+                             *     until the poll is cancelled.
+                             */
                             never_began?: boolean;
                             /**
                              * @description The poll's state.
@@ -20689,8 +21752,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Whether to add a number to a title that owners have seen, so that the notice of the cancellation cannot be taken for the new
-                 *     poll's.
+                 * @description Whether to add a number to a title that owners have seen, so that the notice of the
+                 *     cancellation cannot be taken for the new poll's.
                  */
                 new_title?: boolean;
             };
@@ -20999,7 +22062,10 @@ export interface operations {
                 community: string;
                 /** @description The poll's id. */
                 poll: string;
-                /** @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a checklist item. */
+                /**
+                 * @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
+                 *     checklist item.
+                 */
                 folder: string;
             };
             cookie?: never;
@@ -21040,7 +22106,10 @@ export interface operations {
                 community: string;
                 /** @description The poll's id. */
                 poll: string;
-                /** @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a checklist item. */
+                /**
+                 * @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
+                 *     checklist item.
+                 */
                 folder: string;
             };
             cookie?: never;
@@ -21782,7 +22851,10 @@ export interface operations {
                             /** @enum {string} */
                             state: "scan_missing" | "in_force" | "expired" | "used" | "withdrawn";
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -22004,7 +23076,10 @@ export interface operations {
                             /** Format: date-time */
                             created_at: string;
                             id: string;
-                            /** @description The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased. */
+                            /**
+                             * @description The nominee's name. Present only in lists requested with `names=true`, and only until the
+                             *     data is erased.
+                             */
                             name?: string;
                             /** @description The reference number that was given to the nominee. */
                             number: string;
@@ -22018,7 +23093,10 @@ export interface operations {
                              */
                             version: number;
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -22734,7 +23812,8 @@ export interface operations {
                 /** @description One of the notice's places. */
                 place: string;
                 /**
-                 * @description What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down` (staff removed it).
+                 * @description What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down`
+                 *     (staff removed it).
                  * @example hangs
                  */
                 seen: string;
@@ -22911,7 +23990,10 @@ export interface operations {
     objections_list: {
         parameters: {
             query?: {
-                /** @description `true` lists only answered and withdrawn objections, `false` only those that wait for an answer. */
+                /**
+                 * @description `true` lists only answered and withdrawn objections, `false` only those that wait for an
+                 *     answer.
+                 */
                 answered?: boolean;
                 /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
@@ -22950,7 +24032,10 @@ export interface operations {
                         items: (components["schemas"]["ObjectionShown"] & {
                             /** @description Whether it waits for its answer and the objector has added to the text. */
                             added_to: boolean;
-                            /** @description Whether the objection came after the announcement. If so, the answer must state the people and area it could affect. */
+                            /**
+                             * @description Whether the objection came after the announcement. If so, the answer must state the people
+                             *     and area it could affect.
+                             */
                             late: boolean;
                             /**
                              * Format: int64
@@ -22958,7 +24043,10 @@ export interface operations {
                              */
                             version: number;
                         })[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -23737,7 +24825,10 @@ export interface operations {
                             /** @enum {string} */
                             state: "unused" | "issued" | "handed_over" | "valid" | "void" | "duplicate";
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -25024,12 +26115,16 @@ export interface operations {
                             room: string;
                             stair: string;
                             /**
-                             * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).
+                             * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
+                             *     or `void` (and not replaced).
                              * @enum {string}
                              */
                             state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -25344,7 +26439,10 @@ export interface operations {
                             action: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
                             /** Format: date-time */
                             at: string;
-                            /** @description The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name. */
+                            /**
+                             * @description The reason for shortening a legal period. If several were shortened, each has its own line
+                             *     with the period's Chinese name.
+                             */
                             override_reason?: string;
                             /** @description The reason for going back to an earlier state, or for cancelling. */
                             reason?: string;
@@ -25837,12 +26935,15 @@ export interface operations {
                             /** @description How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left. */
                             ways: ("slip" | "paper" | "sms" | "post" | "proxy")[];
                             /**
-                             * @description Whether the request was made with the voter's slip. If not, anybody could have typed the address, so ask the owner before
-                             *     replacing the slip.
+                             * @description Whether the request was made with the voter's slip. If not, anybody could have typed the
+                             *     address, so ask the owner before replacing the slip.
                              */
                             with_slip: boolean;
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -26790,7 +27891,10 @@ export interface operations {
     imports_causes: {
         parameters: {
             query?: {
-                /** @description Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log. */
+                /**
+                 * @description Whether to show unmasked names. Only the chair and members may do this. The access is
+                 *     recorded in the audit log.
+                 */
                 names?: boolean;
             };
             header?: never;
@@ -26923,9 +28027,15 @@ export interface operations {
             query?: {
                 /** @description The id of a cause. By default, the first cause that is about rows. */
                 cause?: string;
-                /** @description How many of the cause's questions to pass over. If there are fewer, the last one is returned. */
+                /**
+                 * @description How many of the cause's questions to pass over. If there are fewer, the last one is
+                 *     returned.
+                 */
                 skip?: number;
-                /** @description Whether to show names and remarks unmasked. Only the chair and members may do this. The access is recorded in the audit log. */
+                /**
+                 * @description Whether to show names and remarks unmasked. Only the chair and members may do this. The
+                 *     access is recorded in the audit log.
+                 */
                 names?: boolean;
             };
             header?: never;
@@ -26964,7 +28074,10 @@ export interface operations {
     imports_changes: {
         parameters: {
             query?: {
-                /** @description Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are listed. */
+                /**
+                 * @description Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
+                 *     listed.
+                 */
                 kind?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -27085,7 +28198,10 @@ export interface operations {
     imports_corrections: {
         parameters: {
             query?: {
-                /** @description Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log. */
+                /**
+                 * @description Whether to show unmasked names. Only the chair and members may do this. The access is
+                 *     recorded in the audit log.
+                 */
                 names?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -27112,7 +28228,10 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: (components["schemas"]["At"] & {
-                            /** @description The reason for the correction: `spacing`, `place`, `area_written`, `id_written`, `owners_divided`, … */
+                            /**
+                             * @description The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
+                             *     `owners_divided`, …
+                             */
                             code: string;
                             column: string;
                             /** @description The content in the file; names, ID numbers and phone numbers are masked. */
@@ -27143,7 +28262,10 @@ export interface operations {
             query?: {
                 /** @description The id of a batch of decisions. If given, the batch's decisions are listed row by row. */
                 of?: string;
-                /** @description Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log. */
+                /**
+                 * @description Whether to show unmasked names. Only the chair and members may do this. The access is
+                 *     recorded in the audit log.
+                 */
                 names?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -27178,7 +28300,10 @@ export interface operations {
                             decided_at: string;
                             /** @description The decision's id, which is needed to undo it. */
                             id: string;
-                            /** @description The names of the owners in the first row, masked as in the list of rows. Empty if the row was left out. */
+                            /**
+                             * @description The names of the owners in the first row, masked as in the list of rows. Empty if the row
+                             *     was left out.
+                             */
                             names: string[];
                             reason?: string;
                             /** @description Number of rows that the decision applies to. */
@@ -27292,7 +28417,10 @@ export interface operations {
     imports_questions: {
         parameters: {
             query?: {
-                /** @description Includes only the rows with this cause id. By default, all rows that need a decision are included. */
+                /**
+                 * @description Includes only the rows with this cause id. By default, all rows that need a decision are
+                 *     included.
+                 */
                 cause?: string;
             };
             header?: never;
@@ -27335,7 +28463,10 @@ export interface operations {
                 state: string;
                 /** @description The id of a cause. If given, only undecided rows with this cause are listed. */
                 cause?: string;
-                /** @description Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log. */
+                /**
+                 * @description Whether to show unmasked names. Only the chair and members may do this. The access is
+                 *     recorded in the audit log.
+                 */
                 names?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -27523,7 +28654,10 @@ export interface operations {
     units_list: {
         parameters: {
             query?: {
-                /** @description Returns only the units of this building. The name can be written in any format, such as `3` or `3号楼`. */
+                /**
+                 * @description Returns only the units of this building. The name can be written in any format, such as `3`
+                 *     or `3号楼`.
+                 */
                 building?: string;
                 /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
@@ -27570,7 +28704,10 @@ export interface operations {
                             /** @enum {string} */
                             use: "residential" | "shop" | "parking" | "storage";
                         })[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -27741,7 +28878,10 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests before hashing. */
+                            /**
+                             * @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
+                             *     before hashing.
+                             */
                             digest: string;
                             id: string;
                             /** Format: date-time */
@@ -28115,7 +29255,10 @@ export interface operations {
                             number: number;
                             units: components["schemas"]["RollVoterUnit"][];
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -28553,7 +29696,10 @@ export interface operations {
                             subject: "entry" | "list" | "comment" | "petition" | "issue";
                             /** @description The id of the entry, list, petition or issue. */
                             subject_id: string;
-                            /** @description The title or summary of the subject, as far as it is public. Empty for an entry whose text is down. */
+                            /**
+                             * @description The title or summary of the subject, as far as it is public. Empty for an entry whose text
+                             *     is down.
+                             */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -28940,24 +30086,34 @@ export interface operations {
                             events: components["schemas"]["TermEvent"][];
                             has_ended: boolean;
                             id: string;
-                            /** @description All members, former members and alternates. Alternates are in the order in which they fill vacancies. */
+                            /**
+                             * @description All members, former members and alternates. Alternates are in the order in which they fill
+                             *     vacancies.
+                             */
                             members: components["schemas"]["TermMember"][];
                             /** @description The id of the newest notice on the estate's board that lists the members. */
                             notice?: string;
                             /**
                              * Format: int64
-                             * @description The term's number among the terms recorded in this service. The current term has the highest number.
+                             * @description The term's number among the terms recorded in this service. The current term has the highest
+                             *     number.
                              */
                             number: number;
                             /** @description Present only for the current term. */
                             outlook?: components["schemas"]["TermOutlook"];
-                            /** @description The id of the poll that elected the committee. Missing if it was elected outside this service. */
+                            /**
+                             * @description The id of the poll that elected the committee. Missing if it was elected outside this
+                             *     service.
+                             */
                             poll?: string;
                             /** Format: int32 */
                             seats: number;
                             /** Format: date */
                             starts_on: string;
-                            /** @description Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认). */
+                            /**
+                             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
+                             *     confirmed that (未经街道确认).
+                             */
                             unconfirmed: boolean;
                             /**
                              * Format: int64
@@ -29932,7 +31088,8 @@ export interface operations {
                             /** @description Whether it opened the caller's session. */
                             current: boolean;
                             /**
-                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
+                             *     may be added later.
                              * @enum {string}
                              */
                             event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
@@ -30468,9 +31625,15 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the phone, and logs the look. */
+                            /**
+                             * @description The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
+                             *     phone, and logs the look.
+                             */
                             chair?: string;
-                            /** @description Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair. */
+                            /**
+                             * @description Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+                             *     chair.
+                             */
                             chair_invited: boolean;
                             /** @description The community's id. */
                             community: string;
@@ -30498,15 +31661,19 @@ export interface operations {
                              * @description The number of owners on the newest roll. Missing if there is no roll.
                              */
                             owners?: number;
-                            /** @description The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled. */
+                            /**
+                             * @description The poll that is open for voting, or else the newest active poll. A poll is active until it
+                             *     is filed or cancelled.
+                             */
                             poll?: components["schemas"]["OverviewPoll"];
                             /** @description The number of active polls. */
                             polls: number;
                             /** @description The name of the estate's street office. */
                             street: string;
                             /**
-                             * @description The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or from its result, objections,
-                             *     issues, and a missing chair or roll. `GET /api/v1/communities/{community}/tasks` has all of them.
+                             * @description The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
+                             *     from its result, objections, issues, and a missing chair or roll.
+                             *     `GET /api/v1/communities/{community}/tasks` has all of them.
                              */
                             tasks: components["schemas"]["EstateTask"][];
                             /**
@@ -30515,7 +31682,10 @@ export interface operations {
                              */
                             term_ends_on?: string;
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
@@ -30928,7 +32098,10 @@ export interface operations {
     public_list_public_board: {
         parameters: {
             query?: {
-                /** @description Only entries of this kind. The notices of polls count as `notice`, and their results also as `decision`. */
+                /**
+                 * @description Only entries of this kind. The notices of polls count as `notice`, and their results also as
+                 *     `decision`.
+                 */
                 kind?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -31943,7 +33116,10 @@ export interface operations {
     issues_list_public_issues: {
         parameters: {
             query?: {
-                /** @description The id of a named list, to get the objections to it. If omitted, the estate's general issues are returned. */
+                /**
+                 * @description The id of a named list, to get the objections to it. If omitted, the estate's general issues
+                 *     are returned.
+                 */
                 list?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -33225,7 +34401,10 @@ export interface operations {
                             /** @description Whether the count has left every question undecided. */
                             decided_nothing?: boolean;
                             id: string;
-                            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+                            /**
+                             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+                             *     until the poll is cancelled.
+                             */
                             never_began?: boolean;
                             /**
                              * @description The poll's state.
@@ -34949,7 +36128,8 @@ export interface operations {
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
                             /**
                              * Format: date-time
-                             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+                             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
+                             *     same.
                              */
                             withdrawn_at?: string;
                         }[];
@@ -35687,7 +36867,10 @@ export interface operations {
                             action: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
                             /** Format: date-time */
                             at: string;
-                            /** @description The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name. */
+                            /**
+                             * @description The reason for shortening a legal period. If several were shortened, each has its own line
+                             *     with the period's Chinese name.
+                             */
                             override_reason?: string;
                             /** @description The reason for going back to an earlier state, or for cancelling. */
                             reason?: string;
@@ -35797,8 +36980,8 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /**
-                 * @description The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored, and full-width characters are
-                 *     accepted. I and L are read as 1, O as 0.
+                 * @description The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
+                 *     and full-width characters are accepted. I and L are read as 1, O as 0.
                  * @example K7P4-92XD-M3TA
                  */
                 code: string;
@@ -36755,7 +37938,8 @@ export interface operations {
                             /** @description Whether it opened the caller's session. */
                             current: boolean;
                             /**
-                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
+                             *     may be added later.
                              * @enum {string}
                              */
                             event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
@@ -36962,7 +38146,10 @@ export interface operations {
                              */
                             stored_bytes: number;
                         }[];
-                        /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
                         next?: string;
                     };
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;

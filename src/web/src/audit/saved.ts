@@ -1,4 +1,7 @@
-/** Texts as they were sent, without what editors, mail programs and chats do to them. Every check runs on what comes out here. */
+/**
+ * Texts as they were sent, without what editors, mail programs and chats do to them. Every check runs on what comes out
+ * here.
+ */
 
 /** The text in any encoding that Notepad offers on a Chinese Windows; empty if the bytes are no text. */
 export function readSavedText(bytes: Uint8Array): string {
@@ -18,8 +21,8 @@ export function readSavedText(bytes: Uint8Array): string {
 }
 
 /**
- * A receipt or a checkpoint without blanks and invisible marks around its lines, and with one empty line, before the signatures. These are of
- * the text as it was sent, so nothing can be smuggled in so.
+ * A receipt or a checkpoint without blanks and invisible marks around its lines, and with one empty line, before the
+ * signatures. These are of the text as it was sent, so nothing can be smuggled in so.
  */
 export function noteAsSent(copy: string): string {
   const lines = copy.split(/[\n\r]/).map((line) =>

@@ -1,6 +1,6 @@
 /**
- * Time stamps by RFC 3161: an authority's signed word that a digest existed at a time. Only the digest and the time are read. The authority's
- * signature is not checked, because that takes its root certificate.
+ * Time stamps by RFC 3161: an authority's signed word that a digest existed at a time. Only the digest and the time are
+ * read. The authority's signature is not checked, because that takes its root certificate.
  */
 import { hex } from '../crypto/bytes.ts';
 import type { DigestText } from './json.ts';
@@ -24,7 +24,15 @@ export const STAMP_FAULTS: Readonly<Record<StampFault, Said>> = {
 export const STAMP_UNCHECKED = said('没有检查时间戳机构的签名', 'the authority’s signature was not checked');
 
 const MAX_BYTES = 64 * 1024;
-const TAGS = { integer: 0x02, octets: 0x04, identifier: 0x06, time: 0x18, sequence: 0x30, set: 0x31, explicit: 0xa0 } as const;
+const TAGS = {
+  integer: 0x02,
+  octets: 0x04,
+  identifier: 0x06,
+  time: 0x18,
+  sequence: 0x30,
+  set: 0x31,
+  explicit: 0xa0,
+} as const;
 const SIGNED_DATA = '2a864886f70d010702';
 const TST_INFO = '2a864886f70d0109100104';
 const SHA_256 = '608648016503040201';
@@ -43,7 +51,8 @@ class Der {
     const [found, first = 0x80] = this.rest;
     if (found !== TAGS[tag] || first === 0x80 || first > 0x82) return undefined;
     const start = first < 0x80 ? 2 : 2 + first - 0x80;
-    const end = start + (first < 0x80 ? first : this.rest.subarray(2, start).reduce((length, byte) => length * 256 + byte, 0));
+    const end =
+      start + (first < 0x80 ? first : this.rest.subarray(2, start).reduce((length, byte) => length * 256 + byte, 0));
     if (end > this.rest.length) return undefined;
     const content = new Der(this.rest.subarray(start, end));
     this.rest = this.rest.subarray(end);
@@ -98,7 +107,10 @@ function readTime(bytes: Uint8Array | undefined): number | undefined {
   return time >= 0 && new Date(time).toISOString() === iso ? time : undefined;
 }
 
-/** The command that checks the authority's signature on the stamp in `file`. It names the time, because certificates expire. */
+/**
+ * The command that checks the authority's signature on the stamp in `file`. It names the time, because certificates
+ * expire.
+ */
 export function toOpensslCommand({ digest, time }: Stamp, file: string): string {
   // A stranger may have named the file, and the command is pasted into a shell.
   const name = /^(?!-)[\w./-]+$/.test(file) ? file : 'STAMP.tsr';

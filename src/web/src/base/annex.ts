@@ -13,9 +13,13 @@ interface WithAnnexes {
   readonly annexes?: readonly Annex[];
 }
 
-/** All annexes of a poll, in the order of its notice: its own, then each question's, followed by those of its offers. */
+/**
+ * All annexes of a poll, in the order of its notice: its own, then each question's, followed by those of its offers.
+ */
 export function listAnnexes(
-  poll: WithAnnexes & { readonly items: readonly (WithAnnexes & { readonly title: string; readonly offers?: readonly WithAnnexes[] })[] },
+  poll: WithAnnexes & {
+    readonly items: readonly (WithAnnexes & { readonly title: string; readonly offers?: readonly WithAnnexes[] })[];
+  },
 ): Annex[] {
   return [poll, ...poll.items.flatMap((item) => [item, ...(item.offers ?? [])])].flatMap(({ annexes = [] }) => annexes);
 }

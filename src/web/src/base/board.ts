@@ -39,12 +39,16 @@ export const CORRECTED = said('已有更正', 'Corrected');
 export const ABOVE_VOTE = said('超出表决金额', 'Above the voted sum');
 
 /** The notices of different polls often have the same title, so the poll's follows it. */
-export const nameItem = ({ title, poll_title: poll }: BoardItem): string => (poll && !title.includes(poll) ? `${title}\uff1a${poll}` : title);
+export const nameItem = ({ title, poll_title: poll }: BoardItem): string =>
+  poll && !title.includes(poll) ? `${title}\uff1a${poll}` : title;
 
 export function describePeriod({ from, until }: Schema<'BoardPeriod'>): Said {
   const [first, last] = [dayNamed(from), dayNamed(until)];
   return said(`${first.zh}至${last.zh}`, `${first.en} to ${last.en}`);
 }
 
-/** Returns the URL of a poll's notice on the board. If the poll has no public page yet, it is the notice's print view. */
-export const pollNoticeUrl = ({ poll, digest }: BoardItem): string => (poll ? `/p/${poll}#/notices/${digest}` : `/api/v1/public/notices/${digest}/print`);
+/**
+ * Returns the URL of a poll's notice on the board. If the poll has no public page yet, it is the notice's print view.
+ */
+export const pollNoticeUrl = ({ poll, digest }: BoardItem): string =>
+  poll ? `/p/${poll}#/notices/${digest}` : `/api/v1/public/notices/${digest}/print`;

@@ -4,4 +4,5 @@ import { said } from '../audit/said.ts';
 const NO_BUILDING = said('本小区', 'this estate').zh;
 
 /** A candidate's building, with the flat if that tells namesakes apart; empty if the roll names none. */
-export const buildingOf = ({ building }: { readonly building: string }): string => (building === NO_BUILDING ? '' : building);
+export const buildingOf = ({ building }: { readonly building: string }): string =>
+  building === NO_BUILDING ? '' : building;

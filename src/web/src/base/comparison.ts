@@ -22,17 +22,31 @@ export interface Point {
 
 export const AMOUNT = said('金额', 'Amount');
 export const OWN_SHARE = said('您家预计分摊', 'Your estimated share');
-export const ESTIMATE = said('分摊是按面积估算的，以最后核定的金额为准。', 'Shares are estimates by area. What is debited in the end may differ.');
+export const ESTIMATE = said(
+  '分摊是按面积估算的，以最后核定的金额为准。',
+  'Shares are estimates by area. What is debited in the end may differ.',
+);
 const NOT_GIVEN = said('未写明', 'not stated');
 
-/** Money first, then the columns. A point that no offer says anything about is left out. `shares` are the reader's, by offer. */
-export function listPoints(columns: readonly string[], offers: readonly Offer[], shares: readonly (number | undefined)[] = []): Point[] {
+/**
+ * Money first, then the columns. A point that no offer says anything about is left out. `shares` are the reader's, by
+ * offer.
+ */
+export function listPoints(
+  columns: readonly string[],
+  offers: readonly Offer[],
+  shares: readonly (number | undefined)[] = [],
+): Point[] {
   const inMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
   const asWritten = (text = ''): Said | undefined => (text.trim() === '' ? undefined : said(text, text));
   return [
     { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => inMoney(amount)) },
     { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => inMoney(shares[index])) },
-    ...columns.map((name, index) => ({ name: said(name, name), isMoney: false, values: offers.map(({ cells }) => asWritten(cells[index])) })),
+    ...columns.map((name, index) => ({
+      name: said(name, name),
+      isMoney: false,
+      values: offers.map(({ cells }) => asWritten(cells[index])),
+    })),
   ]
     .filter(({ values }) => values.some(Boolean))
     .map((point) => ({ ...point, values: point.values.map((value) => value ?? NOT_GIVEN) }));
@@ -49,7 +63,8 @@ const measure = (text: string): number => text.length - (text.match(/[ -~]/g)?.l
 /** Whether these texts can be read in equal columns that are `width` em wide together. */
 export function fitAbreast(texts: readonly string[], width: number): boolean {
   const column = width / texts.length - PADDING;
-  const countLines = (text: string): number => text.split('\n').reduce((lines, line) => lines + Math.max(1, Math.ceil(measure(line) / Math.floor(column))), 0);
+  const countLines = (text: string): number =>
+    text.split('\n').reduce((lines, line) => lines + Math.max(1, Math.ceil(measure(line) / Math.floor(column))), 0);
   const breaksFigure = (text: string): boolean => (text.match(UNBROKEN) ?? []).some((run) => measure(run) > column);
   return column >= MIN_WIDTH && texts.every((text) => countLines(text) <= MAX_LINES && !breaksFigure(text));
 }

@@ -5,8 +5,14 @@ import { tag } from './lang.ts';
 /** With a body it is a POST. */
 export async function askDemo(path: string, body?: unknown): Promise<Response> {
   const headers = { 'Accept-Language': tag() };
-  const post = { method: 'POST', headers: { ...headers, 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const response = await fetch(`/api/${path}`, body === undefined ? { headers } : post).catch(() => Promise.reject(offline()));
+  const post = {
+    method: 'POST',
+    headers: { ...headers, 'Content-Type': 'application/json' },
+    body: JSON.stringify(body),
+  };
+  const response = await fetch(`/api/${path}`, body === undefined ? { headers } : post).catch(() =>
+    Promise.reject(offline()),
+  );
   if (!response.ok) throw await refused(response);
   return response;
 }

@@ -1,6 +1,6 @@
 /**
- * What is being written in a form, kept in the tab: a phone may throw the page away while its owner reads a code or takes a photo. It goes
- * with the tab, after a day, or when the form was sent.
+ * What is being written in a form, kept in the tab: a phone may throw the page away while its owner reads a code or
+ * takes a photo. It goes with the tab, after a day, or when the form was sent.
  */
 import { watch } from 'vue';
 import { forget, remember, remembered } from './memory.ts';
@@ -24,7 +24,9 @@ const toKey = (name: string): string => `yepiao.draft.${location.pathname}.${nam
 /** Forgets the draft of a form that is not shown. */
 export const forgetDraft = (name: string): void => forget(toKey(name));
 
-/** Fills a reactive object with what this tab holds under a name, and keeps each change of it. Returns what forgets it. */
+/**
+ * Fills a reactive object with what this tab holds under a name, and keeps each change of it. Returns what forgets it.
+ */
 export function keepDraft(name: string, fields: object): () => void {
   const key = toKey(name);
   try {

@@ -9,8 +9,10 @@ export interface Part {
 
 /** A roll may have `3` or `3栋`; only the first needs the word. */
 const isBare = (name: string): boolean => /[0-9a-z]$/i.test(name);
-export const buildingSaid = (name: string): Said => (isBare(name) ? said(`${name}栋`, `building ${name}`) : said(name, name));
-export const stairSaid = (name: string): Said => (isBare(name) ? said(`${name}单元`, `stair ${name}`) : said(name, name));
+export const buildingSaid = (name: string): Said =>
+  isBare(name) ? said(`${name}栋`, `building ${name}`) : said(name, name);
+export const stairSaid = (name: string): Said =>
+  isBare(name) ? said(`${name}单元`, `stair ${name}`) : said(name, name);
 
 function partSaid({ building, stair }: Part): Said {
   const names = [buildingSaid(building), ...(stair ? [stairSaid(stair)] : [])];
@@ -27,7 +29,10 @@ export function extentSaid(extent: readonly Part[]): Said {
 export const overlap = (one: readonly Part[], other: readonly Part[]): boolean =>
   one.length === 0 ||
   other.length === 0 ||
-  one.some((part) => other.some(({ building, stair }) => building === part.building && (!stair || !part.stair || stair === part.stair)));
+  one.some((part) =>
+    other.some(({ building, stair }) => building === part.building && (!stair || !part.stair || stair === part.stair)),
+  );
 
 export const covers = (extent: readonly Part[], unit: { readonly building: string; readonly stair: string }): boolean =>
-  extent.length === 0 || extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));
+  extent.length === 0 ||
+  extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));

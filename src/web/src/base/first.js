@@ -1,10 +1,12 @@
 /*
- * What even a browser understands that is too old for the pages: kept to ECMAScript 5, loaded before all else, and waiting for nothing. It
- * does two things that cannot wait for the page's own script, which comes late over a bad line and never in an old browser.
+ * What even a browser understands that is too old for the pages: kept to ECMAScript 5, loaded before all else, and
+ * waiting for nothing. It does two things that cannot wait for the page's own script, which comes late over a bad line
+ * and never in an old browser.
  *
- * 1. Behind `#` of a slip's link stands the key of a ballot: it is taken out of the address bar and of the history, and handed on.
- *    WeChat on iPhones shares and copies the address that was loaded, whatever became of it in the bar. So there the page is loaded once more
- *    without the secret, under an address that differs; the tab's storage hands it on. The links of registrations and nominations likewise.
+ * 1. Behind `#` of a slip's link stands the key of a ballot: it is taken out of the address bar and of the history, and
+ *    handed on. WeChat on iPhones shares and copies the address that was loaded, whatever became of it in the bar. So
+ *    there the page is loaded once more without the secret, under an address that differs; the tab's storage hands it
+ *    on. The links of registrations and nominations likewise.
  * 2. Where the page's own script cannot run, the words that say what to do are shown at once.
  */
 (function (page, place) {
@@ -33,7 +35,8 @@
     page.document.documentElement.className += ' old';
   }
   if (!('noModule' in page.document.createElement('script')) || typeof page.BigInt !== 'function') tooOld();
-  // A script that this browser cannot read, or that did not come; whatever fails once the page stands is the page's own matter.
+  // A script that this browser cannot read, or that did not come; whatever fails once the page stands is the page's own
+  // matter.
   page.addEventListener(
     'error',
     function () {

@@ -21,7 +21,9 @@ export const head = computed(() =>
     .pop(),
 );
 
-/** Call this in a component's setup. `read` may depend on its state, and returns `undefined` to leave the head alone. */
+/**
+ * Call this in a component's setup. `read` may depend on its state, and returns `undefined` to leave the head alone.
+ */
 export function useHead(read: () => Head | undefined): void {
   readers.value = [...readers.value, read];
   onBeforeUnmount(() => (readers.value = readers.value.filter((other) => other !== read)));

@@ -5,8 +5,14 @@ import { said, type Said } from '../audit/said.ts';
 /** What is known of rules that differ by place. */
 export const KNOWN: Readonly<Record<string, Said>> = {
   chair_body: said('各地规定不同。', 'Local rules differ.'),
-  prep_limit_days: said('上海、山东、宁波 90 天；北京、青岛 60 天。', '90 days in Shanghai, Shandong and Ningbo, 60 in Beijing and Qingdao.'),
-  roll_publish_days: said('各地规定 5 个工作日到 15 天，7 天最常见。', 'Local rules ask for 5 working days to 15 days; 7 is the usual.'),
+  prep_limit_days: said(
+    '上海、山东、宁波 90 天；北京、青岛 60 天。',
+    '90 days in Shanghai, Shandong and Ningbo, 60 in Beijing and Qingdao.',
+  ),
+  roll_publish_days: said(
+    '各地规定 5 个工作日到 15 天，7 天最常见。',
+    'Local rules ask for 5 working days to 15 days; 7 is the usual.',
+  ),
   candidate_publish_days: said(
     '郑州 7 天，宁波 10 天，杭州、清远 15 天。名单改了要重新公示。',
     '7 days in Zhengzhou, 10 in Ningbo, 15 in Hangzhou and Qingyuan. A changed list begins again.',
@@ -14,13 +20,25 @@ export const KNOWN: Readonly<Record<string, Said>> = {
   vote_window_days: said('国家法律没有规定；杭州是 5 到 60 天。', 'National law is silent; Hangzhou has 5 to 60 days.'),
   extension: said('没有查到明文规定。', 'No text was found.'),
   result_publish_days: said('北京、上海要求 3 天内。', 'Beijing and Shanghai ask for 3 days.'),
-  result_comment_days: said('没有查到本地规定；清远至少 15 天。', 'No local text was found; Qingyuan asks for 15 days.'),
+  result_comment_days: said(
+    '没有查到本地规定；清远至少 15 天。',
+    'No local text was found; Qingyuan asks for 15 days.',
+  ),
   seats: said('指导规则第三十一条：5 到 11 人，单数。', 'Guiding rules, article 31: 5 to 11, an odd number.'),
-  alternates: said('没有查到本地规定；湖州最多是委员人数的一半。', 'No local text was found; Huzhou has half of the seats at most.'),
+  alternates: said(
+    '没有查到本地规定；湖州最多是委员人数的一半。',
+    'No local text was found; Huzhou has half of the seats at most.',
+  ),
   candidate_vote: said('国家法律没有规定选票的样子。', 'National law fixes no form of the ballot.'),
-  ranking: said('国家法律只要求两个过半数，没有规定怎么排序。', 'National law asks for both majorities and fixes no order.'),
+  ranking: said(
+    '国家法律只要求两个过半数，没有规定怎么排序。',
+    'National law asks for both majorities and fixes no order.',
+  ),
   tie: said('没有查到本地规定；吉林省是抽签。', 'No local text was found; Jilin draws lots.'),
-  blank_or_invalid: said('没有查到明文规定；两种算法的结果都会公布。', 'No text was found; the result is published both ways.'),
+  blank_or_invalid: said(
+    '没有查到明文规定；两种算法的结果都会公布。',
+    'No text was found; the result is published both ways.',
+  ),
   parking_as_area: said(
     '指导规则第二十五条：由议事规则决定。两种算法的结果都会公布。',
     'Guiding rules, article 25: the rules of procedure decide. The result is published both ways.',

@@ -21,11 +21,14 @@ interface Costed {
 export const AGREED = said('约定分摊', 'agreed shares');
 
 /** Whether the owners of the extent pay for such a matter themselves or from their fund. */
-export const isShared = (subject: string | undefined): boolean => ['use_of_fund', 'raising_of_fund', 'rebuilding'].includes(subject ?? '');
+export const isShared = (subject: string | undefined): boolean =>
+  ['use_of_fund', 'raising_of_fund', 'rebuilding'].includes(subject ?? '');
 
 /** The annex with the agreed shares. With it, none are computed. */
-export const agreedShares = <A extends { readonly title: string }>(item: { readonly type: string; readonly annexes?: readonly A[] }): A | undefined =>
-  item.annexes?.find(({ title }) => title.includes(AGREED.zh));
+export const agreedShares = <A extends { readonly title: string }>(item: {
+  readonly type: string;
+  readonly annexes?: readonly A[];
+}): A | undefined => item.annexes?.find(({ title }) => title.includes(AGREED.zh));
 
 /** Whether the service splits a cost of this item over the units. */
 export const hasShares = (item: Costed): boolean =>

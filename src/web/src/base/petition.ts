@@ -58,8 +58,14 @@ export function describeThreshold(threshold: Petition['threshold']): Said {
   const areaText = threshold.area === undefined ? share : area(threshold.area);
   return {
     people: said(`签名的业主要达到 ${peopleText.zh}`, `It takes ${peopleText.en} of the owners`),
-    both: said(`人数要达到 ${peopleText.zh}，面积也要达到 ${areaText.zh}`, `It takes ${peopleText.en} of the owners and ${areaText.en} of the area`),
-    either: said(`人数达到 ${peopleText.zh}，或者面积达到 ${areaText.zh}，就够了`, `It takes ${peopleText.en} of the owners or ${areaText.en} of the area`),
+    both: said(
+      `人数要达到 ${peopleText.zh}，面积也要达到 ${areaText.zh}`,
+      `It takes ${peopleText.en} of the owners and ${areaText.en} of the area`,
+    ),
+    either: said(
+      `人数达到 ${peopleText.zh}，或者面积达到 ${areaText.zh}，就够了`,
+      `It takes ${peopleText.en} of the owners or ${areaText.en} of the area`,
+    ),
   }[threshold.of];
 }
 
@@ -68,7 +74,10 @@ export function describeDue({ kind, answering_poll: poll }: Petition, day: strin
   const { zh, en } = dayNamed(day);
   if (poll) return said(`开始投票的期限是 ${zh}。`, `The limit for the voting to begin is ${en}.`);
   return kind === 'first_meeting'
-    ? said(`请街道在 ${zh}以前（含当天）组建筹备组。`, `The subdistrict office is to form a preparatory group by ${en}.`)
+    ? said(
+        `请街道在 ${zh}以前（含当天）组建筹备组。`,
+        `The subdistrict office is to form a preparatory group by ${en}.`,
+      )
     : said(
         `请业委会在 ${zh}以前（含当天）组织召开业主大会。到期不办的，业主可以找街道。`,
         `The committee is to call the assembly by ${en}. If it does not, owners can turn to the subdistrict office.`,
@@ -76,9 +85,14 @@ export function describeDue({ kind, answering_poll: poll }: Petition, day: strin
 }
 
 /** Says how the answer stands to the petition's day, if there is anything to say. */
-export function describeLateness({ voting_day: votingDay, days_late: days, answering_poll: poll }: Petition): Said | undefined {
+export function describeLateness({
+  voting_day: votingDay,
+  days_late: days,
+  answering_poll: poll,
+}: Petition): Said | undefined {
   const late = days === 1 ? said('1 天', '1 day') : days && said(`${days} 天`, `${days} days`);
-  // A delayed poll is known to be late before the day has come. Without a poll, `describeDue` has said whom owners can turn to.
+  // A delayed poll is known to be late before the day has come. Without a poll, `describeDue` has said whom owners can
+  // turn to.
   if (!votingDay && poll && late)
     return said(
       `投票还没有开始，预计至少晚 ${late.zh}。业主可以找街道。`,
@@ -91,16 +105,25 @@ export function describeLateness({ voting_day: votingDay, days_late: days, answe
     : said(`投票定在 ${zh}开始。`, `It was announced for ${en}.`);
 }
 
-/** Shown instead of the legal source when no local law sets the deadline. Saying only "a default" would suggest that the duty itself is optional. */
+/**
+ * Shown instead of the legal source when no local law sets the deadline. Saying only "a default" would suggest that the
+ * duty itself is optional.
+ */
 export const DEFAULT_PERIOD_NOTES = {
   answer_petition: said(
     '开会是法定义务（《物业管理条例》第 13 条）。条例没有规定多少天内办理，这个期限是本系统建议的；当地另有规定的，按当地的。',
     'The law requires the assembly (Property Management Regulation, article 13). Only the number of days is this program’s; a local rule goes first.',
   ),
-  form_group: said('期限的天数是本系统定的，当地另有规定的，按当地的。', 'The number of days is this program’s; a local rule goes first.'),
+  form_group: said(
+    '期限的天数是本系统定的，当地另有规定的，按当地的。',
+    'The number of days is this program’s; a local rule goes first.',
+  ),
 };
 
-export function describeRollCheck({ signed, reached }: NonNullable<PetitionDetails['check']>, { threshold }: Petition): Said {
+export function describeRollCheck(
+  { signed, reached }: NonNullable<PetitionDetails['check']>,
+  { threshold }: Petition,
+): Said {
   const [peopleText, areaText] = [people(signed.people), area(signed.area)];
   const verdict = reached ? said('，达到要求', ', which is enough') : said('，没有达到要求', ', which is not enough');
   const { zh, en } = isBinding(threshold) ? verdict : said('', '');

@@ -22,7 +22,13 @@ interface Channel {
 }
 
 /** A sentence for each channel whose totals show choices, or may. */
-export function describeChannels({ electronic, paper }: { readonly electronic: Channel; readonly paper: Channel }): Said[] {
+export function describeChannels({
+  electronic,
+  paper,
+}: {
+  readonly electronic: Channel;
+  readonly paper: Channel;
+}): Said[] {
   const describe = ({ voters, exposed }: Channel, { zh, en }: Said): Said[] => {
     if (exposed) {
       return [
@@ -33,7 +39,13 @@ export function describeChannels({ electronic, paper }: { readonly electronic: C
       ];
     }
     if (voters === 0 || voters >= SAFE_VOTERS) return [];
-    if (voters === 1) return [said(`${zh}投票的只有 1 人：合计就是这个人的选择。`, `Only 1 voted ${en}: the totals are that voter's choices.`)];
+    if (voters === 1)
+      return [
+        said(
+          `${zh}投票的只有 1 人：合计就是这个人的选择。`,
+          `Only 1 voted ${en}: the totals are that voter's choices.`,
+        ),
+      ];
     return [
       said(
         `${zh}投票的只有 ${voters} 人，不到 ${SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。`,

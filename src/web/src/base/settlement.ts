@@ -2,7 +2,13 @@ import { said, type Said } from '../audit/said.ts';
 import { money } from './money.ts';
 
 /** Says by how much a repair cost more than was voted, as the printed entry does (`crates/assembly/src/board.rs`). */
-export function describeExcess({ voted_sum: voted, final_sum: final }: { voted_sum: number; final_sum: number }): Said | undefined {
+export function describeExcess({
+  voted_sum: voted,
+  final_sum: final,
+}: {
+  voted_sum: number;
+  final_sum: number;
+}): Said | undefined {
   if (final <= voted) return undefined;
   const { zh, en } = money(final - voted);
   return said(

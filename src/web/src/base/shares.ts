@@ -8,8 +8,8 @@ export interface Address {
 }
 
 /**
- * Shares in fen, in the order of the weights. Each is rounded down; the fen left over go to the largest remainders, of equal ones to the first.
- * `undefined` if nothing has weight.
+ * Shares in fen, in the order of the weights. Each is rounded down; the fen left over go to the largest remainders, of
+ * equal ones to the first. `undefined` if nothing has weight.
  */
 export function shares(amount: number, weights: readonly number[]): number[] | undefined {
   const total = weights.reduce((sum, weight) => sum + BigInt(weight), BigInt(0));
@@ -24,20 +24,25 @@ export function shares(amount: number, weights: readonly number[]): number[] | u
   return parts.map(({ share }) => share);
 }
 
-/** Every unit with its share, in the order of addresses, which also settles ties. Pass all units of the extent, parking included. */
+/**
+ * Every unit with its share, in the order of addresses, which also settles ties. Pass all units of the extent, parking
+ * included.
+ */
 export function shareAmong<T extends { readonly address: Address; readonly area: number }>(
   amount: number,
   units: readonly T[],
 ): { readonly unit: T; readonly share: number }[] {
-  const ordered = units.map((unit) => ({ unit, key: toSortKey(unit.address) })).sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)));
+  const ordered = units
+    .map((unit) => ({ unit, key: toSortKey(unit.address) }))
+    .sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)));
   const areas = ordered.map(({ unit }) => unit.area);
   const own = shares(amount, areas);
   return ordered.map(({ unit }, index) => ({ unit, share: own?.[index] ?? 0 }));
 }
 
 /**
- * Orders by building, stair and room: numbers by value and before other text, text by its UTF-8, and last by leading zeros. A collator would order
- * 东 and 西 otherwise than the service, and so move a fen.
+ * Orders by building, stair and room: numbers by value and before other text, text by its UTF-8, and last by leading
+ * zeros. A collator would order 东 and 西 otherwise than the service, and so move a fen.
  */
 function toSortKey({ building, stair = '', room }: Address): string {
   const texts = [building, stair, room].map((text) => String.fromCharCode(...utf8(text)));

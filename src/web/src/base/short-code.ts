@@ -1,6 +1,6 @@
 /**
- * The short 查票码: the first 60 bits of a ballot's tracker in Crockford's base32, `K7P4-92XD-M3TA`. It only finds a ballot; the receipt
- * keeps the whole tracker.
+ * The short 查票码: the first 60 bits of a ballot's tracker in Crockford's base32, `K7P4-92XD-M3TA`. It only finds a
+ * ballot; the receipt keeps the whole tracker.
  */
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';

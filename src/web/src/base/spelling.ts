@@ -24,13 +24,18 @@ export const toBuildingKey = (text: string): string =>
     .replace(/^0+(?=\d)/, '');
 
 /** The numbers of the buildings that a text names. */
-export const findBuildingKeys = (text: string): string[] => Array.from(fold(text).matchAll(BUILDING), ([, key = '']) => key);
+export const findBuildingKeys = (text: string): string[] =>
+  Array.from(fold(text).matchAll(BUILDING), ([, key = '']) => key);
 
 /** The floor of a room that is above the ground and plainly numbered. */
 export function readFloor(room: string): number | undefined {
   const text = fold(room);
   if (/^[-a-z负地]/.test(text)) return undefined;
-  const forms = [/(\d+)[层層楼樓]/, /(?:^|\D)(?:\d(?=\d{4}))?(\d\d?)\d\d\D*$/, /^(?:\d+-)?(\d\d?)(?:-\d\d?|[a-z东南西北中]\D?)$/];
+  const forms = [
+    /(\d+)[层層楼樓]/,
+    /(?:^|\D)(?:\d(?=\d{4}))?(\d\d?)\d\d\D*$/,
+    /^(?:\d+-)?(\d\d?)(?:-\d\d?|[a-z东南西北中]\D?)$/,
+  ];
   const floor = Number(forms.map((form) => form.exec(text)?.[1]).find(Boolean));
   return floor > 0 ? floor : undefined;
 }

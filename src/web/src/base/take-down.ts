@@ -22,7 +22,10 @@ const ACTS: Readonly<Record<TakeDownMark['scope'], Said>> = {
 
 export function describePutBack({ at, by }: NonNullable<TakeDownMark['put_back']>): Said {
   const [role, when] = [ENTERERS[by], day(at)];
-  return said(`${role.zh}于${when.zh}恢复了撤下的内容。`, `What was taken down was put back by ${role.en} on ${when.en}.`);
+  return said(
+    `${role.zh}于${when.zh}恢复了撤下的内容。`,
+    `What was taken down was put back by ${role.en} on ${when.en}.`,
+  );
 }
 
 export function describeTakeDown({ at, by, scope, ground }: TakeDownMark): Said {

@@ -14,7 +14,18 @@ import PassphraseForm from '../guide/PassphraseForm.vue';
 import { runTask } from '../guide/task.ts';
 import FilePick from '../verify/parts/FilePick.vue';
 import PrintStep from './PrintStep.vue';
-import { compareNotice, destination, forgetAll, makeCredentials, openList, saveList, savePoints, state, step, takeFile } from './session.ts';
+import {
+  compareNotice,
+  destination,
+  forgetAll,
+  makeCredentials,
+  openList,
+  saveList,
+  savePoints,
+  state,
+  step,
+  takeFile,
+} from './session.ts';
 import { STAGES, STEPS, T } from './words.ts';
 
 // The browser may keep a page that was left, for its button "back".
@@ -44,7 +55,11 @@ const goToPrint = (): boolean => delete state.fresh;
     </form>
     <template v-else-if="step === 'meeting'">
       <p>{{ say(T.meetingHow) }}</p>
-      <figure class="meeting"><QrCode :text="publicPage" :label="say(T.publicPage)" /><figcaption class="hint">{{ publicPage }}</figcaption></figure>
+      <figure class="meeting"
+        ><QrCode :text="publicPage" :label="say(T.publicPage)" /><figcaption class="hint">{{
+          publicPage
+        }}</figcaption></figure
+      >
       <button type="button" class="button main" @click="state.isSameMeeting = true">{{ say(T.sameMeeting) }}</button>
       <p>{{ say(T.otherMeeting) }}</p>
     </template>
@@ -54,7 +69,9 @@ const goToPrint = (): boolean => delete state.fresh;
     </template>
     <template v-else-if="step === 'keep'">
       <p>{{ say(T.keepWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList"><AppIcon :icon="Download" />{{ say(T.save) }}</button>
+      <button type="button" class="button" :class="{ main: !state.isSaved }" @click="saveList"
+        ><AppIcon :icon="Download" />{{ say(T.save) }}</button
+      >
       <template v-if="state.isSaved">
         <p role="status">{{ say(T.tryWhy) }}</p>
         <FilePick :label="T.choose" main @files="takeFile" />
@@ -63,14 +80,18 @@ const goToPrint = (): boolean => delete state.fresh;
     <PassphraseForm v-else-if="step === 'open'" :action="T.open" @given="openList" />
     <template v-else-if="step === 'points'">
       <p>{{ say(T.pointsWhy) }}</p>
-      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints"><AppIcon :icon="Download" />{{ say(T.savePoints) }}</button>
+      <button type="button" class="button" :class="{ main: !state.points }" @click="savePoints"
+        ><AppIcon :icon="Download" />{{ say(T.savePoints) }}</button
+      >
       <p v-if="state.points" role="status">{{ say(T.sendPoints) }}</p>
       <button v-if="state.points" type="button" class="button main" @click="goToPrint">{{ say(T.toPrint) }}</button>
     </template>
     <template v-else-if="state.list">
       <PrintStep :list="state.list" />
       <FoldPart :title="say(T.pointsAgain)" :icon="Download">
-        <button type="button" class="button" @click="savePoints"><AppIcon :icon="Download" />{{ say(T.savePoints) }}</button>
+        <button type="button" class="button" @click="savePoints"
+          ><AppIcon :icon="Download" />{{ say(T.savePoints) }}</button
+        >
       </FoldPart>
     </template>
     <button v-if="step !== 'start'" type="button" class="quiet" @click="runTask(forgetAll)">{{ say(T.close) }}</button>

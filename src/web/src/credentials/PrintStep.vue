@@ -29,13 +29,17 @@ const replaced = computed(() => {
   const before = new Set(list.slips.map(({ serial }) => serial));
   return slips.value.filter(({ serial }) => !before.has(serial));
 });
-const renewal = computed(() => said(`有 ${replaced.value.length} 张换了编号。`, `Slips with a new serial: ${replaced.value.length}.`));
+const renewal = computed(() =>
+  said(`有 ${replaced.value.length} 张换了编号。`, `Slips with a new serial: ${replaced.value.length}.`),
+);
 
 const search = ref('');
 const found = computed(() => {
   const [typed, serial] = [search.value.normalize('NFKC').trim(), readSerial(search.value)];
   const fitting = typed
-    ? slips.value.filter((slip) => slip.room.includes(typed) || spellFlat(slip).includes(typed) || slip.serial === serial).slice(0, 20)
+    ? slips.value
+        .filter((slip) => slip.room.includes(typed) || spellFlat(slip).includes(typed) || slip.serial === serial)
+        .slice(0, 20)
     : replaced.value;
   return pileUp(fitting, ({ voter }) => voter);
 });
@@ -72,5 +76,7 @@ async function print(pile: Pile): Promise<void> {
     <PileList :piles="found" @print="print" />
     <p v-if="search && found.length === 0" role="status">{{ say(T.nobody) }}</p>
   </FoldPart>
-  <PrintView v-if="shown" :note="T.note" @close="shown = undefined"><SlipSheet :destination="list" :slips="shown.slips" v-bind="head" /></PrintView>
+  <PrintView v-if="shown" :note="T.note" @close="shown = undefined"
+    ><SlipSheet :destination="list" :slips="shown.slips" v-bind="head" /></PrintView
+  >
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Slips as crates/api/src/render/print/slips.rs prints them. The code on the stub has the serial alone, for noting the delivery. */
+/**
+ * Slips as crates/api/src/render/print/slips.rs prints them. The code on the stub has the serial alone, for noting the
+ * delivery.
+ */
 import { computed } from 'vue';
 import { groupedSerial } from '../base/figures.ts';
 import SheetHead from '../base/parts/SheetHead.vue';

@@ -69,7 +69,9 @@ export const takeFile = ([file]: readonly File[], isMade = false): Promise<void>
 
 export const hostOf = ({ weborigin }: Destination): string => weborigin.replace(/^https:\/\//, '');
 
-/** A slip that leads to a stranger's site gives the vote away, and only the notice can tell which site is the right one. */
+/**
+ * A slip that leads to a stranger's site gives the vote away, and only the notice can tell which site is the right one.
+ */
 export const compareNotice = (address: string): Promise<void> =>
   runTask(() => {
     if (!destination.value) return;

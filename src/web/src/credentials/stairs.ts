@@ -14,7 +14,10 @@ export interface Pile {
 /** `3-2` of `3-2-501`. */
 export const stairOf = ({ room }: Slip): string => room.replace(/[- ]?[^- ]*$/, '');
 
-/** `3栋2单元501` for `3-2-501`. The voter list has only the joined text, which is left as it is unless its parts are certain. */
+/**
+ * `3栋2单元501` for `3-2-501`. The voter list has only the joined text, which is left as it is unless its parts are
+ * certain.
+ */
 export function spellFlat({ room: joined }: Slip): string {
   const [, building = '', stair, room = ''] = /^([^-]+)-(\d{1,2})-([^-]+)$/.exec(joined) ?? [];
   return stair ? nameFlat({ building, stair, room }).zh : joined;
@@ -37,5 +40,8 @@ export function pileUp(slips: readonly Slip[], groupOf: (slip: Slip) => string =
     if (last && last.length < MOST && groupOf(last[0]) === groupOf(slip)) last.push(slip);
     else piles.push([slip]);
   }
-  return piles.map((own) => ({ name: [...new Set([own[0], own[own.length - 1] ?? own[0]].map(spellFlat))].join(' … '), slips: own }));
+  return piles.map((own) => ({
+    name: [...new Set([own[0], own[own.length - 1] ?? own[0]].map(spellFlat))].join(' … '),
+    slips: own,
+  }));
 }

@@ -1,7 +1,12 @@
 /** What the registrar's page says. */
 import { said, type Said } from '../audit/said.ts';
 
-export const STAGES = [said('名单', 'Voters'), said('做资格码', 'Make'), said('交回', 'Return'), said('印通知单', 'Print')];
+export const STAGES = [
+  said('名单', 'Voters'),
+  said('做资格码', 'Make'),
+  said('交回', 'Return'),
+  said('印通知单', 'Print'),
+];
 
 /** Each step's stage and heading. */
 export const STEPS = {
@@ -54,7 +59,10 @@ export const T = {
     '全部资格码都在这个文件里。自己留着，再复制一份到 U 盘；不要发给任何人，负责人也不给。',
     'This file has all credentials. Keep it, and a copy on a USB stick. Send it to nobody, not even the chair.',
   ),
-  tryWhy: said('请试着打开一次，打得开才算数。它一般在“下载”文件夹里。', 'Open it once; only then does it count. It is usually in the folder Downloads.'),
+  tryWhy: said(
+    '请试着打开一次，打得开才算数。它一般在“下载”文件夹里。',
+    'Open it once; only then does it count. It is usually in the folder Downloads.',
+  ),
   choose: said('选择刚存的文件', 'Choose the file that was saved'),
   notFresh: said(
     '这不是刚才存的那个文件。请选最新的 credentials.age，名字里可能带 (1)。',
@@ -82,12 +90,18 @@ export const T = {
   heading: said('小区和表决的名称', 'Estate and title of the vote'),
   from: said('投票开始时间（可以不填）', 'Start of the voting (optional)'),
   until: said('投票截止时间', 'End of the voting'),
-  untilHint: said('就是公告上“投票时间”的最后一天，比如：3月20日 24:00', 'The last day of the voting on the notice, with its hour'),
+  untilHint: said(
+    '就是公告上“投票时间”的最后一天，比如：3月20日 24:00',
+    'The last day of the voting on the notice, with its hour',
+  ),
   contact: said('找谁帮忙：姓名、电话（可以不填）', 'Who helps: name and phone (optional)'),
   boxes: said('投票箱在哪里（可以不填）', 'Where the ballot boxes are (optional)'),
   all: said('全部打印，已按楼栋、单元排好', 'All slips, sorted by building and stair'),
   whole: said('每户一整张：大字，有图示', 'A whole sheet for each home, in large type and with pictures'),
-  afterwardsWhole: said('按单元装好，交给送通知单的人；印坏的要撕碎。', 'Pack them by stair, and give them to those who deliver. Shred misprints.'),
+  afterwardsWhole: said(
+    '按单元装好，交给送通知单的人；印坏的要撕碎。',
+    'Pack them by stair, and give them to those who deliver. Shred misprints.',
+  ),
   afterwards: said(
     '一页纸印 4 张。沿横的虚线剪开，按单元装好，交给送通知单的人；印坏的要撕碎。',
     'A sheet has four. Cut along the lines across, pack them by stair, and give them to those who deliver. Shred misprints.',

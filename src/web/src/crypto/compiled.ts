@@ -1,16 +1,28 @@
 /**
- * The arithmetic of checks in WebAssembly (`assembly/`), for whoever audits. Proofs are checked by the same code with and without
- * it: only what `group.ts` calls {@link Arithmetic} is replaced, and SHA-256.
+ * The arithmetic of checks in WebAssembly (`assembly/`), for whoever audits. Proofs are checked by the same code with
+ * and without it: only what `group.ts` calls {@link Arithmetic} is replaced, and SHA-256.
  */
 import code from '../../assembly/index.ts?assembly';
 import { fromHex, hex, same, textOf } from './bytes.ts';
-import { encode, FixedBase, GENERATOR, GENERATOR_EIGHTH, Multiplied, pointOfCoordinates, useArithmetic } from './group.ts';
+import {
+  encode,
+  FixedBase,
+  GENERATOR,
+  GENERATOR_EIGHTH,
+  Multiplied,
+  pointOfCoordinates,
+  useArithmetic,
+} from './group.ts';
 import type { Arithmetic, Point, PointText, Term } from './group.ts';
 import { digestOfText, useSha256, type Hashing, type Sha256 } from './hash.ts';
 import { Q } from './scalar.ts';
 
 /** The exports of `assembly/curve.ts`, which describes them. */
-interface Curve extends Record<'numbers' | 'free' | 'powersSize' | 'multiplesSize' | 'mostKept' | 'texts', { readonly value: number }> {
+interface Curve
+  extends Record<
+    'numbers' | 'free' | 'powersSize' | 'multiplesSize' | 'mostKept' | 'texts',
+    { readonly value: number }
+  > {
   readonly memory: WebAssembly.Memory;
   readonly takePoint: () => void;
   readonly decompress: (isXOdd: boolean) => 0 | 1;
@@ -38,16 +50,22 @@ const CODE = fromHex(code) as Uint8Array<ArrayBuffer>;
 /** Each instance has a memory of its own. */
 const instantiate = (): unknown => new WebAssembly.Instance(new WebAssembly.Module(CODE)).exports;
 
-/** Tables that are kept: for the points of a ballot with over a hundred answers, and for G and the keys of elections. */
+/**
+ * Tables that are kept: for the points of a ballot with over a hundred answers, and for G and the keys of elections.
+ */
 const [POWERS, MULTIPLES] = [256, 4];
 /** Bytes by which the memory of WebAssembly grows. */
 const PAGE = 1 << 16;
 
-/** Lets this worker compute in WebAssembly. False if the browser has none or forbids it: then the plain arithmetic stays. */
+/**
+ * Lets this worker compute in WebAssembly. False if the browser has none or forbids it: then the plain arithmetic
+ * stays.
+ */
 export function useCompiled(): boolean {
   try {
     const [compiled, sha256] = [compileArithmetic(), compileSha256()];
-    // Trials with known results. The first throws in Safari 14, which has WebAssembly but no 64-bit numbers in a DataView.
+    // Trials with known results. The first throws in Safari 14, which has WebAssembly but no 64-bit numbers in a
+    // DataView.
     if (encode(compiled.sum([[Q + 8n, new Multiplied(GENERATOR_EIGHTH)]])) !== encode(GENERATOR)) return false;
     const text = hex(CODE);
     if (!same(sha256.digestText(text), digestOfText(text))) return false;
@@ -92,7 +110,8 @@ export function compileArithmetic(): Arithmetic {
   // Only now: a memory that grows gets another buffer.
   const numbers = new DataView(curve.memory.buffer, curve.numbers.value);
   const numberBytes = new Uint8Array(curve.memory.buffer, curve.numbers.value);
-  const readPoint = (): Point => pointOfCoordinates(readNumber(numbers, 0), readNumber(numbers, 1), readNumber(numbers, 2), readNumber(numbers, 3));
+  const readPoint = (): Point =>
+    pointOfCoordinates(readNumber(numbers, 0), readNumber(numbers, 1), readNumber(numbers, 2), readNumber(numbers, 3));
 
   function addMultiple(n: bigint, table: number, add: (table: number) => void): void {
     if (n >> 253n !== 0n) throw new RangeError('not a number below 2^253');

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The line above every page of the demo: the tour's next step, and the switch of roles. In English it also loads the subtitles. */
+/**
+ * The line above every page of the demo: the tour's next step, and the switch of roles. In English it also loads the
+ * subtitles.
+ */
 import { ArrowRight, ChevronDown } from 'lucide';
 import { computed, ref, watch } from 'vue';
 import type { Said } from '../audit/said.ts';
@@ -45,7 +48,8 @@ const step = computed((): Step | undefined => {
   if (service.community && service.community !== tour.progress?.community) return undefined;
   if (stage === 'stopped' || (stage === 'result' && page === 'verify')) return { name: T.restart, take: restart };
   if (stage === 'result') return { name: T.toAuditor, take: beAuditor };
-  if (page === 'desk') return stage === 'voting' ? { name: T.close, take: closeVoting } : { name: T.count, take: countVotes };
+  if (page === 'desk')
+    return stage === 'voting' ? { name: T.close, take: closeVoting } : { name: T.count, take: countVotes };
   if (stage === 'closed' || service.ballot) return { name: T.toChair, take: beChair };
   return page === 'v' && location.pathname.length > '/v/'.length ? undefined : { name: T.toOwner, take: beOwner };
 });
@@ -58,7 +62,10 @@ const leadsOn = computed(() => step.value?.take !== restart);
     <div class="banner demo" role="note">
       <span class="demo-tag">{{ say(T.demo) }}</span>
       <span class="grow" :class="{ crowded: step }"
-        >{{ say(T.noVoteCounts) }}<span v-if="service.clock" class="demo-clock">{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span></span
+        >{{ say(T.noVoteCounts)
+        }}<span v-if="service.clock" class="demo-clock"
+          >{{ say(T.clock) }} {{ say(short(moment(serviceNow()))) }}</span
+        ></span
       >
       <button v-if="step" type="button" class="demo-button" :class="{ lit: leadsOn }" @click="step.take"
         ><span>{{ say(step.name) }}<AppIcon v-if="leadsOn" :icon="ArrowRight" /></span></button

@@ -21,11 +21,19 @@ const DIRECTOR = 'zhuren';
       <b>{{ say(T.home) }}</b> <span>{{ say(T.homeShows) }}</span>
     </button>
     <button type="button" @click="beAuditor">
-      <b>{{ say(T.auditor) }}</b> <span>{{ say(tour.progress?.stage === 'result' ? T.auditorChecks : T.auditorCountsFirst) }}</span>
+      <b>{{ say(T.auditor) }}</b>{{ ' '
+      }}<span>{{ say(tour.progress?.stage === 'result' ? T.auditorChecks : T.auditorCountsFirst) }}</span>
     </button>
-    <button v-for="person in people.value" :key="`${person.login} ${person.role}`" type="button" @click="beStaff(person)">
-      <b>{{ (person.login === DIRECTOR ? OFFICES.director : ROLES[person.role])[lang] }} · <i lang="zh-CN">{{ person.name }}</i></b>{{ ' '
-      }}<span>{{ say(TRY[person.role]) }}</span>
+    <button
+      v-for="person in people.value"
+      :key="`${person.login} ${person.role}`"
+      type="button"
+      @click="beStaff(person)"
+    >
+      <b
+        >{{ (person.login === DIRECTOR ? OFFICES.director : ROLES[person.role])[lang] }} ·
+        <i lang="zh-CN">{{ person.name }}</i></b
+      >{{ ' ' }}<span>{{ say(TRY[person.role]) }}</span>
     </button>
     <div>
       <a class="demo-button" href="/"><span>{{ say(T.front) }}</span></a>

@@ -27,8 +27,8 @@ function translateLine(line: string): string | undefined {
 }
 
 /**
- * Pages join several phrases in one line, so each is looked up by itself. A text with unknown Chinese, such as an item that a visitor
- * wrote, gets an empty subtitle: half a translation could say the opposite.
+ * Pages join several phrases in one line, so each is looked up by itself. A text with unknown Chinese, such as an item
+ * that a visitor wrote, gets an empty subtitle: half a translation could say the opposite.
  */
 export function subtitleOf(text: string): string {
   const lines = text.split('\n').filter(hasChinese).map(translateLine);

@@ -1,6 +1,7 @@
 /**
- * Adds English subtitles to the demo's Chinese texts on any page. It works on the finished page and sets only an attribute, which
- * `demo.css` shows. So no screen needs code for it, and the text that is encrypted, signed or verified stays as it is.
+ * Adds English subtitles to the demo's Chinese texts on any page. It works on the finished page and sets only an
+ * attribute, which `demo.css` shows. So no screen needs code for it, and the text that is encrypted, signed or verified
+ * stays as it is.
  */
 import { hasChinese, subtitleOf } from './subtitle-text.ts';
 

@@ -1,4 +1,6 @@
-/** The demo's tour: how far the poll is, and the shortcuts that lead through it. Their routes exist only in the demo. */
+/**
+ * The demo's tour: how far the poll is, and the shortcuts that lead through it. Their routes exist only in the demo.
+ */
 import { shallowReactive } from 'vue';
 import type { Said } from '../audit/said.ts';
 import { asRefused } from '../base/asked.ts';
@@ -13,7 +15,9 @@ import { T } from './words.ts';
 export interface Progress {
   readonly community: string;
   readonly poll: string;
-  /** `closed` lasts from the end of the voting until the result is published; a poll that is `stopped` cannot have one. */
+  /**
+   * `closed` lasts from the end of the voting until the result is published; a poll that is `stopped` cannot have one.
+   */
   readonly stage: 'voting' | 'closed' | 'result' | 'stopped';
   readonly busy: boolean;
   readonly failed: Said | null;
@@ -39,7 +43,8 @@ const INTERVAL = 500;
 /** While the demo begins again, some requests get no answer. */
 const MAX_FAILURES = 60;
 
-const read = async <Body>(path: string, body?: unknown): Promise<Body> => (await (await askDemo(`demo/${path}`, body)).json()) as Body;
+const read = async <Body>(path: string, body?: unknown): Promise<Body> =>
+  (await (await askDemo(`demo/${path}`, body)).json()) as Body;
 
 export const loadPeople = (): Promise<Person[]> => read('people');
 
@@ -75,7 +80,10 @@ function visit(address: string): void {
 }
 
 /** Runs one shortcut at a time. `findAddress` says where the visitor goes; without an address they stay. */
-async function lead(waiting: Said, findAddress: (progress: Progress) => Promise<string | undefined> | string): Promise<void> {
+async function lead(
+  waiting: Said,
+  findAddress: (progress: Progress) => Promise<string | undefined> | string,
+): Promise<void> {
   if (tour.waiting) return;
   tour.waiting = waiting;
   tour.problem = '';
@@ -126,7 +134,8 @@ export const beOwnerAtHome = (): Promise<void> =>
     return `/e/${community}#/me`;
   });
 
-export const beChair = (): Promise<void> => lead(T.opening, (progress) => openDesk(progress.stage === 'result' ? resultScreen(progress) : ''));
+export const beChair = (): Promise<void> =>
+  lead(T.opening, (progress) => openDesk(progress.stage === 'result' ? resultScreen(progress) : ''));
 
 export const beStaff = ({ login, role }: Person): Promise<void> =>
   lead(T.opening, async () => {
@@ -134,9 +143,11 @@ export const beStaff = ({ login, role }: Person): Promise<void> =>
     return role === 'canvasser' ? '/doors' : '/desk#/';
   });
 
-export const closeVoting = (): Promise<void> => lead(T.closing, async () => ((await runJob('close')) ? openDesk() : undefined));
+export const closeVoting = (): Promise<void> =>
+  lead(T.closing, async () => ((await runJob('close')) ? openDesk() : undefined));
 
-export const countVotes = (): Promise<void> => lead(T.counting, async (progress) => ((await runJob('count')) ? openDesk(resultScreen(progress)) : undefined));
+export const countVotes = (): Promise<void> =>
+  lead(T.counting, async (progress) => ((await runJob('count')) ? openDesk(resultScreen(progress)) : undefined));
 
 /** There is no record before the result, so the demo counts first. */
 export const beAuditor = (): Promise<void> =>
@@ -144,4 +155,5 @@ export const beAuditor = (): Promise<void> =>
     stage === 'result' || (await runJob('count')) ? `/verify?poll=${poll}` : undefined,
   );
 
-export const restart = (): Promise<void> => lead(T.restarting, async () => ((await runJob('restart')) ? '/' : undefined));
+export const restart = (): Promise<void> =>
+  lead(T.restarting, async () => ((await runJob('restart')) ? '/' : undefined));

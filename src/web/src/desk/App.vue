@@ -48,7 +48,8 @@ const begin = (): Promise<void> =>
 /** An office's staff begin with its overview, unless they also have a part in some estate. */
 async function openOverview(): Promise<void> {
   await router.isReady();
-  if (route.path === '/' && session.me?.offices && session.me.roles.every(({ role }) => role === 'supervisor')) await router.replace('/overview');
+  if (route.path === '/' && session.me?.offices && session.me.roles.every(({ role }) => role === 'supervisor'))
+    await router.replace('/overview');
 }
 const leave = (): Promise<void> => attempt(signOut);
 onSignIn(noticeWeakPassword);
@@ -61,7 +62,11 @@ watch(
 const { community } = usePlace();
 followPlace(() => attempt(loadWork));
 // An office's overview is about many estates.
-followCommittee(() => (invitation.value ? isInvitedToCommittee.value : community.value?.has_committee === true && !route.path.startsWith('/overview')));
+followCommittee(() =>
+  invitation.value
+    ? isInvitedToCommittee.value
+    : community.value?.has_committee === true && !route.path.startsWith('/overview'),
+);
 // After a hand-over, the screens of the estate would only refuse. 今天 says what has happened.
 watch(work, (now) => {
   if (now?.communities.length === 0 && route.params['community'] && !session.me?.company_of) void router.replace('/');
@@ -88,7 +93,10 @@ function invited(): void {
   void begin();
 }
 const T = {
-  weak: said('您的密码太容易被猜到，别人可能用它看到业主的资料。', 'Your password is too easy to guess; others could open owners’ data with it.'),
+  weak: said(
+    '您的密码太容易被猜到，别人可能用它看到业主的资料。',
+    'Your password is too easy to guess; others could open owners’ data with it.',
+  ),
   toAccount: said('去换一个', 'Choose a better one'),
   again: said('请重新登录', 'Please sign in again'),
   keeps: said(

@@ -1,6 +1,7 @@
 /**
- * Names an attempt to renew the session until its answer has arrived. If the answer is lost, the browser still has the cookie that the
- * service has used up; by this name the service tells the repetition from a thief's. Every tab and every later opening has to know it.
+ * Names an attempt to renew the session until its answer has arrived. If the answer is lost, the browser still has the
+ * cookie that the service has used up; by this name the service tells the repetition from a thief's. Every tab and
+ * every later opening has to know it.
  */
 const KEY = 'yepiao.renewal';
 

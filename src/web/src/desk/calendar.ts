@@ -1,10 +1,14 @@
-/** Days and moments as the desk's screens write them: `5月23日`, with a year only if it is not this one. Notices always have the year. */
+/**
+ * Days and moments as the desk's screens write them: `5月23日`, with a year only if it is not this one. Notices always
+ * have the year.
+ */
 import type { Said } from '../audit/said.ts';
 import * as figures from '../base/figures.ts';
 import { serviceNow } from '../base/service.ts';
 
 const yearOf = ({ zh }: Said): string => zh.slice(0, 4);
-const omitThisYear = (date: Said): Said => (yearOf(date) === yearOf(figures.moment(serviceNow())) ? figures.short(date) : date);
+const omitThisYear = (date: Said): Said =>
+  yearOf(date) === yearOf(figures.moment(serviceNow())) ? figures.short(date) : date;
 
 export const day = (time: string): Said => omitThisYear(figures.day(time));
 export const dayNamed = (date: string): Said => omitThisYear(figures.dayNamed(date));

@@ -1,6 +1,7 @@
 /**
- * The service's interface for the staff, typed by `openapi.yaml`. Whatever is no success is thrown as `Refused`, with the service's words
- * in the page's language. A request of a session that has ended waits until somebody has signed in again.
+ * The service's interface for the staff, typed by `openapi.yaml`. Whatever is no success is thrown as `Refused`, with
+ * the service's words in the page's language. A request of a session that has ended waits until somebody has signed in
+ * again.
  */
 import createClient from 'openapi-fetch';
 import type { paths } from '../api/types.ts';
@@ -14,7 +15,9 @@ async function once(request: Request): Promise<Response> {
   const own = request.clone();
   own.headers.set('Accept-Language', tag());
   own.headers.set('Authorization', `Bearer ${bearer()}`);
-  const response = await fetch(own, { credentials: 'omit', redirect: 'error', cache: 'no-cache' }).catch(() => Promise.reject(offline()));
+  const response = await fetch(own, { credentials: 'omit', redirect: 'error', cache: 'no-cache' }).catch(() =>
+    Promise.reject(offline()),
+  );
   noticeClock(response.headers.get('yepiao-test-clock'));
   return response;
 }
@@ -26,7 +29,8 @@ async function explainRefusal(response: Response): Promise<Refused> {
     .json()
     .catch(() => ({}))) as { detail?: unknown };
   const refusal = await refused(response);
-  if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0) refusal.message = wording.adapt(detail);
+  if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0)
+    refusal.message = wording.adapt(detail);
   return refusal;
 }
 

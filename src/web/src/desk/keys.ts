@@ -1,4 +1,7 @@
-/** Keys for queues: J and K, Enter, U. They rest while somebody types, and with a dialog open. Show them on the buttons (`KeyHint`). */
+/**
+ * Keys for queues: J and K, Enter, U. They rest while somebody types, and with a dialog open. Show them on the buttons
+ * (`KeyHint`).
+ */
 import { onBeforeUnmount, onMounted } from 'vue';
 
 const TYPING = 'input, textarea, select, [contenteditable]';
@@ -7,7 +10,15 @@ const TYPING = 'input, textarea, select, [contenteditable]';
 export function useKeys(actions: Readonly<Record<string, () => unknown>>): void {
   function press(event: KeyboardEvent): void {
     const target = event.target as HTMLElement | null;
-    if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || target?.closest(TYPING) || document.querySelector('dialog[open]')) return;
+    if (
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      event.isComposing ||
+      target?.closest(TYPING) ||
+      document.querySelector('dialog[open]')
+    )
+      return;
     // Enter on a button or a link is that button's own.
     if (event.key === 'Enter' && target?.closest('button, a, summary')) return;
     const action = actions[event.key.toLowerCase()];

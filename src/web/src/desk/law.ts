@@ -11,7 +11,9 @@ export function citeLaw({ basis, source }: Schema<'Citation'>): Said {
 
 /** For a line that does not stand beside its date. Without a subject, “not law” would seem to be said of the duty. */
 export function citeDeadline(citation: Schema<'Citation'>): Said {
-  return citation.basis === 'A' ? said(`上面的日期是${citation.source}`, 'The date is a default of this program, not law') : citeLaw(citation);
+  return citation.basis === 'A'
+    ? said(`上面的日期是${citation.source}`, 'The date is a default of this program, not law')
+    : citeLaw(citation);
 }
 
 export const byDay = (date: string): Said => said(`最晚 ${dayNamed(date).zh}`, `by ${dayNamed(date).en}`);

@@ -1,6 +1,6 @@
 /**
- * Times as people enter them: a day and a time of day in Beijing, where midnight at the end of a day is 24:00. The interface has RFC 3339 in
- * UTC.
+ * Times as people enter them: a day and a time of day in Beijing, where midnight at the end of a day is 24:00. The
+ * interface has RFC 3339 in UTC.
  */
 export const BEIJING = 8 * 3_600_000;
 export const DAY = 86_400_000;
@@ -29,4 +29,5 @@ export function fromLocal({ day, minutes }: LocalTime): string {
 }
 
 /** `09:30`, `24:00`. */
-export const clock = (minutes: number): string => `${String(Math.floor(minutes / 60)).padStart(2, '0')}:${String(minutes % 60).padStart(2, '0')}`;
+export const clock = (minutes: number): string =>
+  `${String(Math.floor(minutes / 60)).padStart(2, '0')}:${String(minutes % 60).padStart(2, '0')}`;

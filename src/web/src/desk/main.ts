@@ -18,5 +18,11 @@ import { router } from './router.ts';
 import { session } from './session.ts';
 
 // An operator is not told to ask the operator.
-watchEffect(() => helpedBy(session.me?.operator ? said('安装这套系统的技术人员', 'whoever installed this service') : said('系统管理员', 'the operator')));
+watchEffect(() =>
+  helpedBy(
+    session.me?.operator
+      ? said('安装这套系统的技术人员', 'whoever installed this service')
+      : said('系统管理员', 'the operator'),
+  ),
+);
 createApp(App).use(router).mount('#app');

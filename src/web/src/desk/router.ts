@@ -1,6 +1,6 @@
 /**
- * Addresses: `/desk#/c/COMMUNITY/roll/import`. Screen, filter and row stand behind `#`, so that the way back works, a link can be sent to a
- * colleague, and no log of a proxy shows which owner somebody looked at.
+ * Addresses: `/desk#/c/COMMUNITY/roll/import`. Screen, filter and row stand behind `#`, so that the way back works, a
+ * link can be sent to a colleague, and no log of a proxy shows which owner somebody looked at.
  */
 import { createRouter, createWebHashHistory, type Router, type RouteRecordRaw } from 'vue-router';
 import { linkTo } from './link.ts';
@@ -9,7 +9,8 @@ import { SCREENS } from './screens.ts';
 import { quiet } from './told.ts';
 
 /** The pattern of a screen's address. */
-const pattern = ({ of, path }: Screen): string => linkTo(path, of === 'service' ? '' : ':community', of === 'poll' ? ':poll' : '');
+const pattern = ({ of, path }: Screen): string =>
+  linkTo(path, of === 'service' ? '' : ':community', of === 'poll' ? ':poll' : '');
 
 function routesOf(screen: Screen): RouteRecordRaw[] {
   const route = { path: pattern(screen), component: screen.load, props: true, meta: { screen } };

@@ -1,6 +1,7 @@
 /**
- * Who is signed in. The access token stays in this page's memory; the cookie that renews it belongs to the browser, and scripts cannot
- * read it. If the session ends in the middle of the work, the page asks for the password and then goes on where it was.
+ * Who is signed in. The access token stays in this page's memory; the cookie that renews it belongs to the browser, and
+ * scripts cannot read it. If the session ends in the middle of the work, the page asks for the password and then goes
+ * on where it was.
  */
 import { reactive } from 'vue';
 import { offline, refused, type Refused } from '../base/api.ts';
@@ -36,7 +37,12 @@ export const bearer = (): string => token;
 /** Milliseconds until a request is given up. With a weak signal it does not fail: it hangs. */
 const TIMEOUT = 30_000;
 
-async function send(method: string, path: string, headers: Readonly<Record<string, string>>, body?: unknown): Promise<Response> {
+async function send(
+  method: string,
+  path: string,
+  headers: Readonly<Record<string, string>>,
+  body?: unknown,
+): Promise<Response> {
   const type: Record<string, string> = body === undefined ? {} : { 'Content-Type': 'application/json' };
   const limit = new AbortController();
   const timer = setTimeout(() => limit.abort(), TIMEOUT);
@@ -87,7 +93,10 @@ export async function learnWhoIAm(): Promise<void> {
 }
 
 async function refresh(): Promise<boolean> {
-  const response = await send('POST', 'sessions/refresh', { 'Yepiao-Session': 'refresh', 'Yepiao-Attempt': beginAttempt() });
+  const response = await send('POST', 'sessions/refresh', {
+    'Yepiao-Session': 'refresh',
+    'Yepiao-Attempt': beginAttempt(),
+  });
   // An error can be a proxy's, after the service has used up the cookie.
   if (response.ok || response.status === 401) endAttempt();
   if (response.status === 401) return false;
@@ -97,11 +106,14 @@ async function refresh(): Promise<boolean> {
 }
 
 /**
- * Renews the access token. Returns whether somebody is still signed in. Tabs take turns: a cookie that is used twice ends the session.
+ * Renews the access token. Returns whether somebody is still signed in. Tabs take turns: a cookie that is used twice
+ * ends the session.
  */
 export function renew(): Promise<boolean> {
   const locks = (navigator as { locks?: LockManager }).locks;
-  renewal ??= (locks ? locks.request<Promise<boolean>>('yepiao.session', refresh) : refresh()).finally(() => (renewal = undefined));
+  renewal ??= (locks ? locks.request<Promise<boolean>>('yepiao.session', refresh) : refresh()).finally(
+    () => (renewal = undefined),
+  );
   return renewal;
 }
 
@@ -117,7 +129,11 @@ export function onSignIn(listener: (password: string) => unknown): void {
   passwordListener = listener;
 }
 
-export async function signIn(login: string, password: string, proof: Omit<Schema<'SignIn'>, 'login' | 'password'> = {}): Promise<void> {
+export async function signIn(
+  login: string,
+  password: string,
+  proof: Omit<Schema<'SignIn'>, 'login' | 'password'> = {},
+): Promise<void> {
   const response = await send('POST', 'sessions', {}, { login, password, ...proof });
   if (!response.ok) throw await refused(response);
   await enter(response);
@@ -138,7 +154,10 @@ export async function requestSignInCode(body: Schema<'SignInCodeRequest'>): Prom
   return (await response.json()) as Schema<'StaffCodeSent'>;
 }
 
-/** Ends the session, then lets the page `forget` what it kept. Throws if that fails: on a shared computer nobody may believe that they are signed out. */
+/**
+ * Ends the session, then lets the page `forget` what it kept. Throws if that fails: on a shared computer nobody may
+ * believe that they are signed out.
+ */
 export async function signOut(forget: () => void | Promise<void> = forgetDrafts): Promise<void> {
   const close = (): Promise<Response> => send('DELETE', 'sessions/current', { Authorization: `Bearer ${token}` });
   let response = await close();

@@ -8,7 +8,10 @@ export const waiting = ref(false);
 let running = 0;
 let timer = 0;
 
-/** Counts a request until it is answered. What is read after a change, to show it, belongs to the wait; reading alone says so itself. */
+/**
+ * Counts a request until it is answered. What is read after a change, to show it, belongs to the wait; reading alone
+ * says so itself.
+ */
 export async function counted<T>(changes: boolean, request: Promise<T>): Promise<T> {
   if (changes && timer === 0) timer = window.setTimeout(() => (waiting.value = true), PATIENCE);
   running += 1;

@@ -28,10 +28,12 @@ export const COLON = said('：', ': ');
 export const bracketed = ({ zh, en }: Said): Said => said(`（${zh}）`, ` (${en})`);
 
 /** Names in a row. */
-export const listed = (all: readonly Said[]): Said => said(all.map(({ zh }) => zh).join('、'), all.map(({ en }) => en).join(', '));
+export const listed = (all: readonly Said[]): Said =>
+  said(all.map(({ zh }) => zh).join('、'), all.map(({ en }) => en).join(', '));
 
 /** `计票人：王小明`. */
-export const labelled = (label: Said, what: Said | string): Said => at(label.zh, label.en, typeof what === 'string' ? said(what, what) : what);
+export const labelled = (label: Said, what: Said | string): Said =>
+  at(label.zh, label.en, typeof what === 'string' ? said(what, what) : what);
 
 export const ROLES: Readonly<Record<Grant, Said>> = {
   chair: said('组长', 'chair'),
@@ -60,14 +62,21 @@ export const STATES: Readonly<Record<Phase, Said>> = {
   cancelled: said('已取消', 'cancelled'),
 };
 
-export const nameState = ({ state, decided_nothing: isUndecided }: { state: Phase; decided_nothing?: boolean | undefined }): Said =>
-  isUndecided ? DECIDED_NOTHING : STATES[state];
+export const nameState = ({
+  state,
+  decided_nothing: isUndecided,
+}: {
+  state: Phase;
+  decided_nothing?: boolean | undefined;
+}): Said => (isUndecided ? DECIDED_NOTHING : STATES[state]);
 
 /** `3栋2单元`. */
 export function nameStair(place: { readonly building: string; readonly stair: string }): Said {
   const { zh, en } = nameBuilding(place.building);
   if (!place.stair) return said(zh, en);
-  return place.building ? said(`${zh}${place.stair}单元`, `${en}, stair ${place.stair}`) : said(`${place.stair}单元`, `stair ${place.stair}`);
+  return place.building
+    ? said(`${zh}${place.stair}单元`, `${en}, stair ${place.stair}`)
+    : said(`${place.stair}单元`, `stair ${place.stair}`);
 }
 
 /** The roll of a single tower may name no building. */

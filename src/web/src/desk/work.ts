@@ -1,4 +1,7 @@
-/** What waits for whoever is signed in, in their first communities and in the one that is open. Menu and first screen show it. */
+/**
+ * What waits for whoever is signed in, in their first communities and in the one that is open. Menu and first screen
+ * show it.
+ */
 import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
 import type { Refused } from '../base/api.ts';
@@ -14,12 +17,17 @@ export const work = shallowRef<Schema<'Work'>>();
 export type Task = Schema<'EstateTask'>;
 
 /** The service's list of tasks for each estate that was read, or why it could not be read. */
-const taskLists = shallowRef<Readonly<Record<string, { readonly list?: Schema<'EstateTasks'>; readonly problem?: Refused }>>>({});
-export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'EstateTasks'> | undefined => estate && taskLists.value[estate.community]?.list;
-export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined => estate && taskLists.value[estate.community]?.problem;
+const taskLists = shallowRef<
+  Readonly<Record<string, { readonly list?: Schema<'EstateTasks'>; readonly problem?: Refused }>>
+>({});
+export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'EstateTasks'> | undefined =>
+  estate && taskLists.value[estate.community]?.list;
+export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined =>
+  estate && taskLists.value[estate.community]?.problem;
 
 /** Whether a poll's days of voting have passed without its opening. */
-export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean => hasLapsed(tasksOf(estate)?.tasks ?? [], poll);
+export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
+  hasLapsed(tasksOf(estate)?.tasks ?? [], poll);
 
 /** Whether a task waits for the reader, and so counts in a badge. */
 export const isDue = ({ mine, urgency }: Task): boolean => mine && urgency !== 'optional';
@@ -35,7 +43,8 @@ export async function loadTasks(community: string): Promise<void> {
   );
   newestRequests.set(community, request);
   const answer = await request;
-  if (newestRequests.get(community) === request || !taskLists.value[community]) taskLists.value = { ...taskLists.value, [community]: answer };
+  if (newestRequests.get(community) === request || !taskLists.value[community])
+    taskLists.value = { ...taskLists.value, [community]: answer };
 }
 
 /** Whoever has more communities finds the others by name. */
@@ -47,8 +56,14 @@ const [wanted, readFor] = [shallowRef(''), shallowRef('')];
 export async function loadWork(): Promise<void> {
   const first = await read(api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } }));
   const community = wanted.value;
-  const own = first.next && community ? (await read(api.GET('/api/v1/work', { params: { query: { community } } }))).communities : [];
-  const communities = [...own, ...first.communities.filter((one) => own.every((other) => other.community !== one.community))];
+  const own =
+    first.next && community
+      ? (await read(api.GET('/api/v1/work', { params: { query: { community } } }))).communities
+      : [];
+  const communities = [
+    ...own,
+    ...first.communities.filter((one) => own.every((other) => other.community !== one.community)),
+  ];
   const open = findEstate(communities, community);
   if (open) await loadTasks(open.community);
   // The reader has gone on to another community meanwhile.
@@ -59,10 +74,16 @@ export async function loadWork(): Promise<void> {
 
 /** Whether the community that is open is still to be read. A screen would take another for it meanwhile. */
 export const isPlaceAwaited = computed(
-  () => work.value?.next !== undefined && readFor.value !== wanted.value && work.value.communities.every((one) => one.community !== wanted.value),
+  () =>
+    work.value?.next !== undefined &&
+    readFor.value !== wanted.value &&
+    work.value.communities.every((one) => one.community !== wanted.value),
 );
 
-/** Calls `reload` whenever the reader opens another community: its tasks have to be read, and the first page of the work may not have it. */
+/**
+ * Calls `reload` whenever the reader opens another community: its tasks have to be read, and the first page of the work
+ * may not have it.
+ */
 export function followPlace(reload: () => unknown): void {
   const route = useRoute();
   watch(
@@ -96,7 +117,10 @@ function listCurrentPolls({ polls }: Schema<'CommunityWork'>): Schema<'PollWork'
   return others.length > 0 ? others : polls.slice(-1);
 }
 
-/** The community and the poll in the address, or else those chosen last, or else the first. A poll that has ended is not among them. */
+/**
+ * The community and the poll in the address, or else those chosen last, or else the first. A poll that has ended is not
+ * among them.
+ */
 export function usePlace() {
   const route = useRoute();
   const param = (name: string): string => String(route.params[name] ?? '');
@@ -119,7 +143,8 @@ export const isOnlySupervised = ({ office_staff: isOfOffice, roles }: Schema<'Co
   isOfOffice === true && roles.every((role) => role === 'supervisor');
 
 /** Whether whoever is signed in belongs to the preparatory group 筹备组 of a community: as its chair or as a member. */
-export const isInGroup = (community: Schema<'CommunityWork'> | undefined): boolean => rolesIn(community).some((role) => role === 'chair' || role === 'member');
+export const isInGroup = (community: Schema<'CommunityWork'> | undefined): boolean =>
+  rolesIn(community).some((role) => role === 'chair' || role === 'member');
 
 /** Whether 今天 is the day of one poll: the estate has no other business yet, or the reader only helps with polls. */
 export function isAboutOnePoll(estate: Schema<'CommunityWork'> | undefined): boolean {

@@ -50,18 +50,28 @@ const lists = computed((): ListRound[] =>
   }),
 );
 const round = computed(() => rounds.value.find(({ poll }) => poll === place.value.poll));
-const stair = computed(() => groupByStair(round.value?.doors ?? []).find(([first]) => first.number === place.value.stair));
+const stair = computed(() =>
+  groupByStair(round.value?.doors ?? []).find(([first]) => first.number === place.value.stair),
+);
 const door = computed(() => round.value?.doors.find(({ number }) => number === place.value.door));
 const listRound = computed(() => lists.value.find(({ list }) => list.id === place.value.list));
-const listStair = computed(() => groupByStair(listRound.value?.households ?? []).find(([first]) => first.voter === place.value.stair));
+const listStair = computed(() =>
+  groupByStair(listRound.value?.households ?? []).find(([first]) => first.voter === place.value.stair),
+);
 const household = computed(() => listRound.value?.households.find(({ voter }) => voter === place.value.door));
 /** Loaded as soon as there is a list, not at the door: a browser without a service worker could not fetch it there. */
 const listDoorScreen = shallowRef<typeof import('./ListDoorScreen.vue').default>();
 watch(lists, async ({ length }) => {
   if (length > 0) listDoorScreen.value ??= (await import('./ListDoorScreen.vue')).default;
 });
-const isHome = computed(() => !(door.value || stair.value || (round.value && place.value.scans) || listStair.value || household.value));
-const describeDoor = (door: Door) => ({ key: door.number, word: STATUSES[judgeDoor(door)], tone: TONES[judgeDoor(door)] });
+const isHome = computed(
+  () => !(door.value || stair.value || (round.value && place.value.scans) || listStair.value || household.value),
+);
+const describeDoor = (door: Door) => ({
+  key: door.number,
+  word: STATUSES[judgeDoor(door)],
+  tone: TONES[judgeDoor(door)],
+});
 /** With several polls, each has its own button to scan with. */
 const onlyRound = computed(() => {
   const [first, ...others] = rounds.value.filter(({ doors }) => doors.length > 0);
@@ -86,7 +96,12 @@ async function store(act: () => Promise<void>): Promise<void> {
 const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<void> =>
   store(async () => {
     const id = randomKey();
-    await keepTap(round.community, door, { poll: round.poll, visit: { ...note, id, number: door.number, at: new Date(now()).toISOString() } }, photo);
+    await keepTap(
+      round.community,
+      door,
+      { poll: round.poll, visit: { ...note, id, number: door.number, at: new Date(now()).toISOString() } },
+      photo,
+    );
     last.value = { round, door, id, outcome: note.outcome };
     await goBack();
   });
@@ -96,10 +111,17 @@ const withdraw = (round: Round, door: Door, id: string): Promise<void> =>
     last.value = undefined;
   });
 /** A signed line has no undo: the owner signs another. */
-const recordLine = ({ community, list }: ListRound, household: Household, line: Omit<DoorLine, 'id' | 'voter' | 'way'>): Promise<void> =>
+const recordLine = (
+  { community, list }: ListRound,
+  household: Household,
+  line: Omit<DoorLine, 'id' | 'voter' | 'way'>,
+): Promise<void> =>
   store(async () => {
     const at = new Date(now()).toISOString();
-    await keepTap(community, household, { list: list.id, line: { ...line, id: randomKey(), voter: household.voter, way: 'door', at } });
+    await keepTap(community, household, {
+      list: list.id,
+      line: { ...line, id: randomKey(), voter: household.voter, way: 'door', at },
+    });
     last.value = undefined;
     await goBack();
   });
@@ -109,7 +131,9 @@ const recordLine = ({ community, list }: ListRound, household: Household, line: 
   <PhoneFrame :reads="() => main?.innerText ?? ''" @click.capture="dropSecondTap">
     <template #head>
       <BrandMark v-if="isHome" />
-      <button v-else type="button" class="tool back" @click="goBack"><AppIcon :icon="ChevronLeft" /><span>{{ say(T.back) }}</span></button>
+      <button v-else type="button" class="tool back" @click="goBack"
+        ><AppIcon :icon="ChevronLeft" /><span>{{ say(T.back) }}</span></button
+      >
     </template>
     <template #below><QueuePart v-if="phone.snapshot" /></template>
     <main ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
@@ -155,8 +179,13 @@ const recordLine = ({ community, list }: ListRound, household: Household, line: 
       <div v-if="storageFails || (last && !door && !listRound) || onlyRound" class="foot">
         <p v-if="storageFails" class="panel bad" role="alert">{{ say(T.noStorage) }}</p>
         <p v-else-if="last && !door && !listRound" class="undo" role="status">
-          <span><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }} {{ say(OUTCOMES[last.outcome]) }}</span>
-          <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{ say(T.undo) }}</button>
+          <span
+            ><AppIcon class="is-good" :icon="Check" /> {{ say(room(last.door)) }}
+            {{ say(OUTCOMES[last.outcome]) }}</span
+          >
+          <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">{{
+            say(T.undo)
+          }}</button>
         </p>
         <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })"
           ><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button

@@ -11,14 +11,21 @@ defineEmits<{ agreed: [time: string] }>();
 const hour = ref('19');
 const hours = computed(() => Object.entries(HOURS).map(([value, name]) => ({ value, name: say(name) })));
 const days = Array.from({ length: 8 }, (_, ahead) => toLocal(new Date(now() + ahead * 86_400_000).toISOString()).day);
-const nameDay = (day: string): string => new Date(day).toLocaleDateString(tag(), { weekday: 'short', day: 'numeric', timeZone: 'UTC' });
+const nameDay = (day: string): string =>
+  new Date(day).toLocaleDateString(tag(), { weekday: 'short', day: 'numeric', timeZone: 'UTC' });
 </script>
 
 <template>
   <ChoiceField v-model="hour" :label="say(T.hour)" :choices="hours" />
   <p><b>{{ say(T.day) }}</b></p>
   <div class="pair">
-    <button v-for="(day, ahead) in days" :key="day" type="button" class="button" @click="$emit('agreed', fromLocal({ day, minutes: Number(hour) * 60 }))">
+    <button
+      v-for="(day, ahead) in days"
+      :key="day"
+      type="button"
+      class="button"
+      @click="$emit('agreed', fromLocal({ day, minutes: Number(hour) * 60 }))"
+    >
       {{ ahead === 0 ? say(T.today) : nameDay(day) }}
     </button>
   </div>

@@ -20,13 +20,22 @@ const sortedDoors = computed(() => [...doors].sort((one, other) => findTime(one)
   <template v-if="doors.length > 0">
     <h2>{{ say(heading) }}</h2>
     <div class="card list">
-      <button v-for="door in sortedDoors" :key="door.number" type="button" class="go" @click="goTo({ poll, door: door.number })">
+      <button
+        v-for="door in sortedDoors"
+        :key="door.number"
+        type="button"
+        class="go"
+        @click="goTo({ poll, door: door.number })"
+      >
         <AppIcon :icon="DoorClosed" />
         <span class="grow"
           ><b>{{ say(room(door)) }}</b>{{ ' '
           }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
             say(judgeDoor(door) === 'come_back' ? short(moment(findAppointment(door))) : STATUSES[judgeDoor(door)])
-          }}</span>{{ ' ' }}<span v-if="findDue(door)" class="small soft keep">{{ say(promisedBy(short(deadline(findDue(door))))) }}</span></span
+          }}</span>{{ ' '
+          }}<span v-if="findDue(door)" class="small soft keep">{{
+            say(promisedBy(short(deadline(findDue(door)))))
+          }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>

@@ -50,20 +50,32 @@ function handToOwner(slip: string): void {
 <template>
   <h1>{{ say(room(door)) }}</h1>
   <p
-    ><span lang="zh-CN">{{ door.name }}</span> <span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' '
+    ><span lang="zh-CN">{{ door.name }}</span>{{ ' '
+    }}<span class="tag" :class="TONES[status]">{{ say(STATUSES[status]) }}</span>{{ ' '
     }}<span class="hint keep">{{ door.serial }}</span></p
   >
-  <HandOverForm v-if="form === 'hand_over' && door.slip" :slip="door.slip" :photo-rule="photoRule" @note="emit('note', $event)" />
-  <AppointmentForm v-else-if="form === 'appointment'" @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })" />
+  <HandOverForm
+    v-if="form === 'hand_over' && door.slip"
+    :slip="door.slip"
+    :photo-rule="photoRule"
+    @note="emit('note', $event)"
+  />
+  <AppointmentForm
+    v-else-if="form === 'appointment'"
+    @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })"
+  />
   <template v-else>
     <p v-if="status === 'conflict'" class="panel bad">{{ say(T.conflict) }}</p>
     <p v-for="request in door.requests" :key="request.wants" class="panel warn" role="status">
-      {{ say(describeRequest(request)) }} <b v-if="needsVisit(request)">{{ say(promisedBy(short(deadline(request.due)))) }}</b>
+      {{ say(describeRequest(request)) }}
+      <b v-if="needsVisit(request)">{{ say(promisedBy(short(deadline(request.due)))) }}</b>
     </p>
     <p v-if="status === 'no_slip'" class="panel warn">{{ say(T.noSlip) }}</p>
     <p v-if="door.state === 'handed_over' && door.deliverer">{{ say(labelled(T.deliverer, door.deliverer)) }}</p>
     <template v-if="door.state === 'waiting' && door.slip">
-      <button type="button" class="button main" @click="handToOwner(door.slip)"><AppIcon :icon="Check" />{{ say(T.quick) }}</button>
+      <button type="button" class="button main" @click="handToOwner(door.slip)"
+        ><AppIcon :icon="Check" />{{ say(T.quick) }}</button
+      >
       <button type="button" class="button" @click="form = 'hand_over'">{{ say(T.other) }}</button>
     </template>
     <button
@@ -76,19 +88,55 @@ function handToOwner(slip: string): void {
       }}</button
     >
     <div class="pair">
-      <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">{{ say(OUTCOMES.nobody_home) }}</button>
-      <button type="button" class="button" @click="form = 'appointment'">{{ say(OUTCOMES.come_back) }}</button>
-      <button v-for="outcome in wishes" :key="outcome" type="button" class="button" @click="emit('note', { outcome })">{{ say(OUTCOMES[outcome]) }}</button>
-      <button v-if="door.state === 'waiting'" type="button" class="button" @click="emit('note', { outcome: 'refused' })">{{ say(OUTCOMES.refused) }}</button>
-      <button v-if="door.state === 'handed_over' && !findRequest(door, 'slip')" type="button" class="button" :disabled="sending" @click="reportLostSlip">{{
-        say(T.slipLost)
+      <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">{{
+        say(OUTCOMES.nobody_home)
       }}</button>
+      <button type="button" class="button" @click="form = 'appointment'">{{ say(OUTCOMES.come_back) }}</button>
+      <button
+        v-for="outcome in wishes"
+        :key="outcome"
+        type="button"
+        class="button"
+        @click="emit('note', { outcome })"
+        >{{
+          say(OUTCOMES[outcome])
+        }}</button
+      >
+      <button
+        v-if="door.state === 'waiting'"
+        type="button"
+        class="button"
+        @click="emit('note', { outcome: 'refused' })"
+        >{{
+          say(OUTCOMES.refused)
+        }}</button
+      >
+      <button
+        v-if="door.state === 'handed_over' && !findRequest(door, 'slip')"
+        type="button"
+        class="button"
+        :disabled="sending"
+        @click="reportLostSlip"
+        >{{
+          say(T.slipLost)
+        }}</button
+      >
     </div>
-    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{ problem.code === 'offline' ? say(T.slipLostNeedsSignal) : problem.message }}</p>
+    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{
+      problem.code === 'offline' ? say(T.slipLostNeedsSignal) : problem.message
+    }}</p>
     <h2 v-if="door.visits.length > 0">{{ say(T.history) }}</h2>
     <p v-for="visit in door.visits" :key="visit.id" class="panel visit">
       <VisitText :visit="visit" />
-      <button v-if="visit.by === phone.snapshot?.account" type="button" class="button" @click="emit('withdraw', visit.id)">{{ say(T.undo) }}</button>
+      <button
+        v-if="visit.by === phone.snapshot?.account"
+        type="button"
+        class="button"
+        @click="emit('withdraw', visit.id)"
+        >{{
+          say(T.undo)
+        }}</button
+      >
     </p>
   </template>
 </template>

@@ -19,7 +19,9 @@ const WAYS = ['in_person', 'household', 'letterbox'] as const;
 const way = ref<(typeof WAYS)[number] | ''>('in_person');
 const [relation, name, signed, signature, photo] = [ref(''), ref(''), ref('stub'), ref(''), ref('')];
 const hasRecipient = computed(() => way.value !== 'letterbox');
-const needsPhoto = computed(() => photoRule === 'always' || (photoRule === 'unsigned' && (!hasRecipient.value || signed.value === 'none')));
+const needsPhoto = computed(
+  () => photoRule === 'always' || (photoRule === 'unsigned' && (!hasRecipient.value || signed.value === 'none')),
+);
 const complaint = shallowRef<Said>();
 const encoding = ref(false);
 
@@ -34,7 +36,8 @@ async function takePhoto(event: Event): Promise<void> {
 
 function submit(): void {
   const onGlass = hasRecipient.value && signed.value === 'glass';
-  complaint.value = onGlass && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
+  complaint.value =
+    onGlass && !signature.value ? T.signHere : needsPhoto.value && !photo.value ? T.photoNeeded : undefined;
   if (complaint.value || !way.value) return;
   // The service would refuse hidden characters, hours later.
   const typed = name.value.replace(/[\p{C}\s]+/gu, ' ').trim();
@@ -43,25 +46,44 @@ function submit(): void {
     ...(onGlass && { signature: signature.value }),
     ...(way.value === 'household' && { relation: relation.value, ...(typed && { name: typed }) }),
   };
-  emit('note', { outcome: way.value, slip, ...(hasRecipient.value && { recipient }), ...(photo.value && { photo: photo.value }) });
+  emit('note', {
+    outcome: way.value,
+    slip,
+    ...(hasRecipient.value && { recipient }),
+    ...(photo.value && { photo: photo.value }),
+  });
 }
 </script>
 
 <template>
   <form class="fills" @submit.prevent="submit">
-    <ChoiceField v-model="way" :label="say(T.whom)" :choices="WAYS.map((value) => ({ value, name: say(OUTCOMES[value]) }))" />
+    <ChoiceField
+      v-model="way"
+      :label="say(T.whom)"
+      :choices="WAYS.map((value) => ({ value, name: say(OUTCOMES[value]) }))"
+    />
     <template v-if="way === 'household'">
-      <ChoiceField v-model="relation" :label="say(T.relation)" :choices="RELATIONS.map((own) => ({ value: own.zh, name: say(own) }))" />
+      <ChoiceField
+        v-model="relation"
+        :label="say(T.relation)"
+        :choices="RELATIONS.map((own) => ({ value: own.zh, name: say(own) }))"
+      />
       <TextField v-model="name" :label="say(T.name)" :most="40" optional />
     </template>
     <template v-if="hasRecipient">
-      <ChoiceField v-model="signed" :label="say(T.signed)" :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: say(own) }))" />
+      <ChoiceField
+        v-model="signed"
+        :label="say(T.signed)"
+        :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: say(own) }))"
+      />
       <SignaturePad v-if="signed === 'glass'" v-model="signature" />
     </template>
     <template v-if="needsPhoto || photo || !hasRecipient">
       <p class="hint">{{ say(T.photoHint) }}</p>
       <label class="button"
-        ><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon :icon="Camera" />{{ say(T.photo) }}</label
+        ><input class="unseen" type="file" accept="image/*" capture="environment" @change="takePhoto" /><AppIcon
+          :icon="Camera"
+        />{{ say(T.photo) }}</label
       >
       <img v-if="photo" class="view" :src="`data:image/jpeg;base64,${photo}`" alt="" />
     </template>

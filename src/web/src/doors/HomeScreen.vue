@@ -18,28 +18,53 @@ import { goTo } from './place.ts';
 import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
 import { T, toAsk, toDeliver } from './words.ts';
 
-defineProps<{ rounds: readonly Round[]; lists: readonly ListRound[] /** Whether each round shows its button to scan with. */; scans: boolean }>();
-const countWaiting = (doors: readonly Door[]): number => doors.filter((door) => door.state === 'waiting' || findDue(door) !== '').length;
+defineProps<{
+  rounds: readonly Round[];
+  lists: readonly ListRound[] /** Whether each round shows its button to scan with. */;
+  scans: boolean;
+}>();
+const countWaiting = (doors: readonly Door[]): number =>
+  doors.filter((door) => door.state === 'waiting' || findDue(door) !== '').length;
 const { problem, send } = useForm();
 </script>
 
 <template>
   <h1>{{ say(T.heading) }}</h1>
   <p v-if="needsSafari" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.useSafari) }}</p>
-  <p v-if="phone.problem" class="note warn"><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? say(T.noSignal) : phone.problem.message }}</p>
-  <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.others) }}</p>
-  <p v-if="rounds.every(({ doors }) => doors.length === 0) && lists.every(({ households }) => households.length === 0)" class="card">{{ say(T.none) }}</p>
+  <p v-if="phone.problem" class="note warn"
+    ><AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? say(T.noSignal) : phone.problem.message }}</p
+  >
+  <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn"
+    ><AppIcon :icon="TriangleAlert" />{{ say(T.others) }}</p
+  >
+  <p
+    v-if="rounds.every(({ doors }) => doors.length === 0) && lists.every(({ households }) => households.length === 0)"
+    class="card"
+    >{{
+      say(T.none)
+    }}</p
+  >
   <section v-for="{ poll, title, extent, doors } in rounds.filter((round) => round.doors.length > 0)" :key="poll">
     <p class="hint" lang="zh-CN">{{ title }}</p>
     <p v-if="extent" class="hint">{{ say(T.extent) }}{{ say(extentSaid(extent)) }}</p>
-    <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button>
+    <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"
+      ><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button
+    >
     <CareList :heading="T.promised" :poll="poll" :doors="doors.filter((door) => findDue(door) !== '')" />
     <div class="card list">
-      <button v-for="stair in groupByStair(doors)" :key="stair[0].number" type="button" class="go" @click="goTo({ poll, stair: stair[0].number })">
+      <button
+        v-for="stair in groupByStair(doors)"
+        :key="stair[0].number"
+        type="button"
+        class="go"
+        @click="goTo({ poll, stair: stair[0].number })"
+      >
         <AppIcon :icon="Building2" />
         <span class="grow"
           ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
-          }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{ say(toDeliver(countWaiting(stair))) }}</span></span
+          }}<span class="small" :class="countWaiting(stair) > 0 ? 'soft' : 'is-good'">{{
+            say(toDeliver(countWaiting(stair)))
+          }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>
@@ -51,11 +76,19 @@ const { problem, send } = useForm();
     <p class="hint">{{ say(PURPOSES[list.purpose]) }} · {{ say(describeState(list)) }}</p>
     <p class="hint">{{ say(T.sendLinesSoon) }}</p>
     <div class="card list">
-      <button v-for="stair in groupByStair(households)" :key="stair[0].voter" type="button" class="go" @click="goTo({ list: list.id, stair: stair[0].voter })">
+      <button
+        v-for="stair in groupByStair(households)"
+        :key="stair[0].voter"
+        type="button"
+        class="go"
+        @click="goTo({ list: list.id, stair: stair[0].voter })"
+      >
         <AppIcon :icon="Building2" />
         <span class="grow"
           ><b>{{ say(nameStair(stair[0])) }}</b>{{ ' '
-          }}<span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{ say(toAsk(countSilent(stair))) }}</span></span
+          }}<span class="small" :class="countSilent(stair) > 0 ? 'soft' : 'is-good'">{{
+            say(toAsk(countSilent(stair)))
+          }}</span></span
         >
         <AppIcon :icon="ChevronRight" />
       </button>
@@ -64,7 +97,9 @@ const { problem, send } = useForm();
   <p class="hint">{{ say(opensOffline ? T.ready : T.keepOpen) }} {{ say(keepsStorage ? T.stored : T.mayBeCleared) }}</p>
   <FormProblem :problem="problem" />
   <div class="card list">
-    <button type="button" class="go" :disabled="phone.sending" @click="refresh"><AppIcon :icon="RefreshCw" /><span>{{ say(T.refresh) }}</span></button>
+    <button type="button" class="go" :disabled="phone.sending" @click="refresh"
+      ><AppIcon :icon="RefreshCw" /><span>{{ say(T.refresh) }}</span></button
+    >
     <button type="button" class="go" @click="send(() => signOut(forgetSnapshot))">
       <AppIcon :icon="LogOut" /><span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ say(T.signOut) }}</span>
     </button>

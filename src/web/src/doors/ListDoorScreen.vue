@@ -30,7 +30,10 @@ const T = {
   withdrawLine: said('业主要撤回', 'The owner withdraws'),
   withdrawing: said('签字以后，这一户就算没有参加。', 'Once they sign, this owner counts as not having taken part.'),
   ownerSigns: said('请业主本人签字，家人不能代签。', 'The owner signs in person; family cannot sign for them.'),
-  told: said('上传以后，名册上的手机会收到一条告知短信。', 'Once this is sent, the phone on the roll gets a message about it.'),
+  told: said(
+    '上传以后，名册上的手机会收到一条告知短信。',
+    'Once this is sent, the phone on the roll gets a message about it.',
+  ),
   over: said('已经过了截止时间，不能再登记。', 'The deadline has passed; nothing more can be entered.'),
 };
 
@@ -50,7 +53,8 @@ function submit(): void {
   const withdraws = intent.value === 'withdraw';
   const gap = withdraws ? undefined : validateResponseInput(list, entry.value);
   complaint.value = isOver() ? T.over : (gap ?? (signature.value ? undefined : DOORS.signHere));
-  if (!complaint.value) emit('signed', { ...(withdraws ? { withdraw: true } : toResponseBody(entry.value)), signature: signature.value });
+  if (!complaint.value)
+    emit('signed', { ...(withdraws ? { withdraw: true } : toResponseBody(entry.value)), signature: signature.value });
 }
 </script>
 
@@ -62,7 +66,9 @@ function submit(): void {
   <FoldPart v-if="list.text || list.annexes.length > 0" :title="say(T.wording)">
     <TakenDownNote :mark="list.taken_down" />
     <p class="wording" lang="zh-CN">{{ list.text }}</p>
-    <p v-if="list.annexes.length > 0" class="hint">{{ say(T.annexes) }}<span lang="zh-CN">{{ list.annexes.map(({ title }) => title).join(' · ') }}</span></p>
+    <p v-if="list.annexes.length > 0" class="hint"
+      >{{ say(T.annexes) }}<span lang="zh-CN">{{ list.annexes.map(({ title }) => title).join(' · ') }}</span></p
+    >
   </FoldPart>
   <p v-if="isOver()" class="panel bad">{{ say(T.over) }}</p>
   <template v-else-if="!intent">

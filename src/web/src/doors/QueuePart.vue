@@ -25,11 +25,15 @@ const { problem, send } = useForm();
   <div v-for="tap in refusedTaps.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
     <p
       ><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span>
-      {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{ tap.refusal }}</p
+      {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{
+        tap.refusal
+      }}</p
     >
     <div class="pair">
       <button type="button" class="button" @click="send(() => settleTap(tap, 'retry'))">{{ say(T.retry) }}</button>
-      <button type="button" class="button danger" @click="send(() => settleTap(tap, 'discard'))">{{ say(T.discard) }}</button>
+      <button type="button" class="button danger" @click="send(() => settleTap(tap, 'discard'))">{{
+        say(T.discard)
+      }}</button>
     </div>
   </div>
   <FormProblem :problem="problem" />

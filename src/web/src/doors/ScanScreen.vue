@@ -1,5 +1,8 @@
 <script lang="ts">
-/** The stub that was read last. It is still before the camera when its door is done, so it counts again only after it was out of sight. */
+/**
+ * The stub that was read last. It is still before the camera when its door is done, so it counts again only after it
+ * was out of sight.
+ */
 let previous: string | undefined;
 </script>
 

@@ -16,7 +16,10 @@ function draw(event: PointerEvent): void {
   if (!event.isPrimary || event.buttons === 0) return;
   const box = (event.currentTarget as Element).getBoundingClientRect();
   const scale = (share: number, size: number): number => Math.round(Math.min(1, Math.max(0, share)) * size);
-  const [x, y] = [scale((event.clientX - box.left) / box.width, WIDTH), scale((event.clientY - box.top) / box.height, HEIGHT)];
+  const [x, y] = [
+    scale((event.clientX - box.left) / box.width, WIDTH),
+    scale((event.clientY - box.top) / box.height, HEIGHT),
+  ];
   if (!begins && (!pen || Math.hypot(x - pen.x, y - pen.y) < STEP)) return;
   const from = begins || !pen ? { x, y } : pen;
   pen = { x, y };

@@ -13,7 +13,8 @@ export type Request = Schema<'DoorRequest'>;
 const CARE = ['conflict', 'slip_lost', 'slip_awaited', 'wants_paper', 'wants_help', 'come_back', 'away'] as const;
 export type Status = (typeof CARE)[number] | 'nobody_home' | 'refused' | 'delivered' | 'sent' | 'no_slip' | 'waiting';
 
-const delivers = ({ outcome }: { outcome: Outcome }): boolean => ['in_person', 'household', 'letterbox'].includes(outcome);
+const delivers = ({ outcome }: { outcome: Outcome }): boolean =>
+  ['in_person', 'household', 'letterbox'].includes(outcome);
 
 /** A new slip goes to the flat, also if its owner is away. */
 export const needsVisit = ({ away, state }: Request): boolean => !away || state === 'ready';
@@ -26,15 +27,29 @@ function applyDeed(door: Door, deed: Deed, by: string, visitor: string): Door {
   if ('visit' in deed) {
     const { id, number, outcome, at, come_back_at } = deed.visit;
     if (number !== door.number || door.visits.some((visit) => visit.id === id)) return door;
-    const visit = { id, outcome, at, by, visitor, has_photo: false, conflicts: false, ...(come_back_at && { come_back_at }) };
-    const isMet = (request: Request): boolean => needsVisit(request) && (request.wants === 'slip' ? delivers(visit) : outcome === 'wish_met');
+    const visit = {
+      id,
+      outcome,
+      at,
+      by,
+      visitor,
+      has_photo: false,
+      conflicts: false,
+      ...(come_back_at && { come_back_at }),
+    };
+    const isMet = (request: Request): boolean =>
+      needsVisit(request) && (request.wants === 'slip' ? delivers(visit) : outcome === 'wish_met');
     const requests = (door.requests ?? []).filter((request) => !isMet(request));
     return { ...door, state: delivers(visit) ? 'handed_over' : door.state, visits: [...door.visits, visit], requests };
   }
   const gone = door.visits.find(({ id }) => id === deed.withdraws);
   if (!gone) return door;
   const visits = door.visits.filter((visit) => visit !== gone);
-  const wasDelivery = door.state === 'handed_over' && delivers(gone) && !gone.conflicts && !visits.some((visit) => visit.conflicts && delivers(visit));
+  const wasDelivery =
+    door.state === 'handed_over' &&
+    delivers(gone) &&
+    !gone.conflicts &&
+    !visits.some((visit) => visit.conflicts && delivers(visit));
   return { ...door, state: wasDelivery ? 'waiting' : door.state, visits };
 }
 
@@ -51,7 +66,8 @@ export function findWish(door: Door): 'wants_paper' | 'wants_help' | undefined {
 }
 
 /** The last visit that says more than a wish for an SMS. */
-export const findLastVisit = ({ visits }: Door): Schema<'Visit'> | undefined => visits.filter(({ outcome }) => outcome !== 'wants_reminder').pop();
+export const findLastVisit = ({ visits }: Door): Schema<'Visit'> | undefined =>
+  visits.filter(({ outcome }) => outcome !== 'wants_reminder').pop();
 
 /** What matters most at a door. */
 export function judgeDoor(door: Door): Status {
@@ -76,6 +92,8 @@ function group<T>(doors: readonly T[], keyOf: (door: T) => string): [T, ...T[]][
   return [...groups.values()];
 }
 
-export const groupByStair = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] => group(doors, ({ building, stair }) => `${building}\n${stair}`);
+export const groupByStair = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] =>
+  group(doors, ({ building, stair }) => `${building}\n${stair}`);
 /** `1203` is on floor 12. Rooms that name no floor stand together. */
-export const groupByFloor = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] => group(doors, ({ room }) => String(readFloor(room)));
+export const groupByFloor = <T extends Flat>(doors: readonly T[]): [T, ...T[]][] =>
+  group(doors, ({ room }) => String(readFloor(room)));

@@ -3,7 +3,8 @@ import type { paths } from '../api/types.ts';
 import type { RowOf } from '../base/asked.ts';
 
 export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/households'>;
-export type DoorLine = paths['/api/v1/communities/{community}/lists/{list}/lines']['post']['requestBody']['content']['application/json'];
+export type DoorLine =
+  paths['/api/v1/communities/{community}/lists/{list}/lines']['post']['requestBody']['content']['application/json'];
 
 /** The households as they will be once the service has these lines. */
 export function applyLines(households: readonly Household[], lines: readonly DoorLine[]): Household[] {
@@ -14,4 +15,5 @@ export function applyLines(households: readonly Household[], lines: readonly Doo
   });
 }
 
-export const countSilent = (households: readonly Household[]): number => households.filter(({ answered }) => !answered).length;
+export const countSilent = (households: readonly Household[]): number =>
+  households.filter(({ answered }) => !answered).length;

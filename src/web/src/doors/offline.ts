@@ -8,7 +8,8 @@ export const opensOffline = ref(false);
 export const keepsStorage = ref(false);
 
 /** Apps on an iPhone, such as WeChat, show pages without service workers. Safari has them. */
-export const needsSafari = /iPhone|iPad/.test(navigator.userAgent) && isSecureContext && !('serviceWorker' in navigator);
+export const needsSafari =
+  /iPhone|iPad/.test(navigator.userAgent) && isSecureContext && !('serviceWorker' in navigator);
 
 export const loadDecoder = (): Promise<typeof import('./decoder.ts')> => import('./decoder.ts');
 

@@ -1,6 +1,7 @@
 /**
- * Taps go to the phone's disk first, and from there to the service, in their order. A tap is removed only after the service has answered, and
- * the service knows a repeated one by its id. So none is lost or doubled, whenever the phone dies.
+ * Taps go to the phone's disk first, and from there to the service, in their order. A tap is removed only after the
+ * service has answered, and the service knows a repeated one by its id. So none is lost or doubled, whenever the phone
+ * dies.
  */
 import { computed, shallowReactive } from 'vue';
 import type { Refused } from '../base/api.ts';
@@ -11,14 +12,31 @@ import { resume, session } from '../desk/session.ts';
 import { readWhole } from '../desk/whole.ts';
 import type { NamedList } from '../estate/lists/list.ts';
 import type { Flat } from './doors.ts';
-import { addTap, markTap, readAll, readPhoto, removeTap, saveSnapshot, type ListRound, type Report, type Round, type Snapshot, type Tap } from './storage.ts';
+import {
+  addTap,
+  markTap,
+  readAll,
+  readPhoto,
+  removeTap,
+  saveSnapshot,
+  type ListRound,
+  type Report,
+  type Round,
+  type Snapshot,
+  type Tap,
+} from './storage.ts';
 
 /** Milliseconds until a request is given up, and until the next attempt. */
 const [PATIENCE, PAUSE] = [60_000, 15_000];
 /** The doors are read again after so many milliseconds, to show what colleagues did. */
 const FRESH = 120_000;
 
-export const phone = shallowReactive<{ snapshot: Snapshot | undefined; taps: readonly Tap[]; problem: Refused | undefined; sending: boolean }>({
+export const phone = shallowReactive<{
+  snapshot: Snapshot | undefined;
+  taps: readonly Tap[];
+  problem: Refused | undefined;
+  sending: boolean;
+}>({
   snapshot: undefined,
   taps: [],
   problem: undefined,
@@ -46,12 +64,19 @@ async function postDeed(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Do
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
     return read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit: tap.withdraws } }, ...limit() }),
+      api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
+        params: { path: { ...path, visit: tap.withdraws } },
+        ...limit(),
+      }),
     );
   }
   const photo = await readPhoto(tap);
   return read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/visits', { params: { path }, body: { ...tap.visit, ...(photo && { photo }) }, ...limit() }),
+    api.POST('/api/v1/communities/{community}/polls/{poll}/visits', {
+      params: { path },
+      body: { ...tap.visit, ...(photo && { photo }) },
+      ...limit(),
+    }),
   );
 }
 
@@ -59,17 +84,29 @@ async function postDeed(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Do
 async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
   if ('poll' in tap) {
     const answer = await postDeed(tap);
-    const update = (round: Round): Round => ({ ...round, doors: round.doors.map((door) => (door.number === answer.number ? answer : door)) });
+    const update = (round: Round): Round => ({
+      ...round,
+      doors: round.doors.map((door) => (door.number === answer.number ? answer : door)),
+    });
     return (old) => ({ ...old, rounds: old.rounds.map((round) => (round.poll === tap.poll ? update(round) : round)) });
   }
   const params = { path: { community: tap.community, list: tap.list } };
-  const { household } = await read(api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...limit() }));
-  const update = (round: ListRound): ListRound => ({ ...round, households: round.households.map((old) => (old.voter === household.voter ? household : old)) });
-  return (old) => ({ ...old, lists: (old.lists ?? []).map((round) => (round.list.id === tap.list ? update(round) : round)) });
+  const { household } = await read(
+    api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...limit() }),
+  );
+  const update = (round: ListRound): ListRound => ({
+    ...round,
+    households: round.households.map((old) => (old.voter === household.voter ? household : old)),
+  });
+  return (old) => ({
+    ...old,
+    lists: (old.lists ?? []).map((round) => (round.list.id === tap.list ? update(round) : round)),
+  });
 }
 
 /** Whether the service has judged the tap itself. Anything else may pass by itself. */
-const isFinal = ({ status, code }: Refused): boolean => code !== 'busy' && [403, 404, 409, 410, 413, 415, 422].includes(status);
+const isFinal = ({ status, code }: Refused): boolean =>
+  code !== 'busy' && [403, 404, 409, 410, 413, 415, 422].includes(status);
 
 async function sendTap(tap: Tap): Promise<void> {
   const undone = 'withdraws' in tap && phone.taps.find((other) => 'visit' in other && other.visit.id === tap.withdraws);
@@ -89,11 +126,15 @@ let readAt = 0;
 
 /** The lists of an estate that take lines, each with the service's lead over the phone's clock. */
 async function readLists(community: string): Promise<[ListRound, number][]> {
-  const { items } = await read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...limit() }));
+  const { items } = await read(
+    api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...limit() }),
+  );
   const rounds: [ListRound, number][] = [];
   for (const list of (items as NamedList[]).filter(({ takes_lines }) => takes_lines)) {
     const params = { path: { community, list: list.id } };
-    const households = await read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...limit() }));
+    const households = await read(
+      api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...limit() }),
+    );
     rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
   }
   return rounds;
@@ -109,16 +150,32 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
   let skew = 0;
   for (const { community, name: estate, roles, polls } of communities) {
     if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
-    for (const [round, lead] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role)) ? await readLists(community) : []) {
+    for (const [round, lead] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role))
+      ? await readLists(community)
+      : []) {
       lists.push(round);
       skew = lead;
     }
     for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open', 'closed'].includes(state))) {
       try {
-        const list = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } }, ...limit() }));
+        const list = await read(
+          api.GET('/api/v1/communities/{community}/polls/{poll}/doors', {
+            params: { path: { community, poll } },
+            ...limit(),
+          }),
+        );
         skew = Date.parse(list.now) - Date.now();
-        const { extent } = await read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...limit() }));
-        rounds.push({ community, poll, title: title.includes(estate) ? title : `${estate} ${title}`, extent, photoRule: list.photo_rule, doors: list.doors });
+        const { extent } = await read(
+          api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...limit() }),
+        );
+        rounds.push({
+          community,
+          poll,
+          title: title.includes(estate) ? title : `${estate} ${title}`,
+          extent,
+          photoRule: list.photo_rule,
+          doors: list.doors,
+        });
       } catch (reason) {
         if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
       }

@@ -1,4 +1,7 @@
-/** Which screen is shown. It lives in the browser's history, so that the phone's own back key works and a reload stays where it was. */
+/**
+ * Which screen is shown. It lives in the browser's history, so that the phone's own back key works and a reload stays
+ * where it was.
+ */
 import { shallowRef } from 'vue';
 
 interface Place {

@@ -1,4 +1,7 @@
-/** What the phone keeps, also when it is switched off: the doors as the service last told them, and the taps that it has not confirmed. */
+/**
+ * What the phone keeps, also when it is switched off: the doors as the service last told them, and the taps that it has
+ * not confirmed.
+ */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Schema } from '../base/asked.ts';
 import type { NamedList } from '../estate/lists/list.ts';
@@ -74,7 +77,10 @@ const requestDatabase = (): Promise<Database> =>
 const RETRY_MS = 1000;
 const MAX_ATTEMPTS = 10;
 
-/** Safari on iOS 14.6 can lose a request and never answer it (WebKit bug 226547). So it is repeated, and the first answer is taken. */
+/**
+ * Safari on iOS 14.6 can lose a request and never answer it (WebKit bug 226547). So it is repeated, and the first
+ * answer is taken.
+ */
 async function connect(): Promise<Database> {
   const requests: Promise<Database>[] = [];
   let database: Database | undefined;
@@ -103,9 +109,11 @@ export const readAll = (): Promise<[Snapshot | undefined, Tap[]]> =>
   });
 
 export const readPhoto = ({ key }: Tap): Promise<string | undefined> => use((database) => database.get('photos', key));
-export const saveSnapshot = (snapshot: Snapshot): Promise<unknown> => use((database) => database.put('snapshot', snapshot, 'own'));
+export const saveSnapshot = (snapshot: Snapshot): Promise<unknown> =>
+  use((database) => database.put('snapshot', snapshot, 'own'));
 export const forgetSnapshot = (): Promise<void> => use((database) => database.clear('snapshot'));
-export const markTap = (tap: Tap, refusal: string): Promise<unknown> => use((database) => database.put('taps', { ...tap, refusal }));
+export const markTap = (tap: Tap, refusal: string): Promise<unknown> =>
+  use((database) => database.put('taps', { ...tap, refusal }));
 
 /** Resolves when the tap is on the disk. */
 export const addTap = (tap: Report & Omit<Tap, 'key'>, photo?: string): Promise<unknown> =>
@@ -115,7 +123,10 @@ export const addTap = (tap: Report & Omit<Tap, 'key'>, photo?: string): Promise<
     return Promise.all([added.then((key) => (photo ? both.objectStore('photos').put(photo, key) : key)), both.done]);
   });
 
-/** Removes a tap. `update` puts what the service answered into the snapshot in the same step, so that the phone never shows neither. */
+/**
+ * Removes a tap. `update` puts what the service answered into the snapshot in the same step, so that the phone never
+ * shows neither.
+ */
 export const removeTap = ({ key }: Tap, update = (old: Snapshot): Snapshot => old): Promise<unknown> =>
   use((database) => {
     const all = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');

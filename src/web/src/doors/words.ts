@@ -17,10 +17,16 @@ export const T = {
   refresh: said('上传并刷新', 'Send and refresh'),
   signIn: said('要上传，请再登录一次', 'Sign in again to send'),
   signOut: said('退出登录', 'Sign out'),
-  others: said('这部手机里还有别人没上传的记录，请他在这里登录一次。', 'This phone holds unsent notes of somebody else. Ask them to sign in here once.'),
+  others: said(
+    '这部手机里还有别人没上传的记录，请他在这里登录一次。',
+    'This phone holds unsent notes of somebody else. Ask them to sign in here once.',
+  ),
   ready: said('没有信号也能打开这一页。', 'This page opens without signal too.'),
   keepOpen: said('没有信号时请不要关掉这一页。', 'Keep this page open while there is no signal.'),
-  stored: said('没上传的记录只存在这个浏览器里，请当天上传。', 'Unsent notes are only in this browser: send them the same day.'),
+  stored: said(
+    '没上传的记录只存在这个浏览器里，请当天上传。',
+    'Unsent notes are only in this browser: send them the same day.',
+  ),
   mayBeCleared: said(
     '手机空间不够时，浏览器可能清掉没上传的记录：一有信号就请上传。',
     'If space runs out, the browser may clear unsent notes: send them as soon as there is signal.',
@@ -44,30 +50,54 @@ export const T = {
 
   scan: said('扫存根', 'Scan a stub'),
   aim: said('对准存根上的小码。', 'Aim at the small code on the stub.'),
-  secret: said('这不是存根上的码。大码是业主投票用的，请不要扫。', 'This is not a stub. The large code is for the owner to vote with; do not scan it.'),
+  secret: said(
+    '这不是存根上的码。大码是业主投票用的，请不要扫。',
+    'This is not a stub. The large code is for the owner to vote with; do not scan it.',
+  ),
   unknown: said(
     '没找到这张通知单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。',
     'This slip is not of your stairs, is void, or is a replacement. For a replacement, go back and tap the door.',
   ),
-  noCamera: said('打不开相机。请允许使用相机；或者返回，直接点房号。', 'The camera does not start. Allow it, or go back and tap the door.'),
+  noCamera: said(
+    '打不开相机。请允许使用相机；或者返回，直接点房号。',
+    'The camera does not start. Allow it, or go back and tap the door.',
+  ),
 
   quick: said('交给本人，已签存根', 'To the owner, stub signed'),
   other: said('代收、信箱、手机签字', 'Family, letterbox, sign here'),
-  noSlip: said('这一户现在没有能送的通知单，请组长补发。', 'There is no slip for this door; ask the chair for a new one.'),
+  noSlip: said(
+    '这一户现在没有能送的通知单，请组长补发。',
+    'There is no slip for this door; ask the chair for a new one.',
+  ),
   slipLost: said('通知单丢了', 'Slip is lost'),
-  slipLostNeedsSignal: said('这一条要有信号才能报。没有信号，请先点“要人帮忙”。', 'This needs signal. Without, tap “Wants help” for now.'),
-  askedSlip: said('业主要补通知单。请找组长补发、打印，再送上门。', 'The owner asks for a new slip. Have the chair replace and print it, then bring it.'),
-  slipReady: said('通知单已经补发。请找组长领新的，旧的不能用。', 'The slip was replaced. Get the new one from the chair; the old one no longer works.'),
+  slipLostNeedsSignal: said(
+    '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',
+    'This needs signal. Without, tap “Wants help” for now.',
+  ),
+  askedSlip: said(
+    '业主要补通知单。请找组长补发、打印，再送上门。',
+    'The owner asks for a new slip. Have the chair replace and print it, then bring it.',
+  ),
+  slipReady: said(
+    '通知单已经补发。请找组长领新的，旧的不能用。',
+    'The slip was replaced. Get the new one from the chair; the old one no longer works.',
+  ),
   awaitsSlip: said(
     '业主在等通知单。补发过的，请找组长领新的，旧的不能用。',
     'The owner waits for the slip. If it was replaced, get the new one from the chair.',
   ),
-  askedPaper: said('业主要纸质选票。请找计票人领，送到以后点“要求已办好”。', 'The owner asks for paper. Get it from a teller, bring it, and tap “Wish met”.'),
+  askedPaper: said(
+    '业主要纸质选票。请找计票人领，送到以后点“要求已办好”。',
+    'The owner asks for paper. Get it from a teller, bring it, and tap “Wish met”.',
+  ),
   askedFromAfar: said(
     '有人说业主在外地，留了电话，由组长回电话。通知单照常送。',
     'The owner is said to be away; the chair calls back. Deliver the slip as usual.',
   ),
-  conflict: said('两条记录对不上。请问清楚，由记错的人或组长撤销一条。', 'Two notes disagree. Find out which is wrong; its author or the chair undoes it.'),
+  conflict: said(
+    '两条记录对不上。请问清楚，由记错的人或组长撤销一条。',
+    'Two notes disagree. Find out which is wrong; its author or the chair undoes it.',
+  ),
   history: said('上门记录', 'Visits'),
   deliverer: said('送达人', 'Delivered by'),
   whom: said('交给了谁', 'To whom'),
@@ -81,7 +111,10 @@ export const T = {
   signHere: said('请用手指在框里签名', 'Sign in the box with a finger'),
   signAgain: said('擦掉重签', 'Clear'),
   photo: said('拍一张照片', 'Take a photo'),
-  photoHint: said('拍门牌和存根。不要拍人脸，不要拍通知单上的大码。', 'Show door number and stub; no faces, and not the large code.'),
+  photoHint: said(
+    '拍门牌和存根。不要拍人脸，不要拍通知单上的大码。',
+    'Show door number and stub; no faces, and not the large code.',
+  ),
   photoNeeded: said('这样送达，按规定要拍一张照片。', 'The rules want a photo of such a delivery.'),
   photoBad: said('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
   save: said('记下', 'Note it'),
@@ -133,15 +166,31 @@ export const TONES: Readonly<Record<Status, '' | 'good' | 'warn' | 'bad'>> = {
   no_slip: 'bad',
 };
 
-export const SIGNATURES = { stub: said('签在存根上', 'On the stub'), glass: said('签在手机上', 'On this phone'), none: said('没有签', 'None') };
-export const RELATIONS = [said('配偶', 'spouse'), said('成年子女', 'adult child'), said('父母', 'parent'), said('其他同住人', 'housemate')];
+export const SIGNATURES = {
+  stub: said('签在存根上', 'On the stub'),
+  glass: said('签在手机上', 'On this phone'),
+  none: said('没有签', 'None'),
+};
+export const RELATIONS = [
+  said('配偶', 'spouse'),
+  said('成年子女', 'adult child'),
+  said('父母', 'parent'),
+  said('其他同住人', 'housemate'),
+];
 /** By the hour that is noted. */
 export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
 
 export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
-export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
-export const toDeliver = (doors: number): Said => (doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`));
-export const toAsk = (doors: number): Said => (doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`));
+export const unsent = (taps: number): Said =>
+  said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
+export const toDeliver = (doors: number): Said =>
+  doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`);
+export const toAsk = (doors: number): Said =>
+  doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`);
 
 const [ANSWERED, SILENT] = [said('✓ 已参加', '✓ Took part'), said('待问', 'To ask')];
-export const describeHousehold = ({ voter, answered }: Household) => ({ key: voter, word: answered ? ANSWERED : SILENT, tone: answered ? 'good' : '' });
+export const describeHousehold = ({ voter, answered }: Household) => ({
+  key: voter,
+  word: answered ? ANSWERED : SILENT,
+  tone: answered ? 'good' : '',
+});

@@ -19,5 +19,7 @@ self.addEventListener('activate', (event) => event.waitUntil(dropOlder()));
 self.addEventListener('fetch', (event) => {
   const path = new URL(event.request.url).pathname.replace(/\/$/, '');
   if (event.request.method !== 'GET' || (path !== PAGE && !ASSETS.includes(path))) return;
-  event.respondWith(caches.match(path, { cacheName: CACHE, ignoreVary: true }).then((kept) => kept || fetch(event.request)));
+  event.respondWith(
+    caches.match(path, { cacheName: CACHE, ignoreVary: true }).then((kept) => kept || fetch(event.request)),
+  );
 });

@@ -79,7 +79,12 @@ watch(
 </script>
 
 <template>
-  <PhoneFrame class="board estate" :class="{ 'with-tabs': showsTabs }" :reads="() => wordsOf(content ?? undefined)" @click.capture="dropSecondTap">
+  <PhoneFrame
+    class="board estate"
+    :class="{ 'with-tabs': showsTabs }"
+    :reads="() => wordsOf(content ?? undefined)"
+    @click.capture="dropSecondTap"
+  >
     <template #head>
       <BrandMark v-if="showsTabs || head?.isEnd" :name="brandName" />
       <template v-else>
@@ -92,7 +97,13 @@ watch(
     <main ref="content" :class="{ tinted: !head || head.isEnd }">
       <template v-if="estateQuery.value">
         <HomeScreen v-if="!place.part" :estate="estateQuery.value" />
-        <component :is="toComponent(screen.load)" v-else-if="screen" :key="`${place.part}/${place.more}`" :estate="estateQuery.value" :subpath="place.more" />
+        <component
+          :is="toComponent(screen.load)"
+          v-else-if="screen"
+          :key="`${place.part}/${place.more}`"
+          :estate="estateQuery.value"
+          :subpath="place.more"
+        />
         <template v-else>
           <h1 tabindex="-1">{{ say(W.unknownScreen) }}</h1>
           <a class="button" href="#/">{{ say(W.backToEstate) }}</a>

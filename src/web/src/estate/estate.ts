@@ -5,12 +5,15 @@ export type Estate = Schema<'PublicEstate'>;
 
 /** The polls in which owners can vote now. The one that ends first comes first. */
 export const listOpenPolls = ({ polls }: Estate): Estate['polls'] =>
-  polls.filter(({ state }) => state === 'open').sort((first, second) => (first.closes ?? '').localeCompare(second.closes ?? ''));
+  polls
+    .filter(({ state }) => state === 'open')
+    .sort((first, second) => (first.closes ?? '').localeCompare(second.closes ?? ''));
 
 /** The estate's id, taken from the page's URL. */
 export const estateId = location.pathname.split('/')[2] ?? '';
 
 /** Builds the API path of one of this estate's public resources. */
-export const path = <Rest extends string>(rest: Rest): `communities/${string}/${Rest}` => `communities/${encodeURIComponent(estateId)}/${rest}`;
+export const path = <Rest extends string>(rest: Rest): `communities/${string}/${Rest}` =>
+  `communities/${encodeURIComponent(estateId)}/${rest}`;
 /** Like `path`, but with the API's prefix, for use in links and images. */
 export const apiUrl = (rest: string): string => `/api/v1/public/${path(rest)}`;

@@ -9,7 +9,10 @@ export interface Screen {
   readonly tab: Tab;
   /** Whether the screen is a detour from another one, such as a code's. The back button then leads to that one. */
   readonly isDetour?: boolean;
-  /** Loads the component. It gets the props `estate` and `subpath` (the rest of the URL), and must render its own `<h1 tabindex="-1">`. */
+  /**
+   * Loads the component. It gets the props `estate` and `subpath` (the rest of the URL), and must render its own
+   * `<h1 tabindex="-1">`.
+   */
   readonly load: Loader;
 }
 

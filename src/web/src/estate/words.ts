@@ -17,5 +17,8 @@ export const W = {
   backToEstate: said('返回小区首页', 'Back to the estate'),
   loadFailed: said('这一部分没有打开，可能是网络断了。', 'This part did not load; the connection may be down.'),
   reload: said('重新打开', 'Load it again'),
-  untranslatedNote: said('公告的内容是中文原文。', 'What the staff and the owners wrote is shown in the Chinese original.'),
+  untranslatedNote: said(
+    '公告的内容是中文原文。',
+    'What the staff and the owners wrote is shown in the Chinese original.',
+  ),
 } satisfies Record<string, Said>;

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The frame of a page that leads somebody through steps: where they are, what the page is doing, and what went wrong. */
+/**
+ * The frame of a page that leads somebody through steps: where they are, what the page is doing, and what went wrong.
+ */
 import { Check, CircleX } from 'lucide';
 import { useTemplateRef, watch, watchEffect } from 'vue';
 import { said, type Said } from '../audit/said.ts';
@@ -9,8 +11,17 @@ import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import { task } from './task.ts';
 
-const { title, stages, at, heading } = defineProps<{ title: Said; stages: readonly Said[]; at: number; heading: Said }>();
-const [main, top, alert] = [useTemplateRef<HTMLElement>('main'), useTemplateRef<HTMLElement>('top'), useTemplateRef<HTMLElement>('alert')];
+const { title, stages, at, heading } = defineProps<{
+  title: Said;
+  stages: readonly Said[];
+  at: number;
+  heading: Said;
+}>();
+const [main, top, alert] = [
+  useTemplateRef<HTMLElement>('main'),
+  useTemplateRef<HTMLElement>('top'),
+  useTemplateRef<HTMLElement>('alert'),
+];
 
 // With the step, so that a tab in the background shows when it is one's turn.
 watchEffect(() => (document.title = `${say(heading)} · ${say(title)}`));
@@ -33,7 +44,12 @@ const STAGES = said('步骤', 'Steps');
     <template #head><BrandMark /><h1>{{ say(title) }}</h1></template>
     <template #below>
       <ol class="stages" :aria-label="say(STAGES)">
-        <li v-for="(stage, index) in stages" :key="index" :class="{ done: index < at }" :aria-current="index === at ? 'step' : undefined">
+        <li
+          v-for="(stage, index) in stages"
+          :key="index"
+          :class="{ done: index < at }"
+          :aria-current="index === at ? 'step' : undefined"
+        >
           <AppIcon v-if="index < at" :icon="Check" />{{ say(stage) }}
         </li>
       </ol>
@@ -41,7 +57,9 @@ const STAGES = said('步骤', 'Steps');
     <main ref="main" :aria-busy="task.doing !== undefined">
       <slot name="about" />
       <h2 ref="top" tabindex="-1">{{ say(heading) }}</h2>
-      <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1"><AppIcon :icon="CircleX" />{{ say(task.trouble) }}</p>
+      <p v-if="task.trouble" ref="alert" class="note bad" role="alert" tabindex="-1"
+        ><AppIcon :icon="CircleX" />{{ say(task.trouble) }}</p
+      >
       <slot />
       <div role="status"><div v-if="task.doing" class="doing">{{ say(task.doing) }}</div></div>
     </main>

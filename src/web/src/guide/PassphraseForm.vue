@@ -33,7 +33,15 @@ const field = useTemplateRef<HTMLElement>('field');
 onMounted(() => fresh || field.value?.focus());
 
 function submit(): void {
-  if (fresh) wrong.value = [...first.value].length < LEAST ? T.short : isTrivial(first.value) ? T.easy : first.value === second.value ? undefined : T.differ;
+  if (fresh)
+    wrong.value =
+      [...first.value].length < LEAST
+        ? T.short
+        : isTrivial(first.value)
+          ? T.easy
+          : first.value === second.value
+            ? undefined
+            : T.differ;
   if (wrong.value) return;
   emit('given', first.value);
   [first.value, second.value] = ['', ''];

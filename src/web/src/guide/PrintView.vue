@@ -31,7 +31,9 @@ const [PREVIEW, PRINT, BACK] = [said('打印预览', 'Before you print'), said('
       <div class="bar">
         <h1>{{ say(PREVIEW) }}</h1>
         <p>{{ say(note) }}</p>
-        <button ref="first" type="button" class="button main" @click="print"><AppIcon :icon="Printer" />{{ say(PRINT) }}</button>
+        <button ref="first" type="button" class="button main" @click="print"
+          ><AppIcon :icon="Printer" />{{ say(PRINT) }}</button
+        >
         <button type="button" class="button" @click="$emit('close')">{{ say(BACK) }}</button>
       </div>
       <div class="sheets"><slot /></div>

@@ -29,7 +29,10 @@ export const isZip = async (file: File): Promise<boolean> => textOf(await readBy
 /** Refuses what no step could use, each with its reason. */
 export async function readFile(file: File): Promise<Uint8Array> {
   const name = shown(file.name);
-  if (file.size > LARGEST) throw new Trouble(said(`${name} 太大了，不是这里要的文件。`, `${name} is too large to be the file that is needed.`));
+  if (file.size > LARGEST)
+    throw new Trouble(
+      said(`${name} 太大了，不是这里要的文件。`, `${name} is too large to be the file that is needed.`),
+    );
   if (await isZip(file))
     throw new Trouble(
       said(
@@ -41,7 +44,10 @@ export async function readFile(file: File): Promise<Uint8Array> {
   // An editor also changes the encrypted part, so mending the first lines would not help.
   if (!workOf(bytes) && readSavedText(bytes.subarray(0, 40)).startsWith('age-encryption')) {
     throw new Trouble(
-      said(`${name} 损坏了，可能是用记事本之类的软件打开后保存过。请用备份。`, `${name} is damaged, perhaps because an editor saved it. Use a copy of it.`),
+      said(
+        `${name} 损坏了，可能是用记事本之类的软件打开后保存过。请用备份。`,
+        `${name} is damaged, perhaps because an editor saved it. Use a copy of it.`,
+      ),
     );
   }
   return bytes;

@@ -16,10 +16,14 @@ const COMMON = [
   'yepiao',
 ];
 
-/** A few characters repeated, a run of keys or a well-known word, or, unless it is long, only that with digits and punctuation. */
+/**
+ * A few characters repeated, a run of keys or a well-known word, or, unless it is long, only that with digits and
+ * punctuation.
+ */
 export function isTrivial(passphrase: string): boolean {
   const folded = Array.from(passphrase.toLowerCase());
   const letters = folded.filter((one) => one > '\x7f' || /[a-z]/.test(one));
-  const isCommon = (text: readonly string[]): boolean => COMMON.some((run) => run.repeat(text.length).includes(text.join('')));
+  const isCommon = (text: readonly string[]): boolean =>
+    COMMON.some((run) => run.repeat(text.length).includes(text.join('')));
   return new Set(folded).size < 5 || isCommon(folded) || (folded.length < 20 && isCommon(letters));
 }

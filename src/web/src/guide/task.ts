@@ -3,7 +3,10 @@ import { nextTick, shallowReactive } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { Trouble } from '../participants/trouble.ts';
 
-export const task = shallowReactive<{ doing: Said | undefined; trouble: Said | undefined }>({ doing: undefined, trouble: undefined });
+export const task = shallowReactive<{ doing: Said | undefined; trouble: Said | undefined }>({
+  doing: undefined,
+  trouble: undefined,
+});
 
 const WORKING = said('正在计算，请等几秒钟……', 'Working; this takes a few seconds…');
 const FAILED = said(
@@ -11,7 +14,10 @@ const FAILED = said(
   'This step failed; memory may be short, or the browser too old. Close other windows and try again, or use a recent Chrome, Edge or Firefox.',
 );
 
-/** Lets the browser draw and take clicks during long work. By a message, because the timers of a hidden tab are slowed down. */
+/**
+ * Lets the browser draw and take clicks during long work. By a message, because the timers of a hidden tab are slowed
+ * down.
+ */
 export const pause = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

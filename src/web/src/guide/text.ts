@@ -1,4 +1,7 @@
-/** Text files as they were sent, without what editors, mail programs and chats do to them. Every check runs on what comes out here. */
+/**
+ * Text files as they were sent, without what editors, mail programs and chats do to them. Every check runs on what
+ * comes out here.
+ */
 import { attempt } from '../audit/faults.ts';
 import type { Json } from '../crypto/json.ts';
 

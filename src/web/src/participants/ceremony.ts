@@ -1,6 +1,7 @@
 /**
- * The steps in which n members make a joint key (Pedersen, EUROCRYPT 1991; protocol.md Part II section 6). Messages and the order in which
- * randomness is drawn are those of crates/election/src/participants/ceremony. Every member checks every message; a fault names its sender.
+ * The steps in which n members make a joint key (Pedersen, EUROCRYPT 1991; protocol.md Part II section 6). Messages and
+ * the order in which randomness is drawn are those of crates/election/src/participants/ceremony. Every member checks
+ * every message; a fault names its sender.
  */
 import {
   certificate,
@@ -19,7 +20,15 @@ import {
 import { attempt } from '../audit/faults.ts';
 import { said, type Said } from '../audit/said.ts';
 import { proof } from '../crypto/ballot/format.ts';
-import { decodeMultiplied, encode, GENERATOR_BASE, IDENTITY, Multiplied, type Point, type PointText } from '../crypto/group.ts';
+import {
+  decodeMultiplied,
+  encode,
+  GENERATOR_BASE,
+  IDENTITY,
+  Multiplied,
+  type Point,
+  type PointText,
+} from '../crypto/group.ts';
 import { writeInOrder, type Reader } from '../crypto/json.ts';
 import { proofOfText, proofText } from '../crypto/proof.ts';
 import { randomScalar, type Random } from '../crypto/random.ts';
@@ -35,11 +44,15 @@ export interface Shape {
 }
 
 /** More than half are needed, so that two statements need somebody who signs both; but not all. */
-export const isShape = ({ members, threshold }: Shape): boolean => members <= 255 && threshold < members && 2 * threshold > members;
+export const isShape = ({ members, threshold }: Shape): boolean =>
+  members <= 255 && threshold < members && 2 * threshold > members;
 
 const FAULTS = {
   form: said('不是程序写出的原样', 'it is not as a program wrote it'),
-  certificate: said('是为别的位置做的，或者里面的公钥、签名不对', 'the certificate is for another place, or its keys or signature are false'),
+  certificate: said(
+    '是为别的位置做的，或者里面的公钥、签名不对',
+    'the certificate is for another place, or its keys or signature are false',
+  ),
   twice: said('用了另一位受托人的公钥', 'it has a key of another trustee'),
   polynomial: said('公开的系数或者它们的签名不对', 'the public coefficients or their signature are false'),
   others: said('他看到的第 1 轮材料和您的不一样', 'it answers other messages of round 1 than you have'),
@@ -49,7 +62,9 @@ const FAULTS = {
   keyProof: said('钥匙的证明或者签名不对', 'the proof or signature of the key is false'),
 } satisfies Record<string, Said>;
 
-/** What `check` returns. If that is nothing, or it throws, the message of the member at this position (from 0) is false. */
+/**
+ * What `check` returns. If that is nothing, or it throws, the message of the member at this position (from 0) is false.
+ */
 function demand<T>(position: number, fault: keyof typeof FAULTS, check: () => T | false | undefined): T {
   const { value } = attempt(check);
   if (value === undefined || value === false) throw new FalseMessage(position + 1, FAULTS[fault]);
@@ -59,7 +74,12 @@ function demand<T>(position: number, fault: keyof typeof FAULTS, check: () => T 
 /** Step 1: the certificate of member `index`, from 1. */
 export function certify(member: Member, { members, threshold }: Shape, index: number, random: Random): string {
   const { verification, encryption } = member;
-  return writeInOrder(member.signJson({ context: { group: 'Ed25519', size: members, threshold, index }, verification, encryption }, random));
+  return writeInOrder(
+    member.signJson(
+      { context: { group: 'Ed25519', size: members, threshold, index }, verification, encryption },
+      random,
+    ),
+  );
 }
 
 /** A member whose certificate was checked. */
@@ -99,18 +119,36 @@ export function deal(member: Member, { threshold }: Shape, senders: readonly Sen
 }
 
 function dealtPolynomial(reader: Reader) {
-  const { polynomial, secrets, coefexps, signature } = reader.fields(['polynomial', 'secrets', 'coefexps', 'signature']);
-  return { polynomial: polynomial.text(), secrets: secrets.list((own) => own.text()), coefexps: signedMessage(coefexps), signature: proof(signature) };
+  const { polynomial, secrets, coefexps, signature } = reader.fields([
+    'polynomial',
+    'secrets',
+    'coefexps',
+    'signature',
+  ]);
+  return {
+    polynomial: polynomial.text(),
+    secrets: secrets.list((own) => own.text()),
+    coefexps: signedMessage(coefexps),
+    signature: proof(signature),
+  };
 }
 
 /** A member whose polynomial was checked as far as it is public. */
 type Dealer = Sender & ReturnType<typeof dealtPolynomial> & { readonly points: readonly Point[] };
 
 /** Step 4: checks all messages of step 3. */
-export const checkPolynomials = ({ members, threshold }: Shape, senders: readonly Sender[], messages: readonly string[]): Dealer[] =>
+export const checkPolynomials = (
+  { members, threshold }: Shape,
+  senders: readonly Sender[],
+  messages: readonly string[],
+): Dealer[] =>
   senders.map((sender, at) => {
     const dealt = demand(at, 'form', () => readText(messages[at] ?? '', dealtPolynomial));
-    demand(at, 'sealed', () => dealt.secrets.length === members && [dealt.polynomial, ...dealt.secrets].map(readSealed));
+    demand(
+      at,
+      'sealed',
+      () => dealt.secrets.length === members && [dealt.polynomial, ...dealt.secrets].map(readSealed),
+    );
     const { texts, points } = demand(at, 'polynomial', () => coefficients(dealt.coefexps, sender.signing, threshold));
     demand(at, 'polynomial', () => !points.some((own) => own.is0()));
     demand(at, 'others', () => isSigned(answerText(senders, texts), sender.signing, dealt.signature));
@@ -145,8 +183,14 @@ function memberKey(reader: Reader): { private_key: string; public_key: TrusteeKe
 }
 
 /** Step 6: checks all messages of step 5. Returns the joint key and the members' sealed shares. */
-export function assemble({ threshold }: Shape, dealers: readonly Dealer[], messages: readonly string[]): { joint: Pedersen; shares: string[] } {
-  const sum = Array.from({ length: threshold }, (_, k) => dealers.reduce((total, { points }) => total.add(points[k] as Point), IDENTITY));
+export function assemble(
+  { threshold }: Shape,
+  dealers: readonly Dealer[],
+  messages: readonly string[],
+): { joint: Pedersen; shares: string[] } {
+  const sum = Array.from({ length: threshold }, (_, k) =>
+    dealers.reduce((total, { points }) => total.add(points[k] as Point), IDENTITY),
+  );
   const keys = dealers.map(({ signing }, at) => {
     const sent = demand(at, 'form', () => readText(messages[at] ?? '', memberKey));
     const { pok, public_key: key, signature } = sent.public_key;
@@ -169,7 +213,9 @@ export function assemble({ threshold }: Shape, dealers: readonly Dealer[], messa
 
 /** Opens the sealed share of member `index`, and checks that it belongs to the joint key. */
 export function openShare(member: Member, index: number, joint: Pedersen, sealed: string): Scalar {
-  const share = demand(index - 1, 'sealed', () => openScalar(member, decodeMultiplied(member.verification), sealed, 'decryption_key'));
+  const share = demand(index - 1, 'sealed', () =>
+    openScalar(member, decodeMultiplied(member.verification), sealed, 'decryption_key'),
+  );
   demand(index - 1, 'key', () => publicKeyOf(share) === joint.verification_keys[index - 1]?.public_key);
   return share;
 }

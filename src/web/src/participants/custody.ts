@@ -58,13 +58,23 @@ export const isPlace = (place: Place): boolean => isShape(place) && place.index 
 export function makeCustody(name: string, place: Place | undefined, random: Random): Custody {
   if (!place) return { format: FORMAT, name, secret: { single: String(randomScalar(random)) } };
   const seed = drawBase58(SEED, random);
-  return { format: FORMAT, name, secret: { member: { seed, ...place, certificate: certify(new Member(seed), place, place.index, random) } } };
+  return {
+    format: FORMAT,
+    name,
+    secret: { member: { seed, ...place, certificate: certify(new Member(seed), place, place.index, random) } },
+  };
 }
 
-const answer = (reader: Reader): Answer => ({ to: digestText(reader.field('to')), message: reader.field('message').text() });
+const answer = (reader: Reader): Answer => ({
+  to: digestText(reader.field('to')),
+  message: reader.field('message').text(),
+});
 
 function seat(reader: Reader): Seat {
-  const fields = reader.fields(['seed', 'index', 'members', 'threshold', 'certificate'], ['polynomial', 'key', 'joint']);
+  const fields = reader.fields(
+    ['seed', 'index', 'members', 'threshold', 'certificate'],
+    ['polynomial', 'key', 'joint'],
+  );
   const { polynomial, key, joint } = fields;
   const read = {
     seed: fields.seed.text(),
@@ -76,7 +86,9 @@ function seat(reader: Reader): Seat {
     ...(key && { key: answer(key) }),
     ...(joint && { joint: { item: joint.field('item').text(), share: joint.field('share').text() } }),
   };
-  return isPlace(read) && read.seed.length === SEED && isBase58(read.seed) ? read : reader.refuse('a place in a joint key');
+  return isPlace(read) && read.seed.length === SEED && isBase58(read.seed)
+    ? read
+    : reader.refuse('a place in a joint key');
 }
 
 function custody(reader: Reader): Custody {
@@ -97,20 +109,27 @@ export function readCustody(bytes: Uint8Array): Custody {
   const { value } = attempt(() => readInOrder(bytes, custody));
   if (!value)
     throw new Trouble(
-      said('口令是对的，但这不是受托人的钥匙文件。请换一个文件。', 'The passphrase is right, but this is no key file of a trustee. Choose another file.'),
+      said(
+        '口令是对的，但这不是受托人的钥匙文件。请换一个文件。',
+        'The passphrase is right, but this is no key file of a trustee. Choose another file.',
+      ),
     );
   return value;
 }
 
 /** The secret bytes. They pass the reader, which puts the fields in their order. */
-export const writeCustody = (own: Custody): Uint8Array => utf8(writeInOrder(custody(new Reader(own as unknown as Json))));
+export const writeCustody = (own: Custody): Uint8Array =>
+  utf8(writeInOrder(custody(new Reader(own as unknown as Json))));
 
 export const seatOf = ({ secret }: Custody): Seat | undefined => ('member' in secret ? secret.member : undefined);
 
 /** The first message: a member's certificate, or a key of one's own as an item of the list of trustees. */
 export function firstMessage({ name, secret }: Custody): string {
   if ('member' in secret) return secret.member.certificate;
-  return writeInOrder(['Single', { ...proveKey(needScalar(secret.single), deriveRandom(secret.single, 'round 1')), ...(name && { name }) }]);
+  return writeInOrder([
+    'Single',
+    { ...proveKey(needScalar(secret.single), deriveRandom(secret.single, 'round 1')), ...(name && { name }) },
+  ]);
 }
 
 /** The public key by which all copies of a key are known. */
@@ -129,10 +148,16 @@ export interface Holder {
   readonly owner: number;
 }
 
-/** Finds the key among the trustees. A member is never taken for a Single trustee, who could decrypt alone what was agreed to need several. */
+/**
+ * Finds the key among the trustees. A member is never taken for a Single trustee, who could decrypt alone what was
+ * agreed to need several.
+ */
 export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
   const own = 'member' in secret ? { ...secret.member, made: jointOf(secret.member) } : secret;
-  const x = 'single' in own ? needScalar(own.single) : openShare(new Member(own.seed), own.index, own.made, own.joint?.share ?? '');
+  const x =
+    'single' in own
+      ? needScalar(own.single)
+      : openShare(new Member(own.seed), own.index, own.made, own.joint?.share ?? '');
   const placeIn = (group: TrusteeGroup): number => {
     if (group.kind === 'single') return 'single' in own ? group.owner : 0;
     if ('single' in own) return 0;
@@ -162,6 +187,9 @@ export function lockTo(statement: string, ...earlier: readonly (Lock | undefined
           '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他受托人和监督人。',
           'This key has signed another record of this vote and never signs a second: two openings could reveal how a household voted. Tell the other trustees and the supervisor at once.',
         )
-      : said('这把钥匙已经在另一次表决里用过。每次表决都要做新的钥匙。', 'This key has signed in another vote. Keys are made anew for each vote.'),
+      : said(
+          '这把钥匙已经在另一次表决里用过。每次表决都要做新的钥匙。',
+          'This key has signed in another vote. Keys are made anew for each vote.',
+        ),
   );
 }

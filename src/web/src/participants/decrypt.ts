@@ -1,4 +1,6 @@
-/** Signs the closing statement, and makes a trustee's part of the decryption of both sums (protocol.md Part I, 7 and 8). */
+/**
+ * Signs the closing statement, and makes a trustee's part of the decryption of both sums (protocol.md Part I, 7 and 8).
+ */
 import { checkShare, type Rows, type Share } from '../audit/election/tally.ts';
 import { Trustees } from '../audit/election/trustees.ts';
 import { attempt } from '../audit/faults.ts';
@@ -40,7 +42,11 @@ export const toDecrypt = (statement: string, { trustees, people, area, closing }
 });
 
 /** The signature as it is sent. The caller has stored the lock. */
-export function signStatement({ x, owner }: Holder, statement: string, random = deriveRandom(String(x), `sign|${digestOf(statement)}`)): string {
+export function signStatement(
+  { x, owner }: Holder,
+  statement: string,
+  random = deriveRandom(String(x), `sign|${digestOf(statement)}`),
+): string {
   const { challenge, response } = proofText(sign(x, closingText(statement, publicKeyOf(x)), random));
   return writeInOrder({ signature: { challenge, owner, response }, statement });
 }
@@ -48,7 +54,10 @@ export function signStatement({ x, owner }: Holder, statement: string, random = 
 const readSigned = (text: string): { signature: Signature; statement: string } =>
   readText(text, (reader) => {
     const { challenge, owner, response } = reader.field('signature').fields(['challenge', 'owner', 'response']);
-    return { signature: { challenge: challenge.text(), owner: wholeNumber(owner), response: response.text() }, statement: reader.field('statement').text() };
+    return {
+      signature: { challenge: challenge.text(), owner: wholeNumber(owner), response: response.text() },
+      statement: reader.field('statement').text(),
+    };
   });
 
 /** Checks a signature as it is sent, and adds it. `sender` names the trustee or the file. */
@@ -63,14 +72,21 @@ export function addSignature(what: ToDecrypt, sender: string, text: string): ToD
     );
   }
   const { key, keyText = '' } = what.trustees.owner(signed?.signature.owner ?? 0) ?? {};
-  if (!signed || !key || !attempt(() => verify(key, closingText(what.statement, keyText), proofOfText(signed.signature))).value) {
-    throw new Trouble(said(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is false. Ring this trustee.`));
+  if (
+    !signed ||
+    !key ||
+    !attempt(() => verify(key, closingText(what.statement, keyText), proofOfText(signed.signature))).value
+  ) {
+    throw new Trouble(
+      said(`${sender}：签名不对。请打电话问他本人。`, `${sender}: the signature is false. Ring this trustee.`),
+    );
   }
   const others = what.signatures.filter(({ owner }) => owner !== signed.signature.owner);
   return { ...what, signatures: [...others, signed.signature].sort((a, b) => a.owner - b.owner) };
 }
 
-export const isSignedEnough = (what: ToDecrypt): boolean => closingFaults(what, what.trustees, what.statement).length === 0;
+export const isSignedEnough = (what: ToDecrypt): boolean =>
+  closingFaults(what, what.trustees, what.statement).length === 0;
 
 /** Proves that a factor is alpha times the secret of a public key (Chaum and Pedersen, CRYPTO 1992). */
 function proveFactor(x: Scalar, prefix: string, alpha: Point, random: Random): ProofText {
@@ -85,9 +101,13 @@ const mapRows = <T, U>(rows: Rows<T>, map: (entry: T) => U): U[][] => rows.map((
 export function decryptSums(
   { x, owner }: Holder,
   what: ToDecrypt,
-  random = deriveRandom(String(x), `decrypt|${digestOf(writeInOrder([what.statement, owner, what.people, what.area]))}`),
+  random = deriveRandom(
+    String(x),
+    `decrypt|${digestOf(writeInOrder([what.statement, owner, what.people, what.area]))}`,
+  ),
 ): string {
-  if (!isSignedEnough(what)) throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to open the sums.'));
+  if (!isSignedEnough(what))
+    throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to open the sums.'));
   const { statement } = what;
   const [, phi = '', , , peopleEvent = '', areaEvent = ''] = statement.split('|');
   const keyText = publicKeyOf(x);
@@ -106,7 +126,8 @@ export function decryptSums(
   const { prefix, alpha } = reducePairs(decryption, [...people.pairs, ...area.pairs]);
   const strong = { owner, proof: proveFactor(x, prefix, alpha, random) };
 
-  // Checked as every recipient will: a miscalculated proof beside a right one with the same nonce would give the key away.
+  // Checked as every recipient will: a miscalculated proof beside a right one with the same nonce would give the key
+  // away.
   const isFalse = [people, area].some(({ tally, share }) => 'zh' in checkShare(phi, key, keyText, tally, share));
   if (isFalse || strongFault(decryption, utf8(writeInOrder(strong)))) throw new Error('the own proofs do not hold');
   return writeInOrder({ statement, owner, people: people.share, area: area.share, strong });

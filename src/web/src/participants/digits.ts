@@ -15,13 +15,22 @@ export const spokenGroups = (digest: DigestText): string[] =>
 /** The most trustees that there can be. */
 const MAX_SPEAKERS = 255;
 
-/** What the trustee with this number reads out. Each has other digits, so that nobody can type those on the own screen. */
-export const groupsOfSpeaker = (digest: DigestText, speaker: number): string[] => spokenGroups(digestOf(`yepiao/spoken/v1|${digest}|${speaker}`));
+/**
+ * What the trustee with this number reads out. Each has other digits, so that nobody can type those on the own screen.
+ */
+export const groupsOfSpeaker = (digest: DigestText, speaker: number): string[] =>
+  spokenGroups(digestOf(`yepiao/spoken/v1|${digest}|${speaker}`));
 
-/** What the trustee `own` may hear from `speaker`, or from any other: that one's digits on a page, or those that the program shows to all. */
+/**
+ * What the trustee `own` may hear from `speaker`, or from any other: that one's digits on a page, or those that the
+ * program shows to all.
+ */
 export function expectedGroups(digest: DigestText, own: number, speaker?: number): string[][] {
   const speakers = speaker ? [speaker] : Array.from({ length: MAX_SPEAKERS }, (_, at) => at + 1);
-  return [spokenGroups(digest), ...speakers.filter((other) => other !== own).map((other) => groupsOfSpeaker(digest, other))];
+  return [
+    spokenGroups(digest),
+    ...speakers.filter((other) => other !== own).map((other) => groupsOfSpeaker(digest, other)),
+  ];
 }
 
 /** The groups in what somebody typed. Chinese keyboards write wide digits. */

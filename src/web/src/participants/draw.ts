@@ -20,11 +20,11 @@ export function drawBase58(length: number, random: Random): string {
 }
 
 /**
- * The randomness of one message of a trustee (protocol.md Part I, 15). A page cannot write into the key file before a message leaves, so
- * it must be able to make the same bytes again from the file as it was first saved.
+ * The randomness of one message of a trustee (protocol.md Part I, 15). A page cannot write into the key file before a
+ * message leaves, so it must be able to make the same bytes again from the file as it was first saved.
  *
- * `purpose` has to fix everything that the message depends on: one nonce under two challenges gives the key away. For the same reason a
- * change in how a message is made needs a new tag.
+ * `purpose` has to fix everything that the message depends on: one nonce under two challenges gives the key away. For
+ * the same reason a change in how a message is made needs a new tag.
  */
 export function deriveRandom(secret: string, purpose: string): Random {
   let draw = 0;

@@ -1,7 +1,9 @@
 /**
- * A member of a joint key: two key pairs made of a seed, signed messages, and texts sealed for one recipient (protocol.md Part II section 6).
+ * A member of a joint key: two key pairs made of a seed, signed messages, and texts sealed for one recipient
+ * (protocol.md Part II section 6).
  *
- * Sealing signs the text together with its recipient, encrypts a random point K by ElGamal, and the signed text by AES-256-GCM under H(`key|`K).
+ * Sealing signs the text together with its recipient, encrypts a random point K by ElGamal, and the signed text by
+ * AES-256-GCM under H(`key|`K).
  */
 import { gcm } from '@noble/ciphers/aes.js';
 import { isSigned, point, signedMessage, type SignedMessage } from '../audit/election/trustees.ts';
@@ -22,7 +24,8 @@ const TAG = 16;
 export const publicKeyOf = (secret: Scalar): PointText => encode(GENERATOR_BASE.timesSecret(secret));
 
 /** Reads a text that is JSON with its fields in the order of `shape`. */
-export const readText = <T extends object>(text: string, shape: (reader: Reader) => T): T => readInOrder(utf8(text), shape);
+export const readText = <T extends object>(text: string, shape: (reader: Reader) => T): T =>
+  readInOrder(utf8(text), shape);
 
 /** Checks the form of a sealed text without opening it. */
 export function readSealed(sealed: string): { alpha: Point; beta: Point; data: Uint8Array } {

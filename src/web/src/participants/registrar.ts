@@ -1,4 +1,7 @@
-/** Voters' credentials made outside the service: the files of `yepiao credentials`, byte for byte (protocol.md Part I, 11). */
+/**
+ * Voters' credentials made outside the service: the files of `yepiao credentials`, byte for byte (protocol.md Part I,
+ * 11).
+ */
 import { attempt } from '../audit/faults.ts';
 import { oneOf, readInOrder, wholeNumber } from '../audit/json.ts';
 import { said } from '../audit/said.ts';
@@ -41,12 +44,20 @@ export interface PrivateList extends Destination {
   readonly slips: readonly Slip[];
 }
 
-const textThat = (reader: Reader, what: string, fits: (text: string) => boolean): string => (fits(reader.text()) ? reader.text() : reader.refuse(what));
-const line = (reader: Reader): string => textThat(reader, 'a line of 1 to 400 characters', (text) => /^\P{Cc}{1,400}$/u.test(text));
+const textThat = (reader: Reader, what: string, fits: (text: string) => boolean): string =>
+  fits(reader.text()) ? reader.text() : reader.refuse(what);
+const line = (reader: Reader): string =>
+  textThat(reader, 'a line of 1 to 400 characters', (text) => /^\P{Cc}{1,400}$/u.test(text));
 
 const destination = (reader: Reader): Destination => ({
-  uuid: textThat(reader.field('uuid'), 'at least 14 characters of Base58', (text) => text.length >= 14 && isBase58(text)),
-  weborigin: textThat(reader.field('weborigin'), 'a host behind https, with or without a port', (text) => /^https:\/\/[A-Za-z0-9.:-]+$/.test(text)),
+  uuid: textThat(
+    reader.field('uuid'),
+    'at least 14 characters of Base58',
+    (text) => text.length >= 14 && isBase58(text),
+  ),
+  weborigin: textThat(reader.field('weborigin'), 'a host behind https, with or without a port', (text) =>
+    /^https:\/\/[A-Za-z0-9.:-]+$/.test(text),
+  ),
 });
 
 const voter = (reader: Reader): Voter => ({
@@ -60,7 +71,8 @@ const voter = (reader: Reader): Voter => ({
 function distinctList<T>(reader: Reader, unique: readonly string[], entry: (reader: Reader) => T): T[] {
   const seen = new Set<string>();
   const all = reader.list((own) => {
-    for (const name of unique) seen.add(name + textThat(own.field(name), 'different from all before', (text) => !seen.has(name + text)));
+    for (const name of unique)
+      seen.add(name + textThat(own.field(name), 'different from all before', (text) => !seen.has(name + text)));
     return entry(own);
   });
   return all.length > 0 ? all : reader.refuse('a list with somebody in it');
@@ -72,7 +84,10 @@ function listedVoter(reader: Reader): Voter {
   return wholeNumber(people) === 1 && wholeNumber(area) > 0 ? voter(reader) : weight.refuse('one person and an area');
 }
 
-/** Reads the content of `voters.json`; `undefined` for a file that is no JSON. Nothing is signed or hashed of it, so its layout is free. */
+/**
+ * Reads the content of `voters.json`; `undefined` for a file that is no JSON. Nothing is signed or hashed of it, so its
+ * layout is free.
+ */
 export function readVoters(json: Json | undefined): Voters {
   const { value, fault } = attempt(() => {
     const reader = new Reader(json);
@@ -92,7 +107,10 @@ export function readVoters(json: Json | undefined): Voters {
 
 /** Makes a fresh credential for every voter; returns the secret bytes of the list. */
 export function makePrivateList({ uuid, weborigin, voters }: Voters, random: Random): Uint8Array {
-  const slips = voters.map((own) => ({ ...own, credential: drawBase58(22, random).replace(/(.{5})(.{6})(.{5})/, '$1-$2-$3-') }));
+  const slips = voters.map((own) => ({
+    ...own,
+    credential: drawBase58(22, random).replace(/(.{5})(.{6})(.{5})/, '$1-$2-$3-'),
+  }));
   return utf8(writeInOrder({ format: PRIVATE, uuid, weborigin, slips } satisfies PrivateList));
 }
 
@@ -109,13 +127,19 @@ export function readPrivateList(bytes: Uint8Array): PrivateList {
   const { value } = attempt(() => readInOrder(bytes, list));
   if (!value)
     throw new Trouble(
-      said('口令是对的，但这不是资格码文件。请选 credentials.age。', 'The passphrase is right, but this is no list of credentials. Choose credentials.age.'),
+      said(
+        '口令是对的，但这不是资格码文件。请选 credentials.age。',
+        'The passphrase is right, but this is no list of credentials. Choose credentials.age.',
+      ),
     );
   return value;
 }
 
 /** `points.json`. `pause` is told now and then how many are done. */
-export async function writePoints({ uuid, slips }: PrivateList, pause: (done: number) => Promise<void>): Promise<string> {
+export async function writePoints(
+  { uuid, slips }: PrivateList,
+  pause: (done: number) => Promise<void>,
+): Promise<string> {
   const points = [];
   for (const slip of slips) {
     if (points.length % 250 === 0) await pause(points.length);
@@ -124,7 +148,10 @@ export async function writePoints({ uuid, slips }: PrivateList, pause: (done: nu
   return writeSorted({ format: 'yepiao/points/v1', points, uuid });
 }
 
-/** The slips by a newer `voters.json`: a replaced slip has a new serial and the same credential, a voided one is left out. */
+/**
+ * The slips by a newer `voters.json`: a replaced slip has a new serial and the same credential, a voided one is left
+ * out.
+ */
 export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
   const known = new Map(list.slips.map((slip) => [slip.voter, slip]));
   return newer.voters.map(({ voter: id, serial }) => {
@@ -142,4 +169,5 @@ export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
 }
 
 /** What a slip's code says. */
-export const linkOf = ({ weborigin, uuid }: Destination, { credential, serial }: Slip): string => `${weborigin}/v/${uuid}#${credential}.${serial}`;
+export const linkOf = ({ weborigin, uuid }: Destination, { credential, serial }: Slip): string =>
+  `${weborigin}/v/${uuid}#${credential}.${serial}`;

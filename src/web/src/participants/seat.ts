@@ -30,7 +30,10 @@ export const otherMessage = (round: number): Trouble =>
   );
 
 /** The member's own messages so far, by round. */
-export const messagesOf = ({ certificate, polynomial, key }: Seat): string[] => [certificate, ...[polynomial, key].flatMap((own) => own?.message ?? [])];
+export const messagesOf = ({ certificate, polynomial, key }: Seat): string[] => [
+  certificate,
+  ...[polynomial, key].flatMap((own) => own?.message ?? []),
+];
 
 /** All messages of a round with the own one among them; nothing while one is missing. */
 function collect(seat: Seat, table: Table, round: number): string[] | undefined {
@@ -41,7 +44,13 @@ function collect(seat: Seat, table: Table, round: number): string[] | undefined 
 }
 
 /** The answer to the messages of a round: the one that was given, or a new one. */
-function answer(seed: string, round: number, messages: readonly string[], given: Answer | undefined, make: (random: Random) => string): Answer {
+function answer(
+  seed: string,
+  round: number,
+  messages: readonly string[],
+  given: Answer | undefined,
+  make: (random: Random) => string,
+): Answer {
   const to: DigestText = digestOf(messages.map((message) => `${message}\n`).join(''));
   if (given && given.to !== to) throw exchangedMessages(round);
   return given ?? { to, message: make(deriveRandom(seed, `round ${round + 1}|${to}`)) };
@@ -58,7 +67,10 @@ export function advanceSeat(before: Seat, table: Table): Seat {
   const certificates = collect(seat, table, 1);
   if (!certificates) return seat;
   const senders = checkCertificates(seat, certificates);
-  seat = { ...seat, polynomial: answer(seed, 1, certificates, seat.polynomial, (random) => deal(member, before, senders, random)) };
+  seat = {
+    ...seat,
+    polynomial: answer(seed, 1, certificates, seat.polynomial, (random) => deal(member, before, senders, random)),
+  };
 
   const polynomials = collect(seat, table, 2);
   if (!polynomials) return seat;

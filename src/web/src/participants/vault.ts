@@ -1,4 +1,6 @@
-/** Private files: age, version 1, with a passphrase. Plain bytes are wiped here as soon as they are encrypted or parsed. */
+/**
+ * Private files: age, version 1, with a passphrase. Plain bytes are wiped here as soon as they are encrypted or parsed.
+ */
 import { Decrypter, Encrypter } from 'age-encryption';
 import { said } from '../audit/said.ts';
 import { Trouble } from './trouble.ts';
@@ -9,7 +11,9 @@ const MOST_WORK = 20;
 
 /** The cost of a guess that a file asks for; nothing if it is no age file with a passphrase. */
 export function workOf(file: Uint8Array): number | undefined {
-  const work = Number(/^age-encryption\.org\/v1\n-> scrypt \S+ (\d+)\n/.exec(String.fromCharCode(...file.subarray(0, 80)))?.[1]);
+  const work = Number(
+    /^age-encryption\.org\/v1\n-> scrypt \S+ (\d+)\n/.exec(String.fromCharCode(...file.subarray(0, 80)))?.[1],
+  );
   return work <= MOST_WORK ? work : undefined;
 }
 
@@ -29,7 +33,10 @@ export async function openVault<T>(file: Uint8Array, passphrase: string, read: (
     throw new Trouble(
       // The library has no types of errors.
       String(error).includes('no identity matched')
-        ? said('口令不对。请注意大小写、空格和中英文标点，再输一次。', 'The passphrase is wrong. Mind capitals, spaces and punctuation, and type it again.')
+        ? said(
+            '口令不对。请注意大小写、空格和中英文标点，再输一次。',
+            'The passphrase is wrong. Mind capitals, spaces and punctuation, and type it again.',
+          )
         : said('这个文件损坏了。请用备份。', 'This file is damaged. Use a copy of it.'),
     );
   });

@@ -1,6 +1,17 @@
 <script setup lang="ts">
 /** The front page of a service: what it is for, the polls that are public, and the way in for everybody. */
-import { Check, ChevronRight, ClipboardList, DoorOpen, House, KeyRound, Mail, MessageSquareText, ScanLine, ShieldCheck } from 'lucide';
+import {
+  Check,
+  ChevronRight,
+  ClipboardList,
+  DoorOpen,
+  House,
+  KeyRound,
+  Mail,
+  MessageSquareText,
+  ScanLine,
+  ShieldCheck,
+} from 'lucide';
 import { ref, watch } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
 import { lang, say } from '../base/lang.ts';
@@ -51,7 +62,14 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
           <h1>{{ say(T.title) }}</h1>
           <p>{{ say(T.what) }}<br />{{ say(T.how) }}</p>
           <form class="find row" role="search" @submit.prevent="find">
-            <input v-model="typed" type="search" maxlength="60" :aria-label="say(T.find)" :placeholder="say(T.findHint)" @search="find" />
+            <input
+              v-model="typed"
+              type="search"
+              maxlength="60"
+              :aria-label="say(T.find)"
+              :placeholder="say(T.findHint)"
+              @search="find"
+            />
             <button type="submit" class="button">{{ say(T.search) }}</button>
           </form>
         </div>
@@ -69,7 +87,13 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
     <div class="wrap">
       <p v-if="unknown" class="panel warn unknown" role="alert">{{ say(T.unknown) }}</p>
       <div class="columns ways">
-        <a v-for="({ name, hint, icon, address, inDemo }, index) in WAYS" :key="address" class="card row" :href="address" @click="enter($event, inDemo)">
+        <a
+          v-for="({ name, hint, icon, address, inDemo }, index) in WAYS"
+          :key="address"
+          class="card row"
+          :href="address"
+          @click="enter($event, inDemo)"
+        >
           <span class="tile" :class="index === 0 ? 'solid' : 'good'"><AppIcon :icon="icon" /></span>
           <span class="grow"><b>{{ say(name) }}</b> <span class="soft">{{ say(hint) }}</span></span>
           <AppIcon :icon="ChevronRight" class="soft" />
@@ -85,7 +109,9 @@ function enter(event: Event, inDemo: () => Promise<void>): void {
             ><AppIcon :icon="ScanLine" /><p><b>{{ say(T.hasSlip) }}</b>{{ say(T.slip) }}</p></div
           >
           <div v-if="!service.sms?.codes_only" class="note"
-            ><AppIcon :icon="MessageSquareText" /><p><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p></div
+            ><AppIcon :icon="MessageSquareText" /><p
+              ><b>{{ say(T.hasSms) }}</b><a class="quiet" href="/r">{{ say(T.sent) }}</a></p
+            ></div
           >
           <div class="note"
             ><AppIcon :icon="Mail" /><p><b>{{ say(T.noSlip) }}</b>{{ say(T.lost) }}</p></div

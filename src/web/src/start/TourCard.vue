@@ -24,13 +24,27 @@ const isStopped = computed(() => tour.progress?.stage === 'stopped' && !tour.pro
     <div class="tour-head">
       <h2 id="tour"><span class="tag lamp">{{ say(DEMO.demo) }}</span> {{ say(T.tour) }}</h2>
       <p class="soft grow">{{ say(isStopped ? T.stopped : T.invented) }}</p>
-      <button v-if="current > 0 || isStopped" type="button" class="button" :class="{ main: isStopped }" @click="restart">{{ say(DEMO.restart) }}</button>
+      <button
+        v-if="current > 0 || isStopped"
+        type="button"
+        class="button"
+        :class="{ main: isStopped }"
+        @click="restart"
+        >{{
+          say(DEMO.restart)
+        }}</button
+      >
       <button v-if="!isStopped" type="button" class="button main" @click="ACTIONS[current]?.()"
         >{{ say(T.begin(current + 1)) }}<AppIcon :icon="ArrowRight" class="after" /></button
       >
     </div>
     <ol>
-      <li v-for="({ name, hint }, index) in TOUR" :key="index" class="row" :aria-current="index === current ? 'step' : undefined">
+      <li
+        v-for="({ name, hint }, index) in TOUR"
+        :key="index"
+        class="row"
+        :aria-current="index === current ? 'step' : undefined"
+      >
         <span class="count" :class="{ solid: index <= current }" aria-hidden="true"
           ><AppIcon v-if="index < current" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
         >

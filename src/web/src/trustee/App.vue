@@ -34,12 +34,21 @@ const stage = computed(() => {
 </script>
 
 <template>
-  <GuideFrame :title="T.title" :stages="STAGES" :at="stage" :heading="isSingleFile && state.share ? T.lastFile : STEPS[step][1]">
+  <GuideFrame
+    :title="T.title"
+    :stages="STAGES"
+    :at="stage"
+    :heading="isSingleFile && state.share ? T.lastFile : STEPS[step][1]"
+  >
     <template #about
-      ><p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p></template
+      ><p v-if="board?.title" class="soft" lang="zh-CN"
+        >{{ board.title }} · <strong>{{ me?.name }}</strong></p
+      ></template
     >
     <p v-if="state.unreached" class="note bad" role="alert"><AppIcon :icon="CircleX" />{{ say(state.unreached) }}</p>
-    <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{ say(W.again) }}</button>
+    <button v-if="task.trouble && isAt('rounds', 'check')" type="button" class="button" @click="tryAgain">{{
+      say(W.again)
+    }}</button>
 
     <p v-if="isAt('start')">{{ say(isSingleFile ? T.offline : link && !state.unreached ? W.waiting : T.noLink) }}</p>
     <PromiseStep v-else-if="isAt('promise')" />
@@ -49,7 +58,12 @@ const stage = computed(() => {
     <CountSteps v-else-if="!isAt('cancelled')" />
     <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ say(T.notMine) }}</p>
 
-    <FilePick v-if="isSingleFile && !isAt('promise', 'keep', 'open', 'done')" :label="T.take" :main="isAt('start', 'check')" @files="takeFiles" />
+    <FilePick
+      v-if="isSingleFile && !isAt('promise', 'keep', 'open', 'done')"
+      :label="T.take"
+      :main="isAt('start', 'check')"
+      @files="takeFiles"
+    />
     <template v-if="isSingleFile && isAt('start')">
       <FoldPart :title="say(T.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
       <PlaceForm />

@@ -32,7 +32,8 @@ export function keyFileName(version: keyof typeof KEY_FILES): string {
   return `${[say(KEY_FILES[version]), me.value?.name, title].filter(Boolean).join('-')}.key`;
 }
 
-const memberNumbered = (number: number): Colleague | undefined => board.value?.trustees.find(({ member }) => member === number);
+const memberNumbered = (number: number): Colleague | undefined =>
+  board.value?.trustees.find(({ member }) => member === number);
 
 function checkOwner(key: Key): void {
   const first = me.value?.messages[0];
@@ -46,9 +47,14 @@ async function advanceCeremony(key: Key): Promise<void> {
   state.progress = undefined;
   checkOwner(key);
   try {
-    state.progress = key.advance((round, member) => memberNumbered(member)?.messages[round - 1] || undefined, state.compared);
+    state.progress = key.advance(
+      (round, member) => memberNumbered(member)?.messages[round - 1] || undefined,
+      state.compared,
+    );
   } catch (error) {
-    throw error instanceof FalseMessage ? new Trouble(falseMessage(memberNumbered(error.member)?.name ?? '', error.said)) : error;
+    throw error instanceof FalseMessage
+      ? new Trouble(falseMessage(memberNumbered(error.member)?.name ?? '', error.said))
+      : error;
   }
   for (const { round, text } of unsent.value) await link?.sendMessage(round, text);
 }
@@ -58,7 +64,8 @@ function gatherSignatures(key: Key): void {
   let what = record.checked.value;
   if (!what || !state.progress?.item) return;
   const owner = key.ownerIn(what);
-  for (const { name, signature } of board.value?.trustees ?? []) if (signature) what = addSignature(what, name, signature);
+  for (const { name, signature } of board.value?.trustees ?? [])
+    if (signature) what = addSignature(what, name, signature);
   for (const [text, name] of [...looseSignatures]) {
     // A wrong file is refused once, and does not stand in the way of the right one.
     looseSignatures.delete(text);
@@ -95,7 +102,10 @@ export const tryAgain = (): Promise<void> =>
 export const makeKey = (passphrase: string): Promise<void> =>
   runTask(async () => {
     if (ownPlace.value && !isPlace(ownPlace.value)) throw new Trouble(TROUBLES.shape);
-    state.fresh = await sealVault(writeCustody(makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom)), passphrase);
+    state.fresh = await sealVault(
+      writeCustody(makeCustody(me.value?.name ?? '', ownPlace.value, systemRandom)),
+      passphrase,
+    );
   });
 
 export function chooseKey(name: string, bytes: Uint8Array): void {
@@ -131,7 +141,9 @@ export const confirmCertificates = (digest: string): Promise<void> => act(() => 
 
 export const fetchRecord = (): Promise<void> => act(() => record.fetch());
 
-/** Takes files of any kind that a trustee may be given. With a link, all but key and checkpoints comes from the service. */
+/**
+ * Takes files of any kind that a trustee may be given. With a link, all but key and checkpoints comes from the service.
+ */
 export const takeFiles = (files: readonly File[]): Promise<void> =>
   act(async () => {
     const all = await Promise.all(files.map(async (file) => ({ file, ...(await recognizeFile(file)) })));

@@ -1,6 +1,6 @@
 /**
- * What is public about the trustees of a poll: who they are, and what each has handed in. It comes from the service, or as a file from the
- * chair. It says whom the page waits for; no message in it is used before it was checked.
+ * What is public about the trustees of a poll: who they are, and what each has handed in. It comes from the service, or
+ * as a file from the chair. It says whom the page waits for; no message in it is used before it was checked.
  */
 import type { Schema } from '../base/asked.ts';
 
@@ -30,9 +30,18 @@ export interface Board {
 
 export function boardOf({ poll, title, place, table }: Schema<'TrusteeView'>, count?: Schema<'CountShown'>): Board {
   const trustees = table.trustees.map(({ place: own, name, member = 0 }) => {
-    const messages = (member ? [1, 2, 3] : [1]).map((step) => table.messages.find((sent) => sent.place === own && sent.step === step)?.message ?? '');
+    const messages = (member ? [1, 2, 3] : [1]).map(
+      (step) => table.messages.find((sent) => sent.place === own && sent.step === step)?.message ?? '',
+    );
     const part = count?.trustees.find((other) => other.place === own);
-    return { place: own, name, member, messages, signature: part?.signature ?? '', shared: part?.shared_at !== undefined };
+    return {
+      place: own,
+      name,
+      member,
+      messages,
+      signature: part?.signature ?? '',
+      shared: part?.shared_at !== undefined,
+    };
   });
   return { poll, title, place, threshold: table.threshold ?? 0, trustees, stage: count?.stage ?? 'voting' };
 }
@@ -46,4 +55,5 @@ export function owedRound({ trustees }: Board, { messages }: Colleague): number 
 export const isKeyMade = ({ trustees }: Board): boolean => trustees.every(({ messages }) => !messages.includes(''));
 
 /** The name under which `yepiao trustee ceremony` reads and writes a member's message. */
-export const fileOf = (round: number, member: number): string => `${round}-${['certificate', 'polynomial', 'key'][round - 1] ?? ''}-${member}.json`;
+export const fileOf = (round: number, member: number): string =>
+  `${round}-${['certificate', 'polynomial', 'key'][round - 1] ?? ''}-${member}.json`;

@@ -31,7 +31,16 @@ function readBoard(reader: Reader): Board {
   oneOf(BOARD_FORMAT)(reader.field('format'));
   const [place, trustees] = [wholeNumber(reader.field('place')), reader.field('trustees').list(colleague)];
   if (!trustees.some((own) => own.place === place)) reader.refuse('for one of its trustees');
-  const stage = oneOf('voting', 'paper', 'adding', 'signing', 'decrypting', 'opening', 'counted', 'cancelled')(reader.field('stage'));
+  const stage = oneOf(
+    'voting',
+    'paper',
+    'adding',
+    'signing',
+    'decrypting',
+    'opening',
+    'counted',
+    'cancelled',
+  )(reader.field('stage'));
   return {
     poll: reader.field('poll').text(),
     title: shown(reader.field('title').text()),
@@ -58,7 +67,8 @@ export async function recognizeFile(file: File): Promise<Received> {
   const { value: board } = attempt(() => json && readBoard(new Reader(json)));
   if (board) return { kind: 'board', board };
   // Most likely spoilt on its way, so no sender is accused.
-  if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-')) throw new Trouble(damagedMessage(name));
+  if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-'))
+    throw new Trouble(damagedMessage(name));
   throw new Trouble(
     said(
       `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`,
@@ -77,6 +87,8 @@ export function plainBoard(name: string, place: Place | undefined): Board {
     name: say(said(`第 ${number} 号`, `Member ${number}`)),
     messages: ['', '', ''],
   });
-  const trustees = place ? Array.from({ length: place.members }, (_, at) => member(at + 1)) : [{ ...idle, place: 1, member: 0, name, messages: [''] }];
+  const trustees = place
+    ? Array.from({ length: place.members }, (_, at) => member(at + 1))
+    : [{ ...idle, place: 1, member: 0, name, messages: [''] }];
   return { poll: '', title: '', place: place?.index ?? 1, threshold: place?.threshold ?? 0, trustees, stage: 'voting' };
 }

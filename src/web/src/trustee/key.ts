@@ -69,7 +69,10 @@ export class Key {
     return Boolean(lock ?? answered ?? this.#custody.lock ?? seatOf(this.#custody)?.polynomial);
   }
 
-  /** Whether a message of round 1 is this key's. The program draws the proof of a Single key afresh, so there only the key is compared. */
+  /**
+   * Whether a message of round 1 is this key's. The program draws the proof of a Single key afresh, so there only the
+   * key is compared.
+   */
   wrote(message: string): boolean {
     if (this.place) return message === firstMessage(this.#custody);
     const { value } = attempt(() => readText(message, item));
@@ -81,7 +84,10 @@ export class Key {
     return sealVault(writeCustody(this.#custody), this.#passphrase, this.#work);
   }
 
-  /** Goes on with the ceremony. Nothing of round 2 leaves before the digest of the certificates was `compared` by telephone. */
+  /**
+   * Goes on with the ceremony. Nothing of round 2 leaves before the digest of the certificates was `compared` by
+   * telephone.
+   */
   advance(table: Table, compared: string | undefined): Progress {
     const [before, first] = [seatOf(this.#custody), firstMessage(this.#custody)];
     if (!before) return { messages: [first], item: first };
@@ -95,7 +101,8 @@ export class Key {
     // The own polynomial on the table is signed for these certificates, and has only left after a comparison.
     const wasCompared = before.polynomial ?? noted[0] ?? table(2, seat.index);
     if (certificates && !wasCompared && compared !== certificates) return { messages: [first], certificates };
-    // Without storage the ceremony goes on: other certificates would have to be compared again, and would get another polynomial.
+    // Without storage the ceremony goes on: other certificates would have to be compared again, and would get another
+    // polynomial.
     if (answered.length > noted.length) noteMarks(this.#identity, { answered });
     this.#custody = { ...this.#custody, secret: { member: seat } };
     return { messages: messagesOf(seat), certificates, item: seat.joint?.item };
@@ -118,7 +125,10 @@ export class Key {
     return given;
   }
 
-  /** Locks the key to the statement, in the browser and in a new key file, before anything is made with it (protocol.md Part I, 7). */
+  /**
+   * Locks the key to the statement, in the browser and in a new key file, before anything is made with it (protocol.md
+   * Part I, 7).
+   */
   async #lock({ statement, trustees }: ToDecrypt, keep: Keep): Promise<Holder> {
     const holder = findHolder(this.#custody, trustees);
     const lock = lockTo(statement, this.#custody.lock, readMarks(this.#identity).lock);

@@ -19,12 +19,17 @@ function explain(reason: unknown): never {
 
 /** Something public of a poll; nothing while the poll is a draft. */
 const readPublic = <Path extends string>(path: Path) =>
-  fetchJson(`polls/${path}`, { fresh: true }).catch((reason: unknown) => (reason instanceof Refused && reason.status === 404 ? undefined : explain(reason)));
+  fetchJson(`polls/${path}`, { fresh: true }).catch((reason: unknown) =>
+    reason instanceof Refused && reason.status === 404 ? undefined : explain(reason),
+  );
 
 export class Link {
   readonly #secret: string;
   #view: View | undefined;
-  /** Milliseconds until the next look. Uses of a link count as attempts, of which an address has few; trustees may sit in one room. */
+  /**
+   * Milliseconds until the next look. Uses of a link count as attempts, of which an address has few; trustees may sit
+   * in one room.
+   */
   rest = 0;
 
   private constructor(secret: string) {
@@ -46,7 +51,8 @@ export class Link {
     this.rest = 15_000;
     const isFirstLook = !this.#view;
     const table = this.#view && (await readPublic(`${this.#view.poll}/trustees`));
-    if (!this.#view || JSON.stringify(table) !== JSON.stringify(this.#view.table)) this.#view = await this.#post('table', {});
+    if (!this.#view || JSON.stringify(table) !== JSON.stringify(this.#view.table))
+      this.#view = await this.#post('table', {});
     if (isFirstLook) {
       const poll = await fetchJson(`polls/${this.#view.poll}`).catch(() => undefined);
       followCommittee(() => poll?.convener === 'owners_committee');
@@ -72,6 +78,11 @@ export class Link {
 export const fetchCheckpoint = (poll: string): Promise<string> =>
   text(`polls/${poll}/log/checkpoint`, { fresh: true }).catch((reason: unknown) => {
     if (reason instanceof Refused && reason.status === 404)
-      throw new Trouble(said('投票开始以后才有防改码，请到时再来。', 'There is a checkpoint once the voting has begun; come back then.'));
+      throw new Trouble(
+        said(
+          '投票开始以后才有防改码，请到时再来。',
+          'There is a checkpoint once the voting has begun; come back then.',
+        ),
+      );
     return explain(reason);
   });

@@ -1,6 +1,6 @@
 /**
- * What this browser remembers of a key beyond the tab: digests of what it answered and signed, and no secret. A page cannot change the key
- * file that it opened, so these hold an older copy of the file to the same promises.
+ * What this browser remembers of a key beyond the tab: digests of what it answered and signed, and no secret. A page
+ * cannot change the key file that it opened, so these hold an older copy of the file to the same promises.
  */
 import type { Lock } from '../participants/custody.ts';
 

@@ -10,14 +10,18 @@ const SIZES = [1400, 1000, 2200, 700];
 export async function readPhoto(file: File): Promise<string> {
   const name = shown(file.name);
   const picture = await createImageBitmap(file).catch(() => {
-    throw new Trouble(said(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} does not open. Use a photo as JPG or PNG.`));
+    throw new Trouble(
+      said(`${name} 打不开。请用 JPG 或 PNG 格式的照片。`, `${name} does not open. Use a photo as JPG or PNG.`),
+    );
   });
   for (const size of SIZES) {
     const scale = size / Math.max(picture.width, picture.height);
     const [width, height] = [Math.ceil(picture.width * scale), Math.ceil(picture.height * scale)];
     const pen = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d');
     pen?.drawImage(picture, 0, 0, width, height);
-    const { value: code } = attempt(() => pen && decodeQR(pen.getImageData(0, 0, width, height), { effort: Infinity, timeLimit: 2000 }));
+    const { value: code } = attempt(
+      () => pen && decodeQR(pen.getImageData(0, 0, width, height), { effort: Infinity, timeLimit: 2000 }),
+    );
     if (code) return code;
   }
   throw new Trouble(

@@ -1,4 +1,7 @@
-/** The record as a trustee needs it: checked from its first byte by the auditor's workers, and held against kept checkpoints. */
+/**
+ * The record as a trustee needs it: checked from its first byte by the auditor's workers, and held against kept
+ * checkpoints.
+ */
 import { computed } from 'vue';
 import { said, shown, type Said } from '../audit/said.ts';
 import { task } from '../guide/task.ts';
@@ -15,7 +18,10 @@ const OTHER_ZIP = said(
 );
 const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled; nothing is opened.');
 const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
-const NOT_FETCHED = said('档案没有下载下来。请检查网络，再试一次。', 'The record did not arrive. Check your connection and try again.');
+const NOT_FETCHED = said(
+  '档案没有下载下来。请检查网络，再试一次。',
+  'The record did not arrive. Check your connection and try again.',
+);
 
 /** `poll` is empty where it is not known. */
 export function useRecord(poll: () => string) {
@@ -57,16 +63,20 @@ export function useRecord(poll: () => string) {
     report,
     objection,
     /** Only of a record against which there is no objection. */
-    checked: computed(() => (report.value?.statement && !objection.value ? toDecrypt(report.value.statement, report.value.sums) : undefined)),
+    checked: computed(() =>
+      report.value?.statement && !objection.value ? toDecrypt(report.value.statement, report.value.sums) : undefined,
+    ),
     check,
     async fetch(): Promise<void> {
-      const tell = (percent: number): void => void (task.doing = said(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
+      const tell = (percent: number): void =>
+        void (task.doing = said(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
       const record = await fetchRecord(poll(), new AbortController().signal, (part) => tell(Math.floor(100 * part)));
       if (!record) throw new Trouble(NOT_FETCHED);
       await check(new File([record], 'record.zip'));
     },
     hold(files: readonly File[]): Promise<void> {
-      if (!report.value) throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
+      if (!report.value)
+        throw new Trouble(said('请先核对档案，再放防改码。', 'Check the record first, then add the checkpoints.'));
       checkpoints.push(...files);
       return audit.keep(files).then(throwProblem);
     },

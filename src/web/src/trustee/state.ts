@@ -1,4 +1,7 @@
-/** What the trustee's page knows, and the step that follows from it. No step is stored: a new tab finds its own from key file and board. */
+/**
+ * What the trustee's page knows, and the step that follows from it. No step is stored: a new tab finds its own from key
+ * file and board.
+ */
 import { computed, shallowReactive } from 'vue';
 import type { Said } from '../audit/said.ts';
 import type { Place } from '../participants/custody.ts';
@@ -40,7 +43,10 @@ export const looseMessages = shallowReactive(new Map<string, string>());
 
 export const board = computed((): Board | undefined => {
   const { told } = state;
-  const trustees = told?.trustees.map((own) => ({ ...own, messages: own.messages.map((sent, at) => looseMessages.get(fileOf(at + 1, own.member)) ?? sent) }));
+  const trustees = told?.trustees.map((own) => ({
+    ...own,
+    messages: own.messages.map((sent, at) => looseMessages.get(fileOf(at + 1, own.member)) ?? sent),
+  }));
   return told && trustees && { ...told, trustees };
 });
 
@@ -49,17 +55,38 @@ export const me = computed(() => board.value?.trustees.find(({ place }) => place
 /** The own place in the joint key, by the board. */
 export const ownPlace = computed((): Place | undefined => {
   if (!board.value || !me.value?.member) return undefined;
-  return { index: me.value.member, members: board.value.trustees.filter(({ member }) => member).length, threshold: board.value.threshold };
+  return {
+    index: me.value.member,
+    members: board.value.trustees.filter(({ member }) => member).length,
+    threshold: board.value.threshold,
+  };
 });
 
 /** The own messages that the board does not have. */
-export const unsent = computed(() => (state.progress?.messages ?? []).flatMap((text, at) => (me.value?.messages[at] ? [] : [{ round: at + 1, text }])));
+export const unsent = computed(() =>
+  (state.progress?.messages ?? []).flatMap((text, at) => (me.value?.messages[at] ? [] : [{ round: at + 1, text }])),
+);
 
 export const record = useRecord(() => state.told?.poll ?? '');
 
-export type Step = 'start' | 'promise' | 'keep' | 'open' | 'rounds' | 'compare' | 'ready' | 'check' | 'sign' | 'signed' | 'decrypt' | 'done' | 'cancelled';
+export type Step =
+  | 'start'
+  | 'promise'
+  | 'keep'
+  | 'open'
+  | 'rounds'
+  | 'compare'
+  | 'ready'
+  | 'check'
+  | 'sign'
+  | 'signed'
+  | 'decrypt'
+  | 'done'
+  | 'cancelled';
 
-export const isCounting = computed(() => ['signing', 'decrypting'].includes(state.told?.stage ?? '') || record.state.step !== 'start');
+export const isCounting = computed(
+  () => ['signing', 'decrypting'].includes(state.told?.stage ?? '') || record.state.step !== 'start',
+);
 
 function stepWithoutKey(): Step {
   if (state.fresh) return 'keep';

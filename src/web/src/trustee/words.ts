@@ -1,7 +1,13 @@
 /** What the trustee's page says. */
 import { said, type Said } from '../audit/said.ts';
 
-export const STAGES = [said('做钥匙', 'Your key'), said('合钥匙', 'Together'), said('等投票', 'Voting'), said('签名', 'Sign'), said('开票', 'Open')];
+export const STAGES = [
+  said('做钥匙', 'Your key'),
+  said('合钥匙', 'Together'),
+  said('等投票', 'Voting'),
+  said('签名', 'Sign'),
+  said('开票', 'Open'),
+];
 
 /** Each step's stage and heading. */
 export const STEPS = {
@@ -31,7 +37,10 @@ export const PROMISES = [
     '钥匙和它的口令（密码）自己保管，不给任何人，负责人和物业也不给。',
     'I keep key and passphrase to myself. Not even the chair or the property company gets them.',
   ),
-  said('要核对数字时，亲自打电话或者当面核对。', 'When digits are to be compared, I do it myself, by telephone or face to face.'),
+  said(
+    '要核对数字时，亲自打电话或者当面核对。',
+    'When digits are to be compared, I do it myself, by telephone or face to face.',
+  ),
   said(
     '投票结束后回来签名、开票。只签一次，谁让我再签一份都不签。',
     'After the voting I come back to sign and to open the sums. I sign once, whoever asks for a second time.',
@@ -39,13 +48,22 @@ export const PROMISES = [
 ];
 
 export const TROUBLES = {
-  otherPlace: said('这个钥匙文件是别的受托人的，或者是别的表决的。请换一个文件。', 'This key file is of another trustee or another vote. Choose another file.'),
-  used: said('这把钥匙以前用过。每次都要做新的：请点“返回”，做一把新钥匙。', 'This key was used before. Each time needs a new one: go back and make it.'),
+  otherPlace: said(
+    '这个钥匙文件是别的受托人的，或者是别的表决的。请换一个文件。',
+    'This key file is of another trustee or another vote. Choose another file.',
+  ),
+  used: said(
+    '这把钥匙以前用过。每次都要做新的：请点“返回”，做一把新钥匙。',
+    'This key was used before. Each time needs a new one: go back and make it.',
+  ),
   notFresh: said(
     '这不是刚才存的那个文件。请选最新的那个，名字后面可能带 (1)。',
     'This is not the file that was just saved. Choose the newest; its name may end in (1).',
   ),
-  notNeeded: said('这里不要这个文件。钥匙文件的名字以 .key 结尾。', 'This file is not needed here. The name of a key file ends in .key.'),
+  notNeeded: said(
+    '这里不要这个文件。钥匙文件的名字以 .key 结尾。',
+    'This file is not needed here. The name of a key file ends in .key.',
+  ),
   shape: said(
     '人数不对：开票要的人数须超过一半、少于全体，自己的号数不能大于总人数。',
     'The numbers do not fit: more than half but not all are needed, and your number is at most that of all.',
@@ -109,7 +127,10 @@ export const T = {
   ),
   print: said('打印备份纸', 'Print the paper copy'),
   keep3: said('三、试着打开一次', '3. Open it once'),
-  tryWhy: said('打得开，这把钥匙才算数。开票那天也是这样打开。', 'Only then does the key count. You will open it the same way on the day of the count.'),
+  tryWhy: said(
+    '打得开，这把钥匙才算数。开票那天也是这样打开。',
+    'Only then does the key count. You will open it the same way on the day of the count.',
+  ),
   anew: said('口令想不起来了，重新做一把', 'I forgot the passphrase; make another key'),
 
   where: said(
@@ -131,7 +152,10 @@ export const T = {
   codes: said('也可以用扫码枪，或者照着纸输入', 'Or use a scanner, or type from the sheet'),
   readCodes: said('读这些码', 'Read these codes'),
   paper: said('备份纸', 'Paper copy'),
-  forgot: said('口令忘了，或者备份也没有了：请马上告诉负责人。', 'If the passphrase or all copies are lost, tell the chair at once.'),
+  forgot: said(
+    '口令忘了，或者备份也没有了：请马上告诉负责人。',
+    'If the passphrase or all copies are lost, tell the chair at once.',
+  ),
 
   joinWhy: said(
     '合钥匙，就是把几位的钥匙配成一套，一个人开不了票箱。这由电脑来做，您的钥匙不会交给别人。',
@@ -163,7 +187,10 @@ export const T = {
     'Ring another trustee. If their digits fit, you see the same record.',
   ),
   heard: said('请对方念，您输入听到的数字', 'Let them read, and type the digits that you hear'),
-  ownDigits: said('这是您自己的数字。每人的数字不同，请输入对方念的。', 'These are your own digits. Each trustee has others: type those that are read to you.'),
+  ownDigits: said(
+    '这是您自己的数字。每人的数字不同，请输入对方念的。',
+    'These are your own digits. Each trustee has others: type those that are read to you.',
+  ),
   mine: said('轮到我念：显示我的数字', 'My turn to read: show my digits'),
   asked: said('别的受托人来电话，就念这些数字', 'If another trustee rings, read out these digits'),
   largeOnly: said(
@@ -199,15 +226,24 @@ export const T = {
     'The record has all the locked ballots. You need not read it: your computer checks each and adds them up itself, without opening any. A large estate takes some minutes.',
   ),
   check: said('开始核对', 'Begin the check'),
-  needRecord: said('请放进负责人发来的选举档案，文件名是 record.zip。', 'Add the record, the file record.zip, which the chair sends you.'),
-  doNotSign: said('不要签名。请告诉其他受托人和街道、社区。', 'Do not sign. Tell the other trustees and the subdistrict office.'),
+  needRecord: said(
+    '请放进负责人发来的选举档案，文件名是 record.zip。',
+    'Add the record, the file record.zip, which the chair sends you.',
+  ),
+  doNotSign: said(
+    '不要签名。请告诉其他受托人和街道、社区。',
+    'Do not sign. Tell the other trustees and the subdistrict office.',
+  ),
   kept: said('投票期间存过防改码？', 'Did you save checkpoints during the voting?'),
   noneKept: said(
     '没有比对防改码：有没有删过选票，只能看别人保存的。',
     'No checkpoint was compared: only those of others can show whether ballots were removed.',
   ),
   takeKept: said('放进防改码', 'Add checkpoints'),
-  lostEntries: said('请先问清楚：丢了票的业主有没有重新投。', 'Ask first whether the owners whose votes were lost have voted again.'),
+  lostEntries: said(
+    '请先问清楚：丢了票的业主有没有重新投。',
+    'Ask first whether the owners whose votes were lost have voted again.',
+  ),
   statement: said('要签的声明原文', 'The statement to be signed, in full'),
   once: said(
     '不用写字，点下面的按钮就行。页面会另存一个新的钥匙文件，它只认这一份档案，口令不变。',
@@ -227,12 +263,18 @@ export const T = {
   ),
   sign: said('签名', 'Sign'),
   compareAndSign: said('核对并签名', 'Compare and sign'),
-  needSignatures: said('等负责人发来别人的签名，再放进来。', 'Add the signatures of the others when the chair sends them.'),
+  needSignatures: said(
+    '等负责人发来别人的签名，再放进来。',
+    'Add the signatures of the others when the chair sends them.',
+  ),
   decryptWhy: said(
     '开票就是用您的钥匙算出各项的总票数，不单独打开选票。用手机投票的人很少时，从总数也能看出他们的选择；请照常开票，不要对外说谁用了手机。',
     'Your key helps to compute how many votes each choice got. Only these sums are opened. If very few voted by phone, the sums show their choices: go on all the same, and tell nobody who they were.',
   ),
-  signWhy: said('签名表示您认可这份档案，签了才能开票。', 'By signing you accept this record; only then can the sums be opened.'),
+  signWhy: said(
+    '签名表示您认可这份档案，签了才能开票。',
+    'By signing you accept this record; only then can the sums be opened.',
+  ),
   decrypt: said('开票', 'Open the sums'),
   lastFile: said('最后一步：把文件发给负责人', 'Last step: send the file to the chair'),
   destroy: said(
@@ -240,7 +282,10 @@ export const T = {
     'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.',
   ),
   result: said('看表决的公开页', 'See the public page of the vote'),
-  resultWhen: said('结果由负责人公布，公布以后在公开页上能看到。', 'The chair publishes the result; it is then on the public page.'),
+  resultWhen: said(
+    '结果由负责人公布，公布以后在公开页上能看到。',
+    'The chair publishes the result; it is then on the public page.',
+  ),
 
   more: said('备份和其他', 'Copies and more'),
   saveNow: said('再存一份钥匙文件', 'Save the key file as it is now'),

@@ -43,5 +43,7 @@ export function sortChecks(opened: Audited, isDamaged: boolean): Record<'failed'
 
 export const nameChecks = (groups: readonly CheckGroup[]): Said[] =>
   groups.flatMap(({ title, checks, words }) =>
-    checks.flatMap(({ check }) => words[check]?.name ?? []).map((name) => (title ? said(title.zh + ' ' + name.zh, title.en + ' ' + name.en) : name)),
+    checks
+      .flatMap(({ check }) => words[check]?.name ?? [])
+      .map((name) => (title ? said(title.zh + ' ' + name.zh, title.en + ' ' + name.en) : name)),
   );

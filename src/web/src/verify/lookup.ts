@@ -16,7 +16,8 @@ export interface Answer {
 
 /** Characters of a SHA-256 in base64, without the padding. */
 const TRACKER_LENGTH = 43;
-const trackerOf = ({ sha256 }: LoggedBallot): string => base64(fromHex(sha256) ?? new Uint8Array()).slice(0, TRACKER_LENGTH);
+const trackerOf = ({ sha256 }: LoggedBallot): string =>
+  base64(fromHex(sha256) ?? new Uint8Array()).slice(0, TRACKER_LENGTH);
 
 /** Nothing if the text is neither a short code nor a whole tracker. Two ballots may have the same short code. */
 function findBallots(ballots: readonly LoggedBallot[], typed: string): LoggedBallot[] | undefined {
@@ -39,8 +40,15 @@ function absent({ losses }: Searched, ballot: Said): Answer {
           '请再看一遍查票码。服务器丢过记录，这张票可能在其中：请保留回执，提出异议。',
           'Look at the code again. The service lost entries, perhaps this one: keep the receipt, and object.',
         )
-      : said('请再看一遍查票码。没有输错的话，请保留回执，提出异议。', 'Look at the code again. If it is right, keep the receipt, and object.');
-  return { tone: 'bad', headline: said(`这份档案里没有${ballot.zh}`, `This record does not have ${ballot.en}`), detail };
+      : said(
+          '请再看一遍查票码。没有输错的话，请保留回执，提出异议。',
+          'Look at the code again. If it is right, keep the receipt, and object.',
+        );
+  return {
+    tone: 'bad',
+    headline: said(`这份档案里没有${ballot.zh}`, `This record does not have ${ballot.en}`),
+    detail,
+  };
 }
 
 /** Why a ballot does not count. */
@@ -50,9 +58,15 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
     case 'counts':
       return undefined;
     case 'replaced':
-      return said(`同一位业主后来又投了一次（第 ${fate.by} 条），这张被替换了。`, `It was replaced: the same owner voted again (entry ${fate.by}).`);
+      return said(
+        `同一位业主后来又投了一次（第 ${fate.by} 条），这张被替换了。`,
+        `It was replaced: the same owner voted again (entry ${fate.by}).`,
+      );
     case 'paper':
-      return said(`同一位业主交了纸质选票（第 ${fate.by} 条），以纸质选票为准。`, `The same owner voted on paper (entry ${fate.by}), which stands instead.`);
+      return said(
+        `同一位业主交了纸质选票（第 ${fate.by} 条），以纸质选票为准。`,
+        `The same owner voted on paper (entry ${fate.by}), which stands instead.`,
+      );
     case 'void': {
       const decision = voids.find(({ index }) => index === fate.by);
       const [reason, authority] = [shown(decision?.reason ?? ''), shown(decision?.authority ?? '')];
@@ -66,7 +80,10 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
 
 function found(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
   const time = short(moment(logged.time));
-  const place = said(`${time.zh} 投出，在公开记录第 ${logged.index} 条。`, `Cast on ${time.en}; entry ${logged.index} of the log.`);
+  const place = said(
+    `${time.zh} 投出，在公开记录第 ${logged.index} 条。`,
+    `Cast on ${time.en}; entry ${logged.index} of the log.`,
+  );
   const reason = reasonOf(logged, record);
   if (reason)
     return {

@@ -10,7 +10,8 @@ import { verdictOf, type Outcome } from '../public/result/verdict.ts';
 import type { Audited } from './work/messages.ts';
 
 /** Nobody has a seat where no committee came about. */
-const seated = ({ readings: { byRule } }: CommitteeResult): readonly number[] => (byRule.verdict === 'too_few_elected' ? [] : byRule.elected);
+const seated = ({ readings: { byRule } }: CommitteeResult): readonly number[] =>
+  byRule.verdict === 'too_few_elected' ? [] : byRule.elected;
 
 export function outcomeOf(item: ItemResult): Outcome {
   const { verdict } = item.readings.byRule;
@@ -18,10 +19,13 @@ export function outcomeOf(item: ItemResult): Outcome {
     const chosen = item.options[item.readings.byRule.winner ?? -1]?.name;
     return { type: 'choice', verdict, ...(chosen !== undefined && { chosen }) };
   }
-  return item.type === 'matter' ? { type: 'matter', verdict } : { type: 'committee', verdict, seats: item.committee.seats, elected: seated(item).length };
+  return item.type === 'matter'
+    ? { type: 'matter', verdict }
+    : { type: 'committee', verdict, seats: item.committee.seats, elected: seated(item).length };
 }
 
-export const stageOf = (opened: Audited): Said => (opened.kind === 'record' ? RECORD_STAGE_WORDS[opened.report.stage] : STAGE_WORDS[opened.report.stage]);
+export const stageOf = (opened: Audited): Said =>
+  opened.kind === 'record' ? RECORD_STAGE_WORDS[opened.report.stage] : STAGE_WORDS[opened.report.stage];
 
 /** What was decided and what the headline leaves out; without a result, how far the vote had come. */
 export function summarize(opened: Audited): [headline: Said, ...detail: Said[]] {
@@ -54,7 +58,10 @@ function standingOf(item: CommitteeResult, position: number): Said {
   const struck = item.struck.find(({ candidate }) => candidate === position);
   if (struck) return CAUSES[struck.cause] ?? STANDINGS.noSeat;
   if (seated(item).includes(position)) return STANDINGS.elected;
-  const [lacksPeople, lacksArea] = [approvals[position]?.standing.people !== 'above', approvals[position]?.standing.area !== 'above'];
+  const [lacksPeople, lacksArea] = [
+    approvals[position]?.standing.people !== 'above',
+    approvals[position]?.standing.area !== 'above',
+  ];
   if (lacksPeople) return lacksArea ? STANDINGS.neither : STANDINGS.people;
   if (lacksArea) return STANDINGS.area;
   if (verdict === 'too_few_elected') return STANDINGS.noSeat;
@@ -66,7 +73,12 @@ function standingOf(item: CommitteeResult, position: number): Said {
 export function listOffers({ options, readings: { byRule } }: ChoiceResult): RankedCandidate[] {
   return options.map(({ name, both }, position) => {
     const isElected = position === byRule.winner;
-    return { name, votes: both, isElected, standing: isElected ? STANDINGS.chosen : byRule.runOff.includes(position) ? STANDINGS.runOff : said('', '') };
+    return {
+      name,
+      votes: both,
+      isElected,
+      standing: isElected ? STANDINGS.chosen : byRule.runOff.includes(position) ? STANDINGS.runOff : said('', ''),
+    };
   });
 }
 
@@ -74,6 +86,15 @@ export function listOffers({ options, readings: { byRule } }: ChoiceResult): Ran
 export function rankCandidates(item: CommitteeResult): RankedCandidate[] {
   const { tookPart } = item.readings.byRule;
   return item.options
-    .map(({ name, both }, position) => ({ name, votes: both, isElected: seated(item).includes(position), standing: standingOf(item, position) }))
-    .sort((one, other) => Number(other.isElected) - Number(one.isElected) || compare(item.committee.ranking, one.votes, other.votes, tookPart));
+    .map(({ name, both }, position) => ({
+      name,
+      votes: both,
+      isElected: seated(item).includes(position),
+      standing: standingOf(item, position),
+    }))
+    .sort(
+      (one, other) =>
+        Number(other.isElected) - Number(one.isElected) ||
+        compare(item.committee.ranking, one.votes, other.votes, tookPart),
+    );
 }

@@ -2,7 +2,10 @@
 import { said, type Said } from '../audit/said.ts';
 import type { Progress } from './work/team.ts';
 
-/** Gives a function that is told each step of one audit with its time in milliseconds, and says what is left once it can. */
+/**
+ * Gives a function that is told each step of one audit with its time in milliseconds, and says what is left once it
+ * can.
+ */
 export function watchPace(): (progress: Progress, now: number) => Said | undefined {
   let first: { readonly part: number; readonly now: number } | undefined;
   return ({ part, ballots }, now) => {

@@ -1,4 +1,7 @@
-/** The screens from the first question to the receipt. They are one file, so that whoever can begin a ballot can also end it. */
+/**
+ * The screens from the first question to the receipt. They are one file, so that whoever can begin a ballot can also
+ * end it.
+ */
 import './ballot.css';
 
 export { default as CastingScreen } from './parts/CastingScreen.vue';

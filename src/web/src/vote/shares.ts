@@ -5,5 +5,8 @@ import type { Ask } from './asks.ts';
 type OwnShare = components['schemas']['OwnShare'];
 
 /** In fen: of a matter, or of one offer of a choice. */
-export const findShare = (shares: readonly OwnShare[] | undefined, { position }: Ask, offer?: number): number | undefined =>
-  shares?.find((share) => share.item === position && share.offer === offer)?.amount;
+export const findShare = (
+  shares: readonly OwnShare[] | undefined,
+  { position }: Ask,
+  offer?: number,
+): number | undefined => shares?.find((share) => share.item === position && share.offer === offer)?.amount;

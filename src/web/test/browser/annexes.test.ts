@@ -23,7 +23,11 @@ const address = (): string => `${program.url}/api/v1/public/polls/${stage.poll}/
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
-  const items = ['是否续聘绿园物业', '是否调整物业费'].map((title) => ({ type: 'matter', subject: 'property_company', title }));
+  const items = ['是否续聘绿园物业', '是否调整物业费'].map((title) => ({
+    type: 'matter',
+    subject: 'property_company',
+    title,
+  }));
   stage = await Stage.new(program, [], items);
   await stage.says(HELPER);
   voting = new Voting(stage);
@@ -35,7 +39,12 @@ afterAll(async () => {
 });
 
 it('the chair attaches a contract and a photo, and is told what to do about the other files', async () => {
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/items/edit`);
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}/items/edit`,
+  );
   const question = page.locator('fieldset.question').first();
   const spreadsheet = readFileSync(new URL('../../../../tests/data/rolls/villas-1.xlsx', import.meta.url));
   await question
@@ -66,7 +75,10 @@ it('the chair attaches a contract and a photo, and is told what to do about the 
   await page.getByText('请把每份附件打印一份，放在社区服务站').waitFor();
   await inspect(page, 'annexes-saved');
   const { items } = await stage.chair.ok<{ items: { annexes?: Annex[] }[] }>('GET', stage.path);
-  expect(items[0]?.annexes).toMatchObject([{ title: '物业服务合同', sha256: SHA256, bytes: PDF.length }, { title: '屋顶照片' }]);
+  expect(items[0]?.annexes).toMatchObject([
+    { title: '物业服务合同', sha256: SHA256, bytes: PDF.length },
+    { title: '屋顶照片' },
+  ]);
   expect(complaints).toEqual([]);
   await close();
 });
@@ -96,8 +108,14 @@ it('the public page opens them from the announcement on, and knows the announced
 
 it('the code in the printed notice leads to the annex', async () => {
   await voting.open();
-  const { items } = await program.ok<{ items: { digest: string }[] }>('GET', `/api/v1/public/polls/${stage.poll}/notices`);
-  const { page, context } = await open(browser, `${program.url}/api/v1/public/notices/${items[0]?.digest}/print`, { width: 900, height: 1200 });
+  const { items } = await program.ok<{ items: { digest: string }[] }>(
+    'GET',
+    `/api/v1/public/polls/${stage.poll}/notices`,
+  );
+  const { page, context } = await open(browser, `${program.url}/api/v1/public/notices/${items[0]?.digest}/print`, {
+    width: 900,
+    height: 1200,
+  });
   const sheet = page.locator('section', { has: page.getByRole('heading', { name: '附件目录' }) });
   expect(await readCode(page, sheet.locator('.decided svg').first())).toBe(address());
   await shoot(page, 'annexes-notice');
@@ -134,7 +152,9 @@ it('an annex opens beside the ballot, which keeps its choice', async () => {
 it('in WeChat, which has no tabs, the way back finds the choice', async () => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN', hasTouch: true });
   await likeWeChat(context);
-  await context.addInitScript(() => addEventListener('click', ({ target }) => (target as Element).closest('a')?.removeAttribute('target'), true));
+  await context.addInitScript(() =>
+    addEventListener('click', ({ target }) => (target as Element).closest('a')?.removeAttribute('target'), true),
+  );
   const page = await choose(2, await openSlip(browser, voting.slip(2), {}, context));
 
   // This browser shows no PDF, like WeChat on Android.

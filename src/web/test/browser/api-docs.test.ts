@@ -16,7 +16,11 @@ describe.skipIf(!programPath || !executable)('/api/docs', () => {
   });
 
   it('shows the groups, opens an operation and tries it, without another host or a breach of its policy', async () => {
-    const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, { width: 1360, height: 900, locale: 'en' });
+    const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, {
+      width: 1360,
+      height: 900,
+      locale: 'en',
+    });
     const menu = page.locator('rapi-doc nav');
     await menu.getByText('Register owners', { exact: true }).waitFor();
     await shoot(page, 'api-docs');
@@ -30,7 +34,10 @@ describe.skipIf(!programPath || !executable)('/api/docs', () => {
     await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
     await menu.getByText('Public log', { exact: true }).click();
     await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
-    const [answer] = await Promise.all([page.waitForResponse(`${program.url}/.well-known/jwks.json`), page.getByRole('button', { name: /^try$/i }).click()]);
+    const [answer] = await Promise.all([
+      page.waitForResponse(`${program.url}/.well-known/jwks.json`),
+      page.getByRole('button', { name: /^try$/i }).click(),
+    ]);
     expect(answer.status()).toBe(200);
     expect(await answer.request().headerValue('cookie')).toBeNull();
     await page.getByText('Ed25519').first().waitFor();

@@ -85,7 +85,9 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await presses(page, '确定撤下');
   await page.getByText('撤下了附件，理由：含有个人信息').waitFor();
   await page.getByRole('link', { name: '发更正' }).click();
-  await page.locator('input[type=file]').setInputFiles({ ...SCAN, name: '收支明细.pdf', buffer: Buffer.concat([SCAN.buffer, Buffer.from('\n')]) });
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ ...SCAN, name: '收支明细.pdf', buffer: Buffer.concat([SCAN.buffer, Buffer.from('\n')]) });
   await page.getByLabel('附件名称 1').waitFor();
   await post(page);
   await page.getByRole('button', { name: '打印公告' }).waitFor();
@@ -100,18 +102,25 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await inspect(page, 'board');
   await page.getByRole('link', { name: '发公告' }).click();
   await page.getByLabel('类别').selectOption('accounts');
-  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('期初余额').inputValue()]).toEqual(['2026-01-01', '16200']);
+  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('期初余额').inputValue()]).toEqual([
+    '2026-01-01',
+    '16200',
+  ]);
 
   // The notice of a cancellation is drafted although another notice is half written.
   await page.getByLabel('标题').fill('第一季度公共收益');
   const polls = `/api/v1/communities/${estate.community}/polls`;
   const items = [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }];
-  const { id: poll } = await estate.chair.ok<{ id: string }>('POST', polls, { body: { title: '更换门禁', text: '请业主决定。', items } });
+  const { id: poll } = await estate.chair.ok<{ id: string }>('POST', polls, {
+    body: { title: '更换门禁', text: '请业主决定。', items },
+  });
   await estate.chair.change('POST', `${polls}/${poll}/cancel`, { reason: '报价有误' });
   await page.goto(`${program.url}/desk#/c/${estate.community}/board`);
   await page.getByText('已有更正').waitFor();
   await page.goto(`${program.url}/desk#/c/${estate.community}/board/new?cancelled=${poll}`);
-  await expect.poll(() => page.getByLabel('正文').inputValue()).toMatch(/《更换门禁》已经取消[^]*报价有误[^]*其他表决不受影响/);
+  await expect
+    .poll(() => page.getByLabel('正文').inputValue())
+    .toMatch(/《更换门禁》已经取消[^]*报价有误[^]*其他表决不受影响/);
   await page.getByLabel('标题').fill('门禁不换了');
   await page.getByLabel('正文').fill('报价有误，以后再说。');
   await page.locator('form .button.main').click();
@@ -133,7 +142,10 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await new Reader(browser, program.url + estate.page).sound(['#/', '#/board', mistaken], 'estate');
 
   // The QR code of a printed notice and the phone's memory both show a board that was rewritten.
-  const [owner, board] = [new Reader(browser, program.url + estate.page), `/api/v1/public/communities/${estate.community}/board`];
+  const [owner, board] = [
+    new Reader(browser, program.url + estate.page),
+    `/api/v1/public/communities/${estate.community}/board`,
+  ];
   const sheet = new TextDecoder().decode(await program.bytes(`${board}/${corrected}/print`));
   await owner.visit(/#\/board\/[^"]+\?note=[\w-]+/.exec(sheet)?.[0] ?? '', USUAL_PHONE, async (phone) => {
     await phone.getByText('和纸上的二维码对得上').waitFor();
@@ -144,7 +156,9 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     await phone.getByText(fingerprint).waitFor();
     await shoot(phone, 'board-fingerprint');
 
-    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, { body: { kind: 'notice', title: '停水', text: '明天停水。' } });
+    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, {
+      body: { kind: 'notice', title: '停水', text: '明天停水。' },
+    });
     await phone.reload();
     await phone.locator('summary', { hasText: '小区印记' }).waitFor();
     expect(await text(phone)).not.toContain('对不上');
@@ -152,8 +166,11 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     const log = JSON.stringify((await program.ask('GET', `${board}/log`)).body);
     const rewritten = log.replace('\\"kind\\":\\"accounts\\"', '\\"kind\\":\\"notice\\"');
     expect(rewritten).not.toBe(log);
-    owner.spoil = (asked) => (asked === `${board}/log` ? { status: 200, body: rewritten, type: 'application/json' } : undefined);
-    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, { body: { kind: 'notice', title: '停电', text: '后天停电。' } });
+    owner.spoil = (asked) =>
+      asked === `${board}/log` ? { status: 200, body: rewritten, type: 'application/json' } : undefined;
+    await estate.chair.ok('POST', `/api/v1/communities/${estate.community}/board`, {
+      body: { kind: 'notice', title: '停电', text: '后天停电。' },
+    });
     await phone.goto(`${program.url}${estate.page}#/`);
     await phone.getByText('公告栏和您上次看到的对不上').waitFor();
     await shoot(phone, 'board-rewritten');
@@ -163,9 +180,14 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   });
 
   // After a restore the first screen says which hours may be lost.
-  const [restored, path] = [new Reader(browser, program.url + estate.page), `/api/v1/public/communities/${estate.community}`];
+  const [restored, path] = [
+    new Reader(browser, program.url + estate.page),
+    `/api/v1/public/communities/${estate.community}`,
+  ];
   const lost = [{ from: '2026-02-27T19:30:00Z', until: '2026-02-28T06:00:00Z', recent: true }];
   const body = JSON.stringify(Object.assign({ lost_periods: lost }, (await program.ask('GET', path)).body));
   restored.spoil = (asked) => (asked === path ? { status: 200, body, type: 'application/json' } : undefined);
-  await restored.visit('#/', USUAL_PHONE, (phone) => phone.getByText(/03:30 到 .*14:00 办的事可能没有保存下来/).waitFor());
+  await restored.visit('#/', USUAL_PHONE, (phone) =>
+    phone.getByText(/03:30 到 .*14:00 办的事可能没有保存下来/).waitFor(),
+  );
 });

@@ -1,4 +1,7 @@
-/** What an office or a court does with `filing.zip`: unpacks it, has the record verified, and compares the tables with the certificate. */
+/**
+ * What an office or a court does with `filing.zip`: unpacks it, has the record verified, and compares the tables with
+ * the certificate.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +35,9 @@ export function fileOf(files: Files, end: string): Buffer {
 }
 
 const readCertificate = (files: Files): Schema<'Certificate'> =>
-  JSON.parse(Buffer.from(fileOf(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString()) as Schema<'Certificate'>;
+  JSON.parse(
+    Buffer.from(fileOf(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString(),
+  ) as Schema<'Certificate'>;
 
 function inFolder<T>(act: (folder: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-bundle-'));
@@ -47,7 +52,12 @@ function inFolder<T>(act: (folder: string) => T): T {
 export const verifyRecord = (files: Files): Json =>
   inFolder((cwd): Json => {
     writeFileSync(join(cwd, 'record.zip'), fileOf(files, 'record.zip'));
-    return JSON.parse(execFileSync(programPath as string, ['--lang', 'en', 'verify', '--json', 'record.zip'], { cwd, encoding: 'utf8' })) as Json;
+    return JSON.parse(
+      execFileSync(programPath as string, ['--lang', 'en', 'verify', '--json', 'record.zip'], {
+        cwd,
+        encoding: 'utf8',
+      }),
+    ) as Json;
   });
 
 const TOOL = process.env['BELENIOS_TOOL_30'] || 'belenios-tool';
@@ -61,7 +71,8 @@ export function expectToolToAgree(files: Files): void {
     for (const side of ['people', 'area'] as const) {
       mkdirSync(join(cwd, side));
       writeFileSync(join(cwd, side, `${side}.bel`), fileOf(record, `${side}.bel`));
-      const run = (command: string): string => execFileSync(TOOL, ['election', command, '--dir', side], { cwd, encoding: 'utf8', stdio: 'pipe' });
+      const run = (command: string): string =>
+        execFileSync(TOOL, ['election', command, '--dir', side], { cwd, encoding: 'utf8', stdio: 'pipe' });
       run('verify');
       const { result } = JSON.parse(run('compute-result')) as { result: number[][] };
       // A question that may be left blank has that first.
@@ -79,13 +90,18 @@ export async function expectCertifiedFigures(page: Page, files: Files): Promise<
   const read = async (name: string) => {
     await page.setContent(fileOf(files, `${name}.html`).toString());
     const text = await page.locator('body').innerText();
-    const rows = await page.locator('tbody tr').evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent)));
+    const rows = await page
+      .locator('tbody tr')
+      .evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent)));
     return { text, rows, weights: [...text.matchAll(/(\d+) 人、([\d.]+) ㎡/g)].map((found) => found.slice(1)) };
   };
   type Votes = Schema<'Votes'>;
   const cells = (votes?: Votes): string[] => (votes ? [String(votes.people), (votes.area / 100).toFixed(2)] : ['', '']);
   const row = (votes: Votes, whole?: Votes) =>
-    (['people', 'area'] as const).flatMap((side, at) => [cells(votes)[at], whole ? percent(votes[side], whole[side]) : '']);
+    (['people', 'area'] as const).flatMap((side, at) => [
+      cells(votes)[at],
+      whole ? percent(votes[side], whole[side]) : '',
+    ]);
 
   const [summary, minutes] = [await read('表决结果汇总表'), await read('会议记录和决定')];
   expect(summary.rows.map((own) => own.slice(1))).toEqual(
@@ -104,8 +120,14 @@ export async function expectCertifiedFigures(page: Page, files: Files): Promise<
   expect(minutes.weights.slice(0, turnout.length)).toEqual(turnout.map(cells));
 
   const details = await read('表决明细表');
-  const sum = (rows: string[][]): Votes => ({ people: rows.length, area: rows.reduce((all, own) => all + Number(own[3]?.replace('.', '')), 0) });
-  expect([sum(details.rows), sum(details.rows.filter((own) => own[4] === '已参加'))]).toEqual([of.entitled, of.took_part]);
+  const sum = (rows: string[][]): Votes => ({
+    people: rows.length,
+    area: rows.reduce((all, own) => all + Number(own[3]?.replace('.', '')), 0),
+  });
+  expect([sum(details.rows), sum(details.rows.filter((own) => own[4] === '已参加'))]).toEqual([
+    of.entitled,
+    of.took_part,
+  ]);
   expect(details.weights).toEqual([of.entitled, of.took_part].map(cells));
   expect(
     details.rows.filter((own) => own.length !== 5),
@@ -115,7 +137,12 @@ export async function expectCertifiedFigures(page: Page, files: Files): Promise<
   const online = { people: of.took_part.people - of.paper.people, area: of.took_part.area - of.paper.area };
   expect((await read('选票在哪里')).weights).toEqual([of.took_part, of.paper, online].map(cells));
   const seated = items.flatMap((item) =>
-    item.type === 'committee' ? [...item.elected, ...item.alternates].map(({ name, position }) => [name, ...cells(item.options[position]?.both)]) : [],
+    item.type === 'committee'
+      ? [...item.elected, ...item.alternates].map(({ name, position }) => [
+          name,
+          ...cells(item.options[position]?.both),
+        ])
+      : [],
   );
   expect((await read('当选名单')).rows.map((own) => [own[1], own[6], own[7]])).toEqual(seated);
 }

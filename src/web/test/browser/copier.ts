@@ -1,4 +1,7 @@
-/** Renders a sheet to a picture, as printed or as a bad copier gives it back, and reads its codes with the decoder of `/doors`. */
+/**
+ * Renders a sheet to a picture, as printed or as a bad copier gives it back, and reads its codes with the decoder of
+ * `/doors`.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
 import { decodePicture } from '../../src/doors/decoder.ts';
@@ -6,13 +9,17 @@ import { decodePicture } from '../../src/doors/decoder.ts';
 /** Twice the screen's resolution: 192 dpi, about that of a fax. */
 const ZOOM = 2;
 
-/** Runs in the page. A copy is 6 % smaller, askew, blurred, grey on grey, grainy and streaked, and the same at each run. */
+/**
+ * Runs in the page. A copy is 6 % smaller, askew, blurred, grey on grey, grainy and streaked, and the same at each run.
+ */
 async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoils: boolean; keeps: boolean }) {
   const image = new Image();
   image.src = `data:image/png;base64,${png}`;
   await image.decode();
   const { width, height } = image;
-  const brush = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
+  const brush = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', {
+    willReadFrequently: true,
+  }) as CanvasRenderingContext2D;
   brush.fillStyle = '#fff';
   brush.fillRect(0, 0, width, height);
   if (spoils) {
@@ -39,16 +46,22 @@ async function copy(sheet: Element, { png, spoils, keeps }: { png: string; spoil
   const corner = sheet.getBoundingClientRect();
   const codes = [...sheet.querySelectorAll('svg[shape-rendering]')].map((code) => {
     const box = code.getBoundingClientRect();
-    const middle = brush.getTransform().transformPoint({ x: box.x - corner.x + box.width / 2, y: box.y - corner.y + box.height / 2 });
+    const middle = brush
+      .getTransform()
+      .transformPoint({ x: box.x - corner.x + box.width / 2, y: box.y - corner.y + box.height / 2 });
     // With some of what is printed around it.
     const side = Math.round(box.width * 1.2);
-    const greys = brush.getImageData(middle.x - side / 2, middle.y - side / 2, side, side).data.filter((_, at) => at % 4 === 0);
+    const greys = brush
+      .getImageData(middle.x - side / 2, middle.y - side / 2, side, side)
+      .data.filter((_, at) => at % 4 === 0);
     return { side, greys: btoa(Array.from(greys, (grey) => String.fromCharCode(grey)).join('')) };
   });
   return { codes, whole: keeps ? brush.canvas.toDataURL() : '' };
 }
 
-/** The text of every code on a sheet, in their order. The picture is kept in the folder that `YEPIAO_SCREENSHOTS` names. */
+/**
+ * The text of every code on a sheet, in their order. The picture is kept in the folder that `YEPIAO_SCREENSHOTS` names.
+ */
 export async function readCodes(sheet: Locator, name: string, as: 'print' | 'copy'): Promise<(string | undefined)[]> {
   const [page, folder] = [sheet.page(), process.env['YEPIAO_SCREENSHOTS']];
   const size = page.viewportSize() ?? { width: 794, height: 1000 };
@@ -69,6 +82,10 @@ export async function readCodes(sheet: Locator, name: string, as: 'print' | 'cop
   }
   return codes.map(({ side, greys }) => {
     const bytes = Buffer.from(greys, 'base64');
-    return decodePicture({ width: side, height: side, data: new Uint8ClampedArray(bytes.length * 4).map((_, at) => bytes[Math.floor(at / 4)] ?? 0) });
+    return decodePicture({
+      width: side,
+      height: side,
+      data: new Uint8ClampedArray(bytes.length * 4).map((_, at) => bytes[Math.floor(at / 4)] ?? 0),
+    });
   });
 }

@@ -1,4 +1,7 @@
-/** The registrar's page beside `yepiao credentials`, without a service. `desk-papers.test.ts` holds a vote with its slips. */
+/**
+ * The registrar's page beside `yepiao credentials`, without a service. `desk-papers.test.ts` holds a vote with its
+ * slips.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -84,11 +87,16 @@ it('opens the list of the program, comes to the same points and slips, and has s
   await guest.press('打印');
   const links = await guest.scan('.link .code');
   expect([...links].sort()).toEqual(slips.match(/https\S+/g)?.sort());
-  expect((await guest.scan('.stub .code')).map((serial) => serial.replace('-', ''))).toEqual(links.map((link) => link.slice(-8)));
+  expect((await guest.scan('.stub .code')).map((serial) => serial.replace('-', ''))).toEqual(
+    links.map((link) => link.slice(-8)),
+  );
   await guest.press('返回');
   await guest.page.getByLabel('每户一整张').check();
   await guest.press('打印');
-  expect([await guest.countSheets('credentials-whole'), await guest.scan('.whole .link .code')]).toEqual([links.length, links]);
+  expect([await guest.countSheets('credentials-whole'), await guest.scan('.whole .link .code')]).toEqual([
+    links.length,
+    links,
+  ]);
   expect(await guest.page.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
   await guest.leave();
 });

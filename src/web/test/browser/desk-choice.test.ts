@@ -1,4 +1,7 @@
-/** Three companies: from the desk's form, by phone and on paper, to no decision, a run-off, and two records that others can verify. */
+/**
+ * Three companies: from the desk's form, by phone and on paper, to no decision, a run-off, and two records that others
+ * can verify.
+ */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -23,7 +26,11 @@ let second: Stage;
 let firstSlip: string;
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
-  first = await Stage.new(program, [], [{ type: 'matter', subject: 'other_major', title: '是否授权业主委员会签约', amount: 120_000 }]);
+  first = await Stage.new(
+    program,
+    [],
+    [{ type: 'matter', subject: 'other_major', title: '是否授权业主委员会签约', amount: 120_000 }],
+  );
 });
 afterAll(async () => {
   await browser.close();
@@ -53,7 +60,9 @@ const paste = (field: Locator, text: string): Promise<void> =>
   }, text);
 
 /** As `yepiao vote` takes a choice: a mark for each offer, then for 都不同意 and 弃权. */
-const tick = (names: readonly string[], chosen: string): number[][] => [[...names.map((name) => Number(name === chosen)), 0, 0]];
+const tick = (names: readonly string[], chosen: string): number[][] => [
+  [...names.map((name) => Number(name === chosen)), 0, 0],
+];
 
 async function openVoting(stage: Stage): Promise<Voting> {
   const voting = new Voting(stage);
@@ -66,7 +75,8 @@ async function openVoting(stage: Stage): Promise<Voting> {
 async function collectPapers(stage: Stage, voting: Voting, count: number) {
   const tellers = await appointTellers(stage);
   const papers = (await handOutPapers(stage, tellers[0], OWNERS.length)).slice(-count);
-  for (const { serial } of papers) await tellers[1].ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  for (const { serial } of papers)
+    await tellers[1].ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
   for (const person of [stage.chair, ...tellers]) await person.signIn();
   const openedAt = new Date(await program.now()).toISOString();
@@ -82,13 +92,24 @@ async function handIn(stage: Stage, teller: Person, areas: readonly number[], ma
     const counted = areas.filter((_, at) => has(marks[at] ?? 0));
     return { people: counted.length, area: counted.reduce((all, area) => all + area, 0) };
   };
-  const options = Array.from({ length: (await readPoll(stage)).names.length + 2 }, (_, at) => sum((mark) => mark === at + 1));
-  const question = { options, valid: sum((mark) => mark > 0), blank: sum((mark) => mark === 0), invalid: sum(() => false) };
-  await teller.ok('POST', `${stage.path}/papers/tally`, { body: { pile: { valid: areas.length, void: 0, duplicate: 0, unused: 0 }, questions: [question] } });
+  const options = Array.from({ length: (await readPoll(stage)).names.length + 2 }, (_, at) =>
+    sum((mark) => mark === at + 1),
+  );
+  const question = {
+    options,
+    valid: sum((mark) => mark > 0),
+    blank: sum((mark) => mark === 0),
+    invalid: sum(() => false),
+  };
+  await teller.ok('POST', `${stage.path}/papers/tally`, {
+    body: { pile: { valid: areas.length, void: 0, duplicate: 0, unused: 0 }, questions: [question] },
+  });
 }
 
 async function sealAndCount(stage: Stage, voting: Voting, [one, other]: readonly [Person, Person]): Promise<void> {
-  await other.ok('POST', `${stage.path}/papers/seal`, { body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer }) });
+  await other.ok('POST', `${stage.path}/papers/seal`, {
+    body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer }),
+  });
   await voting.count();
   await stage.chair.signIn();
 }
@@ -104,7 +125,10 @@ async function verifyBundle(page: Page): Promise<void> {
   await page.getByRole('link', { name: /^备案/ }).click();
   await page.getByRole('button', { name: '全部打印' }).waitFor();
   expect(await page.locator('body').innerText()).not.toMatch(/候选|报名|当选/);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^下载/ }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: /^下载/ }).click(),
+  ]);
   const chunks = (await (await download.createReadStream()).toArray()) as Buffer[];
   const files = unzip(Buffer.concat(chunks));
   verifyRecord(files);
@@ -160,7 +184,9 @@ it('the chair pastes three offers, and nothing that was typed is lost', async ()
   expect(await page.locator('body').innerText()).not.toMatch(/候选|报名|选委员/);
   await inspect(page, 'offers-saved');
   await page.getByRole('link', { name: '看业主看到的选票' }).click();
-  await expect.poll(() => page.locator('.ballot-answer').allInnerTexts()).toEqual([GREEN, CALM, FINE, '都不同意', '弃权']);
+  await expect
+    .poll(() => page.locator('.ballot-answer').allInnerTexts())
+    .toEqual([GREEN, CALM, FINE, '都不同意', '弃权']);
   await shoot(page, 'desk-offers-ballot');
 });
 
@@ -210,7 +236,9 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   await presses(count, '交上我的计票');
   const differing = count.locator('.panel.warn', { hasText: '两个人录的不一样' });
   await differing.waitFor();
-  expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual([CALM, FINE].sort());
+  expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual(
+    [CALM, FINE].sort(),
+  );
   await handIn(first, tellers[1], areas, marks);
   await presses(count, '交上我的计票');
   await count.getByRole('button', { name: '打印计票单' }).waitFor();

@@ -25,15 +25,25 @@ const PHOTO = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAg
 
 async function claims(room: string, name: string, phone: string): Promise<void> {
   const body = { unit: { building: '3栋', stair: '2单元', room }, name, phone, basis: 'certificate' };
-  const { number, secret } = await program.ok<Schema<'ClaimMade'>>('POST', `/api/v1/public/communities/${community}/claims`, { body });
-  await program.ok('POST', `/api/v1/public/claims/${number}/files`, { raw: Buffer.from(PHOTO, 'base64'), headers: { 'Yepiao-Secret': secret } });
+  const { number, secret } = await program.ok<Schema<'ClaimMade'>>(
+    'POST',
+    `/api/v1/public/communities/${community}/claims`,
+    { body },
+  );
+  await program.ok('POST', `/api/v1/public/claims/${number}/files`, {
+    raw: Buffer.from(PHOTO, 'base64'),
+    headers: { 'Yepiao-Secret': secret },
+  });
 }
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   const operator = await program.operator();
-  community = (await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', { body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' } }))
-    .id;
+  community = (
+    await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
+      body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
+    })
+  ).id;
   chair = await operator.brings(community, 'chair');
   member = await chair.brings(community, 'member');
   const imports = `/api/v1/communities/${community}/roll/imports`;
@@ -50,7 +60,8 @@ afterAll(async () => {
   program.stop();
 });
 
-const listed = async () => (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
+const listed = async () =>
+  (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 
 it('decides five claims with keys, and loses nothing when a colleague is faster', async () => {
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
@@ -61,7 +72,9 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   // The same owner with a new phone: one key, and Enter.
   await page.getByText('和名册上同名').waitFor();
   await expect.poll(() => page.locator('.photo img').evaluate((own: HTMLImageElement) => own.naturalWidth)).toBe(1);
-  expect(decodeURIComponent((await page.getByRole('link', { name: /^面积写错了/ }).getAttribute('href')) ?? '')).toMatch(/\/roll\/3栋?-2-101$/);
+  expect(
+    decodeURIComponent((await page.getByRole('link', { name: /^面积写错了/ }).getAttribute('href')) ?? ''),
+  ).toMatch(/\/roll\/3栋?-2-101$/);
   // Keys are hinted at only once one has been used.
   const nextClaim = page.getByRole('button', { name: /^下一份/ });
   await nextClaim.waitFor();
@@ -97,7 +110,10 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   const path = `/api/v1/communities/${community}/claims/${last}`;
   const looked = await chair.ask('POST', `${path}/look`);
   const { base } = looked.body as Schema<'LookedAt'>;
-  await chair.ok('POST', `${path}/confirm`, { body: { base: base ?? '', becomes: 'joins', answer: '已登记' }, headers: { 'If-Match': looked.etag } });
+  await chair.ok('POST', `${path}/confirm`, {
+    body: { base: base ?? '', becomes: 'joins', answer: '已登记' },
+    headers: { 'If-Match': looked.etag },
+  });
   await page.keyboard.press('Enter');
   await page.getByText('刚刚在别处改过').waitFor();
   expect(await page.getByLabel('面积（平方米）').inputValue()).toBe('70.5');
@@ -114,8 +130,17 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   await page.getByText('都审完了').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  expect((await listed()).map(({ state, reason }) => reason ?? state)).toEqual(['confirmed', 'confirmed', 'confirmed', 'unit_unknown', 'confirmed']);
-  const { items } = await chair.ok<{ items: Schema<'RollUnit'>[] }>('GET', `/api/v1/communities/${community}/roll/units`);
+  expect((await listed()).map(({ state, reason }) => reason ?? state)).toEqual([
+    'confirmed',
+    'confirmed',
+    'confirmed',
+    'unit_unknown',
+    'confirmed',
+  ]);
+  const { items } = await chair.ok<{ items: Schema<'RollUnit'>[] }>(
+    'GET',
+    `/api/v1/communities/${community}/roll/units`,
+  );
   expect(items.map(({ room, names }) => `${room} ${names}`)).toEqual(['101 丁**', '102 王**、赵**', '201 孙**']);
   expect([complaints, outside]).toEqual([[], []]);
   await close();

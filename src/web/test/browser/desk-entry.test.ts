@@ -22,7 +22,9 @@ afterAll(async () => {
 });
 
 const invite = async (role: string): Promise<string> => {
-  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${community}/invitations`, { body: { role } });
+  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${community}/invitations`, {
+    body: { role },
+  });
   return link.slice(program.url.length);
 };
 
@@ -95,7 +97,8 @@ it('a session that ends in the middle of the work goes on after the password', a
   const chair = await operator.brings(community, 'chair');
   const { page, close } = await sitDown(browser, program, chair, '/account');
   await page.getByLabel('姓名', { exact: true }).fill('王大明');
-  // Any request may be the first to meet the ended session, and open the dialog over the button. So it ends only after the click.
+  // Any request may be the first to meet the ended session, and open the dialog over the button. So it ends only after
+  // the click.
   await page.route(
     '**/api/v1/me/profile',
     async (route) => {
@@ -123,7 +126,9 @@ it('a session that ends in the middle of the work goes on after the password', a
   await close();
 });
 
-it('a weak password is refused, or asked to be changed; and once the operator turns codes on, a new browser needs one', async ({ onTestFinished }) => {
+it('a weak password is refused, or asked to be changed; and once the operator turns codes on, a new browser needs one', async ({
+  onTestFinished,
+}) => {
   const service = await Program.start(['--sms-templates', '4']);
   onTestFinished(() => service.stop());
   const [login, phone, weak] = ['admin', '13804312345', 'a123456789'];
@@ -145,7 +150,9 @@ it('a weak password is refused, or asked to be changed; and once the operator tu
   await signIn();
   await page.locator('.field.wrong').getByText('请不要用手机号、生日').waitFor();
 
-  await service.ok('POST', '/api/v1/invitations/accept', { body: { secret: link.slice(link.indexOf('#') + 1), login, name: '王立', phone, password: weak } });
+  await service.ok('POST', '/api/v1/invitations/accept', {
+    body: { secret: link.slice(link.indexOf('#') + 1), login, name: '王立', phone, password: weak },
+  });
   await page.reload();
   await page.getByRole('button', { name: '去登录' }).click();
   await signIn();

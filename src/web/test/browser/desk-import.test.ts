@@ -20,7 +20,10 @@ afterAll(async () => {
   program.stop();
 });
 
-async function upload(name: string, buffer = readFileSync(new URL(`../../../../tests/data/rolls/${name}`, import.meta.url))): Promise<void> {
+async function upload(
+  name: string,
+  buffer = readFileSync(new URL(`../../../../tests/data/rolls/${name}`, import.meta.url)),
+): Promise<void> {
   const { page } = clerk;
   await openTab(page, '导入名册');
   await page.getByLabel('选择名册文件').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
@@ -61,7 +64,10 @@ it('asks once about hidden numbers, remembers the answer, and takes it back', as
 
 it('keeps a flat whose owner nobody knows yet', async () => {
   const { page } = clerk;
-  await upload('空置.csv', Buffer.from(`楼栋,房号,建筑面积,业主姓名,证件号码\n1,101,90.50,空置,\n1,102,80.00,王桂兰,${idNumber(1)}\n`));
+  await upload(
+    '空置.csv',
+    Buffer.from(`楼栋,房号,建筑面积,业主姓名,证件号码\n1,101,90.50,空置,\n1,102,80.00,王桂兰,${idNumber(1)}\n`),
+  );
   await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
   await page.getByRole('button', { name: '记下，问下一个' }).click();
   await page.getByText('都核对好了').waitFor();
@@ -70,9 +76,15 @@ it('keeps a flat whose owner nobody knows yet', async () => {
 
 /** 40 flats, with two sales, four couples, a shop, an owner who moved out and missing cells. */
 function makeMessyRoll(): Buffer<ArrayBuffer> {
-  const couples: Record<number, string> = { 5: '赵德柱、孙玉梅', 10: '钱立军、吕雅琴', 24: '周国庆、何秀芝', 29: '施永康、张桂香' };
+  const couples: Record<number, string> = {
+    5: '赵德柱、孙玉梅',
+    10: '钱立军、吕雅琴',
+    24: '周国庆、何秀芝',
+    29: '施永康、张桂香',
+  };
   const remarks: Record<number, string> = { 5: '夫妻 留的男方证件', 33: '已迁出' };
-  const flat = (at: number): string => `${Math.floor(at / 20) + 1},${Math.floor((at % 20) / 10) + 1},${Math.floor((at % 10) / 2) + 1}0${(at % 2) + 1}`;
+  const flat = (at: number): string =>
+    `${Math.floor(at / 20) + 1},${Math.floor((at % 20) / 10) + 1},${Math.floor((at % 10) / 2) + 1}0${(at % 2) + 1}`;
   const rows = Array.from({ length: 39 }, (_, at) => {
     const name = couples[at] ?? (at === 15 ? '杨春艳' : `${'王李张刘陈黄吴'[at % 7]}${'明芳伟静军丽'[at % 6]}`);
     return `${flat(at)},${at === 21 || at === 22 ? '' : '95.36'},${name},${idNumber(at)},${remarks[at] ?? ''}`;

@@ -17,7 +17,11 @@ let poll: string;
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   const operator = await program.operator();
-  community = (await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' } })).id;
+  community = (
+    await operator.ok<{ id: string }>('POST', '/api/v1/communities', {
+      body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
+    })
+  ).id;
   chair = await operator.brings(community, 'chair');
   member = await chair.brings(community, 'member');
 });
@@ -46,7 +50,11 @@ it('a first assembly is made with its model texts and its contact, which is chec
   poll = /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '';
   const { title, items, contact } = await chair.ok<Schema<'Poll'>>('GET', path());
   expect(title).toBe('湖光小区首次业主大会会议');
-  expect((items as { title: string }[]).map((item) => item.title)).toEqual(['选举业主委员会委员', '是否通过《管理规约》', '是否通过《业主大会议事规则》']);
+  expect((items as { title: string }[]).map((item) => item.title)).toEqual([
+    '选举业主委员会委员',
+    '是否通过《管理规约》',
+    '是否通过《业主大会议事规则》',
+  ]);
   await page.getByText('一张票最多选 5 人').waitFor();
   expect(contact).toMatchObject({ phone: '12345', place: '门卫室', boxes: ['门卫室'] });
   expect(await page.getByText('全文还是范本的原文').count()).toBe(2);
@@ -172,10 +180,16 @@ it('a rule is chosen with its reason, and taken back', async () => {
   await dialog.getByRole('button', { name: '保存' }).click();
   await dialog.waitFor({ state: 'detached' });
   // Earlier choices stay.
-  expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual(['each', { count: 10, unit: 'days' }]);
+  expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual([
+    'each',
+    { count: 10, unit: 'days' },
+  ]);
   await page.getByRole('button', { name: '撤销' }).click();
   await page.getByText('已撤销').waitFor();
-  expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual(['each', { count: 7, unit: 'days' }]);
+  expect([await value('candidate_vote'), await value('roll_publish_days')]).toEqual([
+    'each',
+    { count: 7, unit: 'days' },
+  ]);
   expect(await axeViolations(page)).toEqual([]);
   expect(complaints).toEqual([]);
   await close();

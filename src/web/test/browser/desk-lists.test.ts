@@ -27,13 +27,18 @@ function track(clerk: Clerk): Page {
   return clerk.page;
 }
 
-const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click();
 const readText = async (part: Locator): Promise<string> => (await part.innerText()).replace(/\s+/g, '');
 const readRows = async (page: Page, selector: string): Promise<string[]> =>
   (await page.locator(`${selector} tbody tr`).allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim());
 
 /** Goes from the form over the preview to the published list, and returns it with its address for owners. */
-async function publish(page: Page, estate: Estate, name: string): Promise<{ list: NamedList; link: string; preview: string }> {
+async function publish(
+  page: Page,
+  estate: Estate,
+  name: string,
+): Promise<{ list: NamedList; link: string; preview: string }> {
   await inspect(page, `list-${name}-form`);
   await press(page, '下一步：预览');
   await page.getByRole('heading', { name: '业主会看到的内容' }).waitFor();
@@ -41,7 +46,11 @@ async function publish(page: Page, estate: Estate, name: string): Promise<{ list
   const preview = await readText(page.locator('.list-preview figure > div').first());
   await press(page, '发布');
   const link = (await page.getByLabel('发到业主群的话').inputValue()).split('\n').pop() ?? '';
-  return { list: await estate.chair.ok<NamedList>('GET', `${estate.path}/lists/${link.split('/').pop()}`), link, preview };
+  return {
+    list: await estate.chair.ok<NamedList>('GET', `${estate.path}/lists/${link.split('/').pop()}`),
+    link,
+    preview,
+  };
 }
 
 /** Returns the text of a sheet. */
@@ -102,13 +111,17 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect(await print(page, '打印纸质签名表', 'lift-paper')).toContain('□ 同意 □ 反对 □ 弃权');
 
   const { name, phone: contact } = estate.findOwner('3', '101');
-  await program.ok('POST', `${estate.publicPath}/issues`, { body: { list: list.id, name, room: '3-1-101', contact, text: '电梯挡了我家厨房的窗。' } });
+  await program.ok('POST', `${estate.publicPath}/issues`, {
+    body: { list: list.id, name, room: '3-1-101', contact, text: '电梯挡了我家厨房的窗。' },
+  });
 
   // One owner votes by phone, the ground floor on paper, and one stays silent.
   page = await waitUntil(program, estate, list.opens_at, list);
   const owner = estate.findOwner('3', '601');
   const claim = { unit: owner.unit, name: owner.name };
-  const { challenge } = await program.ok<{ challenge: string }>('POST', `${estate.publicPath}/owner/code`, { body: claim });
+  const { challenge } = await program.ok<{ challenge: string }>('POST', `${estate.publicPath}/owner/code`, {
+    body: claim,
+  });
   const pass = await program.ok<{ secret: string }>('POST', `${estate.publicPath}/owner/pass`, {
     body: { ...claim, challenge, code: await program.code(owner.phone) },
   });
@@ -123,7 +136,8 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await shoot(page, 'desk-today-lift');
   await runningList.click();
   await press(page, '录入纸质签名表');
-  for (const flat of ['101', '3-1-102', '3栋1单元103', '104']) await enterPaper(page, flat, () => page.getByRole('dialog').getByLabel('反对').check());
+  for (const flat of ['101', '3-1-102', '3栋1单元103', '104'])
+    await enterPaper(page, flat, () => page.getByRole('dialog').getByLabel('反对').check());
   await page.getByText('这里的话不算异议').waitFor();
   await page.getByRole('dialog').getByLabel('房号').fill('五栋1单元204');
   await expect.poll(() => page.getByRole('dialog').innerText(), { timeout: 20_000 }).toContain('范围内没有这个房号');
@@ -135,8 +149,12 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   const path = `${estate.path}/lists/${list.id}`;
   const { id: scan } = await estate.chair.ok<{ id: string }>('POST', `${path}/scans`, { raw: SCAN.buffer });
   const { items: homes } = await estate.chair.ok<{ items: Household[] }>('GET', `${path}/households`);
-  for (const [index, { voter }] of homes.filter(({ answered, units }) => !answered && units[0]?.room !== '204').entries())
-    await estate.chair.ok('POST', `${path}/lines`, { body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, answers: [0] } });
+  for (const [index, { voter }] of homes
+    .filter(({ answered, units }) => !answered && units[0]?.room !== '204')
+    .entries())
+    await estate.chair.ok('POST', `${path}/lines`, {
+      body: { id: String(index).padStart(32, '0'), voter, way: 'paper', scan, answers: [0] },
+    });
   await press(page, '刷新');
   await expect
     .poll(() => readRows(page, '.list-totals'))
@@ -147,7 +165,10 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
       '反对 4 人 17.3% 262.70 ㎡ 17.3%',
       '弃权 0 人 0.0% 0.00 ㎡ 0.0%',
     ]);
-  expect(await page.getByRole('columnheader', { name: /^人数 ·/ }).allInnerTexts()).toEqual(['人数 · 占全体 24 人', '人数 · 占已填写的 23 人']);
+  expect(await page.getByRole('columnheader', { name: /^人数 ·/ }).allInnerTexts()).toEqual([
+    '人数 · 占全体 24 人',
+    '人数 · 占已填写的 23 人',
+  ]);
   expect(await page.locator('main').innerText()).toMatch(/同意的人数和面积都到四分之三[^]*加起来可能不正好是 100%/);
   expect(await page.getByRole('button', { name: '结束并公布合计' }).count()).toBe(0);
   await inspect(page, 'list-lift-running');
@@ -188,11 +209,15 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   await press(page, '关闭');
   await page.getByText('每户填了什么').click();
   await page.getByRole('cell', { name: '撤回 录错了，已更正' }).waitFor();
-  expect((await page.getByRole('cell', { name: /纸质 ·/ }).allInnerTexts()).filter((cell) => /\d:\d\d/.test(cell))).toEqual([]);
+  expect(
+    (await page.getByRole('cell', { name: /纸质 ·/ }).allInnerTexts()).filter((cell) => /\d:\d\d/.test(cell)),
+  ).toEqual([]);
   await page.getByText('每户填了什么').click();
   await close(page);
   await page.getByText('表决通过；异议 1 件，未解决').waitFor();
-  expect(await page.locator('.list-disclosure').innerText()).toMatch(/手机 1 户；由工作人员登记的，上门 0 户、纸质 22 户[^]*有 2 户是截止以后补录的/);
+  expect(await page.locator('.list-disclosure').innerText()).toMatch(
+    /手机 1 户；由工作人员登记的，上门 0 户、纸质 22 户[^]*有 2 户是截止以后补录的/,
+  );
   // An answer does not resolve the objection.
   await press(page, '看全文，受理');
   await page.getByLabel('提的是什么').fill('一楼采光受影响');
@@ -232,7 +257,12 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect(readFileSync(await evidence.path(), 'latin1')).toContain('list/voters.json');
 
   const phone = track(
-    await open(browser, program, link.slice(program.url.length), await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' })),
+    await open(
+      browser,
+      program,
+      link.slice(program.url.length),
+      await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'zh-CN' }),
+    ),
   );
   await phone.locator('.totals').getByText('异议 1 件，未解决').waitFor();
   await phone.getByRole('link', { name: /一楼采光受影响.*已约双方调解.*未解决/ }).waitFor();
@@ -241,118 +271,137 @@ itOnBothEngines('a lift for 24 flats with the ground floor against', async (prog
   expect(await phone.locator('main').innerText()).not.toMatch(new RegExp(`${name}|\\b[1-6]0[1-4]\\b`));
 });
 
-itOn('SQLite', 'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that fails', async (program) => {
-  const estate = await Estate.create(program);
-  const page = track(await sitDown(browser, program, estate.chair));
-  await page.getByRole('link', { name: /^问问业主/ }).waitFor();
-  await shoot(page, 'desk-today-offers');
-  await page.getByRole('link', { name: /^问问业主/ }).click();
-  await press(page, /^意见调查/);
-  await page.getByLabel('标题').fill('小区事务意见调查');
-  expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
-  await shoot(page, 'desk-list-survey-empty');
-  await press(page, '您对小区现在的管理和服务满意吗？');
-  await press(page, '下一步：预览');
-  await page.getByRole('link', { name: '修改', exact: true }).click();
-  await press(page, '+ 再加一题');
-  await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
-  await press(page, '赞成 / 不赞成 / 无所谓');
-  const options = page.locator('textarea').last();
-  await options.fill((await options.inputValue()).replaceAll('\n', '，'));
-  await page.getByLabel('可以多选').last().check();
-  const survey = await publish(page, estate, 'survey');
-  expect(survey.list.questions.map(({ options }) => options.join())).toEqual(['满意,一般,不满意', '赞成,不赞成,无所谓']);
-  const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
-  await phone.getByLabel('不满意').waitFor();
-  expect(await readText(phone.locator('main'))).toContain(survey.preview);
-  await press(page, '录入纸质签名表');
-  await enterPaper(page, '5-1-101', async () => {
-    await page.getByRole('dialog').getByLabel('不满意').check();
-    for (const option of ['无所谓', '赞成']) await page.getByRole('dialog').getByLabel(option, { exact: true }).check();
-  });
-  await press(page, '关闭');
-  await expect
-    .poll(() => readRows(page, '.list-totals'))
-    .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
-  await page.getByText('每户填了什么').click();
-  await page.getByText('不满意 / 赞成 + 无所谓').waitFor();
-  await inspect(page, 'list-survey-running');
-  const sheets = [await print(page, '打印公告', 'survey-notice'), await print(page, '打印纸质签名表', 'survey-paper')];
-  await close(page);
-  sheets.push(
-    await print(page, '打印结果，用来张贴', 'survey-result'),
-    await print(page, '打印汇总表', 'survey-table'),
-    await page.locator('main').innerText(),
-  );
-  for (const sheet of sheets) expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
+itOn(
+  'SQLite',
+  'a survey is begun from 今天 and edited, a draft gets its answers, and a small poll becomes a signed vote that fails',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const page = track(await sitDown(browser, program, estate.chair));
+    await page.getByRole('link', { name: /^问问业主/ }).waitFor();
+    await shoot(page, 'desk-today-offers');
+    await page.getByRole('link', { name: /^问问业主/ }).click();
+    await press(page, /^意见调查/);
+    await page.getByLabel('标题').fill('小区事务意见调查');
+    expect(await page.getByLabel('第 1 题', { exact: true }).inputValue()).toBe('');
+    await shoot(page, 'desk-list-survey-empty');
+    await press(page, '您对小区现在的管理和服务满意吗？');
+    await press(page, '下一步：预览');
+    await page.getByRole('link', { name: '修改', exact: true }).click();
+    await press(page, '+ 再加一题');
+    await page.getByLabel('第 2 题', { exact: true }).fill('要不要装充电桩？');
+    await press(page, '赞成 / 不赞成 / 无所谓');
+    const options = page.locator('textarea').last();
+    await options.fill((await options.inputValue()).replaceAll('\n', '，'));
+    await page.getByLabel('可以多选').last().check();
+    const survey = await publish(page, estate, 'survey');
+    expect(survey.list.questions.map(({ options }) => options.join())).toEqual([
+      '满意,一般,不满意',
+      '赞成,不赞成,无所谓',
+    ]);
+    const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
+    await phone.getByLabel('不满意').waitFor();
+    expect(await readText(phone.locator('main'))).toContain(survey.preview);
+    await press(page, '录入纸质签名表');
+    await enterPaper(page, '5-1-101', async () => {
+      await page.getByRole('dialog').getByLabel('不满意').check();
+      for (const option of ['无所谓', '赞成'])
+        await page.getByRole('dialog').getByLabel(option, { exact: true }).check();
+    });
+    await press(page, '关闭');
+    await expect
+      .poll(() => readRows(page, '.list-totals'))
+      .toEqual(expect.arrayContaining(['不满意 1 人 3.3% 140.00 ㎡ 5.7%', '没有填写 29 人 96.6% 2,276.20 ㎡ 94.2%']));
+    await page.getByText('每户填了什么').click();
+    await page.getByText('不满意 / 赞成 + 无所谓').waitFor();
+    await inspect(page, 'list-survey-running');
+    const sheets = [
+      await print(page, '打印公告', 'survey-notice'),
+      await print(page, '打印纸质签名表', 'survey-paper'),
+    ];
+    await close(page);
+    sheets.push(
+      await print(page, '打印结果，用来张贴', 'survey-result'),
+      await print(page, '打印汇总表', 'survey-table'),
+      await page.locator('main').innerText(),
+    );
+    for (const sheet of sheets)
+      expect([sheet.includes('不是表决，不产生决定'), /通过|三分之二/.test(sheet)]).toEqual([true, false]);
 
-  await goTo(page, '小区事务');
-  await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
-  await inspect(page, 'lists');
-  await press(page, /^草案意见/);
-  await page.getByLabel('标题').fill('停车办法草案');
-  await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
-  await publish(page, estate, 'draft');
-  expect(await print(page, '打印公告', 'draft-notice')).toContain('〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。');
-  await press(page, '录入纸质签名表');
-  await enterPaper(page, '3-1-201', async () => {
-    await page.getByLabel('针对哪一段').selectOption('2');
-    await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
-  });
-  await press(page, '关闭');
-  await page.getByText('1 条还没有答复').waitFor();
-  await press(page, '答复');
-  await page.getByLabel('公布的意见内容').fill('太贵了。');
-  await page.getByLabel('不采纳').check();
-  await page.getByLabel('理由或说明').fill('和周边小区一样。');
-  await inspect(page, 'list-draft-answer');
-  await press(page, '公布答复');
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
-  const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
-  expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
-    items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
-  });
+    await goTo(page, '小区事务');
+    await page.getByRole('link', { name: '小区事务意见调查' }).waitFor();
+    await inspect(page, 'lists');
+    await press(page, /^草案意见/);
+    await page.getByLabel('标题').fill('停车办法草案');
+    await page.getByLabel('草案全文').fill('　　第一条　车位先到先得。\n\n\n第二条　每月收费<b>一百元</b>。\n');
+    await publish(page, estate, 'draft');
+    expect(await print(page, '打印公告', 'draft-notice')).toContain(
+      '〔1〕第一条 车位先到先得。 〔2〕第二条 每月收费<b>一百元</b>。',
+    );
+    await press(page, '录入纸质签名表');
+    await enterPaper(page, '3-1-201', async () => {
+      await page.getByLabel('针对哪一段').selectOption('2');
+      await page.getByLabel('业主写的意见').fill('我是201的老王，太贵了。');
+    });
+    await press(page, '关闭');
+    await page.getByText('1 条还没有答复').waitFor();
+    await press(page, '答复');
+    await page.getByLabel('公布的意见内容').fill('太贵了。');
+    await page.getByLabel('不采纳').check();
+    await page.getByLabel('理由或说明').fill('和周边小区一样。');
+    await inspect(page, 'list-draft-answer');
+    await press(page, '公布答复');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    const { items } = await program.ok<{ items: NamedList[] }>('GET', `${estate.publicPath}/lists`);
+    expect(await program.ok('GET', `${estate.publicPath}/lists/${items[0]?.id}/comments`)).toMatchObject({
+      items: [{ paragraph: 2, text: '太贵了。', answer: { adopted: false, reason: '和周边小区一样。' } }],
+    });
 
-  await goTo(page, '小区事务');
-  await page.getByRole('link', { name: '新建表决' }).click();
-  await press(page, '自己写');
-  await press(page, '+ 加一项');
-  await press(page, /^使用维修资金/);
-  await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
-  await page.getByLabel(/^金额/).fill('3万');
-  await press(page, '改为只由5栋表决');
-  await press(page, '改为记名表决');
-  await page.getByRole('heading', { name: '记名表决' }).waitFor();
-  await page.getByLabel('联系人和电话').fill('李主任');
-  const { list, link } = await publish(page, estate, 'roof');
-  expect(list).toMatchObject({
-    purpose: 'signed_vote',
-    title: '是否修5栋屋顶',
-    text: '金额：30,000.00 元。\n有疑问请联系：李主任',
-    extent: [{ building: '5' }],
-    subject: 'use_of_fund',
-  });
+    await goTo(page, '小区事务');
+    await page.getByRole('link', { name: '新建表决' }).click();
+    await press(page, '自己写');
+    await press(page, '+ 加一项');
+    await press(page, /^使用维修资金/);
+    await page.getByLabel('选票上怎么问').fill('是否修5栋屋顶');
+    await page.getByLabel(/^金额/).fill('3万');
+    await press(page, '改为只由5栋表决');
+    await press(page, '改为记名表决');
+    await page.getByRole('heading', { name: '记名表决' }).waitFor();
+    await page.getByLabel('联系人和电话').fill('李主任');
+    const { list, link } = await publish(page, estate, 'roof');
+    expect(list).toMatchObject({
+      purpose: 'signed_vote',
+      title: '是否修5栋屋顶',
+      text: '金额：30,000.00 元。\n有疑问请联系：李主任',
+      extent: [{ building: '5' }],
+      subject: 'use_of_fund',
+    });
 
-  // Nobody takes part, and the second attempt is cancelled.
-  const later = await waitUntil(program, estate, list.closes_at, list);
-  await later.getByRole('button', { name: '结束并公布合计' }).waitFor();
-  expect(await later.getByText('取消这一份').count()).toBe(0);
-  await close(later);
-  await phone.goto(link);
-  await phone.getByText('可以请发起方重新表决').waitFor();
-  await phone.setViewportSize({ width: 360, height: 640 });
-  expect(await inSight(phone.locator('p', { hasText: '可以请发起方重新表决' }))).toBe(1);
-  await shoot(phone, 'list-failed');
-  await shoot(later, 'desk-list-failed');
-  await press(later, '照这一份重新起草');
-  expect(await later.getByLabel('联系人和电话').inputValue()).toBe('李主任');
-  const second = await publish(later, estate, 'roof-again');
-  expect(second.list).toMatchObject({ state: 'published', text: list.text, extent: list.extent, subject: list.subject });
-  await later.getByText('结束、补录和取消').click();
-  await press(later, '取消这一份');
-  await later.getByLabel('取消的原因').fill('报价有误。');
-  await press(later, '取消这一份');
-  await later.getByText('取消的原因：报价有误。').waitFor();
-  await phone.goto(second.link);
-  await phone.getByText('已经取消，不公布结果。理由：报价有误。').waitFor();
-});
+    // Nobody takes part, and the second attempt is cancelled.
+    const later = await waitUntil(program, estate, list.closes_at, list);
+    await later.getByRole('button', { name: '结束并公布合计' }).waitFor();
+    expect(await later.getByText('取消这一份').count()).toBe(0);
+    await close(later);
+    await phone.goto(link);
+    await phone.getByText('可以请发起方重新表决').waitFor();
+    await phone.setViewportSize({ width: 360, height: 640 });
+    expect(await inSight(phone.locator('p', { hasText: '可以请发起方重新表决' }))).toBe(1);
+    await shoot(phone, 'list-failed');
+    await shoot(later, 'desk-list-failed');
+    await press(later, '照这一份重新起草');
+    expect(await later.getByLabel('联系人和电话').inputValue()).toBe('李主任');
+    const second = await publish(later, estate, 'roof-again');
+    expect(second.list).toMatchObject({
+      state: 'published',
+      text: list.text,
+      extent: list.extent,
+      subject: list.subject,
+    });
+    await later.getByText('结束、补录和取消').click();
+    await press(later, '取消这一份');
+    await later.getByLabel('取消的原因').fill('报价有误。');
+    await press(later, '取消这一份');
+    await later.getByText('取消的原因：报价有误。').waitFor();
+    await phone.goto(second.link);
+    await phone.getByText('已经取消，不公布结果。理由：报价有误。').waitFor();
+  },
+);

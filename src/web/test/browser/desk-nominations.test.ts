@@ -62,7 +62,10 @@ it('a member enters a paper form with its photo', async () => {
   expect(await page.getByLabel('姓名', { exact: true }).inputValue()).toBe('欧阳明');
   await sign(page);
   await page.getByLabel(/我看过本人和身份证件/).check();
-  await page.locator('input[type=file]').last().setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer: photo });
+  await page
+    .locator('input[type=file]')
+    .last()
+    .setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer: photo });
   await page.getByRole('button', { name: '记下报名' }).click();
   await page.getByText('名册上这一户没有这个人').waitFor();
   await page.getByLabel('房号', { exact: true }).fill('302');
@@ -147,7 +150,12 @@ it('a recommended person agrees on paper, and withdraws on paper', async () => {
 });
 
 it('whoever changes the alternates after nominations began is warned', async () => {
-  const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/items/edit`);
+  const { page, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}/items/edit`,
+  );
   await page.getByLabel('候补委员最多几位').selectOption('1');
   await page.getByText('报名开始时定的是：应选委员 5 人，候补最多 2 人').waitFor();
   await close();
@@ -179,7 +187,9 @@ it('the chair draws the order and publishes the list that the dialog showed', as
   await cards.nth(2).waitFor();
   await page.getByRole('dialog').getByRole('img').waitFor();
   expect(await axeViolations(page)).toEqual([]);
-  const promised = await cards.evaluateAll((all) => all.map((own) => [...own.querySelectorAll('p')].map((line) => line.textContent?.trim())));
+  const promised = await cards.evaluateAll((all) =>
+    all.map((own) => [...own.querySelectorAll('p')].map((line) => line.textContent?.trim())),
+  );
   await confirmWarnings(page);
   await page.getByRole('button', { name: '公布候选人' }).click();
   await page.getByText('名单已经公布').waitFor();
@@ -188,7 +198,9 @@ it('the chair draws the order and publishes the list that the dialog showed', as
   await page.goto(`${program.url}/p/${stage.poll}#/candidates`);
   const shown = page.locator('.candidates > li');
   await shown.nth(2).waitFor();
-  const seen = await shown.evaluateAll((all) => all.map((own) => [...own.querySelectorAll('h2, .about, p')].map((line) => line.textContent?.trim())));
+  const seen = await shown.evaluateAll((all) =>
+    all.map((own) => [...own.querySelectorAll('h2, .about, p')].map((line) => line.textContent?.trim())),
+  );
   expect(seen).toEqual(promised);
   await close();
 });

@@ -49,7 +49,9 @@ it('a draft knows the poll, leads to what is missing, and becomes final after a 
   await page.getByText('改公告的文字').click();
   // Who helps is known from the poll.
   await page.getByRole('textbox', { name: '异议' }).waitFor();
-  expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain('受理人：王书记；地点：社区服务站；电话：0431-88880000');
+  expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain(
+    '受理人：王书记；地点：社区服务站；电话：0431-88880000',
+  );
   expect(await page.getByLabel('贴在哪里').inputValue()).toBe('3栋公告栏');
   expect(await axeViolations(page)).toEqual([]);
 
@@ -83,7 +85,10 @@ it('a draft knows the poll, leads to what is missing, and becomes final after a 
   await page.getByRole('button', { name: '只打印公告' }).click();
   await page.locator('.notice').getByRole('heading', { name: '湖光示范小区业主大会会议公告' }).waitFor();
   expect(await page.locator('.notice .text, .notice h2').allTextContents()).toEqual(previewed);
-  expect([await countPages(), await readCodes(page.locator('.notice'), 'meeting', 'print')]).toEqual([1, [program.url + stage.page]]);
+  expect([await countPages(), await readCodes(page.locator('.notice'), 'meeting', 'print')]).toEqual([
+    1,
+    [program.url + stage.page],
+  ]);
   await page.getByRole('button', { name: '关闭' }).click();
   await page.getByRole('button', { name: '打印公告和附件' }).click();
   await page.getByRole('heading', { name: '表决事项全文' }).waitFor();
@@ -129,10 +134,24 @@ it('the first notice asks for the contact and the group’s day once, and is on 
   const polls = `/api/v1/communities/${stage.community}/polls`;
   const body = { title: '还在筹备的表决', items: [{ type: 'matter', subject: 'other_major', title: '是否起诉' }] };
   const { id } = await stage.chair.ok<{ id: string }>('POST', polls, { body });
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${id}/notices/write/group_formed`);
-  const answers = { 筹备组哪天成立的: '2026-03-02', 联系地点: '门卫室', 联系电话: '12345', '有异议的，哪天以前提': '3月9日', 联系人: '李大姐' };
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${id}/notices/write/group_formed`,
+  );
+  const answers = {
+    筹备组哪天成立的: '2026-03-02',
+    联系地点: '门卫室',
+    联系电话: '12345',
+    '有异议的，哪天以前提': '3月9日',
+    联系人: '李大姐',
+  };
   await page.getByLabel('联系人').waitFor();
-  expect(await page.locator('form.draft > .field > label').allInnerTexts()).toEqual([...Object.keys(answers), '贴在哪里']);
+  expect(await page.locator('form.draft > .field > label').allInnerTexts()).toEqual([
+    ...Object.keys(answers),
+    '贴在哪里',
+  ]);
   await inspect(page, 'notice-gaps');
   for (const [label, text] of Object.entries(answers)) await page.getByLabel(label).fill(text);
   await page.getByRole('button', { name: '写好了，定稿' }).click();
@@ -147,8 +166,14 @@ it('the first notice asks for the contact and the group’s day once, and is on 
   await page.getByRole('dialog').getByRole('button', { name: '定稿' }).click();
   await page.getByText('还没有照片的位置').waitFor();
   await shoot(page, 'notice-final');
-  expect((await stage.chair.ok<Schema<'Poll'>>('GET', `${polls}/${id}`)).contact).toMatchObject({ name: '李大姐', phone: '12345', place: '门卫室' });
-  expect(await stage.chair.ok('GET', `/api/v1/communities/${stage.community}`)).toMatchObject({ group_formed_on: '2026-03-01' });
+  expect((await stage.chair.ok<Schema<'Poll'>>('GET', `${polls}/${id}`)).contact).toMatchObject({
+    name: '李大姐',
+    phone: '12345',
+    place: '门卫室',
+  });
+  expect(await stage.chair.ok('GET', `/api/v1/communities/${stage.community}`)).toMatchObject({
+    group_formed_on: '2026-03-01',
+  });
   expect(complaints).toEqual([]);
   await close();
 

@@ -21,8 +21,10 @@ afterAll(async () => {
 });
 
 const screen = (): string => `/c/${stage.community}/p/${stage.poll}/objections`;
-const first = async (): Promise<{ version: number; answer?: { decision: string; summary: string; text: string; disputed?: object } }> =>
-  (await stage.chair.ok<{ items: [never] }>('GET', `${stage.path}/objections?limit=1`)).items[0];
+const first = async (): Promise<{
+  version: number;
+  answer?: { decision: string; summary: string; text: string; disputed?: object };
+}> => (await stage.chair.ok<{ items: [never] }>('GET', `${stage.path}/objections?limit=1`)).items[0];
 
 it('a member answers with keys and clicks, and changes the answer later', async () => {
   await stage.object('我家是 89.56 平方米，名册上写错了。');
@@ -30,7 +32,10 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!);
   await page.getByRole('link', { name: '2 条异议等待答复' }).click();
   await page.getByText('2 条异议等待答复：答复完，才能进入下一步').waitFor();
-  const { tasks } = await stage.chair.ok<{ tasks: { kind: string; when: { zh: string } }[] }>('GET', `/api/v1/communities/${stage.community}/tasks`);
+  const { tasks } = await stage.chair.ok<{ tasks: { kind: string; when: { zh: string } }[] }>(
+    'GET',
+    `/api/v1/communities/${stage.community}/tasks`,
+  );
   const last = tasks.find(({ kind }) => kind === 'objections')!.when.zh;
   expect(last).toMatch(/月\d+日前$/);
   await page.getByRole('cell', { name: last }).first().waitFor();
@@ -65,7 +70,11 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await dialog.getByText('按本次规则，车位面积不计入。').waitFor();
   await dialog.getByRole('button', { name: '换成新的答复' }).click();
   await page.getByText('答复已经公开').waitFor();
-  expect((await first()).answer).toMatchObject({ decision: 'upheld', summary: '某户面积与房产证不符', text: '已核对房产证，名册会更正。' });
+  expect((await first()).answer).toMatchObject({
+    decision: 'upheld',
+    summary: '某户面积与房产证不符',
+    text: '已核对房产证，名册会更正。',
+  });
 
   await page.getByLabel('显示', { exact: true }).selectOption('answered');
   await page.getByRole('button', { name: /改答复/ }).click();
@@ -102,8 +111,17 @@ it('many that say the same get one answer', async () => {
   await dialog.getByLabel('别的几条的编号').fill('１，第3号 到 5');
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await dialog.waitFor({ state: 'detached' });
-  const { items } = await stage.chair.ok<{ items: { answer?: { decision: string } }[] }>('GET', `${stage.path}/objections`);
-  expect(items.map(({ answer }) => answer?.decision)).toEqual(['partly', undefined, 'rejected', 'rejected', 'rejected']);
+  const { items } = await stage.chair.ok<{ items: { answer?: { decision: string } }[] }>(
+    'GET',
+    `${stage.path}/objections`,
+  );
+  expect(items.map(({ answer }) => answer?.decision)).toEqual([
+    'partly',
+    undefined,
+    'rejected',
+    'rejected',
+    'rejected',
+  ]);
   await close();
 });
 
@@ -131,8 +149,13 @@ it('after the announcement an answer says how much it concerns', async () => {
   await dialog.getByLabel('多少平方米').fill('81.5');
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await page.getByText('没有等答复的异议').waitFor();
-  const { items } = await program.ok<{ items: { number: number; answer: object }[] }>('GET', `/api/v1/public/polls/${stage.poll}/objections`);
-  expect(items.find(({ number }) => number === 6)?.answer).toMatchObject({ disputed: { people: 1, area_centi_m2: 8150 } });
+  const { items } = await program.ok<{ items: { number: number; answer: object }[] }>(
+    'GET',
+    `/api/v1/public/polls/${stage.poll}/objections`,
+  );
+  expect(items.find(({ number }) => number === 6)?.answer).toMatchObject({
+    disputed: { people: 1, area_centi_m2: 8150 },
+  });
   expect(complaints).toEqual([]);
   await close();
 });
@@ -157,7 +180,10 @@ it('the chair prints a blank form, and enters an objection that came on paper', 
   expect(await axeViolations(page)).toEqual([]);
   await dialog.getByRole('button', { name: '记下异议' }).click();
   await page.getByText(/第 \d+ 号：已记下/).waitFor();
-  const { items } = await program.ok<{ items: { name: string; about: string }[] }>('GET', `/api/v1/public/polls/${stage.poll}/objections`);
+  const { items } = await program.ok<{ items: { name: string; about: string }[] }>(
+    'GET',
+    `/api/v1/public/polls/${stage.poll}/objections`,
+  );
   expect(items.filter(({ name }) => name.startsWith('欧'))).toMatchObject([{ about: 'roll' }]);
   expect(complaints).toEqual([]);
   await close();

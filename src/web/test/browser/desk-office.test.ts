@@ -47,7 +47,10 @@ it('an operator enters an estate, is told what is missing, becomes its chair and
   await page.getByRole('button', { name: '新建', exact: true }).click();
   await page.getByText('小区建好了。下一步：邀请组长。').waitFor();
   await page.getByRole('heading', { name: '人员与分工' }).waitFor();
-  const { communities } = await operator.ok<{ communities: { name: string; group_until: string }[] }>('GET', '/api/v1/work');
+  const { communities } = await operator.ok<{ communities: { name: string; group_until: string }[] }>(
+    'GET',
+    '/api/v1/work',
+  );
   expect(communities.find(({ name }) => name === '南湖花园')?.group_until).toBe('2026-06-01');
 
   await page.getByRole('button', { name: '我就是组长' }).click();
@@ -148,7 +151,10 @@ it('the log says who looked at an owner, and is saved as a sheet', async () => {
   await expect.poll(async () => (await rows(page)).length).toBe(1);
   const [look = ''] = await rows(page);
   expect(look).toContain('王小明');
-  const [sheet] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '存为 Excel' }).click()]);
+  const [sheet] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: '存为 Excel' }).click(),
+  ]);
   expect(sheet.suggestedFilename()).toMatch(/操作记录.*\.xlsx$/);
   expect(
     readFileSync(await sheet.path())

@@ -1,4 +1,7 @@
-/** A poll whose credentials the service makes: the chair gives the reason, and prints the slips. With an authority: `desk-papers.test.ts`. */
+/**
+ * A poll whose credentials the service makes: the chair gives the reason, and prints the slips. With an authority:
+ * `desk-papers.test.ts`.
+ */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTab, sitDown, type Clerk } from './desk.ts';
@@ -60,7 +63,9 @@ it('shows the slips as they are printed', async () => {
   await page.locator('article.slip').first().waitFor();
   expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
   // Four fill a page, and nothing of them runs over its edge.
-  const heights = await page.locator('article.slip').evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
+  const heights = await page
+    .locator('article.slip')
+    .evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
   expect(new Set(heights)).toEqual(new Set([74]));
   await shoot(page, 'sheet-slips');
   expect(await axeViolations(page)).toEqual([]);
@@ -96,7 +101,12 @@ it('says on the flat’s page which slip is meant, and what is left to do after 
   await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
     body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
   });
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/requests`);
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}/requests`,
+  );
   await page.getByRole('link', { name: '去办理' }).click();
   await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
   await page.getByRole('button', { name: '补一张通知单' }).click();
@@ -115,7 +125,8 @@ it('lets a teller replace a paper ballot that never arrived', async () => {
   const [teller] = await appointTellers(stage);
   await teller.ok('POST', `${stage.path}/papers`, { body: { count: 2 } });
   const { page, complaints, close } = await sitDown(browser, program, teller, `/c/${stage.community}/roll/3-2-101`);
-  for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发']) await page.getByRole('button', { name }).click();
+  for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发'])
+    await page.getByRole('button', { name }).click();
   const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
   await papers.filter({ hasText: '这一张交回来也作废' }).waitFor();
   expect(await papers.last().innerText()).toContain('已经交给业主');

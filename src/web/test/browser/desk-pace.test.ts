@@ -47,7 +47,8 @@ it.runIf(process.env['YEPIAO_BENCH'])('50 envelopes, and 100 papers with four ma
       await desk.waitForFunction((own) => document.querySelector('.verdict.good')?.textContent.includes(own), serial);
     }
   });
-  for (const { serial } of papers.slice(50)) await teller.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  for (const { serial } of papers.slice(50))
+    await teller.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
   await teller.signIn();
   const opening = {
@@ -64,7 +65,8 @@ it.runIf(process.env['YEPIAO_BENCH'])('50 envelopes, and 100 papers with four ma
   await count.getByLabel('有效', { exact: true }).fill('100');
   await stopwatch.at('100 papers, until the count is handed in', async () => {
     await count.getByLabel('面积（㎡）').click();
-    for (const { area, number } of papers) await count.keyboard.type(`${(area / 100).toFixed(2)}\n1\n${1 + (number % 3)}\n2\n1\n`);
+    for (const { area, number } of papers)
+      await count.keyboard.type(`${(area / 100).toFixed(2)}\n1\n${1 + (number % 3)}\n2\n1\n`);
     await count.getByRole('button', { name: '交上我的计票' }).click();
     await count.getByText('待第二人录入').waitFor();
   });

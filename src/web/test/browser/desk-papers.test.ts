@@ -1,6 +1,6 @@
 /**
- * From the announced vote to the filed one, without a terminal: the chair at the desk, a trustee and a registrar with their pages, and two tellers
- * with a scanner and the number keys. Each test goes on from the last.
+ * From the announced vote to the filed one, without a terminal: the chair at the desk, a trustee and a registrar with
+ * their pages, and two tellers with a scanner and the number keys. Each test goes on from the last.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,15 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { SCREENS } from '../../src/desk/screens.ts';
-import { expectCertifiedFigures, expectToolToAgree, fileOf, hasIndependentTool, unzip, verifyRecord, type Files } from './bundle.ts';
+import {
+  expectCertifiedFigures,
+  expectToolToAgree,
+  fileOf,
+  hasIndependentTool,
+  unzip,
+  verifyRecord,
+  type Files,
+} from './bundle.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown, type Clerk } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
 import { download, Guest, invite, onDisk } from './guest.ts';
@@ -74,7 +82,8 @@ async function goesTo(person: Person, link: string): Promise<Page> {
 
 /** As a scanner and the number keys do it: wherever the cursor is, without waiting for an answer. */
 const types = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
-const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const presses = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click();
 
 async function uploads(page: Page, name: string): Promise<void> {
   const group = page.getByRole('group', { name, exact: true });
@@ -100,14 +109,16 @@ async function makesKey(desk: Page, name: string): Promise<Guest> {
   return guest;
 }
 
-const exportsVoters = (desk: Page): Promise<string> => download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
+const exportsVoters = (desk: Page): Promise<string> =>
+  download(desk.getByRole('button', { name: '导出 voters.json' }), folder);
 
 it('the chair names three trustees, sees who is missing, and then names one alone instead', async () => {
   const page = await goesTo(stage.chair, '受托人与开票准备');
   await page.getByRole('heading', { name: '指定计票受托人' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定受托人');
-  for (const [index, name] of ['街道办', '居委会', '业主代表'].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
+  for (const [index, name] of ['街道办', '居委会', '业主代表'].entries())
+    await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
   expect(await axeViolations(page)).toEqual([]);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：街道办、居委会、业主代表').waitFor();
@@ -117,7 +128,8 @@ it('the chair names three trustees, sees who is missing, and then names one alon
 
   await page.getByRole('button', { name: '重新指定' }).click();
   expect(await page.getByLabel('受托人 3', { exact: true }).inputValue()).toBe('业主代表');
-  for (const [index, name] of ['赵书记', '', ''].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
+  for (const [index, name] of ['赵书记', '', ''].entries())
+    await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：赵书记').waitFor();
   // The link outlives a reload. Another tab does not know it, and offers a new one.
@@ -145,7 +157,9 @@ it('a registrar without a network makes the credentials, and the chair fixes the
   await inspect(page, 'points');
 
   // All that the registrar is asked to compare is on the notice.
-  const { parts } = await stage.chair.ok<{ parts: { text: string }[] }>('POST', `${stage.path}/notices`, { body: { kind: 'meeting' } });
+  const { parts } = await stage.chair.ok<{ parts: { text: string }[] }>('POST', `${stage.path}/notices`, {
+    body: { kind: 'meeting' },
+  });
   const notice = parts.map(({ text }) => text).join();
   expect(notice).toMatch(/湖光示范小区[^]*投票时间：\d/);
   await registrar.typeAddress(/用手机扫投票通知单上的二维码投票，网址(.*?。)/.exec(notice)?.[1] ?? '');
@@ -161,7 +175,11 @@ it('a registrar without a network makes the credentials, and the chair fixes the
     .setInputFiles(await registrar.save('points.json'));
   await shoot(registrar.page, 'credentials-points');
   await page.getByText('资格码收齐了').first().waitFor();
-  expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({ made_by: 'authority', voters: OWNERS.length, waiting: 0 });
+  expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({
+    made_by: 'authority',
+    voters: OWNERS.length,
+    waiting: 0,
+  });
 
   await presses(page, '全部锁定');
   const extension = page.getByRole('dialog').getByRole('combobox');
@@ -201,11 +219,18 @@ it('the registrar prints four slips on a sheet, and a lost one again with its ne
 
 it('a canvasser delivers slips on an evening without signal and finds one owner out; then the voting begins', async () => {
   const canvasser = await stage.chair.brings(stage.community, 'canvasser');
-  await stage.chair.ok('PUT', `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`, {
-    body: { buildings: ['3'] },
-    headers: { 'If-Match': '"1"' },
+  await stage.chair.ok(
+    'PUT',
+    `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`,
+    {
+      body: { buildings: ['3'] },
+      headers: { 'If-Match': '"1"' },
+    },
+  );
+  const phone = await spendEveningOffline(browser, program, canvasser, '3栋2单元', {
+    delivered: ['101', '201'],
+    nobodyHome: ['402'],
   });
-  const phone = await spendEveningOffline(browser, program, canvasser, '3栋2单元', { delivered: ['101', '201'], nobodyHome: ['402'] });
   await phone.close();
   await voting.opens();
   [first, second] = await appointTellers(stage);
@@ -237,7 +262,9 @@ it('the chair sees what is missing and where, and extends the voting', async () 
   expect(await page.locator('.first-card').innerText()).toMatch(/这个单元都投了就够[^]*3栋2单元/);
   expect(await page.locator('.stair-map .picked').innerText()).toMatch(/^7/);
   expect(await page.getByRole('table', { name: '每天累计多少人' }).getByRole('cell').last().textContent()).toBe('1');
-  const [figure, line] = await Promise.all(['.total', '.plot i'].map((part) => page.locator(`.day-chart ${part}`).first().boundingBox()));
+  const [figure, line] = await Promise.all(
+    ['.total', '.plot i'].map((part) => page.locator(`.day-chart ${part}`).first().boundingBox()),
+  );
   expect(figure?.y).toBeGreaterThan((line?.y ?? Infinity) + 2);
   await page.getByText('从合计可能推算出个别住户的选择').waitFor();
   await inspect(page, 'turnout');
@@ -281,7 +308,9 @@ it('a member notes a delivery, finds it in the list, and takes it back', async (
 });
 
 it('a candidate who is struck off is named on the road, with what was typed as text', async () => {
-  await stage.chair.ok('POST', `${stage.path}/candidates/5/strike`, { body: { cause: 'ineligible', name: '赵志强', reason: '<i>已经卖房</i>' } });
+  await stage.chair.ok('POST', `${stage.path}/candidates/5/strike`, {
+    body: { cause: 'ineligible', name: '赵志强', reason: '<i>已经卖房</i>' },
+  });
   const page = await goesTo(stage.chair, '进度');
   await page.getByRole('heading', { name: '候选人有变动' }).waitFor();
   expect(await page.locator('main').innerText()).toContain('<i>');
@@ -296,10 +325,13 @@ it('an owner in New York is told whose time and language the public page has', a
 });
 
 it('a teller confirms an owner who shows a document', async () => {
-  // The owner's proof names the address on the slip, so the program answers for it. As a proxy it also gets whatever passes the route by.
+  // The owner's proof names the address on the slip, so the program answers for it. As a proxy it also gets whatever
+  // passes the route by.
   const phone = await browser.newContext({ locale: 'zh-CN', proxy: { server: program.url, bypass: '127.0.0.1' } });
   await phone.route(`${PUBLIC_URL}/**`, async (route) =>
-    route.fulfill({ response: await route.fetch({ url: route.request().url().replace(PUBLIC_URL, program.url), maxRetries: 1 }) }),
+    route.fulfill({
+      response: await route.fetch({ url: route.request().url().replace(PUBLIC_URL, program.url), maxRetries: 1 }),
+    }),
   );
   const owner = await phone.newPage();
   await owner.goto(voting.slip(OWNERS.length));
@@ -348,7 +380,12 @@ it('a teller prints a stair, one paper again, and hands them out', async () => {
 it('a teller records a proxy, a guardian and help at home, but no proxy from the property company', async () => {
   const page = await goesTo(first, '委托与帮扶');
   expect([await prints(page, '空白委托书'), await prints(page, '空白帮扶记录')]).toEqual([1, 1]);
-  const fills = async (button: string, room: string, texts: readonly string[], ticks: readonly string[]): Promise<void> => {
+  const fills = async (
+    button: string,
+    room: string,
+    texts: readonly string[],
+    ticks: readonly string[],
+  ): Promise<void> => {
     await presses(page, button);
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('业主的房号').fill(room);
@@ -367,7 +404,11 @@ it('a teller records a proxy, a guardian and help at home, but no proxy from the
   await fills('登记监护人', '3-2-202', ['张建华', idNumber(91)], []);
   await page.getByRole('listitem').filter({ hasText: '监护 · 张**' }).getByText('有效', { exact: true }).waitFor();
   await fills('登记上门帮扶', '3-2-301', ['刘楼长', '陈网格'], ['不是']);
-  await page.getByRole('listitem').filter({ hasText: '帮扶 · 刘**、陈**' }).getByText('有效', { exact: true }).waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: '帮扶 · 刘**、陈**' })
+    .getByText('有效', { exact: true })
+    .waitFor();
   await inspect(page, 'mandates');
 });
 
@@ -467,7 +508,8 @@ it('the chair is told who counts and how far they are, and that it is not the ch
 it('two tellers count apart, learn where they differ, and seal the sheet', async () => {
   const counts = async (teller: Person, last: string): Promise<Page> => {
     const page = await goesTo(teller, '去清点：纸质选票等您计票');
-    for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' })) await page.getByLabel(pile, { exact: true }).fill(number);
+    for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' }))
+      await page.getByLabel(pile, { exact: true }).fill(number);
     const unused = page.getByLabel('未用', { exact: true });
     expect(await unused.inputValue()).toBe('0');
     await page.getByText('“未用”应是 0').waitFor();
@@ -481,7 +523,16 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
     await types(page, [areas[2] ?? '', '123456']);
     await page.getByText('选的人太多').waitFor();
     if (teller === first) await inspect(page, 'count');
-    await types(page, ['-', '1', '0', ...[3, 4, 5, 7].flatMap((voter) => [areas[voter] ?? '', '12345', '1', '2']), areas[6] ?? '', '1.2.6', last, '3']);
+    await types(page, [
+      '-',
+      '1',
+      '0',
+      ...[3, 4, 5, 7].flatMap((voter) => [areas[voter] ?? '', '12345', '1', '2']),
+      areas[6] ?? '',
+      '1.2.6',
+      last,
+      '3',
+    ]);
     await page.getByText('6 张都录完了').waitFor();
     await presses(page, '交上我的计票');
     return page;
@@ -490,7 +541,10 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
   await one.getByText('待第二人录入').waitFor();
   const other = await counts(second, '1');
   await other.getByText('两个人录的不一样').waitFor();
-  expect(await other.locator('.warn li').allInnerTexts()).toEqual(['是否选聘绿园物业服务有限公司 · 同意', '是否选聘绿园物业服务有限公司 · 反对']);
+  expect(await other.locator('.warn li').allInnerTexts()).toEqual([
+    '是否选聘绿园物业服务有限公司 · 同意',
+    '是否选聘绿园物业服务有限公司 · 反对',
+  ]);
   await other.getByText('已录的票').click();
   await presses(other, '改 6');
   await types(other, ['', '', '2', '']);
@@ -502,7 +556,8 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
   await one.getByText('两个人录的不一样').waitFor();
   const totals = (await one.locator('.totals tbody td').allInnerTexts()).map((text) => text.replace(/[^\d.]/g, ''));
   await one.getByLabel('已经加好了，只填合计').check();
-  for (const [index, text] of totals.entries()) if (Number(text) > 0) await one.locator('.totals input').nth(index).fill(text);
+  for (const [index, text] of totals.entries())
+    if (Number(text) > 0) await one.locator('.totals input').nth(index).fill(text);
   await inspect(one, 'totals');
   await presses(one, '交上我的计票');
   await presses(one, '打印计票单');
@@ -530,7 +585,11 @@ it('the summary has the electronic and the paper ballots', async () => {
   await row.waitFor();
   const [people, share, area] = await row.getByRole('cell').allInnerTexts();
   const centi = (text = ''): number => Number(text.replace(/\D/g, ''));
-  expect([people, share, centi(area)]).toEqual(['6', '85.71%', [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + centi(areas[voter]), 0)]);
+  expect([people, share, centi(area)]).toEqual([
+    '6',
+    '85.71%',
+    [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + centi(areas[voter]), 0),
+  ]);
   await page.getByText(/至少 \d 人的某项选择可以从合计推算出来/).waitFor();
   await inspect(page, 'result');
   await page.getByRole('link', { name: '下载选举档案' }).click();
@@ -559,7 +618,12 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await voting.noticeHangs('result');
   await stage.object(
     '车位算不算面积？',
-    { decision: 'rejected', summary: '车位怎么算', answer: '按本次规则，车位面积不计入。', disputed: { people: 1, area_centi_m2: 8000 } },
+    {
+      decision: 'rejected',
+      summary: '车位怎么算',
+      answer: '按本次规则，车位面积不计入。',
+      disputed: { people: 1, area_centi_m2: 8000 },
+    },
     'result',
   );
   await stage.waitFor('result_comment');
@@ -570,7 +634,12 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
   // A final vote is listed before it is filed.
   await openTab(page, '以往的表决');
-  await page.locator('.card').getByRole('listitem').filter({ hasText: '首次业主大会会议' }).getByText('已生效', { exact: true }).waitFor();
+  await page
+    .locator('.card')
+    .getByRole('listitem')
+    .filter({ hasText: '首次业主大会会议' })
+    .getByText('已生效', { exact: true })
+    .waitFor();
   await openTab(page, '备案');
   await page.getByRole('heading', { name: /^还差 8 份，最晚 .+交到街道$/ }).waitFor();
   await inspect(page, 'filing-begun');
@@ -583,7 +652,9 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await page.getByLabel('记录人').fill('<i>小李');
   await presses(page, '保存');
   await page.locator('.sheet-paper').getByText('王书记').first().waitFor();
-  expect(await page.locator('.sheet-paper h1').allInnerTexts()).toEqual(expect.arrayContaining(['表决结果汇总表', '当选名单', '选票在哪里']));
+  expect(await page.locator('.sheet-paper h1').allInnerTexts()).toEqual(
+    expect.arrayContaining(['表决结果汇总表', '当选名单', '选票在哪里']),
+  );
   expect((await page.locator('.sheet-paper').allInnerTexts()).join()).not.toContain('【缺】');
   await presses(page, '关闭');
   expect(await page.locator('.checklist').innerText()).toContain('分工空着的请手填');
@@ -607,7 +678,13 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await uploads(page, '办公用房证明');
   await notes('准予备案', '南备字第7号');
   await page.getByText('系统附上的材料').click();
-  for (const [name, most] of Object.entries({ 会议记录和决定: 3, 明细表: 1, 当选名单: 1, '“选票在哪里”': 1, 材料清单: 2 }))
+  for (const [name, most] of Object.entries({
+    会议记录和决定: 3,
+    明细表: 1,
+    当选名单: 1,
+    '“选票在哪里”': 1,
+    材料清单: 2,
+  }))
     expect(await prints(page, name), name).toBeLessThanOrEqual(most);
   await page.getByRole('button', { name: /最后一步/ }).click();
   await confirmWarnings(page);
@@ -641,8 +718,12 @@ it('the bundle is complete, and every figure in it is that of the certificate', 
   expect(text('备案材料清单')).toContain('南备字第7号');
   // This story hangs only the notices of the meeting and of the result, and delivers few slips. Nothing else is amiss.
   expect(text('备案材料清单')).toContain('【注意】《业主名册公示》还没有定稿和张贴');
-  expect(text('备案材料清单').replace(/【注意】(?:《[^》]+》还没有定稿和张贴|\d+ 户没有送达记录)/g, '')).not.toMatch(/【缺】|【注意】/);
-  expect(text('会议记录和决定')).toMatch(/&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/);
+  expect(text('备案材料清单').replace(/【注意】(?:《[^》]+》还没有定稿和张贴|\d+ 户没有送达记录)/g, '')).not.toMatch(
+    /【缺】|【注意】/,
+  );
+  expect(text('会议记录和决定')).toMatch(
+    /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/,
+  );
   expect(unzip(fileOf(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
   // All eight were handed a paper ballot, two of them also a slip. The register does not tell the one from the other.
   expect(/交给本人 \d+ 户/.exec(text('送达登记表'))?.[0]).toBe('交给本人 8 户');
@@ -664,9 +745,15 @@ it('the bundle is complete, and every figure in it is that of the certificate', 
 });
 
 it('both verifiers accept its record, and say how the envelopes came', async () => {
-  expect(verifyRecord(bundle)).toMatchObject({ verdict: 'valid', log: { envelopes: { proxy: 1, guardian: 1, help: 1, afterwards: 2 } } });
+  expect(verifyRecord(bundle)).toMatchObject({
+    verdict: 'valid',
+    log: { envelopes: { proxy: 1, guardian: 1, help: 1, afterwards: 2 } },
+  });
   const { page } = await open(browser, program, '/verify');
-  await page.locator('[type=file]').first().setInputFiles({ name: 'filing.zip', mimeType: 'application/zip', buffer: zipped });
+  await page
+    .locator('[type=file]')
+    .first()
+    .setInputFiles({ name: 'filing.zip', mimeType: 'application/zip', buffer: zipped });
   await page.getByText('还应该知道').click({ timeout: 60_000 });
   await page.getByText('委托代投 1 张，监护人代投 1 张，上门帮扶 1 张；两人事后补录 2 张').waitFor();
   expect(await page.locator('main').innerText()).toContain('各项检查都通过');

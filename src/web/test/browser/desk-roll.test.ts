@@ -26,10 +26,15 @@ const ROLL = [
   '',
 ].join('\n');
 
-/** 李秀英 becomes a co-owner of a flat that is not hers alone: a new version, and two voters who are partly the same people. */
+/**
+ * 李秀英 becomes a co-owner of a flat that is not hers alone: a new version, and two voters who are partly the same
+ * people.
+ */
 async function joins(): Promise<void> {
   const unit = { building: '3', stair: '2', room: '202' };
-  await program.ok('POST', `/api/v1/public/communities/${community}/claims`, { body: { unit, name: '李秀英', phone: '13900000003', basis: 'certificate' } });
+  await program.ok('POST', `/api/v1/public/communities/${community}/claims`, {
+    body: { unit, name: '李秀英', phone: '13900000003', basis: 'certificate' },
+  });
   const claims = `/api/v1/communities/${community}/claims`;
   const [claim] = (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', claims)).items;
   const path = `${claims}/${claim?.id}`;
@@ -44,14 +49,26 @@ async function joins(): Promise<void> {
 async function begins(version: string): Promise<string> {
   const item = { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' };
   const polls = `/api/v1/communities/${community}/polls`;
-  const { id } = await chair.ok<Schema<'Poll'>>('POST', polls, { body: { title: '业主大会会议', text: '请表决。', items: [item] } });
-  const calendar = { utc_offset_minutes: 480, years: Array.from({ length: 40 }, (_, at) => 2020 + at), holidays: [], working_weekends: [] };
-  await chair.change('PUT', `${polls}/${id}/rules`, { changes: [{ key: 'calendar', value: calendar, basis: 'A', source: '试用' }] });
+  const { id } = await chair.ok<Schema<'Poll'>>('POST', polls, {
+    body: { title: '业主大会会议', text: '请表决。', items: [item] },
+  });
+  const calendar = {
+    utc_offset_minutes: 480,
+    years: Array.from({ length: 40 }, (_, at) => 2020 + at),
+    holidays: [],
+    working_weekends: [],
+  };
+  await chair.change('PUT', `${polls}/${id}/rules`, {
+    changes: [{ key: 'calendar', value: calendar, basis: 'A', source: '试用' }],
+  });
   await chair.change('POST', `${polls}/${id}/publish-roll`, { roll_version: version });
-  const ends = Date.parse((await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${id}`)).periods[0]?.ends ?? '');
+  const ends = Date.parse(
+    (await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${id}`)).periods[0]?.ends ?? '',
+  );
   await program.wait((ends - (await program.now())) / 1000 + 1);
   await chair.signIn();
-  const midnight = (days: number): string => new Date((Math.ceil((ends + 1) / 86_400_000) + days) * 86_400_000 - 8 * 3_600_000).toISOString();
+  const midnight = (days: number): string =>
+    new Date((Math.ceil((ends + 1) / 86_400_000) + days) * 86_400_000 - 8 * 3_600_000).toISOString();
   await chair.change('POST', `${polls}/${id}/announce`, { opens: midnight(30), closes: midnight(40) });
   await chair.ok('POST', `${polls}/${id}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
   return id;
@@ -61,12 +78,17 @@ beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   const operator = await program.operator();
   community = (
-    await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', { body: { name: '湖光小区', address: '湖光路 1 号', rules: 'jilin-changchun' } })
+    await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
+      body: { name: '湖光小区', address: '湖光路 1 号', rules: 'jilin-changchun' },
+    })
   ).id;
   chair = await operator.brings(community, 'chair');
   const imports = `/api/v1/communities/${community}/roll/imports`;
   const { id } = await chair.ok<Schema<'RollImport'>>('POST', imports, { raw: new TextEncoder().encode(ROLL) });
-  const { version } = await chair.ok<Schema<'TakenRoll'>>('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+  const { version } = await chair.ok<Schema<'TakenRoll'>>('POST', `${imports}/${id}/take`, {
+    body: {},
+    headers: { 'If-Match': '"1"' },
+  });
   poll = await begins(version.id);
   await joins();
 });
@@ -104,8 +126,13 @@ it('shows why three flats are one vote, and what changed', async () => {
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: '记下：算两票' }).click();
   await page.getByText('✓ 已核对权证：一套单独所有，一套和别人共有').waitFor();
-  const [newest] = (await chair.ok<{ items: Schema<'RollVersion'>[] }>('GET', `/api/v1/communities/${community}/roll/versions`)).items;
-  const { items } = await chair.ok<{ items: Schema<'Overlap'>[] }>('GET', `/api/v1/communities/${community}/roll/versions/${newest?.id}/overlaps`);
+  const [newest] = (
+    await chair.ok<{ items: Schema<'RollVersion'>[] }>('GET', `/api/v1/communities/${community}/roll/versions`)
+  ).items;
+  const { items } = await chair.ok<{ items: Schema<'Overlap'>[] }>(
+    'GET',
+    `/api/v1/communities/${community}/roll/versions/${newest?.id}/overlaps`,
+  );
   expect(items[0]?.decision?.reason).toBe('已核对权证：一套单独所有，一套和别人共有');
   expect([complaints, outside]).toEqual([[], []]);
   await close();
@@ -113,7 +140,12 @@ it('shows why three flats are one vote, and what changed', async () => {
 
 it('gives an owner at the desk a new slip, and notes that they have it', async () => {
   const slip = async () =>
-    (await chair.ok<{ items: Schema<'SlipListed'>[] }>('GET', `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`)).items[0];
+    (
+      await chair.ok<{ items: Schema<'SlipListed'>[] }>(
+        'GET',
+        `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`,
+      )
+    ).items[0];
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元102' }).click();
   // One slip for three flats.
@@ -133,7 +165,11 @@ it('gives an owner at the desk a new slip, and notes that they have it', async (
   await page.getByRole('button', { name: '打印' }).click();
   await page.getByRole('button', { name: '已经当面交给本人' }).click();
   await page.getByText('已记下：通知单当面交给了本人').waitFor();
-  expect(await slip()).toMatchObject({ number: 1, state: 'handed_over', deliveries: [{ how: 'in_person', current: true }] });
+  expect(await slip()).toMatchObject({
+    number: 1,
+    state: 'handed_over',
+    deliveries: [{ how: 'in_person', current: true }],
+  });
   await page.getByText('已经送到').waitFor();
 
   await page.getByRole('button', { name: '撤销' }).click();

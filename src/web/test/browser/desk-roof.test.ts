@@ -1,4 +1,7 @@
-/** The roof of one building: from the desk's form, by phone and on paper, to a record that others can verify and the final shares. */
+/**
+ * The roof of one building: from the desk's form, by phone and on paper, to a record that others can verify and the
+ * final shares.
+ */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -31,9 +34,15 @@ let program: Program;
 let stage: Stage;
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program, [], [{ type: 'matter', subject: 'use_of_fund', title: '是否用维修资金修屋顶', text: '重做屋顶防水。' }]);
+  stage = await Stage.new(
+    program,
+    [],
+    [{ type: 'matter', subject: 'use_of_fund', title: '是否用维修资金修屋顶', text: '重做屋顶防水。' }],
+  );
   const imports = `/api/v1/communities/${stage.community}/roll/imports`;
-  const { id } = await stage.chair.ok<{ id: string }>('POST', imports, { raw: new TextEncoder().encode(ROLL.join('\n')) });
+  const { id } = await stage.chair.ok<{ id: string }>('POST', imports, {
+    raw: new TextEncoder().encode(ROLL.join('\n')),
+  });
   await stage.chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
   await stage.says(HELPER);
 });
@@ -103,7 +112,11 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await presses(page, '保存');
 
   await page.locator('.share-table').waitFor();
-  expect(await page.locator('.share-table td:last-child').allInnerTexts()).toEqual(['2,620.07 元', '3,303.27 元', '4,076.66 元']);
+  expect(await page.locator('.share-table td:last-child').allInnerTexts()).toEqual([
+    '2,620.07 元',
+    '3,303.27 元',
+    '4,076.66 元',
+  ]);
   await page.getByText('屋顶维修（限3栋业主）').first().waitFor();
   await page.getByText('3栋的业主中，人数、面积都有三分之二以上参加').waitFor();
   await inspect(page, 'roof-shares');
@@ -115,7 +128,9 @@ it('the chair chooses the building and types the amount, and is warned that it i
   const phone = await page.context().newPage();
   await phone.setViewportSize({ width: 360, height: 640 });
   await phone.setContent(await sheet.text());
-  expect(await phone.locator('html, td').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length)).toBe(0);
+  expect(
+    await phone.locator('html, td').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length),
+  ).toBe(0);
   await phone.close();
 
   expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
@@ -150,15 +165,25 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
   const [one, other] = tellers;
   const papers = `${stage.path}/papers`;
   await one.ok('POST', papers, { body: { count: 2 } });
-  const issued = await one.ok<Schema<'PapersIssued'>>('POST', `${papers}/issue`, { body: { voters: [{ number: 2 }, { number: 3 }], handed: true } });
-  for (const { serial } of issued.papers) await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
+  const issued = await one.ok<Schema<'PapersIssued'>>('POST', `${papers}/issue`, {
+    body: { voters: [{ number: 2 }, { number: 3 }], handed: true },
+  });
+  for (const { serial } of issued.papers)
+    await other.ok('POST', `${papers}/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
   const weight = (people: number, area: number) => ({ people, area });
   const none = weight(0, 0);
-  const question = { options: [weight(1, 7325), weight(1, 9040), none], valid: weight(2, 16_365), blank: none, invalid: none };
+  const question = {
+    options: [weight(1, 7325), weight(1, 9040), none],
+    valid: weight(2, 16_365),
+    blank: none,
+    invalid: none,
+  };
   for (const teller of tellers) {
     await teller.signIn();
-    await teller.ok('POST', `${papers}/tally`, { body: { pile: { valid: 2, void: 0, duplicate: 0, unused: 0 }, questions: [question] } });
+    await teller.ok('POST', `${papers}/tally`, {
+      body: { pile: { valid: 2, void: 0, duplicate: 0, unused: 0 }, questions: [question] },
+    });
   }
   await other.ok('POST', `${papers}/seal`, { body: await one.ok('PUT', `${papers}/scan`, { raw: SCAN.buffer }) });
   await voting.count();
@@ -169,11 +194,17 @@ it('one owner votes by phone and two on paper, and both verifiers accept the rec
     .getByText(/^维修资金使用方案/)
     .first()
     .waitFor();
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^下载/ }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: /^下载/ }).click(),
+  ]);
   const files = unzip(Buffer.concat((await (await download.createReadStream()).toArray()) as Buffer[]));
   verifyRecord(files);
   if (hasIndependentTool) expectToolToAgree(files);
-  const { certified } = await program.ok<{ certified: { extent: Schema<'ExtentPart'>[] } }>('GET', `/api/v1/public/polls/${stage.poll}/result`);
+  const { certified } = await program.ok<{ certified: { extent: Schema<'ExtentPart'>[] } }>(
+    'GET',
+    `/api/v1/public/polls/${stage.poll}/result`,
+  );
   expect(certified).toMatchObject({ extent: [{ building: '3' }], participation: { entitled: weight(3, 22_175) } });
 });
 
@@ -214,7 +245,9 @@ it('the final sum is posted, and the estate’s page leads to each flat’s shar
   const reader = new Reader(browser, `${program.url}/e/${stage.community}`);
   await reader.visit('#/votes', USUAL_PHONE, async (phone) => {
     expect(await phone.locator('.outcomes .tag').innerText()).toBe('通过');
-    expect(await phone.getByRole('link', { name: '自己核对结果' }).getAttribute('href')).toBe(`/verify?poll=${stage.poll}`);
+    expect(await phone.getByRole('link', { name: '自己核对结果' }).getAttribute('href')).toBe(
+      `/verify?poll=${stage.poll}`,
+    );
   });
   await reader.sound(['#/votes'], 'estate');
 });

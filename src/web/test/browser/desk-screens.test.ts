@@ -1,6 +1,7 @@
 /**
- * Every screen of the desk as different people meet it: on a laptop, on a phone, with text twice as large, in English, and by keyboard alone.
- * The estate has a roll, nominations, notices and an objection, so that the screens have something to show.
+ * Every screen of the desk as different people meet it: on a laptop, on a phone, with text twice as large, in English,
+ * and by keyboard alone. The estate has a roll, nominations, notices and an objection, so that the screens have
+ * something to show.
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -28,10 +29,13 @@ beforeAll(async () => {
   await stage.step('open-nomination', {});
   for (const owner of OWNERS.slice(0, 2)) await stage.nominate(owner);
   const { chair, community, path } = stage;
-  const first = async (list: string): Promise<string> => (await chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`)).items[0]?.id ?? '';
+  const first = async (list: string): Promise<string> =>
+    (await chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`)).items[0]?.id ?? '';
   await stage.notice();
   const made = await chair.ok<{ id: string }>('POST', `/api/v1/communities/${community}/roll/imports`, {
-    raw: new TextEncoder().encode('楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,101,,空置,\n3,2,102,-1,王桂兰,123\n'),
+    raw: new TextEncoder().encode(
+      '楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,101,,空置,\n3,2,102,-1,王桂兰,123\n',
+    ),
   });
   const ids: Readonly<Record<string, string>> = {
     ':import': made.id,
@@ -42,7 +46,8 @@ beforeAll(async () => {
   };
   // That address only forwards to a notice's screen.
   for (const { of, path: own } of SCREENS.filter((screen) => screen.path !== 'notices/write/:kind')) {
-    const before = of === 'service' ? '/' : of === 'community' ? `/c/${community}/` : `/c/${community}/p/${stage.poll}/`;
+    const before =
+      of === 'service' ? '/' : of === 'community' ? `/c/${community}/` : `/c/${community}/p/${stage.poll}/`;
     addresses.set(`${of} ${own}`, (before + own.replace(/:\w+/, (name) => ids[name] ?? '')).replace(/(.)\/$/, '$1'));
   }
   addresses.set('today', '/');
@@ -60,7 +65,9 @@ async function show(page: Page, address: string): Promise<void> {
     if (location.hash === `#${own}`) return;
     // The last screen stays until the next one's script has come; then the desk moves the focus to it.
     (document.activeElement as HTMLElement | null)?.blur();
-    const arrived = new Promise((resolve) => document.querySelector('main')?.addEventListener('focus', resolve, { once: true }));
+    const arrived = new Promise((resolve) =>
+      document.querySelector('main')?.addEventListener('focus', resolve, { once: true }),
+    );
     location.hash = own;
     await arrived;
   }, address);
@@ -78,7 +85,9 @@ const tooWide = (page: Page): Promise<string[]> =>
       const box = own.getBoundingClientRect();
       return box.width > 1 && box.right > width + 1 && !own.closest('.scroll, .paper, pre, .unseen, svg, .skip');
     });
-    return document.documentElement.scrollWidth > width ? outside.slice(0, 3).map((own) => own.outerHTML.slice(0, 160)) : [];
+    return document.documentElement.scrollWidth > width
+      ? outside.slice(0, 3).map((own) => own.outerHTML.slice(0, 160))
+      : [];
   });
 
 /** Looks at each screen, and names those where something was found. */
@@ -117,7 +126,10 @@ it('with text twice as large nothing is cut off', async () => {
 it('in English every word of the desk is English', async () => {
   const { page, close } = await sitDown(browser, program, stage.chair);
   await page.getByRole('button', { name: 'English' }).click();
-  /** Chinese outside of what people wrote, which says so by its language or stands in quotation marks. Ballots are in both languages. */
+  /**
+   * Chinese outside of what people wrote, which says so by its language or stands in quotation marks. Ballots are in
+   * both languages.
+   */
   const chinese = (): Promise<string[]> =>
     page.evaluate(() => {
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -125,7 +137,10 @@ it('in English every word of the desk is English', async () => {
       while (walker.nextNode()) {
         const { textContent, parentElement } = walker.currentNode;
         const own = (textContent ?? '').replace(/“[^”]*”|王小明|· (?:同意|反对|弃权)/g, '');
-        if (/[\u3000-\u303f\u4e00-\u9fff\uff00-\uffef]/.test(own) && !parentElement?.closest('[lang^=zh], script, style, textarea, noscript'))
+        if (
+          /[\u3000-\u303f\u4e00-\u9fff\uff00-\uffef]/.test(own) &&
+          !parentElement?.closest('[lang^=zh], script, style, textarea, noscript')
+        )
           found.push(own.trim().slice(0, 80));
       }
       return found;
@@ -146,9 +161,14 @@ it('the keyboard reaches everything in the order of the page, and one sees where
         const here = document.activeElement as HTMLElement | null;
         if (!here || here === document.body || !here.closest('main')) return undefined;
         // A hidden field for a file shows it on its label.
-        const shown = here.matches('input.unseen') ? (here.nextElementSibling ?? here) : (here.closest('.file') ?? here);
+        const shown = here.matches('input.unseen')
+          ? (here.nextElementSibling ?? here)
+          : (here.closest('.file') ?? here);
         const style = getComputedStyle(shown);
-        return { name: here.outerHTML.slice(0, 160), seen: style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2 };
+        return {
+          name: here.outerHTML.slice(0, 160),
+          seen: style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2,
+        };
       });
       if (!own || own.name === before) break;
       before = own.name;
@@ -182,10 +202,13 @@ it('a dialog gives the keyboard back to the button that opened it', async () => 
 it('a browser without Object.hasOwn and showModal opens screens and dialogs; menu and foot stay in sight', async () => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair);
   await page.locator('.menu a').nth(7).waitFor();
-  await page.addInitScript(() => Reflect.deleteProperty(Object, 'hasOwn') && Reflect.deleteProperty(HTMLDialogElement.prototype, 'showModal'));
+  await page.addInitScript(
+    () => Reflect.deleteProperty(Object, 'hasOwn') && Reflect.deleteProperty(HTMLDialogElement.prototype, 'showModal'),
+  );
   await page.reload();
   // The first two load the library of hashes; the last is long enough to scroll.
-  for (const name of ['poll result', 'poll nominations/list', 'poll rules']) await show(page, addresses.get(name) ?? '');
+  for (const name of ['poll result', 'poll nominations/list', 'poll rules'])
+    await show(page, addresses.get(name) ?? '');
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
   expect(await inSight(page.locator('.menu a'))).toBe(8);
 

@@ -1,6 +1,6 @@
 /**
- * Two first elections, from an office's file to the result. The chair and two members work by clicks and keys; what hundreds of owners do goes
- * through the API.
+ * Two first elections, from an office's file to the result. The chair and two members work by clicks and keys; what
+ * hundreds of owners do goes through the API.
  */
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -29,13 +29,21 @@ const NOMINEES: readonly Owner[] = [
   ['邵永', '1', '1', '302'],
   ['刘杰', '1', '1', '401'],
 ];
-const TOWER = ['王伟', '王伟', '丁一鸣', '马小军', '冯建国', '魏丽'].map((name, at): Owner => [name, '', '', `10${at + 1}`]);
-const TOWER_ROLL = ['房号,建筑面积,业主姓名,证件号码,手机号', ...TOWER.map(([name, , , room], at) => `${room},9${at},${name},${idNumber(at)},1390000000${at}`)];
+const TOWER = ['王伟', '王伟', '丁一鸣', '马小军', '冯建国', '魏丽'].map(
+  (name, at): Owner => [name, '', '', `10${at + 1}`],
+);
+const TOWER_ROLL = [
+  '房号,建筑面积,业主姓名,证件号码,手机号',
+  ...TOWER.map(([name, , , room], at) => `${room},9${at},${name},${idNumber(at)},1390000000${at}`),
+];
 /** So many nominations are typed into the desk's form. */
 const BY_FORM = 3;
 
 const BOARDS = ['1栋公告栏', '2栋公告栏'];
-/** The most that the chair's way from the invitation to the posted announcement may take; `Stopwatch.effort` says how it is counted. */
+/**
+ * The most that the chair's way from the invitation to the posted announcement may take; `Stopwatch.effort` says how it
+ * is counted.
+ */
 const MOST_EFFORT = 130;
 
 const TIMEOUT = 900_000;
@@ -61,7 +69,10 @@ interface Group {
 }
 type Election = Group & { readonly stage: Stage };
 
-/** Answers all questions by keys: the first answer that needs no typing, for all rows that it fits; else the rows are left out for now. */
+/**
+ * Answers all questions by keys: the first answer that needs no typing, for all rows that it fits; else the rows are
+ * left out for now.
+ */
 async function clears(page: Page): Promise<void> {
   const card = page.locator('.import-question[aria-busy=false]');
   const done = page.getByText('都核对好了');
@@ -81,7 +92,10 @@ async function clears(page: Page): Promise<void> {
   }
 }
 
-/** The operator enters the estate, and chair and members join. The chair photographs two boards, and a member a single one. */
+/**
+ * The operator enters the estate, and chair and members join. The chair photographs two boards, and a member a single
+ * one.
+ */
 async function formGroup(program: Program, places: readonly string[]): Promise<Group> {
   const story = new Story(browser, program);
   const operator = await story.joins(program.operatorLink(), '运维小李', 'yunwei');
@@ -139,7 +153,8 @@ async function draftPoll(group: Group): Promise<Election> {
   return { ...group, stage: await story.findStage(chair, [first, second]) };
 }
 
-const postNotices = ({ story, stage, chair, poster, places }: Election): Promise<void> => story.posts(stage, chair, poster, places);
+const postNotices = ({ story, stage, chair, poster, places }: Election): Promise<void> =>
+  story.posts(stage, chair, poster, places);
 
 async function settleOverlaps(chair: Page): Promise<void> {
   await openTab(chair, '名册');
@@ -156,7 +171,9 @@ async function settleOverlaps(chair: Page): Promise<void> {
 async function publishRoll(election: Election): Promise<void> {
   const { story, chair } = election;
   await postNotices(election);
-  expect(await story.watch.at('公布名册 publish the roll', () => story.steps(chair, '公布业主名册'))).toMatch(/规则.*锁定/);
+  expect(await story.watch.at('公布名册 publish the roll', () => story.steps(chair, '公布业主名册'))).toMatch(
+    /规则.*锁定/,
+  );
   await postNotices(election);
   await story.waits(chair);
   // The step no longer waits for the period.
@@ -193,7 +210,10 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
   await findLink(page, 'nominations').click();
   await page.getByRole('link', { name: /^审查下一份/ }).click();
   for (let left = count; left > 0; left -= 1) {
-    const [seen, accept] = [page.getByRole('button', { name: '我看过本人和证件，姓名一致' }), page.getByRole('button', { name: '符合，通过', exact: true })];
+    const [seen, accept] = [
+      page.getByRole('button', { name: '我看过本人和证件，姓名一致' }),
+      page.getByRole('button', { name: '符合，通过', exact: true }),
+    ];
     await accept.or(seen).waitFor();
     const name = await page.locator('main h1 > span').first().innerText();
     const number = await page.locator('main h1 + p').first().innerText();
@@ -212,7 +232,8 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
 /** The members take the forms and review them, and the chair gives each its second review. */
 async function nominate({ story, stage, chair, first, second }: Election, owners: readonly Owner[]): Promise<void> {
   await story.returns(first);
-  for (const owner of owners.slice(0, BY_FORM)) await story.watch.at('报名 a paper form', () => enterNomination(first, owner));
+  for (const owner of owners.slice(0, BY_FORM))
+    await story.watch.at('报名 a paper form', () => enterNomination(first, owner));
   await story.returns(second);
   await story.watch.at('审查 reviews', () => reviewNominations(second, BY_FORM));
   for (const member of stage.members) await member.signIn();
@@ -227,7 +248,10 @@ async function nominate({ story, stage, chair, first, second }: Election, owners
   await story.watch.at('审查 the chair’s reviews', () => reviewNominations(chair, owners.length));
 }
 
-/** Publishes the candidates by their strokes, with a `reason` where those give no order, and announces the proposed days. */
+/**
+ * Publishes the candidates by their strokes, with a `reason` where those give no order, and announces the proposed
+ * days.
+ */
 async function announce(election: Election, reason?: string): Promise<void> {
   const { story, chair } = election;
   await story.watch.at('公布候选人 publish the candidates', async () => {
@@ -249,7 +273,10 @@ async function announce(election: Election, reason?: string): Promise<void> {
 
 async function seePublicPage(chair: Page): Promise<void> {
   await openProgress(chair);
-  const [owners] = await Promise.all([chair.context().waitForEvent('page'), chair.getByRole('link', { name: '看公开页' }).click()]);
+  const [owners] = await Promise.all([
+    chair.context().waitForEvent('page'),
+    chair.getByRole('link', { name: '看公开页' }).click(),
+  ]);
   await owners.getByRole('heading', { name: '首次业主大会会议', exact: true }).waitFor();
   await expect.poll(() => owners.title()).toBe('湖光小区 · 首次业主大会会议');
   await owners.close();
@@ -271,7 +298,9 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     const tick = dialog.getByLabel(/的提醒，仍要继续/);
     await tick.or(dialog.locator('[type=submit]:enabled')).first().waitFor();
     // The desk proposes three trustees, and may warn of this one.
-    expect((await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('受托人'))).toEqual([]);
+    expect(
+      (await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('受托人')),
+    ).toEqual([]);
     if ((await tick.count()) > 0) await tick.check();
     await dialog.getByRole('button', { name: '全部锁定' }).click();
     await chair.getByText('投票到时间会自动开始').waitFor();
@@ -289,7 +318,10 @@ async function seat({ story }: Election, teller: Person, tab: string): Promise<P
   return clerk.page;
 }
 
-/** Everybody gets a paper ballot; the first stair's are printed at the desk. Returns the serials and the text of that print. */
+/**
+ * Everybody gets a paper ballot; the first stair's are printed at the desk. Returns the serials and the text of that
+ * print.
+ */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
   const { path } = election.stage;
   const page = await seat(election, teller, '印发纸质选票');
@@ -311,10 +343,13 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
 
   const { voters } = await election.stage.chair.ok<{ voters: number }>('GET', `${path}/voters`);
   if (voters === serials.length) return { serials, printed };
-  for (let left = voters - serials.length; left > 0; left -= 500) await teller.ok('POST', `${path}/papers`, { body: { count: Math.min(left, 500) } });
+  for (let left = voters - serials.length; left > 0; left -= 500)
+    await teller.ok('POST', `${path}/papers`, { body: { count: Math.min(left, 500) } });
   const { stairs } = await teller.ok<{ stairs: Schema<'SlipsOfStair'>[] }>('GET', `${path}/slips/deliveries`);
   for (const building of new Set(stairs.slice(1).map((stair) => stair.building))) {
-    const { papers } = await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, { body: { building, handed: true } });
+    const { papers } = await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, {
+      body: { building, handed: true },
+    });
     serials.push(...papers.map(({ serial }) => serial));
   }
   return { serials, printed };
@@ -348,7 +383,10 @@ async function uploads(page: Page, name: string): Promise<void> {
   await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
 }
 
-/** Everybody votes on paper, for the first five candidates and for both texts. Publishes the result, and returns the text of the ballots. */
+/**
+ * Everybody votes on paper, for the first five candidates and for both texts. Publishes the result, and returns the
+ * text of the ballots.
+ */
 async function voteOnPaper(election: Election, voting: Voting): Promise<string> {
   const { story, stage, chair } = election;
   const { path } = stage;
@@ -357,7 +395,8 @@ async function voteOnPaper(election: Election, voting: Voting): Promise<string> 
   const { serials, printed } = await story.watch.at('印发 paper ballots', () => handOut(election, one));
   const [inBox = '', ...early] = serials;
   await story.watch.at('收票 envelopes', async () => {
-    for (const serial of early) await other.ok('POST', `${path}/papers/return`, { body: { serial, envelope: 'sound' } });
+    for (const serial of early)
+      await other.ok('POST', `${path}/papers/return`, { body: { serial, envelope: 'sound' } });
   });
   const entitled = (await stage.chair.ok<Schema<'PollRoad'>>('GET', `${path}/road`)).voting?.entitled;
   await story.waits(chair);
@@ -382,7 +421,9 @@ async function voteOnPaper(election: Election, voting: Voting): Promise<string> 
       await teller.signIn();
       await teller.ok('POST', `${path}/papers/tally`, { body });
     }
-    await other.ok('POST', `${path}/papers/seal`, { body: await one.ok<{ digest: string }>('PUT', `${path}/papers/scan`, { raw: SCAN.buffer }) });
+    await other.ok('POST', `${path}/papers/seal`, {
+      body: await one.ok<{ digest: string }>('PUT', `${path}/papers/scan`, { raw: SCAN.buffer }),
+    });
     await voting.count();
   });
   await chair.reload();
@@ -405,7 +446,9 @@ async function file({ story, stage, chair }: Election): Promise<void> {
   await chair.getByText('材料齐了').waitFor();
 }
 
-it('whoever takes every default announces within 130 clicks, is never warned, and has a complete filing (SQLite)', { timeout: TIMEOUT }, async () => {
+it('whoever takes every default announces within 130 clicks, is never warned, and has a complete filing (SQLite)', {
+  timeout: TIMEOUT,
+}, async () => {
   const program = await Program.start(SPRING);
   onTestFinished(() => program.stop());
   const group = await formGroup(program, BOARDS);
@@ -430,8 +473,15 @@ it('whoever takes every default announces within 130 clicks, is never warned, an
   await voteOnPaper(election, voting);
   await story.watch.at('备案 filing', () => file(election));
 
-  expect(story.warnings).toEqual({ 公布业主名册: [], 开始候选人报名: [], 公布候选人: [], 发布会议公告: [], 公布结果: [] });
-  for (const kind of ['roll', 'call_for_candidates', 'candidates', 'meeting', 'voting_opens', 'result']) expect(story.notices[kind]?.gaps, kind).toBe(0);
+  expect(story.warnings).toEqual({
+    公布业主名册: [],
+    开始候选人报名: [],
+    公布候选人: [],
+    发布会议公告: [],
+    公布结果: [],
+  });
+  for (const kind of ['roll', 'call_for_candidates', 'candidates', 'meeting', 'voting_opens', 'result'])
+    expect(story.notices[kind]?.gaps, kind).toBe(0);
   const { stage } = election;
   await stage.chair.signIn();
   // Periods that overlap, and notices or deliveries that were missed, would be among the warnings.
@@ -450,13 +500,21 @@ async function electInTower(program: Program): Promise<void> {
   await nominate(election, TOWER);
   await announce(election, '按房号先后');
   await seePublicPage(chair);
-  expect(story.warnings['公布候选人']).toEqual([expect.stringMatching(/报名到 .* 才截止/), expect.stringMatching(/同名.*王伟/)]);
+  expect(story.warnings['公布候选人']).toEqual([
+    expect.stringMatching(/报名到 .* 才截止/),
+    expect.stringMatching(/同名.*王伟/),
+  ]);
   const poster = await program.ok<string>('GET', `/api/v1/public/notices/${story.notices['candidates']?.digest}/print`);
-  expect([poster.match(/<img/g)?.length, poster.match(/在小区住了二十年/g)?.length], 'photos and résumés').toEqual([BY_FORM, BY_FORM]);
+  expect([poster.match(/<img/g)?.length, poster.match(/在小区住了二十年/g)?.length], 'photos and résumés').toEqual([
+    BY_FORM,
+    BY_FORM,
+  ]);
   const voting = await openVoting(election);
 
   await stage.chair.signIn();
-  const { slips } = await stage.chair.ok<{ slips: { link: string }[] }>('POST', `${stage.path}/slips/print`, { body: {} });
+  const { slips } = await stage.chair.ok<{ slips: { link: string }[] }>('POST', `${stage.path}/slips/print`, {
+    body: {},
+  });
   const owner = await openSlip(browser, slips[0]?.link ?? '');
   await main(owner.page).click();
   await owner.page.locator('#typed').fill(await program.code('13900000000'));
@@ -469,7 +527,9 @@ async function electInTower(program: Program): Promise<void> {
   await openTab(chair, '结果');
   await chair.getByRole('heading', { name: '表决有效：5 人当选' }).waitFor();
   const ranking = await chair.locator('.ranking').innerText();
-  const notices = Object.fromEntries(['candidates', 'meeting', 'result'].map((kind) => [kind, story.notices[kind]?.text]));
+  const notices = Object.fromEntries(
+    ['candidates', 'meeting', 'result'].map((kind) => [kind, story.notices[kind]?.text]),
+  );
   for (const [where, text] of Object.entries({ onPhone, onPaper, ranking, ...notices })) {
     for (const room of ['101', '102']) expect(text, where).toContain(`王伟（${room}室）`);
   }

@@ -39,7 +39,8 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   expect(await desk.page.getByText('下一步：邀请工作人员').count()).toBe(0);
   const office = desk.page.url().split('/').pop() ?? '';
   // More than the desk reads at once.
-  for (let number = 1; number <= 20; number += 1) await operator.ok('POST', `/api/v1/offices/${office}/communities`, about(`春晖里${number}区`));
+  for (let number = 1; number <= 20; number += 1)
+    await operator.ok('POST', `/api/v1/offices/${office}/communities`, about(`春晖里${number}区`));
 
   const { page, complaints, close } = await open(browser, program, link);
   await page.getByText('湖滨街道：街道社区监督').waitFor();
@@ -96,7 +97,10 @@ it('the operator sets a street office up, whose staff enter an estate, invite it
   await expect.poll(rows).toEqual([expect.stringMatching(/松涛苑[^]*还没有名册/)]);
   await page.getByRole('button', { name: '负责人电话：松涛苑' }).click();
   await page.getByText('没有登记手机号').waitFor();
-  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '存为 Excel' }).click()]);
+  const [saved] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: '存为 Excel' }).click(),
+  ]);
   expect(saved.suggestedFilename()).toMatch(/\.xlsx$/);
 
   // The operator's page has followed without a reload.

@@ -70,7 +70,9 @@ it('the operator is led to what is bad, mends it, sends a test message, and chan
   await page.getByLabel('现在的密码').fill(PASSWORD);
   await page.getByRole('button', { name: '修改密码' }).click();
   await page.getByText('密码已修改').waitFor();
-  expect((await program.ask('POST', '/api/v1/sessions', { body: { login: operator.login, password: another } })).status).toBe(201);
+  expect(
+    (await program.ask('POST', '/api/v1/sessions', { body: { login: operator.login, password: another } })).status,
+  ).toBe(201);
 
   await page.getByRole('textbox', { name: '姓名' }).fill('李晓华');
   await page.getByRole('button', { name: '保存' }).click();
@@ -85,10 +87,19 @@ it('in December the operator is led to the form for the next year of holidays', 
     const operator = await later.operator();
     const year = (await operator.ok<{ missing_year: number }>('GET', '/api/v1/system/holidays')).missing_year;
     const december = Date.parse(`${year - 1}-12-02T01:00:00Z`);
-    for (let left = december - (await later.now()); left > 0; left -= 48 * 86_400_000) await later.wait(Math.min(left / 1000, 48 * 86_400));
+    for (let left = december - (await later.now()); left > 0; left -= 48 * 86_400_000)
+      await later.wait(Math.min(left / 1000, 48 * 86_400));
     const { page, complaints, close } = await sitDown(browser, later, operator);
     await page.getByRole('alert').filter({ hasText: '放假安排' }).getByRole('link', { name: '去处理' }).click();
-    const days = { 元旦: '01-01', 春节: '01-26', 清明节: '04-04', 劳动节: '05-01', 端午节: '05-28', 中秋节: '10-03', 国庆节: '10-02' };
+    const days = {
+      元旦: '01-01',
+      春节: '01-26',
+      清明节: '04-04',
+      劳动节: '05-01',
+      端午节: '05-28',
+      中秋节: '10-03',
+      国庆节: '10-02',
+    };
     const fill = async (name: string, day: string): Promise<void> => {
       for (const end of ['第一天', '最后一天']) await page.getByLabel(`${name}：${end}`).fill(`${year}-${day}`);
     };
@@ -110,7 +121,11 @@ it('in December the operator is led to the form for the next year of holidays', 
 it('the verifier shows the version: as a page, as one served file, and saved by the program', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-pages-'));
   run(['pages', '--out', folder]);
-  for (const address of [`${program.url}/verify`, `${program.url}/yepiao-verify.html`, pathToFileURL(join(folder, 'yepiao-verify.html')).href]) {
+  for (const address of [
+    `${program.url}/verify`,
+    `${program.url}/yepiao-verify.html`,
+    pathToFileURL(join(folder, 'yepiao-verify.html')).href,
+  ]) {
     const { page, context, complaints } = await open(browser, address);
     await page.getByText(shownVersion()).waitFor();
     expect([...complaints, ...(await axeViolations(page))], address).toEqual([]);

@@ -1,4 +1,7 @@
-/** An election leaves seats open, by a tie for the last one or by electing nobody. The chair goes on at the desk, as the rules say. */
+/**
+ * An election leaves seats open, by a tie for the last one or by electing nobody. The chair goes on at the desk, as the
+ * rules say.
+ */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
@@ -30,9 +33,13 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
   await voting.open();
   const [one, other] = await appointTellers(stage);
   const papers = await handOutPapers(stage, one, OWNERS.length);
-  for (const { serial } of papers) await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  for (const { serial } of papers)
+    await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
-  const votes = (people: number) => ({ people, area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0) });
+  const votes = (people: number) => ({
+    people,
+    area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0),
+  });
   const body = {
     pile: { valid: 8, void: 0, duplicate: 0, unused: 0 },
     questions: [{ options: favours.map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }],
@@ -41,7 +48,9 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
     await teller.signIn();
     await teller.ok('POST', `${stage.path}/papers/tally`, { body });
   }
-  await other.ok('POST', `${stage.path}/papers/seal`, { body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }) });
+  await other.ok('POST', `${stage.path}/papers/seal`, {
+    body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }),
+  });
   await voting.count();
   await stage.step('publish-result', {});
   return stage;
@@ -49,7 +58,8 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
 
 const showResult = async ({ program, chair, community, poll }: Stage): Promise<Page> =>
   (await sitDown(browser, program, chair, `/c/${community}/p/${poll}/result`)).page;
-const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const presses = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click();
 
 it('a lot is announced, drawn, and stands in the list of the elected', async () => {
   const stage = await publishElection('lot');
@@ -60,7 +70,8 @@ it('a lot is announced, drawn, and stands in the list of the elected', async () 
   await stage.program.wait(5 * 86_400);
   const page = await showResult(stage);
   await presses(page, '填号码，排出顺序');
-  for (const field of await page.getByRole('dialog').getByRole('textbox').all()) await field.fill('03 08 11 19 25 31 + 07');
+  for (const field of await page.getByRole('dialog').getByRole('textbox').all())
+    await field.fill('03 08 11 19 25 31 + 07');
   await presses(page, '填号码，排出顺序');
   const winner = await page.locator('#tie-lot ~ p b span').innerText();
   await page.locator('.ranking > li', { hasText: winner }).getByText('抽签当选').waitFor();

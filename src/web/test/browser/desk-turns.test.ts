@@ -48,7 +48,9 @@ it('somebody whose invitation was taken can still sign in when that fails at fir
 
 it('what blocks the publication of the roll leads to where it is settled', async () => {
   const operator = await program.operator();
-  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body: { name: '南湖小区', address: '南湖路', rules: 'national' } });
+  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', {
+    body: { name: '南湖小区', address: '南湖路', rules: 'national' },
+  });
   const chair = await operator.brings(id, 'chair');
   // One flat of her own, another together with her husband.
   const roll = `楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,丁兰,${idNumber(1)}\n1,1,102,80.00,丁兰、王强,${idNumber(1)}、${idNumber(2)}\n`;
@@ -85,7 +87,9 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   const titles = ['首次业主大会会议', '更换小区门禁', '修理屋顶', '增设充电棚'];
   for (const title of titles.slice(1)) {
     const items = [{ type: 'matter', subject: 'other_major', title: `是否${title}`, text: '费用从公共收益支出。' }];
-    await first.chair.ok('POST', `/api/v1/communities/${first.community}/polls`, { body: { title, text: '请业主决定。', items } });
+    await first.chair.ok('POST', `/api/v1/communities/${first.community}/polls`, {
+      body: { title, text: '请业主决定。', items },
+    });
   }
   const { page, complaints, close } = await sitDown(browser, program, first.chair);
   await expect.poll(() => page.locator('.running .card .grow').allInnerTexts()).toEqual(titles);
@@ -97,7 +101,9 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   expect(due.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
   const badges = await page.locator('.menu .badge').allTextContents();
   // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
-  const links = await page.locator('.tasks > li').evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
+  const links = await page
+    .locator('.tasks > li')
+    .evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
   expect(links.map((link) => /\/p\/(\w+)/.exec(link)?.[1])).toEqual(due.map(({ poll }) => poll));
   const elsewhere = links.filter((link) => !/\/p\/[^/]+$/.test(link));
   expect(
@@ -113,14 +119,21 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
 });
 
 it('a first day of voting that is too early is explained before the step is taken', async () => {
-  const own = await Stage.new(program, [], [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }]);
+  const own = await Stage.new(
+    program,
+    [],
+    [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }],
+  );
   await own.publishRoll();
   const { page, close } = await sitDown(browser, program, own.chair, `/c/${own.community}/p/${own.poll}`);
   await page.getByRole('button', { name: /发布会议公告$/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
   await dialog.locator('.paper').waitFor();
-  const [firstDay, reason] = [dialog.getByLabel('投票开始', { exact: true }).last(), dialog.getByRole('textbox', { name: /^会议公告期/ })];
+  const [firstDay, reason] = [
+    dialog.getByLabel('投票开始', { exact: true }).last(),
+    dialog.getByRole('textbox', { name: /^会议公告期/ }),
+  ];
   const lastDay = dialog.getByLabel('投票截止', { exact: true }).last();
   const [proposed, proposedEnd] = [await firstDay.inputValue(), await lastDay.inputValue()];
   await firstDay.fill('2026-01-05');
@@ -130,7 +143,9 @@ it('a first day of voting that is too early is explained before the step is take
   await firstDay.fill(addDays(proposed, -10));
   await reason.fill('屋顶漏雨');
   await dialog.locator('.paper').waitFor();
-  expect(await dialog.locator('.checks').innerText()).toMatch(/与投票时间重叠[^]*名册公示期、会议公告期。.*请求法院撤销/);
+  expect(await dialog.locator('.checks').innerText()).toMatch(
+    /与投票时间重叠[^]*名册公示期、会议公告期。.*请求法院撤销/,
+  );
   expect(await lastDay.inputValue()).toBe(addDays(proposedEnd, -10));
   await firstDay.fill(proposed);
   await reason.waitFor({ state: 'detached' });
@@ -149,7 +164,12 @@ it('after a step the page says which notice is due, and leads there', async () =
   stage = await Stage.new(program);
   await stage.publishRoll();
   await stage.waitFor('roll');
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}`);
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}`,
+  );
   await page.getByRole('heading', { name: /^写好《/ }).waitFor();
   await page.getByRole('button', { name: '开始候选人报名' }).click();
   // A slow answer is not waited for without a word.
@@ -182,7 +202,12 @@ it('once a colleague has seen the document it is one’s own turn again', async 
   // Whoever enters a paper form has seen the document; somebody else has to see it too.
   const { id } = await stage.chair.ok<{ id: string }>('POST', `${stage.path}/nominations`, { body });
 
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/nominations`);
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}/nominations`,
+  );
   await page.getByRole('link', { name: /^审查下一份/ }).click();
   await page.getByText('请另一位同事也来看一次').waitFor();
   await page.getByRole('link', { name: '← 全部报名' }).click();

@@ -16,14 +16,20 @@ export interface Clerk {
 }
 
 /** Opens an address of the service in a browser of its own, e.g. `/desk#/c/…`. */
-export async function open(browser: Browser, program: Program, address: string, context?: BrowserContext): Promise<Clerk> {
+export async function open(
+  browser: Browser,
+  program: Program,
+  address: string,
+  context?: BrowserContext,
+): Promise<Clerk> {
   const own = context ?? (await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN' }));
   const page = await own.newPage();
   const [complaints, outside]: [string[], string[]] = [[], []];
   page.on('pageerror', (error) => complaints.push(error.message));
   page.on('console', (message) => {
     // Answers of 4xx are the page's business; Chromium writes them down too.
-    if (message.type() === 'error' && !message.text().startsWith('Failed to load resource')) complaints.push(message.text());
+    if (message.type() === 'error' && !message.text().startsWith('Failed to load resource'))
+      complaints.push(message.text());
   });
   page.on('request', (request) => {
     if (!request.url().startsWith(program.url) && !/^(?:blob|data):/.test(request.url())) outside.push(request.url());
@@ -34,9 +40,15 @@ export async function open(browser: Browser, program: Program, address: string, 
 
 /** Somebody who has signed in already opens a screen: `/c/COMMUNITY/roll`. */
 export async function sitDown(browser: Browser, program: Program, person: Person, screen = '/'): Promise<Clerk> {
-  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN', acceptDownloads: true });
+  const context = await browser.newContext({
+    viewport: { width: 1366, height: 768 },
+    locale: 'zh-CN',
+    acceptDownloads: true,
+  });
   // The cookie of the answer is all that the desk needs.
-  const answer = await context.request.post(`${program.url}/api/v1/sessions`, { data: { login: person.login, password: PASSWORD } });
+  const answer = await context.request.post(`${program.url}/api/v1/sessions`, {
+    data: { login: person.login, password: PASSWORD },
+  });
   expect(answer.status()).toBe(201);
   return open(browser, program, `/desk#${screen}`, context);
 }

@@ -7,7 +7,19 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { RowOf, Schema } from '../../src/base/asked.ts';
 import { readCodes } from './copier.ts';
 import { inspect, open, sitDown, type Clerk } from './desk.ts';
-import { enterStair, openDoor, PHONE, signIn, spendEveningOffline, takePhone, tap, TO_THE_OWNER, visit, waitUntilKept, waitUntilSent } from './doors.ts';
+import {
+  enterStair,
+  openDoor,
+  PHONE,
+  signIn,
+  spendEveningOffline,
+  takePhone,
+  tap,
+  TO_THE_OWNER,
+  visit,
+  waitUntilKept,
+  waitUntilSent,
+} from './doors.ts';
 import { Program, type Person } from './program.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, launch, launchWithDisk, shoot, tooSmall } from './site.ts';
@@ -33,15 +45,21 @@ const clerks: Clerk[] = [];
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
-  stage.moreFlats = STAIRS.flatMap((stair) => ROOMS.map((room, at) => `5,${stair},${room},70.00,陈秀兰,${idNumber(stair * 100 + at)},\n`)).join('');
+  stage.moreFlats = STAIRS.flatMap((stair) =>
+    ROOMS.map((room, at) => `5,${stair},${room},70.00,陈秀兰,${idNumber(stair * 100 + at)},\n`),
+  ).join('');
   await stage.toAnnouncement();
   voting = new Voting(stage);
   await voting.prepare();
   canvasser = await stage.chair.brings(stage.community, 'canvasser');
-  await stage.chair.ok('PUT', `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`, {
-    body: { buildings: ['3', '5'] },
-    headers: { 'If-Match': '"1"' },
-  });
+  await stage.chair.ok(
+    'PUT',
+    `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`,
+    {
+      body: { buildings: ['3', '5'] },
+      headers: { 'If-Match': '"1"' },
+    },
+  );
 });
 afterAll(async () => {
   await Promise.all(clerks.map((clerk) => clerk.close()));
@@ -58,7 +76,8 @@ function track(clerk: Clerk): Clerk {
 }
 const chairAt = async (screen: string): Promise<Page> =>
   track(await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/${screen}`)).page;
-const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click();
 const switchOn = (offline: boolean) =>
   launchWithDisk(join(folder, 'phone'), { ...PHONE, offline }, [
     '--use-fake-ui-for-media-stream',
@@ -86,7 +105,9 @@ it('the chair prints a test page, and two slips again without the rest', async (
   const page = await chairAt('opening/slips');
   await press(page, '打印机测试页');
   expect(await print(page, 'test')).toBe(1);
-  expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([expect.stringContaining(stage.page)]);
+  expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([
+    expect.stringContaining(stage.page),
+  ]);
   await press(page, '关闭');
   await page.getByLabel('省纸').check();
   await press(page, '补印几张 3栋2单元');
@@ -94,10 +115,17 @@ it('the chair prints a test page, and two slips again without the rest', async (
   await inspect(page, 'reprint');
   await press(page, '打印');
   expect(await print(page, 'again')).toBe(1);
-  const codes = [2, 3].flatMap((number) => [voting.slip(number), voting.slip(number).replace(/.*(.{4})(.{4})$/, '$1-$2')]);
+  const codes = [2, 3].flatMap((number) => [
+    voting.slip(number),
+    voting.slip(number).replace(/.*(.{4})(.{4})$/, '$1-$2'),
+  ]);
   expect(await readCodes(page.locator('.sheet-paper .page'), 'again', 'print')).toEqual(codes);
   const { x = 0, y = 0 } = (await page.locator('.stub').first().boundingBox()) ?? {};
-  await page.screenshot({ path: STUB, type: 'jpeg', clip: { x: Math.round(x) - 80, y: Math.round(y), width: 320, height: 240 } });
+  await page.screenshot({
+    path: STUB,
+    type: 'jpeg',
+    clip: { x: Math.round(x) - 80, y: Math.round(y), width: 320, height: 240 },
+  });
 });
 
 /** A phone of the canvasser whose browser is changed by a script, before any of the page runs. */
@@ -110,10 +138,12 @@ async function openChanged(script: () => void, userAgent?: string): Promise<Page
 it('a browser that loses requests for its database is asked again, and one that never answers is named', async () => {
   const page = await openChanged(() => {
     const ask = indexedDB.open.bind(indexedDB);
-    const lost = (): IDBOpenDBRequest => Object.create(IDBOpenDBRequest.prototype, { addEventListener: { value: () => undefined } }) as IDBOpenDBRequest;
+    const lost = (): IDBOpenDBRequest =>
+      Object.create(IDBOpenDBRequest.prototype, { addEventListener: { value: () => undefined } }) as IDBOpenDBRequest;
     // Every other request is lost; before the test allows it, all are.
     let requests = 0;
-    indexedDB.open = (name, version) => ('answers' in window && (requests += 1) % 2 === 0 ? ask(name, version) : lost());
+    indexedDB.open = (name, version) =>
+      'answers' in window && (requests += 1) % 2 === 0 ? ask(name, version) : lost();
   });
   await page.getByText('这个浏览器现在存不了记录').waitFor();
   await page.evaluate(() => Reflect.set(window, 'answers', true));
@@ -147,7 +177,9 @@ it('a renewal whose answer is lost or hangs costs no password', async () => {
   await page.addInitScript(() => {
     const later = setTimeout;
     // The limit of the session's requests passes at once while the test says so.
-    Reflect.set(window, 'setTimeout', (work: () => void, millis?: number) => later(work, millis === 30_000 && sessionStorage.getItem('hurry') ? 200 : millis));
+    Reflect.set(window, 'setTimeout', (work: () => void, millis?: number) =>
+      later(work, millis === 30_000 && sessionStorage.getItem('hurry') ? 200 : millis),
+    );
   });
   // Not the page's own requests, which would give the browser the new cookie.
   const useCookie = async (headers: Record<string, string>): Promise<number> => {
@@ -211,18 +243,27 @@ it('200 visits are noted without signal, and outlive the phone being killed', as
   }
   await waitUntilKept(page, 200);
 
-  const { processInfo } = await (await (context.browser() as Browser).newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const { processInfo } = await (await (context.browser() as Browser).newBrowserCDPSession()).send(
+    'SystemInfo.getProcessInfo',
+  );
   const dead = context.waitForEvent('close');
   for (const { id } of processInfo.filter(({ type }) => type === 'browser')) process.kill(id, 'SIGKILL');
   await dead;
   phone = track(await open(browser, program, '/doors', await switchOn(true)));
   await waitUntilKept(phone.page, 200);
   await phone.page.getByRole('button', { name: '5栋1单元 还有 10 户' }).waitFor();
-  expect((await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`)).doors.flatMap(({ visits }) => visits)).toEqual([]);
+  expect(
+    (await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`)).doors.flatMap(({ visits }) => visits),
+  ).toEqual([]);
 });
 
 it('next morning each delivery arrives once, although an answer is lost and a second phone was on the stair', async () => {
-  track(await spendEveningOffline(browser, program, stage.members[0] as Person, '5栋1单元', { delivered: ['101', '104'], nobodyHome: ['204'] }));
+  track(
+    await spendEveningOffline(browser, program, stage.members[0] as Person, '5栋1单元', {
+      delivered: ['101', '104'],
+      nobodyHome: ['204'],
+    }),
+  );
   await program.wait(13 * 3600);
   await stage.chair.signIn();
   const { page } = phone;
@@ -246,7 +287,10 @@ it('next morning each delivery arrives once, although an answer is lost and a se
   const { doors } = await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`);
   expect(doors.flatMap(({ visits }) => visits)).toHaveLength(203);
   type Row = RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>;
-  const { items } = await stage.chair.ok<{ items: Row[] }>('GET', `${stage.path}/slips/deliveries/list?building=5&limit=200`);
+  const { items } = await stage.chair.ok<{ items: Row[] }>(
+    'GET',
+    `${stage.path}/slips/deliveries/list?building=5&limit=200`,
+  );
   expect(items.map(({ deliveries }) => deliveries.length)).toEqual(
     STAIRS.flatMap((stair) => ROOMS.map((room) => Number(stair > 1 || room === '104' || !room.endsWith('4')))),
   );
@@ -289,7 +333,9 @@ it('a stub is scanned, a wife signs on the glass, a letterbox is photographed, a
   await page.getByLabel('放进信箱').check();
   await tap(page, '记下');
   await page.getByText('按规定要拍一张照片').waitFor();
-  await page.getByLabel('拍一张照片').setInputFiles({ name: 'door.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') });
+  await page
+    .getByLabel('拍一张照片')
+    .setInputFiles({ name: 'door.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') });
   await page.locator('img').waitFor();
   await tap(page, '记下');
   await openDoor(page, '202');
@@ -341,7 +387,8 @@ it('the chair settles the conflict, prints list and register, and drafts the pub
   await press(page, '送达登记表');
   expect(await print(page, 'register')).toBe(1);
   // Upright, because not every browser turns the paper when a page asks for it.
-  const [, width = ''] = /MediaBox \[0 0 (\d+)/.exec((await page.pdf({ preferCSSPageSize: true })).toString('latin1')) ?? [];
+  const [, width = ''] =
+    /MediaBox \[0 0 (\d+)/.exec((await page.pdf({ preferCSSPageSize: true })).toString('latin1')) ?? [];
   expect(Math.round((Number(width) / 72) * 25.4)).toBe(210);
   expect(
     await page
@@ -374,8 +421,12 @@ it('an owner asks for a reminder, and the chair reminds a stair', async () => {
 });
 
 it('a slip that was delivered and lost is on the canvasser’s list again, with the owner’s time', async () => {
-  const { doors } = await stage.chair.signIn().then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
-  const door = doors.find(({ building, state, visits }) => building === '5' && state === 'handed_over' && visits.length === 1);
+  const { doors } = await stage.chair
+    .signIn()
+    .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
+  const door = doors.find(
+    ({ building, state, visits }) => building === '5' && state === 'handed_over' && visits.length === 1,
+  );
   const { page } = track(await takePhone(browser, program, canvasser));
   await enterStair(page, `5栋${door?.stair}单元`);
   await openDoor(page, door?.room ?? '');
@@ -393,9 +444,16 @@ it('a slip that was delivered and lost is on the canvasser’s list again, with 
 it('a phone that has waited since before there were named lists opens, and sends its tap', async () => {
   const { page } = track(await takePhone(browser, program, canvasser));
   await page.context().setOffline(true);
-  const { doors } = await stage.chair.signIn().then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
+  const { doors } = await stage.chair
+    .signIn()
+    .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
   const ids = { community: stage.community, poll: stage.poll };
-  const visit = { id: 'ab'.repeat(16), number: doors[0]?.number, outcome: 'wants_help', at: new Date(await program.now()).toISOString() };
+  const visit = {
+    id: 'ab'.repeat(16),
+    number: doors[0]?.number,
+    outcome: 'wants_help',
+    at: new Date(await program.now()).toISOString(),
+  };
   // Written out, because the page's own types follow the page.
   const snapshot = {
     account: canvasser.id,

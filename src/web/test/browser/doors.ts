@@ -9,7 +9,8 @@ export const PHONE = { viewport: { width: 360, height: 640 }, locale: 'zh-CN', h
 export const TO_THE_OWNER = '交给本人，已签存根';
 
 /** With the mouse: the page would take a finger that is as quick as a test for a shaking one. */
-export const tap = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name, exact: true }).first().click();
+export const tap = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).first().click();
 export const openDoor = (page: Page, room: string): Promise<void> => tap(page, new RegExp(`^${room} `));
 export const enterStair = (page: Page, stair: string): Promise<void> => tap(page, new RegExp(`^${stair} `));
 export const waitUntilSent = (page: Page): Promise<void> => page.getByText('都已上传').waitFor({ timeout: 150_000 });
@@ -23,7 +24,12 @@ export async function signIn(page: Page, person: Person): Promise<void> {
 }
 
 /** Somebody opens the page on an old phone while there is signal. */
-export async function takePhone(browser: Browser, program: Program, person: Person, context?: BrowserContext): Promise<Clerk> {
+export async function takePhone(
+  browser: Browser,
+  program: Program,
+  person: Person,
+  context?: BrowserContext,
+): Promise<Clerk> {
   const own = context ?? (await browser.newContext(PHONE));
   await makeOld(own);
   const clerk = await open(browser, program, '/doors', own);
@@ -40,7 +46,10 @@ export async function visit(page: Page, room: string, outcome: string): Promise<
   await page.locator('.floor').first().waitFor();
 }
 
-/** An evening in a stair without signal: slips handed to their owners, and visits that fail. Ends when the service has all of it. */
+/**
+ * An evening in a stair without signal: slips handed to their owners, and visits that fail. Ends when the service has
+ * all of it.
+ */
 export async function spendEveningOffline(
   browser: Browser,
   program: Program,

@@ -26,7 +26,12 @@ async function startCluster(): Promise<string> {
 }
 
 /** Without PostgreSQL its story is reported as skipped; with CI set it fails. */
-export function itOn(engine: Engine, title: string, body: Body, { options = SPRING, timeout = 300_000 }: Settings = {}): void {
+export function itOn(
+  engine: Engine,
+  title: string,
+  body: Body,
+  { options = SPRING, timeout = 300_000 }: Settings = {},
+): void {
   it.skipIf(engine === 'PostgreSQL' && !bin && !process.env['CI'])(`${title} (${engine})`, { timeout }, async () => {
     const program = await Program.start(options, engine === 'PostgreSQL' ? await startCluster() : '');
     onTestFinished(() => program.stop());

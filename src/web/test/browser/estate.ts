@@ -31,7 +31,10 @@ const createStair = (building: string, areas: readonly string[], first: number):
   );
 
 /** 30 voters with 2,416.20 m²: 24 small flats in building 3, and six large ones in building 5. */
-export const OWNERS: readonly Owner[] = [...createStair('3', ['58.10', '73.25', '73.25', '58.10'], 1), ...createStair('5', ['140.00'], 25)];
+export const OWNERS: readonly Owner[] = [
+  ...createStair('3', ['58.10', '73.25', '73.25', '58.10'], 1),
+  ...createStair('5', ['140.00'], 25),
+];
 
 export class Estate {
   readonly operator: Person;
@@ -76,13 +79,30 @@ export class Estate {
 
   /** Returns the id of the roll's new version. */
   importRoll(owners: readonly Owner[]): Promise<string> {
-    const rows = owners.map((owner) => [owner.unit.building, owner.unit.stair, owner.unit.room, owner.area, owner.name, owner.idNumber, owner.phone].join(','));
-    return importRoll(this.chair, this.community, ['楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号', ...rows, ''].join('\n'));
+    const rows = owners.map((owner) =>
+      [
+        owner.unit.building,
+        owner.unit.stair,
+        owner.unit.room,
+        owner.area,
+        owner.name,
+        owner.idNumber,
+        owner.phone,
+      ].join(','),
+    );
+    return importRoll(
+      this.chair,
+      this.community,
+      ['楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号', ...rows, ''].join('\n'),
+    );
   }
 
   async addCanvasser(buildings: string[]): Promise<Person> {
     const canvasser = await this.chair.brings(this.community, 'canvasser');
-    await this.chair.ok('PUT', `${this.path}/staff/${canvasser.id}/roles/canvasser/buildings`, { body: { buildings }, headers: { 'If-Match': '"1"' } });
+    await this.chair.ok('PUT', `${this.path}/staff/${canvasser.id}/roles/canvasser/buildings`, {
+      body: { buildings },
+      headers: { 'If-Match': '"1"' },
+    });
     return canvasser;
   }
 }

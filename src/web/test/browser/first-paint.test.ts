@@ -25,7 +25,9 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
       await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
       await page.goto(link);
       await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length > 0);
-      times.push(await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Infinity));
+      times.push(
+        await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Infinity),
+      );
       await context.close();
     }
     const [, , median = Infinity] = times.sort((one, other) => one - other);

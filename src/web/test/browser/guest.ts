@@ -24,8 +24,11 @@ export async function download(button: Locator, folder: string): Promise<string>
 export async function invite(desk: Page, name: string): Promise<string> {
   const row = desk.locator('.trustees > li', { hasText: name }).first();
   await row.getByRole('button', { name: '通知、提醒他' }).click();
-  if (!(await row.locator('.words').innerText()).includes('http')) await row.getByRole('button', { name: '他没有链接' }).click();
-  const { pathname, hash } = new URL(/http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '');
+  if (!(await row.locator('.words').innerText()).includes('http'))
+    await row.getByRole('button', { name: '他没有链接' }).click();
+  const { pathname, hash } = new URL(
+    /http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '',
+  );
   return new URL(pathname + hash, desk.url()).href;
 }
 
@@ -53,9 +56,15 @@ export class Guest {
     context.on('weberror', (error) => guest.#complaints.push(error.error().message));
     context.on(
       'console',
-      (message) => message.type() === 'error' && !message.text().startsWith('Failed to load resource') && guest.#complaints.push(message.text()),
+      (message) =>
+        message.type() === 'error' &&
+        !message.text().startsWith('Failed to load resource') &&
+        guest.#complaints.push(message.text()),
     );
-    context.on('request', (request) => own.some((start) => request.url().startsWith(start)) || guest.#complaints.push(request.url()));
+    context.on(
+      'request',
+      (request) => own.some((start) => request.url().startsWith(start)) || guest.#complaints.push(request.url()),
+    );
     await guest.openTab();
     return guest;
   }
@@ -108,11 +117,17 @@ export class Guest {
     await this.openKey();
   }
 
-  /** Makes the key file quick to open. The page gives later versions the cost of the one it opened, which is seconds each time. */
+  /**
+   * Makes the key file quick to open. The page gives later versions the cost of the one it opened, which is seconds
+   * each time.
+   */
   async cheapenKey(): Promise<void> {
     const file = new Uint8Array(readFileSync(this.key));
     expect(workOf(file)).toBe(18);
-    writeFileSync(this.key, await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8));
+    writeFileSync(
+      this.key,
+      await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8),
+    );
   }
 
   /** The only trustee comes back after the voting, and has nobody to compare digits with. */
@@ -160,7 +175,9 @@ export class Guest {
     const pictures = await this.page.locator(selector).evaluateAll((all) =>
       all.map((code) => {
         const side = 3 * (code as SVGSVGElement).viewBox.baseVal.width;
-        const pen = Object.assign(document.createElement('canvas'), { width: side, height: side }).getContext('2d') as CanvasRenderingContext2D;
+        const pen = Object.assign(document.createElement('canvas'), { width: side, height: side }).getContext(
+          '2d',
+        ) as CanvasRenderingContext2D;
         pen.scale(3, 3);
         pen.fill(new Path2D(code.lastElementChild?.getAttribute('d') ?? ''));
         return { side, dark: pen.getImageData(0, 0, side, side).data.filter((_, index) => index % 4 === 3) };

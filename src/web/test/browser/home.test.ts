@@ -22,7 +22,10 @@ async function look(page: Page, name: string): Promise<void> {
   for (const size of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
     await shoot(page, `${name}-${size}`);
-    expect([await inSight(page.getByRole('link', { name: '去投票' })), await inSight(page.locator('.tab-bar a'))], name).toEqual([1, 5]);
+    expect(
+      [await inSight(page.getByRole('link', { name: '去投票' })), await inSight(page.locator('.tab-bar a'))],
+      name,
+    ).toEqual([1, 5]);
     expect([...(await axeViolations(page)), ...(await tooSmall(page))], name).toEqual([]);
   }
 }
@@ -35,7 +38,11 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
   await voting.open();
   await stage.chair.signIn();
   const lists = `/api/v1/communities/${stage.community}/lists`;
-  const survey = { purpose: 'opinion', title: '充电棚建在哪里', questions: [{ text: '建在哪里？', options: ['北门', '南门'] }] };
+  const survey = {
+    purpose: 'opinion',
+    title: '充电棚建在哪里',
+    questions: [{ text: '建在哪里？', options: ['北门', '南门'] }],
+  };
   const { id } = await stage.chair.ok<{ id: string }>('POST', lists, { body: survey });
   await stage.chair.ok('POST', `${lists}/${id}/publish`);
   const [room, name, phone] = OWNERS[7];
@@ -45,7 +52,9 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
     await look(page, 'frame-poll');
     await follow(page, '小区');
     await page.getByRole('link', { name: survey.title }).waitFor();
-    expect(await text(page)).toMatch(/^正在投票[^]*首次业主大会会议[^]*（周.）[^]*去投票[^]*充电棚建在哪里[^]*换手机号\s+业主登记/);
+    expect(await text(page)).toMatch(
+      /^正在投票[^]*首次业主大会会议[^]*（周.）[^]*去投票[^]*充电棚建在哪里[^]*换手机号\s+业主登记/,
+    );
     await look(page, 'frame-estate');
 
     await follow(page, '我家');

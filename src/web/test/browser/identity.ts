@@ -7,10 +7,14 @@ type Claimed = Pick<Owner, 'unit' | 'name'>;
 
 export const findFlatField = (page: Page | Locator): Locator => page.getByRole('combobox', { name: /房号|Flat/ });
 export const findCodeField = (page: Page): Locator => page.getByLabel('短信里的六位数字');
-export const readOtherWays = (page: Page): Promise<string> => page.getByRole('region', { name: '收不到？' }).innerText();
+export const readOtherWays = (page: Page): Promise<string> =>
+  page.getByRole('region', { name: '收不到？' }).innerText();
 
 /** Types a flat as `3-2-501`. The suggestions are closed, because they would move what stands below them. */
-export async function fillFlat(page: Page | Locator, { building, stair = '', room }: { building: string; stair?: string; room: string }): Promise<void> {
+export async function fillFlat(
+  page: Page | Locator,
+  { building, stair = '', room }: { building: string; stair?: string; room: string },
+): Promise<void> {
   await findFlatField(page).fill([building, stair, room].filter(Boolean).join('-'));
   await findFlatField(page).press('Escape');
 }

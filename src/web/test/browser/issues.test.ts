@@ -1,4 +1,7 @@
-/** 议事厅: a leak goes from an owner's phone to the chair's desk and the property company's phone, and its answer comes back. */
+/**
+ * 议事厅: a leak goes from an owner's phone to the chair's desk and the property company's phone, and its answer comes
+ * back.
+ */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -32,7 +35,9 @@ async function copyGroupPicture(page: Page): Promise<void> {
   expect(copied).toEqual(await shown.evaluate((own: HTMLImageElement) => [own.naturalWidth, own.naturalHeight]));
 
   // A page that is not served by HTTPS has no clipboard.
-  await page.evaluate(() => void Object.defineProperty(navigator, 'clipboard', { value: undefined, configurable: true }));
+  await page.evaluate(
+    () => void Object.defineProperty(navigator, 'clipboard', { value: undefined, configurable: true }),
+  );
   await button.click();
   await page.getByRole('status').filter({ hasText: '请点“保存图片”' }).waitFor();
   await page.evaluate(() => Reflect.deleteProperty(navigator, 'clipboard'));
@@ -66,7 +71,9 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByRole('link', { name: '报修、提问题' }).click();
   await owner.page.getByText('急事请直接找物业').waitFor();
   await owner.page.getByLabel('什么事').fill(`我是${name}，卧室顶上一下雨就滴水。`);
-  await owner.page.getByLabel('拍照').setInputFiles({ name: 'leak.png', mimeType: 'image/png', buffer: await owner.page.screenshot() });
+  await owner.page
+    .getByLabel('拍照')
+    .setInputFiles({ name: 'leak.png', mimeType: 'image/png', buffer: await owner.page.screenshot() });
   await owner.page.getByLabel('您的姓名').fill(name);
   await owner.page.getByLabel('您家的房号').fill('3-1-601');
   await owner.page.getByLabel('怎么联系您').fill(phone.slice(0, 10));
@@ -126,9 +133,14 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByRole('button', { name: '看全文，答复' }).click();
   await dialog.getByRole('button', { name: '发起意见调查' }).waitFor();
   expect(await dialog.getByRole('button', { name: '提交业委会会议' }).count(), 'there is no committee yet').toBe(0);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((member, index) => ({ name: member, office: index === 0 ? 'director' : 'member' }));
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((member, index) => ({
+    name: member,
+    office: index === 0 ? 'director' : 'member',
+  }));
   await estate.chair.signIn();
-  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members } });
+  await estate.chair.ok('POST', `${estate.path}/terms`, {
+    body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 5, members },
+  });
   await chair.page.reload();
   await lead('提交业委会会议');
   expect(await chair.page.getByLabel('议程', { exact: true }).inputValue()).toBe('3 栋屋顶漏水\n');
@@ -148,7 +160,9 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await copyGroupPicture(chair.page);
   await goTo(chair.page, '小区事务', '公告栏');
   await chair.page.getByRole('button', { name: '发到业主群' }).click();
-  expect(await dialog.getByLabel('发到业主群的话').inputValue()).toMatch(new RegExp(`^【湖光示范小区】小区主页\n.*\n.*${estate.page}$`));
+  expect(await dialog.getByLabel('发到业主群的话').inputValue()).toMatch(
+    new RegExp(`^【湖光示范小区】小区主页\n.*\n.*${estate.page}$`),
+  );
   await inspect(chair.page, 'group-post');
   await chair.page.keyboard.press('Escape');
   await lead('发起表决');
@@ -172,7 +186,9 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await dialog.getByRole('radio', { name: /^物业/ }).check();
   // A chair cannot invite one.
   expect(await dialog.innerText()).not.toContain('也选组长');
-  const invited = chair.page.waitForResponse((response) => response.url().endsWith('/invitations') && response.status() === 201);
+  const invited = chair.page.waitForResponse(
+    (response) => response.url().endsWith('/invitations') && response.status() === 201,
+  );
   await dialog.locator('.button.main').click();
   const link = new URL(((await (await invited).json()) as { link: string }).link);
 

@@ -30,7 +30,12 @@ afterAll(async () => {
 });
 
 async function open(kind: Kind, address = '/'): Promise<Page> {
-  const page = await browser.newPage({ viewport: PICTURE_SIZES[kind], deviceScaleFactor: kind === 'phone' ? 1.5 : 1, locale: 'zh-CN', baseURL: demo.origin });
+  const page = await browser.newPage({
+    viewport: PICTURE_SIZES[kind],
+    deviceScaleFactor: kind === 'phone' ? 1.5 : 1,
+    locale: 'zh-CN',
+    baseURL: demo.origin,
+  });
   page.setDefaultTimeout(60_000);
   await page.goto(address);
   return page;
@@ -49,12 +54,16 @@ async function signIn(kind: Kind, role: RegExp): Promise<Page> {
   return page;
 }
 
-/** Waits for a text, and saves the page as people see it outside the demo. Playwright writes no WebP, which is a third of a PNG. */
+/**
+ * Waits for a text, and saves the page as people see it outside the demo. Playwright writes no WebP, which is a third
+ * of a PNG.
+ */
 async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp): Promise<void> {
   await page.getByText(text).filter({ visible: true }).first().waitFor();
   await page.getByText('正在读取').first().waitFor({ state: 'hidden' });
   const trial = page.locator('.demo-bar, .demo-sms, .banner, .panel:has-text("演示：不用真的等")');
-  const showTrial = (display: string): Promise<void> => trial.evaluateAll((parts, to) => parts.forEach(({ style }) => (style.display = to)), display);
+  const showTrial = (display: string): Promise<void> =>
+    trial.evaluateAll((parts, to) => parts.forEach(({ style }) => (style.display = to)), display);
   await showTrial('none');
   // The desk's head keeps room for the demo's bar.
   await page.evaluate(() => document.body.style.setProperty('--top', '0px'));

@@ -15,8 +15,13 @@ afterAll(() => browser.close());
 
 itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties come and go', async (program) => {
   const estate = await Estate.create(program);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
-  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 7, members } });
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
+  await estate.chair.ok('POST', `${estate.path}/terms`, {
+    body: { starts_on: '2025-01-01', ends_on: '2029-12-31', seats: 7, members },
+  });
   const planner = await sitDown(browser, program, estate.chair, `/c/${estate.community}/meetings`);
   let { page } = planner;
   const follow = (name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
@@ -54,7 +59,10 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await page.getByRole('button', { name: '撤销', exact: true }).first().click();
   await tell.waitFor();
   await follow(/：公布公共收益的账目/);
-  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('截止日期').inputValue()]).toEqual(['2025-01-01', '2025-12-31']);
+  expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('截止日期').inputValue()]).toEqual([
+    '2025-01-01',
+    '2025-12-31',
+  ]);
   await page.getByLabel('开始日期').fill('2025-07-01');
   await page.getByText('2025年1月1日至2025年6月30日的账目也该公布').waitFor();
   await planner.close();
@@ -64,16 +72,21 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   ({ page } = clerk);
   await follow(/：填好会议记录/);
   await follow('填写会议记录');
-  for (const name of ['赵一', '钱二', '孙三', '李四']) await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
+  for (const name of ['赵一', '钱二', '孙三', '李四'])
+    await page.getByRole('group', { name: '到会的委员' }).getByLabel(name).check();
   for (const item of ['修理东门的门禁', '补种草坪']) await presses(page, `+ 表决：${item}`);
   const [gate, lawn] = [page.locator('.resolution').first(), page.locator('.resolution').last()];
   // The agenda's words are no resolution.
-  expect([await gate.getByLabel('第 1 项决定的内容').inputValue(), await gate.getByText('议程：修理东门的门禁').count()]).toEqual(['', 1]);
+  expect([
+    await gate.getByLabel('第 1 项决定的内容').inputValue(),
+    await gate.getByText('议程：修理东门的门禁').count(),
+  ]).toEqual(['', 1]);
   await gate.getByLabel('第 1 项决定的内容').fill('请物业在月底前修好东门的门禁。');
   await lawn.getByLabel('第 2 项决定的内容').fill('四月补种中心花园的草坪。');
   await gate.getByRole('button', { name: '到会的都同意' }).click();
   const votes = { 赵一: '同意', 钱二: '同意', 孙三: '反对' };
-  for (const [name, answer] of Object.entries(votes)) await lawn.getByRole('radiogroup', { name }).getByLabel(answer).check();
+  for (const [name, answer] of Object.entries(votes))
+    await lawn.getByRole('radiogroup', { name }).getByLabel(answer).check();
   await page.getByLabel('讨论情况').fill('孙三认为春天再补种更好。');
   expect([await gate.locator('.tag').innerText(), await lawn.locator('.tag').innerText()]).toEqual(['通过', '未通过']);
   // Who was not there has agreed to nothing.
@@ -106,16 +119,28 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   expect(await page.getByText('填好会议记录').count()).toBe(0);
   await page.goto(`${program.url}${estate.page}#/board`);
   await follow('2026年3月9日业主委员会会议决定');
-  await page.getByText('3 人同意、0 人反对、0 人弃权，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。').waitFor();
+  await page
+    .getByText('3 人同意、0 人反对、0 人弃权，按现有委员 5 人计算通过；如按 7 个席位计算，须有 4 人同意。')
+    .waitFor();
   expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
   await clerk.close();
 });
 
 itOn('SQLite', 'a meeting that members demand, and a contract that ends, come into 今天', async (program) => {
   const estate = await Estate.create(program);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
-  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members } });
-  const { page, complaints, close } = await sitDown(browser, program, estate.chair, `/c/${estate.community}/meetings/new`);
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
+  await estate.chair.ok('POST', `${estate.path}/terms`, {
+    body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
+  });
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    estate.chair,
+    `/c/${estate.community}/meetings/new`,
+  );
   await page.getByLabel('这次会是委员提议开的').check();
   await page.getByLabel('委员哪天提议').fill('2026-02-01');
   await page.getByLabel('地点').fill('社区活动室');
@@ -165,14 +190,20 @@ itOn('SQLite', 'a meeting that members demand, and a contract that ends, come in
 
 itOn('SQLite', 'a meeting that was not held is moved, whether or not its agenda was posted', async (program) => {
   const estate = await Estate.create(program);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
-  await estate.chair.ok('POST', `${estate.path}/terms`, { body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members } });
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
+  await estate.chair.ok('POST', `${estate.path}/terms`, {
+    body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
+  });
   const plan = { day: '2026-03-01', time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
   const { id } = await estate.chair.ok<{ id: string }>('POST', `${estate.path}/meetings`, { body: plan });
   const screen = `/c/${estate.community}/meetings/${id}`;
   const planner = await sitDown(browser, program, estate.chair, screen);
   let { page } = planner;
-  const readPlan = (): Promise<string[]> => Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
+  const readPlan = (): Promise<string[]> =>
+    Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
 
   // The form proposes a day that leaves time for the notice, in place of the past one.
   await page.getByRole('link', { name: '没有开成，改期' }).click();
@@ -198,19 +229,41 @@ itOn('SQLite', 'a meeting that was not held is moved, whether or not its agenda 
 
 itOn('SQLite', 'two missed meetings are marked, and a member who had left cannot be ticked', async (program) => {
   const { chair, community, path } = await Estate.create(program);
-  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
   const body = { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members };
-  const term = await chair.ok<{ id: string; members: { id: string; name: string }[] }>('POST', `${path}/terms`, { body });
+  const term = await chair.ok<{ id: string; members: { id: string; name: string }[] }>('POST', `${path}/terms`, {
+    body,
+  });
   const plan = async (day: string) =>
-    (await chair.ok<{ id: string }>('POST', `${path}/meetings`, { body: { day, time: '19:00', place: '社区活动室', agenda: ['补种草坪'] } })).id;
+    (
+      await chair.ok<{ id: string }>('POST', `${path}/meetings`, {
+        body: { day, time: '19:00', place: '社区活动室', agenda: ['补种草坪'] },
+      })
+    ).id;
   const present = term.members.filter(({ name }) => name !== '周五').map(({ id }) => id);
-  for (const day of ['2026-02-01', '2026-02-10']) await chair.change('PUT', `${path}/meetings/${await plan(day)}/minutes`, { present, resolutions: [] });
+  for (const day of ['2026-02-01', '2026-02-10'])
+    await chair.change('PUT', `${path}/meetings/${await plan(day)}/minutes`, { present, resolutions: [] });
   const leaver = term.members.find(({ name }) => name === '李四')?.id ?? '';
-  await chair.ok('POST', `${path}/terms/${term.id}/events`, { body: { kind: 'resigned', member: leaver, day: '2026-02-20' } });
+  await chair.ok('POST', `${path}/terms/${term.id}/events`, {
+    body: { kind: 'resigned', member: leaver, day: '2026-02-20' },
+  });
 
-  const { page, close } = await sitDown(browser, program, chair, `/c/${community}/meetings/${await plan('2026-03-01')}/minutes`);
+  const { page, close } = await sitDown(
+    browser,
+    program,
+    chair,
+    `/c/${community}/meetings/${await plan('2026-03-01')}/minutes`,
+  );
   await page.getByText('李四在这次会以前已经离任').waitFor();
-  expect(await page.getByRole('group', { name: '到会的委员' }).locator('label').allInnerTexts()).toEqual(['赵一', '钱二', '孙三', '周五']);
+  expect(await page.getByRole('group', { name: '到会的委员' }).locator('label').allInnerTexts()).toEqual([
+    '赵一',
+    '钱二',
+    '孙三',
+    '周五',
+  ]);
   await page.goto(`${program.url}/desk#/c/${community}/meetings`);
   expect(await page.locator('tr', { hasText: '缺席达到一半' }).textContent()).toContain('周五');
   await close();

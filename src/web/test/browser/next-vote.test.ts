@@ -1,4 +1,6 @@
-/** From a filed election to the next vote, as a chair finds the way; then two votes at once, as each person sees them. */
+/**
+ * From a filed election to the next vote, as a chair finds the way; then two votes at once, as each person sees them.
+ */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
@@ -28,21 +30,34 @@ function votingOf(stage: Stage): Voting {
 
 async function holdElection(): Promise<Stage> {
   const rules = [{ key: 'roll_publish_days', value: { count: 9, unit: 'days' }, basis: 'S', source: '议事规则第九条' }];
-  const stage = await Stage.new(program, rules, [{ type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 1 }], 'national');
+  const stage = await Stage.new(
+    program,
+    rules,
+    [{ type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 1 }],
+    'national',
+  );
   await stage.toAnnouncement();
   const voting = votingOf(stage);
   await voting.open();
   const [one, other] = await appointTellers(stage);
   const papers = await handOutPapers(stage, one, OWNERS.length);
-  for (const { serial } of papers) await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  for (const { serial } of papers)
+    await other.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
   await voting.end();
-  const votes = (people: number) => ({ people, area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0) });
+  const votes = (people: number) => ({
+    people,
+    area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0),
+  });
   const questions = [{ options: [8, 7, 7, 6, 6, 2].map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }];
   for (const teller of [one, other]) {
     await teller.signIn();
-    await teller.ok('POST', `${stage.path}/papers/tally`, { body: { pile: { valid: 8, void: 0, duplicate: 0, unused: 0 }, questions } });
+    await teller.ok('POST', `${stage.path}/papers/tally`, {
+      body: { pile: { valid: 8, void: 0, duplicate: 0, unused: 0 }, questions },
+    });
   }
-  await other.ok('POST', `${stage.path}/papers/seal`, { body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }) });
+  await other.ok('POST', `${stage.path}/papers/seal`, {
+    body: await one.ok('PUT', `${stage.path}/papers/scan`, { raw: Buffer.from(PHOTO, 'base64') }),
+  });
   await voting.count();
   await stage.step('publish-result', {});
   await program.wait(20 * 86_400);
@@ -69,7 +84,13 @@ async function type(page: Page, label: string, text: string): Promise<void> {
 async function create(page: Page): Promise<Stage> {
   await button(page, '新建').click();
   await page.getByText('已经新建').waitFor();
-  return new Stage(program, election.chair, election.members, election.community, /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '');
+  return new Stage(
+    program,
+    election.chair,
+    election.members,
+    election.community,
+    /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '',
+  );
 }
 
 it('the hand-over offers the filing, and then its bundle', async () => {
@@ -78,15 +99,23 @@ it('the hand-over offers the filing, and then its bundle', async () => {
   const { items } = await election.chair.ok<{ items: [Term] }>('GET', terms);
   const [{ id, starts_on, ends_on, members, version }] = items;
   const director = members[0]?.id ?? '';
-  await election.chair.ok('PUT', `${terms}/${id}`, { body: { starts_on, ends_on, director, deputies: [] }, headers: { 'If-Match': `"${version}"` } });
-  await program.accepts((await election.chair.ok<{ link: string }>('POST', `${terms}/${id}/invitations`, { body: { member: director } })).link);
+  await election.chair.ok('PUT', `${terms}/${id}`, {
+    body: { starts_on, ends_on, director, deputies: [] },
+    headers: { 'If-Match': `"${version}"` },
+  });
+  await program.accepts(
+    (await election.chair.ok<{ link: string }>('POST', `${terms}/${id}/invitations`, { body: { member: director } }))
+      .link,
+  );
   const { page, close } = await sitDown(browser, program, election.chair, `/c/${election.community}/term`);
   const openHandOver = async () => {
     await button(page, '分工、罢免、换届').click();
     await page.locator('.term-menu').getByRole('button', { name: '完成交接' }).click();
   };
   await openHandOver();
-  expect(await page.getByRole('dialog').getByRole('link', { name: '先去备案' }).getAttribute('href')).toContain(`${election.poll}/filing`);
+  expect(await page.getByRole('dialog').getByRole('link', { name: '先去备案' }).getAttribute('href')).toContain(
+    `${election.poll}/filing`,
+  );
   await election.step('file', {});
   await page.reload();
   await openHandOver();
@@ -136,7 +165,9 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
   expect(clicks).toBeLessThanOrEqual(25);
 
   const { items, contact } = await readPoll(renewal);
-  expect(items).toMatchObject([{ title: '是否续聘绿园物业服务有限公司', subject: 'property_company', majority: 'ordinary' }]);
+  expect(items).toMatchObject([
+    { title: '是否续聘绿园物业服务有限公司', subject: 'property_company', majority: 'ordinary' },
+  ]);
   expect(items[0]?.text).toMatch(/续聘期限：3年，.*每月1\.80元。.*与现合同相同。\n/s);
   expect(contact).toEqual(HELPER);
 

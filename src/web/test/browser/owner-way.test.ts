@@ -1,4 +1,7 @@
-/** Measures the owner's way on a slow phone: time to the first button, screens, taps and words. By hand: docs/reference/performance.md. */
+/**
+ * Measures the owner's way on a slow phone: time to the first button, screens, taps and words. By hand:
+ * docs/reference/performance.md.
+ */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Program } from './program.ts';
@@ -39,10 +42,18 @@ describe.runIf(process.env['YEPIAO_BENCH'])('the way of an owner', () => {
       );
       const page = await context.newPage();
       const session = await context.newCDPSession(page);
-      await session.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 50_000, uploadThroughput: 50_000 });
+      await session.send('Network.emulateNetworkConditions', {
+        offline: false,
+        latency: 150,
+        downloadThroughput: 50_000,
+        uploadThroughput: 50_000,
+      });
       await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
       const begun = Date.now();
-      await Promise.all([page.waitForEvent('console', (message) => message.text() === 'button'), page.goto(voting.slip(8), { waitUntil: 'commit' })]);
+      await Promise.all([
+        page.waitForEvent('console', (message) => message.text() === 'button'),
+        page.goto(voting.slip(8), { waitUntil: 'commit' }),
+      ]);
       times.push(Date.now() - begun);
       await context.close();
     }
@@ -70,7 +81,8 @@ describe.runIf(process.env['YEPIAO_BENCH'])('the way of an owner', () => {
     await main(page).click();
     for (const item of [1, 2, 3]) {
       await read(`.step:has-text("第 ${item}")`);
-      for (let at = 0; at < (item === 1 ? 5 : 1); at += 1) await page.locator('button.person, button.answer').nth(at).click();
+      for (let at = 0; at < (item === 1 ? 5 : 1); at += 1)
+        await page.locator('button.person, button.answer').nth(at).click();
       await main(page).click();
     }
     await read('main code');

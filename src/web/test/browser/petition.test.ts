@@ -56,15 +56,20 @@ async function isInSight(page: Page, part: Locator): Promise<boolean> {
   return box !== null && box.y + box.height <= (limit ?? 0);
 }
 
-/** Taps a button, and at once the main button that has taken its place. In the page, because a busy machine delays a real second tap. */
+/**
+ * Taps a button, and at once the main button that has taken its place. In the page, because a busy machine delays a
+ * real second tap.
+ */
 const tapTwice = (button: Locator): Promise<void> =>
   button.evaluate(async (first) => {
-    const createTap = (): Event => new PointerEvent('click', { bubbles: true, cancelable: true, detail: 2, pointerType: 'touch' });
+    const createTap = (): Event =>
+      new PointerEvent('click', { bubbles: true, cancelable: true, detail: 2, pointerType: 'touch' });
     await new Promise((resolve) => setTimeout(resolve, 500));
     const [one, other] = [createTap(), createTap()];
     first.dispatchEvent(one);
     await new Promise((resolve) => setTimeout(resolve, 10));
-    if (document.querySelector('.foot .main')?.dispatchEvent(other) !== false) throw new Error('the second tap was not dropped');
+    if (document.querySelector('.foot .main')?.dispatchEvent(other) !== false)
+      throw new Error('the second tap was not dropped');
   });
 
 const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
@@ -123,7 +128,10 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await look(phone, 'opened');
   expect(await isInSight(phone, phone.getByRole('heading', { name: '发起成功' }))).toBe(true);
   const link = phone.url().replace(program.url, '');
-  const sheet = await takePhone(program, (await phone.getByRole('link', { name: '打印签名纸' }).getAttribute('href')) ?? '');
+  const sheet = await takePhone(
+    program,
+    (await phone.getByRole('link', { name: '打印签名纸' }).getAttribute('href')) ?? '',
+  );
   await sheet.getByText(DEMAND).waitFor();
   await sheet.setViewportSize({ width: 800, height: 1200 });
   await shoot(sheet, 'petition-sheet');
@@ -132,7 +140,9 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   const neighbour = await takePhone(program, link);
   expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% 还差 5 人']);
   expect(await neighbour.locator('.threshold').allInnerTexts()).toEqual(['要达到 6 人']);
-  await neighbour.getByText(/业委会看不到谁发起、谁签名.*只有发起人和街道、社区的监督人员能看到.*管这个网站的人/).waitFor();
+  await neighbour
+    .getByText(/业委会看不到谁发起、谁签名.*只有发起人和街道、社区的监督人员能看到.*管这个网站的人/)
+    .waitFor();
   expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
   await look(neighbour, 'link');
   await follow(neighbour, '我要签名');
@@ -140,7 +150,9 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
   // A mistyped name gets no code. No way that is offered then would tell the committee of the petition.
   await askForCode(neighbour, { ...estate.findOwner('5', '201'), name: '路人甲' });
-  expect(await readOtherWays(neighbour)).toMatch(/^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+下次才生效\s*$/);
+  expect(await readOtherWays(neighbour)).toMatch(
+    /^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+下次才生效\s*$/,
+  );
   await shoot(neighbour, 'petition-no-code');
   await tap(neighbour, '修改');
   await proveOwner(neighbour, program, estate.findOwner('5', '201'), { button: '确定签名' });
@@ -183,7 +195,9 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   expect(await readProgress(office)).toEqual(byAreaAlone);
   await tap(office, '查看名单');
   await office.getByRole('cell', { name: '上门签字' }).waitFor();
-  expect(await office.locator('tbody td:first-child').allInnerTexts()).toEqual(['101', '201', '301', '401'].map((room) => `5栋1单元${room}`));
+  expect(await office.locator('tbody td:first-child').allInnerTexts()).toEqual(
+    ['101', '201', '301', '401'].map((room) => `5栋1单元${room}`),
+  );
   await inspect(office, 'petitions-supervisor');
   await tap(office, '打印签名册');
   await office.getByText('签名 4 人，560.00 ㎡，未达到').waitFor();
@@ -275,7 +289,9 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(chair, '按这份联名新建表决');
   await chair.getByLabel('选票上怎么问').waitFor();
   await shoot(chair, 'petition-poll');
-  expect(await chair.locator('textarea').first().inputValue()).toBe(`业主 6 人于2026年3月2日递交联名，提议召开业主大会临时会议。联名的内容：${DEMAND}`);
+  expect(await chair.locator('textarea').first().inputValue()).toBe(
+    `业主 6 人于2026年3月2日递交联名，提议召开业主大会临时会议。联名的内容：${DEMAND}`,
+  );
   expect(await chair.getByLabel('选票上怎么问').inputValue()).toBe('是否审计');
   await chair.getByLabel('选票上怎么问').fill('是否动用维修资金修屋顶');
   await tap(chair, '选这一类');

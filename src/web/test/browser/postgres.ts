@@ -14,7 +14,9 @@ const NOBODY = 65_534;
 /** The folder of PostgreSQL's programs; undefined where it is not installed. */
 export function programs(): string | undefined {
   const versions = existsSync(VERSIONS) ? readdirSync(VERSIONS).map((version) => join(VERSIONS, version, 'bin')) : [];
-  return [...(process.env['PATH'] ?? '').split(':'), ...versions].find((folder) => existsSync(join(folder, 'initdb')) && existsSync(join(folder, 'pg_ctl')));
+  return [...(process.env['PATH'] ?? '').split(':'), ...versions].find(
+    (folder) => existsSync(join(folder, 'initdb')) && existsSync(join(folder, 'pg_ctl')),
+  );
 }
 
 /** Starts a cluster. */
@@ -24,7 +26,10 @@ export async function startPostgres(bin: string): Promise<{ readonly url: string
   const isRoot = process.getuid?.() === 0;
   if (isRoot) chownSync(folder, NOBODY, NOBODY);
   const keeper = isRoot
-    ? spawn('setpriv', [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups', 'sh', ...args], { cwd: '/', stdio: ['pipe', 'pipe', 'inherit'] })
+    ? spawn('setpriv', [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups', 'sh', ...args], {
+        cwd: '/',
+        stdio: ['pipe', 'pipe', 'inherit'],
+      })
     : spawn('sh', args, { cwd: '/', stdio: ['pipe', 'pipe', 'inherit'] });
   const ready = await new Promise<boolean>((resolve) => {
     createInterface({ input: keeper.stdout }).once('line', (line) => resolve(line === 'ready'));

@@ -25,11 +25,16 @@ const LINK = 'https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8g
 async function load(name: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: Math.round((210 / 25.4) * 96), height: 1000 } });
   await page.emulateMedia({ media: 'print' });
-  await page.setContent(readFileSync(fileURLToPath(new URL(`../../../../tests/data/printed/${name}`, import.meta.url)), 'utf8'));
+  await page.setContent(
+    readFileSync(fileURLToPath(new URL(`../../../../tests/data/printed/${name}`, import.meta.url)), 'utf8'),
+  );
   return page;
 }
 
-/** Prints a file of `tests/data/printed`. Returns the number of its pages, and the blocks of a kind as they lie on paper. */
+/**
+ * Prints a file of `tests/data/printed`. Returns the number of its pages, and the blocks of a kind as they lie on
+ * paper.
+ */
 async function print(name: string, kind: string): Promise<{ pages: number; blocks: Block[] }> {
   const page = await load(name);
   const blocks = await page.locator(kind).evaluateAll((all) => {
@@ -56,7 +61,9 @@ function packed(blocks: readonly Block[], page: number): number {
 }
 
 it('every sheet begins with the issuer in red, and what is posted ends with the place for the seal', async () => {
-  const names = readdirSync(new URL('../../../../tests/data/printed/', import.meta.url)).filter((name) => name.endsWith('.html'));
+  const names = readdirSync(new URL('../../../../tests/data/printed/', import.meta.url)).filter((name) =>
+    name.endsWith('.html'),
+  );
   expect(names.length).toBeGreaterThan(10);
   for (const name of names) {
     const page = await load(name);
@@ -111,9 +118,12 @@ it('prints a slip of a whole page and each poster on one, and the roll by buildi
 
 it('prints a notice on one page while its text allows, and never the signature alone', async () => {
   const page = await load('notices.html');
-  const notices = await page
-    .locator('.notice')
-    .evaluateAll((all) => all.map((own) => ({ height: (own.getBoundingClientRect().height / 96) * 25.4, kept: own.querySelectorAll('.last .text').length })));
+  const notices = await page.locator('.notice').evaluateAll((all) =>
+    all.map((own) => ({
+      height: (own.getBoundingClientRect().height / 96) * 25.4,
+      kept: own.querySelectorAll('.last .text').length,
+    })),
+  );
   await page.close();
   // The last is too long for a page in any type.
   expect(notices.map(({ height }) => height < 277)).toEqual([true, true, true, true, true, true, true, false]);
@@ -148,7 +158,9 @@ it('every code is read again from a bad copy', async () => {
     for (const sheet of sheets) {
       // Each code has a serial printed beside it. On slips, the first of the two is the link.
       const serials = (await sheet.innerText()).match(/\b[0-9A-Z]{4}-[0-9A-Z]{4}\b/g) ?? [];
-      expect(await readCodes(sheet, name, 'copy'), name).toEqual(serials.map((serial, at) => (name.startsWith('slips') && at % 2 === 0 ? LINK : serial)));
+      expect(await readCodes(sheet, name, 'copy'), name).toEqual(
+        serials.map((serial, at) => (name.startsWith('slips') && at % 2 === 0 ? LINK : serial)),
+      );
     }
     await page.close();
   }

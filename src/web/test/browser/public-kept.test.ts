@@ -65,7 +65,9 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   await page.getByRole('link', { name: '换手机号' }).click();
   await page.getByLabel('新手机号').fill('139 0431 2468');
   expect(await page.innerText('main')).toContain(name);
-  await page.getByLabel('拍房产证').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: await page.screenshot() });
+  await page
+    .getByLabel('拍房产证')
+    .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: await page.screenshot() });
   await page.getByText('房产证已拍').waitFor();
   expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
   await shoot(page, 'phone-change');
@@ -89,8 +91,16 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
   await shoot(page, 'phone-change-made');
 
-  const { items } = await stage.chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${stage.community}/claims`);
-  const desk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/claims?claim=${items.find((claim) => claim.is_phone_change)?.number}`);
+  const { items } = await stage.chair.ok<{ items: Schema<'Claim'>[] }>(
+    'GET',
+    `/api/v1/communities/${stage.community}/claims`,
+  );
+  const desk = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/claims?claim=${items.find((claim) => claim.is_phone_change)?.number}`,
+  );
   await desk.page.getByRole('button', { name: '打开这份登记' }).click();
   await desk.page.getByText('这个号码收到过验证码').waitFor();
   await shoot(desk.page, 'phone-change-desk');

@@ -1,4 +1,6 @@
-/** How long people need at each screen, and how many clicks and keys. Times are those of a test that never hesitates. */
+/**
+ * How long people need at each screen, and how many clicks and keys. Times are those of a test that never hesitates.
+ */
 import type { BrowserContext } from 'playwright-core';
 
 interface Line {
@@ -23,14 +25,18 @@ export class Stopwatch {
   async countEffort(context: BrowserContext): Promise<void> {
     await context.exposeFunction('spent', (effort: number) => void (this.#effort += effort));
     await context.addInitScript(() => {
-      const spend = (effort: number): void => (globalThis as unknown as { spent: (effort: number) => void }).spent(effort);
+      const spend = (effort: number): void =>
+        (globalThis as unknown as { spent: (effort: number) => void }).spent(effort);
       const filled = new WeakSet<EventTarget>();
       function notice(event: Event): void {
         const { target } = event;
         const type = target instanceof HTMLInputElement ? target.type : '';
         if (event instanceof KeyboardEvent) spend(Number(event.key === 'Enter'));
         // The click that opens the file dialog is one of a file's three.
-        else if (event instanceof MouseEvent) spend(Number(event.detail > 0 && (target as Element).closest('label')?.control?.getAttribute('type') !== 'file'));
+        else if (event instanceof MouseEvent)
+          spend(
+            Number(event.detail > 0 && (target as Element).closest('label')?.control?.getAttribute('type') !== 'file'),
+          );
         else if (type === 'file') spend(3 * ((target as HTMLInputElement).files?.length ?? 0));
         else if (target && type !== 'checkbox' && type !== 'radio' && !filled.has(target)) {
           filled.add(target);
@@ -62,14 +68,26 @@ export class Stopwatch {
     const [clicks, keys, effort, begun] = [this.#clicks, this.#keys, this.#effort, performance.now()];
     const done = await act();
     const seconds = (performance.now() - begun) / 1000;
-    this.#lines.push({ name, seconds, clicks: this.#clicks - clicks, keys: this.#keys - keys, effort: this.#effort - effort });
+    this.#lines.push({
+      name,
+      seconds,
+      clicks: this.#clicks - clicks,
+      keys: this.#keys - keys,
+      effort: this.#effort - effort,
+    });
     return done;
   }
 
   /** A line for each screen. */
   toString(): string {
     const sum = (of: 'seconds' | 'clicks' | 'keys'): number => this.#lines.reduce((all, line) => all + line[of], 0);
-    const all: Line = { name: 'together', seconds: sum('seconds'), clicks: sum('clicks'), keys: sum('keys'), effort: this.#effort };
+    const all: Line = {
+      name: 'together',
+      seconds: sum('seconds'),
+      clicks: sum('clicks'),
+      keys: sum('keys'),
+      effort: this.#effort,
+    };
     return [...this.#lines, all]
       .map(
         ({ name, seconds, clicks, keys, effort }) =>

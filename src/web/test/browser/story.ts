@@ -10,7 +10,8 @@ import { Stopwatch } from './stopwatch.ts';
 import { PHOTO } from './voting.ts';
 
 export const SCAN = { name: 'scan.png', mimeType: 'image/png', buffer: Buffer.from(PHOTO, 'base64') };
-export const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
+export const presses = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click();
 
 /** The first link in the page's content that leads to this screen. */
 export const findLink = (page: Page, screen: string): Locator => page.locator(`main a[href$="/${screen}"]`).first();
@@ -44,7 +45,11 @@ export class Story {
 
   /** Somebody opens an invitation and makes an account. */
   async joins(link: string, name: string, login: string, { isCounted = false } = {}): Promise<Page> {
-    const context = await this.browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN', acceptDownloads: true });
+    const context = await this.browser.newContext({
+      viewport: { width: 1366, height: 768 },
+      locale: 'zh-CN',
+      acceptDownloads: true,
+    });
     await this.watch.watch(context);
     if (isCounted) await this.watch.countEffort(context);
     const clerk = await open(this.browser, this.program, link.slice(this.program.url.length), context);
@@ -121,14 +126,18 @@ export class Story {
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
     await dialog.locator('.paper').waitFor();
-    if (name !== '公布结果') expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
+    if (name !== '公布结果')
+      expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
     const text = await dialog.innerText();
     await this.confirms(page, name);
     await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();
     return text;
   }
 
-  /** The chair makes each notice that is due final, and prints it. `poster` photographs it at `places`, which only the first notice asks for. */
+  /**
+   * The chair makes each notice that is due final, and prints it. `poster` photographs it at `places`, which only the
+   * first notice asks for.
+   */
   async posts(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
     await stage.chair.signIn();
     const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
@@ -160,12 +169,22 @@ export class Story {
     for (const field of fields) await field.fill('2026年3月9日');
     const gaps = fields.length;
     await page.getByRole('button', { name: '写好了，定稿' }).click();
-    const [confirm, photo] = [page.getByRole('dialog').getByRole('button', { name: '定稿' }), page.getByText('还没有照片的位置')];
+    const [confirm, photo] = [
+      page.getByRole('dialog').getByRole('button', { name: '定稿' }),
+      page.getByText('还没有照片的位置'),
+    ];
     await confirm.or(photo).waitFor();
     if ((await confirm.count()) > 0) await confirm.click();
     await photo.waitFor();
-    const notice = await stage.chair.ok<Schema<'Notice'>>('GET', `${stage.path}/notices/${page.url().split('/').pop()}`);
-    this.notices[notice.kind] = { text: notice.parts.map(({ text }) => text).join('\n'), digest: notice.digest ?? '', gaps };
+    const notice = await stage.chair.ok<Schema<'Notice'>>(
+      'GET',
+      `${stage.path}/notices/${page.url().split('/').pop()}`,
+    );
+    this.notices[notice.kind] = {
+      text: notice.parts.map(({ text }) => text).join('\n'),
+      digest: notice.digest ?? '',
+      gaps,
+    };
     return notice;
   }
 

@@ -55,7 +55,10 @@ async function lookTwice(page: Page, name: string): Promise<void> {
   for (const size of ['large', 'usual']) {
     await page.getByRole('button', { name: '大字' }).click();
     await look(page, `${name}-${size}`);
-    expect([await inSight(page.locator('.button.main')), await page.evaluate(() => document.documentElement.scrollWidth)], name).toEqual([1, 360]);
+    expect(
+      [await inSight(page.locator('.button.main')), await page.evaluate(() => document.documentElement.scrollWidth)],
+      name,
+    ).toEqual([1, 360]);
   }
 }
 
@@ -110,7 +113,9 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   await follow(phone, SURVEY.title);
   await phone.getByLabel('路灯').check();
   await look(phone, 'open');
-  expect(await phone.locator('main').innerText()).toMatch(/不是表决，不产生决定[^]*最想先解决哪件事[^]*屋顶漏水[^]*面向：全小区的业主/);
+  expect(await phone.locator('main').innerText()).toMatch(
+    /不是表决，不产生决定[^]*最想先解决哪件事[^]*屋顶漏水[^]*面向：全小区的业主/,
+  );
   await tap(phone, TO_IDENTITY);
   await phone.getByLabel('业主姓名').waitFor();
   await look(phone, 'who');
@@ -184,7 +189,12 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
 itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', async (program) => {
   const estate = await Estate.create(program);
   const text = '业主大会每年至少召开一次。\n业主委员会每届任期五年。';
-  const { id } = await publishList(estate, { purpose: 'comments', title: '议事规则草案', text, convener: 'preparatory_group' });
+  const { id } = await publishList(estate, {
+    purpose: 'comments',
+    title: '议事规则草案',
+    text,
+    convener: 'preparatory_group',
+  });
   const owner = estate.findOwner('5', '101');
   const phone = await scanPoster(program, estate);
   await follow(phone, '议事规则草案');
@@ -202,7 +212,9 @@ itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', 
   await look(phone, 'commented');
 
   await estate.chair.signIn();
-  await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, { body: { adopted: false, reason: '三年换届太频繁。' } });
+  await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, {
+    body: { adopted: false, reason: '三年换届太频繁。' },
+  });
   await follow(phone, '看原文和进展');
   await phone.getByText('收到意见 1 条，已答复 1 条').waitFor();
   expect(await readTexts(phone, 'ol.cards > li')).toEqual([
@@ -212,149 +224,172 @@ itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', 
   await look(phone, 'comments');
 });
 
-itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another building, and shows verdict and objections apart', async (program) => {
-  const estate = await Estate.create(program, { owners: [...OWNERS.slice(0, 1), ...OWNERS.slice(-1)] });
-  const title = '3栋加装电梯';
-  const { id, opens_at } = await publishList(estate, {
-    purpose: 'signed_vote',
-    subject: 'rebuilding',
-    title,
-    text: '方案见公告栏。',
-    extent: [{ building: '3' }],
-    convener: 'preparatory_group',
-  });
-  const phone = await scanPoster(program, estate);
-  await follow(phone, title);
-  await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
-  await look(phone, 'vote-notice');
-  expect(await phone.getByRole('radio').count()).toBe(0);
-  await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
-  await phone.reload();
-  await phone.getByLabel('反对').check();
-  await tap(phone, TO_IDENTITY);
-  const neighbour = estate.findOwner('5', '601');
-  await proveOwner(phone, program, neighbour);
-  await phone.getByRole('alert').waitFor();
-  await look(phone, 'vote-outside');
-  await tap(phone, '换一位业主');
-  const owner = estate.findOwner('3', '101');
-  await proveOwner(phone, program, owner);
-  // The neighbour's choice is not this owner's.
-  expect(await phone.getByLabel('反对').isChecked()).toBe(false);
-  await phone.getByLabel('同意', { exact: true }).check();
-  await look(phone, 'vote');
-  await tap(phone, `以${owner.name}的名义投出`);
-  await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
-  await phone.getByText('每户都表决了，就可能提前结束').waitFor();
-  await look(phone, 'voted');
-  await follow(phone, '我有异议');
-  await phone.getByRole('button', { name: `以${owner.name}的名义提交` }).waitFor();
-  await shoot(phone, 'list-objection');
-  await phone.goBack();
-  await follow(phone, '看原文和进展');
-  await phone.getByRole('link', { name: '您已表决' }).waitFor();
-  await phone.getByText('已记下：同意').waitFor();
+itOn(
+  'SQLite',
+  'a signed vote waits for its notice, takes no owner of another building, and shows verdict and objections apart',
+  async (program) => {
+    const estate = await Estate.create(program, { owners: [...OWNERS.slice(0, 1), ...OWNERS.slice(-1)] });
+    const title = '3栋加装电梯';
+    const { id, opens_at } = await publishList(estate, {
+      purpose: 'signed_vote',
+      subject: 'rebuilding',
+      title,
+      text: '方案见公告栏。',
+      extent: [{ building: '3' }],
+      convener: 'preparatory_group',
+    });
+    const phone = await scanPoster(program, estate);
+    await follow(phone, title);
+    await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
+    await look(phone, 'vote-notice');
+    expect(await phone.getByRole('radio').count()).toBe(0);
+    await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
+    await phone.reload();
+    await phone.getByLabel('反对').check();
+    await tap(phone, TO_IDENTITY);
+    const neighbour = estate.findOwner('5', '601');
+    await proveOwner(phone, program, neighbour);
+    await phone.getByRole('alert').waitFor();
+    await look(phone, 'vote-outside');
+    await tap(phone, '换一位业主');
+    const owner = estate.findOwner('3', '101');
+    await proveOwner(phone, program, owner);
+    // The neighbour's choice is not this owner's.
+    expect(await phone.getByLabel('反对').isChecked()).toBe(false);
+    await phone.getByLabel('同意', { exact: true }).check();
+    await look(phone, 'vote');
+    await tap(phone, `以${owner.name}的名义投出`);
+    await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
+    await phone.getByText('每户都表决了，就可能提前结束').waitFor();
+    await look(phone, 'voted');
+    await follow(phone, '我有异议');
+    await phone.getByRole('button', { name: `以${owner.name}的名义提交` }).waitFor();
+    await shoot(phone, 'list-objection');
+    await phone.goBack();
+    await follow(phone, '看原文和进展');
+    await phone.getByRole('link', { name: '您已表决' }).waitFor();
+    await phone.getByText('已记下：同意').waitFor();
 
-  await estate.chair.signIn();
-  await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
-  await phone.reload();
-  await phone.locator('.totals .tag').getByText('通过', { exact: true }).waitFor();
-  await follow(phone, '我有异议');
-  await phone.getByLabel('您的异议').fill('电梯挡了对面楼的光。');
-  await tap(phone, `以${owner.name}的名义提交`);
-  await follow(phone, '看进展');
-  await follow(phone, '看异议针对的事项');
-  await phone.getByRole('heading', { name: '异议 1 件，未解决' }).waitFor();
-  expect(await phone.locator('.totals').innerText()).toMatch(/^结果\s+通过\s+另有异议 1 件，未解决/);
-  await look(phone, 'vote-result');
-  await follow(phone, '查我家的记录');
-  await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
-  expect(await phone.getByRole('button', { name: /修改|撤回/ }).count()).toBe(0);
-});
+    await estate.chair.signIn();
+    await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
+    await phone.reload();
+    await phone.locator('.totals .tag').getByText('通过', { exact: true }).waitFor();
+    await follow(phone, '我有异议');
+    await phone.getByLabel('您的异议').fill('电梯挡了对面楼的光。');
+    await tap(phone, `以${owner.name}的名义提交`);
+    await follow(phone, '看进展');
+    await follow(phone, '看异议针对的事项');
+    await phone.getByRole('heading', { name: '异议 1 件，未解决' }).waitFor();
+    expect(await phone.locator('.totals').innerText()).toMatch(/^结果\s+通过\s+另有异议 1 件，未解决/);
+    await look(phone, 'vote-result');
+    await follow(phone, '查我家的记录');
+    await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
+    expect(await phone.getByRole('button', { name: /修改|撤回/ }).count()).toBe(0);
+  },
+);
 
-itOn('SQLite', 'one SMS is enough for a survey, a comment, an issue and its answer a week later; a signed vote takes one more', async (program) => {
-  const estate = await Estate.create(program);
-  const owner = estate.findOwner('3', '501');
-  const common = { convener: 'preparatory_group', days: 30 };
-  const questions = [{ text: '您希望建在哪里？', options: ['北门', '地库入口'] }];
-  await publishList(estate, { ...common, purpose: 'opinion', title: '充电棚建在哪里', questions });
-  await publishList(estate, { ...common, purpose: 'comments', title: '停车办法草案', text: '地面车位先到先停。' });
-  const lift = { purpose: 'signed_vote', subject: 'rebuilding', title: '3 栋 1 单元加装电梯', text: '装在北侧。', extent: [{ building: '3' }] };
-  const vote = await publishList(estate, { ...common, ...lift });
-  const payers = [
-    { unit: owner.unit, weight: 100 },
-    { unit: estate.findOwner('3', '601').unit, weight: 700 },
-  ];
-  await estate.chair.ok('POST', `${estate.path}/lists/${vote.id}/shares`, { body: { amount: 48_000_000, payers } });
+itOn(
+  'SQLite',
+  'one SMS is enough for a survey, a comment, an issue and its answer a week later; a signed vote takes one more',
+  async (program) => {
+    const estate = await Estate.create(program);
+    const owner = estate.findOwner('3', '501');
+    const common = { convener: 'preparatory_group', days: 30 };
+    const questions = [{ text: '您希望建在哪里？', options: ['北门', '地库入口'] }];
+    await publishList(estate, { ...common, purpose: 'opinion', title: '充电棚建在哪里', questions });
+    await publishList(estate, { ...common, purpose: 'comments', title: '停车办法草案', text: '地面车位先到先停。' });
+    const lift = {
+      purpose: 'signed_vote',
+      subject: 'rebuilding',
+      title: '3 栋 1 单元加装电梯',
+      text: '装在北侧。',
+      extent: [{ building: '3' }],
+    };
+    const vote = await publishList(estate, { ...common, ...lift });
+    const payers = [
+      { unit: owner.unit, weight: 100 },
+      { unit: estate.findOwner('3', '601').unit, weight: 700 },
+    ];
+    await estate.chair.ok('POST', `${estate.path}/lists/${vote.id}/shares`, { body: { amount: 48_000_000, payers } });
 
-  const phone = await scanPoster(program, estate);
-  const send = `以${owner.name}的名义提交`;
-  /** WeChat keeps nothing of a visit but the cookie. */
-  const scanAgain = async (): Promise<void> => {
-    await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
-    await phone.goto('about:blank');
-    await phone.goto(program.url + estate.page);
-  };
-  await follow(phone, '停车办法草案');
-  await follow(phone, '我要提意见');
-  await proveOwner(phone, program, owner, { remember: true });
-  await phone.getByLabel('您的意见').fill('访客车位太少。');
-  await tap(phone, send);
-  await phone.getByRole('heading', { name: '已收到您的意见' }).waitFor();
+    const phone = await scanPoster(program, estate);
+    const send = `以${owner.name}的名义提交`;
+    /** WeChat keeps nothing of a visit but the cookie. */
+    const scanAgain = async (): Promise<void> => {
+      await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
+      await phone.goto('about:blank');
+      await phone.goto(program.url + estate.page);
+    };
+    await follow(phone, '停车办法草案');
+    await follow(phone, '我要提意见');
+    await proveOwner(phone, program, owner, { remember: true });
+    await phone.getByLabel('您的意见').fill('访客车位太少。');
+    await tap(phone, send);
+    await phone.getByRole('heading', { name: '已收到您的意见' }).waitFor();
 
-  await scanAgain();
-  await phone.evaluate("window.taps = 0; addEventListener('click', (event) => (taps += event.detail), true)");
-  await follow(phone, '充电棚建在哪里');
-  await phone.getByLabel('北门').check();
-  await tap(phone, send);
-  await phone.getByRole('heading', { name: '已记下：北门' }).waitFor();
-  expect(await phone.evaluate('taps')).toBe(3);
-  await phone.getByText('这一条来自记住的手机').waitFor();
-  await follow(phone, '回我家');
-  await phone.getByText('我选了北门').waitFor();
+    await scanAgain();
+    await phone.evaluate("window.taps = 0; addEventListener('click', (event) => (taps += event.detail), true)");
+    await follow(phone, '充电棚建在哪里');
+    await phone.getByLabel('北门').check();
+    await tap(phone, send);
+    await phone.getByRole('heading', { name: '已记下：北门' }).waitFor();
+    expect(await phone.evaluate('taps')).toBe(3);
+    await phone.getByText('这一条来自记住的手机').waitFor();
+    await follow(phone, '回我家');
+    await phone.getByText('我选了北门').waitFor();
 
-  await scanAgain();
-  await follow(phone, '报修、提问题');
-  await phone.getByLabel('什么事').fill('五楼墙角一下雨就湿一片。');
-  await phone.getByRole('checkbox').first().check();
-  await tap(phone, send);
-  await phone.getByRole('link', { name: '看进展' }).waitFor();
-  await estate.chair.change('PUT', `${estate.path}/issues/1/assignment`, { summary: '楼道渗水', party: 'property_company' });
-  await estate.chair.ok('POST', `${estate.path}/issues/1/replies`, { body: { text: '周五上门补漏。' } });
-  await program.wait(7 * 86_400);
-  await scanAgain();
-  await follow(phone, /^我家$/);
-  await phone.getByText('周五上门补漏').waitFor();
-  await phone.getByText('五楼墙角一下雨就湿一片').waitFor();
-  expect(await program.codes(owner.phone)).toBe(1);
+    await scanAgain();
+    await follow(phone, '报修、提问题');
+    await phone.getByLabel('什么事').fill('五楼墙角一下雨就湿一片。');
+    await phone.getByRole('checkbox').first().check();
+    await tap(phone, send);
+    await phone.getByRole('link', { name: '看进展' }).waitFor();
+    await estate.chair.change('PUT', `${estate.path}/issues/1/assignment`, {
+      summary: '楼道渗水',
+      party: 'property_company',
+    });
+    await estate.chair.ok('POST', `${estate.path}/issues/1/replies`, { body: { text: '周五上门补漏。' } });
+    await program.wait(7 * 86_400);
+    await scanAgain();
+    await follow(phone, /^我家$/);
+    await phone.getByText('周五上门补漏').waitFor();
+    await phone.getByText('五楼墙角一下雨就湿一片').waitFor();
+    expect(await program.codes(owner.phone)).toBe(1);
 
-  await program.wait((Date.parse(vote.opens_at) - (await program.now())) / 1000 + 1);
-  await scanAgain();
-  await follow(phone, lift.title);
-  await phone.getByLabel('同意', { exact: true }).check();
-  await tap(phone, TO_IDENTITY);
-  await tap(phone, '发验证码');
-  await findCodeField(phone).fill(await program.code(owner.phone, 1));
-  await tap(phone, '下一步');
-  await phone.getByText('您家预计出').waitFor();
-  expect(await phone.innerText('main')).toMatch(/加装电梯，您同意吗？\s+您家预计出\s+6 万元\s+总价 48 万元[^]*同意[^]*通过的条件/);
-  // A real service has no banner about its clock.
-  await phone.locator('.phone-head').evaluate((head) => head.scrollIntoView());
-  expect(await inSight(phone.locator('.choice'))).toBe(3);
-  await lookTwice(phone, 'price');
-  await tap(phone, `以${owner.name}的名义投出`);
-  await phone.getByRole('link', { name: '保存回执图片' }).waitFor();
-  await lookTwice(phone, 'receipt');
-  expect(await program.codes(owner.phone)).toBe(2);
-});
+    await program.wait((Date.parse(vote.opens_at) - (await program.now())) / 1000 + 1);
+    await scanAgain();
+    await follow(phone, lift.title);
+    await phone.getByLabel('同意', { exact: true }).check();
+    await tap(phone, TO_IDENTITY);
+    await tap(phone, '发验证码');
+    await findCodeField(phone).fill(await program.code(owner.phone, 1));
+    await tap(phone, '下一步');
+    await phone.getByText('您家预计出').waitFor();
+    expect(await phone.innerText('main')).toMatch(
+      /加装电梯，您同意吗？\s+您家预计出\s+6 万元\s+总价 48 万元[^]*同意[^]*通过的条件/,
+    );
+    // A real service has no banner about its clock.
+    await phone.locator('.phone-head').evaluate((head) => head.scrollIntoView());
+    expect(await inSight(phone.locator('.choice'))).toBe(3);
+    await lookTwice(phone, 'price');
+    await tap(phone, `以${owner.name}的名义投出`);
+    await phone.getByRole('link', { name: '保存回执图片' }).waitFor();
+    await lookTwice(phone, 'receipt');
+    expect(await program.codes(owner.phone)).toBe(2);
+  },
+);
 
 itOn('SQLite', 'the doors of an estate beyond the first page of an account are on the phone', async (program) => {
   const operator = await program.operator();
   for (let number = 1; number <= 200; number += 1) {
-    await operator.ok('POST', '/api/v1/communities', { body: { name: `春晖里${number}区`, address: '湖滨路', rules: 'national' } });
+    await operator.ok('POST', '/api/v1/communities', {
+      body: { name: `春晖里${number}区`, address: '湖滨路', rules: 'national' },
+    });
   }
   const estate = await Estate.create(program);
-  const { link } = await estate.chair.ok<{ link: string }>('POST', `${estate.path}/invitations`, { body: { role: 'member' } });
+  const { link } = await estate.chair.ok<{ link: string }>('POST', `${estate.path}/invitations`, {
+    body: { role: 'member' },
+  });
   await operator.ok('POST', '/api/v1/invitations/join', { body: { secret: link.slice(link.indexOf('#') + 1) } });
   await publishList(estate, SURVEY);
   expect(JSON.stringify(await operator.ok('GET', '/api/v1/work'))).not.toContain(estate.community);

@@ -16,5 +16,7 @@ export async function appointTellers({ chair, community, path }: Stage): Promise
 /** Every one of so many owners gets a paper. */
 export async function handOutPapers({ path }: Stage, teller: Person, count: number): Promise<Schema<'PaperIssued'>[]> {
   await teller.ok('POST', `${path}/papers`, { body: { count } });
-  return (await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, { body: { building: '3', handed: true } })).papers;
+  return (
+    await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, { body: { building: '3', handed: true } })
+  ).papers;
 }

@@ -1,4 +1,7 @@
-/** A committee is typed in and takes over; a member sells the flat, an alternate steps in, and a recall and a by-election begin. */
+/**
+ * A committee is typed in and takes over; a member sells the flat, an alternate steps in, and a recall and a
+ * by-election begin.
+ */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { goTo, inspect, open, sitDown } from './desk.ts';
@@ -13,10 +16,14 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-const [DIRECTOR = '', DEPUTY = '', SELLER = '', FOURTH = '', FIFTH = '', ALTERNATE = ''] = OWNERS.map(({ name }) => name);
+const [DIRECTOR = '', DEPUTY = '', SELLER = '', FOURTH = '', FIFTH = '', ALTERNATE = ''] = OWNERS.map(
+  ({ name }) => name,
+);
 
-const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true }).last();
-const rowOf = (page: Page, name: string): Locator => page.getByRole('list', { name: '席位' }).getByRole('listitem').filter({ hasText: name });
+const button = (within: Page | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true }).last();
+const rowOf = (page: Page, name: string): Locator =>
+  page.getByRole('list', { name: '席位' }).getByRole('listitem').filter({ hasText: name });
 
 const taskOf = (page: Page, title: string): Locator => page.locator('.tasks > li').filter({ hasText: title });
 
@@ -95,7 +102,10 @@ itOnBothEngines('a member sells the flat', async (program) => {
   expect(await page.locator('.person-menu').innerText()).toContain('主任');
   await showAllTasks(page);
   await taskOf(page, `收回${SELLER}保管的资料`).waitFor();
-  expect([await rowOf(page, SELLER).getByRole('heading').innerText(), await rowOf(page, FOURTH).count()]).toEqual(['空缺', 1]);
+  expect([await rowOf(page, SELLER).getByRole('heading').innerText(), await rowOf(page, FOURTH).count()]).toEqual([
+    '空缺',
+    1,
+  ]);
   await inspect(page, 'term-sold');
   // 今天 has the same task, and its button leads straight into the dialog.
   await page.getByRole('link', { name: /^今天/ }).first().click();
@@ -103,7 +113,12 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await submit(page, '递补并公告');
   await page.getByRole('heading', { name: '5 个席位，5 人在任' }).waitFor();
 
-  const owner = await open(browser, program, estate.page, await browser.newContext({ viewport: { width: 390, height: 800 }, locale: 'zh-CN' }));
+  const owner = await open(
+    browser,
+    program,
+    estate.page,
+    await browser.newContext({ viewport: { width: 390, height: 800 }, locale: 'zh-CN' }),
+  );
   await owner.page
     .getByRole('link', { name: /^业委会/ })
     .first()
@@ -134,7 +149,9 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await page.getByLabel('卖房').check();
   const sentence = `${FIFTH}自2026年3月2日起不再是本小区业主，资格终止。`;
   // Nobody's role is said to end where no account is known.
-  expect(await page.getByRole('dialog').innerText()).toSatisfy((text: string) => text.includes(sentence) && !text.includes('随即取消'));
+  expect(await page.getByRole('dialog').innerText()).toSatisfy(
+    (text: string) => text.includes(sentence) && !text.includes('随即取消'),
+  );
   await shoot(page, 'desk-term-leave');
   await submit(page, '登记并公告');
   await button(page, '打印公告').click();
@@ -161,7 +178,9 @@ itOnBothEngines('a member sells the flat', async (program) => {
   const phoneDialog = page.getByRole('dialog');
   for (const removes of [false, true]) {
     await page.getByRole('button', { name: '改手机号' }).click();
-    await (removes ? phoneDialog.getByRole('checkbox', { name: /19900010002/ }).check() : phoneDialog.getByLabel('新的手机号').fill('199 0001 0002'));
+    await (removes
+      ? phoneDialog.getByRole('checkbox', { name: /19900010002/ }).check()
+      : phoneDialog.getByLabel('新的手机号').fill('199 0001 0002'));
     await phoneDialog.getByLabel('依据').fill('本人申请');
     await phoneDialog.getByRole('button', { name: '保存' }).click();
     await page.getByRole('link', { name: '19900010002' }).waitFor({ state: removes ? 'detached' : 'visible' });
@@ -198,7 +217,12 @@ itOnBothEngines('a wrong year is corrected, and what the street types in waits f
   const chair = await sitDown(browser, program, estate.chair, `/c/${estate.community}/term`);
   const { page } = chair;
   await button(page, '登记业委会').click();
-  const fields = { 任期的第一天: '2024-02-28', 任期的最后一天: '2026-02-28', 主任: DIRECTOR, 其他委员: `${DEPUTY}、${SELLER}` };
+  const fields = {
+    任期的第一天: '2024-02-28',
+    任期的最后一天: '2026-02-28',
+    主任: DIRECTOR,
+    其他委员: `${DEPUTY}、${SELLER}`,
+  };
   for (const [label, text] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(text);
   await page.getByLabel('年份没有错').check();
   await inspect(page, 'term-past-end');
@@ -208,7 +232,12 @@ itOnBothEngines('a wrong year is corrected, and what the street types in waits f
   await submit(page, '保存并公告');
   await button(page, '更正任期').waitFor({ state: 'detached' });
 
-  const body = { starts_on: '2026-03-01', ends_on: '2031-02-28', seats: 1, members: [{ name: FOURTH, office: 'director' }] };
+  const body = {
+    starts_on: '2026-03-01',
+    ends_on: '2031-02-28',
+    seats: 1,
+    members: [{ name: FOURTH, office: 'director' }],
+  };
   expect((await supervisor.ask('POST', `${estate.path}/terms`, { body })).status).toBe(202);
   await page.reload();
   await page.getByText('还没有生效，等您确认').waitFor();

@@ -1,6 +1,6 @@
 /**
- * The demo's tour, as a newcomer walks it: from the front page to the auditor's verdict. With `YEPIAO_README_PICTURES=FOLDER` it keeps
- * the README's pictures there (`npm run pictures`).
+ * The demo's tour, as a newcomer walks it: from the front page to the auditor's verdict. With
+ * `YEPIAO_README_PICTURES=FOLDER` it keeps the README's pictures there (`npm run pictures`).
  */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -22,18 +22,26 @@ type PublicPoll = components['schemas']['PublicPoll'];
 const readSubtitles = (page: Page): Promise<string[]> =>
   page
     .locator('[data-subtitle]:visible')
-    .evaluateAll((elements) => elements.map((element) => getComputedStyle(element, '::after').content).filter((content) => content !== 'none'));
+    .evaluateAll((elements) =>
+      elements.map((element) => getComputedStyle(element, '::after').content).filter((content) => content !== 'none'),
+    );
 
 /** Switches the screen to English, expects these subtitles on it, and switches back. */
 async function expectSubtitles(page: Page, expected: string[]): Promise<void> {
   await page.getByRole('button', { name: 'EN English' }).click();
-  await expect.poll(() => readSubtitles(page), { timeout: 60_000 }).toEqual(expect.arrayContaining(expected.map((text) => `"${text}"`)));
+  await expect
+    .poll(() => readSubtitles(page), { timeout: 60_000 })
+    .toEqual(expect.arrayContaining(expected.map((text) => `"${text}"`)));
   await page.getByRole('button', { name: '中文' }).click();
   expect(await readSubtitles(page)).toEqual([]);
 }
 
 const ELECTION = "Elect the owners' committee";
-const MATTERS = ["Adopt the rules of procedure for owners' meetings?", "Adopt the estate's house rules?", 'Turn the central green into parking spaces?'];
+const MATTERS = [
+  "Adopt the rules of procedure for owners' meetings?",
+  "Adopt the estate's house rules?",
+  'Turn the central green into parking spaces?',
+];
 
 /** All Chinese strings in a JSON value. */
 function findChinese(value: unknown): string[] {
@@ -55,20 +63,31 @@ describe.runIf(hasDemo)('the demo', () => {
   });
 
   async function readTour(): Promise<{ community: string; poll: string; stage: string }> {
-    return (await fetch(`${demo.origin}/api/demo/tour`, { headers: { Connection: 'close' } })).json() as ReturnType<typeof readTour>;
+    return (await fetch(`${demo.origin}/api/demo/tour`, { headers: { Connection: 'close' } })).json() as ReturnType<
+      typeof readTour
+    >;
   }
 
   /** One of the demo's people asks for something below the poll. */
   async function act<Answer>(login: string, path: string, body?: unknown): Promise<Answer> {
     const json = { 'Content-Type': 'application/json', Connection: 'close' };
-    const session = await fetch(`${demo.origin}/api/demo/sessions`, { method: 'POST', headers: json, body: JSON.stringify({ login }) });
-    const headers = { ...json, Authorization: `Bearer ${((await session.json()) as { access_token: string }).access_token}` };
+    const session = await fetch(`${demo.origin}/api/demo/sessions`, {
+      method: 'POST',
+      headers: json,
+      body: JSON.stringify({ login }),
+    });
+    const headers = {
+      ...json,
+      Authorization: `Bearer ${((await session.json()) as { access_token: string }).access_token}`,
+    };
     const { community, poll } = await readTour();
     const address = `${demo.origin}/api/v1/communities/${community}/polls/${poll}`;
     const version = (await fetch(address, { headers })).headers.get('etag') ?? '';
     const answer = await fetch(
       address + path,
-      body === undefined ? { headers } : { method: 'POST', headers: { ...headers, 'If-Match': version }, body: JSON.stringify(body) },
+      body === undefined
+        ? { headers }
+        : { method: 'POST', headers: { ...headers, 'If-Match': version }, body: JSON.stringify(body) },
     );
     const text = await answer.text();
     expect(answer.ok, `${path}: ${text}`).toBe(true);
@@ -77,7 +96,10 @@ describe.runIf(hasDemo)('the demo', () => {
 
   async function leaveThePath(): Promise<void> {
     const { items } = await act<{ items: { serial: string; state: string }[] }>('jianpiao2', '/papers/list?limit=200');
-    await act('jianpiao2', '/papers/return', { serial: items.find(({ state }) => state === 'handed_over')?.serial, envelope: 'sound' });
+    await act('jianpiao2', '/papers/return', {
+      serial: items.find(({ state }) => state === 'handed_over')?.serial,
+      envelope: 'sound',
+    });
     await act('zuzhang', '/voters/1/slip/void', { because: 'lost' });
     const { meeting } = await act<{ meeting: { closes: string } }>('zuzhang', '');
     await act('zuzhang', '/extend', { until: new Date(Date.parse(meeting.closes) + 2 * 86_400_000).toISOString() });
@@ -94,7 +116,10 @@ describe.runIf(hasDemo)('the demo', () => {
       const { page, context, complaints } = await open(browser, `${demo.origin}/`, { ...LAPTOP, locale });
       await page.locator('.tour').waitFor();
       expect(await inSight(page.locator('.ways > a, .tour .button.main'))).toBe(4);
-      expect(await page.locator('.tour').evaluate((card) => card.getBoundingClientRect().bottom), locale).toBeLessThanOrEqual(LAPTOP.height);
+      expect(
+        await page.locator('.tour').evaluate((card) => card.getBoundingClientRect().bottom),
+        locale,
+      ).toBeLessThanOrEqual(LAPTOP.height);
       for (const size of [LAPTOP, PHONE]) {
         await page.setViewportSize(size);
         expect([...(await axeViolations(page)), ...(await untranslated(page))]).toEqual([]);
@@ -109,7 +134,9 @@ describe.runIf(hasDemo)('the demo', () => {
 
   it('has a subtitle for every text of its polls', async () => {
     const read = async <Answer>(path: string): Promise<Answer> =>
-      (await fetch(`${demo.origin}/api/v1/public/${path}`, { headers: { Connection: 'close' } })).json() as Promise<Answer>;
+      (
+        await fetch(`${demo.origin}/api/v1/public/${path}`, { headers: { Connection: 'close' } })
+      ).json() as Promise<Answer>;
     const listed = await read<{ items: { id: string }[] }>('polls');
     const polls = await Promise.all(listed.items.map(({ id }) => read<PublicPoll>(`polls/${id}`)));
     const texts = polls.flatMap(({ title, community_name, items }) => findChinese([title, community_name, items]));
@@ -226,7 +253,9 @@ describe.runIf(hasDemo)('the demo', () => {
     await page.waitForLoadState('networkidle');
     expect(await page.locator('.tour, .demo-bar, [data-subtitle]').count()).toBe(0);
     const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-    expect(loaded.filter((name) => /\/assets\/(?:start|subtitles|DemoBar)-.*\.js$/.test(name))).toEqual([expect.stringContaining('/start-')]);
+    expect(loaded.filter((name) => /\/assets\/(?:start|subtitles|DemoBar)-.*\.js$/.test(name))).toEqual([
+      expect.stringContaining('/start-'),
+    ]);
     // The canvassers' phones download all files of their page in advance.
     const offlineWorker = await (await fetch(`${program.url}/doors-worker.js`)).text();
     expect([offlineWorker.includes('/assets/doors-'), offlineWorker.includes('subtitles')]).toEqual([true, false]);

@@ -1,6 +1,6 @@
 /**
- * Four trustees, of whom three are needed. Wang follows a link and closes the tab in each step; Li has the page as a file and no network; Zhao
- * has the program; Sun has the independent tool, and does not come to the count.
+ * Four trustees, of whom three are needed. Wang follows a link and closes the tab in each step; Li has the page as a
+ * file and no network; Zhao has the program; Sun has the independent tool, and does not come to the count.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -59,9 +59,12 @@ afterAll(async () => {
 
 const trustee = (command: string, key: string, ...more: string[]): string =>
   run(['trustee', command, '--key', key, '--passphrase-file', at('passphrase'), ...more]);
-const tool = (args: string[], input = ''): string => execFileSync(TOOL ?? '', args, { cwd: at('tool'), input, encoding: 'utf8', stdio: 'pipe' }).trim();
+const tool = (args: string[], input = ''): string =>
+  execFileSync(TOOL ?? '', args, { cwd: at('tool'), input, encoding: 'utf8', stdio: 'pipe' }).trim();
 const post = (place: number, path: string, body: object): Promise<unknown> =>
-  program.ok('POST', `/api/v1/public/trustee/${path}`, { body: { secret: links[place - 1]?.split('#')[1] ?? '', ...body } });
+  program.ok('POST', `/api/v1/public/trustee/${path}`, {
+    body: { secret: links[place - 1]?.split('#')[1] ?? '', ...body },
+  });
 const fetchPublic = async (path: string, name: string): Promise<void> =>
   writeFileSync(at(name), await program.bytes(`/api/v1/public/polls/${stage.poll}/${path}`));
 
@@ -84,10 +87,14 @@ function byProgram(round: number, member: number): string {
 }
 
 function byTool(round: number): string {
-  const step = (args: string, input = ''): string => tool(`setup generate-trustee-key-threshold --group Ed25519 --step ${args}`.split(' '), input);
+  const step = (args: string, input = ''): string =>
+    tool(`setup generate-trustee-key-threshold --group Ed25519 --step ${args}`.split(' '), input);
   if (round === 1) return read(`tool/${step('1 --threshold-context 4/3/4')}.cert`).trim();
   const key = readdirSync(at('tool')).find((name) => name.endsWith('.key')) ?? '';
-  writeFileSync(at(round === 2 ? 'tool/certs' : 'tool/polynomials'), [1, 2, 3, 4].map((member) => `${read(`table/${fileOf(round - 1, member)}`)}\n`).join(''));
+  writeFileSync(
+    at(round === 2 ? 'tool/certs' : 'tool/polynomials'),
+    [1, 2, 3, 4].map((member) => `${read(`table/${fileOf(round - 1, member)}`)}\n`).join(''),
+  );
   if (round === 2) return step(`3 --certs certs --key ${key}`);
   step('4 --certs certs --polynomials polynomials');
   return step(`5 --certs certs --key ${key}`, read(`tool/${key.replace('.key', '.vinput')}`));
@@ -119,7 +126,8 @@ it('service and program state the digests of the files, whose policy admits no a
   expect(() => run(['pages', '--out', folder])).toThrow('is already there');
   for (const { name, sha256 } of pages) {
     const text = read(name);
-    for (const own of [text, await program.bytes(`/${name}`)]) expect(createHash('sha256').update(own).digest('hex')).toBe(sha256);
+    for (const own of [text, await program.bytes(`/${name}`)])
+      expect(createHash('sha256').update(own).digest('hex')).toBe(sha256);
     expect(/content="(default-src 'none';[^"]*)"/.exec(text)?.[1]).not.toMatch(/'self'|'unsafe|connect-src|\*|https?:/);
     // Names of XML namespaces are no addresses.
     expect(text.match(/https?:\/\/(?!www\.w3\.org\/)[a-z][\w.-]+/g), name).toBeNull();
@@ -140,7 +148,9 @@ it('a key counts when its file was loaded once', async () => {
   await wang.press('打印备份纸');
   expect(await wang.countSheets('trustee-paper')).toBe(1);
   expect(await toPaper.count()).toBe(1);
-  expect(readCodes((await wang.page.locator('.paper code').allTextContents()).join())).toEqual(new Uint8Array(readFileSync(wang.key)));
+  expect(readCodes((await wang.page.locator('.paper code').allTextContents()).join())).toEqual(
+    new Uint8Array(readFileSync(wang.key)),
+  );
   expect(await fetchMessages()).toBe(0);
 
   await wang.cheapenKey();
@@ -219,7 +229,8 @@ it('a false message is refused by its sender’s name, and all come to the same 
   li.key = await li.save('存下做好的钥匙文件');
   await fetchMessages();
   // The second run would refuse another joint key than the first has written.
-  for (const key of [at('3.key'), li.key]) expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is made');
+  for (const key of [at('3.key'), li.key])
+    expect(trustee('ceremony', key, '--folder', at('table'))).toContain('The joint key is made');
 });
 
 it('the owners vote, and a trustee keeps a checkpoint', async () => {
@@ -257,7 +268,10 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.sees('作废的电子选票 0 张');
   await wang.sees('用手机投票的只有 1 人：合计就是这个人的选择');
   await wang.inspect('trustee-sign');
-  const [posted] = await Promise.all([wang.page.context().waitForEvent('page'), wang.page.getByRole('link', { name: '公开页' }).click()]);
+  const [posted] = await Promise.all([
+    wang.page.context().waitForEvent('page'),
+    wang.page.getByRole('link', { name: '公开页' }).click(),
+  ]);
   for (const page of [wang.page, posted]) await page.getByText('80.56').first().waitFor();
   await posted.close();
 

@@ -23,14 +23,21 @@ afterAll(() => browser.close());
 itOn('SQLite', 'from the poster in the stair to a printed report with his own line', async (program) => {
   const estate = await Estate.create(program, { owners: OWNERS.slice(0, 1) });
   const title = '3栋加装电梯';
-  const vote = { purpose: 'signed_vote', subject: 'rebuilding', title, text: '方案见公告栏。', convener: 'preparatory_group' };
+  const vote = {
+    purpose: 'signed_vote',
+    subject: 'rebuilding',
+    title,
+    text: '方案见公告栏。',
+    convener: 'preparatory_group',
+  };
   const { id, opens_at } = await publishList(estate, vote);
   await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
 
   await estate.chair.signIn();
   const poster = await browser.newPage({ viewport: { width: 900, height: 1200 } });
   await poster.setContent(await estate.chair.ok<string>('GET', `${estate.path}/board/poster`));
-  const fingerprint = /小区印记\s+((?:\w{4} ){4}\w{4})/.exec(await poster.innerText('body'))?.[1] ?? 'none on the poster';
+  const fingerprint =
+    /小区印记\s+((?:\w{4} ){4}\w{4})/.exec(await poster.innerText('body'))?.[1] ?? 'none on the poster';
   const [address = ''] = await readCodes(poster.locator('body'), 'stair-poster', 'print');
   await poster.close();
   expect(address).toBe(program.url + estate.page);
@@ -58,7 +65,9 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
 
   await follow('核对这张回执');
   await page.getByRole('heading', { name: '回执是真的，记录还在' }).waitFor();
-  expect(await page.innerText('main')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*只是系统现在的说法[^]*${fingerprint}`));
+  expect(await page.innerText('main')).toMatch(
+    new RegExp(`${title}[^]*回执：第 1 条[^]*只是系统现在的说法[^]*${fingerprint}`),
+  );
   expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
   await shoot(page, 'receipt-running');
   const link = page.url();
@@ -78,20 +87,28 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   await page.goto('about:blank');
   await page.goto(link);
   await page.locator('.verdict.passed .own').waitFor();
-  expect(await printReport(page, 'own-line')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`));
+  expect(await printReport(page, 'own-line')).toMatch(
+    new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`),
+  );
 
   // His own page has the line behind the hash, so he needs nobody for a report with his flat and answer.
   await follow('让报告写上我家的房号和选择');
   await page.locator('.foot').getByRole('link', { name: '核对这张回执' }).click();
   await page.locator('.verdict.passed .own', { hasText: '同意' }).waitFor();
-  expect(await printReport(page, 'own-answer')).toMatch(/回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实[^]*须由本人再出示/);
+  expect(await printReport(page, 'own-answer')).toMatch(
+    /回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实[^]*须由本人再出示/,
+  );
 
   // The chair's full form is counted again, and shows what his line says.
-  const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', { body: { login: estate.chair.login, password: PASSWORD } });
+  const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', {
+    body: { login: estate.chair.login, password: PASSWORD },
+  });
   const full = await context.request.get(`${program.url}${estate.path}/lists/${id}/evidence.zip`, {
     headers: { Authorization: `Bearer ${session.access_token}` },
   });
-  await page.locator('input[type=file]').setInputFiles({ name: 'evidence.zip', mimeType: 'application/zip', buffer: await full.body() });
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'evidence.zip', mimeType: 'application/zip', buffer: await full.body() });
   await page.getByRole('heading', { name: '重算结果一致' }).waitFor();
   expect(await page.locator('.verdict .own').innerText()).toMatch(/3栋1单元101.*同意。已计入/);
   expect([...complaints, ...outside]).toEqual([]);

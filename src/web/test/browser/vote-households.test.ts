@@ -33,7 +33,11 @@ afterAll(async () => {
 });
 
 it('an owner in New York sees her three flats beside their sum, and the end in Beijing time', async () => {
-  const context = await browser.newContext({ viewport: { width: 360, height: 640 }, locale: 'zh-CN', timezoneId: 'America/New_York' });
+  const context = await browser.newContext({
+    viewport: { width: 360, height: 640 },
+    locale: 'zh-CN',
+    timezoneId: 'America/New_York',
+  });
   const { page } = await openSlip(browser, voting.slip(8), {}, context);
   await seeTitle(page, /这是您家的选票/);
   expect(await text(page)).toMatch(/402[^]*还有：3\s栋\s2\s单元\s501\s*3\s栋\s2\s单元\s502[^]*237\.56[^]*北京时间/);
@@ -59,7 +63,10 @@ it('a company is asked for its licence, not for an ID card', async () => {
 });
 
 it('the notice of the meeting calls the days of the voting that, and prints no heading without its text', async () => {
-  const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>('GET', `/api/v1/public/polls/${stage.poll}/notices`);
+  const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>(
+    'GET',
+    `/api/v1/public/polls/${stage.poll}/notices`,
+  );
   const digest = items.find(({ kind }) => kind === 'meeting')?.digest ?? '';
   await reader.visit(`#/notices/${digest}`, PHONE, async (page) => {
     await page.getByText(/^公告上写的投票时间 .+ – /).waitFor();
@@ -67,13 +74,18 @@ it('the notice of the meeting calls the days of the voting that, and prints no h
   });
   const page = await browser.newPage();
   // As a saved file: the copier draws pictures, which the notice's policy forbids.
-  await page.setContent(new TextDecoder().decode(await program.bytes(`/api/v1/public/notices/${digest}/print?annexes=false`)));
+  await page.setContent(
+    new TextDecoder().decode(await program.bytes(`/api/v1/public/notices/${digest}/print?annexes=false`)),
+  );
   expect(await readCodes(page.locator('body'), 'notice', 'copy')).toEqual([program.url + stage.page]);
-  // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first line.
+  // Columns break by the rules of pages, and can be measured: on pages of any height a heading stays with its first
+  // line.
   const alone = await page.evaluate(() =>
     Array.from({ length: 60 }, (_, step) => {
       Object.assign(document.body.style, { height: `${400 + 10 * step}px`, columnWidth: '170mm', columnFill: 'auto' });
-      return [...document.querySelectorAll('h2')].map((own) => own.getBoundingClientRect().left !== own.nextElementSibling?.getClientRects()[0]?.left);
+      return [...document.querySelectorAll('h2')].map(
+        (own) => own.getBoundingClientRect().left !== own.nextElementSibling?.getClientRects()[0]?.left,
+      );
     }).flat(),
   );
   expect(new Set(alone)).toEqual(new Set([false]));
@@ -83,7 +95,12 @@ it('the notice of the meeting calls the days of the voting that, and prints no h
 it('an English owner is told who withdrew, and that the questions are the Chinese originals', async () => {
   await stage.chair.signIn();
   const { items } = await stage.chair.ok<{ items: { candidates: { name: string }[] }[] }>('GET', stage.path);
-  await stage.chair.change('POST', `${stage.path}/candidates/5/strike`, { cause: 'withdrew', name: items[0]?.candidates[5]?.name ?? '' }, stage.path);
+  await stage.chair.change(
+    'POST',
+    `${stage.path}/candidates/5/strike`,
+    { cause: 'withdrew', name: items[0]?.candidates[5]?.name ?? '' },
+    stage.path,
+  );
   await reader.visit('', PHONE, (page) => page.getByText('不能当选').first().waitFor());
   const { page, context } = await openSlip(browser, voting.slip(7), { locale: 'en-GB' });
   await main(page).click();

@@ -1,10 +1,24 @@
-/** A phone that is put away, a code that comes late, a hand that shakes: nobody is stuck, and nothing that was done is lost. */
+/**
+ * A phone that is put away, a code that comes late, a hand that shakes: nobody is stuck, and nothing that was done is
+ * lost.
+ */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Program } from './program.ts';
 import { launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
-import { addressLoaded, castIt, chooseAll, isFitForTheOld, leaksNothing, likeWeChat, main, openSlip, seeTitle, type Voter } from './voter.ts';
+import {
+  addressLoaded,
+  castIt,
+  chooseAll,
+  isFitForTheOld,
+  leaksNothing,
+  likeWeChat,
+  main,
+  openSlip,
+  seeTitle,
+  type Voter,
+} from './voter.ts';
 import { Voting } from './voting.ts';
 
 let browser: Browser;
@@ -30,7 +44,9 @@ const field = (page: Page) => page.locator('#typed');
 const chosen = (page: Page): Promise<number> => page.locator('[aria-pressed=true]:not(.tool)').count();
 
 /** Opens a slip with a clock that the test moves, the service's along with it. */
-async function opened(owner: number): Promise<{ voter: Voter; page: Page; passes: (seconds: number) => Promise<void> }> {
+async function opened(
+  owner: number,
+): Promise<{ voter: Voter; page: Page; passes: (seconds: number) => Promise<void> }> {
   const blank = await openSlip(browser, 'about:blank', SMALL);
   const { page } = blank;
   await page.clock.install();
@@ -262,7 +278,12 @@ it('all at once: a slow phone, WeChat, a page thrown away and a code after three
   const before = await program.codes(phoneOf(8));
   const voter = await openSlip(browser, voting.slip(8), {}, context, async (page) => {
     const session = await context.newCDPSession(page);
-    await session.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 50_000, uploadThroughput: 50_000 });
+    await session.send('Network.emulateNetworkConditions', {
+      offline: false,
+      latency: 150,
+      downloadThroughput: 50_000,
+      uploadThroughput: 50_000,
+    });
     await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
   });
   const { page } = voter;

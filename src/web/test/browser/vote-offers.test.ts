@@ -35,8 +35,15 @@ async function openPoll(content: (annex: (title: string) => Json) => Record<stri
   stage.moreFlats = `5,1,101,90.00,钱守业,${idNumber(9)},13900000009\n`;
   const version = await stage.importRoll();
   const upload = `/api/v1/communities/${stage.community}/annexes`;
-  const { sha256, bytes } = await stage.chair.ok<{ sha256: string; bytes: number }>('POST', upload, { raw: Buffer.from(PHOTO, 'base64') });
-  await stage.chair.change('PUT', stage.path, { text: '', ...content((title) => ({ title, sha256, bytes })) }, stage.path);
+  const { sha256, bytes } = await stage.chair.ok<{ sha256: string; bytes: number }>('POST', upload, {
+    raw: Buffer.from(PHOTO, 'base64'),
+  });
+  await stage.chair.change(
+    'PUT',
+    stage.path,
+    { text: '', ...content((title) => ({ title, sha256, bytes })) },
+    stage.path,
+  );
   await stage.step('publish-roll', { roll_version: version });
   await stage.waitFor('roll');
   await stage.announce();
@@ -67,9 +74,16 @@ async function beginBallot(owner: number, onFirstScreen?: (page: Page) => Promis
 
 const answer = (page: Page, name: string): Locator => page.locator('button.answer', { hasText: name });
 const listSizes = (elements: Locator): Promise<string[]> =>
-  elements.evaluateAll((all) => all.map((box) => `${box.clientWidth}×${box.clientHeight} ${getComputedStyle(box.querySelector('.words') ?? box).font}`));
+  elements.evaluateAll((all) =>
+    all.map(
+      (box) => `${box.clientWidth}×${box.clientHeight} ${getComputedStyle(box.querySelector('.words') ?? box).font}`,
+    ),
+  );
 
-/** With the comparison open: on both phones and in both sizes of type, nothing is cut off and no answer looks weightier than another. */
+/**
+ * With the comparison open: on both phones and in both sizes of type, nothing is cut off and no answer looks weightier
+ * than another.
+ */
 async function isReadable(page: Page, name: string): Promise<void> {
   const looks: (Look & { width: number; height: number })[] = [{ width: 320, height: 568 }, PHONE];
   for (const type of ['large', 'usual']) {
@@ -79,7 +93,11 @@ async function isReadable(page: Page, name: string): Promise<void> {
       await isFitForTheOld(page, `${name}-${look.width}-${type}`);
       expect(new Set(await listSizes(page.locator('button.answer'))).size).toBe(1);
       const cells = page.locator('.offer-table dd, button.answer');
-      expect(await cells.evaluateAll((all) => all.filter((cell) => cell.scrollWidth > cell.clientWidth).map((cell) => cell.textContent))).toEqual([]);
+      expect(
+        await cells.evaluateAll((all) =>
+          all.filter((cell) => cell.scrollWidth > cell.clientWidth).map((cell) => cell.textContent),
+        ),
+      ).toEqual([]);
     }
   }
 }
@@ -111,12 +129,17 @@ describe('three companies', () => {
 
     await page.getByText('对比 3 个方案').click();
     await expect.poll(() => inSight(page.locator('.offer-table .abreast dd, .offer-names > b'))).toBe(15);
-    expect((await readAloud(page)).map((heard) => heard.slice('zh-CN: '.length)).join('|')).toMatch(/物业费\|.*绿园物业\|1\.80 元/);
+    expect((await readAloud(page)).map((heard) => heard.slice('zh-CN: '.length)).join('|')).toMatch(
+      /物业费\|.*绿园物业\|1\.80 元/,
+    );
     await isReadable(page, 'offers-compared');
 
     await answer(page, '绿园物业').click();
     voter.chosen.add('绿园物业');
-    const [contract] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: '绿园合同' }).click()]);
+    const [contract] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('link', { name: '绿园合同' }).click(),
+    ]);
     await expect.poll(() => contract.evaluate(() => document.images[0]?.naturalWidth)).toBe(1);
     await contract.close();
 
@@ -170,9 +193,17 @@ describe('three companies', () => {
   });
 
   it('without a majority the result leads to the run-off, and that leads back', async () => {
-    const { items } = await program.ok<{ items: { offers: { name: string }[] }[] }>('GET', `/api/v1/public/polls/${stage.poll}`);
-    const marks = (chosen: string): number[] => [...(items[0]?.offers.map(({ name }) => Number(name === chosen)) ?? []), 0, 0];
-    for (const [index, name] of ['绿园物业', '绿园物业', '安和物业', '安和物业', '嘉宁物业'].entries()) await voting.vote(index + 3, [marks(name)]);
+    const { items } = await program.ok<{ items: { offers: { name: string }[] }[] }>(
+      'GET',
+      `/api/v1/public/polls/${stage.poll}`,
+    );
+    const marks = (chosen: string): number[] => [
+      ...(items[0]?.offers.map(({ name }) => Number(name === chosen)) ?? []),
+      0,
+      0,
+    ];
+    for (const [index, name] of ['绿园物业', '绿园物业', '安和物业', '安和物业', '嘉宁物业'].entries())
+      await voting.vote(index + 3, [marks(name)]);
     await voting.end();
     await voting.count();
     await stage.step('publish-result', null);
@@ -195,7 +226,8 @@ describe('three companies', () => {
 });
 
 describe('the roof of one building', () => {
-  const METHOD = '拆除原有防水层和保温层，重做找平层，铺两道改性沥青卷材，女儿墙和落水口另做加强，完工后蓄水四十八小时验收。';
+  const METHOD =
+    '拆除原有防水层和保温层，重做找平层，铺两道改性沥青卷材，女儿墙和落水口另做加强，完工后蓄水四十八小时验收。';
   const builders = (count: number): Json[] =>
     Array.from({ length: count }, (_, index) => ({
       name: `长春市第${'一二三四五六七八九'.charAt(index)}建筑防水工程有限责任公司`,
@@ -216,7 +248,13 @@ describe('the roof of one building', () => {
       extent: [{ building: '3' }],
       annexes: [annex('漏水照片')],
       items: [
-        { type: 'matter', subject: 'use_of_fund', title: '是否用维修资金修3栋屋面？', text: '重做3栋屋面的防水。', amount: 1_000_000 },
+        {
+          type: 'matter',
+          subject: 'use_of_fund',
+          title: '是否用维修资金修3栋屋面？',
+          text: '重做3栋屋面的防水。',
+          amount: 1_000_000,
+        },
         choice('屋面由哪一家施工？', 2),
         choice('外墙由哪一家施工？', 9),
       ],
@@ -231,7 +269,9 @@ describe('the roof of one building', () => {
       await isFitForTheOld(page, 'roof-whose');
     });
     const { page } = voter;
-    expect(await page.innerText('.cost')).toMatch(/10,000\.00 元\s*您家预计分摊\s*1,197\.95 元\s*从您家的维修资金账户里扣[^]*估算/);
+    expect(await page.innerText('.cost')).toMatch(
+      /10,000\.00 元\s*您家预计分摊\s*1,197\.95 元\s*从您家的维修资金账户里扣[^]*估算/,
+    );
     expect(await page.getByRole('link', { name: /漏水照片/ }).count()).toBe(1);
     expect(await inSight(page.getByText('重做3栋屋面的防水。'))).toBe(1);
     await isFitForTheOld(page, 'roof-matter');

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
 
-const read = (name: string): string => readFileSync(new URL(`../../node_modules/rapidoc/${name}`, import.meta.url), 'utf8');
+const read = (name: string): string =>
+  readFileSync(new URL(`../../node_modules/rapidoc/${name}`, import.meta.url), 'utf8');
 
 /** Browsers keep assets for ever, so the name has a digest of the content. */
 function asset(extension: string, source: string) {
@@ -10,7 +11,10 @@ function asset(extension: string, source: string) {
   return { type: 'asset', fileName: `assets/rapidoc-${digest}.${extension}`, source } as const;
 }
 
-/** Copies RapiDoc's finished bundle and its licences, and puts their addresses into the page. Bundling it again would only take time. */
+/**
+ * Copies RapiDoc's finished bundle and its licences, and puts their addresses into the page. Bundling it again would
+ * only take time.
+ */
 function viewer(): Plugin {
   const script = asset('js', read('dist/rapidoc-min.js'));
   const licences = asset('txt', `RapiDoc\n\n${read('LICENSE.txt')}\n\n${read('dist/rapidoc-min.js.LICENSE.txt')}`);
@@ -22,7 +26,8 @@ function viewer(): Plugin {
     },
     transformIndexHtml: {
       order: 'pre',
-      handler: (html) => html.replace('{{viewer}}', `/${script.fileName}`).replace('{{licences}}', `/${licences.fileName}`),
+      handler: (html) =>
+        html.replace('{{viewer}}', `/${script.fileName}`).replace('{{licences}}', `/${licences.fileName}`),
     },
   };
 }

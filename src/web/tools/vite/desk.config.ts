@@ -14,8 +14,10 @@ export default defineConfig({
       input: { desk: 'desk.html' },
       output: {
         entryFileNames: 'assets/[name]-[hash].js',
-        chunkFileNames: ({ moduleIds }) => `assets/desk-${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
-        assetFileNames: ({ names }) => `assets/${names.some((name) => /^(?:desk|start)\.css$/.test(name)) ? '[name]' : 'desk-base'}-[hash][extname]`,
+        chunkFileNames: ({ moduleIds }) =>
+          `assets/desk-${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
+        assetFileNames: ({ names }) =>
+          `assets/${names.some((name) => /^(?:desk|start)\.css$/.test(name)) ? '[name]' : 'desk-base'}-[hash][extname]`,
       },
     },
   },

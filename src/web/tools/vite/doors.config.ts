@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type Plugin } from 'vite';
 
-/** The service worker, with the names of all files of the page. They hold digests, so every change of the page changes the worker. */
+/**
+ * The service worker, with the names of all files of the page. They hold digests, so every change of the page changes
+ * the worker.
+ */
 const worker = (): Plugin => ({
   name: 'doors-worker',
   enforce: 'post',
@@ -13,7 +16,11 @@ const worker = (): Plugin => ({
       .map((name) => `/${name}`)
       .sort();
     const written = readFileSync(new URL('../../src/doors/worker.js', import.meta.url), 'utf8');
-    this.emitFile({ type: 'asset', fileName: 'doors-worker.js', source: `const ASSETS = ${JSON.stringify(assets)};\n${written}` });
+    this.emitFile({
+      type: 'asset',
+      fileName: 'doors-worker.js',
+      source: `const ASSETS = ${JSON.stringify(assets)};\n${written}`,
+    });
   },
 });
 

@@ -10,8 +10,10 @@ export default defineConfig({
     rolldownOptions: {
       input: { estate: 'estate.html' },
       output: {
-        chunkFileNames: ({ moduleIds }) => `assets/estate-${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
-        assetFileNames: ({ names }) => `assets/${names.includes('estate.css') ? '[name]' : 'estate-base'}-[hash][extname]`,
+        chunkFileNames: ({ moduleIds }) =>
+          `assets/estate-${moduleIds.some((id) => id.includes('/@vue/')) ? 'vue' : '[name]'}-[hash].js`,
+        assetFileNames: ({ names }) =>
+          `assets/${names.includes('estate.css') ? '[name]' : 'estate-base'}-[hash][extname]`,
       },
     },
   },

@@ -4,5 +4,10 @@ import { manual } from '../manual.ts';
 // The manual. Its pages have no script, so the style is the only entry.
 export default defineConfig({
   plugins: [manual()],
-  build: { target: 'es2020', emptyOutDir: false, assetsInlineLimit: 0, rolldownOptions: { input: { help: 'src/help/help.css' } } },
+  build: {
+    target: 'es2020',
+    emptyOutDir: false,
+    assetsInlineLimit: 0,
+    rolldownOptions: { input: { help: 'src/help/help.css' } },
+  },
 });

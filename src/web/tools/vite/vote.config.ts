@@ -12,7 +12,11 @@ const preloadSealer = (): Plugin => ({
     order: 'post',
     handler(_, { bundle = {} }) {
       const sealers = Object.keys(bundle).filter((name) => name.startsWith('assets/sealer-'));
-      return sealers.map((name) => ({ tag: 'link', attrs: { rel: 'modulepreload', href: `/${name}` }, injectTo: 'head' }));
+      return sealers.map((name) => ({
+        tag: 'link',
+        attrs: { rel: 'modulepreload', href: `/${name}` },
+        injectTo: 'head',
+      }));
     },
   },
 });
@@ -21,11 +25,13 @@ const preloadSealer = (): Plugin => ({
 const compress = (): Plugin => ({
   name: 'compress',
   writeBundle({ dir = '' }, bundle) {
-    for (const name of Object.keys(bundle)) writeFileSync(join(dir, `${name}.br`), brotliCompressSync(readFileSync(join(dir, name))));
+    for (const name of Object.keys(bundle))
+      writeFileSync(join(dir, `${name}.br`), brotliCompressSync(readFileSync(join(dir, name))));
   },
 });
 
-// The owner's page is built by itself: in few files, and with only those parts of Vue that it uses. Each 5 kB cost a slow phone 0.1 s.
+// The owner's page is built by itself: in few files, and with only those parts of Vue that it uses. Each 5 kB cost a
+// slow phone 0.1 s.
 export default defineConfig({
   ...pages,
   plugins: [pages.plugins, preloadSealer(), compress()],

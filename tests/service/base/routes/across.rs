@@ -1,4 +1,5 @@
-//! Objects of one community asked for through another: whoever is something there reaches nothing here by its id.
+//! Objects of one community asked for through another: whoever is something there reaches nothing
+//! here by its id.
 
 use std::collections::BTreeMap;
 
@@ -23,9 +24,17 @@ fn an_object_of_another_community_is_not_in_the_own_one(server: &Server) {
             continue;
         }
         world.refresh(known.path);
-        let Some(person) = may.iter().find_map(|role| theirs.get(role)) else { panic!("{place}: nobody may") };
-        let request = request_as(&world, Some(person), known, |path| path.replace(&world.community, &world.other));
-        assert_eq!(code(&route.complete(request, &route.body(&world)).send()), (404, "not_found".into()), "{place}");
+        let Some(person) = may.iter().find_map(|role| theirs.get(role)) else {
+            panic!("{place}: nobody may")
+        };
+        let request = request_as(&world, Some(person), known, |path| {
+            path.replace(&world.community, &world.other)
+        });
+        assert_eq!(
+            code(&route.complete(request, &route.body(&world)).send()),
+            (404, "not_found".into()),
+            "{place}"
+        );
         asked += 1;
     }
     assert!(asked > 60, "{asked}");

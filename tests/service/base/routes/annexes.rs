@@ -14,6 +14,18 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!(PAPER),
         done: 201,
     },
-    Known { method: "GET", path: "/api/v1/communities/{community}/annexes/{sha256}", who: Roles(&ROLES), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/annexes/{sha256}", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/annexes/{sha256}",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/annexes/{sha256}",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
 ];

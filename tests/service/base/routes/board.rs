@@ -62,7 +62,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/take-downs",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
-        body: |world| json!({ "subject": "entry", "id": world.entry, "scope": "files", "reason": "附件里有电话" }),
+        body: |world| {
+            json!({
+                "subject": "entry",
+                "id": world.entry,
+                "scope": "files",
+                "reason": "附件里有电话"
+            })
+        },
         done: 200,
     },
     // `take_downs.rs` undoes some.

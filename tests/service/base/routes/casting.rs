@@ -7,7 +7,13 @@ use super::{Known, none, possession};
 
 pub(super) const TABLE: &[Known] = &[
     // Nobody can vote before the opening: the stories about casting go on.
-    Known { method: "POST", path: "/api/v1/public/polls/{poll}/challenges", who: Anybody, body: none, done: 409 },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/challenges",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/lost-receipts",
@@ -19,7 +25,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions",
         who: Anybody,
-        body: |_| json!({ "credential": "0".repeat(64), "serial": "K7P4-92XD", "nonce": "0", "proof": possession() }),
+        body: |_| {
+            json!({
+                "credential": "0".repeat(64),
+                "serial": "K7P4-92XD",
+                "nonce": "0",
+                "proof": possession()
+            })
+        },
         done: 409,
     },
     Known {
@@ -33,7 +46,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/confirm",
         who: Anybody,
-        body: |_| json!({ "session": "nobody has this", "level": "sms", "challenge": "x", "typed": "123456" }),
+        body: |_| {
+            json!({
+                "session": "nobody has this",
+                "level": "sms",
+                "challenge": "x",
+                "typed": "123456"
+            })
+        },
         done: 409,
     },
     Known {
@@ -55,7 +75,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/token",
         who: Anybody,
-        body: |_| json!({ "session": "x", "credential": "0".repeat(64), "nonce": "0", "proof": possession() }),
+        body: |_| {
+            json!({
+                "session": "x",
+                "credential": "0".repeat(64),
+                "nonce": "0",
+                "proof": possession()
+            })
+        },
         done: 409,
     },
     Known {
@@ -69,7 +96,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/sent-slips/release",
         who: Anybody,
-        body: |_| json!({ "serial": "K7P4-92XD", "challenge": "x", "code": "123456", "last_four": "123X" }),
+        body: |_| {
+            json!({
+                "serial": "K7P4-92XD",
+                "challenge": "x",
+                "code": "123456",
+                "last_four": "123X"
+            })
+        },
         done: 403,
     },
     Known {
@@ -79,9 +113,27 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "ballot": "{}" }),
         done: 401,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/receipts/{tracker}", who: Anybody, body: none, done: 409 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/trackers/{code}", who: Anybody, body: none, done: 409 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/turnout", who: Anybody, body: none, done: 409 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/receipts/{tracker}",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/trackers/{code}",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/turnout",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
     // Nobody has voted: the stories about counting go on.
     Known {
         method: "POST",
@@ -90,10 +142,34 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "reason": "本人说没有投过" }),
         done: 404,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/log/checkpoint", who: Anybody, body: none, done: 409 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/log/entries", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/log/inclusion", who: Anybody, body: none, done: 422 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/log/consistency", who: Anybody, body: none, done: 422 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/log/checkpoint",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/log/entries",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/log/inclusion",
+        who: Anybody,
+        body: none,
+        done: 422,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/log/consistency",
+        who: Anybody,
+        body: none,
+        done: 422,
+    },
     Known { method: "GET", path: "/.well-known/jwks.json", who: Anybody, body: none, done: 200 },
     Known {
         method: "GET",
@@ -135,10 +211,21 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/voter-requests/own",
         who: Anybody,
-        body: |_| json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "way": "slip" }),
+        body: |_| {
+            json!({
+                "unit": { "building": "1", "stair": "1", "room": "101" },
+                "way": "slip"
+            })
+        },
         done: 409,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/voter-requests/own", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/voter-requests/own",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",

@@ -7,8 +7,20 @@ use super::{Known, ROLES, none};
 
 pub(super) const TABLE: &[Known] = &[
     // Nothing is counted before the close: the stories about counting go on.
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/count", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/record", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/count",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/record",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/record/code",
@@ -20,10 +32,23 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/record/pass",
         who: Anybody,
-        body: |_| json!({ "unit": { "room": "1-1-101" }, "name": "张三", "challenge": "x", "code": "123456" }),
+        body: |_| {
+            json!({
+                "unit": { "room": "1-1-101" },
+                "name": "张三",
+                "challenge": "x",
+                "code": "123456"
+            })
+        },
         done: 409,
     },
-    Known { method: "GET", path: "/api/v1/communities/{community}/tasks", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/tasks",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/retention",
@@ -45,15 +70,69 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 204,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/people.bel", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/area.bel", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/result", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/certificate.jws", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/participants", who: Anybody, body: none, done: 409 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/voters/{number}/extract", who: Anybody, body: none, done: 409 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/time-stamps", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/opening.tsr", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/certificate.tsr", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/people.bel",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/area.bel",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/result",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/certificate.jws",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/participants",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/voters/{number}/extract",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/time-stamps",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/opening.tsr",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/certificate.tsr",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/secrecy",
@@ -61,7 +140,13 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    Known { method: "POST", path: "/api/v1/public/trustee/count", who: Anybody, body: |_| json!({ "secret": "x" }), done: 410 },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/trustee/count",
+        who: Anybody,
+        body: |_| json!({ "secret": "x" }),
+        done: 410,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/trustee/signature",

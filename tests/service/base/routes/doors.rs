@@ -10,7 +10,13 @@ const LOOK: &[&str] = &["chair", "member", "supervisor", "canvasser"];
 const VISIT: &[&str] = &["chair", "member", "teller", "canvasser"];
 
 pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls/{poll}/doors", who: Roles(SEE), body: none, done: 409 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/doors",
+        who: Roles(SEE),
+        body: none,
+        done: 409,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/lists",
@@ -43,7 +49,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/visits",
         who: Roles(VISIT),
-        body: |_| json!({ "id": "0".repeat(32), "number": 1, "outcome": "refused", "at": "2026-05-01T10:00:00Z" }),
+        body: |_| {
+            json!({
+                "id": "0".repeat(32),
+                "number": 1,
+                "outcome": "refused",
+                "at": "2026-05-01T10:00:00Z"
+            })
+        },
         done: 409,
     },
     Known {

@@ -1,4 +1,5 @@
-//! The routes of mandates, later entries, boxes and the filing. Folder and sheet are those of the filing; `filing/` has the stories.
+//! The routes of mandates, later entries, boxes and the filing. Folder and sheet are those of the
+//! filing; `filing/` has the stories.
 
 use serde_json::json;
 
@@ -24,7 +25,14 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/mandates",
         who: Roles(DOORS),
-        body: |_| json!({ "kind": "help", "number": 1, "witnesses": ["甲", "乙"], "property_staff": false }),
+        body: |_| {
+            json!({
+                "kind": "help",
+                "number": 1,
+                "witnesses": ["甲", "乙"],
+                "property_staff": false
+            })
+        },
         done: 403,
     },
     Known {
@@ -128,7 +136,13 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls/{poll}/filing", who: Roles(SEE), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/filing",
+        who: Roles(SEE),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/filing/bundle",

@@ -12,7 +12,8 @@ use crate::support::server::{Person, Server};
 const HANDLERS: &[&str] = &["chair", "member", "supervisor"];
 const ISSUES: &str = "/api/v1/communities/{community}/issues";
 
-/// An issue of the owners' committee with a photo and a reply, and somebody of the property company.
+/// An issue of the owners' committee with a photo and a reply, and somebody of the property
+/// company.
 pub(super) struct Issues<'s> {
     pub(super) raised: Raised,
     photo: String,
@@ -27,7 +28,9 @@ impl<'s> Issues<'s> {
         let raised = Raised::new(server, community, &leak());
         raised.add_photo(server, 60).ok(204);
         assign(chair, &raised, "owners_committee").ok(200);
-        chair.post(&format!("{}/replies", raised.path), &json!({ "text": "已联系维修单位" })).ok(200);
+        chair
+            .post(&format!("{}/replies", raised.path), &json!({ "text": "已联系维修单位" }))
+            .ok(200);
         let photo = raised.look(chair).ok(200)["photos"][0].as_str().unwrap().to_owned();
         Self { raised, photo, company: chair.brings(community, "property_company") }
     }
@@ -43,7 +46,13 @@ impl<'s> Issues<'s> {
 
 pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: ISSUES, who: Roles(HANDLERS), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/communities/{community}/issues/{issue}", who: Roles(HANDLERS), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/issues/{issue}",
+        who: Roles(HANDLERS),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/issues/{issue}/look",
@@ -86,11 +95,41 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 204,
     },
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: none, done: 200 },
-    Known { method: "POST", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: |_| leak(), done: 201 },
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/issues/{issue}", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/owner/issues", who: Anybody, body: none, done: 401 },
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/owner/objections", who: Anybody, body: none, done: 401 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/issues",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/communities/{community}/issues",
+        who: Anybody,
+        body: |_| leak(),
+        done: 201,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/issues/{issue}",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/owner/issues",
+        who: Anybody,
+        body: none,
+        done: 401,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/owner/objections",
+        who: Anybody,
+        body: none,
+        done: 401,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/communities/{community}/issues/{issue}/additions",
@@ -129,7 +168,8 @@ pub(super) const TABLE: &[Known] = &[
     },
 ];
 
-/// In an estate with a roll, polls, claims and nominations, it asks every route that needs a session.
+/// In an estate with a roll, polls, claims and nominations, it asks every route that needs a
+/// session.
 fn the_property_company_tries_to_see_owners(server: &Server) {
     let world = World::new(server);
     let Issues { raised, company, .. } = &world.issues;
@@ -140,9 +180,16 @@ fn the_property_company_tries_to_see_owners(server: &Server) {
             if matches!(route.known.who, Anybody) || !route.known.path.contains("{community}") {
                 continue;
             }
-            let answer = route.complete(request(&world, Some(company), route.known), &route.body(&world)).send();
+            let answer = route
+                .complete(request(&world, Some(company), route.known), &route.body(&world))
+                .send();
             if answer.status == 200 {
-                let owners = [("owner", "张三"), ("raiser's surname", "慕"), ("room", "8-1-601"), ("phone", "1390431")];
+                let owners = [
+                    ("owner", "张三"),
+                    ("raiser's surname", "慕"),
+                    ("room", "8-1-601"),
+                    ("phone", "1390431"),
+                ];
                 let text = if route.known.path.ends_with("{picture}") { "" } else { &answer.text };
                 crate::base::privacy::nowhere(&route.place, text, &owners);
                 answered.push(route.place.replace(ISSUES, "…"));
@@ -158,16 +205,34 @@ fn the_property_company_tries_to_see_owners(server: &Server) {
     assert_eq!(company.get(&world.path(ISSUES)).ok(200)["items"], json!([]));
 
     assign(&world.people["chair"], raised, "property_company").ok(200);
-    let its_own = ["GET …", "GET …/{issue}", "POST …/{issue}/look", "GET …/{issue}/photos/{picture}", "POST …/{issue}/replies"];
+    let its_own = [
+        "GET …",
+        "GET …/{issue}",
+        "POST …/{issue}/look",
+        "GET …/{issue}/photos/{picture}",
+        "POST …/{issue}/replies",
+    ];
     assert_eq!(ask_estate(), its_own);
 
     // What spans all estates does not name this one, apart from the account's own entry.
     for route in routes().iter().filter(|route| !route.known.path.contains("{community}")) {
-        let ask = || route.complete(request_as(&world, Some(company), route.known, |path| path), &route.body(&world)).send();
+        let ask = || {
+            route
+                .complete(
+                    request_as(&world, Some(company), route.known, |path| path),
+                    &route.body(&world),
+                )
+                .send()
+        };
         match route.known.who {
             Roles(_) => assert_eq!(code(&ask()), (403, "forbidden".into()), "{}", route.place),
             SignedIn if route.known.method == "GET" => {
-                assert_eq!(ask().text.contains(&world.community), route.known.path == "/api/v1/me", "{}", route.place);
+                assert_eq!(
+                    ask().text.contains(&world.community),
+                    route.known.path == "/api/v1/me",
+                    "{}",
+                    route.place
+                );
             }
             SignedIn | Anybody => {}
         }

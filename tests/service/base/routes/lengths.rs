@@ -1,4 +1,5 @@
-//! Lengths and bounds that the document says of what stands in an address: whoever goes beyond is refused by every route that says so.
+//! Lengths and bounds that the document says of what stands in an address: whoever goes beyond is
+//! refused by every route that says so.
 
 use serde_json::Value;
 
@@ -36,15 +37,28 @@ fn what_the_document_says_of_addresses_is_held(server: &Server) {
         if known.done >= 300 {
             continue;
         }
-        let (_, _, operation) = described.iter().find(|(path, method, _)| known.path == path && known.method == method).unwrap();
-        for parameter in operation["parameters"].as_array().into_iter().flatten().filter(|parameter| parameter["in"] == "query") {
+        let (_, _, operation) = described
+            .iter()
+            .find(|(path, method, _)| known.path == path && known.method == method)
+            .unwrap();
+        for parameter in operation["parameters"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter(|parameter| parameter["in"] == "query")
+        {
             for value in beyond(&parameter["schema"]) {
                 world.refresh(known.path);
                 let name = parameter["name"].as_str().unwrap();
                 let request = request_as(&world, allowed(&world, known), known, |path| {
-                    let (path, query) = path.split_once('?').map_or((path.as_str(), ""), |(path, query)| (path, query));
-                    let others = query.split('&').filter(|part| !part.is_empty() && part.split('=').next() != Some(name));
-                    let query: Vec<String> = others.map(str::to_owned).chain([format!("{name}={value}")]).collect();
+                    let (path, query) = path
+                        .split_once('?')
+                        .map_or((path.as_str(), ""), |(path, query)| (path, query));
+                    let others = query
+                        .split('&')
+                        .filter(|part| !part.is_empty() && part.split('=').next() != Some(name));
+                    let query: Vec<String> =
+                        others.map(str::to_owned).chain([format!("{name}={value}")]).collect();
                     format!("{path}?{}", query.join("&"))
                 });
                 let answer = route.complete(request, &route.body(&world)).send();

@@ -23,12 +23,20 @@ const TICK: &str = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick
 pub(super) struct Meetings(RefCell<Value>);
 
 fn needs_minutes(template: &str) -> bool {
-    ["/minutes", "/notice", "/scans"].iter().any(|part| template.contains(&format!("{{meeting}}{part}")))
+    ["/minutes", "/notice", "/scans"]
+        .iter()
+        .any(|part| template.contains(&format!("{{meeting}}{part}")))
 }
 
 impl Meetings {
     /// A new meeting in the state that a route needs.
-    pub(super) fn refresh(&self, server: &Server, chair: &Person<'_>, community: &str, template: &str) {
+    pub(super) fn refresh(
+        &self,
+        server: &Server,
+        chair: &Person<'_>,
+        community: &str,
+        template: &str,
+    ) {
         if !template.contains("{meeting}") {
             return;
         }
@@ -48,14 +56,21 @@ impl Meetings {
     }
 
     pub(super) fn etag(template: &str) -> Option<&'static str> {
-        template.contains("{meeting}").then_some(if needs_minutes(template) { "\"2\"" } else { "\"1\"" })
+        template.contains("{meeting}").then_some(if needs_minutes(template) {
+            "\"2\""
+        } else {
+            "\"1\""
+        })
     }
 
     pub(super) fn fill(&self, template: &str) -> String {
         let meeting = self.0.borrow();
         let scan = meeting["scans"][0]["id"].as_str().unwrap_or("none");
-        let filled = template.replace("{meeting}/scans/{file}", &format!("{{meeting}}/scans/{scan}"));
-        filled.replace("{meeting}", meeting["id"].as_str().unwrap()).replace("{duty}/{subject}", "file_change/none")
+        let filled =
+            template.replace("{meeting}/scans/{file}", &format!("{{meeting}}/scans/{scan}"));
+        filled
+            .replace("{meeting}", meeting["id"].as_str().unwrap())
+            .replace("{duty}/{subject}", "file_change/none")
     }
 }
 
@@ -66,7 +81,13 @@ fn today(world: &World<'_>) -> Value {
 pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: MEETINGS, who: READERS, body: none, done: 200 },
     Known { method: "POST", path: MEETINGS, who: WRITERS, body: today, done: 201 },
-    Known { method: "GET", path: "/api/v1/communities/{community}/meetings/attendance", who: READERS, body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/meetings/attendance",
+        who: READERS,
+        body: none,
+        done: 200,
+    },
     Known { method: "GET", path: MEETING, who: READERS, body: none, done: 200 },
     Known { method: "PUT", path: MEETING, who: WRITERS, body: today, done: 200 },
     Known { method: "DELETE", path: MEETING, who: WRITERS, body: none, done: 204 },

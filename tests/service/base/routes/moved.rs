@@ -1,4 +1,5 @@
-//! What an estate keeps between two polls is written on SQLite, and read on PostgreSQL after `yepiao move`.
+//! What an estate keeps between two polls is written on SQLite, and read on PostgreSQL after
+//! `yepiao move`.
 
 use super::{World, allowed, routes};
 use crate::support::cluster::Database;
@@ -9,7 +10,9 @@ const COMPARED: [&str; 6] = ["/lists", "/petitions", "/terms", "/meetings", "/bo
 /// Drafts and printed sheets have the time of asking. Stored times are compared by `move` itself.
 fn drop_times_of_day(text: &str) -> String {
     let is_time = |piece: &&str| matches!(piece.as_bytes(), [b'0'..=b'9', b'0'..=b'9', b':', ..]);
-    text.split_inclusive(|sign| !matches!(sign, '0'..='9' | ':' | '.')).filter(|piece| !is_time(piece)).collect()
+    text.split_inclusive(|sign| !matches!(sign, '0'..='9' | ':' | '.'))
+        .filter(|piece| !is_time(piece))
+        .collect()
 }
 
 #[test]
@@ -20,19 +23,28 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
     let world = World::new(&server);
     let close = world.path("/api/v1/communities/{community}/lists/{list}/close");
     world.people["chair"].request("POST", &close).send().ok(200);
-    let known = routes().into_iter().map(|route| route.known).filter(|known| known.method == "GET" && known.done == 200);
+    let known = routes()
+        .into_iter()
+        .map(|route| route.known)
+        .filter(|known| known.method == "GET" && known.done == 200);
     let requests: Vec<_> = known
         .filter(|known| COMPARED.iter().any(|part| known.path.contains(part)))
         // Workbooks and evidence files are compressed, with the time of asking inside.
         .filter(|known| !known.path.ends_with(".xlsx") && !known.path.contains("/evidence"))
         .inspect(|known| world.refresh(known.path))
-        .map(|known| (world.path(known.path), allowed(&world, known).map(|person| format!("Bearer {}", person.token))))
+        .map(|known| {
+            (
+                world.path(known.path),
+                allowed(&world, known).map(|person| format!("Bearer {}", person.token)),
+            )
+        })
         .collect();
     assert!(COMPARED.iter().all(|part| requests.iter().any(|(path, _)| path.contains(part))));
     let pass = world.petition.1.clone();
     let read_all = |server: &Server| {
         Vec::from_iter(requests.iter().map(|(path, token)| {
-            let (name, value) = token.as_ref().map_or(("Yepiao-Secret", &pass), |token| ("Authorization", token));
+            let (name, value) =
+                token.as_ref().map_or(("Yepiao-Secret", &pass), |token| ("Authorization", token));
             let answer = server.request("GET", path).header(name, value).send();
             assert_eq!(answer.status, 200, "{path}: {}", answer.text);
             drop_times_of_day(&answer.text)

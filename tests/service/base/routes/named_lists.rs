@@ -24,7 +24,11 @@ pub(super) struct Lists {
 }
 
 fn survey() -> Value {
-    json!({ "purpose": "opinion", "title": "先问问大家", "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }] })
+    json!({
+        "purpose": "opinion",
+        "title": "先问问大家",
+        "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }]
+    })
 }
 
 fn shares() -> Value {
@@ -32,11 +36,18 @@ fn shares() -> Value {
 }
 
 fn comment(id: char, voter: &Value) -> Value {
-    json!({ "id": id.to_string().repeat(32), "voter": voter, "way": "door", "signature": "M1 1L2 2", "comment": { "text": "好" } })
+    json!({
+        "id": id.to_string().repeat(32),
+        "voter": voter,
+        "way": "door",
+        "signature": "M1 1L2 2",
+        "comment": { "text": "好" }
+    })
 }
 
 fn owner(more: &[&str]) -> Value {
-    let mut body = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "张三" });
+    let mut body =
+        json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "张三" });
     for field in more {
         body[*field] = json!("000000");
     }
@@ -47,15 +58,24 @@ impl Lists {
     pub(super) fn new(chair: &Person<'_>, community: &str) -> Self {
         let id = |made: Value| made["id"].as_str().unwrap().to_owned();
         let draft = |body: &Value| id(chair.post(&format!("{community}/lists"), body).ok(201));
-        let publish =
-            |body: &Value| id(chair.request("POST", &format!("{community}/lists/{}/publish", draft(body))).send().ok(200));
-        let open = publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条" }));
+        let publish = |body: &Value| {
+            id(chair
+                .request("POST", &format!("{community}/lists/{}/publish", draft(body)))
+                .send()
+                .ok(200))
+        };
+        let open =
+            publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条" }));
         let path = format!("{community}/lists/{open}");
         let voter = chair.get(&format!("{path}/households")).ok(200)["items"][0]["voter"].clone();
         chair.post(&format!("{path}/lines"), &comment('0', &voter)).ok(200);
-        let scan =
-            id(chair.request("POST", &format!("{path}/scans")).raw("application/octet-stream", PAPER.as_bytes()).send().ok(201));
-        let lift = publish(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
+        let scan = id(chair
+            .request("POST", &format!("{path}/scans"))
+            .raw("application/octet-stream", PAPER.as_bytes())
+            .send()
+            .ok(201));
+        let lift =
+            publish(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
         chair.post(&format!("{community}/lists/{lift}/shares"), &shares()).ok(200);
         let body = survey();
         Self {
@@ -75,16 +95,28 @@ impl Lists {
             Some("") if !template.contains("/public/") => &self.draft,
             Some("/publish") => &self.to_publish,
             Some("/cancel") => &self.to_cancel,
-            Some("/close" | "/table" | "/table.csv" | "/table.xlsx" | "/evidence.zip") => &self.to_close,
+            Some("/close" | "/table" | "/table.csv" | "/table.xlsx" | "/evidence.zip") => {
+                &self.to_close
+            }
             Some("/shares") => &self.lift,
             Some(_) => &self.open,
             None => return template.to_owned(),
         };
-        template.replace("{list}", list).replace("{sheet}", "notice").replace("{scan}", &self.scan).replace("{comment}", "1")
+        template
+            .replace("{list}", list)
+            .replace("{sheet}", "notice")
+            .replace("{scan}", &self.scan)
+            .replace("{comment}", "1")
     }
 }
 
-const fn route(method: &'static str, path: &'static str, who: Who, body: fn(&World<'_>) -> Value, done: u16) -> Known {
+const fn route(
+    method: &'static str,
+    path: &'static str,
+    who: Who,
+    body: fn(&World<'_>) -> Value,
+    done: u16,
+) -> Known {
     Known { method, path, who, body, done }
 }
 
@@ -117,14 +149,26 @@ pub(super) const TABLE: &[Known] = &[
     route("GET", staff!("/{list}/shares"), READ, none, 200),
     route("POST", staff!("/{list}/shares"), WRITE, |_| shares(), 200),
     route("GET", staff!("/{list}/progress"), READ, none, 200),
-    route("GET", staff!("/{list}/households"), Roles(&["chair", "member", "supervisor", "canvasser"]), none, 200),
+    route(
+        "GET",
+        staff!("/{list}/households"),
+        Roles(&["chair", "member", "supervisor", "canvasser"]),
+        none,
+        200,
+    ),
     route("POST", staff!("/{list}/lines"), ENTER, |world| comment('1', &world.lists.voter), 200),
     route("GET", staff!("/{list}/lines"), READ, none, 200),
     route("POST", staff!("/{list}/scans"), ENTER, |_| json!(PAPER), 201),
     route("GET", staff!("/{list}/scans"), READ, none, 200),
     route("GET", staff!("/{list}/scans/{scan}"), READ, none, 200),
     route("GET", staff!("/{list}/comments"), READ, none, 200),
-    route("POST", staff!("/{list}/comments/{comment}/answer"), WRITE, |_| json!({ "adopted": false, "reason": "另议" }), 200),
+    route(
+        "POST",
+        staff!("/{list}/comments/{comment}/answer"),
+        WRITE,
+        |_| json!({ "adopted": false, "reason": "另议" }),
+        200,
+    ),
     route("GET", public!("lists"), Anybody, none, 200),
     route("GET", public!("lists/{list}"), Anybody, none, 200),
     route("GET", public!("lists/{list}/evidence.zip"), Anybody, none, 200),

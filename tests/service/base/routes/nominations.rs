@@ -20,20 +20,38 @@ pub(super) struct Nominations {
 
 /// Whether a route is about nominations or candidates.
 fn is_ours(template: &str) -> bool {
-    ["/nominations", "/candidates", "/publish-candidates"].iter().any(|part| template.contains(part))
+    ["/nominations", "/candidates", "/publish-candidates"]
+        .iter()
+        .any(|part| template.contains(part))
 }
 
 impl Nominations {
     /// After the overlaps of the version were decided.
     pub(super) fn new(chair: &Person<'_>, community: &str, version: &str) -> Self {
-        let item = json!({ "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5 });
-        let made = chair.post(&format!("{community}/polls"), &json!({ "title": "首次业主大会", "items": [item] })).ok(201);
+        let item = json!({
+            "type": "committee",
+            "title": "选举业主委员会委员",
+            "scope": "whole",
+            "seats": 5
+        });
+        let made = chair
+            .post(
+                &format!("{community}/polls"),
+                &json!({ "title": "首次业主大会", "items": [item] }),
+            )
+            .ok(201);
         let poll = made["id"].as_str().unwrap().to_owned();
         let path = format!("{community}/polls/{poll}");
         let publish = ("publish-roll", json!({ "roll_version": version }));
-        for (step, body) in [publish, ("open-nomination", json!({ "override_reason": "街道同意" }))] {
+        for (step, body) in [publish, ("open-nomination", json!({ "override_reason": "街道同意" }))]
+        {
             let etag = chair.get(&path).etag();
-            chair.request("POST", &format!("{path}/{step}")).header("If-Match", &etag).json(&body).send().ok(200);
+            chair
+                .request("POST", &format!("{path}/{step}"))
+                .header("If-Match", &etag)
+                .json(&body)
+                .send()
+                .ok(200);
         }
         let nobody = Nominee { id: String::new(), number: String::new(), secret: String::new() };
         Self { path, poll, nominee: nobody.into(), photo: RefCell::default() }
@@ -49,12 +67,16 @@ impl Nominations {
         let looked = member.request("POST", &format!("{before}/look")).send();
         if looked.status == 200 {
             // Refused where the nominee has withdrawn already.
-            member.request("POST", &format!("{before}/withdraw")).header("If-Match", &looked.etag()).send();
+            member
+                .request("POST", &format!("{before}/withdraw"))
+                .header("If-Match", &looked.etag())
+                .send();
         }
         let nominee = Nominee::of(&member.post(&nominations, &nominated("李四", "101")).ok(201));
         if template.contains("{photo}") {
             let path = format!("{nominations}/{}", nominee.id);
-            let taken = member.request("POST", &format!("{path}/photo")).header("If-Match", "\"1\"");
+            let taken =
+                member.request("POST", &format!("{path}/photo")).header("If-Match", "\"1\"");
             taken.raw("image/jpeg", &photo(20, 20)).send().ok(200);
             let looked = member.request("POST", &format!("{path}/look")).send().ok(200);
             *self.photo.borrow_mut() = looked["photos"][0]["id"].as_str().unwrap().into();
@@ -82,13 +104,19 @@ impl Nominations {
 
     /// The version of what a route changes, if it is about nominations.
     pub(super) fn etag(template: &str) -> Option<&'static str> {
-        is_ours(template).then(|| if template.ends_with("/publish-candidates") { "\"3\"" } else { "\"1\"" })
+        is_ours(template)
+            .then(|| if template.ends_with("/publish-candidates") { "\"3\"" } else { "\"1\"" })
     }
 }
 
 /// A form on paper.
 fn nominated(name: &str, room: &str) -> Value {
-    json!({ "origin": { "type": "self_nominated" }, "unit": unit(room), "name": name, "form": form() })
+    json!({
+        "origin": { "type": "self_nominated" },
+        "unit": unit(room),
+        "name": name,
+        "form": form()
+    })
 }
 
 fn none(_: &super::World<'_>) -> Value {
@@ -99,8 +127,20 @@ const SEE: &[&str] = &["chair", "member", "supervisor"];
 const REVIEW: &[&str] = &["chair", "member"];
 
 pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/nominations/own", who: Anybody, body: none, done: 401 },
-    Known { method: "POST", path: "/api/v1/public/polls/{poll}/nominations/own", who: Anybody, body: |_| form(), done: 401 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/nominations/own",
+        who: Anybody,
+        body: none,
+        done: 401,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/nominations/own",
+        who: Anybody,
+        body: |_| form(),
+        done: 401,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations",
@@ -221,11 +261,31 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations",
         who: Anybody,
-        body: |_| json!({ "unit": unit("101"), "name": "张三", "challenge": "none", "code": "123456", "form": form() }),
+        body: |_| {
+            json!({
+                "unit": unit("101"),
+                "name": "张三",
+                "challenge": "none",
+                "code": "123456",
+                "form": form()
+            })
+        },
         done: 410,
     },
-    Known { method: "GET", path: "/api/v1/public/nominations/{number}", who: Anybody, body: none, done: 200 },
-    Known { method: "PUT", path: "/api/v1/public/nominations/{number}", who: Anybody, body: |_| form(), done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/nominations/{number}",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "PUT",
+        path: "/api/v1/public/nominations/{number}",
+        who: Anybody,
+        body: |_| form(),
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/photo",
@@ -234,7 +294,13 @@ pub(super) const TABLE: &[Known] = &[
         done: 415,
     },
     // Somebody who nominated themselves has nothing to agree to.
-    Known { method: "POST", path: "/api/v1/public/nominations/{number}/consent/code", who: Anybody, body: none, done: 409 },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/nominations/{number}/consent/code",
+        who: Anybody,
+        body: none,
+        done: 409,
+    },
     Known {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/consent",
@@ -242,9 +308,33 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "challenge": "none", "code": "123456", "form": form() }),
         done: 409,
     },
-    Known { method: "POST", path: "/api/v1/public/nominations/{number}/withdraw", who: Anybody, body: none, done: 204 },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/nominations/{number}/withdraw",
+        who: Anybody,
+        body: none,
+        done: 204,
+    },
     // Nothing is published here.
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/candidates", who: Anybody, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/candidates/lots", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/candidates/photos/{photo}", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/candidates",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/candidates/lots",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
 ];

@@ -30,7 +30,13 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     // It was changed a line above: the stories about notices throw one away.
-    Known { method: "DELETE", path: NOTICE, who: Roles(&["chair", "member"]), body: none, done: 412 },
+    Known {
+        method: "DELETE",
+        path: NOTICE,
+        who: Roles(&["chair", "member"]),
+        body: none,
+        done: 412,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
@@ -55,9 +61,39 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     // A frozen notice hangs whatever its poll is.
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/notices", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/notices/{digest}", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/notices/{digest}/frozen", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/notices/{digest}/text", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/notices/{digest}/print", who: Anybody, body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/notices",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/notices/{digest}",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/notices/{digest}/frozen",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/notices/{digest}/text",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/notices/{digest}/print",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
 ];

@@ -23,11 +23,16 @@ pub(super) struct Office {
 
 impl Office {
     /// Also returns somebody of its staff.
-    pub(super) fn new<'s>(server: &'s Server, operator: &Person<'_>, community: &str) -> (Self, Person<'s>) {
+    pub(super) fn new<'s>(
+        server: &'s Server,
+        operator: &Person<'_>,
+        community: &str,
+    ) -> (Self, Person<'s>) {
         let district = create(operator, "district", "朝阳区", None);
         let id = create(operator, "street", "湖滨街道", Some(&district));
         assign(operator, community, &id);
-        let invitation = operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
+        let invitation =
+            operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
         let staff = server.accepts(&invite(operator, &id));
         (Self { id, district, invitation: invitation["id"].as_str().unwrap().to_owned() }, staff)
     }
@@ -36,31 +41,64 @@ impl Office {
         if !template.contains("{office}") {
             return template.to_owned();
         }
-        template.replace("{office}", &self.id).replace("{invitation}", &self.invitation).replace("{account}", &staff.id)
+        template
+            .replace("{office}", &self.id)
+            .replace("{invitation}", &self.invitation)
+            .replace("{account}", &staff.id)
     }
 }
 
-const fn route(method: &'static str, path: &'static str, who: Who, body: fn(&World<'_>) -> Value, done: u16) -> Known {
+const fn route(
+    method: &'static str,
+    path: &'static str,
+    who: Who,
+    body: fn(&World<'_>) -> Value,
+    done: u16,
+) -> Known {
     Known { method, path, who, body, done }
 }
 
 pub(super) const TABLE: &[Known] = &[
     route("GET", "/api/v1/offices", SignedIn, none, 200),
-    route("POST", "/api/v1/offices", OPERATOR, |_| json!({ "kind": "street", "name": "南湖街道" }), 201),
+    route(
+        "POST",
+        "/api/v1/offices",
+        OPERATOR,
+        |_| json!({ "kind": "street", "name": "南湖街道" }),
+        201,
+    ),
     route("GET", "/api/v1/offices/{office}", BOTH, none, 200),
-    route("PUT", "/api/v1/offices/{office}", OPERATOR, |_| json!({ "name": "湖滨街道办事处" }), 200),
+    route(
+        "PUT",
+        "/api/v1/offices/{office}",
+        OPERATOR,
+        |_| json!({ "name": "湖滨街道办事处" }),
+        200,
+    ),
     route("GET", "/api/v1/offices/{office}/overview", STAFF, none, 200),
     route("GET", "/api/v1/offices/{office}/summary", STAFF, none, 200),
     route("POST", "/api/v1/offices/{office}/communities", BOTH, about, 201),
     route("GET", "/api/v1/offices/{office}/staff", BOTH, none, 200),
-    route("POST", "/api/v1/offices/{office}/invitations", OPERATOR, |_| json!({ "name": "李明远" }), 201),
+    route(
+        "POST",
+        "/api/v1/offices/{office}/invitations",
+        OPERATOR,
+        |_| json!({ "name": "李明远" }),
+        201,
+    ),
     route("GET", "/api/v1/offices/{office}/invitations", OPERATOR, none, 200),
     route("DELETE", "/api/v1/offices/{office}/invitations/{invitation}", OPERATOR, none, 204),
     route("POST", "/api/v1/offices/{office}/staff/{account}/reset", OPERATOR, none, 201),
     route("DELETE", "/api/v1/offices/{office}/staff/{account}", OPERATOR, none, 204),
     route("GET", "/api/v1/communities/{community}/office", Roles(&ROLES), none, 200),
     route("DELETE", "/api/v1/communities/{community}/office", OPERATOR, none, 204),
-    route("PUT", "/api/v1/communities/{community}/office", OPERATOR, |world| json!({ "office": world.office.id }), 204),
+    route(
+        "PUT",
+        "/api/v1/communities/{community}/office",
+        OPERATOR,
+        |world| json!({ "office": world.office.id }),
+        204,
+    ),
 ];
 
 fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(server: &Server) {
@@ -70,8 +108,11 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
     let next_door = create(operator, "street", "南湖街道", Some(&world.office.district));
     assign(operator, &world.other, &next_door);
     let neighbour = server.accepts(&invite(operator, &next_door));
-    let is_secret =
-        |text: &str| [world.community.as_str(), world.office.id.as_str(), "湖光小区"].iter().any(|part| text.contains(part));
+    let is_secret = |text: &str| {
+        [world.community.as_str(), world.office.id.as_str(), "湖光小区"]
+            .iter()
+            .any(|part| text.contains(part))
+    };
     let mut refused = 0;
     let mut read = 0;
     for route in routes() {
@@ -81,12 +122,19 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         let may = match known.who {
             Anybody => continue,
             SignedIn => {
-                assert!(known.method != "GET" || !is_secret(&ask(&neighbour).send().text), "{place}");
+                assert!(
+                    known.method != "GET" || !is_secret(&ask(&neighbour).send().text),
+                    "{place}"
+                );
                 continue;
             }
             Roles(may) => may,
         };
-        let expected = if known.path.contains("{community}") { (404, "not_found") } else { (403, "forbidden") };
+        let expected = if known.path.contains("{community}") {
+            (404, "not_found")
+        } else {
+            (403, "forbidden")
+        };
         let answer = route.complete(ask(&neighbour), &route.body(&world)).send();
         assert_eq!(code(&answer), (expected.0, expected.1.into()), "{place}");
         refused += 1;
@@ -94,11 +142,17 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         // Its own staff are supervisors, who may also invite: `offices.rs` has the limits of that.
         let is_inviting = known.path.starts_with("/api/v1/communities/{community}/invitations");
         if !may.contains(&"supervisor") && !may.contains(&"street") && !is_inviting {
-            assert_eq!(ask(own).header("If-Match", "\"1\"").raw("application/json", b"{").send().status, 403, "{place}");
+            assert_eq!(
+                ask(own).header("If-Match", "\"1\"").raw("application/json", b"{").send().status,
+                403,
+                "{place}"
+            );
         } else if known.method == "GET" {
             let status = ask(own).send().status;
             assert!(
-                status != 403 && (!may.contains(&"supervisor") || status == ask(&world.people["supervisor"]).send().status),
+                status != 403
+                    && (!may.contains(&"supervisor")
+                        || status == ask(&world.people["supervisor"]).send().status),
                 "{place}"
             );
             read += 1;
@@ -112,27 +166,40 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         format!("communities?office={}", world.office.id),
         format!("communities?q={words}"),
     ] {
-        let found = |person: &Person<'_>| is_secret(&person.get(&format!("/api/v1/{path}")).ok(200).to_string());
+        let found = |person: &Person<'_>| {
+            is_secret(&person.get(&format!("/api/v1/{path}")).ok(200).to_string())
+        };
         assert_eq!((found(own), found(&neighbour)), (true, false), "{path}");
     }
-    let overview = |person: &Person<'_>, office: &str| person.get(&format!("/api/v1/offices/{office}/overview"));
+    let overview = |person: &Person<'_>, office: &str| {
+        person.get(&format!("/api/v1/offices/{office}/overview"))
+    };
     assert!(!is_secret(&overview(&neighbour, &next_door).ok(200).to_string()));
     overview(&neighbour, &world.office.district).problem(403, "forbidden");
 
     // An objection is found in its own poll, whichever the row shows.
     let row = overview(own, &world.office.id).ok(200)["items"][0].take();
-    let objected = format!("/api/v1/communities/{}/polls/{}/objections", world.community, row["objected_poll"].as_str().unwrap());
+    let objected = format!(
+        "/api/v1/communities/{}/polls/{}/objections",
+        world.community,
+        row["objected_poll"].as_str().unwrap()
+    );
     let others = row["other_polls"].as_array().unwrap();
     assert!(!others.is_empty() && row["polls"] == others.len() + 1, "{row}");
-    assert!(others.iter().all(|other| other["title"].is_string() && other["id"] != row["poll"]["id"]), "{row}");
+    assert!(
+        others.iter().all(|other| other["title"].is_string() && other["id"] != row["poll"]["id"]),
+        "{row}"
+    );
     assert_ne!(own.get(&objected).ok(200)["items"], json!([]));
 
     // A petition waits for the office from when it is handed in until the office ticks it.
-    let has_petition = || overview(own, &world.office.id).ok(200)["items"][0]["has_petition"].take();
+    let has_petition =
+        || overview(own, &world.office.id).ok(200)["items"][0]["has_petition"].take();
     let community = &world.community;
     let (petition, pass) = &world.petition;
     assert_eq!(has_petition(), false);
-    let hand_in = format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in");
+    let hand_in =
+        format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in");
     server.request("POST", &hand_in).header("Yepiao-Secret", pass).send().ok(204);
     let tick = format!("/api/v1/communities/{community}/duties/form_group/{petition}/tick");
     for (person, is_waiting) in [(&world.people["chair"], true), (own, false)] {
@@ -142,17 +209,30 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
 
     // Its initiator is told whether anybody supervises the estate, by a role or through an office.
     let details = format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}");
-    let has_supervisor = || server.request("GET", &details).header("Yepiao-Secret", pass).send().ok(200)["has_supervisor"].take();
-    let role = format!("/api/v1/communities/{community}/staff/{}/roles/supervisor", world.people["supervisor"].id);
+    let has_supervisor = || {
+        server.request("GET", &details).header("Yepiao-Secret", pass).send().ok(200)["has_supervisor"].take()
+    };
+    let role = format!(
+        "/api/v1/communities/{community}/staff/{}/roles/supervisor",
+        world.people["supervisor"].id
+    );
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     assert_eq!(has_supervisor(), true);
-    operator.request("DELETE", &format!("/api/v1/offices/{}/staff/{}", world.office.id, own.id)).send().ok(204);
+    operator
+        .request("DELETE", &format!("/api/v1/offices/{}/staff/{}", world.office.id, own.id))
+        .send()
+        .ok(204);
     assert_eq!(has_supervisor(), false);
     server.accepts(&invite(operator, &world.office.district));
     assert_eq!(has_supervisor(), true);
 
-    let polls = |words: &str| server.get(&format!("/api/v1/public/polls?q={}", escaped(words))).ok(200)["items"].take();
-    assert_eq!((&polls("湖光小")[0]["community_name"], polls("南湖小区")), (&json!("湖光小区"), json!([])));
+    let polls = |words: &str| {
+        server.get(&format!("/api/v1/public/polls?q={}", escaped(words))).ok(200)["items"].take()
+    };
+    assert_eq!(
+        (&polls("湖光小")[0]["community_name"], polls("南湖小区")),
+        (&json!("湖光小区"), json!([]))
+    );
     assert_eq!(polls("湖光花园")[0]["community_name"], "湖光小区");
 }
 

@@ -1,4 +1,5 @@
-//! What is posted with an Idempotency-Key: the document promises it for these routes, so all of them keep it.
+//! What is posted with an Idempotency-Key: the document promises it for these routes, so all of
+//! them keep it.
 
 use super::{Known, Route, World, allowed, code, request, routes};
 use crate::base::document::{document, operations};
@@ -9,7 +10,8 @@ use crate::support::server::Server;
 fn keyed() -> Vec<Route> {
     let described = operations(&document());
     let named = |known: &Known| {
-        let found = described.iter().find(|(path, method, _)| known.path == path && known.method == method);
+        let found =
+            described.iter().find(|(path, method, _)| known.path == path && known.method == method);
         let parameters = found.unwrap().2["parameters"].as_array().cloned().unwrap_or_default();
         parameters.iter().any(|parameter| parameter["name"] == "Idempotency-Key")
     };
@@ -24,7 +26,8 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
         world.refresh(known.path);
         let body = route.body(&world);
         let with = |key: &str| {
-            let asked = request(&world, allowed(&world, known), known).header("Idempotency-Key", key);
+            let asked =
+                request(&world, allowed(&world, known), known).header("Idempotency-Key", key);
             route.complete(asked, &body)
         };
         // A refusal is not kept; and a picture is looked at before the key is.
@@ -32,7 +35,11 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
             continue;
         }
         for bad in ["a b", "", &"k".repeat(101)] {
-            assert_eq!(code(&with(bad).send()), (400, "bad_idempotency_key".into()), "{place} {bad}");
+            assert_eq!(
+                code(&with(bad).send()),
+                (400, "bad_idempotency_key".into()),
+                "{place} {bad}"
+            );
         }
         let key = format!("{at:0>100}");
         let first = with(&key).send();
@@ -43,7 +50,11 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
             (first.status, &first.text, first.header("etag")),
             "{place}"
         );
-        assert_eq!((first.header("idempotent-replayed"), again.header("idempotent-replayed")), (None, Some("true")), "{place}");
+        assert_eq!(
+            (first.header("idempotent-replayed"), again.header("idempotent-replayed")),
+            (None, Some("true")),
+            "{place}"
+        );
         done += 1;
     }
     assert!(done > 30, "{done}");

@@ -1,4 +1,5 @@
-//! The routes of opening a poll: trustees, voters, slips. The poll is not announced: the stories about opening go on.
+//! The routes of opening a poll: trustees, voters, slips. The poll is not announced: the stories
+//! about opening go on.
 
 use serde_json::json;
 
@@ -161,6 +162,18 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "secret": "nobody has this", "step": 1, "message": "{}" }),
         done: 410,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/trustees", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/opening/{file}", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/trustees",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/opening/{file}",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
 ];

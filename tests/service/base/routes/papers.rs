@@ -1,4 +1,5 @@
-//! The routes of paper ballots. The poll is not announced and names no tellers: the stories about papers go on.
+//! The routes of paper ballots. The poll is not announced and names no tellers: the stories about
+//! papers go on.
 
 use serde_json::{Value, json};
 
@@ -18,7 +19,13 @@ fn the_paper(_: &super::World<'_>) -> Value {
 }
 
 pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls/{poll}/papers", who: Roles(SEE), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers",
+        who: Roles(SEE),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers",
@@ -58,7 +65,12 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/tally",
         who: Roles(TELLER),
-        body: |_| json!({ "pile": { "unused": 0, "valid": 0, "void": 0, "duplicate": 0 }, "questions": [] }),
+        body: |_| {
+            json!({
+                "pile": { "unused": 0, "valid": 0, "void": 0, "duplicate": 0 },
+                "questions": []
+            })
+        },
         done: 403,
     },
     Known {

@@ -26,10 +26,22 @@ pub(super) const TABLE: &[Known] = &[
         body: |world| json!({ "login": world.people["chair"].login, "password": PASSWORD }),
         done: 409,
     },
-    Known { method: "POST", path: "/api/v1/me/codes", who: SignedIn, body: |_| json!({ "phone": "13904310002" }), done: 409 },
+    Known {
+        method: "POST",
+        path: "/api/v1/me/codes",
+        who: SignedIn,
+        body: |_| json!({ "phone": "13904310002" }),
+        done: 409,
+    },
     Known { method: "GET", path: "/api/v1/me/security", who: SignedIn, body: none, done: 200 },
     Known { method: "GET", path: "/api/v1/me/sign-ins", who: SignedIn, body: none, done: 200 },
-    Known { method: "DELETE", path: "/api/v1/me/other-sessions", who: SignedIn, body: none, done: 204 },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/me/other-sessions",
+        who: SignedIn,
+        body: none,
+        done: 204,
+    },
     Known {
         method: "POST",
         path: "/api/v1/me/tokens",
@@ -38,10 +50,34 @@ pub(super) const TABLE: &[Known] = &[
         done: 201,
     },
     Known { method: "GET", path: "/api/v1/me/tokens", who: SignedIn, body: none, done: 200 },
-    Known { method: "DELETE", path: "/api/v1/tokens/{token}", who: SignedIn, body: none, done: 404 },
-    Known { method: "GET", path: "/api/v1/system/tokens", who: Roles(&["operator"]), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/system/sign-ins", who: Roles(&["operator"]), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/system/second-factor", who: Roles(&["operator"]), body: none, done: 200 },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/tokens/{token}",
+        who: SignedIn,
+        body: none,
+        done: 404,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/tokens",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/sign-ins",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/second-factor",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "PUT",
         path: "/api/v1/system/second-factor",
@@ -83,14 +119,22 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/invitations/join",
         who: SignedIn,
-        body: |world| json!({ "secret": world.people["chair"].invites(&world.community, "teller") }),
+        body: |world| {
+            json!({
+                "secret": world.people["chair"].invites(&world.community, "teller")
+            })
+        },
         done: 204,
     },
     Known {
         method: "POST",
         path: "/api/v1/invitations/look",
         who: Anybody,
-        body: |world| json!({ "secret": world.people["chair"].invites(&world.community, "teller") }),
+        body: |world| {
+            json!({
+                "secret": world.people["chair"].invites(&world.community, "teller")
+            })
+        },
         done: 200,
     },
     Known { method: "GET", path: "/api/v1/me", who: SignedIn, body: none, done: 200 },
@@ -102,8 +146,20 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "name": "李四", "phone": "13904310002" }),
         done: 200,
     },
-    Known { method: "GET", path: "/api/v1/system/checks", who: Roles(&["operator"]), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/system/holidays", who: Roles(&["operator"]), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/checks",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/holidays",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/system/holidays",
@@ -111,8 +167,20 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| crate::accounts::holiday_years::invent_year(2028),
         done: 204,
     },
-    Known { method: "GET", path: "/api/v1/system/usage", who: Roles(&["operator"]), body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/system/usage/communities", who: Roles(&["operator"]), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/usage",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/system/usage/communities",
+        who: Roles(&["operator"]),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/system/limits",
@@ -130,8 +198,20 @@ pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: "/api/v1/work", who: SignedIn, body: none, done: 200 },
     Known { method: "GET", path: "/api/v1/public/polls", who: Anybody, body: none, done: 200 },
     Known { method: "GET", path: "/api/v1/communities", who: SignedIn, body: none, done: 200 },
-    Known { method: "POST", path: "/api/v1/communities", who: Roles(&["operator"]), body: about, done: 201 },
-    Known { method: "GET", path: "/api/v1/communities/{community}", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities",
+        who: Roles(&["operator"]),
+        body: about,
+        done: 201,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "PUT",
         path: "/api/v1/communities/{community}",
@@ -140,8 +220,20 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     // A real community is never deleted.
-    Known { method: "DELETE", path: "/api/v1/communities/{community}/rehearsal", who: Roles(&["chair"]), body: none, done: 409 },
-    Known { method: "POST", path: "/api/v1/communities/{community}/rehearsal", who: Roles(&["chair"]), body: none, done: 201 },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/communities/{community}/rehearsal",
+        who: Roles(&["chair"]),
+        body: none,
+        done: 409,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/rehearsal",
+        who: Roles(&["chair"]),
+        body: none,
+        done: 201,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/staff",
@@ -220,5 +312,11 @@ pub(super) const LAST: &[Known] = &[
         body: |_| json!({ "old": PASSWORD, "password": "另一个很长很长的密码" }),
         done: 204,
     },
-    Known { method: "DELETE", path: "/api/v1/sessions/current", who: SignedIn, body: none, done: 204 },
+    Known {
+        method: "DELETE",
+        path: "/api/v1/sessions/current",
+        who: SignedIn,
+        body: none,
+        done: 204,
+    },
 ];

@@ -19,10 +19,19 @@ pub(super) fn open(server: &Server, community: &str) -> (String, String) {
     let request = json!({ "kind": "first_meeting", "owner": owner() });
     let body = with_code(server, &format!("{public}/petition-code"), &owner(), PHONE, request);
     let opened = server.post(&format!("{public}/petitions"), &body).ok(201);
-    (opened["id"].as_str().unwrap().to_owned(), opened["pass"]["secret"].as_str().unwrap().to_owned())
+    (
+        opened["id"].as_str().unwrap().to_owned(),
+        opened["pass"]["secret"].as_str().unwrap().to_owned(),
+    )
 }
 
-const fn route(method: &'static str, path: &'static str, who: Who, body: fn(&World<'_>) -> Value, done: u16) -> Known {
+const fn route(
+    method: &'static str,
+    path: &'static str,
+    who: Who,
+    body: fn(&World<'_>) -> Value,
+    done: u16,
+) -> Known {
     Known { method, path, who, body, done }
 }
 
@@ -34,16 +43,42 @@ macro_rules! public {
 
 /// The stories about petitions have the codes and the signers' passes.
 pub(super) const TABLE: &[Known] = &[
-    route("GET", "/api/v1/communities/{community}/petitions", Roles(&["chair", "member", "supervisor"]), none, 200),
-    route("GET", "/api/v1/communities/{community}/petitions/{petition}", Roles(&["supervisor"]), none, 200),
-    route("GET", "/api/v1/communities/{community}/petitions/{petition}/table", Roles(&["supervisor"]), none, 200),
+    route(
+        "GET",
+        "/api/v1/communities/{community}/petitions",
+        Roles(&["chair", "member", "supervisor"]),
+        none,
+        200,
+    ),
+    route(
+        "GET",
+        "/api/v1/communities/{community}/petitions/{petition}",
+        Roles(&["supervisor"]),
+        none,
+        200,
+    ),
+    route(
+        "GET",
+        "/api/v1/communities/{community}/petitions/{petition}/table",
+        Roles(&["supervisor"]),
+        none,
+        200,
+    ),
     route("GET", public!("/petitions"), Anybody, none, 200),
     route("POST", public!("/petition-code"), Anybody, |_| owner(), 202),
     route(
         "POST",
         public!("/petitions"),
         Anybody,
-        |_| json!({ "kind": "recall", "text": "罢免", "owner": owner(), "challenge": "x", "code": "1" }),
+        |_| {
+            json!({
+                "kind": "recall",
+                "text": "罢免",
+                "owner": owner(),
+                "challenge": "x",
+                "code": "1"
+            })
+        },
         422,
     ),
     route("GET", public!("/petitions/{petition}"), Anybody, none, 200),
@@ -60,16 +95,34 @@ pub(super) const TABLE: &[Known] = &[
     route("PUT", public!("/petitions/{petition}/signature"), Anybody, none, 401),
     route("DELETE", public!("/petitions/{petition}/signature"), Anybody, none, 401),
     route("POST", public!("/initiator/code"), Anybody, |_| json!({ "phone": PHONE }), 202),
-    route("POST", public!("/initiator/pass"), Anybody, |_| json!({ "phone": PHONE, "challenge": "x", "code": "1" }), 422),
+    route(
+        "POST",
+        public!("/initiator/pass"),
+        Anybody,
+        |_| json!({ "phone": PHONE, "challenge": "x", "code": "1" }),
+        422,
+    ),
     route("GET", public!("/initiator/resume"), Anybody, none, 200),
     route("DELETE", public!("/initiator/resume"), Anybody, none, 204),
     route("GET", public!("/initiator/petitions"), Anybody, none, 200),
     route("GET", public!("/initiator/petitions/{petition}"), Anybody, none, 200),
     route("GET", public!("/initiator/petitions/{petition}/table"), Anybody, none, 200),
     route("POST", public!("/initiator/petitions/{petition}/signatures"), Anybody, |_| owner(), 200),
-    route("DELETE", public!("/initiator/petitions/{petition}/signatures/{signature}"), Anybody, none, 404),
+    route(
+        "DELETE",
+        public!("/initiator/petitions/{petition}/signatures/{signature}"),
+        Anybody,
+        none,
+        404,
+    ),
     route("POST", public!("/initiator/petitions/{petition}/hand-in"), Anybody, none, 204),
     route("POST", public!("/initiator/petitions/{petition}/abandon"), Anybody, none, 409),
     route("GET", public!("/initiator/petitions/{petition}/evidence.zip"), Anybody, none, 200),
-    route("GET", "/api/v1/communities/{community}/petitions/{petition}/evidence.zip", Roles(&["supervisor"]), none, 200),
+    route(
+        "GET",
+        "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
+        Roles(&["supervisor"]),
+        none,
+        200,
+    ),
 ];

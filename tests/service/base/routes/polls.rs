@@ -28,21 +28,36 @@ fn place(template: &str) -> usize {
         "/announce",
         "",
     ];
-    ends.iter().position(|end| template.ends_with(end) && (end.is_empty() || !template.contains("/public/"))).unwrap()
+    ends.iter()
+        .position(|end| {
+            template.ends_with(end) && (end.is_empty() || !template.contains("/public/"))
+        })
+        .unwrap()
 }
 
 const PUBLISHED: usize = 6;
 
 impl Polls {
     /// With an objection to the last of them.
-    pub(super) fn new(server: &Server, chair: &Person<'_>, community: &str, version: &str, pair: &str) -> Self {
+    pub(super) fn new(
+        server: &Server,
+        chair: &Person<'_>,
+        community: &str,
+        version: &str,
+        pair: &str,
+    ) -> Self {
         let overlap = format!("{community}/roll/versions/{version}/overlaps/{pair}");
         let decided = chair.post(&overlap, &json!({ "reason": "一人两户，其中一户与他人共有" }));
         assert!(decided.status < 300, "{}", decided.text);
         let polls: Vec<String> = (0..=9)
             .map(|place| {
                 let item = if place == PUBLISHED { election() } else { matter() };
-                let made = chair.post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": [item] })).ok(201);
+                let made = chair
+                    .post(
+                        &format!("{community}/polls"),
+                        &json!({ "title": "业主大会", "items": [item] }),
+                    )
+                    .ok(201);
                 let id = made["id"].as_str().unwrap().to_owned();
                 if place >= PUBLISHED {
                     let path = format!("{community}/polls/{id}/publish-roll");
@@ -63,7 +78,11 @@ impl Polls {
 
     /// The version of what a route changes.
     pub(super) fn etag(template: &str) -> &'static str {
-        if template.contains("{poll}") && (PUBLISHED..9).contains(&place(template)) { "\"2\"" } else { "\"1\"" }
+        if template.contains("{poll}") && (PUBLISHED..9).contains(&place(template)) {
+            "\"2\""
+        } else {
+            "\"1\""
+        }
     }
 }
 
@@ -80,7 +99,13 @@ fn asked() -> Value {
 }
 
 fn objection() -> Value {
-    json!({ "about": "roll", "name": "王小明", "room": "3栋2单元501", "contact": "13904317788", "text": "我家的面积不对" })
+    json!({
+        "about": "roll",
+        "name": "王小明",
+        "room": "3栋2单元501",
+        "contact": "13904317788",
+        "text": "我家的面积不对"
+    })
 }
 
 fn none(_: &super::World<'_>) -> Value {
@@ -91,9 +116,27 @@ const CHAIR: &[&str] = &["chair"];
 const PREPARE: &[&str] = &["chair", "member"];
 
 pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls", who: Roles(&ROLES), body: none, done: 200 },
-    Known { method: "POST", path: "/api/v1/communities/{community}/polls", who: Roles(PREPARE), body: |_| asked(), done: 201 },
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls/{poll}", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls",
+        who: Roles(PREPARE),
+        body: |_| asked(),
+        done: 201,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/steps",
@@ -101,7 +144,13 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    Known { method: "GET", path: "/api/v1/communities/{community}/polls/{poll}/road", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/road",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/preview",
@@ -122,7 +171,14 @@ pub(super) const TABLE: &[Known] = &[
         who: Roles(CHAIR),
         body: |_| {
             let days = json!({ "count": 10, "unit": "days" });
-            json!({ "changes": [{ "key": "roll_publish_days", "value": days, "basis": "S", "source": "某市规则 12" }] })
+            json!({
+                "changes": [{
+                    "key": "roll_publish_days",
+                    "value": days,
+                    "basis": "S",
+                    "source": "某市规则 12"
+                }]
+            })
         },
         done: 200,
     },
@@ -151,7 +207,13 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/announce",
         who: Roles(CHAIR),
-        body: |_| json!({ "opens": "2100-03-20T01:00:00Z", "closes": "2100-03-27T16:00:00Z", "override_reason": "街道同意" }),
+        body: |_| {
+            json!({
+                "opens": "2100-03-20T01:00:00Z",
+                "closes": "2100-03-27T16:00:00Z",
+                "override_reason": "街道同意"
+            })
+        },
         done: 200,
     },
     Known {
@@ -197,7 +259,13 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| asked(),
         done: 201,
     },
-    Known { method: "GET", path: "/api/v1/communities/{community}/rules", who: Roles(&ROLES), body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/communities/{community}/rules",
+        who: Roles(&ROLES),
+        body: none,
+        done: 200,
+    },
     Known {
         method: "PUT",
         path: "/api/v1/communities/{community}/rules",
@@ -235,7 +303,13 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "seed": "03 08 11" }),
         done: 409,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/tie-lot", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/tie-lot",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/staff",
@@ -290,17 +364,71 @@ pub(super) const TABLE: &[Known] = &[
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
         who: Roles(PREPARE),
-        body: |_| json!({ "decision": "upheld", "summary": "面积与证不符", "answer": "已按房产证改正" }),
+        body: |_| {
+            json!({
+                "decision": "upheld",
+                "summary": "面积与证不符",
+                "answer": "已按房产证改正"
+            })
+        },
         done: 200,
     },
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/polls", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/steps", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/rules", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/rules.toml", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/roll", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/roll/corrections", who: Anybody, body: none, done: 200 },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/shares", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/polls",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/steps",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/rules",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/rules.toml",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/roll",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/roll/corrections",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/shares",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/shares",
@@ -330,14 +458,41 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     // Not announced yet: the stories about polls go on.
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/package.json", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/package.json",
+        who: Anybody,
+        body: none,
+        done: 404,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/objection-answers",
         who: Roles(PREPARE),
-        body: |_| json!({ "numbers": [1], "answer": { "decision": "upheld", "summary": "面积与证不符", "answer": "已按房产证改正" } }),
+        body: |_| {
+            json!({
+                "numbers": [1],
+                "answer": {
+                    "decision": "upheld",
+                    "summary": "面积与证不符",
+                    "answer": "已按房产证改正"
+                }
+            })
+        },
         done: 200,
     },
-    Known { method: "GET", path: "/api/v1/public/polls/{poll}/objections", who: Anybody, body: none, done: 200 },
-    Known { method: "POST", path: "/api/v1/public/polls/{poll}/objections", who: Anybody, body: |_| objection(), done: 201 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/polls/{poll}/objections",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/objections",
+        who: Anybody,
+        body: |_| objection(),
+        done: 201,
+    },
 ];

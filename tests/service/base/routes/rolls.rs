@@ -120,7 +120,11 @@ pub(super) const TABLE: &[Known] = &[
         who: Roles(&["chair", "member"]),
         body: |world| {
             let causes = world.people["chair"].get(&format!("{}/causes", import(world))).ok(200);
-            json!({ "cause": causes["causes"][0]["id"].as_str().unwrap_or("decided"), "line": 2, "answer": "confirm" })
+            json!({
+                "cause": causes["causes"][0]["id"].as_str().unwrap_or("decided"),
+                "line": 2,
+                "answer": "confirm"
+            })
         },
         done: 201,
     },

@@ -11,8 +11,14 @@ const SECOND_PARTIES: Who = Roles(&["chair", "supervisor", "operator"]);
 
 /// Three of five seats are taken. Nobody is on the roll, so its changes leave the term alone.
 fn committee(server: &Server) -> Value {
-    let members = json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
-    json!({ "starts_on": crate::governance::terms::day(server, -30), "ends_on": crate::governance::terms::day(server, 1000), "seats": 5, "members": members })
+    let members =
+        json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
+    json!({
+        "starts_on": crate::governance::terms::day(server, -30),
+        "ends_on": crate::governance::terms::day(server, 1000),
+        "seats": 5,
+        "members": members
+    })
 }
 
 pub(super) fn enter(server: &Server, chair: &Person<'_>, community: &str) -> Value {
@@ -25,7 +31,13 @@ fn member(world: &World<'_>, position: usize) -> Value {
 
 /// It comes last, because its last route replaces the term.
 pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/public/communities/{community}/terms/current", who: Anybody, body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/public/communities/{community}/terms/current",
+        who: Anybody,
+        body: none,
+        done: 200,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/terms",
@@ -37,7 +49,13 @@ pub(super) const TABLE: &[Known] = &[
         method: "PUT",
         path: "/api/v1/communities/{community}/terms/{term}",
         who: KEEPERS,
-        body: |world| json!({ "starts_on": world.term["starts_on"], "ends_on": world.term["ends_on"], "director": member(world, 1) }),
+        body: |world| {
+            json!({
+                "starts_on": world.term["starts_on"],
+                "ends_on": world.term["ends_on"],
+                "director": member(world, 1)
+            })
+        },
         done: 200,
     },
     Known {
@@ -96,7 +114,13 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 404,
     },
-    Known { method: "GET", path: "/api/v1/me/hand-overs", who: Who::SignedIn, body: none, done: 200 },
+    Known {
+        method: "GET",
+        path: "/api/v1/me/hand-overs",
+        who: Who::SignedIn,
+        body: none,
+        done: 200,
+    },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/terms/{term}/hand-over/print",
@@ -105,7 +129,13 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     // The director has no account.
-    Known { method: "POST", path: "/api/v1/communities/{community}/terms/{term}/hand-over", who: KEEPERS, body: none, done: 409 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/terms/{term}/hand-over",
+        who: KEEPERS,
+        body: none,
+        done: 409,
+    },
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/polls",

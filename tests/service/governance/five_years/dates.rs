@@ -1,4 +1,5 @@
-//! What has to hold of the list on every day: nothing stands twice, and every route has the same dates.
+//! What has to hold of the list on every day: nothing stands twice, and every route has the same
+//! dates.
 
 use std::collections::BTreeSet;
 
@@ -16,13 +17,20 @@ const STAGES: [&[&str]; 4] = [
 
 pub(super) fn assert_each_once(list: &Value) {
     let tasks = items(&list["tasks"]);
-    let count_distinct = |name: fn(&Value) -> String| tasks.iter().map(name).collect::<BTreeSet<_>>().len();
+    let count_distinct =
+        |name: fn(&Value) -> String| tasks.iter().map(name).collect::<BTreeSet<_>>().len();
     assert_eq!(count_distinct(|task| task["key"].to_string()), tasks.len(), "{list}");
-    assert_eq!(count_distinct(|task| format!("{} {}", task["title"], task["about"])), tasks.len(), "{list}");
+    assert_eq!(
+        count_distinct(|task| format!("{} {}", task["title"], task["about"])),
+        tasks.len(),
+        "{list}"
+    );
     for kinds in STAGES {
-        let stages: Vec<&Value> = tasks.iter().filter(|task| kinds.contains(&text(&task["kind"]))).collect();
+        let stages: Vec<&Value> =
+            tasks.iter().filter(|task| kinds.contains(&text(&task["kind"]))).collect();
         // Two polls can wait for their filing at once.
-        let polls: BTreeSet<&str> = stages.iter().filter_map(|task| task["poll"].as_str()).collect();
+        let polls: BTreeSet<&str> =
+            stages.iter().filter_map(|task| task["poll"].as_str()).collect();
         assert!(stages.len() <= if kinds == STAGES[1] { polls.len() } else { 1 }, "{list}");
     }
 }
@@ -33,14 +41,20 @@ pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
     let tasks = items(&list["tasks"]);
     // Where a route names no subject, the date has to be that of one of the tasks of this kind.
     let compare = |route: &str, kind: &Value, subject: &Value, due: &Value| {
-        let is_meant = |task: &&Value| task["kind"] == *kind && (subject.is_null() || task["subject"] == *subject);
+        let is_meant = |task: &&Value| {
+            task["kind"] == *kind && (subject.is_null() || task["subject"] == *subject)
+        };
         let dates: Vec<&Value> = tasks.iter().filter(is_meant).map(|task| &task["due"]).collect();
         assert!(dates.is_empty() || dates.contains(&due), "{route} has {kind} on {due}: {list}");
     };
     for duty in items(&chair.get("/api/v1/work").ok(200)["communities"][0]["duties"]) {
         compare("work", &duty["duty"], &duty["subject"], &duty["due"]);
-        let awaits_director = duty["duty"] == "hand_over" && tasks.iter().any(|task| task["kind"] == "enter_offices");
-        assert!(awaits_director || tasks.iter().any(|task| task["due"] == duty["due"]), "no task has the date of {duty}: {list}");
+        let awaits_director =
+            duty["duty"] == "hand_over" && tasks.iter().any(|task| task["kind"] == "enter_offices");
+        assert!(
+            awaits_director || tasks.iter().any(|task| task["due"] == duty["due"]),
+            "no task has the date of {duty}: {list}"
+        );
     }
     for duty in items(&estate.term()["outlook"]["duties"]) {
         assert_ne!(duty["duty"], "enter_offices", "programs for 0.3.0 do not know it here");
@@ -51,23 +65,36 @@ pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
         let own = tasks.iter().find(|task| task["key"] == other["key"]);
         // A duty stays in the overview while the tasks of a draft stand for it.
         let has_same_date = |task: &Value| task["due"] == other["due"];
-        let is_in_draft = || tasks.iter().any(|task| task["poll"].is_string() && has_same_date(task));
+        let is_in_draft =
+            || tasks.iter().any(|task| task["poll"].is_string() && has_same_date(task));
         assert!(own.map_or_else(is_in_draft, has_same_date), "the overview has {other}: {list}");
     }
-    for task in tasks.iter().filter(|task| task["kind"] == "file_result" || task["kind"] == "report_decision") {
-        assert!(items(&row["tasks"]).iter().any(|other| other["key"] == task["key"]), "the overview lacks {task}: {row}");
+    for task in tasks
+        .iter()
+        .filter(|task| task["kind"] == "file_result" || task["kind"] == "report_decision")
+    {
+        assert!(
+            items(&row["tasks"]).iter().any(|other| other["key"] == task["key"]),
+            "the overview lacks {task}: {row}"
+        );
     }
     for date in items(&row["overdue"]).iter().chain(row.get("next")) {
         compare("the overview", &date["kind"], &Value::Null, &date["day"]);
     }
     for task in tasks {
         if task["area"] == "meeting" && task["kind"] != "regular_meeting" {
-            let meeting = chair.get(&format!("{}/meetings/{}", estate.path, text(&task["subject"]))).ok(200);
-            let deadline = items(&meeting["deadlines"]).iter().find(|deadline| deadline["duty"] == task["kind"]).unwrap();
+            let meeting =
+                chair.get(&format!("{}/meetings/{}", estate.path, text(&task["subject"]))).ok(200);
+            let deadline = items(&meeting["deadlines"])
+                .iter()
+                .find(|deadline| deadline["duty"] == task["kind"])
+                .unwrap();
             assert_eq!(deadline["due"], task["due"], "{task}");
         } else if STAGES[1].contains(&text(&task["kind"])) {
-            let road = chair.get(&format!("{}/polls/{}/road", estate.path, text(&task["poll"]))).ok(200);
-            let filing = items(&road["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
+            let road =
+                chair.get(&format!("{}/polls/{}/road", estate.path, text(&task["poll"]))).ok(200);
+            let filing =
+                items(&road["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
             assert_eq!(filing["until"], task["due"], "the road and {task}");
         }
     }

@@ -1,6 +1,8 @@
-//! An estate lives through a first election and its committee's five years. The staff only ever do what the first task says.
+//! An estate lives through a first election and its committee's five years. The staff only ever do
+//! what the first task says.
 //!
-//! What no task can know of happens to them: owners stand and vote, a meeting is called, a recall is asked for, a member resigns.
+//! What no task can know of happens to them: owners stand and vote, a meeting is called, a recall
+//! is asked for, a member resigns.
 
 mod dates;
 mod doing;
@@ -21,7 +23,8 @@ use crate::voting::casting::world::Open;
 use crate::voting::opening::Program;
 
 /// The owners of the flats 101 to 109.
-const OWNERS: [&str; 9] = ["丁一", "张三", "李四", "欧阳春", "孙七", "钱八", "陈九", "冯十", "褚林"];
+const OWNERS: [&str; 9] =
+    ["丁一", "张三", "李四", "欧阳春", "孙七", "钱八", "陈九", "冯十", "褚林"];
 /// The clock never moves further at once.
 const LONGEST_WAIT: SignedDuration = SignedDuration::from_hours(55 * 24);
 
@@ -34,8 +37,11 @@ enum Happening {
     Recall,
 }
 
-const HAPPENINGS: [(&str, Happening); 3] =
-    [("2026-08-01", Happening::Contract), ("2027-03-01", Happening::Meeting), ("2029-02-01", Happening::Recall)];
+const HAPPENINGS: [(&str, Happening); 3] = [
+    ("2026-08-01", Happening::Contract),
+    ("2027-03-01", Happening::Meeting),
+    ("2029-02-01", Happening::Recall),
+];
 
 struct Estate<'s> {
     server: &'s Server,
@@ -123,7 +129,11 @@ impl<'s> Estate<'s> {
             let list = self.chair.get(&format!("{}/tasks", self.path)).ok(200);
             dates::assert_each_once(&list);
             dates::assert_same_dates(self, &list);
-            let Some(task) = items(&list["tasks"]).iter().find(|task| task["urgency"] != "optional") else { return list };
+            let Some(task) =
+                items(&list["tasks"]).iter().find(|task| task["urgency"] != "optional")
+            else {
+                return list;
+            };
             println!("{} {} {}", list["today"], task["key"], task["due"]);
             assert_ne!(task["key"], last_key, "it was done, and is still first: {task}");
             // The tellers' work is in the chair's list too, as theirs.
@@ -134,32 +144,49 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Lets time pass until a poll's next day, but not for too long, and stops at ten in the morning.
+    /// Lets time pass until a poll's next day, but not for too long, and stops at ten in the
+    /// morning.
     fn wait(&mut self) {
         let server = self.server;
         let now = self.server.now();
         let work = self.chair.get("/api/v1/work").ok(200);
         let mut instants = Vec::new();
         let mut polls = Vec::new();
-        for poll in items(&work["communities"][0]["polls"]).iter().filter(|poll| poll["state"] != "final") {
-            let meeting = self.chair.get(&format!("{}/polls/{}", self.path, text(&poll["poll"]))).ok(200)["meeting"].take();
-            let read = |value: &Value| value.as_str().map(|instant| instant.parse::<Timestamp>().unwrap());
+        for poll in
+            items(&work["communities"][0]["polls"]).iter().filter(|poll| poll["state"] != "final")
+        {
+            let meeting = self
+                .chair
+                .get(&format!("{}/polls/{}", self.path, text(&poll["poll"])))
+                .ok(200)["meeting"]
+                .take();
+            let read =
+                |value: &Value| value.as_str().map(|instant| instant.parse::<Timestamp>().unwrap());
             let (end, next_state) = match text(&poll["state"]) {
                 "announced" => (read(&meeting["opens"]), Some("open")),
                 "open" => (read(&meeting["closes"]), Some("closed")),
                 "published" => (read(&poll["until"]), Some("final")),
                 _ => (read(&poll["until"]), None),
             };
-            let end = end.unwrap_or_else(|| panic!("a poll has no task, and waits for nothing: {poll}"));
+            let end =
+                end.unwrap_or_else(|| panic!("a poll has no task, and waits for nothing: {poll}"));
             instants.push(end.max(now));
             polls.push((text(&poll["poll"]).to_owned(), end, next_state));
         }
         let meetings = self.chair.get(&format!("{}/meetings", self.path)).ok(200);
-        let called = items(&meetings["items"]).iter().filter(|meeting| meeting["state"] == "called");
-        instants.extend(called.map(|meeting| format!("{}T00:00:00Z", text(&meeting["day"])).parse::<Timestamp>().unwrap()));
-        wait_until(server, instants.into_iter().fold(now + LONGEST_WAIT, Timestamp::min) + SignedDuration::from_secs(60));
+        let called =
+            items(&meetings["items"]).iter().filter(|meeting| meeting["state"] == "called");
+        instants.extend(called.map(|meeting| {
+            format!("{}T00:00:00Z", text(&meeting["day"])).parse::<Timestamp>().unwrap()
+        }));
+        wait_until(
+            server,
+            instants.into_iter().fold(now + LONGEST_WAIT, Timestamp::min)
+                + SignedDuration::from_secs(60),
+        );
         server.wait_until(10);
-        (self.chair, self.clerk) = (self.sign_in(&self.chair.login), self.sign_in(&self.clerk.login));
+        (self.chair, self.clerk) =
+            (self.sign_in(&self.chair.login), self.sign_in(&self.clerk.login));
         for (id, end, next_state) in polls {
             if let Some(state) = next_state.filter(|_| end <= server.now()) {
                 self.announced(&id).comes_to(state);
@@ -169,7 +196,9 @@ impl<'s> Estate<'s> {
             let operator = self.sign_in(&self.operator);
             let years = operator.get(HOLIDAYS).ok(200);
             if years["is_due"] == true {
-                operator.post(HOLIDAYS, &invent_year(years["missing_year"].as_i64().unwrap())).ok(204);
+                operator
+                    .post(HOLIDAYS, &invent_year(years["missing_year"].as_i64().unwrap()))
+                    .ok(204);
             }
         }
     }
@@ -181,16 +210,27 @@ impl<'s> Estate<'s> {
                 self.chair.brings(&self.community, "property_company");
             }
             Happening::Meeting => {
-                self.chair.post(&format!("{}/meetings", self.path), &plan(&json!(day(self.server, 10)))).ok(201);
+                self.chair
+                    .post(&format!("{}/meetings", self.path), &plan(&json!(day(self.server, 10))))
+                    .ok(201);
             }
             Happening::Recall => {
-                let recall = json!({ "member": member(&self.term(), OWNERS[3])["id"], "grounds": "一年内缺席会议过半。" });
-                self.chair.post(&self.term_path("/polls"), &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+                let recall = json!({
+                    "member": member(&self.term(), OWNERS[3])["id"],
+                    "grounds": "一年内缺席会议过半。"
+                });
+                self.chair
+                    .post(
+                        &self.term_path("/polls"),
+                        &json!({ "purpose": "recall", "recalls": [recall] }),
+                    )
+                    .ok(201);
             }
         }
     }
 
-    /// The recalled member's friend resigns on the same day, so that one by-election fills both seats.
+    /// The recalled member's friend resigns on the same day, so that one by-election fills both
+    /// seats.
     fn resign_after_recall(&self) {
         let term = self.term();
         if !term.is_null() && names(&term, "left") == [OWNERS[3]] {
@@ -248,8 +288,19 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
     let rules = include_str!("../../../../src/web/src/desk/items/models/rules_of_procedure.txt");
     let article = rules.lines().find(|line| line.contains("每届任期三年")).unwrap();
     let items_of_poll = json!([
-        { "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 0 },
-        { "type": "matter", "subject": "rules_of_procedure", "title": "是否通过议事规则", "text": article },
+        {
+            "type": "committee",
+            "title": "选举业主委员会委员",
+            "scope": "whole",
+            "seats": 5,
+            "alternates": 0
+        },
+        {
+            "type": "matter",
+            "subject": "rules_of_procedure",
+            "title": "是否通过议事规则",
+            "text": article
+        },
     ]);
     let poll = json!({ "title": "首次业主大会", "items": items_of_poll });
     estate.chair.post(&format!("{}/polls", estate.path), &poll).ok(201);
@@ -265,18 +316,29 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
         estate.wait();
     };
     let term = estate.term();
-    let [starts_on, ends_on] = ["starts_on", "ends_on"].map(|end| text(&term[end]).parse::<jiff::civil::Date>().unwrap());
+    let [starts_on, ends_on] =
+        ["starts_on", "ends_on"].map(|end| text(&term[end]).parse::<jiff::civil::Date>().unwrap());
     assert_eq!(ends_on, starts_on + jiff::Span::new().years(3));
-    assert!(items(&list["tasks"]).iter().any(|task| task["kind"] == "invite_members" && task["count"] == 4), "{list}");
+    assert!(
+        items(&list["tasks"])
+            .iter()
+            .any(|task| task["kind"] == "invite_members" && task["count"] == 4),
+        "{list}"
+    );
 }
 
 fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) {
     let mut estate = Estate::new(server);
     while !estate.done.contains("elect_again") {
-        assert!(day(server, 0).as_str() < "2027-09", "no task led back to the election: {:?}", estate.done);
+        assert!(
+            day(server, 0).as_str() < "2027-09",
+            "no task led back to the election: {:?}",
+            estate.done
+        );
         if estate.done.contains("hand_over") && !estate.is_divided {
             estate.is_divided = true;
-            let event = json!({ "kind": "resigned", "member": member(&estate.term(), OWNERS[4])["id"] });
+            let event =
+                json!({ "kind": "resigned", "member": member(&estate.term(), OWNERS[4])["id"] });
             estate.chair.post(&estate.term_path("/events"), &event).ok(201);
         }
         let list = estate.work();
@@ -286,7 +348,12 @@ fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) 
         estate.wait();
     }
     let list = estate.chair.get(&format!("{}/tasks", estate.path)).ok(200);
-    assert!(items(&list["tasks"]).iter().all(|task| task["kind"] != "fill_seat" && task["kind"] != "elect_again"), "{list}");
+    assert!(
+        items(&list["tasks"])
+            .iter()
+            .all(|task| task["kind"] != "fill_seat" && task["kind"] != "elect_again"),
+        "{list}"
+    );
 }
 
 stories!(

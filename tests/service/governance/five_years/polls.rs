@@ -14,7 +14,8 @@ use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, make_key};
 
 const BOARD: &str = "1号楼公告栏";
-/// Who stands in the first election, the by-election and the 换届, by position on the roll. All but the last are elected.
+/// Who stands in the first election, the by-election and the 换届, by position on the roll. All but
+/// the last are elected.
 const CANDIDATES: [&[usize]; 3] = [&[0, 1, 2, 3, 4, 5], &[5, 6, 7], &[1, 2, 5, 6, 7, 8]];
 /// Just more than two thirds.
 const VOTER_COUNT: usize = 7;
@@ -28,10 +29,13 @@ impl<'s> Estate<'s> {
     }
 
     pub(super) fn perform_in_poll(&mut self, task: &Value) {
-        let poll = self.announced(task["poll"].as_str().unwrap_or_else(|| panic!("nobody knows how to do {task}")));
+        let poll = self.announced(
+            task["poll"].as_str().unwrap_or_else(|| panic!("nobody knows how to do {task}")),
+        );
         let chair = &poll.chair;
         let path = &poll.path;
-        let notice_key = (poll.poll.clone(), task["subject"].as_str().unwrap_or_default().to_owned());
+        let notice_key =
+            (poll.poll.clone(), task["subject"].as_str().unwrap_or_default().to_owned());
         match text(&task["kind"]) {
             "write_notice" => {
                 let (notice, draft) = begun(chair, path, &json!({ "kind": task["subject"] }));
@@ -40,7 +44,14 @@ impl<'s> Estate<'s> {
                 self.notices.insert(notice_key, notice);
             }
             "post_notice" => {
-                drop(seen(chair, &self.notices[&notice_key], &format!("place={}&seen=hangs", encoded(BOARD))).ok(201));
+                drop(
+                    seen(
+                        chair,
+                        &self.notices[&notice_key],
+                        &format!("place={}&seen=hangs", encoded(BOARD)),
+                    )
+                    .ok(201),
+                );
             }
             "publish_roll" => {
                 let versions = chair.get(&format!("{}/roll/versions", self.path)).ok(200);
@@ -49,10 +60,20 @@ impl<'s> Estate<'s> {
             "open_nomination" => drop(poll.step("open-nomination", &json!({}))),
             "nominations" => self.review_nominations(&poll),
             "publish_candidates" => publish_candidates(&poll),
-            "announce" => drop(poll.step("announce", &chair.get(&format!("{path}/road")).ok(200)["proposed_voting"])),
+            "announce" => {
+                drop(poll.step(
+                    "announce",
+                    &chair.get(&format!("{path}/road")).ok(200)["proposed_voting"],
+                ));
+            }
             "name_trustees" => self.trustees = make_key(self.server, &poll),
             "lock_voters" => {
-                chair.post(&format!("{path}/voters"), &json!({ "made_by": "service", "because": "业主同意由系统制作" })).ok(201);
+                chair
+                    .post(
+                        &format!("{path}/voters"),
+                        &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
+                    )
+                    .ok(201);
             }
             "lock_opening" => drop(chair.post(&format!("{path}/opening"), &json!({})).ok(201)),
             "name_tellers" => {
@@ -64,14 +85,18 @@ impl<'s> Estate<'s> {
                 }
             }
             "deliveries" => {
-                for slip in items(&chair.post(&format!("{path}/slips/print"), &json!({})).ok(200)["slips"]) {
+                for slip in
+                    items(&chair.post(&format!("{path}/slips/print"), &json!({})).ok(200)["slips"])
+                {
                     let delivery = json!({ "serial": slip["serial"], "how": "in_person" });
                     chair.post(&format!("{path}/slips/deliveries"), &delivery).ok(201);
                 }
             }
             "remind_voters" => self.vote(poll),
             "print_papers" => {
-                self.sign_in(&self.tellers[0].login).post(&format!("{path}/papers"), &json!({ "count": 1 })).ok(201);
+                self.sign_in(&self.tellers[0].login)
+                    .post(&format!("{path}/papers"), &json!({ "count": 1 }))
+                    .ok(201);
             }
             "finish_count" => {
                 let mut open = self.voting.take().unwrap();
@@ -90,7 +115,8 @@ impl<'s> Estate<'s> {
             "elect_again" => {
                 let list = chair.get(&format!("{}/tasks", self.path)).ok(200);
                 assert!(
-                    task["due"].is_string() && items(&list["tasks"]).iter().all(|task| task["kind"] != "fill_seat"),
+                    task["due"].is_string()
+                        && items(&list["tasks"]).iter().all(|task| task["kind"] != "fill_seat"),
                     "{list}"
                 );
                 chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
@@ -102,7 +128,10 @@ impl<'s> Estate<'s> {
 
     /// Owners put themselves forward once a poll calls for candidates. Returns whether any did.
     pub(super) fn stand_for_election(&mut self, list: &Value) -> bool {
-        let Some(poll) = items(&list["polls"]).iter().find(|poll| poll["state"] == "nominating") else { return false };
+        let Some(poll) = items(&list["polls"]).iter().find(|poll| poll["state"] == "nominating")
+        else {
+            return false;
+        };
         if !self.nominated_in.insert(text(&poll["id"]).to_owned()) {
             return false;
         }
@@ -112,9 +141,17 @@ impl<'s> Estate<'s> {
             let flat = unit(&(101 + owner).to_string());
             let name = OWNERS[owner];
             let before = codes(server, &phone(owner)).len();
-            let sent = server.post(&format!("{nominations}/code"), &json!({ "unit": flat, "name": name })).ok(202);
+            let sent = server
+                .post(&format!("{nominations}/code"), &json!({ "unit": flat, "name": name }))
+                .ok(202);
             let code = next_code(server, &phone(owner), before);
-            let body = json!({ "unit": flat, "name": name, "challenge": sent["challenge"], "code": code, "form": form() });
+            let body = json!({
+                "unit": flat,
+                "name": name,
+                "challenge": sent["challenge"],
+                "code": code,
+                "form": form()
+            });
             self.nominations.push(text(&server.post(&nominations, &body).ok(201)["id"]).to_owned());
         }
         true
@@ -123,23 +160,28 @@ impl<'s> Estate<'s> {
     fn review_nominations(&mut self, poll: &Announced<'s>) {
         let colleague = self.find_colleague();
         let nominations = std::mem::take(&mut self.nominations);
-        for (reviewer, title) in [(&poll.chair, "份报名等待审查"), (&colleague, "份报名等同事审查")] {
+        for (reviewer, title) in [(&poll.chair, "份报名等待审查"), (&colleague, "份报名等同事审查")]
+        {
             let list = poll.chair.get(&format!("{}/tasks", self.path)).ok(200);
-            let task = items(&list["tasks"]).iter().find(|task| task["kind"] == "nominations").unwrap();
+            let task =
+                items(&list["tasks"]).iter().find(|task| task["kind"] == "nominations").unwrap();
             assert_eq!(task["title"]["zh"], format!("{} {title}", nominations.len()));
             for id in &nominations {
                 let path = format!("{}/nominations/{id}", poll.path);
                 let etag = reviewer.request("POST", &format!("{path}/look")).send().etag();
-                let review = reviewer.request("POST", &format!("{path}/reviews")).header("If-Match", &etag);
+                let review =
+                    reviewer.request("POST", &format!("{path}/reviews")).header("If-Match", &etag);
                 review.json(&json!({ "verdict": "accept" })).send().ok(200);
             }
         }
     }
 
-    /// Enough owners come, and unless they are divided, all vote alike: for the matter, or for all candidates but the last.
+    /// Enough owners come, and unless they are divided, all vote alike: for the matter, or for all
+    /// candidates but the last.
     fn vote(&mut self, poll: Announced<'s>) {
         let open = Open::after(self.server, poll, std::mem::take(&mut self.trustees), 0);
-        let is_election = open.poll.chair.get(&open.poll.path).ok(200)["items"][0]["type"] == "committee";
+        let is_election =
+            open.poll.chair.get(&open.poll.path).ok(200)["items"][0]["type"] == "committee";
         let answers: Vec<bool> = if is_election {
             let loser = OWNERS[*CANDIDATES[self.nominated_in.len() - 1].last().unwrap()];
             items(&self.server.get(&open.path("candidates")).ok(200)["candidates"])
@@ -151,13 +193,26 @@ impl<'s> Estate<'s> {
         };
         let teller = self.sign_in(&self.tellers[0].login);
         for (voter, seed) in open.voters.iter().take(VOTER_COUNT).zip(1..) {
-            let scattered = (0..answers.len()).map(|index| index == usize::from(seed) % answers.len()).collect();
+            let scattered = (0..answers.len())
+                .map(|index| index == usize::from(seed) % answers.len())
+                .collect();
             let own_answers = if self.is_divided { scattered } else { answers.clone() };
-            let matters = open.election.parameters().questions.iter().skip(1).map(|_| vec![true, false, false]);
-            let selections: Vec<Selection> = std::iter::once(own_answers).chain(matters).map(Selection::Answers).collect();
-            let sealed =
-                Sealer::new(&open.election).seal(&voter.credential.decode().unwrap(), &selections, Seed::new([seed; 32]));
-            let ballot = to_canonical(&sealed.unwrap().sign(&voter.secret, &mut rng()).unwrap()).unwrap();
+            let matters = open
+                .election
+                .parameters()
+                .questions
+                .iter()
+                .skip(1)
+                .map(|_| vec![true, false, false]);
+            let selections: Vec<Selection> =
+                std::iter::once(own_answers).chain(matters).map(Selection::Answers).collect();
+            let sealed = Sealer::new(&open.election).seal(
+                &voter.credential.decode().unwrap(),
+                &selections,
+                Seed::new([seed; 32]),
+            );
+            let ballot =
+                to_canonical(&sealed.unwrap().sign(&voter.secret, &mut rng()).unwrap()).unwrap();
             let ballot = String::from_utf8(ballot).unwrap();
             open.cast(&open.token(&teller, voter), &ballot, Some(&open.hints(&ballot))).ok(201);
         }
@@ -169,7 +224,11 @@ impl<'s> Estate<'s> {
 fn publish_candidates(poll: &Announced<'_>) {
     let proposal = poll.chair.get(&format!("{}/candidates", poll.path)).ok(200);
     let groups = items(&proposal["groups"]);
-    let order: Vec<&Value> = groups.iter().flat_map(|group| items(&group["members"])).map(|member| &member["number"]).collect();
+    let order: Vec<&Value> = groups
+        .iter()
+        .flat_map(|group| items(&group["members"]))
+        .map(|member| &member["number"])
+        .collect();
     let body = if order.len() > groups.len() {
         json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" })
     } else {

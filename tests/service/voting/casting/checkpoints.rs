@@ -1,4 +1,5 @@
-//! The service keeps the latest checkpoint of each poll in the backup folder, where `admin resume` finds it after a restore.
+//! The service keeps the latest checkpoint of each poll in the backup folder, where `admin resume`
+//! finds it after a restore.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +12,9 @@ use crate::support::wait::wait_for_some;
 #[track_caller]
 fn wait_until_saved(server: &Server, open: &Open<'_>, file: &Path) -> String {
     let published = server.get(&open.path("log/checkpoint")).text;
-    wait_for_some("the checkpoint is saved", || fs::read_to_string(file).ok().filter(|saved| *saved == published))
+    wait_for_some("the checkpoint is saved", || {
+        fs::read_to_string(file).ok().filter(|saved| *saved == published)
+    })
 }
 
 #[test]
@@ -25,7 +28,10 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
     let file = folder.join(format!("checkpoints/{poll}.txt"));
     let casts: Vec<(String, String)> = {
         let teller = open.poll.appoints("teller");
-        open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect()
+        open.voters
+            .iter()
+            .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+            .collect()
     };
 
     // The disk is not mounted: people vote all the same, and the service catches up.
@@ -33,7 +39,10 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
     assert!(!folder.exists());
     fs::create_dir(&folder).unwrap();
     wait_until_saved(&server, &open, &file);
-    let printed = program(&[&["backup", "--rotate", "--database", server.database()][..], &backup_dir].concat()).ok();
+    let printed = program(
+        &[&["backup", "--rotate", "--database", server.database()][..], &backup_dir].concat(),
+    )
+    .ok();
     open.cast(&casts[1].0, &casts[1].1, None).ok(201);
     let before_loss = wait_until_saved(&server, &open, &file);
 
@@ -45,16 +54,31 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
     let secrets = server.folder().join("secrets.toml");
     let resume = |more: &[&str]| {
         let now = server.now().to_string();
-        let command = ["admin", "resume", "--database", &restored, "--secrets-file", secrets.to_str().unwrap()];
-        program(&[&command[..], &backup_dir, &["--test-clock", "--test-clock-from", &now], more].concat())
+        let command = [
+            "admin",
+            "resume",
+            "--database",
+            &restored,
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+        ];
+        program(
+            &[&command[..], &backup_dir, &["--test-clock", "--test-clock-from", &now], more]
+                .concat(),
+        )
     };
     assert!(resume(&[]).impossible().contains("lacks 1 entries"));
-    assert_eq!(fs::read_to_string(&file).unwrap(), before_loss, "the restored service leaves it alone");
+    assert_eq!(
+        fs::read_to_string(&file).unwrap(),
+        before_loss,
+        "the restored service leaves it alone"
+    );
     assert!(resume(&["--accept-loss"]).ok().contains("goes on without 1 entries"));
     open.cast(&casts[2].0, &casts[2].1, None).ok(201);
     wait_until_saved(&server, &open, &file);
     let replaced = fs::read_dir(folder.join("checkpoints/replaced")).unwrap();
-    let replaced: Vec<String> = replaced.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap()).collect();
+    let replaced: Vec<String> =
+        replaced.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap()).collect();
     assert_eq!(replaced, [before_loss], "the proof of the loss is kept");
 
     open.ends(None);

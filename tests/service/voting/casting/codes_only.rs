@@ -33,15 +33,27 @@ fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
     let messages = format!("/api/v1/communities/{}/messages", open.poll.community);
     for refused in [
         sends(chair, &open.poll.path, voter.number),
-        chair.post(&format!("{}/reminders", open.poll.path), &json!({ "building": "1", "stair": "1" })),
-        server.post(&open.path("cast-sessions/reminder"), &json!({ "session": open.page(voter).session })),
+        chair.post(
+            &format!("{}/reminders", open.poll.path),
+            &json!({ "building": "1", "stair": "1" }),
+        ),
+        server.post(
+            &open.path("cast-sessions/reminder"),
+            &json!({ "session": open.page(voter).session }),
+        ),
         chair.request("POST", &format!("{messages}/trial")).send(),
     ] {
         refused.problem(409, "sms_codes_only");
     }
     // The printed slip is still good, and no notice is listed as failed.
-    open.cast(&open.token(&open.poll.appoints("teller"), voter), &open.ballot(voter, 0, 1), None).ok(201);
-    chair.post(&format!("{}/voters/{}/void-ballot", open.poll.path, voter.number), &json!({ "reason": "不是本人投的" })).ok(200);
+    open.cast(&open.token(&open.poll.appoints("teller"), voter), &open.ballot(voter, 0, 1), None)
+        .ok(201);
+    chair
+        .post(
+            &format!("{}/voters/{}/void-ballot", open.poll.path, voter.number),
+            &json!({ "reason": "不是本人投的" }),
+        )
+        .ok(200);
     assert_eq!(chair.get(&messages).ok(200)["items"], json!([]));
     provider.is_quiet();
 }

@@ -1,6 +1,7 @@
 //! Power cuts while people vote: what was acknowledged is in the log, once, and counts once.
 //!
-//! Ten of them wherever all stories are told; 200 in the long form: `cargo test --test service two_hundred_power_cuts -- --ignored`.
+//! Ten of them wherever all stories are told; 200 in the long form: `cargo test --test service
+//! two_hundred_power_cuts -- --ignored`.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -91,12 +92,17 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         let note = Note::parse(cast["receipt"].as_str().unwrap().as_bytes()).unwrap();
         promises.push(Receipt::open(&note, &opening.receipt_key().unwrap(), &phi).unwrap());
     }
-    // Every receipt's promise is kept by the head of the log as it is now; how many entries that has.
+    // Every receipt's promise is kept by the head of the log as it is now; how many entries that
+    // has.
     let kept = || {
-        let note = Note::parse(server.get(&format!("{path}/log/checkpoint")).text.as_bytes()).unwrap();
+        let note =
+            Note::parse(server.get(&format!("{path}/log/checkpoint")).text.as_bytes()).unwrap();
         let (checkpoint, _) = Checkpoint::open(&note, &opening.log_key().unwrap(), &[]).unwrap();
         for promise in &promises {
-            let place = format!("{path}/log/inclusion?index={}&size={}", promise.leaf.index, checkpoint.size);
+            let place = format!(
+                "{path}/log/inclusion?index={}&size={}",
+                promise.leaf.index, checkpoint.size
+            );
             promise.verify_in(&checkpoint, &digests(&server.get(&place).ok(200)["proof"])).unwrap();
         }
         checkpoint.size
@@ -108,14 +114,22 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         let count = server.get(&format!("{path}/count")).ok(200);
         (count["stage"] == "signing").then_some(count)
     });
-    assert_eq!((&count["stage"], &count["ballots"]), (&json!("signing"), &json!(VOTERS)), "{count}");
+    assert_eq!(
+        (&count["stage"], &count["ballots"]),
+        (&json!("signing"), &json!(VOTERS)),
+        "{count}"
+    );
     assert!(kept() > 1 + u64::from(VOTERS), "the close");
-    // Everything was logged that can be, and nothing of it by which somebody could vote or be known.
+    // Everything was logged that can be, and nothing of it by which somebody could vote or be
+    // known.
     let said = server.stopped();
     assert!(said.contains("answered"));
     for ready in &ready {
         let (head, rest) = ready.ballot.split_once("\"credential\":\"").unwrap();
-        assert!(!said.contains(&ready.token) && !said.contains(&rest[..64]) && !head.is_empty(), "in the log");
+        assert!(
+            !said.contains(&ready.token) && !said.contains(&rest[..64]) && !head.is_empty(),
+            "in the log"
+        );
     }
 }
 
@@ -130,7 +144,8 @@ fn power_cuts_take_no_ballot_back_postgres() {
     power_cuts_take_no_ballot_back(Some(Database::new()), 0);
 }
 
-/// Power cuts of the long form, over polls of [`ROUNDS`] each: a session does not live longer than that.
+/// Power cuts of the long form, over polls of [`ROUNDS`] each: a session does not live longer than
+/// that.
 const LONG: usize = 200;
 
 #[test]

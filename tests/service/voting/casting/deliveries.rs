@@ -22,13 +22,19 @@ fn id(recorded: &Answer) -> String {
 }
 
 fn takes_back(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {
-    staff.post(&deliveries(open, &format!("/{delivery}/take-back")), &json!({ "because": "other_slip" }))
+    staff.post(
+        &deliveries(open, &format!("/{delivery}/take-back")),
+        &json!({ "because": "other_slip" }),
+    )
 }
 
 /// A canvasser who had no building works in these.
 #[track_caller]
 pub(super) fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
-    let path = format!("/api/v1/communities/{}/staff/{}/roles/canvasser/buildings", open.poll.community, canvasser.id);
+    let path = format!(
+        "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
+        open.poll.community, canvasser.id
+    );
     open.poll.chair.put(&path, "\"1\"", &json!({ "buildings": buildings })).ok(200);
 }
 
@@ -36,7 +42,13 @@ pub(super) fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value
 #[track_caller]
 pub(super) fn listed(open: &Open<'_>, voter: &Voter) -> Value {
     let list = open.poll.chair.get(&deliveries(open, "/list")).ok(200);
-    list["items"].as_array().unwrap().iter().find(|row| row["number"] == voter.number).unwrap().clone()
+    list["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|row| row["number"] == voter.number)
+        .unwrap()
+        .clone()
 }
 
 fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
@@ -49,7 +61,11 @@ fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
     let voter = &open.voters[0];
     let recorded = delivers(&open, &canvasser, voter, "in_person");
     let shown = recorded.ok(201);
-    assert_eq!((&shown["number"], &shown["handed_by"]), (&json!(voter.number), &json!(canvasser.id)), "{shown}");
+    assert_eq!(
+        (&shown["number"], &shown["handed_by"]),
+        (&json!(voter.number), &json!(canvasser.id)),
+        "{shown}"
+    );
     assert!(shown["name"].as_str().unwrap().ends_with("**"));
     let page = open.page(voter);
     open.attest(&canvasser, voter, &page.pairing).problem(403, "same_hand");
@@ -63,13 +79,19 @@ fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
     takes_back(&open, &open.poll.chair, &delivery).problem(409, "delivery_taken_back");
     open.attest(&canvasser, voter, &page.pairing).problem(403, "same_hand");
     let row = listed(&open, voter);
-    assert_eq!((&row["state"], &row["deliveries"][0]["taken_back"]), (&json!("waiting"), &json!("other_slip")), "{row}");
+    assert_eq!(
+        (&row["state"], &row["deliveries"][0]["taken_back"]),
+        (&json!("waiting"), &json!("other_slip")),
+        "{row}"
+    );
 
     // Nor does it to say that a colleague was it, who then may not confirm either.
     let named = |by: &str| json!({ "serial": voter.serial, "how": "letterbox", "by": by });
     let path = deliveries(&open, "");
     first.post(&path, &named("nobody")).problem(422, "field_invalid");
-    first.post(&path, &named(&open.poll.chair.brings(&open.poll.community, "auditor").id)).problem(422, "field_invalid");
+    first
+        .post(&path, &named(&open.poll.chair.brings(&open.poll.community, "auditor").id))
+        .problem(422, "field_invalid");
     assert_eq!(first.post(&path, &named(&second.id)).ok(201)["handed_by"], json!(second.id));
     for staff in [&first, &second] {
         open.attest(staff, voter, &page.pairing).problem(403, "same_hand");
@@ -80,8 +102,16 @@ fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
     let other = &open.voters[1];
     open.attest(&first, other, &open.page(other).pairing).ok(204);
 
-    let audit = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
-    assert!(audit.contains("slips.delivered") && audit.contains("slips.delivery_taken_back") && !audit.contains(&voter.serial));
+    let audit = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
+        .text;
+    assert!(
+        audit.contains("slips.delivered")
+            && audit.contains("slips.delivery_taken_back")
+            && !audit.contains(&voter.serial)
+    );
     assert!(server.asked().iter().all(|path| !path.contains(&voter.serial)));
 }
 
@@ -93,19 +123,45 @@ fn another_slip_has_the_same_credential_and_the_same_hands(server: &Server) {
     assert_eq!(listed(&open, voter)["state"], "handed_over");
     let before = server.now().to_string();
     server.wait(60);
-    open.poll.chair.post(&format!("{}/voters/{}/slip", open.poll.path, voter.number), &json!({ "because": "lost" })).ok(204);
-    let printed = open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number })).ok(200);
+    open.poll
+        .chair
+        .post(
+            &format!("{}/voters/{}/slip", open.poll.path, voter.number),
+            &json!({ "because": "lost" }),
+        )
+        .ok(204);
+    let printed = open
+        .poll
+        .chair
+        .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
+        .ok(200);
     let serial = printed["slips"][0]["serial"].as_str().unwrap().replace('-', "");
     let Voter { secret, credential, number, link, .. } = voter;
-    let again = Voter { secret: secret.clone(), credential: *credential, serial, number: *number, link: link.clone() };
+    let again = Voter {
+        secret: secret.clone(),
+        credential: *credential,
+        serial,
+        number: *number,
+        link: link.clone(),
+    };
     let row = listed(&open, voter);
-    assert_eq!((&row["state"], &row["deliveries"][0]["current"]), (&json!("waiting"), &json!(false)), "{row}");
+    assert_eq!(
+        (&row["state"], &row["deliveries"][0]["current"]),
+        (&json!("waiting"), &json!(false)),
+        "{row}"
+    );
     let page = open.page(&again);
     open.attest(&early, &again, &page.pairing).problem(403, "same_hand");
 
-    // The void slip is not handed out any more. That it was handed out before it was void is no less true for being told late.
+    // The void slip is not handed out any more. That it was handed out before it was void is no
+    // less true for being told late.
     delivers(&open, &late, voter, "in_person").problem(410, "slip_void");
-    let at = |at: &str| late.post(&deliveries(&open, ""), &json!({ "serial": voter.serial, "how": "in_person", "at": at }));
+    let at = |at: &str| {
+        late.post(
+            &deliveries(&open, ""),
+            &json!({ "serial": voter.serial, "how": "in_person", "at": at }),
+        )
+    };
     at("2020-01-01T00:00:00Z").problem(422, "field_invalid");
     at("2099-01-01T00:00:00Z").problem(422, "field_invalid");
     at("yesterday").problem(422, "field_invalid");
@@ -127,7 +183,10 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
     delivers(&open, &canvasser, other, "in_person").problem(403, "other_building");
     let unknown = json!({ "serial": "ABCDEFGH", "how": "post" });
     canvasser.post(&deliveries(&open, ""), &unknown).problem(403, "slip_unknown");
-    chair.brings(&open.poll.community, "auditor").get(&deliveries(&open, "")).problem(403, "forbidden");
+    chair
+        .brings(&open.poll.community, "auditor")
+        .get(&deliveries(&open, ""))
+        .problem(403, "forbidden");
 
     // The voter is met on the stairs afterwards: the latest record that stands says how.
     let second = id(&delivers(&open, &canvasser, own, "in_person"));
@@ -140,18 +199,34 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
     takes_back(&open, &canvasser, &second).ok(204);
     assert_eq!(stairs(&canvasser), json!([stair("1", 0, 1, 1, 0)]));
     let gone = of_room(&open, "2-1-102");
-    chair.post(&format!("{}/voters/{}/slip/void", open.poll.path, gone.number), &json!({ "because": "other" })).ok(204);
+    chair
+        .post(
+            &format!("{}/voters/{}/slip/void", open.poll.path, gone.number),
+            &json!({ "because": "other" }),
+        )
+        .ok(204);
     assert_eq!(stairs(chair), json!([stair("1", 0, 1, 1, 0), stair("2", 0, 0, 1, 1)]));
     let turnout = chair.get(&format!("{}/turnout", open.poll.path)).ok(200);
-    assert_eq!((&turnout["stairs"][0]["handed_over"], &turnout["stairs"][1]["handed_over"]), (&json!(1), &json!(0)), "{turnout}");
+    assert_eq!(
+        (&turnout["stairs"][0]["handed_over"], &turnout["stairs"][1]["handed_over"]),
+        (&json!(1), &json!(0)),
+        "{turnout}"
+    );
 
     // Where to go next, page by page, and not where there is nothing to bring.
     let rooms = |person: &Person<'_>, query: &str| -> Vec<String> {
         let mut rooms = Vec::new();
         let mut cursor = String::new();
         loop {
-            let page = person.get(&deliveries(&open, &format!("/list?limit=1{query}{cursor}"))).ok(200);
-            rooms.extend(page["items"].as_array().unwrap().iter().map(|row| row["room"].as_str().unwrap().to_owned()));
+            let page =
+                person.get(&deliveries(&open, &format!("/list?limit=1{query}{cursor}"))).ok(200);
+            rooms.extend(
+                page["items"]
+                    .as_array()
+                    .unwrap()
+                    .iter()
+                    .map(|row| row["room"].as_str().unwrap().to_owned()),
+            );
             let Some(next) = page["next"].as_str() else { return rooms };
             cursor = format!("&cursor={next}");
         }
@@ -163,7 +238,9 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
     takes_back(&open, chair, &first).ok(204);
     assert_eq!(rooms(&canvasser, "&waiting=true"), ["1-1-101", "1-1-102"]);
     // Nobody brings what went out by message.
-    let sent = chair.request("POST", &format!("{}/voters/{}/slip/send", open.poll.path, own.number)).send();
+    let sent = chair
+        .request("POST", &format!("{}/voters/{}/slip/send", open.poll.path, own.number))
+        .send();
     assert!(sent.status < 300, "{}", sent.text);
     assert_eq!(
         (listed(&open, own)["state"].clone(), rooms(&canvasser, "&waiting=true")),

@@ -1,4 +1,5 @@
-//! What goes wrong around a service while people vote: a full disk, a database that restarts, a clock that jumps, slow clients.
+//! What goes wrong around a service while people vote: a full disk, a database that restarts, a
+//! clock that jumps, slow clients.
 
 use std::collections::BTreeMap;
 use std::io::{Read as _, Write as _};
@@ -23,8 +24,13 @@ pub(super) fn ready(open: &Open<'_>) -> Vec<(String, String, String)> {
     open.voters.iter().map(make).map(|(token, hints, ballot)| (token, ballot, hints)).collect()
 }
 
-/// Whoever was told that the ballot is in gets the same answer again, the others cast now; each is in the log once.
-pub(super) fn all_is_well(open: &Open<'_>, ready: &[(String, String, String)], acknowledged: &BTreeMap<usize, Value>) {
+/// Whoever was told that the ballot is in gets the same answer again, the others cast now; each is
+/// in the log once.
+pub(super) fn all_is_well(
+    open: &Open<'_>,
+    ready: &[(String, String, String)],
+    acknowledged: &BTreeMap<usize, Value>,
+) {
     for (at, (token, ballot, hints)) in ready.iter().enumerate() {
         let cast = open.cast(token, ballot, Some(hints)).ok(201);
         assert!(acknowledged.get(&at).is_none_or(|before| *before == cast));
@@ -38,7 +44,10 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
     let server = Server::of_the_program(None);
     let open = Open::new(&server, 24);
     let ready = ready(&open);
-    let log = std::path::PathBuf::from(format!("{}-wal", server.database().strip_prefix("sqlite:").unwrap()));
+    let log = std::path::PathBuf::from(format!(
+        "{}-wal",
+        server.database().strip_prefix("sqlite:").unwrap()
+    ));
     let mut acknowledged = BTreeMap::new();
     let mut refused = 0;
     for (at, (token, ballot, hints)) in ready.iter().enumerate() {
@@ -56,7 +65,11 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
             break;
         }
     }
-    assert!(acknowledged.len() >= 4 && refused == 3, "{} in, {refused} refused", acknowledged.len());
+    assert!(
+        acknowledged.len() >= 4 && refused == 3,
+        "{} in, {refused} refused",
+        acknowledged.len()
+    );
     assert_eq!(server.get("/health/live").status, 200);
     server.full_disk(None);
     all_is_well(&open, &ready, &acknowledged);
@@ -84,10 +97,15 @@ fn a_database_that_restarts_is_waited_for() {
         let answer = open.cast(token, ballot, Some(hints));
         match answer.status {
             201 => drop(acknowledged.insert(at, answer.ok(201))),
-            500 | 503 => assert!((6..10).contains(&at) || at >= 16 || at == 10, "{at}: {}", answer.text),
+            500 | 503 => {
+                assert!((6..10).contains(&at) || at >= 16 || at == 10, "{at}: {}", answer.text);
+            }
             _ => panic!("{} {}", answer.status, answer.text),
         }
-        assert!(!(6..10).contains(&at) || answer.status != 201, "without a database nothing is promised");
+        assert!(
+            !(6..10).contains(&at) || answer.status != 201,
+            "without a database nothing is promised"
+        );
     }
     // Nobody has to start anything again.
     wait_for("the service is ready again", || server.get("/health/ready").status == 200);
@@ -123,10 +141,18 @@ fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(s
         together.wait();
         open.cast(token, ballot, Some(hints))
     };
-    let answers = std::thread::scope(|scope| [(); 8].map(|()| scope.spawn(send)).map(|sent| sent.join().unwrap()));
-    let (taken, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|answer| answer.status == 201);
+    let answers = std::thread::scope(|scope| {
+        [(); 8].map(|()| scope.spawn(send)).map(|sent| sent.join().unwrap())
+    });
+    let (taken, refused): (Vec<_>, Vec<_>) =
+        answers.into_iter().partition(|answer| answer.status == 201);
     for answer in refused {
-        assert!(answer.status == 409 && answer.text.contains("cast_in_flight"), "{} {}", answer.status, answer.text);
+        assert!(
+            answer.status == 409 && answer.text.contains("cast_in_flight"),
+            "{} {}",
+            answer.status,
+            answer.text
+        );
     }
     all_is_well(&open, &ready, &BTreeMap::from([(0, taken.into_iter().next().unwrap().ok(201))]));
 }
@@ -137,7 +163,10 @@ fn slow_clients_hold_nobody_up(server: &Server) {
     let slow: Vec<TcpStream> = (0..60)
         .map(|number| {
             let mut client = TcpStream::connect(server.address()).unwrap();
-            let head = format!("POST {} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n", open.path("objections"));
+            let head = format!(
+                "POST {} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n",
+                open.path("objections")
+            );
             // Some never finish their headers, some their body.
             let rest = if number % 2 == 0 { "Content-Length: 9000\r\n\r\n{\"ballot\"" } else { "" };
             client.write_all((head + rest).as_bytes()).unwrap();

@@ -1,4 +1,5 @@
-//! 上门: visits from phones that were without signal, the register, the public notice, and reminders.
+//! 上门: visits from phones that were without signal, the register, the public notice, and
+//! reminders.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -24,7 +25,12 @@ fn doors(open: &Open<'_>) -> Value {
 
 /// A visit by a phone whose clock is years ahead.
 fn visit(id: u8, number: i64, outcome: &str) -> Value {
-    json!({ "id": format!("{id:032x}"), "number": number, "outcome": outcome, "at": "2099-01-01T00:00:00Z" })
+    json!({
+        "id": format!("{id:032x}"),
+        "number": number,
+        "outcome": outcome,
+        "at": "2099-01-01T00:00:00Z"
+    })
 }
 
 fn with(mut body: Value, field: &str, value: Value) -> Value {
@@ -41,8 +47,17 @@ fn register(open: &Open<'_>) -> String {
 }
 
 fn count_reminders(open: &Open<'_>) -> usize {
-    let messages = open.poll.chair.get(&format!("/api/v1/communities/{}/messages", open.poll.community)).ok(200);
-    messages["items"].as_array().unwrap().iter().filter(|message| message.to_string().contains("vote_reminder")).count()
+    let messages = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/messages", open.poll.community))
+        .ok(200);
+    messages["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message.to_string().contains("vote_reminder"))
+        .count()
 }
 
 /// Lets some days pass, until noon.
@@ -60,12 +75,18 @@ fn a_wish_at_a_door_is_a_task_until_it_is_met(server: &Server) {
         tasks.iter().find(|task| task["kind"] == "door_wishes").map(|task| task["count"].clone())
     };
     let notes = |id, voter: usize, outcome| {
-        open.poll.chair.post(&path(open, "visits"), &visit(id, open.voters[voter].number, outcome)).ok(200)
+        open.poll
+            .chair
+            .post(&path(open, "visits"), &visit(id, open.voters[voter].number, outcome))
+            .ok(200)
     };
     notes(1, 0, "wants_paper");
     notes(2, 1, "wants_help");
     assert_eq!(count_wishes(), Some(json!(2)));
-    let got_paper = || open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"] == true;
+    let got_paper = || {
+        open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"]
+            == true
+    };
     assert!(!got_paper());
     desk.gives(0);
     assert!(got_paper(), "the door's wish ends with the task");
@@ -89,7 +110,10 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     let handed = |id| with(visit(id, 1, "in_person"), "slip", own[0]["slip"].clone());
     let door = first.post(&visits, &handed(1)).ok(200);
     assert_eq!(door["state"], "handed_over");
-    assert!(door["visits"][0]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() <= server.now());
+    assert!(
+        door["visits"][0]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap()
+            <= server.now()
+    );
     assert_eq!(first.post(&visits, &handed(1)).ok(200), door);
     second.post(&visits, &handed(1)).problem(422, "field_invalid");
     assert_eq!(second.post(&visits, &handed(2)).ok(200)["visits"][1]["conflicts"], true);
@@ -101,14 +125,20 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     let door = takes_back(&open, &first, 1).ok(200);
     assert_eq!(takes_back(&open, &first, 1).ok(200), door);
     assert_eq!(first.post(&visits, &handed(1)).ok(200), door, "a late copy does not bring it back");
-    assert_eq!((&door["state"], &door["visits"][0]["conflicts"]), (&json!("handed_over"), &json!(false)));
+    assert_eq!(
+        (&door["state"], &door["visits"][0]["conflicts"]),
+        (&json!("handed_over"), &json!(false))
+    );
     assert_eq!(listed(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
     assert_eq!(takes_back(&open, chair, 2).ok(200)["state"], "waiting");
 
     // The same when the desk takes a delivery back.
     first.post(&visits, &handed(5)).ok(200);
     second.post(&visits, &handed(6)).ok(200);
-    let wrong = format!("slips/deliveries/{}/take-back", listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap());
+    let wrong = format!(
+        "slips/deliveries/{}/take-back",
+        listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap()
+    );
     chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
     assert_eq!(listed(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
     assert_eq!(takes_back(&open, chair, 6).ok(200)["state"], "waiting");
@@ -132,11 +162,23 @@ fn a_right_ends_with_its_role(server: &Server) {
     let canvasser = poll.chair.brings(&poll.community, "canvasser");
     assigns(&open, &canvasser, &json!(["1栋"]));
     let attests = || open.attest(&canvasser, voter, &open.page(voter).pairing);
-    let tasks = || canvasser.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].clone();
-    let card = || canvasser.get(&format!("/api/v1/communities/{}/roll/card?unit=1-1-101", poll.community)).ok(200);
-    let tap = || canvasser.request("POST", &visits).header("Idempotency-Key", "tap").json(&visit(1, 2, "nobody_home")).send();
+    let tasks =
+        || canvasser.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].clone();
+    let card = || {
+        canvasser
+            .get(&format!("/api/v1/communities/{}/roll/card?unit=1-1-101", poll.community))
+            .ok(200)
+    };
+    let tap = || {
+        canvasser
+            .request("POST", &visits)
+            .header("Idempotency-Key", "tap")
+            .json(&visit(1, 2, "nobody_home"))
+            .send()
+    };
 
-    // As long as the chair has named nobody, each canvasser of the estate confirms owners; until one of them is named, each delivers.
+    // As long as the chair has named nobody, each canvasser of the estate confirms owners; until
+    // one of them is named, each delivers.
     attests().ok(204);
     poll.office("PUT", &poll.chair.brings(&poll.community, "teller"), "teller").ok(204);
     tap().ok(200);
@@ -153,9 +195,15 @@ fn a_right_ends_with_its_role(server: &Server) {
 
     // A role that is given again does not bring back the office.
     poll.office("PUT", &canvasser, "canvasser").ok(204);
-    let role = format!("/api/v1/communities/{}/staff/{}/roles/canvasser", poll.community, canvasser.id);
+    let role =
+        format!("/api/v1/communities/{}/staff/{}/roles/canvasser", poll.community, canvasser.id);
     poll.chair.request("DELETE", &role).header("If-Match", "\"2\"").send().ok(204);
-    canvasser.post("/api/v1/invitations/join", &json!({ "secret": poll.chair.invites(&poll.community, "canvasser") })).ok(204);
+    canvasser
+        .post(
+            "/api/v1/invitations/join",
+            &json!({ "secret": poll.chair.invites(&poll.community, "canvasser") }),
+        )
+        .ok(204);
     attests().problem(403, "not_serving");
 }
 
@@ -177,13 +225,28 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     ] {
         chair.post(&visits, &with(handed.clone(), field, value)).problem(422, "field_invalid");
     }
-    chair.post(&visits, &with(handed.clone(), "slip", all[1]["slip"].clone())).problem(403, "slip_unknown");
-    let recipient = json!({ "name": "<i>钱多多", "relation": "配偶", "signed_stub": false, "signature": "M17 23L405 211" });
-    let handed = with(with(handed, "recipient", recipient), "photo", json!(STANDARD.encode(pictures::photo(40, 30))));
+    chair
+        .post(&visits, &with(handed.clone(), "slip", all[1]["slip"].clone()))
+        .problem(403, "slip_unknown");
+    let recipient = json!({
+        "name": "<i>钱多多",
+        "relation": "配偶",
+        "signed_stub": false,
+        "signature": "M17 23L405 211"
+    });
+    let handed = with(
+        with(handed, "recipient", recipient),
+        "photo",
+        json!(STANDARD.encode(pictures::photo(40, 30))),
+    );
     chair.post(&visits, &handed).ok(200);
     let photo = chair.get(&path(&open, &format!("visits/{:032x}/photo", 1)));
-    assert!(photo.header("content-type") == Some("image/jpeg") && !photo.text.contains(pictures::GPS));
-    assert!(server.stolen().is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23")));
+    assert!(
+        photo.header("content-type") == Some("image/jpeg") && !photo.text.contains(pictures::GPS)
+    );
+    assert!(
+        server.stolen().is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23"))
+    );
     chair.post(&visits, &with(visit(2, 2, "letterbox"), "slip", all[1]["slip"].clone())).ok(200);
     chair.post(&visits, &visit(3, 3, "nobody_home")).ok(200);
 
@@ -199,9 +262,16 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     notices::seen(chair, &notice, "place=A&seen=hangs").ok(201);
     assert_eq!(count_undelivered(chair, &open.poll.community), 1);
     let sheet = register(&open);
-    for told in
-        ["&lt;i&gt;钱多多", "配偶", "M17 23L405 211", "有照片", "缺送达照片", "家中无人", "公告送达 1 户", "无送达记录 1 户"]
-    {
+    for told in [
+        "&lt;i&gt;钱多多",
+        "配偶",
+        "M17 23L405 211",
+        "有照片",
+        "缺送达照片",
+        "家中无人",
+        "公告送达 1 户",
+        "无送达记录 1 户",
+    ] {
         assert_eq!(sheet.matches(told).count(), 1, "{told}: {sheet}");
     }
     assert_eq!(chair.get(&path(&open, "doors/lists")).text.matches("<section").count(), 2);
@@ -210,8 +280,12 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
 fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(server: &Server) {
     // Voters 1 to 3 live in building 1 and have phones.
     let mut open = Open::new(server, 6);
-    let ask =
-        |at: usize| server.post(&open.path("cast-sessions/reminder"), &json!({ "session": open.page(&open.voters[at]).session }));
+    let ask = |at: usize| {
+        server.post(
+            &open.path("cast-sessions/reminder"),
+            &json!({ "session": open.page(&open.voters[at]).session }),
+        )
+    };
     assert_eq!(ask(0).ok(200), ask(0).ok(200));
     ask(3).problem(409, "reminder_without_phone");
     for (id, number) in [(1, 2), (2, 3), (3, 1), (4, 2)] {
@@ -230,7 +304,11 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
     wait_days(&mut open, server, 8);
     is_told_of(server, &phone(2), "vote_reminder");
     assert_eq!(count_reminders(&open), 2, "the list would show that one of the two has voted");
-    let remind = |building| open.poll.chair.post(&path(&open, "reminders"), &json!({ "building": building, "stair": "1" }));
+    let remind = |building| {
+        open.poll
+            .chair
+            .post(&path(&open, "reminders"), &json!({ "building": building, "stair": "1" }))
+    };
     remind("1").ok(202);
     remind("1").problem(409, "stair_reminded");
     remind("9").problem(404, "not_found");

@@ -12,7 +12,8 @@ use crate::support::cluster::{is_root, programs};
 use crate::support::server::{Answer, Said, Server, program};
 use crate::support::wait::wait_for_some;
 
-/// Runs each line of its input as a command and answers with its exit code. When the input ends, it removes the servers.
+/// Runs each line of its input as a command and answers with its exit code. When the input ends, it
+/// removes the servers.
 const KEEPER: &str = r#"
 PATH=$1:$PATH
 cd "$2"
@@ -42,8 +43,13 @@ impl Servers {
             keeper.args(["--reuid=65534", "--regid=65534", "--clear-groups"]);
         }
         keeper.args(["sh", "-c", KEEPER, "keeper"]).arg(bin).arg(&folder).current_dir("/");
-        let mut servers = Self { keeper: keeper.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap(), folder };
-        servers.run("initdb -D a -U yepiao --auth=trust --no-sync -E UTF8 --locale=C --wal-segsize=1 && start a");
+        let mut servers = Self {
+            keeper: keeper.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap(),
+            folder,
+        };
+        servers.run(
+            "initdb -D a -U yepiao --auth=trust --no-sync -E UTF8 --locale=C --wal-segsize=1 && start a"
+        );
         servers
     }
 
@@ -53,13 +59,22 @@ impl Servers {
         writeln!(self.keeper.stdin.as_mut().unwrap(), "{order}").unwrap();
         let mut code = String::new();
         std::io::BufReader::new(self.keeper.stdout.as_mut().unwrap()).read_line(&mut code).unwrap();
-        assert_eq!(code.trim(), "0", "{}", std::fs::read_to_string(self.folder.join("orders.log")).unwrap());
+        assert_eq!(
+            code.trim(),
+            "0",
+            "{}",
+            std::fs::read_to_string(self.folder.join("orders.log")).unwrap()
+        );
     }
 
     /// Leads to whichever of them takes changes.
     fn url(&self, hosts: &[&str]) -> String {
-        let hosts: Vec<String> = hosts.iter().map(|host| self.folder.join(host).display().to_string()).collect();
-        format!("postgresql:///postgres?host={}&user=yepiao&target_session_attrs=read-write", hosts.join(","))
+        let hosts: Vec<String> =
+            hosts.iter().map(|host| self.folder.join(host).display().to_string()).collect();
+        format!(
+            "postgresql:///postgres?host={}&user=yepiao&target_session_attrs=read-write",
+            hosts.join(",")
+        )
     }
 
     fn execute(&self, host: &str, sql: &str) {
@@ -68,13 +83,17 @@ impl Servers {
 
     /// Makes a standby that does not run yet, and so falls behind.
     fn copy(&mut self, primary: &str, standby: &str) {
-        self.run(&format!("pg_basebackup -h $PWD/{primary} -U yepiao -D {standby} -R -c fast --no-sync --no-manifest"));
+        self.run(&format!(
+            "pg_basebackup -h $PWD/{primary} -U yepiao -D {standby} -R -c fast --no-sync --no-manifest"
+        ));
         self.run(&format!("rm {standby}/.s.PGSQL.*"));
     }
 
     fn fail_over(&mut self, primary: &str, standby: &str) {
         let is_up = format!("pg_ctl -D {standby} status || start {standby}");
-        self.run(&format!("pg_ctl -D {primary} -m immediate stop && {{ {is_up}; }} && pg_ctl -D {standby} -w promote"));
+        self.run(&format!(
+            "pg_ctl -D {primary} -m immediate stop && {{ {is_up}; }} && pg_ctl -D {standby} -w promote"
+        ));
     }
 }
 
@@ -87,7 +106,9 @@ impl Drop for Servers {
 
 /// Asks again while the service is busy, as a phone does.
 pub(super) fn until_served(ask: impl Fn() -> Answer) -> Answer {
-    wait_for_some("the service is no longer busy", || Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#)))
+    wait_for_some("the service is no longer busy", || {
+        Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#))
+    })
 }
 
 /// Runs an operator's command beside the service.
@@ -107,8 +128,14 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
     let server = Server::of_the_program_with(None, &word).serving(&url);
     let open = Open::new(&server, 4);
     let teller = open.poll.appoints("teller");
-    let votes: Vec<_> = open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
-    let cast = |open: &Open<'_>, voter: usize| until_served(|| open.cast(&votes[voter].0, &votes[voter].1, None));
+    let votes: Vec<_> = open
+        .voters
+        .iter()
+        .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+        .collect();
+    let cast = |open: &Open<'_>, voter: usize| {
+        until_served(|| open.cast(&votes[voter].0, &votes[voter].1, None))
+    };
     let doctor = |server: &Server| operate(server, &["doctor", word[0], word[1]]);
     assert!(doctor(&server).ok().contains("commits wait for no standby"));
 
@@ -144,8 +171,12 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
     server.kill();
     servers.fail_over("c", "d");
     let secrets = server.folder().join("secrets.toml");
-    let before_start = program(&["doctor", "--database", &url, "--secrets-file", secrets.to_str().unwrap()]);
-    assert!(before_start.code == Some(1) && before_start.out.contains("promoted standby"), "{before_start:?}");
+    let before_start =
+        program(&["doctor", "--database", &url, "--secrets-file", secrets.to_str().unwrap()]);
+    assert!(
+        before_start.code == Some(1) && before_start.out.contains("promoted standby"),
+        "{before_start:?}"
+    );
     let server = server.started_again_with(&[]);
     let open = open.on(&server, 0);
     cast(&open, 3).problem(503, "restored");
@@ -153,5 +184,8 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
     cast(&open, 3).ok(201);
     server.post(&open.path("lost-receipts"), &json!({ "receipt": lost["receipt"] })).ok(201);
     let shown = server.get(&public).ok(200);
-    assert_eq!((shown["restorations"].as_array().unwrap().len(), &shown["lost_receipts"]), (2, &json!(1)));
+    assert_eq!(
+        (shown["restorations"].as_array().unwrap().len(), &shown["lost_receipts"]),
+        (2, &json!(1))
+    );
 }

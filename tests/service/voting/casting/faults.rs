@@ -32,11 +32,17 @@ fn nobody_casts_for_another(server: &Server) {
     ] {
         open.cast(&wrong, &ballot, None).problem(401, "cast_session_ended");
     }
-    server.post(&open.path("ballots"), &json!({ "ballot": ballot })).problem(401, "cast_session_ended");
-    let elsewhere = server.request("POST", &other_poll).header("Authorization", &format!("Bearer {token}"));
+    server
+        .post(&open.path("ballots"), &json!({ "ballot": ballot }))
+        .problem(401, "cast_session_ended");
+    let elsewhere =
+        server.request("POST", &other_poll).header("Authorization", &format!("Bearer {token}"));
     elsewhere.json(&json!({ "ballot": ballot })).send().problem(401, "cast_session_ended");
     // A voter's token opens nothing of the staff's.
-    let staff = server.request("GET", "/api/v1/me").header("Authorization", &format!("Bearer {token}")).send();
+    let staff = server
+        .request("GET", "/api/v1/me")
+        .header("Authorization", &format!("Bearer {token}"))
+        .send();
     staff.problem(401, "not_signed_in");
     // Altered, and not a ballot at all.
     let (before, response) = ballot.split_once("\"response\":\"").unwrap();
@@ -59,7 +65,8 @@ fn poisoned_hints_decide_nothing(server: &Server) {
         .map(|(at, voter)| {
             let ballot = open.ballot(voter, at % 3, 1);
             // Hints of another ballot of the same voter: well formed, and false.
-            let hints = open.hints(&if at % 2 == 0 { ballot.clone() } else { open.ballot(voter, 0, 9) });
+            let hints =
+                open.hints(&if at % 2 == 0 { ballot.clone() } else { open.ballot(voter, 0, 9) });
             (open.token(&teller, voter), ballot, hints)
         })
         .collect();

@@ -1,6 +1,7 @@
 //! PostgreSQL's own disk is full while people vote. SQLite's is in [`super::disturbed`].
 //!
-//! Bounded: a cluster of its own on a disk in memory, 24 ballots, and what waits gives up after a minute.
+//! Bounded: a cluster of its own on a disk in memory, 24 ballots, and what waits gives up after a
+//! minute.
 
 use std::collections::BTreeMap;
 
@@ -54,7 +55,11 @@ fn on_a_full_disk_of_postgres_no_ballot_is_taken_and_none_is_lost() {
             break;
         }
     }
-    assert!(acknowledged.len() >= BEFORE && turned_away == REFUSED, "{} in, {turned_away} refused", acknowledged.len());
+    assert!(
+        acknowledged.len() >= BEFORE && turned_away == REFUSED,
+        "{} in, {turned_away} refused",
+        acknowledged.len()
+    );
     // What is there can be read, and is exactly what was promised.
     assert_eq!(server.get("/health/ready").status, 200);
     assert_eq!(open.checkpoint().size, 1 + u64::try_from(acknowledged.len()).unwrap());
@@ -80,8 +85,10 @@ fn where_postgres_cannot_write_its_log_nothing_is_promised_until_it_can() {
         let (token, ballot, hints) = &ready[at];
         open.cast(token, ballot, Some(hints))
     };
-    let mut acknowledged: BTreeMap<usize, Value> = (0..BEFORE).map(|at| (at, cast(at).ok(201))).collect();
-    // The next segment of its log finds no room: PostgreSQL ends itself, begins again, and gives up.
+    let mut acknowledged: BTreeMap<usize, Value> =
+        (0..BEFORE).map(|at| (at, cast(at).ok(201))).collect();
+    // The next segment of its log finds no room: PostgreSQL ends itself, begins again, and gives
+    // up.
     disk.fill();
     disk.needs_another_segment();
     for at in BEFORE..BEFORE + 2 {

@@ -1,5 +1,5 @@
-//! A large estate from its roll to its filing bundle, with the time and the memory of every step, list, print and export. By hand, as
-//! `rate`: docs/reference/performance.md says how.
+//! A large estate from its roll to its filing bundle, with the time and the memory of every step,
+//! list, print and export. By hand, as `rate`: docs/reference/performance.md says how.
 
 use std::cell::RefCell;
 use std::time::{Duration, Instant};
@@ -33,7 +33,8 @@ const SHEETS: &[&str] = &[
     "poster",
 ];
 
-/// What a step took. The clock includes PostgreSQL and this test; the processor's time and the memory are the service's.
+/// What a step took. The clock includes PostgreSQL and this test; the processor's time and the
+/// memory are the service's.
 struct Cost {
     step: String,
     clock: Duration,
@@ -54,7 +55,11 @@ impl Meter<'_> {
         let clock = begun.elapsed();
         let processor = self.server.total_processor() - before;
         let memory = self.server.memory();
-        eprintln!("{:7} ms clock {:7} ms processor {memory:4} MiB  {step}", clock.as_millis(), processor.as_millis());
+        eprintln!(
+            "{:7} ms clock {:7} ms processor {memory:4} MiB  {step}",
+            clock.as_millis(),
+            processor.as_millis()
+        );
         self.costs.borrow_mut().push(Cost { step: step.to_owned(), clock, processor, memory });
         done
     }
@@ -65,25 +70,45 @@ impl Meter<'_> {
         assert!(answer.status < 300, "{step}: {}", answer.text);
     }
 
-    /// Gets every path of the API whose parameters are among `ids`; each list also searched and as a spreadsheet.
-    /// The first of `logins` who may read a path does.
+    /// Gets every path of the API whose parameters are among `ids`; each list also searched and as
+    /// a spreadsheet. The first of `logins` who may read a path does.
     fn read_everything(&self, stage: &str, logins: &[String], ids: &[(&str, &str)]) {
-        let staff: Vec<_> = logins.iter().map(|login| self.server.signs_in(login, PASSWORD)).collect();
+        let staff: Vec<_> =
+            logins.iter().map(|login| self.server.signs_in(login, PASSWORD)).collect();
         let lists = paths("/api/v1/", Some("count"));
         let mut patterns = paths("/api/v1/", None);
-        patterns.extend(SHEETS.iter().map(|sheet| format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")));
+        patterns.extend(SHEETS.iter().map(|sheet| {
+            format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")
+        }));
         patterns.push("/api/v1/communities/{community}/roll/card?unit=3-2-501".into());
         for pattern in patterns {
             let path = ids.iter().fold(pattern.clone(), |path, (name, id)| path.replace(name, id));
-            let ways = [("", "", "*/*"), (", searched", "?q=501&count=true", "*/*"), (", saved", "", WORKBOOK)];
-            let count = if lists.contains(&pattern) { ways.len() } else { usize::from(!path.contains('{')) };
+            let ways = [
+                ("", "", "*/*"),
+                (", searched", "?q=501&count=true", "*/*"),
+                (", saved", "", WORKBOOK),
+            ];
+            let count = if lists.contains(&pattern) {
+                ways.len()
+            } else {
+                usize::from(!path.contains('{'))
+            };
             for (way, query, media) in &ways[..count] {
-                let step = format!("{stage}: {}{way}", pattern.replace("/api/v1", "").replace("/communities/{community}", ""));
-                let requests =
-                    staff.iter().map(|person| person.request("GET", &format!("{path}{query}")).header("Accept", media));
-                let status = self.measure(&step, || requests.map(|request| request.send().status).find(|status| *status != 403));
+                let step = format!(
+                    "{stage}: {}{way}",
+                    pattern.replace("/api/v1", "").replace("/communities/{community}", "")
+                );
+                let requests = staff.iter().map(|person| {
+                    person.request("GET", &format!("{path}{query}")).header("Accept", media)
+                });
+                let status = self.measure(&step, || {
+                    requests.map(|request| request.send().status).find(|status| *status != 403)
+                });
                 // Not everything exists at every stage, but lists do.
-                assert!(status.is_none_or(|status| status < 500) && (count == 1 || status == Some(200)), "{step}: {status:?}");
+                assert!(
+                    status.is_none_or(|status| status < 500) && (count == 1 || status == Some(200)),
+                    "{step}: {status:?}"
+                );
             }
         }
     }
@@ -97,39 +122,69 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     let file = estate(flats);
     let import = meter.measure("upload the roll", || chair.uploads(&community, file.as_bytes()));
     for rest in ["", "/causes", "/changes", "/columns", "/questions", "/rows?state=waiting"] {
-        meter.measure_answer(&format!("look at the import{rest}"), || chair.get(&format!("{import}{rest}")));
+        meter.measure_answer(&format!("look at the import{rest}"), || {
+            chair.get(&format!("{import}{rest}"))
+        });
     }
-    let take = chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({}));
-    let version = meter.measure("take the roll", || take.send().ok(201))["version"]["id"].as_str().unwrap().to_owned();
+    let take = chair
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", "\"1\"")
+        .json(&json!({}));
+    let version = meter.measure("take the roll", || take.send().ok(201))["version"]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let path = format!("{polls}/{poll}");
     let mut poll = Announced { chair, community, poll, path, waited: 0 };
-    meter.measure("publish the roll", || poll.step("publish-roll", &json!({ "roll_version": version })));
+    meter.measure("publish the roll", || {
+        poll.step("publish-roll", &json!({ "roll_version": version }))
+    });
     poll.wait(server, 13 * DAY);
     meter.measure("announce", || {
-        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }))
+        poll.step(
+            "announce",
+            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+        )
     });
     let post = |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body);
-    meter
-        .measure_answer("freeze the voters", || post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" })));
+    meter.measure_answer("freeze the voters", || {
+        post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" }))
+    });
     let trustees = make_key(server, &poll);
     meter.measure("prepare the opening", || poll.prepares_by(&json!({})));
-    meter.measure_answer("print the slips of a building", || post("slips/sheet", json!({ "building": "1" })));
+    meter.measure_answer("print the slips of a building", || {
+        post("slips/sheet", json!({ "building": "1" }))
+    });
     meter.measure_answer("print all slips", || post("slips/sheet", json!({})));
-    (meter.measure("export all slips, and open", || Open::after(server, poll, trustees, 21 * DAY)), version)
+    (
+        meter.measure("export all slips, and open", || {
+            Open::after(server, poll, trustees, 21 * DAY)
+        }),
+        version,
+    )
 }
 
 /// A tenth of the voters get a paper and hand it in. Returns the tellers' count.
 fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
     let issue = |some: &[super::world::Voter]| {
         desk.does(0, "", &json!({ "count": some.len() })).ok(201);
-        let voters: Vec<Value> = some.iter().map(|voter| json!({ "number": voter.number })).collect();
-        desk.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200)["papers"].as_array().unwrap().clone()
+        let voters: Vec<Value> =
+            some.iter().map(|voter| json!({ "number": voter.number })).collect();
+        desk.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200)["papers"]
+            .as_array()
+            .unwrap()
+            .clone()
     };
     let voters = &desk.open.voters[..desk.open.voters.len() / 10];
-    let papers: Vec<Value> = meter.measure("issue papers", || voters.chunks(500).flat_map(issue).collect());
+    let papers: Vec<Value> =
+        meter.measure("issue papers", || voters.chunks(500).flat_map(issue).collect());
     meter.measure_answer("print the papers", || desk.does(0, "forms", &json!({})));
     meter.measure("take in envelopes", || {
         for paper in &papers {
@@ -151,7 +206,12 @@ fn vote_online(desk: &Desk<'_>) {
             4,
             some,
             || (),
-            |(), _, voter| drop(open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201)),
+            |(), _, voter| {
+                drop(
+                    open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None)
+                        .ok(201),
+                );
+            },
         );
     }
 }
@@ -178,11 +238,23 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let mut desk = Desk::of(open);
     let (overview, supervisor) = supervise(server, &community);
     let office = overview.rsplit('/').nth(1).unwrap();
-    let ids = [("{community}", community.as_str()), ("{poll}", &poll), ("{version}", &version), ("{office}", office)];
+    let ids = [
+        ("{community}", community.as_str()),
+        ("{poll}", &poll),
+        ("{version}", &version),
+        ("{office}", office),
+    ];
     // The first account is the operator's, who alone may list the estates' usage.
-    let logins = [desk.open.poll.chair.login.clone(), desk.tellers[0].login.clone(), supervisor, "person-0".to_owned()];
+    let logins = [
+        desk.open.poll.chair.login.clone(),
+        desk.tellers[0].login.clone(),
+        supervisor,
+        "person-0".to_owned(),
+    ];
     let stair = json!({ "building": "1", "stair": "1" });
-    meter.measure_answer("remind a stair", || desk.open.poll.chair.post(&format!("{}/reminders", desk.open.poll.path), &stair));
+    meter.measure_answer("remind a stair", || {
+        desk.open.poll.chair.post(&format!("{}/reminders", desk.open.poll.path), &stair)
+    });
     let counted = vote_on_paper(&meter, &desk);
     meter.measure("vote online", || vote_online(&desk));
     meter.read_everything("voting", &logins, &ids);
@@ -191,19 +263,29 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     meter.costs.into_inner()
 }
 
-/// Holds the poll in estates of each size. In the last, no step may pass the limit of memory, or take more than twice as long for
-/// each flat as in the first.
+/// Holds the poll in estates of each size. In the last, no step may pass the limit of memory, or
+/// take more than twice as long for each flat as in the first.
 fn compare_sizes(database: impl Fn() -> Option<Database>) {
     let sizes = asked("FLATS", &[3_750, 37_500]);
-    let hold = |flats: &u32| hold_poll(&Server::of_the_program_with(database(), &["--log", "warn"]), *flats);
+    let hold = |flats: &u32| {
+        hold_poll(&Server::of_the_program_with(database(), &["--log", "warn"]), *flats)
+    };
     let costs: Vec<Vec<Cost>> = sizes.iter().map(hold).collect();
     // Steps that are over in a moment vary too much.
-    let grew = |small: Duration, large: Duration| large.as_secs() > 0 && large * sizes[0] > small * 2 * sizes[sizes.len() - 1];
-    let is_over = |(small, large): &(&Cost, &Cost)| {
-        large.memory > MEMORY || grew(small.clock, large.clock) || grew(small.processor, large.processor)
+    let grew = |small: Duration, large: Duration| {
+        large.as_secs() > 0 && large * sizes[0] > small * 2 * sizes[sizes.len() - 1]
     };
-    let over: Vec<&str> =
-        costs[0].iter().zip(&costs[costs.len() - 1]).filter(is_over).map(|(_, cost)| cost.step.as_str()).collect();
+    let is_over = |(small, large): &(&Cost, &Cost)| {
+        large.memory > MEMORY
+            || grew(small.clock, large.clock)
+            || grew(small.processor, large.processor)
+    };
+    let over: Vec<&str> = costs[0]
+        .iter()
+        .zip(&costs[costs.len() - 1])
+        .filter(is_over)
+        .map(|(_, cost)| cost.step.as_str())
+        .collect();
     assert!(over.is_empty(), "{over:#?}");
 }
 

@@ -23,29 +23,45 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     let promise = open.promise(&cast);
     assert_eq!(promise.leaf.index, 1);
     open.keeps(&promise);
-    // The same again, with hints and without: the same receipt. A lost answer is found by its tracker.
+    // The same again, with hints and without: the same receipt. A lost answer is found by its
+    // tracker.
     assert_eq!(open.cast(&token, &ballot, None).ok(201), cast);
     assert_eq!(open.cast(&token, &ballot, Some("nonsense")).ok(201), cast);
     let tracker = cast["tracker"].as_str().unwrap().replace('+', "-").replace('/', "_");
     assert_eq!(server.get(&open.path(&format!("receipts/{tracker}"))).ok(200), cast);
     server.get(&open.path("receipts/AAAA")).problem(404, "not_found");
-    // What never changes may be kept by whoever carries it; the head is asked for again, and sent when it is another.
+    // What never changes may be kept by whoever carries it; the head is asked for again, and sent
+    // when it is another.
     let kept = |path: &str| {
         let answer = server.get(&open.path(path));
         answer.ok(200);
         (answer.header("cache-control").unwrap().to_owned(), answer.etag())
     };
-    for path in [&format!("receipts/{tracker}"), "log/inclusion?index=1&size=2", "log/consistency?old=1&size=2"] {
+    for path in [
+        &format!("receipts/{tracker}"),
+        "log/inclusion?index=1&size=2",
+        "log/consistency?old=1&size=2",
+    ] {
         assert_eq!(kept(path).0, "public, max-age=31536000, immutable", "{path}");
     }
     assert_eq!(kept("log/entries").0, "no-cache");
     let lost = server.get(&open.path("log/inclusion?index=2&size=2"));
-    assert!(lost.status >= 400 && lost.header("cache-control") == Some("no-store"), "{}", lost.text);
+    assert!(
+        lost.status >= 400 && lost.header("cache-control") == Some("no-store"),
+        "{}",
+        lost.text
+    );
     let head = server.get(&open.path("log/checkpoint"));
     assert_eq!(head.header("cache-control"), Some("no-cache"));
     assert_eq!(head.header("content-type"), Some("text/plain; charset=utf-8"));
     let known = head.etag();
-    let same = || server.request("GET", &open.path("log/checkpoint")).header("If-None-Match", &known).send().status;
+    let same = || {
+        server
+            .request("GET", &open.path("log/checkpoint"))
+            .header("If-None-Match", &known)
+            .send()
+            .status
+    };
     assert_eq!(same(), 304);
     // Another ballot of the same voter: the rule set does not let anybody vote again.
     open.cast(&token, &open.ballot(voter, 1, 2), None).problem(409, "voted_already");
@@ -58,9 +74,20 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     open.keeps(&open.promise(&cast));
     open.keeps(&promise);
     let after = open.checkpoint();
-    let proof = server.get(&open.path(&format!("log/consistency?old={}&size={}", before.size, after.size))).ok(200);
-    verify_consistency((before.size, before.root), (after.size, after.root), &digests(&proof["proof"])).unwrap();
-    for nowhere in ["log/inclusion?index=9&size=3", "log/inclusion?index=0&size=99", "log/consistency?old=3&size=2"] {
+    let proof = server
+        .get(&open.path(&format!("log/consistency?old={}&size={}", before.size, after.size)))
+        .ok(200);
+    verify_consistency(
+        (before.size, before.root),
+        (after.size, after.root),
+        &digests(&proof["proof"]),
+    )
+    .unwrap();
+    for nowhere in [
+        "log/inclusion?index=9&size=3",
+        "log/inclusion?index=0&size=99",
+        "log/consistency?old=3&size=2",
+    ] {
         server.get(&open.path(nowhere)).problem(404, "not_in_log");
     }
 
@@ -75,7 +102,8 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     open.poll.comes_to("closed");
     let late = &open.voters[2];
     assert!(matches!(open.begin(late).status, 201 | 409));
-    // The count logs its sheet soon after the close, which must not fall between the entries and the checkpoint.
+    // The count logs its sheet soon after the close, which must not fall between the entries and
+    // the checkpoint.
     open.count_comes_to("signing");
     let rules = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
     let mut replay = Replay::new(Rules::of(rules.rules(), open.opening.closing));
@@ -89,7 +117,10 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     promise.agrees_with(&history.leaf_hashes).unwrap();
 
     let keys = server.get("/.well-known/jwks.json").ok(200);
-    assert_eq!((&keys["keys"][0]["kty"], &keys["keys"][0]["crv"]), (&json!("OKP"), &json!("Ed25519")));
+    assert_eq!(
+        (&keys["keys"][0]["kty"], &keys["keys"][0]["crv"]),
+        (&json!("OKP"), &json!("Ed25519"))
+    );
 }
 
 fn two_instances_write_one_log(server: &Server) {

@@ -1,4 +1,5 @@
-//! Many polls on one service. These stories count statements, commits and loads, as `/metrics` tells them; they time nothing.
+//! Many polls on one service. These stories count statements, commits and loads, as `/metrics`
+//! tells them; they time nothing.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -32,9 +33,17 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
         let community = operator.founds("湖光小区");
         let chair = operator.brings(&community, "chair");
         let version = chair.takes(&community, roll(voters).as_bytes())["id"].clone();
-        let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+        let items = json!([{
+            "type": "matter",
+            "subject": "property_company",
+            "title": "是否选聘绿园物业"
+        }]);
         let polls = format!("/api/v1/communities/{community}/polls");
-        let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+        let poll =
+            chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
+                .as_str()
+                .unwrap()
+                .to_owned();
         let poll = Announced { chair, community, path: format!("{polls}/{poll}"), poll, waited: 0 };
         poll.step("publish-roll", &json!({ "roll_version": version }));
         poll
@@ -44,9 +53,15 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     let mut trustees = Vec::new();
     for poll in &mut polls {
         (poll.chair, poll.waited) = (server.signs_in(&poll.chair.login, PASSWORD), 13 * DAY);
-        poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+        poll.step(
+            "announce",
+            &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+        );
         poll.chair
-            .post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意由系统制作" }))
+            .post(
+                &format!("{}/voters", poll.path),
+                &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
+            )
             .ok(201);
         trustees.push(make_key(server, poll));
         poll.prepares();
@@ -55,28 +70,38 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     for poll in &mut polls {
         (poll.chair, poll.waited) = (server.signs_in(&poll.chair.login, PASSWORD), 34 * DAY);
     }
-    polls.into_iter().zip(trustees).map(|(poll, trustees)| Open::after(server, poll, trustees, 1)).collect()
+    polls
+        .into_iter()
+        .zip(trustees)
+        .map(|(poll, trustees)| Open::after(server, poll, trustees, 1))
+        .collect()
 }
 
 /// Begins a transaction with this statement. Its locks are held until the connection is dropped.
 fn hold_lock(server: &Server, statement: &str) -> Box<dyn SimpleConnection> {
-    let (mut connection, begin): (Box<dyn SimpleConnection>, _) = match server.database().strip_prefix("sqlite:") {
-        Some(path) => (Box::new(connect_sqlite(path)), "BEGIN IMMEDIATE"),
-        None => (Box::new(PgConnection::establish(server.database()).unwrap()), "BEGIN"),
-    };
+    let (mut connection, begin): (Box<dyn SimpleConnection>, _) =
+        match server.database().strip_prefix("sqlite:") {
+            Some(path) => (Box::new(connect_sqlite(path)), "BEGIN IMMEDIATE"),
+            None => (Box::new(PgConnection::establish(server.database()).unwrap()), "BEGIN"),
+        };
     connection.batch_execute(&format!("{begin}; {statement}")).unwrap();
     connection
 }
 
 fn lock_log(open: &Open<'_>) -> Box<dyn SimpleConnection> {
-    hold_lock(open.server, &format!("UPDATE logs SET appended = appended WHERE poll_id = '{}'", open.poll.poll))
+    hold_lock(
+        open.server,
+        &format!("UPDATE logs SET appended = appended WHERE poll_id = '{}'", open.poll.poll),
+    )
 }
 
 #[test]
 fn a_poll_is_loaded_once_and_the_least_used_makes_room() {
     let server = Server::on_sqlite();
     let polls = open_polls(&server, 4, 3);
-    let ask = |server: &Server, poll: usize| server.request("POST", &polls[poll].path("challenges")).send().ok(201);
+    let ask = |server: &Server, poll: usize| {
+        server.request("POST", &polls[poll].path("challenges")).send().ok(201)
+    };
 
     let roomy = server.beside();
     std::thread::scope(|scope| {
@@ -110,15 +135,20 @@ fn count_idle_statements(server: &Server) -> u64 {
     (read_metric(server, STATEMENTS) - statements) / (read_metric(server, ROUNDS) - rounds)
 }
 
-/// Adds 100 copies of a closed poll that waits for its trustees. Their logs are cancelled, because they have no keys to sign with.
+/// Adds 100 copies of a closed poll that waits for its trustees. Their logs are cancelled, because
+/// they have no keys to sign with.
 fn copy_closed_poll(server: &Server, poll: &str) {
     let mut sql = String::from("BEGIN IMMEDIATE;");
-    for (table, key, also) in
-        [("polls", "id", ""), ("logs", "poll_id", ", state = 'cancelled', origin = origin || 'x'"), ("counts", "poll_id", "")]
-    {
+    for (table, key, also) in [
+        ("polls", "id", ""),
+        ("logs", "poll_id", ", state = 'cancelled', origin = origin || 'x'"),
+        ("counts", "poll_id", ""),
+    ] {
         sql += &format!("CREATE TEMP TABLE copy AS SELECT * FROM {table} WHERE {key} = '{poll}';");
         for number in 0..100 {
-            sql += &format!("UPDATE copy SET {key} = 'copy-{number}'{also}; INSERT INTO {table} SELECT * FROM copy;");
+            sql += &format!(
+                "UPDATE copy SET {key} = 'copy-{number}'{also}; INSERT INTO {table} SELECT * FROM copy;"
+            );
         }
         sql += "DROP TABLE copy;";
     }
@@ -134,7 +164,8 @@ struct Count {
 #[test]
 fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
     let backups = tempfile::tempdir().unwrap();
-    let arguments = ["--backup-dir", backups.path().to_str().unwrap(), "--cache-mib", "16", "--log", "warn"];
+    let arguments =
+        ["--backup-dir", backups.path().to_str().unwrap(), "--cache-mib", "16", "--log", "warn"];
     let server = Server::of_the_program_with(None, &arguments);
     let without_polls = count_idle_statements(&server);
     let polls = open_polls(&server, 10, 3);
@@ -148,9 +179,13 @@ fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
 
     copy_closed_poll(&server, &polls[0].poll.poll);
     let with_polls = count_idle_statements(&server);
-    assert!(without_polls > 0 && with_polls <= without_polls * 3 / 2, "{with_polls} statements, {without_polls} without polls");
+    assert!(
+        without_polls > 0 && with_polls <= without_polls * 3 / 2,
+        "{with_polls} statements, {without_polls} without polls"
+    );
 
-    // Timers that are due together are all tried in one round. These are refused, because their polls have no result.
+    // Timers that are due together are all tried in one round. These are refused, because their
+    // polls have no result.
     alter(
         &server,
         "INSERT INTO poll_timers (poll_id, action, due_at, try_at) SELECT id, 'final', 0, 0 FROM polls WHERE id LIKE 'copy-%'",
@@ -163,13 +198,20 @@ fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
     assert_eq!(tried.get_result::<Count>(&mut connection).unwrap().count, 100);
 }
 
-/// The first of `polls` casts, then the others while the writer has to wait. The log of `locked` stays locked until all other polls
-/// have their answers.
-fn cast_together(polls: &[Open<'_>], ballots: &[&(String, String, String)], locked: Option<usize>) -> Vec<Answer> {
+/// The first of `polls` casts, then the others while the writer has to wait. The log of `locked`
+/// stays locked until all other polls have their answers.
+fn cast_together(
+    polls: &[Open<'_>],
+    ballots: &[&(String, String, String)],
+    locked: Option<usize>,
+) -> Vec<Answer> {
     let server = polls[0].server;
     let log_lock = locked.map(|index| lock_log(&polls[index]));
     let is_sqlite = server.database().starts_with("sqlite:");
-    let lock = hold_lock(server, if is_sqlite { "SELECT 1" } else { "LOCK TABLE log_leaves IN SHARE MODE" });
+    let lock = hold_lock(
+        server,
+        if is_sqlite { "SELECT 1" } else { "LOCK TABLE log_leaves IN SHARE MODE" },
+    );
     let checked = read_metric(server, CHECKED);
     std::thread::scope(|scope| {
         let mut casts = Vec::new();
@@ -194,17 +236,30 @@ fn polls_share_a_commit_but_no_fault_or_lock(server: &Server) {
     let is_sqlite = server.database().starts_with("sqlite:");
     let polls = open_polls(server, 4, 3);
     let ballots: Vec<_> = polls.iter().map(ready).collect();
-    let cast = |voter: usize, locked| cast_together(&polls, &Vec::from_iter(ballots.iter().map(|all| &all[voter])), locked);
+    let cast = |voter: usize, locked| {
+        cast_together(&polls, &Vec::from_iter(ballots.iter().map(|all| &all[voter])), locked)
+    };
     let first = cast(0, None);
-    assert!((1..=2).contains(&read_metric(server, COMMITS)), "{} commits", read_metric(server, COMMITS));
+    assert!(
+        (1..=2).contains(&read_metric(server, COMMITS)),
+        "{} commits",
+        read_metric(server, COMMITS)
+    );
 
     // The fault strikes after the poll's leaf is written, and between two sound polls.
     let broken = &polls[2].poll.poll;
     let (damage, repair) = if is_sqlite {
         let abort = "BEGIN SELECT RAISE(ABORT, 'broken'); END";
-        (format!("CREATE TRIGGER broken BEFORE INSERT ON ballots WHEN NEW.poll_id = '{broken}' {abort}"), "DROP TRIGGER broken")
+        (
+            format!(
+                "CREATE TRIGGER broken BEFORE INSERT ON ballots WHEN NEW.poll_id = '{broken}' {abort}"
+            ),
+            "DROP TRIGGER broken",
+        )
     } else {
-        let damage = format!("ALTER TABLE ballots ADD CONSTRAINT broken CHECK (poll_id <> '{broken}' OR idx < 2)");
+        let damage = format!(
+            "ALTER TABLE ballots ADD CONSTRAINT broken CHECK (poll_id <> '{broken}' OR idx < 2)"
+        );
         (damage, "ALTER TABLE ballots DROP CONSTRAINT broken")
     };
     alter(server, &damage);
@@ -219,7 +274,8 @@ fn polls_share_a_commit_but_no_fault_or_lock(server: &Server) {
         [(4, 3), (4, 3), (3, 2), (4, 3)]
     );
     for (index, open) in polls.iter().enumerate() {
-        let mut acknowledged = BTreeMap::from([(0, first[index].ok(201)), (2, third[index].ok(201))]);
+        let mut acknowledged =
+            BTreeMap::from([(0, first[index].ok(201)), (2, third[index].ok(201))]);
         acknowledged.extend((index != 2).then(|| (1, second[index].ok(201))));
         all_is_well(open, &ballots[index], &acknowledged);
     }
@@ -246,8 +302,10 @@ fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statemen
     let free = &polls[1];
     let locked_teller = locked.poll.appoints("teller");
     let teller = free.poll.appoints("teller");
-    let waiting: Vec<_> =
-        locked.voters[..3].iter().map(|voter| (locked.token(&locked_teller, voter), locked.ballot(voter, 0, 1))).collect();
+    let waiting: Vec<_> = locked.voters[..3]
+        .iter()
+        .map(|voter| (locked.token(&locked_teller, voter), locked.ballot(voter, 0, 1)))
+        .collect();
     let token = free.token(&teller, &free.voters[0]);
     let ballot = free.ballot(&free.voters[0], 0, 1);
     std::thread::scope(|scope| {
@@ -260,12 +318,20 @@ fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statemen
         free.cast(&token, &ballot, None).ok(201);
         assert!(casts.iter().all(|cast| !cast.is_finished()));
         drop(lock);
-        let indexes: Vec<u64> = casts.into_iter().map(|cast| locked.promise(&cast.join().unwrap().ok(201)).leaf.index).collect();
+        let indexes: Vec<u64> = casts
+            .into_iter()
+            .map(|cast| locked.promise(&cast.join().unwrap().ok(201)).leaf.index)
+            .collect();
         assert_eq!(indexes, [1, 2, 3], "in the order in which they came");
     });
-    assert_eq!(read_metric(&server, COMMITS), 3, "the two that waited behind the first share a commit");
+    assert_eq!(
+        read_metric(&server, COMMITS),
+        3,
+        "the two that waited behind the first share a commit"
+    );
 
-    // Five statements for the first look and eight for writing. Idle work may add to one ballot, but not to all of them.
+    // Five statements for the first look and eight for writing. Idle work may add to one ballot,
+    // but not to all of them.
     let mut counts = Vec::new();
     let is_cheap = free.voters[1..].iter().any(|voter| {
         let token = free.token(&teller, voter);
@@ -288,7 +354,8 @@ fn on_postgres_a_sound_poll_goes_on_when_more_logs_are_stuck_than_there_are_writ
     // This server has four connections, and one writer for locked logs.
     let polls = open_polls(&server, 5, 3);
     let ballots: Vec<_> = polls.iter().map(ready).collect();
-    let cast = |poll: usize| polls[poll].cast(&ballots[poll][0].0, &ballots[poll][0].1, None).ok(201);
+    let cast =
+        |poll: usize| polls[poll].cast(&ballots[poll][0].0, &ballots[poll][0].1, None).ok(201);
     let receipts: Vec<_> = std::thread::scope(|scope| {
         let locks: Vec<_> = polls[..4].iter().map(lock_log).collect();
         let stuck = [0, 1, 2, 3].map(|poll| scope.spawn(move || cast(poll)));
@@ -309,11 +376,18 @@ fn a_ballot_whose_phone_lost_its_signal_is_not_overtaken(server: &Server) {
     let (token, first, _) = &ballots[0];
     let body = json!({ "ballot": first }).to_string();
     let next = open.ballot(&open.voters[0], 0, 2);
-    let head = format!("Host: yepiao\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json");
+    let head =
+        format!("Host: yepiao\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json");
 
     let lock = lock_log(&open);
     let mut phone = TcpStream::connect(server.address()).unwrap();
-    write!(phone, "POST {} HTTP/1.1\r\n{head}\r\nContent-Length: {}\r\n\r\n{body}", open.path("ballots"), body.len()).unwrap();
+    write!(
+        phone,
+        "POST {} HTTP/1.1\r\n{head}\r\nContent-Length: {}\r\n\r\n{body}",
+        open.path("ballots"),
+        body.len()
+    )
+    .unwrap();
     wait_for_metric(server, CHECKED, 1);
     // A reset, because the server goes on with a request whose connection is only closed.
     socket2::SockRef::from(&phone).set_linger(Some(Duration::ZERO)).unwrap();

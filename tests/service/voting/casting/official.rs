@@ -1,4 +1,5 @@
-//! Owners who prove who they are at a real-name service; somebody else who tries to; and whoever is not that service.
+//! Owners who prove who they are at a real-name service; somebody else who tries to; and whoever is
+//! not that service.
 
 use serde_json::{Value, json};
 
@@ -38,8 +39,8 @@ fn levels(open: &Open<'_>, voter: &Voter) -> Value {
     open.begin(voter).ok(201)["levels"].clone()
 }
 
-/// A poll on a roll with two rows that the chair took in spite of what is wrong: a company with the card of whoever represents it, and an
-/// owner without a number.
+/// A poll on a roll with two rows that the chair took in spite of what is wrong: a company with the
+/// card of whoever represents it, and an owner without a number.
 fn unsure(server: &Server) -> Announced<'_> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -52,14 +53,21 @@ fn unsure(server: &Server) -> Announced<'_> {
     let import = chair.uploads(&community, file.as_bytes());
     let mut etag = "\"1\"".to_owned();
     for (line, code) in [(2, "id_check_digit"), (3, "id_missing")] {
-        let request = chair.request("POST", &format!("{import}/decisions")).header("If-Match", &etag);
-        let decided = request.json(&json!({ "line": line, "action": "confirm", "code": code })).send();
+        let request =
+            chair.request("POST", &format!("{import}/decisions")).header("If-Match", &etag);
+        let decided =
+            request.json(&json!({ "line": line, "action": "confirm", "code": code })).send();
         decided.ok(201);
         etag = decided.etag();
     }
-    let taken = chair.request("POST", &format!("{import}/take")).header("If-Match", &etag).json(&json!({})).send();
+    let taken = chair
+        .request("POST", &format!("{import}/take"))
+        .header("If-Match", &etag)
+        .json(&json!({}))
+        .send();
     let version = taken.ok(201)["version"]["id"].as_str().unwrap().to_owned();
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     Announced::of(server, chair, community, &version, 0, &items, &[])
 }
 
@@ -71,7 +79,8 @@ fn an_owner_votes_who_was_seen_by_a_real_name_service(server: &Server) {
     let first = reference(&open, &page);
     open.renew(voter, &page).problem(403, "not_recognised");
 
-    // Somebody else has the slip. The service hears nothing of that; the page does, and the next reference is another.
+    // Somebody else has the slip. The service hears nothing of that; the page does, and the next
+    // reference is another.
     let named = format!("业主{}", name(0));
     let four = last_four(0);
     let another = says(&open, &first, &format!("业主{}", name(2)), &last_four(2));
@@ -97,9 +106,16 @@ fn an_owner_votes_who_was_seen_by_a_real_name_service(server: &Server) {
     open.cast(renewed["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
     // Each time is written down, and nothing of the person.
-    let audit = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    let audit = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
     let entries = audit.ok(200)["items"].clone();
-    let seen = entries.as_array().unwrap().iter().filter(|entry| entry["action"] == "voting.voter_identified");
+    let seen = entries
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["action"] == "voting.voter_identified");
     let same: Vec<Value> = seen.map(|entry| entry["details"]["same"].clone()).collect();
     assert_eq!(same.iter().filter(|same| **same == json!(true)).count(), 1, "{same:?}");
     assert_eq!(same.len(), 3, "{same:?}");
@@ -113,21 +129,34 @@ fn only_the_real_name_service_says_whom_it_saw(server: &Server) {
     let voter = of_room(&open, "1-1-101");
     let page = open.page(voter);
     let given = reference(&open, &page);
-    let body = json!({ "reference": given, "name": format!("业主{}", name(0)), "last_four": last_four(0) });
+    let body = json!({
+        "reference": given,
+        "name": format!("业主{}", name(0)),
+        "last_four": last_four(0)
+    });
     let without = server.beside_without_real_names();
     without.wait(open.poll.waited);
     let key = GatewayKey::of_real_names();
     let now = server.now().as_second();
     let bytes = body.to_string();
     let asked = |seconds: i64, name: &str, signature: &str| {
-        let request = server.request("POST", "/api/v1/identity/confirmations").json(&body).header("Yepiao-Key", name);
-        request.header("Yepiao-Timestamp", &seconds.to_string()).header("Yepiao-Signature", signature).send()
+        let request = server
+            .request("POST", "/api/v1/identity/confirmations")
+            .json(&body)
+            .header("Yepiao-Key", name);
+        request
+            .header("Yepiao-Timestamp", &seconds.to_string())
+            .header("Yepiao-Signature", signature)
+            .send()
     };
     for (what, answer) in [
         ("nothing signed", server.post("/api/v1/identity/confirmations", &body)),
         ("the gateway of messages", report(server, &GatewayKey::of_the_demo(), &body)),
         ("another body", asked(now, &key.name, &key.says(now, b"{}"))),
-        ("signed as a report about messages", asked(now, &key.name, &key.sign("gateway/v1|report", now, bytes.as_bytes()))),
+        (
+            "signed as a report about messages",
+            asked(now, &key.name, &key.sign("gateway/v1|report", now, bytes.as_bytes())),
+        ),
         ("another time", asked(now + 1, &key.name, &key.says(now, bytes.as_bytes()))),
         ("too old", asked(now - 400, &key.name, &key.says(now - 400, bytes.as_bytes()))),
         ("an instance without such a service", report(&without, &key, &body)),
@@ -137,7 +166,10 @@ fn only_the_real_name_service_says_whom_it_saw(server: &Server) {
     }
     open.renew(voter, &page).problem(403, "not_recognised");
     says(&open, "nobody was given this", "王小明", "123X").problem(410, "reference_worthless");
-    for unfit in [json!({}), json!({ "reference": given, "name": "王小明", "last_four": "123X", "id_number": "" })] {
+    for unfit in [
+        json!({}),
+        json!({ "reference": given, "name": "王小明", "last_four": "123X", "id_number": "" }),
+    ] {
         report(server, &key, &unfit).problem(400, "bad_body");
     }
     // A voter who was confirmed otherwise meanwhile, and one who waited too long.
@@ -148,7 +180,8 @@ fn only_the_real_name_service_says_whom_it_saw(server: &Server) {
     let late = open.page(voter);
     let given = reference(&open, &late);
     server.wait(31 * 60);
-    says(&open, &given, &format!("业主{}", name(0)), &last_four(0)).problem(410, "reference_worthless");
+    says(&open, &given, &format!("业主{}", name(0)), &last_four(0))
+        .problem(410, "reference_worthless");
     open.renew(voter, &late).problem(401, "cast_session_ended");
 }
 
@@ -163,8 +196,14 @@ fn without_a_real_name_service_nobody_is_sent_to_one(server: &Server) {
 }
 
 fn where_the_rule_set_does_not_take_it_nobody_is_sent_there(server: &Server) {
-    let changes = [json!({ "key": "identity_level", "value": ["witness"], "basis": "S", "source": "业主大会议事规则" })];
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let changes = [json!({
+        "key": "identity_level",
+        "value": ["witness"],
+        "basis": "S",
+        "source": "业主大会议事规则"
+    })];
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::ruled(server, 2, &items, &changes);
     let voter = &open.voters[0];
     assert_eq!(levels(&open, voter), json!(["witness"]));
@@ -180,12 +219,22 @@ fn references_are_given_twenty_times_a_day_and_end_with_their_slip(server: &Serv
     // Somebody else's are not used up by that; and what was given is good.
     let other = of_room(&open, "2-1-101");
     reference(&open, &open.page(other));
-    open.poll.chair.post(&format!("{}/voters/{}/slip", open.poll.path, voter.number), &json!({ "because": "lost" })).ok(204);
-    says(&open, &given[19], &format!("业主{}", name(0)), &last_four(0)).problem(410, "reference_worthless");
+    open.poll
+        .chair
+        .post(
+            &format!("{}/voters/{}/slip", open.poll.path, voter.number),
+            &json!({ "because": "lost" }),
+        )
+        .ok(204);
+    says(&open, &given[19], &format!("业主{}", name(0)), &last_four(0))
+        .problem(410, "reference_worthless");
     server.wait(24 * 3600);
     let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
-    let again = chair.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number })).ok(200);
-    let voter = Voter::with(again["slips"][0]["link"].as_str().unwrap(), voter.number, &open.poll.poll);
+    let again = chair
+        .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
+        .ok(200);
+    let voter =
+        Voter::with(again["slips"][0]["link"].as_str().unwrap(), voter.number, &open.poll.poll);
     let page = open.page(&voter);
     says(&open, &reference(&open, &page), &format!("业主{}", name(0)), &last_four(0)).ok(204);
     assert_eq!(open.renew(&voter, &page).ok(200)["level"], "official");
@@ -203,7 +252,8 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
         id_number(3),
         id_number(3),
     );
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::ruled(server, &mixed, &items, &[]));
     let teller = open.poll.appoints("teller");
     for room in ["1-1-101", "1-1-102"] {
@@ -211,8 +261,13 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
         assert_eq!(levels(&open, voter), json!(["witness"]), "{room}");
         let page = open.page(voter);
         refers(&open, &page).problem(409, "witness_only");
-        server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).problem(409, "witness_only");
-        let sent = open.poll.chair.request("POST", &format!("{}/voters/{}/slip/send", open.poll.path, voter.number));
+        server
+            .post(&open.path("cast-sessions/code"), &json!({ "session": page.session }))
+            .problem(409, "witness_only");
+        let sent = open
+            .poll
+            .chair
+            .request("POST", &format!("{}/voters/{}/slip/send", open.poll.path, voter.number));
         sent.send().problem(409, "witness_only");
         open.attest(&teller, voter, &page.pairing).ok(204);
         assert_eq!(open.renew(voter, &page).ok(200)["level"], "witness", "{room}");
@@ -232,7 +287,9 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
     assert_eq!(open.renew(two, &page).ok(200)["level"], "official");
 }
 
-fn who_has_no_number_on_the_roll_is_not_sent_there_nor_a_company_under_somebody_s_card(server: &Server) {
+fn who_has_no_number_on_the_roll_is_not_sent_there_nor_a_company_under_somebody_s_card(
+    server: &Server,
+) {
     let open = Open::of(server, unsure(server));
     // The card of whoever represents the company does not make it a human being.
     let company = of_room(&open, "1-1-101");
@@ -262,19 +319,34 @@ fn nothing_of_the_person_is_in_the_log_in_figures_in_an_address_or_in_the_databa
     let page = open.page(voter);
     let named = format!("业主{}", name(0));
     let another = "欧阳无名";
-    let said = |reference: &str, name: &str| json!({ "reference": reference, "name": name, "last_four": last_four(0) });
+    let said = |reference: &str, name: &str| {
+        json!({
+            "reference": reference,
+            "name": name,
+            "last_four": last_four(0)
+        })
+    };
     let first = reference(&open, &page);
     report(&server, &key, &said(&first, another)).ok(204);
     let mut answers = vec![open.renew(voter, &page)];
     let second = reference(&open, &page);
     answers.push(report(&server, &key, &said(&first, &named)));
-    answers.push(report(&server, &key, &json!({ "reference": [second], "name": { "is": named }, "last_four": last_four(0) })));
+    answers.push(report(
+        &server,
+        &key,
+        &json!({ "reference": [second], "name": { "is": named }, "last_four": last_four(0) }),
+    ));
     answers.push(server.post("/api/v1/identity/confirmations", &said(&second, &named)));
     assert!(answers.iter().all(|answer| answer.status >= 400));
     report(&server, &key, &said(&second, &named)).ok(204);
     open.renew(voter, &page).ok(200);
     answers.push(server.get("/metrics"));
-    let secrets = [("reference", first.as_str()), ("reference", &second), ("session", &page.session), ("name", another)];
+    let secrets = [
+        ("reference", first.as_str()),
+        ("reference", &second),
+        ("session", &page.session),
+        ("name", another),
+    ];
     for answer in &answers {
         nowhere("an answer", &answer.text, &secrets);
     }

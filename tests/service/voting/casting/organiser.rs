@@ -14,7 +14,8 @@ const OWN: &str = "13900009999";
 
 /// The voter of a room.
 pub(crate) fn of_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
-    let printed = open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
+    let printed =
+        open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
     let slips = printed["slips"].as_array().unwrap();
     let number = slips.iter().find(|slip| slip["room"] == room).unwrap()["number"].clone();
     open.voters.iter().find(|voter| json!(voter.number) == number).unwrap()
@@ -30,7 +31,13 @@ pub(super) fn puts_own_phone(open: &Open<'_>, room: &str, name: &str) {
     let path = format!("{community}/claims/{id}");
     let looked = open.poll.chair.request("POST", &format!("{path}/look")).send();
     let body = json!({ "base": looked.ok(200)["base"], "answer": "已登记", "becomes": "contact" });
-    open.poll.chair.request("POST", &format!("{path}/confirm")).header("If-Match", &looked.etag()).json(&body).send().ok(200);
+    open.poll
+        .chair
+        .request("POST", &format!("{path}/confirm"))
+        .header("If-Match", &looked.etag())
+        .json(&body)
+        .send()
+        .ok(200);
 }
 
 fn a_phone_that_is_corrected_while_people_vote_opens_no_vote(server: &Server) {
@@ -40,7 +47,10 @@ fn a_phone_that_is_corrected_while_people_vote_opens_no_vote(server: &Server) {
     let without = of_room(&open, "2-1-101");
     puts_own_phone(&open, "1栋1单元101", "业主甲");
     puts_own_phone(&open, "2栋1单元101", "业主乙");
-    let code = |voter: &Voter| server.post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }));
+    let code = |voter: &Voter| {
+        server
+            .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
+    };
     assert_eq!(code(with).ok(201)["phone"], "138****0000", "the phone of before");
     code(without).problem(409, "voter_has_no_phone");
     // Whose vote it would have been is told of it, and nobody else is.
@@ -61,7 +71,10 @@ fn whose_ballot_is_taken_out_is_told_by_the_service(server: &Server) {
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     let void = |person: &Person<'_>| {
-        person.post(&format!("{}/voters/{}/void-ballot", open.poll.path, voter.number), &json!({ "reason": "听说不是本人" }))
+        person.post(
+            &format!("{}/voters/{}/void-ballot", open.poll.path, voter.number),
+            &json!({ "reason": "听说不是本人" }),
+        )
     };
     void(&teller).problem(403, "forbidden");
     void(&open.poll.chair).ok(200);
@@ -87,7 +100,8 @@ fn whoever_prints_the_slips_does_not_attest_as_well(server: &Server) {
 
 fn whoever_printed_slips_that_somebody_else_issued_does_not_attest_either(server: &Server) {
     let operator = server.operator();
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::by(server, &operator, 0, &roll(2), &items, &[]));
     let voter = &open.voters[0];
     // Another chair: the slips are not that one's, but the credentials were on the screen.
@@ -96,7 +110,14 @@ fn whoever_printed_slips_that_somebody_else_issued_does_not_attest_either(server
     second.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     open.poll.office("PUT", &second, "teller").ok(204);
     let page = open.page(voter);
-    let print = || second.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": open.voters[1].number })).ok(200);
+    let print = || {
+        second
+            .post(
+                &format!("{}/slips/print", open.poll.path),
+                &json!({ "number": open.voters[1].number }),
+            )
+            .ok(200)
+    };
     for _ in 0..2 {
         print();
     }
@@ -109,19 +130,28 @@ fn a_canvasser_works_in_the_own_buildings_however_they_are_written(server: &Serv
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let canvasser = open.poll.appoints("canvasser");
-    let turnout = || server.signs_in(&canvasser.login, PASSWORD).get(&format!("{}/turnout", open.poll.path)).ok(200);
+    let turnout = || {
+        server
+            .signs_in(&canvasser.login, PASSWORD)
+            .get(&format!("{}/turnout", open.poll.path))
+            .ok(200)
+    };
     assert_eq!(turnout()["stairs"], json!([]), "nothing before a building is assigned");
     let own = of_room(&open, "1-1-101");
     let other = of_room(&open, "2-1-101");
     let page = open.page(own);
     open.attest(&canvasser, own, &page.pairing).problem(403, "other_building");
-    let buildings = format!("/api/v1/communities/{}/staff/{}/roles/canvasser/buildings", open.poll.community, canvasser.id);
+    let buildings = format!(
+        "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
+        open.poll.community, canvasser.id
+    );
     chair.put(&buildings, "\"1\"", &json!({ "buildings": ["１号楼"] })).ok(200);
     open.attest(&canvasser, own, &page.pairing).ok(204);
     open.renew(own, &page).ok(200);
     open.attest(&canvasser, other, &open.page(other).pairing).problem(403, "other_building");
     let seen = turnout();
-    let stairs: Vec<&Value> = seen["stairs"].as_array().unwrap().iter().map(|stair| &stair["building"]).collect();
+    let stairs: Vec<&Value> =
+        seen["stairs"].as_array().unwrap().iter().map(|stair| &stair["building"]).collect();
     assert_eq!(stairs, [&json!("1")], "{seen}");
 }
 

@@ -18,25 +18,32 @@ fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
         assert!(file.contains(before), "{before}");
         file = file.replace(before, after);
     }
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let mut open = Open::of(server, Announced::ruled(server, &file, &items, &[]));
     open.poll.chair = by_day(server, &open.poll.chair);
     open
 }
 
 fn asks(open: &Open<'_>, voter: &Voter) -> Answer {
-    open.server.post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
+    open.server
+        .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
 }
 
 /// The messages of a kind that failed, as the staff sees them.
 fn failed(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
     let listed = chair.get(&format!("/api/v1/communities/{community}/messages?limit=200")).ok(200);
     let all = listed["items"].as_array().unwrap().iter();
-    all.filter(|message| message["state"] == "failed" && message["template"] == template).cloned().collect()
+    all.filter(|message| message["state"] == "failed" && message["template"] == template)
+        .cloned()
+        .collect()
 }
 
 fn a_landline_keeps_nobody_from_being_told(server: &Server) {
-    let open = with_phones(server, &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")]);
+    let open = with_phones(
+        server,
+        &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")],
+    );
     let landline = of_room(&open, "1-1-101");
     let both = of_room(&open, "1-1-102");
     let mobile = of_room(&open, "1-1-103");
@@ -68,7 +75,10 @@ fn a_landline_keeps_nobody_from_being_told(server: &Server) {
 
 fn a_number_that_cannot_be_read_harms_nobody_else(server: &Server) {
     let open = with_phones(server, &[]);
-    alter(server, "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'");
+    alter(
+        server,
+        "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'",
+    );
     let spoiled = of_room(&open, "1-1-101");
     let sound = of_room(&open, "1-1-102");
     let teller = open.poll.appoints("teller");
@@ -92,7 +102,8 @@ fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
     next_code(server, phone, 0);
     let page = open.page(husband);
     let asked = server.now();
-    let second = server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).ok(201);
+    let second =
+        server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).ok(201);
     let wait = second["wait_seconds"].as_i64().unwrap();
     assert!((40..=62).contains(&wait), "{second}");
     let sends_at: jiff::Timestamp = second["sends_at"].as_str().unwrap().parse().unwrap();
@@ -100,7 +111,12 @@ fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
     assert_eq!(codes(server, phone).len(), 1, "a carrier would drop it");
     server.wait(u32::try_from(wait).unwrap());
     let code = next_code(server, phone, 1);
-    let body = json!({ "session": page.session, "level": "sms", "challenge": second["challenge"], "typed": code });
+    let body = json!({
+        "session": page.session,
+        "level": "sms",
+        "challenge": second["challenge"],
+        "typed": code
+    });
     server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
     // Five in an hour: then the answer says when the next one can come.
     for sent in 2..5 {
@@ -120,10 +136,20 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
     let open = with_phones(server, &[("13804310002", "13804310000")]);
     let chair = &open.poll.chair;
     let queued = |template: &str| -> Vec<Value> {
-        let listed = chair.get(&format!("/api/v1/communities/{}/messages?limit=200", open.poll.community)).ok(200);
-        listed["items"].as_array().unwrap().iter().filter(|message| message["template"] == template).cloned().collect()
+        let listed = chair
+            .get(&format!("/api/v1/communities/{}/messages?limit=200", open.poll.community))
+            .ok(200);
+        listed["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|message| message["template"] == template)
+            .cloned()
+            .collect()
     };
-    chair.post(&format!("{}/reminders", open.poll.path), &json!({ "building": "1", "stair": "1" })).ok(202);
+    chair
+        .post(&format!("{}/reminders", open.poll.path), &json!({ "building": "1", "stair": "1" }))
+        .ok(202);
     assert_eq!(queued("vote_reminder").len(), 2, "three voters have two phones");
 
     let teller = open.poll.appoints("teller");
@@ -132,16 +158,22 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
     }
     // The clock is set forward only when the service has put a message off.
     let is_put_off = |message: &Value| {
-        message["state"] == "waiting" && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
+        message["state"] == "waiting"
+            && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
     };
     next(server, "ballot_received", 0);
     wait_for("the second message is sent or put off", || {
-        came(server, PHONE, "ballot_received").len() == 2 || queued("ballot_received").iter().any(is_put_off)
+        came(server, PHONE, "ballot_received").len() == 2
+            || queued("ballot_received").iter().any(is_put_off)
     });
     server.wait(63);
     next(server, "ballot_received", 1);
     let outbox = server.get("/api/test-outbox").ok(200);
-    let sent = outbox.as_array().unwrap().iter().filter(|message| message["template"] == "ballot_received");
+    let sent = outbox
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message["template"] == "ballot_received");
     let times: Vec<i64> = sent.map(|message| message["at"].as_i64().unwrap()).collect();
     assert!(times[1] - times[0] > 30_000, "{times:?}");
 }

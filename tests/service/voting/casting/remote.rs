@@ -1,4 +1,5 @@
-//! Owners who are far away: a slip by message, a code, the credential; and whoever has only a part of that.
+//! Owners who are far away: a slip by message, a code, the credential; and whoever has only a part
+//! of that.
 
 use serde_json::{Value, json};
 use yepiao::api::Rates;
@@ -30,7 +31,11 @@ pub(crate) fn sends(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
 /// What came to a phone of a kind, from the first on.
 pub(crate) fn came(server: &Server, phone: &str, template: &str) -> Vec<String> {
     let kept = server.get("/api/test-outbox").ok(200);
-    let to = kept.as_array().unwrap().iter().filter(|own| own["phone"] == phone && own["template"] == template);
+    let to = kept
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|own| own["phone"] == phone && own["template"] == template);
     to.map(|own| own["text"].as_str().unwrap().to_owned()).collect()
 }
 
@@ -57,8 +62,15 @@ pub(crate) fn asks(server: &Server, serial: &str) -> Answer {
     server.post("/api/v1/public/sent-slips/code", &json!({ "serial": serial }))
 }
 
-pub(crate) fn releases(server: &Server, serial: &str, challenge: &str, code: &str, last_four: &str) -> Answer {
-    let body = json!({ "serial": serial, "challenge": challenge, "code": code, "last_four": last_four });
+pub(crate) fn releases(
+    server: &Server,
+    serial: &str,
+    challenge: &str,
+    code: &str,
+    last_four: &str,
+) -> Answer {
+    let body =
+        json!({ "serial": serial, "challenge": challenge, "code": code, "last_four": last_four });
     server.post("/api/v1/public/sent-slips/release", &body)
 }
 
@@ -92,7 +104,8 @@ fn said(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
     let mut problem: Value = serde_json::from_str(&answer.text).unwrap();
     problem["instance"] = Value::Null;
     let fixed = |name: &str| !matches!(name, "date" | "yepiao-request" | "yepiao-test-clock");
-    let headers = answer.headers.iter().map(|(name, value)| (name.to_ascii_lowercase(), value.clone()));
+    let headers =
+        answer.headers.iter().map(|(name, value)| (name.to_ascii_lowercase(), value.clone()));
     (answer.status, headers.filter(|(name, _)| fixed(name)).collect(), problem)
 }
 
@@ -107,7 +120,9 @@ pub(super) fn count(server: &Server, rows: &str) -> i64 {
     let asked = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
     let found: Count = match server.database().strip_prefix("sqlite:") {
         Some(path) => asked.get_result(&mut connect_sqlite(path)).unwrap(),
-        None => asked.get_result(&mut diesel::PgConnection::establish(server.database()).unwrap()).unwrap(),
+        None => asked
+            .get_result(&mut diesel::PgConnection::establish(server.database()).unwrap())
+            .unwrap(),
     };
     found.count
 }
@@ -117,8 +132,9 @@ pub(super) fn kept(server: &Server) -> i64 {
     count(server, "poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL")
 }
 
-/// A roll on which two owners have no ID number: a row of the file that the chair took in spite of that, and a claim that the chair
-/// confirmed without one. The community's chair, the community and the version.
+/// A roll on which two owners have no ID number: a row of the file that the chair took in spite of
+/// that, and a claim that the chair confirmed without one. The community's chair, the community and
+/// the version.
 fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -130,15 +146,28 @@ fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
         assert!(matches!(answer.status, 200 | 201), "{}", answer.text);
         answer
     };
-    let decided = act(&format!("{import}/decisions"), "\"1\"", &json!({ "line": 4, "action": "confirm", "code": "id_missing" }));
+    let decided = act(
+        &format!("{import}/decisions"),
+        "\"1\"",
+        &json!({ "line": 4, "action": "confirm", "code": "id_missing" }),
+    );
     act(&format!("{import}/take"), &decided.etag(), &json!({}));
     submit(server, &community, &of("2栋1单元301", "业主丁", "13804310009"));
     let claims = format!("/api/v1/communities/{community}/claims");
-    let claim = format!("{claims}/{}", chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
+    let claim =
+        format!("{claims}/{}", chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
     let looked = chair.request("POST", &format!("{claim}/look")).send();
     let unit = json!({ "use": "residential", "area_centi_m2": 9100, "area_basis": "contract" });
-    let body = json!({ "base": looked.ok(200)["base"], "answer": "已登记", "becomes": "new_unit", "unit": unit });
-    let version = act(&format!("{claim}/confirm"), &looked.etag(), &body).ok(200)["roll"].as_str().unwrap().to_owned();
+    let body = json!({
+        "base": looked.ok(200)["base"],
+        "answer": "已登记",
+        "becomes": "new_unit",
+        "unit": unit
+    });
+    let version = act(&format!("{claim}/confirm"), &looked.etag(), &body).ok(200)["roll"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     (chair, community, version)
 }
 
@@ -155,7 +184,10 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
     open.begin(voter).problem(410, "slip_void");
     let print = |body: &Value| chair.post(&format!("{}/slips/print", open.poll.path), body);
     print(&json!({ "number": voter.number })).problem(409, "slip_sent");
-    chair.request("POST", &format!("{}/voters/{}/slip/code", open.poll.path, voter.number)).send().problem(409, "slip_sent");
+    chair
+        .request("POST", &format!("{}/voters/{}/slip/code", open.poll.path, voter.number))
+        .send()
+        .problem(409, "slip_sent");
     assert_eq!(print(&json!({})).ok(200)["slips"].as_array().unwrap().len(), 3);
 
     // Typed as people type.
@@ -166,15 +198,20 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
     releases(server, &typed, &challenge, &code, &other(&four)).problem(422, "last_four_wrong");
     let released = releases(server, &typed, &challenge, &code, &four.to_lowercase());
     let body = released.ok(200);
-    assert_eq!((&body["poll"], released.header("cache-control")), (&json!(open.poll.poll), Some("no-store")));
+    assert_eq!(
+        (&body["poll"], released.header("cache-control")),
+        (&json!(open.poll.poll), Some("no-store"))
+    );
     let text = |name: &str| body[name].as_str().unwrap().to_owned();
-    let far = Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
+    let far =
+        Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
     assert_eq!(far.credential, voter.credential, "the credential stays");
     // One code is enough, and the level is what it was.
     let page = begins(&open, &far, &body["release"]);
     let token = open.renew(&far, &page).ok(200);
     assert_eq!(token["level"], "sms");
-    let receipt = open.cast(token["access_token"].as_str().unwrap(), &open.ballot(&far, 0, 1), None).ok(201);
+    let receipt =
+        open.cast(token["access_token"].as_str().unwrap(), &open.ballot(&far, 0, 1), None).ok(201);
     open.keeps(&open.promise(&receipt));
     assert_eq!(codes(server, PHONE).len(), 1);
     // Code and release are good once; without a release a session waits for a code, as ever.
@@ -183,9 +220,21 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
         let page = begins(&open, &far, &release);
         open.renew(&far, &page).problem(403, "not_recognised");
     }
-    let audit = chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
-    assert!(audit.contains("\"slips.sent\"") && audit.contains("\"slips.credential_released\""), "{audit}");
-    for secret in [&serial, &serial.replace('-', ""), &text("credential"), &text("release"), &code, &challenge, PHONE] {
+    let audit =
+        chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
+    assert!(
+        audit.contains("\"slips.sent\"") && audit.contains("\"slips.credential_released\""),
+        "{audit}"
+    );
+    for secret in [
+        &serial,
+        &serial.replace('-', ""),
+        &text("credential"),
+        &text("release"),
+        &code,
+        &challenge,
+        PHONE,
+    ] {
         assert!(!audit.contains(secret), "{secret}");
     }
 }
@@ -197,7 +246,11 @@ fn the_serial_of_a_printed_slip_gets_the_answer_of_one_that_nobody_has(server: &
     assert_eq!((nobody.0, &nobody.2["code"]), (403, &json!("slip_not_sent")));
     for serial in [voter.serial.as_str(), "0000-0001", ""] {
         assert_eq!(said(&asks(server, serial)), nobody, "{serial}");
-        assert_eq!(said(&releases(server, serial, "x", "123456", &last_four(0))), nobody, "{serial}");
+        assert_eq!(
+            said(&releases(server, serial, "x", "123456", &last_four(0))),
+            nobody,
+            "{serial}"
+        );
     }
     // Not even if the voter has been sent one.
     let chair = by_day(server, &open.poll.chair);
@@ -205,13 +258,21 @@ fn the_serial_of_a_printed_slip_gets_the_answer_of_one_that_nobody_has(server: &
     let first = serial(server, 0);
     assert_eq!(said(&asks(server, &voter.serial)), nobody);
     assert!(codes(server, PHONE).is_empty());
-    // One that was sent and replaced is said to be void, by another that is sent and by one that is printed.
+    // One that was sent and replaced is said to be void, by another that is sent and by one that is
+    // printed.
     sends(&chair, &open.poll.path, voter.number).ok(202);
     let second = serial(server, 1);
     asks(server, &first).problem(410, "slip_void");
-    chair.post(&format!("{}/voters/{}/slip", open.poll.path, voter.number), &json!({ "because": "other" })).ok(204);
+    chair
+        .post(
+            &format!("{}/voters/{}/slip", open.poll.path, voter.number),
+            &json!({ "because": "other" }),
+        )
+        .ok(204);
     asks(server, &second).problem(410, "slip_void");
-    let printed = chair.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number })).ok(200);
+    let printed = chair
+        .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
+        .ok(200);
     assert_eq!(said(&asks(server, printed["slips"][0]["serial"].as_str().unwrap())), nobody);
     assert!(codes(server, PHONE).is_empty(), "nobody was sent a code");
 }
@@ -230,35 +291,56 @@ fn a_slip_is_sent_to_the_phone_of_the_frozen_list_and_to_no_other(server: &Serve
     let serial = serial(server, 0);
     code(server, &serial);
     let kept = server.get("/api/test-outbox").ok(200);
-    assert!(kept.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"), "{kept}");
+    assert!(
+        kept.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"),
+        "{kept}"
+    );
     sends(&chair, &open.poll.path, 99).problem(404, "not_found");
 }
 
 fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &Server) {
     let (chair, community, version) = roll_without_numbers(server);
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[]));
     let with = of_room(&open, "1-1-101");
-    let without = [(of_room(&open, "2-1-201"), "13804310008"), (of_room(&open, "2-1-301"), "13804310009")];
+    let without =
+        [(of_room(&open, "2-1-201"), "13804310008"), (of_room(&open, "2-1-301"), "13804310009")];
     let chair = by_day(server, &open.poll.chair);
     let teller = chair.brings(&open.poll.community, "teller");
     for (voter, phone) in without {
-        let refused = sends(&chair, &open.poll.path, voter.number).problem(409, "slip_needs_id_number");
+        let refused =
+            sends(&chair, &open.poll.path, voter.number).problem(409, "slip_needs_id_number");
         let title = refused["title"].as_str().unwrap();
         assert!(
-            title.contains("没有这位业主的证件号码") && title.contains("打印出来寄去") && title.contains("纸质选票"),
+            title.contains("没有这位业主的证件号码")
+                && title.contains("打印出来寄去")
+                && title.contains("纸质选票"),
             "{title}"
         );
         assert!(came(server, phone, "slip_sent").is_empty());
-        // What was refused has voided nothing: the slip that was printed is good, and another one can be printed.
+        // What was refused has voided nothing: the slip that was printed is good, and another one
+        // can be printed.
         open.begin(voter).ok(201);
-        chair.post(&format!("{}/voters/{}/slip", open.poll.path, voter.number), &json!({ "because": "lost" })).ok(204);
-        let printed = chair.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number })).ok(200);
-        let posted = Voter::with(printed["slips"][0]["link"].as_str().unwrap(), voter.number, &open.poll.poll);
+        chair
+            .post(
+                &format!("{}/voters/{}/slip", open.poll.path, voter.number),
+                &json!({ "because": "lost" }),
+            )
+            .ok(204);
+        let printed = chair
+            .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
+            .ok(200);
+        let posted = Voter::with(
+            printed["slips"][0]["link"].as_str().unwrap(),
+            voter.number,
+            &open.poll.poll,
+        );
         let token = open.token(&teller, &posted);
         open.cast(&token, &open.ballot(&posted, 0, 1), None).ok(201);
     }
-    let audit = chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
+    let audit =
+        chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
     assert!(!audit.contains("\"slips.sent\""), "{audit}");
     // Who has a number on the same roll is sent one.
     sends(&chair, &open.poll.path, with.number).ok(202);
@@ -287,7 +369,8 @@ fn guessing_ends_soon(server: &Server) {
         server.wait(61);
         let (challenge, code) = code(server, &serial);
         for _ in 0..5 {
-            releases(server, &serial, &challenge, &code, &other(&four)).problem(422, "last_four_wrong");
+            releases(server, &serial, &challenge, &code, &other(&four))
+                .problem(422, "last_four_wrong");
         }
     }
     server.wait(61);
@@ -309,7 +392,9 @@ fn a_release_ends_with_its_slip_and_after_ten_minutes(server: &Server) {
         sends(&server.signs_in(&chair.login, PASSWORD), &open.poll.path, voter.number).ok(202);
         let serial = serial(server, before);
         let (challenge, code) = code(server, &serial);
-        let body = releases(server, &serial, &challenge, &code, &format!("\u{202d}{}", last_four(0))).ok(200);
+        let body =
+            releases(server, &serial, &challenge, &code, &format!("\u{202d}{}", last_four(0)))
+                .ok(200);
         let link = format!("#{}.{serial}", body["credential"].as_str().unwrap());
         (Voter::with(&link, voter.number, &open.poll.poll), body["release"].clone())
     };
@@ -326,7 +411,8 @@ fn a_release_ends_with_its_slip_and_after_ten_minutes(server: &Server) {
 }
 
 fn nothing_is_released_before_the_opening_nor_after_the_end(server: &Server) {
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let mut poll = Announced::asking(server, &roll(2), &items);
     sends(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
     let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
@@ -359,7 +445,8 @@ fn a_slip_that_was_sent_opens_nothing_after_the_end(server: &Server) {
 }
 
 fn where_an_authority_makes_the_credentials_it_sends_the_slips(server: &Server) {
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(2), &items);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
     let refused = sends(&poll.chair, &poll.path, 1).problem(409, "sent_by_authority");
@@ -402,12 +489,18 @@ fn nothing_of_it_is_in_the_log_in_figures_in_an_address_or_in_the_database() {
     let (challenge, code) = code(&server, &serial);
     let mut answers = vec![releases(&server, &serial, &challenge, &other(&code), &last_four(0))];
     answers.push(releases(&server, &serial, &challenge, &code, "00000"));
-    let malformed = json!({ "serial": [serial], "challenge": challenge, "code": code, "last_four": { "is": last_four(0) } });
+    let malformed = json!({
+        "serial": [serial],
+        "challenge": challenge,
+        "code": code,
+        "last_four": { "is": last_four(0) }
+    });
     answers.push(server.post("/api/v1/public/sent-slips/release", &malformed));
     assert!(answers.iter().all(|answer| answer.status >= 400));
     let body = releases(&server, &serial, &challenge, &code, &last_four(0)).ok(200);
     let text = |name: &str| body[name].as_str().unwrap().to_owned();
-    let far = Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
+    let far =
+        Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
     begins(&open, &far, &body["release"]);
     answers.push(server.get("/metrics"));
     answers.push(chair.get(&format!("/api/v1/communities/{}/messages", open.poll.community)));

@@ -40,13 +40,23 @@ fn list_own(open: &Open<'_>, unit: &Value, name: &str, phone: &str) -> Value {
 
 fn find_door(open: &Open<'_>, staff: &Person<'_>) -> Value {
     let doors = staff.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"].take();
-    doors.as_array().unwrap().iter().find(|door| door["building"] == "1" && door["room"] == "101").unwrap().clone()
+    doors
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|door| door["building"] == "1" && door["room"] == "101")
+        .unwrap()
+        .clone()
 }
 
 fn visit(open: &Open<'_>, staff: &Person<'_>, id: u8, outcome: &str) {
     let door = find_door(open, staff);
-    let mut body =
-        json!({ "id": format!("{id:032x}"), "number": door["number"], "outcome": outcome, "at": "2099-01-01T00:00:00Z" });
+    let mut body = json!({
+        "id": format!("{id:032x}"),
+        "number": door["number"],
+        "outcome": outcome,
+        "at": "2099-01-01T00:00:00Z"
+    });
     if outcome == "in_person" {
         body["slip"] = door["slip"].clone();
     }
@@ -65,7 +75,10 @@ fn list_pending(open: &Open<'_>) -> Value {
 fn act_on(open: &Open<'_>, request: &Value, act: &str) -> Answer {
     open.poll
         .chair
-        .request("POST", &format!("{}/voter-requests/{}/{act}", open.poll.path, request["id"].as_str().unwrap()))
+        .request(
+            "POST",
+            &format!("{}/voter-requests/{}/{act}", open.poll.path, request["id"].as_str().unwrap()),
+        )
         .send()
 }
 
@@ -87,24 +100,35 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     assigns(&open, &canvasser, &json!(["1号楼"]));
     let request = follow(&open, &created);
     assert_eq!((&request["state"], &request["canvasser"]), (&json!("waiting"), &json!("王小明")));
-    let tomorrow = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date().tomorrow().unwrap();
+    let tomorrow = server
+        .now()
+        .to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
+        .date()
+        .tomorrow()
+        .unwrap();
     let due = request["due"].as_str().unwrap();
     let parse = |time: &str| time.parse::<jiff::Timestamp>().unwrap();
     assert_eq!(parse(due), parse(&format!("{tomorrow}T19:00:00+08:00")));
     assert_eq!(list_pending(&open)[0]["due"], due);
-    let tasks = open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+    let tasks =
+        open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
     assert_eq!(find_task(&tasks, "voter_requests")["due"], tomorrow.to_string());
     let at_door = |state| json!([{ "wants": "slip", "state": state, "away": false, "due": due }]);
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("waiting"));
     // A browser that has lost its ticket asks again.
     assert_eq!(ask(&open, "slip", None).ok(201)["request"], request);
-    server.request("GET", &own_path(&open.poll)).header("Yepiao-Secret", "forged.ticket").send().problem(404, "not_found");
+    server
+        .request("GET", &own_path(&open.poll))
+        .header("Yepiao-Secret", "forged.ticket")
+        .send()
+        .problem(404, "not_found");
 
     replace_slip(&open);
     assert_eq!(follow(&open, &created)["state"], "ready");
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("ready"));
     let find_delivery_day = |staff: &Person<'_>| {
-        let tasks = staff.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+        let tasks =
+            staff.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
         find_task(&tasks, "deliveries")["due"].clone()
     };
     assert_eq!(find_delivery_day(&canvasser), tomorrow.to_string());
@@ -116,18 +140,30 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
 
     // 我家 has it on any phone, and the neighbour's has not.
     assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([delivered]));
-    assert_eq!(list_own(&open, &json!({ "building": "1", "stair": "1", "room": "102" }), "业主丙", "13804310002"), json!([]));
+    assert_eq!(
+        list_own(
+            &open,
+            &json!({ "building": "1", "stair": "1", "room": "102" }),
+            "业主丙",
+            "13804310002"
+        ),
+        json!([])
+    );
 }
 
 fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
     let mut open = Open::new(server, 2);
     let slip = ask(&open, "slip", None).ok(201);
     let paper = ask(&open, "paper", None).ok(201);
-    let states = |open: &Open<'_>| [&slip, &paper].map(|created| follow(open, created)["state"].take());
+    let states =
+        |open: &Open<'_>| [&slip, &paper].map(|created| follow(open, created)["state"].take());
     visit(&open, &open.poll.chair, 1, "in_person");
     assert_eq!(states(&open), ["delivered", "waiting"]);
     visit(&open, &open.poll.chair, 2, "wish_met");
-    assert_eq!((states(&open), list_pending(&open)), ([json!("delivered"), json!("closed")], json!([])));
+    assert_eq!(
+        (states(&open), list_pending(&open)),
+        ([json!("delivered"), json!("closed")], json!([]))
+    );
     take_back(&open, &open.poll.chair, 1);
     take_back(&open, &open.poll.chair, 2);
     assert_eq!(states(&open), ["waiting", "waiting"]);
@@ -136,21 +172,31 @@ fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
     assert_eq!(states(&open), ["expired", "expired"]);
 }
 
-fn paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued(server: &Server) {
+fn paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued(
+    server: &Server,
+) {
     let mut open = Open::new(server, 2);
     let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
-    let end = parse(&server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["meeting"]["closes"]);
-    open.poll.wait(server, u32::try_from(end.as_second() - server.now().as_second() - 3600).unwrap());
+    let end = parse(
+        &server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["meeting"]["closes"],
+    );
+    open.poll
+        .wait(server, u32::try_from(end.as_second() - server.now().as_second() - 3600).unwrap());
     let created = ask(&open, "paper", None).ok(201);
     assert_eq!(parse(&created["request"]["due"]), end);
-    let tasks = open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+    let tasks =
+        open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
     let hint = find_task(&tasks, "voter_requests")["hint"]["zh"].as_str().unwrap();
-    assert!(!hint.contains(|character: char| character.is_ascii_digit()), "the hint names an hour: {hint}");
+    assert!(
+        !hint.contains(|character: char| character.is_ascii_digit()),
+        "the hint names an hour: {hint}"
+    );
 
     let teller = open.poll.appoints("teller");
     teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
     server.wait(60);
-    let papers = json!({ "voters": [{ "number": of_room(&open, "1-1-101").number }], "handed": true });
+    let papers =
+        json!({ "voters": [{ "number": of_room(&open, "1-1-101").number }], "handed": true });
     teller.post(&format!("{}/papers/issue", open.poll.path), &papers).ok(200);
     let mut own = list_own(&open, &flat(), "业主甲", PHONE)[0].take();
     assert_eq!((&own["state"], &own["voting_over"]), (&json!("delivered"), &json!(false)));
@@ -168,9 +214,15 @@ fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) 
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let witness = open.poll.appoints("teller");
-    let created = server.post(&own_path(&open.poll), &json!({ "session": open.page(voter).session, "way": "paper" })).ok(201);
+    let created = server
+        .post(
+            &own_path(&open.poll),
+            &json!({ "session": open.page(voter).session, "way": "paper" }),
+        )
+        .ok(201);
     assert_eq!(list_pending(&open)[0]["with_slip"], true);
-    let look = || (follow(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open));
+    let look =
+        || (follow(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open));
     let before = look();
     assert_eq!(before.1["requests"][0]["wants"], "paper");
     open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
@@ -180,8 +232,17 @@ fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) 
 fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(server: &Server) {
     let mut open = Open::new(server, 2);
     open.poll.chair = by_day(server, &open.poll.chair);
-    for (way, phone) in [("post", None), ("post", Some("139")), ("post", Some("+861390000")), ("paper", Some(NEW_PHONE))] {
-        assert_eq!(ask(&open, way, phone).problem(422, "field_invalid")["errors"][0]["pointer"], "/phone", "{way} {phone:?}");
+    for (way, phone) in [
+        ("post", None),
+        ("post", Some("139")),
+        ("post", Some("+861390000")),
+        ("paper", Some(NEW_PHONE)),
+    ] {
+        assert_eq!(
+            ask(&open, way, phone).problem(422, "field_invalid")["errors"][0]["pointer"],
+            "/phone",
+            "{way} {phone:?}"
+        );
     }
     let by_post = ask(&open, "post", Some("139 0000 2468")).ok(201);
     // Whoever asks later for the same flat replaces neither the number nor the way.
@@ -189,9 +250,13 @@ fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(s
     assert_eq!(follow(&open, &by_post), by_post["request"]);
     let pending = list_pending(&open)[0].take();
     assert_eq!(pending["ways"], json!(["post", "proxy"]));
-    let callbacks = json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
+    let callbacks =
+        json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
     assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], callbacks);
-    let log = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    let log = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
     assert!(log.text.contains("looked.callbacks") && !log.text.contains(NEW_PHONE));
     for last in 0..3 {
         ask(&open, "post", Some(&format!("1390000000{last}"))).ok(201);
@@ -211,7 +276,8 @@ fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(s
 }
 
 fn only_what_a_poll_allows_is_offered(server: &Server) {
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(2), &items);
     let read_offer = || {
         let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
@@ -220,7 +286,9 @@ fn only_what_a_poll_allows_is_offered(server: &Server) {
     assert_eq!(read_offer(), [false, false]);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
     assert_eq!(read_offer(), [true, false]);
-    let ask = |way| server.post(&own_path(&poll), &json!({ "unit": flat(), "way": way, "phone": NEW_PHONE }));
+    let ask = |way| {
+        server.post(&own_path(&poll), &json!({ "unit": flat(), "way": way, "phone": NEW_PHONE }))
+    };
     assert_eq!(ask("sms").problem(422, "field_invalid")["errors"][0]["pointer"], "/way");
     assert_eq!(ask("proxy").ok(201)["request"]["state"], "waiting");
 }
@@ -239,7 +307,10 @@ fn the_answer_to_a_request_is_told_by_sms() {
     let server = Server::of_the_program_with(None, &["--sms-templates", "4"]);
     let mut open = Open::new(&server, 2);
     open.poll.chair = by_day(&server, &open.poll.chair);
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["slip_by_sms"], true);
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["slip_by_sms"],
+        true
+    );
     ask(&open, "post", Some(NEW_PHONE)).ok(201);
     act_on(&open, &list_pending(&open)[0], "done").ok(204);
     is_told_of(&server, NEW_PHONE, "request_answered");

@@ -10,21 +10,30 @@ use crate::voting::opening::Announced;
 use crate::voting::paper::Desk;
 
 fn by_address(open: &Open<'_>, (building, room): (&str, &str), wants: &str) -> Answer {
-    open.server.post(&open.path("voter-requests"), &json!({ "building": building, "stair": "1", "room": room, "wants": wants }))
+    open.server.post(
+        &open.path("voter-requests"),
+        &json!({ "building": building, "stair": "1", "room": room, "wants": wants }),
+    )
 }
 
 fn with_slip(open: &Open<'_>, voter: usize, wants: &str) -> Answer {
     let session = open.page(&open.voters[voter]).session;
-    open.server.post(&open.path("cast-sessions/request"), &json!({ "session": session, "wants": wants }))
+    open.server
+        .post(&open.path("cast-sessions/request"), &json!({ "session": session, "wants": wants }))
 }
 
 fn listed(poll: &Announced<'_>, person: &Person<'_>) -> Vec<Value> {
-    person.get(&format!("{}/voter-requests", poll.path)).ok(200)["items"].as_array().unwrap().clone()
+    person.get(&format!("{}/voter-requests", poll.path)).ok(200)["items"]
+        .as_array()
+        .unwrap()
+        .clone()
 }
 
 /// What the chair sees, sorted: `1-101 paper`.
 fn waiting(poll: &Announced<'_>) -> Vec<String> {
-    let line = |item: &Value| format!("{}-{} {}", item["building"], item["room"], item["wants"]).replace('"', "");
+    let line = |item: &Value| {
+        format!("{}-{} {}", item["building"], item["room"], item["wants"]).replace('"', "")
+    };
     let mut lines: Vec<String> = listed(poll, &poll.chair).iter().map(line).collect();
     lines.sort();
     lines
@@ -32,7 +41,12 @@ fn waiting(poll: &Announced<'_>) -> Vec<String> {
 
 fn task(person: &Person<'_>) -> Option<Value> {
     let work = person.get("/api/v1/work").ok(200);
-    work["communities"][0]["polls"][0]["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == "voter_requests").cloned()
+    work["communities"][0]["polls"][0]["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|task| task["kind"] == "voter_requests")
+        .cloned()
 }
 
 fn votes(open: &Open<'_>, witness: &Person<'_>, voter: usize) {
@@ -50,25 +64,48 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
     with_slip(&open, 0, "paper").ok(204);
     by_address(&open, ("1", "101"), "paper").ok(204);
     let again = listed(&open.poll, &open.poll.chair).remove(0);
-    assert_eq!((&again["id"], &again["since"], &again["with_slip"]), (&first["id"], &first["since"], &json!(true)));
+    assert_eq!(
+        (&again["id"], &again["since"], &again["with_slip"]),
+        (&first["id"], &first["since"], &json!(true))
+    );
     by_address(&open, ("2", "101"), "slip").ok(204);
     by_address(&open, ("2", "999"), "slip").problem(422, "home_unknown");
     by_address(&open, ("2", "101"), "pencil").problem(400, "bad_body");
     let stranger = json!({ "session": "nobody has this", "wants": "paper" });
     server.post(&open.path("cast-sessions/request"), &stranger).problem(401, "cast_session_ended");
     assert_eq!(waiting(&open.poll), ["1-101 paper", "2-101 slip"]);
-    assert_eq!(task(&open.poll.chair), Some(json!({ "kind": "voter_requests", "count": 2, "oldest": first["since"] })));
-    let requested: Vec<Value> = open.voters.iter().map(|voter| open.begin(voter).ok(201)["paper_requested"].take()).collect();
+    assert_eq!(
+        task(&open.poll.chair),
+        Some(json!({ "kind": "voter_requests", "count": 2, "oldest": first["since"] }))
+    );
+    let requested: Vec<Value> = open
+        .voters
+        .iter()
+        .map(|voter| open.begin(voter).ok(201)["paper_requested"].take())
+        .collect();
     assert_eq!(requested, [true, false, false, false]);
 
     // A canvasser has to do with the own buildings only.
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
-    let link = open.poll.chair.post(&invitations, &json!({ "role": "canvasser", "buildings": ["2"] })).ok(201);
+    let link = open
+        .poll
+        .chair
+        .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2"] }))
+        .ok(201);
     let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
     let own = listed(&open.poll, &canvasser);
     assert_eq!((own.len(), &task(&canvasser).unwrap()["count"]), (1, &json!(1)));
     let done = |request: &Value| {
-        canvasser.request("POST", &format!("{}/voter-requests/{}/done", open.poll.path, request["id"].as_str().unwrap())).send()
+        canvasser
+            .request(
+                "POST",
+                &format!(
+                    "{}/voter-requests/{}/done",
+                    open.poll.path,
+                    request["id"].as_str().unwrap()
+                ),
+            )
+            .send()
     };
     done(&first).problem(403, "other_building");
     done(&own[0]).ok(204);
@@ -77,8 +114,20 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
     by_address(&open, ("2", "101"), "slip").ok(204);
     done(&own[0]).ok(204);
     assert_eq!(waiting(&open.poll), ["1-101 paper", "2-101 slip"]);
-    let log = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).ok(200);
-    assert_eq!(log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "slips.request_done").count(), 1);
+    let log = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
+        .ok(200);
+    assert_eq!(
+        log["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|entry| entry["action"] == "slips.request_done")
+            .count(),
+        1
+    );
 
     open.poll.wait(server, 30 * 24 * 3600);
     open.poll.comes_to("closed");
@@ -100,7 +149,13 @@ fn a_request_ends_when_it_is_met(server: &Server) {
     desk.gives(0);
     assert_eq!(count(), 2);
     // A paper that is only set aside has still to be brought.
-    let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": open.voters[1].number }], "handed": false })).ok(200);
+    let issued = desk
+        .does(
+            0,
+            "issue",
+            &json!({ "voters": [{ "number": open.voters[1].number }], "handed": false }),
+        )
+        .ok(200);
     assert_eq!(count(), 2);
     desk.does(0, "hand-over", &json!({ "serial": issued["papers"][0]["serial"] })).ok(200);
     assert_eq!(count(), 1);
@@ -121,14 +176,20 @@ fn requests_by_address_do_not_tell_who_has_voted(server: &Server) {
 
 fn an_owner_asks_from_the_second_flat_as_soon_as_there_are_slips(server: &Server) {
     let file = format!("{}3,1,301,50.00,业主甲,{},\n", roll(2), number(0));
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &file, &items);
     let ask = |building: &str, room: &str| {
         let body = json!({ "building": building, "stair": "1", "room": room, "wants": "slip" });
         server.post(&format!("/api/v1/public/polls/{}/voter-requests", poll.poll), &body)
     };
     ask("3", "301").problem(409, "requests_closed");
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意由系统制作" })).ok(201);
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
+        )
+        .ok(201);
     ask("3", "301").ok(204);
     ask("1", "101").ok(204);
     assert_eq!(waiting(&poll), ["1-101 slip"]);
@@ -145,6 +206,7 @@ stories!(
 fn requests_by_address_are_limited() {
     let server = Server::with(None, Rates { address: 1000, attempts: 2, account: 1000 });
     let body = json!({ "building": "1", "room": "101", "wants": "slip" });
-    let ask = || server.post("/api/v1/public/polls/111111111111111111111a/voter-requests", &body).status;
+    let ask =
+        || server.post("/api/v1/public/polls/111111111111111111111a/voter-requests", &body).status;
     assert_eq!([ask(), ask(), ask()], [404, 404, 429]);
 }

@@ -1,4 +1,5 @@
-//! A copy that is put in the place of the database gives no place in the log away a second time, and what it lacks is said.
+//! A copy that is put in the place of the database gives no place in the log away a second time,
+//! and what it lacks is said.
 
 use serde_json::json;
 use yepiao::election::record::RecordStage;
@@ -12,8 +13,11 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
     let (path, waited, casts, copy, [oldest, early, late], receipt, chair) = {
         let open = Open::new(&server, 4);
         let teller = open.poll.appoints("teller");
-        let casts: Vec<(String, String)> =
-            open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
+        let casts: Vec<(String, String)> = open
+            .voters
+            .iter()
+            .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+            .collect();
         let checkpoint = |name: &str| {
             let file = server.folder().join(name);
             std::fs::write(&file, server.get(&open.path("log/checkpoint")).text).unwrap();
@@ -24,31 +28,47 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
         let early = checkpoint("early.txt");
         let copy = server.folder().join("copy.db");
         program(&["backup", "--database", server.database(), copy.to_str().unwrap()]).ok();
-        let receipt = open.cast(&casts[1].0, &casts[1].1, None).ok(201)["receipt"].as_str().unwrap().to_owned();
+        let receipt = open.cast(&casts[1].0, &casts[1].1, None).ok(201)["receipt"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         let path = open.path("").trim_end_matches('/').to_owned();
         let heads = [oldest, early, checkpoint("late.txt")];
         (path, open.poll.waited, casts, copy, heads, receipt, open.poll.chair.login.clone())
     };
-    let [secrets, receipt_file] = ["secrets.toml", "receipt.txt"].map(|name| server.folder().join(name));
+    let [secrets, receipt_file] =
+        ["secrets.toml", "receipt.txt"].map(|name| server.folder().join(name));
     std::fs::write(&receipt_file, &receipt).unwrap();
-    let [oldest, early, late, receipt_file] = [&oldest, &early, &late, &receipt_file].map(|file| file.to_str().unwrap());
+    let [oldest, early, late, receipt_file] =
+        [&oldest, &early, &late, &receipt_file].map(|file| file.to_str().unwrap());
     let cast = |server: &Server, (token, ballot): &(String, String)| {
-        let request = server.request("POST", &format!("{path}/ballots")).header("Authorization", &format!("Bearer {token}"));
+        let request = server
+            .request("POST", &format!("{path}/ballots"))
+            .header("Authorization", &format!("Bearer {token}"));
         request.json(&json!({ "ballot": ballot })).send()
     };
     let run = |server: &Server, command: &[&str], more: &[&str]| {
         let now = server.now().to_string();
-        let service = ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
+        let service =
+            ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
         program(&[command, &service, &["--test-clock", "--test-clock-from", &now], more].concat())
     };
     let resume = |server: &Server, more: &[&str]| run(server, &["admin", "resume"], more);
-    let hand_in = |server: &Server| server.post(&format!("{path}/lost-receipts"), &json!({ "receipt": receipt }));
+    let hand_in = |server: &Server| {
+        server.post(&format!("{path}/lost-receipts"), &json!({ "receipt": receipt }))
+    };
     // The file of the backup itself, without `yepiao restore`.
     let serve_copy = |server: Server, name: &str| {
         let file = server.folder().join(name);
         std::fs::copy(&copy, &file).unwrap();
         let database = format!("sqlite:{}", file.display());
-        let doctor = program(&["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()]);
+        let doctor = program(&[
+            "doctor",
+            "--database",
+            &database,
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+        ]);
         assert!(doctor.out.contains("BAD   copies and standbys"), "{}", doctor.out);
         let server = server.serving(&database);
         server.wait(waited);
@@ -67,15 +87,29 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
     assert_eq!(tasks(), [true, true]);
     assert_eq!(resume(&server, &[]).code, Some(1), "a log waits for its checkpoint");
     let said = resume(&server, &[oldest, early]).ok();
-    for words in ["is older than the backup", "no newer than the backup", "slips:", "roles:", "objections:"] {
+    for words in
+        ["is older than the backup", "no newer than the backup", "slips:", "roles:", "objections:"]
+    {
         assert!(said.contains(words), "{words}: {said}");
     }
     assert_eq!(tasks(), [true, false]);
     // The first numbers may have been given to objections that are lost.
-    let objection = json!({ "about": "roll", "name": "张三", "room": "1-1-101", "contact": "13904310002", "text": "面积不对。" });
-    assert!(server.post(&format!("{path}/objections"), &objection).ok(201)["number"].as_u64().unwrap() > 1000);
+    let objection = json!({
+        "about": "roll",
+        "name": "张三",
+        "room": "1-1-101",
+        "contact": "13904310002",
+        "text": "面积不对。"
+    });
+    assert!(
+        server.post(&format!("{path}/objections"), &objection).ok(201)["number"].as_u64().unwrap()
+            > 1000
+    );
     let restorations = server.get(&path).ok(200)["restorations"].clone();
-    assert!(restorations[0]["entries"] == 2 && restorations[0]["resumed_at"].is_string(), "{restorations}");
+    assert!(
+        restorations[0]["entries"] == 2 && restorations[0]["resumed_at"].is_string(),
+        "{restorations}"
+    );
     cast(&server, &casts[2]).ok(201);
     cast(&server, &casts[0]).ok(201);
     assert_eq!(hand_in(&server).ok(201), json!({ "index": 3, "has_vote": false }));
@@ -97,7 +131,11 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
     for shown in [early, receipt_file] {
         assert!(resume(&server, &[shown]).impossible().contains("lacks 1 entries"));
     }
-    assert!(resume(&server, &["--accept-loss", receipt_file]).ok().contains("either counts what is there"));
+    assert!(
+        resume(&server, &["--accept-loss", receipt_file])
+            .ok()
+            .contains("either counts what is there")
+    );
     assert_eq!(hand_in(&server).ok(201)["index"], 2);
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
 
@@ -127,8 +165,11 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
         let operator = server.signs_in(&operator.login, PASSWORD);
         let open = Open::by(&server, &operator, other.poll.waited, 4);
         let teller = open.poll.appoints("teller");
-        let casts: Vec<(String, String)> =
-            open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
+        let casts: Vec<(String, String)> = open
+            .voters
+            .iter()
+            .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+            .collect();
         open.cast(&casts[0].0, &casts[0].1, None).ok(201);
         save("other.txt", &other.path("log/checkpoint"));
         program(&["backup", "--database", server.database(), copy.to_str().unwrap()]).ok();
@@ -139,8 +180,10 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
         std::fs::write(file("after-checkpoint.txt"), unseen["receipt"].as_str().unwrap()).unwrap();
         (other.path("log/checkpoint"), open.put_away(), casts)
     };
-    let [other_head, late, receipt, record] = ["other.txt", "late.txt", "receipt.txt", "record.zip"].map(file);
-    let [first, second] = ["receipt.txt", "after-checkpoint.txt"].map(|name| std::fs::read_to_string(file(name)).unwrap());
+    let [other_head, late, receipt, record] =
+        ["other.txt", "late.txt", "receipt.txt", "record.zip"].map(file);
+    let [first, second] = ["receipt.txt", "after-checkpoint.txt"]
+        .map(|name| std::fs::read_to_string(file(name)).unwrap());
     let restored = format!("sqlite:{}", file("restored.db").display());
     let said = program(&["restore", "--database", &restored, copy.to_str().unwrap()]).ok();
     assert!(said.contains("yepiao admin resume") && said.contains("may be undone"), "{said}");
@@ -150,7 +193,14 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
     let resume = |more: &[&str]| {
         // At the time of the service: nobody votes after an entry of next year.
         let now = server.now().to_string();
-        let arguments = ["admin", "resume", "--database", &restored, "--secrets-file", secrets.to_str().unwrap()];
+        let arguments = [
+            "admin",
+            "resume",
+            "--database",
+            &restored,
+            "--secrets-file",
+            secrets.to_str().unwrap(),
+        ];
         let clock = ["--test-clock", "--test-clock-from", &now];
         program(&[&arguments[..], &clock, more].concat())
     };
@@ -168,18 +218,22 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
     let losses = server.get(open.path("").trim_end_matches('/')).ok(200)["losses"].clone();
     assert_eq!((&losses[0]["entries"], &losses[0]["index"]), (&json!(1), &json!(2)), "{losses}");
 
-    // Whoever was lost votes again, with the very same ballot; the log says for ever that there was another entry.
+    // Whoever was lost votes again, with the very same ballot; the log says for ever that there was
+    // another entry.
     for (token, ballot) in &casts[1..3] {
         open.cast(token, ballot, None).ok(201);
     }
-    let hand_in = |text: &str| server.request("POST", &open.path("lost-receipts")).json(&json!({ "receipt": text })).send();
+    let hand_in = |text: &str| {
+        server.request("POST", &open.path("lost-receipts")).json(&json!({ "receipt": text })).send()
+    };
     assert_eq!(hand_in(&first).ok(201), json!({ "index": 5, "has_vote": true }));
     for text in [second.clone(), format!("\u{feff}{}", second.trim().replace('\n', "\r\n"))] {
         assert_eq!(hand_in(&text).ok(201), json!({ "index": 6, "has_vote": false }));
     }
     hand_in(&second.replace("\n3\n", "\n4\n")).problem(422, "receipt_false");
     for (token, ballot) in [&casts[0], &casts[2]] {
-        hand_in(open.cast(token, ballot, None).ok(201)["receipt"].as_str().unwrap()).problem(409, "receipt_not_lost");
+        hand_in(open.cast(token, ballot, None).ok(201)["receipt"].as_str().unwrap())
+            .problem(409, "receipt_not_lost");
     }
     assert_eq!(server.get(open.path("").trim_end_matches('/')).ok(200)["lost_receipts"], 2);
     open.ends(None);
@@ -191,9 +245,19 @@ fn a_poll_that_lost_nothing_goes_on_at_once_and_one_that_lost_a_vote_says_so_for
         (said.code, said.out.split_whitespace().collect::<Vec<_>>().join(" "))
     };
     let (code, words) = verify(&[]);
-    assert!(code == Some(0) && words.contains("lost 1 entries (then 2 to 2; entry 2 says so)"), "{words}");
-    assert!(words.contains("lost ballots: 2. Their voters without a vote in the result: 1 (83.00 m²)"), "{words}");
-    let (code, words) = verify(&["--receipt", receipt.to_str().unwrap(), "--checkpoint", late.to_str().unwrap()]);
-    assert!(code == Some(1) && words.contains("the voter voted again, and entry 3 counts"), "{words}");
+    assert!(
+        code == Some(0) && words.contains("lost 1 entries (then 2 to 2; entry 2 says so)"),
+        "{words}"
+    );
+    assert!(
+        words.contains("lost ballots: 2. Their voters without a vote in the result: 1 (83.00 m²)"),
+        "{words}"
+    );
+    let (code, words) =
+        verify(&["--receipt", receipt.to_str().unwrap(), "--checkpoint", late.to_str().unwrap()]);
+    assert!(
+        code == Some(1) && words.contains("the voter voted again, and entry 3 counts"),
+        "{words}"
+    );
     assert!(words.contains("was lost in a restoration, as entry 2 says"), "{words}");
 }

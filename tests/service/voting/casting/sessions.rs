@@ -10,9 +10,20 @@ use crate::stories;
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server, secret};
 
-fn begin_with(open: &Open<'_>, voter: &Voter, nonce: &str, weborigin: &str, serial: &str) -> Answer {
+fn begin_with(
+    open: &Open<'_>,
+    voter: &Voter,
+    nonce: &str,
+    weborigin: &str,
+    serial: &str,
+) -> Answer {
     let proof = open.proof(voter, nonce, weborigin);
-    let body = json!({ "credential": voter.credential.to_string(), "serial": serial, "nonce": nonce, "proof": proof });
+    let body = json!({
+        "credential": voter.credential.to_string(),
+        "serial": serial,
+        "nonce": nonce,
+        "proof": proof
+    });
     open.server.post(&open.path("cast-sessions"), &body)
 }
 
@@ -24,8 +35,10 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
 
     // Nothing without the proof: another place, another nonce, an old one, one that was used.
     let nonce = open.nonce();
-    begin_with(&open, voter, &nonce, "https://evil.example.cn", &voter.serial).problem(403, "not_proven");
-    begin_with(&open, voter, &"0".repeat(64), ORIGIN, &voter.serial).problem(410, "challenge_worthless");
+    begin_with(&open, voter, &nonce, "https://evil.example.cn", &voter.serial)
+        .problem(403, "not_proven");
+    begin_with(&open, voter, &"0".repeat(64), ORIGIN, &voter.serial)
+        .problem(410, "challenge_worthless");
     begin_with(&open, voter, "x", ORIGIN, &voter.serial).problem(410, "challenge_worthless");
     begin_with(&open, voter, &nonce, ORIGIN, &voter.serial).ok(201);
     begin_with(&open, voter, &nonce, ORIGIN, &voter.serial).problem(410, "challenge_worthless");
@@ -37,7 +50,8 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     begin_with(&open, voter, &open.nonce(), ORIGIN, &other.serial).problem(403, "slip_unknown");
     begin_with(&open, voter, &open.nonce(), ORIGIN, "ABCDEFGH").problem(403, "slip_unknown");
 
-    // No token before the second factor; nobody but a witness gives it, and only to whoever shows the digits.
+    // No token before the second factor; nobody but a witness gives it, and only to whoever shows
+    // the digits.
     let page = open.page(voter);
     open.renew(voter, &page).problem(403, "not_recognised");
     let wrong = if page.pairing == "0000" { "0001" } else { "0000" };
@@ -47,7 +61,11 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     open.attest(&teller, voter, &page.pairing).ok(204);
     // Whoever holds the slip sees whose it is, and that nothing counts yet.
     let begun = open.begin(voter).ok(201);
-    assert_eq!((&begun["voter"]["room"], &begun["voter"]["area"]), (&json!("101"), &json!(8000)), "{begun}");
+    assert_eq!(
+        (&begun["voter"]["room"], &begun["voter"]["area"]),
+        (&json!("101"), &json!(8000)),
+        "{begun}"
+    );
     assert!(
         begun["voter"]["name"].as_str().unwrap().ends_with("**")
             && begun.get("counts").is_none()
@@ -57,7 +75,11 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     assert_eq!(token["level"], "witness");
     // Another's proof does not renew it.
     open.renew(other, &page).problem(401, "cast_session_ended");
-    let audit = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
+    let audit = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
+        .text;
     assert!(audit.contains("voting.voter_attested") && !audit.contains(&voter.serial));
 
     // A witness who is asked too often finds nothing out.
@@ -69,11 +91,9 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     open.attest(&teller, other, &page.pairing).problem(422, "code_wrong");
 
     // There is no phone of this voter on the roll, and the rule set takes no digits.
-    let none = open
-        .voters
-        .iter()
-        .map(|voter| open.page(voter))
-        .map(|page| server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).status);
+    let none = open.voters.iter().map(|voter| open.page(voter)).map(|page| {
+        server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).status
+    });
     assert_eq!(none.filter(|status| *status == 409).count(), 2, "two of four have none");
     let digits = json!({ "session": page.session, "level": "digits", "typed": "1234" });
     server.post(&open.path("cast-sessions/confirm"), &digits).problem(409, "level_not_allowed");
@@ -83,9 +103,14 @@ fn whoever_works_for_the_property_company_confirms_nobody(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
-    // Said where nothing forbids it; then the same person becomes a teller by a link that does not say so.
+    // Said where nothing forbids it; then the same person becomes a teller by a link that does not
+    // say so.
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
-    let link = open.poll.chair.post(&invitations, &json!({ "role": "auditor", "property_staff": true })).ok(201);
+    let link = open
+        .poll
+        .chair
+        .post(&invitations, &json!({ "role": "auditor", "property_staff": true }))
+        .ok(201);
     let manager = server.accepts(&secret(link["link"].as_str().unwrap()));
     let link = open.poll.chair.invites(&open.poll.community, "teller");
     manager.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
@@ -101,7 +126,11 @@ fn nobody_is_confirmed_any_more_for_a_vote_that_was_called_off(server: &Server) 
     let page = open.page(&open.voters[0]);
     open.poll.step("cancel", &json!({ "reason": "名册有误" }));
     open.attest(&teller, &open.voters[0], &page.pairing).problem(409, "poll_cancelled");
-    open.poll.chair.request("GET", &format!("{}/turnout", open.poll.path)).send().problem(409, "poll_cancelled");
+    open.poll
+        .chair
+        .request("GET", &format!("{}/turnout", open.poll.path))
+        .send()
+        .problem(409, "poll_cancelled");
 }
 
 fn whoever_comes_again_is_told_what_counts_and_what_is_in_the_way(server: &Server) {
@@ -111,7 +140,11 @@ fn whoever_comes_again_is_told_what_counts_and_what_is_in_the_way(server: &Serve
     let receipt = open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     let again = open.begin(voter).ok(201);
     assert_eq!(again["counts"]["tracker"], receipt["tracker"], "{again}");
-    assert_eq!((&again["counts"]["on_paper"], &again["hindrance"]), (&json!(false), &json!("voted_already")), "{again}");
+    assert_eq!(
+        (&again["counts"]["on_paper"], &again["hindrance"]),
+        (&json!(false), &json!("voted_already")),
+        "{again}"
+    );
     assert!(again["counts"]["at"].as_str().unwrap().ends_with('Z'));
     let other = open.begin(&open.voters[1]).ok(201);
     assert!(other.get("counts").is_none() && other.get("hindrance").is_none(), "{other}");
@@ -120,12 +153,20 @@ fn whoever_comes_again_is_told_what_counts_and_what_is_in_the_way(server: &Serve
 fn whoever_did_not_vote_objects_to_the_ballot_that_counts(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
-    open.cast(&open.token(&teller, &open.voters[0]), &open.ballot(&open.voters[0], 0, 1), None).ok(201);
+    open.cast(&open.token(&teller, &open.voters[0]), &open.ballot(&open.voters[0], 0, 1), None)
+        .ok(201);
     let phone = "13904317788";
     let said = "我没有投过票，请核对";
-    let denial = json!({ "about": "ballot", "name": "王小明", "room": "1-1-101", "contact": phone, "text": said });
+    let denial = json!({
+        "about": "ballot",
+        "name": "王小明",
+        "room": "1-1-101",
+        "contact": phone,
+        "text": said
+    });
     let number = server.post(&open.path("objections"), &denial).ok(201)["number"].as_i64().unwrap();
-    // The staff sees what kind it is before looking at anybody's words; everybody sees that somebody said so.
+    // The staff sees what kind it is before looking at anybody's words; everybody sees that
+    // somebody said so.
     let objections = format!("{}/objections", open.poll.path);
     let listed = open.poll.chair.get(&objections).ok(200)["items"][0].clone();
     assert_eq!(
@@ -136,13 +177,17 @@ fn whoever_did_not_vote_objects_to_the_ballot_that_counts(server: &Server) {
     let public = server.get(&open.path("objections"));
     assert_eq!(public.ok(200)["items"][0]["about"], "ballot");
     assert!(!public.text.contains(phone) && !public.text.contains(said));
-    let looked = open.poll.chair.request("POST", &format!("{objections}/{number}/look")).send().ok(200);
+    let looked =
+        open.poll.chair.request("POST", &format!("{objections}/{number}/look")).send().ok(200);
     assert_eq!((&looked["contact"], &looked["text"]), (&json!(phone), &json!(said)));
     // It concerns one ballot, and its answer says so.
     let answer = json!({ "decision": "rejected", "summary": "某户是否投过", "answer": "本人短信确认后投出，已当面说明",
             "disputed": { "people": 1, "area_centi_m2": 8000 } });
     open.poll.chair.put(&format!("{objections}/{number}/answer"), "\"1\"", &answer).ok(200);
-    assert_eq!(server.get(&open.path("objections")).ok(200)["items"][0]["answer"]["disputed"]["people"], 1);
+    assert_eq!(
+        server.get(&open.path("objections")).ok(200)["items"][0]["answer"]["disputed"]["people"],
+        1
+    );
 }
 
 fn a_slip_that_was_replaced_is_said_to_be_so(server: &Server) {
@@ -156,10 +201,16 @@ fn a_slip_that_was_replaced_is_said_to_be_so(server: &Server) {
     // Nor does a token help that was given before.
     open.cast(&token, &open.ballot(voter, 0, 1), None).problem(410, "slip_void");
     // The new one does.
-    let again = open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number })).ok(200);
-    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap()).ok(201);
+    let again = open
+        .poll
+        .chair
+        .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
+        .ok(200);
+    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
+        .ok(201);
     // Whoever has only read the old serial somewhere is told nothing.
-    begin_with(&open, &open.voters[1], &open.nonce(), ORIGIN, &voter.serial).problem(403, "slip_unknown");
+    begin_with(&open, &open.voters[1], &open.nonce(), ORIGIN, &voter.serial)
+        .problem(403, "slip_unknown");
 }
 
 fn a_slip_that_was_voided_opens_nothing_until_there_is_another(server: &Server) {
@@ -180,14 +231,20 @@ fn a_slip_that_was_voided_opens_nothing_until_there_is_another(server: &Server) 
     open.begin(voter).problem(410, "slip_void");
     open.cast(&token, &open.ballot(voter, 0, 1), None).problem(410, "slip_void");
     // It is not printed again, and the others are.
-    let print = |body: &Value| open.poll.chair.post(&format!("{}/slips/print", open.poll.path), body);
+    let print =
+        |body: &Value| open.poll.chair.post(&format!("{}/slips/print", open.poll.path), body);
     print(&json!({ "number": voter.number })).problem(409, "no_slips");
     open.poll.chair.request("POST", &of_voter("/code")).send().problem(409, "no_slips");
     assert_eq!(print(&json!({})).ok(200)["slips"].as_array().unwrap().len(), 1);
     open.poll.chair.post(&of_voter(""), &json!({ "because": "other" })).ok(204);
     let again = print(&json!({ "number": voter.number })).ok(200);
-    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap()).ok(201);
-    let audit = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
+    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
+        .ok(201);
+    let audit = open
+        .poll
+        .chair
+        .get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community))
+        .text;
     assert!(audit.contains("slips.voided"));
 }
 
@@ -203,13 +260,23 @@ fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
     let browser = Browser::new(server, &open.poll.community);
     let page = open.page(voter);
     let confirm = |pass: &str, challenge: &Value, typed: &Value| {
-        let body = json!({ "session": page.session, "level": "sms", "challenge": challenge, "typed": typed });
-        let request = server.request("POST", &open.path("cast-sessions/confirm")).header("Yepiao-Secret", pass);
+        let body = json!({
+            "session": page.session,
+            "level": "sms",
+            "challenge": challenge,
+            "typed": typed
+        });
+        let request = server
+            .request("POST", &open.path("cast-sessions/confirm"))
+            .header("Yepiao-Secret", pass);
         request.header("Cookie", &browser.cookie.borrow()).json(&body).send()
     };
     for pass in [browser.sign_in(&owner["unit"], "业主甲", PHONE), browser.resume()] {
-        server.post(&open.path("cast-sessions/code"), &json!({ "session": pass })).problem(401, "cast_session_ended");
-        open.renew(voter, &Page { session: pass.clone(), pairing: String::new() }).problem(401, "cast_session_ended");
+        server
+            .post(&open.path("cast-sessions/code"), &json!({ "session": pass }))
+            .problem(401, "cast_session_ended");
+        open.renew(voter, &Page { session: pass.clone(), pairing: String::new() })
+            .problem(401, "cast_session_ended");
         open.cast(&pass, &open.ballot(voter, 0, 1), None).problem(401, "cast_session_ended");
         confirm(&pass, &json!(""), &json!(pass)).problem(410, "code_worthless");
     }
@@ -224,9 +291,11 @@ fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
 
 fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
     let open = Open::new(server, 2);
-    let pass = Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
-    let post =
-        |rest: &str, body: &Value| server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send();
+    let pass =
+        Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
+    let post = |rest: &str, body: &Value| {
+        server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send()
+    };
     let [denial, other] = ["ballot", "notice"].map(|about| {
         let raised = post("objections", &json!({ "about": about, "text": "我没投过" })).ok(201);
         format!("objections/{}/additions", raised["number"])
@@ -235,8 +304,12 @@ fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
     post(&denial, &withdrawal).problem(409, "objection_stands");
     post(&denial, &json!({ "text": "家里人也没投过" })).ok(204);
     post(&other, &withdrawal).ok(204);
-    let waiting = open.poll.chair.get(&format!("{}/objections?answered=false", open.poll.path)).ok(200);
-    assert_eq!((waiting["items"].as_array().unwrap().len(), &waiting["items"][0]["about"]), (1, &json!("ballot")));
+    let waiting =
+        open.poll.chair.get(&format!("{}/objections?answered=false", open.poll.path)).ok(200);
+    assert_eq!(
+        (waiting["items"].as_array().unwrap().len(), &waiting["items"][0]["about"]),
+        (1, &json!("ballot"))
+    );
 }
 
 stories!(

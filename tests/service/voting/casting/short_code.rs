@@ -9,8 +9,12 @@ use crate::support::server::Server;
 
 /// The 12 characters of a tracker, without hyphens.
 pub(super) fn short_code(tracker: &str) -> String {
-    let bits = usize::from_str_radix(&Digest::from_base64(tracker).unwrap().to_string()[..15], 16).unwrap();
-    (0..12).rev().map(|place| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[bits >> (5 * place) & 31])).collect()
+    let bits = usize::from_str_radix(&Digest::from_base64(tracker).unwrap().to_string()[..15], 16)
+        .unwrap();
+    (0..12)
+        .rev()
+        .map(|place| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[bits >> (5 * place) & 31]))
+        .collect()
 }
 
 fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
@@ -18,7 +22,8 @@ fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
     let witness = open.poll.appoints("teller");
     let find = |code: &str| server.get(&open.path(&format!("trackers/{code}")));
     for voter in &open.voters {
-        let receipt = open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
+        let receipt =
+            open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
         let code = short_code(receipt["tracker"].as_str().unwrap());
         let (front, back) = code.split_at(4);
         for typed in [code.clone(), format!("{front}%20-{back}").to_lowercase()] {
@@ -29,12 +34,17 @@ fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
     find("0000-0000-000").problem(422, "field_invalid");
 
     // Both ends of a code's range, and their neighbours outside.
-    let digests = [("0", "f"), ("1", "0"), ("1", "f"), ("2", "0")].map(|(last, rest)| format!("{last:0>15}{}", rest.repeat(49)));
+    let digests = [("0", "f"), ("1", "0"), ("1", "f"), ("2", "0")]
+        .map(|(last, rest)| format!("{last:0>15}{}", rest.repeat(49)));
     for (place, digest) in digests.iter().enumerate() {
         let credential = open.voters[place].credential;
-        alter(server, &format!("UPDATE ballots SET digest = '{digest}' WHERE credential = '{credential}'"));
+        alter(
+            server,
+            &format!("UPDATE ballots SET digest = '{digest}' WHERE credential = '{credential}'"),
+        );
     }
-    let inside: Vec<String> = digests[1..3].iter().map(|digest| digest.parse::<Digest>().unwrap().to_base64()).collect();
+    let inside: Vec<String> =
+        digests[1..3].iter().map(|digest| digest.parse::<Digest>().unwrap().to_base64()).collect();
     assert_eq!(find("oooo-OOOO-000l").ok(200)["trackers"], json!(inside));
 }
 

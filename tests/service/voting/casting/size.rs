@@ -1,4 +1,5 @@
-//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`: docs/reference/performance.md says how.
+//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`:
+//! docs/reference/performance.md says how.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -15,7 +16,8 @@ const DAY: u32 = 24 * 3600;
 /// Requests of which the processor's time is taken together.
 const TIMES: u32 = 20;
 
-/// A file with so many flats: 60 in a stair, 4 stairs in a building. Every fifth flat belongs to the owner of the one before.
+/// A file with so many flats: 60 in a stair, 4 stairs in a building. Every fifth flat belongs to
+/// the owner of the one before.
 pub(crate) fn estate(flats: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for flat in 0..flats {
@@ -26,7 +28,10 @@ pub(crate) fn estate(flats: u32) -> String {
         let name = name(owner);
         let number = number(owner);
         let phone = phone(owner);
-        file.push_str(&format!("{building},{stair},{room},{}.00,业主{name},{number},{phone}\n", 80 + flat % 100));
+        file.push_str(&format!(
+            "{building},{stair},{room},{}.00,业主{name},{number},{phone}\n",
+            80 + flat % 100
+        ));
     }
     file
 }
@@ -35,11 +40,20 @@ pub(crate) fn estate(flats: u32) -> String {
 pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
     let document: Value = serde_norway::from_str(include_str!("../../../../openapi.yaml")).unwrap();
     let fits = |(path, item): &(&String, &Value)| {
-        let named =
-            |name: &str| item["get"]["parameters"].as_array().is_some_and(|all| all.iter().any(|one| one["name"] == name));
+        let named = |name: &str| {
+            item["get"]["parameters"]
+                .as_array()
+                .is_some_and(|all| all.iter().any(|one| one["name"] == name))
+        };
         path.starts_with(beginning) && !item["get"].is_null() && parameter.is_none_or(named)
     };
-    document["paths"].as_object().unwrap().iter().filter(fits).map(|(path, _)| path.clone()).collect()
+    document["paths"]
+        .as_object()
+        .unwrap()
+        .iter()
+        .filter(fits)
+        .map(|(path, _)| path.clone())
+        .collect()
 }
 
 /// What each request costs, by estate.
@@ -72,19 +86,24 @@ impl Costs {
                 "inclusion" => &["?index=0&size=1"],
                 "consistency" => &["?old=1&size=1"],
                 "roll" | "participants" => &["", "?limit=1", "?room=3-2-501", "?cursor=WyIzMDAiXQ"],
-                // Files that are as large as the estate, and things that have an address of their own.
+                // Files that are as large as the estate, and things that have an address of their
+                // own.
                 "record" | "people.bel" | "area.bel" | "{photo}" | "{tracker}" => &[],
                 _ => &[""],
             };
             for more in more {
-                let shown = format!("{}{more}", path.strip_prefix("/api/v1/public/polls/{poll}").unwrap().replace("{file}", ""));
+                let shown = format!(
+                    "{}{more}",
+                    path.strip_prefix("/api/v1/public/polls/{poll}").unwrap().replace("{file}", "")
+                );
                 let asked = format!("{}{more}", path.replace("{poll}", poll).replace("{file}", ""));
                 self.take(server, stage, &asked, &shown);
             }
         }
     }
 
-    /// Prints what was answered in every estate, the dearest growth first. None may cost more than twice as much.
+    /// Prints what was answered in every estate, the dearest growth first. None may cost more than
+    /// twice as much.
     fn print(&self, engine: &str) {
         let mut rows: Vec<(u128, String)> = Vec::new();
         for (name, costs) in &self.rows {
@@ -105,7 +124,9 @@ impl Costs {
 
 /// The numbers in a variable, or these.
 pub(super) fn asked(variable: &str, otherwise: &[u32]) -> Vec<u32> {
-    let read = |text: String| text.split(',').map(|number| number.parse().expect("numbers with commas")).collect();
+    let read = |text: String| {
+        text.split(',').map(|number| number.parse().expect("numbers with commas")).collect()
+    };
     std::env::var(variable).map_or(otherwise.to_vec(), read)
 }
 
@@ -114,8 +135,9 @@ fn let_vote(server: &Server, poll: &str) {
     let path = server.database().strip_prefix("sqlite:").expect("SQLite");
     let mut connection = SqliteConnection::establish(path).unwrap();
     let votes = format!(
-        "PRAGMA busy_timeout = 10000; INSERT INTO participation SELECT poll_id, point, 1, 1, NULL FROM poll_voters \
-         WHERE poll_id = '{poll}' AND number % 3 <> 0 AND point NOT IN (SELECT credential FROM participation WHERE poll_id = '{poll}');"
+        "PRAGMA busy_timeout = 10000; INSERT INTO participation SELECT poll_id, point, 1, 1, NULL \
+         FROM poll_voters WHERE poll_id = '{poll}' AND number % 3 <> 0 AND point NOT IN (SELECT \
+         credential FROM participation WHERE poll_id = '{poll}');"
     );
     connection.batch_execute(&votes).unwrap();
 }
@@ -127,17 +149,25 @@ fn whole_poll(costs: &mut Costs, flats: u32) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let begun = Instant::now();
-    let version = chair.takes(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
+    let version =
+        chair.takes(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
     let polls = format!("/api/v1/communities/{community}/polls");
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let path = format!("{polls}/{poll}");
     let mut poll = Announced { chair, community, poll, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     costs.take_all(&server, "roll published", &poll.poll);
     poll.wait(&server, 13 * DAY);
-    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    poll.step(
+        "announce",
+        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+    );
     let mut open = Open::of(&server, poll);
     let teller = open.poll.appoints("teller");
     open.votes(&teller, 0, 0, 1);
@@ -201,18 +231,30 @@ fn lists_of_the_desk() {
         if at == 0 {
             println!("upload {uploaded:.2?}, import {looked:.2?}, its rows {listed:.2?}");
         }
-        chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send().ok(201);
+        chair
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(&json!({}))
+            .send()
+            .ok(201);
         people.push((community, chair));
     }
     let (community, chair) = people.swap_remove(0);
-    let version = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let version = chair.get(&format!(
+        "/api/v1/communities/{community}/roll/versions"
+    )).ok(200)["items"][0]["id"].clone();
     let version = version.as_str().unwrap().to_owned();
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let open = Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
+    let items =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let open =
+        Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
     let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
     let community = &open.poll.community;
     let teller = chair.brings(community, "teller");
-    chair.request("PUT", &format!("{}/staff/{}/roles/teller", open.poll.path, teller.id)).send().ok(204);
+    chair
+        .request("PUT", &format!("{}/staff/{}/roles/teller", open.poll.path, teller.id))
+        .send()
+        .ok(204);
     for _ in 0..flats.div_ceil(500) {
         teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 500 })).ok(201);
     }
@@ -222,10 +264,14 @@ fn lists_of_the_desk() {
             .map(|rest| format!("/api/v1/communities/{{community}}/polls/{{poll}}{rest}")),
     );
     for path in asked {
-        let filled = path.replace("{community}", community).replace("{poll}", &open.poll.poll).replace("{version}", &version);
+        let filled = path
+            .replace("{community}", community)
+            .replace("{poll}", &open.poll.poll)
+            .replace("{version}", &version);
         for query in ["", "?count=true", "?q=501&count=true"] {
             let path = format!("{filled}{query}");
-            let answered = [&chair, &teller].into_iter().find(|person| person.get(&path).status == 200);
+            let answered =
+                [&chair, &teller].into_iter().find(|person| person.get(&path).status == 200);
             if let Some(person) = answered {
                 println!("{:.2?}: {path}", waits(person, &path));
             }
@@ -233,14 +279,19 @@ fn lists_of_the_desk() {
     }
     let card = format!("/api/v1/communities/{community}/roll/card?unit=3-2-501");
     println!("{:.2?}: {card}", waits(&chair, &card));
-    println!("work of {communities} communities: {:.2?}", waits(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work"));
+    println!(
+        "work of {communities} communities: {:.2?}",
+        waits(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work")
+    );
 }
 
 /// A neighbour keeps writing while a large roll is uploaded and taken.
 #[test]
 #[ignore = "measures; by hand"]
 fn others_wait_while_a_roll_is_taken() {
-    for (engine, database) in [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))] {
+    for (engine, database) in
+        [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))]
+    {
         let server = Server::of_the_program_with(database, &["--log", "warn"]);
         let operator = server.operator();
         let community = operator.founds("湖光小区");
@@ -258,7 +309,11 @@ fn others_wait_while_a_roll_is_taken() {
             }
         });
         let longest = waits.iter().max().unwrap();
-        println!("{engine}: taken after {:.1?}; the longest of {} other writes took {longest:.2?}", begun.elapsed(), waits.len());
+        println!(
+            "{engine}: taken after {:.1?}; the longest of {} other writes took {longest:.2?}",
+            begun.elapsed(),
+            waits.len()
+        );
         assert!(*longest < Duration::from_secs(1));
     }
 }

@@ -10,13 +10,19 @@ use crate::voting::paper::Desk;
 const DAY: u32 = 24 * 3600;
 
 fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
-    person.get(&format!("{}/turnout/days", open.poll.path)).ok(200)["days"].as_array().unwrap().clone()
+    person.get(&format!("{}/turnout/days", open.poll.path)).ok(200)["days"]
+        .as_array()
+        .unwrap()
+        .clone()
 }
 
 /// The people of the last three days. The last day has to be the whole turnout.
 fn last_three(open: &Open<'_>) -> Vec<u64> {
     let days = days(open, &open.poll.chair);
-    assert_eq!(days.last().unwrap()["took_part"], open.server.get(&open.path("turnout")).ok(200)["turnout"]["took_part"]);
+    assert_eq!(
+        days.last().unwrap()["took_part"],
+        open.server.get(&open.path("turnout")).ok(200)["turnout"]["took_part"]
+    );
     days[days.len() - 3..].iter().map(|day| day["took_part"]["people"].as_u64().unwrap()).collect()
 }
 
@@ -68,21 +74,41 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
     let open = &desk.open;
     (0..4).for_each(|voter| votes(&desk, voter, 1));
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
-    let link = open.poll.chair.post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] })).ok(201);
+    let link = open
+        .poll
+        .chair
+        .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] }))
+        .ok(201);
     let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
-    let stairs = open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();
+    let stairs =
+        open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();
     let name = canvasser.get("/api/v1/me").ok(200)["name"].take();
     assert_eq!((&stairs[0]["canvassers"], &stairs[1]["canvassers"]), (&json!([]), &json!([name])));
-    assert_eq!(days(open, &canvasser).last().unwrap()["took_part"], stairs[1]["turnout"]["took_part"]);
-    let saved = crate::base::lists::rows(&crate::base::lists::saves(&canvasser, &format!("{}/turnout", open.poll.path)));
+    assert_eq!(
+        days(open, &canvasser).last().unwrap()["took_part"],
+        stairs[1]["turnout"]["took_part"]
+    );
+    let saved = crate::base::lists::rows(&crate::base::lists::saves(
+        &canvasser,
+        &format!("{}/turnout", open.poll.path),
+    ));
     let voted = stairs[1]["turnout"]["took_part"]["people"].to_string();
-    assert_eq!((saved.len(), saved[0][4].as_str(), saved[1][0].as_str(), &saved[1][4]), (2, "已投人数", "2", &voted));
+    assert_eq!(
+        (saved.len(), saved[0][4].as_str(), saved[1][0].as_str(), &saved[1][4]),
+        (2, "已投人数", "2", &voted)
+    );
 
     // The street office sees the whole estate's.
-    let row =
-        crate::accounts::offices::read_first_row(server, &crate::accounts::offices::supervise(server, &open.poll.community));
+    let row = crate::accounts::offices::read_first_row(
+        server,
+        &crate::accounts::offices::supervise(server, &open.poll.community),
+    );
     let whole = server.get(&open.path("turnout")).ok(200);
-    assert_eq!((&row["poll"]["state"], &row["next"]["kind"]), (&json!("open"), &json!("voting_ends")), "{row}");
+    assert_eq!(
+        (&row["poll"]["state"], &row["next"]["kind"]),
+        (&json!("open"), &json!("voting_ends")),
+        "{row}"
+    );
     assert_eq!(row["next"]["poll"], row["poll"]["id"]);
     assert_eq!(
         (&row["poll"]["took_part"], &row["poll"]["entitled"]),

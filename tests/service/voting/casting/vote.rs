@@ -18,7 +18,12 @@ use crate::support::wait::wait_for_some;
 /// Messages of a kind that went to phones.
 fn sent(server: &Server, template: &str) -> Vec<Value> {
     let kept = server.get("/api/test-outbox").ok(200);
-    kept.as_array().unwrap().iter().filter(|message| message["template"] == template).cloned().collect()
+    kept.as_array()
+        .unwrap()
+        .iter()
+        .filter(|message| message["template"] == template)
+        .cloned()
+        .collect()
 }
 
 /// Waits until there are so many.
@@ -31,7 +36,13 @@ fn comes(server: &Server, template: &str, count: usize) -> Vec<Value> {
 fn vote(server: &Server, voter: &Voter, choices: &str, receipt: &Path) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "vote", "-", "--server", server.url(), "--receipt"]).arg(receipt);
-    let mut child = command.env_clear().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut child = command
+        .env_clear()
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     let mut input = child.stdin.take().unwrap();
     // The link and the choices; the code when it has come.
     input.write_all(format!("{}\n{choices}\n", voter.link).as_bytes()).unwrap();
@@ -82,7 +93,10 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
     let proof = put("proof", &proof);
     let spoiled = put("spoiled", &text.replacen("\n1\n", "\n0\n", 1));
     let foreign = put("foreign", &text.replace("\n\u{2014} ", "\n\u{2014} x"));
-    let lying = put("lying", &std::fs::read_to_string(&proof).unwrap().replacen("\"proof\":[\"", "\"proof\":[\"00", 1));
+    let lying = put(
+        "lying",
+        &std::fs::read_to_string(&proof).unwrap().replacen("\"proof\":[\"", "\"proof\":[\"00", 1),
+    );
     let mailed = put("mailed", &format!("\u{feff}{}\r\n", text.replace('\n', "\r\n")));
     let kept: [(&str, &Path); 2] = [("--checkpoint", &head), ("--proof", &proof)];
     let nothing = folder.join("nothing");
@@ -108,7 +122,10 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
     for (file, poll, more, code, words) in cases {
         let (ended, said) = checks(file, poll, more);
         assert_eq!(ended, Some(*code), "{} {poll} {more:?}: {said}", file.display());
-        assert!(said.split_whitespace().collect::<Vec<_>>().join(" ").contains(words), "{words}: {said}");
+        assert!(
+            said.split_whitespace().collect::<Vec<_>>().join(" ").contains(words),
+            "{words}: {said}"
+        );
     }
     // A proof that is one, of something else.
     let mut other: Value = serde_json::from_str(&std::fs::read_to_string(&proof).unwrap()).unwrap();
@@ -122,7 +139,13 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
 fn begins(server: &Server, voter: &Voter, more: &[&str]) -> (Child, BufReader<ChildStderr>) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "vote", "-", "--server", server.url()]).args(more);
-    let mut child = command.env_clear().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut child = command
+        .env_clear()
+        .stdin(Stdio::piped())
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     child.stdin.take().unwrap().write_all(format!("{}\n2\n", voter.link).as_bytes()).unwrap();
     let said = BufReader::new(child.stderr.take().unwrap());
     (child, said)
@@ -161,8 +184,14 @@ fn a_real_name_service_confirms_who_votes_from_the_command_line() {
     let voter = of_room(&open, "1-1-101");
     let (mut child, mut said) = begins(&server, voter, &["--official"]);
     let reference = hears(&mut said, "https://id.example.cn/yepiao?reference=");
-    let seen = json!({ "reference": reference, "name": format!("业主{}", name(0)), "last_four": last_four(0) });
-    let confirmed = server.request("POST", "/api/v1/identity/confirmations").signed(&GatewayKey::of_real_names());
+    let seen = json!({
+        "reference": reference,
+        "name": format!("业主{}", name(0)),
+        "last_four": last_four(0)
+    });
+    let confirmed = server
+        .request("POST", "/api/v1/identity/confirmations")
+        .signed(&GatewayKey::of_real_names());
     confirmed.json(&seen).send().ok(204);
     assert!(child.wait().unwrap().success());
     assert_eq!(open.checkpoint().size, 2);
@@ -175,7 +204,9 @@ fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
     // By day: a notice waits for the morning.
     server.wait_until(12);
     let printed = server.signs_in(&open.poll.chair.login, crate::support::server::PASSWORD);
-    let printed = printed.post(&format!("{}/slips/print", open.poll.path), &json!({ "building": "1" })).ok(200);
+    let printed = printed
+        .post(&format!("{}/slips/print", open.poll.path), &json!({ "building": "1" }))
+        .ok(200);
     let number = printed["slips"][0]["number"].as_i64().unwrap();
     let voter = open.voters.iter().find(|voter| voter.number == number).unwrap();
     let receipt = server.folder().join("receipt.txt");
@@ -185,9 +216,13 @@ fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
     let credential = voter.link.split_once('#').unwrap().1.split_once('.').unwrap().0;
     assert!(said.contains("fits the public log") && !said.contains(credential), "{said}");
     let told = |label: &str| said.lines().find_map(|line| line.strip_prefix(label)).unwrap();
-    assert_eq!(told("short code: ").replace('-', ""), super::short_code::short_code(told("tracker: ")));
+    assert_eq!(
+        told("short code: ").replace('-', ""),
+        super::short_code::short_code(told("tracker: "))
+    );
     let note = Note::parse(&std::fs::read(&receipt).unwrap()).unwrap();
-    let promise = Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap();
+    let promise =
+        Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap();
     open.keeps(&promise);
     receipt_can_be_checked_alone(&server, &open, &receipt);
     let received = comes(&server, "ballot_received", 1);
@@ -195,7 +230,8 @@ fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
     assert!(received[0]["text"].as_str().unwrap().contains("已收到您的电子选票"), "{received:?}");
 }
 
-/// The address of a line to the server that breaks when the answer to the first ballot is on its way.
+/// The address of a line to the server that breaks when the answer to the first ballot is on its
+/// way.
 fn breaking_line(server: &Server) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
@@ -209,9 +245,14 @@ fn breaking_line(server: &Server) -> String {
             let mut service = TcpStream::connect(&behind).unwrap();
             service.write_all(&request).unwrap();
             let answer = message(&mut BufReader::new(service));
-            let is_ballot = request.starts_with(b"POST") && String::from_utf8_lossy(&request).contains("/ballots HTTP/1.1");
+            let is_ballot = request.starts_with(b"POST")
+                && String::from_utf8_lossy(&request).contains("/ballots HTTP/1.1");
             if is_ballot && !std::mem::replace(&mut broken, true) {
-                assert!(answer.starts_with(b"HTTP/1.1 201"), "{}", String::from_utf8_lossy(&answer));
+                assert!(
+                    answer.starts_with(b"HTTP/1.1 201"),
+                    "{}",
+                    String::from_utf8_lossy(&answer)
+                );
                 continue;
             }
             // The program may have stopped already.
@@ -259,7 +300,11 @@ fn who_cast_gets_the_receipt_again_after_a_broken_line_and_after_a_kill() {
     let at = |name: &str| server.folder().join(name);
     let run = |more: &[&str]| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
-        command.args(["--lang", "en", "vote", &voter.link]).args(more).env_clear().stdin(Stdio::null());
+        command
+            .args(["--lang", "en", "vote", &voter.link])
+            .args(more)
+            .env_clear()
+            .stdin(Stdio::null());
         let out = command.output().unwrap();
         (out.status.code(), String::from_utf8([out.stdout, out.stderr].concat()).unwrap())
     };
@@ -271,7 +316,13 @@ fn who_cast_gets_the_receipt_again_after_a_broken_line_and_after_a_kill() {
     let (mut child, mut said) = {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
         command.args(["--lang", "en", "vote", "-", "--server", &line, "--receipt"]).arg(&first);
-        let mut child = command.env_clear().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut child = command
+            .env_clear()
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         child.stdin.take().unwrap().write_all(format!("{}\n2\n", voter.link).as_bytes()).unwrap();
         let said = BufReader::new(child.stderr.take().unwrap());
         (child, said)
@@ -281,14 +332,25 @@ fn who_cast_gets_the_receipt_again_after_a_broken_line_and_after_a_kill() {
     assert!(child.wait().unwrap().success(), "the receipt was looked up");
     let receipt = std::fs::read(&first).unwrap();
     let note = Note::parse(&receipt).unwrap();
-    open.keeps(&Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap());
+    open.keeps(
+        &Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap(),
+    );
 
-    // Killed before the receipt was written: the same command once more brings it, and casts nothing.
+    // Killed before the receipt was written: the same command once more brings it, and casts
+    // nothing.
     for (name, more) in [("second", None), ("third", Some("--lost-receipt"))] {
         let path = at(name);
-        let more: Vec<&str> = ["--server", server.url(), "--receipt", path.to_str().unwrap()].into_iter().chain(more).collect();
+        let more: Vec<&str> = ["--server", server.url(), "--receipt", path.to_str().unwrap()]
+            .into_iter()
+            .chain(more)
+            .collect();
         let (code, said) = run(&more);
-        assert!(code == Some(0) && said.contains("none was cast now") && said.contains("fits the public log"), "{said}");
+        assert!(
+            code == Some(0)
+                && said.contains("none was cast now")
+                && said.contains("fits the public log"),
+            "{said}"
+        );
         assert_eq!(std::fs::read(&path).unwrap(), receipt);
     }
     assert_eq!(open.checkpoint().size, 2);

@@ -46,7 +46,11 @@ pub(crate) fn roll(voters: u32) -> String {
 
 pub(super) fn name(voter: u32) -> String {
     let digits = ['甲', '乙', '丙', '丁', '戊', '己', '庚', '辛', '壬', '癸'];
-    voter.to_string().chars().map(|c| digits[usize::try_from(c.to_digit(10).unwrap()).unwrap()]).collect()
+    voter
+        .to_string()
+        .chars()
+        .map(|c| digits[usize::try_from(c.to_digit(10).unwrap()).unwrap()])
+        .collect()
 }
 
 /// Every second one has told a phone.
@@ -60,7 +64,8 @@ pub(crate) fn number(voter: u32) -> String {
     let day = voter / 999;
     let serial = voter % 999 + 1;
     let body = format!("9901041960{:02}{:02}{serial:03}", 1 + day / 28, 1 + day % 28);
-    let sum: u32 = body.bytes().enumerate().map(|(at, b)| u32::from(b - b'0') * (1 << (17 - at)) % 11).sum();
+    let sum: u32 =
+        body.bytes().enumerate().map(|(at, b)| u32::from(b - b'0') * (1 << (17 - at)) % 11).sum();
     format!("{body}{}", "10X98765432".chars().nth(usize::try_from(sum % 11).unwrap()).unwrap())
 }
 
@@ -100,7 +105,13 @@ impl PutAway {
         let waited = self.waited + later;
         server.catch_up(waited);
         let chair = server.signs_in(&self.chair, PASSWORD);
-        let poll = Announced { chair, community: self.community, poll: self.poll, path: self.path, waited };
+        let poll = Announced {
+            chair,
+            community: self.community,
+            poll: self.poll,
+            path: self.path,
+            waited,
+        };
         let Self { election, opening, voters, trustees, .. } = self;
         Open { server, poll, election, opening, voters, trustees }
     }
@@ -124,7 +135,15 @@ pub(crate) struct Page {
 
 impl<'s> Open<'s> {
     pub(crate) fn new(server: &'s Server, voters: u32) -> Self {
-        Self::asking(server, voters, &json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]))
+        Self::asking(
+            server,
+            voters,
+            &json!([{
+                "type": "matter",
+                "subject": "property_company",
+                "title": "是否选聘绿园物业"
+            }]),
+        )
     }
 
     /// The same with other questions.
@@ -139,12 +158,25 @@ impl<'s> Open<'s> {
 
     /// The poll of another community of the same operator, when so many seconds have passed.
     pub(crate) fn by(server: &'s Server, operator: &Person<'s>, waited: u32, voters: u32) -> Self {
-        let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+        let items = json!([{
+            "type": "matter",
+            "subject": "property_company",
+            "title": "是否选聘绿园物业"
+        }]);
         // It may fall into a year whose holidays are not known yet.
         let years: Vec<i16> = (2020..2060).collect();
-        let calendar = json!({ "utc_offset_minutes": 480, "years": years, "holidays": [], "working_weekends": [] });
-        let calendar = json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
-        Self::of(server, Announced::by(server, operator, waited, &roll(voters), &items, &[calendar]))
+        let calendar = json!({
+            "utc_offset_minutes": 480,
+            "years": years,
+            "holidays": [],
+            "working_weekends": []
+        });
+        let calendar =
+            json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
+        Self::of(
+            server,
+            Announced::by(server, operator, waited, &roll(voters), &items, &[calendar]),
+        )
     }
 
     pub(crate) fn of(server: &'s Server, poll: Announced<'s>) -> Self {
@@ -161,9 +193,19 @@ impl<'s> Open<'s> {
     }
 
     /// Prints the slips of a prepared poll, which opens within so many seconds.
-    pub(crate) fn after(server: &'s Server, mut poll: Announced<'s>, trustees: Vec<Program>, seconds: u32) -> Self {
+    pub(crate) fn after(
+        server: &'s Server,
+        mut poll: Announced<'s>,
+        trustees: Vec<Program>,
+        seconds: u32,
+    ) -> Self {
         let printed = poll.chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
-        let voters = printed["slips"].as_array().unwrap().iter().map(|slip| Voter::of(slip, &poll.poll)).collect();
+        let voters = printed["slips"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|slip| Voter::of(slip, &poll.poll))
+            .collect();
         poll.wait(server, seconds);
         poll.comes_to("open");
         let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
@@ -175,7 +217,17 @@ impl<'s> Open<'s> {
     pub(crate) fn put_away(self) -> PutAway {
         let Announced { chair, community, poll, path, waited } = self.poll;
         let Self { election, opening, voters, trustees, .. } = self;
-        PutAway { community, poll, path, chair: chair.login, waited, election, opening, voters, trustees }
+        PutAway {
+            community,
+            poll,
+            path,
+            chair: chair.login,
+            waited,
+            election,
+            opening,
+            voters,
+            trustees,
+        }
     }
 
     /// A path of what is public about the poll.
@@ -190,7 +242,12 @@ impl<'s> Open<'s> {
 
     /// The proof that a page sends.
     pub(crate) fn proof(&self, voter: &Voter, nonce: &str, weborigin: &str) -> Value {
-        let possession = Possession { weborigin, phi: self.election.phi(), credential: &voter.credential, nonce };
+        let possession = Possession {
+            weborigin,
+            phi: self.election.phi(),
+            credential: &voter.credential,
+            nonce,
+        };
         let proof = possession.prove(&voter.secret, &Zeroizing::new(Scalar::random(&mut rng())));
         json!({ "challenge": proof.challenge.to_string(), "response": proof.response.to_string() })
     }
@@ -211,7 +268,10 @@ impl<'s> Open<'s> {
 
     /// A member of the staff looks at the voter's document.
     pub(crate) fn attest(&self, staff: &Person<'_>, voter: &Voter, pairing: &str) -> Answer {
-        staff.post(&format!("{}/attestations", self.poll.path), &json!({ "serial": voter.serial, "pairing": pairing }))
+        staff.post(
+            &format!("{}/attestations", self.poll.path),
+            &json!({ "serial": voter.serial, "pairing": pairing }),
+        )
     }
 
     /// A fresh proof for a token.
@@ -231,11 +291,14 @@ impl<'s> Open<'s> {
 
     /// A ballot; another `seed`, another ballot.
     pub(crate) fn ballot(&self, voter: &Voter, choice: usize, seed: u8) -> String {
-        let select = |count: usize| Selection::Answers((0..count).map(|answer| answer == choice).collect());
+        let select =
+            |count: usize| Selection::Answers((0..count).map(|answer| answer == choice).collect());
         let questions = &self.election.parameters().questions;
-        let selections: Vec<Selection> = questions.iter().map(|question| select(question.answers.len())).collect();
+        let selections: Vec<Selection> =
+            questions.iter().map(|question| select(question.answers.len())).collect();
         let point = voter.credential.decode().unwrap();
-        let sealed = Sealer::new(&self.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
+        let sealed =
+            Sealer::new(&self.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
         let ballot = sealed.sign(&voter.secret, &mut rng()).unwrap();
         String::from_utf8(to_canonical(&ballot).unwrap()).unwrap()
     }
@@ -244,9 +307,19 @@ impl<'s> Open<'s> {
         Hints::of_ballot(&self.election, ballot.as_bytes()).unwrap().to_text()
     }
 
-    pub(crate) fn cast_at(&self, server: &Server, token: &str, ballot: &str, hints: Option<&str>) -> Answer {
+    pub(crate) fn cast_at(
+        &self,
+        server: &Server,
+        token: &str,
+        ballot: &str,
+        hints: Option<&str>,
+    ) -> Answer {
         let body = json!({ "ballot": ballot, "hints": hints });
-        server.request("POST", &self.path("ballots")).header("Authorization", &format!("Bearer {token}")).json(&body).send()
+        server
+            .request("POST", &self.path("ballots"))
+            .header("Authorization", &format!("Bearer {token}"))
+            .json(&body)
+            .send()
     }
 
     pub(crate) fn cast(&self, token: &str, ballot: &str, hints: Option<&str>) -> Answer {
@@ -260,13 +333,18 @@ impl<'s> Open<'s> {
         Receipt::open(&note, &self.opening.receipt_key().unwrap(), self.election.phi()).unwrap()
     }
 
-    /// How many took part, as everybody is told. The totals are kept with every change, and have to be what counting voter by voter
-    /// gives.
+    /// How many took part, as everybody is told. The totals are kept with every change, and have to
+    /// be what counting voter by voter gives.
     #[track_caller]
     pub(crate) fn turnout(&self) -> u64 {
         let told = self.server.get(&self.path("turnout")).ok(200)["turnout"].clone();
         let stairs = self.poll.chair.get(&format!("{}/turnout", self.poll.path)).ok(200);
-        for (total, part) in [("took_part", "people"), ("took_part", "area"), ("entitled", "people"), ("entitled", "area")] {
+        for (total, part) in [
+            ("took_part", "people"),
+            ("took_part", "area"),
+            ("entitled", "people"),
+            ("entitled", "area"),
+        ] {
             let of_stair = |stair: &Value| stair["turnout"][total][part].as_u64().unwrap();
             let counted: u64 = stairs["stairs"].as_array().unwrap().iter().map(of_stair).sum();
             assert_eq!(told[total][part], counted, "{total} {part}");
@@ -302,7 +380,11 @@ pub(crate) fn digests(list: &Value) -> Vec<Digest> {
 pub(crate) fn is_told_of(server: &Server, phone: &str, template: &str) {
     wait_for(&format!("{template} for {phone}"), || {
         let outbox = server.get("/api/test-outbox").ok(200);
-        outbox.as_array().unwrap().iter().any(|message| message["phone"] == phone && message["template"] == template)
+        outbox
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|message| message["phone"] == phone && message["template"] == template)
     });
 }
 

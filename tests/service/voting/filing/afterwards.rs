@@ -12,12 +12,26 @@ use crate::voting::opening::{Announced, DAY};
 
 /// A final result, for which all three owners adopted both texts.
 fn adopt_rules(server: &Server) -> Announced<'_> {
-    let calendar =
-        json!({ "utc_offset_minutes": 480, "years": (2020..2100).collect::<Vec<i16>>(), "holidays": [], "working_weekends": [] });
+    let calendar = json!({
+        "utc_offset_minutes": 480,
+        "years": (2020..2100).collect::<Vec<i16>>(),
+        "holidays": [],
+        "working_weekends": []
+    });
     let calendar = json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
     let items = json!([
-        { "type": "matter", "subject": "management_rules", "title": "是否通过管理规约", "text": "管理规约（草案）\n第一条 爱护公物。" },
-        { "type": "matter", "subject": "rules_of_procedure", "title": "是否通过议事规则", "text": "第一条 每届任期三年。" },
+        {
+            "type": "matter",
+            "subject": "management_rules",
+            "title": "是否通过管理规约",
+            "text": "管理规约（草案）\n第一条 爱护公物。"
+        },
+        {
+            "type": "matter",
+            "subject": "rules_of_procedure",
+            "title": "是否通过议事规则",
+            "text": "第一条 每届任期三年。"
+        },
     ]);
     let mut open = Open::ruled(server, 3, &items, &[calendar]);
     let teller = open.poll.appoints("teller");
@@ -30,15 +44,28 @@ fn adopt_rules(server: &Server) -> Announced<'_> {
 }
 
 fn record(server: &Server, poll: &Announced<'_>, event: &str) {
-    let dealing = json!({ "event": event, "at": server.now().to_string(), "office": "南湖街道", "text": "见回执" });
+    let dealing = json!({
+        "event": event,
+        "at": server.now().to_string(),
+        "office": "南湖街道",
+        "text": "见回执"
+    });
     poll.chair.post(&format!("{}/filing/dealings", poll.path), &dealing).ok(204);
 }
 
 /// The kind and the urgency of each task about the filing.
 fn list_filing_tasks(list: &Value) -> Vec<String> {
     let kinds = ["report_decision", "record_answer", "correct_filing", "record_filing"];
-    let tasks = list["tasks"].as_array().unwrap().iter().filter(|task| kinds.iter().any(|kind| task["kind"] == *kind));
-    tasks.map(|task| format!("{} {}", task["kind"].as_str().unwrap(), task["urgency"].as_str().unwrap())).collect()
+    let tasks = list["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|task| kinds.iter().any(|kind| task["kind"] == *kind));
+    tasks
+        .map(|task| {
+            format!("{} {}", task["kind"].as_str().unwrap(), task["urgency"].as_str().unwrap())
+        })
+        .collect()
 }
 
 fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
@@ -50,12 +77,18 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     // It is the office's turn, and both of its screens say so.
     let office = supervise(server, &poll.community);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
-    assert_eq!(list_filing_tasks(&read_list(&server.signs_in(&office.1, PASSWORD), &poll.community)), ["record_answer soon"]);
+    assert_eq!(
+        list_filing_tasks(&read_list(&server.signs_in(&office.1, PASSWORD), &poll.community)),
+        ["record_answer soon"]
+    );
     // Once the paper that it has asked for is there, it is its turn again.
     record(server, &poll, "asked");
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
-    let request = poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"][1]["id"].take();
-    let upload = poll.chair.request("POST", &format!("{}/documents/{}", poll.path, request.as_str().unwrap()));
+    let request =
+        poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"][1]["id"].take();
+    let upload = poll
+        .chair
+        .request("POST", &format!("{}/documents/{}", poll.path, request.as_str().unwrap()));
     upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201);
     assert_eq!(read(), ["record_answer optional"]);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
@@ -65,7 +98,10 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     record(server, &poll, "accepted");
     assert_eq!(read(), ["record_filing soon"]);
     poll.step("file", &json!({}));
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["late"], json!([]));
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["late"],
+        json!([])
+    );
 }
 
 fn a_filing_that_was_refused_and_handed_in_again_too_late_is_late(server: &Server) {
@@ -73,7 +109,10 @@ fn a_filing_that_was_refused_and_handed_in_again_too_late_is_late(server: &Serve
     record(server, &poll, "handed_in");
     record(server, &poll, "refused");
     poll.wait(server, 40 * DAY);
-    assert_eq!(list_filing_tasks(&read_list(&poll.chair, &poll.community)), ["report_decision overdue"]);
+    assert_eq!(
+        list_filing_tasks(&read_list(&poll.chair, &poll.community)),
+        ["report_decision overdue"]
+    );
     record(server, &poll, "handed_in");
     assert_eq!(poll.step("file", &json!({}))["late"][0]["period"], "filing");
 }
@@ -86,7 +125,10 @@ fn a_day_of_handing_in_before_the_count_is_marked_and_ends_no_duty(server: &Serv
     find_task(&read_list(&poll.chair, &poll.community), "report_decision");
     record(server, &poll, "handed_in");
     let dealings = poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"].take();
-    assert_eq!((&dealings[0]["before_count"], &dealings[1]["before_count"]), (&json!(true), &Value::Null));
+    assert_eq!(
+        (&dealings[0]["before_count"], &dealings[1]["before_count"]),
+        (&json!(true), &Value::Null)
+    );
 }
 
 fn the_adopted_rules_are_ready_to_be_posted(server: &Server) {

@@ -22,9 +22,11 @@ fn the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none(server: &S
         let gap = filing["gaps"].as_array().unwrap().iter().find(|gap| gap["key"] == "boxes");
         json!([gap.map(|gap| &gap["zh"]), filing["lacks_box_photos"]])
     };
-    let is_asked = || list_kinds(&read_list(chair, &desk.open.poll.community)).contains(&"upload_box_photos");
+    let is_asked =
+        || list_kinds(&read_list(chair, &desk.open.poll.community)).contains(&"upload_box_photos");
     assert_eq!((read_gap(), is_asked()), (json!(["缺开箱照片", true]), true));
-    desk.uploads(&chair.brings(&desk.open.poll.community, "auditor"), "boxes").problem(403, "forbidden");
+    desk.uploads(&chair.brings(&desk.open.poll.community, "auditor"), "boxes")
+        .problem(403, "forbidden");
     desk.uploads(chair, "offline").problem(403, "forbidden");
     let photo = desk.uploads(chair, "boxes").ok(201);
     assert_eq!((read_gap(), is_asked()), (json!([null, false]), false));
@@ -34,9 +36,13 @@ fn the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none(server: &S
 
     let name = chair.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
     let files = super::bundle::unzip(chair.get(&desk.at("filing/bundle")).bytes);
-    let texts: String = files.values().filter_map(|bytes| std::str::from_utf8(bytes).ok()).collect();
+    let texts: String =
+        files.values().filter_map(|bytes| std::str::from_utf8(bytes).ok()).collect();
     let (_, caption) = texts.split_once("计票/开箱照片-1.pdf　2026年").unwrap();
-    assert!(caption.split('<').next().unwrap().contains(&format!("{name}在计票完成以后补传")), "{caption}");
+    assert!(
+        caption.split('<').next().unwrap().contains(&format!("{name}在计票完成以后补传")),
+        "{caption}"
+    );
 }
 
 stories!(the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none);

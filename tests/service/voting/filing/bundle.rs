@@ -30,7 +30,15 @@ pub(super) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
 
 /// The rows of a spreadsheet below its headings.
 fn read_rows(bytes: &[u8]) -> Vec<Vec<Data>> {
-    Xlsx::new(Cursor::new(bytes)).unwrap().worksheet_range_at(0).unwrap().unwrap().rows().skip(1).map(<[Data]>::to_vec).collect()
+    Xlsx::new(Cursor::new(bytes))
+        .unwrap()
+        .worksheet_range_at(0)
+        .unwrap()
+        .unwrap()
+        .rows()
+        .skip(1)
+        .map(<[Data]>::to_vec)
+        .collect()
 }
 
 fn as_cells(weight: &Value) -> [Data; 2] {
@@ -45,7 +53,11 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
         desk.votes(*voter);
     }
     desk.open.votes(&desk.tellers[0], 10, 2, 1);
-    let counted = tally([0, 10, 0, 0], &weight(7, desk.area(&on_paper[..7])), &weight(10, desk.area(&on_paper)));
+    let counted = tally(
+        [0, 10, 0, 0],
+        &weight(7, desk.area(&on_paper[..7])),
+        &weight(10, desk.area(&on_paper)),
+    );
     // Ten of the twelve were handed a paper ballot. That another one has voted must not show yet.
     assert!(desk.open.poll.chair.get(&desk.at("road")).text.contains("\"2 户没有送达记录\""));
     desk.closes();
@@ -57,25 +69,47 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     let deals = |event: &str, text: &str| {
         chair.post(
             &desk.at("filing/dealings"),
-            &json!({ "event": event, "at": server.now().to_string(), "office": "南湖街道", "text": text }),
+            &json!({
+                "event": event,
+                "at": server.now().to_string(),
+                "office": "南湖街道",
+                "text": text
+            }),
         )
     };
     refused_at(&deals("returned", ""), "/text");
     deals("asked", "../用房证明").ok(204);
     let filing = chair.get(&desk.at("filing")).ok(200);
-    let keys = |list: &str| filing[list].as_array().unwrap().iter().map(|line| line["key"].as_str().unwrap()).collect::<Vec<_>>();
+    let keys = |list: &str| {
+        filing[list]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|line| line["key"].as_str().unwrap())
+            .collect::<Vec<_>>()
+    };
     let asked = filing["dealings"][0]["id"].as_str().unwrap();
     assert_eq!(keys("checklist"), ["application", "minutes", "summary", "contract", asked]);
     assert_eq!(keys("gaps"), ["not_final", "result_not_posted", "boxes"]);
     assert_eq!(keys("warnings"), ["notice_unwritten", "unreached"]);
     assert_eq!(filing["warnings"][1]["zh"], "1 户没有送达记录，也没有参加表决");
-    let late = chair.post(&desk.at("slips/deliveries"), &json!({ "serial": "0000-0000", "how": "in_person" }));
+    let late = chair
+        .post(&desk.at("slips/deliveries"), &json!({ "serial": "0000-0000", "how": "in_person" }));
     assert!(!late.problem(409, "wrong_state")["title"].as_str().unwrap().contains("还不能"));
     let register = chair.get(&desk.at("doors/register")).text;
-    assert_eq!((register.matches(">交给本人<br").count(), register.contains("纸质选票")), (10, false));
+    assert_eq!(
+        (register.matches(">交给本人<br").count(), register.contains("纸质选票")),
+        (10, false)
+    );
     // Like a slip that was handed over, each has its bearer and its recipient.
     assert_eq!(register.matches("<br>本人</td>").count(), 10);
-    assert!(register.split(">交给本人<br>").skip(1).all(|rest| !rest.split_once("</td>").unwrap().1.starts_with("<td></td>")));
+    assert!(
+        register.split(">交给本人<br>").skip(1).all(|rest| !rest
+            .split_once("</td>")
+            .unwrap()
+            .1
+            .starts_with("<td></td>"))
+    );
     desk.uploads(chair, "pledges").problem(404, "not_found");
     assert_eq!(desk.uploads(chair, asked).ok(201), desk.uploads(chair, asked).ok(201));
 
@@ -93,41 +127,73 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     assert!(text("02-会议记录和决定.html").contains("在&lt;b&gt;活动室开箱"));
 
     let all = text("全部打印.html");
-    let titles = ["备案材料清单", "会议记录和决定", "表决结果汇总表", "异议和答复", "表决票送达登记表"];
-    assert!(titles.map(|title| all.find(&format!("<h1>{title}</h1>")).unwrap()).is_sorted() && all.ends_with("</html>"));
-    assert!(all.contains("<img src=\"签字材料/02-1.jpg\"") && files.contains_key("签字材料/02-1.jpg"));
+    let titles =
+        ["备案材料清单", "会议记录和决定", "表决结果汇总表", "异议和答复", "表决票送达登记表"];
+    assert!(
+        titles.map(|title| all.find(&format!("<h1>{title}</h1>")).unwrap()).is_sorted()
+            && all.ends_with("</html>")
+    );
+    assert!(
+        all.contains("<img src=\"签字材料/02-1.jpg\"") && files.contains_key("签字材料/02-1.jpg")
+    );
     assert!(all.contains("用房证明：签字材料/05-1.pdf\n纸质选票计票单：计票/纸质票计票单.pdf"));
-    assert!(chair.get(&desk.at("sheets/covenant")).text.contains("没有通过这份文件") && !all.contains("<h1>管理规约"));
-    let mut zip = zip::ZipArchive::new(Cursor::new(chair.get(&desk.at("filing/bundle")).bytes)).unwrap();
+    assert!(
+        chair.get(&desk.at("sheets/covenant")).text.contains("没有通过这份文件")
+            && !all.contains("<h1>管理规约")
+    );
+    let mut zip =
+        zip::ZipArchive::new(Cursor::new(chair.get(&desk.at("filing/bundle")).bytes)).unwrap();
     let year = jiff::tz::offset(8).to_datetime(server.now()).year().unsigned_abs();
-    assert!((0..zip.len()).all(|at| zip.by_index(at).unwrap().last_modified().unwrap().year().abs_diff(year) <= 1));
+    assert!(
+        (0..zip.len()).all(|at| zip
+            .by_index(at)
+            .unwrap()
+            .last_modified()
+            .unwrap()
+            .year()
+            .abs_diff(year)
+            <= 1)
+    );
     // 10 of the 11 came on paper, and the poster has only the sums.
     let poster = chair.get(&desk.at("sheets/poster")).text;
     let favour = &result["certified"]["items"][0]["options"][0]["both"]["people"];
-    assert!(poster.contains("人数 11 / 12 人") && poster.contains(&format!("<b>同意</b> {favour} 人")), "{poster}");
+    assert!(
+        poster.contains("人数 11 / 12 人") && poster.contains(&format!("<b>同意</b> {favour} 人")),
+        "{poster}"
+    );
     assert!(poster.contains("表决有效") && !poster.contains("10 人"), "{poster}");
 
     let summary = read_rows(&files["03-表决结果汇总表.xlsx"]);
     let certified = &result["certified"];
-    let figures = |row: usize, columns: [usize; 2]| columns.map(|column| summary[row][column].clone());
+    let figures =
+        |row: usize, columns: [usize; 2]| columns.map(|column| summary[row][column].clone());
     assert_eq!(
         [0, 1].map(|row| figures(row, [2, 4])),
         ["entitled", "took_part"].map(|of| as_cells(&certified["participation"][of]))
     );
     for answer in 0..3 {
-        assert_eq!(figures(2 + answer, [2, 4]), as_cells(&certified["items"][0]["options"][answer]["both"]));
+        assert_eq!(
+            figures(2 + answer, [2, 4]),
+            as_cells(&certified["items"][0]["options"][answer]["both"])
+        );
     }
     assert_eq!(summary[1][3].to_string(), "91.66%");
     let details = read_rows(&files["04-表决明细表.xlsx"]);
     assert_eq!(details.iter().filter(|row| row[4].to_string().as_str() == "已参加").count(), 11);
     // Neither a total of one channel nor the channel of a home: together they name choices.
     assert_eq!((summary[0].len(), details[0].len()), (6, 5));
-    assert!(!text("03-表决结果汇总表.html").contains("纸质人数") && !text("04-表决明细表.html").contains("<td>纸质</td>"));
+    assert!(
+        !text("03-表决结果汇总表.html").contains("纸质人数")
+            && !text("04-表决明细表.html").contains("<td>纸质</td>")
+    );
     assert!(text("04-表决明细表.html").contains("可能推算出个别住户的选择"));
     let record = unzip(files["record.zip"].clone());
     assert!(String::from_utf8_lossy(&record["README.zh.txt"]).contains("可能推算出个别住户的选择"));
     // The only ballot is its channel's total.
-    assert_eq!(chair.get(&desk.at("secrecy")).ok(200)["electronic"], json!({ "voters": 1, "few": true, "exposed": 1 }));
+    assert_eq!(
+        chair.get(&desk.at("secrecy")).ok(200)["electronic"],
+        json!({ "voters": 1, "few": true, "exposed": 1 })
+    );
 
     chair.request("DELETE", &desk.at(&format!("filing/dealings/{asked}"))).send().ok(204);
     chair.get(&desk.at(&format!("documents/{asked}"))).problem(404, "not_found");
@@ -139,10 +205,19 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
     let contract = pdf("the contract");
-    let annexes = [("../合同", &contract), ("屋顶", &crate::support::pictures::photo(60, 80))]
-        .map(|(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file));
-    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否续聘", "annexes": annexes }]);
-    let mut desk = Desk::of(Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[])));
+    let annexes = [("../合同", &contract), ("屋顶", &crate::support::pictures::photo(60, 80))].map(
+        |(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file),
+    );
+    let items = json!([{
+        "type": "matter",
+        "subject": "property_company",
+        "title": "是否续聘",
+        "annexes": annexes
+    }]);
+    let mut desk = Desk::of(Open::of(
+        server,
+        Announced::of(server, chair, community, &version, 0, &items, &[]),
+    ));
     desk.does(0, "", &json!({ "count": 1 })).ok(201);
     let serial = desk.gives(0);
     assert!(desk.does(0, "forms", &json!({})).text.contains("附件的纸质件请向工作人员索取"));
@@ -158,9 +233,15 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
     }
     let text = |name: &str| std::str::from_utf8(&files[name]).unwrap();
     assert!(text("附件/附件目录.html").contains("1. ../合同"));
-    assert!(text("全部打印.html").contains("../合同：附件/01.pdf") && text("全部打印.html").contains("<img src=\"附件/02.jpg\""));
+    assert!(
+        text("全部打印.html").contains("../合同：附件/01.pdf")
+            && text("全部打印.html").contains("<img src=\"附件/02.jpg\"")
+    );
     let record = unzip(files["record.zip"].clone());
-    assert!(String::from_utf8_lossy(&record["package.json"]).contains(annexes[0]["sha256"].as_str().unwrap()));
+    assert!(
+        String::from_utf8_lossy(&record["package.json"])
+            .contains(annexes[0]["sha256"].as_str().unwrap())
+    );
     assert!(record.values().all(|file| !crate::support::pictures::contains(file, &contract)));
 }
 

@@ -16,8 +16,13 @@ const ID: &str = "990104196705178472";
 
 /// The ID number of somebody who is 16 or 17.
 fn child(server: &Server) -> String {
-    let digits = format!("990104{}1231001", server.now().to_zoned(jiff::tz::TimeZone::UTC).year() - 17);
-    let sum: u32 = digits.bytes().zip((1..=17).rev()).map(|(digit, power)| u32::from(digit - b'0') << power).sum();
+    let digits =
+        format!("990104{}1231001", server.now().to_zoned(jiff::tz::TimeZone::UTC).year() - 17);
+    let sum: u32 = digits
+        .bytes()
+        .zip((1..=17).rev())
+        .map(|(digit, power)| u32::from(digit - b'0') << power)
+        .sum();
     format!("{digits}{}", char::from(b"10X98765432"[usize::try_from(sum % 11).unwrap()]))
 }
 
@@ -29,7 +34,10 @@ impl Desk<'_> {
     }
 
     fn records(&self, voter: usize, mandate: &Value) -> Answer {
-        self.tellers[0].post(&self.at("mandates"), &with(mandate, &json!({ "number": self.open.voters[voter].number })))
+        self.tellers[0].post(
+            &self.at("mandates"),
+            &with(mandate, &json!({ "number": self.open.voters[voter].number })),
+        )
     }
 
     fn signs(&self, mandate: &Value) -> Value {
@@ -37,35 +45,53 @@ impl Desk<'_> {
     }
 
     fn withdraws(&self, mandate: &Value) -> Answer {
-        self.tellers[1].request("DELETE", &self.at(&format!("mandates/{}", mandate["id"].as_str().unwrap()))).send()
+        self.tellers[1]
+            .request("DELETE", &self.at(&format!("mandates/{}", mandate["id"].as_str().unwrap())))
+            .send()
     }
 }
 
 fn cap_ban_and_term_hold_for_proxies(server: &Server) {
-    let desk = Desk::new(server, 5, &[json!({ "key": "proxy_cap", "value": 2, "basis": "S", "source": "议事规则" })], 2);
+    let desk = Desk::new(
+        server,
+        5,
+        &[json!({ "key": "proxy_cap", "value": 2, "basis": "S", "source": "议事规则" })],
+        2,
+    );
     let proxy = desk.proxy(300);
     let poll = &desk.open.poll;
-    for (field, value) in
-        [("id_number", json!("990104196705178473")), ("items", json!([])), ("items", json!([1])), ("until", json!(rfc3339(0)))]
-    {
+    for (field, value) in [
+        ("id_number", json!("990104196705178473")),
+        ("items", json!([])),
+        ("items", json!([1])),
+        ("until", json!(rfc3339(0))),
+    ] {
         refused_at(&desk.records(0, &with(&proxy, &json!({ field: value }))), &format!("/{field}"));
     }
     let guardian = json!({ "kind": "guardian", "agent": "司马代理" });
     for (id_number, code) in [(number(0), "own_agent"), (child(server), "minor")] {
         for mandate in [&proxy, &guardian] {
-            let refused = desk.records(0, &with(mandate, &json!({ "id_number": id_number }))).problem(422, "field_invalid");
+            let refused = desk
+                .records(0, &with(mandate, &json!({ "id_number": id_number })))
+                .problem(422, "field_invalid");
             assert_eq!(refused["errors"][0]["code"], code);
         }
     }
     desk.records(0, &with(&proxy, &json!({ "property_staff": true }))).problem(409, "proxy_banned");
     let invitation = json!({ "role": "member", "property_staff": true });
-    let invited = poll.chair.post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation).ok(201);
-    let manager = server.accepts(&secret(invited["link"].as_str().unwrap())).get("/api/v1/me").ok(200);
-    desk.records(0, &with(&proxy, &json!({ "agent": manager["name"] }))).problem(409, "proxy_banned");
+    let invited = poll
+        .chair
+        .post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation)
+        .ok(201);
+    let manager =
+        server.accepts(&secret(invited["link"].as_str().unwrap())).get("/api/v1/me").ok(200);
+    desk.records(0, &with(&proxy, &json!({ "agent": manager["name"] })))
+        .problem(409, "proxy_banned");
 
     let [first, second] = [0, 1].map(|voter| desk.records(voter, &proxy).ok(201));
     desk.records(0, &proxy).problem(409, "mandate_exists");
-    let respelt = with(&proxy, &json!({ "agent": "另一个名字", "id_number": "９９０１０４ 19670517 8472" }));
+    let respelt =
+        with(&proxy, &json!({ "agent": "另一个名字", "id_number": "９９０１０４ 19670517 8472" }));
     desk.records(2, &respelt).problem(409, "proxy_cap_reached");
     desk.records(3, &json!({ "kind": "guardian", "agent": "司马代理", "id_number": ID })).ok(201);
     desk.withdraws(&second).ok(204);
@@ -80,26 +106,42 @@ fn cap_ban_and_term_hold_for_proxies(server: &Server) {
     desk.takes(&serial, "by_agent").problem(409, "mandate_missing");
     assert_eq!(desk.takes(&serial, "by_voter").ok(200)["fate"], "valid");
     let listed = poll.chair.get(&desk.at("mandates"));
-    let states: Value = listed.ok(200)["items"].as_array().unwrap().iter().map(|own| own["state"].clone()).collect();
+    let states: Value = listed.ok(200)["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|own| own["state"].clone())
+        .collect();
     assert_eq!(states, json!(["expired", "withdrawn", "scan_missing", "expired"]));
     for text in [Some(listed.text), server.stolen()].into_iter().flatten() {
         nowhere("list or database", &text, &[("name", "司马代理"), ("ID number", ID)]);
     }
     let auditor = poll.chair.brings(&poll.community, "auditor");
-    auditor.get(&desk.at(&format!("documents/{}", first["folder"].as_str().unwrap()))).problem(403, "forbidden");
+    auditor
+        .get(&desk.at(&format!("documents/{}", first["folder"].as_str().unwrap())))
+        .problem(403, "forbidden");
 }
 
 fn the_record_has_each_mandate_as_what_it_is(server: &Server) {
     let mut desk = Desk::asking(server, 5, &json!([matter("选聘"), matter("续聘")]), &[], 3);
-    let help = json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false });
-    refused_at(&desk.records(2, &with(&help, &json!({ "witnesses": ["见证甲", " 见证甲"] }))), "/witnesses");
+    let help =
+        json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false });
+    refused_at(
+        &desk.records(2, &with(&help, &json!({ "witnesses": ["见证甲", " 见证甲"] }))),
+        "/witnesses",
+    );
     let guardian = json!({ "kind": "guardian", "agent": "司马监护", "id_number": ID });
     for (voter, (mandate, envelope)) in
-        [(&desk.proxy(3600), "by_agent"), (&guardian, "by_agent"), (&help, "sound")].into_iter().enumerate()
+        [(&desk.proxy(3600), "by_agent"), (&guardian, "by_agent"), (&help, "sound")]
+            .into_iter()
+            .enumerate()
     {
         let recorded = desk.records(voter, mandate).ok(201);
-        let scan =
-            format!("documents/{}/{}", recorded["folder"].as_str().unwrap(), desk.signs(&recorded)["id"].as_str().unwrap());
+        let scan = format!(
+            "documents/{}/{}",
+            recorded["folder"].as_str().unwrap(),
+            desk.signs(&recorded)["id"].as_str().unwrap()
+        );
         assert_eq!(desk.takes(&desk.gives(voter), envelope).ok(200)["fate"], "valid");
         desk.withdraws(&recorded).problem(409, "mandate_ended");
         desk.tellers[0].request("DELETE", &desk.at(&scan)).send().problem(409, "documents_fixed");
@@ -113,15 +155,20 @@ fn the_record_has_each_mandate_as_what_it_is(server: &Server) {
     desk.withdraws(&helped).problem(409, "mandate_ended");
 
     let [all, others, principal, assisted] =
-        [(3, &[0, 1, 2][..]), (2, &[1, 2]), (1, &[0]), (1, &[3])].map(|(people, of)| weight(people, desk.area(of)));
+        [(3, &[0, 1, 2][..]), (2, &[1, 2]), (1, &[0]), (1, &[3])]
+            .map(|(people, of)| weight(people, desk.area(of)));
     desk.closes();
     let mut counted = tally([0, 3, 0, 0], &all, &all);
     counted["questions"] = json!([counted["questions"][0], counted["questions"][0]]);
     refused_at(&desk.does(0, "tally", &counted), "/questions/1/blank");
-    counted["questions"][1] = with(&tally([0; 4], &others, &others)["questions"][0], &json!({ "blank": principal }));
+    counted["questions"][1] =
+        with(&tally([0; 4], &others, &others)["questions"][0], &json!({ "blank": principal }));
     assert_eq!(desk.counts(&counted)["certified"]["participation"]["assisted"], assisted);
     let notes = desk.open.record(RecordStage::Counted).envelopes;
-    assert_eq!(EnvelopeCounts::of(&notes), Some(EnvelopeCounts { proxy: 1, guardian: 1, help: 1, afterwards: 0 }));
+    assert_eq!(
+        EnvelopeCounts::of(&notes),
+        Some(EnvelopeCounts { proxy: 1, guardian: 1, help: 1, afterwards: 0 })
+    );
     assert_eq!(notes[0].proxy.as_ref().unwrap().items, [0]);
     assert_eq!(notes[2].help.as_ref().unwrap().witnesses, ["见证甲", "见证乙"]);
 }

@@ -18,7 +18,10 @@ impl Desk<'_> {
     }
 
     fn uploads(&self, person: &Person<'_>, folder: &str) -> Answer {
-        person.request("POST", &self.at(&format!("documents/{folder}"))).raw("application/pdf", PAPER.as_bytes()).send()
+        person
+            .request("POST", &self.at(&format!("documents/{folder}")))
+            .raw("application/pdf", PAPER.as_bytes())
+            .send()
     }
 
     fn box_opening(&self) -> Value {
@@ -26,7 +29,8 @@ impl Desk<'_> {
             "seals_intact": true, "remark": "" })
     }
 
-    /// Both tellers enter these totals and seal the sheet, and the trustees open the sums. Returns the verified result.
+    /// Both tellers enter these totals and seal the sheet, and the trustees open the sums. Returns
+    /// the verified result.
     fn counts(&mut self, tally: &Value) -> Value {
         for teller in 0..2 {
             self.does(teller, "tally", tally).ok(200);

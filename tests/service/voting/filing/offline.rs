@@ -1,4 +1,5 @@
-//! Envelopes that are recorded after the end of the voting: from sealed boxes, or because the network was down.
+//! Envelopes that are recorded after the end of the voting: from sealed boxes, or because the
+//! network was down.
 
 use serde_json::json;
 use yepiao::election::record::RecordStage;
@@ -17,19 +18,33 @@ impl Desk<'_> {
 
     /// Lets the voting end a minute ago. Returns the end.
     fn has_just_ended(&mut self) -> i64 {
-        let end = time(self.open.poll.chair.get(&self.open.poll.path).ok(200)["meeting"]["closes"].as_str().unwrap());
-        self.closes_in(u32::try_from((end - self.server.now().as_millisecond()) / 1000 + 60).unwrap());
+        let end = time(
+            self.open.poll.chair.get(&self.open.poll.path).ok(200)["meeting"]["closes"]
+                .as_str()
+                .unwrap(),
+        );
+        self.closes_in(
+            u32::try_from((end - self.server.now().as_millisecond()) / 1000 + 60).unwrap(),
+        );
         end
     }
 
     /// Hands a voter a paper as the desk does; its serial.
     fn gives_for_box(&self, voter: usize) -> String {
-        let issue = json!({ "voters": [{ "number": self.open.voters[voter].number }], "handed": true, "boxes": true });
+        let issue = json!({
+            "voters": [{ "number": self.open.voters[voter].number }],
+            "handed": true,
+            "boxes": true
+        });
         self.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
 
     fn confirms(&self, teller: usize, name: &str, sealed: i64, envelopes: u32) -> Answer {
-        self.does(teller, "boxes/seals", &json!({ "box": name, "sealed_at": rfc3339(sealed), "envelopes": envelopes }))
+        self.does(
+            teller,
+            "boxes/seals",
+            &json!({ "box": name, "sealed_at": rfc3339(sealed), "envelopes": envelopes }),
+        )
     }
 
     fn takes_from(&self, teller: usize, name: &str, serial: &str) -> Answer {
@@ -37,7 +52,11 @@ impl Desk<'_> {
     }
 
     fn enters(&self, teller: usize, serial: &str, at: i64) -> Answer {
-        self.does(teller, "offline/entries", &json!({ "serial": serial, "envelope": "sound", "received_at": rfc3339(at) }))
+        self.does(
+            teller,
+            "offline/entries",
+            &json!({ "serial": serial, "envelope": "sound", "received_at": rfc3339(at) }),
+        )
     }
 }
 
@@ -46,15 +65,22 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
     let early = server.now().as_millisecond();
     server.wait(120);
     let [first, second, added] = [0, 1, 2].map(|voter| desk.gives_for_box(voter));
-    let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[3].number }] })).ok(200);
+    let issued = desk
+        .does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[3].number }] }))
+        .ok(200);
     let kept = issued["papers"][0]["serial"].as_str().unwrap();
     let all = weight(2, desk.area(&[0, 1]));
     let areas = [0, 1].map(|voter| desk.area(&[voter]));
     let one_off = weight(2, desk.area(&[0, 1]) + 72);
     desk.confirms(0, "北门", early, 2).problem(409, "boxes_not_awaited");
     let end = desk.has_just_ended();
-    let tasks = |desk: &Desk<'_>| desk.tellers[0].get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
-    let entries_until = |desk: &Desk<'_>| desk.tellers[0].get(&desk.at("road")).ok(200)["counting"]["entries_until"].clone();
+    let tasks = |desk: &Desk<'_>| {
+        desk.tellers[0].get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"]
+            .to_string()
+    };
+    let entries_until = |desk: &Desk<'_>| {
+        desk.tellers[0].get(&desk.at("road")).ok(200)["counting"]["entries_until"].clone()
+    };
     assert_eq!(time(entries_until(&desk).as_str().unwrap()), end + 48 * 3_600_000);
     desk.takes(&first, "sound").problem(409, "enter_by_two");
     for impossible in [0, end + 1] {
@@ -74,7 +100,8 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
     desk.takes_from(0, "北门", &first).problem(403, "paper_same_hand");
     desk.takes_from(1, "北门", kept).problem(409, "paper_not_handed_over");
     // The second as it is copied from a chat.
-    for (name, serial) in [("北门", &first), ("北门\u{200b}", &format!("\u{202d}{second}\u{202c}"))] {
+    for (name, serial) in [("北门", &first), ("北门\u{200b}", &format!("\u{202d}{second}\u{202c}"))]
+    {
         assert_eq!(desk.takes_from(1, name, serial).ok(200)["fate"], "valid");
     }
     desk.takes_from(1, "北门", &added).problem(409, "box_empty");
@@ -85,15 +112,26 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
     assert!(entries_until(&desk).is_null() && tasks(&desk).contains("paper_count"));
     desk.takes_from(1, "南门", &added).problem(409, "boxes_not_awaited");
 
-    assert_eq!(desk.tellers[0].get(&desk.at("papers/areas")).ok(200)["areas"], json!([areas.iter().min(), areas.iter().max()]));
-    let mistyped = desk.does(0, "tally", &tally([0, 2, 0, 0], &one_off, &one_off)).problem(422, "field_invalid");
+    assert_eq!(
+        desk.tellers[0].get(&desk.at("papers/areas")).ok(200)["areas"],
+        json!([areas.iter().min(), areas.iter().max()])
+    );
+    let mistyped = desk
+        .does(0, "tally", &tally([0, 2, 0, 0], &one_off, &one_off))
+        .problem(422, "field_invalid");
     assert!(mistyped["errors"][0].to_string().contains("面积相差 0.72 ㎡"), "{mistyped}");
-    assert_eq!(desk.counts(&tally([0, 2, 0, 0], &all, &all))["certified"]["participation"]["paper"], all);
+    assert_eq!(
+        desk.counts(&tally([0, 2, 0, 0], &all, &all))["certified"]["participation"]["paper"],
+        all
+    );
     let sheet = desk.tellers[0].get(&desk.at("sheets/boxes")).text;
     assert!(sheet.contains("票箱“北门”") && sheet.contains("内有信封 2 个，计入 2 个"), "{sheet}");
     let notes = desk.open.record(RecordStage::Counted).envelopes;
     let sealing = notes[1].afterwards.as_ref().unwrap();
-    assert_eq!((sealing.received.cast_signed(), json!(sealing.tellers)), (end, north["tellers"].clone()));
+    assert_eq!(
+        (sealing.received.cast_signed(), json!(sealing.tellers)),
+        (end, north["tellers"].clone())
+    );
 }
 
 fn the_count_waits_for_no_box_when_every_paper_is_back(server: &Server) {
@@ -121,8 +159,9 @@ fn an_envelope_that_came_in_time_counts_when_two_enter_it_later(server: &Server)
         refused_at(&desk.enters(0, &timely, impossible), "/received_at");
     }
     // One teller twice is not two.
-    let states = [(0, 1), (0, 1), (1, 2), (1, 1)]
-        .map(|(teller, before)| desk.enters(teller, &timely, end - before).ok(200)["state"].clone());
+    let states = [(0, 1), (0, 1), (1, 2), (1, 1)].map(|(teller, before)| {
+        desk.enters(teller, &timely, end - before).ok(200)["state"].clone()
+    });
     assert_eq!(states, ["waiting", "waiting", "differing", "decided"]);
     desk.enters(0, &timely, end - 1).problem(409, "paper_returned");
     desk.enters(0, &late, end).ok(200);
@@ -132,8 +171,18 @@ fn an_envelope_that_came_in_time_counts_when_two_enter_it_later(server: &Server)
     desk.does(0, "tally", &counted).problem(409, "boxes_not_opened");
     desk.does(0, "boxes", &desk.box_opening()).problem(409, "entries_waiting");
     desk.does(1, "offline/discard", &json!({ "serial": mistyped })).ok(204);
-    refused_at(&desk.does(0, "boxes", &with(&desk.box_opening(), &json!({ "seals_intact": false }))), "/remark");
-    refused_at(&desk.does(0, "boxes", &with(&desk.box_opening(), &json!({ "opened_at": rfc3339(end - 1) }))), "/opened_at");
+    refused_at(
+        &desk.does(0, "boxes", &with(&desk.box_opening(), &json!({ "seals_intact": false }))),
+        "/remark",
+    );
+    refused_at(
+        &desk.does(
+            0,
+            "boxes",
+            &with(&desk.box_opening(), &json!({ "opened_at": rfc3339(end - 1) })),
+        ),
+        "/opened_at",
+    );
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     desk.enters(0, &mistyped, end - 1).problem(409, "entries_ended");
 
@@ -158,16 +207,27 @@ fn a_paper_that_never_left_the_office_is_not_entered_after_the_end(server: &Serv
         desk.confirms(teller, "北门", end, 1).ok(204);
     }
     assert!(desk.takes_from(1, "北门", serial).text.contains("选“别的问题”"));
-    assert_eq!(desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" })).ok(200)["fate"], "void");
+    assert_eq!(
+        desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" }))
+            .ok(200)["fate"],
+        "void"
+    );
 }
 
 fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
-    let is_reminded =
-        |desk: &Desk<'_>| list_kinds(&read_list(&desk.tellers[0], &desk.open.poll.community)).contains(&"seal_boxes");
+    let is_reminded = |desk: &Desk<'_>| {
+        list_kinds(&read_list(&desk.tellers[0], &desk.open.poll.community)).contains(&"seal_boxes")
+    };
     assert!(!is_reminded(&desk));
-    let end = time(desk.open.poll.chair.get(&desk.open.poll.path).ok(200)["meeting"]["closes"].as_str().unwrap());
-    desk.open.poll.wait(server, u32::try_from((end - server.now().as_millisecond()) / 1000 - 3600).unwrap());
+    let end = time(
+        desk.open.poll.chair.get(&desk.open.poll.path).ok(200)["meeting"]["closes"]
+            .as_str()
+            .unwrap(),
+    );
+    desk.open
+        .poll
+        .wait(server, u32::try_from((end - server.now().as_millisecond()) / 1000 - 3600).unwrap());
     desk.tellers[0] = server.signs_in(&desk.tellers[0].login, PASSWORD);
     assert!(is_reminded(&desk));
     desk.has_just_ended();
@@ -179,7 +239,10 @@ fn the_count_waits_two_days_at_most(server: &Server) {
     let serial = desk.gives(0);
     desk.prepares().ok(204);
     let end = desk.has_just_ended();
-    assert_eq!(desk.tellers[0].get(&desk.at("papers/offline")).ok(200)["until"], rfc3339(end + 48 * 3_600_000));
+    assert_eq!(
+        desk.tellers[0].get(&desk.at("papers/offline")).ok(200)["until"],
+        rfc3339(end + 48 * 3_600_000)
+    );
     desk.closes_in(48 * 3600);
     desk.enters(0, &serial, end - 1).problem(409, "entries_ended");
     desk.open.count_comes_to("signing");
@@ -209,8 +272,13 @@ fn the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot(se
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     desk.counts(&tally([0, 2, 0, 0], &both, &both));
     let minutes = desk.open.poll.chair.get(&desk.at("sheets/minutes")).text;
-    for words in ["其中 1 个是从箱里取出时登记的，有效", "有效 2", "没有交到业主手里的票", "合计就是这一张票", "会议公告写明"]
-    {
+    for words in [
+        "其中 1 个是从箱里取出时登记的，有效",
+        "有效 2",
+        "没有交到业主手里的票",
+        "合计就是这一张票",
+        "会议公告写明",
+    ] {
         assert!(minutes.contains(words), "{words}: {minutes}");
     }
     assert!(!minutes.contains("计入 1 个"));

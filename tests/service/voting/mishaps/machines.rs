@@ -28,7 +28,12 @@ fn cast_next(open: &Open<'_>, votes: &[Vote], receipts: &mut Vec<Value>) -> Resu
     Ok(())
 }
 
-fn the_disk_is_full(open: &Open<'_>, mut disk: Option<&mut SmallDisk>, votes: &[Vote], receipts: &mut Vec<Value>) {
+fn the_disk_is_full(
+    open: &Open<'_>,
+    mut disk: Option<&mut SmallDisk>,
+    votes: &[Vote],
+    receipts: &mut Vec<Value>,
+) {
     match &mut disk {
         Some(disk) => {
             disk.with_a_fresh_segment();
@@ -45,9 +50,16 @@ fn the_disk_is_full(open: &Open<'_>, mut disk: Option<&mut SmallDisk>, votes: &[
     }
 }
 
-/// The clock says a day long after the end. A clock for tests is not watched, so the time seen last is stored by hand.
+/// The clock says a day long after the end. A clock for tests is not watched, so the time seen last
+/// is stored by hand.
 fn the_clock_jumps(open: &Open<'_>) {
-    alter(open.server, &format!("INSERT INTO clock (id, seen_at) VALUES (1, {})", open.server.now().as_millisecond()));
+    alter(
+        open.server,
+        &format!(
+            "INSERT INTO clock (id, seen_at) VALUES (1, {})",
+            open.server.now().as_millisecond()
+        ),
+    );
     open.server.wait(JUMP);
     open.server.get("/health/ready").problem(503, "clock_doubted");
     // Timed steps have their turn, and must not take it.
@@ -55,7 +67,8 @@ fn the_clock_jumps(open: &Open<'_>) {
     assert_eq!(open.server.get(open.path("").trim_end_matches('/')).ok(200)["state"], "open");
 }
 
-/// Makes a backup and restores it elsewhere, as docs/operate/backup.md says. Returns the restored database.
+/// Makes a backup and restores it elsewhere, as docs/operate/backup.md says. Returns the restored
+/// database.
 fn copy_database(server: &Server, spare: Option<&Database>) -> String {
     let file = server.folder().join("backup").display().to_string();
     let Some(spare) = spare else {
@@ -66,11 +79,13 @@ fn copy_database(server: &Server, spare: Option<&Database>) -> String {
     };
     let run = |name, arguments: [&str; 4]| {
         assert!(
-            Command::new(programs().unwrap().join("initdb").canonicalize().unwrap().with_file_name(name))
-                .args(arguments)
-                .status()
-                .unwrap()
-                .success()
+            Command::new(
+                programs().unwrap().join("initdb").canonicalize().unwrap().with_file_name(name)
+            )
+            .args(arguments)
+            .status()
+            .unwrap()
+            .success()
         );
     };
     run("pg_dump", ["--format=custom", "--file", &file, server.database()]);
@@ -94,7 +109,11 @@ macro_rules! restart {
 fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>) {
     let open = Open::new(&server, VOTERS);
     let teller = open.poll.appoints("teller");
-    let votes: Vec<Vote> = open.voters.iter().map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1))).collect();
+    let votes: Vec<Vote> = open
+        .voters
+        .iter()
+        .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
+        .collect();
     let mut receipts = Vec::new();
     cast_next(&open, &votes, &mut receipts).unwrap();
 
@@ -113,12 +132,21 @@ fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>)
     // The database is lost, one vote after its backup.
     let restored = copy_database(&server, spare);
     cast_next(&open, &votes, &mut receipts.clone()).unwrap();
-    let [head, secrets] = ["checkpoint", "secrets.toml"].map(|name| server.folder().join(name).display().to_string());
+    let [head, secrets] =
+        ["checkpoint", "secrets.toml"].map(|name| server.folder().join(name).display().to_string());
     std::fs::write(&head, server.get(&open.path("log/checkpoint")).text).unwrap();
     restart!(server, open, restored, server.now());
     assert!(cast_next(&open, &votes, &mut receipts).unwrap_err().contains("restored"));
     let now = server.now().to_string();
-    let service = ["--database", &restored, "--secrets-file", &secrets, "--test-clock", "--test-clock-from", &now];
+    let service = [
+        "--database",
+        &restored,
+        "--secrets-file",
+        &secrets,
+        "--test-clock",
+        "--test-clock-from",
+        &now,
+    ];
     program(&[&["admin", "resume", "--accept-loss", &head], service.as_slice()].concat()).ok();
 
     while receipts.len() < votes.len() {

@@ -1,4 +1,5 @@
-//! Whole votes in which everything goes wrong once. Each ends in a record that verifies, also with the independent program.
+//! Whole votes in which everything goes wrong once. Each ends in a record that verifies, also with
+//! the independent program.
 
 mod machines;
 mod staff;

@@ -16,11 +16,23 @@ fn a_member_takes_the_wrong_file(chair: &Person<'_>, community: &str) -> String 
     let member = chair.brings(community, "member");
     let right = member.takes(community, roll(6).as_bytes());
     let import = member.uploads(community, roll(1).as_bytes());
-    let take = |body| member.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&body).send();
+    let take = |body| {
+        member
+            .request("POST", &format!("{import}/take"))
+            .header("If-Match", "\"1\"")
+            .json(&body)
+            .send()
+    };
     take(json!({})).problem(409, "units_vanish");
     let wrong = take(json!({ "most_removed": 5 })).ok(201);
-    let path = format!("/api/v1/communities/{community}/roll/versions/{}/restore", right["id"].as_str().unwrap());
-    chair.post(&path, &json!({ "base": wrong["version"]["id"], "reason": "收错了文件" })).ok(201)["id"]
+    let path = format!(
+        "/api/v1/communities/{community}/roll/versions/{}/restore",
+        right["id"].as_str().unwrap()
+    );
+    chair.post(
+        &path,
+        &json!({ "base": wrong["version"]["id"], "reason": "收错了文件" })
+    ).ok(201)["id"]
         .as_str()
         .unwrap()
         .to_owned()
@@ -29,11 +41,19 @@ fn a_member_takes_the_wrong_file(chair: &Person<'_>, community: &str) -> String 
 fn a_canvasser_is_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     let (notice, _) = poll.notice();
     let invitation = json!({ "role": "canvasser", "buildings": ["1", "2"] });
-    let link = poll.chair.post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation).ok(201);
+    let link = poll
+        .chair
+        .post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation)
+        .ok(201);
     let login = server.accepts(&secret(link["link"].as_str().unwrap())).login;
     for (board, days) in BOARDS.into_iter().zip([0, 10]) {
         poll.wait(server, days * DAY);
-        seen(&server.signs_in(&login, PASSWORD), &notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
+        seen(
+            &server.signs_in(&login, PASSWORD),
+            &notice,
+            &format!("place={}&seen=hangs", encoded(board)),
+        )
+        .ok(201);
     }
     poll.step("open", &json!({ "override_reasons": { "notice": "楼长住院，2号楼的照片晚了" } }));
 }
@@ -44,15 +64,29 @@ fn the_chair_is_dismissed<'s>(server: &'s Server, operator: &Person<'s>, poll: &
     let role = format!("/api/v1/communities/{}/staff/{}/roles/chair", poll.community, dismissed.id);
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     let dismissed = server.signs_in(&dismissed.login, PASSWORD);
-    dismissed.post("/api/v1/invitations/join", &json!({ "secret": link })).problem(410, "invitation_worthless");
+    dismissed
+        .post("/api/v1/invitations/join", &json!({ "secret": link }))
+        .problem(410, "invitation_worthless");
     assert_eq!(dismissed.get(&poll.path).status, 404);
 }
 
-fn the_supervisor_forgets_the_password(server: &Server, operator: &Person<'_>, poll: &Announced<'_>) {
+fn the_supervisor_forgets_the_password(
+    server: &Server,
+    operator: &Person<'_>,
+    poll: &Announced<'_>,
+) {
     let supervisor = operator.brings(&poll.community, "supervisor");
-    let link =
-        operator.request("POST", &format!("/api/v1/communities/{}/staff/{}/reset", poll.community, supervisor.id)).send().ok(201);
-    let reset = json!({ "secret": secret(link["link"].as_str().unwrap()), "password": "a-new-one-written-down" });
+    let link = operator
+        .request(
+            "POST",
+            &format!("/api/v1/communities/{}/staff/{}/reset", poll.community, supervisor.id),
+        )
+        .send()
+        .ok(201);
+    let reset = json!({
+        "secret": secret(link["link"].as_str().unwrap()),
+        "password": "a-new-one-written-down"
+    });
     assert!(server.post("/api/v1/invitations/reset", &reset).status < 300);
     server.signs_in(&supervisor.login, "a-new-one-written-down").get(&poll.path).ok(200);
 }
@@ -78,8 +112,21 @@ fn everybody_fails_once_and_the_record_verifies(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = a_member_takes_the_wrong_file(&chair, &community);
-    let mut poll = Announced::of(server, chair, community, &version, 0, &json!([matter("是否选聘绿园物业")]), &[]);
-    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);
+    let mut poll = Announced::of(
+        server,
+        chair,
+        community,
+        &version,
+        0,
+        &json!([matter("是否选聘绿园物业")]),
+        &[],
+    );
+    poll.chair
+        .post(
+            &format!("{}/voters", poll.path),
+            &json!({ "made_by": "service", "because": "业主同意" }),
+        )
+        .ok(201);
     // The second trustee sends a wrong file and loses the link.
     let trustees = make_key(server, &poll);
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);

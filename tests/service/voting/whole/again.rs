@@ -1,4 +1,5 @@
-//! 再次表决: the owners vote again between two who are tied for the last seat, in a poll of its own.
+//! 再次表决: the owners vote again between two who are tied for the last seat, in a poll of its
+//! own.
 
 use serde_json::{Value, json};
 
@@ -11,7 +12,8 @@ use crate::support::server::{PASSWORD, Server};
 use crate::voting::casting::world::Open;
 use crate::voting::opening::{Announced, later};
 
-/// The photo of the one who has one hangs out beside both lists; that of somebody who is not tied is not taken along.
+/// The photo of the one who has one hangs out beside both lists; that of somebody who is not tied
+/// is not taken along.
 fn photos_came_along(server: &Server, before: &str, now: &str) {
     let candidates = |poll: &str| {
         let list = server.get(&format!("/api/v1/public/polls/{poll}/candidates")).ok(200);
@@ -21,10 +23,15 @@ fn photos_came_along(server: &Server, before: &str, now: &str) {
         let found = candidates(poll).into_iter().find(|candidate| candidate["name"] == name)?;
         Some(found["photo"].as_str()?.to_owned())
     };
-    let shown = |poll: &str, digest: &str| server.get(&format!("/api/v1/public/polls/{poll}/candidates/photos/{digest}"));
+    let shown = |poll: &str, digest: &str| {
+        server.get(&format!("/api/v1/public/polls/{poll}/candidates/photos/{digest}"))
+    };
     let [tied, other] = PHOTOGRAPHED.map(|name| photo_of(before, name).unwrap());
     assert_eq!(photo_of(now, PHOTOGRAPHED[0]).as_ref(), Some(&tied));
-    assert_eq!(candidates(now).iter().filter(|candidate| candidate["photo"].is_string()).count(), 1);
+    assert_eq!(
+        candidates(now).iter().filter(|candidate| candidate["photo"].is_string()).count(),
+        1
+    );
     let [here, there] = [now, before].map(|poll| shown(poll, &tied));
     assert_eq!((here.status, here.header("content-type")), (200, Some("image/jpeg")));
     assert!(!here.bytes.is_empty() && here.bytes == there.bytes);
@@ -34,28 +41,53 @@ fn photos_came_along(server: &Server, before: &str, now: &str) {
 }
 
 /// The poll that follows, announced; and the order of the two.
-fn called<'s>(server: &'s Server, before: &Announced<'s>, version: &Value) -> (Announced<'s>, Vec<String>) {
+fn called<'s>(
+    server: &'s Server,
+    before: &Announced<'s>,
+    version: &Value,
+) -> (Announced<'s>, Vec<String>) {
     let again = |path: &str| before.chair.request("POST", &format!("{path}/revote")).send();
     before
         .chair
-        .post(&format!("{}/tie-lot", before.path), &json!({ "source": "双色球", "seed_from": "2100-01-01T00:00:00Z" }))
+        .post(
+            &format!("{}/tie-lot", before.path),
+            &json!({ "source": "双色球", "seed_from": "2100-01-01T00:00:00Z" }),
+        )
         .problem(409, "tie_by_revote");
     let original = before.poll.clone();
     let begun = again(&before.path).ok(201);
-    assert_eq!((&begun["state"], &begun["revote_of"]), (&json!("draft"), &json!(before.poll)), "{begun}");
+    assert_eq!(
+        (&begun["state"], &begun["revote_of"]),
+        (&json!("draft"), &json!(before.poll)),
+        "{begun}"
+    );
     let item = &begun["items"][0];
-    assert_eq!((&item["seats"], &item["alternates"], &item["scope"]), (&json!(1), &json!(1), &json!("vacancies")));
+    assert_eq!(
+        (&item["seats"], &item["alternates"], &item["scope"]),
+        (&json!(1), &json!(1), &json!("vacancies"))
+    );
     again(&before.path).problem(409, "revote_begun");
     let poll = begun["id"].as_str().unwrap().to_owned();
     let path = format!("/api/v1/communities/{}/polls/{poll}", before.community);
     let chair = server.signs_in(&before.chair.login, PASSWORD);
-    let mut poll = Announced { chair, community: before.community.clone(), poll, path, waited: before.waited };
+    let mut poll =
+        Announced { chair, community: before.community.clone(), poll, path, waited: before.waited };
     again(&poll.path).problem(409, "not_published");
     // Nothing else is asked there; how it is asked may be said better.
     let asked = |seats: u16| {
-        let item = json!({ "type": "committee", "title": "再次选举", "scope": "vacancies", "seats": seats, "alternates": 1 });
+        let item = json!({
+            "type": "committee",
+            "title": "再次选举",
+            "scope": "vacancies",
+            "seats": seats,
+            "alternates": 1
+        });
         let etag = poll.chair.get(&poll.path).etag();
-        poll.chair.put(&poll.path, &etag, &json!({ "title": "首次业主大会再次表决", "items": [item] }))
+        poll.chair.put(
+            &poll.path,
+            &etag,
+            &json!({ "title": "首次业主大会再次表决", "items": [item] }),
+        )
     };
     asked(2).problem(409, "revote_fixed");
     asked(1).ok(200);
@@ -67,12 +99,18 @@ fn called<'s>(server: &'s Server, before: &Announced<'s>, version: &Value) -> (A
     let place = format!("{building}-{room}");
     let public = format!("/api/v1/public/polls/{}/nominations", poll.poll);
     let before = codes(server, phone).len();
-    server.post(&format!("{public}/code"), &json!({ "unit": unit(&place), "name": name })).problem(409, "only_the_tied");
+    server
+        .post(&format!("{public}/code"), &json!({ "unit": unit(&place), "name": name }))
+        .problem(409, "only_the_tied");
     assert_eq!(codes(server, phone).len(), before);
     poll.step("publish-candidates", &json!({ "rule": "strokes" }));
     let list = server.get(&format!("/api/v1/public/polls/{}/candidates", poll.poll)).ok(200);
-    let names: Vec<String> =
-        list["candidates"].as_array().unwrap().iter().map(|one| one["name"].as_str().unwrap().into()).collect();
+    let names: Vec<String> = list["candidates"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["name"].as_str().unwrap().into())
+        .collect();
     let mut sorted = names.clone();
     sorted.sort_unstable();
     let mut tied = TIED.map(str::to_owned);
@@ -80,12 +118,20 @@ fn called<'s>(server: &'s Server, before: &Announced<'s>, version: &Value) -> (A
     assert_eq!(sorted, tied);
     photos_came_along(server, &original, &poll.poll);
     poll.wait(server, 8 * DAY);
-    poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
+    poll.step(
+        "announce",
+        &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
+    );
     (poll, names)
 }
 
 /// The whole of it: who voted before votes again, and one of the two is elected.
-pub(super) fn vote_again<'s>(server: &'s Server, before: &Announced<'s>, version: &Value, took_part: &[&Owner]) {
+pub(super) fn vote_again<'s>(
+    server: &'s Server,
+    before: &Announced<'s>,
+    version: &Value,
+    took_part: &[&Owner],
+) {
     let (poll, names) = called(server, before, version);
     let open = Open::planned(server, poll, &json!({}));
     let teller = open.poll.appoints("teller");
@@ -95,7 +141,12 @@ pub(super) fn vote_again<'s>(server: &'s Server, before: &Announced<'s>, version
         let of_five = FIVE.iter().any(|(known, _)| voter_of(known) == **who);
         let elects = if of_five { [TIED[1]] } else { [TIED[0]] };
         let token = voting.attended(&teller, who);
-        voting.casts(server, &token, who, Choice { elects: &elects, ..if of_five { choice("张三") } else { FOUR } });
+        voting.casts(
+            server,
+            &token,
+            who,
+            Choice { elects: &elects, ..if of_five { choice("张三") } else { FOUR } },
+        );
     }
     voting.open.ends(None);
     voting.open.opens();
@@ -106,8 +157,12 @@ pub(super) fn vote_again<'s>(server: &'s Server, before: &Announced<'s>, version
     assert_eq!(item["readings"]["by_rule"]["ties"], json!([]));
     voting.open.step("publish-result").ok(200);
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
-    let term = crate::governance::terms::current(&voting.open.poll.chair, &voting.open.poll.community);
+    let term =
+        crate::governance::terms::current(&voting.open.poll.chair, &voting.open.poll.community);
     let sitting = crate::governance::terms::names(&term, "sitting");
-    assert!(sitting.len() == 5 && sitting.contains(&TIED[1]) && term["outlook"]["tied_poll"].is_null(), "{term}");
+    assert!(
+        sitting.len() == 5 && sitting.contains(&TIED[1]) && term["outlook"]["tied_poll"].is_null(),
+        "{term}"
+    );
     assert_eq!((&term["number"], &term["events"][0]["kind"]), (&json!(1), &json!("elected")));
 }

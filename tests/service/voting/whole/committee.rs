@@ -11,18 +11,35 @@ use crate::stories;
 use crate::support::server::{PASSWORD, Server};
 use crate::voting::casting::world::Open;
 
-/// Holds a poll of the current term, in which all who vote want `winners`. Returns the term afterwards.
-fn elect<'s>(server: &'s Server, estate: &Estate<'s>, purpose: &str, [stand, winners]: [&[&str]; 2], waited: &mut u32) -> Value {
+/// Holds a poll of the current term, in which all who vote want `winners`. Returns the term
+/// afterwards.
+fn elect<'s>(
+    server: &'s Server,
+    estate: &Estate<'s>,
+    purpose: &str,
+    [stand, winners]: [&[&str]; 2],
+    waited: &mut u32,
+) -> Value {
     let chair = server.signs_in(&estate.chair.login, PASSWORD);
     let term = current(&chair, &estate.community);
-    let path = format!("/api/v1/communities/{}/terms/{}/polls", estate.community, term["id"].as_str().unwrap());
+    let path = format!(
+        "/api/v1/communities/{}/terms/{}/polls",
+        estate.community,
+        term["id"].as_str().unwrap()
+    );
     let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
-    let (poll, candidates) = announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), stand, *waited);
+    let (poll, candidates) =
+        announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), stand, *waited);
     let mut voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
     let others = ["欧阳春", "赵六", "孙七", "钱八"].map(|name| *owner(name));
     for voter in FIVE.map(|(name, _)| voter_of(name)).iter().chain(&others) {
-        voting.casts(server, &voting.attended(&teller, voter), voter, Choice { elects: winners, favours: true });
+        voting.casts(
+            server,
+            &voting.attended(&teller, voter),
+            voter,
+            Choice { elects: winners, favours: true },
+        );
     }
     voting.open.ends(None);
     voting.open.opens();
@@ -36,7 +53,12 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     let estate = Estate::new(server);
     let terms = format!("/api/v1/communities/{}/terms", estate.community);
     let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
-    let typed = json!({ "starts_on": day(server, -400), "ends_on": day(server, 300), "seats": 5, "members": members });
+    let typed = json!({
+        "starts_on": day(server, -400),
+        "ends_on": day(server, 300),
+        "seats": 5,
+        "members": members
+    });
     let first = estate.chair.post(&terms, &typed).ok(201);
 
     let mut waited = 0;
@@ -52,17 +74,33 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     let mut winners = STAND[1..].to_vec();
     sitting.sort_unstable();
     winners.sort_unstable();
-    assert_eq!((sitting, &next["number"], &next["starts_on"]), (winners, &json!(2), &json!(day(server, 0))));
+    assert_eq!(
+        (sitting, &next["number"], &next["starts_on"]),
+        (winners, &json!(2), &json!(day(server, 0)))
+    );
 
     // 当选名单 has the flats and phones, and the offices once they are chosen.
     let chair = server.signs_in(&estate.chair.login, PASSWORD);
     let community = format!("/api/v1/communities/{}", estate.community);
-    let print = || chair.get(&format!("{community}/polls/{}/sheets/members", next["poll"].as_str().unwrap())).text;
+    let print = || {
+        chair
+            .get(&format!("{community}/polls/{}/sheets/members", next["poll"].as_str().unwrap()))
+            .text
+    };
     let director = &next["members"][0];
     let (_, room, _, _, phone) = owner(director["name"].as_str().unwrap());
     let before = print();
-    assert!(before.contains(&format!("{room}<")) && before.contains(phone) && !before.contains(">主任<"), "{before}");
-    let offices = json!({ "starts_on": next["starts_on"], "ends_on": next["ends_on"], "director": director["id"] });
+    assert!(
+        before.contains(&format!("{room}<"))
+            && before.contains(phone)
+            && !before.contains(">主任<"),
+        "{before}"
+    );
+    let offices = json!({
+        "starts_on": next["starts_on"],
+        "ends_on": next["ends_on"],
+        "director": director["id"]
+    });
     let request = chair.request("PUT", &format!("{terms}/{}", next["id"].as_str().unwrap()));
     request.header("If-Match", &format!("\"{}\"", next["version"])).json(&offices).send().ok(200);
     assert_eq!(print().matches(">主任<").count(), 1);

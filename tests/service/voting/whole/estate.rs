@@ -1,5 +1,6 @@
-//! Thirteen voters of an estate, in a file as an office has it: numbers that a spreadsheet spoiled, an area nobody wrote down, an owner who
-//! died, a flat entered twice, unsold flats of the developer under a word instead of a name, and one owner of sixteen flats.
+//! Thirteen voters of an estate, in a file as an office has it: numbers that a spreadsheet spoiled,
+//! an area nobody wrote down, an owner who died, a flat entered twice, unsold flats of the
+//! developer under a word instead of a name, and one owner of sixteen flats.
 
 use serde_json::{Value, json};
 
@@ -7,14 +8,16 @@ use crate::support::election::id_number;
 use crate::support::server::{Person, Server};
 
 /// The developer, as the registry of companies has it.
-pub(super) const DEVELOPER: (&str, &str) = ("长春市湖光示范房地产开发有限公司", "91990104MA5HE8CLD9");
+pub(super) const DEVELOPER: (&str, &str) =
+    ("长春市湖光示范房地产开发有限公司", "91990104MA5HE8CLD9");
 /// Flats of the owner of many.
 const MANY: u64 = 16;
 
 /// An owner: building, room, area in 0.01 m², name, phone.
 pub(super) type Owner = (&'static str, &'static str, u64, &'static str, &'static str);
 
-/// Owners of one flat each, as they are in truth. The phone of 106 is that of everybody whom `Server::accepts` lets in.
+/// Owners of one flat each, as they are in truth. The phone of 106 is that of everybody whom
+/// `Server::accepts` lets in.
 pub(super) const OWNERS: [Owner; 11] = [
     ("1", "101", 8050, "张三", "13900000001"),
     ("1", "102", 8150, "李四", "13900000002"),
@@ -44,9 +47,19 @@ fn square_metres(area: u64) -> String {
 
 /// The file.
 fn messy() -> String {
-    let mut text = "楼栋,单元,房号,专有面积,权利人姓名,证件类型,证件号码,手机号,建设单位持有\n".to_owned();
-    let mut row = |building: &str, room: &str, area: &str, name: &str, kind: &str, number: &str, phone: &str, unsold: &str| {
-        text.push_str(&format!("{building},1,{room},{area},{name},{kind},{number},{phone},{unsold}\n"));
+    let mut text =
+        "楼栋,单元,房号,专有面积,权利人姓名,证件类型,证件号码,手机号,建设单位持有\n".to_owned();
+    let mut row = |building: &str,
+                   room: &str,
+                   area: &str,
+                   name: &str,
+                   kind: &str,
+                   number: &str,
+                   phone: &str,
+                   unsold: &str| {
+        text.push_str(&format!(
+            "{building},1,{room},{area},{name},{kind},{number},{phone},{unsold}\n"
+        ));
     };
     let id = "居民身份证";
     for (at, (building, room, area, name, phone)) in OWNERS.iter().enumerate() {
@@ -79,7 +92,9 @@ fn messy() -> String {
 fn remedies(row: &Value) -> Vec<Value> {
     let fix = |column: &str, text: &str| json!({ "action": "fix", "column": column, "text": text });
     let of = |name: &str| OWNERS.iter().position(|owner| owner.3 == name).unwrap();
-    let is = |name: &str| row["names"].as_array().unwrap().iter().any(|known| known.as_str().unwrap().contains(name));
+    let is = |name: &str| {
+        row["names"].as_array().unwrap().iter().any(|known| known.as_str().unwrap().contains(name))
+    };
     match row["reasons"][0]["code"].as_str().unwrap() {
         "id_lost_digits" => vec![fix("id_number", &id_number(of("李四") + 1))],
         "area_missing" => vec![fix("area", &square_metres(OWNERS[of("丁一")].2))],
@@ -115,22 +130,34 @@ impl<'s> Estate<'s> {
         let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
         let import = chair.uploads(&community, messy().as_bytes());
         let shown = chair.get(&import);
-        let waiting = chair.get(&format!("{import}/rows?state=waiting&limit=200")).ok(200)["items"].clone();
+        let waiting =
+            chair.get(&format!("{import}/rows?state=waiting&limit=200")).ok(200)["items"].clone();
         assert_eq!(shown.ok(200)["preview"]["waiting"], 6, "{waiting}");
-        let take = |etag: &str| chair.request("POST", &format!("{import}/take")).header("If-Match", etag).json(&json!({})).send();
+        let take = |etag: &str| {
+            chair
+                .request("POST", &format!("{import}/take"))
+                .header("If-Match", etag)
+                .json(&json!({}))
+                .send()
+        };
         take(&shown.etag()).problem(409, "rows_wait");
         let mut etag = shown.etag();
         for row in waiting.as_array().unwrap() {
             for mut decision in remedies(row) {
                 decision["line"] = row["line"].clone();
-                let request = chair.request("POST", &format!("{import}/decisions")).header("If-Match", &etag);
+                let request =
+                    chair.request("POST", &format!("{import}/decisions")).header("If-Match", &etag);
                 let decided = request.json(&decision).send();
                 decided.ok(201);
                 etag = decided.etag();
             }
         }
         let version = take(&etag).ok(201)["version"].clone();
-        assert_eq!(version["without_parking"], json!({ "people": 13, "area_centi_m2": area() }), "{version}");
+        assert_eq!(
+            version["without_parking"],
+            json!({ "people": 13, "area_centi_m2": area() }),
+            "{version}"
+        );
         let version = version["id"].as_str().unwrap().to_owned();
         Self { community, chair, members, version }
     }

@@ -1,5 +1,5 @@
-//! 抽签: the rule set has a lot decide between two who are tied for the last seat. It is announced before its number can be known, and
-//! anybody repeats it.
+//! 抽签: the rule set has a lot decide between two who are tied for the last seat. It is announced
+//! before its number can be known, and anybody repeats it.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -18,18 +18,28 @@ const SEED: &str = "03 08 11 19 25 31 + 07";
 
 /// A poll whose result hangs out, with two who are tied.
 fn tied(server: &Server) -> Open<'_> {
-    let rule = json!({ "key": "tie", "value": "lot", "basis": "S", "source": "业主大会议事规则 9" });
+    let rule =
+        json!({ "key": "tie", "value": "lot", "basis": "S", "source": "业主大会议事规则 9" });
     let (poll, candidates) = announced(server, Estate::new(server), &[rule]);
     let voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
     // Whoever stands confirms nobody's vote, though the office was given after the list hung out.
     let chair = &voting.open.poll.chair;
     let community = &voting.open.poll.community;
-    let office = json!({ "secret": chair.invites(community, "teller"), "login": "stands", "name": "张三", "phone": owner("张三").4, "password": PASSWORD });
+    let office = json!({
+        "secret": chair.invites(community, "teller"),
+        "login": "stands",
+        "name": "张三",
+        "phone": owner("张三").4,
+        "password": PASSWORD
+    });
     server.post("/api/v1/invitations/accept", &office).ok(201);
     let voter = voting.voter(owner("褚林"));
     let page = voting.open.page(voter);
-    voting.open.attest(&server.signs_in("stands", PASSWORD), voter, &page.pairing).problem(422, "candidate_serves");
+    voting
+        .open
+        .attest(&server.signs_in("stands", PASSWORD), voter, &page.pairing)
+        .problem(422, "candidate_serves");
     for (name, _) in FIVE {
         let voter = voter_of(name);
         let token = voting.attended(&teller, &voter);
@@ -60,8 +70,10 @@ fn announces(open: &Open<'_>, seed_from: String) -> Answer {
 #[track_caller]
 fn in_the_log(open: &Open<'_>, index: &Value, text: &str) {
     let entries = open.server.get(&open.path("log/entries?limit=200")).ok(200)["items"].clone();
-    let entry: Value =
-        serde_json::from_str(entries[usize::try_from(index.as_u64().unwrap()).unwrap()]["entry"].as_str().unwrap()).unwrap();
+    let entry: Value = serde_json::from_str(
+        entries[usize::try_from(index.as_u64().unwrap()).unwrap()]["entry"].as_str().unwrap(),
+    )
+    .unwrap();
     assert_eq!(
         (&entry["type"], &entry["sha256"]),
         (&json!("notice"), &json!(Digest::of(text.as_bytes()).to_string())),
@@ -76,13 +88,19 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     assert_eq!((&tie["seats"], &tie["alternates"]), (&json!(1), &json!(1)), "{tie}");
     let public = open.path("tie-lot");
     server.get(&public).problem(404, "not_found");
-    let seed =
-        |open: &Open<'_>, seed: &str| open.poll.chair.post(&format!("{}/tie-lot/seed", open.poll.path), &json!({ "seed": seed }));
+    let seed = |open: &Open<'_>, seed: &str| {
+        open.poll.chair.post(&format!("{}/tie-lot/seed", open.poll.path), &json!({ "seed": seed }))
+    };
     seed(&open, SEED).problem(409, "draw_missing");
     announces(&open, later(server, -60)).problem(422, "field_invalid");
     // The entrants are not chosen: they are who is tied, as the ballot has them.
     let announced = announces(&open, later(server, 3600)).ok(201);
-    let mut entrants: Vec<&str> = announced["entrants"].as_array().unwrap().iter().map(|name| name.as_str().unwrap()).collect();
+    let mut entrants: Vec<&str> = announced["entrants"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|name| name.as_str().unwrap())
+        .collect();
     entrants.sort_unstable();
     let mut expected = TIED;
     expected.sort_unstable();
@@ -93,7 +111,11 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     announces(&open, later(server, 7200)).problem(409, "drawn_already");
     seed(&open, SEED).problem(409, "draw_too_early");
     open.step("publish-result").ok(200);
-    open.poll.chair.request("POST", &format!("{}/revote", open.poll.path)).send().problem(409, "tie_by_lot");
+    open.poll
+        .chair
+        .request("POST", &format!("{}/revote", open.poll.path))
+        .send()
+        .problem(409, "tie_by_lot");
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     open.poll.wait(server, 3601);
     let drawn = seed(&open, SEED).ok(200);
@@ -103,21 +125,33 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     // As a stranger does it: sha256sum of each line, sorted.
     let lot = server.get(&public).ok(200);
     assert_eq!(lot, drawn);
-    assert_eq!((&lot["source"], &lot["announcement"]), (&announced["source"], &announced["announcement"]));
+    assert_eq!(
+        (&lot["source"], &lot["announcement"]),
+        (&announced["source"], &announced["announcement"])
+    );
     let mut tickets: Vec<(String, &str)> = entrants
         .iter()
-        .map(|entrant| (Digest::of(format!("yepiao/draw/v1|{SEED}|{entrant}").as_bytes()).to_string(), *entrant))
+        .map(|entrant| {
+            (
+                Digest::of(format!("yepiao/draw/v1|{SEED}|{entrant}").as_bytes()).to_string(),
+                *entrant,
+            )
+        })
         .collect();
     tickets.sort_unstable();
     let [first, second] = [0, 1].map(|place| tickets[place].1);
     assert_eq!(lot["order"], json!([first, second]));
-    assert_eq!(lot["settled"], json!([{ "seats": [first], "alternates": [second], "nothing": [] }]));
+    assert_eq!(
+        lot["settled"],
+        json!([{ "seats": [first], "alternates": [second], "nothing": [] }])
+    );
     let both = format!("{{\"announcement\":{},\"seed\":\"{SEED}\"}}", json!(lot["announcement"]));
     in_the_log(&open, &lot["seeded_index"], &both);
     // The certificate of before stands, and the log that went on fits to it.
     assert_eq!(open.result()["certified"], result["certified"]);
     open.a_head_of_today_holds("final");
-    // The lot fills the seat that the election left open. So does a service that finds an election of an older program.
+    // The lot fills the seat that the election left open. So does a service that finds an election
+    // of an older program.
     let assert_seated = |open: &Open<'_>| {
         let term = terms::current(&open.poll.chair, &open.poll.community);
         let sitting = terms::names(&term, "sitting");
@@ -132,8 +166,11 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     let other = server.beside();
     other.wait(open.poll.waited);
     assert_eq!(other.get(&public).ok(200), lot);
-    let member = server.signs_in(&open.poll.chair.login, PASSWORD).brings(&open.poll.community, "member");
-    member.post(&format!("{}/tie-lot/seed", open.poll.path), &json!({ "seed": "1" })).problem(403, "forbidden");
+    let member =
+        server.signs_in(&open.poll.chair.login, PASSWORD).brings(&open.poll.community, "member");
+    member
+        .post(&format!("{}/tie-lot/seed", open.poll.path), &json!({ "seed": "1" }))
+        .problem(403, "forbidden");
 }
 
 stories!(a_lot_that_anybody_repeats_decides_between_equal_votes);

@@ -1,4 +1,5 @@
-//! The whole of it in one story: from the file of an office to a result that stands, with all that goes wrong on the way.
+//! The whole of it in one story: from the file of an office to a result that stands, with all that
+//! goes wrong on the way.
 
 mod again;
 mod committee;
@@ -51,7 +52,8 @@ const FIVE: [(&str, [&str; 5]); 5] = [
     ("王小明", ["丁一", "钱八", "张三", "李四", "王小明"]),
 ];
 /// And what the other four have in mind.
-const FOUR: Choice<'static> = Choice { elects: &["张三", "李四", "王小明", "欧阳春"], favours: true };
+const FOUR: Choice<'static> =
+    Choice { elects: &["张三", "李四", "王小明", "欧阳春"], favours: true };
 
 /// One of the five, by name.
 fn voter_of(who: &str) -> Owner {
@@ -105,24 +107,32 @@ fn decided(result: &Value, candidates: &[String], took_part: &[&Owner]) {
     let mut tied = TIED.iter().map(place).collect::<Vec<_>>();
     tied.sort_unstable();
     assert_eq!(reading["ties"], json!([{ "candidates": tied, "seats": 1, "alternates": 1 }]));
-    let mut elected: Vec<u64> = reading["elected"].as_array().unwrap().iter().map(|one| one.as_u64().unwrap()).collect();
+    let mut elected: Vec<u64> =
+        reading["elected"].as_array().unwrap().iter().map(|one| one.as_u64().unwrap()).collect();
     elected.sort_unstable();
-    let mut others = FOUR.elects.iter().map(|name| u64::try_from(place(name)).unwrap()).collect::<Vec<_>>();
+    let mut others =
+        FOUR.elects.iter().map(|name| u64::try_from(place(name)).unwrap()).collect::<Vec<_>>();
     others.sort_unstable();
     assert_eq!(elected, others);
     assert!(committee["sentences"].to_string().contains("得票相同"), "{committee}");
-    let in_favour: Vec<&Owner> = took_part.iter().copied().filter(|voter| **voter != UNSOLD).collect();
+    let in_favour: Vec<&Owner> =
+        took_part.iter().copied().filter(|voter| **voter != UNSOLD).collect();
     assert_eq!(matter["options"][0]["both"], weight(&in_favour), "{matter}");
     assert_eq!(matter["options"][1]["both"], weight(&[&UNSOLD]));
     assert_eq!(matter["readings"]["by_rule"]["verdict"], "carried");
 }
 
-/// Everybody who took part, by whatever way, and nobody else, is on the list that hangs out; who has many flats is found by each of them.
+/// Everybody who took part, by whatever way, and nobody else, is on the list that hangs out; who
+/// has many flats is found by each of them.
 fn hang_out(server: &Server, open: &Open<'_>, took_part: &[&Owner]) {
     let list = |rest: &str| server.get(&open.path(&format!("participants{rest}"))).ok(200);
     let all = list("?limit=200");
-    let people: Vec<u64> =
-        all["voters"]["items"].as_array().unwrap().iter().map(|voter| voter["area_centi_m2"].as_u64().unwrap()).collect();
+    let people: Vec<u64> = all["voters"]["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|voter| voter["area_centi_m2"].as_u64().unwrap())
+        .collect();
     assert_eq!(
         (people.len(), people.iter().sum::<u64>()),
         (took_part.len(), took_part.iter().map(|voter| voter.2).sum()),
@@ -148,11 +158,13 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     beside.wait(open.poll.waited);
     let mut voting = Voting::new(open, candidates);
     let mut desk = Desk::new(&voting, 4);
-    // Sixteen flats are one person with the area of all of them; so are those that the developer has not sold.
+    // Sixteen flats are one person with the area of all of them; so are those that the developer
+    // has not sold.
     assert_eq!(voting.slip(&SIXTEEN)["area"], SIXTEEN.2);
     assert_eq!(voting.slip(&UNSOLD)["area"], UNSOLD.2);
 
-    // On the first day: somebody with a witness, somebody from afar at the other instance, the developer.
+    // On the first day: somebody with a witness, somebody from afar at the other instance, the
+    // developer.
     let token = voting.attended(&desk.tellers[0], owner("张三"));
     voting.casts(server, &token, owner("张三"), choice("张三"));
     let token = voting.far_away(&beside, &SIXTEEN, &id_number(50));
@@ -178,14 +190,21 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
         let token = voting.attended(&desk.tellers[0], owner(who));
         voting.casts(at, &token, owner(who), if who == "王小明" { choice(who) } else { FOUR });
     }
-    // Paper: two for good; one of somebody who has voted, which stays sealed; and nothing electronic after paper.
+    // Paper: two for good; one of somebody who has voted, which stays sealed; and nothing
+    // electronic after paper.
     for who in ["赵六", "孙七"] {
         assert_eq!(desk.votes(&voting, owner(who))["fate"], "valid");
     }
     let sealed = desk.votes(&voting, owner("欧阳春"));
-    assert_eq!((&sealed["fate"], &sealed["because"]), (&json!("duplicate"), &json!("voted_electronically")));
+    assert_eq!(
+        (&sealed["fate"], &sealed["because"]),
+        (&json!("duplicate"), &json!("voted_electronically"))
+    );
     let token = voting.attended(&desk.tellers[0], owner("孙七"));
-    voting.open.cast_at(&beside, &token, &voting.ballot(owner("孙七"), FOUR, 1), None).problem(409, "voted_on_paper");
+    voting
+        .open
+        .cast_at(&beside, &token, &voting.ballot(owner("孙七"), FOUR, 1), None)
+        .problem(409, "voted_on_paper");
 
     // Somebody is sealing while the hour strikes.
     let ends: jiff::Timestamp = until.parse().unwrap();
@@ -204,11 +223,17 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     voting.open.count_comes_to("signing");
 
     opens(&mut voting.open);
-    let took_part: Vec<&Owner> =
-        ["张三", "李四", "王小明", "欧阳春", "赵六", "孙七", "钱八"].map(owner).into_iter().chain([&SIXTEEN, &UNSOLD]).collect();
+    let took_part: Vec<&Owner> = ["张三", "李四", "王小明", "欧阳春", "赵六", "孙七", "钱八"]
+        .map(owner)
+        .into_iter()
+        .chain([&SIXTEEN, &UNSOLD])
+        .collect();
     // Both archives and the record, by this program and by `belenios-tool`.
     decided(&voting.open.result(), &voting.candidates, &took_part);
-    assert_eq!(beside.get(&voting.open.path("record")).etag(), server.get(&voting.open.path("record")).etag());
+    assert_eq!(
+        beside.get(&voting.open.path("record")).etag(),
+        server.get(&voting.open.path("record")).etag()
+    );
 
     // It hangs out, nobody objects, and it is final.
     voting.open.step("publish-result").ok(200);
@@ -217,15 +242,25 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     let path = &voting.open.poll.path;
     let lacks_officers = || chair.get(&format!("{path}/road")).text.contains("officers_missing");
     assert!(lacks_officers());
-    chair.request("POST", &format!("{path}/documents/members")).raw("application/pdf", PAPER.as_bytes()).send().ok(201);
+    chair
+        .request("POST", &format!("{path}/documents/members"))
+        .raw("application/pdf", PAPER.as_bytes())
+        .send()
+        .ok(201);
     assert!(!lacks_officers());
     wait(&mut voting, &mut desk, &beside, 9 * DAY);
     voting.open.poll.comes_to("final");
     assert_eq!(voting.open.result()["state"], "final");
     voting.open.a_head_of_today_holds("final");
-    let steps = voting.open.poll.chair.get(&format!("{}/steps?limit=200", voting.open.poll.path)).ok(200);
+    let steps =
+        voting.open.poll.chair.get(&format!("{}/steps?limit=200", voting.open.poll.path)).ok(200);
     for action in ["open", "extend", "close", "count", "publish_result", "make_final"] {
-        let taken = steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == action).count();
+        let taken = steps["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|step| step["action"] == action)
+            .count();
         assert_eq!(taken, 1, "{action}: {steps}");
     }
     drop(beside);
@@ -234,7 +269,10 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     let mut sitting = terms::names(&term, "sitting");
     sitting.sort_by_key(|name| FOUR.elects.iter().position(|known| known == name));
     assert_eq!((sitting.as_slice(), &term["seats"]), (FOUR.elects, &json!(5)));
-    assert_eq!((&term["outlook"]["vacancies"], &term["outlook"]["tied_poll"]), (&json!(0), &json!(voting.open.poll.poll)));
+    assert_eq!(
+        (&term["outlook"]["vacancies"], &term["outlook"]["tied_poll"]),
+        (&json!(0), &json!(voting.open.poll.poll))
+    );
     for member in term["members"].as_array().unwrap() {
         assert_eq!(member["unit"]["room"], owner(member["name"].as_str().unwrap()).1);
         let photo = member["photo"].as_str().map(|photo| server.get(photo).status);
@@ -246,11 +284,15 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
 
     // A committee was elected, so it convenes from now on.
     let chair = server.signs_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);
-    assert_eq!(chair.get(&format!("{}/next", voting.open.poll.path)).ok(200)["convener"], "owners_committee");
+    assert_eq!(
+        chair.get(&format!("{}/next", voting.open.poll.path)).ok(200)["convener"],
+        "owners_committee"
+    );
     let rules = format!("/api/v1/communities/{}/rules", voting.open.poll.community);
     chair.request("PUT", &rules).json(&json!({ "changes": [] })).send().ok(200);
 
-    // Everything that can happen has happened here: what a rehearsal would leave behind is seen best now.
+    // Everything that can happen has happened here: what a rehearsal would leave behind is seen
+    // best now.
     leaves_nothing(server, &voting.open.poll.community);
 }
 

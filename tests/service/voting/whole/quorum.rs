@@ -1,4 +1,5 @@
-//! Too few come until the hour: the end is put off once, and then enough have come, or still too few.
+//! Too few come until the hour: the end is put off once, and then enough have come, or still too
+//! few.
 
 use serde_json::{Value, json};
 
@@ -37,9 +38,11 @@ fn comes<'s>(server: &'s Server, voting: &mut Voting<'s>, desk: &mut Desk<'s>, s
     desk.again(voting);
 }
 
-/// Two owners vote before the hour, one on a device and one on paper after it. The result, with a record that everybody's programs accept.
+/// Two owners vote before the hour, one on a device and one on paper after it. The result, with a
+/// record that everybody's programs accept.
 fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> Value {
-    let matter = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let matter =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(6), &matter);
     let plan = json!({ "extend_until": later(poll.waited, 41) });
     let mut voting = Voting::new(Open::planned(server, poll, &plan), Vec::new());
@@ -55,18 +58,31 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     let turnout = server.get(&voting.open.path("turnout")).ok(200);
     assert_eq!(people_in(&turnout), [&json!(2), &json!(6)], "{turnout}");
     let is_advised = |voting: &Voting<'_>| {
-        list_kinds(&read_list(&voting.open.poll.chair, &voting.open.poll.community)).contains(&"extend_voting")
+        list_kinds(&read_list(&voting.open.poll.chair, &voting.open.poll.community))
+            .contains(&"extend_voting")
     };
     assert!(is_advised(&voting));
     let until = jiff::Timestamp::from_second(end + 5 * DAY).unwrap().to_string();
     // Not beyond what the opening says, and not to an earlier hour.
-    voting.extends(&jiff::Timestamp::from_second(end + 40 * DAY).unwrap().to_string()).problem(422, "extension_too_long");
-    voting.extends(&jiff::Timestamp::from_second(end - 60).unwrap().to_string()).problem(422, "extension_too_long");
+    voting
+        .extends(&jiff::Timestamp::from_second(end + 40 * DAY).unwrap().to_string())
+        .problem(422, "extension_too_long");
+    voting
+        .extends(&jiff::Timestamp::from_second(end - 60).unwrap().to_string())
+        .problem(422, "extension_too_long");
     voting.extends(&until).ok(200);
     assert!(!is_advised(&voting));
     let tasks = read_list(&voting.open.poll.chair, &voting.open.poll.community);
-    let notice_task = tasks["tasks"].as_array().unwrap().iter().find(|task| task["subject"] == "extension").unwrap();
-    assert_eq!((&notice_task["kind"], &notice_task["days_left"]), (&json!("write_notice"), &json!(0)));
+    let notice_task = tasks["tasks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|task| task["subject"] == "extension")
+        .unwrap();
+    assert_eq!(
+        (&notice_task["kind"], &notice_task["days_left"]),
+        (&json!("write_notice"), &json!(0))
+    );
 
     // The first end passes, and nothing closes.
     comes(server, &mut voting, &mut desk, end + 3600);
@@ -88,7 +104,10 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     let [one, other] = before;
     let took_part = [one, other, device, paper].map(|owner| &SIX[owner]);
     let participation = &result["certified"]["participation"];
-    assert_eq!((&participation["entitled"], &participation["took_part"]), (&weight(&all), &weight(&took_part)));
+    assert_eq!(
+        (&participation["entitled"], &participation["took_part"]),
+        (&weight(&all), &weight(&took_part))
+    );
     assert_eq!(participation["paper"], weight(&[&SIX[paper]]));
     // Whoever reads the record alone reads the same sentence.
     let file = server.get(&voting.open.path("record"));
@@ -99,7 +118,9 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     let said = result["certified"]["items"][0]["sentences"][0]["en"].as_str().unwrap();
     assert!(words.contains(said), "{said}: {told}");
-    let report: Value = serde_json::from_str(&program(&["verify", record.to_str().unwrap(), "--json"]).ok()).unwrap();
+    let report: Value =
+        serde_json::from_str(&program(&["verify", record.to_str().unwrap(), "--json"]).ok())
+            .unwrap();
     assert_eq!(report["remarks"]["window"]["until"], (end + 5 * DAY) * 1000, "the extended end");
 
     voting.open.step("publish-result").ok(200);
@@ -108,7 +129,12 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
 }
 
 fn said(item: &Value) -> Vec<&str> {
-    item["sentences"].as_array().unwrap().iter().map(|sentence| sentence["zh"].as_str().unwrap()).collect()
+    item["sentences"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|sentence| sentence["zh"].as_str().unwrap())
+        .collect()
 }
 
 fn too_few_came_until_the_hour_and_enough_after_it_was_put_off(server: &Server) {
@@ -132,7 +158,10 @@ fn too_few_came_though_it_was_put_off_and_the_result_says_which_share_is_missing
     let reading = &item["readings"]["by_rule"];
     assert_eq!(reading["participation"], json!({ "people": "exactly", "area": "below" }), "{item}");
     // All who came were in favour, and still nothing is decided.
-    assert_eq!((&reading["verdict"], &reading["approval"]["carried"]), (&json!("too_few_took_part"), &json!(true)));
+    assert_eq!(
+        (&reading["verdict"], &reading["approval"]["carried"]),
+        (&json!("too_few_took_part"), &json!(true))
+    );
     assert_eq!(
         said(&item),
         [

@@ -21,9 +21,12 @@ fn nominates(election: &Election<'_>, server: &Server, who: &str) -> Nominee {
     let (building, room, _, name, phone) = OWNERS.iter().find(|owner| owner.3 == who).unwrap();
     let place = format!("{building}-{room}");
     let before = codes(server, phone).len();
-    let asked = server.post(&election.public("nominations/code"), &json!({ "unit": unit(&place), "name": name }));
+    let asked = server
+        .post(&election.public("nominations/code"), &json!({ "unit": unit(&place), "name": name }));
     let code = next_code(server, phone, before);
-    Nominee::of(&election.tries((&place, name), &asked.ok(202)["challenge"], &code, &form()).ok(201))
+    Nominee::of(
+        &election.tries((&place, name), &asked.ok(202)["challenge"], &code, &form()).ok(201),
+    )
 }
 
 /// The candidates in their order: by strokes, and where two have as many, as they came.
@@ -44,20 +47,33 @@ fn published(election: &Election<'_>) -> Vec<String> {
 /// What is asked: a committee of five, and a matter.
 fn items() -> Value {
     json!([
-        { "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 2 },
+        {
+            "type": "committee",
+            "title": "选举业主委员会委员",
+            "scope": "whole",
+            "seats": 5,
+            "alternates": 2
+        },
         { "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" },
     ])
 }
 
-/// The announced meeting, and the candidates in their order: the voting begins in 21 days and lasts for 10.
-pub(super) fn announced<'s>(server: &'s Server, estate: Estate<'s>, rules: &[Value]) -> (Announced<'s>, Vec<String>) {
+/// The announced meeting, and the candidates in their order: the voting begins in 21 days and lasts
+/// for 10.
+pub(super) fn announced<'s>(
+    server: &'s Server,
+    estate: Estate<'s>,
+    rules: &[Value],
+) -> (Announced<'s>, Vec<String>) {
     let polls = format!("/api/v1/communities/{}/polls", estate.community);
     let chair = &estate.chair;
     let made = chair.post(&polls, &json!({ "title": "首次业主大会", "items": items() })).ok(201);
     let poll = made["id"].as_str().unwrap().to_owned();
     if !rules.is_empty() {
         let path = format!("{polls}/{poll}");
-        chair.put(&format!("{path}/rules"), &chair.get(&path).etag(), &json!({ "changes": rules })).ok(200);
+        chair
+            .put(&format!("{path}/rules"), &chair.get(&path).etag(), &json!({ "changes": rules }))
+            .ok(200);
     }
     announce_draft(server, &estate, poll, &STAND, 0)
 }
@@ -74,11 +90,13 @@ pub(super) fn announce_draft<'s>(
     let chair = again(&estate.chair);
     let members = estate.members.each_ref().map(again);
     let version = &estate.version;
-    let mut election = Election { server, community: estate.community.clone(), chair, members, poll };
+    let mut election =
+        Election { server, community: estate.community.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);
         waited += days * DAY;
-        (election.chair, election.members) = (again(&election.chair), election.members.each_ref().map(again));
+        (election.chair, election.members) =
+            (again(&election.chair), election.members.each_ref().map(again));
     };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({})).problem(409, "period_runs");

@@ -1,4 +1,5 @@
-//! 退出和除名: two candidates are struck off after the announcement. They stay on the ballot, get no seat, and the next by rank follow.
+//! 退出和除名: two candidates are struck off after the announcement. They stay on the ballot, get
+//! no seat, and the next by rank follow.
 
 use serde_json::{Value, json};
 
@@ -24,7 +25,8 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
     // Before the voting: by name, so that nobody is struck off by mistake, and with a reason.
     let sold = json!({ "name": "丁一", "cause": "ineligible", "reason": "房屋已经出售" });
     strikes(&poll.chair, &poll.path, place("张三"), &sold).problem(422, "field_invalid");
-    strikes(&poll.chair, &poll.path, place("丁一"), &json!({ "name": "丁一", "cause": "died" })).problem(422, "field_invalid");
+    strikes(&poll.chair, &poll.path, place("丁一"), &json!({ "name": "丁一", "cause": "died" }))
+        .problem(422, "field_invalid");
     strikes(&poll.chair, &poll.path, 99, &sold).problem(404, "not_found");
     let shown = strikes(&poll.chair, &poll.path, place("丁一"), &sold).ok(200)["struck"].clone();
     assert_eq!(
@@ -48,9 +50,15 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
     let withdrew = json!({ "name": "欧阳春\u{200e}", "cause": "withdrew" });
     let place = voting.candidates.iter().position(|known| known == "欧阳春").unwrap();
     strikes(&voting.open.poll.chair, &voting.open.poll.path, place, &withdrew).ok(200);
-    let public = server.get(&format!("/api/v1/public/polls/{}", voting.open.poll.poll)).ok(200)["struck"].clone();
-    let struck: Vec<(&str, bool)> =
-        public.as_array().unwrap().iter().map(|one| (one["name"].as_str().unwrap(), one["index"].is_u64())).collect();
+    let public =
+        server.get(&format!("/api/v1/public/polls/{}", voting.open.poll.poll)).ok(200)["struck"]
+            .clone();
+    let struck: Vec<(&str, bool)> = public
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| (one["name"].as_str().unwrap(), one["index"].is_u64()))
+        .collect();
     assert!(struck.contains(&("丁一", true)) && struck.contains(&("欧阳春", true)), "{public}");
     for name in ["欧阳春", "赵六", "孙七", "钱八"] {
         let token = voting.attended(&teller, owner(name));
@@ -61,11 +69,16 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
     strikes(&open.poll.chair, &open.poll.path, 0, &withdrew).problem(422, "field_invalid");
     open.opens();
 
-    // Four are no committee, where five are the least. Without the strikes 丁一 would be tied with 钱八 for the last seat, and 欧阳春 elected.
+    // Four are no committee, where five are the least. Without the strikes 丁一 would be tied with
+    // 钱八 for the last seat, and 欧阳春 elected.
     let result = open.result();
     let committee = &result["certified"]["items"][0];
-    let mut elected: Vec<&str> =
-        committee["elected"].as_array().unwrap().iter().map(|one| one["name"].as_str().unwrap()).collect();
+    let mut elected: Vec<&str> = committee["elected"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["name"].as_str().unwrap())
+        .collect();
     elected.sort_unstable();
     let mut expected = ["张三", "李四", "王小明", "钱八"];
     expected.sort_unstable();
@@ -75,27 +88,37 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
     );
     let sentences = committee["sentences"].to_string();
     assert!(
-        sentences.contains("不符合任职条件，不能当选（房屋已经出售）") && sentences.contains("本人已退出，不能当选。"),
+        sentences.contains("不符合任职条件，不能当选（房屋已经出售）")
+            && sentences.contains("本人已退出，不能当选。"),
         "{sentences}"
     );
     let late = json!({ "name": voting.candidates[0], "cause": "withdrew" });
-    let refused = strikes(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
+    let refused =
+        strikes(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
     assert!(refused["title"].as_str().unwrap().contains("候补委员依次递补"), "{refused}");
 
     open.step("publish-result").ok(200);
     check_election_is_repeated(server, &open);
 }
 
-/// Without a committee there is no list of the elected to file, and the chair is led to a new election.
+/// Without a committee there is no list of the elected to file, and the chair is led to a new
+/// election.
 fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     let chair = &open.poll.chair;
     let path = &open.poll.path;
     let community = &open.poll.community;
     let checklist = chair.get(&format!("{path}/filing")).ok(200)["checklist"].to_string();
     assert!(checklist.contains("minutes") && !checklist.contains("当选名单"), "{checklist}");
-    assert!(!chair.get(&format!("{path}/road")).ok(200)["warnings"].to_string().contains("officers_missing"));
+    assert!(
+        !chair.get(&format!("{path}/road")).ok(200)["warnings"]
+            .to_string()
+            .contains("officers_missing")
+    );
     for sheet in ["poster", "summary"] {
-        assert!(chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"), "{sheet}");
+        assert!(
+            chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"),
+            "{sheet}"
+        );
     }
     let notice = begun(chair, path, &json!({ "kind": "result" })).1.to_string();
     assert!(notice.contains("得票过半的不足 5 人"), "{notice}");
@@ -119,9 +142,16 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     assert_eq!(again["items"][0]["type"], "committee");
     assert_ne!(chair.get(&format!("{new_path}/nominations")).ok(200)["items"], json!([]));
     chair.request("POST", &format!("{path}/begin-again")).send().problem(409, "wrong_state");
-    assert_eq!(find_task(&read_first_row(server, &office), "elect_again")["key"], key, "a draft hides nothing from the office");
+    assert_eq!(
+        find_task(&read_first_row(server, &office), "elect_again")["key"],
+        key,
+        "a draft hides nothing from the office"
+    );
     // Owners are led to it once it is public.
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"], Value::Null);
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"],
+        Value::Null
+    );
     let take_step = |step: &str, body: Value| {
         chair
             .request("POST", &format!("{new_path}/{step}"))
@@ -130,8 +160,16 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
             .send()
             .ok(200)
     };
-    take_step("publish-roll", json!({ "roll_version": chair.get(&format!("{new_path}/road")).ok(200)["next"]["roll_version"] }));
-    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"], again["id"]);
+    take_step(
+        "publish-roll",
+        json!({
+            "roll_version": chair.get(&format!("{new_path}/road")).ok(200)["next"]["roll_version"]
+        }),
+    );
+    assert_eq!(
+        server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"],
+        again["id"]
+    );
     take_step("open-nomination", json!({ "override_reason": "街道同意" }));
     let (_, call) = begun(chair, new_path, &json!({ "kind": "call_for_candidates" }));
     assert!(call.to_string().contains("上一次的报名仍然有效"), "{call}");

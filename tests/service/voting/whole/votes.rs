@@ -32,12 +32,17 @@ pub(super) struct Choice<'c> {
 /// What comes at one of two instances behind what was there before.
 #[track_caller]
 fn arrives(at: [&Server; 2], before: [usize; 2], there: impl Fn(&Server) -> Vec<String>) -> String {
-    wait_for_some("a message", || at.into_iter().zip(before).find_map(|(instance, before)| there(instance).get(before).cloned()))
+    wait_for_some("a message", || {
+        at.into_iter()
+            .zip(before)
+            .find_map(|(instance, before)| there(instance).get(before).cloned())
+    })
 }
 
 impl<'s> Voting<'s> {
     pub(super) fn new(open: Open<'s>, candidates: Vec<String>) -> Self {
-        let printed = open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
+        let printed =
+            open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
         let slips = printed["slips"].as_array().unwrap().clone();
         Self { open, candidates, slips }
     }
@@ -60,34 +65,50 @@ impl<'s> Voting<'s> {
     pub(super) fn issues_again(&mut self, owner: &Owner) {
         let number = self.slip(owner)["number"].clone();
         let path = &self.open.poll.path;
-        self.open.poll.chair.post(&format!("{path}/voters/{number}/slip"), &json!({ "because": "lost" })).ok(204);
+        self.open
+            .poll
+            .chair
+            .post(&format!("{path}/voters/{number}/slip"), &json!({ "because": "lost" }))
+            .ok(204);
         self.open.begin(self.voter(owner)).problem(410, "slip_void");
-        let printed = self.open.poll.chair.post(&format!("{path}/slips/print"), &json!({ "number": number })).ok(200);
+        let printed = self
+            .open
+            .poll
+            .chair
+            .post(&format!("{path}/slips/print"), &json!({ "number": number }))
+            .ok(200);
         let serial = printed["slips"][0]["serial"].as_str().unwrap().to_owned();
-        let voter = self.open.voters.iter_mut().find(|voter| json!(voter.number) == number).unwrap();
+        let voter =
+            self.open.voters.iter_mut().find(|voter| json!(voter.number) == number).unwrap();
         assert_ne!(voter.serial, serial);
         voter.serial = serial;
     }
 
     pub(super) fn ballot(&self, owner: &Owner, choice: Choice<'_>, seed: u8) -> String {
-        let elects: Vec<bool> = self.candidates.iter().map(|name| choice.elects.contains(&name.as_str())).collect();
+        let elects: Vec<bool> =
+            self.candidates.iter().map(|name| choice.elects.contains(&name.as_str())).collect();
         assert_eq!(elects.iter().filter(|chosen| **chosen).count(), choice.elects.len());
         // Where nobody stands there is only the matter.
-        let mut selections = if elects.is_empty() { Vec::new() } else { vec![Selection::Answers(elects)] };
+        let mut selections =
+            if elects.is_empty() { Vec::new() } else { vec![Selection::Answers(elects)] };
         if self.open.election.parameters().questions.len() > selections.len() {
             selections.push(Selection::Answers(vec![choice.favours, !choice.favours, false]));
         }
         let voter = self.voter(owner);
         let point = voter.credential.decode().unwrap();
-        let sealed = Sealer::new(&self.open.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
-        String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap()).unwrap()
+        let sealed = Sealer::new(&self.open.election)
+            .seal(&point, &selections, Seed::new([seed; 32]))
+            .unwrap();
+        String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap())
+            .unwrap()
     }
 
     /// Casts what somebody has in mind, at one of the instances; the receipt's promise is kept.
     #[track_caller]
     pub(super) fn casts(&self, server: &Server, token: &str, owner: &Owner, choice: Choice<'_>) {
         let ballot = self.ballot(owner, choice, 1);
-        let receipt = self.open.cast_at(server, token, &ballot, Some(&self.open.hints(&ballot))).ok(201);
+        let receipt =
+            self.open.cast_at(server, token, &ballot, Some(&self.open.hints(&ballot))).ok(201);
         self.open.keeps(&self.open.promise(&receipt));
     }
 
@@ -103,11 +124,18 @@ impl<'s> Voting<'s> {
         let server = self.open.server;
         let page = self.open.page(self.voter(owner));
         let before = [server, beside].map(|instance| codes(instance, owner.4).len());
-        let sent = server.post(&self.open.path("cast-sessions/code"), &json!({ "session": page.session })).ok(201);
+        let sent = server
+            .post(&self.open.path("cast-sessions/code"), &json!({ "session": page.session }))
+            .ok(201);
         assert!(sent["phone"].as_str().unwrap().contains("****"), "{sent}");
         let code = arrives([server, beside], before, |instance| codes(instance, owner.4));
         let typed = |code: &str| {
-            let factor = json!({ "session": page.session, "level": "sms", "challenge": sent["challenge"], "typed": code });
+            let factor = json!({
+                "session": page.session,
+                "level": "sms",
+                "challenge": sent["challenge"],
+                "typed": code
+            });
             server.post(&self.open.path("cast-sessions/confirm"), &factor)
         };
         typed(if code == "000000" { "000001" } else { "000000" }).problem(422, "code_wrong");
@@ -116,7 +144,8 @@ impl<'s> Voting<'s> {
         token["access_token"].as_str().unwrap().to_owned()
     }
 
-    /// From very far: the serial of a slip comes by message, and for a code and four characters the credential.
+    /// From very far: the serial of a slip comes by message, and for a code and four characters the
+    /// credential.
     #[track_caller]
     pub(super) fn far_away(&mut self, beside: &Server, owner: &Owner, id_number: &str) -> String {
         let server = self.open.server;
@@ -145,7 +174,8 @@ impl<'s> Voting<'s> {
     /// Puts off the end; as somebody who has read the poll.
     pub(super) fn extends(&self, until: &str) -> Answer {
         let etag = self.open.poll.chair.get(&self.open.poll.path).etag();
-        let request = self.open.poll.chair.request("POST", &format!("{}/extend", self.open.poll.path));
+        let request =
+            self.open.poll.chair.request("POST", &format!("{}/extend", self.open.poll.path));
         request.header("If-Match", &etag).json(&json!({ "until": until })).send()
     }
 }

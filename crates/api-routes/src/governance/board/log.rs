@@ -3,7 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_election::evidence::file::Contents;
 use yepiao_election::evidence::fingerprint;
 use yepiao_flows::accounts::communities;
@@ -24,7 +26,8 @@ pub(super) fn routes(router: &mut Router) {
 struct BoardCheckpoint {
     /// The estate's public key. It also signs the receipts and the ends of lists.
     key: String,
-    /// The key's fingerprint (小区印记), as it is printed on notices and on the poster for the stairs.
+    /// The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
+    /// stairs.
     #[schema(example = "3f2a 91c0 77be 04d1 a9e5")]
     fingerprint: String,
     /// A signed note.
@@ -55,9 +58,14 @@ struct BoardLeaves {
 }
 
 /// Get the estate's key and the newest checkpoint of its board.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/checkpoint",
-    tag = "public", security(()), params(CommunityPath),
-    responses((status = 200, description = "The signed head", body = BoardCheckpoint)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/checkpoint",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The signed head", body = BoardCheckpoint))
+)]
 fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
@@ -69,31 +77,54 @@ fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> Pending
 /// Get all leaves of the board's log, with their checkpoint.
 ///
 /// An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/log",
-    tag = "public", security(()), params(CommunityPath),
-    responses((status = 200, description = "The log", body = BoardLeaves)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/log",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The log", body = BoardLeaves))
+)]
 fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
         let board_log = log::load_log(ctx, &community)?;
-        let leaves = board_log.leaves.iter().map(|leaf| column::to_jcs("a leaf of the board", leaf));
+        let leaves =
+            board_log.leaves.iter().map(|leaf| column::to_jcs("a leaf of the board", leaf));
         let leaves = leaves.collect::<Result<_, _>>().map_err(Error::Internal)?;
-        reply::json(200, &BoardLeaves { head: BoardCheckpoint::new(ctx, &community, &board_log)?, leaves })
+        reply::json(
+            200,
+            &BoardLeaves { head: BoardCheckpoint::new(ctx, &community, &board_log)?, leaves },
+        )
     })
 }
 
 /// Download the public `evidence.zip` of an entry.
 ///
-/// It has the entry and the board's signed log. For the result of a named list it also has the list's signed end and the hashes
-/// of its lines. `yepiao verify` and `/verify` check it.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/evidence",
-    tag = "public", security(()), params(EntryPath),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+/// It has the entry and the board's signed log. For the result of a named list it also has the
+/// list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}/evidence",
+    tag = "public",
+    security(()),
+    params(EntryPath),
+    responses((
+        status = 200,
+        description = "A zip",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
 async fn download_entry_evidence(call: Call, path: PathParams<EntryPath>) -> Answer {
     let zip_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
         let list_id = evidence::find_list(ctx, &community, &path.entry)?;
-        if let Some(file) = list_id.map(|id| lists::evidence::find_result_file(ctx, &community, &id)).transpose()?.flatten() {
+        if let Some(file) = list_id
+            .map(|id| lists::evidence::find_result_file(ctx, &community, &id))
+            .transpose()?
+            .flatten()
+        {
             return Ok(file);
         }
         let files = evidence::load_board_files(ctx, &community, &path.entry)?;

@@ -9,7 +9,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::board::{render_entry, render_stair_poster};
 use yepiao_api::views::agenda::{Annex, convert_all};
-use yepiao_api::{Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Body, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+};
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
@@ -28,7 +30,8 @@ use crate::governance::board::views::{
     BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,
 };
 
-/// The size limit of a request body. The longest allowed text fits even if every character is escaped.
+/// The size limit of a request body. The longest allowed text fits even if every character is
+/// escaped.
 const MAX_ENTRY_BYTES: usize = 256 * 1024;
 const MAX_NUMBERS_SHOWN: usize = 10;
 
@@ -57,13 +60,13 @@ struct NewBoardEntry {
     kind: String,
     #[schema(min_length = 1, max_length = 200, example = "停水通知")]
     title: String,
-    /// The text, with one paragraph per line. The service adds greeting, signature and date. May be empty if the entry has
-    /// `annexes`, `accounts` or `final_sum`.
+    /// The text, with one paragraph per line. The service adds greeting, signature and date. May be
+    /// empty if the entry has `annexes`, `accounts` or `final_sum`.
     #[serde(default)]
     #[schema(max_length = 20000)]
     text: String,
-    /// The body that signs the entry. The default is the owners' committee. For another body than the caller's, the entry is
-    /// marked 代录.
+    /// The body that signs the entry. The default is the owners' committee. For another body than
+    /// the caller's, the entry is marked 代录.
     #[schema(value_type = Option<Convener>)]
     signer: Option<String>,
     /// The period that the entry covers. Required for the kind `accounts`.
@@ -71,11 +74,14 @@ struct NewBoardEntry {
     /// Files that were uploaded as annexes. The kind `accounts` needs at least one.
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The id of an entry of the same kind that this one replaces. The result of a named list cannot be replaced.
+    /// The id of an entry of the same kind that this one replaces. The result of a named list
+    /// cannot be replaced.
     corrects: Option<String>,
-    /// Only for the kind `accounts`. The opening balance must match the closing balance of the previous period.
+    /// Only for the kind `accounts`. The opening balance must match the closing balance of the
+    /// previous period.
     accounts: Option<BoardAccounts>,
-    /// Only for the kind `fund`: the final cost of a project that the owners approved. The entry then shows each unit's share.
+    /// Only for the kind `fund`: the final cost of a project that the owners approved. The entry
+    /// then shows each unit's share.
     final_sum: Option<NewFinalCost>,
 }
 
@@ -90,25 +96,28 @@ struct NewFinalCost {
     item: u16,
     /// The final cost in fen (0.01 yuan). It can exceed the approved amount only with `above_vote`.
     amount: u64,
-    /// Set to true to post a cost above the approved amount. The entry and its shares then say by how much.
+    /// Set to true to post a cost above the approved amount. The entry and its shares then say by
+    /// how much.
     #[serde(default)]
     above_vote: bool,
 }
 
 impl NewBoardEntry {
     fn parse(self) -> Result<NewEntry, Error> {
-        let defaults = NewEntry::new(fields::parse_enum("kind", &self.kind)?, self.title, self.text);
+        let defaults =
+            NewEntry::new(fields::parse_enum("kind", &self.kind)?, self.title, self.text);
         Ok(NewEntry {
-            signer: self.signer.map(|word| fields::parse_enum("signer", &word)).transpose()?.unwrap_or(defaults.signer),
+            signer: self
+                .signer
+                .map(|word| fields::parse_enum("signer", &word))
+                .transpose()?
+                .unwrap_or(defaults.signer),
             period: self.period.as_ref().map(BoardPeriod::parse).transpose()?,
             annexes: convert_all(self.annexes),
             corrects: self.corrects,
             accounts: self.accounts.map(Into::into),
-            final_sum: self.final_sum.map(|NewFinalCost { poll, item, amount, above_vote }| FinalCost {
-                poll,
-                item,
-                amount,
-                may_exceed_vote: above_vote,
+            final_sum: self.final_sum.map(|NewFinalCost { poll, item, amount, above_vote }| {
+                FinalCost { poll, item, amount, may_exceed_vote: above_vote }
             }),
             ..defaults
         })
@@ -196,10 +205,22 @@ struct ApprovedProject {
 }
 
 /// List the entries of the notice board, including the notices of the estate's polls.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/board",
-    tag = "notices", params(CommunityPath, BoardQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardFeedItem>))))]
-fn list_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<BoardQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board",
+    tag = "notices",
+    params(CommunityPath, BoardQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<BoardFeedItem>)
+    ))
+)]
+fn list_board(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<BoardQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         reply::json(200, &query.load_page(ctx, access.community())?)
@@ -208,48 +229,92 @@ fn list_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<Bo
 
 /// Post an entry on the board.
 ///
-/// The entry is public at once and cannot be edited. To correct it, post a new entry with `corrects`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/board",
-    tag = "notices", params(CommunityPath), request_body = NewBoardEntry,
-    responses((status = 201, description = "Posted", body = BoardEntry, headers(("Location" = String)))))]
-fn post_entry(call: Call, path: PathParams<CommunityPath>, body: Body<NewBoardEntry, MAX_ENTRY_BYTES>) -> PendingAnswer {
+/// The entry is public at once and cannot be edited. To correct it, post a new entry with
+/// `corrects`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/board",
+    tag = "notices",
+    params(CommunityPath),
+    request_body = NewBoardEntry,
+    responses((
+        status = 201,
+        description = "Posted",
+        body = BoardEntry,
+        headers(("Location" = String))
+    ))
+)]
+fn post_entry(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewBoardEntry, MAX_ENTRY_BYTES>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let entry = board::post_staff_entry(ctx, &access, body.read()?.parse()?)?;
         let location = format!("/api/v1/communities/{}/board/{}", path.community, entry.row.id);
-        Ok(reply::with_header(reply::json(201, &BoardEntry::new(ctx, entry)?)?, "Location", location))
+        Ok(reply::with_header(
+            reply::json(201, &BoardEntry::new(ctx, entry)?)?,
+            "Location",
+            location,
+        ))
     })
 }
 
 /// Find the phone, ID and bank card numbers in a text before it is posted.
 ///
-/// Nothing is stored. Posting is never refused for them, because a notice may give an office's phone.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/board/preview",
-    tag = "notices", params(CommunityPath), request_body = BoardWords,
-    responses((status = 200, description = "What was found", body = BoardPreview)))]
-fn preview_entry(call: Call, path: PathParams<CommunityPath>, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> PendingAnswer {
+/// Nothing is stored. Posting is never refused for them, because a notice may give an office's
+/// phone.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/board/preview",
+    tag = "notices",
+    params(CommunityPath),
+    request_body = BoardWords,
+    responses((status = 200, description = "What was found", body = BoardPreview))
+)]
+fn preview_entry(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<BoardWords, MAX_ENTRY_BYTES>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let BoardWords { text } = body.read()?;
-        let found = Person::default().find_in(&text).into_iter().filter_map(|(_, bytes)| text.get(bytes));
-        reply::json(200, &BoardPreview { numbers: found.take(MAX_NUMBERS_SHOWN).map(str::to_owned).collect() })
+        let found =
+            Person::default().find_in(&text).into_iter().filter_map(|(_, bytes)| text.get(bytes));
+        reply::json(
+            200,
+            &BoardPreview { numbers: found.take(MAX_NUMBERS_SHOWN).map(str::to_owned).collect() },
+        )
     })
 }
 
 /// Get default values for a new entry: the signer, the latest accounts and the approved projects.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/board/defaults",
-    tag = "notices", params(CommunityPath),
-    responses((status = 200, description = "Default values for a new entry", body = BoardDefaults)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/defaults",
+    tag = "notices",
+    params(CommunityPath),
+    responses((status = 200, description = "Default values for a new entry", body = BoardDefaults))
+)]
 fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let works = shares::list_carried_costs(ctx, access.community())?.into_iter().map(|(poll, poll_title, cost)| {
-            ApprovedProject { poll, poll_title, item: cost.item, name: cost.name, voted_sum: cost.amount }
-        });
+        let works = shares::list_carried_costs(ctx, access.community())?.into_iter().map(
+            |(poll, poll_title, cost)| ApprovedProject {
+                poll,
+                poll_title,
+                item: cost.item,
+                name: cost.name,
+                voted_sum: cost.amount,
+            },
+        );
         let works = works.collect();
         let mut relayed = Vec::new();
         for &signer in Convener::ALL {
-            let mark = relay::find(ctx, access.community(), &access.caller().account, signer.into())?;
+            let mark =
+                relay::find(ctx, access.community(), &access.caller().account, signer.into())?;
             relayed.extend(mark.map(|by| RelayedSigner { signer, by }));
         }
         let signer = board::suggest_signer(ctx, access.community())?;
@@ -257,15 +322,37 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
         let last_accounts = LastAccounts::find(ctx, access.community())?;
         let street_signature = relay::name_signer(ctx, &estate, Convener::StreetOffice)?;
         let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
-        let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?.map(|(title, text)| AdoptedRules { title, text });
-        reply::json(200, &BoardDefaults { signer, last_accounts, due_accounts, works, relayed, street_signature, adopted_rules })
+        let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?
+            .map(|(title, text)| AdoptedRules { title, text });
+        reply::json(
+            200,
+            &BoardDefaults {
+                signer,
+                last_accounts,
+                due_accounts,
+                works,
+                relayed,
+                street_signature,
+                adopted_rules,
+            },
+        )
     })
 }
 
-/// Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/board/poster",
-    tag = "notices", params(CommunityPath),
-    responses((status = 200, description = "HTML, one A4 page", body = String, content_type = "text/html")))]
+/// Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of
+/// its key.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/poster",
+    tag = "notices",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "HTML, one A4 page",
+        body = String,
+        content_type = "text/html"
+    ))
+)]
 fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
@@ -276,9 +363,13 @@ fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 }
 
 /// Get an entry of the board.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/board/{entry}",
-    tag = "notices", params(EntryPath),
-    responses((status = 200, description = "The entry", body = BoardEntry)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/{entry}",
+    tag = "notices",
+    params(EntryPath),
+    responses((status = 200, description = "The entry", body = BoardEntry))
+)]
 fn show_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -288,9 +379,13 @@ fn show_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 }
 
 /// Get an entry as A4 pages to print.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/board/{entry}/print",
-    tag = "notices", params(EntryPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/{entry}/print",
+    tag = "notices",
+    params(EntryPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
@@ -303,18 +398,32 @@ fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 
 /// Take down an entry or its files.
 ///
-/// This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date and figures,
-/// and says that it was taken down. Supervisors can read it for three years. The result of a named list cannot be taken down.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/board/{entry}/take-down",
-    tag = "notices", params(EntryPath), request_body = BoardTakeDown,
-    responses((status = 200, description = "The entry after the take-down", body = BoardEntry)))]
-fn take_entry_down(call: Call, path: PathParams<EntryPath>, body: Body<BoardTakeDown>) -> PendingAnswer {
+/// This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
+/// and figures, and says that it was taken down. Supervisors can read it for three years. The
+/// result of a named list cannot be taken down.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/board/{entry}/take-down",
+    tag = "notices",
+    params(EntryPath),
+    request_body = BoardTakeDown,
+    responses((status = 200, description = "The entry after the take-down", body = BoardEntry))
+)]
+fn take_entry_down(
+    call: Call,
+    path: PathParams<EntryPath>,
+    body: Body<BoardTakeDown>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let BoardTakeDown { only_files, ground, reason } = body.read()?;
         let id = path.entry.clone();
         let scope = if only_files { Scope::Files } else { Scope::Text };
-        take_downs::take_down(ctx, &access, &Request { subject: Subject::Entry, id, part: 0, scope, ground, reason })?;
+        take_downs::take_down(
+            ctx,
+            &access,
+            &Request { subject: Subject::Entry, id, part: 0, scope, ground, reason },
+        )?;
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         reply::json(200, &BoardEntry::new(ctx, entry)?)
     })

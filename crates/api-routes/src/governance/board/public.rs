@@ -1,4 +1,5 @@
-//! Public routes for an estate's page and notice board. Every estate has a public page, except rehearsal estates.
+//! Public routes for an estate's page and notice board. Every estate has a public page, except
+//! rehearsal estates.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -8,7 +9,8 @@ use yepiao_api::render::print::board::render_entry;
 use yepiao_api::views::rolls::{VotersFilter, VotersQuery};
 use yepiao_api::views::shares::Shares;
 use yepiao_api::{
-    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery, add_routes, to_rfc3339,
+    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, SearchQuery,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Error;
@@ -19,10 +21,19 @@ use yepiao_flows::voting::polls;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
 
-use crate::governance::board::views::{BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts};
+use crate::governance::board::views::{
+    BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts,
+};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_estates, show_estate, list_public_board, show_public_entry, download_frozen_entry);
+    add_routes!(
+        router,
+        list_estates,
+        show_estate,
+        list_public_board,
+        show_public_entry,
+        download_frozen_entry
+    );
     add_routes!(router, print_public_entry, list_final_shares, download_entry_annex);
 }
 
@@ -74,8 +85,8 @@ struct PublicEstate {
     phone_change_due: Option<String>,
 }
 
-/// The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and entries of the board from this
-/// time may be lost.
+/// The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
+/// entries of the board from this time may be lost.
 #[derive(Serialize, ToSchema)]
 struct LostPeriod {
     #[schema(format = DateTime)]
@@ -88,7 +99,11 @@ struct LostPeriod {
 
 impl From<lost_periods::LostPeriod> for LostPeriod {
     fn from(period: lost_periods::LostPeriod) -> Self {
-        Self { from: to_rfc3339(period.from), until: to_rfc3339(period.until), recent: period.is_recent }
+        Self {
+            from: to_rfc3339(period.from),
+            until: to_rfc3339(period.until),
+            recent: period.is_recent,
+        }
     }
 }
 
@@ -107,11 +122,13 @@ struct EstatePoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,
-    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    /// Whether the time for voting has passed without its opening. The state stays `announced`
+    /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because
+    /// its notice was late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
@@ -119,7 +136,8 @@ struct EstatePoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
-    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has
+    /// nothing to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
@@ -127,10 +145,20 @@ struct EstatePoll {
 
 /// List the estates of this service.
 ///
-/// Owners can find their estate here even if its committee has published nothing. `q` searches names and addresses.
-#[utoipa::path(get, path = "/api/v1/public/communities",
-    tag = "public", security(()), params(SearchQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<EstateInList>))))]
+/// Owners can find their estate here even if its committee has published nothing. `q` searches
+/// names and addresses.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities",
+    tag = "public",
+    security(()),
+    params(SearchQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<EstateInList>)
+    ))
+)]
 fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -144,12 +172,18 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
 }
 
 /// Get an estate with its public polls and its latest accounts.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}",
-    tag = "public", security(()), params(CommunityPath),
-    responses((status = 200, description = "The estate", body = PublicEstate)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The estate", body = PublicEstate))
+)]
 fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let Community { id, name, address, created_at, .. } = communities::load_public(ctx, &path.community)?;
+        let Community { id, name, address, created_at, .. } =
+            communities::load_public(ctx, &path.community)?;
         let (owners, buildings) = rolls::count_owners_and_buildings(ctx, &id)?.unzip();
         let now = ctx.now;
         let to_view = |poll: &polls::Poll| EstatePoll {
@@ -163,21 +197,49 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             expected_start: poll.find_expected_start(now).map(|day| day.to_string()),
             decided_nothing: poll.has_decided_nothing(),
         };
-        let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?.iter().rev().map(to_view).collect();
+        let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?
+            .iter()
+            .rev()
+            .map(to_view)
+            .collect();
         let last_accounts = LastAccounts::find(ctx, &id)?;
-        let periods: Vec<LostPeriod> = lost_periods::list(ctx, created_at)?.into_iter().map(LostPeriod::from).collect();
+        let periods: Vec<LostPeriod> =
+            lost_periods::list(ctx, created_at)?.into_iter().map(LostPeriod::from).collect();
         let lost_periods = Some(periods).filter(|periods| !periods.is_empty());
         let phone_change_due = claims::to_due_day(now).map(|day| day.to_string());
-        let estate = PublicEstate { id, name, address, owners, buildings, polls, last_accounts, lost_periods, phone_change_due };
+        let estate = PublicEstate {
+            id,
+            name,
+            address,
+            owners,
+            buildings,
+            polls,
+            last_accounts,
+            lost_periods,
+            phone_change_due,
+        };
         reply::json(200, &estate)
     })
 }
 
 /// List the entries of an estate's notice board, including the notices of its polls.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board",
-    tag = "public", security(()), params(CommunityPath, BoardQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<BoardFeedItem>))))]
-fn list_public_board(call: Call, path: PathParams<CommunityPath>, query: QueryParams<BoardQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board",
+    tag = "public",
+    security(()),
+    params(CommunityPath, BoardQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<BoardFeedItem>)
+    ))
+)]
+fn list_public_board(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<BoardQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
         reply::json(200, &query.load_page(ctx, &community.id)?)
@@ -185,9 +247,14 @@ fn list_public_board(call: Call, path: PathParams<CommunityPath>, query: QueryPa
 }
 
 /// Get an entry of an estate's board.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}",
-    tag = "public", security(()), params(EntryPath),
-    responses((status = 200, description = "The entry", body = BoardEntry)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}",
+    tag = "public",
+    security(()),
+    params(EntryPath),
+    responses((status = 200, description = "The entry", body = BoardEntry))
+)]
 fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
@@ -199,9 +266,14 @@ fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 /// Download the exact bytes of an entry.
 ///
 /// The entry's `digest` is the SHA-256 of these bytes.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
-    tag = "public", security(()), params(EntryPath),
-    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
+    tag = "public",
+    security(()),
+    params(EntryPath),
+    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
+)]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
@@ -210,45 +282,98 @@ fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnsw
 }
 
 /// Get an entry as printable A4 pages, including each unit's share if it reports a final cost.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/print",
-    tag = "public", security(()), params(EntryPath),
-    responses((status = 200, description = "An HTML page with a print button", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}/print",
+    tag = "public",
+    security(()),
+    params(EntryPath),
+    responses((
+        status = 200,
+        description = "An HTML page with a print button",
+        body = String,
+        content_type = "text/html"
+    ))
+)]
 fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
         let entry = board::load_entry(ctx, &community.id, &path.entry)?;
         let (html, policy) = render_entry(ctx, &service, &community, &entry)?.to_html_with_policy();
-        Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
+        Ok(reply::with_header(
+            reply::with_html_headers(reply::raw(html), policy),
+            "X-Robots-Tag",
+            "noindex".into(),
+        ))
     })
 }
 
 /// List each unit's share of the final cost that an entry reports.
 ///
 /// The list contains no names. After the poll's data are erased, the status is `410`.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/shares",
-    tag = "public", security(()), params(EntryPath, VotersQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = Shares)))]
-fn list_final_shares(call: Call, path: PathParams<EntryPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}/shares",
+    tag = "public",
+    security(()),
+    params(EntryPath, VotersQuery),
+    responses((status = 200, description = "A page, by building, stair and room", body = Shares))
+)]
+fn list_final_shares(
+    call: Call,
+    path: PathParams<EntryPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number, unit } = query.parse()?;
         let community = communities::load_public(ctx, &path.community)?;
         let figures = board::load_entry(ctx, &community.id, &path.entry)?.figures()?;
-        let (_, table) = board::load_shares(ctx, &figures.and_then(|figures| figures.settlement).ok_or(Error::NotFound)?)?;
-        let unit = unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
-        let view = Shares::new(&table, unit.as_ref(), usize::try_from(after_number).unwrap_or(usize::MAX), limit);
-        Ok(reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into()))
+        let (_, table) = board::load_shares(
+            ctx,
+            &figures.and_then(|figures| figures.settlement).ok_or(Error::NotFound)?,
+        )?;
+        let unit =
+            unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
+        let view = Shares::new(
+            &table,
+            unit.as_ref(),
+            usize::try_from(after_number).unwrap_or(usize::MAX),
+            limit,
+        );
+        Ok(reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        ))
     })
 }
 
 /// Download an annex of an entry.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
-    tag = "public", security(()),
-    params(EntryAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))),
-        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
+    tag = "public",
+    security(()),
+    params(
+        EntryAnnexPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_entry_annex(call: Call, path: PathParams<EntryAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;

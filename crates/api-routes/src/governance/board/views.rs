@@ -30,7 +30,8 @@ pub(super) struct EntryPath {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardQuery {
-    /// Only entries of this kind. The notices of polls count as `notice`, and their results also as `decision`.
+    /// Only entries of this kind. The notices of polls count as `notice`, and their results also as
+    /// `decision`.
     kind: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -41,14 +42,34 @@ pub(super) struct BoardQuery {
 }
 
 impl BoardQuery {
-    pub(super) fn load_page(&self, ctx: &mut Context<'_>, community: &str) -> Result<Page<BoardFeedItem>> {
+    pub(super) fn load_page(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &str,
+    ) -> Result<Page<BoardFeedItem>> {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
         let limit = page.fetch_limit()?;
         let [at, tie_breaker] = page.after_key()?;
-        let kind = self.kind.as_deref().map(|word| fields::parse_enum("kind", word)).transpose().map_err(Error::from)?;
+        let kind = self
+            .kind
+            .as_deref()
+            .map(|word| fields::parse_enum("kind", word))
+            .transpose()
+            .map_err(Error::from)?;
         let before = (parse_cursor_key(&at, Millis::MAX)?, tie_breaker);
-        let items = feed::list_feed_page(ctx, community, kind, &before, usize::try_from(limit).unwrap_or(0))?;
-        Ok(Page::new(items, limit, |line| [line.key.0.to_string(), line.key.1.clone()], BoardFeedItem::from))
+        let items = feed::list_feed_page(
+            ctx,
+            community,
+            kind,
+            &before,
+            usize::try_from(limit).unwrap_or(0),
+        )?;
+        Ok(Page::new(
+            items,
+            limit,
+            |line| [line.key.0.to_string(), line.key.1.clone()],
+            BoardFeedItem::from,
+        ))
     }
 }
 
@@ -159,14 +180,22 @@ impl BoardPeriod {
         let parse_day = |pointer: &str, text: &str| {
             let day = text.parse::<Date>().ok().filter(|day| (1980..=2200).contains(&day.year()));
             day.ok_or_else(|| {
-                Error::field(pointer, "not_a_day", ["请填完整的日期，如 2027-03-31", "Give a whole date, such as 2027-03-31"])
+                Error::field(
+                    pointer,
+                    "not_a_day",
+                    ["请填完整的日期，如 2027-03-31", "Give a whole date, such as 2027-03-31"],
+                )
             })
         };
-        Ok(Window { from: parse_day("/period/from", &self.from)?, until: parse_day("/period/until", &self.until)? })
+        Ok(Window {
+            from: parse_day("/period/from", &self.from)?,
+            until: parse_day("/period/until", &self.until)?,
+        })
     }
 }
 
-/// The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` + `income` − `spent` = `closing`.
+/// The accounts of the common income (公共收益) for one period, in fen (0.01 yuan): `opening` +
+/// `income` − `spent` = `closing`.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardAccounts {
@@ -203,7 +232,9 @@ pub(super) struct LastAccounts {
 
 impl LastAccounts {
     pub(super) fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<Self>, Error> {
-        let Some((entry, (period, accounts))) = board::find_last_accounts(ctx, community)? else { return Ok(None) };
+        let Some((entry, (period, accounts))) = board::find_last_accounts(ctx, community)? else {
+            return Ok(None);
+        };
         let posted = board::load_entry(ctx, community, &entry)?;
         let changed = board::find_first_figures(ctx, &posted)?.is_some();
         Ok(Some(Self { entry, period: period.into(), accounts: accounts.into(), changed }))
@@ -252,8 +283,8 @@ struct BoardContent {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
-    /// The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
-    /// or posted later.
+    /// The closing balance of the previous period. Present only if it differs from `opening`,
+    /// because that period was corrected or posted later.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     previous_closing: Option<i64>,
@@ -266,7 +297,11 @@ impl BoardContent {
     fn new(content: Content, state: EntryState, previous_closing: Option<i64>) -> Self {
         Self {
             previous_closing,
-            annexes: if state == EntryState::Posted { convert_all(&content.annexes) } else { Vec::new() },
+            annexes: if state == EntryState::Posted {
+                convert_all(&content.annexes)
+            } else {
+                Vec::new()
+            },
             names: content.names.iter().map(ToString::to_string).collect(),
             title: content.title,
             text: content.text,
@@ -307,7 +342,10 @@ struct BoardFigures {
 }
 
 impl BoardFigures {
-    fn new(Remainder { title, text, link, period, accounts, settlement }: Remainder, previous_closing: Option<i64>) -> Self {
+    fn new(
+        Remainder { title, text, link, period, accounts, settlement }: Remainder,
+        previous_closing: Option<i64>,
+    ) -> Self {
         let period = period.map(Into::into);
         let accounts = accounts.map(Into::into);
         let settlement = settlement.map(Into::into);
@@ -342,8 +380,8 @@ pub(super) struct BoardEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     content: Option<BoardContent>,
-    /// Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be neither corrected nor
-    /// taken down.
+    /// Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
+    /// neither corrected nor taken down.
     origin: Origin,
     /// The role that entered it in the name of another body (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -359,7 +397,8 @@ pub(super) struct BoardEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     remainder: Option<BoardFigures>,
-    /// The accounts or the final cost as they were first posted, if this correction has other figures.
+    /// The accounts or the final cost as they were first posted, if this correction has other
+    /// figures.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     first_figures: Option<BoardFigures>,
@@ -368,7 +407,8 @@ pub(super) struct BoardEntry {
 impl BoardEntry {
     pub(super) fn new(ctx: &mut Context<'_>, entry: PostedEntry) -> Result<Self, Error> {
         let previous_closing = board::find_mismatched_closing_balance(ctx, &entry)?;
-        let first_figures = board::find_first_figures(ctx, &entry)?.map(|figures| BoardFigures::new(figures, None));
+        let first_figures =
+            board::find_first_figures(ctx, &entry)?.map(|figures| BoardFigures::new(figures, None));
         let remainder = entry.figures()?.filter(|_| entry.content.is_none());
         let PostedEntry { row, content, corrected_by } = entry;
         Ok(Self {

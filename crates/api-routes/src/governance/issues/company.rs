@@ -1,9 +1,13 @@
-//! The property company's accounts. They are invited like the staff, with the role `property_company`.
+//! The property company's accounts. They are invited like the staff, with the role
+//! `property_company`.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
+    add_routes,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::issues::company;
@@ -34,16 +38,32 @@ pub(super) fn routes(router: &mut Router) {
 /// List the property company's accounts.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/company-staff",
-    tag = "staff", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, ordered by account", body = inline(Page<CompanyStaffMember>))))]
-fn list_company_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/company-staff",
+    tag = "staff",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account",
+        body = inline(Page<CompanyStaffMember>)
+    ))
+)]
+fn list_company_staff(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, &access, &after, limit)?;
-        let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember { account: id, login, name };
+        let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember {
+            account: id,
+            login,
+            name,
+        };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_item))
     })
 }
@@ -51,8 +71,13 @@ fn list_company_staff(call: Call, path: PathParams<CommunityPath>, page: QueryPa
 /// Remove an account from the property company.
 ///
 /// This takes effect immediately. Only the chair and operators may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/company-staff/{account}",
-    tag = "staff", params(CompanyAccountPath), responses((status = 204, description = "Removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/company-staff/{account}",
+    tag = "staff",
+    params(CompanyAccountPath),
+    responses((status = 204, description = "Removed"))
+)]
 fn remove_company_staff(call: Call, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;

@@ -1,5 +1,5 @@
-//! Routes for handling issues. The chair, members and supervisors handle all issues; the property company only those assigned to
-//! it.
+//! Routes for handling issues. The chair, members and supervisors handle all issues; the property
+//! company only those assigned to it.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -7,8 +7,8 @@ use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, parse_cursor_key, to_rfc3339,
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Result, Router, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_flows::accounts::access::{self, IssueAccess};
 use yepiao_flows::accounts::idempotency::Reply;
@@ -21,7 +21,9 @@ use yepiao_flows::{Context, Right};
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{Scope, Subject};
 
-use crate::governance::issues::{IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number};
+use crate::governance::issues::{
+    IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,
+};
 
 /// Path parameters of an issue's photo.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -93,7 +95,8 @@ struct StaffIssuePage {
     count: IssueCounts,
 }
 
-/// The reporter's details and text. The property company gets empty strings for details that the reporter did not share.
+/// The reporter's details and text. The property company gets empty strings for details that the
+/// reporter did not share.
 #[derive(Serialize, ToSchema)]
 struct IssueDetails {
     name: String,
@@ -101,14 +104,15 @@ struct IssueDetails {
     contact: String,
     /// With the reporter's additions.
     text: String,
-    /// Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them.
+    /// Whether the reporter was signed in as an owner. If not, name, room and contact are as
+    /// somebody typed them.
     signed_in: bool,
     /// The details that the reporter agreed to share with the property company.
     shares: Vec<ReporterDetail>,
     /// The ids of the photos.
     photos: Vec<String>,
-    /// The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
-    /// law sets such a deadline.
+    /// The deadline that applies if the issue disputes information which the property company has
+    /// disclosed. Missing unless local law sets such a deadline.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disclosure_due: Option<DueDay>,
@@ -121,12 +125,13 @@ struct IssueAssignment {
     /// A summary without names.
     #[schema(min_length = 1, max_length = 200, example = "8 栋屋顶漏水")]
     summary: String,
-    /// The responsible party: `party_branch` (党支部), `residents_committee` (居委会), `owners_committee` (业委会) or
-    /// `property_company` (物业). An objection to a list cannot be assigned to the property company.
+    /// The responsible party: `party_branch` (党支部), `residents_committee` (居委会),
+    /// `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
+    /// assigned to the property company.
     #[schema(example = "property_company")]
     party: String,
-    /// The deadline for the answer. Omit it to keep the current deadline, which is initially calculated from the local rules.
-    /// That first deadline stays public.
+    /// The deadline for the answer. Omit it to keep the current deadline, which is initially
+    /// calculated from the local rules. That first deadline stays public.
     #[schema(format = Date)]
     due: Option<String>,
 
@@ -148,8 +153,9 @@ struct IssueAssignment {
 struct NewIssueReply {
     #[schema(min_length = 1, max_length = 2000)]
     text: String,
-    /// The party that gives the reply. The default is the responsible party. The property company can reply only in its own name.
-    /// A reply that the staff enter for another party than their own is marked 代录.
+    /// The party that gives the reply. The default is the responsible party. The property company
+    /// can reply only in its own name. A reply that the staff enter for another party than their
+    /// own is marked 代录.
     party: Option<String>,
     /// Whether this reply closes the issue. For an objection to a list, closed means answered.
     #[serde(default)]
@@ -172,7 +178,15 @@ struct NewIssueLink {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_issues, show_issue, look_at_issue, download_issue_photo, assign_issue, reply_to_issue);
+    add_routes!(
+        router,
+        list_issues,
+        show_issue,
+        look_at_issue,
+        download_issue_photo,
+        assign_issue,
+        reply_to_issue
+    );
     add_routes!(router, take_down_issue_reply, link_issue);
 }
 
@@ -190,11 +204,20 @@ fn respond_with_issue(ctx: &mut Context<'_>, access: &IssueAccess, row: Issue) -
 
 /// List issues and objections to named lists.
 ///
-/// The chair, members and supervisors get all issues. The property company gets only those assigned to it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/issues",
-    tag = "issues", params(CommunityPath, IssueQuery),
-    responses((status = 200, description = "A page, newest first", body = StaffIssuePage)))]
-fn list_issues(call: Call, path: PathParams<CommunityPath>, query: QueryParams<IssueQuery>) -> PendingAnswer {
+/// The chair, members and supervisors get all issues. The property company gets only those assigned
+/// to it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues",
+    tag = "issues",
+    params(CommunityPath, IssueQuery),
+    responses((status = 200, description = "A page, newest first", body = StaffIssuePage))
+)]
+fn list_issues(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<IssueQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
         if let Some(list) = query.list.as_deref().filter(|_| !access.is_company()) {
@@ -204,16 +227,31 @@ fn list_issues(call: Call, path: PathParams<CommunityPath>, query: QueryParams<I
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
         let filter = (query.list.as_deref(), query.closed);
-        let (rows, count) = issues::list_staff_page(ctx, &access, filter, parse_cursor_key(&before, i64::MAX)?, limit)?;
+        let (rows, count) = issues::list_staff_page(
+            ctx,
+            &access,
+            filter,
+            parse_cursor_key(&before, i64::MAX)?,
+            limit,
+        )?;
         let page = build_issue_page(ctx, rows, limit, |issue| to_staff_issue(&access, issue))?;
         reply::json(200, &StaffIssuePage { page, count: count.into() })
     })
 }
 
 /// Get an issue, without the reporter's text and personal details.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/issues/{issue}",
-    tag = "issues", params(IssuePath),
-    responses((status = 200, description = "The issue", body = StaffIssue, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues/{issue}",
+    tag = "issues",
+    params(IssuePath),
+    responses((
+        status = 200,
+        description = "The issue",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
@@ -224,9 +262,15 @@ fn show_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 
 /// Get an issue's text and the reporter's personal details.
 ///
-/// The access is recorded in the audit log. The property company may do this until the issue is closed.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/issues/{issue}/look",
-    tag = "issues", params(IssuePath), responses((status = 200, description = "The reporter's details and text", body = IssueDetails)))]
+/// The access is recorded in the audit log. The property company may do this until the issue is
+/// closed.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/look",
+    tag = "issues",
+    params(IssuePath),
+    responses((status = 200, description = "The reporter's details and text", body = IssueDetails))
+)]
 fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
@@ -249,15 +293,29 @@ fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 /// Download an issue's photo.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
-    tag = "issues", params(IssuePhotoPath),
-    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("Content-Disposition" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
+    tag = "issues",
+    params(IssuePhotoPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "application/octet-stream",
+        headers(("Content-Disposition" = String))
+    ))
+)]
 async fn download_issue_photo(call: Call, path: PathParams<IssuePhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
             let access = access::authorize_issues(ctx, caller, &path.community)?;
-            Ok(handle::load_photo_and_log_access(ctx, &access, parse_number(&path.issue)?, &path.picture)?)
+            Ok(handle::load_photo_and_log_access(
+                ctx,
+                &access,
+                parse_number(&path.issue)?,
+                &path.picture,
+            )?)
         })
         .await?;
     Ok(reply::file(row.media.as_str(), &row.id, &bytes))
@@ -266,11 +324,27 @@ async fn download_issue_photo(call: Call, path: PathParams<IssuePhotoPath>) -> A
 /// Accept an issue, or change its summary, responsible party or deadline.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/issues/{issue}/assignment",
-    tag = "issues", params(IssuePath, ("If-Match" = String, Header, description = "The issue's version, in quotation marks")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/issues/{issue}/assignment",
+    tag = "issues",
+    params(
+        IssuePath,
+        ("If-Match" = String, Header, description = "The issue's version, in quotation marks")
+    ),
     request_body = IssueAssignment,
-    responses((status = 200, description = "Assigned", body = StaffIssue, headers(("ETag" = String)))))]
-fn assign_issue(call: Call, path: PathParams<IssuePath>, body: Body<IssueAssignment>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Assigned",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
+fn assign_issue(
+    call: Call,
+    path: PathParams<IssuePath>,
+    body: Body<IssueAssignment>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
@@ -278,19 +352,34 @@ fn assign_issue(call: Call, path: PathParams<IssuePath>, body: Body<IssueAssignm
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
         let IssueAssignment { summary, party, due, .. } = body.read()?;
-        let row = handle::assign_issue(ctx, &staff, row, version, &Assignment { summary, party, due })?;
+        let row =
+            handle::assign_issue(ctx, &staff, row, version, &Assignment { summary, party, due })?;
         respond_with_issue(ctx, &access, row)
     })
 }
 
 /// Publish a progress report or the answer to an issue.
 ///
-/// If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
-/// SMS, where the registered templates allow it.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/issues/{issue}/replies",
-    tag = "issues", params(IssuePath), request_body = NewIssueReply,
-    responses((status = 200, description = "Published", body = StaffIssue, headers(("ETag" = String)))))]
-fn reply_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueReply>) -> PendingAnswer {
+/// If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+/// withdrawn. The reporter is told by SMS, where the registered templates allow it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/replies",
+    tag = "issues",
+    params(IssuePath),
+    request_body = NewIssueReply,
+    responses((
+        status = 200,
+        description = "Published",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
+fn reply_to_issue(
+    call: Call,
+    path: PathParams<IssuePath>,
+    body: Body<NewIssueReply>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
@@ -302,16 +391,28 @@ fn reply_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueRe
 
 /// Take down a reply's text.
 ///
-/// This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list without its text.
-/// Only the chair, members and supervisors may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
-    tag = "issues", params(IssueReplyPath), responses((status = 204, description = "Taken down")))]
+/// This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
+/// without its text. Only the chair, members and supervisors may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
+    tag = "issues",
+    params(IssueReplyPath),
+    responses((status = 204, description = "Taken down"))
+)]
 fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
         let id = path.issue.clone();
         let part = parse_number(&path.reply)?;
-        let request = Request { subject: Subject::Issue, id, part, scope: Scope::Text, ground: None, reason: String::new() };
+        let request = Request {
+            subject: Subject::Issue,
+            id,
+            part,
+            scope: Scope::Text,
+            ground: None,
+            reason: String::new(),
+        };
         take_downs::take_down(ctx, &staff, &request)?;
         Ok(reply::no_content())
     })
@@ -320,16 +421,26 @@ fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> Pendin
 /// Link an issue to a meeting, named list or poll that resulted from it.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/issues/{issue}/links",
-    tag = "issues", params(IssuePath), request_body = NewIssueLink,
-    responses((status = 200, description = "Linked", body = StaffIssue, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/links",
+    tag = "issues",
+    params(IssuePath),
+    request_body = NewIssueLink,
+    responses((status = 200, description = "Linked", body = StaffIssue, headers(("ETag" = String))))
+)]
 fn link_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueLink>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let NewIssueLink { kind, id } = body.read()?;
-        let row = links::add_link(ctx, &staff, row, Link { kind: fields::parse_enum("kind", &kind)?, id })?;
+        let row = links::add_link(
+            ctx,
+            &staff,
+            row,
+            Link { kind: fields::parse_enum("kind", &kind)?, id },
+        )?;
         respond_with_issue(ctx, &access, row)
     })
 }

@@ -1,5 +1,6 @@
-//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), their raisers ([`own`]), the staff and the property company
-//! ([`handle`]). [`company`] lists and removes the company's accounts.
+//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), their raisers
+//! ([`own`]), the staff and the property company ([`handle`]). [`company`] lists and removes the
+//! company's accounts.
 
 mod company;
 mod handle;
@@ -49,9 +50,11 @@ struct PublicIssue {
     /// When the issue was raised.
     #[schema(format = DateTime)]
     at: String,
-    /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
+    /// `new` until the staff accept the issue. An objection to a list is unresolved until it is
+    /// `closed`.
     state: IssueState,
-    /// When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+    /// When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+    /// `party` if it was never accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
@@ -70,12 +73,14 @@ struct PublicIssue {
     /// The deadline for the answer.
     #[schema(format = Date)]
     due: String,
-    /// The deadline that the issue had when it was raised. Present only if the staff have changed it.
+    /// The deadline that the issue had when it was raised. Present only if the staff have changed
+    /// it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     first_due: Option<String>,
     overdue: bool,
-    /// Whether it still waits for its answer after `first_due`. Moving the deadline does not end that.
+    /// Whether it still waits for its answer after `first_due`. Moving the deadline does not end
+    /// that.
     past_first_due: bool,
     /// Progress reports and answers, oldest first.
     replies: Vec<IssueReply>,
@@ -115,7 +120,8 @@ struct IssueLink {
     id: String,
     /// The stage of the linked item. In the stage `preparing`, only the staff can see the item.
     stage: LinkStage,
-    /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.
+    /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the
+    /// cancellation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     entry: Option<String>,
@@ -130,7 +136,8 @@ struct IssueCounts {
     /// The number of issues that the staff have not accepted yet. `open` includes them.
     waiting: i64,
     closed: i64,
-    /// Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
+    /// Among the objections to one list, the number that were withdrawn, if any. `closed` includes
+    /// them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     withdrawn: Option<i64>,
@@ -144,18 +151,30 @@ impl From<IssueCount> for IssueCounts {
 
 impl From<IssueProgress> for PublicIssue {
     fn from(progress: IssueProgress) -> Self {
-        let IssueProgress { row, is_overdue, is_past_first_due, first_due, withdrawn_at, take_downs, replies, links, .. } =
-            progress;
+        let IssueProgress {
+            row,
+            is_overdue,
+            is_past_first_due,
+            first_due,
+            withdrawn_at,
+            take_downs,
+            replies,
+            links,
+            ..
+        } = progress;
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
-        let to_reply = |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| IssueReply {
-            at: to_rfc3339(at),
-            party,
-            relayed: is_relayed,
-            relayed_by: is_relayed.then(|| relayed_by.unwrap_or(Enterer::Staff)),
-            taken_down: find_mark(position),
-            text,
-            closes,
-        };
+        let to_reply =
+            |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| {
+                IssueReply {
+                    at: to_rfc3339(at),
+                    party,
+                    relayed: is_relayed,
+                    relayed_by: is_relayed.then(|| relayed_by.unwrap_or(Enterer::Staff)),
+                    taken_down: find_mark(position),
+                    text,
+                    closes,
+                }
+            };
         Self {
             number: row.number,
             list: row.list_id,
@@ -172,7 +191,12 @@ impl From<IssueProgress> for PublicIssue {
             replies: (1_i64..).zip(replies).map(to_reply).collect(),
             links: links
                 .into_iter()
-                .map(|(Link { kind, id }, LinkTarget { stage, entry })| IssueLink { kind, id, stage, entry })
+                .map(|(Link { kind, id }, LinkTarget { stage, entry })| IssueLink {
+                    kind,
+                    id,
+                    stage,
+                    entry,
+                })
                 .collect(),
         }
     }
@@ -186,5 +210,10 @@ fn build_issue_page<T>(
 ) -> Result<Page<T>, Error> {
     let issues_with_progress: Vec<IssueProgress> =
         rows.into_iter().map(|row| issues::load_progress(ctx, row)).collect::<Result<_, _>>()?;
-    Ok(Page::new(issues_with_progress, fetch_limit, |issue| [issue.row.number.to_string()], to_view))
+    Ok(Page::new(
+        issues_with_progress,
+        fetch_limit,
+        |issue| [issue.row.number.to_string()],
+        to_view,
+    ))
 }

@@ -4,7 +4,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::own_statements::{NewAddition, OwnIssueView};
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes,
+};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::issues::own;
 use yepiao_flows::owners::pass;
@@ -25,16 +27,25 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List your own issues, as an owner.
 ///
-/// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/owner/issues",
-    tag = "issues", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The issues, with your own words", body = OwnIssues)))]
+/// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+/// your name and number.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/owner/issues",
+    tag = "issues",
+    security(()),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((status = 200, description = "The issues, with your own words", body = OwnIssues))
+)]
 fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         communities::load_public(ctx, &path.community)?;
         let owner = pass::authenticate_remembered(ctx, &path.community, &pass)?;
-        let items = own::list_own(ctx, &path.community, &owner)?.into_iter().map(OwnIssueView::from).collect();
+        let items = own::list_own(ctx, &path.community, &owner)?
+            .into_iter()
+            .map(OwnIssueView::from)
+            .collect();
         reply::json(200, &OwnIssues { items })
     })
 }
@@ -42,9 +53,15 @@ fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 /// Add to your own issue, or withdraw your objection to a named list.
 ///
 /// Both are possible until the issue is closed. Somebody else's issue gives `404`.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/issues/{issue}/additions",
-    tag = "issues", security(()), params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewAddition, responses((status = 204, description = "Stored")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/issues/{issue}/additions",
+    tag = "issues",
+    security(()),
+    params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    request_body = NewAddition,
+    responses((status = 204, description = "Stored"))
+)]
 async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAddition>) -> Answer {
     call.check_attempt_limit()?;
     let pass = call.secret();
@@ -53,7 +70,8 @@ async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAdd
         let addition = Addition::from(body.read()?);
         let owner = addition.authenticate(ctx, &path.community, &pass)?;
         own::add_to_issue(ctx, &path.community, &owner, parse_number(&path.issue)?, &addition)?;
-        // On PostgreSQL the number can be changed back between two statements, so the pass is checked again.
+        // On PostgreSQL the number can be changed back between two statements, so the pass is
+        // checked again.
         addition.authenticate(ctx, &path.community, &pass)?;
         Ok(Ok(reply::no_content()))
     })

@@ -8,8 +8,8 @@ use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
-    parse_cursor_key,
+    Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
+    Router, add_routes, parse_cursor_key,
 };
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::files::Kind;
@@ -19,14 +19,17 @@ use yepiao_flows::governance::issues::{self, links};
 use yepiao_flows::owners::raisers;
 use zeroize::Zeroizing;
 
-use crate::governance::issues::{IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number};
+use crate::governance::issues::{
+    IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,
+};
 
 /// Query parameters of the public list of issues.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct PublicIssueQuery {
-    /// The id of a named list, to get the objections to it. If omitted, the estate's general issues are returned.
+    /// The id of a named list, to get the objections to it. If omitted, the estate's general issues
+    /// are returned.
     list: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -36,8 +39,9 @@ struct PublicIssueQuery {
     limit: Option<String>,
 }
 
-/// A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
-/// required, and are not checked against the owner roll. With a pass they are taken from the roll.
+/// A new issue. The text and the personal details are not published. Without an owner's pass,
+/// `name`, `room` and `contact` are required, and are not checked against the owner roll. With a
+/// pass they are taken from the roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct IssueBody {
@@ -54,7 +58,8 @@ struct IssueBody {
     #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
-    /// A description of the problem. The property company can read it if the issue is assigned to the company.
+    /// A description of the problem. The property company can read it if the issue is assigned to
+    /// the company.
     #[schema(value_type = String, min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
     /// Which of `name`, `room` and `contact` the property company may see. By default none.
@@ -91,10 +96,19 @@ pub(super) fn routes(router: &mut Router) {
 /// List an estate's issues, or the objections to a named list.
 ///
 /// Issues that the staff have not accepted yet are counted but not listed.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/issues",
-    tag = "issues", security(()), params(CommunityPath, PublicIssueQuery),
-    responses((status = 200, description = "A page, newest first", body = PublicIssues)))]
-fn list_public_issues(call: Call, path: PathParams<CommunityPath>, query: QueryParams<PublicIssueQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/issues",
+    tag = "issues",
+    security(()),
+    params(CommunityPath, PublicIssueQuery),
+    responses((status = 200, description = "A page, newest first", body = PublicIssues))
+)]
+fn list_public_issues(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<PublicIssueQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
         let list = query.list.as_deref();
@@ -104,15 +118,30 @@ fn list_public_issues(call: Call, path: PathParams<CommunityPath>, query: QueryP
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
-        let rows = issues::list_public_page(ctx, &community, list, parse_cursor_key(&before, i64::MAX)?, limit)?;
+        let rows = issues::list_public_page(
+            ctx,
+            &community,
+            list,
+            parse_cursor_key(&before, i64::MAX)?,
+            limit,
+        )?;
         let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
-        reply::json(200, &PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() })
+        reply::json(
+            200,
+            &PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() },
+        )
     })
 }
 
 /// Get an issue with its public replies.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/issues/{issue}",
-    tag = "issues", security(()), params(IssuePath), responses((status = 200, description = "The issue", body = PublicIssue)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/issues/{issue}",
+    tag = "issues",
+    security(()),
+    params(IssuePath),
+    responses((status = 200, description = "The issue", body = PublicIssue))
+)]
 fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let row = issues::find_public_issue(ctx, &path.community, parse_number(&path.issue)?)?;
@@ -122,12 +151,25 @@ fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 
 /// Raise an issue, or object to a named list.
 ///
-/// Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
-/// accepted yet gets the existing number.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/issues",
-    tag = "issues", security(()), request_body = IssueBody,
-    params(CommunityPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "An owner's pass, to raise it as that owner")),
-    responses((status = 201, description = "Number and secret", body = RaisedIssue)))]
+/// Anybody may do this, including people outside the buildings that the list covers. An exact
+/// duplicate of an issue that is not accepted yet gets the existing number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/issues",
+    tag = "issues",
+    security(()),
+    request_body = IssueBody,
+    params(
+        CommunityPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "An owner's pass, to raise it as that owner"
+        )
+    ),
+    responses((status = 201, description = "Number and secret", body = RaisedIssue))
+)]
 async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<IssueBody>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Issue);
@@ -145,12 +187,21 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
 
 /// Add a photo to an issue.
 ///
-/// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while the issue is not closed.
-/// Location and camera data are removed. Photos are not published.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/issues/{issue}/photos",
-    tag = "issues", security(()), params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The issue's secret")),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
-    responses((status = 204, description = "Stored")))]
+/// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while
+/// the issue is not closed. Location and camera data are removed. Photos are not published.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/issues/{issue}/photos",
+    tag = "issues",
+    security(()),
+    params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The issue's secret")),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((status = 204, description = "Stored"))
+)]
 async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let path = path.into_inner();
@@ -159,10 +210,19 @@ async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Paylo
     let secret_copy = secret.clone();
     let number = call
         .query_anonymous_value(move |ctx| {
-            Ok(raise::authorize_photo_upload(ctx, &path_copy.community, parse_number(&path_copy.issue)?, &secret_copy)?.number)
+            Ok(raise::authorize_photo_upload(
+                ctx,
+                &path_copy.community,
+                parse_number(&path_copy.issue)?,
+                &secret_copy,
+            )?
+            .number)
         })
         .await?;
     let upload = call.receive_upload(payload, Kind::Issue, Uploader::Visitor).await?;
-    call.write_anonymous_value(move |ctx| Ok(raise::add_photo(ctx, &path.community, number, &secret, &upload)?)).await?;
+    call.write_anonymous_value(move |ctx| {
+        Ok(raise::add_photo(ctx, &path.community, number, &secret, &upload)?)
+    })
+    .await?;
     Ok(reply::send(reply::no_content()))
 }

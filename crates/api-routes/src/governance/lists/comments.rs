@@ -51,13 +51,17 @@ struct ListCommentAnswer {
 
 impl From<Comment> for ListComment {
     fn from(Comment { row, text, answer }: Comment) -> Self {
-        let answer = answer.map(|comments::CommentAnswer { is_adopted, reason, text, at }| ListCommentAnswer {
-            adopted: is_adopted,
-            reason,
-            text,
-            at: to_rfc3339(at),
+        let answer = answer.map(|comments::CommentAnswer { is_adopted, reason, text, at }| {
+            ListCommentAnswer { adopted: is_adopted, reason, text, at: to_rfc3339(at) }
         });
-        Self { number: row.number, paragraph: row.paragraph, text, at: to_rfc3339(row.created_at), answer, taken_down: None }
+        Self {
+            number: row.number,
+            paragraph: row.paragraph,
+            text,
+            at: to_rfc3339(row.created_at),
+            answer,
+            taken_down: None,
+        }
     }
 }
 
@@ -70,10 +74,17 @@ struct ListComments {
 }
 
 impl ListComments {
-    fn new(ctx: &mut Context<'_>, list: &str, received: usize, comments: Vec<Comment>) -> flows::Result<Self> {
+    fn new(
+        ctx: &mut Context<'_>,
+        list: &str,
+        received: usize,
+        comments: Vec<Comment>,
+    ) -> flows::Result<Self> {
         let mut marks = TakeDownMark::of_parts(ctx, list)?;
-        let to_item =
-            |comment: Comment| ListComment { taken_down: marks.remove(&comment.row.number), ..ListComment::from(comment) };
+        let to_item = |comment: Comment| ListComment {
+            taken_down: marks.remove(&comment.row.number),
+            ..ListComment::from(comment)
+        };
         Ok(Self { received, items: comments.into_iter().map(to_item).collect() })
     }
 }
@@ -88,7 +99,8 @@ struct NewListCommentAnswer {
     #[serde(default)]
     #[schema(max_length = 1000)]
     reason: String,
-    /// A summary that is published instead of the original text. Use it if the text reveals its author or names a person.
+    /// A summary that is published instead of the original text. Use it if the text reveals its
+    /// author or names a person.
     #[serde(default)]
     #[schema(max_length = 1000)]
     summary: String,
@@ -112,8 +124,13 @@ pub(super) fn routes(router: &mut Router) {
 /// Read all comments on a draft.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/comments",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/comments",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The comments", body = ListComments))
+)]
 async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
@@ -127,22 +144,46 @@ async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
 /// Answer a comment, and publish the comment with its answer.
 ///
 /// This also works after the list is closed. A second answer replaces the first.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
-    tag = "lists", params(CommentPath), request_body = NewListCommentAnswer,
-    responses((status = 200, description = "Answered", body = ListComment)))]
-fn answer_comment(call: Call, path: PathParams<CommentPath>, body: Body<NewListCommentAnswer>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
+    tag = "lists",
+    params(CommentPath),
+    request_body = NewListCommentAnswer,
+    responses((status = 200, description = "Answered", body = ListComment))
+)]
+fn answer_comment(
+    call: Call,
+    path: PathParams<CommentPath>,
+    body: Body<NewListCommentAnswer>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let NewListCommentAnswer { adopted, reason, summary } = body.read()?;
         let input = AnswerInput { is_adopted: adopted, reason, summary };
-        reply::json(200, &ListComment::from(comments::answer_comment(ctx, &access, &list, path.comment, &input)?))
+        reply::json(
+            200,
+            &ListComment::from(comments::answer_comment(
+                ctx,
+                &access,
+                &list,
+                path.comment,
+                &input,
+            )?),
+        )
     })
 }
 
 /// List the answered comments on a draft.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/comments",
-    tag = "lists", security(()), params(ListPath), responses((status = 200, description = "The comments", body = ListComments)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists/{list}/comments",
+    tag = "lists",
+    security(()),
+    params(ListPath),
+    responses((status = 200, description = "The comments", body = ListComments))
+)]
 fn list_public_comments(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;

@@ -1,4 +1,5 @@
-//! Staff routes for entering and reading a list's lines (the voters' responses), and for scans of signed papers.
+//! Staff routes for entering and reading a list's lines (the voters' responses), and for scans of
+//! signed papers.
 
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
@@ -11,7 +12,9 @@ use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::list::{LineMark, Status, Way};
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::{fields, files};
@@ -63,22 +66,25 @@ struct NewListLine {
     /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`.
+    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a
+    /// question with `multiple`.
     #[serde(default)]
     choices: Vec<Vec<usize>>,
     comment: Option<ListRemark>,
     /// Set to true if the owner withdraws their earlier response.
     #[serde(default)]
     withdraw: bool,
-    /// Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
-    /// than this one. Only `paper` and `mandate` lines can be corrected, also withdrawals; comments on a draft cannot.
+    /// Set to true if the voter's latest line was entered wrongly. That line then stops counting,
+    /// even if it was signed later than this one. Only `paper` and `mandate` lines can be
+    /// corrected, also withdrawals; comments on a draft cannot.
     #[serde(default)]
     corrects: bool,
-    /// When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
-    /// now.
+    /// When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
+    /// future time is treated as now.
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
-    /// Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box. It needs a stroke.
+    /// Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
+    /// It needs a stroke.
     #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
     /// Required for `paper` and `mandate`: the id of the scan.
@@ -99,14 +105,38 @@ struct NewListLine {
 impl NewListLine {
     /// Returns the voter's key and the line.
     fn parse(self, now: Millis) -> Result<(String, NewLine), Error> {
-        let Self { id, voter, way, answers, choices, comment, withdraw, at, signature, scan, agent, .. } = self;
+        let Self {
+            id,
+            voter,
+            way,
+            answers,
+            choices,
+            comment,
+            withdraw,
+            at,
+            signature,
+            scan,
+            agent,
+            ..
+        } = self;
         let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
         let answers = parse_answers(answers, choices)?;
-        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
+        let statement =
+            Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         let evidence = Evidence { signature, scan, agent };
         Ok((
             voter,
-            NewLine { id, way, at, statement, evidence, entered_by: None, corrects: None, sender: None, petition_note: None },
+            NewLine {
+                id,
+                way,
+                at,
+                statement,
+                evidence,
+                entered_by: None,
+                corrects: None,
+                sender: None,
+                petition_note: None,
+            },
         ))
     }
 }
@@ -120,7 +150,8 @@ struct ListHousehold {
     building: String,
     stair: String,
     room: String,
-    /// The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings.
+    /// The voter's flats in the buildings that the list covers. Canvassers get only the flats in
+    /// their own buildings.
     units: Vec<Address>,
     /// The owner's masked name, such as `王**`.
     name: String,
@@ -144,13 +175,28 @@ struct ListHousehold {
 }
 
 impl From<Household> for ListHousehold {
-    fn from(Household { key, units, masked_name, area, has_phone, answered, withdrawn }: Household) -> Self {
+    fn from(
+        Household { key, units, masked_name, area, has_phone, answered, withdrawn }: Household,
+    ) -> Self {
         let first_unit = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
         let (building, stair, room) = first_unit.unwrap_or_default();
         let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
         let units = convert_all(units);
         let answered = answered.is_some();
-        Self { voter: key, building, stair, room, units, name: masked_name, area, has_phone, answered, way, at, withdrawn }
+        Self {
+            voter: key,
+            building,
+            stair,
+            room,
+            units,
+            name: masked_name,
+            area,
+            has_phone,
+            answered,
+            way,
+            at,
+            withdrawn,
+        }
     }
 }
 
@@ -158,7 +204,8 @@ impl From<Household> for ListHousehold {
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct HouseholdQuery {
-    /// Returns only the voters of this flat, or of this building, stair or room, in any spelling: `3-1-0501`, `三栋一单元`, `501`.
+    /// Returns only the voters of this flat, or of this building, stair or room, in any spelling:
+    /// `3-1-0501`, `三栋一单元`, `501`.
     #[param(max_length = 100)]
     q: Option<String>,
 }
@@ -200,9 +247,11 @@ struct ListLine {
     name: String,
     /// The area in 0.01 m².
     area: u64,
-    /// For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal.
+    /// For each question, the index of the chosen option, or `null` for no answer. Empty for a
+    /// withdrawal.
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
+    /// first.
     choices: Vec<Vec<usize>>,
     /// Whether the line is a withdrawal, also if another line has replaced it.
     withdraws: bool,
@@ -218,7 +267,8 @@ struct ListLine {
     /// When the service received the line.
     #[schema(format = DateTime)]
     recorded_at: String,
-    /// Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer no longer owns the flat.
+    /// Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
+    /// no longer owns the flat.
     status: Status,
     marks: Vec<LineMark>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -240,7 +290,12 @@ struct ListLine {
 impl From<LineDetails> for ListLine {
     fn from(LineDetails { line, voter_key, evidence, entered_by_name }: LineDetails) -> Self {
         let RankedLine {
-            row, content: LineContent { units, names, area, way, statement, .. }, status, marks, is_mistyped, ..
+            row,
+            content: LineContent { units, names, area, way, statement, .. },
+            status,
+            marks,
+            is_mistyped,
+            ..
         } = line;
         let (answers, choices) = to_answer_fields(&statement.answers);
         let Evidence { signature, scan, agent } = evidence;
@@ -286,7 +341,12 @@ struct ListScan {
 
 impl From<File> for ListScan {
     fn from(file: File) -> Self {
-        Self { id: file.id, media: file.media, bytes: file.bytes, created_at: to_rfc3339(file.created_at) }
+        Self {
+            id: file.id,
+            media: file.media,
+            bytes: file.bytes,
+            created_at: to_rfc3339(file.created_at),
+        }
     }
 }
 
@@ -308,34 +368,63 @@ struct ScanPath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_households, enter_line, list_lines, upload_scan, list_scans, download_scan);
+    add_routes!(
+        router,
+        list_households,
+        enter_line,
+        list_lines,
+        upload_scan,
+        list_scans,
+        download_scan
+    );
 }
 
 /// List the voters of a named list.
 ///
-/// The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/households",
-    tag = "lists", params(ListPath, HouseholdQuery), responses((status = 200, description = "The voters", body = ListHouseholds)))]
-fn list_households(call: Call, path: PathParams<ListPath>, query: QueryParams<HouseholdQuery>) -> PendingAnswer {
+/// The result is not paged, so that a phone can store it for visits without a network. Canvassers
+/// get only their own buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/households",
+    tag = "lists",
+    params(ListPath, HouseholdQuery),
+    responses((status = 200, description = "The voters", body = ListHouseholds))
+)]
+fn list_households(
+    call: Call,
+    path: PathParams<ListPath>,
+    query: QueryParams<HouseholdQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
-        let households = match fields::query("q", query.q.as_deref())?.filter(|words| !words.trim().is_empty()) {
+        let households = match fields::query("q", query.q.as_deref())?
+            .filter(|words| !words.trim().is_empty())
+        {
             Some(words) => entry::search_households(ctx, &access, &list, &words)?,
             None => entry::list_households(ctx, &access, &list)?,
         };
-        reply::json(200, &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) })
+        reply::json(
+            200,
+            &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) },
+        )
     })
 }
 
 /// Enter a response (line) on behalf of an owner.
 ///
-/// Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed, at the
-/// latest until `entry_ends_at`. It replaces a response that was signed later only if `corrects` is set. Canvassers may
-/// enter responses only for their own buildings.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/lines",
-    tag = "lists", params(ListPath), request_body = NewListLine,
-    responses((status = 200, description = "The line is stored", body = LineEntryResult)))]
+/// Sending the same `id` again has no effect. A response signed before `closes_at` is accepted
+/// until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
+/// signed later only if `corrects` is set. Canvassers may enter responses only for their own
+/// buildings.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists",
+    params(ListPath),
+    request_body = NewListLine,
+    responses((status = 200, description = "The line is stored", body = LineEntryResult))
+)]
 fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
@@ -348,31 +437,51 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
             entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
         let household = household.into();
         let receipt = receipt.map(ListReceipt::from);
-        reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household, receipt })
+        reply::json(
+            200,
+            &LineEntryResult { id, counts, told: is_owner_notified, household, receipt },
+        )
     })
 }
 
 /// List the responses (lines) to a list, with names and signatures.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/lines",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The lines", body = ListLines)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The lines", body = ListLines))
+)]
 async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
-        reply::json(200, &ListLines { items: convert_all(lines::load_and_log_access(ctx, &access, &list)?) })
+        reply::json(
+            200,
+            &ListLines { items: convert_all(lines::load_and_log_access(ctx, &access, &list)?) },
+        )
     });
     Ok(reply::send(reply_future.await?))
 }
 
 /// Upload a scan of a signed sheet or of a proxy's mandate.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/scans",
-    tag = "lists", params(ListPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
-    responses((status = 201, description = "Stored", body = ListScan)))]
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
+/// have up to 500 scans.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists",
+    params(ListPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The PDF or picture"
+    ),
+    responses((status = 201, description = "Stored", body = ListScan))
+)]
 async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -> Answer {
     let community = path.community.clone();
     let id = path.list.clone();
@@ -391,8 +500,13 @@ async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -
 }
 
 /// List the scans of a list.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The scans", body = ListScans)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The scans", body = ListScans))
+)]
 fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
@@ -404,9 +518,17 @@ fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 /// Download a scan.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
-    tag = "lists", params(ScanPath),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
+    tag = "lists",
+    params(ScanPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
 async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
     let scan_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;

@@ -1,4 +1,5 @@
-//! Named lists (签名册): the staff write, publish and close them. These routes treat petitions as not found.
+//! Named lists (签名册): the staff write, publish and close them. These routes treat petitions as
+//! not found.
 
 mod comments;
 mod evidence;
@@ -14,7 +15,10 @@ use yepiao_api::http::body::{IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ExtentPart, convert_all};
 use yepiao_api::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
-use yepiao_api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router,
+    add_routes,
+};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose};
 use yepiao_election::outcome::Subject;
@@ -33,7 +37,8 @@ struct NewNamedList {
     purpose: Purpose,
     #[schema(min_length = 1, max_length = 100, example = "3栋1单元加装电梯")]
     title: String,
-    /// The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion survey.
+    /// The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
+    /// survey.
     #[serde(default)]
     #[schema(max_length = 30000)]
     text: String,
@@ -42,12 +47,13 @@ struct NewNamedList {
     extent: Vec<ExtentPart>,
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The questions of an opinion survey. A signed vote automatically gets one question, with the options 同意 (for), 反对
-    /// (against) and 弃权 (abstain).
+    /// The questions of an opinion survey. A signed vote automatically gets one question, with the
+    /// options 同意 (for), 反对 (against) and 弃权 (abstain).
     #[serde(default)]
     #[schema(max_items = 10)]
     questions: Vec<ListQuestion>,
-    /// The legal category of a signed vote's proposal. The default is `rebuilding`, which covers adding a lift.
+    /// The legal category of a signed vote's proposal. The default is `rebuilding`, which covers
+    /// adding a lift.
     subject: Option<Subject>,
     /// The body that asks the owners. The default is `preparatory_group`.
     convener: Option<Convener>,
@@ -75,7 +81,9 @@ struct NewNamedList {
 
 impl NewNamedList {
     fn into_parts(self) -> (Purpose, Content) {
-        let Self { purpose, title, text, extent, annexes, questions, subject, convener, days, .. } = self;
+        let Self {
+            purpose, title, text, extent, annexes, questions, subject, convener, days, ..
+        } = self;
         let extent = convert_all(extent);
         let annexes = convert_all(annexes);
         let questions = convert_all(questions);
@@ -112,12 +120,17 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// Closes the estate's lists whose time is up, so that a reader need not wait for the scheduler. A failure is left to the
-/// scheduler, which logs it.
+/// Closes the estate's lists whose time is up, so that a reader need not wait for the scheduler. A
+/// failure is left to the scheduler, which logs it.
 async fn close_due_lists(call: &Call, community: &str) {
-    let due = call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
+    let due =
+        call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
     for (estate, id) in due.into_iter().filter(|(estate, _)| estate == community) {
-        if call.write_anonymous_value(move |ctx| Ok(ending::close_due_list(ctx, &estate, &id)?)).await.is_err() {
+        if call
+            .write_anonymous_value(move |ctx| Ok(ending::close_due_list(ctx, &estate, &id)?))
+            .await
+            .is_err()
+        {
             return;
         }
     }
@@ -133,8 +146,13 @@ fn respond_with_lists(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Repl
 }
 
 /// List the named lists of a community.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists",
-    tag = "lists", params(CommunityPath), responses((status = 200, description = "The lists", body = NamedLists)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists",
+    tag = "lists",
+    params(CommunityPath),
+    responses((status = 200, description = "The lists", body = NamedLists))
+)]
 async fn list_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_signed_in(move |ctx, caller| {
@@ -147,11 +165,26 @@ async fn list_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
 
 /// Create the draft of a named list.
 ///
-/// A list is independent of any poll. A community can have at most 30 lists that are drafts or running.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists",
-    tag = "lists", params(CommunityPath), request_body = NewNamedList,
-    responses((status = 201, description = "The draft", body = ListView, headers(("ETag" = String)))))]
-fn create_list(call: Call, path: PathParams<CommunityPath>, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> PendingAnswer {
+/// A list is independent of any poll. A community can have at most 30 lists that are drafts or
+/// running.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists",
+    tag = "lists",
+    params(CommunityPath),
+    request_body = NewNamedList,
+    responses((
+        status = 201,
+        description = "The draft",
+        body = ListView,
+        headers(("ETag" = String))
+    ))
+)]
+fn create_list(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<NewNamedList, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let (purpose, content) = body.read()?.into_parts();
@@ -161,9 +194,13 @@ fn create_list(call: Call, path: PathParams<CommunityPath>, body: Body<NewNamedL
 }
 
 /// Get a named list.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists", params(ListPath),
-    responses((status = 200, description = "The list", body = ListView, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The list", body = ListView, headers(("ETag" = String))))
+)]
 async fn show_list(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_signed_in(move |ctx, caller| {
@@ -175,10 +212,22 @@ async fn show_list(call: Call, path: PathParams<ListPath>) -> Answer {
 }
 
 /// Change the draft of a named list.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists", params(ListPath, ("If-Match" = String, Header, description = "The list's version, in quotation marks")),
-    request_body = NewNamedList, responses((status = 200, description = "Changed", body = ListView, headers(("ETag" = String)))))]
-fn update_list(call: Call, path: PathParams<ListPath>, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> PendingAnswer {
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/lists/{list}",
+    tag = "lists",
+    params(
+        ListPath,
+        ("If-Match" = String, Header, description = "The list's version, in quotation marks")
+    ),
+    request_body = NewNamedList,
+    responses((status = 200, description = "Changed", body = ListView, headers(("ETag" = String))))
+)]
+fn update_list(
+    call: Call,
+    path: PathParams<ListPath>,
+    body: Body<NewNamedList, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -193,8 +242,13 @@ fn update_list(call: Call, path: PathParams<ListPath>, body: Body<NewNamedList, 
 }
 
 /// Delete the draft of a named list.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists", params(ListPath), responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/lists/{list}",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -206,11 +260,20 @@ fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Publish a named list.
 ///
-/// After this, the content cannot be changed. A signed vote opens automatically after the notice period in the estate's rules.
-/// Other lists open at once.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/publish",
-    tag = "lists", params(ListPath),
-    responses((status = 200, description = "Published", body = ListView, headers(("ETag" = String)))))]
+/// After this, the content cannot be changed. A signed vote opens automatically after the notice
+/// period in the estate's rules. Other lists open at once.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/publish",
+    tag = "lists",
+    params(ListPath),
+    responses((
+        status = 200,
+        description = "Published",
+        body = ListView,
+        headers(("ETag" = String))
+    ))
+)]
 fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -222,12 +285,17 @@ fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Close a named list and publish its totals.
 ///
-/// The responses are checked against the roll as it was at `closes_at`, and the totals and the table become final. A list can be
-/// closed before `closes_at` only if it is an opinion survey or if every voter has responded; taking silent owners off the roll
-/// does not help. At `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/close",
-    tag = "lists", params(ListPath),
-    responses((status = 200, description = "Closed", body = ListView, headers(("ETag" = String)))))]
+/// The responses are checked against the roll as it was at `closes_at`, and the totals and the
+/// table become final. A list can be closed before `closes_at` only if it is an opinion survey or
+/// if every voter has responded; taking silent owners off the roll does not help. At
+/// `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/close",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "Closed", body = ListView, headers(("ETag" = String))))
+)]
 fn close_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -239,12 +307,26 @@ fn close_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Cancel a published list.
 ///
-/// The list stays public with the reason, and gets no `totals`. A signed vote in which owners have voted publishes its
-/// `head_count`, also on the board. It cannot be cancelled after `closes_at`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/cancel",
-    tag = "lists", params(ListPath), request_body = ListCancellation,
-    responses((status = 200, description = "Cancelled", body = ListView, headers(("ETag" = String)))))]
-fn cancel_list(call: Call, path: PathParams<ListPath>, body: Body<ListCancellation>) -> PendingAnswer {
+/// The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
+/// voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/cancel",
+    tag = "lists",
+    params(ListPath),
+    request_body = ListCancellation,
+    responses((
+        status = 200,
+        description = "Cancelled",
+        body = ListView,
+        headers(("ETag" = String))
+    ))
+)]
+fn cancel_list(
+    call: Call,
+    path: PathParams<ListPath>,
+    body: Body<ListCancellation>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let mut list = lists::lock_for_ending(ctx, &access, &path.list)?;
@@ -256,8 +338,13 @@ fn cancel_list(call: Call, path: PathParams<ListPath>, body: Body<ListCancellati
 /// Get the current totals of a list.
 ///
 /// The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/progress",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The totals", body = TotalsView)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/progress",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The totals", body = TotalsView))
+)]
 fn show_progress(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;

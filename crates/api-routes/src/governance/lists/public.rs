@@ -8,7 +8,9 @@ use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
@@ -40,7 +42,8 @@ struct NewResponse {
     /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`.
+    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a
+    /// question with `multiple`.
     #[serde(default)]
     choices: Vec<Vec<usize>>,
     comment: Option<ListRemark>,
@@ -63,12 +66,14 @@ struct MyParticipation {
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
-    /// A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
-    /// 0.4.0 ended the list.
+    /// A receipt for each of the voter's lines, oldest first, also for those that the staff
+    /// entered. Empty if a program before 0.4.0 ended the list.
     receipts: Vec<ListReceipt>,
-    /// Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
+    /// Whether the owner was taken off the roll between the publication and the deadline. The
+    /// response then does not count.
     left_out: bool,
-    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
+    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
+    /// shares.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     share: Option<u64>,
@@ -79,7 +84,8 @@ struct MyParticipation {
 #[schema(as = OwnLine)]
 struct MyResponse {
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
+    /// first.
     choices: Vec<Vec<usize>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -104,20 +110,43 @@ impl From<RankedLine> for MyResponse {
 }
 
 impl From<Participation> for MyParticipation {
-    fn from(Participation { units, area, last, comments, receipts, is_left_out, share }: Participation) -> Self {
+    fn from(
+        Participation { units, area, last, comments, receipts, is_left_out, share }: Participation,
+    ) -> Self {
         let line = last.map(MyResponse::from);
         let comments = convert_all(comments);
-        Self { units: convert_all(units), area, line, comments, receipts: convert_all(receipts), left_out: is_left_out, share }
+        Self {
+            units: convert_all(units),
+            area,
+            line,
+            comments,
+            receipts: convert_all(receipts),
+            left_out: is_left_out,
+            share,
+        }
     }
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_public_lists, show_public_list, download_list_annex, show_own_line, add_own_line);
+    add_routes!(
+        router,
+        list_public_lists,
+        show_public_list,
+        download_list_annex,
+        show_own_line,
+        add_own_line
+    );
 }
 
 /// List the published lists of an estate.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists",
-    tag = "lists", security(()), params(CommunityPath), responses((status = 200, description = "The lists", body = NamedLists)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists",
+    tag = "lists",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The lists", body = NamedLists))
+)]
 async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_anonymous(move |ctx| {
@@ -128,8 +157,14 @@ async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answe
 }
 
 /// Get a published list.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}",
-    tag = "lists", security(()), params(ListPath), responses((status = 200, description = "The list", body = ListView)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists/{list}",
+    tag = "lists",
+    security(()),
+    params(ListPath),
+    responses((status = 200, description = "The list", body = ListView))
+)]
 async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_anonymous(move |ctx| {
@@ -140,16 +175,34 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
 }
 
 /// Download an annex of a published list.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
-    tag = "lists", security(()),
-    params(ListAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String))),
-        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-        headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
+    tag = "lists",
+    security(()),
+    params(
+        ListAnnexPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
-    let annex_future =
-        call.query_anonymous_value(move |ctx| Ok(lists::find_public_annex(ctx, &path.community, &path.list, &path.sha256)?));
+    let annex_future = call.query_anonymous_value(move |ctx| {
+        Ok(lists::find_public_annex(ctx, &path.community, &path.list, &path.sha256)?)
+    });
     let (title, file) = annex_future.await?;
     send_annex(&call, &title, file).await
 }
@@ -157,9 +210,18 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
 /// Get your own response to a list, as an owner.
 ///
 /// A signed vote needs a pass from a code. Other lists also take a remembered pass.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists/{list}/own",
+    tag = "lists",
+    security(()),
+    params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((
+        status = 200,
+        description = "The owner's flats, latest response and comments",
+        body = MyParticipation
+    ))
+)]
 fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -171,16 +233,28 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Respond to a list, as an owner.
 ///
-/// The response is not secret: the chair, the members and the supervisors can read it with the owner's name. It replaces the
-/// voter's earlier response, except that comments on a draft accumulate. A voter can send at most 30 responses to one list.
+/// The response is not secret: the chair, the members and the supervisors can read it with the
+/// owner's name. It replaces the voter's earlier response, except that comments on a draft
+/// accumulate. A voter can send at most 30 responses to one list.
 ///
-/// If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
-/// from another number.
+/// If the staff gave the voter this phone number after the publication, the response is marked, and
+/// it does not replace one from another number.
 ///
-/// A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewResponse, responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
+/// A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
+/// response `remembered`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/lists/{list}/own",
+    tag = "lists",
+    security(()),
+    params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    request_body = NewResponse,
+    responses((
+        status = 200,
+        description = "The owner's flats, latest response and comments",
+        body = MyParticipation
+    ))
+)]
 async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResponse>) -> Answer {
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -188,9 +262,11 @@ async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResp
         let NewResponse { id, answers, choices, comment, withdraw } = body.read()?;
         let owner = own::authenticate(ctx, &list, &pass)?;
         let answers = parse_answers(answers, choices)?;
-        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
+        let statement =
+            Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         let participation = own::submit_response(ctx, &list, &owner, id, statement)?;
-        // On PostgreSQL the number can be changed back between two statements, and the line would pass for the owner's.
+        // On PostgreSQL the number can be changed back between two statements, and the line would
+        // pass for the owner's.
         own::authenticate(ctx, &list, &pass)?;
         Ok(Ok(reply::json(200, &MyParticipation::from(participation))?))
     })

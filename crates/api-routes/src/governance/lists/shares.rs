@@ -43,7 +43,8 @@ impl From<ListPayer> for Payer {
     }
 }
 
-/// The published cost shares. They are given per floor, because a list of paying flats would reveal who voted in favour.
+/// The published cost shares. They are given per floor, because a list of paying flats would reveal
+/// who voted in favour.
 #[derive(Serialize, ToSchema)]
 struct PublicListShares {
     /// The total cost in fen (0.01 yuan).
@@ -69,7 +70,10 @@ struct ListFloorShare {
 
 impl From<ShareSummary> for PublicListShares {
     fn from(ShareSummary { amount, is_agreed, floors, saved_at }: ShareSummary) -> Self {
-        let floors = floors.into_iter().map(|FloorShare { floor, least, most }| ListFloorShare { floor, least, most }).collect();
+        let floors = floors
+            .into_iter()
+            .map(|FloorShare { floor, least, most }| ListFloorShare { floor, least, most })
+            .collect();
         Self { amount, agreed: is_agreed, floors, saved_at: to_rfc3339(saved_at) }
     }
 }
@@ -81,19 +85,23 @@ struct CostShareForm {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     published: Option<PublicListShares>,
-    /// The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
+    /// The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
+    /// any doubt.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     suggested_amount: Option<u64>,
-    /// All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed.
+    /// All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+    /// that is running or has passed.
     flats: Vec<ListFlat>,
 }
 
-/// A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above the ground floor.
+/// A flat with its saved weight. If none is saved, the suggested weight is 100 for each floor above
+/// the ground floor.
 #[derive(Serialize, ToSchema)]
 struct ListFlat {
     unit: Address,
-    /// The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops have one.
+    /// The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops
+    /// have one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     floor: Option<u16>,
@@ -119,8 +127,13 @@ pub(super) fn routes(router: &mut Router) {
 /// Get the flats of a signed vote, with their weights for sharing the cost.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/shares",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The flats", body = CostShareForm)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/shares",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The flats", body = CostShareForm))
+)]
 async fn show_list_shares(call: Call, path: PathParams<ListPath>) -> Answer {
     let form_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
@@ -138,28 +151,55 @@ async fn show_list_shares(call: Call, path: PathParams<ListPath>) -> Answer {
 
 /// Split the cost of a signed vote by weights.
 ///
-/// This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen go to the shares with the
-/// largest remainders.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/shares",
-    tag = "lists", params(ListPath), request_body = NewListShares,
-    responses((status = 200, description = "The published shares", body = PublicListShares)))]
-fn save_list_shares(call: Call, path: PathParams<ListPath>, body: Body<NewListShares, LARGE_BODY_LIMIT>) -> PendingAnswer {
+/// This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
+/// go to the shares with the largest remainders.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/lists/{list}/shares",
+    tag = "lists",
+    params(ListPath),
+    request_body = NewListShares,
+    responses((status = 200, description = "The published shares", body = PublicListShares))
+)]
+fn save_list_shares(
+    call: Call,
+    path: PathParams<ListPath>,
+    body: Body<NewListShares, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let NewListShares { amount, payers } = body.read()?;
-        reply::json(200, &PublicListShares::from(shares::save_shares(ctx, &access, &list, amount, convert_all(payers))?))
+        reply::json(
+            200,
+            &PublicListShares::from(shares::save_shares(
+                ctx,
+                &access,
+                &list,
+                amount,
+                convert_all(payers),
+            )?),
+        )
     })
 }
 
 /// Get the amount that a flat on each floor pays.
 ///
 /// The status is `404` if no shares are saved, or if the vote failed or was cancelled.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/shares",
-    tag = "lists", security(()), params(ListPath), responses((status = 200, description = "The shares", body = PublicListShares)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/lists/{list}/shares",
+    tag = "lists",
+    security(()),
+    params(ListPath),
+    responses((status = 200, description = "The shares", body = PublicListShares))
+)]
 fn show_public_list_shares(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        reply::json(200, &PublicListShares::from(shares::find_summary(ctx, &list)?.ok_or(Error::NotFound)?))
+        reply::json(
+            200,
+            &PublicListShares::from(shares::find_summary(ctx, &list)?.ok_or(Error::NotFound)?),
+        )
     })
 }

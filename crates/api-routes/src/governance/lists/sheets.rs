@@ -24,7 +24,8 @@ struct ListSheetPath {
     sheet: ListSheetName,
 }
 
-/// A printable sheet: the notice with its QR code, the response form for one household, or the final table.
+/// A printable sheet: the notice with its QR code, the response form for one household, or the
+/// final table.
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum ListSheetName {
@@ -37,31 +38,48 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_list_sheet, export_list_table);
 }
 
-fn load_table_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<TableData> {
+fn load_table_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<TableData> {
     let rows = table::load_and_log_access(ctx, access, list)?.rows;
     Ok(TableData::load(ctx, list, rows)?)
 }
 
-fn render_sheet(ctx: &mut Context<'_>, service: &Service, access: &CommunityAccess, path: &ListSheetPath) -> Result<String> {
+fn render_sheet(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    access: &CommunityAccess,
+    path: &ListSheetPath,
+) -> Result<String> {
     let list = lists::lock_for_staff(ctx, access, &path.list)?;
     let sheets = ListSheets::new(ctx, service, &list)?;
     let document = match path.sheet {
         ListSheetName::Notice => sheets.render_notice(),
         ListSheetName::Form => sheets.render_form()?,
-        ListSheetName::Table => sheets.render_table(&load_table_and_log_access(ctx, access, &list)?),
+        ListSheetName::Table => {
+            sheets.render_table(&load_table_and_log_access(ctx, access, &list)?)
+        }
     };
     Ok(document.to_html())
 }
 
 /// Get a sheet of a published list as a printable page.
 ///
-/// After the list is closed, the `notice` includes the totals. The `form` is available until the list is closed, and the `table`
-/// afterwards. The table contains names, so each access to it is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
-    tag = "lists", params(ListSheetPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+/// After the list is closed, the `notice` includes the totals. The `form` is available until the
+/// list is closed, and the `table` afterwards. The table contains names, so each access to it is
+/// recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
+    tag = "lists",
+    params(ListSheetPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer {
-    let right = if matches!(path.sheet, ListSheetName::Table) { Right::SeeLines } else { Right::See };
+    let right =
+        if matches!(path.sheet, ListSheetName::Table) { Right::SeeLines } else { Right::See };
     let service = call.shared_service();
     let html_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, right)?;
@@ -73,11 +91,20 @@ async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer
 
 /// Download the table of a closed list as `.xlsx`.
 ///
-/// Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
-    tag = "lists", params(ListPath),
-    responses((status = 200, description = "A spreadsheet", body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
+/// Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
+/// recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
+    tag = "lists",
+    params(ListPath),
+    responses((
+        status = 200,
+        description = "A spreadsheet",
+        body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+    ))
+)]
 async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let service = call.shared_service();
     let workbook_future = call.write_signed_in_value(move |ctx, caller| {
@@ -85,7 +112,9 @@ async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let data = load_table_and_log_access(ctx, &access, &list)?;
         let remarks = table::load_remarks(ctx, &list)?;
-        Ok(ListSheets::new(ctx, &service, &list)?.build_workbook(&data, &remarks).map_err(write_error)?)
+        Ok(ListSheets::new(ctx, &service, &list)?
+            .build_workbook(&data, &remarks)
+            .map_err(write_error)?)
     });
     Ok(reply::file(XLSX_MEDIA_TYPE, "table.xlsx", &workbook_future.await?))
 }

@@ -1,4 +1,5 @@
-//! The final table of a closed list: every valid response with the voter's name, to be handed to the authorities.
+//! The final table of a closed list: every valid response with the voter's name, to be handed to
+//! the authorities.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -32,7 +33,8 @@ struct ListTableRow {
     area: u64,
     /// For each question, the index of the chosen option, or `null` for no answer.
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
+    /// first.
     choices: Vec<Vec<usize>>,
     /// When the owner signed.
     #[schema(format = DateTime)]
@@ -44,7 +46,16 @@ struct ListTableRow {
 impl From<TableRow> for ListTableRow {
     fn from(TableRow { units, name, area, answers, at, way, marks }: TableRow) -> Self {
         let (answers, choices) = to_answer_fields(&answers);
-        Self { units: convert_all(units), name, area, answers, choices, at: to_rfc3339(at), way, marks }
+        Self {
+            units: convert_all(units),
+            name,
+            area,
+            answers,
+            choices,
+            at: to_rfc3339(at),
+            way,
+            marks,
+        }
     }
 }
 
@@ -53,7 +64,10 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Returns the table and its digest, and records the access in the audit log.
-async fn load_table_and_log_access(call: &Call, path: PathParams<ListPath>) -> Result<(FinalTable, String), Problem> {
+async fn load_table_and_log_access(
+    call: &Call,
+    path: PathParams<ListPath>,
+) -> Result<(FinalTable, String), Problem> {
     let table_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
@@ -68,8 +82,13 @@ async fn load_table_and_log_access(call: &Call, path: PathParams<ListPath>) -> R
 /// Read the table of a closed list.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The table", body = ListTable)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/table",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The table", body = ListTable))
+)]
 async fn show_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let (table, digest) = load_table_and_log_access(&call, path).await?;
     call.to_response(reply::json(200, &ListTable { digest, rows: convert_all(table.rows) }))
@@ -77,9 +96,15 @@ async fn show_table(call: Call, path: PathParams<ListPath>) -> Answer {
 
 /// Download the table of a closed list.
 ///
-/// The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/table.csv",
-    tag = "lists", params(ListPath), responses((status = 200, description = "The file", body = String, content_type = "text/csv")))]
+/// The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
+/// log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/lists/{list}/table.csv",
+    tag = "lists",
+    params(ListPath),
+    responses((status = 200, description = "The file", body = String, content_type = "text/csv"))
+)]
 async fn download_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let (table, _) = load_table_and_log_access(&call, path).await?;
     Ok(reply::file("text/csv; charset=utf-8", "table.csv", table.csv.as_bytes()))

@@ -11,7 +11,8 @@ use yepiao_api::http::reply;
 use yepiao_api::render::print::minutes::render_minutes;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Router, add_routes,
 };
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meeting::{Resolution, powers};
@@ -24,9 +25,30 @@ use yepiao_flows::governance::meetings::{self, Meeting, evidence};
 use yepiao_flows::{Error, Refusal, Right};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, list_meetings, create_meeting, show_meeting_attendance, show_meeting, update_meeting, discard_meeting);
-    add_routes!(router, post_meeting_agenda, cancel_meeting, record_meeting, print_meeting_minutes, post_meeting_resolutions);
-    add_routes!(router, add_meeting_scan, download_meeting_scan, remove_meeting_scan, download_meeting_evidence);
+    add_routes!(
+        router,
+        list_meetings,
+        create_meeting,
+        show_meeting_attendance,
+        show_meeting,
+        update_meeting,
+        discard_meeting
+    );
+    add_routes!(
+        router,
+        post_meeting_agenda,
+        cancel_meeting,
+        record_meeting,
+        print_meeting_minutes,
+        post_meeting_resolutions
+    );
+    add_routes!(
+        router,
+        add_meeting_scan,
+        download_meeting_scan,
+        remove_meeting_scan,
+        download_meeting_evidence
+    );
 }
 
 /// Path parameters of a meeting.
@@ -53,7 +75,8 @@ struct MeetingScanPath {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MeetingPlan {
-    /// The date of the meeting. It must be within the committee's term, or between its election's count and the term.
+    /// The date of the meeting. It must be within the committee's term, or between its election's
+    /// count and the term.
     #[schema(format = Date)]
     day: String,
     /// The start time, in the estate's time zone.
@@ -64,7 +87,8 @@ struct MeetingPlan {
     /// Each item is one line of at most 200 characters.
     #[schema(min_items = 1, max_items = 20)]
     agenda: Vec<String>,
-    /// The date on which members requested this meeting. Setting it creates the duty `demanded_meeting`.
+    /// The date on which members requested this meeting. Setting it creates the duty
+    /// `demanded_meeting`.
     #[schema(format = Date)]
     demanded_on: Option<String>,
 
@@ -106,25 +130,30 @@ struct MeetingMinutes {
 struct NewResolution {
     #[schema(min_length = 1, max_length = 500)]
     text: String,
-    /// The ids of the members who voted yes. They must have attended, unless the meeting has `needed.absent_votes`.
+    /// The ids of the members who voted yes. They must have attended, unless the meeting has
+    /// `needed.absent_votes`.
     agreed: Vec<String>,
-    /// The ids of the members who voted no, under the same condition. If it is given, the other members who attended count as
-    /// abstaining, and the notice has all three numbers.
+    /// The ids of the members who voted no, under the same condition. If it is given, the other
+    /// members who attended count as abstaining, and the notice has all three numbers.
     opposed: Option<Vec<String>>,
-    /// Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted as a motion to the assembly. If
-    /// omitted, it is guessed from the text. If `false` although the text suggests otherwise, the notice tells the owners.
+    /// Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
+    /// as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
+    /// the text suggests otherwise, the notice tells the owners.
     owners_matter: Option<bool>,
 }
 
 impl From<NewResolution> for Resolution {
     fn from(NewResolution { text, agreed, opposed, owners_matter }: NewResolution) -> Self {
-        let is_owners_matter = owners_matter.unwrap_or_else(|| powers::suggests_owners_matter(&text));
+        let is_owners_matter =
+            owners_matter.unwrap_or_else(|| powers::suggests_owners_matter(&text));
         Self { text, agreed, opposed, is_owners_matter }
     }
 }
 
 impl From<MeetingMinutes> for MinutesInput {
-    fn from(MeetingMinutes { present, guests, discussion, resolutions, .. }: MeetingMinutes) -> Self {
+    fn from(
+        MeetingMinutes { present, guests, discussion, resolutions, .. }: MeetingMinutes,
+    ) -> Self {
         let resolutions = resolutions.into_iter().map(Resolution::from).collect();
         Self { present, guests, discussion, resolutions }
     }
@@ -139,10 +168,22 @@ struct MeetingCancellation {
 }
 
 /// List the committee's meetings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings",
-    tag = "meetings", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, latest date first", body = inline(Page<MeetingSummary>))))]
-fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings",
+    tag = "meetings",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, latest date first",
+        body = inline(Page<MeetingSummary>)
+    ))
+)]
+fn list_meetings(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let limit = page.fetch_limit()?;
@@ -155,12 +196,26 @@ fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<
 
 /// Draft a meeting of the committee.
 ///
-/// The estate must have a committee whose term has not ended. Use a past date to record a meeting that has already taken place.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/meetings",
-    tag = "meetings", params(CommunityPath),
+/// The estate must have a committee whose term has not ended. Use a past date to record a meeting
+/// that has already taken place.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/meetings",
+    tag = "meetings",
+    params(CommunityPath),
     request_body = MeetingPlan,
-    responses((status = 201, description = "Drafted", body = CommitteeMeeting, headers(("ETag" = String)))))]
-fn create_meeting(call: Call, path: PathParams<CommunityPath>, body: Body<MeetingPlan>) -> PendingAnswer {
+    responses((
+        status = 201,
+        description = "Drafted",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
+fn create_meeting(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<MeetingPlan>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let meeting = plan::create_meeting(ctx, &access, &body.read()?.into())?;
@@ -169,9 +224,17 @@ fn create_meeting(call: Call, path: PathParams<CommunityPath>, body: Body<Meetin
 }
 
 /// Count the meetings that each member missed in the last twelve months.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/attendance",
-    tag = "meetings", params(CommunityPath),
-    responses((status = 200, description = "The attendance of each member", body = MeetingAttendance)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings/attendance",
+    tag = "meetings",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "The attendance of each member",
+        body = MeetingAttendance
+    ))
+)]
 fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -181,19 +244,41 @@ fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> Pendi
             .as_ref()
             .map(|stored_term| minutes::count_absences(ctx, &access, stored_term, &law_and_date))
             .transpose()?;
-        let term_duties = stored_term.as_ref().map(|stored_term| duties::list_term_duties(ctx, stored_term)).transpose()?;
-        let first_meeting = term_duties.into_iter().flatten().find(|open_duty| open_duty.duty == Duty::FirstMeeting);
-        let first_meeting = first_meeting.and_then(|open_duty| law_and_date.law.due(open_duty.duty, open_duty.since));
-        let has_ended = stored_term.map(|stored_term| stored_term.term.has_ended(law_and_date.today));
-        let attendance = MeetingAttendance::new(&law_and_date, has_ended, absences.unwrap_or_default(), first_meeting);
+        let term_duties = stored_term
+            .as_ref()
+            .map(|stored_term| duties::list_term_duties(ctx, stored_term))
+            .transpose()?;
+        let first_meeting = term_duties
+            .into_iter()
+            .flatten()
+            .find(|open_duty| open_duty.duty == Duty::FirstMeeting);
+        let first_meeting = first_meeting
+            .and_then(|open_duty| law_and_date.law.due(open_duty.duty, open_duty.since));
+        let has_ended =
+            stored_term.map(|stored_term| stored_term.term.has_ended(law_and_date.today));
+        let attendance = MeetingAttendance::new(
+            &law_and_date,
+            has_ended,
+            absences.unwrap_or_default(),
+            first_meeting,
+        );
         reply::json(200, &attendance)
     })
 }
 
 /// Get a meeting of the committee.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings", params(MeetingPath),
-    responses((status = 200, description = "The meeting", body = CommitteeMeeting, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings/{meeting}",
+    tag = "meetings",
+    params(MeetingPath),
+    responses((
+        status = 200,
+        description = "The meeting",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -203,23 +288,41 @@ fn show_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
 }
 
 /// Change the draft of a meeting.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/meetings/{meeting}",
+    tag = "meetings",
+    params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     request_body = MeetingPlan,
-    responses((status = 200, description = "Changed", body = CommitteeMeeting, headers(("ETag" = String)))))]
-fn update_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingPlan>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Changed",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
+fn update_meeting(
+    call: Call,
+    path: PathParams<MeetingPath>,
+    body: Body<MeetingPlan>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = plan::update_meeting(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
+        let meeting =
+            plan::update_meeting(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
 /// Delete a meeting that has no posted notice and no signed minutes.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings", params(MeetingPath),
-    responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/meetings/{meeting}",
+    tag = "meetings",
+    params(MeetingPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -231,9 +334,18 @@ fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
 /// Post the agenda of a meeting on the estate's board.
 ///
 /// The meeting's date, time, place and agenda cannot be changed afterwards.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/agenda",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((status = 200, description = "Posted", body = CommitteeMeeting, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/agenda",
+    tag = "meetings",
+    params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+    responses((
+        status = 200,
+        description = "Posted",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
 fn post_meeting_agenda(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -244,11 +356,24 @@ fn post_meeting_agenda(call: Call, path: PathParams<MeetingPath>) -> PendingAnsw
 }
 
 /// Cancel a meeting whose agenda is already posted.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/cancel",
-    tag = "meetings", params(MeetingPath),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/cancel",
+    tag = "meetings",
+    params(MeetingPath),
     request_body = MeetingCancellation,
-    responses((status = 200, description = "Cancelled", body = CommitteeMeeting, headers(("ETag" = String)))))]
-fn cancel_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingCancellation>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Cancelled",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
+fn cancel_meeting(
+    call: Call,
+    path: PathParams<MeetingPath>,
+    body: Body<MeetingCancellation>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let meeting = plan::cancel_meeting(ctx, &access, &path.meeting, &body.read()?.reason)?;
@@ -258,25 +383,43 @@ fn cancel_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingC
 
 /// Enter or correct the minutes of a meeting.
 ///
-/// This is possible from the day of the meeting until a scan of the signed minutes is added. The majority for a resolution is
-/// based on all members in office on that day, including absent ones.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+/// This is possible from the day of the meeting until a scan of the signed minutes is added. The
+/// majority for a resolution is based on all members in office on that day, including absent ones.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
+    tag = "meetings",
+    params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
     request_body = MeetingMinutes,
-    responses((status = 200, description = "Entered", body = CommitteeMeeting, headers(("ETag" = String)))))]
-fn record_meeting(call: Call, path: PathParams<MeetingPath>, body: Body<MeetingMinutes>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Entered",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
+fn record_meeting(
+    call: Call,
+    path: PathParams<MeetingPath>,
+    body: Body<MeetingMinutes>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-        let meeting = minutes::record_minutes(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
+        let meeting =
+            minutes::record_minutes(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
 }
 
 /// Get the minutes of a meeting as printable pages, for the attendees to sign.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    tag = "meetings", params(MeetingPath),
-    responses((status = 200, description = "A4 pages", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
+    tag = "meetings",
+    params(MeetingPath),
+    responses((status = 200, description = "A4 pages", body = String, content_type = "text/html"))
+)]
 fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
@@ -290,11 +433,20 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
 
 /// Post the resolutions of a meeting on the estate's board.
 ///
-/// If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
-/// scans. The minutes cannot be changed afterwards.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
-    tag = "meetings", params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    responses((status = 200, description = "Posted", body = CommitteeMeeting, headers(("ETag" = String)))))]
+/// If any resolution has passed, a scan of the signed minutes is required. The entry names the
+/// digests of the minutes and the scans. The minutes cannot be changed afterwards.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
+    tag = "meetings",
+    params(MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+    responses((
+        status = 200,
+        description = "Posted",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
 fn post_meeting_resolutions(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -306,11 +458,25 @@ fn post_meeting_resolutions(call: Call, path: PathParams<MeetingPath>) -> Pendin
 
 /// Add a scan of the signed minutes.
 ///
-/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are not published.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/meetings/{meeting}/scans",
-    tag = "meetings", params(MeetingPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
-    responses((status = 201, description = "Stored", body = CommitteeMeeting, headers(("ETag" = String)))))]
+/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
+/// not published.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/scans",
+    tag = "meetings",
+    params(MeetingPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan or photo"
+    ),
+    responses((
+        status = 201,
+        description = "Stored",
+        body = CommitteeMeeting,
+        headers(("ETag" = String))
+    ))
+)]
 async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Payload) -> Answer {
     let community = path.community.clone();
     let meeting = path.meeting.clone();
@@ -331,9 +497,17 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
 /// Download a scan of the signed minutes.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    tag = "meetings", params(MeetingScanPath),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
+    tag = "meetings",
+    params(MeetingScanPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
 async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> Answer {
     let scan_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -345,11 +519,20 @@ async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) ->
 
 /// Download the full `evidence.zip` of a meeting whose resolutions are posted.
 ///
-/// It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
-/// audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
-    tag = "meetings", params(MeetingPath),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+/// It has their notice, the board's signed log, and the minutes and scans that the notice names.
+/// The access is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
+    tag = "meetings",
+    params(MeetingPath),
+    responses((
+        status = 200,
+        description = "A zip",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
 async fn download_meeting_evidence(call: Call, path: PathParams<MeetingPath>) -> Answer {
     let zip_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -361,9 +544,13 @@ async fn download_meeting_evidence(call: Call, path: PathParams<MeetingPath>) ->
 /// Delete a scan of the signed minutes.
 ///
 /// Not possible once the resolutions are posted.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    tag = "meetings", params(MeetingScanPath),
-    responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
+    tag = "meetings",
+    params(MeetingScanPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn remove_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;

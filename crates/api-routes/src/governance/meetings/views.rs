@@ -7,7 +7,9 @@ use yepiao_api::Failure;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::Citation;
 use yepiao_assembly::duties::{Duty, Event, Law};
-use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, Verdict, powers, words};
+use yepiao_assembly::meeting::{
+    Absence, Attendee, Minutes, Needed, Resolution, Verdict, powers, words,
+};
 use yepiao_flows::accounts::committee;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::meetings::{self, LawAndDate, Meeting, minutes};
@@ -20,7 +22,8 @@ use yepiao_store::governance::meeting::MeetingState;
 pub(super) struct MeetingSummary {
     id: String,
     title: String,
-    /// `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions are posted.
+    /// `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
+    /// are posted.
     state: MeetingState,
     #[schema(format = Date)]
     day: String,
@@ -56,7 +59,8 @@ pub(super) struct CommitteeMeeting {
     #[schema(format = Date)]
     today: String,
     seats: usize,
-    /// The members in office on the day of the meeting. A change counts from the day on which it was posted.
+    /// The members in office on the day of the meeting. A change counts from the day on which it
+    /// was posted.
     members: Vec<MeetingMember>,
     /// Whether so few members remain that a new committee must be elected.
     has_too_few: bool,
@@ -72,7 +76,8 @@ pub(super) struct CommitteeMeeting {
     scans: Vec<MeetingScan>,
     /// The legal deadlines before and after the meeting, including those already met.
     deadlines: Vec<MeetingDeadline>,
-    /// A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`.
+    /// A preview of the next board entry: the agenda if the meeting is a `draft`, or the
+    /// resolutions if it is `held`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next_notice: Option<String>,
@@ -118,13 +123,15 @@ struct QuorumAndMajority {
     agreed_of_seats: usize,
     quorum_law: Citation,
     majority_law: Citation,
-    /// The article that lets absent members vote in writing or through a proxy. Missing where only those present can vote.
+    /// The article that lets absent members vote in writing or through a proxy. Missing where only
+    /// those present can vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     absent_votes: Option<Citation>,
 }
 
-/// A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of `objects`.
+/// A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
+/// `objects`.
 #[derive(Serialize, ToSchema)]
 struct OwnersMatterCue {
     acts: Vec<String>,
@@ -133,7 +140,8 @@ struct OwnersMatterCue {
 
 impl From<powers::Cue> for OwnersMatterCue {
     fn from(cue: powers::Cue) -> Self {
-        let to_owned = |words: &[&str]| -> Vec<String> { words.iter().copied().map(str::to_owned).collect() };
+        let to_owned =
+            |words: &[&str]| -> Vec<String> { words.iter().copied().map(str::to_owned).collect() };
         Self { acts: to_owned(cue.acts), objects: to_owned(cue.objects) }
     }
 }
@@ -143,14 +151,16 @@ struct MeetingResolution {
     text: String,
     /// The ids of the members who voted yes.
     agreed: Vec<String>,
-    /// The ids of the members who voted no. The others who attended have abstained. Missing if it was not recorded.
+    /// The ids of the members who voted no. The others who attended have abstained. Missing if it
+    /// was not recorded.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     opposed: Option<Vec<String>>,
-    /// The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
-    /// seats.
+    /// The result. `passed_with_seats_empty` means that the resolution has a majority of the
+    /// current members, but not of all seats.
     verdict: Verdict,
-    /// Whether only the owners can decide the matter. To pass then means that the committee puts it to the assembly.
+    /// Whether only the owners can decide the matter. To pass then means that the committee puts it
+    /// to the assembly.
     owners_matter: bool,
 }
 
@@ -217,7 +227,9 @@ impl MeetingAttendance {
         };
         let [notice_days, demand_days] = [Duty::PostAgenda, Duty::DemandedMeeting].map(|duty| {
             let due_day = law_and_date.law.due(duty, law_and_date.today);
-            due_day.and_then(|due_day| due_day.until(law_and_date.today).ok()).map_or(0, |span| span.abs().get_days())
+            due_day
+                .and_then(|due_day| due_day.until(law_and_date.today).ok())
+                .map_or(0, |span| span.abs().get_days())
         });
         Self {
             term_has_ended,
@@ -231,11 +243,20 @@ impl MeetingAttendance {
 }
 
 fn list_deadlines(law: &Law, meeting: &Meeting) -> Vec<MeetingDeadline> {
-    let events =
-        meeting.plan.demanded_on.map(|day| (Event::MembersAsked, day)).into_iter().chain([(Event::Meeting, meeting.day)]);
-    let rows = events.flat_map(|(event, day)| law.duties_of(event).map(move |(duty, row)| (duty, row, day)));
+    let events = meeting
+        .plan
+        .demanded_on
+        .map(|day| (Event::MembersAsked, day))
+        .into_iter()
+        .chain([(Event::Meeting, meeting.day)]);
+    let rows = events
+        .flat_map(|(event, day)| law.duties_of(event).map(move |(duty, row)| (duty, row, day)));
     rows.filter_map(|(duty, row, day)| {
-        Some(MeetingDeadline { duty, due: law.due(duty, day)?.to_string(), law: Citation::new(row) })
+        Some(MeetingDeadline {
+            duty,
+            due: law.due(duty, day)?.to_string(),
+            law: Citation::new(row),
+        })
     })
     .collect()
 }
@@ -288,7 +309,14 @@ pub(super) fn respond_with_meeting(
         seats: minutes.seats,
         members: minutes.members.iter().map(to_member).collect(),
         has_too_few: law.has_too_few(minutes.members.len(), minutes.seats),
-        needed: QuorumAndMajority { present, agreed, agreed_of_seats, quorum_law, majority_law, absent_votes },
+        needed: QuorumAndMajority {
+            present,
+            agreed,
+            agreed_of_seats,
+            quorum_law,
+            majority_law,
+            absent_votes,
+        },
         guests: minutes.guests.clone(),
         discussion: minutes.discussion.clone(),
         resolutions: minutes.resolutions.iter().map(to_resolution).collect(),
@@ -301,7 +329,9 @@ pub(super) fn respond_with_meeting(
         next_notice: match meeting.row.state {
             MeetingState::Draft => Some(words::announce(meeting.day, &meeting.plan)),
             MeetingState::Held => {
-                Some(words::report(meeting.day, &meeting.plan, &minutes, |member| meeting.find_departure(&term, member)))
+                Some(words::report(meeting.day, &meeting.plan, &minutes, |member| {
+                    meeting.find_departure(&term, member)
+                }))
             }
             MeetingState::Called | MeetingState::Posted | MeetingState::Cancelled => None,
         },

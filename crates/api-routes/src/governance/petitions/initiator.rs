@@ -1,4 +1,5 @@
-//! Routes for a petition's initiator: sign in again, enter collected signatures, and hand the petition in.
+//! Routes for a petition's initiator: sign in again, enter collected signatures, and hand the
+//! petition in.
 
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
@@ -7,7 +8,9 @@ use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::render::print::petitions::render_table;
 use yepiao_api::views::rolls::Unit;
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes,
+};
 use yepiao_flows::governance::petitions::proof::Claimant;
 use yepiao_flows::governance::petitions::{Petition, evidence, initiator, remembered};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
@@ -15,7 +18,9 @@ use yepiao_flows::{Context, Result};
 use zeroize::Zeroizing;
 
 use crate::governance::petitions::PetitionPath;
-use crate::governance::petitions::views::{PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, ViewerRole};
+use crate::governance::petitions::views::{
+    PetitionChallenge, PetitionDetails, PetitionPass, PetitionView, ViewerRole,
+};
 
 /// Path parameters of a signature.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -75,8 +80,8 @@ struct CollectedSignature {
     name: Zeroizing<String>,
     /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
-    /// The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300 box. Omit it for a signature on
-    /// paper.
+    /// The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300
+    /// box. Omit it for a signature on paper.
     #[schema(max_length = 16000)]
     signature: Option<String>,
 }
@@ -109,11 +114,22 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Request an SMS code to sign in again as an initiator.
 ///
-/// A code is sent only if this phone number has opened a petition in the estate. The reply does not reveal whether it has.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/code",
-    tag = "petitions", security(()), params(CommunityPath), request_body = InitiatorPhone,
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
-async fn request_initiator_code(call: Call, path: PathParams<CommunityPath>, body: Body<InitiatorPhone>) -> Answer {
+/// A code is sent only if this phone number has opened a petition in the estate. The reply does not
+/// reveal whether it has.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/initiator/code",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    request_body = InitiatorPhone,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
+)]
+async fn request_initiator_code(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<InitiatorPhone>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let challenge = initiator::send_code(ctx, &path.community, &body.read()?.phone)?;
@@ -125,17 +141,28 @@ async fn request_initiator_code(call: Call, path: PathParams<CommunityPath>, bod
 /// Exchange the SMS code for an initiator's pass.
 ///
 /// The pass is valid for twelve hours.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/pass",
-    tag = "petitions", security(()), params(CommunityPath), request_body = InitiatorProof,
-    responses((status = 201, description = "The pass", body = PetitionPass)))]
-async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body: Body<InitiatorProof>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/initiator/pass",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    request_body = InitiatorProof,
+    responses((status = 201, description = "The pass", body = PetitionPass))
+)]
+async fn create_initiator_pass(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<InitiatorProof>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let InitiatorProof { phone, challenge, code } = body.read()?;
         match initiator::verify_phone(ctx, &path.community, &phone, (&challenge, &code))? {
-            Ok(proven_initiator) => {
-                Ok(Ok(reply::json(201, &PetitionPass::from(proven_initiator.write_pass(ctx, &path.community)?))?))
-            }
+            Ok(proven_initiator) => Ok(Ok(reply::json(
+                201,
+                &PetitionPass::from(proven_initiator.write_pass(ctx, &path.community)?),
+            )?)),
             Err(refusal) => Ok(Err(refusal)),
         }
     })
@@ -145,9 +172,14 @@ async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body
 /// Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
 ///
 /// The pass is valid for twelve hours, and only for the petitions that this browser has opened.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/resume",
-    tag = "petitions", security(()), params(CommunityPath),
-    responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/initiator/resume",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator))
+)]
 fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
     call.query_anonymous(move |ctx| {
@@ -157,34 +189,56 @@ fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 }
 
 /// Make this browser forget the petitions that it has opened.
-#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/initiator/resume",
-    tag = "petitions", security(()), params(CommunityPath), responses((status = 204, description = "The cookies are removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/communities/{community}/initiator/resume",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    responses((status = 204, description = "The cookies are removed"))
+)]
 fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
     call.query_anonymous(move |ctx| {
         let expired = remembered::forget(ctx, &path.community, &cookie.value)?;
-        Ok(expired.iter().fold(reply::no_content(), |response, expired| cookie.set(response, &path.community, expired, ctx.now)))
+        Ok(expired.iter().fold(reply::no_content(), |response, expired| {
+            cookie.set(response, &path.community, expired, ctx.now)
+        }))
     })
 }
 
 /// List the petitions that you have opened.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions",
-    tag = "petitions", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "The petitions", body = OwnPetitions)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/initiator/petitions",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 200, description = "The petitions", body = OwnPetitions))
+)]
 fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let petitions = initiator::list_own_petitions(ctx, &path.community, &pass)?;
-        reply::json(200, &OwnPetitions { items: PetitionView::list(ctx, &petitions, ViewerRole::Initiator)? })
+        reply::json(
+            200,
+            &OwnPetitions { items: PetitionView::list(ctx, &petitions, ViewerRole::Initiator)? },
+        )
     })
 }
 
 /// Get your own petition with the signers' names.
 ///
-/// While `area_is_withheld` is true, a signature has only the flat and the name that were typed for it.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "The petition", body = PetitionDetails)))]
+/// While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
+/// it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 200, description = "The petition", body = PetitionDetails))
+)]
 fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -194,9 +248,14 @@ fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswe
 }
 
 /// Get the signatures of your own petition as a printable page.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     let service = call.shared_service();
@@ -208,11 +267,21 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 
 /// Download the `evidence.zip` of your own petition, once it is handed in.
 ///
-/// It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
-/// removed more than ten signers; supervisors still get it.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+/// It has what the roll says of everybody who signed or withdrew. So it is refused while
+/// `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((
+        status = 200,
+        description = "A zip",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
 async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let file_future = call.query_anonymous_value(move |ctx| {
@@ -224,19 +293,36 @@ async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> An
 
 /// Enter a signature collected on paper or at the door, as the initiator.
 ///
-/// The initiator keeps the signed sheets and gives them to the street office (街道). After an owner's withdrawal by phone this is
-/// refused, unless the staff changed that number in the 90 days before the petition.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    request_body = CollectedSignature, responses((status = 200, description = "Whether the signature is new", body = SignatureEntryResult)))]
-async fn enter_signature(call: Call, path: PathParams<PetitionPath>, body: Body<CollectedSignature>) -> Answer {
+/// The initiator keeps the signed sheets and gives them to the street office (街道). After an
+/// owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
+/// before the petition.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    request_body = CollectedSignature,
+    responses((
+        status = 200,
+        description = "Whether the signature is new",
+        body = SignatureEntryResult
+    ))
+)]
+async fn enter_signature(
+    call: Call,
+    path: PathParams<PetitionPath>,
+    body: Body<CollectedSignature>,
+) -> Answer {
     // Limit the attempts, because each response reveals whether a name is on the roll.
     call.check_attempt_limit()?;
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let CollectedSignature { unit, name, area, signature } = body.read()?;
-        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
-        let claimant = Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
+        let mut petition =
+            initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        let claimant =
+            Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
         match initiator::enter_signature(ctx, &mut petition, &claimant, signature)? {
             Ok(is_new) => Ok(Ok(reply::json(200, &SignatureEntryResult { is_new })?)),
             Err(refusal) => Ok(Err(refusal)),
@@ -247,14 +333,21 @@ async fn enter_signature(call: Call, path: PathParams<PetitionPath>, body: Body<
 
 /// Remove a signature, as the initiator.
 ///
-/// If the petition has a roll, a signature made by phone can be withdrawn only by the owner who made it.
-#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}",
-    tag = "petitions", security(()), params(SignaturePath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "The signature no longer counts")))]
+/// If the petition has a roll, a signature made by phone can be withdrawn only by the owner who
+/// made it.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}",
+    tag = "petitions",
+    security(()),
+    params(SignaturePath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 204, description = "The signature no longer counts"))
+)]
 async fn strike_signature(call: Call, path: PathParams<SignaturePath>) -> Answer {
     let pass = call.secret();
     call.write_anonymous_value(move |ctx| {
-        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        let mut petition =
+            initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         Ok(initiator::remove_signature(ctx, &mut petition, &path.signature)?)
     })
     .await?;
@@ -268,7 +361,8 @@ async fn end_petition(
 ) -> Answer {
     let pass = call.secret();
     call.write_anonymous(Bytes::new(), move |ctx| {
-        let mut petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+        let mut petition =
+            initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         end(ctx, &mut petition)?;
         Ok(Ok(reply::no_content()))
     })
@@ -277,19 +371,30 @@ async fn end_petition(
 
 /// Hand in a petition, as the initiator.
 ///
-/// The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`). Afterwards nobody can sign or
-/// withdraw, the committee and the public can see the text and the totals, and the period for the official answer begins.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Handed in")))]
+/// The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
+/// Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
+/// totals, and the period for the official answer begins.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 204, description = "Handed in"))
+)]
 async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     end_petition(call, path, initiator::hand_in_petition).await
 }
 
 /// Abandon a petition, as the initiator.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Abandoned")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    responses((status = 204, description = "Abandoned"))
+)]
 async fn abandon_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     end_petition(call, path, initiator::abandon_petition).await
 }

@@ -9,7 +9,9 @@ use yepiao_api::state::limits::Submission;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::{Address, Unit};
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::petition::PetitionKind;
 use yepiao_election::weight::Weight;
@@ -27,7 +29,9 @@ use yepiao_store::TextEnum as _;
 use zeroize::Zeroizing;
 
 use crate::governance::petitions::PetitionPath;
-use crate::governance::petitions::views::{PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, ViewerRole};
+use crate::governance::petitions::views::{
+    PetitionChallenge, PetitionPass, PetitionThreshold, PetitionView, ViewerRole,
+};
 
 /// The identity that a person claims. It is not verified yet.
 #[derive(Deserialize, ToSchema)]
@@ -37,7 +41,8 @@ struct Petitioner {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Only if the estate has no roll: the mobile number that receives the code. Otherwise it is ignored.
+    /// Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+    /// ignored.
     #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
     /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
@@ -62,7 +67,8 @@ struct PetitionerProof {
     code: Zeroizing<String>,
 }
 
-/// The number and total area of all owners, as declared by the initiator. Only for an estate without a roll.
+/// The number and total area of all owners, as declared by the initiator. Only for an estate
+/// without a roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = StatedOwners)]
@@ -77,8 +83,8 @@ struct DeclaredOwnerTotals {
 #[serde(deny_unknown_fields)]
 #[schema(as = NewPetition)]
 struct PetitionRequest {
-    /// `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and `first_meeting` for the first
-    /// assembly (首次业主大会).
+    /// `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and
+    /// `first_meeting` for the first assembly (首次业主大会).
     #[schema(example = "meeting")]
     kind: String,
     /// The proposal for the assembly, with its reasons. May be empty only for `first_meeting`.
@@ -116,8 +122,8 @@ struct PublicPetitions {
     /// The petitions that were handed in, newest first. Petitions without a roll are not listed.
     items: Vec<PetitionView>,
     kinds: Vec<PetitionRequirement>,
-    /// Whether the estate has a roll. If not, the initiator declares the estate's totals, and each signer declares a phone number
-    /// and an area.
+    /// Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
+    /// signer declares a phone number and an area.
     has_roll: bool,
     /// The number of days during which a petition can be signed and handed in.
     open_days: u16,
@@ -128,7 +134,8 @@ struct PublicPetitions {
 #[schema(as = OwnSignature)]
 struct SignatureStatus {
     signed: bool,
-    /// True if there is no roll and this phone has signed for another flat, which `line` then names. A phone signs only once.
+    /// True if there is no roll and this phone has signed for another flat, which `line` then
+    /// names. A phone signs only once.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_for_other_flat: Option<bool>,
@@ -136,7 +143,8 @@ struct SignatureStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<LatestSignatureAction>,
-    /// The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0.
+    /// The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
+    /// before 0.4.0.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
@@ -149,7 +157,8 @@ struct LatestSignatureAction {
     units: Vec<Address>,
     /// The area in 0.01 m².
     area: u64,
-    /// How it was collected. `phone` means that the owner sent it; otherwise the initiator entered it.
+    /// How it was collected. `phone` means that the owner sent it; otherwise the initiator entered
+    /// it.
     way: Way,
     /// When the owner signed or withdrew.
     #[schema(format = DateTime)]
@@ -159,17 +168,25 @@ struct LatestSignatureAction {
 impl SignatureStatus {
     fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
         let last_line = signing::find_own_line(ctx, petition, signer)?;
-        let is_other_flat = last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
+        let is_other_flat =
+            last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
         let has_signed = !is_other_flat && last_line.as_ref().is_some_and(signatures::is_signature);
         let receipt =
-            receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?.pop().map(ListReceipt::from);
+            receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?
+                .pop()
+                .map(ListReceipt::from);
         let line = last_line.map(|line| LatestSignatureAction {
             units: convert_all(line.content.units),
             area: line.content.area,
             way: line.content.way,
             at: to_rfc3339(line.row.signed_at),
         });
-        Ok(Self { signed: has_signed, signed_for_other_flat: is_other_flat.then_some(true), line, receipt })
+        Ok(Self {
+            signed: has_signed,
+            signed_for_other_flat: is_other_flat.then_some(true),
+            line,
+            receipt,
+        })
     }
 }
 
@@ -190,13 +207,20 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the petitions that were handed in, and the thresholds for new petitions.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions",
-    tag = "petitions", security(()), params(CommunityPath),
-    responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions))
+)]
 fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
-        let entitled_totals = rolls::latest(ctx, &path.community)?.map(|version| rolls::read_total(&version)).transpose()?;
+        let entitled_totals = rolls::latest(ctx, &path.community)?
+            .map(|version| rolls::read_total(&version))
+            .transpose()?;
         let to_requirement = |&kind: &PetitionKind| PetitionRequirement {
             kind,
             threshold: PetitionThreshold::new(kind.threshold(law), entitled_totals),
@@ -204,17 +228,35 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
         let kinds = PetitionKind::ALL.iter().map(to_requirement).collect();
         let public_petitions = petitions::list_public(ctx, &path.community)?;
         let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
-        reply::json(200, &PublicPetitions { items, kinds, has_roll: entitled_totals.is_some(), open_days: opening::OPEN_DAYS })
+        reply::json(
+            200,
+            &PublicPetitions {
+                items,
+                kinds,
+                has_roll: entitled_totals.is_some(),
+                open_days: opening::OPEN_DAYS,
+            },
+        )
     })
 }
 
 /// Request an SMS code to open a petition.
 ///
 /// The reply does not reveal whether a code was sent, and the staff do not see the message.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petition-code",
-    tag = "petitions", security(()), params(CommunityPath), request_body = Petitioner,
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
-async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body: Body<Petitioner>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/petition-code",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
+)]
+async fn request_opening_code(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<Petitioner>,
+) -> Answer {
     call.check_attempt_limit()?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -226,20 +268,47 @@ async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body:
 
 /// Open a petition, as an owner.
 ///
-/// No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-/// threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions",
-    tag = "petitions", security(()), params(CommunityPath), request_body = PetitionRequest,
-    responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
-async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<PetitionRequest>) -> Answer {
+/// No approval is needed, and the initiator becomes the first signer. The petition keeps the
+/// current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
+/// which leads back to this petition.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/petitions",
+    tag = "petitions",
+    security(()),
+    params(CommunityPath),
+    request_body = PetitionRequest,
+    responses((
+        status = 201,
+        description = "The petition's id and the initiator's pass",
+        body = OpenedPetition
+    ))
+)]
+async fn open_petition(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<PetitionRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Petition);
     let cookie = VisitorCookie::of_initiator(&call);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } = body.read()?;
-        let entitled_totals = entitled_totals.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
-        let new_petition = NewPetition { kind: fields::parse_enum("kind", &kind)?, text, entitled: entitled_totals };
-        match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new_petition)? {
+        let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } =
+            body.read()?;
+        let entitled_totals =
+            entitled_totals.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
+        let new_petition = NewPetition {
+            kind: fields::parse_enum("kind", &kind)?,
+            text,
+            entitled: entitled_totals,
+        };
+        match opening::open_petition(
+            ctx,
+            &path.community,
+            (&owner.into(), submitter),
+            (&challenge, &code),
+            &new_petition,
+        )? {
             Ok((petition, initiator)) => {
                 let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
                 let new_cookie = remembered::remember(ctx, &path.community, &petition.row.id)?;
@@ -255,8 +324,14 @@ async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<P
 /// Get a petition.
 ///
 /// A petition is not publicly listed until it is handed in. Before that, visitors need its link.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}",
-    tag = "petitions", security(()), params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionView)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath),
+    responses((status = 200, description = "The petition", body = PetitionView))
+)]
 fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
@@ -265,26 +340,45 @@ fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
 }
 
 /// Get a petition as a printable page, with its QR code and empty lines to sign on.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
-    tag = "petitions", security(()), params(PetitionPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         let (html, policy) = render_form(ctx, &service, &petition)?.to_html_with_policy();
-        Ok(reply::with_header(reply::with_html_headers(reply::raw(html), policy), "X-Robots-Tag", "noindex".into()))
+        Ok(reply::with_header(
+            reply::with_html_headers(reply::raw(html), policy),
+            "X-Robots-Tag",
+            "noindex".into(),
+        ))
     })
 }
 
 /// Request an SMS code to sign a petition or to check your signature.
 ///
-/// The code goes to the phone that the roll had when the petition began. The reply does not reveal whether a code was sent, and the
-/// staff do not see the message.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
-    tag = "petitions", security(()), params(PetitionPath), request_body = Petitioner,
-    responses((status = 202, description = "The code's challenge", body = PetitionChallenge)))]
-async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: Body<Petitioner>) -> Answer {
+/// The code goes to the phone that the roll had when the petition began. The reply does not reveal
+/// whether a code was sent, and the staff do not see the message.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath),
+    request_body = Petitioner,
+    responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
+)]
+async fn request_signer_code(
+    call: Call,
+    path: PathParams<PetitionPath>,
+    body: Body<Petitioner>,
+) -> Answer {
     call.check_attempt_limit()?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -299,10 +393,20 @@ async fn request_signer_code(call: Call, path: PathParams<PetitionPath>, body: B
 /// Exchange the SMS code for a signer's pass.
 ///
 /// The pass is valid for one hour, and only for this petition.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
-    tag = "petitions", security(()), params(PetitionPath), request_body = PetitionerProof,
-    responses((status = 201, description = "The pass", body = PetitionPass)))]
-async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Body<PetitionerProof>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath),
+    request_body = PetitionerProof,
+    responses((status = 201, description = "The pass", body = PetitionPass))
+)]
+async fn create_signer_pass(
+    call: Call,
+    path: PathParams<PetitionPath>,
+    body: Body<PetitionerProof>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionerProof { owner, challenge, code } = body.read()?;
@@ -315,16 +419,29 @@ async fn create_signer_pass(call: Call, path: PathParams<PetitionPath>, body: Bo
     .await
 }
 
-fn load_for_signer(ctx: &mut Context<'_>, path: &PetitionPath, pass: &str) -> Result<(Petition, Signer)> {
+fn load_for_signer(
+    ctx: &mut Context<'_>,
+    path: &PetitionPath,
+    pass: &str,
+) -> Result<(Petition, Signer)> {
     let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
     let signer = signing::authenticate_signer(ctx, &petition, pass)?;
     Ok((petition, signer))
 }
 
 /// Get the status of your own signature.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((
+        status = 200,
+        description = "The status of the owner's signature",
+        body = SignatureStatus
+    ))
+)]
 fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
@@ -335,11 +452,20 @@ fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 
 /// Sign a petition.
 ///
-/// The initiator and the supervisors can see the signer's flat and name. Signing again changes nothing. Without a roll, a phone that has
-/// signed for another flat is refused.
-#[utoipa::path(put, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+/// The initiator and the supervisors can see the signer's flat and name. Signing again changes
+/// nothing. Without a roll, a phone that has signed for another flat is refused.
+#[utoipa::path(
+    put,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((
+        status = 200,
+        description = "The status of the owner's signature",
+        body = SignatureStatus
+    ))
+)]
 async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let signing_future = call.write_anonymous_value(move |ctx| {
@@ -352,11 +478,21 @@ async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 
 /// Withdraw your signature.
 ///
-/// This is possible until the petition is handed in, even if the initiator entered the signature. A number that the
-/// staff changed in the 90 days before the petition cannot withdraw a signature that the initiator has entered again.
-#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
-    responses((status = 200, description = "The status of the owner's signature", body = SignatureStatus)))]
+/// This is possible until the petition is handed in, even if the initiator entered the signature. A
+/// number that the staff changed in the 90 days before the petition cannot withdraw a signature
+/// that the initiator has entered again.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
+    tag = "petitions",
+    security(()),
+    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    responses((
+        status = 200,
+        description = "The status of the owner's signature",
+        body = SignatureStatus
+    ))
+)]
 async fn withdraw_signature(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let pass = call.secret();
     let withdrawn = call.write_anonymous_value(move |ctx| {

@@ -17,7 +17,8 @@ use crate::governance::petitions::views::{PetitionDetails, PetitionView, ViewerR
 struct StaffPetitions {
     /// Newest first.
     items: Vec<PetitionView>,
-    /// Whether the caller may read the signers' names. Only supervisors who are not on the committee may.
+    /// Whether the caller may read the signers' names. Only supervisors who are not on the
+    /// committee may.
     may_read_names: bool,
 }
 
@@ -28,23 +29,37 @@ pub(super) fn routes(router: &mut Router) {
 /// List petitions.
 ///
 /// Supervisors get all petitions. The chair and the members get only those that were handed in.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions",
-    tag = "petitions", params(CommunityPath), responses((status = 200, description = "The petitions", body = StaffPetitions)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions",
+    tag = "petitions",
+    params(CommunityPath),
+    responses((status = 200, description = "The petitions", body = StaffPetitions))
+)]
 fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitions)?;
         let petitions = supervision::list_visible_petitions(ctx, &access)?;
         let may_read_names = supervision::may_read_names(&access);
         let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
-        reply::json(200, &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names })
+        reply::json(
+            200,
+            &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names },
+        )
     })
 }
 
 /// Get a petition with the signers' names, as a supervisor.
 ///
-/// The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}",
-    tag = "petitions", params(PetitionPath), responses((status = 200, description = "The petition", body = PetitionDetails)))]
+/// The initiator can see who has read the names. No audit entry is written, because the chair can
+/// read the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((status = 200, description = "The petition", body = PetitionDetails))
+)]
 async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let details = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
@@ -57,9 +72,18 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 /// Download the `evidence.zip` of a petition that was handed in, as a supervisor.
 ///
 /// It has the signers' names, so the initiator can see who has downloaded it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
-    tag = "petitions", params(PetitionPath),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((
+        status = 200,
+        description = "A zip",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
 async fn download_petition_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let file_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
@@ -70,9 +94,13 @@ async fn download_petition_evidence(call: Call, path: PathParams<PetitionPath>) 
 }
 
 /// Get the signatures of a petition as a printable page, as a supervisor.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/petitions/{petition}/table",
-    tag = "petitions", params(PetitionPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}/table",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 async fn print_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let service = call.shared_service();
     let page = call.write_signed_in_value(move |ctx, caller| {

@@ -18,7 +18,9 @@ use yepiao_election::weight::Weight;
 use yepiao_flows::governance::lists::table;
 use yepiao_flows::governance::petitions::answer::load_answer;
 use yepiao_flows::governance::petitions::tally::SignatureTally;
-use yepiao_flows::governance::petitions::{Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision};
+use yepiao_flows::governance::petitions::{
+    Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision,
+};
 use yepiao_flows::{Context, Result};
 use yepiao_store::Millis;
 use zeroize::Zeroizing;
@@ -71,11 +73,17 @@ impl PetitionThreshold {
     pub(super) fn new(rule: &Ruled<Threshold>, entitled_weight: Option<Weight>) -> Self {
         let citation = Citation::new(rule);
         match rule.value {
-            Threshold::Owners { owners } => {
-                Self { percent: None, of: Measure::People, people: Some(owners.into()), area: None, citation }
-            }
+            Threshold::Owners { owners } => Self {
+                percent: None,
+                of: Measure::People,
+                people: Some(owners.into()),
+                area: None,
+                citation,
+            },
             Threshold::Share { percent, of } => {
-                let (people, area) = entitled_weight.map(|totals| rule.value.needed((totals.people, totals.area))).unzip();
+                let (people, area) = entitled_weight
+                    .map(|totals| rule.value.needed((totals.people, totals.area)))
+                    .unzip();
                 Self { percent: Some(percent), of, people, area: area.flatten(), citation }
             }
         }
@@ -108,29 +116,32 @@ pub(super) struct PetitionView {
     /// When the petition expires, unless it is handed in earlier.
     #[schema(format = DateTime)]
     closes_at: String,
-    /// False if the estate had no roll when the petition began. All figures are then self-declared and unverified (未核对).
+    /// False if the estate had no roll when the petition began. All figures are then self-declared
+    /// and unverified (未核对).
     has_roll: bool,
     /// The number and area of all owners when the petition began.
     entitled: PeopleAndArea,
     threshold: PetitionThreshold,
-    /// The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
-    /// sign for a flat and see from the count whether that flat had already signed.
+    /// The number of signers. For a petition without a roll, it is present only together with
+    /// `signed`. Otherwise anybody could sign for a flat and see from the count whether that flat
+    /// had already signed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signers: Option<u64>,
-    /// The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
-    /// changes in the total area would reveal who signed.
+    /// The number and area of the signers. Until the petition is handed in, only the initiator and
+    /// supervisors get it, because changes in the total area would reveal who signed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed: Option<PeopleAndArea>,
-    /// Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of the total, or withheld. Only
-    /// the initiator and supervisors get the exact area.
+    /// Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
+    /// the total, or withheld. Only the initiator and supervisors get the exact area.
     area_is_rounded: bool,
-    /// Whether the area in `signed` leaves out the areas that only the roll knows. It does for everybody but supervisors, until the
-    /// petition is handed in with the support of a threshold. Otherwise an initiator could look up any neighbour's area.
+    /// Whether the area in `signed` leaves out the areas that only the roll knows. It does for
+    /// everybody but supervisors, until the petition is handed in with the support of a threshold.
+    /// Otherwise an initiator could look up any neighbour's area.
     area_is_withheld: bool,
-    /// Whether the threshold is reached. Present only together with `signed`. A threshold whose `citation.basis` is not `L` does
-    /// not keep the petition from being handed in.
+    /// Whether the threshold is reached. Present only together with `signed`. A threshold whose
+    /// `citation.basis` is not `L` does not keep the petition from being handed in.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reached: Option<bool>,
@@ -154,35 +165,44 @@ pub(super) struct PetitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     answering_poll: Option<String>,
-    /// The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
+    /// The id of the newest poll that was to answer it and was cancelled, while there is no
+    /// `answering_poll`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     cancelled_poll: Option<String>,
-    /// The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
+    /// The first day of the voting of `answering_poll`, once it is announced. Missing while its
+    /// start is delayed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     voting_day: Option<String>,
-    /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
-    /// `voting_day` and a supervisor has marked the duty as done.
+    /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
+    /// there is no `voting_day` and a supervisor has marked the duty as done.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     days_late: Option<i64>,
 }
 
 impl PetitionView {
-    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
+    pub(super) fn new(
+        ctx: &mut Context<'_>,
+        petition: &Petition,
+        viewer: ViewerRole,
+    ) -> Result<Self> {
         let Petition { row, list, rules } = petition;
         let entitled_weight = petition.entitled();
         let shows_sum = viewer != ViewerRole::Anybody || row.handed_in_at.is_some();
         let shows_signers = shows_sum || petition.has_roll();
-        let sum = if shows_signers { signatures::count_signers(ctx, petition)? } else { Weight::ZERO };
+        let sum =
+            if shows_signers { signatures::count_signers(ctx, petition)? } else { Weight::ZERO };
         let signed_weight = shows_sum.then_some(sum);
-        let area_is_withheld = viewer != ViewerRole::Supervisor && disclosure::is_roll_withheld(petition);
+        let area_is_withheld =
+            viewer != ViewerRole::Supervisor && disclosure::is_roll_withheld(petition);
         let (area, area_is_rounded) = match viewer {
             ViewerRole::Anybody if area_is_withheld => (0, true),
             ViewerRole::Anybody => (round_area(sum.area, entitled_weight.area), true),
             ViewerRole::Initiator if area_is_withheld => {
-                let SignatureTally { signed, known_by_roll, .. } = SignatureTally::load(ctx, petition)?;
+                let SignatureTally { signed, known_by_roll, .. } =
+                    SignatureTally::load(ctx, petition)?;
                 (signed.area.saturating_sub(known_by_roll.area), known_by_roll.people > 0)
             }
             ViewerRole::Initiator | ViewerRole::Supervisor => (sum.area, false),
@@ -204,7 +224,8 @@ impl PetitionView {
             signed: signed_weight.map(|signed_weight| Weight { area, ..signed_weight }.into()),
             area_is_rounded,
             area_is_withheld,
-            reached: signed_weight.map(|signed_weight| petition.reaches_threshold(signed_weight, entitled_weight)),
+            reached: signed_weight
+                .map(|signed_weight| petition.reaches_threshold(signed_weight, entitled_weight)),
             handed_in_at: row.handed_in_at.map(to_rfc3339),
             due: due.map(|due| DueDay::new(due.value, &due)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
@@ -217,7 +238,11 @@ impl PetitionView {
         })
     }
 
-    pub(super) fn list(ctx: &mut Context<'_>, petitions: &[Petition], viewer: ViewerRole) -> Result<Vec<Self>> {
+    pub(super) fn list(
+        ctx: &mut Context<'_>,
+        petitions: &[Petition],
+        viewer: ViewerRole,
+    ) -> Result<Vec<Self>> {
         petitions.iter().map(|petition| Self::new(ctx, petition, viewer)).collect()
     }
 }
@@ -226,9 +251,11 @@ impl PetitionView {
 #[derive(Serialize, ToSchema)]
 struct PetitionSignature {
     id: String,
-    /// All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was typed.
+    /// All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
+    /// typed.
     units: Vec<Address>,
-    /// The names of all right holders. While the petition's `area_is_withheld` is true, the name that was typed.
+    /// The names of all right holders. While the petition's `area_is_withheld` is true, the name
+    /// that was typed.
     name: String,
     /// The area in 0.01 m². 0 if it is withheld.
     area: u64,
@@ -238,17 +265,20 @@ struct PetitionSignature {
     at: String,
     /// Whether the initiator may remove this signature.
     may_strike: bool,
-    /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present.
+    /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only
+    /// when `check` is present.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     on_roll: Option<bool>,
-    /// Whether it was made by phone, with a number that the staff changed in the 90 days before the petition.
+    /// Whether it was made by phone, with a number that the staff changed in the 90 days before the
+    /// petition.
     from_changed_number: bool,
     /// Whether such a number withdrew it, and the initiator entered it again.
     entered_again: bool,
 }
 
-/// A withdrawal from a number that the staff changed in the 90 days before the petition. It may not be the owner's.
+/// A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
+/// be the owner's.
 #[derive(Serialize, ToSchema)]
 struct DoubtfulWithdrawal {
     /// The flat that was typed.
@@ -283,8 +313,8 @@ pub(super) struct PetitionDetails {
     signatures: Vec<PetitionSignature>,
     /// The initiator can enter these signatures again, after asking the owners.
     doubtful_withdrawals: Vec<DoubtfulWithdrawal>,
-    /// The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
-    /// be used to find out who is on the roll.
+    /// The recount against the newest roll. The initiator gets it only after handing in the
+    /// petition, because it could otherwise be used to find out who is on the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     check: Option<PetitionRecount>,
@@ -295,8 +325,8 @@ pub(super) struct PetitionDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     street_office: Option<OfficeView>,
-    /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. The initiator does not
-    /// get it if a signature's area is withheld.
+    /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+    /// bytes. The initiator does not get it if a signature's area is withheld.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     csv: Option<String>,
@@ -305,12 +335,20 @@ pub(super) struct PetitionDetails {
 }
 
 impl PetitionDetails {
-    pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
+    pub(super) fn new(
+        ctx: &mut Context<'_>,
+        petition: &Petition,
+        viewer: ViewerRole,
+    ) -> Result<Self> {
         let mut lines = signatures::list_valid_signatures(ctx, petition)?;
         let is_handed_in = petition.row.handed_in_at.is_some();
         let is_supervisor = viewer == ViewerRole::Supervisor;
         let is_reduced = !is_supervisor && disclosure::reduce_for_initiator(petition, &mut lines);
-        let check = if is_supervisor || is_handed_in { supervision::check_against_roll(ctx, petition, &lines)? } else { None };
+        let check = if is_supervisor || is_handed_in {
+            supervision::check_against_roll(ctx, petition, &lines)?
+        } else {
+            None
+        };
         let on_roll_flags = check.as_ref().filter(|_| is_supervisor).map(|check| &check.is_on_roll);
         let signatures = lines.into_iter().enumerate().map(|(position, line)| PetitionSignature {
             may_strike: initiator::may_remove_signature(petition, &line),
@@ -340,10 +378,18 @@ impl PetitionDetails {
                 .map(|note| DoubtfulWithdrawal { unit: note.unit.into(), name: note.name })
                 .collect(),
             check: check.map(to_view),
-            readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
+            readers: readers
+                .map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) })
+                .collect(),
             has_supervisor: supervision::has_supervisor(ctx, petition)?,
-            street_office: initiator::find_street_office(ctx, petition)?.as_ref().map(OfficeView::from),
-            csv: if is_handed_in && !is_reduced { Some(table::load_table(ctx, &petition.list)?.csv) } else { None },
+            street_office: initiator::find_street_office(ctx, petition)?
+                .as_ref()
+                .map(OfficeView::from),
+            csv: if is_handed_in && !is_reduced {
+                Some(table::load_table(ctx, &petition.list)?.csv)
+            } else {
+                None
+            },
             has_evidence: petition.list.figures.end.is_some()
                 && (is_supervisor || evidence::is_open_to_initiator(ctx, petition)?),
         })

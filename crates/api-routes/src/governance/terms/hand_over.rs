@@ -1,4 +1,5 @@
-//! Routes of the hand-over (交接): the sheet to sign, the act, and what remains for those who handed over.
+//! Routes of the hand-over (交接): the sheet to sign, the act, and what remains for those who
+//! handed over.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -36,26 +37,42 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Get the hand-over sheet (交接单) as a printable page.
 ///
-/// It names both sides and lists what changes hands. It can be printed before and after the hand-over.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/terms/{term}/hand-over/print",
-    tag = "terms", params(TermPath), responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+/// It names both sides and lists what changes hands. It can be printed before and after the
+/// hand-over.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/terms/{term}/hand-over/print",
+    tag = "terms",
+    params(TermPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 fn print_hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let stored_term = committee::load_term(ctx, access.community(), &path.term)?;
         let parties = terms::load_hand_over_parties(ctx, &stored_term)?;
-        let frame = Frame::for_estate(&service, &communities::get(ctx, &access)?, Convener::OwnersCommittee, ctx.now);
+        let frame = Frame::for_estate(
+            &service,
+            &communities::get(ctx, &access)?,
+            Convener::OwnersCommittee,
+            ctx.now,
+        );
         Ok(reply::page(&render_hand_over(&frame, &parties).to_html()))
     })
 }
 
 /// Hand over (交接) to the new committee or the caretaker.
 ///
-/// Removes the roles `chair` and `member` from everybody who is not on the committee. If the term has ended, only the caretaker
-/// keeps a role. The request is refused unless a chair would remain.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/hand-over",
-    tag = "terms", params(TermPath), responses((status = 204, description = "Handed over")))]
+/// Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
+/// has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/hand-over",
+    tag = "terms",
+    params(TermPath),
+    responses((status = 204, description = "Handed over"))
+)]
 fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
@@ -67,16 +84,21 @@ fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
 /// List the hand-overs that ended the caller's roles.
 ///
 /// There is at most one for each estate in which the caller no longer has a role.
-#[utoipa::path(get, path = "/api/v1/me/hand-overs",
-    tag = "terms", responses((status = 200, description = "The hand-overs", body = OwnHandOvers)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/hand-overs",
+    tag = "terms",
+    responses((status = 200, description = "The hand-overs", body = OwnHandOvers))
+)]
 fn list_own_hand_overs(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
-        let hand_overs = terms::list_own_hand_overs(ctx, caller)?.into_iter().map(|own| OwnHandOver {
-            community: own.estate.id,
-            community_name: own.estate.name,
-            day: own.day.to_string(),
-            taken_by: own.taker,
-        });
+        let hand_overs =
+            terms::list_own_hand_overs(ctx, caller)?.into_iter().map(|own| OwnHandOver {
+                community: own.estate.id,
+                community_name: own.estate.name,
+                day: own.day.to_string(),
+                taken_by: own.taker,
+            });
         reply::json(200, &OwnHandOvers { hand_overs: hand_overs.collect() })
     })
 }

@@ -1,5 +1,5 @@
-//! Staff routes for the committee's term (任期): members, offices, membership changes, the hand-over, and polls about the
-//! committee.
+//! Staff routes for the committee's term (任期): members, offices, membership changes, the
+//! hand-over, and polls about the committee.
 
 mod hand_over;
 mod proposals;
@@ -16,8 +16,8 @@ use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
-    Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
-    parse_cursor_key, to_rfc3339,
+    Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Router, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::term::proposal::Settings;
 use yepiao_assembly::term::{EventKind, Office};
@@ -85,7 +85,8 @@ struct NewTerm {
 struct NewTermMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by
+    /// name.
     unit: Option<Unit>,
     /// The member's office. Omit it for an alternate.
     office: Option<Office>,
@@ -98,7 +99,8 @@ struct NewTermMember {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct TermUpdate {
-    /// The first day of the term. It cannot be changed if the committee was elected through this service.
+    /// The first day of the term. It cannot be changed if the committee was elected through this
+    /// service.
     #[schema(format = Date)]
     starts_on: String,
     #[schema(format = Date)]
@@ -118,10 +120,11 @@ struct TermUpdate {
 struct TermMemberUpdate {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by
+    /// name.
     unit: Option<Unit>,
-    /// The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
-    /// the same.
+    /// The id of the person's account, which must already have the role `chair` or `member`. If
+    /// omitted, the linked account stays the same.
     account: Option<String>,
 
     #[serde(default, rename = "seated_on")]
@@ -134,7 +137,8 @@ struct TermMemberUpdate {
 struct ElectedMember {
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by name.
+    /// A flat that this person owns according to the roll. If omitted, the flat is looked up by
+    /// name.
     unit: Option<Unit>,
     /// The date on which the change took effect. The default is today.
     #[schema(format = Date)]
@@ -144,7 +148,8 @@ struct ElectedMember {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTermEvent {
-    /// The kind of change. Use `recalled` and `elected` only for decisions that the assembly took outside this service.
+    /// The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
+    /// outside this service.
     kind: EventKind,
     /// The id of a member or an alternate.
     member: String,
@@ -219,10 +224,18 @@ fn respond_with_term(
     stored_term: &StoredTerm,
 ) -> Result<Reply> {
     let status = if submission == Submission::Waiting { 202 } else { status };
-    Ok(reply::with_version(reply::json(status, &Term::load(ctx, access, stored_term, true)?)?, stored_term.version))
+    Ok(reply::with_version(
+        reply::json(status, &Term::load(ctx, access, stored_term, true)?)?,
+        stored_term.version,
+    ))
 }
 
-fn lock_term(ctx: &mut Context<'_>, caller: &Caller, community: &str, id: &str) -> Result<(CommunityAccess, StoredTerm)> {
+fn lock_term(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    community: &str,
+    id: &str,
+) -> Result<(CommunityAccess, StoredTerm)> {
     let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
     let stored_term = committee::lock_term(ctx, &access, id)?;
     Ok((access, stored_term))
@@ -247,18 +260,37 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 /// List the terms of the estate's committees.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/terms",
-    tag = "terms", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<Term>))))]
-fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/terms",
+    tag = "terms",
+    params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, newest first", body = inline(Page<Term>)))
+)]
+fn list_terms(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
-        let current_number = committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
+        let current_number =
+            committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
         let mut views = Vec::new();
-        for stored_term in committee::list_terms(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
-            views.push(Term::load(ctx, &access, &stored_term, current_number == Some(stored_term.number))?);
+        for stored_term in committee::list_terms(
+            ctx,
+            access.community(),
+            parse_cursor_key(&before, i64::MAX)?,
+            limit,
+        )? {
+            views.push(Term::load(
+                ctx,
+                &access,
+                &stored_term,
+                current_number == Some(stored_term.number),
+            )?);
         }
         reply::json(200, &Page::new(views, limit, |term| [term.number().to_string()], |term| term))
     })
@@ -266,21 +298,39 @@ fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
 
 /// Enter a committee that was elected outside this service.
 ///
-/// It becomes the current committee, and its members are posted on the estate's board. An election on this service creates its
-/// term automatically when the result becomes final. Only the chair and the supervisor may change terms. If the estate has a
-/// committee already, the new one can wait for a second party: see `…/term-proposals`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms",
-    tag = "terms", params(CommunityPath), request_body = NewTerm,
-    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
+/// It becomes the current committee, and its members are posted on the estate's board. An election
+/// on this service creates its term automatically when the result becomes final. Only the chair and
+/// the supervisor may change terms. If the estate has a committee already, the new one can wait for
+/// a second party: see `…/term-proposals`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms",
+    tag = "terms",
+    params(CommunityPath),
+    request_body = NewTerm,
+    responses(
+        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
 fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
         let NewTerm { starts_on, ends_on, seats, members, alternates, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
-        let new_term =
-            terms::NewTerm { starts_on, ends_on, seats, members: convert_all(members), alternates: convert_all(alternates) };
+        let new_term = terms::NewTerm {
+            starts_on,
+            ends_on,
+            seats,
+            members: convert_all(members),
+            alternates: convert_all(alternates),
+        };
         let (stored_term, submission) = terms::create_term(ctx, &access, &new_term)?;
         respond_with_term(ctx, &access, (201, submission), &stored_term)
     })
@@ -289,10 +339,22 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
 /// Set a term's dates, director and deputy directors.
 ///
 /// A change is posted on the estate's board. A director who has an account becomes the chair.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}",
-    tag = "terms", params(TermPath, ("If-Match" = String, Header, description = "The term's latest ETag")), request_body = TermUpdate,
-    responses((status = 200, description = "The term", body = Term, headers(("ETag" = String))),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/terms/{term}",
+    tag = "terms",
+    params(TermPath, ("If-Match" = String, Header, description = "The term's latest ETag")),
+    request_body = TermUpdate,
+    responses(
+        (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
 fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -303,16 +365,33 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
         let TermUpdate { starts_on, ends_on, director, deputies, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
-        let submission = terms::update_term(ctx, &access, &mut stored_term, Settings { starts_on, ends_on, director, deputies })?;
+        let submission = terms::update_term(
+            ctx,
+            &access,
+            &mut stored_term,
+            Settings { starts_on, ends_on, director, deputies },
+        )?;
         respond_with_term(ctx, &access, (200, submission), &stored_term)
     })
 }
 
 /// Add the winner of a by-election that was held outside this service.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/members",
-    tag = "terms", params(TermPath), request_body = ElectedMember,
-    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/members",
+    tag = "terms",
+    params(TermPath),
+    request_body = ElectedMember,
+    responses(
+        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
 fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
@@ -327,27 +406,62 @@ fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>)
 /// Correct a member's name or flat, or link the member to an account.
 ///
 /// This also clears the member's `in_doubt` flag.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
-    tag = "terms", params(MemberPath), request_body = TermMemberUpdate,
-    responses((status = 200, description = "The term", body = Term, headers(("ETag" = String))),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
-fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMemberUpdate>) -> PendingAnswer {
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
+    tag = "terms",
+    params(MemberPath),
+    request_body = TermMemberUpdate,
+    responses(
+        (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
+fn update_member(
+    call: Call,
+    path: PathParams<MemberPath>,
+    body: Body<TermMemberUpdate>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let TermMemberUpdate { name, unit, account, .. } = body.read()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
-        let submission = terms::update_member(ctx, &access, &mut stored_term, (&path.member, account.as_deref()), &new_member)?;
+        let submission = terms::update_member(
+            ctx,
+            &access,
+            &mut stored_term,
+            (&path.member, account.as_deref()),
+            &new_member,
+        )?;
         respond_with_term(ctx, &access, (200, submission), &stored_term)
     })
 }
 
 /// Record that a member has left, or that an alternate has filled a vacancy.
 ///
-/// The change is posted on the estate's board. A member who leaves loses the role of chair or member at once.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/events",
-    tag = "terms", params(TermPath), request_body = NewTermEvent,
-    responses((status = 201, description = "The term", body = Term, headers(("ETag" = String))),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
+/// The change is posted on the estate's board. A member who leaves loses the role of chair or
+/// member at once.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/events",
+    tag = "terms",
+    params(TermPath),
+    request_body = NewTermEvent,
+    responses(
+        (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
 fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
@@ -360,46 +474,91 @@ fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>
 
 /// Undo an event that was recorded by mistake.
 ///
-/// A correction is posted on the estate's board. An event that resulted from a poll cannot be undone.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
-    tag = "terms", params(EventPath),
-    responses((status = 204, description = "Undone"),
-        (status = 202, description = "The term as before: the change waits for a second party", body = Term, headers(("ETag" = String)))))]
+/// A correction is posted on the estate's board. An event that resulted from a poll cannot be
+/// undone.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
+    tag = "terms",
+    params(EventPath),
+    responses(
+        (status = 204, description = "Undone"),
+        (
+            status = 202,
+            description = "The term as before: the change waits for a second party",
+            body = Term,
+            headers(("ETag" = String))
+        )
+    )
+)]
 fn withdraw_event(call: Call, path: PathParams<EventPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         match terms::withdraw_event(ctx, &access, &mut stored_term, &path.event)? {
             Submission::InForce => Ok(reply::no_content()),
-            Submission::Waiting => respond_with_term(ctx, &access, (202, Submission::Waiting), &stored_term),
+            Submission::Waiting => {
+                respond_with_term(ctx, &access, (202, Submission::Waiting), &stored_term)
+            }
         }
     })
 }
 
 /// Create an invitation link for a committee member or a caretaker (a temporary chair).
 ///
-/// The director's link grants the role `chair`; the other members' links grant `member`. These links stay valid after the
-/// outgoing committee has handed its roles over to the new committee or the caretaker. A caretaker becomes chair, and can be
-/// invited only while `outlook.needs_caretaker` is true.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/invitations",
-    tag = "terms", params(TermPath), request_body = NewTermInvitation,
-    responses((status = 201, description = "The link", body = TermInvitation)))]
-fn invite_member(call: Call, path: PathParams<TermPath>, body: Body<NewTermInvitation>) -> PendingAnswer {
+/// The director's link grants the role `chair`; the other members' links grant `member`. These
+/// links stay valid after the outgoing committee has handed its roles over to the new committee or
+/// the caretaker. A caretaker becomes chair, and can be invited only while
+/// `outlook.needs_caretaker` is true.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/invitations",
+    tag = "terms",
+    params(TermPath),
+    request_body = NewTermInvitation,
+    responses((status = 201, description = "The link", body = TermInvitation))
+)]
+fn invite_member(
+    call: Call,
+    path: PathParams<TermPath>,
+    body: Body<NewTermInvitation>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
-        let invitation = committee::invite_member(ctx, &access, &mut stored_term, body.read()?.member.as_deref())?;
+        let invitation = committee::invite_member(
+            ctx,
+            &access,
+            &mut stored_term,
+            body.read()?.member.as_deref(),
+        )?;
         let link = service.invitation_link(&invitation.secret).to_string();
         reply::json(201, &TermInvitation { link, expires_at: to_rfc3339(invitation.expires_at) })
     })
 }
 
-/// Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
+/// Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee
+/// (换届).
 ///
-/// The draft copies the settings of the estate's latest poll. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/terms/{term}/polls",
-    tag = "terms", params(TermPath), request_body = NewTermPoll,
-    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-fn begin_poll(call: Call, path: PathParams<TermPath>, body: Body<NewTermPoll, LARGE_BODY_LIMIT>) -> PendingAnswer {
+/// The draft copies the settings of the estate's latest poll. Only the chair and members may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/polls",
+    tag = "terms",
+    params(TermPath),
+    request_body = NewTermPoll,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn begin_poll(
+    call: Call,
+    path: PathParams<TermPath>,
+    body: Body<NewTermPoll, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let stored_term = committee::lock_term(ctx, &access, &path.term)?;

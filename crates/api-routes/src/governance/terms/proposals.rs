@@ -44,11 +44,11 @@ struct TermProposal {
     proposed_by: String,
     #[schema(format = Date)]
     proposed_on: String,
-    /// `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the operator only if there is no other
-    /// than the author.
+    /// `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
+    /// operator only if there is no other than the author.
     waits_for: Role,
-    /// The last day on which it can be confirmed. Missing if it is in force already, because the estate had no supervisor. To
-    /// confirm it then removes the term's mark `unconfirmed`.
+    /// The last day on which it can be confirmed. Missing if it is in force already, because the
+    /// estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     until: Option<String>,
@@ -62,16 +62,27 @@ impl TermProposal {
     fn load(ctx: &mut Context<'_>, term: &Term, open: OpenProposal) -> Result<Self, Error> {
         let OpenProposal { proposal, may_confirm, may_reject } = open;
         let linked_account = match &proposal.change {
-            Change::Details(details) => details.account.as_deref().map(|id| account::by_id(ctx.conn, id)).transpose()?.flatten(),
+            Change::Details(details) => details
+                .account
+                .as_deref()
+                .map(|id| account::by_id(ctx.conn, id))
+                .transpose()?
+                .flatten(),
             _ => None,
         };
         Ok(Self {
             text: notices::describe_proposal(term, &proposal.change),
             account: linked_account.map(|row| format!("{} ({})", row.name, row.login)),
             replaces_term: matches!(proposal.change, Change::NewTerm(_)),
-            proposed_by: account::by_id(ctx.conn, &proposal.by)?.map(|row| row.name).unwrap_or_default(),
+            proposed_by: account::by_id(ctx.conn, &proposal.by)?
+                .map(|row| row.name)
+                .unwrap_or_default(),
             proposed_on: proposal.on.to_string(),
-            waits_for: if proposal.waits_for == Side::Committee { Role::Chair } else { Role::Supervisor },
+            waits_for: if proposal.waits_for == Side::Committee {
+                Role::Chair
+            } else {
+                Role::Supervisor
+            },
             until: proposal.last_day().map(|day| day.to_string()),
             may_confirm,
             may_reject,
@@ -87,9 +98,13 @@ pub(super) fn routes(router: &mut Router) {
 /// List the changes of the committee that wait for a second party.
 ///
 /// A request that changes a term is answered with 202 if it has become such a proposal.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/term-proposals",
-    tag = "terms", params(CommunityPath),
-    responses((status = 200, description = "The open proposals", body = TermProposals)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/term-proposals",
+    tag = "terms",
+    params(CommunityPath),
+    responses((status = 200, description = "The open proposals", body = TermProposals))
+)]
 fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -106,8 +121,13 @@ fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 /// Confirm a change of the committee.
 ///
 /// It takes effect and is posted on the estate's board. Nobody can confirm their own proposal.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
-    tag = "terms", params(ProposalPath), responses((status = 204, description = "Confirmed")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
+    tag = "terms",
+    params(ProposalPath),
+    responses((status = 204, description = "Confirmed"))
+)]
 fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -117,8 +137,13 @@ fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingA
 }
 
 /// Turn down a change of the committee, or withdraw your own.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
-    tag = "terms", params(ProposalPath), responses((status = 204, description = "Turned down")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
+    tag = "terms",
+    params(ProposalPath),
+    responses((status = 204, description = "Turned down"))
+)]
 fn reject_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;

@@ -25,12 +25,14 @@ struct PublicTerm {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认).
+    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
+    /// confirmed that (未经街道确认).
     unconfirmed: bool,
     seats: u16,
     /// Whether so few members remain that a new committee must be elected.
     has_too_few: bool,
-    /// The id of the poll that elected the committee. Missing if it was elected outside this service.
+    /// The id of the poll that elected the committee. Missing if it was elected outside this
+    /// service.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
@@ -68,8 +70,17 @@ struct PublicChange {
 
 impl From<&Member> for PublicMember {
     fn from(member: &Member) -> Self {
-        let building = member.holding.as_ref().map(|holding| holding.unit.building.clone()).filter(|name| !name.is_empty());
-        Self { name: member.name.clone(), office: member.office, building, photo: build_photo_url(member) }
+        let building = member
+            .holding
+            .as_ref()
+            .map(|holding| holding.unit.building.clone())
+            .filter(|name| !name.is_empty());
+        Self {
+            name: member.name.clone(),
+            office: member.office,
+            building,
+            photo: build_photo_url(member),
+        }
     }
 }
 
@@ -78,34 +89,47 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get an estate's newest committee.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/terms/current",
-    tag = "public", security(()), params(CommunityPath),
-    responses((status = 200, description = "The committee", body = PublicCommittee)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/terms/current",
+    tag = "public",
+    security(()),
+    params(CommunityPath),
+    responses((status = 200, description = "The committee", body = PublicCommittee))
+)]
 fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?;
         let (law, today) = committee::load_law_and_today(ctx, &community.id)?;
-        let term = committee::find_current(ctx, &community.id)?.map(|committee::StoredTerm { term, .. }| {
-            let mut members: Vec<PublicMember> = term.sitting().map(PublicMember::from).collect();
-            members.sort_by_key(|member| member.office);
-            let changes = term.events.iter().rev().filter_map(|event| {
-                let name = term.find_member(&event.member)?.name.clone();
-                let notice = event.notice.clone()?;
-                Some(PublicChange { day: event.day.to_string(), name, left: event.kind.is_departure(), notice })
-            });
-            PublicTerm {
-                starts_on: term.starts_on.to_string(),
-                ends_on: term.ends_on.to_string(),
-                has_ended: term.has_ended(today),
-                unconfirmed: term.is_unconfirmed,
-                seats: term.seats,
-                has_too_few: term.has_too_few(law),
-                poll: term.poll.clone(),
-                members,
-                alternates: term.alternates().map(PublicMember::from).collect(),
-                changes: changes.collect(),
-            }
-        });
+        let term = committee::find_current(ctx, &community.id)?.map(
+            |committee::StoredTerm { term, .. }| {
+                let mut members: Vec<PublicMember> =
+                    term.sitting().map(PublicMember::from).collect();
+                members.sort_by_key(|member| member.office);
+                let changes = term.events.iter().rev().filter_map(|event| {
+                    let name = term.find_member(&event.member)?.name.clone();
+                    let notice = event.notice.clone()?;
+                    Some(PublicChange {
+                        day: event.day.to_string(),
+                        name,
+                        left: event.kind.is_departure(),
+                        notice,
+                    })
+                });
+                PublicTerm {
+                    starts_on: term.starts_on.to_string(),
+                    ends_on: term.ends_on.to_string(),
+                    has_ended: term.has_ended(today),
+                    unconfirmed: term.is_unconfirmed,
+                    seats: term.seats,
+                    has_too_few: term.has_too_few(law),
+                    poll: term.poll.clone(),
+                    members,
+                    alternates: term.alternates().map(PublicMember::from).collect(),
+                    changes: changes.collect(),
+                }
+            },
+        );
         reply::json(200, &PublicCommittee { term })
     })
 }

@@ -18,7 +18,8 @@ pub(super) struct Term {
     id: String,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
-    /// The term's number among the terms recorded in this service. The current term has the highest number.
+    /// The term's number among the terms recorded in this service. The current term has the highest
+    /// number.
     number: i64,
     #[schema(format = Date)]
     starts_on: String,
@@ -26,10 +27,12 @@ pub(super) struct Term {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has confirmed that (未经街道确认).
+    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
+    /// confirmed that (未经街道确认).
     unconfirmed: bool,
     seats: u16,
-    /// The id of the poll that elected the committee. Missing if it was elected outside this service.
+    /// The id of the poll that elected the committee. Missing if it was elected outside this
+    /// service.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
@@ -37,7 +40,8 @@ pub(super) struct Term {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     notice: Option<String>,
-    /// All members, former members and alternates. Alternates are in the order in which they fill vacancies.
+    /// All members, former members and alternates. Alternates are in the order in which they fill
+    /// vacancies.
     members: Vec<TermMember>,
     /// The membership changes, oldest first.
     events: Vec<TermEvent>,
@@ -57,12 +61,13 @@ struct TermMember {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     seated_on: Option<String>,
-    /// The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat.
+    /// The member's flat. Missing if the member was not found on the roll; the service then cannot
+    /// detect a sale of the flat.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     unit: Option<Address>,
-    /// True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
-    /// flag, record a sale or correct the member's details.
+    /// True if the newest roll no longer lists the member. The cause may be a sale or a correction
+    /// of the roll. To clear the flag, record a sale or correct the member's details.
     in_doubt: bool,
     /// The URL of the photo that was published for the election.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -115,13 +120,15 @@ struct TermOutlook {
     next_alternate: Option<String>,
     /// The recalls and elections that are under way.
     polls: Vec<TermPoll>,
-    /// The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`.
+    /// The names of the people who would lose their roles in a hand-over. Missing until a successor
+    /// has the role `chair`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     leaving: Option<Vec<String>>,
     /// Whether the supervisor may invite somebody from outside the committee as chair.
     needs_caretaker: bool,
-    /// Whether the caller typed the term's dates today, and so can correct them even if the term has ended.
+    /// Whether the caller typed the term's dates today, and so can correct them even if the term
+    /// has ended.
     may_correct: bool,
     /// The legal source for ending a membership automatically.
     seat_ends: Citation,
@@ -137,7 +144,8 @@ struct TermDuty {
     duty: Duty,
     #[schema(format = Date)]
     due: String,
-    /// The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
+    /// The id of the event that caused the duty. Such a duty stays in the list until the committee
+    /// marks it as done.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     event: Option<String>,
@@ -153,7 +161,8 @@ struct TermPoll {
     id: String,
     title: String,
     purpose: PollPurpose,
-    /// The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+    /// The number of seats that it elects. A by-election does not cover a seat that became vacant
+    /// later.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seats: Option<u16>,
@@ -165,15 +174,19 @@ struct TermPoll {
 
 pub(super) fn build_photo_url(member: &Member) -> Option<String> {
     let candidacy = member.candidacy.as_ref()?;
-    Some(format!("/api/v1/public/polls/{}/candidates/photos/{}", candidacy.poll, candidacy.photo.as_ref()?))
+    Some(format!(
+        "/api/v1/public/polls/{}/candidates/photos/{}",
+        candidacy.poll,
+        candidacy.photo.as_ref()?
+    ))
 }
 
 impl TermMember {
     fn load(ctx: &mut Context<'_>, community: &str, member: &Member) -> Result<Self, Error> {
         let account = match &member.account {
-            Some(account) => {
-                membership::list_in_community(ctx.conn, community, account)?.pop().map(|membership| membership.account_id)
-            }
+            Some(account) => membership::list_in_community(ctx.conn, community, account)?
+                .pop()
+                .map(|membership| membership.account_id),
             None => None,
         };
         Ok(Self {
@@ -192,15 +205,26 @@ impl TermMember {
 }
 
 impl TermOutlook {
-    fn load(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &StoredTerm) -> Result<Self, Error> {
+    fn load(
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        stored_term: &StoredTerm,
+    ) -> Result<Self, Error> {
         let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
         let mut duties = list_term_duties(ctx, stored_term)?;
-        // Programs for 0.3.0 were not told that this field could get more values. The list of tasks has this duty.
+        // Programs for 0.3.0 were not told that this field could get more values. The list of tasks
+        // has this duty.
         duties.retain(|open_duty| open_duty.duty != Duty::EnterOffices);
         let duties = duties.into_iter().filter_map(|open_duty| {
             let due = law.due(open_duty.duty, open_duty.since)?.to_string();
             let citation = Citation::new(law.duty(open_duty.duty)?);
-            Some(TermDuty { duty: open_duty.duty, due, event: open_duty.event, member: open_duty.member, citation })
+            Some(TermDuty {
+                duty: open_duty.duty,
+                due,
+                event: open_duty.event,
+                member: open_duty.member,
+                citation,
+            })
         });
         let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
             id,
@@ -215,9 +239,16 @@ impl TermOutlook {
             duties: duties.collect(),
             vacancies: stored_term.term.count_vacancies(),
             has_too_few: stored_term.term.has_too_few(law),
-            tied_poll: stored_term.term.tied_seats.as_ref().map(|tied_seats| tied_seats.poll.clone()),
+            tied_poll: stored_term
+                .term
+                .tied_seats
+                .as_ref()
+                .map(|tied_seats| tied_seats.poll.clone()),
             next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
-            polls: committee::list_running_polls(ctx, stored_term)?.into_iter().map(to_poll).collect(),
+            polls: committee::list_running_polls(ctx, stored_term)?
+                .into_iter()
+                .map(to_poll)
+                .collect(),
             leaving: committee::list_leaving_staff(ctx, stored_term)?
                 .map(|staff| staff.into_iter().map(|row| row.name).collect()),
             needs_caretaker: committee::needs_caretaker(ctx, stored_term)?,
@@ -246,7 +277,8 @@ impl Term {
             poll,
             notice,
         };
-        let members = term.members.iter().map(|member| TermMember::load(ctx, &stored_term.community, member));
+        let members =
+            term.members.iter().map(|member| TermMember::load(ctx, &stored_term.community, member));
         let members = members.collect::<Result<_, Error>>()?;
         Ok(Self {
             id: stored_term.id.clone(),
@@ -261,7 +293,11 @@ impl Term {
             notice: term.notice.clone(),
             members,
             events: term.events.iter().cloned().map(to_event).collect(),
-            outlook: if is_current { Some(TermOutlook::load(ctx, access, stored_term)?) } else { None },
+            outlook: if is_current {
+                Some(TermOutlook::load(ctx, access, stored_term)?)
+            } else {
+                None
+            },
         })
     }
 

@@ -1,4 +1,5 @@
-//! Registration of owners (业主登记): for claimants ([`public`], [`own`]) and for the preparatory group ([`review`]).
+//! Registration of owners (业主登记): for claimants ([`public`], [`own`]) and for the preparatory
+//! group ([`review`]).
 
 mod own;
 mod public;

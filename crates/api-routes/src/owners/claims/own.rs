@@ -1,4 +1,5 @@
-//! A code to the phone that a claimant gives. It proves a new number, and opens the claims that were filed with it.
+//! A code to the phone that a claimant gives. It proves a new number, and opens the claims that
+//! were filed with it.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -42,7 +43,8 @@ struct ClaimantProof {
 /// A pass for one phone, with the claims that were filed with it.
 #[derive(Serialize, ToSchema)]
 struct ClaimantPass {
-    /// For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`.
+    /// For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
+    /// new one as `phone_pass`.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
     /// Newest first, at most 50.
@@ -56,10 +58,20 @@ pub(super) fn routes(router: &mut Router) {
 /// Request an SMS code, as a claimant.
 ///
 /// The code goes to the phone that is given. The roll is not read.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims/code",
-    tag = "claims", security(()), params(CommunityPath), request_body = ClaimantPhone,
-    responses((status = 202, description = "The code's challenge", body = ClaimantChallenge)))]
-async fn request_claimant_code(call: Call, path: PathParams<CommunityPath>, body: Body<ClaimantPhone>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/claims/code",
+    tag = "claims",
+    security(()),
+    params(CommunityPath),
+    request_body = ClaimantPhone,
+    responses((status = 202, description = "The code's challenge", body = ClaimantChallenge))
+)]
+async fn request_claimant_code(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<ClaimantPhone>,
+) -> Answer {
     call.check_attempt_limit()?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -70,10 +82,20 @@ async fn request_claimant_code(call: Call, path: PathParams<CommunityPath>, body
 }
 
 /// Exchange the SMS code for a claimant's pass and claims.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims/pass",
-    tag = "claims", security(()), params(CommunityPath), request_body = ClaimantProof,
-    responses((status = 201, description = "The pass", body = ClaimantPass)))]
-async fn create_claimant_pass(call: Call, path: PathParams<CommunityPath>, body: Body<ClaimantProof>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/claims/pass",
+    tag = "claims",
+    security(()),
+    params(CommunityPath),
+    request_body = ClaimantProof,
+    responses((status = 201, description = "The pass", body = ClaimantPass))
+)]
+async fn create_claimant_pass(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<ClaimantProof>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let ClaimantProof { phone, challenge, code } = body.read()?;

@@ -1,4 +1,5 @@
-//! Routes for claimants, without an account: submit a claim, add documents, check its state, withdraw it.
+//! Routes for claimants, without an account: submit a claim, add documents, check its state,
+//! withdraw it.
 
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
@@ -44,16 +45,18 @@ struct NewClaim {
     /// A mainland China mobile number. It is stored encrypted.
     #[schema(value_type = String, max_length = 20)]
     phone: Zeroizing<String>,
-    /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
-    /// `handover` 已交付、尚未登记.
+    /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
+    /// `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
     #[schema(example = "certificate")]
     basis: String,
     /// Further remarks.
     #[schema(value_type = Option<String>, max_length = 500)]
     note: Option<Zeroizing<String>>,
-    /// Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days.
+    /// Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
+    /// staff answer within three days.
     is_phone_change: Option<bool>,
-    /// The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone.
+    /// The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
+    /// has this phone.
     #[schema(value_type = Option<String>)]
     phone_pass: Option<Zeroizing<String>>,
 }
@@ -62,7 +65,8 @@ struct NewClaim {
 #[derive(Serialize, ToSchema)]
 #[schema(as = ClaimMade)]
 struct CreatedClaim {
-    /// The claim's number: 8 characters, of which the last is a check character. It identifies the claim but grants no access.
+    /// The claim's number: 8 characters, of which the last is a check character. It identifies the
+    /// claim but grants no access.
     #[schema(example = "K7P4-92XD")]
     number: String,
     /// The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
@@ -104,17 +108,26 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Register as an owner.
 ///
-/// Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
-/// who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
-#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims",
-    tag = "claims", operation_id = "submit", security(()), params(CommunityPath), request_body = NewClaim,
-    responses((status = 201, description = "Number and secret", body = CreatedClaim)))]
+/// Owners use this if they are missing from the roll or wrongly listed, or have another phone
+/// number. The reply does not reveal who is on the roll. With an owner's pass in the header
+/// `Yepiao-Secret`, the claim is listed in that owner's 我家.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/claims",
+    tag = "claims",
+    operation_id = "submit",
+    security(()),
+    params(CommunityPath),
+    request_body = NewClaim,
+    responses((status = 201, description = "Number and secret", body = CreatedClaim))
+)]
 async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Claim);
     let owner_pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } = body.read()?;
+        let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } =
+            body.read()?;
         let input = ClaimInput {
             unit: unit.into(),
             name,
@@ -126,16 +139,31 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
             owner_pass: owner_pass.clone(),
         };
         let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
-        Ok(Ok(reply::json(201, &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret })?))
+        Ok(Ok(reply::json(
+            201,
+            &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret },
+        )?))
     })
     .await
 }
 
 /// Get the state of a claim.
-#[utoipa::path(get, path = "/api/v1/public/claims/{number}",
-    tag = "claims", operation_id = "state", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
-    responses((status = 200, description = "The claim's state", body = ClaimState)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/claims/{number}",
+    tag = "claims",
+    operation_id = "state",
+    security(()),
+    params(
+        ClaimNumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The claim's secret, a pass for its phone, or its owner's pass"
+        )
+    ),
+    responses((status = 200, description = "The claim's state", body = ClaimState))
+)]
 async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -161,20 +189,38 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 
 /// Add a photo or document to a claim.
 ///
-/// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while the claim is undecided.
-/// Location and camera data are removed from photos.
-#[utoipa::path(post, path = "/api/v1/public/claims/{number}/files",
-    tag = "claims", operation_id = "attach", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file"),
-    responses((status = 201, description = "The stored file", body = StoredFile)))]
+/// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while
+/// the claim is undecided. Location and camera data are removed from photos.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/claims/{number}/files",
+    tag = "claims",
+    operation_id = "attach",
+    security(()),
+    params(
+        ClaimNumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The claim's secret, a pass for its phone, or its owner's pass"
+        )
+    ),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The file"
+    ),
+    responses((status = 201, description = "The stored file", body = StoredFile))
+)]
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     let number = path.number.clone();
     let secret_copy = secret.clone();
-    call.query_anonymous_value(move |ctx| Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?))
-        .await?;
+    call.query_anonymous_value(move |ctx| {
+        Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?)
+    })
+    .await?;
     let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;
     let stored = call.write_anonymous_value(move |ctx| {
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
@@ -184,10 +230,22 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 }
 
 /// Remove a photo or document from an undecided claim.
-#[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
-    tag = "claims", operation_id = "detach", security(()),
-    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
-    responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/claims/{number}/files/{file}",
+    tag = "claims",
+    operation_id = "detach",
+    security(()),
+    params(
+        ClaimFilePath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The claim's secret, or a pass for its phone"
+        )
+    ),
+    responses((status = 204, description = "Deleted"))
+)]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -202,10 +260,22 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 /// Withdraw an undecided claim.
 ///
 /// Its personal data are erased at once.
-#[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
-    tag = "claims", operation_id = "withdraw", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
-    responses((status = 204, description = "Withdrawn")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/public/claims/{number}",
+    tag = "claims",
+    operation_id = "withdraw",
+    security(()),
+    params(
+        ClaimNumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The claim's secret, or a pass for its phone"
+        )
+    ),
+    responses((status = 204, description = "Withdrawn"))
+)]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();

@@ -5,7 +5,10 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::voters::Claim;
-use yepiao_api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
+    add_routes,
+};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::name;
@@ -66,7 +69,8 @@ struct ClaimDetails {
     #[schema(nullable = false)]
     claimant: Option<Claimant>,
     files: Vec<StoredFile>,
-    /// The newest version of the roll; missing if there is none. Send it as `base` when confirming the claim.
+    /// The newest version of the roll; missing if there is none. Send it as `base` when confirming
+    /// the claim.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     base: Option<String>,
@@ -76,7 +80,8 @@ struct ClaimDetails {
     on_roll: Option<Vec<RollHolder>>,
     /// Whether one of them has the claimant's name, in any script and case.
     is_name_on_roll: bool,
-    /// Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
+    /// Whether the claimant entered a code that went to the phone they gave. That says nothing
+    /// about who they are.
     is_phone_proven: bool,
     /// The unit's area on the roll, in 0.01 m².
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -104,8 +109,9 @@ struct Claimant {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Rejection {
-    /// `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or `nothing_to_change`. The last one reveals that
-    /// the claimant is on the roll, so use it only for claimants who proved their identity.
+    /// `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or
+    /// `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
+    /// for claimants who proved their identity.
     #[schema(example = "not_proven")]
     reason: String,
     /// The answer for the claimant.
@@ -117,17 +123,19 @@ struct Rejection {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Confirmation {
-    /// The version of the roll on which the decision is based: the `base` that was shown with the claim.
+    /// The version of the roll on which the decision is based: the `base` that was shown with the
+    /// claim.
     #[schema(max_length = 40)]
     base: String,
-    /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder, `replaces` replaces one or all
-    /// right holders, and `new_unit` adds a unit.
+    /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
+    /// `replaces` replaces one or all right holders, and `new_unit` adds a unit.
     #[schema(example = "joins")]
     becomes: String,
     /// For `replaces`: the name of the holder to replace. If omitted, all holders are replaced.
     #[schema(value_type = Option<String>, max_length = 60)]
     instead_of: Option<Zeroizing<String>>,
-    /// The ID number as written on the document. Only a keyed digest and the last four characters are stored.
+    /// The ID number as written on the document. Only a keyed digest and the last four characters
+    /// are stored.
     #[schema(value_type = Option<String>, max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The owner's share of the unit (份额).
@@ -193,7 +201,9 @@ impl ListRow for claim::Claim {
         Column(["登记时间", "Filed"], |claim| Cell::Time(claim.created_at)),
         Column(["凭什么", "Basis"], |claim| label_cell(BASIS_LABELS, claim.basis.as_str())),
         Column(["情况", "State"], Self::state_cell),
-        Column(["处理时间", "Decided"], |claim| Cell::from_option(claim.decided_at, Cell::Time)),
+        Column(["处理时间", "Decided"], |claim| {
+            Cell::from_option(claim.decided_at, Cell::Time)
+        }),
         Column(["登记号", "Number"], |claim| Cell::text(&claim.number)),
     ];
 
@@ -215,7 +225,11 @@ impl ListRow for claim::Claim {
 }
 
 fn to_unit_address(claim: &claim::Claim) -> UnitAddress {
-    UnitAddress { building: claim.building.clone(), stair: claim.stair.clone(), room: claim.room.clone() }
+    UnitAddress {
+        building: claim.building.clone(),
+        stair: claim.stair.clone(),
+        room: claim.room.clone(),
+    }
 }
 
 impl Confirmation {
@@ -230,10 +244,17 @@ impl Confirmation {
         Ok(match self.becomes.as_str() {
             "contact" => RollChange::UpdateContact,
             "joins" => RollChange::AddOwner(document),
-            "replaces" => RollChange::ReplaceOwner { replaced_name: self.instead_of.clone(), document },
+            "replaces" => {
+                RollChange::ReplaceOwner { replaced_name: self.instead_of.clone(), document }
+            }
             "new_unit" => {
                 let unit = self.unit.as_ref().ok_or(missing("unit"))?;
-                RollChange::NewUnit { purpose: unit.purpose, area: unit.area_centi_m2, area_basis: unit.area_basis, document }
+                RollChange::NewUnit {
+                    purpose: unit.purpose,
+                    area: unit.area_centi_m2,
+                    area_basis: unit.area_basis,
+                    document,
+                }
             }
             _ => return Err(Refusal::Field { field: "becomes", reason: FieldFault::Unknown }),
         })
@@ -256,31 +277,58 @@ pub(super) fn routes(router: &mut Router) {
 /// List claims without personal data.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/claims",
-    tag = "claims", operation_id = "list", params(CommunityPath, ListQuery<claim::Claim>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>))))]
-fn list_claims(call: Call, path: PathParams<CommunityPath>, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/claims",
+    tag = "claims",
+    operation_id = "list",
+    params(CommunityPath, ListQuery<claim::Claim>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>)))
+)]
+fn list_claims(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<ListQuery<claim::Claim>>,
+) -> PendingAnswer {
     send_list(call, query.into_inner(), Claim::from, move |ctx, caller, reader| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
-        reader.read(ctx, access, |ctx, access, [after], limit| Ok(claims::page(ctx, access, &after, limit)?))
+        reader.read(ctx, access, |ctx, access, [after], limit| {
+            Ok(claims::page(ctx, access, &after, limit)?)
+        })
     })
 }
 
 /// Get a claim with its personal data and the unit's entry on the roll.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/look",
-    tag = "claims", operation_id = "look", params(ClaimPath),
-    responses((status = 200, description = "The claim", body = ClaimDetails, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/claims/{claim}/look",
+    tag = "claims",
+    operation_id = "look",
+    params(ClaimPath),
+    responses((
+        status = 200,
+        description = "The claim",
+        body = ClaimDetails,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
         let details = claims::get_details(ctx, &access, &path.claim)?;
         let version = details.claim.version;
-        let names: Vec<String> =
-            details.unit.iter().flat_map(|unit| &unit.owners).map(|owner| typed::name(&owner.name)).collect();
-        let is_name_on_roll =
-            details.person.as_ref().is_some_and(|person| name::find(&typed::name(&person.name), &names).is_some());
+        let names: Vec<String> = details
+            .unit
+            .iter()
+            .flat_map(|unit| &unit.owners)
+            .map(|owner| typed::name(&owner.name))
+            .collect();
+        let is_name_on_roll = details
+            .person
+            .as_ref()
+            .is_some_and(|person| name::find(&typed::name(&person.name), &names).is_some());
         let view = ClaimDetails {
             is_name_on_roll,
             is_phone_proven: details.person.as_ref().is_some_and(|person| person.is_phone_proven),
@@ -293,7 +341,10 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
             }),
             files: details.files.into_iter().map(StoredFile::from).collect(),
             base: details.roll_version,
-            on_roll: details.unit.as_ref().map(|UnitContent { owners, .. }| owners.iter().map(to_roll_holder).collect()),
+            on_roll: details
+                .unit
+                .as_ref()
+                .map(|UnitContent { owners, .. }| owners.iter().map(to_roll_holder).collect()),
             area_centi_m2: details.unit.map(|unit| unit.area),
         };
         Ok(reply::with_version(reply::json(200, &view)?, version))
@@ -303,10 +354,20 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
 /// Download a claimant's photo or document.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
-    tag = "claims", operation_id = "paper", params(ClaimFilePath),
-    responses((status = 200, description = "The file", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("Content-Disposition" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
+    tag = "claims",
+    operation_id = "paper",
+    params(ClaimFilePath),
+    responses((
+        status = 200,
+        description = "The file",
+        body = Vec<u8>,
+        content_type = "application/octet-stream",
+        headers(("Content-Disposition" = String))
+    ))
+)]
 async fn download_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
@@ -320,19 +381,36 @@ async fn download_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 /// Confirm a claim and create a new version of the roll.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/confirm",
-    tag = "claims", operation_id = "confirm",
-    params(ClaimPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/claims/{claim}/confirm",
+    tag = "claims",
+    operation_id = "confirm",
+    params(
+        ClaimPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = Confirmation,
-    responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String)))))]
-fn confirm_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Confirmation>) -> PendingAnswer {
+    responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String))))
+)]
+fn confirm_claim(
+    call: Call,
+    path: PathParams<ClaimPath>,
+    body: Body<Confirmation>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
         let version = version?;
         let request = body.read()?;
-        let row =
-            claims::confirm(ctx, &access, (&path.claim, version), &request.base, &request.to_roll_change()?, &request.answer)?;
+        let row = claims::confirm(
+            ctx,
+            &access,
+            (&path.claim, version),
+            &request.base,
+            &request.to_roll_change()?,
+            &request.answer,
+        )?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
     })
@@ -341,11 +419,18 @@ fn confirm_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Confirmatio
 /// Reject a claim with a reason.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/reject",
-    tag = "claims", operation_id = "reject",
-    params(ClaimPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/claims/{claim}/reject",
+    tag = "claims",
+    operation_id = "reject",
+    params(
+        ClaimPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = Rejection,
-    responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String)))))]
+    responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String))))
+)]
 fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {

@@ -29,8 +29,8 @@ struct AddressQuery {
 #[schema(as = FlatCard)]
 struct FlatDetails {
     unit: RollUnit,
-    /// The voter who owns the flat, with all their units, according to the newest roll. Missing if the flat has no vote or the
-    /// caller is a canvasser.
+    /// The voter who owns the flat, with all their units, according to the newest roll. Missing if
+    /// the flat has no vote or the caller is a canvasser.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     voter: Option<RollVoter>,
@@ -52,8 +52,8 @@ struct VoterInPoll {
     state: Phase,
     /// Who generates the credentials and prints the slips.
     made_by: Maker,
-    /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller is a canvasser who is not
-    /// assigned to the slip's building.
+    /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
+    /// is a canvasser who is not assigned to the slip's building.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     slip: Option<SlipListItem>,
@@ -71,7 +71,9 @@ impl From<FlatPollStatus> for VoterInPoll {
             poll: status.poll.row.id,
             made_by: status.credential_source,
             slip: status.slip.map(SlipListItem::from),
-            papers: status.papers.map(|papers| papers.into_iter().map(PaperListItem::from).collect()),
+            papers: status
+                .papers
+                .map(|papers| papers.into_iter().map(PaperListItem::from).collect()),
         }
     }
 }
@@ -82,11 +84,21 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Get an overview of one flat and its owner.
 ///
-/// Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their buildings. Auditors have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/card",
-    tag = "units", operation_id = "card", params(CommunityPath, AddressQuery),
-    responses((status = 200, description = "The flat", body = FlatDetails)))]
-fn show_card(call: Call, path: PathParams<CommunityPath>, query: QueryParams<AddressQuery>) -> PendingAnswer {
+/// Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
+/// buildings. Auditors have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/card",
+    tag = "units",
+    operation_id = "card",
+    params(CommunityPath, AddressQuery),
+    responses((status = 200, description = "The flat", body = FlatDetails))
+)]
+fn show_card(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<AddressQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
         let details = card::load_overview(ctx, &access, &query.unit)?;

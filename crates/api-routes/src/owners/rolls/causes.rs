@@ -1,4 +1,5 @@
-//! Groups an import's undecided rows by cause (the problem they have), and applies one decision to a whole group.
+//! Groups an import's undecided rows by cause (the problem they have), and applies one decision to
+//! a whole group.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +9,8 @@ use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{Address, serde_name};
 use yepiao_api::{
-    Answer, Call, Code, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339,
+    Answer, Call, Code, Page, PageQuery, PathParams, QueryParams, Router, add_routes,
+    parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
 use yepiao_flows::accounts::access;
@@ -30,7 +32,8 @@ const MAX_ACTIONS: usize = 8;
 struct ImportCauses {
     /// Number of rows that need a decision.
     waiting: usize,
-    /// Number of rows that are held back only because another row of the same unit needs a decision.
+    /// Number of rows that are held back only because another row of the same unit needs a
+    /// decision.
     held: usize,
     /// Number of rows that are accepted so far.
     taken: usize,
@@ -44,8 +47,9 @@ struct ImportCause {
     id: String,
     /// The problem's code, the same as in a row's list of reasons.
     code: String,
-    /// Tells apart problems that have the same code. `outdated`: the file marks the rows as no longer true, with `word`. `odd_place`:
-    /// no flat is called so. `one_number`: several owners have one ID number. `number_twice`: one ID number has different names.
+    /// Tells apart problems that have the same code. `outdated`: the file marks the rows as no
+    /// longer true, with `word`. `odd_place`: no flat is called so. `one_number`: several owners
+    /// have one ID number. `number_twice`: one ID number has different names.
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<Topic>,
     /// The affected column, if exactly one is affected.
@@ -84,7 +88,8 @@ struct NewCauseDecision {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct RowAction {
-    /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.
+    /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+    /// `leave_out` excludes the row.
     #[schema(example = "leave_out")]
     action: String,
     column: Option<String>,
@@ -111,8 +116,8 @@ struct RowRef {
 #[derive(Serialize, ToSchema)]
 #[schema(as = RowsDecided)]
 pub(super) struct BulkDecisionResult {
-    /// The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one row, use that row's id from
-    /// the list of decisions.
+    /// The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one
+    /// row, use that row's id from the list of decisions.
     id: String,
     /// Number of rows decided.
     rows: usize,
@@ -130,7 +135,8 @@ impl BulkDecisionResult {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct CausesQuery {
-    /// Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
     #[serde(default)]
     names: bool,
 }
@@ -143,7 +149,8 @@ struct DecisionsQuery {
     /// The id of a batch of decisions. If given, the batch's decisions are listed row by row.
     #[param(max_length = 100)]
     of: Option<String>,
-    /// Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
     #[serde(default)]
     names: bool,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -170,7 +177,8 @@ struct DecisionListItem {
     /// The address of the first row's unit, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     unit: Option<Address>,
-    /// The names of the owners in the first row, masked as in the list of rows. Empty if the row was left out.
+    /// The names of the owners in the first row, masked as in the list of rows. Empty if the row
+    /// was left out.
     names: Vec<String>,
     #[serde(skip_serializing_if = "String::is_empty")]
     reason: String,
@@ -199,13 +207,28 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List the reasons why rows of an import need a decision.
 ///
-/// The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it affects.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
-    tag = "imports", operation_id = "causes", params(ImportPath, CausesQuery),
-    responses((status = 200, description = "All causes, in the order in which they are best decided", body = ImportCauses)))]
-async fn list_causes(call: Call, path: PathParams<ImportPath>, query: QueryParams<CausesQuery>) -> Answer {
+/// The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
+/// affects.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
+    tag = "imports",
+    operation_id = "causes",
+    params(ImportPath, CausesQuery),
+    responses((
+        status = 200,
+        description = "All causes, in the order in which they are best decided",
+        body = ImportCauses
+    ))
+)]
+async fn list_causes(
+    call: Call,
+    path: PathParams<ImportPath>,
+    query: QueryParams<CausesQuery>,
+) -> Answer {
     respond_with_names(&call, path.into_inner(), query.names, |draft, preview, names| {
-        let waiting_rows: BTreeSet<RowPosition> = preview.waiting.iter().map(|issue| issue.at).collect();
+        let waiting_rows: BTreeSet<RowPosition> =
+            preview.waiting.iter().map(|issue| issue.at).collect();
         let causes = preview.causes().into_iter().filter_map(|cause| {
             Some(ImportCause {
                 code: serde_name(cause.code),
@@ -219,19 +242,42 @@ async fn list_causes(call: Call, path: PathParams<ImportPath>, query: QueryParam
             })
         });
         let taken = preview.taken.chunk_by(|first, second| first.at == second.at).count();
-        reply::json(200, &ImportCauses { waiting: waiting_rows.len(), held: preview.held.len(), taken, causes: causes.collect() })
+        reply::json(
+            200,
+            &ImportCauses {
+                waiting: waiting_rows.len(),
+                held: preview.held.len(),
+                taken,
+                causes: causes.collect(),
+            },
+        )
     })
     .await
 }
 
 /// Apply one decision to all rows that have the same problem.
 ///
-/// If the decision does not solve a row's problem, that row stays unchanged. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
-    tag = "imports", operation_id = "decide_cause",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = NewCauseDecision,
-    responses((status = 201, description = "Decided", body = BulkDecisionResult, headers(("ETag" = String)))))]
-async fn decide_cause(call: Call, path: PathParams<ImportPath>, body: Body<NewCauseDecision, LARGE_BODY_LIMIT>) -> Answer {
+/// If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
+    tag = "imports",
+    operation_id = "decide_cause",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = NewCauseDecision,
+    responses((
+        status = 201,
+        description = "Decided",
+        body = BulkDecisionResult,
+        headers(("ETag" = String))
+    ))
+)]
+async fn decide_cause(
+    call: Call,
+    path: PathParams<ImportPath>,
+    body: Body<NewCauseDecision, LARGE_BODY_LIMIT>,
+) -> Answer {
     let version = call.if_match_version();
     let import_path = path.clone();
     let request = body.clone();
@@ -247,7 +293,10 @@ async fn decide_cause(call: Call, path: PathParams<ImportPath>, body: Body<NewCa
         body.read()?;
         let checked = checked.get()?;
         decide_batch::save(ctx, &access, &path.import, version, checked)?;
-        Ok(reply::with_version(reply::json(201, &BulkDecisionResult::new(checked))?, version.saturating_add(1)))
+        Ok(reply::with_version(
+            reply::json(201, &BulkDecisionResult::new(checked))?,
+            version.saturating_add(1),
+        ))
     })
     .await
 }
@@ -258,10 +307,17 @@ impl NewCauseDecision {
             let fault = if self.actions.is_empty() { FieldFault::Empty } else { FieldFault::Long };
             return Err(Refusal::Field { field: "actions", reason: fault });
         }
-        let to_action =
-            |action: RowAction| parse_action(&action.action, action.column.as_deref(), action.text, action.code.as_deref());
-        let selected_rows =
-            self.rows.map(|rows| rows.iter().map(|row| RowPosition { table: row.table, line: row.line }).collect());
+        let to_action = |action: RowAction| {
+            parse_action(
+                &action.action,
+                action.column.as_deref(),
+                action.text,
+                action.code.as_deref(),
+            )
+        };
+        let selected_rows = self.rows.map(|rows| {
+            rows.iter().map(|row| RowPosition { table: row.table, line: row.line }).collect()
+        });
         let actions = self.actions.into_iter().map(to_action).collect::<Result<_, _>>()?;
         Ok(NewBatchDecision { cause: self.cause, actions, selected_rows, reason: self.reason })
     }
@@ -270,10 +326,23 @@ impl NewCauseDecision {
 /// List the decisions about an import.
 ///
 /// A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    tag = "imports", operation_id = "decisions", params(ImportPath, DecisionsQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<DecisionListItem>))))]
-async fn list_decisions(call: Call, path: PathParams<ImportPath>, query: QueryParams<DecisionsQuery>) -> Answer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
+    tag = "imports",
+    operation_id = "decisions",
+    params(ImportPath, DecisionsQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<DecisionListItem>)
+    ))
+)]
+async fn list_decisions(
+    call: Call,
+    path: PathParams<ImportPath>,
+    query: QueryParams<DecisionsQuery>,
+) -> Answer {
     let DecisionsQuery { of: batch_id, names, cursor, limit } = query.into_inner();
     let page = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
@@ -289,19 +358,28 @@ async fn list_decisions(call: Call, path: PathParams<ImportPath>, query: QueryPa
         let key = |(position, _): &(usize, _)| [position.saturating_add(1).to_string()];
         reply::json(
             200,
-            &Page::new(records, page_size, key, |(_, (id, group))| build_decision_item(draft, &preview, names, id, &group)),
+            &Page::new(records, page_size, key, |(_, (id, group))| {
+                build_decision_item(draft, &preview, names, id, &group)
+            }),
         )
     })
     .await
 }
 
-/// Groups decisions by id, newest first. With `batch_id`, returns only that batch's decisions, one group per row.
-fn group_decisions<'d>(decisions: &'d [RecordedDecision], batch_id: Option<&str>) -> Vec<(&'d str, Vec<&'d RecordedDecision>)> {
+/// Groups decisions by id, newest first. With `batch_id`, returns only that batch's decisions, one
+/// group per row.
+fn group_decisions<'d>(
+    decisions: &'d [RecordedDecision],
+    batch_id: Option<&str>,
+) -> Vec<(&'d str, Vec<&'d RecordedDecision>)> {
     let mut groups: Vec<(&str, Vec<&RecordedDecision>)> = Vec::new();
     let id = |recorded: &'d RecordedDecision| {
         if batch_id.is_some() { &recorded.id } else { recorded.batch_id().unwrap_or(&recorded.id) }
     };
-    for recorded in decisions.iter().filter(|recorded| batch_id.is_none_or(|batch_id| recorded.matches_id(batch_id))) {
+    for recorded in decisions
+        .iter()
+        .filter(|recorded| batch_id.is_none_or(|batch_id| recorded.matches_id(batch_id)))
+    {
         match groups.last_mut() {
             Some((last, group)) if *last == id(recorded) => group.push(recorded),
             _ => groups.push((id(recorded), vec![recorded])),

@@ -32,10 +32,12 @@ struct SampledColumn {
     /// The column's letters in the spreadsheet program: `A`, `AB`.
     letter: String,
     heading: String,
-    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised.
+    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+    /// if it was not recognised.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'static str>,
-    /// Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the column is empty.
+    /// Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the
+    /// column is empty.
     samples: Vec<String>,
 }
 
@@ -44,9 +46,14 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the columns of an import with samples of their cells.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    tag = "imports", operation_id = "columns", params(ImportPath),
-    responses((status = 200, description = "All sheets with a roll", body = ImportColumns)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
+    tag = "imports",
+    operation_id = "columns",
+    params(ImportPath),
+    responses((status = 200, description = "All sheets with a roll", body = ImportColumns))
+)]
 async fn list_columns(call: Call, path: PathParams<ImportPath>) -> Answer {
     let (draft, preview) = load_preview(&call, path.into_inner()).await?;
     let response = call.run_computation(move || {
@@ -57,11 +64,12 @@ async fn list_columns(call: Call, path: PathParams<ImportPath>) -> Answer {
             field: column.field.map(Field::key),
             samples,
         };
-        let sheets = preview.layouts.into_iter().zip(samples).map(|(layout, samples)| SampledSheet {
-            name: layout.sheet,
-            heading_line: layout.heading_line,
-            columns: layout.columns.into_iter().zip(samples).map(column).collect(),
-        });
+        let sheets =
+            preview.layouts.into_iter().zip(samples).map(|(layout, samples)| SampledSheet {
+                name: layout.sheet,
+                heading_line: layout.heading_line,
+                columns: layout.columns.into_iter().zip(samples).map(column).collect(),
+            });
         reply::json(200, &ImportColumns { sheets: sheets.collect() })
     });
     let response = response.await?;

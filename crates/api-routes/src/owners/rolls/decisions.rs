@@ -5,7 +5,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::serde_name;
-use yepiao_api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes,
+};
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls::decide;
@@ -31,9 +33,10 @@ struct DecisionPath {
 #[serde(deny_unknown_fields)]
 #[schema(as = NewColumns)]
 struct ColumnMappingBody {
-    /// Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`, `room`, `address`, `use`, `area`,
-    /// `area_basis`, `certificate`, `name`, `id_kind`, `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`,
-    /// `remark`, `ignored`.
+    /// Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`,
+    /// `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
+    /// `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`, `remark`,
+    /// `ignored`.
     #[schema(example = json!({ "产权面积": "area" }))]
     columns: ColumnMapping,
 }
@@ -46,10 +49,12 @@ struct NewDecision {
     #[serde(default)]
     #[schema(default = 0, maximum = 256)]
     table: usize,
-    /// The row's line number in the spreadsheet. For an unrecognised column, this is the number of the heading line.
+    /// The row's line number in the spreadsheet. For an unrecognised column, this is the number of
+    /// the heading line.
     #[schema(minimum = 1, example = 2)]
     line: u32,
-    /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`; `leave_out` excludes the row.
+    /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+    /// `leave_out` excludes the row.
     #[schema(example = "leave_out")]
     action: String,
     column: Option<String>,
@@ -73,9 +78,11 @@ struct CreatedDecision {
 
 impl NewDecision {
     fn validate(self) -> Result<decide::NewDecision, Refusal> {
-        let action = parse_action(&self.action, self.column.as_deref(), self.text, self.code.as_deref())?;
+        let action =
+            parse_action(&self.action, self.column.as_deref(), self.text, self.code.as_deref())?;
         let at = RowPosition { table: self.table, line: self.line };
-        decide::NewDecision { decision: roll_import::Decision { at, action }, reason: self.reason }.validate()
+        decide::NewDecision { decision: roll_import::Decision { at, action }, reason: self.reason }
+            .validate()
     }
 }
 
@@ -90,7 +97,8 @@ pub(super) fn parse_action(
     match action {
         "leave_out" => Ok(roll_import::Action::LeaveOut),
         "fix" => {
-            let column = Field::named(column.ok_or(missing("column"))?).ok_or(unknown_value_error("column"))?;
+            let column = Field::named(column.ok_or(missing("column"))?)
+                .ok_or(unknown_value_error("column"))?;
             Ok(roll_import::Action::Fix { column, text: text.ok_or(missing("text"))? })
         }
         "confirm" => {
@@ -111,8 +119,9 @@ pub(super) enum CheckedChange<T> {
     /// The checked change, ready to be stored.
     Valid(T),
     Refused(Refusal),
-    /// The change was not checked, because the import has ended or changed, or the request is invalid. The write transaction that
-    /// follows runs its usual checks and reports the exact error.
+    /// The change was not checked, because the import has ended or changed, or the request is
+    /// invalid. The write transaction that follows runs its usual checks and reports the exact
+    /// error.
     Unchecked,
 }
 
@@ -126,8 +135,8 @@ impl<T> CheckedChange<T> {
     }
 }
 
-/// Checks a change against the import version that the caller last read. The check runs without a database connection. `check`
-/// also receives a new id, the caller's account and the current time.
+/// Checks a change against the import version that the caller last read. The check runs without a
+/// database connection. `check` also receives a new id, the caller's account and the current time.
 pub(super) async fn check_change<T, F>(
     call: &Call,
     path: ImportPath,
@@ -144,7 +153,8 @@ where
         Ok((draft, (ctx.new_id(), caller.account.clone(), ctx.now)))
     });
     let (draft, meta) = loaded_import.await?;
-    let Some(draft) = draft.filter(|draft| version.is_ok_and(|version| version == draft.version)) else {
+    let Some(draft) = draft.filter(|draft| version.is_ok_and(|version| version == draft.version))
+    else {
         return Ok(CheckedChange::Unchecked);
     };
     let outcome = call.run_computation(move || match check(draft, meta) {
@@ -157,11 +167,22 @@ where
 
 /// Set which field each column of an import maps to.
 ///
-/// Replaces the previous mapping and is also used for the community's next file. Only the chair and members may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    tag = "imports", operation_id = "map", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    request_body = ColumnMappingBody, responses((status = 204, description = "Changed", headers(("ETag" = String)))))]
-async fn set_columns(call: Call, path: PathParams<ImportPath>, body: Body<ColumnMappingBody>) -> Answer {
+/// Replaces the previous mapping and is also used for the community's next file. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
+    tag = "imports",
+    operation_id = "map",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = ColumnMappingBody,
+    responses((status = 204, description = "Changed", headers(("ETag" = String))))
+)]
+async fn set_columns(
+    call: Call,
+    path: PathParams<ImportPath>,
+    body: Body<ColumnMappingBody>,
+) -> Answer {
     let version = call.if_match_version();
     let import_path = path.clone();
     let request = body.clone();
@@ -183,11 +204,22 @@ async fn set_columns(call: Call, path: PathParams<ImportPath>, body: Body<Column
 
 /// Make a decision about a row of an import.
 ///
-/// A later decision of the same kind replaces an earlier one. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    tag = "imports", operation_id = "take", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// A later decision of the same kind replaces an earlier one. Only the chair and members may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
+    tag = "imports",
+    operation_id = "take",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = NewDecision,
-    responses((status = 201, description = "Decided", body = CreatedDecision, headers(("ETag" = String)))))]
+    responses((
+        status = 201,
+        description = "Decided",
+        body = CreatedDecision,
+        headers(("ETag" = String))
+    ))
+)]
 async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDecision>) -> Answer {
     let version = call.if_match_version();
     let import_path = path.clone();
@@ -203,7 +235,10 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
         let id = decide::save(ctx, &access, &path.import, version, checked.get()?)?;
-        Ok(reply::with_version(reply::json(201, &CreatedDecision { id })?, version.saturating_add(1)))
+        Ok(reply::with_version(
+            reply::json(201, &CreatedDecision { id })?,
+            version.saturating_add(1),
+        ))
     })
     .await
 }
@@ -211,9 +246,14 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
 /// Undo a decision about one row, or a whole batch of decisions.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
-    tag = "imports", operation_id = "undo", params(DecisionPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 204, description = "Undone", headers(("ETag" = String)))))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
+    tag = "imports",
+    operation_id = "undo",
+    params(DecisionPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 204, description = "Undone", headers(("ETag" = String))))
+)]
 fn undo_decision(call: Call, path: PathParams<DecisionPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {

@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::RollChange;
-use yepiao_api::{Answer, Call, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key};
+use yepiao_api::{
+    Answer, Call, Page, PageQuery, PathParams, QueryParams, Router, add_routes, parse_cursor_key,
+};
 use yepiao_election::roll::Change;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
@@ -19,7 +21,8 @@ use crate::owners::rolls::views::RollEffects;
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct ChangesQuery {
-    /// Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are listed.
+    /// Filters by kind of change: `added`, `removed` or `changed`. By default, all changes are
+    /// listed.
     kind: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -39,15 +42,18 @@ struct ImportChanges {
     units_before: usize,
     /// Number of units that would be added to the roll.
     added: usize,
-    /// Number of units that would be removed from the roll. Units with an undecided row are not counted.
+    /// Number of units that would be removed from the roll. Units with an undecided row are not
+    /// counted.
     removed: usize,
     /// Number of units that would change.
     changed: usize,
-    /// What the import would do to the owners if the file replaces the whole roll. Only with `base`, and without `kind` and `cursor`.
+    /// What the import would do to the owners if the file replaces the whole roll. Only with
+    /// `base`, and without `kind` and `cursor`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects: Option<RollEffects>,
-    /// The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those that it lacks.
+    /// The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
+    /// that it lacks.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
@@ -68,10 +74,23 @@ const fn change_kind(change: &Change) -> &'static str {
 }
 
 /// List what an import would change in the roll.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/changes",
-    tag = "imports", operation_id = "changes", params(ImportPath, ChangesQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = ImportChanges)))]
-async fn list_import_changes(call: Call, path: PathParams<ImportPath>, query: QueryParams<ChangesQuery>) -> Answer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/changes",
+    tag = "imports",
+    operation_id = "changes",
+    params(ImportPath, ChangesQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stair and room",
+        body = ImportChanges
+    ))
+)]
+async fn list_import_changes(
+    call: Call,
+    path: PathParams<ImportPath>,
+    query: QueryParams<ChangesQuery>,
+) -> Answer {
     let (draft, preview) = load_preview(&call, path.clone()).await?;
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
@@ -80,27 +99,49 @@ async fn list_import_changes(call: Call, path: PathParams<ImportPath>, query: Qu
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let kind_filter = query.kind.as_deref();
-        if kind_filter.is_some_and(|kind_filter| !["added", "removed", "changed"].contains(&kind_filter)) {
+        if kind_filter
+            .is_some_and(|kind_filter| !["added", "removed", "changed"].contains(&kind_filter))
+        {
             return Err(Refusal::Field { field: "kind", reason: FieldFault::Unknown }.into());
         }
         let diff = compare_with_latest(ctx, &access, &preview, draft.counting)?;
-        let count = |kind_filter| diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count();
+        let count = |kind_filter| {
+            diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
+        };
         let [added, removed, changed] = ["added", "removed", "changed"].map(count);
-        let mut predict = |keep_others| match diff.base.as_ref().filter(|_| kind_filter.is_none() && query.cursor.is_none()) {
+        let mut predict = |keep_others| match diff
+            .base
+            .as_ref()
+            .filter(|_| kind_filter.is_none() && query.cursor.is_none())
+        {
             Some(base) => predict_import(ctx, base, (&preview, draft.counting), keep_others),
             None => Ok(None),
         };
         let effects = predict(false)?.map(RollEffects::from);
-        let effects_keeping_others = if removed > 0 { predict(true)?.map(RollEffects::from) } else { None };
+        let effects_keeping_others =
+            if removed > 0 { predict(true)?.map(RollEffects::from) } else { None };
         let max_rows = usize::try_from(limit).unwrap_or(0);
-        let filtered_changes =
-            diff.changes.into_iter().filter(|change| kind_filter.is_none_or(|kind_filter| change_kind(change) == kind_filter));
+        let filtered_changes = diff.changes.into_iter().filter(|change| {
+            kind_filter.is_none_or(|kind_filter| change_kind(change) == kind_filter)
+        });
         let records = filtered_changes.enumerate().skip(offset).take(max_rows).collect();
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(records, limit, key, |(_, change)| RollChange::from(change));
         let base = diff.base.map(|base| base.id);
         let units_before = diff.units_before;
-        reply::json(200, &ImportChanges { base, units_before, added, removed, changed, effects, effects_keeping_others, page })
+        reply::json(
+            200,
+            &ImportChanges {
+                base,
+                units_before,
+                added,
+                removed,
+                changed,
+                effects,
+                effects_keeping_others,
+                page,
+            },
+        )
     })
     .await
 }

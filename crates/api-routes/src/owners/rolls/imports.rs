@@ -10,8 +10,8 @@ use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Weights;
 use yepiao_api::{
-    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, to_rfc3339,
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Result, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
@@ -82,15 +82,18 @@ struct RollImport {
 #[derive(Serialize, ToSchema)]
 struct ImportPreview {
     sheets: Vec<Sheet>,
-    /// The column mapping that users set by hand. Each key is a column's heading or letter, and each value is a field.
+    /// The column mapping that users set by hand. Each key is a column's heading or letter, and
+    /// each value is a field.
     columns: ColumnMapping,
     /// Fields that have no column in the file and therefore get default values.
     assumed: Vec<&'static str>,
-    /// Notes on what was assumed about the file and which parts were left out. Notes that need checking come first.
+    /// Notes on what was assumed about the file and which parts were left out. Notes that need
+    /// checking come first.
     notes: Vec<ImportNote>,
     /// Number of rows that need a decision.
     waiting: usize,
-    /// Number of rows that are held back only because another row of the same unit needs a decision.
+    /// Number of rows that are held back only because another row of the same unit needs a
+    /// decision.
     held: usize,
     /// The number of rows that users excluded.
     left_out: usize,
@@ -104,7 +107,8 @@ struct ImportPreview {
     units: BTreeMap<&'static str, usize>,
     /// Number of pairs of voters who share some right holders, but not all.
     overlaps: usize,
-    /// Whether the community's rule set counts parking spaces as area. The totals below cover only the accepted rows.
+    /// Whether the community's rule set counts parking spaces as area. The totals below cover only
+    /// the accepted rows.
     parking_counts: bool,
     with_parking: Weights,
     without_parking: Weights,
@@ -116,7 +120,8 @@ struct ImportNote {
     /// The kind of note.
     #[schema(example = "area_chosen")]
     code: &'static str,
-    /// Whether somebody should check this note, because the roll may otherwise be wrong or incomplete.
+    /// Whether somebody should check this note, because the roll may otherwise be wrong or
+    /// incomplete.
     check: bool,
     /// The note's text in Chinese.
     #[schema(example = "面积按“产证面积”；另有“套内面积”，未采用。")]
@@ -135,9 +140,14 @@ impl RollImport {
 
 impl ImportPreview {
     fn new(draft: &ImportDraft, preview: Preview) -> Result<Self> {
-        let notes =
-            preview.notes().into_iter().cloned().map(|Note { code, check, zh, en }| ImportNote { code, check, zh, en }).collect();
-        // An error is not expected here, because the preview accepts only rows that are valid in a roll.
+        let notes = preview
+            .notes()
+            .into_iter()
+            .cloned()
+            .map(|Note { code, check, zh, en }| ImportNote { code, check, zh, en })
+            .collect();
+        // An error is not expected here, because the preview accepts only rows that are valid in a
+        // roll.
         let roll = preview.roll.map_err(|_| Refusal::RollContradicts)?;
         let mut units = BTreeMap::new();
         for unit in roll.units() {
@@ -146,11 +156,17 @@ impl ImportPreview {
         }
         let totals = roll.totals();
         let is_overlap = |finding: &&Finding| matches!(finding, Finding::PartialOverlap { .. });
-        let waiting_rows: std::collections::BTreeSet<Row> = preview.waiting.iter().map(|issue| issue.at).collect();
+        let waiting_rows: std::collections::BTreeSet<Row> =
+            preview.waiting.iter().map(|issue| issue.at).collect();
         let unused = preview.unused.iter().filter_map(|position| draft.decisions.get(*position));
         Ok(Self {
             sheets: preview.layouts.into_iter().map(Sheet::from).collect(),
-            columns: draft.mapping.0.iter().map(|(column, field)| (column.clone(), field.key().to_owned())).collect(),
+            columns: draft
+                .mapping
+                .0
+                .iter()
+                .map(|(column, field)| (column.clone(), field.key().to_owned()))
+                .collect(),
             assumed: preview.assumed.into_iter().map(roll_import::Field::key).collect(),
             notes,
             waiting: waiting_rows.len(),
@@ -173,17 +189,21 @@ impl ImportPreview {
 #[serde(deny_unknown_fields)]
 #[schema(as = Taking)]
 struct CompleteImportBody {
-    /// Whether the area of parking spaces is counted. Defaults to the setting in the community's rule set.
+    /// Whether the area of parking spaces is counted. Defaults to the setting in the community's
+    /// rule set.
     parking_as_area: Option<bool>,
-    /// The id of the newest roll version. It is required if the roll changed after the upload. By sending it, the caller confirms
-    /// that the changes made since the import's `base` version may be overwritten.
+    /// The id of the newest roll version. It is required if the roll changed after the upload. By
+    /// sending it, the caller confirms that the changes made since the import's `base` version may
+    /// be overwritten.
     over: Option<String>,
-    /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers only part of the estate.
+    /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
+    /// only part of the estate.
     #[serde(default)]
     #[schema(default = false)]
     keep_others: bool,
-    /// The maximum number of units that the import may remove. Send the number from its list of changes. The default is ten, but
-    /// at most half of all units. If more would be removed, the request is refused and the problem's `errors` list them.
+    /// The maximum number of units that the import may remove. Send the number from its list of
+    /// changes. The default is ten, but at most half of all units. If more would be removed, the
+    /// request is refused and the problem's `errors` list them.
     #[schema(maximum = 100000)]
     most_removed: Option<usize>,
 }
@@ -203,13 +223,32 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Upload a file with a roll and start an import.
 ///
-/// Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
-/// yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports",
-    tag = "imports", operation_id = "begin", params(CommunityPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file, 16 MiB at most"),
-    responses((status = 201, description = "The import", body = RollImport, headers(("Location" = String), ("ETag" = String)))))]
-async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web::Payload) -> Answer {
+/// Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
+/// name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
+/// with `…/take`. Only the chair and members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports",
+    operation_id = "begin",
+    params(CommunityPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The file, 16 MiB at most"
+    ),
+    responses((
+        status = 201,
+        description = "The import",
+        body = RollImport,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+async fn create_import(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    payload: web::Payload,
+) -> Answer {
     // Check the caller's rights before reading the large request body.
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
@@ -218,7 +257,10 @@ async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web
     .await?;
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
     let content = bytes.clone();
-    let file = call.run_computation(move || upload::read(&content)).await?.map_err(|error| call.problem(error.into()))?;
+    let file = call
+        .run_computation(move || upload::read(&content))
+        .await?
+        .map_err(|error| call.problem(error.into()))?;
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let row = upload::begin(ctx, &access, &file)?;
@@ -231,10 +273,23 @@ async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web
 }
 
 /// List a community's roll imports.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports",
-    tag = "imports", operation_id = "list", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<ImportListItem>))))]
-fn list_imports(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<ImportListItem>)
+    ))
+)]
+fn list_imports(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
         let limit = page.fetch_limit()?;
@@ -253,9 +308,19 @@ fn list_imports(call: Call, path: PathParams<CommunityPath>, page: QueryParams<P
 }
 
 /// Get an import with a preview of its result.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}",
-    tag = "imports", operation_id = "see", params(ImportPath),
-    responses((status = 200, description = "The import", body = RollImport, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports",
+    operation_id = "see",
+    params(ImportPath),
+    responses((
+        status = 200,
+        description = "The import",
+        body = RollImport,
+        headers(("ETag" = String))
+    ))
+)]
 async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
     let loaded_import = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
@@ -276,14 +341,31 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
 
 /// Make an import the next version of the roll.
 ///
-/// The request is refused while rows need a decision. It is also refused if the roll changed after the upload, unless `over` is
-/// the id of the newest version. On success, the uploaded file is deleted. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/take",
-    tag = "imports", operation_id = "accept", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// The request is refused while rows need a decision. It is also refused if the roll changed after
+/// the upload, unless `over` is the id of the newest version. On success, the uploaded file is
+/// deleted. Only the chair and members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/take",
+    tag = "imports",
+    operation_id = "accept",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = CompleteImportBody,
-    responses((status = 201, description = "A new version", body = ImportResult, headers(("Location" = String))),
-        (status = 200, description = "Nothing changed", body = ImportResult)))]
-async fn complete_import(call: Call, path: PathParams<ImportPath>, body: Body<CompleteImportBody>) -> Answer {
+    responses(
+        (
+            status = 201,
+            description = "A new version",
+            body = ImportResult,
+            headers(("Location" = String))
+        ),
+        (status = 200, description = "Nothing changed", body = ImportResult)
+    )
+)]
+async fn complete_import(
+    call: Call,
+    path: PathParams<ImportPath>,
+    body: Body<CompleteImportBody>,
+) -> Answer {
     let version = call.if_match_version();
     let path_copy = path.clone();
     let request = body.clone();
@@ -298,18 +380,22 @@ async fn complete_import(call: Call, path: PathParams<ImportPath>, body: Body<Co
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
-        let saved = complete::complete_import(ctx, &access, (&path.import, version), prepared.get()?)?;
+        let saved =
+            complete::complete_import(ctx, &access, (&path.import, version), prepared.get()?)?;
         let changed = matches!(saved, SavedVersion::Created(_));
         let roll = saved.version();
         let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
-        let response =
-            reply::json(if changed { 201 } else { 200 }, &ImportResult { changed, version: RollVersion::from_row(roll)? })?;
+        let response = reply::json(
+            if changed { 201 } else { 200 },
+            &ImportResult { changed, version: RollVersion::from_row(roll)? },
+        )?;
         Ok(reply::with_header(response, "Location", location))
     })
     .await
 }
 
-/// Prepares the data that will be written for a checked import. It only reads, so it does not block other writers.
+/// Prepares the data that will be written for a checked import. It only reads, so it does not block
+/// other writers.
 async fn prepare_import(
     call: &Call,
     path: &ImportPath,
@@ -325,9 +411,13 @@ async fn prepare_import(
     let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
-        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } = body.read()?;
-        let options =
-            ReplaceOptions { overwritten_version_id: overwrites, keep_other_units: keep_others, max_removed_units: max_removed };
+        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } =
+            body.read()?;
+        let options = ReplaceOptions {
+            overwritten_version_id: overwrites,
+            keep_other_units: keep_others,
+            max_removed_units: max_removed,
+        };
         match complete::prepare_import(ctx, &access, &path.import, &options, &checked) {
             Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),
             prepared => Ok(CheckedChange::Valid(prepared?)),
@@ -360,9 +450,14 @@ async fn write_row_batches(
 /// Discard an import and delete its file.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/imports/{import}",
-    tag = "imports", operation_id = "discard", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports",
+    operation_id = "discard",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 204, description = "Deleted"))
+)]
 fn discard_import(call: Call, path: PathParams<ImportPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {

@@ -1,4 +1,5 @@
-//! Masks owners' names in the lists of an import. Users who may import the roll can request the full names.
+//! Masks owners' names in the lists of an import. Users who may import the roll can request the
+//! full names.
 
 use yepiao_api::{Answer, Call, Result};
 use yepiao_assembly::roll_import::{Field, Preview, discreet, discreet_name};
@@ -22,7 +23,8 @@ impl NameMasker {
         self.mask_or_reveal(name, discreet_name(name))
     }
 
-    /// Returns a cell's text with personal data masked. Names are unmasked on request; all other data is always masked.
+    /// Returns a cell's text with personal data masked. Names are unmasked on request; all other
+    /// data is always masked.
     pub(super) fn cell_text(&mut self, column: Option<Field>, text: &str) -> String {
         let masked = discreet(column, text);
         if matches!(column, Some(Field::Name | Field::Representative | Field::Guardian)) {
@@ -32,7 +34,8 @@ impl NameMasker {
         }
     }
 
-    /// Returns a row's remarks. They may name anybody, so they are hidden unless full names were requested.
+    /// Returns a row's remarks. They may name anybody, so they are hidden unless full names were
+    /// requested.
     pub(super) fn remark_text(&mut self, text: &str) -> String {
         self.mask_or_reveal(text, discreet(Some(Field::Remark), text))
     }
@@ -46,8 +49,8 @@ impl NameMasker {
     }
 }
 
-/// Sends the response that `render` builds from an unfinished import. If the response contains unmasked names, an audit log entry
-/// is written first.
+/// Sends the response that `render` builds from an unfinished import. If the response contains
+/// unmasked names, an audit log entry is written first.
 pub(super) async fn respond_with_names(
     call: &Call,
     path: ImportPath,
@@ -57,10 +60,14 @@ pub(super) async fn respond_with_names(
     let (draft, preview) = load_preview(call, path.clone()).await?;
     let community = path.community.clone();
     let may_import = call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &community, Right::SeeImports)?.has_right(Right::ImportRoll))
+        Ok(access::authorize(ctx, caller, &community, Right::SeeImports)?
+            .has_right(Right::ImportRoll))
     });
-    let mut names = NameMasker { show_full_names: wants_full_names && may_import.await?, revealed_count: 0 };
-    let (reply, revealed) = call.run_computation(move || (render(&draft, preview, &mut names), names.revealed_count)).await?;
+    let mut names =
+        NameMasker { show_full_names: wants_full_names && may_import.await?, revealed_count: 0 };
+    let (reply, revealed) = call
+        .run_computation(move || (render(&draft, preview, &mut names), names.revealed_count))
+        .await?;
     if reply.is_ok() && revealed > 0 {
         call.write_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;

@@ -5,7 +5,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Answer, Body, Call, Code, PathParams, QueryParams, Router, add_routes};
-use yepiao_assembly::roll_import::{Action, Cause, Field, Offer, OfferKind, Preview, Question, RowPosition};
+use yepiao_assembly::roll_import::{
+    Action, Cause, Field, Offer, OfferKind, Preview, Question, RowPosition,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::decide_batch::{self, ChosenOffer};
@@ -32,10 +34,12 @@ struct QuestionQuery {
     /// The id of a cause. By default, the first cause that is about rows.
     #[param(max_length = 64)]
     cause: Option<String>,
-    /// How many of the cause's questions to pass over. If there are fewer, the last one is returned.
+    /// How many of the cause's questions to pass over. If there are fewer, the last one is
+    /// returned.
     #[param(maximum = 1000000)]
     skip: Option<usize>,
-    /// Whether to show names and remarks unmasked. Only the chair and members may do this. The access is recorded in the audit log.
+    /// Whether to show names and remarks unmasked. Only the chair and members may do this. The
+    /// access is recorded in the audit log.
     #[serde(default)]
     names: bool,
 }
@@ -56,7 +60,8 @@ struct ImportQuestion {
     rows: Vec<QuestionRow>,
     /// The rows of the next questions, if each is about one row.
     following: Vec<QuestionRow>,
-    /// The answers that need no typing. Each is accepted; none is recommended. Send typed corrections to `…/causes/decisions`.
+    /// The answers that need no typing. Each is accepted; none is recommended. Send typed
+    /// corrections to `…/causes/decisions`.
     answers: Vec<OfferedAnswer>,
 }
 
@@ -83,10 +88,12 @@ struct QuestionRow {
 #[derive(Serialize, ToSchema)]
 struct OfferedAnswer {
     id: String,
-    /// `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`: the number is that of `names`.
-    /// `same_person`: all rows with the number are of `names`. `names`: the cell means `names`. `owner_unknown`: keep the flat without
-    /// its owner. `word`: the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are co-owners.
-    /// `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the row.
+    /// `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
+    /// the number is that of `names`. `same_person`: all rows with the number are of `names`.
+    /// `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
+    /// the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
+    /// co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
+    /// row.
     kind: OfferKind,
     /// The people whom the answer is about.
     names: Vec<String>,
@@ -140,34 +147,58 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get one question about an import, with the answers that settle it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
-    tag = "imports", operation_id = "show_import_question", params(ImportPath, QuestionQuery),
-    responses((status = 200, description = "The question", body = ImportQuestion)))]
-async fn show_question(call: Call, path: PathParams<ImportPath>, query: QueryParams<QuestionQuery>) -> Answer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
+    tag = "imports",
+    operation_id = "show_import_question",
+    params(ImportPath, QuestionQuery),
+    responses((status = 200, description = "The question", body = ImportQuestion))
+)]
+async fn show_question(
+    call: Call,
+    path: PathParams<ImportPath>,
+    query: QueryParams<QuestionQuery>,
+) -> Answer {
     let QuestionQuery { cause, skip, names } = query.into_inner();
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
-        let skip = Some(skip.unwrap_or(0)).filter(|skip| *skip <= MAX_SKIP).ok_or(Code::BadCursor)?;
-        let is_asked = |own: &Cause| cause.as_ref().is_none_or(|id| own.id == *id) && preview.is_about_rows(own);
+        let skip =
+            Some(skip.unwrap_or(0)).filter(|skip| *skip <= MAX_SKIP).ok_or(Code::BadCursor)?;
+        let is_asked = |own: &Cause| {
+            cause.as_ref().is_none_or(|id| own.id == *id) && preview.is_about_rows(own)
+        };
         let cause = preview.causes().into_iter().find(is_asked).ok_or(Code::NotFound)?;
         let questions = preview.list_questions(&cause);
         let skipped = skip.min(questions.len().saturating_sub(1));
         let question = questions.get(skipped).ok_or(Code::NotFound)?;
         let next = questions.iter().skip(skipped.saturating_add(1)).take(FOLLOWING_ROWS);
         let next = next.filter(|other| question.rows.len() == 1 && other.rows.len() == 1);
-        let following = next.filter_map(|other| build_row(&preview, &cause, other.at, names)).collect();
-        let rows = question.rows.iter().filter_map(|at| build_row(&preview, &cause, *at, names)).collect();
+        let following =
+            next.filter_map(|other| build_row(&preview, &cause, other.at, names)).collect();
+        let rows =
+            question.rows.iter().filter_map(|at| build_row(&preview, &cause, *at, names)).collect();
         let room = decide_batch::count_room(draft);
-        let answers =
-            question.offers.iter().map(|offer| build_answer(offer, &question.list_alike(offer, &questions, room), names));
+        let answers = question
+            .offers
+            .iter()
+            .map(|offer| build_answer(offer, &question.list_alike(offer, &questions, room), names));
         let answers = answers.collect();
         let at = question.at.into();
         let count = questions.len();
-        reply::json(200, &ImportQuestion { cause: cause.id, at, skipped, count, rows, following, answers })
+        reply::json(
+            200,
+            &ImportQuestion { cause: cause.id, at, skipped, count, rows, following, answers },
+        )
     })
     .await
 }
 
-fn build_row(preview: &Preview, cause: &Cause, at: RowPosition, names: &mut NameMasker) -> Option<QuestionRow> {
+fn build_row(
+    preview: &Preview,
+    cause: &Cause,
+    at: RowPosition,
+    names: &mut NameMasker,
+) -> Option<QuestionRow> {
     let row = preview.show_row(at)?;
     Some(QuestionRow {
         at: at.into(),
@@ -175,12 +206,19 @@ fn build_row(preview: &Preview, cause: &Cause, at: RowPosition, names: &mut Name
         names: names.cell_text(Some(Field::Name), &row.names),
         id_numbers: row.id_numbers,
         area_centi_m2: row.area,
-        found: preview.find_reason(cause, at).map(|reason| names.cell_text(reason.column, &reason.found)).unwrap_or_default(),
+        found: preview
+            .find_reason(cause, at)
+            .map(|reason| names.cell_text(reason.column, &reason.found))
+            .unwrap_or_default(),
         remarks: names.remark_text(&row.remarks),
     })
 }
 
-fn build_answer(offer: &Offer, alike: &[(&Question, &Offer)], names: &mut NameMasker) -> OfferedAnswer {
+fn build_answer(
+    offer: &Offer,
+    alike: &[(&Question, &Offer)],
+    names: &mut NameMasker,
+) -> OfferedAnswer {
     let left_out = offer.decisions.iter().filter(|decision| decision.action == Action::LeaveOut);
     OfferedAnswer {
         id: offer.id.clone(),
@@ -198,18 +236,34 @@ fn build_answer(offer: &Offer, alike: &[(&Question, &Offer)], names: &mut NameMa
 
 /// Answer a question about an import with one of its offered answers.
 ///
-/// The answer is stored as a batch of decisions, and undone like one. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
-    tag = "imports", operation_id = "answer_import_question",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = NewOfferedAnswer,
-    responses((status = 201, description = "Decided", body = BulkDecisionResult, headers(("ETag" = String)))))]
-async fn answer_question(call: Call, path: PathParams<ImportPath>, body: Body<NewOfferedAnswer>) -> Answer {
+/// The answer is stored as a batch of decisions, and undone like one. Only the chair and members
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
+    tag = "imports",
+    operation_id = "answer_import_question",
+    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = NewOfferedAnswer,
+    responses((
+        status = 201,
+        description = "Decided",
+        body = BulkDecisionResult,
+        headers(("ETag" = String))
+    ))
+)]
+async fn answer_question(
+    call: Call,
+    path: PathParams<ImportPath>,
+    body: Body<NewOfferedAnswer>,
+) -> Answer {
     let version = call.if_match_version();
     let import_path = path.clone();
     let request = body.clone();
     let checked = check_change(&call, import_path, version, move |draft, meta| {
         let NewOfferedAnswer { cause, table, line, answer, alike, reason } = request.read()?;
-        let chosen = ChosenOffer { cause, at: RowPosition { table, line }, offer: answer, alike, reason };
+        let chosen =
+            ChosenOffer { cause, at: RowPosition { table, line }, offer: answer, alike, reason };
         Ok(decide_batch::check_offer(&draft, &chosen, meta)?)
     });
     let checked = checked.await?;
@@ -220,7 +274,10 @@ async fn answer_question(call: Call, path: PathParams<ImportPath>, body: Body<Ne
         body.read()?;
         let checked = checked.get()?;
         decide_batch::save(ctx, &access, &path.import, version, checked)?;
-        Ok(reply::with_version(reply::json(201, &BulkDecisionResult::new(checked))?, version.saturating_add(1)))
+        Ok(reply::with_version(
+            reply::json(201, &BulkDecisionResult::new(checked))?,
+            version.saturating_add(1),
+        ))
     })
     .await
 }

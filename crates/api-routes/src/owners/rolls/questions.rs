@@ -1,4 +1,5 @@
-//! Exports an import's problem rows as a workbook for the supplier of the data to fill in, and imports the answers.
+//! Exports an import's problem rows as a workbook for the supplier of the data to fill in, and
+//! imports the answers.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +23,8 @@ use crate::owners::rolls::rows::rows_with_cause;
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct QuestionsQuery {
-    /// Includes only the rows with this cause id. By default, all rows that need a decision are included.
+    /// Includes only the rows with this cause id. By default, all rows that need a decision are
+    /// included.
     #[param(max_length = 64)]
     cause: Option<String>,
 }
@@ -33,13 +35,27 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download an import's undecided rows as a workbook to fill in.
 ///
-/// Give it to those who have the data, such as the developer or the property company. It has addresses and owners' names, but no
-/// ID or phone numbers. Only the chair and members may download it, and the download is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/questions",
-    tag = "imports", operation_id = "questions", params(ImportPath, QuestionsQuery),
-    responses((status = 200, description = "A workbook", body = Vec<u8>,
-        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
-async fn download_questions(call: Call, path: PathParams<ImportPath>, query: QueryParams<QuestionsQuery>) -> Answer {
+/// Give it to those who have the data, such as the developer or the property company. It has
+/// addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
+/// it, and the download is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/questions",
+    tag = "imports",
+    operation_id = "questions",
+    params(ImportPath, QuestionsQuery),
+    responses((
+        status = 200,
+        description = "A workbook",
+        body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+    ))
+)]
+async fn download_questions(
+    call: Call,
+    path: PathParams<ImportPath>,
+    query: QueryParams<QuestionsQuery>,
+) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &import_path.community, Right::ImportRoll)?;
@@ -52,7 +68,8 @@ async fn download_questions(call: Call, path: PathParams<ImportPath>, query: Que
             Some(cause) => rows_with_cause(&preview, cause)?.into_iter().collect(),
             None => preview.waiting.iter().map(|issue| issue.at).collect(),
         };
-        let bytes = roll_import::questions(&preview, &draft.file_digest, &rows).or_corrupt("a workbook")?;
+        let bytes =
+            roll_import::questions(&preview, &draft.file_digest, &rows).or_corrupt("a workbook")?;
         Ok((rows.len(), bytes))
     });
     let (rows, bytes) = workbook.await?.map_err(|failure| call.problem(failure))?;
@@ -66,12 +83,26 @@ async fn download_questions(call: Call, path: PathParams<ImportPath>, query: Que
 
 /// Upload the completed workbook of rows to review.
 ///
-/// The answers replace the file's cells and are checked like any other cell. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
-    tag = "imports", operation_id = "answer",
+/// The answers replace the file's cells and are checked like any other cell. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
+    tag = "imports",
+    operation_id = "answer",
     params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The workbook, 16 MiB at most"),
-    responses((status = 201, description = "Taken", body = BulkDecisionResult, headers(("ETag" = String)))))]
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The workbook, 16 MiB at most"
+    ),
+    responses((
+        status = 201,
+        description = "Taken",
+        body = BulkDecisionResult,
+        headers(("ETag" = String))
+    ))
+)]
 async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::Payload) -> Answer {
     let version = call.if_match_version();
     // Check the caller's rights before reading the large request body.
@@ -83,8 +114,9 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
     let import_path = path.clone();
     let content = bytes.clone();
-    let checked =
-        check_change(&call, import_path, version, move |draft, meta| Ok(decide_batch::check_answers(&draft, &content, meta)?));
+    let checked = check_change(&call, import_path, version, move |draft, meta| {
+        Ok(decide_batch::check_answers(&draft, &content, meta)?)
+    });
     let checked = checked.await?;
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
@@ -92,7 +124,10 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
         import::check_open(ctx, &access, &path.import, version)?;
         let checked = checked.get()?;
         decide_batch::save(ctx, &access, &path.import, version, checked)?;
-        Ok(reply::with_version(reply::json(201, &BulkDecisionResult::new(checked))?, version.saturating_add(1)))
+        Ok(reply::with_version(
+            reply::json(201, &BulkDecisionResult::new(checked))?,
+            version.saturating_add(1),
+        ))
     })
     .await
 }

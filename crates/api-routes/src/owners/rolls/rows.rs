@@ -1,11 +1,15 @@
-//! Routes for an import's rows: rows that were not accepted, automatic corrections, and the unmasked data of one row.
+//! Routes for an import's rows: rows that were not accepted, automatic corrections, and the
+//! unmasked data of one row.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{Address, serde_name};
-use yepiao_api::{Answer, Body, Call, Page, PageQuery, PathParams, QueryParams, Result, Router, add_routes, parse_cursor_key};
+use yepiao_api::{
+    Answer, Body, Call, Page, PageQuery, PathParams, QueryParams, Result, Router, add_routes,
+    parse_cursor_key,
+};
 use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -26,7 +30,8 @@ struct RowsQuery {
     /// The id of a cause. If given, only undecided rows with this cause are listed.
     #[param(max_length = 64)]
     cause: Option<String>,
-    /// Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
     #[serde(default)]
     names: bool,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -42,7 +47,8 @@ struct RowsQuery {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct CorrectionsQuery {
-    /// Whether to show unmasked names. Only the chair and members may do this. The access is recorded in the audit log.
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
     #[serde(default)]
     names: bool,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -72,10 +78,11 @@ pub(super) struct ImportRow {
 /// Why a row needs a decision.
 #[derive(Serialize, ToSchema)]
 struct Reason {
-    /// The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`, `area_not_positive`,
-    /// `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`, `owner_missing`, `owner_deceased`,
-    /// `minor_without_guardian`, `two_owners_unclear`, `column_unknown`. `owner_placeholder` in the column `remark` means that the file
-    /// marks the row as no longer true.
+    /// The problem's code: `id_lost_digits`, `id_check_digit`, `id_missing`, `area_missing`,
+    /// `area_not_positive`, `area_implausible`, `unit_twice`, `unit_missing`, `owner_placeholder`,
+    /// `owner_missing`, `owner_deceased`, `minor_without_guardian`, `two_owners_unclear`,
+    /// `column_unknown`. `owner_placeholder` in the column `remark` means that the file marks the
+    /// row as no longer true.
     code: String,
     /// The affected column, if exactly one is affected.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -98,7 +105,8 @@ struct CorrectedCell {
     from: String,
     /// The corrected content. It is masked in the same way as the original content.
     to: String,
-    /// The reason for the correction: `spacing`, `place`, `area_written`, `id_written`, `owners_divided`, …
+    /// The reason for the correction: `spacing`, `place`, `area_written`, `id_written`,
+    /// `owners_divided`, …
     code: String,
 }
 
@@ -138,23 +146,40 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Loads an unfinished import and computes its preview.
-pub(super) async fn load_preview(call: &Call, path: ImportPath) -> Result<(ImportDraft, Preview), Problem> {
+pub(super) async fn load_preview(
+    call: &Call,
+    path: ImportPath,
+) -> Result<(ImportDraft, Preview), Problem> {
     let draft = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
         Ok(import::load_draft(ctx, &access, &path.import)?)
     });
     let draft = draft.await?;
-    let result = call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
+    let result =
+        call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
     result.map_err(|refusal| call.problem(refusal.into()))
 }
 
 /// List the rows of an import that are not accepted.
 ///
-/// Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are not data rows.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/rows",
-    tag = "imports", params(ImportPath, RowsQuery),
-    responses((status = 200, description = "A page, by sheet and line", body = inline(Page<ImportRow>))))]
-async fn list_rows(call: Call, path: PathParams<ImportPath>, params: QueryParams<RowsQuery>) -> Answer {
+/// Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
+/// not data rows.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/rows",
+    tag = "imports",
+    params(ImportPath, RowsQuery),
+    responses((
+        status = 200,
+        description = "A page, by sheet and line",
+        body = inline(Page<ImportRow>)
+    ))
+)]
+async fn list_rows(
+    call: Call,
+    path: PathParams<ImportPath>,
+    params: QueryParams<RowsQuery>,
+) -> Answer {
     let RowsQuery { state, cause, names, cursor, limit } = params.into_inner();
     let query = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
@@ -164,18 +189,28 @@ async fn list_rows(call: Call, path: PathParams<ImportPath>, params: QueryParams
 }
 
 /// Returns one page of rows, starting after the cursor.
-fn paginate<T>(sorted_rows: impl Iterator<Item = (Row, T)>, query: &PageQuery) -> Result<(Vec<(Row, T)>, i64)> {
+fn paginate<T>(
+    sorted_rows: impl Iterator<Item = (Row, T)>,
+    query: &PageQuery,
+) -> Result<(Vec<(Row, T)>, i64)> {
     let page_size = query.fetch_limit()?;
     let [table, line] = query.after_key()?;
     let parse_number = |text: &str| text.parse::<u32>().map_err(|_| Code::BadCursor);
     let after = match (table.is_empty(), line.is_empty()) {
         (true, true) => None,
-        _ => {
-            Some(Row { table: usize::try_from(parse_number(&table)?).map_err(|_| Code::BadCursor)?, line: parse_number(&line)? })
-        }
+        _ => Some(Row {
+            table: usize::try_from(parse_number(&table)?).map_err(|_| Code::BadCursor)?,
+            line: parse_number(&line)?,
+        }),
     };
     let max_rows = usize::try_from(page_size).unwrap_or(0);
-    Ok((sorted_rows.filter(|(at, _)| after.is_none_or(|after: Row| *at > after)).take(max_rows).collect(), page_size))
+    Ok((
+        sorted_rows
+            .filter(|(at, _)| after.is_none_or(|after: Row| *at > after))
+            .take(max_rows)
+            .collect(),
+        page_size,
+    ))
 }
 
 /// The rows that need a decision because of this cause.
@@ -193,9 +228,12 @@ fn build_rows_page(
 ) -> Result<Reply> {
     let row_positions: Vec<Row> = match state {
         "waiting" if cause.is_some() => rows_with_cause(preview, cause.unwrap_or_default())?,
-        _ if cause.is_some() => return Err(Refusal::Field { field: "cause", reason: FieldFault::Unknown }.into()),
+        _ if cause.is_some() => {
+            return Err(Refusal::Field { field: "cause", reason: FieldFault::Unknown }.into());
+        }
         "waiting" => {
-            let mut row_positions: Vec<Row> = preview.waiting.iter().map(|issue| issue.at).collect();
+            let mut row_positions: Vec<Row> =
+                preview.waiting.iter().map(|issue| issue.at).collect();
             row_positions.dedup();
             row_positions
         }
@@ -206,13 +244,22 @@ fn build_rows_page(
     };
     let (records, page_size) = paginate(row_positions.into_iter().map(|at| (at, ())), query)?;
     let key = |(at, ()): &(Row, ())| [at.table.to_string(), at.line.to_string()];
-    reply::json(200, &Page::new(records, page_size, key, |(at, ())| row_view(draft, preview, names, at)))
+    reply::json(
+        200,
+        &Page::new(records, page_size, key, |(at, ())| row_view(draft, preview, names, at)),
+    )
 }
 
 /// Builds the view of a row that was not accepted, including its problems.
-pub(super) fn row_view(draft: &ImportDraft, preview: &Preview, names: &mut NameMasker, at: Row) -> ImportRow {
+pub(super) fn row_view(
+    draft: &ImportDraft,
+    preview: &Preview,
+    names: &mut NameMasker,
+    at: Row,
+) -> ImportRow {
     let parsed_row = preview.rows.iter().find(|row| row.at == at);
-    let owners = parsed_row.iter().flat_map(|row| &row.names).map(|name| names.owner_name(name)).collect();
+    let owners =
+        parsed_row.iter().flat_map(|row| &row.names).map(|name| names.owner_name(name)).collect();
     let reasons = preview.waiting.iter().filter(|issue| issue.at == at).map(|issue| Reason {
         code: serde_name(issue.code),
         column: issue.column.map(roll_import::Field::key),
@@ -225,15 +272,33 @@ pub(super) fn row_view(draft: &ImportDraft, preview: &Preview, names: &mut NameM
         unit: parsed_row.map(|row| row.unit.clone().into()),
         names: owners,
         reasons: reasons.collect(),
-        decisions: draft.decisions.iter().filter(|recorded| recorded.decision.at == at).map(DecisionView::from).collect(),
+        decisions: draft
+            .decisions
+            .iter()
+            .filter(|recorded| recorded.decision.at == at)
+            .map(DecisionView::from)
+            .collect(),
     }
 }
 
 /// List the automatic corrections of an import.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}/corrections",
-    tag = "imports", operation_id = "corrections", params(ImportPath, CorrectionsQuery),
-    responses((status = 200, description = "A page, by sheet and line", body = inline(Page<CorrectedCell>))))]
-async fn list_corrections(call: Call, path: PathParams<ImportPath>, params: QueryParams<CorrectionsQuery>) -> Answer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/corrections",
+    tag = "imports",
+    operation_id = "corrections",
+    params(ImportPath, CorrectionsQuery),
+    responses((
+        status = 200,
+        description = "A page, by sheet and line",
+        body = inline(Page<CorrectedCell>)
+    ))
+)]
+async fn list_corrections(
+    call: Call,
+    path: PathParams<ImportPath>,
+    params: QueryParams<CorrectionsQuery>,
+) -> Answer {
     let CorrectionsQuery { names, cursor, limit } = params.into_inner();
     let page = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |_, preview, names| {
@@ -241,7 +306,8 @@ async fn list_corrections(call: Call, path: PathParams<ImportPath>, params: Quer
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let max_rows = usize::try_from(page_size).unwrap_or(0);
-        let records: Vec<_> = preview.corrected.into_iter().enumerate().skip(offset).take(max_rows).collect();
+        let records: Vec<_> =
+            preview.corrected.into_iter().enumerate().skip(offset).take(max_rows).collect();
         let page = Page::new(
             records,
             page_size,
@@ -261,10 +327,17 @@ async fn list_corrections(call: Call, path: PathParams<ImportPath>, params: Quer
 
 /// Get a row of an import with its unmasked data.
 ///
-/// Use it to compare the row with documents. Only the chair and members may do this. The access is recorded in the audit log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
-    tag = "imports", operation_id = "look", params(ImportPath), request_body = RowSelector,
-    responses((status = 200, description = "The row", body = RowDetails)))]
+/// Use it to compare the row with documents. Only the chair and members may do this. The access is
+/// recorded in the audit log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
+    tag = "imports",
+    operation_id = "look",
+    params(ImportPath),
+    request_body = RowSelector,
+    responses((status = 200, description = "The row", body = RowDetails))
+)]
 async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelector>) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
@@ -272,12 +345,14 @@ async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelect
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
-    let result = call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
+    let result =
+        call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
     let (draft, preview) = result.map_err(|refusal| call.problem(refusal.into()))?;
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let RowSelector { table, line } = body.read()?;
-        let cells = import::read_row(ctx, &access, &path.import, Row { table, line }, &draft, &preview)?;
+        let cells =
+            import::read_row(ctx, &access, &path.import, Row { table, line }, &draft, &preview)?;
         let cells = cells.into_iter().map(|cell| CellDetails {
             letter: cell.letter,
             heading: cell.heading,

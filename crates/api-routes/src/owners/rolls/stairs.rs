@@ -33,9 +33,18 @@ struct RollStairs {
 }
 
 /// List the stairs of the newest version of the roll, with their voters and area.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/stairs",
-    tag = "units", operation_id = "roll_stairs", params(CommunityPath),
-    responses((status = 200, description = "By building and stair; none if there is no roll", body = RollStairs)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/stairs",
+    tag = "units",
+    operation_id = "roll_stairs",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "By building and stair; none if there is no roll",
+        body = RollStairs
+    ))
+)]
 fn list_stairs(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;

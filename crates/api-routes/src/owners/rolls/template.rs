@@ -13,13 +13,26 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download the template for a roll.
 ///
-/// Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains them.
-#[utoipa::path(get, path = "/api/v1/roll-template",
-    tag = "imports", operation_id = "template", responses((status = 200, description = "A workbook", body = Vec<u8>,
-    content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
+/// Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
+/// them.
+#[utoipa::path(
+    get,
+    path = "/api/v1/roll-template",
+    tag = "imports",
+    operation_id = "template",
+    responses((
+        status = 200,
+        description = "A workbook",
+        body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+    ))
+)]
 async fn download_template(call: Call) -> Answer {
     call.query_signed_in_value(|_, _| Ok(())).await?;
-    let workbook = call.run_computation(roll_import::template).await?.or_fault("the template cannot be written");
+    let workbook = call
+        .run_computation(roll_import::template)
+        .await?
+        .or_fault("the template cannot be written");
     let workbook = workbook.map_err(|fault| call.problem(fault.into()))?;
     Ok(HttpResponse::Ok()
         .content_type(XLSX_MEDIA_TYPE)

@@ -5,12 +5,17 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    to_rfc3339,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, IdentityKind, UnitUse};
 use yepiao_flows::accounts::access;
-use yepiao_flows::owners::rolls::correct::{CorrectedOwner, Correction, correct, predict_correction};
+use yepiao_flows::owners::rolls::correct::{
+    CorrectedOwner, Correction, correct, predict_correction,
+};
 use yepiao_flows::owners::rolls::units::{self, UnitSummary};
 use yepiao_flows::{Context, Error, Right};
 use yepiao_store::TextEnum;
@@ -33,7 +38,8 @@ struct UnitPath {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct BuildingQuery {
-    /// Returns only the units of this building. The name can be written in any format, such as `3` or `3号楼`.
+    /// Returns only the units of this building. The name can be written in any format, such as `3`
+    /// or `3号楼`.
     building: Option<String>,
 }
 
@@ -140,8 +146,8 @@ struct UnitOwner {
     last_four: Option<String>,
     /// Phone numbers, with the preferred one first. Empty if the caller is a canvasser.
     phones: Vec<String>,
-    /// When the staff last changed or first gave the number for SMS. Missing if it came with the first roll, or if the caller is a
-    /// canvasser.
+    /// When the staff last changed or first gave the number for SMS. Missing if it came with the
+    /// first roll, or if the caller is a canvasser.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
@@ -154,9 +160,18 @@ pub(super) fn routes(router: &mut Router) {
 /// List the units of the newest version of the roll.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/units",
-    tag = "units", operation_id = "list", params(CommunityPath, BuildingQuery, ListQuery<UnitSummary>),
-    responses((status = 200, description = "A page, by building, stair and room", body = inline(ListPage<RollUnit>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/units",
+    tag = "units",
+    operation_id = "list",
+    params(CommunityPath, BuildingQuery, ListQuery<UnitSummary>),
+    responses((
+        status = 200,
+        description = "A page, by building, stair and room",
+        body = inline(ListPage<RollUnit>)
+    ))
+)]
 fn list_units(
     call: Call,
     path: PathParams<CommunityPath>,
@@ -173,13 +188,21 @@ fn list_units(
 }
 
 /// List the buildings with their number of units.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/buildings",
-    tag = "units", operation_id = "buildings", params(CommunityPath),
-    responses((status = 200, description = "A page, ordered by name", body = Buildings)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/buildings",
+    tag = "units",
+    operation_id = "buildings",
+    params(CommunityPath),
+    responses((status = 200, description = "A page, ordered by name", body = Buildings))
+)]
 fn list_buildings(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
-        let items = units::buildings(ctx, &access)?.into_iter().map(|(name, units)| Building { name, units }).collect();
+        let items = units::buildings(ctx, &access)?
+            .into_iter()
+            .map(|(name, units)| Building { name, units })
+            .collect();
         reply::json(200, &Buildings { items })
     })
 }
@@ -187,10 +210,20 @@ fn list_buildings(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 /// Get a unit's right holders and their contact data.
 ///
 /// The request and its purpose are recorded in the audit log. Canvassers see only names.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/look",
-    tag = "units", operation_id = "look", params(UnitPath), request_body = LookupPurposeBody,
-    responses((status = 200, description = "The right holders", body = UnitOwners)))]
-fn show_owners(call: Call, path: PathParams<UnitPath>, body: Body<LookupPurposeBody>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/units/{unit}/look",
+    tag = "units",
+    operation_id = "look",
+    params(UnitPath),
+    request_body = LookupPurposeBody,
+    responses((status = 200, description = "The right holders", body = UnitOwners))
+)]
+fn show_owners(
+    call: Call,
+    path: PathParams<UnitPath>,
+    body: Body<LookupPurposeBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
         let details = units::read_owners(ctx, &access, &path.unit, &body.read()?.purpose)?;
@@ -203,7 +236,14 @@ fn show_owners(call: Call, path: PathParams<UnitPath>, body: Body<LookupPurposeB
             phone_changed_at: owner.phone_changed_at.map(to_rfc3339),
         });
         let owners = owners.collect();
-        reply::json(200, &UnitOwners { unit: details.unit.into(), owners, representative: details.representative })
+        reply::json(
+            200,
+            &UnitOwners {
+                unit: details.unit.into(),
+                owners,
+                representative: details.representative,
+            },
+        )
     })
 }
 
@@ -211,7 +251,8 @@ fn show_owners(call: Call, path: PathParams<UnitPath>, body: Body<LookupPurposeB
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct UnitCorrection {
-    /// The reason for the correction, and the document that supports it. It is stored with the new version of the roll.
+    /// The reason for the correction, and the document that supports it. It is stored with the new
+    /// version of the roll.
     #[schema(min_length = 1, max_length = 1000, example = "不动产权证书上是 89.56 平方米")]
     reason: String,
     /// Whether to remove the unit from the roll.
@@ -237,11 +278,8 @@ impl UnitCorrection {
     /// The new data, or `None` if the unit is left out; and the reason.
     fn into_parts(self) -> (Option<Correction>, String) {
         let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
-        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones }| CorrectedOwner {
-            name,
-            id_number,
-            phone,
-            replaces_phones,
+        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones }| {
+            CorrectedOwner { name, id_number, phone, replaces_phones }
         };
         let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
         ((!leave_out).then_some(Correction { purpose, area, area_basis, owners }), reason)
@@ -254,27 +292,39 @@ impl UnitCorrection {
 struct OwnerCorrection {
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
-    /// The ID number as written on the document. If omitted, the right holder with this name keeps their ID number. Only a keyed
-    /// digest and the last four characters are stored.
+    /// The ID number as written on the document. If omitted, the right holder with this name keeps
+    /// their ID number. Only a keyed digest and the last four characters are stored.
     #[schema(value_type = Option<String>, max_length = 40)]
     id_number: Option<Zeroizing<String>>,
-    /// The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the mobile ones are removed.
+    /// The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the
+    /// mobile ones are removed.
     #[schema(value_type = Option<String>, max_length = 30)]
     phone: Option<Zeroizing<String>>,
-    /// Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it.
+    /// Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
+    /// behind it.
     #[serde(default)]
     replaces_phones: bool,
 }
 
 /// Correct a unit of the roll without uploading a file.
 ///
-/// Creates a new roll version. Polls whose meeting is already announced keep their roll; other polls get the correction when they
-/// are announced. A changed phone number is logged, told to the old number, and ends that owner's passes. Only the chair
-/// and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
-    tag = "units", operation_id = "correct", params(UnitPath), request_body = UnitCorrection,
-    responses((status = 200, description = "The newest version of the roll", body = RollVersion)))]
-fn correct_unit(call: Call, path: PathParams<UnitPath>, body: Body<UnitCorrection>) -> PendingAnswer {
+/// Creates a new roll version. Polls whose meeting is already announced keep their roll; other
+/// polls get the correction when they are announced. A changed phone number is logged, told to the
+/// old number, and ends that owner's passes. Only the chair and members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
+    tag = "units",
+    operation_id = "correct",
+    params(UnitPath),
+    request_body = UnitCorrection,
+    responses((status = 200, description = "The newest version of the roll", body = RollVersion))
+)]
+fn correct_unit(
+    call: Call,
+    path: PathParams<UnitPath>,
+    body: Body<UnitCorrection>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let (correction, reason) = body.read()?.into_parts();
@@ -286,13 +336,32 @@ fn correct_unit(call: Call, path: PathParams<UnitPath>, body: Body<UnitCorrectio
 /// Preview what the correction of a unit would do to the owners.
 ///
 /// It changes nothing. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/preview",
-    tag = "units", operation_id = "effects", params(UnitPath), request_body = UnitCorrection,
-    responses((status = 200, description = "The effects", body = RollEffects)))]
-fn preview_correction(call: Call, path: PathParams<UnitPath>, body: Body<UnitCorrection>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/units/{unit}/preview",
+    tag = "units",
+    operation_id = "effects",
+    params(UnitPath),
+    request_body = UnitCorrection,
+    responses((status = 200, description = "The effects", body = RollEffects))
+)]
+fn preview_correction(
+    call: Call,
+    path: PathParams<UnitPath>,
+    body: Body<UnitCorrection>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let (correction, reason) = body.read()?.into_parts();
-        reply::json(200, &RollEffects::from(predict_correction(ctx, &access, &path.unit, correction.as_ref(), &reason)?))
+        reply::json(
+            200,
+            &RollEffects::from(predict_correction(
+                ctx,
+                &access,
+                &path.unit,
+                correction.as_ref(),
+                &reason,
+            )?),
+        )
     })
 }

@@ -5,8 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_api::{
-    Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes,
-    parse_cursor_key, to_rfc3339,
+    Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Router, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
@@ -72,7 +72,8 @@ pub(super) struct RollVersion {
     parking_counts: bool,
     with_parking: Weights,
     without_parking: Weights,
-    /// SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests before hashing.
+    /// SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
+    /// before hashing.
     digest: String,
     /// SHA-256 of the public list (canonical JSON).
     masked_digest: String,
@@ -110,8 +111,9 @@ impl RollVersion {
 struct RollVersionDetails {
     #[serde(flatten)]
     version: RollVersion,
-    /// The number of findings that need review, by kind: `partial_overlap`, `unidentified`, `representative_missing`,
-    /// `representatives_differ`, `several_developers`, `only_uncounted_units`.
+    /// The number of findings that need review, by kind: `partial_overlap`, `unidentified`,
+    /// `representative_missing`, `representatives_differ`, `several_developers`,
+    /// `only_uncounted_units`.
     findings: std::collections::BTreeMap<&'static str, usize>,
     /// The reason for an amendment.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -198,10 +200,23 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the versions of the roll.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions",
-    tag = "rolls", operation_id = "list", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<RollVersion>))))]
-fn list_versions(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions",
+    tag = "rolls",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<RollVersion>)
+    ))
+)]
+fn list_versions(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
         let limit = page.fetch_limit()?;
@@ -216,9 +231,14 @@ fn list_versions(call: Call, path: PathParams<CommunityPath>, page: QueryParams<
 }
 
 /// Get a roll version, including the number of findings that need review.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}",
-    tag = "rolls", operation_id = "show", params(VersionPath),
-    responses((status = 200, description = "The version", body = RollVersionDetails)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions/{version}",
+    tag = "rolls",
+    operation_id = "show",
+    params(VersionPath),
+    responses((status = 200, description = "The version", body = RollVersionDetails))
+)]
 fn show_version(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
@@ -229,15 +249,31 @@ fn show_version(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
             *count = count.saturating_add(1);
         }
         let reason = version::reason(ctx, &row)?;
-        reply::json(200, &RollVersionDetails { version: RollVersion::from_row(&row)?, findings, reason })
+        reply::json(
+            200,
+            &RollVersionDetails { version: RollVersion::from_row(&row)?, findings, reason },
+        )
     })
 }
 
 /// List the differences between a version and an older one.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/changes",
-    tag = "rolls", operation_id = "changes", params(VersionPath, BaseVersionQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = inline(Page<RollChange>))))]
-fn list_changes(call: Call, path: PathParams<VersionPath>, query: QueryParams<BaseVersionQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/changes",
+    tag = "rolls",
+    operation_id = "changes",
+    params(VersionPath, BaseVersionQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stair and room",
+        body = inline(Page<RollChange>)
+    ))
+)]
+fn list_changes(
+    call: Call,
+    path: PathParams<VersionPath>,
+    query: QueryParams<BaseVersionQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
@@ -261,20 +297,35 @@ fn list_changes(call: Call, path: PathParams<VersionPath>, query: QueryParams<Ba
 
 /// List pairs of voters who share some right holders, but not all.
 ///
-/// The two voters are not merged, but somebody has to check each pair. If more than ten voters share one right holder, each of
-/// them is paired only with the next one.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
-    tag = "rolls", params(VersionPath, PageQuery),
-    responses((status = 200, description = "A page, ordered by voter", body = inline(Page<Overlap>))))]
-fn list_overlaps(call: Call, path: PathParams<VersionPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+/// The two voters are not merged, but somebody has to check each pair. If more than ten voters
+/// share one right holder, each of them is paired only with the next one.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
+    tag = "rolls",
+    params(VersionPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by voter",
+        body = inline(Page<Overlap>)
+    ))
+)]
+fn list_overlaps(
+    call: Call,
+    path: PathParams<VersionPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let max_rows = usize::try_from(limit).unwrap_or(0);
-        let records = (offset..usize::MAX).zip(overlaps::page(ctx, &access, &path.version, offset, max_rows)?).collect();
-        let key = |(position, _): &(usize, overlaps::Overlap)| [position.saturating_add(1).to_string()];
+        let records = (offset..usize::MAX)
+            .zip(overlaps::page(ctx, &access, &path.version, offset, max_rows)?)
+            .collect();
+        let key =
+            |(position, _): &(usize, overlaps::Overlap)| [position.saturating_add(1).to_string()];
         reply::json(200, &Page::new(records, limit, key, |(_, overlap)| Overlap::from(overlap)))
     })
 }
@@ -282,10 +333,19 @@ fn list_overlaps(call: Call, path: PathParams<VersionPath>, page: QueryParams<Pa
 /// Record why two overlapping voters are not merged.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
-    tag = "rolls", params(OverlapPath), request_body = OverlapReason,
-    responses((status = 201, description = "Recorded", body = Overlap)))]
-fn decide_overlap(call: Call, path: PathParams<OverlapPath>, body: Body<OverlapReason>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
+    tag = "rolls",
+    params(OverlapPath),
+    request_body = OverlapReason,
+    responses((status = 201, description = "Recorded", body = Overlap))
+)]
+fn decide_overlap(
+    call: Call,
+    path: PathParams<OverlapPath>,
+    body: Body<OverlapReason>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let roll = rolls::open(ctx, &path.community, &path.version)?;
@@ -309,13 +369,25 @@ struct RestoreVersionBody {
 
 /// Restore an older version of the roll.
 ///
-/// The content is copied into a new version, so no version is lost. Polls whose meeting was announced keep their roll. Only the
-/// chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
-    tag = "rolls", operation_id = "restore", params(VersionPath), request_body = RestoreVersionBody,
-    responses((status = 201, description = "The new version", body = RollVersion),
-        (status = 200, description = "The newest version has the same content", body = RollVersion)))]
-fn restore_version(call: Call, path: PathParams<VersionPath>, body: Body<RestoreVersionBody>) -> PendingAnswer {
+/// The content is copied into a new version, so no version is lost. Polls whose meeting was
+/// announced keep their roll. Only the chair and members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
+    tag = "rolls",
+    operation_id = "restore",
+    params(VersionPath),
+    request_body = RestoreVersionBody,
+    responses(
+        (status = 201, description = "The new version", body = RollVersion),
+        (status = 200, description = "The newest version has the same content", body = RollVersion)
+    )
+)]
+fn restore_version(
+    call: Call,
+    path: PathParams<VersionPath>,
+    body: Body<RestoreVersionBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let RestoreVersionBody { base, reason } = body.read()?;
@@ -328,12 +400,20 @@ fn restore_version(call: Call, path: PathParams<VersionPath>, body: Body<Restore
 /// Preview what restoring an older version of the roll would do to the owners.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/preview",
-    tag = "rolls", operation_id = "effects", params(VersionPath),
-    responses((status = 200, description = "The effects", body = RollEffects)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/preview",
+    tag = "rolls",
+    operation_id = "effects",
+    params(VersionPath),
+    responses((status = 200, description = "The effects", body = RollEffects))
+)]
 fn preview_restoration(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
-        reply::json(200, &RollEffects::from(restore::predict_restoration(ctx, &access, &path.version)?))
+        reply::json(
+            200,
+            &RollEffects::from(restore::predict_restoration(ctx, &access, &path.version)?),
+        )
     })
 }

@@ -14,7 +14,8 @@ use yepiao_flows::owners::rolls::import::RecordedDecision;
 /// What a change of the roll would do to the owners.
 #[derive(Serialize, ToSchema)]
 pub(super) struct RollEffects {
-    /// How many answers in running surveys and signed votes would stop counting, because their signer loses the flat.
+    /// How many answers in running surveys and signed votes would stop counting, because their
+    /// signer loses the flat.
     lapsing_lines: u64,
     /// How many right holders' numbers for SMS would be given, changed or removed.
     changed_phones: usize,
@@ -69,15 +70,19 @@ struct SheetColumn {
     /// The column's letters in the spreadsheet program: `A`, `AB`.
     letter: String,
     heading: String,
-    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised.
+    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+    /// if it was not recognised.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'static str>,
 }
 
 impl From<Layout> for Sheet {
     fn from(layout: Layout) -> Self {
-        let column =
-            |column: Column| SheetColumn { letter: column.letter, heading: column.heading, field: column.field.map(Field::key) };
+        let column = |column: Column| SheetColumn {
+            letter: column.letter,
+            heading: column.heading,
+            field: column.field.map(Field::key),
+        };
         let columns = layout.columns.into_iter().map(column).collect();
         Self { name: layout.sheet, heading_line: layout.heading_line, columns }
     }

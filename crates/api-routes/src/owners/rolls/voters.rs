@@ -2,7 +2,9 @@
 
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::RollVoter;
-use yepiao_api::{Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key};
+use yepiao_api::{
+    Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, parse_cursor_key,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
@@ -21,7 +23,8 @@ fn counted_unit_count(voter: &VoterSummary) -> usize {
 impl ListRow for VoterSummary {
     const NAME: &'static str = "voters";
     const TITLE: Text = ["表决权人", "Voters"];
-    const STATES: &'static [(&'static str, Text)] = &[("several", ["几套房", "Several units"]), ("one", ["一套房", "One unit"])];
+    const STATES: &'static [(&'static str, Text)] =
+        &[("several", ["几套房", "Several units"]), ("one", ["一套房", "One unit"])];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("number"),
         Order::Desc("largest", |voter| pad_for_sorting(voter.masked.area)),
@@ -32,7 +35,8 @@ impl ListRow for VoterSummary {
         Column(["业主", "Owner"], |voter| Cell::text(&voter.masked.name)),
         Column(["面积（㎡）", "Area (m²)"], |voter| Cell::Area(voter.masked.area)),
         Column(["房屋", "Units"], |voter| {
-            let units: Vec<String> = voter.masked.units.iter().map(|unit| unit.address.to_string()).collect();
+            let units: Vec<String> =
+                voter.masked.units.iter().map(|unit| unit.address.to_string()).collect();
             Cell::Text(units.join("、"))
         }),
     ];
@@ -62,10 +66,23 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the voters of a roll version, masked as on the public roll.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/versions/{version}/voters",
-    tag = "rolls", operation_id = "voters", params(VersionPath, ListQuery<VoterSummary>),
-    responses((status = 200, description = "A page, ordered by number", body = inline(ListPage<RollVoter>))))]
-fn list_voters(call: Call, path: PathParams<VersionPath>, query: QueryParams<ListQuery<VoterSummary>>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/versions/{version}/voters",
+    tag = "rolls",
+    operation_id = "voters",
+    params(VersionPath, ListQuery<VoterSummary>),
+    responses((
+        status = 200,
+        description = "A page, ordered by number",
+        body = inline(ListPage<RollVoter>)
+    ))
+)]
+fn list_voters(
+    call: Call,
+    path: PathParams<VersionPath>,
+    query: QueryParams<ListQuery<VoterSummary>>,
+) -> PendingAnswer {
     send_list(
         call,
         query.into_inner(),
@@ -73,10 +90,15 @@ fn list_voters(call: Call, path: PathParams<VersionPath>, query: QueryParams<Lis
         move |ctx, caller, list| {
             let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
             let voters = VoterPager::load(ctx, &access, &path.version, list.is_name_search())?;
-            list.read_with_total(ctx, access, i64::try_from(voters.count()).ok(), |_, _, [after], limit| {
-                let after: u32 = parse_cursor_key(&after, 0)?;
-                Ok(voters.page(after, usize::try_from(limit).unwrap_or_default()))
-            })
+            list.read_with_total(
+                ctx,
+                access,
+                i64::try_from(voters.count()).ok(),
+                |_, _, [after], limit| {
+                    let after: u32 = parse_cursor_key(&after, 0)?;
+                    Ok(voters.page(after, usize::try_from(limit).unwrap_or_default()))
+                },
+            )
         },
     )
 }

@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
+use yepiao_api::{
+    Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes,
+};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::roles::Right;
 use yepiao_flows::owners::rolls::words;
@@ -31,7 +33,8 @@ struct WordReplacement {
     id: String,
     /// The import in which the replacement was defined.
     import: String,
-    /// The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for all masked ID numbers.
+    /// The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for
+    /// all masked ID numbers.
     column: String,
     #[schema(example = "110")]
     word: String,
@@ -46,11 +49,16 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List the saved word replacements for imports.
 ///
-/// If all rows with the same problem contain the same word, the decision about these rows is saved as a replacement. It is then
-/// also applied to the community's other files.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/words",
-    tag = "imports", operation_id = "list_words", params(CommunityPath),
-    responses((status = 200, description = "All words, oldest first", body = WordReplacementList)))]
+/// If all rows with the same problem contain the same word, the decision about these rows is saved
+/// as a replacement. It is then also applied to the community's other files.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/words",
+    tag = "imports",
+    operation_id = "list_words",
+    params(CommunityPath),
+    responses((status = 200, description = "All words, oldest first", body = WordReplacementList))
+)]
 fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
@@ -68,12 +76,23 @@ fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 
 /// Delete a saved word replacement.
 ///
-/// Unfinished and future imports then need a new decision about the word. Only the chair and members may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/words/{word}",
-    tag = "imports", operation_id = "forget_word", params(ReplacementPath), responses((status = 204, description = "Forgotten")))]
+/// Unfinished and future imports then need a new decision about the word. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/roll/words/{word}",
+    tag = "imports",
+    operation_id = "forget_word",
+    params(ReplacementPath),
+    responses((status = 204, description = "Forgotten"))
+)]
 fn forget_word(call: Call, path: PathParams<ReplacementPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
-        if words::delete(ctx, &access, &path.word)? { Ok(reply::no_content()) } else { Err(Code::NotFound.into()) }
+        if words::delete(ctx, &access, &path.word)? {
+            Ok(reply::no_content())
+        } else {
+            Err(Code::NotFound.into())
+        }
     })
 }

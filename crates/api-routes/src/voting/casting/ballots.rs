@@ -22,7 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 struct NewBallot {
     /// The ballot's JSON. It is sent as a string because the signature covers its exact bytes.
     ballot: String,
-    /// Hints in base64 that speed up the check. They are not signed or stored and never decide whether a ballot is valid.
+    /// Hints in base64 that speed up the check. They are not signed or stored and never decide
+    /// whether a ballot is valid.
     hints: Option<String>,
 }
 
@@ -49,8 +50,8 @@ struct TrackerPath {
 struct ShortCodePath {
     /// The poll's id.
     poll: String,
-    /// The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored, and full-width characters are
-    /// accepted. I and L are read as 1, O as 0.
+    /// The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
+    /// and full-width characters are accepted. I and L are read as 1, O as 0.
     #[param(example = "K7P4-92XD-M3TA")]
     code: String,
 }
@@ -58,18 +59,29 @@ struct ShortCodePath {
 /// The ballots that match a short code.
 #[derive(Serialize, ToSchema)]
 struct Trackers {
-    /// The full trackers in base64. The list is empty if no ballot matches, and almost never has more than one entry.
+    /// The full trackers in base64. The list is empty if no ballot matches, and almost never has
+    /// more than one entry.
     trackers: Vec<String>,
 }
 
 /// Cast a ballot.
 ///
-/// The response is sent once the ballot is permanently logged. Sending the same ballot again returns the same receipt.
-/// `Authorization: Bearer …` has to contain the session's token.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/ballots",
-    tag = "voting", security(()), params(PublicPollPath), request_body = NewBallot,
-    responses((status = 201, description = "Accepted and logged", body = Receipt)))]
-async fn cast_ballot(call: Call, path: PathParams<PublicPollPath>, body: Body<NewBallot, LARGE_BODY_LIMIT>) -> Answer {
+/// The response is sent once the ballot is permanently logged. Sending the same ballot again
+/// returns the same receipt. `Authorization: Bearer …` has to contain the session's token.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/ballots",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewBallot,
+    responses((status = 201, description = "Accepted and logged", body = Receipt))
+)]
+async fn cast_ballot(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewBallot, LARGE_BODY_LIMIT>,
+) -> Answer {
     let result = async {
         let NewBallot { ballot, hints } = body.read()?;
         let claims = call.voter_claims(&path.poll).ok_or(Refusal::CastSessionEnded)?;
@@ -81,7 +93,12 @@ async fn cast_ballot(call: Call, path: PathParams<PublicPollPath>, body: Body<Ne
         }
         let digest = Digest::of(ballot.as_bytes());
         let tracker = digest.to_base64();
-        let incoming = IncomingBallot { session_id: claims.sid, credential: parsed.credential, digest, ballot };
+        let incoming = IncomingBallot {
+            session_id: claims.sid,
+            credential: parsed.credential,
+            digest,
+            ballot,
+        };
         let receipt = call.ballot_queue()?.cast(poll, incoming, parsed, hints).await?;
         reply::json(201, &Receipt { receipt, tracker })
     };
@@ -92,9 +109,14 @@ async fn cast_ballot(call: Call, path: PathParams<PublicPollPath>, body: Body<Ne
 /// Get the receipt of a ballot.
 ///
 /// Use this if a ballot was cast but the response was lost.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
-    tag = "voting", security(()), params(TrackerPath),
-    responses((status = 200, description = "The receipt", body = Receipt)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
+    tag = "voting",
+    security(()),
+    params(TrackerPath),
+    responses((status = 200, description = "The receipt", body = Receipt))
+)]
 async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     let tracker = path.tracker.replace('-', "+").replace('_', "/");
@@ -104,23 +126,34 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
         yepiao_flows::voting::log::check_may_sign(ctx, poll.poll_id())?;
         let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
         let receipt = cast::sign_receipt(&poll, leaf)?.to_string();
-        reply::json(200, &Receipt { receipt, tracker: tracker.clone() }).map(reply::with_immutable_cache)
+        reply::json(200, &Receipt { receipt, tracker: tracker.clone() })
+            .map(reply::with_immutable_cache)
     })
     .await
 }
 
 /// Find a ballot by its short code.
 ///
-/// A match does not prove that the ballot is logged. To verify that, fetch the receipt with the full tracker.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/trackers/{code}",
-    tag = "voting", security(()), params(ShortCodePath),
-    responses((status = 200, description = "The trackers that begin so", body = Trackers)))]
+/// A match does not prove that the ballot is logged. To verify that, fetch the receipt with the
+/// full tracker.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/trackers/{code}",
+    tag = "voting",
+    security(()),
+    params(ShortCodePath),
+    responses((status = 200, description = "The trackers that begin so", body = Trackers))
+)]
 async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
-        let code = ShortCode::parse(&path.code).ok_or(Refusal::Field { field: "code", reason: FieldFault::Characters })?;
+        let code = ShortCode::parse(&path.code)
+            .ok_or(Refusal::Field { field: "code", reason: FieldFault::Characters })?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
-        let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?.into_iter().map(Digest::to_base64).collect();
+        let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?
+            .into_iter()
+            .map(Digest::to_base64)
+            .collect();
         reply::json(200, &Trackers { trackers })
     })
     .await

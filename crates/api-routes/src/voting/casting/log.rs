@@ -1,5 +1,5 @@
-//! The public log (checkpoint, proofs and entries), and the public keys for tokens. During the voting, only the hashes of entries
-//! are shown.
+//! The public log (checkpoint, proofs and entries), and the public keys for tokens. During the
+//! voting, only the hashes of entries are shown.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -7,14 +7,21 @@ use yepiao_api::background::counting::readers;
 use yepiao_api::http::reply;
 use yepiao_api::state::cast_token::Jwk;
 use yepiao_api::{
-    Answer, Call, Code, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
-    parse_cursor_key,
+    Answer, Call, Code, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
+    Router, add_routes, parse_cursor_key,
 };
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::log;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, show_checkpoint, prove_inclusion, prove_consistency, list_entries, list_keys);
+    add_routes!(
+        router,
+        show_checkpoint,
+        prove_inclusion,
+        prove_consistency,
+        list_entries,
+        list_keys
+    );
 }
 
 /// Query parameters of an inclusion proof: the entry's index and the log's size.
@@ -74,37 +81,74 @@ struct Keys {
 /// Get the log's signed checkpoint.
 ///
 /// Returns a signed note in the C2SP tlog-checkpoint format.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/checkpoint",
-    tag = "log", operation_id = "checkpoint", security(()), params(PublicPollPath),
-    responses((status = 200, description = "A signed note", body = String, content_type = "text/plain")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/log/checkpoint",
+    tag = "log",
+    operation_id = "checkpoint",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "A signed note",
+        body = String,
+        content_type = "text/plain"
+    ))
+)]
 async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
         let head = log::head(ctx, poll.poll_id())?;
         let note = reply::raw(head.sign(ctx, &poll.checkpoint_signer)?.to_string());
-        // Caches must revalidate each time, because an older checkpoint does not include a ballot that was just cast.
-        Ok(reply::with_no_cache(reply::with_header(note, "Content-Type", "text/plain; charset=utf-8".into())))
+        // Caches must revalidate each time, because an older checkpoint does not include a ballot
+        // that was just cast.
+        Ok(reply::with_no_cache(reply::with_header(
+            note,
+            "Content-Type",
+            "text/plain; charset=utf-8".into(),
+        )))
     })
     .await
 }
 
 /// Get a proof that an entry is in the log.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/inclusion",
-    tag = "log", operation_id = "inclusion", security(()), params(PublicPollPath, InclusionQuery),
-    responses((status = 200, description = "The proof", body = Proof)))]
-fn prove_inclusion(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<InclusionQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/log/inclusion",
+    tag = "log",
+    operation_id = "inclusion",
+    security(()),
+    params(PublicPollPath, InclusionQuery),
+    responses((status = 200, description = "The proof", body = Proof))
+)]
+fn prove_inclusion(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<InclusionQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (leaf, proof) = log::prove_inclusion(ctx, &path.poll, query.index, query.size)?;
         let proof = proof.iter().map(ToString::to_string).collect();
-        reply::json(200, &Proof { leaf: Some(leaf.to_string()), proof }).map(reply::with_immutable_cache)
+        reply::json(200, &Proof { leaf: Some(leaf.to_string()), proof })
+            .map(reply::with_immutable_cache)
     })
 }
 
 /// Get a proof that an older version of the log is a prefix of a newer version.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/consistency",
-    tag = "log", operation_id = "consistency", security(()), params(PublicPollPath, ConsistencyQuery),
-    responses((status = 200, description = "The proof", body = Proof)))]
-fn prove_consistency(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<ConsistencyQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/log/consistency",
+    tag = "log",
+    operation_id = "consistency",
+    security(()),
+    params(PublicPollPath, ConsistencyQuery),
+    responses((status = 200, description = "The proof", body = Proof))
+)]
+fn prove_consistency(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<ConsistencyQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let proof = log::prove_consistency(ctx, &path.poll, query.old, query.size)?;
         let proof = Proof { leaf: None, proof: proof.iter().map(ToString::to_string).collect() };
@@ -114,14 +158,26 @@ fn prove_consistency(call: Call, path: PathParams<PublicPollPath>, query: QueryP
 
 /// List the log's entries.
 ///
-/// Until the voting has ended, only their hashes are returned. Once the record is no longer public, entries about individual
-/// voters are also returned only as hashes, unless the caller may download the record.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/log/entries",
-    tag = "log", operation_id = "entries", security(()), params(PublicPollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Entry>))))]
-async fn list_entries(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> Answer {
+/// Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+/// entries about individual voters are also returned only as hashes, unless the caller may download
+/// the record.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/log/entries",
+    tag = "log",
+    operation_id = "entries",
+    security(()),
+    params(PublicPollPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Entry>)))
+)]
+async fn list_entries(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> Answer {
     let audience = readers::find_audience(&call, &path.poll).await?;
-    let has_private_access = audience == Audience::StaffAndOwners && readers::has_credentials(&call);
+    let has_private_access =
+        audience == Audience::StaffAndOwners && readers::has_credentials(&call);
     if has_private_access {
         readers::authorize_download(&call, &path.poll, "log.jsonl").await?;
     }
@@ -132,23 +188,39 @@ async fn list_entries(call: Call, path: PathParams<PublicPollPath>, page: QueryP
         let start: u64 = parse_cursor_key(&after, 0)?;
         let count = u64::try_from(limit).map_err(|_| Code::BadCursor)?;
         log::head(ctx, &path.poll)?;
-        let leaves = log::leaves(ctx, &path.poll, start..start.saturating_add(count).min(i64::MAX.unsigned_abs()))?;
+        let leaves = log::leaves(
+            ctx,
+            &path.poll,
+            start..start.saturating_add(count).min(i64::MAX.unsigned_abs()),
+        )?;
         let to_entry = |(index, hash, entry): (u64, String, Option<String>)| Entry {
             index,
             hash,
             entry: entry.filter(|text| may_see_voters || log::has_no_voter_data(text)),
         };
-        let page = Page::new(leaves, limit, |(index, ..)| [index.saturating_add(1).to_string()], to_entry);
-        // The reply changes over time: entries are added, and their content appears once the voting ends.
-        reply::json(200, &page).map(|response| if has_private_access { response } else { reply::with_no_cache(response) })
+        let page =
+            Page::new(leaves, limit, |(index, ..)| [index.saturating_add(1).to_string()], to_entry);
+        // The reply changes over time: entries are added, and their content appears once the voting
+        // ends.
+        reply::json(200, &page).map(|response| {
+            if has_private_access { response } else { reply::with_no_cache(response) }
+        })
     })
     .await
 }
 
 /// Get the public keys for checking tokens.
-#[utoipa::path(get, path = "/.well-known/jwks.json",
-    tag = "log", operation_id = "keys", security(()), responses((status = 200, description = "A key set (RFC 7517)", body = Keys)))]
+#[utoipa::path(
+    get,
+    path = "/.well-known/jwks.json",
+    tag = "log",
+    operation_id = "keys",
+    security(()),
+    responses((status = 200, description = "A key set (RFC 7517)", body = Keys))
+)]
 async fn list_keys(call: Call) -> Answer {
     let keys = Keys { keys: call.service().tokens().jwks() };
-    Ok(reply::send(reply::with_one_minute_cache(reply::json(200, &keys).map_err(|failure| call.problem(failure))?)))
+    Ok(reply::send(reply::with_one_minute_cache(
+        reply::json(200, &keys).map_err(|failure| call.problem(failure))?,
+    )))
 }

@@ -25,7 +25,8 @@ struct NewLostReceipt {
 struct LostReceipt {
     /// The zero-based index of the log entry that contains the receipt's digest.
     index: u64,
-    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again.
+    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+    /// vote again.
     has_vote: bool,
 }
 
@@ -33,19 +34,37 @@ struct LostReceipt {
 #[derive(Serialize, ToSchema)]
 #[schema(as = HeldReceipt)]
 struct PendingReceipt {
-    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to vote again.
+    /// Whether this voter has another valid ballot, online or on paper. If not, the voter has to
+    /// vote again.
     has_vote: bool,
 }
 
 /// Submit the receipt of a lost ballot.
 ///
-/// Accepts any receipt that the service signed but that does not match the log. The log and the record then show that this voter
-/// had voted; the choices cannot be recovered. Sending the same receipt again returns the same entry.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/lost-receipts",
-    tag = "voting", security(()), params(PublicPollPath), request_body = NewLostReceipt,
-    responses((status = 201, description = "Logged", body = LostReceipt),
-        (status = 202, description = "Kept until the log goes on after a restore", body = PendingReceipt)))]
-async fn hand_in_receipt(call: Call, path: PathParams<PublicPollPath>, body: Body<NewLostReceipt>) -> Answer {
+/// Accepts any receipt that the service signed but that does not match the log. The log and the
+/// record then show that this voter had voted; the choices cannot be recovered. Sending the same
+/// receipt again returns the same entry.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/lost-receipts",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewLostReceipt,
+    responses(
+        (status = 201, description = "Logged", body = LostReceipt),
+        (
+            status = 202,
+            description = "Kept until the log goes on after a restore",
+            body = PendingReceipt
+        )
+    )
+)]
+async fn hand_in_receipt(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewLostReceipt>,
+) -> Answer {
     let NewLostReceipt { receipt } = body.read().map_err(|failure| call.problem(failure))?;
     let job = move |ctx: &mut Context<'_>| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;

@@ -1,5 +1,6 @@
-//! Voting: sessions, ballots and receipts, slips sent by SMS, the public log and turnout. Voters need no account. A session
-//! begins with a proof of possession of the slip's credential, and a ballot is sent with the session's token.
+//! Voting: sessions, ballots and receipts, slips sent by SMS, the public log and turnout. Voters
+//! need no account. A session begins with a proof of possession of the slip's credential, and a
+//! ballot is sent with the session's token.
 
 mod ballots;
 mod log;

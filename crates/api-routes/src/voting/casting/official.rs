@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::outside::signature::SignedRequest;
-use yepiao_api::{Answer, Body, Call, Code, PathParams, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, Code, PathParams, PublicPollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::Refusal;
 use yepiao_flows::voting::casting::official::{self, IdentifiedPerson};
 use zeroize::Zeroizing;
@@ -45,41 +47,69 @@ struct IdentityReport {
 
 /// Start identification through a real-name service.
 ///
-/// Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new request invalidates the URL.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/official",
-    tag = "voting", operation_id = "refer", security(()), params(PublicPollPath), request_body = SessionBody,
-    responses((status = 201, description = "Where to send the voter", body = IdentityLinkView)))]
-async fn refer_to_service(call: Call, path: PathParams<PublicPollPath>, body: Body<SessionBody>) -> Answer {
+/// Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
+/// request invalidates the URL.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/official",
+    tag = "voting",
+    operation_id = "refer",
+    security(()),
+    params(PublicPollPath),
+    request_body = SessionBody,
+    responses((status = 201, description = "Where to send the voter", body = IdentityLinkView))
+)]
+async fn refer_to_service(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SessionBody>,
+) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
     if !call.service().identity_service().is_configured() {
         return Err(call.problem(Refusal::LevelNotAllowed.into()));
     }
-    let session_reference = call.write_anonymous_value(move |ctx| Ok(official::create_reference(ctx, &poll, &session)?)).await?;
+    let session_reference = call
+        .write_anonymous_value(move |ctx| Ok(official::create_reference(ctx, &poll, &session)?))
+        .await?;
     let url = call.service().identity_service().url(&session_reference.reference);
     let url = url.ok_or_else(|| call.problem(Code::Internal.into()))?;
-    let body = IdentityLinkView { address: url, expires_at: to_rfc3339(session_reference.expires_at) };
+    let body =
+        IdentityLinkView { address: url, expires_at: to_rfc3339(session_reference.expires_at) };
     Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
 }
 
 /// Report the person whom a real-name service identified.
 ///
-/// Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256 of
-/// `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a report twice is safe. The response
-/// does not reveal whether the person was the voter.
-#[utoipa::path(post, path = "/api/v1/identity/confirmations",
-    tag = "voting", operation_id = "report", security(()), request_body = IdentityReport,
-    params(("Yepiao-Timestamp" = i64, Header, description = "Seconds since 1970; at most five minutes off"),
+/// Called by the operator's adapter for that service. The signature is the hexadecimal HMAC-SHA-256
+/// of `yepiao/identity/v1|confirm|SECONDS|BODY`, with a key shared with this server. Sending a
+/// report twice is safe. The response does not reveal whether the person was the voter.
+#[utoipa::path(
+    post,
+    path = "/api/v1/identity/confirmations",
+    tag = "voting",
+    operation_id = "report",
+    security(()),
+    request_body = IdentityReport,
+    params(
+        (
+            "Yepiao-Timestamp" = i64,
+            Header,
+            description = "Seconds since 1970; at most five minutes off"
+        ),
         ("Yepiao-Key" = String, Header, description = "Name of the key"),
-        ("Yepiao-Signature" = String, Header, description = "The signature")),
-    responses((status = 204, description = "Recorded")))]
+        ("Yepiao-Signature" = String, Header, description = "The signature")
+    ),
+    responses((status = 204, description = "Recorded"))
+)]
 async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
     let bytes = body.try_bytes().map_err(|code| call.problem(code.into()))?;
     let signed_request = SignedRequest::new(|name| call.header(name), &bytes);
     if !call.service().identity_service().verify_report(&signed_request, call.service().now()) {
         return Err(call.problem(Code::BadSignature.into()));
     }
-    let IdentityReport { reference, name, last_four } = body.read().map_err(|failure| call.problem(failure))?;
+    let IdentityReport { reference, name, last_four } =
+        body.read().map_err(|failure| call.problem(failure))?;
     call.write_anonymous_value(move |ctx| {
         let person = IdentifiedPerson { reference: &reference, name: &name, last_four: &last_four };
         Ok(official::handle_report(ctx, &person)?)

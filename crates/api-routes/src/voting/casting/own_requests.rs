@@ -5,7 +5,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::requests::OwnRequest;
 use yepiao_api::views::rolls::Unit;
-use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes,
+};
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::casting::request_states;
 use yepiao_flows::voting::casting::requests::{self, Way, Wish};
@@ -21,8 +23,8 @@ struct NewOwnRequest {
     #[schema(value_type = Option<String>)]
     session: Option<Zeroizing<String>>,
     way: Way,
-    /// The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for `sms`, `post` and `proxy`, and
-    /// refused otherwise.
+    /// The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
+    /// `sms`, `post` and `proxy`, and refused otherwise.
     #[schema(value_type = Option<String>, example = "13900002468")]
     phone: Option<Zeroizing<String>>,
 }
@@ -42,14 +44,25 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Ask for a slip or a paper ballot, and learn who will bring it and when.
 ///
-/// Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket for the open one. The rate
-/// limit is the same as for sign-in attempts.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    tag = "voting", security(()), params(PublicPollPath), request_body = NewOwnRequest,
-    responses((status = 201, description = "Recorded", body = CreatedOwnRequest)))]
-async fn create_own_request(call: Call, path: PathParams<PublicPollPath>, body: Body<NewOwnRequest>) -> Answer {
+/// Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
+/// ticket for the open one. The rate limit is the same as for sign-in attempts.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/voter-requests/own",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewOwnRequest,
+    responses((status = 201, description = "Recorded", body = CreatedOwnRequest))
+)]
+async fn create_own_request(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewOwnRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
-    let NewOwnRequest { unit, session, way, phone } = body.read().map_err(|failure| call.problem(failure))?;
+    let NewOwnRequest { unit, session, way, phone } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let unit = unit.map(UnitAddress::from);
     let slip = match session {
         Some(session) => Some((call.casting_poll(&path.poll).await?, session)),
@@ -59,9 +72,15 @@ async fn create_own_request(call: Call, path: PathParams<PublicPollPath>, body: 
         let wish = Wish::new(way, phone.as_deref().map(String::as_str))?;
         let id = match (&unit, &slip) {
             (Some(unit), None) => requests::create_by_address(ctx, &path.poll, unit, &wish)?,
-            (None, Some((casting_poll, session))) => requests::create_with_slip(ctx, casting_poll, session, &wish)?,
-            (None, None) => return Err(Refusal::Field { field: "unit", reason: FieldFault::Empty }.into()),
-            (Some(_), Some(_)) => return Err(Refusal::Field { field: "session", reason: FieldFault::Unknown }.into()),
+            (None, Some((casting_poll, session))) => {
+                requests::create_with_slip(ctx, casting_poll, session, &wish)?
+            }
+            (None, None) => {
+                return Err(Refusal::Field { field: "unit", reason: FieldFault::Empty }.into());
+            }
+            (Some(_), Some(_)) => {
+                return Err(Refusal::Field { field: "session", reason: FieldFault::Unknown }.into());
+            }
         };
         let (ticket, progress) = request_states::issue_ticket(ctx, &path.poll, id, &wish)?;
         reply::json(201, &CreatedOwnRequest { ticket, request: progress.into() })
@@ -70,12 +89,23 @@ async fn create_own_request(call: Call, path: PathParams<PublicPollPath>, body: 
 }
 
 /// Get the state of a request.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    tag = "voting", security(()), params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The request's ticket")),
-    responses((status = 200, description = "The request", body = OwnRequest)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/voter-requests/own",
+    tag = "voting",
+    security(()),
+    params(
+        PublicPollPath,
+        ("Yepiao-Secret" = String, Header, description = "The request's ticket")
+    ),
+    responses((status = 200, description = "The request", body = OwnRequest))
+)]
 fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     let ticket = call.secret();
     call.query_anonymous(move |ctx| {
-        reply::json(200, &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?))
+        reply::json(
+            200,
+            &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?),
+        )
     })
 }

@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes,
+    to_rfc3339,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::reminders;
@@ -58,42 +61,78 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Ask for a reminder by SMS.
 ///
-/// The reminder is sent once, about two days before the voting ends. If fewer than four days are left, it is sent halfway through
-/// the remaining time. No second factor is needed.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
-    tag = "voting", security(()), params(PublicPollPath), request_body = SessionBody,
-    responses((status = 200, description = "Planned", body = VoterReminder)))]
-async fn request_reminder(call: Call, path: PathParams<PublicPollPath>, body: Body<SessionBody>) -> Answer {
+/// The reminder is sent once, about two days before the voting ends. If fewer than four days are
+/// left, it is sent halfway through the remaining time. No second factor is needed.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = SessionBody,
+    responses((status = 200, description = "Planned", body = VoterReminder))
+)]
+async fn request_reminder(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SessionBody>,
+) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
-    let send_at = call.write_anonymous_value(move |ctx| Ok(reminders::request_reminder(ctx, &poll, &session)?)).await?;
+    let send_at = call
+        .write_anonymous_value(move |ctx| Ok(reminders::request_reminder(ctx, &poll, &session)?))
+        .await?;
     call.to_response(reply::json(200, &VoterReminder { at: to_rfc3339(send_at) }))
 }
 
 /// Remind those voters of a stair who have not voted yet.
 ///
-/// The chair can do this at most once every three days per stair. Messages are not sent between 21:00 and 08:00, but delayed. The
-/// reply does not reveal the recipients.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    tag = "voting", params(PollPath), request_body = NewStairReminder,
-    responses((status = 202, description = "Queued", body = StairReminder)))]
-fn remind_stair(call: Call, path: PathParams<PollPath>, body: Body<NewStairReminder>) -> PendingAnswer {
+/// The chair can do this at most once every three days per stair. Messages are not sent between
+/// 21:00 and 08:00, but delayed. The reply does not reveal the recipients.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting",
+    params(PollPath),
+    request_body = NewStairReminder,
+    responses((status = 202, description = "Queued", body = StairReminder))
+)]
+fn remind_stair(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewStairReminder>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewStairReminder { building, stair } = body.read()?;
-        reply::json(202, &StairReminder::from(reminders::remind_stair(ctx, &access, &poll, (building, stair))?))
+        reply::json(
+            202,
+            &StairReminder::from(reminders::remind_stair(ctx, &access, &poll, (building, stair))?),
+        )
     })
 }
 
 /// List the reminders sent to whole stairs, and count the reminders that voters requested.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    tag = "voting", params(PollPath), responses((status = 200, description = "The reminders", body = ReminderSummary)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting",
+    params(PollPath),
+    responses((status = 200, description = "The reminders", body = ReminderSummary))
+)]
 fn list_reminders(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let (requested, stairs) = reminders::reminder_summary(ctx, &access, &poll)?;
-        reply::json(200, &ReminderSummary { requested, stairs: stairs.into_iter().map(StairReminder::from).collect() })
+        reply::json(
+            200,
+            &ReminderSummary {
+                requested,
+                stairs: stairs.into_iter().map(StairReminder::from).collect(),
+            },
+        )
     })
 }

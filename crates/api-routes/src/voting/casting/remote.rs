@@ -1,5 +1,5 @@
-//! Voting for owners who live elsewhere. They exchange the serial that they got by SMS for their credential. The page is the same
-//! for all polls, because the serial identifies the poll.
+//! Voting for owners who live elsewhere. They exchange the serial that they got by SMS for their
+//! credential. The page is the same for all polls, because the serial identifies the poll.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -47,37 +47,56 @@ struct CredentialRequest {
 struct CredentialResponse {
     /// The poll's id.
     poll: String,
-    /// The secret credential. In the link on a printed slip, this is the text between `#` and the serial.
+    /// The secret credential. In the link on a printed slip, this is the text between `#` and the
+    /// serial.
     #[schema(value_type = String)]
     credential: Zeroizing<String>,
-    /// A single-use secret that proves the code was entered. If the page sends it back when starting a session within ten
-    /// minutes, no second code is needed.
+    /// A single-use secret that proves the code was entered. If the page sends it back when
+    /// starting a session within ten minutes, no second code is needed.
     #[schema(value_type = String)]
     release: Zeroizing<String>,
 }
 
 /// Send a code for a slip that was delivered by SMS.
 ///
-/// The code goes to the phone that received the slip. The serial of a printed slip is treated as unknown and refused.
-#[utoipa::path(post, path = "/api/v1/public/sent-slips/code",
-    tag = "voting", operation_id = "ask_for_code", security(()), request_body = SentSlip,
-    responses((status = 201, description = "Sent", body = CodeSent)))]
+/// The code goes to the phone that received the slip. The serial of a printed slip is treated as
+/// unknown and refused.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/sent-slips/code",
+    tag = "voting",
+    operation_id = "ask_for_code",
+    security(()),
+    request_body = SentSlip,
+    responses((status = 201, description = "Sent", body = CodeSent))
+)]
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
-    let sent_code = call.write_anonymous_value(move |ctx| Ok(remote::send_code(ctx, &serial)?)).await?;
-    Ok(reply::send(reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?))
+    let sent_code =
+        call.write_anonymous_value(move |ctx| Ok(remote::send_code(ctx, &serial)?)).await?;
+    Ok(reply::send(
+        reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?,
+    ))
 }
 
 /// Get the credential of a slip that was delivered by SMS.
 ///
-/// Requires the serial, the code and the last four characters of the ID number. Each retrieval is logged.
-#[utoipa::path(post, path = "/api/v1/public/sent-slips/release",
-    tag = "voting", operation_id = "release", security(()), request_body = CredentialRequest,
-    responses((status = 200, description = "Released", body = CredentialResponse)))]
+/// Requires the serial, the code and the last four characters of the ID number. Each retrieval is
+/// logged.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/sent-slips/release",
+    tag = "voting",
+    operation_id = "release",
+    security(()),
+    request_body = CredentialRequest,
+    responses((status = 200, description = "Released", body = CredentialResponse))
+)]
 async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let CredentialRequest { serial, challenge, code, last_four } = body.read().map_err(|failure| call.problem(failure))?;
+    let CredentialRequest { serial, challenge, code, last_four } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let result = call.write_anonymous_value(move |ctx| {
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
         Ok(remote::release(ctx, &serial, &entry)?)

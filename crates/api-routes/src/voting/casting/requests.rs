@@ -5,7 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
-    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams,
+    Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -39,7 +40,8 @@ struct NewSessionRequest {
     wants: RequestKind,
 }
 
-/// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in any format.
+/// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
+/// any format.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewVoterRequest {
@@ -66,8 +68,8 @@ struct VoterRequest {
     /// Masked name.
     name: String,
     wants: RequestKind,
-    /// Whether the request was made with the voter's slip. If not, anybody could have typed the address, so ask the owner before
-    /// replacing the slip.
+    /// Whether the request was made with the voter's slip. If not, anybody could have typed the
+    /// address, so ask the owner before replacing the slip.
     with_slip: bool,
     #[schema(format = DateTime)]
     since: String,
@@ -127,7 +129,8 @@ impl ListRow for PendingRequest {
     const TITLE: Text = ["业主的申请", "Requests of owners"];
     const STATES: &'static [(&'static str, Text)] =
         &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
-    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["房号", "Room"], |request| Cell::Text(request.unit.to_string())),
         Column(["业主", "Owner"], |request| Cell::text(&request.name)),
@@ -156,49 +159,101 @@ impl ListRow for PendingRequest {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, request_with_slip, request_by_address, list_requests, show_callbacks, finish_request);
+    add_routes!(
+        router,
+        request_with_slip,
+        request_by_address,
+        list_requests,
+        show_callbacks,
+        finish_request
+    );
 }
 
 /// Ask for a paper ballot or a new slip, using the current slip.
 ///
-/// Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no duplicate.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/request",
-    tag = "voting", security(()), params(PublicPollPath), request_body = NewSessionRequest,
-    responses((status = 204, description = "Recorded")))]
-async fn request_with_slip(call: Call, path: PathParams<PublicPollPath>, body: Body<NewSessionRequest>) -> Answer {
-    let NewSessionRequest { session, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
+/// Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+/// duplicate.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/request",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewSessionRequest,
+    responses((status = 204, description = "Recorded"))
+)]
+async fn request_with_slip(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewSessionRequest>,
+) -> Answer {
+    let NewSessionRequest { session, wants: kind } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let casting_poll = call.casting_poll(&path.poll).await?;
-    call.write_anonymous_value(move |ctx| Ok(requests::create_with_slip(ctx, &casting_poll, &session, &kind.into())?)).await?;
+    call.write_anonymous_value(move |ctx| {
+        Ok(requests::create_with_slip(ctx, &casting_poll, &session, &kind.into())?)
+    })
+    .await?;
     Ok(reply::send(reply::no_content()))
 }
 
 /// Ask for a paper ballot or a new slip, by address.
 ///
-/// Notifies the staff; nothing is voided. The response is the same for every address on the roll. A repeated request creates no
-/// duplicate. The rate limit is the same as for sign-in attempts.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/voter-requests",
-    tag = "voting", security(()), params(PublicPollPath), request_body = NewVoterRequest,
-    responses((status = 204, description = "Recorded")))]
-async fn request_by_address(call: Call, path: PathParams<PublicPollPath>, body: Body<NewVoterRequest>) -> Answer {
+/// Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+/// repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/voter-requests",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewVoterRequest,
+    responses((status = 204, description = "Recorded"))
+)]
+async fn request_by_address(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewVoterRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
-    let NewVoterRequest { building, stair, room, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
+    let NewVoterRequest { building, stair, room, wants: kind } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let unit = UnitAddress { building, stair, room };
-    call.write_anonymous_value(move |ctx| Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)).await?;
+    call.write_anonymous_value(move |ctx| {
+        Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)
+    })
+    .await?;
     Ok(reply::send(reply::no_content()))
 }
 
 /// List the pending requests for paper ballots and new slips.
 ///
-/// This list is for the staff who deliver slips. Canvassers see only the requests from their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests",
-    tag = "voting", params(PollPath, ListQuery<PendingRequest>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<VoterRequest>))))]
-fn list_requests(call: Call, path: PathParams<PollPath>, query: QueryParams<ListQuery<PendingRequest>>) -> PendingAnswer {
+/// This list is for the staff who deliver slips. Canvassers see only the requests from their
+/// assigned buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests",
+    tag = "voting",
+    params(PollPath, ListQuery<PendingRequest>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<VoterRequest>)
+    ))
+)]
+fn list_requests(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<ListQuery<PendingRequest>>,
+) -> PendingAnswer {
     send_list(call, query.into_inner(), VoterRequest::from, move |ctx, caller, list| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, access, [after], limit| {
-            let remaining = requests::list(ctx, access, &poll)?.into_iter().filter(|request| request.id > after);
+            let remaining = requests::list(ctx, access, &poll)?
+                .into_iter()
+                .filter(|request| request.id > after);
             Ok(remaining.take(usize::try_from(limit).unwrap_or_default()).collect())
         })
     })
@@ -207,26 +262,41 @@ fn list_requests(call: Call, path: PathParams<PollPath>, query: QueryParams<List
 /// Get the phone numbers that owners who are away have left with a request.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
-    tag = "voting", params(VoterRequestPath), responses((status = 200, description = "The numbers", body = RequestCallbacks)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
+    tag = "voting",
+    params(VoterRequestPath),
+    responses((status = 200, description = "The numbers", body = RequestCallbacks))
+)]
 fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let callbacks = callbacks::look_at(ctx, &access, &poll, &path.request)?.into_iter();
-        let callbacks = callbacks.map(|callback| RequestCallback { way: callback.way, phone: callback.phone }).collect();
+        let callbacks = callbacks
+            .map(|callback| RequestCallback { way: callback.way, phone: callback.phone })
+            .collect();
         reply::json(200, &RequestCallbacks { callbacks })
     })
 }
 
 /// Mark a request as done.
 ///
-/// This is not needed after replacing the slip or handing over the paper ballot, because these close the request automatically.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
-    tag = "voting", params(VoterRequestPath), responses((status = 204, description = "Done")))]
+/// This is not needed after replacing the slip or handing over the paper ballot, because these
+/// close the request automatically.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
+    tag = "voting",
+    params(VoterRequestPath),
+    responses((status = 204, description = "Done"))
+)]
 fn finish_request(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         requests::mark_done(ctx, &access, &poll, &path.request)?;
         Ok(reply::no_content())

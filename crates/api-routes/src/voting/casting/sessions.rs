@@ -6,7 +6,9 @@ use yepiao_api::http::problem::{Code, refusal_code};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
-use yepiao_api::{Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+};
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 use yepiao_election::rules::{Identification, Revote};
@@ -56,8 +58,8 @@ struct NewSession {
     #[schema(max_length = 64)]
     nonce: String,
     proof: PossessionProof,
-    /// The `release` value that was returned with the credential of a slip sent by SMS. With it, the voter counts as identified
-    /// and can get a token immediately.
+    /// The `release` value that was returned with the credential of a slip sent by SMS. With it,
+    /// the voter counts as identified and can get a token immediately.
     #[schema(value_type = Option<String>, max_length = 64, nullable = false)]
     release: Option<Zeroizing<String>>,
 }
@@ -80,8 +82,9 @@ struct VotingSession {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     counts: Option<CurrentBallot>,
-    /// The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
-    /// there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
+    /// The tracker (查票码) of the last ballot cast with this slip's credential, even if that
+    /// ballot does not count. Missing if there is none. Its receipt is at `receipts/{tracker}`,
+    /// with `-` and `_` instead of `+` and `/`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     tracker: Option<String>,
@@ -89,7 +92,8 @@ struct VotingSession {
     revote: Revote,
     /// Whether the voter has not voted and has a pending request for a paper ballot.
     paper_requested: bool,
-    /// The error code that casting a ballot would return now. Missing if a ballot would be accepted.
+    /// The error code that casting a ballot would return now. Missing if a ballot would be
+    /// accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = "voted_already")]
     hindrance: Option<&'static str>,
@@ -110,7 +114,8 @@ struct SlipVoter {
     name: String,
     /// Area of all units together, in 0.01 m².
     area: i64,
-    /// The voter's other units that count towards `area`, written like `3-2-501`. Missing if there are none.
+    /// The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
+    /// are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     other_units: Vec<String>,
     /// The parts of each of `other_units`.
@@ -151,8 +156,8 @@ pub(super) struct CodeSent {
     phone: String,
     #[schema(format = DateTime)]
     expires_at: String,
-    /// Seconds until the code is sent. This is more than 0 if the phone has just received another code, for example for a family
-    /// member, because carriers deliver only one code per minute.
+    /// Seconds until the code is sent. This is more than 0 if the phone has just received another
+    /// code, for example for a family member, because carriers deliver only one code per minute.
     wait_seconds: i64,
     /// When the code will be sent.
     #[schema(format = DateTime)]
@@ -177,9 +182,11 @@ impl From<(SentCode, String)> for CodeSent {
 struct SecondFactor {
     #[schema(value_type = String, max_length = 64)]
     session: Zeroizing<String>,
-    /// The kind of second factor: `sms` for a code that was sent, `digits` for the last four characters of the ID number.
+    /// The kind of second factor: `sms` for a code that was sent, `digits` for the last four
+    /// characters of the ID number.
     level: Level,
-    /// The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid code of this voter works.
+    /// The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid
+    /// code of this voter works.
     #[serde(default)]
     #[schema(max_length = 64)]
     challenge: String,
@@ -224,9 +231,15 @@ struct CastToken {
     renewable_until: String,
 }
 
-fn parse_possession_proof(call: &Call, credential: &str, nonce: String, proof: &PossessionProof) -> Result<PossessionProofInput> {
+fn parse_possession_proof(
+    call: &Call,
+    credential: &str,
+    nonce: String,
+    proof: &PossessionProof,
+) -> Result<PossessionProofInput> {
     let credential = credential.parse().map_err(|_| Failure::Body("/credential".into()))?;
-    let challenge = proof.challenge.parse().map_err(|_| Failure::Body("/proof/challenge".into()))?;
+    let challenge =
+        proof.challenge.parse().map_err(|_| Failure::Body("/proof/challenge".into()))?;
     let response = proof.response.parse().map_err(|_| Failure::Body("/proof/response".into()))?;
     let web_origin = call.service().web_origin().to_owned();
     Ok(PossessionProofInput { web_origin, credential, nonce, proof: Proof { challenge, response } })
@@ -238,20 +251,32 @@ fn token_response(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
     let until = voter.renew_until;
     let issued = call.service().tokens().issue_cast_token(poll, voter, now);
     let (access_token, expires_at) = issued.ok_or_else(|| call.problem(Code::Internal.into()))?;
-    let body = CastToken { access_token, expires_at: to_rfc3339(expires_at), level, renewable_until: to_rfc3339(until) };
+    let body = CastToken {
+        access_token,
+        expires_at: to_rfc3339(expires_at),
+        level,
+        renewable_until: to_rfc3339(until),
+    };
     Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
 }
 
 /// Get a nonce for a proof of possession.
 ///
 /// It can be used once, within two minutes.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/challenges",
-    tag = "voting", operation_id = "ask_challenge", security(()), params(PublicPollPath),
-    responses((status = 201, description = "A nonce", body = Challenge)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/challenges",
+    tag = "voting",
+    operation_id = "ask_challenge",
+    security(()),
+    params(PublicPollPath),
+    responses((status = 201, description = "A nonce", body = Challenge))
+)]
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
-        let casting::Challenge { nonce, expires_at } = casting::create_challenge(ctx, poll.poll_id());
+        let casting::Challenge { nonce, expires_at } =
+            casting::create_challenge(ctx, poll.poll_id());
         reply::json(201, &Challenge { nonce, expires_at: to_rfc3339(expires_at) })
     })
     .await
@@ -260,12 +285,25 @@ async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answe
 /// Begin a voting session.
 ///
 /// Requires the slip's serial and a proof of possession of its credential.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions",
-    tag = "voting", operation_id = "begin", security(()), params(PublicPollPath), request_body = NewSession,
-    responses((status = 201, description = "Started", body = VotingSession)))]
-async fn begin_session(call: Call, path: PathParams<PublicPollPath>, body: Body<NewSession>) -> Answer {
-    let NewSession { credential, serial, nonce, proof, release } = body.read().map_err(|failure| call.problem(failure))?;
-    let claim = parse_possession_proof(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions",
+    tag = "voting",
+    operation_id = "begin",
+    security(()),
+    params(PublicPollPath),
+    request_body = NewSession,
+    responses((status = 201, description = "Started", body = VotingSession))
+)]
+async fn begin_session(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewSession>,
+) -> Answer {
+    let NewSession { credential, serial, nonce, proof, release } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let claim = parse_possession_proof(&call, &credential, nonce, &proof)
+        .map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
     let job = move |ctx: &mut Context<'_>| {
         let release = release.as_ref().map(|release| release.as_str());
@@ -273,8 +311,9 @@ async fn begin_session(call: Call, path: PathParams<PublicPollPath>, body: Body<
     };
     let started = call.write_anonymous_value(job).await?;
     // Offer `official` only if a real-name service is configured.
-    let is_available =
-        |level: &&Identification| **level != Identification::Official || call.service().identity_service().is_configured();
+    let is_available = |level: &&Identification| {
+        **level != Identification::Official || call.service().identity_service().is_configured()
+    };
     let levels = started.levels.iter().filter(is_available).copied();
     let body = VotingSession {
         session: started.secret.to_string(),
@@ -305,25 +344,50 @@ async fn begin_session(call: Call, path: PathParams<PublicPollPath>, body: Body<
 }
 
 /// Send a code to the phone number on the roll.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/code",
-    tag = "voting", security(()), params(PublicPollPath), request_body = SessionBody,
-    responses((status = 201, description = "Sent", body = CodeSent)))]
-async fn send_code(call: Call, path: PathParams<PublicPollPath>, body: Body<SessionBody>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/code",
+    tag = "voting",
+    security(()),
+    params(PublicPollPath),
+    request_body = SessionBody,
+    responses((status = 201, description = "Sent", body = CodeSent))
+)]
+async fn send_code(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SessionBody>,
+) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
-    let sent_code = call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
-    Ok(reply::send(reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?))
+    let sent_code =
+        call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
+    Ok(reply::send(
+        reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?,
+    ))
 }
 
 /// Confirm the voter's identity with the second factor.
 ///
-/// The factor is the code that was sent or, if the rule set allows it, the last four characters of the ID number. Returns a
-/// token.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
-    tag = "voting", operation_id = "confirm", security(()), params(PublicPollPath), request_body = SecondFactor,
-    responses((status = 200, description = "Recognised", body = CastToken)))]
-async fn confirm_code(call: Call, path: PathParams<PublicPollPath>, body: Body<SecondFactor>) -> Answer {
-    let SecondFactor { session, level, challenge, typed: input } = body.read().map_err(|failure| call.problem(failure))?;
+/// The factor is the code that was sent or, if the rule set allows it, the last four characters of
+/// the ID number. Returns a token.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
+    tag = "voting",
+    operation_id = "confirm",
+    security(()),
+    params(PublicPollPath),
+    request_body = SecondFactor,
+    responses((status = 200, description = "Recognised", body = CastToken))
+)]
+async fn confirm_code(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SecondFactor>,
+) -> Answer {
+    let SecondFactor { session, level, challenge, typed: input } =
+        body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
     let poll_id = poll.poll_id().to_owned();
     let voter = call.write_anonymous_value(move |ctx| {
@@ -338,15 +402,27 @@ async fn confirm_code(call: Call, path: PathParams<PublicPollPath>, body: Body<S
 
 /// Get or renew a voting token.
 ///
-/// Requires a new proof of possession. After a witness has confirmed the session, use this to get the first token.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/token",
-    tag = "voting", operation_id = "renew", security(()), params(PublicPollPath), request_body = Renewal,
-    responses((status = 200, description = "Renewed", body = CastToken)))]
+/// Requires a new proof of possession. After a witness has confirmed the session, use this to get
+/// the first token.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/token",
+    tag = "voting",
+    operation_id = "renew",
+    security(()),
+    params(PublicPollPath),
+    request_body = Renewal,
+    responses((status = 200, description = "Renewed", body = CastToken))
+)]
 async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {
-    let Renewal { session, credential, nonce, proof } = body.read().map_err(|failure| call.problem(failure))?;
-    let claim = parse_possession_proof(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;
+    let Renewal { session, credential, nonce, proof } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let claim = parse_possession_proof(&call, &credential, nonce, &proof)
+        .map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
     let poll_id = poll.poll_id().to_owned();
-    let voter = call.write_anonymous_value(move |ctx| Ok(session::renew(ctx, &poll, &claim, &session)?)).await?;
+    let voter = call
+        .write_anonymous_value(move |ctx| Ok(session::renew(ctx, &poll, &claim, &session)?))
+        .await?;
     token_response(&call, &poll_id, voter)
 }

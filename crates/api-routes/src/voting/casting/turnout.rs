@@ -5,7 +5,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::PeopleAndArea;
-use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes};
+use yepiao_api::{
+    Answer, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::Right;
@@ -37,7 +39,8 @@ impl From<Turnout> for TurnoutView {
 #[derive(Serialize, ToSchema)]
 #[schema(as = OfAll)]
 struct PollTurnout {
-    /// The turnout so far. It is missing during the voting if the rule set requires it to be hidden.
+    /// The turnout so far. It is missing during the voting if the rule set requires it to be
+    /// hidden.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     turnout: Option<TurnoutView>,
@@ -71,7 +74,9 @@ impl ListRow for StairTurnout {
         Column(["应投人数", "Voters"], |row| count_to_cell(row.turnout.entitled.people)),
         Column(["已投人数", "Have voted"], |row| count_to_cell(row.turnout.took_part.people)),
         Column(["应投面积", "Area of voters"], |row| Cell::Area(row.turnout.entitled.area)),
-        Column(["已投面积", "Area that has voted"], |row| Cell::Area(row.turnout.took_part.area)),
+        Column(["已投面积", "Area that has voted"], |row| {
+            Cell::Area(row.turnout.took_part.area)
+        }),
         Column(["通知单已送达", "Slips delivered"], |row| count_to_cell(row.handed_over)),
     ];
 
@@ -103,15 +108,22 @@ struct TurnoutDay {
 /// The turnout by day.
 #[derive(Serialize, ToSchema)]
 struct TurnoutDays {
-    /// One entry per day, from the opening until today or the end of voting. The last entry is the total turnout.
+    /// One entry per day, from the opening until today or the end of voting. The last entry is the
+    /// total turnout.
     days: Vec<TurnoutDay>,
     entitled: PeopleAndArea,
 }
 
 /// Get a poll's turnout by number of people and by area.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/turnout",
-    tag = "voting", operation_id = "public", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The turnout so far", body = PollTurnout)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/turnout",
+    tag = "voting",
+    operation_id = "public",
+    security(()),
+    params(PublicPollPath),
+    responses((status = 200, description = "The turnout so far", body = PollTurnout))
+)]
 async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
@@ -124,12 +136,20 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
 
 /// Get turnout and delivered slips by building and stair.
 ///
-/// Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the `Accept` header asks for it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/turnout",
-    tag = "voting", operation_id = "by_stair", params(PollPath), responses((status = 200, description = "The turnout so far", body = TurnoutByStair)))]
+/// Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
+/// `Accept` header asks for it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/turnout",
+    tag = "voting",
+    operation_id = "by_stair",
+    params(PollPath),
+    responses((status = 200, description = "The turnout so far", body = TurnoutByStair))
+)]
 async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
     let stairs = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let stairs = turnout::by_stair(ctx, &access, &path.poll)?.into_iter();
         let canvassers_by_building = staff::canvassers_by_building(ctx, &access)?;
         let stairs = stairs.map(|((building, stair), counts)| {
@@ -149,14 +169,24 @@ async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
 
 /// Get the turnout by day.
 ///
-/// Paper ballots are included; voided ballots are not. Canvassers get only their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/turnout/days",
-    tag = "voting", params(PollPath), responses((status = 200, description = "The turnout so far", body = TurnoutDays)))]
+/// Paper ballots are included; voided ballots are not. Canvassers get only their assigned
+/// buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/turnout/days",
+    tag = "voting",
+    params(PollPath),
+    responses((status = 200, description = "The turnout so far", body = TurnoutDays))
+)]
 fn count_by_day(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
-        let turnout::DailyTurnout { took_part, entitled } = turnout::daily_turnout(ctx, &access, &path.poll)?;
-        let days = took_part.into_iter().map(|(day, weight)| TurnoutDay { day: day.to_string(), took_part: weight.into() });
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let turnout::DailyTurnout { took_part, entitled } =
+            turnout::daily_turnout(ctx, &access, &path.poll)?;
+        let days = took_part
+            .into_iter()
+            .map(|(day, weight)| TurnoutDay { day: day.to_string(), took_part: weight.into() });
         reply::json(200, &TurnoutDays { days: days.collect(), entitled: entitled.into() })
     })
 }

@@ -25,7 +25,8 @@ struct VoterBallotPath {
 #[serde(deny_unknown_fields)]
 #[schema(as = Voiding)]
 struct VoidBallotBody {
-    /// The reason, published with the name of the person who decided. It must not contain other people's names.
+    /// The reason, published with the name of the person who decided. It must not contain other
+    /// people's names.
     #[schema(min_length = 1, max_length = 400)]
     reason: String,
 }
@@ -44,11 +45,22 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Void (作废) a ballot that somebody else cast in the voter's name.
 ///
-/// The decision is recorded in the public log. The voter can vote again until the voting ends. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
-    tag = "voting", operation_id = "take_out", params(VoterBallotPath), request_body = VoidBallotBody,
-    responses((status = 200, description = "Voided", body = VoidedBallot)))]
-fn void_ballot(call: Call, path: PathParams<VoterBallotPath>, body: Body<VoidBallotBody>) -> PendingAnswer {
+/// The decision is recorded in the public log. The voter can vote again until the voting ends. Only
+/// the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
+    tag = "voting",
+    operation_id = "take_out",
+    params(VoterBallotPath),
+    request_body = VoidBallotBody,
+    responses((status = 200, description = "Voided", body = VoidedBallot))
+)]
+fn void_ballot(
+    call: Call,
+    path: PathParams<VoterBallotPath>,
+    body: Body<VoidBallotBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;

@@ -26,9 +26,15 @@ struct Attestation {
 /// Confirm a voter's identity.
 ///
 /// Only tellers and canvassers may do this. They must first look at the voter's identity document.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/attestations",
-    tag = "voting", operation_id = "attest", params(PollPath), request_body = Attestation,
-    responses((status = 204, description = "The voter's page can go on")))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/attestations",
+    tag = "voting",
+    operation_id = "attest",
+    params(PollPath),
+    request_body = Attestation,
+    responses((status = 204, description = "The voter's page can go on"))
+)]
 async fn attest_voter(call: Call, path: PathParams<PollPath>, body: Body<Attestation>) -> Answer {
     let result = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Attest)?;

@@ -1,5 +1,6 @@
-//! Downloads of a closed poll: the record and its two archives. Trustees also download the current record here, to check it
-//! before they sign. The files are large, so interrupted downloads can be resumed ([`Download`]).
+//! Downloads of a closed poll: the record and its two archives. Trustees also download the current
+//! record here, to check it before they sign. The files are large, so interrupted downloads can be
+//! resumed ([`Download`]).
 
 use actix_web::http::Method;
 use actix_web::web;
@@ -11,27 +12,57 @@ const RECORD_PATH: &str = "/api/v1/public/polls/{poll}/record";
 const PEOPLE_ARCHIVE_PATH: &str = "/api/v1/public/polls/{poll}/people.bel";
 const AREA_ARCHIVE_PATH: &str = "/api/v1/public/polls/{poll}/area.bel";
 
-/// Paths that also support `HEAD`. The OpenAPI document omits `HEAD`, as it is just `GET` without a body (RFC 9110, 9.3.2).
+/// Paths that also support `HEAD`. The OpenAPI document omits `HEAD`, as it is just `GET` without a
+/// body (RFC 9110, 9.3.2).
 pub(crate) const HEAD_PATHS: [&str; 3] = [RECORD_PATH, PEOPLE_ARCHIVE_PATH, AREA_ARCHIVE_PATH];
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, download_record, download_people_archive, download_area_archive);
-    for (path, kind) in HEAD_PATHS.into_iter().zip([FileKind::Record, FileKind::People, FileKind::Area]) {
-        let handler = move |call: Call, path: PathParams<PublicPollPath>| serve_file(call, path.into_inner().poll, kind);
+    for (path, kind) in
+        HEAD_PATHS.into_iter().zip([FileKind::Record, FileKind::People, FileKind::Area])
+    {
+        let handler = move |call: Call, path: PathParams<PublicPollPath>| {
+            serve_file(call, path.into_inner().poll, kind)
+        };
         router.add_undocumented(Method::HEAD, path, handler);
     }
 }
 
 /// Download the record (选举档案) as `record.zip`.
 ///
-/// After the voting it contains the data that trustees check. After the count it also has the result. `yepiao verify` checks it.
+/// After the voting it contains the data that trustees check. After the count it also has the
+/// result. `yepiao verify` checks it.
 ///
-/// The record and its archives stop being public 30 days after the poll is final or cancelled. A download then needs a staff
-/// access token or an owner's pass (header `Yepiao-Secret`), and is logged. Other requests get `410`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/record",
-    tag = "counting", operation_id = "record", security(()), params(PublicPollPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip", headers(("ETag" = String))),
-        (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/zip", headers(("ETag" = String)))))]
+/// The record and its archives stop being public 30 days after the poll is final or cancelled. A
+/// download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+/// logged. Other requests get `410`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/record",
+    tag = "counting",
+    operation_id = "record",
+    security(()),
+    params(
+        PublicPollPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "A zip",
+            body = Vec<u8>,
+            content_type = "application/zip",
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            body = Vec<u8>,
+            content_type = "application/zip",
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::Record).await
 }
@@ -39,12 +70,33 @@ async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer
 /// Download the archive of the count by people.
 ///
 /// It has the format of `belenios-tool`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/people.bel",
-    tag = "counting", operation_id = "people", security(()), params(PublicPollPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "An archive", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("ETag" = String))),
-        (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/people.bel",
+    tag = "counting",
+    operation_id = "people",
+    security(()),
+    params(
+        PublicPollPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "An archive",
+            body = Vec<u8>,
+            content_type = "application/octet-stream",
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            body = Vec<u8>,
+            content_type = "application/octet-stream",
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::People).await
 }
@@ -52,12 +104,33 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
 /// Download the archive of the count by area.
 ///
 /// It has the format of `belenios-tool`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/area.bel",
-    tag = "counting", operation_id = "area", security(()), params(PublicPollPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses((status = 200, description = "An archive", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("ETag" = String))),
-        (status = 206, description = "The requested range", body = Vec<u8>, content_type = "application/octet-stream",
-        headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/area.bel",
+    tag = "counting",
+    operation_id = "area",
+    security(()),
+    params(
+        PublicPollPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "An archive",
+            body = Vec<u8>,
+            content_type = "application/octet-stream",
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            body = Vec<u8>,
+            content_type = "application/octet-stream",
+            headers(("ETag" = String))
+        )
+    )
+)]
 async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::Area).await
 }
@@ -65,13 +138,16 @@ async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> 
 async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
     let (media, name, audit_name) = match kind {
         FileKind::Record => ("application/zip", format!("{poll}.zip"), "record.zip"),
-        FileKind::People => ("application/octet-stream", format!("{poll}.people.bel"), "people.bel"),
+        FileKind::People => {
+            ("application/octet-stream", format!("{poll}.people.bel"), "people.bel")
+        }
         FileKind::Area => ("application/octet-stream", format!("{poll}.area.bel"), "area.bel"),
     };
     let is_public = readers::authorize_download(&call, &poll, audit_name).await?;
     let service = call.shared_service();
     let result = web::block(move || get_or_build_record(&service, &poll)).await;
-    let files = result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
+    let files =
+        result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
     // The final version of the record never changes, so it can be cached longer.
     let cache = if files.stage.is_final() { "public, max-age=3600" } else { "public, max-age=60" };
     let download = Download {

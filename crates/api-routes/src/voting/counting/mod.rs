@@ -1,5 +1,6 @@
-//! Routes for the count: progress, trustees' submissions, and the files that prove the result. All are public, except those that
-//! need a trustee's link and the secrecy statistics for staff. The record is public only for a limited period.
+//! Routes for the count: progress, trustees' submissions, and the files that prove the result. All
+//! are public, except those that need a trustee's link and the secrecy statistics for staff. The
+//! record is public only for a limited period.
 
 mod files;
 mod participants;

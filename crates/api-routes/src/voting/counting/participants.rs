@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
-use yepiao_api::{Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
+    to_rfc3339,
+};
 use yepiao_flows::Error;
 use yepiao_flows::voting::casting::participants;
 
@@ -41,35 +44,67 @@ struct ParticipantsView {
 
 /// List the participants with address, area and masked name.
 ///
-/// The list is available from the publication of the result until the result is final. After that, the response is `410`. An
-/// owner who is listed but did not vote can object.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/participants",
-    tag = "counting", operation_id = "list", security(()), params(PublicPollPath, VotersQuery),
-    responses((status = 200, description = "A page", body = ParticipantsView, headers(("ETag" = String)))))]
-fn list_participants(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
+/// The list is available from the publication of the result until the result is final. After that,
+/// the response is `410`. An owner who is listed but did not vote can object.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/participants",
+    tag = "counting",
+    operation_id = "list",
+    security(()),
+    params(PublicPollPath, VotersQuery),
+    responses((
+        status = 200,
+        description = "A page",
+        body = ParticipantsView,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_participants(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number: after, unit } = query.parse()?;
         let participants = participants::load_participation_list(ctx, &path.poll)?;
-        let voters = participants.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
+        let voters =
+            participants.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
         let view = ParticipantsView {
             published_at: to_rfc3339(participants.published_at),
             until: participants.public_until.map(to_rfc3339),
             took_part: participants.turnout.into(),
             voters: Page::new(voters, limit, |voter| [voter.number.to_string()], RollVoter::from),
         };
-        // Forbid indexing: like the roll, the list is public only for some days, and a search engine would keep it longer.
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
+        // Forbid indexing: like the roll, the list is public only for some days, and a search
+        // engine would keep it longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
         Ok(reply::with_one_minute_cache(response))
     })
 }
 
 /// Download the signed extract (参加证明) of a participant.
 ///
-/// It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
-/// against the record. It is available for as long as the list of participants. For other voters the response is `404`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
-    tag = "counting", security(()), params(PublicVoterPath),
-    responses((status = 200, description = "A signed note", body = String, content_type = "text/plain")))]
+/// It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+/// `yepiao verify --extract` checks it against the record. It is available for as long as the list
+/// of participants. For other voters the response is `404`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
+    tag = "counting",
+    security(()),
+    params(PublicVoterPath),
+    responses((
+        status = 200,
+        description = "A signed note",
+        body = String,
+        content_type = "text/plain"
+    ))
+)]
 fn download_extract(call: Call, path: PathParams<PublicVoterPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let number = path.number.parse().ok().ok_or(Error::NotFound)?;

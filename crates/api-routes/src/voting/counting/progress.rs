@@ -43,8 +43,8 @@ pub(super) struct CountProgress {
     /// The poll's title.
     title: String,
     stage: CountStage,
-    /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up to the entry for the count
-    /// sheet of the paper ballots.
+    /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up
+    /// to the entry for the count sheet of the paper ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     statement: Option<String>,
@@ -78,7 +78,8 @@ struct TrusteeStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     signed_at: Option<String>,
-    /// The exact text of the signed statement. It saves the other trustees from loading and checking the record again.
+    /// The exact text of the signed statement. It saves the other trustees from loading and
+    /// checking the record again.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signature: Option<String>,
@@ -90,8 +91,20 @@ struct TrusteeStatus {
 
 impl From<TrusteeProgress> for TrusteeStatus {
     fn from(trustee: TrusteeProgress) -> Self {
-        let TrusteeProgress { number: place, name, signed_at, signature, shares_submitted_at: shared_at } = trustee;
-        Self { place, name, signed_at: signed_at.map(to_rfc3339), signature, shared_at: shared_at.map(to_rfc3339) }
+        let TrusteeProgress {
+            number: place,
+            name,
+            signed_at,
+            signature,
+            shares_submitted_at: shared_at,
+        } = trustee;
+        Self {
+            place,
+            name,
+            signed_at: signed_at.map(to_rfc3339),
+            signature,
+            shared_at: shared_at.map(to_rfc3339),
+        }
     }
 }
 
@@ -110,17 +123,40 @@ impl From<Progress> for CountProgress {
                 (Some(_), Some(_), Some(_)) => CountStage::Opening,
             },
         };
-        let (statement, ballots, area) = row.map_or((None, None, None), |row| (row.statement, row.ballots, row.area));
-        let statement_digest = statement.as_ref().map(|statement| Digest::of(statement.as_bytes()).to_string());
+        let (statement, ballots, area) =
+            row.map_or((None, None, None), |row| (row.statement, row.ballots, row.area));
+        let statement_digest =
+            statement.as_ref().map(|statement| Digest::of(statement.as_bytes()).to_string());
         let trustees = trustees.into_iter().map(TrusteeStatus::from).collect();
-        Self { poll, title, stage, statement, statement_digest, ballots, area_centi_m2: area, threshold, trustees }
+        Self {
+            poll,
+            title,
+            stage,
+            statement,
+            statement_digest,
+            ballots,
+            area_centi_m2: area,
+            threshold,
+            trustees,
+        }
     }
 }
 
 /// Get the progress of a count.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/count",
-    tag = "counting", operation_id = "how_far", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The progress", body = CountProgress, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/count",
+    tag = "counting",
+    operation_id = "how_far",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The progress",
+        body = CountProgress,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_progress(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let progress = CountProgress::from(counting::progress(ctx, &path.poll)?);

@@ -1,4 +1,5 @@
-//! Access to a record that is no longer public. Staff use their access token. Owners enter an SMS code to get a pass.
+//! Access to a record that is no longer public. Staff use their access token. Owners enter an SMS
+//! code to get a pass.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -20,7 +21,8 @@ struct RecordCodeRequest {
     name: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+/// The reply to a request for a code. It does not reveal whether the roll has a phone number for
+/// this person.
 #[derive(Serialize, ToSchema)]
 struct RecordCodeSent {
     /// The client has to send this value back together with the code.
@@ -63,11 +65,22 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Request an SMS code for access to a record that is no longer public.
 ///
-/// The code is sent to the owner's phone number on the newest roll. The reply does not reveal whether there is such a number.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/record/code",
-    tag = "counting", security(()), params(PublicPollPath), request_body = RecordCodeRequest,
-    responses((status = 202, description = "The code's id", body = RecordCodeSent)))]
-async fn request_record_code(call: Call, path: PathParams<PublicPollPath>, body: Body<RecordCodeRequest>) -> Answer {
+/// The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+/// whether there is such a number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/record/code",
+    tag = "counting",
+    security(()),
+    params(PublicPollPath),
+    request_body = RecordCodeRequest,
+    responses((status = 202, description = "The code's id", body = RecordCodeSent))
+)]
+async fn request_record_code(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<RecordCodeRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     let pending_code = call.write_anonymous_value(move |ctx| {
         let RecordCodeRequest { unit, name } = body.read()?;
@@ -76,22 +89,42 @@ async fn request_record_code(call: Call, path: PathParams<PublicPollPath>, body:
     let sent_code = pending_code.await?;
     call.to_response(reply::json(
         202,
-        &RecordCodeSent { challenge: sent_code.challenge, expires_at: to_rfc3339(sent_code.expires_at) },
+        &RecordCodeSent {
+            challenge: sent_code.challenge,
+            expires_at: to_rfc3339(sent_code.expires_at),
+        },
     ))
 }
 
 /// Exchange the SMS code for a pass.
 ///
-/// The pass gives access to the record and its archives for an hour. The audit log records each download and the owner's unit.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/record/pass",
-    tag = "counting", security(()), params(PublicPollPath), request_body = RecordPassRequest,
-    responses((status = 201, description = "The pass", body = RecordPass)))]
-async fn create_record_pass(call: Call, path: PathParams<PublicPollPath>, body: Body<RecordPassRequest>) -> Answer {
+/// The pass gives access to the record and its archives for an hour. The audit log records each
+/// download and the owner's unit.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/record/pass",
+    tag = "counting",
+    security(()),
+    params(PublicPollPath),
+    request_body = RecordPassRequest,
+    responses((status = 201, description = "The pass", body = RecordPass))
+)]
+async fn create_record_pass(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<RecordPassRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     let pending_token = call.write_anonymous_value(move |ctx| {
         let RecordPassRequest { unit, name, challenge, code } = body.read()?;
-        Ok(record::issue_download_token(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name }, (&challenge, &code))?)
+        Ok(record::issue_download_token(
+            ctx,
+            &path.poll,
+            &ClaimedIdentity { unit: unit.into(), name },
+            (&challenge, &code),
+        )?)
     });
-    let (secret, expires_at) = pending_token.await?.map_err(|refusal| call.problem(refusal.into()))?;
+    let (secret, expires_at) =
+        pending_token.await?.map_err(|refusal| call.problem(refusal.into()))?;
     call.to_response(reply::json(201, &RecordPass { secret, expires_at: to_rfc3339(expires_at) }))
 }

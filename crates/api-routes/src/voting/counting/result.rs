@@ -1,4 +1,5 @@
-//! The result (计票结果). All its figures come from the signed certificate, so the page cannot differ from the certificate.
+//! The result (计票结果). All its figures come from the signed certificate, so the page cannot
+//! differ from the certificate.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +8,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ExtentPart;
-use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::ResultExt as _;
@@ -38,11 +41,13 @@ struct PollResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     published_at: Option<String>,
-    /// The deadline for objections. After it, the result becomes final automatically if all objections are answered.
+    /// The deadline for objections. After it, the result becomes final automatically if all
+    /// objections are answered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     comments_until: Option<String>,
-    /// Number of objections to this poll, on any topic, that the preparatory group has not answered yet.
+    /// Number of objections to this poll, on any topic, that the preparatory group has not answered
+    /// yet.
     objections_unanswered: u32,
     /// SHA-256 of `certificate.jws`, as on the notice of the result.
     certificate_digest: String,
@@ -62,7 +67,8 @@ struct Certificate {
     rules: String,
     /// SHA-256 of every file in the record, by name.
     files: BTreeMap<String, String>,
-    /// The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots.
+    /// The checkpoint that the trustees signed. It covers the log up to the entry for the count
+    /// sheet of the paper ballots.
     checkpoint: LogHead,
     /// The buildings and stairs that decided alone. Missing if the whole estate decided.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -143,7 +149,8 @@ struct BallotCounts {
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = OptionCounted)]
 struct OptionVotes {
-    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot.
+    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
+    /// choice as printed on the ballot.
     name: String,
     electronic: Votes,
     paper: Votes,
@@ -158,7 +165,8 @@ struct ResultSentence {
     en: String,
 }
 
-/// Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by area.
+/// Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
+/// area.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = Standings)]
 struct MajorityComparison {
@@ -217,7 +225,8 @@ struct ChoiceResult {
     title: String,
     /// The legal subject, as stated in `package.json`.
     subject: Subject,
-    /// The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).
+    /// The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+    /// quarters).
     majority: Majority,
     turnout: ItemTurnout,
     /// Votes for each offer in the announced order, then for 都不同意 and 弃权.
@@ -227,7 +236,8 @@ struct ChoiceResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     winner: Option<NamedOffer>,
-    /// The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
+    /// The offers that go into a run-off, in the announced order. Empty unless a first round ended
+    /// with `no_decision`.
     run_off: Vec<NamedOffer>,
     /// Sentences that describe the turnout, the outcome, and each offer.
     sentences: Vec<ResultSentence>,
@@ -240,7 +250,8 @@ struct ChoiceOutcomes {
     otherwise: ChoiceOutcome,
 }
 
-/// A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order.
+/// A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
+/// the announced order.
 #[derive(Deserialize, Serialize, ToSchema)]
 struct ChoiceOutcome {
     took_part: Votes,
@@ -296,7 +307,8 @@ struct CommitteeOutcomes {
     otherwise: CommitteeOutcome,
 }
 
-/// An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order.
+/// An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
+/// positions in the published order.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = CommitteeRead)]
 struct CommitteeOutcome {
@@ -358,9 +370,20 @@ impl PollResult {
 }
 
 /// Get the result (tally) of a counted poll.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/result",
-    tag = "counting", operation_id = "outcome", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The result", body = PollResult, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/result",
+    tag = "counting",
+    operation_id = "outcome",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The result",
+        body = PollResult,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let result = PollResult::new(counting::certified_result(ctx, &path.poll)?)?;
@@ -370,13 +393,24 @@ fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 
 /// Download the signed certificate of the result.
 ///
-/// The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/certificate.jws",
-    tag = "counting", operation_id = "certificate", security(()), params(PublicPollPath),
-    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain")))]
+/// The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening
+/// statement.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/certificate.jws",
+    tag = "counting",
+    operation_id = "certificate",
+    security(()),
+    params(PublicPollPath),
+    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
+)]
 async fn download_certificate(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    let certified_result = call.query_anonymous_value(move |ctx| Ok(counting::certified_result(ctx, &path.poll)?)).await?;
+    let certified_result = call
+        .query_anonymous_value(move |ctx| Ok(counting::certified_result(ctx, &path.poll)?))
+        .await?;
     let mut response = HttpResponse::Ok();
-    response.content_type("text/plain; charset=utf-8").insert_header(("Cache-Control", "public, max-age=3600"));
+    response
+        .content_type("text/plain; charset=utf-8")
+        .insert_header(("Cache-Control", "public, max-age=3600"));
     Ok(response.body(certified_result.certificate))
 }

@@ -32,8 +32,9 @@ struct ExposedVoters {
     voters: u64,
     /// Whether there are 1 to 199 voters. The totals of such a small group often reveal choices.
     few: bool,
-    /// The minimum number of voters whose choice can be derived from the totals. There may be more, so 0 does not guarantee
-    /// secrecy. Present only for `electronic` and `paper`, once their totals are known.
+    /// The minimum number of voters whose choice can be derived from the totals. There may be more,
+    /// so 0 does not guarantee secrecy. Present only for `electronic` and `paper`, once their
+    /// totals are known.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     exposed: Option<u64>,
@@ -48,13 +49,20 @@ impl ExposedVoters {
 
 /// Estimate how much the totals reveal about individual choices.
 ///
-/// The reply contains only counts of voters, never an area or an address. The figures for paper ballots are available once two
-/// tellers agree, and those for electronic ballots once the poll is counted. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/secrecy",
-    tag = "counting", params(PollPath), responses((status = 200, description = "The numbers", body = Secrecy)))]
+/// The reply contains only counts of voters, never an area or an address. The figures for paper
+/// ballots are available once two tellers agree, and those for electronic ballots once the poll is
+/// counted. Canvassers have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/secrecy",
+    tag = "counting",
+    params(PollPath),
+    responses((status = 200, description = "The numbers", body = Secrecy))
+)]
 async fn show_secrecy(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let areas = secrecy::read_areas(ctx, &poll.row.id)?;
         Ok((secrecy::read_totals(ctx, &poll, &areas)?, areas))

@@ -3,7 +3,9 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_election::stamp::Stamp;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::time_stamps;
@@ -37,18 +39,34 @@ struct PollTimeStamp {
     time: String,
 }
 
-fn find_stamp(ctx: &mut Context<'_>, poll: &Poll, kind: StampedKind) -> Result<Option<PollTimeStamp>, Error> {
+fn find_stamp(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    kind: StampedKind,
+) -> Result<Option<PollTimeStamp>, Error> {
     let Some(bytes) = time_stamps::find_poll_reply(ctx, poll, kind)? else { return Ok(None) };
-    let Stamp { digest, time } = Stamp::parse(&bytes).or_fault("a stored time stamp that cannot be read")?;
+    let Stamp { digest, time } =
+        Stamp::parse(&bytes).or_fault("a stored time stamp that cannot be read")?;
     Ok(Some(PollTimeStamp { digest: digest.to_string(), time: to_rfc3339(time) }))
 }
 
 /// Get the times of a poll's time stamps.
 ///
-/// A poll has time stamps only where the operator has named an authority. They come a few seconds after the opening and the count.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/time-stamps",
-    tag = "counting", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The time stamps", body = PollTimeStamps, headers(("ETag" = String)))))]
+/// A poll has time stamps only where the operator has named an authority. They come a few seconds
+/// after the opening and the count.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/time-stamps",
+    tag = "counting",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The time stamps",
+        body = PollTimeStamps,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
@@ -61,9 +79,19 @@ fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 /// Download the time stamp of `opening.json`.
 ///
 /// It is the authority's reply by RFC 3161. Without one, the response is `404`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/opening.tsr",
-    tag = "counting", security(()), params(PublicPollPath),
-    responses((status = 200, description = "A time stamp", body = Vec<u8>, content_type = "application/timestamp-reply")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/opening.tsr",
+    tag = "counting",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "A time stamp",
+        body = Vec<u8>,
+        content_type = "application/timestamp-reply"
+    ))
+)]
 async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_stamp(call, path.into_inner().poll, StampedKind::Opening, "opening.tsr").await
 }
@@ -71,9 +99,19 @@ async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) ->
 /// Download the time stamp of `certificate.jws`.
 ///
 /// It is the authority's reply by RFC 3161. Without one, the response is `404`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/certificate.tsr",
-    tag = "counting", security(()), params(PublicPollPath),
-    responses((status = 200, description = "A time stamp", body = Vec<u8>, content_type = "application/timestamp-reply")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/certificate.tsr",
+    tag = "counting",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "A time stamp",
+        body = Vec<u8>,
+        content_type = "application/timestamp-reply"
+    ))
+)]
 async fn download_certificate_stamp(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_stamp(call, path.into_inner().poll, StampedKind::Certificate, "certificate.tsr").await
 }

@@ -1,5 +1,6 @@
-//! Routes that trustees' programs use after the voting to get the progress and to submit signatures and shares. Trustees use
-//! their link from the key ceremony; its secret is sent in the body, never in a path. They first check the public record.
+//! Routes that trustees' programs use after the voting to get the progress and to submit signatures
+//! and shares. Trustees use their link from the key ceremony; its secret is sent in the body, never
+//! in a path. They first check the public record.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -60,7 +61,12 @@ struct TrusteeCount {
 impl From<TrusteeCountView> for TrusteeCount {
     fn from(progress: TrusteeCountView) -> Self {
         let record = format!("/api/v1/public/polls/{}/record", progress.trustee.poll_id);
-        Self { place: progress.trustee.place, name: progress.trustee.name, record, count: progress.progress.into() }
+        Self {
+            place: progress.trustee.place,
+            name: progress.trustee.name,
+            record,
+            count: progress.progress.into(),
+        }
     }
 }
 
@@ -69,39 +75,63 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the progress of a count as a trustee.
-#[utoipa::path(post, path = "/api/v1/public/trustee/count",
-    tag = "counting", operation_id = "look", security(()), request_body = TrusteeLinkBody,
-    responses((status = 200, description = "The progress", body = TrusteeCount)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/count",
+    tag = "counting",
+    operation_id = "look",
+    security(()),
+    request_body = TrusteeLinkBody,
+    responses((status = 200, description = "The progress", body = TrusteeCount))
+)]
 async fn show_count(call: Call, body: Body<TrusteeLinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let TrusteeLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
-    let progress = call.query_anonymous_value(move |ctx| Ok(counting::find_by_secret(ctx, &secret)?)).await?;
+    let progress =
+        call.query_anonymous_value(move |ctx| Ok(counting::find_by_secret(ctx, &secret)?)).await?;
     call.to_response(reply::json(200, &TrusteeCount::from(progress)))
 }
 
 /// Submit a signature of the closing statement.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(post, path = "/api/v1/public/trustee/signature",
-    tag = "counting", operation_id = "sign", security(()), request_body = SignatureBody,
-    responses((status = 200, description = "The count with it", body = TrusteeCount)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/signature",
+    tag = "counting",
+    operation_id = "sign",
+    security(()),
+    request_body = SignatureBody,
+    responses((status = 200, description = "The count with it", body = TrusteeCount))
+)]
 async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
     call.check_attempt_limit()?;
-    let SignatureBody { secret, signature } = body.read().map_err(|failure| call.problem(failure))?;
-    let progress = call.write_anonymous_value(move |ctx| Ok(counting::submit_signature(ctx, &secret, &signature)?)).await?;
+    let SignatureBody { secret, signature } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let progress = call
+        .write_anonymous_value(move |ctx| Ok(counting::submit_signature(ctx, &secret, &signature)?))
+        .await?;
     call.to_response(reply::json(200, &TrusteeCount::from(progress)))
 }
 
 /// Submit the decryption shares of both sums with their proofs.
 ///
-/// This is possible once enough trustees have signed the closing statement. The shares are checked before they are stored, and
-/// can never be changed. Submitting them again has no effect.
-#[utoipa::path(post, path = "/api/v1/public/trustee/share",
-    tag = "counting", operation_id = "share", security(()), request_body = ShareBody,
-    responses((status = 200, description = "The count with them", body = TrusteeCount)))]
+/// This is possible once enough trustees have signed the closing statement. The shares are checked
+/// before they are stored, and can never be changed. Submitting them again has no effect.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/share",
+    tag = "counting",
+    operation_id = "share",
+    security(()),
+    request_body = ShareBody,
+    responses((status = 200, description = "The count with them", body = TrusteeCount))
+)]
 async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
     let ShareBody { secret, share } = body.read().map_err(|failure| call.problem(failure))?;
-    let progress = call.write_anonymous_value(move |ctx| Ok(counting::submit_shares(ctx, &secret, &share)?)).await?;
+    let progress = call
+        .write_anonymous_value(move |ctx| Ok(counting::submit_shares(ctx, &secret, &share)?))
+        .await?;
     call.to_response(reply::json(200, &TrusteeCount::from(progress)))
 }

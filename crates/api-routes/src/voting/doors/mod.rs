@@ -9,7 +9,9 @@ use utoipa::ToSchema;
 use views::HouseholdView;
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
-use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::photos;
@@ -26,7 +28,8 @@ struct HouseholdList {
     #[schema(format = DateTime)]
     now: String,
     photo_rule: PhotoRule,
-    /// The number of households that could not be reached and are not yet listed in a public notice.
+    /// The number of households that could not be reached and are not yet listed in a public
+    /// notice.
     unreachable: usize,
     /// The households, in the order of the roll.
     doors: Vec<HouseholdView>,
@@ -55,18 +58,27 @@ pub(crate) fn routes(router: &mut Router) {
 /// List the households with their slips and visits.
 ///
 /// The list never shows who has voted. Canvassers get only their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors",
-    tag = "slips", params(PollPath), responses((status = 200, description = "All doors", body = HouseholdList)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors",
+    tag = "slips",
+    params(PollPath),
+    responses((status = 200, description = "All doors", body = HouseholdList))
+)]
 fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, Filter::default())?;
         let notice_index = DeliveryNotices::read(ctx, &poll)?;
         let list = HouseholdList {
             now: to_rfc3339(ctx.now),
             photo_rule: photos::read_rule(ctx, &poll)?,
-            unreachable: households.iter().filter(|household| notice_index.needs_notice(household)).count(),
+            unreachable: households
+                .iter()
+                .filter(|household| notice_index.needs_notice(household))
+                .count(),
             doors: households.into_iter().map(HouseholdView::from).collect(),
         };
         reply::json(200, &list)
@@ -75,10 +87,21 @@ fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Set which deliveries need a photo.
 ///
-/// A delivery without the required photo is still recorded, but it is marked in the register. Only the chair may set the rule.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
-    tag = "slips", params(PollPath), request_body = NewPhotoRule, responses((status = 204, description = "Set")))]
-fn set_photo_rule(call: Call, path: PathParams<PollPath>, body: Body<NewPhotoRule>) -> PendingAnswer {
+/// A delivery without the required photo is still recorded, but it is marked in the register. Only
+/// the chair may set the rule.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
+    tag = "slips",
+    params(PollPath),
+    request_body = NewPhotoRule,
+    responses((status = 204, description = "Set"))
+)]
+fn set_photo_rule(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewPhotoRule>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
@@ -89,10 +112,15 @@ fn set_photo_rule(call: Call, path: PathParams<PollPath>, body: Body<NewPhotoRul
 
 /// Draft the public notice for owners who were not reached (送达公告).
 ///
-/// The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is frozen and posted like any other
-/// notice. Only the preparatory group may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
-    tag = "slips", params(PollPath), responses((status = 201, description = "Drafted", body = DeliveryNotice)))]
+/// The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
+/// frozen and posted like any other notice. Only the preparatory group may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
+    tag = "slips",
+    params(PollPath),
+    responses((status = 201, description = "Drafted", body = DeliveryNotice))
+)]
 fn draft_delivery_notice(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {

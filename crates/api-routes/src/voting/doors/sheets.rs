@@ -4,7 +4,9 @@ use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::render::print;
 use yepiao_api::render::print::frame::Frame;
-use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::{self, register};
@@ -34,13 +36,22 @@ pub(super) fn routes(router: &mut Router) {
 /// Get printable lists of households by stair (上门名单).
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
-    tag = "slips", params(PollPath, StairQuery),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-fn print_lists(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
+    tag = "slips",
+    params(PollPath, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_lists(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<StairQuery>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
@@ -50,15 +61,24 @@ fn print_lists(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQ
 
 /// Get the printable register of deliveries (送达登记表).
 ///
-/// It contains the recipients' names and signatures, so the access is recorded in the audit log. The preparatory group and
-/// supervisors may get it, and so may canvassers for their own buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
-    tag = "slips", params(PollPath, StairQuery),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-async fn print_register(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQuery>) -> Answer {
+/// It contains the recipients' names and signatures, so the access is recorded in the audit log.
+/// The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
+    tag = "slips",
+    params(PollPath, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+async fn print_register(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<StairQuery>,
+) -> Answer {
     let service = call.shared_service();
     let page = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let lines = register::read(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;

@@ -27,7 +27,8 @@ pub(super) struct HouseholdView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     slip: Option<String>,
-    /// The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended.
+    /// The serial on the slip's stub. For a replacement slip, it is missing until the voting has
+    /// ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     serial: Option<String>,
@@ -57,7 +58,12 @@ struct DoorRequest {
 
 impl From<doors::DoorRequest> for DoorRequest {
     fn from(request: doors::DoorRequest) -> Self {
-        Self { wants: request.kind, state: request.state, away: request.is_remote, due: to_rfc3339(request.due_at) }
+        Self {
+            wants: request.kind,
+            state: request.state,
+            away: request.is_remote,
+            due: to_rfc3339(request.due_at),
+        }
     }
 }
 
@@ -76,7 +82,8 @@ struct Visit {
     #[schema(nullable = false, format = DateTime)]
     come_back_at: Option<String>,
     has_photo: bool,
-    /// Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
+    /// Whether this visit contradicts the recorded delivery, because it reports a second handover
+    /// or a later refusal.
     conflicts: bool,
     /// Present and true if it asks for a paper ballot, and one was handed to the voter since.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -85,7 +92,9 @@ struct Visit {
 }
 
 impl From<doors::Visit> for Visit {
-    fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit) -> Self {
+    fn from(
+        doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit,
+    ) -> Self {
         let at = to_rfc3339(row.visited_at);
         let come_back_at = row.come_back_at.map(to_rfc3339);
         Self {
@@ -103,7 +112,9 @@ impl From<doors::Visit> for Visit {
 }
 
 impl From<doors::Household> for HouseholdView {
-    fn from(doors::Household { summary, slip, serial, deliverer, visits, requests }: doors::Household) -> Self {
+    fn from(
+        doors::Household { summary, slip, serial, deliverer, visits, requests }: doors::Household,
+    ) -> Self {
         Self {
             number: summary.number,
             building: summary.unit.building,

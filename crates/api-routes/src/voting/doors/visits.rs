@@ -29,7 +29,8 @@ struct NewVisit {
     /// The voter's number on the roll.
     number: i64,
     outcome: Outcome,
-    /// Time of the visit. A time in the future, or before the slips were created, is replaced by the nearest valid time.
+    /// Time of the visit. A time in the future, or before the slips were created, is replaced by
+    /// the nearest valid time.
     #[schema(format = DateTime, max_length = 40)]
     at: String,
     /// The slip's id, taken from the list of households. Required if the slip was delivered.
@@ -40,7 +41,8 @@ struct NewVisit {
     /// The time of the next visit. Required if the outcome is `come_back`.
     #[schema(format = DateTime, max_length = 40, nullable = false)]
     come_back_at: Option<String>,
-    /// A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is limited to 1 MiB.
+    /// A JPEG, PNG or WebP image in base64. Location and camera data are removed. The request is
+    /// limited to 1 MiB.
     #[schema(nullable = false)]
     photo: Option<String>,
 }
@@ -57,7 +59,12 @@ struct SlipRecipient {
     /// Whether the recipient signed the slip's stub.
     signed_stub: bool,
     /// The recipient's signature from the touch screen, as an SVG path in a 600 × 300 box.
-    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", nullable = false, example = "M20 150L580 160")]
+    #[schema(
+        max_length = 16000,
+        pattern = "^M[ML0-9 ]*$",
+        nullable = false,
+        example = "M20 150L580 160"
+    )]
     signature: Option<String>,
 }
 
@@ -65,16 +72,20 @@ impl NewVisit {
     /// Parses the body into a visit report and the bytes of its photo.
     fn parse(self) -> Result<(VisitReport, Option<Vec<u8>>), Refusal> {
         let Self { id, number, outcome, at, slip, recipient, come_back_at, photo } = self;
-        let (at, come_back_at) =
-            (parse_time_field("at", &at)?, come_back_at.map(|at| parse_time_field("come_back_at", &at)).transpose()?);
-        let recipient = recipient.map(|SlipRecipient { name, relation, signed_stub, signature }| Recipient {
-            name,
-            relation,
-            signed_stub,
-            signature,
-        });
+        let (at, come_back_at) = (
+            parse_time_field("at", &at)?,
+            come_back_at.map(|at| parse_time_field("come_back_at", &at)).transpose()?,
+        );
+        let recipient =
+            recipient.map(|SlipRecipient { name, relation, signed_stub, signature }| Recipient {
+                name,
+                relation,
+                signed_stub,
+                signature,
+            });
         let photo = photo.map(|text| STANDARD.decode(text)).transpose();
-        let photo = photo.map_err(|_| Refusal::Field { field: "photo", reason: FieldFault::Characters })?;
+        let photo =
+            photo.map_err(|_| Refusal::Field { field: "photo", reason: FieldFault::Characters })?;
         Ok((VisitReport { id, number, outcome, at, slip, recipient, come_back_at }, photo))
     }
 }
@@ -96,17 +107,33 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Record a visit to a household.
 ///
-/// Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a second delivery is stored as
-/// a conflict. The person who delivered the slip is no longer allowed to confirm this voter's identity. Tellers and the
-/// preparatory group may record visits, and so may canvassers for their own buildings.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/visits",
-    tag = "slips", params(PollPath), request_body = NewVisit,
-    responses((status = 200, description = "The door as it is now", body = HouseholdView)))]
-async fn record_visit(call: Call, path: PathParams<PollPath>, body: Body<NewVisit, LARGE_BODY_LIMIT>) -> Answer {
+/// Sending the same `id` again has no effect, even much later. A slip can be delivered only once; a
+/// second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
+/// to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
+/// may canvassers for their own buildings.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/visits",
+    tag = "slips",
+    params(PollPath),
+    request_body = NewVisit,
+    responses((status = 200, description = "The door as it is now", body = HouseholdView))
+)]
+async fn record_visit(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewVisit, LARGE_BODY_LIMIT>,
+) -> Answer {
     let path_copy = path.clone();
     let raw = body.raw_bytes();
     let parsed = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path_copy.community,
+            &path_copy.poll,
+            Right::DeliverSlips,
+        )?;
         polls::load(ctx, &access, &path_copy.poll)?;
         Ok(body.read()?.parse()?)
     });
@@ -117,22 +144,33 @@ async fn record_visit(call: Call, path: PathParams<PollPath>, body: Body<NewVisi
         None => None,
     };
     call.write_signed_in(raw, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        reply::json(200, &HouseholdView::from(visits::record(ctx, &access, &poll, &report, photo.as_ref())?))
+        reply::json(
+            200,
+            &HouseholdView::from(visits::record(ctx, &access, &poll, &report, photo.as_ref())?),
+        )
     })
     .await
 }
 
 /// Mark a visit as wrong.
 ///
-/// This also withdraws the delivery that the visit recorded. If a conflicting visit reported the same slip, that visit's delivery
-/// counts instead. The request is idempotent. Only the person who made the visit and the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
-    tag = "slips", params(VisitPath), responses((status = 200, description = "The door as it is now", body = HouseholdView)))]
+/// This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
+/// same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
+/// made the visit and the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
+    tag = "slips",
+    params(VisitPath),
+    responses((status = 200, description = "The door as it is now", body = HouseholdView))
+)]
 fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(200, &HouseholdView::from(visits::withdraw(ctx, &access, &poll, &path.visit)?))
     })
@@ -140,13 +178,24 @@ fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
 
 /// Get the photo of a visit.
 ///
-/// The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
-    tag = "slips", params(VisitPath),
-    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
+/// The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
+/// recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
+    tag = "slips",
+    params(VisitPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "image/jpeg"
+    ))
+)]
 async fn show_visit_photo(call: Call, path: PathParams<VisitPath>) -> Answer {
     let photo = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(photos::open(ctx, &access, &poll, &path.visit)?)
     });

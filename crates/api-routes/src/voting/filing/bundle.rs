@@ -1,4 +1,5 @@
-//! Builds `filing.zip` with all that an office or a court may ask for. Scans are written to a temporary file one at a time.
+//! Builds `filing.zip` with all that an office or a court may ask for. Scans are written to a
+//! temporary file one at a time.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -25,7 +26,9 @@ use yepiao_flows::voting::doors::{photos, register};
 use yepiao_flows::voting::notices::Audience;
 use yepiao_flows::voting::opening::deliveries::Filter;
 use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::{annexes, counting, documents, filing, mandates, notices, paper, shares};
+use yepiao_flows::voting::{
+    annexes, counting, documents, filing, mandates, notices, paper, shares,
+};
 use yepiao_flows::{Context, Error, Fault, Right, write_error};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
@@ -38,17 +41,32 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download all documents for the filing office as `filing.zip`.
 ///
-/// The preparatory group and supervisors may do this after the count. Downloads are logged, as the file has personal data.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
-    tag = "filing", params(PollPath),
-    responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
+/// The preparatory group and supervisors may do this after the count. Downloads are logged, as the
+/// file has personal data.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
+    tag = "filing",
+    params(PollPath),
+    responses((
+        status = 200,
+        description = "A zip",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
 async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         counting::certified_result(ctx, &path.poll)?;
         audit::record_in_community(ctx, &access, Action::FilingExported, &path.poll, &[])?;
-        let deliveries = register::read(ctx, &access, &poll, Filter { building: None, stair: None, waiting: false })?;
+        let deliveries = register::read(
+            ctx,
+            &access,
+            &poll,
+            Filter { building: None, stair: None, waiting: false },
+        )?;
         Ok((access, poll, deliveries))
     });
     let (access, poll, deliveries) = pending.await?;
@@ -66,11 +84,18 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
     });
     let file = bundle_file.await?.map_err(|failure| call.problem(failure))?;
     let range = 0..file.length;
-    Ok(reply::file("application/zip", "filing.zip", &[]).set_body(FileBody::new(Arc::new(file), range)).map_into_boxed_body())
+    Ok(reply::file("application/zip", "filing.zip", &[])
+        .set_body(FileBody::new(Arc::new(file), range))
+        .map_into_boxed_body())
 }
 
-/// Writes all files except the delivery register and the election record. File names never contain user input.
-fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<'_>) -> Result<BundleWriter, Error> {
+/// Writes all files except the delivery register and the election record. File names never contain
+/// user input.
+fn build_bundle(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    source: &SheetContext<'_>,
+) -> Result<BundleWriter, Error> {
     let mut bundle = BundleWriter::new(source, ctx.now)?;
     let poll = source.poll;
     for (number, sheet) in sheets::build_filing_sheets(ctx, source)? {
@@ -81,13 +106,26 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
         }
     }
     if let Some(table) = shares::find_table(ctx, poll)? {
-        bundle.add_document("分摊/各户预计分摊表.html", &render_share_sheet(ctx, service, poll, &table)?)?;
-        bundle.add("分摊/各户预计分摊表.xlsx", &print::shares::build_workbook(&table).map_err(write_error)?)?;
+        bundle.add_document(
+            "分摊/各户预计分摊表.html",
+            &render_share_sheet(ctx, service, poll, &table)?,
+        )?;
+        bundle.add(
+            "分摊/各户预计分摊表.xlsx",
+            &print::shares::build_workbook(&table).map_err(write_error)?,
+        )?;
     }
     for (number, item) in (1_u32..).zip(filing::checklist(ctx, poll)?) {
-        bundle.add_folder(ctx, poll, &item.folder, &format!("签字材料/{number:02}"), &item.name[0])?;
+        bundle.add_folder(
+            ctx,
+            poll,
+            &item.folder,
+            &format!("签字材料/{number:02}"),
+            &item.name[0],
+        )?;
     }
-    for (number, mandate) in (1_u32..).zip(mandates::list(ctx, source.access, poll, "", i64::MAX)?) {
+    for (number, mandate) in (1_u32..).zip(mandates::list(ctx, source.access, poll, "", i64::MAX)?)
+    {
         bundle.add_folder(
             ctx,
             poll,
@@ -113,13 +151,22 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
     bundle.add_annexes(ctx, service, source)?;
     for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &poll.row.id, "", i64::MAX)?) {
         let name = format!("公告/{number:02}-{}", notice.text.kind.names()[0]);
-        bundle.add_document(&format!("{name}.html"), &render_notice(ctx, service, poll, &notice, Some(Audience::Office))?)?;
+        bundle.add_document(
+            &format!("{name}.html"),
+            &render_notice(ctx, service, poll, &notice, Some(Audience::Office))?,
+        )?;
         let mut photos = Vec::new();
-        for (photo_number, posting) in (1_u32..).zip(notices::list_postings(ctx, &notice, "", i64::MAX)?) {
-            let (_, bytes) = files::open(ctx, Owner(Kind::Posting, &posting.id), &posting.photo_id)?;
+        for (photo_number, posting) in
+            (1_u32..).zip(notices::list_postings(ctx, &notice, "", i64::MAX)?)
+        {
+            let (_, bytes) =
+                files::open(ctx, Owner(Kind::Posting, &posting.id), &posting.photo_id)?;
             let path = format!("{name}-{photo_number}.jpg");
             bundle.add(&path, &bytes)?;
-            photos.push((path, format!("{photo_number}. {}　{}", posting.place, source.format_time(posting.at))));
+            photos.push((
+                path,
+                format!("{photo_number}. {}　{}", posting.place, source.format_time(posting.at)),
+            ));
         }
         bundle.append_pages(&pictures::render(
             &source.frame,
@@ -128,22 +175,34 @@ fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<
             &photos,
         ))?;
     }
-    bundle.add("certificate.jws", counting::certified_result(ctx, &poll.row.id)?.certificate.as_bytes())?;
+    bundle.add(
+        "certificate.jws",
+        counting::certified_result(ctx, &poll.row.id)?.certificate.as_bytes(),
+    )?;
     Ok(bundle)
 }
 
 /// Renders a sample paper ballot that belongs to no voter.
-fn render_sample_ballot(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Document, Error> {
-    let page =
-        ballots::render_sample_ballot(&ballots::Header::new(&source.frame, source.poll), &polls::package(ctx, source.poll)?);
+fn render_sample_ballot(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Document, Error> {
+    let page = ballots::render_sample_ballot(
+        &ballots::Header::new(&source.frame, source.poll),
+        &polls::package(ctx, source.poll)?,
+    );
     Ok(page.ok_or(Fault::Impossible("a serial too long for a code"))?)
 }
 
-/// Returns the timestamp for zip entries. Zip uses local time without a zone and cannot store dates before 1980.
+/// Returns the timestamp for zip entries. Zip uses local time without a zone and cannot store dates
+/// before 1980.
 fn zip_timestamp(calendar: &Calendar, now: i64) -> Option<DateTime> {
-    let local_millis = now.checked_add(i64::from(calendar.utc_offset_minutes).checked_mul(60_000)?)?;
-    let time = jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::from_millisecond(local_millis).ok()?);
-    let [month, day, hour, minute] = [time.month(), time.day(), time.hour(), time.minute()].map(i8::unsigned_abs);
+    let local_millis =
+        now.checked_add(i64::from(calendar.utc_offset_minutes).checked_mul(60_000)?)?;
+    let time =
+        jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::from_millisecond(local_millis).ok()?);
+    let [month, day, hour, minute] =
+        [time.month(), time.day(), time.hour(), time.minute()].map(i8::unsigned_abs);
     DateTime::from_date_and_time(time.year().unsigned_abs(), month, day, hour, minute, 0).ok()
 }
 
@@ -163,9 +222,12 @@ struct BundleWriter {
 
 impl BundleWriter {
     fn new(source: &SheetContext<'_>, now: i64) -> Result<Self, Error> {
-        let created_at = zip_timestamp(&source.poll.rules.rules().calendar.value, now).unwrap_or_default();
+        let created_at =
+            zip_timestamp(&source.poll.rules.rules().calendar.value, now).unwrap_or_default();
         let mut combined = tempfile::tempfile().map_err(write_error)?;
-        combined.write_all(print::combined_file_start(&source.frame.letterhead, "备案材料").as_bytes()).map_err(write_error)?;
+        combined
+            .write_all(print::combined_file_start(&source.frame.letterhead, "备案材料").as_bytes())
+            .map_err(write_error)?;
         Ok(Self {
             zip: ZipWriter::new(tempfile::tempfile().map_err(write_error)?),
             checksums: String::new(),
@@ -179,8 +241,9 @@ impl BundleWriter {
     fn begin_file(&mut self, name: &str, digest: Digest) -> Result<(), Error> {
         self.checksums.push_str(&format!("{digest}  {name}\n"));
         // Nearly all bytes are photos and the record, which are compressed already.
-        let options =
-            SimpleFileOptions::default().compression_method(CompressionMethod::Stored).last_modified_time(self.created_at);
+        let options = SimpleFileOptions::default()
+            .compression_method(CompressionMethod::Stored)
+            .last_modified_time(self.created_at);
         self.zip.start_file(name, options).map_err(write_error)
     }
 
@@ -194,14 +257,30 @@ impl BundleWriter {
         self.combined_file.write_all(pages.0.as_bytes()).map_err(write_error)
     }
 
-    /// Appends uploaded images to the combined file, and adds PDFs to the list of files to print separately.
-    fn append_uploads(&mut self, title: &str, size: PictureSize, paths: Vec<String>) -> Result<(), Error> {
-        self.append_captioned(title, size, paths.into_iter().map(|path| (path.clone(), path)).collect())
+    /// Appends uploaded images to the combined file, and adds PDFs to the list of files to print
+    /// separately.
+    fn append_uploads(
+        &mut self,
+        title: &str,
+        size: PictureSize,
+        paths: Vec<String>,
+    ) -> Result<(), Error> {
+        self.append_captioned(
+            title,
+            size,
+            paths.into_iter().map(|path| (path.clone(), path)).collect(),
+        )
     }
 
     /// The same for uploads that each have a path and a caption.
-    fn append_captioned(&mut self, title: &str, size: PictureSize, uploads: Vec<(String, String)>) -> Result<(), Error> {
-        let (pdfs, images): (Vec<_>, Vec<_>) = uploads.into_iter().partition(|(path, _)| path.rsplit('.').next() == Some("pdf"));
+    fn append_captioned(
+        &mut self,
+        title: &str,
+        size: PictureSize,
+        uploads: Vec<(String, String)>,
+    ) -> Result<(), Error> {
+        let (pdfs, images): (Vec<_>, Vec<_>) =
+            uploads.into_iter().partition(|(path, _)| path.rsplit('.').next() == Some("pdf"));
         self.pdf_paths.extend(pdfs.into_iter().map(|(_, caption)| format!("{title}：{caption}")));
         let pages = pictures::render(&self.frame, title, size, &images);
         self.append_pages(&pages)
@@ -213,7 +292,14 @@ impl BundleWriter {
         self.add(name, document.to_html().as_bytes())
     }
 
-    fn add_folder(&mut self, ctx: &mut Context<'_>, poll: &Poll, folder: &str, name: &str, title: &str) -> Result<(), Error> {
+    fn add_folder(
+        &mut self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        folder: &str,
+        name: &str,
+        title: &str,
+    ) -> Result<(), Error> {
         let mut paths = Vec::new();
         for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
@@ -224,28 +310,46 @@ impl BundleWriter {
         self.append_uploads(title, PictureSize::Scan, paths)
     }
 
-    /// Others than the tellers can add these photos, also long after the count. So each says who did, and when.
-    fn add_box_photos(&mut self, ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<(), Error> {
+    /// Others than the tellers can add these photos, also long after the count. So each says who
+    /// did, and when.
+    fn add_box_photos(
+        &mut self,
+        ctx: &mut Context<'_>,
+        source: &SheetContext<'_>,
+    ) -> Result<(), Error> {
         let poll = source.poll;
         let folder = documents::BALLOT_BOX_FOLDER;
         let mut photos = Vec::new();
         let uploaders = documents::load_uploaders(ctx, poll)?;
         let milestones = polls::list_milestones(ctx, poll)?;
-        let counted_at = milestones.iter().find(|milestone| milestone.phase == Phase::Counted).and_then(|count| count.reached_at);
+        let counted_at = milestones
+            .iter()
+            .find(|milestone| milestone.phase == Phase::Counted)
+            .and_then(|count| count.reached_at);
         for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
             let path = format!("计票/开箱照片-{page}.{}", file.media.extension());
             self.add(&path, &bytes)?;
             let uploader = uploaders.get(&file.id).map_or("", String::as_str);
-            let act = if counted_at.is_some_and(|at| at <= file.created_at) { "在计票完成以后补传" } else { "上传" };
-            let caption = format!("{path}　{}　{uploader}{act}", source.format_time(file.created_at));
+            let act = if counted_at.is_some_and(|at| at <= file.created_at) {
+                "在计票完成以后补传"
+            } else {
+                "上传"
+            };
+            let caption =
+                format!("{path}　{}　{uploader}{act}", source.format_time(file.created_at));
             photos.push((path, caption));
         }
         self.append_captioned("开箱照片", PictureSize::Photo, photos)
     }
 
     /// Adds the poll's annexes, and the list that gives the titles for their numbers.
-    fn add_annexes(&mut self, ctx: &mut Context<'_>, service: &Service, source: &SheetContext<'_>) -> Result<(), Error> {
+    fn add_annexes(
+        &mut self,
+        ctx: &mut Context<'_>,
+        service: &Service,
+        source: &SheetContext<'_>,
+    ) -> Result<(), Error> {
         let all = annexes::list(source.poll);
         if all.is_empty() {
             return Ok(());
@@ -253,24 +357,38 @@ impl BundleWriter {
         let list = annex_list::to_document(&source.frame, source.poll, service.web_origin());
         self.add("附件/附件目录.html", list.to_html().as_bytes())?;
         for (number, placed) in (1_u32..).zip(all) {
-            let (file, bytes) = annexes::open(ctx, &source.poll.row.community_id, &placed.annex.sha256.to_string())?;
+            let (file, bytes) = annexes::open(
+                ctx,
+                &source.poll.row.community_id,
+                &placed.annex.sha256.to_string(),
+            )?;
             let path = format!("附件/{number:02}.{}", file.media.extension());
             self.add(&path, &bytes)?;
-            self.append_uploads(&format!("附件 {number}　{}", placed.annex.title), PictureSize::Scan, vec![path])?;
+            self.append_uploads(
+                &format!("附件 {number}　{}", placed.annex.title),
+                PictureSize::Scan,
+                vec![path],
+            )?;
         }
         Ok(())
     }
 
-    /// Adds the register of deliveries (送达登记表) and the visit photos, which are named by voter number.
+    /// Adds the register of deliveries (送达登记表) and the visit photos, which are named by voter
+    /// number.
     fn add_deliveries(
         &mut self,
         ctx: &mut Context<'_>,
         source: &SheetContext<'_>,
         lines: &[register::RegisterRow],
     ) -> Result<(), Error> {
-        self.add_document("送达/表决票送达登记表.html", &print::doors::render_register(&source.frame, ctx.now, lines))?;
+        self.add_document(
+            "送达/表决票送达登记表.html",
+            &print::doors::render_register(&source.frame, ctx.now, lines),
+        )?;
         for household in lines.iter().map(|line| &line.household) {
-            for (photo_number, visit) in (1_u32..).zip(household.visits.iter().filter(|visit| visit.row.has_photo)) {
+            for (photo_number, visit) in
+                (1_u32..).zip(household.visits.iter().filter(|visit| visit.row.has_photo))
+            {
                 self.add(
                     &format!("送达/{:04}-{photo_number}.jpg", household.summary.number),
                     &photos::unseal(ctx, &visit.row.id)?,
@@ -296,7 +414,8 @@ impl BundleWriter {
 
     fn finish(mut self) -> Result<CachedFile, Error> {
         self.combined_file.write_all(print::FILE_END.as_bytes()).map_err(write_error)?;
-        let combined = self.combined_file.try_clone().and_then(CachedFile::new).map_err(write_error)?;
+        let combined =
+            self.combined_file.try_clone().and_then(CachedFile::new).map_err(write_error)?;
         self.add_file("全部打印.html", &combined)?;
         let checksums = std::mem::take(&mut self.checksums);
         self.add("SHA256SUMS", checksums.as_bytes())?;

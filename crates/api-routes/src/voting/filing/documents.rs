@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
-use yepiao_api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
@@ -25,7 +27,8 @@ struct FolderPath {
     community: String,
     /// The poll's id.
     poll: String,
-    /// The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a checklist item.
+    /// The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
+    /// checklist item.
     folder: String,
 }
 
@@ -72,37 +75,61 @@ struct PollFolder {
 /// List the documents of a folder.
 ///
 /// The required role depends on the kind of documents in the folder.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    tag = "filing", params(FolderPath), responses((status = 200, description = "Oldest first", body = PollFolder)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing",
+    params(FolderPath),
+    responses((status = 200, description = "Oldest first", body = PollFolder))
+)]
 fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
-        let documents = documents::list(ctx, &poll, &path.folder)?.into_iter().map(PollDocument::from).collect();
-        let mut is_allowed = |operation| match documents::check_access(ctx, &access, &poll, &path.folder, operation) {
-            Err(Error::Refused(_)) => Ok(false),
-            result => result.map(|()| true),
-        };
+        let documents = documents::list(ctx, &poll, &path.folder)?
+            .into_iter()
+            .map(PollDocument::from)
+            .collect();
+        let mut is_allowed =
+            |operation| match documents::check_access(ctx, &access, &poll, &path.folder, operation)
+            {
+                Err(Error::Refused(_)) => Ok(false),
+                result => result.map(|()| true),
+            };
         reply::json(
             200,
-            &PollFolder { documents, may_add: is_allowed(Operation::Add)?, may_remove: is_allowed(Operation::Remove)? },
+            &PollFolder {
+                documents,
+                may_add: is_allowed(Operation::Add)?,
+                may_remove: is_allowed(Operation::Remove)?,
+            },
         )
     })
 }
 
 /// Add a document to a folder.
 ///
-/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required role depends on the folder:
-/// only the staff who are responsible for that kind of document may add one.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    tag = "filing", params(FolderPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
-    responses((status = 201, description = "Kept", body = PollDocument)))]
+/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
+/// role depends on the folder: only the staff who are responsible for that kind of document may add
+/// one.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing",
+    params(FolderPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan or photo"
+    ),
+    responses((status = 201, description = "Kept", body = PollDocument))
+)]
 async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::See)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         Ok(documents::check_access(ctx, &access, &poll, &path_copy.folder, Operation::Add)?)
     })
@@ -111,7 +138,10 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        reply::json(201, &PollDocument::from(documents::add(ctx, &access, &poll, &path.folder, &upload)?))
+        reply::json(
+            201,
+            &PollDocument::from(documents::add(ctx, &access, &poll, &path.folder, &upload)?),
+        )
     })
     .await
 }
@@ -119,16 +149,25 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
 /// Download a document.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    tag = "filing", params(DocumentPath),
-    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing",
+    params(DocumentPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
 async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
         let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
-        let details = [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
+        let details =
+            [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
         audit::record_in_community(ctx, &access, Action::LookedAtDocument, &path.poll, &details)?;
         Ok(document)
     });
@@ -139,8 +178,13 @@ async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer
 /// Delete a document.
 ///
 /// Not possible once a vote, the count or the filing depends on the document.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    tag = "filing", params(DocumentPath), responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing",
+    params(DocumentPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn remove_document(call: Call, path: PathParams<DocumentPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;

@@ -17,8 +17,8 @@ use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::polls;
 use yepiao_flows::{FieldFault, Refusal, Right};
 
-/// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so checks that were added in
-/// later releases are reported in `warnings` instead.
+/// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
+/// checks that were added in later releases are reported in `warnings` instead.
 const GAP_KEYS: [&str; 4] = ["not_final", "result_not_posted", "objections", "boxes"];
 
 pub(crate) fn routes(router: &mut Router) {
@@ -46,14 +46,16 @@ struct Filing {
     checklist: Vec<FilingItem>,
     /// Other unmet requirements: `not_final`, `result_not_posted`, `objections`, `boxes`.
     gaps: Vec<FilingItem>,
-    /// The same `warnings` that the route `…/road` returns. They also appear on the printed checklist.
+    /// The same `warnings` that the route `…/road` returns. They also appear on the printed
+    /// checklist.
     warnings: Vec<FilingItem>,
     minutes: Minutes,
     /// Contacts with the filing office, in the order in which they were recorded.
     dealings: Vec<OfficeContactView>,
     /// The number of files in the folder `answer`: the office's receipts and written answers.
     answer_files: usize,
-    /// Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group may add one.
+    /// Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
+    /// may add one.
     lacks_box_photos: bool,
 }
 
@@ -92,8 +94,9 @@ struct Minutes {
 #[serde(deny_unknown_fields)]
 #[schema(as = NewDealing)]
 struct NewOfficeContact {
-    /// What happened: `asked` (the office wants another document, which is added to the checklist), `handed_in`, `returned` (the
-    /// office sent the filing back for correction), `accepted` or `refused`.
+    /// What happened: `asked` (the office wants another document, which is added to the checklist),
+    /// `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
+    /// `refused`.
     #[schema(example = "handed_in")]
     event: String,
     /// The day on which the contact with the office took place. Send any timestamp on that day.
@@ -101,7 +104,8 @@ struct NewOfficeContact {
     at: String,
     #[schema(max_length = 100)]
     office: String,
-    /// For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else an optional receipt number.
+    /// For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
+    /// an optional receipt number.
     #[schema(max_length = 1000)]
     text: String,
 
@@ -121,13 +125,17 @@ struct OfficeContactView {
     text: String,
     /// The name of the person who recorded the contact.
     recorded_by: String,
-    /// Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline.
+    /// Present and true if it dates a handing in or an acceptance before the day of the count. Such
+    /// a record meets no deadline.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     before_count: bool,
 }
 
 impl OfficeContactView {
-    fn new(Memo { id, author, content, .. }: Memo<OfficeExchange>, counted_at: Option<i64>) -> Self {
+    fn new(
+        Memo { id, author, content, .. }: Memo<OfficeExchange>,
+        counted_at: Option<i64>,
+    ) -> Self {
         let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
         let OfficeExchange { event, at, office, text } = content;
         Self { id, event, at: to_rfc3339(at), office, text, recorded_by: author, before_count }
@@ -137,8 +145,13 @@ impl OfficeContactView {
 /// Get the progress of the filing.
 ///
 /// Only the preparatory group and supervisors may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/filing",
-    tag = "filing", params(PollPath), responses((status = 200, description = "The filing", body = Filing)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing",
+    tag = "filing",
+    params(PollPath),
+    responses((status = 200, description = "The filing", body = Filing))
+)]
 fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
@@ -149,46 +162,88 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             checklist.push(FilingItem { key: folder, zh, en, missing: files == 0, files });
         }
         let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();
-        let lines = gaps.map(|(key, [zh, en])| FilingItem { key: key.into(), zh, en, missing: true, files: 0 });
-        let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) = lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
+        let lines = gaps.map(|(key, [zh, en])| FilingItem {
+            key: key.into(),
+            zh,
+            en,
+            missing: true,
+            files: 0,
+        });
+        let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
+            lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
         let exchanges = filing::list_office_exchanges(ctx, &poll)?;
         let counted_at = filing::find_counted_at(ctx, &poll)?;
-        let dealings = exchanges.into_iter().map(|memo| OfficeContactView::new(memo, counted_at)).collect();
+        let dealings =
+            exchanges.into_iter().map(|memo| OfficeContactView::new(memo, counted_at)).collect();
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
-        reply::json(200, &Filing { checklist, gaps, warnings, minutes, dealings, answer_files, lacks_box_photos })
+        reply::json(
+            200,
+            &Filing {
+                checklist,
+                gaps,
+                warnings,
+                minutes,
+                dealings,
+                answer_files,
+                lacks_box_photos,
+            },
+        )
     })
 }
 
 /// Save the minutes.
 ///
-/// The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the preparatory group may save.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
-    tag = "filing", params(PollPath), request_body = Minutes, responses((status = 204, description = "Kept")))]
+/// The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
+/// preparatory group may save.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
+    tag = "filing",
+    params(PollPath),
+    request_body = Minutes,
+    responses((status = 204, description = "Kept"))
+)]
 fn write_minutes(call: Call, path: PathParams<PollPath>, body: Body<Minutes>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let Minutes { host, recorder, guests, remarks } = body.read()?;
-        filing::write_minutes(ctx, &access, &poll, &filing::Minutes { host, recorder, guests, remarks })?;
+        filing::write_minutes(
+            ctx,
+            &access,
+            &poll,
+            &filing::Minutes { host, recorder, guests, remarks },
+        )?;
         Ok(reply::no_content())
     })
 }
 
 /// Record a submission to the filing office, or the office's response.
 ///
-/// This does not change the poll's state; use `…/file` for that. Only the preparatory group may call this route.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
-    tag = "filing", params(PollPath), request_body = NewOfficeContact, responses((status = 204, description = "Recorded")))]
-fn record_dealing(call: Call, path: PathParams<PollPath>, body: Body<NewOfficeContact>) -> PendingAnswer {
+/// This does not change the poll's state; use `…/file` for that. Only the preparatory group may
+/// call this route.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
+    tag = "filing",
+    params(PollPath),
+    request_body = NewOfficeContact,
+    responses((status = 204, description = "Recorded"))
+)]
+fn record_dealing(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewOfficeContact>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewOfficeContact { event, at, office, text, .. } = body.read()?;
-        let event =
-            serde_json::from_value(event.into()).map_err(|_| Refusal::Field { field: "event", reason: FieldFault::Unknown })?;
+        let event = serde_json::from_value(event.into())
+            .map_err(|_| Refusal::Field { field: "event", reason: FieldFault::Unknown })?;
         filing::record_office_exchange(
             ctx,
             &access,
@@ -201,9 +256,15 @@ fn record_dealing(call: Call, path: PathParams<PollPath>, body: Body<NewOfficeCo
 
 /// Delete a contact with the filing office that was recorded by mistake.
 ///
-/// Its uploaded files are also deleted. Only the preparatory group may do this, and only until the result is filed.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
-    tag = "filing", params(OfficeContactPath), responses((status = 204, description = "Deleted")))]
+/// Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
+/// result is filed.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
+    tag = "filing",
+    params(OfficeContactPath),
+    responses((status = 204, description = "Deleted"))
+)]
 fn remove_dealing(call: Call, path: PathParams<OfficeContactPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;

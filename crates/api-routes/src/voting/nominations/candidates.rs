@@ -43,7 +43,8 @@ impl From<ListedCandidate> for ProposedCandidate {
     }
 }
 
-/// The candidates at one position in the stroke-count order. There are several if stroke count cannot decide their order.
+/// The candidates at one position in the stroke-count order. There are several if stroke count
+/// cannot decide their order.
 #[derive(Serialize, ToSchema)]
 struct StrokeGroup {
     members: Vec<ProposedCandidate>,
@@ -57,8 +58,9 @@ struct StrokeGroup {
     character: Option<char>,
 }
 
-/// A random draw that decides the order. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-/// entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+/// A random draw that decides the order. To verify it, run
+/// `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+/// exactly as given here, and sort the hashes in ascending order.
 #[derive(Serialize, ToSchema)]
 pub(super) struct Lot {
     /// The number of the draw, from 0.
@@ -120,9 +122,11 @@ struct CandidateProposal {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CandidatePublication {
-    /// How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by the latest `draw`.
+    /// How to order the candidates: by the stroke count of their names (`strokes`, 姓氏笔画) or by
+    /// the latest `draw`.
     rule: OrderRule,
-    /// All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and cannot order some candidates.
+    /// All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
+    /// cannot order some candidates.
     #[schema(max_items = 1000, nullable = false)]
     order: Option<Vec<String>>,
     /// The reason for the manually chosen `order`. It is published.
@@ -154,19 +158,29 @@ struct CandidatePath {
 #[serde(deny_unknown_fields)]
 #[schema(as = CandidateStrike)]
 struct CandidateDisqualification {
-    /// The candidate's name as on the ballot. It is required so that the wrong person is not removed by mistake.
+    /// The candidate's name as on the ballot. It is required so that the wrong person is not
+    /// removed by mistake.
     #[schema(max_length = 200)]
     name: String,
-    /// Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died` (去世).
+    /// Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
+    /// (去世).
     #[schema(value_type = String)]
     cause: StrikeCause,
-    /// The explanation, which is published and becomes part of the record. Required unless the candidate withdrew.
+    /// The explanation, which is published and becomes part of the record. Required unless the
+    /// candidate withdrew.
     #[schema(max_length = 200, nullable = false)]
     reason: Option<String>,
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, propose_candidates, announce_lot, enter_seed, publish_candidates, strike_candidate);
+    add_routes!(
+        router,
+        propose_candidates,
+        announce_lot,
+        enter_seed,
+        publish_candidates,
+        strike_candidate
+    );
 }
 
 fn split_doubt(doubt: Doubt) -> (DoubtKind, Option<char>) {
@@ -180,10 +194,16 @@ fn split_doubt(doubt: Doubt) -> (DoubtKind, Option<char>) {
 
 /// Get the list of candidates as it would be published now.
 ///
-/// The list is sorted by the names' stroke count and includes warnings. Only the preparatory group and supervisors may get it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/candidates",
-    tag = "nominations", operation_id = "propose", params(PollPath),
-    responses((status = 200, description = "The list", body = CandidateProposal)))]
+/// The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
+/// and supervisors may get it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/candidates",
+    tag = "nominations",
+    operation_id = "propose",
+    params(PollPath),
+    responses((status = 200, description = "The list", body = CandidateProposal))
+)]
 fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
@@ -191,7 +211,11 @@ fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let to_group = |(members, doubt): (Vec<ListedCandidate>, Option<Doubt>)| {
             let doubt = doubt.map(split_doubt);
             let members = members.into_iter().map(ProposedCandidate::from).collect();
-            StrokeGroup { members, doubt: doubt.map(|(code, _)| code), character: doubt.and_then(|(_, character)| character) }
+            StrokeGroup {
+                members,
+                doubt: doubt.map(|(code, _)| code),
+                character: doubt.and_then(|(_, character)| character),
+            }
         };
         let view = CandidateProposal {
             groups: proposal.groups.into_iter().map(to_group).collect(),
@@ -206,11 +230,17 @@ fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Announce a random draw for the order of candidates.
 ///
-/// Only the chair may do this, and only before anybody can know the seed. The announcement is public at once and never changes.
-/// Another draw is possible only if there are new candidates.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
-    tag = "nominations", operation_id = "announce", params(PollPath), request_body = NewLot,
-    responses((status = 201, description = "Announced", body = Lot)))]
+/// Only the chair may do this, and only before anybody can know the seed. The announcement is
+/// public at once and never changes. Another draw is possible only if there are new candidates.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
+    tag = "nominations",
+    operation_id = "announce",
+    params(PollPath),
+    request_body = NewLot,
+    responses((status = 201, description = "Announced", body = Lot))
+)]
 fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -223,10 +253,16 @@ fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> P
 
 /// Enter the seed of the latest draw.
 ///
-/// The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
-    tag = "nominations", params(PollPath), request_body = NewSeed,
-    responses((status = 200, description = "Drawn", body = Lot)))]
+/// The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
+    tag = "nominations",
+    params(PollPath),
+    request_body = NewSeed,
+    responses((status = 200, description = "Drawn", body = Lot))
+)]
 fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -238,13 +274,29 @@ fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> Pe
 
 /// Publish the list of candidates (候选人公示).
 ///
-/// If this replaces an earlier list, the full publication period starts again. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
-    tag = "nominations", operation_id = "publish",
-    params(PollPath, ("If-Match" = String, Header, description = "The poll's version read last, in quotation marks")),
+/// If this replaces an earlier list, the full publication period starts again. Only the chair may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
+    tag = "nominations",
+    operation_id = "publish",
+    params(
+        PollPath,
+        (
+            "If-Match" = String,
+            Header,
+            description = "The poll's version read last, in quotation marks"
+        )
+    ),
     request_body = CandidatePublication,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-fn publish_candidates(call: Call, path: PathParams<PollPath>, body: Body<CandidatePublication>) -> PendingAnswer {
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_candidates(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<CandidatePublication>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -256,9 +308,10 @@ fn publish_candidates(call: Call, path: PathParams<PollPath>, body: Body<Candida
         let order_method = match (rule, &order) {
             (OrderRule::Draw, _) => OrderMethod::Draw,
             (OrderRule::Strokes, None) => OrderMethod::Strokes(None),
-            (OrderRule::Strokes, Some(order)) => {
-                OrderMethod::Strokes(Some((order.as_slice(), reason.as_deref().ok_or(no_reason_error)?)))
-            }
+            (OrderRule::Strokes, Some(order)) => OrderMethod::Strokes(Some((
+                order.as_slice(),
+                reason.as_deref().ok_or(no_reason_error)?,
+            ))),
         };
         nominations::publish(ctx, &access, &mut poll, &order_method)?;
         poll_reply(200, &poll)
@@ -267,13 +320,24 @@ fn publish_candidates(call: Call, path: PathParams<PollPath>, body: Body<Candida
 
 /// Remove a candidate from the election after the announcement.
 ///
-/// Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on the ballot and its votes are
-/// counted, but the seat goes to the next candidate by rank. The removal is public at once and cannot be undone. Only the chair
-/// may do this, and only until the paper ballots are counted.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
-    tag = "nominations", operation_id = "strike", params(CandidatePath), request_body = CandidateDisqualification,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-fn strike_candidate(call: Call, path: PathParams<CandidatePath>, body: Body<CandidateDisqualification>) -> PendingAnswer {
+/// Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
+/// the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
+/// removal is public at once and cannot be undone. Only the chair may do this, and only until the
+/// paper ballots are counted.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
+    tag = "nominations",
+    operation_id = "strike",
+    params(CandidatePath),
+    request_body = CandidateDisqualification,
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn strike_candidate(
+    call: Call,
+    path: PathParams<CandidatePath>,
+    body: Body<CandidateDisqualification>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
@@ -282,7 +346,13 @@ fn strike_candidate(call: Call, path: PathParams<CandidatePath>, body: Body<Cand
         if clean_line(labels.get(path.candidate).ok_or(Error::NotFound)?) != clean_line(&name) {
             return Err(Refusal::Field { field: "name", reason: FieldFault::Unknown }.into());
         }
-        polls::remove_candidate_by_chair(ctx, &access, &poll, path.candidate, (cause, reason.as_deref()))?;
+        polls::remove_candidate_by_chair(
+            ctx,
+            &access,
+            &poll,
+            path.candidate,
+            (cause, reason.as_deref()),
+        )?;
         poll_reply(200, &polls::load(ctx, &access, &path.poll)?)
     })
 }

@@ -6,7 +6,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
-use yepiao_api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes,
+};
 use yepiao_assembly::nomination::Origin;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
@@ -22,7 +24,8 @@ use crate::voting::nominations::{CreatedNomination, NominationPath, nomination_r
 #[derive(Deserialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
 enum NominationOrigin {
-    /// A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and an identity document.
+    /// A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and
+    /// an identity document.
     SelfNominated {},
     /// Recommended by other owners (业主推荐).
     Owners {
@@ -57,7 +60,8 @@ struct NewNomination {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     name: Zeroizing<String>,
-    /// The ID number. It is used only to distinguish people with the same name in one unit, and is not stored.
+    /// The ID number. It is used only to distinguish people with the same name in one unit, and is
+    /// not stored.
     #[schema(value_type = Option<String>, max_length = 40)]
     id_number: Option<Zeroizing<String>>,
     /// The nominee's phone number. Defaults to the number on the roll.
@@ -71,7 +75,8 @@ struct NewNomination {
 #[serde(deny_unknown_fields)]
 #[schema(as = DocumentSeen)]
 struct IdentityCheck {
-    /// The form that the nominee signed. It is used if the nominee has not yet accepted a recommendation.
+    /// The form that the nominee signed. It is used if the nominee has not yet accepted a
+    /// recommendation.
     form: Option<NominationForm>,
 }
 
@@ -81,16 +86,38 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Record a nomination that was submitted on paper.
 ///
-/// Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the nominee the returned secret.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    tag = "nominations", operation_id = "record", params(PollPath), request_body = NewNomination,
-    responses((status = 201, description = "Number and secret for the nominee", body = CreatedNomination)))]
-fn record_nomination(call: Call, path: PathParams<PollPath>, body: Body<NewNomination>) -> PendingAnswer {
+/// Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
+/// nominee the returned secret.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations",
+    operation_id = "record",
+    params(PollPath),
+    request_body = NewNomination,
+    responses((
+        status = 201,
+        description = "Number and secret for the nominee",
+        body = CreatedNomination
+    ))
+)]
+fn record_nomination(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewNomination>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
-        let entry = PaperNomination { unit: unit.into(), name, id_number, phone, origin: origin.into(), form: form.into() };
+        let entry = PaperNomination {
+            unit: unit.into(),
+            name,
+            id_number,
+            phone,
+            origin: origin.into(),
+            form: form.into(),
+        };
         let created = nominations::record_nomination(ctx, &access, &path.poll, &entry)?;
         reply::json(201, &CreatedNomination::from(created))
     })
@@ -99,45 +126,94 @@ fn record_nomination(call: Call, path: PathParams<PollPath>, body: Body<NewNomin
 /// Record that a staff member checked the nominee's identity document.
 ///
 /// If the nominee was not verified by an SMS code, two staff members have to record this check.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
-    tag = "nominations", operation_id = "identify",
-    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
+    tag = "nominations",
+    operation_id = "identify",
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = IdentityCheck,
-    responses((status = 200, description = "The nomination", body = super::Nomination, headers(("ETag" = String)))))]
-fn record_identity(call: Call, path: PathParams<NominationPath>, body: Body<IdentityCheck>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn record_identity(
+    call: Call,
+    path: PathParams<NominationPath>,
+    body: Body<IdentityCheck>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
         let form = body.read()?.form.map(Into::into);
-        nomination_reply(nominations::record_id_check(ctx, &access, &path.poll, (&path.nomination, version), form.as_ref())?)
+        nomination_reply(nominations::record_id_check(
+            ctx,
+            &access,
+            &path.poll,
+            (&path.nomination, version),
+            form.as_ref(),
+        )?)
     })
 }
 
 /// Upload the photo for a nomination that was submitted on paper.
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
     tag = "nominations",
-    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
-    responses((status = 200, description = "Changed", body = super::Nomination, headers(("ETag" = String)))))]
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((
+        status = 200,
+        description = "Changed",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
 async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     let version = call.if_match_version();
     let version = call
         .query_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path_copy.community, Right::ReviewNominations)?;
+            let access =
+                access::authorize(ctx, caller, &path_copy.community, Right::ReviewNominations)?;
             let version = version?;
-            nominations::check_unchanged(ctx, &access, &path_copy.poll, (&path_copy.nomination, version))?;
+            nominations::check_unchanged(
+                ctx,
+                &access,
+                &path_copy.poll,
+                (&path_copy.nomination, version),
+            )?;
             Ok(version)
         })
         .await?;
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Staff).await?;
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
-        nomination_reply(nominations::replace_photo(ctx, &access, &path.poll, (&path.nomination, version), &upload)?)
+        nomination_reply(nominations::replace_photo(
+            ctx,
+            &access,
+            &path.poll,
+            (&path.nomination, version),
+            &upload,
+        )?)
     })
     .await
 }
@@ -145,15 +221,31 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 /// Record a withdrawal that was submitted on paper.
 ///
 /// This is possible only if the nomination was also submitted on paper.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
     tag = "nominations",
-    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
-    responses((status = 200, description = "Withdrawn", body = super::Nomination, headers(("ETag" = String)))))]
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
+    responses((
+        status = 200,
+        description = "Withdrawn",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
 fn record_withdrawal(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
-        nomination_reply(nominations::record_paper_withdrawal(ctx, &access, &path.poll, (&path.nomination, version?))?)
+        nomination_reply(nominations::record_paper_withdrawal(
+            ctx,
+            &access,
+            &path.poll,
+            (&path.nomination, version?),
+        )?)
     })
 }

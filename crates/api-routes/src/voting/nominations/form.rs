@@ -19,7 +19,8 @@ pub(super) struct BirthMonth {
     month: i8,
 }
 
-/// Answers to the form's eligibility questions. For every question, `true` counts against the nominee.
+/// Answers to the form's eligibility questions. For every question, `true` counts against the
+/// nominee.
 #[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct StatementAnswers {
@@ -31,12 +32,14 @@ pub(super) struct StatementAnswers {
     owes_maintenance_fund: Option<bool>,
     /// Whether the nominee has put up an illegal structure (是否违建).
     illegal_building: Option<bool>,
-    /// Whether the nominee is on the courts' list of defaulters or has a criminal record (是否失信被执行人、是否受过刑事处罚).
+    /// Whether the nominee is on the courts' list of defaulters or has a criminal record
+    /// (是否失信被执行人、是否受过刑事处罚).
     dishonest_or_convicted: Option<bool>,
 }
 
-/// The nomination form, without name and unit. If `publishable` is set, the following is published after the review: name, photo,
-/// building, age band, political status, occupation, résumé and plans.
+/// The nomination form, without name and unit. If `publishable` is set, the following is published
+/// after the review: name, photo, building, age band, political status, occupation, résumé and
+/// plans.
 #[derive(Clone, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NominationForm {
@@ -66,10 +69,12 @@ pub(super) struct NominationForm {
     /// Whether the nominee confirmed the pledge (承诺书).
     #[serde(default)]
     pledged: bool,
-    /// Whether the nominee gave separate consent to the publication of this data (个人信息保护法, article 25).
+    /// Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+    /// article 25).
     #[serde(default)]
     publishable: bool,
-    /// The number of characters in the surname, needed only for unusual surnames. It affects sorting by stroke count.
+    /// The number of characters in the surname, needed only for unusual surnames. It affects
+    /// sorting by stroke count.
     #[schema(minimum = 1, maximum = 4)]
     surname: Option<u8>,
 

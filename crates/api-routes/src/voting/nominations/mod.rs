@@ -1,5 +1,5 @@
-//! Routes for nominations (自荐、推荐). Nominees use [`nominee`], and staff use [`entry`] and [`review`]. The list of candidates
-//! is in [`candidates`] and [`public`].
+//! Routes for nominations (自荐、推荐). Nominees use [`nominee`], and staff use [`entry`] and
+//! [`review`]. The list of candidates is in [`candidates`] and [`public`].
 
 mod candidates;
 mod entry;
@@ -48,7 +48,8 @@ struct Nomination {
     created_at: String,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
-    /// The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased.
+    /// The nominee's name. Present only in lists requested with `names=true`, and only until the
+    /// data is erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false)]
     name: Option<Zeroizing<String>>,
@@ -74,10 +75,12 @@ impl From<Row> for Nomination {
 struct CreatedNomination {
     /// The nomination's id.
     id: String,
-    /// A reference number of 8 characters, of which the last is a check character. It gives no access to the nomination.
+    /// A reference number of 8 characters, of which the last is a check character. It gives no
+    /// access to the nomination.
     #[schema(example = "K7P4-92XD")]
     number: String,
-    /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only the nominee should have it.
+    /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
+    /// the nominee should have it.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
 }

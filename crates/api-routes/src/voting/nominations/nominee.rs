@@ -1,5 +1,5 @@
-//! Routes for nominees, who need no account. Replies do not reveal whether a person is on the roll until the nominee has entered
-//! a code that was sent to the phone number on the roll.
+//! Routes for nominees, who need no account. Replies do not reveal whether a person is on the roll
+//! until the nominee has entered a code that was sent to the phone number on the roll.
 
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,9 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
-use yepiao_api::{Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::files::Kind;
@@ -53,7 +55,8 @@ struct ResendCodeRequest {
     challenge: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
+/// The reply to a request for a code. It does not reveal whether the roll has a phone number for
+/// this person.
 #[derive(Serialize, ToSchema)]
 struct CodeSent {
     /// Identifies this request. Send it back together with the code.
@@ -68,7 +71,11 @@ struct CodeSent {
 
 impl From<SentCode> for CodeSent {
     fn from(sent: SentCode) -> Self {
-        Self { challenge: sent.challenge, expires_at: to_rfc3339(sent.expires_at), again_at: to_rfc3339(sent.resend_at) }
+        Self {
+            challenge: sent.challenge,
+            expires_at: to_rfc3339(sent.expires_at),
+            again_at: to_rfc3339(sent.resend_at),
+        }
     }
 }
 
@@ -115,7 +122,8 @@ struct OwnNomination {
     form: Option<SubmittedForm>,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
-    /// Whether the nominee withdrew after the announcement. The name then stays on the ballot; the notice board explains this.
+    /// Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
+    /// notice board explains this.
     stays_on_ballot: bool,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
@@ -140,7 +148,8 @@ pub(super) fn routes(router: &mut Router) {
 
 fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<Reply> {
     let nomination = stored.content.as_ref().map(|content| &content.nomination);
-    let rejected_nomination = nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
+    let rejected_nomination =
+        nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
     let view = OwnNomination {
         poll: poll.row.id.clone(),
         form: nomination.map(|nomination| nomination.form().into()),
@@ -157,15 +166,28 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
 
 /// Request an SMS code for a self-nomination.
 ///
-/// The code is sent to the person's phone number on the roll. The reply does not reveal whether there is such a number.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/code",
-    tag = "nominations", operation_id = "ask", security(()), params(PublicPollPath), request_body = CodeRequest,
-    responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
-async fn request_code(call: Call, path: PathParams<PublicPollPath>, body: Body<CodeRequest>) -> Answer {
+/// The code is sent to the person's phone number on the roll. The reply does not reveal whether
+/// there is such a number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/nominations/code",
+    tag = "nominations",
+    operation_id = "ask",
+    security(()),
+    params(PublicPollPath),
+    request_body = CodeRequest,
+    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+)]
+async fn request_code(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<CodeRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let CodeRequest { unit, name } = body.read()?;
-        let sent = nominations::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?;
+        let sent =
+            nominations::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?;
         Ok(Ok(reply::json(202, &CodeSent::from(sent))?))
     })
     .await
@@ -174,10 +196,21 @@ async fn request_code(call: Call, path: PathParams<PublicPollPath>, body: Body<C
 /// Request the code again.
 ///
 /// This is possible only once, and at least a minute after the first request.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/code/again",
-    tag = "nominations", operation_id = "ask_again", security(()), params(PublicPollPath), request_body = ResendCodeRequest,
-    responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
-async fn request_code_again(call: Call, path: PathParams<PublicPollPath>, body: Body<ResendCodeRequest>) -> Answer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/nominations/code/again",
+    tag = "nominations",
+    operation_id = "ask_again",
+    security(()),
+    params(PublicPollPath),
+    request_body = ResendCodeRequest,
+    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+)]
+async fn request_code_again(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<ResendCodeRequest>,
+) -> Answer {
     call.check_attempt_limit()?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let ResendCodeRequest { unit, name, challenge } = body.read()?;
@@ -190,45 +223,94 @@ async fn request_code_again(call: Call, path: PathParams<PublicPollPath>, body: 
 
 /// Submit a self-nomination (自荐).
 ///
-/// Only owners on the roll may do this. An incomplete form is refused before the SMS code is checked.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations",
-    tag = "nominations", operation_id = "nominate", security(()), params(PublicPollPath), request_body = SelfNomination,
-    responses((status = 201, description = "Number and secret", body = CreatedNomination)))]
-async fn nominate_oneself(call: Call, path: PathParams<PublicPollPath>, body: Body<SelfNomination>) -> Answer {
+/// Only owners on the roll may do this. An incomplete form is refused before the SMS code is
+/// checked.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/nominations",
+    tag = "nominations",
+    operation_id = "nominate",
+    security(()),
+    params(PublicPollPath),
+    request_body = SelfNomination,
+    responses((status = 201, description = "Number and secret", body = CreatedNomination))
+)]
+async fn nominate_oneself(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SelfNomination>,
+) -> Answer {
     call.check_attempt_limit()?;
-    // Store the reply for retries. It holds the only copy of the nomination's secret, so it must not get lost.
+    // Store the reply for retries. It holds the only copy of the nomination's secret, so it must
+    // not get lost.
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let SelfNomination { unit, name, challenge, code, form } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
         let form = form.into();
-        let result = nominations::self_nominate(ctx, &path.poll, &identity, (&challenge, &code), &form)?;
-        result.map_or_else(|refusal| Ok(Err(refusal)), |created| Ok(Ok(reply::json(201, &CreatedNomination::from(created))?)))
+        let result =
+            nominations::self_nominate(ctx, &path.poll, &identity, (&challenge, &code), &form)?;
+        result.map_or_else(
+            |refusal| Ok(Err(refusal)),
+            |created| Ok(Ok(reply::json(201, &CreatedNomination::from(created))?)),
+        )
     })
     .await
 }
 
 /// Stand as a candidate, with an owner's pass.
 ///
-/// If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/own",
-    tag = "nominations", security(()),
-    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")), request_body = NominationForm,
-    responses((status = 201, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
-async fn submit_own_nomination(call: Call, path: PathParams<PublicPollPath>, body: Body<NominationForm>) -> Answer {
+/// If somebody has recommended the owner, this is their consent. The pass must come from a code to
+/// the owner's own phone.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/nominations/own",
+    tag = "nominations",
+    security(()),
+    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    request_body = NominationForm,
+    responses((
+        status = 201,
+        description = "The nomination",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
+async fn submit_own_nomination(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NominationForm>,
+) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     let response = call.write_anonymous_value(move |ctx| {
-        let (stored, poll) = nominations::submit_own(ctx, &path.poll, &secret, &body.read()?.into())?;
+        let (stored, poll) =
+            nominations::submit_own(ctx, &path.poll, &secret, &body.read()?.into())?;
         nominee_reply(201, stored, &poll)
     });
     call.to_response(Ok(response.await?))
 }
 
 /// Get one's newest nomination in a poll, with an owner's pass.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/nominations/own",
-    tag = "nominations", security(()),
-    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass; a remembered one will do")),
-    responses((status = 200, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/nominations/own",
+    tag = "nominations",
+    security(()),
+    params(
+        PublicPollPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The owner's pass; a remembered one will do"
+        )
+    ),
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
 async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -240,10 +322,27 @@ async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> An
 }
 
 /// Get the state of a nomination, as the nominee.
-#[utoipa::path(get, path = "/api/v1/public/nominations/{number}",
-    tag = "nominations", operation_id = "show", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
-    responses((status = 200, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/nominations/{number}",
+    tag = "nominations",
+    operation_id = "show",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The nomination's secret, or its nominee's pass"
+        )
+    ),
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
 async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
@@ -256,15 +355,36 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
 
 /// Change the nomination form, as the nominee.
 ///
-/// This is possible until the meeting is announced. The review then starts again. If the nomination was already published, it has
-/// to be published again for a full publication period.
-#[utoipa::path(put, path = "/api/v1/public/nominations/{number}",
-    tag = "nominations", operation_id = "amend", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass"),
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+/// This is possible until the meeting is announced. The review then starts again. If the nomination
+/// was already published, it has to be published again for a full publication period.
+#[utoipa::path(
+    put,
+    path = "/api/v1/public/nominations/{number}",
+    tag = "nominations",
+    operation_id = "amend",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The nomination's secret, or its nominee's pass"
+        ),
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = NominationForm,
-    responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
-async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<NominationForm>) -> Answer {
+    responses((
+        status = 200,
+        description = "Changed",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
+async fn update_nomination(
+    call: Call,
+    path: PathParams<NumberPath>,
+    body: Body<NominationForm>,
+) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     let version = call.if_match_version();
@@ -272,7 +392,8 @@ async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<
         nominations::find_by_secret(ctx, &path.number, &secret)?;
         let version = version?;
         let form = body.read()?.into();
-        let (stored, poll) = nominations::update_form(ctx, (&path.number, &secret), version, &form)?;
+        let (stored, poll) =
+            nominations::update_form(ctx, (&path.number, &secret), version, &form)?;
         nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))
@@ -280,19 +401,43 @@ async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<
 
 /// Upload the nominee's photo.
 ///
-/// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. The photo is reviewed with the
-/// form.
-#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/photo",
-    tag = "nominations", operation_id = "photo", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
-    responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
+/// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+/// The photo is reviewed with the form.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/nominations/{number}/photo",
+    tag = "nominations",
+    operation_id = "photo",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The nomination's secret, or its nominee's pass"
+        )
+    ),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((
+        status = 200,
+        description = "Changed",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
 async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     let number = path.number.clone();
     let secret_copy = secret.clone();
-    call.query_anonymous_value(move |ctx| Ok(nominations::find_by_secret(ctx, &number, &secret_copy).map(drop)?)).await?;
+    call.query_anonymous_value(move |ctx| {
+        Ok(nominations::find_by_secret(ctx, &number, &secret_copy).map(drop)?)
+    })
+    .await?;
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Visitor).await?;
     let response = call.write_anonymous_value(move |ctx| {
         let (stored, poll) = nominations::upload_photo(ctx, &path.number, &secret, &upload)?;
@@ -303,48 +448,98 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
 
 /// Withdraw a nomination, as the nominee.
 ///
-/// If it was never published, its personal data are erased at once. After the announcement the name stays on the ballot.
-#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/withdraw",
-    tag = "nominations", operation_id = "withdraw", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
-    responses((status = 204, description = "Withdrawn")))]
+/// If it was never published, its personal data are erased at once. After the announcement the name
+/// stays on the ballot.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/nominations/{number}/withdraw",
+    tag = "nominations",
+    operation_id = "withdraw",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The nomination's secret, or its nominee's pass"
+        )
+    ),
+    responses((status = 204, description = "Withdrawn"))
+)]
 async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
-    call.write_anonymous_value(move |ctx| Ok(nominations::withdraw(ctx, &path.number, &secret)?)).await?;
+    call.write_anonymous_value(move |ctx| Ok(nominations::withdraw(ctx, &path.number, &secret)?))
+        .await?;
     Ok(reply::send(reply::no_content()))
 }
 
 /// Request the code that is needed to accept a recommendation.
 ///
 /// The code is sent to the phone number that the roll lists for the nominee.
-#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/consent/code",
-    tag = "nominations", operation_id = "ask_consent", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The secret that came with the recommendation")),
-    responses((status = 202, description = "The code's id and limits", body = CodeSent)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/nominations/{number}/consent/code",
+    tag = "nominations",
+    operation_id = "ask_consent",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The secret that came with the recommendation"
+        )
+    ),
+    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+)]
 async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
-    let sent = call.write_anonymous_value(move |ctx| Ok(nominations::send_consent_code(ctx, &path.number, &secret)?)).await?;
+    let sent = call
+        .write_anonymous_value(move |ctx| {
+            Ok(nominations::send_consent_code(ctx, &path.number, &secret)?)
+        })
+        .await?;
     call.to_response(reply::json(202, &CodeSent::from(sent)))
 }
 
 /// Accept a recommendation and complete the form.
 ///
 /// Returns a new secret that the recommenders do not know. The old secret stops working.
-#[utoipa::path(post, path = "/api/v1/public/nominations/{number}/consent",
-    tag = "nominations", operation_id = "agree", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The secret that came with the recommendation")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/nominations/{number}/consent",
+    tag = "nominations",
+    operation_id = "agree",
+    security(()),
+    params(
+        NumberPath,
+        (
+            "Yepiao-Secret" = String,
+            Header,
+            description = "The secret that came with the recommendation"
+        )
+    ),
     request_body = Consent,
-    responses((status = 200, description = "Number and secret", body = CreatedNomination)))]
+    responses((status = 200, description = "Number and secret", body = CreatedNomination))
+)]
 async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Consent>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         nominations::find_by_secret(ctx, &path.number, &secret)?;
         let Consent { challenge, code, form } = body.read()?;
-        let result = nominations::accept_recommendation(ctx, (&path.number, &secret), (&challenge, &code), &form.into())?;
-        result.map_or_else(|refusal| Ok(Err(refusal)), |created| Ok(Ok(reply::json(200, &CreatedNomination::from(created))?)))
+        let result = nominations::accept_recommendation(
+            ctx,
+            (&path.number, &secret),
+            (&challenge, &code),
+            &form.into(),
+        )?;
+        result.map_or_else(
+            |refusal| Ok(Err(refusal)),
+            |created| Ok(Ok(reply::json(200, &CreatedNomination::from(created))?)),
+        )
     })
     .await
 }

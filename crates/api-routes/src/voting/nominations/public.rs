@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Candidate, WarningView, candidate_view};
-use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::voting::nominations::{self, order};
 use yepiao_store::voting::candidate_order::OrderRule;
 
@@ -25,7 +27,8 @@ struct PublicPhotoPath {
 struct CandidateList {
     #[schema(format = DateTime)]
     published_at: String,
-    /// SHA-256 of the candidates' canonical JSON. The announced package contains the same candidates.
+    /// SHA-256 of the candidates' canonical JSON. The announced package contains the same
+    /// candidates.
     digest: String,
     /// The candidates, in the published order.
     candidates: Vec<Candidate>,
@@ -57,9 +60,20 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the published candidates and the rule for their order.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates",
-    tag = "public", operation_id = "published", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The list", body = CandidateList, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/candidates",
+    tag = "public",
+    operation_id = "published",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The list",
+        body = CandidateList,
+        headers(("ETag" = String))
+    ))
+)]
 fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = nominations::list(ctx, &path.poll)?;
@@ -80,9 +94,15 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
 /// List the random draws for the order of candidates.
 ///
 /// Each draw was announced before its seed could be known, and anybody can verify it.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates/lots",
-    tag = "public", operation_id = "lots", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The lots", body = Lots, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/candidates/lots",
+    tag = "public",
+    operation_id = "lots",
+    security(()),
+    params(PublicPollPath),
+    responses((status = 200, description = "The lots", body = Lots, headers(("ETag" = String))))
+)]
 fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let items = order::public_draws(ctx, &path.poll)?.into_iter().map(Lot::from).collect();
@@ -91,11 +111,26 @@ fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 }
 
 /// Download a published candidate's photo.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
-    tag = "public", operation_id = "published_photo", security(()), params(PublicPhotoPath),
-    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
+    tag = "public",
+    operation_id = "published_photo",
+    security(()),
+    params(PublicPhotoPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "image/jpeg"
+    ))
+)]
 async fn download_photo(call: Call, path: PathParams<PublicPhotoPath>) -> Answer {
-    let bytes = call.query_anonymous_value(move |ctx| Ok(nominations::published_photo(ctx, &path.poll, &path.photo)?)).await?;
+    let bytes = call
+        .query_anonymous_value(move |ctx| {
+            Ok(nominations::published_photo(ctx, &path.poll, &path.photo)?)
+        })
+        .await?;
     let mut response = actix_web::HttpResponse::Ok();
     response.content_type("image/jpeg");
     response.insert_header((header::CACHE_CONTROL, "public, max-age=60"));

@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
-use yepiao_api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router,
+    add_routes, to_rfc3339,
+};
 use yepiao_assembly::nomination::review::{Reason, Review, Verdict};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::search::Search;
@@ -42,13 +45,14 @@ struct PhotoPath {
 struct NewReview {
     /// `accept` or `reject`.
     verdict: NewVerdict,
-    /// Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`, `owes_property_fee`,
-    /// `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`, `untrue_statement`, `conflict_of_office`,
-    /// `objection_upheld` or `local_rule`.
+    /// Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`,
+    /// `owes_property_fee`, `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`,
+    /// `untrue_statement`, `conflict_of_office`, `objection_upheld` or `local_rule`.
     #[serde(default)]
     #[schema(max_items = 11)]
     reasons: Vec<String>,
-    /// The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and `local_rule`.
+    /// The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and
+    /// `local_rule`.
     #[serde(default)]
     #[schema(max_length = 1000)]
     note: String,
@@ -108,10 +112,11 @@ struct Nominee {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     phone: Option<Zeroizing<String>>,
-    /// Whether the nominee's identity was verified with a code sent to the phone number on the roll.
+    /// Whether the nominee's identity was verified with a code sent to the phone number on the
+    /// roll.
     identified_by_code: bool,
-    /// When the staff last changed or first gave that number, if it was in the 90 days before the nomination or later. Somebody
-    /// else may then have got the code.
+    /// When the staff last changed or first gave that number, if it was in the 90 days before the
+    /// nomination or later. Somebody else may then have got the code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
@@ -143,14 +148,16 @@ struct NominationDetails {
     #[schema(nullable = false)]
     nominee: Option<Nominee>,
     photos: Vec<StoredPhoto>,
-    /// The staff roles that the nominee holds and must give up. Staff accounts are matched by phone number and by their seat on
-    /// the committee.
+    /// The staff roles that the nominee holds and must give up. Staff accounts are matched by phone
+    /// number and by their seat on the committee.
     #[schema(value_type = Vec<String>)]
     offices: Vec<Office>,
-    /// The roles of staff members with the same name as the nominee. The reviewer should check if it is the same person.
+    /// The roles of staff members with the same name as the nominee. The reviewer should check if
+    /// it is the same person.
     same_name: Vec<Role>,
-    /// What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot be accepted in this
-    /// by-election. `recalled`, `sold_flat`: left the committee for that reason. Missing otherwise.
+    /// What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
+    /// be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
+    /// reason. Missing otherwise.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seat: Option<nominations::SeatRemark>,
@@ -182,12 +189,15 @@ impl ListRow for NominationRow {
         ("withdrawn", ["已经退出", "Withdrawn"]),
     ];
     const OPEN: &'static [&'static str] = &["awaits_consent", "in_review"];
-    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |item| item.row.id.clone())];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Desc("newest", |item| item.row.id.clone())];
     const FILTERS: &'static [&'static str] = &["names"];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "Number"], |item| Cell::text(&item.row.number)),
         Column(["情况", "State"], Self::state_cell),
-        Column(["怎么报名的", "How"], |item| label_cell(ORIGIN_LABELS, item.row.origin.as_str())),
+        Column(["怎么报名的", "How"], |item| {
+            label_cell(ORIGIN_LABELS, item.row.origin.as_str())
+        }),
         Column(["报名时间", "Since"], |item| Cell::Time(item.row.created_at)),
     ];
 
@@ -216,15 +226,32 @@ const ORIGIN_LABELS: &[(&str, Text)] = &[
 ];
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_nominations, show_nomination, show_photo, review_nomination, reopen_review);
+    add_routes!(
+        router,
+        list_nominations,
+        show_nomination,
+        show_photo,
+        review_nomination,
+        reopen_review
+    );
 }
 
 /// List a poll's nominations.
 ///
-/// The list contains no personal data unless names are requested. Only the preparatory group and supervisors may get it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    tag = "nominations", operation_id = "list", params(PollPath, NamesQuery, ListQuery<NominationRow>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Nomination>))))]
+/// The list contains no personal data unless names are requested. Only the preparatory group and
+/// supervisors may get it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations",
+    operation_id = "list",
+    params(PollPath, NamesQuery, ListQuery<NominationRow>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<Nomination>)
+    ))
+)]
 fn list_nominations(
     call: Call,
     path: PathParams<PollPath>,
@@ -235,10 +262,12 @@ fn list_nominations(
     send_list(call, query.into_inner(), to_view, move |ctx, caller, list| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
         let selection = list.read(ctx, access, |ctx, access, [after], rows| {
-            let items = nominations::page(ctx, access, &path.poll, &after, rows)?.into_iter().map(|row| {
-                let nominee = if options.names { nominations::nominee(ctx, &row)? } else { None };
-                Ok(NominationRow { row, name: nominee.map(|(name, _)| name) })
-            });
+            let items =
+                nominations::page(ctx, access, &path.poll, &after, rows)?.into_iter().map(|row| {
+                    let nominee =
+                        if options.names { nominations::nominee(ctx, &row)? } else { None };
+                    Ok(NominationRow { row, name: nominee.map(|(name, _)| name) })
+                });
             items.collect()
         })?;
         Ok(selection.with_audit(Action::LookedAtNominees, |item| item.name.is_some()))
@@ -248,18 +277,32 @@ fn list_nominations(
 /// Get a nomination with its personal data.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
-    tag = "nominations", operation_id = "look", params(NominationPath),
-    responses((status = 200, description = "The nomination", body = NominationDetails, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
+    tag = "nominations",
+    operation_id = "look",
+    params(NominationPath),
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = NominationDetails,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
         let details = nominations::get_details(ctx, &access, &path.poll, &path.nomination)?;
         let version = details.stored.row.version;
-        let photos = details.photos.into_iter().map(|file| StoredPhoto { id: file.id, digest: file.digest });
+        let photos =
+            details.photos.into_iter().map(|file| StoredPhoto { id: file.id, digest: file.digest });
         let view = NominationDetails {
             nomination: details.stored.row.into(),
-            nominee: details.stored.content.map(|content| Nominee::new(content, details.phone_changed_at)),
+            nominee: details
+                .stored
+                .content
+                .map(|content| Nominee::new(content, details.phone_changed_at)),
             photos: photos.collect(),
             offices: details.offices,
             same_name: details.same_name_roles,
@@ -272,10 +315,20 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
 /// Download a nominee's photo.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
-    tag = "nominations", operation_id = "look_at_photo", params(PhotoPath),
-    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg",
-        headers(("Content-Disposition" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
+    tag = "nominations",
+    operation_id = "look_at_photo",
+    params(PhotoPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "image/jpeg",
+        headers(("Content-Disposition" = String))
+    ))
+)]
 async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
@@ -288,14 +341,31 @@ async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
 
 /// Review a nomination.
 ///
-/// The nomination is decided when two reviews have the same verdict. If the first two disagree, a third review decides. Only
-/// members of the preparatory group may review, and only if they are not candidates and did not recommend the nominee.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
-    tag = "nominations", operation_id = "review",
-    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+/// The nomination is decided when two reviews have the same verdict. If the first two disagree, a
+/// third review decides. Only members of the preparatory group may review, and only if they are not
+/// candidates and did not recommend the nominee.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
+    tag = "nominations",
+    operation_id = "review",
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
     request_body = NewReview,
-    responses((status = 200, description = "The reviewed nomination", body = Nomination, headers(("ETag" = String)))))]
-fn review_nomination(call: Call, path: PathParams<NominationPath>, body: Body<NewReview>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "The reviewed nomination",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn review_nomination(
+    call: Call,
+    path: PathParams<NominationPath>,
+    body: Body<NewReview>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
@@ -303,22 +373,45 @@ fn review_nomination(call: Call, path: PathParams<NominationPath>, body: Body<Ne
         let version = version?;
         let NewReview { verdict, reasons, note } = body.read()?;
         let review = (verdict == NewVerdict::Accept, reasons.as_slice(), note.as_str());
-        nomination_reply(nominations::review(ctx, &access, &path.poll, (&path.nomination, version), review)?)
+        nomination_reply(nominations::review(
+            ctx,
+            &access,
+            &path.poll,
+            (&path.nomination, version),
+            review,
+        )?)
     })
 }
 
 /// Reset a nomination's reviews.
 ///
 /// Use this after an objection or when there are new facts. The nomination is then reviewed again.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
-    tag = "nominations", operation_id = "reopen",
-    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
-    responses((status = 200, description = "The reopened nomination", body = Nomination, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
+    tag = "nominations",
+    operation_id = "reopen",
+    params(
+        NominationPath,
+        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+    ),
+    responses((
+        status = 200,
+        description = "The reopened nomination",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
 fn reopen_review(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
-        nomination_reply(nominations::reset_reviews(ctx, &access, &path.poll, (&path.nomination, version?))?)
+        nomination_reply(nominations::reset_reviews(
+            ctx,
+            &access,
+            &path.poll,
+            (&path.nomination, version?),
+        )?)
     })
 }

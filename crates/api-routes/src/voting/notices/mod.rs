@@ -1,4 +1,5 @@
-//! Notices (公告), for staff: draft, change and freeze them. [`postings`] records where they are posted.
+//! Notices (公告), for staff: draft, change and freeze them. [`postings`] records where they are
+//! posted.
 
 mod postings;
 mod public;
@@ -12,7 +13,10 @@ use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::render::print::notice_data;
 use yepiao_api::views::NoticePart;
-use yepiao_api::{Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes};
+use yepiao_api::{
+    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result,
+    Router, add_routes,
+};
 use yepiao_assembly::notice::{Kind, PartText, Window};
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
@@ -36,8 +40,9 @@ struct NoticePath {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewNotice {
-    /// `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`, `candidates`, `meeting`, `voting_opens`,
-    /// `reminder`, `extension`, `counting`, `result`, `first_committee_meeting`, `filing` or `correction`.
+    /// `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
+    /// `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
+    /// `first_committee_meeting`, `filing` or `correction`.
     #[schema(value_type = String, example = "meeting")]
     kind: Kind,
     /// For a `correction`: the digest of the frozen notice that it corrects.
@@ -75,63 +80,116 @@ struct SheetQuery {
 }
 
 impl SheetQuery {
-    /// Returns the audience (staff or public) for which the annexes are printed, or `None` if no annexes are wanted.
+    /// Returns the audience (staff or public) for which the annexes are printed, or `None` if no
+    /// annexes are wanted.
     fn annex_audience(&self, reader: Audience) -> Option<Audience> {
         (self.annexes != Some(false)).then_some(reader)
     }
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, list_notices, create_notice, show_notice, update_notice, discard_notice, freeze_notice, print_sheet);
+    add_routes!(
+        router,
+        list_notices,
+        create_notice,
+        show_notice,
+        update_notice,
+        discard_notice,
+        freeze_notice,
+        print_sheet
+    );
     postings::routes(router);
     public::routes(router);
 }
 
 /// Builds a reply that contains the notice and its version.
-fn notice_reply(ctx: &mut Context<'_>, poll: &polls::Poll, status: u16, notice: notices::Notice) -> Result<Reply> {
+fn notice_reply(
+    ctx: &mut Context<'_>,
+    poll: &polls::Poll,
+    status: u16,
+    notice: notices::Notice,
+) -> Result<Reply> {
     let version = notice.row.version;
     Ok(reply::with_version(reply::json(status, &Notice::new(ctx, poll, notice)?)?, version))
 }
 
 /// List a poll's notices.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    tag = "notices", operation_id = "list", params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<NoticeListItem>))))]
-fn list_notices(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices",
+    operation_id = "list",
+    params(PollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<NoticeListItem>)
+    ))
+)]
+fn list_notices(
+    call: Call,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let items = notices::page(ctx, &poll, &after, limit)?;
-        reply::json(200, &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from))
+        reply::json(
+            200,
+            &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from),
+        )
     })
 }
 
 /// Draft a notice from the poll's data.
 ///
-/// Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    tag = "notices", operation_id = "begin", params(PollPath), request_body = NewNotice,
-    responses((status = 201, description = "A draft", body = Notice, headers(("Location" = String), ("ETag" = String)))))]
+/// Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices",
+    operation_id = "begin",
+    params(PollPath),
+    request_body = NewNotice,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Notice,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
 fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let NewNotice { kind, corrects, .. } = body.read()?;
-        let notice = notices::create(ctx, &access, &poll, kind, corrects, host(service.public_url()))?;
-        let location = format!("/api/v1/communities/{}/polls/{}/notices/{}", path.community, path.poll, notice.row.id);
+        let notice =
+            notices::create(ctx, &access, &poll, kind, corrects, host(service.public_url()))?;
+        let location = format!(
+            "/api/v1/communities/{}/polls/{}/notices/{}",
+            path.community, path.poll, notice.row.id
+        );
         Ok(reply::with_header(notice_reply(ctx, &poll, 201, notice)?, "Location", location))
     })
 }
 
 /// Get a notice.
 ///
-/// For a draft, the reply lists what is still missing. For a frozen notice, it lists where the notice was posted.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices", operation_id = "show", params(NoticePath),
-    responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String)))))]
+/// For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+/// notice was posted.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "show",
+    params(NoticePath),
+    responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String))))
+)]
 fn show_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -143,19 +201,35 @@ fn show_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
 
 /// Get a notice as A4 pages to print, with its annexes.
 ///
-/// A draft is marked as a draft. Unlike the public page, this includes the published roll even after its publication period has
-/// ended. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet",
-    tag = "notices", operation_id = "sheet", params(NoticePath, SheetQuery),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
-fn print_sheet(call: Call, path: PathParams<NoticePath>, query: QueryParams<SheetQuery>) -> PendingAnswer {
+/// A draft is marked as a draft. Unlike the public page, this includes the published roll even
+/// after its publication period has ended. Canvassers have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet",
+    tag = "notices",
+    operation_id = "sheet",
+    params(NoticePath, SheetQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_sheet(
+    call: Call,
+    path: PathParams<NoticePath>,
+    query: QueryParams<SheetQuery>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok(reply::page_with_photos(
-            notice_data::render_notice(ctx, &service, &poll, &notice, query.annex_audience(Audience::Staff))?.to_html(),
+            notice_data::render_notice(
+                ctx,
+                &service,
+                &poll,
+                &notice,
+                query.annex_audience(Audience::Staff),
+            )?
+            .to_html(),
         ))
     })
 }
@@ -163,11 +237,20 @@ fn print_sheet(call: Call, path: PathParams<NoticePath>, query: QueryParams<Shee
 /// Change a draft's texts, dates or places.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices", operation_id = "change", params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "change",
+    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = NoticeDraft,
-    responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String)))))]
-fn update_notice(call: Call, path: PathParams<NoticePath>, body: Body<NoticeDraft, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String))))
+)]
+fn update_notice(
+    call: Call,
+    path: PathParams<NoticePath>,
+    body: Body<NoticeDraft, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -175,7 +258,13 @@ fn update_notice(call: Call, path: PathParams<NoticePath>, body: Body<NoticeDraf
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let version = version?;
         let NoticeDraft { window, parts, places, .. } = body.read()?;
-        let notice = notices::update(ctx, &access, notice, version, notices::DraftUpdate { window, parts, places })?;
+        let notice = notices::update(
+            ctx,
+            &access,
+            notice,
+            version,
+            notices::DraftUpdate { window, parts, places },
+        )?;
         notice_reply(ctx, &poll, 200, notice)
     })
 }
@@ -183,9 +272,14 @@ fn update_notice(call: Call, path: PathParams<NoticePath>, body: Body<NoticeDraf
 /// Discard a draft.
 ///
 /// Only the preparatory group may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices", operation_id = "discard", params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 204, description = "Deleted")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "discard",
+    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 204, description = "Deleted"))
+)]
 fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -199,10 +293,16 @@ fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
 
 /// Freeze a draft.
 ///
-/// The notice becomes public and never changes again. Mistakes are corrected by another notice. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
-    tag = "notices", operation_id = "freeze", params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String)))))]
+/// The notice becomes public and never changes again. Mistakes are corrected by another notice.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
+    tag = "notices",
+    operation_id = "freeze",
+    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String))))
+)]
 fn freeze_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {

@@ -8,7 +8,10 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
-use yepiao_api::{Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
+    add_routes,
+};
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files;
@@ -31,7 +34,8 @@ struct PostingPath {
     posting: String,
 }
 
-/// Query parameters for reporting whether a notice is posted at a place. The request body is a photo of that place.
+/// Query parameters for reporting whether a notice is posted at a place. The request body is a
+/// photo of that place.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -39,7 +43,8 @@ struct ObservationQuery {
     /// One of the notice's places.
     #[param(value_type = String, max_length = 60)]
     place: Option<String>,
-    /// What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down` (staff removed it).
+    /// What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down`
+    /// (staff removed it).
     #[param(value_type = String, example = "hangs")]
     seen: Option<String>,
     /// When the place was checked (RFC 3339). Defaults to now.
@@ -82,10 +87,19 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// List the posting records of a frozen notice.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    tag = "notices", operation_id = "postings", params(NoticePath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>))))]
-fn list_postings(call: Call, path: PathParams<NoticePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices",
+    operation_id = "postings",
+    params(NoticePath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>)))
+)]
+fn list_postings(
+    call: Call,
+    path: PathParams<NoticePath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let limit = page.fetch_limit()?;
@@ -99,12 +113,22 @@ fn list_postings(call: Call, path: PathParams<NoticePath>, page: QueryParams<Pag
 
 /// Record that a frozen notice is posted or is no longer there.
 ///
-/// The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. A posting record cannot be
-/// changed. Only the preparatory group, supervisors and canvassers may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    tag = "notices", operation_id = "post", params(NoticePath, ObservationQuery),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
-    responses((status = 201, description = "Recorded", body = Posting)))]
+/// The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
+/// A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices",
+    operation_id = "post",
+    params(NoticePath, ObservationQuery),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((status = 201, description = "Recorded", body = Posting))
+)]
 async fn record_posting(
     call: Call,
     path: PathParams<NoticePath>,
@@ -114,24 +138,47 @@ async fn record_posting(
     let path_copy = path.clone();
     let now = call.service().now();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::PostNotices)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path_copy.community,
+            &path_copy.poll,
+            Right::PostNotices,
+        )?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         Ok(notices::load(ctx, &poll, &path_copy.notice).map(drop)?)
     })
     .await?;
-    let invalid_field = |field| call.problem(Refusal::Field { field, reason: FieldFault::Unknown }.into());
-    let at = query.at.as_deref().map_or(Some(now), parse_rfc3339).ok_or_else(|| invalid_field("at"))?;
+    let invalid_field =
+        |field| call.problem(Refusal::Field { field, reason: FieldFault::Unknown }.into());
+    let at =
+        query.at.as_deref().map_or(Some(now), parse_rfc3339).ok_or_else(|| invalid_field("at"))?;
     let status = query.seen.as_deref().and_then(Seen::of).ok_or_else(|| invalid_field("seen"))?;
     let ObservationQuery { place, at: raw_time, .. } = query.into_inner();
     let place = place.ok_or_else(|| invalid_field("place"))?;
     let photo = call.receive_upload(payload, files::Kind::Posting, Uploader::Staff).await?;
-    let request_bytes = Bytes::from(format!("{place}|{}|{}|{}", status.word(), raw_time.unwrap_or_default(), photo.digest()));
+    let request_bytes = Bytes::from(format!(
+        "{place}|{}|{}|{}",
+        status.word(),
+        raw_time.unwrap_or_default(),
+        photo.digest()
+    ));
     call.write_signed_in(request_bytes, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
-        reply::json(201, &Posting::from(notices::record_posting_check(ctx, &access, &notice, observation, &photo)?))
+        reply::json(
+            201,
+            &Posting::from(notices::record_posting_check(
+                ctx,
+                &access,
+                &notice,
+                observation,
+                &photo,
+            )?),
+        )
     })
     .await
 }
@@ -139,12 +186,22 @@ async fn record_posting(
 /// Get the photo of a posting record.
 ///
 /// The access is recorded in the audit log.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
-    tag = "notices", params(PostingPath),
-    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
+    tag = "notices",
+    params(PostingPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "image/jpeg"
+    ))
+)]
 async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok::<_, Failure>(notices::open_photo(ctx, &access, &notice, &path.posting)?)

@@ -1,5 +1,6 @@
-//! Public routes that return a frozen notice as data, as its original bytes, as text or as a printable page. A notice is
-//! identified by the digest printed on it, so people can compare the printed copy with the original.
+//! Public routes that return a frozen notice as data, as its original bytes, as text or as a
+//! printable page. A notice is identified by the digest printed on it, so people can compare the
+//! printed copy with the original.
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
@@ -7,7 +8,8 @@ use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::notice_data;
 use yepiao_api::{
-    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes,
+    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
+    Router, add_routes,
 };
 use yepiao_flows::voting::notices::{self, Audience, Notice};
 use yepiao_flows::voting::polls;
@@ -29,22 +31,45 @@ pub(super) fn routes(router: &mut Router) {
 /// List a poll's frozen notices.
 ///
 /// They are listed from the first one on, also while the poll itself is not public yet.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/notices",
-    tag = "public", operation_id = "notices", security(()), params(PublicPollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<NoticeListItem>))))]
-fn list_notices(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/notices",
+    tag = "public",
+    operation_id = "notices",
+    security(()),
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<NoticeListItem>)
+    ))
+)]
+fn list_notices(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
-        reply::json(200, &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from))
+        reply::json(
+            200,
+            &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from),
+        )
     })
 }
 
 /// Get a frozen notice and where it was posted.
-#[utoipa::path(get, path = "/api/v1/public/notices/{digest}",
-    tag = "public", operation_id = "notice", security(()), params(PublicNoticePath),
-    responses((status = 200, description = "The notice", body = PublicNotice)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}",
+    tag = "public",
+    operation_id = "notice",
+    security(()),
+    params(PublicNoticePath),
+    responses((status = 200, description = "The notice", body = PublicNotice))
+)]
 fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let notice = notices::load_public(ctx, &path.digest)?;
@@ -52,25 +77,41 @@ fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer 
     })
 }
 
-async fn load_public_notice(call: &Call, digest: String) -> Result<Notice, yepiao_api::http::problem::Problem> {
-    call.query_anonymous_value(move |ctx| Ok::<_, Failure>(notices::load_public(ctx, &digest)?)).await
+async fn load_public_notice(
+    call: &Call,
+    digest: String,
+) -> Result<Notice, yepiao_api::http::problem::Problem> {
+    call.query_anonymous_value(move |ctx| Ok::<_, Failure>(notices::load_public(ctx, &digest)?))
+        .await
 }
 
 /// Download the exact bytes of the notice.
 ///
 /// Its digest is computed from these bytes.
-#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/frozen",
-    tag = "public", operation_id = "notice_frozen", security(()), params(PublicNoticePath),
-    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}/frozen",
+    tag = "public",
+    operation_id = "notice_frozen",
+    security(()),
+    params(PublicNoticePath),
+    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
+)]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice = load_public_notice(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))
 }
 
 /// Get the notice as plain text.
-#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/text",
-    tag = "public", operation_id = "notice_text", security(()), params(PublicNoticePath),
-    responses((status = 200, description = "The text", body = String, content_type = "text/plain")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}/text",
+    tag = "public",
+    operation_id = "notice_text",
+    security(()),
+    params(PublicNoticePath),
+    responses((status = 200, description = "The text", body = String, content_type = "text/plain"))
+)]
 async fn show_text(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
     let notice = load_public_notice(&call, path.digest.clone()).await?;
     Ok(HttpResponse::Ok().content_type("text/plain; charset=utf-8").body(notice.text.plain()))
@@ -78,17 +119,38 @@ async fn show_text(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
 
 /// Get the notice as A4 pages to print.
 ///
-/// The notice's annexes are appended while they are public. An annex can be the roll by building, the full texts, the candidates,
-/// a sample ballot or the result.
-#[utoipa::path(get, path = "/api/v1/public/notices/{digest}/print",
-    tag = "public", operation_id = "notice_print", security(()), params(PublicNoticePath, SheetQuery),
-    responses((status = 200, description = "An HTML page with a print button", body = String, content_type = "text/html")))]
-async fn print_notice(call: Call, path: PathParams<PublicNoticePath>, query: QueryParams<SheetQuery>) -> Answer {
+/// The notice's annexes are appended while they are public. An annex can be the roll by building,
+/// the full texts, the candidates, a sample ballot or the result.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}/print",
+    tag = "public",
+    operation_id = "notice_print",
+    security(()),
+    params(PublicNoticePath, SheetQuery),
+    responses((
+        status = 200,
+        description = "An HTML page with a print button",
+        body = String,
+        content_type = "text/html"
+    ))
+)]
+async fn print_notice(
+    call: Call,
+    path: PathParams<PublicNoticePath>,
+    query: QueryParams<SheetQuery>,
+) -> Answer {
     let service = call.shared_service();
     let document = call.query_anonymous_value(move |ctx| {
         let notice = notices::load_public(ctx, &path.digest)?;
         let poll = polls::load_as_system(ctx, &notice.row.poll_id)?;
-        Ok(notice_data::render_notice(ctx, &service, &poll, &notice, query.annex_audience(Audience::Public))?)
+        Ok(notice_data::render_notice(
+            ctx,
+            &service,
+            &poll,
+            &notice,
+            query.annex_audience(Audience::Public),
+        )?)
     });
     let (html, policy) = document.await?.to_html_with_policy();
     Ok(HttpResponse::Ok()

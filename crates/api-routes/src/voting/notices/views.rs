@@ -65,7 +65,8 @@ impl From<InvalidField> for DraftProblem {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Hung)]
 pub(super) struct PostingStatus {
-    /// Since when the notice has been posted at all required places. Omitted if it is not posted at one of them.
+    /// Since when the notice has been posted at all required places. Omitted if it is not posted at
+    /// one of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     since: Option<String>,
@@ -77,7 +78,11 @@ pub(super) struct PostingStatus {
 
 impl From<PostingSummary> for PostingStatus {
     fn from(summary: PostingSummary) -> Self {
-        Self { since: summary.since.map(to_rfc3339), missing: summary.missing, interrupted: summary.interrupted }
+        Self {
+            since: summary.since.map(to_rfc3339),
+            missing: summary.missing,
+            interrupted: summary.interrupted,
+        }
     }
 }
 
@@ -91,8 +96,9 @@ pub(super) struct Notice {
     #[schema(nullable = false)]
     window: Option<DateRange>,
     parts: Vec<NoticePart>,
-    /// The digests of the documents that the notice publishes, in the form in which they are printed on the notice. They are
-    /// computed when the draft is created, and again when it is frozen.
+    /// The digests of the documents that the notice publishes, in the form in which they are
+    /// printed on the notice. They are computed when the draft is created, and again when it is
+    /// frozen.
     names: Vec<String>,
     /// Digest of the notice that this one corrects.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -130,7 +136,11 @@ fn to_date_range(window: notice::Window) -> DateRange {
 }
 
 fn title(text: &notice::Notice) -> String {
-    text.parts.iter().find(|part| part.part == notice::Part::Title).map(|part| part.text.clone()).unwrap_or_default()
+    text.parts
+        .iter()
+        .find(|part| part.part == notice::Part::Title)
+        .map(|part| part.text.clone())
+        .unwrap_or_default()
 }
 
 impl From<notices::Notice> for NoticeListItem {
@@ -147,9 +157,19 @@ impl From<notices::Notice> for NoticeListItem {
 
 impl Notice {
     /// Converts a notice, and adds its problems and its posting status.
-    pub(super) fn new(ctx: &mut Context<'_>, poll: &polls::Poll, notice: notices::Notice) -> Result<Self> {
-        let missing = notices::list_draft_faults(ctx, poll, &notice)?.into_iter().map(DraftProblem::from).collect();
-        let warnings = notices::warnings(ctx, poll, &notice).iter().flat_map(notice::period::PeriodFault::words).collect();
+    pub(super) fn new(
+        ctx: &mut Context<'_>,
+        poll: &polls::Poll,
+        notice: notices::Notice,
+    ) -> Result<Self> {
+        let missing = notices::list_draft_faults(ctx, poll, &notice)?
+            .into_iter()
+            .map(DraftProblem::from)
+            .collect();
+        let warnings = notices::warnings(ctx, poll, &notice)
+            .iter()
+            .flat_map(notice::period::PeriodFault::words)
+            .collect();
         let now = ctx.now;
         let posting_status = notices::posting_summary(ctx, &notice, now)?.map(PostingStatus::from);
         Ok(Self {
@@ -204,7 +224,8 @@ pub(super) struct PublicNotice {
 impl PublicNotice {
     pub(super) fn new(ctx: &mut Context<'_>, notice: notices::Notice) -> Result<Self> {
         let now = ctx.now;
-        let posting_status = notices::posting_summary(ctx, &notice, now)?.ok_or(yepiao_flows::Error::NotFound)?;
+        let posting_status =
+            notices::posting_summary(ctx, &notice, now)?.ok_or(yepiao_flows::Error::NotFound)?;
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             digest: notice.row.digest.unwrap_or_default(),

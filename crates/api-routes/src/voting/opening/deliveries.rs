@@ -7,17 +7,24 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::voters::SlipListItem;
-use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, parse_cursor_key};
+use yepiao_api::{
+    Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
+    parse_cursor_key,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::{register, visits};
-use yepiao_flows::voting::opening::deliveries::{self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary};
+use yepiao_flows::voting::opening::deliveries::{
+    self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary,
+};
 use yepiao_flows::voting::opening::to_address;
 use yepiao_flows::voting::polls;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list};
+use crate::list::{
+    Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
+};
 
 /// A delivery to be recorded.
 #[derive(Deserialize, ToSchema)]
@@ -71,7 +78,8 @@ struct DeliveryMistake {
     because: CorrectionReason,
 }
 
-/// Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery record sets that state.
+/// Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
+/// record sets that state.
 #[derive(Serialize, ToSchema)]
 #[schema(as = SlipsOfStair)]
 struct StairSlipCounts {
@@ -130,7 +138,9 @@ impl ListRow for SlipSummary {
     const OPEN: &'static [&'static str] = &["waiting", "not_sent", "void"];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("voter"),
-        Order::Desc("newest", |slip| pad_for_sorting(slip.delivery().map_or(0, |record| record.row.handed_at))),
+        Order::Desc("newest", |slip| {
+            pad_for_sorting(slip.delivery().map_or(0, |record| record.row.handed_at))
+        }),
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["业主序号", "Voter"], |slip| Cell::Number(slip.number)),
@@ -138,9 +148,13 @@ impl ListRow for SlipSummary {
         Column(["业主", "Owner"], |slip| Cell::text(&slip.name)),
         Column(["情况", "State"], Self::state_cell),
         Column(["送达方式", "How"], |slip| {
-            Cell::from_option(slip.delivery(), |record| label_cell(METHOD_LABELS, record.row.how.as_str()))
+            Cell::from_option(slip.delivery(), |record| {
+                label_cell(METHOD_LABELS, record.row.how.as_str())
+            })
         }),
-        Column(["送达时间", "When"], |slip| Cell::from_option(slip.delivery(), |record| Cell::Time(record.row.handed_at))),
+        Column(["送达时间", "When"], |slip| {
+            Cell::from_option(slip.delivery(), |record| Cell::Time(record.row.handed_at))
+        }),
     ];
     const FILTERS: &'static [&'static str] = &["building", "stair", "waiting"];
 
@@ -163,18 +177,35 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Record the delivery of a slip (送达).
 ///
-/// The people who delivered the slip or recorded the delivery are no longer allowed to confirm this voter's identity. Tellers and
-/// the preparatory group may record deliveries, and so may canvassers for their own buildings.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    tag = "slips", operation_id = "deliver", params(PollPath), request_body = NewDelivery,
-    responses((status = 201, description = "Recorded", body = CreatedDelivery)))]
-fn record_delivery(call: Call, path: PathParams<PollPath>, body: Body<NewDelivery>) -> PendingAnswer {
+/// The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
+/// voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
+/// for their own buildings.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips",
+    operation_id = "deliver",
+    params(PollPath),
+    request_body = NewDelivery,
+    responses((status = 201, description = "Recorded", body = CreatedDelivery))
+)]
+fn record_delivery(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewDelivery>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
         let at = at.map(|at| parse_time_field("at", &at)).transpose()?;
-        let (row, home) = deliveries::record_delivery(ctx, &access, &poll, DeliveryReport { serial, method, at, delivered_by })?;
+        let (row, home) = deliveries::record_delivery(
+            ctx,
+            &access,
+            &poll,
+            DeliveryReport { serial, method, at, delivered_by },
+        )?;
         let created = CreatedDelivery {
             id: row.id,
             number: row.number,
@@ -190,14 +221,26 @@ fn record_delivery(call: Call, path: PathParams<PollPath>, body: Body<NewDeliver
 
 /// Mark a delivery record as wrong.
 ///
-/// The slip then counts as not delivered. The record is kept, and the people named in it still must not confirm the voter's
-/// identity. Only the person who delivered the slip, the person who recorded the delivery, and the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
-    tag = "slips", operation_id = "take_back", params(DeliveryPath), request_body = DeliveryMistake,
-    responses((status = 204, description = "Marked as wrong")))]
-fn withdraw_delivery(call: Call, path: PathParams<DeliveryPath>, body: Body<DeliveryMistake>) -> PendingAnswer {
+/// The slip then counts as not delivered. The record is kept, and the people named in it still must
+/// not confirm the voter's identity. Only the person who delivered the slip, the person who
+/// recorded the delivery, and the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
+    tag = "slips",
+    operation_id = "take_back",
+    params(DeliveryPath),
+    request_body = DeliveryMistake,
+    responses((status = 204, description = "Marked as wrong"))
+)]
+fn withdraw_delivery(
+    call: Call,
+    path: PathParams<DeliveryPath>,
+    body: Body<DeliveryMistake>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         visits::withdraw_delivery(ctx, &access, &poll, &path.delivery, body.read()?.because)?;
         Ok(reply::no_content())
@@ -207,28 +250,66 @@ fn withdraw_delivery(call: Call, path: PathParams<DeliveryPath>, body: Body<Deli
 /// Count delivered and undelivered slips by building and stair.
 ///
 /// Canvassers get only their assigned buildings.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    tag = "slips", operation_id = "by_stair", params(PollPath), responses((status = 200, description = "Numbers by stair", body = DeliveriesByStair)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips",
+    operation_id = "by_stair",
+    params(PollPath),
+    responses((status = 200, description = "Numbers by stair", body = DeliveriesByStair))
+)]
 fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let stairs = deliveries::count_slips_by_stair(ctx, &access, &poll)?.into_iter().map(|((building, stair), counts)| {
-            let deliveries::StairCounts { in_person, household, letterbox, post, sent, send_failed: not_sent, waiting, voided } =
-                counts;
-            StairSlipCounts { building, stair, in_person, household, letterbox, post, sent, not_sent, waiting, without: voided }
-        });
+        let stairs = deliveries::count_slips_by_stair(ctx, &access, &poll)?.into_iter().map(
+            |((building, stair), counts)| {
+                let deliveries::StairCounts {
+                    in_person,
+                    household,
+                    letterbox,
+                    post,
+                    sent,
+                    send_failed: not_sent,
+                    waiting,
+                    voided,
+                } = counts;
+                StairSlipCounts {
+                    building,
+                    stair,
+                    in_person,
+                    household,
+                    letterbox,
+                    post,
+                    sent,
+                    not_sent,
+                    waiting,
+                    without: voided,
+                }
+            },
+        );
         reply::json(200, &DeliveriesByStair { stairs: stairs.collect() })
     })
 }
 
 /// List each voter's slip with its delivery records.
 ///
-/// The list shows which slips are still to be delivered, and serves as proof of delivery for the others. Canvassers get only
-/// their assigned buildings. The filter `open` leaves out the homes in `served`, which got a paper ballot or a public notice.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
-    tag = "slips", operation_id = "list", params(PollPath, DeliveriesQuery, ListQuery<SlipSummary>),
-    responses((status = 200, description = "A page, in the order of the roll", body = inline(ListPage<SlipListItem>))))]
+/// The list shows which slips are still to be delivered, and serves as proof of delivery for the
+/// others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
+/// `served`, which got a paper ballot or a public notice.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
+    tag = "slips",
+    operation_id = "list",
+    params(PollPath, DeliveriesQuery, ListQuery<SlipSummary>),
+    responses((
+        status = 200,
+        description = "A page, in the order of the roll",
+        body = inline(ListPage<SlipListItem>)
+    ))
+)]
 fn list_deliveries(
     call: Call,
     path: PathParams<PollPath>,
@@ -236,7 +317,8 @@ fn list_deliveries(
     query: QueryParams<ListQuery<SlipSummary>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), SlipListItem::from, move |ctx, caller, list| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let filter = deliveries::Filter {
             building: params.building.as_deref(),

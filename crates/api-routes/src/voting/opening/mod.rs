@@ -1,4 +1,5 @@
-//! Preparation of the voting: trustees, voters, credentials, slips and deliveries. Creating `opening.json` locks this setup.
+//! Preparation of the voting: trustees, voters, credentials, slips and deliveries. Creating
+//! `opening.json` locks this setup.
 
 mod deliveries;
 mod slips;
@@ -11,7 +12,9 @@ use utoipa::ToSchema;
 use yepiao_api::background::counting::readers;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes,
+};
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::schedule;
@@ -27,8 +30,8 @@ struct NewOpening {
     /// The latest time to which the voting may be extended. If omitted, it cannot be extended.
     #[schema(format = DateTime, max_length = 40, nullable = false)]
     extend_until: Option<String>,
-    /// Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
-    /// remarks on each party that is named here.
+    /// Independent parties that are to cosign the public log. The service collects no cosignatures,
+    /// so the audit of its record remarks on each party that is named here.
     #[serde(default)]
     #[schema(max_items = 8)]
     cosigners: Vec<NewCosigner>,
@@ -101,7 +104,11 @@ pub(crate) fn routes(router: &mut Router) {
     deliveries::routes(router);
 }
 
-fn opening_reply(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<yepiao_flows::accounts::idempotency::Reply> {
+fn opening_reply(
+    status: u16,
+    row: &Row,
+    timers: Vec<schedule::Timer>,
+) -> Result<yepiao_flows::accounts::idempotency::Reply> {
     let to_step = |timer: schedule::Timer| ScheduledStep {
         action: timer.action,
         at: to_rfc3339(timer.due_at),
@@ -119,12 +126,23 @@ fn opening_reply(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result
 
 /// Prepare the opening.
 ///
-/// This locks all decisions made before the voting. Only the chair may do this, and only once. The poll then opens automatically
-/// at the announced time, if the posting records show that the meeting notice was posted for long enough.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    tag = "opening", operation_id = "prepare", params(PollPath), request_body = NewOpening,
-    responses((status = 201, description = "Prepared", body = OpeningView)))]
-fn prepare_opening(call: Call, path: PathParams<PollPath>, body: Body<NewOpening>) -> PendingAnswer {
+/// This locks all decisions made before the voting. Only the chair may do this, and only once. The
+/// poll then opens automatically at the announced time, if the posting records show that the
+/// meeting notice was posted for long enough.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening",
+    operation_id = "prepare",
+    params(PollPath),
+    request_body = NewOpening,
+    responses((status = 201, description = "Prepared", body = OpeningView))
+)]
+fn prepare_opening(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewOpening>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -133,8 +151,13 @@ fn prepare_opening(call: Call, path: PathParams<PollPath>, body: Body<NewOpening
         let NewOpening { extend_until, cosigners } = body.read()?;
         let options = opening::OpeningOptions {
             host: service.host(),
-            extend_until: extend_until.map(|until| parse_time_field("extend_until", &until)).transpose()?,
-            cosigners: cosigners.into_iter().map(|cosigner| (cosigner.name, cosigner.key)).collect(),
+            extend_until: extend_until
+                .map(|until| parse_time_field("extend_until", &until))
+                .transpose()?,
+            cosigners: cosigners
+                .into_iter()
+                .map(|cosigner| (cosigner.name, cosigner.key))
+                .collect(),
         };
         let row = opening::prepare(ctx, &access, &poll, &options)?;
         opening_reply(201, &row, schedule::list_timers(ctx, &path.poll)?)
@@ -142,8 +165,14 @@ fn prepare_opening(call: Call, path: PathParams<PollPath>, body: Body<NewOpening
 }
 
 /// Get the opening and the times at which the poll opens and closes.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    tag = "opening", operation_id = "show", params(PollPath), responses((status = 200, description = "The opening", body = OpeningView)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The opening", body = OpeningView))
+)]
 fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -155,10 +184,17 @@ fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Extend the voting (延期).
 ///
-/// The chair may do this once, before the voting ends, up to the limit set in the opening. It is recorded in the public log.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/extend",
-    tag = "opening", operation_id = "extend", params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
-    request_body = NewEnd, responses((status = 200, description = "Extended", body = VotingEnd)))]
+/// The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+/// recorded in the public log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/extend",
+    tag = "opening",
+    operation_id = "extend",
+    params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+    request_body = NewEnd,
+    responses((status = 200, description = "Extended", body = VotingEnd))
+)]
 fn extend_voting(call: Call, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -182,11 +218,17 @@ struct OpeningFilePath {
 
 /// Download one of the files that were locked before the voting in a public poll.
 ///
-/// The exact bytes are returned, and they never change. `people.json` and `area.json` list every voter, and are public only while
-/// the election record is public.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/opening/{file}",
-    tag = "public", operation_id = "file", security(()), params(OpeningFilePath),
-    responses((status = 200, description = "The file", body = Object, headers(("ETag" = String)))))]
+/// The exact bytes are returned, and they never change. `people.json` and `area.json` list every
+/// voter, and are public only while the election record is public.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/opening/{file}",
+    tag = "public",
+    operation_id = "file",
+    security(()),
+    params(OpeningFilePath),
+    responses((status = 200, description = "The file", body = Object, headers(("ETag" = String))))
+)]
 async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer {
     let is_public = match ["people.json", "area.json"].into_iter().find(|list| *list == path.file) {
         Some(list) => readers::authorize_download(&call, &path.poll, list).await?,
@@ -194,7 +236,8 @@ async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer 
     };
     call.query_anonymous(move |ctx| {
         polls::load_public(ctx, &path.poll)?;
-        let response = reply::raw(opening::file(ctx, &path.poll, &path.file)?.ok_or(Error::NotFound)?);
+        let response =
+            reply::raw(opening::file(ctx, &path.poll, &path.file)?.ok_or(Error::NotFound)?);
         Ok(if is_public { reply::with_one_minute_cache(response) } else { response })
     })
     .await

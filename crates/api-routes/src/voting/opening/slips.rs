@@ -10,7 +10,10 @@ use yepiao_api::render::print::slips::{Header, SlipData, SlipDocument, SlipSize}
 use yepiao_api::render::qr;
 use yepiao_api::views::Message;
 use yepiao_api::views::voters::VoterQuery;
-use yepiao_api::{Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
+    add_routes,
+};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::beginning;
 use yepiao_flows::accounts::access::{Caller, CommunityAccess};
@@ -25,8 +28,8 @@ use yepiao_flows::voting::{polls, shares};
 use yepiao_flows::{Context, Error, Refusal, ResultExt as _, Right};
 use zeroize::Zeroizing;
 
-/// Selects the slips to print, and sets the contact details printed on them for owners who do not vote by phone. By default, the
-/// slips show the poll's own contact details and ballot boxes.
+/// Selects the slips to print, and sets the contact details printed on them for owners who do not
+/// vote by phone. By default, the slips show the poll's own contact details and ballot boxes.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = SheetAsked)]
@@ -78,7 +81,8 @@ struct SlipView {
     area: i64,
     /// The serial: `ABCD-EFGH`.
     serial: String,
-    /// The link for the QR code. Missing if an external authority generates the credentials and prints the slips.
+    /// The link for the QR code. Missing if an external authority generates the credentials and
+    /// prints the slips.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     link: Option<String>,
@@ -108,10 +112,17 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Get slips for printing.
 ///
-/// If the service generates the credentials, the request is logged as an access to credentials. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
-    tag = "slips", operation_id = "print", params(PollPath), request_body = VoterQuery,
-    responses((status = 200, description = "A page, in the order of the roll", body = SlipList)))]
+/// If the service generates the credentials, the request is logged as an access to credentials.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
+    tag = "slips",
+    operation_id = "print",
+    params(PollPath),
+    request_body = VoterQuery,
+    responses((status = 200, description = "A page, in the order of the roll", body = SlipList))
+)]
 fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -136,20 +147,29 @@ fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
 
 /// Get a printable page of slips.
 ///
-/// Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one slip in a large font, with
-/// pictures. Only the chair may do this. If an authority generates the credentials, it prints the slips instead.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
-    tag = "slips", operation_id = "sheet", params(PollPath), request_body = SheetRequest,
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+/// Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
+/// slip in a large font, with pictures. Only the chair may do this. If an authority generates the
+/// credentials, it prints the slips instead.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
+    tag = "slips",
+    operation_id = "sheet",
+    params(PollPath),
+    request_body = SheetRequest,
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetRequest>) -> Answer {
     let service = call.shared_service();
     let body_copy = body.clone();
     let pending = call.write_signed_in_reply(body_copy.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } = body.read()?;
-        let check_line =
-            |field, text: Option<String>| text.map(|text| fields::line(field, &text, polls::MAX_LINE_LEN)).transpose();
+        let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } =
+            body.read()?;
+        let check_line = |field, text: Option<String>| {
+            text.map(|text| fields::line(field, &text, polls::MAX_LINE_LEN)).transpose()
+        };
         let mut boxes = polls::validate_box_places(&boxes)?;
         let mut contact = check_line("contact", contact)?;
         let mut hours = check_line("hours", hours)?;
@@ -159,45 +179,92 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             contact = contact.or_else(|| Some(poll_contact.format_line()));
             boxes = if boxes.is_empty() { poll_contact.boxes.clone() } else { boxes };
         }
-        let printed_slips = slips::load_for_printing(ctx, &access, &poll, &VoterFilter { building, stair, number }, &numbers)?;
+        let printed_slips = slips::load_for_printing(
+            ctx,
+            &access,
+            &poll,
+            &VoterFilter { building, stair, number },
+            &numbers,
+        )?;
         let community = communities::get(ctx, &access)?;
         let share_table = shares::find_table(ctx, &poll)?;
         let mut slips = Vec::with_capacity(printed_slips.len());
         for slip in printed_slips {
             let fragment = slip.fragment.ok_or(Refusal::MadeByAuthority)?;
-            let link = Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, *fragment));
-            let share = share_table.as_ref().and_then(|table| describe_own_shares(&table.list_by_voter(slip.number)));
-            slips.push(SlipData { room: label_unit(&slip.unit), name: slip.name, serial: slip.serial, link, share });
+            let link =
+                Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, *fragment));
+            let share = share_table
+                .as_ref()
+                .and_then(|table| describe_own_shares(&table.list_by_voter(slip.number)));
+            slips.push(SlipData {
+                room: label_unit(&slip.unit),
+                name: slip.name,
+                serial: slip.serial,
+                link,
+                share,
+            });
         }
         let calendar = &poll.rules.rules().calendar.value;
-        // The start date is printed without the year, like the end date. A delayed start has at most an expected day.
-        let from = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now)).and_then(|at| beginning(calendar, at));
+        // The start date is printed without the year, like the end date. A delayed start has at
+        // most an expected day.
+        let from = poll
+            .course
+            .begins()
+            .filter(|_| !poll.is_start_delayed(ctx.now))
+            .and_then(|at| beginning(calendar, at));
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
-        let from = from.or_else(|| poll.find_expected_start(ctx.now).map(|day| format!("预计{}月{}日", day.month(), day.day())));
+        let from = from.or_else(|| {
+            poll.find_expected_start(ctx.now)
+                .map(|day| format!("预计{}月{}日", day.month(), day.day()))
+        });
         let until = polls::format_voting_end(&poll).unwrap_or_default();
         let title = poll.title_with_extent();
         let community = community.name;
         let host = service.host();
         let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;
         let is_paper_only = !poll.rules.rules().takes_electronic_votes();
-        let header = Header { title, community, host, letterhead, size, is_paper_only, from, until, boxes, contact, hours };
-        // This fails only if the link is too long for a QR code, which cannot happen with a valid host name.
+        let header = Header {
+            title,
+            community,
+            host,
+            letterhead,
+            size,
+            is_paper_only,
+            from,
+            until,
+            boxes,
+            contact,
+            hours,
+        };
+        // This fails only if the link is too long for a QR code, which cannot happen with a valid
+        // host name.
         let sheet = SlipDocument::new(header, slips).ok_or(Refusal::NoWebOrigin)?;
         Ok(reply::with_page_headers(reply::json(200, &sheet)?))
     });
     let response = pending.await?;
-    let parsed =
-        call.run_computation(move || serde_json::from_str::<SlipDocument>(&response.body).map(|sheet| (response, sheet))).await?;
-    let (response, sheet) = parsed.or_corrupt("answers.answer").map_err(|fault| call.problem(fault.into()))?;
+    let parsed = call
+        .run_computation(move || {
+            serde_json::from_str::<SlipDocument>(&response.body).map(|sheet| (response, sheet))
+        })
+        .await?;
+    let (response, sheet) =
+        parsed.or_corrupt("answers.answer").map_err(|fault| call.problem(fault.into()))?;
     Ok(reply::to_streamed_response(response, sheet.into_chunks()))
 }
 
 /// Replace a voter's slip.
 ///
-/// The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new slip has to be printed
-/// afterwards. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
-    tag = "slips", operation_id = "reissue", params(VoterPath), request_body = NewSlip, responses((status = 204, description = "Issued")))]
+/// The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
+/// slip has to be printed afterwards. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
+    tag = "slips",
+    operation_id = "reissue",
+    params(VoterPath),
+    request_body = NewSlip,
+    responses((status = 204, description = "Issued"))
+)]
 fn reissue_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         change_slip(ctx, caller, &path, &body, |ctx, access, poll, reason| {
@@ -208,11 +275,18 @@ fn reissue_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) ->
 
 /// Send a slip by SMS to an owner who lives elsewhere.
 ///
-/// Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The new slip cannot be printed.
-/// Only the chair may do this, and only if the service generates the credentials. Between 21:00 and 08:00, sending is delayed
-/// until the morning. If the voting ends before then, the request is refused.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
-    tag = "slips", operation_id = "send", params(VoterPath), responses((status = 202, description = "Queued", body = Message)))]
+/// Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
+/// new slip cannot be printed. Only the chair may do this, and only if the service generates the
+/// credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+/// before then, the request is refused.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
+    tag = "slips",
+    operation_id = "send",
+    params(VoterPath),
+    responses((status = 202, description = "Queued", body = Message))
+)]
 fn send_slip(call: Call, path: PathParams<VoterPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -224,13 +298,22 @@ fn send_slip(call: Call, path: PathParams<VoterPath>) -> PendingAnswer {
 
 /// Void a voter's slip without replacing it.
 ///
-/// Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was sent by SMS, another SMS
-/// tells the owner that it is void. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
-    tag = "slips", operation_id = "void", params(VoterPath), request_body = NewSlip, responses((status = 204, description = "Void")))]
+/// Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
+/// sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
+    tag = "slips",
+    operation_id = "void",
+    params(VoterPath),
+    request_body = NewSlip,
+    responses((status = 204, description = "Void"))
+)]
 fn void_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        change_slip(ctx, caller, &path, &body, |ctx, access, poll, reason| slips::void(ctx, access, poll, path.number, reason))
+        change_slip(ctx, caller, &path, &body, |ctx, access, poll, reason| {
+            slips::void(ctx, access, poll, path.number, reason)
+        })
     })
 }
 
@@ -251,10 +334,16 @@ fn change_slip(
 
 /// Get the QR code of a voter's slip as PNG.
 ///
-/// Only the chair may do this, and only if the service generates the credentials. It is logged as an access to credentials.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
-    tag = "slips", operation_id = "code", params(VoterPath),
-    responses((status = 200, description = "The code", body = Vec<u8>, content_type = "image/png")))]
+/// Only the chair may do this, and only if the service generates the credentials. It is logged as
+/// an access to credentials.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
+    tag = "slips",
+    operation_id = "code",
+    params(VoterPath),
+    responses((status = 200, description = "The code", body = Vec<u8>, content_type = "image/png"))
+)]
 async fn send_code(call: Call, path: PathParams<VoterPath>) -> Answer {
     let service = call.shared_service();
     let png = call.write_signed_in_value(move |ctx, caller| {
@@ -264,7 +353,8 @@ async fn send_code(call: Call, path: PathParams<VoterPath>) -> Answer {
         let printed = slips::load_for_printing(ctx, &access, &poll, &filter, &[])?;
         let slip = printed.first().ok_or(Error::NotFound)?;
         let fragment = slip.fragment.as_ref().ok_or(Refusal::MadeByAuthority)?;
-        let link = Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
+        let link =
+            Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
         Ok::<_, Failure>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
     });
     let png = png.await?;

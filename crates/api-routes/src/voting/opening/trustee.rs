@@ -1,5 +1,5 @@
-//! Routes that trustees' programs use to get the state of the key ceremony and to submit messages. The link's secret is sent in
-//! the body, never in a path.
+//! Routes that trustees' programs use to get the state of the key ceremony and to submit messages.
+//! The link's secret is sent in the body, never in a path.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -29,7 +29,8 @@ struct CeremonyMessageBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
     secret: Zeroizing<String>,
-    /// The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the member's part of the joint key.
+    /// The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
+    /// member's part of the joint key.
     #[schema(minimum = 1, maximum = 3)]
     step: i64,
     /// The exact text of the message.
@@ -60,25 +61,47 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the state of the key ceremony, as a trustee.
-#[utoipa::path(post, path = "/api/v1/public/trustee/table",
-    tag = "trustees", operation_id = "look", security(()), request_body = CeremonyLinkBody,
-    responses((status = 200, description = "The state of the ceremony", body = TrusteeView)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/table",
+    tag = "trustees",
+    operation_id = "look",
+    security(()),
+    request_body = CeremonyLinkBody,
+    responses((status = 200, description = "The state of the ceremony", body = TrusteeView))
+)]
 async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let CeremonyLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
-    let ceremony = call.query_anonymous_value(move |ctx| Ok(trustees::find_by_link(ctx, &secret)?)).await?;
+    let ceremony =
+        call.query_anonymous_value(move |ctx| Ok(trustees::find_by_link(ctx, &secret)?)).await?;
     call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
 }
 
 /// Submit a message of the key ceremony, as a trustee.
 ///
 /// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
-#[utoipa::path(post, path = "/api/v1/public/trustee/messages",
-    tag = "trustees", operation_id = "hand_in", security(()), request_body = CeremonyMessageBody,
-    responses((status = 200, description = "The state of the ceremony after the message", body = TrusteeView)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/messages",
+    tag = "trustees",
+    operation_id = "hand_in",
+    security(()),
+    request_body = CeremonyMessageBody,
+    responses((
+        status = 200,
+        description = "The state of the ceremony after the message",
+        body = TrusteeView
+    ))
+)]
 async fn submit_message(call: Call, body: Body<CeremonyMessageBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;
-    let CeremonyMessageBody { secret, step, message } = body.read().map_err(|failure| call.problem(failure))?;
-    let ceremony = call.write_anonymous_value(move |ctx| Ok(trustees::submit_message(ctx, &secret, step, &message)?)).await?;
+    let CeremonyMessageBody { secret, step, message } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let ceremony = call
+        .write_anonymous_value(move |ctx| {
+            Ok(trustees::submit_message(ctx, &secret, step, &message)?)
+        })
+        .await?;
     call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
 }

@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
-use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes};
+use yepiao_api::{
+    Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router,
+    add_routes,
+};
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
@@ -23,7 +26,8 @@ struct NewTrustees {
     #[serde(default)]
     #[schema(max_items = 32)]
     members: Vec<String>,
-    /// How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0 if there is no joint key.
+    /// How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0
+    /// if there is no joint key.
     #[serde(default)]
     threshold: u32,
     /// Whether to discard messages that trustees have already submitted.
@@ -71,7 +75,8 @@ struct TrusteeSeat {
     /// The trustee's number, from 1.
     place: i64,
     name: String,
-    /// The trustee's number among the joint key's holders, from 1. Missing for a trustee with an individual key.
+    /// The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
+    /// individual key.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     member: Option<i64>,
@@ -80,7 +85,8 @@ struct TrusteeSeat {
 /// A message from a trustee's program.
 #[derive(Serialize, ToSchema)]
 struct TrusteeMessage {
-    /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of the joint key).
+    /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
+    /// the joint key).
     step: i64,
     place: i64,
     /// The exact text of the message.
@@ -101,7 +107,11 @@ impl From<CeremonyState> for TrusteeTable {
         };
         Self {
             threshold: state.ceremony.threshold,
-            digest: state.ceremony.list.as_ref().map(|list| Digest::of(list.as_bytes()).to_string()),
+            digest: state
+                .ceremony
+                .list
+                .as_ref()
+                .map(|list| Digest::of(list.as_bytes()).to_string()),
             list: state.ceremony.list,
             trustees: state.seats.into_iter().map(to_seat).collect(),
             messages: state.messages.into_iter().map(message).collect(),
@@ -125,7 +135,11 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
-    TrusteeLink { place: link.seat.place, name: link.seat.name, link: service.trustee_link(&link.secret).to_string() }
+    TrusteeLink {
+        place: link.seat.place,
+        name: link.seat.name,
+        link: service.trustee_link(&link.secret).to_string(),
+    }
 }
 
 fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &str) -> Result<TrusteeTable> {
@@ -135,9 +149,15 @@ fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &str) -> Result<Trus
 /// Appoint the trustees and create a link for each.
 ///
 /// Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    tag = "trustees", operation_id = "name", params(PollPath), request_body = NewTrustees,
-    responses((status = 201, description = "Named; the links are shown once", body = TrusteeLinks)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees",
+    operation_id = "name",
+    params(PollPath),
+    request_body = NewTrustees,
+    responses((status = 201, description = "Named; the links are shown once", body = TrusteeLinks))
+)]
 fn name_trustees(call: Call, path: PathParams<PollPath>, body: Body<NewTrustees>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -157,8 +177,14 @@ fn name_trustees(call: Call, path: PathParams<PollPath>, body: Body<NewTrustees>
 }
 
 /// Get the trustees and the state of their key ceremony.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    tag = "trustees", operation_id = "show", params(PollPath), responses((status = 200, description = "The trustees", body = TrusteeTable)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The trustees", body = TrusteeTable))
+)]
 fn show_trustees(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -170,8 +196,14 @@ fn show_trustees(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// Create a new link for a trustee.
 ///
 /// The previous link stops working. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
-    tag = "trustees", operation_id = "relink", params(TrusteePath), responses((status = 201, description = "The link", body = TrusteeLink)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
+    tag = "trustees",
+    operation_id = "relink",
+    params(TrusteePath),
+    responses((status = 201, description = "The link", body = TrusteeLink))
+)]
 fn replace_link(call: Call, path: PathParams<TrusteePath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -183,9 +215,20 @@ fn replace_link(call: Call, path: PathParams<TrusteePath>) -> PendingAnswer {
 }
 
 /// Get the trustees of a public poll and the state of their key ceremony.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/trustees",
-    tag = "public", operation_id = "holders", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The trustees", body = TrusteeTable, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/trustees",
+    tag = "public",
+    operation_id = "holders",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The trustees",
+        body = TrusteeTable,
+        headers(("ETag" = String))
+    ))
+)]
 fn list_trustees(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         polls::load_public(ctx, &path.poll)?;

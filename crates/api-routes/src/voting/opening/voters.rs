@@ -1,4 +1,5 @@
-//! The frozen voter list of a poll and its credentials, which an authority or the service generates.
+//! The frozen voter list of a poll and its credentials, which an authority or the service
+//! generates.
 
 use std::sync::Arc;
 
@@ -8,20 +9,24 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::Points;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::opening::voters::{self, CredentialSource, FrozenVoters, PreparedVoterList};
+use yepiao_flows::voting::opening::voters::{
+    self, CredentialSource, FrozenVoters, PreparedVoterList,
+};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Refusal, Right};
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
 const MAX_POINTS_FILE_BYTES: usize = 16 << 20;
 
-/// The party that generates the poll's credentials. Technically, it could vote in place of any owner who does not vote.
+/// The party that generates the poll's credentials. Technically, it could vote in place of any
+/// owner who does not vote.
 #[derive(Deserialize, ToSchema)]
 #[serde(tag = "made_by", rename_all = "snake_case", deny_unknown_fields)]
 enum NewVoters {
@@ -32,7 +37,8 @@ enum NewVoters {
     },
     /// The service generates the credentials.
     Service {
-        /// Why the owners agree to let the service generate the credentials. This reason is published.
+        /// Why the owners agree to let the service generate the credentials. This reason is
+        /// published.
         #[schema(min_length = 1, max_length = 400)]
         because: String,
 
@@ -57,7 +63,8 @@ struct VoterListView {
     voters: i64,
     /// Number of voters without a credential.
     waiting: i64,
-    /// Number of voters whose phone number the staff changed or first gave in the 90 days before the freeze. It is public.
+    /// Number of voters whose phone number the staff changed or first gave in the 90 days before
+    /// the freeze. It is public.
     changed_phones: i64,
 }
 
@@ -81,10 +88,17 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
 
 /// Freeze the announced roll as the poll's voter list.
 ///
-/// This also sets who generates the credentials, and issues a slip to every voter. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    tag = "voters", operation_id = "freeze", params(PollPath), request_body = NewVoters,
-    responses((status = 201, description = "Frozen", body = VoterListView)))]
+/// This also sets who generates the credentials, and issues a slip to every voter. Only the chair
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters",
+    operation_id = "freeze",
+    params(PollPath),
+    request_body = NewVoters,
+    responses((status = 201, description = "Frozen", body = VoterListView))
+)]
 async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVoters>) -> Answer {
     let path_copy = path.clone();
     let body_copy = body.clone();
@@ -95,7 +109,8 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
             NewVoters::Authority { .. } => CredentialSource::Authority,
             NewVoters::Service { because: reason, .. } => CredentialSource::Service { reason },
         };
-        // Do not return a refusal yet. A retried request must reach the final write, where it gets its stored reply.
+        // Do not return a refusal yet. A retried request must reach the final write, where it gets
+        // its stored reply.
         match voters::prepare_list(ctx, &access, &poll, issuer) {
             Err(Error::Refused(refusal)) => Ok(Err(refusal)),
             prepared => Ok(Ok(prepared?)),
@@ -124,8 +139,14 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
 }
 
 /// Get the number of voters, and who generates their credentials.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    tag = "voters", operation_id = "show", params(PollPath), responses((status = 200, description = "The voters", body = VoterListView)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The voters", body = VoterListView))
+)]
 fn show_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -136,9 +157,16 @@ fn show_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Export `voters.json` for the authority that generates the credentials.
 ///
-/// The file contains addresses, masked names and serials. Each export is logged. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
-    tag = "voters", operation_id = "export", params(PollPath), responses((status = 200, description = "voters.json", body = Object)))]
+/// The file contains addresses, masked names and serials. Each export is logged. Only the chair may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
+    tag = "voters",
+    operation_id = "export",
+    params(PollPath),
+    responses((status = 200, description = "voters.json", body = Object))
+)]
 fn export_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -151,11 +179,21 @@ fn export_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Import `points.json` from the credential authority.
 ///
-/// The file contains a public credential for each voter and replaces an earlier import. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
-    tag = "voters", operation_id = "import", params(PollPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "points.json, 16 MiB at most"),
-    responses((status = 200, description = "Imported", body = VoterListView)))]
+/// The file contains a public credential for each voter and replaces an earlier import. Only the
+/// chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
+    tag = "voters",
+    operation_id = "import",
+    params(PollPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "points.json, 16 MiB at most"
+    ),
+    responses((status = 200, description = "Imported", body = VoterListView))
+)]
 async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Payload) -> Answer {
     // Check the caller's permissions before receiving the large body.
     let path_copy = path.clone();
@@ -165,7 +203,8 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
     })
     .await?;
     let bytes = call.receive_file(payload, MAX_POINTS_FILE_BYTES).await?;
-    let points: Points = serde_json::from_slice(&bytes).map_err(|_| call.problem(Failure::Body(String::new())))?;
+    let points: Points =
+        serde_json::from_slice(&bytes).map_err(|_| call.problem(Failure::Body(String::new())))?;
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;

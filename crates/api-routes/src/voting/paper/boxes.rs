@@ -37,9 +37,11 @@ struct BoxOpening {
 #[derive(Serialize, ToSchema)]
 struct Boxes {
     openings: Vec<BoxOpening>,
-    /// Whether envelopes can still be recorded after the voting. This is no longer possible once the first box is opened.
+    /// Whether envelopes can still be recorded after the voting. This is no longer possible once
+    /// the first box is opened.
     takes_entries: bool,
-    /// Whether some boxes are emptied only after the voting. This is the case if papers were issued with `boxes: true`.
+    /// Whether some boxes are emptied only after the voting. This is the case if papers were issued
+    /// with `boxes: true`.
     emptied_afterwards: bool,
     /// The boxes whose envelopes are recorded after the voting.
     seals: Vec<BoxSeal>,
@@ -72,7 +74,8 @@ struct BoxSeal {
     sealed_at: String,
     /// The number of envelopes in the box.
     envelopes: u32,
-    /// The tellers who recorded the sealing of this box. The box is confirmed once two tellers have done so.
+    /// The tellers who recorded the sealing of this box. The box is confirmed once two tellers have
+    /// done so.
     tellers: Vec<String>,
     /// The number of the box's envelopes that were recorded as valid so far.
     valid: usize,
@@ -90,15 +93,29 @@ impl From<seals::SealedBox> for BoxSeal {
 /// List the openings of the ballot boxes, with their times and witnesses.
 ///
 /// Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    tag = "papers", params(PollPath), responses((status = 200, description = "The openings", body = Boxes)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The openings", body = Boxes))
+)]
 fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
-            let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = opening.content;
-            BoxOpening { opened_at: to_rfc3339(opened_at), place, boxes, witnesses, seals_intact, remark }
+            let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
+                opening.content;
+            BoxOpening {
+                opened_at: to_rfc3339(opened_at),
+                place,
+                boxes,
+                witnesses,
+                seals_intact,
+                remark,
+            }
         });
         let boxes = Boxes {
             openings: openings.collect(),
@@ -113,14 +130,21 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Confirm when a box was sealed.
 ///
-/// The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once two tellers have entered the
-/// same details, the box's envelopes can be recorded with `…/papers/return`. Until then, entering different details replaces the
-/// earlier ones.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
-    tag = "papers", params(PollPath), request_body = NewBoxSeal, responses((status = 204, description = "Recorded")))]
+/// The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+/// two tellers have entered the same details, the box's envelopes can be recorded with
+/// `…/papers/return`. Until then, entering different details replaces the earlier ones.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
+    tag = "papers",
+    params(PollPath),
+    request_body = NewBoxSeal,
+    responses((status = 204, description = "Recorded"))
+)]
 fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewBoxSeal { name, sealed_at, envelopes } = body.read()?;
         let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
@@ -131,16 +155,34 @@ fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -
 
 /// Record the opening of ballot boxes.
 ///
-/// The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be recorded afterwards.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    tag = "papers", params(PollPath), request_body = BoxOpening, responses((status = 204, description = "Recorded")))]
-fn record_box_opening(call: Call, path: PathParams<PollPath>, body: Body<BoxOpening>) -> PendingAnswer {
+/// The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+/// recorded afterwards.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers",
+    params(PollPath),
+    request_body = BoxOpening,
+    responses((status = 204, description = "Recorded"))
+)]
+fn record_box_opening(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<BoxOpening>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = body.read()?;
+        let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
+            body.read()?;
         let opened_at = parse_time_field("opened_at", &opened_at)?;
-        boxes::record(ctx, &access, &poll, &boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark })?;
+        boxes::record(
+            ctx,
+            &access,
+            &poll,
+            &boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark },
+        )?;
         Ok(reply::no_content())
     })
 }

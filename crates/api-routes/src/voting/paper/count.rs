@@ -12,7 +12,9 @@ use yepiao_api::http::reply;
 use yepiao_api::render::print::count_sheet::html;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::state::uploads::Uploader;
-use yepiao_api::{Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::weight::Weight;
 use yepiao_flows::Right;
@@ -29,9 +31,11 @@ struct Papers {
     reasons: BTreeMap<String, u64>,
     /// The current round of counting, from 1.
     round: i64,
-    /// The tellers who have entered totals in this round. The totals stay hidden until both tellers agree.
+    /// The tellers who have entered totals in this round. The totals stay hidden until both tellers
+    /// agree.
     entered: Vec<PaperTeller>,
-    /// JSON pointers into `questions` that show where the two tellers' entries differed in the previous round.
+    /// JSON pointers into `questions` that show where the two tellers' entries differed in the
+    /// previous round.
     #[schema(example = json!(["/0/options/1/area"]))]
     differences: Vec<String>,
     /// Whether two tellers agree on the totals.
@@ -91,8 +95,8 @@ impl From<paper::PaperProgress> for Papers {
     }
 }
 
-/// The number of papers by state: printed = issued + unused, issued = returned + outstanding, returned = valid + void +
-/// duplicate.
+/// The number of papers by state: printed = issued + unused, issued = returned + outstanding,
+/// returned = valid + void + duplicate.
 #[derive(Serialize, ToSchema)]
 struct PaperBalance {
     printed: u64,
@@ -107,7 +111,8 @@ struct PaperBalance {
 
 impl From<Serials> for PaperBalance {
     fn from(serials: Serials) -> Self {
-        let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = serials;
+        let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
+            serials;
         Self { printed, issued, unused, returned, outstanding, valid, void, duplicate }
     }
 }
@@ -122,7 +127,10 @@ struct PaperTeller {
 
 impl From<Teller> for PaperTeller {
     fn from(teller: Teller) -> Self {
-        Self { name: teller.name, entered: to_rfc3339(i64::try_from(teller.entered).unwrap_or(i64::MAX)) }
+        Self {
+            name: teller.name,
+            entered: to_rfc3339(i64::try_from(teller.entered).unwrap_or(i64::MAX)),
+        }
     }
 }
 
@@ -241,17 +249,35 @@ struct PaperAreas {
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_areas);
-    add_routes!(router, show_papers, submit_totals, show_totals, print_sheet, upload_scan, show_scan, seal_count, begin_anew);
+    add_routes!(
+        router,
+        show_papers,
+        submit_totals,
+        show_totals,
+        print_sheet,
+        upload_scan,
+        show_scan,
+        seal_count,
+        begin_anew
+    );
 }
 
 /// Get the state of a poll's paper ballots.
 ///
-/// Shows the number of papers in each state and the progress of the count, but never the totals. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    tag = "papers", operation_id = "show", params(PollPath), responses((status = 200, description = "The papers", body = Papers)))]
+/// Shows the number of papers in each state and the progress of the count, but never the totals.
+/// Canvassers have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The papers", body = Papers))
+)]
 fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &Papers::from(paper::state(ctx, &poll)?))
     })
@@ -259,12 +285,19 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// List the areas of the valid papers.
 ///
-/// A client can use the list to check each area that is typed in. Only the poll's tellers may get it, during the paper count.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
-    tag = "papers", params(PollPath), responses((status = 200, description = "The areas", body = PaperAreas)))]
+/// A client can use the list to check each area that is typed in. Only the poll's tellers may get
+/// it, during the paper count.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The areas", body = PaperAreas))
+)]
 fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, &access, &poll)? })
     })
@@ -272,31 +305,54 @@ fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Enter a teller's totals.
 ///
-/// Totals are entered after the voting, by people and by area. If the two tellers' totals differ, the tellers see which entries
-/// differ and count again. Only the poll's tellers may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
-    tag = "papers", operation_id = "tally", params(PollPath), request_body = PaperTally,
-    responses((status = 200, description = "Entered", body = Papers)))]
-fn submit_totals(call: Call, path: PathParams<PollPath>, body: Body<PaperTally, LARGE_BODY_LIMIT>) -> PendingAnswer {
+/// Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
+/// the tellers see which entries differ and count again. Only the poll's tellers may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
+    tag = "papers",
+    operation_id = "tally",
+    params(PollPath),
+    request_body = PaperTally,
+    responses((status = 200, description = "Entered", body = Papers))
+)]
+fn submit_totals(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PaperTally, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions } = body.read()?;
+        let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions } =
+            body.read()?;
         let pile = Pile { unused, valid, void, duplicate };
-        let tally = paper::Tally { pile, questions: questions.into_iter().map(QuestionTotals::from).collect() };
+        let tally = paper::Tally {
+            pile,
+            questions: questions.into_iter().map(QuestionTotals::from).collect(),
+        };
         reply::json(200, &Papers::from(paper::submit_tally(ctx, &access, &poll, &tally)?))
     })
 }
 
 /// Get the totals on which both tellers agree.
 ///
-/// The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
-    tag = "papers", operation_id = "totals", params(PollPath), responses((status = 200, description = "The totals", body = PaperTotals)))]
+/// The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+/// access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
+    tag = "papers",
+    operation_id = "totals",
+    params(PollPath),
+    responses((status = 200, description = "The totals", body = PaperTotals))
+)]
 fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let totals = paper::totals(ctx, &poll)?;
         let view = PaperTotals {
@@ -311,15 +367,21 @@ fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// Get the count sheet as a printable page.
 ///
 /// The page has spaces for both tellers' signatures. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
-    tag = "papers", params(PollPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let paper::SheetData { serials, tellers, ballot_questions, questions } = paper::totals(ctx, &poll)?;
+        let paper::SheetData { serials, tellers, ballot_questions, questions } =
+            paper::totals(ctx, &poll)?;
         let tellers: Vec<String> = tellers.into_iter().map(|teller| teller.name).collect();
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         Ok(reply::page(&html(&frame, &tellers, &serials, &ballot_questions, &questions)))
@@ -328,21 +390,38 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Upload the scan of the signed count sheet.
 ///
-/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers who counted may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    tag = "papers", operation_id = "keep_scan", params(PollPath),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan"),
-    responses((status = 200, description = "The stored scan", body = PaperScan)))]
+/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
+/// who counted may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers",
+    operation_id = "keep_scan",
+    params(PollPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan"
+    ),
+    responses((status = 200, description = "The stored scan", body = PaperScan))
+)]
 async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path_copy.community,
+            &path_copy.poll,
+            Right::HandlePapers,
+        )?;
         Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
     })
     .await?;
     let scan = call.receive_upload(payload, files::Kind::PaperSheet, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(scan.digest()), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(200, &PaperScan { scan: paper::save_scan(ctx, &access, &poll, &scan)? })
@@ -353,12 +432,26 @@ async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -
 /// Download the scan of the count sheet.
 ///
 /// The download is recorded in the audit log. Canvassers have no access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    tag = "papers", params(PollPath),
-    responses((status = 200, description = "The scan", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"), (Vec<u8> = "application/pdf")))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers",
+    params(PollPath),
+    responses((
+        status = 200,
+        description = "The scan",
+        content(
+            (Vec<u8> = "image/jpeg"),
+            (Vec<u8> = "image/png"),
+            (Vec<u8> = "image/webp"),
+            (Vec<u8> = "application/pdf")
+        )
+    ))
+)]
 async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let scan = paper::scan(ctx, &poll)?;
         audit::record_in_community(ctx, &access, Action::LookedAtPaperSheet, &path.poll, &[])?;
@@ -366,22 +459,33 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
     });
     let (media, bytes) = pending.await?;
     let mut response = HttpResponse::Ok();
-    // PDF files are stored unchanged. These headers stop any script in them from running under this service's origin.
+    // PDF files are stored unchanged. These headers stop any script in them from running under this
+    // service's origin.
     response.insert_header((header::CONTENT_DISPOSITION, "attachment; filename=\"paper-sheet\""));
-    response.insert_header((header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"));
+    response.insert_header((
+        header::CONTENT_SECURITY_POLICY,
+        "sandbox; default-src 'none'; frame-ancestors 'none'",
+    ));
     Ok(response.content_type(media.as_str()).body(bytes.to_vec()))
 }
 
 /// Seal the count sheet.
 ///
-/// The service signs the sheet with the poll's key and records it in the public log. One teller uploads the scan of the sheet.
-/// The other teller checks the scan and then calls this route.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
-    tag = "papers", operation_id = "seal", params(PollPath), request_body = PaperScan,
-    responses((status = 200, description = "Sealed", body = SealedSheet)))]
+/// The service signs the sheet with the poll's key and records it in the public log. One teller
+/// uploads the scan of the sheet. The other teller checks the scan and then calls this route.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
+    tag = "papers",
+    operation_id = "seal",
+    params(PollPath),
+    request_body = PaperScan,
+    responses((status = 200, description = "Sealed", body = SealedSheet))
+)]
 fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let sheet = paper::seal(ctx, &access, &poll, &body.read()?.scan)?;
@@ -391,15 +495,30 @@ fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> 
 
 /// Restart the count of the papers.
 ///
-/// Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two tellers then count again. The
-/// poll's tellers may do this until the sheet is sealed. The reason is stored with the count.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
-    tag = "papers", operation_id = "begin_anew", params(PollPath), request_body = NewPaperRestart,
-    responses((status = 200, description = "The papers, to be counted again", body = Papers)))]
-fn begin_anew(call: Call, path: PathParams<PollPath>, body: Body<NewPaperRestart>) -> PendingAnswer {
+/// Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
+/// tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
+/// is stored with the count.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
+    tag = "papers",
+    operation_id = "begin_anew",
+    params(PollPath),
+    request_body = NewPaperRestart,
+    responses((status = 200, description = "The papers, to be counted again", body = Papers))
+)]
+fn begin_anew(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewPaperRestart>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        reply::json(200, &Papers::from(paper::restart_count(ctx, &access, &poll, &body.read()?.reason)?))
+        reply::json(
+            200,
+            &Papers::from(paper::restart_count(ctx, &access, &poll, &body.read()?.reason)?),
+        )
     })
 }

@@ -1,4 +1,5 @@
-//! Paper ballots (纸质选票): printing, issuing and receiving them by serial number. [`count`] handles counting.
+//! Paper ballots (纸质选票): printing, issuing and receiving them by serial number. [`count`]
+//! handles counting.
 
 mod boxes;
 mod count;
@@ -13,19 +14,24 @@ use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::voters::PaperListItem;
-use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
+};
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::serial::Serial;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::paper::{
-    self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients, Verdict,
+    self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients,
+    Verdict,
 };
 use yepiao_flows::voting::polls;
 use yepiao_flows::{FieldFault, Refusal, Right};
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list};
+use crate::list::{
+    Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
+};
 
 /// A request for more paper ballots.
 #[derive(Deserialize, ToSchema)]
@@ -54,7 +60,8 @@ struct NewIssue {
     /// Whether voters who already have a paper get a new one, which voids the old one.
     #[serde(default)]
     again: bool,
-    /// Issue papers to everybody in this building who has none yet. Use either this field or `voters`.
+    /// Issue papers to everybody in this building who has none yet. Use either this field or
+    /// `voters`.
     #[schema(max_length = 40, nullable = false)]
     building: Option<String>,
     /// Issue papers only to voters in this stair of the building.
@@ -63,8 +70,9 @@ struct NewIssue {
     /// Whether the papers are handed to the voters immediately, at the desk where they are issued.
     #[serde(default)]
     handed: bool,
-    /// Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If so, and papers are still
-    /// outstanding when the voting ends, the count waits up to 48 hours for the box opening to be recorded.
+    /// Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
+    /// so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
+    /// for the box opening to be recorded.
     #[serde(default)]
     boxes: bool,
 }
@@ -129,7 +137,8 @@ struct ReturnedPaperBody {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
     envelope: EnvelopeVerdict,
-    /// The box, for an envelope recorded after the voting. Two tellers must have confirmed the box (`…/papers/boxes/seals`).
+    /// The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+    /// (`…/papers/boxes/seals`).
     #[serde(default, rename = "box")]
     #[schema(max_length = 64, nullable = false)]
     ballot_box: Option<String>,
@@ -144,7 +153,8 @@ struct ReceivedPaperView {
     room: String,
     /// The parts of `room`.
     address: Address,
-    /// `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope stays sealed).
+    /// `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
+    /// stays sealed).
     fate: PaperStatus,
     /// Why the paper is not valid.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -185,15 +195,23 @@ impl ListRow for PaperSummary {
     const OPEN: &'static [&'static str] = &["issued", "handed_over"];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("printed"),
-        Order::Asc("voter", |paper| paper.voter.as_ref().map_or_else(String::new, |(number, _)| pad_for_sorting(*number))),
+        Order::Asc("voter", |paper| {
+            paper.voter.as_ref().map_or_else(String::new, |(number, _)| pad_for_sorting(*number))
+        }),
     ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "Serial"], |paper| Cell::text(&paper.serial)),
-        Column(["业主序号", "Voter"], |paper| Cell::from_option(paper.voter.as_ref(), |(number, _)| Cell::Number(*number))),
-        Column(["房号", "Room"], |paper| Cell::from_option(paper.voter.as_ref(), |(_, unit)| Cell::Text(unit.to_string()))),
+        Column(["业主序号", "Voter"], |paper| {
+            Cell::from_option(paper.voter.as_ref(), |(number, _)| Cell::Number(*number))
+        }),
+        Column(["房号", "Room"], |paper| {
+            Cell::from_option(paper.voter.as_ref(), |(_, unit)| Cell::Text(unit.to_string()))
+        }),
         Column(["情况", "State"], Self::state_cell),
         Column(["原因", "Reason"], |paper| {
-            Cell::from_option(paper.reason, |reason| label_cell(words::INVALID_REASON_LABELS, reason.as_str()))
+            Cell::from_option(paper.reason, |reason| {
+                label_cell(words::INVALID_REASON_LABELS, reason.as_str())
+            })
         }),
     ];
 
@@ -206,7 +224,8 @@ impl ListRow for PaperSummary {
     }
 
     fn matches(&self, search: &Search) -> bool {
-        search.is_number(&self.serial) || self.voter.as_ref().is_some_and(|(_, unit)| search.is_unit(unit))
+        search.is_number(&self.serial)
+            || self.voter.as_ref().is_some_and(|(_, unit)| search.is_unit(unit))
     }
 }
 
@@ -221,12 +240,19 @@ pub(crate) fn routes(router: &mut Router) {
 /// Create serials for more paper ballots.
 ///
 /// The serials are printed on the envelopes. Only tellers of the poll may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    tag = "papers", operation_id = "print", params(PollPath), request_body = NewPapers,
-    responses((status = 201, description = "Printed", body = PaperSerials)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers",
+    operation_id = "print",
+    params(PollPath),
+    request_body = NewPapers,
+    responses((status = 201, description = "Printed", body = PaperSerials))
+)]
 fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let serials = paper::create_stock(ctx, &access, &poll, body.read()?.count)?;
@@ -236,20 +262,31 @@ fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) 
 
 /// Issue papers to voters.
 ///
-/// Issues papers to the listed voters or to everybody in a building. If no serials are given, the next unused ones are taken.
-/// Only tellers of the poll may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
-    tag = "papers", operation_id = "issue", params(PollPath), request_body = NewIssue,
-    responses((status = 200, description = "Issued, as their labels say", body = IssuedPaperList)))]
+/// Issues papers to the listed voters or to everybody in a building. If no serials are given, the
+/// next unused ones are taken. Only tellers of the poll may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
+    tag = "papers",
+    operation_id = "issue",
+    params(PollPath),
+    request_body = NewIssue,
+    responses((status = 200, description = "Issued, as their labels say", body = IssuedPaperList))
+)]
 fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes } = body.read()?;
-        let to_request = |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
+        let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes } =
+            body.read()?;
+        let to_request =
+            |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
         let recipients = match (voters, building) {
-            (Some(voters), None) => Recipients::Voters { list: voters.into_iter().map(to_request).collect(), reissue },
+            (Some(voters), None) => {
+                Recipients::Voters { list: voters.into_iter().map(to_request).collect(), reissue }
+            }
             (None, Some(building)) => Recipients::Building { building, stair },
             _ => return Err(Refusal::Field { field: "voters", reason: FieldFault::Empty }.into()),
         };
@@ -257,19 +294,39 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
         if boxes {
             paper::seals::mark_boxes_in_use(ctx, &access, &poll)?;
         }
-        reply::json(200, &IssuedPaperList { papers: papers.into_iter().map(IssuedPaperView::from).collect() })
+        reply::json(
+            200,
+            &IssuedPaperList { papers: papers.into_iter().map(IssuedPaperView::from).collect() },
+        )
     })
 }
 
 /// Record that a voter received the paper (已送达).
 ///
-/// Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned buildings.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
-    tag = "papers", operation_id = "hand_over", params(PollPath), request_body = PaperSerialBody,
-    responses((status = 200, description = "The paper's voter", body = IssuedPaperView)))]
-fn record_handover(call: Call, path: PathParams<PollPath>, body: Body<PaperSerialBody>) -> PendingAnswer {
+/// Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
+/// buildings.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
+    tag = "papers",
+    operation_id = "hand_over",
+    params(PollPath),
+    request_body = PaperSerialBody,
+    responses((status = 200, description = "The paper's voter", body = IssuedPaperView))
+)]
+fn record_handover(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PaperSerialBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandOverPapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Right::HandOverPapers,
+        )?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let issued = paper::record_handover(ctx, &access, &poll, &body.read()?.serial)?;
@@ -279,14 +336,30 @@ fn record_handover(call: Call, path: PathParams<PollPath>, body: Body<PaperSeria
 
 /// Record a returned envelope.
 ///
-/// A valid envelope that arrived in time is recorded in the public log. If the voter also voted electronically, the reply says
-/// which vote counts. Only tellers of the poll may do this, but not the teller who handed out the paper.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
-    tag = "papers", operation_id = "receive", params(PollPath), request_body = ReturnedPaperBody,
-    responses((status = 200, description = "What to do with the envelope", body = ReceivedPaperView)))]
-fn receive_paper(call: Call, path: PathParams<PollPath>, body: Body<ReturnedPaperBody>) -> PendingAnswer {
+/// A valid envelope that arrived in time is recorded in the public log. If the voter also voted
+/// electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
+/// the teller who handed out the paper.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
+    tag = "papers",
+    operation_id = "receive",
+    params(PollPath),
+    request_body = ReturnedPaperBody,
+    responses((
+        status = 200,
+        description = "What to do with the envelope",
+        body = ReceivedPaperView
+    ))
+)]
+fn receive_paper(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<ReturnedPaperBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;
@@ -300,13 +373,28 @@ fn receive_paper(call: Call, path: PathParams<PollPath>, body: Body<ReturnedPape
 
 /// List all papers with their state.
 ///
-/// The papers are listed in the order in which they were printed. Only tellers of the poll may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
-    tag = "papers", operation_id = "list", params(PollPath, ListQuery<PaperSummary>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<PaperListItem>))))]
-fn list_papers(call: Call, path: PathParams<PollPath>, query: QueryParams<ListQuery<PaperSummary>>) -> PendingAnswer {
+/// The papers are listed in the order in which they were printed. Only tellers of the poll may do
+/// this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
+    tag = "papers",
+    operation_id = "list",
+    params(PollPath, ListQuery<PaperSummary>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<PaperListItem>)
+    ))
+)]
+fn list_papers(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<ListQuery<PaperSummary>>,
+) -> PendingAnswer {
     send_list(call, query.into_inner(), PaperListItem::from, move |ctx, caller, list| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let total = paper::count_printed(ctx, &poll)?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {

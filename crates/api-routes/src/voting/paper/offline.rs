@@ -22,7 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 struct OfflineState {
     /// Whether the tellers have prepared the offline form.
     prepared: bool,
-    /// The deadline for entering envelopes. Present only between the end of the voting and the opening of the boxes.
+    /// The deadline for entering envelopes. Present only between the end of the voting and the
+    /// opening of the boxes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
@@ -34,7 +35,8 @@ struct OfflineState {
 #[schema(as = EnvelopeWaiting)]
 struct PendingEnvelope {
     serial: String,
-    /// The tellers who have entered this envelope. If more than one is listed, their entries do not match.
+    /// The tellers who have entered this envelope. If more than one is listed, their entries do not
+    /// match.
     tellers: Vec<String>,
 }
 
@@ -57,7 +59,8 @@ struct NewEnvelopeEntry {
 enum EnvelopeEntryResult {
     /// A second teller has to enter the envelope.
     Waiting,
-    /// Another teller has entered different data. The teller who made the mistake has to enter the envelope again.
+    /// Another teller has entered different data. The teller who made the mistake has to enter the
+    /// envelope again.
     Differing,
     /// Two tellers have entered the same data.
     Decided { received: ReceivedPaperView },
@@ -66,11 +69,17 @@ enum EnvelopeEntryResult {
 /// List the envelopes that still need a second teller's entry.
 ///
 /// Only tellers of the poll may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
-    tag = "papers", params(PollPath), responses((status = 200, description = "The state", body = OfflineState)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The state", body = OfflineState))
+)]
 fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let waiting = offline::list_pending_serials(ctx, &access, &poll)?.into_iter();
         let state = OfflineState {
@@ -84,14 +93,21 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Prepare for a network outage.
 ///
-/// Only tellers of the poll may do this, and only before the voting ends. The paper form is at `…/sheets/offline_form`. After
-/// this request, envelopes can still be entered after the voting, until the boxes are opened or 48 hours have passed. During that
-/// time the count does not start, and the log shows only hashes.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
-    tag = "papers", params(PollPath), responses((status = 204, description = "Prepared")))]
+/// Only tellers of the poll may do this, and only before the voting ends. The paper form is at
+/// `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+/// until the boxes are opened or 48 hours have passed. During that time the count does not start,
+/// and the log shows only hashes.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/offline",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 204, description = "Prepared"))
+)]
 fn prepare_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::record_form_request(ctx, &access, &poll)?;
         Ok(reply::no_content())
@@ -100,21 +116,34 @@ fn prepare_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Enter an envelope that arrived while the network was down.
 ///
-/// Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The envelope is accepted when two
-/// tellers have entered the same data. Only tellers of the poll may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries",
-    tag = "papers", params(PollPath), request_body = NewEnvelopeEntry,
-    responses((status = 200, description = "Entered", body = EnvelopeEntryResult)))]
-fn enter_envelope(call: Call, path: PathParams<PollPath>, body: Body<NewEnvelopeEntry>) -> PendingAnswer {
+/// Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
+/// envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries",
+    tag = "papers",
+    params(PollPath),
+    request_body = NewEnvelopeEntry,
+    responses((status = 200, description = "Entered", body = EnvelopeEntryResult))
+)]
+fn enter_envelope(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewEnvelopeEntry>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
         let entry = (envelope, parse_time_field("received_at", &received_at)?);
         let result = match offline::enter_form_line(ctx, &access, &poll, &serial, entry)? {
             EntryOutcome::Waiting => EnvelopeEntryResult::Waiting,
             EntryOutcome::Differing => EnvelopeEntryResult::Differing,
-            EntryOutcome::Decided(received) => EnvelopeEntryResult::Decided { received: received.into() },
+            EntryOutcome::Decided(received) => {
+                EnvelopeEntryResult::Decided { received: received.into() }
+            }
         };
         reply::json(200, &result)
     })
@@ -123,11 +152,22 @@ fn enter_envelope(call: Call, path: PathParams<PollPath>, body: Body<NewEnvelope
 /// Discard the pending entries for an envelope.
 ///
 /// Only tellers of the poll may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard",
-    tag = "papers", params(PollPath), request_body = PaperSerialBody, responses((status = 204, description = "Discarded")))]
-fn discard_entries(call: Call, path: PathParams<PollPath>, body: Body<PaperSerialBody>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard",
+    tag = "papers",
+    params(PollPath),
+    request_body = PaperSerialBody,
+    responses((status = 204, description = "Discarded"))
+)]
+fn discard_entries(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PaperSerialBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::discard(ctx, &access, &poll, &body.read()?.serial)?;
         Ok(reply::no_content())

@@ -47,20 +47,25 @@ pub(super) fn instruction_for(verdict: Verdict) -> Instruction {
             "不拆封，放入重复票袋。这一户已经交过一张纸质选票。",
             "Keep it sealed, among the duplicates. This voter has handed in a paper ballot already.",
         ],
-        Verdict::Invalid(InvalidReason::Unsigned) => {
-            ["作废：信封没有签名。业主可以当场补领一张。", "Void: the envelope is not signed. The voter may have another paper."]
-        }
-        Verdict::Invalid(InvalidReason::NotTheVoter) => {
-            ["作废：不是业主本人或代理人交的。", "Void: handed in by somebody who is neither the voter nor a proxy."]
-        }
+        Verdict::Invalid(InvalidReason::Unsigned) => [
+            "作废：信封没有签名。业主可以当场补领一张。",
+            "Void: the envelope is not signed. The voter may have another paper.",
+        ],
+        Verdict::Invalid(InvalidReason::NotTheVoter) => [
+            "作废：不是业主本人或代理人交的。",
+            "Void: handed in by somebody who is neither the voter nor a proxy.",
+        ],
         Verdict::Invalid(InvalidReason::Torn) => [
             "作废：信封已经拆开或破损。业主可以当场补领一张。",
             "Void: the envelope is open or torn. The voter may have another paper.",
         ],
-        Verdict::Invalid(InvalidReason::Spoiled) => {
-            ["作废：业主写错了。请当场给业主补发一张。", "Void: spoiled by the voter, who may have another paper."]
+        Verdict::Invalid(InvalidReason::Spoiled) => [
+            "作废：业主写错了。请当场给业主补发一张。",
+            "Void: spoiled by the voter, who may have another paper.",
+        ],
+        Verdict::Invalid(InvalidReason::Late) => {
+            ["作废：已经过了截止时间。", "Void: it came after the end."]
         }
-        Verdict::Invalid(InvalidReason::Late) => ["作废：已经过了截止时间。", "Void: it came after the end."],
         Verdict::Invalid(InvalidReason::Replaced) => {
             ["作废：这一户已经补领了新的纸质选票。", "Void: this voter was given another paper."]
         }

@@ -13,11 +13,17 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Set the contact person whom owners can ask for help.
 ///
-/// Web pages show the change at once, but slips only if they are printed afterwards. Only the chair and members may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/contact",
-    tag = "polls", operation_id = "set", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
+/// and members may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/contact",
+    tag = "polls",
+    operation_id = "set",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = PollContact,
-    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String)))))]
+    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
+)]
 fn set_contact(call: Call, path: PathParams<PollPath>, body: Body<PollContact>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {

@@ -22,8 +22,8 @@ use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
 use yepiao_api::views::polls::{ElectionScope, Poll, poll_reply};
 use yepiao_api::{
-    Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes,
-    parse_cursor_key,
+    Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
+    Result, Router, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -39,8 +39,8 @@ use yepiao_flows::{Context, Right};
 #[serde(deny_unknown_fields)]
 #[schema(as = AboutPoll)]
 struct PollBody {
-    /// Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
-    /// and `…/next` uses the one that it proposes.
+    /// Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new
+    /// one gets `preparatory_group`, and `…/next` uses the one that it proposes.
     #[serde(default)]
     #[schema(nullable = false)]
     convener: Option<Convener>,
@@ -60,8 +60,8 @@ struct PollBody {
     /// The annexes of the whole poll.
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
-    /// a poll keeps the one that it has.
+    /// The id of a petition that was handed in and that this poll answers. Its deadline then shapes
+    /// the proposed days. If omitted, a poll keeps the one that it has.
     #[serde(default)]
     petition: Option<String>,
 
@@ -105,8 +105,9 @@ enum NewItem {
     },
     /// A question on any other matter. The possible answers are 同意, 反对 and 弃权.
     Matter {
-        /// The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`,
-        /// `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+        /// The subject according to 民法典 278. It determines the majority. One of
+        /// `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`,
+        /// `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
         #[schema(value_type = String, example = "property_company")]
         subject: Subject,
         /// The question as printed on the ballot.
@@ -138,7 +139,8 @@ enum NewItem {
         #[serde(default)]
         #[schema(max_items = 8)]
         columns: Vec<String>,
-        /// The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement.
+        /// The offers; an announcement needs at least two. Their order on the ballot is drawn by
+        /// lot at the announcement.
         #[schema(max_items = 9)]
         offers: Vec<NewOffer>,
         #[serde(default)]
@@ -153,7 +155,13 @@ impl From<NewItem> for polls::NewItem {
                 Self::Committee { title, text, scope: scope.into(), seats, alternates }
             }
             NewItem::Matter { subject, title, text, amount, annexes } => {
-                Self::Matter(AgendaMatter { subject, title, text, amount, annexes: convert_all(annexes) })
+                Self::Matter(AgendaMatter {
+                    subject,
+                    title,
+                    text,
+                    amount,
+                    annexes: convert_all(annexes),
+                })
             }
             NewItem::Choice { subject, title, text, columns, offers, annexes } => {
                 let offers = convert_all(offers);
@@ -165,7 +173,9 @@ impl From<NewItem> for polls::NewItem {
 }
 
 impl From<PollBody> for polls::PollContent {
-    fn from(PollBody { convener, title, text, items, extent, annexes, petition, .. }: PollBody) -> Self {
+    fn from(
+        PollBody { convener, title, text, items, extent, annexes, petition, .. }: PollBody,
+    ) -> Self {
         let items = convert_all(items);
         let extent = convert_all(extent);
         let annexes = convert_all(annexes);
@@ -182,7 +192,8 @@ struct PollListItem {
     title: String,
     /// The poll's state.
     state: Phase,
-    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    /// Whether the time for voting has passed without its opening. The state stays `announced`
+    /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
@@ -209,7 +220,8 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// Checks the caller's permission and locks the poll for an update. Fails if the request's version is out of date.
+/// Checks the caller's permission and locks the poll for an update. Fails if the request's version
+/// is out of date.
 fn lock_for_update(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -242,25 +254,56 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListI
 }
 
 /// List a community's polls.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls",
-    tag = "polls", operation_id = "list", params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<PollListItem>))))]
-fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls",
+    tag = "polls",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<PollListItem>)
+    ))
+)]
+fn list_polls(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let limit = page.fetch_limit()?;
         let (at, id) = parse_cursor(&page)?;
-        reply::json(200, &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now))
+        reply::json(
+            200,
+            &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now),
+        )
     })
 }
 
 /// Create a poll under the community's rule set, with the rules that the estate has saved.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls",
-    tag = "polls", operation_id = "begin", params(CommunityPath), request_body = PollBody,
-    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-fn create_poll(call: Call, path: PathParams<CommunityPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls",
+    tag = "polls",
+    operation_id = "begin",
+    params(CommunityPath),
+    request_body = PollBody,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_poll(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::create(ctx, &access, body.read()?.into(), None)?;
@@ -270,9 +313,14 @@ fn create_poll(call: Call, path: PathParams<CommunityPath>, body: Body<PollBody,
 }
 
 /// Get a poll.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}",
-    tag = "polls", operation_id = "show", params(PollPath),
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
 fn show_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -283,11 +331,20 @@ fn show_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// Change a poll's texts and questions.
 ///
 /// This is possible until the meeting is announced. Only the chair and members may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}",
-    tag = "polls", operation_id = "change", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls",
+    operation_id = "change",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = PollBody,
-    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String)))))]
-fn update_poll(call: Call, path: PathParams<PollPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
+)]
+fn update_poll(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Prepare, version)?;

@@ -20,7 +20,8 @@ use crate::voting::polls::rules::EstateRules;
 struct Handover {
     /// The title of the earlier poll.
     title: String,
-    /// The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
+    /// The owners' committee if the estate has one, the residents' committee after its term,
+    /// otherwise the poll's own convener.
     convener: Convener,
     /// Missing if the estate has no roll.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -38,7 +39,8 @@ struct Handover {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     trustees: Option<HandoverTrustees>,
-    /// Whether the poll's personal data were erased, and with them its contact, notices and appointments.
+    /// Whether the poll's personal data were erased, and with them its contact, notices and
+    /// appointments.
     erased: bool,
 }
 
@@ -47,11 +49,13 @@ struct Handover {
 struct HandoverRoll {
     /// The id of the newest version.
     version: String,
-    /// The id of the version that the earlier poll used. Missing if it published none, or if that version was erased.
+    /// The id of the version that the earlier poll used. Missing if it published none, or if that
+    /// version was erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     since: Option<String>,
-    /// The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them.
+    /// The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
+    /// lists them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     changed_units: Option<usize>,
@@ -75,12 +79,21 @@ struct HandoverTrustees {
 
 impl Handover {
     fn new(last: &polls::Poll, handover: next_vote::Handover) -> Self {
-        let next_vote::Handover { convener, roll, rules, notice_places, staff, trustees, is_erased } = handover;
+        let next_vote::Handover {
+            convener,
+            roll,
+            rules,
+            notice_places,
+            staff,
+            trustees,
+            is_erased,
+        } = handover;
         let to_roll = |roll: next_vote::CurrentRoll| {
             let (since, changed_units) = roll.changed_since.unzip();
             HandoverRoll { version: roll.version, since, changed_units }
         };
-        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff { account, name, role };
+        let to_staff =
+            |next_vote::StaffMember { account, name, role }| HandoverStaff { account, name, role };
         Self {
             title: last.row.title.clone(),
             convener,
@@ -89,7 +102,9 @@ impl Handover {
             contact: last.contact.as_ref().map(PollContact::from),
             notice_places,
             staff: staff.into_iter().map(to_staff).collect(),
-            trustees: trustees.map(|next_vote::TrusteeProposal { names, needed }| HandoverTrustees { names, needed }),
+            trustees: trustees.map(|next_vote::TrusteeProposal { names, needed }| {
+                HandoverTrustees { names, needed }
+            }),
             erased: is_erased,
         }
     }
@@ -99,8 +114,13 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_handover, begin_next_vote);
 }
 
-/// Checks that the caller may create polls, and loads the earlier poll even if its personal data were erased.
-fn load_last_poll(ctx: &mut Context<'_>, caller: &Caller, path: &PollPath) -> Result<(CommunityAccess, polls::Poll)> {
+/// Checks that the caller may create polls, and loads the earlier poll even if its personal data
+/// were erased.
+fn load_last_poll(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    path: &PollPath,
+) -> Result<(CommunityAccess, polls::Poll)> {
     let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
     let reader = access::authorize(ctx, caller, &path.community, Right::See)?;
     Ok((access, polls::load(ctx, &reader, &path.poll)?))
@@ -109,8 +129,13 @@ fn load_last_poll(ctx: &mut Context<'_>, caller: &Caller, path: &PollPath) -> Re
 /// Get what a vote that begins from this poll would take over.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/next",
-    tag = "polls", params(PollPath), responses((status = 200, description = "The arrangements", body = Handover)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls",
+    params(PollPath),
+    responses((status = 200, description = "The arrangements", body = Handover))
+)]
 fn show_handover(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let (access, last) = load_last_poll(ctx, caller, &path)?;
@@ -120,11 +145,26 @@ fn show_handover(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Create a poll with the arrangements of this one.
 ///
-/// The earlier poll may be in any state and does not change. Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/next",
-    tag = "polls", params(PollPath), request_body = PollBody,
-    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-fn begin_next_vote(call: Call, path: PathParams<PollPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+/// The earlier poll may be in any state and does not change. Only the chair and members may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls",
+    params(PollPath),
+    request_body = PollBody,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn begin_next_vote(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, last) = load_last_poll(ctx, caller, &path)?;
         let poll = next_vote::begin(ctx, &access, &last, body.read()?.into())?;

@@ -7,8 +7,8 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::views::rolls::{Address, RollVoter, Unit, Weights};
 use yepiao_api::{
-    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
-    add_routes, parse_cursor_key, to_rfc3339,
+    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
+    PublicPollPath, QueryParams, Router, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
@@ -27,7 +27,9 @@ use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list};
+use crate::list::{
+    Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
+};
 
 /// Path parameters of an objection.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -52,16 +54,19 @@ impl ObjectionPath {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct AnsweredQuery {
-    /// `true` lists only answered and withdrawn objections, `false` only those that wait for an answer.
+    /// `true` lists only answered and withdrawn objections, `false` only those that wait for an
+    /// answer.
     answered: Option<bool>,
 }
 
-/// An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
-/// up on the roll. With a pass they are taken from the roll.
+/// An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
+/// required, and the objector is not looked up on the roll. With a pass they are taken from the
+/// roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewObjection {
-    /// `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.
+    /// `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted
+    /// but did not) or `result`.
     #[schema(example = "roll")]
     about: String,
     /// The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
@@ -76,7 +81,8 @@ struct NewObjection {
     #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
-    /// The objection's text, stored encrypted. Only a summary is published, together with the answer.
+    /// The objection's text, stored encrypted. Only a summary is published, together with the
+    /// answer.
     #[schema(value_type = String, min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
     /// The flat that the objection is about, if it is not named by `room`. Stored encrypted.
@@ -106,7 +112,8 @@ struct PublicObjection {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     answer: Option<AnswerView>,
-    /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+    /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
+    /// same.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
@@ -118,7 +125,8 @@ struct PublicObjection {
 struct ObjectionListItem {
     #[serde(flatten)]
     shown: PublicObjection,
-    /// Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
+    /// Whether the objection came after the announcement. If so, the answer must state the people
+    /// and area it could affect.
     late: bool,
     /// Whether it waits for its answer and the objector has added to the text.
     added_to: bool,
@@ -136,7 +144,8 @@ struct AnswerView {
     text: String,
     #[schema(format = DateTime)]
     at: String,
-    /// How many people and how much area the objection could affect at most. Only for objections after the announcement.
+    /// How many people and how much area the objection could affect at most. Only for objections
+    /// after the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disputed: Option<Weights>,
@@ -151,7 +160,8 @@ struct ObjectionDetails {
     contact: String,
     /// With the objector's additions.
     text: String,
-    /// Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
+    /// Whether the objector was signed in as an owner. If not, name, room and contact are as
+    /// somebody typed them.
     signed_in: bool,
     /// The flat that the objection is about, if the objector named one apart from `room`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -172,7 +182,8 @@ struct ObjectedVoter {
     voter: RollVoter,
     /// Oldest first.
     ballots: Vec<ObjectedBallot>,
-    /// The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
+    /// The signed extract (参加证明), if the result is published and a ballot of this voter was
+    /// counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     extract: Option<String>,
@@ -219,8 +230,8 @@ struct NewAnswer {
     /// The text of the answer, including its reasoning.
     #[schema(min_length = 1, max_length = 2000)]
     answer: String,
-    /// The largest number of people and the largest area that the objection could affect. Required if the objection was submitted
-    /// after the announcement, and not allowed otherwise.
+    /// The largest number of people and the largest area that the objection could affect. Required
+    /// if the objection was submitted after the announcement, and not allowed otherwise.
     #[schema(nullable = false)]
     disputed: Option<DisputedWeight>,
 }
@@ -233,7 +244,8 @@ struct BulkAnswerBody {
     /// The objections' numbers. Objections that are already answered are not changed.
     #[schema(min_items = 1, max_items = 1000)]
     numbers: Vec<i64>,
-    /// The answer. Its `disputed` field applies to each objection that was submitted after the announcement.
+    /// The answer. Its `disputed` field applies to each objection that was submitted after the
+    /// announcement.
     answer: NewAnswer,
 }
 
@@ -245,7 +257,8 @@ struct AnsweredObjections {
 
 impl From<NewAnswer> for objections::Answer {
     fn from(NewAnswer { decision, summary, answer, disputed }: NewAnswer) -> Self {
-        let disputed = disputed.map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
+        let disputed = disputed
+            .map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
         Self { decision, summary, answer, disputed }
     }
 }
@@ -287,7 +300,12 @@ impl From<&Objection> for PublicObjection {
 
 impl From<Objection> for ObjectionListItem {
     fn from(row: Objection) -> Self {
-        Self { shown: (&row).into(), late: is_after_announcement(&row), added_to: row.has_additions(), version: row.version }
+        Self {
+            shown: (&row).into(),
+            late: is_after_announcement(&row),
+            added_to: row.has_additions(),
+            version: row.version,
+        }
     }
 }
 
@@ -301,19 +319,26 @@ const SUBJECT_LABELS: &[(&str, Text)] = &[
 ];
 
 /// Display names of the decisions.
-const DECISION_LABELS: &[(&str, Text)] =
-    &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Upheld in part"]), ("rejected", ["不成立", "Rejected"])];
+const DECISION_LABELS: &[(&str, Text)] = &[
+    ("upheld", ["成立", "Upheld"]),
+    ("partly", ["部分成立", "Upheld in part"]),
+    ("rejected", ["不成立", "Rejected"]),
+];
 
 impl ListRow for Objection {
     const NAME: &'static str = "objections";
     const TITLE: Text = ["异议", "Objections"];
     const STATES: &'static [(&'static str, Text)] =
         &[("open", ["等待答复", "To be answered"]), ("answered", ["已经答复", "Answered"])];
-    const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |objection| pad_for_sorting(objection.number))];
+    const ORDERS: &'static [Order<Self>] = &[
+        Order::Natural("oldest"),
+        Order::Desc("newest", |objection| pad_for_sorting(objection.number)),
+    ];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "No."], |objection| Cell::Number(objection.number)),
-        Column(["关于什么", "About"], |objection| label_cell(SUBJECT_LABELS, objection.about.as_str())),
+        Column(["关于什么", "About"], |objection| {
+            label_cell(SUBJECT_LABELS, objection.about.as_str())
+        }),
         Column(["提出人", "By"], |objection| Cell::text(&objection.masked_name)),
         Column(["提出时间", "Made on"], |objection| Cell::Time(objection.at)),
         Column(["情况", "State"], |objection| match objection.withdrawn_at() {
@@ -324,10 +349,16 @@ impl ListRow for Objection {
             Cell::from_option(objection.decision.and(objection.answered_at), Cell::Time)
         }),
         Column(["是否成立", "Decision"], |objection| {
-            Cell::from_option(objection.decision, |decision| label_cell(DECISION_LABELS, decision.as_str()))
+            Cell::from_option(objection.decision, |decision| {
+                label_cell(DECISION_LABELS, decision.as_str())
+            })
         }),
-        Column(["提的是什么", "Summary"], |objection| Cell::from_option(objection.summary.as_deref(), Cell::text)),
-        Column(["答复和理由", "Answer"], |objection| Cell::from_option(objection.answer.as_deref(), Cell::text)),
+        Column(["提的是什么", "Summary"], |objection| {
+            Cell::from_option(objection.summary.as_deref(), Cell::text)
+        }),
+        Column(["答复和理由", "Answer"], |objection| {
+            Cell::from_option(objection.answer.as_deref(), Cell::text)
+        }),
     ];
     const FILTERS: &'static [&'static str] = &["answered"];
 
@@ -340,7 +371,8 @@ impl ListRow for Objection {
     }
 
     fn matches(&self, search: &Search) -> bool {
-        search.is_number(&self.number.to_string()) || self.summary.as_deref().is_some_and(|summary| search.is_in(summary))
+        search.is_number(&self.number.to_string())
+            || self.summary.as_deref().is_some_and(|summary| search.is_in(summary))
     }
 
     fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
@@ -364,9 +396,18 @@ pub(super) fn routes(router: &mut Router) {
 /// List the objections to a poll.
 ///
 /// Only the chair, members and supervisors may do this.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/objections",
-    tag = "objections", operation_id = "list", params(PollPath, AnsweredQuery, ListQuery<Objection>),
-    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<ObjectionListItem>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/objections",
+    tag = "objections",
+    operation_id = "list",
+    params(PollPath, AnsweredQuery, ListQuery<Objection>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<ObjectionListItem>)
+    ))
+)]
 fn list_objections(
     call: Call,
     path: PathParams<PollPath>,
@@ -385,9 +426,14 @@ fn list_objections(
 /// Get an objection's text and author.
 ///
 /// The access is recorded in the audit log. Only the chair, members and supervisors may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
-    tag = "objections", operation_id = "look", params(ObjectionPath),
-    responses((status = 200, description = "The objection", body = ObjectionDetails)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
+    tag = "objections",
+    operation_id = "look",
+    params(ObjectionPath),
+    responses((status = 200, description = "The objection", body = ObjectionDetails))
+)]
 fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
@@ -408,30 +454,59 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
 
 /// Get when and how the ballots came that an objection denies.
 ///
-/// They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
-/// audit log. For an objection that is not about a ballot, the response is `404`.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
-    tag = "objections", operation_id = "look_at_ballots", params(ObjectionPath),
-    responses((status = 200, description = "The flat's voters and their ballots", body = ObjectedFlat)))]
+/// They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
+/// and the access is recorded in the audit log. For an objection that is not about a ballot, the
+/// response is `404`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
+    tag = "objections",
+    operation_id = "look_at_ballots",
+    params(ObjectionPath),
+    responses((
+        status = 200,
+        description = "The flat's voters and their ballots",
+        body = ObjectedFlat
+    ))
+)]
 fn show_objected_ballots(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeCastDetails)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
         let voters = objections::load_casts_and_log_access(ctx, &access, &poll, &objection)?;
-        reply::json(200, &ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() })
+        reply::json(
+            200,
+            &ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() },
+        )
     })
 }
 
 /// Answer an objection or replace its answer.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
-    tag = "objections", operation_id = "answer_one",
-    params(ObjectionPath, ("If-Match" = String, Header, description = "The objection's version, in quotation marks")),
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
+    tag = "objections",
+    operation_id = "answer_one",
+    params(
+        ObjectionPath,
+        ("If-Match" = String, Header, description = "The objection's version, in quotation marks")
+    ),
     request_body = NewAnswer,
-    responses((status = 200, description = "Answered", body = ObjectionListItem, headers(("ETag" = String)))))]
-fn answer_objection(call: Call, path: PathParams<ObjectionPath>, body: Body<NewAnswer>) -> PendingAnswer {
+    responses((
+        status = 200,
+        description = "Answered",
+        body = ObjectionListItem,
+        headers(("ETag" = String))
+    ))
+)]
+fn answer_objection(
+    call: Call,
+    path: PathParams<ObjectionPath>,
+    body: Body<NewAnswer>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
@@ -448,45 +523,107 @@ fn answer_objection(call: Call, path: PathParams<ObjectionPath>, body: Body<NewA
 /// Give one answer to several objections.
 ///
 /// Only the chair and members may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objection-answers",
-    tag = "objections", operation_id = "answer_many", params(PollPath), request_body = BulkAnswerBody,
-    responses((status = 200, description = "Those that had no answer before", body = AnsweredObjections)))]
-fn answer_objections(call: Call, path: PathParams<PollPath>, body: Body<BulkAnswerBody>) -> PendingAnswer {
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/objection-answers",
+    tag = "objections",
+    operation_id = "answer_many",
+    params(PollPath),
+    request_body = BulkAnswerBody,
+    responses((
+        status = 200,
+        description = "Those that had no answer before",
+        body = AnsweredObjections
+    ))
+)]
+fn answer_objections(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<BulkAnswerBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let BulkAnswerBody { numbers, answer } = body.read()?;
-        reply::json(200, &AnsweredObjections { numbers: objections::answer_many(ctx, &access, &poll, &numbers, &answer.into())? })
+        reply::json(
+            200,
+            &AnsweredObjections {
+                numbers: objections::answer_many(ctx, &access, &poll, &numbers, &answer.into())?,
+            },
+        )
     })
 }
 
 /// List a public poll's objections and their answers.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/objections",
-    tag = "public", operation_id = "public_list", security(()), params(PublicPollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<PublicObjection>))))]
-fn list_public_objections(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public",
+    operation_id = "public_list",
+    security(()),
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<PublicObjection>)
+    ))
+)]
+fn list_public_objections(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         let rows = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
-        let page = Page::new(items, rows, |row| [row.number.to_string()], |row| PublicObjection::from(&row));
+        let page = Page::new(
+            items,
+            rows,
+            |row| [row.number.to_string()],
+            |row| PublicObjection::from(&row),
+        );
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
 
 /// Object to something that was published for a poll.
 ///
-/// The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/objections",
-    tag = "public", operation_id = "raise", security(()), request_body = NewObjection,
-    params(PublicPollPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "An owner's pass, to raise it as that owner")),
-    responses((status = 201, description = "The objection's number", body = CreatedObjection)))]
-async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Body<NewObjection>) -> Answer {
+/// The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
+/// returns its existing number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public",
+    operation_id = "raise",
+    security(()),
+    request_body = NewObjection,
+    params(
+        PublicPollPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "An owner's pass, to raise it as that owner"
+        )
+    ),
+    responses((status = 201, description = "The objection's number", body = CreatedObjection))
+)]
+async fn raise_objection(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewObjection>,
+) -> Answer {
     call.check_attempt_limit()?;
-    let denies_having_voted =
-        body.read().is_ok_and(|objection| ObjectionTopic::parse(&objection.about) == Some(ObjectionTopic::Ballot));
-    let submitter = call.count_submission(if denies_having_voted { Submission::Denial } else { Submission::Objection });
+    let denies_having_voted = body.read().is_ok_and(|objection| {
+        ObjectionTopic::parse(&objection.about) == Some(ObjectionTopic::Ballot)
+    });
+    let submitter = call.count_submission(if denies_having_voted {
+        Submission::Denial
+    } else {
+        Submission::Objection
+    });
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let NewObjection { about, name, room, contact, text, flat } = body.read()?;
@@ -494,7 +631,8 @@ async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Bod
         statement.person.flat = flat.map(Into::into);
         let (_, community) = polls::load_public(ctx, &path.poll)?;
         raisers::sign_statement(ctx, &community.id, &pass, &mut statement)?;
-        let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
+        let number =
+            objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
         Ok(Ok(reply::json(201, &CreatedObjection { number })?))
     })
     .await

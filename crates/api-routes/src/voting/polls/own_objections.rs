@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::own_statements::{NewAddition, OwnObjectionView};
-use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes,
+};
 use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::pass;
@@ -33,28 +35,54 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List your own objections to an estate's polls, as an owner.
 ///
-/// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/owner/objections",
-    tag = "public", security(()), params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The objections, with your own words", body = OwnObjections)))]
+/// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
+/// your name and number.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/owner/objections",
+    tag = "public",
+    security(()),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    responses((
+        status = 200,
+        description = "The objections, with your own words",
+        body = OwnObjections
+    ))
+)]
 fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         communities::load_public(ctx, &path.community)?;
         let owner = pass::authenticate_remembered(ctx, &path.community, &pass)?;
-        let items = own_objections::list_own(ctx, &path.community, &owner)?.into_iter().map(OwnObjectionView::from).collect();
+        let items = own_objections::list_own(ctx, &path.community, &owner)?
+            .into_iter()
+            .map(OwnObjectionView::from)
+            .collect();
         reply::json(200, &OwnObjections { items })
     })
 }
 
 /// Add to your own objection, or withdraw it.
 ///
-/// Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One that is about a ballot cannot be
-/// withdrawn. Somebody else's objection gives `404`.
-#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/objections/{objection}/additions",
-    tag = "public", security(()), params(PublicObjectionPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewAddition, responses((status = 204, description = "Stored")))]
-async fn add_to_objection(call: Call, path: PathParams<PublicObjectionPath>, body: Body<NewAddition>) -> Answer {
+/// Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
+/// that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/objections/{objection}/additions",
+    tag = "public",
+    security(()),
+    params(
+        PublicObjectionPath,
+        ("Yepiao-Secret" = String, Header, description = "The owner's pass")
+    ),
+    request_body = NewAddition,
+    responses((status = 204, description = "Stored"))
+)]
+async fn add_to_objection(
+    call: Call,
+    path: PathParams<PublicObjectionPath>,
+    body: Body<NewAddition>,
+) -> Answer {
     call.check_attempt_limit()?;
     let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {

@@ -1,5 +1,5 @@
-//! A dry run of a poll's step, including the notice that would be posted afterwards. Before staff take an irreversible step, they
-//! can see exactly what owners will read.
+//! A dry run of a poll's step, including the notice that would be posted afterwards. Before staff
+//! take an irreversible step, they can see exactly what owners will read.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -68,14 +68,18 @@ struct StepPreview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
-    /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its dates are included too.
+    /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
+    /// dates are included too.
     warnings: Vec<StepWarning>,
     /// The poll's schedule after the step.
     plan: Vec<PlanStage>,
 }
 
 fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Error> {
-    Ok(Meeting { opens: parse_time_field("opens", opens)?, closes: parse_time_field("closes", closes)? })
+    Ok(Meeting {
+        opens: parse_time_field("opens", opens)?,
+        closes: parse_time_field("closes", closes)?,
+    })
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -84,12 +88,22 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Preview a step without performing it.
 ///
-/// The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/preview",
-    tag = "polls", operation_id = "preview_step",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = PreviewStepBody,
-    responses((status = 200, description = "What would be the case afterwards", body = StepPreview)))]
-fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBody>) -> PendingAnswer {
+/// The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
+/// the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/preview",
+    tag = "polls",
+    operation_id = "preview_step",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = PreviewStepBody,
+    responses((status = 200, description = "What would be the case afterwards", body = StepPreview))
+)]
+fn preview_step(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PreviewStepBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     let service = call.shared_service();
     call.dry_run_signed_in(move |ctx, caller| {
@@ -99,19 +113,35 @@ fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBo
             PreviewStepBody::Announce { opens, closes, .. } => Some(parse_meeting(opens, closes)?),
             _ => None,
         };
-        let findings = review::review(ctx, &poll, ReviewOptions { meeting, origin: Some(service.web_origin()) })?;
+        let findings = review::review(
+            ctx,
+            &poll,
+            ReviewOptions { meeting, origin: Some(service.web_origin()) },
+        )?;
         let kind = match step {
             PreviewStepBody::PublishRoll { roll_version } => {
                 polls::publish_roll(ctx, &access, &mut poll, &roll_version)?;
                 Kind::Roll
             }
             PreviewStepBody::OpenNomination { override_reason, override_reasons } => {
-                polls::open_nomination(ctx, &access, &mut poll, merge_reasons(override_reason, override_reasons))?;
+                polls::open_nomination(
+                    ctx,
+                    &access,
+                    &mut poll,
+                    merge_reasons(override_reason, override_reasons),
+                )?;
                 Kind::CallForCandidates
             }
             PreviewStepBody::Announce { opens, closes, override_reason, override_reasons } => {
                 let meeting = parse_meeting(&opens, &closes)?;
-                polls::announce(ctx, &access, &mut poll, meeting, None, merge_reasons(override_reason, override_reasons))?;
+                polls::announce(
+                    ctx,
+                    &access,
+                    &mut poll,
+                    meeting,
+                    None,
+                    merge_reasons(override_reason, override_reasons),
+                )?;
                 Kind::Meeting
             }
             PreviewStepBody::PublishResult { reason } => {
@@ -121,7 +151,8 @@ fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBo
         };
         let notice = notices::create(ctx, &access, &poll, kind, None, host(service.public_url()))?;
         let warnings = findings.into_iter().map(StepWarning::from).collect();
-        let plan = polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
+        let plan =
+            polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
         let relayed_by = notice.find_mark(ctx)?;
         let state = poll.phase();
         let notice = to_notice_parts(notice.text.parts);

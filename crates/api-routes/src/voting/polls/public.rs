@@ -6,8 +6,8 @@ use yepiao_api::http::reply;
 use yepiao_api::views::polls::PublicPoll;
 use yepiao_api::views::rolls::{RollChange, RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_api::{
-    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, SearchQuery,
-    add_routes, parse_cursor_key, to_rfc3339,
+    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
+    Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
@@ -31,15 +31,34 @@ struct PublicPollListItem {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_all_polls, list_polls, show_poll, list_steps, download_package, list_voters, list_corrections);
+    add_routes!(
+        router,
+        list_all_polls,
+        list_polls,
+        show_poll,
+        list_steps,
+        download_package,
+        list_voters,
+        list_corrections
+    );
 }
 
 /// List the public polls of all communities.
 ///
 /// `q` is searched for in the community's name and the poll's title.
-#[utoipa::path(get, path = "/api/v1/public/polls",
-    tag = "public", operation_id = "list_polls", security(()), params(SearchQuery),
-    responses((status = 200, description = "A page, newest first", body = inline(Page<PublicPollListItem>))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls",
+    tag = "public",
+    operation_id = "list_polls",
+    security(()),
+    params(SearchQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<PublicPollListItem>)
+    ))
+)]
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
@@ -53,30 +72,59 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
             state: row.state,
             community_name: row.community,
         };
-        let page = Page::new(rows, limit, |row| [row.created_at.to_string(), row.id.clone()], to_item);
+        let page =
+            Page::new(rows, limit, |row| [row.created_at.to_string(), row.id.clone()], to_item);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
 
 /// List a community's public polls.
-#[utoipa::path(get, path = "/api/v1/public/communities/{community}/polls",
-    tag = "public", operation_id = "list", security(()), params(CommunityPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<PollListItem>))))]
-fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/polls",
+    tag = "public",
+    operation_id = "list",
+    security(()),
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<PollListItem>)
+    ))
+)]
+fn list_polls(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let limit = page.fetch_limit()?;
         let (at, id) = parse_cursor(&page)?;
         let public_polls = polls::public_page(ctx, &path.community, (at, &id), limit)?;
-        Ok(reply::with_one_minute_cache(reply::json(200, &to_poll_page(public_polls, limit, ctx.now))?))
+        Ok(reply::with_one_minute_cache(reply::json(
+            200,
+            &to_poll_page(public_polls, limit, ctx.now),
+        )?))
     })
 }
 
 /// Get a public poll.
 ///
 /// Returns its questions, rules and state, and any legal periods that were not observed.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}",
-    tag = "public", operation_id = "show", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The poll", body = PublicPoll, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}",
+    tag = "public",
+    operation_id = "show",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The poll",
+        body = PublicPoll,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (mut poll, community) = polls::load_public(ctx, &path.poll)?;
@@ -90,11 +138,12 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
         let losses = log::losses(ctx, &poll.row.id)?;
         let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
         let restorations = log::list_restores(ctx, &poll.row.id)?;
-        let view =
-            PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access).with_restorations(&restorations);
+        let view = PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access)
+            .with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
         let view = view.with_offer(requests::find_offer(ctx, &poll)?);
-        let view = view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
+        let view =
+            view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
@@ -102,10 +151,24 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 }
 
 /// List the steps that a poll has taken, with the reasons given.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/steps",
-    tag = "public", operation_id = "steps_taken", security(()), params(PublicPollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<steps::StepView>))))]
-fn list_steps(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/steps",
+    tag = "public",
+    operation_id = "steps_taken",
+    security(()),
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<steps::StepView>)
+    ))
+)]
+fn list_steps(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         let limit = page.fetch_limit()?;
@@ -117,15 +180,29 @@ fn list_steps(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<Pa
 
 /// Download the exact bytes of `package.json`.
 ///
-/// It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the notice.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/package.json",
-    tag = "public", operation_id = "package", security(()), params(PublicPollPath),
-    responses((status = 200, description = "Canonical JSON", body = Object, headers(("ETag" = String)))))]
+/// It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the
+/// notice.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/package.json",
+    tag = "public",
+    operation_id = "package",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "Canonical JSON",
+        body = Object,
+        headers(("ETag" = String))
+    ))
+)]
 fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         polls::check_candidates_public(ctx, &poll)?;
-        Ok(reply::with_one_minute_cache(reply::raw(polls::load_announced_package(ctx, &poll)?.package)))
+        Ok(reply::with_one_minute_cache(reply::raw(
+            polls::load_announced_package(ctx, &poll)?.package,
+        )))
     })
 }
 
@@ -139,10 +216,11 @@ struct PublicRoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
-    /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll object still has the digest of
-    /// the list as it was first published.
+    /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
+    /// object still has the digest of the list as it was first published.
     masked_digest: String,
-    /// Whether the area of parking spaces is counted. Totals are given both with and without them. Areas are in 0.01 m².
+    /// Whether the area of parking spaces is counted. Totals are given both with and without them.
+    /// Areas are in 0.01 m².
     parking_counts: bool,
     with_parking: Weights,
     without_parking: Weights,
@@ -152,11 +230,22 @@ struct PublicRoll {
 
 /// List the voters on the published roll with address, area and masked name.
 ///
-/// Corrections of individual units appear immediately and are marked. Returns `410` after the publication period.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/roll",
-    tag = "public", operation_id = "roll", security(()), params(PublicPollPath, VotersQuery),
-    responses((status = 200, description = "A page", body = PublicRoll, headers(("ETag" = String)))))]
-fn list_voters(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<VotersQuery>) -> PendingAnswer {
+/// Corrections of individual units appear immediately and are marked. Returns `410` after the
+/// publication period.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/roll",
+    tag = "public",
+    operation_id = "roll",
+    security(()),
+    params(PublicPollPath, VotersQuery),
+    responses((status = 200, description = "A page", body = PublicRoll, headers(("ETag" = String))))
+)]
+fn list_voters(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let VotersFilter { limit, after_number: after, unit } = query.parse()?;
         let (poll, _, roll) = polls::load_public_roll(ctx, &path.poll)?;
@@ -181,8 +270,13 @@ fn list_voters(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<
                 |voter| RollVoter::with_corrections(voter, roll.list.corrections()),
             ),
         };
-        // Forbid indexing: the roll is public only for some days, and a search engine would keep it longer.
-        let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
+        // Forbid indexing: the roll is public only for some days, and a search engine would keep it
+        // longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
         Ok(reply::with_one_minute_cache(response))
     })
 }
@@ -200,11 +294,27 @@ struct RollCorrections {
 
 /// List the units that were added, corrected or removed since the roll was published.
 ///
-/// This list stays public after the roll's publication period. Returns `410` once the voting has ended.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/roll/corrections",
-    tag = "public", operation_id = "roll_corrections", security(()), params(PublicPollPath, PageQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = RollCorrections, headers(("ETag" = String)))))]
-fn list_corrections(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+/// This list stays public after the roll's publication period. Returns `410` once the voting has
+/// ended.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/roll/corrections",
+    tag = "public",
+    operation_id = "roll_corrections",
+    security(()),
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stair and room",
+        body = RollCorrections,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_corrections(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
@@ -216,6 +326,10 @@ fn list_corrections(call: Call, path: PathParams<PublicPollPath>, page: QueryPar
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
         let response = reply::json(200, &RollCorrections { total, page })?;
-        Ok(reply::with_one_minute_cache(reply::with_header(response, "X-Robots-Tag", "noindex, nofollow, noarchive".into())))
+        Ok(reply::with_one_minute_cache(reply::with_header(
+            response,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        )))
     })
 }

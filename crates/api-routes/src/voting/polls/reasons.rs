@@ -25,14 +25,19 @@ pub(super) struct OverrideReasons {
     /// The reason for shortening the publication period of the result (结果公示期).
     #[schema(max_length = 1000, nullable = false)]
     result_comment: Option<String>,
-    /// The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none.
+    /// The reason for announcing a major matter while the committee is being renewed (换届), in
+    /// places whose law allows none.
     #[schema(max_length = 1000, nullable = false)]
     renewal: Option<String>,
 }
 
 /// Combines the general reason with the reasons for specific periods.
-pub(super) fn merge_reasons(general: Option<String>, period_reasons: OverrideReasons) -> WaiverReasons {
-    let OverrideReasons { roll, candidates, notice, vote_window, result_comment, renewal } = period_reasons;
+pub(super) fn merge_reasons(
+    general: Option<String>,
+    period_reasons: OverrideReasons,
+) -> WaiverReasons {
+    let OverrideReasons { roll, candidates, notice, vote_window, result_comment, renewal } =
+        period_reasons;
     let by_period = [
         (LegalPeriod::Roll, roll),
         (LegalPeriod::Candidates, candidates),
@@ -40,6 +45,13 @@ pub(super) fn merge_reasons(general: Option<String>, period_reasons: OverrideRea
         (LegalPeriod::VoteWindow, vote_window),
         (LegalPeriod::ResultComment, result_comment),
     ];
-    let cleaned_reasons = by_period.into_iter().filter_map(|(period, reason)| Some((period, clean_text(&reason?)))).collect();
-    WaiverReasons { general: general.map(|reason| clean_text(&reason)), by_period: cleaned_reasons, renewal }
+    let cleaned_reasons = by_period
+        .into_iter()
+        .filter_map(|(period, reason)| Some((period, clean_text(&reason?))))
+        .collect();
+    WaiverReasons {
+        general: general.map(|reason| clean_text(&reason)),
+        by_period: cleaned_reasons,
+        renewal,
+    }
 }

@@ -12,11 +12,17 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Create a re-vote between tied candidates.
 ///
-/// This is possible once a result with a tie for seats is published, if the rule set allows re-votes. The re-vote starts as a
-/// draft and follows the usual steps, but nobody else can be nominated. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/revote",
-    tag = "polls", operation_id = "begin_revote", params(PollPath),
-    responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String)))))]
+/// This is possible once a result with a tie for seats is published, if the rule set allows
+/// re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
+/// nominated. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/revote",
+    tag = "polls",
+    operation_id = "begin_revote",
+    params(PollPath),
+    responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String))))
+)]
 fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -28,12 +34,18 @@ fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Create a run-off between the leading offers.
 ///
-/// This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
-/// offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
-/// own. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/run-off",
-    tag = "polls", operation_id = "create_run_off", params(PollPath),
-    responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String)))))]
+/// This is possible once a result is published in which a choice ended with `no_decision`. The
+/// run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
+/// be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/run-off",
+    tag = "polls",
+    operation_id = "create_run_off",
+    params(PollPath),
+    responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String))))
+)]
 fn create_run_off(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;

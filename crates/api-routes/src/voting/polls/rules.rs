@@ -5,7 +5,10 @@ use serde_json::Value;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, poll_reply};
-use yepiao_api::{Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes};
+use yepiao_api::{
+    Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router,
+    add_routes,
+};
 use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, cited};
 use yepiao_flows::accounts::{access, communities, estate_rules};
@@ -34,9 +37,11 @@ struct Rule {
     /// The value that applies.
     #[schema(value_type = Value)]
     value: Value,
-    /// How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary source; `A`: assumed.
+    /// How reliable the source is. `L`: verified in the statute itself; `S`: from a secondary
+    /// source; `A`: assumed.
     basis: String,
-    /// The source of the value: a statute and its article, a local rule, or the reason for an assumption.
+    /// The source of the value: a statute and its article, a local rule, or the reason for an
+    /// assumption.
     source: String,
 }
 
@@ -45,7 +50,8 @@ struct Rule {
 #[serde(deny_unknown_fields)]
 #[schema(as = Variants)]
 struct RuleOverridesBody {
-    /// The full list of rules that differ from the regional rule set. An empty list removes all overrides.
+    /// The full list of rules that differ from the regional rule set. An empty list removes all
+    /// overrides.
     #[schema(max_items = 100)]
     changes: Vec<RuleOverride>,
 }
@@ -82,7 +88,12 @@ impl From<RuleOverride> for Adjustment {
             OverrideBasis::S => Basis::S,
             OverrideBasis::A => Basis::A,
         };
-        Self { key: rule_override.key, value: rule_override.value, basis, source: clean_text(&rule_override.source) }
+        Self {
+            key: rule_override.key,
+            value: rule_override.value,
+            basis,
+            source: clean_text(&rule_override.source),
+        }
     }
 }
 
@@ -104,15 +115,22 @@ impl From<estate_rules::StartingRules> for EstateRules {
             basis: if basis == Basis::S { "S" } else { "A" }.to_owned(),
             source,
         };
-        let [changes, dropped] = [rules.changes, rules.dropped].map(|list| list.into_iter().map(to_rule).collect::<Vec<_>>());
+        let [changes, dropped] = [rules.changes, rules.dropped]
+            .map(|list| list.into_iter().map(to_rule).collect::<Vec<_>>());
         Self { saved: rules.is_saved, changes, dropped }
     }
 }
 
 fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
     let rule_set = poll.rules.rules();
-    let cited_rules = cited(&poll.row.rules).ok_or(Error::Internal(Fault::Impossible("a poll without a sound rule set")))?;
-    let to_rule = |cited: Cited| Rule { key: cited.key, value: cited.value, basis: cited.basis, source: cited.source };
+    let cited_rules = cited(&poll.row.rules)
+        .ok_or(Error::Internal(Fault::Impossible("a poll without a sound rule set")))?;
+    let to_rule = |cited: Cited| Rule {
+        key: cited.key,
+        value: cited.value,
+        basis: cited.basis,
+        source: cited.source,
+    };
     Ok(PollRules {
         id: rule_set.id.clone(),
         name: rule_set.name.clone(),
@@ -122,39 +140,78 @@ fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, show_rules, choose_rules, show_public_rules, download_rules, show_estate_rules, save_estate_rules);
+    add_routes!(
+        router,
+        show_rules,
+        choose_rules,
+        show_public_rules,
+        download_rules,
+        show_estate_rules,
+        save_estate_rules
+    );
 }
 
 /// Get the rules that the estate has adopted.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/rules",
-    tag = "polls", params(CommunityPath), responses((status = 200, description = "The saved changes", body = EstateRules)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/rules",
+    tag = "polls",
+    params(CommunityPath),
+    responses((status = 200, description = "The saved changes", body = EstateRules))
+)]
 fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let community = communities::get(ctx, &access)?;
-        reply::json(200, &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?))
+        reply::json(
+            200,
+            &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?),
+        )
     })
 }
 
 /// Save the rules that the estate has adopted.
 ///
-/// Every new poll starts from them; existing polls do not change. The limits are those of a poll's overrides. `calendar`, and
-/// whatever repeats the rules of the place, is not saved. Only the chair may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/rules",
-    tag = "polls", params(CommunityPath), request_body = RuleOverridesBody,
-    responses((status = 200, description = "Saved", body = EstateRules)))]
-fn save_estate_rules(call: Call, path: PathParams<CommunityPath>, body: Body<RuleOverridesBody>) -> PendingAnswer {
+/// Every new poll starts from them; existing polls do not change. The limits are those of a poll's
+/// overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+/// may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/rules",
+    tag = "polls",
+    params(CommunityPath),
+    request_body = RuleOverridesBody,
+    responses((status = 200, description = "Saved", body = EstateRules))
+)]
+fn save_estate_rules(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<RuleOverridesBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
-        estate_rules::save_estate_rules(ctx, &access, body.read()?.changes.into_iter().map(Adjustment::from).collect())?;
+        estate_rules::save_estate_rules(
+            ctx,
+            &access,
+            body.read()?.changes.into_iter().map(Adjustment::from).collect(),
+        )?;
         let community = communities::get(ctx, &access)?;
-        reply::json(200, &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?))
+        reply::json(
+            200,
+            &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?),
+        )
     })
 }
 
 /// Get a poll's rules with their sources.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    tag = "polls", operation_id = "rules_shown", params(PollPath), responses((status = 200, description = "The rules with their sources", body = PollRules)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/rules",
+    tag = "polls",
+    operation_id = "rules_shown",
+    params(PollPath),
+    responses((status = 200, description = "The rules with their sources", body = PollRules))
+)]
 fn show_rules(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
@@ -164,26 +221,47 @@ fn show_rules(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Override rules for a poll.
 ///
-/// Only the chair may do this, until the roll is published. An override of a statutory rule (basis `L`) must still obey the law.
-/// It can set a longer minimum period, an earlier deadline or a narrower limit, or add `follows_majority` as a second tally.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+/// Only the chair may do this, until the roll is published. An override of a statutory rule (basis
+/// `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
+/// narrower limit, or add `follows_majority` as a second tally.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/rules",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
     request_body = RuleOverridesBody,
-    responses((status = 200, description = "Chosen", body = Poll, headers(("ETag" = String)))))]
-fn choose_rules(call: Call, path: PathParams<PollPath>, body: Body<RuleOverridesBody>) -> PendingAnswer {
+    responses((status = 200, description = "Chosen", body = Poll, headers(("ETag" = String))))
+)]
+fn choose_rules(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<RuleOverridesBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
-        let adjustments: Vec<Adjustment> = body.read()?.changes.into_iter().map(Adjustment::from).collect();
+        let adjustments: Vec<Adjustment> =
+            body.read()?.changes.into_iter().map(Adjustment::from).collect();
         polls::choose_variants(ctx, &access, &mut poll, &adjustments)?;
         poll_reply(200, &poll)
     })
 }
 
 /// Get a public poll's rules with their sources.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/rules",
-    tag = "public", operation_id = "public_rules", security(()), params(PublicPollPath),
-    responses((status = 200, description = "The rules with their sources", body = PollRules, headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/rules",
+    tag = "public",
+    operation_id = "public_rules",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The rules with their sources",
+        body = PollRules,
+        headers(("ETag" = String))
+    ))
+)]
 fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
@@ -194,13 +272,29 @@ fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAns
 /// Download the exact bytes of `rules.toml`.
 ///
 /// Its SHA-256 is recorded in `package.json`.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/rules.toml",
-    tag = "public", operation_id = "rules_text", security(()), params(PublicPollPath),
-    responses((status = 200, description = "TOML", body = String, content_type = "application/toml", headers(("ETag" = String)))))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/rules.toml",
+    tag = "public",
+    operation_id = "rules_text",
+    security(()),
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "TOML",
+        body = String,
+        content_type = "application/toml",
+        headers(("ETag" = String))
+    ))
+)]
 fn download_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let response = reply::with_header(reply::raw(poll.row.rules), "Content-Type", "application/toml".into());
+        let response = reply::with_header(
+            reply::raw(poll.row.rules),
+            "Content-Type",
+            "application/toml".into(),
+        );
         Ok(reply::with_one_minute_cache(response))
     })
 }

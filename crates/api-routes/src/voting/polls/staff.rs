@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339,
+    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
@@ -46,17 +47,32 @@ pub(super) fn routes(router: &mut Router) {
 /// List the tellers (监票人、计票人) and canvassers (三长) of a poll.
 ///
 /// Canvassers may not use this endpoint.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/staff",
-    tag = "polls", operation_id = "serving", params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, ordered by account and office", body = inline(Page<PollStaffMember>))))]
-fn list_staff(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff",
+    tag = "polls",
+    operation_id = "serving",
+    params(PollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account and office",
+        body = inline(Page<PollStaffMember>)
+    ))
+)]
+fn list_staff(
+    call: Call,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
         let records = polls::list_staff(ctx, &poll, (&account, &role), limit)?;
-        let key = |(row, _): &(Appointment, String)| [row.account_id.clone(), row.role.as_str().to_owned()];
+        let key = |(row, _): &(Appointment, String)| {
+            [row.account_id.clone(), row.role.as_str().to_owned()]
+        };
         let to_item = |(row, name): (Appointment, String)| PollStaffMember {
             account: row.account_id,
             name,
@@ -70,10 +86,16 @@ fn list_staff(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuer
 
 /// Appoint a teller or canvasser for a poll.
 ///
-/// The person must be on the community's staff. Candidates of the poll and staff of the property company are refused. Only the
-/// chair may do this.
-#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    tag = "polls", operation_id = "name", params(StaffRolePath), responses((status = 204, description = "Appointed, also if already before")))]
+/// The person must be on the community's staff. Candidates of the poll and staff of the property
+/// company are refused. Only the chair may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls",
+    operation_id = "name",
+    params(StaffRolePath),
+    responses((status = 204, description = "Appointed, also if already before"))
+)]
 fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -86,8 +108,14 @@ fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer 
 /// Dismiss a teller or canvasser of a poll.
 ///
 /// Only the chair may do this.
-#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    tag = "polls", operation_id = "dismiss", params(StaffRolePath), responses((status = 204, description = "Removed")))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls",
+    operation_id = "dismiss",
+    params(StaffRolePath),
+    responses((status = 204, description = "Removed"))
+)]
 fn dismiss_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;

@@ -1,4 +1,5 @@
-//! State transitions of a poll. If a step is refused, the reply says what is missing. Only the chair can override a legal period.
+//! State transitions of a poll. If a step is refused, the reply says what is missing. Only the
+//! chair can override a legal period.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -6,8 +7,8 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
-    Body, Call, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
-    parse_cursor_key,
+    Body, Call, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
+    Router, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Right;
@@ -26,8 +27,9 @@ use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
 #[serde(deny_unknown_fields)]
 #[schema(as = Advance)]
 struct AdvanceBody {
-    /// The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-    /// shorten several periods, give a reason for each in `override_reasons`.
+    /// The reason for shortening a legal period. It is published. Without it, the step is refused
+    /// until the period ends. To shorten several periods, give a reason for each in
+    /// `override_reasons`.
     #[schema(max_length = 1000, nullable = false)]
     override_reason: Option<String>,
     #[serde(default)]
@@ -60,12 +62,14 @@ struct Announcement {
     /// The end of the voting (exclusive).
     #[schema(format = DateTime, example = "2027-03-27T16:00:00Z")]
     closes: String,
-    /// The id of the published roll version. Set it to use that version for the vote even if a newer roll was imported later.
-    /// Corrections made to individual units since the publication are always included.
+    /// The id of the published roll version. Set it to use that version for the vote even if a
+    /// newer roll was imported later. Corrections made to individual units since the publication
+    /// are always included.
     #[schema(max_length = 40, nullable = false)]
     keep_roll: Option<String>,
-    /// The reason for shortening a legal period. It is published. Without it, the step is refused until the period ends. To
-    /// shorten several periods, give a reason for each in `override_reasons`.
+    /// The reason for shortening a legal period. It is published. Without it, the step is refused
+    /// until the period ends. To shorten several periods, give a reason for each in
+    /// `override_reasons`.
     #[schema(max_length = 1000, nullable = false)]
     override_reason: Option<String>,
     #[serde(default)]
@@ -127,7 +131,8 @@ pub(super) struct StepView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reason: Option<String>,
-    /// The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name.
+    /// The reason for shortening a legal period. If several were shortened, each has its own line
+    /// with the period's Chinese name.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     override_reason: Option<String>,
@@ -173,10 +178,19 @@ pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
 }
 
 /// List the steps that a poll has taken.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/steps",
-    tag = "polls", operation_id = "history", params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, oldest first", body = inline(Page<StepView>))))]
-fn list_steps(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/steps",
+    tag = "polls",
+    operation_id = "history",
+    params(PollPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<StepView>)))
+)]
+fn list_steps(
+    call: Call,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
@@ -188,12 +202,21 @@ fn list_steps(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuer
 
 /// Publish a version of the roll (名册公示).
 ///
-/// A corrected version replaces the earlier one and restarts the publication period. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// A corrected version replaces the earlier one and restarts the publication period. Only the chair
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = PublishRollBody,
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
-fn publish_roll(call: Call, path: PathParams<PollPath>, body: Body<PublishRollBody>) -> PendingAnswer {
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_roll(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PublishRollBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
@@ -204,17 +227,31 @@ fn publish_roll(call: Call, path: PathParams<PollPath>, body: Body<PublishRollBo
 
 /// Announce the meeting (会议公告).
 ///
-/// After this, the roll, the questions and the rules can no longer be changed. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/announce",
-    tag = "polls", operation_id = "announce", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// After this, the roll, the questions and the rules can no longer be changed. Only the chair may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/announce",
+    tag = "polls",
+    operation_id = "announce",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Announcement,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-fn announce_meeting(call: Call, path: PathParams<PollPath>, body: Body<Announcement>) -> PendingAnswer {
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn announce_meeting(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<Announcement>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
-        let Announcement { opens, closes, keep_roll, override_reason, override_reasons } = body.read()?;
-        let meeting = Meeting { opens: parse_time_field("opens", &opens)?, closes: parse_time_field("closes", &closes)? };
+        let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
+            body.read()?;
+        let meeting = Meeting {
+            opens: parse_time_field("opens", &opens)?,
+            closes: parse_time_field("closes", &closes)?,
+        };
         polls::announce(
             ctx,
             &access,
@@ -230,11 +267,19 @@ fn announce_meeting(call: Call, path: PathParams<PollPath>, body: Body<Announcem
 /// Open the nomination period (报名).
 ///
 /// Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = AdvanceBody,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
-fn open_nomination(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -> PendingAnswer {
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn open_nomination(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<AdvanceBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
@@ -245,14 +290,20 @@ fn open_nomination(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBod
 
 /// Open the voting manually (投票开始).
 ///
-/// The voting begins automatically at the announced time if the meeting notice was posted at all its places for the whole period.
-/// If not, the chair (and nobody else) can open it with a reason in `override_reasons.notice`. Before the announced time, the
-/// poll then stays `announced` and the voting runs as scheduled. After that time, the voting begins immediately. If fewer days
-/// remain than the rules require, a reason in `override_reasons.vote_window` is needed too.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/open",
-    tag = "polls", operation_id = "open_voting", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// The voting begins automatically at the announced time if the meeting notice was posted at all
+/// its places for the whole period. If not, the chair (and nobody else) can open it with a reason
+/// in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
+/// voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
+/// than the rules require, a reason in `override_reasons.vote_window` is needed too.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/open",
+    tag = "polls",
+    operation_id = "open_voting",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = AdvanceBody,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
 fn open_voting(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -264,11 +315,16 @@ fn open_voting(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) 
 
 /// Return a poll to an earlier state.
 ///
-/// Only the chair may do this, until the meeting is announced. Publishing a list again restarts its full publication period.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/go-back",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
+/// full publication period.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/go-back",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = GoBackBody,
-    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
 fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -287,10 +343,15 @@ fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> Pe
 /// Cancel a poll.
 ///
 /// This is possible until the poll is counted. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/cancel",
-    tag = "polls", operation_id = "cancel", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/cancel",
+    tag = "polls",
+    operation_id = "cancel",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = Cancellation,
-    responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String)))))]
+    responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String))))
+)]
 fn cancel_poll(call: Call, path: PathParams<PollPath>, body: Body<Cancellation>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -302,11 +363,15 @@ fn cancel_poll(call: Call, path: PathParams<PollPath>, body: Body<Cancellation>)
 
 /// Publish the result (结果公示).
 ///
-/// This starts the objection period, after which the result becomes final automatically. The request is refused while an
-/// objection is unanswered. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
+/// This starts the objection period, after which the result becomes final automatically. The
+/// request is refused while an objection is unanswered. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
 fn publish_result(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -318,12 +383,21 @@ fn publish_result(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Publish the result although some objections are unanswered.
 ///
-/// Works like `publish-result`, but also publishes the reason and the number of missing answers. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// Works like `publish-result`, but also publishes the reason and the number of missing answers.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = EarlyResultBody,
-    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String)))))]
-fn publish_result_before_answers(call: Call, path: PathParams<PollPath>, body: Body<EarlyResultBody>) -> PendingAnswer {
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_result_before_answers(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<EarlyResultBody>,
+) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
@@ -334,12 +408,17 @@ fn publish_result_before_answers(call: Call, path: PathParams<PollPath>, body: B
 
 /// Make the result final (生效).
 ///
-/// This is needed if the rule set has no holiday calendar for the year, because the result then cannot become final
-/// automatically. If a reason is given, it can also make the result final early. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/make-final",
-    tag = "polls", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+/// This is needed if the rule set has no holiday calendar for the year, because the result then
+/// cannot become final automatically. If a reason is given, it can also make the result final
+/// early. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/make-final",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
     request_body = AdvanceBody,
-    responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String)))))]
+    responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String))))
+)]
 fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -353,9 +432,14 @@ fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -
 /// Record that the result was filed with the authority (备案).
 ///
 /// Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/file",
-    tag = "polls", operation_id = "file", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
-    responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String)))))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/file",
+    tag = "polls",
+    operation_id = "file",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String))))
+)]
 fn file_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {

@@ -4,7 +4,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::{NewLot, NewSeed};
-use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_api::{
+    Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::ties::{TieDrawState, TieResult};
@@ -32,8 +34,9 @@ impl From<TieResult> for TieOutcome {
     }
 }
 
-/// A random draw between tied candidates. To verify it, run `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each
-/// entrant, with seed and entrant exactly as given here, and sort the hashes in ascending order.
+/// A random draw between tied candidates. To verify it, run
+/// `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
+/// exactly as given here, and sort the hashes in ascending order.
 #[derive(Serialize, ToSchema)]
 struct TieLot {
     /// The candidates who take part in the draw, one string for each.
@@ -55,8 +58,8 @@ struct TieLot {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     seeded_at: Option<String>,
-    /// The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of the canonical JSON (RFC 8785)
-    /// of `{"announcement":…,"seed":…}`.
+    /// The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
+    /// the canonical JSON (RFC 8785) of `{"announcement":…,"seed":…}`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seeded_index: Option<i64>,
@@ -91,26 +94,40 @@ impl From<TieDrawState> for TieLot {
 
 /// Announce the random draw between tied candidates.
 ///
-/// This is possible after the count, if the rule set breaks ties by a draw. The announcement is published at once, is recorded in
-/// the log and never changes. A poll has only one such draw. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",
-    tag = "polls", params(PollPath), request_body = NewLot,
-    responses((status = 201, description = "Announced", body = TieLot)))]
+/// This is possible after the count, if the rule set breaks ties by a draw. The announcement is
+/// published at once, is recorded in the log and never changes. A poll has only one such draw. Only
+/// the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",
+    tag = "polls",
+    params(PollPath),
+    request_body = NewLot,
+    responses((status = 201, description = "Announced", body = TieLot))
+)]
 fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let (source, seed_from) = body.read()?.parse()?;
-        reply::json(201, &TieLot::from(ties::announce_lot(ctx, &access, &path.poll, &source, seed_from)?))
+        reply::json(
+            201,
+            &TieLot::from(ties::announce_lot(ctx, &access, &path.poll, &source, seed_from)?),
+        )
     })
 }
 
 /// Enter the seed of the draw between tied candidates.
 ///
 /// The seed can be entered only once, and not before it can be known. Only the chair may do this.
-#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
-    tag = "polls", params(PollPath), request_body = NewSeed,
-    responses((status = 200, description = "Drawn", body = TieLot)))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
+    tag = "polls",
+    params(PollPath),
+    request_body = NewSeed,
+    responses((status = 200, description = "Drawn", body = TieLot))
+)]
 fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
@@ -121,8 +138,15 @@ fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> Pe
 }
 
 /// Get the random draw between tied candidates.
-#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/tie-lot",
-    tag = "public", operation_id = "public_lot", security(()), params(PublicPollPath), responses((status = 200, description = "The lot", body = TieLot)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/tie-lot",
+    tag = "public",
+    operation_id = "public_lot",
+    security(()),
+    params(PublicPollPath),
+    responses((status = 200, description = "The lot", body = TieLot))
+)]
 fn show_lot(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let view = TieLot::from(ties::get_tie_draw(ctx, &path.poll)?);

@@ -1,4 +1,5 @@
-//! A poll's timeline: its state, next step, blockers and deadlines (现在到哪一步、下一步是什么、还差什么、几号之前).
+//! A poll's timeline: its state, next step, blockers and deadlines
+//! (现在到哪一步、下一步是什么、还差什么、几号之前).
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -30,7 +31,8 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next: Option<NextStep>,
-    /// The current turnout and the turnout required for a valid vote. Present only during the voting.
+    /// The current turnout and the turnout required for a valid vote. Present only during the
+    /// voting.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     voting: Option<VotingProgress>,
@@ -38,18 +40,21 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     counting: Option<CountingProgress>,
-    /// The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls.
+    /// The schedule: actual dates for past states, proposed dates for future ones. Empty for
+    /// rehearsals and cancelled polls.
     plan: Vec<PlanStage>,
-    /// The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
+    /// The voting dates that would be suggested if the meeting were announced today. Missing after
+    /// the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     proposed_voting: Option<ProposedVoting>,
-    /// What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
-    /// announced, and if its rules allow an extension.
+    /// What the opening can name as `extend_until`: the end after one more day, after two, and so
+    /// on. Present only while the poll is announced, and if its rules allow an extension.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     extension_ends: Vec<String>,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because
+    /// its notice was late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
@@ -57,7 +62,8 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
-    /// Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
+    /// Whether the published result leaves questions open that `begin-again` would ask, and no
+    /// later poll does.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     can_repeat: bool,
@@ -65,7 +71,8 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     repeated_by: Option<String>,
-    /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
+    /// Warnings that block no step, including warnings about overdue duties. Only the chair,
+    /// members and supervisors get them.
     warnings: Vec<StepWarning>,
 }
 
@@ -86,7 +93,8 @@ struct VotingProgress {
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
     needed: PeopleAndArea,
-    /// The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+    /// The latest end to which the voting can be extended. Missing if no extension is allowed, or
+    /// the only one was made.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     extend_until: Option<String>,
@@ -96,9 +104,11 @@ struct VotingProgress {
 #[derive(Serialize, ToSchema)]
 #[schema(as = CountingNow)]
 struct CountingProgress {
-    /// Whether the paper ballots still have to be counted, or their count sheet still has to be sealed.
+    /// Whether the paper ballots still have to be counted, or their count sheet still has to be
+    /// sealed.
     papers_open: bool,
-    /// The deadline for entering envelopes from ballot boxes. Present only while the count waits for these envelopes.
+    /// The deadline for entering envelopes from ballot boxes. Present only while the count waits
+    /// for these envelopes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     entries_until: Option<String>,
@@ -130,11 +140,13 @@ struct NextStep {
     ready: bool,
     /// Everything that blocks the step.
     blockers: Vec<Blocker>,
-    /// The earliest time for the step if all open tasks are done now. Missing if it cannot be computed.
+    /// The earliest time for the step if all open tasks are done now. Missing if it cannot be
+    /// computed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     earliest: Option<String>,
-    /// The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no day to post the notice.
+    /// The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
+    /// day to post the notice.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     opens: Option<String>,
@@ -142,7 +154,8 @@ struct NextStep {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,
-    /// The id of the community's newest roll version. Present only if the next step is to publish the roll.
+    /// The id of the community's newest roll version. Present only if the next step is to publish
+    /// the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     roll_version: Option<String>,
@@ -176,7 +189,8 @@ impl From<Refusal> for Blocker {
 impl Blocker {
     fn new(poll: &Poll, Obstacle { refusal, until, can_be_set_aside }: Obstacle) -> Self {
         let base = Self::from(Refusal::Course(refusal));
-        let messages = polls::explanation(poll, refusal).map_or(base.words, |explanation| explanation.messages.into());
+        let messages = polls::explanation(poll, refusal)
+            .map_or(base.words, |explanation| explanation.messages.into());
         let period = polls::refused_period(poll, refusal);
         Self { words: messages, period, until: until.map(to_rfc3339), can_be_set_aside, ..base }
     }
@@ -204,15 +218,25 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 /// Get the poll's timeline: its state, the next step, and what blocks it.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/road",
-    tag = "polls", operation_id = "road", params(PollPath),
-    responses((status = 200, description = "The poll's steps with their times", body = PollTimeline)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/road",
+    tag = "polls",
+    operation_id = "road",
+    params(PollPath),
+    responses((
+        status = 200,
+        description = "The poll's steps with their times",
+        body = PollTimeline
+    ))
+)]
 fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let Timeline { milestones, next, progress: phase_progress } = timeline::load_timeline(ctx, &access, &poll)?;
+        let Timeline { milestones, next, progress: phase_progress } =
+            timeline::load_timeline(ctx, &access, &poll)?;
         let to_view = |milestone: Milestone| TimelineMilestone {
             state: milestone.phase,
             name: milestone.phase.names().into(),
@@ -220,7 +244,10 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         };
         let milestones = milestones.into_iter().map(to_view).collect();
         let (voting, counting) = match phase_progress {
-            Some(PhaseProgress::Voting { turnout: Turnout { took_part, entitled }, required_turnout: needed }) => {
+            Some(PhaseProgress::Voting {
+                turnout: Turnout { took_part, entitled },
+                required_turnout: needed,
+            }) => {
                 let extend_until = poll.find_extension_limit().map(to_rfc3339);
                 let progress = VotingProgress {
                     took_part: took_part.into(),
@@ -238,21 +265,37 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
                 submitted_count: shared,
             }) => {
                 let entries_until = entries_until.map(to_rfc3339);
-                (None, Some(CountingProgress { papers_open, entries_until, trustees_needed: trustees, signed, shared }))
+                (
+                    None,
+                    Some(CountingProgress {
+                        papers_open,
+                        entries_until,
+                        trustees_needed: trustees,
+                        signed,
+                        shared,
+                    }),
+                )
             }
             None => (None, None),
         };
         let next = next.map(|next| NextStep::new(&poll, next));
         let CalendarPlan { stages, voting: proposed } = polls::plan_calendar(ctx, &poll)?;
         let plan = stages.into_iter().map(PlanStage::from).collect();
-        let proposed_voting =
-            proposed.map(|period| ProposedVoting { opens: to_rfc3339(period.opens), closes: to_rfc3339(period.closes) });
+        let proposed_voting = proposed.map(|period| ProposedVoting {
+            opens: to_rfc3339(period.opens),
+            closes: to_rfc3339(period.closes),
+        });
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
-        let findings = if access.has_right(Right::SeeFiling) { review::review(ctx, &poll, options)? } else { Vec::new() };
+        let findings = if access.has_right(Right::SeeFiling) {
+            review::review(ctx, &poll, options)?
+        } else {
+            Vec::new()
+        };
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let state = poll.phase();
         let stops = milestones;
-        let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
+        let extension_ends =
+            timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
         let start_delayed = poll.is_start_delayed(ctx.now);
         let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {
             Repeat::Impossible => (false, None),

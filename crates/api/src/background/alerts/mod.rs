@@ -1,6 +1,7 @@
 //! Runs the checks while nobody looks, and tells the operator what is bad.
 //!
-//! This runs apart from the scheduler, so a provider or a backup folder that is slow keeps no poll from opening.
+//! This runs apart from the scheduler, so a provider or a backup folder that is slow keeps no poll
+//! from opening.
 
 mod push;
 mod start;
@@ -35,10 +36,12 @@ struct Watch {
     pusher: Pusher,
 }
 
-/// Checks and alerts until the service stops. The intervals count from this call, before which no request can set the clock.
+/// Checks and alerts until the service stops. The intervals count from this call, before which no
+/// request can set the clock.
 pub(crate) fn watch(service: web::Data<Service>) -> impl Future<Output = ()> {
     let now = service.now();
-    let mut watch = Watch { gauges_at: 0, brief_check_at: now, full_check_at: now, pusher: Pusher::default() };
+    let mut watch =
+        Watch { gauges_at: 0, brief_check_at: now, full_check_at: now, pusher: Pusher::default() };
     async move {
         loop {
             let service = service.clone();
@@ -70,7 +73,9 @@ impl Watch {
             drop(update_gauges(service));
             self.pusher.refresh_phones(service);
         }
-        if !begin_next_interval(&mut self.brief_check_at, BRIEF_INTERVAL_MS, now) || !self.pusher.has_channel(service) {
+        if !begin_next_interval(&mut self.brief_check_at, BRIEF_INTERVAL_MS, now)
+            || !self.pusher.has_channel(service)
+        {
             return;
         }
         let mut findings = if begin_next_interval(&mut self.full_check_at, FULL_INTERVAL_MS, now) {
@@ -84,10 +89,14 @@ impl Watch {
     }
 }
 
-/// Reads the metrics that come from the database. A scrape does not, so that it is answered while the database is down.
+/// Reads the metrics that come from the database. A scrape does not, so that it is answered while
+/// the database is down.
 fn update_gauges(service: &Service) -> Result<(), Error> {
     let (sms, restored_at) = transaction::read(service, |ctx| {
-        Ok::<_, Error>((sms_health::read(ctx.conn, ctx.now)?, restoration::oldest_pending_time(ctx.conn)?))
+        Ok::<_, Error>((
+            sms_health::read(ctx.conn, ctx.now)?,
+            restoration::oldest_pending_time(ctx.conn)?,
+        ))
     })?;
     service.metrics().set_troubles(sms.holds.len(), sms.is_failing(), restored_at.is_some());
     Ok(())

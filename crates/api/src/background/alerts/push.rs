@@ -20,7 +20,8 @@ use crate::state::transaction;
 /// Group robots take twenty messages a minute. Further findings follow after the next check.
 const MAX_POSTS_PER_CHECK: usize = 5;
 const ALL_CLEAR_SUBJECT: &str = "messages: all clear";
-const ALL_CLEAR: &str = "短信的故障已经不再出现。同样的故障一天只报一次，所以今天请再看一看“系统”。";
+const ALL_CLEAR: &str =
+    "短信的故障已经不再出现。同样的故障一天只报一次，所以今天请再看一看“系统”。";
 
 /// Keeps in memory what is needed to report a database that is down or full.
 #[derive(Default)]
@@ -32,7 +33,8 @@ pub(super) struct Pusher {
     were_sms_out: bool,
 }
 
-/// What makes a finding the same as yesterday's. Its state does not, because that has times and counts in it.
+/// What makes a finding the same as yesterday's. Its state does not, because that has times and
+/// counts in it.
 fn to_subject(finding: &Finding) -> String {
     let [_, subject] = &finding.subject;
     format!("{}: {subject}", finding.topic.as_str())
@@ -40,11 +42,15 @@ fn to_subject(finding: &Finding) -> String {
 
 fn describe(service: &Service, finding: &Finding) -> String {
     let Finding { subject: [subject, _], state: [state, _], advice: [advice, _], .. } = finding;
-    format!("有问题要处理。请登录 {}/desk 看“系统”。\n{subject}：{state}{advice}", service.public_url())
+    format!(
+        "有问题要处理。请登录 {}/desk 看“系统”。\n{subject}：{state}{advice}",
+        service.public_url()
+    )
 }
 
 impl Pusher {
-    /// Reads the operators' phones again. The earlier ones stay if the database cannot be read, or is suddenly empty.
+    /// Reads the operators' phones again. The earlier ones stay if the database cannot be read, or
+    /// is suddenly empty.
     pub(super) fn refresh_phones(&mut self, service: &Service) {
         let read = |ctx: &mut Context<'_>| -> Result<_, Error> {
             let phones = alerts::list_operator_phones(ctx.conn, ctx.vault)?;
@@ -61,7 +67,8 @@ impl Pusher {
         service.alert_webhook().is_some() || !self.phones.is_empty()
     }
 
-    /// Sends those of the bad findings that are due. The SMS only says to look, so one serves for all.
+    /// Sends those of the bad findings that are due. The SMS only says to look, so one serves for
+    /// all.
     pub(super) fn push(&mut self, service: &Service, findings: &[Finding]) {
         if let Some(webhook) = service.alert_webhook() {
             let mut posts_left = MAX_POSTS_PER_CHECK;
@@ -71,14 +78,25 @@ impl Pusher {
                     posts_left = posts_left.saturating_sub(1);
                     // Several findings can have one subject, such as two templates that are held.
                     let alike = findings.iter().filter(|other| to_subject(other) == subject);
-                    let text = alike.map(|finding| describe(service, finding)).collect::<Vec<_>>().join("\n\n");
-                    self.record(service, AlertChannel::Webhook, &[subject], webhook.post(&text).err().as_ref());
+                    let text = alike
+                        .map(|finding| describe(service, finding))
+                        .collect::<Vec<_>>()
+                        .join("\n\n");
+                    self.record(
+                        service,
+                        AlertChannel::Webhook,
+                        &[subject],
+                        webhook.post(&text).err().as_ref(),
+                    );
                 }
             }
         }
         if !self.phones.is_empty() {
-            let subjects: Vec<String> =
-                findings.iter().map(to_subject).filter(|subject| self.claim(service, AlertChannel::Sms, subject)).collect();
+            let subjects: Vec<String> = findings
+                .iter()
+                .map(to_subject)
+                .filter(|subject| self.claim(service, AlertChannel::Sms, subject))
+                .collect();
             if !subjects.is_empty() {
                 let failure = self.send_sms(service);
                 self.record(service, AlertChannel::Sms, &subjects, failure.as_ref());
@@ -88,7 +106,11 @@ impl Pusher {
 
     /// Withdraws what was said about an outage of SMS, once that is over.
     pub(super) fn push_all_clear(&mut self, service: &Service) {
-        let Ok(health) = transaction::read(service, |ctx| Ok::<_, Error>(sms_health::read(ctx.conn, ctx.now)?)) else { return };
+        let Ok(health) =
+            transaction::read(service, |ctx| Ok::<_, Error>(sms_health::read(ctx.conn, ctx.now)?))
+        else {
+            return;
+        };
         let are_sms_out = !health.holds.is_empty() || health.is_failing();
         if !std::mem::replace(&mut self.were_sms_out, are_sms_out) || are_sms_out {
             return;
@@ -99,11 +121,17 @@ impl Pusher {
         if let Some(webhook) = service.alert_webhook()
             && self.claim(service, AlertChannel::Webhook, ALL_CLEAR_SUBJECT)
         {
-            self.record(service, AlertChannel::Webhook, &[ALL_CLEAR_SUBJECT.to_owned()], webhook.post(ALL_CLEAR).err().as_ref());
+            self.record(
+                service,
+                AlertChannel::Webhook,
+                &[ALL_CLEAR_SUBJECT.to_owned()],
+                webhook.post(ALL_CLEAR).err().as_ref(),
+            );
         }
     }
 
-    /// Whether this instance is to send the alert now. Without a database to ask, its own memory decides.
+    /// Whether this instance is to send the alert now. Without a database to ask, its own memory
+    /// decides.
     fn claim(&mut self, service: &Service, channel: AlertChannel, subject: &str) -> bool {
         let key = (channel.as_str(), subject.to_owned());
         let now = service.now();
@@ -123,7 +151,9 @@ impl Pusher {
                 Ok(()) => {
                     has_reached_one = true;
                     // The alert may be about the database.
-                    drop(transaction::write(service, |ctx| sms_budget::spend(ctx, Share::Operator)));
+                    drop(transaction::write(service, |ctx| {
+                        sms_budget::spend(ctx, Share::Operator)
+                    }));
                 }
                 Err(SmsFault(words)) => failure = Some(words),
             }
@@ -131,16 +161,27 @@ impl Pusher {
         failure.filter(|_| !has_reached_one)
     }
 
-    fn record(&mut self, service: &Service, channel: AlertChannel, subjects: &[String], failure: Option<&Text<String>>) {
+    fn record(
+        &mut self,
+        service: &Service,
+        channel: AlertChannel,
+        subjects: &[String],
+        failure: Option<&Text<String>>,
+    ) {
         let name = channel.as_str();
         let about = subjects.join(", ");
         match failure {
             None => tracing::warn!(channel = name, %about, "the operator was alerted"),
-            Some([_, cause]) => tracing::error!(channel = name, %about, %cause, "the operator cannot be alerted"),
+            Some([_, cause]) => {
+                tracing::error!(channel = name, %about, %cause, "the operator cannot be alerted");
+            }
         }
-        let due_at = service.now().saturating_add(if failure.is_some() { RETRY_MS } else { REPEAT_MS });
+        let due_at =
+            service.now().saturating_add(if failure.is_some() { RETRY_MS } else { REPEAT_MS });
         self.due_times.extend(subjects.iter().map(|subject| ((name, subject.clone()), due_at)));
-        if let Err(error) = transaction::write(service, |ctx| alerts::record_outcome(ctx, channel, subjects, due_at, failure)) {
+        if let Err(error) = transaction::write(service, |ctx| {
+            alerts::record_outcome(ctx, channel, subjects, due_at, failure)
+        }) {
             tracing::error!(%error, "an alert cannot be noted, so another instance may repeat it");
         }
     }

@@ -22,14 +22,17 @@ fn check_keys(connection: &mut Connection, service: &Service) -> Result<(), Star
     match keys::check_at_start(connection, service.vault())? {
         KeyVerdict::Usable(faults) => {
             for [_, fault] in faults.iter().map(KeyFault::describe) {
-                tracing::error!("{fault}: what depends on it cannot be read. Put the key back and restart");
+                tracing::error!(
+                    "{fault}: what depends on it cannot be read. Put the key back and restart"
+                );
             }
         }
         KeyVerdict::Foreign(faults) => {
             let [zh, en] = faults.first().map(KeyFault::describe).unwrap_or_default();
             return Err(StartFault::Secrets(format!(
-                "这份密钥打不开这个数据库：{zh}。请换回原来的密钥文件，不要生成新的 \
-                 (they do not open this database: {en}. Put the original secrets file back; new keys cannot help)"
+                "这份密钥打不开这个数据库：{zh}。请换回原来的密钥文件，不要生成新的 (they do not \
+                 open this database: {en}. Put the original secrets file back; new keys cannot \
+                 help)"
             )));
         }
     }

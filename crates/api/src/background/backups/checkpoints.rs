@@ -1,6 +1,8 @@
-//! Keeps the latest checkpoint of each poll in the backup folder. After a restore it shows whether votes are missing.
+//! Keeps the latest checkpoint of each poll in the backup folder. After a restore it shows whether
+//! votes are missing.
 //!
-//! This runs apart from requests and from the scheduler, so a folder that is full, missing or slow stops neither.
+//! This runs apart from requests and from the scheduler, so a folder that is full, missing or slow
+//! stops neither.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -22,7 +24,8 @@ use crate::state::transaction;
 const SAVE_INTERVAL: Duration = Duration::from_secs(5);
 /// The pause with a test clock, where nobody wants to wait for real seconds.
 const TEST_SAVE_INTERVAL: Duration = Duration::from_millis(200);
-/// Once in this many rounds, the files of unchanged logs are read again, and a problem that lasts is logged.
+/// Once in this many rounds, the files of unchanged logs are read again, and a problem that lasts
+/// is logged.
 const ROUNDS_PER_REVIEW: u64 = 12;
 
 /// The polls that are watched, each with the head that its file is known to have.
@@ -44,7 +47,11 @@ pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
     for round in 0_u64.. {
         let service = service.clone();
         let folder = folder.clone();
-        match web::block(move || save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_REVIEW))).await {
+        match web::block(move || {
+            save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_REVIEW))
+        })
+        .await
+        {
             Ok(next_polls) => polls = next_polls,
             Err(_) => return,
         }
@@ -52,9 +59,14 @@ pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
     }
 }
 
-/// Saves the checkpoints of `polls` and of all logs that can still grow. Returns the polls for the next round, so that a log is
-/// saved once more after its last entry.
-fn save_all(service: &Service, folder: &BackupFolder, mut polls: SavedHeads, is_review: bool) -> SavedHeads {
+/// Saves the checkpoints of `polls` and of all logs that can still grow. Returns the polls for the
+/// next round, so that a log is saved once more after its last entry.
+fn save_all(
+    service: &Service,
+    folder: &BackupFolder,
+    mut polls: SavedHeads,
+    is_review: bool,
+) -> SavedHeads {
     // The scheduler logs it if the database is unreachable.
     let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return polls };
     let heads: BTreeMap<String, Option<Checkpoint>> = active_logs.into_iter().collect();
@@ -77,7 +89,12 @@ fn save_all(service: &Service, folder: &BackupFolder, mut polls: SavedHeads, is_
             Err(error) => {
                 if is_review {
                     let folder = folder.path().display();
-                    tracing::error!(%poll, %folder, %error, "the checkpoint cannot be saved to the backup folder; the voting goes on");
+                    tracing::error!(
+                        %poll,
+                        %folder,
+                        %error,
+                        "the checkpoint cannot be saved to the backup folder; the voting goes on"
+                    );
                 }
                 true
             }
@@ -87,9 +104,15 @@ fn save_all(service: &Service, folder: &BackupFolder, mut polls: SavedHeads, is_
 }
 
 /// Brings a poll's file up to date. A file that has `head` already costs no statement.
-fn save_one(service: &Service, folder: &BackupFolder, poll: &str, head: Option<&Checkpoint>) -> Result<(), SaveFault> {
+fn save_one(
+    service: &Service,
+    folder: &BackupFolder,
+    poll: &str,
+    head: Option<&Checkpoint>,
+) -> Result<(), SaveFault> {
     let path = folder.checkpoint_path(poll);
-    // The file is read before the database, so that a checkpoint which another instance has just saved is part of the log.
+    // The file is read before the database, so that a checkpoint which another instance has just
+    // saved is part of the log.
     let saved_bytes = match std::fs::read(&path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
         result => result?,
@@ -98,7 +121,9 @@ fn save_one(service: &Service, folder: &BackupFolder, poll: &str, head: Option<&
     if saved.as_ref().zip(head).is_some_and(|(note, head)| note.text() == head.to_string()) {
         return Ok(());
     }
-    let Some(update) = transaction::read(service, |ctx| log::update_checkpoint(ctx, poll, saved.as_ref()))? else {
+    let Some(update) =
+        transaction::read(service, |ctx| log::update_checkpoint(ctx, poll, saved.as_ref()))?
+    else {
         return Ok(());
     };
     let checkpoints = folder.checkpoint_folder();
@@ -107,9 +132,14 @@ fn save_one(service: &Service, folder: &BackupFolder, poll: &str, head: Option<&
         // The old file proves that entries were lost, so it must not be overwritten.
         let replaced = checkpoints.join("replaced");
         create_if_missing(&replaced)?;
-        let kept_path = replaced.join(format!("{poll}-{:.8}.txt", hex::encode(digest(&SHA256, &saved_bytes))));
+        let kept_path =
+            replaced.join(format!("{poll}-{:.8}.txt", hex::encode(digest(&SHA256, &saved_bytes))));
         write_atomically(&replaced, &kept_path, &saved_bytes)?;
-        tracing::warn!(%poll, file = %kept_path.display(), "the log lacks entries that its saved checkpoint had");
+        tracing::warn!(
+            %poll,
+            file = %kept_path.display(),
+            "the log lacks entries that its saved checkpoint had"
+        );
     }
     Ok(write_atomically(&checkpoints, &path, update.note.to_string().as_bytes())?)
 }

@@ -1,6 +1,8 @@
-//! The backup folder: the names of the automatic backups in it, and the checkpoints that the service keeps beside them.
+//! The backup folder: the names of the automatic backups in it, and the checkpoints that the
+//! service keeps beside them.
 //!
-//! A backup gets its name only after it has been checked, so the names alone tell when the last good one was made.
+//! A backup gets its name only after it has been checked, so the names alone tell when the last
+//! good one was made.
 
 mod checkpoints;
 pub mod room;
@@ -23,7 +25,8 @@ const POSTGRES_EXTENSION: &str = "dump";
 /// The file that says of which database the backups are.
 const DATABASE_ID_FILE: &str = "database-id.txt";
 
-/// The folder named by `--backup-dir`. Nothing creates it, so that a disk that is not mounted is noticed.
+/// The folder named by `--backup-dir`. Nothing creates it, so that a disk that is not mounted is
+/// noticed.
 #[derive(Debug, Clone)]
 pub struct BackupFolder(PathBuf);
 
@@ -64,7 +67,8 @@ impl BackupFolder {
         Ok(backups)
     }
 
-    /// The same, without those that were made under a wrong clock. They must not look new for years.
+    /// The same, without those that were made under a wrong clock. They must not look new for
+    /// years.
     pub fn list_past_backups(&self, now: Millis) -> io::Result<Vec<Backup>> {
         let mut backups = self.list_backups()?;
         backups.retain(|backup| backup.made_at < now.saturating_add(HOUR_MS));
@@ -78,27 +82,34 @@ impl BackupFolder {
         }
     }
 
-    /// Whether the backups are of another database. A service that has lost its database starts with an empty one, whose backups
-    /// would look like the newest and push out the good ones.
+    /// Whether the backups are of another database. A service that has lost its database starts
+    /// with an empty one, whose backups would look like the newest and push out the good ones.
     pub fn has_foreign_backups(&self, database_id: Option<&str>) -> io::Result<bool> {
         let saved_id = self.read_database_id()?;
-        Ok(saved_id.is_some() && saved_id.as_deref() != database_id && !self.list_backups()?.is_empty())
+        Ok(saved_id.is_some()
+            && saved_id.as_deref() != database_id
+            && !self.list_backups()?.is_empty())
     }
 
-    /// Whether the database is empty although the folder has backups of another one. The folder is read only for an empty
-    /// database, so one that hangs holds up no service that is in use.
+    /// Whether the database is empty although the folder has backups of another one. The folder is
+    /// read only for an empty database, so one that hangs holds up no service that is in use.
     pub fn shows_lost_database(&self, conn: &mut Connection) -> bool {
         matches!(moving::has_accounts_or_estates(conn), Ok(false))
-            && audit::database_id(conn).is_ok_and(|id| self.has_foreign_backups(id.as_deref()).unwrap_or(false))
+            && audit::database_id(conn)
+                .is_ok_and(|id| self.has_foreign_backups(id.as_deref()).unwrap_or(false))
     }
 
-    /// Notes of which database the backups are from now on. One that was never used has no id, and any other may follow it.
+    /// Notes of which database the backups are from now on. One that was never used has no id, and
+    /// any other may follow it.
     pub fn save_database_id(&self, database_id: Option<&str>) -> io::Result<()> {
         if self.read_database_id()?.as_deref() == database_id {
             return Ok(());
         }
         let path = self.0.join(DATABASE_ID_FILE);
-        database_id.map_or_else(|| std::fs::remove_file(&path), |id| write_atomically(&self.0, &path, id.as_bytes()))
+        database_id.map_or_else(
+            || std::fs::remove_file(&path),
+            |id| write_atomically(&self.0, &path, id.as_bytes()),
+        )
     }
 
     fn checkpoint_folder(&self) -> PathBuf {
@@ -119,7 +130,8 @@ impl BackupFolder {
     }
 }
 
-/// Replaces a file in `folder` in one step, so that a full disk or a power cut leaves the old content.
+/// Replaces a file in `folder` in one step, so that a full disk or a power cut leaves the old
+/// content.
 fn write_atomically(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
     let mut file = NamedTempFile::new_in(folder)?;
     file.write_all(bytes)?;
@@ -128,7 +140,8 @@ fn write_atomically(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> 
 }
 
 fn format_time(time: Millis) -> String {
-    jiff::Timestamp::from_millisecond(time).map_or_else(|_| String::new(), |time| time.strftime(TIME_FORMAT).to_string())
+    jiff::Timestamp::from_millisecond(time)
+        .map_or_else(|_| String::new(), |time| time.strftime(TIME_FORMAT).to_string())
 }
 
 /// Returns the time in the name of an automatic backup, or `None` for any other name.
@@ -137,5 +150,6 @@ fn parse_backup_name(name: &str) -> Option<Millis> {
     let time = jiff::civil::DateTime::strptime(TIME_FORMAT, text).ok()?;
     let time = jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond();
     // The parser also accepts forms that are never written, such as a missing zero.
-    (matches!(extension, SQLITE_EXTENSION | POSTGRES_EXTENSION) && format_time(time) == text).then_some(time)
+    (matches!(extension, SQLITE_EXTENSION | POSTGRES_EXTENSION) && format_time(time) == text)
+        .then_some(time)
 }

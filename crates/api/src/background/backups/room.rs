@@ -1,4 +1,5 @@
-//! Finds out beforehand whether a backup fits, because one that fills the database's disk stops the voting.
+//! Finds out beforehand whether a backup fits, because one that fills the database's disk stops the
+//! voting.
 
 use std::path::Path;
 
@@ -9,16 +10,23 @@ use yepiao_store::{self as store, Connection};
 
 use crate::background::disk::DiskSpace;
 
-/// What stays free at least on a disk that may be the database's. With less, the service says that its disk is full.
+/// What stays free at least on a disk that may be the database's. With less, the service says that
+/// its disk is full.
 const MIN_RESERVE_BYTES: u64 = 32 << 20;
 
-/// If the next backup does not fit into `folder`, returns the figures as a sentence, followed by what to do.
-/// What cannot be measured keeps no backup from being tried.
-pub fn describe_lack_of_room(conn: &mut Connection, database_url: &str, folder: &Path) -> Option<Text<String>> {
+/// If the next backup does not fit into `folder`, returns the figures as a sentence, followed by
+/// what to do. What cannot be measured keeps no backup from being tried.
+pub fn describe_lack_of_room(
+    conn: &mut Connection,
+    database_url: &str,
+    folder: &Path,
+) -> Option<Text<String>> {
     let free_bytes = DiskSpace::for_folder(folder)?.free_bytes;
     let backup_bytes = size::estimate_backup_bytes(conn).ok()?;
     let reserve_bytes = match store::sqlite_path(database_url) {
-        Some(_) if shares_disk(database_url, folder) => room::measure_reserve(conn).unwrap_or(0).max(MIN_RESERVE_BYTES),
+        Some(_) if shares_disk(database_url, folder) => {
+            room::measure_reserve(conn).unwrap_or(0).max(MIN_RESERVE_BYTES)
+        }
         Some(_) => 0,
         // PostgreSQL does not tell on which disk it is.
         None => MIN_RESERVE_BYTES,
@@ -30,15 +38,20 @@ pub fn describe_lack_of_room(conn: &mut Connection, database_url: &str, folder: 
     let backup = backup_bytes.div_ceil(1 << 20);
     let reserve = reserve_bytes.div_ceil(1 << 20);
     let [zh, en] = if reserve > 0 {
-        [format!("，另外要给投票留 {reserve} MB"), format!(", and {reserve} MiB stay free for the voting")]
+        [
+            format!("，另外要给投票留 {reserve} MB"),
+            format!(", and {reserve} MiB stay free for the voting"),
+        ]
     } else {
         Text::<String>::default()
     };
     Some([
-        format!("磁盘只剩 {free} MB，放不下一份备份：它大约要 {backup} MB{zh}。请把最旧的备份移到别处，或者换一块更大的磁盘"),
         format!(
-            "a backup does not fit: {free} MiB are free, it needs about {backup} MiB{en}. Move the oldest backups away, or use a \
-             larger disk"
+            "磁盘只剩 {free} MB，放不下一份备份：它大约要 {backup} MB{zh}。请把最旧的备份移到别处，或者换一块更大的磁盘"
+        ),
+        format!(
+            "a backup does not fit: {free} MiB are free, it needs about {backup} MiB{en}. Move \
+             the oldest backups away, or use a larger disk"
         ),
     ])
 }

@@ -21,7 +21,8 @@ impl InFlightSet {
 
     /// Marks the credential as having a ballot in progress. Returns `None` if it already has one.
     pub(super) fn try_mark(&self, key: CredentialKey) -> Option<InFlightGuard> {
-        // Create a guard only for the first ballot: dropping a second guard would remove the first one's mark.
+        // Create a guard only for the first ballot: dropping a second guard would remove the first
+        // one's mark.
         let is_first = self.lock().insert(key.clone());
         if is_first { Some(InFlightGuard { in_flight: self.clone(), key }) } else { None }
     }

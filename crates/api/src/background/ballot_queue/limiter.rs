@@ -1,5 +1,6 @@
-//! Rate limits for casting. Every credential has a general limit. If a credential sends invalid hints, its ballots are checked
-//! without hints from then on. That takes three times as long, so such a credential gets a lower limit.
+//! Rate limits for casting. Every credential has a general limit. If a credential sends invalid
+//! hints, its ballots are checked without hints from then on. That takes three times as long, so
+//! such a credential gets a lower limit.
 
 use crate::state::limits::KeyedLimiter;
 

@@ -1,13 +1,15 @@
-//! Processes ballots in three steps. Requests wait in a queue. Checker threads take batches and verify the proofs without a
-//! database connection. Writer threads append the valid ballots to the logs, many per transaction. A voter gets a receipt only
-//! after the commit.
+//! Processes ballots in three steps. Requests wait in a queue. Checker threads take batches and
+//! verify the proofs without a database connection. Writer threads append the valid ballots to the
+//! logs, many per transaction. A voter gets a receipt only after the commit.
 //!
-//! Ballots of all polls share the transactions of one writer, and its statements. It never waits for a log. On PostgreSQL another
-//! transaction may hold one; then a pool of writers takes one such poll each, so that it does not hold up the others.
+//! Ballots of all polls share the transactions of one writer, and its statements. It never waits
+//! for a log. On PostgreSQL another transaction may hold one; then a pool of writers takes one such
+//! poll each, so that it does not hold up the others.
 //!
-//! There is a queue instead of one task per request, because batching makes a small machine fast enough. Checking a batch with
-//! hints costs a third as much as checking each ballot alone, and many ballots share one durable commit. A ballot waits for other
-//! ballots only when many people vote at once.
+//! There is a queue instead of one task per request, because batching makes a small machine fast
+//! enough. Checking a batch with hints costs a third as much as checking each ballot alone, and
+//! many ballots share one durable commit. A ballot waits for other ballots only when many people
+//! vote at once.
 
 mod in_flight;
 mod limiter;
@@ -48,13 +50,17 @@ struct BallotJob {
     parsed_ballot: Ballot,
     hints: Option<String>,
     reply_tx: oneshot::Sender<Result<String>>,
-    /// It lasts as long as the job, even if the client disconnects, so that the voter's next ballot cannot overtake this one.
+    /// It lasts as long as the job, even if the client disconnects, so that the voter's next ballot
+    /// cannot overtake this one.
     in_flight: InFlightGuard,
 }
 
 impl BallotJob {
     fn to_submission(&self) -> Submission<'_> {
-        let hinted = HintedBallot { ballot: self.incoming.ballot.as_bytes(), hints: self.hints.as_deref().unwrap_or_default() };
+        let hinted = HintedBallot {
+            ballot: self.incoming.ballot.as_bytes(),
+            hints: self.hints.as_deref().unwrap_or_default(),
+        };
         Submission {
             election: &self.open_poll.election,
             credentials: &self.open_poll.area_credentials,
@@ -76,7 +82,8 @@ struct SharedState {
     write_turns: AtomicU64,
     /// Signals that new ballots were logged, so that their voters can be notified.
     notify_queue: Queue<()>,
-    /// The credentials with a ballot in progress. Each may have only one, so that a voter cannot fill the queue.
+    /// The credentials with a ballot in progress. Each may have only one, so that a voter cannot
+    /// fill the queue.
     in_flight: InFlightSet,
 }
 
@@ -109,13 +116,20 @@ impl BallotQueue {
             in_flight: InFlightSet::default(),
         });
         let checker_count = std::thread::available_parallelism().map_or(1, usize::from);
-        // With the shared writer they take half of the connections, so that the other half stays free for requests.
-        let poll_writer_count = (shared.service.pool().max_size() / 2).saturating_sub(1).clamp(1, MAX_POLL_WRITERS);
+        // With the shared writer they take half of the connections, so that the other half stays
+        // free for requests.
+        let poll_writer_count =
+            (shared.service.pool().max_size() / 2).saturating_sub(1).clamp(1, MAX_POLL_WRITERS);
         let spawn = |name: &str, run: fn(&SharedState)| {
             let shared = shared.clone();
             std::thread::Builder::new().name(name.into()).spawn(move || run(&shared))
         };
-        let mut queue = Self { shared: shared.clone(), threads: Vec::new(), shared_writer: None, poll_writers: Vec::new() };
+        let mut queue = Self {
+            shared: shared.clone(),
+            threads: Vec::new(),
+            shared_writer: None,
+            poll_writers: Vec::new(),
+        };
         for _ in 0..checker_count {
             queue.threads.push(spawn("check", workers::run_checker)?);
         }
@@ -136,7 +150,8 @@ impl BallotQueue {
         web::block(move || load_poll(&service, &poll)).await.unwrap_or(Err(Code::Busy.into()))
     }
 
-    /// Casts a ballot and returns the signed receipt. Sending the same ballot again is harmless, whatever the first reply was.
+    /// Casts a ballot and returns the signed receipt. Sending the same ballot again is harmless,
+    /// whatever the first reply was.
     pub async fn cast(
         &self,
         open_poll: Arc<CastingPoll>,
@@ -151,7 +166,8 @@ impl BallotQueue {
         let in_flight = self.shared.in_flight.try_mark(key.clone()).ok_or(Refusal::CastInFlight)?;
         let hints = hints.filter(|_| !self.shared.limiter.is_penalized(&key));
         let (reply_tx, reply_rx) = oneshot::channel();
-        let job = BallotJob { open_poll, incoming, parsed_ballot: parsed, hints, reply_tx, in_flight };
+        let job =
+            BallotJob { open_poll, incoming, parsed_ballot: parsed, hints, reply_tx, in_flight };
         if self.shared.check_queue.push(&key.0, job).is_err() {
             return Err(Code::Busy.into());
         }
@@ -159,7 +175,8 @@ impl BallotQueue {
     }
 }
 
-/// Loads a poll into the cache. Its list of credentials takes a while to read, and never changes after the opening.
+/// Loads a poll into the cache. Its list of credentials takes a while to read, and never changes
+/// after the opening.
 fn load_poll(service: &Service, poll: &str) -> Result<Arc<CastingPoll>> {
     let load = || -> Result<CastingPoll, Error> {
         let _slot = service.caches().poll_loads.wait();

@@ -1,5 +1,5 @@
-//! A bounded queue between threads. It groups its items by poll, and consumers take them in batches. Items of one poll keep their
-//! order, and polls take turns.
+//! A bounded queue between threads. It groups its items by poll, and consumers take them in
+//! batches. Items of one poll keep their order, and polls take turns.
 
 use std::collections::{HashSet, VecDeque};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
@@ -46,7 +46,12 @@ pub(super) struct Reservation<'q, T> {
 impl<T> Queue<T> {
     /// Creates a queue for at most `capacity` items.
     pub(super) fn new(capacity: usize) -> Self {
-        let state = State { groups: VecDeque::new(), len: 0, reserved_polls: HashSet::new(), is_closed: false };
+        let state = State {
+            groups: VecDeque::new(),
+            len: 0,
+            reserved_polls: HashSet::new(),
+            is_closed: false,
+        };
         Self { state: Mutex::new(state), state_changed: Condvar::new(), capacity }
     }
 
@@ -62,16 +67,25 @@ impl<T> Queue<T> {
         }
         match state.groups.iter_mut().find(|group| group.poll == poll) {
             Some(group) => group.items.push(item),
-            None => state.groups.push_back(Group { poll: poll.to_owned(), since: Instant::now(), items: vec![item] }),
+            None => state.groups.push_back(Group {
+                poll: poll.to_owned(),
+                since: Instant::now(),
+                items: vec![item],
+            }),
         }
         state.len = state.len.saturating_add(1);
         self.state_changed.notify_one();
         Ok(())
     }
 
-    /// Waits for a batch of any polls, and returns it with one list for each poll. It does not wait any longer once `target_len`
-    /// items are queued. Returns `None` once the queue is closed and empty.
-    pub(super) fn take_batch(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<Vec<Vec<T>>> {
+    /// Waits for a batch of any polls, and returns it with one list for each poll. It does not wait
+    /// any longer once `target_len` items are queued. Returns `None` once the queue is closed and
+    /// empty.
+    pub(super) fn take_batch(
+        &self,
+        batching: Batching,
+        target_len: impl Fn() -> usize,
+    ) -> Option<Vec<Vec<T>>> {
         let mut state = self.wait_for_batch(batching, target_len)?;
         let mut batch = Vec::new();
         let mut room = batching.max_items;
@@ -85,19 +99,27 @@ impl<T> Queue<T> {
         Some(batch)
     }
 
-    /// Waits for a poll that is not reserved, reserves it, and takes its items. Returns `None` once the queue is closed and empty.
+    /// Waits for a poll that is not reserved, reserves it, and takes its items. Returns `None` once
+    /// the queue is closed and empty.
     pub(super) fn take_poll(&self, max_items: usize) -> Option<(Reservation<'_, T>, Vec<T>)> {
-        let mut state = self.wait_for_batch(Batching { max_items, max_delay: Duration::ZERO }, || 1)?;
+        let mut state =
+            self.wait_for_batch(Batching { max_items, max_delay: Duration::ZERO }, || 1)?;
         let Group { poll, since, items } = state.take_group(max_items)?;
         state.reserved_polls.insert(poll.clone());
         self.state_changed.notify_all();
         Some((Reservation { queue: self, poll, since }, items))
     }
 
-    fn wait_for_batch(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<MutexGuard<'_, State<T>>> {
+    fn wait_for_batch(
+        &self,
+        batching: Batching,
+        target_len: impl Fn() -> usize,
+    ) -> Option<MutexGuard<'_, State<T>>> {
         let mut state = self.lock();
         loop {
-            let Some(since) = state.groups.iter().find(|group| state.is_free(group)).map(|group| group.since) else {
+            let Some(since) =
+                state.groups.iter().find(|group| state.is_free(group)).map(|group| group.since)
+            else {
                 if state.is_closed && state.groups.is_empty() {
                     return None;
                 }
@@ -105,10 +127,17 @@ impl<T> Queue<T> {
                 continue;
             };
             let delay = batching.max_delay.saturating_sub(since.elapsed());
-            if state.is_closed || delay.is_zero() || state.len >= target_len().min(batching.max_items) {
+            if state.is_closed
+                || delay.is_zero()
+                || state.len >= target_len().min(batching.max_items)
+            {
                 return Some(state);
             }
-            state = self.state_changed.wait_timeout(state, delay).unwrap_or_else(PoisonError::into_inner).0;
+            state = self
+                .state_changed
+                .wait_timeout(state, delay)
+                .unwrap_or_else(PoisonError::into_inner)
+                .0;
         }
     }
 
@@ -124,7 +153,8 @@ impl<T> State<T> {
         !self.reserved_polls.contains(&group.poll)
     }
 
-    /// Takes up to `max` items of the first poll that is not reserved. The rest go behind the other polls.
+    /// Takes up to `max` items of the first poll that is not reserved. The rest go behind the other
+    /// polls.
     fn take_group(&mut self, max: usize) -> Option<Group<T>> {
         let position = self.groups.iter().position(|group| self.is_free(group))?;
         let Group { poll, since, mut items } = self.groups.remove(position)?;
@@ -200,10 +230,17 @@ mod tests {
                 queue.take_batch(Batching { max_items: 4, max_delay }, begin).unwrap()
             })
         };
-        assert_eq!(gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push("b", n).unwrap())), [vec![1], vec![2, 3]]);
+        assert_eq!(
+            gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push("b", n).unwrap())),
+            [vec![1], vec![2, 3]]
+        );
         assert_eq!(gather(Duration::from_millis(1), &|| ()), [[1]]);
         (2..=5).for_each(|n| queue.push("a", n).unwrap());
-        assert_eq!(gather(Duration::MAX, &|| ()), [[2, 3, 4, 5]], "more than enough, up to the most");
+        assert_eq!(
+            gather(Duration::MAX, &|| ()),
+            [[2, 3, 4, 5]],
+            "more than enough, up to the most"
+        );
         assert_eq!(gather(Duration::MAX, &|| queue.close()), [[1, 1]]);
     }
 }

@@ -21,19 +21,22 @@ use crate::http::failure::Failure;
 use crate::http::problem::Code;
 use crate::state::transaction;
 
-/// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however small, costs a transaction
-/// and a weighted sum.
+/// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however
+/// small, costs a transaction and a weighted sum.
 const CHECK_BATCHING: Batching = Batching { max_items: 32, max_delay: Duration::from_millis(10) };
-/// The ballots of one transaction. Waiting helps because each commit costs a dozen statements and a disk write.
+/// The ballots of one transaction. Waiting helps because each commit costs a dozen statements and a
+/// disk write.
 const WRITE_BATCHING: Batching = Batching { max_items: 256, max_delay: Duration::from_millis(40) };
-/// With at least this many ballots in progress the CPUs are busy anyway, so the checkers and the writers wait for larger batches.
+/// With at least this many ballots in progress the CPUs are busy anyway, so the checkers and the
+/// writers wait for larger batches.
 const BUSY_THRESHOLD: usize = 16;
 /// Maximum number of voters notified in one transaction.
 const NOTIFY_BATCH_SIZE: i64 = 256;
-/// Delay before voters are notified, so that many are handled together and the database stays free for ballots.
+/// Delay before voters are notified, so that many are handled together and the database stays free
+/// for ballots.
 const NOTIFY_DELAY: Duration = Duration::from_millis(250);
-/// While the CPUs are busy with ballots, voters are notified this much later at most: each poll costs the notifier six statements,
-/// however few ballots it has.
+/// While the CPUs are busy with ballots, voters are notified this much later at most: each poll
+/// costs the notifier six statements, however few ballots it has.
 const BUSY_NOTIFY_DELAY: Duration = Duration::from_secs(5);
 
 /// The ballots of one poll in a batch.
@@ -49,7 +52,10 @@ impl PollBatch {
     }
 
     fn to_ballots(&self) -> PollBallots<'_> {
-        PollBallots { poll: &self.poll, ballots: self.jobs.iter().map(|job| &job.incoming).collect() }
+        PollBallots {
+            poll: &self.poll,
+            ballots: self.jobs.iter().map(|job| &job.incoming).collect(),
+        }
     }
 }
 
@@ -67,8 +73,9 @@ fn fail_jobs(jobs: Vec<BallotJob>, failure: impl Fn() -> Failure) {
     }
 }
 
-/// Runs one transaction for the ballots of several polls, and returns each poll with its result. If it fails, the polls are split
-/// and tried again, until the error reaches only the ballots of the poll that caused it.
+/// Runs one transaction for the ballots of several polls, and returns each poll with its result. If
+/// it fails, the polls are split and tried again, until the error reaches only the ballots of the
+/// poll that caused it.
 fn run_together<T>(
     mut batches: Vec<PollBatch>,
     run_transaction: &impl Fn(&[PollBatch]) -> Result<Vec<T>, Error>,
@@ -88,32 +95,48 @@ fn run_together<T>(
     }
 }
 
-/// Whether the database as a whole is unusable, so that trying poll by poll would only multiply the wait.
+/// Whether the database as a whole is unusable, so that trying poll by poll would only multiply the
+/// wait.
 const fn is_outage(error: &Error) -> bool {
     matches!(
         error,
         Error::Internal(Fault::Store(
-            StoreError::Busy | StoreError::NoConnection(_) | StoreError::ReadOnly | StoreError::DiskFull(_)
+            StoreError::Busy
+                | StoreError::NoConnection(_)
+                | StoreError::ReadOnly
+                | StoreError::DiskFull(_)
         ))
     )
 }
 
 /// Checks queued ballots until the queue is closed.
 pub(super) fn run_checker(shared: &SharedState) {
-    let target_len = || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCHING.max_items } else { 1 };
-    let precheck = |batches: &[PollBatch]| transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches));
+    let target_len =
+        || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCHING.max_items } else { 1 };
+    let precheck = |batches: &[PollBatch]| {
+        transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches))
+    };
     while let Some(groups) = shared.check_queue.take_batch(CHECK_BATCHING, target_len) {
-        let prechecked = run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &precheck);
-        let jobs = prechecked.into_iter().flat_map(|(batch, results)| answer_known_ballots(batch.jobs, results));
+        let prechecked =
+            run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &precheck);
+        let jobs = prechecked
+            .into_iter()
+            .flat_map(|(batch, results)| answer_known_ballots(batch.jobs, results));
         verify_ballots(shared, jobs.collect());
     }
 }
 
-/// Finds the ballots that are already logged or that the rules refuse. Without this step, anybody could make the service verify
-/// the proofs of ballots that it would refuse anyway.
-fn precheck_ballots(ctx: &mut Context<'_>, batches: &[PollBatch]) -> Result<Vec<log::DryRun>, Error> {
+/// Finds the ballots that are already logged or that the rules refuse. Without this step, anybody
+/// could make the service verify the proofs of ballots that it would refuse anyway.
+fn precheck_ballots(
+    ctx: &mut Context<'_>,
+    batches: &[PollBatch],
+) -> Result<Vec<log::DryRun>, Error> {
     let to_key = |job: &BallotJob| (job.incoming.credential, job.incoming.digest);
-    let polls: Vec<_> = batches.iter().map(|batch| (batch.poll.poll_id(), batch.jobs.iter().map(to_key).collect())).collect();
+    let polls: Vec<_> = batches
+        .iter()
+        .map(|batch| (batch.poll.poll_id(), batch.jobs.iter().map(to_key).collect()))
+        .collect();
     log::dry_run(ctx, &polls)
 }
 
@@ -130,21 +153,27 @@ fn answer_known_ballots(jobs: Vec<BallotJob>, results: log::DryRun) -> Vec<Ballo
 }
 
 fn send_receipt(job: BallotJob, leaf: Result<Leaf, Refusal>) {
-    let receipt = leaf.map_err(Failure::from).and_then(|leaf| Ok(cast::sign_receipt(&job.open_poll, leaf)?.to_string()));
+    let receipt = leaf
+        .map_err(Failure::from)
+        .and_then(|leaf| Ok(cast::sign_receipt(&job.open_poll, leaf)?.to_string()));
     send_reply(job, receipt);
 }
 
 /// Verifies the proofs of ballots of any polls, and queues the valid ones for writing.
 fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
-    let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) = jobs.into_iter().partition(|job| job.hints.is_some());
-    for (job, verdict) in verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single)) {
+    let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) =
+        jobs.into_iter().partition(|job| job.hints.is_some());
+    for (job, verdict) in
+        verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single))
+    {
         let poll = job.open_poll.clone();
         match verdict {
             Err(fault) => {
                 tracing::debug!(%fault, "a ballot was refused");
                 send_reply(job, Err(Refusal::BallotFalse.into()));
             }
-            // The write queue has room for all ballots in progress, so `push` fails only during shutdown.
+            // The write queue has room for all ballots in progress, so `push` fails only during
+            // shutdown.
             Ok(()) => match shared.write_queue.push(poll.poll_id(), job) {
                 Ok(()) => shared.service.metrics().record_checked_ballot(),
                 Err(job) => send_reply(job, Err(Code::Busy.into())),
@@ -154,7 +183,10 @@ fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
 }
 
 /// Verifies the ballots. Those that have hints are verified together in one batch.
-fn verify_batch(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<(BallotJob, Result<(), BallotFault>)> {
+fn verify_batch(
+    shared: &SharedState,
+    jobs: Vec<BallotJob>,
+) -> Vec<(BallotJob, Result<(), BallotFault>)> {
     if jobs.is_empty() {
         return Vec::new();
     }
@@ -167,7 +199,10 @@ fn verify_batch(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<(BallotJob, R
     let mut results = Vec::new();
     for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
         if hints.is_err() {
-            shared.limiter.penalize((job.open_poll.poll_id().to_owned(), job.incoming.credential.to_string()));
+            shared.limiter.penalize((
+                job.open_poll.poll_id().to_owned(),
+                job.incoming.credential.to_string(),
+            ));
         }
         results.push((job, verdict));
     }
@@ -175,14 +210,20 @@ fn verify_batch(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<(BallotJob, R
 }
 
 fn verify_single(job: BallotJob) -> (BallotJob, Result<(), BallotFault>) {
-    let verdict = check_listed(&job.open_poll.election, &job.open_poll.area_credentials, job.incoming.ballot.as_bytes());
+    let verdict = check_listed(
+        &job.open_poll.election,
+        &job.open_poll.area_credentials,
+        job.incoming.ballot.as_bytes(),
+    );
     (job, verdict.map(drop))
 }
 
-/// Writes valid ballots until the queue is closed. All polls share its transactions. It waits for no log, and leaves the ballots of
-/// a locked one to [`run_poll_writer`].
+/// Writes valid ballots until the queue is closed. All polls share its transactions. It waits for
+/// no log, and leaves the ballots of a locked one to [`run_poll_writer`].
 pub(super) fn run_shared_writer(shared: &SharedState) {
-    while let Some(groups) = shared.write_queue.take_batch(WRITE_BATCHING, || target_write_len(shared)) {
+    while let Some(groups) =
+        shared.write_queue.take_batch(WRITE_BATCHING, || target_write_len(shared))
+    {
         for job in write_ballots(shared, groups, Locking::Skip) {
             let poll = job.open_poll.clone();
             if let Err(job) = shared.locked_queue.push(poll.poll_id(), job) {
@@ -192,18 +233,24 @@ pub(super) fn run_shared_writer(shared: &SharedState) {
     }
 }
 
-/// Waits for locked logs and writes their ballots, one poll at a time, until the queue is closed. No other of these writers takes
-/// that poll meanwhile, so a locked log blocks one at most.
+/// Waits for locked logs and writes their ballots, one poll at a time, until the queue is closed.
+/// No other of these writers takes that poll meanwhile, so a locked log blocks one at most.
 pub(super) fn run_poll_writer(shared: &SharedState) {
     while let Some((reservation, jobs)) = shared.locked_queue.take_poll(WRITE_BATCHING.max_items) {
-        // A frozen instance may hold hundreds of logs. Waiting for each in turn would keep the sound polls behind them.
+        // A frozen instance may hold hundreds of logs. Waiting for each in turn would keep the
+        // sound polls behind them.
         let has_waited = reservation.since.elapsed() >= shared.service.pool().timeout();
-        let skipped = write_ballots(shared, vec![jobs], if has_waited { Locking::Skip } else { Locking::Wait });
+        let skipped = write_ballots(
+            shared,
+            vec![jobs],
+            if has_waited { Locking::Skip } else { Locking::Wait },
+        );
         fail_jobs(skipped, || Code::Busy.into());
     }
 }
 
-/// A writer waits until half of the ballots in progress can be written. Meanwhile, the checkers work on the other half.
+/// A writer waits until half of the ballots in progress can be written. Meanwhile, the checkers
+/// work on the other half.
 fn target_write_len(shared: &SharedState) -> usize {
     match shared.in_flight.count() {
         ..BUSY_THRESHOLD => 1,
@@ -211,8 +258,13 @@ fn target_write_len(shared: &SharedState) -> usize {
     }
 }
 
-/// Appends the ballots of each poll to its log, and sends the receipts after the commit. Returns the skipped ballots.
-fn write_ballots(shared: &SharedState, groups: Vec<Vec<BallotJob>>, locking: Locking) -> Vec<BallotJob> {
+/// Appends the ballots of each poll to its log, and sends the receipts after the commit. Returns
+/// the skipped ballots.
+fn write_ballots(
+    shared: &SharedState,
+    groups: Vec<Vec<BallotJob>>,
+    locking: Locking,
+) -> Vec<BallotJob> {
     let service = &shared.service;
     let commit = |batches: &[PollBatch]| {
         let ballots: Vec<_> = batches.iter().map(PollBatch::to_ballots).collect();
@@ -229,7 +281,9 @@ fn write_ballots(shared: &SharedState, groups: Vec<Vec<BallotJob>>, locking: Loc
         Ok(committed)
     };
     let mut skipped = Vec::new();
-    for (batch, committed) in run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &commit) {
+    for (batch, committed) in
+        run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &commit)
+    {
         let Some(committed) = committed else {
             skipped.extend(batch.jobs);
             continue;
@@ -242,7 +296,8 @@ fn write_ballots(shared: &SharedState, groups: Vec<Vec<BallotJob>>, locking: Loc
     skipped
 }
 
-/// Sends an error for each ballot of a batch that could not be written. None was logged, so callers can safely retry.
+/// Sends an error for each ballot of a batch that could not be written. None was logged, so callers
+/// can safely retry.
 fn fail_batch(jobs: Vec<BallotJob>, error: Error) {
     match error {
         Error::Refused(refusal) => fail_jobs(jobs, || refusal.into()),
@@ -259,12 +314,17 @@ fn wake_notifier(shared: &SharedState) {
     let _ = shared.notify_queue.push("", ());
 }
 
-/// Notifies voters that their ballots were logged, until the queue closes. Starts with notifications left from before a restart.
+/// Notifies voters that their ballots were logged, until the queue closes. Starts with
+/// notifications left from before a restart.
 pub(super) fn run_notifier(shared: &SharedState) {
     wake_notifier(shared);
     let mut put_off_at = None;
     // The queue holds only one signal, so the batch is never full and the whole delay passes.
-    while shared.notify_queue.take_batch(Batching { max_items: usize::MAX, max_delay: NOTIFY_DELAY }, || usize::MAX).is_some() {
+    while shared
+        .notify_queue
+        .take_batch(Batching { max_items: usize::MAX, max_delay: NOTIFY_DELAY }, || usize::MAX)
+        .is_some()
+    {
         put_off_at = put_off_notifications(put_off_at, shared.in_flight.count(), Instant::now());
         match put_off_at {
             Some(_) => wake_notifier(shared),
@@ -274,16 +334,25 @@ pub(super) fn run_notifier(shared: &SharedState) {
 }
 
 /// Returns since when the notifications have been put off, or `None` if they have to go out now.
-fn put_off_notifications(since: Option<Instant>, ballots_in_flight: usize, now: Instant) -> Option<Instant> {
+fn put_off_notifications(
+    since: Option<Instant>,
+    ballots_in_flight: usize,
+    now: Instant,
+) -> Option<Instant> {
     let since = since.unwrap_or(now);
-    (ballots_in_flight >= BUSY_THRESHOLD && now.duration_since(since) < BUSY_NOTIFY_DELAY).then_some(since)
+    (ballots_in_flight >= BUSY_THRESHOLD && now.duration_since(since) < BUSY_NOTIFY_DELAY)
+        .then_some(since)
 }
 
 fn notify_pending_voters(shared: &SharedState) {
     loop {
-        match transaction::write(&shared.service, |ctx| cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)) {
+        match transaction::write(&shared.service, |ctx| {
+            cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)
+        }) {
             Ok(true) => {}
-            Err(Error::Internal(fault)) => return tracing::error!(%fault, "voters could not be told"),
+            Err(Error::Internal(fault)) => {
+                return tracing::error!(%fault, "voters could not be told");
+            }
             Ok(false) | Err(_) => return,
         }
     }
@@ -299,7 +368,11 @@ mod tests {
             let start = Instant::now();
             let mut since = None;
             Vec::from_iter((0..13).filter(|second| {
-                since = put_off_notifications(since, ballots_in_flight, start + Duration::from_secs(*second));
+                since = put_off_notifications(
+                    since,
+                    ballots_in_flight,
+                    start + Duration::from_secs(*second),
+                );
                 since.is_none()
             }))
         };

@@ -10,7 +10,8 @@ use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, KeyedSetup, Level, Setup, Topic};
 
 const BY_SMS: Subject<'static> = Subject(Topic::Alerts, ["故障提醒（短信）", "alerts by SMS"]);
-const BY_WEBHOOK: Subject<'static> = Subject(Topic::Alerts, ["故障提醒（群机器人）", "alerts by webhook"]);
+const BY_WEBHOOK: Subject<'static> =
+    Subject(Topic::Alerts, ["故障提醒（群机器人）", "alerts by webhook"]);
 
 const ADD_ROBOT: Text = [
     "请在企业微信、钉钉或飞书的群里添加机器人，再运行 sudo yepiao setup，填上它的网址",
@@ -23,7 +24,12 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let by_webhook = match &setup.has_alert_webhook {
         Err([zh, en]) => BY_WEBHOOK.explained(Level::Bad, [zh, en]),
         Ok(true) => describe_failure(conn, setup, AlertChannel::Webhook, BY_WEBHOOK)
-            .unwrap_or_else(|| BY_WEBHOOK.good(["不好的项目会发到群里，每项每天一次", "each bad finding is posted once a day"])),
+            .unwrap_or_else(|| {
+                BY_WEBHOOK.good([
+                    "不好的项目会发到群里，每项每天一次",
+                    "each bad finding is posted once a day",
+                ])
+            }),
         Ok(false) if obstacle.is_none() => BY_WEBHOOK.note(
             [
                 "没有设置。短信欠费或者发不出去的时候，提醒短信也发不出去，没有人会通知您。",
@@ -40,7 +46,8 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         ),
     };
     let by_sms = match obstacle {
-        Some([zh, en]) => BY_SMS.explained(Level::Note, [&format!("发不了：{zh}"), &format!("none are sent: {en}")]),
+        Some([zh, en]) => BY_SMS
+            .explained(Level::Note, [&format!("发不了：{zh}"), &format!("none are sent: {en}")]),
         None => describe_failure(conn, setup, AlertChannel::Sms, BY_SMS).unwrap_or_else(|| {
             BY_SMS.good([
                 "有不好的项目，会发短信给系统管理员，每项每天一次",
@@ -56,17 +63,30 @@ fn find_sms_obstacle(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Te
     let words = match keyed.sms.as_ref().map(|sender| sender.check_can_send(StaffText::Trouble)) {
         Ok(Err(SmsFault(words))) => return Some(words),
         Err(_) => ["短信的设置不对。请先改正", "the SMS settings are wrong. Correct them first"],
-        Ok(Ok(())) if alerts::list_operator_phones(conn, keyed.vault).is_ok_and(|phones| phones.is_empty()) => [
-            "没有一位系统管理员的手机号可以用。请在工作台的“我的账号”里填上",
-            "no operator has a mobile number that can be used. Enter one at the desk, under your account",
-        ],
+        Ok(Ok(()))
+            if alerts::list_operator_phones(conn, keyed.vault)
+                .is_ok_and(|phones| phones.is_empty()) =>
+        {
+            [
+                "没有一位系统管理员的手机号可以用。请在工作台的“我的账号”里填上",
+                "no operator has a mobile number that can be used. Enter one at the desk, under your account",
+            ]
+        }
         Ok(Ok(())) => return None,
     };
     Some(words.map(String::from))
 }
 
-fn describe_failure(conn: &mut Connection, setup: &Setup<'_>, channel: AlertChannel, subject: Subject<'_>) -> Option<Finding> {
+fn describe_failure(
+    conn: &mut Connection,
+    setup: &Setup<'_>,
+    channel: AlertChannel,
+    subject: Subject<'_>,
+) -> Option<Finding> {
     // A database that cannot be read is reported by other checks.
     let [zh, en] = alerts::find_failure(conn, channel, setup.now).ok()??;
-    Some(subject.explained(Level::Note, [&format!("上一条没有发出去：{zh}"), &format!("the last one did not go out: {en}")]))
+    Some(subject.explained(
+        Level::Note,
+        [&format!("上一条没有发出去：{zh}"), &format!("the last one did not go out: {en}")],
+    ))
 }

@@ -1,4 +1,5 @@
-//! Checks the audit logs. `doctor` reads every entry; a running service reads those that came since its last check.
+//! Checks the audit logs. `doctor` reads every entry; a running service reads those that came since
+//! its last check.
 
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::accounts::audit_progress::{self, AuditProgress};
@@ -8,7 +9,8 @@ use crate::background::checks::database::{LOOK_AT_DATABASE, REPORT_TAMPERING};
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Setup, Topic};
 
-/// A running service sums up more intact logs than this in one finding, so that the others can be seen.
+/// A running service sums up more intact logs than this in one finding, so that the others can be
+/// seen.
 const MAX_LISTED_LOGS: usize = 20;
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
@@ -19,11 +21,17 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     };
     let AuditProgress { log_count, chains } = match checked {
         Ok(progress) => progress,
-        Err(error) => return vec![Subject(Topic::AuditLog, ["操作日志", "audit log"]).failed(&error, LOOK_AT_DATABASE)],
+        Err(error) => {
+            return vec![
+                Subject(Topic::AuditLog, ["操作日志", "audit log"])
+                    .failed(&error, LOOK_AT_DATABASE),
+            ];
+        }
     };
     let unlisted = log_count.saturating_sub(chains.len());
     let state = [format!("{unlisted} 份完整"), format!("{unlisted} are intact")];
-    let summary = (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作日志", "audit logs"]).good(state));
+    let summary =
+        (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作日志", "audit logs"]).good(state));
     summary.into_iter().chain(chains.iter().map(describe)).collect()
 }
 
@@ -38,7 +46,11 @@ fn describe(chain: &ChainStatus) -> Finding {
     let count = chain.valid_entry_count;
     let head = &chain.head_digest;
     match chain.fault {
-        None => subject.good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
-        Some(cause) => subject.bad([format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")], REPORT_TAMPERING),
+        None => subject
+            .good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
+        Some(cause) => subject.bad(
+            [format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")],
+            REPORT_TAMPERING,
+        ),
     }
 }

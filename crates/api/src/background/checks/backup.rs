@@ -24,7 +24,10 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Backup, ["自动备份", "automatic backups"]);
     let Some(folder) = setup.backup_folder else {
         return subject.note(
-            ["没有设置。服务器一坏，选票就找不回来了。", "not set up: if this server fails, the votes are lost. "],
+            [
+                "没有设置。服务器一坏，选票就找不回来了。",
+                "not set up: if this server fails, the votes are lost. ",
+            ],
             [
                 "请运行 sudo yepiao setup；或者设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
                 "Run sudo yepiao setup; or set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
@@ -37,14 +40,18 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         Err(error) => {
             let cause = match error.kind() {
                 io::ErrorKind::NotFound => "没有这个文件夹".to_owned(),
-                io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => "没有写入的权限".to_owned(),
+                io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => {
+                    "没有写入的权限".to_owned()
+                }
                 io::ErrorKind::StorageFull => "磁盘已满".to_owned(),
                 _ => error.to_string(),
             };
             return subject.bad(
                 [
                     format!("{path} 不能用（{cause}），存不了备份和检查点；投票不受影响。"),
-                    format!("{path} takes neither backups nor checkpoints ({error}); the voting goes on. "),
+                    format!(
+                        "{path} takes neither backups nor checkpoints ({error}); the voting goes on. "
+                    ),
                 ],
                 [
                     "请检查磁盘挂上没有、有没有空间，运行服务的用户能不能写入",
@@ -54,7 +61,10 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         }
     };
     let Some(last) = backups.last() else {
-        return subject.bad([format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")], BACK_UP_NOW);
+        return subject.bad(
+            [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")],
+            BACK_UP_NOW,
+        );
     };
     let [local_time, time] = describe_time(last.made_at);
     let count = backups.len();
@@ -74,12 +84,17 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         ["", ""]
     };
     subject.good([
-        format!("最近一份是{local_time} 的，共 {count} 份，在 {path}{zh}。密钥文件要另外存好，没有它，备份打不开"),
-        format!("the last good one is of {time}; {count} in {path}{en}. They cannot be read without the secrets file"),
+        format!(
+            "最近一份是{local_time} 的，共 {count} 份，在 {path}{zh}。密钥文件要另外存好，没有它，备份打不开"
+        ),
+        format!(
+            "the last good one is of {time}; {count} in {path}{en}. They cannot be read without the secrets file"
+        ),
     ])
 }
 
-/// Checks that the database is the one of which the backups were made. What cannot be read is reported by other checks.
+/// Checks that the database is the one of which the backups were made. What cannot be read is
+/// reported by other checks.
 pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
     let folder = setup.backup_folder?;
     let is_foreign = folder.has_foreign_backups(audit::database_id(conn).ok()?.as_deref()).ok()?;
@@ -98,8 +113,10 @@ pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<F
     })
 }
 
-/// Checks that the next backup will fit, which the age of the last one would show only after two days.
+/// Checks that the next backup will fit, which the age of the last one would show only after two
+/// days.
 pub(super) fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
-    let [zh, en] = room::describe_lack_of_room(conn, setup.database_url, setup.backup_folder?.path())?;
+    let [zh, en] =
+        room::describe_lack_of_room(conn, setup.database_url, setup.backup_folder?.path())?;
     Some(Subject(Topic::Backup, ["下一份备份", "next backup"]).explained(Level::Bad, [&zh, &en]))
 }

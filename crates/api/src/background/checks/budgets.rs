@@ -1,5 +1,5 @@
-//! Checks whether a budget of SMS or of the disk is nearly spent. That is bad before anything is refused, so that the operator
-//! hears of it before an owner does.
+//! Checks whether a budget of SMS or of the disk is nearly spent. That is bad before anything is
+//! refused, so that the operator hears of it before an owner does.
 
 use yepiao_election::language::Text;
 use yepiao_flows::base::files::room;
@@ -17,8 +17,10 @@ const MAX_NAMED: usize = 5;
 const WARNING_BYTES: u64 = 20 << 20;
 const SMS: Subject<'static> = Subject(Topic::Messages, ["短信额度", "SMS budget"]);
 /// Voting has a subject of its own, so that it is pushed even on a day on which another share was.
-const VOTING_CODES: Subject<'static> = Subject(Topic::Messages, ["投票验证码的额度", "budget of voting codes"]);
-const QUOTAS: Subject<'static> = Subject(Topic::Disk, ["小区的文件额度", "estates' quotas of files"]);
+const VOTING_CODES: Subject<'static> =
+    Subject(Topic::Messages, ["投票验证码的额度", "budget of voting codes"]);
+const QUOTAS: Subject<'static> =
+    Subject(Topic::Disk, ["小区的文件额度", "estates' quotas of files"]);
 const ROOM: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
 const RAISE_SMS: Text = [
     "用完以后验证码发不出去，通知要等到第二天。用量正常的话，请在“系统”页的“用量和额度”里调高每天的短信额度",
@@ -26,8 +28,9 @@ const RAISE_SMS: Text = [
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
-    list_findings(conn, setup)
-        .unwrap_or_else(|error| vec![SMS.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])])
+    list_findings(conn, setup).unwrap_or_else(|error| {
+        vec![SMS.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])]
+    })
 }
 
 fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, StoreError> {
@@ -37,7 +40,8 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
         let lines = if share == Share::VotingCodes { &mut voting } else { &mut others };
         lines.push(describe_sms(share, &shortage));
     }
-    let quotas: Vec<_> = usage::list_storage_shortages(conn, setup.budgets)?.iter().map(describe_storage).collect();
+    let quotas: Vec<_> =
+        usage::list_storage_shortages(conn, setup.budgets)?.iter().map(describe_storage).collect();
     let raise_quota = [
         "用完以后这个小区不能再上传文件。请在“系统”页的“用量和额度”里调高它的文件额度",
         "when it is spent, the estate can upload no more. Raise its quota under System, Use and limits",
@@ -60,7 +64,8 @@ fn summarize(subject: Subject<'_>, lines: &[Text<String>], advice: Text<&str>) -
     }
     let rest = lines.len().saturating_sub(MAX_NAMED);
     if rest > 0 {
-        (chinese, english) = (format!("{chinese}另外还有 {rest} 项；"), format!("{english}and {rest} more; "));
+        (chinese, english) =
+            (format!("{chinese}另外还有 {rest} 项；"), format!("{english}and {rest} more; "));
     }
     (!lines.is_empty()).then(|| subject.bad([chinese, english], advice))
 }
@@ -95,7 +100,10 @@ fn describe_storage(Shortage { spender, used, limit }: &Shortage) -> Text<String
     let [zh, en] = name_spender(spender);
     let used_mib = used >> 20;
     let limit_mib = limit >> 20;
-    [format!("{zh}已存 {used_mib} MB，最多 {limit_mib} MB"), format!("{en} stores {used_mib} of {limit_mib} MiB")]
+    [
+        format!("{zh}已存 {used_mib} MB，最多 {limit_mib} MB"),
+        format!("{en} stores {used_mib} of {limit_mib} MiB"),
+    ]
 }
 
 fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding>, StoreError> {
@@ -124,8 +132,12 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
         ["请腾出空间，或者加大数据库的磁盘", "make room on the database's disk, or enlarge it"]
     };
     let state = [
-        format!("还剩 {free_mib} MB，其中 {reserved_mib} MB 要留给投票，文件快要或者已经不能上传；"),
-        format!("{free_mib} MiB are left, of which voting needs {reserved_mib}, so uploads are or will soon be refused; "),
+        format!(
+            "还剩 {free_mib} MB，其中 {reserved_mib} MB 要留给投票，文件快要或者已经不能上传；"
+        ),
+        format!(
+            "{free_mib} MiB are left, of which voting needs {reserved_mib}, so uploads are or will soon be refused; "
+        ),
     ];
     Ok((!room.fits(WARNING_BYTES.max(room.reserved_bytes >> 3))).then(|| ROOM.bad(state, advice)))
 }

@@ -1,4 +1,5 @@
-//! Checks the certificate of the public address as a browser would: by a TLS handshake, after which nothing is sent.
+//! Checks the certificate of the public address as a browser would: by a TLS handshake, after which
+//! nothing is sent.
 
 use std::io;
 use std::net::{IpAddr, TcpStream, ToSocketAddrs as _};
@@ -50,7 +51,8 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         );
     }
     // Tests and trials name addresses that are not theirs.
-    let is_loopback = host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
+    let is_loopback =
+        host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
     if !is_loopback && !setup.secrets.as_ref().is_ok_and(|keyed| !keyed.is_test) {
         return SUBJECT.note(
             [
@@ -73,7 +75,8 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
 
 /// Splits `host[:port]`. An IPv6 address is written in brackets.
 fn split_host_port(authority: &str) -> (&str, u16) {
-    let with_port = authority.rsplit_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
+    let with_port =
+        authority.rsplit_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
     let (host, port) = with_port.unwrap_or((authority, 443));
     (host.trim_matches(['[', ']']), port)
 }
@@ -100,9 +103,16 @@ impl TimeProvider for FixedTime {
 }
 
 /// Returns the validity period of the host's certificate, if it is trusted now.
-fn fetch_validity(host: &str, port: u16, roots: RootCertStore, now: u64) -> io::Result<RangeInclusive<u64>> {
-    let builder =
-        ClientConfig::builder_with_details(Arc::new(rustls::crypto::ring::default_provider()), Arc::new(FixedTime(now)));
+fn fetch_validity(
+    host: &str,
+    port: u16,
+    roots: RootCertStore,
+    now: u64,
+) -> io::Result<RangeInclusive<u64>> {
+    let builder = ClientConfig::builder_with_details(
+        Arc::new(rustls::crypto::ring::default_provider()),
+        Arc::new(FixedTime(now)),
+    );
     let builder = builder.with_safe_default_protocol_versions().map_err(io::Error::other)?;
     let config = builder.with_root_certificates(roots).with_no_client_auth();
     let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
@@ -116,25 +126,33 @@ fn fetch_validity(host: &str, port: u16, roots: RootCertStore, now: u64) -> io::
     socket.set_write_timeout(Some(TIMEOUT))?;
     connection.complete_io(&mut socket)?;
     let leaf = connection.peer_certificates().and_then(<[_]>::first);
-    leaf.and_then(|leaf| store::read_validity(leaf)).ok_or_else(|| io::Error::other("the certificate cannot be read"))
+    leaf.and_then(|leaf| store::read_validity(leaf))
+        .ok_or_else(|| io::Error::other("the certificate cannot be read"))
 }
 
 fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots: bool) -> Finding {
     let lifetime = validity.end().saturating_sub(*validity.start());
     let left = validity.end().saturating_sub(now);
     let days = left.div_euclid(DAY_SECS);
-    // A proxy renews when a third of the lifetime is left, and some certificates live for only a few days.
+    // A proxy renews when a third of the lifetime is left, and some certificates live for only a
+    // few days.
     let level = if days < 7 && left < lifetime.div_euclid(12) {
         Level::Bad
     } else if days < 21 && left < lifetime.div_euclid(4) {
         Level::Note
     } else {
         let [zh, en] = if has_private_roots {
-            ["。这次也信任了另外指定的证书机构，业主的手机未必信任它", ". Phones may not know the authorities of --https-ca-file"]
+            [
+                "。这次也信任了另外指定的证书机构，业主的手机未必信任它",
+                ". Phones may not know the authorities of --https-ca-file",
+            ]
         } else {
             ["", ""]
         };
-        return SUBJECT.good([format!("可信，还有 {days} 天到期{zh}"), format!("trusted, {days} days left{en}")]);
+        return SUBJECT.good([
+            format!("可信，还有 {days} 天到期{zh}"),
+            format!("trusted, {days} days left{en}"),
+        ]);
     };
     let state = [
         format!("只剩 {days} 天就到期，到期后业主打不开投票页。"),
@@ -144,7 +162,8 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots
 }
 
 fn describe_failure(url: &str, error: &io::Error) -> Finding {
-    let Some(tls_error) = error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>()) else {
+    let Some(tls_error) = error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>())
+    else {
         // Some networks do not let a server reach its own public address.
         return SUBJECT.note(
             [
@@ -158,17 +177,29 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
         );
     };
     match tls_error {
-        rustls::Error::InvalidCertificate(CertificateError::Expired | CertificateError::ExpiredContext { .. }) => {
-            SUBJECT.bad(["已经过期，业主打不开投票页。", "it has expired, and owners cannot open the pages. "], RENEW)
-        }
-        rustls::Error::InvalidCertificate(CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. }) => {
-            SUBJECT.bad(["还没有生效；", "it is not valid yet; "], ["请核对服务器的时间", "check the clock of this server"])
-        }
+        rustls::Error::InvalidCertificate(
+            CertificateError::Expired | CertificateError::ExpiredContext { .. },
+        ) => SUBJECT.bad(
+            ["已经过期，业主打不开投票页。", "it has expired, and owners cannot open the pages. "],
+            RENEW,
+        ),
+        rustls::Error::InvalidCertificate(
+            CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. },
+        ) => SUBJECT.bad(
+            ["还没有生效；", "it is not valid yet; "],
+            ["请核对服务器的时间", "check the clock of this server"],
+        ),
         rustls::Error::InvalidCertificate(
             CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
         ) => SUBJECT.bad(
-            [format!("不是 {url} 的，浏览器会拦住业主；"), format!("it is not for {url}, so browsers stop the owners; ")],
-            ["请核对域名解析，或者换上这个域名的证书", "check the domain's DNS entry, or install a certificate for this name"],
+            [
+                format!("不是 {url} 的，浏览器会拦住业主；"),
+                format!("it is not for {url}, so browsers stop the owners; "),
+            ],
+            [
+                "请核对域名解析，或者换上这个域名的证书",
+                "check the domain's DNS entry, or install a certificate for this name",
+            ],
         ),
         rustls::Error::InvalidCertificate(_) => SUBJECT.bad(
             ["不受信任，浏览器会拦住业主；", "it is not trusted, so browsers stop the owners; "],
@@ -177,6 +208,9 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
                 "use one of a public authority, with its intermediate certificates in the file",
             ],
         ),
-        _ => SUBJECT.bad([format!("{url} 没有出示证书（{error}）。"), format!("{url} shows none ({error}). ")], RENEW),
+        _ => SUBJECT.bad(
+            [format!("{url} 没有出示证书（{error}）。"), format!("{url} shows none ({error}). ")],
+            RENEW,
+        ),
     }
 }

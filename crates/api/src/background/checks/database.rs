@@ -15,15 +15,20 @@ use crate::background::checks::{Finding, Setup, Topic, audit_logs, backup, sms};
 use crate::state::clock::describe_time;
 
 /// The advice for a query that failed.
-pub(super) const LOOK_AT_DATABASE: Text =
-    ["请检查数据库是否在运行、磁盘有没有空间", "see that the database runs and that its disk has room"];
+pub(super) const LOOK_AT_DATABASE: Text = [
+    "请检查数据库是否在运行、磁盘有没有空间",
+    "see that the database runs and that its disk has room",
+];
 /// The advice for a database that somebody has changed by hand.
 pub(super) const REPORT_TAMPERING: Text = [
     "数据库可能被人改过。请留好现在的数据库和所有备份，告诉街道、社区",
     "somebody may have changed the database: keep it and all backups, and tell the supervisor",
 ];
 
-pub(super) fn check(setup: &Setup<'_>, database: Result<(Connection, Link), String>) -> Vec<Finding> {
+pub(super) fn check(
+    setup: &Setup<'_>,
+    database: Result<(Connection, Link), String>,
+) -> Vec<Finding> {
     let subject = Subject(Topic::Database, ["数据库", "database"]);
     let (mut connection, link) = match database {
         Ok(database) => database,
@@ -74,9 +79,18 @@ fn check_form(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
         Ok(pending) if pending.is_empty() => return Ok(subject.good(["最新", "this program's"])),
         Ok(pending) => {
             let names = pending.join(", ");
-            subject.bad(["", ""], [format!("请运行 yepiao migrate： {names}"), format!("run yepiao migrate: {names}")])
+            subject.bad(
+                ["", ""],
+                [
+                    format!("请运行 yepiao migrate： {names}"),
+                    format!("run yepiao migrate: {names}"),
+                ],
+            )
         }
-        Err(fault) => subject.failed(&fault, ["请使用最后更新过这个数据库的程序版本", "use the version that last migrated it"]),
+        Err(fault) => subject.failed(
+            &fault,
+            ["请使用最后更新过这个数据库的程序版本", "use the version that last migrated it"],
+        ),
     };
     Err(Box::new(bad))
 }
@@ -94,7 +108,8 @@ fn check_guards(conn: &mut Connection) -> Finding {
 fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Clock, ["时间", "clock"]);
     let [local_now, now] = describe_time(setup.now);
-    let detect_jump = if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
+    let detect_jump =
+        if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
     match if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) } {
         Ok(None) => subject.good([&local_now, &now]),
         Ok(Some(seen)) => {
@@ -105,8 +120,12 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                     format!("{now} is far from when the service last ran, and all polls wait. "),
                 ],
                 [
-                    format!("时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是{local_seen}"),
-                    format!("Set it if it is wrong; if it is right, run yepiao admin confirm-clock. The last time was {seen}"),
+                    format!(
+                        "时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是{local_seen}"
+                    ),
+                    format!(
+                        "Set it if it is wrong; if it is right, run yepiao admin confirm-clock. The last time was {seen}"
+                    ),
                 ],
             )
         }
@@ -120,15 +139,18 @@ fn check_writing(conn: &mut Connection) -> Finding {
         // A busy database is one to which others are writing.
         Ok(()) | Err(StoreError::Busy) => subject.good(["可以", "the database takes changes"]),
         Err(StoreError::ReadOnly) => subject.bad(
-            ["数据库是只读的，不能登录，也不能投票。", "the database is read-only: nobody can sign in or vote. "],
+            [
+                "数据库是只读的，不能登录，也不能投票。",
+                "the database is read-only: nobody can sign in or vote. ",
+            ],
             ["请连接主库，或者解除只读", "Connect to the primary, or let it take changes again"],
         ),
         Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
     }
 }
 
-/// Checks whether the database is a copy that no service has seen yet, and whether a failover would be handled as the operator
-/// thinks.
+/// Checks whether the database is a copy that no service has seen yet, and whether a failover would
+/// be handled as the operator thinks.
 fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Finding> {
     let subject = Subject(Topic::Database, ["备份和备库", "copies and standbys"]);
     let mut findings = Vec::new();
@@ -139,7 +161,10 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
     let current = Identity::query(conn);
     match identity::compare(conn, current.as_ref()) {
         Ok(change) if replication.may_have_lost_entries(change) => findings.push(subject.bad(
-            ["这是备份或者刚升为主库的备库，可能缺少选票：", "this is a backup or a promoted standby and may lack votes: "],
+            [
+                "这是备份或者刚升为主库的备库，可能缺少选票：",
+                "this is a backup or a promoted standby and may lack votes: ",
+            ],
             ["进行中的表决要等 yepiao admin resume", "polls will wait for yepiao admin resume"],
         )),
         Ok(_) => {}
@@ -147,7 +172,10 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
     }
     if current.is_some_and(|current| !current.can_detect_failover()) {
         findings.push(subject.note(
-            ["数据库不提供时间线，发现不了主备切换：", "the server does not tell its timeline, so a failover goes unnoticed: "],
+            [
+                "数据库不提供时间线，发现不了主备切换：",
+                "the server does not tell its timeline, so a failover goes unnoticed: ",
+            ],
             ["每次切换以后请运行 yepiao restore", "run yepiao restore after each"],
         ));
     }
@@ -155,10 +183,13 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
         findings.push(subject.note(
             [
                 "--replication 是 synchronous，但数据库提交时不等备库（synchronous_standby_names、synchronous_commit）：切换可能丢票；",
-                "--replication is synchronous, but commits wait for no standby (synchronous_standby_names, synchronous_commit): a \
-                 failover may lose votes; ",
+                "--replication is synchronous, but commits wait for no standby \
+                 (synchronous_standby_names, synchronous_commit): a failover may lose votes; ",
             ],
-            ["请设置同步备库，或者去掉 --replication", "set up a synchronous standby, or leave out --replication"],
+            [
+                "请设置同步备库，或者去掉 --replication",
+                "set up a synchronous standby, or leave out --replication"
+            ],
         ));
     }
     findings
@@ -176,17 +207,23 @@ fn check_move(conn: &mut Connection) -> Option<Finding> {
 /// Checks whether a restored database waits for checkpoints, and of which polls.
 fn check_restoration(conn: &mut Connection) -> Finding {
     let subject = Subject(Topic::Database, ["恢复标记", "restoration mark"]);
-    match restoration::oldest_pending_time(conn).and_then(|mark| Ok((mark, restoration::waiting_polls(conn)?))) {
+    match restoration::oldest_pending_time(conn)
+        .and_then(|mark| Ok((mark, restoration::waiting_polls(conn)?)))
+    {
         Ok((None, _)) => subject.good(["没有", "none"]),
-        Ok((Some(_), waiting)) if waiting.is_empty() => subject
-            .bad(["有，但没有表决在等：", "there, and no poll waits: "], ["运行 yepiao admin resume", "run yepiao admin resume"]),
+        Ok((Some(_), waiting)) if waiting.is_empty() => subject.bad(
+            ["有，但没有表决在等：", "there, and no poll waits: "],
+            ["运行 yepiao admin resume", "run yepiao admin resume"],
+        ),
         Ok((Some(_), waiting)) => {
             let polls = waiting.join(", ");
             subject.bad(
                 ["有：", "there: "],
                 [
                     format!("这些表决停着，请照使用说明运行 yepiao admin resume：{polls}"),
-                    format!("these polls go on when their last signed checkpoint is given (yepiao admin resume FILE…): {polls}"),
+                    format!(
+                        "these polls go on when their last signed checkpoint is given (yepiao admin resume FILE…): {polls}"
+                    ),
                 ],
             )
         }
@@ -194,7 +231,8 @@ fn check_restoration(conn: &mut Connection) -> Finding {
     }
 }
 
-/// Checks whether new polls, and those that run, have the holidays of the years that their dates may reach.
+/// Checks whether new polls, and those that run, have the holidays of the years that their dates
+/// may reach.
 fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let subject = Subject(Topic::Holidays, ["放假安排", "holidays"]);
     let table = match &setup.holidays {
@@ -203,10 +241,11 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     };
     let known_gaps = setup.holiday_gaps.and_then(|gaps| gaps.recall(setup.now));
     let gaps_to_renew = setup.holiday_gaps.filter(|_| known_gaps.is_none());
-    let (polls, year_for_new_polls) = match polls::find_missing_holidays(conn, setup.now, table, known_gaps) {
-        Ok(missing) => missing,
-        Err(error) => return vec![subject.failed(&error, LOOK_AT_DATABASE)],
-    };
+    let (polls, year_for_new_polls) =
+        match polls::find_missing_holidays(conn, setup.now, table, known_gaps) {
+            Ok(missing) => missing,
+            Err(error) => return vec![subject.failed(&error, LOOK_AT_DATABASE)],
+        };
     if let Some(gaps) = gaps_to_renew {
         gaps.remember(setup.now, &polls);
     }
@@ -219,7 +258,8 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
             "国务院每年 11 月公布下一年的；公布以后，请在“系统”的“放假安排”里录入",
             "The State Council announces each year in November before; then enter it under “System”, “Holidays”",
         ];
-        // Only a running service says that it is bad, which alerts the operator. Scripts depend on the exit code of `doctor`.
+        // Only a running service says that it is bad, which alerts the operator. Scripts depend on
+        // the exit code of `doctor`.
         if setup.is_running && holidays::is_urgent(year, setup.now) {
             subject.bad(state, advice)
         } else {
@@ -232,7 +272,10 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         let subject = Subject(Topic::Holidays, [&zh, &en]);
         findings.push(if *is_fixable {
             subject.note(
-                [format!("{year} 年的没有，会算不出期限。"), format!("{year} is missing in its rules. ")],
+                [
+                    format!("{year} 年的没有，会算不出期限。"),
+                    format!("{year} is missing in its rules. "),
+                ],
                 [
                     "先录入这一年，再请组长退回草案、重新公示名册",
                     "Enter the year, then the chair goes back to the draft and publishes the roll again",
@@ -240,7 +283,10 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
             )
         } else {
             subject.note(
-                [format!("{year} 年的没有，规则已经定了："), format!("{year} is missing in its rules, which stand: ")],
+                [
+                    format!("{year} 年的没有，规则已经定了："),
+                    format!("{year} is missing in its rules, which stand: "),
+                ],
                 [
                     "到时不会自动进行，由组长写明理由后办理，理由会公开",
                     "nothing happens by itself then; the chair goes on with a reason that becomes public",

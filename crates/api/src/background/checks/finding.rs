@@ -13,7 +13,19 @@ text_enum! {
 text_enum! {
     /// What a finding is about.
     pub enum Topic {
-        Secrets, Messages, RealNames, Site, Proxy, Certificate, Disk, Backup, Database, AuditLog, Clock, Holidays, Alerts,
+        Secrets,
+        Messages,
+        RealNames,
+        Site,
+        Proxy,
+        Certificate,
+        Disk,
+        Backup,
+        Database,
+        AuditLog,
+        Clock,
+        Holidays,
+        Alerts,
     }
 }
 
@@ -26,7 +38,8 @@ pub struct Finding {
     pub level: Level,
     /// The thing that was checked.
     pub subject: Text<String>,
-    /// Its state. If there is advice, this ends with the punctuation that leads to it, so that the two can be joined.
+    /// Its state. If there is advice, this ends with the punctuation that leads to it, so that the
+    /// two can be joined.
     pub state: Text<String>,
     /// What to do. It is empty if all is well.
     pub advice: Text<String>,
@@ -41,17 +54,28 @@ impl Subject<'_> {
         self.finding(Level::Good, state, ["", ""])
     }
 
-    pub(super) fn note(self, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
+    pub(super) fn note(
+        self,
+        state: Text<impl Into<String>>,
+        advice: Text<impl Into<String>>,
+    ) -> Finding {
         self.finding(Level::Note, state, advice)
     }
 
-    pub(super) fn bad(self, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
+    pub(super) fn bad(
+        self,
+        state: Text<impl Into<String>>,
+        advice: Text<impl Into<String>>,
+    ) -> Finding {
         self.finding(Level::Bad, state, advice)
     }
 
     /// A finding from a text whose first sentence is the state. The rest says what to do.
     pub(super) fn explained(self, level: Level, [zh, en]: Text<&str>) -> Finding {
-        let split = |text: &str, full_stop: &str| match text.split_once(full_stop).filter(|_| level != Level::Good) {
+        let split = |text: &str, full_stop: &str| match text
+            .split_once(full_stop)
+            .filter(|_| level != Level::Good)
+        {
             Some((state, advice)) => (format!("{state}{full_stop}"), advice.to_owned()),
             None => (text.to_owned(), String::new()),
         };
@@ -65,8 +89,19 @@ impl Subject<'_> {
         self.bad([format!("{cause}；"), format!("{cause}; ")], advice)
     }
 
-    pub(super) fn finding(self, level: Level, state: Text<impl Into<String>>, advice: Text<impl Into<String>>) -> Finding {
+    pub(super) fn finding(
+        self,
+        level: Level,
+        state: Text<impl Into<String>>,
+        advice: Text<impl Into<String>>,
+    ) -> Finding {
         let Self(topic, name) = self;
-        Finding { topic, level, subject: name.map(str::to_owned), state: state.map(Into::into), advice: advice.map(Into::into) }
+        Finding {
+            topic,
+            level,
+            subject: name.map(str::to_owned),
+            state: state.map(Into::into),
+            advice: advice.map(Into::into),
+        }
     }
 }

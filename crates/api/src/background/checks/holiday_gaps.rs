@@ -1,4 +1,5 @@
-//! Remembers which polls lack holidays, so that a running service reads all polls only once an hour.
+//! Remembers which polls lack holidays, so that a running service reads all polls only once an
+//! hour.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -14,7 +15,10 @@ impl HolidayGaps {
     /// The polls that are worth another look. `None` if it is time to read all.
     pub(super) fn recall(&self, now: Millis) -> Option<Vec<String>> {
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        known.as_ref().filter(|(at, _)| (0..HOUR_MS).contains(&now.saturating_sub(*at))).map(|(_, ids)| ids.clone())
+        known
+            .as_ref()
+            .filter(|(at, _)| (0..HOUR_MS).contains(&now.saturating_sub(*at)))
+            .map(|(_, ids)| ids.clone())
     }
 
     pub(super) fn remember(&self, now: Millis, polls: &[MissingHolidays]) {

@@ -8,13 +8,16 @@ use crate::background::checks::{Finding, Setup, Topic};
 
 const SUBJECT: Subject<'static> = Subject(Topic::Secrets, ["密钥", "secrets"]);
 
-/// Returns a finding for each key that is missing or wrong. A running service has read the data when it started.
+/// Returns a finding for each key that is missing or wrong. A running service has read the data
+/// when it started.
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let Ok(keyed) = &setup.secrets else { return Vec::new() };
     let find_faults = if setup.is_running { keys::list_known_faults } else { keys::search_faults };
     match find_faults(conn, keyed.vault) {
         Ok(faults) => faults.iter().map(describe).collect(),
-        Err(error) => vec![SUBJECT.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])],
+        Err(error) => {
+            vec![SUBJECT.failed(&error, ["请检查数据库是否在运行", "see that the database runs"])]
+        }
     }
 }
 
@@ -22,7 +25,10 @@ fn describe(fault: &KeyFault) -> Finding {
     let [zh, en] = fault.describe();
     if fault.is_lookup() {
         return SUBJECT.bad(
-            [format!("{zh}，名册里的业主会对不上。"), format!("{en}, so owners are not found on the rolls. ")],
+            [
+                format!("{zh}，名册里的业主会对不上。"),
+                format!("{en}, so owners are not found on the rolls. "),
+            ],
             [
                 "请照另外存着的密钥文件，把 [lookup] 这一节改回去，再重启服务",
                 "Take the section [lookup] from your copy of the secrets file, and restart the service",
@@ -30,7 +36,10 @@ fn describe(fault: &KeyFault) -> Finding {
         );
     }
     SUBJECT.bad(
-        [format!("{zh}，用它加密的资料打不开。"), format!("{en}, so what it has sealed cannot be read. ")],
+        [
+            format!("{zh}，用它加密的资料打不开。"),
+            format!("{en}, so what it has sealed cannot be read. "),
+        ],
         [
             "请从另外存着的密钥文件里把这一行抄回去，再重启服务。旧密钥要等 yepiao admin reseal 做完才能删",
             "Take that line from your copy of the secrets file, and restart the service. An old key may go only after yepiao admin reseal",

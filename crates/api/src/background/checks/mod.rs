@@ -1,6 +1,8 @@
-//! The checks of a service's settings, machine and database. `yepiao doctor` prints them, and the desk's page 系统 shows them.
+//! The checks of a service's settings, machine and database. `yepiao doctor` prints them, and the
+//! desk's page 系统 shows them.
 //!
-//! Scripts read the English lines of `doctor`, so their subjects and states keep the words that were released.
+//! Scripts read the English lines of `doctor`, so their subjects and states keep the words that
+//! were released.
 
 mod alerts;
 mod audit_logs;
@@ -69,22 +71,31 @@ pub struct KeyedSetup<'s> {
     pub has_real_names: Result<bool, String>,
 }
 
-/// Runs all checks. `database` is a connection that is in no transaction, or the reason why there is none.
+/// Runs all checks. `database` is a connection that is in no transaction, or the reason why there
+/// is none.
 pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) -> Vec<Finding> {
     let mut findings = check_secrets(setup);
     let site = Subject(Topic::Site, ["网站信息", "about the site"]);
-    findings.extend(setup.site.findings().into_iter().map(|words| site.explained(Level::Note, words)));
+    findings
+        .extend(setup.site.findings().into_iter().map(|words| site.explained(Level::Note, words)));
     findings.extend(check_proxies(setup));
     findings.push(certificate::check(setup));
-    findings.extend(check_disk(["数据库的磁盘", "disk of the database"], DiskSpace::for_database(setup.database_url)));
-    findings.extend(check_disk(["临时文件的磁盘", "disk of temporary files"], DiskSpace::for_temp_files()));
+    findings.extend(check_disk(
+        ["数据库的磁盘", "disk of the database"],
+        DiskSpace::for_database(setup.database_url),
+    ));
+    findings.extend(check_disk(
+        ["临时文件的磁盘", "disk of temporary files"],
+        DiskSpace::for_temp_files(),
+    ));
     let backup_disk = setup.backup_folder.and_then(|folder| DiskSpace::for_folder(folder.path()));
     findings.extend(check_disk(["备份的磁盘", "disk of backups"], backup_disk));
     findings.push(backup::check(setup));
     findings.extend(database::check(setup, database));
     sms::drop_contradicted(&mut findings);
     // Secrets that can be read are not good if the database needs others.
-    if findings.iter().any(|finding| finding.topic == Topic::Secrets && finding.level == Level::Bad) {
+    if findings.iter().any(|finding| finding.topic == Topic::Secrets && finding.level == Level::Bad)
+    {
         findings.retain(|finding| finding.topic != Topic::Secrets || finding.level != Level::Good);
     }
     findings
@@ -97,7 +108,11 @@ fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
         Ok(keyed) => keyed,
         Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
     };
-    let mut findings = vec![subject.good(if keyed.is_test { ["测试用", "for tests"] } else { ["正式", "for production"] })];
+    let mut findings = vec![subject.good(if keyed.is_test {
+        ["测试用", "for tests"]
+    } else {
+        ["正式", "for production"]
+    })];
     findings.extend(sms::check(setup, &keyed.sms));
     let subject = Subject(Topic::RealNames, ["实名认证", "real-name service"]);
     findings.push(match &keyed.has_real_names {
@@ -126,7 +141,11 @@ fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
     let disk = disk?;
     let free_mib = disk.free_bytes >> 20;
     let folder = disk.folder.display();
-    let free = if free_mib < 2048 { format!("还剩 {free_mib} MB") } else { format!("还剩 {} GB", free_mib >> 10) };
+    let free = if free_mib < 2048 {
+        format!("还剩 {free_mib} MB")
+    } else {
+        format!("还剩 {} GB", free_mib >> 10)
+    };
     let level = match disk.free_space_level() {
         FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),
         FreeSpace::Low => Level::Note,

@@ -28,7 +28,8 @@ pub struct ReportCache(Mutex<Option<Report>>, HolidayGaps);
 pub fn report(service: &Service, must_be_new: bool) -> Report {
     let mut latest = service.reports().0.lock().unwrap_or_else(PoisonError::into_inner);
     let now = service.now();
-    let is_recent = |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
+    let is_recent =
+        |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
     if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| !must_be_new) {
         return report.clone();
     }
@@ -67,7 +68,9 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
         }),
     };
     // Connecting would put an empty database in the place of a file that is gone.
-    if let Some(path) = store::sqlite_path(service.database_url()).filter(|path| store::is_sqlite_file_missing(path)) {
+    if let Some(path) = store::sqlite_path(service.database_url())
+        .filter(|path| store::is_sqlite_file_missing(path))
+    {
         return run_all(&setup, Err(format!("{path} 不见了 (the file is gone)")));
     }
     // A connection of its own leaves the pool to the voters.

@@ -20,7 +20,8 @@ const OVERDUE_MS: Millis = 10 * MINUTE_MS;
 
 const SUBJECT: Subject<'static> = Subject(Topic::Messages, ["短信", "messages to phones"]);
 const TEMPLATES: Subject<'static> = Subject(Topic::Messages, ["短信模板", "message templates"]);
-const ACCOUNT: Subject<'static> = Subject(Topic::Messages, ["短信账号和模板", "SMS account and templates"]);
+const ACCOUNT: Subject<'static> =
+    Subject(Topic::Messages, ["短信账号和模板", "SMS account and templates"]);
 const HOLDS: Subject<'static> = Subject(Topic::Messages, ["暂停的短信", "held messages"]);
 const RECENT: Subject<'static> = Subject(Topic::Messages, ["最近的短信", "recent messages"]);
 const SIGN_IN_CODES: Subject<'static> = Subject(Topic::Messages, ["登录验证码", "sign-in codes"]);
@@ -32,15 +33,25 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Err(cause) => return vec![SUBJECT.failed(cause, CORRECT_SETTING)],
     };
     let mut findings = match sender.way() {
-        Way::Outbox => return vec![SUBJECT.good(["测试：只留在内存里", "for tests: kept in memory"])],
+        Way::Outbox => {
+            return vec![SUBJECT.good(["测试：只留在内存里", "for tests: kept in memory"])];
+        }
         Way::Nowhere => {
             let note = Subject(Topic::Messages, ["验证码", "codes to phones"]).note(
-                ["还没有设置短信，业主收不到验证码；", "messages are not set up, so owners get none; "],
-                ["请运行 sudo yepiao setup，选择短信公司", "run sudo yepiao setup and choose a provider"],
+                [
+                    "还没有设置短信，业主收不到验证码；",
+                    "messages are not set up, so owners get none; ",
+                ],
+                [
+                    "请运行 sudo yepiao setup，选择短信公司",
+                    "run sudo yepiao setup and choose a provider",
+                ],
             );
             return vec![SUBJECT.good(["不发送", "none are sent (no --sms-url)"]), note];
         }
-        Way::Webhook if sender.provider() == Provider::Webhook => vec![SUBJECT.good(["发到网关", "to the gateway"])],
+        Way::Webhook if sender.provider() == Provider::Webhook => {
+            vec![SUBJECT.good(["发到网关", "to the gateway"])]
+        }
         Way::Webhook => check_provider(setup, sender),
     };
     // Such an account has neither templates nor a signature of its own.
@@ -71,18 +82,25 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         ));
     }
     let subject = Subject(Topic::Messages, ["短信签名", "message signature"]);
-    findings.extend(signature::find_fault(sender.signature()).map(|fault| subject.explained(Level::Note, fault.advice())));
+    findings.extend(
+        signature::find_fault(sender.signature())
+            .map(|fault| subject.explained(Level::Note, fault.advice())),
+    );
     findings
 }
 
 /// Checks the settings of a built-in provider, and asks it about the account if that is allowed.
 fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
     // The settings can only lack templates.
-    let describe_setting =
-        |finding: SmsFinding| describe(if finding.level == SmsLevel::Bad { TEMPLATES } else { SUBJECT }, finding);
-    let mut findings: Vec<Finding> = sender.check_settings().into_iter().map(describe_setting).collect();
+    let describe_setting = |finding: SmsFinding| {
+        describe(if finding.level == SmsLevel::Bad { TEMPLATES } else { SUBJECT }, finding)
+    };
+    let mut findings: Vec<Finding> =
+        sender.check_settings().into_iter().map(describe_setting).collect();
     if setup.may_connect {
-        findings.extend(sender.check_account(setup.now).into_iter().map(|finding| describe(ACCOUNT, finding)));
+        findings.extend(
+            sender.check_account(setup.now).into_iter().map(|finding| describe(ACCOUNT, finding)),
+        );
     } else {
         let advice = ["加上 --online 就会向短信公司查询", "add --online to ask the provider"];
         findings.push(ACCOUNT.note(["没有检查；", "not checked; "], advice));
@@ -101,38 +119,55 @@ fn describe(subject: Subject<'_>, SmsFinding { level, words: [zh, en] }: SmsFind
 
 /// Checks what the database knows of the latest messages. It uses no network.
 pub(super) fn check_sending(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
-    list_sending_findings(conn, setup).unwrap_or_else(|error| vec![QUEUE.failed(&error, LOOK_AT_DATABASE)])
+    list_sending_findings(conn, setup)
+        .unwrap_or_else(|error| vec![QUEUE.failed(&error, LOOK_AT_DATABASE)])
 }
 
 fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, Error> {
     let sender = setup.secrets.as_ref().ok().and_then(|keyed| keyed.sms.as_ref().ok());
     let console = sender.and_then(|sender| sender.provider().console());
     let explain = |subject: Subject<'_>, level, [zh, en]: Text<String>| match console {
-        Some(console) => {
-            subject.explained(level, [&format!("{zh}。短信公司的网站是 {console}"), &format!("{en}. The website is {console}")])
-        }
+        Some(console) => subject.explained(
+            level,
+            [
+                &format!("{zh}。短信公司的网站是 {console}"),
+                &format!("{en}. The website is {console}"),
+            ],
+        ),
         None => subject.explained(level, [&zh, &en]),
     };
     let health = sms_health::read(conn, setup.now)?;
-    let mut findings: Vec<Finding> =
-        health.holds.iter().map(|hold| explain(HOLDS, Level::Bad, sms_holds::describe(hold))).collect();
+    let mut findings: Vec<Finding> = health
+        .holds
+        .iter()
+        .map(|hold| explain(HOLDS, Level::Bad, sms_holds::describe(hold)))
+        .collect();
     for trouble in health.list_troubles() {
-        findings.push(explain(RECENT, if trouble.is_outage { Level::Bad } else { Level::Note }, trouble.describe()));
+        findings.push(explain(
+            RECENT,
+            if trouble.is_outage { Level::Bad } else { Level::Note },
+            trouble.describe(),
+        ));
     }
     if let Some(accepted_at) = health.last_accepted_at().filter(|_| findings.is_empty()) {
         let minutes = setup.now.saturating_sub(accepted_at).max(0).div_euclid(MINUTE_MS);
         findings.push(RECENT.good(match (minutes, minutes.div_euclid(60)) {
             (0, _) => ["刚刚发出了一条".to_owned(), "one has just been sent".to_owned()],
-            (_, 0) => [format!("{minutes} 分钟前发出过"), format!("one was sent {minutes} min ago")],
+            (_, 0) => {
+                [format!("{minutes} 分钟前发出过"), format!("one was sent {minutes} min ago")]
+            }
             (_, hours) => [format!("{hours} 小时前发出过"), format!("one was sent {hours} h ago")],
         }));
     }
     let has_cause = health.is_failing() || !health.holds.is_empty();
     findings.push(describe_queue(sending::backlog(conn, setup.now)?, has_cause));
-    if let Some(crate::SmsFault([zh, en])) = sender.and_then(|sender| sender.check_can_send(StaffText::Code).err())
+    if let Some(crate::SmsFault([zh, en])) =
+        sender.and_then(|sender| sender.check_can_send(StaffText::Code).err())
         && second_factor::is_on(conn)?
     {
-        let zh = format!("已开启却发不出，工作人员在新的电脑或手机上登录不了：{zh}；或者先运行 yepiao admin second-factor off");
+        let zh = format!(
+            "已开启却发不出，工作人员在新的电脑或手机上登录不了：{zh}；或者先运行 yepiao admin second-factor off"
+        );
         let en = format!(
             "they are on and cannot be sent, so staff cannot sign in on a new browser: {en}; or run yepiao admin second-factor off"
         );
@@ -141,7 +176,8 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
     // Otherwise the provider has just been asked.
     if !setup.may_connect {
         let faults = sms_signature::list_faults(conn)?;
-        findings.extend(SmsFinding::about_carriers(&faults).map(|finding| describe(ACCOUNT, finding)));
+        findings
+            .extend(SmsFinding::about_carriers(&faults).map(|finding| describe(ACCOUNT, finding)));
     }
     Ok(findings)
 }
@@ -159,12 +195,23 @@ pub(super) fn drop_contradicted(findings: &mut Vec<Finding>) {
 /// `has_cause`: whether another finding says why messages do not go out.
 fn describe_queue((waiting, overdue): (i64, Millis), has_cause: bool) -> Finding {
     let minutes = overdue.div_euclid(MINUTE_MS);
-    let state = [format!("{waiting} 条，已经 {minutes} 分钟没有发出；"), format!("{waiting}, {minutes} minutes overdue; ")];
-    let see_cause = ["请先处理短信的其他问题，它们就会接着发", "see to the other findings on messages, and they go out"];
+    let state = [
+        format!("{waiting} 条，已经 {minutes} 分钟没有发出；"),
+        format!("{waiting}, {minutes} minutes overdue; "),
+    ];
+    let see_cause = [
+        "请先处理短信的其他问题，它们就会接着发",
+        "see to the other findings on messages, and they go out",
+    ];
     match (overdue >= OVERDUE_MS, has_cause) {
         (true, true) => QUEUE.bad(state, see_cause),
-        (true, false) => QUEUE.bad(state, ["请检查服务是否在运行，再发一条测试短信", "does the service run, and its gateway?"]),
-        (false, true) if waiting > 0 => QUEUE.note([format!("{waiting} 条在等；"), format!("{waiting}; ")], see_cause),
+        (true, false) => QUEUE.bad(
+            state,
+            ["请检查服务是否在运行，再发一条测试短信", "does the service run, and its gateway?"],
+        ),
+        (false, true) if waiting > 0 => {
+            QUEUE.note([format!("{waiting} 条在等；"), format!("{waiting}; ")], see_cause)
+        }
         (false, _) => QUEUE.good([format!("{waiting} 条"), waiting.to_string()]),
     }
 }

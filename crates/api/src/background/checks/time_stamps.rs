@@ -1,4 +1,5 @@
-//! Checks whether the time-stamp authority answers. It reads what the last attempts left, because a stamp for a test costs money.
+//! Checks whether the time-stamp authority answers. It reads what the last attempts left, because a
+//! stamp for a test costs money.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::voting::time_stamp;
@@ -14,7 +15,10 @@ const SUBJECT: Subject<'static> = Subject(Topic::Clock, ["时间戳", "time stam
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
     match &setup.has_stamp_authority {
         Ok(false) => None,
-        Ok(true) => Some(describe_queue(conn, setup.now).unwrap_or_else(|error| SUBJECT.failed(&error, LOOK_AT_DATABASE))),
+        Ok(true) => Some(
+            describe_queue(conn, setup.now)
+                .unwrap_or_else(|error| SUBJECT.failed(&error, LOOK_AT_DATABASE)),
+        ),
         Err([zh, en]) => Some(SUBJECT.explained(Level::Bad, [zh, en])),
     }
 }
@@ -22,7 +26,10 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding>
 fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> {
     let count = time_stamp::count_waiting(conn)?;
     let Some((since, failure)) = time_stamp::find_oldest_failure(conn)? else {
-        return Ok(SUBJECT.good([format!("没有失败的申请，{count} 个在排队"), format!("no request has failed, {count} waiting")]));
+        return Ok(SUBJECT.good([
+            format!("没有失败的申请，{count} 个在排队"),
+            format!("no request has failed, {count} waiting"),
+        ]));
     };
     Ok(SUBJECT.finding(
         // Only a bad finding is pushed to the operator, and a short outage needs nobody.

@@ -36,7 +36,10 @@ impl MessageBody for FileBody {
         BodySize::Sized(self.end.saturating_sub(self.offset))
     }
 
-    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<io::Result<Bytes>>> {
+    fn poll_next(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<io::Result<Bytes>>> {
         let remaining = self.end.saturating_sub(self.offset);
         if remaining == 0 {
             return Poll::Ready(None);
@@ -44,10 +47,14 @@ impl MessageBody for FileBody {
         let file = self.file.clone();
         let offset = self.offset;
         let max_len = usize::try_from(remaining).unwrap_or(CHUNK_BYTES).min(CHUNK_BYTES);
-        let pending_read = self.pending_read.get_or_insert_with(|| spawn_blocking(move || file.read(offset, max_len)));
+        let pending_read = self
+            .pending_read
+            .get_or_insert_with(|| spawn_blocking(move || file.read(offset, max_len)));
         let result = match Pin::new(pending_read).poll(cx) {
             Poll::Pending => return Poll::Pending,
-            Poll::Ready(Ok(Ok(chunk))) if chunk.is_empty() => Err(io::ErrorKind::UnexpectedEof.into()),
+            Poll::Ready(Ok(Ok(chunk))) if chunk.is_empty() => {
+                Err(io::ErrorKind::UnexpectedEof.into())
+            }
             Poll::Ready(Ok(result)) => result,
             Poll::Ready(Err(_)) => Err(io::Error::other("the service stops")),
         };

@@ -1,5 +1,5 @@
-//! Runs the automatic counting steps ([`watch()`]), caches record files ([`get_or_build_record`]), and authorizes their downloads
-//! ([`readers`]).
+//! Runs the automatic counting steps ([`watch()`]), caches record files ([`get_or_build_record`]),
+//! and authorizes their downloads ([`readers`]).
 
 mod body;
 pub mod readers;

@@ -23,21 +23,33 @@ pub fn has_credentials(call: &Call) -> bool {
     !call.secret().is_empty() || call.header(header::AUTHORIZATION.as_str()).is_some()
 }
 
-/// Checks that the caller may download this file of a record. Logs the download if the record is not public. Returns whether the
-/// record is public.
-pub async fn authorize_download(call: &Call, poll: &str, file: &'static str) -> Result<bool, Problem> {
+/// Checks that the caller may download this file of a record. Logs the download if the record is
+/// not public. Returns whether the record is public.
+pub async fn authorize_download(
+    call: &Call,
+    poll: &str,
+    file: &'static str,
+) -> Result<bool, Problem> {
     let audience = find_audience(call, poll).await?;
     let poll = poll.to_owned();
     let secret = call.secret();
     match audience {
         Audience::Public => return Ok(true),
         Audience::Nobody => return Err(call.problem(Refusal::Erased.into())),
-        Audience::StaffAndOwners if !has_credentials(call) => return Err(call.problem(Refusal::RecordNotPublic.into())),
+        Audience::StaffAndOwners if !has_credentials(call) => {
+            return Err(call.problem(Refusal::RecordNotPublic.into()));
+        }
         Audience::StaffAndOwners if secret.is_empty() => {
-            call.write_signed_in_value(move |ctx, caller| Ok(record::authorize_staff(ctx, caller, &poll, file)?)).await?;
+            call.write_signed_in_value(move |ctx, caller| {
+                Ok(record::authorize_staff(ctx, caller, &poll, file)?)
+            })
+            .await?;
         }
         Audience::StaffAndOwners => {
-            call.write_anonymous_value(move |ctx| Ok(record::authorize_owner(ctx, &secret, &poll, file)?)).await?;
+            call.write_anonymous_value(move |ctx| {
+                Ok(record::authorize_owner(ctx, &secret, &poll, file)?)
+            })
+            .await?;
         }
     }
     Ok(false)

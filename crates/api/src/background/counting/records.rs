@@ -1,5 +1,5 @@
-//! Caches records and archives in unnamed temporary files, which disappear when the service stops. A missing file is rebuilt from
-//! the database, even if another instance has built it before.
+//! Caches records and archives in unnamed temporary files, which disappear when the service stops.
+//! A missing file is rebuilt from the database, even if another instance has built it before.
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
@@ -94,7 +94,11 @@ impl RecordFiles {
     pub(super) fn new(stage: RecordStage, files: OutputFiles<File>) -> io::Result<Self> {
         let OutputFiles { people, area, record } = files;
         let to_cached_file = |file| CachedFile::new(file).map(Arc::new);
-        let files = OutputFiles { people: to_cached_file(people)?, area: to_cached_file(area)?, record: to_cached_file(record)? };
+        let files = OutputFiles {
+            people: to_cached_file(people)?,
+            area: to_cached_file(area)?,
+            record: to_cached_file(record)?,
+        };
         Ok(Self { stage, files })
     }
 
@@ -110,11 +114,15 @@ impl RecordFiles {
 impl Cached for RecordFiles {
     fn size_in_bytes(&self) -> usize {
         let OutputFiles { people, area, record } = &self.files;
-        people.size_in_bytes().saturating_add(area.size_in_bytes()).saturating_add(record.size_in_bytes())
+        people
+            .size_in_bytes()
+            .saturating_add(area.size_in_bytes())
+            .saturating_add(record.size_in_bytes())
     }
 }
 
-/// Returns the current files of a poll, and builds them if they are not cached. That takes seconds for 10,000 ballots.
+/// Returns the current files of a poll, and builds them if they are not cached. That takes seconds
+/// for 10,000 ballots.
 pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
     let cache = &service.caches().files;
     let stage = transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?;
@@ -129,7 +137,10 @@ pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFi
 fn build_record(service: &Service, poll: &str) -> Result<RecordFiles, Error> {
     let _slot = service.caches().record_loads.wait();
     let (stage, files) = transaction::read(service, |ctx| {
-        Ok::<_, Error>((counting::current_record_stage(ctx, poll)?, counting::write_record(ctx, poll, create_temp_files()?)?))
+        Ok::<_, Error>((
+            counting::current_record_stage(ctx, poll)?,
+            counting::write_record(ctx, poll, create_temp_files()?)?,
+        ))
     })?;
     service.metrics().record_load("record");
     RecordFiles::new(stage, files).map_err(write_error)

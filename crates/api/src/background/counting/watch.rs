@@ -30,8 +30,12 @@ pub(crate) async fn watch(service: web::Data<Service>) {
     }
 }
 
-/// Runs the steps that are due. Failures are logged; `retry_at` holds the time of the next attempt for each failed poll.
-fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> HashMap<String, Instant> {
+/// Runs the steps that are due. Failures are logged; `retry_at` holds the time of the next attempt
+/// for each failed poll.
+fn run_due_steps(
+    service: &Service,
+    mut retry_at: HashMap<String, Instant>,
+) -> HashMap<String, Instant> {
     retry_at.retain(|_, at| *at > Instant::now());
     let due_steps = match transaction::read(service, counting::list_due_steps) {
         Ok(due) => due,
@@ -40,7 +44,9 @@ fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> H
             return retry_at;
         }
     };
-    for due in due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>() {
+    for due in
+        due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>()
+    {
         let poll = &due.poll;
         let step = due.step;
         match run_step(service, &due) {
@@ -48,7 +54,8 @@ fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> H
             Ok(false) => {}
             Err(failure) => {
                 tracing::error!(%poll, ?step, ?failure, "counting did not go on");
-                retry_at.extend(Instant::now().checked_add(RETRY_DELAY).map(|at| (poll.clone(), at)));
+                retry_at
+                    .extend(Instant::now().checked_add(RETRY_DELAY).map(|at| (poll.clone(), at)));
             }
         }
     }
@@ -61,17 +68,30 @@ fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> H
 fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
     let poll = due.poll.as_str();
     match due.step {
-        Step::Begin => ignore_duplicate_step(transaction::write(service, |ctx| counting::begin(ctx, poll))),
+        Step::Begin => {
+            ignore_duplicate_step(transaction::write(service, |ctx| counting::begin(ctx, poll)))
+        }
         Step::Tally => {
-            let Some(tally) = transaction::read(service, |ctx| counting::tally(ctx, poll))? else { return Ok(false) };
-            ignore_duplicate_step(transaction::write(service, |ctx| counting::save_tally(ctx, poll, &tally)))
+            let Some(tally) = transaction::read(service, |ctx| counting::tally(ctx, poll))? else {
+                return Ok(false);
+            };
+            ignore_duplicate_step(transaction::write(service, |ctx| {
+                counting::save_tally(ctx, poll, &tally)
+            }))
         }
         Step::Decrypt => {
-            let decrypted = transaction::read(service, |ctx| counting::decrypt_result(ctx, poll, create_temp_files()?))?;
+            let decrypted = transaction::read(service, |ctx| {
+                counting::decrypt_result(ctx, poll, create_temp_files()?)
+            })?;
             let Some(opened) = decrypted else { return Ok(false) };
-            let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| counting::save_result(ctx, poll, &opened)))?;
+            let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| {
+                counting::save_result(ctx, poll, &opened)
+            }))?;
             if is_saved {
-                service.caches().files.insert(poll, RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?);
+                service.caches().files.insert(
+                    poll,
+                    RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?,
+                );
             }
             Ok(is_saved)
         }

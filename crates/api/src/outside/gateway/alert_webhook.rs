@@ -1,7 +1,7 @@
 //! Posts alerts to a group chat, which still works when the SMS account is empty.
 //!
-//! The robots of WeCom (企业微信) and DingTalk (钉钉) take the same JSON, and so does any other address. Feishu (飞书) has its own.
-//! All three refuse a message inside a reply of status 200.
+//! The robots of WeCom (企业微信) and DingTalk (钉钉) take the same JSON, and so does any other
+//! address. Feishu (飞书) has its own. All three refuse a message inside a reply of status 200.
 
 use std::fmt;
 
@@ -44,10 +44,14 @@ impl AlertWebhook {
             ];
             return Err(words.map(String::from));
         }
-        Ok(Self { url: Zeroizing::new(url.to_owned()), agent: http::build_agent(RootCerts::WebPki) })
+        Ok(Self {
+            url: Zeroizing::new(url.to_owned()),
+            agent: http::build_agent(RootCerts::WebPki),
+        })
     }
 
-    /// Posts a text, cut to the length that all robots take. It blocks for ten seconds at most. The error says what to do.
+    /// Posts a text, cut to the length that all robots take. It blocks for ten seconds at most. The
+    /// error says what to do.
     pub fn post(&self, text: &str) -> Result<(), Text<String>> {
         let mut text = format!("【{KEYWORD}】{text}");
         text.truncate(text.floor_char_boundary(MAX_TEXT_BYTES));
@@ -56,20 +60,33 @@ impl AlertWebhook {
         } else {
             (json!({ "msgtype": "text", "text": { "content": text } }), "errcode")
         };
-        let request = self.agent.post(self.url.as_str()).header("Content-Type", "application/json; charset=utf-8");
+        let request = self
+            .agent
+            .post(self.url.as_str())
+            .header("Content-Type", "application/json; charset=utf-8");
         let mut response = request.send(body.to_string().as_bytes()).map_err(|error| {
             let kind = http::error_kind(&error);
             [
                 format!("连不上群机器人（{kind}）。请核对它的网址，并看看服务器能不能上网"),
-                format!("the webhook cannot be reached ({kind}). Check its address, and that this server may connect to it"),
+                format!(
+                    "the webhook cannot be reached ({kind}). Check its address, and that this server may connect to it"
+                ),
             ]
         })?;
         if !response.status().is_success() {
             return Err(describe_refusal(&format!("HTTP {}", response.status().as_u16())));
         }
         // Other receivers than robots may answer with anything.
-        let reply = response.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec().unwrap_or_default();
-        match serde_json::from_slice::<Value>(&reply).ok().and_then(|reply| reply.get(code_field)?.as_i64()) {
+        let reply = response
+            .body_mut()
+            .with_config()
+            .limit(MAX_REPLY_BYTES)
+            .read_to_vec()
+            .unwrap_or_default();
+        match serde_json::from_slice::<Value>(&reply)
+            .ok()
+            .and_then(|reply| reply.get(code_field)?.as_i64())
+        {
             None | Some(0) => Ok(()),
             Some(code) => Err(describe_refusal(&code.to_string())),
         }
@@ -78,7 +95,9 @@ impl AlertWebhook {
 
 fn describe_refusal(code: &str) -> Text<String> {
     [
-        format!("群机器人不收（{code}）。请核对它的网址；它的安全设置只选“自定义关键词”，填：{KEYWORD}"),
+        format!(
+            "群机器人不收（{code}）。请核对它的网址；它的安全设置只选“自定义关键词”，填：{KEYWORD}"
+        ),
         format!(
             "the webhook refuses it ({code}). Check its address; a robot may ask for the keyword {KEYWORD}, but for no signature"
         ),

@@ -1,7 +1,8 @@
-//! Sends queued messages. One thread works in turns: in one transaction it records the calls that have ended and claims as many
-//! messages as there is room for. Each call then runs on a thread of its own, which holds no database connection. Notices get
-//! only a part of the room, so a one-time code never waits for them. Another thread asks the provider for delivery reports and
-//! about the signature.
+//! Sends queued messages. One thread works in turns: in one transaction it records the calls that
+//! have ended and claims as many messages as there is room for. Each call then runs on a thread of
+//! its own, which holds no database connection. Notices get only a part of the room, so a one-time
+//! code never waits for them. Another thread asks the provider for delivery reports and about the
+//! signature.
 
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::{JoinHandle, Scope, ScopedJoinHandle};
@@ -19,7 +20,8 @@ use crate::state::transaction;
 
 /// Pause between two checks for due messages, and between two updates of the backlog.
 const CHECK_INTERVAL: Duration = Duration::from_millis(500);
-/// Pause between two turns while there is work. It lets results gather, and leaves the database time for ballots.
+/// Pause between two turns while there is work. It lets results gather, and leaves the database
+/// time for ballots.
 const TURN_DELAY: Duration = Duration::from_millis(25);
 /// One in so many calls may carry a notice.
 const CALLS_PER_NOTICE: usize = 4;
@@ -27,7 +29,8 @@ const CALLS_PER_NOTICE: usize = 4;
 const NOTICES_PER_TURN: usize = 3;
 /// Pause between two questions for a delivery report. Tencent allows twenty a second.
 const REPORT_DELAY: Duration = Duration::from_millis(100);
-/// Pause between two checks for due reports where no provider is set, and old ones are only deleted.
+/// Pause between two checks for due reports where no provider is set, and old ones are only
+/// deleted.
 const REPORT_CLEANUP_INTERVAL: Duration = Duration::from_secs(60);
 /// Delay before the next attempt after an error.
 const RETRY_DELAY: Duration = Duration::from_secs(10);
@@ -66,7 +69,9 @@ impl SenderThreads {
         for job in jobs {
             let service = service.clone();
             let stop = senders.stop_signal.clone();
-            let thread = std::thread::Builder::new().name("courier".into()).spawn(move || job(&service, &stop));
+            let thread = std::thread::Builder::new()
+                .name("courier".into())
+                .spawn(move || job(&service, &stop));
             match thread {
                 Ok(thread) => senders.threads.push(thread),
                 Err(error) => {
@@ -127,10 +132,12 @@ impl<'s> Courier<'s> {
         }
     }
 
-    /// Updates the backlog, expires old messages and recovers abandoned ones, unless that was just done.
+    /// Updates the backlog, expires old messages and recovers abandoned ones, unless that was just
+    /// done.
     fn tidy_up(&mut self) -> Result<(), Error> {
         let service = self.service;
-        if self.checked_at.is_some_and(|at| at.elapsed() < service.polling_interval(CHECK_INTERVAL)) {
+        if self.checked_at.is_some_and(|at| at.elapsed() < service.polling_interval(CHECK_INTERVAL))
+        {
             return Ok(());
         }
         self.checked_at = Some(Instant::now());
@@ -141,15 +148,24 @@ impl<'s> Courier<'s> {
             })
         })?;
         service.metrics().set_backlog(backlog);
-        // Old records are deleted only while there is work, so that an idle service causes no writes.
-        if needs_cleanup || !self.finished.is_empty() { transaction::write(service, sending::clean_up_queue) } else { Ok(()) }
+        // Old records are deleted only while there is work, so that an idle service causes no
+        // writes.
+        if needs_cleanup || !self.finished.is_empty() {
+            transaction::write(service, sending::clean_up_queue)
+        } else {
+            Ok(())
+        }
     }
 
     /// Records the finished calls and claims messages. Returns `None` if there was nothing to do.
     fn exchange(&mut self, room: Room) -> Result<Option<Vec<OutgoingMessage>>, Error> {
         let service = self.service;
-        let has_due = |conn: &mut store::Connection| sending::has_due(conn, service.now(), room).map_err(Error::from);
-        if self.finished.is_empty() && !service.pool().with_connection(|conn| store::read(conn, has_due))? {
+        let has_due = |conn: &mut store::Connection| {
+            sending::has_due(conn, service.now(), room).map_err(Error::from)
+        };
+        if self.finished.is_empty()
+            && !service.pool().with_connection(|conn| store::read(conn, has_due))?
+        {
             return Ok(None);
         }
         let claimed = transaction::write(service, |ctx| {
@@ -171,7 +187,10 @@ impl<'s> Courier<'s> {
             self.finished.push(call(service, gateway, message));
             return;
         }
-        match std::thread::Builder::new().name("courier".into()).spawn_scoped(scope, move || call(service, gateway, message)) {
+        match std::thread::Builder::new()
+            .name("courier".into())
+            .spawn_scoped(scope, move || call(service, gateway, message))
+        {
             Ok(thread) => self.running.push(RunningCall { is_urgent, thread }),
             // The attempt counts as abandoned after a minute.
             Err(error) => tracing::error!(%error, "no thread is left to send a message"),
@@ -193,7 +212,8 @@ impl<'s> Courier<'s> {
         Ok(true)
     }
 
-    /// Records the finished calls and claims nothing. A result that cannot be recorded is dropped, and its message is sent again.
+    /// Records the finished calls and claims nothing. A result that cannot be recorded is dropped,
+    /// and its message is sent again.
     fn record_only(&mut self) {
         self.collect_finished();
         if !self.finished.is_empty()
@@ -219,7 +239,8 @@ fn call(service: &Service, gateway: &dyn Gateway, message: OutgoingMessage) -> F
 
 fn run_sender(service: &Service, stop: &StopSignal) {
     std::thread::scope(|scope| {
-        let mut courier = Courier { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
+        let mut courier =
+            Courier { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
         let mut pause = service.polling_interval(CHECK_INTERVAL);
         while !stop.wait(pause) {
             pause = match courier.take_turn(scope) {
@@ -241,7 +262,11 @@ fn run_sender(service: &Service, stop: &StopSignal) {
 }
 
 fn run_report_puller(service: &Service, stop: &StopSignal) {
-    let interval = if service.sms().provider_gateway.is_some() { CHECK_INTERVAL } else { REPORT_CLEANUP_INTERVAL };
+    let interval = if service.sms().provider_gateway.is_some() {
+        CHECK_INTERVAL
+    } else {
+        REPORT_CLEANUP_INTERVAL
+    };
     let mut pause = interval;
     while !stop.wait(pause) {
         pause = match reports::check_signature(service).and_then(|()| reports::pull_next(service)) {

@@ -1,7 +1,8 @@
 //! Sends messages that belong to no estate: to staff, to the operator, and the operator's test.
 //!
-//! They go past the queue, because whoever sends one needs to know at once whether it went, and because an alert must not depend
-//! on the database that it may be about. So they are tried once, at any hour, also while queued messages are held.
+//! They go past the queue, because whoever sends one needs to know at once whether it went, and
+//! because an alert must not depend on the database that it may be about. So they are tried once,
+//! at any hour, also while queued messages are held.
 
 use rand_core::Rng as _;
 use yepiao_assembly::message::kind::Kind;
@@ -35,8 +36,12 @@ impl SmsSender {
             Err(SmsFault(NOT_SET_UP.map(String::from)))
         } else if self.is_codes_only() && text != StaffText::Code {
             Err(SmsFault::new(
-                format!("这个短信账户只能发验证码，发不了“{title}”。要发这种短信，请改用单位的短信账户"),
-                format!("this SMS account sends only codes, and not {name}. That needs an organisation's account"),
+                format!(
+                    "这个短信账户只能发验证码，发不了“{title}”。要发这种短信，请改用单位的短信账户"
+                ),
+                format!(
+                    "this SMS account sends only codes, and not {name}. That needs an organisation's account"
+                ),
             ))
         } else if !self.templates.is_fourth() {
             Err(SmsFault::new(
@@ -52,22 +57,41 @@ impl SmsSender {
         }
     }
 
-    /// Sends a message to a member of the staff or to the operator. Only [`StaffText::Code`] takes a `code`. It blocks until the
-    /// provider has answered, for ten seconds at most, so call it outside a transaction. The caller limits how often it is used.
-    pub(crate) fn send_to_staff(&self, text: StaffText, phone: &str, code: Option<&str>, now: i64) -> Result<(), SmsFault> {
+    /// Sends a message to a member of the staff or to the operator. Only [`StaffText::Code`] takes
+    /// a `code`. It blocks until the provider has answered, for ten seconds at most, so call it
+    /// outside a transaction. The caller limits how often it is used.
+    pub(crate) fn send_to_staff(
+        &self,
+        text: StaffText,
+        phone: &str,
+        code: Option<&str>,
+        now: i64,
+    ) -> Result<(), SmsFault> {
         self.check_can_send(text)?;
-        let values: Values = code.into_iter().map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned()))).collect();
+        let values: Values = code
+            .into_iter()
+            .map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned())))
+            .collect();
         let template = text.text().template(&self.signature, &self.host).map_err(to_fault)?;
         self.send_now("staff", phone, (text.text().name, template, values), now)
     }
 
-    /// Sends a made-up code and returns it. It uses the template of the voting code, because that one matters most and every
-    /// provider has it. It blocks until the provider has answered.
+    /// Sends a made-up code and returns it. It uses the template of the voting code, because that
+    /// one matters most and every provider has it. It blocks until the provider has answered.
     pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsFault> {
         let code = codes::generate_code(&mut transaction::new_rng().map_err(to_fault)?);
-        let values = [("code".to_owned(), code.clone()), ("purpose".to_owned(), Zeroizing::new("业主大会投票".to_owned()))];
-        let selected = self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
-        self.send_now("test", phone, selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?, now)?;
+        let values = [
+            ("code".to_owned(), code.clone()),
+            ("purpose".to_owned(), Zeroizing::new("业主大会投票".to_owned())),
+        ];
+        let selected =
+            self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
+        self.send_now(
+            "test",
+            phone,
+            selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?,
+            now,
+        )?;
         Ok(code.as_str().to_owned())
     }
 
@@ -78,14 +102,29 @@ impl SmsSender {
         (name, template, values): (&'static str, Template, Values),
         now: i64,
     ) -> Result<(), SmsFault> {
-        let phone =
-            fields::phone(phone.trim()).ok().filter(|phone| takes_sms(phone)).map(Zeroizing::new).ok_or_else(|| {
-                SmsFault::new("请输入 11 位的中国大陆手机号", "enter a mobile number of mainland China, 11 digits")
+        let phone = fields::phone(phone.trim())
+            .ok()
+            .filter(|phone| takes_sms(phone))
+            .map(Zeroizing::new)
+            .ok_or_else(|| {
+                SmsFault::new(
+                    "请输入 11 位的中国大陆手机号",
+                    "enter a mobile number of mainland China, 11 digits",
+                )
             })?;
-        let gateway = self.gateway.as_deref().ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
-        let id = format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
+        let gateway =
+            self.gateway.as_deref().ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+        let id =
+            format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
         let text = template.render(&values).map_err(to_fault)?;
-        let message = GatewayMessage { id: &id, template: name, phone: &phone, values: &values, text: text.text(), now };
+        let message = GatewayMessage {
+            id: &id,
+            template: name,
+            phone: &phone,
+            values: &values,
+            text: text.text(),
+            now,
+        };
         if let Some(provider) = self.provider_gateway.as_deref() {
             return provider.send_once(&message);
         }

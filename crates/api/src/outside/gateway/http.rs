@@ -7,7 +7,8 @@ use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 
 use crate::outside::gateway::{MAX_CALLS, SmsFault};
 
-/// Timeout for a reply. An attempt, with the questions that precede it, ends before [`yepiao_flows::owners::sending::LEASE_MS`].
+/// Timeout for a reply. An attempt, with the questions that precede it, ends before
+/// [`yepiao_flows::owners::sending::LEASE_MS`].
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Builds a client that trusts these authorities.
@@ -40,18 +41,26 @@ pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
             format!("--sms-ca-file: {path} cannot be read ({error})"),
         )
     })?;
-    let as_certificate = |item| if let Ok(PemItem::Certificate(certificate)) = item { Some(certificate) } else { None };
-    let certificates: Vec<Certificate<'static>> = parse_pem(&pem).take_while(Result::is_ok).filter_map(as_certificate).collect();
+    let as_certificate = |item| {
+        if let Ok(PemItem::Certificate(certificate)) = item { Some(certificate) } else { None }
+    };
+    let certificates: Vec<Certificate<'static>> =
+        parse_pem(&pem).take_while(Result::is_ok).filter_map(as_certificate).collect();
     if certificates.is_empty() {
         return Err(SmsFault::new(
-            format!("--sms-ca-file：{path} 里没有证书。要用 PEM 格式的文件，里面有 BEGIN CERTIFICATE"),
-            format!("--sms-ca-file: {path} has no certificate. It has to be a PEM file with BEGIN CERTIFICATE in it"),
+            format!(
+                "--sms-ca-file：{path} 里没有证书。要用 PEM 格式的文件，里面有 BEGIN CERTIFICATE"
+            ),
+            format!(
+                "--sms-ca-file: {path} has no certificate. It has to be a PEM file with BEGIN CERTIFICATE in it"
+            ),
         ));
     }
     Ok(RootCerts::new_with_certs(&certificates))
 }
 
-/// Names the kind of an error. The error itself must not be logged: it can quote the URL, with a phone number, a code or a secret.
+/// Names the kind of an error. The error itself must not be logged: it can quote the URL, with a
+/// phone number, a code or a secret.
 pub(super) fn error_kind(error: &ureq::Error) -> &'static str {
     match error {
         _ if is_tls_failure(error) => "TLS",
@@ -67,7 +76,9 @@ pub(super) fn error_kind(error: &ureq::Error) -> &'static str {
 fn is_tls_failure(error: &ureq::Error) -> bool {
     match error {
         ureq::Error::Tls(_) | ureq::Error::Rustls(_) => true,
-        ureq::Error::Io(error) => error.get_ref().is_some_and(|cause| cause.downcast_ref::<rustls::Error>().is_some()),
+        ureq::Error::Io(error) => {
+            error.get_ref().is_some_and(|cause| cause.downcast_ref::<rustls::Error>().is_some())
+        }
         _ => false,
     }
 }

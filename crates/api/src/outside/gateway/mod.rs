@@ -1,10 +1,12 @@
-//! Sends SMS. [`yepiao_flows::owners::messages`] queues the messages, and [`yepiao_flows::owners::sending`] handles the results.
+//! Sends SMS. [`yepiao_flows::owners::messages`] queues the messages, and
+//! [`yepiao_flows::owners::sending`] handles the results.
 //!
-//! Messages go to a built-in [`provider`] or to the operator's own gateway, whose format is in [`webhook`] and below. For the demo
-//! and for tests, where nothing may reach a real phone, the [`outbox`] keeps messages in memory.
+//! Messages go to a built-in [`provider`] or to the operator's own gateway, whose format is in
+//! [`webhook`] and below. For the demo and for tests, where nothing may reach a real phone, the
+//! [`outbox`] keeps messages in memory.
 //!
-//! The gateway reports what happened to accepted messages. Reports are signed ([`super::signature`]) like requests to the
-//! gateway:
+//! The gateway reports what happened to accepted messages. Reports are signed
+//! ([`super::signature`]) like requests to the gateway:
 //!
 //! ```text
 //! POST /api/v1/messages/reports
@@ -14,8 +16,8 @@
 //! {"reports":[{"id":"…","state":"delivered"}]}
 //! ```
 //!
-//! A report can arrive twice, late, or for a deleted message. The service applies the parts that are still relevant, and always
-//! sends the same reply.
+//! A report can arrive twice, late, or for a deleted message. The service applies the parts that
+//! are still relevant, and always sends the same reply.
 
 mod alert_webhook;
 mod courier;
@@ -53,7 +55,8 @@ use zeroize::Zeroizing;
 use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
 use crate::state::service::{Keys, StartFault};
 
-/// How many calls to the provider may run at once. At 200 ms a call, that allows at most 320 codes a second.
+/// How many calls to the provider may run at once. At 200 ms a call, that allows at most 320 codes
+/// a second.
 const DEFAULT_CALLS: usize = 64;
 /// Each call takes a thread and a connection.
 const MAX_CALLS: usize = 256;
@@ -61,10 +64,11 @@ const MAX_CALLS: usize = 256;
 /// Settings for sending SMS.
 #[derive(Debug, Clone)]
 pub struct Sms {
-    /// The gateway's URL. If it is not set, messages are kept in memory when test keys are used, and are not sent at all
-    /// otherwise.
+    /// The gateway's URL. If it is not set, messages are kept in memory when test keys are used,
+    /// and are not sent at all otherwise.
     pub url: Option<String>,
-    /// The sender's signature, shown in 【】 at the start of each message. Registered with the carrier; 2 to 12 characters.
+    /// The sender's signature, shown in 【】 at the start of each message. Registered with the
+    /// carrier; 2 to 12 characters.
     pub signature: String,
 }
 
@@ -74,10 +78,12 @@ impl Default for Sms {
     }
 }
 
-/// The set of SMS templates to use. The sets use different template names, so a gateway cannot confuse them.
+/// The set of SMS templates to use. The sets use different template names, so a gateway cannot
+/// confuse them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SmsTemplates {
-    /// The templates of the first release ([`Sms::templates`]). Operators may have registered them with their carrier.
+    /// The templates of the first release ([`Sms::templates`]). Operators may have registered them
+    /// with their carrier.
     First,
     /// The templates that meet the carriers' current approval rules ([`Sms::reviewed_templates`]).
     Second,
@@ -99,8 +105,12 @@ impl Sms {
         set.registrations(&self.signature, host(public_url))
     }
 
-    /// Returns the templates that carriers now approve, each with its name, text and carrier rule (in Chinese and English).
-    pub fn reviewed_templates(&self, public_url: &str) -> Vec<(&'static str, String, [&'static str; 2])> {
+    /// Returns the templates that carriers now approve, each with its name, text and carrier rule
+    /// (in Chinese and English).
+    pub fn reviewed_templates(
+        &self,
+        public_url: &str,
+    ) -> Vec<(&'static str, String, [&'static str; 2])> {
         let host = host(public_url);
         Text::ALL
             .into_iter()
@@ -223,16 +233,21 @@ impl SmsSender {
     pub fn new(settings: &Sms, secrets: &Secrets, public_url: &str) -> Result<Self, StartFault> {
         let host = host(public_url);
         for kind in Kind::ALL {
-            kind.template(&settings.signature, host).map_err(|fault| StartFault::Sms(fault.to_string()))?;
+            kind.template(&settings.signature, host)
+                .map_err(|fault| StartFault::Sms(fault.to_string()))?;
         }
         for text in Text::ALL {
-            text.template(&settings.signature, host).map_err(|fault| StartFault::Sms(fault.to_string()))?;
+            text.template(&settings.signature, host)
+                .map_err(|fault| StartFault::Sms(fault.to_string()))?;
         }
         let signature_keys = secrets.gateway.as_ref().map(SignatureKeys::new);
         let (mode, gateway, outbox): (_, Option<Arc<dyn Gateway>>, _) = match &settings.url {
             Some(url) => {
-                let keys = signature_keys.clone().ok_or_else(|| StartFault::Secrets("gateway: there are no keys".into()))?;
-                let webhook = Webhook::new(url, secrets.is_test, keys, http::build_agent(RootCerts::WebPki))?;
+                let keys = signature_keys
+                    .clone()
+                    .ok_or_else(|| StartFault::Secrets("gateway: there are no keys".into()))?;
+                let webhook =
+                    Webhook::new(url, secrets.is_test, keys, http::build_agent(RootCerts::WebPki))?;
                 (Way::Webhook, Some(Arc::new(webhook)), None)
             }
             None if secrets.is_test => {
@@ -287,8 +302,17 @@ impl SmsSender {
 
     /// Whether the codes of this use cannot be counted on, because of the settings or an outage.
     pub fn are_codes_out(&self, code_use: CodeUse, outage: &Outage) -> bool {
-        let lacks_id = |name: &str| self.provider_gateway.as_deref().is_some_and(|provider| provider.check_has_id(name).is_err());
-        self.gateway.is_none() || self.templates.code_templates(code_use).iter().any(|name| outage.stops(name) || lacks_id(name))
+        let lacks_id = |name: &str| {
+            self.provider_gateway
+                .as_deref()
+                .is_some_and(|provider| provider.check_has_id(name).is_err())
+        };
+        self.gateway.is_none()
+            || self
+                .templates
+                .code_templates(code_use)
+                .iter()
+                .any(|name| outage.stops(name) || lacks_id(name))
     }
 
     /// The signature, under which owners see the messages.
@@ -301,10 +325,13 @@ impl SmsSender {
         self.templates.has_link()
     }
 
-    /// Who gets phone numbers and texts, in Chinese and English. `None` if no message leaves the service.
+    /// Who gets phone numbers and texts, in Chinese and English. `None` if no message leaves the
+    /// service.
     pub(crate) fn recipient_name(&self) -> Option<language::Text> {
         let name = match self.provider() {
-            Provider::Webhook => ["运营单位选用的短信公司", "The SMS company that the operator uses"],
+            Provider::Webhook => {
+                ["运营单位选用的短信公司", "The SMS company that the operator uses"]
+            }
             Provider::Aliyun | Provider::AliyunVerify => ["阿里云", "Alibaba Cloud"],
             Provider::Tencent => ["腾讯云", "Tencent Cloud"],
         };
@@ -322,13 +349,18 @@ impl SmsSender {
 
     /// Whether a report carries the gateway's valid and recent signature.
     pub fn is_report_authentic(&self, report: &SignedRequest<'_>, now: i64) -> bool {
-        self.signature_keys.as_ref().is_some_and(|keys| report.is_valid(SignatureSubject::Report, keys, now))
+        self.signature_keys
+            .as_ref()
+            .is_some_and(|keys| report.is_valid(SignatureSubject::Report, keys, now))
     }
 
     /// Fills in the template and hands the message to the gateway.
     fn send(&self, gateway: &dyn Gateway, message: &OutgoingMessage, now: i64) -> SendResult {
-        // Template and values were checked before, so this fails only for a message queued by another version of the program.
-        let Some((template, values, text)) = self.render(message) else { return SendOutcome::Refused.into() };
+        // Template and values were checked before, so this fails only for a message queued by
+        // another version of the program.
+        let Some((template, values, text)) = self.render(message) else {
+            return SendOutcome::Refused.into();
+        };
         gateway.send(&GatewayMessage {
             id: &message.id,
             template,
@@ -341,11 +373,21 @@ impl SmsSender {
 
     /// Returns the name of the message's template, the template's values, and the complete text.
     fn render(&self, message: &OutgoingMessage) -> Option<(&'static str, Values, Rendered)> {
-        let as_queued = |text: Text| Some((text.name, text.template(&self.signature, &self.host).ok()?, message.values.clone()));
+        let as_queued = |text: Text| {
+            Some((
+                text.name,
+                text.template(&self.signature, &self.host).ok()?,
+                message.values.clone(),
+            ))
+        };
         let (name, template, values) = match message.kind {
-            Topic::Standard(kind) => self.templates.select(kind, &message.values, &self.signature, &self.host)?,
+            Topic::Standard(kind) => {
+                self.templates.select(kind, &message.values, &self.signature, &self.host)?
+            }
             Topic::Reminder => as_queued(self.templates.reminder())?,
-            Topic::Decision(decision) if self.templates.includes_decision(decision) => as_queued(decision.text())?,
+            Topic::Decision(decision) if self.templates.includes_decision(decision) => {
+                as_queued(decision.text())?
+            }
             Topic::Alert(alert) if self.templates.is_fourth() => as_queued(alert.text())?,
             // It was queued before the operator went back to an older set.
             Topic::Decision(_) | Topic::Alert(_) => return None,
@@ -355,5 +397,6 @@ impl SmsSender {
     }
 }
 
-/// A text that is erased from memory after use, because it contains a phone number and perhaps a code.
+/// A text that is erased from memory after use, because it contains a phone number and perhaps a
+/// code.
 type SecretBytes = Zeroizing<Vec<u8>>;

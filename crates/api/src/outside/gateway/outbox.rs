@@ -25,7 +25,10 @@ pub struct TestMessage {
 impl TestMessage {
     /// The one-time code, if the message contains one.
     pub fn code(&self) -> Option<&str> {
-        self.text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).filter(|_| self.template == "code")
+        self.text
+            .split(|c: char| !c.is_ascii_digit())
+            .find(|digits| digits.len() == 6)
+            .filter(|_| self.template == "code")
     }
 }
 

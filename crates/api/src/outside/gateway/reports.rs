@@ -1,5 +1,5 @@
-//! Asks a built-in provider what became of messages: for delivery reports, and before a notice is repeated. It also asks
-//! whether the carriers still know the signature.
+//! Asks a built-in provider what became of messages: for delivery reports, and before a notice is
+//! repeated. It also asks whether the carriers still know the signature.
 
 use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
@@ -12,9 +12,11 @@ use crate::state::transaction;
 
 /// Asks about the signature's filing with the carriers, if that is due.
 pub(super) fn check_signature(service: &Service) -> Result<(), Error> {
-    let provider = service.sms().provider_gateway.as_deref().filter(|provider| provider.tells_filing());
+    let provider =
+        service.sms().provider_gateway.as_deref().filter(|provider| provider.tells_filing());
     let signature = provider.map(|_| service.sms().signature());
-    let is_due = |conn: &mut store::Connection| sms_signature::is_check_due(conn, signature, service.now());
+    let is_due =
+        |conn: &mut store::Connection| sms_signature::is_check_due(conn, signature, service.now());
     if !service.pool().with_connection(|conn| store::read(conn, is_due))? {
         return Ok(());
     }
@@ -24,17 +26,26 @@ pub(super) fn check_signature(service: &Service) -> Result<(), Error> {
 
 /// Fetches the next report that is due. Returns whether there was anything to do.
 pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
-    let has_due = |conn: &mut store::Connection| sms_reports::has_due(conn, service.now()).map_err(Error::from);
+    let has_due = |conn: &mut store::Connection| {
+        sms_reports::has_due(conn, service.now()).map_err(Error::from)
+    };
     if !service.pool().with_connection(|conn| store::read(conn, has_due))? {
         return Ok(false);
     }
-    // Without a provider nobody is asked, but the phone numbers that an earlier one left are still deleted in time.
+    // Without a provider nobody is asked, but the phone numbers that an earlier one left are still
+    // deleted in time.
     let query = transaction::write(service, sms_reports::claim_next)?;
-    let Some((query, provider)) = query.zip(service.sms().provider_gateway.as_deref()) else { return Ok(true) };
+    let Some((query, provider)) = query.zip(service.sms().provider_gateway.as_deref()) else {
+        return Ok(true);
+    };
     let sent = provider.list_sent(&query.phone, query.sent_at, service.now()).unwrap_or_default();
-    let copies =
-        sent.iter().filter(|sent| sent.id == query.id || (!sent.reference.is_empty() && sent.reference == query.reference));
-    let code = copies.clone().find(|copy| copy.is_delivered == Some(false)).map_or("", |copy| copy.code.as_str());
+    let copies = sent.iter().filter(|sent| {
+        sent.id == query.id || (!sent.reference.is_empty() && sent.reference == query.reference)
+    });
+    let code = copies
+        .clone()
+        .find(|copy| copy.is_delivered == Some(false))
+        .map_or("", |copy| copy.code.as_str());
     // A code may have been sent twice. It has failed only if every copy has.
     let results: Vec<Option<bool>> = copies.map(|copy| copy.is_delivered).collect();
     let is_delivered = results.contains(&Some(true));
@@ -44,29 +55,42 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
     Ok(true)
 }
 
-/// Looks for a notice whose last attempt had no answer, because providers do not recognise a repeated request. Returns `None` if
-/// the message is to be sent.
-pub(super) fn look_up(service: &Service, message: &OutgoingMessage) -> Result<Option<SendResult>, Error> {
+/// Looks for a notice whose last attempt had no answer, because providers do not recognise a
+/// repeated request. Returns `None` if the message is to be sent.
+pub(super) fn look_up(
+    service: &Service,
+    message: &OutgoingMessage,
+) -> Result<Option<SendResult>, Error> {
     let sms = service.sms();
     let sent_at = message.unsure_since.filter(|_| !message.urgent && !sms.is_codes_only());
-    let Some((sent_at, provider)) = sent_at.zip(sms.provider_gateway.as_deref()) else { return Ok(None) };
+    let Some((sent_at, provider)) = sent_at.zip(sms.provider_gateway.as_deref()) else {
+        return Ok(None);
+    };
     let sent = match provider.list_sent(&message.phone, sent_at, service.now()) {
         Ok(sent) => sent,
         Err(error) if matches!(error.class, ErrorClass::Temporary | ErrorClass::Unknown) => {
-            return Ok(Some(SendResult { outcome: SendOutcome::Unreachable { pause: 0 }, code: error.code }));
+            return Ok(Some(SendResult {
+                outcome: SendOutcome::Unreachable { pause: 0 },
+                code: error.code,
+            }));
         }
-        // The provider will not tell later either, and a notice that comes twice is better than none.
+        // The provider will not tell later either, and a notice that comes twice is better than
+        // none.
         Err(_) => return Ok(None),
     };
     let reference = match sent.iter().find(|sent| sent.id == message.id) {
         Some(found) => Some(found.reference.clone()),
-        // Where the provider does not tell our ids, a message to this phone that is none of the known ones is this one.
+        // Where the provider does not tell our ids, a message to this phone that is none of the
+        // known ones is this one.
         None => {
-            let unnamed = sent.iter().filter(|sent| sent.id.is_empty() && !sent.reference.is_empty());
+            let unnamed =
+                sent.iter().filter(|sent| sent.id.is_empty() && !sent.reference.is_empty());
             let references: Vec<&str> = unnamed.map(|sent| sent.reference.as_str()).collect();
             transaction::read(service, |ctx| sms_reports::find_unknown_reference(ctx, &references))?
         }
     };
     let found = reference.zip(sms.render(message));
-    Ok(found.map(|(reference, (template, ..))| SendOutcome::Submitted { template, reference: Some(reference), sent_at }.into()))
+    Ok(found.map(|(reference, (template, ..))| {
+        SendOutcome::Submitted { template, reference: Some(reference), sent_at }.into()
+    }))
 }

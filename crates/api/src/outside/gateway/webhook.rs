@@ -11,11 +11,13 @@
 //! {"id":"…","template":"code","phone":"138…","values":{"code":"…"},"text":"【…】…"}
 //! ```
 //!
-//! The gateway replies 2xx if it has accepted the message, now or earlier. It replies 400 or 422 to refuse it permanently. After
-//! any other status, or without a reply within ten seconds, the message is sent again later with the same id, but not before the
-//! time in `Retry-After`. 409 means that the gateway is still processing an earlier attempt
-//! (draft-ietf-httpapi-idempotency-key-header, section 2.7). If the last attempt also gets 409, the message counts as accepted.
-//! The body of the reply is ignored. The gateway reports the delivery result afterwards ([`super`]).
+//! The gateway replies 2xx if it has accepted the message, now or earlier. It replies 400 or 422 to
+//! refuse it permanently. After any other status, or without a reply within ten seconds, the
+//! message is sent again later with the same id, but not before the time in `Retry-After`. 409
+//! means that the gateway is still processing an earlier attempt
+//! (draft-ietf-httpapi-idempotency-key-header, section 2.7). If the last attempt also gets 409, the
+//! message counts as accepted. The body of the reply is ignored. The gateway reports the delivery
+//! result afterwards ([`super`]).
 
 use serde::Serialize;
 use ureq::Agent;
@@ -23,7 +25,9 @@ use ureq::http::{HeaderMap, StatusCode, header};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 
 use crate::outside::gateway::{Gateway, GatewayMessage, SecretBytes, SmsFault, Values, http};
-use crate::outside::signature::{KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER};
+use crate::outside::signature::{
+    KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER,
+};
 use crate::state::urls;
 
 /// A gateway reached by HTTP.
@@ -49,7 +53,12 @@ fn shown<S: serde::Serializer>(values: &Values, serializer: S) -> Result<S::Ok, 
 
 impl Webhook {
     /// Creates a gateway for this URL, unless messages would cross a public network unencrypted.
-    pub(super) fn new(url: &str, is_test: bool, signature_keys: SignatureKeys, agent: Agent) -> Result<Self, SmsFault> {
+    pub(super) fn new(
+        url: &str,
+        is_test: bool,
+        signature_keys: SignatureKeys,
+        agent: Agent,
+    ) -> Result<Self, SmsFault> {
         if !urls::is_allowed(url, is_test || urls::names_neighbour(url)) {
             return Err(SmsFault::new(
                 "短信网关的地址要以 https:// 开头；只有本机和同一台机器上的容器可以用 http://",
@@ -63,11 +72,15 @@ impl Webhook {
 impl Gateway for Webhook {
     fn send(&self, message: &GatewayMessage<'_>) -> SendResult {
         let GatewayMessage { id, template, phone, values, text, now } = *message;
-        let Ok(body) = serde_json::to_vec(&Body { id, template, phone, values, text }).map(SecretBytes::new) else {
+        let Ok(body) =
+            serde_json::to_vec(&Body { id, template, phone, values, text }).map(SecretBytes::new)
+        else {
             return SendOutcome::Refused.into();
         };
         let seconds = now.div_euclid(1000);
-        let Some((key, signature)) = self.signature_keys.sign(SignatureSubject::Send, seconds, &body) else {
+        let Some((key, signature)) =
+            self.signature_keys.sign(SignatureSubject::Send, seconds, &body)
+        else {
             return SendOutcome::Unreachable { pause: 0 }.into();
         };
         let request = self
@@ -81,13 +94,24 @@ impl Gateway for Webhook {
         match request.send(body.as_slice()) {
             Ok(response) => {
                 let status = response.status();
-                let code = if status.is_success() { String::new() } else { format!("HTTP {}", status.as_u16()) };
+                let code = if status.is_success() {
+                    String::new()
+                } else {
+                    format!("HTTP {}", status.as_u16())
+                };
                 SendResult { outcome: classify_response(status, response.headers()), code }
             }
             Err(error) => {
-                // Log only the kind: the full error could contain the URL, which may include a secret of the provider.
-                tracing::warn!(kind = http::error_kind(&error), "the gateway of messages cannot be reached");
-                SendResult { outcome: SendOutcome::Unreachable { pause: 0 }, code: http::error_kind(&error).to_owned() }
+                // Log only the kind: the full error could contain the URL, which may include a
+                // secret of the provider.
+                tracing::warn!(
+                    kind = http::error_kind(&error),
+                    "the gateway of messages cannot be reached"
+                );
+                SendResult {
+                    outcome: SendOutcome::Unreachable { pause: 0 },
+                    code: http::error_kind(&error).to_owned(),
+                }
             }
         }
     }
@@ -99,7 +123,9 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
         400 | 422 => SendOutcome::Refused,
         409 => SendOutcome::InProgress,
         _ => {
-            let seconds = headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.trim().parse::<u32>().ok());
+            let seconds = headers
+                .get(header::RETRY_AFTER)
+                .and_then(|value| value.to_str().ok()?.trim().parse::<u32>().ok());
             SendOutcome::Unreachable { pause: i64::from(seconds.unwrap_or(0)).saturating_mul(1000) }
         }
     };
@@ -113,7 +139,9 @@ mod tests {
 
     #[test]
     fn every_status_means_that_the_message_is_there_refused_or_sent_again() {
-        let classify = |status: u16| classify_response(StatusCode::from_u16(status).unwrap(), &HeaderMap::new());
+        let classify = |status: u16| {
+            classify_response(StatusCode::from_u16(status).unwrap(), &HeaderMap::new())
+        };
         for status in 100..1000 {
             let expected = match status {
                 200..=299 => SendOutcome::Accepted,
@@ -127,11 +155,19 @@ mod tests {
 
     #[test]
     fn the_gateway_says_when_it_can_be_asked_again() {
-        for (value, pause) in
-            [("90", 90_000), (" 5 ", 5_000), ("-1", 0), ("Wed, 21 Oct 2026 07:28:00 GMT", 0), ("99999999999", 0)]
-        {
+        for (value, pause) in [
+            ("90", 90_000),
+            (" 5 ", 5_000),
+            ("-1", 0),
+            ("Wed, 21 Oct 2026 07:28:00 GMT", 0),
+            ("99999999999", 0),
+        ] {
             let headers = HeaderMap::from_iter([(header::RETRY_AFTER, value.parse().unwrap())]);
-            assert_eq!(classify_response(StatusCode::TOO_MANY_REQUESTS, &headers), SendOutcome::Unreachable { pause }, "{value}");
+            assert_eq!(
+                classify_response(StatusCode::TOO_MANY_REQUESTS, &headers),
+                SendOutcome::Unreachable { pause },
+                "{value}"
+            );
         }
     }
 }

@@ -1,12 +1,16 @@
 //! Re-encodes uploaded pictures. This is the only module that uses an image decoder.
 //!
-//! Only the pixels are kept, which removes a photo's location data and any hidden second file. The size is checked before
-//! decoding, because a few bytes can describe a picture larger than the machine's memory.
+//! Only the pixels are kept, which removes a photo's location data and any hidden second file. The
+//! size is checked before decoding, because a few bytes can describe a picture larger than the
+//! machine's memory.
 
 use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
-use image::{DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage, Rgba};
+use image::{
+    DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage,
+    Rgba,
+};
 use yepiao_flows::base::files::{ImageEncoder, MediaType, PictureFault};
 use yepiao_flows::base::limits::MAX_PICTURE_PIXELS;
 
@@ -22,7 +26,12 @@ const JPEG_QUALITY: u8 = 85;
 pub struct PictureEncoder;
 
 impl ImageEncoder for PictureEncoder {
-    fn redraw(&self, media: MediaType, bytes: &[u8], max_side: u32) -> Result<Vec<u8>, PictureFault> {
+    fn redraw(
+        &self,
+        media: MediaType,
+        bytes: &[u8],
+        max_side: u32,
+    ) -> Result<Vec<u8>, PictureFault> {
         let format = match media {
             MediaType::Jpeg => ImageFormat::Jpeg,
             MediaType::Png => ImageFormat::Png,
@@ -60,15 +69,20 @@ fn reencode(format: ImageFormat, bytes: &[u8], max_side: u32) -> Result<Vec<u8>,
     }
     picture.apply_orientation(orientation);
     let mut jpeg = Vec::new();
-    JpegEncoder::new_with_quality(&mut jpeg, JPEG_QUALITY).encode_image(&flatten_alpha(&picture))?;
+    JpegEncoder::new_with_quality(&mut jpeg, JPEG_QUALITY)
+        .encode_image(&flatten_alpha(&picture))?;
     Ok(jpeg)
 }
 
-/// The limit for a picture's longer side. It is higher for narrow pictures, so that long screenshots stay readable.
+/// The limit for a picture's longer side. It is higher for narrow pictures, so that long
+/// screenshots stay readable.
 fn long_side_limit(long_side: u32, short_side: u32, default_limit: u32) -> u32 {
-    let scale_by_aspect = |value: u64| value.saturating_mul(long_side.into()).checked_div(short_side.into()).unwrap_or(0);
+    let scale_by_aspect = |value: u64| {
+        value.saturating_mul(long_side.into()).checked_div(short_side.into()).unwrap_or(0)
+    };
     let legible_side = scale_by_aspect(u64::from(default_limit).div_euclid(2));
-    let max_side_by_area = scale_by_aspect(u64::from(default_limit).saturating_pow(2).saturating_mul(2)).isqrt();
+    let max_side_by_area =
+        scale_by_aspect(u64::from(default_limit).saturating_pow(2).saturating_mul(2)).isqrt();
     u32::try_from(legible_side.min(max_side_by_area)).unwrap_or(u32::MAX).max(default_limit)
 }
 

@@ -7,7 +7,9 @@ use super::*;
 
 /// Red on the left, blue on the right, to show how it was rotated.
 fn two_colours(width: u32, height: u32) -> RgbImage {
-    RgbImage::from_fn(width, height, |x, _| if x < width / 2 { Rgb([250, 10, 10]) } else { Rgb([10, 10, 250]) })
+    RgbImage::from_fn(width, height, |x, _| {
+        if x < width / 2 { Rgb([250, 10, 10]) } else { Rgb([10, 10, 250]) }
+    })
 }
 
 fn jpeg(picture: &RgbImage) -> Vec<u8> {
@@ -79,7 +81,11 @@ fn is_red(picture: &RgbImage, x: u32, y: u32) -> bool {
 #[test]
 fn where_and_with_what_it_was_taken_is_gone_and_it_stands_upright() {
     let photo = with_exif(&jpeg(&two_colours(80, 40)), 6);
-    assert!(contains(&photo, b"GPS:43.8868") && contains(&photo, b"SECRET-DEVICE") && contains(&photo, b"Exif"));
+    assert!(
+        contains(&photo, b"GPS:43.8868")
+            && contains(&photo, b"SECRET-DEVICE")
+            && contains(&photo, b"Exif")
+    );
     let output = PictureEncoder.redraw(MediaType::Jpeg, &photo, 1200).unwrap();
     for needle in [b"GPS:43.8868".as_slice(), b"SECRET-DEVICE", b"Exif", b"http://ns.adobe.com"] {
         assert!(!contains(&output, needle), "{:?}", String::from_utf8_lossy(needle));
@@ -120,9 +126,15 @@ fn a_long_screenshot_keeps_a_legible_width() {
 #[test]
 fn every_kind_of_pixel_becomes_a_photo() {
     let grey = ImageBuffer::from_pixel(20, 20, Luma([40_000_u16]));
-    assert_eq!(redraw(&png(&DynamicImage::ImageLuma16(grey)), 1200).get_pixel(5, 5).0, [156, 156, 156]);
+    assert_eq!(
+        redraw(&png(&DynamicImage::ImageLuma16(grey)), 1200).get_pixel(5, 5).0,
+        [156, 156, 156]
+    );
     let transparent = ImageBuffer::from_pixel(20, 20, Rgba([0, 0, 0, 0_u8]));
-    assert_eq!(redraw(&png(&DynamicImage::ImageRgba8(transparent)), 1200).get_pixel(5, 5).0, [255, 255, 255]);
+    assert_eq!(
+        redraw(&png(&DynamicImage::ImageRgba8(transparent)), 1200).get_pixel(5, 5).0,
+        [255, 255, 255]
+    );
     let mut webp = Vec::new();
     let picture = two_colours(80, 40);
     let encoder = image::codecs::webp::WebPEncoder::new_lossless(&mut webp);
@@ -182,8 +194,11 @@ fn a_spoiled_picture_is_refused_and_never_a_fault() {
 
 #[test]
 fn papers_are_taken_for_claims_only_and_nothing_else_at_all() {
-    let clean =
-        |kind, bytes: &[u8]| files::sanitise(&PictureEncoder, kind, bytes).map(drop).map_err(|refusal| format!("{refusal:?}"));
+    let clean = |kind, bytes: &[u8]| {
+        files::sanitise(&PictureEncoder, kind, bytes)
+            .map(drop)
+            .map_err(|refusal| format!("{refusal:?}"))
+    };
     let pdf = b"%PDF-1.4\n1 0 obj\nendobj\ntrailer\n%%EOF\n";
     assert_eq!(clean(Kind::Claim, pdf), Ok(()));
     for kind in [Kind::Nomination, Kind::Posting] {

@@ -1,4 +1,5 @@
-//! 附件目录: the files that were announced with a poll, each with its digest and a QR code that opens it.
+//! 附件目录: the files that were announced with a poll, each with its digest and a QR code that
+//! opens it.
 
 use maud::{Markup, html};
 use yepiao_flows::voting::annexes::{self as files, PlacedAnnex};
@@ -7,7 +8,8 @@ use yepiao_flows::voting::polls::Poll;
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, QrLink, annexes, shorten_digest};
 
-/// The sentence that says where printed copies of the annexes are. Empty if the poll has no annexes.
+/// The sentence that says where printed copies of the annexes are. Empty if the poll has no
+/// annexes.
 pub(super) fn describe_copies(poll: &Poll) -> String {
     match &poll.contact {
         _ if files::list(poll).is_empty() => String::new(),
@@ -39,7 +41,11 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
                 (QrLink { link: link.clone(), caption: "" }.render())
                 div {
                     h2 { a href=(link) { (number) ". " (placed.annex.title) } }
-                    p { (describe_place(placed)) "，" (placed.annex.bytes.div_ceil(1024)) " kB。扫左边的二维码打开；在手机上看的，点文件名。" }
+                    p {
+                        (describe_place(placed)) "，" (
+                            placed.annex.bytes.div_ceil(1024)
+                        ) " kB。扫左边的二维码打开；在手机上看的，点文件名。"
+                    }
                     p { "文件校验码 " (shorten_digest(&digest)) }
                 }
             }
@@ -50,6 +56,12 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
 
 /// The list as a file of its own.
 pub fn to_document(frame: &Frame, poll: &Poll, origin: &str) -> Document {
-    let qr = QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };
-    Document::new(&frame.letterhead, "附件目录", &[annexes::STYLE], render(&frame.clone().with_qr(qr), poll, origin))
+    let qr =
+        QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };
+    Document::new(
+        &frame.letterhead,
+        "附件目录",
+        &[annexes::STYLE],
+        render(&frame.clone().with_qr(qr), poll, origin),
+    )
 }

@@ -1,4 +1,5 @@
-//! The annexes that are posted next to a notice: the roll by building, the full texts, and the candidates.
+//! The annexes that are posted next to a notice: the roll by building, the full texts, and the
+//! candidates.
 
 use std::collections::BTreeMap;
 
@@ -17,32 +18,40 @@ pub(super) const STYLE: &str = include_str!("styles/annexes.css");
 
 /// Number of homes per table. Each page has two tables.
 pub(super) const ROWS_PER_TABLE: usize = 30;
-/// Buildings with fewer homes than this share a page. Otherwise each detached house would need its own page.
+/// Buildings with fewer homes than this share a page. Otherwise each detached house would need its
+/// own page.
 const MIN_HOMES_FOR_OWN_PAGE: usize = 6;
-/// Maximum length of a name that fits on one line in the large font. Company names can exceed it, as they are not masked.
+/// Maximum length of a name that fits on one line in the large font. Company names can exceed it,
+/// as they are not masked.
 const LARGE_FONT_MAX_NAME_LEN: usize = 6;
-/// Three candidates are printed side by side only if résumé and plans have at most this many characters.
+/// Three candidates are printed side by side only if résumé and plans have at most this many
+/// characters.
 const MAX_NARROW_TEXT_LEN: usize = 150;
 
-/// Maps the digest of a candidate's photo to its source: a URL, or the picture itself as a `data:` URL.
+/// Maps the digest of a candidate's photo to its source: a URL, or the picture itself as a `data:`
+/// URL.
 pub type PhotoUrls = BTreeMap<String, String>;
 
 pub(super) fn describe_digest(name: &str, digest: &str) -> String {
     format!("{name}校验码 {}", shorten_digest(digest))
 }
 
-/// Renders a candidate's photo. Beside others who have one, a candidate without it gets the first character of their name.
+/// Renders a candidate's photo. Beside others who have one, a candidate without it gets the first
+/// character of their name.
 pub(super) fn render_face(candidate: &Candidate, photos: &PhotoUrls) -> Markup {
     html! {
         @if let Some(source) = candidate.photo.and_then(|digest| photos.get(&digest.to_string())) {
             img.face src=(source) alt="";
         } @else if !photos.is_empty() {
-            span.face.initial aria-hidden="true" { @if let Some(initial) = candidate.name.chars().next() { (initial) } }
+            span.face.initial aria-hidden="true" {
+                @if let Some(initial) = candidate.name.chars().next() { (initial) }
+            }
         }
     }
 }
 
-/// Renders a candidate's name. A suffix that distinguishes equal names gets its own line, so that it is not split.
+/// Renders a candidate's name. A suffix that distinguishes equal names gets its own line, so that
+/// it is not split.
 pub(super) fn render_label(label: &str) -> Markup {
     let (name, suffix) = label.split_at(label.find('（').unwrap_or(label.len()));
     html! { (name) @if !suffix.is_empty() { small.addition { (suffix) } } }
@@ -52,21 +61,44 @@ pub(super) fn render_label(label: &str) -> Markup {
 type HomeRow<'r> = (&'r MaskedUnit, &'r str);
 
 /// Renders the published roll. Each building starts on a new page.
-pub(crate) fn render_roll(frame: &Frame, voters: &[MaskedVoter], digest: Digest, extent: &[Part]) -> Markup {
-    let mut homes: Vec<HomeRow<'_>> =
-        voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str()))).collect();
+pub(crate) fn render_roll(
+    frame: &Frame,
+    voters: &[MaskedVoter],
+    digest: Digest,
+    extent: &[Part],
+) -> Markup {
+    let mut homes: Vec<HomeRow<'_>> = voters
+        .iter()
+        .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.name.as_str())))
+        .collect();
     homes.sort_by_cached_key(|(unit, _)| unit.address.sort_key());
     let buildings = homes.chunk_by(|(a, _), (b, _)| a.address.building == b.address.building);
-    let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) = buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
+    let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) =
+        buildings.partition(|homes| homes.len() >= MIN_HOMES_FOR_OWN_PAGE);
     let other_homes = small.concat();
     let area = voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
     let place = if extent.is_empty() { "全小区" } else { "表决范围内" };
-    let totals_text = format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
+    let totals_text =
+        format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
     html! {
         @for homes in &large {
-            (render_building(frame, &homes.first().map(|(unit, _)| building_label(&unit.address.building)).unwrap_or_default(), homes, &totals_text, digest))
+            (render_building(
+                frame,
+                &homes.first().map(
+                    |(unit, _)| building_label(&unit.address.building)
+                ).unwrap_or_default(),
+                homes,
+                &totals_text,
+                digest
+            ))
         }
-        (render_building(frame, if large.is_empty() { "" } else { "其他楼栋" }, &other_homes, &totals_text, digest))
+        (render_building(
+            frame,
+            if large.is_empty() { "" } else { "其他楼栋" },
+            &other_homes,
+            &totals_text,
+            digest
+        ))
     }
 }
 
@@ -75,19 +107,44 @@ fn building_label(building: &str) -> String {
     Part { building: building.to_owned(), stair: None }.label()
 }
 
-fn render_building(frame: &Frame, building: &str, homes: &[HomeRow<'_>], totals_text: &str, digest: Digest) -> Markup {
+fn render_building(
+    frame: &Frame,
+    building: &str,
+    homes: &[HomeRow<'_>],
+    totals_text: &str,
+    digest: Digest,
+) -> Markup {
     let pages = homes.chunks(ROWS_PER_TABLE.saturating_mul(2));
     let count = pages.len();
-    let area = homes.iter().filter(|(unit, _)| unit.counts).fold(0_u64, |sum, (unit, _)| sum.saturating_add(unit.area));
+    let area = homes
+        .iter()
+        .filter(|(unit, _)| unit.counts)
+        .fold(0_u64, |sum, (unit, _)| sum.saturating_add(unit.area));
     let title = format!("业主名册　{building}");
     let render_page = |number: usize, page: &[HomeRow<'_>]| {
         let body = html! {
-            p { "请核对自己家的房号、姓名首字和面积。" @if count > 1 { "本表分 " (count) " 张，这是第 " (number) " 张。" } }
-            p { (totals_text) @if !building.is_empty() { "本表 " (homes.len()) " 行，计入 " (SquareMetres(area)) " ㎡。" } }
-            div.homes { @for column in page.chunks(page.len().div_ceil(2).max(1)) { (render_homes(column)) } }
+            p {
+                "请核对自己家的房号、姓名首字和面积。" @if count > 1 {
+                    "本表分 " (count) " 张，这是第 " (number) " 张。"
+                }
+            }
+            p {
+                (totals_text) @if !building.is_empty() {
+                    "本表 " (homes.len()) " 行，计入 " (SquareMetres(area)) " ㎡。"
+                }
+            }
+            div.homes {
+                @for column in page.chunks(page.len().div_ceil(2).max(1)) { (render_homes(column)) }
+            }
         };
         let imprint = vec![describe_digest("名册", &digest.to_string())];
-        frame.render(&Sheet { class: "annex tables", title: title.trim_end(), body, imprint, ..Sheet::default() })
+        frame.render(&Sheet {
+            class: "annex tables",
+            title: title.trim_end(),
+            body,
+            imprint,
+            ..Sheet::default()
+        })
     };
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
 }
@@ -109,8 +166,14 @@ fn render_homes(homes: &[HomeRow<'_>]) -> Markup {
             tbody {
                 @for (unit, name) in homes {
                     tr {
-                        td { (label_unit(&unit.address)) small { (unit_use_label(unit.purpose)) @if !unit.counts { " 不计入" } } }
-                        td class=[(name.chars().count() > LARGE_FONT_MAX_NAME_LEN).then_some("long")] { (name) }
+                        td {
+                            (label_unit(&unit.address)) small {
+                                (unit_use_label(unit.purpose)) @if !unit.counts { " 不计入" }
+                            }
+                        }
+                        td class=[
+                            (name.chars().count() > LARGE_FONT_MAX_NAME_LEN).then_some("long")
+                        ] { (name) }
                         td.n { (SquareMetres(unit.area)) }
                     }
                 }
@@ -134,14 +197,20 @@ pub(crate) fn render_texts(frame: &Frame, title: &str, texts: &[(String, String)
 }
 
 /// Renders the candidates with the details that they agreed to publish. Names are as on the ballot.
-pub(crate) fn render_candidates(frame: &Frame, election: &CommitteeItem, photos: &PhotoUrls, digest: Digest) -> Markup {
-    let needs_wide_cards = election
-        .candidates
-        .iter()
-        .any(|candidate| candidate.resume.chars().chain(candidate.plans.chars()).count() > MAX_NARROW_TEXT_LEN);
+pub(crate) fn render_candidates(
+    frame: &Frame,
+    election: &CommitteeItem,
+    photos: &PhotoUrls,
+    digest: Digest,
+) -> Markup {
+    let needs_wide_cards = election.candidates.iter().any(|candidate| {
+        candidate.resume.chars().chain(candidate.plans.chars()).count() > MAX_NARROW_TEXT_LEN
+    });
     let body = html! {
         div.candidates.wide[needs_wide_cards] {
-            @for (number, (candidate, label)) in (1_u32..).zip(election.candidates.iter().zip(election.labels())) {
+            @for (number, (candidate, label)) in (1_u32..).zip(
+                election.candidates.iter().zip(election.labels())
+            ) {
                 article {
                     header {
                         (render_face(candidate, photos))
@@ -157,14 +226,23 @@ pub(crate) fn render_candidates(frame: &Frame, election: &CommitteeItem, photos:
                     }
                     @if let Some(occupation) = &candidate.occupation { p { b { (occupation) } } }
                     p { (candidate.resume) }
-                    @if !candidate.plans.is_empty() { p.plans { b { "履职设想：" } (candidate.plans) } }
+                    @if !candidate.plans.is_empty() {
+                        p.plans { b { "履职设想：" } (candidate.plans) }
+                    }
                 }
             }
         }
     };
-    let counts = format!("共 {} 人，应选 {} 人，次序和选票相同", election.candidates.len(), election.seats);
+    let counts =
+        format!("共 {} 人，应选 {} 人，次序和选票相同", election.candidates.len(), election.seats);
     let imprint = vec![counts, describe_digest("名单", &digest.to_string())];
-    frame.render(&Sheet { class: "annex", title: "业主委员会候选人", body, imprint, ..Sheet::default() })
+    frame.render(&Sheet {
+        class: "annex",
+        title: "业主委员会候选人",
+        body,
+        imprint,
+        ..Sheet::default()
+    })
 }
 
 #[cfg(test)]
@@ -177,28 +255,54 @@ mod tests {
     #[test]
     fn each_building_has_its_pages_and_houses_share_one() {
         let voter = |(building, room): (&str, usize)| {
-            let address = UnitAddress { building: building.into(), stair: "1".into(), room: room.to_string() };
-            let unit = MaskedUnit { address, purpose: UnitUse::Residential, area: 8_956, counts: true };
+            let address = UnitAddress {
+                building: building.into(),
+                stair: "1".into(),
+                room: room.to_string(),
+            };
+            let unit =
+                MaskedUnit { address, purpose: UnitUse::Residential, area: 8_956, counts: true };
             MaskedVoter {
                 number: 1,
-                name: if room % 9 == 0 { "长春市湖光房地产开发有限公司" } else { "王**" }.into(),
+                name: if room % 9 == 0 {
+                    "长春市湖光房地产开发有限公司"
+                } else {
+                    "王**"
+                }
+                .into(),
                 area: 8_956,
                 units: vec![unit],
             }
         };
         let sizes = [("10", 6), ("2", 2 * ROWS_PER_TABLE + 1), ("别墅<甲>", 1), ("别墅乙", 1)];
-        let voters: Vec<_> =
-            sizes.into_iter().flat_map(|(name, homes)| (0..homes).map(move |index| (name, 101 + index))).map(voter).collect();
+        let voters: Vec<_> = sizes
+            .into_iter()
+            .flat_map(|(name, homes)| (0..homes).map(move |index| (name, 101 + index)))
+            .map(voter)
+            .collect();
         let frame = Frame::example("#/roll", "扫码查自己家");
         let roll = render_roll(&frame, &voters, Digest::of(b"roll"), &[]);
-        let titles: Vec<&str> = roll.0.split("<h1>业主名册　").skip(1).map(|rest| rest.split_once('<').unwrap().0).collect();
+        let titles: Vec<&str> = roll
+            .0
+            .split("<h1>业主名册　")
+            .skip(1)
+            .map(|rest| rest.split_once('<').unwrap().0)
+            .collect();
         assert_eq!(titles, ["2栋", "2栋", "10栋", "其他楼栋"]);
-        assert_eq!((roll.0.matches("89.56").count(), roll.0.contains("<甲>")), (voters.len(), false));
-        assert!(roll.0.contains("全小区业主 69 人，计入表决的面积 6179.64 ㎡。本表 6 行，计入 537.36 ㎡。"));
+        assert_eq!(
+            (roll.0.matches("89.56").count(), roll.0.contains("<甲>")),
+            (voters.len(), false)
+        );
+        assert!(
+            roll.0.contains(
+                "全小区业主 69 人，计入表决的面积 6179.64 ㎡。本表 6 行，计入 537.36 ㎡。"
+            )
+        );
         assert!(roll.0.contains("<td>10栋1单元101<"));
         snapshot::assert_snapshot(
             "roll.html",
-            &Document::new(&frame.letterhead, "业主名册", &[PAGE_NUMBER_STYLE, STYLE], roll).to_html(),
+            &Document::new(&frame.letterhead, "业主名册", &[PAGE_NUMBER_STYLE, STYLE], roll)
+                .to_html(),
         );
     }
 }

@@ -1,4 +1,5 @@
-//! An entry of the estate's board, and the poster with the lasting QR code that hangs in each stair.
+//! An entry of the estate's board, and the poster with the lasting QR code that hangs in each
+//! stair.
 
 use maud::html;
 use yepiao_assembly::board::{Balance, Remainder};
@@ -35,7 +36,8 @@ pub(crate) fn describe_fingerprint(ctx: &Context<'_>, community: &str) -> Result
     Ok(format!("小区印记 {}", fingerprint(log::derive_signer(ctx.vault, community)?.key())))
 }
 
-/// The link to an entry, with the checkpoint that ends with it. So each print of the entry has the same one.
+/// The link to an entry, with the checkpoint that ends with it. So each print of the entry has the
+/// same one.
 fn build_check_link(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -44,7 +46,12 @@ fn build_check_link(
 ) -> Result<String, Error> {
     let signer = log::derive_signer(ctx.vault, &community.id)?;
     let checkpoint = log::load_log_until(ctx, &community.id, row.number)?.sign_head(&signer)?;
-    Ok(format!("{}#/board/{}?{}", page_url(service, community), row.id, to_link_parameter(&checkpoint)))
+    Ok(format!(
+        "{}#/board/{}?{}",
+        page_url(service, community),
+        row.id,
+        to_link_parameter(&checkpoint)
+    ))
 }
 
 /// What the estate's page says beside the entry, and a reader of the sheet has to know too.
@@ -57,7 +64,9 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
     if row.state == EntryState::FilesTakenDown {
         remarks.push("本公告的附件已撤下。".to_owned());
     }
-    if let Some(Remainder { period, accounts, settlement, .. }) = board::find_first_figures(ctx, entry)? {
+    if let Some(Remainder { period, accounts, settlement, .. }) =
+        board::find_first_figures(ctx, entry)?
+    {
         remarks.extend(period.zip(accounts).map(|(period, accounts)| {
             let from = spoken(period.from);
             let until = spoken(period.until);
@@ -69,10 +78,15 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
                 Balance(accounts.closing)
             )
         }));
-        remarks.extend(settlement.map(|settlement| format!("更正以前，最初公布的结算是 {} 元。", Yuan(settlement.final_sum))));
+        remarks.extend(settlement.map(|settlement| {
+            format!("更正以前，最初公布的结算是 {} 元。", Yuan(settlement.final_sum))
+        }));
     }
     if let Some(closing) = board::find_mismatched_closing_balance(ctx, entry)? {
-        remarks.push(format!("上一期现在的期末余额是 {} 元，和这里的期初余额不一致。", Balance(closing)));
+        remarks.push(format!(
+            "上一期现在的期末余额是 {} 元，和这里的期初余额不一致。",
+            Balance(closing)
+        ));
     }
     Ok(remarks)
 }
@@ -101,18 +115,22 @@ pub fn render_entry(
     if entry.row.relayed_by.is_some() {
         frame.closing = Closing::Copy;
     }
-    let table_pages = match content.settlement.as_ref().map(|settlement| board::load_shares(ctx, settlement)) {
-        None | Some(Err(Error::Refused(Refusal::Erased))) => html! {},
-        Some(loaded) => {
-            let (poll, table) = loaded?;
-            // The table's code is too small for a checkpoint.
-            let qr =
-                QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption: "扫码看公告" };
-            let subject = heading(&community.name, &poll.title_with_extent());
-            shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
-        }
-    };
-    let remark = if entry.corrected_by.is_some() { "，已有更正，请扫码查看" } else { "" };
+    let table_pages =
+        match content.settlement.as_ref().map(|settlement| board::load_shares(ctx, settlement)) {
+            None | Some(Err(Error::Refused(Refusal::Erased))) => html! {},
+            Some(loaded) => {
+                let (poll, table) = loaded?;
+                // The table's code is too small for a checkpoint.
+                let qr = QrLink {
+                    link: format!("{}#/board/{}", page_url(service, community), entry.row.id),
+                    caption: "扫码看公告",
+                };
+                let subject = heading(&community.name, &poll.title_with_extent());
+                shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
+            }
+        };
+    let remark =
+        if entry.corrected_by.is_some() { "，已有更正，请扫码查看" } else { "" };
     // In another body's title, the number would read as that body's.
     let series = if entry.row.relayed_by.is_some() { "小区公告栏" } else { "" };
     let page = NoticePage {
@@ -130,7 +148,11 @@ pub fn render_entry(
 }
 
 /// Renders the poster. It has no date and names no poll, so it can hang for years.
-pub fn render_stair_poster(ctx: &Context<'_>, service: &Service, community: &Community) -> Result<Document, Error> {
+pub fn render_stair_poster(
+    ctx: &Context<'_>,
+    service: &Service,
+    community: &Community,
+) -> Result<Document, Error> {
     let link = page_url(service, community);
     let estate_mark = describe_fingerprint(ctx, &community.id)?;
     let body = html! {
@@ -141,11 +163,19 @@ pub fn render_stair_poster(ctx: &Context<'_>, service: &Service, community: &Com
             p.how { "用微信“扫一扫”，不用注册，不用下载。" }
         }
         dl { @for (what, details) in USES { dt { (what) } dd { (details) } } }
-        p.remark { "这个码长期有效，请不要撕掉。它不收钱，不要银行卡号和密码。" br; "不记名投票不用这个码，请用发给您家的投票通知单。" }
+        p.remark {
+            "这个码长期有效，请不要撕掉。它不收钱，不要银行卡号和密码。" br; "不记名投票不用这个码，请用发给您家的投票通知单。"
+        }
         p.fingerprint { b { (estate_mark) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
         p.address { "扫出来的网址应当是 " (link) }
     };
-    let frame = Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };
-    let page = frame.render(&Sheet { class: "stair", title: "小区的事，扫这个码", body, ..Sheet::default() });
+    let frame =
+        Frame { closing: Closing::Omitted, ..Frame::new(service, community, &community.name, 0) };
+    let page = frame.render(&Sheet {
+        class: "stair",
+        title: "小区的事，扫这个码",
+        body,
+        ..Sheet::default()
+    });
     Ok(Document::new(&frame.letterhead, "楼道二维码", &[POSTER_STYLE], page))
 }

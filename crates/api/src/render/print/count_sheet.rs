@@ -1,5 +1,6 @@
-//! The count sheet for paper ballots (纸质选票计票单) as one printable HTML file. It shows the totals on which two tellers agree,
-//! and has space for both signatures. It uses no external resources.
+//! The count sheet for paper ballots (纸质选票计票单) as one printable HTML file. It shows the
+//! totals on which two tellers agree, and has space for both signatures. It uses no external
+//! resources.
 
 use maud::{Markup, html};
 use yepiao_election::paper::{QuestionTotals, Serials};
@@ -14,14 +15,44 @@ const TITLE: &str = "纸质选票计票单";
 /// A paper counts as issued once it is made out to a home.
 pub const ISSUED_NOTE: &str = "“发出”和“未收回”包括已经印给某一户、但没有交到业主手里的票。";
 
-/// The sheet as HTML. `tellers` has the names of both tellers, and `totals` one entry for each question.
-pub fn html(frame: &Frame, tellers: &[String], serials: &Serials, questions: &[Question], totals: &[QuestionTotals]) -> String {
-    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = serials;
+/// The sheet as HTML. `tellers` has the names of both tellers, and `totals` one entry for each
+/// question.
+pub fn html(
+    frame: &Frame,
+    tellers: &[String],
+    serials: &Serials,
+    questions: &[Question],
+    totals: &[QuestionTotals],
+) -> String {
+    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
+        serials;
     let body = html! {
         h2 { "票数" }
         table.counts {
-            tr { @for name in ["印制", "发出", "未用", "收回", "未收回", "有效", "作废", "重复"] { th { (name) } } }
-            tr { @for count in [printed, issued, unused, returned, outstanding, valid, void, duplicate] { td { (count) } } }
+            tr {
+                @for name in [
+                    "印制",
+                    "发出",
+                    "未用",
+                    "收回",
+                    "未收回",
+                    "有效",
+                    "作废",
+                    "重复"
+                ] { th { (name) } }
+            }
+            tr {
+                @for count in [
+                    printed,
+                    issued,
+                    unused,
+                    returned,
+                    outstanding,
+                    valid,
+                    void,
+                    duplicate
+                ] { td { (count) } }
+            }
         }
         @if *outstanding > 0 { p.note { (ISSUED_NOTE) } }
         div.beside {
@@ -30,7 +61,9 @@ pub fn html(frame: &Frame, tellers: &[String], serials: &Serials, questions: &[Q
                     h2 { (number) ". " (question.question) }
                     table.counts {
                         tr { th { "项目" } th { "人数" } th { "面积（平方米）" } }
-                        @for (answer, weight) in question.answers.iter().zip(&total.options) { (render_row(answer, *weight)) }
+                        @for (answer, weight) in question.answers.iter().zip(&total.options) {
+                            (render_row(answer, *weight))
+                        }
                         (render_row("有效票", total.valid))
                         (render_row("空白票", total.blank))
                         (render_row("无效票", total.invalid))
@@ -41,7 +74,14 @@ pub fn html(frame: &Frame, tellers: &[String], serials: &Serials, questions: &[Q
     };
     let signers: Vec<String> = tellers.iter().map(|teller| format!("计票人 {teller}")).collect();
     let ending = html! { p { "两名计票人分别清点、分别录入，结果一致。" } };
-    let sheet = Sheet { class: "report", title: TITLE, body, ending, signers: &signers, imprint: Vec::new() };
+    let sheet = Sheet {
+        class: "report",
+        title: TITLE,
+        body,
+        ending,
+        signers: &signers,
+        imprint: Vec::new(),
+    };
     // The tellers sign on counting day, when the seal may not be at hand.
     let page = frame.clone().without_seal().render(&sheet);
     Document::new(&frame.letterhead, TITLE, &[PAGE_NUMBER_STYLE, report::STYLE], page).to_html()
@@ -66,12 +106,34 @@ mod tests {
         };
         let weight = Weight { people: 2, area: 17_856 };
         let zero = Weight::ZERO;
-        let totals = QuestionTotals { options: vec![weight, zero, zero], valid: weight, blank: zero, invalid: zero };
+        let totals = QuestionTotals {
+            options: vec![weight, zero, zero],
+            valid: weight,
+            blank: zero,
+            invalid: zero,
+        };
         let tellers = ["王小明".to_owned(), "王小明（二）".to_owned()];
-        let serials = Serials { printed: 5, issued: 3, unused: 2, returned: 2, outstanding: 1, valid: 2, void: 0, duplicate: 0 };
-        let page = html(&Frame::example("", ""), &tellers, &serials, &[question(&["同意", "反对", "弃权"])], &[totals]);
+        let serials = Serials {
+            printed: 5,
+            issued: 3,
+            unused: 2,
+            returned: 2,
+            outstanding: 1,
+            valid: 2,
+            void: 0,
+            duplicate: 0,
+        };
+        let page = html(
+            &Frame::example("", ""),
+            &tellers,
+            &serials,
+            &[question(&["同意", "反对", "弃权"])],
+            &[totals],
+        );
         assert!(page.contains("<tr><td>同意</td><td>2</td><td>178.56</td></tr>"));
         assert!(page.contains("是否选聘&lt;绿园&gt;物业") && !page.contains("<绿园>"));
-        assert!(page.contains("计票人 王小明（二）") && page.contains("<td>5</td><td>3</td><td>2</td>"));
+        assert!(
+            page.contains("计票人 王小明（二）") && page.contains("<td>5</td><td>3</td><td>2</td>")
+        );
     }
 }

@@ -1,5 +1,6 @@
-//! The register of deliveries (送达登记表) and the lists for door-to-door visits (上门名单), each as one HTML file for printing.
-//! Table headers repeat on each page. Both documents use portrait format, because Safari before 18.2 ignores the CSS page size.
+//! The register of deliveries (送达登记表) and the lists for door-to-door visits (上门名单), each
+//! as one HTML file for printing. Table headers repeat on each page. Both documents use portrait
+//! format, because Safari before 18.2 ignores the CSS page size.
 
 use maud::{Markup, html};
 use yepiao_assembly::list::table::label_unit;
@@ -17,12 +18,20 @@ use crate::render::print::{Document, PAGE_NUMBER_STYLE};
 pub(super) const STYLE: &str = include_str!("styles/doors.css");
 
 fn render_table(headings: &[&str], rows: impl Iterator<Item = Markup>) -> Markup {
-    html! { table { thead { tr { @for heading in headings { th { (heading) } } } } tbody { @for row in rows { tr { (row) } } } } }
+    html! {
+        table {
+            thead {
+                tr { @for heading in headings { th { (heading) } } }
+            } tbody { @for row in rows { tr { (row) } } }
+        }
+    }
 }
 
 /// Formats a time in the local time zone, like `2026-05-03 19:20`.
 fn format_time(calendar: &Calendar, at: i64) -> String {
-    let to_text = |(day, minutes): (_, i64)| format!("{day} {:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
+    let to_text = |(day, minutes): (_, i64)| {
+        format!("{day} {:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60))
+    };
     calendar.end_at(at).map(to_text).unwrap_or_default()
 }
 
@@ -53,31 +62,47 @@ const fn state_label(state: State) -> &'static str {
     }
 }
 
-/// If the slip was not delivered, returns the time from which a posted public notice counts as its delivery.
+/// If the slip was not delivered, returns the time from which a posted public notice counts as its
+/// delivery.
 fn notice_delivery_time(row: &RegisterRow) -> Option<i64> {
-    row.notice_posted_since.filter(|_| matches!(row.household.summary.state, State::NotSent | State::Waiting))
+    row.notice_posted_since
+        .filter(|_| matches!(row.household.summary.state, State::NotSent | State::Waiting))
 }
 
-/// If the voter got a paper ballot but no slip, returns when the ballot was handed over and by whom.
+/// If the voter got a paper ballot but no slip, returns when the ballot was handed over and by
+/// whom.
 fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(i64, String)> {
-    row.paper_handover.as_ref().filter(|_| !matches!(row.household.summary.state, State::HandedOver(_) | State::Sent))
+    row.paper_handover
+        .as_ref()
+        .filter(|_| !matches!(row.household.summary.state, State::HandedOver(_) | State::Sent))
 }
 
 fn delivery_method_label(row: &RegisterRow) -> &'static str {
-    // A paper ballot gets the same label as a delivered slip, because the filed register must not reveal who votes on paper.
+    // A paper ballot gets the same label as a delivered slip, because the filed register must not
+    // reveal who votes on paper.
     if paper_ballot_delivery(row).is_some() {
         return state_label(State::HandedOver(DeliveryMethod::InPerson));
     }
-    if notice_delivery_time(row).is_some() { "公告送达" } else { state_label(row.household.summary.state) }
+    if notice_delivery_time(row).is_some() {
+        "公告送达"
+    } else {
+        state_label(row.household.summary.state)
+    }
 }
 
 fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
     let visits = &row.household.visits;
-    let is_notable = |visit: &&Visit| visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused);
+    let is_notable = |visit: &&Visit| {
+        visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused)
+    };
     let describe_visit = |visit: &Visit| {
         let at = format_time(calendar, visit.row.visited_at);
         let visitor = &visit.visitor;
-        format!("{at} {visitor}：{}{}", outcome_label(visit.outcome), if visit.has_conflict { "（待核对）" } else { "" })
+        format!(
+            "{at} {visitor}：{}{}",
+            outcome_label(visit.outcome),
+            if visit.has_conflict { "（待核对）" } else { "" }
+        )
     };
     let notes = [
         (row.household.summary.state == State::NotSent, "短信没有送到"),
@@ -85,14 +110,17 @@ fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
         (row.lacks_photo, "缺送达照片"),
     ];
     let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned());
-    html! { @for remark in visits.iter().filter(is_notable).map(describe_visit).chain(notes) { div { (remark) } } }
+    html! {
+        @for remark in visits.iter().filter(is_notable).map(describe_visit).chain(notes) { div { (remark) } }
+    }
 }
 
 fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
     let RegisterRow { household: door, recipient, .. } = row;
     let voter = &door.summary;
     let paper = paper_ballot_delivery(row);
-    let is_in_person = paper.is_some() || voter.state == State::HandedOver(DeliveryMethod::InPerson);
+    let is_in_person =
+        paper.is_some() || voter.state == State::HandedOver(DeliveryMethod::InPerson);
     let delivered_at = voter
         .delivery()
         .map(|record| record.row.handed_at)
@@ -106,8 +134,14 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
         td { (voter.name) }
         td.keep { (SquareMetres(voter.area.unsigned_abs())) }
         td { "1" }
-        td.keep { (door.serial.as_deref().or(door.slip.as_ref().map(|_| "补发")).unwrap_or_default()) }
-        td.keep { (delivery_method_label(row)) @if let Some(at) = delivered_at { br; (format_time(calendar, at)) } }
+        td.keep {
+            (door.serial.as_deref().or(door.slip.as_ref().map(|_| "补发")).unwrap_or_default())
+        }
+        td.keep {
+            (delivery_method_label(row)) @if let Some(at) = delivered_at {
+                br; (format_time(calendar, at))
+            }
+        }
         td { (door.deliverer.as_deref().or(paper.map(|(_, by)| by.as_str())).unwrap_or_default()) }
         td { (name.unwrap_or_default()) @if let Some(relation) = relation { br; (relation) } }
         td {
@@ -123,17 +157,43 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
 
 /// Renders the register of deliveries as of `now`.
 pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Document {
-    const HEADINGS: [&str; 11] =
-        ["序号", "房号", "业主", "面积㎡", "票权", "通知单编号", "送达方式、时间", "送达人", "签收人、关系", "签名", "备注"];
+    const HEADINGS: [&str; 11] = [
+        "序号",
+        "房号",
+        "业主",
+        "面积㎡",
+        "票权",
+        "通知单编号",
+        "送达方式、时间",
+        "送达人",
+        "签收人、关系",
+        "签名",
+        "备注",
+    ];
     let mut methods: Vec<&str> = rows.iter().map(delivery_method_label).collect();
     methods.sort_unstable();
-    let totals = methods.chunk_by(PartialEq::eq).filter_map(|group| Some(format!("{} {} 户", group.first()?, group.len())));
+    let totals = methods
+        .chunk_by(PartialEq::eq)
+        .filter_map(|group| Some(format!("{} {} 户", group.first()?, group.len())));
     let body = html! {
-        p { "截至 " (format_time(&frame.calendar, now)) "，共 " (rows.len()) " 户：" (totals.collect::<Vec<_>>().join("，")) "。" }
-        (render_table(&HEADINGS, rows.iter().map(|line| render_register_row(&frame.calendar, line))))
+        p {
+            "截至 " (format_time(&frame.calendar, now)) "，共 " (rows.len()) " 户：" (
+                totals.collect::<Vec<_>>().join("，")
+            ) "。"
+        }
+        (render_table(
+            &HEADINGS,
+            rows.iter().map(|line| render_register_row(&frame.calendar, line))
+        ))
     };
     let signers = ["制表人", "核对人"].map(str::to_owned);
-    let sheet = Sheet { class: "doors register", title: "表决票送达登记表", body, signers: &signers, ..Sheet::default() };
+    let sheet = Sheet {
+        class: "doors register",
+        title: "表决票送达登记表",
+        body,
+        signers: &signers,
+        ..Sheet::default()
+    };
     Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, STYLE], frame.render(&sheet))
 }
 
@@ -143,8 +203,13 @@ fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
         td { (household.summary.name) }
         td {
             (state_label(household.summary.state))
-            @if let Some(last) = household.visits.last().filter(|visit| visit.row.slip_id.is_none()) {
-                "，" (outcome_label(last.outcome)) br; (format_time(calendar, last.row.come_back_at.unwrap_or(last.row.visited_at)))
+            @if let Some(last) = household.visits.last().filter(
+                |visit| visit.row.slip_id.is_none()
+            ) {
+                "，" (outcome_label(last.outcome)) br; (format_time(
+                    calendar,
+                    last.row.come_back_at.unwrap_or(last.row.visited_at)
+                ))
             }
         }
         td { "□本人 □家人 □信箱 □无人" br; "□拒收 □要纸质选票 □要帮忙" }
@@ -163,11 +228,24 @@ pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
     let frame = frame.clone().without_seal();
     let render_sheet = |households: &[Household]| {
         let body = html! {
-            p { b { (households.first().map(stair_label).unwrap_or_default()) } "　共 " (households.len()) " 户　送达人：＿＿＿＿＿＿" }
-            (render_table(&HEADINGS, households.iter().map(|household| render_list_row(&frame.calendar, household))))
+            p {
+                b {
+                    (households.first().map(stair_label).unwrap_or_default())
+                } "　共 " (households.len()) " 户　送达人：＿＿＿＿＿＿"
+            }
+            (render_table(
+                &HEADINGS,
+                households.iter().map(|household| render_list_row(&frame.calendar, household))
+            ))
         };
-        frame.render(&Sheet { class: "doors round", title: "上门名单", body, ..Sheet::default() })
+        frame.render(&Sheet {
+            class: "doors round", title: "上门名单", body, ..Sheet::default()
+        })
     };
-    let pages = html! { @for stair in households.chunk_by(|a, b| stair_label(a) == stair_label(b)) { (render_sheet(stair)) } };
+    let pages = html! {
+        @for stair in households.chunk_by(
+            |a, b| stair_label(a) == stair_label(b)
+        ) { (render_sheet(stair)) }
+    };
     Document::new(&frame.letterhead, "上门名单", &[STYLE], pages)
 }

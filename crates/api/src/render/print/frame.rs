@@ -1,5 +1,6 @@
-//! The frame of every sheet. Its head has the issuer in red, the mark of a demo or a rehearsal, and the title. Its foot has a QR
-//! code or lines to sign on, the issuer and the date with a place for the seal, and the digests.
+//! The frame of every sheet. Its head has the issuer in red, the mark of a demo or a rehearsal, and
+//! the title. Its foot has a QR code or lines to sign on, the issuer and the date with a place for
+//! the seal, and the digests.
 
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
@@ -22,7 +23,8 @@ pub(super) const STYLE: &str = include_str!("styles/frame.css");
 /// Maximum length, in characters, of an issuer's name that is printed in the large font.
 const LARGE_FONT_MAX_ISSUER_LEN: usize = 17;
 
-/// The top of the frame. Ballots and slips have only this part of it, because they are cut and folded.
+/// The top of the frame. Ballots and slips have only this part of it, because they are cut and
+/// folded.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Letterhead {
     /// The issuing body, with its mark 代录.
@@ -35,13 +37,16 @@ impl Letterhead {
     pub(super) fn render(&self) -> Markup {
         html! {
             div.letterhead {
-                p.issuer.long[self.issuer.chars().count() > LARGE_FONT_MAX_ISSUER_LEN] { (self.issuer) }
+                p.issuer.long[
+                    self.issuer.chars().count() > LARGE_FONT_MAX_ISSUER_LEN
+                ] { (self.issuer) }
                 p.rule { @if !self.trial_mark.is_empty() { b { (self.trial_mark) } } }
             }
         }
     }
 
-    /// Repeats the mark in the margin of each page, since a long table has its head only on the first.
+    /// Repeats the mark in the margin of each page, since a long table has its head only on the
+    /// first.
     pub(super) fn build_margin_style(&self) -> String {
         match self.trial_mark.as_str() {
             "" => String::new(),
@@ -92,7 +97,12 @@ pub(super) struct Sheet<'s> {
 }
 
 const fn build_calendar(utc_offset_minutes: i32) -> Calendar {
-    Calendar { utc_offset_minutes, years: Vec::new(), holidays: Vec::new(), working_weekends: Vec::new() }
+    Calendar {
+        utc_offset_minutes,
+        years: Vec::new(),
+        holidays: Vec::new(),
+        working_weekends: Vec::new(),
+    }
 }
 
 /// A rehearsal has its mark in every name. The letterhead shows it once.
@@ -103,7 +113,11 @@ pub(super) fn strip_rehearsal_mark(text: &str) -> String {
 impl Frame {
     /// The frame of a sheet that `issuer` stamps, dated `at`.
     pub(super) fn new(service: &Service, community: &Community, issuer: &str, at: Millis) -> Self {
-        let trial_mark = service.title_for_print(if community.rehearsal_of.is_some() { REHEARSAL_MARK } else { "" });
+        let trial_mark = service.title_for_print(if community.rehearsal_of.is_some() {
+            REHEARSAL_MARK
+        } else {
+            ""
+        });
         let calendar = build_calendar(communities::utc_offset(&community.time_zone));
         Self {
             letterhead: Letterhead { issuer: strip_rehearsal_mark(issuer), trial_mark },
@@ -116,14 +130,24 @@ impl Frame {
     }
 
     /// The frame of a sheet that one of the estate's bodies issues outside a poll.
-    pub fn for_estate(service: &Service, community: &Community, body: Convener, at: Millis) -> Self {
+    pub fn for_estate(
+        service: &Service,
+        community: &Community,
+        body: Convener,
+        at: Millis,
+    ) -> Self {
         Self::new(service, community, &body.signature(&community.name), at)
     }
 
     /// The frame of a poll's sheet, from its convener and with today's date.
     pub fn for_poll(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Self, Error> {
-        let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
-        let issuer = format!("{}{}", poll.origin.convener.signature(&community.name), Enterer::remark(poll.relayed_by()));
+        let community =
+            community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
+        let issuer = format!(
+            "{}{}",
+            poll.origin.convener.signature(&community.name),
+            Enterer::remark(poll.relayed_by())
+        );
         let calendar = build_calendar(poll.rules.rules().calendar.value.utc_offset_minutes);
         let frame = Self { calendar, ..Self::new(service, &community, &issuer, ctx.now) };
         Ok(frame.with_subject(&heading(&community.name, &poll.title_with_extent())))
@@ -150,7 +174,9 @@ impl Frame {
 
     pub(super) fn render(&self, sheet: &Sheet<'_>) -> Markup {
         let signature_lines = html! {
-            @if !sheet.signers.is_empty() { div.sign { @for signer in sheet.signers { p { (signer) "\n　　年　　月　　日" } } } }
+            @if !sheet.signers.is_empty() {
+                div.sign { @for signer in sheet.signers { p { (signer) "\n　　年　　月　　日" } } }
+            }
         };
         // Two people have room to sign beside the seal, unless a QR code stands there.
         let signs_beside_seal = self.qr.is_none() && sheet.signers.len() <= 2;
@@ -172,7 +198,9 @@ impl Frame {
                             (signature)
                         }
                     }
-                    @if !sheet.imprint.is_empty() { p.imprint { @for text in &sheet.imprint { span { (text) } } } }
+                    @if !sheet.imprint.is_empty() {
+                        p.imprint { @for text in &sheet.imprint { span { (text) } } }
+                    }
                 }
             }
         }
@@ -180,7 +208,8 @@ impl Frame {
 
     fn render_signature(&self) -> Option<Markup> {
         let issuer = self.letterhead.issuer.as_str();
-        let (body, relay_mark) = Enterer::split_remark(issuer).map_or((issuer, None), |(body, mark)| (body, Some(mark)));
+        let (body, relay_mark) =
+            Enterer::split_remark(issuer).map_or((issuer, None), |(body, mark)| (body, Some(mark)));
         let (class, after_date, after_mark) = match self.closing {
             Closing::Seal => ("signed sealed", "", ""),
             Closing::Copy => ("signed", "", "，以原件为准"),
@@ -200,11 +229,17 @@ impl Frame {
     #[cfg(test)]
     pub(super) fn example(fragment: &str, caption: &'static str) -> Self {
         Self {
-            letterhead: Letterhead { issuer: "湖光小区业主大会筹备组".into(), trial_mark: String::new() },
+            letterhead: Letterhead {
+                issuer: "湖光小区业主大会筹备组".into(),
+                trial_mark: String::new(),
+            },
             subject: "湖光小区首次业主大会".into(),
             date: "2027年4月20日".into(),
             closing: Closing::Seal,
-            qr: Some(QrLink { link: format!("https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR{fragment}"), caption }),
+            qr: Some(QrLink {
+                link: format!("https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR{fragment}"),
+                caption,
+            }),
             calendar: build_calendar(480),
         }
     }

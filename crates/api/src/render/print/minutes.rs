@@ -13,7 +13,12 @@ use crate::render::workbook::Cell;
 use crate::state::service::Service;
 
 /// Takes nothing from the term, so that a reprint says what the members signed.
-pub fn render_minutes(service: &Service, estate: &Community, meeting: &Meeting, minutes: &Minutes) -> Document {
+pub fn render_minutes(
+    service: &Service,
+    estate: &Community,
+    meeting: &Meeting,
+    minutes: &Minutes,
+) -> Document {
     let mut sheet = Report::new("业主委员会会议记录");
     let plan = &meeting.plan;
     let posted = meeting.called_on.map_or_else(|| "会前没有在小区主页上公告".to_owned(), spoken);
@@ -47,17 +52,34 @@ pub fn render_minutes(service: &Service, estate: &Community, meeting: &Meeting, 
     sheet.add_heading("三、出席委员签字");
     let to_row = |member: &Attendee| {
         let absence = if member.left_on.is_some() { "已离任" } else { "缺席" };
-        let (attendance, signature) =
-            if member.is_present { ("出席", Cell::Empty) } else { (absence, Cell::text("不签字")) };
-        vec![Cell::text(&member.name), Cell::text(&member.office), Cell::text(attendance), signature]
+        let (attendance, signature) = if member.is_present {
+            ("出席", Cell::Empty)
+        } else {
+            (absence, Cell::text("不签字"))
+        };
+        vec![
+            Cell::text(&member.name),
+            Cell::text(&member.office),
+            Cell::text(attendance),
+            signature,
+        ]
     };
-    sheet.add_table(&["姓名", "职务", "到会", "本人签字（确认以上记录属实）"], minutes.members.iter().map(to_row).collect());
+    sheet.add_table(
+        &["姓名", "职务", "到会", "本人签字（确认以上记录属实）"],
+        minutes.members.iter().map(to_row).collect(),
+    );
     let signing = "只由出席会议的委员本人签字，不能由别人代签。".to_owned();
-    let agreed_in_absence =
-        |member: &Attendee| !member.is_present && minutes.resolutions.iter().any(|one| one.agreed.contains(&member.id));
-    let papers =
-        minutes.members.iter().any(agreed_in_absence).then(|| "没有到会的委员的书面意见或者委托书，附在本记录后面。".to_owned());
-    sheet.add_notes([signing].into_iter().chain(papers).chain([words::LIMIT_OF_POWERS.to_owned()]).collect());
+    let agreed_in_absence = |member: &Attendee| {
+        !member.is_present && minutes.resolutions.iter().any(|one| one.agreed.contains(&member.id))
+    };
+    let papers = minutes
+        .members
+        .iter()
+        .any(agreed_in_absence)
+        .then(|| "没有到会的委员的书面意见或者委托书，附在本记录后面。".to_owned());
+    sheet.add_notes(
+        [signing].into_iter().chain(papers).chain([words::LIMIT_OF_POWERS.to_owned()]).collect(),
+    );
     let frame = Frame::for_estate(service, estate, Convener::OwnersCommittee, 0);
     sheet.to_document(&Frame { date: spoken(meeting.day), ..frame })
 }

@@ -1,5 +1,6 @@
-//! Everything that is printed, as HTML for A4. The templates escape all text. Sheets are in Chinese. They are often photocopied
-//! badly, so they have no large filled areas and never rely on colour alone.
+//! Everything that is printed, as HTML for A4. The templates escape all text. Sheets are in
+//! Chinese. They are often photocopied badly, so they have no large filled areas and never rely on
+//! colour alone.
 //!
 //! | module | sheets |
 //! |---|---|
@@ -22,7 +23,8 @@
 //! | [`pictures`] | scans and photos in the printable version of the filing bundle |
 //! | [`report`] | paragraphs and tables: blank forms, and the sheets that are filed |
 //!
-//! All documents except slips have the same margins. Each style is scoped by its own CSS class, so they can share a file.
+//! All documents except slips have the same margins. Each style is scoped by its own CSS class, so
+//! they can share a file.
 
 pub mod annex_list;
 pub mod annexes;
@@ -55,12 +57,13 @@ use crate::render::print::frame::Letterhead;
 use crate::render::qr;
 
 const BASE_STYLE: &str = include_str!("styles/base.css");
-const PAGE_NUMBER_STYLE: &str =
-    "@page{@bottom-center{content:'第 ' counter(page) ' 页，共 ' counter(pages) ' 页';font-size:8pt}}";
-/// Number of hex digits in a printed digest. With only 16, the author of a text could find a collision.
+const PAGE_NUMBER_STYLE: &str = "@page{@bottom-center{content:'第 ' counter(page) ' 页，共 ' counter(pages) ' 页';font-size:8pt}}";
+/// Number of hex digits in a printed digest. With only 16, the author of a text could find a
+/// collision.
 const DIGEST_DIGITS: usize = 32;
 
-/// The only script in printable pages. It makes the print button visible, so the button is hidden if scripts cannot run.
+/// The only script in printable pages. It makes the print button visible, so the button is hidden
+/// if scripts cannot run.
 const PRINT_SCRIPT: &str = "var button=document.getElementById('print');button.hidden=false;button.onclick=function(){print()}";
 
 /// The closing tags of a file.
@@ -84,13 +87,14 @@ impl Document {
         [&render_file_start(&self.title, &self.style), &self.body.0, FILE_END].concat()
     }
 
-    /// Returns the HTML file with a working print button, and its content security policy. The policy allows only the file's
-    /// style, the button's script, and pictures from this service.
+    /// Returns the HTML file with a working print button, and its content security policy. The
+    /// policy allows only the file's style, the button's script, and pictures from this service.
     pub fn to_html_with_policy(&self) -> (String, String) {
-        let [style, script] = [self.style.as_str(), PRINT_SCRIPT].map(|text| STANDARD.encode(digest(&SHA256, text.as_bytes())));
+        let [style, script] = [self.style.as_str(), PRINT_SCRIPT]
+            .map(|text| STANDARD.encode(digest(&SHA256, text.as_bytes())));
         let policy = format!(
-            "default-src 'none'; style-src 'sha256-{style}'; script-src 'sha256-{script}'; img-src 'self'; \
-             frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
+            "default-src 'none'; style-src 'sha256-{style}'; script-src 'sha256-{script}'; \
+             img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
         );
         let start = render_file_start(&self.title, &self.style);
         (format!("{start}{}<script>{PRINT_SCRIPT}</script>{FILE_END}", self.body.0), policy)
@@ -101,7 +105,8 @@ fn join_styles(letterhead: &Letterhead, styles: &[&str]) -> String {
     [BASE_STYLE, frame::STYLE, &styles.concat(), &letterhead.build_margin_style()].concat()
 }
 
-/// Renders the start of an HTML file, up to `<body>`. The body is left out because it may be too large to hold in memory.
+/// Renders the start of an HTML file, up to `<body>`. The body is left out because it may be too
+/// large to hold in memory.
 fn render_file_start(title: &str, style: &str) -> String {
     let head = html! {
         head {
@@ -117,7 +122,15 @@ fn render_file_start(title: &str, style: &str) -> String {
 /// The start of an HTML file with all styles, so that it can contain the body of any [`Document`].
 pub fn combined_file_start(letterhead: &Letterhead, title: &str) -> String {
     let ballot_style = ballots::style();
-    let styles = [PAGE_NUMBER_STYLE, report::STYLE, doors::STYLE, notice::STYLE, annexes::STYLE, pictures::STYLE, &ballot_style];
+    let styles = [
+        PAGE_NUMBER_STYLE,
+        report::STYLE,
+        doors::STYLE,
+        notice::STYLE,
+        annexes::STYLE,
+        pictures::STYLE,
+        &ballot_style,
+    ];
     render_file_start(title, &join_styles(letterhead, &styles))
 }
 
@@ -142,7 +155,9 @@ pub struct QrLink {
 
 impl QrLink {
     fn render(&self) -> Markup {
-        html! { @if let Some(code) = render_qr(&self.link) { div.scan { (code) p { (self.caption) } } } }
+        html! {
+            @if let Some(code) = render_qr(&self.link) { div.scan { (code) p { (self.caption) } } }
+        }
     }
 }
 
@@ -164,14 +179,22 @@ mod tests {
 
     #[test]
     fn a_title_stays_text_and_the_policy_names_the_style_alone() {
-        let document = Document::new(&Letterhead::default(), "</title><b>", &[PAGE_NUMBER_STYLE], html! {});
+        let document =
+            Document::new(&Letterhead::default(), "</title><b>", &[PAGE_NUMBER_STYLE], html! {});
         assert!(document.to_html().contains("<title>&lt;/title&gt;&lt;b&gt;</title>"));
         let (_, policy) = document.to_html_with_policy();
-        assert!(policy.starts_with("default-src 'none'; style-src 'sha256-") && !policy.contains("unsafe"), "{policy}");
+        assert!(
+            policy.starts_with("default-src 'none'; style-src 'sha256-")
+                && !policy.contains("unsafe"),
+            "{policy}"
+        );
     }
 
     #[test]
     fn half_of_a_digest_is_printed() {
-        assert_eq!(shorten_digest(&"0123456789abcdef".repeat(4)), "01234567 89abcdef 01234567 89abcdef");
+        assert_eq!(
+            shorten_digest(&"0123456789abcdef".repeat(4)),
+            "01234567 89abcdef 01234567 89abcdef"
+        );
     }
 }

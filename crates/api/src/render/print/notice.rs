@@ -1,28 +1,35 @@
-//! Prints a notice like an official document (公文): the issuer in red, numbered headings, 特此公告, and the seal over the date.
+//! Prints a notice like an official document (公文): the issuer in red, numbered headings,
+//! 特此公告, and the seal over the date.
 //!
-//! Headings and fixed phrases are added when printing and are not part of the frozen bytes. The web pages use the same layout
-//! rules (`src/web/src/base/notice.ts`), and `tests/data/printed/notice_lines.json` checks that both produce the same lines.
+//! Headings and fixed phrases are added when printing and are not part of the frozen bytes. The web
+//! pages use the same layout rules (`src/web/src/base/notice.ts`), and
+//! `tests/data/printed/notice_lines.json` checks that both produce the same lines.
 
 use maud::{Markup, html};
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_assembly::relay::Enterer;
 
 use crate::render::print::frame::{Closing, Frame, Sheet};
-use crate::render::print::{Document, PAGE_NUMBER_STYLE, annexes, ballots, format_ordinal, shorten_digest};
+use crate::render::print::{
+    Document, PAGE_NUMBER_STYLE, annexes, ballots, format_ordinal, shorten_digest,
+};
 
 pub(super) const STYLE: &str = include_str!("styles/notice.css");
 
-/// Font sizes in points, from the preferred size to the smallest that is readable on a notice board.
+/// Font sizes in points, from the preferred size to the smallest that is readable on a notice
+/// board.
 const FONT_SIZES: [usize; 6] = [16, 15, 14, 13, 12, 11];
 /// Font size for a text that does not fit on one page.
 const MULTI_PAGE_FONT_SIZE: usize = 14;
-/// The size of a typographic point, and the width and height of the printable area, all in micrometres.
+/// The size of a typographic point, and the width and height of the printable area, all in
+/// micrometres.
 const POINT_UM: usize = 353;
 const WIDTH_UM: usize = 180_000;
 const HEIGHT_UM: usize = 275_000;
 /// Height of the signature block, the digest footer, and the space around issuer and title.
 const FIXED_HEIGHT_UM: usize = 56_000;
-/// By so much a QR code that holds a checkpoint is larger. At the usual size, its modules would not survive a photocopy.
+/// By so much a QR code that holds a checkpoint is larger. At the usual size, its modules would not
+/// survive a photocopy.
 const CHECKPOINT_HEIGHT_UM: usize = 14_000;
 /// The height of a line of digests. It holds two.
 const IMPRINT_LINE_UM: usize = 4_000;
@@ -41,7 +48,8 @@ pub struct NoticePage<'n> {
     pub fingerprint: &'n str,
     /// The link of the QR code, if it holds the board's checkpoint.
     pub(crate) check_link: Option<&'n str>,
-    /// Gives the QR code and the mark of a demo or a rehearsal. Issuer and date are those of the text.
+    /// Gives the QR code and the mark of a demo or a rehearsal. Issuer and date are those of the
+    /// text.
     pub frame: &'n Frame,
     /// The service's origin URL.
     pub origin: &'n str,
@@ -51,7 +59,11 @@ pub struct NoticePage<'n> {
 
 /// A paragraph between title and signature.
 #[derive(Debug)]
-#[cfg_attr(test, derive(serde::Serialize), serde(tag = "role", content = "text", rename_all = "snake_case"))]
+#[cfg_attr(
+    test,
+    derive(serde::Serialize),
+    serde(tag = "role", content = "text", rename_all = "snake_case")
+)]
 pub(super) enum Line {
     Salutation(String),
     Heading(String),
@@ -83,7 +95,10 @@ const fn part_heading(kind: Kind, part: Part) -> Option<&'static str> {
 
 fn build_lines(notice: &Notice) -> Vec<Line> {
     let split_lines = |text: &str| -> Vec<Line> {
-        text.split('\n').filter(|line| !line.trim().is_empty()).map(|line| Line::Text(line.trim().to_owned())).collect()
+        text.split('\n')
+            .filter(|line| !line.trim().is_empty())
+            .map(|line| Line::Text(line.trim().to_owned()))
+            .collect()
     };
     let mut lines = Vec::new();
     let mut heading_count = 0_usize;
@@ -96,7 +111,8 @@ fn build_lines(notice: &Notice) -> Vec<Line> {
         match part.part {
             Part::Title | Part::Annexes | Part::Signature | Part::Date => {}
             Part::Salutation => lines.push(Line::Salutation(text.to_owned())),
-            // If the text only names a law, turn it into a sentence. A complete sentence is left unchanged.
+            // If the text only names a law, turn it into a sentence. A complete sentence is left
+            // unchanged.
             Part::LegalBasis if text.starts_with('《') && !text.ends_with(['。', '：']) => {
                 lines.extend(split_lines(&format!("根据{text}的规定，现将有关事项公告如下：")));
             }
@@ -113,20 +129,31 @@ fn build_lines(notice: &Notice) -> Vec<Line> {
     lines
 }
 
-/// The maximum number of lines that a text needs. Allows for lines that wrap one character early to avoid a leading comma.
+/// The maximum number of lines that a text needs. Allows for lines that wrap one character early to
+/// avoid a leading comma.
 fn count_lines(text: &str, points: usize, indent: usize) -> usize {
-    let chars_per_line = WIDTH_UM.checked_div(points.saturating_mul(POINT_UM)).unwrap_or(1).saturating_sub(1).max(1);
-    let width_tenths =
-        text.chars().fold(indent.saturating_mul(10), |sum, c| sum.saturating_add(if c.is_ascii() { 6 } else { 10 }));
+    let chars_per_line =
+        WIDTH_UM.checked_div(points.saturating_mul(POINT_UM)).unwrap_or(1).saturating_sub(1).max(1);
+    let width_tenths = text.chars().fold(indent.saturating_mul(10), |sum, c| {
+        sum.saturating_add(if c.is_ascii() { 6 } else { 10 })
+    });
     width_tenths.div_ceil(chars_per_line.saturating_mul(10)).max(1)
 }
 
-/// Returns the largest font size at which the text fits on one page, when `used_height` is already taken.
+/// Returns the largest font size at which the text fits on one page, when `used_height` is already
+/// taken.
 pub(super) fn choose_font_size(lines: &[Line], used_height: usize) -> usize {
     let fits_on_page = |points: &usize| {
-        let count = |(Line::Salutation(text) | Line::Heading(text) | Line::Text(text)): &Line| count_lines(text, *points, 2);
+        let count = |(Line::Salutation(text) | Line::Heading(text) | Line::Text(text)): &Line| {
+            count_lines(text, *points, 2)
+        };
         let line_height = points.saturating_mul(POINT_UM).saturating_mul(3).div_ceil(2);
-        lines.iter().map(count).fold(0, usize::saturating_add).saturating_mul(line_height).saturating_add(used_height)
+        lines
+            .iter()
+            .map(count)
+            .fold(0, usize::saturating_add)
+            .saturating_mul(line_height)
+            .saturating_add(used_height)
             <= HEIGHT_UM
     };
     FONT_SIZES.into_iter().find(fits_on_page).unwrap_or(MULTI_PAGE_FONT_SIZE)
@@ -138,7 +165,9 @@ fn render_with_nowrap_numbers(text: &str) -> Markup {
     let characters: Vec<char> = text.chars().collect();
     html! {
         @for run in characters.chunk_by(|a, b| is_phone_char(a) == is_phone_char(b)) {
-            @if run.contains(&'-') && run.len() <= 20 { span.keep { (String::from_iter(run)) } } @else { (String::from_iter(run)) }
+            @if run.contains(&'-') && run.len() <= 20 {
+                span.keep { (String::from_iter(run)) }
+            } @else { (String::from_iter(run)) }
         }
     }
 }
@@ -168,13 +197,19 @@ impl NoticePage<'_> {
             (self.render())
             (annex_pages)
         };
-        Document::new(&self.frame.letterhead, &self.title, &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, &ballots::style()], body)
+        Document::new(
+            &self.frame.letterhead,
+            &self.title,
+            &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE, &ballots::style()],
+            body,
+        )
     }
 
     fn render(&self) -> Markup {
         let issuer = part_text(self.text, Part::Signature);
         let lines = build_lines(self.text);
-        let warning_count = self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
+        let warning_count =
+            self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
         let imprint = self.list_digests();
         let has_checkpoint = self.check_link.is_some();
         let extra_heights = [
@@ -184,17 +219,23 @@ impl NoticePage<'_> {
             (usize::from(has_checkpoint), CHECKPOINT_HEIGHT_UM),
             (imprint.len().div_ceil(2).saturating_sub(1), IMPRINT_LINE_UM),
         ];
-        let used_height = extra_heights
-            .into_iter()
-            .fold(FIXED_HEIGHT_UM, |sum, (count, height)| sum.saturating_add(count.saturating_mul(height)));
+        let used_height =
+            extra_heights.into_iter().fold(FIXED_HEIGHT_UM, |sum, (count, height)| {
+                sum.saturating_add(count.saturating_mul(height))
+            });
         let mut split_index = lines.len().saturating_sub(LINES_KEPT_WITH_SIGNATURE);
-        if let Some(previous) =
-            split_index.checked_sub(1).filter(|previous| matches!(lines.get(*previous), Some(Line::Heading(_))))
+        if let Some(previous) = split_index
+            .checked_sub(1)
+            .filter(|previous| matches!(lines.get(*previous), Some(Line::Heading(_))))
         {
             split_index = previous;
         }
         let (first, last) = lines.split_at(split_index);
-        let mut frame = self.frame.clone().with_subject("").with_signature(issuer, part_text(self.text, Part::Date));
+        let mut frame = self
+            .frame
+            .clone()
+            .with_subject("")
+            .with_signature(issuer, part_text(self.text, Part::Date));
         // A poll's convener stamps its notices, whoever typed them.
         if Enterer::split_remark(issuer).is_some() && self.text.poll.is_empty() {
             frame.closing = Closing::Copy;
@@ -202,12 +243,20 @@ impl NoticePage<'_> {
         let body = html! {
             @if self.digest.is_none() { p.marked { "草稿，还没有定稿，不能张贴。" } }
             @for correction in self.corrected_by {
-                p.marked { "这份公告已有更正：" a href={ (self.origin) "/api/v1/public/notices/" (correction) "/print" } { (shorten_digest(correction)) } }
+                p.marked {
+                    "这份公告已有更正：" a href={
+                        (self.origin) "/api/v1/public/notices/" (correction) "/print"
+                    } { (shorten_digest(correction)) }
+                }
             }
             (render_lines(first))
         };
         frame.render(&Sheet {
-            class: &format!("notice pt{}{}", choose_font_size(&lines, used_height), if has_checkpoint { " checked" } else { "" }),
+            class: &format!(
+                "notice pt{}{}",
+                choose_font_size(&lines, used_height),
+                if has_checkpoint { " checked" } else { "" }
+            ),
             title: &self.title,
             body,
             ending: render_lines(last),
@@ -224,10 +273,15 @@ impl NoticePage<'_> {
             Kind::Result => "结果",
             _ => "文件",
         };
-        // The frozen text of notices from earlier releases calls these digests 防改码, and that text cannot be changed.
+        // The frozen text of notices from earlier releases calls these digests 防改码, and that
+        // text cannot be changed.
         let uses_old_term = self.text.parts.iter().any(|part| part.text.contains("下方的防改码"));
         let own = self.digest.map(|digest| format!("公告校验码 {}", shorten_digest(digest)));
-        let named = self.text.names.iter().map(|name| format!("{label}校验码 {}", shorten_digest(&name.to_string())));
+        let named = self
+            .text
+            .names
+            .iter()
+            .map(|name| format!("{label}校验码 {}", shorten_digest(&name.to_string())));
         let old_term = uses_old_term.then(|| "（即正文所说的防改码）".to_owned());
         own.into_iter().chain(named).chain(old_term).chain([self.fingerprint.to_owned()]).collect()
     }
@@ -251,16 +305,31 @@ mod tests {
             Part::Date => "2027年4月20日".into(),
             _ => format!("{}，电话 0431-88880000。", part.names()[0]),
         };
-        let parts = kind.parts().into_iter().map(|part| PartText { part, text: text(part) }).collect();
-        Notice { version: 1, poll: "p".into(), kind, window: None, parts, names: vec![Digest::of(b"named")], corrects: None }
+        let parts =
+            kind.parts().into_iter().map(|part| PartText { part, text: text(part) }).collect();
+        Notice {
+            version: 1,
+            poll: "p".into(),
+            kind,
+            window: None,
+            parts,
+            names: vec![Digest::of(b"named")],
+            corrects: None,
+        }
     }
 
     #[test]
     fn every_kind_has_the_lines_that_the_pages_show() {
-        let mut all: Vec<Notice> = Kind::ALL.map(|kind| notice(kind, "第一段。\n\n　　第二段。")).into();
+        let mut all: Vec<Notice> =
+            Kind::ALL.map(|kind| notice(kind, "第一段。\n\n　　第二段。")).into();
         all.push(notice(Kind::Reminder, "请投票，特此通知。"));
         let write = |notice: &Notice| {
-            serde_json::json!({ "kind": notice.kind, "parts": notice.parts, "lines": build_lines(notice) }).to_string()
+            serde_json::json!({
+                "kind": notice.kind,
+                "parts": notice.parts,
+                "lines": build_lines(notice)
+            })
+            .to_string()
         };
         snapshot::assert_snapshot(
             "notice_lines.json",
@@ -276,7 +345,8 @@ mod tests {
         let draw = |paragraphs: usize| {
             let text = notice(
                 Kind::Meeting,
-                &"是否把<中央>绿地改建为停车位，占用绿地约600平方米，新增停车位24个，费用从公共收益中列支。\n".repeat(paragraphs),
+                &"是否把<中央>绿地改建为停车位，占用绿地约600平方米，新增停车位24个，费用从公共收益中列支。\n"
+                    .repeat(paragraphs),
             );
             let title = part_text(&text, Part::Title).to_owned();
             let page = NoticePage {
@@ -293,10 +363,19 @@ mod tests {
             page.render()
         };
         let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } };
-        assert!(!body.0.contains("<中央>") && body.0.contains("<span class=\"keep\">0431-88880000</span>"));
+        assert!(
+            !body.0.contains("<中央>")
+                && body.0.contains("<span class=\"keep\">0431-88880000</span>")
+        );
         snapshot::assert_snapshot(
             "notices.html",
-            &Document::new(&frame.letterhead, "公告", &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE], body).to_html(),
+            &Document::new(
+                &frame.letterhead,
+                "公告",
+                &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE],
+                body,
+            )
+            .to_html(),
         );
     }
 }

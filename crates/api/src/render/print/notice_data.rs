@@ -1,4 +1,5 @@
-//! Collects the data for printing a notice or a result poster, and chooses the target of its QR code.
+//! Collects the data for printing a notice or a result poster, and chooses the target of its QR
+//! code.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -19,7 +20,8 @@ use crate::render::print::poster::Poster;
 use crate::render::print::{Document, QrLink, annex_list, ballots, heading, shares};
 use crate::state::service::Service;
 
-/// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
+/// Returns the QR code's link and caption. The link opens the part of the public page where owners
+/// can respond to the notice.
 fn qr_target(page: &str, kind: Kind) -> QrLink {
     let (fragment, caption) = match kind {
         Kind::Roll => ("#/roll", "扫码查自己家\n登记、提异议"),
@@ -37,13 +39,19 @@ fn public_page_url(service: &Service, poll: &Poll) -> String {
     format!("{}/p/{}", service.web_origin(), poll.row.id)
 }
 
-/// Loads the candidates' photos. Copies for the filing office embed the images, because they are read offline.
+/// Loads the candidates' photos. Copies for the filing office embed the images, because they are
+/// read offline.
 fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<PhotoUrls, Error> {
     let mut photos = PhotoUrls::new();
     if polls::hides_candidate_details(ctx, poll)? {
         return Ok(photos);
     }
-    for digest in poll.election().into_iter().flat_map(|election| &election.candidates).filter_map(|candidate| candidate.photo) {
+    for digest in poll
+        .election()
+        .into_iter()
+        .flat_map(|election| &election.candidates)
+        .filter_map(|candidate| candidate.photo)
+    {
         let id = &poll.row.id;
         let digest = digest.to_string();
         let source = if reader == Audience::Office {
@@ -59,7 +67,8 @@ fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<P
     Ok(photos)
 }
 
-/// Renders a notice for printing, with the annexes that `reader` may see. No annexes if `reader` is `None`.
+/// Renders a notice for printing, with the annexes that `reader` may see. No annexes if `reader` is
+/// `None`.
 pub fn render_notice(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -72,18 +81,23 @@ pub fn render_notice(
     let page = public_page_url(service, poll);
     let public_link = poll.row.public_since.map(|_| page.as_str());
     let qr_link = match (public_link, digest) {
-        // The poll has no public page until the roll is published. Link to the notice instead; it will link to that page later.
-        (None, Some(digest)) => {
-            QrLink { link: format!("{origin}/api/v1/public/notices/{digest}/print"), caption: "扫码看公告原文" }
-        }
+        // The poll has no public page until the roll is published. Link to the notice instead; it
+        // will link to that page later.
+        (None, Some(digest)) => QrLink {
+            link: format!("{origin}/api/v1/public/notices/{digest}/print"),
+            caption: "扫码看公告原文",
+        },
         _ => qr_target(&page, notice.text.kind),
     };
     let frame = Frame::for_poll(ctx, service, poll)?.with_qr(qr_link);
     let text = notice.to_marked_text(ctx)?;
     // The annexes are signed like their notice, because each hangs on the board by itself.
-    let frame = frame.with_signature(part_text(&text, Part::Signature), part_text(&text, Part::Date));
-    let annexes =
-        reader.map(|reader| render_annexes(ctx, service, poll, notice, reader, &frame)).transpose()?.unwrap_or_default();
+    let frame =
+        frame.with_signature(part_text(&text, Part::Signature), part_text(&text, Part::Date));
+    let annexes = reader
+        .map(|reader| render_annexes(ctx, service, poll, notice, reader, &frame))
+        .transpose()?
+        .unwrap_or_default();
     let notice_page = NoticePage {
         text: &text,
         title: part_text(&text, Part::Title).to_owned(),
@@ -107,35 +121,58 @@ fn render_annexes(
     frame: &Frame,
 ) -> Result<Markup, Error> {
     let package = polls::package(ctx, poll)?;
-    let frame = &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
+    let frame =
+        &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
     let listed = notices::list_annexes(ctx, poll, notice, reader)?;
     let mut pages = Vec::new();
     // The notice still names its annex, so an owner would look for it.
-    if listed.is_empty() && reader == Audience::Public && matches!(notice.text.kind, Kind::Roll | Kind::Candidates) {
+    if listed.is_empty()
+        && reader == Audience::Public
+        && matches!(notice.text.kind, Kind::Roll | Kind::Candidates)
+    {
         let text = "附件里有个人信息。公示的时间过了，或者已经公布了新的版本，网上就不再显示。要查看的，请联系公告上写的受理人。";
-        return Ok(annexes::render_texts(frame, "附件", &[("附件已经不在网上".to_owned(), text.to_owned())]));
+        return Ok(annexes::render_texts(
+            frame,
+            "附件",
+            &[("附件已经不在网上".to_owned(), text.to_owned())],
+        ));
     }
     for annex in listed {
         pages.push(match annex {
-            Annex::Roll(voters, digest) => annexes::render_roll(frame, &voters, digest, &poll.extent),
+            Annex::Roll(voters, digest) => {
+                annexes::render_roll(frame, &voters, digest, &poll.extent)
+            }
             Annex::Shares(table) => shares::render_shares(frame, &table),
             Annex::Drafts(texts) => annexes::render_texts(frame, "草案全文", &texts),
             Annex::Items(texts) => {
-                html! { (render_comparisons(frame, &poll.items)) (annexes::render_texts(frame, "表决事项全文", &texts)) }
+                html! {
+                    (render_comparisons(frame, &poll.items)) (annexes::render_texts(
+                        frame,
+                        "表决事项全文",
+                        &texts
+                    ))
+                }
             }
             Annex::Files => annex_list::render(frame, poll, service.web_origin()),
             Annex::Candidates(digest) => {
                 let Some(election) = poll.election() else { continue };
-                annexes::render_candidates(frame, election, &load_photos(ctx, poll, reader)?, digest)
+                annexes::render_candidates(
+                    frame,
+                    election,
+                    &load_photos(ctx, poll, reader)?,
+                    digest,
+                )
             }
             Annex::SampleBallot => {
-                let sample_ballot = ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
+                let sample_ballot =
+                    ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
                 sample_ballot.ok_or(Fault::Impossible("a serial too long for a code"))?.body
             }
             Annex::Result(result) => {
                 let photos = &load_photos(ctx, poll, reader)?;
                 let remark = "提异议的期限和方式见《表决结果公示》。";
-                Poster { frame, result: &result, election: poll.election(), photos, remark }.render()
+                Poster { frame, result: &result, election: poll.election(), photos, remark }
+                    .render()
             }
         });
     }
@@ -143,22 +180,36 @@ fn render_annexes(
 }
 
 /// Renders a table of shares by itself.
-pub fn render_share_sheet(ctx: &mut Context<'_>, service: &Service, poll: &Poll, table: &ShareTable) -> Result<Document, Error> {
+pub fn render_share_sheet(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    table: &ShareTable,
+) -> Result<Document, Error> {
     let qr = QrLink { link: public_page_url(service, poll), caption: "扫码看本次表决" };
     Ok(shares::build_document(&Frame::for_poll(ctx, service, poll)?.with_qr(qr), table))
 }
 
 /// Renders the result poster of a counted poll, with today's date.
-pub fn render_poster(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Document, Error> {
+pub fn render_poster(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+) -> Result<Document, Error> {
     let result = notices::read_result(ctx, poll)?;
     let calendar = &poll.rules.rules().calendar.value;
-    let remark = match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
-        _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
-        Some([until, _]) => format!("对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。", poll.origin.convener.name()),
-        None => String::new(),
-    };
+    let remark =
+        match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
+            _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
+            Some([until, _]) => format!(
+                "对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。",
+                poll.origin.convener.name()
+            ),
+            None => String::new(),
+        };
     let poster = Poster {
-        frame: &Frame::for_poll(ctx, service, poll)?.with_qr(qr_target(&public_page_url(service, poll), Kind::Result)),
+        frame: &Frame::for_poll(ctx, service, poll)?
+            .with_qr(qr_target(&public_page_url(service, poll), Kind::Result)),
         result: &result,
         election: poll.election(),
         photos: &load_photos(ctx, poll, Audience::Staff)?,

@@ -1,4 +1,5 @@
-//! The offers of a choice on paper: side by side as an annex of the notice (方案对比表), and in a line each on the ballot.
+//! The offers of a choice on paper: side by side as an annex of the notice (方案对比表), and in a
+//! line each on the ballot.
 
 use maud::{Markup, html};
 use yepiao_assembly::fund::Yuan;
@@ -19,10 +20,19 @@ pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Markup 
         let numbered: Vec<_> = (1_u32..).zip(&choice.offers).collect();
         let body = html! {
             h2 { (number) ". " (choice.title) }
-            p { "共 " (choice.offers.len()) " 个方案，次序由抽签决定，与选票相同。只选一个；也可以选“都不同意”或“弃权”。" }
-            @for offers in numbered.chunks(count_per_table(numbered.len())) { (render_table(choice, offers)) }
+            p {
+                "共 " (choice.offers.len()) " 个方案，次序由抽签决定，与选票相同。只选一个；也可以选“都不同意”或“弃权”。"
+            }
+            @for offers in numbered.chunks(count_per_table(numbered.len())) {
+                (render_table(choice, offers))
+            }
         };
-        frame.render(&Sheet { class: "annex offers", title: "方案对比表", body, ..Sheet::default() })
+        frame.render(&Sheet {
+            class: "annex offers",
+            title: "方案对比表",
+            body,
+            ..Sheet::default()
+        })
     };
     html! {
         @for (number, item) in (1_u32..).zip(items) {
@@ -39,13 +49,27 @@ fn count_per_table(offers: usize) -> usize {
 fn render_table(choice: &ChoiceItem, offers: &[(u32, &Offer)]) -> Markup {
     html! {
         table {
-            thead { tr { th { "方案" } @for (number, offer) in offers { th { (number) ". " (offer.name) } } } }
+            thead {
+                tr {
+                    th { "方案" } @for (number, offer) in offers {
+                        th { (number) ". " (offer.name) }
+                    }
+                }
+            }
             tbody {
                 @if choice.offers.iter().any(|offer| offer.amount.is_some()) {
-                    tr { th { "金额" } @for (_, offer) in offers { td { (format_amount(offer).as_deref().unwrap_or("—")) } } }
+                    tr {
+                        th { "金额" } @for (_, offer) in offers {
+                            td { (format_amount(offer).as_deref().unwrap_or("—")) }
+                        }
+                    }
                 }
                 @for (position, column) in choice.columns.iter().enumerate() {
-                    tr { th { (column) } @for (_, offer) in offers { td { (read_cell(offer, position)) } } }
+                    tr {
+                        th { (column) } @for (_, offer) in offers {
+                            td { (read_cell(offer, position)) }
+                        }
+                    }
                 }
             }
         }
@@ -60,13 +84,23 @@ fn read_cell(offer: &Offer, position: usize) -> &str {
     offer.cells.get(position).map(String::as_str).filter(|cell| !cell.is_empty()).unwrap_or("—")
 }
 
-/// What the ballot says below an offer's name. All offers get the same columns and no text is cut, so that none is favoured.
+/// What the ballot says below an offer's name. All offers get the same columns and no text is cut,
+/// so that none is favoured.
 pub(super) fn summarize_offer(choice: &ChoiceItem, offer: &Offer) -> String {
     let is_brief = |cell: &str| cell.chars().count() <= MAX_BRIEF_CELL_LEN && !cell.contains('\n');
     let columns = choice.columns.iter().enumerate();
-    let brief = columns.filter(|(position, _)| choice.offers.iter().all(|other| is_brief(read_cell(other, *position))));
-    let cells = brief.take(MAX_BRIEF_COLUMNS).map(|(position, column)| format!("{column}：{}", read_cell(offer, position)));
-    format_amount(offer).map(|amount| format!("金额：{amount}")).into_iter().chain(cells).collect::<Vec<_>>().join("；")
+    let brief = columns.filter(|(position, _)| {
+        choice.offers.iter().all(|other| is_brief(read_cell(other, *position)))
+    });
+    let cells = brief
+        .take(MAX_BRIEF_COLUMNS)
+        .map(|(position, column)| format!("{column}：{}", read_cell(offer, position)));
+    format_amount(offer)
+        .map(|amount| format!("金额：{amount}"))
+        .into_iter()
+        .chain(cells)
+        .collect::<Vec<_>>()
+        .join("；")
 }
 
 #[cfg(test)]
@@ -78,19 +112,28 @@ pub(super) mod tests {
 
     /// A choice among so many companies. Only the services of the first are long.
     pub(in crate::render::print) fn build_choice(count: usize) -> ChoiceItem {
-        let names = ["<绿园>", "万家", "安居", "恒信", "嘉和", "新城", "永泰", "长春市朝阳区德馨", "康乐"];
+        let names =
+            ["<绿园>", "万家", "安居", "恒信", "嘉和", "新城", "永泰", "长春市朝阳区德馨", "康乐"];
         let offers = names.iter().take(count).enumerate().map(|(index, name)| {
             let services = if index == 0 {
                 "门岗 24 小时值守，楼道每日清扫，电梯每半月维保，报修 30 分钟内上门"
             } else {
                 "门岗值守"
             };
-            json!({ "name": format!("{name}物业服务有限公司"), "cells": [format!("1.{index}0 元/㎡·月"), services, "三年"] })
+            json!({
+                "name": format!("{name}物业服务有限公司"),
+                "cells": [format!("1.{index}0 元/㎡·月"), services, "三年"]
+            })
         });
         let columns = ["物业费", "服务内容", "期限"];
         let offers: Vec<_> = offers.collect();
-        let fields =
-            json!({ "subject": "property_company", "title": "选聘物业公司", "text": "", "columns": columns, "offers": offers });
+        let fields = json!({
+            "subject": "property_company",
+            "title": "选聘物业公司",
+            "text": "",
+            "columns": columns,
+            "offers": offers
+        });
         serde_json::from_value(fields).unwrap()
     }
 
@@ -98,7 +141,10 @@ pub(super) mod tests {
     fn the_ballot_repeats_only_what_is_brief_in_all_offers() {
         let mut choice = build_choice(2);
         choice.offers[1].amount = Some(1_200_050);
-        assert_eq!(summarize_offer(&choice, &choice.offers[1]), "金额：12,000.50 元；物业费：1.10 元/㎡·月；期限：三年");
+        assert_eq!(
+            summarize_offer(&choice, &choice.offers[1]),
+            "金额：12,000.50 元；物业费：1.10 元/㎡·月；期限：三年"
+        );
     }
 
     #[test]
@@ -108,7 +154,11 @@ pub(super) mod tests {
         priced.offers[0].amount = Some(8_650_000);
         let items = [build_choice(2), priced, build_choice(9)].map(AgendaItem::Choice);
         let body = render_comparisons(frame, &items);
-        assert_eq!(["<table>", "86,500.00 元", "9. 康乐", "<绿园>"].map(|text| body.0.matches(text).count()), [6, 1, 1, 0]);
+        assert_eq!(
+            ["<table>", "86,500.00 元", "9. 康乐", "<绿园>"]
+                .map(|text| body.0.matches(text).count()),
+            [6, 1, 1, 0]
+        );
         snapshot::assert_snapshot(
             "offers.html",
             &Document::new(&frame.letterhead, "方案对比表", &[annexes::STYLE], body).to_html(),

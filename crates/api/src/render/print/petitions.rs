@@ -1,4 +1,5 @@
-//! The sheets of a petition (联名): the form that goes from door to door, and the table of its signatures.
+//! The sheets of a petition (联名): the form that goes from door to door, and the table of its
+//! signatures.
 
 use maud::{Markup, html};
 use yepiao_assembly::duties::{Measure, Threshold};
@@ -6,7 +7,9 @@ use yepiao_assembly::list::table::label_unit;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::lists::lines;
-use yepiao_flows::governance::petitions::{Petition, PetitionState, disclosure, signatures, supervision};
+use yepiao_flows::governance::petitions::{
+    Petition, PetitionState, disclosure, signatures, supervision,
+};
 use yepiao_flows::{Context, Result};
 use yepiao_store::accounts::community::Community;
 
@@ -36,7 +39,11 @@ fn describe_threshold(petition: &Petition) -> String {
         }
         (Some(area), _) => format!("{people} 人，并且面积达到 {} ㎡", SquareMetres(area)),
     };
-    let origin = if petition.has_roll() { "按发起时的业主名册" } else { "发起人自报，未核对" };
+    let origin = if petition.has_roll() {
+        "按发起时的业主名册"
+    } else {
+        "发起人自报，未核对"
+    };
     let demand = if petition.needs_no_support() {
         "签名人数不限".to_owned()
     } else if petition.rules.is_threshold_binding() {
@@ -71,53 +78,86 @@ fn render_demand(petition: &Petition) -> Markup {
 }
 
 /// The form has no names, so whoever has the petition's link may print it.
-pub fn render_form(ctx: &mut Context<'_>, service: &Service, petition: &Petition) -> Result<Document> {
+pub fn render_form(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    petition: &Petition,
+) -> Result<Document> {
     let community = communities::load_public(ctx, &petition.row.community_id)?;
-    let link = format!("{}/e/{}#/petitions/{}", service.web_origin(), community.id, petition.row.id);
-    let frame = build_frame(ctx, service, &community).with_qr(QrLink { link, caption: "扫码签名或撤回" });
+    let link =
+        format!("{}/e/{}#/petitions/{}", service.web_origin(), community.id, petition.row.id);
+    let frame = build_frame(ctx, service, &community)
+        .with_qr(QrLink { link, caption: "扫码签名或撤回" });
     let body = html! {
         (render_demand(petition))
         p { (describe_threshold(petition)) }
-        p { b { "记名，不保密。" } "发起人和街道、社区的监督人员能看到房号和姓名；签在这张纸上的，拿到纸的人也能看到。" }
-        p { "联名不是表决。递交以前可以撤回：" @if petition.has_roll() { "扫码，或者" } "告诉发起人。" }
+        p {
+            b { "记名，不保密。" } "发起人和街道、社区的监督人员能看到房号和姓名；签在这张纸上的，拿到纸的人也能看到。"
+        }
+        p {
+            "联名不是表决。递交以前可以撤回：" @if petition.has_roll() { "扫码，或者" } "告诉发起人。"
+        }
         table.empty {
-            thead { tr { th { "楼栋、单元、房号" } th { "业主姓名" } th { "面积㎡" } th { "签名" } th { "日期" } } }
+            thead {
+                tr {
+                    th { "楼栋、单元、房号" } th { "业主姓名" } th { "面积㎡" } th { "签名" } th { "日期" }
+                }
+            }
             tbody { @for _ in 0..EMPTY_ROWS { tr { td {} td {} td {} td {} td {} } } }
         }
     };
     let pages = html! {
-        div.bar { button #print hidden { "打印" } "请用 A4 纸。签好的纸由发起人保管、登记，递交时一起交给街道。" }
+        div.bar {
+            button #print hidden { "打印" } "请用 A4 纸。签好的纸由发起人保管、登记，递交时一起交给街道。"
+        }
         (frame.render(&Sheet { class: CLASS, title: "业主联名", body, ..Sheet::default() }))
     };
     Ok(Document::new(&frame.letterhead, "业主联名", &[report::STYLE, STYLE], pages))
 }
 
-/// The table with names. A supervisor also gets what the roll says of each signature, which the initiator may not always learn.
-pub fn render_table(ctx: &mut Context<'_>, service: &Service, petition: &Petition, for_supervisor: bool) -> Result<Document> {
+/// The table with names. A supervisor also gets what the roll says of each signature, which the
+/// initiator may not always learn.
+pub fn render_table(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    petition: &Petition,
+    for_supervisor: bool,
+) -> Result<Document> {
     let community = communities::load_public(ctx, &petition.row.community_id)?;
     let signed = signatures::count_signers(ctx, petition)?;
     let mut counted = signatures::list_valid_signatures(ctx, petition)?;
     let is_reduced = !for_supervisor && disclosure::reduce_for_initiator(petition, &mut counted);
-    let check = if for_supervisor { supervision::check_against_roll(ctx, petition, &counted)? } else { None };
-    let evidence = lines::load_evidence(ctx, &petition.list)?;
-    let describe_check = |position: usize| match check.as_ref().and_then(|check| check.is_on_roll.get(position)) {
-        Some(true) => "与名册相符",
-        Some(false) => "名册上没有",
-        None if petition.has_roll() => "与名册相符",
-        None => "未核对",
+    let check = if for_supervisor {
+        supervision::check_against_roll(ctx, petition, &counted)?
+    } else {
+        None
     };
+    let evidence = lines::load_evidence(ctx, &petition.list)?;
+    let describe_check =
+        |position: usize| match check.as_ref().and_then(|check| check.is_on_roll.get(position)) {
+            Some(true) => "与名册相符",
+            Some(false) => "名册上没有",
+            None if petition.has_roll() => "与名册相符",
+            None => "未核对",
+        };
     let day = communities::local_date(&community, petition.row.handed_in_at.unwrap_or(ctx.now))?;
     let body = html! {
         (render_demand(petition))
         p { (describe_threshold(petition)) }
         p {
             b {
-                @if petition.state(ctx.now) == PetitionState::HandedIn { (day) " 递交，" } @else { "没有递交。截至 " (day) "，" }
+                @if petition.state(ctx.now) == PetitionState::HandedIn { (day) " 递交，" } @else {
+                    "没有递交。截至 " (day) "，"
+                }
                 "签名 " @if is_reduced { (signed.people) " 人" } @else { (describe_weight(signed)) }
                 (describe_verdict(petition, signed, petition.entitled()))
             }
         }
-        @if is_reduced { p { "本表只有签名时填的房号和姓名。面积、共有人和其他房屋，街道、社区的监督人员在系统里看得到。" } }
+        @if is_reduced {
+            p {
+                "本表只有签名时填的房号和姓名。面积、共有人和其他房屋，街道、社区的监督人员在系统里看得到。"
+            }
+        }
         @if let Some(check) = &check {
             p {
                 "按现在的业主名册核对：全体 " (describe_weight(check.entitled)) "；签名 " (describe_weight(check.signed))
@@ -125,19 +165,42 @@ pub fn render_table(ctx: &mut Context<'_>, service: &Service, petition: &Petitio
             }
         }
         table {
-            thead { tr { @for heading in ["序号", "房号", "姓名", "面积㎡", "日期", "方式", "核对", "上门签名"] { th { (heading) } } } }
+            thead {
+                tr {
+                    @for heading in [
+                        "序号",
+                        "房号",
+                        "姓名",
+                        "面积㎡",
+                        "日期",
+                        "方式",
+                        "核对",
+                        "上门签名"
+                    ] { th { (heading) } }
+                }
+            }
             tbody {
                 @for (position, line) in counted.iter().enumerate() {
                     tr {
                         td.n { (position.saturating_add(1)) }
-                        td { (line.content.units.iter().map(label_unit).collect::<Vec<_>>().join("、")) }
+                        td {
+                            (
+                                line.content.units.iter().map(label_unit).collect::<Vec<_>>().join("、")
+                            )
+                        }
                         td { (line.content.names.join("、")) }
                         td.n { @if line.content.area > 0 { (SquareMetres(line.content.area)) } }
                         td { (communities::local_date(&community, line.row.signed_at)?) }
-                        td { (line.content.way.name()) @for mark in &line.marks { "（" (mark.name()) "）" } }
+                        td {
+                            (line.content.way.name()) @for mark in &line.marks {
+                                "（" (mark.name()) "）"
+                            }
+                        }
                         td { (describe_check(position)) }
                         td {
-                            @if let Some(path) = evidence.get(&line.row.id).and_then(|evidence| evidence.signature.as_ref()) {
+                            @if let Some(path) = evidence.get(&line.row.id).and_then(
+                                |evidence| evidence.signature.as_ref()
+                            ) {
                                 svg viewBox="0 0 600 300" role="img" aria-label="签名" { path d=(path) {} }
                             }
                         }
@@ -145,18 +208,41 @@ pub fn render_table(ctx: &mut Context<'_>, service: &Service, petition: &Petitio
                 }
             }
         }
-        p.note { "“手机”是签名人用短信验证码签的；“上门”和“纸质”是发起人登记的，请核对签名和纸质原件。本表有业主的姓名，请交给街道，不要张贴。" }
+        p.note {
+            "“手机”是签名人用短信验证码签的；“上门”和“纸质”是发起人登记的，请核对签名和纸质原件。本表有业主的姓名，请交给街道，不要张贴。"
+        }
         @if counted.iter().any(|line| !line.marks.is_empty()) {
-            p.note { "“号码改过”：签名用的手机号，工作人员在联名发起前不久改过。“撤回后重新登记”：这样的手机号撤回过签名，发起人又登记了。请向业主本人核实。" }
+            p.note {
+                "“号码改过”：签名用的手机号，工作人员在联名发起前不久改过。“撤回后重新登记”：这样的手机号撤回过签名，发起人又登记了。请向业主本人核实。"
+            }
         }
     };
     let signers = ["发起人", "收件人"].map(str::to_owned);
     let figures = &petition.list.figures;
-    let mut imprint: Vec<String> = figures.digest.iter().map(|digest| describe_digest("签名册", &digest.to_string())).collect();
+    let mut imprint: Vec<String> = figures
+        .digest
+        .iter()
+        .map(|digest| describe_digest("签名册", &digest.to_string()))
+        .collect();
     if let Some(end) = figures.end {
-        imprint.extend([describe_digest("结果", &end.digest.to_string()), describe_fingerprint(ctx, &community.id)?]);
+        imprint.extend([
+            describe_digest("结果", &end.digest.to_string()),
+            describe_fingerprint(ctx, &community.id)?,
+        ]);
     }
     let frame = build_frame(ctx, service, &community);
-    let sheet = Sheet { class: CLASS, title: "业主联名签名册", body, ending: html! {}, signers: &signers, imprint };
-    Ok(Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, report::STYLE, STYLE], frame.render(&sheet)))
+    let sheet = Sheet {
+        class: CLASS,
+        title: "业主联名签名册",
+        body,
+        ending: html! {},
+        signers: &signers,
+        imprint,
+    };
+    Ok(Document::new(
+        &frame.letterhead,
+        sheet.title,
+        &[PAGE_NUMBER_STYLE, report::STYLE, STYLE],
+        frame.render(&sheet),
+    ))
 }

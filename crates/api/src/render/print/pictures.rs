@@ -1,5 +1,5 @@
-//! Scans and photos in the printable version of the filing bundle. They are linked, because embedding them would more than double
-//! the bundle's size.
+//! Scans and photos in the printable version of the filing bundle. They are linked, because
+//! embedding them would more than double the bundle's size.
 
 use maud::{Markup, html};
 
@@ -16,16 +16,29 @@ pub enum PictureSize {
     Photo,
 }
 
-/// Renders pictures below a title. Each picture is a path in the bundle and a caption. Renders nothing if there are none.
-pub fn render(frame: &Frame, title: &str, size: PictureSize, pictures: &[(String, String)]) -> Markup {
+/// Renders pictures below a title. Each picture is a path in the bundle and a caption. Renders
+/// nothing if there are none.
+pub fn render(
+    frame: &Frame,
+    title: &str,
+    size: PictureSize,
+    pictures: &[(String, String)],
+) -> Markup {
     if pictures.is_empty() {
         return html! {};
     }
     let body = html! {
         @for (path, caption) in pictures {
-            figure { img src=(path) alt="看不到图片时，请先把备案包全部解压，再打开这个文件。"; figcaption { (caption) } }
+            figure {
+                img src=(path) alt="看不到图片时，请先把备案包全部解压，再打开这个文件。"; figcaption { (caption) }
+            }
         }
     };
     let class = if size == PictureSize::Scan { "pictures scans" } else { "pictures" };
-    Frame { closing: Closing::Omitted, ..frame.clone() }.render(&Sheet { class, title, body, ..Sheet::default() })
+    Frame { closing: Closing::Omitted, ..frame.clone() }.render(&Sheet {
+        class,
+        title,
+        body,
+        ..Sheet::default()
+    })
 }

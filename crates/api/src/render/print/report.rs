@@ -76,9 +76,14 @@ impl Report {
         self.blocks.push(Block::Notes(paragraphs));
     }
 
-    /// Adds a table. An empty table is printed as 无, so that nobody thinks that its rows were left out.
+    /// Adds a table. An empty table is printed as 无, so that nobody thinks that its rows were left
+    /// out.
     pub fn add_table(&mut self, headings: &'static [&'static str], rows: Vec<Vec<Cell>>) {
-        self.blocks.push(if rows.is_empty() { Block::Text("无。".into()) } else { Block::Table((headings, rows)) });
+        self.blocks.push(if rows.is_empty() {
+            Block::Text("无。".into())
+        } else {
+            Block::Table((headings, rows))
+        });
     }
 
     pub fn add_two_columns(&mut self, tables: Vec<(String, Table)>) {
@@ -109,16 +114,30 @@ impl Report {
         let render_sheet = |index: usize, blocks: &[Block]| {
             let body = html! { @for block in blocks { (render_block(block, &frame.calendar)) } };
             let signers = if index == 0 { self.signers.as_slice() } else { &[] };
-            frame.render(&Sheet { class: "report", title: self.title, body, signers, ..Sheet::default() })
+            frame.render(&Sheet {
+                class: "report",
+                title: self.title,
+                body,
+                signers,
+                ..Sheet::default()
+            })
         };
         let sheets = self.blocks.split(|block| matches!(block, Block::PageBreak));
-        let pages = html! { @for (index, blocks) in sheets.enumerate() { (render_sheet(index, blocks)) } };
+        let pages =
+            html! { @for (index, blocks) in sheets.enumerate() { (render_sheet(index, blocks)) } };
         Document::new(&frame.letterhead, self.title, &[PAGE_NUMBER_STYLE, STYLE], pages)
     }
 
     pub fn into_workbook(self, calendar: &Calendar) -> Option<Result<Vec<u8>, XlsxError>> {
-        self.spreadsheet
-            .map(|(headings, rows)| build_table_xlsx(self.title, headings, rows, Language::Chinese, calendar.utc_offset_minutes))
+        self.spreadsheet.map(|(headings, rows)| {
+            build_table_xlsx(
+                self.title,
+                headings,
+                rows,
+                Language::Chinese,
+                calendar.utc_offset_minutes,
+            )
+        })
     }
 }
 
@@ -129,16 +148,24 @@ fn render_block(block: &Block, calendar: &Calendar) -> Markup {
         Block::Notes(paragraphs) => html! { @for text in paragraphs { p.note { (text) } } },
         Block::Table(table) => render_table(table, calendar),
         Block::TwoColumns(tables) => html! {
-            div.beside { @for (title, table) in tables { section { h2 { (title) } (render_table(table, calendar)) } } }
+            div.beside {
+                @for (title, table) in tables {
+                    section { h2 { (title) } (render_table(table, calendar)) }
+                }
+            }
         },
-        Block::Blank(label, size) => html! { p.room.tall[*size == BlankSize::HalfPage] { (label) } },
+        Block::Blank(label, size) => {
+            html! { p.room.tall[*size == BlankSize::HalfPage] { (label) } }
+        }
         Block::PageBreak => html! {},
     }
 }
 
 fn render_table((headings, rows): &Table, calendar: &Calendar) -> Markup {
     html! {
-        table.short[rows.len() <= MAX_SHORT_TABLE_ROWS].dense[headings.len() > MAX_COLUMNS_IN_USUAL_FONT] {
+        table.short[rows.len() <= MAX_SHORT_TABLE_ROWS].dense[
+            headings.len() > MAX_COLUMNS_IN_USUAL_FONT
+        ] {
             thead { tr { @for heading in *headings { th { (heading) } } } }
             tbody { @for row in rows { tr { @for cell in row { (render_cell(cell, calendar)) } } } }
         }
@@ -154,6 +181,8 @@ fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
         Cell::Number(number) => html! { td.n { (number) } },
         Cell::Area(area) => html! { td.n { (SquareMetres(*area)) } },
         Cell::Money(fen) => html! { td.n { (Yuan(*fen)) } },
-        Cell::Time(at) => html! { td { (calendar.end_in_words(*at).map(|[zh, _]| zh).unwrap_or_default()) } },
+        Cell::Time(at) => {
+            html! { td { (calendar.end_in_words(*at).map(|[zh, _]| zh).unwrap_or_default()) } }
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The table of shares (分摊表), on paper and as a spreadsheet. It names flats and no owners, because it hangs on the notice board.
+//! The table of shares (分摊表), on paper and as a spreadsheet. It names flats and no owners,
+//! because it hangs on the notice board.
 
 use maud::{Markup, html};
 use rust_xlsxwriter::XlsxError;
@@ -26,7 +27,8 @@ fn cost_label(cost: &Cost) -> String {
 
 /// Renders the pages of each cost in turn.
 pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
-    let pages = table.units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
+    let pages =
+        table.units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
     let count = pages.len();
     let sum_name = if table.is_final_sum { "结算金额" } else { "金额" };
     let render_page = |column: usize, cost: &Cost, number: usize, page: &[UnitShares]| {
@@ -38,13 +40,24 @@ pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
                 @if count > 1 { "本表分 " (count) " 张，这是第 " (number) " 张。" }
             }
             p { "这是按名册算的估算，实际扣款以维修资金管理部门的账目为准。" }
-            div.homes { @for units in page.chunks(page.len().div_ceil(2).max(1)) { (render_units(units, column)) } }
+            div.homes {
+                @for units in page.chunks(page.len().div_ceil(2).max(1)) {
+                    (render_units(units, column))
+                }
+            }
         };
-        frame.render(&Sheet { class: "annex tables", title: title(table), body, ..Sheet::default() })
+        frame.render(&Sheet {
+            class: "annex tables",
+            title: title(table),
+            body,
+            ..Sheet::default()
+        })
     };
     html! {
         @for (column, cost) in table.costs.iter().enumerate() {
-            @for (number, page) in (1_usize..).zip(pages.clone()) { (render_page(column, cost, number, page)) }
+            @for (number, page) in (1_usize..).zip(pages.clone()) {
+                (render_page(column, cost, number, page))
+            }
         }
     }
 }
@@ -67,21 +80,44 @@ fn render_units(units: &[UnitShares], column: usize) -> Markup {
 }
 
 pub(super) fn build_document(frame: &Frame, table: &ShareTable) -> Document {
-    Document::new(&frame.letterhead, title(table), &[PAGE_NUMBER_STYLE, annexes::STYLE], render_shares(frame, table))
+    Document::new(
+        &frame.letterhead,
+        title(table),
+        &[PAGE_NUMBER_STYLE, annexes::STYLE],
+        render_shares(frame, table),
+    )
 }
 
 /// A row for each unit and a column for each cost. The last row has the sums.
 pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
-    let cost_headings: Vec<String> = table.costs.iter().map(|cost| format!("{}（元）", cost_label(cost))).collect();
+    let cost_headings: Vec<String> =
+        table.costs.iter().map(|cost| format!("{}（元）", cost_label(cost))).collect();
     let mut headings = vec!["楼栋", "单元", "房号", "用途", "面积㎡"];
     headings.extend(cost_headings.iter().map(String::as_str));
     let to_row = |UnitShares { address, purpose, area, amounts }: &UnitShares| -> Vec<Cell> {
-        let texts = [address.building.as_str(), &address.stair, &address.room, unit_use_label(*purpose).trim()].map(Cell::text);
-        texts.into_iter().chain([Cell::Area(*area)]).chain(amounts.iter().copied().map(Cell::Money)).collect()
+        let texts = [
+            address.building.as_str(),
+            &address.stair,
+            &address.room,
+            unit_use_label(*purpose).trim(),
+        ]
+        .map(Cell::text);
+        texts
+            .into_iter()
+            .chain([Cell::Area(*area)])
+            .chain(amounts.iter().copied().map(Cell::Money))
+            .collect()
     };
-    let mut sums = vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
+    let mut sums =
+        vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
     sums.extend(table.costs.iter().map(|cost| Cell::Money(cost.amount)));
-    build_table_xlsx(title(table), &headings, table.units.iter().map(to_row).chain([sums]), Language::Chinese, 0)
+    build_table_xlsx(
+        title(table),
+        &headings,
+        table.units.iter().map(to_row).chain([sums]),
+        Language::Chinese,
+        0,
+    )
 }
 
 /// The line on a voter's slip. The slip is no ballot, so the line says nothing about a choice.

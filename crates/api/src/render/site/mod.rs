@@ -1,16 +1,17 @@
-//! What Chinese law asks a website to show: its filing numbers at the foot of its pages, and a notice on personal data
-//! ([`privacy`]).
+//! What Chinese law asks a website to show: its filing numbers at the foot of its pages, and a
+//! notice on personal data ([`privacy`]).
 //!
-//! The service writes the footer into the pages that it serves. So it is there for the authorities' crawlers, which run no
-//! script, and the pages that work offline keep their digests whatever is set here.
+//! The service writes the footer into the pages that it serves. So it is there for the authorities'
+//! crawlers, which run no script, and the pages that work offline keep their digests whatever is
+//! set here.
 
 pub mod privacy;
 
 use maud::{Markup, html};
 use yepiao_election::language::{Language, Text};
 
-/// 非经营性互联网信息服务备案管理办法 13: the ICP number stands in the middle of the home page's foot, with a link to the
-/// ministry's register.
+/// 非经营性互联网信息服务备案管理办法 13: the ICP number stands in the middle of the home page's
+/// foot, with a link to the ministry's register.
 const ICP_REGISTER: &str = "https://beian.miit.gov.cn/";
 /// The police's register of websites (公安联网备案). The number's digits follow.
 const POLICE_REGISTER: &str = "https://beian.mps.gov.cn/#/query/webSearch?code=";
@@ -35,7 +36,8 @@ pub struct Site {
 }
 
 impl Site {
-    /// What is missing or looks wrong, with what to do, in Chinese and English. None of it keeps the service from starting.
+    /// What is missing or looks wrong, with what to do, in Chinese and English. None of it keeps
+    /// the service from starting.
     pub fn findings(&self) -> Vec<Text> {
         let mut findings = Vec::new();
         if self.operator.is_none() || self.contact.is_none() {
@@ -66,20 +68,28 @@ impl Site {
 
     /// The footer in both languages. A page's style shows the one that the page is in.
     pub(crate) fn render_footers(&self, help_path: &str) -> String {
-        [Language::Chinese, Language::English].map(|language| self.render_footer(language, help_path).into_string()).concat()
+        [Language::Chinese, Language::English]
+            .map(|language| self.render_footer(language, help_path).into_string())
+            .concat()
     }
 
     /// Links open a new tab, so that nobody loses what they have typed or chosen.
     fn render_footer(&self, language: Language, help_path: &str) -> Markup {
         let filings = [
             self.icp.as_ref().map(|number| (number, ICP_REGISTER.to_owned())),
-            self.police_number.as_ref().map(|number| (number, format!("{POLICE_REGISTER}{}", digits(number)))),
+            self.police_number
+                .as_ref()
+                .map(|number| (number, format!("{POLICE_REGISTER}{}", digits(number)))),
         ];
         // Some pages have a `footer` of their own, and screen readers expect only one.
         html! {
-            div.site-foot lang=(language.tag()) role="region" aria-label=(language.select(["网站信息", "About this site"])) {
+            div.site-foot lang=(language.tag()) role="region" aria-label=(
+                language.select(["网站信息", "About this site"])
+            ) {
                 div {
-                    a href=(privacy_path(language)) target="_blank" { (language.select(["个人信息保护", "Privacy"])) }
+                    a href=(privacy_path(language)) target="_blank" {
+                        (language.select(["个人信息保护", "Privacy"]))
+                    }
                     a href=(help_path) target="_blank" { (language.select(["使用说明", "Manual"])) }
                 }
                 @for (number, register) in filings.into_iter().flatten() {
@@ -94,11 +104,13 @@ fn digits(text: &str) -> String {
     text.chars().filter(char::is_ascii_digit).collect()
 }
 
-/// A province's sign, then `ICP备` and digits; licences of commercial sites have `ICP证` or `B2-` there.
+/// A province's sign, then `ICP备` and digits; licences of commercial sites have `ICP证` or `B2-`
+/// there.
 fn is_icp_number(text: &str) -> bool {
     let mut chars = text.chars();
     let has_province = chars.next().is_some_and(|sign| !sign.is_ascii());
-    let serial = ["ICP备", "ICP证", "B2-"].iter().find_map(|kind| chars.as_str().strip_prefix(*kind));
+    let serial =
+        ["ICP备", "ICP证", "B2-"].iter().find_map(|kind| chars.as_str().strip_prefix(*kind));
     has_province && serial.is_some_and(|serial| digits(serial).len() >= 6)
 }
 
@@ -112,10 +124,14 @@ mod tests {
 
     #[test]
     fn numbers_are_known_by_their_form() {
-        for number in ["吉ICP备2026000001号-1", "京ICP备12345678号", "京ICP证030173号", "粤B2-20090059"] {
+        for number in
+            ["吉ICP备2026000001号-1", "京ICP备12345678号", "京ICP证030173号", "粤B2-20090059"]
+        {
             assert!(is_icp_number(number), "{number}");
         }
-        for number in ["", "2026000001", "ICP备2026000001号", "吉ICP备号", "吉公网安备22010402000001号"] {
+        for number in
+            ["", "2026000001", "ICP备2026000001号", "吉ICP备号", "吉公网安备22010402000001号"]
+        {
             assert!(!is_icp_number(number), "{number}");
         }
         assert!(is_police_number("吉公网安备 22010402000001号"));

@@ -1,8 +1,9 @@
 //! The notice on personal data (个人信息处理规则), `/privacy`.
 //!
-//! 个人信息保护法 17 asks for the processor's name and contact; the purposes, ways, kinds and periods of the processing; and how
-//! people use their rights. The notice has to be public and easy to read and to save, so it is plain HTML. Kinds and periods come
-//! from the table that erasure follows.
+//! 个人信息保护法 17 asks for the processor's name and contact; the purposes, ways, kinds and
+//! periods of the processing; and how people use their rights. The notice has to be public and easy
+//! to read and to save, so it is plain HTML. Kinds and periods come from the table that erasure
+//! follows.
 
 use maud::{DOCTYPE, Markup, html};
 use yepiao_election::language::{Language, Text};
@@ -45,8 +46,10 @@ const ORGANISERS: Text = [
     "Each vote is organised by your estate's preparatory group, owners' committee or residents' committee, which supplies and corrects the roll. Its phone number is on your slip and on the notice of the meeting.",
 ];
 
-const OPERATOR_UNKNOWN: Text =
-    ["还没有填写，请问小区的工作人员或居委会", "Not stated yet; ask your estate's staff or the residents' committee"];
+const OPERATOR_UNKNOWN: Text = [
+    "还没有填写，请问小区的工作人员或居委会",
+    "Not stated yet; ask your estate's staff or the residents' committee",
+];
 
 const PROCESSING: [Text; 8] = [
     [
@@ -91,8 +94,10 @@ const PROPERTY_COMPANY: Text = [
     "物业看不到名册。您在议事厅提的问题交给物业办时，物业能看到原文和照片；姓名、房号、联系方式，您同意哪项才给哪项。",
     "The property company sees no roll. If an issue that you raised is assigned to it, it sees your text and photos, and of your name, flat and contact only what you agreed to.",
 ];
-const SMS_RECIPIENT: Text =
-    ["：给您发短信时，得到您的手机号和短信内容。", " gets your phone number and the text whenever you are sent an SMS."];
+const SMS_RECIPIENT: Text = [
+    "：给您发短信时，得到您的手机号和短信内容。",
+    " gets your phone number and the text whenever you are sent an SMS.",
+];
 const REAL_NAME_RECIPIENT: Text = [
     "您选择官方实名认证时，是在认证机构的页面上核验。本网站只收到您的姓名和证件号码的末四位。",
     "If you choose the real-name service, it checks you on its own page. This site gets only your name and the last four characters of your ID number.",
@@ -102,7 +107,10 @@ const REAL_NAME_RECIPIENT: Text = [
 const RIGHTS: [[Text; 2]; 5] = [
     [
         ["查看、复制", "See and copy"],
-        ["带上身份证件，找小区的工作人员或运营单位。", "Bring an ID document to your estate's staff or to the operator."],
+        [
+            "带上身份证件，找小区的工作人员或运营单位。",
+            "Bring an ID document to your estate's staff or to the operator.",
+        ],
     ],
     [
         ["更正", "Correct"],
@@ -187,7 +195,9 @@ pub fn render(site: &Site, recipients: Recipients, language: Language) -> String
 
                     h2 { (say(["还有谁会得到", "Who else gets them"])) }
                     ul {
-                        @if let Some(provider) = recipients.sms_provider { li { b { (say(provider)) } (say(SMS_RECIPIENT)) } }
+                        @if let Some(provider) = recipients.sms_provider {
+                            li { b { (say(provider)) } (say(SMS_RECIPIENT)) }
+                        }
                         @if recipients.has_real_name_service { li { (say(REAL_NAME_RECIPIENT)) } }
                         li { (say(AUTHORITIES)) }
                         li { (say(PROPERTY_COMPANY)) }
@@ -197,10 +207,19 @@ pub fn render(site: &Site, recipients: Recipients, language: Language) -> String
                     @for [right, how] in RIGHTS { h3 { (say(right)) } p { (say(how)) } }
 
                     h2 { (say(["哪些信息公开，公开多久", "What is public, and for how long"])) }
-                    @for kind in DATA_KINDS.iter().filter(|kind| kind.is_public()) { (render_kind(kind, language)) }
+                    @for kind in DATA_KINDS.iter().filter(|kind| kind.is_public()) {
+                        (render_kind(kind, language))
+                    }
 
-                    h2 { (say(["哪些信息不公开，保存多久", "What is not public, and how long it is kept"])) }
-                    @for kind in DATA_KINDS.iter().filter(|kind| !kind.is_public()) { (render_kind(kind, language)) }
+                    h2 {
+                        (say([
+                            "哪些信息不公开，保存多久",
+                            "What is not public, and how long it is kept"
+                        ]))
+                    }
+                    @for kind in DATA_KINDS.iter().filter(|kind| !kind.is_public()) {
+                        (render_kind(kind, language))
+                    }
                     p { (language.select(describe_exceptions())) }
                 }
                 (site.render_footer(language, "/help/owners"))

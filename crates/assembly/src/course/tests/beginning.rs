@@ -8,19 +8,26 @@ fn opens(by: Actor, at: i64, notice_since: Option<i64>) -> Act {
 
 /// With a reason for one period.
 fn because(period: LegalPeriod) -> PeriodEvidence {
-    PeriodEvidence { reasons: [(period, "街道同意".to_owned())].into(), ..PeriodEvidence::default() }
+    PeriodEvidence {
+        reasons: [(period, "街道同意".to_owned())].into(),
+        ..PeriodEvidence::default()
+    }
 }
 
 #[test]
 fn by_itself_it_begins_in_time_or_not_at_all() {
     let announced = at(Phase::Announced);
-    // The last board got the notice on 6 April: fifteen days end on the 21st, after the announced beginning.
+    // The last board got the notice on 6 April: fifteen days end on the 21st, after the announced
+    // beginning.
     for late in [0, DAY_MS, 10 * DAY_MS] {
-        let refusal = refused(&announced, &opens(Actor::Schedule, day(OPENS) + late, Some(day("04-06"))));
+        let refusal =
+            refused(&announced, &opens(Actor::Schedule, day(OPENS) + late, Some(day("04-06"))));
         assert_eq!(refusal.code(), "period_runs", "{late}");
     }
     // After a service was down, owners vote as soon as it is back, as long as five days are left.
-    let in_time = |late| announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules());
+    let in_time = |late| {
+        announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules())
+    };
     let enough = day(CLOSES) - day(OPENS) - 5 * DAY_MS;
     assert!(enough > DAY_MS && in_time(enough).is_ok());
     assert_eq!(in_time(enough + DAY_MS).unwrap_err().code(), "vote_window");
@@ -34,39 +41,73 @@ fn whoever_begins_it_late_leaves_enough_days_or_says_why() {
     let short = begin(day(CLOSES) - 4 * DAY_MS);
     assert_eq!(refused(&announced, &short).code(), "vote_window");
     let next = announced.apply_with(&short, &because(LegalPeriod::VoteWindow), &rules()).unwrap();
-    assert_eq!(next.overrides().iter().map(|own| own.period).collect::<Vec<_>>(), [LegalPeriod::VoteWindow]);
+    assert_eq!(
+        next.overrides().iter().map(|own| own.period).collect::<Vec<_>>(),
+        [LegalPeriod::VoteWindow]
+    );
 }
 
 #[test]
 fn a_notice_that_is_late_is_excused_before_the_voting() {
     let announced = at(Phase::Announced);
     let chair = Actor::Person(Role::Chair);
-    let excuse = |since| announced.excuse_notice((chair, day("04-10")), since, "照片晚交", &rules());
+    let excuse =
+        |since| announced.excuse_notice((chair, day("04-10")), since, "照片晚交", &rules());
     // Nothing is missing: there is nothing to excuse.
     assert_eq!(excuse(Some(day("04-02"))), Err(CourseRefusal::TooEarly));
     for since in [None, Some(day("04-06"))] {
         let excused = excuse(since).unwrap();
         assert_eq!((excused.phase(), excused.overrides().len()), (Phase::Announced, 1));
-        assert_eq!(excused.excuse_notice((chair, day("04-11")), since, "再来", &rules()), Err(CourseRefusal::TooEarly));
+        assert_eq!(
+            excused.excuse_notice((chair, day("04-11")), since, "再来", &rules()),
+            Err(CourseRefusal::TooEarly)
+        );
         let open = excused.apply(&opens(Actor::Schedule, day(OPENS), since), &rules()).unwrap();
-        assert_eq!((open.phase(), open.ends(), open.overrides().len()), (Phase::Open, Some(day(CLOSES)), 1));
+        assert_eq!(
+            (open.phase(), open.ends(), open.overrides().len()),
+            (Phase::Open, Some(day(CLOSES)), 1)
+        );
     }
     let by_time = announced.excuse_notice((Actor::Schedule, day("04-10")), None, "x", &rules());
     assert_eq!(by_time, Err(CourseRefusal::WrongRole));
-    assert_eq!(announced.excuse_notice((chair, day("04-10")), None, " ", &rules()), Err(CourseRefusal::ReasonMissing));
-    assert_eq!(announced.excuse_notice((chair, day(OPENS)), None, "x", &rules()), Err(CourseRefusal::TooLate));
+    assert_eq!(
+        announced.excuse_notice((chair, day("04-10")), None, " ", &rules()),
+        Err(CourseRefusal::ReasonMissing)
+    );
+    assert_eq!(
+        announced.excuse_notice((chair, day(OPENS)), None, "x", &rules()),
+        Err(CourseRefusal::TooLate)
+    );
 }
 
 #[test]
 fn one_reason_sets_one_period_aside() {
     // Candidates of 23 March on the 24th, and the voting a week later: both periods are short.
-    let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates")) else { panic!() };
-    let soon = Action::Announce { package, frozen_roll, objections, opens: day("03-31"), closes: day("04-20") };
-    let act = Act { override_reason: Some("2027 年放假安排还没有".into()), ..chair(day("03-24"), soon) };
+    let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
+    else {
+        panic!()
+    };
+    let soon = Action::Announce {
+        package,
+        frozen_roll,
+        objections,
+        opens: day("03-31"),
+        closes: day("04-20"),
+    };
+    let act = Act {
+        override_reason: Some("2027 年放假安排还没有".into()),
+        ..chair(day("03-24"), soon)
+    };
     let course = at(Phase::CandidatesPublished);
-    assert!(matches!(refused(&course, &act), CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, .. }));
+    assert!(matches!(
+        refused(&course, &act),
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, .. }
+    ));
     let short = course.short_periods(&act, &PeriodEvidence::default(), &rules()).unwrap();
-    assert_eq!(short.iter().map(|own| own.period).collect::<Vec<_>>(), [LegalPeriod::Candidates, LegalPeriod::Notice]);
+    assert_eq!(
+        short.iter().map(|own| own.period).collect::<Vec<_>>(),
+        [LegalPeriod::Candidates, LegalPeriod::Notice]
+    );
     let next = course.apply_with(&act, &because(LegalPeriod::Notice), &rules()).unwrap();
     let said: Vec<&str> = next.overrides().iter().map(|own| own.reason.as_str()).collect();
     assert_eq!(said, ["2027 年放假安排还没有", "街道同意"]);
@@ -74,10 +115,15 @@ fn one_reason_sets_one_period_aside() {
 
 #[test]
 fn a_period_begins_when_its_notice_hangs_at_the_last_place() {
-    let nominate = |on| chair(day(on), Action::OpenNomination { objections: Objections::default() });
-    let hangs = |record| PeriodEvidence { notices: [(LegalPeriod::Roll, record)].into(), ..PeriodEvidence::default() };
+    let nominate =
+        |on| chair(day(on), Action::OpenNomination { objections: Objections::default() });
+    let hangs = |record| PeriodEvidence {
+        notices: [(LegalPeriod::Roll, record)].into(),
+        ..PeriodEvidence::default()
+    };
     let course = at(Phase::RollPublished);
-    // Published on 2 March, hung at the last board on Thursday the 5th: to the end of Thursday the 12th.
+    // Published on 2 March, hung at the last board on Thursday the 5th: to the end of Thursday the
+    // 12th.
     let late = hangs(NoticeRecord::HangsSince(day("03-05")));
     let last_day = "2026-03-12".parse().unwrap();
     let refusal = course.apply_with(&nominate("03-12"), &late, &rules()).unwrap_err();

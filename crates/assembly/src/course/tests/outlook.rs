@@ -13,7 +13,8 @@ fn codes(outlook: &Outlook) -> Vec<&'static str> {
 #[test]
 fn everything_in_the_way_is_told_at_once() {
     let objections = Objections { unanswered: 2 };
-    let found = outlook(&at(Phase::RollPublished), day("03-03"), Action::OpenNomination { objections });
+    let found =
+        outlook(&at(Phase::RollPublished), day("03-03"), Action::OpenNomination { objections });
     assert_eq!(codes(&found), ["objections_unanswered", "period_runs"]);
     let [objection, period] = found.obstacles[..] else { panic!("{found:?}") };
     assert_eq!((objection.until, objection.can_be_set_aside), (None, false));
@@ -25,7 +26,8 @@ fn everything_in_the_way_is_told_at_once() {
 
 #[test]
 fn an_announcement_is_told_the_earliest_days() {
-    // Candidates were published on 23 March, so to the end of 30 March; then fifteen days of notice, then five of voting.
+    // Candidates were published on 23 March, so to the end of 30 March; then fifteen days of
+    // notice, then five of voting.
     let mut action = announce(Some("candidates"));
     let Action::Announce { opens, closes, .. } = &mut action else { panic!() };
     (*opens, *closes) = (day("03-24"), day("03-24"));
@@ -51,7 +53,10 @@ fn what_nobody_can_compute_can_only_be_set_aside() {
     let course = Course::draft(day("03-01")).apply(&chair(end, publish_roll()), &rules).unwrap();
     let found = outlook(&course, end, Action::OpenNomination { objections: Objections::default() });
     assert_eq!(codes(&found), ["calendar"]);
-    assert_eq!((found.obstacles[0].until, found.obstacles[0].can_be_set_aside, found.earliest), (None, true, None));
+    assert_eq!(
+        (found.obstacles[0].until, found.obstacles[0].can_be_set_aside, found.earliest),
+        (None, true, None)
+    );
 }
 
 #[test]

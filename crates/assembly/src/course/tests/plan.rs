@@ -17,23 +17,49 @@ fn stage(plan: &[Stage], phase: Phase) -> Stage {
     *plan.iter().find(|stage| stage.phase == phase).unwrap()
 }
 
-/// Takes every step at 8:00 of its planned day or when the voting ends, with each notice at its last board at 23:00, `late` days after its step.
-fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result<Course, CourseRefusal> {
+/// Takes every step at 8:00 of its planned day or when the voting ends, with each notice at its
+/// last board at 23:00, `late` days after its step.
+fn follow(
+    set: &RuleSet,
+    history: &History,
+    plan: &[Stage],
+    late: i64,
+) -> Result<Course, CourseRefusal> {
     let calendar = &set.rules().calendar.value;
     let from = |phase| stage(plan, phase).from;
     let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * HOUR_MS;
     let posted = |phase| calendar.end_of(add_days(from(phase), late).unwrap()).unwrap() - HOUR_MS;
-    let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(from(Phase::Announced), history).unwrap();
+    let Voting { opens, closes } =
+        Planner::new(set.rules()).propose_voting(from(Phase::Announced), history).unwrap();
     assert_eq!(calendar.date_at(opens), Ok(from(Phase::Open)));
-    assert!(closes - opens >= ((MIN_VOTING_DAYS - 1) * DAY_MS).min(i64::from(set.rules().vote_window_days.value.max) * DAY_MS));
+    assert!(
+        closes - opens
+            >= ((MIN_VOTING_DAYS - 1) * DAY_MS)
+                .min(i64::from(set.rules().vote_window_days.value.max) * DAY_MS)
+    );
 
     let objections = Objections::default();
     let roll = digest("roll");
     let rules = set.digest();
-    let package = CheckedPackage { digest: digest("package"), roll, rules, candidates: history.elects.then(|| digest("list")) };
-    let opening = OpeningSummary { digest: digest("opening"), package: package.digest, roll, rules, closes, extend_until: None };
+    let package = CheckedPackage {
+        digest: digest("package"),
+        roll,
+        rules,
+        candidates: history.elects.then(|| digest("list")),
+    };
+    let opening = OpeningSummary {
+        digest: digest("opening"),
+        package: package.digest,
+        roll,
+        rules,
+        closes,
+        extend_until: None,
+    };
     let mut acts = vec![chair(morning(Phase::RollPublished), publish_roll())];
-    let mut hung = vec![(LegalPeriod::Roll, Phase::RollPublished), (LegalPeriod::ResultComment, Phase::Published)];
+    let mut hung = vec![
+        (LegalPeriod::Roll, Phase::RollPublished),
+        (LegalPeriod::ResultComment, Phase::Published),
+    ];
     if history.elects {
         assert!(stage(plan, Phase::Nominating).until.unwrap() < from(Phase::CandidatesPublished));
         acts.push(chair(morning(Phase::Nominating), Action::OpenNomination { objections }));
@@ -43,15 +69,27 @@ fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result
     let by_itself = |at, action| Act { by: Actor::Schedule, ..chair(at, action) };
     let frozen_roll = Some(roll);
     acts.extend([
-        chair(morning(Phase::Announced), Action::Announce { package, frozen_roll, objections, opens, closes }),
-        by_itself(opens, Action::Open { opening: Some(opening), notice_since: Some(posted(Phase::Announced)) }),
+        chair(
+            morning(Phase::Announced),
+            Action::Announce { package, frozen_roll, objections, opens, closes },
+        ),
+        by_itself(
+            opens,
+            Action::Open { opening: Some(opening), notice_since: Some(posted(Phase::Announced)) },
+        ),
         by_itself(closes, Action::Close),
         chair(morning(Phase::Counted).max(closes), count()),
-        chair(morning(Phase::Published).max(closes), Action::PublishResult { certificate: digest("certificate") }),
+        chair(
+            morning(Phase::Published).max(closes),
+            Action::PublishResult { certificate: digest("certificate") },
+        ),
         by_itself(morning(Phase::Final), Action::MakeFinal { objections }),
         chair(morning(Phase::Filed), Action::File),
     ]);
-    let notices = hung.into_iter().map(|(period, phase)| (period, NoticeRecord::HangsSince(posted(phase)))).collect();
+    let notices = hung
+        .into_iter()
+        .map(|(period, phase)| (period, NoticeRecord::HangsSince(posted(phase))))
+        .collect();
     let evidence = PeriodEvidence { notices, ..PeriodEvidence::default() };
     acts.iter().try_fold(Course::draft(0), |course, act| course.apply_with(act, &evidence, set))
 }
@@ -63,15 +101,25 @@ fn no_plan_breaks_a_period_also_if_every_notice_hangs_two_days_late() {
         let years = &set.rules().calendar.value.years;
         let first = Date::new(*years.iter().min().unwrap(), 1, 1).unwrap();
         let mut followed = 0;
-        for formed in first.series(jiff::Span::new().days(1)).take_while(|day| years.contains(&day.year())) {
+        for formed in
+            first.series(jiff::Span::new().days(1)).take_while(|day| years.contains(&day.year()))
+        {
             for history in [true, false].map(|elects| History::new(formed, Some(formed), elects)) {
                 let plan = Planner::new(set.rules()).plan(&history).unwrap();
                 let ends = stage(&plan, Phase::Filed).until.unwrap();
-                assert_eq!(plan.iter().any(|stage| stage.is_provisional), !years.contains(&ends.year()), "{id} {formed}");
+                assert_eq!(
+                    plan.iter().any(|stage| stage.is_provisional),
+                    !years.contains(&ends.year()),
+                    "{id} {formed}"
+                );
                 for late in [0, POSTING_DAYS].into_iter().filter(|_| years.contains(&ends.year())) {
-                    let course =
-                        follow(&set, &history, &plan, late).unwrap_or_else(|why| panic!("{id} {formed} {late}: {why:?}"));
-                    assert_eq!((course.phase(), course.late()), (Phase::Filed, &[][..]), "{id} {formed} {late}");
+                    let course = follow(&set, &history, &plan, late)
+                        .unwrap_or_else(|why| panic!("{id} {formed} {late}: {why:?}"));
+                    assert_eq!(
+                        (course.phase(), course.late()),
+                        (Phase::Filed, &[][..]),
+                        "{id} {formed} {late}"
+                    );
                     followed += 1;
                 }
             }
@@ -88,7 +136,8 @@ fn the_voting_ends_within_the_time_of_the_group() {
             let plan = planner.plan(&History::new(*formed, Some(*formed), true)).unwrap();
             stage(&plan, Phase::Open).until.unwrap() <= planner.group_limit(*formed).unwrap()
         };
-        let fitting = date("2026-01-01").series(jiff::Span::new().days(1)).take(600).filter(fits).count();
+        let fitting =
+            date("2026-01-01").series(jiff::Span::new().days(1)).take(600).filter(fits).count();
         // Sixty days cannot hold all periods and long holidays too. Then there is a warning.
         let least = if set.rules().prep_limit_days.value.count < 90 { 540 } else { 600 };
         assert!(fitting >= least, "{}: {fitting}", set.rules().id);
@@ -98,7 +147,9 @@ fn the_voting_ends_within_the_time_of_the_group() {
 #[test]
 fn the_plan_moves_with_a_late_step_and_with_a_late_notice() {
     let set = rules();
-    let nominating = |history: &History| stage(&Planner::new(set.rules()).plan(history).unwrap(), Phase::Nominating).from;
+    let nominating = |history: &History| {
+        stage(&Planner::new(set.rules()).plan(history).unwrap(), Phase::Nominating).from
+    };
     let mut history = History::new(date("2026-02-27"), Some(date("2026-02-27")), true);
     // The roll on Monday 2 March, at all boards on the 4th, seven days.
     assert_eq!(nominating(&history), date("2026-03-12"));
@@ -114,12 +165,17 @@ fn the_plan_moves_with_a_late_step_and_with_a_late_notice() {
 #[test]
 fn days_for_work_that_is_done_are_not_planned() {
     let set = rules();
-    let from = |history: &History, phase| stage(&Planner::new(set.rules()).plan(history).unwrap(), phase).from;
+    let from = |history: &History, phase| {
+        stage(&Planner::new(set.rules()).plan(history).unwrap(), phase).from
+    };
     let mut history = History::new(date("2026-03-02"), Some(date("2026-03-02")), true);
     assert_eq!(from(&history, Phase::RollPublished), date("2026-03-05"));
     history.has_roll = true;
     assert_eq!(from(&history, Phase::RollPublished), history.today);
-    history.reached.extend([(Phase::RollPublished, date("2026-03-02")), (Phase::Nominating, date("2026-03-12"))]);
+    history.reached.extend([
+        (Phase::RollPublished, date("2026-03-02")),
+        (Phase::Nominating, date("2026-03-12")),
+    ]);
     (history.nomination_until, history.today) = (Some(date("2026-03-23")), date("2026-03-23"));
     assert_eq!(from(&history, Phase::CandidatesPublished), date("2026-03-26"));
     history.today = date("2026-03-24");
@@ -131,7 +187,8 @@ fn a_voting_has_a_week_more_if_a_long_holiday_falls_into_it() {
     let set = rules();
     let days = |announced| {
         let history = History::new(date(announced), None, false);
-        let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(history.today, &history).unwrap();
+        let Voting { opens, closes } =
+            Planner::new(set.rules()).propose_voting(history.today, &history).unwrap();
         (closes - opens) / DAY_MS + 1
     };
     assert_eq!([days("2026-07-06"), days("2026-09-07")], [16, 23]);
@@ -142,7 +199,10 @@ fn the_last_day_for_the_notice_of_the_meeting_minds_rest_days() {
     let set = rules();
     let post_by = |opens| Planner::new(set.rules()).post_meeting_by(day(opens)).unwrap();
     // Fifteen days from 3 or 4 April would end on a weekend, and so on Monday the 20th.
-    assert_eq!([post_by("04-18"), post_by("04-20"), post_by("04-21")], ["2026-04-02", "2026-04-02", "2026-04-05"].map(date));
+    assert_eq!(
+        [post_by("04-18"), post_by("04-20"), post_by("04-21")],
+        ["2026-04-02", "2026-04-02", "2026-04-05"].map(date)
+    );
 }
 
 #[test]
@@ -152,12 +212,19 @@ fn the_last_day_to_begin_keeps_a_petitions_limit_and_the_next_day_does_not() {
         let id = &set.rules().id;
         for limit in date("2026-04-01").series(jiff::Span::new().days(3)).take(120) {
             for elects in [false, true] {
-                let begun = |today| History { petition_limit: Some(limit), ..History::new(today, None, elects) };
-                let last_day = planner.find_petition_day(Phase::RollPublished, &begun(limit)).unwrap().unwrap();
+                let begun = |today| History {
+                    petition_limit: Some(limit),
+                    ..History::new(today, None, elects)
+                };
+                let last_day = planner
+                    .find_petition_day(Phase::RollPublished, &begun(limit))
+                    .unwrap()
+                    .unwrap();
                 let plan = planner.plan(&begun(last_day)).unwrap();
                 assert!(stage(&plan, Phase::Open).from <= limit, "{id} {limit} {elects}");
                 assert_eq!(stage(&plan, Phase::RollPublished).post_by, Some(last_day));
-                follow(&set, &begun(last_day), &plan, 0).unwrap_or_else(|why| panic!("{id} {limit} {elects}: {why:?}"));
+                follow(&set, &begun(last_day), &plan, 0)
+                    .unwrap_or_else(|why| panic!("{id} {limit} {elects}: {why:?}"));
                 let late_plan = planner.plan(&begun(add_days(last_day, 1).unwrap())).unwrap();
                 assert!(stage(&late_plan, Phase::Open).from > limit, "{id} {limit} {elects}");
             }

@@ -1,15 +1,16 @@
 //! Draws lots in a way that anybody can repeat with `sha256sum`.
 //!
-//! Before the seed exists, the preparatory group publishes the entrants and the source of the seed (e.g. "the first prize of
-//! 双色球 on 25 March"). Afterwards everyone computes, for each entrant,
+//! Before the seed exists, the preparatory group publishes the entrants and the source of the seed
+//! (e.g. "the first prize of 双色球 on 25 March"). Afterwards everyone computes, for each entrant,
 //!
 //! ```text
 //! printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum
 //! ```
 //!
-//! and sorts the lines: the least digest is first. ENTRANT is the candidate as the ballot prints it (name, and the building where two
-//! have the same name). Why no shuffle: sorting digests needs no program of ours and no order to begin with. The same rule decides a
-//! tie where the rule set says `lot`. Vector: `tests/vectors/draw-v1.json`.
+//! and sorts the lines: the least digest is first. ENTRANT is the candidate as the ballot prints it
+//! (name, and the building where two have the same name). Why no shuffle: sorting digests needs no
+//! program of ours and no order to begin with. The same rule decides a tie where the rule set says
+//! `lot`. Vector: `tests/vectors/draw-v1.json`.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::text::{TextFault, check_line};
@@ -54,8 +55,11 @@ pub fn draw(seed: &str, entrants: &[String]) -> Result<Vec<usize>, DrawFault> {
     for (index, entrant) in entrants.iter().enumerate() {
         check_line(entrant, ENTRANT).map_err(|fault| DrawFault::Entrant { index, fault })?;
     }
-    let mut tickets: Vec<(Digest, usize)> =
-        entrants.iter().enumerate().map(|(index, entrant)| (ticket(seed, entrant), index)).collect();
+    let mut tickets: Vec<(Digest, usize)> = entrants
+        .iter()
+        .enumerate()
+        .map(|(index, entrant)| (ticket(seed, entrant), index))
+        .collect();
     tickets.sort_unstable();
     for pair in tickets.windows(2) {
         if let [(one, first), (other, index)] = pair

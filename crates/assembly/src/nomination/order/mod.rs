@@ -1,8 +1,8 @@
-//! The order of candidates on the ballot. The first candidate gets more votes, so a rule that anyone can repeat decides the
-//! order.
+//! The order of candidates on the ballot. The first candidate gets more votes, so a rule that
+//! anyone can repeat decides the order.
 //!
-//! There are two rules: [`by_strokes`] 姓氏笔画, the custom of elections in China, and [`draw`], a lot from a seed that nobody
-//! could choose.
+//! There are two rules: [`by_strokes`] 姓氏笔画, the custom of elections in China, and [`draw`], a
+//! lot from a seed that nobody could choose.
 
 pub mod draw;
 mod name;

@@ -1,19 +1,23 @@
 //! Sorts candidates by the strokes of their names, 姓氏笔画.
 //!
-//! The custom, as 《GB 13000.1 字符集汉字字序（笔画序）规范》 (GF 3003-1999) orders characters and as notices apply it to names:
-//! 1. the first character of the surname: fewer strokes first; then stroke by stroke in the order of writing, 横竖撇点折; then the main
-//!    form of a stroke before its side form (横 before 提, 竖 before 竖钩, 点 before 捺);
-//! 2. a single surname before a compound one 复姓 that begins with the same character, then the second character of the compound one;
+//! The custom, as 《GB 13000.1 字符集汉字字序（笔画序）规范》 (GF 3003-1999) orders characters and
+//! as notices apply it to names:
+//! 1. the first character of the surname: fewer strokes first; then stroke by stroke in the order
+//!    of writing, 横竖撇点折; then the main form of a stroke before its side form (横 before 提, 竖
+//!    before 竖钩, 点 before 捺);
+//! 2. a single surname before a compound one 复姓 that begins with the same character, then the
+//!    second character of the compound one;
 //! 3. the shorter given name first, then its characters, each as in 1.
 //!
-//! The data do not cover everything: the further rules of the standard between characters of the same strokes (forms of 折,
-//! structure 左右/上下/包围: 土 and 士, 田 and 由), characters of which only the number of strokes is known, unknown characters, and
-//! people of the same name. These cases are not decided here. Candidates who cannot be ordered are returned as one [`Group`]
-//! with its [`Doubt`]; the preparatory group decides on record or draws lots, and [`agrees`] checks that nothing else was
-//! moved.
+//! The data do not cover everything: the further rules of the standard between characters of the
+//! same strokes (forms of 折, structure 左右/上下/包围: 土 and 士, 田 and 由), characters of which
+//! only the number of strokes is known, unknown characters, and people of the same name. These
+//! cases are not decided here. Candidates who cannot be ordered are returned as one [`Group`] with
+//! its [`Doubt`]; the preparatory group decides on record or draws lots, and [`agrees`] checks that
+//! nothing else was moved.
 //!
-//! Data: `sequences.tsv`, `counts.tsv`, made by `tests/tools/stroke-data` from sources named there; their sequences were taken only
-//! where three sources agree.
+//! Data: `sequences.tsv`, `counts.tsv`, made by `tests/tools/stroke-data` from sources named there;
+//! their sequences were taken only where three sources agree.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::OnceLock;
@@ -34,14 +38,19 @@ struct Strokes {
 fn table() -> &'static HashMap<char, Strokes> {
     static TABLE: OnceLock<HashMap<char, Strokes>> = OnceLock::new();
     TABLE.get_or_init(|| {
-        let lines =
-            |text: &'static str| text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('\t'));
+        let lines = |text: &'static str| {
+            text.lines()
+                .filter(|line| !line.starts_with('#'))
+                .filter_map(|line| line.split_once('\t'))
+        };
         let counted = lines(COUNTS).flat_map(|(count, characters)| {
             let count = count.parse().unwrap_or_default();
             characters.chars().map(move |character| (character, Strokes { count, sequence: None }))
         });
         let written = lines(SEQUENCES).flat_map(|(characters, sequence)| {
-            characters.chars().map(move |character| (character, Strokes { count: sequence.len(), sequence: Some(sequence) }))
+            characters.chars().map(move |character| {
+                (character, Strokes { count: sequence.len(), sequence: Some(sequence) })
+            })
         });
         counted.chain(written).collect()
     })
@@ -98,7 +107,8 @@ pub fn by_strokes(names: &[Name]) -> Vec<Group> {
 pub fn agrees(groups: &[Group], order: &[usize]) -> bool {
     let mut rest = order;
     for group in groups {
-        let Some((mut here, after)) = rest.split_at_checked(group.members.len()).map(|(here, after)| (here.to_vec(), after))
+        let Some((mut here, after)) =
+            rest.split_at_checked(group.members.len()).map(|(here, after)| (here.to_vec(), after))
         else {
             return false;
         };
@@ -172,14 +182,20 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
         let Some(sequence) = table().get(character).and_then(|strokes| strokes.sequence) else {
             return groups.push(group(names, Doubt::UnknownSequence(*character)));
         };
-        let key = Key { number: 0, kinds: sequence.chars().map(kind).collect(), forms: sequence.chars().map(form).collect() };
+        let key = Key {
+            number: 0,
+            kinds: sequence.chars().map(kind).collect(),
+            forms: sequence.chars().map(form).collect(),
+        };
         by_key.entry(key).or_default().push((*index, parts.clone()));
     }
     for same in by_key.into_values() {
         let mut here = same.iter().filter_map(|(_, parts)| parts.get(depth));
         let first = here.next();
         match (first, here.all(|other| Some(other) == first)) {
-            (Some(Part::Character(character)), false) => groups.push(group(&same, Doubt::SameStrokes(*character))),
+            (Some(Part::Character(character)), false) => {
+                groups.push(group(&same, Doubt::SameStrokes(*character)));
+            }
             _ => split(&same, depth.saturating_add(1), groups),
         }
     }

@@ -61,7 +61,8 @@ pub(super) struct Draft {
     pub(super) guardian: Option<String>,
     /// The room is what a person typed, not what the file says.
     pub(super) room_typed: bool,
-    /// The row says that several own the unit: by its words, or because its place is merged with the row above.
+    /// The row says that several own the unit: by its words, or because its place is merged with
+    /// the row above.
     pub(super) co_owned: bool,
     /// A remark speaks of a sale, so another row of the unit may be its former owner.
     pub(super) resold: bool,
@@ -93,7 +94,9 @@ pub(super) fn draft(
         level: String::new(),
         titled: false,
         roomless: false,
-        villa: [Field::Building, Field::Use].into_iter().any(|field| word::is_villa(&cells.text(field))),
+        villa: [Field::Building, Field::Use]
+            .into_iter()
+            .any(|field| word::is_villa(&cells.text(field))),
         purpose: None,
         presumed: UnitUse::Residential,
         titled_parking: false,
@@ -122,16 +125,21 @@ pub(super) fn draft(
     draft.read_holding(cells);
     draft.read_owners(cells, today);
     if !draft.waits.is_empty() {
-        draft.doubts.written = Some([Field::Name, Field::IdNumber].map(|field| shown(Some(field), &cells.text(field))));
+        draft.doubts.written = Some(
+            [Field::Name, Field::IdNumber].map(|field| shown(Some(field), &cells.text(field))),
+        );
     }
     draft
 }
 
 fn relation_of(cells: &Cells<'_>) -> Option<Relation> {
-    let (heading, cell) = cells.with_role(Field::Remark, Role::Relation).next().filter(|_| !cells.is_typed(Field::Name))?;
+    let (heading, cell) = cells
+        .with_role(Field::Remark, Role::Relation)
+        .next()
+        .filter(|_| !cells.is_typed(Field::Name))?;
     // A wife who is marked as a co-owner is one.
-    let shares =
-        cells.all(Field::Remark).contains("共有") || cells.text(Field::Share).contains(|sign| matches!(sign, '1'..='9' | '共'));
+    let shares = cells.all(Field::Remark).contains("共有")
+        || cells.text(Field::Share).contains(|sign| matches!(sign, '1'..='9' | '共'));
     relation(heading, &cell.text).map(|said| if shares { Relation::Owner } else { said })
 }
 
@@ -149,7 +157,13 @@ impl Draft {
     }
 
     /// Notes that the row waits, unless a person has confirmed it.
-    pub(super) fn wait(&mut self, code: RowCode, column: Option<Field>, found: &str, others: Vec<RowPosition>) {
+    pub(super) fn wait(
+        &mut self,
+        code: RowCode,
+        column: Option<Field>,
+        found: &str,
+        others: Vec<RowPosition>,
+    ) {
         if self.confirmed.contains(&code) {
             self.used.push(code);
         } else if !self.waits.iter().any(|wait| wait.code == code) {
@@ -159,7 +173,13 @@ impl Draft {
     }
 
     /// Notes that the row waits for something that no confirmation can settle.
-    pub(super) fn wait_firmly(&mut self, code: RowCode, column: Field, found: &str, others: Vec<RowPosition>) {
+    pub(super) fn wait_firmly(
+        &mut self,
+        code: RowCode,
+        column: Field,
+        found: &str,
+        others: Vec<RowPosition>,
+    ) {
         self.confirmed.retain(|own| *own != code);
         self.doubts.firm.push(code);
         self.wait(code, Some(column), found, others);
@@ -193,16 +213,23 @@ impl Draft {
                 } else if cell.text != width::plain(&cell.text) {
                     self.correct(Field::Area, &cell.text, &to, Repair::Spacing);
                 }
-                // Parking has no vote, so a title alone must not take it from something as large as a flat.
+                // Parking has no vote, so a title alone must not take it from something as large as
+                // a flat.
                 let is_doubtful = self.titled_parking && self.purpose.is_none() && centi > 6_000;
                 if is_doubtful || !plausible(self.likely_use()).contains(&centi) {
                     self.wait(RowCode::AreaImplausible, Some(Field::Area), &cell.text, Vec::new());
                 }
             }
-            Area::NotPositive => self.wait(RowCode::AreaNotPositive, Some(Field::Area), &cell.text, Vec::new()),
+            Area::NotPositive => {
+                self.wait(RowCode::AreaNotPositive, Some(Field::Area), &cell.text, Vec::new());
+            }
             // Not to be confirmed: the total could not hold it.
-            Area::TooLarge => self.wait_firmly(RowCode::AreaImplausible, Field::Area, &cell.text, Vec::new()),
-            Area::Missing => self.wait(RowCode::AreaMissing, Some(Field::Area), &cell.text, Vec::new()),
+            Area::TooLarge => {
+                self.wait_firmly(RowCode::AreaImplausible, Field::Area, &cell.text, Vec::new());
+            }
+            Area::Missing => {
+                self.wait(RowCode::AreaMissing, Some(Field::Area), &cell.text, Vec::new());
+            }
         }
         self.basis_text = cells.text(Field::AreaBasis);
         self.basis = word::basis(&self.basis_text).ok().flatten();
@@ -213,7 +240,11 @@ impl Draft {
         match word::developer(&text) {
             Ok(holding) => self.developer = holding,
             // 已退房 is asked about as the end of the row.
-            Err(()) if matches!(cells.mark(), Some(Mark::Outdated(word)) if text.contains(word)) => {}
+            Err(())
+                if matches!(
+                    cells.mark(),
+                    Some(Mark::Outdated(word)) if text.contains(word)
+                ) => {}
             Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Developer), &text, Vec::new()),
         }
     }

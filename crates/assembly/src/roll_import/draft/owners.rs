@@ -24,7 +24,9 @@ impl Draft {
         let cell = cells.cell(Field::Name);
         let share = cells.cell(Field::Share);
         let remark = cells.all(Field::Remark);
-        self.co_owned |= [&share.text, &remark, &cell.text].into_iter().any(|text| owner::tells_co_ownership(text));
+        self.co_owned |= [&share.text, &remark, &cell.text]
+            .into_iter()
+            .any(|text| owner::tells_co_ownership(text));
         self.co_owned |= self.relation == Some(Relation::Owner) && !self.resold;
         // What the file says of its owner is not said of one whom a person has typed.
         let is_files_owner = !cells.is_typed(Field::Name);
@@ -65,14 +67,20 @@ impl Draft {
                 names
             }
             Owners::Named(names) => names,
-            Owners::Unclear { several, .. } if several.len() > 1 && numbers.len() == several.len() => several,
+            Owners::Unclear { several, .. }
+                if several.len() > 1 && numbers.len() == several.len() =>
+            {
+                several
+            }
             Owners::Unclear { one, several } => {
                 self.doubts.other_names = several;
                 self.wait(RowCode::TwoOwnersUnclear, Some(Field::Name), &cell.text, Vec::new());
                 vec![one]
             }
         };
-        if let Some(Mark::Outdated(word)) = cells.mark().filter(|_| is_files_owner && self.relation != Some(Relation::Other)) {
+        if let Some(Mark::Outdated(word)) =
+            cells.mark().filter(|_| is_files_owner && self.relation != Some(Relation::Other))
+        {
             self.wait(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
         }
         if let [name] = names.as_slice()
@@ -82,7 +90,10 @@ impl Draft {
         } else if names.len() > 1 && cells.co_owners().is_empty() {
             self.correct(Field::Name, &cell.text, &names.join("、"), Repair::OwnersDivided);
         }
-        self.owners = names.into_iter().map(|name| Owner { name, identity: None, share: None, phones: Vec::new() }).collect();
+        self.owners = names
+            .into_iter()
+            .map(|name| Owner { name, identity: None, share: None, phones: Vec::new() })
+            .collect();
         self.read_numbers(cells, &numbers, today);
         self.same_twice(cells);
         self.read_shares(&share);
@@ -108,7 +119,11 @@ impl Draft {
                 }
             })
             .collect();
-        let mut given = numbers.iter().zip(&read).filter(|(_, read)| **read != Number::Missing).map(|(number, _)| number);
+        let mut given = numbers
+            .iter()
+            .zip(&read)
+            .filter(|(_, read)| **read != Number::Missing)
+            .map(|(number, _)| number);
         let lone_number = given.next().filter(|first| given.all(|other| other == *first));
         let has_one_for_all = read.len() != self.owners.len() || !read.contains(&Number::Missing);
         let names: BTreeSet<&String> = self.owners.iter().map(|owner| &owner.name).collect();
@@ -122,7 +137,12 @@ impl Draft {
         }
         if read.is_empty() {
             if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
-                self.wait(RowCode::TwoOwnersUnclear, Some(Field::Name), &cells.text(Field::Name), Vec::new());
+                self.wait(
+                    RowCode::TwoOwnersUnclear,
+                    Some(Field::Name),
+                    &cells.text(Field::Name),
+                    Vec::new(),
+                );
             }
             return;
         }
@@ -150,11 +170,14 @@ impl Draft {
         for ((owner, number), written) in self.owners.iter_mut().zip(read).zip(numbers) {
             match number {
                 Number::Good { kind, number, born } => {
-                    // A name of a person with the number of a company: one of them is wrong, and the name would be published.
+                    // A name of a person with the number of a company: one of them is wrong, and
+                    // the name would be published.
                     wrong |= kind == IdentityKind::Organisation && owner.name.chars().count() <= 3;
                     // The card of whoever signs for a company would make one owner of the two.
                     wrong |= kind == IdentityKind::Person && owner::is_organisation(&owner.name);
-                    minor |= born.and_then(|born| born.checked_add(18.years()).ok()).is_some_and(|of_age| of_age > today);
+                    minor |= born
+                        .and_then(|born| born.checked_add(18.years()).ok())
+                        .is_some_and(|of_age| of_age > today);
                     taken.push(number.clone());
                     owner.identity = Some(Identity { kind, number });
                 }
@@ -162,7 +185,11 @@ impl Draft {
                 _ => {
                     wrong = true;
                     let organisation = owner::is_organisation(&owner.name);
-                    let kind = if organisation { IdentityKind::Organisation } else { IdentityKind::Person };
+                    let kind = if organisation {
+                        IdentityKind::Organisation
+                    } else {
+                        IdentityKind::Person
+                    };
                     owner.identity = Some(Identity { kind, number: identity::written(written) });
                 }
             }
@@ -188,10 +215,19 @@ impl Draft {
         let different: BTreeSet<String> = self.owners.iter().map(key).collect();
         if different.len() < self.owners.len() {
             // Not to be confirmed: the roll could not hold it.
-            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::Name, &cells.text(Field::Name), Vec::new());
+            self.wait_firmly(
+                RowCode::TwoOwnersUnclear,
+                Field::Name,
+                &cells.text(Field::Name),
+                Vec::new(),
+            );
             let mut seen = BTreeSet::new();
-            let once: Vec<String> =
-                self.owners.iter().map(|owner| owner.name.clone()).filter(|name| seen.insert(name.clone())).collect();
+            let once: Vec<String> = self
+                .owners
+                .iter()
+                .map(|owner| owner.name.clone())
+                .filter(|name| seen.insert(name.clone()))
+                .collect();
             if once.len() < self.owners.len() {
                 self.doubts.other_names = once;
             }
@@ -200,15 +236,21 @@ impl Draft {
 
     fn read_shares(&mut self, cell: &Cell) {
         let date = date::month_and_day(&cell.text);
-        if date.is_some_and(|(part, whole)| part >= whole) || (date.is_none() && cell.kind == Kind::Date) {
+        if date.is_some_and(|(part, whole)| part >= whole)
+            || (date.is_none() && cell.kind == Kind::Date)
+        {
             self.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &cell.text, Vec::new());
             return;
         }
         let text = match (cell.kind, area(&cell.text)) {
             // `1/2` became the second of January.
-            _ if date.is_some() => date.map(|(part, whole)| format!("{part}/{whole}")).unwrap_or_default(),
+            _ if date.is_some() => {
+                date.map(|(part, whole)| format!("{part}/{whole}")).unwrap_or_default()
+            }
             // A percentage as a spreadsheet keeps it.
-            (Kind::Number, Area::Known { centi, as_written: true }) if centi <= 100 => format!("{centi}%"),
+            (Kind::Number, Area::Known { centi, as_written: true }) if centi <= 100 => {
+                format!("{centi}%")
+            }
             _ => width::tight(&cell.text),
         };
         if text.is_empty() {
@@ -217,8 +259,11 @@ impl Draft {
         if date.is_some() {
             self.correct(Field::Share, &cell.text, &text, Repair::ShareWritten);
         }
-        let parts: Vec<&str> = text.split(['、', ',', ';']).filter(|part| !part.is_empty()).collect();
-        let each = text.strip_prefix('各').or_else(|| owner::tells_co_ownership(&text).then_some(text.as_str()));
+        let parts: Vec<&str> =
+            text.split(['、', ',', ';']).filter(|part| !part.is_empty()).collect();
+        let each = text
+            .strip_prefix('各')
+            .or_else(|| owner::tells_co_ownership(&text).then_some(text.as_str()));
         let count = self.owners.len();
         for (index, owner) in self.owners.iter_mut().enumerate() {
             owner.share = if count == 1 {

@@ -32,14 +32,21 @@ pub(in crate::roll_import) struct RowAbove {
 }
 
 impl Draft {
-    pub(super) fn read_place(&mut self, cells: &Cells<'_>, above: &mut RowAbove, section: &Section) {
-        let [building, stair, room] = [Field::Building, Field::Stair, Field::Room].map(|field| cells.cell(field));
+    pub(super) fn read_place(
+        &mut self,
+        cells: &Cells<'_>,
+        above: &mut RowAbove,
+        section: &Section,
+    ) {
+        let [building, stair, room] =
+            [Field::Building, Field::Stair, Field::Room].map(|field| cells.cell(field));
         self.address = UnitAddress {
             building: place::building(&building.text),
             stair: place::stair(&stair.text),
             room: if room.kind == Kind::Date { String::new() } else { place::room(&room.text) },
         };
-        // `3-2` in the cell of a building or stair is a date too: which building is lost, and with it the unit.
+        // `3-2` in the cell of a building or stair is a date too: which building is lost, and with
+        // it the unit.
         for (field, cell) in [(Field::Building, &building), (Field::Stair, &stair)] {
             if cell.kind == Kind::Date || date::month_and_day(&cell.text).is_some() {
                 self.wait(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
@@ -47,14 +54,19 @@ impl Draft {
         }
         let lost = !self.waits.is_empty();
         if lost {
-            self.address = UnitAddress { building: String::new(), stair: String::new(), room: String::new() };
+            self.address =
+                UnitAddress { building: String::new(), stair: String::new(), room: String::new() };
         }
         for (field, cell, taken) in [
             (Field::Building, &building, self.address.building.clone()),
             (Field::Stair, &stair, self.address.stair.clone()),
             (Field::Room, &room, self.address.room.clone()),
         ] {
-            if cell.text != taken && !cell.merged && cell.kind == Kind::Text && !cell.text.trim().is_empty() && !taken.is_empty()
+            if cell.text != taken
+                && !cell.merged
+                && cell.kind == Kind::Text
+                && !cell.text.trim().is_empty()
+                && !taken.is_empty()
             {
                 self.correct(
                     field,
@@ -103,14 +115,18 @@ impl Draft {
     }
 
     fn add_floor(&mut self, cells: &Cells<'_>, above: &mut RowAbove) {
-        let mut floors = cells.with_role(Field::Room, Role::Floor).chain(cells.with_role(Field::Room, Role::Level));
+        let mut floors = cells
+            .with_role(Field::Room, Role::Floor)
+            .chain(cells.with_role(Field::Room, Role::Level));
         if let Some((_, floor)) = floors.find(|(_, floor)| !place::is_ditto(&floor.text)) {
             above.floor.clone_from(&floor.text);
         }
         if above.floor.is_empty() || self.room_typed {
             return;
         }
-        if cells.layout.with_role(Field::Room, Role::Floor).next().is_some() && place::is_door_number(&self.address.room) {
+        if cells.layout.with_role(Field::Room, Role::Floor).next().is_some()
+            && place::is_door_number(&self.address.room)
+        {
             self.address.room = place::room_on_floor(&above.floor, &self.address.room);
         } else if !self.address.room.is_empty() {
             self.level.clone_from(&above.floor);
@@ -119,21 +135,34 @@ impl Draft {
 
     /// The part of the estate: in columns of its own, before the building, or in the title.
     fn read_part(&mut self, cells: &Cells<'_>, above: &mut RowAbove, section: &Section) {
-        let mut columns: Vec<String> =
-            cells.with_role(Field::Building, Role::Part).map(|(heading, cell)| part::in_column(heading, &cell.text)).collect();
+        let mut columns: Vec<String> = cells
+            .with_role(Field::Building, Role::Part)
+            .map(|(heading, cell)| part::in_column(heading, &cell.text))
+            .collect();
         columns.sort_by_key(|part| (!part.ends_with('期'), part.clone()));
         let has_column = cells.layout.with_role(Field::Building, Role::Part).next().is_some();
-        let written =
-            |code| self.corrections.iter().find(|correction| correction.code == code).map(|correction| correction.column);
+        let written = |code| {
+            self.corrections
+                .iter()
+                .find(|correction| correction.code == code)
+                .map(|correction| correction.column)
+        };
         let source = written(Repair::AddressDivided).into_iter().chain([Field::Building]);
-        let named =
-            source.into_iter().find_map(|field| part::split(&cells.text(field))).map(|(part, _)| part).unwrap_or_default();
-        let goes_on =
-            matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room)) || (has_column && cells.habits.part_once);
+        let named = source
+            .into_iter()
+            .find_map(|field| part::split(&cells.text(field)))
+            .map(|(part, _)| part)
+            .unwrap_or_default();
+        let goes_on = matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room))
+            || (has_column && cells.habits.part_once);
         self.part = match columns.concat() {
-            own if own.is_empty() && named.is_empty() && goes_on && !above.part.is_empty() => above.part.clone(),
+            own if own.is_empty() && named.is_empty() && goes_on && !above.part.is_empty() => {
+                above.part.clone()
+            }
             own if own.is_empty() && named.is_empty() => section.part.clone(),
-            own if named.contains(&own) || cells.is_typed(Field::Building) && !named.is_empty() => named,
+            own if named.contains(&own) || cells.is_typed(Field::Building) && !named.is_empty() => {
+                named
+            }
             own if own.contains(&named) || named.ends_with("小区") => own,
             own => own + &named,
         };
@@ -154,8 +183,14 @@ impl Draft {
             );
             self.titled = !building.is_empty();
         }
-        let is_shop = self.purpose.unwrap_or_else(|| word::purpose_of_place("", room)) == UnitUse::Shop && !is_room_number(room);
-        if stair.is_empty() && titled.is_none() && !is_shop && (section.building.is_empty() || *building == section.building) {
+        let is_shop = self.purpose.unwrap_or_else(|| word::purpose_of_place("", room))
+            == UnitUse::Shop
+            && !is_room_number(room);
+        if stair.is_empty()
+            && titled.is_none()
+            && !is_shop
+            && (section.building.is_empty() || *building == section.building)
+        {
             stair.clone_from(&section.stair);
         }
         self.titled_parking = titled == Some(UnitUse::Parking);
@@ -166,9 +201,11 @@ impl Draft {
     fn divide_address(&mut self, cells: &Cells<'_>) {
         let whole = cells.text(Field::Address);
         // The column of rooms may only repeat the end of the address.
-        let is_own = |[.., room]: [String; 3]| room.trim_start_matches('0') == self.address.room.trim_start_matches('0');
-        let is_longer =
-            self.address.building.is_empty() && place::address(&whole).or_else(|| read_flat(&whole)).is_some_and(is_own);
+        let is_own = |[.., room]: [String; 3]| {
+            room.trim_start_matches('0') == self.address.room.trim_start_matches('0')
+        };
+        let is_longer = self.address.building.is_empty()
+            && place::address(&whole).or_else(|| read_flat(&whole)).is_some_and(is_own);
         // Or the address may end before the room.
         if self.address.building.is_empty()
             && !self.address.room.is_empty()
@@ -201,7 +238,9 @@ impl Draft {
             }
             return;
         }
-        let Some([building, stair, room]) = place::address(&text).or_else(|| place::address(&part::split(&text)?.1)) else {
+        let Some([building, stair, room]) =
+            place::address(&text).or_else(|| place::address(&part::split(&text)?.1))
+        else {
             if field == Field::Address && !width::tight(&text).is_empty() {
                 // Not divided, but still one unit's name.
                 self.address.room = place::room(&text);
@@ -210,7 +249,9 @@ impl Draft {
         };
         let fits = |own: &str, found: &str| own.is_empty() || own == found;
         // `2-501` in the room of building 3 is stair and room, not another building.
-        let whole = field == Field::Address || !stair.is_empty() || text.contains(['栋', '幢', '楼', '座', '#']);
+        let whole = field == Field::Address
+            || !stair.is_empty()
+            || text.contains(['栋', '幢', '楼', '座', '#']);
         if whole && fits(&self.address.building, &building) && fits(&self.address.stair, &stair) {
             self.address = UnitAddress { building, stair, room };
             let to = self.address.to_string();
@@ -218,16 +259,23 @@ impl Draft {
         }
     }
 
-    /// Fills in an empty building or stair from the row above, as in a file that lost its merged cells. A row that names an
-    /// owner but no unit belongs to the unit of the line above.
+    /// Fills in an empty building or stair from the row above, as in a file that lost its merged
+    /// cells. A row that names an owner but no unit belongs to the unit of the line above.
     fn fill_down(&mut self, cells: &Cells<'_>, above: &mut RowAbove) {
         let ditto = |field| place::is_ditto(&cells.text(field));
         let parts = [Field::Building, Field::Stair, Field::Room];
-        let blank = |field| cells.text(field).trim().is_empty() || (parts.contains(&field) && ditto(field));
+        let blank =
+            |field| cells.text(field).trim().is_empty() || (parts.contains(&field) && ditto(field));
         let no_unit =
-            [Field::Building, Field::Stair, Field::Room, Field::Address, Field::Area, Field::Use].into_iter().all(blank);
+            [Field::Building, Field::Stair, Field::Room, Field::Address, Field::Area, Field::Use]
+                .into_iter()
+                .all(blank);
         let follows = above.line.checked_add(1) == Some(self.at.line) && !above.room.is_empty();
-        if no_unit && follows && !blank(Field::Name) && (!blank(Field::IdNumber) || self.relation.is_some()) {
+        if no_unit
+            && follows
+            && !blank(Field::Name)
+            && (!blank(Field::IdNumber) || self.relation.is_some())
+        {
             let RowAbove { building, stair, room, purpose, .. } = above.clone();
             self.correct(Field::Room, cells.text(Field::Room).trim(), &room, Repair::FilledDown);
             self.address = UnitAddress { building, stair, room };
@@ -236,8 +284,11 @@ impl Draft {
             self.co_owned = true;
         }
         let has_room = !self.address.room.is_empty();
-        // Shops and parking below the homes are often in no building, unless the file writes every building only once.
-        let is_block = cells.habits.building_once && blank(Field::Building) && self.purpose != Some(UnitUse::Parking);
+        // Shops and parking below the homes are often in no building, unless the file writes every
+        // building only once.
+        let is_block = cells.habits.building_once
+            && blank(Field::Building)
+            && self.purpose != Some(UnitUse::Parking);
         let alike = has_room && (self.purpose == above.purpose || is_block);
         if (alike || (has_room && ditto(Field::Building)))
             && self.address.building.is_empty()
@@ -246,16 +297,25 @@ impl Draft {
             && cells.layout.has(Field::Building)
         {
             self.address.building.clone_from(&above.building);
-            self.correct(Field::Building, cells.text(Field::Building).trim(), &above.building, Repair::FilledDown);
+            self.correct(
+                Field::Building,
+                cells.text(Field::Building).trim(),
+                &above.building,
+                Repair::FilledDown,
+            );
         }
         let same = self.address.building == above.building;
-        let likely_use = self.purpose.unwrap_or_else(|| word::purpose_of_place("", &self.address.room));
-        // A shop opens onto the street, unless it is numbered like the flats of a stair that is written only once.
+        let likely_use =
+            self.purpose.unwrap_or_else(|| word::purpose_of_place("", &self.address.room));
+        // A shop opens onto the street, unless it is numbered like the flats of a stair that is
+        // written only once.
         let is_in_stair = match likely_use {
             UnitUse::Residential => true,
             _ if cells.habits.stair_once && is_room_number(&self.address.room) => true,
             UnitUse::Shop => false,
-            UnitUse::Parking | UnitUse::Storage => above.likely_use == Some(likely_use) && !above.stair.is_empty(),
+            UnitUse::Parking | UnitUse::Storage => {
+                above.likely_use == Some(likely_use) && !above.stair.is_empty()
+            }
         };
         // A dash says that there is none.
         if ((alike && is_in_stair) || (has_room && ditto(Field::Stair)))
@@ -266,11 +326,18 @@ impl Draft {
             && cells.layout.has(Field::Stair)
         {
             self.address.stair.clone_from(&above.open_stair);
-            self.correct(Field::Stair, cells.text(Field::Stair).trim(), &above.open_stair, Repair::FilledDown);
+            self.correct(
+                Field::Stair,
+                cells.text(Field::Stair).trim(),
+                &above.open_stair,
+                Repair::FilledDown,
+            );
         }
         // As in the line above, but nothing is there.
         let UnitAddress { building, stair, .. } = &self.address;
-        if (building.is_empty() && ditto(Field::Building)) || (stair.is_empty() && ditto(Field::Stair)) {
+        if (building.is_empty() && ditto(Field::Building))
+            || (stair.is_empty() && ditto(Field::Stair))
+        {
             self.address.room.clear();
         }
         let UnitAddress { building, stair, room } = self.address.clone();
@@ -279,6 +346,13 @@ impl Draft {
             above.open_stair.clone_from(&stair);
         }
         above.likely_use = Some(likely_use);
-        *above = RowAbove { line: self.at.line, building, stair, room, purpose: self.purpose, ..std::mem::take(above) };
+        *above = RowAbove {
+            line: self.at.line,
+            building,
+            stair,
+            room,
+            purpose: self.purpose,
+            ..std::mem::take(above)
+        };
     }
 }

@@ -3,7 +3,8 @@
 use encoding_rs::{Encoding, GB18030, UTF_8, UTF_16BE, UTF_16LE};
 
 use crate::roll_import::sheet::{
-    BROKEN, Book, Bound, Cell, ImportRefusal, Line, MAX_CELLS, MAX_COLUMNS, MAX_LINES, Sheet, Unread,
+    BROKEN, Book, Bound, Cell, ImportRefusal, Line, MAX_CELLS, MAX_COLUMNS, MAX_LINES, Sheet,
+    Unread,
 };
 
 /// What may divide cells; the first unless another is more frequent.
@@ -11,22 +12,30 @@ const DIVIDERS: [char; 4] = [',', '\t', ';', '|'];
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     // One kind of line end, so that lines can be counted.
-    let text = decode(bytes).ok_or(ImportRefusal::Unknown)?.replace("\r\n", "\n").replace('\r', "\n");
+    let text =
+        decode(bytes).ok_or(ImportRefusal::Unknown)?.replace("\r\n", "\n").replace('\r', "\n");
     let (rest, divider, mut number) = divided(&text);
     let divider = u8::try_from(divider).unwrap_or(b',');
-    let mut reader = csv::ReaderBuilder::new().delimiter(divider).has_headers(false).flexible(true).from_reader(rest.as_bytes());
+    let mut reader = csv::ReaderBuilder::new()
+        .delimiter(divider)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(rest.as_bytes());
     let mut lines = Vec::new();
     let mut count = 0_usize;
     let mut record = csv::StringRecord::new();
     loop {
-        // The reader skips empty lines; the spreadsheet program counts them. A cell of several lines is one line there.
+        // The reader skips empty lines; the spreadsheet program counts them. A cell of several
+        // lines is one line there.
         let at = usize::try_from(reader.position().byte()).unwrap_or(usize::MAX);
-        let empty = rest.get(at..).unwrap_or_default().bytes().take_while(|byte| *byte == b'\n').count();
+        let empty =
+            rest.get(at..).unwrap_or_default().bytes().take_while(|byte| *byte == b'\n').count();
         if !reader.read_record(&mut record).map_err(|_| ImportRefusal::Unknown)? {
             break;
         }
         number = number.saturating_add(u32::try_from(empty).unwrap_or(u32::MAX)).saturating_add(1);
-        let cells: Vec<Cell> = record.iter().take(MAX_COLUMNS).map(|cell| Cell::text(unwrapped(cell))).collect();
+        let cells: Vec<Cell> =
+            record.iter().take(MAX_COLUMNS).map(|cell| Cell::text(unwrapped(cell))).collect();
         if cells.iter().all(Cell::is_empty) {
             continue;
         }
@@ -39,13 +48,15 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
 }
 
-/// The text in UTF-8, UTF-16 (by its mark, or by the zero bytes of its digits and commas) or else GB18030, which holds GBK and
-/// GB 2312. `None` if it is none of them.
+/// The text in UTF-8, UTF-16 (by its mark, or by the zero bytes of its digits and commas) or else
+/// GB18030, which holds GBK and GB 2312. `None` if it is none of them.
 ///
-/// Old programs cut texts in the middle of a character. Such bytes become [`BROKEN`], and the row waits if a fact has one.
+/// Old programs cut texts in the middle of a character. Such bytes become [`BROKEN`], and the row
+/// waits if a fact has one.
 fn decode(bytes: &[u8]) -> Option<String> {
     let marked = Encoding::for_bom(bytes).or_else(|| Some((utf16_without_mark(bytes)?, 0)));
-    let (encoding, mark) = marked.unwrap_or_else(|| (if is_mostly_utf8(bytes) { UTF_8 } else { GB18030 }, 0));
+    let (encoding, mark) =
+        marked.unwrap_or_else(|| (if is_mostly_utf8(bytes) { UTF_8 } else { GB18030 }, 0));
     let text = encoding.decode_without_bom_handling(bytes.get(mark..)?).0;
     // Padding, and the mark with which DOS ended a file.
     let text = text.trim_end_matches(['\0', '\u{1a}']);
@@ -55,15 +66,24 @@ fn decode(bytes: &[u8]) -> Option<String> {
     (faults == 0 || faults <= rows()).then(|| text.replace('\0', ""))
 }
 
-/// GB18030 that is read as UTF-8 gives more faults than characters of three bytes, as Han characters are.
+/// GB18030 that is read as UTF-8 gives more faults than characters of three bytes, as Han
+/// characters are.
 fn is_mostly_utf8(bytes: &[u8]) -> bool {
     let faults = bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
-    let wide = || bytes.utf8_chunks().flat_map(|chunk| chunk.valid().chars()).filter(|sign| sign.len_utf8() == 3).count();
+    let wide = || {
+        bytes
+            .utf8_chunks()
+            .flat_map(|chunk| chunk.valid().chars())
+            .filter(|sign| sign.len_utf8() == 3)
+            .count()
+    };
     faults == 0 || faults.saturating_mul(2) < wide()
 }
 
 fn utf16_without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
-    let zeros = |odd: bool| bytes.iter().take(4096).skip(usize::from(odd)).step_by(2).filter(|byte| **byte == 0).count();
+    let zeros = |odd: bool| {
+        bytes.iter().take(4096).skip(usize::from(odd)).step_by(2).filter(|byte| **byte == 0).count()
+    };
     match (zeros(false), zeros(true)) {
         (even, odd) if even.abs_diff(odd) < 4 => None,
         (even, odd) if even > odd => Some(UTF_16BE),

@@ -1,6 +1,8 @@
-//! Computes formulas that a program exported without their results. A spreadsheet shows the results, so the clerk sees no fault.
+//! Computes formulas that a program exported without their results. A spreadsheet shows the
+//! results, so the clerk sees no fault.
 //!
-//! Only what rolls use: cells of the same sheet, `+`, `-`, `&`, `SUM`, `ROUND` and `CONCATENATE`. Numbers are integers, in millionths.
+//! Only what rolls use: cells of the same sheet, `+`, `-`, `&`, `SUM`, `ROUND` and `CONCATENATE`.
+//! Numbers are integers, in millionths.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +22,11 @@ const ONE: i128 = 1_000_000;
 pub(super) type Formulas = BTreeMap<Position, String>;
 
 /// Puts the results into the grid and returns the number of formulas that could not be computed.
-pub(super) fn compute(grid: &mut Grid, mut open: Formulas, budget: &mut Budget) -> Result<usize, ImportRefusal> {
+pub(super) fn compute(
+    grid: &mut Grid,
+    mut open: Formulas,
+    budget: &mut Budget,
+) -> Result<usize, ImportRefusal> {
     for _ in 0..ROUNDS {
         for at in open.keys().copied().collect::<Vec<_>>() {
             let Some(text) = open.get(&at).filter(|text| text.len() <= LONGEST) else { continue };
@@ -47,7 +53,9 @@ impl<'a> Parser<'a> {
 
     fn word(&mut self) -> &'a str {
         let text = self.rest.trim_start();
-        self.rest = text.trim_start_matches(|sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '$' | '.'));
+        self.rest = text.trim_start_matches(|sign: char| {
+            sign.is_ascii_alphanumeric() || matches!(sign, '$' | '.')
+        });
         text.strip_suffix(self.rest).unwrap_or_default()
     }
 
@@ -64,7 +72,11 @@ impl<'a> Parser<'a> {
         while let Some(sign) = ['+', '-'].into_iter().find(|sign| self.take(*sign)) {
             let left = millionths(&value)?;
             let right = millionths(&self.operand()?)?;
-            value = written(if sign == '+' { left.checked_add(right)? } else { left.checked_sub(right)? });
+            value = written(if sign == '+' {
+                left.checked_add(right)?
+            } else {
+                left.checked_sub(right)?
+            });
         }
         Some(value)
     }
@@ -113,8 +125,13 @@ impl<'a> Parser<'a> {
 fn call(function: &str, values: &[Cell]) -> Option<Cell> {
     match (function, values) {
         ("", [value]) => Some(value.clone()),
-        ("SUM", _) => values.iter().try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?)).map(written),
-        ("CONCATENATE" | "CONCAT", _) => Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>())),
+        ("SUM", _) => values
+            .iter()
+            .try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?))
+            .map(written),
+        ("CONCATENATE" | "CONCAT", _) => {
+            Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>()))
+        }
         ("ROUND", [value, digits]) => {
             let value = millionths(value)?;
             let step = ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?;
@@ -134,6 +151,11 @@ fn millionths(cell: &Cell) -> Option<i128> {
 fn written(millionths: i128) -> Cell {
     let size = millionths.unsigned_abs();
     let one = ONE.unsigned_abs();
-    let text = format!("{}{}.{:06}", if millionths < 0 { "-" } else { "" }, size.div_euclid(one), size.rem_euclid(one));
+    let text = format!(
+        "{}{}.{:06}",
+        if millionths < 0 { "-" } else { "" },
+        size.div_euclid(one),
+        size.rem_euclid(one)
+    );
     number_cell(text.trim_end_matches('0').trim_end_matches('.').to_owned())
 }

@@ -4,10 +4,13 @@ use std::collections::BTreeMap;
 
 use jiff::civil::date;
 
-use crate::roll_import::sheet::{Bound, Cell, ImportRefusal, Kind, Line, MAX_CELLS, MAX_COLUMNS, MAX_LINES, MAX_UNPACKED};
+use crate::roll_import::sheet::{
+    Bound, Cell, ImportRefusal, Kind, Line, MAX_CELLS, MAX_COLUMNS, MAX_LINES, MAX_UNPACKED,
+};
 use crate::roll_import::value::decimal;
 
-/// The memory that reading a file has taken. One short text can fill a million cells, so the file's size is no bound.
+/// The memory that reading a file has taken. One short text can fill a million cells, so the file's
+/// size is no bound.
 #[derive(Default)]
 pub(super) struct Budget {
     cells: usize,
@@ -18,7 +21,11 @@ impl Budget {
     /// Counts a cell with a text of this length.
     pub(super) fn spend(&mut self, bytes: usize) -> Result<(), ImportRefusal> {
         self.cells = self.cells.saturating_add(1);
-        if self.cells > MAX_CELLS { Err(ImportRefusal::TooLarge(Bound::Cells)) } else { self.charge(bytes) }
+        if self.cells > MAX_CELLS {
+            Err(ImportRefusal::TooLarge(Bound::Cells))
+        } else {
+            self.charge(bytes)
+        }
     }
 
     /// Counts memory.
@@ -43,7 +50,12 @@ impl Grid {
         self.lines.get(&row)?.get(usize::try_from(column).ok()?).filter(|cell| !cell.is_empty())
     }
 
-    pub(super) fn put(&mut self, (row, column): Position, cell: Cell, budget: &mut Budget) -> Result<(), ImportRefusal> {
+    pub(super) fn put(
+        &mut self,
+        (row, column): Position,
+        cell: Cell,
+        budget: &mut Budget,
+    ) -> Result<(), ImportRefusal> {
         let column = usize::try_from(column).unwrap_or(usize::MAX);
         if cell.is_empty() || column >= MAX_COLUMNS {
             return Ok(());
@@ -54,20 +66,36 @@ impl Grid {
             // The empty cells before it take memory too.
             let before = cells.capacity();
             cells.resize(column.saturating_add(1), Cell::default());
-            budget.charge(cells.capacity().saturating_sub(before).saturating_mul(size_of::<Cell>()))?;
+            budget.charge(
+                cells.capacity().saturating_sub(before).saturating_mul(size_of::<Cell>()),
+            )?;
         }
         if let Some(place) = cells.get_mut(column) {
             *place = cell;
         }
-        if self.lines.len() > MAX_LINES { Err(ImportRefusal::TooLarge(Bound::Lines)) } else { Ok(()) }
+        if self.lines.len() > MAX_LINES {
+            Err(ImportRefusal::TooLarge(Bound::Lines))
+        } else {
+            Ok(())
+        }
     }
 
-    /// Repeats a merged cell in the rows that it covers. A cell that is merged over several columns stays in the first.
-    pub(super) fn merge(&mut self, start: Position, last_row: u32, budget: &mut Budget) -> Result<(), ImportRefusal> {
+    /// Repeats a merged cell in the rows that it covers. A cell that is merged over several columns
+    /// stays in the first.
+    pub(super) fn merge(
+        &mut self,
+        start: Position,
+        last_row: u32,
+        budget: &mut Budget,
+    ) -> Result<(), ImportRefusal> {
         let (row, column) = start;
-        let Some(first) = self.get(start).filter(|_| row < last_row).cloned() else { return Ok(()) };
-        // Only rows with content of their own, because a cell may be merged over a million empty ones.
-        let rows: Vec<u32> = self.lines.range(row.saturating_add(1)..=last_row).map(|(row, _)| *row).collect();
+        let Some(first) = self.get(start).filter(|_| row < last_row).cloned() else {
+            return Ok(());
+        };
+        // Only rows with content of their own, because a cell may be merged over a million empty
+        // ones.
+        let rows: Vec<u32> =
+            self.lines.range(row.saturating_add(1)..=last_row).map(|(row, _)| *row).collect();
         let mut spans = false;
         for row in rows {
             if self.get((row, column)).is_some() {
@@ -81,7 +109,10 @@ impl Grid {
     }
 
     pub(super) fn into_lines(self) -> Vec<Line> {
-        self.lines.into_iter().map(|(row, cells)| Line { number: row.saturating_add(1), cells }).collect()
+        self.lines
+            .into_iter()
+            .map(|(row, cells)| Line { number: row.saturating_add(1), cells })
+            .collect()
     }
 }
 
@@ -93,7 +124,8 @@ pub(super) fn truth_cell(value: bool) -> Cell {
     Cell::text(if value { "是" } else { "否" })
 }
 
-/// A number of days that is formatted as a date. One that is too large for a date, such as a phone number, stays a number.
+/// A number of days that is formatted as a date. One that is too large for a date, such as a phone
+/// number, stays a number.
 pub(super) fn date_cell(days: f64, from_1904: bool) -> Cell {
     let text = decimal::of_float(days);
     let epoch = if from_1904 { date(1904, 1, 1) } else { date(1899, 12, 30) };

@@ -14,8 +14,8 @@ use super::sheet::{Book, Bound, ImportRefusal, MAX_FILE};
 /// A compound file of the old Office: `.xls`, `.et`, or the wrapping of an encrypted `.xlsx`.
 const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 
-/// Reads a workbook (`.xlsx`, `.xls`, `.et`) or a delimited text (`.csv`, or what Excel saves as "Unicode text").
-/// Never panics; memory is bounded.
+/// Reads a workbook (`.xlsx`, `.xls`, `.et`) or a delimited text (`.csv`, or what Excel saves as
+/// "Unicode text"). Never panics; memory is bounded.
 pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     if bytes.is_empty() {
         return Err(ImportRefusal::Empty);
@@ -26,7 +26,11 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     if bytes.starts_with(COMPOUND) {
         // Names of streams are in UTF-16.
         let name: Vec<u8> = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
-        return if contains(bytes, &name) { Err(ImportRefusal::Password) } else { xls::read(bytes) };
+        return if contains(bytes, &name) {
+            Err(ImportRefusal::Password)
+        } else {
+            xls::read(bytes)
+        };
     }
     if bytes.starts_with(b"PK") {
         return xlsx::read(bytes);
@@ -35,9 +39,18 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     if [[9, 8], [9, 4], [9, 2], [9, 0]].iter().any(|start| bytes.starts_with(start)) {
         return Err(ImportRefusal::OldWorkbook);
     }
-    // Tables of a web page under the name `.xls`, as many programs export them, and the XML of Excel 2003.
-    let start: Vec<u8> = bytes.iter().take(512).filter(|byte| byte.is_ascii_graphic()).map(u8::to_ascii_lowercase).collect();
-    if ["<html", "<!doctype", "<table", "<?xml", "<meta", "mime-version:"].iter().any(|mark| start.starts_with(mark.as_bytes())) {
+    // Tables of a web page under the name `.xls`, as many programs export them, and the XML of
+    // Excel 2003.
+    let start: Vec<u8> = bytes
+        .iter()
+        .take(512)
+        .filter(|byte| byte.is_ascii_graphic())
+        .map(u8::to_ascii_lowercase)
+        .collect();
+    if ["<html", "<!doctype", "<table", "<?xml", "<meta", "mime-version:"]
+        .iter()
+        .any(|mark| start.starts_with(mark.as_bytes()))
+    {
         return Err(ImportRefusal::OtherWorkbook);
     }
     delimited::read(bytes)

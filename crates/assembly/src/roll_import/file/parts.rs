@@ -1,6 +1,8 @@
-//! Looks through the parts of an `.xlsx` file before calamine reads them, and charges the budget for what calamine will keep.
+//! Looks through the parts of an `.xlsx` file before calamine reads them, and charges the budget
+//! for what calamine will keep.
 //!
-//! Elements are recognised by their names in any part, because a workbook may call its parts what it likes.
+//! Elements are recognised by their names in any part, because a workbook may call its parts what
+//! it likes.
 
 use std::collections::BTreeSet;
 use std::io::{BufReader, Cursor, Read};
@@ -20,12 +22,14 @@ const MAX_PARTS: usize = 2_000;
 const MAX_EVENT: u64 = 8 << 20;
 /// Deepest nesting of elements. Parsers keep the names of all that are open.
 const MAX_DEPTH: usize = 256;
-/// Bytes that calamine needs for a shared text or a merged range, in a list that doubles as it grows.
+/// Bytes that calamine needs for a shared text or a merged range, in a list that doubles as it
+/// grows.
 const ENTRY_COST: usize = 48;
 /// The same for a style, a sheet, a name or a relationship.
 const RECORD_COST: usize = 512;
 
-/// Returns the workbook with its XML parts alone, so that calamine can read nothing that was not looked through.
+/// Returns the workbook with its XML parts alone, so that calamine can read nothing that was not
+/// looked through.
 pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Vec<u8>, ImportRefusal> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(refusal)?;
     if archive.len() > MAX_PARTS {
@@ -44,7 +48,11 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Vec<u8>, Impor
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(refusal)?;
         // Some exporters write names as Windows does.
-        let name = part.name().map_err(|_| ImportRefusal::Damaged)?.replace('\\', "/").to_ascii_lowercase();
+        let name = part
+            .name()
+            .map_err(|_| ImportRefusal::Damaged)?
+            .replace('\\', "/")
+            .to_ascii_lowercase();
         is_workbook |= name == "xl/workbook.xml";
         is_other |= name == "xl/workbook.bin" || name == "mimetype";
         if !matches!(name.rsplit('.').next(), Some("xml" | "rels")) {
@@ -96,7 +104,9 @@ impl Survey<'_> {
     fn read_part(&mut self, part: impl Read) -> Result<(), ImportRefusal> {
         const TOO_LARGE: ImportRefusal = ImportRefusal::TooLarge(Bound::Unpacked);
         self.sheets.clear();
-        let mut reader = Reader::from_reader(BufReader::new(part.take(self.unpacked_left.saturating_add(1))).take(MAX_EVENT));
+        let mut reader = Reader::from_reader(
+            BufReader::new(part.take(self.unpacked_left.saturating_add(1))).take(MAX_EVENT),
+        );
         // As calamine has it, so that both stop at the same fault.
         reader.config_mut().check_end_names = false;
         reader.config_mut().expand_empty_elements = true;
@@ -134,7 +144,9 @@ impl Survey<'_> {
             references::check_tag(tag.as_bytes())?;
         }
         match name {
-            "name" | "family" | "numFmt" => self.styles.longest = self.styles.longest.max(tag.len()),
+            "name" | "family" | "numFmt" => {
+                self.styles.longest = self.styles.longest.max(tag.len());
+            }
             "xf" => self.styles.count = self.styles.count.saturating_add(2),
             "sheet" => {
                 self.paths.count = self.paths.count.saturating_add(1);
@@ -150,9 +162,8 @@ impl Survey<'_> {
         }
         self.budget.charge(match name {
             "si" | "mergeCell" => ENTRY_COST,
-            "xf" | "font" | "fill" | "border" | "numFmt" | "name" | "family" | "sheet" | "definedName" | "Relationship" => {
-                RECORD_COST.saturating_add(tag.len())
-            }
+            "xf" | "font" | "fill" | "border" | "numFmt" | "name" | "family" | "sheet"
+            | "definedName" | "Relationship" => RECORD_COST.saturating_add(tag.len()),
             // Its name is kept while it is open.
             _ if tag.name().as_ref().len() > RECORD_COST => tag.len(),
             _ => 0,
@@ -161,10 +172,21 @@ impl Survey<'_> {
 
     /// Refuses sheets that share a part, which would be unpacked again for each of them.
     fn name_sheet(&mut self, tag: &BytesStart<'_>, key: &'static str) -> Result<(), ImportRefusal> {
-        let found = tag.attributes().with_checks(false).flatten().filter(|found| found.key.local_name().as_ref() == key).last();
-        let Some(value) = found.and_then(|found| Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())) else {
+        let found = tag
+            .attributes()
+            .with_checks(false)
+            .flatten()
+            .filter(|found| found.key.local_name().as_ref() == key)
+            .last();
+        let Some(value) = found.and_then(|found| {
+            Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())
+        }) else {
             return Ok(());
         };
-        if self.sheets.insert((key, value.to_ascii_lowercase())) { Ok(()) } else { Err(ImportRefusal::Damaged) }
+        if self.sheets.insert((key, value.to_ascii_lowercase())) {
+            Ok(())
+        } else {
+            Err(ImportRefusal::Damaged)
+        }
     }
 }

@@ -1,12 +1,13 @@
-//! Checks the numbers in a workbook's XML that calamine trusts: it overflows on a cell `AAAAAAAA1` and on a range `B2:A1`, and it
-//! reserves memory for as many texts as the file claims to have.
+//! Checks the numbers in a workbook's XML that calamine trusts: it overflows on a cell `AAAAAAAA1`
+//! and on a range `B2:A1`, and it reserves memory for as many texts as the file claims to have.
 
 use super::grid::Position;
 use crate::roll_import::sheet::{ImportRefusal, MAX_CELLS};
 
 /// Refuses a tag with a number that calamine cannot handle.
 ///
-/// Looks at everything that has the form of an attribute, without parsing them, so that broken markup cannot hide one.
+/// Looks at everything that has the form of an attribute, without parsing them, so that broken
+/// markup cannot hide one.
 pub(super) fn check_tag(tag: &[u8]) -> Result<(), ImportRefusal> {
     let pieces = || tag.split(|byte| *byte == b'=');
     let is_safe = |(before, after): (&[u8], &[u8])| match before
@@ -15,9 +16,8 @@ pub(super) fn check_tag(tag: &[u8]) -> Result<(), ImportRefusal> {
         .next()
     {
         Some(b"r" | b"ref") => is_range_safe(value(after)),
-        Some(b"uniqueCount") => {
-            number(value(after)).is_some_and(|count| usize::try_from(count).is_ok_and(|count| count <= MAX_CELLS))
-        }
+        Some(b"uniqueCount") => number(value(after))
+            .is_some_and(|count| usize::try_from(count).is_ok_and(|count| count <= MAX_CELLS)),
         _ => true,
     };
     if pieces().zip(pieces().skip(1)).all(is_safe) { Ok(()) } else { Err(ImportRefusal::Damaged) }
@@ -26,7 +26,9 @@ pub(super) fn check_tag(tag: &[u8]) -> Result<(), ImportRefusal> {
 /// The text between the quotes at the beginning; empty if there are none.
 fn value(text: &[u8]) -> &[u8] {
     match text.trim_ascii_start() {
-        [quote @ (b'"' | b'\''), rest @ ..] => rest.split(|byte| byte == quote).next().unwrap_or_default(),
+        [quote @ (b'"' | b'\''), rest @ ..] => {
+            rest.split(|byte| byte == quote).next().unwrap_or_default()
+        }
         _ => &[],
     }
 }
@@ -40,9 +42,11 @@ fn is_range_safe(text: &[u8]) -> bool {
     })
 }
 
-/// Row and column at the beginning of a text, from 1; 0 for one that is missing. `None` if one is out of all bounds.
+/// Row and column at the beginning of a text, from 1; 0 for one that is missing. `None` if one is
+/// out of all bounds.
 fn row_and_column(text: &[u8]) -> Option<(u32, u32)> {
-    let (letters, rest) = text.split_at_checked(text.iter().take_while(|byte| byte.is_ascii_alphabetic()).count())?;
+    let (letters, rest) =
+        text.split_at_checked(text.iter().take_while(|byte| byte.is_ascii_alphabetic()).count())?;
     let add = |sum: u32, letter: &u8| sum.checked_mul(26)?.checked_add(u32::from(letter & 0x1f));
     let row = number(rest)?;
     let column = letters.iter().try_fold(0, add)?;

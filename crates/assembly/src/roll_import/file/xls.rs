@@ -1,7 +1,8 @@
-//! Reads the cells of `.xls` files of Excel 97 to 2003 and of WPS's `.et`: BIFF8 records (\[MS-XLS\] 2.4) in a compound file.
+//! Reads the cells of `.xls` files of Excel 97 to 2003 and of WPS's `.et`: BIFF8 records
+//! (\[MS-XLS\] 2.4) in a compound file.
 //!
-//! Not with calamine, which panics on a short record and allocates the whole rectangle that a sheet claims to fill: one damaged
-//! upload would end the service.
+//! Not with calamine, which panics on a short record and allocates the whole rectangle that a sheet
+//! claims to fill: one damaged upload would end the service.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read as _};
@@ -32,11 +33,16 @@ const MERGE_CELLS: u16 = 0x00e5;
 const BIFF8: u16 = 0x0600;
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
-    let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(|_| ImportRefusal::OldWorkbook)?;
+    let mut file =
+        cfb::CompoundFile::open(Cursor::new(bytes)).map_err(|_| ImportRefusal::OldWorkbook)?;
     // Excel 5 and 95 call the stream `Book`; other compound files are documents of other programs.
-    let missing = if file.exists("Book") { ImportRefusal::OldWorkbook } else { ImportRefusal::Unknown };
+    let missing =
+        if file.exists("Book") { ImportRefusal::OldWorkbook } else { ImportRefusal::Unknown };
     let mut stream = Vec::new();
-    let mut reader = file.open_stream("Workbook").map_err(|_| missing)?.take(u64::try_from(bytes.len()).unwrap_or(0));
+    let mut reader = file
+        .open_stream("Workbook")
+        .map_err(|_| missing)?
+        .take(u64::try_from(bytes.len()).unwrap_or(0));
     reader.read_to_end(&mut stream).map_err(|_| ImportRefusal::Damaged)?;
     let mut budget = Budget::default();
     let globals = Globals::read(&stream, &mut budget)?;
@@ -95,9 +101,14 @@ impl Globals {
         let [state, kind, length] = record.bytes()?;
         // Other kinds are charts and macros.
         if kind == 0 {
-            self.sheets.push((record.characters(length.into())?, (state & 3 == 0).then_some(start)));
+            self.sheets
+                .push((record.characters(length.into())?, (state & 3 == 0).then_some(start)));
         }
-        if self.sheets.len() > MAX_SHEETS { Err(ImportRefusal::TooLarge(Bound::Sheets)) } else { Ok(()) }
+        if self.sheets.len() > MAX_SHEETS {
+            Err(ImportRefusal::TooLarge(Bound::Sheets))
+        } else {
+            Ok(())
+        }
     }
 
     fn read_sheet(&self, stream: &[u8], budget: &mut Budget) -> Result<Grid, ImportRefusal> {
@@ -121,14 +132,17 @@ impl Globals {
                 MUL_RK => {
                     let (row, first) = position(&mut record)?;
                     // The record ends with two bytes that are too few for a further cell.
-                    for (column, cell) in (first..).zip(std::iter::from_fn(|| self.read_cell(RK, &mut record).ok())) {
+                    for (column, cell) in
+                        (first..).zip(std::iter::from_fn(|| self.read_cell(RK, &mut record).ok()))
+                    {
                         grid.put((row, column), cell, budget)?;
                     }
                 }
                 MERGE_CELLS => {
                     for _ in 0..record.u16()? {
                         let [row, last_row, column, _] =
-                            [record.u16()?, record.u16()?, record.u16()?, record.u16()?].map(u32::from);
+                            [record.u16()?, record.u16()?, record.u16()?, record.u16()?]
+                                .map(u32::from);
                         grid.merge((row, column), last_row, budget)?;
                     }
                 }
@@ -161,8 +175,16 @@ impl Globals {
     fn number(&self, style: u16, value: f64) -> Cell {
         let format = self.styles.get(usize::from(style)).copied().unwrap_or(0);
         // 27 to 36 and 50 to 58 are the built-in dates of Chinese editions.
-        let is_date = self.formats.get(&format).copied().unwrap_or(matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58));
-        if is_date { date_cell(value, self.from_1904) } else { number_cell(decimal::of_float(value)) }
+        let is_date = self
+            .formats
+            .get(&format)
+            .copied()
+            .unwrap_or(matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58));
+        if is_date {
+            date_cell(value, self.from_1904)
+        } else {
+            number_cell(decimal::of_float(value))
+        }
     }
 }
 
@@ -173,11 +195,20 @@ fn position(record: &mut Record<'_>) -> Result<Position, ImportRefusal> {
 /// A number in 30 bits: an integer or the upper part of a float, in units or in hundredths.
 fn rk_number(bytes: [u8; 4]) -> Result<f64, ImportRefusal> {
     let bits = u32::from_le_bytes(bytes);
-    let value = if bits & 2 == 0 { f64::from_bits(u64::from(bits & !3) << 32) } else { f64::from(bits.cast_signed() >> 2) };
-    if bits & 1 == 0 { Ok(value) } else { format!("{value}e-2").parse().map_err(|_| ImportRefusal::Damaged) }
+    let value = if bits & 2 == 0 {
+        f64::from_bits(u64::from(bits & !3) << 32)
+    } else {
+        f64::from(bits.cast_signed() >> 2)
+    };
+    if bits & 1 == 0 {
+        Ok(value)
+    } else {
+        format!("{value}e-2").parse().map_err(|_| ImportRefusal::Damaged)
+    }
 }
 
-/// Whether a number format has a year, month or day outside its quoted, escaped and bracketed parts.
+/// Whether a number format has a year, month or day outside its quoted, escaped and bracketed
+/// parts.
 fn shows_date(format: &str) -> bool {
     let mut signs = format.chars();
     while let Some(sign) = signs.next() {

@@ -1,24 +1,35 @@
 //! Reads `.xlsx` files with calamine, within limits.
 //!
-//! A workbook is a zip of XML, and both can claim to be far larger than they are. So its parts are first looked through ([`parts`]),
-//! and cells are read one by one, never as the rectangle that the workbook claims to fill.
+//! A workbook is a zip of XML, and both can claim to be far larger than they are. So its parts are
+//! first looked through ([`parts`]), and cells are read one by one, never as the rectangle that the
+//! workbook claims to fill.
 
 use std::io::Cursor;
 
-use calamine::{DataRef, Reader as _, SheetType, SheetVisible, Xlsx, XlsxError, XlsxFormulaMetadata};
+use calamine::{
+    DataRef, Reader as _, SheetType, SheetVisible, Xlsx, XlsxError, XlsxFormulaMetadata,
+};
 
 use super::formula::{self, Formulas};
 use super::grid::{Budget, Grid, date_cell, number_cell, truth_cell};
 use super::parts;
-use crate::roll_import::sheet::{Book, Bound, Cell, ImportRefusal, Kind, MAX_CELL, MAX_SHEETS, Sheet, Unread};
+use crate::roll_import::sheet::{
+    Book, Bound, Cell, ImportRefusal, Kind, MAX_CELL, MAX_SHEETS, Sheet, Unread,
+};
 use crate::roll_import::value::decimal;
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     let mut budget = Budget::default();
     let bytes = parts::select(bytes, &mut budget)?;
-    let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(bytes.as_slice())).map_err(|error| refusal(&error))?;
-    let sheets = workbook.sheets_metadata().iter().filter(|sheet| sheet.typ == SheetType::WorkSheet).cloned();
-    let (seen, hidden): (Vec<_>, Vec<_>) = sheets.partition(|sheet| sheet.visible == SheetVisible::Visible);
+    let mut workbook: Xlsx<_> =
+        Xlsx::new(Cursor::new(bytes.as_slice())).map_err(|error| refusal(&error))?;
+    let sheets = workbook
+        .sheets_metadata()
+        .iter()
+        .filter(|sheet| sheet.typ == SheetType::WorkSheet)
+        .cloned();
+    let (seen, hidden): (Vec<_>, Vec<_>) =
+        sheets.partition(|sheet| sheet.visible == SheetVisible::Visible);
     if seen.len() > MAX_SHEETS {
         return Err(ImportRefusal::TooLarge(Bound::Sheets));
     }
@@ -34,17 +45,27 @@ fn refusal(error: &XlsxError) -> ImportRefusal {
     }
 }
 
-fn sheet(workbook: &mut Xlsx<Cursor<&[u8]>>, name: String, budget: &mut Budget) -> Result<Sheet, ImportRefusal> {
+fn sheet(
+    workbook: &mut Xlsx<Cursor<&[u8]>>,
+    name: String,
+    budget: &mut Budget,
+) -> Result<Sheet, ImportRefusal> {
     let from_1904 = workbook.has_1904_epoch();
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
     let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| refusal(&error))?;
-    while let Some(found) = reader.next_cell_with_formula_metadata().map_err(|error| refusal(&error))? {
+    while let Some(found) =
+        reader.next_cell_with_formula_metadata().map_err(|error| refusal(&error))?
+    {
         let cell = cell(&found.value, from_1904);
         // Exporters leave the result out, or write 0 for it.
         match found.formula.filter(|_| found.value == DataRef::Empty || cell.text == "0") {
             Some(formula) => {
-                let text = if let XlsxFormulaMetadata::Normal { formula } = formula { formula } else { String::new() };
+                let text = if let XlsxFormulaMetadata::Normal { formula } = formula {
+                    formula
+                } else {
+                    String::new()
+                };
                 budget.spend(text.len())?;
                 formulas.insert(found.pos, text);
             }
@@ -64,11 +85,15 @@ fn cell(value: &DataRef<'_>, from_1904: bool) -> Cell {
         DataRef::Empty | DataRef::Error(_) => Cell::default(),
         DataRef::String(text) => Cell::text(text.clone()),
         // Cut before it is copied: a million cells can name one long text.
-        DataRef::SharedString(text) => Cell::text(text.get(..text.floor_char_boundary(MAX_CELL)).unwrap_or_default()),
+        DataRef::SharedString(text) => {
+            Cell::text(text.get(..text.floor_char_boundary(MAX_CELL)).unwrap_or_default())
+        }
         DataRef::Int(value) => number_cell(value.to_string()),
         DataRef::Float(value) => number_cell(decimal::of_float(*value)),
         DataRef::Bool(value) => truth_cell(*value),
         DataRef::DateTime(date) => date_cell(date.as_f64(), from_1904),
-        DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => Cell { kind: Kind::Date, ..Cell::text(text.clone()) },
+        DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => {
+            Cell { kind: Kind::Date, ..Cell::text(text.clone()) }
+        }
     }
 }

@@ -11,12 +11,15 @@ use crate::roll_import::value::{area, identity, owner, phone, place, surname, wi
 /// How many lines are looked at.
 pub(super) const SAMPLE: usize = 300;
 
-/// Assigns fields that no heading named, by what most cells of a column look like. Recognised columns are not changed, and only
-/// the fields in [`LOOKS`] and the parts of an address are assigned.
+/// Assigns fields that no heading named, by what most cells of a column look like. Recognised
+/// columns are not changed, and only the fields in [`LOOKS`] and the parts of an address are
+/// assigned.
 pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
     // Serial numbers at the left would be taken for buildings.
     let numbers = texts(lines, 0).filter_map(|text| text.parse::<usize>().ok());
-    if let Some(first) = columns.first_mut().filter(|first| first.field.is_none() && numbers.take(4).eq(1..=4)) {
+    if let Some(first) =
+        columns.first_mut().filter(|first| first.field.is_none() && numbers.take(4).eq(1..=4))
+    {
         first.field = Some(Field::Ignored);
     }
     for (field, looks) in LOOKS {
@@ -24,9 +27,13 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
             continue;
         }
         let free = columns.iter().enumerate().filter(|(_, column)| {
-            column.field.is_none() && (field == Field::Use || Who::named(&column.heading) <= Some(Who::Unnamed))
+            column.field.is_none()
+                && (field == Field::Use || Who::named(&column.heading) <= Some(Who::Unnamed))
         });
-        let fits = free.filter(|(index, _)| share(lines, *index, looks) >= 60).map(|(index, _)| index).next();
+        let fits = free
+            .filter(|(index, _)| share(lines, *index, looks) >= 60)
+            .map(|(index, _)| index)
+            .next();
         if let Some(column) = fits.and_then(|index| columns.get_mut(index)) {
             column.field = Some(field);
         }
@@ -42,9 +49,16 @@ const LOOKS: [(Field, Look); 9] = [
         let number = identity::identity(text, kind == Kind::Number, None, false);
         text.len() >= 15 && !matches!(number, identity::Number::Wrong | identity::Number::Missing)
     }),
-    (Field::Phone, |text, _| text.len() >= 11 && phone::phones(text).0.iter().any(|number| number.len() == 11)),
-    (Field::Developer, |text, _| text.contains("未售") || text.contains("未交付") || text.contains("未交房")),
-    (Field::IdKind, |text, _| identity::document(text).is_some() && text.chars().filter(|c| owner::is_han(*c)).count() >= 2),
+    (Field::Phone, |text, _| {
+        text.len() >= 11 && phone::phones(text).0.iter().any(|number| number.len() == 11)
+    }),
+    (Field::Developer, |text, _| {
+        text.contains("未售") || text.contains("未交付") || text.contains("未交房")
+    }),
+    (Field::IdKind, |text, _| {
+        identity::document(text).is_some()
+            && text.chars().filter(|c| owner::is_han(*c)).count() >= 2
+    }),
     (Field::Use, |text, _| {
         // 在住 and 常住 are said of people.
         matches!(word::purpose(text), Ok(Some(_)))
@@ -52,13 +66,18 @@ const LOOKS: [(Field, Look); 9] = [
             && text.chars().count() <= 6
             && !owner::is_organisation(text)
     }),
-    (Field::AreaBasis, |text, _| matches!(word::basis(text), Ok(Some(_))) && text.chars().count() <= 4),
+    (Field::AreaBasis, |text, _| {
+        matches!(word::basis(text), Ok(Some(_))) && text.chars().count() <= 4
+    }),
     (Field::Area, |text, _| {
-        text.contains(['.', '㎡', '平']) && matches!(area::area(text), area::Area::Known { centi, .. } if centi >= 300)
+        text.contains(['.', '㎡', '平'])
+            && matches!(area::area(text), area::Area::Known { centi, .. } if centi >= 300)
     }),
     (Field::Name, |text, _| {
         let count = text.chars().count();
-        let han = width::tight(text).chars().all(|character| owner::is_han(character) || "·、()".contains(character));
+        let han = width::tight(text)
+            .chars()
+            .all(|character| owner::is_han(character) || "·、()".contains(character));
         han && ((2..=4).contains(&count) || owner::is_organisation(text))
             && word::purpose(text).is_err()
             && identity::document(text).is_none()
@@ -72,22 +91,31 @@ fn has_address(columns: &[Column], field: Field) -> bool {
     field == Field::Address && columns.iter().any(|column| column.field == Some(Field::Room))
 }
 
-/// Building, stair and room stand side by side, in this order. If none is known: the first one to three columns left of everything
-/// else, the last of them the room. If some are: the columns beside them.
+/// Building, stair and room stand side by side, in this order. If none is known: the first one to
+/// three columns left of everything else, the last of them the room. If some are: the columns
+/// beside them.
 fn places(columns: &mut [Column], lines: &[Line]) {
     if columns.iter().any(|column| column.field == Some(Field::Address)) {
         return;
     }
-    let is_place: Look = |text, _| width::tight(text).chars().count() <= 8 && width::tight(text).contains(place::is_numeral);
-    let free = |columns: &[Column], index: usize| {
-        columns.get(index).is_some_and(|column| column.field.is_none()) && share(lines, index, is_place) >= 60
+    let is_place: Look = |text, _| {
+        width::tight(text).chars().count() <= 8 && width::tight(text).contains(place::is_numeral)
     };
-    let of = |columns: &[Column], field| columns.iter().position(|column| column.field == Some(field));
-    let [building, stair, room] = [Field::Building, Field::Stair, Field::Room].map(|field| of(columns, field));
+    let free = |columns: &[Column], index: usize| {
+        columns.get(index).is_some_and(|column| column.field.is_none())
+            && share(lines, index, is_place) >= 60
+    };
+    let of =
+        |columns: &[Column], field| columns.iter().position(|column| column.field == Some(field));
+    let [building, stair, room] =
+        [Field::Building, Field::Stair, Field::Room].map(|field| of(columns, field));
     let mut found: Vec<(usize, Field)> = Vec::new();
     match (building, stair, room) {
         (None, None, None) => {
-            let left = columns.iter().take_while(|column| matches!(column.field, None | Some(Field::Ignored))).count();
+            let left = columns
+                .iter()
+                .take_while(|column| matches!(column.field, None | Some(Field::Ignored)))
+                .count();
             let left: Vec<usize> = (0..left).filter(|index| free(columns, *index)).collect();
             let fields: &[Field] = match left.len() {
                 1 => &[Field::Room],
@@ -97,7 +125,9 @@ fn places(columns: &mut [Column], lines: &[Line]) {
             };
             found.extend(left.into_iter().zip(fields.iter().copied()));
         }
-        (building, stair, None) => found.extend(building.max(stair).map(|last| (last.saturating_add(1), Field::Room))),
+        (building, stair, None) => {
+            found.extend(building.max(stair).map(|last| (last.saturating_add(1), Field::Room)));
+        }
         (None, stair, Some(room)) => {
             let first = stair.map_or(room, |stair| stair.min(room));
             found.extend(first.checked_sub(1).map(|before| (before, Field::Building)));
@@ -118,7 +148,11 @@ fn places(columns: &mut [Column], lines: &[Line]) {
 
 /// Of the cells with content, how many of a hundred look like it; 0 if there are none.
 pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
-    let cells = lines.iter().filter_map(|line| line.cell(index)).filter(|cell| !cell.is_blank()).take(SAMPLE);
+    let cells = lines
+        .iter()
+        .filter_map(|line| line.cell(index))
+        .filter(|cell| !cell.is_blank())
+        .take(SAMPLE);
     let mut all = 0_usize;
     let mut like = 0_usize;
     for cell in cells {
@@ -140,7 +174,10 @@ pub(super) fn texts(lines: &[Line], index: usize) -> impl Iterator<Item = &str> 
 /// Whether a column's content can be this field's.
 pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
     match field {
-        Field::Area => share(lines, index, |text, _| matches!(area::area(text), area::Area::Known { .. })) >= 60,
+        Field::Area => {
+            share(lines, index, |text, _| matches!(area::area(text), area::Area::Known { .. }))
+                >= 60
+        }
         Field::IdNumber if texts(lines, index).next().is_none() => true,
         _ => LOOKS.iter().any(|(own, looks)| *own == field && share(lines, index, *looks) >= 60),
     }
@@ -149,6 +186,9 @@ pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
 /// Whether a column has ID numbers or the names of different people, who may be owners.
 pub(super) fn has_people(lines: &[Line], index: usize) -> bool {
     let sample: Vec<&str> = texts(lines, index).take(SAMPLE).collect();
-    let people: BTreeSet<&&str> = sample.iter().filter(|text| surname::is_full_name(text) || identity::is_card(text)).collect();
+    let people: BTreeSet<&&str> = sample
+        .iter()
+        .filter(|text| surname::is_full_name(text) || identity::is_card(text))
+        .collect();
     people.len().saturating_mul(2) > sample.len()
 }

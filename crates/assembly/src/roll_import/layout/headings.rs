@@ -36,7 +36,22 @@ const HEADINGS: [(Field, &[&str]); 18] = [
             "tower",
         ],
     ),
-    (Field::Stair, &["单元", "单元号", "单元门", "门洞", "梯", "梯号", "门", "stair", "staircase", "entrance", "unit"]),
+    (
+        Field::Stair,
+        &[
+            "单元",
+            "单元号",
+            "单元门",
+            "门洞",
+            "梯",
+            "梯号",
+            "门",
+            "stair",
+            "staircase",
+            "entrance",
+            "unit",
+        ],
+    ),
     (
         Field::Room,
         &[
@@ -238,7 +253,18 @@ const HEADINGS: [(Field, &[&str]); 18] = [
     ),
     (
         Field::Share,
-        &["份额", "产权份额", "共有份额", "所占份额", "占比", "产权比例", "共有比例", "共有情况", "共有方式", "share"],
+        &[
+            "份额",
+            "产权份额",
+            "共有份额",
+            "所占份额",
+            "占比",
+            "产权比例",
+            "共有比例",
+            "共有情况",
+            "共有方式",
+            "share",
+        ],
     ),
     (
         Field::Developer,
@@ -259,9 +285,36 @@ const HEADINGS: [(Field, &[&str]); 18] = [
             "unsold",
         ],
     ),
-    (Field::Representative, &["表决代表", "代表人", "代表", "投票代表", "共有人代表", "表决人", "推举代表", "representative"]),
+    (
+        Field::Representative,
+        &[
+            "表决代表",
+            "代表人",
+            "代表",
+            "投票代表",
+            "共有人代表",
+            "表决人",
+            "推举代表",
+            "representative",
+        ],
+    ),
     (Field::Guardian, &["监护人", "监护人姓名", "法定监护人", "法定代理人", "guardian"]),
-    (Field::Remark, &["备注", "说明", "备考", "附注", "情况说明", "备注说明", "remark", "remarks", "note", "notes", "comment"]),
+    (
+        Field::Remark,
+        &[
+            "备注",
+            "说明",
+            "备考",
+            "附注",
+            "情况说明",
+            "备注说明",
+            "remark",
+            "remarks",
+            "note",
+            "notes",
+            "comment",
+        ],
+    ),
     (
         Field::Ignored,
         &[
@@ -297,10 +350,23 @@ const HEADINGS: [(Field, &[&str]); 18] = [
     ),
 ];
 
-/// Parts of headings, the deciding ones first. `None`: looks like something else, and is not to be taken for it.
+/// Parts of headings, the deciding ones first. `None`: looks like something else, and is not to be
+/// taken for it.
 const PARTS: [(&[&str], Option<Field>); 21] = [
     (&["共有人", "配偶", "紧急", "租户", "承租", "使用人", "住户"], None),
-    (&["监护人证", "监护人身份", "监护人电", "监护人手", "监护人联", "代表电", "代表手", "代表人电"], Some(Field::Ignored)),
+    (
+        &[
+            "监护人证",
+            "监护人身份",
+            "监护人电",
+            "监护人手",
+            "监护人联",
+            "代表电",
+            "代表手",
+            "代表人电",
+        ],
+        Some(Field::Ignored),
+    ),
     (&["监护"], Some(Field::Guardian)),
     (&["表决代表", "投票代表"], Some(Field::Representative)),
     (&["手机", "电话", "联系方式", "phone", "mobile"], Some(Field::Phone)),
@@ -340,16 +406,24 @@ pub(super) fn heading(text: &str) -> String {
         }
     }
     let units = ["平方米", "㎡", "m²", "m2", "sqm", "%"];
-    units.iter().find_map(|unit| bare.strip_suffix(unit)).map(|bare| bare.trim_end_matches('/').to_owned()).unwrap_or(bare)
+    units
+        .iter()
+        .find_map(|unit| bare.strip_suffix(unit))
+        .map(|bare| bare.trim_end_matches('/').to_owned())
+        .unwrap_or(bare)
 }
 
 /// The field of a heading, and how far down its list it stands.
 pub(super) fn field_of(heading: &str) -> Option<(Field, usize)> {
-    let exact = HEADINGS.iter().find_map(|(field, known)| Some((*field, known.iter().position(|word| *word == heading)?)));
+    let exact = HEADINGS
+        .iter()
+        .find_map(|(field, known)| Some((*field, known.iter().position(|word| *word == heading)?)));
     exact.or_else(|| {
         // A sentence is no heading.
         let short = heading.chars().count() <= 20;
-        let (_, field) = PARTS.iter().find(|(parts, _)| short && parts.iter().any(|part| heading.contains(part)))?;
+        let (_, field) = PARTS
+            .iter()
+            .find(|(parts, _)| short && parts.iter().any(|part| heading.contains(part)))?;
         field.map(|field| (field, BY_PART))
     })
 }
@@ -377,7 +451,10 @@ mod tests {
         }
         assert_eq!(field_of(&heading("共有人姓名")), None);
         assert_eq!(field_of(&heading("车牌")), None);
-        assert_eq!(field_of(&heading("本表由筹备组整理，如有错误请在公示期内提出，产权面积以登记为准")), None);
+        assert_eq!(
+            field_of(&heading("本表由筹备组整理，如有错误请在公示期内提出，产权面积以登记为准")),
+            None
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! What a heading says about its column: not only "a phone" or "an area", but whose phone and which area.
+//! What a heading says about its column: not only "a phone" or "an area", but whose phone and which
+//! area.
 
 use super::headings::{BY_PART, field_of, heading};
 use crate::roll_import::field::Field;
@@ -64,18 +65,23 @@ pub(super) enum AreaKind {
     Shared,
 }
 
-const HOLDERS: &str = "权利人 产权人 所有权人 所有人 权属人 现业主 现房主 房产证 产权证 房本 holder";
+const HOLDERS: &str =
+    "权利人 产权人 所有权人 所有人 权属人 现业主 现房主 房产证 产权证 房本 holder";
 const OWNERS: &str = "业主 房主 房东 户主 购房人 购房者 买受人 客户 产权单位 owner";
 const CO_OWNERS: &str = "共有人 共有权人 共有产权人 共同产权人 共同所有人 共同买受人 共同购房人 联名业主 联名人 其他产权人 其他权利人 co-owner coowner";
 const RESIDENTS: &str = "住户 居民 居住人 现住人 resident";
-const OTHERS: &str = "配偶 家属 亲属 成员 子女 紧急 应急 租 使用人 同住 网格 管家 楼长 栋长 单元长 物业 客服 中介 民警 顾问 销售 业务员 经办 负责人 \
-                      法人 法定代表 代理 委托 受托 房客 管员 管理员 干部 社工 经理 出卖 tenant spouse emergency agent";
+const OTHERS: &str = "配偶 家属 亲属 成员 子女 紧急 应急 租 使用人 同住 网格 管家 楼长 栋长 \
+    单元长 物业 客服 中介 民警 顾问 销售 业务员 经办 负责人 法人 法定代表 代理 委托 受托 房客 \
+    管员 管理员 干部 社工 经理 出卖 tenant spouse emergency agent";
 /// Words of a heading that say nothing about whose column it is.
-const NEUTRAL: &str = "统一社会信用代码 联系方式 身份证件 身份证 公民身份 证件 类型 号码 编号 手机 电话 联系 联络 备用 常用 固定 座机 移动 家庭 住宅 办公 本人 其他 \
-                       姓名 名字 名称 份额 产权 号 第 一 二 三 四 mobile phone number name";
+const NEUTRAL: &str = "统一社会信用代码 联系方式 身份证件 身份证 公民身份 证件 类型 号码 编号 \
+    手机 电话 联系 联络 备用 常用 固定 座机 移动 家庭 住宅 办公 本人 其他 姓名 名字 名称 份额 \
+    产权 号 第 一 二 三 四 mobile phone number name";
 /// Parts of the headings of columns that no roll needs.
-const NEEDLESS: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq 邮 mail 人口 人数 性别 年龄 民族 籍贯 户籍 户口 学历 职业 工作 政治 装修 入住 居住 电梯 户型 朝向 \
-                        结构 土地 用地 签字 签名 签收 通讯地址 通信地址 联系地址 家庭地址 家庭住址 现住 常住 送达 单位地址 证地址 证住址 postal";
+const NEEDLESS: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq 邮 mail 人口 人数 性别 年龄 \
+    民族 籍贯 户籍 户口 学历 职业 工作 政治 装修 入住 居住 电梯 户型 朝向 结构 土地 用地 签字 \
+    签名 签收 通讯地址 通信地址 联系地址 家庭地址 家庭住址 现住 常住 送达 单位地址 证地址 证住址 \
+    postal";
 
 /// Whether a text has one of these words, which are divided by spaces.
 fn has(text: &str, words: &str) -> bool {
@@ -98,31 +104,57 @@ impl Meaning {
         let whole = with_note(&bare, text);
         // `业主（代理人）` may be all that a table says about its owners.
         let is_either = Who::named(&whole) == Some(Who::Other)
-            && matches!(Who::named(&bare.replace("业主代表", "业主")), Some(Who::Holder | Who::Owner));
+            && matches!(
+                Who::named(&bare.replace("业主代表", "业主")),
+                Some(Who::Holder | Who::Owner)
+            );
         match known {
-            _ if is_either && person_field(&bare) == Some(Field::Name) && exact.is_none_or(|field| field == Field::Name) => {
+            _ if is_either
+                && person_field(&bare) == Some(Field::Name)
+                && exact.is_none_or(|field| field == Field::Name) =>
+            {
                 Self::Person(Field::Name, Who::Unclear)
             }
             // `阁楼(㎡)`.
-            None if has(&tight(text), "㎡ 平方 m2 m²") && area_kind(&bare) == AreaKind::Annex => Self::Area(AreaKind::Annex),
-            _ if exact == Some(Field::Area) => Self::Area(area_kind(&whole)),
-            Some((field @ (Field::Name | Field::IdKind | Field::IdNumber | Field::Phone | Field::Share), _))
-                if exact.is_some() =>
-            {
-                Self::Person(field, Who::named(&whole).unwrap_or(if bare == "名称" { Who::Unclear } else { Who::Unnamed }))
+            None if has(&tight(text), "㎡ 平方 m2 m²") && area_kind(&bare) == AreaKind::Annex => {
+                Self::Area(AreaKind::Annex)
             }
-            Some((field, rank)) if exact.is_some() && field != Field::Ignored => Self::Field(field, rank),
-            Some((field @ (Field::Guardian | Field::Representative | Field::AreaBasis), rank)) => Self::Field(field, rank),
+            _ if exact == Some(Field::Area) => Self::Area(area_kind(&whole)),
+            Some((
+                field @ (Field::Name
+                | Field::IdKind
+                | Field::IdNumber
+                | Field::Phone
+                | Field::Share),
+                _,
+            )) if exact.is_some() => Self::Person(
+                field,
+                Who::named(&whole).unwrap_or(if bare == "名称" {
+                    Who::Unclear
+                } else {
+                    Who::Unnamed
+                }),
+            ),
+            Some((field, rank)) if exact.is_some() && field != Field::Ignored => {
+                Self::Field(field, rank)
+            }
+            Some((field @ (Field::Guardian | Field::Representative | Field::AreaBasis), rank)) => {
+                Self::Field(field, rank)
+            }
             _ => Self::of_structure(&bare).unwrap_or_else(|| Self::by_part(&bare, &whole, known)),
         }
     }
 
     /// Columns that are no field, but say how rows are to be read.
     fn of_structure(bare: &str) -> Option<Self> {
-        let core = ["所属", "所在", "房屋", "名称", "编号"].iter().fold(bare.to_owned(), |core, word| core.replace(word, ""));
+        let core = ["所属", "所在", "房屋", "名称", "编号"]
+            .iter()
+            .fold(bare.to_owned(), |core, word| core.replace(word, ""));
         let people = "业主 客户 住户 人员 成员 居民 产权人 权利人";
-        if is(&core, "期 期数 期别 期号 期次 分期 项目分期 开发期 区 分区 期区 组团 组团号 苑 苑名 苑区 园区 地块 phase zone")
-        {
+        if is(
+            &core,
+            "期 期数 期别 期号 期次 分期 项目分期 开发期 区 分区 期区 组团 组团号 苑 苑名 苑区 园区 地块 phase zone",
+        ) {
             Some(Self::Part)
         } else if is(&core, "小区 项目 楼盘 区域 片区 管理区 标段 弄") {
             Some(Self::Region)
@@ -135,7 +167,8 @@ impl Meaning {
         {
             Some(Self::Relation)
         } else {
-            (has(bare, people) && has(bare, "编号 编码 代码 序号 id 客户号 业主号")).then_some(Self::Key)
+            (has(bare, people) && has(bare, "编号 编码 代码 序号 id 客户号 业主号"))
+                .then_some(Self::Key)
         }
     }
 
@@ -143,13 +176,16 @@ impl Meaning {
         if has(bare, "面积 建面 套内 公摊 分摊 平米 平方 area")
             && !has(&bare.replace("计价", ""), "价 率 比 系数 差 土地 宗地 占地 用地 电费 水费")
         {
-            // A balcony is part of the building area already, and gardens and gifts are not registered.
+            // A balcony is part of the building area already, and gardens and gifts are not
+            // registered.
             let is_extra = has(whole.split('含').next().unwrap_or(whole), "花园 院 露台 阳台 赠");
             return if is_extra { Self::Needless } else { Self::Area(area_kind(whole)) };
         }
         if let Some(field) = person_field(bare) {
-            let rest = NEUTRAL.split(' ').fold(bare.to_owned(), |rest, word| rest.replace(word, ""));
-            let unnamed = if rest.contains(char::is_alphabetic) { Who::Unclear } else { Who::Unnamed };
+            let rest =
+                NEUTRAL.split(' ').fold(bare.to_owned(), |rest, word| rest.replace(word, ""));
+            let unnamed =
+                if rest.contains(char::is_alphabetic) { Who::Unclear } else { Who::Unnamed };
             return Self::Person(field, Who::named(whole).unwrap_or(unnamed));
         }
         match known {
@@ -175,12 +211,16 @@ impl Meaning {
     }
 }
 
-/// A heading with the note in its brackets, if that is a qualifier (`电话（租户）`) and no explanation (`面积（含公摊）`).
+/// A heading with the note in its brackets, if that is a qualifier (`电话（租户）`) and no
+/// explanation (`面积（含公摊）`).
 fn with_note(bare: &str, text: &str) -> String {
     let text = tight(text);
     let notes = text.split('(').skip(1).filter_map(|rest| Some(rest.split_once(')')?.0));
     notes
-        .filter(|note| *note == "不含公摊" || (note.chars().count() <= 5 && !has(note, "含 包括 + 非 不 填 位 法人")))
+        .filter(|note| {
+            *note == "不含公摊"
+                || (note.chars().count() <= 5 && !has(note, "含 包括 + 非 不 填 位 法人"))
+        })
         .fold(bare.to_owned(), |all, note| all + note)
 }
 
@@ -198,7 +238,10 @@ fn area_kind(heading: &str) -> AreaKind {
         ("总 合计 小计 total", AreaKind::Total),
         ("建 房屋", AreaKind::Building),
     ];
-    kinds.into_iter().find(|(words, _)| has(heading, words)).map_or(AreaKind::Unnamed, |(_, kind)| kind)
+    kinds
+        .into_iter()
+        .find(|(words, _)| has(heading, words))
+        .map_or(AreaKind::Unnamed, |(_, kind)| kind)
 }
 
 fn person_field(bare: &str) -> Option<Field> {
@@ -209,7 +252,8 @@ fn person_field(bare: &str) -> Option<Field> {
         ("份额", Field::Share),
         ("姓名 名字", Field::Name),
     ];
-    let stem = bare.trim_end_matches(|sign: char| sign.is_ascii_digit() || "一二三四名称".contains(sign));
+    let stem =
+        bare.trim_end_matches(|sign: char| sign.is_ascii_digit() || "一二三四名称".contains(sign));
     let people = [
         HOLDERS,
         OWNERS,
@@ -218,7 +262,8 @@ fn person_field(bare: &str) -> Option<Field> {
         "联系人 使用人 承租人 租户 租客 配偶 家属 成员 管家 网格员 管员 干部 房客 长 顾问 经办人 负责人 代表人",
     ];
     let is_person =
-        people.iter().flat_map(|words| words.split(' ')).any(|word| stem.ends_with(word)) && !stem.ends_with(['证', '本']);
+        people.iter().flat_map(|words| words.split(' ')).any(|word| stem.ends_with(word))
+            && !stem.ends_with(['证', '本']);
     let field = fields.into_iter().find(|(words, _)| has(bare, words)).map(|(_, field)| field);
     field.or(is_person.then_some(Field::Name)).filter(|_| !has(bare, "址 是否 有效期"))
 }
@@ -227,16 +272,25 @@ impl Who {
     /// Whom a heading names, if anybody.
     pub(super) fn named(heading: &str) -> Option<Self> {
         // `产权人及共有人` and `业主/租户` are one column for both.
-        let first = heading.split(['/', '、', '及', '或', '和']).next().unwrap_or_default().replace("居民身份", "");
+        let first = heading
+            .split(['/', '、', '及', '或', '和'])
+            .next()
+            .unwrap_or_default()
+            .replace("居民身份", "");
         // In `物业所有人` the word means the property, not its managers.
         let first = if has(&first, HOLDERS) { first.replace("物业", "") } else { first };
         let digit = |sign: char| {
-            sign.to_digit(10).or_else(|| (1..).zip("一二三四".chars()).find(|(_, own)| *own == sign).map(|(n, _)| n))
+            sign.to_digit(10).or_else(|| {
+                (1..).zip("一二三四".chars()).find(|(_, own)| *own == sign).map(|(n, _)| n)
+            })
         };
         let number = first.chars().find_map(digit).unwrap_or(1);
         [
             (has(&first, CO_OWNERS), Self::CoOwner(number.saturating_add(10))),
-            (has(&first, OTHERS) || has(&first, "监护 代表") || first.starts_with(['原', '前']), Self::Other),
+            (
+                has(&first, OTHERS) || has(&first, "监护 代表") || first.starts_with(['原', '前']),
+                Self::Other,
+            ),
             (has(&first, "联系人 联络人"), Self::Contact),
             (has(&first, RESIDENTS), Self::Resident),
             (number > 1, Self::CoOwner(number)),

@@ -16,20 +16,32 @@ const NEEDED: [(&[Field], Text); 3] = [
     (&[Field::Name], ["业主姓名", "owner"]),
 ];
 
-/// The line that comes nearest to a roll's headings and what it lacks, in Chinese and English. `None` if there is none.
+/// The line that comes nearest to a roll's headings and what it lacks, in Chinese and English.
+/// `None` if there is none.
 pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     let find_needed = |line: &Line| {
-        let fields: Vec<Field> = line.cells.iter().filter_map(|cell| Meaning::of(&cell.text).field()).collect();
-        NEEDED.map(|(wanted, _)| fields.len() > 1 && wanted.iter().any(|field| fields.contains(field)))
+        let fields: Vec<Field> =
+            line.cells.iter().filter_map(|cell| Meaning::of(&cell.text).field()).collect();
+        NEEDED.map(|(wanted, _)| {
+            fields.len() > 1 && wanted.iter().any(|field| fields.contains(field))
+        })
     };
-    let lines = book.sheets.iter().flat_map(|sheet| sheet.lines.iter().take(HEAD).map(move |line| (sheet, line)));
+    let lines = book
+        .sheets
+        .iter()
+        .flat_map(|sheet| sheet.lines.iter().take(HEAD).map(move |line| (sheet, line)));
     let found = lines.map(|(sheet, line)| (sheet, line, find_needed(line)));
-    let (sheet, line, has) = found.min_by_key(|(_, _, has)| has.iter().filter(|has| !**has).count())?;
+    let (sheet, line, has) =
+        found.min_by_key(|(_, _, has)| has.iter().filter(|has| !**has).count())?;
     if !(has.contains(&true) && has.contains(&false)) {
         return None;
     }
     let list = |wanted: bool, english: &str| {
-        let names = NEEDED.iter().zip(has).filter(|(_, has)| *has == wanted).map(|((_, [zh, en]), _)| (*zh, *en));
+        let names = NEEDED
+            .iter()
+            .zip(has)
+            .filter(|(_, has)| *has == wanted)
+            .map(|((_, [zh, en]), _)| (*zh, *en));
         let (zh, en): (Vec<&str>, Vec<&str>) = names.unzip();
         (zh.join("、"), en.join(english))
     };
@@ -41,7 +53,11 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
         name => (format!("工作表“{name}”"), format!(" of sheet “{name}”")),
     };
     Some([
-        format!("{sheet_zh}第 {number} 行的列名里有{has_zh}，没有{lacks_zh}；请补上，或把列名改成这样，再导入"),
-        format!("line {number}{sheet_en} has {has_en}, but no {lacks_en}; add what is missing, or give its column this name"),
+        format!(
+            "{sheet_zh}第 {number} 行的列名里有{has_zh}，没有{lacks_zh}；请补上，或把列名改成这样，再导入"
+        ),
+        format!(
+            "line {number}{sheet_en} has {has_en}, but no {lacks_en}; add what is missing, or give its column this name"
+        ),
     ])
 }

@@ -1,4 +1,5 @@
-//! Finds the tables of a file and their columns: by headings, by content if a heading is missing, and by what a person says.
+//! Finds the tables of a file and their columns: by headings, by content if a heading is missing,
+//! and by what a person says.
 
 mod assign;
 mod guess;
@@ -28,7 +29,8 @@ use super::notes::Note;
 use super::section::Section;
 use super::sheet::{Book, Line, MAX_COLUMNS, Sheet};
 
-/// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored for a community's next file.
+/// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored
+/// for a community's next file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Mapping(pub BTreeMap<String, Field>);
@@ -37,9 +39,15 @@ impl Mapping {
     fn of_heading(&self, text: &str) -> Option<Field> {
         let wanted = heading(text);
         // `面积(套内)` and `面积(建筑)` are two columns; `面积(㎡)` and `面积` are one.
-        let is_same =
-            |key: &str| !wanted.is_empty() && heading(key) == wanted && meaning::Meaning::of(key) == meaning::Meaning::of(text);
-        self.0.get(text).or_else(|| self.0.iter().find(|(key, _)| is_same(key)).map(|(_, field)| field)).copied()
+        let is_same = |key: &str| {
+            !wanted.is_empty()
+                && heading(key) == wanted
+                && meaning::Meaning::of(key) == meaning::Meaning::of(text)
+        };
+        self.0
+            .get(text)
+            .or_else(|| self.0.iter().find(|(key, _)| is_same(key)).map(|(_, field)| field))
+            .copied()
     }
 
     fn of_column(&self, column: &Column) -> Option<Field> {
@@ -54,14 +62,19 @@ pub struct Column {
     pub letter: String,
     /// The heading as written, without line breaks; empty where there is none.
     pub heading: String,
-    /// `None`: a person has to assign it, because its content may change who votes with what weight.
+    /// `None`: a person has to assign it, because its content may change who votes with what
+    /// weight.
     pub field: Option<Field>,
 }
 
 impl Column {
     /// The heading, or the letter if there is none.
     fn name(&self) -> String {
-        if self.heading.is_empty() { self.letter.clone() } else { super::cells::shown(None, &self.heading) }
+        if self.heading.is_empty() {
+            self.letter.clone()
+        } else {
+            super::cells::shown(None, &self.heading)
+        }
     }
 
     /// Whether a cell repeats the heading, one of its two lines, or another word for it.
@@ -139,7 +152,8 @@ pub struct Layout {
     /// What the file says against its rows, by line.
     #[serde(skip)]
     pub(super) marks: BTreeMap<u32, Mark>,
-    /// The rows that are not in, by line. They stand here because the fields of a preview are released and closed.
+    /// The rows that are not in, by line. They stand here because the fields of a preview are
+    /// released and closed.
     #[serde(skip)]
     pub(super) open_rows: BTreeMap<u32, OpenRow>,
 }
@@ -147,13 +161,20 @@ pub struct Layout {
 impl Layout {
     /// The heading of a field's first column; empty without one.
     pub(super) fn heading_of(&self, field: Field) -> &str {
-        self.of(field).next().and_then(|index| self.columns.get(index)).map_or("", |column| &column.heading)
+        self.of(field)
+            .next()
+            .and_then(|index| self.columns.get(index))
+            .map_or("", |column| &column.heading)
     }
 
-    /// Whether the areas are those of a bill or of the inside, which differ from the registered ones.
+    /// Whether the areas are those of a bill or of the inside, which differ from the registered
+    /// ones.
     pub(super) fn has_other_areas(&self) -> bool {
         use meaning::{AreaKind, Meaning};
-        matches!(Meaning::of(self.heading_of(Field::Area)), Meaning::Area(AreaKind::Billed | AreaKind::Inner))
+        matches!(
+            Meaning::of(self.heading_of(Field::Area)),
+            Meaning::Area(AreaKind::Billed | AreaKind::Inner)
+        )
     }
 
     /// Positions of the columns that hold a field's content.
@@ -186,7 +207,8 @@ fn letter(index: usize) -> String {
     let mut rest = index.min(MAX_COLUMNS);
     let mut letters = Vec::new();
     loop {
-        letters.push(char::from(b'A'.saturating_add(u8::try_from(rest.rem_euclid(26)).unwrap_or(0))));
+        letters
+            .push(char::from(b'A'.saturating_add(u8::try_from(rest.rem_euclid(26)).unwrap_or(0))));
         match rest.div_euclid(26).checked_sub(1) {
             Some(next) => rest = next,
             None => break,

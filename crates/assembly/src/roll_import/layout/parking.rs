@@ -1,4 +1,5 @@
-//! Finds columns that say 车位 where the use does not. Parking has no vote, so such a column is never left unused in silence.
+//! Finds columns that say 车位 where the use does not. Parking has no vote, so such a column is
+//! never left unused in silence.
 
 use yepiao_election::roll::UnitUse;
 
@@ -11,8 +12,9 @@ use crate::roll_import::value::{owner, word};
 
 /// The use that a cell names and no more: `地下车位`, but not `车位B12`.
 pub(super) fn bare_use(text: &str) -> Option<UnitUse> {
-    let is_bare =
-        text.chars().count() <= 10 && !text.contains(|sign: char| sign.is_ascii_digit()) && !owner::is_organisation(text);
+    let is_bare = text.chars().count() <= 10
+        && !text.contains(|sign: char| sign.is_ascii_digit())
+        && !owner::is_organisation(text);
     named_use(text).filter(|_| is_bare)
 }
 
@@ -21,32 +23,50 @@ fn named_use(text: &str) -> Option<UnitUse> {
     word::purpose(text).ok().flatten().filter(|_| !text.contains(['有', '无', '含', '带', '计']))
 }
 
-/// Asks about an unused column whose cells name parking and no more, and warns of one that only mentions it.
+/// Asks about an unused column whose cells name parking and no more, and warns of one that only
+/// mentions it.
 pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mapping) {
     if layout.section.purpose == Some(UnitUse::Parking) {
         return;
     }
-    let mentions = |text: &str| ["车", "泊位", "arking", "arage"].iter().any(|word| text.contains(word));
+    let mentions =
+        |text: &str| ["车", "泊位", "arking", "arage"].iter().any(|word| text.contains(word));
     let is_parking = |line: &Line| {
-        let text = |field| layout.of(field).find_map(|index| line.cell(index)).map_or("", |cell| cell.text.as_str());
+        let text = |field| {
+            layout
+                .of(field)
+                .find_map(|index| line.cell(index))
+                .map_or("", |cell| cell.text.as_str())
+        };
         let named = word::purpose(text(Field::Use)).ok().flatten();
-        named.unwrap_or_else(|| word::purpose_of_place(text(Field::Building), text(Field::Room))) == UnitUse::Parking
+        named.unwrap_or_else(|| word::purpose_of_place(text(Field::Building), text(Field::Room)))
+            == UnitUse::Parking
     };
     let mut found = Vec::new();
     for (index, column) in layout.columns.iter().enumerate() {
-        if !matches!(column.field, Some(Field::Ignored | Field::Remark)) || mapping.of_column(column).is_some() {
+        if !matches!(column.field, Some(Field::Ignored | Field::Remark))
+            || mapping.of_column(column).is_some()
+        {
             continue;
         }
         let cells = lines.iter().filter_map(|line| Some((line, line.cell(index)?.text.trim())));
         let said: Vec<(&Line, &str)> = cells
             .filter(|(line, text)| {
-                mentions(text) && named_use(text) == Some(UnitUse::Parking) && has_figures(line) && !is_parking(line)
+                mentions(text)
+                    && named_use(text) == Some(UnitUse::Parking)
+                    && has_figures(line)
+                    && !is_parking(line)
             })
             .collect();
         if let Some((first, _)) = said.first() {
             // A remark is needed for what else it says.
-            let is_asked = column.field == Some(Field::Ignored) && said.iter().any(|(_, text)| bare_use(text).is_some());
-            found.push((index, is_asked, Note::parking_unread(&column.name(), first.number, said.len())));
+            let is_asked = column.field == Some(Field::Ignored)
+                && said.iter().any(|(_, text)| bare_use(text).is_some());
+            found.push((
+                index,
+                is_asked,
+                Note::parking_unread(&column.name(), first.number, said.len()),
+            ));
         }
     }
     for (index, is_asked, note) in found {

@@ -12,7 +12,9 @@ use super::{Column, Layout, Lines, Mapping, Role, guess};
 use crate::pasted::is_private;
 use crate::roll_import::field::Field;
 use crate::roll_import::notes::Note;
-use crate::roll_import::sheet::{BROKEN, Book, Bound, Cell, ImportRefusal, Line, MAX_TABLES, Sheet};
+use crate::roll_import::sheet::{
+    BROKEN, Book, Bound, Cell, ImportRefusal, Line, MAX_TABLES, Sheet,
+};
 use crate::roll_import::value::width::tight;
 use crate::roll_import::value::word;
 
@@ -26,12 +28,15 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         }
         all.extend(tables.into_iter().map(|table| lay_out(position, sheet, table, mapping)));
     }
-    let (headed, bare): (Vec<Layout>, Vec<Layout>) = all.into_iter().partition(|layout| layout.heading_line.is_some());
-    let (mut rolls, mut unread): (Vec<Layout>, Vec<Layout>) = headed.into_iter().partition(|layout| is_roll(book, layout));
+    let (headed, bare): (Vec<Layout>, Vec<Layout>) =
+        all.into_iter().partition(|layout| layout.heading_line.is_some());
+    let (mut rolls, mut unread): (Vec<Layout>, Vec<Layout>) =
+        headed.into_iter().partition(|layout| is_roll(book, layout));
     if !rolls.iter().all(lists_others) {
         unread.extend(rolls.extract_if(.., |layout| lists_others(layout)));
     }
-    // Stored decisions name a table by its position. So the first table of each sheet comes first, and further ones follow.
+    // Stored decisions name a table by its position. So the first table of each sheet comes first,
+    // and further ones follow.
     let mut last = None;
     let (mut layouts, further): (Vec<Layout>, Vec<Layout>) =
         rolls.into_iter().partition(|own| last.replace(own.position) != Some(own.position));
@@ -42,16 +47,21 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         let models = layouts.get(..headed).unwrap_or_default();
         match borrow_headings(book, &layout, models, mapping) {
             Some(borrowed) => layouts.push(borrowed),
-            // Beside a roll with headings, a sheet of statistics must not be taken for a second one.
-            None if is_roll(book, &layout) && (headed == 0 || layout.has(Field::IdNumber)) => layouts.push(layout),
+            // Beside a roll with headings, a sheet of statistics must not be taken for a second
+            // one.
+            None if is_roll(book, &layout) && (headed == 0 || layout.has(Field::IdNumber)) => {
+                layouts.push(layout);
+            }
             None => unread.push(layout),
         }
     }
     for layout in &mut layouts {
         layout.notes.extend(describe_columns(book, layout));
     }
-    let notes =
-        unread.iter().filter_map(|layout| describe_unread(book, layout)).chain(book.sheets.iter().flat_map(describe_faults));
+    let notes = unread
+        .iter()
+        .filter_map(|layout| describe_unread(book, layout))
+        .chain(book.sheets.iter().flat_map(describe_faults));
     layouts.first_mut().ok_or(ImportRefusal::NoColumns)?.notes.extend(notes);
     Ok(layouts)
 }
@@ -68,9 +78,21 @@ fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> L
     let name = sheet.name.clone();
     let marks = BTreeMap::new();
     let open_rows = BTreeMap::new();
-    let mut layout = Layout { sheet: name, heading_line, columns, position, lines, by_field, section, notes, marks, open_rows };
+    let mut layout = Layout {
+        sheet: name,
+        heading_line,
+        columns,
+        position,
+        lines,
+        by_field,
+        section,
+        notes,
+        marks,
+        open_rows,
+    };
     // 车位号, 商铺号, 车位面积.
-    let [room, area] = [Field::Room, Field::Area].map(|field| word::purpose_of_title(layout.heading_of(field)));
+    let [room, area] =
+        [Field::Room, Field::Area].map(|field| word::purpose_of_title(layout.heading_of(field)));
     layout.section.purpose = room.or(layout.section.purpose).or(area);
     let lines = layout.lines.clone();
     flag_parking(&mut layout, lines.of(sheet), mapping);
@@ -86,23 +108,44 @@ fn lists_others(layout: &Layout) -> bool {
 }
 
 /// The same table with other columns and lines.
-fn lay_out_again(book: &Book, layout: &Layout, columns: Vec<Column>, lines: Lines, mapping: &Mapping) -> Option<Layout> {
+fn lay_out_again(
+    book: &Book,
+    layout: &Layout,
+    columns: Vec<Column>,
+    lines: Lines,
+    mapping: &Mapping,
+) -> Option<Layout> {
     let columns = columns.into_iter().map(|column| Column { field: None, ..column }).collect();
-    let table = Table { heading_line: layout.heading_line, columns, lines, section: layout.section.clone() };
-    Some(lay_out(layout.position, book.sheets.get(layout.position)?, table, mapping)).filter(|new| is_roll(book, new))
+    let table = Table {
+        heading_line: layout.heading_line,
+        columns,
+        lines,
+        section: layout.section.clone(),
+    };
+    Some(lay_out(layout.position, book.sheets.get(layout.position)?, table, mapping))
+        .filter(|new| is_roll(book, new))
 }
 
 fn is_roll(book: &Book, layout: &Layout) -> bool {
     let has_villas = || {
-        let is_villa =
-            |index| layout.has(Field::IdNumber) || guess::share(layout.lines(book), index, |text, _| word::is_villa(text)) >= 60;
+        let is_villa = |index| {
+            layout.has(Field::IdNumber)
+                || guess::share(layout.lines(book), index, |text, _| word::is_villa(text)) >= 60
+        };
         layout.of(Field::Building).any(is_villa)
     };
-    layout.has(Field::Name) && layout.has(Field::Area) && (layout.has(Field::Room) || layout.has(Field::Address) || has_villas())
+    layout.has(Field::Name)
+        && layout.has(Field::Area)
+        && (layout.has(Field::Room) || layout.has(Field::Address) || has_villas())
 }
 
 /// Reads a table without headings under those of another, if its content fits them.
-fn borrow_headings(book: &Book, layout: &Layout, models: &[Layout], mapping: &Mapping) -> Option<Layout> {
+fn borrow_headings(
+    book: &Book,
+    layout: &Layout,
+    models: &[Layout],
+    mapping: &Mapping,
+) -> Option<Layout> {
     let lines = layout.lines(book);
     let fits = |model: &&Layout| {
         [Field::Area, Field::Name, Field::IdNumber]
@@ -119,13 +162,20 @@ fn borrow_headings(book: &Book, layout: &Layout, models: &[Layout], mapping: &Ma
     Some(borrowed)
 }
 
-/// Joins tables of units to the table of owners that a property program exports beside them. Those that were used leave `unread`.
+/// Joins tables of units to the table of owners that a property program exports beside them. Those
+/// that were used leave `unread`.
 fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<Layout> {
-    let key = |layout: &Layout| layout.columns.iter().position(|column| Meaning::of(&column.heading) == Meaning::Key);
-    let owners =
-        unread.iter().filter(|own| own.has(Field::Name) && !own.has(Field::Area)).find_map(|own| Some((own.clone(), key(own)?)));
+    let key = |layout: &Layout| {
+        layout.columns.iter().position(|column| Meaning::of(&column.heading) == Meaning::Key)
+    };
+    let owners = unread
+        .iter()
+        .filter(|own| own.has(Field::Name) && !own.has(Field::Area))
+        .find_map(|own| Some((own.clone(), key(own)?)));
     let Some((owners, owners_key)) = owners else { return Vec::new() };
-    let text = |line: &Line, index| line.cell(index).map(|cell| tight(&cell.text)).filter(|text| !text.is_empty());
+    let text = |line: &Line, index| {
+        line.cell(index).map(|cell| tight(&cell.text)).filter(|text| !text.is_empty())
+    };
     // A number that two owners have links to neither, and the unit waits for its owner.
     let mut by_key: BTreeMap<String, Option<&Line>> = BTreeMap::new();
     for line in owners.lines(book) {
@@ -136,25 +186,47 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
     let is_personal = |column: &Column| {
         matches!(
             column.field,
-            Some(Field::Name | Field::IdKind | Field::IdNumber | Field::Phone | Field::Guardian | Field::Remark)
+            Some(
+                Field::Name
+                    | Field::IdKind
+                    | Field::IdNumber
+                    | Field::Phone
+                    | Field::Guardian
+                    | Field::Remark
+            )
         )
     };
-    let added: Vec<(usize, &Column)> =
-        owners.columns.iter().enumerate().filter(|(_, column)| is_personal(column)).take(8).collect();
+    let added: Vec<(usize, &Column)> = owners
+        .columns
+        .iter()
+        .enumerate()
+        .filter(|(_, column)| is_personal(column))
+        .take(8)
+        .collect();
     let join = |units: &Layout| {
         let units_key = key(units).filter(|_| !units.has(Field::Name))?;
         let lines = units.lines(book).iter().map(|line| {
             let mut joined = line.clone();
             if let Some(owner) = text(line, units_key).and_then(|key| *by_key.get(&key)?) {
                 joined.cells.resize(units.columns.len(), Cell::default());
-                joined.cells.extend(added.iter().map(|(index, _)| owner.cell(*index).cloned().unwrap_or_default()));
+                joined.cells.extend(
+                    added.iter().map(|(index, _)| owner.cell(*index).cloned().unwrap_or_default()),
+                );
             }
             joined
         });
-        let added = added.iter().map(|(_, own)| Column { letter: format!("{}!{}", owners.sheet, own.letter), ..(*own).clone() });
+        let added = added.iter().map(|(_, own)| Column {
+            letter: format!("{}!{}", owners.sheet, own.letter),
+            ..(*own).clone()
+        });
         let columns = units.columns.iter().cloned().chain(added).collect();
-        let mut joined = lay_out_again(book, units, columns, Lines::Copied(Arc::new(lines.collect())), mapping)?;
-        joined.notes.push(Note::sheets_linked(&units.sheet, &owners.sheet, &units.columns.get(units_key)?.heading));
+        let mut joined =
+            lay_out_again(book, units, columns, Lines::Copied(Arc::new(lines.collect())), mapping)?;
+        joined.notes.push(Note::sheets_linked(
+            &units.sheet,
+            &owners.sheet,
+            &units.columns.get(units_key)?.heading,
+        ));
         Some(joined)
     };
     let mut linked = Vec::new();
@@ -165,9 +237,12 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
 
 fn describe_columns(book: &Book, layout: &Layout) -> Vec<Note> {
     let names = |field, least| {
-        let own = layout.columns.iter().enumerate().filter(|(_, column)| column.field == Some(field));
-        let filled = own.filter(|(index, _)| guess::texts(layout.lines(book), *index).next().is_some());
-        Some(filled.map(|(_, column)| column.name()).collect::<Vec<_>>()).filter(|names| names.len() >= least)
+        let own =
+            layout.columns.iter().enumerate().filter(|(_, column)| column.field == Some(field));
+        let filled =
+            own.filter(|(index, _)| guess::texts(layout.lines(book), *index).next().is_some());
+        Some(filled.map(|(_, column)| column.name()).collect::<Vec<_>>())
+            .filter(|names| names.len() >= least)
     };
     let notes = [
         names(Field::Area, 2).as_deref().map(Note::areas_added),
@@ -183,20 +258,26 @@ fn describe_unread(book: &Book, layout: &Layout) -> Option<Note> {
     let has_rows = lines.iter().any(has_figures) || layout.heading_line.is_some();
     // Titles above a table are no table.
     let is_sheet = book.sheets.get(layout.position)?.lines.len() == lines.len();
-    let note = Note::table_unread(&layout.sheet, lines.first()?.number, lines.last()?.number, has_rows);
+    let note =
+        Note::table_unread(&layout.sheet, lines.first()?.number, lines.last()?.number, has_rows);
     (has_rows || is_sheet).then_some(note)
 }
 
 fn describe_faults(sheet: &Sheet) -> impl Iterator<Item = Note> {
-    let mut broken = sheet.lines.iter().filter(|line| line.cells.iter().any(|cell| cell.text.contains(BROKEN)));
-    let private =
-        sheet.lines.iter().filter(|line| line.cells.iter().any(|cell| !cell.text.is_ascii() && cell.text.contains(is_private)));
+    let mut broken =
+        sheet.lines.iter().filter(|line| line.cells.iter().any(|cell| cell.text.contains(BROKEN)));
+    let private = sheet.lines.iter().filter(|line| {
+        line.cells.iter().any(|cell| !cell.text.is_ascii() && cell.text.contains(is_private))
+    });
     let private: Vec<u32> = private.map(|line| line.number).collect();
     let notes = [
         (!private.is_empty()).then(|| Note::characters_private(&sheet.name, &private)),
         sheet.unread.hidden.then(|| Note::sheet_hidden(&sheet.name)),
-        (sheet.unread.formulas > 0).then(|| Note::formulas_unread(&sheet.name, sheet.unread.formulas)),
-        broken.next().map(|first| Note::characters_broken(first.number, broken.count().saturating_add(1))),
+        (sheet.unread.formulas > 0)
+            .then(|| Note::formulas_unread(&sheet.name, sheet.unread.formulas)),
+        broken
+            .next()
+            .map(|first| Note::characters_broken(first.number, broken.count().saturating_add(1))),
     ];
     notes.into_iter().flatten()
 }

@@ -1,6 +1,8 @@
-//! Finds the rows of which the file itself says that they are no longer true: 已注销, 已过户, 历史. Any column may say so.
+//! Finds the rows of which the file itself says that they are no longer true: 已注销, 已过户, 历史.
+//! Any column may say so.
 //!
-//! The same words are said of mortgages, tenants and gate cards, and of how the present owner came by the flat. Those rows are true.
+//! The same words are said of mortgages, tenants and gate cards, and of how the present owner came
+//! by the flat. Those rows are true.
 
 use std::collections::BTreeMap;
 
@@ -26,16 +28,21 @@ pub(in crate::roll_import) enum Mark {
 // All lists of words are divided by spaces.
 
 /// Words that end a row wherever they stand in a cell.
-const ENDED: &str = "过户给 转让给 出售给 转卖给 卖给 转给 售给 赠给 赠与给 判给 注销 註銷 作废 作廢 迁出 遷出 迁走 迁离 搬离 搬出 搬走 退房 退购 退订 退定 退户 销户 銷戶 转户 停户 注消 灭失 \
-                     已失效 已转让 已轉讓 已转卖 已转售 已轉售 已赠与 已赠予 已转手 已转出 已转移 已拍卖 已法拍 被拍卖 已解约 已更名 已拆迁 已征收 易主 卖掉 卖了 换业主 换了业主 业主已变更 \
-                     不是业主 不再是业主";
+const ENDED: &str = "过户给 转让给 出售给 转卖给 卖给 转给 售给 赠给 赠与给 判给 注销 註銷 作废 \
+    作廢 迁出 遷出 迁走 迁离 搬离 搬出 搬走 退房 退购 退订 退定 退户 销户 銷戶 转户 停户 注消 \
+    灭失 已失效 已转让 已轉讓 已转卖 已转售 已轉售 已赠与 已赠予 已转手 已转出 已转移 已拍卖 \
+    已法拍 被拍卖 已解约 已更名 已拆迁 已征收 易主 卖掉 卖了 换业主 换了业主 业主已变更 不是业主 \
+    不再是业主";
 /// Words that end a row if the cell has no more, with or without 已.
-const ENDED_ALONE: &str = "历史 歷史 历史记录 历史数据 历史业主 历史产权 历史产权人 历史权利人 历史客户 历史登记 历史状态 上手 上一手 非现势 原业主 前业主 旧业主 前任业主 原房主 前房主 \
-                           原产权人 原权利人 无效 失效 终止 停用 禁用 删除 撤销 废止 废弃 拆除 迁 转 挞定 合同解除 合同终止 解除合同 解除 撤销备案 转出 \
-                           重复 重复记录 重复数据 重复登记 重复录入 duplicate \
-                           cancelled canceled deleted inactive invalid void former historical movedout transferred terminated";
+const ENDED_ALONE: &str = "历史 歷史 历史记录 历史数据 历史业主 历史产权 历史产权人 历史权利人 \
+    历史客户 历史登记 历史状态 上手 上一手 非现势 原业主 前业主 旧业主 前任业主 原房主 前房主 \
+    原产权人 原权利人 无效 失效 终止 停用 禁用 删除 撤销 废止 废弃 拆除 迁 转 挞定 合同解除 \
+    合同终止 解除合同 解除 撤销备案 转出 重复 重复记录 重复数据 重复登记 重复录入 duplicate \
+    cancelled canceled deleted inactive invalid void former historical movedout transferred \
+    terminated";
 /// Words that a developer says of the buyer's row, and a property company of the seller's.
-const SOLD: &str = "已过户 已過戶 已经过户 已办过户 已办理过户 过户了 已出售 已经出售 已售出 已卖 已经卖 已变更";
+const SOLD: &str =
+    "已过户 已過戶 已经过户 已办过户 已办理过户 过户了 已出售 已经出售 已售出 已卖 已经卖 已变更";
 /// These tell of a sale only behind a date. Alone they may be an offer.
 const SOLD_THEN: &str = "出售 售出 卖出 转卖 转售";
 /// Whom a flat is given to: `已赠与儿子`.
@@ -43,12 +50,16 @@ const RELATIVES: &str = "配偶 家属 子女 孩子 儿子 女儿 父 母";
 /// What else has a last day.
 const PERIODS: &str = "租 费 土地 用地 期限 年限 合同 装修 抵押 查封 车位 卡 签发";
 /// Other things that are cancelled, move out or change hands.
-const OTHER_SUBJECTS: &str = "抵押 查封 冻结 限制 预告 异议 贷款 按揭 租户 租客 租赁 租约 承租 房客 居住人 居住证 户口 户籍 党 车位 车辆 车牌 车库 卡 门禁 电话 手机 号码 微信 小程序 \
-                              银行 代扣 公积金 水表 电表 水电 燃气 暖气 供暖 宽带 电梯 费 发票 收据 装修许可 执照 保险 社保 低保 配偶 家属 子女 孩子 儿子 女儿 父 母 老人 旧证 原证 原房产证 换证";
-/// These have a word of [`OTHER_SUBJECTS`], but what is said under them is said of the flat and its owner.
+const OTHER_SUBJECTS: &str = "抵押 查封 冻结 限制 预告 异议 贷款 按揭 租户 租客 租赁 租约 承租 \
+    房客 居住人 居住证 户口 户籍 党 车位 车辆 车牌 车库 卡 门禁 电话 手机 号码 微信 小程序 银行 \
+    代扣 公积金 水表 电表 水电 燃气 暖气 供暖 宽带 电梯 费 发票 收据 装修许可 执照 保险 社保 低保 \
+    配偶 家属 子女 孩子 儿子 女儿 父 母 老人 旧证 原证 原房产证 换证";
+/// These have a word of [`OTHER_SUBJECTS`], but what is said under them is said of the flat and its
+/// owner.
 const OWN_SUBJECTS: &str = "物业费 管理费 缴费 收费 交费 欠费 电话核实 电话回访 电话联系 电话确认";
 /// What stands before something that has not happened.
-const NOT_YET: &str = "未 没 没有 不 非 无 待 拟 将 准备 计划 打算 正在 是否 可 想 欲 禁止 不得 不能";
+const NOT_YET: &str =
+    "未 没 没有 不 非 无 待 拟 将 准备 计划 打算 正在 是否 可 想 欲 禁止 不得 不能";
 const NEW_OWNERS: &str = "新业主 现业主 新房主 现房主 新产权人 现产权人";
 /// Words for how the person of the row came by the flat.
 const ACQUIRED: &str = "购入 买入 购得 购买 买的 受让 取得 竞得 拍得 所得 本人名下";
@@ -71,7 +82,10 @@ fn is_word(text: &str, words: &'static str) -> bool {
 }
 
 fn names_other_subject(text: &str) -> bool {
-    has_word(&OWN_SUBJECTS.split(' ').fold(text.to_owned(), |rest, word| rest.replace(word, " ")), OTHER_SUBJECTS)
+    has_word(
+        &OWN_SUBJECTS.split(' ').fold(text.to_owned(), |rest, word| rest.replace(word, " ")),
+        OTHER_SUBJECTS,
+    )
 }
 
 /// The name at the start of a text, if nothing is attached to it.
@@ -82,37 +96,55 @@ fn leading_name(text: &str) -> Option<&str> {
 
 /// Whom a remark calls the new owner: `Some(None)` if it gives no name.
 fn find_new_owner(remark: &str) -> Option<Option<&str>> {
-    NEW_OWNERS.split(' ').find_map(|word| remark.split_once(word)).map(|(_, rest)| leading_name(rest))
+    NEW_OWNERS
+        .split(' ')
+        .find_map(|word| remark.split_once(word))
+        .map(|(_, rest)| leading_name(rest))
 }
 
 /// Whether a remark says that the person of its own row is the new owner.
 pub(in crate::roll_import) fn tells_newcomer(remark: &str, names: &str) -> bool {
     let remark = plain(remark);
-    find_new_owner(&remark).map_or_else(|| has_word(&remark, ACQUIRED), |name| name.is_none_or(|name| names.contains(name)))
+    find_new_owner(&remark).map_or_else(
+        || has_word(&remark, ACQUIRED),
+        |name| name.is_none_or(|name| names.contains(name)),
+    )
 }
 
 /// Whether a remark speaks of a change of the owner, whichever side the row is on.
 pub(in crate::roll_import) fn tells_change(remark: &str) -> bool {
-    !remark.is_ascii() && (remark.contains("过户") || remark.contains("转让") || has_word(remark, NEW_OWNERS))
+    !remark.is_ascii()
+        && (remark.contains("过户") || remark.contains("转让") || has_word(remark, NEW_OWNERS))
 }
 
-/// The first of the words that a cell says of the row's owner or flat, as something that has happened.
+/// The first of the words that a cell says of the row's owner or flat, as something that has
+/// happened.
 fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'static str> {
     text.split([',', ';', '.', '、', '/']).find_map(|clause| {
         find_word(words, |word| {
             let Some((before, after)) = clause.split_once(word) else { return false };
             let lead = before.trim_end_matches(['办', '理']);
-            let is_open = find_word(NOT_YET, |not| lead.ends_with(not)).is_some() || after.starts_with('中');
-            let recipient = if word.ends_with('给') { Some(after) } else { after.strip_prefix(['给', '至', '到']) };
+            let is_open =
+                find_word(NOT_YET, |not| lead.ends_with(not)).is_some() || after.starts_with('中');
+            let recipient = if word.ends_with('给') {
+                Some(after)
+            } else {
+                after.strip_prefix(['给', '至', '到'])
+            };
             let is_others = names_other_subject(before)
                 || match recipient {
-                    Some(who) => who.starts_with("本人") || leading_name(who).is_some_and(|name| names.contains(name)),
+                    Some(who) => {
+                        who.starts_with("本人")
+                            || leading_name(who).is_some_and(|name| names.contains(name))
+                    }
                     None if has_word(word, "赠 卖 售 让 过户")
                         && find_word(RELATIVES, |who| after.starts_with(who)).is_some() =>
                     {
                         false
                     }
-                    None => find_word(OTHER_SUBJECTS, |subject| after.starts_with(subject)).is_some(),
+                    None => {
+                        find_word(OTHER_SUBJECTS, |subject| after.starts_with(subject)).is_some()
+                    }
                 };
             !is_open && !is_others
         })
@@ -123,14 +155,20 @@ fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'stat
 fn find_dated_sale(text: &str, names: &str) -> Option<&'static str> {
     let word = find_statement(text, SOLD_THEN, names)?;
     let (before, _) = text.split_once(word)?;
-    let is_dated = before.trim_end().ends_with(|last: char| last.is_ascii_digit() || "年月日底初".contains(last));
+    let is_dated = before
+        .trim_end()
+        .ends_with(|last: char| last.is_ascii_digit() || "年月日底初".contains(last));
     (is_dated && !has_word(before, "拟 将 准备 计划 打算 预计 明年 挂牌 委托 开发")).then_some(word)
 }
 
-/// The day of `2024-03-01`, `2024年3月1日` or `20240301`. `None` also for the dates that databases write for "never".
+/// The day of `2024-03-01`, `2024年3月1日` or `20240301`. `None` also for the dates that databases
+/// write for "never".
 fn read_day(text: &str) -> Option<Date> {
     let text = plain(text);
-    let numbers: Vec<&str> = text.split(|sign: char| !sign.is_ascii_digit()).filter(|number| !number.is_empty()).collect();
+    let numbers: Vec<&str> = text
+        .split(|sign: char| !sign.is_ascii_digit())
+        .filter(|number| !number.is_empty())
+        .collect();
     let (year, month, day) = match numbers.as_slice() {
         [all, ..] if all.len() == 8 => (all.get(..4)?, all.get(4..6)?, all.get(6..)?),
         [year, month, day, ..] => (*year, *month, *day),
@@ -138,18 +176,24 @@ fn read_day(text: &str) -> Option<Date> {
         [year] => (*year, "12", "31"),
         [] => return None,
     };
-    Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok().filter(|day| (1971..2099).contains(&day.year()))
+    Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?)
+        .ok()
+        .filter(|day| (1971..2099).contains(&day.year()))
 }
 
-/// The last days of rows, if that is what a column holds. `near` is its heading with the two before it.
+/// The last days of rows, if that is what a column holds. `near` is its heading with the two before
+/// it.
 fn read_last_days(entries: &[Entry<'_>], title: &str, near: &str, rows: usize) -> Vec<(u32, Mark)> {
     let core = FILLERS.split(' ').fold(title.to_owned(), |core, word| core.replace(word, ""));
-    let event = ["日期", "时间", "日"].iter().find_map(|end| core.strip_suffix(end)).unwrap_or_default();
+    let event =
+        ["日期", "时间", "日"].iter().find_map(|end| core.strip_suffix(end)).unwrap_or_default();
     if !is_word(event, "失效 结束 终止") || has_word(near, PERIODS) {
         return Vec::new();
     }
-    let days: Vec<(u32, Mark)> =
-        entries.iter().filter_map(|entry| Some((entry.line, Mark::Until(read_day(entry.text)?)))).collect();
+    let days: Vec<(u32, Mark)> = entries
+        .iter()
+        .filter_map(|entry| Some((entry.line, Mark::Until(read_day(entry.text)?))))
+        .collect();
     // What ends for nearly everybody is a period of something else.
     if event != "失效" && is_nearly_all(days.len(), rows) { Vec::new() } else { days }
 }
@@ -195,13 +239,23 @@ impl Voice {
         let dated = ["日期", "时间", "原因"].iter().find_map(|end| core.strip_suffix(end));
         if let Some(word) = dated.and_then(|event| find_word(EVENTS, |word| word == event)) {
             Self::AnyEnds(word)
-        } else if let Some(word) = [EVENTS, ENDED_ALONE].into_iter().find_map(|words| find_word(words, |word| word == core)) {
+        } else if let Some(word) = [EVENTS, ENDED_ALONE]
+            .into_iter()
+            .find_map(|words| find_word(words, |word| word == core))
+        {
             Self::YesEnds(word)
-        } else if is_word(&core, "有效 现势 现手 当前 在册 在用 启用 现 现任 最新 valid active current") {
+        } else if is_word(
+            &core,
+            "有效 现势 现手 当前 在册 在用 启用 现 现任 最新 valid active current",
+        ) {
             Self::NoEnds
         } else if is_word(&core, "过户 转让 转卖") {
             Self::YesSells
-        } else if find_word("新业主 新房主 新产权人 受让人", |word| heading.starts_with(word)).is_some() {
+        } else if find_word("新业主 新房主 新产权人 受让人", |word| {
+            heading.starts_with(word)
+        })
+        .is_some()
+        {
             Self::Successor
         } else if core.is_empty() && heading.ends_with("状态") && has_in_force {
             Self::State
@@ -220,11 +274,19 @@ impl Voice {
             Self::NoEnds => is_no.then_some("无效"),
             Self::AnyEnds(word) => {
                 // Databases write such dates for "never".
-                let is_never = find_word("0000 0001 1899 1900 1970 2099 2999 9999 null 无 未", |start| text.starts_with(start));
-                (!is_no && is_never.is_none() && text.contains(char::is_alphanumeric)).then_some(word)
+                let is_never =
+                    find_word("0000 0001 1899 1900 1970 2099 2999 9999 null 无 未", |start| {
+                        text.starts_with(start)
+                    });
+                (!is_no && is_never.is_none() && text.contains(char::is_alphanumeric))
+                    .then_some(word)
             }
-            Self::Successor => leading_name(text).filter(|name| !names.contains(name)).map(|_| "新业主"),
-            Self::State => (text.contains(owner::is_han) && !has_word(text, HARMLESS)).then_some("其他状态"),
+            Self::Successor => {
+                leading_name(text).filter(|name| !names.contains(name)).map(|_| "新业主")
+            }
+            Self::State => {
+                (text.contains(owner::is_han) && !has_word(text, HARMLESS)).then_some("其他状态")
+            }
             Self::RegistryState => is_word(text, "2 3").then_some("历史"),
             Self::Words | Self::YesSells => None,
         }
@@ -245,39 +307,63 @@ struct Entry<'a> {
 /// Every cell of a roll comes here. Nearly none has a character that the words have.
 fn may_have_word(text: &str) -> bool {
     if text.is_ascii() {
-        return text.starts_with(|first: char| first.is_ascii_alphabetic()) && !text.contains(|sign: char| sign.is_ascii_digit());
+        return text.starts_with(|first: char| first.is_ascii_alphabetic())
+            && !text.contains(|sign: char| sign.is_ascii_digit());
     }
-    text.contains(|sign| "已给挞销銷废廢迁遷搬退灭拍易卖主史手势原效止用除拆征故世亡逝过转停消售重".contains(sign))
+    text.contains(|sign| {
+        "已给挞销銷废廢迁遷搬退灭拍易卖主史手势原效止用除拆征故世亡逝过转停消售重".contains(sign)
+    })
 }
 
 /// The marks that one column gives, by line.
-fn read_column(entries: &[Entry<'_>], title: &str, field: Option<Field>, rows: usize) -> Vec<(u32, Mark)> {
-    let has_in_force = entries.iter().any(|entry| entry.text.len() == 6 && is_word(entry.text, IN_FORCE));
+fn read_column(
+    entries: &[Entry<'_>],
+    title: &str,
+    field: Option<Field>,
+    rows: usize,
+) -> Vec<(u32, Mark)> {
+    let has_in_force =
+        entries.iter().any(|entry| entry.text.len() == 6 && is_word(entry.text, IN_FORCE));
     let is_spare = matches!(field, None | Some(Field::Ignored | Field::Remark));
     let voice = if is_spare { Voice::of(title, has_in_force) } else { Voice::Words };
     let is_about_others = names_other_subject(title);
     let is_about_owner = has_in_force || field == Some(Field::Remark) || title.contains("业主");
     // Alone, or beside Active. Beside Unsold or Delivered it is the developer's word.
-    let is_sold_gone =
-        is_about_owner || entries.iter().all(|entry| is_word(&entry.text.to_lowercase(), "sold active current valid owner"));
+    let is_sold_gone = is_about_owner
+        || entries
+            .iter()
+            .all(|entry| is_word(&entry.text.to_lowercase(), "sold active current valid owner"));
     // Elsewhere these say how the owner came by the flat.
     let tells_events = !has_word(title, "方式 原因 类型 渠道");
     let mut marks = Vec::new();
     let mut sold = Vec::new();
-    for Entry { line, text, names } in entries.iter().filter(|entry| voice != Voice::Words || may_have_word(entry.text)) {
+    for Entry { line, text, names } in
+        entries.iter().filter(|entry| voice != Voice::Words || may_have_word(entry.text))
+    {
         let bare = tight(text).to_lowercase();
         let text = plain(text);
         // Programs put their code in front: `2-历史`.
-        let alone = bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
+        let alone =
+            bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
         // Remarks are searched for a death when their row is read.
-        if is_spare && field != Some(Field::Remark) && bare.chars().count() <= 6 && owner::tells_death(&bare) {
-            let is_owners = (!is_about_others || title.starts_with('户')) && !has_word(&bare, "配偶 父 母 夫 妻");
+        if is_spare
+            && field != Some(Field::Remark)
+            && bare.chars().count() <= 6
+            && owner::tells_death(&bare)
+        {
+            let is_owners = (!is_about_others || title.starts_with('户'))
+                && !has_word(&bare, "配偶 父 母 夫 妻");
             marks.extend(is_owners.then_some((*line, Mark::Deceased)));
         } else if is_about_others {
             continue;
         } else if let Some(word) = find_statement(&text, ENDED, names)
             .or_else(|| find_word(ENDED_ALONE, |word| word == alone))
-            .or_else(|| find_new_owner(&text).flatten().filter(|name| !names.contains(name)).map(|_| "新业主"))
+            .or_else(|| {
+                find_new_owner(&text)
+                    .flatten()
+                    .filter(|name| !names.contains(name))
+                    .map(|_| "新业主")
+            })
         {
             marks.push((*line, Mark::Outdated(word)));
         } else if let Some(word) = find_statement(&text, SOLD, names)
@@ -295,7 +381,10 @@ fn read_column(entries: &[Entry<'_>], title: &str, field: Option<Field>, rows: u
     }
     // In a list of sales, sold is what an owner's row has to be.
     let is_usual = is_nearly_all(sold.len(), rows) && !has_in_force;
-    if !sold.is_empty() && !is_usual && field != Some(Field::Developer) && !has_word(title, "销售 销控 办证 取得 来源")
+    if !sold.is_empty()
+        && !is_usual
+        && field != Some(Field::Developer)
+        && !has_word(title, "销售 销控 办证 取得 来源")
     {
         let has_unsold = entries.iter().any(|entry| has_word(entry.text, "未售 未出售 待售 可售"));
         sold.retain(|(_, word)| !(has_unsold && word.contains('售')));
@@ -304,13 +393,17 @@ fn read_column(entries: &[Entry<'_>], title: &str, field: Option<Field>, rows: u
     marks
 }
 
-/// The word with which a title or a sheet's name ends all rows below it: `已迁出业主`, `以下为历史记录`.
+/// The word with which a title or a sheet's name ends all rows below it: `已迁出业主`,
+/// `以下为历史记录`.
 fn read_title(text: &str) -> Option<&'static str> {
     let text = tight(text);
-    let is_title =
-        text.chars().count() <= 20 && !has_word(&text, "含 除 不 未 及 和 注: 说明") && !has_word(&text, OTHER_SUBJECTS);
+    let is_title = text.chars().count() <= 20
+        && !has_word(&text, "含 除 不 未 及 和 注: 说明")
+        && !has_word(&text, OTHER_SUBJECTS);
     let words = "注销 作废 迁出 搬离 退房 已转让 历史业主 历史记录 历史产权 历史数据 原业主 前业主";
-    find_word(words, |word| text.contains(word)).or((text == "历史").then_some("历史")).filter(|_| is_title)
+    find_word(words, |word| text.contains(word))
+        .or((text == "历史").then_some("历史"))
+        .filter(|_| is_title)
 }
 
 /// The text of a line that has one cell.
@@ -320,39 +413,51 @@ fn only_text(line: &Line) -> Option<&str> {
 }
 
 fn mark_below_titles(layout: &Layout, sheet: &Sheet, lines: &[Line]) -> BTreeMap<u32, Mark> {
-    let above = sheet.lines.iter().take_while(|line| Some(line.number) < layout.heading_line).last();
+    let above =
+        sheet.lines.iter().take_while(|line| Some(line.number) < layout.heading_line).last();
     let of_table = read_title(&sheet.name).or_else(|| read_title(only_text(above?)?));
     let mut marks = BTreeMap::new();
     let mut current = None;
     for line in lines {
         match only_text(line) {
             Some(title) => current = read_title(title),
-            None => marks.extend(current.or(of_table).map(|word| (line.number, Mark::Outdated(word)))),
+            None => {
+                marks.extend(current.or(of_table).map(|word| (line.number, Mark::Outdated(word))));
+            }
         }
     }
     marks
 }
 
-/// Sets the marks of a table's rows. An unused column that gives one, or tells of a sale, becomes a remark.
+/// Sets the marks of a table's rows. An unused column that gives one, or tells of a sale, becomes a
+/// remark.
 pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
     let mut marks = mark_below_titles(layout, sheet, lines);
     let owners = layout.of(Field::Name).next();
     let mut remarks = Vec::new();
     for (index, column) in layout.columns.iter().enumerate() {
         // Names and figures that are no such thing wait anyway.
-        if matches!(column.field, Some(Field::Name | Field::IdNumber | Field::Area | Field::Guardian)) {
+        if matches!(
+            column.field,
+            Some(Field::Name | Field::IdNumber | Field::Area | Field::Guardian)
+        ) {
             continue;
         }
         let entries = lines.iter().filter_map(|line| {
-            let text =
-                line.cell(index).map(|cell| cell.text.trim()).filter(|text| !text.is_empty() && *text != column.heading)?;
-            let names = owners.and_then(|owners| line.cell(owners)).map_or("", |cell| cell.text.as_str());
+            let text = line
+                .cell(index)
+                .map(|cell| cell.text.trim())
+                .filter(|text| !text.is_empty() && *text != column.heading)?;
+            let names =
+                owners.and_then(|owners| line.cell(owners)).map_or("", |cell| cell.text.as_str());
             Some(Entry { line: line.number, text, names })
         });
-        // People note a sale in the place of the phone. 已停用 or 已注销 there is said of the number.
+        // People note a sale in the place of the phone. 已停用 or 已注销 there is said of the
+        // number.
         let is_phone = column.field == Some(Field::Phone);
-        let entries: Vec<Entry<'_>> =
-            entries.filter(|entry| !is_phone || has_word(entry.text, "卖 售 过户 转让 退房 搬 迁")).collect();
+        let entries: Vec<Entry<'_>> = entries
+            .filter(|entry| !is_phone || has_word(entry.text, "卖 售 过户 转让 退房 搬 迁"))
+            .collect();
         let title = if is_phone { String::new() } else { heading(&column.heading) };
         let found = read_column(&entries, &title, column.field, lines.len());
         let near: String = layout
@@ -367,12 +472,16 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
         for (line, mark) in last_days {
             marks.entry(line).or_insert(mark);
         }
-        if column.field == Some(Field::Ignored) && (has_marks || entries.iter().any(|entry| tells_change(entry.text))) {
+        if column.field == Some(Field::Ignored)
+            && (has_marks || entries.iter().any(|entry| tells_change(entry.text)))
+        {
             remarks.push(index);
         }
         marks.extend(found);
     }
-    for (index, column) in layout.columns.iter_mut().enumerate().filter(|(index, _)| remarks.contains(index)) {
+    for (index, column) in
+        layout.columns.iter_mut().enumerate().filter(|(index, _)| remarks.contains(index))
+    {
         column.field = Some(Field::Remark);
         layout.by_field.entry((Field::Remark, Role::Standing)).or_default().push(index);
     }

@@ -33,27 +33,46 @@ struct Head {
     headings: Vec<String>,
 }
 
-/// The tables of a sheet from the top. Lines before the first headings are a table without headings. At most `most` are searched.
+/// The tables of a sheet from the top. Lines before the first headings are a table without
+/// headings. At most `most` are searched.
 pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, most: usize) -> Vec<Table> {
     let heads = find_heads(&sheet.lines, mapping, most);
     let mut ends = heads.iter().map(|head| head.lines.start).chain([sheet.lines.len()]);
     let section = Section::of_sheet(&sheet.name);
     let table = |range: Range<usize>, headings: &[String], heading_line| {
-        let widest = sheet.lines.get(range.clone()).unwrap_or_default().iter().map(|line| line.cells.len()).max();
-        let column =
-            |index| Column { letter: letter(index), heading: headings.get(index).cloned().unwrap_or_default(), field: None };
+        let widest = sheet
+            .lines
+            .get(range.clone())
+            .unwrap_or_default()
+            .iter()
+            .map(|line| line.cells.len())
+            .max();
+        let column = |index| Column {
+            letter: letter(index),
+            heading: headings.get(index).cloned().unwrap_or_default(),
+            field: None,
+        };
         let columns = (0..widest.unwrap_or(0).max(headings.len())).map(column).collect();
         Table { heading_line, columns, lines: Lines::Range(range), section: section.clone() }
     };
-    let mut tables: Vec<Table> = ends.next().filter(|end| *end > 0).map(|end| table(0..end, &[], None)).into_iter().collect();
+    let mut tables: Vec<Table> = ends
+        .next()
+        .filter(|end| *end > 0)
+        .map(|end| table(0..end, &[], None))
+        .into_iter()
+        .collect();
     for (head, end) in heads.iter().zip(ends) {
         let number = sheet.lines.get(head.lines.end.saturating_sub(1)).map(|line| line.number);
         let whole = table(head.lines.end..end, &head.headings, number);
-        let above = sheet.lines.get(head.lines.start.saturating_sub(TITLES)..head.lines.start).unwrap_or_default();
+        let above = sheet
+            .lines
+            .get(head.lines.start.saturating_sub(TITLES)..head.lines.start)
+            .unwrap_or_default();
         let titles = above.rsplit(has_figures).next().unwrap_or_default();
         let blocks = find_blocks(&whole.columns);
         for block in &blocks {
-            let mut table = if blocks.len() == 1 { whole.clone() } else { whole.block(sheet, block) };
+            let mut table =
+                if blocks.len() == 1 { whole.clone() } else { whole.block(sheet, block) };
             for title in titles {
                 table.section.follow(Section::of_line(&cut(title, block)).unwrap_or_default());
             }
@@ -71,7 +90,8 @@ impl Table {
     }
 }
 
-/// The cells of a line in these columns. A title that stands alone in its line is the title of every block.
+/// The cells of a line in these columns. A title that stands alone in its line is the title of
+/// every block.
 fn cut(line: &Line, block: &[usize]) -> Line {
     let mut own = line.cells.iter().filter(|cell| !cell.is_blank());
     let cells = match (own.next(), own.next()) {
@@ -81,22 +101,37 @@ fn cut(line: &Line, block: &[usize]) -> Line {
     Line { number: line.number, cells }
 }
 
-/// The columns of each list that stands beside another. Building and stair at the far left hold for the lists that have none.
+/// The columns of each list that stands beside another. Building and stair at the far left hold for
+/// the lists that have none.
 fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
-    let meanings: Vec<Meaning> = columns.iter().map(|column| Meaning::of(&column.heading)).collect();
+    let meanings: Vec<Meaning> =
+        columns.iter().map(|column| Meaning::of(&column.heading)).collect();
     let has = |range: Range<usize>, fields: &[Field]| {
-        meanings.get(range).unwrap_or_default().iter().filter_map(|own| own.field()).any(|field| fields.contains(&field))
+        meanings
+            .get(range)
+            .unwrap_or_default()
+            .iter()
+            .filter_map(|own| own.field())
+            .any(|field| fields.contains(&field))
     };
     let rooms = [Field::Room, Field::Address];
     let unit: &[Field] = if has(0..columns.len(), &rooms) { &rooms } else { &[Field::Stair] };
-    let is_list = |range: Range<usize>| [unit, &[Field::Name], &[Field::Area]].iter().all(|fields| has(range.clone(), fields));
-    let is_wide =
-        |own: &Meaning| matches!(own, Meaning::Part | Meaning::Floor | Meaning::Field(Field::Building | Field::Stair, _));
+    let is_list = |range: Range<usize>| {
+        [unit, &[Field::Name], &[Field::Area]].iter().all(|fields| has(range.clone(), fields))
+    };
+    let is_wide = |own: &Meaning| {
+        matches!(
+            own,
+            Meaning::Part | Meaning::Floor | Meaning::Field(Field::Building | Field::Stair, _)
+        )
+    };
     let mut blocks = Vec::new();
     let mut start = 0;
     for (index, (column, own)) in columns.iter().zip(&meanings).enumerate() {
-        let again = !column.heading.is_empty() && columns.get(start).is_some_and(|first| first.heading == column.heading);
-        let begins = again || is_wide(own) || matches!(own, Meaning::Field(Field::Room | Field::Address, _));
+        let again = !column.heading.is_empty()
+            && columns.get(start).is_some_and(|first| first.heading == column.heading);
+        let begins =
+            again || is_wide(own) || matches!(own, Meaning::Field(Field::Room | Field::Address, _));
         if begins && is_list(start..index) && is_list(index..columns.len()) {
             blocks.push(start..index);
             start = index;
@@ -106,8 +141,14 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     let first = blocks.first().map_or(0, |block| block.end);
     let with_shared = |block: Range<usize>| {
         let own = meanings.get(block.clone()).unwrap_or_default();
-        let goes_on = own.iter().all(|own| *own == Meaning::Unknown || meanings.iter().take(first).any(|left| left == own));
-        let left = meanings.iter().enumerate().take(first).filter(|(_, left)| goes_on && is_wide(left) && !own.contains(left));
+        let goes_on = own.iter().all(|own| {
+            *own == Meaning::Unknown || meanings.iter().take(first).any(|left| left == own)
+        });
+        let left = meanings
+            .iter()
+            .enumerate()
+            .take(first)
+            .filter(|(_, left)| goes_on && is_wide(left) && !own.contains(left));
         left.map(|(index, _)| index).chain(block).collect()
     };
     blocks.into_iter().map(with_shared).collect()
@@ -131,13 +172,21 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
     if heads.is_empty() {
         let is_explained = |line: &&Line| {
             let cells = line.cells.iter().enumerate().filter(|(_, cell)| !cell.is_blank());
-            let known = cells
-                .filter(|(index, cell)| mapping.0.contains_key(&letter(*index)) || Meaning::of(&cell.text).field().is_some());
+            let known = cells.filter(|(index, cell)| {
+                mapping.0.contains_key(&letter(*index)) || Meaning::of(&cell.text).field().is_some()
+            });
             !mapping.0.is_empty() && known.count() >= 3
         };
-        let found =
-            lines.iter().take(HEAD).take_while(|line| !has_figures(line)).enumerate().find(|(_, line)| is_explained(line));
-        heads.extend(found.map(|(index, line)| Head { lines: index..index.saturating_add(1), headings: alone(line) }));
+        let found = lines
+            .iter()
+            .take(HEAD)
+            .take_while(|line| !has_figures(line))
+            .enumerate()
+            .find(|(_, line)| is_explained(line));
+        heads.extend(found.map(|(index, line)| Head {
+            lines: index..index.saturating_add(1),
+            headings: alone(line),
+        }));
     }
     heads
 }
@@ -148,9 +197,11 @@ fn head_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Head> {
     let head = |count, headings| Head { lines: index..index.saturating_add(count), headings };
     let own = alone(line);
     let own_score = score(&own, mapping);
-    let is_title =
-        own.iter().any(|text| text.contains(':')) || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
-    if let Some(below) = lines.get(index.saturating_add(1)).filter(|below| !is_title && can_be_headings(below)) {
+    let is_title = own.iter().any(|text| text.contains(':'))
+        || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
+    if let Some(below) =
+        lines.get(index.saturating_add(1)).filter(|below| !is_title && can_be_headings(below))
+    {
         let lower = alone(below);
         let both = together(line, below);
         let is_row = lower.iter().any(|text| text.parse::<u32>().is_ok());
@@ -167,27 +218,36 @@ fn can_be_headings(line: &Line) -> bool {
     !has_figures(line) && line.cells.iter().filter(|cell| !cell.is_blank()).count() >= 2
 }
 
-/// Whether a line has a cell like a room, an area, a phone or an ID number. Years and months can be headings.
+/// Whether a line has a cell like a room, an area, a phone or an ID number. Years and months can be
+/// headings.
 pub(super) fn has_figures(line: &Line) -> bool {
     line.cells.iter().any(|cell| {
         let text = cell.text.trim();
         let is_year = text.starts_with("20") && (4..=10).contains(&text.len());
-        text.len() >= 3 && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'X')) && !is_year
+        text.len() >= 3
+            && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'X'))
+            && !is_year
     })
 }
 
 fn alone(line: &Line) -> Vec<String> {
-    let width = line.cells.iter().rposition(|cell| !cell.is_blank()).map_or(0, |last| last.saturating_add(1));
+    let width = line
+        .cells
+        .iter()
+        .rposition(|cell| !cell.is_blank())
+        .map_or(0, |last| last.saturating_add(1));
     line.cells.iter().take(width).map(|cell| plain(&cell.text)).collect()
 }
 
-/// Two lines of headings. An upper one holds for the columns to its right that have none: `面积` over `套内`, `公摊`, `建筑`.
+/// Two lines of headings. An upper one holds for the columns to its right that have none: `面积`
+/// over `套内`, `公摊`, `建筑`.
 fn together(above: &Line, line: &Line) -> Vec<String> {
     let upper = alone(above);
     let lower = alone(line);
     let mut group = "";
     let join = |index| {
-        let [upper, lower] = [&upper, &lower].map(|texts| texts.get(index).map_or("", String::as_str));
+        let [upper, lower] =
+            [&upper, &lower].map(|texts| texts.get(index).map_or("", String::as_str));
         if lower.is_empty() || upper == lower {
             group = "";
             return upper.to_owned();
@@ -201,12 +261,16 @@ fn together(above: &Line, line: &Line) -> Vec<String> {
                 !matches!(who, Who::Unnamed | Who::Unclear)
             }
             (Meaning::Area(AreaKind::Building), Meaning::Area(_))
-                if !group.contains('含') && ["测", "合同", "产权"].iter().any(|word| group.contains(word)) =>
+                if !group.contains('含')
+                    && ["测", "合同", "产权"].iter().any(|word| group.contains(word)) =>
             {
                 true
             }
-            (Meaning::Area(kind), Meaning::Area(_)) => kind == AreaKind::Unnamed || !lower.contains("面积"),
-            (Meaning::Field(Field::Use, _), Meaning::Person(..) | Meaning::Relation) | (Meaning::Unknown, _) => true,
+            (Meaning::Area(kind), Meaning::Area(_)) => {
+                kind == AreaKind::Unnamed || !lower.contains("面积")
+            }
+            (Meaning::Field(Field::Use, _), Meaning::Person(..) | Meaning::Relation)
+            | (Meaning::Unknown, _) => true,
             _ => false,
         };
         if says_more { both } else { lower.to_owned() }
@@ -214,7 +278,8 @@ fn together(above: &Line, line: &Line) -> Vec<String> {
     (0..upper.len().max(lower.len())).map(join).collect()
 }
 
-/// The number of headings that are understood; 0 if these are no headings of a list of units or owners.
+/// The number of headings that are understood; 0 if these are no headings of a list of units or
+/// owners.
 fn score(headings: &[String], mapping: &Mapping) -> usize {
     let mut fields = BTreeSet::new();
     let mut understood = 0_usize;
@@ -224,17 +289,26 @@ fn score(headings: &[String], mapping: &Mapping) -> usize {
         let said = mapping.of_heading(text);
         let meaning = Meaning::of(text);
         // `房号：3-2-501` is a label of a form, and `请填写房号` a hint.
-        if said.is_none() && (text.trim_end_matches(':').contains(':') && !text.contains('(') || heading(text).contains('填')) {
+        if said.is_none()
+            && (text.trim_end_matches(':').contains(':') && !text.contains('(')
+                || heading(text).contains('填'))
+        {
             continue;
         }
         fields.extend(said.or(meaning.field()).filter(|field| *field != Field::Ignored));
-        understood = understood.saturating_add(usize::from(said.is_some() || meaning != Meaning::Unknown));
+        understood =
+            understood.saturating_add(usize::from(said.is_some() || meaning != Meaning::Unknown));
         exact |= said.is_some() || field_of(&heading(text)).is_some_and(|(_, rank)| rank < BY_PART);
         has_key |= meaning == Meaning::Key;
     }
     let has = |wanted: &[Field]| wanted.iter().any(|field| fields.contains(field));
-    let core =
-        [has(&[Field::Room, Field::Address, Field::Building]), has(&[Field::Name]), has(&[Field::Area, Field::Phone]), has_key];
-    let is_list = core.into_iter().filter(|has| *has).count() >= 2 && fields.len().saturating_add(usize::from(has_key)) >= 3;
+    let core = [
+        has(&[Field::Room, Field::Address, Field::Building]),
+        has(&[Field::Name]),
+        has(&[Field::Area, Field::Phone]),
+        has_key,
+    ];
+    let is_list = core.into_iter().filter(|has| *has).count() >= 2
+        && fields.len().saturating_add(usize::from(has_key)) >= 3;
     if is_list && exact { understood } else { 0 }
 }

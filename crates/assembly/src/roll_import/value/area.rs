@@ -3,7 +3,22 @@
 use super::width::plain;
 
 /// Units as people write them behind a number, the longer first.
-const UNITS: [&str; 14] = ["平方米", "平方公尺", "平方", "平米", "平", "㎡", "m²", "m2", "M2", "m^2", "M²", "m", "sqm", "平方m"];
+const UNITS: [&str; 14] = [
+    "平方米",
+    "平方公尺",
+    "平方",
+    "平米",
+    "平",
+    "㎡",
+    "m²",
+    "m2",
+    "M2",
+    "m^2",
+    "M²",
+    "m",
+    "sqm",
+    "平方m",
+];
 
 /// Largest area that is read: 10 km².
 const MAX: u64 = 1_000_000_000;
@@ -25,7 +40,12 @@ pub(in crate::roll_import) enum Area {
 pub(in crate::roll_import) fn area(text: &str) -> Area {
     let text = plain(text);
     let text = text.as_str();
-    let number = UNITS.iter().filter_map(|unit| text.strip_suffix(unit)).min_by_key(|number| number.len()).unwrap_or(text).trim();
+    let number = UNITS
+        .iter()
+        .filter_map(|unit| text.strip_suffix(unit))
+        .min_by_key(|number| number.len())
+        .unwrap_or(text)
+        .trim();
     // A space may divide thousands as a comma does; elsewhere it may stand for anything.
     let number = if number.contains(',') { number.to_owned() } else { number.replace(' ', ",") };
     let Some(plain) = without_commas(&number) else { return Area::Missing };
@@ -35,7 +55,11 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
     };
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let digits_only = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if !digits_only(whole) || !digits_only(fraction) || (whole.is_empty() && fraction.is_empty()) || fraction.len() > 20 {
+    if !digits_only(whole)
+        || !digits_only(fraction)
+        || (whole.is_empty() && fraction.is_empty())
+        || fraction.len() > 20
+    {
         return Area::Missing;
     }
     let Some((centi, exact)) = hundredths(whole, fraction) else { return Area::TooLarge };
@@ -49,8 +73,10 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
 
 /// Whether a number has one or two digits behind a comma, which then cannot divide thousands.
 pub(in crate::roll_import) fn has_decimal_comma(text: &str) -> bool {
-    text.rsplit_once(',')
-        .is_some_and(|(_, rest)| (1..=2).contains(&rest.bytes().take_while(u8::is_ascii_digit).count()) && !rest.contains('.'))
+    text.rsplit_once(',').is_some_and(|(_, rest)| {
+        (1..=2).contains(&rest.bytes().take_while(u8::is_ascii_digit).count())
+            && !rest.contains('.')
+    })
 }
 
 fn hundredths(whole: &str, fraction: &str) -> Option<(u64, bool)> {
@@ -70,7 +96,9 @@ fn without_commas(number: &str) -> Option<String> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let mut groups = whole.trim_start_matches(['-', '+']).split(',');
     let first = groups.next()?;
-    let right = (1..=3).contains(&first.len()) && groups.all(|group| group.len() == 3) && !fraction.contains(',');
+    let right = (1..=3).contains(&first.len())
+        && groups.all(|group| group.len() == 3)
+        && !fraction.contains(',');
     right.then(|| number.replace(',', ""))
 }
 
@@ -80,9 +108,14 @@ mod tests {
 
     #[test]
     fn areas_are_read_as_people_write_them() {
-        for (text, centi) in
-            [("70.66", 7066), ("53", 5300), ("103.6", 10_360), ("8956.000", 895_600), (".5", 50), ("71.00", 7100)]
-        {
+        for (text, centi) in [
+            ("70.66", 7066),
+            ("53", 5300),
+            ("103.6", 10_360),
+            ("8956.000", 895_600),
+            (".5", 50),
+            ("71.00", 7100),
+        ] {
             assert_eq!(area(text), Area::Known { centi, as_written: true }, "{text}");
         }
         for (text, centi) in [
@@ -96,15 +129,30 @@ mod tests {
             ("65.6449", 6564),
         ] {
             let found = area(text);
-            let expected = if centi > MAX { Area::TooLarge } else { Area::Known { centi, as_written: false } };
+            let expected =
+                if centi > MAX { Area::TooLarge } else { Area::Known { centi, as_written: false } };
             assert_eq!(found, expected, "{text}");
         }
     }
 
     #[test]
     fn what_is_no_area_is_not_guessed() {
-        for text in ["", " ", "待测", "89,56", "1,28.6", "约89.56", "89.56/90.1", "共60户", "1e3", "8.9.1", "-", ".", "㎡", "NaN"]
-        {
+        for text in [
+            "",
+            " ",
+            "待测",
+            "89,56",
+            "1,28.6",
+            "约89.56",
+            "89.56/90.1",
+            "共60户",
+            "1e3",
+            "8.9.1",
+            "-",
+            ".",
+            "㎡",
+            "NaN",
+        ] {
             assert_eq!(area(text), Area::Missing, "{text}");
         }
         for text in ["0", "0.00", "-89.88", "-89.88㎡", "0.001"] {

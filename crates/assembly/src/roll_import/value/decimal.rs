@@ -3,8 +3,9 @@
 /// Digits of a number that a spreadsheet keeps.
 const DIGITS: usize = 15;
 
-/// The number in decimal with at most 15 significant digits, so that `103.60000000000001` of a formula is `103.6` again.
-/// Numbers beyond 30 digits stay in scientific notation: nothing in a roll is that large or small.
+/// The number in decimal with at most 15 significant digits, so that `103.60000000000001` of a
+/// formula is `103.6` again. Numbers beyond 30 digits stay in scientific notation: nothing in a
+/// roll is that large or small.
 pub(in crate::roll_import) fn of_float(value: f64) -> String {
     let scientific = format!("{value:.14e}");
     written_out(&scientific).unwrap_or(scientific)
@@ -46,7 +47,11 @@ fn written_out(scientific: &str) -> Option<String> {
     };
     let fraction = fraction.trim_end_matches('0');
     let sign = if whole == "0" && fraction.is_empty() { "" } else { sign };
-    Some(if fraction.is_empty() { format!("{sign}{whole}") } else { format!("{sign}{whole}.{fraction}") })
+    Some(if fraction.is_empty() {
+        format!("{sign}{whole}")
+    } else {
+        format!("{sign}{whole}.{fraction}")
+    })
 }
 
 /// Whether a text is a number in scientific notation, such as `9.90104E+17`.

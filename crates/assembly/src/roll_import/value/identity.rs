@@ -1,8 +1,9 @@
-//! Reads an identity number 证件号码: recognises its kind, checks its check digit and brings it into one form.
+//! Reads an identity number 证件号码: recognises its kind, checks its check digit and brings it
+//! into one form.
 //!
-//! Formats: resident identity card GB 11643 (18 digits; 15 before 1999, which become 18 by a fixed rule), unified social credit
-//! code GB 32100, permits of residents of Hong Kong, Macau and Taiwan, passports. Nothing is refused for its region or its
-//! age: codes of regions come and go.
+//! Formats: resident identity card GB 11643 (18 digits; 15 before 1999, which become 18 by a fixed
+//! rule), unified social credit code GB 32100, permits of residents of Hong Kong, Macau and Taiwan,
+//! passports. Nothing is refused for its region or its age: codes of regions come and go.
 
 use jiff::civil::Date;
 use yepiao_election::roll::IdentityKind;
@@ -25,7 +26,8 @@ pub(in crate::roll_import) enum Document {
 pub(in crate::roll_import) fn document(text: &str) -> Option<Document> {
     let text = Some(tight(text).to_lowercase()).filter(|text| !text.is_empty())?;
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
-    if has(&["信用", "营业执照", "组织机构", "法人", "机构代码", "company", "credit"]) {
+    if has(&["信用", "营业执照", "组织机构", "法人", "机构代码", "company", "credit"])
+    {
         Some(Document::Organisation)
     } else if has(&[
         "护照",
@@ -70,17 +72,31 @@ pub(in crate::roll_import) enum Number {
     },
 }
 
-/// Reads one number. `from_number`: the spreadsheet holds it as a number, not as a text. `organisation`: the name is a company's.
-pub(in crate::roll_import) fn identity(text: &str, from_number: bool, document: Option<Document>, organisation: bool) -> Number {
+/// Reads one number. `from_number`: the spreadsheet holds it as a number, not as a text.
+/// `organisation`: the name is a company's.
+pub(in crate::roll_import) fn identity(
+    text: &str,
+    from_number: bool,
+    document: Option<Document>,
+    organisation: bool,
+) -> Number {
     let number = written(text);
-    if number == "0" || !number.contains(|character: char| character.is_ascii_digit() || character == '*') {
+    if number == "0"
+        || !number.contains(|character: char| character.is_ascii_digit() || character == '*')
+    {
         return Number::Missing;
     }
-    if number.contains('*') || decimal::is_scientific(&number) || (from_number && decimal::has_lost_digits(&number)) {
+    if number.contains('*')
+        || decimal::is_scientific(&number)
+        || (from_number && decimal::has_lost_digits(&number))
+    {
         return Number::LostDigits;
     }
-    let of_person = || card(&number).map(|(number, born)| good(IdentityKind::Person, number, Some(born)));
-    let of_organisation = || organisation_code(&number).then(|| good(IdentityKind::Organisation, number.clone(), None));
+    let of_person =
+        || card(&number).map(|(number, born)| good(IdentityKind::Person, number, Some(born)));
+    let of_organisation = || {
+        organisation_code(&number).then(|| good(IdentityKind::Organisation, number.clone(), None))
+    };
     let of_other = || {
         let named = document == Some(Document::Other) && is_other(&number);
         (named || is_permit(&number)).then(|| good(IdentityKind::Person, number.clone(), None))
@@ -97,16 +113,23 @@ pub(in crate::roll_import) fn identity(text: &str, from_number: bool, document: 
     };
     // `身份证990104…`, `990104…（已核）`: a number whose check digit fits, and words about it.
     let of_words = || {
-        let (words, rest): (String, String) = number.chars().partition(|character| super::owner::is_han(*character));
+        let (words, rest): (String, String) =
+            number.chars().partition(|character| super::owner::is_han(*character));
         let rest = rest.trim_matches(['(', ')', '[', ']', ':']);
         let said = self::document(&words).or(document);
-        let certain = card(rest).is_some() || organisation_code(rest) || is_permit(rest) || said == Some(Document::Other);
-        let read = (!words.is_empty() && certain).then(|| identity(rest, from_number, said, organisation));
+        let certain = card(rest).is_some()
+            || organisation_code(rest)
+            || is_permit(rest)
+            || said == Some(Document::Other);
+        let read =
+            (!words.is_empty() && certain).then(|| identity(rest, from_number, said, organisation));
         read.filter(|read| matches!(read, Number::Good { .. }))
     };
     let found = first.or_else(of_other).or_else(of_words);
     // What a file of text got from a spreadsheet that had kept 15 digits.
-    let lost = number.len() == 18 && number.ends_with("000") && number.bytes().all(|byte| byte.is_ascii_digit());
+    let lost = number.len() == 18
+        && number.ends_with("000")
+        && number.bytes().all(|byte| byte.is_ascii_digit());
     found.unwrap_or(if lost { Number::LostDigits } else { Number::Wrong })
 }
 
@@ -189,7 +212,8 @@ fn organisation_code(number: &str) -> bool {
     let sum = products.fold(0_usize, usize::saturating_add).rem_euclid(31);
     let check = 31_usize.saturating_sub(sum).rem_euclid(31);
     // The first two say which office registered what kind of body.
-    values.last() == Some(&check) && number.starts_with(|first: char| first.is_ascii_digit() || "AENY".contains(first))
+    values.last() == Some(&check)
+        && number.starts_with(|first: char| first.is_ascii_digit() || "AENY".contains(first))
 }
 
 /// GB 11714: 8 characters and a check, as used before 2015.
@@ -226,14 +250,18 @@ fn licence(number: &str) -> bool {
     digits.last().is_some_and(|last| product.saturating_add(*last).rem_euclid(10) == 1)
 }
 
-/// Numbers whose form tells that they are a passport's or a permit's, even where no type is given: 往来内地通行证 `H12345678`,
-/// Chinese passports `E12345678`, identity cards of Hong Kong `A123456(7)` and Macao `1234567(8)`,
-/// permits of permanent residence `CHN123456789012`.
+/// Numbers whose form tells that they are a passport's or a permit's, even where no type is given:
+/// 往来内地通行证 `H12345678`, Chinese passports `E12345678`, identity cards of Hong Kong
+/// `A123456(7)` and Macao `1234567(8)`, permits of permanent residence `CHN123456789012`.
 fn is_permit(number: &str) -> bool {
     let letters = number.chars().take_while(char::is_ascii_uppercase).count();
     // The check digit of Hong Kong can be `A`.
-    let rest: String =
-        number.replace("(A)", "(0)").chars().skip(letters).filter(|character| !matches!(character, '(' | ')')).collect();
+    let rest: String = number
+        .replace("(A)", "(0)")
+        .chars()
+        .skip(letters)
+        .filter(|character| !matches!(character, '(' | ')'))
+        .collect();
     let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
     let only = digits == rest.len();
     match letters {
@@ -247,7 +275,8 @@ fn is_permit(number: &str) -> bool {
 
 /// Whatever a document without a fixed form may carry; bounded, with at least four digits.
 fn is_other(number: &str) -> bool {
-    let allowed = |character: char| character.is_alphanumeric() || matches!(character, '(' | ')' | '-' | '/');
+    let allowed =
+        |character: char| character.is_alphanumeric() || matches!(character, '(' | ')' | '-' | '/');
     let digits = number.bytes().filter(u8::is_ascii_digit).count();
     (5..=40).contains(&number.len()) && digits >= 4 && number.chars().all(allowed)
 }
@@ -257,13 +286,16 @@ pub(in crate::roll_import) fn masked(text: &str) -> String {
     masked_digits(text, 6, 4)
 }
 
-/// Every run of letters and digits of six or more shows its ends only; four or five are hidden whole.
+/// Every run of letters and digits of six or more shows its ends only; four or five are hidden
+/// whole.
 pub(super) fn masked_digits(text: &str, front: usize, back: usize) -> String {
     let mut masked = String::with_capacity(text.len());
     let mut run: Vec<char> = Vec::new();
     for character in text.chars().map(Some).chain([None]) {
         match character {
-            Some(character) if character.is_alphanumeric() && !super::owner::is_han(character) => run.push(character),
+            Some(character) if character.is_alphanumeric() && !super::owner::is_han(character) => {
+                run.push(character);
+            }
             _ => {
                 let hidden = run.len().saturating_sub(front.saturating_add(back));
                 if run.len() < 4 {
@@ -292,7 +324,10 @@ mod tests {
     }
 
     fn is_good(text: &str, expected: &str, expected_kind: IdentityKind) -> bool {
-        matches!(read(text), Number::Good { kind, number, .. } if number == expected && kind == expected_kind)
+        matches!(
+            read(text),
+            Number::Good { kind, number, .. } if number == expected && kind == expected_kind
+        )
     }
 
     #[test]
@@ -317,8 +352,13 @@ mod tests {
 
     #[test]
     fn a_check_digit_catches_a_wrong_one() {
-        for text in ["990104199811214930", "990104196805226040", "99010419490102050", "990104194901020501X", "990104199913014930"]
-        {
+        for text in [
+            "990104199811214930",
+            "990104196805226040",
+            "99010419490102050",
+            "990104194901020501X",
+            "990104199913014930",
+        ] {
             assert!(matches!(read(text), Number::Wrong), "{text}");
         }
         assert!(matches!(read("91990104MA5HE8CLD8"), Number::Wrong));
@@ -338,10 +378,21 @@ mod tests {
             assert!(is_good(code, code, IdentityKind::Organisation), "{code}");
             assert!(is_good(&code.to_lowercase(), code, IdentityKind::Organisation), "{code}");
         }
-        for permit in ["H12345678", "M1234567890", "E12345678", "EA1234567", "G12345678", "CHN123456789012", "A123456(7)"] {
+        for permit in [
+            "H12345678",
+            "M1234567890",
+            "E12345678",
+            "EA1234567",
+            "G12345678",
+            "CHN123456789012",
+            "A123456(7)",
+        ] {
             assert!(is_good(permit, permit, IdentityKind::Person), "{permit}");
         }
-        assert!(matches!(identity("12345678", false, Some(Document::Other), false), Number::Good { .. }));
+        assert!(matches!(
+            identity("12345678", false, Some(Document::Other), false),
+            Number::Good { .. }
+        ));
         assert!(matches!(read("12345678"), Number::Wrong));
         for text in ["", "无", "/", "-", "——"] {
             assert!(matches!(read(text), Number::Missing), "{text}");
@@ -354,7 +405,10 @@ mod tests {
 
     #[test]
     fn a_number_is_shown_in_part() {
-        assert_eq!(masked("990104194702218134、99010419490102050X"), "990104********8134、990104********050X");
+        assert_eq!(
+            masked("990104194702218134、99010419490102050X"),
+            "990104********8134、990104********050X"
+        );
         assert_eq!(masked("9.90104E+17"), "9.******+17");
         assert_eq!(masked("12345678"), "********");
     }

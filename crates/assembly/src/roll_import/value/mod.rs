@@ -1,5 +1,5 @@
-//! Reads single cells, one file for each kind of content. Pure functions of one text; certain corrections are made and
-//! reported.
+//! Reads single cells, one file for each kind of content. Pure functions of one text; certain
+//! corrections are made and reported.
 
 pub(super) mod area;
 pub(super) mod decimal;

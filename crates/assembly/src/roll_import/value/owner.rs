@@ -1,4 +1,5 @@
-//! Reads the names of right holders 权利人姓名: one or several in a cell, companies, and words that are not a name.
+//! Reads the names of right holders 权利人姓名: one or several in a cell, companies, and words that
+//! are not a name.
 
 use super::surname::split_names;
 use super::width::{plain, tight};
@@ -15,13 +16,14 @@ pub(in crate::roll_import) enum Owners {
     Deceased(Vec<String>),
     /// Names; one or several.
     Named(Vec<String>),
-    /// Either one name with a space or an "and" in it, or these several: the numbers decide. `several` is empty where the cell says
-    /// that there are others (`张三等2人`), but not who.
+    /// Either one name with a space or an "and" in it, or these several: the numbers decide.
+    /// `several` is empty where the cell says that there are others (`张三等2人`), but not who.
     Unclear { one: String, several: Vec<String> },
 }
 
 /// Words for the developer.
-const DEVELOPER: [&str; 8] = ["开发商", "建设单位", "开发公司", "房地产公司", "房产公司", "开发企业", "发展商", "developer"];
+const DEVELOPER: [&str; 8] =
+    ["开发商", "建设单位", "开发公司", "房地产公司", "房产公司", "开发企业", "发展商", "developer"];
 
 /// What may stand behind a word for the developer.
 const HELD: [&str; 8] = ["", "自持", "未售", "未出售", "持有", "所有", "名下", "留存"];
@@ -137,11 +139,12 @@ const SIGNS: [&str; 31] = [
 
 /// Words that say somebody has died.
 const DECEASED: [&str; 21] = [
-    "已故", "去世", "逝世", "过世", "死亡", "亡故", "病故", "身故", "故去", "离世", "已亡", "已逝", "病逝", "辞世", "谢世",
-    "仙逝", "去逝", "过逝", "离逝", "殁", "deceased",
+    "已故", "去世", "逝世", "过世", "死亡", "亡故", "病故", "身故", "故去", "离世", "已亡", "已逝",
+    "病逝", "辞世", "谢世", "仙逝", "去逝", "过逝", "离逝", "殁", "deceased",
 ];
 
-/// Words that say it in a name only: a remark about an inheritance may be how the living owner came by the flat.
+/// Words that say it in a name only: a remark about an inheritance may be how the living owner came
+/// by the flat.
 const INHERITED: [&str; 4] = ["继承人", "遗产", "(故)", "(亡)"];
 
 /// Words behind names that say that these own together.
@@ -214,20 +217,28 @@ const NOTES: [&str; 22] = [
 ];
 
 /// Notes in brackets behind the name of a company that are not part of it.
-const STATUS: [&str; 8] = ["未售", "已售", "自持", "开发商", "建设单位", "未交付", "未出售", "尾盘"];
+const STATUS: [&str; 8] =
+    ["未售", "已售", "自持", "开发商", "建设单位", "未交付", "未出售", "尾盘"];
 
 /// What people type between the parts of a name.
 const DOTS: [char; 10] = ['·', '.', '•', '‧', '・', '･', '∙', '⋅', '●', '﹒'];
 
 /// Han characters, also rare ones.
 pub(in crate::roll_import) const fn is_han(character: char) -> bool {
-    matches!(character, '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}' | '\u{f900}'..='\u{faff}')
+    matches!(
+        character,
+        '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}' | '\u{f900}'..='\u{faff}'
+    )
 }
 
-/// Whether a text has one of the words. Each name meets a hundred words, and a word's last byte rules out nearly all of them.
+/// Whether a text has one of the words. Each name meets a hundred words, and a word's last byte
+/// rules out nearly all of them.
 fn has_word(text: &str, words: &[&str]) -> bool {
     !text.is_empty()
-        && words.iter().any(|word| matches!(word.as_bytes(), [.., last] if text.as_bytes().contains(last)) && text.contains(word))
+        && words.iter().any(|word| {
+            matches!(word.as_bytes(), [.., last] if text.as_bytes().contains(last))
+                && text.contains(word)
+        })
 }
 
 /// Whether a name is an organisation's.
@@ -244,9 +255,23 @@ pub(in crate::roll_import) fn tells_death(remark: &str) -> bool {
 /// Whether a remark says that the unit has changed hands.
 pub(in crate::roll_import) fn tells_sale(remark: &str) -> bool {
     !remark.is_empty()
-        && ["过户", "转让", "卖", "售", "购", "二手", "变更", "原", "新业主", "现业主", "前业主", "继承", "赠"]
-            .iter()
-            .any(|word| remark.contains(word))
+        && [
+            "过户",
+            "转让",
+            "卖",
+            "售",
+            "购",
+            "二手",
+            "变更",
+            "原",
+            "新业主",
+            "现业主",
+            "前业主",
+            "继承",
+            "赠",
+        ]
+        .iter()
+        .any(|word| remark.contains(word))
 }
 
 /// Whether a remark says that several people own the unit together.
@@ -268,10 +293,17 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         let words = DECEASED.iter().chain(&INHERITED);
         let stripped = words.fold(text.clone(), |text, word| text.replace(word, ""));
         let stripped = stripped.replace("(已)", "").replace("()", "");
-        return Owners::Deceased(divided(without_notes(&stripped).trim_end_matches(['已', '的', '之'])));
+        return Owners::Deceased(divided(
+            without_notes(&stripped).trim_end_matches(['已', '的', '之']),
+        ));
     }
-    let bare: String = text.chars().filter(|character| !" ()".contains(*character)).collect::<String>().to_lowercase();
-    if DEVELOPER.iter().any(|word| bare.strip_prefix(word).is_some_and(|rest| HELD.contains(&rest))) {
+    let bare: String = text
+        .chars()
+        .filter(|character| !" ()".contains(*character))
+        .collect::<String>()
+        .to_lowercase();
+    if DEVELOPER.iter().any(|word| bare.strip_prefix(word).is_some_and(|rest| HELD.contains(&rest)))
+    {
         return Owners::Placeholder { developer: true };
     }
     if is_nobody(&bare) || bare.contains(BROKEN) {
@@ -290,9 +322,10 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
             let [first, second] = bracketed(one).unwrap_or_default().map(joined);
             Owners::Unclear { one: first.clone(), several: vec![first, second] }
         }
-        _ if names
-            .iter()
-            .any(|name| is_nobody(&name.to_lowercase()) || name.contains(['(', ')', '?', '*', '→', '>', '=', ':', '~'])) =>
+        _ if names.iter().any(|name| {
+            is_nobody(&name.to_lowercase())
+                || name.contains(['(', ')', '?', '*', '→', '>', '=', ':', '~'])
+        }) =>
         {
             Owners::Placeholder { developer: false }
         }
@@ -307,16 +340,22 @@ pub(in crate::roll_import) fn is_word(text: &str) -> bool {
     bare.is_empty() || DEVELOPER.contains(&bare.as_str()) || NOBODY.contains(&bare.as_str())
 }
 
-/// Names without the words behind them that say that these own together, and whether there are others than those named.
+/// Names without the words behind them that say that these own together, and whether there are
+/// others than those named.
 fn without_others(text: &str) -> (&str, bool) {
     for end in ["等人", "等"] {
         // 平等 is a given name.
-        if let Some(rest) = text.strip_suffix(end).filter(|_| !(text.ends_with("平等") && text.chars().count() == 3)) {
+        if let Some(rest) = text
+            .strip_suffix(end)
+            .filter(|_| !(text.ends_with("平等") && text.chars().count() == 3))
+        {
             return (rest.trim_end(), true);
         }
     }
     if let Some((rest, count)) = text.rsplit_once('等')
-        && count.strip_suffix('人').is_some_and(|count| count.chars().all(|c| c.is_ascii_digit() || "二三四五六两".contains(c)))
+        && count.strip_suffix('人').is_some_and(|count| {
+            count.chars().all(|c| c.is_ascii_digit() || "二三四五六两".contains(c))
+        })
     {
         return (rest.trim_end(), true);
     }
@@ -331,17 +370,23 @@ fn without_others(text: &str) -> (&str, bool) {
 fn bracketed(name: &str) -> Option<[&str; 2]> {
     let (first, rest) = name.split_once('(')?;
     let second = rest.strip_suffix(')')?;
-    let is_name = |text: &str| (2..=3).contains(&text.chars().count()) && text.chars().all(is_han) && !is_nobody(text);
+    let is_name = |text: &str| {
+        (2..=3).contains(&text.chars().count()) && text.chars().all(is_han) && !is_nobody(text)
+    };
     (is_name(first.trim()) && is_name(second.trim())).then_some([first.trim(), second.trim()])
 }
 
 fn is_nobody(bare: &str) -> bool {
     let honorific = ["先生", "女士", "小姐", "某", "某某", "家", "阿姨"];
-    let only_surname = honorific.iter().any(|word| bare.strip_suffix(word).is_some_and(|rest| rest.chars().count() <= 1));
+    let only_surname = honorific
+        .iter()
+        .any(|word| bare.strip_suffix(word).is_some_and(|rest| rest.chars().count() <= 1));
     // 王XX, 王**: the rest is withheld.
     let stem = bare.trim_end_matches(['x', '×', '○', '◯', '*', '某']);
     let withheld = stem.len() < bare.len() && stem.chars().count() <= 1;
-    let digit = bare.bytes().any(|byte| byte.is_ascii_digit()) && bare.chars().any(is_han) && !bare.contains('等');
+    let digit = bare.bytes().any(|byte| byte.is_ascii_digit())
+        && bare.chars().any(is_han)
+        && !bare.contains('等');
     let short = bare.chars().count() <= 8 && !is_organisation(bare);
     NOBODY.contains(&bare)
         || only_surname
@@ -358,8 +403,13 @@ fn is_nobody(bare: &str) -> bool {
 
 /// Several names, as divided by marks that no name contains.
 fn divided(text: &str) -> Vec<String> {
-    let names = text.split(['、', ',', ';', '/', '\\', '|', '&', '+']).map(str::trim).filter(|name| !name.is_empty());
-    names.map(|name| if is_organisation(name) { organisation(name) } else { name.to_owned() }).collect()
+    let names = text
+        .split(['、', ',', ';', '/', '\\', '|', '&', '+'])
+        .map(str::trim)
+        .filter(|name| !name.is_empty());
+    names
+        .map(|name| if is_organisation(name) { organisation(name) } else { name.to_owned() })
+        .collect()
 }
 
 /// One name, or several divided by what may also be part of a name.
@@ -369,20 +419,29 @@ fn single(text: &str) -> Owners {
     if !han || text.chars().count() < 4 {
         return Owners::Named(vec![joined]);
     }
-    let length = |name: &&str| name.chars().count() >= 2 && !name.starts_with(DOTS) && !name.ends_with(DOTS);
+    let length =
+        |name: &&str| name.chars().count() >= 2 && !name.starts_with(DOTS) && !name.ends_with(DOTS);
     let parts: Vec<&str> = text.split(' ').collect();
     if parts.len() > 1 && parts.iter().all(length) {
-        return Owners::Unclear { one: joined, several: parts.into_iter().map(str::to_owned).collect() };
+        return Owners::Unclear {
+            one: joined,
+            several: parts.into_iter().map(str::to_owned).collect(),
+        };
     }
     for word in ["和", "与", "及", "跟"] {
         let parts: Vec<&str> = text.split(word).map(str::trim).collect();
         // 欧阳和平, 张和 are names; 张三和李四 is too long for one.
         if parts.len() > 1 && parts.iter().all(length) && text.chars().count() > 4 {
-            return Owners::Unclear { one: joined, several: parts.into_iter().map(str::to_owned).collect() };
+            return Owners::Unclear {
+                one: joined,
+                several: parts.into_iter().map(str::to_owned).collect(),
+            };
         }
     }
     match split_names(&joined) {
-        Some(names) => Owners::Unclear { several: names.into_iter().map(str::to_owned).collect(), one: joined },
+        Some(names) => {
+            Owners::Unclear { several: names.into_iter().map(str::to_owned).collect(), one: joined }
+        }
         None => Owners::Named(vec![joined]),
     }
 }
@@ -399,17 +458,24 @@ fn joined(name: &str) -> String {
 
 /// The brackets of a company's name are full-width, as it is registered.
 fn organisation(name: &str) -> String {
-    let name = STATUS.iter().fold(joined(name), |name, status| name.replace(&format!("({status})"), ""));
+    let name =
+        STATUS.iter().fold(joined(name), |name, status| name.replace(&format!("({status})"), ""));
     name.replace('(', "（").replace(')', "）")
 }
 
 fn without_notes(text: &str) -> String {
     let notes: &[&str] = if text.contains('(') { &NOTES } else { &[] };
-    let text = notes.iter().fold(text.to_owned(), |text, note| text.replace(&format!("({note})"), "")).trim().to_owned();
+    let text = notes
+        .iter()
+        .fold(text.to_owned(), |text, note| text.replace(&format!("({note})"), ""))
+        .trim()
+        .to_owned();
     // 张三先生 is 张三; 王先生 is nobody whom a roll could name.
     let bare = ["先生", "女士"].iter().find_map(|word| text.strip_suffix(word));
     match bare.map(str::trim_end) {
-        Some(bare) if (2..=4).contains(&bare.chars().count()) && bare.chars().all(is_han) => bare.to_owned(),
+        Some(bare) if (2..=4).contains(&bare.chars().count()) && bare.chars().all(is_han) => {
+            bare.to_owned()
+        }
         _ => text,
     }
 }
@@ -424,13 +490,22 @@ mod tests {
 
     #[test]
     fn several_names_in_a_cell_are_several() {
-        for text in
-            ["张三、李四", "张三，李四", "张三/李四", "张三；李四", "张三\n李四", "张三（夫）、李四（妻）", "张 三、李　四"]
-        {
+        for text in [
+            "张三、李四",
+            "张三，李四",
+            "张三/李四",
+            "张三；李四",
+            "张三\n李四",
+            "张三（夫）、李四（妻）",
+            "张 三、李　四",
+        ] {
             assert_eq!(owners(text), named(&["张三", "李四"]), "{text}");
         }
         for text in ["张三丰 李四光", "欧阳修文和李四光"] {
-            assert!(matches!(owners(text), Owners::Unclear { several, .. } if several.len() == 2), "{text}");
+            assert!(
+                matches!(owners(text), Owners::Unclear { several, .. } if several.len() == 2),
+                "{text}"
+            );
         }
     }
 

@@ -10,7 +10,8 @@ pub(in crate::roll_import) enum Relation {
     Other,
 }
 
-const OWNERS: [&str; 9] = ["业主", "产权", "权利人", "所有", "户主", "房主", "房东", "本人", "owner"];
+const OWNERS: [&str; 9] =
+    ["业主", "产权", "权利人", "所有", "户主", "房主", "房东", "本人", "owner"];
 const OTHERS: [&str; 38] = [
     "房客",
     "爱人",
@@ -63,7 +64,11 @@ pub(in crate::roll_import) fn relation(heading: &str, text: &str) -> Option<Rela
         "是" | "y" | "√" if has(heading, &OWNERS) => Some(Relation::Owner),
         "否" | "n" | "×" if has(heading, &OWNERS) => Some(Relation::Other),
         text if text.contains("共有") => Some(Relation::Owner),
-        text if has(&OF_OWNERS.iter().fold(text.to_owned(), |rest, word| rest.replace(word, "")), &OTHERS) => {
+        text if has(
+            &OF_OWNERS.iter().fold(text.to_owned(), |rest, word| rest.replace(word, "")),
+            &OTHERS,
+        ) =>
+        {
             Some(Relation::Other)
         }
         text => has(text, &OWNERS).then_some(Relation::Owner),

@@ -82,8 +82,9 @@ const HOMES: [&str; 29] = [
 ];
 
 /// What may follow the use in a title or heading, divided by spaces.
-const LIST_WORDS: &str = "业主 产权 权属 所有 花名册 名册 名单 名称 清册 清单 登记 明细 信息 资料 情况 台账 台帐 一览 汇总 统计 销售 购买 认购 已售 \
-                          部分 建筑 面积 编号 编码 用房 网点 门面 副本 车位 地下 负 一 二 三 层 期 人 表 号 室 间 房 楼 区 类";
+const LIST_WORDS: &str = "业主 产权 权属 所有 花名册 名册 名单 名称 清册 清单 登记 明细 信息 资料 \
+    情况 台账 台帐 一览 汇总 统计 销售 购买 认购 已售 部分 建筑 面积 编号 编码 用房 网点 门面 \
+    副本 车位 地下 负 一 二 三 层 期 人 表 号 室 间 房 楼 区 类";
 
 /// 用途. `Err`: not understood; `Ok(None)`: empty, or a word that says nothing about the use.
 pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()> {
@@ -96,9 +97,16 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
     }
     // The register writes the land's use before the building's, and `住宅(含车库)` is a home.
     let building = whole.rsplit_once("用地/").map_or(whole.as_str(), |(_, building)| building);
-    let whole =
-        building.split(['含', '带', '+']).next().filter(|front| front.chars().count() >= 2).unwrap_or(building).to_owned();
-    let text = TENURES.iter().filter(|word| whole.contains(**word)).fold(whole.clone(), |text, word| text.replace(word, ""));
+    let whole = building
+        .split(['含', '带', '+'])
+        .next()
+        .filter(|front| front.chars().count() >= 2)
+        .unwrap_or(building)
+        .to_owned();
+    let text = TENURES
+        .iter()
+        .filter(|word| whole.contains(**word))
+        .fold(whole.clone(), |text, word| text.replace(word, ""));
     // 三室两厅, 3房2厅.
     let is_plan = text
         .trim_start_matches(['大', '小'])
@@ -142,8 +150,9 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
 pub(in crate::roll_import) fn purpose_of_place(building: &str, room: &str) -> UnitUse {
     // 招商花园3栋 is no shop.
     let own = super::part::split(building).filter(|(part, _)| purpose_of_title(part).is_none());
-    let named =
-        [own.as_ref().map_or(building, |(_, rest)| rest), room].into_iter().filter_map(|text| purpose(text).ok().flatten());
+    let named = [own.as_ref().map_or(building, |(_, rest)| rest), room]
+        .into_iter()
+        .filter_map(|text| purpose(text).ok().flatten());
     match named.min_by_key(|found| *found == UnitUse::Residential) {
         Some(found) => found,
         None if building.contains("地库") || building.contains("地下") => UnitUse::Parking,
@@ -155,19 +164,24 @@ pub(in crate::roll_import) fn purpose_of_place(building: &str, room: &str) -> Un
 pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
     let uses: [(UnitUse, &[&str]); 4] = [
         (UnitUse::Residential, &["住宅", "住房", "房屋", "别墅", "高层", "多层", "洋房"]),
-        (UnitUse::Shop, &["商铺", "店铺", "铺位", "铺号", "商业", "门市", "门面", "底商", "商户", "网点"]),
+        (
+            UnitUse::Shop,
+            &["商铺", "店铺", "铺位", "铺号", "商业", "门市", "门面", "底商", "商户", "网点"],
+        ),
         (UnitUse::Parking, &["车位", "车库", "地库"]),
         (UnitUse::Storage, &["储藏", "储物", "杂物", "地下室"]),
     ];
     let text = text.replace("非住宅", "商铺");
     // `名册(含车位)` has homes too, and `商业局家属院` is the estate's name.
-    let is_mixed =
-        text.contains(['含', '及', '和', '与', '/', '、', '不', '除']) || text.contains("包括") || text.contains("业主商");
+    let is_mixed = text.contains(['含', '及', '和', '与', '/', '、', '不', '除'])
+        || text.contains("包括")
+        || text.contains("业主商");
     let own = ["小区", "花园", "广场", "大厦", "宿舍", "家属", "公司"]
         .iter()
         .fold(text.as_str(), |own, end| own.rsplit(end).next().unwrap_or(own));
-    let mut named =
-        uses.into_iter().filter_map(|(purpose, words)| Some((purpose, words.iter().find_map(|word| own.rsplit_once(word))?.1)));
+    let mut named = uses.into_iter().filter_map(|(purpose, words)| {
+        Some((purpose, words.iter().find_map(|word| own.rsplit_once(word))?.1))
+    });
     let (purpose, rest) = named.next().filter(|_| named.next().is_none() && !is_mixed)?;
     // In `车库改造表决业主名册` the garage is what the owners vote on, not what is listed.
     let rest = rest.split(['(', ':', '共']).next().unwrap_or(rest);
@@ -216,30 +230,46 @@ pub(in crate::roll_import) fn basis(text: &str) -> Result<Option<AreaBasis>, ()>
 /// Words for the handing over of a flat, divided by spaces.
 const HANDED_OVER: &str = "交付 交房 交楼 交屋 移交 交接 钥匙 领匙 接房 接收 收楼 收房 验房 入伙 进户 入户 delivered handedover";
 /// Words for the steps of a sale, and for what only a buyer does.
-const SOLD: &str =
-    "签 备案 结清 付清 认购 成交 按揭 全款 回款 办证 领证 出证 发证 下证 拿证 办结 过户 入住 迁入 回迁 装修 自住 居住";
+const SOLD: &str = "签 备案 结清 付清 认购 成交 按揭 全款 回款 办证 领证 出证 发证 下证 拿证 办结 过户 入住 迁入 回迁 装修 自住 居住";
 
 /// `未领钥匙`, `待交房`.
 fn is_still_to_hand_over(text: &str) -> bool {
-    let mut rests =
-        text.split(['未', '待', '没']).skip(1).map(|rest| rest.trim_start_matches(['有', '领', '取', '拿', '办', '理']));
-    !text.contains("未售") && rests.any(|rest| HANDED_OVER.split(' ').any(|word| rest.starts_with(word)))
+    let mut rests = text
+        .split(['未', '待', '没'])
+        .skip(1)
+        .map(|rest| rest.trim_start_matches(['有', '领', '取', '拿', '办', '理']));
+    !text.contains("未售")
+        && rests.any(|rest| HANDED_OVER.split(' ').any(|word| rest.starts_with(word)))
 }
 
 /// 建设单位持有.
 pub(in crate::roll_import) fn developer(text: &str) -> Result<Option<DeveloperHolding>, ()> {
     let text = tight(text).to_lowercase();
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
-    if text.is_empty() || matches!(text.as_str(), "否" | "无" | "-" | "/" | "no" | "n" | "×" | "sold" | "0") {
+    if text.is_empty()
+        || matches!(text.as_str(), "否" | "无" | "-" | "/" | "no" | "n" | "×" | "sold" | "0")
+    {
         Ok(None)
     } else if has(&["未交", "未收", "没交", "undelivered"]) || is_still_to_hand_over(&text) {
         Ok(Some(DeveloperHolding::Undelivered))
-    } else if has(&["未售", "未出售", "未销售", "可售", "待售", "在售", "尾盘", "建设单位", "开发商", "自持", "unsold"])
-        || matches!(text.as_str(), "是" | "yes" | "y" | "√" | "✓" | "1")
+    } else if has(&[
+        "未售",
+        "未出售",
+        "未销售",
+        "可售",
+        "待售",
+        "在售",
+        "尾盘",
+        "建设单位",
+        "开发商",
+        "自持",
+        "unsold",
+    ]) || matches!(text.as_str(), "是" | "yes" | "y" | "√" | "✓" | "1")
     {
         Ok(Some(DeveloperHolding::Unsold))
     } else if has(&["已售", "已交", "售出", "已出售", "已销", "已卖", "已签"])
-        || (!has(&["未", "待", "退", "没"]) && HANDED_OVER.split(' ').chain(SOLD.split(' ')).any(|word| text.contains(word)))
+        || (!has(&["未", "待", "退", "没"])
+            && HANDED_OVER.split(' ').chain(SOLD.split(' ')).any(|word| text.contains(word)))
     {
         Ok(None)
     } else {

@@ -1,4 +1,5 @@
-//! The field against integers of any size, with limbs at their limits: points drawn at random would never get there.
+//! The field against integers of any size, with limbs at their limits: points drawn at random would
+//! never get there.
 
 use fearless_simd::kernel;
 use num_bigint::BigUint;
@@ -16,11 +17,20 @@ fn limbs() -> impl Strategy<Value = Limbs> {
     let limb = prop_oneof![0..LIMIT, 0..20_i64, LIMB - 20..LIMB + 3, Just(LIMB), Just(LIMIT - 1)];
     let near_p = (LIMB - 20..LIMB + 3).prop_map(|lowest| [lowest, LIMB, LIMB, LIMB, LIMB]);
     // Boxed, because sixteen of these would not fit the stack of a debug build.
-    prop_oneof![6 => prop::array::uniform5(limb.boxed()), 2 => near_p, 1 => Just([LIMIT - 1; 5]), 1 => Just([0; 5])].boxed()
+    prop_oneof![
+        6 => prop::array::uniform5(limb.boxed()),
+        2 => near_p,
+        1 => Just([LIMIT - 1; 5]),
+        1 => Just([0; 5])
+    ]
+    .boxed()
 }
 
 fn to_number(limbs: &Limbs) -> BigUint {
-    limbs.iter().rev().fold(BigUint::ZERO, |number, limb| (number << 51) + u64::try_from(*limb).unwrap())
+    limbs
+        .iter()
+        .rev()
+        .fold(BigUint::ZERO, |number, limb| (number << 51) + u64::try_from(*limb).unwrap())
 }
 
 kernel! {
@@ -36,18 +46,41 @@ kernel! {
         let y = load(b);
         let mut product = x;
         product.set_product(&x, &y);
-        let results = [x, x.plus(&y), x.minus(&y), x.times(&y), product, x.square(), x.root_power(), x.invert()];
+        let results = [
+            x,
+            x.plus(&y),
+            x.minus(&y),
+            x.times(&y),
+            product,
+            x.square(),
+            x.root_power(),
+            x.invert()
+        ];
         for limb in results.iter().flat_map(|result| result.0) {
             assert_eq!(std::arch::x86_64::_mm512_cmplt_epu64_mask(limb, splat(LIMIT)), Mask::MAX);
         }
         for (lane, (a, b)) in a.iter().zip(b).enumerate() {
             let (a, b): (BigUint, BigUint) = (to_number(a) % &p, to_number(b) % &p);
             let powers = [(&p - 5_u8) / 8_u8, &p - 2_u8].map(|exponent| a.modpow(&exponent, &p));
-            let expected = [a.clone(), &a + &b, &a + &p - &b, &a * &b, &a * &b, &a * &a].into_iter().chain(powers);
+            let expected = [
+                a.clone(),
+                &a + &b,
+                &a + &p - &b,
+                &a * &b,
+                &a * &b,
+                &a * &a
+            ].into_iter().chain(powers);
             for (operation, (result, expected)) in results.iter().zip(expected).enumerate() {
-                assert_eq!(BigUint::from_bytes_le(&result.to_bytes()[lane]), expected % &p, "operation {operation}");
+                assert_eq!(
+                    BigUint::from_bytes_le(&result.to_bytes()[lane]),
+                    expected % &p,
+                    "operation {operation}"
+                );
             }
-            assert_eq!((x.equals(&y) >> lane & 1 == 1, x.is_odd() >> lane & 1 == 1), (a == b, a.bit(0)));
+            assert_eq!(
+                (x.equals(&y) >> lane & 1 == 1, x.is_odd() >> lane & 1 == 1),
+                (a == b, a.bit(0))
+            );
         }
         assert_eq!(Field::from_bytes(x.to_bytes().each_ref()).equals(&x), Mask::MAX);
     }
@@ -56,7 +89,10 @@ kernel! {
 proptest! {
     #[test]
     #[ignore = "needs AVX-512 IFMA"]
-    fn results_are_right_and_their_limbs_stay_below_the_limit(a in prop::array::uniform8(limbs()), b in prop::array::uniform8(limbs())) {
+    fn results_are_right_and_their_limbs_stay_below_the_limit(
+        a in prop::array::uniform8(limbs()),
+        b in prop::array::uniform8(limbs())
+    ) {
         let vectors = find_vectors();
         compare(vectors.0, &a, &b);
     }

@@ -1,16 +1,19 @@
-//! Two small archives, and what the reader finds in one. `tests/election/archive_bytes.rs` uses this file too.
+//! Two small archives, and what the reader finds in one. `tests/election/archive_bytes.rs` uses
+//! this file too.
 
 use super::{ArchiveFault, Count, Reader, SetupFiles, Timestamp, Writer};
 
 pub(super) const MINI: &[u8] = include_bytes!("../../../../../tests/vectors/archives/mini.bel");
 
-pub(super) const SETUP: SetupFiles<'_> = SetupFiles { election: b"{}", trustees: b"[]", credentials: b"[]" };
+pub(super) const SETUP: SetupFiles<'_> =
+    SetupFiles { election: b"{}", trustees: b"[]", credentials: b"[]" };
 
 pub(super) fn time() -> Timestamp {
     Timestamp::new(1_795_375_819).unwrap()
 }
 
-/// An archive with every kind of event. Trustees and credentials have the same bytes, as have two of the ballots.
+/// An archive with every kind of event. Trustees and credentials have the same bytes, as have two
+/// of the ballots.
 pub(super) fn ours() -> Vec<u8> {
     let mut writer = Writer::create(Vec::new(), time(), SETUP).unwrap();
     writer.ballot(b"one").unwrap();

@@ -3,8 +3,8 @@
 use super::*;
 use crate::archive::ArchiveFault as Fault;
 
-/// The members of our archive: 0 the head; 1 to 5 Setup; 6, 7; 8, 9; 10, 11 ballots; 12 the end; 13 to 15 the tally; 16 to 18 and
-/// 19 to 21 partial decryptions; 22, 23 the result.
+/// The members of our archive: 0 the head; 1 to 5 Setup; 6, 7; 8, 9; 10, 11 ballots; 12 the end; 13
+/// to 15 the tally; 16 to 18 and 19 to 21 partial decryptions; 22, 23 the result.
 fn members() -> Vec<Member> {
     let archive = ours();
     let mut members = Members::new(&archive[..]);
@@ -35,7 +35,8 @@ fn arranged(order: impl IntoIterator<Item = usize>) -> Vec<u8> {
     assemble(order.into_iter().map(|at| &members[at]))
 }
 
-/// Our archive with the body of one member exchanged, its name right; chain and references are not adapted.
+/// Our archive with the body of one member exchanged, its name right; chain and references are not
+/// adapted.
 fn replaced(at: usize, body: &str) -> Vec<u8> {
     let mut members = members();
     members[at].body = body.into();
@@ -91,8 +92,14 @@ fn headers() {
 fn padding_and_ends() {
     let start = place(6);
     let name = label(6);
-    assert_eq!(faults(&with_bytes(start + 515, b"\n")), [Fault::Padding { offset: start + 515, name: name.clone() }]);
-    assert_eq!(faults(&with_bytes(start + 1023, b"\n")), [Fault::Padding { offset: start + 1023, name: name.clone() }]);
+    assert_eq!(
+        faults(&with_bytes(start + 515, b"\n")),
+        [Fault::Padding { offset: start + 515, name: name.clone() }]
+    );
+    assert_eq!(
+        faults(&with_bytes(start + 1023, b"\n")),
+        [Fault::Padding { offset: start + 1023, name: name.clone() }]
+    );
 
     let end = ours().len() as u64;
     let with_end = |bytes: &[u8]| faults(&[&ours()[..], bytes].concat());
@@ -109,7 +116,10 @@ fn padding_and_ends() {
     assert_eq!(size(b"00400000001"), [Fault::TooBig { offset: start, name, size: 67_108_865 }]);
     // A wrong size that leads into the middle of a body: what is found there is no size.
     let found = size(b"00000000000");
-    assert!(matches!(found.last(), Some(Fault::Size { offset, .. }) if *offset == start + 512 + 124), "{found:?}");
+    assert!(
+        matches!(found.last(), Some(Fault::Size { offset, .. }) if *offset == start + 512 + 124),
+        "{found:?}"
+    );
 }
 
 #[test]
@@ -127,7 +137,13 @@ fn names() {
     // The head in another place is an ordinary member nobody asked for.
     let found = faults(&arranged([0, 0].into_iter().chain(1..24)));
     let name = "BELENIOS".to_owned();
-    assert_eq!(found, [Fault::Name { offset: 1024, name: name.clone() }, Fault::Unreferenced { offset: 1024, name }]);
+    assert_eq!(
+        found,
+        [
+            Fault::Name { offset: 1024, name: name.clone() },
+            Fault::Unreferenced { offset: 1024, name }
+        ]
+    );
 }
 
 #[test]
@@ -146,7 +162,10 @@ fn heads() {
 fn altered_payloads_are_handed_out_and_named() {
     let archive = with_bytes(place(6) + 512, b"One");
     let entry = Reader::new(&archive[..]).nth(1).unwrap();
-    assert_eq!(entry.faults, [Fault::Digest { offset: place(6), name: label(6), actual: Digest::of(b"One") }]);
+    assert_eq!(
+        entry.faults,
+        [Fault::Digest { offset: place(6), name: label(6), actual: Digest::of(b"One") }]
+    );
     assert_eq!(entry.content.unwrap().payload, Payload::Ballot(Some(b"One".into())));
     assert_eq!(faults(&archive).len(), 1);
 }
@@ -159,7 +178,12 @@ fn exchanged_payloads_are_missing() {
     assert_eq!(
         entry.faults,
         [
-            Fault::Missing { offset: place(7), height: 1, role: Role::Ballot, digest: Digest::of(b"one") },
+            Fault::Missing {
+                offset: place(7),
+                height: 1,
+                role: Role::Ballot,
+                digest: Digest::of(b"one")
+            },
             Fault::Unreferenced { offset: place(6), name },
         ]
     );
@@ -170,10 +194,15 @@ fn exchanged_payloads_are_missing() {
 fn cut_out_and_extra_members() {
     // The first ballot with its event.
     let found = faults(&arranged((0..6).chain(8..24)));
-    let [Fault::Height { expected: 1, found: 2, .. }, Fault::Parent { height: 2, .. }] = found[..] else { panic!("{found:?}") };
+    let [Fault::Height { expected: 1, found: 2, .. }, Fault::Parent { height: 2, .. }] = found[..]
+    else {
+        panic!("{found:?}")
+    };
     // The credentials, which have the same bytes as the trustees.
     let found = faults(&arranged((0..3).chain(4..24)));
-    let [Fault::Missing { height: 0, role: Role::Credentials, .. }] = found[..] else { panic!("{found:?}") };
+    let [Fault::Missing { height: 0, role: Role::Credentials, .. }] = found[..] else {
+        panic!("{found:?}")
+    };
     // A ballot twice for one event.
     let found = faults(&arranged((0..7).chain(6..24)));
     assert_eq!(found, [Fault::Unreferenced { offset: place(7), name: label(6) }]);
@@ -182,7 +211,10 @@ fn cut_out_and_extra_members() {
     let found = faults(&arranged((0..24).chain([6])));
     assert_eq!(
         found,
-        [Fault::EndsInsideGroup { offset: end + 1024, members: 1 }, Fault::Unreferenced { offset: end, name: label(6) }]
+        [
+            Fault::EndsInsideGroup { offset: end + 1024, members: 1 },
+            Fault::Unreferenced { offset: end, name: label(6) }
+        ]
     );
     // More than fits into memory, if it went on.
     let archive = arranged((0..6).chain(std::iter::repeat_n(6, 100)).chain(6..24));
@@ -196,21 +228,28 @@ fn order_inside_a_group() {
     let found = faults(&arranged([0, 2, 1].into_iter().chain(3..24)));
     assert_eq!(found, [Fault::MemberOrder { offset: 1024, height: 0, role: Role::Trustees }]);
     let found = faults(&arranged((0..13).chain([14, 13]).chain(15..24)));
-    assert_eq!(found, [Fault::MemberOrder { offset: place(13), height: 5, role: Role::SizedEncryptedTally }]);
+    assert_eq!(
+        found,
+        [Fault::MemberOrder { offset: place(13), height: 5, role: Role::SizedEncryptedTally }]
+    );
 }
 
 #[test]
 fn the_chain() {
     // Two ballots exchanged.
     let found = faults(&arranged((0..6).chain([8, 9, 6, 7]).chain(10..24)));
-    let heights: Vec<_> = found.iter().filter(|fault| matches!(fault, Fault::Height { .. })).collect();
-    let parents: Vec<_> = found.iter().filter(|fault| matches!(fault, Fault::Parent { .. })).collect();
+    let heights: Vec<_> =
+        found.iter().filter(|fault| matches!(fault, Fault::Height { .. })).collect();
+    let parents: Vec<_> =
+        found.iter().filter(|fault| matches!(fault, Fault::Parent { .. })).collect();
     assert_eq!((heights.len(), parents.len(), found.len()), (3, 3, 6));
 
     // Readable, but not the one text; the parent of the next event is what stands here.
     let body = String::from_utf8(members()[7].body.clone()).unwrap();
     let found = faults(&replaced(7, &body.replace(',', ", ")));
-    let [Fault::EventJson { height: 1, .. }, Fault::Parent { height: 2, .. }] = found[..] else { panic!("{found:?}") };
+    let [Fault::EventJson { height: 1, .. }, Fault::Parent { height: 2, .. }] = found[..] else {
+        panic!("{found:?}")
+    };
 
     // Not readable: its members belong to nobody, the rest goes on.
     let archive = replaced(7, "{}");
@@ -218,7 +257,9 @@ fn the_chain() {
     assert_eq!(entries.len(), 9);
     assert_eq!(entries[1].content, None);
     let found = faults(&archive);
-    let [Fault::EventJson { height: 1, .. }, Fault::Parent { height: 2, .. }] = found[..] else { panic!("{found:?}") };
+    let [Fault::EventJson { height: 1, .. }, Fault::Parent { height: 2, .. }] = found[..] else {
+        panic!("{found:?}")
+    };
 
     let greatest = body.replace("\"height\":1", "\"height\":18446744073709551615");
     let found = faults(&replaced(7, &greatest));
@@ -230,12 +271,18 @@ fn references() {
     let body = String::from_utf8(members()[12].body.clone()).unwrap();
     let stray = body.replace('}', &format!(",\"payload\":\"{}\"}}", Digest::of(b"")));
     let found = faults(&replaced(12, &stray));
-    assert!(matches!(found[0], Fault::StrayReference { height: 4, kind: EventKind::EndBallots, .. }), "{found:?}");
+    assert!(
+        matches!(found[0], Fault::StrayReference { height: 4, kind: EventKind::EndBallots, .. }),
+        "{found:?}"
+    );
 
     let body = String::from_utf8(members()[7].body.clone()).unwrap();
     let (without, _) = body.split_once(",\"payload\"").unwrap();
     let found = faults(&replaced(7, &format!("{without}}}")));
-    assert!(matches!(found[0], Fault::NoReference { height: 1, kind: EventKind::Ballot, .. }), "{found:?}");
+    assert!(
+        matches!(found[0], Fault::NoReference { height: 1, kind: EventKind::Ballot, .. }),
+        "{found:?}"
+    );
     assert!(matches!(found[1], Fault::Unreferenced { .. }), "{found:?}");
 }
 
@@ -253,21 +300,30 @@ fn with_setup_data(change: impl Fn(String) -> String) -> Vec<u8> {
 
 #[test]
 fn setup_data_of_other_forms() {
-    let certified = with_setup_data(|data| data.replace('}', &format!(",\"credentials_certificate\":\"{}\"}}", Digest::of(b""))));
+    let certified = with_setup_data(|data| {
+        data.replace('}', &format!(",\"credentials_certificate\":\"{}\"}}", Digest::of(b"")))
+    });
     assert_eq!(faults(&certified), [Fault::CredentialsCertificate { offset: place(4) }]);
 
     let spaced = with_setup_data(|data| data + "\n");
     let entry = Reader::new(&spaced[..]).next().unwrap();
-    assert!(matches!(entry.faults[..], [Fault::Reference { height: 0, role: Role::SetupData, .. }]), "{:?}", entry.faults);
+    assert!(
+        matches!(entry.faults[..], [Fault::Reference { height: 0, role: Role::SetupData, .. }]),
+        "{:?}",
+        entry.faults
+    );
     let Payload::Setup { election, .. } = entry.content.unwrap().payload else { panic!() };
     assert_eq!(election.as_deref(), Some(&b"{}"[..]), "read on all the same");
 
     let found = faults(&with_setup_data(|_| "[]".into()));
     let [Fault::Reference { .. }, ref rest @ ..] = found[..] else { panic!("{found:?}") };
-    assert!(rest.iter().all(|fault| matches!(fault, Fault::Unreferenced { .. })) && rest.len() == 3);
+    assert!(
+        rest.iter().all(|fault| matches!(fault, Fault::Unreferenced { .. })) && rest.len() == 3
+    );
 }
 
-/// An archive with these events, their heights and parents right, their payloads left out of consideration.
+/// An archive with these events, their heights and parents right, their payloads left out of
+/// consideration.
 fn happened(kinds: &[EventKind]) -> Vec<Fault> {
     let mut out = Vec::new();
     write_member(&mut out, MemberName::Head, &members()[0].body, time());
@@ -294,23 +350,36 @@ fn the_order_of_events() {
             })
             .collect()
     };
-    assert_eq!(heights(&[Setup, Ballot, EndBallots, EncryptedTally, PartialDecryption, Result]), [0; 0]);
+    assert_eq!(
+        heights(&[Setup, Ballot, EndBallots, EncryptedTally, PartialDecryption, Result]),
+        [0; 0]
+    );
     // Each culprit once, whatever stands behind it.
     assert_eq!(heights(&[Setup, Ballot, Setup, Ballot, EndBallots]), [2]);
     assert_eq!(heights(&[Setup, EndBallots, Ballot, Ballot, EncryptedTally]), [2, 3]);
     assert_eq!(heights(&[Setup, Ballot, EncryptedTally, PartialDecryption, Result]), [2]);
     assert_eq!(heights(&[Setup, EndBallots, EncryptedTally, EncryptedTally, Result]), [3]);
-    assert_eq!(heights(&[Setup, EndBallots, EncryptedTally, Result, PartialDecryption, Result, Ballot]), [4, 5, 6]);
+    assert_eq!(
+        heights(&[Setup, EndBallots, EncryptedTally, Result, PartialDecryption, Result, Ballot]),
+        [4, 5, 6]
+    );
     assert_eq!(heights(&[Ballot, Setup, Ballot]), [0, 1]);
     assert_eq!(happened(&[]), [Fault::NoSetup { offset: 1024 }]);
 }
 
 #[test]
 fn every_fault_reads_as_a_sentence_with_its_place() {
-    let parent = Fault::Parent { offset: 7, height: 1, expected: None, found: Some(Digest::of(b"")) };
-    assert_eq!(parent.to_string(), format!("byte 7: event 1 has parent {} instead of none", Digest::of(b"")));
+    let parent =
+        Fault::Parent { offset: 7, height: 1, expected: None, found: Some(Digest::of(b"")) };
+    assert_eq!(
+        parent.to_string(),
+        format!("byte 7: event 1 has parent {} instead of none", Digest::of(b""))
+    );
     let order = Fault::Order { offset: 7, height: 0, kind: EventKind::Ballot, after: None };
-    assert_eq!(order.to_string(), "byte 7: event 0: Ballot may not follow nothing: an archive begins with Setup");
+    assert_eq!(
+        order.to_string(),
+        "byte 7: event 0: Ballot may not follow nothing: an archive begins with Setup"
+    );
     let big = Fault::TooBig { offset: 7, name: "a".into(), size: 67_108_865 };
     assert_eq!(big.to_string(), "byte 7: member \"a\" has 67108865 bytes, more than 67108864");
 }

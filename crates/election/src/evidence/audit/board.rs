@@ -11,12 +11,17 @@ use crate::evidence::file::{self, CHECKPOINT, ENTRY, LEAVES};
 use crate::evidence::parse_json;
 use crate::jcs::from_jcs;
 
-pub(super) fn check_board<R: Read + Seek>(files: &Files<'_, R>, number: i64) -> Result<CheckedBoard, EvidenceFault> {
+pub(super) fn check_board<R: Read + Seek>(
+    files: &Files<'_, R>,
+    number: i64,
+) -> Result<CheckedBoard, EvidenceFault> {
     let checkpoint = files.read_note(CHECKPOINT)?;
     let leaves: Vec<BoardLeaf> = files.read_lines(LEAVES, parse_json)?;
     let head = BoardHead::from_leaves(files.key.name(), &leaves);
-    Check::BoardRewritten.require(head.is_ok_and(|head| head.to_string() == checkpoint.text()), LEAVES)?;
-    let (proved_from, first_number) = check_numbers(&leaves).ok_or_else(|| Check::EntryDropped.in_file(LEAVES))?;
+    Check::BoardRewritten
+        .require(head.is_ok_and(|head| head.to_string() == checkpoint.text()), LEAVES)?;
+    let (proved_from, first_number) =
+        check_numbers(&leaves).ok_or_else(|| Check::EntryDropped.in_file(LEAVES))?;
     let Some(BoardLeaf::Entry { kind, posted_at, digest, .. }) =
         leaves.iter().find(|leaf| leaf.entry_number() == Some(number)).cloned()
     else {
@@ -24,12 +29,18 @@ pub(super) fn check_board<R: Read + Seek>(files: &Files<'_, R>, number: i64) -> 
     };
     let entry = match files.digest(ENTRY) {
         None => None,
-        Some(found) if found != digest => return Err(Check::EntryRewritten.at_number(ENTRY, number)),
+        Some(found) if found != digest => {
+            return Err(Check::EntryRewritten.at_number(ENTRY, number));
+        }
         Some(_) => Some(read_entry(files, number, &kind)?),
     };
-    let attachments: Vec<String> = files.names().filter(|name| file::is_attachment(name)).map(str::to_owned).collect();
+    let attachments: Vec<String> =
+        files.names().filter(|name| file::is_attachment(name)).map(str::to_owned).collect();
     for name in &attachments {
-        let is_named = entry.as_ref().zip(files.digest(name)).is_some_and(|(entry, digest)| entry.names.contains(&digest));
+        let is_named = entry
+            .as_ref()
+            .zip(files.digest(name))
+            .is_some_and(|(entry, digest)| entry.names.contains(&digest));
         Check::OtherAttachment.require(is_named, name)?;
     }
     Ok(CheckedBoard {
@@ -45,30 +56,49 @@ pub(super) fn check_board<R: Read + Seek>(files: &Files<'_, R>, number: i64) -> 
     })
 }
 
-/// Returns the time and the next number of the start, if the numbers run on from there. Older programs did not log a restore, so
-/// the entries that joined may have gaps.
+/// Returns the time and the next number of the start, if the numbers run on from there. Older
+/// programs did not log a restore, so the entries that joined may have gaps.
 fn check_numbers(leaves: &[BoardLeaf]) -> Option<(i64, i64)> {
-    let (&BoardLeaf::Start { at, next: first_number }, later_leaves) = leaves.split_first()? else { return None };
+    let (&BoardLeaf::Start { at, next: first_number }, later_leaves) = leaves.split_first()? else {
+        return None;
+    };
     let mut expected = first_number;
     let mut highest = 0;
     let mut is_restored = false;
     for leaf in later_leaves {
         match *leaf {
             BoardLeaf::Entry { number, .. } if number <= highest => return None,
-            BoardLeaf::Entry { number, .. } if number < first_number && !is_restored => highest = number,
-            BoardLeaf::Entry { number, .. } if number == expected => (highest, expected) = (number, number.saturating_add(1)),
-            BoardLeaf::Restore { next, .. } if next >= expected => (expected, is_restored) = (next, true),
-            BoardLeaf::Start { .. } | BoardLeaf::Entry { .. } | BoardLeaf::Restore { .. } => return None,
+            BoardLeaf::Entry { number, .. } if number < first_number && !is_restored => {
+                highest = number;
+            }
+            BoardLeaf::Entry { number, .. } if number == expected => {
+                (highest, expected) = (number, number.saturating_add(1));
+            }
+            BoardLeaf::Restore { next, .. } if next >= expected => {
+                (expected, is_restored) = (next, true);
+            }
+            BoardLeaf::Start { .. } | BoardLeaf::Entry { .. } | BoardLeaf::Restore { .. } => {
+                return None;
+            }
         }
     }
     Some((at, first_number))
 }
 
-fn read_entry<R: Read + Seek>(files: &Files<'_, R>, number: i64, kind: &str) -> Result<Entry, EvidenceFault> {
+fn read_entry<R: Read + Seek>(
+    files: &Files<'_, R>,
+    number: i64,
+    kind: &str,
+) -> Result<Entry, EvidenceFault> {
     // Later versions may add members, so only the form of the whole is checked.
     let json = from_jcs::<Value>(&files.read(ENTRY)?).ok().filter(Value::is_object);
-    let entry: Entry = json.and_then(|json| serde_json::from_value(json).ok()).ok_or_else(|| Check::Malformed.in_file(ENTRY))?;
-    if entry.number == number && entry.kind == kind && files.key.name().ends_with(&format!("/{}", entry.community)) {
+    let entry: Entry = json
+        .and_then(|json| serde_json::from_value(json).ok())
+        .ok_or_else(|| Check::Malformed.in_file(ENTRY))?;
+    if entry.number == number
+        && entry.kind == kind
+        && files.key.name().ends_with(&format!("/{}", entry.community))
+    {
         Ok(entry)
     } else {
         Err(Check::EntryRewritten.at_number(ENTRY, number))

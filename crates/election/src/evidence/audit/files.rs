@@ -13,8 +13,8 @@ use crate::evidence::{parse_json, split_lines};
 use crate::log::note::{KeyKind, Note, NoteKey};
 use crate::record::container::{Container, ContainerFault, EntryFault};
 
-/// A container without faults, which has the files that its manifest asks for. Files are unpacked when they are needed, so that
-/// many large ones are never in memory together.
+/// A container without faults, which has the files that its manifest asks for. Files are unpacked
+/// when they are needed, so that many large ones are never in memory together.
 pub(super) struct Files<'c, R> {
     container: &'c Container<R>,
     digests: BTreeMap<String, Digest>,
@@ -33,7 +33,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         }
         let mut bytes = Vec::new();
         unpack(container, file::MANIFEST, &mut bytes)?;
-        let manifest = parse_json::<Manifest>(&bytes).filter(|manifest| manifest.format == file::FORMAT);
+        let manifest =
+            parse_json::<Manifest>(&bytes).filter(|manifest| manifest.format == file::FORMAT);
         let key = manifest.as_ref().and_then(|manifest| manifest.key.parse::<NoteKey>().ok());
         let (manifest, key) = manifest
             .zip(key.filter(|key| key.kind() == KeyKind::Note))
@@ -46,18 +47,26 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     fn check_names(&self) -> Result<(), EvidenceFault> {
         let has_board = self.manifest.entry.is_some();
         let is_full = self.manifest.form == Form::Full;
-        let has_list = !has_board || [file::OPENING, file::HASHES, file::END].into_iter().any(|name| self.has(name));
+        let has_list = !has_board
+            || [file::OPENING, file::HASHES, file::END].into_iter().any(|name| self.has(name));
         let groups: [(bool, &[&str]); 4] = [
             (true, &[file::MANIFEST, file::MANIFEST_NOTE, file::README]),
             (has_board, &[file::LEAVES, file::CHECKPOINT]),
             (has_list, &[file::OPENING, file::HASHES, file::END]),
             (has_list && is_full, &[file::LINES]),
         ];
-        let needed: Vec<&str> = groups.iter().filter(|(applies, _)| *applies).flat_map(|(_, names)| *names).copied().collect();
+        let needed: Vec<&str> = groups
+            .iter()
+            .filter(|(applies, _)| *applies)
+            .flat_map(|(_, names)| *names)
+            .copied()
+            .collect();
         for name in needed.iter().copied().chain(self.manifest.files.keys().map(String::as_str)) {
             Check::FileMissing.require(self.has(name), name)?;
         }
-        for name in self.names().filter(|name| ![file::MANIFEST, file::MANIFEST_NOTE].contains(name)) {
+        for name in
+            self.names().filter(|name| ![file::MANIFEST, file::MANIFEST_NOTE].contains(name))
+        {
             let is_allowed = match name {
                 file::ENTRY => has_board,
                 file::WORDING | file::END_STAMP => has_list,
@@ -66,7 +75,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
                 _ if file::parse_stamped_size(name).is_some() => has_board,
                 _ => needed.contains(&name),
             };
-            Check::FileUnknown.require(is_allowed && self.manifest.files.contains_key(name), name)?;
+            Check::FileUnknown
+                .require(is_allowed && self.manifest.files.contains_key(name), name)?;
         }
         Ok(())
     }
@@ -75,8 +85,9 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;
-        let is_of_form =
-            split_lines(note.text()).is_some_and(|[format, digest]| format == file::FORMAT && digest.parse::<Digest>().is_ok());
+        let is_of_form = split_lines(note.text()).is_some_and(|[format, digest]| {
+            format == file::FORMAT && digest.parse::<Digest>().is_ok()
+        });
         Check::Malformed.require(is_of_form, file::MANIFEST_NOTE)?;
         Check::FileChanged.require(expected.as_deref() == Some(note.text()), file::MANIFEST)?;
         for (name, digest) in &self.manifest.files {
@@ -103,14 +114,23 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         Ok(bytes)
     }
 
-    pub(super) fn read_json<T: Serialize + DeserializeOwned>(&self, name: &str) -> Result<T, EvidenceFault> {
+    pub(super) fn read_json<T: Serialize + DeserializeOwned>(
+        &self,
+        name: &str,
+    ) -> Result<T, EvidenceFault> {
         parse_json(&self.read(name)?).ok_or_else(|| Check::Malformed.in_file(name))
     }
 
     /// Reads a file with one item on each line.
-    pub(super) fn read_lines<T>(&self, name: &str, parse: impl Fn(&[u8]) -> Option<T>) -> Result<Vec<T>, EvidenceFault> {
+    pub(super) fn read_lines<T>(
+        &self,
+        name: &str,
+        parse: impl Fn(&[u8]) -> Option<T>,
+    ) -> Result<Vec<T>, EvidenceFault> {
         let bytes = self.read(name)?;
-        let items = bytes.split_inclusive(|byte| *byte == b'\n').map(|line| parse(line.strip_suffix(b"\n")?));
+        let items = bytes
+            .split_inclusive(|byte| *byte == b'\n')
+            .map(|line| parse(line.strip_suffix(b"\n")?));
         items.collect::<Option<Vec<T>>>().ok_or_else(|| Check::Malformed.in_file(name))
     }
 
@@ -119,7 +139,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         let bytes = self.read(name)?;
         let note = Note::parse(&bytes).ok().ok_or_else(|| Check::Malformed.in_file(name))?;
         // The empty line, and one signature.
-        let line_count = bytes.iter().skip(note.text().len()).filter(|byte| **byte == b'\n').count();
+        let line_count =
+            bytes.iter().skip(note.text().len()).filter(|byte| **byte == b'\n').count();
         Check::Signature.require(line_count == 2 && note.verify_by(&self.key).is_ok(), name)?;
         Ok(note)
     }
@@ -137,10 +158,18 @@ fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceFault> {
         return Err(Check::FileDoubled.in_file(name));
     }
     let file = entries.map(|(name, _)| name.clone()).next();
-    if faults.is_empty() { Ok(()) } else { Err(EvidenceFault { check: Check::Container, file, number: None }) }
+    if faults.is_empty() {
+        Ok(())
+    } else {
+        Err(EvidenceFault { check: Check::Container, file, number: None })
+    }
 }
 
-fn unpack<R: Read + Seek>(container: &Container<R>, name: &str, out: &mut impl Write) -> Result<(), EvidenceFault> {
+fn unpack<R: Read + Seek>(
+    container: &Container<R>,
+    name: &str,
+    out: &mut impl Write,
+) -> Result<(), EvidenceFault> {
     let mut reader = container.read(name).ok_or_else(|| Check::FileMissing.in_file(name))?;
     let is_read = io::copy(&mut reader, out).is_ok();
     Check::Container.require(is_read && reader.fault().is_none(), name)

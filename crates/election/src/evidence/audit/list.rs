@@ -9,12 +9,16 @@ use super::files::Files;
 use super::{Check, CheckedList, EvidenceFault};
 use crate::evidence::count::{QuestionTotals, Status, Totals, decide};
 use crate::evidence::file::{END, Form, HASHES, LINES, OPENING, TABLE, VOTERS, WORDING};
-use crate::evidence::list::{End, LineHashes, LineLeaf, MISSING_LINE, Opening, QuestionShape, Voters, build_tree};
+use crate::evidence::list::{
+    End, LineHashes, LineLeaf, MISSING_LINE, Opening, QuestionShape, Voters, build_tree,
+};
 use crate::evidence::recount::recount;
 use crate::evidence::{digest_note, parse_json, parse_number};
 use crate::weight::Weight;
 
-pub(super) fn check_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, EvidenceFault> {
+pub(super) fn check_list<R: Read + Seek>(
+    files: &Files<'_, R>,
+) -> Result<CheckedList, EvidenceFault> {
     let note = files.read_note(END)?;
     let end = End::parse(note.text()).ok_or_else(|| Check::Malformed.in_file(END))?;
     let opening: Opening = files.read_json(OPENING)?;
@@ -26,7 +30,8 @@ pub(super) fn check_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<Checked
     }
     Check::OtherEnd.require(end.list == opening.list, END)?;
     Check::TextChanged.require(opening.hash().ok() == Some(end.opening), OPENING)?;
-    Check::TextChanged.require(files.digest(WORDING).is_none_or(|digest| digest == opening.text), WORDING)?;
+    Check::TextChanged
+        .require(files.digest(WORDING).is_none_or(|digest| digest == opening.text), WORDING)?;
     let wording = files.has(WORDING).then(|| files.read_json(WORDING)).transpose()?;
     let hashes = check_hashes(files, &end)?;
     let lines = if is_full { check_lines(files, &end, &hashes)? } else { Vec::new() };
@@ -34,7 +39,8 @@ pub(super) fn check_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<Checked
     if let Some(totals) = &end.totals {
         let voters = is_full.then(|| check_voters(files, &end)).transpose()?;
         Check::OtherTotals.require(is_consistent(&opening, totals), END)?;
-        statuses = voters.map(|voters| check_count(&opening, &voters, &lines, totals)).transpose()?;
+        statuses =
+            voters.map(|voters| check_count(&opening, &voters, &lines, totals)).transpose()?;
         let verdict = opening.subject.map(|subject| decide(subject, totals)).transpose();
         Check::OtherVerdict.require(verdict.is_ok_and(|verdict| verdict == totals.verdict), END)?;
     }
@@ -44,10 +50,13 @@ pub(super) fn check_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<Checked
 /// Checks that the lines have the numbers from 1 to `size` − 1, in this order.
 fn check_numbers(lines: &[(i64, Digest)], size: i64, file: &str) -> Result<(), EvidenceFault> {
     let mut seen = BTreeSet::new();
-    if let Some((number, _)) = lines.iter().find(|(number, _)| !(1..size).contains(number) || !seen.insert(*number)) {
+    if let Some((number, _)) =
+        lines.iter().find(|(number, _)| !(1..size).contains(number) || !seen.insert(*number))
+    {
         return Err(Check::LineAdded.at_number(file, *number));
     }
-    let present: BTreeSet<i64> = lines.iter().filter(|(_, hash)| *hash != MISSING_LINE).map(|(number, _)| *number).collect();
+    let present: BTreeSet<i64> =
+        lines.iter().filter(|(_, hash)| *hash != MISSING_LINE).map(|(number, _)| *number).collect();
     if let Some(number) = (1..size).find(|number| !present.contains(number)) {
         return Err(Check::LineDropped.at_number(file, number));
     }
@@ -62,7 +71,10 @@ fn parse_hash_line(line: &[u8]) -> Option<(i64, Digest)> {
     Some((parse_number(number)?, hash.parse().ok()?))
 }
 
-fn check_hashes<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<LineHashes, EvidenceFault> {
+fn check_hashes<R: Read + Seek>(
+    files: &Files<'_, R>,
+    end: &End,
+) -> Result<LineHashes, EvidenceFault> {
     let listed = files.read_lines(HASHES, parse_hash_line)?;
     check_numbers(&listed, end.size, HASHES)?;
     let hashes: LineHashes = listed.into_iter().collect();
@@ -70,9 +82,17 @@ fn check_hashes<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<LineH
     Ok(hashes)
 }
 
-fn check_lines<R: Read + Seek>(files: &Files<'_, R>, end: &End, hashes: &LineHashes) -> Result<Vec<LineLeaf>, EvidenceFault> {
-    let parse = |bytes: &[u8]| parse_json::<LineLeaf>(bytes).and_then(|line| Some(((line.number, line.hash().ok()?), line)));
-    let (found, lines): (Vec<(i64, Digest)>, Vec<LineLeaf>) = files.read_lines(LINES, parse)?.into_iter().unzip();
+fn check_lines<R: Read + Seek>(
+    files: &Files<'_, R>,
+    end: &End,
+    hashes: &LineHashes,
+) -> Result<Vec<LineLeaf>, EvidenceFault> {
+    let parse = |bytes: &[u8]| {
+        parse_json::<LineLeaf>(bytes)
+            .and_then(|line| Some(((line.number, line.hash().ok()?), line)))
+    };
+    let (found, lines): (Vec<(i64, Digest)>, Vec<LineLeaf>) =
+        files.read_lines(LINES, parse)?.into_iter().unzip();
     check_numbers(&found, end.size, LINES)?;
     match found.iter().find(|(number, hash)| hashes.get(number) != Some(hash)) {
         Some((number, _)) => Err(Check::LineChanged.at_number(LINES, *number)),
@@ -113,7 +133,9 @@ fn check_count(
     signed: &Totals,
 ) -> Result<BTreeMap<i64, Status>, EvidenceFault> {
     match recount(opening, voters, lines) {
-        Some((totals, statuses)) if totals == (Totals { verdict: None, ..signed.clone() }) => Ok(statuses),
+        Some((totals, statuses)) if totals == (Totals { verdict: None, ..signed.clone() }) => {
+            Ok(statuses)
+        }
         _ => Err(Check::OtherTotals.in_file(END)),
     }
 }

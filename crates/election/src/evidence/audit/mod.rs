@@ -1,4 +1,5 @@
-//! Checks `evidence.zip` in the order of the specification, and stops at the first check that fails.
+//! Checks `evidence.zip` in the order of the specification, and stops at the first check that
+//! fails.
 
 mod board;
 mod files;
@@ -99,7 +100,12 @@ pub struct CheckedBoard {
 impl CheckedBoard {
     /// When the service says that it was restored from a backup.
     pub fn list_restores(&self) -> Vec<i64> {
-        self.leaves.iter().filter_map(|leaf| if let BoardLeaf::Restore { at, .. } = leaf { Some(*at) } else { None }).collect()
+        self.leaves
+            .iter()
+            .filter_map(
+                |leaf| if let BoardLeaf::Restore { at, .. } = leaf { Some(*at) } else { None },
+            )
+            .collect()
     }
 }
 
@@ -133,15 +139,21 @@ pub struct CheckedList {
 /// Checks a container that was opened with [`file::find_limit`].
 pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, EvidenceFault> {
     let files = Files::open(container)?;
-    let board = files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;
+    let board =
+        files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;
     let list = files.has(file::END).then(|| list::check_list(&files)).transpose()?;
-    if let Some((entry, list)) = board.as_ref().and_then(|board| board.entry.as_ref()).zip(list.as_ref()) {
+    if let Some((entry, list)) =
+        board.as_ref().and_then(|board| board.entry.as_ref()).zip(list.as_ref())
+    {
         Check::OtherEnd.require(entry.names.contains(&list.digest), file::END)?;
     }
     let mut stamps = BTreeMap::new();
     for name in files.names() {
         let digest = match (file::parse_stamped_size(name), &board) {
-            (Some(size), Some(board)) => BoardHead::find_earlier(files.key.name(), &board.leaves, size).map(|head| head.digest()),
+            (Some(size), Some(board)) => {
+                BoardHead::find_earlier(files.key.name(), &board.leaves, size)
+                    .map(|head| head.digest())
+            }
             _ if name == file::END_STAMP => list.as_ref().map(|list| list.digest),
             _ => continue,
         };
@@ -150,5 +162,12 @@ pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, Evide
         stamps.insert(name.to_owned(), stamp.ok_or_else(|| Check::OtherStamp.in_file(name))?);
     }
     files.check_digests()?;
-    Ok(Evidence { form: files.manifest.form, made_at: files.manifest.made_at, key: files.key, board, list, stamps })
+    Ok(Evidence {
+        form: files.manifest.form,
+        made_at: files.manifest.made_at,
+        key: files.key,
+        board,
+        list,
+        stamps,
+    })
 }

@@ -17,9 +17,13 @@ fn leaves_have_one_text() {
         format!(
             r#"{{"index":0,{rest}"opening":"{sha}","phi":"f7xH7ezR5O2edi7Q9kiGM7D30DAKDRqKlwDbKVUqVb8","time":1,"type":"open"}}"#
         ),
-        format!(r#"{{"credential":"{point}","index":1,{rest}"sha256":"{sha}","time":1,"type":"ballot"}}"#),
+        format!(
+            r#"{{"credential":"{point}","index":1,{rest}"sha256":"{sha}","time":1,"type":"ballot"}}"#
+        ),
         format!(r#"{{"credential":"{point}","index":2,{rest}"time":1,"type":"paper"}}"#),
-        format!(r#"{{"authority":"组长","ballot":1,"index":3,{rest}"reason":"a\nb","time":1,"type":"void"}}"#),
+        format!(
+            r#"{{"authority":"组长","ballot":1,"index":3,{rest}"reason":"a\nb","time":1,"type":"void"}}"#
+        ),
         format!(r#"{{"index":4,{rest}"time":1,"type":"extend","until":9007199254740991}}"#),
         format!(r#"{{"index":5,{rest}"time":1,"type":"close"}}"#),
         format!(r#"{{"index":6,{rest}"sha256":"{sha}","time":1,"type":"sheet"}}"#),
@@ -67,6 +71,8 @@ fn what_is_not_a_leaf_is_refused() {
     }
     let state = good.replace("close", "state").replace("\"time\"", "\"state\":\"open\",\"time\"");
     assert!(matches!(Leaf::parse(state.as_bytes()), Err(JsonFault::Shape { .. })), "{state}");
-    let null = good.replace("close", "state").replace("\"time\"", "\"reason\":null,\"state\":\"final\",\"time\"");
+    let null = good
+        .replace("close", "state")
+        .replace("\"time\"", "\"reason\":null,\"state\":\"final\",\"time\"");
     assert!(matches!(Leaf::parse(null.as_bytes()), Err(JsonFault::NotCanonical { .. })), "{null}");
 }

@@ -24,14 +24,19 @@ fn checkpoint() -> Checkpoint {
 /// The example of Go's sumdb/note, the origin of the format: key, text and signature.
 #[test]
 fn a_note_of_the_first_implementation_is_read() {
-    let key: NoteKey = "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW".parse().unwrap();
-    assert_eq!(key.to_string(), "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW");
+    let key: NoteKey =
+        "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW".parse().unwrap();
+    assert_eq!(
+        key.to_string(),
+        "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
+    );
     let text = "If you think cryptography is the answer to your problem,\nthen you don't know what your problem is.\n";
     let line = "— PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n";
     let note = Note::parse(format!("{text}\n{line}").as_bytes()).unwrap();
     assert_eq!(note.verify_by(&key).unwrap().time, None);
     assert_eq!((note.text(), note.to_string()), (text, format!("{text}\n{line}")));
-    let altered = Note::parse(format!("{}\n{line}", text.replace("answer", "Answer")).as_bytes()).unwrap();
+    let altered =
+        Note::parse(format!("{}\n{line}", text.replace("answer", "Answer")).as_bytes()).unwrap();
     assert_eq!(altered.verify_by(&key), Err(NoteFault::False { name: "PeterNeumann".into() }));
 }
 
@@ -53,7 +58,10 @@ fn a_key_has_one_text() {
         (format!("a b+{id}+{key}"), NoteKeyFault::Name),
         (format!("a\u{3000}b+{id}+{key}"), NoteKeyFault::Name),
         (format!("+{id}+{key}"), NoteKeyFault::Name),
-        ("a+00000000+AQEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA".into(), NoteKeyFault::Key(KeyFault::Identity)),
+        (
+            "a+00000000+AQEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA".into(),
+            NoteKeyFault::Key(KeyFault::Identity),
+        ),
     ] {
         assert_eq!(wrong.parse::<NoteKey>(), Err(fault), "{wrong}");
     }
@@ -113,7 +121,11 @@ fn unknown_signers_are_passed_over_and_false_ones_are_not() {
 
     // Nobody the verifier knows; the same name with another key; the same key as another kind.
     let unsigned = |key: &NoteSigner| Err(NoteFault::Unsigned { name: key.key().name().into() });
-    for stranger in [signer("c", KeyKind::Note, 1), signer(ORIGIN, KeyKind::Note, 5), signer(ORIGIN, KeyKind::Cosignature, 1)] {
+    for stranger in [
+        signer("c", KeyKind::Note, 1),
+        signer(ORIGIN, KeyKind::Note, 5),
+        signer(ORIGIN, KeyKind::Cosignature, 1),
+    ] {
         assert_eq!(note.verify_by(stranger.key()), unsigned(&stranger));
     }
     // Another text under the same lines.
@@ -135,7 +147,8 @@ fn a_cosignature_binds_its_time() {
     for byte in 4..bytes.len() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1;
-        let altered = Note::parse(format!("{head} {}\n", STANDARD.encode(altered)).as_bytes()).unwrap();
+        let altered =
+            Note::parse(format!("{head} {}\n", STANDARD.encode(altered)).as_bytes()).unwrap();
         assert!(altered.verify_by(cosigner.key()).is_err(), "{byte}");
     }
     // 2^63 and beyond are no times.
@@ -169,7 +182,10 @@ fn a_checkpoint_has_one_text() {
     ] {
         assert_eq!(open(wrong.clone()), Err(CheckpointFault::Form), "{wrong}");
     }
-    assert_eq!(open(good.replace("vote", "Vote")), Err(CheckpointFault::Origin(ORIGIN.replace("vote", "Vote"))));
+    assert_eq!(
+        open(good.replace("vote", "Vote")),
+        Err(CheckpointFault::Origin(ORIGIN.replace("vote", "Vote")))
+    );
     let other = signer("b.example.cn", KeyKind::Note, 1);
     assert_eq!(checkpoint().sign(&other), Err(CheckpointFault::Origin(ORIGIN.into())));
 }
@@ -177,11 +193,18 @@ fn a_checkpoint_has_one_text() {
 #[test]
 fn a_checkpoint_refutes_a_log_that_lost_or_changed_something() {
     let hashes: Vec<Digest> = (0..5_u8).map(|i| leaf_hash(&[i])).collect();
-    let at = |size: usize| Checkpoint { origin: ORIGIN.into(), size: size as u64, root: root(&hashes[..size]) };
+    let at = |size: usize| Checkpoint {
+        origin: ORIGIN.into(),
+        size: size as u64,
+        root: root(&hashes[..size]),
+    };
     for size in 0..=5 {
         assert_eq!(at(size).agrees_with(&hashes), Ok(()));
     }
-    assert_eq!(at(5).agrees_with(&hashes[..4]), Err(CheckpointFault::Shortened { size: 5, length: 4 }));
+    assert_eq!(
+        at(5).agrees_with(&hashes[..4]),
+        Err(CheckpointFault::Shortened { size: 5, length: 4 })
+    );
     let mut other = hashes.clone();
     other[2] = leaf_hash(b"another");
     assert_eq!(at(2).agrees_with(&other), Ok(()));
@@ -190,8 +213,16 @@ fn a_checkpoint_refutes_a_log_that_lost_or_changed_something() {
 
 proptest! {
     #[test]
-    fn ours_and_another_program_read_each_other(seed: [u8; 32], text in "([^\u{0}-\u{1f}]*\n){1,5}", altered: bool) {
-        let signer = NoteSigner::new("业票.example.cn/x", KeyKind::Note, SigningKey::from_seed(&seed).unwrap()).unwrap();
+    fn ours_and_another_program_read_each_other(
+        seed: [u8; 32],
+        text in "([^\u{0}-\u{1f}]*\n){1,5}",
+        altered: bool
+    ) {
+        let signer = NoteSigner::new(
+            "业票.example.cn/x",
+            KeyKind::Note,
+            SigningKey::from_seed(&seed).unwrap()
+        ).unwrap();
         let mut note = Note::new(text).unwrap();
         note.sign(&signer, 0);
         let mut bytes = note.to_string().into_bytes();

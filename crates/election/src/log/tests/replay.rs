@@ -49,7 +49,8 @@ fn leaf(index: u64, time: u64, entry: Entry) -> Leaf {
     Leaf { index, nonce: Nonce([0; 16]), time, entry }
 }
 
-/// Reads a log whose leaves stand at their places; `Close`, `Sheet` and what comes after come at the end, all else early.
+/// Reads a log whose leaves stand at their places; `Close`, `Sheet` and what comes after come at
+/// the end, all else early.
 fn read(rules: Rules, entries: impl IntoIterator<Item = Entry>) -> History {
     let mut replay = Replay::new(rules);
     let mut time = 0;
@@ -61,7 +62,11 @@ fn read(rules: Rules, entries: impl IntoIterator<Item = Entry>) -> History {
         let allowed = replay.clone().append(leaf.clone()).map_err(|fault| fault.problem).err();
         replay.read(&leaf.to_bytes().unwrap());
         let history = replay.clone().finish();
-        let read = history.faults.last().filter(|fault| fault.index == index).map(|fault| fault.problem.clone());
+        let read = history
+            .faults
+            .last()
+            .filter(|fault| fault.index == index)
+            .map(|fault| fault.problem.clone());
         assert_eq!(allowed, read, "writing and reading differ");
     }
     replay.finish()
@@ -103,7 +108,11 @@ fn a_whole_log_says_who_counts() {
     // The void of the last ballot gives the one before its force back.
     assert_eq!(counting(&history), [2, 4, 9]);
     assert_eq!(history.ballots.len(), 7);
-    let papers = [(8, 3), (12, 5)].map(|(index, voter)| LoggedPaper { index, time: 0, credential: credential(voter) });
+    let papers = [(8, 3), (12, 5)].map(|(index, voter)| LoggedPaper {
+        index,
+        time: 0,
+        credential: credential(voter),
+    });
     assert_eq!(history.papers, papers);
     assert_eq!(history.opening, Some((Digest([1; 32]), "φ".into())));
     assert_eq!(history.closed, Some(END + 1_500));
@@ -122,16 +131,36 @@ fn the_order_is_kept() {
         (vec![], vec![]),
         (vec![open(), Entry::Close, sheet()], vec![]),
         (
-            vec![open(), state.clone(), Entry::Notice { sha256 }, Entry::Objection { sha256 }, Entry::Close, state, sheet()],
+            vec![
+                open(),
+                state.clone(),
+                Entry::Notice { sha256 },
+                Entry::Objection { sha256 },
+                Entry::Close,
+                state,
+                sheet(),
+            ],
             vec![],
         ),
         (vec![ballot(0, 1)], vec![(0, LogProblem::NotOpen)]),
-        (vec![Entry::Notice { sha256 }, open()], vec![(0, LogProblem::NotOpen), (1, LogProblem::OpenAgain)]),
+        (
+            vec![Entry::Notice { sha256 }, open()],
+            vec![(0, LogProblem::NotOpen), (1, LogProblem::OpenAgain)],
+        ),
         (vec![open(), open()], vec![(1, LogProblem::OpenAgain)]),
         (vec![open(), sheet()], vec![(1, LogProblem::SheetBeforeClose)]),
         (vec![open(), Entry::Close, sheet(), sheet()], vec![(3, LogProblem::SheetAgain(2))]),
         (
-            vec![open(), ballot(0, 1), Entry::Close, ballot(1, 2), paper(1), void(1), Entry::Extend { until: 1 }, Entry::Close],
+            vec![
+                open(),
+                ballot(0, 1),
+                Entry::Close,
+                ballot(1, 2),
+                paper(1),
+                void(1),
+                Entry::Extend { until: 1 },
+                Entry::Close,
+            ],
             (3..8).map(|index| (index, LogProblem::AfterClose)).collect(),
         ),
     ] {
@@ -147,18 +176,30 @@ fn the_order_is_kept() {
 
 #[test]
 fn voids_name_a_ballot_that_stands() {
-    let entries = [open(), ballot(0, 1), void(0), void(1), void(1), void(3), void(9), paper(1), void(7)];
+    let entries =
+        [open(), ballot(0, 1), void(0), void(1), void(1), void(3), void(9), paper(1), void(7)];
     let nothing = |index, voided| (index, LogProblem::NothingToVoid(voided));
-    let faults = [nothing(2, 0), (4, LogProblem::VoidAgain(1)), nothing(5, 3), nothing(6, 9), nothing(8, 7)];
+    let faults =
+        [nothing(2, 0), (4, LogProblem::VoidAgain(1)), nothing(5, 3), nothing(6, 9), nothing(8, 7)];
     assert_eq!(problems(RULES, entries), faults);
     // Not the future either.
-    assert_eq!(problems(RULES, [open(), void(2), ballot(0, 1)]), [(1, LogProblem::NothingToVoid(2))]);
+    assert_eq!(
+        problems(RULES, [open(), void(2), ballot(0, 1)]),
+        [(1, LogProblem::NothingToVoid(2))]
+    );
 }
 
 #[test]
 fn a_void_and_a_cancellation_say_why() {
-    let void = |reason: &str, authority: &str| Entry::Void { voided: 1, reason: reason.into(), authority: authority.into() };
-    let cancel = |reason: Option<&str>| Entry::State { state: State::Cancelled, reason: reason.map(str::to_owned) };
+    let void = |reason: &str, authority: &str| Entry::Void {
+        voided: 1,
+        reason: reason.into(),
+        authority: authority.into(),
+    };
+    let cancel = |reason: Option<&str>| Entry::State {
+        state: State::Cancelled,
+        reason: reason.map(str::to_owned),
+    };
     let long = "长".repeat(1000);
     let longer = "长".repeat(1001);
     for (entry, field) in [
@@ -175,8 +216,14 @@ fn a_void_and_a_cancellation_say_why() {
         (cancel(None), Some("reason")),
     ] {
         let found = problems(RULES, [open(), ballot(0, 1), entry.clone()]);
-        let found: Vec<&str> =
-            found.iter().map(|(_, problem)| if let LogProblem::Words { field, .. } = problem { field } else { "" }).collect();
+        let found: Vec<&str> = found
+            .iter()
+            .map(
+                |(_, problem)| {
+                    if let LogProblem::Words { field, .. } = problem { field } else { "" }
+                },
+            )
+            .collect();
         assert_eq!(found, field.into_iter().collect::<Vec<_>>(), "{entry:?}");
     }
 }
@@ -184,11 +231,22 @@ fn a_void_and_a_cancellation_say_why() {
 #[test]
 fn what_became_of_each_ballot_is_said() {
     let rules = Rules { conflict: ConflictRule::Paper, ..RULES };
-    let entries =
-        [open(), ballot(0, 1), ballot(0, 2), ballot(1, 3), ballot(2, 4), paper(2), void(3), ballot(1, 5), ballot(3, 6), void(8)];
+    let entries = [
+        open(),
+        ballot(0, 1),
+        ballot(0, 2),
+        ballot(1, 3),
+        ballot(2, 4),
+        paper(2),
+        void(3),
+        ballot(1, 5),
+        ballot(3, 6),
+        void(8),
+    ];
     let history = read(rules, entries);
     assert_eq!(history.faults, []);
-    let fates: Vec<(u64, Fate)> = history.ballots.iter().map(|ballot| (ballot.index, ballot.fate)).collect();
+    let fates: Vec<(u64, Fate)> =
+        history.ballots.iter().map(|ballot| (ballot.index, ballot.fate)).collect();
     let expected = [
         (1, Fate::Replaced(2)),
         (2, Fate::Counts),
@@ -198,15 +256,25 @@ fn what_became_of_each_ballot_is_said() {
         (8, Fate::Void(9)),
     ];
     assert_eq!(fates, expected);
-    let voids: Vec<(u64, u64)> = history.voids.iter().map(|void| (void.index, void.ballot)).collect();
+    let voids: Vec<(u64, u64)> =
+        history.voids.iter().map(|void| (void.index, void.ballot)).collect();
     assert_eq!(voids, [(6, 3), (9, 8)]);
 }
 
 #[test]
 fn a_cancelled_poll_is_over() {
     let sha256 = Digest([7; 32]);
-    let late = [ballot(1, 2), paper(1), void(1), Entry::Extend { until: 1 }, Entry::Close, sheet(), cancelled()];
-    let entries = [open(), ballot(0, 1), cancelled(), Entry::Notice { sha256 }, Entry::Objection { sha256 }];
+    let late = [
+        ballot(1, 2),
+        paper(1),
+        void(1),
+        Entry::Extend { until: 1 },
+        Entry::Close,
+        sheet(),
+        cancelled(),
+    ];
+    let entries =
+        [open(), ballot(0, 1), cancelled(), Entry::Notice { sha256 }, Entry::Objection { sha256 }];
     let history = read(RULES, entries.into_iter().chain(late));
     let found: Vec<&LogProblem> = history.faults.iter().map(|fault| &fault.problem).collect();
     assert_eq!(found[..6], [&LogProblem::AfterCancel; 6]);
@@ -214,7 +282,10 @@ fn a_cancelled_poll_is_over() {
     // What follows is as it was then.
     assert_eq!(counting(&history), [1]);
     assert_eq!(history.closed, None);
-    assert_eq!(history.cancelled.as_ref().map(|cancelled| (cancelled.index, cancelled.reason.as_str())), Some((2, "名册有误")));
+    assert_eq!(
+        history.cancelled.as_ref().map(|cancelled| (cancelled.index, cancelled.reason.as_str())),
+        Some((2, "名册有误"))
+    );
     assert_eq!(history.timestamp().map(Timestamp::seconds), Some(0));
 }
 
@@ -232,9 +303,16 @@ fn voting_again_as_often_as_the_rule_says() {
     }
     let no = Rules { revote: RevoteRule::No, ..RULES };
     let history = read(no, [open(), ballot(0, 1), void(1), ballot(0, 2)]);
-    assert_eq!((history.faults.len(), counting(&history)), (0, vec![3]), "a void ballot is not reckoned");
+    assert_eq!(
+        (history.faults.len(), counting(&history)),
+        (0, vec![3]),
+        "a void ballot is not reckoned"
+    );
     // The same bytes never again, not even after a void.
-    assert_eq!(problems(RULES, [open(), ballot(0, 1), void(1), ballot(0, 1)]), [(3, LogProblem::SameBallot(1))]);
+    assert_eq!(
+        problems(RULES, [open(), ballot(0, 1), void(1), ballot(0, 1)]),
+        [(3, LogProblem::SameBallot(1))]
+    );
 }
 
 #[test]
@@ -246,7 +324,10 @@ fn paper_and_ballot_of_one_voter() {
     assert_eq!(problems(prevails, after()), [(3, LogProblem::BallotAfterPaper(2))]);
     assert!(counting(&read(prevails, after())).is_empty());
     for rules in [RULES, prevails] {
-        assert_eq!(problems(rules, [open(), paper(0), ballot(0, 1)]), [(2, LogProblem::BallotAfterPaper(1))]);
+        assert_eq!(
+            problems(rules, [open(), paper(0), ballot(0, 1)]),
+            [(2, LogProblem::BallotAfterPaper(1))]
+        );
         assert_eq!(problems(rules, [open(), paper(0), paper(0)]), [(2, LogProblem::PaperAgain(1))]);
         // A ballot that is void does not keep paper away.
         assert_eq!(problems(rules, [open(), ballot(0, 1), void(1), paper(0)]), []);
@@ -258,7 +339,8 @@ fn paper_and_ballot_of_one_voter() {
 #[test]
 fn times_are_kept() {
     let with = |extend_until, entries: &[(u64, Entry)]| {
-        let mut replay = Replay::new(Rules { schedule: Schedule { at: END, extend_until }, ..RULES });
+        let mut replay =
+            Replay::new(Rules { schedule: Schedule { at: END, extend_until }, ..RULES });
         for (index, (time, entry)) in (0..).zip(entries) {
             replay.read(&leaf(index, *time, entry.clone()).to_bytes().unwrap());
         }
@@ -269,17 +351,29 @@ fn times_are_kept() {
     };
     let last = END - 1;
     let extend = |until| Entry::Extend { until };
-    assert_eq!(with(None, &[(0, open()), (last, ballot(0, 1)), (END, paper(1)), (END, Entry::Close)]), []);
+    assert_eq!(
+        with(None, &[(0, open()), (last, ballot(0, 1)), (END, paper(1)), (END, Entry::Close)]),
+        []
+    );
     let early = [(0, open()), (END, ballot(0, 1)), (last, Entry::Close)];
     assert_eq!(with(None, &early), [(1, LogProblem::Late), (2, LogProblem::ClosedEarly)]);
     assert_eq!(with(None, &[(0, open()), (0, extend(END + 1))]), [(1, LogProblem::Extend)]);
     let latest = Some(END + 10);
-    let good = [(0, open()), (last, extend(END + 9)), (END + 8, ballot(0, 1)), (END + 9, ballot(0, 2)), (END + 8, Entry::Close)];
+    let good = [
+        (0, open()),
+        (last, extend(END + 9)),
+        (END + 8, ballot(0, 1)),
+        (END + 9, ballot(0, 2)),
+        (END + 8, Entry::Close),
+    ];
     assert_eq!(with(latest, &good), [(3, LogProblem::Late), (4, LogProblem::ClosedEarly)]);
     for (time, until) in [(END, END + 1), (0, END), (0, END + 11), (0, 0)] {
         assert_eq!(with(latest, &[(0, open()), (time, extend(until))]), [(1, LogProblem::Extend)]);
     }
-    assert_eq!(with(latest, &[(0, open()), (0, extend(END + 1)), (0, extend(END + 2))]), [(2, LogProblem::Extend)]);
+    assert_eq!(
+        with(latest, &[(0, open()), (0, extend(END + 1)), (0, extend(END + 2))]),
+        [(2, LogProblem::Extend)]
+    );
 }
 
 #[test]
@@ -307,21 +401,30 @@ fn a_leaf_that_cannot_be_read_keeps_its_place() {
 #[test]
 fn a_time_beyond_the_archives_gives_no_timestamp() {
     let history = |closed| History { closed: Some(closed), ..History::default() };
-    assert_eq!(history(((1 << 33) - 1) * 1000 + 999).timestamp().map(Timestamp::seconds), Some((1 << 33) - 1));
+    assert_eq!(
+        history(((1 << 33) - 1) * 1000 + 999).timestamp().map(Timestamp::seconds),
+        Some((1 << 33) - 1)
+    );
     assert_eq!(history((1 << 33) * 1000).timestamp(), None);
 }
 
-/// What happens to one voter, said without any bookkeeping: look at all that came before, each time.
+/// What happens to one voter, said without any bookkeeping: look at all that came before, each
+/// time.
 fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
     let mut good: Vec<(u64, &Entry)> = Vec::new();
     let mut faulty = Vec::new();
     for (index, entry) in (0..).zip(entries) {
-        let is_void = |at: u64| good.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if *voided == at));
+        let is_void = |at: u64| {
+            good.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if *voided == at))
+        };
         let live = |who: &Encoding| {
-            let own = |e: &Entry| matches!(e, Entry::Ballot { credential, .. } if credential == who);
+            let own =
+                |e: &Entry| matches!(e, Entry::Ballot { credential, .. } if credential == who);
             good.iter().filter(|(at, e)| own(e) && !is_void(*at)).count()
         };
-        let on_paper = |who: &Encoding| good.iter().any(|(_, e)| matches!(e, Entry::Paper { credential } if credential == who));
+        let on_paper = |who: &Encoding| {
+            good.iter().any(|(_, e)| matches!(e, Entry::Paper { credential } if credential == who))
+        };
         let has = |kind: fn(&Entry) -> bool| good.iter().any(|(_, e)| kind(e));
         let cancelled = has(|e| matches!(e, Entry::State { state: State::Cancelled, .. }));
         let closed = cancelled || has(|e| matches!(e, Entry::Close));
@@ -329,7 +432,9 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
             _ if index == 0 => matches!(entry, Entry::Open { .. }),
             Entry::Open { .. } => false,
             Entry::Ballot { credential, sha256 } => {
-                let same = good.iter().any(|(_, e)| matches!(e, Entry::Ballot { sha256: other, .. } if other == sha256));
+                let same = good.iter().any(
+                    |(_, e)| matches!(e, Entry::Ballot { sha256: other, .. } if other == sha256),
+                );
                 let room = match rules.revote {
                     RevoteRule::No => live(credential) == 0,
                     RevoteRule::Once => live(credential) <= 1,
@@ -342,12 +447,15 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
                 !closed && !sealed && !on_paper(credential)
             }
             Entry::Void { voided, .. } => {
-                let there = good.iter().any(|(at, e)| at == voided && matches!(e, Entry::Ballot { .. }));
+                let there =
+                    good.iter().any(|(at, e)| at == voided && matches!(e, Entry::Ballot { .. }));
                 !closed && there && !is_void(*voided)
             }
             Entry::Extend { .. } => false,
             Entry::Close => !closed,
-            Entry::Sheet { .. } => closed && !cancelled && !has(|e| matches!(e, Entry::Sheet { .. })),
+            Entry::Sheet { .. } => {
+                closed && !cancelled && !has(|e| matches!(e, Entry::Sheet { .. }))
+            }
             Entry::State { .. } => !cancelled,
             Entry::Notice { .. } | Entry::Objection { .. } => true,
         };
@@ -357,7 +465,9 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
     for (index, entry) in &good {
         if let Entry::Ballot { credential, .. } = entry
             && !good.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if voided == index))
-            && !good.iter().any(|(_, e)| matches!(e, Entry::Paper { credential: other } if other == credential))
+            && !good.iter().any(
+                |(_, e)| matches!(e, Entry::Paper { credential: other } if other == credential),
+            )
         {
             last.insert(*credential, *index);
         }
@@ -388,7 +498,11 @@ proptest! {
     #[test]
     fn any_log_means_what_the_model_says(
         conflict in prop_oneof![Just(ConflictRule::FirstValid), Just(ConflictRule::Paper)],
-        revote in prop_oneof![Just(RevoteRule::No), Just(RevoteRule::Once), Just(RevoteRule::UntilClose)],
+        revote in prop_oneof![
+            Just(RevoteRule::No),
+            Just(RevoteRule::Once),
+            Just(RevoteRule::UntilClose)
+        ],
         mut entries in prop::collection::vec(any_entry(), 0..30),
         begun in prop::bool::weighted(0.9),
     ) {

@@ -19,7 +19,11 @@ use crate::log::tree::{ProofFault, inclusion_proof, root};
 use crate::parameters::Election;
 
 fn receipt(world: &World, leaf: &[u8]) -> Receipt {
-    Receipt { origin: ORIGIN.into(), phi: world.election().phi().into(), leaf: Leaf::parse(leaf).unwrap() }
+    Receipt {
+        origin: ORIGIN.into(),
+        phi: world.election().phi().into(),
+        leaf: Leaf::parse(leaf).unwrap(),
+    }
 }
 
 #[test]
@@ -36,7 +40,10 @@ fn a_receipt_says_what_the_leaf_says() {
     assert_eq!(lines[2..5], [election.phi(), "4", &history.leaf_hashes[4].to_string()]);
     assert_eq!(lines[5..7], [crate::ballot::tracker(&ballots[2]), (END - 70_000).to_string()]);
     assert_eq!(lines[7].as_bytes(), leaves[4]);
-    assert_eq!(Receipt::open(&Note::parse(note.to_string().as_bytes()).unwrap(), &key, election.phi()), Ok(good.clone()));
+    assert_eq!(
+        Receipt::open(&Note::parse(note.to_string().as_bytes()).unwrap(), &key, election.phi()),
+        Ok(good.clone())
+    );
 
     let open = |text: String| {
         let mut note = Note::new(text).unwrap();
@@ -79,7 +86,11 @@ fn a_receipt_holds_the_log_to_its_promise() {
     let (leaves, history, _) = world.log();
     let hashes = &history.leaf_hashes;
     let receipt = receipt(&world, &leaves[4]);
-    let at = |size: usize| Checkpoint { origin: ORIGIN.into(), size: size as u64, root: root(&hashes[..size]) };
+    let at = |size: usize| Checkpoint {
+        origin: ORIGIN.into(),
+        size: size as u64,
+        root: root(&hashes[..size]),
+    };
     for size in 5..=hashes.len() {
         let proof = inclusion_proof(&hashes[..size], 4).unwrap();
         assert_eq!(receipt.verify_in(&at(size), &proof), Ok(()));
@@ -88,7 +99,10 @@ fn a_receipt_holds_the_log_to_its_promise() {
     }
     assert_eq!(receipt.verify_in(&at(4), &[]), Err(ReceiptFault::TooEarly { index: 4, size: 4 }));
     let other = Checkpoint { origin: "b.example.cn/x".into(), ..at(5) };
-    assert_eq!(receipt.verify_in(&other, &inclusion_proof(&hashes[..5], 4).unwrap()), Err(ReceiptFault::OtherElection));
+    assert_eq!(
+        receipt.verify_in(&other, &inclusion_proof(&hashes[..5], 4).unwrap()),
+        Err(ReceiptFault::OtherElection)
+    );
 
     assert_eq!(receipt.agrees_with(hashes), Ok(()));
     let mut altered = hashes.clone();
@@ -165,18 +179,25 @@ fn an_opening_that_does_not_fit_says_where() {
     assert_eq!(faults(&|o| o.keys.paper = o.keys.log), [OpeningFault::SameKey]);
     assert_eq!(faults(&|o| o.cosigners[0].key = o.keys.receipt), [OpeningFault::SameKey]);
     for name in ["", "a b", "a+b", ORIGIN] {
-        assert_eq!(faults(&|o| o.cosigners[0].name = name.into()), [OpeningFault::CosignerName { index: 0 }]);
+        assert_eq!(
+            faults(&|o| o.cosigners[0].name = name.into()),
+            [OpeningFault::CosignerName { index: 0 }]
+        );
     }
     let twice = faults(&|o| o.cosigners.push(o.cosigners[0].clone()));
     assert_eq!(twice, [OpeningFault::SameKey, OpeningFault::CosignerName { index: 1 }]);
     assert_eq!(faults(&|o| o.cosigners.clear()), []);
-    assert_eq!(faults(&|o| o.closing = Schedule { at: END, extend_until: Some(END) }), [OpeningFault::Schedule]);
+    assert_eq!(
+        faults(&|o| o.closing = Schedule { at: END, extend_until: Some(END) }),
+        [OpeningFault::Schedule]
+    );
     assert_eq!(faults(&|o| o.closing = Schedule { at: EXTENDED, extend_until: None }), []);
 
     let mut unbound = String::from_utf8(world.election.clone()).unwrap();
     unbound = unbound.replace("yepiao/opening/v1", "yepiao/opening/v2");
     let unbound = Election::parse(unbound.as_bytes()).unwrap();
-    let faults = world.with_materials(|m| world.opening.faults(&Materials { election: &unbound, ..m }));
+    let faults =
+        world.with_materials(|m| world.opening.faults(&Materials { election: &unbound, ..m }));
     assert_eq!(faults, [OpeningFault::NotBound]);
 }
 
@@ -185,7 +206,9 @@ fn the_lists_fit_each_other_and_the_roll() {
     let world = World::new();
     type Entries = Vec<(Encoding, u64)>;
     let faults = |alter: &dyn Fn(&mut Entries, &mut Entries, &mut Vec<u64>)| {
-        let entries = |weights: &[u64]| (0..5).map(|i| world.credential(i)).zip(weights.iter().copied()).collect();
+        let entries = |weights: &[u64]| {
+            (0..5).map(|i| world.credential(i)).zip(weights.iter().copied()).collect()
+        };
         let (mut people, mut area): (Entries, Entries) = (entries(&[1; 5]), entries(&world.areas));
         let mut areas = world.areas.clone();
         alter(&mut people, &mut area, &mut areas);
@@ -211,7 +234,10 @@ fn the_lists_fit_each_other_and_the_roll() {
         area.swap(1, 3);
     };
     assert_eq!(faults(&swap), [unsorted(Named::People, 2), unsorted(Named::Area, 2)]);
-    assert_eq!(faults(&|_, area, _| area.swap(3, 4)), [unsorted(Named::Area, 4), OpeningFault::OtherPoints]);
+    assert_eq!(
+        faults(&|_, area, _| area.swap(3, 4)),
+        [unsorted(Named::Area, 4), OpeningFault::OtherPoints]
+    );
     assert_eq!(faults(&|people, _, _| people[2].1 = 2), [OpeningFault::NotOne { index: 2 }]);
     assert_eq!(faults(&|people, _, _| people[2].1 = 0), [OpeningFault::NotOne { index: 2 }]);
     assert_eq!(faults(&|people, _, _| people.truncate(4)), [OpeningFault::OtherPoints]);
@@ -228,11 +254,19 @@ fn the_lists_fit_each_other_and_the_roll() {
 
 fn statement(world: &World) -> Statement {
     let (_, history, _) = world.log();
-    Statement::new(world.election().phi(), &history.sheet.unwrap(), [Digest([1; 32]), Digest([2; 32])])
+    Statement::new(
+        world.election().phi(),
+        &history.sheet.unwrap(),
+        [Digest([1; 32]), Digest([2; 32])],
+    )
 }
 
 fn sign(world: &World, statement: &Statement, owner: u32) -> ClosingSignature {
-    statement.sign(owner, &world.shares[owner as usize - 1], &Zeroizing::new(Scalar::from(77 + u64::from(owner))))
+    statement.sign(
+        owner,
+        &world.shares[owner as usize - 1],
+        &Zeroizing::new(Scalar::from(77 + u64::from(owner))),
+    )
 }
 
 #[test]
@@ -242,7 +276,10 @@ fn the_statement_has_one_text() {
     let text = statement.to_string();
     let one = "01".repeat(32);
     let two = "02".repeat(32);
-    assert_eq!(text, format!("yepiao/close/v1|{}|15|{}|{one}|{two}", world.election().phi(), statement.root));
+    assert_eq!(
+        text,
+        format!("yepiao/close/v1|{}|15|{}|{one}|{two}", world.election().phi(), statement.root)
+    );
     assert_eq!(text.parse(), Ok(statement.clone()));
     assert_eq!(statement.digest(), Digest::of(text.as_bytes()));
     for wrong in [
@@ -262,8 +299,12 @@ fn enough_trustees_sign_the_same_statement() {
     let world = World::new();
     let trustees = world.trustees();
     let statement = statement(&world);
-    let closing =
-        |owners: &[u32]| Closing::new(&statement, owners.iter().map(|owner| sign(&world, &statement, *owner)).collect());
+    let closing = |owners: &[u32]| {
+        Closing::new(
+            &statement,
+            owners.iter().map(|owner| sign(&world, &statement, *owner)).collect(),
+        )
+    };
     for enough in [&[1, 2, 3][..], &[4, 2, 1], &[1, 3, 4], &[1, 2, 3, 4]] {
         let closing = closing(enough);
         assert_eq!(closing.faults(&trustees, &statement), [], "{enough:?}");
@@ -272,8 +313,14 @@ fn enough_trustees_sign_the_same_statement() {
         assert_eq!(Closing::parse(&bytes), Ok(closing));
     }
     let too_few = |found| ClosingFault::TooFew { item: 2, found, needed: 2 };
-    assert_eq!(closing(&[]).faults(&trustees, &statement), [ClosingFault::Missing { owner: 1 }, too_few(0)]);
-    assert_eq!(closing(&[2, 3, 4]).faults(&trustees, &statement), [ClosingFault::Missing { owner: 1 }]);
+    assert_eq!(
+        closing(&[]).faults(&trustees, &statement),
+        [ClosingFault::Missing { owner: 1 }, too_few(0)]
+    );
+    assert_eq!(
+        closing(&[2, 3, 4]).faults(&trustees, &statement),
+        [ClosingFault::Missing { owner: 1 }]
+    );
     assert_eq!(closing(&[1, 4]).faults(&trustees, &statement), [too_few(1)]);
     assert_eq!(closing(&[1, 2, 2]).faults(&trustees, &statement), [ClosingFault::Order]);
     let mut unsorted = closing(&[1, 2, 3]);
@@ -316,7 +363,9 @@ fn half_of_a_joint_key_is_not_enough() {
     for (members, faults) in [(3, vec![]), (4, vec![ClosingFault::Threshold { item: 2 }])] {
         let world = World::with_members(members);
         let statement = statement(&world);
-        let all = (1..=u32::try_from(members).unwrap() + 1).map(|owner| sign(&world, &statement, owner)).collect();
+        let all = (1..=u32::try_from(members).unwrap() + 1)
+            .map(|owner| sign(&world, &statement, owner))
+            .collect();
         assert_eq!(Closing::new(&statement, all).faults(&world.trustees(), &statement), faults);
     }
 }
@@ -337,7 +386,13 @@ fn closing_json_is_strict() {
         ("\"statement\"", "\"stage\":1,\"statement\""),
         ("]", "] "),
     ] {
-        assert!(matches!(Closing::parse(text.replacen(from, to, 1).as_bytes()), Err(ClosingFault::Json(_))), "{from} {to}");
+        assert!(
+            matches!(
+                Closing::parse(text.replacen(from, to, 1).as_bytes()),
+                Err(ClosingFault::Json(_))
+            ),
+            "{from} {to}"
+        );
     }
     // The form of the archives has another order of fields and is not this one.
     #[derive(serde::Serialize)]
@@ -345,6 +400,7 @@ fn closing_json_is_strict() {
         statement: String,
         signatures: Vec<ClosingSignature>,
     }
-    let disordered = Disordered { statement: closing.statement.clone(), signatures: closing.signatures.clone() };
+    let disordered =
+        Disordered { statement: closing.statement.clone(), signatures: closing.signatures.clone() };
     assert!(Closing::parse(&to_canonical(&disordered).unwrap()).is_err());
 }

@@ -24,19 +24,41 @@ fn naive_root(leaves: &[Vec<u8>]) -> Digest {
             while k * 2 < leaves.len() {
                 k *= 2;
             }
-            Digest::of(&[&[1][..], &naive_root(&leaves[..k]).0, &naive_root(&leaves[k..]).0].concat())
+            Digest::of(
+                &[&[1][..], &naive_root(&leaves[..k]).0, &naive_root(&leaves[k..]).0].concat(),
+            )
         }
     }
 }
 
-/// The root over the eight leaves of the reference implementation's tests (transparency-dev/merkle, certificate-transparency).
+/// The root over the eight leaves of the reference implementation's tests (transparency-dev/merkle,
+/// certificate-transparency).
 #[test]
 fn the_root_is_the_one_others_publish() {
-    let texts = ["", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f"];
-    let hashes: Vec<Digest> = texts.iter().map(|text| leaf_hash(&hex::decode(text).unwrap())).collect();
-    assert_eq!(root(&[]).to_string(), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
-    assert_eq!(root(&hashes[..1]).to_string(), "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d");
-    assert_eq!(root(&hashes).to_string(), "5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328");
+    let texts = [
+        "",
+        "00",
+        "10",
+        "2021",
+        "3031",
+        "40414243",
+        "5051525354555657",
+        "606162636465666768696a6b6c6d6e6f",
+    ];
+    let hashes: Vec<Digest> =
+        texts.iter().map(|text| leaf_hash(&hex::decode(text).unwrap())).collect();
+    assert_eq!(
+        root(&[]).to_string(),
+        "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
+    );
+    assert_eq!(
+        root(&hashes[..1]).to_string(),
+        "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d"
+    );
+    assert_eq!(
+        root(&hashes).to_string(),
+        "5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328"
+    );
 }
 
 #[test]
@@ -54,7 +76,8 @@ fn every_fault_has_its_name() {
     let hashes = hashes(6);
     let roots: Vec<Digest> = (0..=6).map(|size| root(&hashes[..size])).collect();
     let proof = inclusion_proof(&hashes, 4).unwrap();
-    let verify = |index, size, proof: &[Digest]| verify_inclusion(hashes[4], index, size, proof, roots[6]);
+    let verify =
+        |index, size, proof: &[Digest]| verify_inclusion(hashes[4], index, size, proof, roots[6]);
     assert_eq!(verify(4, 6, &proof), Ok(()));
     assert_eq!(verify(6, 6, &proof), Err(ProofFault::NoSuchLeaf { index: 6, size: 6 }));
     assert_eq!(verify(0, 0, &[]), Err(ProofFault::NoSuchLeaf { index: 0, size: 0 }));
@@ -64,7 +87,8 @@ fn every_fault_has_its_name() {
     assert_eq!(verify(u64::MAX - 1, u64::MAX, &proof), Err(ProofFault::Length));
 
     let proof = consistency_proof(&hashes, 3).unwrap();
-    let verify = |old, new, proof: &[Digest]| verify_consistency((old, roots[3]), (new, roots[6]), proof);
+    let verify =
+        |old, new, proof: &[Digest]| verify_consistency((old, roots[3]), (new, roots[6]), proof);
     assert_eq!(verify(3, 6, &proof), Ok(()));
     assert_eq!(verify(0, 6, &proof), Err(ProofFault::Sizes { old: 0, new: 6 }));
     assert_eq!(verify(7, 6, &proof), Err(ProofFault::Sizes { old: 7, new: 6 }));
@@ -74,7 +98,10 @@ fn every_fault_has_its_name() {
     assert_eq!(verify(6, 6, &[]), Err(ProofFault::Root));
     assert_eq!(verify_consistency((3, roots[4]), (6, roots[6]), &proof), Err(ProofFault::OldRoot));
     assert_eq!(verify_consistency((3, roots[3]), (6, roots[5]), &proof), Err(ProofFault::Root));
-    assert!(verify(u64::MAX - 1, u64::MAX, &proof).is_err() && verify(1 << 63, u64::MAX, &proof).is_err());
+    assert!(
+        verify(u64::MAX - 1, u64::MAX, &proof).is_err()
+            && verify(1 << 63, u64::MAX, &proof).is_err()
+    );
 }
 
 /// All proofs of all trees up to a size that has every shape of a border.
@@ -92,14 +119,24 @@ fn all_proofs_of_small_trees_are_those_of_another_program() {
         assert_eq!(frontier.size(), size as u64);
         for index in 0..size {
             let ours = inclusion_proof(&hashes[..size], index as u64).unwrap();
-            assert_eq!(theirs.prove_inclusion(index).as_bytes(), ours.iter().flat_map(|hash| hash.0).collect::<Vec<u8>>());
-            assert_eq!(verify_inclusion(hashes[index], index as u64, size as u64, &ours, root), Ok(()));
+            assert_eq!(
+                theirs.prove_inclusion(index).as_bytes(),
+                ours.iter().flat_map(|hash| hash.0).collect::<Vec<u8>>()
+            );
+            assert_eq!(
+                verify_inclusion(hashes[index], index as u64, size as u64, &ours, root),
+                Ok(())
+            );
         }
         for old in 1..=size {
             let ours = consistency_proof(&hashes[..size], old as u64).unwrap();
             if old < size {
                 let theirs = theirs.prove_consistency(size - old);
-                assert_eq!(theirs.as_bytes(), ours.iter().flat_map(|hash| hash.0).collect::<Vec<u8>>(), "{old} {size}");
+                assert_eq!(
+                    theirs.as_bytes(),
+                    ours.iter().flat_map(|hash| hash.0).collect::<Vec<u8>>(),
+                    "{old} {size}"
+                );
             }
             let old = (old as u64, crate::log::tree::root(&hashes[..old]));
             assert_eq!(verify_consistency(old, (size as u64, root), &ours), Ok(()));
@@ -111,13 +148,24 @@ fn all_proofs_of_small_trees_are_those_of_another_program() {
 fn proofs_are_made_from_roots_of_ranges_too() {
     let all = hashes(70);
     let whole = |ranges: Vec<std::ops::Range<u64>>| -> Vec<Digest> {
-        ranges.into_iter().map(|range| root(&all[range.start as usize..range.end as usize])).collect()
+        ranges
+            .into_iter()
+            .map(|range| root(&all[range.start as usize..range.end as usize]))
+            .collect()
     };
     for size in 1..=70_u64 {
         let leaves = &all[..size as usize];
         for index in 0..size {
-            assert_eq!(inclusion_ranges(index, size).map(whole), inclusion_proof(leaves, index), "{index} of {size}");
-            assert_eq!(consistency_ranges(index + 1, size).map(whole), consistency_proof(leaves, index + 1), "{index} of {size}");
+            assert_eq!(
+                inclusion_ranges(index, size).map(whole),
+                inclusion_proof(leaves, index),
+                "{index} of {size}"
+            );
+            assert_eq!(
+                consistency_ranges(index + 1, size).map(whole),
+                consistency_proof(leaves, index + 1),
+                "{index} of {size}"
+            );
         }
         assert_eq!(inclusion_ranges(size, size), None);
         assert_eq!(consistency_ranges(0, size), None);
@@ -140,7 +188,12 @@ fn flip(digest: &Digest, bit: usize) -> Digest {
 
 proptest! {
     #[test]
-    fn a_flipped_bit_fails_everywhere(size in 1_usize..200, index: prop::sample::Index, old: prop::sample::Index, bit in 0_usize..256) {
+    fn a_flipped_bit_fails_everywhere(
+        size in 1_usize..200,
+        index: prop::sample::Index,
+        old: prop::sample::Index,
+        bit in 0_usize..256
+    ) {
         let hashes = hashes(size);
         let index = index.index(size);
         let old = old.index(size) + 1;
@@ -150,8 +203,12 @@ proptest! {
 
         let proof = inclusion_proof(&hashes, position).unwrap();
         prop_assert_eq!(verify_inclusion(hashes[index], position, size, &proof, root), Ok(()));
-        prop_assert!(verify_inclusion(flip(&hashes[index], bit), position, size, &proof, root).is_err());
-        prop_assert!(verify_inclusion(hashes[index], position, size, &proof, flip(&root, bit)).is_err());
+        prop_assert!(
+            verify_inclusion(flip(&hashes[index], bit), position, size, &proof, root).is_err()
+        );
+        prop_assert!(
+            verify_inclusion(hashes[index], position, size, &proof, flip(&root, bit)).is_err()
+        );
         for at in 0..proof.len() {
             let mut altered = proof.clone();
             altered[at] = flip(&altered[at], bit);
@@ -172,7 +229,10 @@ proptest! {
     }
 
     #[test]
-    fn no_proof_makes_the_verifier_panic(numbers: [u64; 2], proof in prop::collection::vec(any::<[u8; 32]>(), 0..70)) {
+    fn no_proof_makes_the_verifier_panic(
+        numbers: [u64; 2],
+        proof in prop::collection::vec(any::<[u8; 32]>(), 0..70)
+    ) {
         let proof: Vec<Digest> = proof.into_iter().map(Digest).collect();
         let root = Digest([7; 32]);
         let [a, b] = numbers;

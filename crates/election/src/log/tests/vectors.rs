@@ -1,7 +1,8 @@
-//! `tests/vectors/log-v1.json`: a whole log with fixed keys and everything signed about it, for programs in other languages.
+//! `tests/vectors/log-v1.json`: a whole log with fixed keys and everything signed about it, for
+//! programs in other languages.
 //!
-//! `YEPIAO_VECTORS=write cargo test --lib log::tests::vectors` writes it anew. A change in it means that receipts, checkpoints or
-//! records made before can no longer be read: that needs a new version in the tags, not a new file.
+//! If the file has to change, earlier receipts, checkpoints or records can no longer be read. That
+//! needs a new version in the tags, not a new file.
 
 use serde_json::{Value, json};
 use yepiao_crypto::group::Scalar;
@@ -32,19 +33,34 @@ fn vectors() -> Value {
     let length = hashes.len() as u64;
     let phi = world.election().phi().to_owned();
     let inclusion: Vec<Value> = (0..length)
-        .map(|index| json!({"index": index, "size": length, "proof": digests(&inclusion_proof(hashes, index).unwrap())}))
+        .map(|index| {
+            json!({
+                "index": index,
+                "size": length,
+                "proof": digests(&inclusion_proof(hashes, index).unwrap())
+            })
+        })
         .collect();
     let consistency: Vec<Value> = (1..=length)
-        .map(|old| json!({"old": old, "new": length, "proof": digests(&consistency_proof(hashes, old).unwrap())}))
+        .map(|old| {
+            json!({
+                "old": old,
+                "new": length,
+                "proof": digests(&consistency_proof(hashes, old).unwrap())
+            })
+        })
         .collect();
 
     let cosigner = signer("jiedao.example.cn/w1", KeyKind::Cosignature, 5);
-    let mut checkpoint =
-        Checkpoint { origin: ORIGIN.into(), size: length, root: root(hashes) }.sign(&world.log_signer()).unwrap();
+    let mut checkpoint = Checkpoint { origin: ORIGIN.into(), size: length, root: root(hashes) }
+        .sign(&world.log_signer())
+        .unwrap();
     checkpoint.sign(&cosigner, END / 1000);
-    let receipt = Receipt { origin: ORIGIN.into(), phi: phi.clone(), leaf: Leaf::parse(&leaves[4]).unwrap() };
+    let receipt =
+        Receipt { origin: ORIGIN.into(), phi: phi.clone(), leaf: Leaf::parse(&leaves[4]).unwrap() };
 
-    let statement = Statement::new(&phi, &history.sheet.unwrap(), [Digest::of(b"people"), Digest::of(b"area")]);
+    let statement =
+        Statement::new(&phi, &history.sheet.unwrap(), [Digest::of(b"people"), Digest::of(b"area")]);
     let sign = |owner: u32| {
         let w = Zeroizing::new(Scalar::from(1000 + u64::from(owner)));
         statement.sign(owner, &world.shares[owner as usize - 1], &w)
@@ -72,7 +88,9 @@ fn vectors() -> Value {
             "rules": {"conflict": "paper", "revote": "until_close"},
             "leaves": leaves.iter().map(|leaf| text(leaf)).collect::<Vec<_>>(),
             "leaf_hashes": digests(hashes),
-            "roots": (0..=hashes.len()).map(|size| root(&hashes[..size]).to_string()).collect::<Vec<_>>(),
+            "roots": (0..=hashes.len()).map(
+                |size| root(&hashes[..size]).to_string()
+            ).collect::<Vec<_>>(),
             "inclusion": inclusion,
             "consistency": consistency,
             "counting": history.counting().map(|ballot| ballot.index).collect::<Vec<_>>(),
@@ -90,7 +108,8 @@ fn vectors() -> Value {
     })
 }
 
-/// This layer writes no files, not even in tests: what the failure prints is the file's new content, should it have to change.
+/// This layer writes no files, not even in tests: what the failure prints is the file's new
+/// content, should it have to change.
 #[test]
 fn the_file_is_what_is_made_here() {
     let made = format!("{:#}\n", vectors());

@@ -1,4 +1,5 @@
-//! A small poll with fixed keys: five voters, a Single trustee and a joint key of two out of three, one log with everything.
+//! A small poll with fixed keys: five voters, a Single trustee and a joint key of two out of three,
+//! one log with everything.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -61,7 +62,8 @@ fn public(x: &Scalar) -> Encoding {
 
 /// A joint key of 2 out of `size`, as its members make it together, and their shares.
 fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
-    let polynomials: Vec<[Scalar; 2]> = (1..=size).map(|i| [secret(&format!("a{i}")), secret(&format!("b{i}"))]).collect();
+    let polynomials: Vec<[Scalar; 2]> =
+        (1..=size).map(|i| [secret(&format!("a{i}")), secret(&format!("b{i}"))]).collect();
     let keys: Vec<Scalar> = (1..=size).map(|i| secret(&format!("sign{i}"))).collect();
     let signed = |key: &Scalar, message: String| {
         let signature = signature::sign(key, &format!("sigmsg|{message}|"), &w(1));
@@ -72,11 +74,20 @@ fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
         .map(|(i, key)| {
             let verification = public(key);
             let encryption = public(&secret("encryption"));
-            signed(key, format!(r#"{{"context":{{"group":"Ed25519","size":{size},"threshold":2,"index":{i}}},"verification":"{verification}","encryption":"{encryption}"}}"#))
+            signed(
+                key,
+                format!(
+                    r#"{{"context":{{"group":"Ed25519","size":{size},"threshold":2,"index":{i}}},"verification":"{verification}","encryption":"{encryption}"}}"#
+                )
+            )
         })
         .collect();
     let list = |[a, b]: &[Scalar; 2]| format!(r#"["{}","{}"]"#, public(a), public(b));
-    let coefexps = polynomials.iter().zip(&keys).map(|(p, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(p)))).collect();
+    let coefexps = polynomials
+        .iter()
+        .zip(&keys)
+        .map(|(p, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(p))))
+        .collect();
     let all = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
     let sign_certs = |(p, key): (&[Scalar; 2], &Scalar)| {
         let message = format!(r#"certs_sig|{{"certs":{all},"coefexps":{}}}"#, list(p));
@@ -107,7 +118,11 @@ impl World {
         let single = secret("single");
         let (joint, mut shares) = joint_key(size);
         shares.insert(0, single);
-        let trustees = to_canonical(&[Item::Single(TrusteeKey::single(&single, &w(3))), Item::Pedersen(joint)]).unwrap();
+        let trustees = to_canonical(&[
+            Item::Single(TrusteeKey::single(&single, &w(3))),
+            Item::Pedersen(joint),
+        ])
+        .unwrap();
         let (parsed, faults) = Trustees::parse(&trustees);
         assert_eq!(faults, []);
 
@@ -125,7 +140,11 @@ impl World {
         let opening = Opening {
             uuid: UUID.into(),
             origin: ORIGIN.into(),
-            credentials: Credentials { people: Digest::of(&people), area: Digest::of(&area), made_by: Maker::Authority },
+            credentials: Credentials {
+                people: Digest::of(&people),
+                area: Digest::of(&area),
+                made_by: Maker::Authority,
+            },
             trustees: Digest::of(&trustees),
             rules: Digest::of(b"rules"),
             package: Digest::of(b"package"),
@@ -150,7 +169,16 @@ impl World {
             credential_authority: Some(opening.authority().unwrap()),
             language: None,
         };
-        Self { election: to_canonical(&parameters).unwrap(), trustees, people, area, areas, opening, shares, voters }
+        Self {
+            election: to_canonical(&parameters).unwrap(),
+            trustees,
+            people,
+            area,
+            areas,
+            opening,
+            shares,
+            voters,
+        }
     }
 
     pub(super) fn new() -> Self {
@@ -178,9 +206,13 @@ impl World {
     pub(super) fn ballot(&self, voter: usize, seed: u8) -> Vec<u8> {
         let election = self.election();
         let x = &self.voters[voter];
-        let selections =
-            [Selection::Answers(vec![true, seed.is_multiple_of(2), false]), Selection::Answers(vec![seed < 5, seed >= 5, false])];
-        let sealed = Sealer::new(&election).seal(&Point::generator_times(x), &selections, Seed::new([seed; 32])).unwrap();
+        let selections = [
+            Selection::Answers(vec![true, seed.is_multiple_of(2), false]),
+            Selection::Answers(vec![seed < 5, seed >= 5, false]),
+        ];
+        let sealed = Sealer::new(&election)
+            .seal(&Point::generator_times(x), &selections, Seed::new([seed; 32]))
+            .unwrap();
         to_canonical(&sealed.sign(x, &mut ChaCha20Rng::from_seed([seed; 32])).unwrap()).unwrap()
     }
 
@@ -212,13 +244,17 @@ impl World {
         Entry::Open { opening: self.opening.digest().unwrap(), phi: self.election().phi().into() }
     }
 
-    /// A whole log, and the ballots in it: voter 0 votes twice, 1 once, 2's ballot is voided, 3 votes and then on paper, 4 votes
-    /// after the extension.
+    /// A whole log, and the ballots in it: voter 0 votes twice, 1 once, 2's ballot is voided, 3
+    /// votes and then on paper, 4 votes after the extension.
     pub(super) fn log(&self) -> (Vec<Vec<u8>>, History, Vec<Vec<u8>>) {
-        let ballots: Vec<Vec<u8>> =
-            [(0, 1), (1, 2), (0, 3), (2, 4), (3, 5), (4, 6)].into_iter().map(|(voter, seed)| self.ballot(voter, seed)).collect();
-        let cast =
-            |voter, ballot: usize| Entry::Ballot { credential: self.credential(voter), sha256: Digest::of(&ballots[ballot]) };
+        let ballots: Vec<Vec<u8>> = [(0, 1), (1, 2), (0, 3), (2, 4), (3, 5), (4, 6)]
+            .into_iter()
+            .map(|(voter, seed)| self.ballot(voter, seed))
+            .collect();
+        let cast = |voter, ballot: usize| Entry::Ballot {
+            credential: self.credential(voter),
+            sha256: Digest::of(&ballots[ballot]),
+        };
         let sha256 = Digest::of(b"a document");
         let entries = [
             (END - 100_000, self.open()),
@@ -229,19 +265,28 @@ impl World {
             (END - 60_000, cast(2, 3)),
             (END - 50_000, cast(3, 4)),
             (END - 40_000, Entry::Objection { sha256 }),
-            (END - 30_000, Entry::Void { voided: 5, reason: "冒用".into(), authority: "筹备组组长".into() }),
+            (
+                END - 30_000,
+                Entry::Void {
+                    voided: 5, reason: "冒用".into(), authority: "筹备组组长".into()
+                },
+            ),
             (END - 20_000, Entry::Extend { until: EXTENDED }),
             (END + 10_000, cast(4, 5)),
             (END + 20_000, Entry::Paper { credential: self.credential(3) }),
             (EXTENDED + 999, Entry::Close),
             (EXTENDED + 2_000, Entry::State { state: State::Closed, reason: None }),
             (EXTENDED + 3_000, Entry::Sheet { sha256 }),
-            (EXTENDED + 4_000, Entry::State { state: State::Cancelled, reason: Some("只是示例".into()) }),
+            (
+                EXTENDED + 4_000,
+                Entry::State { state: State::Cancelled, reason: Some("只是示例".into()) },
+            ),
         ];
         let mut replay = Replay::new(RULES);
         let mut leaves = Vec::new();
         for (index, (time, entry)) in (0..).zip(entries) {
-            let nonce = Nonce(Digest::of(format!("nonce {index}").as_bytes()).0[..16].try_into().unwrap());
+            let nonce =
+                Nonce(Digest::of(format!("nonce {index}").as_bytes()).0[..16].try_into().unwrap());
             leaves.push(replay.append(Leaf { index, nonce, time, entry }).unwrap());
         }
         (leaves, replay.finish(), ballots)

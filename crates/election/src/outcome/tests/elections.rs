@@ -12,7 +12,18 @@ fn decide(committee: Committee, favour: &[(u64, u64)]) -> CommitteeReading {
 
 #[test]
 fn each_candidate_needs_both_majorities() {
-    let favour = [(90, 900), (51, 501), (50, 900), (90, 500), (80, 800), (70, 700), (60, 600), (55, 999), (52, 501), (51, 999)];
+    let favour = [
+        (90, 900),
+        (51, 501),
+        (50, 900),
+        (90, 500),
+        (80, 800),
+        (70, 700),
+        (60, 600),
+        (55, 999),
+        (52, 501),
+        (51, 999),
+    ];
     let reading = decide(FIVE, &favour);
     assert_eq!(reading.elected, [0, 4, 5, 6, 7]);
     assert_eq!(reading.alternates, [8, 9, 1]);
@@ -62,7 +73,10 @@ fn too_few_are_no_committee() {
     assert_eq!(decide(seven, &some(4)).verdict, CommitteeVerdict::TooFewElected);
     assert_eq!(decide(seven, &some(5)).verdict, CommitteeVerdict::SeatsEmpty);
     assert_eq!(decide(seven, &some(7)).verdict, CommitteeVerdict::Complete);
-    assert_eq!(decide(Committee { least: 0, ..seven }, &[(1, 1)]).verdict, CommitteeVerdict::TooFewElected);
+    assert_eq!(
+        decide(Committee { least: 0, ..seven }, &[(1, 1)]).verdict,
+        CommitteeVerdict::TooFewElected
+    );
     assert_eq!(decide(seven, &[]).verdict, CommitteeVerdict::TooFewElected);
 }
 
@@ -83,7 +97,8 @@ fn impossible_elections_are_refused() {
     assert_eq!(Committee { seats: 0, least: 0, ..FIVE }.decide(&good), Err(OutcomeFault::Seats));
     assert_eq!(Committee { seats: 3, ..FIVE }.decide(&good), Err(OutcomeFault::Seats));
     assert_eq!(good.with_paper(&votes), Err(OutcomeFault::OtherItem));
-    let none = CommitteeVotes { turnout: turnout(EVERYONE, Weight::ZERO), favour: vec![Weight::ZERO] };
+    let none =
+        CommitteeVotes { turnout: turnout(EVERYONE, Weight::ZERO), favour: vec![Weight::ZERO] };
     assert_eq!(good.with_paper(&none), Ok(good));
 }
 
@@ -115,7 +130,11 @@ proptest! {
         turn in 0_usize..9,
         ranking in 0_usize..3,
     ) {
-        let ranking = [Ranking::PeopleThenArea, Ranking::AreaThenPeople, Ranking::SumOfRatios][ranking];
+        let ranking = [
+            Ranking::PeopleThenArea,
+            Ranking::AreaThenPeople,
+            Ranking::SumOfRatios
+        ][ranking];
         let committee = Committee { seats: 3, least: 1, alternates: 2, ranking, ..FIVE };
         let total = w(80, 800);
         let turn = turn.min(favour.len());
@@ -123,18 +142,26 @@ proptest! {
         turned.rotate_left(turn);
         let names = |reading: &CommitteeReading, shift: usize| {
             let back = |candidates: &[usize]| {
-                let mut names: Vec<usize> = candidates.iter().map(|c| (c + shift) % favour.len()).collect();
+                let mut names: Vec<usize> = candidates.iter().map(
+                    |c| (c + shift) % favour.len()
+                ).collect();
                 names.sort_unstable();
                 names
             };
-            let ties: Vec<_> = reading.ties.iter().map(|tie| (back(&tie.candidates), tie.seats, tie.alternates)).collect();
+            let ties: Vec<_> = reading.ties.iter().map(
+                |tie| (back(&tie.candidates), tie.seats, tie.alternates)
+            ).collect();
             (back(&reading.elected), back(&reading.alternates), ties, reading.verdict)
         };
         let first = committee.decide(&election(total, &favour)).unwrap().by_rule;
         let second = committee.decide(&election(total, &turned)).unwrap().by_rule;
         prop_assert_eq!(names(&first, 0), names(&second, turn));
         // Seats are never given twice, and never to somebody without both majorities.
-        prop_assert!(first.elected.len() + first.ties.iter().map(|tie| tie.seats).sum::<usize>() <= committee.seats);
-        prop_assert!(first.elected.iter().chain(&first.alternates).all(|c| first.approvals[*c].carried));
+        prop_assert!(
+            first.elected.len() + first.ties.iter().map(|tie| tie.seats).sum::<usize>() <= committee.seats
+        );
+        prop_assert!(
+            first.elected.iter().chain(&first.alternates).all(|c| first.approvals[*c].carried)
+        );
     }
 }

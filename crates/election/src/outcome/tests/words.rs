@@ -24,8 +24,14 @@ fn who_took_part() {
     }
     let exact = participation_sentence(Chinese, w(520, 52_005), w(780, 78_000));
     assert!(exact.contains("，人数达到三分之二，面积超过三分之二，表决有效"), "{exact}");
-    assert!(participation_sentence(Chinese, w(520, 52_000), w(780, 78_000)).contains("都达到三分之二，表决有效"));
-    assert!(participation_sentence(English, w(1, 5), w(1, 5)).starts_with("1 owner with 0.05 m² took part"));
+    assert!(
+        participation_sentence(Chinese, w(520, 52_000), w(780, 78_000))
+            .contains("都达到三分之二，表决有效")
+    );
+    assert!(
+        participation_sentence(English, w(1, 5), w(1, 5))
+            .starts_with("1 owner with 0.05 m² took part")
+    );
 }
 
 #[test]
@@ -39,12 +45,18 @@ fn what_became_of_a_matter() {
     let ordinary = Majority::Ordinary;
     let special = Majority::Special;
     for (sentence, expected) in [
-        (say(Chinese, ordinary, 261, 259), "选聘物业：同意 261 人、面积 261.00 ㎡，都过半数，通过（民法典第二百七十八条）。"),
+        (
+            say(Chinese, ordinary, 261, 259),
+            "选聘物业：同意 261 人、面积 261.00 ㎡，都过半数，通过（民法典第二百七十八条）。",
+        ),
         (
             say(Chinese, ordinary, 260, 260),
             "选聘物业：同意 260 人、面积 260.00 ㎡，都恰为半数、未过半数，未形成有效决定（民法典第二百七十八条）。",
         ),
-        (say(Chinese, ordinary, 259, 261), "选聘物业：同意 259 人、面积 259.00 ㎡，都未过半数，未通过（民法典第二百七十八条）。"),
+        (
+            say(Chinese, ordinary, 259, 261),
+            "选聘物业：同意 259 人、面积 259.00 ㎡，都未过半数，未通过（民法典第二百七十八条）。",
+        ),
         (
             say(Chinese, special, 390, 130),
             "选聘物业：同意 390 人、面积 390.00 ㎡，都达到四分之三，通过（民法典第二百七十八条）。",
@@ -78,8 +90,14 @@ fn what_became_of_the_candidates() {
     for (candidate, expected) in [
         (0, "张**得到 90 人、面积 9.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"),
         (3, "张**得到 70 人、面积 7.00 ㎡同意，都过半数，候补，次序待定（民法典第二百七十八条）。"),
-        (5, "张**得到 60 人、面积 6.00 ㎡同意，都过半数，名次在后，未当选（民法典第二百七十八条）。"),
-        (6, "张**得到 55 人、面积 5.00 ㎡同意，人数过半数，面积恰为半数、未过半数，未当选（民法典第二百七十八条）。"),
+        (
+            5,
+            "张**得到 60 人、面积 6.00 ㎡同意，都过半数，名次在后，未当选（民法典第二百七十八条）。",
+        ),
+        (
+            6,
+            "张**得到 55 人、面积 5.00 ㎡同意，人数过半数，面积恰为半数、未过半数，未当选（民法典第二百七十八条）。",
+        ),
     ] {
         assert_eq!(say(&reading, candidate), expected);
     }
@@ -93,9 +111,15 @@ fn what_became_of_the_candidates() {
     assert_eq!(candidate_sentence(Chinese, "", Weight::ZERO, &reading, 7), "");
 
     assert_eq!(committee_sentence(Chinese, 3, &reading), "应选 3 人，当选 3 人。");
-    assert_eq!(committee_sentence(Chinese, 2, &two), "应选 2 人，当选 1 人，另有 1 席得票相同，待定。");
+    assert_eq!(
+        committee_sentence(Chinese, 2, &two),
+        "应选 2 人，当选 1 人，另有 1 席得票相同，待定。"
+    );
     let none = Committee { seats: 7, least: 7, ..committee }.decide(&votes).unwrap().by_rule;
-    assert_eq!(committee_sentence(Chinese, 7, &none), "应选 7 人，当选 6 人，不足最低人数，业主委员会未能产生。");
+    assert_eq!(
+        committee_sentence(Chinese, 7, &none),
+        "应选 7 人，当选 6 人，不足最低人数，业主委员会未能产生。"
+    );
     assert_eq!(
         committee_sentence(English, 7, &none),
         "6 elected for 7 seats, fewer than the least number: no committee comes about."
@@ -122,8 +146,22 @@ fn nobody_is_no_fraction() {
     );
     let none = votes(all, Weight::ZERO, Weight::ZERO, Weight::ZERO);
     let matter = Matter::decide(Majority::Special, none, TAKES_PART).unwrap();
-    let say = |language| matter_sentence(language, "续筹资金", Majority::Special, Weight::ZERO, &matter.readings.by_rule);
+    let say = |language| {
+        matter_sentence(
+            language,
+            "续筹资金",
+            Majority::Special,
+            Weight::ZERO,
+            &matter.readings.by_rule,
+        )
+    };
     assert_eq!(say(Chinese), "续筹资金：无人参加表决，未形成有效决定（民法典第二百七十八条）。");
-    assert_eq!(say(English), "续筹资金: nobody took part, no effective decision (Civil Code, article 278).");
-    assert_eq!(nobody_sentence(Chinese, "张**"), "张**：无人参加表决，未形成有效决定（民法典第二百七十八条）。");
+    assert_eq!(
+        say(English),
+        "续筹资金: nobody took part, no effective decision (Civil Code, article 278)."
+    );
+    assert_eq!(
+        nobody_sentence(Chinese, "张**"),
+        "张**：无人参加表决，未形成有效决定（民法典第二百七十八条）。"
+    );
 }

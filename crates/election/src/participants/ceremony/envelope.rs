@@ -1,7 +1,8 @@
 //! Signs the members' messages, and encrypts signed messages to one member.
 //!
-//! `send(sk, ek, m)` is the encryption to ek of the signed text `{"recipient":ek,"message":m}`. The recipient is inside the
-//! signature, so that nobody can forward a received text as if it had been written to another member (Davis, USENIX 2001).
+//! `send(sk, ek, m)` is the encryption to ek of the signed text `{"recipient":ek,"message":m}`. The
+//! recipient is inside the signature, so that nobody can forward a received text as if it had been
+//! written to another member (Davis, USENIX 2001).
 
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -65,7 +66,11 @@ pub(super) fn sign<R: CryptoRng + ?Sized>(member: &Member, message: &str, rng: &
 }
 
 /// A text with the member's signature.
-pub(super) fn signed<R: CryptoRng + ?Sized>(member: &Member, message: String, rng: &mut R) -> SignedMessage {
+pub(super) fn signed<R: CryptoRng + ?Sized>(
+    member: &Member,
+    message: String,
+    rng: &mut R,
+) -> SignedMessage {
     SignedMessage { signature: sign(member, &message, rng), message }
 }
 
@@ -81,7 +86,8 @@ pub(super) fn text<T: Serialize>(value: &T) -> Result<String, JsonFault> {
 
 /// JSON is UTF-8; the type does not say so.
 fn from_utf8(bytes: Vec<u8>) -> Result<String, JsonFault> {
-    String::from_utf8(bytes).map_err(|_| JsonFault::Shape { path: ".".into(), reason: "not UTF-8".into() })
+    String::from_utf8(bytes)
+        .map_err(|_| JsonFault::Shape { path: ".".into(), reason: "not UTF-8".into() })
 }
 
 /// The canonical JSON of a secret as a text.
@@ -104,7 +110,8 @@ pub(super) fn seal<T: Serialize, R: CryptoRng + ?Sized>(
     let plaintext = json::to_canonical_secret(&signed)?;
     let k = fresh(rng);
     let r = fresh(rng);
-    let too_long = || JsonFault::Shape { path: ".".into(), reason: "too long to be encrypted".into() };
+    let too_long =
+        || JsonFault::Shape { path: ".".into(), reason: "too long to be encrypted".into() };
     text(&Encrypted::new(key, &plaintext, &r, &k).ok_or_else(too_long)?)
 }
 
@@ -126,7 +133,8 @@ pub(super) fn open<T: Serialize + for<'de> Deserialize<'de>>(
     if !is_signed(sender, &signed.message, &signed.signature) {
         return Err(EnvelopeFault::Signature);
     }
-    let addressed: Addressed = json::from_canonical_secret(signed.message.as_bytes()).map_err(content)?;
+    let addressed: Addressed =
+        json::from_canonical_secret(signed.message.as_bytes()).map_err(content)?;
     if addressed.recipient != recipient.encryption {
         return Err(EnvelopeFault::Recipient);
     }

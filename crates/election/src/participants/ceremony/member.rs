@@ -10,7 +10,8 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use crate::credential::base58_character;
 use crate::parameters::BASE58;
 
-/// A member's secret: 22 characters of Base58, log2(58^22) = 128.9 bits. The independent tool's `.key` file.
+/// A member's secret: 22 characters of Base58, log2(58^22) = 128.9 bits. The independent tool's
+/// `.key` file.
 #[derive(Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
 pub struct MemberSeed(String);
 
@@ -48,7 +49,8 @@ impl fmt::Debug for MemberSeed {
     }
 }
 
-/// A member with both secret keys: `sk = Hq("sk|" ‖ seed)` for signing, `dk = Hq("dk|" ‖ seed)` for receiving.
+/// A member with both secret keys: `sk = Hq("sk|" ‖ seed)` for signing, `dk = Hq("dk|" ‖ seed)` for
+/// receiving.
 pub struct Member {
     pub(super) sk: Zeroizing<Scalar>,
     pub(super) dk: Zeroizing<Scalar>,
@@ -91,7 +93,14 @@ mod tests {
         assert_eq!(MemberSeed::parse(seed.expose()), Ok(seed.clone()));
         assert_eq!(format!("{seed:?}"), "MemberSeed(…)");
         let short = &seed.expose()[1..];
-        for wrong in ["", short, &format!("{short}0"), &format!("{short}l"), &format!("{short}业"), &format!("{short}11")] {
+        for wrong in [
+            "",
+            short,
+            &format!("{short}0"),
+            &format!("{short}l"),
+            &format!("{short}业"),
+            &format!("{short}11"),
+        ] {
             assert_eq!(MemberSeed::parse(wrong), Err(NotASeed), "{wrong}");
         }
     }

@@ -1,33 +1,44 @@
-//! The key ceremony: n members make a joint key. Any `threshold` of them can decrypt, fewer learn nothing (Pedersen, EUROCRYPT
-//! 1991).
+//! The key ceremony: n members make a joint key. Any `threshold` of them can decrypt, fewer learn
+//! nothing (Pedersen, EUROCRYPT 1991).
 //!
-//! One file for each step, in this order. Every message is a line of JSON, byte for byte that of the independent tool (3.1 and
-//! later), so that members of one ceremony may use either program:
+//! One file for each step, in this order. Every message is a line of JSON, byte for byte that of
+//! the independent tool (3.1 and later), so that members of one ceremony may use either program:
 //!
-//! 1. [`Member::certify`]: each member publishes a certificate with two keys, for signing and for receiving.
-//! 2. [`Certificates::read`]: everybody checks all certificates. [`Certificates::participant`] finds the member's own one.
-//! 3. [`Participant::deal`]: each member draws a polynomial `f_i`, publishes `A_ik = a_ik·G` and sends `f_i(j)` to each member j.
-//! 4. [`Polynomials::read`]: the administrator, who collects the polynomials, checks them and sorts the secrets by recipient.
-//! 5. [`Participant::receive`]: each member checks all messages and adds up the secret share `S_j = Σ_i f_i(j)`.
-//! 6. [`Polynomials::assemble`]: the administrator checks the members' keys `S_j·G`; the joint key is `Σ_i A_i0·G`.
+//! 1. [`Member::certify`]: each member publishes a certificate with two keys, for signing and for
+//!    receiving.
+//! 2. [`Certificates::read`]: everybody checks all certificates. [`Certificates::participant`]
+//!    finds the member's own one.
+//! 3. [`Participant::deal`]: each member draws a polynomial `f_i`, publishes `A_ik = a_ik·G` and
+//!    sends `f_i(j)` to each member j.
+//! 4. [`Polynomials::read`]: the administrator, who collects the polynomials, checks them and sorts
+//!    the secrets by recipient.
+//! 5. [`Participant::receive`]: each member checks all messages and adds up the secret share
+//!    `S_j = Σ_i f_i(j)`.
+//! 6. [`Polynomials::assemble`]: the administrator checks the members' keys `S_j·G`; the joint key
+//!    is `Σ_i A_i0·G`.
 //!
-//! Later [`Member::open`] opens the share (the `.dkey` file) for decrypting. A Single key needs no ceremony: [`SingleKey`].
+//! Later [`Member::open`] opens the share (the `.dkey` file) for decrypting. A Single key needs no
+//! ceremony: [`SingleKey`].
 //!
-//! Why the only state between the steps is the seed and what was published: a trustee writes down 22 characters and may close
-//! the page between two steps. The types prove that a step was done: only [`Certificates`], which were checked, lead to
-//! [`Participant::deal`].
+//! Why the only state between the steps is the seed and what was published: a trustee writes down
+//! 22 characters and may close the page between two steps. The types prove that a step was done:
+//! only [`Certificates`], which were checked, lead to [`Participant::deal`].
 //!
-//! Why members repeat the administrator's checks, and do more: the administrator is the server. The independent tool leaves the
-//! signatures over the certificates to the final audit. Here a member adds up its share only after every other member has
-//! signed the same certificates, so that a server cannot run two ceremonies under one name. A fault names the member whose
-//! message it is; mathematics cannot show who else may have changed it on the way.
+//! Why members repeat the administrator's checks, and do more: the administrator is the server. The
+//! independent tool leaves the signatures over the certificates to the final audit. Here a member
+//! adds up its share only after every other member has signed the same certificates, so that a
+//! server cannot run two ceremonies under one name. A fault names the member whose message it is;
+//! mathematics cannot show who else may have changed it on the way.
 //!
-//! Why threshold > n/2 ([`Shape`]): two different closing statements then need a member who signs both.
+//! Why threshold > n/2 ([`Shape`]): two different closing statements then need a member who signs
+//! both.
 //!
-//! Randomness is drawn in this order, 64 bytes for each scalar, big-endian, mod q, so that `tests/vectors/ceremony-v1.json` can
-//! fix it. A sealed message draws w (its signature), k (the point K = k·G), r (alpha = r·G).
-//! Step 1: w. Step 3: `a_0 … a_t`; the sealed polynomial; the sealed secrets for members 1 to n; w of the coefficients; w of the
-//! certificates. Step 5: the sealed share; w of the proof of knowing it; w of its key.
+//! Randomness is drawn in this order, 64 bytes for each scalar, big-endian, mod q, so that
+//! `tests/vectors/ceremony-v1.json` can fix it. A sealed message draws w (its signature), k (the
+//! point K = k·G), r (alpha = r·G).
+//! Step 1: w. Step 3: `a_0 … a_t`; the sealed polynomial; the sealed secrets for members 1 to n; w
+//! of the coefficients; w of the certificates. Step 5: the sealed share; w of the proof of knowing
+//! it; w of its key.
 
 mod envelope;
 mod fault;

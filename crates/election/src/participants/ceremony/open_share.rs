@@ -47,7 +47,11 @@ impl Member {
     ///
     /// The joint key itself is checked by [`crate::trustees::Trustees::parse`].
     pub fn open(&self, share: &[u8], joint: &Pedersen) -> Result<Share, OpenFault> {
-        let position = joint.certs.iter().position(|cert| is_own(self, &cert.message)).ok_or(OpenFault::NotAmong)?;
+        let position = joint
+            .certs
+            .iter()
+            .position(|cert| is_own(self, &cert.message))
+            .ok_or(OpenFault::NotAmong)?;
         let published = joint.verification_keys.get(position).ok_or(OpenFault::NotAmong)?;
         let sender = self.verification.decode().map_err(OpenFault::Key)?;
         let opened: DecryptionKey = envelope::open(self, &sender, share)?;
@@ -60,6 +64,7 @@ impl Member {
 }
 
 fn is_own(member: &Member, certificate: &str) -> bool {
-    json::from_canonical::<Certificate>(certificate.as_bytes())
-        .is_ok_and(|found| found.verification == member.verification && found.encryption == member.encryption)
+    json::from_canonical::<Certificate>(certificate.as_bytes()).is_ok_and(|found| {
+        found.verification == member.verification && found.encryption == member.encryption
+    })
 }

@@ -10,7 +10,8 @@ use super::fresh;
 use crate::json::{self, JsonFault};
 use crate::trustees::TrusteeKey;
 
-/// The secret key x. Its file is a JSON string with the decimal number, the independent tool's `.privkey`.
+/// The secret key x. Its file is a JSON string with the decimal number, the independent tool's
+/// `.privkey`.
 pub struct SingleKey(Zeroizing<Scalar>);
 
 /// The bytes are not a JSON string with a decimal number from 1 to q − 1.
@@ -26,7 +27,9 @@ impl SingleKey {
 
     /// Reads the key's file.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotASingleKey> {
-        let secret = Zeroizing::new(json::from_canonical_secret::<Scalar>(bytes).map_err(|_| NotASingleKey)?);
+        let secret = Zeroizing::new(
+            json::from_canonical_secret::<Scalar>(bytes).map_err(|_| NotASingleKey)?,
+        );
         // Everybody knows the key 0.
         if *secret == Scalar::ZERO { Err(NotASingleKey) } else { Ok(Self(secret)) }
     }
@@ -66,7 +69,9 @@ mod tests {
         let file = key.to_json().unwrap();
         assert_eq!(SingleKey::parse(&file).unwrap().secret(), key.secret());
         assert_eq!(format!("{key:?}"), "SingleKey(…)");
-        for wrong in ["", "1", "\"\"", "\"0\"", "\"01\"", "\"-1\"", "\"1\"\n", " \"1\"", "\"1", "null"] {
+        for wrong in
+            ["", "1", "\"\"", "\"0\"", "\"01\"", "\"-1\"", "\"1\"\n", " \"1\"", "\"1", "null"]
+        {
             assert_eq!(SingleKey::parse(wrong.as_bytes()).err(), Some(NotASingleKey), "{wrong}");
         }
         assert!(SingleKey::parse(b"\"1\"").is_ok());

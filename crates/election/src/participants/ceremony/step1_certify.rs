@@ -1,4 +1,5 @@
-//! Step 1: each member publishes a certificate with two public keys, one to check signatures and one to encrypt messages to it.
+//! Step 1: each member publishes a certificate with two public keys, one to check signatures and
+//! one to encrypt messages to it.
 
 use rand_core::CryptoRng;
 
@@ -10,12 +11,21 @@ use crate::trustees::{Certificate, Context};
 
 impl Member {
     /// Step 1: the member's certificate as number `index` (from 1) of a joint key of this shape.
-    pub fn certify<R: CryptoRng + ?Sized>(&self, shape: Shape, index: usize, rng: &mut R) -> Result<String, CeremonyFault> {
+    pub fn certify<R: CryptoRng + ?Sized>(
+        &self,
+        shape: Shape,
+        index: usize,
+        rng: &mut R,
+    ) -> Result<String, CeremonyFault> {
         if !(1..=shape.members()).contains(&index) {
             return Err(CeremonyFault::NoMember(index));
         }
         let Self { verification, encryption, .. } = *self;
-        let message = envelope::text(&Certificate { context: context(shape, index), verification, encryption })?;
+        let message = envelope::text(&Certificate {
+            context: context(shape, index),
+            verification,
+            encryption,
+        })?;
         Ok(envelope::text(&envelope::signed(self, message, rng))?)
     }
 }

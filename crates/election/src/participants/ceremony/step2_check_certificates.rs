@@ -41,8 +41,12 @@ impl Certificates {
         one_each(certificates.len(), shape.members())?;
         let mut checked = Self { shape, signed: Vec::new(), members: Vec::new() };
         for (member, bytes) in (1..).zip(certificates) {
-            let (signed, keys) = certificate(shape, member, bytes.as_ref()).map_err(|fault| fault.of(member))?;
-            if let Some(earlier) = (1..).zip(&checked.members).find_map(|(number, other)| keys.meets(other).then_some(number)) {
+            let (signed, keys) =
+                certificate(shape, member, bytes.as_ref()).map_err(|fault| fault.of(member))?;
+            if let Some(earlier) = (1..)
+                .zip(&checked.members)
+                .find_map(|(number, other)| keys.meets(other).then_some(number))
+            {
                 return Err(MessageFault::KeyTwice(earlier).of(member));
             }
             checked.signed.push(signed);
@@ -51,15 +55,17 @@ impl Certificates {
         Ok(checked)
     }
 
-    /// Step 2 for one certificate while others are missing, so that a wrong one is refused at once. `others` are the
-    /// certificates accepted before, with their members' numbers.
+    /// Step 2 for one certificate while others are missing, so that a wrong one is refused at once.
+    /// `others` are the certificates accepted before, with their members' numbers.
     pub fn admit<'o>(
         shape: Shape,
         member: usize,
         certificate: &[u8],
         others: impl IntoIterator<Item = (usize, &'o [u8])>,
     ) -> Result<(), CeremonyFault> {
-        let read = |member, bytes| self::certificate(shape, member, bytes).map_err(|fault| fault.of(member));
+        let read = |member, bytes| {
+            self::certificate(shape, member, bytes).map_err(|fault| fault.of(member))
+        };
         let (_, keys) = read(member, certificate)?;
         for (number, other) in others {
             if keys.meets(&read(number, other)?.1) {
@@ -76,8 +82,12 @@ impl Certificates {
 
     /// The member's place in the ceremony.
     pub fn participant<'a>(&'a self, member: &'a Member) -> Result<Participant<'a>, CeremonyFault> {
-        let own = |keys: &Keys| keys.verification_text == member.verification && keys.encryption_text == member.encryption;
-        let (index, _) = self.numbered().find(|(_, keys)| own(keys)).ok_or(CeremonyFault::NotAmong)?;
+        let own = |keys: &Keys| {
+            keys.verification_text == member.verification
+                && keys.encryption_text == member.encryption
+        };
+        let (index, _) =
+            self.numbered().find(|(_, keys)| own(keys)).ok_or(CeremonyFault::NotAmong)?;
         Ok(Participant { member, certificates: self, index })
     }
 
@@ -86,14 +96,20 @@ impl Certificates {
         (1..).zip(&self.members)
     }
 
-    /// The text that a member signs after checking all certificates: `certs_sig|{"certs":[…],"coefexps":[…]}`.
+    /// The text that a member signs after checking all certificates:
+    /// `certs_sig|{"certs":[…],"coefexps":[…]}`.
     pub(super) fn text_with(&self, coefexps: &[Encoding]) -> Result<String, CeremonyFault> {
         let all = CertificatesAndCoefficients { certs: &self.signed, coefexps };
         Ok(format!("certs_sig|{}", envelope::text(&all)?))
     }
 
     /// Whether a member signed these certificates together with its polynomial.
-    pub(super) fn are_signed(&self, by: &Keys, coefexps: &[Encoding], proof: &Proof) -> Result<bool, CeremonyFault> {
+    pub(super) fn are_signed(
+        &self,
+        by: &Keys,
+        coefexps: &[Encoding],
+        proof: &Proof,
+    ) -> Result<bool, CeremonyFault> {
         Ok(envelope::is_signed(&by.verification, &self.text_with(coefexps)?, proof))
     }
 }
@@ -107,9 +123,14 @@ impl Keys {
 }
 
 /// One certificate: canonical, for this place, with proper keys, signed by its own key.
-fn certificate(shape: Shape, member: usize, bytes: &[u8]) -> Result<(SignedMessage, Keys), MessageFault> {
+fn certificate(
+    shape: Shape,
+    member: usize,
+    bytes: &[u8],
+) -> Result<(SignedMessage, Keys), MessageFault> {
     let signed: SignedMessage = json::from_canonical(bytes)?;
-    let Certificate { context: found, verification, encryption } = json::from_canonical(signed.message.as_bytes())?;
+    let Certificate { context: found, verification, encryption } =
+        json::from_canonical(signed.message.as_bytes())?;
     if found != context(shape, member) {
         return Err(MessageFault::Context);
     }

@@ -1,4 +1,5 @@
-//! Step 3: each member draws a secret polynomial, publishes its coefficients times `G` and sends every member its value.
+//! Step 3: each member draws a secret polynomial, publishes its coefficients times `G` and sends
+//! every member its value.
 
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -41,12 +42,15 @@ pub(super) struct Secret {
 }
 
 impl Participant<'_> {
-    /// Step 3: draws a polynomial of `threshold` coefficients, commits to it and sends every member its value.
+    /// Step 3: draws a polynomial of `threshold` coefficients, commits to it and sends every member
+    /// its value.
     ///
     /// Do this only once: the message that is published first counts.
     pub fn deal<R: CryptoRng + ?Sized>(&self, rng: &mut R) -> Result<String, CeremonyFault> {
         let Self { member, certificates, .. } = *self;
-        let mut own = SecretPolynomial { polynomial: Vec::with_capacity(certificates.shape().coefficients()) };
+        let mut own = SecretPolynomial {
+            polynomial: Vec::with_capacity(certificates.shape().coefficients()),
+        };
         own.polynomial.extend((0..certificates.shape().coefficients()).map(|_| *fresh(rng)));
         let public: Vec<Point> = own.polynomial.iter().map(Point::generator_times).collect();
         let coefexps = Encoding::of_all(&public);
@@ -56,7 +60,12 @@ impl Participant<'_> {
         let mut secrets = Vec::with_capacity(certificates.shape().members());
         for (at, (_, recipient)) in (1_u64..).zip(certificates.numbered()) {
             let secret = Secret { secret: *threshold::evaluate(&own.polynomial, at) };
-            secrets.push(envelope::seal(member, (&recipient.encryption, recipient.encryption_text), &secret, rng)?);
+            secrets.push(envelope::seal(
+                member,
+                (&recipient.encryption, recipient.encryption_text),
+                &secret,
+                rng,
+            )?);
         }
         let message = envelope::text(&Coefficients { coefexps: coefexps.clone() })?;
         let signed = envelope::signed(member, message, rng);

@@ -1,4 +1,5 @@
-//! Step 4: the administrator checks the polynomials, as far as they are public, and sorts the sealed values by recipient.
+//! Step 4: the administrator checks the polynomials, as far as they are public, and sorts the
+//! sealed values by recipient.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::{Encoding, Point};
@@ -26,7 +27,8 @@ pub(super) struct MessagesToMember {
 }
 
 impl Certificates {
-    /// Step 4 for one member's message while others are missing, so that a wrong one is refused at once.
+    /// Step 4 for one member's message while others are missing, so that a wrong one is refused at
+    /// once.
     pub fn admit_polynomial(&self, member: usize, polynomial: &[u8]) -> Result<(), CeremonyFault> {
         let found = self.numbered().find(|(number, _)| *number == member);
         let (_, keys) = found.ok_or(CeremonyFault::NoMember(member))?;
@@ -34,8 +36,8 @@ impl Certificates {
         self.public_polynomial((member, keys), &dealt.coefexps, &dealt.signature).map(drop)
     }
 
-    /// A member's public polynomial: canonical, of the right degree, made of proper points, signed, and signed together with
-    /// these certificates.
+    /// A member's public polynomial: canonical, of the right degree, made of proper points, signed,
+    /// and signed together with these certificates.
     pub(super) fn public_polynomial(
         &self,
         (member, keys): (usize, &Keys),
@@ -59,7 +61,8 @@ impl Certificates {
         }
         let mut points = Vec::with_capacity(expected);
         for (index, encoding) in coefexps.iter().enumerate() {
-            let point = encoding.decode().map_err(|fault| MessageFault::Coefficient { index, fault })?;
+            let point =
+                encoding.decode().map_err(|fault| MessageFault::Coefficient { index, fault })?;
             if point.is_identity() {
                 return Err(MessageFault::CoefficientIdentity(index));
             }
@@ -82,12 +85,20 @@ pub struct Polynomials<'c> {
 
 impl<'c> Polynomials<'c> {
     /// Step 4: checks the members' messages of step 3, in the order of their numbers.
-    pub fn read<B: AsRef<[u8]>>(certificates: &'c Certificates, polynomials: &[B]) -> Result<Self, CeremonyFault> {
+    pub fn read<B: AsRef<[u8]>>(
+        certificates: &'c Certificates,
+        polynomials: &[B],
+    ) -> Result<Self, CeremonyFault> {
         one_each(polynomials.len(), certificates.shape().members())?;
         let mut checked = Self { certificates, dealt: Vec::new(), points: Vec::new() };
         for ((member, keys), bytes) in certificates.numbered().zip(polynomials) {
-            let dealt = sealed(certificates.shape().members(), bytes.as_ref()).map_err(|fault| fault.of(member))?;
-            checked.points.push(certificates.public_polynomial((member, keys), &dealt.coefexps, &dealt.signature)?);
+            let dealt = sealed(certificates.shape().members(), bytes.as_ref())
+                .map_err(|fault| fault.of(member))?;
+            checked.points.push(certificates.public_polynomial(
+                (member, keys),
+                &dealt.coefexps,
+                &dealt.signature,
+            )?);
             checked.dealt.push(dealt);
         }
         Ok(checked)
@@ -99,7 +110,12 @@ impl<'c> Polynomials<'c> {
         let own = self.dealt.get(position).ok_or(CeremonyFault::NoMember(index))?;
         let received = MessagesToMember {
             polynomial: own.polynomial.clone(),
-            secrets: self.dealt.iter().filter_map(|dealt| dealt.secrets.get(position)).cloned().collect(),
+            secrets: self
+                .dealt
+                .iter()
+                .filter_map(|dealt| dealt.secrets.get(position))
+                .cloned()
+                .collect(),
             coefexps: self.coefexps(),
             signatures: self.signatures(),
         };
@@ -116,7 +132,8 @@ impl<'c> Polynomials<'c> {
 
     /// The joint polynomial `Σ_i A_ik`: its value at j is member j's key, at 0 the joint key.
     pub(super) fn joint(&self) -> Vec<Point> {
-        let coefficient = |k: usize| self.points.iter().filter_map(|polynomial| polynomial.get(k)).copied().sum();
+        let coefficient =
+            |k: usize| self.points.iter().filter_map(|polynomial| polynomial.get(k)).copied().sum();
         (0..self.certificates.shape().coefficients()).map(coefficient).collect()
     }
 }

@@ -15,14 +15,17 @@ use crate::trustees::{Pedersen, TrusteeKey, knowledge_text};
 pub struct AssembledKey {
     /// The public part: an item of the list of trustees.
     pub joint: Pedersen,
-    /// Each member's sealed share, the `.dkey` file, in the order of their numbers. Kept until the decryption.
+    /// Each member's sealed share, the `.dkey` file, in the order of their numbers. Kept until the
+    /// decryption.
     pub shares: Vec<String>,
 }
 
 impl Polynomials<'_> {
-    /// Step 6 for one member's message while others are missing, so that a wrong one is refused at once.
+    /// Step 6 for one member's message while others are missing, so that a wrong one is refused at
+    /// once.
     pub fn admit_key(&self, member: usize, finished: &[u8]) -> Result<(), CeremonyFault> {
-        let found = (1_u64..).zip(self.certificates.numbered()).find(|(_, (number, _))| *number == member);
+        let found =
+            (1_u64..).zip(self.certificates.numbered()).find(|(_, (number, _))| *number == member);
         let (at, (_, keys)) = found.ok_or(CeremonyFault::NoMember(member))?;
         let expected = threshold::evaluate_in_exponent(&self.joint(), at);
         check(finished, &expected, &keys.verification).map(drop).map_err(|fault| fault.of(member))
@@ -34,9 +37,12 @@ impl Polynomials<'_> {
         let joint = self.joint();
         let mut shares = Vec::with_capacity(finished.len());
         let mut verification_keys = Vec::with_capacity(finished.len());
-        for ((at, (member, keys)), bytes) in (1_u64..).zip(self.certificates.numbered()).zip(finished) {
+        for ((at, (member, keys)), bytes) in
+            (1_u64..).zip(self.certificates.numbered()).zip(finished)
+        {
             let expected = threshold::evaluate_in_exponent(&joint, at);
-            let finished = check(bytes.as_ref(), &expected, &keys.verification).map_err(|fault| fault.of(member))?;
+            let finished = check(bytes.as_ref(), &expected, &keys.verification)
+                .map_err(|fault| fault.of(member))?;
             shares.push(finished.private_key);
             verification_keys.push(finished.public_key);
         }
@@ -51,7 +57,8 @@ impl Polynomials<'_> {
     }
 }
 
-/// Checks a member's message of step 5: the key must follow from the polynomials, be known to the member and be signed.
+/// Checks a member's message of step 5: the key must follow from the polynomials, be known to the
+/// member and be signed.
 fn check(bytes: &[u8], expected: &Point, certificate: &Point) -> Result<MemberKey, MessageFault> {
     let finished: MemberKey = json::from_canonical(bytes)?;
     envelope::check(&finished.private_key).map_err(MessageFault::Share)?;

@@ -24,8 +24,8 @@ pub struct SignedStatement {
     pub statement: String,
 }
 
-/// A trustee's part of the decryption as it is sent: canonical JSON, fields in this order. One file, so that the shares of both
-/// archives and the strong proof arrive together or not at all.
+/// A trustee's part of the decryption as it is sent: canonical JSON, fields in this order. One
+/// file, so that the shares of both archives and the strong proof arrive together or not at all.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Contribution {
@@ -76,8 +76,9 @@ pub enum DecryptFault {
 impl Custody {
     /// The trustee's number in this poll.
     ///
-    /// A key has only the role that it was made for. A member of a joint key is found at its place in the joint key that it
-    /// helped to make, never as a Single trustee, who could decrypt alone what was agreed to need several.
+    /// A key has only the role that it was made for. A member of a joint key is found at its place
+    /// in the joint key that it helped to make, never as a Single trustee, who could decrypt alone
+    /// what was agreed to need several.
     pub fn owner(&self, trustees: &Trustees) -> Result<usize, DecryptFault> {
         let x = self.key()?;
         let key = Some(Point::generator_times(&x));
@@ -85,8 +86,14 @@ impl Custody {
         let place = |group: &Group| match (&self.secret, *group) {
             (Secret::Single(_), Group::Single(number)) => Some(number),
             (Secret::Member(seat), Group::Pedersen { first, size, threshold }) => {
-                let listed = trustees.owners().iter().skip(first.checked_sub(1)?).take(size).map(|owner| owner.key);
-                seat.is_of(threshold, listed).then(|| first.saturating_add(seat.index()).saturating_sub(1))
+                let listed = trustees
+                    .owners()
+                    .iter()
+                    .skip(first.checked_sub(1)?)
+                    .take(size)
+                    .map(|owner| owner.key);
+                seat.is_of(threshold, listed)
+                    .then(|| first.saturating_add(seat.index()).saturating_sub(1))
             }
             _ => None,
         };
@@ -94,15 +101,21 @@ impl Custody {
     }
 
     /// Signs a statement. The key must be locked to it, and the lock stored.
-    pub fn sign<R: CryptoRng + ?Sized>(&self, what: &ToDecrypt, rng: &mut R) -> Result<SignedStatement, DecryptFault> {
+    pub fn sign<R: CryptoRng + ?Sized>(
+        &self,
+        what: &ToDecrypt,
+        rng: &mut R,
+    ) -> Result<SignedStatement, DecryptFault> {
         let x = self.key_locked_to(&what.statement)?;
-        let number = u32::try_from(self.owner(&what.trustees)?).map_err(|_| DecryptFault::NotATrustee)?;
+        let number =
+            u32::try_from(self.owner(&what.trustees)?).map_err(|_| DecryptFault::NotATrustee)?;
         let signature = what.statement.sign(number, &x, &Zeroizing::new(Scalar::random(rng)));
         Ok(SignedStatement { signature, statement: what.statement.to_string() })
     }
 
-    /// Decrypts the shares of both tallies in a statement that enough trustees signed. The key must be locked to it, and the
-    /// lock stored. Returns the bytes to send; store the custody before sending them. A second call returns the same bytes.
+    /// Decrypts the shares of both tallies in a statement that enough trustees signed. The key must
+    /// be locked to it, and the lock stored. Returns the bytes to send; store the custody before
+    /// sending them. A second call returns the same bytes.
     pub fn decrypt<R: CryptoRng + ?Sized>(
         &mut self,
         what: &ToDecrypt,
@@ -123,7 +136,8 @@ impl Custody {
         let mut share = |tally: &[Vec<Ciphertext>]| make_share(phi, &x, tally, rng);
         let people = share(people);
         let area = share(area);
-        let strong = decryption(what, owner, Point::generator_times(&x), [&people, &area]).prove(&x, rng)?;
+        let strong =
+            decryption(what, owner, Point::generator_times(&x), [&people, &area]).prove(&x, rng)?;
         let statement = what.statement.to_string();
         let contribution = Contribution { statement, owner, people, area, strong };
         // Checked before it is returned, as every recipient will check it.
@@ -134,7 +148,10 @@ impl Custody {
     }
 
     fn key_locked_to(&self, statement: &Statement) -> Result<Zeroizing<Scalar>, DecryptFault> {
-        let locked = self.lock.as_ref().is_some_and(|lock| lock.phi == statement.phi && lock.statement == statement.digest());
+        let locked = self
+            .lock
+            .as_ref()
+            .is_some_and(|lock| lock.phi == statement.phi && lock.statement == statement.digest());
         if locked { Ok(self.key()?) } else { Err(DecryptFault::NotLocked) }
     }
 }
@@ -145,12 +162,17 @@ impl Contribution {
         Ok(json::from_canonical(bytes)?)
     }
 
-    /// Checks that it decrypts these two tallies: both shares with their version-1 proofs, and the strong proof.
+    /// Checks that it decrypts these two tallies: both shares with their version-1 proofs, and the
+    /// strong proof.
     pub fn check(&self, what: &ToDecrypt) -> Result<(), DecryptFault> {
         if self.statement != what.statement.to_string() {
             return Err(DecryptFault::OtherStatement);
         }
-        let key = what.trustees.owner(self.owner).and_then(|owner| owner.key).ok_or(DecryptFault::NotATrustee)?;
+        let key = what
+            .trustees
+            .owner(self.owner)
+            .and_then(|owner| owner.key)
+            .ok_or(DecryptFault::NotATrustee)?;
         let [people, area] = &what.tallies;
         for (tally, share) in [(people, &self.people), (area, &self.area)] {
             check_share(what.election.phi(), &key, tally, share)?;
@@ -160,7 +182,12 @@ impl Contribution {
     }
 }
 
-fn decryption<'a>(what: &'a ToDecrypt, owner: usize, key: Point, [people, area]: [&'a PartialDecryption; 2]) -> Decryption<'a> {
+fn decryption<'a>(
+    what: &'a ToDecrypt,
+    owner: usize,
+    key: Point,
+    [people, area]: [&'a PartialDecryption; 2],
+) -> Decryption<'a> {
     let [people_tally, area_tally] = &what.tallies;
     Decryption {
         phi: what.election.phi(),

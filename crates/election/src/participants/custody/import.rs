@@ -1,13 +1,16 @@
-//! Imports keys that the independent tool made: `.privkey` of a Single trustee; `.key` and `.dkey` of a member.
+//! Imports keys that the independent tool made: `.privkey` of a Single trustee; `.key` and `.dkey`
+//! of a member.
 //!
-//! Why: a trustee may prefer to make the key with a program that others wrote. But only this program can sign the closing
-//! statement and decrypt two tallies with a proof that binds them (protocol.md Part I, 7 and 8). After the import the lock is
-//! stored beside the key.
+//! Why: a trustee may prefer to make the key with a program that others wrote. But only this
+//! program can sign the closing statement and decrypt two tallies with a proof that binds them
+//! (protocol.md Part I, 7 and 8). After the import the lock is stored beside the key.
 
 use super::seat::{JointKey, Seat};
 use super::{Custody, Secret};
 use crate::json::{self, JsonFault};
-use crate::participants::ceremony::{Member, MemberSeed, NotASeed, NotASingleKey, OpenFault, Shape, ShapeFault, SingleKey};
+use crate::participants::ceremony::{
+    Member, MemberSeed, NotASeed, NotASingleKey, OpenFault, Shape, ShapeFault, SingleKey,
+};
 use crate::trustees::{Item, Pedersen, Trustees, TrusteesFault};
 
 /// Why a key is not imported.
@@ -20,7 +23,9 @@ pub enum ImportFault {
     #[error("{0}")]
     Seed(#[from] NotASeed),
     /// A `.dkey` of belenios-tool 3.0, which encrypts in another way.
-    #[error("made by belenios-tool 3.0, whose encryption is another one; only newer releases' shares can be opened")]
+    #[error(
+        "made by belenios-tool 3.0, whose encryption is another one; only newer releases' shares can be opened"
+    )]
     Old,
     /// Not a list of trustees, nor a joint key.
     #[error("{0}")]
@@ -46,8 +51,8 @@ impl Custody {
         Ok(Self::new(name, Secret::Single(**key.secret())))
     }
 
-    /// Imports a member's `.key` and `.dkey`. `trustees` is the list of trustees with the joint key, or the joint key alone, as
-    /// an item of such a list or as the tool writes it.
+    /// Imports a member's `.key` and `.dkey`. `trustees` is the list of trustees with the joint
+    /// key, or the joint key alone, as an item of such a list or as the tool writes it.
     pub fn of_member(key: &[u8], share: &[u8], trustees: &[u8]) -> Result<Self, ImportFault> {
         let seed = MemberSeed::parse(std::str::from_utf8(key.trim_ascii()).map_err(|_| NotASeed)?)?;
         let member = Member::new(&seed);
@@ -60,10 +65,19 @@ impl Custody {
                     let position = opened.index.saturating_sub(1);
                     let certificate = joint.certs.get(position).ok_or(OpenFault::NotAmong)?;
                     let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
-                    let certificate = text(json::to_canonical(certificate).map_err(ImportFault::Write)?);
-                    let item = text(json::to_canonical(&Item::Pedersen(joint)).map_err(ImportFault::Write)?);
+                    let certificate =
+                        text(json::to_canonical(certificate).map_err(ImportFault::Write)?);
+                    let item = text(
+                        json::to_canonical(&Item::Pedersen(joint)).map_err(ImportFault::Write)?,
+                    );
                     let share = String::from_utf8_lossy(share).into_owned();
-                    let seat = Seat::finished(&seed, opened.index, shape, certificate, JointKey { item, share });
+                    let seat = Seat::finished(
+                        &seed,
+                        opened.index,
+                        shape,
+                        certificate,
+                        JointKey { item, share },
+                    );
                     return Ok(Self::new("", Secret::Member(Box::new(seat))));
                 }
                 // Another joint key of the list, which this member is not part of.
@@ -80,7 +94,9 @@ fn joint_keys(trustees: &[u8]) -> Result<Vec<Pedersen>, ImportFault> {
     let trustees = trustees.trim_ascii();
     let items = json::from_canonical::<Vec<Item>>(trustees)
         .or_else(|_| json::from_canonical::<Item>(trustees).map(|item| vec![item]))
-        .or_else(|_| json::from_canonical::<Pedersen>(trustees).map(|joint| vec![Item::Pedersen(joint)]))
+        .or_else(|_| {
+            json::from_canonical::<Pedersen>(trustees).map(|joint| vec![Item::Pedersen(joint)])
+        })
         .map_err(ImportFault::Json)?;
     let list = json::to_canonical(&items).map_err(ImportFault::Write)?;
     if let Some(fault) = Trustees::parse(&list).1.into_iter().next() {
@@ -93,7 +109,8 @@ fn joint_keys(trustees: &[u8]) -> Result<Vec<Pedersen>, ImportFault> {
 /// An encrypted text without the name of its cipher.
 fn is_old(share: &[u8]) -> bool {
     let Ok(serde_json::Value::Object(fields)) = serde_json::from_slice(share) else { return false };
-    ["alpha", "beta", "data"].iter().all(|field| fields.contains_key(*field)) && !fields.contains_key("algorithm")
+    ["alpha", "beta", "data"].iter().all(|field| fields.contains_key(*field))
+        && !fields.contains_key("algorithm")
 }
 
 #[cfg(test)]
@@ -104,7 +121,8 @@ mod tests {
     const MINI: &[u8] = include_bytes!("../../../../../tests/vectors/archives/mini.bel");
     const VECTORS: &str = include_str!("../../../../../tests/vectors/belenios-v1-ed25519.json");
 
-    /// What belenios-tool 3.3 left behind: a member's files, and the list of trustees of its election.
+    /// What belenios-tool 3.3 left behind: a member's files, and the list of trustees of its
+    /// election.
     fn made_by_the_tool() -> (String, String, Vec<u8>) {
         let vectors: serde_json::Value = serde_json::from_str(VECTORS).unwrap();
         let text = |name: &str| vectors[name].as_str().unwrap().to_owned();
@@ -121,8 +139,10 @@ mod tests {
         let items: Vec<Item> = json::from_canonical(&list).unwrap();
         let joint = items.iter().find(|item| matches!(item, Item::Pedersen(_))).unwrap();
         let Item::Pedersen(bare) = joint else { panic!() };
-        // The list, an item of it, and what the tool prints in the last step; with or without a line feed.
-        let forms = [list.clone(), json::to_canonical(joint).unwrap(), json::to_canonical(bare).unwrap()];
+        // The list, an item of it, and what the tool prints in the last step; with or without a
+        // line feed.
+        let forms =
+            [list.clone(), json::to_canonical(joint).unwrap(), json::to_canonical(bare).unwrap()];
         for trustees in forms {
             let lined = |text: &str| format!("{text}\n").into_bytes();
             let custody = Custody::of_member(&lined(&key), &lined(&share), &trustees).unwrap();
@@ -141,7 +161,8 @@ mod tests {
         let (key, share, list) = made_by_the_tool();
         let mut custody = Custody::of_member(key.as_bytes(), share.as_bytes(), &list).unwrap();
         let table = crate::participants::custody::Table::default();
-        let progress = custody.advance(&table, &mut ChaCha20Rng::from_seed([1; 32])).unwrap().unwrap();
+        let progress =
+            custody.advance(&table, &mut ChaCha20Rng::from_seed([1; 32])).unwrap().unwrap();
         assert!(!progress.changed && progress.publish.is_empty() && progress.missing.is_none());
         assert!(progress.joint.is_some());
     }
@@ -149,8 +170,9 @@ mod tests {
     #[test]
     fn what_does_not_belong_together_is_refused() {
         let (key, share, list) = made_by_the_tool();
-        let take =
-            |key: &str, share: &str, list: &[u8]| Custody::of_member(key.as_bytes(), share.as_bytes(), list).err().unwrap();
+        let take = |key: &str, share: &str, list: &[u8]| {
+            Custody::of_member(key.as_bytes(), share.as_bytes(), list).err().unwrap()
+        };
         assert_eq!(take("short", &share, &list), ImportFault::Seed(NotASeed));
         let other = MemberSeed::parse("MZ4siWYiFQHwfYEFpr87Ev").unwrap();
         assert_eq!(take(other.expose(), &share, &list), ImportFault::Open(OpenFault::NotAmong));
@@ -158,20 +180,33 @@ mod tests {
         let changed = share.replacen("\"data\":\"", "\"data\":\"00", 1);
         assert!(matches!(take(&key, &changed, &list), ImportFault::Open(OpenFault::Envelope(_))));
         // As 3.0 writes it: without the cipher's name.
-        assert_eq!(take(&key, &share.replacen("\"algorithm\":\"AES-GCM\",", "", 1), &list), ImportFault::Old);
+        assert_eq!(
+            take(&key, &share.replacen("\"algorithm\":\"AES-GCM\",", "", 1), &list),
+            ImportFault::Old
+        );
         assert!(matches!(take(&key, &share, b"[]"), ImportFault::Trustees(TrusteesFault::Empty)));
         assert!(matches!(take(&key, &share, b"nothing"), ImportFault::Json(_)));
-        let spoiled = String::from_utf8(list).unwrap().replacen("\"challenge\":\"", "\"challenge\":\"1", 1);
-        assert!(matches!(take(&key, &share, spoiled.as_bytes()), ImportFault::Trustees(_) | ImportFault::Json(_)));
+        let spoiled =
+            String::from_utf8(list).unwrap().replacen("\"challenge\":\"", "\"challenge\":\"1", 1);
+        assert!(matches!(
+            take(&key, &share, spoiled.as_bytes()),
+            ImportFault::Trustees(_) | ImportFault::Json(_)
+        ));
     }
 
     #[test]
     fn a_single_key_is_taken() {
         let custody = Custody::of_private_key("王建国", b"\"815\"\n").unwrap();
-        let expected = yepiao_crypto::group::Point::generator_times(&yepiao_crypto::group::Scalar::from(815)).encode();
+        let expected =
+            yepiao_crypto::group::Point::generator_times(&yepiao_crypto::group::Scalar::from(815))
+                .encode();
         assert_eq!((custody.public_key().unwrap(), custody.name()), (expected, "王建国"));
         for wrong in ["", "815", "\"0\"", "{}"] {
-            assert_eq!(Custody::of_private_key("", wrong.as_bytes()).err(), Some(ImportFault::Private(NotASingleKey)), "{wrong}");
+            assert_eq!(
+                Custody::of_private_key("", wrong.as_bytes()).err(),
+                Some(ImportFault::Private(NotASingleKey)),
+                "{wrong}"
+            );
         }
     }
 }

@@ -1,18 +1,20 @@
-//! A trustee's secret state for one poll: the key, the progress of the key ceremony, and the statement that was signed.
+//! A trustee's secret state for one poll: the key, the progress of the key ceremony, and the
+//! statement that was signed.
 //!
-//! It is one text of canonical JSON, which the caller encrypts ([`yepiao_crypto::age`]) and stores. One rule about storing is
-//! the caller's duty: a [`Custody`] that changed must be on the disk before anything made from it is sent (protocol.md Part I,
-//! 7).
+//! It is one text of canonical JSON, which the caller encrypts ([`yepiao_crypto::age`]) and stores.
+//! One rule about storing is the caller's duty: a [`Custody`] that changed must be on the disk
+//! before anything made from it is sent (protocol.md Part I, 7).
 //!
-//! Why the lock is in the same file as the key: a copy of the key without its lock could sign a second statement, and
-//! decrypting two tallies that differ in one ballot opens that ballot by subtraction. A backup made before the signing is such
-//! a copy. No program can prevent that, so the trustee is told.
+//! Why the lock is in the same file as the key: a copy of the key without its lock could sign a
+//! second statement, and decrypting two tallies that differ in one ballot opens that ballot by
+//! subtraction. A backup made before the signing is such a copy. No program can prevent that, so
+//! the trustee is told.
 //!
-//! Why one poll: trustees' keys are made anew for each poll (protocol.md Part I, 4), so a key that is locked to one φ signs for
-//! no other.
+//! Why one poll: trustees' keys are made anew for each poll (protocol.md Part I, 4), so a key that
+//! is locked to one φ signs for no other.
 //!
-//! Why the shares are stored: a tally is decrypted once. If the file is needed again, the same bytes are returned, and neither
-//! this program nor a later one computes them a second time.
+//! Why the shares are stored: a tally is decrypted once. If the file is needed again, the same
+//! bytes are returned, and neither this program nor a later one computes them a second time.
 
 mod decrypt;
 mod import;
@@ -80,13 +82,17 @@ pub struct NotACustody;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LockFault {
     /// The key is locked to another statement of this poll.
-    #[error("this key has already signed another statement of this poll, {signed}; it never signs or decrypts a second one")]
+    #[error(
+        "this key has already signed another statement of this poll, {signed}; it never signs or decrypts a second one"
+    )]
     OtherStatement {
         /// H(C) of what was signed.
         signed: Digest,
     },
     /// The key was used in another poll.
-    #[error("this key has already signed in another poll; trustees' keys are made anew for each poll")]
+    #[error(
+        "this key has already signed in another poll; trustees' keys are made anew for each poll"
+    )]
     OtherPoll,
 }
 
@@ -108,7 +114,12 @@ impl Custody {
     }
 
     /// A new place in a joint key, as member `index` (from 1). Makes the certificate of step 1.
-    pub fn member<R: CryptoRng + ?Sized>(name: &str, shape: Shape, index: usize, rng: &mut R) -> Result<Self, CeremonyFault> {
+    pub fn member<R: CryptoRng + ?Sized>(
+        name: &str,
+        shape: Shape,
+        index: usize,
+        rng: &mut R,
+    ) -> Result<Self, CeremonyFault> {
         Ok(Self::new(name, Secret::Member(Box::new(Seat::new(shape, index, rng)?))))
     }
 
@@ -137,11 +148,15 @@ impl Custody {
         &self.name
     }
 
-    /// The public part of a Single key: an item of the list of trustees. `None` for a member of a joint key.
+    /// The public part of a Single key: an item of the list of trustees. `None` for a member of a
+    /// joint key.
     pub fn single_item<R: CryptoRng + ?Sized>(&self, rng: &mut R) -> Option<Item> {
         let Secret::Single(x) = &self.secret else { return None };
         let name = (!self.name.is_empty()).then(|| self.name.clone());
-        Some(Item::Single(TrusteeKey { name, ..TrusteeKey::single(x, &Zeroizing::new(Scalar::random(rng))) }))
+        Some(Item::Single(TrusteeKey {
+            name,
+            ..TrusteeKey::single(x, &Zeroizing::new(Scalar::random(rng)))
+        }))
     }
 
     /// The place in a joint key. `None` for a Single trustee.
@@ -152,9 +167,13 @@ impl Custody {
 
     /// Continues the key ceremony as far as the messages allow. `None` for a Single trustee.
     ///
-    /// Store the custody before sending anything in [`Progress::publish`]: a member who forgets what it sent and draws again
-    /// spoils the joint key.
-    pub fn advance<R: CryptoRng + ?Sized>(&mut self, table: &Table, rng: &mut R) -> Option<Result<Progress, SeatFault>> {
+    /// Store the custody before sending anything in [`Progress::publish`]: a member who forgets
+    /// what it sent and draws again spoils the joint key.
+    pub fn advance<R: CryptoRng + ?Sized>(
+        &mut self,
+        table: &Table,
+        rng: &mut R,
+    ) -> Option<Result<Progress, SeatFault>> {
         let Secret::Member(seat) = &mut self.secret else { return None };
         Some(seat.advance(table, rng))
     }
@@ -177,14 +196,18 @@ impl Custody {
         self.lock.as_ref().map(|lock| lock.statement)
     }
 
-    /// Locks the key to a statement permanently. Returns true if the lock is new and must be stored before anything else.
+    /// Locks the key to a statement permanently. Returns true if the lock is new and must be stored
+    /// before anything else.
     pub fn lock(&mut self, statement: &Statement) -> Result<bool, LockFault> {
         match &self.lock {
             Some(lock) if lock.phi != statement.phi => Err(LockFault::OtherPoll),
-            Some(lock) if lock.statement != statement.digest() => Err(LockFault::OtherStatement { signed: lock.statement }),
+            Some(lock) if lock.statement != statement.digest() => {
+                Err(LockFault::OtherStatement { signed: lock.statement })
+            }
             Some(_) => Ok(false),
             None => {
-                self.lock = Some(Lock { phi: statement.phi.clone(), statement: statement.digest() });
+                self.lock =
+                    Some(Lock { phi: statement.phi.clone(), statement: statement.digest() });
                 Ok(true)
             }
         }
@@ -223,7 +246,10 @@ mod tests {
         assert_eq!(custody.lock(&first), Ok(true));
         for _ in 0..2 {
             assert_eq!(custody.lock(&first), Ok(false));
-            assert_eq!(custody.lock(&second), Err(LockFault::OtherStatement { signed: first.digest() }));
+            assert_eq!(
+                custody.lock(&second),
+                Err(LockFault::OtherStatement { signed: first.digest() })
+            );
             assert_eq!(custody.lock(&other), Err(LockFault::OtherPoll));
             assert_eq!(custody.locked_to(), Some(first.digest()));
             // The lock is in the text.
@@ -248,6 +274,9 @@ mod tests {
             assert_eq!(Custody::parse(wrong.as_bytes()).err(), Some(NotACustody), "{wrong}");
         }
         let Some(Item::Single(key)) = custody.single_item(&mut rng()) else { panic!("no single") };
-        assert_eq!((key.name.as_deref(), key.public_key), (Some("王建国"), custody.public_key().unwrap()));
+        assert_eq!(
+            (key.name.as_deref(), key.public_key),
+            (Some("王建国"), custody.public_key().unwrap())
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! A member's progress in the key ceremony: takes the messages that are there and makes the next one.
+//! A member's progress in the key ceremony: takes the messages that are there and makes the next
+//! one.
 //!
-//! There is no administrator: every member collects and checks all messages and computes the same joint key. In the independent
-//! tool the administrator does steps 2, 4 and 6 of [`crate::participants::ceremony`]; here every member does them.
+//! There is no administrator: every member collects and checks all messages and computes the same
+//! joint key. In the independent tool the administrator does steps 2, 4 and 6 of
+//! [`crate::participants::ceremony`]; here every member does them.
 
 use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -11,7 +13,9 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use super::KeyFault;
 use crate::json;
-use crate::participants::ceremony::{CeremonyFault, Certificates, Member, MemberSeed, OpenFault, Polynomials, Shape};
+use crate::participants::ceremony::{
+    CeremonyFault, Certificates, Member, MemberSeed, OpenFault, Polynomials, Shape,
+};
 use crate::trustees::{Item, Pedersen};
 
 /// A round of messages, one from each member.
@@ -63,7 +67,8 @@ pub struct Progress {
     pub publish: Vec<(Step, String)>,
     /// The step that cannot be done yet, and the members whose messages it waits for.
     pub missing: Option<(Step, Vec<usize>)>,
-    /// SHA-256 of all certificates together, once they are complete. The members compare it: all must see the same.
+    /// SHA-256 of all certificates together, once they are complete. The members compare it: all
+    /// must see the same.
     pub certificates: Option<Digest>,
     /// The joint key, an item of the list of trustees as canonical JSON, once it is made.
     pub joint: Option<Vec<u8>>,
@@ -79,7 +84,9 @@ pub enum SeatFault {
     #[error("the message of step {0} under this member's own name is not the one that it wrote")]
     Own(usize),
     /// Messages of an earlier step have changed since this member answered them.
-    #[error("the messages of step {0} are not those that this member answered; somebody exchanged one")]
+    #[error(
+        "the messages of step {0} are not those that this member answered; somebody exchanged one"
+    )]
     Exchanged(usize),
     /// The own share does not open.
     #[error("{0}")]
@@ -103,7 +110,8 @@ pub(super) struct Seat {
     joint: Option<JointKey>,
 }
 
-/// A message with the digest of those that it answers. It is drawn once, and never for other messages.
+/// A message with the digest of those that it answers. It is drawn once, and never for other
+/// messages.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 struct Answer {
@@ -122,25 +130,56 @@ pub(super) struct JointKey {
 }
 
 impl Seat {
-    pub(super) fn new<R: CryptoRng + ?Sized>(shape: Shape, index: usize, rng: &mut R) -> Result<Self, CeremonyFault> {
+    pub(super) fn new<R: CryptoRng + ?Sized>(
+        shape: Shape,
+        index: usize,
+        rng: &mut R,
+    ) -> Result<Self, CeremonyFault> {
         let seed = MemberSeed::random(rng);
         let certificate = Member::new(&seed).certify(shape, index, rng)?;
         let members = shape.members();
         let threshold = shape.threshold();
         let seed = seed.expose().to_owned();
-        Ok(Self { seed, index, members, threshold, certificate, polynomial: None, key: None, joint: None })
+        Ok(Self {
+            seed,
+            index,
+            members,
+            threshold,
+            certificate,
+            polynomial: None,
+            key: None,
+            joint: None,
+        })
     }
 
-    /// The place in a joint key that was made with another program. The caller has opened the share.
-    pub(super) fn finished(seed: &MemberSeed, index: usize, shape: Shape, certificate: String, joint: JointKey) -> Self {
+    /// The place in a joint key that was made with another program. The caller has opened the
+    /// share.
+    pub(super) fn finished(
+        seed: &MemberSeed,
+        index: usize,
+        shape: Shape,
+        certificate: String,
+        joint: JointKey,
+    ) -> Self {
         let members = shape.members();
         let threshold = shape.threshold();
         let seed = seed.expose().to_owned();
-        Self { seed, index, members, threshold, certificate, polynomial: None, key: None, joint: Some(joint) }
+        Self {
+            seed,
+            index,
+            members,
+            threshold,
+            certificate,
+            polynomial: None,
+            key: None,
+            joint: Some(joint),
+        }
     }
 
     pub(super) fn is_usable(&self) -> bool {
-        self.shape().is_some() && (1..=self.members).contains(&self.index) && MemberSeed::parse(&self.seed).is_ok()
+        self.shape().is_some()
+            && (1..=self.members).contains(&self.index)
+            && MemberSeed::parse(&self.seed).is_ok()
     }
 
     pub(super) const fn index(&self) -> usize {
@@ -154,22 +193,35 @@ impl Seat {
     /// Opens the share and checks it against the stored joint key.
     pub(super) fn share(&self) -> Result<Zeroizing<Scalar>, KeyFault> {
         let joint = self.joint.as_ref().ok_or(KeyFault::Unfinished)?;
-        let Ok(Item::Pedersen(item)) = json::from_canonical(joint.item.as_bytes()) else { return Err(KeyFault::Unfinished) };
+        let Ok(Item::Pedersen(item)) = json::from_canonical(joint.item.as_bytes()) else {
+            return Err(KeyFault::Unfinished);
+        };
         let seed = MemberSeed::parse(&self.seed).map_err(|_| KeyFault::Unfinished)?;
         Ok(Member::new(&seed).open(joint.share.as_bytes(), &item)?.secret)
     }
 
     /// Whether the stored joint key has this threshold and these verification keys, in this order.
-    pub(super) fn is_of(&self, threshold: usize, listed: impl Iterator<Item = Option<Point>>) -> bool {
+    pub(super) fn is_of(
+        &self,
+        threshold: usize,
+        listed: impl Iterator<Item = Option<Point>>,
+    ) -> bool {
         let Some(joint) = &self.joint else { return false };
-        let Ok(Item::Pedersen(item)) = json::from_canonical(joint.item.as_bytes()) else { return false };
+        let Ok(Item::Pedersen(item)) = json::from_canonical(joint.item.as_bytes()) else {
+            return false;
+        };
         let kept = item.verification_keys.iter().map(|key| key.public_key.decode().ok());
         usize::try_from(item.threshold) == Ok(threshold) && kept.eq(listed)
     }
 
-    pub(super) fn advance<R: CryptoRng + ?Sized>(&mut self, table: &Table, rng: &mut R) -> Result<Progress, SeatFault> {
+    pub(super) fn advance<R: CryptoRng + ?Sized>(
+        &mut self,
+        table: &Table,
+        rng: &mut R,
+    ) -> Result<Progress, SeatFault> {
         let mut progress = Progress::default();
-        // Made with another program: this member's messages are not known here, and nothing is drawn again.
+        // Made with another program: this member's messages are not known here, and nothing is
+        // drawn again.
         if let (Some(joint), None) = (&self.joint, &self.polynomial) {
             progress.joint = Some(joint.item.clone().into_bytes());
             return Ok(progress);
@@ -178,7 +230,9 @@ impl Seat {
         let shape = self.shape().ok_or_else(no_member)?;
         let member = Member::new(&MemberSeed::parse(&self.seed).map_err(|_| no_member())?);
 
-        let Some(certificates) = self.collect(table, Step::Certificate, &self.certificate, &mut progress)? else {
+        let Some(certificates) =
+            self.collect(table, Step::Certificate, &self.certificate, &mut progress)?
+        else {
             return Ok(progress);
         };
         let checked = Certificates::read(shape, &certificates)?;
@@ -196,23 +250,34 @@ impl Seat {
             }
         };
 
-        let Some(polynomials) = self.collect(table, Step::Polynomial, &polynomial, &mut progress)? else { return Ok(progress) };
+        let Some(polynomials) =
+            self.collect(table, Step::Polynomial, &polynomial, &mut progress)?
+        else {
+            return Ok(progress);
+        };
         let sorted = Polynomials::read(&checked, &polynomials)?;
         let to = digest(&polynomials);
         let key = match &self.key {
             Some(answer) if answer.to == to => answer.message.clone(),
             Some(_) => return Err(SeatFault::Exchanged(Step::Polynomial.number())),
             None => {
-                let message = participant.receive(sorted.for_member(self.index)?.as_bytes(), rng)?;
+                let message =
+                    participant.receive(sorted.for_member(self.index)?.as_bytes(), rng)?;
                 self.key = Some(Answer { to, message: message.clone() });
                 progress.changed = true;
                 message
             }
         };
 
-        let Some(keys) = self.collect(table, Step::Key, &key, &mut progress)? else { return Ok(progress) };
+        let Some(keys) = self.collect(table, Step::Key, &key, &mut progress)? else {
+            return Ok(progress);
+        };
         let assembled = sorted.assemble(&keys)?;
-        let own = self.index.checked_sub(1).and_then(|position| assembled.shares.get(position)).ok_or_else(no_member)?;
+        let own = self
+            .index
+            .checked_sub(1)
+            .and_then(|position| assembled.shares.get(position))
+            .ok_or_else(no_member)?;
         // Store nothing unless the share opens and belongs to this joint key.
         member.open(own.as_bytes(), &assembled.joint)?;
         let item = item(assembled.joint)?;
@@ -241,7 +306,9 @@ impl Seat {
         let mut messages = Vec::with_capacity(self.members);
         for member in 1..=self.members {
             match table.get(step, member) {
-                Some(found) if member == self.index && found != own.as_bytes() => return Err(SeatFault::Own(step.number())),
+                Some(found) if member == self.index && found != own.as_bytes() => {
+                    return Err(SeatFault::Own(step.number()));
+                }
                 Some(found) => messages.push(found.to_vec()),
                 None if member == self.index => {
                     progress.publish.push((step, own.to_owned()));
@@ -262,7 +329,8 @@ fn item(joint: Pedersen) -> Result<Vec<u8>, CeremonyFault> {
     Ok(json::to_canonical(&Item::Pedersen(joint))?)
 }
 
-/// The digest of all messages of a step, in the order of the members. A line feed, which none of them contains, ends each.
+/// The digest of all messages of a step, in the order of the members. A line feed, which none of
+/// them contains, ends each.
 fn digest(messages: &[Vec<u8>]) -> Digest {
     let mut hasher = Hasher::default();
     for message in messages {
@@ -293,11 +361,13 @@ mod tests {
         fn new(seed: u8) -> Self {
             let mut rng = ChaCha20Rng::from_seed([seed; 32]);
             let shape = Shape::new(3, 2).unwrap();
-            let members = (1..=3).map(|index| Custody::member("", shape, index, &mut rng).unwrap()).collect();
+            let members =
+                (1..=3).map(|index| Custody::member("", shape, index, &mut rng).unwrap()).collect();
             Self { members, table: Table::default(), rng }
         }
 
-        /// A member comes to the table; what it has to say is laid down. The state is stored and read again between.
+        /// A member comes to the table; what it has to say is laid down. The state is stored and
+        /// read again between.
         fn visit(&mut self, member: usize) -> Result<Progress, SeatFault> {
             let custody = &mut self.members[member - 1];
             let progress = custody.advance(&self.table, &mut self.rng).unwrap()?;
@@ -309,7 +379,8 @@ mod tests {
         }
 
         fn swap(&mut self, step: Step, member: usize, change: impl Fn(&str) -> String) {
-            let before = std::str::from_utf8(self.table.get(step, member).unwrap()).unwrap().to_owned();
+            let before =
+                std::str::from_utf8(self.table.get(step, member).unwrap()).unwrap().to_owned();
             assert_ne!(change(&before), before);
             self.table.put(step, member, change(&before).into_bytes());
         }
@@ -335,21 +406,31 @@ mod tests {
         let (trustees, faults) = Trustees::parse(&items);
         assert_eq!(faults, []);
         for (owner, custody) in (1..).zip(&room.members) {
-            assert_eq!(custody.public_key().unwrap(), trustees.owner(owner).unwrap().key.unwrap().encode());
+            assert_eq!(
+                custody.public_key().unwrap(),
+                trustees.owner(owner).unwrap().key.unwrap().encode()
+            );
         }
-        // A key serves only in its role: a member's public share, listed as a key by itself, is not this member.
+        // A key serves only in its role: a member's public share, listed as a key by itself, is not
+        // this member.
         for (owner, custody) in (1..).zip(&room.members) {
             assert_eq!(custody.owner(&trustees), Ok(owner));
         }
         let joint: Vec<Item> = json::from_canonical(&items).unwrap();
         let [Item::Pedersen(joint)] = joint.as_slice() else { panic!() };
-        let share = TrusteeKey { signature: None, name: None, ..joint.verification_keys[0].clone() };
+        let share =
+            TrusteeKey { signature: None, name: None, ..joint.verification_keys[0].clone() };
         let (alone, faults) = Trustees::parse(&json::to_canonical(&[Item::Single(share)]).unwrap());
         assert_eq!(faults, []);
         assert_eq!(room.members[0].owner(&alone), Err(DecryptFault::NotATrustee));
         // A second call finds nothing left to do.
         let again = room.visit(1).unwrap();
-        assert!(!again.changed && again.publish.is_empty() && again.missing.is_none() && again.joint.is_some());
+        assert!(
+            !again.changed
+                && again.publish.is_empty()
+                && again.missing.is_none()
+                && again.joint.is_some()
+        );
     }
 
     #[test]
@@ -367,7 +448,8 @@ mod tests {
         assert_eq!((again.changed, &again.publish), (false, &first.publish));
         // Somebody makes another certificate after it was answered.
         let mut other = Custody::member("", Shape::new(3, 2).unwrap(), 3, &mut room.rng).unwrap();
-        let certificate = other.advance(&Table::default(), &mut room.rng).unwrap().unwrap().publish.remove(0).1;
+        let certificate =
+            other.advance(&Table::default(), &mut room.rng).unwrap().unwrap().publish.remove(0).1;
         room.table.put(Step::Certificate, 3, certificate.into_bytes());
         assert_eq!(room.visit(1), Err(SeatFault::Exchanged(1)));
         // And under one's own name.
@@ -392,7 +474,13 @@ mod tests {
         let stolen = room.table.get(Step::Key, 2).unwrap().to_vec();
         room.table.put(Step::Key, 3, stolen);
         let fault = room.visit(1);
-        assert_eq!(fault, Err(SeatFault::Ceremony(CeremonyFault::Member { member: 3, fault: MessageFault::ShareKey })));
+        assert_eq!(
+            fault,
+            Err(SeatFault::Ceremony(CeremonyFault::Member {
+                member: 3,
+                fault: MessageFault::ShareKey
+            }))
+        );
         assert_eq!(room.members[0].public_key(), Err(KeyFault::Unfinished));
     }
 }

@@ -1,4 +1,5 @@
-//! Checks what came after the voting: the trustees' signatures and proofs, the outcome, the certificate.
+//! Checks what came after the voting: the trustees' signatures and proofs, the outcome, the
+//! certificate.
 
 use std::collections::BTreeSet;
 use std::io::{Read, Seek};
@@ -23,7 +24,11 @@ use crate::tally::ElectionResult;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks `closing.json`, which the trustees signed.
-    pub(super) fn closing(&mut self, statement: Option<&Statement>, sides: &Sides) -> Option<Closing> {
+    pub(super) fn closing(
+        &mut self,
+        statement: Option<&Statement>,
+        sides: &Sides,
+    ) -> Option<Closing> {
         let closing = self.parse(RecordCheck::Closing, CLOSING, Closing::parse)?;
         let faults = closing.faults(&sides.people.facts.trustees, statement?);
         self.findings.examine(RecordCheck::Closing, closing.signatures.len());
@@ -35,7 +40,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     pub(super) fn strong(&mut self, sides: &Sides) {
         let people = &sides.people.facts;
         let area = &sides.area.facts;
-        let stored: BTreeSet<usize> = self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
+        let stored: BTreeSet<usize> =
+            self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
         let sharers = people.shares.keys().chain(area.shares.keys()).copied();
         for owner in sharers.chain(stored).collect::<BTreeSet<_>>() {
             self.findings.examine(RecordCheck::Strong, 1);
@@ -56,7 +62,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 continue;
             };
             let key = people.trustees.owner(owner).and_then(|trustee| trustee.key);
-            let (Some(election), Some(key), Some(hp), Some(ha)) = (&people.election, key, people.tally_event, area.tally_event)
+            let (Some(election), Some(key), Some(hp), Some(ha)) =
+                (&people.election, key, people.tally_event, area.tally_event)
             else {
                 continue;
             };
@@ -68,12 +75,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 area: strong::Side { event: ha, tally: &area.tally, share: second },
             };
             if let Err(fault) = decryption.verify(bytes) {
-                self.findings.fail(RecordCheck::Strong, &file, RecordFault::Strong { owner, fault });
+                self.findings.fail(
+                    RecordCheck::Strong,
+                    &file,
+                    RecordFault::Strong { owner, fault },
+                );
             }
         }
     }
 
-    /// Computes the outcome from the totals and checks that the certificate says the same. Returns the expected certificate.
+    /// Computes the outcome from the totals and checks that the certificate says the same. Returns
+    /// the expected certificate.
     pub(super) fn outcome(
         &mut self,
         setup: &Setup,
@@ -126,7 +138,8 @@ pub(super) fn channel_totals(
 ) -> Option<ByChannel<ChannelTotals>> {
     let history = history?;
     let questions = &sides.people.facts.election.as_ref()?.parameters().questions;
-    let area_of = |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
+    let area_of =
+        |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
     let electronic = result(&sides.people).zip(result(&sides.area)).map(|(people, area)| {
         let areas = history.counting().filter_map(|ballot| area_of(&ballot.credential)).collect();
         ChannelTotals::from_ballots(areas, questions, &people, &area)
@@ -141,17 +154,24 @@ pub(super) fn channel_totals(
 /// The decrypted totals of one archive.
 fn result(side: &AuditedArchive) -> Option<ElectionResult> {
     let Some(Totals::Published(rows)) = &side.report.totals else { return None };
-    Some(ElectionResult { result: rows.iter().map(|row| row.iter().map(|number| Count(*number)).collect()).collect() })
+    Some(ElectionResult {
+        result: rows.iter().map(|row| row.iter().map(|number| Count(*number)).collect()).collect(),
+    })
 }
 
-/// The check that a fault of the certificate belongs to: a wrong outcome, or a certificate of something else.
+/// The check that a fault of the certificate belongs to: a wrong outcome, or a certificate of
+/// something else.
 fn concerns(fault: &CertificateFault) -> RecordCheck {
     match fault {
         CertificateFault::Differs(difference) => {
-            let outcome = ["extent", "items", "participation", "roll"].iter().any(|field| difference.path.starts_with(field));
+            let outcome = ["extent", "items", "participation", "roll"]
+                .iter()
+                .any(|field| difference.path.starts_with(field));
             if outcome { RecordCheck::Outcome } else { RecordCheck::Certificate }
         }
-        CertificateFault::NotCounted | CertificateFault::Roll | CertificateFault::Decide(_) => RecordCheck::Outcome,
+        CertificateFault::NotCounted | CertificateFault::Roll | CertificateFault::Decide(_) => {
+            RecordCheck::Outcome
+        }
         CertificateFault::Jws(_) | CertificateFault::Json(_) => RecordCheck::Certificate,
     }
 }

@@ -16,8 +16,14 @@ use crate::record::files::ENVELOPES;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Returns the notes of the record.
-    pub(super) fn envelopes(&mut self, setup: &Setup, history: Option<&History>) -> Vec<EnvelopeNote> {
-        let read = |bytes: &[u8]| parse_lines(bytes, |line| Ok((from_jcs::<Note>(line)?, Digest::of(line))));
+    pub(super) fn envelopes(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+    ) -> Vec<EnvelopeNote> {
+        let read = |bytes: &[u8]| {
+            parse_lines(bytes, |line| Ok((from_jcs::<Note>(line)?, Digest::of(line))))
+        };
         let Some(notes) = self.parse(RecordCheck::Log, ENVELOPES, read) else { return Vec::new() };
         self.findings.examine(RecordCheck::Log, notes.len());
         if let (Some(opening), Some(package), Some(rules), Some(history)) =
@@ -28,7 +34,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let mut last = None;
             for (line, (note, digest)) in (1_u64..).zip(&notes) {
                 let represented = note.proxy.as_ref().map_or(0, |proxy| {
-                    *principals.entry(proxy.agent).and_modify(|count| *count = count.saturating_add(1)).or_insert(1)
+                    *principals
+                        .entry(proxy.agent)
+                        .and_modify(|count| *count = count.saturating_add(1))
+                        .or_insert(1)
                 });
                 let fault = if last.replace(note.index) >= Some(note.index) {
                     Some("not above the entry before")
@@ -59,26 +68,44 @@ fn are_two(names: &[String]) -> bool {
 /// The first fault of a note by itself, in a poll with so many items whose voting ended at `end`.
 fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<&'static str> {
     let found = history.papers.binary_search_by_key(&note.index, |paper| paper.index);
-    let Some(paper) = found.ok().and_then(|at| history.papers.get(at)) else { return Some("the log has no paper there") };
-    let ways = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()].into_iter().filter(|is| *is).count();
+    let Some(paper) = found.ok().and_then(|at| history.papers.get(at)) else {
+        return Some("the log has no paper there");
+    };
+    let ways = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()]
+        .into_iter()
+        .filter(|is| *is)
+        .count();
     let is_authorised = |agent: &Representation| {
         !agent.scans.is_empty()
             && agent.items.is_sorted_by(|one, next| one < next)
             && agent.items.last().is_some_and(|last| *last < items)
     };
     // A box may be sealed at the very end: all that is in it came before.
-    let voting = minute(history.opened.unwrap_or_default())..end.saturating_add(note.ballot_box.is_some().into());
+    let voting = minute(history.opened.unwrap_or_default())
+        ..end.saturating_add(note.ballot_box.is_some().into());
     if ways > 1 || ways == 0 && note.afterwards.is_none() {
         Some("not one way in which it came")
     } else if !note.proxy.iter().chain(&note.guardian).all(is_authorised) {
         Some("an agent without a scan or without items of this poll")
-    } else if note.help.as_ref().is_some_and(|help| help.scans.is_empty() || !are_two(&help.witnesses)) {
+    } else if note
+        .help
+        .as_ref()
+        .is_some_and(|help| help.scans.is_empty() || !are_two(&help.witnesses))
+    {
         Some("help without a scan or without two witnesses")
-    } else if note.ballot_box.as_ref().is_some_and(|name| !is_plain_name(name) || note.afterwards.is_none()) {
+    } else if note
+        .ballot_box
+        .as_ref()
+        .is_some_and(|name| !is_plain_name(name) || note.afterwards.is_none())
+    {
         Some("a box without a name or without its sealing")
     } else if note.afterwards.as_ref().is_some_and(|entry| !are_two(&entry.tellers)) {
         Some("not entered by two tellers")
-    } else if note.afterwards.as_ref().is_some_and(|entry| !voting.contains(&entry.received) || entry.received > paper.time) {
+    } else if note
+        .afterwards
+        .as_ref()
+        .is_some_and(|entry| !voting.contains(&entry.received) || entry.received > paper.time)
+    {
         Some("not received during the voting and before its entry")
     } else {
         None

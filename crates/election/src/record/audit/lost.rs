@@ -19,7 +19,12 @@ use crate::weight::Weight;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Returns what the receipts prove; `None` without the file, or if it has a fault.
-    pub(super) fn check_lost_receipts(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<LostVotes> {
+    pub(super) fn check_lost_receipts(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+        sides: &Sides,
+    ) -> Option<LostVotes> {
         let texts = self.parse(RecordCheck::Log, LOST_RECEIPTS, from_jcs::<Vec<String>>)?;
         let key = setup.opening.as_ref()?.receipt_key().ok()?;
         let history = history?;
@@ -28,24 +33,38 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let mut last_notice = 0;
         let mut voters = HashSet::new();
         for (at, text) in texts.iter().enumerate() {
-            let notice = self.notices.find(&Digest::of(text.as_bytes())).filter(|notice| *notice > last_notice);
-            let receipt = Note::parse(text.as_bytes()).ok().and_then(|note| Receipt::open(&note, &key, phi).ok());
+            let notice = self
+                .notices
+                .find(&Digest::of(text.as_bytes()))
+                .filter(|notice| *notice > last_notice);
+            let receipt = Note::parse(text.as_bytes())
+                .ok()
+                .and_then(|note| Receipt::open(&note, &key, phi).ok());
             let lost = receipt.filter(|receipt| receipt.agrees_with(&history.leaf_hashes).is_err());
-            let (Some(notice), Some(Entry::Ballot { credential, .. })) = (notice, lost.map(|receipt| receipt.leaf.entry)) else {
+            let (Some(notice), Some(Entry::Ballot { credential, .. })) =
+                (notice, lost.map(|receipt| receipt.leaf.entry))
+            else {
                 let reason = "not the receipt of a lost ballot that the log names next".into();
-                self.fail(RecordCheck::Log, LOST_RECEIPTS, JsonFault::Shape { path: format!("[{at}]"), reason });
+                self.fail(
+                    RecordCheck::Log,
+                    LOST_RECEIPTS,
+                    JsonFault::Shape { path: format!("[{at}]"), reason },
+                );
                 return None;
             };
             last_notice = notice;
             voters.insert(credential);
         }
-        for voted in
-            history.counting().map(|ballot| &ballot.credential).chain(history.papers.iter().map(|paper| &paper.credential))
+        for voted in history
+            .counting()
+            .map(|ballot| &ballot.credential)
+            .chain(history.papers.iter().map(|paper| &paper.credential))
         {
             voters.remove(voted);
         }
         let listed = voters.iter().filter_map(|voter| sides.area.facts.credentials.find(voter));
-        let uncounted = Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;
+        let uncounted =
+            Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;
         Some(LostVotes { receipts: texts.len(), uncounted })
     }
 }

@@ -1,8 +1,9 @@
 //! Runs all checks on a record. [`audit`] names them in their order.
 //!
-//! Every check runs, whatever the others found. If its material is missing, it is reported as impossible and the record is not
-//! valid. The long files are read piece by piece: the log, both archives side by side (a ballot is checked once for both), then
-//! the logged ballots, from which both archives are rebuilt and compared. Besides the memory of the archives' audits
+//! Every check runs, whatever the others found. If its material is missing, it is reported as
+//! impossible and the record is not valid. The long files are read piece by piece: the log, both
+//! archives side by side (a ballot is checked once for both), then the logged ballots, from which
+//! both archives are rebuilt and compared. Besides the memory of the archives' audits
 //! ([`crate::audit`]) some 400 bytes a ballot are kept.
 
 mod count;
@@ -56,7 +57,8 @@ pub struct AuditedRecord {
     pub decision: Option<Decision>,
     /// The tallies to sign and decrypt. `None` unless the record has no fault.
     pub decryption: Option<ToDecrypt>,
-    /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and receipts kept elsewhere.
+    /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and
+    /// receipts kept elsewhere.
     pub leaf_hashes: Vec<Digest>,
     /// How far the log has got, to check entries that were added later.
     pub(super) log_stage: Option<LogStage>,
@@ -78,11 +80,15 @@ pub struct AuditedRecord {
 impl AuditedRecord {
     /// The ballot that a receipt is about, by its leaf.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
-        self.ballots.binary_search_by_key(&index, |ballot| ballot.index).ok().and_then(|at| self.ballots.get(at))
+        self.ballots
+            .binary_search_by_key(&index, |ballot| ballot.index)
+            .ok()
+            .and_then(|at| self.ballots.get(at))
     }
 }
 
-/// The tallies that trustees agree on and decrypt, with everything needed for it. All of it was recomputed.
+/// The tallies that trustees agree on and decrypt, with everything needed for it. All of it was
+/// recomputed.
 pub struct ToDecrypt {
     /// The opening.
     pub opening: Opening,
@@ -101,7 +107,10 @@ pub struct ToDecrypt {
 }
 
 /// Audits a record. `progress` is told how many bytes were read, of about [`Record::size`].
-pub fn audit<R: Read + Seek + Send>(record: &Record<R>, progress: &mut dyn FnMut(Progress)) -> AuditedRecord {
+pub fn audit<R: Read + Seek + Send>(
+    record: &Record<R>,
+    progress: &mut dyn FnMut(Progress),
+) -> AuditedRecord {
     let mut work = Work {
         record,
         findings: RecordFindings::default(),
@@ -117,7 +126,8 @@ pub fn audit<R: Read + Seek + Send>(record: &Record<R>, progress: &mut dyn FnMut
     let history = work.log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
 
-    let mut streams = [Side::People, Side::Area].map(|side| MaybeStream(record.stream(side.file())));
+    let mut streams =
+        [Side::People, Side::Area].map(|side| MaybeStream(record.stream(side.file())));
     let before = work.read;
     let [people_stream, area_stream] = &mut streams;
     let [people, area] = audit_pair(people_stream, area_stream, &mut |now| {
@@ -193,11 +203,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Reads the files that are read as a whole.
     fn load(&mut self) {
-        let names: Vec<&str> = self.record.container().names().filter(|name| !files::is_long(name)).collect();
+        let names: Vec<&str> =
+            self.record.container().names().filter(|name| !files::is_long(name)).collect();
         for name in names {
             match self.record.file(name) {
                 Ok(Some(file)) => {
-                    self.read = self.read.saturating_add(u64::try_from(file.bytes.len()).unwrap_or(u64::MAX));
+                    self.read = self
+                        .read
+                        .saturating_add(u64::try_from(file.bytes.len()).unwrap_or(u64::MAX));
                     self.digests.insert(name.to_owned(), file.digest);
                     self.files.insert(name.to_owned(), file.bytes);
                     if let Some(fault) = file.fault {
@@ -205,7 +218,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                     }
                 }
                 Ok(None) => {}
-                Err(error) => self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string())),
+                Err(error) => {
+                    self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string()));
+                }
             }
         }
     }
@@ -213,7 +228,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Reads a long file to its end, and notes its digest and what is wrong with it.
     fn finish(&mut self, name: &str, stream: MaybeStream<'_, R>) {
         let Some(stream) = stream.0 else { return };
-        self.read = self.read.saturating_add(self.record.container().size(name).unwrap_or_default());
+        self.read =
+            self.read.saturating_add(self.record.container().size(name).unwrap_or_default());
         match stream.finish() {
             Ok((digest, fault)) => {
                 self.digests.insert(name.to_owned(), digest);
@@ -221,7 +237,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                     self.fail(RecordCheck::Container, name, fault);
                 }
             }
-            Err(error) => self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string())),
+            Err(error) => {
+                self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string()));
+            }
         }
     }
 
@@ -229,7 +247,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         self.files.get(name).map(Vec::as_slice)
     }
 
-    /// Parses a file; a fault in it is reported under `check`. The caller decides whether the check passed.
+    /// Parses a file; a fault in it is reported under `check`. The caller decides whether the check
+    /// passed.
     fn parse<T, F: Into<RecordFault>>(
         &mut self,
         check: RecordCheck,
@@ -242,17 +261,26 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks the manifest against the files.
     fn manifest(&mut self) {
-        let Some(manifest) = self.parse(RecordCheck::Manifest, MANIFEST, Manifest::parse) else { return };
+        let Some(manifest) = self.parse(RecordCheck::Manifest, MANIFEST, Manifest::parse) else {
+            return;
+        };
         self.findings.examine(RecordCheck::Manifest, manifest.files.len());
         let container = self.record.container();
         for (name, digest) in &manifest.files {
             if !container.lists(name) || name == MANIFEST {
-                self.findings.fail(RecordCheck::Manifest, MANIFEST, ManifestFault::Missing(name.clone()));
+                self.findings.fail(
+                    RecordCheck::Manifest,
+                    MANIFEST,
+                    ManifestFault::Missing(name.clone()),
+                );
             } else if self.digests.get(name) != Some(digest) {
                 self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Digest);
             }
         }
-        for name in container.names().filter(|name| *name != MANIFEST && !manifest.files.contains_key(*name)) {
+        for name in container
+            .names()
+            .filter(|name| *name != MANIFEST && !manifest.files.contains_key(*name))
+        {
             self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Unnamed);
         }
     }
@@ -262,9 +290,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let there = |name: &str| self.record.container().lists(name);
         let strong = self.files.keys().any(|name| files::strong_owner(name).is_some());
         match sides.stage() {
-            _ if history.is_some_and(|history| history.cancelled.is_some()) => RecordStage::Cancelled,
+            _ if history.is_some_and(|history| history.cancelled.is_some()) => {
+                RecordStage::Cancelled
+            }
             // If the log says that the poll was counted, leaving files out does not take it back.
-            _ if history.is_some_and(|history| history.states.iter().any(|(_, state)| *state >= State::Counted)) => {
+            _ if history.is_some_and(|history| {
+                history.states.iter().any(|(_, state)| *state >= State::Counted)
+            }) =>
+            {
                 RecordStage::Counted
             }
             Stage::Result => RecordStage::Counted,
@@ -276,8 +309,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Checks that the files of the stage are all there, and no others. `counted`: the log has the sheet of the paper ballots,
-    /// or must have it.
+    /// Checks that the files of the stage are all there, and no others. `counted`: the log has the
+    /// sheet of the paper ballots, or must have it.
     fn complete(&mut self, stage: RecordStage, counted: bool) {
         let later = [(CLOSING, RecordStage::Signed), (CERTIFICATE, RecordStage::Counted)];
         self.findings.examine(RecordCheck::Files, self.record.container().names().count());
@@ -301,10 +334,15 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// The checks that need everything, and the report.
     fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> AuditedRecord {
         let stage = self.stage(history.as_ref(), &sides);
-        let counted = history.as_ref().is_none_or(|history| history.cancelled.is_none() || history.sheet.is_some());
+        let counted = history
+            .as_ref()
+            .is_none_or(|history| history.cancelled.is_none() || history.sheet.is_some());
         self.complete(stage, counted);
         self.manifest();
-        if let Some(index) = history.as_ref().and_then(|history| history.cancelled.as_ref()).map(|cancelled| cancelled.index)
+        if let Some(index) = history
+            .as_ref()
+            .and_then(|history| history.cancelled.as_ref())
+            .map(|cancelled| cancelled.index)
             && (sides.stage() > Stage::Tallied || self.record.container().lists(CLOSING))
         {
             self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(index));
@@ -316,7 +354,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         self.strong(&sides);
         let strikes = self.strikes(&setup, history.as_ref());
         let envelopes = self.envelopes(&setup, history.as_ref());
-        let outcome = self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
+        let outcome =
+            self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
         let cosigned = self.checkpoint(&setup, history.as_ref());
         let remarks = match (&history, &setup.rules) {
             // The remarks depend on the rule set.
@@ -328,7 +367,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 cosigned: &cosigned,
                 lines: &lines,
                 rules: rules.rules(),
-                items: &setup.package.as_ref().map_or_else(Vec::new, |package| CountedItem::list(package, rules.rules())),
+                items: &setup
+                    .package
+                    .as_ref()
+                    .map_or_else(Vec::new, |package| CountedItem::list(package, rules.rules())),
                 participation,
                 outcome: outcome.as_ref(),
                 strikes: &strikes,
@@ -368,7 +410,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             digests: self.digests,
             cosigned,
         };
-        let decryption = match (report.is_valid(), setup.opening, people.facts.election, statement) {
+        let decryption = match (report.is_valid(), setup.opening, people.facts.election, statement)
+        {
             (true, Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
                 opening,
                 election,
@@ -401,5 +444,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 fn statement(history: Option<&History>, sides: &Sides) -> Option<Statement> {
     let phi = sides.people.facts.election.as_ref()?.phi();
     let sheet = history?.sheet.as_ref()?;
-    Some(Statement::new(phi, sheet, [sides.people.facts.tally_event?, sides.area.facts.tally_event?]))
+    Some(Statement::new(
+        phi,
+        sheet,
+        [sides.people.facts.tally_event?, sides.area.facts.tally_event?],
+    ))
 }

@@ -1,4 +1,5 @@
-//! Rebuilds both archives from opening, log and ballots, and compares them with those in the record.
+//! Rebuilds both archives from opening, log and ballots, and compares them with those in the
+//! record.
 
 use std::collections::HashMap;
 use std::io::{Read, Seek};
@@ -30,9 +31,16 @@ type Rebuilder<'r, R> = Writer<Compare<'r, R>>;
 
 impl<'r, R: Read + Seek + Send> Work<'r, R> {
     /// Reads every logged ballot once and writes both archives.
-    pub(super) fn rebuild(&mut self, history: Option<&History>, sides: &Sides, progress: &mut dyn FnMut(Progress)) {
+    pub(super) fn rebuild(
+        &mut self,
+        history: Option<&History>,
+        sides: &Sides,
+        progress: &mut dyn FnMut(Progress),
+    ) {
         let stream = MaybeStream(self.record.stream(CAST));
-        let Some(history) = history.filter(|_| stream.0.is_some()) else { return self.finish(CAST, stream) };
+        let Some(history) = history.filter(|_| stream.0.is_some()) else {
+            return self.finish(CAST, stream);
+        };
         self.findings.examine(RecordCheck::Cast, history.ballots.len());
         let mut rebuilt = match begin(self.record, history, sides).transpose() {
             Ok(begun) => begun,
@@ -48,11 +56,19 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             let chunk = read_chunk(&mut lines, &mut cast);
             let Some(last) = chunk.last() else { break };
             let ballots = u64::try_from(last.0.saturating_add(1)).unwrap_or(u64::MAX);
-            read = read.saturating_add(chunk.iter().map(|(_, bytes)| bytes.len()).sum::<usize>().try_into().unwrap_or(u64::MAX));
+            read = read.saturating_add(
+                chunk
+                    .iter()
+                    .map(|(_, bytes)| bytes.len())
+                    .sum::<usize>()
+                    .try_into()
+                    .unwrap_or(u64::MAX),
+            );
             let counting = cast.look(sides, &chunk);
             if let Some([people, area]) = &mut rebuilt {
-                let write =
-                    |writer: &mut Rebuilder<'r, R>| counting.iter().try_for_each(|ballot| writer.ballot(ballot).map(drop));
+                let write = |writer: &mut Rebuilder<'r, R>| {
+                    counting.iter().try_for_each(|ballot| writer.ballot(ballot).map(drop))
+                };
                 let (first, second) = rayon::join(|| write(people), || write(area));
                 if let Err(error) = first.and(second) {
                     self.not_rebuilt(PEOPLE, &error);
@@ -77,14 +93,21 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         self.fail(RecordCheck::Rebuilt, file, RecordFault::NotRebuilt(error.to_string()));
     }
 
-    /// For a poll that was cancelled before its close: the archives hold the ballots so far and no tally.
+    /// For a poll that was cancelled before its close: the archives hold the ballots so far and no
+    /// tally.
     fn end_cancelled(&mut self, writers: [Rebuilder<'r, R>; 2], sides: &Sides) {
         for (writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
             match writer.into_inner().whole_difference() {
-                Ok(Some(offset)) => self.fail(RecordCheck::Rebuilt, side.file(), RecordFault::Rebuilt(offset)),
+                Ok(Some(offset)) => {
+                    self.fail(RecordCheck::Rebuilt, side.file(), RecordFault::Rebuilt(offset));
+                }
                 Ok(None) => {}
-                Err(error) => self.fail(RecordCheck::Rebuilt, side.file(), RecordFault::Read(error.to_string())),
+                Err(error) => self.fail(
+                    RecordCheck::Rebuilt,
+                    side.file(),
+                    RecordFault::Read(error.to_string()),
+                ),
             }
         }
     }
@@ -95,7 +118,8 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             let file = side.file();
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
             let (voters, weight) = audited.report.counted;
-            let rows: Vec<_> = audited.facts.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
+            let rows: Vec<_> =
+                audited.facts.tally.iter().map(|row| EncodedCiphertext::of_all(row)).collect();
             let written = writer.end_ballots().and_then(|_| {
                 let tally = to_canonical(&rows)?;
                 writer.encrypted_tally(&tally, voters, Count(weight))
@@ -113,7 +137,8 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
     }
 }
 
-/// Begins both archives with the time of the log and the setups in the record. `None` if the voting never ended.
+/// Begins both archives with the time of the log and the setups in the record. `None` if the voting
+/// never ended.
 fn begin<'r, R: Read + Seek>(
     record: &'r Record<R>,
     history: &History,
@@ -122,8 +147,11 @@ fn begin<'r, R: Read + Seek>(
     let time = history.timestamp()?;
     let shared = &sides.people.facts.setup;
     let create = |side: Side, audited: &AuditedArchive| {
-        let setup =
-            SetupFiles { election: &shared.election, trustees: &shared.trustees, credentials: &audited.facts.setup.credentials };
+        let setup = SetupFiles {
+            election: &shared.election,
+            trustees: &shared.trustees,
+            credentials: &audited.facts.setup.credentials,
+        };
         Writer::create(Compare::new(MaybeStream(record.stream(side.file()))), time, setup)
     };
     let people = create(Side::People, &sides.people);
@@ -156,8 +184,10 @@ impl Cast<'_> {
             election.is_none_or(|election| {
                 let uuid = &election.parameters().uuid;
                 let phi = election.phi();
-                let begin =
-                    format!(r#"{{"election_uuid":"{uuid}","election_hash":"{phi}","credential":"{}","#, ballot.credential);
+                let begin = format!(
+                    r#"{{"election_uuid":"{uuid}","election_hash":"{phi}","credential":"{}","#,
+                    ballot.credential
+                );
                 bytes.starts_with(begin.as_bytes())
             })
         };
@@ -185,7 +215,9 @@ impl Cast<'_> {
             _ => {
                 let expected = self.history.ballots.get(self.next).map(|ballot| ballot.index);
                 let line = u64::try_from(line).unwrap_or(u64::MAX);
-                self.faults.push(expected.map_or(RecordFault::BallotExtra(line), RecordFault::BallotOther));
+                self.faults.push(
+                    expected.map_or(RecordFault::BallotExtra(line), RecordFault::BallotOther),
+                );
                 None
             }
         }
@@ -198,8 +230,12 @@ impl Cast<'_> {
     }
 }
 
-/// The next ballots with their positions in the log. Ballots that the log does not have are reported and left out.
-fn read_chunk<R: Read + Seek>(lines: &mut Lines<'_, R>, cast: &mut Cast<'_>) -> Vec<(usize, Vec<u8>)> {
+/// The next ballots with their positions in the log. Ballots that the log does not have are
+/// reported and left out.
+fn read_chunk<R: Read + Seek>(
+    lines: &mut Lines<'_, R>,
+    cast: &mut Cast<'_>,
+) -> Vec<(usize, Vec<u8>)> {
     let mut found = Vec::new();
     // More wrong lines would tell nothing new.
     while found.is_empty() && cast.faults.len() < MAX_WRONG {
@@ -213,7 +249,9 @@ fn read_chunk<R: Read + Seek>(lines: &mut Lines<'_, R>, cast: &mut Cast<'_>) -> 
                     chunk.push(line);
                 }
                 Some(Err(_)) => {
-                    cast.faults.push(RecordFault::Line(u64::try_from(cast.next.saturating_add(1)).unwrap_or(u64::MAX)));
+                    cast.faults.push(RecordFault::Line(
+                        u64::try_from(cast.next.saturating_add(1)).unwrap_or(u64::MAX),
+                    ));
                     ended = true;
                     break;
                 }

@@ -23,8 +23,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Reads the four files; each by itself.
     pub(super) fn setup(&mut self) -> Setup {
         let rules = self.files.get(RULES).and_then(|bytes| {
-            let faults =
-                |faults: Vec<_>| faults.into_iter().for_each(|fault| self.findings.fail(RecordCheck::Rules, RULES, fault));
+            let faults = |faults: Vec<_>| {
+                faults
+                    .into_iter()
+                    .for_each(|fault| self.findings.fail(RecordCheck::Rules, RULES, fault));
+            };
             RuleSet::parse(bytes).map_err(faults).ok()
         });
         let roll: Option<MaskedRoll> = self.parse(RecordCheck::Roll, ROLL, from_jcs::<MaskedRoll>);
@@ -53,10 +56,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 self.fail(RecordCheck::Package, PACKAGE, fault);
             }
             let households = setup.roll.as_ref().map(MaskedRoll::households);
-            if let Some(Err(fault)) = households.map(|households| package.check_households(rules, households)) {
+            if let Some(Err(fault)) =
+                households.map(|households| package.check_households(rules, households))
+            {
                 self.fail(RecordCheck::Package, PACKAGE, fault);
             }
-            if let Err(fault) = opening.check_extension(rules.rules().extension.value, package.has_election()) {
+            if let Err(fault) =
+                opening.check_extension(rules.rules().extension.value, package.has_election())
+            {
                 self.fail(RecordCheck::Opening, OPENING, fault);
             }
         }
@@ -67,8 +74,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         // A missing file is reported by the check of files.
         let digest = |file: &str, opened: Digest| self.digests.get(file).copied().unwrap_or(opened);
         let listed = || area.credentials.entries().iter().map(|entry| entry.weight).collect();
-        let areas: Vec<u64> =
-            setup.roll.as_ref().map_or_else(listed, |roll| roll.voters.iter().map(|voter| voter.area).collect());
+        let areas: Vec<u64> = setup
+            .roll
+            .as_ref()
+            .map_or_else(listed, |roll| roll.voters.iter().map(|voter| voter.area).collect());
         let materials = Materials {
             election,
             trustees: Digest::of(&people.setup.trustees),
@@ -83,10 +92,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let (check, file) = match fault {
                 OpeningFault::Digest(Named::Rules) => (RecordCheck::Rules, RULES),
                 OpeningFault::Digest(Named::Package) => (RecordCheck::Package, PACKAGE),
-                OpeningFault::Digest(Named::MaskedRoll) | OpeningFault::Voters { .. } | OpeningFault::Areas => {
-                    (RecordCheck::Roll, ROLL)
+                OpeningFault::Digest(Named::MaskedRoll)
+                | OpeningFault::Voters { .. }
+                | OpeningFault::Areas => (RecordCheck::Roll, ROLL),
+                OpeningFault::Digest(Named::People | Named::Trustees) => {
+                    (RecordCheck::Opening, PEOPLE)
                 }
-                OpeningFault::Digest(Named::People | Named::Trustees) => (RecordCheck::Opening, PEOPLE),
                 OpeningFault::Digest(Named::Area) => (RecordCheck::Opening, AREA),
                 _ => (RecordCheck::Opening, OPENING),
             };
@@ -97,7 +108,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if total > dlog::MAX {
             self.fail(RecordCheck::Opening, AREA, RecordFault::Uncountable(total));
         }
-        for fault in [opening.log_key().err(), opening.cosigner_keys().err()].into_iter().flatten() {
+        for fault in [opening.log_key().err(), opening.cosigner_keys().err()].into_iter().flatten()
+        {
             self.fail(RecordCheck::Opening, OPENING, fault);
         }
     }
@@ -107,7 +119,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         self.findings.examine(RecordCheck::Threshold, trustees.groups().len());
         for (item, group) in (1..).zip(trustees.groups()) {
             let Group::Pedersen { size, threshold, .. } = *group else { continue };
-            let shape = u32::try_from(threshold).map_err(|_| ShapeFault::TooMany).and_then(|needed| Shape::new(size, needed));
+            let shape = u32::try_from(threshold)
+                .map_err(|_| ShapeFault::TooMany)
+                .and_then(|needed| Shape::new(size, needed));
             if let Err(fault) = shape {
                 self.fail(RecordCheck::Threshold, file, RecordFault::Threshold { item, fault });
             }
@@ -115,16 +129,23 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let keys: Vec<_> = trustees.owners().iter().map(|owner| owner.key).collect();
         for (at, key) in keys.iter().enumerate().filter(|(_, key)| key.is_some()) {
             if let Some(first) = keys.iter().take(at).position(|other| other == key) {
-                let fault = RecordFault::RepeatedKey { first: first.saturating_add(1), second: at.saturating_add(1) };
+                let fault = RecordFault::RepeatedKey {
+                    first: first.saturating_add(1),
+                    second: at.saturating_add(1),
+                };
                 self.fail(RecordCheck::Threshold, file, fault);
             }
         }
     }
 
-    /// Checks the masked roll by itself, by the rule set and by the extent. Only the published roll can show that no unit is missing.
+    /// Checks the masked roll by itself, by the rule set and by the extent. Only the published roll
+    /// can show that no unit is missing.
     fn roll(&mut self, roll: &MaskedRoll, setup: &Setup) {
         self.findings.examine(RecordCheck::Roll, roll.voters.len());
-        let counting = setup.rules.as_ref().map(|rules| Counting { parking_as_area: rules.rules().parking_as_area.value });
+        let counting = setup
+            .rules
+            .as_ref()
+            .map(|rules| Counting { parking_as_area: rules.rules().parking_as_area.value });
         let mut addresses = HashSet::new();
         let mut sum = Some(Weight::ZERO);
         let mut listed = Some(Weight::ZERO);
@@ -136,22 +157,32 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             if area != voter.area || number != Some(at.saturating_add(1)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollVoter(at));
             }
-            // A voter without a unit that counts would add a person without area: people are half of every majority (民法典 278).
-            let by_rule = |unit: &MaskedUnit| counting.is_none_or(|counting| counting.counts(unit.purpose) == unit.counts);
-            let entitled = voter.units.iter().any(|unit| unit.counts) && voter.units.iter().all(|unit| unit.area > 0);
+            // A voter without a unit that counts would add a person without area: people are half
+            // of every majority (民法典 278).
+            let by_rule = |unit: &MaskedUnit| {
+                counting.is_none_or(|counting| counting.counts(unit.purpose) == unit.counts)
+            };
+            let entitled = voter.units.iter().any(|unit| unit.counts)
+                && voter.units.iter().all(|unit| unit.area > 0);
             if !entitled || !voter.units.iter().all(by_rule) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollEntitled(at));
             }
             if !voter.units.iter().all(|unit| addresses.insert(&unit.address)) {
                 self.fail(RecordCheck::Roll, ROLL, RecordFault::RollUnitTwice(at));
             }
-            let is_outside = |unit: &MaskedUnit| setup.package.as_ref().is_some_and(|package| !package.covers(&unit.address));
+            let is_outside = |unit: &MaskedUnit| {
+                setup.package.as_ref().is_some_and(|package| !package.covers(&unit.address))
+            };
             if let Some(unit) = voter.units.iter().position(is_outside) {
-                let fault = AgendaFault::at(format!("voters[{at}].units[{unit}]"), AgendaProblem::OutsideExtent);
+                let fault = AgendaFault::at(
+                    format!("voters[{at}].units[{unit}]"),
+                    AgendaProblem::OutsideExtent,
+                );
                 self.fail(RecordCheck::Roll, ROLL, fault);
             }
             let all = |parking: bool| {
-                let units = voter.units.iter().filter(|unit| parking || unit.purpose != UnitUse::Parking);
+                let units =
+                    voter.units.iter().filter(|unit| parking || unit.purpose != UnitUse::Parking);
                 let area = units.map(|unit| unit.area).fold(0, u64::saturating_add);
                 Weight { people: u64::from(area > 0), area }
             };
@@ -160,13 +191,20 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             homes = homes.and_then(|sum| sum.plus(all(false)));
         }
         let totals = roll.totals;
-        let frozen = if totals.parking_counts { totals.with_parking } else { totals.without_parking };
-        let by_rule = setup.rules.as_ref().is_none_or(|rules| rules.rules().parking_as_area.value == totals.parking_counts);
-        // Where parking does not count, those who own nothing else are in no list: the total with it may only be greater.
+        let frozen =
+            if totals.parking_counts { totals.with_parking } else { totals.without_parking };
+        let by_rule = setup
+            .rules
+            .as_ref()
+            .is_none_or(|rules| rules.rules().parking_as_area.value == totals.parking_counts);
+        // Where parking does not count, those who own nothing else are in no list: the total with
+        // it may only be greater.
         let beside = if totals.parking_counts {
             homes == Some(totals.without_parking)
         } else {
-            listed.is_some_and(|l| l.people <= totals.with_parking.people && l.area <= totals.with_parking.area)
+            listed.is_some_and(|l| {
+                l.people <= totals.with_parking.people && l.area <= totals.with_parking.area
+            })
         };
         if sum != Some(frozen) || !by_rule || !beside {
             self.fail(RecordCheck::Roll, ROLL, RecordFault::RollTotals);

@@ -6,7 +6,8 @@ use crate::record::reader::Stream;
 
 /// The most bytes of a leaf: the reason of a decision is the longest thing in one.
 pub(in crate::record) const MAX_LEAF: u64 = 1 << 16;
-/// The fewest: index, nonce, time and type alone have more. Millions of shorter lines would only fill the memory.
+/// The fewest: index, nonce, time and type alone have more. Millions of shorter lines would only
+/// fill the memory.
 pub(in crate::record) const MIN_LEAF: usize = 64;
 
 /// A file that may be missing. It then reads as empty; another check reports that it is missing.
@@ -33,10 +34,14 @@ impl<'r, R: Read + Seek> Lines<'r, R> {
         Self { input: BufReader::new(stream), limit }
     }
 
-    /// The next line without its line feed. If the input fails, this returns the end; finishing the stream reports the failure.
+    /// The next line without its line feed. If the input fails, this returns the end; finishing the
+    /// stream reports the failure.
     pub(in crate::record) fn next(&mut self) -> Option<Result<Vec<u8>, BadLine>> {
         let mut line = Vec::new();
-        let count = (&mut self.input).take(self.limit.saturating_add(1)).read_until(b'\n', &mut line).unwrap_or_default();
+        let count = (&mut self.input)
+            .take(self.limit.saturating_add(1))
+            .read_until(b'\n', &mut line)
+            .unwrap_or_default();
         if count == 0 {
             return None;
         }

@@ -39,12 +39,20 @@ impl Notices {
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Returns the strikes of the record.
     pub(super) fn strikes(&mut self, setup: &Setup, history: Option<&History>) -> Vec<Strike> {
-        let Some(strikes) = self.parse(RecordCheck::Log, STRIKES, strike::parse) else { return Vec::new() };
+        let Some(strikes) = self.parse(RecordCheck::Log, STRIKES, strike::parse) else {
+            return Vec::new();
+        };
         self.findings.examine(RecordCheck::Log, strikes.len());
-        let (Some(opening), Some(package), Some(history)) = (&setup.opening, &setup.package, history) else { return strikes };
+        let (Some(opening), Some(package), Some(history)) =
+            (&setup.opening, &setup.package, history)
+        else {
+            return strikes;
+        };
         let whole = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
         let until = history.sheet.as_ref().map_or(whole, |sheet| sheet.size);
-        for fault in faults(&strikes, &opening.uuid, package, |digest| self.notices.find(digest).is_some_and(|at| at < until)) {
+        for fault in faults(&strikes, &opening.uuid, package, |digest| {
+            self.notices.find(digest).is_some_and(|at| at < until)
+        }) {
             self.fail(RecordCheck::Log, STRIKES, fault);
         }
         strikes
@@ -52,7 +60,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 }
 
 /// Returns the first fault of each strike. `logged`: whether the log has its digest in time.
-fn faults(strikes: &[Strike], uuid: &str, package: &Agenda, logged: impl Fn(&Digest) -> bool) -> Vec<JsonFault> {
+fn faults(
+    strikes: &[Strike],
+    uuid: &str,
+    package: &Agenda,
+    logged: impl Fn(&Digest) -> bool,
+) -> Vec<JsonFault> {
     let shape = |path: String, reason: &str| JsonFault::Shape { path, reason: reason.into() };
     if strikes.is_empty() {
         return vec![shape(".".into(), "nobody was struck off")];
@@ -60,7 +73,9 @@ fn faults(strikes: &[Strike], uuid: &str, package: &Agenda, logged: impl Fn(&Dig
     let wrong = |(at, strike): (usize, &Strike)| {
         let line = at.saturating_add(1);
         let label = match package.items.get(strike.item) {
-            Some(AgendaItem::Committee(election)) => election.labels().into_iter().nth(strike.candidate),
+            Some(AgendaItem::Committee(election)) => {
+                election.labels().into_iter().nth(strike.candidate)
+            }
             _ => None,
         };
         let place = (strike.item, strike.candidate);
@@ -71,7 +86,10 @@ fn faults(strikes: &[Strike], uuid: &str, package: &Agenda, logged: impl Fn(&Dig
         } else if strikes.iter().take(at).any(|other| (other.item, other.candidate) == place) {
             Some(shape(format!("line {line}.candidate"), "struck off before"))
         } else if !strike.digest().is_ok_and(|digest| logged(&digest)) {
-            Some(shape(format!("line {line}"), "not in the log before the sheet of the paper ballots"))
+            Some(shape(
+                format!("line {line}"),
+                "not in the log before the sheet of the paper ballots",
+            ))
         } else {
             None
         }

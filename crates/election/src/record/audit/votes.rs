@@ -1,4 +1,5 @@
-//! Checks the log, and what follows from it for the two archives, the paper sheet and participation.
+//! Checks the log, and what follows from it for the two archives, the paper sheet and
+//! participation.
 
 use std::collections::HashSet;
 use std::io::{Read, Seek};
@@ -99,11 +100,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks the signed head of the log; returns the cosigners who signed it too.
     pub(super) fn checkpoint(&mut self, setup: &Setup, history: Option<&History>) -> Vec<String> {
-        let (Some(bytes), Some(opening), Some(history)) = (self.file(CHECKPOINT), &setup.opening, history) else {
+        let (Some(bytes), Some(opening), Some(history)) =
+            (self.file(CHECKPOINT), &setup.opening, history)
+        else {
             return Vec::new();
         };
-        let (Ok(key), Ok(cosigners)) = (opening.log_key(), opening.cosigner_keys()) else { return Vec::new() };
-        let opened = Note::parse(bytes).map_err(Into::into).and_then(|note| Checkpoint::open(&note, &key, &cosigners));
+        let (Ok(key), Ok(cosigners)) = (opening.log_key(), opening.cosigner_keys()) else {
+            return Vec::new();
+        };
+        let opened = Note::parse(bytes)
+            .map_err(Into::into)
+            .and_then(|note| Checkpoint::open(&note, &key, &cosigners));
         self.findings.examine(RecordCheck::Checkpoint, 1);
         let (checkpoint, signed) = match opened {
             Ok(opened) => opened,
@@ -117,7 +124,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if let Err(fault) = checkpoint.agrees_with(&history.leaf_hashes) {
             self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
         } else if size < length {
-            self.fail(RecordCheck::Checkpoint, CHECKPOINT, RecordFault::CheckpointBehind { size, length });
+            self.fail(
+                RecordCheck::Checkpoint,
+                CHECKPOINT,
+                RecordFault::CheckpointBehind { size, length },
+            );
         }
         signed.iter().map(|signed| signed.key.name().to_owned()).collect()
     }
@@ -129,13 +140,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if people.facts.election.is_none() || area.facts.election.is_none() {
             return;
         }
-        let points = |entries: &[Credential]| entries.iter().map(|entry| entry.point).collect::<Vec<_>>();
+        let points =
+            |entries: &[Credential]| entries.iter().map(|entry| entry.point).collect::<Vec<_>>();
         let first = &people.facts;
         let second = &area.facts;
         let same = [
             (first.setup.election == second.setup.election, "election"),
             (first.setup.trustees == second.setup.trustees, "trustees"),
-            (points(first.credentials.entries()) == points(second.credentials.entries()), "credentials"),
+            (
+                points(first.credentials.entries()) == points(second.credentials.entries()),
+                "credentials",
+            ),
             (people.report.timestamp == area.report.timestamp, "time"),
             (people.report.stage == area.report.stage, "stage"),
         ];
@@ -144,22 +159,28 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.fail(RecordCheck::Pair, AREA, RecordFault::PairDiffers(what));
         }
         let longest = first.ballots.len().max(second.ballots.len());
-        if let Some(at) = (0..longest).find(|at| first.ballots.get(*at) != second.ballots.get(*at)) {
+        if let Some(at) = (0..longest).find(|at| first.ballots.get(*at) != second.ballots.get(*at))
+        {
             let number = u64::try_from(at).unwrap_or(u64::MAX).saturating_add(1);
             self.fail(RecordCheck::Pair, AREA, RecordFault::PairBallot(number));
         }
     }
 
     /// Checks the sheet of the paper ballots.
-    pub(super) fn paper(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<Sheet> {
+    pub(super) fn paper(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+        sides: &Sides,
+    ) -> Option<Sheet> {
         let key = setup.opening.as_ref()?.keys.paper;
         let sheet = self.parse(RecordCheck::Paper, PAPER, |bytes| Sheet::open(bytes, &key))?;
         let history = history?;
         let election = sides.people.facts.election.as_ref()?;
         let bytes = self.file(PAPER)?;
         let credentials = &sides.area.facts.credentials;
-        // A voter who is not listed, or has a ballot that counts, is reported by another check; the sheet is compared with the
-        // rest.
+        // A voter who is not listed, or has a ballot that counts, is reported by another check; the
+        // sheet is compared with the rest.
         let areas: Vec<u64> = match paper_voters(history, credentials) {
             Ok(voters) => voters.into_iter().map(|(_, weight)| weight.area).collect(),
             Err(fault) => {
@@ -168,14 +189,18 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
         };
         let mut faults: Vec<RecordFault> =
-            paper::check::faults(&sheet, bytes, election, history, &areas).into_iter().map(Into::into).collect();
+            paper::check::faults(&sheet, bytes, election, history, &areas)
+                .into_iter()
+                .map(Into::into)
+                .collect();
         self.findings.examine(RecordCheck::Paper, areas.len());
         faults.extend(counted_on_paper(history, sides).map(RecordFault::CountedOnPaper));
         faults.into_iter().for_each(|fault| self.fail(RecordCheck::Paper, PAPER, fault));
         Some(sheet)
     }
 
-    /// Checks `ballots.jsonl` and `turnout.json`; returns the lines and the recomputed participation.
+    /// Checks `ballots.jsonl` and `turnout.json`; returns the lines and the recomputed
+    /// participation.
     pub(super) fn channels(
         &mut self,
         setup: &Setup,
@@ -184,14 +209,16 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     ) -> (Vec<Line>, Option<Participation>) {
         let lines = self.parse(RecordCheck::Annex, CHANNELS, channels::line::parse);
         let stated = self.parse(RecordCheck::Turnout, TURNOUT, Participation::parse);
-        let (Some(lines), Some(history), Some(rules)) = (lines, history, setup.rules.as_ref()) else {
+        let (Some(lines), Some(history), Some(rules)) = (lines, history, setup.rules.as_ref())
+        else {
             return (Vec::new(), None);
         };
         self.findings.examine(RecordCheck::Annex, lines.len());
         for fault in channels::check::faults(&lines, history, &rules.rules().identity_level.value) {
             self.fail(RecordCheck::Annex, CHANNELS, fault);
         }
-        let participation = match Participation::of(history, &lines, &sides.area.facts.credentials) {
+        let participation = match Participation::of(history, &lines, &sides.area.facts.credentials)
+        {
             Ok(participation) => {
                 if let Some(stated) = stated {
                     self.findings.examine(RecordCheck::Turnout, 1);
@@ -212,12 +239,18 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
 /// Whether a leaf says that these entries were lost.
 fn says(leaf: &[u8], loss: &Loss) -> bool {
-    let entry = Leaf::parse(leaf).ok().filter(|leaf| leaf.index == loss.index).map(|leaf| leaf.entry);
+    let entry =
+        Leaf::parse(leaf).ok().filter(|leaf| leaf.index == loss.index).map(|leaf| leaf.entry);
     loss.is_possible() && entry == Some(Entry::Notice { sha256: loss.digest() })
 }
 
 /// Voters on paper whose ballot is nevertheless in one of the archives, as leaves.
 fn counted_on_paper(history: &History, sides: &Sides) -> impl Iterator<Item = u64> {
-    let voted: HashSet<Encoding> = sides.each().iter().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
-    history.papers.iter().filter(move |paper| voted.contains(&paper.credential)).map(|paper| paper.index)
+    let voted: HashSet<Encoding> =
+        sides.each().iter().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
+    history
+        .papers
+        .iter()
+        .filter(move |paper| voted.contains(&paper.credential))
+        .map(|paper| paper.index)
 }

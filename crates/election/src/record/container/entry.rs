@@ -23,8 +23,12 @@ impl<'c, R> Window<'c, R> {
 
 impl<R: Read + Seek> Read for Window<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let left = usize::try_from(self.end.saturating_sub(self.at)).unwrap_or(usize::MAX).min(buffer.len());
-        let Some(buffer) = buffer.get_mut(..left).filter(|buffer| !buffer.is_empty()) else { return Ok(0) };
+        let left = usize::try_from(self.end.saturating_sub(self.at))
+            .unwrap_or(usize::MAX)
+            .min(buffer.len());
+        let Some(buffer) = buffer.get_mut(..left).filter(|buffer| !buffer.is_empty()) else {
+            return Ok(0);
+        };
         let mut input = self.input.lock().unwrap_or_else(PoisonError::into_inner);
         input.seek(SeekFrom::Start(self.at))?;
         let count = input.read(buffer)?;
@@ -41,8 +45,8 @@ enum Packed<'c, R> {
     Deflated(DeflateDecoder<BufReader<Window<'c, R>>>),
 }
 
-/// A file of the container being read. It never returns more bytes than its header says. Its faults are complete at its end
-/// ([`Self::fault`]); an error of the input itself is an [`io::Error`].
+/// A file of the container being read. It never returns more bytes than its header says. Its faults
+/// are complete at its end ([`Self::fault`]); an error of the input itself is an [`io::Error`].
 pub struct EntryReader<'c, R> {
     packed: Packed<'c, R>,
     packed_size: u64,
@@ -57,8 +61,20 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
     pub(super) fn new(window: Window<'c, R>, deflated: bool, size: u64, crc: u32) -> Self {
         let packed_size = window.end.saturating_sub(window.at);
         let buffered = BufReader::with_capacity(BUFFER, window);
-        let packed = if deflated { Packed::Deflated(DeflateDecoder::new(buffered)) } else { Packed::Stored(buffered) };
-        Self { packed, packed_size, left: size, crc: Crc::new(), expected: crc, fault: None, ended: false }
+        let packed = if deflated {
+            Packed::Deflated(DeflateDecoder::new(buffered))
+        } else {
+            Packed::Stored(buffered)
+        };
+        Self {
+            packed,
+            packed_size,
+            left: size,
+            crc: Crc::new(),
+            expected: crc,
+            fault: None,
+            ended: false,
+        }
     }
 
     /// The fault found, if any; complete once the file was read to its end.
@@ -73,7 +89,12 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
             Packed::Deflated(input) => input.read(buffer),
         };
         match outcome {
-            Err(error) if matches!(error.kind(), io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData) => {
+            Err(error)
+                if matches!(
+                    error.kind(),
+                    io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData
+                ) =>
+            {
                 self.fault = Some(EntryFault::Packed);
                 Ok(0)
             }

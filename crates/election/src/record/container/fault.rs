@@ -62,7 +62,8 @@ pub enum ContainerFault {
 /// A fault of an entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum EntryFault {
-    /// A name that would lead out of the folder or is not a file name: `..`, absolute, a drive, `\`, control characters.
+    /// A name that would lead out of the folder or is not a file name: `..`, absolute, a drive,
+    /// `\`, control characters.
     #[error("the name is a path trick")]
     Path,
     /// Two entries have the same name, perhaps in another case.

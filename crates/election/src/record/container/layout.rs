@@ -85,7 +85,10 @@ impl Common {
         let size = bytes.u32()?;
         let name_length = bytes.u16()?;
         let extra = bytes.u16()?;
-        Some((Self { needed, flags, method, stamp, crc, packed, size, name: Vec::new(), extra }, name_length))
+        Some((
+            Self { needed, flags, method, stamp, crc, packed, size, name: Vec::new(), extra },
+            name_length,
+        ))
     }
 
     fn write(&self, out: &mut Vec<u8>) {
@@ -118,7 +121,10 @@ impl Common {
     /// Where the data behind a local header at `offset` begins.
     pub(super) fn data_offset(&self, offset: u64) -> u64 {
         let name = u64::try_from(self.name.len()).unwrap_or(u64::MAX);
-        offset.saturating_add(LOCAL_LENGTH).saturating_add(name).saturating_add(u64::from(self.extra))
+        offset
+            .saturating_add(LOCAL_LENGTH)
+            .saturating_add(name)
+            .saturating_add(u64::from(self.extra))
     }
 }
 
@@ -142,7 +148,8 @@ impl Central {
         Some(Self { common, comment, disk, attributes, offset })
     }
 
-    /// An entry as [`super::Writer`] writes it: made on Unix, a regular file that everybody may read.
+    /// An entry as [`super::Writer`] writes it: made on Unix, a regular file that everybody may
+    /// read.
     pub(super) fn write(common: &Common, offset: u32) -> Vec<u8> {
         let mut out = CENTRAL_SIGNATURE.to_le_bytes().to_vec();
         out.extend_from_slice(&(0x0300 | NEEDED).to_le_bytes());

@@ -1,19 +1,24 @@
-//! The container `record.zip`: a plain zip (PKWARE APPNOTE 6.3) in which every byte belongs to a file.
+//! The container `record.zip`: a plain zip (PKWARE APPNOTE 6.3) in which every byte belongs to a
+//! file.
 //!
-//! Why a zip: everybody can open one. Why our own reader of its structure: programs disagree on the contents of a crafted zip
-//! (two entries of one name, a header that contradicts the directory, bytes that no entry claims), and a record that shows one
-//! thing to the auditor and another to the court is worse than none. A general library picks one of the readings; here each is
-//! refused. Only the compression itself comes from a library.
+//! Why a zip: everybody can open one. Why our own reader of its structure: programs disagree on the
+//! contents of a crafted zip (two entries of one name, a header that contradicts the directory,
+//! bytes that no entry claims), and a record that shows one thing to the auditor and another to the
+//! court is worse than none. A general library picks one of the readings; here each is refused.
+//! Only the compression itself comes from a library.
 //!
-//! Demanded: one disk, no comments, no extra fields, no encryption, no zip64, no data descriptors; method 0 (stored) or 8
-//! (deflate); entries from the first byte on without a gap, then the directory, then its end record, then nothing; each local
-//! header says exactly what the directory says; no two entries of one name, also not by another case. Free: the order of the
-//! entries, times, and attributes other than those of links and folders, because any program may pack a record again; what is
-//! in it is fixed by the manifest. [`Writer`] always writes the same bytes for the same files.
+//! Demanded: one disk, no comments, no extra fields, no encryption, no zip64, no data descriptors;
+//! method 0 (stored) or 8 (deflate); entries from the first byte on without a gap, then the
+//! directory, then its end record, then nothing; each local header says exactly what the directory
+//! says; no two entries of one name, also not by another case. Free: the order of the entries,
+//! times, and attributes other than those of links and folders, because any program may pack a
+//! record again; what is in it is fixed by the manifest. [`Writer`] always writes the same bytes
+//! for the same files.
 //!
-//! Limits: [`MAX_ENTRIES`] entries; a file holds at most its [`Limit`] and at most [`RATIO`] times the bytes it takes in the
-//! container (plus [`RATIO_FREE`]); all files together at most [`MAX_TOTAL`]. Unpacking stops at the length in the header, and
-//! a longer file is refused, so a small container cannot unpack to more.
+//! Limits: [`MAX_ENTRIES`] entries; a file holds at most its [`Limit`] and at most [`RATIO`] times
+//! the bytes it takes in the container (plus [`RATIO_FREE`]); all files together at most
+//! [`MAX_TOTAL`]. Unpacking stops at the length in the header, and a longer file is refused, so a
+//! small container cannot unpack to more.
 
 mod entry;
 mod fault;

@@ -6,7 +6,9 @@ use std::sync::{Mutex, PoisonError};
 
 use super::entry::{EntryReader, Window};
 use super::fault::{ContainerFault, EntryFault, HeaderField};
-use super::layout::{Bytes, Central, Common, DEFLATED, END_LENGTH, End, LOCAL_LENGTH, NEEDED, STORED};
+use super::layout::{
+    Bytes, Central, Common, DEFLATED, END_LENGTH, End, LOCAL_LENGTH, NEEDED, STORED,
+};
 use super::{Limit, MAX_ENTRIES, MAX_TOTAL, RATIO, RATIO_FREE};
 
 /// Why the input is not a container at all.
@@ -38,23 +40,29 @@ struct Entry {
     deflated: bool,
 }
 
-/// The longest directory that is read: [`MAX_ENTRIES`] with names of more than a hundred characters.
+/// The longest directory that is read: [`MAX_ENTRIES`] with names of more than a hundred
+/// characters.
 const MAX_DIRECTORY: u64 = 1 << 16;
 /// The longest comment a zip can have.
 const MAX_COMMENT: u64 = 1 << 16;
 
 impl<R: Read + Seek> Container<R> {
-    /// Reads the directory. Faults are collected, and every file that can still be read stays readable.
+    /// Reads the directory. Faults are collected, and every file that can still be read stays
+    /// readable.
     pub fn open(mut input: R, limit: Limit) -> Result<Self, NotAContainer> {
         let length = input.seek(SeekFrom::End(0))?;
         let (end, at) = find_end(&mut input, length)?.ok_or(NotAContainer::NoDirectory)?;
         let mut faults = Vec::new();
-        let behind = length.saturating_sub(at).saturating_sub(u64::try_from(END_LENGTH).unwrap_or_default());
+        let behind =
+            length.saturating_sub(at).saturating_sub(u64::try_from(END_LENGTH).unwrap_or_default());
         if behind > 0 {
             faults.push(ContainerFault::Trailing(behind));
         }
         let size = u64::from(end.directory_size);
-        let start = at.checked_sub(size).filter(|_| size <= MAX_DIRECTORY).ok_or(NotAContainer::NoDirectory)?;
+        let start = at
+            .checked_sub(size)
+            .filter(|_| size <= MAX_DIRECTORY)
+            .ok_or(NotAContainer::NoDirectory)?;
         let one_disk = end.disk == 0 && end.directory_disk == 0 && end.entries_here == end.entries;
         if !one_disk || u64::from(end.directory_offset) != start {
             faults.push(ContainerFault::End);
@@ -62,13 +70,20 @@ impl<R: Read + Seek> Container<R> {
         input.seek(SeekFrom::Start(start))?;
         let mut directory = Vec::new();
         (&mut input).take(size).read_to_end(&mut directory)?;
-        let centrals = read_directory(&directory, end.entries, &mut faults).ok_or(NotAContainer::NoDirectory)?;
-        let mut container = Self { input: Mutex::new(input), entries: BTreeMap::new(), listed: BTreeSet::new(), faults };
+        let centrals = read_directory(&directory, end.entries, &mut faults)
+            .ok_or(NotAContainer::NoDirectory)?;
+        let mut container = Self {
+            input: Mutex::new(input),
+            entries: BTreeMap::new(),
+            listed: BTreeSet::new(),
+            faults,
+        };
         container.check_entries(centrals, start, limit)?;
         Ok(container)
     }
 
-    /// Faults of the structure and the headers. Faults in a file's bytes are reported by its reader.
+    /// Faults of the structure and the headers. Faults in a file's bytes are reported by its
+    /// reader.
     pub fn faults(&self) -> &[ContainerFault] {
         &self.faults
     }
@@ -95,7 +110,12 @@ impl<R: Read + Seek> Container<R> {
         Some(EntryReader::new(window, entry.deflated, entry.size, entry.crc))
     }
 
-    fn check_entries(&mut self, mut centrals: Vec<Central>, directory: u64, limit: Limit) -> io::Result<()> {
+    fn check_entries(
+        &mut self,
+        mut centrals: Vec<Central>,
+        directory: u64,
+        limit: Limit,
+    ) -> io::Result<()> {
         // Sorted by position to find gaps. Of two entries with one name the first is read.
         centrals.sort_by_key(|central| central.offset);
         let mut position = 0_u64;
@@ -134,7 +154,8 @@ impl<R: Read + Seek> Container<R> {
             position = position.max(end);
             if found.is_empty() {
                 let deflated = central.common.method == DEFLATED;
-                self.entries.insert(name, Entry { data, packed, size, crc: central.common.crc, deflated });
+                self.entries
+                    .insert(name, Entry { data, packed, size, crc: central.common.crc, deflated });
             } else {
                 let entry = |fault| ContainerFault::Entry { name: name.clone(), fault };
                 self.faults.extend(found.into_iter().map(entry));
@@ -154,7 +175,8 @@ impl<R: Read + Seek> Container<R> {
     fn has_local(&self, expected: &Common, offset: u64) -> io::Result<bool> {
         let name = u64::try_from(expected.name.len()).unwrap_or_default();
         let mut bytes = Vec::new();
-        Window::new(&self.input, offset, LOCAL_LENGTH.saturating_add(name)).read_to_end(&mut bytes)?;
+        Window::new(&self.input, offset, LOCAL_LENGTH.saturating_add(name))
+            .read_to_end(&mut bytes)?;
         let fixed = usize::try_from(LOCAL_LENGTH).unwrap_or_default();
         let Some((header, found)) = bytes.split_at_checked(fixed) else { return Ok(false) };
         let Some((mut local, length)) = Common::read_local(header) else { return Ok(false) };
@@ -185,7 +207,11 @@ fn find_end<R: Read + Seek>(input: &mut R, length: u64) -> io::Result<Option<(En
 }
 
 /// The entries of the directory. `None` if not even the first can be read.
-fn read_directory(directory: &[u8], entries: u16, faults: &mut Vec<ContainerFault>) -> Option<Vec<Central>> {
+fn read_directory(
+    directory: &[u8],
+    entries: u16,
+    faults: &mut Vec<ContainerFault>,
+) -> Option<Vec<Central>> {
     let mut bytes = Bytes(directory);
     let mut centrals = Vec::new();
     while !bytes.0.is_empty() {
@@ -227,7 +253,11 @@ fn header_faults(central: &Central) -> Vec<EntryFault> {
         (matches!(kind, 0 | 8) && attributes & 0x10 == 0, HeaderField::Attributes),
         (common.method != STORED || common.packed == common.size, HeaderField::StoredSize),
     ];
-    checks.into_iter().filter(|(good, _)| !good).map(|(_, field)| EntryFault::Header(field)).collect()
+    checks
+        .into_iter()
+        .filter(|(good, _)| !good)
+        .map(|(_, field)| EntryFault::Header(field))
+        .collect()
 }
 
 /// The most bytes a file of this name may have.

@@ -109,7 +109,8 @@ fn pack<W: Write, T, E: From<PackError>>(
     out: &mut W,
     write: impl FnOnce(&mut dyn Write) -> Result<T, E>,
 ) -> Result<(PackedFile, T), E> {
-    // The bytes are mostly random digits: a search for matches that tries harder finds next to nothing more.
+    // The bytes are mostly random digits: a search for matches that tries harder finds next to
+    // nothing more.
     let encoder = DeflateEncoder::new(CountingWriter { out, count: 0 }, Compression::fast());
     let mut packing = Packing { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
     let outcome = write(&mut packing)?;

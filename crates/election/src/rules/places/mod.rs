@@ -1,8 +1,8 @@
 //! The places whose rule sets come with the program.
 //!
-//! A file beside this one has only the rules in which its place differs; the others, and the holidays, are the national ones. The
-//! comment at its top names the texts that were read. Change that comment with every correction: drafts find by it that their
-//! rules are out of date.
+//! A file beside this one has only the rules in which its place differs; the others, and the
+//! holidays, are the national ones. The comment at its top names the texts that were read. Change
+//! that comment with every correction: drafts find by it that their rules are out of date.
 
 #[cfg(feature = "service")]
 pub(super) mod update;
@@ -23,8 +23,13 @@ const DIFFERENCES: [&str; 7] = [
     include_str!("tianjin.toml"),
 ];
 
-static TEXTS: LazyLock<Vec<String>> =
-    LazyLock::new(|| BuiltIn::ALL.map(|set| set.text().to_owned()).into_iter().chain(DIFFERENCES.map(complete)).collect());
+static TEXTS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    BuiltIn::ALL
+        .map(|set| set.text().to_owned())
+        .into_iter()
+        .chain(DIFFERENCES.map(complete))
+        .collect()
+});
 
 /// The whole text of a place's rule set.
 pub fn find_place(id: &str) -> Option<&'static str> {

@@ -4,17 +4,25 @@ use super::{find_place, head};
 use crate::rules::adjust::CHOSEN;
 use crate::rules::{Adjustment, Basis, Cited, adjusted, cited};
 
-/// Marks the guesses of an earlier rule set. The desk sends them back with every choice, but nobody chose them.
+/// Marks the guesses of an earlier rule set. The desk sends them back with every choice, but nobody
+/// chose them.
 const GUESSED: &str = "; unread: ";
 
-/// Sources and values of an earlier rule set, which the desk sent back in the same way. They would hide the new article numbers.
+/// Sources and values of an earlier rule set, which the desk sent back in the same way. They would
+/// hide the new article numbers.
 const SUPERSEDED: [(&str, &str); 2] = [
-    ("《上海市住宅物业管理规定》第 16 条：会议召开 15 日前公示；公示几天没有规定，按 7 日", r#"{"count":7,"unit":"days"}"#),
-    ("《上海市住宅物业管理规定》第 18 条：只写了集体讨论和书面征求意见；用手机投票，要议事规则允许", r#""electronic_and_paper""#),
+    (
+        "《上海市住宅物业管理规定》第 16 条：会议召开 15 日前公示；公示几天没有规定，按 7 日",
+        r#"{"count":7,"unit":"days"}"#,
+    ),
+    (
+        "《上海市住宅物业管理规定》第 18 条：只写了集体讨论和书面征求意见；用手机投票，要议事规则允许",
+        r#""electronic_and_paper""#,
+    ),
 ];
 
-/// Rules that were made from an earlier rule set of the place `id`, made again from today's. Choices stay where the statute allows
-/// them. `None` if they are up to date.
+/// Rules that were made from an earlier rule set of the place `id`, made again from today's.
+/// Choices stay where the statute allows them. `None` if they are up to date.
 pub fn update_rules(text: &str, id: &str) -> Option<String> {
     let place = find_place(id).filter(|place| head(place) != head(text))?;
     let mut choices = list_choices(text)?;
@@ -24,10 +32,14 @@ pub fn update_rules(text: &str, id: &str) -> Option<String> {
 
 /// The rules that were chosen for a poll. `None` if the text is not a rule set.
 pub fn list_choices(text: &str) -> Option<Vec<Adjustment>> {
-    let chosen = cited(text)?.into_iter().filter(|rule| text.contains(&format!("[{}]\n{CHOSEN}", rule.key)));
+    let chosen =
+        cited(text)?.into_iter().filter(|rule| text.contains(&format!("[{}]\n{CHOSEN}", rule.key)));
     let is_ours = |rule: &Cited| {
         let value = rule.value.to_string();
-        rule.source.contains(GUESSED) || SUPERSEDED.iter().any(|(source, earlier)| rule.source == *source && value == *earlier)
+        rule.source.contains(GUESSED)
+            || SUPERSEDED
+                .iter()
+                .any(|(source, earlier)| rule.source == *source && value == *earlier)
     };
     let choices = chosen.filter(|rule| !is_ours(rule)).map(|rule| {
         let basis = if rule.basis == "S" { Basis::S } else { Basis::A };
@@ -51,7 +63,12 @@ mod tests {
             ("candidate_publish_days", json!({ "count": 10, "unit": "days" }), days_source),
             ("channel", json!("electronic_and_paper"), channel_source),
         ]
-        .map(|(key, value, source)| Adjustment { key: key.into(), value, basis: Basis::A, source: source.into() });
+        .map(|(key, value, source)| Adjustment {
+            key: key.into(),
+            value,
+            basis: Basis::A,
+            source: source.into(),
+        });
         let updated = update_rules(&adjusted(&earlier, &sent_back).unwrap(), "shanghai").unwrap();
         assert_eq!(updated, adjusted(find_place("shanghai").unwrap(), &sent_back[1..2]).unwrap());
     }

@@ -1,4 +1,5 @@
-//! What a recall and an ended term forbid a person. Polls, lists, rolls and invitations all ask here.
+//! What a recall and an ended term forbid a person. Polls, lists, rolls and invitations all ask
+//! here.
 
 use std::collections::BTreeSet;
 
@@ -10,43 +11,63 @@ use yepiao_store::accounts::{account, membership};
 
 use crate::accounts::committee::sides::{self, Footing};
 use crate::accounts::committee::{
-    PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today, lock_current, roles,
+    PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today,
+    lock_current, roles,
 };
 use crate::{CommunityAccess, Context, Refusal, Result, Right};
 
-/// The seats whose recall binds an account: the one that it is linked to. A chair or member who has linked none is taken for their
-/// present and former namesakes on seats without an account, because many never make the link.
-pub(crate) fn list_own_seats<'t>(ctx: &mut Context<'_>, stored_term: &'t StoredTerm, account: &str) -> Result<Vec<&'t Member>> {
+/// The seats whose recall binds an account: the one that it is linked to. A chair or member who has
+/// linked none is taken for their present and former namesakes on seats without an account, because
+/// many never make the link.
+pub(crate) fn list_own_seats<'t>(
+    ctx: &mut Context<'_>,
+    stored_term: &'t StoredTerm,
+    account: &str,
+) -> Result<Vec<&'t Member>> {
     let term = &stored_term.term;
     let linked = stored_term.term.find_seat(account);
-    if linked.is_some() || term.is_caretaker(account) || roles::list_roles(ctx, &stored_term.community, account)?.is_empty() {
+    if linked.is_some()
+        || term.is_caretaker(account)
+        || roles::list_roles(ctx, &stored_term.community, account)?.is_empty()
+    {
         return Ok(linked.into_iter().collect());
     }
     let account_name = account::by_id(ctx.conn, account)?.map(|row| row.name).unwrap_or_default();
-    let is_namesake =
-        |member: &Member| name::is_same(&member.name, &account_name) || member.former_namesakes.iter().any(|id| id == account);
+    let is_namesake = |member: &Member| {
+        name::is_same(&member.name, &account_name)
+            || member.former_namesakes.iter().any(|id| id == account)
+    };
     Ok(term.sitting().filter(|member| member.account.is_none() && is_namesake(member)).collect())
 }
 
 /// The ids of the seats to which only its present name ties an account.
-fn list_seats_by_name(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<Vec<String>> {
+fn list_seats_by_name(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    account: &str,
+) -> Result<Vec<String>> {
     let mut seats = list_own_seats(ctx, stored_term, account)?;
-    seats.retain(|member| member.account.is_none() && member.former_namesakes.iter().all(|id| id != account));
+    seats.retain(|member| {
+        member.account.is_none() && member.former_namesakes.iter().all(|id| id != account)
+    });
     Ok(seats.into_iter().map(|member| member.id.clone()).collect())
 }
 
-/// Notes on its namesakes' seats that an account is about to be renamed, so that the new name frees it of no recall. It locks
-/// communities, so call it before the account is locked.
+/// Notes on its namesakes' seats that an account is about to be renamed, so that the new name frees
+/// it of no recall. It locks communities, so call it before the account is locked.
 pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, account)?;
-    for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>() {
+    for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>()
+    {
         let Some(unlocked) = find_current(ctx, &community)? else { continue };
         let seats = list_seats_by_name(ctx, &unlocked, account)?;
         if seats.is_empty() {
             continue;
         }
         let Some(mut stored_term) = lock_current(ctx, &community)? else { continue };
-        for member in stored_term.term.members.iter_mut().filter(|member| seats.contains(&member.id)) {
+        for member in
+            stored_term.term.members.iter_mut().filter(|member| seats.contains(&member.id))
+        {
             member.former_namesakes.push(account.to_owned());
         }
         stored_term.save(ctx)?;
@@ -55,12 +76,20 @@ pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> 
 }
 
 /// Whether a recall binds this member: one that is public, or a recent draft.
-pub(crate) fn is_being_recalled(ctx: &mut Context<'_>, stored_term: &StoredTerm, member: &Member) -> Result<bool> {
+pub(crate) fn is_being_recalled(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    member: &Member,
+) -> Result<bool> {
     Ok(list_running_polls(ctx, stored_term)?.iter().any(|poll| poll.bound.contains(&member.id)))
 }
 
 /// The running polls that bind an account: its public recalls, and recent drafts.
-fn list_binding_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<Vec<RunningPoll>> {
+fn list_binding_polls(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    account: &str,
+) -> Result<Vec<RunningPoll>> {
     let seats = list_own_seats(ctx, stored_term, account)?;
     if seats.is_empty() {
         return Ok(Vec::new());
@@ -71,32 +100,53 @@ fn list_binding_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: 
 }
 
 /// Whether this is the account of a member whom a recall binds.
-pub(crate) fn is_account_being_recalled(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<bool> {
+pub(crate) fn is_account_being_recalled(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    account: &str,
+) -> Result<bool> {
     Ok(!list_binding_polls(ctx, stored_term, account)?.is_empty())
 }
 
 /// Refuses a caller whom a recall binds. They could otherwise remove the people who run that poll.
-pub(crate) fn check_no_own_recall(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &StoredTerm) -> Result<()> {
-    if is_account_being_recalled(ctx, stored_term, &access.caller().account)? { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
+pub(crate) fn check_no_own_recall(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+) -> Result<()> {
+    if is_account_being_recalled(ctx, stored_term, &access.caller().account)? {
+        Err(Refusal::OwnRecall.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// Refuses any change to the staff if a recall binds the caller.
-pub(crate) fn check_may_change_staff(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
+pub(crate) fn check_may_change_staff(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<()> {
     let Some(stored_term) = find_current(ctx, access.community())? else { return Ok(()) };
     check_no_own_recall(ctx, access, &stored_term)
 }
 
-/// Refuses a caretaker who would take the desk from a member of a committee that works. That changes once the election of the next
-/// committee is public, because the members who stand in it have to give up their roles.
-pub(crate) fn check_may_displace(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
+/// Refuses a caretaker who would take the desk from a member of a committee that works. That
+/// changes once the election of the next committee is public, because the members who stand in it
+/// have to give up their roles.
+pub(crate) fn check_may_displace(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+) -> Result<()> {
     let Some(stored_term) = find_current(ctx, access.community())? else { return Ok(()) };
     let term = &stored_term.term;
     let caller = access.caller().account.as_str();
     if account == caller || !term.is_caretaker(caller) || term.find_seat(account).is_none() {
         return Ok(());
     }
-    let is_electing =
-        list_running_polls(ctx, &stored_term)?.iter().any(|poll| poll.is_public && poll.purpose == PollPurpose::Renewal);
+    let is_electing = list_running_polls(ctx, &stored_term)?
+        .iter()
+        .any(|poll| poll.is_public && poll.purpose == PollPurpose::Renewal);
     if is_electing || sides::find_footing(ctx, &stored_term)? != Footing::Working {
         Ok(())
     } else {
@@ -105,19 +155,33 @@ pub(crate) fn check_may_displace(ctx: &mut Context<'_>, access: &CommunityAccess
 }
 
 /// Whether this is the account of a member whose recall is public, and neither final nor cancelled.
-pub(crate) fn is_under_recall(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
+pub(crate) fn is_under_recall(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: &str,
+) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
     Ok(list_binding_polls(ctx, &stored_term, account)?.iter().any(|poll| poll.is_public))
 }
 
 /// Refuses a caller whose recall is public.
-pub(crate) fn check_not_under_recall(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
-    if is_under_recall(ctx, access.community(), &access.caller().account)? { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
+pub(crate) fn check_not_under_recall(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<()> {
+    if is_under_recall(ctx, access.community(), &access.caller().account)? {
+        Err(Refusal::OwnRecall.into())
+    } else {
+        Ok(())
+    }
 }
 
-/// Refuses the rights with which a member under recall could choose their own voters or rules. Every access check calls this, so
-/// it covers every route that asks for such a right.
-pub(crate) fn check_right_not_suspended(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
+/// Refuses the rights with which a member under recall could choose their own voters or rules.
+/// Every access check calls this, so it covers every route that asks for such a right.
+pub(crate) fn check_right_not_suspended(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<()> {
     if matches!(access.right(), Right::ImportRoll | Right::DecideClaims | Right::Change) {
         check_not_under_recall(ctx, access)
     } else {
@@ -131,16 +195,17 @@ fn find_ended_term(ctx: &mut Context<'_>, community: &str) -> Result<Option<Stor
     Ok(stored_term.term.has_ended(today).then_some(stored_term))
 }
 
-/// Whether a vote of these buildings and stairs counts as one of the whole estate. More than one building does, because a list of
-/// all of them would be the same.
+/// Whether a vote of these buildings and stairs counts as one of the whole estate. More than one
+/// building does, because a list of all of them would be the same.
 pub(crate) fn spans_estate(extent: &[Part]) -> bool {
     extent.first().is_none_or(|first| extent.iter().any(|part| part.building != first.building))
 }
 
 /// Checks who may put a matter to the owners, in a poll or a signed vote.
 ///
-/// A committee whose term has ended convenes nothing. Its people cannot convene the whole estate under another body's name either,
-/// because anybody can type any convener. They can still help the owners of a stair to decide on their lift.
+/// A committee whose term has ended convenes nothing. Its people cannot convene the whole estate
+/// under another body's name either, because anybody can type any convener. They can still help the
+/// owners of a stair to decide on their lift.
 pub(crate) fn check_may_convene(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -148,14 +213,20 @@ pub(crate) fn check_may_convene(
     is_whole_estate: bool,
 ) -> Result<()> {
     let Some(stored_term) = find_ended_term(ctx, access.community())? else { return Ok(()) };
-    if convener == Convener::OwnersCommittee || (is_whole_estate && !sides::stands_in(ctx, access, &stored_term)?) {
+    if convener == Convener::OwnersCommittee
+        || (is_whole_estate && !sides::stands_in(ctx, access, &stored_term)?)
+    {
         return Err(Refusal::TermEnded.into());
     }
     Ok(())
 }
 
-/// Like [`check_may_convene`], for the election of a whole committee. The outgoing people may run it for another body, because an
-/// estate may have nobody else.
-pub(crate) fn check_may_convene_election(ctx: &mut Context<'_>, access: &CommunityAccess, convener: Convener) -> Result<()> {
+/// Like [`check_may_convene`], for the election of a whole committee. The outgoing people may run
+/// it for another body, because an estate may have nobody else.
+pub(crate) fn check_may_convene_election(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    convener: Convener,
+) -> Result<()> {
     check_may_convene(ctx, access, convener, false)
 }

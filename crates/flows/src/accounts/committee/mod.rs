@@ -1,7 +1,9 @@
-//! An estate's committee: its stored terms, and the roles that its members get. The rules are in [`yepiao_assembly::term`]; the
-//! flows that change a term are in [`terms`](crate::governance::terms).
+//! An estate's committee: its stored terms, and the roles that its members get. The rules are in
+//! [`yepiao_assembly::term`]; the flows that change a term are in
+//! [`terms`](crate::governance::terms).
 //!
-//! Only the newest term changes, and only under the community's lock. An estate without a term is not affected by anything here.
+//! Only the newest term changes, and only under the community's lock. An estate without a term is
+//! not affected by anything here.
 
 pub(crate) mod guards;
 pub(crate) mod roles;
@@ -10,7 +12,8 @@ pub(crate) mod sides;
 mod titles;
 
 pub(crate) use guards::{
-    check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall, spans_estate,
+    check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall,
+    spans_estate,
 };
 use jiff::civil::Date;
 pub(crate) use roles::{Inviter, find_inviter, is_successor, link_account};
@@ -35,7 +38,8 @@ const CONTENT_COLUMN: &str = "terms.content";
 pub struct StoredTerm {
     pub id: String,
     pub community: String,
-    /// The term's number among those recorded in this service. The estate may have had earlier, unrecorded terms.
+    /// The term's number among those recorded in this service. The estate may have had earlier,
+    /// unrecorded terms.
     pub number: i64,
     pub version: i64,
     pub term: Term,
@@ -44,11 +48,18 @@ pub struct StoredTerm {
 impl StoredTerm {
     pub fn open(ctx: &Context<'_>, row: TermRow) -> Result<Self> {
         let term = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
-        Ok(Self { id: row.id, community: row.community_id, number: row.number, version: row.version, term })
+        Ok(Self {
+            id: row.id,
+            community: row.community_id,
+            number: row.number,
+            version: row.version,
+            term,
+        })
     }
 
     pub(crate) fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
-        let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &self.id), &self.term)?;
+        let content =
+            ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &self.id), &self.term)?;
         term::update(ctx.conn, &self.id, &content)?;
         self.version = self.version.saturating_add(1);
         Ok(())
@@ -56,7 +67,11 @@ impl StoredTerm {
 }
 
 /// The estate's law, and the local date at the time `at`.
-pub(crate) fn load_law_and_day(ctx: &mut Context<'_>, community: &str, at: Millis) -> Result<(&'static Law, Date)> {
+pub(crate) fn load_law_and_day(
+    ctx: &mut Context<'_>,
+    community: &str,
+    at: Millis,
+) -> Result<(&'static Law, Date)> {
     let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     Ok((law::of_community(&community)?, communities::local_date(&community, at)?))
 }
@@ -68,8 +83,16 @@ pub fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'s
 }
 
 /// The terms whose number is less than `before`, newest first.
-pub fn list_terms(ctx: &mut Context<'_>, community: &str, before: i64, limit: i64) -> Result<Vec<StoredTerm>> {
-    term::page(ctx.conn, community, before, limit)?.into_iter().map(|row| StoredTerm::open(ctx, row)).collect()
+pub fn list_terms(
+    ctx: &mut Context<'_>,
+    community: &str,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<StoredTerm>> {
+    term::page(ctx.conn, community, before, limit)?
+        .into_iter()
+        .map(|row| StoredTerm::open(ctx, row))
+        .collect()
 }
 
 /// The newest term, even if it has ended.
@@ -95,16 +118,19 @@ pub(crate) fn lock_current(ctx: &mut Context<'_>, community: &str) -> Result<Opt
     find_current(ctx, community)
 }
 
-/// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's recall is being voted on.
+/// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's
+/// recall is being voted on.
 pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
     load_term(ctx, access.community(), id)?;
-    let stored_term = lock_current(ctx, access.community())?.filter(|current| current.id == id).ok_or(Refusal::TermReplaced)?;
+    let stored_term = lock_current(ctx, access.community())?
+        .filter(|current| current.id == id)
+        .ok_or(Refusal::TermReplaced)?;
     guards::check_no_own_recall(ctx, access, &stored_term)?;
     Ok(stored_term)
 }
 
-/// Stores a new term after `previous`. The previous members' flats and invitations are no longer needed, and are removed, as are
-/// the proposals that waited.
+/// Stores a new term after `previous`. The previous members' flats and invitations are no longer
+/// needed, and are removed, as are the proposals that waited.
 pub(crate) fn insert_term(
     ctx: &mut Context<'_>,
     community: &str,
@@ -120,7 +146,9 @@ pub(crate) fn insert_term(
         }
         previous.term.proposals.clear();
         term.caretakers.clone_from(&previous.term.caretakers);
-        term.caretakers.extend(previous.term.caretaker.as_ref().and_then(|caretaker| caretaker.account.clone()));
+        term.caretakers.extend(
+            previous.term.caretaker.as_ref().and_then(|caretaker| caretaker.account.clone()),
+        );
         // A caretaker who became the director was one no longer.
         term.caretakers.retain(|account| previous.term.is_caretaker(account));
         term.caretakers.dedup();
@@ -128,7 +156,14 @@ pub(crate) fn insert_term(
     }
     let id = ctx.new_id();
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &term)?;
-    let row = TermRow { id, community_id: community.to_owned(), number, version: 1, content, created_at: ctx.now };
+    let row = TermRow {
+        id,
+        community_id: community.to_owned(),
+        number,
+        version: 1,
+        content,
+        created_at: ctx.now,
+    };
     term::add(ctx.conn, &row)?;
     Ok(StoredTerm { id: row.id, community: row.community_id, number, version: 1, term })
 }

@@ -1,7 +1,8 @@
-//! Grants and removes the staff roles of committee members: the director gets the role `chair`, and the others get `member`.
+//! Grants and removes the staff roles of committee members: the director gets the role `chair`, and
+//! the others get `member`.
 //!
-//! The previous committee or preparatory group keeps its roles until the hand-over, which is possible only once a new chair can
-//! sign in.
+//! The previous committee or preparatory group keeps its roles until the hand-over, which is
+//! possible only once a new chair can sign in.
 
 use jiff::civil::Date;
 use yepiao_assembly::term::proposal::Side;
@@ -12,30 +13,40 @@ use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, Footing};
 use crate::accounts::committee::{
-    PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today, lock_current,
+    PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today,
+    lock_current,
 };
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::accounts::rehearsal;
 use crate::accounts::roles::Role;
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles when the committee changes.
+/// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles
+/// when the committee changes.
 const COMMITTEE_ROLES: [Role; 2] = [Role::Chair, Role::Member];
 
 pub(crate) fn is_supervisor(access: &CommunityAccess) -> bool {
     access.roles().contains(&Role::Supervisor)
 }
 
-/// Checks that the caller may take a seat or the director's office away from another account. Only a chair may, unless the
-/// committee needs a caretaker.
-pub(crate) fn check_may_replace_account(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &StoredTerm) -> Result<()> {
+/// Checks that the caller may take a seat or the director's office away from another account. Only
+/// a chair may, unless the committee needs a caretaker.
+pub(crate) fn check_may_replace_account(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+) -> Result<()> {
     if access.roles().contains(&Role::Chair) || needs_caretaker(ctx, stored_term)? {
         return Ok(());
     }
     Err(Refusal::NoCaretakerNeeded.into())
 }
 
-pub(super) fn list_roles(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Vec<Membership>> {
+pub(super) fn list_roles(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: &str,
+) -> Result<Vec<Membership>> {
     let mut memberships = membership::list_in_community(ctx.conn, community, account)?;
     memberships.retain(|membership| COMMITTEE_ROLES.contains(&membership.role));
     Ok(memberships)
@@ -46,7 +57,12 @@ pub(crate) fn is_chair(ctx: &mut Context<'_>, community: &str, account: &str) ->
 }
 
 /// Gives an account this committee role and removes its other one. `None` removes both.
-fn set_role(ctx: &mut Context<'_>, (community, actor): (&str, Option<&str>), account: &str, role: Option<Role>) -> Result<()> {
+fn set_role(
+    ctx: &mut Context<'_>,
+    (community, actor): (&str, Option<&str>),
+    account: &str,
+    role: Option<Role>,
+) -> Result<()> {
     let current_roles = list_roles(ctx, community, account)?;
     if let Some(role) = role.filter(|role| current_roles.iter().all(|other| other.role != *role)) {
         let row = Membership {
@@ -60,19 +76,37 @@ fn set_role(ctx: &mut Context<'_>, (community, actor): (&str, Option<&str>), acc
             granted_at: ctx.now,
         };
         membership::add(ctx.conn, &row)?;
-        audit::record(ctx, community, actor, Action::RolePassedOn, account, &[("role", role.as_str().into())])?;
+        audit::record(
+            ctx,
+            community,
+            actor,
+            Action::RolePassedOn,
+            account,
+            &[("role", role.as_str().into())],
+        )?;
     }
     for old in current_roles.into_iter().filter(|old| Some(old.role) != role) {
         membership::remove(ctx.conn, (community, account, old.role), old.version)?;
-        audit::record(ctx, community, actor, Action::RoleRemoved, account, &[("role", old.role.as_str().into())])?;
+        audit::record(
+            ctx,
+            community,
+            actor,
+            Action::RoleRemoved,
+            account,
+            &[("role", old.role.as_str().into())],
+        )?;
         rehearsal::remove_role(ctx, (community, actor), account, old.role)?;
     }
     Ok(())
 }
 
-/// Updates the members' roles to match their offices. Members without a role do not get one, because members give up their roles
-/// to stand for election.
-pub(crate) fn sync_roles_with_offices(ctx: &mut Context<'_>, stored_term: &StoredTerm, actor: Option<&str>) -> Result<()> {
+/// Updates the members' roles to match their offices. Members without a role do not get one,
+/// because members give up their roles to stand for election.
+pub(crate) fn sync_roles_with_offices(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    actor: Option<&str>,
+) -> Result<()> {
     let community = stored_term.community.as_str();
     let mut members_with_roles = Vec::new();
     for member in stored_term.term.sitting() {
@@ -83,9 +117,14 @@ pub(crate) fn sync_roles_with_offices(ctx: &mut Context<'_>, stored_term: &Store
         }
     }
     members_with_roles.sort_by_key(|(office, _)| *office);
-    let Some((&(highest_office, first), others)) = members_with_roles.split_first() else { return Ok(()) };
-    // Without a director, the highest-ranking member becomes chair, but only if the estate has no other chair.
-    if highest_office == Office::Director || membership::count(ctx.conn, community, Role::Chair)? == 0 {
+    let Some((&(highest_office, first), others)) = members_with_roles.split_first() else {
+        return Ok(());
+    };
+    // Without a director, the highest-ranking member becomes chair, but only if the estate has no
+    // other chair.
+    if highest_office == Office::Director
+        || membership::count(ctx.conn, community, Role::Chair)? == 0
+    {
         set_role(ctx, (community, actor), first, Some(Role::Chair))?;
         for (_, account) in others {
             set_role(ctx, (community, actor), account, Some(Role::Member))?;
@@ -94,16 +133,24 @@ pub(crate) fn sync_roles_with_offices(ctx: &mut Context<'_>, stored_term: &Store
     Ok(())
 }
 
-pub(crate) fn withdraw_invitation(ctx: &mut Context<'_>, community: &str, member: &mut Member) -> Result<()> {
+pub(crate) fn withdraw_invitation(
+    ctx: &mut Context<'_>,
+    community: &str,
+    member: &mut Member,
+) -> Result<()> {
     if let Some(id) = member.invitation.take() {
         invitation::withdraw(ctx.conn, community, &id)?;
     }
     Ok(())
 }
 
-/// Withdraws the member invitations that an account has created. A chair's invitations stay valid after the role ends, so a
-/// former chair could use one to regain access.
-fn withdraw_invitations_by(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, account: &str) -> Result<()> {
+/// Withdraws the member invitations that an account has created. A chair's invitations stay valid
+/// after the role ends, so a former chair could use one to regain access.
+fn withdraw_invitations_by(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    account: &str,
+) -> Result<()> {
     let mut links = invitation::page(ctx.conn, &stored_term.community, "", i64::MAX)?;
     links.retain(|link| link.invited_by.as_deref() == Some(account));
     for member in &mut stored_term.term.members {
@@ -115,7 +162,12 @@ fn withdraw_invitations_by(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, 
 }
 
 /// Ends the access of a member who has left the committee.
-pub(crate) fn end_access(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, actor: Option<&str>, id: &str) -> Result<()> {
+pub(crate) fn end_access(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&str>,
+    id: &str,
+) -> Result<()> {
     let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
     withdraw_invitation(ctx, &stored_term.community, member)?;
     if let Some(account) = member.account.clone() {
@@ -126,8 +178,17 @@ pub(crate) fn end_access(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, ac
 }
 
 /// Restores the access of a member whose departure was recorded by mistake.
-pub(crate) fn restore_access(ctx: &mut Context<'_>, stored_term: &StoredTerm, actor: Option<&str>, id: &str) -> Result<()> {
-    if let Some(account) = stored_term.term.sitting().find(|member| member.id == id).and_then(|member| member.account.as_deref())
+pub(crate) fn restore_access(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    actor: Option<&str>,
+    id: &str,
+) -> Result<()> {
+    if let Some(account) = stored_term
+        .term
+        .sitting()
+        .find(|member| member.id == id)
+        .and_then(|member| member.account.as_deref())
         && list_roles(ctx, &stored_term.community, account)?.is_empty()
     {
         set_role(ctx, (&stored_term.community, actor), account, Some(Role::Member))?;
@@ -136,15 +197,26 @@ pub(crate) fn restore_access(ctx: &mut Context<'_>, stored_term: &StoredTerm, ac
 }
 
 /// Checks that a sitting member can be linked to this account.
-pub(crate) fn check_linkable(ctx: &mut Context<'_>, stored_term: &StoredTerm, id: &str, account: &str) -> Result<()> {
-    if stored_term.term.find_seat(account).is_some() || list_roles(ctx, &stored_term.community, account)?.is_empty() {
+pub(crate) fn check_linkable(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    id: &str,
+    account: &str,
+) -> Result<()> {
+    if stored_term.term.find_seat(account).is_some()
+        || list_roles(ctx, &stored_term.community, account)?.is_empty()
+    {
         let messages = [
             "请选一位组长或成员，这个账号还不能属于别的委员",
             "Choose a chair or a member whose account belongs to nobody else on the committee",
         ];
         return Err(Error::field("/account", "unknown", messages));
     }
-    if stored_term.term.sitting().any(|member| member.id == id) { Ok(()) } else { Err(Refusal::NotSitting.into()) }
+    if stored_term.term.sitting().any(|member| member.id == id) {
+        Ok(())
+    } else {
+        Err(Refusal::NotSitting.into())
+    }
 }
 
 /// Links a member to an existing staff account. The member's previous account loses its role.
@@ -164,13 +236,20 @@ pub(crate) fn link_staff_account(
     Ok(())
 }
 
-/// Whether the supervisor may appoint a caretaker (a temporary chair). That is the case if the term has ended, too few members
-/// remain, the next committee is being elected, there is no chair, or a chair's recall is being voted on.
+/// Whether the supervisor may appoint a caretaker (a temporary chair). That is the case if the term
+/// has ended, too few members remain, the next committee is being elected, there is no chair, or a
+/// chair's recall is being voted on.
 pub fn needs_caretaker(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let has_no_chair = membership::count(ctx.conn, &stored_term.community, Role::Chair)? == 0;
-    let is_electing = list_running_polls(ctx, stored_term)?.iter().any(|poll| poll.purpose == PollPurpose::Renewal);
-    if has_no_chair || is_electing || stored_term.term.has_ended(today) || stored_term.term.has_too_few(law) {
+    let is_electing = list_running_polls(ctx, stored_term)?
+        .iter()
+        .any(|poll| poll.purpose == PollPurpose::Renewal);
+    if has_no_chair
+        || is_electing
+        || stored_term.term.has_ended(today)
+        || stored_term.term.has_too_few(law)
+    {
         return Ok(true);
     }
     for chair in sides::list_accounts(ctx, &stored_term.community, Role::Chair)? {
@@ -181,10 +260,18 @@ pub fn needs_caretaker(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resul
     Ok(false)
 }
 
-/// Refuses a link that would take a seat from an account or give the committee another chair against its will. Unlike other
-/// changes, a link cannot wait for a second party, because whoever makes it can use it.
-fn check_may_invite(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &StoredTerm, id: &str) -> Result<()> {
-    let Some(member) = stored_term.term.sitting().find(|member| member.id == id) else { return Ok(()) };
+/// Refuses a link that would take a seat from an account or give the committee another chair
+/// against its will. Unlike other changes, a link cannot wait for a second party, because whoever
+/// makes it can use it.
+fn check_may_invite(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+    id: &str,
+) -> Result<()> {
+    let Some(member) = stored_term.term.sitting().find(|member| member.id == id) else {
+        return Ok(());
+    };
     let held_roles = match &member.account {
         Some(account) => list_roles(ctx, access.community(), account)?,
         None => Vec::new(),
@@ -193,17 +280,20 @@ fn check_may_invite(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term
     if !held_roles.is_empty() {
         check_may_replace_account(ctx, access, stored_term)?;
     }
-    let replaces_chair = held_roles.iter().any(|held| held.role == Role::Chair && held.account_id != access.caller().account);
+    let replaces_chair = held_roles
+        .iter()
+        .any(|held| held.role == Role::Chair && held.account_id != access.caller().account);
     let is_by_street = sides::find_side(access, Some(stored_term)) == Side::Street;
-    let takes_power = replaces_chair || (is_by_street && (member.office == Office::Director || !held_roles.is_empty()));
+    let takes_power = replaces_chair
+        || (is_by_street && (member.office == Office::Director || !held_roles.is_empty()));
     if takes_power && sides::find_footing(ctx, stored_term)? == Footing::Working {
         return Err(Refusal::ChairInvites.into());
     }
     Ok(())
 }
 
-/// Creates an invitation link for a member, with the role of their office, or for a caretaker if `member` is `None`. Any earlier
-/// link for the same person stops working.
+/// Creates an invitation link for a member, with the role of their office, or for a caretaker if
+/// `member` is `None`. Any earlier link for the same person stops working.
 pub fn invite_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -221,11 +311,18 @@ pub fn invite_member(
         }
         let is_by_chair = access.roles().contains(&Role::Chair);
         check_may_invite(ctx, access, stored_term, id)?;
-        let member = stored_term.term.find_member_mut(id).filter(|member| member.standing() == Standing::Sitting);
+        let member = stored_term
+            .term
+            .find_member_mut(id)
+            .filter(|member| member.standing() == Standing::Sitting);
         let member = member.ok_or(Refusal::NotSitting)?;
         withdraw_invitation(ctx, community, member)?;
         let role = if member.office == Office::Director { Role::Chair } else { Role::Member };
-        let link = create_link(ctx, role, Some(member.name.chars().take(crate::base::fields::MAX_NAME_LEN).collect()))?;
+        let link = create_link(
+            ctx,
+            role,
+            Some(member.name.chars().take(crate::base::fields::MAX_NAME_LEN).collect()),
+        )?;
         (member.invitation, member.is_invited_by_chair) = (Some(link.id.clone()), is_by_chair);
         link
     } else {
@@ -245,23 +342,42 @@ pub fn invite_member(
 
 /// The role of the person who created an invitation for the current term.
 pub(crate) enum Inviter {
-    /// A chair's link stays valid after the role ends, because the previous chair hands over before all new members have joined.
+    /// A chair's link stays valid after the role ends, because the previous chair hands over before
+    /// all new members have joined.
     Chair,
     Supervisor,
 }
 
 /// Returns `None` if the invitation does not belong to the current term.
-pub(crate) fn find_inviter(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Inviter>> {
+pub(crate) fn find_inviter(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+) -> Result<Option<Inviter>> {
     let Some(StoredTerm { term, .. }) = find_current(ctx, community)? else { return Ok(None) };
     if let Some(member) = term.sitting().find(|member| member.invitation.as_deref() == Some(id)) {
-        return Ok(Some(if member.is_invited_by_chair { Inviter::Chair } else { Inviter::Supervisor }));
+        return Ok(Some(if member.is_invited_by_chair {
+            Inviter::Chair
+        } else {
+            Inviter::Supervisor
+        }));
     }
     Ok(term.caretaker.filter(|caretaker| caretaker.invitation == id).map(|_| Inviter::Supervisor))
 }
 
-/// Notes a chair whom an office's staff invited without naming a seat. They are a caretaker in all but the route.
-fn note_invited_chair(ctx: &mut Context<'_>, community: &str, link: &Invitation, account: &str) -> Result<()> {
-    let Some(inviter) = link.invited_by.as_deref().filter(|_| link.role == Grant::Role(Role::Chair)) else { return Ok(()) };
+/// Notes a chair whom an office's staff invited without naming a seat. They are a caretaker in all
+/// but the route.
+fn note_invited_chair(
+    ctx: &mut Context<'_>,
+    community: &str,
+    link: &Invitation,
+    account: &str,
+) -> Result<()> {
+    let Some(inviter) =
+        link.invited_by.as_deref().filter(|_| link.role == Grant::Role(Role::Chair))
+    else {
+        return Ok(());
+    };
     if !sides::supervises(ctx, community, inviter)? {
         return Ok(());
     }
@@ -271,42 +387,64 @@ fn note_invited_chair(ctx: &mut Context<'_>, community: &str, link: &Invitation,
 }
 
 /// Links the account that accepted an invitation to its member or caretaker.
-pub(crate) fn link_account(ctx: &mut Context<'_>, community: &str, link: &Invitation, account: &str) -> Result<()> {
+pub(crate) fn link_account(
+    ctx: &mut Context<'_>,
+    community: &str,
+    link: &Invitation,
+    account: &str,
+) -> Result<()> {
     let invitation = link.id.as_str();
     if find_inviter(ctx, community, invitation)?.is_none() {
         return note_invited_chair(ctx, community, link, account);
     }
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
-    if let Some(caretaker) = stored_term.term.caretaker.as_mut().filter(|caretaker| caretaker.invitation == invitation) {
+    if let Some(caretaker) =
+        stored_term.term.caretaker.as_mut().filter(|caretaker| caretaker.invitation == invitation)
+    {
         caretaker.account = Some(account.to_owned());
         stored_term.term.caretakers.push(account.to_owned());
         return stored_term.save(ctx);
     }
     let is_invited = |member: &Member| member.invitation.as_deref() == Some(invitation);
-    if stored_term.term.sitting().any(|member| !is_invited(member) && member.account.as_deref() == Some(account)) {
+    if stored_term
+        .term
+        .sitting()
+        .any(|member| !is_invited(member) && member.account.as_deref() == Some(account))
+    {
         return Err(Refusal::RoleHeld.into());
     }
-    let Some(member) = stored_term.term.members.iter_mut().find(|member| is_invited(member)) else { return Ok(()) };
+    let Some(member) = stored_term.term.members.iter_mut().find(|member| is_invited(member)) else {
+        return Ok(());
+    };
     member.invitation = None;
-    // Remove the role of the member's previous account. Otherwise it would keep access after the member leaves.
-    if let Some(earlier) = member.account.replace(account.to_owned()).filter(|earlier| earlier != account) {
+    // Remove the role of the member's previous account. Otherwise it would keep access after the
+    // member leaves.
+    if let Some(earlier) =
+        member.account.replace(account.to_owned()).filter(|earlier| earlier != account)
+    {
         set_role(ctx, (community, Some(account)), &earlier, None)?;
     }
     sync_roles_with_offices(ctx, &stored_term, Some(account))?;
     stored_term.save(ctx)
 }
 
-/// The chairs and members who would lose their roles in a hand-over: all who are not on the committee or, after the term has
-/// ended, all except the caretaker. Returns `None` if no chair would remain.
-pub fn list_leaving_staff(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Option<Vec<StaffRow>>> {
+/// The chairs and members who would lose their roles in a hand-over: all who are not on the
+/// committee or, after the term has ended, all except the caretaker. Returns `None` if no chair
+/// would remain.
+pub fn list_leaving_staff(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+) -> Result<Option<Vec<StaffRow>>> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let mut staff = membership::page(ctx.conn, &stored_term.community, ("", ""), i64::MAX)?;
-    let mut chairs = staff.iter().map(|row| &row.membership).filter(|held| held.role == Role::Chair);
+    let mut chairs =
+        staff.iter().map(|row| &row.membership).filter(|held| held.role == Role::Chair);
     if !chairs.any(|held| is_successor(&stored_term.term, today, &held.account_id)) {
         return Ok(None);
     }
     staff.retain(|row| {
-        COMMITTEE_ROLES.contains(&row.membership.role) && !stays(&stored_term.term, today, &row.membership.account_id)
+        COMMITTEE_ROLES.contains(&row.membership.role)
+            && !stays(&stored_term.term, today, &row.membership.account_id)
     });
     staff.dedup_by(|one, other| one.membership.account_id == other.membership.account_id);
     Ok(Some(staff))
@@ -315,23 +453,31 @@ pub fn list_leaving_staff(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Re
 /// Whether an account keeps its role in a hand-over.
 fn stays(term: &Term, today: Date, account: &str) -> bool {
     if term.has_ended(today) {
-        term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.as_deref() == Some(account))
+        term.caretaker
+            .as_ref()
+            .is_some_and(|caretaker| caretaker.account.as_deref() == Some(account))
     } else {
         term.sitting().any(|member| member.account.as_deref() == Some(account))
     }
 }
 
-/// Whether a chair with this account can take over. During the term, a caretaker who was given a seat cannot.
+/// Whether a chair with this account can take over. During the term, a caretaker who was given a
+/// seat cannot.
 pub(crate) fn is_successor(term: &Term, today: Date, chair: &str) -> bool {
     stays(term, today, chair) && (term.has_ended(today) || !term.is_caretaker(chair))
 }
 
 /// Performs the hand-over (交接): removes the roles of the previous committee or preparatory group.
-pub fn hand_over(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &mut StoredTerm) -> Result<()> {
+pub fn hand_over(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &mut StoredTerm,
+) -> Result<()> {
     let community = access.community();
     let actor = Some(access.caller().account.as_str());
     let leaving_staff = list_leaving_staff(ctx, stored_term)?.ok_or(Refusal::NoSuccessor)?;
-    let givers: Vec<String> = leaving_staff.into_iter().map(|row| row.membership.account_id).collect();
+    let givers: Vec<String> =
+        leaving_staff.into_iter().map(|row| row.membership.account_id).collect();
     for account in &givers {
         set_role(ctx, (community, actor), account, None)?;
     }

@@ -20,15 +20,22 @@ text_enum! {
 impl PollPurpose {
     /// Returns the purpose of the election among a poll's items, or `None` if there is no election.
     pub(crate) fn of_election(items: &[AgendaItem]) -> Option<Self> {
-        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
-        elects(Scope::Whole).then_some(Self::Renewal).or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
+        let elects = |scope| {
+            items.iter().any(
+                |item| matches!(item, AgendaItem::Committee(election) if election.scope == scope),
+            )
+        };
+        elects(Scope::Whole)
+            .then_some(Self::Renewal)
+            .or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
     }
 
     /// Whether a public poll with this purpose fulfils the duty.
     pub(crate) const fn fulfils(self, duty: Duty) -> bool {
         matches!(
             (self, duty),
-            (Self::ByElection, Duty::FillSeat) | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
+            (Self::ByElection, Duty::FillSeat)
+                | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
         )
     }
 }
@@ -43,7 +50,8 @@ pub struct RunningPoll {
     pub seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     pub recalled: Vec<String>,
-    /// Those of them whom it binds today: all if the poll is public, and otherwise those whose draft is recent.
+    /// Those of them whom it binds today: all if the poll is public, and otherwise those whose
+    /// draft is recent.
     pub bound: Vec<String>,
 }
 
@@ -62,7 +70,8 @@ pub(crate) fn list_recalls(items: &[AgendaItem]) -> Vec<(usize, &str)> {
 
 fn list_recalled_members(stored_term: &StoredTerm, items: &[AgendaItem]) -> Vec<String> {
     let titles = list_recalls(items);
-    let is_recalled = |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
+    let is_recalled =
+        |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
     stored_term.term.sitting().filter(is_recalled).map(|member| member.id.clone()).collect()
 }
 
@@ -80,12 +89,16 @@ pub(crate) fn note_recall_drafts(
     let (_, today) = load_law_and_today(ctx, access.community())?;
     let mut has_changed = false;
     for member in list_recalled_members(&stored_term, items) {
-        has_changed |= stored_term.term.note_recall_draft(poll, &member, &access.caller().account, today);
+        has_changed |=
+            stored_term.term.note_recall_draft(poll, &member, &access.caller().account, today);
     }
     if has_changed { stored_term.save(ctx) } else { Ok(()) }
 }
 
-pub fn list_running_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<RunningPoll>> {
+pub fn list_running_polls(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+) -> Result<Vec<RunningPoll>> {
     let mut running_polls = Vec::new();
     for row in poll::page(ctx.conn, &stored_term.community, false, (Millis::MIN, ""), i64::MAX)? {
         if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
@@ -103,11 +116,22 @@ pub fn list_running_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Re
         if !is_public && !bound.is_empty() {
             let (_, created_on) = load_law_and_day(ctx, &stored_term.community, row.created_at)?;
             let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
-            bound.retain(|member| stored_term.term.is_bound_by_draft((&row.id, created_on), member, today));
+            bound.retain(|member| {
+                stored_term.term.is_bound_by_draft((&row.id, created_on), member, today)
+            });
         }
-        let seats =
-            items.iter().find_map(|item| if let AgendaItem::Committee(election) = item { Some(election.seats) } else { None });
-        running_polls.push(RunningPoll { id: row.id, title: row.title, purpose, is_public, seats, recalled, bound });
+        let seats = items.iter().find_map(|item| {
+            if let AgendaItem::Committee(election) = item { Some(election.seats) } else { None }
+        });
+        running_polls.push(RunningPoll {
+            id: row.id,
+            title: row.title,
+            purpose,
+            is_public,
+            seats,
+            recalled,
+            bound,
+        });
     }
     Ok(running_polls)
 }

@@ -1,4 +1,5 @@
-//! Tells the committee's side from the street's, and whether a committee works. A change of power needs both sides.
+//! Tells the committee's side from the street's, and whether a committee works. A change of power
+//! needs both sides.
 
 use jiff::ToSpan as _;
 use yepiao_assembly::term::proposal::{Proposal, Side};
@@ -9,7 +10,8 @@ use crate::accounts::roles::Role;
 use crate::accounts::{access, offices};
 use crate::{CommunityAccess, Context, Result};
 
-/// For so many days after a new committee is recorded, the street may bring it to the desk against the will of the old one.
+/// For so many days after a new committee is recorded, the street may bring it to the desk against
+/// the will of the old one.
 const TAKING_OFFICE_DAYS: i64 = 90;
 
 /// How firmly a committee is in office.
@@ -23,9 +25,18 @@ pub(crate) enum Footing {
     Working,
 }
 
-pub(super) fn list_accounts(ctx: &mut Context<'_>, community: &str, role: Role) -> Result<Vec<String>> {
-    let staff = membership::page(ctx.conn, community, ("", ""), i64::MAX)?.into_iter().map(|row| row.membership);
-    Ok(staff.filter(|membership| membership.role == role).map(|membership| membership.account_id).collect())
+pub(super) fn list_accounts(
+    ctx: &mut Context<'_>,
+    community: &str,
+    role: Role,
+) -> Result<Vec<String>> {
+    let staff = membership::page(ctx.conn, community, ("", ""), i64::MAX)?
+        .into_iter()
+        .map(|row| row.membership);
+    Ok(staff
+        .filter(|membership| membership.role == role)
+        .map(|membership| membership.account_id)
+        .collect())
 }
 
 pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Footing> {
@@ -39,30 +50,47 @@ pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> R
     // A committee that a chair typed in is that chair's own, even if nobody has linked a seat.
     let is_taking_office = (term.poll.is_some() || term.entered_by == Some(Side::Street))
         && term.handed_over_on.is_none()
-        && term.recorded_on.is_some_and(|day| today <= day.saturating_add(TAKING_OFFICE_DAYS.days()))
+        && term
+            .recorded_on
+            .is_some_and(|day| today <= day.saturating_add(TAKING_OFFICE_DAYS.days()))
         && chairs.iter().all(|chair| term.find_seat(chair).is_none());
     Ok(if chairs.is_empty() || is_taking_office { Footing::Interim } else { Footing::Working })
 }
 
-/// The side of a caller who may change the term. A chair who is also a supervisor is on the committee's side.
+/// The side of a caller who may change the term. A chair who is also a supervisor is on the
+/// committee's side.
 pub(crate) fn find_side(access: &CommunityAccess, stored_term: Option<&StoredTerm>) -> Side {
-    let is_caretaker = stored_term.is_some_and(|stored_term| stored_term.term.is_caretaker(&access.caller().account));
-    if access.roles().contains(&Role::Chair) && !is_caretaker { Side::Committee } else { Side::Street }
+    let is_caretaker = stored_term
+        .is_some_and(|stored_term| stored_term.term.is_caretaker(&access.caller().account));
+    if access.roles().contains(&Role::Chair) && !is_caretaker {
+        Side::Committee
+    } else {
+        Side::Street
+    }
 }
 
 /// Whether an account supervises the estate, by its role or through an office.
 pub(crate) fn supervises(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
-    Ok(membership::list_in_community(ctx.conn, community, account)?.iter().any(|held| held.role == Role::Supervisor)
+    Ok(membership::list_in_community(ctx.conn, community, account)?
+        .iter()
+        .any(|held| held.role == Role::Supervisor)
         || access::is_office_staff(ctx, account, community)?)
 }
 
 /// Whether anybody supervises the estate, apart from the account `except`.
-pub(crate) fn has_supervisor(ctx: &mut Context<'_>, community: &str, except: Option<&str>) -> Result<bool> {
-    Ok(list_accounts(ctx, community, Role::Supervisor)?.iter().any(|account| Some(account.as_str()) != except)
+pub(crate) fn has_supervisor(
+    ctx: &mut Context<'_>,
+    community: &str,
+    except: Option<&str>,
+) -> Result<bool> {
+    Ok(list_accounts(ctx, community, Role::Supervisor)?
+        .iter()
+        .any(|account| Some(account.as_str()) != except)
         || offices::has_other_staff_above(ctx, community, except)?)
 }
 
-/// Whether the caller is a second party for this proposal. Its author never is, whatever roles they have.
+/// Whether the caller is a second party for this proposal. Its author never is, whatever roles they
+/// have.
 pub(crate) fn is_second_party(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -74,15 +102,20 @@ pub(crate) fn is_second_party(
         return Ok(false);
     }
     Ok(match proposal.waits_for {
-        Side::Committee => caller.is_operator || find_side(access, Some(stored_term)) == Side::Committee,
+        Side::Committee => {
+            caller.is_operator || find_side(access, Some(stored_term)) == Side::Committee
+        }
         Side::Street if access.roles().contains(&Role::Supervisor) => true,
         Side::Street => {
-            caller.is_operator && !proposal.is_in_force() && !has_supervisor(ctx, access.community(), Some(&proposal.by))?
+            caller.is_operator
+                && !proposal.is_in_force()
+                && !has_supervisor(ctx, access.community(), Some(&proposal.by))?
         }
     })
 }
 
-/// Whether an account is a caretaker's, or was invited from outside the committee after its term had ended.
+/// Whether an account is a caretaker's, or was invited from outside the committee after its term
+/// had ended.
 fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<bool> {
     let term = &stored_term.term;
     let community = stored_term.community.as_str();
@@ -98,21 +131,29 @@ fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str)
         }
         // Nobody is named as the inviter if the link came from the command line.
         let Some(inviter) = held.granted_by else { return Ok(true) };
-        if account::by_id(ctx.conn, &inviter)?.is_some_and(|row| row.operator) || supervises(ctx, community, &inviter)? {
+        if account::by_id(ctx.conn, &inviter)?.is_some_and(|row| row.operator)
+            || supervises(ctx, community, &inviter)?
+        {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// Whether the caller runs the desk in place of a committee whose term has ended: they were brought in from outside, or invited
-/// by somebody who was.
-pub(super) fn stands_in(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &StoredTerm) -> Result<bool> {
+/// Whether the caller runs the desk in place of a committee whose term has ended: they were brought
+/// in from outside, or invited by somebody who was.
+pub(super) fn stands_in(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored_term: &StoredTerm,
+) -> Result<bool> {
     let caller = access.caller().account.as_str();
     if stored_term.term.find_seat(caller).is_some() {
         return Ok(false);
     }
-    let inviters = roles::list_roles(ctx, access.community(), caller)?.into_iter().filter_map(|held| held.granted_by);
+    let inviters = roles::list_roles(ctx, access.community(), caller)?
+        .into_iter()
+        .filter_map(|held| held.granted_by);
     for account in inviters.chain([caller.to_owned()]) {
         if is_brought_in(ctx, stored_term, &account)? {
             return Ok(true);

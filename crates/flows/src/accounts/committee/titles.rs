@@ -1,4 +1,5 @@
-//! Tells what the holders of the roles `chair` and `member` are called: 组长 and 成员 in a group, 主任 and 委员 in a committee.
+//! Tells what the holders of the roles `chair` and `member` are called: 组长 and 成员 in a group,
+//! 主任 and 委员 in a committee.
 
 use yepiao_assembly::term::Office;
 
@@ -15,7 +16,8 @@ pub struct Titles {
     pub seat: Option<Office>,
 }
 
-/// Whether a committee runs the desk. The preparatory group does until it has handed over, and a caretaker after the term.
+/// Whether a committee runs the desk. The preparatory group does until it has handed over, and a
+/// caretaker after the term.
 fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     let term = &stored_term.term;
     if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some())
@@ -23,8 +25,10 @@ fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     {
         return Ok(false);
     }
-    // A chair who types a committee in is its own, until the director turns out to be somebody else.
-    let follows_group = term.poll.is_some() || term.director().is_some_and(|director| director.account.is_some());
+    // A chair who types a committee in is its own, until the director turns out to be somebody
+    // else.
+    let follows_group =
+        term.poll.is_some() || term.director().is_some_and(|director| director.account.is_some());
     if stored_term.number > 1 || term.handed_over_on.is_some() || !follows_group {
         return Ok(true);
     }
@@ -33,19 +37,27 @@ fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
 }
 
 pub(crate) fn load_titles(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Titles> {
-    let Some(stored_term) = find_current(ctx, access.community())? else { return Ok(Titles::default()) };
+    let Some(stored_term) = find_current(ctx, access.community())? else {
+        return Ok(Titles::default());
+    };
     let account = &access.caller().account;
     let seat = stored_term.term.find_seat(account).map(|member| member.office);
-    let has_committee = seat.is_some() || (!stored_term.term.is_caretaker(account) && runs_desk(ctx, &stored_term)?);
+    let has_committee = seat.is_some()
+        || (!stored_term.term.is_caretaker(account) && runs_desk(ctx, &stored_term)?);
     Ok(Titles { has_committee, seat })
 }
 
 /// Whether the holder of this invitation joins a committee's desk.
-pub(crate) fn is_link_to_committee(ctx: &mut Context<'_>, community: &str, invitation: &str) -> Result<bool> {
+pub(crate) fn is_link_to_committee(
+    ctx: &mut Context<'_>,
+    community: &str,
+    invitation: &str,
+) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
     let term = &stored_term.term;
     if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.invitation == invitation) {
         return Ok(false);
     }
-    Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation)) || runs_desk(ctx, &stored_term)?)
+    Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation))
+        || runs_desk(ctx, &stored_term)?)
 }

@@ -1,4 +1,5 @@
-//! A cache of parsed rule sets. Almost every request loads a poll, and parsing its rules each time is wasted work.
+//! A cache of parsed rule sets. Almost every request loads a poll, and parsing its rules each time
+//! is wasted work.
 
 use std::sync::LazyLock;
 
@@ -8,7 +9,8 @@ use yepiao_election::rules::RuleSet;
 use crate::base::cache::{Cache, Cached};
 use crate::{Fault, Faults, ResultExt as _};
 
-/// Room for about a thousand rule sets. Polls of one region usually share one, but each estate may change its own.
+/// Room for about a thousand rule sets. Polls of one region usually share one, but each estate may
+/// change its own.
 const MAX_BYTES: u64 = 16 << 20;
 
 /// Keyed by the digest of the rule set's text, so no entry can be out of date.
@@ -28,7 +30,9 @@ impl Cached for ParsedRules {
 /// Parses a poll's stored rule set. The result is cached.
 pub(crate) fn parse_rules(text: &str) -> Result<RuleSet, Fault> {
     let parse = || -> Result<ParsedRules, Fault> {
-        let rules = RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("a poll without a sound rule set")?;
+        let rules = RuleSet::parse(text.as_bytes())
+            .map_err(Faults)
+            .or_fault("a poll without a sound rule set")?;
         Ok(ParsedRules { rules, text_len: text.len() })
     };
     Ok(CACHE.get_or_load(&Digest::of(text.as_bytes()).to_string(), parse)?.rules.clone())

@@ -1,7 +1,10 @@
-//! Applies the changes that an estate or a poll has chosen to a rule set, and explains why one is refused.
+//! Applies the changes that an estate or a poll has chosen to a rule set, and explains why one is
+//! refused.
 
 use yepiao_election::language::Text;
-use yepiao_election::rules::{AdjustFault, Adjustment, Latitude, RuleSet, RulesFault, adjusted, cited};
+use yepiao_election::rules::{
+    AdjustFault, Adjustment, Latitude, RuleSet, RulesFault, adjusted, cited,
+};
 
 use crate::{Error, Fault, InvalidField, Result};
 
@@ -13,7 +16,8 @@ pub(crate) fn apply_changes(base_rules: &str, changes: &[Adjustment]) -> Result<
     if changes.len() > MAX_CHANGES {
         return Err(Error::field("/changes", "too_long", ["太多", "too many"]));
     }
-    let text = adjusted(base_rules, changes).map_err(|fault| adjustment_error(&fault, base_rules, changes))?;
+    let text = adjusted(base_rules, changes)
+        .map_err(|fault| adjustment_error(&fault, base_rules, changes))?;
     let rules = RuleSet::parse(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
     Ok((text, rules))
 }
@@ -21,13 +25,25 @@ pub(crate) fn apply_changes(base_rules: &str, changes: &[Adjustment]) -> Result<
 fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment]) -> Error {
     let messages = |chinese: &str| [chinese.to_owned(), fault.to_string()];
     match fault {
-        AdjustFault::Unknown(index) => Error::field(format!("/changes/{index}/key"), "unknown", messages("没有这条规则")),
+        AdjustFault::Unknown(index) => {
+            Error::field(format!("/changes/{index}/key"), "unknown", messages("没有这条规则"))
+        }
         AdjustFault::Fixed(index) => {
             let key = changes.get(*index).map_or("", |change| change.key.as_str());
-            Error::field(format!("/changes/{index}/key"), "fixed_by_law", explain_statute(base_rules, key))
+            Error::field(
+                format!("/changes/{index}/key"),
+                "fixed_by_law",
+                explain_statute(base_rules, key),
+            )
         }
-        AdjustFault::Twice(index) => Error::field(format!("/changes/{index}/key"), "same_as", messages("这条规则写了两遍")),
-        AdjustFault::Value(index) => Error::field(format!("/changes/{index}/value"), "malformed", messages("规则里没有这样的值")),
+        AdjustFault::Twice(index) => {
+            Error::field(format!("/changes/{index}/key"), "same_as", messages("这条规则写了两遍"))
+        }
+        AdjustFault::Value(index) => Error::field(
+            format!("/changes/{index}/value"),
+            "malformed",
+            messages("规则里没有这样的值"),
+        ),
         AdjustFault::Profile => Fault::Impossible("a rule set of ours that is none").into(),
     }
 }
@@ -38,14 +54,17 @@ fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
     let (value, source) = rule.map(|rule| (rule.value, rule.source)).unwrap_or_default();
     let number = value.get("count").unwrap_or(&value);
     let (chinese, english) = match Latitude::new(key) {
-        Latitude::Longer => {
-            (format!("法律规定至少 {number} 天，只能延长，不能缩短"), format!("the statute asks for at least {number} days"))
-        }
+        Latitude::Longer => (
+            format!("法律规定至少 {number} 天，只能延长，不能缩短"),
+            format!("the statute asks for at least {number} days"),
+        ),
         Latitude::Shorter => (
             format!("法律规定最多 {number} 天（自然天），只能缩短，不能延长"),
             format!("the statute allows at most {number} calendar days"),
         ),
-        Latitude::FewerPrincipals => (format!("法律规定最多 {number} 户"), format!("the statute allows at most {number}")),
+        Latitude::FewerPrincipals => {
+            (format!("法律规定最多 {number} 户"), format!("the statute allows at most {number}"))
+        }
         Latitude::SeatsWithin | Latitude::FewerAlternates => {
             ("只能在法律规定的范围里选".into(), "this is outside what the statute allows".into())
         }
@@ -67,7 +86,11 @@ fn rules_error(faults: &[RulesFault], changes: &[Adjustment]) -> Error {
             Some(index) => format!("/changes/{index}/{rest}"),
             None => "/changes".to_owned(),
         };
-        InvalidField { pointer, code: "not_allowed", messages: [format!("不允许：{}", fault.reason), fault.reason.clone()] }
+        InvalidField {
+            pointer,
+            code: "not_allowed",
+            messages: [format!("不允许：{}", fault.reason), fault.reason.clone()],
+        }
     };
     Error::InvalidFields(faults.iter().map(to_field_error).collect())
 }

@@ -1,6 +1,8 @@
-//! The holidays of years that an operator has entered, because neither the program nor the operator's file knows them.
+//! The holidays of years that an operator has entered, because neither the program nor the
+//! operator's file knows them.
 //!
-//! They are read from the database each time, so all instances agree. They enter a poll's rules only until its roll is published.
+//! They are read from the database each time, so all instances agree. They enter a poll's rules
+//! only until its roll is published.
 
 use jiff::civil::{Date, Weekday};
 use serde::{Deserialize, Serialize};
@@ -16,7 +18,8 @@ use crate::base::{column, fields};
 use crate::{Context, Error, Fault, Result};
 
 const DAYS_COLUMN: &str = "holiday_years.days";
-/// The end of the table's source in a rule set. It tells entered years from a calendar that a chair chose.
+/// The end of the table's source in a rule set. It tells entered years from a calendar that a chair
+/// chose.
 const ENTERED_MARK: &str = "（系统管理员录入）";
 /// A year is announced in the November before it. Anything further ahead is a typing error.
 const MAX_YEARS_AHEAD: i16 = 2;
@@ -25,9 +28,13 @@ const MAX_WORKING_WEEKENDS: usize = 20;
 /// More than any holiday has had, so a longer one is a typing error.
 const MAX_HOLIDAY_DAYS: i32 = 14;
 const MAX_NAME_LEN: usize = 20;
-/// The days off that 全国年节及纪念日放假办法 fixes by their date. A year without one of them is incomplete.
-const FIXED_DAYS: [(i8, i8, [&str; 2]); 3] =
-    [(1, 1, ["元旦", "New Year’s Day"]), (5, 1, ["劳动节", "Labour Day"]), (10, 1, ["国庆节", "National Day"])];
+/// The days off that 全国年节及纪念日放假办法 fixes by their date. A year without one of them is
+/// incomplete.
+const FIXED_DAYS: [(i8, i8, [&str; 2]); 3] = [
+    (1, 1, ["元旦", "New Year’s Day"]),
+    (5, 1, ["劳动节", "Labour Day"]),
+    (10, 1, ["国庆节", "National Day"]),
+];
 
 /// The days of one year. Dates are texts such as `2028-01-01`.
 #[derive(Serialize, Deserialize)]
@@ -63,7 +70,8 @@ fn to_beijing_date(now: Millis) -> Option<Date> {
 
 /// Whether `now` is in this month of the year before `year`, or later.
 fn is_near(year: i16, month: i8, now: Millis) -> bool {
-    to_beijing_date(now).is_some_and(|today| (today.year(), today.month()) >= (year.saturating_sub(1), month))
+    to_beijing_date(now)
+        .is_some_and(|today| (today.year(), today.month()) >= (year.saturating_sub(1), month))
 }
 
 /// Whether the operator has to be reminded of a missing year: from the December before it on.
@@ -75,8 +83,12 @@ fn read_calendar(rules: &str) -> Result<Calendar> {
     Ok(parse_rules(rules)?.rules().calendar.value.clone())
 }
 
-/// The entered years, apart from those that the program or the file knows by now; and the calendar of those two.
-fn load_entered(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Option<(EnteredYears, Calendar)>> {
+/// The entered years, apart from those that the program or the file knows by now; and the calendar
+/// of those two.
+fn load_entered(
+    conn: &mut Connection,
+    file: Option<&HolidayTable>,
+) -> Result<Option<(EnteredYears, Calendar)>> {
     let rows = holiday_year::list(conn)?;
     if rows.is_empty() {
         return Ok(None);
@@ -93,12 +105,21 @@ fn load_entered(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Op
 }
 
 /// All entered years as one table. `None` if there are none.
-pub(super) fn load_entered_table(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Option<HolidayTable>> {
-    let Some((entered, base)) = load_entered(conn, file)?.filter(|(entered, _)| !entered.is_empty()) else { return Ok(None) };
+pub(super) fn load_entered_table(
+    conn: &mut Connection,
+    file: Option<&HolidayTable>,
+) -> Result<Option<HolidayTable>> {
+    let Some((entered, base)) =
+        load_entered(conn, file)?.filter(|(entered, _)| !entered.is_empty())
+    else {
+        return Ok(None);
+    };
     let years: Vec<i16> = entered.iter().map(|(year, _)| *year).collect();
     let mut holidays = Vec::new();
     let mut working_weekends = Vec::new();
-    let parse = |text: &str| text.parse::<Date>().ok().ok_or(Fault::Impossible("a holiday on a day that is none"));
+    let parse = |text: &str| {
+        text.parse::<Date>().ok().ok_or(Fault::Impossible("a holiday on a day that is none"))
+    };
     for (_, days) in entered {
         for DaysOff { name, from, to } in days.holidays {
             holidays.push(Holiday { name, from: parse(&from)?, to: parse(&to)? });
@@ -110,11 +131,16 @@ pub(super) fn load_entered_table(conn: &mut Connection, file: Option<&HolidayTab
     // A day that is worked for New Year can lie in a December that nobody has entered.
     working_weekends.retain(|day| years.contains(&day.year()) || base.years.contains(&day.year()));
     let names: Vec<String> = years.iter().map(ToString::to_string).collect();
-    let source = format!("国务院办公厅关于{}年部分节假日安排的通知{ENTERED_MARK}", names.join("、"));
-    Ok(Some(HolidayTable::announced(Calendar { years, holidays, working_weekends, ..base }, source)))
+    let source =
+        format!("国务院办公厅关于{}年部分节假日安排的通知{ENTERED_MARK}", names.join("、"));
+    Ok(Some(HolidayTable::announced(
+        Calendar { years, holidays, working_weekends, ..base },
+        source,
+    )))
 }
 
-/// Adds the entered years to a rule set that is not fixed yet. Those that it has from an earlier entry are brought up to date.
+/// Adds the entered years to a rule set that is not fixed yet. Those that it has from an earlier
+/// entry are brought up to date.
 pub(crate) fn add_entered_years(ctx: &mut Context<'_>, rules: String) -> Result<String> {
     let Some(table) = load_entered_table(ctx.conn, ctx.holidays)? else { return Ok(rules) };
     let has_entered_years = parse_rules(&rules)?.rules().calendar.source.contains(ENTERED_MARK);
@@ -126,30 +152,49 @@ pub fn load_known_years(ctx: &mut Context<'_>) -> Result<KnownYears> {
     let this_year = to_beijing_date(ctx.now).map_or(0, Date::year);
     let known = read_calendar(&load_region_rules(ctx.conn, ctx.holidays, "national")?)?.years;
     let missing = (this_year..i16::MAX).find(|year| !known.contains(year)).unwrap_or(i16::MAX);
-    let mut entered = load_entered(ctx.conn, ctx.holidays)?.map(|(years, _)| years).unwrap_or_default();
+    let mut entered =
+        load_entered(ctx.conn, ctx.holidays)?.map(|(years, _)| years).unwrap_or_default();
     entered.retain(|(year, _)| *year >= this_year);
     Ok(KnownYears { missing, is_due: is_near(missing, 11, ctx.now), entered })
 }
 
 /// Enters or corrects a year.
-pub fn enter_year(ctx: &mut Context<'_>, caller: &Caller, year: i16, input: &YearDays) -> Result<()> {
+pub fn enter_year(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    year: i16,
+    input: &YearDays,
+) -> Result<()> {
     access::require_operator(caller)?;
     let this_year = to_beijing_date(ctx.now).map_or(0, Date::year);
     let last_year = this_year.saturating_add(MAX_YEARS_AHEAD).min(2100);
     if !(this_year..=last_year).contains(&year) {
-        let messages =
-            [format!("只能录入 {this_year} 年到 {last_year} 年的"), format!("Enter a year from {this_year} to {last_year}")];
+        let messages = [
+            format!("只能录入 {this_year} 年到 {last_year} 年的"),
+            format!("Enter a year from {this_year} to {last_year}"),
+        ];
         return Err(Error::field("/year", "out_of_range", messages));
     }
     if read_calendar(&add_holiday_file(ctx.holidays, "national")?)?.years.contains(&year) {
-        let messages = [format!("系统里已经有 {year} 年的，不用录入"), format!("The service has {year} already")];
+        let messages = [
+            format!("系统里已经有 {year} 年的，不用录入"),
+            format!("The service has {year} already"),
+        ];
         return Err(Error::field("/year", "known", messages));
     }
     let days = column::to_json(DAYS_COLUMN, &check_days(year, input)?)?;
     // The entry locks the service's log, so that two operators do not write at once.
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::HolidaysEntered, &year.to_string(), &[])?;
+    audit::record(
+        ctx,
+        audit::SERVICE_CHAIN,
+        Some(&caller.account),
+        Action::HolidaysEntered,
+        &year.to_string(),
+        &[],
+    )?;
     holiday_year::set(ctx.conn, year.into(), &days)?;
-    // Around New Year, the days can contradict those of the neighbouring year. The error undoes the change.
+    // Around New Year, the days can contradict those of the neighbouring year. The error undoes the
+    // change.
     if RuleSet::parse(load_region_rules(ctx.conn, ctx.holidays, "national")?.as_bytes()).is_err() {
         let messages = [
             "元旦前后有一天既放假又上班，请对照前后两年的安排",
@@ -162,11 +207,15 @@ pub fn enter_year(ctx: &mut Context<'_>, caller: &Caller, year: i16, input: &Yea
 
 /// A day of the year, or one of the last days before it, which New Year can take.
 fn parse_day(year: i16, text: &str, pointer: String) -> Result<Date> {
-    let is_in_year =
-        |day: &Date| day.year() == year || (day.year().saturating_add(1) == year && day.month() == 12 && day.day() >= 24);
+    let is_in_year = |day: &Date| {
+        day.year() == year
+            || (day.year().saturating_add(1) == year && day.month() == 12 && day.day() >= 24)
+    };
     text.parse().ok().filter(is_in_year).ok_or_else(|| {
-        let messages =
-            [format!("请填 {year} 年的日期，例如 {year}-05-01"), format!("Enter a day of {year}, such as {year}-05-01")];
+        let messages = [
+            format!("请填 {year} 年的日期，例如 {year}-05-01"),
+            format!("Enter a day of {year}, such as {year}-05-01"),
+        ];
         Error::field(pointer, "outside_year", messages)
     })
 }
@@ -174,16 +223,24 @@ fn parse_day(year: i16, text: &str, pointer: String) -> Result<Date> {
 fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
     let pointer = |field: &str| format!("/holidays/{index}/{field}");
     let Ok(name) = fields::line("name", &input.name, MAX_NAME_LEN) else {
-        let messages =
-            [format!("请写节日的名称，最多 {MAX_NAME_LEN} 个字"), format!("Name it in at most {MAX_NAME_LEN} characters")];
+        let messages = [
+            format!("请写节日的名称，最多 {MAX_NAME_LEN} 个字"),
+            format!("Name it in at most {MAX_NAME_LEN} characters"),
+        ];
         return Err(Error::field(pointer("name"), "unknown", messages));
     };
     let from = parse_day(year, &input.from, pointer("from"))?;
     let to = parse_day(year, &input.to, pointer("to"))?;
-    if to.year() != year || !from.until(to).is_ok_and(|span| (0..MAX_HOLIDAY_DAYS).contains(&span.get_days())) {
+    if to.year() != year
+        || !from.until(to).is_ok_and(|span| (0..MAX_HOLIDAY_DAYS).contains(&span.get_days()))
+    {
         let messages = [
-            format!("{name}的最后一天要在 {year} 年，不能早于第一天，假期最多 {MAX_HOLIDAY_DAYS} 天"),
-            format!("{name} ends in {year}, not before it begins, and lasts at most {MAX_HOLIDAY_DAYS} days"),
+            format!(
+                "{name}的最后一天要在 {year} 年，不能早于第一天，假期最多 {MAX_HOLIDAY_DAYS} 天"
+            ),
+            format!(
+                "{name} ends in {year}, not before it begins, and lasts at most {MAX_HOLIDAY_DAYS} days"
+            ),
         ];
         return Err(Error::field(pointer("to"), "period_order", messages));
     }
@@ -194,13 +251,17 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
     if input.holidays.len() > MAX_HOLIDAYS || input.working_weekends.len() > MAX_WORKING_WEEKENDS {
         let messages = [
             format!("一年最多 {MAX_HOLIDAYS} 个假期、{MAX_WORKING_WEEKENDS} 个上班的周末"),
-            format!("A year has at most {MAX_HOLIDAYS} holidays and {MAX_WORKING_WEEKENDS} weekend days that are worked"),
+            format!(
+                "A year has at most {MAX_HOLIDAYS} holidays and {MAX_WORKING_WEEKENDS} weekend days that are worked"
+            ),
         ];
         return Err(Error::field("/holidays", "too_long", messages));
     }
-    let holidays = input.holidays.iter().enumerate().map(|(index, days)| check_holiday(year, index, days));
+    let holidays =
+        input.holidays.iter().enumerate().map(|(index, days)| check_holiday(year, index, days));
     let holidays: Vec<Holiday> = holidays.collect::<Result<_>>()?;
-    let is_off = |day: Date| holidays.iter().any(|holiday| (holiday.from..=holiday.to).contains(&day));
+    let is_off =
+        |day: Date| holidays.iter().any(|holiday| (holiday.from..=holiday.to).contains(&day));
     for (month, day, [chinese, english]) in FIXED_DAYS {
         if !Date::new(year, month, day).is_ok_and(is_off) {
             let messages = [
@@ -223,6 +284,10 @@ fn check_days(year: i16, input: &YearDays) -> Result<YearDays> {
         }
         working_weekends.push(day.to_string());
     }
-    let to_days_off = |Holiday { name, from, to }: Holiday| DaysOff { name, from: from.to_string(), to: to.to_string() };
+    let to_days_off = |Holiday { name, from, to }: Holiday| DaysOff {
+        name,
+        from: from.to_string(),
+        to: to.to_string(),
+    };
     Ok(YearDays { holidays: holidays.into_iter().map(to_days_off).collect(), working_weekends })
 }

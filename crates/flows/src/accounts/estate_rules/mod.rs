@@ -1,5 +1,6 @@
-//! The rules that an estate has adopted in its 议事规则: saved changes to the rule set of its place, from which every new poll
-//! starts. A poll keeps its own copy, so saving changes no poll that exists.
+//! The rules that an estate has adopted in its 议事规则: saved changes to the rule set of its
+//! place, from which every new poll starts. A poll keeps its own copy, so saving changes no poll
+//! that exists.
 
 mod cache;
 mod changes;
@@ -45,18 +46,25 @@ pub struct StartingRules {
     pub is_saved: bool,
 }
 
-/// Returns the rules for a new poll. An estate that has saved none goes on with the choices in `last_rules`, the rule set
-/// of the poll that it begins from.
-pub fn load_starting_rules(ctx: &mut Context<'_>, community: &Community, last_rules: Option<&str>) -> Result<StartingRules> {
+/// Returns the rules for a new poll. An estate that has saved none goes on with the choices in
+/// `last_rules`, the rule set of the poll that it begins from.
+pub fn load_starting_rules(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    last_rules: Option<&str>,
+) -> Result<StartingRules> {
     let base = rules_for_region(ctx, &community.rules)?;
     let saved = find_saved(ctx, community)?;
     let is_saved = saved.is_some();
-    let mut rules = StartingRules { text: base.clone(), changes: Vec::new(), dropped: Vec::new(), is_saved };
-    let last_rules = last_rules.filter(|text| parse_rules(text).is_ok_and(|last| last.rules().id == community.rules));
+    let mut rules =
+        StartingRules { text: base.clone(), changes: Vec::new(), dropped: Vec::new(), is_saved };
+    let last_rules = last_rules
+        .filter(|text| parse_rules(text).is_ok_and(|last| last.rules().id == community.rules));
     let Some(wanted) = saved.or_else(|| list_choices(last_rules?)) else { return Ok(rules) };
     let wanted = keep_differences(&base, wanted)?;
-    let apply =
-        |text: &str, changes: &[Adjustment]| adjusted(text, changes).ok().filter(|text| RuleSet::parse(text.as_bytes()).is_ok());
+    let apply = |text: &str, changes: &[Adjustment]| {
+        adjusted(text, changes).ok().filter(|text| RuleSet::parse(text.as_bytes()).is_ok())
+    };
     // Some changes are valid only together.
     if let Some(text) = apply(&base, &wanted) {
         return Ok(StartingRules { text, changes: wanted, ..rules });
@@ -72,14 +80,19 @@ pub fn load_starting_rules(ctx: &mut Context<'_>, community: &Community, last_ru
     Ok(rules)
 }
 
-/// Whether a new poll of the estate counts parking spaces as area. A roll has to be counted in the same way.
+/// Whether a new poll of the estate counts parking spaces as area. A roll has to be counted in the
+/// same way.
 pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Result<bool> {
     let text = load_starting_rules(ctx, community, None)?.text;
     Ok(parse_rules(&text)?.rules().parking_as_area.value)
 }
 
 /// Saves the estate's rules in the place of those saved before.
-pub fn save_estate_rules(ctx: &mut Context<'_>, access: &CommunityAccess, changes: Vec<Adjustment>) -> Result<()> {
+pub fn save_estate_rules(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    changes: Vec<Adjustment>,
+) -> Result<()> {
     if !community::lock(ctx.conn, access.community())? {
         return Err(Error::NotFound);
     }
@@ -87,11 +100,23 @@ pub fn save_estate_rules(ctx: &mut Context<'_>, access: &CommunityAccess, change
     let community = communities::get(ctx, access)?;
     let base = rules_for_region(ctx, &community.rules)?;
     apply_changes(&base, &changes)?;
-    let to_saved = |Adjustment { key, value, basis, source }: Adjustment| SavedChange { key, value, basis, source };
-    let saved: Vec<SavedChange> = keep_differences(&base, changes)?.into_iter().map(to_saved).collect();
+    let to_saved = |Adjustment { key, value, basis, source }: Adjustment| SavedChange {
+        key,
+        value,
+        basis,
+        source,
+    };
+    let saved: Vec<SavedChange> =
+        keep_differences(&base, changes)?.into_iter().map(to_saved).collect();
     community_rule::set(ctx.conn, &community.id, &column::to_json(CHANGES_COLUMN, &saved)?)?;
     let keys: Vec<&str> = saved.iter().map(|change| change.key.as_str()).collect();
-    audit::record_in_community(ctx, access, Entry::CommunityChanged, &community.id, &[("chosen", keys.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Entry::CommunityChanged,
+        &community.id,
+        &[("chosen", keys.into())],
+    )
 }
 
 /// The saved changes. A rehearsal that has saved none has those of its estate.
@@ -99,19 +124,27 @@ fn find_saved(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Vec
     for id in std::iter::once(&community.id).chain(&community.rehearsal_of) {
         if let Some(text) = community_rule::find(ctx.conn, id)? {
             let saved: Vec<SavedChange> = column::from_json(CHANGES_COLUMN, &text)?;
-            let to_change = |SavedChange { key, value, basis, source }: SavedChange| Adjustment { key, value, basis, source };
+            let to_change = |SavedChange { key, value, basis, source }: SavedChange| Adjustment {
+                key,
+                value,
+                basis,
+                source,
+            };
             return Ok(Some(saved.into_iter().map(to_change).collect()));
         }
     }
     Ok(None)
 }
 
-/// Leaves out what repeats the rules of the place, so that a later correction of those reaches the estate.
+/// Leaves out what repeats the rules of the place, so that a later correction of those reaches the
+/// estate.
 fn keep_differences(base: &str, mut changes: Vec<Adjustment>) -> Result<Vec<Adjustment>> {
     let rules = cited(base).ok_or(Fault::Impossible("a rule set of ours that is none"))?;
     changes.retain(|change| {
-        let mut same_values = rules.iter().filter(|rule| rule.key == change.key && rule.value == change.value);
-        change.key != CALENDAR && !same_values.any(|rule| rule.basis == "L" || rule.source == change.source)
+        let mut same_values =
+            rules.iter().filter(|rule| rule.key == change.key && rule.value == change.value);
+        change.key != CALENDAR
+            && !same_values.any(|rule| rule.basis == "L" || rule.source == change.source)
     });
     Ok(changes)
 }

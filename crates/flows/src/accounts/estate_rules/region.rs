@@ -18,11 +18,18 @@ pub(crate) fn holiday_table_error<F>(_: F) -> Error {
 /// Returns a region's built-in rule set with the years of the operator's file.
 pub(super) fn add_holiday_file(file: Option<&HolidayTable>, id: &str) -> Result<String> {
     let text = built_in_rules(id)?;
-    file.map_or_else(|| Ok(text.to_owned()), |table| table.joined(text).map_err(holiday_table_error))
+    file.map_or_else(
+        || Ok(text.to_owned()),
+        |table| table.joined(text).map_err(holiday_table_error),
+    )
 }
 
 /// The same with the years that the operator has entered.
-pub(crate) fn load_region_rules(conn: &mut Connection, file: Option<&HolidayTable>, id: &str) -> Result<String> {
+pub(crate) fn load_region_rules(
+    conn: &mut Connection,
+    file: Option<&HolidayTable>,
+    id: &str,
+) -> Result<String> {
     let text = add_holiday_file(file, id)?;
     match holidays::load_entered_table(conn, file)? {
         Some(table) => table.joined(&text).map_err(holiday_table_error),

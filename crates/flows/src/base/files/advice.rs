@@ -1,26 +1,33 @@
-//! Recognises files that people try to attach and that cannot be annexes, so that the refusal can say how to convert them.
+//! Recognises files that people try to attach and that cannot be annexes, so that the refusal can
+//! say how to convert them.
 
 use memchr::memmem;
 
 use crate::Refusal;
 
-/// The container of `.doc`, `.xls`, `.ppt`, WPS's `.wps` and `.et`, and of Office files with a password.
+/// The container of `.doc`, `.xls`, `.ppt`, WPS's `.wps` and `.et`, and of Office files with a
+/// password.
 const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
-/// Names and types that a zip holds uncompressed if it is Office Open XML, `OpenDocument`, or OFD (GB/T 33190).
-const ZIPPED_DOCUMENTS: [&[u8]; 3] = [b"[Content_Types].xml", b"application/vnd.oasis.opendocument", b"OFD.xml"];
+/// Names and types that a zip holds uncompressed if it is Office Open XML, `OpenDocument`, or OFD
+/// (GB/T 33190).
+const ZIPPED_DOCUMENTS: [&[u8]; 3] =
+    [b"[Content_Types].xml", b"application/vnd.oasis.opendocument", b"OFD.xml"];
 /// The major brands of HEIF pictures (ISO/IEC 23008-12).
 const HEIF_BRANDS: [&[u8]; 6] = [b"heic", b"heix", b"hevc", b"hevx", b"mif1", b"msf1"];
 /// How far from the start PDF readers look for the header.
 const PDF_HEADER_RANGE: usize = 1024;
 
-/// The refusal for an annex whose type is not accepted. The content decides, as people rename files to convert them.
+/// The refusal for an annex whose type is not accepted. The content decides, as people rename files
+/// to convert them.
 pub(super) fn refuse_annex(bytes: &[u8]) -> Refusal {
     let is_zip = bytes.starts_with(b"PK\x03\x04");
-    let is_zipped_document = is_zip && ZIPPED_DOCUMENTS.iter().any(|mark| memmem::find(bytes, mark).is_some());
+    let is_zipped_document =
+        is_zip && ZIPPED_DOCUMENTS.iter().any(|mark| memmem::find(bytes, mark).is_some());
     let brand = bytes.get(4..12).and_then(|header| header.strip_prefix(b"ftyp"));
     if bytes.is_empty() {
         Refusal::AnnexEmpty
-    } else if is_zipped_document || bytes.starts_with(COMPOUND_FILE) || bytes.starts_with(br"{\rtf") {
+    } else if is_zipped_document || bytes.starts_with(COMPOUND_FILE) || bytes.starts_with(br"{\rtf")
+    {
         Refusal::AnnexIsOfficeFile
     } else if brand.is_some_and(|brand| HEIF_BRANDS.contains(&brand)) {
         Refusal::AnnexIsHeic

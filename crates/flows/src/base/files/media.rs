@@ -1,4 +1,5 @@
-//! Detects a file's type from its magic bytes. The file name and the type declared by the sender are ignored.
+//! Detects a file's type from its magic bytes. The file name and the type declared by the sender
+//! are ignored.
 
 /// Accepted file types.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,18 +21,20 @@ impl MediaType {
             [0xff, 0xd8, 0xff, ..] => Some(Self::Jpeg),
             [0x89, b'P', b'N', b'G', 0x0d, 0x0a, 0x1a, 0x0a, ..] => Some(Self::Png),
             [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P', ..] => Some(Self::Webp),
-            // PDF readers accept a header anywhere in the first kilobyte. We require it at the very start, so that the file
-            // cannot also be a valid file of another type.
+            // PDF readers accept a header anywhere in the first kilobyte. We require it at the very
+            // start, so that the file cannot also be a valid file of another type.
             [b'%', b'P', b'D', b'F', b'-', ..] if is_complete_pdf(bytes) => Some(Self::Pdf),
             _ => None,
         }
     }
 }
 
-/// Whether a PDF ends with its end marker, which shows that nothing was appended. Trailing NUL bytes (copiers add them as
-/// padding, and PDF treats them as white space) and 0x1A (the DOS end-of-file marker) are ignored.
+/// Whether a PDF ends with its end marker, which shows that nothing was appended. Trailing NUL
+/// bytes (copiers add them as padding, and PDF treats them as white space) and 0x1A (the DOS
+/// end-of-file marker) are ignored.
 fn is_complete_pdf(bytes: &[u8]) -> bool {
-    let last = bytes.iter().rposition(|byte| !(byte.is_ascii_whitespace() || matches!(byte, 0 | 0x1a)));
+    let last =
+        bytes.iter().rposition(|byte| !(byte.is_ascii_whitespace() || matches!(byte, 0 | 0x1a)));
     last.and_then(|last| bytes.get(..=last)).is_some_and(|content| content.ends_with(b"%%EOF"))
 }
 

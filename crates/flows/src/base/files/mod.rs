@@ -1,8 +1,9 @@
 //! Validates, stores, reads and deletes uploaded photos and scans.
 //!
-//! Every file belongs to one object in the community, which determines who may see it. Files are sealed by the vault, and their
-//! size and number per object are limited. Images are always re-encoded ([`ImageEncoder`]) before they are stored, which removes the
-//! location, the author, embedded files and malformed data. PDF files are stored unchanged.
+//! Every file belongs to one object in the community, which determines who may see it. Files are
+//! sealed by the vault, and their size and number per object are limited. Images are always
+//! re-encoded ([`ImageEncoder`]) before they are stored, which removes the location, the author,
+//! embedded files and malformed data. PDF files are stored unchanged.
 
 mod advice;
 mod media;
@@ -40,7 +41,8 @@ pub enum Kind {
     Document,
     /// A signed sheet or a mandate of a named list. It belongs to the list.
     ListScan,
-    /// A file that polls can name as an annex. It belongs to the community ([`crate::voting::annexes`]).
+    /// A file that polls can name as an annex. It belongs to the community
+    /// ([`crate::voting::annexes`]).
     Annex,
 }
 
@@ -52,13 +54,17 @@ impl Kind {
     /// Converts this kind to the value that the database stores.
     const fn owner_kind(self) -> OwnerKind {
         match self {
-            // An issue's photos are a visitor's evidence too, and the ids of claims and issues differ.
+            // An issue's photos are a visitor's evidence too, and the ids of claims and issues
+            // differ.
             Self::Claim | Self::Issue => OwnerKind::Claim,
             Self::Nomination => OwnerKind::Nomination,
             Self::Posting => OwnerKind::Posting,
-            // SQLite cannot alter the column's CHECK constraint, so these kinds share one value. Their owner ids still differ:
-            // a poll's id, a folder of a poll, a list's id, and a community's id.
-            Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => OwnerKind::PaperSheet,
+            // SQLite cannot alter the column's CHECK constraint, so these kinds share one value.
+            // Their owner ids still differ: a poll's id, a folder of a poll, a list's id, and a
+            // community's id.
+            Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => {
+                OwnerKind::PaperSheet
+            }
         }
     }
 
@@ -81,20 +87,31 @@ impl Kind {
     const fn allowance(self) -> Allowance {
         match self {
             Self::Claim | Self::Issue => Allowance::Visitor,
-            Self::Nomination | Self::Posting | Self::Document | Self::ListScan | Self::Annex => Allowance::Staff,
+            Self::Nomination | Self::Posting | Self::Document | Self::ListScan | Self::Annex => {
+                Allowance::Staff
+            }
             Self::PaperSheet => Allowance::Essential,
         }
     }
 
     /// Whether PDF files are accepted as well as pictures.
     const fn accepts_pdf(self) -> bool {
-        matches!(self, Self::Claim | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex)
+        matches!(
+            self,
+            Self::Claim | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex
+        )
     }
 
-    /// Maximum length of a stored picture's longer side, in pixels. A title deed or a face is still clear at this size.
+    /// Maximum length of a stored picture's longer side, in pixels. A title deed or a face is still
+    /// clear at this size.
     const fn max_side_px(self) -> u32 {
         match self {
-            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => 2400,
+            Self::Claim
+            | Self::Posting
+            | Self::PaperSheet
+            | Self::Document
+            | Self::ListScan
+            | Self::Annex => 2400,
             Self::Issue => 1600,
             Self::Nomination => 1200,
         }
@@ -112,9 +129,15 @@ pub enum PictureFault {
 
 /// Re-encodes pictures. This is a trait so that the flows do not depend on an image decoder.
 pub trait ImageEncoder {
-    /// Returns the picture as an upright JPEG without metadata. Its longer side is at most `max_side_px`. If the aspect ratio
-    /// exceeds 2:1, the total size is limited to `2 * max_side_px²` pixels instead, so that the picture stays legible.
-    fn redraw(&self, media: MediaType, bytes: &[u8], max_side_px: u32) -> Result<Vec<u8>, PictureFault>;
+    /// Returns the picture as an upright JPEG without metadata. Its longer side is at most
+    /// `max_side_px`. If the aspect ratio exceeds 2:1, the total size is limited to
+    /// `2 * max_side_px²` pixels instead, so that the picture stays legible.
+    fn redraw(
+        &self,
+        media: MediaType,
+        bytes: &[u8],
+        max_side_px: u32,
+    ) -> Result<Vec<u8>, PictureFault>;
 }
 
 /// A checked file that may be stored. Only [`sanitise`] creates one.
@@ -136,14 +159,28 @@ impl SanitisedFile {
     }
 }
 
-/// Checks an upload of at most [`MAX_UPLOAD_BYTES`] bytes and re-encodes it if it is a picture. This is slow and needs a lot of
-/// memory, so it is called without a database connection.
-pub fn sanitise(encoder: &impl ImageEncoder, kind: Kind, bytes: &[u8]) -> Result<SanitisedFile, Refusal> {
-    let Some(media) = MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf()) else {
-        return Err(if kind == Kind::Annex { advice::refuse_annex(bytes) } else { Refusal::FileKind });
+/// Checks an upload of at most [`MAX_UPLOAD_BYTES`] bytes and re-encodes it if it is a picture.
+/// This is slow and needs a lot of memory, so it is called without a database connection.
+pub fn sanitise(
+    encoder: &impl ImageEncoder,
+    kind: Kind,
+    bytes: &[u8],
+) -> Result<SanitisedFile, Refusal> {
+    let Some(media) =
+        MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf())
+    else {
+        return Err(if kind == Kind::Annex {
+            advice::refuse_annex(bytes)
+        } else {
+            Refusal::FileKind
+        });
     };
     if media == MediaType::Pdf {
-        return Ok(SanitisedFile { kind, media: StoredMediaType::Pdf, bytes: Zeroizing::new(bytes.to_vec()) });
+        return Ok(SanitisedFile {
+            kind,
+            media: StoredMediaType::Pdf,
+            bytes: Zeroizing::new(bytes.to_vec()),
+        });
     }
     let jpeg = encoder.redraw(media, bytes, kind.max_side_px()).map_err(|fault| match fault {
         PictureFault::Unreadable => Refusal::FileUnreadable,
@@ -152,7 +189,8 @@ pub fn sanitise(encoder: &impl ImageEncoder, kind: Kind, bytes: &[u8]) -> Result
     Ok(SanitisedFile { kind, media: StoredMediaType::Jpeg, bytes: Zeroizing::new(jpeg) })
 }
 
-/// Stores a file, with an optional expiry time. The caller must have locked or just created the object that owns it.
+/// Stores a file, with an optional expiry time. The caller must have locked or just created the
+/// object that owns it.
 pub fn save(
     ctx: &mut Context<'_>,
     community: &str,
@@ -164,7 +202,8 @@ pub fn save(
         return Err(Fault::Impossible("a file cleaned for another kind").into());
     }
     let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
-    let free_slot = (0..kind.max_files()).find(|slot| existing_files.iter().all(|file| file.place != *slot));
+    let free_slot =
+        (0..kind.max_files()).find(|slot| existing_files.iter().all(|file| file.place != *slot));
     let row = File {
         id: ctx.new_id(),
         community_id: community.to_owned(),
@@ -178,7 +217,8 @@ pub fn save(
         expires_at,
     };
     room::check(ctx, community, upload.bytes.len(), kind.allowance())?;
-    let sealed = ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &upload.bytes)?;
+    let sealed =
+        ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &upload.bytes)?;
     file::add(ctx.conn, &row, &sealed)?;
     Ok(row)
 }
@@ -191,23 +231,41 @@ pub fn list(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<Vec<
 }
 
 /// Returns a file with its content. The caller must already have checked that the user may see it.
-pub fn open(ctx: &mut Context<'_>, owner: Owner<'_>, id: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+pub fn open(
+    ctx: &mut Context<'_>,
+    owner: Owner<'_>,
+    id: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let row = list(ctx, owner)?.into_iter().find(|row| row.id == id).ok_or(Error::NotFound)?;
     let Some(sealed) = file::content(ctx.conn, id)? else {
         // Either the file was deleted between the two queries, or the database is damaged.
         let is_deleted = list(ctx, owner)?.iter().all(|row| row.id != id);
-        return Err(if is_deleted { Error::NotFound } else { Fault::Impossible("a file without its content").into() });
+        return Err(if is_deleted {
+            Error::NotFound
+        } else {
+            Fault::Impossible("a file without its content").into()
+        });
     };
     let bytes = ctx.vault.open(StorageLocation(CONTENT_COLUMN, id), &sealed)?;
     Ok((row, bytes))
 }
 
 /// Copies a file to another object.
-pub fn copy(ctx: &mut Context<'_>, from: Owner<'_>, source: &File, Owner(kind, owner): Owner<'_>) -> Result<()> {
+pub fn copy(
+    ctx: &mut Context<'_>,
+    from: Owner<'_>,
+    source: &File,
+    Owner(kind, owner): Owner<'_>,
+) -> Result<()> {
     let (original, bytes) = open(ctx, from, &source.id)?;
     room::check(ctx, &original.community_id, bytes.len(), Allowance::Essential)?;
-    let row =
-        File { id: ctx.new_id(), owner_kind: kind.owner_kind(), owner_id: owner.to_owned(), created_at: ctx.now, ..original };
+    let row = File {
+        id: ctx.new_id(),
+        owner_kind: kind.owner_kind(),
+        owner_id: owner.to_owned(),
+        created_at: ctx.now,
+        ..original
+    };
     let sealed = ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &bytes)?;
     Ok(file::add(ctx.conn, &row, &sealed)?)
 }
@@ -218,11 +276,17 @@ pub fn delete(ctx: &mut Context<'_>, owner: Owner<'_>, id: &str) -> Result<()> {
 }
 
 pub(crate) fn delete_all(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<()> {
-    let ids: Vec<String> = file::list(ctx.conn, kind.owner_kind(), owner)?.into_iter().map(|row| row.id).collect();
+    let ids: Vec<String> =
+        file::list(ctx.conn, kind.owner_kind(), owner)?.into_iter().map(|row| row.id).collect();
     Ok(file::remove(ctx.conn, &ids)?)
 }
 
-/// Sets when an object's files expire and are no longer shown. With `None`, they are kept as long as the object exists.
-pub(crate) fn set_expiry(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>, at: Option<Millis>) -> Result<()> {
+/// Sets when an object's files expire and are no longer shown. With `None`, they are kept as long
+/// as the object exists.
+pub(crate) fn set_expiry(
+    ctx: &mut Context<'_>,
+    Owner(kind, owner): Owner<'_>,
+    at: Option<Millis>,
+) -> Result<()> {
     Ok(file::set_expiry(ctx.conn, kind.owner_kind(), owner, at)?)
 }

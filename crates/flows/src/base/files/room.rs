@@ -1,5 +1,6 @@
-//! The budget of the disk. Every upload passes [`check`] before it is stored, and ballots never do: uploads are refused while
-//! there is still room for the ballots of all polls that are announced or open.
+//! The budget of the disk. Every upload passes [`check`] before it is stored, and ballots never do:
+//! uploads are refused while there is still room for the ballots of all polls that are announced or
+//! open.
 
 use yepiao_store::base::budget_limit::{self, LimitName, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::disk::{self, Disk};
@@ -9,14 +10,16 @@ use yepiao_store::{Connection, StoreError};
 use crate::base::budgets::{Limits, mib_to_bytes};
 use crate::{Context, Refusal, Result};
 
-/// The room kept for each voter who has not voted yet. A usual ballot takes 16 kB with its session and message; the rest is for
-/// long ballots and second ones.
+/// The room kept for each voter who has not voted yet. A usual ballot takes 16 kB with its session
+/// and message; the rest is for long ballots and second ones.
 const BYTES_PER_VOTE: u64 = 64 << 10;
-/// The room kept for the database's journal and for all other work is a fiftieth of the disk, within these bounds. The lower one
-/// is above the level at which the service reports that it is not ready.
+/// The room kept for the database's journal and for all other work is a fiftieth of the disk,
+/// within these bounds. The lower one is above the level at which the service reports that it is
+/// not ready.
 const MIN_BASE_BYTES: u64 = 48 << 20;
 const MAX_BASE_BYTES: u64 = 1 << 30;
-/// How much of that an [`Allowance::Essential`] upload may take. The service stays ready with the rest.
+/// How much of that an [`Allowance::Essential`] upload may take. The service stays ready with the
+/// rest.
 const ESSENTIAL_BYTES: u64 = 15 << 20;
 /// A file is stored as Base64, and written to the journal first.
 const DISK_BYTES_PER_BYTE: u64 = 3;
@@ -27,8 +30,8 @@ pub enum Allowance {
     /// Nine tenths, so that visitors cannot keep the staff from storing their files.
     Visitor,
     Staff,
-    /// The quota does not apply, and other estates' files leave room for it, because a poll cannot go on without the upload and
-    /// needs only few.
+    /// The quota does not apply, and other estates' files leave room for it, because a poll cannot
+    /// go on without the upload and needs only few.
     Essential,
 }
 
@@ -40,13 +43,23 @@ pub struct Storage {
 }
 
 impl Storage {
-    /// `import_bytes` is the size of the estate's open imports. An estate that stored much before there were quotas may store as
-    /// much again, unless the operator has given it a quota of its own.
-    pub fn new(options: Limits, stored: &[StoredLimit], estate: &str, count: Option<&StoredBytes>, import_bytes: i64) -> Self {
-        let (bytes, initial_bytes) = count.map_or((0, 0), |count| (count.bytes.max(0), count.initial_bytes));
-        let has_own_quota = stored.iter().any(|limit| limit.scope == estate && limit.name == LimitName::EstateMib);
+    /// `import_bytes` is the size of the estate's open imports. An estate that stored much before
+    /// there were quotas may store as much again, unless the operator has given it a quota of its
+    /// own.
+    pub fn new(
+        options: Limits,
+        stored: &[StoredLimit],
+        estate: &str,
+        count: Option<&StoredBytes>,
+        import_bytes: i64,
+    ) -> Self {
+        let (bytes, initial_bytes) =
+            count.map_or((0, 0), |count| (count.bytes.max(0), count.initial_bytes));
+        let has_own_quota =
+            stored.iter().any(|limit| limit.scope == estate && limit.name == LimitName::EstateMib);
         let min_quota = if has_own_quota { 0 } else { initial_bytes.saturating_mul(2) };
-        let quota_bytes = mib_to_bytes(options.with_stored(stored, estate).estate_mib).max(min_quota);
+        let quota_bytes =
+            mib_to_bytes(options.with_stored(stored, estate).estate_mib).max(min_quota);
         Self { used_bytes: bytes.saturating_add(import_bytes), quota_bytes }
     }
 }
@@ -63,7 +76,9 @@ pub struct Room {
 impl Room {
     /// Whether uploads of so many bytes can be stored.
     pub fn fits(self, bytes: u64) -> bool {
-        self.free_bytes.is_none_or(|free| free.saturating_sub(self.reserved_bytes) >= bytes.saturating_mul(DISK_BYTES_PER_BYTE))
+        self.free_bytes.is_none_or(|free| {
+            free.saturating_sub(self.reserved_bytes) >= bytes.saturating_mul(DISK_BYTES_PER_BYTE)
+        })
     }
 }
 
@@ -76,25 +91,33 @@ pub fn measure_reserve(conn: &mut Connection) -> Result<u64, StoreError> {
     Ok(measure(conn, None)?.reserved_bytes)
 }
 
-/// Measures the room on the database's disk and below the limit `database_mib`. The smaller one counts.
+/// Measures the room on the database's disk and below the limit `database_mib`. The smaller one
+/// counts.
 pub fn measure(conn: &mut Connection, database_mib: Option<i64>) -> Result<Room, StoreError> {
     let disk = disk::measure_database_disk(conn)?;
     let base_bytes = compute_base_bytes(disk);
     let on_disk = match disk {
         // The room of deleted files is of no use to the journal.
-        Some(disk) if disk.free_bytes >= base_bytes => Some(disk.free_bytes.saturating_add(disk::measure_reusable_bytes(conn)?)),
+        Some(disk) if disk.free_bytes >= base_bytes => {
+            Some(disk.free_bytes.saturating_add(disk::measure_reusable_bytes(conn)?))
+        }
         disk => disk.map(|disk| disk.free_bytes),
     };
     let below_limit = match database_mib {
-        Some(mib) => Some(mib_to_bytes(mib).unsigned_abs().saturating_sub(disk::measure_database_bytes(conn)?)),
+        Some(mib) => Some(
+            mib_to_bytes(mib).unsigned_abs().saturating_sub(disk::measure_database_bytes(conn)?),
+        ),
         None => None,
     };
     let vote_bytes = disk::count_missing_votes(conn)?.saturating_mul(BYTES_PER_VOTE);
-    Ok(Room { free_bytes: on_disk.into_iter().chain(below_limit).min(), reserved_bytes: base_bytes.saturating_add(vote_bytes) })
+    Ok(Room {
+        free_bytes: on_disk.into_iter().chain(below_limit).min(),
+        reserved_bytes: base_bytes.saturating_add(vote_bytes),
+    })
 }
 
-/// Refuses so many bytes if the disk has no room for them beside the ballots. Drawn signatures pass only this check: the quota
-/// would show the operator where a petition is being signed.
+/// Refuses so many bytes if the disk has no room for them beside the ballots. Drawn signatures pass
+/// only this check: the quota would show the operator where a petition is being signed.
 pub fn check_disk(ctx: &mut Context<'_>, bytes: usize) -> Result<()> {
     check_reserve(ctx, bytes, 0)
 }
@@ -108,18 +131,28 @@ fn check_reserve(ctx: &mut Context<'_>, bytes: usize, lent_bytes: u64) -> Result
 }
 
 /// Refuses an upload of so many bytes if the disk or the estate's quota has no room for it.
-pub fn check(ctx: &mut Context<'_>, community: &str, bytes: usize, allowance: Allowance) -> Result<()> {
+pub fn check(
+    ctx: &mut Context<'_>,
+    community: &str,
+    bytes: usize,
+    allowance: Allowance,
+) -> Result<()> {
     check_reserve(ctx, bytes, if allowance == Allowance::Essential { ESSENTIAL_BYTES } else { 0 })?;
     let estate = stored_bytes::find_payer(ctx.conn, community)?;
     let stored = budget_limit::list_for(ctx.conn, &estate)?;
     let count = stored_bytes::list(ctx.conn, &[estate.as_str()])?.pop();
     let imports = stored_bytes::list_import_bytes(ctx.conn, &[community, estate.as_str()])?;
     let import_bytes = imports.iter().map(|(_, bytes)| *bytes).fold(0, i64::saturating_add);
-    let Storage { used_bytes, quota_bytes } = Storage::new(ctx.budgets, &stored, &estate, count.as_ref(), import_bytes);
+    let Storage { used_bytes, quota_bytes } =
+        Storage::new(ctx.budgets, &stored, &estate, count.as_ref(), import_bytes);
     let max_bytes = match allowance {
         Allowance::Visitor => quota_bytes.saturating_sub(quota_bytes.div_euclid(10)),
         Allowance::Staff => quota_bytes,
         Allowance::Essential => i64::MAX,
     };
-    if used_bytes.saturating_add(i64::try_from(bytes)?) > max_bytes { Err(Refusal::StorageQuota.into()) } else { Ok(()) }
+    if used_bytes.saturating_add(i64::try_from(bytes)?) > max_bytes {
+        Err(Refusal::StorageQuota.into())
+    } else {
+        Ok(())
+    }
 }

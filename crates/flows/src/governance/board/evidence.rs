@@ -9,24 +9,36 @@ use crate::governance::board::log::{derive_signer, load_log};
 use crate::voting::time_stamps;
 use crate::{Context, Error, Result, ResultExt as _};
 
-/// The log, an entry's exact JSON, and the earliest time stamp that covers the entry. All of it is public.
+/// The log, an entry's exact JSON, and the earliest time stamp that covers the entry. All of it is
+/// public.
 pub fn load_board_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<BoardFiles> {
     let number = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?.number;
     let leaves = load_log(ctx, community)?.leaves;
-    let leaves_before = leaves.iter().take_while(|leaf| leaf.entry_number() != Some(number)).count();
+    let leaves_before =
+        leaves.iter().take_while(|leaf| leaf.entry_number() != Some(number)).count();
     let sizes = u64::try_from(leaves_before)?.saturating_add(1)..=u64::try_from(leaves.len())?;
     let stamps = time_stamps::find_board_reply(ctx, community, sizes)?.into_iter().collect();
-    Ok(BoardFiles { leaves, number, entry: board::find_content(ctx.conn, id)?, attachments: Vec::new(), stamps })
+    Ok(BoardFiles {
+        leaves,
+        number,
+        entry: board::find_content(ctx.conn, id)?,
+        attachments: Vec::new(),
+        stamps,
+    })
 }
 
 /// The id of the list whose result this entry is.
 pub fn find_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<String>> {
     let entry = load_entry(ctx, community, id)?;
-    let link = entry.figures()?.and_then(|figures| figures.link).filter(|_| entry.row.origin == Origin::Result);
+    let link = entry
+        .figures()?
+        .and_then(|figures| figures.link)
+        .filter(|_| entry.row.origin == Origin::Result);
     Ok(link.and_then(|link| link.strip_prefix("lists/").map(str::to_owned)))
 }
 
 /// Packs a file and signs it with the estate's key.
 pub fn pack(ctx: &Context<'_>, community: &str, contents: Contents) -> Result<Vec<u8>> {
-    Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now).or_fault("evidence that cannot be packed")?)
+    Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now)
+        .or_fault("evidence that cannot be packed")?)
 }

@@ -1,4 +1,5 @@
-//! Lists an estate's notice board, newest first: the board's own entries and the notices of the estate's polls.
+//! Lists an estate's notice board, newest first: the board's own entries and the notices of the
+//! estate's polls.
 
 use std::collections::{HashMap, HashSet};
 
@@ -23,7 +24,8 @@ pub struct FeedItem {
     pub key: (Millis, String),
     pub kind: EntryKind,
     pub title: String,
-    /// The title of a notice's poll, once the poll is public. The notices of different polls often have the same title.
+    /// The title of a notice's poll, once the poll is public. The notices of different polls often
+    /// have the same title.
     pub poll_title: Option<String>,
     /// Whether it is a poll's result, or a correction of one.
     pub is_poll_result: bool,
@@ -63,7 +65,8 @@ impl FeedItem {
     }
 
     fn of_notice(notice: FrozenNotice, is_poll_result: bool) -> Self {
-        let (poll, poll_title) = notice.public_since.map(|_| (notice.poll_id, notice.poll_title)).unzip();
+        let (poll, poll_title) =
+            notice.public_since.map(|_| (notice.poll_id, notice.poll_title)).unzip();
         Self {
             key: (notice.frozen_at, notice.id),
             kind: EntryKind::Notice,
@@ -91,8 +94,8 @@ impl FeedItem {
     }
 }
 
-/// Returns up to `limit` items that are older than the key `before`. The notices of polls have the kind `notice`, and
-/// results are listed under `decision` too.
+/// Returns up to `limit` items that are older than the key `before`. The notices of polls have the
+/// kind `notice`, and results are listed under `decision` too.
 pub fn list_feed_page(
     ctx: &mut Context<'_>,
     community: &str,
@@ -102,7 +105,8 @@ pub fn list_feed_page(
 ) -> Result<Vec<FeedItem>> {
     // A notice's id sorts behind every entry's number.
     let before_number = before.1.parse().unwrap_or(if before.1.is_empty() { 0 } else { i64::MAX });
-    let rows = board::page(ctx.conn, community, kind, (before.0, before_number), i64::try_from(limit)?)?;
+    let rows =
+        board::page(ctx.conn, community, kind, (before.0, before_number), i64::try_from(limit)?)?;
     let mut items: Vec<FeedItem> = rows.into_iter().map(FeedItem::of_entry).collect();
     if matches!(kind, None | Some(EntryKind::Notice | EntryKind::Decision)) {
         items.extend(list_notices(ctx, community)?);
@@ -119,13 +123,15 @@ pub fn list_feed_page(
 
 fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>> {
     let mut frozen_notices = notice::list_frozen(ctx.conn, community)?;
-    // A correction is frozen after the notice that it corrects, so one pass follows a chain of them.
-    frozen_notices.sort_by(|one, other| (one.frozen_at, &one.id).cmp(&(other.frozen_at, &other.id)));
+    // A correction is frozen after the notice that it corrects, so one pass follows a chain of
+    // them.
+    frozen_notices
+        .sort_by(|one, other| (one.frozen_at, &one.id).cmp(&(other.frozen_at, &other.id)));
     let mut result_digests = HashSet::new();
     let mut items = Vec::new();
     for notice in frozen_notices {
-        let is_result =
-            notice.kind == Kind::Result || notice.corrects.as_ref().is_some_and(|digest| result_digests.contains(digest));
+        let is_result = notice.kind == Kind::Result
+            || notice.corrects.as_ref().is_some_and(|digest| result_digests.contains(digest));
         if is_result {
             result_digests.insert(notice.digest.clone());
         }
@@ -141,16 +147,21 @@ fn names_signer(row: &BoardEntryRow) -> bool {
 fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
     let rows = || items.iter().filter_map(FeedItem::as_entry);
     let ids: Vec<&str> = rows().map(|row| row.id.as_str()).collect();
-    let corrected_ids: HashSet<String> = board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
-    let wanted_ids: Vec<&str> =
-        rows().filter(|row| names_signer(row) || row.kind == EntryKind::Fund).map(|row| row.id.as_str()).collect();
-    let contents: HashMap<String, String> = board::list_contents(ctx.conn, &wanted_ids)?.into_iter().collect();
+    let corrected_ids: HashSet<String> =
+        board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
+    let wanted_ids: Vec<&str> = rows()
+        .filter(|row| names_signer(row) || row.kind == EntryKind::Fund)
+        .map(|row| row.id.as_str())
+        .collect();
+    let contents: HashMap<String, String> =
+        board::list_contents(ctx.conn, &wanted_ids)?.into_iter().collect();
     for item in items {
         let FeedSource::Entry(row) = &item.source else { continue };
         item.is_corrected = corrected_ids.contains(&row.id);
         let settlement = if let Some(text) = contents.get(&row.id) {
             let Content { signature, settlement, .. } = column::from_json(CONTENT_COLUMN, text)?;
-            let body = Enterer::split_remark(&signature).map_or(signature.as_str(), |(body, _)| body);
+            let body =
+                Enterer::split_remark(&signature).map_or(signature.as_str(), |(body, _)| body);
             item.signer = names_signer(row).then(|| body.to_owned());
             settlement
         } else {
@@ -165,7 +176,8 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
     for item in items {
         let FeedSource::Notice { digest, .. } = &item.source else { continue };
         let notice = match notices::load_public(ctx, digest) {
-            // The candidates' notice is public only while their details are public. Afterwards, show a generic title.
+            // The candidates' notice is public only while their details are public. Afterwards,
+            // show a generic title.
             Err(Error::Refused(_)) => {
                 let [name, _] = Kind::Candidates.names();
                 item.title = name.into();
@@ -175,7 +187,13 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
         };
         item.is_corrected = !notice.corrected_by.is_empty();
         item.relayed_by = notice.find_mark(ctx)?;
-        item.title = notice.text.parts.into_iter().filter(|part| part.part == Part::Title).map(|part| part.text).collect();
+        item.title = notice
+            .text
+            .parts
+            .into_iter()
+            .filter(|part| part.part == Part::Title)
+            .map(|part| part.text)
+            .collect();
     }
     Ok(())
 }
@@ -183,7 +201,8 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
 /// Two buildings can vote on their roofs under one title.
 fn add_extents(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
     let polls: Vec<&str> = items.iter().filter_map(FeedItem::poll).collect();
-    let extents: HashMap<String, String> = poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
+    let extents: HashMap<String, String> =
+        poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
     for item in items {
         let Some(text) = item.poll().and_then(|poll| extents.get(poll)) else { continue };
         let extent: Vec<package::Part> = column::from_json("poll_agendas.extent", text)?;

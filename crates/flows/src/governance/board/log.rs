@@ -1,7 +1,7 @@
 //! The board as a signed log, and the estate's key.
 //!
-//! The tree is computed from the rows each time. So a row that was changed in the database changes the root, and contradicts the
-//! checkpoints that are printed on notices.
+//! The tree is computed from the rows each time. So a row that was changed in the database changes
+//! the root, and contradicts the checkpoints that are printed on notices.
 
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::hash::Digest;
@@ -25,21 +25,26 @@ pub struct BoardLog {
 impl BoardLog {
     /// The checkpoint over all these leaves.
     pub fn sign_head(&self, signer: &NoteSigner) -> Result<Note> {
-        let head = BoardHead::from_leaves(signer.key().name(), &self.leaves).or_fault("a board without a head")?;
+        let head = BoardHead::from_leaves(signer.key().name(), &self.leaves)
+            .or_fault("a board without a head")?;
         Ok(head.sign(signer).or_fault("a checkpoint that cannot be signed")?)
     }
 }
 
 /// The key with which an estate signs checkpoints, receipts and the ends of lists.
 ///
-/// It follows from the `lookup` secret, which never changes. A stored key would be lost with the restore of an older backup, and
-/// the fingerprint on the stairs' posters would then be wrong. Its name has no host, so that the service can move.
+/// It follows from the `lookup` secret, which never changes. A stored key would be lost with the
+/// restore of an older backup, and the fingerprint on the stairs' posters would then be wrong. Its
+/// name has no host, so that the service can move.
 pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
     let digest = Zeroizing::new(vault.keyed_digest("estate-key", &[community]));
     let mut seed = Zeroizing::new([0; 32]);
-    hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice()).ok().ok_or(Fault::Impossible("a seed of another length"))?;
+    hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice())
+        .ok()
+        .ok_or(Fault::Impossible("a seed of another length"))?;
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
-    Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key).or_fault("an estate without a name")?)
+    Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key)
+        .or_fault("an estate without a name")?)
 }
 
 pub fn load_log(ctx: &mut Context<'_>, community: &str) -> Result<BoardLog> {
@@ -50,7 +55,9 @@ pub fn load_log(ctx: &mut Context<'_>, community: &str) -> Result<BoardLog> {
 pub fn load_log_until(ctx: &mut Context<'_>, community: &str, last: i64) -> Result<BoardLog> {
     let marks = board_mark::list(ctx.conn, community)?;
     let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
-        Some(start) => (start.at.ok_or(Fault::Impossible("a board that has not started"))?, start.next_number),
+        Some(start) => {
+            (start.at.ok_or(Fault::Impossible("a board that has not started"))?, start.next_number)
+        }
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
     };
     // A restore without a time has no entry after it yet, so the log only grows when it gets one.

@@ -1,5 +1,6 @@
-//! The estate's notice board (公告栏). A posted entry cannot be edited, only corrected by a later entry. When it is
-//! [taken down](crate::governance::take_downs), the board still shows that it existed, and its figures.
+//! The estate's notice board (公告栏). A posted entry cannot be edited, only corrected by a later
+//! entry. When it is [taken down](crate::governance::take_downs), the board still shows that it
+//! existed, and its figures.
 
 pub mod evidence;
 pub mod feed;
@@ -40,7 +41,8 @@ pub struct PostedEntry {
 }
 
 impl PostedEntry {
-    /// The entry's figures, whether or not it was taken down. `None` if it was taken down before figures were kept.
+    /// The entry's figures, whether or not it was taken down. `None` if it was taken down before
+    /// figures were kept.
     pub fn figures(&self) -> Result<Option<Remainder>> {
         match &self.content {
             Some(content) => Ok(Some(content.to_remainder())),
@@ -50,7 +52,11 @@ impl PostedEntry {
 }
 
 fn parse_remainder(row: &BoardEntryRow) -> Result<Option<Remainder>> {
-    Ok(row.remainder.as_deref().map(|text| column::from_json(REMAINDER_COLUMN, text)).transpose()?)
+    Ok(row
+        .remainder
+        .as_deref()
+        .map(|text| column::from_json(REMAINDER_COLUMN, text))
+        .transpose()?)
 }
 
 fn parse_figures(row: &BoardEntryRow, content: Option<&str>) -> Result<Option<Remainder>> {
@@ -61,12 +67,24 @@ fn parse_figures(row: &BoardEntryRow, content: Option<&str>) -> Result<Option<Re
 }
 
 /// Deletes an entry's content, and leaves `remainder` in its place.
-pub(super) fn replace_content(ctx: &mut Context<'_>, id: &str, remainder: &Remainder) -> Result<()> {
-    Ok(board::take_down(ctx.conn, id, &remainder.title, &column::to_json(REMAINDER_COLUMN, remainder)?, ctx.now)?)
+pub(super) fn replace_content(
+    ctx: &mut Context<'_>,
+    id: &str,
+    remainder: &Remainder,
+) -> Result<()> {
+    Ok(board::take_down(
+        ctx.conn,
+        id,
+        &remainder.title,
+        &column::to_json(REMAINDER_COLUMN, remainder)?,
+        ctx.now,
+    )?)
 }
 
 fn find_content(ctx: &mut Context<'_>, id: &str) -> Result<Option<Content>> {
-    Ok(board::find_content(ctx.conn, id)?.map(|text| column::from_json(CONTENT_COLUMN, &text)).transpose()?)
+    Ok(board::find_content(ctx.conn, id)?
+        .map(|text| column::from_json(CONTENT_COLUMN, &text))
+        .transpose()?)
 }
 
 /// The id of the entry that replaces this one.
@@ -80,7 +98,8 @@ pub fn load_entry(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Po
     let mut content = find_content(ctx, id)?;
     let remark = Enterer::remark(row.relayed_by);
     // Older entries were hashed without the mark.
-    if let Some(content) = content.as_mut().filter(|content| !content.signature.ends_with(&remark)) {
+    if let Some(content) = content.as_mut().filter(|content| !content.signature.ends_with(&remark))
+    {
         content.signature.push_str(&remark);
     }
     Ok(PostedEntry { row, content, corrected_by: find_correction(ctx, id)? })
@@ -92,64 +111,104 @@ pub fn load_entry_json(ctx: &mut Context<'_>, community: &str, id: &str) -> Resu
     board::find_content(ctx.conn, &entry.row.id)?.ok_or(Error::NotFound)
 }
 
-/// The id and figures of each entry of this kind that is not corrected, newest first. Entries that were taken down count too.
-fn list_current_entries(ctx: &mut Context<'_>, community: &str, kind: EntryKind) -> Result<Vec<(String, Remainder)>> {
-    // A correction has the same kind as the entry that it corrects, so these rows include all corrections.
+/// The id and figures of each entry of this kind that is not corrected, newest first. Entries that
+/// were taken down count too.
+fn list_current_entries(
+    ctx: &mut Context<'_>,
+    community: &str,
+    kind: EntryKind,
+) -> Result<Vec<(String, Remainder)>> {
+    // A correction has the same kind as the entry that it corrects, so these rows include all
+    // corrections.
     let rows = board::list_with_contents(ctx.conn, community, kind)?;
-    let corrected_ids: HashSet<&String> = rows.iter().filter_map(|(row, _)| row.corrects.as_ref()).collect();
+    let corrected_ids: HashSet<&String> =
+        rows.iter().filter_map(|(row, _)| row.corrects.as_ref()).collect();
     let mut entries = Vec::new();
     for (row, text) in rows.iter().filter(|(row, _)| !corrected_ids.contains(&row.id)) {
-        entries.extend(parse_figures(row, text.as_deref())?.map(|figures| (row.id.clone(), figures)));
+        entries
+            .extend(parse_figures(row, text.as_deref())?.map(|figures| (row.id.clone(), figures)));
     }
     Ok(entries)
 }
 
 /// The id and content of each result of a named list that is on the board as it was posted.
-pub(super) fn list_results(ctx: &mut Context<'_>, community: &str) -> Result<Vec<(String, Content)>> {
+pub(super) fn list_results(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Vec<(String, Content)>> {
     let mut results = Vec::new();
-    for row in board::list(ctx.conn, community)?.into_iter().filter(|row| row.origin == Origin::Result) {
+    for row in
+        board::list(ctx.conn, community)?.into_iter().filter(|row| row.origin == Origin::Result)
+    {
         results.extend(find_content(ctx, &row.id)?.map(|content| (row.id, content)));
     }
     Ok(results)
 }
 
 /// The posted financial accounts that are not corrected, each with the id of its entry.
-fn list_financial_accounts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<(String, (Window, Accounts))>> {
+fn list_financial_accounts(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Vec<(String, (Window, Accounts))>> {
     let entries = list_current_entries(ctx, community, EntryKind::Accounts)?;
-    Ok(entries.into_iter().filter_map(|(id, content)| Some((id, content.period.zip(content.accounts)?))).collect())
+    Ok(entries
+        .into_iter()
+        .filter_map(|(id, content)| Some((id, content.period.zip(content.accounts)?)))
+        .collect())
 }
 
 /// The financial accounts of the latest period, with the id of their entry.
-pub fn find_last_accounts(ctx: &mut Context<'_>, community: &str) -> Result<Option<(String, (Window, Accounts))>> {
-    Ok(list_financial_accounts(ctx, community)?.into_iter().max_by_key(|(_, (period, _))| period.until))
+pub fn find_last_accounts(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Option<(String, (Window, Accounts))>> {
+    Ok(list_financial_accounts(ctx, community)?
+        .into_iter()
+        .max_by_key(|(_, (period, _))| period.until))
 }
 
-/// Returns the previous period's closing balance if it differs from this entry's opening balance. That happens when the previous
-/// period is corrected or posted later. A gap between the two excuses the difference, unless a correction made the gap.
-pub fn find_mismatched_closing_balance(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Option<i64>> {
-    let Some((period, accounts)) = entry.figures()?.and_then(|figures| figures.period.zip(figures.accounts)) else {
+/// Returns the previous period's closing balance if it differs from this entry's opening balance.
+/// That happens when the previous period is corrected or posted later. A gap between the two
+/// excuses the difference, unless a correction made the gap.
+pub fn find_mismatched_closing_balance(
+    ctx: &mut Context<'_>,
+    entry: &PostedEntry,
+) -> Result<Option<i64>> {
+    let Some((period, accounts)) =
+        entry.figures()?.and_then(|figures| figures.period.zip(figures.accounts))
+    else {
         return Ok(None);
     };
     let posted = list_financial_accounts(ctx, &entry.row.community_id)?.into_iter();
-    let previous = posted.filter(|(_, (other, _))| other.until < period.from).max_by_key(|(_, (other, _))| other.until);
+    let previous = posted
+        .filter(|(_, (other, _))| other.until < period.from)
+        .max_by_key(|(_, (other, _))| other.until);
     let Some((id, (before, Accounts { closing, .. }))) = previous else { return Ok(None) };
     let is_continued = before.until.tomorrow().ok() == Some(period.from)
-        || board::by_id(ctx.conn, &entry.row.community_id, &id)?.is_some_and(|row| row.corrects.is_some());
+        || board::by_id(ctx.conn, &entry.row.community_id, &id)?
+            .is_some_and(|row| row.corrects.is_some());
     Ok((is_continued && closing != accounts.opening).then_some(closing))
 }
 
-/// The figures that were first posted, if this entry corrects them, directly or through other corrections, and has other ones.
+/// The figures that were first posted, if this entry corrects them, directly or through other
+/// corrections, and has other ones.
 pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Option<Remainder>> {
     let to_amounts = |figures: &Remainder| {
-        (figures.period.zip(figures.accounts), figures.settlement.as_ref().map(|settlement| settlement.final_sum))
+        (
+            figures.period.zip(figures.accounts),
+            figures.settlement.as_ref().map(|settlement| settlement.final_sum),
+        )
     };
-    if entry.row.corrects.is_none() || !matches!(entry.row.kind, EntryKind::Accounts | EntryKind::Fund) {
+    if entry.row.corrects.is_none()
+        || !matches!(entry.row.kind, EntryKind::Accounts | EntryKind::Fund)
+    {
         return Ok(None);
     }
     let mut earlier_id = entry.row.corrects.clone();
     let mut first = None;
     // The rows are newest first, so one pass follows the chain of corrections.
-    for (row, text) in board::list_with_contents(ctx.conn, &entry.row.community_id, entry.row.kind)? {
+    for (row, text) in board::list_with_contents(ctx.conn, &entry.row.community_id, entry.row.kind)?
+    {
         if earlier_id.as_ref() == Some(&row.id) {
             let figures = parse_figures(&row, text.as_deref())?;
             first = figures.filter(|figures| to_amounts(figures) != (None, None)).or(first);
@@ -161,37 +220,63 @@ pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<
 }
 
 /// Returns the poll that approved a project, and each unit's share of the project's final cost.
-pub fn load_shares(ctx: &mut Context<'_>, settlement: &Settlement) -> Result<(Poll, Arc<ShareTable>)> {
+pub fn load_shares(
+    ctx: &mut Context<'_>,
+    settlement: &Settlement,
+) -> Result<(Poll, Arc<ShareTable>)> {
     let (poll, _) = polls::load_public(ctx, &settlement.poll)?;
-    let table = shares::split_any_final_sum(ctx, &poll, settlement.item.into(), settlement.final_sum)?;
+    let table =
+        shares::split_any_final_sum(ctx, &poll, settlement.item.into(), settlement.final_sum)?;
     Ok((poll, table))
 }
 
 /// Returns the title and the file of an entry's annex. Fails if the entry's files were taken down.
-pub fn find_annex(ctx: &mut Context<'_>, community: &str, id: &str, digest: &str) -> Result<(String, File)> {
+pub fn find_annex(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    digest: &str,
+) -> Result<(String, File)> {
     let PostedEntry { row, content, .. } = load_entry(ctx, community, id)?;
-    let annexes_of_entry = content.filter(|_| row.state == EntryState::Posted).map(|content| content.annexes).unwrap_or_default();
-    let annex = annexes_of_entry.into_iter().find(|annex| annex.sha256.to_string() == digest).ok_or(Error::NotFound)?;
+    let annexes_of_entry = content
+        .filter(|_| row.state == EntryState::Posted)
+        .map(|content| content.annexes)
+        .unwrap_or_default();
+    let annex = annexes_of_entry
+        .into_iter()
+        .find(|annex| annex.sha256.to_string() == digest)
+        .ok_or(Error::NotFound)?;
     Ok((annex.title, annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// Suggests a signer: the preparatory group if no committee is in office, and the group convenes the estate's newest poll, which
-/// is not final. Otherwise the committee.
+/// Suggests a signer: the preparatory group if no committee is in office, and the group convenes
+/// the estate's newest poll, which is not final. Otherwise the committee.
 pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener> {
     if relay::has_committee_in_office(ctx, community)? {
         return Ok(Convener::OwnersCommittee);
     }
     let newest = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?.pop();
     let unfinished_poll = newest.filter(|poll| !matches!(poll.state, Phase::Final | Phase::Filed));
-    let convener = unfinished_poll.map(|poll| poll_origin::get(ctx.conn, &poll.id)).transpose()?.map(|origin| origin.convener);
-    Ok(convener.filter(|convener| *convener == Convener::PreparatoryGroup).unwrap_or(Convener::OwnersCommittee))
+    let convener = unfinished_poll
+        .map(|poll| poll_origin::get(ctx.conn, &poll.id))
+        .transpose()?
+        .map(|origin| origin.convener);
+    Ok(convener
+        .filter(|convener| *convener == Convener::PreparatoryGroup)
+        .unwrap_or(Convener::OwnersCommittee))
 }
 
 /// The digests of all annexes that are currently public on the board.
-pub(crate) fn list_annex_digests(ctx: &mut Context<'_>, community: &str) -> Result<HashSet<String>> {
+pub(crate) fn list_annex_digests(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
-    for row in board::list(ctx.conn, community)?.into_iter().filter(|row| row.state == EntryState::Posted) {
-        let annexes_of_entry = find_content(ctx, &row.id)?.map(|content| content.annexes).unwrap_or_default();
+    for row in
+        board::list(ctx.conn, community)?.into_iter().filter(|row| row.state == EntryState::Posted)
+    {
+        let annexes_of_entry =
+            find_content(ctx, &row.id)?.map(|content| content.annexes).unwrap_or_default();
         digests.extend(annexes_of_entry.iter().map(|annex| annex.sha256.to_string()));
     }
     Ok(digests)

@@ -20,7 +20,8 @@ use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
 use crate::base::{column, fields};
 use crate::governance::board::{
-    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts, log,
+    CONTENT_COLUMN, PostedEntry, find_correction, list_current_entries, list_financial_accounts,
+    log,
 };
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{annexes, polls, shares};
@@ -38,7 +39,8 @@ pub struct NewEntry {
     pub text: String,
     pub signer: Convener,
     pub origin: Origin,
-    /// The mark 代录 of a result, which is that of its list. Any other entry gets its mark from the account that posts it.
+    /// The mark 代录 of a result, which is that of its list. Any other entry gets its mark from the
+    /// account that posts it.
     pub relayed_by: Option<Enterer>,
     pub period: Option<Window>,
     pub annexes: Vec<Annex>,
@@ -57,7 +59,8 @@ pub struct FinalCost {
     pub poll: String,
     pub item: u16,
     pub amount: u64,
-    /// Whether the staff confirm a sum above the approved one, which could otherwise be a typing mistake.
+    /// Whether the staff confirm a sum above the approved one, which could otherwise be a typing
+    /// mistake.
     pub may_exceed_vote: bool,
 }
 
@@ -82,14 +85,20 @@ impl NewEntry {
     }
 }
 
-/// Validates an entry and posts it on the board. The caller must have checked the permission; `account` is for the audit log
-/// and the mark 代录.
-pub fn post_entry(ctx: &mut Context<'_>, community: &str, account: Option<&str>, mut entry: NewEntry) -> Result<PostedEntry> {
+/// Validates an entry and posts it on the board. The caller must have checked the permission;
+/// `account` is for the audit log and the mark 代录.
+pub fn post_entry(
+    ctx: &mut Context<'_>,
+    community: &str,
+    account: Option<&str>,
+    mut entry: NewEntry,
+) -> Result<PostedEntry> {
     for annex in &mut entry.annexes {
         annex.title = clean_line(&annex.title);
     }
     let title = fields::line("title", &entry.title, MAX_TITLE_LEN);
-    let may_be_empty = !entry.annexes.is_empty() || entry.accounts.is_some() || entry.final_sum.is_some();
+    let may_be_empty =
+        !entry.annexes.is_empty() || entry.accounts.is_some() || entry.final_sum.is_some();
     let check_text = if may_be_empty { fields::text_or_empty } else { fields::text };
     let text = check_text("text", &entry.text, MAX_TEXT_LEN);
     fields::accept_all!(title, text);
@@ -103,11 +112,21 @@ pub fn post_entry(ctx: &mut Context<'_>, community: &str, account: Option<&str>,
     community::lock(ctx.conn, community)?;
     let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let today = communities::local_date(&estate, ctx.now)?;
-    let corrects = entry.corrects.as_deref().map(|id| check_correction(ctx, community, id, &entry)).transpose()?;
+    let corrects = entry
+        .corrects
+        .as_deref()
+        .map(|id| check_correction(ctx, community, id, &entry))
+        .transpose()?;
     check_accounts(ctx, community, &entry, today)?;
-    let settlement = entry.final_sum.as_ref().map(|sum| build_settlement(ctx, community, &entry, sum)).transpose()?;
+    let settlement = entry
+        .final_sum
+        .as_ref()
+        .map(|sum| build_settlement(ctx, community, &entry, sum))
+        .transpose()?;
     annexes::check_named(ctx, community, &entry.annexes, "/annexes")?;
-    let number = number_floor::last_entry(ctx.conn, community)?.max(board::last_number(ctx.conn, community)?).saturating_add(1);
+    let number = number_floor::last_entry(ctx.conn, community)?
+        .max(board::last_number(ctx.conn, community)?)
+        .saturating_add(1);
     let relayed_by = match account.filter(|_| entry.origin != Origin::Result) {
         Some(account) => relay::find(ctx, community, account, entry.signer.into())?,
         None => entry.relayed_by,
@@ -119,7 +138,11 @@ pub fn post_entry(ctx: &mut Context<'_>, community: &str, account: Option<&str>,
         kind: entry.kind,
         title: title.clone(),
         text: clean_document(&text),
-        signature: format!("{}{}", relay::name_signer(ctx, &estate, entry.signer)?, Enterer::remark(relayed_by)),
+        signature: format!(
+            "{}{}",
+            relay::name_signer(ctx, &estate, entry.signer)?,
+            Enterer::remark(relayed_by)
+        ),
         date: spoken(today),
         period: entry.period,
         annexes: entry.annexes,
@@ -149,28 +172,53 @@ pub fn post_entry(ctx: &mut Context<'_>, community: &str, account: Option<&str>,
     board_mark::date_in_community(ctx.conn, community, ctx.now)?;
     board::add(ctx.conn, &row, &content_json)?;
     request_time_stamp(ctx, community)?;
-    audit::record(ctx, community, account, Action::BoardPosted, &row.id, &[("digest", row.digest.as_str().into())])?;
+    audit::record(
+        ctx,
+        community,
+        account,
+        Action::BoardPosted,
+        &row.id,
+        &[("digest", row.digest.as_str().into())],
+    )?;
     Ok(PostedEntry { row, content: Some(content), corrected_by: None })
 }
 
 fn request_time_stamp(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let board_log = log::load_log(ctx, community)?;
     let checkpoint = board_log.sign_head(&log::derive_signer(ctx.vault, community)?)?;
-    time_stamps::request(ctx, community, Subject::Board { size: u64::try_from(board_log.leaves.len())? }, checkpoint.text())
+    time_stamps::request(
+        ctx,
+        community,
+        Subject::Board { size: u64::try_from(board_log.leaves.len())? },
+        checkpoint.text(),
+    )
 }
 
 /// Posts an entry for a staff member, unless the daily limit is reached.
-pub fn post_staff_entry(ctx: &mut Context<'_>, access: &CommunityAccess, entry: NewEntry) -> Result<PostedEntry> {
+pub fn post_staff_entry(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    entry: NewEntry,
+) -> Result<PostedEntry> {
     let since = ctx.now.saturating_sub(DAY_MS);
-    if usize::try_from(board::count_posted_after(ctx.conn, access.community(), since)?)? >= MAX_BOARD_ENTRIES_PER_DAY {
+    if usize::try_from(board::count_posted_after(ctx.conn, access.community(), since)?)?
+        >= MAX_BOARD_ENTRIES_PER_DAY
+    {
         return Err(Refusal::BoardDayFull.into());
     }
     post_entry(ctx, access.community(), Some(&access.caller().account), entry)
 }
 
 /// Checks that the entry `id` can be corrected, and returns its number.
-fn check_correction(ctx: &mut Context<'_>, community: &str, id: &str, entry: &NewEntry) -> Result<u32> {
-    let Some(corrected_entry) = board::by_id(ctx.conn, community, id)?.filter(|row| row.kind == entry.kind) else {
+fn check_correction(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    entry: &NewEntry,
+) -> Result<u32> {
+    let Some(corrected_entry) =
+        board::by_id(ctx.conn, community, id)?.filter(|row| row.kind == entry.kind)
+    else {
         let messages = [
             "公告栏上没有这一类的这份公告；更正不能改变类别",
             "The board has no such entry of this kind; a correction keeps the kind",
@@ -178,19 +226,32 @@ fn check_correction(ctx: &mut Context<'_>, community: &str, id: &str, entry: &Ne
         return Err(invalid_field("corrects", "entry_unknown", messages));
     };
     // A notice about the committee is corrected by correcting the term.
-    if corrected_entry.origin.is_permanent() || (corrected_entry.origin == Origin::Term && entry.origin == Origin::Typed) {
+    if corrected_entry.origin.is_permanent()
+        || (corrected_entry.origin == Origin::Term && entry.origin == Origin::Typed)
+    {
         return Err(Refusal::ResultStays.into());
     }
     if find_correction(ctx, id)?.is_some() {
-        let messages = ["这份公告已经更正过，请更正最新的那一份", "This entry is corrected already; correct the newest one"];
+        let messages = [
+            "这份公告已经更正过，请更正最新的那一份",
+            "This entry is corrected already; correct the newest one",
+        ];
         return Err(invalid_field("corrects", "corrected_already", messages));
     }
     Ok(u32::try_from(corrected_entry.number)?)
 }
 
-fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, today: Date) -> Result<()> {
+fn check_accounts(
+    ctx: &mut Context<'_>,
+    community: &str,
+    entry: &NewEntry,
+    today: Date,
+) -> Result<()> {
     if entry.accounts.is_some() != (entry.kind == EntryKind::Accounts) {
-        let messages = ["公共收益的账目要填四个数，别的公告不填", "Accounts have the four figures, and no other entry has"];
+        let messages = [
+            "公共收益的账目要填四个数，别的公告不填",
+            "Accounts have the four figures, and no other entry has",
+        ];
         return Err(invalid_field("accounts", "accounts_kind", messages));
     }
     let Some(accounts) = entry.accounts else { return Ok(()) };
@@ -201,9 +262,13 @@ fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, toda
             ["请填这一期的起止日期", "Give the first and the last day of the period"],
         ));
     };
-    let others = list_financial_accounts(ctx, community)?.into_iter().filter(|(id, _)| entry.corrects.as_ref() != Some(id));
+    let others = list_financial_accounts(ctx, community)?
+        .into_iter()
+        .filter(|(id, _)| entry.corrects.as_ref() != Some(id));
     let others: Vec<_> = others.map(|(_, accounts)| accounts).collect();
-    accounts.check(period, &others, today).map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
+    accounts
+        .check(period, &others, today)
+        .map_err(|fault| Error::field(fault.pointer(), "accounts_wrong", fault.words()))?;
     if entry.annexes.is_empty() {
         return Err(invalid_field(
             "annexes",
@@ -214,28 +279,40 @@ fn check_accounts(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, toda
     Ok(())
 }
 
-/// Checks a project's final cost against the approved amount. A project can have only one final cost; otherwise several entries
-/// could add up to more than was approved, and none would say so.
-fn build_settlement(ctx: &mut Context<'_>, community: &str, entry: &NewEntry, sum: &FinalCost) -> Result<Settlement> {
+/// Checks a project's final cost against the approved amount. A project can have only one final
+/// cost; otherwise several entries could add up to more than was approved, and none would say so.
+fn build_settlement(
+    ctx: &mut Context<'_>,
+    community: &str,
+    entry: &NewEntry,
+    sum: &FinalCost,
+) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
         Ok((poll, estate)) if estate.id == community && entry.kind == EntryKind::Fund => poll,
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
         Err(error) => return Err(error),
     };
-    let cost = shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
-    let split = if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
+    let cost =
+        shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
+    let split =
+        if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
     let is_same_work = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
     let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
-    if fund_entries
-        .iter()
-        .any(|(id, other)| entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work))
-    {
+    if fund_entries.iter().any(|(id, other)| {
+        entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work)
+    }) {
         let messages = [
             "这一项的结算已经公示过。要改，请更正那一份",
             "This work's final sum is posted already. To change it, correct that entry",
         ];
         return Err(invalid_field("final_sum", "settled_already", messages));
     }
-    Ok(Settlement { poll: sum.poll.clone(), item: sum.item, name: cost.name, voted_sum: cost.amount, final_sum: sum.amount })
+    Ok(Settlement {
+        poll: sum.poll.clone(),
+        item: sum.item,
+        name: cost.name,
+        voted_sum: cost.amount,
+        final_sum: sum.amount,
+    })
 }

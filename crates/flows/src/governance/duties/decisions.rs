@@ -1,5 +1,5 @@
-//! The duties that follow from what the owners have decided about the company, the fund and their rules. A decision ends the duty
-//! that asked for it, and begins the next.
+//! The duties that follow from what the owners have decided about the company, the fund and their
+//! rules. A decision ends the duty that asked for it, and begins the next.
 
 use jiff::civil::Date;
 use yepiao_assembly::board::EntryKind;
@@ -34,12 +34,22 @@ struct Decision<'f> {
 
 impl Decision<'_> {
     fn of_company(&self) -> Option<CompanyDecision> {
-        let meaning = if self.is_offer { CompanyDecision::Hire } else { CompanyDecision::of_question(self.about) };
+        let meaning = if self.is_offer {
+            CompanyDecision::Hire
+        } else {
+            CompanyDecision::of_question(self.about)
+        };
         (self.subject == Subject::PropertyCompany).then_some(meaning)
     }
 
     fn to_duty(&self, day: &EstateDay<'_>, duty: Duty) -> Result<Option<OpenDuty>> {
-        Ok(OpenDuty::new(day.law, duty, day.date_at(self.at)?, self.source, Some(self.about.to_owned())))
+        Ok(OpenDuty::new(
+            day.law,
+            duty,
+            day.date_at(self.at)?,
+            self.source,
+            Some(self.about.to_owned()),
+        ))
     }
 }
 
@@ -52,12 +62,15 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
         for (position, item, offer) in poll.list_carried() {
             let about = match item {
                 AgendaItem::Matter(matter) => &matter.title,
-                AgendaItem::Choice(choice) => {
-                    offer.and_then(|offer| choice.offers.get(offer)).map_or(&choice.title, |offer| &offer.name)
-                }
+                AgendaItem::Choice(choice) => offer
+                    .and_then(|offer| choice.offers.get(offer))
+                    .map_or(&choice.title, |offer| &offer.name),
                 AgendaItem::Committee(_) => continue,
             };
-            let cost_item = costs.iter().any(|cost| cost.item == position && cost.offer == offer).then_some(position);
+            let cost_item = costs
+                .iter()
+                .any(|cost| cost.item == position && cost.offer == offer)
+                .then_some(position);
             let subject = item.subject();
             let is_offer = offer.is_some();
             let at = result.counted_at;
@@ -65,41 +78,79 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
         }
     }
     for list in &facts.signed_votes {
-        let is_carried = list.figures.totals.as_ref().is_some_and(|totals| totals.verdict == Some(MatterVerdict::Carried));
-        if let Some((subject, at)) = list.content.subject.zip(list.row.ended_at).filter(|_| is_carried) {
+        let is_carried = list
+            .figures
+            .totals
+            .as_ref()
+            .is_some_and(|totals| totals.verdict == Some(MatterVerdict::Carried));
+        if let Some((subject, at)) =
+            list.content.subject.zip(list.row.ended_at).filter(|_| is_carried)
+        {
             let about = &list.content.title;
-            decisions.push(Decision { source: &list.row.id, subject, about, is_offer: false, cost_item: None, at });
+            decisions.push(Decision {
+                source: &list.row.id,
+                subject,
+                about,
+                is_offer: false,
+                cost_item: None,
+                at,
+            });
         }
     }
     decisions.sort_by_key(|decision| decision.at);
     decisions
 }
 
-pub(super) fn list_decision_duties(day: &EstateDay<'_>, facts: &Facts, ticks: &Ticks) -> Result<Vec<OpenDuty>> {
+pub(super) fn list_decision_duties(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    ticks: &Ticks,
+) -> Result<Vec<OpenDuty>> {
     // What a rehearsal decides binds nobody.
-    let decisions = if day.estate.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
+    let decisions =
+        if day.estate.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
     let mut open_duties = list_company_duties(day, facts, &decisions, ticks)?;
-    let is_about_rules =
-        |decision: &&Decision<'_>| matches!(decision.subject, Subject::RulesOfProcedure | Subject::ManagementRules);
-    let unposted_rules = decisions.iter().rfind(is_about_rules).filter(|rules| facts.rules_posted_at < Some(rules.at));
+    let is_about_rules = |decision: &&Decision<'_>| {
+        matches!(decision.subject, Subject::RulesOfProcedure | Subject::ManagementRules)
+    };
+    let unposted_rules = decisions
+        .iter()
+        .rfind(is_about_rules)
+        .filter(|rules| facts.rules_posted_at < Some(rules.at));
     if let Some(rules) = unposted_rules {
         // One poll can adopt both texts.
-        open_duties.extend(rules.to_duty(day, Duty::PostRules)?.map(|duty| OpenDuty { about: None, ..duty }));
+        open_duties.extend(
+            rules.to_duty(day, Duty::PostRules)?.map(|duty| OpenDuty { about: None, ..duty }),
+        );
     }
     for decision in decisions.iter().filter(|decision| decision.subject == Subject::UseOfFund) {
         let Some(item) = decision.cost_item else { continue };
-        let mut settlements = facts.list_current_entries(EntryKind::Fund).filter_map(|(_, figures)| figures.settlement.as_ref());
-        if !settlements.any(|settlement| settlement.poll == decision.source && usize::from(settlement.item) == item) {
+        let mut settlements = facts
+            .list_current_entries(EntryKind::Fund)
+            .filter_map(|(_, figures)| figures.settlement.as_ref());
+        if !settlements.any(|settlement| {
+            settlement.poll == decision.source && usize::from(settlement.item) == item
+        }) {
             let subject = format!("{}.{item}", decision.source);
-            open_duties.extend(decision.to_duty(day, Duty::PostSettlement)?.map(|duty| OpenDuty { subject, ..duty }));
+            open_duties.extend(
+                decision
+                    .to_duty(day, Duty::PostSettlement)?
+                    .map(|duty| OpenDuty { subject, ..duty }),
+            );
         }
     }
     Ok(open_duties)
 }
 
-fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision<'_>], ticks: &Ticks) -> Result<Vec<OpenDuty>> {
-    let find_last =
-        |is_meant: fn(CompanyDecision) -> bool| decisions.iter().rfind(|decision| decision.of_company().is_some_and(is_meant));
+fn list_company_duties(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    decisions: &[Decision<'_>],
+    ticks: &Ticks,
+) -> Result<Vec<OpenDuty>> {
+    let find_last = |is_meant: fn(CompanyDecision) -> bool| {
+        decisions.iter().rfind(|decision| decision.of_company().is_some_and(is_meant))
+    };
     let named = find_last(CompanyDecision::names_company);
     let unnamed = find_last(CompanyDecision::leaves_choice);
     let mut open_duties = Vec::new();
@@ -107,8 +158,10 @@ fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision
         open_duties.extend(dismissal.to_duty(day, Duty::NotifyCompany)?);
     }
     let is_signed = named.is_none_or(|named| has_contract_since(facts, named.at));
-    // A contract from before the owners' last choice says nothing about the company that they chose.
-    let contract = find_contract(facts, named.map_or(Millis::MIN, |named| named.at)).filter(|_| is_signed);
+    // A contract from before the owners' last choice says nothing about the company that they
+    // chose.
+    let contract =
+        find_contract(facts, named.map_or(Millis::MIN, |named| named.at)).filter(|_| is_signed);
     if let Some(named) = named.filter(|_| !is_signed) {
         open_duties.extend(named.to_duty(day, Duty::SignContract)?);
     }
@@ -117,43 +170,67 @@ fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision
         && let Some(mut duty) = hire.to_duty(day, Duty::ChangeCompanyAccount)?
     {
         // The earlier company answers the owners until the new contract begins.
-        let first_day = contract.filter(|_| named.is_some_and(|named| named.at == hire.at)).map(|period| period.from);
+        let first_day = contract
+            .filter(|_| named.is_some_and(|named| named.at == hire.at))
+            .map(|period| period.from);
         duty.due.value = duty.due.value.max(first_day.unwrap_or(Date::MIN));
         open_duties.push(duty);
     }
-    // Until the staff have acted on such a decision, it may well be the vote that would be asked for.
-    let is_newest = |unknown: &&Decision<'_>| named.into_iter().chain(unnamed).all(|known| known.at <= unknown.at);
-    if let Some(unknown) = find_last(|meaning| meaning == CompanyDecision::Unknown).filter(is_newest)
+    // Until the staff have acted on such a decision, it may well be the vote that would be asked
+    // for.
+    let is_newest = |unknown: &&Decision<'_>| {
+        named.into_iter().chain(unnamed).all(|known| known.at <= unknown.at)
+    };
+    if let Some(unknown) =
+        find_last(|meaning| meaning == CompanyDecision::Unknown).filter(is_newest)
         && !has_contract_since(facts, unknown.at)
-        && let Some(duty) = unknown.to_duty(day, Duty::FollowDecision)?.filter(|duty| !duty.is_ticked(ticks))
+        && let Some(duty) =
+            unknown.to_duty(day, Duty::FollowDecision)?.filter(|duty| !duty.is_ticked(ticks))
     {
         open_duties.push(duty);
         return Ok(open_duties);
     }
-    let undecided =
-        unnamed.filter(|unnamed| named.is_none_or(|named| named.at < unnamed.at) && !has_contract_since(facts, unnamed.at));
-    let choice = undecided.map(|decision| decision.to_duty(day, Duty::ChooseCompany)).transpose()?.flatten();
+    let undecided = unnamed.filter(|unnamed| {
+        named.is_none_or(|named| named.at < unnamed.at) && !has_contract_since(facts, unnamed.at)
+    });
+    let choice =
+        undecided.map(|decision| decision.to_duty(day, Duty::ChooseCompany)).transpose()?.flatten();
     open_duties.extend(find_vote_duty(day, facts, contract, choice));
     Ok(open_duties)
 }
 
-/// The one duty to let the owners vote on the company: `choice`, or the vote before the contract ends.
-fn find_vote_duty(day: &EstateDay<'_>, facts: &Facts, contract: Option<Window>, choice: Option<OpenDuty>) -> Option<OpenDuty> {
+/// The one duty to let the owners vote on the company: `choice`, or the vote before the contract
+/// ends.
+fn find_vote_duty(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    contract: Option<Window>,
+    choice: Option<OpenDuty>,
+) -> Option<OpenDuty> {
     let is_about_company = |poll: &PollFacts| {
-        poll.is_running() && poll.is_public && poll.items.iter().any(|item| item.subject() == Subject::PropertyCompany)
+        poll.is_running()
+            && poll.is_public
+            && poll.items.iter().any(|item| item.subject() == Subject::PropertyCompany)
     };
-    let is_list_open = facts
-        .signed_votes
-        .iter()
-        .any(|list| list.content.subject == Some(Subject::PropertyCompany) && list.row.ended_at.is_none());
+    let is_list_open = facts.signed_votes.iter().any(|list| {
+        list.content.subject == Some(Subject::PropertyCompany) && list.row.ended_at.is_none()
+    });
     if is_list_open || facts.polls.iter().any(is_about_company) {
         return None;
     }
     let vote = contract.and_then(|Window { until, .. }| {
-        OpenDuty::new(day.law, Duty::VoteOnContract, until, &until.to_string(), Some(format!("合同{}到期", spoken(until))))
+        OpenDuty::new(
+            day.law,
+            Duty::VoteOnContract,
+            until,
+            &until.to_string(),
+            Some(format!("合同{}到期", spoken(until))),
+        )
     });
     match (choice, vote) {
-        (Some(choice), Some(vote)) if vote.due.value < choice.due.value => Some(OpenDuty { due: vote.due, ..choice }),
+        (Some(choice), Some(vote)) if vote.due.value < choice.due.value => {
+            Some(OpenDuty { due: vote.due, ..choice })
+        }
         (Some(choice), _) => Some(choice),
         (None, vote) => vote.filter(|vote| vote.is_due_within(day.today, CONTRACT_LEAD_TIME)),
     }
@@ -161,11 +238,15 @@ fn find_vote_duty(day: &EstateDay<'_>, facts: &Facts, contract: Option<Window>, 
 
 /// A correction does not count, because it is about a contract that was posted before.
 fn has_contract_since(facts: &Facts, since: Millis) -> bool {
-    facts.list_entries(EntryKind::ServiceContract).any(|(row, _)| row.corrects.is_none() && row.posted_at >= since)
+    facts
+        .list_entries(EntryKind::ServiceContract)
+        .any(|(row, _)| row.corrects.is_none() && row.posted_at >= since)
 }
 
 /// The period of the contract that ends last, among those that were posted since then.
 fn find_contract(facts: &Facts, since: Millis) -> Option<Window> {
-    let contracts = facts.list_current_entries(EntryKind::ServiceContract).filter(|(row, _)| row.posted_at >= since);
+    let contracts = facts
+        .list_current_entries(EntryKind::ServiceContract)
+        .filter(|(row, _)| row.posted_at >= since);
     contracts.filter_map(|(_, figures)| figures.period).max_by_key(|period| period.until)
 }

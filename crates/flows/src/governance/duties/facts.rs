@@ -20,8 +20,8 @@ use crate::voting::polls::{ItemDecision, read_decisions};
 use crate::voting::{documents, filing};
 use crate::{Context, Result};
 
-/// How long after its creation a filed poll can still cause a duty. Decisions about the company have no such limit, because they
-/// say which contract is in force.
+/// How long after its creation a filed poll can still cause a duty. Decisions about the company
+/// have no such limit, because they say which contract is in force.
 const FOLLOW_UP_MS: Millis = 3 * 365 * DAY_MS;
 
 /// What is known about one estate.
@@ -65,14 +65,21 @@ impl PollFacts {
     /// The carried items, each with its position and the chosen offer.
     pub(super) fn list_carried(&self) -> impl Iterator<Item = (usize, &AgendaItem, Option<usize>)> {
         let outcomes = self.result.iter().flat_map(|result| &result.outcomes);
-        self.items.iter().zip(outcomes).enumerate().filter_map(|(position, (item, outcome))| match outcome {
-            ItemDecision::Carried(offer) => Some((position, item, *offer)),
-            ItemDecision::Undecided | ItemDecision::Rejected => None,
+        self.items.iter().zip(outcomes).enumerate().filter_map(|(position, (item, outcome))| {
+            match outcome {
+                ItemDecision::Carried(offer) => Some((position, item, *offer)),
+                ItemDecision::Undecided | ItemDecision::Rejected => None,
+            }
         })
     }
 
     pub(super) fn has_elected_committee(&self) -> bool {
-        self.list_carried().any(|(_, item, _)| matches!(item, AgendaItem::Committee(election) if election.scope == Scope::Whole))
+        self.list_carried().any(|(_, item, _)| {
+            matches!(
+                item,
+                AgendaItem::Committee(election) if election.scope == Scope::Whole
+            )
+        })
     }
 }
 
@@ -81,38 +88,59 @@ impl Facts {
         self.polls.iter().find(|poll| poll.id == id)
     }
 
-    /// The board's entries of one kind with their figures, also those that were corrected or taken down.
-    pub(super) fn list_entries(&self, kind: EntryKind) -> impl Iterator<Item = &(BoardEntryRow, Remainder)> {
+    /// The board's entries of one kind with their figures, also those that were corrected or taken
+    /// down.
+    pub(super) fn list_entries(
+        &self,
+        kind: EntryKind,
+    ) -> impl Iterator<Item = &(BoardEntryRow, Remainder)> {
         self.entries.iter().filter(move |(row, _)| row.kind == kind)
     }
 
     /// The same without the corrected ones.
-    pub(super) fn list_current_entries(&self, kind: EntryKind) -> impl Iterator<Item = &(BoardEntryRow, Remainder)> {
-        let corrected_ids: HashSet<&String> = self.list_entries(kind).filter_map(|(row, _)| row.corrects.as_ref()).collect();
+    pub(super) fn list_current_entries(
+        &self,
+        kind: EntryKind,
+    ) -> impl Iterator<Item = &(BoardEntryRow, Remainder)> {
+        let corrected_ids: HashSet<&String> =
+            self.list_entries(kind).filter_map(|(row, _)| row.corrects.as_ref()).collect();
         self.list_entries(kind).filter(move |(row, _)| !corrected_ids.contains(&row.id))
     }
 }
 
 /// The facts of each estate, in the same order. Each estate comes with its newest term.
-pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&StoredTerm>)]) -> Result<Vec<Facts>> {
+pub(super) fn load_facts(
+    ctx: &mut Context<'_>,
+    estates: &[(&Community, Option<&StoredTerm>)],
+) -> Result<Vec<Facts>> {
     let ids: Vec<&str> = estates.iter().map(|(estate, _)| estate.id.as_str()).collect();
-    let term_ids: Vec<&str> = estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
+    let term_ids: Vec<&str> =
+        estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
     let mut facts: HashMap<String, Facts> = HashMap::new();
     let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
     for (community, poll) in load_polls(ctx, poll_rows)? {
         facts.entry(community).or_default().polls.push(poll);
     }
     for row in duty::list_signed_votes(ctx.conn, &ids)? {
-        facts.entry(row.community_id.clone()).or_default().signed_votes.push(NamedList::from_row(row)?);
+        facts
+            .entry(row.community_id.clone())
+            .or_default()
+            .signed_votes
+            .push(NamedList::from_row(row)?);
     }
     for row in duty::list_meetings(ctx.conn, &ids, &term_ids)? {
         facts.entry(row.community_id.clone()).or_default().meetings.push(row);
     }
     for (row, text) in duty::list_entries(ctx.conn, &ids)? {
-        let content = text.map(|text| column::from_json("board_entries.content", &text)).transpose()?;
+        let content =
+            text.map(|text| column::from_json("board_entries.content", &text)).transpose()?;
         let entry = PostedEntry { row, content, corrected_by: None };
         if let Some(figures) = entry.figures()? {
-            facts.entry(entry.row.community_id.clone()).or_default().entries.push((entry.row, figures));
+            facts
+                .entry(entry.row.community_id.clone())
+                .or_default()
+                .entries
+                .push((entry.row, figures));
         }
     }
     for (community, at) in duty::list_rules_postings(ctx.conn, &ids)? {
@@ -125,26 +153,40 @@ pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&
 }
 
 /// The facts of these polls, each with its community's id.
-pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Result<Vec<(String, PollFacts)>> {
-    let is_published = |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
-    let published: Vec<&str> = rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
+pub(super) fn load_polls(
+    ctx: &mut Context<'_>,
+    rows: Vec<PollItemsRow>,
+) -> Result<Vec<(String, PollFacts)>> {
+    let is_published =
+        |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
+    let published: Vec<&str> =
+        rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
     let mut results = HashMap::new();
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
     }
-    let member_lists = documents::list_filled(ctx, published.iter().map(|poll| (*poll, MEMBERS_FOLDER)))?;
-    let with_member_list: HashSet<String> = member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
+    let member_lists =
+        documents::list_filled(ctx, published.iter().map(|poll| (*poll, MEMBERS_FOLDER)))?;
+    let with_member_list: HashSet<String> =
+        member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
-    let filings = filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
+    let filings =
+        filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items } in rows {
         let result = results.remove(&id);
         let has_member_list = with_member_list.contains(&id);
         let items = column::from_json("polls.items", &items)?;
         let is_public = public_since.is_some();
-        let hand_in = result.as_ref().zip(filings.get(&id)).and_then(|(result, history)| history.find_hand_in(result.counted_at));
+        let hand_in = result
+            .as_ref()
+            .zip(filings.get(&id))
+            .and_then(|(result, history)| history.find_hand_in(result.counted_at));
         let is_handed_in = hand_in.is_some();
-        polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));
+        polls.push((
+            community_id,
+            PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in },
+        ));
     }
     Ok(polls)
 }

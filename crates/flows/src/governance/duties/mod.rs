@@ -1,8 +1,9 @@
 //! An estate's open legal duties, each with its deadline and legal source.
 //!
-//! Duties are computed, not stored; only ticks (marks that a duty is done) are stored. A duty is derived from an event and the
-//! local law, and disappears once the data show that it is fulfilled. [`tasks`](crate::upkeep::tasks) includes this list,
-//! so it must use a fixed number of SQL statements.
+//! Duties are computed, not stored; only ticks (marks that a duty is done) are stored. A duty is
+//! derived from an event and the local law, and disappears once the data show that it is fulfilled.
+//! [`tasks`](crate::upkeep::tasks) includes this list, so it must use a fixed number of SQL
+//! statements.
 
 mod decisions;
 mod facts;
@@ -43,8 +44,8 @@ type Ticks = [(String, String)];
 #[derive(Debug, Clone)]
 pub struct OpenDuty {
     pub duty: Duty,
-    /// Identifies the duty's cause: the id of a poll, term, event, meeting, signed vote or petition, the end date of a period
-    /// or contract, or `POLL.ITEM`.
+    /// Identifies the duty's cause: the id of a poll, term, event, meeting, signed vote or
+    /// petition, the end date of a period or contract, or `POLL.ITEM`.
     pub subject: String,
     /// A label for display: a title, a name or a date.
     pub about: Option<String>,
@@ -54,12 +55,19 @@ pub struct OpenDuty {
 
 impl OpenDuty {
     /// Returns `None` if the local law has no such duty.
-    fn new(law: &Law, duty: Duty, since: Date, subject: &str, about: Option<String>) -> Option<Self> {
+    fn new(
+        law: &Law,
+        duty: Duty,
+        since: Date,
+        subject: &str,
+        about: Option<String>,
+    ) -> Option<Self> {
         let due = law.duty(duty)?.with_value(law.due(duty, since)?);
         Some(Self { duty, subject: subject.to_owned(), about, due })
     }
 
-    /// Whether the duty can be fulfilled outside this program, so that a person has to mark it as done.
+    /// Whether the duty can be fulfilled outside this program, so that a person has to mark it as
+    /// done.
     pub const fn can_be_ticked(&self) -> bool {
         matches!(
             self.duty,
@@ -83,7 +91,11 @@ impl OpenDuty {
 
     fn applies_to(&self, party: DutyHolder) -> bool {
         match self.duty {
-            Duty::FormGroup | Duty::AnswerPetition | Duty::HandOver | Duty::ElectAnew | Duty::BeginRenewal => true,
+            Duty::FormGroup
+            | Duty::AnswerPetition
+            | Duty::HandOver
+            | Duty::ElectAnew
+            | Duty::BeginRenewal => true,
             _ => party == DutyHolder::Committee,
         }
     }
@@ -107,7 +119,11 @@ struct EstateDay<'e> {
 
 impl<'e> EstateDay<'e> {
     fn new(estate: &'e Community, now: Millis) -> Result<Self> {
-        Ok(Self { estate, law: law::of_community(estate)?, today: communities::local_date(estate, now)? })
+        Ok(Self {
+            estate,
+            law: law::of_community(estate)?,
+            today: communities::local_date(estate, now)?,
+        })
     }
 
     fn date_at(&self, at: Millis) -> Result<Date> {
@@ -115,11 +131,16 @@ impl<'e> EstateDay<'e> {
     }
 }
 
-fn load_estate_facts(ctx: &mut Context<'_>, estate: &Community, stored_term: Option<&StoredTerm>) -> Result<Facts> {
+fn load_estate_facts(
+    ctx: &mut Context<'_>,
+    estate: &Community,
+    stored_term: Option<&StoredTerm>,
+) -> Result<Facts> {
     Ok(facts::load_facts(ctx, &[(estate, stored_term)])?.pop().unwrap_or_default())
 }
 
-/// All duties of an estate that its data do not show as done, apart from those of petitions. `ticks` are the committee's.
+/// All duties of an estate that its data do not show as done, apart from those of petitions.
+/// `ticks` are the committee's.
 fn derive_duties(
     day: &EstateDay<'_>,
     facts: &Facts,
@@ -132,12 +153,16 @@ fn derive_duties(
     open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
     if let Some(stored_term) = stored_term {
         // Once its successors are elected, a committee has no use for a director.
-        let is_succeeded = facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
-        let is_needed =
-            |open_duty: &OpenDuty| !(is_succeeded && matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices));
-        open_duties.extend(term::list_term_duties(day, facts, stored_term)?.into_iter().filter(is_needed));
+        let is_succeeded =
+            facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
+        let is_needed = |open_duty: &OpenDuty| {
+            !(is_succeeded && matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices))
+        };
+        open_duties
+            .extend(term::list_term_duties(day, facts, stored_term)?.into_iter().filter(is_needed));
         open_duties.extend(term::list_meeting_duties(day, facts, stored_term)?);
-        open_duties.extend(term::find_accounts_duty(day, facts, stored_term, ticks).map(|(_, duty)| duty));
+        open_duties
+            .extend(term::find_accounts_duty(day, facts, stored_term, ticks).map(|(_, duty)| duty));
     }
     Ok(open_duties)
 }
@@ -150,15 +175,16 @@ fn find_duty_holder(access: &CommunityAccess) -> Option<DutyHolder> {
     }
 }
 
-/// The caller's open duties in an estate, earliest deadline first. The caller passes in the duties of the active polls
-/// (`poll_duties`), because it has already loaded those polls.
+/// The caller's open duties in an estate, earliest deadline first. The caller passes in the duties
+/// of the active polls (`poll_duties`), because it has already loaded those polls.
 pub(crate) fn list_open_duties(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     estate: &Community,
     poll_duties: Vec<OpenDuty>,
 ) -> Result<Vec<OpenDuty>> {
-    find_duty_holder(access).map_or_else(|| Ok(Vec::new()), |party| list_duties_of(ctx, party, estate, poll_duties))
+    find_duty_holder(access)
+        .map_or_else(|| Ok(Vec::new()), |party| list_duties_of(ctx, party, estate, poll_duties))
 }
 
 /// The same for a party, whoever asks.
@@ -174,7 +200,8 @@ pub(crate) fn list_duties_of(
     let facts = load_estate_facts(ctx, estate, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
     let mut petitions = petition::list_handed_in(ctx.conn, &estate.id)?;
-    // Whether the committee's poll is the one that the owners asked for is for a supervisor to judge.
+    // Whether the committee's poll is the one that the owners asked for is for a supervisor to
+    // judge.
     if party == DutyHolder::Committee && !petitions.is_empty() {
         let answered = duty::list_answered_petitions(ctx.conn, &estate.id)?;
         petitions.retain(|row| !answered.iter().flatten().any(|id| *id == row.id));
@@ -192,7 +219,9 @@ pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resu
     let mut duties = term::list_undone(&EstateDay::new(&estate, ctx.now)?, &facts, stored_term)?;
     let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
     duties.retain(|open_duty| {
-        !ticks.iter().any(|(duty, subject)| duty == open_duty.duty.as_str() && open_duty.event.as_ref() == Some(subject))
+        !ticks.iter().any(|(duty, subject)| {
+            duty == open_duty.duty.as_str() && open_duty.event.as_ref() == Some(subject)
+        })
     });
     Ok(duties)
 }
@@ -202,7 +231,8 @@ pub fn find_due_accounts(ctx: &mut Context<'_>, estate: &Community) -> Result<Op
     let Some(stored_term) = committee::find_current(ctx, &estate.id)? else { return Ok(None) };
     let facts = load_estate_facts(ctx, estate, Some(&stored_term))?;
     let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
-    Ok(term::find_accounts_duty(&EstateDay::new(estate, ctx.now)?, &facts, &stored_term, &ticks).map(|(period, _)| period))
+    Ok(term::find_accounts_duty(&EstateDay::new(estate, ctx.now)?, &facts, &stored_term, &ticks)
+        .map(|(period, _)| period))
 }
 
 /// The data about one estate that the overview of a supervising office has already loaded.
@@ -217,27 +247,39 @@ pub struct EstateOverviewData {
 
 impl EstateOverviewData {
     fn list_ticks(&self, party: DutyHolder) -> Vec<(String, String)> {
-        self.ticks.iter().filter(|tick| tick.party == party).map(|tick| (tick.duty.clone(), tick.subject.clone())).collect()
+        self.ticks
+            .iter()
+            .filter(|tick| tick.party == party)
+            .map(|tick| (tick.duty.clone(), tick.subject.clone()))
+            .collect()
     }
 }
 
-/// The open duties of each estate, in the same order. A petition's duty stays open until a supervisor ticks it. For all other
-/// duties, the committee's ticks count.
+/// The open duties of each estate, in the same order. A petition's duty stays open until a
+/// supervisor ticks it. For all other duties, the committee's ticks count.
 pub(crate) fn list_for_overview(
     ctx: &mut Context<'_>,
     estates: &[(&Community, &EstateOverviewData)],
 ) -> Result<Vec<Vec<OpenDuty>>> {
-    let with_terms: Vec<_> = estates.iter().map(|(estate, data)| (*estate, data.term.as_ref())).collect();
+    let with_terms: Vec<_> =
+        estates.iter().map(|(estate, data)| (*estate, data.term.as_ref())).collect();
     let mut lists = Vec::new();
     for ((estate, data), facts) in estates.iter().zip(facts::load_facts(ctx, &with_terms)?) {
         let day = EstateDay::new(estate, ctx.now)?;
         let [committee_ticks, supervisor_ticks] =
             [DutyHolder::Committee, DutyHolder::Supervisor].map(|party| data.list_ticks(party));
-        let poll_duties = data.polls.iter().map(|poll| list_poll_duties(day.law, poll)).collect::<Result<Vec<_>>>()?.concat();
-        let mut open_duties = derive_duties(&day, &facts, data.term.as_ref(), poll_duties, &committee_ticks)?;
+        let poll_duties = data
+            .polls
+            .iter()
+            .map(|poll| list_poll_duties(day.law, poll))
+            .collect::<Result<Vec<_>>>()?
+            .concat();
+        let mut open_duties =
+            derive_duties(&day, &facts, data.term.as_ref(), poll_duties, &committee_ticks)?;
         open_duties.retain(|duty| !duty.is_ticked(&committee_ticks));
         let petition_duties = sources::list_petition_duties(estate, &data.petitions)?;
-        open_duties.extend(petition_duties.into_iter().filter(|duty| !duty.is_ticked(&supervisor_ticks)));
+        open_duties
+            .extend(petition_duties.into_iter().filter(|duty| !duty.is_ticked(&supervisor_ticks)));
         open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
         lists.push(open_duties);
     }
@@ -245,14 +287,23 @@ pub(crate) fn list_for_overview(
 }
 
 /// Marks a duty as done for the caller's party (committee or supervisor).
-pub fn tick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, subject: &str) -> Result<()> {
+pub fn tick_duty(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    duty: &str,
+    subject: &str,
+) -> Result<()> {
     let party = find_duty_holder(access).ok_or(Refusal::Forbidden)?;
     community::lock(ctx.conn, access.community())?;
-    if duty_tick::list(ctx.conn, access.community(), party)?.iter().any(|tick| tick.0 == duty && tick.1 == subject) {
+    if duty_tick::list(ctx.conn, access.community(), party)?
+        .iter()
+        .any(|tick| tick.0 == duty && tick.1 == subject)
+    {
         return Ok(());
     }
     let estate = communities::get(ctx, access)?;
-    let is_active_poll = task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id == subject);
+    let is_active_poll =
+        task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id == subject);
     let poll_duties = if is_active_poll {
         list_poll_duties(law::of_community(&estate)?, &polls::load(ctx, access, subject)?)?
     } else {
@@ -268,14 +319,25 @@ pub fn tick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, su
     }
     let ticked_by = access.caller().account.clone();
     let ticked_at = ctx.now;
-    let tick =
-        DutyTick { community_id: estate.id, party, duty: duty.to_owned(), subject: subject.to_owned(), ticked_by, ticked_at };
+    let tick = DutyTick {
+        community_id: estate.id,
+        party,
+        duty: duty.to_owned(),
+        subject: subject.to_owned(),
+        ticked_by,
+        ticked_at,
+    };
     duty_tick::add(ctx.conn, &tick)?;
     log_tick(ctx, access, Action::DutyTicked, matching_duty.duty, subject)
 }
 
 /// Reopens a duty that was marked as done by mistake.
-pub fn untick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, subject: &str) -> Result<()> {
+pub fn untick_duty(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    duty: &str,
+    subject: &str,
+) -> Result<()> {
     let party = find_duty_holder(access).ok_or(Refusal::Forbidden)?;
     let duty = Duty::parse(duty).ok_or(Error::NotFound)?;
     if !duty_tick::remove(ctx.conn, access.community(), party, duty.as_str(), subject)? {
@@ -284,7 +346,13 @@ pub fn untick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, 
     log_tick(ctx, access, Action::DutyUnticked, duty, subject)
 }
 
-fn log_tick(ctx: &mut Context<'_>, access: &CommunityAccess, action: Action, duty: Duty, subject: &str) -> Result<()> {
+fn log_tick(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    action: Action,
+    duty: Duty,
+    subject: &str,
+) -> Result<()> {
     // Petitions never appear in the audit log.
     if matches!(duty, Duty::FormGroup | Duty::AnswerPetition) {
         return Ok(());

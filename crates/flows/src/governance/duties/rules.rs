@@ -1,4 +1,5 @@
-//! The texts of the 议事规则 and 管理规约 that the owners have adopted in polls, and what follows from them.
+//! The texts of the 议事规则 and 管理规约 that the owners have adopted in polls, and what follows
+//! from them.
 
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
@@ -9,7 +10,8 @@ use yepiao_store::governance::duty;
 use crate::governance::duties::facts;
 use crate::{Context, Result};
 
-const TITLES: [(Subject, &str); 2] = [(Subject::RulesOfProcedure, "业主大会议事规则"), (Subject::ManagementRules, "管理规约")];
+const TITLES: [(Subject, &str); 2] =
+    [(Subject::RulesOfProcedure, "业主大会议事规则"), (Subject::ManagementRules, "管理规约")];
 
 struct AdoptedText {
     subject: Subject,
@@ -25,7 +27,11 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
         let Some(result) = &poll.result else { continue };
         for (_, item, _) in poll.list_carried() {
             if let AgendaItem::Matter(matter) = item {
-                texts.push(AdoptedText { subject: matter.subject, text: matter.text.clone(), counted_at: result.counted_at });
+                texts.push(AdoptedText {
+                    subject: matter.subject,
+                    text: matter.text.clone(),
+                    counted_at: result.counted_at,
+                });
             }
         }
     }
@@ -34,14 +40,25 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
 }
 
 /// The years of a term, from the newest rules of procedure that name them and were adopted by `at`.
-pub(crate) fn find_term_years(ctx: &mut Context<'_>, community: &str, at: Millis) -> Result<Option<u8>> {
+pub(crate) fn find_term_years(
+    ctx: &mut Context<'_>,
+    community: &str,
+    at: Millis,
+) -> Result<Option<u8>> {
     let texts = list_adopted_texts(ctx, community)?;
-    let rules = texts.iter().rev().filter(|own| own.subject == Subject::RulesOfProcedure && own.counted_at <= at);
+    let rules = texts
+        .iter()
+        .rev()
+        .filter(|own| own.subject == Subject::RulesOfProcedure && own.counted_at <= at);
     Ok(rules.map(|own| own.text.as_str()).find_map(read_years))
 }
 
-/// The title and the text of an entry for the board, with the rules that were adopted since rules were last posted.
-pub fn find_unposted_rules(ctx: &mut Context<'_>, community: &str) -> Result<Option<(String, String)>> {
+/// The title and the text of an entry for the board, with the rules that were adopted since rules
+/// were last posted.
+pub fn find_unposted_rules(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Option<(String, String)>> {
     let posted_at = duty::list_rules_postings(ctx.conn, &[community])?.pop().and_then(|(_, at)| at);
     let mut adopted = list_adopted_texts(ctx, community)?;
     adopted.retain(|own| posted_at < Some(own.counted_at) && !own.text.trim().is_empty());

@@ -18,7 +18,8 @@ use crate::governance::duties::facts::Facts;
 use crate::voting::polls::{self, Poll};
 
 /// The duties that a poll's state can bring. Whether they are done is left to
-/// [`list_duties_of`](super::list_duties_of). The deadlines come from the poll's own rules, to match its other screens.
+/// [`list_duties_of`](super::list_duties_of). The deadlines come from the poll's own rules, to
+/// match its other screens.
 pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> {
     let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
     let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
@@ -41,11 +42,15 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     }
     // The statutory filing period applies only where a committee is elected.
     let election = poll.election().filter(|_| !poll.has_elected_nobody());
-    let report = OpenDuty::new(law, Duty::ReportDecision, counted_on, id, title.clone()).filter(|_| election.is_none());
-    let filing = report.or_else(|| by_rule(Duty::FileResult, &rules.filing_days, election.is_some()));
+    let report = OpenDuty::new(law, Duty::ReportDecision, counted_on, id, title.clone())
+        .filter(|_| election.is_none());
+    let filing =
+        report.or_else(|| by_rule(Duty::FileResult, &rules.filing_days, election.is_some()));
     // Once the result is final, the new term has this duty.
-    let awaits_term = poll.phase() == Phase::Published && election.is_some_and(|election| election.scope == Scope::Whole);
-    let first_meeting = OpenDuty::new(law, Duty::FirstMeeting, counted_on, id, None).filter(|_| awaits_term);
+    let awaits_term = poll.phase() == Phase::Published
+        && election.is_some_and(|election| election.scope == Scope::Whole);
+    let first_meeting =
+        OpenDuty::new(law, Duty::FirstMeeting, counted_on, id, None).filter(|_| awaits_term);
     Ok(filing.into_iter().chain(first_meeting).collect())
 }
 
@@ -59,18 +64,25 @@ pub(super) fn has_arisen(open_duty: &OpenDuty, facts: &Facts) -> bool {
     }
 }
 
-/// Attaches a source to a deadline from a poll's own rules. Unless a statute sets the period, the source says that it is not a
-/// legal requirement.
+/// Attaches a source to a deadline from a poll's own rules. Unless a statute sets the period, the
+/// source says that it is not a legal requirement.
 fn cite_poll_rule<T>(rule: &Ruled<T>, due: Date, applies: bool) -> Ruled<Date> {
     if applies && rule.basis == Basis::L {
         Ruled { value: due, basis: Basis::L, source: rule.source.clone() }
     } else {
-        Ruled { value: due, basis: Basis::A, source: "本次表决的规则所定的期限，不是法律规定".to_owned() }
+        Ruled {
+            value: due,
+            basis: Basis::A,
+            source: "本次表决的规则所定的期限，不是法律规定".to_owned(),
+        }
     }
 }
 
 /// The duties to answer petitions. Each petition uses the local law that applied when it began.
-pub(super) fn list_petition_duties(estate: &Community, handed_in: &[PetitionRow]) -> Result<Vec<OpenDuty>> {
+pub(super) fn list_petition_duties(
+    estate: &Community,
+    handed_in: &[PetitionRow],
+) -> Result<Vec<OpenDuty>> {
     let mut open_duties = Vec::new();
     for row in handed_in {
         let Some(at) = row.handed_in_at else { continue };

@@ -23,17 +23,28 @@ const MEETING_LEAD_TIME: Offset = Offset::Days(21);
 /// Whether a public, running election fulfils the duty.
 fn is_being_elected(facts: &Facts, duty: Duty) -> bool {
     let mut running_polls = facts.polls.iter().filter(|poll| poll.is_running() && poll.is_public);
-    running_polls.any(|poll| PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty)))
+    running_polls.any(|poll| {
+        PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty))
+    })
 }
 
 /// The duties of the term itself, however far off.
-pub(super) fn list_undone(day: &EstateDay<'_>, facts: &Facts, stored_term: &StoredTerm) -> Result<Vec<TermDuty>> {
+pub(super) fn list_undone(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    stored_term: &StoredTerm,
+) -> Result<Vec<TermDuty>> {
     let term = &stored_term.term;
     let mut duties = term.list_duties(day.law, day.today);
     duties.retain(|open_duty| !is_being_elected(facts, open_duty.duty));
     let election = term.poll.as_deref().and_then(|id| facts.find_poll(id));
-    let has_minutes = facts.meetings.iter().any(|row| matches!(row.state, MeetingState::Held | MeetingState::Posted));
-    if let Some(first_meeting) = duties.iter_mut().find(|duty| duty.duty == Duty::FirstMeeting && !term.has_lost_director()) {
+    let has_minutes = facts
+        .meetings
+        .iter()
+        .any(|row| matches!(row.state, MeetingState::Held | MeetingState::Posted));
+    if let Some(first_meeting) =
+        duties.iter_mut().find(|duty| duty.duty == Duty::FirstMeeting && !term.has_lost_director())
+    {
         if has_minutes || election.is_some_and(|poll| poll.has_member_list) {
             (first_meeting.duty, first_meeting.since) = (Duty::EnterOffices, term.known_since());
         } else if let Some(result) = election.and_then(|poll| poll.result.as_ref()) {
@@ -44,29 +55,44 @@ pub(super) fn list_undone(day: &EstateDay<'_>, facts: &Facts, stored_term: &Stor
     Ok(duties)
 }
 
-/// The same with deadlines. The duty to elect the next committee is left out until its deadline is near.
-pub(super) fn list_term_duties(day: &EstateDay<'_>, facts: &Facts, stored_term: &StoredTerm) -> Result<Vec<OpenDuty>> {
+/// The same with deadlines. The duty to elect the next committee is left out until its deadline is
+/// near.
+pub(super) fn list_term_duties(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    stored_term: &StoredTerm,
+) -> Result<Vec<OpenDuty>> {
     let to_open = |TermDuty { duty, since, event, member }: TermDuty| {
         OpenDuty::new(day.law, duty, since, event.as_deref().unwrap_or(&stored_term.id), member)
     };
-    let mut open_duties: Vec<OpenDuty> = list_undone(day, facts, stored_term)?.into_iter().filter_map(to_open).collect();
-    open_duties.retain(|duty| duty.duty != Duty::BeginRenewal || duty.is_due_within(day.today, RENEWAL_LEAD_TIME));
+    let mut open_duties: Vec<OpenDuty> =
+        list_undone(day, facts, stored_term)?.into_iter().filter_map(to_open).collect();
+    open_duties.retain(|duty| {
+        duty.duty != Duty::BeginRenewal || duty.is_due_within(day.today, RENEWAL_LEAD_TIME)
+    });
     Ok(open_duties)
 }
 
-pub(super) fn list_meeting_duties(day: &EstateDay<'_>, facts: &Facts, stored_term: &StoredTerm) -> Result<Vec<OpenDuty>> {
+pub(super) fn list_meeting_duties(
+    day: &EstateDay<'_>,
+    facts: &Facts,
+    stored_term: &StoredTerm,
+) -> Result<Vec<OpenDuty>> {
     let EstateDay { law, today, .. } = *day;
     let mut open_duties = Vec::new();
     let mut latest_day = stored_term.term.starts_on;
     for row in &facts.meetings {
         let meets_on = meetings::parse_stored_day(&row.day)?;
         let is_open = |duty: &Duty| match (duty, row.state) {
-            (Duty::PostAgenda, MeetingState::Draft) | (Duty::TellResidents, MeetingState::Called) => today <= meets_on,
+            (Duty::PostAgenda, MeetingState::Draft)
+            | (Duty::TellResidents, MeetingState::Called) => today <= meets_on,
             (Duty::PostResolutions, MeetingState::Draft) => meets_on < today,
             (Duty::PostResolutions, MeetingState::Called | MeetingState::Held) => meets_on <= today,
             _ => false,
         };
-        let to_duty = |duty: Duty, since: Date| OpenDuty::new(law, duty, since, &row.id, Some(words::title(meets_on)));
+        let to_duty = |duty: Duty, since: Date| {
+            OpenDuty::new(law, duty, since, &row.id, Some(words::title(meets_on)))
+        };
         let duties = law.duties_of(Event::Meeting).map(|(duty, _)| duty).filter(is_open);
         open_duties.extend(duties.filter_map(|duty| to_duty(duty, meets_on)));
         if matches!(row.state, MeetingState::Draft | MeetingState::Called)
@@ -80,38 +106,56 @@ pub(super) fn list_meeting_duties(day: &EstateDay<'_>, facts: &Facts, stored_ter
     }
     let regular = OpenDuty::new(law, Duty::RegularMeeting, latest_day, &stored_term.id, None);
     let is_in_term = |duty: &OpenDuty| !stored_term.term.has_ended(today.max(duty.due.value));
-    open_duties.extend(regular.filter(|duty| is_in_term(duty) && duty.is_due_within(today, MEETING_LEAD_TIME)));
+    open_duties.extend(
+        regular.filter(|duty| is_in_term(duty) && duty.is_due_within(today, MEETING_LEAD_TIME)),
+    );
     Ok(open_duties)
 }
 
-/// The next financial accounts, which start where the last ones ended, and the duty to post them. If none were ever posted, only
-/// the term's latest period is required, because earlier ones may have been posted on paper.
+/// The next financial accounts, which start where the last ones ended, and the duty to post them.
+/// If none were ever posted, only the term's latest period is required, because earlier ones may
+/// have been posted on paper.
 pub(super) fn find_accounts_duty(
     day: &EstateDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
     ticks: &Ticks,
 ) -> Option<(Window, OpenDuty)> {
-    let posted = facts.list_current_entries(EntryKind::Accounts).filter(|(_, figures)| figures.accounts.is_some());
-    let posted_until = posted.filter_map(|(_, figures)| figures.period).map(|period| period.until).max();
-    let first_day = posted_until.and_then(|until| until.tomorrow().ok()).unwrap_or(stored_term.term.starts_on);
+    let posted = facts
+        .list_current_entries(EntryKind::Accounts)
+        .filter(|(_, figures)| figures.accounts.is_some());
+    let posted_until =
+        posted.filter_map(|(_, figures)| figures.period).map(|period| period.until).max();
+    let first_day =
+        posted_until.and_then(|until| until.tomorrow().ok()).unwrap_or(stored_term.term.starts_on);
     let months = &day.law.accounts_months;
     let to_duty = |(from, until): (Date, Date)| {
         let about = format!("{}至{}", spoken(from), spoken(until));
-        let duty = OpenDuty::new(day.law, Duty::PostAccounts, until, &until.to_string(), Some(about))?;
+        let duty =
+            OpenDuty::new(day.law, Duty::PostAccounts, until, &until.to_string(), Some(about))?;
         let due = cite_accounts_deadline(months, duty.due.clone());
-        Some((Window { from, until }, OpenDuty { due, ..duty })).filter(|(_, duty)| !duty.is_ticked(ticks))
+        Some((Window { from, until }, OpenDuty { due, ..duty }))
+            .filter(|(_, duty)| !duty.is_ticked(ticks))
     };
     let mut periods = list_ended_periods(first_day, months.value, day.today);
-    if posted_until.is_some() { periods.into_iter().find_map(to_duty) } else { periods.pop().and_then(to_duty) }
+    if posted_until.is_some() {
+        periods.into_iter().find_map(to_duty)
+    } else {
+        periods.pop().and_then(to_duty)
+    }
 }
 
-/// Cites two sources, because statutes say how often accounts must be posted, but not how soon after a period ends.
+/// Cites two sources, because statutes say how often accounts must be posted, but not how soon
+/// after a period ends.
 fn cite_accounts_deadline(period: &Ruled<u8>, due: Ruled<Date>) -> Ruled<Date> {
     if period.basis == due.basis {
         return due;
     }
     Ruled {
-        source: format!("{}（每 {} 个月至少公布一次）；具体日期是{}", period.source, period.value, due.source), ..due
+        source: format!(
+            "{}（每 {} 个月至少公布一次）；具体日期是{}",
+            period.source, period.value, due.source
+        ),
+        ..due
     }
 }

@@ -1,7 +1,8 @@
 //! The property company (物业): its accounts, and which of a reporter's details they may see.
 //!
-//! These accounts have no role in the community. So [`authorize`](crate::accounts::access::authorize) refuses them on
-//! every route, including future ones. Only [`authorize_issues`](crate::accounts::access::authorize_issues) accepts them.
+//! These accounts have no role in the community. So
+//! [`authorize`](crate::accounts::access::authorize) refuses them on every route, including future
+//! ones. Only [`authorize_issues`](crate::accounts::access::authorize_issues) accepts them.
 
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::{self, Community};
@@ -16,17 +17,32 @@ use crate::base::statement::{Objector, Statement};
 use crate::governance::issues::ReporterDetail;
 use crate::{CommunityAccess, Context, Error, Result};
 
-pub fn list_accounts(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<CompanyAccount>> {
+pub fn list_accounts(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<CompanyAccount>> {
     Ok(company_staff::page(ctx.conn, access.community(), after, limit)?)
 }
 
 /// Removes an account from the company. It loses access immediately.
-pub fn remove_account(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
+pub fn remove_account(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+) -> Result<()> {
     committee::check_not_under_recall(ctx, access)?;
     if !company_staff::remove(ctx.conn, access.community(), account)? {
         return Err(Error::NotFound);
     }
-    audit::record_in_community(ctx, access, Action::RoleRemoved, account, &[("role", Grant::PropertyCompany.as_str().into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::RoleRemoved,
+        account,
+        &[("role", Grant::PropertyCompany.as_str().into())],
+    )
 }
 
 /// The communities in which the caller works for the property company.
@@ -38,8 +54,9 @@ pub fn list_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Co
     Ok(communities)
 }
 
-/// Removes the details that the reporter did not agree to share, and hides them in the text, however they are written. Every phone
-/// number in the text is hidden too, because it may be a neighbour's.
+/// Removes the details that the reporter did not agree to share, and hides them in the text,
+/// however they are written. Every phone number in the text is hidden too, because it may be a
+/// neighbour's.
 pub(super) fn redact_statement(original: &Statement, shares: &[ReporterDetail]) -> Statement {
     let mut shared = original.person.clone();
     let mut withheld = Objector::default();
@@ -62,13 +79,21 @@ mod tests {
     #[test]
     fn the_company_reads_only_what_was_shared() {
         let text = "我是王小明，8-1-601 从 2027-10-18 起漏水。找我打１３９０４３１０００１，楼下是139 0431 0002。";
-        let original = Statement::new("王小明", "8-1-601", "13904310001", Zeroizing::new(text.to_owned()));
+        let original =
+            Statement::new("王小明", "8-1-601", "13904310001", Zeroizing::new(text.to_owned()));
         let redacted_statement = redact_statement(&original, &[ReporterDetail::Room]);
         assert_eq!(
-            [&redacted_statement.person.name, &redacted_statement.person.room, &redacted_statement.person.contact],
+            [
+                &redacted_statement.person.name,
+                &redacted_statement.person.room,
+                &redacted_statement.person.contact
+            ],
             ["", "8-1-601", ""]
         );
-        assert_eq!(*redacted_statement.text, "我是***，8-1-601 从 2027-10-18 起漏水。找我打***，楼下是***。");
+        assert_eq!(
+            *redacted_statement.text,
+            "我是***，8-1-601 从 2027-10-18 起漏水。找我打***，楼下是***。"
+        );
         assert!(!redact_statement(&original, &[]).text.contains("601"));
     }
 }

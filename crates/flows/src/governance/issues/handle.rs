@@ -19,7 +19,8 @@ use crate::base::files::{self, Kind, Owner};
 use crate::base::statement::{self, MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
 use crate::base::{expiry, fields, law};
 use crate::governance::issues::{
-    HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_first_due, find_issue, load_today,
+    HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_first_due,
+    find_issue, load_today,
 };
 use crate::governance::take_downs;
 use crate::owners::messages::Topic;
@@ -28,8 +29,8 @@ use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;
-/// How many replies to one issue are told by SMS. The number is one that anybody may have typed. The interval is negative, so that
-/// an instance whose clock is behind still sends.
+/// How many replies to one issue are told by SMS. The number is one that anybody may have typed.
+/// The interval is negative, so that an instance whose clock is behind still sends.
 const NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: -DAY_MS };
 
 /// The decrypted part of an issue, limited to what the caller may see.
@@ -38,7 +39,8 @@ pub struct IssueDetails {
     pub statement: Statement,
     pub shares: Vec<ReporterDetail>,
     pub photos: Vec<File>,
-    /// The deadline that applies if the issue disputes information which the property company has disclosed.
+    /// The deadline that applies if the issue disputes information which the property company has
+    /// disclosed.
     pub disclosure_due: Option<Ruled<Date>>,
 }
 
@@ -89,21 +91,37 @@ pub(super) fn save_and_log(
     Ok(row)
 }
 
-/// Refuses the property company once the issue is closed, so that a later company learns nothing about earlier reporters.
+/// Refuses the property company once the issue is closed, so that a later company learns nothing
+/// about earlier reporters.
 fn check_company_access(access: &IssueAccess, row: &Issue) -> Result<()> {
-    if access.is_company() && row.state == IssueState::Closed { Err(Refusal::IssueClosed.into()) } else { Ok(()) }
+    if access.is_company() && row.state == IssueState::Closed {
+        Err(Refusal::IssueClosed.into())
+    } else {
+        Ok(())
+    }
 }
 
-/// Returns the reporter's details, the text and the list of photos. The access is recorded in the audit log first.
-pub fn load_details_and_log_access(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<IssueDetails> {
+/// Returns the reporter's details, the text and the list of photos. The access is recorded in the
+/// audit log first.
+pub fn load_details_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    number: i64,
+) -> Result<IssueDetails> {
     let row = find_issue(ctx, access, number)?;
     check_company_access(access, &row)?;
     log_action(ctx, access, Action::LookedAtIssue, &row, &[])?;
     let original = decrypt_statement(ctx, &row)?;
     let shares = HandlingRecord::parse(&row)?.shares;
-    let statement = if access.is_company() { company::redact_statement(&original, &shares) } else { original };
+    let statement =
+        if access.is_company() { company::redact_statement(&original, &shares) } else { original };
     let photos = files::list(ctx, Owner(Kind::Issue, &row.id))?;
-    Ok(IssueDetails { statement, shares, photos, disclosure_due: find_disclosure_deadline(ctx, &row)? })
+    Ok(IssueDetails {
+        statement,
+        shares,
+        photos,
+        disclosure_due: find_disclosure_deadline(ctx, &row)?,
+    })
 }
 
 fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option<Ruled<Date>>> {
@@ -112,7 +130,8 @@ fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option
     }
     let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
-    Ok(law::of_community(&estate)?.disclosure_due(rules.rules(), communities::local_date(&estate, row.at)?))
+    Ok(law::of_community(&estate)?
+        .disclosure_due(rules.rules(), communities::local_date(&estate, row.at)?))
 }
 
 /// Returns a photo. The access is recorded in the audit log.
@@ -129,8 +148,8 @@ pub fn load_photo_and_log_access(
     Ok(photo)
 }
 
-/// Parses the party for an issue. An objection to a list cannot go to the property company, because objectors are promised that
-/// the company will not read it.
+/// Parses the party for an issue. An objection to a list cannot go to the property company, because
+/// objectors are promised that the company will not read it.
 fn parse_party(row: &Issue, word: &str) -> Result<Party, Refusal> {
     let party = fields::parse_enum("party", word)?;
     if party == Party::PropertyCompany && row.list_id.is_some() {
@@ -149,7 +168,8 @@ fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<String
     }
 }
 
-/// Accepts a locked issue, or changes its summary, party or deadline. Refused if the issue has changed since `version`.
+/// Accepts a locked issue, or changes its summary, party or deadline. Refused if the issue has
+/// changed since `version`.
 pub fn assign_issue(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -164,7 +184,11 @@ pub fn assign_issue(
     let party = parse_party(&row, &input.party);
     let due = parse_deadline(&row, input.due.as_deref(), load_today(ctx, access.community())?);
     fields::accept_all!(summary, party, due);
-    statement::check_summary(&decrypt_statement(ctx, &row)?.person.to_person(), "summary", &summary)?;
+    statement::check_summary(
+        &decrypt_statement(ctx, &row)?.person.to_person(),
+        "summary",
+        &summary,
+    )?;
     let details = [("party", party.as_str().into()), ("due", due.as_str().into())];
     take_downs::keep_replaced_summary(ctx, access, &row, &summary)?;
     let mut handling_record = HandlingRecord::parse(&row)?;
@@ -182,14 +206,25 @@ fn notify_reporter(ctx: &mut Context<'_>, row: &Issue, statement: &Statement) ->
     if ctx.sms.includes(Topic::Decision(Decision::IssueAnswered))
         && code::consume_rate_limit(ctx.conn, &key, ctx.now, NOTICE_LIMIT)?.is_none()
     {
-        raisers::notify_sender(ctx, &row.community_id, Decision::IssueAnswered, &statement.person, &[])?;
+        raisers::notify_sender(
+            ctx,
+            &row.community_id,
+            Decision::IssueAnswered,
+            &statement.person,
+            &[],
+        )?;
     }
     Ok(())
 }
 
-/// Publishes a reply to a locked issue, and tells the reporter. If the staff reply to a closed issue without `closes`, the issue is
-/// reopened, unless it was withdrawn.
-pub fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Issue, input: &ReplyInput) -> Result<Issue> {
+/// Publishes a reply to a locked issue, and tells the reporter. If the staff reply to a closed
+/// issue without `closes`, the issue is reopened, unless it was withdrawn.
+pub fn add_reply(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    mut row: Issue,
+    input: &ReplyInput,
+) -> Result<Issue> {
     check_company_access(access, &row)?;
     let responsible = row.party.ok_or(Refusal::IssueNotAssigned)?;
     let party = input.party.as_deref().map_or(Ok(responsible), |word| parse_party(&row, word));
@@ -199,29 +234,58 @@ pub fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Issue, in
         return Err(Refusal::Forbidden.into());
     }
     let mut handling_record = HandlingRecord::parse(&row)?;
-    if handling_record.replies.len() >= MAX_REPLIES && (!input.closes || row.state == IssueState::Closed) {
+    if handling_record.replies.len() >= MAX_REPLIES
+        && (!input.closes || row.state == IssueState::Closed)
+    {
         return Err(Refusal::TooManyReplies.into());
     }
     // A refusal must not let the company guess what it was not told.
     let original = decrypt_statement(ctx, &row)?;
-    let redacted = access.is_company().then(|| company::redact_statement(&original, &handling_record.shares));
-    statement::check_answer(&redacted.as_ref().unwrap_or(&original).person.to_person(), "text", &text)?;
+    let redacted =
+        access.is_company().then(|| company::redact_statement(&original, &handling_record.shares));
+    statement::check_answer(
+        &redacted.as_ref().unwrap_or(&original).person.to_person(),
+        "text",
+        &text,
+    )?;
     let body = match party {
         Party::PartyBranch | Party::ResidentsCommittee => Body::Authority,
         Party::OwnersCommittee => Body::Committee,
         Party::PropertyCompany => Body::PropertyCompany,
     };
-    let relayed_by = if access.is_company() { None } else { relay::find(ctx, access.community(), access.account(), body)? };
+    let relayed_by = if access.is_company() {
+        None
+    } else {
+        relay::find(ctx, access.community(), access.account(), body)?
+    };
     let is_relayed = relayed_by.is_some();
     let text = Some(text);
-    handling_record.replies.push(PublishedReply { at: ctx.now, party, is_relayed, relayed_by, text, closes: input.closes });
+    handling_record.replies.push(PublishedReply {
+        at: ctx.now,
+        party,
+        is_relayed,
+        relayed_by,
+        text,
+        closes: input.closes,
+    });
     row.handling = handling_record.to_json()?;
-    row.state = if input.closes || handling_record.withdrawn_at.is_some() { IssueState::Closed } else { IssueState::Open };
+    row.state = if input.closes || handling_record.withdrawn_at.is_some() {
+        IssueState::Closed
+    } else {
+        IssueState::Open
+    };
     notify_reporter(ctx, &row, &original)?;
-    save_and_log(ctx, access, row, Action::IssueAnswered, &[("party", party.as_str().into()), ("closes", input.closes.into())])
+    save_and_log(
+        ctx,
+        access,
+        row,
+        Action::IssueAnswered,
+        &[("party", party.as_str().into()), ("closes", input.closes.into())],
+    )
 }
 
-/// Removes the text of a reply to a locked issue, and returns it for [`take_downs`] to keep. `position` counts from 1.
+/// Removes the text of a reply to a locked issue, and returns it for [`take_downs`] to keep.
+/// `position` counts from 1.
 pub(in crate::governance) fn remove_reply_text(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
@@ -230,7 +294,11 @@ pub(in crate::governance) fn remove_reply_text(
 ) -> Result<Option<String>> {
     let mut handling_record = HandlingRecord::parse(&row)?;
     let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-    let text = index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text.take();
+    let text = index
+        .and_then(|index| handling_record.replies.get_mut(index))
+        .ok_or(Error::NotFound)?
+        .text
+        .take();
     if text.is_some() {
         row.handling = handling_record.to_json()?;
         save_and_log(ctx, access, row, Action::IssueReplyTakenDown, &[("reply", position.into())])?;

@@ -1,5 +1,5 @@
-//! This module links an issue to the meetings, lists and polls that resulted from it. It also checks the list that an issue
-//! objects to.
+//! This module links an issue to the meetings, lists and polls that resulted from it. It also
+//! checks the list that an issue objects to.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -53,7 +53,11 @@ pub struct LinkTarget {
 }
 
 /// Returns `None` if the link's target does not exist in this community.
-pub(super) fn find_target(ctx: &mut Context<'_>, community: &str, link: &Link) -> Result<Option<LinkTarget>> {
+pub(super) fn find_target(
+    ctx: &mut Context<'_>,
+    community: &str,
+    link: &Link,
+) -> Result<Option<LinkTarget>> {
     let stage = match link.kind {
         LinkKind::Meeting => return find_meeting_target(ctx, community, &link.id),
         LinkKind::List => find_list_stage(ctx, community, &link.id)?,
@@ -62,7 +66,11 @@ pub(super) fn find_target(ctx: &mut Context<'_>, community: &str, link: &Link) -
     Ok(stage.map(|stage| LinkTarget { stage, entry: None }))
 }
 
-fn find_meeting_target(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkTarget>> {
+fn find_meeting_target(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+) -> Result<Option<LinkTarget>> {
     let Some(row) = meeting::find(ctx.conn, community, id)? else { return Ok(None) };
     let stage = match row.state {
         MeetingState::Called => LinkStage::Running,
@@ -76,7 +84,8 @@ fn find_meeting_target(ctx: &mut Context<'_>, community: &str, id: &str) -> Resu
 
 /// Returns `None` for a petition, because the staff must not learn that it exists.
 fn find_list_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkStage>> {
-    let row = named_list::by_id(ctx.conn, community, id)?.filter(|row| row.purpose != Purpose::Petition);
+    let row =
+        named_list::by_id(ctx.conn, community, id)?.filter(|row| row.purpose != Purpose::Petition);
     Ok(row.map(|row| match row.state {
         StoredListState::Draft => LinkStage::Preparing,
         StoredListState::Published => LinkStage::Running,
@@ -100,14 +109,22 @@ pub fn check_list_exists(ctx: &mut Context<'_>, community: &str, list: &str) -> 
     find_list_stage(ctx, community, list)?.map(drop).ok_or(Error::NotFound)
 }
 
-/// Fails with [`Error::NotFound`] unless this list is public. A closed list still accepts objections, because a neighbour may
-/// first hear of a project, such as a lift, from the result.
+/// Fails with [`Error::NotFound`] unless this list is public. A closed list still accepts
+/// objections, because a neighbour may first hear of a project, such as a lift, from the result.
 pub fn check_list_is_public(ctx: &mut Context<'_>, community: &str, list: &str) -> Result<()> {
-    find_list_stage(ctx, community, list)?.filter(|stage| *stage != LinkStage::Preparing).map(drop).ok_or(Error::NotFound)
+    find_list_stage(ctx, community, list)?
+        .filter(|stage| *stage != LinkStage::Preparing)
+        .map(drop)
+        .ok_or(Error::NotFound)
 }
 
 /// Links a locked issue to a meeting, list or poll. Adding the same link again changes nothing.
-pub fn add_link(ctx: &mut Context<'_>, access: &CommunityAccess, mut row: Issue, link: Link) -> Result<Issue> {
+pub fn add_link(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    mut row: Issue,
+    link: Link,
+) -> Result<Issue> {
     if row.party.is_none() {
         return Err(Refusal::IssueNotAssigned.into());
     }

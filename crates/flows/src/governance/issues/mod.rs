@@ -1,12 +1,14 @@
-//! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody can [`raise`] one. The staff
-//! [`handle`] it: they publish a summary, a responsible party and a deadline, and that party answers in public. An issue blocks
-//! nothing, and can lead to a meeting, a survey or a vote ([`links`]). The property company sees only the issues assigned to it
+//! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody
+//! can [`raise`] one. The staff [`handle`] it: they publish a summary, a responsible party and a
+//! deadline, and that party answers in public. An issue blocks nothing, and can lead to a meeting,
+//! a survey or a vote ([`links`]). The property company sees only the issues assigned to it
 //! ([`company`]). An owner finds their [`own`] issues after signing in.
 //!
-//! An objection to a named list is an issue with that list's id. It never changes the list's verdict.
+//! An objection to a named list is an issue with that list's id. It never changes the list's
+//! verdict.
 //!
-//! Unlike a poll's objections, issues are published without a surname. A surname and, say, the location of a leak would identify
-//! the reporter.
+//! Unlike a poll's objections, issues are published without a surname. A surname and, say, the
+//! location of a leak would identify the reporter.
 
 pub mod company;
 pub mod handle;
@@ -67,13 +69,15 @@ pub struct HandlingRecord {
     /// Oldest first.
     pub replies: Vec<PublishedReply>,
     pub links: Vec<links::Link>,
-    /// The deadline that the issue had when it was raised. It is recorded when the issue is accepted.
+    /// The deadline that the issue had when it was raised. It is recorded when the issue is
+    /// accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub first_due: Option<String>,
     /// When the reporter last added to the text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_at: Option<Millis>,
-    /// When the reporter withdrew the objection. It is then closed for good. [`issue::count_withdrawn`] looks for the stored name.
+    /// When the reporter withdrew the objection. It is then closed for good.
+    /// [`issue::count_withdrawn`] looks for the stored name.
     #[serde(default, rename = "withdrawn", skip_serializing_if = "Option::is_none")]
     pub withdrawn_at: Option<Millis>,
 }
@@ -135,12 +139,21 @@ fn public_scope(list: Option<&str>) -> IssueScope<'_> {
 }
 
 /// Counts the objections to `list`, or the estate's general issues if `list` is `None`.
-pub fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<&str>) -> Result<IssueCount> {
+pub fn count_issues(
+    ctx: &mut Context<'_>,
+    community: &str,
+    list: Option<&str>,
+) -> Result<IssueCount> {
     count_in_scope(ctx, community, public_scope(list))
 }
 
-fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
-    let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
+fn count_in_scope(
+    ctx: &mut Context<'_>,
+    community: &str,
+    scope: IssueScope<'_>,
+) -> Result<IssueCount> {
+    let mut count_state =
+        |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
     let new_count = count_state(IssueState::New)?;
     let in_progress = count_state(IssueState::Open)?;
     let closed = count_state(IssueState::Closed)?;
@@ -148,11 +161,17 @@ fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>)
         IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
         IssueScope::All | IssueScope::Estate | IssueScope::List(_) | IssueScope::Party(_) => 0,
     };
-    Ok(IssueCount { open: new_count.saturating_add(in_progress), waiting: new_count, closed, withdrawn })
+    Ok(IssueCount {
+        open: new_count.saturating_add(in_progress),
+        waiting: new_count,
+        closed,
+        withdrawn,
+    })
 }
 
-/// One page of the objections to `list`, or of the estate's general issues, with numbers below `before`, newest first. Issues
-/// that are not accepted yet are left out: they have no public text, and a flood of them would hide the others.
+/// One page of the objections to `list`, or of the estate's general issues, with numbers below
+/// `before`, newest first. Issues that are not accepted yet are left out: they have no public text,
+/// and a flood of them would hide the others.
 pub fn list_public_page(
     ctx: &mut Context<'_>,
     community: &str,
@@ -160,11 +179,17 @@ pub fn list_public_page(
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {
-    Ok(issue::page(ctx.conn, community, (public_scope(list), &[IssueState::Open, IssueState::Closed]), before, limit)?)
+    Ok(issue::page(
+        ctx.conn,
+        community,
+        (public_scope(list), &[IssueState::Open, IssueState::Closed]),
+        before,
+        limit,
+    )?)
 }
 
-/// One page of issues for the staff or the property company, with the counts. Without `list`, the staff also get the objections
-/// to all lists.
+/// One page of issues for the staff or the property company, with the counts. Without `list`, the
+/// staff also get the objections to all lists.
 pub fn list_staff_page(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
@@ -178,7 +203,9 @@ pub fn list_staff_page(
         None => IssueScope::All,
         Some(list) => IssueScope::List(list),
     };
-    let is_wanted = |state: &IssueState| is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed));
+    let is_wanted = |state: &IssueState| {
+        is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed))
+    };
     let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
     let rows = issue::page(ctx.conn, access.community(), (scope, &states), before, limit)?;
     Ok((rows, count_in_scope(ctx, access.community(), scope)?))
@@ -190,20 +217,27 @@ pub fn find_public_issue(ctx: &mut Context<'_>, community: &str, number: i64) ->
     issue::by_number(ctx.conn, community, number)?.ok_or(Error::NotFound)
 }
 
-/// Returns an issue. The property company gets [`Error::NotFound`] for issues that are not assigned to it.
+/// Returns an issue. The property company gets [`Error::NotFound`] for issues that are not assigned
+/// to it.
 pub fn find_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<Issue> {
     let row = issue::by_number(ctx.conn, access.community(), number)?;
-    row.filter(|row| !access.is_company() || row.party == Some(Party::PropertyCompany)).ok_or(Error::NotFound)
+    row.filter(|row| !access.is_company() || row.party == Some(Party::PropertyCompany))
+        .ok_or(Error::NotFound)
 }
 
-/// The deadline that an issue had when it was raised. Older issues have no record of it, so it is calculated again.
+/// The deadline that an issue had when it was raised. Older issues have no record of it, so it is
+/// calculated again.
 fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<String>) -> Result<String> {
     if recorded.is_some() || row.state == IssueState::New {
         return Ok(recorded.unwrap_or_else(|| row.due.clone()));
     }
     let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let by_law = law::of_community(&estate)?.due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
-    Ok(by_law.map(|day| day.to_string()).filter(|day| *day < row.due).unwrap_or_else(|| row.due.clone()))
+    let by_law = law::of_community(&estate)?
+        .due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
+    Ok(by_law
+        .map(|day| day.to_string())
+        .filter(|day| *day < row.due)
+        .unwrap_or_else(|| row.due.clone()))
 }
 
 pub fn is_withdrawn(row: &Issue) -> bool {
@@ -211,12 +245,18 @@ pub fn is_withdrawn(row: &Issue) -> bool {
 }
 
 pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
-    let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } = HandlingRecord::parse(&row)?;
-    let first_due = Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
+    let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } =
+        HandlingRecord::parse(&row)?;
+    let first_due =
+        Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
     let take_downs = take_downs::load_marks(ctx, &row.id)?;
     // The same condition as in `issue::load_overdue_backlog`.
-    let awaits_answer = row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
-    let today = awaits_answer.then(|| load_today(ctx, &row.community_id)).transpose()?.map(|day| day.to_string());
+    let awaits_answer =
+        row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
+    let today = awaits_answer
+        .then(|| load_today(ctx, &row.community_id))
+        .transpose()?
+        .map(|day| day.to_string());
     let is_past = |due: &String| today.as_ref().is_some_and(|today| due < today);
     let is_overdue = is_past(&row.due);
     let is_past_first_due = first_due.as_ref().is_some_and(is_past);
@@ -228,11 +268,25 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
         }
     }
     let links = links_with_targets;
-    Ok(IssueProgress { row, is_overdue, is_past_first_due, first_due, added_at, withdrawn_at, take_downs, replies, links })
+    Ok(IssueProgress {
+        row,
+        is_overdue,
+        is_past_first_due,
+        first_due,
+        added_at,
+        withdrawn_at,
+        take_downs,
+        replies,
+        links,
+    })
 }
 
-/// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue issues.
-pub(crate) fn load_backlogs(ctx: &mut Context<'_>, community: &str) -> Result<[yepiao_store::upkeep::task::Backlog; 3]> {
+/// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue
+/// issues.
+pub(crate) fn load_backlogs(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<[yepiao_store::upkeep::task::Backlog; 3]> {
     let today = load_today(ctx, community)?.to_string();
     Ok([
         issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,
@@ -250,11 +304,18 @@ pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()>
 }
 
 /// Gives a reply its text back. `position` counts from 1. The community must be locked.
-pub(super) fn restore_reply_text(ctx: &mut Context<'_>, community: &str, id: &str, position: i64, text: String) -> Result<()> {
+pub(super) fn restore_reply_text(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    position: i64,
+    text: String,
+) -> Result<()> {
     let mut row = issue::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     let mut handling_record = HandlingRecord::parse(&row)?;
     let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-    index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text = Some(text);
+    index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text =
+        Some(text);
     row.handling = handling_record.to_json()?;
     issue::save(ctx.conn, &row)?;
     Ok(())

@@ -10,7 +10,8 @@ use crate::accounts::audit::{self, Action};
 use crate::base::expiry;
 use crate::base::statement::Statement;
 use crate::governance::issues::{
-    HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress, storage_locations,
+    HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress,
+    storage_locations,
 };
 use crate::owners::pass::Owner;
 use crate::owners::raisers::{self, Addition};
@@ -25,7 +26,8 @@ pub struct OwnIssue {
 /// The owner's issues and objections to lists, newest first.
 pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnIssue>> {
     let ids = raisers::list_own_ids(ctx, community, owner, StatementKind::Issue)?;
-    let mut rows = issue::list_by_ids(ctx.conn, &ids.iter().map(String::as_str).collect::<Vec<_>>())?;
+    let mut rows =
+        issue::list_by_ids(ctx.conn, &ids.iter().map(String::as_str).collect::<Vec<_>>())?;
     rows.sort_by_key(|row| Reverse(row.number));
     let open = |row| {
         let statement = decrypt_statement(ctx, &row)?;
@@ -34,8 +36,15 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
     rows.into_iter().map(open).collect()
 }
 
-/// Adds to the owner's issue while it is not closed. A withdrawal closes an objection to a list for good.
-pub fn add_to_issue(ctx: &mut Context<'_>, community: &str, owner: &Owner, number: i64, addition: &Addition) -> Result<()> {
+/// Adds to the owner's issue while it is not closed. A withdrawal closes an objection to a list for
+/// good.
+pub fn add_to_issue(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    number: i64,
+    addition: &Addition,
+) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let mut row = find_public_issue(ctx, community, number)?;
     raisers::check_is_own(ctx, community, owner, &row.id)?;

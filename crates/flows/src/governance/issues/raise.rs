@@ -13,11 +13,14 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
 use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, fields, law, token};
-use crate::governance::issues::{HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations};
+use crate::governance::issues::{
+    HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations,
+};
 use crate::owners::raisers;
 use crate::{Context, Error, Fault, Refusal, Result};
 
-/// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough for several hundred photos.
+/// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough
+/// for several hundred photos.
 const MAX_WAITING_PHOTO_BYTES: i64 = 256 << 20;
 
 pub struct IssueInput {
@@ -28,8 +31,8 @@ pub struct IssueInput {
     pub shares: Vec<String>,
 }
 
-/// Raises an issue. Returns its number and the secret for adding photos. An exact duplicate of an issue that is not accepted yet
-/// gets the existing number and a new secret.
+/// Raises an issue. Returns its number and the secret for adding photos. An exact duplicate of an
+/// issue that is not accepted yet gets the existing number and a new secret.
 pub fn submit_issue(
     ctx: &mut Context<'_>,
     community_id: &str,
@@ -39,9 +42,16 @@ pub fn submit_issue(
     let community = communities::load_public(ctx, community_id)?;
     community::lock(ctx.conn, community_id)?;
     let statement = input.statement.validate()?;
-    let shared_details: Vec<ReporterDetail> =
-        input.shares.iter().map(|word| fields::parse_enum("shares", word)).collect::<Result<_, _>>()?;
-    let shares = ReporterDetail::ALL.iter().copied().filter(|detail| shared_details.contains(detail)).collect();
+    let shared_details: Vec<ReporterDetail> = input
+        .shares
+        .iter()
+        .map(|word| fields::parse_enum("shares", word))
+        .collect::<Result<_, _>>()?;
+    let shares = ReporterDetail::ALL
+        .iter()
+        .copied()
+        .filter(|detail| shared_details.contains(detail))
+        .collect();
     let handling_record = HandlingRecord { shares, ..HandlingRecord::default() }.to_json()?;
     if let Some(list) = &input.list {
         links::check_list_is_public(ctx, community_id, list)?;
@@ -49,7 +59,9 @@ pub fn submit_issue(
     let masked_name = statement.masked_name();
     let secret = token::generate(ctx.rng);
     let secret_digest = token::sha256_hex(&secret);
-    for earlier_issue in issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
+    for earlier_issue in
+        issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)?
+    {
         if earlier_issue.list_id == input.list
             && earlier_issue.handling == handling_record
             && decrypt_statement(ctx, &earlier_issue)? == statement
@@ -60,12 +72,16 @@ pub fn submit_issue(
     }
     // Each list has its own limit, so that a flood of other issues cannot block an objection.
     let scope = input.list.as_deref().map_or(IssueScope::Estate, IssueScope::List);
-    if !submitter.may_submit(issue::load_backlog(ctx.conn, community_id, scope, IssueState::New)?.0, MAX_UNANSWERED) {
+    if !submitter.may_submit(
+        issue::load_backlog(ctx.conn, community_id, scope, IssueState::New)?.0,
+        MAX_UNANSWERED,
+    ) {
         return Err(Refusal::TooManyIssues.into());
     }
     let today = communities::local_date(&community, ctx.now)?;
-    let due_day =
-        law::of_community(&community)?.due(Duty::AnswerIssue, today).ok_or(Fault::Impossible("no period for issues"))?;
+    let due_day = law::of_community(&community)?
+        .due(Duty::AnswerIssue, today)
+        .ok_or(Fault::Impossible("no period for issues"))?;
     let id = ctx.new_id();
     let [person, text] = statement.seal(ctx, storage_locations(&id))?;
     let row = Issue {
@@ -88,13 +104,25 @@ pub fn submit_issue(
     };
     issue::add(ctx.conn, &row)?;
     raisers::link_statement(ctx, community_id, (StatementKind::Issue, &row.id), &statement.person)?;
-    audit::record(ctx, community_id, None, Action::IssueRaised, &row.id, &[("number", row.number.into())])?;
+    audit::record(
+        ctx,
+        community_id,
+        None,
+        Action::IssueRaised,
+        &row.id,
+        &[("number", row.number.into())],
+    )?;
     Ok((row.number, secret))
 }
 
-/// Returns the issue if the secret is right and the issue still accepts photos. A wrong secret gives the same error as an unknown
-/// number.
-pub fn authorize_photo_upload(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str) -> Result<Issue> {
+/// Returns the issue if the secret is right and the issue still accepts photos. A wrong secret
+/// gives the same error as an unknown number.
+pub fn authorize_photo_upload(
+    ctx: &mut Context<'_>,
+    community: &str,
+    number: i64,
+    secret: &str,
+) -> Result<Issue> {
     let row = find_public_issue(ctx, community, number)?;
     if row.secret_digest != token::sha256_hex(secret) {
         return Err(Error::NotFound);
@@ -103,7 +131,13 @@ pub fn authorize_photo_upload(ctx: &mut Context<'_>, community: &str, number: i6
 }
 
 /// Adds a photo, unless the issue already has the same one.
-pub fn add_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str, photo: &SanitisedFile) -> Result<()> {
+pub fn add_photo(
+    ctx: &mut Context<'_>,
+    community: &str,
+    number: i64,
+    secret: &str,
+    photo: &SanitisedFile,
+) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let row = authorize_photo_upload(ctx, community, number, secret)?;
     let owner = Owner(Kind::Issue, &row.id);
@@ -112,7 +146,10 @@ pub fn add_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &s
         return Ok(());
     }
     let size = i64::try_from(photo.content().len())?;
-    if issue::list_waiting_photo_sizes(ctx.conn, community)?.into_iter().fold(size, i64::saturating_add) > MAX_WAITING_PHOTO_BYTES
+    if issue::list_waiting_photo_sizes(ctx.conn, community)?
+        .into_iter()
+        .fold(size, i64::saturating_add)
+        > MAX_WAITING_PHOTO_BYTES
     {
         return Err(Refusal::IssuePhotosFull.into());
     }

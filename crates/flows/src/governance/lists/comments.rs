@@ -1,4 +1,5 @@
-//! Owners' comments on a draft document. A comment is published only after it is answered, and without the owner's name.
+//! Owners' comments on a draft document. A comment is published only after it is answered, and
+//! without the owner's name.
 
 use std::collections::HashMap;
 
@@ -24,7 +25,8 @@ pub struct CommentAnswer {
     /// Whether the comment was adopted (采纳).
     pub is_adopted: bool,
     pub reason: Option<String>,
-    /// The published text of the comment: the original, or a summary if the original names a person.
+    /// The published text of the comment: the original, or a summary if the original names a
+    /// person.
     pub text: String,
     pub at: Millis,
 }
@@ -41,7 +43,11 @@ impl Comment {
     fn from_row(row: CommentRow) -> Result<Self> {
         let answer: Option<CommentAnswer> =
             row.answer.as_deref().map(|text| column::from_json(ANSWER_COLUMN, text)).transpose()?;
-        Ok(Self { row, text: answer.as_ref().map(|answer| answer.text.clone()).unwrap_or_default(), answer })
+        Ok(Self {
+            row,
+            text: answer.as_ref().map(|answer| answer.text.clone()).unwrap_or_default(),
+            answer,
+        })
     }
 }
 
@@ -50,7 +56,11 @@ fn parse_comments(rows: Vec<CommentRow>) -> Result<Vec<Comment>> {
 }
 
 /// The comments in these lines, with their original text.
-pub(super) fn load_of_lines(ctx: &mut Context<'_>, list: &NamedList, lines: &[RankedLine]) -> Result<Vec<Comment>> {
+pub(super) fn load_of_lines(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    lines: &[RankedLine],
+) -> Result<Vec<Comment>> {
     let mut comments = Vec::new();
     for line in lines.iter().filter(|_| list.row.purpose == Purpose::Comments) {
         if let Some(remark) = &line.content.statement.comment
@@ -68,8 +78,10 @@ fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment
     if comments.is_empty() {
         return Ok(comments);
     }
-    let rows: HashMap<i64, _> =
-        named_list::list_lines_in_order(ctx.conn, &list.row.id)?.into_iter().map(|row| (row.number, row)).collect();
+    let rows: HashMap<i64, _> = named_list::list_lines_in_order(ctx.conn, &list.row.id)?
+        .into_iter()
+        .map(|row| (row.number, row))
+        .collect();
     for comment in &mut comments {
         if let Some(row) = rows.get(&comment.row.number)
             && let Some(remark) = lines::decrypt_content(ctx, row)?.statement.comment
@@ -81,10 +93,20 @@ fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment
 }
 
 /// Returns the original comments for the staff, and records the access in the audit log.
-pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Comment>> {
+pub fn load_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<Vec<Comment>> {
     let comments = load_originals(ctx, list)?;
     if !comments.is_empty() {
-        trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "comments".into())])?;
+        trace::log_action(
+            ctx,
+            access,
+            list,
+            Action::LookedAtLines,
+            &[("what", "comments".into())],
+        )?;
     }
     Ok(comments)
 }
@@ -93,7 +115,11 @@ pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list
 pub fn list_published(ctx: &mut Context<'_>, list: &NamedList) -> Result<(usize, Vec<Comment>)> {
     let answered = parse_comments(named_list::list_answered_comments(ctx.conn, &list.row.id)?)?;
     // Each line of such a list is a comment. Their erasure leaves only those that were answered.
-    let line_count = if list.row.purpose == Purpose::Comments { named_list::count_lines(ctx.conn, &list.row.id)? } else { 0 };
+    let line_count = if list.row.purpose == Purpose::Comments {
+        named_list::count_lines(ctx.conn, &list.row.id)?
+    } else {
+        0
+    };
     Ok((usize::try_from(line_count)?.max(answered.len()), answered))
 }
 
@@ -104,7 +130,8 @@ pub struct AnswerInput {
     pub summary: String,
 }
 
-/// Answers a comment on a locked list. An answer can be replaced, for example to remove a name that was published by mistake.
+/// Answers a comment on a locked list. An answer can be replaced, for example to remove a name that
+/// was published by mistake.
 pub fn answer_comment(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -113,7 +140,9 @@ pub fn answer_comment(
     input: &AnswerInput,
 ) -> Result<Comment> {
     list.check_not_erased(ctx)?;
-    let mut comment = Comment::from_row(named_list::find_comment(ctx.conn, &list.row.id, number)?.ok_or(Error::NotFound)?)?;
+    let mut comment = Comment::from_row(
+        named_list::find_comment(ctx.conn, &list.row.id, number)?.ok_or(Error::NotFound)?,
+    )?;
     let mut author = Person::default();
     let mut author_keys = Vec::new();
     if let Some(row) = named_list::find_line(ctx.conn, &list.row.id, &comment.row.id)? {
@@ -131,7 +160,9 @@ pub fn answer_comment(
         }
     }
     let validate = |field, text: &str, is_needed: bool| -> Result<Option<String>, Refusal> {
-        (is_needed || !fields::is_blank(text)).then(|| fields::text(field, text, MAX_ANSWER_LEN)).transpose()
+        (is_needed || !fields::is_blank(text))
+            .then(|| fields::text(field, text, MAX_ANSWER_LEN))
+            .transpose()
     };
     let reason = validate("reason", &input.reason, !input.is_adopted);
     let summary = validate("summary", &input.summary, false);

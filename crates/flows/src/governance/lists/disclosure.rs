@@ -1,7 +1,9 @@
-//! Counts an ending list twice, by the roll at its end and by the roll of its publication, and finds what the result has to
-//! disclose.
+//! Counts an ending list twice, by the roll at its end and by the roll of its publication, and
+//! finds what the result has to disclose.
 
-use yepiao_assembly::list::disclosure::{DAYS_BEFORE_PUBLICATION, Disclosure, EarlierChanges, ElectorateChanges, Ending};
+use yepiao_assembly::list::disclosure::{
+    DAYS_BEFORE_PUBLICATION, Disclosure, EarlierChanges, ElectorateChanges, Ending,
+};
 use yepiao_assembly::list::{self, Line, LineCounts, Purpose, Totals};
 use yepiao_election::outcome::MatterVerdict;
 use yepiao_store::owners::roll;
@@ -39,30 +41,41 @@ impl Tally {
         let electorate = Electorate::for_list(ctx, list)?;
         let published = electorate.load_published(ctx, list)?;
         let opened = lines::open_lines(ctx, list)?;
-        let as_published = published.map(|published| Count::new(list, published, opened.clone())).transpose()?;
+        let as_published =
+            published.map(|published| Count::new(list, published, opened.clone())).transpose()?;
         Ok(Self { at_end: Count::new(list, electorate, opened)?, as_published })
     }
 
     /// Whether nobody is silent. Taking silent owners off the roll does not make it so.
     pub(super) fn has_everybody_answered(&self) -> bool {
         let has_lost_silent_voters = |published: &Count| {
-            published.totals.silent.people > 0 && self.at_end.electorate.is_smaller_than(&published.electorate)
+            published.totals.silent.people > 0
+                && self.at_end.electorate.is_smaller_than(&published.electorate)
         };
-        self.at_end.totals.silent.people == 0 && !self.as_published.as_ref().is_some_and(has_lost_silent_voters)
+        self.at_end.totals.silent.people == 0
+            && !self.as_published.as_ref().is_some_and(has_lost_silent_voters)
     }
 
     /// The totals that have more answers, so that taking owners off the roll hides none.
     pub(super) fn fullest_totals(&self) -> &Totals {
         let published = self.as_published.as_ref().map(|count| &count.totals);
-        published.filter(|totals| totals.answered.people > self.at_end.totals.answered.people).unwrap_or(&self.at_end.totals)
+        published
+            .filter(|totals| totals.answered.people > self.at_end.totals.answered.people)
+            .unwrap_or(&self.at_end.totals)
     }
 
-    pub(super) fn disclose(&self, ctx: &mut Context<'_>, list: &NamedList, ending: Ending) -> Result<Disclosure> {
+    pub(super) fn disclose(
+        &self,
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        ending: Ending,
+    ) -> Result<Disclosure> {
         let Count { electorate, lines: ranked_lines, totals } = &self.at_end;
         let all_lines: Vec<Line<'_>> = ranked_lines.iter().map(RankedLine::to_line).collect();
         let verdict = steps::decide(list, totals)?;
         let find_other_verdict = |other: &Totals| -> Result<Option<MatterVerdict>> {
-            Ok(steps::decide(list, other)?.filter(|other| ending != Ending::Cancelled && Some(*other) != verdict))
+            Ok(steps::decide(list, other)?
+                .filter(|other| ending != Ending::Cancelled && Some(*other) != verdict))
         };
         let mut counts = LineCounts::new(&all_lines);
         if list.row.purpose == Purpose::Comments {
@@ -76,28 +89,47 @@ impl Tally {
             earlier: find_earlier_changes(ctx, list, &published.electorate)?,
             lines: counts,
             verdict_as_published: find_other_verdict(&published.totals)?,
-            verdict_by_own_lines: find_other_verdict(&lines::add_up(list, electorate, &list::prefer_own_lines(&all_lines))?)?,
+            verdict_by_own_lines: find_other_verdict(&lines::add_up(
+                list,
+                electorate,
+                &list::prefer_own_lines(&all_lines),
+            )?)?,
         })
     }
 }
 
-fn find_earlier_changes(ctx: &mut Context<'_>, list: &NamedList, published: &Electorate) -> Result<EarlierChanges> {
+fn find_earlier_changes(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    published: &Electorate,
+) -> Result<EarlierChanges> {
     let community = &list.row.community_id;
     let published_at = list.row.published_at.unwrap_or(ctx.now);
     let since = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
-    let changed_holders = phone_changes::list_changed_during(ctx, community, &(since..published_at))?;
-    let has_new_number = |voter: &&ListVoter| voter.holders.iter().any(|holder| changed_holders.contains(holder));
+    let changed_holders =
+        phone_changes::list_changed_during(ctx, community, &(since..published_at))?;
+    let has_new_number =
+        |voter: &&ListVoter| voter.holders.iter().any(|holder| changed_holders.contains(holder));
     let numbers = published.voters.iter().filter(has_new_number).count();
     let version = match roll::find_latest_before(ctx.conn, community, since)? {
         None => roll::by_number(ctx.conn, community, 1)?,
         found => found,
     };
     let version = version.filter(|version| Some(&version.id) != published.roll_id.as_ref());
-    let (removed, added) = match version.map(|version| Electorate::load(ctx, community, &version.id, &list.content.extent)) {
-        Some(Ok(earlier)) => (earlier.find_missing_in(published)?.0.people, published.find_missing_in(&earlier)?.0.people),
+    let (removed, added) = match version
+        .map(|version| Electorate::load(ctx, community, &version.id, &list.content.extent))
+    {
+        Some(Ok(earlier)) => (
+            earlier.find_missing_in(published)?.0.people,
+            published.find_missing_in(&earlier)?.0.people,
+        ),
         None => (0, 0),
         Some(Err(Error::Refused(Refusal::Erased))) => {
-            return Ok(EarlierChanges { numbers, is_roll_erased: true, ..EarlierChanges::default() });
+            return Ok(EarlierChanges {
+                numbers,
+                is_roll_erased: true,
+                ..EarlierChanges::default()
+            });
         }
         Some(Err(error)) => return Err(error),
     };
@@ -111,15 +143,30 @@ fn compare_electorates(
     at_end: &Electorate,
 ) -> Result<ElectorateChanges> {
     let community = &list.row.community_id;
-    let changed_holders = phone_changes::list_changes_since(ctx, community, list.row.published_at.unwrap_or(ctx.now))?;
-    let numbers_changed =
-        at_end.voters.iter().filter(|voter| voter.holders.iter().any(|holder| changed_holders.contains_key(holder))).count();
+    let changed_holders = phone_changes::list_changes_since(
+        ctx,
+        community,
+        list.row.published_at.unwrap_or(ctx.now),
+    )?;
+    let numbers_changed = at_end
+        .voters
+        .iter()
+        .filter(|voter| voter.holders.iter().any(|holder| changed_holders.contains_key(holder)))
+        .count();
     let mut find_number = |electorate: &Electorate| -> Result<i64> {
-        let version = roll::by_id(ctx.conn, community, electorate.roll_id.as_deref().unwrap_or_default())?;
+        let version =
+            roll::by_id(ctx.conn, community, electorate.roll_id.as_deref().unwrap_or_default())?;
         Ok(version.map_or(0, |version| version.number))
     };
     let roll_versions = find_number(at_end)?.abs_diff(find_number(published)?);
     let (removed, renamed) = published.find_missing_in(at_end)?;
     let (added, _) = at_end.find_missing_in(published)?;
-    Ok(ElectorateChanges { published: published.total, removed, added, renamed, numbers_changed, roll_versions })
+    Ok(ElectorateChanges {
+        published: published.total,
+        removed,
+        added,
+        renamed,
+        numbers_changed,
+        roll_versions,
+    })
 }

@@ -18,7 +18,8 @@ use crate::voting::annexes;
 use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 
 const MAX_TITLE_LEN: usize = 100;
-/// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large estate.
+/// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large
+/// estate.
 const MAX_TEXT_LEN: usize = 30_000;
 const MAX_QUESTIONS: usize = 10;
 const MAX_QUESTION_LEN: usize = 200;
@@ -27,14 +28,27 @@ const MAX_OPTION_LEN: usize = 60;
 const MAX_EXTENT_PARTS: usize = 200;
 const MAX_DAYS: u16 = 90;
 
-pub fn create_draft(ctx: &mut Context<'_>, access: &CommunityAccess, purpose: Purpose, input: Content) -> Result<NamedList> {
+pub fn create_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    purpose: Purpose,
+    input: Content,
+) -> Result<NamedList> {
     community::lock(ctx.conn, access.community())?;
     let rows = named_list::list_by_community(ctx.conn, access.community())?;
-    if rows.iter().filter(|row| lists::is_visible_to_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED_LISTS {
+    if rows.iter().filter(|row| lists::is_visible_to_staff(row) && row.ended_at.is_none()).count()
+        >= MAX_UNFINISHED_LISTS
+    {
         return Err(Refusal::TooManyLists.into());
     }
     let content = validate_content(ctx, access.community(), purpose, input)?;
-    let list = lists::insert_draft(ctx, access.community(), purpose, content, Some(&access.caller().account))?;
+    let list = lists::insert_draft(
+        ctx,
+        access.community(),
+        purpose,
+        content,
+        Some(&access.caller().account),
+    )?;
     trace::log_action(ctx, access, &list, Action::ListDrafted, &[])?;
     Ok(list)
 }
@@ -55,7 +69,11 @@ pub fn update_draft(
 }
 
 /// Deletes a locked draft.
-pub fn delete_draft(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<()> {
+pub fn delete_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<()> {
     check_is_draft(list)?;
     named_list::remove(ctx.conn, &list.row.id)?;
     trace::log_action(ctx, access, list, Action::ListDiscarded, &[])
@@ -65,7 +83,12 @@ pub(super) fn check_is_draft(list: &NamedList) -> Result<(), Refusal> {
     if list.row.state == StoredListState::Draft { Ok(()) } else { Err(Refusal::ListFrozen) }
 }
 
-fn validate_content(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Content) -> Result<Content> {
+fn validate_content(
+    ctx: &mut Context<'_>,
+    community: &str,
+    purpose: Purpose,
+    input: Content,
+) -> Result<Content> {
     let Content { title, text, extent, annexes, questions, subject, convener, days } = input;
     let title = fields::line("title", &title, MAX_TITLE_LEN);
     let text = if purpose == Purpose::Opinion {
@@ -87,10 +110,16 @@ fn validate_content(ctx: &mut Context<'_>, community: &str, purpose: Purpose, in
         Purpose::SignedVote => {
             let options = FAVOUR_AGAINST_ABSTAIN.map(str::to_owned).into();
             let question = Question { text: title.clone(), options, allows_several: false };
-            (vec![question], Some(validate_subject(subject.unwrap_or(Subject::Rebuilding), &extent)?))
+            (
+                vec![question],
+                Some(validate_subject(subject.unwrap_or(Subject::Rebuilding), &extent)?),
+            )
         }
         Purpose::Petition => {
-            let messages = ["联名由业主自己在小区页面上发起", "Owners open a petition themselves, on the estate's page"];
+            let messages = [
+                "联名由业主自己在小区页面上发起",
+                "Owners open a petition themselves, on the estate's page",
+            ];
             return Err(fields::invalid_field("purpose", "unknown", messages));
         }
     };
@@ -102,17 +131,32 @@ fn validate_content(ctx: &mut Context<'_>, community: &str, purpose: Purpose, in
         check_extent(&extent, &Electorate::load(ctx, community, &version.id, &extent)?)?;
     }
     annexes::check_named(ctx, community, &annexes, "/annexes")?;
-    Ok(Content { title, text: clean_document(&text), extent, annexes, questions, subject, convener, days })
+    Ok(Content {
+        title,
+        text: clean_document(&text),
+        extent,
+        annexes,
+        questions,
+        subject,
+        convener,
+        days,
+    })
 }
 
 /// Refuses an extent that includes a building or stair with no voters.
 pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<()> {
-    let is_empty = |part: &Part| !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit));
-    let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else { return Ok(()) };
+    let is_empty = |part: &Part| {
+        !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit))
+    };
+    let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else {
+        return Ok(());
+    };
     let label: String = part.label().chars().take(MAX_TITLE_LEN).collect();
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
-        format!("The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"),
+        format!(
+            "The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"
+        ),
     ];
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
 }
@@ -124,7 +168,10 @@ fn validate_subject(subject: Subject, extent: &[Part]) -> Result<Subject> {
             "Members of the committee are elected and recalled in a secret poll",
         ]
     } else if !extent.is_empty() && !may_have_extent(subject) {
-        ["这件事要全体业主决定，不能只问部分楼栋或单元", "All owners decide this, not a building or a stair alone"]
+        [
+            "这件事要全体业主决定，不能只问部分楼栋或单元",
+            "All owners decide this, not a building or a stair alone",
+        ]
     } else {
         return Ok(subject);
     };
@@ -133,7 +180,10 @@ fn validate_subject(subject: Subject, extent: &[Part]) -> Result<Subject> {
 
 fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
     if !(1..=MAX_QUESTIONS).contains(&questions.len()) {
-        let messages = [format!("要有 1 到 {MAX_QUESTIONS} 个问题"), format!("Ask 1 to {MAX_QUESTIONS} questions")];
+        let messages = [
+            format!("要有 1 到 {MAX_QUESTIONS} 个问题"),
+            format!("Ask 1 to {MAX_QUESTIONS} questions"),
+        ];
         return Err(Error::field("/questions", "out_of_range", messages));
     }
     let mut valid = Vec::new();
@@ -141,8 +191,10 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
         let pointer = format!("/questions/{index}");
         let text = validate_line(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
         if !(2..=MAX_OPTIONS).contains(&question.options.len()) {
-            let messages =
-                [format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"), format!("A question has 2 to {MAX_OPTIONS} options")];
+            let messages = [
+                format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"),
+                format!("A question has 2 to {MAX_OPTIONS} options"),
+            ];
             return Err(Error::field(format!("{pointer}/options"), "out_of_range", messages));
         }
         let mut options = Vec::new();
@@ -150,7 +202,11 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
             let pointer = format!("{pointer}/options/{position}");
             let option = validate_line(pointer.clone(), option, MAX_OPTION_LEN)?;
             if options.contains(&option) {
-                return Err(Error::field(pointer, FieldFault::Taken.code(), FieldFault::Taken.messages()));
+                return Err(Error::field(
+                    pointer,
+                    FieldFault::Taken.code(),
+                    FieldFault::Taken.messages(),
+                ));
             }
             options.push(option);
         }

@@ -21,13 +21,15 @@ use crate::governance::take_downs;
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 500;
-/// For so long after the deadline, lines that were signed in time can be entered. A poll's envelopes get as long.
+/// For so long after the deadline, lines that were signed in time can be entered. A poll's
+/// envelopes get as long.
 const LATE_ENTRY_MS: Millis = ENVELOPE_GRACE_HOURS.saturating_mul(HOUR_MS);
 /// The `entry_ends_at` that the migration gives the lists that were running at the upgrade.
 const NOT_YET_SET: Millis = 0;
 const ERASED_REASON: &str = "一直没有人结束，答复已过保存期限并已删除，无法统计。";
 
-/// When late entry ends for a list with this deadline. If the deadline had passed at the upgrade, the time runs from `now`.
+/// When late entry ends for a list with this deadline. If the deadline had passed at the upgrade,
+/// the time runs from `now`.
 pub(super) fn schedule_entry_end(closes_at: Millis, now: Millis) -> Millis {
     closes_at.max(now).saturating_add(LATE_ENTRY_MS)
 }
@@ -73,16 +75,33 @@ pub(super) fn close_if_due(ctx: &mut Context<'_>, list: &mut NamedList) -> Resul
         Err(Error::Refused(Refusal::Erased)) => {
             list.row.entry_ends_at = Some(ctx.now);
             mark_cancelled(ctx, list, ERASED_REASON.to_owned())?;
-            audit::record(ctx, &list.row.community_id, None, Action::ListCancelled, &list.row.id, &[])
+            audit::record(
+                ctx,
+                &list.row.community_id,
+                None,
+                Action::ListCancelled,
+                &list.row.id,
+                &[],
+            )
         }
         Err(error) => Err(error),
     }
 }
 
-/// Closes a locked list and posts the result on the board. The staff can see the answers, so they may close a vote or a comment
-/// period early only if every voter has responded. If the list has closed by itself, there is nothing left to do.
-pub fn close_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
-    if list.row.ended_at.zip(list.row.entry_ends_at).is_some_and(|(ended_at, due_at)| due_at <= ended_at) {
+/// Closes a locked list and posts the result on the board. The staff can see the answers, so they
+/// may close a vote or a comment period early only if every voter has responded. If the list has
+/// closed by itself, there is nothing left to do.
+pub fn close_list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &mut NamedList,
+) -> Result<()> {
+    if list
+        .row
+        .ended_at
+        .zip(list.row.entry_ends_at)
+        .is_some_and(|(ended_at, due_at)| due_at <= ended_at)
+    {
         return Ok(());
     }
     steps::check_is_open(list, ctx.now)?;
@@ -91,11 +110,23 @@ pub fn close_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut Na
     if is_early && list.row.purpose != Purpose::Opinion && !tally.has_everybody_answered() {
         return Err(Refusal::ListStillRuns.into());
     }
-    finish(ctx, Some(&access.caller().account), list, &tally, if is_early { Ending::Early } else { Ending::DuringLateEntry })
+    finish(
+        ctx,
+        Some(&access.caller().account),
+        list,
+        &tally,
+        if is_early { Ending::Early } else { Ending::DuringLateEntry },
+    )
 }
 
 /// `account` is `None` if the list closes by itself.
-fn finish(ctx: &mut Context<'_>, account: Option<&str>, list: &mut NamedList, tally: &Tally, ending: Ending) -> Result<()> {
+fn finish(
+    ctx: &mut Context<'_>,
+    account: Option<&str>,
+    list: &mut NamedList,
+    tally: &Tally,
+    ending: Ending,
+) -> Result<()> {
     list.figures.disclosure = Some(tally.disclose(ctx, list, ending)?);
     steps::store_counted_result(ctx, list, &tally.at_end.electorate, &tally.at_end.lines)?;
     post_entry(ctx, account, list)?;
@@ -103,15 +134,21 @@ fn finish(ctx: &mut Context<'_>, account: Option<&str>, list: &mut NamedList, ta
     audit::record(ctx, &list.row.community_id, account, Action::ListClosed, &list.row.id, &details)
 }
 
-/// The title and the text of the board's entry for a list that is closed, or cancelled with a head count.
+/// The title and the text of the board's entry for a list that is closed, or cancelled with a head
+/// count.
 pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(String, String)> {
     let NamedList { row, content, figures } = list;
     let (title, text) = match (&figures.totals, &figures.head_count, &figures.disclosure) {
-        (Some(totals), _, disclosure) => write_result(row.purpose, content, totals, disclosure.as_ref()),
-        (None, Some(head_count), Some(disclosure)) => write_cancellation(content, head_count, disclosure),
+        (Some(totals), _, disclosure) => {
+            write_result(row.purpose, content, totals, disclosure.as_ref())
+        }
+        (None, Some(head_count), Some(disclosure)) => {
+            write_cancellation(content, head_count, disclosure)
+        }
         _ => return Err(Fault::Impossible("an entry for a list without figures").into()),
     };
-    let lines: Vec<String> = [text].into_iter().chain(take_downs::list_remarks_on_result(ctx, &row.id)?).collect();
+    let lines: Vec<String> =
+        [text].into_iter().chain(take_downs::list_remarks_on_result(ctx, &row.id)?).collect();
     Ok((title, lines.join("\n")))
 }
 
@@ -122,17 +159,31 @@ fn post_entry(ctx: &mut Context<'_>, account: Option<&str>, list: &NamedList) ->
         origin: Origin::Result,
         signer: list.content.convener,
         relayed_by: list.relayed_by(),
-        names: list.figures.digest.into_iter().chain(list.figures.end.map(|end| end.digest)).collect(),
+        names: list
+            .figures
+            .digest
+            .into_iter()
+            .chain(list.figures.end.map(|end| end.digest))
+            .collect(),
         link: Some(format!("lists/{}", list.row.id)),
-        ..NewEntry::new(if has_verdict { EntryKind::Decision } else { EntryKind::Notice }, title, text)
+        ..NewEntry::new(
+            if has_verdict { EntryKind::Decision } else { EntryKind::Notice },
+            title,
+            text,
+        )
     };
     let posted = board::post_entry(ctx, &list.row.community_id, account, entry)?;
     Ok(list_end::set_entry(ctx.conn, &list.row.id, &posted.row.id)?)
 }
 
-/// Cancels a locked list. The reason is public. The staff know how a vote stands, so its count of people is published too, and
-/// after its deadline it cannot be cancelled.
-pub fn cancel_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList, reason: &str) -> Result<()> {
+/// Cancels a locked list. The reason is public. The staff know how a vote stands, so its count of
+/// people is published too, and after its deadline it cannot be cancelled.
+pub fn cancel_list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &mut NamedList,
+    reason: &str,
+) -> Result<()> {
     let is_vote = list.row.purpose == Purpose::SignedVote;
     if list.state(ctx.now) != State::Published {
         steps::check_is_open(list, ctx.now)?;
@@ -143,7 +194,12 @@ pub fn cancel_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut N
     let reason = fields::text("reason", reason, MAX_REASON_LEN)?;
     if !erasure::is_erased(ctx.conn, &list.row.id)? {
         let opened = lines::open_lines(ctx, list)?;
-        signed_end::sign_end(ctx, list, &opened.iter().map(|(row, content)| (row, content)).collect::<Vec<_>>(), None)?;
+        signed_end::sign_end(
+            ctx,
+            list,
+            &opened.iter().map(|(row, content)| (row, content)).collect::<Vec<_>>(),
+            None,
+        )?;
     }
     if is_vote && named_list::count_lines(ctx.conn, &list.row.id)? > 0 {
         let tally = Tally::load(ctx, list)?;

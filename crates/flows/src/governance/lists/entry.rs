@@ -1,5 +1,5 @@
-//! Lets the staff enter responses (lines) for owners: at the door, from paper, or from a proxy. Canvassers are limited to their
-//! own buildings.
+//! Lets the staff enter responses (lines) for owners: at the door, from paper, or from a proxy.
+//! Canvassers are limited to their own buildings.
 
 use std::collections::HashMap;
 
@@ -46,31 +46,48 @@ pub struct LineEntryOutcome {
 }
 
 /// The voters of a list in the caller's buildings.
-pub fn list_households(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<Household>> {
+pub fn list_households(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<Vec<Household>> {
     let electorate = Electorate::for_list(ctx, list)?;
     let ranked_lines = lines::load_ranked_lines(ctx, list, &electorate)?;
-    let voters: Vec<_> = electorate.voters.iter().enumerate().filter(|(_, voter)| may_visit_voter(access, voter)).collect();
+    let voters: Vec<_> = electorate
+        .voters
+        .iter()
+        .enumerate()
+        .filter(|(_, voter)| may_visit_voter(access, voter))
+        .collect();
     build_households(ctx, access, &voters, &ranked_lines)
 }
 
-/// Like [`list_households`], for the flats that `words` can mean. A whole address gives its household alone, without opening the roll.
+/// Like [`list_households`], for the flats that `words` can mean. A whole address gives its
+/// household alone, without opening the roll.
 pub fn search_households(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     list: &NamedList,
     words: &str,
 ) -> Result<Vec<Household>> {
-    let mut addresses =
-        address::exact_addresses(&UnitAddress { building: String::new(), stair: String::new(), room: words.to_owned() });
+    let mut addresses = address::exact_addresses(&UnitAddress {
+        building: String::new(),
+        stair: String::new(),
+        room: words.to_owned(),
+    });
     addresses.retain(|unit| access.may_work_in(&unit.building));
     let electorate = Electorate::look_up(ctx, list, Wanted::Units(&addresses))?;
-    let find_voter = |unit: &UnitAddress| electorate.voters.iter().enumerate().find(|(_, voter)| voter.units.contains(unit));
+    let find_voter = |unit: &UnitAddress| {
+        electorate.voters.iter().enumerate().find(|(_, voter)| voter.units.contains(unit))
+    };
     if let Some((position, voter)) = addresses.iter().find_map(find_voter) {
         let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
         return build_households(ctx, access, &[(position, voter)], &ranked_lines);
     }
     let search = Search::new(words);
-    let is_meant = |unit: &UnitAddress| search.is_unit(unit) || (search.is_for_name() && label_unit(unit).contains(words.trim()));
+    let is_meant = |unit: &UnitAddress| {
+        search.is_unit(unit) || (search.is_for_name() && label_unit(unit).contains(words.trim()))
+    };
     let mut households = list_households(ctx, access, list)?;
     households.retain(|household| household.units.iter().any(is_meant));
     Ok(households)
@@ -86,26 +103,38 @@ fn build_households(
     voters: &[(usize, &ListVoter)],
     lines: &[RankedLine],
 ) -> Result<Vec<Household>> {
-    let holders: Vec<String> = voters.iter().flat_map(|(_, voter)| voter.holders.iter().cloned()).collect();
+    let holders: Vec<String> =
+        voters.iter().flat_map(|(_, voter)| voter.holders.iter().cloned()).collect();
     let phones = rolls::load_sms_numbers(ctx, access.community(), &holders)?;
     let last_lines: HashMap<Option<usize>, &RankedLine> =
         lines.iter().filter(|line| line.is_latest()).map(|line| (line.voter, line)).collect();
-    let find_line = |position: usize, status: Status| last_lines.get(&Some(position)).filter(|line| line.status == status);
+    let find_line = |position: usize, status: Status| {
+        last_lines.get(&Some(position)).filter(|line| line.status == status)
+    };
     let to_household = |&(position, voter): &(usize, &ListVoter)| Household {
         key: voter.key.clone(),
-        units: voter.units.iter().filter(|unit| access.may_work_in(&unit.building)).cloned().collect(),
+        units: voter
+            .units
+            .iter()
+            .filter(|unit| access.may_work_in(&unit.building))
+            .cloned()
+            .collect(),
         masked_name: voter.masked_name.clone(),
         area: voter.area,
-        has_phone: voter.holders.iter().any(|holder| matches!(phones.get(holder), Some(Ok(Some(_))))),
-        answered: find_line(position, Status::Counts).map(|line| (line.content.way, line.row.signed_at)),
+        has_phone: voter
+            .holders
+            .iter()
+            .any(|holder| matches!(phones.get(holder), Some(Ok(Some(_))))),
+        answered: find_line(position, Status::Counts)
+            .map(|line| (line.content.way, line.row.signed_at)),
         withdrawn: find_line(position, Status::Withdrawal).map(|line| line.content.way),
     };
     Ok(voters.iter().map(to_household).collect())
 }
 
-/// Enters a line for the voter with this key, and notifies the owner by SMS. The list must be locked. A correction overrides the
-/// voter's latest line only if the staff copied that line from paper; a choice that the owner made on a screen cannot be a typing
-/// error.
+/// Enters a line for the voter with this key, and notifies the owner by SMS. The list must be
+/// locked. A correction overrides the voter's latest line only if the staff copied that line from
+/// paper; a choice that the owner made on a screen cannot be a typing error.
 pub fn enter_line(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -120,9 +149,10 @@ pub fn enter_line(
         return Err(Refusal::Forbidden.into());
     }
     new_line.evidence = validate_evidence(ctx, list, new_line.way, new_line.evidence)?;
-    let is_early = list.row.opens_at.is_some_and(|opens_at| new_line.at < opens_at && opens_at <= ctx.now);
-    // A line from the door is not refused: the phone had already loaded the open list, so an early time means that its clock is
-    // wrong.
+    let is_early =
+        list.row.opens_at.is_some_and(|opens_at| new_line.at < opens_at && opens_at <= ctx.now);
+    // A line from the door is not refused: the phone had already loaded the open list, so an early
+    // time means that its clock is wrong.
     if is_early && list.row.purpose == Purpose::SignedVote && new_line.way != Way::Door {
         let messages = [
             "表决开始以前签的不能算，请业主重新签一份",
@@ -132,40 +162,65 @@ pub fn enter_line(
     }
     new_line.entered_by = Some(access.caller().account.clone());
     if is_correction {
-        let last_line = lines::load_lines_of_voter(ctx, list, &electorate, position)?.into_iter().find(RankedLine::is_latest);
-        new_line.corrects =
-            last_line.filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate)).map(|line| line.row.number);
+        let last_line = lines::load_lines_of_voter(ctx, list, &electorate, position)?
+            .into_iter()
+            .find(RankedLine::is_latest);
+        new_line.corrects = last_line
+            .filter(|line| matches!(line.content.way, Way::Paper | Way::Mandate))
+            .map(|line| line.row.number);
     }
     let append_outcome = lines::append_line(ctx, list, voter, new_line)?;
     let mut is_owner_notified = false;
     if append_outcome.is_new {
-        trace::log_action(ctx, access, list, Action::LineEntered, &[("line", append_outcome.id.as_str().into())])?;
+        trace::log_action(
+            ctx,
+            access,
+            list,
+            Action::LineEntered,
+            &[("line", append_outcome.id.as_str().into())],
+        )?;
         is_owner_notified = trace::notify_owner(ctx, list, voter)?;
     }
     let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
     let counts = list.row.purpose == Purpose::Comments
         || ranked_lines.iter().any(|line| line.row.id == append_outcome.id && line.is_latest());
-    let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?.pop().ok_or(Refusal::VoterGone)?;
-    let entered: Vec<RankedLine> = ranked_lines.into_iter().filter(|line| line.row.id == append_outcome.id).collect();
+    let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?
+        .pop()
+        .ok_or(Refusal::VoterGone)?;
+    let entered: Vec<RankedLine> =
+        ranked_lines.into_iter().filter(|line| line.row.id == append_outcome.id).collect();
     let receipt = receipts::issue_receipts(ctx, list, &entered, &|_| false)?.pop();
     Ok(LineEntryOutcome { counts, is_owner_notified, household, receipt })
 }
 
-/// Looks up the voter with this key, and returns its position. A line may have waited in a canvasser's phone while a co-owner
-/// was added, which changes the voter's key.
-fn find_voter(ctx: &mut Context<'_>, list: &NamedList, key: &str) -> Result<Option<(Electorate, usize)>> {
+/// Looks up the voter with this key, and returns its position. A line may have waited in a
+/// canvasser's phone while a co-owner was added, which changes the voter's key.
+fn find_voter(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    key: &str,
+) -> Result<Option<(Electorate, usize)>> {
     let electorate = Electorate::look_up(ctx, list, Wanted::Voter(key))?;
     if let Some((position, _)) = electorate.find_by_key(key) {
         return Ok(Some((electorate, position)));
     }
     let published = electorate.look_up_published(ctx, list, Wanted::Voter(key))?;
-    let Some((_, voter)) = published.as_ref().and_then(|published| published.find_by_key(key)) else { return Ok(None) };
+    let Some((_, voter)) = published.as_ref().and_then(|published| published.find_by_key(key))
+    else {
+        return Ok(None);
+    };
     let successors = Electorate::look_up(ctx, list, Wanted::Units(&voter.units))?;
-    let position = successors.find_signers(key, &voter.units, &voter.holders, &voter.names).pop_first();
+    let position =
+        successors.find_signers(key, &voter.units, &voter.holders, &voter.names).pop_first();
     Ok(position.map(|position| (successors, position)))
 }
 
-fn validate_evidence(ctx: &mut Context<'_>, list: &NamedList, way: Way, evidence: Evidence) -> Result<Evidence> {
+fn validate_evidence(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    way: Way,
+    evidence: Evidence,
+) -> Result<Evidence> {
     let Evidence { signature, scan, agent } = evidence;
     match way {
         Way::Phone => {
@@ -174,17 +229,22 @@ fn validate_evidence(ctx: &mut Context<'_>, list: &NamedList, way: Way, evidence
         }
         Way::Door => {
             let messages = ["请业主在屏幕上签名", "Ask the owner to sign on the screen"];
-            let path = signature.ok_or_else(|| fields::invalid_field("signature", "empty", messages))?;
+            let path =
+                signature.ok_or_else(|| fields::invalid_field("signature", "empty", messages))?;
             check_signature("signature", &path)?;
             Ok(Evidence { signature: Some(path), scan: None, agent: None })
         }
         Way::Paper | Way::Mandate => {
             let stored_scans = scans::list_scans(ctx, list)?;
             if !stored_scans.iter().any(|file| Some(&file.id) == scan.as_ref()) {
-                let messages = ["请先上传有签名的那张纸的照片或扫描件", "Upload a photo or a scan of the signed paper first"];
+                let messages = [
+                    "请先上传有签名的那张纸的照片或扫描件",
+                    "Upload a photo or a scan of the signed paper first",
+                ];
                 return Err(fields::invalid_field("scan", "empty", messages));
             }
-            let agent = (way == Way::Mandate).then(|| fields::line("agent", &agent.unwrap_or_default(), fields::MAX_NAME_LEN));
+            let agent = (way == Way::Mandate)
+                .then(|| fields::line("agent", &agent.unwrap_or_default(), fields::MAX_NAME_LEN));
             Ok(Evidence { signature: None, scan, agent: agent.transpose()? })
         }
     }

@@ -1,4 +1,5 @@
-//! A list's `evidence.zip`: the public form with hashes only, and the full form, which can be counted again.
+//! A list's `evidence.zip`: the public form with hashes only, and the full form, which can be
+//! counted again.
 
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
@@ -32,27 +33,46 @@ impl Cached for PackedFile {
 
 fn to_public_files(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd) -> Result<ListFiles> {
     let StoredEnd { opening, hashes, note, .. } = end;
-    // Only a take-down withholds the wording. One that differs for another reason goes in, so that the verifiers name it.
-    let is_taken_down = list.figures.published_wording.is_some() && leaves::digest_wording(&list.content)? != opening.text;
+    // Only a take-down withholds the wording. One that differs for another reason goes in, so that
+    // the verifiers name it.
+    let is_taken_down = list.figures.published_wording.is_some()
+        && leaves::digest_wording(&list.content)? != opening.text;
     let wording = (!is_taken_down).then(|| leaves::to_wording(&list.content));
-    let stamp = Note::parse(note.as_bytes()).ok().map(|note| time_stamps::find_reply(ctx, note.text())).transpose()?.flatten();
+    let stamp = Note::parse(note.as_bytes())
+        .ok()
+        .map(|note| time_stamps::find_reply(ctx, note.text()))
+        .transpose()?
+        .flatten();
     Ok(ListFiles { opening, wording, hashes, end: note, stamp, full: None })
 }
 
 fn load_end(ctx: &mut Context<'_>, list: &NamedList) -> Result<StoredEnd> {
-    let refusal = if list.row.ended_at.is_some() { Refusal::ListWithoutEvidence } else { Refusal::ListNotClosed };
+    let refusal = if list.row.ended_at.is_some() {
+        Refusal::ListWithoutEvidence
+    } else {
+        Refusal::ListNotClosed
+    };
     Ok(signed_end::find_end(ctx, &list.row.id)?.ok_or(refusal)?)
 }
 
-fn pack(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd, full: Option<FullListFiles>) -> Result<Vec<u8>> {
+fn pack(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    end: StoredEnd,
+    full: Option<FullListFiles>,
+) -> Result<Vec<u8>> {
     let community = &list.row.community_id;
-    let board_files =
-        end.entry_id.as_deref().map(|entry| board::evidence::load_board_files(ctx, community, entry)).transpose()?;
+    let board_files = end
+        .entry_id
+        .as_deref()
+        .map(|entry| board::evidence::load_board_files(ctx, community, entry))
+        .transpose()?;
     let list_files = ListFiles { full, ..to_public_files(ctx, list, end)? };
     board::evidence::pack(ctx, community, Contents { board: board_files, list: Some(list_files) })
 }
 
-/// The public form of a list that everybody may see. It decrypts nothing, and computes no tree of lines.
+/// The public form of a list that everybody may see. It decrypts nothing, and computes no tree of
+/// lines.
 pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
     let id = &list.row.id;
     let version = list.row.version;
@@ -72,25 +92,40 @@ pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u
 }
 
 /// The public form, as the file of the list's result. `None` if an older program ended the list.
-pub fn find_result_file(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Vec<u8>>> {
+pub fn find_result_file(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+) -> Result<Option<Vec<u8>>> {
     let list = lists::load_public(ctx, community, id)?;
     list.figures.end.is_some().then(|| load_public_form(ctx, &list)).transpose()
 }
 
-/// The full form, with the lines as they are stored now. The caller must have checked the permission.
+/// The full form, with the lines as they are stored now. The caller must have checked the
+/// permission.
 pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
     list.check_not_erased(ctx)?;
     let end = load_end(ctx, list)?;
     let opened = lines::open_lines(ctx, list)?;
     let evidence_by_line = lines::load_evidence(ctx, list)?;
-    let lines = leaves::build_leaves(ctx, list, opened.iter().map(|(row, content)| (row, content)), &evidence_by_line)?;
+    let lines = leaves::build_leaves(
+        ctx,
+        list,
+        opened.iter().map(|(row, content)| (row, content)),
+        &evidence_by_line,
+    )?;
     let final_table = list.figures.digest.map(|_| table::load_table(ctx, list)).transpose()?;
-    let (voters, table) = final_table.map_or((None, None), |final_table| (final_table.voters, Some(final_table.csv)));
+    let (voters, table) =
+        final_table.map_or((None, None), |final_table| (final_table.voters, Some(final_table.csv)));
     pack(ctx, list, end, Some(FullListFiles { lines, voters, table }))
 }
 
 /// Like [`pack_full_form`], and records the access in the audit log.
-pub fn pack_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<u8>> {
+pub fn pack_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<Vec<u8>> {
     let file = pack_full_form(ctx, list)?;
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "evidence".into())])?;
     Ok(file)

@@ -10,18 +10,39 @@ use crate::governance::lists::{self, NamedList, lines};
 use crate::owners::rolls;
 use crate::{Context, Result};
 
-/// How many lines that count now would stop counting with `roll`. `holder_keys` has the lookup key of each of its right holders.
-pub(crate) fn count_lapsing_lines(ctx: &mut Context<'_>, community: &str, roll: &Roll, holder_keys: &[String]) -> Result<u64> {
-    let mut running = lists::list_newest(ctx, community, |row| lists::is_public(row) && row.ended_at.is_none())?;
+/// How many lines that count now would stop counting with `roll`. `holder_keys` has the lookup key
+/// of each of its right holders.
+pub(crate) fn count_lapsing_lines(
+    ctx: &mut Context<'_>,
+    community: &str,
+    roll: &Roll,
+    holder_keys: &[String],
+) -> Result<u64> {
+    let mut running =
+        lists::list_newest(ctx, community, |row| lists::is_public(row) && row.ended_at.is_none())?;
     running.retain(|list| list.row.purpose != Purpose::Comments && list.accepts_responses(ctx.now));
-    let Some(version) = rolls::latest(ctx, community)?.filter(|_| !running.is_empty()) else { return Ok(0) };
+    let Some(version) = rolls::latest(ctx, community)?.filter(|_| !running.is_empty()) else {
+        return Ok(0);
+    };
     // The roll is opened once, however many lists there are.
     let present = rolls::open(ctx, community, &version.id)?;
     let mut lapsing = 0_usize;
     for list in &running {
         let extent = &list.content.extent;
-        let before = Electorate::from_roll(ctx, &version.id, &present.roll, &|holder| present.holder_key(holder), extent)?;
-        let after = Electorate::from_roll(ctx, &version.id, roll, &|holder| holder_keys.get(holder).map(String::as_str), extent)?;
+        let before = Electorate::from_roll(
+            ctx,
+            &version.id,
+            &present.roll,
+            &|holder| present.holder_key(holder),
+            extent,
+        )?;
+        let after = Electorate::from_roll(
+            ctx,
+            &version.id,
+            roll,
+            &|holder| holder_keys.get(holder).map(String::as_str),
+            extent,
+        )?;
         let opened = lines::open_lines(ctx, list)?;
         let before = list_counting_lines(list, &before, opened.clone());
         let after = list_counting_lines(list, &after, opened);
@@ -31,7 +52,15 @@ pub(crate) fn count_lapsing_lines(ctx: &mut Context<'_>, community: &str, roll: 
 }
 
 /// The numbers of the lines that count.
-fn list_counting_lines(list: &NamedList, electorate: &Electorate, opened: Vec<lines::OpenedLine>) -> BTreeSet<i64> {
+fn list_counting_lines(
+    list: &NamedList,
+    electorate: &Electorate,
+    opened: Vec<lines::OpenedLine>,
+) -> BTreeSet<i64> {
     let ranked_lines = lines::rank_lines(list, electorate, opened);
-    ranked_lines.iter().filter(|line| line.status == Status::Counts).map(|line| line.row.number).collect()
+    ranked_lines
+        .iter()
+        .filter(|line| line.status == Status::Counts)
+        .map(|line| line.row.number)
+        .collect()
 }

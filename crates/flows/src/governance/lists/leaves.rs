@@ -1,5 +1,5 @@
-//! The leaves of a list's tree, made from its rows. No hash is stored while a list runs, so a row that was changed in the
-//! database no longer matches the owner's receipt.
+//! The leaves of a list's tree, made from its rows. No hash is stored while a list runs, so a row
+//! that was changed in the database no longer matches the owner's receipt.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -7,7 +7,8 @@ use rand_core::Rng as _;
 use yepiao_assembly::list::{Content, Question};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{
-    LineComment, LineLeaf, LinePetition, LineSender, Opening, QuestionShape, QuestionWording, Wording,
+    LineComment, LineLeaf, LinePetition, LineSender, Opening, QuestionShape, QuestionWording,
+    Wording,
 };
 use yepiao_store::governance::named_list::LineRow;
 
@@ -22,7 +23,10 @@ pub(super) fn draw_salt(ctx: &mut Context<'_>) -> String {
 }
 
 pub(super) fn to_wording(content: &Content) -> Wording {
-    let to_question = |question: &Question| QuestionWording { text: question.text.clone(), options: question.options.clone() };
+    let to_question = |question: &Question| QuestionWording {
+        text: question.text.clone(),
+        options: question.options.clone(),
+    };
     Wording {
         title: content.title.clone(),
         text: content.text.clone(),
@@ -37,9 +41,12 @@ pub(super) fn digest_wording(content: &Content) -> Result<Digest> {
 
 /// Leaf 0 of a published list.
 pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> Result<Opening> {
-    let (opens_at, closes_at) = row.opens_at.zip(row.closes_at).ok_or(Fault::Impossible("the opening of a draft"))?;
-    let to_shape =
-        |question: &Question| QuestionShape { options: question.options.len(), allows_several: question.allows_several };
+    let (opens_at, closes_at) =
+        row.opens_at.zip(row.closes_at).ok_or(Fault::Impossible("the opening of a draft"))?;
+    let to_shape = |question: &Question| QuestionShape {
+        options: question.options.len(),
+        allows_several: question.allows_several,
+    };
     Ok(Opening {
         list: row.id.clone(),
         purpose: row.purpose,
@@ -60,7 +67,8 @@ pub(super) fn hash_line(leaf: &LineLeaf) -> Result<Digest> {
     Ok(leaf.hash().or_corrupt("list_lines.content")?)
 }
 
-/// The leaves of these lines by rising number, each once. `evidence_by_line` has their evidence by their ids.
+/// The leaves of these lines by rising number, each once. `evidence_by_line` has their evidence by
+/// their ids.
 pub(super) fn build_leaves<'l>(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -69,21 +77,45 @@ pub(super) fn build_leaves<'l>(
 ) -> Result<Vec<LineLeaf>> {
     let has_scans = evidence_by_line.values().any(|evidence| evidence.scan.is_some());
     let files = if has_scans { scans::list_scans(ctx, list)? } else { Vec::new() };
-    let scan_digests: HashMap<&str, Digest> =
-        files.iter().filter_map(|file| Some((file.id.as_str(), file.digest.parse().ok()?))).collect();
+    let scan_digests: HashMap<&str, Digest> = files
+        .iter()
+        .filter_map(|file| Some((file.id.as_str(), file.digest.parse().ok()?)))
+        .collect();
     let mut leaves = BTreeMap::new();
     for (row, content) in lines {
-        // A line of an older program has no salt. It gets one from its random id, so that no row has to be rewritten.
-        let salt = content.salt.clone().unwrap_or_else(|| ctx.vault.keyed_digest("list_line_salt", &[&row.id]));
+        // A line of an older program has no salt. It gets one from its random id, so that no row
+        // has to be rewritten.
+        let salt = content
+            .salt
+            .clone()
+            .unwrap_or_else(|| ctx.vault.keyed_digest("list_line_salt", &[&row.id]));
         let evidence = evidence_by_line.get(&row.id);
-        let scan = evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_deref()?)).copied();
+        let scan =
+            evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_deref()?)).copied();
         leaves.insert(row.number, to_leaf(row, content.clone(), salt, evidence, scan));
     }
     Ok(leaves.into_values().collect())
 }
 
-fn to_leaf(row: &LineRow, content: LineContent, salt: String, evidence: Option<&Evidence>, scan: Option<Digest>) -> LineLeaf {
-    let LineContent { units, names, area, way, statement, corrects, holders, sender, petition_note, salt: _ } = content;
+fn to_leaf(
+    row: &LineRow,
+    content: LineContent,
+    salt: String,
+    evidence: Option<&Evidence>,
+    scan: Option<Digest>,
+) -> LineLeaf {
+    let LineContent {
+        units,
+        names,
+        area,
+        way,
+        statement,
+        corrects,
+        holders,
+        sender,
+        petition_note,
+        salt: _,
+    } = content;
     LineLeaf {
         number: row.number,
         salt,
@@ -93,27 +125,35 @@ fn to_leaf(row: &LineRow, content: LineContent, salt: String, evidence: Option<&
         holders,
         area,
         answers: statement.answers.iter().map(|answer| answer.options().to_vec()).collect(),
-        comment: statement.comment.map(|OwnerComment { paragraph, text }| LineComment { paragraph, text }),
+        comment: statement
+            .comment
+            .map(|OwnerComment { paragraph, text }| LineComment { paragraph, text }),
         is_withdrawal: statement.is_withdrawal,
         way,
         signed_at: row.signed_at,
         recorded_at: row.recorded_at,
         entered_by: row.entered_by.clone(),
         corrects,
-        sender: sender.map(|Sender { holder, name, phone, is_number_changed, is_remembered: _ }| LineSender {
-            holder,
-            name,
-            phone,
-            is_number_changed,
-        }),
+        sender: sender.map(
+            |Sender { holder, name, phone, is_number_changed, is_remembered: _ }| LineSender {
+                holder,
+                name,
+                phone,
+                is_number_changed,
+            },
+        ),
         agent: evidence.and_then(|evidence| evidence.agent.clone()),
         scan,
-        signature: evidence.and_then(|evidence| evidence.signature.as_ref()).map(|path| Digest::of(path.as_bytes())),
-        petition: petition_note.map(|PetitionNote { unit, name, is_from_changed_number, is_entered_again }| LinePetition {
-            unit,
-            name,
-            is_from_changed_number,
-            is_entered_again,
-        }),
+        signature: evidence
+            .and_then(|evidence| evidence.signature.as_ref())
+            .map(|path| Digest::of(path.as_bytes())),
+        petition: petition_note.map(
+            |PetitionNote { unit, name, is_from_changed_number, is_entered_again }| LinePetition {
+                unit,
+                name,
+                is_from_changed_number,
+                is_entered_again,
+            },
+        ),
     }
 }

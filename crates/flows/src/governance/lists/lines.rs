@@ -1,10 +1,12 @@
-//! The lines of a list. A line is one response of one voter. This module appends lines, and decides by the roll which of them
-//! count.
+//! The lines of a list. A line is one response of one voter. This module appends lines, and decides
+//! by the roll which of them count.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_assembly::list::{self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way};
+use yepiao_assembly::list::{
+    self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way,
+};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
@@ -18,7 +20,9 @@ use crate::base::limits::MAX_LINES_PER_VOTER;
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, leaves, steps, trace};
 use crate::owners::rolls::lookup;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, FieldFault, Refusal, Result, ResultExt as _, StorageLocation,
+};
 
 const LINE_COLUMN: &str = "list_lines.content";
 const EVIDENCE_COLUMN: &str = "list_lines.evidence";
@@ -97,8 +101,8 @@ pub struct NewLine {
     pub petition_note: Option<PetitionNote>,
 }
 
-/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the line stays readable after a
-/// flat is sold.
+/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the
+/// line stays readable after a flat is sold.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct LineContent {
     pub units: Vec<UnitAddress>,
@@ -120,10 +124,13 @@ pub struct LineContent {
 }
 
 impl LineContent {
-    /// The lookup keys and names of those who may have signed: the sender if that is known, otherwise all right holders.
+    /// The lookup keys and names of those who may have signed: the sender if that is known,
+    /// otherwise all right holders.
     pub(super) fn signers(&self) -> (&[String], &[String]) {
         match &self.sender {
-            Some(sender) => (std::slice::from_ref(&sender.holder), std::slice::from_ref(&sender.name)),
+            Some(sender) => {
+                (std::slice::from_ref(&sender.holder), std::slice::from_ref(&sender.name))
+            }
             None => (self.holders.as_slice(), self.names.as_slice()),
         }
     }
@@ -133,9 +140,14 @@ impl LineContent {
     }
 
     fn list_petition_marks(&self) -> impl Iterator<Item = LineMark> {
-        let (is_changed, is_again) =
-            self.petition_note.as_ref().map_or((false, false), |note| (note.is_from_changed_number, note.is_entered_again));
-        is_changed.then_some(LineMark::ChangedNumber).into_iter().chain(is_again.then_some(LineMark::EnteredAgain))
+        let (is_changed, is_again) = self
+            .petition_note
+            .as_ref()
+            .map_or((false, false), |note| (note.is_from_changed_number, note.is_entered_again));
+        is_changed
+            .then_some(LineMark::ChangedNumber)
+            .into_iter()
+            .chain(is_again.then_some(LineMark::EnteredAgain))
     }
 }
 
@@ -164,7 +176,8 @@ impl RankedLine {
         };
         Line {
             signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
-            // The date itself may be the typing error, so treat this line as older than all the voter's other lines.
+            // The date itself may be the typing error, so treat this line as older than all the
+            // voter's other lines.
             signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
             number: self.row.number,
             answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
@@ -184,14 +197,16 @@ pub struct AppendOutcome {
     pub is_new: bool,
 }
 
-/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
+/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing,
+/// even after the list has ended.
 pub(crate) fn append_line(
     ctx: &mut Context<'_>,
     list: &NamedList,
     voter: &ListVoter,
     new_line: NewLine,
 ) -> Result<AppendOutcome> {
-    let NewLine { id, way, at, statement, evidence, entered_by, corrects, sender, petition_note } = new_line;
+    let NewLine { id, way, at, statement, evidence, entered_by, corrects, sender, petition_note } =
+        new_line;
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
         return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
     }
@@ -228,14 +243,20 @@ pub(crate) fn append_line(
             list_id: list_id.clone(),
             community_id: list.row.community_id.clone(),
             number,
-            paragraph: content.statement.comment.as_ref().and_then(|comment| comment.paragraph).map(i64::from),
+            paragraph: content
+                .statement
+                .comment
+                .as_ref()
+                .and_then(|comment| comment.paragraph)
+                .map(i64::from),
             created_at: ctx.now,
             answer: None,
         };
         named_list::add_comment(ctx.conn, &comment)?;
     }
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
-    let evidence = ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
+    let evidence =
+        ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
     let list_id = list_id.clone();
     let voter = voter.key.clone();
     let recorded_at = ctx.now;
@@ -244,8 +265,15 @@ pub(crate) fn append_line(
     Ok(AppendOutcome { id: row.id, is_new: true })
 }
 
-/// Lines by the staff, from changed numbers and from the owner are limited separately, so that nobody can use up the owner's.
-fn check_line_limit(ctx: &mut Context<'_>, list: &str, voter: &str, is_entered: bool, content: &LineContent) -> Result<()> {
+/// Lines by the staff, from changed numbers and from the owner are limited separately, so that
+/// nobody can use up the owner's.
+fn check_line_limit(
+    ctx: &mut Context<'_>,
+    list: &str,
+    voter: &str,
+    is_entered: bool,
+    content: &LineContent,
+) -> Result<()> {
     let mut count = 0_usize;
     for row in named_list::list_lines_of_voters(ctx.conn, list, &[voter])? {
         if row.entered_by.is_some() == is_entered
@@ -257,36 +285,59 @@ fn check_line_limit(ctx: &mut Context<'_>, list: &str, voter: &str, is_entered: 
     if count < MAX_LINES_PER_VOTER { Ok(()) } else { Err(Refusal::TooManyLines.into()) }
 }
 
-fn validate_response(list: &NamedList, Response { mut answers, comment, is_withdrawal }: Response) -> Result<Response> {
+fn validate_response(
+    list: &NamedList,
+    Response { mut answers, comment, is_withdrawal }: Response,
+) -> Result<Response> {
     let purpose = list.row.purpose;
     let questions = &list.content.questions;
     if is_withdrawal {
         if purpose == Purpose::Comments {
-            let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
+            let messages = [
+                "提过的意见不能撤回，可以再补充一条",
+                "A comment cannot be withdrawn; add another one",
+            ];
             return Err(fields::invalid_field("withdraw", "unknown", messages));
         }
         return Ok(Response { is_withdrawal, ..Response::default() });
     }
     let is_unknown = |(index, answer): (usize, &Answer)| {
-        questions.get(index).is_none_or(|question| answer.options().iter().any(|option| *option >= question.options.len()))
+        questions.get(index).is_none_or(|question| {
+            answer.options().iter().any(|option| *option >= question.options.len())
+        })
     };
     if answers.iter().enumerate().any(is_unknown) {
         return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
     }
-    let has_too_many = |(question, answer): (&list::Question, &Answer)| !question.allows_several && answer.options().len() > 1;
+    let has_too_many = |(question, answer): (&list::Question, &Answer)| {
+        !question.allows_several && answer.options().len() > 1
+    };
     if let Some(index) = questions.iter().zip(&answers).position(has_too_many) {
         let number = index.saturating_add(1);
-        let messages = [format!("第 {number} 题只能选一项"), format!("Question {number} takes only one option")];
+        let messages = [
+            format!("第 {number} 题只能选一项"),
+            format!("Question {number} takes only one option"),
+        ];
         return Err(Error::field(format!("/choices/{index}"), "out_of_range", messages));
     }
     answers.resize(questions.len(), Answer::Skipped);
     let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
         Some(OwnerComment { paragraph, text }) => {
-            let paragraphs = if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
-            if paragraph.is_some_and(|number| !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))) {
-                return Err(Refusal::Field { field: "comment/paragraph", reason: FieldFault::Unknown }.into());
+            let paragraphs =
+                if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
+            if paragraph.is_some_and(|number| {
+                !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))
+            }) {
+                return Err(Refusal::Field {
+                    field: "comment/paragraph",
+                    reason: FieldFault::Unknown,
+                }
+                .into());
             }
-            Some(OwnerComment { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
+            Some(OwnerComment {
+                paragraph,
+                text: fields::text("comment/text", &text, MAX_COMMENT_LEN)?,
+            })
         }
         None => None,
     };
@@ -300,7 +351,11 @@ fn validate_response(list: &NamedList, Response { mut answers, comment, is_withd
         Purpose::SignedVote => !has_answer,
     };
     if is_empty {
-        return Err(fields::invalid_field("answers", "empty", ["还没有选，请选一项", "Nothing is chosen; choose an answer"]));
+        return Err(fields::invalid_field(
+            "answers",
+            "empty",
+            ["还没有选，请选一项", "Nothing is chosen; choose an answer"],
+        ));
     }
     Ok(Response { answers, comment, is_withdrawal })
 }
@@ -323,17 +378,31 @@ pub(super) fn open_lines(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<
 }
 
 /// All lines of a list, as [`rank_lines`] gives them.
-pub(crate) fn load_ranked_lines(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<RankedLine>> {
+pub(crate) fn load_ranked_lines(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    electorate: &Electorate,
+) -> Result<Vec<RankedLine>> {
     Ok(rank_lines(list, electorate, open_lines(ctx, list)?))
 }
 
-/// The lines that were stored under one key, ranked among themselves. That is enough where keys never change: in a petition.
-pub(crate) fn load_lines_of_key(ctx: &mut Context<'_>, list: &NamedList, key: &str) -> Result<Vec<RankedLine>> {
+/// The lines that were stored under one key, ranked among themselves. That is enough where keys
+/// never change: in a petition.
+pub(crate) fn load_lines_of_key(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    key: &str,
+) -> Result<Vec<RankedLine>> {
     let rows = named_list::list_lines_of_voters(ctx.conn, &list.row.id, &[key])?;
-    Ok(rank_lines(list, &Electorate::new(None, Vec::new(), Weight::ZERO), decrypt_lines(ctx, rows)?))
+    Ok(rank_lines(
+        list,
+        &Electorate::new(None, Vec::new(), Weight::ZERO),
+        decrypt_lines(ctx, rows)?,
+    ))
 }
 
-/// The lines of the voter at this position, with the status and marks that they have among all lines.
+/// The lines of the voter at this position, with the status and marks that they have among all
+/// lines.
 pub(super) fn load_lines_of_voter(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -343,14 +412,22 @@ pub(super) fn load_lines_of_voter(
     let Some(voter) = electorate.voters.get(position) else { return Ok(Vec::new()) };
     // The developer's key changes with the companies that have unsold units, so no unit tells it.
     let community = &list.row.community_id;
-    let opened = if voter.holders.is_empty() || lookup::may_have_been_developer(ctx, community, &voter.units, &voter.names)? {
+    let opened = if voter.holders.is_empty()
+        || lookup::may_have_been_developer(ctx, community, &voter.units, &voter.names)?
+    {
         open_lines(ctx, list)?
     } else {
         let own_lines = open_lines_of_units(ctx, list, voter, &voter.units)?;
-        // A line for two flats that now are two voters' may have been corrected in the name of the other voter.
-        let mut units: Vec<UnitAddress> = own_lines.iter().flat_map(|(_, content)| &content.units).cloned().collect();
+        // A line for two flats that now are two voters' may have been corrected in the name of the
+        // other voter.
+        let mut units: Vec<UnitAddress> =
+            own_lines.iter().flat_map(|(_, content)| &content.units).cloned().collect();
         units.retain(|unit| !voter.units.contains(unit));
-        if units.is_empty() { own_lines } else { open_lines_of_units(ctx, list, voter, &[units, voter.units.clone()].concat())? }
+        if units.is_empty() {
+            own_lines
+        } else {
+            open_lines_of_units(ctx, list, voter, &[units, voter.units.clone()].concat())?
+        }
     };
     let mut lines = rank_lines(list, electorate, opened);
     lines.retain(|line| line.voter == Some(position));
@@ -366,25 +443,46 @@ fn open_lines_of_units(
 ) -> Result<Vec<OpenedLine>> {
     let community = &list.row.community_id;
     let history = lookup::list_history(ctx, community, units)?;
-    let mut keys: BTreeSet<String> = history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
+    let mut keys: BTreeSet<String> =
+        history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
     keys.insert(voter.key.clone());
-    let rows = named_list::list_lines_of_voters(ctx.conn, &list.row.id, &keys.iter().map(String::as_str).collect::<Vec<_>>())?;
+    let rows = named_list::list_lines_of_voters(
+        ctx.conn,
+        &list.row.id,
+        &keys.iter().map(String::as_str).collect::<Vec<_>>(),
+    )?;
     decrypt_lines(ctx, rows)
 }
 
-/// Sets the status and the marks of lines that are in order of arrival. A line that belongs to two voters comes twice.
-pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<OpenedLine>) -> Vec<RankedLine> {
+/// Sets the status and the marks of lines that are in order of arrival. A line that belongs to two
+/// voters comes twice.
+pub(super) fn rank_lines(
+    list: &NamedList,
+    electorate: &Electorate,
+    opened: Vec<OpenedLine>,
+) -> Vec<RankedLine> {
     let mut lines = Vec::new();
     for (row, content) in opened {
         let (holders, names) = content.signers();
         let mut voters = electorate.find_signers(&row.voter, &content.units, holders, names);
         let voter = voters.pop_last();
         let is_late = list.row.closes_at.is_some_and(|at| at <= row.recorded_at);
-        let line = RankedLine { row, content, voter, status: Status::Replaced, marks: Vec::new(), is_mistyped: false, is_late };
-        lines.extend(voters.into_iter().map(|other| RankedLine { voter: Some(other), ..line.clone() }));
+        let line = RankedLine {
+            row,
+            content,
+            voter,
+            status: Status::Replaced,
+            marks: Vec::new(),
+            is_mistyped: false,
+            is_late,
+        };
+        lines.extend(
+            voters.into_iter().map(|other| RankedLine { voter: Some(other), ..line.clone() }),
+        );
         lines.push(line);
     }
-    let mistyped_numbers: HashSet<i64> = lines.iter().filter_map(|line| line.content.corrects).collect();
+    let mistyped_numbers: HashSet<i64> =
+        lines.iter().filter_map(|line| line.content.corrects).collect();
     for line in &mut lines {
         line.is_mistyped = mistyped_numbers.contains(&line.row.number);
     }
@@ -406,13 +504,22 @@ pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<
 }
 
 /// Adds up the lines that count. The totals have no verdict.
-pub(crate) fn count_totals(list: &NamedList, electorate: &Electorate, lines: &[RankedLine]) -> Result<Totals> {
+pub(crate) fn count_totals(
+    list: &NamedList,
+    electorate: &Electorate,
+    lines: &[RankedLine],
+) -> Result<Totals> {
     add_up(list, electorate, &lines.iter().map(RankedLine::to_line).collect::<Vec<_>>())
 }
 
-pub(super) fn add_up(list: &NamedList, electorate: &Electorate, lines: &[Line<'_>]) -> Result<Totals> {
+pub(super) fn add_up(
+    list: &NamedList,
+    electorate: &Electorate,
+    lines: &[Line<'_>],
+) -> Result<Totals> {
     let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
-    Ok(list::count(&list.content.questions, &areas, lines).or_fault("a roll that is too large to count")?)
+    Ok(list::count(&list.content.questions, &areas, lines)
+        .or_fault("a roll that is too large to count")?)
 }
 
 /// Returns the list's current totals, without a verdict.
@@ -432,15 +539,22 @@ pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<
 }
 
 /// Like [`load_evidence`], for the few lines with these ids.
-pub(super) fn load_evidence_of_lines(ctx: &mut Context<'_>, ids: &[&str]) -> Result<HashMap<String, Evidence>> {
+pub(super) fn load_evidence_of_lines(
+    ctx: &mut Context<'_>,
+    ids: &[&str],
+) -> Result<HashMap<String, Evidence>> {
     let rows = named_list::list_evidence_of_lines(ctx.conn, ids)?;
     decrypt_evidence(ctx, rows)
 }
 
-fn decrypt_evidence(ctx: &Context<'_>, rows: Vec<(String, String)>) -> Result<HashMap<String, Evidence>> {
+fn decrypt_evidence(
+    ctx: &Context<'_>,
+    rows: Vec<(String, String)>,
+) -> Result<HashMap<String, Evidence>> {
     let mut evidence_by_line = HashMap::new();
     for (id, sealed_evidence) in rows {
-        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed_evidence)?;
+        let evidence =
+            ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed_evidence)?;
         evidence_by_line.insert(id, evidence);
     }
     Ok(evidence_by_line)
@@ -457,10 +571,15 @@ pub struct LineDetails {
 }
 
 /// Returns all lines with names and evidence, and records the access in the audit log.
-pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
+pub fn load_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<Vec<LineDetails>> {
     let electorate = Electorate::for_list(ctx, list)?;
     let lines = load_ranked_lines(ctx, list, &electorate)?;
-    let mut accounts: Vec<&str> = lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
+    let mut accounts: Vec<&str> =
+        lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
     accounts.sort_unstable();
     accounts.dedup();
     let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
@@ -468,7 +587,9 @@ pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list
     let mut details: Vec<LineDetails> = Vec::new();
     for mut line in lines {
         // A line that belongs to two voters is shown once.
-        if let Some(shown) = details.last_mut().filter(|shown| shown.line.row.number == line.row.number) {
+        if let Some(shown) =
+            details.last_mut().filter(|shown| shown.line.row.number == line.row.number)
+        {
             if line.is_latest() {
                 (shown.line.status, shown.line.marks) = (line.status, line.marks);
             }
@@ -479,9 +600,13 @@ pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list
             line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
         }
         let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
-        let voter_key =
-            line.voter.and_then(|voter| electorate.voters.get(voter)).map_or(&line.row.voter, |voter| &voter.key).clone();
-        let entered_by_name = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
+        let voter_key = line
+            .voter
+            .and_then(|voter| electorate.voters.get(voter))
+            .map_or(&line.row.voter, |voter| &voter.key)
+            .clone();
+        let entered_by_name =
+            line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
         details.push(LineDetails { line, voter_key, evidence, entered_by_name });
     }
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;

@@ -1,8 +1,10 @@
-//! Named lists (签名册): owners respond under their own names, without encryption keys or voting slips. Each response is called a
-//! line, and gets a signed receipt. Only totals and salted hashes are published.
+//! Named lists (签名册): owners respond under their own names, without encryption keys or voting
+//! slips. Each response is called a line, and gets a signed receipt. Only totals and salted hashes
+//! are published.
 //!
-//! A petition is stored as a list too, but it is often directed against the staff. So [`load_for_staff`], [`lock_for_staff`] and the functions for
-//! the public treat petitions as not found, and [`trace`] writes no audit entry or message for them.
+//! A petition is stored as a list too, but it is often directed against the staff. So
+//! [`load_for_staff`], [`lock_for_staff`] and the functions for the public treat petitions as not
+//! found, and [`trace`] writes no audit entry or message for them.
 
 pub mod comments;
 mod disclosure;
@@ -49,16 +51,19 @@ const FIGURES_COLUMN: &str = "named_lists.figures";
 /// Maximum number of lists returned. The newest are kept.
 const MAX_LISTS_SHOWN: usize = 200;
 
-/// What is fixed when a list is published and when it ends: its totals, the digest of its table, and their circumstances.
+/// What is fixed when a list is published and when it ends: its totals, the digest of its table,
+/// and their circumstances.
 #[derive(Default, Serialize, Deserialize)]
 pub struct PublishedTotals {
     /// The number and area of the eligible voters.
     pub entitled: Option<Weight>,
-    /// Set only when the list is closed, because changes in a running total of area would reveal how each owner answered.
+    /// Set only when the list is closed, because changes in a running total of area would reveal
+    /// how each owner answered.
     pub totals: Option<Totals>,
     /// SHA-256 of the table's CSV file.
     pub digest: Option<Digest>,
-    /// Set when the staff's list is closed, or when a signed vote is cancelled after owners had voted.
+    /// Set when the staff's list is closed, or when a signed vote is cancelled after owners had
+    /// voted.
     #[serde(default)]
     pub disclosure: Option<Disclosure>,
     /// Set when a signed vote is cancelled after owners had voted.
@@ -76,7 +81,8 @@ pub struct PublishedTotals {
     /// The digest of the wording that the receipts name, once a take-down has changed the content.
     #[serde(default)]
     published_wording: Option<Digest>,
-    /// Set when the list ends, unless a petition is abandoned. A list that an older program ended has none.
+    /// Set when the list ends, unless a petition is abandoned. A list that an older program ended
+    /// has none.
     #[serde(default)]
     pub end: Option<EndSummary>,
 }
@@ -90,15 +96,24 @@ pub struct NamedList {
 
 impl NamedList {
     pub fn from_row(row: ListRow) -> Result<Self> {
-        let figures: Option<PublishedTotals> =
-            row.figures.as_deref().map(|text| column::from_json(FIGURES_COLUMN, text)).transpose()?;
-        Ok(Self { content: column::from_json(CONTENT_COLUMN, &row.content)?, figures: figures.unwrap_or_default(), row })
+        let figures: Option<PublishedTotals> = row
+            .figures
+            .as_deref()
+            .map(|text| column::from_json(FIGURES_COLUMN, text))
+            .transpose()?;
+        Ok(Self {
+            content: column::from_json(CONTENT_COLUMN, &row.content)?,
+            figures: figures.unwrap_or_default(),
+            row,
+        })
     }
 
     pub fn state(&self, now: Millis) -> State {
         match self.row.state {
             StoredListState::Draft => State::Draft,
-            StoredListState::Published if self.row.opens_at.is_some_and(|at| at <= now) => State::Open,
+            StoredListState::Published if self.row.opens_at.is_some_and(|at| at <= now) => {
+                State::Open
+            }
             StoredListState::Published => State::Published,
             StoredListState::Closed => State::Closed,
             StoredListState::Cancelled => State::Cancelled,
@@ -110,9 +125,13 @@ impl NamedList {
         self.state(now) == State::Open && self.row.closes_at.is_some_and(|at| now < at)
     }
 
-    /// The role that speaks for the convener (代录). For a draft, and for a list of an older program, it follows from the convener.
+    /// The role that speaks for the convener (代录). For a draft, and for a list of an older
+    /// program, it follows from the convener.
     pub fn relayed_by(&self) -> Option<Enterer> {
-        self.figures.relayed_by.or_else(|| Enterer::assume(self.content.convener)).filter(|_| is_visible_to_staff(&self.row))
+        self.figures
+            .relayed_by
+            .or_else(|| Enterer::assume(self.content.convener))
+            .filter(|_| is_visible_to_staff(&self.row))
     }
 
     /// The roll version at the time of publication.
@@ -171,12 +190,20 @@ pub(crate) fn insert_draft(
 }
 
 /// Loads a list of any purpose, including a petition. It checks no permission.
-pub(crate) fn load_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+pub(crate) fn load_unchecked(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+) -> Result<NamedList> {
     NamedList::from_row(named_list::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?)
 }
 
 /// Like [`load_unchecked`], and locks the list until the transaction ends.
-pub(crate) fn lock_unchecked(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+pub(crate) fn lock_unchecked(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+) -> Result<NamedList> {
     named_list::lock(ctx.conn, community, id)?;
     load_unchecked(ctx, community, id)
 }
@@ -194,23 +221,39 @@ fn require_visible(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<
 }
 
 /// Loads a list for the staff.
-pub fn load_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+pub fn load_for_staff(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<NamedList> {
     require_visible(load_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
 
-/// Like [`load_for_staff`], and locks the list until the transaction ends. A list whose time is up is closed first, so that no
-/// step depends on how soon the scheduler comes.
-pub fn lock_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
-    if named_list::by_id(ctx.conn, access.community(), id)?.is_some_and(|row| ending::is_due(&row, ctx.now)) {
+/// Like [`load_for_staff`], and locks the list until the transaction ends. A list whose time is up
+/// is closed first, so that no step depends on how soon the scheduler comes.
+pub fn lock_for_staff(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<NamedList> {
+    if named_list::by_id(ctx.conn, access.community(), id)?
+        .is_some_and(|row| ending::is_due(&row, ctx.now))
+    {
         return lock_for_ending(ctx, access, id);
     }
     require_visible(lock_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
 
-/// Like [`lock_for_staff`], for a step that may post on the board. It locks the community first, as erasure does.
-pub fn lock_for_ending(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<NamedList> {
+/// Like [`lock_for_staff`], for a step that may post on the board. It locks the community first, as
+/// erasure does.
+pub fn lock_for_ending(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<NamedList> {
     community::lock(ctx.conn, access.community())?;
-    let mut list = require_visible(lock_unchecked(ctx, access.community(), id)?, is_visible_to_staff)?;
+    let mut list =
+        require_visible(lock_unchecked(ctx, access.community(), id)?, is_visible_to_staff)?;
     ending::close_if_due(ctx, &mut list)?;
     Ok(list)
 }
@@ -221,7 +264,11 @@ pub fn load_public(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<N
     require_visible(load_unchecked(ctx, community, id)?, is_public)
 }
 
-fn list_newest(ctx: &mut Context<'_>, community: &str, is_visible: fn(&ListRow) -> bool) -> Result<Vec<NamedList>> {
+fn list_newest(
+    ctx: &mut Context<'_>,
+    community: &str,
+    is_visible: fn(&ListRow) -> bool,
+) -> Result<Vec<NamedList>> {
     named_list::list_by_community(ctx.conn, community)?
         .into_iter()
         .filter(is_visible)
@@ -242,9 +289,19 @@ pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedLi
 }
 
 /// Returns the title and the file of an annex of a public list.
-pub fn find_public_annex(ctx: &mut Context<'_>, community: &str, id: &str, digest: &str) -> Result<(String, File)> {
+pub fn find_public_annex(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    digest: &str,
+) -> Result<(String, File)> {
     let list = load_public(ctx, community, id)?;
-    let annex = list.content.annexes.iter().find(|annex| annex.sha256.to_string() == digest).ok_or(Error::NotFound)?;
+    let annex = list
+        .content
+        .annexes
+        .iter()
+        .find(|annex| annex.sha256.to_string() == digest)
+        .ok_or(Error::NotFound)?;
     list.check_not_erased(ctx)?;
     Ok((annex.title.clone(), annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
@@ -256,13 +313,19 @@ pub(crate) fn list_annex_digests(
     erased_ids: &HashSet<String>,
 ) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
-    for row in named_list::list_by_community(ctx.conn, community)?.into_iter().filter(|row| !erased_ids.contains(&row.id)) {
-        digests.extend(NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()));
+    for row in named_list::list_by_community(ctx.conn, community)?
+        .into_iter()
+        .filter(|row| !erased_ids.contains(&row.id))
+    {
+        digests.extend(
+            NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()),
+        );
     }
     Ok(digests)
 }
 
-/// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed end and the published comments stay.
+/// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed end
+/// and the published comments stay.
 pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;
     list_share::erase_payers(ctx.conn, id)?;

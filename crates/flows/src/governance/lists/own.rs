@@ -20,41 +20,63 @@ use crate::{Context, Error, Refusal, Result};
 pub struct Participation {
     pub units: Vec<UnitAddress>,
     pub area: u64,
-    /// The voter's latest line, whoever entered it. Always `None` for a list that collects comments.
+    /// The voter's latest line, whoever entered it. Always `None` for a list that collects
+    /// comments.
     pub last: Option<RankedLine>,
     pub comments: Vec<Comment>,
     /// One for each of the voter's lines, whoever entered it.
     pub receipts: Vec<IssuedReceipt>,
-    /// Whether the owner was a voter at the publication, and was taken off the roll before the deadline.
+    /// Whether the owner was a voter at the publication, and was taken off the roll before the
+    /// deadline.
     pub is_left_out: bool,
-    /// What the voter's flats pay of a signed vote's cost, in fen. Only [`load_with_share`] gives it.
+    /// What the voter's flats pay of a signed vote's cost, in fen. Only [`load_with_share`] gives
+    /// it.
     pub share: Option<u64>,
 }
 
-/// A signed vote is given and read only with a fresh code. For other lists a remembered browser is enough.
+/// A signed vote is given and read only with a fresh code. For other lists a remembered browser is
+/// enough.
 pub fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str) -> Result<Owner> {
     let community = &list.row.community_id;
     match list.row.purpose {
-        Purpose::Opinion | Purpose::Comments => pass::authenticate_remembered(ctx, community, secret),
+        Purpose::Opinion | Purpose::Comments => {
+            pass::authenticate_remembered(ctx, community, secret)
+        }
         Purpose::SignedVote | Purpose::Petition => pass::authenticate(ctx, community, secret),
     }
 }
 
-/// Like [`load_participation`], with the owner's share. That may open all payers, so it is not done under the list's lock.
-pub fn load_with_share(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
+/// Like [`load_participation`], with the owner's share. That may open all payers, so it is not done
+/// under the list's lock.
+pub fn load_with_share(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    owner: &Owner,
+) -> Result<Participation> {
     let participation = load_participation(ctx, list, owner)?;
-    let share = if participation.is_left_out { None } else { shares::find_share_of(ctx, list, &participation.units)? };
+    let share = if participation.is_left_out {
+        None
+    } else {
+        shares::find_share_of(ctx, list, &participation.units)?
+    };
     Ok(Participation { share, ..participation })
 }
 
-pub(crate) fn load_participation(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
+pub(crate) fn load_participation(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    owner: &Owner,
+) -> Result<Participation> {
     let wanted = Wanted::Holder(&owner.holder);
     let electorate = Electorate::look_up(ctx, list, wanted)?;
     if electorate.find_owner(owner).is_some() {
         return build_participation(ctx, list, &electorate, owner);
     }
     match electorate.look_up_published(ctx, list, wanted) {
-        Ok(Some(published)) => Ok(Participation { is_left_out: true, ..build_participation(ctx, list, &published, owner)? }),
+        Ok(Some(published)) => Ok(Participation {
+            is_left_out: true,
+            ..build_participation(ctx, list, &published, owner)?
+        }),
         Ok(None) | Err(Error::Refused(Refusal::Erased)) => Err(Refusal::NotOnList.into()),
         Err(error) => Err(error),
     }
@@ -90,7 +112,8 @@ pub fn submit_response(
     build_participation(ctx, list, &electorate, owner)
 }
 
-/// The staff can get a code for a flat in two ways: they change a right holder's number, or they add a right holder.
+/// The staff can get a code for a flat in two ways: they change a right holder's number, or they
+/// add a right holder.
 fn identify_sender(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -98,12 +121,17 @@ fn identify_sender(
     voter: &ListVoter,
     owner: &Owner,
 ) -> Result<Sender> {
-    // A pass ends when the number changes, and the route checks it again afterwards. So this number got the code.
-    let number = rolls::find_sms_number(ctx, &list.row.community_id, owner.phone_holder())?.unwrap_or_default();
+    // A pass ends when the number changes, and the route checks it again afterwards. So this number
+    // got the code.
+    let number = rolls::find_sms_number(ctx, &list.row.community_id, owner.phone_holder())?
+        .unwrap_or_default();
     let is_same_roll = list.published_roll_id() == electorate.roll_id.as_deref();
     // Removing an owner's number sends their codes to a co-owner's.
     let is_number_changed = has_new_number(ctx, list, &owner.holder)?
-        || owner.phone_lender.as_deref().map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
+        || owner
+            .phone_lender
+            .as_deref()
+            .map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
     let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), number.as_str()]);
     let holder = owner.holder.clone();
@@ -111,8 +139,9 @@ fn identify_sender(
     Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
 }
 
-/// A number that the right holder had shortly before the publication is not new. Otherwise the staff could put in their own number
-/// just before publishing, and the owner's would count as the changed one.
+/// A number that the right holder had shortly before the publication is not new. Otherwise the
+/// staff could put in their own number just before publishing, and the owner's would count as the
+/// changed one.
 fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
     let community = &list.row.community_id;
     let published_at = list.row.published_at.unwrap_or(ctx.now);
@@ -121,22 +150,32 @@ fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Resu
         && phone_changes::differs_from_number_at(ctx, community, holder, earlier)?)
 }
 
-/// Whether the owner had all of the voter's flats when the list was published. A parking space or a storage room that came
-/// later does not matter.
-fn held_at_publication(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, owner: &Owner, number: &str) -> Result<bool> {
+/// Whether the owner had all of the voter's flats when the list was published. A parking space or a
+/// storage room that came later does not matter.
+fn held_at_publication(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    voter: &ListVoter,
+    owner: &Owner,
+    number: &str,
+) -> Result<bool> {
     let community = &list.row.community_id;
     let version = list.published_roll_id().ok_or(Refusal::NoRoll)?;
     let mut has_held_any = false;
     for address in &voter.units {
-        let Some(unit) = rolls::find_unit(ctx, community, version, address)? else { return Ok(false) };
+        let Some(unit) = rolls::find_unit(ctx, community, version, address)? else {
+            return Ok(false);
+        };
         let mut has_held = false;
         for earlier in &unit.content.owners {
             let key = earlier.key(ctx.vault, community, address);
-            // A corrected ID number changes the key. The staff type names, so the number has to be the same too.
+            // A corrected ID number changes the key. The staff type names, so the number has to be
+            // the same too.
             has_held = has_held
                 || key == owner.phone_holder()
                 || (typed::name(&earlier.name) == typed::name(&owner.name)
-                    && rolls::find_sms_number(ctx, community, &key)?.is_some_and(|known| known.as_str() == number)
+                    && rolls::find_sms_number(ctx, community, &key)?
+                        .is_some_and(|known| known.as_str() == number)
                     && !has_new_number(ctx, list, &key)?);
         }
         if !has_held && !matches!(unit.content.purpose, UnitUse::Parking | UnitUse::Storage) {
@@ -147,16 +186,25 @@ fn held_at_publication(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVote
     Ok(has_held_any)
 }
 
-fn build_participation(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate, owner: &Owner) -> Result<Participation> {
+fn build_participation(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    electorate: &Electorate,
+    owner: &Owner,
+) -> Result<Participation> {
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
     let comments = comments::load_of_lines(ctx, list, &own_lines)?;
     // A co-owner's earlier answers are not shown, so their receipts come without them.
     let is_shown = |number: i64| {
-        list.row.purpose == Purpose::Comments || own_lines.iter().any(|line| line.row.number == number && line.is_latest())
+        list.row.purpose == Purpose::Comments
+            || own_lines.iter().any(|line| line.row.number == number && line.is_latest())
     };
     let receipts = receipts::issue_receipts(ctx, list, &own_lines, &is_shown)?;
-    let last_line = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
+    let last_line = own_lines
+        .into_iter()
+        .find(RankedLine::is_latest)
+        .filter(|_| list.row.purpose != Purpose::Comments);
     Ok(Participation {
         units: voter.units.clone(),
         area: voter.area,

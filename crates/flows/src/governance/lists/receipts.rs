@@ -1,4 +1,5 @@
-//! Signed receipts (回执) for the lines of lists and petitions. They are not stored: the same row always gives the same receipt.
+//! Signed receipts (回执) for the lines of lists and petitions. They are not stored: the same row
+//! always gives the same receipt.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -34,14 +35,19 @@ pub struct ReceiptPlace {
     pub restores: Vec<Restore>,
 }
 
-fn load_leaves(ctx: &mut Context<'_>, list: &NamedList, lines: &[(&LineRow, &LineContent)]) -> Result<Vec<LineLeaf>> {
+fn load_leaves(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    lines: &[(&LineRow, &LineContent)],
+) -> Result<Vec<LineLeaf>> {
     let ids: Vec<&str> = lines.iter().map(|(row, _)| row.id.as_str()).collect();
     let evidence_by_line = lines::load_evidence_of_lines(ctx, &ids)?;
     leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
 }
 
-/// Signs receipts for a few lines, oldest first. `may_read` says by its number whether the caller may read a line. A list that
-/// ended without a signed end has nothing to check a receipt against, and gives none.
+/// Signs receipts for a few lines, oldest first. `may_read` says by its number whether the caller
+/// may read a line. A list that ended without a signed end has nothing to check a receipt against,
+/// and gives none.
 pub fn issue_receipts(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -58,21 +64,34 @@ pub fn issue_receipts(
     for leaf in load_leaves(ctx, list, &parts)? {
         let number = leaf.number;
         let hash = leaves::hash_line(&leaf)?;
-        let receipt = LineReceipt { list: list.row.id.clone(), opening, number, hash, recorded_at: leaf.recorded_at };
+        let receipt = LineReceipt {
+            list: list.row.id.clone(),
+            opening,
+            number,
+            hash,
+            recorded_at: leaf.recorded_at,
+        };
         let note = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
-        let line = may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
+        let line =
+            may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
         receipts.push(IssuedReceipt { number, note, key: signer.key().to_string(), line });
     }
     Ok(receipts)
 }
 
-/// Looks up the place of a receipt, which is given in base64url. Only the estate's signature opens it, so nobody else learns how
-/// many lines a list has, or that a petition exists.
-pub fn find_place(ctx: &mut Context<'_>, community: &str, encoded_note: &str) -> Result<ReceiptPlace> {
+/// Looks up the place of a receipt, which is given in base64url. Only the estate's signature opens
+/// it, so nobody else learns how many lines a list has, or that a petition exists.
+pub fn find_place(
+    ctx: &mut Context<'_>,
+    community: &str,
+    encoded_note: &str,
+) -> Result<ReceiptPlace> {
     let signer = derive_signer(ctx.vault, community).ok();
     let note = URL_SAFE_NO_PAD.decode(encoded_note).ok().and_then(|bytes| Note::parse(&bytes).ok());
-    let note = note.filter(|note| signer.is_some_and(|signer| note.verify_by(signer.key()).is_ok()));
-    let receipt = note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
+    let note =
+        note.filter(|note| signer.is_some_and(|signer| note.verify_by(signer.key()).is_ok()));
+    let receipt =
+        note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
     let list = lists::load_unchecked(ctx, community, &receipt.list)?;
     // A restore can turn a list back into a draft.
     list.row.published_at.ok_or(Error::NotFound)?;
@@ -86,7 +105,15 @@ pub fn find_place(ctx: &mut Context<'_>, community: &str, encoded_note: &str) ->
     let mut line = None;
     if let Some(row) = named_list::find_line_by_number(ctx.conn, &list.row.id, receipt.number)? {
         let content = lines::decrypt_content(ctx, &row)?;
-        line = load_leaves(ctx, &list, &[(&row, &content)])?.first().map(leaves::hash_line).transpose()?;
+        line = load_leaves(ctx, &list, &[(&row, &content)])?
+            .first()
+            .map(leaves::hash_line)
+            .transpose()?;
     }
-    Ok(ReceiptPlace { opening: leaves::hash_opening(&leaves::build_opening(&list)?)?, list, line, restores })
+    Ok(ReceiptPlace {
+        opening: leaves::hash_opening(&leaves::build_opening(&list)?)?,
+        list,
+        line,
+        restores,
+    })
 }

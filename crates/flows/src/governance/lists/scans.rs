@@ -1,4 +1,5 @@
-//! Scans of signed sheets and of proxies' mandates. One scan can be the evidence for many lines. The staff cannot delete a scan.
+//! Scans of signed sheets and of proxies' mandates. One scan can be the evidence for many lines.
+//! The staff cannot delete a scan.
 
 use yepiao_store::base::file::File;
 use zeroize::Zeroizing;
@@ -13,10 +14,17 @@ const fn file_owner(list: &str) -> Owner<'_> {
 }
 
 /// Stores a scan for a locked list. Uploading the same file again returns the existing scan.
-pub fn upload_scan(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList, upload: &SanitisedFile) -> Result<File> {
+pub fn upload_scan(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    upload: &SanitisedFile,
+) -> Result<File> {
     steps::check_is_open(list, ctx.now)?;
     let digest = upload.digest();
-    if let Some(existing_scan) = list_scans(ctx, list)?.into_iter().find(|file| file.digest == digest) {
+    if let Some(existing_scan) =
+        list_scans(ctx, list)?.into_iter().find(|file| file.digest == digest)
+    {
         return Ok(existing_scan);
     }
     let file = match files::save(ctx, access.community(), file_owner(&list.row.id), upload, None) {

@@ -1,6 +1,8 @@
-//! Splits the cost of a signed vote's project between flats. The staff enter the paying flats and their weights.
+//! Splits the cost of a signed vote's project between flats. The staff enter the paying flats and
+//! their weights.
 //!
-//! Shares saved before the vote closes are an estimate. Only shares saved after the vote has passed appear in the final table.
+//! Shares saved before the vote closes are an estimate. Only shares saved after the vote has passed
+//! appear in the final table.
 
 use std::collections::{HashMap, HashSet};
 
@@ -68,7 +70,9 @@ struct AmountsByUnit(HashMap<UnitAddress, u64>);
 impl Cached for AmountsByUnit {
     fn size_in_bytes(&self) -> usize {
         // An address has three texts.
-        self.0.len().saturating_mul(size_of::<(UnitAddress, u64)>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(3)))
+        self.0.len().saturating_mul(
+            size_of::<(UnitAddress, u64)>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(3)),
+        )
     }
 }
 
@@ -76,26 +80,39 @@ impl Cached for AmountsByUnit {
 fn can_have_shares(list: &NamedList, now: Millis) -> bool {
     match list.state(now) {
         State::Published | State::Open => list.row.purpose == Purpose::SignedVote,
-        State::Closed => list.figures.totals.as_ref().and_then(|totals| totals.verdict) == Some(MatterVerdict::Carried),
+        State::Closed => {
+            list.figures.totals.as_ref().and_then(|totals| totals.verdict)
+                == Some(MatterVerdict::Carried)
+        }
         State::Draft | State::Cancelled => false,
     }
 }
 
 /// Returns `None` if no shares are saved, or if the vote failed or was cancelled.
 pub fn find_summary(ctx: &mut Context<'_>, list: &NamedList) -> Result<Option<ShareSummary>> {
-    let summary = list_share::find_summary(ctx.conn, &list.row.id)?.filter(|_| can_have_shares(list, ctx.now));
+    let summary = list_share::find_summary(ctx.conn, &list.row.id)?
+        .filter(|_| can_have_shares(list, ctx.now));
     Ok(summary.map(|summary| column::from_json(SUMMARY_COLUMN, &summary)).transpose()?)
 }
 
 fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
-    let Some(sealed_payers) = list_share::find(ctx.conn, &list.row.id)?.and_then(|row| row.payers) else { return Ok(Vec::new()) };
+    let Some(sealed_payers) = list_share::find(ctx.conn, &list.row.id)?.and_then(|row| row.payers)
+    else {
+        return Ok(Vec::new());
+    };
     Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed_payers)?)
 }
 
-/// What these flats pay together, in fen. `None` if no shares are published. The caller has checked that the list is not erased.
+/// What these flats pay together, in fen. `None` if no shares are published. The caller has checked
+/// that the list is not erased.
 ///
-/// The last fen of a share depends on all payers, so they are opened once for each saving, and then stay in memory.
-pub(super) fn find_share_of(ctx: &mut Context<'_>, list: &NamedList, units: &[UnitAddress]) -> Result<Option<u64>> {
+/// The last fen of a share depends on all payers, so they are opened once for each saving, and then
+/// stay in memory.
+pub(super) fn find_share_of(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    units: &[UnitAddress],
+) -> Result<Option<u64>> {
     if list.row.purpose != Purpose::SignedVote {
         return Ok(None);
     }
@@ -111,23 +128,37 @@ pub(super) fn find_share_of(ctx: &mut Context<'_>, list: &NamedList, units: &[Un
     Ok((!amounts.0.is_empty()).then(|| own.fold(0, u64::saturating_add)))
 }
 
-/// The floor of each home and shop. The number of a parking space or a storage room says nothing about a floor.
-fn load_floors(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<HashMap<UnitAddress, u16>> {
+/// The floor of each home and shop. The number of a parking space or a storage room says nothing
+/// about a floor.
+fn load_floors(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    electorate: &Electorate,
+) -> Result<HashMap<UnitAddress, u16>> {
     let Some(version) = &electorate.roll_id else { return Ok(HashMap::new()) };
     let roll = rolls::load_part(ctx, &list.row.community_id, version, &list.content.extent)?;
-    let flats = roll.units().iter().filter(|unit| matches!(unit.purpose, UnitUse::Residential | UnitUse::Shop));
+    let flats = roll
+        .units()
+        .iter()
+        .filter(|unit| matches!(unit.purpose, UnitUse::Residential | UnitUse::Shop));
     Ok(find_floors(flats.map(|unit| &unit.address)))
 }
 
-/// Returns the flats ordered by address, and records the access in the audit log. Once the vote is closed, only flats that voted
-/// in favour are suggested as payers, even if an earlier estimate included others.
-pub fn load_flats_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<FlatShare>> {
+/// Returns the flats ordered by address, and records the access in the audit log. Once the vote is
+/// closed, only flats that voted in favour are suggested as payers, even if an earlier estimate
+/// included others.
+pub fn load_flats_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<Vec<FlatShare>> {
     if !can_have_shares(list, ctx.now) {
         return Ok(Vec::new());
     }
     let electorate = Electorate::for_list(ctx, list)?;
     let floors = load_floors(ctx, list, &electorate)?;
-    let mut units: Vec<UnitAddress> = electorate.voters.into_iter().flat_map(|voter| voter.units).collect();
+    let mut units: Vec<UnitAddress> =
+        electorate.voters.into_iter().flat_map(|voter| voter.units).collect();
     units.sort_by_cached_key(UnitAddress::sort_key);
     let in_favour: Option<HashSet<UnitAddress>> = if list.state(ctx.now) == State::Closed {
         Some(
@@ -148,8 +179,15 @@ pub fn load_flats_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess
         let floor = floors.get(&unit).copied();
         let weight = saved_weights.get(&unit).copied().unwrap_or_else(|| suggest_weight(floor));
         let is_in_favour = in_favour.as_ref().map(|units| units.contains(&unit));
-        let is_listed = if saved_weights.is_empty() { weight > 0 } else { saved_weights.contains_key(&unit) };
-        FlatShare { unit, floor, weight, pays: is_listed && (is_agreed || is_in_favour != Some(false)), is_in_favour }
+        let is_listed =
+            if saved_weights.is_empty() { weight > 0 } else { saved_weights.contains_key(&unit) };
+        FlatShare {
+            unit,
+            floor,
+            weight,
+            pays: is_listed && (is_agreed || is_in_favour != Some(false)),
+            is_in_favour,
+        }
     };
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "shares".into())])?;
     Ok(units.into_iter().map(to_flat).collect())
@@ -157,11 +195,16 @@ pub fn load_flats_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess
 
 /// The shares for the final table, ordered by address. Empty if only an estimate is saved.
 pub fn list_agreed_shares(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<AgreedShare>> {
-    let Some(summary) = find_summary(ctx, list)?.filter(|summary| summary.is_agreed) else { return Ok(Vec::new()) };
+    let Some(summary) = find_summary(ctx, list)?.filter(|summary| summary.is_agreed) else {
+        return Ok(Vec::new());
+    };
     let electorate = Electorate::for_list(ctx, list)?;
     let payers = load_payers(ctx, list)?;
-    let names: HashMap<&UnitAddress, &[String]> =
-        electorate.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.names.as_slice()))).collect();
+    let names: HashMap<&UnitAddress, &[String]> = electorate
+        .voters
+        .iter()
+        .flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.names.as_slice())))
+        .collect();
     let amounts = split(summary.amount, &payers);
     let to_share = |(payer, amount): (Payer, u64)| {
         let name = names.get(&payer.unit).map(|names| names.join("、")).unwrap_or_default();
@@ -182,8 +225,10 @@ pub fn save_shares(
         return Err(Refusal::ListWithoutCost.into());
     }
     if !(1..=MAX_AMOUNT).contains(&amount) {
-        let messages =
-            ["请填要分摊的金额，要大于 0，最多 100 亿元", "Enter the amount to share: above 0, and at most 10 billion yuan"];
+        let messages = [
+            "请填要分摊的金额，要大于 0，最多 100 亿元",
+            "Enter the amount to share: above 0, and at most 10 billion yuan",
+        ];
         return Err(fields::invalid_field("amount", "out_of_range", messages));
     }
     let electorate = Electorate::for_list(ctx, list)?;
@@ -192,9 +237,13 @@ pub fn save_shares(
     let is_agreed = list.state(ctx.now) == State::Closed;
     let floors = group_by_floor(amount, &payers, &load_floors(ctx, list, &electorate)?);
     let summary = ShareSummary { amount, is_agreed, floors, saved_at: ctx.now };
-    let sealed_payers = ctx.vault.seal_json(ctx.rng, StorageLocation(PAYERS_COLUMN, &list.row.id), &payers)?;
-    let row =
-        ListShares { id: list.row.id.clone(), summary: column::to_json(SUMMARY_COLUMN, &summary)?, payers: Some(sealed_payers) };
+    let sealed_payers =
+        ctx.vault.seal_json(ctx.rng, StorageLocation(PAYERS_COLUMN, &list.row.id), &payers)?;
+    let row = ListShares {
+        id: list.row.id.clone(),
+        summary: column::to_json(SUMMARY_COLUMN, &summary)?,
+        payers: Some(sealed_payers),
+    };
     list_share::replace(ctx.conn, &row)?;
     trace::log_action(ctx, access, list, Action::ListSharesSaved, &[("amount", amount.into())])?;
     Ok(summary)
@@ -202,21 +251,30 @@ pub fn save_shares(
 
 fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
     if payers.is_empty() {
-        let messages = ["请至少勾选一户出资，份数要大于 0", "Tick at least one flat that pays, with a weight above 0"];
+        let messages = [
+            "请至少勾选一户出资，份数要大于 0",
+            "Tick at least one flat that pays, with a weight above 0",
+        ];
         return Err(fields::invalid_field("payers", "empty", messages));
     }
-    let mut unclaimed_units: HashSet<&UnitAddress> = electorate.voters.iter().flat_map(|voter| &voter.units).collect();
+    let mut unclaimed_units: HashSet<&UnitAddress> =
+        electorate.voters.iter().flat_map(|voter| &voter.units).collect();
     for (index, Payer { unit, weight }) in payers.iter().enumerate() {
         let flat: String = label_unit(unit).chars().take(fields::MAX_NAME_LEN).collect();
         if !unclaimed_units.remove(unit) {
             let messages = [
                 format!("“{flat}”不在表决范围内，或者写了两次；请刷新以后重新勾选"),
-                format!("“{flat}” is outside the extent or named twice; reload and tick the flats again"),
+                format!(
+                    "“{flat}” is outside the extent or named twice; reload and tick the flats again"
+                ),
             ];
             return Err(Error::field(format!("/payers/{index}/unit"), "unknown", messages));
         }
         if !(1..=MAX_WEIGHT).contains(weight) {
-            let messages = [format!("“{flat}”的份数要在 0.01 到 10000 之间"), format!("“{flat}” needs from 0.01 to 10000 parts")];
+            let messages = [
+                format!("“{flat}”的份数要在 0.01 到 10000 之间"),
+                format!("“{flat}” needs from 0.01 to 10000 parts"),
+            ];
             return Err(Error::field(format!("/payers/{index}/weight"), "out_of_range", messages));
         }
     }

@@ -1,4 +1,5 @@
-//! The signed tally with which a list ends. It binds the lines that were counted, and outlives their erasure.
+//! The signed tally with which a list ends. It binds the lines that were counted, and outlives
+//! their erasure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +8,9 @@ use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_assembly::roll_import::typed;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::digest_note;
-use yepiao_election::evidence::list::{End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree};
+use yepiao_election::evidence::list::{
+    End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree,
+};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
@@ -69,17 +72,35 @@ impl SignedCount {
                 let units = voter.units.clone();
                 let names = voter.names.clone();
                 let holders = voter.holders.clone();
-                voters.push(Voter { key: voter.key.clone(), units, names, holders, area: voter.area });
+                voters.push(Voter {
+                    key: voter.key.clone(),
+                    units,
+                    names,
+                    holders,
+                    area: voter.area,
+                });
                 listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
             }
         }
-        let names = voters.iter().flat_map(|voter| &voter.names).chain(lines.iter().flat_map(|line| line.content.signers().1));
-        let spellings: BTreeMap<String, String> =
-            names.map(|name| (name.clone(), typed::name(name))).filter(|(name, plain)| name != plain).collect();
-        // Without a roll, the electorate has only the signers, and its total is what the initiator declared.
+        let names = voters
+            .iter()
+            .flat_map(|voter| &voter.names)
+            .chain(lines.iter().flat_map(|line| line.content.signers().1));
+        let spellings: BTreeMap<String, String> = names
+            .map(|name| (name.clone(), typed::name(name)))
+            .filter(|(name, plain)| name != plain)
+            .collect();
+        // Without a roll, the electorate has only the signers, and its total is what the initiator
+        // declared.
         let others = electorate.total.less(listed);
         let entitled = listed.plus(others).ok_or(TOO_HEAVY)?;
-        let voters = Voters { salt: leaves::draw_salt(ctx), voters, others, has_roll: electorate.roll_id.is_some(), spellings };
+        let voters = Voters {
+            salt: leaves::draw_salt(ctx),
+            voters,
+            others,
+            has_roll: electorate.roll_id.is_some(),
+            spellings,
+        };
         Ok(Self {
             voters: column::to_jcs("list_tables.sealed", &voters)?,
             totals: Totals { entitled, silent: entitled.less(totals.answered), ..totals.clone() },
@@ -92,8 +113,13 @@ pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<V
     let mut restores: Vec<Restore> = Vec::new();
     let marks = board_mark::list(ctx.conn, &list.row.community_id)?;
     for (next_number, kept) in list_end::list_restores(ctx.conn, &list.row.id)? {
-        let at = marks.iter().find(|mark| mark.next_number == next_number).and_then(|mark| mark.at).unwrap_or(ctx.now);
-        // The service and `yepiao restore` may both have noted the same restore. The later time covers the earlier.
+        let at = marks
+            .iter()
+            .find(|mark| mark.next_number == next_number)
+            .and_then(|mark| mark.at)
+            .unwrap_or(ctx.now);
+        // The service and `yepiao restore` may both have noted the same restore. The later time
+        // covers the earlier.
         restores.retain(|earlier| earlier.kept != kept);
         restores.push(Restore { at, kept });
     }
@@ -101,11 +127,18 @@ pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<V
 }
 
 fn find_proved_from(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
-    let upgraded_at = board_mark::list(ctx.conn, &list.row.community_id)?.into_iter().find(|mark| !mark.is_restore);
-    Ok(list.row.published_at.max(upgraded_at.and_then(|mark| mark.at)).map_or(ctx.now, |at| at.min(ctx.now)))
+    let upgraded_at = board_mark::list(ctx.conn, &list.row.community_id)?
+        .into_iter()
+        .find(|mark| !mark.is_restore);
+    Ok(list
+        .row
+        .published_at
+        .max(upgraded_at.and_then(|mark| mark.at))
+        .map_or(ctx.now, |at| at.min(ctx.now)))
 }
 
-/// Signs and stores the end of a locked list, over all its lines. `count` is `None` if it is cancelled. The caller saves the list.
+/// Signs and stores the end of a locked list, over all its lines. `count` is `None` if it is
+/// cancelled. The caller saves the list.
 pub(super) fn sign_end(
     ctx: &mut Context<'_>,
     list: &mut NamedList,
@@ -131,22 +164,35 @@ pub(super) fn sign_end(
         size,
         root,
         proved_from,
-        joined: lines.iter().filter(|(_, content)| content.salt.is_none()).map(|(row, _)| row.number).max().unwrap_or(0),
+        joined: lines
+            .iter()
+            .filter(|(_, content)| content.salt.is_none())
+            .map(|(row, _)| row.number)
+            .max()
+            .unwrap_or(0),
         restores: list_restores(ctx, list)?,
         voters: count.as_ref().map(|count| Digest::of(count.voters.as_bytes())),
         totals: count.map(|count| count.totals),
         table: list.figures.digest,
     };
-    let note = end.sign(&derive_signer(ctx.vault, &community.id)?).or_fault("an end that cannot be signed")?;
+    let note = end
+        .sign(&derive_signer(ctx.vault, &community.id)?)
+        .or_fault("an end that cannot be signed")?;
     let opening = column::to_json(OPENING_COLUMN, &opening)?;
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
-    list_end::add(ctx.conn, &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None })?;
+    list_end::add(
+        ctx.conn,
+        &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None },
+    )?;
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
     time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())
 }
 
 pub(super) fn find_end(ctx: &mut Context<'_>, list: &str) -> Result<Option<StoredEnd>> {
-    let Some(EndRow { opening, hashes, note, entry_id, .. }) = list_end::find(ctx.conn, list)? else { return Ok(None) };
+    let Some(EndRow { opening, hashes, note, entry_id, .. }) = list_end::find(ctx.conn, list)?
+    else {
+        return Ok(None);
+    };
     let opening = column::from_json(OPENING_COLUMN, &opening)?;
     let hashes = column::from_json(HASHES_COLUMN, &hashes)?;
     Ok(Some(StoredEnd { opening, hashes, note, entry_id }))

@@ -16,13 +16,15 @@ use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
 use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
 
-/// Returns the times at which a list opens and closes. For a draft, it assumes that the list is published now.
+/// Returns the times at which a list opens and closes. For a draft, it assumes that the list is
+/// published now.
 pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis, Millis)> {
     if let Some(schedule) = list.row.opens_at.zip(list.row.closes_at) {
         return Ok(schedule);
     }
     let rules = load_rules(ctx, list)?;
-    Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now).or_fault("a list beyond the calendar")?)
+    Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now)
+        .or_fault("a list beyond the calendar")?)
 }
 
 /// Whether owners may answer by phone. For a draft, it assumes that the list is published now.
@@ -36,21 +38,37 @@ pub fn find_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<Phone
 fn load_rules(ctx: &mut Context<'_>, list: &NamedList) -> Result<RuleSet> {
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let text = estate_rules::load_starting_rules(ctx, &community, None)?.text;
-    Ok(RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("an estate without a sound rule set")?)
+    Ok(RuleSet::parse(text.as_bytes())
+        .map_err(Faults)
+        .or_fault("an estate without a sound rule set")?)
 }
 
 /// Publishes a draft. Its content cannot be changed afterwards.
-pub fn publish_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
+pub fn publish_list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &mut NamedList,
+) -> Result<()> {
     draft::check_is_draft(list)?;
     if list.row.purpose == Purpose::SignedVote {
-        committee::check_may_convene(ctx, access, list.content.convener, committee::spans_estate(&list.content.extent))?;
+        committee::check_may_convene(
+            ctx,
+            access,
+            list.content.convener,
+            committee::spans_estate(&list.content.extent),
+        )?;
     }
     let electorate = Electorate::for_list(ctx, list)?;
     // The roll may have changed since the draft was saved.
     draft::check_extent(&list.content.extent, &electorate)?;
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
     list.figures.phone_votes = find_phone_votes(ctx, list)?;
-    list.figures.relayed_by = relay::find(ctx, access.community(), &access.caller().account, list.content.convener.into())?;
+    list.figures.relayed_by = relay::find(
+        ctx,
+        access.community(),
+        &access.caller().account,
+        list.content.convener.into(),
+    )?;
     list.row.entry_ends_at = Some(ending::schedule_entry_end(closes_at, ctx.now));
     mark_published(ctx, list, opens_at, closes_at, Some(&electorate))?;
     trace::log_action(ctx, access, list, Action::ListPublished, &[])
@@ -73,7 +91,11 @@ pub(crate) fn mark_published(
 }
 
 /// Marks an open list as closed, and stores its final totals, its table and its signed end.
-pub(crate) fn store_final_result(ctx: &mut Context<'_>, list: &mut NamedList, electorate: &Electorate) -> Result<()> {
+pub(crate) fn store_final_result(
+    ctx: &mut Context<'_>,
+    list: &mut NamedList,
+    electorate: &Electorate,
+) -> Result<()> {
     let ranked_lines = lines::load_ranked_lines(ctx, list, electorate)?;
     store_counted_result(ctx, list, electorate, &ranked_lines)
 }
@@ -88,14 +110,17 @@ pub(super) fn store_counted_result(
     let mut totals = lines::count_totals(list, electorate, ranked_lines)?;
     totals.verdict = decide(list, &totals)?;
     let count = SignedCount::new(ctx, list, electorate, ranked_lines, &totals)?;
-    list.figures.digest = Some(table::store_table(ctx, list, electorate, ranked_lines, &count.voters)?);
-    let counted_lines: Vec<_> = ranked_lines.iter().map(|line| (&line.row, &line.content)).collect();
+    list.figures.digest =
+        Some(table::store_table(ctx, list, electorate, ranked_lines, &count.voters)?);
+    let counted_lines: Vec<_> =
+        ranked_lines.iter().map(|line| (&line.row, &line.content)).collect();
     signed_end::sign_end(ctx, list, &counted_lines, Some(count))?;
     list.figures.entitled = Some(totals.entitled);
     list.figures.totals = Some(totals);
     list.row.state = StoredListState::Closed;
     list.row.ended_at = Some(ctx.now);
-    list.figures.published_roll_id = std::mem::replace(&mut list.row.roll_id, electorate.roll_id.clone());
+    list.figures.published_roll_id =
+        std::mem::replace(&mut list.row.roll_id, electorate.roll_id.clone());
     list.save(ctx)
 }
 

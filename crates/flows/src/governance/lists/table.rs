@@ -1,4 +1,5 @@
-//! The final table of a list, which is handed to the authorities. It is stored when the list is closed, and never changes.
+//! The final table of a list, which is handed to the authorities. It is stored when the list is
+//! closed, and never changes.
 
 use std::collections::HashMap;
 
@@ -24,8 +25,8 @@ const TABLE_COLUMN: &str = "list_tables.sealed";
 pub struct FinalTable {
     /// One row for each voter with a valid response, in the order of the roll.
     pub rows: Vec<TableRow>,
-    /// The CSV file whose digest is published. It is stored rather than regenerated, so that a later version of the program
-    /// cannot change it.
+    /// The CSV file whose digest is published. It is stored rather than regenerated, so that a
+    /// later version of the program cannot change it.
     pub csv: String,
     /// The electorate as the signed end names it. A table of an older program has none.
     #[serde(default)]
@@ -40,7 +41,8 @@ pub(super) fn store_table(
     lines: &[RankedLine],
     signed_voters: &str,
 ) -> Result<Digest> {
-    let mut valid_lines: Vec<&RankedLine> = lines.iter().filter(|line| line.status == Status::Counts).collect();
+    let mut valid_lines: Vec<&RankedLine> =
+        lines.iter().filter(|line| line.status == Status::Counts).collect();
     valid_lines.sort_by_key(|line| line.voter);
     let to_row = |line: &RankedLine| {
         let voter = electorate.voters.get(line.voter?)?;
@@ -56,13 +58,17 @@ pub(super) fn store_table(
     };
     let rows: Vec<TableRow> = valid_lines.into_iter().filter_map(to_row).collect();
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
-    let rows_with_dates =
-        rows.iter().map(|row| Ok((row, communities::local_date(&community, row.at)?))).collect::<Result<Vec<_>>>()?;
-    let title = format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
+    let rows_with_dates = rows
+        .iter()
+        .map(|row| Ok((row, communities::local_date(&community, row.at)?)))
+        .collect::<Result<Vec<_>>>()?;
+    let title =
+        format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
     let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::draw_salt(ctx));
     let digest = Digest::of(csv.as_bytes());
     let table = FinalTable { rows, csv, voters: Some(signed_voters.to_owned()) };
-    let sealed_table = ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &table)?;
+    let sealed_table =
+        ctx.vault.seal_json(ctx.rng, StorageLocation(TABLE_COLUMN, &list.row.id), &table)?;
     named_list::add_table(ctx.conn, &list.row.id, &sealed_table)?;
     Ok(digest)
 }
@@ -70,25 +76,40 @@ pub(super) fn store_table(
 /// Returns the table of a closed list. The caller must have checked the permission.
 pub fn load_table(ctx: &mut Context<'_>, list: &NamedList) -> Result<FinalTable> {
     list.check_not_erased(ctx)?;
-    let sealed_table = named_list::find_table(ctx.conn, &list.row.id)?.ok_or(Refusal::ListNotClosed)?;
+    let sealed_table =
+        named_list::find_table(ctx.conn, &list.row.id)?.ok_or(Refusal::ListNotClosed)?;
     Ok(ctx.vault.open_json(StorageLocation(TABLE_COLUMN, &list.row.id), &sealed_table)?)
 }
 
-/// What the owners wrote beside the answers that count, by the units of their rows. The caller must have checked the permission.
-pub fn load_remarks(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<Vec<UnitAddress>, String>> {
+/// What the owners wrote beside the answers that count, by the units of their rows. The caller must
+/// have checked the permission.
+pub fn load_remarks(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+) -> Result<HashMap<Vec<UnitAddress>, String>> {
     // Comments on a draft are answered one by one, and published without their authors.
     if list.row.purpose == Purpose::Comments {
         return Ok(HashMap::new());
     }
     let electorate = Electorate::for_list(ctx, list)?;
-    let valid_lines = lines::load_ranked_lines(ctx, list, &electorate)?.into_iter().filter(|line| line.status == Status::Counts);
-    let to_remark =
-        |line: RankedLine| Some((electorate.voters.get(line.voter?)?.units.clone(), line.content.statement.comment?.text));
+    let valid_lines = lines::load_ranked_lines(ctx, list, &electorate)?
+        .into_iter()
+        .filter(|line| line.status == Status::Counts);
+    let to_remark = |line: RankedLine| {
+        Some((
+            electorate.voters.get(line.voter?)?.units.clone(),
+            line.content.statement.comment?.text,
+        ))
+    };
     Ok(valid_lines.filter_map(to_remark).collect())
 }
 
 /// Like [`load_table`], and records the access in the audit log.
-pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<FinalTable> {
+pub fn load_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+) -> Result<FinalTable> {
     let table = load_table(ctx, list)?;
     trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "table".into())])?;
     Ok(table)

@@ -1,4 +1,5 @@
-//! Writes all audit entries and SMS about lists. The staff can read both, so nothing is written here for a petition.
+//! Writes all audit entries and SMS about lists. The staff can read both, so nothing is written
+//! here for a petition.
 
 use serde_json::Value;
 use yepiao_assembly::list::Purpose;
@@ -27,34 +28,57 @@ pub(crate) fn log_action(
 
 const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
 
-/// Whether the SMS about an entered line can be sent now. Its text exists only from template set 3 on, which the SMS provider may not
-/// have approved yet.
+/// Whether the SMS about an entered line can be sent now. Its text exists only from template set 3
+/// on, which the SMS provider may not have approved yet.
 pub fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
-    Ok(ctx.sms.includes(LINE_ENTERED) && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
+    Ok(ctx.sms.includes(LINE_ENTERED)
+        && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
 }
 
-/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them, so that they can notice a
-/// forgery. Returns whether any SMS was queued.
-pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
+/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them,
+/// so that they can notice a forgery. Returns whether any SMS was queued.
+pub(crate) fn notify_owner(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    voter: &ListVoter,
+) -> Result<bool> {
     notify_holders(ctx, list, &voter.holders, LINE_ENTERED)
 }
 
 /// Tells those who made a comment that it has an answer.
-pub(super) fn notify_of_answer(ctx: &mut Context<'_>, list: &NamedList, authors: &[String]) -> Result<()> {
+pub(super) fn notify_of_answer(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    authors: &[String],
+) -> Result<()> {
     notify_holders(ctx, list, authors, Topic::Decision(Decision::IssueAnswered)).map(drop)
 }
 
-fn notify_holders(ctx: &mut Context<'_>, list: &NamedList, holders: &[String], kind: Topic) -> Result<bool> {
+fn notify_holders(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    holders: &[String],
+    kind: Topic,
+) -> Result<bool> {
     if list.row.purpose == Purpose::Petition || !ctx.sms.includes(kind) {
         return Ok(false);
     }
     let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, holders)?;
-    let mut phones: Vec<&str> = numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
+    let mut phones: Vec<&str> =
+        numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
     phones.sort_unstable();
     phones.dedup();
     let new_messages: Vec<NewMessage<'_>> = phones
         .into_iter()
-        .map(|phone| NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None })
+        .map(|phone| NewMessage {
+            kind,
+            phone: Some(phone),
+            values: &[],
+            recipient: None,
+            not_before: 0,
+            expires_at: None,
+        })
         .collect();
-    Ok(!new_messages.is_empty() && !messages::queue_all(ctx, &list.row.community_id, &new_messages)?.is_empty())
+    Ok(!new_messages.is_empty()
+        && !messages::queue_all(ctx, &list.row.community_id, &new_messages)?.is_empty())
 }

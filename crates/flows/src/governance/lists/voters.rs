@@ -1,4 +1,5 @@
-//! The eligible voters of a list: the owners in its buildings and stairs, according to one version of the roll.
+//! The eligible voters of a list: the owners in its buildings and stairs, according to one version
+//! of the roll.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,8 @@ use crate::{Context, Fault, Refusal, Result};
 
 /// A voter of a list.
 pub struct ListVoter {
-    /// A keyed digest of the right holders. Unlike a voter's number, it is the same in every version of the roll.
+    /// A keyed digest of the right holders. Unlike a voter's number, it is the same in every
+    /// version of the roll.
     pub key: String,
     /// The voter's units in the buildings and stairs that the list covers.
     pub units: Vec<UnitAddress>,
@@ -34,30 +36,35 @@ pub struct ListVoter {
 impl ListVoter {
     /// Whether one of these people is a right holder.
     fn includes_any(&self, holders: &[String], names: &[String]) -> bool {
-        People { holders: &self.holders, names: &self.names }.includes_any(People { holders, names }, typed::name)
+        People { holders: &self.holders, names: &self.names }
+            .includes_any(People { holders, names }, typed::name)
     }
 }
 
 fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Weight> {
-    let sum = voters.into_iter().try_fold(Weight::ZERO, |sum, voter| sum.plus(Weight { people: 1, area: voter.area }));
+    let sum = voters
+        .into_iter()
+        .try_fold(Weight::ZERO, |sum, voter| sum.plus(Weight { people: 1, area: voter.area }));
     Ok(sum.ok_or(Fault::Impossible("a roll that is too large to count"))?)
 }
 
-/// The roll version that applies to a list now. A running list uses the newest roll, so that a buyer can respond and a seller's
-/// line stops counting. From its deadline on, it keeps the roll of that moment. A petition keeps its original roll, because the
-/// staff can change the newest one.
+/// The roll version that applies to a list now. A running list uses the newest roll, so that a
+/// buyer can respond and a seller's line stops counting. From its deadline on, it keeps the roll of
+/// that moment. A petition keeps its original roll, because the staff can change the newest one.
 fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<String> {
     list.check_not_erased(ctx)?;
     let row = &list.row;
     let version = if row.purpose == Purpose::Petition || row.ended_at.is_some() {
         row.roll_id.clone()
     } else {
-        roll::find_latest_before(ctx.conn, &row.community_id, row.closes_at.unwrap_or(i64::MAX))?.map(|version| version.id)
+        roll::find_latest_before(ctx.conn, &row.community_id, row.closes_at.unwrap_or(i64::MAX))?
+            .map(|version| version.id)
     };
     Ok(version.ok_or(Refusal::NoRoll)?)
 }
 
-/// The voters of a list, in the order of their first units: all of them, or the few that were looked up.
+/// The voters of a list, in the order of their first units: all of them, or the few that were
+/// looked up.
 pub struct Electorate {
     /// The id of the roll version. `None` for a petition without a roll.
     pub roll_id: Option<String>,
@@ -68,17 +75,32 @@ pub struct Electorate {
 
 impl Electorate {
     pub fn new(roll_id: Option<String>, voters: Vec<ListVoter>, total: Weight) -> Self {
-        let index = VoterIndex::new(roll_id.is_some(), voters.iter().map(|voter| (voter.key.as_str(), voter.units.as_slice())));
+        let index = VoterIndex::new(
+            roll_id.is_some(),
+            voters.iter().map(|voter| (voter.key.as_str(), voter.units.as_slice())),
+        );
         Self { roll_id, voters, total, index }
     }
 
-    pub fn load(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<Self> {
+    pub fn load(
+        ctx: &mut Context<'_>,
+        community: &str,
+        version: &str,
+        extent: &[Part],
+    ) -> Result<Self> {
         let stored_roll = rolls::open_part(ctx, community, version, extent)?;
-        Self::from_roll(ctx, version, &stored_roll.roll, &|holder| stored_roll.holder_key(holder), &[])
+        Self::from_roll(
+            ctx,
+            version,
+            &stored_roll.roll,
+            &|holder| stored_roll.holder_key(holder),
+            &[],
+        )
     }
 
-    /// The voters of `roll` who have a unit in `extent`. Their areas are those of `roll`, so only [`Self::load`] gives an
-    /// electorate that can be counted. `holder_key` gives the lookup key of the right holder at a position of the roll.
+    /// The voters of `roll` who have a unit in `extent`. Their areas are those of `roll`, so only
+    /// [`Self::load`] gives an electorate that can be counted. `holder_key` gives the lookup key of
+    /// the right holder at a position of the roll.
     pub(super) fn from_roll<'k>(
         ctx: &Context<'_>,
         version: &str,
@@ -88,21 +110,28 @@ impl Electorate {
     ) -> Result<Self> {
         let mut voters = Vec::new();
         for voter in roll.voters() {
-            let addresses = voter.units.iter().filter_map(|unit| Some(&roll.units().get(*unit)?.address));
-            let units: Vec<UnitAddress> = addresses.filter(|address| extent_covers(extent, address)).cloned().collect();
+            let addresses =
+                voter.units.iter().filter_map(|unit| Some(&roll.units().get(*unit)?.address));
+            let units: Vec<UnitAddress> =
+                addresses.filter(|address| extent_covers(extent, address)).cloned().collect();
             if units.is_empty() {
                 continue;
             }
-            let mut keys: Vec<&str> = voter.holders.iter().filter_map(|holder| holder_key(*holder)).collect();
+            let mut keys: Vec<&str> =
+                voter.holders.iter().filter_map(|holder| holder_key(*holder)).collect();
             keys.sort_unstable();
-            let people: Vec<_> = voter.holders.iter().filter_map(|holder| roll.holders().get(*holder)).collect();
+            let people: Vec<_> =
+                voter.holders.iter().filter_map(|holder| roll.holders().get(*holder)).collect();
             let mut names: Vec<String> = people.iter().map(|holder| holder.name.clone()).collect();
             names.sort_unstable();
             voters.push(ListVoter {
                 key: lookup::derive_voter_key(ctx.vault, &keys),
                 units,
                 names,
-                masked_name: people.first().map(|holder| masked_name(&holder.name, holder.kind())).unwrap_or_default(),
+                masked_name: people
+                    .first()
+                    .map(|holder| masked_name(&holder.name, holder.kind()))
+                    .unwrap_or_default(),
                 holders: keys.into_iter().map(str::to_owned).collect(),
                 area: voter.area,
             });
@@ -117,36 +146,73 @@ impl Electorate {
         Self::load(ctx, &list.row.community_id, &version, &list.content.extent)
     }
 
-    /// Loads the voters at the list's publication. `None` if they come from the same version of the roll as these.
-    pub(super) fn load_published(&self, ctx: &mut Context<'_>, list: &NamedList) -> Result<Option<Self>> {
-        let version = list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
-        version.map(|version| Self::load(ctx, &list.row.community_id, version, &list.content.extent)).transpose()
+    /// Loads the voters at the list's publication. `None` if they come from the same version of the
+    /// roll as these.
+    pub(super) fn load_published(
+        &self,
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+    ) -> Result<Option<Self>> {
+        let version =
+            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
+        version
+            .map(|version| Self::load(ctx, &list.row.community_id, version, &list.content.extent))
+            .transpose()
     }
 
-    /// Looks up some of the voters that [`Self::for_list`] gives, without opening the roll. The result cannot be counted.
+    /// Looks up some of the voters that [`Self::for_list`] gives, without opening the roll. The
+    /// result cannot be counted.
     pub fn look_up(ctx: &mut Context<'_>, list: &NamedList, wanted: Wanted<'_>) -> Result<Self> {
         let version = find_current_version(ctx, list)?;
         Self::look_up_in(ctx, list, &version, wanted)
     }
 
     /// Looks up some of the voters that [`Self::load_published`] gives.
-    pub(super) fn look_up_published(&self, ctx: &mut Context<'_>, list: &NamedList, wanted: Wanted<'_>) -> Result<Option<Self>> {
-        let version = list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
+    pub(super) fn look_up_published(
+        &self,
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        wanted: Wanted<'_>,
+    ) -> Result<Option<Self>> {
+        let version =
+            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
         version.map(|version| Self::look_up_in(ctx, list, version, wanted)).transpose()
     }
 
-    fn look_up_in(ctx: &mut Context<'_>, list: &NamedList, version: &str, wanted: Wanted<'_>) -> Result<Self> {
-        let (roll, holder_keys) = lookup::load_voters(ctx, &list.row.community_id, version, &list.content.extent, wanted)?;
-        Self::from_roll(ctx, version, &roll, &|holder| holder_keys.get(holder).map(String::as_str), &[])
+    fn look_up_in(
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        version: &str,
+        wanted: Wanted<'_>,
+    ) -> Result<Self> {
+        let (roll, holder_keys) = lookup::load_voters(
+            ctx,
+            &list.row.community_id,
+            version,
+            &list.content.extent,
+            wanted,
+        )?;
+        Self::from_roll(
+            ctx,
+            version,
+            &roll,
+            &|holder| holder_keys.get(holder).map(String::as_str),
+            &[],
+        )
     }
 
     /// Whether there are fewer voters than in `earlier`, or one of its flats is missing.
     pub(super) fn is_smaller_than(&self, earlier: &Self) -> bool {
         self.total.people < earlier.total.people
-            || earlier.voters.iter().flat_map(|voter| &voter.units).any(|unit| self.index.find_by_unit(unit).is_none())
+            || earlier
+                .voters
+                .iter()
+                .flat_map(|voter| &voter.units)
+                .any(|unit| self.index.find_by_unit(unit).is_none())
     }
 
-    /// Sums the voters whom `other` does not have with the same flats and area, and counts those whom it has under other names.
+    /// Sums the voters whom `other` does not have with the same flats and area, and counts those
+    /// whom it has under other names.
     pub(super) fn find_missing_in(&self, other: &Self) -> Result<(Weight, usize)> {
         let mut missing = Vec::new();
         let mut renamed = 0_usize;
@@ -166,11 +232,16 @@ impl Electorate {
         Ok((sum_voters(missing)?, renamed))
     }
 
-    /// Finds the voter that an owner responds for, with its index. A person who owns one flat alone and another jointly belongs
-    /// to two voters; then the flat that they signed in with decides. So it does for a code that went to a co-owner's phone.
+    /// Finds the voter that an owner responds for, with its index. A person who owns one flat alone
+    /// and another jointly belongs to two voters; then the flat that they signed in with decides.
+    /// So it does for a code that went to a co-owner's phone.
     pub(crate) fn find_owner(&self, owner: &Owner) -> Option<(usize, &ListVoter)> {
-        let own_voters: Vec<_> =
-            self.voters.iter().enumerate().filter(|(_, voter)| voter.holders.contains(&owner.holder)).collect();
+        let own_voters: Vec<_> = self
+            .voters
+            .iter()
+            .enumerate()
+            .filter(|(_, voter)| voter.holders.contains(&owner.holder))
+            .collect();
         match own_voters.as_slice() {
             [only] if owner.phone_lender.is_none() => Some(*only),
             several => several.iter().copied().find(|(_, voter)| voter.units.contains(&owner.unit)),
@@ -184,8 +255,16 @@ impl Electorate {
     }
 
     /// Finds the indexes of the voters for whom a line counts.
-    pub(super) fn find_signers(&self, key: &str, units: &[UnitAddress], holders: &[String], names: &[String]) -> BTreeSet<usize> {
-        let has_signer = |position: usize| self.voters.get(position).is_some_and(|voter| voter.includes_any(holders, names));
+    pub(super) fn find_signers(
+        &self,
+        key: &str,
+        units: &[UnitAddress],
+        holders: &[String],
+        names: &[String],
+    ) -> BTreeSet<usize> {
+        let has_signer = |position: usize| {
+            self.voters.get(position).is_some_and(|voter| voter.includes_any(holders, names))
+        };
         self.index.find_signers(key, units, has_signer)
     }
 }

@@ -1,4 +1,5 @@
-//! The steps after a meeting: entering the minutes, storing signed scans, and posting the resolutions.
+//! The steps after a meeting: entering the minutes, storing signed scans, and posting the
+//! resolutions.
 
 use yepiao_assembly::duties::{Law, Offset};
 use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
@@ -13,8 +14,8 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
 use crate::governance::meetings::{
-    LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date, load_meeting,
-    load_term_in_office, lock_meeting, save_and_log,
+    LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date,
+    load_meeting, load_term_in_office, lock_meeting, save_and_log,
 };
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -32,22 +33,37 @@ pub struct MinutesInput {
     pub resolutions: Vec<Resolution>,
 }
 
-fn check_resolution(index: usize, resolution: &Resolution, members: &[Attendee], law: &Law) -> Result<Resolution> {
+fn check_resolution(
+    index: usize,
+    resolution: &Resolution,
+    members: &[Attendee],
+    law: &Law,
+) -> Result<Resolution> {
     let text = fields::text("text", &resolution.text, MAX_RESOLUTION_LEN)
         .map_err(|refusal| attach_json_pointer(format!("/resolutions/{index}/text"), refusal))?;
     let check_voters = |ids: &[String], field: &str| {
-        let voters = members.iter().filter(|member| member.is_present || law.absent_votes.value).map(|member| &member.id);
+        let voters = members
+            .iter()
+            .filter(|member| member.is_present || law.absent_votes.value)
+            .map(|member| &member.id);
         let voters: Vec<String> = voters.filter(|id| ids.contains(id)).cloned().collect();
         if ids.iter().all(|id| voters.contains(id)) {
             return Ok(voters);
         }
-        let messages = ["只有到会的委员可以表决，不能委托别人", "Only members who came can vote; nobody can send a proxy"];
+        let messages = [
+            "只有到会的委员可以表决，不能委托别人",
+            "Only members who came can vote; nobody can send a proxy",
+        ];
         Err(Error::field(format!("/resolutions/{index}/{field}"), "not_present", messages))
     };
     let agreed = check_voters(&resolution.agreed, "agreed")?;
-    let opposed = resolution.opposed.as_deref().map(|ids| check_voters(ids, "opposed")).transpose()?;
+    let opposed =
+        resolution.opposed.as_deref().map(|ids| check_voters(ids, "opposed")).transpose()?;
     if opposed.iter().flatten().any(|id| agreed.contains(id)) {
-        let messages = ["有委员既同意又反对，每人只能选一项", "A member both agrees and opposes; choose one for each"];
+        let messages = [
+            "有委员既同意又反对，每人只能选一项",
+            "A member both agrees and opposes; choose one for each",
+        ];
         return Err(Error::field(format!("/resolutions/{index}/opposed"), "voted_twice", messages));
     }
     Ok(Resolution { text, agreed, opposed, is_owners_matter: resolution.is_owners_matter })
@@ -61,8 +77,13 @@ pub fn record_minutes(
     version: i64,
     input: &MinutesInput,
 ) -> Result<Meeting> {
-    let mut meeting =
-        lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft, MeetingState::Called, MeetingState::Held])?;
+    let mut meeting = lock_meeting(
+        ctx,
+        access,
+        id,
+        Some(version),
+        &[MeetingState::Draft, MeetingState::Called, MeetingState::Held],
+    )?;
     let LawAndDate { today, law } = load_law_and_date(ctx, access)?;
     if today < meeting.day {
         return Err(Refusal::MeetingNotYet.into());
@@ -88,8 +109,11 @@ pub fn record_minutes(
         ];
         return Err(Error::field("/resolutions", "too_long", messages));
     }
-    let guests =
-        if fields::is_blank(&input.guests) { String::new() } else { fields::line("guests", &input.guests, MAX_GUESTS_LEN)? };
+    let guests = if fields::is_blank(&input.guests) {
+        String::new()
+    } else {
+        fields::line("guests", &input.guests, MAX_GUESTS_LEN)?
+    };
     let discussion = fields::text_or_empty("discussion", &input.discussion, MAX_DISCUSSION_LEN)?;
     let resolutions = input
         .resolutions
@@ -105,17 +129,29 @@ pub fn record_minutes(
 }
 
 /// Posts the resolutions on the board. The minutes cannot be changed afterwards.
-pub fn post_resolutions(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
+pub fn post_resolutions(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Held])?;
     let minutes = meeting.minutes.as_ref().ok_or(Refusal::MeetingState)?;
     if minutes.has_passed_any() && list_scans(ctx, &meeting)?.is_empty() {
         return Err(Refusal::MinutesUnsigned.into());
     }
-    let title = format!("{}{}", words::title(meeting.day), if minutes.has_passed_any() { "决定" } else { "情况" });
+    let title = format!(
+        "{}{}",
+        words::title(meeting.day),
+        if minutes.has_passed_any() { "决定" } else { "情况" }
+    );
     let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
-    let text = words::report(meeting.day, &meeting.plan, minutes, |member| meeting.find_departure(&term, member));
+    let text = words::report(meeting.day, &meeting.plan, minutes, |member| {
+        meeting.find_departure(&term, member)
+    });
     let names = evidence::list_digests(ctx, &meeting, minutes)?;
-    let entry = board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
+    let entry =
+        board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));
     save_and_log(ctx, access, meeting, Action::MeetingPosted)
 }
@@ -135,11 +171,22 @@ pub(super) fn check_minutes_unsigned(ctx: &mut Context<'_>, meeting: &Meeting) -
 }
 
 /// Adds a scan of the signed minutes. Uploading the same file again changes nothing.
-pub fn add_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, upload: &SanitisedFile) -> Result<Meeting> {
+pub fn add_scan(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    upload: &SanitisedFile,
+) -> Result<Meeting> {
     let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Held, MeetingState::Posted])?;
     let digest = upload.digest();
     if list_scans(ctx, &meeting)?.iter().all(|file| file.digest != digest) {
-        let file = files::save(ctx, access.community(), Owner(Kind::Document, &scan_folder(id)), upload, None)?;
+        let file = files::save(
+            ctx,
+            access.community(),
+            Owner(Kind::Document, &scan_folder(id)),
+            upload,
+            None,
+        )?;
         audit::record_in_community(
             ctx,
             access,
@@ -151,7 +198,11 @@ pub fn add_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, uploa
     Ok(meeting)
 }
 
-pub(super) fn open_scan(ctx: &mut Context<'_>, meeting: &Meeting, file: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+pub(super) fn open_scan(
+    ctx: &mut Context<'_>,
+    meeting: &Meeting,
+    file: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
     files::open(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)), file)
 }
 
@@ -163,11 +214,22 @@ pub fn load_scan_and_log_access(
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let meeting = load_meeting(ctx, access, id)?;
     let scan = open_scan(ctx, &meeting, file)?;
-    audit::record_in_community(ctx, access, Action::LookedAtDocument, id, &[("file", file.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtDocument,
+        id,
+        &[("file", file.into())],
+    )?;
     Ok(scan)
 }
 
-pub fn remove_scan(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, file: &str) -> Result<()> {
+pub fn remove_scan(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    file: &str,
+) -> Result<()> {
     lock_meeting(ctx, access, id, None, &[MeetingState::Held])?;
     files::delete(ctx, Owner(Kind::Document, &scan_folder(id)), file)?;
     audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &[("file", file.into())])
@@ -182,7 +244,9 @@ pub fn count_absences(
 ) -> Result<Vec<(Attendee, Absence)>> {
     let year_ago = Offset::Months(-12).add_to(law_and_date.today).unwrap_or(law_and_date.today);
     let mut past_minutes = Vec::new();
-    for row in meeting::list_held(ctx.conn, access.community(), &stored_term.id, &year_ago.to_string())? {
+    for row in
+        meeting::list_held(ctx.conn, access.community(), &stored_term.id, &year_ago.to_string())?
+    {
         past_minutes.extend(decode_meeting(ctx, row)?.minutes);
     }
     let day = law_and_date.today.min(stored_term.term.ends_on).max(stored_term.term.starts_on);

@@ -1,4 +1,5 @@
-//! The committee's meetings. A meeting is drafted, announced and held; then its minutes are signed and its resolutions posted.
+//! The committee's meetings. A meeting is drafted, announced and held; then its minutes are signed
+//! and its resolutions posted.
 
 pub mod evidence;
 pub mod minutes;
@@ -38,7 +39,10 @@ pub struct LawAndDate {
 
 pub fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<LawAndDate> {
     let estate = communities::get(ctx, access)?;
-    Ok(LawAndDate { today: communities::local_date(&estate, ctx.now)?, law: law::of_community(&estate)? })
+    Ok(LawAndDate {
+        today: communities::local_date(&estate, ctx.now)?,
+        law: law::of_community(&estate)?,
+    })
 }
 
 pub(crate) fn parse_stored_day(text: &str) -> Result<Date> {
@@ -49,12 +53,14 @@ pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
     Ok(column::from_json(PLAN_COLUMN, text)?)
 }
 
-/// The first day on which a committee can meet. Its first meeting is due a week after the election, which is before the result is
-/// final and the term begins.
+/// The first day on which a committee can meet. Its first meeting is due a week after the election,
+/// which is before the result is final and the term begins.
 fn find_first_day(ctx: &mut Context<'_>, access: &CommunityAccess, term: &Term) -> Result<Date> {
-    let outcome = term.poll.as_deref().map(|poll| count::outcome(ctx.conn, poll)).transpose()?.flatten();
+    let outcome =
+        term.poll.as_deref().map(|poll| count::outcome(ctx.conn, poll)).transpose()?.flatten();
     let Some(outcome) = outcome else { return Ok(term.starts_on) };
-    Ok(communities::local_date(&communities::get(ctx, access)?, outcome.counted_at)?.min(term.starts_on))
+    Ok(communities::local_date(&communities::get(ctx, access)?, outcome.counted_at)?
+        .min(term.starts_on))
 }
 
 /// A notice about a meeting, for the estate's board.
@@ -63,11 +69,18 @@ fn build_entry(title: String, text: String) -> NewEntry {
 }
 
 fn decode_meeting(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
-    let decrypt_minutes =
-        |sealed_minutes: &str| ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed_minutes);
+    let decrypt_minutes = |sealed_minutes: &str| {
+        ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed_minutes)
+    };
     let minutes = row.minutes.as_deref().map(decrypt_minutes).transpose()?;
     let called_on = row.called_on.as_deref().map(parse_stored_day).transpose()?;
-    Ok(Meeting { day: parse_stored_day(&row.day)?, called_on, plan: parse_stored_plan(&row.plan)?, minutes, row })
+    Ok(Meeting {
+        day: parse_stored_day(&row.day)?,
+        called_on,
+        plan: parse_stored_plan(&row.plan)?,
+        minutes,
+        row,
+    })
 }
 
 pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Meeting> {
@@ -75,7 +88,8 @@ pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -
     decode_meeting(ctx, row)
 }
 
-/// One page of meetings, latest first, starting after the meeting with this day and id. An empty day gives the first page.
+/// One page of meetings, latest first, starting after the meeting with this day and id. An empty
+/// day gives the first page.
 pub fn list_meetings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -87,8 +101,8 @@ pub fn list_meetings(
     rows.into_iter().map(|row| decode_meeting(ctx, row)).collect()
 }
 
-/// Locks the community and loads a meeting for a change. Refused unless the meeting is in one of `states` and, if `version` is
-/// given, still has that version.
+/// Locks the community and loads a meeting for a change. Refused unless the meeting is in one of
+/// `states` and, if `version` is given, still has that version.
 fn lock_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -101,36 +115,53 @@ fn lock_meeting(
     if version.is_some_and(|version| version != meeting.row.version) {
         return Err(Refusal::Stale.into());
     }
-    if states.contains(&meeting.row.state) { Ok(meeting) } else { Err(Refusal::MeetingState.into()) }
+    if states.contains(&meeting.row.state) {
+        Ok(meeting)
+    } else {
+        Err(Refusal::MeetingState.into())
+    }
 }
 
-fn save_and_log(ctx: &mut Context<'_>, access: &CommunityAccess, mut meeting: Meeting, action: Action) -> Result<Meeting> {
+fn save_and_log(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    mut meeting: Meeting,
+    action: Action,
+) -> Result<Meeting> {
     let row = &mut meeting.row;
     row.version = row.version.saturating_add(1);
     row.day = meeting.day.to_string();
     row.called_on = meeting.called_on.map(|day| day.to_string());
     row.plan = column::to_json(PLAN_COLUMN, &meeting.plan)?;
     if let Some(minutes) = &meeting.minutes {
-        row.minutes = Some(ctx.vault.seal_json(ctx.rng, StorageLocation(MINUTES_COLUMN, &row.id), minutes)?);
+        row.minutes = Some(ctx.vault.seal_json(
+            ctx.rng,
+            StorageLocation(MINUTES_COLUMN, &row.id),
+            minutes,
+        )?);
     }
     meeting::update(ctx.conn, row)?;
     audit::record_in_community(ctx, access, action, &row.id, &[])?;
     Ok(meeting)
 }
 
-/// Loads the term that a meeting belongs to. Refused if a later term has begun by `day`, because another committee decides from
-/// then on.
+/// Loads the term that a meeting belongs to. Refused if a later term has begun by `day`, because
+/// another committee decides from then on.
 fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Result<Term> {
     let meeting_term = committee::load_term(ctx, &row.community_id, &row.term_id)?;
     let all_terms = committee::list_terms(ctx, &row.community_id, i64::MAX, i64::MAX)?;
-    if all_terms.iter().any(|other| other.number > meeting_term.number && other.term.starts_on <= day) {
+    if all_terms
+        .iter()
+        .any(|other| other.number > meeting_term.number && other.term.starts_on <= day)
+    {
         return Err(Refusal::TermReplaced.into());
     }
     Ok(meeting_term.term)
 }
 
 impl Meeting {
-    /// The day on which a member left who still counts, because that was posted only after the meeting.
+    /// The day on which a member left who still counts, because that was posted only after the
+    /// meeting.
     pub fn find_departure(&self, term: &Term, member: &Attendee) -> Option<Date> {
         term.find_member(&member.id)?.left_on.filter(|day| *day <= self.day)
     }

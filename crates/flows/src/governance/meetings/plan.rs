@@ -15,7 +15,8 @@ use crate::base::fields::{self, invalid_field};
 use crate::base::limits::MAX_MEETINGS_PER_TERM;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::{
-    Meeting, PLAN_COLUMN, build_entry, find_first_day, load_law_and_date, load_term_in_office, lock_meeting, save_and_log,
+    Meeting, PLAN_COLUMN, build_entry, find_first_day, load_law_and_date, load_term_in_office,
+    lock_meeting, save_and_log,
 };
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -42,25 +43,52 @@ pub(super) fn attach_json_pointer(pointer: String, refusal: Refusal) -> Error {
     }
 }
 
-fn validate_plan(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput, term: &Term) -> Result<(Date, Plan)> {
+fn validate_plan(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    input: &PlanInput,
+    term: &Term,
+) -> Result<(Date, Plan)> {
     let Ok(day) = input.day.parse::<Date>() else {
-        return Err(invalid_field("day", "unknown", ["请填写日期，例如 2027-03-01", "Enter a day such as 2027-03-01"]));
+        return Err(invalid_field(
+            "day",
+            "unknown",
+            ["请填写日期，例如 2027-03-01", "Enter a day such as 2027-03-01"],
+        ));
     };
     let first_day = find_first_day(ctx, access, term)?;
     if day < first_day || day > term.ends_on {
         let messages = [
-            format!("会议要在本届当选以后、任期届满以前召开：{}至{}", spoken(first_day), spoken(term.ends_on)),
-            format!("A meeting lies between the election and the end of the term, from {first_day} to {}", term.ends_on),
+            format!(
+                "会议要在本届当选以后、任期届满以前召开：{}至{}",
+                spoken(first_day),
+                spoken(term.ends_on)
+            ),
+            format!(
+                "A meeting lies between the election and the end of the term, from {first_day} to {}",
+                term.ends_on
+            ),
         ];
         return Err(Error::field("/day", "outside_term", messages));
     }
     let Ok(time) = input.time.parse::<Time>() else {
-        return Err(invalid_field("time", "unknown", ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"]));
+        return Err(invalid_field(
+            "time",
+            "unknown",
+            ["请填写几点开会，例如 19:00", "Enter a time such as 19:00"],
+        ));
     };
     let place = fields::line("place", &input.place, MAX_PLACE_LEN)?;
     if !(1..=MAX_AGENDA_ITEMS).contains(&input.agenda.len()) {
-        let messages = [format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"), format!("An agenda has 1 to {MAX_AGENDA_ITEMS} items")];
-        return Err(Error::field("/agenda", if input.agenda.is_empty() { "empty" } else { "too_long" }, messages));
+        let messages = [
+            format!("请写 1 到 {MAX_AGENDA_ITEMS} 项议程"),
+            format!("An agenda has 1 to {MAX_AGENDA_ITEMS} items"),
+        ];
+        return Err(Error::field(
+            "/agenda",
+            if input.agenda.is_empty() { "empty" } else { "too_long" },
+            messages,
+        ));
     }
     let mut agenda = Vec::new();
     for (index, item) in input.agenda.iter().enumerate() {
@@ -70,24 +98,45 @@ fn validate_plan(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanIn
                 .map_err(|refusal| attach_json_pointer(format!("/agenda/{index}"), refusal))?,
         );
     }
-    let demanded_on = input.demanded_on.as_deref().map(|text| parse_request_date(text, first_day, day)).transpose()?;
-    Ok((day, Plan { time: format!("{:02}:{:02}", time.hour(), time.minute()), place, agenda, demanded_on }))
+    let demanded_on = input
+        .demanded_on
+        .as_deref()
+        .map(|text| parse_request_date(text, first_day, day))
+        .transpose()?;
+    Ok((
+        day,
+        Plan {
+            time: format!("{:02}:{:02}", time.hour(), time.minute()),
+            place,
+            agenda,
+            demanded_on,
+        },
+    ))
 }
 
 fn parse_request_date(text: &str, first_day: Date, meeting_day: Date) -> Result<Date> {
     text.parse().ok().filter(|day| (first_day..=meeting_day).contains(day)).ok_or_else(|| {
-        let messages =
-            ["提议的日期要在本届任期内，不能晚于开会日期", "The demand is made within the term, and not after the meeting"];
+        let messages = [
+            "提议的日期要在本届任期内，不能晚于开会日期",
+            "The demand is made within the term, and not after the meeting",
+        ];
         invalid_field("demanded_on", "outside_term", messages)
     })
 }
 
-/// Creates a draft. The date may be in the past, to record a meeting that was held without this program.
-pub fn create_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, input: &PlanInput) -> Result<Meeting> {
+/// Creates a draft. The date may be in the past, to record a meeting that was held without this
+/// program.
+pub fn create_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    input: &PlanInput,
+) -> Result<Meeting> {
     community::lock(ctx.conn, access.community())?;
     let stored_term = committee::require_current(ctx, access.community())?;
     let (day, plan) = validate_plan(ctx, access, input, &stored_term.term)?;
-    if usize::try_from(meeting::count(ctx.conn, access.community(), &stored_term.id)?)? >= MAX_MEETINGS_PER_TERM {
+    if usize::try_from(meeting::count(ctx.conn, access.community(), &stored_term.id)?)?
+        >= MAX_MEETINGS_PER_TERM
+    {
         return Err(Refusal::MeetingsFull.into());
     }
     let row = MeetingRow {
@@ -134,9 +183,14 @@ pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
     audit::record_in_community(ctx, access, Action::MeetingDiscarded, id, &[])
 }
 
-/// Posts the agenda on the board. Shorter notice than the law requires is allowed, because some meetings are urgent; the minutes
-/// then show the posting date.
-pub fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Meeting> {
+/// Posts the agenda on the board. Shorter notice than the law requires is allowed, because some
+/// meetings are urgent; the minutes then show the posting date.
+pub fn post_agenda(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft])?;
     let today = load_law_and_date(ctx, access)?.today;
     if meeting.day < today {
@@ -146,20 +200,31 @@ pub fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, ve
     let title = format!("{}通知", words::title(meeting.day));
     let text = words::announce(meeting.day, &meeting.plan);
     let entry = board::post_staff_entry(ctx, access, build_entry(title, text))?;
-    (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) = (MeetingState::Called, Some(entry.row.id), Some(today));
+    (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) =
+        (MeetingState::Called, Some(entry.row.id), Some(today));
     save_and_log(ctx, access, meeting, Action::MeetingCalled)
 }
 
 /// Cancels a meeting, and posts a board entry that replaces its agenda.
-pub fn cancel_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
+pub fn cancel_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    reason: &str,
+) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Called])?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let title = format!("{}取消", words::title(meeting.day));
     let text = words::call_off(meeting.day, &meeting.plan, &reason);
-    let agenda =
-        meeting.row.agenda_entry.as_deref().map(|entry| board::load_entry(ctx, access.community(), entry)).transpose()?;
+    let agenda = meeting
+        .row
+        .agenda_entry
+        .as_deref()
+        .map(|entry| board::load_entry(ctx, access.community(), entry))
+        .transpose()?;
     let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);
-    let entry = board::post_staff_entry(ctx, access, NewEntry { corrects, ..build_entry(title, text) })?;
+    let entry =
+        board::post_staff_entry(ctx, access, NewEntry { corrects, ..build_entry(title, text) })?;
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Cancelled, Some(entry.row.id));
     save_and_log(ctx, access, meeting, Action::MeetingCancelled)
 }

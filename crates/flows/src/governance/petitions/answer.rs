@@ -1,4 +1,5 @@
-//! What has become of a petition that was handed in: the poll that answers it, and whether that is in time.
+//! What has become of a petition that was handed in: the poll that answers it, and whether that is
+//! in time.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -17,7 +18,8 @@ use crate::{Context, Error, Result};
 pub struct Answer {
     /// The id of the public poll that answers it.
     pub poll: Option<String>,
-    /// The id of the newest poll that was to answer it and was cancelled, until another one is public.
+    /// The id of the newest poll that was to answer it and was cancelled, until another one is
+    /// public.
     pub cancelled_poll: Option<String>,
     /// The first day of the voting, once it is announced.
     pub voting_day: Option<Date>,
@@ -26,7 +28,11 @@ pub struct Answer {
 }
 
 /// `limit` is the petition's [due day](Petition::find_due_day).
-pub fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Option<Date>) -> Result<Answer> {
+pub fn load_answer(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    limit: Option<Date>,
+) -> Result<Answer> {
     let row = &petition.row;
     let mut answer = Answer::default();
     let mut earliest_day = None;
@@ -42,19 +48,25 @@ pub fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Option<Dat
             // A voting that does not begin at its time has no day any more.
             let begins = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now));
             answer.voting_day = begins.map(|at| polls::local_day(&poll, at)).transpose()?;
-            let announced_day = poll.course.begins().map(|at| polls::local_day(&poll, at)).transpose()?;
+            let announced_day =
+                poll.course.begins().map(|at| polls::local_day(&poll, at)).transpose()?;
             earliest_day = poll.find_expected_start(ctx.now).or(announced_day);
             answer.poll = Some(id);
         }
     }
     // The assembly may have met without this service. Only a supervisor's word for that counts.
-    let is_tick = |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id;
-    if answer.voting_day.is_none() && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick) {
+    let is_tick =
+        |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id;
+    if answer.voting_day.is_none()
+        && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick)
+    {
         return Ok(Answer { cancelled_poll: None, ..answer });
     }
     // A delay must not make the voting look less late.
     let today = communities::local_date(&community, ctx.now)?;
     let day = answer.voting_day.unwrap_or_else(|| earliest_day.map_or(today, |day| day.max(today)));
-    answer.days_late = limit.map(|limit| day.duration_since(limit).as_hours().div_euclid(24)).filter(|days| *days > 0);
+    answer.days_late = limit
+        .map(|limit| day.duration_since(limit).as_hours().div_euclid(24))
+        .filter(|days| *days > 0);
     Ok(answer)
 }

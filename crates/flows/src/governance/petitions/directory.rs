@@ -1,5 +1,5 @@
-//! A petition's own copy of the owners' phone numbers. The staff can edit the numbers on the roll, and could otherwise receive an
-//! owner's SMS code.
+//! A petition's own copy of the owners' phone numbers. The staff can edit the numbers on the roll,
+//! and could otherwise receive an owner's SMS code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,7 +27,8 @@ const HOLDERS_PER_PART: usize = 64;
 pub(super) struct Numbers {
     /// The phone numbers, by the right holder's lookup key.
     phones: BTreeMap<String, Zeroizing<String>>,
-    /// The right holders whose number the staff changed within [`phone_changes::MARKED_FOR_MS`] before the petition.
+    /// The right holders whose number the staff changed within [`phone_changes::MARKED_FOR_MS`]
+    /// before the petition.
     #[serde(default)]
     changed_holders: BTreeSet<String>,
 }
@@ -39,7 +40,8 @@ pub(super) struct PhoneDirectory {
     roll_id: String,
     /// The building names, spelled as in that version of the roll.
     buildings: Vec<String>,
-    /// How many parts hold the numbers. 0 in a petition of an older program, which has them all in `numbers`.
+    /// How many parts hold the numbers. 0 in a petition of an older program, which has them all in
+    /// `numbers`.
     #[serde(default)]
     part_count: usize,
     #[serde(flatten)]
@@ -53,7 +55,8 @@ fn find_part_index(holder: &str, part_count: usize) -> Option<usize> {
 }
 
 impl PhoneDirectory {
-    /// Copies the current phone numbers of these voters, for [`Self::save_parts`]. Returns `None` if there is no roll.
+    /// Copies the current phone numbers of these voters, for [`Self::save_parts`]. Returns `None`
+    /// if there is no roll.
     pub(super) fn copy(
         ctx: &mut Context<'_>,
         community: &str,
@@ -61,32 +64,48 @@ impl PhoneDirectory {
         electorate: &Electorate,
     ) -> Result<Option<(Self, Vec<Numbers>)>> {
         let Some(roll_id) = electorate.roll_id.clone() else { return Ok(None) };
-        let holders: Vec<String> = electorate.voters.iter().flat_map(|voter| voter.holders.iter().cloned()).collect();
+        let holders: Vec<String> =
+            electorate.voters.iter().flat_map(|voter| voter.holders.iter().cloned()).collect();
         let part_count = holders.len().div_ceil(HOLDERS_PER_PART).max(1);
-        let mut parts: Vec<Numbers> = std::iter::repeat_with(Numbers::default).take(part_count).collect();
+        let mut parts: Vec<Numbers> =
+            std::iter::repeat_with(Numbers::default).take(part_count).collect();
         for (holder, number) in rolls::load_sms_numbers(ctx, community, &holders)? {
             // Skip numbers that cannot be read. Those owners can still sign on paper.
             if let Ok(Some(number)) = number
-                && let Some(part) = find_part_index(&holder, part_count).and_then(|index| parts.get_mut(index))
+                && let Some(part) =
+                    find_part_index(&holder, part_count).and_then(|index| parts.get_mut(index))
             {
                 part.phones.insert(holder, number);
             }
         }
         let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
         for holder in phone_changes::list_changes_since(ctx, community, since)?.into_keys() {
-            if let Some(part) = find_part_index(&holder, part_count).and_then(|index| parts.get_mut(index)) {
+            if let Some(part) =
+                find_part_index(&holder, part_count).and_then(|index| parts.get_mut(index))
+            {
                 part.changed_holders.insert(holder);
             }
         }
-        let buildings: BTreeSet<&String> =
-            electorate.voters.iter().flat_map(|voter| &voter.units).map(|unit| &unit.building).collect();
+        let buildings: BTreeSet<&String> = electorate
+            .voters
+            .iter()
+            .flat_map(|voter| &voter.units)
+            .map(|unit| &unit.building)
+            .collect();
         let petition_id = petition.to_owned();
         let buildings = buildings.into_iter().cloned().collect();
-        Ok(Some((Self { petition_id, roll_id, buildings, part_count, numbers: Numbers::default() }, parts)))
+        Ok(Some((
+            Self { petition_id, roll_id, buildings, part_count, numbers: Numbers::default() },
+            parts,
+        )))
     }
 
     pub(super) fn seal(&self, ctx: &mut Context<'_>) -> Result<String> {
-        Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(DIRECTORY_COLUMN, &self.petition_id), self)?)
+        Ok(ctx.vault.seal_json(
+            ctx.rng,
+            StorageLocation(DIRECTORY_COLUMN, &self.petition_id),
+            self,
+        )?)
     }
 
     /// Stores the numbers. The petition must be stored first.
@@ -102,8 +121,11 @@ impl PhoneDirectory {
 
     /// Loads and decrypts the directory of a petition that has a roll.
     pub(super) fn open(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
-        let sealed_directory = petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
-        let directory: Self = ctx.vault.open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed_directory)?;
+        let sealed_directory =
+            petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
+        let directory: Self = ctx
+            .vault
+            .open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed_directory)?;
         Ok(Self { petition_id: petition.row.id.clone(), ..directory })
     }
 
@@ -113,28 +135,43 @@ impl PhoneDirectory {
 
     /// Decrypts the part that has this right holder. `None` if the directory has no parts.
     fn open_part(&self, ctx: &mut Context<'_>, holder: &str) -> Result<Option<Numbers>> {
-        let Some(id) = find_part_index(holder, self.part_count).map(|index| self.to_part_id(index)) else { return Ok(None) };
+        let Some(id) = find_part_index(holder, self.part_count).map(|index| self.to_part_id(index))
+        else {
+            return Ok(None);
+        };
         let sealed = petition::find_phones(ctx.conn, &id)?.ok_or(Refusal::Erased)?;
         Ok(Some(ctx.vault.open_json(StorageLocation(PART_COLUMN, &id), &sealed)?))
     }
 
-    pub(super) fn find_phone(&self, ctx: &mut Context<'_>, holder: &str) -> Result<Option<Zeroizing<String>>> {
+    pub(super) fn find_phone(
+        &self,
+        ctx: &mut Context<'_>,
+        holder: &str,
+    ) -> Result<Option<Zeroizing<String>>> {
         let part = self.open_part(ctx, holder)?;
         Ok(part.as_ref().unwrap_or(&self.numbers).phones.get(holder).cloned())
     }
 
-    /// Whether the staff changed the owner's number shortly before the petition, or the one that was lent.
+    /// Whether the staff changed the owner's number shortly before the petition, or the one that
+    /// was lent.
     pub(super) fn has_changed_number(&self, ctx: &mut Context<'_>, owner: &Owner) -> Result<bool> {
         for holder in std::iter::once(&owner.holder).chain(&owner.phone_lender) {
-            if self.open_part(ctx, holder)?.as_ref().unwrap_or(&self.numbers).changed_holders.contains(holder) {
+            if self
+                .open_part(ctx, holder)?
+                .as_ref()
+                .unwrap_or(&self.numbers)
+                .changed_holders
+                .contains(holder)
+            {
                 return Ok(true);
             }
         }
         Ok(false)
     }
 
-    /// Finds the right holder with this flat and name, and the number for their code. Unlike [`ClaimedIdentity::find_on_roll`], it
-    /// never reads the newest roll, not even for the spelling of an address.
+    /// Finds the right holder with this flat and name, and the number for their code. Unlike
+    /// [`ClaimedIdentity::find_on_roll`], it never reads the newest roll, not even for the spelling
+    /// of an address.
     pub(super) fn find_owner(
         &self,
         ctx: &mut Context<'_>,
@@ -143,8 +180,12 @@ impl PhoneDirectory {
     ) -> Result<Option<OwnerContact>> {
         for address in self.list_spellings(&identity.unit) {
             if let Some(unit) = rolls::find_unit(ctx, community, &self.roll_id, &address)? {
-                return identity
-                    .find_in_unit(ctx, (community, &unit), Fallback::CoOwner, |ctx, holder| self.find_phone(ctx, holder));
+                return identity.find_in_unit(
+                    ctx,
+                    (community, &unit),
+                    Fallback::CoOwner,
+                    |ctx, holder| self.find_phone(ctx, holder),
+                );
             }
         }
         Ok(None)

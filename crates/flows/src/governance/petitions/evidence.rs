@@ -1,4 +1,5 @@
-//! A petition's `evidence.zip`. Its end has the signers' exact area, so there is only the full form, and no entry on the board.
+//! A petition's `evidence.zip`. Its end has the signers' exact area, so there is only the full
+//! form, and no entry on the board.
 
 use yepiao_assembly::list::Way;
 
@@ -6,8 +7,8 @@ use crate::governance::lists::evidence::pack_full_form;
 use crate::governance::petitions::{Petition, disclosure, signatures};
 use crate::{Context, Refusal, Result};
 
-/// The file has what the roll says of everybody with a line. So an initiator could enter all neighbours and remove them again.
-/// So many removals pass for mistakes.
+/// The file has what the roll says of everybody with a line. So an initiator could enter all
+/// neighbours and remove them again. So many removals pass for mistakes.
 const MAX_REMOVED_SIGNERS: usize = 10;
 
 /// Whether the file tells the initiator little more of the roll than the table does.
@@ -19,11 +20,14 @@ pub fn is_open_to_initiator(ctx: &mut Context<'_>, petition: &Petition) -> Resul
         return Ok(false);
     }
     let latest_lines = signatures::list_latest_lines(ctx, petition)?;
-    let removals = latest_lines.iter().filter(|line| !signatures::is_signature(line) && line.content.way != Way::Phone);
+    let removals = latest_lines
+        .iter()
+        .filter(|line| !signatures::is_signature(line) && line.content.way != Way::Phone);
     Ok(removals.count() <= MAX_REMOVED_SIGNERS)
 }
 
-/// The file of a petition that was handed in. The caller must have checked that it is for a supervisor.
+/// The file of a petition that was handed in. The caller must have checked that it is for a
+/// supervisor.
 pub fn pack_for_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<u8>> {
     petition.check_not_erased()?;
     petition.row.handed_in_at.ok_or(Refusal::PetitionNotHandedIn)?;

@@ -1,7 +1,9 @@
-//! Lets a petition's initiator sign in again, enter signatures collected on paper or at the door, and hand the petition in.
+//! Lets a petition's initiator sign in again, enter signatures collected on paper or at the door,
+//! and hand the petition in.
 //!
-//! The initiator is identified by the phone number that opened the petition. So there is no secret link to lose or to forward by
-//! mistake, and no change to the roll can make somebody else the initiator.
+//! The initiator is identified by the phone number that opened the petition. So there is no secret
+//! link to lose or to forward by mistake, and no change to the roll can make somebody else the
+//! initiator.
 
 use std::collections::HashMap;
 
@@ -31,11 +33,11 @@ use crate::owners::rolls::lookup::Wanted;
 use crate::voting::doors::visits::check_signature;
 use crate::{Context, Error, Refusal, Result};
 
-/// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but short because the computer may be
-/// borrowed.
+/// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but
+/// short because the computer may be borrowed.
 pub(super) const PASS_TTL_MS: Millis = 12 * HOUR_MS;
-/// The lifetime in days of the pass issued when a petition is opened: the petition's whole period, plus a month to print its
-/// table.
+/// The lifetime in days of the pass issued when a petition is opened: the petition's whole period,
+/// plus a month to print its table.
 pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 
 /// An initiator's identity: the keyed digest of their phone number.
@@ -56,14 +58,23 @@ impl Initiator {
     }
 
     /// Returns a new pass and its expiry time.
-    pub fn write_pass(&self, ctx: &Context<'_>, community: &str) -> Result<(Zeroizing<String>, Millis)> {
+    pub fn write_pass(
+        &self,
+        ctx: &Context<'_>,
+        community: &str,
+    ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(PASS_TTL_MS);
         Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
     }
 
-    /// Like [`Self::write_pass`], but long-lived, for the browser in which the petition was created. Anybody can exhaust a
-    /// phone's quota of SMS codes, so the initiator must be able to submit the petition without a new code.
-    pub fn write_long_lived_pass(&self, ctx: &Context<'_>, community: &str) -> Result<(Zeroizing<String>, Millis)> {
+    /// Like [`Self::write_pass`], but long-lived, for the browser in which the petition was
+    /// created. Anybody can exhaust a phone's quota of SMS codes, so the initiator must be able to
+    /// submit the petition without a new code.
+    pub fn write_long_lived_pass(
+        &self,
+        ctx: &Context<'_>,
+        community: &str,
+    ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
         Ok((pass::write_pass(ctx, &pass_scope(community), self, until)?, until))
     }
@@ -96,17 +107,20 @@ impl Reach {
     }
 }
 
-/// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result looks the same if it has not.
+/// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result
+/// looks the same if it has not.
 pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str) -> Result<Zeroizing<String>> {
     communities::load_public(ctx, community)?;
     let phone = proof::parse_phone(phone)?;
     let initiator = Initiator::from_phone(ctx, community, &phone);
-    let is_known = petition::list_by_community(ctx.conn, community)?.iter().any(|row| initiator.has_opened(row));
+    let is_known = petition::list_by_community(ctx.conn, community)?
+        .iter()
+        .any(|row| initiator.has_opened(row));
     proof::send_code(ctx, community, initiator.digest(), is_known.then_some(phone.as_str()))
 }
 
-/// Checks the SMS code for a phone. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is
-/// counted.
+/// Checks the SMS code for a phone. A refusal is returned inside `Ok`, so that the transaction
+/// commits and the attempt is counted.
 pub fn verify_phone(
     ctx: &mut Context<'_>,
     community: &str,
@@ -119,30 +133,50 @@ pub fn verify_phone(
 }
 
 /// The petitions opened by the holder of this pass, newest first.
-pub fn list_own_petitions(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<Petition>> {
+pub fn list_own_petitions(
+    ctx: &mut Context<'_>,
+    community: &str,
+    pass: &str,
+) -> Result<Vec<Petition>> {
     let reach = Reach::read(ctx, community, pass)?;
-    let rows = petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| reach.covers(row)).collect();
+    let rows = petition::list_by_community(ctx.conn, community)?
+        .into_iter()
+        .filter(|row| reach.covers(row))
+        .collect();
     petitions::load_newest(ctx, rows)
 }
 
 /// Loads a petition if the pass belongs to its initiator. The functions below rely on this check.
-pub fn load_own_petition(ctx: &mut Context<'_>, community: &str, id: &str, pass: &str) -> Result<Petition> {
+pub fn load_own_petition(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    pass: &str,
+) -> Result<Petition> {
     let reach = Reach::read(ctx, community, pass)?;
-    Some(petitions::load_petition(ctx, community, id)?).filter(|petition| reach.covers(&petition.row)).ok_or(Error::NotFound)
+    Some(petitions::load_petition(ctx, community, id)?)
+        .filter(|petition| reach.covers(&petition.row))
+        .ok_or(Error::NotFound)
 }
 
 /// The street office to which the initiator takes the table, if the estate belongs to one.
 pub fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<Option<Office>> {
-    let Some(id) = communities::load_public(ctx, &petition.row.community_id)?.office_id else { return Ok(None) };
+    let Some(id) = communities::load_public(ctx, &petition.row.community_id)?.office_id else {
+        return Ok(None);
+    };
     Ok(office::by_id(ctx.conn, &id)?)
 }
 
-/// The name of each supervisor who has read the signers' names, with the time of their latest access.
+/// The name of each supervisor who has read the signers' names, with the time of their latest
+/// access.
 pub fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<(String, Millis)>> {
     let accesses = petition::list_name_accesses(ctx.conn, &petition.row.id)?;
     let accounts: Vec<&str> = accesses.iter().map(|(account, _)| account.as_str()).collect();
     let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
-    Ok(accesses.iter().map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at)).collect())
+    Ok(accesses
+        .iter()
+        .map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at))
+        .collect())
 }
 
 /// Whether owners get an SMS when the initiator enters a signature for them.
@@ -150,9 +184,10 @@ pub fn can_notify_owners(ctx: &mut Context<'_>, petition: &Petition) -> Result<b
     Ok(petition.has_roll() && trace::can_notify_owners(ctx)?)
 }
 
-/// Enters a signature that the initiator collected. `drawn_signature` is the signature from the touch screen, or `None` for a paper sheet
-/// that the initiator keeps. Returns false if the owner has already signed. The refusal of an unknown name is returned inside `Ok`,
-/// so that the transaction commits and the attempt is counted.
+/// Enters a signature that the initiator collected. `drawn_signature` is the signature from the
+/// touch screen, or `None` for a paper sheet that the initiator keeps. Returns false if the owner
+/// has already signed. The refusal of an unknown name is returned inside `Ok`, so that the
+/// transaction commits and the attempt is counted.
 pub fn enter_signature(
     ctx: &mut Context<'_>,
     petition: &mut Petition,
@@ -172,15 +207,24 @@ pub fn enter_signature(
         let voter = proof::build_declared_voter(ctx, &petition.row.id, &place, &identity, area);
         petition.lock_if_open(ctx)?;
         let is_new = signatures::is_new_flat(ctx, petition, &voter)?;
-        return Ok(Ok(is_new && signatures::add_signature(ctx, petition, &voter, way, evidence, None)?));
+        return Ok(Ok(
+            is_new && signatures::add_signature(ctx, petition, &voter, way, evidence, None)?
+        ));
     }
     let directory = PhoneDirectory::open(ctx, petition)?;
     petition.lock_if_open(ctx)?;
     disclosure::check_may_look_up(ctx, petition)?;
-    let owner = directory.find_owner(ctx, &petition.row.community_id, &identity)?.map(|(owner, _)| owner);
-    let look_up = |owner: &pass::Owner| Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder));
+    let owner =
+        directory.find_owner(ctx, &petition.row.community_id, &identity)?.map(|(owner, _)| owner);
+    let look_up = |owner: &pass::Owner| {
+        Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder))
+    };
     let electorate = owner.as_ref().map(look_up).transpose()?;
-    let Some((_, voter)) = electorate.as_ref().zip(owner).and_then(|(electorate, owner)| electorate.find_owner(&owner)) else {
+    let Some((_, voter)) = electorate
+        .as_ref()
+        .zip(owner)
+        .and_then(|(electorate, owner)| electorate.find_owner(&owner))
+    else {
         disclosure::count_unknown_name(ctx, petition)?;
         return Ok(Err(Refusal::PetitionerUnknown));
     };
@@ -192,8 +236,14 @@ pub fn enter_signature(
     Ok(Ok(is_new))
 }
 
-/// Sends an SMS to each right holder, saying that somebody entered their signature, so that they can notice a forgery.
-fn notify_owner(ctx: &mut Context<'_>, petition: &Petition, directory: &PhoneDirectory, voter: &ListVoter) -> Result<()> {
+/// Sends an SMS to each right holder, saying that somebody entered their signature, so that they
+/// can notice a forgery.
+fn notify_owner(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    directory: &PhoneDirectory,
+    voter: &ListVoter,
+) -> Result<()> {
     let mut numbers = Vec::new();
     for holder in &voter.holders {
         numbers.extend(directory.find_phone(ctx, holder)?);
@@ -203,13 +253,21 @@ fn notify_owner(ctx: &mut Context<'_>, petition: &Petition, directory: &PhoneDir
     phones.dedup();
     let kind = Topic::Decision(Decision::LineEntered);
     for phone in phones {
-        let new_message = NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None };
+        let new_message = NewMessage {
+            kind,
+            phone: Some(phone),
+            values: &[],
+            recipient: None,
+            not_before: 0,
+            expires_at: None,
+        };
         messages::queue_unlisted(ctx, &petition.row.community_id, &new_message)?;
     }
     Ok(())
 }
 
-/// Whether the initiator may remove a signature: either the initiator entered it, or the petition has no roll to verify it.
+/// Whether the initiator may remove a signature: either the initiator entered it, or the petition
+/// has no roll to verify it.
 pub fn may_remove_signature(petition: &Petition, signature: &RankedLine) -> bool {
     signature.content.way != Way::Phone || !petition.has_roll()
 }
@@ -223,33 +281,43 @@ pub fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &str
     signatures::withdraw_signature(ctx, petition, &signature, Way::Paper, None)
 }
 
-/// Hands in a petition, unless it is short of a threshold that a statute sets. It can no longer change, the committee can see its
-/// totals, and the period for the answer begins.
+/// Hands in a petition, unless it is short of a threshold that a statute sets. It can no longer
+/// change, the committee can see its totals, and the period for the answer begins.
 pub fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Result<()> {
     petition.lock_if_open(ctx)?;
     let entitled_weight = petition.entitled();
     let signed_weight = signatures::count_signers(ctx, petition)?;
-    if petition.rules.is_threshold_binding() && !petition.reaches_threshold(signed_weight, entitled_weight) {
+    if petition.rules.is_threshold_binding()
+        && !petition.reaches_threshold(signed_weight, entitled_weight)
+    {
         return Err(Refusal::PetitionShort.into());
     }
-    let electorate =
-        if petition.has_roll() { Electorate::for_list(ctx, &petition.list)? } else { build_declared_electorate(ctx, petition)? };
+    let electorate = if petition.has_roll() {
+        Electorate::for_list(ctx, &petition.list)?
+    } else {
+        build_declared_electorate(ctx, petition)?
+    };
     steps::store_final_result(ctx, &mut petition.list, &electorate)?;
-    // Restore the total of all owners. Closing the list replaced it with the sum of its voters, which without a roll are only the
-    // signers.
+    // Restore the total of all owners. Closing the list replaced it with the sum of its voters,
+    // which without a roll are only the signers.
     petition.list.figures.entitled = Some(entitled_weight);
     petition.list.save(ctx)?;
     petition.row.handed_in_at = Some(ctx.now);
     Ok(petition::mark_handed_in(ctx.conn, &petition.row.id, ctx.now)?)
 }
 
-/// Builds the electorate of a petition without a roll from its valid signers and those who withdrew. People who withdrew get no
-/// flat, because a valid signer may have the same flat.
+/// Builds the electorate of a petition without a roll from its valid signers and those who
+/// withdrew. People who withdrew get no flat, because a valid signer may have the same flat.
 fn build_declared_electorate(ctx: &mut Context<'_>, petition: &Petition) -> Result<Electorate> {
-    let mut voters: Vec<ListVoter> = signatures::list_valid_signatures(ctx, petition)?.iter().map(signatures::to_voter).collect();
+    let mut voters: Vec<ListVoter> = signatures::list_valid_signatures(ctx, petition)?
+        .iter()
+        .map(signatures::to_voter)
+        .collect();
     let lines = signatures::list_latest_lines(ctx, petition)?;
     let withdrawals = lines.iter().filter(|line| !signatures::is_signature(line));
-    voters.extend(withdrawals.map(|line| ListVoter { units: Vec::new(), ..signatures::to_voter(line) }));
+    voters.extend(
+        withdrawals.map(|line| ListVoter { units: Vec::new(), ..signatures::to_voter(line) }),
+    );
     Ok(Electorate::new(None, voters, petition.entitled()))
 }
 

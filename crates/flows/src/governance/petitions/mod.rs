@@ -1,12 +1,16 @@
-//! Petitions (联名). A petition is a named list that an owner opens, often against the committee, whose members are the staff.
+//! Petitions (联名). A petition is a named list that an owner opens, often against the committee,
+//! whose members are the staff.
 //!
-//! So nothing here may depend on data that the staff can change. A petition keeps the roll, the phone numbers and the local law
-//! from the moment it began. It writes no audit entries, and its SMS are hidden from the staff. Only the initiator and
-//! supervisors can read the signers' names. The committee sees a petition only after it is handed in, and then only its text and
-//! totals. The initiator is no member of the staff, and learns as little of the roll as possible ([`disclosure`]).
+//! So nothing here may depend on data that the staff can change. A petition keeps the roll, the
+//! phone numbers and the local law from the moment it began. It writes no audit entries, and its
+//! SMS are hidden from the staff. Only the initiator and supervisors can read the signers' names.
+//! The committee sees a petition only after it is handed in, and then only its text and totals. The
+//! initiator is no member of the staff, and learns as little of the roll as possible
+//! ([`disclosure`]).
 //!
-//! An estate without a roll can have petitions too. Their totals, names and areas are self-declared. A roll that is added later
-//! is only compared with them ([`supervision`]), so it cannot invalidate signatures.
+//! An estate without a roll can have petitions too. Their totals, names and areas are
+//! self-declared. A roll that is added later is only compared with them ([`supervision`]), so it
+//! cannot invalidate signatures.
 
 pub mod answer;
 mod directory;
@@ -38,7 +42,8 @@ use crate::governance::lists::{self, NamedList};
 use crate::{Context, Error, Refusal, Result};
 
 const RULES_COLUMN: &str = "petitions.rules";
-/// Maximum number of petitions returned, of those that were handed in and again of the others. The newest are kept.
+/// Maximum number of petitions returned, of those that were handed in and again of the others. The
+/// newest are kept.
 const MAX_PETITIONS_SHOWN: usize = 100;
 
 text_enum! {
@@ -70,7 +75,11 @@ impl Petition {
         match self.list.row.state {
             StoredListState::Closed => PetitionState::HandedIn,
             StoredListState::Cancelled => PetitionState::Abandoned,
-            StoredListState::Draft | StoredListState::Published if self.list.accepts_responses(now) => PetitionState::Open,
+            StoredListState::Draft | StoredListState::Published
+                if self.list.accepts_responses(now) =>
+            {
+                PetitionState::Open
+            }
             StoredListState::Draft | StoredListState::Published => PetitionState::Lapsed,
         }
     }
@@ -85,10 +94,14 @@ impl Petition {
         self.list.figures.entitled.unwrap_or_default()
     }
 
-    /// Whether `signed_weight` reaches the legal threshold, given that `entitled_weight` is the total of all owners.
+    /// Whether `signed_weight` reaches the legal threshold, given that `entitled_weight` is the
+    /// total of all owners.
     pub fn reaches_threshold(&self, signed_weight: Weight, entitled_weight: Weight) -> bool {
         let threshold = self.rules.threshold.value;
-        threshold.is_reached((signed_weight.people, signed_weight.area), (entitled_weight.people, entitled_weight.area))
+        threshold.is_reached(
+            (signed_weight.people, signed_weight.area),
+            (entitled_weight.people, entitled_weight.area),
+        )
     }
 
     /// Whether the law lets one owner ask alone.
@@ -96,18 +109,20 @@ impl Petition {
         matches!(self.rules.threshold.value, Threshold::Owners { owners: 1 })
     }
 
-    /// Whether the petition was handed in with enough owners of the roll behind it. Anybody can hand in one that has no roll, no
-    /// threshold, or a threshold that is only advice.
+    /// Whether the petition was handed in with enough owners of the roll behind it. Anybody can
+    /// hand in one that has no roll, no threshold, or a threshold that is only advice.
     fn is_handed_in_with_support(&self) -> bool {
         let signed_weight = self.list.figures.totals.as_ref().map(|totals| totals.answered);
-        let is_reached = signed_weight.is_some_and(|signed_weight| self.reaches_threshold(signed_weight, self.entitled()));
+        let is_reached = signed_weight
+            .is_some_and(|signed_weight| self.reaches_threshold(signed_weight, self.entitled()));
         is_reached && self.has_roll() && !self.needs_no_support()
     }
 
     /// The deadline for answering the petition. `None` until it is handed in.
     pub fn find_due_day(&self, ctx: &mut Context<'_>) -> Result<Option<Ruled<Date>>> {
         let Some(at) = self.row.handed_in_at else { return Ok(None) };
-        let community = community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
+        let community =
+            community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
         Ok(self.rules.due(communities::local_date(&community, at)?))
     }
 
@@ -126,26 +141,29 @@ impl Petition {
     }
 }
 
-/// Loads a petition without checking any permission, because anybody who has its link may see its text.
+/// Loads a petition without checking any permission, because anybody who has its link may see its
+/// text.
 pub fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Petition> {
     let row = petition::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     Petition::from_row(ctx, row)
 }
 
 fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Petition>> {
-    // Counted apart, so that petitions which anybody can open do not hide those that were handed in.
+    // Counted apart, so that petitions which anybody can open do not hide those that were handed
+    // in.
     let mut handed_in_count = 0_usize;
     let mut other_count = 0_usize;
     let has_room = |row: &PetitionRow| {
-        let count = if row.handed_in_at.is_some() { &mut handed_in_count } else { &mut other_count };
+        let count =
+            if row.handed_in_at.is_some() { &mut handed_in_count } else { &mut other_count };
         *count = count.saturating_add(1);
         *count <= MAX_PETITIONS_SHOWN
     };
     rows.into_iter().filter(has_room).map(|row| Petition::from_row(ctx, row)).collect()
 }
 
-/// The petitions for the estate's public page: those that were handed in. Petitions without a roll are left out, because anybody
-/// could fake one.
+/// The petitions for the estate's public page: those that were handed in. Petitions without a roll
+/// are left out, because anybody could fake one.
 pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {
     let rows = petition::list_handed_in(ctx.conn, community)?;
     Ok(load_newest(ctx, rows)?.into_iter().filter(Petition::has_roll).collect())

@@ -26,14 +26,16 @@ use crate::owners::pass::Owner;
 use crate::owners::{codes, rolls};
 use crate::{Context, Refusal, Result};
 
-/// The number of days during which a petition can be signed and handed in. The law sets no limit, but the petition's copy of the
-/// roll becomes outdated.
+/// The number of days during which a petition can be signed and handed in. The law sets no limit,
+/// but the petition's copy of the roll becomes outdated.
 pub const OPEN_DAYS: u16 = 180;
 const MAX_TEXT_LEN: usize = 1_000;
-/// Maximum number of stored petitions for one phone number. Those that have expired, or were handed in with support, do not count.
+/// Maximum number of stored petitions for one phone number. Those that have expired, or were handed
+/// in with support, do not count.
 const MAX_PETITIONS_PER_INITIATOR: usize = 5;
-/// Once an estate without a roll has this many petitions that are not handed in, it refuses new ones from IP addresses that have
-/// opened many. With a roll there is no such limit, because the committee could fill it, or learn of a petition from it.
+/// Once an estate without a roll has this many petitions that are not handed in, it refuses new
+/// ones from IP addresses that have opened many. With a roll there is no such limit, because the
+/// committee could fill it, or learn of a petition from it.
 const MAX_PENDING_PER_ESTATE: i64 = 20;
 /// The allowed range for the declared number of owners in an estate without a roll.
 const DECLARED_OWNERS_RANGE: std::ops::RangeInclusive<u64> = 10..=100_000;
@@ -60,9 +62,15 @@ impl Applicant {
         let identity = claimant.identity.validate()?;
         let Some(version) = rolls::latest(ctx, community)? else {
             claimant.validate_declared_area(None)?;
-            return Ok(Self { identity, roll_id: None, owner: None, phone: Some(claimant.parse_declared_phone()?) });
+            return Ok(Self {
+                identity,
+                roll_id: None,
+                owner: None,
+                phone: Some(claimant.parse_declared_phone()?),
+            });
         };
-        let (owner, phone) = identity.find_on_roll(ctx, community, codes::Purpose::Petition)?.unzip();
+        let (owner, phone) =
+            identity.find_on_roll(ctx, community, codes::Purpose::Petition)?.unzip();
         Ok(Self { identity, roll_id: Some(version.id), owner, phone: phone.flatten() })
     }
 
@@ -70,10 +78,11 @@ impl Applicant {
         self.phone.as_deref().map(String::as_str)
     }
 
-    /// The subject of the SMS code. It includes the phone number, so that a number changed after the code was sent cannot become
-    /// the initiator's.
+    /// The subject of the SMS code. It includes the phone number, so that a number changed after
+    /// the code was sent cannot become the initiator's.
     fn code_subject(&self) -> String {
-        let person = self.owner.as_ref().map_or_else(|| self.identity.subject(""), Owner::code_subject);
+        let person =
+            self.owner.as_ref().map_or_else(|| self.identity.subject(""), Owner::code_subject);
         format!("opening|{person}|{}", self.phone().unwrap_or_default())
     }
 }
@@ -94,8 +103,8 @@ pub fn send_code(
     }
 }
 
-/// Opens a petition. The refusal of a wrong code is returned inside `Ok`, so that the transaction commits and the attempt is
-/// counted.
+/// Opens a petition. The refusal of a wrong code is returned inside `Ok`, so that the transaction
+/// commits and the attempt is counted.
 pub fn open_petition(
     ctx: &mut Context<'_>,
     community: &str,
@@ -107,10 +116,16 @@ pub fn open_petition(
     let rules = PetitionRules::new(new_petition.kind, law::of_community(&estate)?);
     let applicant = Applicant::find(ctx, community, claimant)?;
     let content = build_content(new_petition, applicant.roll_id.is_some())?;
-    let declared_totals =
-        if applicant.roll_id.is_some() { Weight::ZERO } else { validate_declared_totals(new_petition.entitled)? };
-    let declared_area =
-        if applicant.roll_id.is_some() { 0 } else { claimant.validate_declared_area(Some(declared_totals.area))? };
+    let declared_totals = if applicant.roll_id.is_some() {
+        Weight::ZERO
+    } else {
+        validate_declared_totals(new_petition.entitled)?
+    };
+    let declared_area = if applicant.roll_id.is_some() {
+        0
+    } else {
+        claimant.validate_declared_area(Some(declared_totals.area))?
+    };
     if let Err(refusal) = proof::check_code(ctx, community, &applicant.code_subject(), code)? {
         return Ok(Err(refusal));
     }
@@ -154,11 +169,20 @@ pub fn open_petition(
     let voter = if let Some(owner) = &applicant.owner {
         electorate.find_owner(owner).ok_or(Refusal::NotOnList)?.1
     } else {
-        declared_voter = proof::build_declared_voter(ctx, &petition.row.id, phone, &applicant.identity, declared_area);
+        declared_voter = proof::build_declared_voter(
+            ctx,
+            &petition.row.id,
+            phone,
+            &applicant.identity,
+            declared_area,
+        );
         &declared_voter
     };
     let note = match directory.zip(applicant.owner.as_ref()) {
-        Some((directory, owner)) => Some(signatures::build_note(&applicant.identity, directory.has_changed_number(ctx, owner)?)),
+        Some((directory, owner)) => Some(signatures::build_note(
+            &applicant.identity,
+            directory.has_changed_number(ctx, owner)?,
+        )),
         None => None,
     };
     signatures::add_signature(ctx, &petition, voter, Way::Phone, Evidence::default(), note)?;
@@ -166,8 +190,11 @@ pub fn open_petition(
 }
 
 fn build_content(new_petition: &NewPetition, has_roll: bool) -> Result<Content> {
-    // A petition for a first assembly needs only its title. The other kinds must state a purpose, or whom to recall.
-    let text = if new_petition.kind == PetitionKind::FirstMeeting && fields::is_blank(&new_petition.text) {
+    // A petition for a first assembly needs only its title. The other kinds must state a purpose,
+    // or whom to recall.
+    let text = if new_petition.kind == PetitionKind::FirstMeeting
+        && fields::is_blank(&new_petition.text)
+    {
         String::new()
     } else {
         fields::text("text", &new_petition.text, MAX_TEXT_LEN)?
@@ -188,7 +215,10 @@ fn build_content(new_petition: &NewPetition, has_roll: bool) -> Result<Content> 
 fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
     let Weight { people, area } = declared_totals.unwrap_or_default();
     if !DECLARED_OWNERS_RANGE.contains(&people) {
-        let messages = ["请填全小区的业主人数，10 到 100000 之间", "Enter the number of all owners, from 10 to 100,000"];
+        let messages = [
+            "请填全小区的业主人数，10 到 100000 之间",
+            "Enter the number of all owners, from 10 to 100,000",
+        ];
         return Err(fields::invalid_field("entitled/people", "unknown", messages));
     }
     if area.checked_div(people).is_none_or(|mean| !DECLARED_MEAN_AREA_RANGE.contains(&mean)) {
@@ -203,17 +233,31 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
 
 fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator) -> Result<()> {
     let mut own_count = 0_usize;
-    for row in petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| initiator.has_opened(row)) {
+    for row in petition::list_by_community(ctx.conn, community)?
+        .into_iter()
+        .filter(|row| initiator.has_opened(row))
+    {
         let petition = Petition::from_row(ctx, row)?;
-        // One that has expired is still stored during a hold, with which the chair could otherwise keep an owner at the limit.
-        let counts = !petition.is_handed_in_with_support() && ctx.now < erasure::find_expiry(&petition.list.row);
+        // One that has expired is still stored during a hold, with which the chair could otherwise
+        // keep an owner at the limit.
+        let counts = !petition.is_handed_in_with_support()
+            && ctx.now < erasure::find_expiry(&petition.list.row);
         own_count = own_count.saturating_add(usize::from(counts));
     }
-    if own_count < MAX_PETITIONS_PER_INITIATOR { Ok(()) } else { Err(Refusal::TooManyPetitions.into()) }
+    if own_count < MAX_PETITIONS_PER_INITIATOR {
+        Ok(())
+    } else {
+        Err(Refusal::TooManyPetitions.into())
+    }
 }
 
 fn check_estate_limit(ctx: &mut Context<'_>, community: &str, submitter: Submitter) -> Result<()> {
     let rows = petition::list_by_community(ctx.conn, community)?;
-    let unsubmitted_count = i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
-    if submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_ESTATE) { Ok(()) } else { Err(Refusal::TooManyPetitions.into()) }
+    let unsubmitted_count =
+        i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
+    if submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_ESTATE) {
+        Ok(())
+    } else {
+        Err(Refusal::TooManyPetitions.into())
+    }
 }

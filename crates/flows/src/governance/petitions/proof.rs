@@ -32,7 +32,10 @@ impl Claimant {
 
     /// `whole` is the declared area of the estate, if that is known yet.
     pub(super) fn validate_declared_area(&self, whole: Option<u64>) -> Result<u64> {
-        let messages = ["请填房产证上的面积，最多 10000 平方米", "Enter the area on the title deed, at most 10,000 m²"];
+        let messages = [
+            "请填房产证上的面积，最多 10000 平方米",
+            "Enter the area on the title deed, at most 10,000 m²",
+        ];
         let area = self
             .area
             .and_then(|area| u64::try_from(area).ok())
@@ -41,7 +44,9 @@ impl Claimant {
         if let Some(whole) = whole.filter(|whole| area > *whole).map(SquareMetres) {
             let messages = [
                 format!("这比全小区的面积（{whole} 平方米）还大；请看房产证，别漏了小数点"),
-                format!("This is more than the whole estate ({whole} m²); see the title deed, and mind the decimal point"),
+                format!(
+                    "This is more than the whole estate ({whole} m²); see the title deed, and mind the decimal point"
+                ),
             ];
             return Err(Error::field("/area", "unknown", messages));
         }
@@ -54,8 +59,9 @@ pub(super) fn parse_phone(text: &str) -> Result<Zeroizing<String>> {
     Ok(phone.ok_or(Refusal::Field { field: "phone", reason: FieldFault::NoMobile })?)
 }
 
-/// The voter key of a signer in a petition without a roll. `source` is the phone number that received the code, or the flat for a
-/// signature that the initiator entered. The name is not used, because anybody could then withdraw a neighbour's signature.
+/// The voter key of a signer in a petition without a roll. `source` is the phone number that
+/// received the code, or the flat for a signature that the initiator entered. The name is not used,
+/// because anybody could then withdraw a neighbour's signature.
 pub(super) fn derive_signer_key(ctx: &Context<'_>, petition: &str, source: &str) -> String {
     ctx.vault.keyed_digest("petition_signer", &[petition, source])
 }
@@ -77,14 +83,22 @@ pub(super) fn build_declared_voter(
     }
 }
 
-/// Sends an SMS code if there is a phone number, and returns the challenge. A request over the rate limit also gets a challenge,
-/// but no SMS. A refusal would let anybody find out that a neighbour has just requested a code.
-pub(super) fn send_code(ctx: &mut Context<'_>, community: &str, subject: &str, phone: Option<&str>) -> Result<Zeroizing<String>> {
-    let sent = codes::send(ctx, CodeScope { community, purpose: Purpose::Petition, subject }, phone);
+/// Sends an SMS code if there is a phone number, and returns the challenge. A request over the rate
+/// limit also gets a challenge, but no SMS. A refusal would let anybody find out that a neighbour
+/// has just requested a code.
+pub(super) fn send_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    subject: &str,
+    phone: Option<&str>,
+) -> Result<Zeroizing<String>> {
+    let sent =
+        codes::send(ctx, CodeScope { community, purpose: Purpose::Petition, subject }, phone);
     take_challenge(ctx, sent)
 }
 
-/// Like [`send_code`], for an estate without a roll. `address` is the network of the visitor who has typed the number.
+/// Like [`send_code`], for an estate without a roll. `address` is the network of the visitor who
+/// has typed the number.
 pub(super) fn send_code_to_typed_number(
     ctx: &mut Context<'_>,
     community: &str,
@@ -92,7 +106,12 @@ pub(super) fn send_code_to_typed_number(
     phone: &str,
     address: Option<IpAddr>,
 ) -> Result<Zeroizing<String>> {
-    let sent = codes::send_to_typed_number(ctx, CodeScope { community, purpose: Purpose::Petition, subject }, phone, address);
+    let sent = codes::send_to_typed_number(
+        ctx,
+        CodeScope { community, purpose: Purpose::Petition, subject },
+        phone,
+        address,
+    );
     take_challenge(ctx, sent)
 }
 
@@ -103,7 +122,8 @@ fn take_challenge(ctx: &mut Context<'_>, sent: Result<SentCode>) -> Result<Zeroi
     }
 }
 
-/// Checks and consumes a code. All failures give the same refusal, for the reason explained at [`send_code`].
+/// Checks and consumes a code. All failures give the same refusal, for the reason explained at
+/// [`send_code`].
 pub(super) fn check_code(
     ctx: &mut Context<'_>,
     community: &str,

@@ -1,5 +1,6 @@
-//! The petitions that a browser has opened. Anybody can use up the codes of the initiator's phone, so a cookie for each leads
-//! back to it without one. It names the petition, not the phone: it opens nothing else that the same person has begun.
+//! The petitions that a browser has opened. Anybody can use up the codes of the initiator's phone,
+//! so a cookie for each leads back to it without one. It names the petition, not the phone: it
+//! opens nothing else that the same person has begun.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -27,7 +28,10 @@ fn build_expired_cookie(petition: &str) -> NewCookie {
 fn read_cookies(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<String>> {
     communities::load_public(ctx, community)?;
     let scope = cookie_scope(community);
-    Ok(cookies.split(SEPARATOR).filter_map(|cookie| pass::read_pass(ctx, &scope, cookie).ok()).collect())
+    Ok(cookies
+        .split(SEPARATOR)
+        .filter_map(|cookie| pass::read_pass(ctx, &scope, cookie).ok())
+        .collect())
 }
 
 /// Writes the cookie for a petition that was just opened.
@@ -37,8 +41,13 @@ pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<Ne
     Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
 }
 
-/// Exchanges the cookies for a pass to their petitions, with the time at which that ends. Writes nothing.
-pub fn resume(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Option<(Zeroizing<String>, Millis)>> {
+/// Exchanges the cookies for a pass to their petitions, with the time at which that ends. Writes
+/// nothing.
+pub fn resume(
+    ctx: &mut Context<'_>,
+    community: &str,
+    cookies: &str,
+) -> Result<Option<(Zeroizing<String>, Millis)>> {
     let ids = read_cookies(ctx, community, cookies)?;
     let until = ctx.now.saturating_add(PASS_TTL_MS);
     if ids.is_empty() {

@@ -1,8 +1,10 @@
-//! A petition's signatures and withdrawals, stored as lines of its list. A signer's lines alternate between the two. So a request
-//! can be repeated safely, and the limit on lines (an even number) never blocks a withdrawal.
+//! A petition's signatures and withdrawals, stored as lines of its list. A signer's lines alternate
+//! between the two. So a request can be repeated safely, and the limit on lines (an even number)
+//! never blocks a withdrawal.
 //!
-//! An owner's withdrawal by phone is final, unless the staff changed that number shortly before the petition: then it may be theirs.
-//! The initiator can enter such a signature again. It is marked, and no changed number can withdraw it a second time.
+//! An owner's withdrawal by phone is final, unless the staff changed that number shortly before the
+//! petition: then it may be theirs. The initiator can enter such a signature again. It is marked,
+//! and no changed number can withdraw it a second time.
 
 use std::collections::HashSet;
 
@@ -15,17 +17,21 @@ use yepiao_election::weight::Weight;
 use yepiao_store::governance::named_list;
 
 use crate::base::limits::MAX_LINES_PER_VOTER;
-use crate::governance::lists::lines::{self, Evidence, NewLine, PetitionNote, RankedLine, Response};
+use crate::governance::lists::lines::{
+    self, Evidence, NewLine, PetitionNote, RankedLine, Response,
+};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::petitions::Petition;
 use crate::governance::petitions::tally::SignatureTally;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::{Context, Fault, Refusal, Result};
 
-/// Maximum number of lines in a petition without a roll. With a roll, the number of voters already limits them.
+/// Maximum number of lines in a petition without a roll. With a roll, the number of voters already
+/// limits them.
 const MAX_LINES_WITHOUT_ROLL: i64 = 20_000;
-/// A changed number can sign only while the voter has fewer lines than this. The rest is kept for a signature on paper, its
-/// withdrawal by that number, its second entry, and a co-owner's withdrawal.
+/// A changed number can sign only while the voter has fewer lines than this. The rest is kept for a
+/// signature on paper, its withdrawal by that number, its second entry, and a co-owner's
+/// withdrawal.
 const MAX_LINES_FOR_CHANGED_NUMBER: usize = MAX_LINES_PER_VOTER - 4;
 
 /// The note for a line, with the flat and name that were typed for it.
@@ -43,49 +49,76 @@ pub fn is_entered_again(line: &RankedLine) -> bool {
     line.content.petition_note.as_ref().is_some_and(|note| note.is_entered_again)
 }
 
-/// All lines, in order of arrival. The signers' keys never change in a petition, so no roll is needed.
+/// All lines, in order of arrival. The signers' keys never change in a petition, so no roll is
+/// needed.
 fn list_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
     lines::load_ranked_lines(ctx, &petition.list, &Electorate::new(None, Vec::new(), Weight::ZERO))
 }
 
 /// The latest line of each signer, in order of arrival.
-pub(super) fn list_latest_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
+pub(super) fn list_latest_lines(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+) -> Result<Vec<RankedLine>> {
     let mut lines = list_lines(ctx, petition)?;
     lines.retain(RankedLine::is_latest);
     Ok(lines)
 }
 
 /// One signer's lines, in order of arrival.
-fn list_own_lines(ctx: &mut Context<'_>, petition: &Petition, key: &str) -> Result<Vec<RankedLine>> {
+fn list_own_lines(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    key: &str,
+) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
     lines::load_lines_of_key(ctx, &petition.list, key)
 }
 
-pub(super) fn find_latest_line(ctx: &mut Context<'_>, petition: &Petition, key: &str) -> Result<Option<RankedLine>> {
+pub(super) fn find_latest_line(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    key: &str,
+) -> Result<Option<RankedLine>> {
     Ok(list_own_lines(ctx, petition, key)?.pop())
 }
 
 /// The valid signature with this id.
-pub(super) fn find_valid_signature(ctx: &mut Context<'_>, petition: &Petition, id: &str) -> Result<Option<RankedLine>> {
+pub(super) fn find_valid_signature(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    id: &str,
+) -> Result<Option<RankedLine>> {
     if !petition.has_roll() {
-        return Ok(list_valid_signatures(ctx, petition)?.into_iter().find(|line| line.row.id == id));
+        return Ok(list_valid_signatures(ctx, petition)?
+            .into_iter()
+            .find(|line| line.row.id == id));
     }
     let Some(row) = named_list::find_line(ctx.conn, &petition.row.id, id)? else { return Ok(None) };
-    Ok(find_latest_line(ctx, petition, &row.voter)?.filter(|line| line.row.id == id && is_signature(line)))
+    Ok(find_latest_line(ctx, petition, &row.voter)?
+        .filter(|line| line.row.id == id && is_signature(line)))
 }
 
 pub const fn is_signature(line: &RankedLine) -> bool {
     !line.content.statement.is_withdrawal
 }
 
-/// The valid signatures. Without a roll, several people can claim the same flat; only the first of them counts.
-pub fn list_valid_signatures(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
+/// The valid signatures. Without a roll, several people can claim the same flat; only the first of
+/// them counts.
+pub fn list_valid_signatures(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+) -> Result<Vec<RankedLine>> {
     Ok(list_signatures_with_flats(ctx, petition)?.0)
 }
 
 /// Whether no valid signature of a petition without a roll is for this voter's flat.
-pub(super) fn is_new_flat(ctx: &mut Context<'_>, petition: &Petition, voter: &ListVoter) -> Result<bool> {
+pub(super) fn is_new_flat(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    voter: &ListVoter,
+) -> Result<bool> {
     Ok(insert_flat(&mut list_signatures_with_flats(ctx, petition)?.1, &voter.units, &voter.names))
 }
 
@@ -93,12 +126,16 @@ fn insert_flat(flats: &mut CountedFlats, units: &[UnitAddress], names: &[String]
     units.first().is_some_and(|unit| flats.insert(unit, &names.concat()))
 }
 
-fn list_signatures_with_flats(ctx: &mut Context<'_>, petition: &Petition) -> Result<(Vec<RankedLine>, CountedFlats)> {
+fn list_signatures_with_flats(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+) -> Result<(Vec<RankedLine>, CountedFlats)> {
     let mut lines = list_latest_lines(ctx, petition)?;
     let mut spellings = HashSet::new();
     let mut flats = CountedFlats::default();
     lines.retain(|line| is_signature(line) && spellings.insert(line.content.units.clone()));
-    // What was handed in stays as it was counted, also by a program that took two spellings for two flats.
+    // What was handed in stays as it was counted, also by a program that took two spellings for two
+    // flats.
     let handed_in = petition.list.figures.totals.as_ref().map(|totals| totals.answered.people);
     if !petition.has_roll() && handed_in != Some(u64::try_from(lines.len())?) {
         lines.retain(|line| insert_flat(&mut flats, &line.content.units, &line.content.names));
@@ -107,14 +144,18 @@ fn list_signatures_with_flats(ctx: &mut Context<'_>, petition: &Petition) -> Res
 }
 
 /// The withdrawals that came from a changed number, and that the initiator can still undo.
-pub fn list_doubtful_withdrawals(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
+pub fn list_doubtful_withdrawals(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+) -> Result<Vec<RankedLine>> {
     let mut lines = list_latest_lines(ctx, petition)?;
     lines.retain(|line| !is_signature(line) && is_from_changed_number(line));
     Ok(lines)
 }
 
 pub(crate) fn sum_people_and_area(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
-    let sum = areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
+    let sum =
+        areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
     Ok(sum.ok_or(Fault::Impossible("a petition that is too large to count"))?)
 }
 
@@ -152,22 +193,32 @@ pub(super) fn add_signature(
         return Ok(false);
     }
     let last_by_phone = earlier_lines.iter().rfind(|line| line.content.way == Way::Phone);
-    if let Some(withdrawal) = last_by_phone.filter(|line| way != Way::Phone && !is_signature(line)) {
-        // A signature that the initiator enters may be old, so it must not override the owner's own withdrawal.
-        let note = note.as_mut().filter(|_| is_from_changed_number(withdrawal)).ok_or(Refusal::SignerWithdrew)?;
+    if let Some(withdrawal) = last_by_phone.filter(|line| way != Way::Phone && !is_signature(line))
+    {
+        // A signature that the initiator enters may be old, so it must not override the owner's own
+        // withdrawal.
+        let note = note
+            .as_mut()
+            .filter(|_| is_from_changed_number(withdrawal))
+            .ok_or(Refusal::SignerWithdrew)?;
         note.is_entered_again = true;
     }
-    if note.as_ref().is_some_and(|note| note.is_from_changed_number) && earlier_lines.len() >= MAX_LINES_FOR_CHANGED_NUMBER {
+    if note.as_ref().is_some_and(|note| note.is_from_changed_number)
+        && earlier_lines.len() >= MAX_LINES_FOR_CHANGED_NUMBER
+    {
         return Err(Refusal::TooManyLines.into());
     }
-    if !petition.has_roll() && named_list::count_lines(ctx.conn, &petition.row.id)? >= MAX_LINES_WITHOUT_ROLL {
+    if !petition.has_roll()
+        && named_list::count_lines(ctx.conn, &petition.row.id)? >= MAX_LINES_WITHOUT_ROLL
+    {
         return Err(Refusal::PetitionFull.into());
     }
     append_line(ctx, petition, voter, way, Response::default(), evidence, note)?;
     Ok(true)
 }
 
-/// Withdraws a signature from a locked petition. `way` is [`Way::Phone`] if the owner withdraws it personally.
+/// Withdraws a signature from a locked petition. `way` is [`Way::Phone`] if the owner withdraws it
+/// personally.
 pub(super) fn withdraw_signature(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -175,7 +226,8 @@ pub(super) fn withdraw_signature(
     way: Way,
     note: Option<PetitionNote>,
 ) -> Result<()> {
-    if is_entered_again(signature) && note.as_ref().is_some_and(|note| note.is_from_changed_number) {
+    if is_entered_again(signature) && note.as_ref().is_some_and(|note| note.is_from_changed_number)
+    {
         return Err(Refusal::SignatureEnteredAgain.into());
     }
     let statement = Response { is_withdrawal: true, ..Response::default() };
@@ -195,7 +247,17 @@ fn append_line(
     ctx.rng.fill_bytes(&mut id);
     let id = hex::encode(id);
     let at = ctx.now;
-    let new_line = NewLine { id, way, at, statement, evidence, entered_by: None, corrects: None, sender: None, petition_note };
+    let new_line = NewLine {
+        id,
+        way,
+        at,
+        statement,
+        evidence,
+        entered_by: None,
+        corrects: None,
+        sender: None,
+        petition_note,
+    };
     // Without a roll, whether a signature counts depends on who else has claimed the flat.
     let tally = petition.has_roll().then(|| SignatureTally::load(ctx, petition)).transpose()?;
     lines::append_line(ctx, &petition.list, voter, new_line)?;

@@ -24,7 +24,8 @@ use crate::{Context, Refusal, Result};
 pub enum Signer {
     /// A voter on the petition's roll: their key, and the note for their lines.
     OnRoll { key: String, note: PetitionNote },
-    /// A signer without a roll: the self-declared details, and the phone number that received the code.
+    /// A signer without a roll: the self-declared details, and the phone number that received the
+    /// code.
     Stated { phone: Zeroizing<String>, unit: UnitAddress, name: Zeroizing<String>, area: u64 },
 }
 
@@ -36,10 +37,12 @@ impl Signer {
         }
     }
 
-    /// Whether a line is a signature that this signer's phone gave for another flat. Without a roll, a phone signs only once.
+    /// Whether a line is a signature that this signer's phone gave for another flat. Without a
+    /// roll, a phone signs only once.
     pub fn has_signed_for_other_flat(&self, line: &RankedLine) -> bool {
         let Self::Stated { unit, .. } = self else { return false };
-        signatures::is_signature(line) && line.content.units.iter().all(|signed| flat::to_key(signed) != flat::to_key(unit))
+        signatures::is_signature(line)
+            && line.content.units.iter().all(|signed| flat::to_key(signed) != flat::to_key(unit))
     }
 
     fn note(&self) -> Option<PetitionNote> {
@@ -50,23 +53,32 @@ impl Signer {
     }
 }
 
-/// A petition has its own passes. The estate's general pass is not accepted, because its code goes to a phone number that the
-/// staff can change.
+/// A petition has its own passes. The estate's general pass is not accepted, because its code goes
+/// to a phone number that the staff can change.
 fn pass_scope(petition: &Petition) -> String {
     format!("petition|{}", petition.row.id)
 }
 
-/// The subject of the code for an owner of the petition's roll. No reply tells of a petition's limits, so it may depend on the roll.
-fn to_owner_subject(petition: &Petition, identity: &ClaimedIdentity, found: Option<&OwnerContact>) -> String {
-    found.map_or_else(|| identity.subject(&petition.row.id), |(owner, _)| format!("{}|{}", petition.row.id, owner.code_subject()))
+/// The subject of the code for an owner of the petition's roll. No reply tells of a petition's
+/// limits, so it may depend on the roll.
+fn to_owner_subject(
+    petition: &Petition,
+    identity: &ClaimedIdentity,
+    found: Option<&OwnerContact>,
+) -> String {
+    found.map_or_else(
+        || identity.subject(&petition.row.id),
+        |(owner, _)| format!("{}|{}", petition.row.id, owner.code_subject()),
+    )
 }
 
 fn to_phone_subject(petition: &Petition, phone: &str) -> String {
     format!("{}|{phone}", petition.row.id)
 }
 
-/// Sends an SMS code to the number that the owner had when the petition began, and returns the challenge. This also works after
-/// the petition has ended, so that owners can check whether somebody signed for them.
+/// Sends an SMS code to the number that the owner had when the petition began, and returns the
+/// challenge. This also works after the petition has ended, so that owners can check whether
+/// somebody signed for them.
 pub fn send_code(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -79,7 +91,13 @@ pub fn send_code(
     if !petition.has_roll() {
         let phone = claimant.parse_declared_phone()?;
         claimant.validate_declared_area(Some(petition.entitled().area))?;
-        return proof::send_code_to_typed_number(ctx, community, &to_phone_subject(petition, &phone), &phone, address);
+        return proof::send_code_to_typed_number(
+            ctx,
+            community,
+            &to_phone_subject(petition, &phone),
+            &phone,
+            address,
+        );
     }
     let found = PhoneDirectory::open(ctx, petition)?.find_owner(ctx, community, &identity)?;
     let subject = to_owner_subject(petition, &identity, found.as_ref());
@@ -87,8 +105,8 @@ pub fn send_code(
     proof::send_code(ctx, community, &subject, phone.as_deref().map(String::as_str))
 }
 
-/// Checks the code, and returns a pass with its expiry time. A refusal is returned inside `Ok`, so that the transaction commits
-/// and the attempt is counted.
+/// Checks the code, and returns a pass with its expiry time. A refusal is returned inside `Ok`, so
+/// that the transaction commits and the attempt is counted.
 pub fn issue_pass(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -100,17 +118,27 @@ pub fn issue_pass(
     let signer = if petition.has_roll() {
         let directory = PhoneDirectory::open(ctx, petition)?;
         let found = directory.find_owner(ctx, community, &identity)?;
-        if let Err(refusal) = proof::check_code(ctx, community, &to_owner_subject(petition, &identity, found.as_ref()), code)? {
+        if let Err(refusal) = proof::check_code(
+            ctx,
+            community,
+            &to_owner_subject(petition, &identity, found.as_ref()),
+            code,
+        )? {
             return Ok(Err(refusal));
         }
         // No code is sent without a phone number, so a matching code must be a guess.
         let Some((owner, Some(_))) = found else { return Ok(Err(Refusal::PetitionCodeWrong)) };
         let electorate = Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder))?;
         let key = electorate.find_owner(&owner).ok_or(Refusal::NotOnList)?.1.key.clone();
-        Signer::OnRoll { key, note: signatures::build_note(&identity, directory.has_changed_number(ctx, &owner)?) }
+        Signer::OnRoll {
+            key,
+            note: signatures::build_note(&identity, directory.has_changed_number(ctx, &owner)?),
+        }
     } else {
         let phone = claimant.parse_declared_phone()?;
-        if let Err(refusal) = proof::check_code(ctx, community, &to_phone_subject(petition, &phone), code)? {
+        if let Err(refusal) =
+            proof::check_code(ctx, community, &to_phone_subject(petition, &phone), code)?
+        {
             return Ok(Err(refusal));
         }
         let area = claimant.validate_declared_area(Some(petition.entitled().area))?;
@@ -125,12 +153,20 @@ pub fn authenticate_signer(ctx: &Context<'_>, petition: &Petition, pass: &str) -
 }
 
 /// The signer's latest signature or withdrawal, whoever entered it.
-pub fn find_own_line(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Option<RankedLine>> {
+pub fn find_own_line(
+    ctx: &mut Context<'_>,
+    petition: &Petition,
+    signer: &Signer,
+) -> Result<Option<RankedLine>> {
     let key = signer.key(ctx, petition);
     signatures::find_latest_line(ctx, petition, &key)
 }
 
-pub fn sign_petition(ctx: &mut Context<'_>, petition: &mut Petition, signer: &Signer) -> Result<()> {
+pub fn sign_petition(
+    ctx: &mut Context<'_>,
+    petition: &mut Petition,
+    signer: &Signer,
+) -> Result<()> {
     let (electorate, declared_voter);
     let voter = match signer {
         Signer::OnRoll { key, .. } => {
@@ -139,23 +175,40 @@ pub fn sign_petition(ctx: &mut Context<'_>, petition: &mut Petition, signer: &Si
         }
         Signer::Stated { phone, unit, name, area } => {
             let identity = ClaimedIdentity { unit: unit.clone(), name: name.clone() };
-            declared_voter = proof::build_declared_voter(ctx, &petition.row.id, phone, &identity, *area);
+            declared_voter =
+                proof::build_declared_voter(ctx, &petition.row.id, phone, &identity, *area);
             &declared_voter
         }
     };
     petition.lock_if_open(ctx)?;
-    let is_new = signatures::add_signature(ctx, petition, voter, Way::Phone, Evidence::default(), signer.note())?;
-    if !is_new && find_own_line(ctx, petition, signer)?.is_some_and(|line| signer.has_signed_for_other_flat(&line)) {
+    let is_new = signatures::add_signature(
+        ctx,
+        petition,
+        voter,
+        Way::Phone,
+        Evidence::default(),
+        signer.note(),
+    )?;
+    if !is_new
+        && find_own_line(ctx, petition, signer)?
+            .is_some_and(|line| signer.has_signed_for_other_flat(&line))
+    {
         return Err(Refusal::PhoneHasSigned.into());
     }
     Ok(())
 }
 
 /// Withdraws the signer's signature, even if the initiator entered it.
-pub fn withdraw_signature(ctx: &mut Context<'_>, petition: &mut Petition, signer: &Signer) -> Result<()> {
+pub fn withdraw_signature(
+    ctx: &mut Context<'_>,
+    petition: &mut Petition,
+    signer: &Signer,
+) -> Result<()> {
     petition.lock_if_open(ctx)?;
     match find_own_line(ctx, petition, signer)?.filter(signatures::is_signature) {
-        Some(signature) => signatures::withdraw_signature(ctx, petition, &signature, Way::Phone, signer.note()),
+        Some(signature) => {
+            signatures::withdraw_signature(ctx, petition, &signature, Way::Phone, signer.note())
+        }
         None => Ok(()),
     }
 }

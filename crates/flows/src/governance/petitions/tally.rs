@@ -1,4 +1,5 @@
-//! The running totals of a petition. They are kept beside its lines, so that showing a petition does not decrypt them all.
+//! The running totals of a petition. They are kept beside its lines, so that showing a petition
+//! does not decrypt them all.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::weight::Weight;
@@ -10,7 +11,8 @@ use crate::{Context, Result, StorageLocation};
 
 const TALLY_COLUMN: &str = "petition_tallies.sealed";
 
-/// The totals of the valid signatures. They are sealed, because two running totals of area would reveal who signed.
+/// The totals of the valid signatures. They are sealed, because two running totals of area would
+/// reveal who signed.
 #[derive(Default, Serialize, Deserialize)]
 pub struct SignatureTally {
     /// How many lines it covers.
@@ -21,12 +23,14 @@ pub struct SignatureTally {
 }
 
 impl SignatureTally {
-    /// The kept totals, unless lines were added without them: by an older program, or to a petition without a roll.
+    /// The kept totals, unless lines were added without them: by an older program, or to a petition
+    /// without a roll.
     pub fn load(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
         petition.check_not_erased()?;
         let line_count = named_list::count_lines(ctx.conn, &petition.row.id)?;
         if let Some(sealed) = petition::find_tally(ctx.conn, &petition.row.id)? {
-            let kept: Self = ctx.vault.open_json(StorageLocation(TALLY_COLUMN, &petition.row.id), &sealed)?;
+            let kept: Self =
+                ctx.vault.open_json(StorageLocation(TALLY_COLUMN, &petition.row.id), &sealed)?;
             if kept.line_count == line_count {
                 return Ok(kept);
             }
@@ -39,15 +43,24 @@ impl SignatureTally {
     }
 
     fn count(&mut self, signature: &RankedLine, change: fn(u64, u64) -> u64) {
-        let apply = |sum: Weight| Weight { people: change(sum.people, 1), area: change(sum.area, signature.content.area) };
+        let apply = |sum: Weight| Weight {
+            people: change(sum.people, 1),
+            area: change(sum.area, signature.content.area),
+        };
         self.signed = apply(self.signed);
         if disclosure::has_typed_form(signature) {
             self.known_by_roll = apply(self.known_by_roll);
         }
     }
 
-    /// Stores the totals after one more line, given the signer's lines with that one last. The petition must be locked.
-    pub(super) fn save_with_line(mut self, ctx: &mut Context<'_>, petition: &Petition, own_lines: &[RankedLine]) -> Result<()> {
+    /// Stores the totals after one more line, given the signer's lines with that one last. The
+    /// petition must be locked.
+    pub(super) fn save_with_line(
+        mut self,
+        ctx: &mut Context<'_>,
+        petition: &Petition,
+        own_lines: &[RankedLine],
+    ) -> Result<()> {
         let mut newest_first = own_lines.iter().rev();
         let added = newest_first.next();
         let replaced = newest_first.next();
@@ -58,7 +71,8 @@ impl SignatureTally {
             self.count(signature, u64::saturating_add);
         }
         self.line_count = self.line_count.saturating_add(1);
-        let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(TALLY_COLUMN, &petition.row.id), &self)?;
+        let sealed =
+            ctx.vault.seal_json(ctx.rng, StorageLocation(TALLY_COLUMN, &petition.row.id), &self)?;
         Ok(petition::save_tally(ctx.conn, &petition.row.id, &sealed)?)
     }
 }

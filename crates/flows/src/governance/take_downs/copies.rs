@@ -42,7 +42,8 @@ impl Original {
 pub struct KeptCopy {
     pub original: Original,
     pub reason: String,
-    /// Each account that has read the copy, and when it last did. For a petition, this is the only log.
+    /// Each account that has read the copy, and when it last did. For a petition, this is the only
+    /// log.
     pub readers: Vec<(String, Millis)>,
 }
 
@@ -58,7 +59,12 @@ pub(super) fn open(ctx: &mut Context<'_>, id: &str) -> Result<KeptCopy> {
     Ok(copy)
 }
 
-pub(super) fn seal_new(ctx: &mut Context<'_>, id: &str, original: Original, reason: &str) -> Result<()> {
+pub(super) fn seal_new(
+    ctx: &mut Context<'_>,
+    id: &str,
+    original: Original,
+    reason: &str,
+) -> Result<()> {
     seal(ctx, id, &KeptCopy { original, reason: reason.to_owned(), readers: Vec::new() })
 }
 
@@ -67,9 +73,16 @@ fn may_see(access: &CommunityAccess, subject: Subject) -> bool {
     subject != Subject::Petition || supervision::may_read_names(access)
 }
 
-/// One page of the take-downs that a supervisor may see, newest first. `before` is empty for the first page.
-pub(super) fn list_page(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, limit: i64) -> Result<Vec<TakeDownRow>> {
-    let subjects: Vec<Subject> = Subject::ALL.iter().copied().filter(|subject| may_see(access, *subject)).collect();
+/// One page of the take-downs that a supervisor may see, newest first. `before` is empty for the
+/// first page.
+pub(super) fn list_page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<TakeDownRow>> {
+    let subjects: Vec<Subject> =
+        Subject::ALL.iter().copied().filter(|subject| may_see(access, *subject)).collect();
     let before = if before.is_empty() { AFTER_ALL_IDS } else { before };
     Ok(take_down::page(ctx.conn, access.community(), &subjects, before, limit)?)
 }
@@ -80,7 +93,11 @@ pub fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
 }
 
 /// Opens a copy for a supervisor, and records the access.
-pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<(TakeDownRow, KeptCopy)> {
+pub fn load_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<(TakeDownRow, KeptCopy)> {
     // Erasure takes the same lock, so an erased copy is not written back.
     community::lock(ctx.conn, access.community())?;
     let row = take_down::by_id(ctx.conn, access.community(), id)?;
@@ -89,8 +106,13 @@ pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: 
     Ok((row, copy))
 }
 
-/// Opens a copy, and adds the caller to its readers. The community must be locked, and the permission checked.
-pub(super) fn open_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, row: &TakeDownRow) -> Result<KeptCopy> {
+/// Opens a copy, and adds the caller to its readers. The community must be locked, and the
+/// permission checked.
+pub(super) fn open_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    row: &TakeDownRow,
+) -> Result<KeptCopy> {
     let mut copy = open(ctx, &row.id)?;
     let reader = &access.caller().account;
     copy.readers.retain(|(account, _)| account != reader);
@@ -98,7 +120,13 @@ pub(super) fn open_and_log_access(ctx: &mut Context<'_>, access: &CommunityAcces
     seal(ctx, &row.id, &copy)?;
     if row.subject != Subject::Petition {
         let details = [("subject", row.subject.as_str().into())];
-        audit::record_in_community(ctx, access, Action::LookedAtTakenDown, &row.subject_id, &details)?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::LookedAtTakenDown,
+            &row.subject_id,
+            &details,
+        )?;
     }
     Ok(copy)
 }
@@ -117,7 +145,8 @@ pub fn load_file_and_log_access(
     annexes::open(ctx, access.community(), digest)
 }
 
-/// Whether erasure is on hold, and the copies that have to be postponed because of that, or else erased.
+/// Whether erasure is on hold, and the copies that have to be postponed because of that, or else
+/// erased.
 fn list_due(ctx: &mut Context<'_>, community: &str) -> Result<(bool, Vec<String>)> {
     let is_held = erasure::find_hold(ctx.conn, community)?.is_some();
     let until = if is_held { add_days(ctx.now, ERASURE_NOTICE_DAYS) } else { ctx.now };
@@ -129,13 +158,18 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
     Ok(!list_due(ctx, community)?.1.is_empty())
 }
 
-/// Erases the expired copies of a locked community. During a hold it postpones them instead, so that whoever lifts the hold erases
-/// nothing by that. There is no audit entry, because a copy can be a petition's.
+/// Erases the expired copies of a locked community. During a hold it postpones them instead, so
+/// that whoever lifts the hold erases nothing by that. There is no audit entry, because a copy can
+/// be a petition's.
 pub(crate) fn erase_or_postpone(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let (is_held, ids) = list_due(ctx, community)?;
     for id in &ids {
         if is_held {
-            take_down::postpone_erasure(ctx.conn, id, add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)))?;
+            take_down::postpone_erasure(
+                ctx.conn,
+                id,
+                add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
+            )?;
         } else {
             take_down::erase_copy(ctx.conn, id)?;
         }

@@ -1,5 +1,6 @@
-//! Annexes that were taken down. They stay among the community's files, where only the copy's readers get them. Several texts can
-//! name one file, and it stays public with those that were not taken down.
+//! Annexes that were taken down. They stay among the community's files, where only the copy's
+//! readers get them. Several texts can name one file, and it stays public with those that were not
+//! taken down.
 
 use std::collections::HashSet;
 
@@ -14,12 +15,21 @@ use crate::voting::annexes;
 use crate::voting::polls::Poll;
 use crate::{Context, Error, Result};
 
-/// The digests of the annexes that an entry, a poll or a list names, apart from the polls and lists in `erased_ids`.
-pub(crate) fn list_named(ctx: &mut Context<'_>, community: &str, erased_ids: &HashSet<String>) -> Result<HashSet<String>> {
+/// The digests of the annexes that an entry, a poll or a list names, apart from the polls and lists
+/// in `erased_ids`.
+pub(crate) fn list_named(
+    ctx: &mut Context<'_>,
+    community: &str,
+    erased_ids: &HashSet<String>,
+) -> Result<HashSet<String>> {
     let mut digests = board::list_annex_digests(ctx, community)?;
     for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
         if !erased_ids.contains(&row.id) {
-            digests.extend(annexes::list(&Poll::read(ctx, row)?).iter().map(|placed| placed.annex.sha256.to_string()));
+            digests.extend(
+                annexes::list(&Poll::read(ctx, row)?)
+                    .iter()
+                    .map(|placed| placed.annex.sha256.to_string()),
+            );
         }
     }
     digests.extend(lists::list_annex_digests(ctx, community, erased_ids)?);
@@ -33,7 +43,11 @@ pub(crate) fn list_kept(ctx: &mut Context<'_>, community: &str) -> Result<HashSe
 }
 
 /// Of the annexes that were just taken down, returns those that something else still names.
-pub fn list_still_named(ctx: &mut Context<'_>, community: &str, mut annexes: Vec<Annex>) -> Result<Vec<Annex>> {
+pub fn list_still_named(
+    ctx: &mut Context<'_>,
+    community: &str,
+    mut annexes: Vec<Annex>,
+) -> Result<Vec<Annex>> {
     if !annexes.is_empty() {
         let named = list_named(ctx, community, &HashSet::new())?;
         annexes.retain(|annex| named.contains(&annex.sha256.to_string()));
@@ -41,12 +55,17 @@ pub fn list_still_named(ctx: &mut Context<'_>, community: &str, mut annexes: Vec
     Ok(annexes)
 }
 
-/// Fails with [`Error::NotFound`] if a file was taken down, unless something else names it or it has been uploaded again.
+/// Fails with [`Error::NotFound`] if a file was taken down, unless something else names it or it
+/// has been uploaded again.
 pub fn check_not_withheld(ctx: &mut Context<'_>, file: &File) -> Result<()> {
     let rows = take_down::list_with_files(ctx.conn, &file.community_id)?;
-    let is_taken_down =
-        rows.iter().any(|row| row.taken_at >= file.created_at && row.files.split_whitespace().any(|kept| kept == file.digest));
-    if is_taken_down && !list_named(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest) {
+    let is_taken_down = rows.iter().any(|row| {
+        row.taken_at >= file.created_at
+            && row.files.split_whitespace().any(|kept| kept == file.digest)
+    });
+    if is_taken_down
+        && !list_named(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest)
+    {
         return Err(Error::NotFound);
     }
     Ok(())

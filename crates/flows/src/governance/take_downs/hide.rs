@@ -28,11 +28,17 @@ pub(super) const GONE: &str = "（已撤下）";
 const TITLE_GONE: &str = "（标题已撤下）";
 
 /// Takes down an entry of the board, or only its files.
-pub(super) fn hide_entry(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: Scope) -> Result<Vec<Annex>> {
+pub(super) fn hide_entry(
+    ctx: &mut Context<'_>,
+    act: &Act<'_>,
+    id: &str,
+    scope: Scope,
+) -> Result<Vec<Annex>> {
     community::lock(ctx.conn, act.access.community())?;
     let PostedEntry { row, content, .. } = board::load_entry(ctx, act.access.community(), id)?;
     let Some(content) = content else { return Ok(Vec::new()) };
-    let annexes = if row.state == EntryState::Posted { content.annexes.clone() } else { Vec::new() };
+    let annexes =
+        if row.state == EntryState::Posted { content.annexes.clone() } else { Vec::new() };
     let only_files = scope == Scope::Files;
     if only_files && annexes.is_empty() {
         return Ok(annexes);
@@ -40,10 +46,14 @@ pub(super) fn hide_entry(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: 
     let remainder = match row.origin {
         Origin::Result | Origin::Setting => return Err(Refusal::ResultStays.into()),
         // It says who is on the committee, so the committee does not decide alone that it goes.
-        Origin::Term if !act.is_independent() => return Err(Refusal::TakeDownNeedsSupervisor.into()),
-        Origin::Meeting => {
-            Remainder { title: content.title.clone(), text: describe_votes(ctx, act, id)?, ..content.to_remainder() }
+        Origin::Term if !act.is_independent() => {
+            return Err(Refusal::TakeDownNeedsSupervisor.into());
         }
+        Origin::Meeting => Remainder {
+            title: content.title.clone(),
+            text: describe_votes(ctx, act, id)?,
+            ..content.to_remainder()
+        },
         Origin::Typed | Origin::Term => content.to_remainder(),
     };
     let original = Original { annexes: annexes.clone(), ..copy_entry(ctx, id, &content)? };
@@ -53,20 +63,34 @@ pub(super) fn hide_entry(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: 
     } else {
         board::replace_content(ctx, id, &remainder)?;
     }
-    audit::record_in_community(ctx, act.access, Action::BoardTakenDown, id, &[("only_files", only_files.into())])?;
+    audit::record_in_community(
+        ctx,
+        act.access,
+        Action::BoardTakenDown,
+        id,
+        &[("only_files", only_files.into())],
+    )?;
     Ok(annexes)
 }
 
 fn copy_entry(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<Original> {
     let text = [content.text.as_str(), &content.signature, &content.date].join("\n");
-    Ok(Original { frozen: board_rows::find_content(ctx.conn, id)?, ..Original::of_text(content.title.clone(), text) })
+    Ok(Original {
+        frozen: board_rows::find_content(ctx.conn, id)?,
+        ..Original::of_text(content.title.clone(), text)
+    })
 }
 
-/// The attendance and the votes of the meeting whose resolutions this entry published, without any name or typed word.
+/// The attendance and the votes of the meeting whose resolutions this entry published, without any
+/// name or typed word.
 fn describe_votes(ctx: &mut Context<'_>, act: &Act<'_>, entry: &str) -> Result<String> {
     let rows = meeting::page(ctx.conn, act.access.community(), ("9999-12-31", ""), i64::MAX)?;
-    let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_deref() == Some(entry)) else { return Ok(String::new()) };
-    let Some(minutes) = meetings::load_meeting(ctx, act.access, &row.id)?.minutes else { return Ok(String::new()) };
+    let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_deref() == Some(entry)) else {
+        return Ok(String::new());
+    };
+    let Some(minutes) = meetings::load_meeting(ctx, act.access, &row.id)?.minutes else {
+        return Ok(String::new());
+    };
     let mut lines = vec![words::describe_attendance(&minutes)];
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("第 {number} 项：{}", words::describe_verdict(&minutes, resolution)));
@@ -74,8 +98,14 @@ fn describe_votes(ctx: &mut Context<'_>, act: &Act<'_>, entry: &str) -> Result<S
     Ok(lines.join("\n"))
 }
 
-/// Takes down a list's annexes, its text with them, or its title and questions too. The totals stay.
-pub(super) fn hide_list(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: Scope) -> Result<Vec<Annex>> {
+/// Takes down a list's annexes, its text with them, or its title and questions too. The totals
+/// stay.
+pub(super) fn hide_list(
+    ctx: &mut Context<'_>,
+    act: &Act<'_>,
+    id: &str,
+    scope: Scope,
+) -> Result<Vec<Annex>> {
     let mut list = lists::lock_for_staff(ctx, act.access, id)?;
     list.row.published_at.ok_or(Error::NotFound)?;
     // Without its title, a result no longer says what was decided.
@@ -86,7 +116,11 @@ pub(super) fn hide_list(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: S
     let earlier_reason = list.row.cancel_reason.clone();
     let annexes = mem::take(&mut list.content.annexes);
     if scope != Scope::Files {
-        for text in [&mut list.content.text].into_iter().chain(&mut list.row.cancel_reason).filter(|text| !text.is_empty()) {
+        for text in [&mut list.content.text]
+            .into_iter()
+            .chain(&mut list.row.cancel_reason)
+            .filter(|text| !text.is_empty())
+        {
             GONE.clone_into(text);
         }
     }
@@ -96,8 +130,10 @@ pub(super) fn hide_list(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: S
     if list.content == earlier_content && list.row.cancel_reason == earlier_reason {
         return Ok(annexes);
     }
-    // A reason for cancelling can follow a take-down, and the notice must go on saying that the title is gone.
-    let is_title_gone = list_standing(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
+    // A reason for cancelling can follow a take-down, and the notice must go on saying that the
+    // title is gone.
+    let is_title_gone =
+        list_standing(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
     let place = Place(Subject::List, id, 0);
     let recorded_scope = if is_title_gone { Scope::Everything } else { scope };
     act.keep_copy(ctx, &place, recorded_scope, copy_list(earlier_content, earlier_reason)?)?;
@@ -117,7 +153,8 @@ fn hide_questions(purpose: Purpose, content: &mut list::Content) {
             TITLE_GONE.clone_into(&mut question.text);
         } else {
             question.text = format!("问题 {number}");
-            question.options = (1..=question.options.len()).map(|option| format!("选项 {option}")).collect();
+            question.options =
+                (1..=question.options.len()).map(|option| format!("选项 {option}")).collect();
         }
     }
 }
@@ -125,12 +162,22 @@ fn hide_questions(purpose: Purpose, content: &mut list::Content) {
 fn copy_list(content: list::Content, cancel_reason: Option<String>) -> Result<Original> {
     let fields = Some(column::to_json(COPY_COLUMN, &(&content, &cancel_reason))?);
     let mut lines = vec![content.text];
-    lines.extend(content.questions.iter().map(|question| format!("{}：{}", question.text, question.options.join("；"))));
+    lines.extend(
+        content
+            .questions
+            .iter()
+            .map(|question| format!("{}：{}", question.text, question.options.join("；"))),
+    );
     lines.extend(cancel_reason.map(|reason| format!("取消的原因：{reason}")));
-    Ok(Original { annexes: content.annexes, fields, ..Original::of_text(content.title, lines.join("\n")) })
+    Ok(Original {
+        annexes: content.annexes,
+        fields,
+        ..Original::of_text(content.title, lines.join("\n"))
+    })
 }
 
-/// A result on the board quotes its list's title and questions. Writes it again without them, from the same totals.
+/// A result on the board quotes its list's title and questions. Writes it again without them, from
+/// the same totals.
 fn rewrite_results(ctx: &mut Context<'_>, act: &Act<'_>, list: &NamedList) -> Result<()> {
     let community = act.access.community();
     let link = format!("lists/{}", list.row.id);
@@ -146,10 +193,18 @@ fn rewrite_results(ctx: &mut Context<'_>, act: &Act<'_>, list: &NamedList) -> Re
 }
 
 /// Takes down a published comment and the reason of its answer. Whether it was adopted stays.
-pub(super) fn hide_comment(ctx: &mut Context<'_>, act: &Act<'_>, list: &str, number: i64) -> Result<()> {
+pub(super) fn hide_comment(
+    ctx: &mut Context<'_>,
+    act: &Act<'_>,
+    list: &str,
+    number: i64,
+) -> Result<()> {
     let list = lists::lock_for_staff(ctx, act.access, list)?;
     let (_, published) = comments::list_published(ctx, &list)?;
-    let comment = published.into_iter().find(|comment| comment.row.number == number).ok_or(Error::NotFound)?;
+    let comment = published
+        .into_iter()
+        .find(|comment| comment.row.number == number)
+        .ok_or(Error::NotFound)?;
     let mut answer = comment.answer.ok_or(Error::NotFound)?;
     if answer.text == GONE && answer.reason.is_none() {
         return Ok(());
@@ -158,18 +213,26 @@ pub(super) fn hide_comment(ctx: &mut Context<'_>, act: &Act<'_>, list: &str, num
     let fields = Some(column::to_json(COPY_COLUMN, &answer)?);
     act.keep_copy(ctx, &place, Scope::Text, Original { fields, ..copy_answer(number, &answer) })?;
     (answer.text, answer.reason) = (GONE.to_owned(), None);
-    named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json("list_comments.answer", &answer)?)?;
+    named_list::set_answer(
+        ctx.conn,
+        &comment.row.id,
+        &column::to_json("list_comments.answer", &answer)?,
+    )?;
     act.log(ctx, &place, Scope::Text)
 }
 
 pub(super) fn copy_answer(number: i64, answer: &CommentAnswer) -> Original {
     let decision = if answer.is_adopted { "采纳" } else { "不采纳" };
-    let text = format!("{}\n答复：{decision}。{}", answer.text, answer.reason.as_deref().unwrap_or_default());
+    let text = format!(
+        "{}\n答复：{decision}。{}",
+        answer.text,
+        answer.reason.as_deref().unwrap_or_default()
+    );
     Original::of_text(format!("第 {number} 条意见"), text)
 }
 
-/// Takes down the text that a petition's initiator wrote. Its kind and its signatures stay. There is no audit entry, because the
-/// chair reads the audit log.
+/// Takes down the text that a petition's initiator wrote. Its kind and its signatures stay. There
+/// is no audit entry, because the chair reads the audit log.
 pub(super) fn hide_petition(ctx: &mut Context<'_>, act: &Act<'_>, id: &str) -> Result<()> {
     // Before the petition is looked for, so that the committee cannot test whether an id exists.
     if !act.is_independent() {
@@ -180,13 +243,21 @@ pub(super) fn hide_petition(ctx: &mut Context<'_>, act: &Act<'_>, id: &str) -> R
     if list.content.text.is_empty() || list.content.text == GONE {
         return Ok(());
     }
-    let original = Original::of_text(list.content.title.clone(), mem::replace(&mut list.content.text, GONE.to_owned()));
+    let original = Original::of_text(
+        list.content.title.clone(),
+        mem::replace(&mut list.content.text, GONE.to_owned()),
+    );
     act.keep_copy(ctx, &Place(Subject::Petition, id, 0), Scope::Text, original)?;
     list.save(ctx)
 }
 
 /// Takes down a reply to an issue. Its day, its party and whether it closed the issue stay.
-pub(super) fn hide_reply(ctx: &mut Context<'_>, act: &Act<'_>, issue: &str, position: i64) -> Result<()> {
+pub(super) fn hide_reply(
+    ctx: &mut Context<'_>,
+    act: &Act<'_>,
+    issue: &str,
+    position: i64,
+) -> Result<()> {
     let access = IssueAccess::from(act.access);
     let number = issue.parse().ok().ok_or(Error::NotFound)?;
     let row = handle::lock_issue(ctx, &access, number)?;

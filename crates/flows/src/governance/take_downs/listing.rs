@@ -1,4 +1,5 @@
-//! The supervisors' list of what was taken down. It names each text by what is still public, because reading a copy is logged.
+//! The supervisors' list of what was taken down. It names each text by what is still public,
+//! because reading a copy is logged.
 
 use std::collections::HashMap;
 
@@ -20,16 +21,29 @@ pub struct SubjectName {
     pub title: String,
 }
 
-/// One page of the take-downs that a supervisor may see, newest first. `before` is empty for the first page.
-pub fn list_page(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, limit: i64) -> Result<Vec<(Mark, SubjectName)>> {
+/// One page of the take-downs that a supervisor may see, newest first. `before` is empty for the
+/// first page.
+pub fn list_page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<(Mark, SubjectName)>> {
     let rows = copies::list_page(ctx, access, before, limit)?;
     let names = load_names(ctx, &rows)?;
     let subject_ids: Vec<&str> = rows.iter().map(|row| row.subject_id.as_str()).collect();
     let standing = take_down::list_standing(ctx.conn, &subject_ids)?;
     let to_item = |row: TakeDownRow| {
-        let is_newer =
-            |other: &TakeDownRow| other.subject_id == row.subject_id && other.part == row.part && other.number > row.number;
-        let undoers = if standing.iter().any(is_newer) { Vec::new() } else { undo::list_undoers(&row, ctx.now) };
+        let is_newer = |other: &TakeDownRow| {
+            other.subject_id == row.subject_id
+                && other.part == row.part
+                && other.number > row.number
+        };
+        let undoers = if standing.iter().any(is_newer) {
+            Vec::new()
+        } else {
+            undo::list_undoers(&row, ctx.now)
+        };
         let name = names.get(&row.subject_id).cloned().unwrap_or_default();
         (Mark { last_undoing: row.undone_at.zip(row.undone_by), undoers, row }, name)
     };
@@ -38,18 +52,37 @@ pub fn list_page(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, 
 
 fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<String, SubjectName>> {
     let list_ids = |subjects: &[Subject]| -> Vec<&str> {
-        rows.iter().filter(|row| subjects.contains(&row.subject)).map(|row| row.subject_id.as_str()).collect()
+        rows.iter()
+            .filter(|row| subjects.contains(&row.subject))
+            .map(|row| row.subject_id.as_str())
+            .collect()
     };
     let mut names = HashMap::new();
     for entry in board::list_by_ids(ctx.conn, &list_ids(&[Subject::Entry]))? {
-        names.insert(entry.id, SubjectName { number: Some(entry.number), kind: Some(entry.kind), title: entry.title });
+        names.insert(
+            entry.id,
+            SubjectName { number: Some(entry.number), kind: Some(entry.kind), title: entry.title },
+        );
     }
-    for row in named_list::list_by_ids(ctx.conn, &list_ids(&[Subject::List, Subject::Comment, Subject::Petition]))? {
+    for row in named_list::list_by_ids(
+        ctx.conn,
+        &list_ids(&[Subject::List, Subject::Comment, Subject::Petition]),
+    )? {
         let list = NamedList::from_row(row)?;
-        names.insert(list.row.id, SubjectName { title: list.content.title, ..SubjectName::default() });
+        names.insert(
+            list.row.id,
+            SubjectName { title: list.content.title, ..SubjectName::default() },
+        );
     }
     for issue in issue::list_by_ids(ctx.conn, &list_ids(&[Subject::Issue]))? {
-        names.insert(issue.id, SubjectName { number: Some(issue.number), kind: None, title: issue.summary.unwrap_or_default() });
+        names.insert(
+            issue.id,
+            SubjectName {
+                number: Some(issue.number),
+                kind: None,
+                title: issue.summary.unwrap_or_default(),
+            },
+        );
     }
     Ok(names)
 }

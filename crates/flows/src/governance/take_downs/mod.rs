@@ -1,8 +1,10 @@
-//! Takes a public text down (撤下): an entry of the board, a list's text, a comment, a petition's text or a reply to an issue.
+//! Takes a public text down (撤下): an entry of the board, a list's text, a comment, a petition's
+//! text or a reply to an issue.
 //!
-//! The text is removed from its own row, so no page, feed or sheet can still show it. A sealed copy stays for supervisors
-//! ([`copies`]), and so do the annexes ([`files`]). Everybody sees when it was done, in which role and on what ground. Figures
-//! and results are never removed. A mistake can be [undone](undo).
+//! The text is removed from its own row, so no page, feed or sheet can still show it. A sealed copy
+//! stays for supervisors ([`copies`]), and so do the annexes ([`files`]). Everybody sees when it
+//! was done, in which role and on what ground. Figures and results are never removed. A mistake can
+//! be [undone](undo).
 
 pub mod copies;
 pub mod files;
@@ -54,8 +56,18 @@ struct Act<'a> {
 struct Place<'a>(Subject, &'a str, i64);
 
 impl<'a> Act<'a> {
-    fn new(ctx: &mut Context<'_>, access: &'a CommunityAccess, ground: Option<Ground>, reason: String) -> Result<Self> {
-        Ok(Self { access, role: relay::find_role(ctx, access.community(), &access.caller().account)?, ground, reason })
+    fn new(
+        ctx: &mut Context<'_>,
+        access: &'a CommunityAccess,
+        ground: Option<Ground>,
+        reason: String,
+    ) -> Result<Self> {
+        Ok(Self {
+            access,
+            role: relay::find_role(ctx, access.community(), &access.caller().account)?,
+            ground,
+            reason,
+        })
     }
 
     /// Whether the caller is a supervisor or the operator, and not on the committee.
@@ -64,16 +76,26 @@ impl<'a> Act<'a> {
     }
 
     /// Stores the copy of a text. The caller must hold the lock that guards the text.
-    fn keep_copy(&self, ctx: &mut Context<'_>, place: &Place<'_>, scope: Scope, original: Original) -> Result<()> {
+    fn keep_copy(
+        &self,
+        ctx: &mut Context<'_>,
+        place: &Place<'_>,
+        scope: Scope,
+        original: Original,
+    ) -> Result<()> {
         let &Place(subject, id, part) = place;
-        let digests: Vec<String> = original.annexes.iter().map(|annex| annex.sha256.to_string()).collect();
+        let digests: Vec<String> =
+            original.annexes.iter().map(|annex| annex.sha256.to_string()).collect();
         let row = TakeDownRow {
             id: ctx.new_id(),
             community_id: self.access.community().to_owned(),
             subject,
             subject_id: id.to_owned(),
             part,
-            number: take_down::list_by_subject(ctx.conn, id)?.last().map_or(0, |newest| newest.number).saturating_add(1),
+            number: take_down::list_by_subject(ctx.conn, id)?
+                .last()
+                .map_or(0, |newest| newest.number)
+                .saturating_add(1),
             scope,
             ground: self.ground,
             taken_by: self.role,
@@ -88,31 +110,50 @@ impl<'a> Act<'a> {
         copies::seal_new(ctx, &row.id, original, &self.reason)
     }
 
-    /// Writes the audit entry for a list or a comment. Entries and replies have had actions of their own since their release.
+    /// Writes the audit entry for a list or a comment. Entries and replies have had actions of
+    /// their own since their release.
     fn log(&self, ctx: &mut Context<'_>, place: &Place<'_>, scope: Scope) -> Result<()> {
         let &Place(subject, id, part) = place;
-        let details = [("subject", subject.as_str().into()), ("number", part.into()), ("scope", scope.as_str().into())];
+        let details = [
+            ("subject", subject.as_str().into()),
+            ("number", part.into()),
+            ("scope", scope.as_str().into()),
+        ];
         audit::record_in_community(ctx, self.access, Action::TextTakenDown, id, &details)
     }
 }
 
-/// Takes a text down, and returns the annexes that went with it. Taking down what is already gone changes nothing.
-pub fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, request: &Request) -> Result<Vec<Annex>> {
+/// Takes a text down, and returns the annexes that went with it. Taking down what is already gone
+/// changes nothing.
+pub fn take_down(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    request: &Request,
+) -> Result<Vec<Annex>> {
     committee::check_not_under_recall(ctx, access)?;
     let reason = fields::text_or_empty("reason", &request.reason, MAX_REASON_LEN)?;
     let act = Act::new(ctx, access, request.ground, reason)?;
     let id = request.id.as_str();
     match (request.subject, request.scope) {
-        (Subject::Entry, Scope::Files | Scope::Text) => hide::hide_entry(ctx, &act, id, request.scope),
-        (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => hide::hide_list(ctx, &act, id, request.scope),
-        (Subject::Comment, Scope::Text) => hide::hide_comment(ctx, &act, id, request.part).map(|()| Vec::new()),
+        (Subject::Entry, Scope::Files | Scope::Text) => {
+            hide::hide_entry(ctx, &act, id, request.scope)
+        }
+        (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => {
+            hide::hide_list(ctx, &act, id, request.scope)
+        }
+        (Subject::Comment, Scope::Text) => {
+            hide::hide_comment(ctx, &act, id, request.part).map(|()| Vec::new())
+        }
         (Subject::Petition, Scope::Text) => hide::hide_petition(ctx, &act, id).map(|()| Vec::new()),
-        (Subject::Issue, Scope::Text) => hide::hide_reply(ctx, &act, id, request.part).map(|()| Vec::new()),
+        (Subject::Issue, Scope::Text) => {
+            hide::hide_reply(ctx, &act, id, request.part).map(|()| Vec::new())
+        }
         _ => Err(Refusal::Field { field: "scope", reason: FieldFault::Unknown }.into()),
     }
 }
 
-/// Keeps a comment's published answer that a new one replaces. Otherwise answering again would take it down without a trace.
+/// Keeps a comment's published answer that a new one replaces. Otherwise answering again would take
+/// it down without a trace.
 pub(crate) fn keep_replaced_answer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -121,23 +162,44 @@ pub(crate) fn keep_replaced_answer(
     earlier: &CommentAnswer,
     answer: &CommentAnswer,
 ) -> Result<()> {
-    if (earlier.is_adopted, &earlier.text, &earlier.reason) == (answer.is_adopted, &answer.text, &answer.reason) {
+    if (earlier.is_adopted, &earlier.text, &earlier.reason)
+        == (answer.is_adopted, &answer.text, &answer.reason)
+    {
         return Ok(());
     }
     let place = Place(Subject::Comment, &list.row.id, number);
-    Act::new(ctx, access, None, String::new())?.keep_copy(ctx, &place, Scope::Replaced, hide::copy_answer(number, earlier))
+    Act::new(ctx, access, None, String::new())?.keep_copy(
+        ctx,
+        &place,
+        Scope::Replaced,
+        hide::copy_answer(number, earlier),
+    )
 }
 
 /// Keeps the summary of a locked issue, if `summary` replaces it.
-pub(super) fn keep_replaced_summary(ctx: &mut Context<'_>, access: &CommunityAccess, issue: &Issue, summary: &str) -> Result<()> {
-    let Some(earlier) = issue.summary.as_deref().filter(|earlier| *earlier != summary) else { return Ok(()) };
-    let original = Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
-    Act::new(ctx, access, None, String::new())?.keep_copy(ctx, &Place(Subject::Issue, &issue.id, 0), Scope::Replaced, original)
+pub(super) fn keep_replaced_summary(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    issue: &Issue,
+    summary: &str,
+) -> Result<()> {
+    let Some(earlier) = issue.summary.as_deref().filter(|earlier| *earlier != summary) else {
+        return Ok(());
+    };
+    let original =
+        Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
+    Act::new(ctx, access, None, String::new())?.keep_copy(
+        ctx,
+        &Place(Subject::Issue, &issue.id, 0),
+        Scope::Replaced,
+        original,
+    )
 }
 
 /// What owners are told about one text.
 pub struct Mark {
-    /// The newest take-down that stands, which never covers less than an earlier one. If none stands, the newest.
+    /// The newest take-down that stands, which never covers less than an earlier one. If none
+    /// stands, the newest.
     pub row: TakeDownRow,
     /// When a take-down of this text was last undone, and in which role.
     pub last_undoing: Option<(Millis, Enterer)>,
@@ -158,9 +220,15 @@ pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64
     for row in take_down::list_by_subject(ctx.conn, subject_id)? {
         let part = row.part;
         let earlier = marks.remove(&row.part);
-        let undoings = earlier.as_ref().and_then(|mark| mark.last_undoing).into_iter().chain(row.undone_at.zip(row.undone_by));
+        let undoings = earlier
+            .as_ref()
+            .and_then(|mark| mark.last_undoing)
+            .into_iter()
+            .chain(row.undone_at.zip(row.undone_by));
         let last_undoing = undoings.max_by_key(|(at, _)| *at);
-        let standing = earlier.map(|mark| mark.row).filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
+        let standing = earlier
+            .map(|mark| mark.row)
+            .filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
         let row = standing.unwrap_or(row);
         marks.insert(part, Mark { undoers: undo::list_undoers(&row, ctx.now), row, last_undoing });
     }
@@ -174,16 +242,21 @@ fn list_standing(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<V
     Ok(rows)
 }
 
-/// The sentences for a list's result, if a part of what the owners were asked is taken down, or was for a time.
+/// The sentences for a list's result, if a part of what the owners were asked is taken down, or was
+/// for a time.
 pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &str) -> Result<Vec<String>> {
-    let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else { return Ok(Vec::new()) };
+    let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else {
+        return Ok(Vec::new());
+    };
     let what = match row.scope {
         Scope::Files => "附件",
         Scope::Text | Scope::Replaced => "正文",
         Scope::Everything => "标题和正文",
     };
-    let standing =
-        row.undone_at.is_none().then(|| format!("{what}在公布以后由{}撤下，街道和社区可以查看原文。", row.taken_by.name()));
-    let undone = last_undoing.map(|(_, by)| format!("公布的内容曾经撤下过，后来由{}恢复。", by.name()));
+    let standing = row.undone_at.is_none().then(|| {
+        format!("{what}在公布以后由{}撤下，街道和社区可以查看原文。", row.taken_by.name())
+    });
+    let undone =
+        last_undoing.map(|(_, by)| format!("公布的内容曾经撤下过，后来由{}恢复。", by.name()));
     Ok(undone.into_iter().chain(standing).collect())
 }

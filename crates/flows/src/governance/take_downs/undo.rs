@@ -1,7 +1,8 @@
-//! Undoes a take-down (恢复): puts the text back from its sealed copy. Owners go on seeing that it was down, and who put it back.
+//! Undoes a take-down (恢复): puts the text back from its sealed copy. Owners go on seeing that it
+//! was down, and who put it back.
 //!
-//! To put a text back is to publish it, so nobody undoes what somebody above them took down, and the committee only mends a
-//! recent mistake.
+//! To put a text back is to publish it, so nobody undoes what somebody above them took down, and
+//! the committee only mends a recent mistake.
 
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
@@ -32,9 +33,15 @@ fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
         // The operator may not read the copies, and so publishes only what an operator took down.
         Enterer::Operator => row.taken_by == Enterer::Operator,
         Enterer::Supervisor => row.taken_by != Enterer::Operator,
-        Enterer::Chair | Enterer::Member | Enterer::Staff | Enterer::Director | Enterer::CommitteeMember => {
-            matches!(row.taken_by, Enterer::Chair | Enterer::Member | Enterer::Director | Enterer::CommitteeMember)
-                && now < find_staff_limit(row)
+        Enterer::Chair
+        | Enterer::Member
+        | Enterer::Staff
+        | Enterer::Director
+        | Enterer::CommitteeMember => {
+            matches!(
+                row.taken_by,
+                Enterer::Chair | Enterer::Member | Enterer::Director | Enterer::CommitteeMember
+            ) && now < find_staff_limit(row)
         }
     }
 }
@@ -52,7 +59,11 @@ pub(super) fn list_undoers(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
 }
 
 /// Returns the caller's role if they can undo this take-down. The community must be locked.
-fn check_undo(ctx: &mut Context<'_>, access: &CommunityAccess, row: &TakeDownRow) -> Result<Enterer> {
+fn check_undo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    row: &TakeDownRow,
+) -> Result<Enterer> {
     let role = relay::find_role(ctx, access.community(), &access.caller().account)?;
     if !may_undo(role, row, ctx.now) {
         return Err(Refusal::UndoNotAllowed.into());
@@ -60,12 +71,19 @@ fn check_undo(ctx: &mut Context<'_>, access: &CommunityAccess, row: &TakeDownRow
     if matches!(row.subject, Subject::List | Subject::Comment | Subject::Petition) {
         named_list::lock(ctx.conn, access.community(), &row.subject_id)?;
     }
-    let is_newest = list_standing(ctx, &row.subject_id, row.part)?.last().is_some_and(|newest| newest.id == row.id);
+    let is_newest = list_standing(ctx, &row.subject_id, row.part)?
+        .last()
+        .is_some_and(|newest| newest.id == row.id);
     if is_newest && is_reversible(row) { Ok(role) } else { Err(Refusal::TakeDownStays.into()) }
 }
 
-/// Opens the text that undoing would publish, and records the access. Only somebody who could publish it may read it here.
-pub fn load_text_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Original> {
+/// Opens the text that undoing would publish, and records the access. Only somebody who could
+/// publish it may read it here.
+pub fn load_text_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<Original> {
     committee::check_not_under_recall(ctx, access)?;
     community::lock(ctx.conn, access.community())?;
     let row = take_down::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
@@ -89,20 +107,36 @@ pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     if row.subject == Subject::Petition {
         return Ok(());
     }
-    let details = [("subject", row.subject.as_str().into()), ("number", row.part.into()), ("scope", row.scope.as_str().into())];
+    let details = [
+        ("subject", row.subject.as_str().into()),
+        ("number", row.part.into()),
+        ("scope", row.scope.as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::TakeDownUndone, &row.subject_id, &details)
 }
 
-fn put_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, row: &TakeDownRow) -> Result<()> {
+fn put_back(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    role: Enterer,
+    row: &TakeDownRow,
+) -> Result<()> {
     let Original { text, frozen, fields, .. } = copies::open(ctx, &row.id)?.original;
     take_down::mark_undone(ctx.conn, &row.id, ctx.now, role)?;
     let id = row.subject_id.as_str();
     match row.subject {
         Subject::Entry => put_entry_back(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
-        Subject::List => put_list_back(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?),
+        Subject::List => {
+            put_list_back(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?)
+        }
         Subject::Comment => {
-            let comment = named_list::find_comment(ctx.conn, id, row.part)?.ok_or(Error::NotFound)?;
-            Ok(named_list::set_answer(ctx.conn, &comment.id, &fields.ok_or(Refusal::TakeDownStays)?)?)
+            let comment =
+                named_list::find_comment(ctx.conn, id, row.part)?.ok_or(Error::NotFound)?;
+            Ok(named_list::set_answer(
+                ctx.conn,
+                &comment.id,
+                &fields.ok_or(Refusal::TakeDownStays)?,
+            )?)
         }
         Subject::Petition => {
             let mut list = lists::load_unchecked(ctx, access.community(), id)?;
@@ -123,9 +157,16 @@ fn put_entry_back(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
     Ok(board_rows::put_back(ctx.conn, id, &content.title, frozen, files_taken_down_at)?)
 }
 
-fn put_list_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, id: &str, fields: &str) -> Result<()> {
+fn put_list_back(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    role: Enterer,
+    id: &str,
+    fields: &str,
+) -> Result<()> {
     let mut list = lists::load_unchecked(ctx, access.community(), id)?;
-    let (content, cancel_reason): (list::Content, Option<String>) = column::from_json(COPY_COLUMN, fields)?;
+    let (content, cancel_reason): (list::Content, Option<String>) =
+        column::from_json(COPY_COLUMN, fields)?;
     let gets_title_back = content.title != list.content.title;
     list.content = content;
     // The list may have been cancelled since.
@@ -135,10 +176,16 @@ fn put_list_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer,
 }
 
 /// Puts back the board's entries that were written again without a list's title.
-fn put_results_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, list: &str) -> Result<()> {
+fn put_results_back(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    role: Enterer,
+    list: &str,
+) -> Result<()> {
     let community = access.community();
     let link = format!("lists/{list}");
-    let mut rows = take_down::page(ctx.conn, community, &[Subject::Entry], copies::AFTER_ALL_IDS, i64::MAX)?;
+    let mut rows =
+        take_down::page(ctx.conn, community, &[Subject::Entry], copies::AFTER_ALL_IDS, i64::MAX)?;
     rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
     for row in rows {
         let figures = board::load_entry(ctx, community, &row.subject_id)?.figures()?;

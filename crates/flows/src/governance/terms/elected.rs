@@ -20,20 +20,33 @@ pub struct ElectedPerson {
     pub phone: Option<Zeroizing<String>>,
 }
 
-/// Loads the candidates at these positions of the published list. The caller checks the right, and logs the look.
-pub fn load_elected_people(ctx: &mut Context<'_>, poll: &Poll, positions: &[usize]) -> Result<Vec<ElectedPerson>> {
+/// Loads the candidates at these positions of the published list. The caller checks the right, and
+/// logs the look.
+pub fn load_elected_people(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    positions: &[usize],
+) -> Result<Vec<ElectedPerson>> {
     let mut terms = committee::list_terms(ctx, &poll.row.community_id, i64::MAX, 2)?;
-    terms.retain(|stored_term| stored_term.term.members.iter().any(|member| member.office == Office::Director));
+    terms.retain(|stored_term| {
+        stored_term.term.members.iter().any(|member| member.office == Office::Director)
+    });
     let mut people = Vec::new();
     for &position in positions {
-        let member = terms.iter().flat_map(|stored_term| &stored_term.term.members).find(|member| {
-            member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id && candidacy.position == position)
-        });
-        let office = member.filter(|member| member.standing() == Standing::Sitting).map(|member| member.office);
+        let member =
+            terms.iter().flat_map(|stored_term| &stored_term.term.members).find(|member| {
+                member.candidacy.as_ref().is_some_and(|candidacy| {
+                    candidacy.poll == poll.row.id && candidacy.position == position
+                })
+            });
+        let office = member
+            .filter(|member| member.standing() == Standing::Sitting)
+            .map(|member| member.office);
         let mut person = ElectedPerson { office, ..ElectedPerson::default() };
         if let Some(content) = nominations::find_published_content(ctx, poll, position)? {
             let form = content.nomination.form();
-            (person.unit, person.sex, person.phone) = (Some(form.unit.clone()), Some(form.sex), content.phone.clone());
+            (person.unit, person.sex, person.phone) =
+                (Some(form.unit.clone()), Some(form.sex), content.phone.clone());
         }
         people.push(person);
     }

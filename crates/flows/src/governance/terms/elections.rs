@@ -1,10 +1,14 @@
-//! Applies final poll results to the terms: an election starts a term or fills seats, and a successful recall removes a member.
+//! Applies final poll results to the terms: an election starts a term or fills seats, and a
+//! successful recall removes a member.
 //!
-//! Each poll is applied once. This includes polls that became final before the service stored terms.
+//! Each poll is applied once. This includes polls that became final before the service stored
+//! terms.
 
 use jiff::civil::Date;
 use serde::Deserialize;
-use yepiao_assembly::term::{Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years};
+use yepiao_assembly::term::{
+    Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
+};
 use yepiao_election::outcome::{CommitteeVerdict, MatterVerdict};
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::accounts::community;
@@ -13,7 +17,9 @@ use yepiao_store::owners::roll;
 use yepiao_store::voting::poll_step;
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::committee::{StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current};
+use crate::accounts::committee::{
+    StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current,
+};
 use crate::governance::duties;
 use crate::governance::terms::events::{apply_event, new_event};
 use crate::governance::terms::sales;
@@ -22,7 +28,8 @@ use crate::voting::ties::{self, Tie};
 use crate::voting::{counting, nominations};
 use crate::{Context, Error, Fault, Result, ResultExt as _};
 
-/// An election's result, as counted under the poll's rule set. Candidates are indexes into the published list.
+/// An election's result, as counted under the poll's rule set. Candidates are indexes into the
+/// published list.
 #[derive(Deserialize)]
 struct Ranking {
     verdict: CommitteeVerdict,
@@ -38,8 +45,10 @@ struct NamedOption {
 
 /// The communities that have a final poll whose result is not applied yet.
 pub fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
-    let mut communities: Vec<String> =
-        term::list_unapplied_polls(ctx.conn, None)?.into_iter().map(|(community, _)| community).collect();
+    let mut communities: Vec<String> = term::list_unapplied_polls(ctx.conn, None)?
+        .into_iter()
+        .map(|(community, _)| community)
+        .collect();
     communities.sort();
     communities.dedup();
     Ok(communities)
@@ -72,8 +81,14 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     }
     let poll = polls::load_as_system(ctx, poll)?;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let is_of_poll = |member: &Member| member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id);
-    let awaits_lot = stored_term.term.tied_seats.as_ref().is_some_and(|tie_record| tie_record.poll == poll.row.id);
+    let is_of_poll = |member: &Member| {
+        member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id)
+    };
+    let awaits_lot = stored_term
+        .term
+        .tied_seats
+        .as_ref()
+        .is_some_and(|tie_record| tie_record.poll == poll.row.id);
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if (awaits_lot || stored_term.term.members.iter().any(is_of_poll))
         && !stored_term.term.has_ended(today)
@@ -88,26 +103,49 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
 fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let id = poll.row.id.as_str();
     let community = poll.row.community_id.as_str();
-    let final_at = poll_step::ended_at(ctx.conn, id)?.ok_or(Fault::Impossible("a final poll without its step"))?;
+    let final_at = poll_step::ended_at(ctx.conn, id)?
+        .ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
     let mut current_term = lock_current(ctx, community)?;
-    let is_running = |stored_term: &&mut StoredTerm| stored_term.term.starts_on <= day && !stored_term.term.has_ended(day);
+    let is_running = |stored_term: &&mut StoredTerm| {
+        stored_term.term.starts_on <= day && !stored_term.term.has_ended(day)
+    };
     if let Some(stored_term) = current_term.as_mut().filter(is_running) {
         apply_recalls(ctx, stored_term, poll, day)?;
     }
-    let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
-    let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
+    let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?)
+    else {
+        return Ok(());
+    };
+    let has_winners = !matches!(
+        ranking.verdict,
+        CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected
+    );
     if election.scope == Scope::Whole && has_winners {
         let lawful = &law.term_years.value;
         let adopted = duties::find_term_years(ctx, community, final_at)?;
         let years = adopted.unwrap_or(lawful.max).max(lawful.min).min(lawful.max);
-        let ends_on = add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
-        let mut stored_term =
-            insert_term(ctx, community, current_term, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
-        audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &[("poll", id.into())])?;
+        let ends_on =
+            add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
+        let mut stored_term = insert_term(
+            ctx,
+            community,
+            current_term,
+            Term::new(day, ends_on, election.seats, Some(id.to_owned())),
+        )?;
+        audit::record(
+            ctx,
+            community,
+            None,
+            Action::TermBegun,
+            &stored_term.id,
+            &[("poll", id.into())],
+        )?;
         seat_winners(ctx, &mut stored_term, poll, (&ranking, &names), None)?;
         stored_term.save(ctx)?;
-    } else if let Some(stored_term) = current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies) {
+    } else if let Some(stored_term) =
+        current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
+    {
         // If a re-vote fails, the tied seats become ordinary vacancies.
         stored_term.term.tied_seats = None;
         if has_winners {
@@ -118,18 +156,36 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     Ok(())
 }
 
-fn parse_result_field<T: serde::de::DeserializeOwned>(payload: &serde_json::Value, pointer: &str) -> Result<T> {
-    let value = payload.pointer(pointer).ok_or(Fault::Impossible("a certificate without one of its items"))?;
+fn parse_result_field<T: serde::de::DeserializeOwned>(
+    payload: &serde_json::Value,
+    pointer: &str,
+) -> Result<T> {
+    let value = payload
+        .pointer(pointer)
+        .ok_or(Fault::Impossible("a certificate without one of its items"))?;
     Ok(serde_json::from_value(value.clone()).or_corrupt("results.certificate")?)
 }
 
-fn apply_recalls(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, poll: &Poll, day: Date) -> Result<()> {
+fn apply_recalls(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    poll: &Poll,
+    day: Date,
+) -> Result<()> {
     for (index, title) in list_recalls(&poll.items) {
         let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
-        let verdict: MatterVerdict = parse_result_field(&payload, &format!("/items/{index}/readings/by_rule/verdict"))?;
-        let member = stored_term.term.sitting().find(|member| member.recall_title() == title).map(|member| member.id.clone());
+        let verdict: MatterVerdict =
+            parse_result_field(&payload, &format!("/items/{index}/readings/by_rule/verdict"))?;
+        let member = stored_term
+            .term
+            .sitting()
+            .find(|member| member.recall_title() == title)
+            .map(|member| member.id.clone());
         if let Some(member) = member.filter(|_| verdict == MatterVerdict::Carried) {
-            let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Recalled, &member, day) };
+            let event = Event {
+                poll: Some(poll.row.id.clone()),
+                ..new_event(ctx, EventKind::Recalled, &member, day)
+            };
             apply_event(ctx, stored_term, None, &event)?;
             stored_term.save(ctx)?;
         }
@@ -137,12 +193,18 @@ fn apply_recalls(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, poll: &Pol
     Ok(())
 }
 
-/// Returns the election's result, with any ties resolved by lot, and the candidates' names as on the ballot.
+/// Returns the election's result, with any ties resolved by lot, and the candidates' names as on
+/// the ballot.
 fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, Vec<String>)>> {
-    let Some(index) = poll.items.iter().position(|item| matches!(item, AgendaItem::Committee(_))) else { return Ok(None) };
+    let Some(index) = poll.items.iter().position(|item| matches!(item, AgendaItem::Committee(_)))
+    else {
+        return Ok(None);
+    };
     let payload = counting::certified_result(ctx, &poll.row.id)?.payload;
-    let mut ranking: Ranking = parse_result_field(&payload, &format!("/items/{index}/readings/by_rule"))?;
-    let options: Vec<NamedOption> = parse_result_field(&payload, &format!("/items/{index}/options"))?;
+    let mut ranking: Ranking =
+        parse_result_field(&payload, &format!("/items/{index}/readings/by_rule"))?;
+    let options: Vec<NamedOption> =
+        parse_result_field(&payload, &format!("/items/{index}/options"))?;
     let names: Vec<String> = options.into_iter().map(|option| option.name).collect();
     let drawn = match ties::get_tie_draw(ctx, &poll.row.id) {
         Ok(draw) => draw.outcome,
@@ -150,8 +212,12 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
         Err(error) => return Err(error),
     };
     if let Some((_, results)) = drawn {
-        let find =
-            |drawn: &[String]| drawn.iter().filter_map(|name| names.iter().position(|known_name| known_name == name)).collect();
+        let find = |drawn: &[String]| {
+            drawn
+                .iter()
+                .filter_map(|name| names.iter().position(|known_name| known_name == name))
+                .collect()
+        };
         for (tie, result) in std::mem::take(&mut ranking.ties).into_iter().zip(results) {
             ranking.resolve_tie(&tie, find(&result.seats), find(&result.alternates));
         }
@@ -161,9 +227,10 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
 
 impl Ranking {
     fn resolve_tie(&mut self, tie: &Tie, seated_candidates: Vec<usize>, alternates: Vec<usize>) {
-        // Candidates who tied for a seat rank before all other alternates. Those who tied for the last alternate places rank
-        // after them.
-        let listed_at = self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
+        // Candidates who tied for a seat rank before all other alternates. Those who tied for the
+        // last alternate places rank after them.
+        let listed_at =
+            self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
         let rank = if tie.seats > 0 { 0 } else { listed_at.unwrap_or(self.alternates.len()) };
         self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
         let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
@@ -172,8 +239,8 @@ impl Ranking {
     }
 }
 
-/// Adds the winners who are not in the term yet. `day` is `None` for a new term's first members: they need no event or notice,
-/// because the election result is already published.
+/// Adds the winners who are not in the term yet. `day` is `None` for a new term's first members:
+/// they need no event or notice, because the election result is already published.
 fn seat_winners(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
@@ -182,32 +249,43 @@ fn seat_winners(
     day: Option<Date>,
 ) -> Result<()> {
     let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
-    stored_term.term.tied_seats = (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
+    stored_term.term.tied_seats =
+        (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
-        let name = names.get(*position).ok_or(Fault::Impossible("a winner who was no candidate"))?;
+        let name =
+            names.get(*position).ok_or(Fault::Impossible("a winner who was no candidate"))?;
         ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
     }
-    let winners: Vec<String> = ranked_members.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
-    // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before them, because they tied for a
-    // seat.
-    let is_by_election = poll.revote_of.is_none() && stored_term.term.poll.as_ref() != Some(&poll.row.id);
+    let winners: Vec<String> =
+        ranked_members.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
+    // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before
+    // them, because they tied for a seat.
+    let is_by_election =
+        poll.revote_of.is_none() && stored_term.term.poll.as_ref() != Some(&poll.row.id);
     let members = &mut stored_term.term.members;
     let first_alternate = members.iter().position(|member| member.seated_on.is_none());
-    let lower_ranked = members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
+    let lower_ranked =
+        members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
     members.extend(ranked_members.into_iter().chain(lower_ranked));
     for id in winners {
         // A winner whose seat was filled in the meantime stays an alternate.
         let has_vacancy = stored_term.term.count_vacancies() > 0;
         let starts_on = stored_term.term.starts_on;
-        let unseated_winner =
-            stored_term.term.find_member_mut(&id).filter(|member| has_vacancy && member.standing() == Standing::Alternate);
+        let unseated_winner = stored_term
+            .term
+            .find_member_mut(&id)
+            .filter(|member| has_vacancy && member.standing() == Standing::Alternate);
         match (unseated_winner, day) {
             (None, _) => {}
             (Some(member), None) => member.seated_on = Some(starts_on),
             (Some(_), Some(day)) => {
-                let day = stored_term.term.events.iter().map(|event| event.day).fold(day, Date::max);
-                let event = Event { poll: Some(poll.row.id.clone()), ..new_event(ctx, EventKind::Elected, &id, day) };
+                let day =
+                    stored_term.term.events.iter().map(|event| event.day).fold(day, Date::max);
+                let event = Event {
+                    poll: Some(poll.row.id.clone()),
+                    ..new_event(ctx, EventKind::Elected, &id, day)
+                };
                 apply_event(ctx, stored_term, None, &event)?;
             }
         }
@@ -216,7 +294,8 @@ fn seat_winners(
     sales::remove_members_who_sold(ctx, stored_term, None)
 }
 
-/// If the candidate is already in the term, removes and returns that member. Otherwise builds a new member.
+/// If the candidate is already in the term, removes and returns that member. Otherwise builds a new
+/// member.
 fn take_or_build_member(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
@@ -233,9 +312,12 @@ fn take_or_build_member(
     };
     let form = nominations::find_published_form(ctx, poll, position)?;
     let holding = match (&version, &form) {
-        (Some(version), Some(form)) => {
-            sales::find_holding(ctx, (&stored_term.community, version.number), &form.unit, &form.name)?
-        }
+        (Some(version), Some(form)) => sales::find_holding(
+            ctx,
+            (&stored_term.community, version.number),
+            &form.unit,
+            &form.name,
+        )?,
         _ => None,
     };
     let is_same_person = |member: &Member| match (&member.holding, &holding) {
@@ -245,15 +327,21 @@ fn take_or_build_member(
             old_holding.holder.identity == new_holding.holder.identity
         }
         (Some(old_holding), Some(new_holding)) => {
-            old_holding.holder.name == new_holding.holder.name && old_holding.unit == new_holding.unit
+            old_holding.holder.name == new_holding.holder.name
+                && old_holding.unit == new_holding.unit
         }
         _ => member.name == name,
     };
     if let Some(index) = stored_term.term.members.iter().position(is_same_person) {
         return Ok(Member { candidacy, ..stored_term.term.members.remove(index) });
     }
-    // A recall identifies its member by name, so add the building to distinguish two members with the same name.
-    let has_namesake = stored_term.term.members.iter().any(|member| member.left_on.is_none() && member.name == name);
+    // A recall identifies its member by name, so add the building to distinguish two members with
+    // the same name.
+    let has_namesake = stored_term
+        .term
+        .members
+        .iter()
+        .any(|member| member.left_on.is_none() && member.name == name);
     let name = match &form {
         Some(form) if has_namesake => format!("{name}（{}）", form.unit.building),
         _ => name.to_owned(),

@@ -1,4 +1,5 @@
-//! Enters a committee that was elected outside this service, and changes a term's dates, offices and members' details.
+//! Enters a committee that was elected outside this service, and changes a term's dates, offices
+//! and members' details.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
@@ -8,7 +9,9 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll;
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::committee::{StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles, sides};
+use crate::accounts::committee::{
+    StoredTerm, guards, insert_term, load_law_and_today, lock_current, roles, sides,
+};
 use crate::base::fields;
 use crate::base::fields::MAX_NAME_LEN;
 use crate::governance::terms::events::{build_typed_event, convert_fault};
@@ -41,11 +44,14 @@ pub struct NewTerm {
 
 fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result<()> {
     if add_years(today, 1).is_none_or(|limit| starts_on > limit) {
-        let messages = ["任期的第一天太远了，请核对年份", "The first day is too far ahead; check the year"];
+        let messages =
+            ["任期的第一天太远了，请核对年份", "The first day is too far ahead; check the year"];
         return Err(Error::field("/starts_on", "future", messages));
     }
     let years = law.term_years.value.max;
-    if ends_on > starts_on && add_years(starts_on, years).is_some_and(|latest_end| ends_on <= latest_end) {
+    if ends_on > starts_on
+        && add_years(starts_on, years).is_some_and(|latest_end| ends_on <= latest_end)
+    {
         return Ok(());
     }
     let messages = [
@@ -55,7 +61,8 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
     Err(Error::field("/ends_on", "term_length", messages))
 }
 
-/// Validates a member. `pointer` is the member's JSON pointer in the request, and `others` is the rest of the committee.
+/// Validates a member. `pointer` is the member's JSON pointer in the request, and `others` is the
+/// rest of the committee.
 fn build_member(
     ctx: &mut Context<'_>,
     community: &str,
@@ -63,14 +70,19 @@ fn build_member(
     new_member: &NewMember,
     others: &[Member],
 ) -> Result<Member> {
-    let name = fields::line("name", &new_member.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
-        Refusal::Field { reason, .. } => Error::field(format!("{pointer}/name"), reason.code(), reason.messages()),
-        other => other.into(),
-    })?;
+    let name =
+        fields::line("name", &new_member.name, MAX_NAME_LEN).map_err(|refusal| match refusal {
+            Refusal::Field { reason, .. } => {
+                Error::field(format!("{pointer}/name"), reason.code(), reason.messages())
+            }
+            other => other.into(),
+        })?;
     if others.iter().any(|other| other.left_on.is_none() && other.name == name) {
         let messages = [
             format!("“{name}”写了两次。同名的两位，请在姓名后面加上楼栋，如“{name}（3栋）”"),
-            format!("“{name}” appears twice. For namesakes, add the building in brackets after the name"),
+            format!(
+                "“{name}” appears twice. For namesakes, add the building in brackets after the name"
+            ),
         ];
         return Err(Error::field(format!("{pointer}/name"), "namesake", messages));
     }
@@ -81,27 +93,45 @@ fn build_member(
             let number = roll::latest_version_number(ctx.conn, community)?;
             let name_on_roll = name.split(['（', '(']).next().unwrap_or(&name);
             let messages = [
-                format!("名册上 {unit} 没有叫“{name_on_roll}”的业主。请核对姓名和房号，或者不填房号"),
-                format!("The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out"),
+                format!(
+                    "名册上 {unit} 没有叫“{name_on_roll}”的业主。请核对姓名和房号，或者不填房号"
+                ),
+                format!(
+                    "The roll has no owner “{name_on_roll}” at {unit}. Check both, or leave the flat out"
+                ),
             ];
             let holding = sales::find_holding(ctx, (community, number), &unit, name_on_roll)?;
-            Some(holding.ok_or_else(|| Error::field(format!("{pointer}/unit"), "not_on_roll", messages))?)
+            Some(
+                holding.ok_or_else(|| {
+                    Error::field(format!("{pointer}/unit"), "not_on_roll", messages)
+                })?,
+            )
         }
     };
     Ok(Member { id: ctx.new_id(), name, holding, ..Member::default() })
 }
 
 /// Posts the committee's members, their offices and the term's dates on the board.
-pub(super) fn announce_members(ctx: &mut Context<'_>, community: &str, by: &str, term: &mut Term) -> Result<()> {
+pub(super) fn announce_members(
+    ctx: &mut Context<'_>,
+    community: &str,
+    by: &str,
+    term: &mut Term,
+) -> Result<()> {
     let (law, _) = load_law_and_today(ctx, community)?;
-    let announcement =
-        Announcement { title_and_text: notices::describe_members(term), days: law.members_notice_days.value, corrects: None };
+    let announcement = Announcement {
+        title_and_text: notices::describe_members(term),
+        days: law.members_notice_days.value,
+        corrects: None,
+    };
     term.notice = Some(post_announcement(ctx, community, Some(by), announcement)?);
     Ok(())
 }
 
 fn check_member_counts(new_term: &NewTerm) -> Result<()> {
-    if !(1..=MAX_SEATS).contains(&new_term.seats) || new_term.members.len() > usize::from(new_term.seats) {
+    if !(1..=MAX_SEATS).contains(&new_term.seats)
+        || new_term.members.len() > usize::from(new_term.seats)
+    {
         let messages = [
             format!("委员名额不能少于填写的委员人数，最多 {MAX_SEATS} 名"),
             format!("There have to be at least as many seats as members, and at most {MAX_SEATS}"),
@@ -109,10 +139,17 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
         return Err(Error::field("/seats", "seats", messages));
     }
     if new_term.members.iter().filter(|member| member.office == Office::Director).count() > 1 {
-        return Err(Error::field("/members", "directors", ["主任只能有一位", "There can be only one director"]));
+        return Err(Error::field(
+            "/members",
+            "directors",
+            ["主任只能有一位", "There can be only one director"],
+        ));
     }
     fields::check_all(&[
-        new_term.members.is_empty().then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
+        new_term
+            .members
+            .is_empty()
+            .then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
         (new_term.alternates.len() > usize::from(MAX_SEATS))
             .then_some(Refusal::Field { field: "alternates", reason: FieldFault::Long }),
     ])
@@ -122,25 +159,36 @@ fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Res
     check_member_counts(new_term)?;
     let mut term = Term::new(new_term.starts_on, new_term.ends_on, new_term.seats, None);
     for (index, entry) in new_term.members.iter().enumerate() {
-        let member = build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
-        term.members.push(Member { office: entry.office, seated_on: Some(new_term.starts_on), ..member });
+        let member =
+            build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
+        term.members.push(Member {
+            office: entry.office,
+            seated_on: Some(new_term.starts_on),
+            ..member
+        });
     }
     for (index, entry) in new_term.alternates.iter().enumerate() {
-        let alternate = build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
+        let alternate =
+            build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
         term.members.push(alternate);
     }
     sales::match_flats_by_name(ctx, community, &mut term.members)?;
     Ok(term)
 }
 
-/// Whether the caller may still change a term that has ended. A committee may not, or it could give itself more time.
+/// Whether the caller may still change a term that has ended. A committee may not, or it could give
+/// itself more time.
 fn may_outlast_term(access: &CommunityAccess, term: &Term, today: Date) -> bool {
     roles::is_supervisor(access) || term.find_typist(&access.caller().account, today).is_some()
 }
 
-/// Enters a committee that was elected outside this service, to replace the current one. Returns the term that is current
-/// afterwards.
-pub fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new_term: &NewTerm) -> Result<(StoredTerm, Submission)> {
+/// Enters a committee that was elected outside this service, to replace the current one. Returns
+/// the term that is current afterwards.
+pub fn create_term(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    new_term: &NewTerm,
+) -> Result<(StoredTerm, Submission)> {
     let community = access.community();
     let caller = access.caller().account.as_str();
     let previous_term = lock_current(ctx, community)?;
@@ -148,7 +196,10 @@ pub fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new_term: &N
     if let Some(previous_term) = &previous_term {
         guards::check_no_own_recall(ctx, access, previous_term)?;
         let term = &previous_term.term;
-        if term.has_ended(today) && !may_outlast_term(access, term, today) && !term.is_caretaker(caller) {
+        if term.has_ended(today)
+            && !may_outlast_term(access, term, today)
+            && !term.is_caretaker(caller)
+        {
             return Err(Refusal::TermEnded.into());
         }
     }
@@ -162,7 +213,8 @@ pub fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new_term: &N
     Ok((stored_term, submission))
 }
 
-/// Posts and stores a term that the account `by` typed in. `is_checked` says that it needed a second party.
+/// Posts and stores a term that the account `by` typed in. `is_checked` says that it needed a
+/// second party.
 pub(super) fn begin_term(
     ctx: &mut Context<'_>,
     (community, by): (&str, &str),
@@ -171,20 +223,37 @@ pub(super) fn begin_term(
     is_checked: bool,
 ) -> Result<StoredTerm> {
     let (_, today) = load_law_and_today(ctx, community)?;
-    term.typist = Some(Typist { account: by.to_owned(), on: today, latest_end: is_checked.then_some(term.ends_on) });
+    term.typist = Some(Typist {
+        account: by.to_owned(),
+        on: today,
+        latest_end: is_checked.then_some(term.ends_on),
+    });
     announce_members(ctx, community, by, &mut term)?;
     let stored_term = insert_term(ctx, community, previous_term, term)?;
     audit::record(ctx, community, Some(by), Action::TermBegun, &stored_term.id, &[])?;
     Ok(stored_term)
 }
 
-/// Saves a changed term and updates the members' roles. Posts a new list of members if its title and text differ from `before`.
-fn save_change(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, before: &(String, String)) -> Result<()> {
+/// Saves a changed term and updates the members' roles. Posts a new list of members if its title
+/// and text differ from `before`.
+fn save_change(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    before: &(String, String),
+) -> Result<()> {
     if notices::describe_members(&stored_term.term) != *before {
         announce_members(ctx, &stored_term.community, by, &mut stored_term.term)?;
     }
     roles::sync_roles_with_offices(ctx, stored_term, Some(by))?;
-    audit::record(ctx, &stored_term.community, Some(by), Action::TermChanged, &stored_term.id, &[])?;
+    audit::record(
+        ctx,
+        &stored_term.community,
+        Some(by),
+        Action::TermChanged,
+        &stored_term.id,
+        &[],
+    )?;
     stored_term.save(ctx)
 }
 
@@ -199,11 +268,18 @@ pub fn update_term(
     if stored_term.term.has_ended(today) && !may_outlast_term(access, &stored_term.term, today) {
         return Err(Refusal::TermEnded.into());
     }
-    if stored_term.term.director().is_some_and(|old| old.account.is_some() && settings.director.as_ref() != Some(&old.id)) {
+    if stored_term
+        .term
+        .director()
+        .is_some_and(|old| old.account.is_some() && settings.director.as_ref() != Some(&old.id))
+    {
         roles::check_may_replace_account(ctx, access, stored_term)?;
     }
     if stored_term.term.poll.is_some() && settings.starts_on != stored_term.term.starts_on {
-        let messages = ["任期从选举结果生效的那天算起，不能改", "The term begins on the day when the election became final"];
+        let messages = [
+            "任期从选举结果生效的那天算起，不能改",
+            "The term begins on the day when the election became final",
+        ];
         return Err(Error::field("/starts_on", "fixed", messages));
     }
     check_dates(law, today, settings.starts_on, settings.ends_on)?;
@@ -212,24 +288,33 @@ pub fn update_term(
 
 pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
     if term.set_dates(settings.starts_on, settings.ends_on).is_err() {
-        let messages =
-            ["已经登记的变动要在任期之内，请核对这两个日期", "The recorded changes have to be within the term; check both days"];
+        let messages = [
+            "已经登记的变动要在任期之内，请核对这两个日期",
+            "The recorded changes have to be within the term; check both days",
+        ];
         return Err(Error::field("/ends_on", "outside_term", messages));
     }
     term.set_offices(settings.director.as_deref(), &settings.deputies).map_err(convert_fault)
 }
 
-pub(super) fn apply_settings(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, settings: &Settings) -> Result<()> {
+pub(super) fn apply_settings(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    settings: &Settings,
+) -> Result<()> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let term = &mut stored_term.term;
     let before = notices::describe_members(term);
     let old_director = term.director().map(|member| member.id.clone());
     if settings.ends_on != term.ends_on && term.find_typist(by, today).is_none() {
-        term.typist = Some(Typist { account: by.to_owned(), on: today, latest_end: Some(term.ends_on) });
+        term.typist =
+            Some(Typist { account: by.to_owned(), on: today, latest_end: Some(term.ends_on) });
     }
     set_settings(term, settings)?;
     if old_director != settings.director {
-        // Cancel the invitations of the old and the new director, because they would grant the roles of their previous offices.
+        // Cancel the invitations of the old and the new director, because they would grant the
+        // roles of their previous offices.
         for id in old_director.iter().chain(&settings.director) {
             if let Some(member) = term.find_member_mut(id) {
                 roles::withdraw_invitation(ctx, &stored_term.community, member)?;
@@ -240,8 +325,14 @@ pub(super) fn apply_settings(ctx: &mut Context<'_>, stored_term: &mut StoredTerm
 }
 
 /// Refuses a correction of somebody who has left, and a new name for a member whom a recall names.
-fn check_details(ctx: &mut Context<'_>, stored_term: &StoredTerm, id: &str, name: &str) -> Result<()> {
-    let member = stored_term.term.find_member(id).filter(|member| member.standing() != Standing::Left);
+fn check_details(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    id: &str,
+    name: &str,
+) -> Result<()> {
+    let member =
+        stored_term.term.find_member(id).filter(|member| member.standing() != Standing::Left);
     let member = member.ok_or(Refusal::NotSitting)?;
     if member.name != name && guards::is_being_recalled(ctx, stored_term, member)? {
         let messages = [
@@ -253,8 +344,8 @@ fn check_details(ctx: &mut Context<'_>, stored_term: &StoredTerm, id: &str, name
     Ok(())
 }
 
-/// Corrects a member's name and flat, which also clears any doubt about their ownership. `account` links the member to an
-/// existing staff account.
+/// Corrects a member's name and flat, which also clears any doubt about their ownership. `account`
+/// links the member to an existing staff account.
 pub fn update_member(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -263,7 +354,8 @@ pub fn update_member(
     new_member: &NewMember,
 ) -> Result<Submission> {
     let old_account = stored_term.term.find_member(id).ok_or(Error::NotFound)?.account.clone();
-    let others: Vec<Member> = stored_term.term.members.iter().filter(|member| member.id != id).cloned().collect();
+    let others: Vec<Member> =
+        stored_term.term.members.iter().filter(|member| member.id != id).cloned().collect();
     let mut corrected = build_member(ctx, access.community(), "", new_member, &others)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected))?;
     check_details(ctx, stored_term, id, &corrected.name)?;
@@ -274,12 +366,21 @@ pub fn update_member(
         }
         roles::check_linkable(ctx, stored_term, id, account)?;
     }
-    let details =
-        Details { member: id.to_owned(), name: corrected.name, holding: corrected.holding, account: account.map(str::to_owned) };
+    let details = Details {
+        member: id.to_owned(),
+        name: corrected.name,
+        holding: corrected.holding,
+        account: account.map(str::to_owned),
+    };
     submit(ctx, access, stored_term, Change::Details(details))
 }
 
-pub(super) fn apply_details(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, details: Details) -> Result<()> {
+pub(super) fn apply_details(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    details: Details,
+) -> Result<()> {
     check_details(ctx, stored_term, &details.member, &details.name)?;
     let before = notices::describe_members(&stored_term.term);
     if let Some(member) = stored_term.term.find_member_mut(&details.member) {
@@ -302,7 +403,8 @@ pub fn add_member(
     if stored_term.term.members.len() >= MAX_MEMBERS {
         return Err(Refusal::NoVacancy.into());
     }
-    let mut member = build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
+    let mut member =
+        build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
     let event = build_typed_event(ctx, stored_term, (EventKind::Elected, &member.id), day)?;
     submit(ctx, access, stored_term, Change::NewMember(Box::new(member), event))

@@ -27,18 +27,40 @@ pub(super) fn convert_fault(fault: TermFault) -> Error {
 }
 
 pub(super) fn new_event(ctx: &mut Context<'_>, kind: EventKind, member: &str, day: Date) -> Event {
-    Event { id: ctx.new_id(), kind, member: member.to_owned(), day, poll: None, notice: None, posted_on: None }
+    Event {
+        id: ctx.new_id(),
+        kind,
+        member: member.to_owned(),
+        day,
+        poll: None,
+        notice: None,
+        posted_on: None,
+    }
 }
 
-/// Applies an event and posts it on the board. A member who leaves loses access. The caller saves the term.
-pub(super) fn apply_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, actor: Option<&str>, event: &Event) -> Result<()> {
+/// Applies an event and posts it on the board. A member who leaves loses access. The caller saves
+/// the term.
+pub(super) fn apply_event(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&str>,
+    event: &Event,
+) -> Result<()> {
     stored_term.term.apply(event.clone()).map_err(convert_fault)?;
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
-    let days = if event.kind == EventKind::SteppedIn { &law.alternate_notice_days } else { &law.members_notice_days };
+    let days = if event.kind == EventKind::SteppedIn {
+        &law.alternate_notice_days
+    } else {
+        &law.members_notice_days
+    };
     let title_and_text = notices::describe_event(&stored_term.term, law, name, event, today);
-    let notice =
-        post_announcement(ctx, &stored_term.community, actor, Announcement { title_and_text, days: days.value, corrects: None })?;
+    let notice = post_announcement(
+        ctx,
+        &stored_term.community,
+        actor,
+        Announcement { title_and_text, days: days.value, corrects: None },
+    )?;
     if let Some(recorded_event) = stored_term.term.events.last_mut() {
         (recorded_event.notice, recorded_event.posted_on) = (Some(notice), Some(today));
     }
@@ -47,8 +69,18 @@ pub(super) fn apply_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, a
     }
     let kind: &str = event.kind.into();
     // The audit log cannot be erased, so it must not say why a member left.
-    let details = [("event", event.id.as_str().into()), ("change", if event.kind.is_departure() { "left" } else { kind }.into())];
-    audit::record(ctx, &stored_term.community, actor, Action::TermEventRecorded, &stored_term.id, &details)
+    let details = [
+        ("event", event.id.as_str().into()),
+        ("change", if event.kind.is_departure() { "left" } else { kind }.into()),
+    ];
+    audit::record(
+        ctx,
+        &stored_term.community,
+        actor,
+        Action::TermEventRecorded,
+        &stored_term.id,
+        &details,
+    )
 }
 
 /// Builds an event that staff typed in. `day` is by default today.
@@ -84,7 +116,12 @@ pub fn record_event(
     submit(ctx, access, stored_term, Change::Event(event))
 }
 
-pub(super) fn apply_typed_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, event: &Event) -> Result<()> {
+pub(super) fn apply_typed_event(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    event: &Event,
+) -> Result<()> {
     apply_event(ctx, stored_term, Some(by), event)?;
     stored_term.save(ctx)
 }
@@ -102,10 +139,25 @@ pub fn withdraw_event(
     submit(ctx, access, stored_term, Change::Undo(id.to_owned()))
 }
 
-pub(super) fn apply_withdrawal(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, id: &str) -> Result<()> {
+pub(super) fn apply_withdrawal(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    id: &str,
+) -> Result<()> {
     let actor = Some(by);
-    let event = stored_term.term.events.iter().find(|event| event.id == id).cloned().ok_or(Refusal::EventStands)?;
-    let name = stored_term.term.find_member(&event.member).map(|member| member.name.clone()).unwrap_or_default();
+    let event = stored_term
+        .term
+        .events
+        .iter()
+        .find(|event| event.id == id)
+        .cloned()
+        .ok_or(Refusal::EventStands)?;
+    let name = stored_term
+        .term
+        .find_member(&event.member)
+        .map(|member| member.name.clone())
+        .unwrap_or_default();
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     if !event.kind.is_departure() {
         roles::end_access(ctx, stored_term, actor, &event.member)?;
@@ -119,8 +171,19 @@ pub(super) fn apply_withdrawal(ctx: &mut Context<'_>, stored_term: &mut StoredTe
         sales::rematch_member_to_roll(ctx, stored_term, &event.member)?;
     }
     let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, &event);
-    let correction = Announcement { title_and_text, days: law.members_notice_days.value, corrects: event.notice };
+    let correction = Announcement {
+        title_and_text,
+        days: law.members_notice_days.value,
+        corrects: event.notice,
+    };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
-    audit::record(ctx, &stored_term.community, actor, Action::TermEventWithdrawn, &stored_term.id, &[("event", id.into())])?;
+    audit::record(
+        ctx,
+        &stored_term.community,
+        actor,
+        Action::TermEventWithdrawn,
+        &stored_term.id,
+        &[("event", id.into())],
+    )?;
     stored_term.save(ctx)
 }

@@ -1,4 +1,5 @@
-//! Who hands over (交接) to whom: for the sheet that both sides sign, and for those whose roles have ended.
+//! Who hands over (交接) to whom: for the sheet that both sides sign, and for those whose roles
+//! have ended.
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
@@ -9,7 +10,8 @@ use crate::accounts::committee::{self, StoredTerm};
 use crate::voting::polls;
 use crate::{Context, Result};
 
-/// Only operators and the staff of offices have worked in more estates, and they keep their desk after a hand-over.
+/// Only operators and the staff of offices have worked in more estates, and they keep their desk
+/// after a hand-over.
 const MAX_ESTATES: usize = 20;
 
 /// The two sides of a hand-over. A name is missing if the service does not know it.
@@ -30,7 +32,10 @@ pub struct OwnHandOver {
     pub taker: String,
 }
 
-fn list_names<'a>(ctx: &mut Context<'_>, accounts: impl IntoIterator<Item = &'a String>) -> Result<Vec<String>> {
+fn list_names<'a>(
+    ctx: &mut Context<'_>,
+    accounts: impl IntoIterator<Item = &'a String>,
+) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for id in accounts {
         names.extend(account::by_id(ctx.conn, id)?.map(|row| row.name));
@@ -43,36 +48,60 @@ fn name_predecessor(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&
     if stored_term.number > 1 {
         return Ok(EARLIER_COMMITTEE);
     }
-    let Some(poll) = &stored_term.term.poll else { return Ok("筹备组或上一届业主委员会") };
+    let Some(poll) = &stored_term.term.poll else {
+        return Ok("筹备组或上一届业主委员会");
+    };
     let convener = polls::load_as_system(ctx, poll)?.origin.convener;
     Ok(if convener == Convener::OwnersCommittee { EARLIER_COMMITTEE } else { convener.name() })
 }
 
 /// During a term the hand-over is to its committee, and after its end to the caretaker.
-pub fn load_hand_over_parties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<HandOverParties> {
+pub fn load_hand_over_parties(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+) -> Result<HandOverParties> {
     let term = &stored_term.term;
     let (_, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
     let has_ended = term.has_ended(today);
     let done = term.hand_overs.iter().find(|hand_over| term.has_ended(hand_over.day) == has_ended);
     let givers = match done {
         Some(hand_over) => list_names(ctx, &hand_over.givers)?,
-        None => committee::list_leaving_staff(ctx, stored_term)?.unwrap_or_default().into_iter().map(|row| row.name).collect(),
+        None => committee::list_leaving_staff(ctx, stored_term)?
+            .unwrap_or_default()
+            .into_iter()
+            .map(|row| row.name)
+            .collect(),
     };
     let (giving_body, taking_body, expected_taker) = if has_ended {
         let caretaker = term.caretaker.as_ref().and_then(|caretaker| caretaker.account.as_ref());
         ("业主委员会", "临时负责人", list_names(ctx, caretaker)?.pop())
     } else {
-        (name_predecessor(ctx, stored_term)?, "本届业主委员会", term.director().map(|director| director.name.clone()))
+        (
+            name_predecessor(ctx, stored_term)?,
+            "本届业主委员会",
+            term.director().map(|director| director.name.clone()),
+        )
     };
     let taker = match done {
         Some(hand_over) => name_taker(ctx, stored_term, &hand_over.taker)?,
         None => expected_taker,
     };
-    Ok(HandOverParties { giving_body, givers, taking_body, taker, day: done.map(|hand_over| hand_over.day) })
+    Ok(HandOverParties {
+        giving_body,
+        givers,
+        taking_body,
+        taker,
+        day: done.map(|hand_over| hand_over.day),
+    })
 }
 
-/// A member is named as on the committee's list, because people choose the names of their accounts freely.
-fn name_taker(ctx: &mut Context<'_>, stored_term: &StoredTerm, taker: &str) -> Result<Option<String>> {
+/// A member is named as on the committee's list, because people choose the names of their accounts
+/// freely.
+fn name_taker(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    taker: &str,
+) -> Result<Option<String>> {
     match stored_term.term.members.iter().find(|member| member.account.as_deref() == Some(taker)) {
         Some(member) => Ok(Some(member.name.clone())),
         None => Ok(account::by_id(ctx.conn, taker)?.map(|row| row.name)),
@@ -90,7 +119,11 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
     for id in estates.iter().take(MAX_ESTATES) {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
         let newest = terms.iter().find_map(|stored_term| {
-            let own = stored_term.term.hand_overs.iter().rfind(|hand_over| hand_over.givers.contains(&caller.account))?;
+            let own = stored_term
+                .term
+                .hand_overs
+                .iter()
+                .rfind(|hand_over| hand_over.givers.contains(&caller.account))?;
             Some((stored_term, own))
         });
         if let Some((stored_term, hand_over)) = newest

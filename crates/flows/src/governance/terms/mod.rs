@@ -17,7 +17,10 @@ pub use entry::{NewMember, NewTerm, add_member, create_term, update_member, upda
 pub use events::{record_event, withdraw_event};
 pub use hand_over::{HandOverParties, list_own_hand_overs, load_hand_over_parties};
 pub use next_polls::{CommitteePollRequest, Recall, create_poll_draft};
-pub use proposals::{OpenProposal, Submission, confirm_proposal, find_term_for_proposals, list_open_proposals, reject_proposal};
+pub use proposals::{
+    OpenProposal, Submission, confirm_proposal, find_term_for_proposals, list_open_proposals,
+    reject_proposal,
+};
 pub(crate) use sales::compare_with_roll;
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::notice::Window;
@@ -40,21 +43,34 @@ struct Announcement {
 }
 
 /// Posts a notice on the estate's board, and returns its id. `actor` is the account that caused it.
-fn post_announcement(ctx: &mut Context<'_>, community: &str, actor: Option<&str>, announcement: Announcement) -> Result<String> {
+fn post_announcement(
+    ctx: &mut Context<'_>,
+    community: &str,
+    actor: Option<&str>,
+    announcement: Announcement,
+) -> Result<String> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
     let (_, today) = load_law_and_today(ctx, community)?;
     let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
     // Like a poll's periods, it does not end on a rest day (民法典 203).
-    let until = Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
+    let until =
+        Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
     let until = until.or_fault("a day beyond the calendar")?;
-    // An entry can be corrected only once, and the staff may already have corrected this one manually.
+    // An entry can be corrected only once, and the staff may already have corrected this one
+    // manually.
     let corrects = match corrects {
         Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),
         None => None,
     };
     let period = Some(Window { from: today, until });
     let link = Some("committee".to_owned());
-    let entry = NewEntry { origin: Origin::Term, period, link, corrects, ..NewEntry::new(EntryKind::Committee, title, text) };
+    let entry = NewEntry {
+        origin: Origin::Term,
+        period,
+        link,
+        corrects,
+        ..NewEntry::new(EntryKind::Committee, title, text)
+    };
     Ok(board::post_entry(ctx, community, actor, entry)?.row.id)
 }

@@ -1,4 +1,5 @@
-//! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election of the next committee (换届).
+//! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election
+//! of the next committee (换届).
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -51,15 +52,17 @@ pub fn create_poll_draft(
     let running_polls = list_running_polls(ctx, stored_term)?;
     let last_poll = find_last_poll(ctx, &community.id)?;
     let is_already_running = running_polls.iter().any(|poll| match &poll_request {
-        CommitteePollRequest::Recall(recalls) => recalls.iter().any(|recall| poll.bound.contains(&recall.member)),
+        CommitteePollRequest::Recall(recalls) => {
+            recalls.iter().any(|recall| poll.bound.contains(&recall.member))
+        }
         CommitteePollRequest::ByElection => poll.purpose == PollPurpose::ByElection,
         CommitteePollRequest::Renewal => poll.purpose == PollPurpose::Renewal,
     });
     if is_already_running {
         return Err(Refusal::TermPollRuns.into());
     }
-    // The residents' committee convenes the poll if the owners' committee has too few members, or if its director is to be
-    // recalled.
+    // The residents' committee convenes the poll if the owners' committee has too few members, or
+    // if its director is to be recalled.
     let choose_convener = |has_conflict_of_interest: bool| {
         if has_conflict_of_interest || stored_term.term.has_too_few(law) {
             Convener::ResidentsCommittee
@@ -71,33 +74,49 @@ pub fn create_poll_draft(
     let (subject, convener, items) = match poll_request {
         CommitteePollRequest::Recall(recalls) => {
             let is_director = |recall: &Recall| {
-                stored_term.term.find_member(&recall.member).is_some_and(|member| member.office == Office::Director)
+                stored_term
+                    .term
+                    .find_member(&recall.member)
+                    .is_some_and(|member| member.office == Office::Director)
             };
             let convener = choose_convener(recalls.iter().any(is_director));
             ("罢免业主委员会委员", convener, build_recalls(stored_term, recalls)?)
         }
         CommitteePollRequest::ByElection => {
-            let seats = Some(stored_term.term.count_vacancies()).filter(|count| *count > 0).ok_or(Refusal::NoVacancy)?;
+            let seats = Some(stored_term.term.count_vacancies())
+                .filter(|count| *count > 0)
+                .ok_or(Refusal::NoVacancy)?;
             let text = format!(
                 "当选委员的任期到本届任期届满（{}）为止。",
                 yepiao_assembly::notice::draft::spoken(stored_term.term.ends_on)
             );
             let title = "补选业主委员会委员".to_owned();
             let seats = u16::try_from(seats)?;
-            let item = NewItem::Committee { title, text, scope: Scope::Vacancies, seats, alternates: 0 };
+            let item =
+                NewItem::Committee { title, text, scope: Scope::Vacancies, seats, alternates: 0 };
             ("补选业主委员会委员", choose_convener(false), vec![item])
         }
         CommitteePollRequest::Renewal => {
             let last_rules = last_poll.as_ref().map(|last_poll| last_poll.row.rules.as_str());
             let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
-            let rules = RuleSet::parse(rules.as_bytes()).map_err(Faults).or_fault("an estate's rules that cannot be read")?;
-            ("业主委员会换届选举", Convener::RenewalGroup, vec![build_next_committee_election(stored_term, &rules)])
+            let rules = RuleSet::parse(rules.as_bytes())
+                .map_err(Faults)
+                .or_fault("an estate's rules that cannot be read")?;
+            (
+                "业主委员会换届选举",
+                Convener::RenewalGroup,
+                vec![build_next_committee_election(stored_term, &rules)],
+            )
         }
     };
     let year = polls::propose_voting_year(ctx, &community, !is_recall)?;
     let content = PollContent {
         convener: Some(convener),
-        title: polls::find_free_title(ctx, &community.id, &format!("{}{year}年{subject}", community.name))?,
+        title: polls::find_free_title(
+            ctx,
+            &community.id,
+            &format!("{}{year}年{subject}", community.name),
+        )?,
         text: String::new(),
         items,
         extent: Vec::new(),
@@ -113,7 +132,8 @@ pub fn create_poll_draft(
 /// The id of the petition for a recall that the committee has to answer first.
 fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<String>> {
     let handed_in = petition::list_handed_in(ctx.conn, &community.id)?;
-    let is_recall = |id: &String| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
+    let is_recall =
+        |id: &String| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
     let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, community, Vec::new())?;
     Ok(open_duties.into_iter().map(|open_duty| open_duty.subject).find(is_recall))
 }
@@ -121,7 +141,10 @@ fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<
 /// The newest poll that was public and not cancelled.
 fn find_last_poll(ctx: &mut Context<'_>, community: &str) -> Result<Option<Poll>> {
     let rows = poll::page(ctx.conn, community, true, (Millis::MIN, ""), i64::MAX)?;
-    rows.into_iter().rfind(|row| row.state != Phase::Cancelled).map(|row| Poll::read(ctx, row)).transpose()
+    rows.into_iter()
+        .rfind(|row| row.state != Phase::Cancelled)
+        .map(|row| Poll::read(ctx, row))
+        .transpose()
 }
 
 fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewItem>> {
@@ -129,20 +152,35 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
         return Err(Refusal::Field { field: "recalls", reason: FieldFault::Empty }.into());
     }
     let to_item = |Recall { member, grounds, annexes }| {
-        let member = stored_term.term.sitting().find(|sitting| sitting.id == member).ok_or(Refusal::NotSitting)?;
-        let text = if fields::is_blank(&grounds) { "【请填写：罢免的理由】".to_owned() } else { grounds };
-        let matter = AgendaMatter { subject: Subject::Committee, title: member.recall_title(), text, amount: None, annexes };
+        let member = stored_term
+            .term
+            .sitting()
+            .find(|sitting| sitting.id == member)
+            .ok_or(Refusal::NotSitting)?;
+        let text = if fields::is_blank(&grounds) {
+            "【请填写：罢免的理由】".to_owned()
+        } else {
+            grounds
+        };
+        let matter = AgendaMatter {
+            subject: Subject::Committee,
+            title: member.recall_title(),
+            text,
+            amount: None,
+            annexes,
+        };
         Ok(NewItem::Matter(matter))
     };
     recalls.into_iter().map(to_item).collect()
 }
 
-/// Builds the election of the next committee. It keeps the current number of seats, made odd and limited to the rules' range,
-/// because a manually entered committee may not follow the rules.
+/// Builds the election of the next committee. It keeps the current number of seats, made odd and
+/// limited to the rules' range, because a manually entered committee may not follow the rules.
 fn build_next_committee_election(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
     let bounds = rules.rules().seats.value;
     let seats = stored_term.term.seats | 1;
-    let seats = if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
+    let seats =
+        if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
     let most_alternates = rules.rules().alternates.value.most(seats.into());
     let alternates = u16::try_from(most_alternates).unwrap_or(0).min(seats.div_euclid(2));
     NewItem::Committee {

@@ -1,6 +1,7 @@
 //! Makes a typed change of a term take effect, at once or when a second party confirms it.
 //!
-//! Every typed change comes through [`submit`]. Whether it waits depends on what it would do to the committee, not on its route.
+//! Every typed change comes through [`submit`]. Whether it waits depends on what it would do to the
+//! committee, not on its route.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
@@ -9,7 +10,9 @@ use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, Footing};
-use crate::accounts::committee::{StoredTerm, find_current, guards, load_law_and_today, lock_current, roles};
+use crate::accounts::committee::{
+    StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
+};
 use crate::governance::terms::{entry, events};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 
@@ -64,7 +67,8 @@ impl Effect<'_> {
     /// The accounts that lose their seat, or the director's office.
     fn list_demoted_accounts(&self) -> Vec<&str> {
         let keeps_rank = |old: &Member, new: &Member| {
-            new.account == old.account && (old.office != Office::Director || new.office == Office::Director)
+            new.account == old.account
+                && (old.office != Office::Director || new.office == Office::Director)
         };
         let demoted = self.pairs().filter(|(old, new)| new.is_none_or(|new| !keeps_rank(old, new)));
         demoted.filter_map(|(old, _)| old.account.as_deref()).collect()
@@ -76,20 +80,31 @@ impl Effect<'_> {
 
     /// Whether somebody is said to have been elected, which the service cannot check.
     fn seats_winner(&self) -> bool {
-        self.after.events.iter().skip(self.before.events.len()).any(|event| event.kind == EventKind::Elected)
+        self.after
+            .events
+            .iter()
+            .skip(self.before.events.len())
+            .any(|event| event.kind == EventKind::Elected)
     }
 
     /// Each member or alternate whose name changes, before and after.
     fn renamed(&self) -> impl Iterator<Item = (&Member, &Member)> {
-        let pairs = self.before.members.iter().filter_map(|old| Some((old, self.after.find_member(&old.id)?)));
+        let pairs = self
+            .before
+            .members
+            .iter()
+            .filter_map(|old| Some((old, self.after.find_member(&old.id)?)));
         pairs.filter(|(old, new)| old.name != new.name)
     }
 
     fn moves_seat_to_other_account(&self) -> bool {
-        self.pairs().any(|(old, new)| old.account.is_some() && new.is_some_and(|new| new.account != old.account))
+        self.pairs().any(|(old, new)| {
+            old.account.is_some() && new.is_some_and(|new| new.account != old.account)
+        })
     }
 
-    /// Whether the dates change, other than by fitting a new term to the estate's rules of procedure.
+    /// Whether the dates change, other than by fitting a new term to the estate's rules of
+    /// procedure.
     fn moves_dates(&self, footing: Footing, today: Date) -> bool {
         let before = self.before;
         let after = self.after;
@@ -111,7 +126,10 @@ fn needs_committee(
 ) -> Result<bool> {
     let before = effect.before;
     let after = effect.after;
-    if effect.unseats_director() || after.has_too_few(law) || (!is_own_entry && effect.moves_dates(footing, today)) {
+    if effect.unseats_director()
+        || after.has_too_few(law)
+        || (!is_own_entry && effect.moves_dates(footing, today))
+    {
         return Ok(true);
     }
     if footing != Footing::Working {
@@ -120,12 +138,17 @@ fn needs_committee(
     let names_director = match (before.director(), after.director()) {
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
             // To link the chair to her own seat gives nobody anything.
-            Some(account) if old.account.is_none() => before.is_caretaker(account) || !roles::is_chair(ctx, community, account)?,
+            Some(account) if old.account.is_none() => {
+                before.is_caretaker(account) || !roles::is_chair(ctx, community, account)?
+            }
             _ => false,
         },
         (old, new) => old.is_some() || (new.is_some() && after.events.len() == before.events.len()),
     };
-    Ok(names_director || effect.seats_winner() || effect.renamed().next().is_some() || effect.moves_seat_to_other_account())
+    Ok(names_director
+        || effect.seats_winner()
+        || effect.renamed().next().is_some()
+        || effect.moves_seat_to_other_account())
 }
 
 /// The side that has to confirm a change, if any. `after` is its result.
@@ -148,31 +171,54 @@ fn find_second_party(
     let is_own_entry = typist.is_some_and(|typist| typist.latest_end.is_none());
     if matches!(change, Change::NewTerm(_)) {
         // A term that begins later is the next one, and no correction of this one.
-        let is_correction = is_own_entry && (before.has_ended(today) || after.starts_on <= before.starts_on);
-        return Ok((!is_correction).then_some(if side == Side::Street { Side::Committee } else { Side::Street }));
+        let is_correction =
+            is_own_entry && (before.has_ended(today) || after.starts_on <= before.starts_on);
+        return Ok((!is_correction).then_some(if side == Side::Street {
+            Side::Committee
+        } else {
+            Side::Street
+        }));
     }
     let effect = Effect { before, after };
     for account in effect.list_demoted_accounts() {
-        if account != caller && footing != Footing::Lapsed && roles::is_chair(ctx, community, account)? {
+        if account != caller
+            && footing != Footing::Lapsed
+            && roles::is_chair(ctx, community, account)?
+        {
             return Ok(Some(Side::Committee));
         }
     }
     if side == Side::Street {
-        return Ok(needs_committee(ctx, community, &effect, footing, (law, today), is_own_entry)?.then_some(Side::Committee));
+        return Ok(needs_committee(ctx, community, &effect, footing, (law, today), is_own_entry)?
+            .then_some(Side::Committee));
     }
-    let latest_end = typist.and_then(|typist| typist.latest_end).unwrap_or(before.ends_on).max(before.ends_on);
+    let latest_end =
+        typist.and_then(|typist| typist.latest_end).unwrap_or(before.ends_on).max(before.ends_on);
     let extends = !is_own_entry && after.ends_on > latest_end;
-    let replaces_member = !is_own_entry && effect.renamed().any(|(old, new)| !old.may_be_same_person(new));
+    let replaces_member =
+        !is_own_entry && effect.renamed().any(|(old, new)| !old.may_be_same_person(new));
     Ok((extends || replaces_member || effect.seats_winner()).then_some(Side::Street))
 }
 
-/// Applies a change that the account `by` typed, and saves the term. After a new term, `stored_term` is that one.
-/// `is_checked` says that the change needed a second party.
-fn apply(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, change: Change, is_checked: bool) -> Result<()> {
+/// Applies a change that the account `by` typed, and saves the term. After a new term,
+/// `stored_term` is that one. `is_checked` says that the change needed a second party.
+fn apply(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    change: Change,
+    is_checked: bool,
+) -> Result<()> {
     match change {
         Change::NewTerm(term) => {
             let community = stored_term.community.clone();
-            *stored_term = entry::begin_term(ctx, (&community, by), Some(stored_term.clone()), *term, is_checked)?;
+            *stored_term = entry::begin_term(
+                ctx,
+                (&community, by),
+                Some(stored_term.clone()),
+                *term,
+                is_checked,
+            )?;
             Ok(())
         }
         Change::Settings(settings) => entry::apply_settings(ctx, stored_term, by, &settings),
@@ -192,7 +238,12 @@ fn apply(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, change: 
 }
 
 /// Applies a change that no supervisor has seen. The owners are told so, until one confirms it.
-fn apply_unconfirmed(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, mut change: Change) -> Result<()> {
+fn apply_unconfirmed(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    by: &str,
+    mut change: Change,
+) -> Result<()> {
     let id = ctx.new_id();
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let term = match &mut change {
@@ -200,7 +251,13 @@ fn apply_unconfirmed(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &s
         _ => &mut stored_term.term,
     };
     term.is_unconfirmed = true;
-    term.propose(Proposal { id, by: by.to_owned(), on: today, waits_for: Side::Street, change: Change::InForce });
+    term.propose(Proposal {
+        id,
+        by: by.to_owned(),
+        on: today,
+        waits_for: Side::Street,
+        change: Change::InForce,
+    });
     apply(ctx, stored_term, by, change, true)
 }
 
@@ -221,8 +278,20 @@ pub(super) fn submit(
         Some(waits_for) => {
             let id = ctx.new_id();
             let (_, today) = load_law_and_today(ctx, access.community())?;
-            audit::record_in_community(ctx, access, Action::TermProposed, &stored_term.id, &[("proposal", id.as_str().into())])?;
-            stored_term.term.propose(Proposal { id, by: by.to_owned(), on: today, waits_for, change });
+            audit::record_in_community(
+                ctx,
+                access,
+                Action::TermProposed,
+                &stored_term.id,
+                &[("proposal", id.as_str().into())],
+            )?;
+            stored_term.term.propose(Proposal {
+                id,
+                by: by.to_owned(),
+                on: today,
+                waits_for,
+                change,
+            });
             stored_term.save(ctx)?;
             return Ok(Submission::Waiting);
         }
@@ -239,7 +308,8 @@ fn describe_options(
     let caller = &access.caller().account;
     let may_confirm = sides::is_second_party(ctx, access, stored_term, &proposal)?
         && !guards::is_account_being_recalled(ctx, stored_term, caller)?;
-    // What is in force is put right by another entry. Until then it stays open, so that its mark can still be removed.
+    // What is in force is put right by another entry. Until then it stays open, so that its mark
+    // can still be removed.
     let may_reject = (may_confirm || proposal.by == *caller) && !proposal.is_in_force();
     Ok(OpenProposal { proposal, may_confirm, may_reject })
 }
@@ -254,39 +324,66 @@ pub fn list_open_proposals(
         return Ok(Vec::new());
     }
     let (_, today) = load_law_and_today(ctx, access.community())?;
-    stored_term.term.open_proposals(today).map(|proposal| describe_options(ctx, access, stored_term, proposal.clone())).collect()
+    stored_term
+        .term
+        .open_proposals(today)
+        .map(|proposal| describe_options(ctx, access, stored_term, proposal.clone()))
+        .collect()
 }
 
-/// Refuses a caller without this right. The operator has no rights in a term, but is the second party if nobody else can be.
+/// Refuses a caller without this right. The operator has no rights in a term, but is the second
+/// party if nobody else can be.
 fn check_right_or_operator(access: &CommunityAccess, right: Right) -> Result<()> {
-    if access.has_right(right) || access.caller().is_operator { Ok(()) } else { Err(Refusal::Forbidden.into()) }
+    if access.has_right(right) || access.caller().is_operator {
+        Ok(())
+    } else {
+        Err(Refusal::Forbidden.into())
+    }
 }
 
 /// The current term, for somebody who may see its proposals.
-pub fn find_term_for_proposals(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Option<StoredTerm>> {
+pub fn find_term_for_proposals(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<Option<StoredTerm>> {
     check_right_or_operator(access, Right::SeeTerm)?;
     find_current(ctx, access.community())
 }
 
 /// Locks the current term and takes an open proposal out of it. The caller saves the term.
-fn take_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<(StoredTerm, OpenProposal)> {
+fn take_proposal(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<(StoredTerm, OpenProposal)> {
     check_right_or_operator(access, Right::KeepTerm)?;
     let mut stored_term = lock_current(ctx, access.community())?.ok_or(Error::NotFound)?;
     guards::check_no_own_recall(ctx, access, &stored_term)?;
-    let open = list_open_proposals(ctx, access, &stored_term)?.into_iter().find(|open| open.proposal.id == id);
+    let open = list_open_proposals(ctx, access, &stored_term)?
+        .into_iter()
+        .find(|open| open.proposal.id == id);
     stored_term.term.proposals.retain(|proposal| proposal.id != id);
     Ok((stored_term, open.ok_or(Error::NotFound)?))
 }
 
-/// Makes a proposal take effect. It is refused as its entry would be if the term has changed so that it no longer fits.
+/// Makes a proposal take effect. It is refused as its entry would be if the term has changed so
+/// that it no longer fits.
 pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
-    let (mut stored_term, OpenProposal { proposal, may_confirm, .. }) = take_proposal(ctx, access, id)?;
+    let (mut stored_term, OpenProposal { proposal, may_confirm, .. }) =
+        take_proposal(ctx, access, id)?;
     if !may_confirm {
         return Err(Refusal::NotSecondParty.into());
     }
-    audit::record_in_community(ctx, access, Action::TermProposalConfirmed, &stored_term.id, &[("proposal", id.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::TermProposalConfirmed,
+        &stored_term.id,
+        &[("proposal", id.into())],
+    )?;
     let Proposal { by, waits_for, change, .. } = proposal;
-    // The operator can stand in for a missing supervisor, but the owners are not told that the street has agreed.
+    // The operator can stand in for a missing supervisor, but the owners are not told that the
+    // street has agreed.
     if waits_for == Side::Street && !roles::is_supervisor(access) {
         apply_unconfirmed(ctx, &mut stored_term, &by, change)
     } else {
@@ -300,6 +397,12 @@ pub fn reject_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
     if !open.may_reject {
         return Err(Refusal::NotSecondParty.into());
     }
-    audit::record_in_community(ctx, access, Action::TermProposalRejected, &stored_term.id, &[("proposal", id.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::TermProposalRejected,
+        &stored_term.id,
+        &[("proposal", id.into())],
+    )?;
     stored_term.save(ctx)
 }

@@ -1,4 +1,5 @@
-//! Matches members to flats on the roll, and detects when a new roll version shows that a member has sold their flat.
+//! Matches members to flats on the roll, and detects when a new roll version shows that a member
+//! has sold their flat.
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
@@ -6,12 +7,15 @@ use yepiao_assembly::term::{EventKind, Member, Office};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll;
 
-use crate::accounts::committee::{StoredTerm, find_current, guards, load_law_and_today, lock_current, roles};
+use crate::accounts::committee::{
+    StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
+};
 use crate::governance::terms::events::{apply_event, new_event};
 use crate::owners::rolls::{self, holders};
 use crate::{Context, Result};
 
-/// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled as the user typed it.
+/// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled
+/// as the user typed it.
 pub(super) fn find_holding(
     ctx: &mut Context<'_>,
     (community, number): (&str, i64),
@@ -19,13 +23,21 @@ pub(super) fn find_holding(
     name: &str,
 ) -> Result<Option<Holding>> {
     let address = rolls::normalize_address(ctx, community, unit)?;
-    Ok(holders::find_unit(ctx, community, number, &address)?.and_then(|unit| unit.find_holding(name)))
+    Ok(holders::find_unit(ctx, community, number, &address)?
+        .and_then(|unit| unit.find_holding(name)))
 }
 
 /// Looks up a flat by name in the newest roll for each member who has no flat yet.
-pub(super) fn match_flats_by_name(ctx: &mut Context<'_>, community: &str, members: &mut [Member]) -> Result<()> {
-    let names: Vec<String> =
-        members.iter().filter(|member| member.holding.is_none()).map(|member| typed::name(&member.name)).collect();
+pub(super) fn match_flats_by_name(
+    ctx: &mut Context<'_>,
+    community: &str,
+    members: &mut [Member],
+) -> Result<()> {
+    let names: Vec<String> = members
+        .iter()
+        .filter(|member| member.holding.is_none())
+        .map(|member| typed::name(&member.name))
+        .collect();
     if names.is_empty() {
         return Ok(());
     }
@@ -37,19 +49,26 @@ pub(super) fn match_flats_by_name(ctx: &mut Context<'_>, community: &str, member
     Ok(())
 }
 
-/// Matches a member to the newest roll again after a recorded sale was undone. If the roll does not list the member, their flat
-/// is cleared, so that the next roll version does not remove them again.
-pub(super) fn rematch_member_to_roll(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, id: &str) -> Result<()> {
+/// Matches a member to the newest roll again after a recorded sale was undone. If the roll does not
+/// list the member, their flat is cleared, so that the next roll version does not remove them
+/// again.
+pub(super) fn rematch_member_to_roll(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    id: &str,
+) -> Result<()> {
     let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
     let number = roll::latest_version_number(ctx.conn, &stored_term.community)?;
     if let Some(old_holding) = member.holding.take() {
         member.holding =
-            holders::find_unit(ctx, &stored_term.community, number, &old_holding.unit)?.and_then(|unit| old_holding.renew(&unit));
+            holders::find_unit(ctx, &stored_term.community, number, &old_holding.unit)?
+                .and_then(|unit| old_holding.renew(&unit));
     }
     match_flats_by_name(ctx, &stored_term.community, std::slice::from_mut(member))
 }
 
-/// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the account that made it.
+/// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the
+/// account that made it.
 pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &str) -> Result<()> {
     if find_current(ctx, community)?.is_none() {
         return Ok(());
@@ -63,18 +82,28 @@ pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &
     if stored_term.term.members == before { Ok(()) } else { stored_term.save(ctx) }
 }
 
-/// Removes a member who has sold their flat, and flags members whose ownership is unclear. The caller saves the term.
-pub(super) fn remove_members_who_sold(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, actor: Option<&str>) -> Result<()> {
+/// Removes a member who has sold their flat, and flags members whose ownership is unclear. The
+/// caller saves the term.
+pub(super) fn remove_members_who_sold(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&str>,
+) -> Result<()> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if stored_term.term.has_ended(today) {
         return Ok(());
     }
     let mut sellers = Vec::new();
     for (id, ownership) in compare_holdings(ctx, stored_term)? {
-        let Some(holding) = stored_term.term.find_member_mut(&id).and_then(|member| member.holding.as_mut()) else { continue };
+        let Some(holding) =
+            stored_term.term.find_member_mut(&id).and_then(|member| member.holding.as_mut())
+        else {
+            continue;
+        };
         match ownership {
             Ownership::Kept(renewed_holding) => *holding = renewed_holding,
-            // Only a person can clear the flag, so a member who is already flagged is not removed automatically.
+            // Only a person can clear the flag, so a member who is already flagged is not removed
+            // automatically.
             Ownership::Sold if !holding.is_in_doubt => {
                 holding.is_in_doubt = true;
                 sellers.push(id);
@@ -82,19 +111,27 @@ pub(super) fn remove_members_who_sold(ctx: &mut Context<'_>, stored_term: &mut S
             Ownership::Sold | Ownership::Unclear => holding.is_in_doubt = true,
         }
     }
-    // Several sales at once more likely mean that the imported file is wrong, so those members are only flagged.
+    // Several sales at once more likely mean that the imported file is wrong, so those members are
+    // only flagged.
     if let [seller] = sellers.as_slice()
         && may_remove_automatically(ctx, stored_term, actor, seller)?
     {
-        let event = new_event(ctx, EventKind::SoldFlat, seller, today.max(stored_term.term.starts_on));
+        let event =
+            new_event(ctx, EventKind::SoldFlat, seller, today.max(stored_term.term.starts_on));
         apply_event(ctx, stored_term, None, &event)?;
     }
     Ok(())
 }
 
-/// Whether a roll version made by the account `actor` may remove this member automatically. Without this check, a member could
-/// remove the chair or dissolve the committee by editing flats, and a member facing recall could remove the people who run it.
-fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, actor: Option<&str>, seller: &str) -> Result<bool> {
+/// Whether a roll version made by the account `actor` may remove this member automatically. Without
+/// this check, a member could remove the chair or dissolve the committee by editing flats, and a
+/// member facing recall could remove the people who run it.
+fn may_remove_automatically(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    actor: Option<&str>,
+    seller: &str,
+) -> Result<bool> {
     let Some(actor) = actor else { return Ok(true) };
     if guards::is_account_being_recalled(ctx, stored_term, actor)? {
         return Ok(false);
@@ -103,11 +140,14 @@ fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, act
     let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let Some(member) = term.sitting().find(|member| member.id == seller) else { return Ok(true) };
     let filled_seats = usize::from(term.seats).saturating_sub(term.count_vacancies());
-    if !term.has_too_few(law) && law.has_too_few(filled_seats.saturating_sub(1), term.seats.into()) {
+    if !term.has_too_few(law) && law.has_too_few(filled_seats.saturating_sub(1), term.seats.into())
+    {
         return Ok(false);
     }
     match member.account.as_deref() {
-        Some(account) => Ok(account == actor || !roles::is_chair(ctx, &stored_term.community, account)?),
+        Some(account) => {
+            Ok(account == actor || !roles::is_chair(ctx, &stored_term.community, account)?)
+        }
         None if member.office == Office::Director => {
             Ok(!term.is_caretaker(actor) && roles::is_chair(ctx, &stored_term.community, actor)?)
         }
@@ -115,8 +155,12 @@ fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, act
     }
 }
 
-/// The ownership status of each current member and alternate according to the newest roll, with the member's id.
-fn compare_holdings(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<(String, Ownership)>> {
+/// The ownership status of each current member and alternate according to the newest roll, with the
+/// member's id.
+fn compare_holdings(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+) -> Result<Vec<(String, Ownership)>> {
     let community = stored_term.community.as_str();
     let number = roll::latest_version_number(ctx.conn, community)?;
     let mut tracked_members = Vec::new();
@@ -129,8 +173,13 @@ fn compare_holdings(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<V
         }
         tracked_members.push((member.id.clone(), holding, current_unit));
     }
-    let is_missing = |holder: &Holder| missing_members.iter().any(|member| holder.resembles(member));
-    let others = if missing_members.is_empty() { Vec::new() } else { holders::list_units(ctx, community, number, is_missing)? };
+    let is_missing =
+        |holder: &Holder| missing_members.iter().any(|member| holder.resembles(member));
+    let others = if missing_members.is_empty() {
+        Vec::new()
+    } else {
+        holders::list_units(ctx, community, number, is_missing)?
+    };
     Ok(tracked_members
         .into_iter()
         .map(|(id, holding, current_unit)| (id, holding.compare(current_unit.as_ref(), &others)))

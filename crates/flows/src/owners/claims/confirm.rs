@@ -22,8 +22,8 @@ use crate::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, reacti
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub struct DocumentData {
-    /// The ID number. Only its keyed digest and last four characters are stored. If it is missing, the claimant is not merged
-    /// with any other right holder.
+    /// The ID number. Only its keyed digest and last four characters are stored. If it is missing,
+    /// the claimant is not merged with any other right holder.
     pub id_number: Option<Zeroizing<String>>,
     /// The ownership share (份额).
     pub share: Option<String>,
@@ -75,8 +75,8 @@ const fn field_error(field: &'static str, reason: FieldFault) -> Refusal {
     Refusal::Field { field, reason }
 }
 
-/// Confirms a claim based on version `base` of the roll. Fails if there is a newer version, because the staff member made the
-/// decision without seeing it.
+/// Confirms a claim based on version `base` of the roll. Fails if there is a newer version, because
+/// the staff member made the decision without seeing it.
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -94,13 +94,26 @@ pub fn confirm(
     let roll_id = match content {
         Some(content) => {
             let change = UnitChange { unit, new_content: Some(content) };
-            let amendment = Amendment { change, phones: GivenPhones::from([(holder.clone(), given)]) };
-            rolls::amend(ctx, access, base, amendment, (cause, &format!("业主登记 {}", claim.number)))?.id
+            let amendment =
+                Amendment { change, phones: GivenPhones::from([(holder.clone(), given)]) };
+            rolls::amend(
+                ctx,
+                access,
+                base,
+                amendment,
+                (cause, &format!("业主登记 {}", claim.number)),
+            )?
+            .id
         }
         None => {
-            let latest =
-                rolls::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
-            let update = PhoneUpdate { holder: holder.clone(), given: Some(given), ..PhoneUpdate::default() };
+            let latest = rolls::lock_latest_version(ctx, access.community())?
+                .filter(|latest| latest.id == base)
+                .ok_or(Refusal::Stale)?;
+            let update = PhoneUpdate {
+                holder: holder.clone(),
+                given: Some(given),
+                ..PhoneUpdate::default()
+            };
             phone_changes::save(ctx, access, cause, &[update])?;
             latest.id
         }
@@ -109,7 +122,13 @@ pub fn confirm(
         Some(area) => raise_objections(ctx, &claim, &person, area)?,
         None => 0,
     };
-    messages::notify_of_decision(ctx, access.community(), Notice::ClaimConfirmed, &person.phone, &[])?;
+    messages::notify_of_decision(
+        ctx,
+        access.community(),
+        Notice::ClaimConfirmed,
+        &person.phone,
+        &[],
+    )?;
     let decision = Decision {
         state: ClaimStatus::Confirmed,
         decided_at: ctx.now,
@@ -120,15 +139,24 @@ pub fn confirm(
     };
     save_decision(ctx, &claim, &decision)?;
     claim::set_holder(ctx.conn, id, &holder)?;
-    let details: [(&str, Value); 3] =
-        [("becomes", roll_change.as_str().into()), ("roll", roll_id.into()), ("objections", objection_count.into())];
+    let details: [(&str, Value); 3] = [
+        ("becomes", roll_change.as_str().into()),
+        ("roll", roll_id.into()),
+        ("objections", objection_count.into()),
+    ];
     audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
     get(ctx, access, id)
 }
 
-/// Adds an objection to every poll whose meeting has been announced, because such a poll's roll is frozen. The objection states
-/// how many people and how much area are affected. Returns the number of polls.
-fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData, area: u64) -> Result<u64> {
+/// Adds an objection to every poll whose meeting has been announced, because such a poll's roll is
+/// frozen. The objection states how many people and how much area are affected. Returns the number
+/// of polls.
+fn raise_objections(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    person: &PersonalData,
+    area: u64,
+) -> Result<u64> {
     let mut count: u64 = 0;
     for poll in poll::page(ctx.conn, &claim.community_id, true, (0, ""), i64::MAX)? {
         if !(Phase::Announced..Phase::Final).contains(&poll.state) {
@@ -153,7 +181,8 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
     Ok(count)
 }
 
-/// Returns the unit's new content and the claimant's right holder key. The content is `None` if only a phone number changes.
+/// Returns the unit's new content and the claimant's right holder key. The content is `None` if
+/// only a phone number changes.
 fn build_unit_content(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -202,9 +231,12 @@ fn build_unit_content(
             document
         }
         RollChange::AddOwner(document) => document,
-        RollChange::NewUnit { .. } => return Err(Fault::Impossible("a new unit, handled above").into()),
+        RollChange::NewUnit { .. } => {
+            return Err(Fault::Impossible("a new unit, handled above").into());
+        }
     };
-    // A unit that was sold is no longer the developer's, and its new owners have to choose their representative again.
+    // A unit that was sold is no longer the developer's, and its new owners have to choose their
+    // representative again.
     content.developer = None;
     content.representative = None;
     let owner = build_owner(ctx, community, person, document)?;
@@ -213,14 +245,22 @@ fn build_unit_content(
     Ok((Some(content), holder))
 }
 
-fn build_owner(ctx: &Context<'_>, community: &str, person: &PersonalData, document: &DocumentData) -> Result<rolls::Owner> {
+fn build_owner(
+    ctx: &Context<'_>,
+    community: &str,
+    person: &PersonalData,
+    document: &DocumentData,
+) -> Result<rolls::Owner> {
     let invalid = field_error("id_number", FieldFault::Characters);
     let number = match &document.id_number {
         Some(number) => Some(typed::number(number).ok_or(invalid)?),
         None => None,
     };
-    let line = |name, text: &Option<String>| text.as_ref().map(|text| fields::line(name, text, 60)).transpose();
-    let mut owner = rolls::Owner::new(ctx.vault, community, typed::name(&person.name), number.as_ref());
+    let line = |name, text: &Option<String>| {
+        text.as_ref().map(|text| fields::line(name, text, 60)).transpose()
+    };
+    let mut owner =
+        rolls::Owner::new(ctx.vault, community, typed::name(&person.name), number.as_ref());
     owner.share = line("share", &document.share)?;
     owner.certificate = line("certificate", &document.certificate)?.unwrap_or_default();
     owner.guardian = line("guardian", &document.guardian)?;

@@ -1,12 +1,14 @@
-//! Registration of owners (业主登记): somebody who is missing from the roll or wrongly listed files a claim, and the preparatory
-//! group decides on it.
+//! Registration of owners (业主登记): somebody who is missing from the roll or wrongly listed files
+//! a claim, and the preparatory group decides on it.
 //!
-//! The public endpoints never read the roll, so neither a response nor its timing can reveal who is on it. A claimant is
-//! identified by a code to the phone that they gave, by an owner's pass ([`own`]), or by the secret that filing returns. Claims are decided manually. A confirmed claim
+//! The public endpoints never read the roll, so neither a response nor its timing can reveal who is
+//! on it. A claimant is identified by a code to the phone that they gave, by an owner's pass
+//! ([`own`]), or by the secret that filing returns. Claims are decided manually. A confirmed claim
 //! creates a new version of the roll ([`confirm()`]) and never changes an existing one.
 //!
-//! Personal data is sealed, and each access by staff is logged. A withdrawn claim is erased at once. A decided claim is kept for
-//! a year, the period in which an owner can challenge decisions based on this roll in court (建筑物区分所有权司法解释 12).
+//! Personal data is sealed, and each access by staff is logged. A withdrawn claim is erased at
+//! once. A decided claim is kept for a year, the period in which an owner can challenge decisions
+//! based on this roll in court (建筑物区分所有权司法解释 12).
 
 mod confirm;
 mod own;
@@ -14,7 +16,10 @@ mod review;
 
 pub use confirm::{DocumentData, RollChange, confirm};
 pub(crate) use own::find_earliest_due_day;
-pub use own::{OwnClaim, find_by_secret, find_due_day, find_to_erase, issue_pass, list_own, send_code, to_due_day};
+pub use own::{
+    OwnClaim, find_by_secret, find_due_day, find_to_erase, issue_pass, list_own, send_code,
+    to_due_day,
+};
 pub use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::typed;
@@ -37,8 +42,8 @@ use crate::{Context, Error, Refusal, Result, StorageLocation};
 const PERSON_COLUMN: &str = "claims.person";
 /// How long a decided claim is kept, in milliseconds.
 const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * DAY_MS;
-/// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than the number of units sold per
-/// year in the largest community.
+/// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than
+/// the number of units sold per year in the largest community.
 const MAX_PENDING_CLAIMS: i64 = 2000;
 /// Maximum total size of the files of one community's undecided claims: about a thousand photos.
 const MAX_PENDING_BYTES: i64 = 512 << 20;
@@ -59,7 +64,8 @@ pub struct ClaimInput {
     pub is_phone_change: bool,
     /// A pass for `phone`. One that has ended, or is for another phone, proves nothing.
     pub phone_pass: Option<Zeroizing<String>>,
-    /// The claimant's pass as an owner, which puts the claim into their 我家. One that has ended is ignored.
+    /// The claimant's pass as an owner, which puts the claim into their 我家. One that has ended is
+    /// ignored.
     pub owner_pass: Zeroizing<String>,
 }
 
@@ -106,9 +112,12 @@ pub struct ClaimCredentials {
     pub secret: Zeroizing<String>,
 }
 
-/// Validates a unit address. Building, stair and room are kept as entered, because only the roll shows how to split them.
+/// Validates a unit address. Building, stair and room are kept as entered, because only the roll
+/// shows how to split them.
 pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusal> {
-    let part = |field, text: &str| if fields::is_blank(text) { Ok(String::new()) } else { fields::line(field, text, 40) };
+    let part = |field, text: &str| {
+        if fields::is_blank(text) { Ok(String::new()) } else { fields::line(field, text, 40) }
+    };
     let UnitAddress { building, stair, room } = address;
     let unit = UnitAddress {
         building: part("unit/building", building)?,
@@ -122,15 +131,22 @@ pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusa
     Ok(unit)
 }
 
-pub fn submit(ctx: &mut Context<'_>, community: &str, input: ClaimInput, submitter: Submitter) -> Result<ClaimCredentials> {
+pub fn submit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    input: ClaimInput,
+    submitter: Submitter,
+) -> Result<ClaimCredentials> {
     let note = input.note.as_ref().filter(|note| !fields::is_blank(note));
     let unit = validate_unit(&input.unit);
     let note = note.map(|note| fields::text("note", note, 500).map(Zeroizing::new)).transpose();
     let name = fields::line("name", &input.name, 60).map(Zeroizing::new);
     let phone = fields::phone(&input.phone).map(Zeroizing::new);
     fields::accept_all!(unit, note, name, phone);
-    let UnitAddress { building, stair, room } = super::rolls::normalize_address(ctx, community, &unit)?;
-    let is_phone_proven = input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
+    let UnitAddress { building, stair, room } =
+        super::rolls::normalize_address(ctx, community, &unit)?;
+    let is_phone_proven =
+        input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
     let phone_key = own::digest_phone(ctx, community, &phone);
     let person = PersonalData { name, phone, note, answer: None, is_phone_proven };
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
@@ -139,7 +155,8 @@ pub fn submit(ctx: &mut Context<'_>, community: &str, input: ClaimInput, submitt
     }
     let id = ctx.new_id();
     let person = person.seal(ctx, &id)?;
-    let credentials = ClaimCredentials { number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
+    let credentials =
+        ClaimCredentials { number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
     let row = NewClaim {
         community_id: community.to_owned(),
         version: 1,
@@ -163,7 +180,10 @@ pub fn submit(ctx: &mut Context<'_>, community: &str, input: ClaimInput, submitt
 }
 
 /// The claim's personal data (`None` once erased) and its documents.
-pub fn load_private_data(ctx: &mut Context<'_>, claim: &Claim) -> Result<(Option<PersonalData>, Vec<File>)> {
+pub fn load_private_data(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+) -> Result<(Option<PersonalData>, Vec<File>)> {
     Ok((PersonalData::unseal(ctx, claim)?, files::list(ctx, Owner(Kind::Claim, &claim.id))?))
 }
 
@@ -172,7 +192,11 @@ pub fn check_undecided(claim: &Claim) -> Result<(), Refusal> {
     if claim.state == ClaimStatus::Open { Ok(()) } else { Err(Refusal::ClaimDecided) }
 }
 
-pub fn add_document(ctx: &mut Context<'_>, claim: &Claim, document: &SanitisedFile) -> Result<File> {
+pub fn add_document(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    document: &SanitisedFile,
+) -> Result<File> {
     if !claim::lock(ctx.conn, &claim.id)? {
         return Err(Refusal::ClaimDecided.into());
     }
@@ -203,7 +227,8 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
     };
     check_undecided(claim)?;
     if !claim::decide(ctx.conn, &claim.id, claim.version, &decision)? {
-        // The claim was changed concurrently: it was decided, or a document was added. A retry will tell these cases apart.
+        // The claim was changed concurrently: it was decided, or a document was added. A retry will
+        // tell these cases apart.
         return Err(StoreError::Conflict.into());
     }
     erase(ctx, &claim.id)?;

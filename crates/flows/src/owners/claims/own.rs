@@ -1,4 +1,5 @@
-//! How claimants find their claims again: in 我家, or by a code to the phone that they gave. Neither way reads the roll's flats.
+//! How claimants find their claims again: in 我家, or by a code to the phone that they gave.
+//! Neither way reads the roll's flats.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -21,7 +22,8 @@ use crate::{Context, Error, Refusal, Result};
 
 /// The staff answer a change of number within three days.
 const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
-/// The most claims that are listed for one person. A stranger can file any number with somebody's phone.
+/// The most claims that are listed for one person. A stranger can file any number with somebody's
+/// phone.
 const MAX_LISTED: u8 = 50;
 
 /// A claim with the staff's answer.
@@ -52,7 +54,11 @@ pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, pho
 }
 
 /// The owner whose pass this is. `None` if it is no owner's pass, or has ended.
-pub(super) fn find_pass_owner(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<Owner>> {
+pub(super) fn find_pass_owner(
+    ctx: &mut Context<'_>,
+    community: &str,
+    secret: &str,
+) -> Result<Option<Owner>> {
     match pass::authenticate_remembered(ctx, community, secret) {
         Ok(owner) => Ok(Some(owner)),
         Err(Error::Refused(_)) => Ok(None),
@@ -61,9 +67,18 @@ pub(super) fn find_pass_owner(ctx: &mut Context<'_>, community: &str, secret: &s
 }
 
 /// Sends a code to a phone that the visitor at `address` has typed, whether or not a claim has it.
-pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str, address: Option<IpAddr>) -> Result<SentCode> {
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    phone: &str,
+    address: Option<IpAddr>,
+) -> Result<SentCode> {
     let phone = Zeroizing::new(fields::phone(phone)?);
-    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &digest_phone(ctx, community, &phone) };
+    let scope = CodeScope {
+        community,
+        purpose: Purpose::Owner,
+        subject: &digest_phone(ctx, community, &phone),
+    };
     codes::send_to_typed_number(ctx, scope, &phone, address).map_err(|error| match error {
         // Its text is about petitions.
         Error::Refused(Refusal::TypedCodesSpent { .. }) => Refusal::ClaimCodesSpent.into(),
@@ -71,8 +86,14 @@ pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str, address: O
     })
 }
 
-/// Checks the code. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is counted.
-pub fn issue_pass(ctx: &mut Context<'_>, community: &str, phone: &str, code: (&str, &str)) -> Result<Result<PhonePass, Refusal>> {
+/// Checks the code. A refusal is returned inside `Ok`, so that the transaction commits and the
+/// attempt is counted.
+pub fn issue_pass(
+    ctx: &mut Context<'_>,
+    community: &str,
+    phone: &str,
+    code: (&str, &str),
+) -> Result<Result<PhonePass, Refusal>> {
     let phone = Zeroizing::new(fields::phone(phone)?);
     let key = digest_phone(ctx, community, &phone);
     let scope = CodeScope { community, purpose: Purpose::Owner, subject: &key };
@@ -82,7 +103,12 @@ pub fn issue_pass(ctx: &mut Context<'_>, community: &str, phone: &str, code: (&s
     let mut rows = claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?;
     rows.extend(claim::list_without_phone_key(ctx.conn, community)?);
     let claims = select_own(ctx, rows, |_, person| person.phone == phone)?;
-    let secret = pass::write_pass(ctx, &name_pass_scope(community), &key, ctx.now.saturating_add(PASS_TTL_MS))?;
+    let secret = pass::write_pass(
+        ctx,
+        &name_pass_scope(community),
+        &key,
+        ctx.now.saturating_add(PASS_TTL_MS),
+    )?;
     Ok(Ok(PhonePass { secret, claims }))
 }
 
@@ -97,11 +123,21 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
     select_own(ctx, rows, |holder, person| belongs_to((holder, person), owner, phone.as_ref()))
 }
 
-/// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens only what was filed with it.
-fn belongs_to((holder, person): (Option<&str>, &PersonalData), owner: &Owner, phone: Option<&Zeroizing<String>>) -> bool {
+/// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens
+/// only what was filed with it.
+fn belongs_to(
+    (holder, person): (Option<&str>, &PersonalData),
+    owner: &Owner,
+    phone: Option<&Zeroizing<String>>,
+) -> bool {
     holder.map_or_else(
-        || phone == Some(&person.phone) && name::is_same(&typed::name(&person.name), &typed::name(&owner.name)),
-        |holder| holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone)),
+        || {
+            phone == Some(&person.phone)
+                && name::is_same(&typed::name(&person.name), &typed::name(&owner.name))
+        },
+        |holder| {
+            holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone))
+        },
     )
 }
 
@@ -118,7 +154,9 @@ fn select_own(
     let mut claims = Vec::new();
     for claim in rows {
         let holder = holders.get(&claim.id).and_then(Option::as_deref);
-        if let Some(person) = PersonalData::unseal(ctx, &claim)?.filter(|person| is_own(holder, person)) {
+        if let Some(person) =
+            PersonalData::unseal(ctx, &claim)?.filter(|person| is_own(holder, person))
+        {
             claims.push(OwnClaim { claim, answer: person.answer });
         }
     }
@@ -126,8 +164,8 @@ fn select_own(
     Ok(claims)
 }
 
-/// Returns the claim with this number. `secret` is the claim's own, a pass for its phone, or its owner's pass. A wrong one gives
-/// the same error as an unknown number.
+/// Returns the claim with this number. `secret` is the claim's own, a pass for its phone, or its
+/// owner's pass. A wrong one gives the same error as an unknown number.
 pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
     let number = Serial::parse(number).map_err(|_| Refusal::ClaimUnknown)?.to_string();
     let claim = claim::by_number(ctx.conn, &number)?.ok_or(Refusal::ClaimUnknown)?;
@@ -141,14 +179,22 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
     let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;
-    if belongs_to((holder.as_deref(), &person), &owner, phone.as_ref()) { Ok(claim) } else { Err(Refusal::ClaimUnknown.into()) }
+    if belongs_to((holder.as_deref(), &person), &owner, phone.as_ref()) {
+        Ok(claim)
+    } else {
+        Err(Refusal::ClaimUnknown.into())
+    }
 }
 
-/// Like [`find_by_secret`], for erasing the claim or a document. An owner's pass is not enough: the chair can get one, and so can
-/// whoever holds a remembered phone.
+/// Like [`find_by_secret`], for erasing the claim or a document. An owner's pass is not enough: the
+/// chair can get one, and so can whoever holds a remembered phone.
 pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
     let claim = find_by_secret(ctx, number, secret)?;
-    if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(claim) }
+    if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() {
+        Err(Refusal::OwnerCodeNeeded.into())
+    } else {
+        Ok(claim)
+    }
 }
 
 /// The day by which a change of number is answered if it is asked for at this time.
@@ -158,10 +204,14 @@ pub fn to_due_day(filed_at: Millis) -> Option<Date> {
 
 /// The day by which the claimant was promised an answer. Only a waiting change of number has one.
 pub fn find_due_day(claim: &Claim) -> Option<Date> {
-    to_due_day(claim.created_at).filter(|_| claim.is_phone_change && claim.state == ClaimStatus::Open)
+    to_due_day(claim.created_at)
+        .filter(|_| claim.is_phone_change && claim.state == ClaimStatus::Open)
 }
 
 /// The earliest such day of a community.
-pub(crate) fn find_earliest_due_day(ctx: &mut Context<'_>, community: &str) -> Result<Option<Date>> {
+pub(crate) fn find_earliest_due_day(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Option<Date>> {
     Ok(claim::find_oldest_open_phone_change(ctx.conn, community)?.and_then(to_due_day))
 }

@@ -16,11 +16,17 @@ use crate::owners::rolls::{self, UnitContent, amend};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<Claim>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Claim>> {
     Ok(claim::page(ctx.conn, access.community(), after, limit)?)
 }
 
-/// Returns the claimant's name for use in searches, normalised like the names on the roll. `None` if it was erased.
+/// Returns the claimant's name for use in searches, normalised like the names on the roll. `None`
+/// if it was erased.
 pub fn claimant_name(ctx: &Context<'_>, claim: &Claim) -> Result<Option<Zeroizing<String>>> {
     Ok(PersonalData::unseal(ctx, claim)?.map(|person| Zeroizing::new(typed::name(&person.name))))
 }
@@ -44,11 +50,19 @@ pub struct ClaimDetails {
 
 /// The address of the unit that a claim is about.
 pub(super) fn address(claim: &Claim) -> UnitAddress {
-    UnitAddress { building: claim.building.clone(), stair: claim.stair.clone(), room: claim.room.clone() }
+    UnitAddress {
+        building: claim.building.clone(),
+        stair: claim.stair.clone(),
+        room: claim.room.clone(),
+    }
 }
 
 /// Returns everything about a claim. The access is recorded in the audit log.
-pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<ClaimDetails> {
+pub fn get_details(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<ClaimDetails> {
     let claim = get(ctx, access, id)?;
     audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[])?;
     let (person, files) = super::load_private_data(ctx, &claim)?;
@@ -58,14 +72,20 @@ pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) ->
 }
 
 /// Returns one document of a claim. The access is recorded in the audit log.
-pub fn get_file(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, file: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+pub fn get_file(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    file: &str,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let claim = get(ctx, access, id)?;
     let file_and_bytes = files::open(ctx, Owner(Kind::Claim, &claim.id), file)?;
     audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[("file", file.into())])?;
     Ok(file_and_bytes)
 }
 
-/// Returns an undecided claim and its personal data. Refused if the claim was changed since `version`.
+/// Returns an undecided claim and its personal data. Refused if the claim was changed since
+/// `version`.
 pub(super) fn load_undecided_claim(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -76,12 +96,17 @@ pub(super) fn load_undecided_claim(
         return Err(Refusal::Stale.into());
     }
     super::check_undecided(&claim)?;
-    let person = PersonalData::unseal(ctx, &claim)?.ok_or(Fault::Impossible("an open claim without its claimant"))?;
+    let person = PersonalData::unseal(ctx, &claim)?
+        .ok_or(Fault::Impossible("an open claim without its claimant"))?;
     Ok((claim, person))
 }
 
 /// Stores a decision, unless the claim was changed meanwhile.
-pub(super) fn save_decision(ctx: &mut Context<'_>, claim: &Claim, decision: &Decision) -> Result<()> {
+pub(super) fn save_decision(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    decision: &Decision,
+) -> Result<()> {
     if !claim::decide(ctx.conn, &claim.id, claim.version, decision)? {
         return Err(Refusal::Stale.into());
     }
@@ -98,7 +123,13 @@ pub fn reject(
 ) -> Result<Claim> {
     let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
     let reason: RejectionReason = fields::parse_enum("reason", reason)?;
-    messages::notify_of_decision(ctx, access.community(), Notice::ClaimRejected, &person.phone, &[])?;
+    messages::notify_of_decision(
+        ctx,
+        access.community(),
+        Notice::ClaimRejected,
+        &person.phone,
+        &[],
+    )?;
     let decision = Decision {
         state: ClaimStatus::Rejected,
         decided_at: ctx.now,
@@ -108,6 +139,12 @@ pub fn reject(
         erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
     };
     save_decision(ctx, &claim, &decision)?;
-    audit::record_in_community(ctx, access, Action::ClaimRejected, id, &[("reason", reason.as_str().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::ClaimRejected,
+        id,
+        &[("reason", reason.as_str().into())],
+    )?;
     get(ctx, access, id)
 }

@@ -1,22 +1,26 @@
 //! One-time codes by SMS. Entering the right code proves access to the phone that it was sent to.
 //!
-//! Codes never reveal who is on the roll. If no phone number is known, the caller passes `None` to [`send`]: a code is generated
-//! but not sent, and the reply, limits and refusals are the same. So callers must always call [`send`], even after an earlier
-//! check has failed, if reporting that failure would reveal something.
+//! Codes never reveal who is on the roll. If no phone number is known, the caller passes `None` to
+//! [`send`]: a code is generated but not sent, and the reply, limits and refusals are the same. So
+//! callers must always call [`send`], even after an earlier check has failed, if reporting that
+//! failure would reveal something.
 //!
-//! A code has six digits and is bound to a community, a purpose and a subject. It is single-use, expires after ten minutes and
-//! allows five attempts. One resend is allowed after a minute; the first code stays valid, because it may arrive late. The
-//! database stores only keyed digests of codes, and not the key. The counters of attempts and sent codes are incremented before
-//! they are checked. With ten codes a day and five attempts each, the chance of guessing a code is 1 in 20,000.
+//! A code has six digits and is bound to a community, a purpose and a subject. It is single-use,
+//! expires after ten minutes and allows five attempts. One resend is allowed after a minute; the
+//! first code stays valid, because it may arrive late. The database stores only keyed digests of
+//! codes, and not the key. The counters of attempts and sent codes are incremented before they are
+//! checked. With ten codes a day and five attempts each, the chance of guessing a code is 1 in
+//! 20,000.
 //!
-//! Where the number comes from the newest roll, which staff can change, a code is also bound to the number that got it
-//! ([`check_sent_to`]).
+//! Where the number comes from the newest roll, which staff can change, a code is also bound to the
+//! number that got it ([`check_sent_to`]).
 //!
-//! Codes to the same phone are throttled ([`yepiao_assembly::message::turn`]), because carriers drop messages that come too fast.
-//! Voters who have shown a slip are told when their code will be sent or when they can ask again, so that they do not wait in
-//! vain. A caller who only names a person is not told about delays, because that would reveal whose phone it is. Their code is
-//! dropped if the delay would be too long, or if the budget ([`sms_budget`]) is spent: a refusal would show whether the request
-//! before it had taken the last message.
+//! Codes to the same phone are throttled ([`yepiao_assembly::message::turn`]), because carriers
+//! drop messages that come too fast. Voters who have shown a slip are told when their code will be
+//! sent or when they can ask again, so that they do not wait in vain. A caller who only names a
+//! person is not told about delays, because that would reveal whose phone it is. Their code is
+//! dropped if the delay would be too long, or if the budget ([`sms_budget`]) is spent: a refusal
+//! would show whether the request before it had taken the last message.
 
 pub use yepiao_store::owners::code::Purpose;
 
@@ -51,16 +55,20 @@ const CODE_TTL_MS: Millis = 10 * 60_000;
 const MAX_ATTEMPTS: i64 = 5;
 /// Minimum time between two codes for the same subject, in milliseconds.
 const MIN_INTERVAL_MS: Millis = 60_000;
-/// The rate limit for codes per subject. Exceeding it can be reported to the caller, because that reveals nothing about the roll.
-const SUBJECT_RATE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
-/// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users would not wait longer.
+/// The rate limit for codes per subject. Exceeding it can be reported to the caller, because that
+/// reveals nothing about the roll.
+const SUBJECT_RATE_LIMIT: RateLimit =
+    RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
+/// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users
+/// would not wait longer.
 const MAX_SEND_DELAY_MS: Millis = 5 * 60_000;
-/// Maximum number of codes that one phone gets in a day from callers without a slip. Carriers pass on ten.
+/// Maximum number of codes that one phone gets in a day from callers without a slip. Carriers pass
+/// on ten.
 const MAX_DAILY_CODES_WITHOUT_SLIP: usize = 7;
 
-/// How many of a phone's codes may stay unentered in a day before it gets no more of this kind. A petition's are counted apart,
-/// because staff must not learn of them. Both limits together stay below ten, so a stranger who knows a voter's name cannot
-/// use up the codes for voting.
+/// How many of a phone's codes may stay unentered in a day before it gets no more of this kind. A
+/// petition's are counted apart, because staff must not learn of them. Both limits together stay
+/// below ten, so a stranger who knows a voter's name cannot use up the codes for voting.
 const fn max_unentered_codes(purpose: Purpose) -> Option<usize> {
     match purpose {
         Purpose::Cast | Purpose::Release => None,
@@ -73,17 +81,21 @@ const fn max_unentered_codes(purpose: Purpose) -> Option<usize> {
 const fn budget_share(purpose: Purpose) -> Share {
     match purpose {
         Purpose::Cast | Purpose::Release => Share::VotingCodes,
-        Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner => Share::OwnerCodes,
+        Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner => {
+            Share::OwnerCodes
+        }
         Purpose::Petition => Share::Petitions,
     }
 }
 
-/// Whether this purpose requires a slip. If so, it is safe to tell the caller the time at which the code will be sent.
+/// Whether this purpose requires a slip. If so, it is safe to tell the caller the time at which the
+/// code will be sent.
 const fn requires_slip(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::Cast | Purpose::Release)
 }
 
-/// Whether the code goes to the number on the newest roll. The others go to a number that was frozen or typed.
+/// Whether the code goes to the number on the newest roll. The others go to a number that was
+/// frozen or typed.
 const fn follows_roll(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner)
 }
@@ -106,25 +118,28 @@ pub struct CodeScope<'a> {
     pub community: &'a str,
     /// The action that the code authorises.
     pub purpose: Purpose,
-    /// The person or object that the code is for. It is built from the caller's input (poll, unit, name …), so there is a subject
-    /// even for somebody who is not on the roll.
+    /// The person or object that the code is for. It is built from the caller's input (poll, unit,
+    /// name …), so there is a subject even for somebody who is not on the roll.
     pub subject: &'a str,
 }
 
 impl CodeScope<'_> {
     fn digest(&self, ctx: &Context<'_>) -> String {
-        ctx.vault.keyed_digest("code_subject", &[self.community, self.purpose.as_str(), self.subject])
+        ctx.vault
+            .keyed_digest("code_subject", &[self.community, self.purpose.as_str(), self.subject])
     }
 }
 
 /// The reply to a code request. It does not reveal whether a message was sent.
 pub struct SentCode {
-    /// A secret that the client must send back with the code, so that nobody can use up another person's attempts.
+    /// A secret that the client must send back with the code, so that nobody can use up another
+    /// person's attempts.
     pub challenge: Zeroizing<String>,
     pub expires_at: Millis,
     /// The earliest time for a resend. Only one resend is allowed.
     pub resend_at: Millis,
-    /// The send time that is reported to the caller. A delay due to throttling is included only if the caller has a slip.
+    /// The send time that is reported to the caller. A delay due to throttling is included only if
+    /// the caller has a slip.
     pub sent_at: Millis,
     /// Milliseconds until the code is sent.
     pub delay_ms: Millis,
@@ -133,7 +148,8 @@ pub struct SentCode {
 /// Generates a uniformly random six-digit code.
 pub fn generate_code(rng: &mut ChaCha20Rng) -> Zeroizing<String> {
     const POSSIBLE_CODES: u32 = 1_000_000;
-    // The largest multiple of `POSSIBLE_CODES` below 2^32. Values from this limit up are rejected to avoid modulo bias.
+    // The largest multiple of `POSSIBLE_CODES` below 2^32. Values from this limit up are rejected
+    // to avoid modulo bias.
     const UNBIASED_LIMIT: u32 = u32::MAX - u32::MAX % POSSIBLE_CODES;
     loop {
         let random = rng.next_u32();
@@ -143,12 +159,18 @@ pub fn generate_code(rng: &mut ChaCha20Rng) -> Zeroizing<String> {
     }
 }
 
-/// Sends a code to `phone`. Pass `None` if no number is known. The reply is the same with and without a number.
-pub fn send(ctx: &mut Context<'_>, scope: CodeScope<'_>, phone: Option<&str>) -> Result<SentCode, Error> {
+/// Sends a code to `phone`. Pass `None` if no number is known. The reply is the same with and
+/// without a number.
+pub fn send(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    phone: Option<&str>,
+) -> Result<SentCode, Error> {
     Ok(send_from_share(ctx, scope, phone, budget_share(scope.purpose))?.0)
 }
 
-/// Sends a petition's code to a number that the visitor at `address` has typed. No roll is involved, so limits can be reported.
+/// Sends a petition's code to a number that the visitor at `address` has typed. No roll is
+/// involved, so limits can be reported.
 pub(crate) fn send_to_typed_number(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -184,9 +206,12 @@ fn send_from_share(
     let id = token::sha256_hex(&challenge);
     let recipient = reserve_slot(ctx, scope, phone, share)?;
     let is_queued = recipient.is_some();
-    let entered_key = recipient.as_ref().map(|(phone, _)| derive_entered_key(ctx, scope.purpose, phone));
-    let delay_ms =
-        recipient.as_ref().filter(|_| requires_slip(scope.purpose)).map_or(0, |(_, send_at)| send_at.saturating_sub(ctx.now));
+    let entered_key =
+        recipient.as_ref().map(|(phone, _)| derive_entered_key(ctx, scope.purpose, phone));
+    let delay_ms = recipient
+        .as_ref()
+        .filter(|_| requires_slip(scope.purpose))
+        .map_or(0, |(_, send_at)| send_at.saturating_sub(ctx.now));
     let sent_at = ctx.now.saturating_add(delay_ms);
     let expires_at = sent_at.saturating_add(CODE_TTL_MS);
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
@@ -206,7 +231,16 @@ fn send_from_share(
     };
     delete_expired(ctx)?;
     code::add(ctx.conn, &row)?;
-    Ok((SentCode { challenge, expires_at, resend_at: sent_at.saturating_add(MIN_INTERVAL_MS), sent_at, delay_ms }, is_queued))
+    Ok((
+        SentCode {
+            challenge,
+            expires_at,
+            resend_at: sent_at.saturating_add(MIN_INTERVAL_MS),
+            sent_at,
+            delay_ms,
+        },
+        is_queued,
+    ))
 }
 
 /// Deletes expired codes, and rate limit counters that are older than a day.
@@ -215,7 +249,8 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<(), Error> {
     Ok(code::delete_old_counters(ctx.conn, ctx.now.saturating_sub(DAY_MS))?)
 }
 
-/// Sends a second code for the same request. This is allowed once, at least a minute later. The expiry does not change.
+/// Sends a second code for the same request. This is allowed once, at least a minute later. The
+/// expiry does not change.
 pub(crate) fn resend(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -225,7 +260,8 @@ pub(crate) fn resend(
     let id = token::sha256_hex(challenge);
     let subject_digest = scope.digest(ctx);
     let row = code::by_id(ctx.conn, &id)?.filter(|row| matches_scope(row, scope, &subject_digest));
-    // Both codes share the same attempts, so a second code would be useless if no attempts are left.
+    // Both codes share the same attempts, so a second code would be useless if no attempts are
+    // left.
     let is_valid = |row: &OneTimeCode| row.expires_at > ctx.now && row.attempts < MAX_ATTEMPTS;
     let expires_at = row.filter(is_valid).ok_or(Refusal::CodeWorthless)?.expires_at;
     consume_rate_limit(ctx, &subject_digest)?;
@@ -234,7 +270,8 @@ pub(crate) fn resend(
     let code = generate_and_send_code(ctx, scope, recipient, expires_at, share)?;
     let digest = code_digest(ctx, scope.purpose, (&id, phone), &code);
     let sent_before = ctx.now.saturating_sub(MIN_INTERVAL_MS);
-    let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?.ok_or(Refusal::CodeSentTwice)?;
+    let expires_at = code::add_second_code(ctx.conn, &id, ctx.now, sent_before, &digest)?
+        .ok_or(Refusal::CodeSentTwice)?;
     Ok(SentCode {
         challenge: Zeroizing::new(challenge.to_owned()),
         expires_at,
@@ -244,14 +281,20 @@ pub(crate) fn resend(
     })
 }
 
-/// Checks a code and consumes it if it is correct. A refusal is returned inside `Ok`, so that the transaction commits and the
-/// attempt is counted.
-pub fn check(ctx: &mut Context<'_>, scope: CodeScope<'_>, challenge: &str, input: &str) -> Result<Result<(), Refusal>, Error> {
+/// Checks a code and consumes it if it is correct. A refusal is returned inside `Ok`, so that the
+/// transaction commits and the attempt is counted.
+pub fn check(
+    ctx: &mut Context<'_>,
+    scope: CodeScope<'_>,
+    challenge: &str,
+    input: &str,
+) -> Result<Result<(), Refusal>, Error> {
     check_with_condition(ctx, scope, challenge, input, |_| Ok(Ok(())))
 }
 
-/// Like [`check`], for a code that went to the number on the newest roll. `phone` is the number that the roll has now. A code that
-/// went to another number is simply wrong, because a refusal of its own would reveal that the person is on the roll.
+/// Like [`check`], for a code that went to the number on the newest roll. `phone` is the number
+/// that the roll has now. A code that went to another number is simply wrong, because a refusal of
+/// its own would reveal that the person is on the roll.
 pub(crate) fn check_sent_to(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -261,8 +304,9 @@ pub(crate) fn check_sent_to(
     check_stored_code(ctx, scope, (&token::sha256_hex(challenge), phone), input, |_| Ok(Ok(())))
 }
 
-/// Like [`check`], with an extra condition that is evaluated only if the code is correct. If the condition fails, the code stays
-/// valid, so that a typo in another field does not require a new code.
+/// Like [`check`], with an extra condition that is evaluated only if the code is correct. If the
+/// condition fails, the code stays valid, so that a typo in another field does not require a new
+/// code.
 pub(crate) fn check_with_condition<'w>(
     ctx: &mut Context<'w>,
     scope: CodeScope<'_>,
@@ -273,9 +317,9 @@ pub(crate) fn check_with_condition<'w>(
     check_stored_code(ctx, scope, (&token::sha256_hex(challenge), None), input, extra_check)
 }
 
-/// Like [`check`], but without the challenge: it tries every valid code of the subject. Use it for callers who have already
-/// proved that they may act for the subject. They may have reloaded the page since requesting the code, or received an earlier
-/// code late.
+/// Like [`check`], but without the challenge: it tries every valid code of the subject. Use it for
+/// callers who have already proved that they may act for the subject. They may have reloaded the
+/// page since requesting the code, or received an earlier code late.
 ///
 /// Each tried code uses up one attempt, so guessing is no easier than with the challenge.
 pub(crate) fn check_without_challenge(
@@ -334,10 +378,17 @@ fn derive_entered_key(ctx: &Context<'_>, purpose: Purpose, phone: &str) -> Strin
 }
 
 fn matches_scope(row: &OneTimeCode, scope: CodeScope<'_>, subject_digest: &str) -> bool {
-    row.community_id == scope.community && row.purpose == scope.purpose && row.subject_digest == subject_digest
+    row.community_id == scope.community
+        && row.purpose == scope.purpose
+        && row.subject_digest == subject_digest
 }
 
-fn code_digest(ctx: &Context<'_>, purpose: Purpose, (id, phone): (&str, Option<&str>), code: &str) -> String {
+fn code_digest(
+    ctx: &Context<'_>,
+    purpose: Purpose,
+    (id, phone): (&str, Option<&str>),
+    code: &str,
+) -> String {
     match phone.filter(|_| follows_roll(purpose)) {
         Some(phone) => ctx.vault.keyed_digest("code", &[id, code, phone]),
         None => ctx.vault.keyed_digest("code", &[id, code]),
@@ -368,7 +419,12 @@ fn count_last_day(times: &[Millis], now: Millis) -> usize {
 }
 
 /// Adds a time to a phone's counter, which the caller has read as `previous`.
-fn add_time(ctx: &mut Context<'_>, key: &str, previous: Option<&PhoneCodeCounter>, at: Millis) -> Result<(), Error> {
+fn add_time(
+    ctx: &mut Context<'_>,
+    key: &str,
+    previous: Option<&PhoneCodeCounter>,
+    at: Millis,
+) -> Result<(), Error> {
     let mut times = read_send_times(previous)?;
     times.push(at);
     times.drain(..times.len().saturating_sub(KEPT));
@@ -376,11 +432,11 @@ fn add_time(ctx: &mut Context<'_>, key: &str, previous: Option<&PhoneCodeCounter
     Ok(code::reserve_slot(ctx.conn, key, previous, (at, &text))?)
 }
 
-/// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS, the wait is too long or
-/// the budget is spent.
+/// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS,
+/// the wait is too long or the budget is spent.
 ///
-/// A petition's code waits for the others, but none waits for it. Staff see when the others go out, and could tell from a delay
-/// that the owner has just asked for a petition's code.
+/// A petition's code waits for the others, but none waits for it. Staff see when the others go out,
+/// and could tell from a delay that the owner has just asked for a petition's code.
 fn reserve_slot(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -390,14 +446,23 @@ fn reserve_slot(
     let community = load_community(ctx, scope)?;
     if !sms_budget::has_room(ctx, &community, share)? {
         let until = sms_budget::next_day_at(ctx.now);
-        return if requires_slip(scope.purpose) { Err(Refusal::SmsBudgetSpent { until }.into()) } else { Ok(None) };
+        return if requires_slip(scope.purpose) {
+            Err(Refusal::SmsBudgetSpent { until }.into())
+        } else {
+            Ok(None)
+        };
     }
-    // Treat a number that cannot receive SMS as missing, because an error would reveal that a number is stored.
-    let phone = phone.and_then(|phone| fields::phone(phone).ok()).map(Zeroizing::new).filter(|phone| takes_sms(phone));
+    // Treat a number that cannot receive SMS as missing, because an error would reveal that a
+    // number is stored.
+    let phone = phone
+        .and_then(|phone| fields::phone(phone).ok())
+        .map(Zeroizing::new)
+        .filter(|phone| takes_sms(phone));
     let Some(phone) = phone else { return Ok(None) };
     let listed_key = ctx.vault.keyed_digest("code_phone", &[&phone]);
     let (key, mut all_times) = if scope.purpose == Purpose::Petition {
-        let listed_times = read_send_times(code::find_phone_counter(ctx.conn, &listed_key)?.as_ref())?;
+        let listed_times =
+            read_send_times(code::find_phone_counter(ctx.conn, &listed_key)?.as_ref())?;
         (ctx.vault.keyed_digest("petition_code_phone", &[&phone]), listed_times)
     } else {
         (listed_key, Vec::new())
@@ -406,8 +471,10 @@ fn reserve_slot(
     let send_times = read_send_times(previous.as_ref())?;
     if let Some(max_unentered) = max_unentered_codes(scope.purpose) {
         let entered_key = derive_entered_key(ctx, scope.purpose, &phone);
-        let entered_times = read_send_times(code::find_phone_counter(ctx.conn, &entered_key)?.as_ref())?;
-        let [sent, entered] = [&send_times, &entered_times].map(|times| count_last_day(times, ctx.now));
+        let entered_times =
+            read_send_times(code::find_phone_counter(ctx.conn, &entered_key)?.as_ref())?;
+        let [sent, entered] =
+            [&send_times, &entered_times].map(|times| count_last_day(times, ctx.now));
         if sent >= MAX_DAILY_CODES_WITHOUT_SLIP || sent.saturating_sub(entered) >= max_unentered {
             return Ok(None);
         }
@@ -416,7 +483,11 @@ fn reserve_slot(
     all_times.sort_unstable();
     let send_at = next_turn(&all_times, ctx.now);
     if send_at.saturating_sub(ctx.now) > MAX_SEND_DELAY_MS {
-        return if requires_slip(scope.purpose) { Err(Refusal::PhoneBusy { until: send_at }.into()) } else { Ok(None) };
+        return if requires_slip(scope.purpose) {
+            Err(Refusal::PhoneBusy { until: send_at }.into())
+        } else {
+            Ok(None)
+        };
     }
     add_time(ctx, &key, previous.as_ref(), send_at)?;
     Ok(Some((phone, send_at)))

@@ -1,7 +1,9 @@
-//! One-time codes of staff accounts, for the [`second_factor`]. They have the form, life and attempts of the owners' codes.
+//! One-time codes of staff accounts, for the [`second_factor`]. They have the form, life and
+//! attempts of the owners' codes.
 //!
-//! They belong to no estate, so they go past the queue: the caller sends one once its transaction is committed. They need no
-//! challenge, because only somebody with the password or a session can ask for one or try it.
+//! They belong to no estate, so they go past the queue: the caller sends one once its transaction
+//! is committed. They need no challenge, because only somebody with the password or a session can
+//! ask for one or try it.
 
 use subtle::ConstantTimeEq as _;
 use yepiao_election::serial::typed_characters;
@@ -24,8 +26,9 @@ use crate::{Context, Refusal, Result};
 const PHONE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
 /// Codes of one account to numbers that it types.
 const TYPED_LIMIT: RateLimit = RateLimit { max: 5, period: DAY_MS, min_interval: 0 };
-/// Codes of one [`Group`]. A chair can make any number of accounts, and must not use up the messages with which everybody else
-/// signs in. The interval is negative, so that a request that is overtaken by a later one still counts.
+/// Codes of one [`Group`]. A chair can make any number of accounts, and must not use up the
+/// messages with which everybody else signs in. The interval is negative, so that a request that is
+/// overtaken by a later one still counts.
 const GROUP_LIMIT: RateLimit = RateLimit { max: 600, period: DAY_MS, min_interval: -DAY_MS };
 /// Those of them that go to numbers that nobody has proved.
 const UNPROVED_LIMIT: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
@@ -57,15 +60,26 @@ fn digest_code(ctx: &Context<'_>, id: &str, code: &str) -> String {
 }
 
 /// Stores a new code, and returns its id and digits.
-fn store_code(ctx: &mut Context<'_>, recipient_digest: String, expires_at: Millis) -> Result<(String, Zeroizing<String>)> {
+fn store_code(
+    ctx: &mut Context<'_>,
+    recipient_digest: String,
+    expires_at: Millis,
+) -> Result<(String, Zeroizing<String>)> {
     let id = ctx.new_id();
     let code = generate_code(ctx.rng);
-    let row = StaffCode { digest: digest_code(ctx, &id, &code), id, recipient_digest, attempts: 0, expires_at };
+    let row = StaffCode {
+        digest: digest_code(ctx, &id, &code),
+        id,
+        recipient_digest,
+        attempts: 0,
+        expires_at,
+    };
     staff_code::add(ctx.conn, &row)?;
     Ok((row.id, code))
 }
 
-/// The accounts that share a day's messages. Whom a chair cannot appoint is in no group with those whom a chair can.
+/// The accounts that share a day's messages. Whom a chair cannot appoint is in no group with those
+/// whom a chair can.
 struct Group {
     /// The key of [`GROUP_LIMIT`].
     key: String,
@@ -85,11 +99,14 @@ fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
         ("supervisors", row.community_id.clone(), Share::SignIn)
     } else {
         // Accounts without an estate are one group.
-        let mut estates = roles.into_iter().map(|row| row.community_id).chain(company_staff::list_communities(ctx.conn, id)?);
+        let mut estates = roles
+            .into_iter()
+            .map(|row| row.community_id)
+            .chain(company_staff::list_communities(ctx.conn, id)?);
         ("staff", estates.next().unwrap_or_default(), Share::SignIn)
     };
-    let [key, unproved_key] =
-        ["staff_code_group", "staff_code_unproved"].map(|purpose| ctx.vault.keyed_digest(purpose, &[kind, place.as_str()]));
+    let [key, unproved_key] = ["staff_code_group", "staff_code_unproved"]
+        .map(|purpose| ctx.vault.keyed_digest(purpose, &[kind, place.as_str()]));
     Ok(Group { key, unproved_key, share })
 }
 
@@ -115,18 +132,27 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
     let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
     sms_budget::spend(ctx, share)?;
     let limit_keys = limits.into_iter().map(|(key, _)| key).collect();
-    Ok(IssuedCode { id, limit_keys, share, phone: recipient.phone.clone(), code, expires_at, resend_at })
+    Ok(IssuedCode {
+        id,
+        limit_keys,
+        share,
+        phone: recipient.phone.clone(),
+        code,
+        expires_at,
+        resend_at,
+    })
 }
 
-/// Takes back a code that could not be sent, so that asking while SMS are out does not use up the day's codes. One that was
-/// guessed at meanwhile stays counted.
+/// Takes back a code that could not be sent, so that asking while SMS are out does not use up the
+/// day's codes. One that was guessed at meanwhile stays counted.
 pub fn cancel(ctx: &mut Context<'_>, issued: &IssuedCode) -> Result<()> {
     if staff_code::delete_untried(ctx.conn, &issued.id)? {
         for key in &issued.limit_keys {
             staff_code::refund_rate_limit(ctx.conn, key)?;
         }
     }
-    // Otherwise one account, with a number that the provider refuses, could spend everybody's share.
+    // Otherwise one account, with a number that the provider refuses, could spend everybody's
+    // share.
     sms_budget::refund(ctx, issued.share, issued.expires_at.saturating_sub(CODE_TTL_MS))
 }
 
@@ -139,20 +165,32 @@ pub fn create_from_cli(ctx: &mut Context<'_>, account: &str) -> Result<Zeroizing
     Ok(code)
 }
 
-/// Checks codes, and uses them up only if all are right. A refusal is returned inside `Ok`, so that the attempt is counted.
-pub(crate) fn check(ctx: &mut Context<'_>, account: &str, entered: &[EnteredCode<'_>]) -> Result<Result<(), Refusal>> {
+/// Checks codes, and uses them up only if all are right. A refusal is returned inside `Ok`, so that
+/// the attempt is counted.
+pub(crate) fn check(
+    ctx: &mut Context<'_>,
+    account: &str,
+    entered: &[EnteredCode<'_>],
+) -> Result<Result<(), Refusal>> {
     let mut matched_ids = Vec::new();
     for code in entered {
         let input = Zeroizing::new(typed_characters(code.input).collect::<String>());
         let mut candidates = Vec::new();
         for phone in code.phone.into_iter().chain(code.takes_operators.then_some(OPERATOR)) {
             let recipient_digest = digest_recipient(ctx, account, phone);
-            candidates.extend(staff_code::increment_attempts(ctx.conn, &recipient_digest, ctx.now, MAX_ATTEMPTS)?);
+            candidates.extend(staff_code::increment_attempts(
+                ctx.conn,
+                &recipient_digest,
+                ctx.now,
+                MAX_ATTEMPTS,
+            )?);
         }
         if candidates.is_empty() {
             return Ok(Err(Refusal::CodeWorthless));
         }
-        let is_match = |id: &str, digest: &str| bool::from(digest.as_bytes().ct_eq(digest_code(ctx, id, &input).as_bytes()));
+        let is_match = |id: &str, digest: &str| {
+            bool::from(digest.as_bytes().ct_eq(digest_code(ctx, id, &input).as_bytes()))
+        };
         let Some((id, _)) = candidates.into_iter().find(|(id, digest)| is_match(id, digest)) else {
             return Ok(Err(Refusal::CodeWrong));
         };
@@ -166,8 +204,12 @@ pub(crate) fn check(ctx: &mut Context<'_>, account: &str, entered: &[EnteredCode
     Ok(Ok(()))
 }
 
-/// The phone to tell that a reset link was made for an account. `None` if it has none, or was told often enough today.
-pub fn reserve_reset_notice(ctx: &mut Context<'_>, account: &str) -> Result<Option<Zeroizing<String>>> {
+/// The phone to tell that a reset link was made for an account. `None` if it has none, or was told
+/// often enough today.
+pub fn reserve_reset_notice(
+    ctx: &mut Context<'_>,
+    account: &str,
+) -> Result<Option<Zeroizing<String>>> {
     let Some(phone) = second_factor::find_phone(ctx, account)? else { return Ok(None) };
     let Group { key, unproved_key, share } = find_group(ctx, account)?;
     let mut limits = vec![(ctx.vault.keyed_digest("reset_notice", &[account]), RESET_NOTICE_LIMIT)];

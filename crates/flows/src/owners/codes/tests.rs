@@ -1,4 +1,5 @@
-//! Tests of codes: limits, expiry and use. The flows that send codes are tested over HTTP and with both databases in `tests/service`.
+//! Tests of codes: limits, expiry and use. The flows that send codes are tested over HTTP and with
+//! both databases in `tests/service`.
 
 use rand_core::SeedableRng as _;
 use yepiao_assembly::message::text::Text;
@@ -13,8 +14,11 @@ use crate::owners::sending;
 
 const COMMUNITY: &str = "c1";
 const PHONE: &str = "13804312345";
-const SCOPE: CodeScope<'static> =
-    CodeScope { community: COMMUNITY, purpose: Purpose::SelfNomination, subject: "poll|3栋2单元501|王小明" };
+const SCOPE: CodeScope<'static> = CodeScope {
+    community: COMMUNITY,
+    purpose: Purpose::SelfNomination,
+    subject: "poll|3栋2单元501|王小明",
+};
 
 /// A database with one community, a clock, a vault.
 struct Fixture {
@@ -46,7 +50,13 @@ impl Fixture {
             community::add(&mut conn, &row).unwrap();
         }
         let vault = Vault::new(&Secrets::demo()).unwrap();
-        Self { conn, now: 1_800_000_000_000, rng: ChaCha20Rng::from_seed([5; 32]), vault, cache: Cache::default() }
+        Self {
+            conn,
+            now: 1_800_000_000_000,
+            rng: ChaCha20Rng::from_seed([5; 32]),
+            vault,
+            cache: Cache::default(),
+        }
     }
 
     fn work(&mut self) -> Context<'_> {
@@ -54,12 +64,17 @@ impl Fixture {
     }
 
     /// Runs in its own transaction, as the API layer does.
-    fn in_transaction<T>(&mut self, work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>) -> Result<T, Error> {
+    fn in_transaction<T>(
+        &mut self,
+        work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>,
+    ) -> Result<T, Error> {
         let now = self.now;
         let rng = &mut self.rng;
         let vault = &self.vault;
         let cache = &self.cache;
-        store::write(&mut self.conn, |conn| work(&mut Context::for_test(conn, now, rng, vault, cache)))
+        store::write(&mut self.conn, |conn| {
+            work(&mut Context::for_test(conn, now, rng, vault, cache))
+        })
     }
 
     fn send(&mut self, scope: CodeScope<'_>, phone: Option<&str>) -> Result<SentCode, Error> {
@@ -71,13 +86,19 @@ impl Fixture {
     }
 
     fn check(&mut self, scope: CodeScope<'_>, sent: &SentCode, input: &str) -> Result<(), Refusal> {
-        self.in_transaction(|work| check_sent_to(work, scope, Some(PHONE), (&sent.challenge, input))).unwrap()
+        self.in_transaction(|work| {
+            check_sent_to(work, scope, Some(PHONE), (&sent.challenge, input))
+        })
+        .unwrap()
     }
 
     /// The codes of the messages that are due.
     fn codes(&mut self) -> Vec<String> {
         let mut codes = Vec::new();
-        for message in sending::claim_due(&mut self.work(), sending::Room { total: 50, notices: 50 }, false).unwrap() {
+        for message in
+            sending::claim_due(&mut self.work(), sending::Room { total: 50, notices: 50 }, false)
+                .unwrap()
+        {
             assert_eq!(message.phone.as_str(), PHONE);
             codes.push(message.values["code"].to_string());
         }
@@ -138,7 +159,8 @@ fn a_code_is_for_the_number_that_got_it() {
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
     for phone in [Some("13904310000"), None] {
-        let checked = fixture.in_transaction(|work| check_sent_to(work, SCOPE, phone, (&sent.challenge, &code)));
+        let checked = fixture
+            .in_transaction(|work| check_sent_to(work, SCOPE, phone, (&sent.challenge, &code)));
         assert_eq!(checked.unwrap(), Err(Refusal::CodeWrong));
     }
     assert_eq!(fixture.check(SCOPE, &sent, &code), Ok(()));
@@ -193,7 +215,11 @@ fn without_the_challenge_every_valid_code_of_the_subject_counts_once() {
     for _ in 0..MAX_ATTEMPTS {
         let _ = try_any(&mut fixture, &wrong_code(&codes[1]));
     }
-    assert_eq!(try_any(&mut fixture, &codes[1]), Err(Refusal::CodeWorthless), "guessing ends after five attempts");
+    assert_eq!(
+        try_any(&mut fixture, &codes[1]),
+        Err(Refusal::CodeWorthless),
+        "guessing ends after five attempts"
+    );
 }
 
 #[test]
@@ -213,10 +239,16 @@ fn it_is_sent_again_once_after_a_minute_and_either_counts() {
         let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
         let first = fixture.codes().remove(0);
         fixture.advance(59);
-        assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeTooSoon { until: sent.resend_at });
+        assert_eq!(
+            expect_refusal(fixture.resend(&sent, Some(PHONE))),
+            Refusal::CodeTooSoon { until: sent.resend_at }
+        );
         fixture.advance(1);
         let resent = fixture.resend(&sent, Some(PHONE)).unwrap();
-        assert_eq!((resent.expires_at, resent.challenge.as_str()), (sent.expires_at, sent.challenge.as_str()));
+        assert_eq!(
+            (resent.expires_at, resent.challenge.as_str()),
+            (sent.expires_at, sent.challenge.as_str())
+        );
         // The first one may have been on its way a little longer.
         fixture.advance(2);
         let second = fixture.codes().remove(0);
@@ -224,7 +256,10 @@ fn it_is_sent_again_once_after_a_minute_and_either_counts() {
         assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeSentTwice);
         assert!(fixture.codes().is_empty(), "a refusal sends nothing");
         assert_eq!(fixture.check(SCOPE, &sent, [&first, &second][index]), Ok(()));
-        assert_eq!(fixture.check(SCOPE, &sent, [&second, &first][index]), Err(Refusal::CodeWorthless));
+        assert_eq!(
+            fixture.check(SCOPE, &sent, [&second, &first][index]),
+            Err(Refusal::CodeWorthless)
+        );
     }
 }
 
@@ -246,8 +281,11 @@ fn observe(phone: Option<&str>) -> Vec<String> {
     }
     for _ in 0..12 {
         fixture.advance(60);
-        observations
-            .push(fixture.send(SCOPE, phone).map_or_else(|error| format!("{error:?}"), |sent| sent.expires_at.to_string()));
+        observations.push(
+            fixture
+                .send(SCOPE, phone)
+                .map_or_else(|error| format!("{error:?}"), |sent| sent.expires_at.to_string()),
+        );
     }
     observations
 }
@@ -270,7 +308,10 @@ fn two_of_a_family_get_their_codes_one_after_the_other_and_know_when() {
     let mut fixture = Fixture::new();
     let first = fixture.send(voter("1"), Some(PHONE)).unwrap();
     let second = fixture.send(voter("2"), Some(PHONE)).unwrap();
-    assert_eq!((first.delay_ms, second.delay_ms, second.sent_at - fixture.now), (0, 62_000, 62_000));
+    assert_eq!(
+        (first.delay_ms, second.delay_ms, second.sent_at - fixture.now),
+        (0, 62_000, 62_000)
+    );
     assert_eq!(fixture.codes().len(), 1);
     fixture.advance(61);
     assert!(fixture.codes().is_empty(), "a carrier would drop it");
@@ -292,7 +333,9 @@ fn one_phone_gets_five_codes_an_hour_and_ten_a_day_and_voters_are_told_when_the_
         match fixture.send(voter(&subject.to_string()), Some(PHONE)) {
             Ok(_) => sent += 1,
             Err(error) => {
-                let Refusal::PhoneBusy { until } = expect_refusal::<()>(Err(error)) else { panic!("another refusal") };
+                let Refusal::PhoneBusy { until } = expect_refusal::<()>(Err(error)) else {
+                    panic!("another refusal")
+                };
                 assert!(until > fixture.now);
                 fixture.now = until;
             }
@@ -309,7 +352,10 @@ fn who_only_names_a_person_is_not_told_what_else_the_phone_gets() {
     for n in 0..12 {
         let subject = format!("subject {n}");
         let sent = fixture.send(CodeScope { subject: &subject, ..SCOPE }, Some(PHONE)).unwrap();
-        assert_eq!((sent.delay_ms, sent.sent_at, sent.expires_at), (0, fixture.now, fixture.now + 600_000));
+        assert_eq!(
+            (sent.delay_ms, sent.sent_at, sent.expires_at),
+            (0, fixture.now, fixture.now + 600_000)
+        );
     }
     fixture.advance(300);
     assert_eq!(fixture.codes().len(), 5);
@@ -318,12 +364,23 @@ fn who_only_names_a_person_is_not_told_what_else_the_phone_gets() {
 #[test]
 fn every_purpose_has_a_text_of_its_own() {
     let mut names = Vec::new();
-    for purpose in [Purpose::SelfNomination, Purpose::Consent, Purpose::Cast, Purpose::Release, Purpose::Record, Purpose::Owner] {
+    for purpose in [
+        Purpose::SelfNomination,
+        Purpose::Consent,
+        Purpose::Cast,
+        Purpose::Release,
+        Purpose::Record,
+        Purpose::Owner,
+    ] {
         let values = [("purpose", display_name(purpose)), ("code", "402917")];
-        let values = values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
+        let values =
+            values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
         names.push(Text::of(Kind::Code, &values).unwrap().0.name);
     }
-    assert_eq!(names, ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]);
+    assert_eq!(
+        names,
+        ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]
+    );
 }
 
 #[test]

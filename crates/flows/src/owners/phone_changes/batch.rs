@@ -1,5 +1,5 @@
-//! Decides for some hundred right holders whether their number changes. It reads and writes them together, because an import can
-//! change the numbers of a whole estate.
+//! Decides for some hundred right holders whether their number changes. It reads and writes them
+//! together, because an import can change the numbers of a whole estate.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,10 +46,19 @@ pub(super) struct Batch<'c> {
 
 impl<'c> Batch<'c> {
     /// Loads the rows of these right holders, and of those whose place they take.
-    pub(super) fn load(ctx: &mut Context<'_>, community: &'c str, updates: &[PhoneUpdate]) -> Result<Self> {
-        let predecessors = updates.iter().flat_map(|update| &update.arrivals).filter_map(Arrival::predecessor);
-        let holders: Vec<String> =
-            updates.iter().map(|update| update.holder.as_str()).chain(predecessors).map(str::to_owned).collect();
+    pub(super) fn load(
+        ctx: &mut Context<'_>,
+        community: &'c str,
+        updates: &[PhoneUpdate],
+    ) -> Result<Self> {
+        let predecessors =
+            updates.iter().flat_map(|update| &update.arrivals).filter_map(Arrival::predecessor);
+        let holders: Vec<String> = updates
+            .iter()
+            .map(|update| update.holder.as_str())
+            .chain(predecessors)
+            .map(str::to_owned)
+            .collect();
         let mut records = BTreeMap::new();
         for holders in holders.chunks(BATCH_SIZE) {
             for contact in roll_contact::list_by_holders(ctx.conn, community, holders)? {
@@ -57,7 +66,10 @@ impl<'c> Batch<'c> {
                 let history = History::read(&contact)?;
                 let version = contact.number_version;
                 let changed_at = contact.number_changed_at;
-                records.insert(contact.holder, Record { id: Some(contact.id), phones, version, changed_at, history });
+                records.insert(
+                    contact.holder,
+                    Record { id: Some(contact.id), phones, version, changed_at, history },
+                );
             }
         }
         Ok(Self { community, records, edited: BTreeSet::new() })
@@ -74,7 +86,8 @@ impl<'c> Batch<'c> {
         }
     }
 
-    /// The right holder's record with the given numbers. Somebody who only got another key keeps their numbers.
+    /// The right holder's record with the given numbers. Somebody who only got another key keeps
+    /// their numbers.
     fn with_new_numbers(&self, update: &PhoneUpdate) -> Record {
         let mut record = self.get(&update.holder);
         for arrival in &update.arrivals {
@@ -95,11 +108,13 @@ impl<'c> Batch<'c> {
         self.set(&update.holder, record);
     }
 
-    /// Compares the new number with each one that it follows: the holder's own, and that of each predecessor in a flat.
+    /// Compares the new number with each one that it follows: the holder's own, and that of each
+    /// predecessor in a flat.
     pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
         let own = self.get(&update.holder);
         let mut record = self.with_new_numbers(update);
-        let load_predecessor = |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
+        let load_predecessor =
+            |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
         let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();
         let departed = own.old_number().filter(|_| update.has_left);
         // A new key has no past of its own: it is compared only with its predecessors.
@@ -109,9 +124,11 @@ impl<'c> Batch<'c> {
         let phones = record.phones.clone();
         let differs = |other: &Record| other.phones.sms_number() != phones.sms_number();
         let is_changed = earlier.iter().any(differs);
-        // The past is inherited, so that another key does not clear the mark of a change. A neighbour who comes to a flat does
-        // not take on its earlier numbers, which would cast doubt on the lines for their other flats.
-        let lends_history = |arrival: &Arrival| update.is_newcomer || matches!(arrival, Arrival::Continues(_));
+        // The past is inherited, so that another key does not clear the mark of a change. A
+        // neighbour who comes to a flat does not take on its earlier numbers, which would cast
+        // doubt on the lines for their other flats.
+        let lends_history =
+            |arrival: &Arrival| update.is_newcomer || matches!(arrival, Arrival::Continues(_));
         for (index, other) in earlier.iter().enumerate() {
             record.changed_at = record.changed_at.max(other.changed_at);
             if !update.arrivals.get(index).is_none_or(lends_history) {
@@ -119,7 +136,11 @@ impl<'c> Batch<'c> {
             }
             record.history.inherit(&other.history);
             if is_changed || earlier.len() > 1 {
-                record.history.add(other.changed_at, ctx.now, digest_number(ctx, self.community, other.phones.sms_number()));
+                record.history.add(
+                    other.changed_at,
+                    ctx.now,
+                    digest_number(ctx, self.community, other.phones.sms_number()),
+                );
             }
         }
         if is_changed {
@@ -134,8 +155,15 @@ impl<'c> Batch<'c> {
                 self.end_passes(key);
             }
         }
-        outcome.changed = outcome.changed.saturating_add(usize::from(is_changed || departed.is_some()));
-        outcome.old_numbers.extend(earlier.iter().filter(|other| differs(other)).filter_map(Record::old_number).chain(departed));
+        outcome.changed =
+            outcome.changed.saturating_add(usize::from(is_changed || departed.is_some()));
+        outcome.old_numbers.extend(
+            earlier
+                .iter()
+                .filter(|other| differs(other))
+                .filter_map(Record::old_number)
+                .chain(departed),
+        );
     }
 
     fn end_passes(&mut self, holder: &str) {
@@ -145,7 +173,8 @@ impl<'c> Batch<'c> {
         }
     }
 
-    /// Replaces the edited rows. Deleting and inserting them takes a few statements; updating would take one for each.
+    /// Replaces the edited rows. Deleting and inserting them takes a few statements; updating would
+    /// take one for each.
     pub(super) fn write(mut self, ctx: &mut Context<'_>) -> Result<()> {
         let mut old_ids = Vec::new();
         let mut rows = Vec::new();

@@ -23,11 +23,16 @@ struct Period {
     number: Option<String>,
 }
 
-/// The periods of a right holder's own numbers, and of those who had the holder's flats before. They can overlap.
+/// The periods of a right holder's own numbers, and of those who had the holder's flats before.
+/// They can overlap.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct History(Vec<Period>);
 
-pub(super) fn digest_number(ctx: &Context<'_>, community: &str, number: Option<&str>) -> Option<String> {
+pub(super) fn digest_number(
+    ctx: &Context<'_>,
+    community: &str,
+    number: Option<&str>,
+) -> Option<String> {
     number.map(|number| ctx.vault.keyed_digest("phone_history", &[community, number]))
 }
 
@@ -55,7 +60,8 @@ impl History {
         if !self.0.contains(&period) {
             self.0.push(period);
         }
-        // Dropping the oldest would let many changes hide one. So all of the past then counts as another number's.
+        // Dropping the oldest would let many changes hide one. So all of the past then counts as
+        // another number's.
         if self.0.len() > MAX_PERIODS {
             let until = self.0.iter().map(|period| period.until).max().unwrap_or_default();
             self.0 = vec![Period { from: None, until, number: None }];
@@ -69,7 +75,8 @@ impl History {
 
     /// Whether the codes went elsewhere than to the number with this digest at the time `at`.
     pub(super) fn had_other_number(&self, at: Millis, number: Option<&str>) -> bool {
-        let covers = |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
+        let covers =
+            |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
         self.0.iter().filter(covers).any(|period| period.number.as_deref() != number)
     }
 }
@@ -83,7 +90,10 @@ mod tests {
         let mut history = History::default();
         history.add(None, 10, Some("own".into()));
         history.add(Some(10), 20, Some("other".into()));
-        assert_eq!([5, 10, 11, 20, 21].map(|at| history.had_other_number(at, Some("own"))), [false, false, true, true, false]);
+        assert_eq!(
+            [5, 10, 11, 20, 21].map(|at| history.had_other_number(at, Some("own"))),
+            [false, false, true, true, false]
+        );
     }
 
     #[test]

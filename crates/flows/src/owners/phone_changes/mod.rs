@@ -1,11 +1,13 @@
-//! Changes of the number at which an owner gets SMS. Whoever has that number can act as the owner, and staff can set it.
+//! Changes of the number at which an owner gets SMS. Whoever has that number can act as the owner,
+//! and staff can set it.
 //!
-//! So [`save`] is the only function that gives a number; an owner can only take their own away ([`removal`]).
-//! It logs each change, tells the old number ([`notices`]), ends the
-//! owner's passes, and remembers the change, so that lists, petitions, nominations and polls can mark what it may have decided.
+//! So [`save`] is the only function that gives a number; an owner can only take their own away
+//! ([`removal`]). It logs each change, tells the old number ([`notices`]), ends the owner's passes,
+//! and remembers the change, so that lists, petitions, nominations and polls can mark what it may
+//! have decided.
 //!
-//! A number also changes when nobody types one: a flat gets a right holder with another key, who has another number. The roll
-//! reports that as an [`Arrival`].
+//! A number also changes when nobody types one: a flat gets a right holder with another key, who
+//! has another number. The roll reports that as an [`Arrival`].
 
 mod batch;
 mod history;
@@ -28,7 +30,8 @@ use crate::{CommunityAccess, Context, Result};
 /// How long after a change a nomination or a poll's voter list is marked for it: 90 days.
 pub(crate) const MARKED_FOR_MS: Millis = 90 * DAY_MS;
 
-/// How a right holder came to a flat that the roll already knew. The strings are the keys of those who left it.
+/// How a right holder came to a flat that the roll already knew. The strings are the keys of those
+/// who left it.
 pub enum Arrival {
     /// Nobody left.
     Joins,
@@ -72,8 +75,14 @@ pub enum Cause<'c> {
     Claim(&'c str),
 }
 
-/// Stores the numbers. The caller must have locked the roll, and `updates` must name each right holder only once.
-pub(super) fn save(ctx: &mut Context<'_>, access: &CommunityAccess, cause: Cause<'_>, updates: &[PhoneUpdate]) -> Result<()> {
+/// Stores the numbers. The caller must have locked the roll, and `updates` must name each right
+/// holder only once.
+pub(super) fn save(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    cause: Cause<'_>,
+    updates: &[PhoneUpdate],
+) -> Result<()> {
     let community = access.community();
     let mut outcome = Outcome::default();
     for updates in updates.chunks(BATCH_SIZE) {
@@ -97,11 +106,21 @@ pub(super) fn save(ctx: &mut Context<'_>, access: &CommunityAccess, cause: Cause
         return Ok(());
     }
     let told = notices::tell_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
-    audit::record_in_community(ctx, access, action, object, &[("owners", outcome.changed.into()), ("told", told.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        action,
+        object,
+        &[("owners", outcome.changed.into()), ("told", told.into())],
+    )
 }
 
 /// How many right holders' numbers [`save`] would change. Writes nothing.
-pub(super) fn count_changes(ctx: &mut Context<'_>, community: &str, updates: &[PhoneUpdate]) -> Result<usize> {
+pub(super) fn count_changes(
+    ctx: &mut Context<'_>,
+    community: &str,
+    updates: &[PhoneUpdate],
+) -> Result<usize> {
     let mut outcome = Outcome::default();
     for updates in updates.chunks(BATCH_SIZE) {
         let mut batch = Batch::load(ctx, community, updates)?;
@@ -113,17 +132,31 @@ pub(super) fn count_changes(ctx: &mut Context<'_>, community: &str, updates: &[P
 }
 
 /// When the staff last changed or first gave this right holder's number.
-pub(crate) fn find_last_change(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Option<Millis>> {
-    Ok(roll_contact::find(ctx.conn, community, holder)?.and_then(|contact| contact.number_changed_at))
+pub(crate) fn find_last_change(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+) -> Result<Option<Millis>> {
+    Ok(roll_contact::find(ctx.conn, community, holder)?
+        .and_then(|contact| contact.number_changed_at))
 }
 
-/// The right holders whose number was changed at `since` or later, each with the last change. It takes one statement.
-pub(crate) fn list_changes_since(ctx: &mut Context<'_>, community: &str, since: Millis) -> Result<BTreeMap<String, Millis>> {
+/// The right holders whose number was changed at `since` or later, each with the last change. It
+/// takes one statement.
+pub(crate) fn list_changes_since(
+    ctx: &mut Context<'_>,
+    community: &str,
+    since: Millis,
+) -> Result<BTreeMap<String, Millis>> {
     Ok(roll_contact::list_changed_since(ctx.conn, community, since)?.into_iter().collect())
 }
 
 /// The right holders whose number was changed in this time, even if it was changed again later.
-pub(crate) fn list_changed_during(ctx: &mut Context<'_>, community: &str, time: &Range<Millis>) -> Result<BTreeSet<String>> {
+pub(crate) fn list_changed_during(
+    ctx: &mut Context<'_>,
+    community: &str,
+    time: &Range<Millis>,
+) -> Result<BTreeSet<String>> {
     let mut holders = BTreeSet::new();
     let mut changed_later = Vec::new();
     for (holder, at) in list_changes_since(ctx, community, time.start)? {
@@ -143,15 +176,25 @@ pub(crate) fn list_changed_during(ctx: &mut Context<'_>, community: &str, time: 
     Ok(holders)
 }
 
-/// Whether the right holder's number is another than at the time `at`. It is not, if it was changed and changed back. A change in
-/// the same millisecond counts as later.
-pub(crate) fn differs_from_number_at(ctx: &mut Context<'_>, community: &str, holder: &str, at: Millis) -> Result<bool> {
+/// Whether the right holder's number is another than at the time `at`. It is not, if it was changed
+/// and changed back. A change in the same millisecond counts as later.
+pub(crate) fn differs_from_number_at(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+    at: Millis,
+) -> Result<bool> {
     let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(false) };
     let number = history::digest_number(ctx, community, Phones::open(ctx, &contact)?.sms_number());
     Ok(History::read(&contact)?.had_other_number(at, number.as_deref()))
 }
 
-/// A count that grows with each change of the right holder's number, also with one that is undone later.
-pub(super) fn find_number_version(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<i64> {
+/// A count that grows with each change of the right holder's number, also with one that is undone
+/// later.
+pub(super) fn find_number_version(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+) -> Result<i64> {
     Ok(roll_contact::find(ctx.conn, community, holder)?.map_or(0, |contact| contact.number_version))
 }

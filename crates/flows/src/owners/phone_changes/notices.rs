@@ -1,8 +1,9 @@
 //! Tells a number that it no longer stands for an owner.
 //!
-//! Each SMS costs the operator money, and one file can name any numbers. So a number is told once a day at most, and an estate
-//! has daily quotas. There are four, so that using one up does not silence the others: acts on the whole roll and on one flat
-//! count apart, and so do numbers that the staff entered lately, of which they can invent any amount.
+//! Each SMS costs the operator money, and one file can name any numbers. So a number is told once a
+//! day at most, and an estate has daily quotas. There are four, so that using one up does not
+//! silence the others: acts on the whole roll and on one flat count apart, and so do numbers that
+//! the staff entered lately, of which they can invent any amount.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +18,8 @@ use crate::owners::phone_changes::Cause;
 use crate::{Context, Result};
 
 const TOPIC: Topic = Topic::Alert(Alert::PhoneChanged);
-/// Each of an estate's quotas. The interval is negative, so that an instance whose clock is behind still sends.
+/// Each of an estate's quotas. The interval is negative, so that an instance whose clock is behind
+/// still sends.
 const QUOTA: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
 const ONCE_A_DAY: RateLimit = RateLimit { max: 1, period: DAY_MS, min_interval: 0 };
 /// For this long after it was entered, a number counts against the quotas of new numbers.
@@ -30,7 +32,8 @@ pub(super) struct OldNumber {
     pub(super) since: Option<Millis>,
 }
 
-/// The size of each daily quota. 0 if the provider or the registered templates cannot carry the notice.
+/// The size of each daily quota. 0 if the provider or the registered templates cannot carry the
+/// notice.
 pub const fn daily_quota(coverage: Coverage) -> i64 {
     if coverage.includes(TOPIC) { QUOTA.max } else { 0 }
 }
@@ -48,7 +51,8 @@ pub(super) fn tell_old_numbers(
     let new_since = ctx.now.saturating_sub(NEW_FOR_MS);
     let mut is_new_by_number: BTreeMap<&str, bool> = BTreeMap::new();
     for old in old_numbers {
-        *is_new_by_number.entry(old.number.as_str()).or_insert(true) &= old.since.is_some_and(|since| since > new_since);
+        *is_new_by_number.entry(old.number.as_str()).or_insert(true) &=
+            old.since.is_some_and(|since| since > new_since);
     }
     let extent = if matches!(cause, Cause::WholeRoll(_)) { "roll" } else { "flat" };
     let mut notices = Vec::new();
@@ -58,7 +62,9 @@ pub(super) fn tell_old_numbers(
             let key = ctx.vault.keyed_digest("phone_change_notice", &[community, number]);
             // Only look first: a number that the quota leaves out must still get a later notice.
             let last_notice = code::find_phone_counter(ctx.conn, &key)?;
-            if last_notice.is_some_and(|counter| counter.last_at > ctx.now.saturating_sub(ONCE_A_DAY.period)) {
+            if last_notice
+                .is_some_and(|counter| counter.last_at > ctx.now.saturating_sub(ONCE_A_DAY.period))
+            {
                 continue;
             }
             if code::consume_rate_limit(ctx.conn, &quota_key, ctx.now, QUOTA)?.is_some() {

@@ -1,5 +1,5 @@
-//! Amends the roll: creates a version that differs from the previous one in one unit, after a confirmed claim or a justified
-//! objection.
+//! Amends the roll: creates a version that differs from the previous one in one unit, after a
+//! confirmed claim or a justified objection.
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll::RollOrigin;
@@ -31,20 +31,32 @@ pub struct Amendment {
 pub(super) const MAX_REASON_LEN: usize = 1000;
 
 /// Finds a unit in the newest version of the roll.
-pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, address: &UnitAddress) -> Result<Option<UnitContent>> {
+pub(crate) fn find_unit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    address: &UnitAddress,
+) -> Result<Option<UnitContent>> {
     let address = super::normalize_address(ctx, community, address)?;
-    let Some(row) = roll_unit::by_sort_key(ctx.conn, community, &address.sort_key())? else { return Ok(None) };
+    let Some(row) = roll_unit::by_sort_key(ctx.conn, community, &address.sort_key())? else {
+        return Ok(None);
+    };
     Ok(Some(Unit::open(ctx.vault, &row)?.content))
 }
 
 /// The units of a version after a change.
-pub(super) fn apply_change(ctx: &mut Context<'_>, base: &Version, change: UnitChange) -> Result<Vec<Unit>> {
+pub(super) fn apply_change(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    change: UnitChange,
+) -> Result<Vec<Unit>> {
     let address = super::normalize_address(ctx, &base.community_id, &change.unit)?;
     let parts = [&address.building, &address.stair, &address.room];
     if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
         return Err(Refusal::Field { field: "unit", reason: FieldFault::Characters }.into());
     }
-    let units = Unit::list_by_version(ctx, &base.community_id, base.number)?.into_iter().map(|(_, unit)| unit);
+    let units = Unit::list_by_version(ctx, &base.community_id, base.number)?
+        .into_iter()
+        .map(|(_, unit)| unit);
     let mut units: Vec<Unit> = units.filter(|unit| unit.address != address).collect();
     if let Some(mut content) = change.new_content {
         content.owners.sort();
@@ -53,8 +65,9 @@ pub(super) fn apply_change(ctx: &mut Context<'_>, base: &Version, change: UnitCh
     Ok(units)
 }
 
-/// Creates the next version with this change. `base` is the version that the caller has seen. Fails with [`Refusal::Stale`] if
-/// it is no longer the newest. If the unit stays as it is, returns `base`.
+/// Creates the next version with this change. `base` is the version that the caller has seen. Fails
+/// with [`Refusal::Stale`] if it is no longer the newest. If the unit stays as it is, returns
+/// `base`.
 pub fn amend(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -63,8 +76,9 @@ pub fn amend(
     (cause, reason): (Cause<'_>, &str),
 ) -> Result<Version> {
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
-    let previous =
-        version::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
+    let previous = version::lock_latest_version(ctx, access.community())?
+        .filter(|latest| latest.id == base)
+        .ok_or(Refusal::Stale)?;
     let units = apply_change(ctx, &previous, amendment.change)?;
     let counting = previous.counting();
     let new = NewVersion {
@@ -79,7 +93,8 @@ pub fn amend(
     };
     match create_version(ctx, access, new, cause)? {
         SavedVersion::Created(version) => {
-            let details = [("number", version.number.into()), ("digest", version.digest.as_str().into())];
+            let details =
+                [("number", version.number.into()), ("digest", version.digest.as_str().into())];
             audit::record_in_community(ctx, access, Action::RollAmended, &version.id, &details)?;
             Ok(version)
         }

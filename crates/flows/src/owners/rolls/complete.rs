@@ -1,5 +1,5 @@
-//! Ends an import: its rows become a version of the roll, or it is discarded. In both cases the uploaded file and all manual
-//! corrections are deleted.
+//! Ends an import: its rows become a version of the roll, or it is discarded. In both cases the
+//! uploaded file and all manual corrections are deleted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,9 @@ use crate::accounts::audit::{self, Action};
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit};
-use crate::owners::rolls::create::{NewVersion, NextVersion, ROWS_PER_BATCH, RemovalLimit, SavedVersion, prepare_version};
+use crate::owners::rolls::create::{
+    NewVersion, NextVersion, ROWS_PER_BATCH, RemovalLimit, SavedVersion, prepare_version,
+};
 use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Refusal, Result};
@@ -28,18 +30,25 @@ pub struct CheckedImport {
 /// How an import replaces the roll.
 #[derive(Default)]
 pub struct ReplaceOptions {
-    /// The caller passes the newest roll version's id here to allow overwriting the changes made since the upload.
+    /// The caller passes the newest roll version's id here to allow overwriting the changes made
+    /// since the upload.
     pub overwritten_version_id: Option<String>,
-    /// Whether to keep units that are not in the file, because the file covers only part of the community.
+    /// Whether to keep units that are not in the file, because the file covers only part of the
+    /// community.
     pub keep_other_units: bool,
-    /// Maximum number of units that the roll may lose; `None` for the default limit ([`RemovalLimit::Default`]).
+    /// Maximum number of units that the roll may lose; `None` for the default limit
+    /// ([`RemovalLimit::Default`]).
     pub max_removed_units: Option<usize>,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
-pub fn check_import(mut draft: ImportDraft, parking_as_area: Option<bool>) -> Result<CheckedImport, Refusal> {
+pub fn check_import(
+    mut draft: ImportDraft,
+    parking_as_area: Option<bool>,
+) -> Result<CheckedImport, Refusal> {
     // If parking spaces are counted, each one that has no area needs a decision.
-    let counting = parking_as_area.map_or(draft.counting, |parking_as_area| Counting { parking_as_area });
+    let counting =
+        parking_as_area.map_or(draft.counting, |parking_as_area| Counting { parking_as_area });
     draft.counting = counting;
     let preview = draft.preview()?;
     if !preview.waiting.is_empty() || !preview.held.is_empty() {
@@ -63,24 +72,32 @@ pub struct PreparedImport {
 }
 
 /// The phone numbers of the right holders in a file.
-pub(super) fn collect_phones(ctx: &Context<'_>, community: &str, holders: &[ImportedHolder]) -> GivenPhones {
+pub(super) fn collect_phones(
+    ctx: &Context<'_>,
+    community: &str,
+    holders: &[ImportedHolder],
+) -> GivenPhones {
     let mut phones: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for holder in holders.iter().filter(|holder| !holder.phones.is_empty()) {
-        let owner = Owner::new(ctx.vault, community, holder.row.name.clone(), holder.row.identity.as_ref());
-        let numbers = phones.entry(owner.key(ctx.vault, community, &holder.row.address)).or_default();
+        let owner =
+            Owner::new(ctx.vault, community, holder.row.name.clone(), holder.row.identity.as_ref());
+        let numbers =
+            phones.entry(owner.key(ctx.vault, community, &holder.row.address)).or_default();
         numbers.extend(holder.phones.iter().cloned());
     }
     phones.into_iter().map(|(holder, numbers)| (holder, GivenNumbers::Imported(numbers))).collect()
 }
 
-/// Adds those units of the version `base` that `units` lacks and that `is_kept` accepts by their sort key.
+/// Adds those units of the version `base` that `units` lacks and that `is_kept` accepts by their
+/// sort key.
 pub(super) fn add_other_units(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut Vec<Unit>,
     is_kept: impl Fn(&str) -> bool,
 ) -> Result<()> {
-    let imported_keys: BTreeSet<String> = units.iter().map(|unit| unit.address.sort_key()).collect();
+    let imported_keys: BTreeSet<String> =
+        units.iter().map(|unit| unit.address.sort_key()).collect();
     Unit::for_each_in_version(ctx, &base.community_id, base.number, |_, unit| {
         let key = unit.address.sort_key();
         if !imported_keys.contains(&key) && is_kept(&key) {
@@ -91,9 +108,10 @@ pub(super) fn add_other_units(
 
 /// Computes the next version of the roll from a checked import. Writes nothing.
 ///
-/// A file replaces the whole roll. Changes made since its upload, such as a confirmed claim, would be lost, and an owner could
-/// lose their vote. The import is therefore refused if the roll has changed since the upload, unless the caller has checked the
-/// newest version and passes it in [`ReplaceOptions::overwritten_version_id`].
+/// A file replaces the whole roll. Changes made since its upload, such as a confirmed claim, would
+/// be lost, and an owner could lose their vote. The import is therefore refused if the roll has
+/// changed since the upload, unless the caller has checked the newest version and passes it in
+/// [`ReplaceOptions::overwritten_version_id`].
 pub fn prepare_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -122,14 +140,17 @@ pub fn prepare_import(
         counting: checked.counting,
         units,
         phones,
-        removal_limit: options.max_removed_units.map_or(RemovalLimit::Default, RemovalLimit::AtMost),
+        removal_limit: options
+            .max_removed_units
+            .map_or(RemovalLimit::Default, RemovalLimit::AtMost),
     };
     let (next, phones) = prepare_version(ctx, access, new)?;
     Ok(PreparedImport { id: id.to_owned(), version: checked.version, base, next, phones })
 }
 
 impl PreparedImport {
-    /// Number of [`write_batch`] transactions needed before [`complete_import`]. 0 if the import fits in one transaction.
+    /// Number of [`write_batch`] transactions needed before [`complete_import`]. 0 if the import
+    /// fits in one transaction.
     pub fn batch_count(&self) -> usize {
         let row_count = self.unit_row_count().saturating_add(self.phones.len());
         if row_count > ROWS_PER_BATCH { row_count.div_ceil(ROWS_PER_BATCH) } else { 0 }
@@ -148,18 +169,33 @@ impl PreparedImport {
 }
 
 /// Locks the roll. Fails if its newest version is not the one that the import is based on.
-fn lock_base_version(ctx: &mut Context<'_>, access: &CommunityAccess, prepared: &PreparedImport) -> Result<()> {
+fn lock_base_version(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    prepared: &PreparedImport,
+) -> Result<()> {
     let latest = lock_latest_version(ctx, access.community())?;
-    if latest.map(|latest| latest.id) == prepared.base { Ok(()) } else { Err(Refusal::RollMoved.into()) }
+    if latest.map(|latest| latest.id) == prepared.base {
+        Ok(())
+    } else {
+        Err(Refusal::RollMoved.into())
+    }
 }
 
-/// Writes one batch of a large import. Batches are numbered from 0. The new version stays hidden and the roll stays locked until
-/// [`complete_import`] is called. Phone numbers count at once, so each batch logs those that it changes.
-pub fn write_batch(ctx: &mut Context<'_>, access: &CommunityAccess, prepared: &PreparedImport, batch: usize) -> Result<()> {
+/// Writes one batch of a large import. Batches are numbered from 0. The new version stays hidden
+/// and the roll stays locked until [`complete_import`] is called. Phone numbers count at once, so
+/// each batch logs those that it changes.
+pub fn write_batch(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    prepared: &PreparedImport,
+    batch: usize,
+) -> Result<()> {
     let first = batch.saturating_mul(ROWS_PER_BATCH);
     let rows = first..first.saturating_add(ROWS_PER_BATCH);
     let unit_rows = prepared.unit_row_count();
-    let phones = rows.start.saturating_sub(unit_rows)..rows.end.saturating_sub(unit_rows).min(prepared.phones.len());
+    let phones = rows.start.saturating_sub(unit_rows)
+        ..rows.end.saturating_sub(unit_rows).min(prepared.phones.len());
     match &prepared.next {
         NextVersion::Unchanged(_) => lock_base_version(ctx, access, prepared)?,
         NextVersion::New(next) => {
@@ -172,10 +208,16 @@ pub fn write_batch(ctx: &mut Context<'_>, access: &CommunityAccess, prepared: &P
             next.write(ctx, rows)?;
         }
     }
-    phone_changes::save(ctx, access, prepared.cause(), prepared.phones.get(phones).unwrap_or_default())
+    phone_changes::save(
+        ctx,
+        access,
+        prepared.cause(),
+        prepared.phones.get(phones).unwrap_or_default(),
+    )
 }
 
-/// Creates the next version of the roll from a prepared import. Refused if the import was changed since `version`.
+/// Creates the next version of the roll from a prepared import. Refused if the import was changed
+/// since `version`.
 pub fn complete_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -186,7 +228,9 @@ pub fn complete_import(
         return Err(Refusal::Stale.into());
     }
     let saved = match &prepared.next {
-        NextVersion::New(next) if prepared.batch_count() > 0 => SavedVersion::Created(next.publish(ctx)?),
+        NextVersion::New(next) if prepared.batch_count() > 0 => {
+            SavedVersion::Created(next.publish(ctx)?)
+        }
         next => {
             lock_base_version(ctx, access, prepared)?;
             if prepared.batch_count() == 0 {
@@ -212,18 +256,30 @@ pub fn complete_import(
     Ok(saved)
 }
 
-pub fn discard_import(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<()> {
+pub fn discard_import(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+) -> Result<()> {
     if !roll_import::finish(ctx.conn, id, version, None, ctx.now)? {
         return Err(Refusal::Stale.into());
     }
     audit::record_in_community(ctx, access, Action::ImportDiscarded, id, &[])
 }
 
-/// Discards the community's open imports. Called when a meeting is announced, because the roll is then fixed.
+/// Discards the community's open imports. Called when a meeting is announced, because the roll is
+/// then fixed.
 pub(crate) fn discard_open_imports(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
     for id in roll_import::open_ids(ctx.conn, access.community())? {
         roll_import::discard(ctx.conn, &id, ctx.now)?;
-        audit::record_in_community(ctx, access, Action::ImportDiscarded, &id, &[("because", "freeze".into())])?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::ImportDiscarded,
+            &id,
+            &[("because", "freeze".into())],
+        )?;
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
-//! Phone numbers of right holders. A new roll file replaces numbers from older files, but keeps those that the holder provided
-//! and staff verified. Only [`crate::owners::phone_changes`] writes them.
+//! Phone numbers of right holders. A new roll file replaces numbers from older files, but keeps
+//! those that the holder provided and staff verified. Only [`crate::owners::phone_changes`] writes
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +42,8 @@ pub enum GivenNumbers {
     Verified(Zeroizing<String>),
     /// The same, in the place of the holder's mobile numbers. Landlines stay.
     Replacing(Zeroizing<String>),
-    /// The staff remove the holder's mobile numbers, because they have changed hands. Landlines stay: no form could enter them again.
+    /// The staff remove the holder's mobile numbers, because they have changed hands. Landlines
+    /// stay: no form could enter them again.
     Removed,
 }
 
@@ -83,7 +85,10 @@ impl Phones {
                 phones.retain(|phone| phone.source == PhoneSource::Person);
                 for number in numbers {
                     if !phones.iter().any(|phone| *phone.number == *number) {
-                        phones.push(Phone { number: Zeroizing::new(number.clone()), source: PhoneSource::File });
+                        phones.push(Phone {
+                            number: Zeroizing::new(number.clone()),
+                            source: PhoneSource::File,
+                        });
                     }
                 }
             }
@@ -101,40 +106,55 @@ impl Phones {
     }
 }
 
-/// Mobile numbers are stored with a leading 1, or with 00 and the code of Hong Kong, Macao or Taiwan.
+/// Mobile numbers are stored with a leading 1, or with 00 and the code of Hong Kong, Macao or
+/// Taiwan.
 fn is_landline(number: &str) -> bool {
     !number.starts_with('1') && !number.starts_with("00")
 }
 
-/// Lists a right holder's phone numbers, verified ones before imported ones. If a number is shown to a person, the caller must
-/// record that in the audit log.
-pub(crate) fn list_phones(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Vec<Zeroizing<String>>> {
-    let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(Vec::new()) };
+/// Lists a right holder's phone numbers, verified ones before imported ones. If a number is shown
+/// to a person, the caller must record that in the audit log.
+pub(crate) fn list_phones(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+) -> Result<Vec<Zeroizing<String>>> {
+    let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else {
+        return Ok(Vec::new());
+    };
     Ok(Phones::open(ctx, &contact)?.0.into_iter().map(|phone| phone.number).collect())
 }
 
-/// A right holder's preferred phone number for SMS. `None` if none of their numbers can receive SMS; an error if the numbers
-/// cannot be read.
+/// A right holder's preferred phone number for SMS. `None` if none of their numbers can receive
+/// SMS; an error if the numbers cannot be read.
 pub type SmsNumber = Result<Option<Zeroizing<String>>, Fault>;
 
 /// Returns the number to use for SMS to a right holder, if there is one.
-pub(crate) fn find_sms_number(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Option<Zeroizing<String>>> {
+pub(crate) fn find_sms_number(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+) -> Result<Option<Zeroizing<String>>> {
     Ok(list_phones(ctx, community, holder)?.into_iter().find(|number| takes_sms(number)))
 }
 
-/// Returns the SMS number of each of these right holders. Holders without any phone number are omitted.
+/// Returns the SMS number of each of these right holders. Holders without any phone number are
+/// omitted.
 pub(crate) fn load_sms_numbers(
     ctx: &mut Context<'_>,
     community: &str,
     holders: &[String],
 ) -> Result<BTreeMap<String, SmsNumber>> {
     let mut numbers = BTreeMap::new();
-    // Query in batches: databases limit the number of values in a query, and `holders` may cover a whole roll.
+    // Query in batches: databases limit the number of values in a query, and `holders` may cover a
+    // whole roll.
     for batch in holders.chunks(BATCH_SIZE) {
         for contact in roll_contact::list_by_holders(ctx.conn, community, batch)? {
             let phones = Phones::open(ctx, &contact);
             if !phones.as_ref().is_ok_and(Phones::is_empty) {
-                let pick_sms_number = |phones: Phones| phones.sms_number().map(|number| Zeroizing::new(number.to_owned()));
+                let pick_sms_number = |phones: Phones| {
+                    phones.sms_number().map(|number| Zeroizing::new(number.to_owned()))
+                };
                 numbers.insert(contact.holder, phones.map(pick_sms_number));
             }
         }

@@ -1,7 +1,10 @@
 //! The sealed content of a unit, which is all of its data except the address.
 
 use serde::{Deserialize, Serialize};
-use yepiao_election::roll::{AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress, UnitUse};
+use yepiao_election::roll::{
+    AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
+    UnitUse,
+};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 
 use crate::base::vault::{StorageLocation, Vault};
@@ -9,7 +12,8 @@ use crate::{Context, Result};
 
 const CONTENT_COLUMN: &str = "roll_units.content";
 
-/// Number of rows per query. A large roll has thousands, and a sealed row needs twice the memory of its content.
+/// Number of rows per query. A large roll has thousands, and a sealed row needs twice the memory of
+/// its content.
 const BATCH_SIZE: i64 = 500;
 
 /// All data of a unit except its address.
@@ -48,11 +52,15 @@ pub struct Owner {
 }
 
 impl Owner {
-    /// Creates a right holder and hashes the ID number. Holders without an ID number are never merged into one person.
+    /// Creates a right holder and hashes the ID number. Holders without an ID number are never
+    /// merged into one person.
     pub fn new(vault: &Vault, community: &str, name: String, number: Option<&Identity>) -> Self {
-        let kind_and_digest = number.map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
+        let kind_and_digest = number
+            .map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
         let (identity, last_four) = match kind_and_digest {
-            Some((kind, hashed)) => (Some(Identity { kind, number: hashed.digest }), Some(hashed.last_four)),
+            Some((kind, hashed)) => {
+                (Some(Identity { kind, number: hashed.digest }), Some(hashed.last_four))
+            }
             None => (None, None),
         };
         Self { name, identity, last_four, share: None, certificate: String::new(), guardian: None }
@@ -64,12 +72,17 @@ impl Owner {
         Self { share, certificate, guardian, ..self }
     }
 
-    /// Returns the lookup key that identifies this right holder in a community. It is the digest of the ID number. If the holder
-    /// has no ID number, it is the digest of the unit's address and the holder's name.
+    /// Returns the lookup key that identifies this right holder in a community. It is the digest of
+    /// the ID number. If the holder has no ID number, it is the digest of the unit's address and
+    /// the holder's name.
     pub fn key(&self, vault: &Vault, community: &str, unit: &UnitAddress) -> String {
         match &self.identity {
             Some(identity) => identity.number.clone(),
-            None => vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], &self.name),
+            None => vault.holder_key_by_name(
+                community,
+                [&unit.building, &unit.stair, &unit.room],
+                &self.name,
+            ),
         }
     }
 
@@ -92,9 +105,14 @@ pub struct Unit {
 }
 
 impl Unit {
-    /// Groups an import's rows into units and hashes the ID numbers. A unit's data come from its first row, so the rows must have
-    /// passed [`yepiao_election::roll::Roll::build`], which checks that they agree.
-    pub(super) fn from_rows(vault: &Vault, community: &str, rows: impl Iterator<Item = HolderRow>) -> Vec<Self> {
+    /// Groups an import's rows into units and hashes the ID numbers. A unit's data come from its
+    /// first row, so the rows must have passed [`yepiao_election::roll::Roll::build`], which checks
+    /// that they agree.
+    pub(super) fn from_rows(
+        vault: &Vault,
+        community: &str,
+        rows: impl Iterator<Item = HolderRow>,
+    ) -> Vec<Self> {
         let mut units: std::collections::BTreeMap<String, Self> = std::collections::BTreeMap::new();
         for row in rows {
             let mut owner = Owner::new(vault, community, row.name, row.identity.as_ref());
@@ -139,14 +157,19 @@ impl Unit {
         })
     }
 
-    /// Builds the roll from these units. The temporary rows need as much memory as the units and are freed on return.
+    /// Builds the roll from these units. The temporary rows need as much memory as the units and
+    /// are freed on return.
     pub(super) fn build_roll(units: &[Self], counting: Counting) -> Result<Roll, Vec<RollFault>> {
         let rows: Vec<HolderRow> = units.iter().flat_map(Self::rows).collect();
         Roll::build(&rows, counting)
     }
 
     /// Returns all units of a version in sort order, each with the id of its database row.
-    pub(super) fn list_by_version(ctx: &mut Context<'_>, community: &str, number: i64) -> Result<Vec<(String, Self)>> {
+    pub(super) fn list_by_version(
+        ctx: &mut Context<'_>,
+        community: &str,
+        number: i64,
+    ) -> Result<Vec<(String, Self)>> {
         let mut units = Vec::new();
         Self::for_each_in_version(ctx, community, number, |id, unit| units.push((id, unit)))?;
         Ok(units)
@@ -172,16 +195,30 @@ impl Unit {
     }
 
     pub(super) fn open(vault: &Vault, row: &UnitRow) -> Result<Self> {
-        let mut content: UnitContent = vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        let mut content: UnitContent =
+            vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
         content.owners.shrink_to_fit();
         let UnitRow { building, stair, room, .. } = row;
-        Ok(Self { address: UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() }, content })
+        Ok(Self {
+            address: UnitAddress {
+                building: building.clone(),
+                stair: stair.clone(),
+                room: room.clone(),
+            },
+            content,
+        })
     }
 
     /// Encrypts the unit as a new row, valid from version `since`.
-    pub(super) fn seal(self, ctx: &mut Context<'_>, community: &str, since: i64) -> Result<UnitRow> {
+    pub(super) fn seal(
+        self,
+        ctx: &mut Context<'_>,
+        community: &str,
+        since: i64,
+    ) -> Result<UnitRow> {
         let id = ctx.new_id();
-        let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &self.content)?;
+        let content =
+            ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &self.content)?;
         let sort_key = self.address.sort_key();
         let UnitAddress { building, stair, room } = self.address;
         Ok(UnitRow {

@@ -39,7 +39,8 @@ pub struct CorrectedOwner {
     pub id_number: Option<Zeroizing<String>>,
     /// Phone number; `None` keeps the stored numbers, and an empty one removes the mobile ones.
     pub phone: Option<Zeroizing<String>>,
-    /// Whether `phone` takes the place of the stored mobile numbers. Otherwise it only comes before them.
+    /// Whether `phone` takes the place of the stored mobile numbers. Otherwise it only comes before
+    /// them.
     pub replaces_phones: bool,
 }
 
@@ -48,7 +49,9 @@ impl CorrectedOwner {
         Ok(match &self.phone {
             None => None,
             Some(phone) if fields::is_blank(phone) => Some(GivenNumbers::Removed),
-            Some(phone) if self.replaces_phones => Some(GivenNumbers::Replacing(Zeroizing::new(fields::phone(phone)?))),
+            Some(phone) if self.replaces_phones => {
+                Some(GivenNumbers::Replacing(Zeroizing::new(fields::phone(phone)?)))
+            }
             Some(phone) => Some(GivenNumbers::verified(phone)?),
         })
     }
@@ -58,8 +61,8 @@ const fn field_refusal(field: &'static str, reason: FieldFault) -> Refusal {
     Refusal::Field { field, reason }
 }
 
-/// Corrects a unit, or removes it if `correction` is `None`. `id` is the unit's row id, which changes with every edit, so a
-/// concurrent change gives [`Refusal::Stale`].
+/// Corrects a unit, or removes it if `correction` is `None`. `id` is the unit's row id, which
+/// changes with every edit, so a concurrent change gives [`Refusal::Stale`].
 pub fn correct(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -81,7 +84,8 @@ pub fn predict_correction(
     reason: &str,
 ) -> Result<Effects> {
     let base = latest(ctx, access.community())?.ok_or(Error::NotFound)?;
-    let Amendment { change, phones } = build_amendment(ctx, access.community(), id, correction, reason)?;
+    let Amendment { change, phones } =
+        build_amendment(ctx, access.community(), id, correction, reason)?;
     let units = apply_change(ctx, &base, change)?;
     effects::predict(ctx, &base, base.counting(), units, phones)
 }
@@ -99,7 +103,10 @@ fn build_amendment(
     };
     let Unit { address, content } = Unit::open(ctx.vault, &row)?;
     let Some(correction) = correction else {
-        return Ok(Amendment { change: UnitChange { unit: address, new_content: None }, phones: GivenPhones::new() });
+        return Ok(Amendment {
+            change: UnitChange { unit: address, new_content: None },
+            phones: GivenPhones::new(),
+        });
     };
     let mut new_content = UnitContent {
         purpose: correction.purpose.unwrap_or(content.purpose),
@@ -108,7 +115,8 @@ fn build_amendment(
         ..content
     };
     let mut faults = vec![
-        (!(1..=MAX_AREA_CENTI_M2).contains(&new_content.area)).then_some(field_refusal("area_centi_m2", FieldFault::Unknown)),
+        (!(1..=MAX_AREA_CENTI_M2).contains(&new_content.area))
+            .then_some(field_refusal("area_centi_m2", FieldFault::Unknown)),
     ];
     let mut phones = GivenPhones::new();
     if let Some(owners) = &correction.owners {
@@ -126,9 +134,14 @@ fn build_amendment(
             }
             new_content.owners.push(owner);
         }
-        // If an owner was removed, the unit counts as sold. Clear the developer flag and the owners' voting representative.
-        let is_still_owner =
-            |owner: &Owner| new_content.owners.iter().any(|new_owner| typed::name(&new_owner.name) == typed::name(&owner.name));
+        // If an owner was removed, the unit counts as sold. Clear the developer flag and the
+        // owners' voting representative.
+        let is_still_owner = |owner: &Owner| {
+            new_content
+                .owners
+                .iter()
+                .any(|new_owner| typed::name(&new_owner.name) == typed::name(&owner.name))
+        };
         if !old_owners.iter().all(is_still_owner) {
             (new_content.developer, new_content.representative) = (None, None);
         }
@@ -138,7 +151,8 @@ fn build_amendment(
     Ok(Amendment { change: UnitChange { unit: address, new_content: Some(new_content) }, phones })
 }
 
-/// Returns the existing right holder with this name, or a new one. If an ID number is given, it replaces the old one.
+/// Returns the existing right holder with this name, or a new one. If an ID number is given, it
+/// replaces the old one.
 fn build_corrected_owner(
     ctx: &Context<'_>,
     community: &str,
@@ -148,9 +162,12 @@ fn build_corrected_owner(
     let name = typed::name(&fields::line("owners/name", &corrected.name, 60)?);
     let existing = old_owners.iter().find(|owner| typed::name(&owner.name) == name);
     let Some(number) = &corrected.id_number else {
-        return Ok(existing.cloned().unwrap_or_else(|| Owner::new(ctx.vault, community, name, None)));
+        return Ok(existing
+            .cloned()
+            .unwrap_or_else(|| Owner::new(ctx.vault, community, name, None)));
     };
-    let number = typed::number(number).ok_or(field_refusal("owners/id_number", FieldFault::Characters))?;
+    let number =
+        typed::number(number).ok_or(field_refusal("owners/id_number", FieldFault::Characters))?;
     let owner = Owner::new(ctx.vault, community, name, Some(&number));
     Ok(match existing {
         Some(existing) => owner.with_documents_from(existing),

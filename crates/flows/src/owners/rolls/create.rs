@@ -1,8 +1,9 @@
 //! Creates a new version of a roll from units. Unchanged units are not stored again.
 //!
-//! A first roll can have tens of thousands of units. Writing them takes seconds and blocks all other writers on SQLite. So
-//! [`prepare_version`] only reads and computes, and [`PreparedVersion::write`] writes the rows in batches. Until
-//! [`PreparedVersion::publish`], the version is hidden and no other version can be created.
+//! A first roll can have tens of thousands of units. Writing them takes seconds and blocks all
+//! other writers on SQLite. So [`prepare_version`] only reads and computes, and
+//! [`PreparedVersion::write`] writes the rows in batches. Until [`PreparedVersion::publish`], the
+//! version is hidden and no other version can be created.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -23,14 +24,17 @@ use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::succession::Successions;
 use crate::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _, StorageLocation, reactions,
+    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _,
+    StorageLocation, reactions,
 };
 
-/// Number of units sealed and written per batch. A new roll has thousands, and sealing doubles the memory that each needs.
+/// Number of units sealed and written per batch. A new roll has thousands, and sealing doubles the
+/// memory that each needs.
 const SEAL_BATCH_SIZE: usize = 500;
 /// Number of rows written per transaction. Larger transactions would block other writers.
 pub(super) const ROWS_PER_BATCH: usize = 2000;
-/// After this many milliseconds without a write, an unfinished version counts as abandoned by a stopped service.
+/// After this many milliseconds without a write, an unfinished version counts as abandoned by a
+/// stopped service.
 const ABANDON_AFTER_MS: Millis = 15_000;
 
 pub(super) struct NewVersion<'n> {
@@ -49,7 +53,8 @@ pub(super) struct NewVersion<'n> {
     pub(super) removal_limit: RemovalLimit,
 }
 
-/// How many units a new version may remove. Without a limit, importing one building would remove all other buildings.
+/// How many units a new version may remove. Without a limit, importing one building would remove
+/// all other buildings.
 #[derive(Clone, Copy)]
 pub(super) enum RemovalLimit {
     /// At most ten units may be removed, and never more than half of the roll.
@@ -161,7 +166,8 @@ fn missing_units_error<'u>(units: impl ExactSizeIterator<Item = &'u UnitAddress>
     Error::Explained(Refusal::UnitsVanish, Box::new(Explanation { messages, latest: None, fields }))
 }
 
-/// Creates and stores the version that follows `new.previous`, with the phone numbers that change by it.
+/// Creates and stores the version that follows `new.previous`, with the phone numbers that change
+/// by it.
 pub(super) fn create_version(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -198,7 +204,8 @@ pub(super) fn compare_units(
         Some(previous) => Unit::list_by_version(ctx, community, previous.number)?,
         None => Vec::new(),
     };
-    let mut successions = Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
+    let mut successions =
+        Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
     let mut old_units: BTreeMap<String, (String, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
     let old_unit_count = old_units.len();
@@ -218,9 +225,16 @@ pub(super) fn compare_units(
         }
         added_units.push(unit);
     }
-    // A flat that comes back is compared with what it was, so that leaving it out first hides nothing.
-    let ended_rows = roll_unit::list_ended(ctx.conn, community, previous.map_or(0, |previous| previous.number), &new_keys)?;
-    let last_rows: BTreeMap<&str, _> = ended_rows.iter().map(|row| (row.place.as_str(), row)).collect();
+    // A flat that comes back is compared with what it was, so that leaving it out first hides
+    // nothing.
+    let ended_rows = roll_unit::list_ended(
+        ctx.conn,
+        community,
+        previous.map_or(0, |previous| previous.number),
+        &new_keys,
+    )?;
+    let last_rows: BTreeMap<&str, _> =
+        ended_rows.iter().map(|row| (row.place.as_str(), row)).collect();
     for unit in &added_units {
         if let Some(row) = last_rows.get(unit.address.sort_key().as_str()) {
             successions.compare(&Unit::open(ctx.vault, row)?, unit);
@@ -231,7 +245,13 @@ pub(super) fn compare_units(
         ended_row_ids.push(id);
         removed.push(unit.address);
     }
-    Ok(Difference { old_unit_count, ended_row_ids, removed, added_units, phones: successions.into_updates(phones) })
+    Ok(Difference {
+        old_unit_count,
+        ended_row_ids,
+        removed,
+        added_units,
+        phones: successions.into_updates(phones),
+    })
 }
 
 /// Computes the version after `new.previous`, and what it does to phone numbers. Writes nothing.
@@ -248,13 +268,15 @@ pub(super) fn prepare_version(
     if !new.removal_limit.allows(removed.len(), old_unit_count) {
         return Err(missing_units_error(removed.iter()));
     }
-    if let Some(previous) = previous.filter(|previous| previous.parking_as_area == new.counting.parking_as_area)
+    if let Some(previous) =
+        previous.filter(|previous| previous.parking_as_area == new.counting.parking_as_area)
         && ended_row_ids.is_empty()
         && added_units.is_empty()
     {
         return Ok((NextVersion::Unchanged(previous), phones));
     }
-    let row = build_row(ctx, access, (new.id, number, new.origin, new.reason), &roll, new.counting)?;
+    let row =
+        build_row(ctx, access, (new.id, number, new.origin, new.reason), &roll, new.counting)?;
     Ok((NextVersion::New(PreparedVersion { row, ended_row_ids, added_units }), phones))
 }
 
@@ -274,28 +296,42 @@ impl PreparedVersion {
         super::lookup::mark_indexed(ctx, &self.row.id)
     }
 
-    /// Writes the rows in this range. Old rows are ended before new ones are added, as an address has only one current row.
+    /// Writes the rows in this range. Old rows are ended before new ones are added, as an address
+    /// has only one current row.
     pub(super) fn write(&self, ctx: &mut Context<'_>, rows: Range<usize>) -> Result<()> {
         let community = &self.row.community_id;
         let number = self.row.number;
         let ended_count = self.ended_row_ids.len();
-        let ended_ids = self.ended_row_ids.get(rows.start.min(ended_count)..rows.end.min(ended_count)).unwrap_or_default();
+        let ended_ids = self
+            .ended_row_ids
+            .get(rows.start.min(ended_count)..rows.end.min(ended_count))
+            .unwrap_or_default();
         roll_unit::set_end_version(ctx.conn, ended_ids, number)?;
-        let added_range =
-            rows.start.saturating_sub(ended_count)..rows.end.saturating_sub(ended_count).min(self.added_units.len());
+        let added_range = rows.start.saturating_sub(ended_count)
+            ..rows.end.saturating_sub(ended_count).min(self.added_units.len());
         for units in self.added_units.get(added_range).unwrap_or_default().chunks(SEAL_BATCH_SIZE) {
-            let sealed = units.iter().map(|unit| unit.clone().seal(ctx, community, number)).collect::<Result<Vec<_>, _>>()?;
+            let sealed = units
+                .iter()
+                .map(|unit| unit.clone().seal(ctx, community, number))
+                .collect::<Result<Vec<_>, _>>()?;
             roll_unit::add(ctx.conn, community, &sealed)?;
-            let lookups: Vec<_> = units.iter().zip(&sealed).flat_map(|(unit, row)| unit.list_lookups(ctx.vault, row)).collect();
+            let lookups: Vec<_> = units
+                .iter()
+                .zip(&sealed)
+                .flat_map(|(unit, row)| unit.list_lookups(ctx.vault, row))
+                .collect();
             roll_lookup::add(ctx.conn, &lookups)?;
         }
         Ok(())
     }
 
-    /// Makes the version visible after all its rows are written, and returns it. A member of the committee may lose the seat by it.
+    /// Makes the version visible after all its rows are written, and returns it. A member of the
+    /// committee may lose the seat by it.
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let made_at = ctx.now;
-        if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)? || !roll::publish(ctx.conn, &self.row.id)? {
+        if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)?
+            || !roll::publish(ctx.conn, &self.row.id)?
+        {
             return Err(StoreError::Busy.into());
         }
         roll_unit::keep_buildings(ctx.conn, &self.row.community_id, self.row.number)?;
@@ -316,7 +352,8 @@ pub fn find_abandoned_version(ctx: &mut Context<'_>) -> Result<Option<Version>> 
     Ok(roll::find_abandoned_version(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
 }
 
-/// Deletes one batch of an abandoned version's rows. Deletes the version itself when no rows are left.
+/// Deletes one batch of an abandoned version's rows. Deletes the version itself when no rows are
+/// left.
 pub fn roll_back_batch(ctx: &mut Context<'_>, version: &Version) -> Result<()> {
     let limit = i64::try_from(ROWS_PER_BATCH).unwrap_or(i64::MAX);
     if !roll_unit::roll_back_version(ctx.conn, &version.community_id, version.number, limit)? {
@@ -339,7 +376,9 @@ fn build_row(
     let masked_digest = roll.masked().digest().or_corrupt("rolls.masked_digest")?.to_string();
     let salt = ctx.vault.seal(ctx.rng, StorageLocation(SALT_COLUMN, &id), salt.as_slice())?;
     let reason = match reason {
-        Some(reason) => Some(ctx.vault.seal(ctx.rng, StorageLocation(REASON_COLUMN, &id), reason.as_bytes())?),
+        Some(reason) => {
+            Some(ctx.vault.seal(ctx.rng, StorageLocation(REASON_COLUMN, &id), reason.as_bytes())?)
+        }
         None => None,
     };
     let made_at: Millis = ctx.now;

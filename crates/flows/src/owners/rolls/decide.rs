@@ -34,14 +34,15 @@ pub struct CheckedMapping {
     mapping: Mapping,
 }
 
-/// Checks that the file is still a valid roll with this column mapping. Slow, so it is called without a database connection.
+/// Checks that the file is still a valid roll with this column mapping. Slow, so it is called
+/// without a database connection.
 pub fn validate_mapping(draft: &ImportDraft, mapping: Mapping) -> Result<CheckedMapping, Refusal> {
     draft.preview_with(&mapping, draft.decisions.iter())?;
     Ok(CheckedMapping { version: draft.version, mapping })
 }
 
-/// Stores the column mapping. The entries that name a column by its heading are also saved for the community's next file. Fails
-/// if the import was changed since `version`.
+/// Stores the column mapping. The entries that name a column by its heading are also saved for the
+/// community's next file. Fails if the import was changed since `version`.
 pub fn set_column_mapping(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -58,12 +59,25 @@ pub fn set_column_mapping(
         return Err(Refusal::Stale.into());
     }
     // Column letters differ between files, so they are not saved for the next import.
-    let is_column_letter = |column: &str| column.len() <= 2 && column.bytes().all(|byte| byte.is_ascii_uppercase());
-    let heading_mapping =
-        Mapping(mapping.0.iter().filter(|(column, _)| !is_column_letter(column)).map(|(c, f)| (c.clone(), *f)).collect());
+    let is_column_letter =
+        |column: &str| column.len() <= 2 && column.bytes().all(|byte| byte.is_ascii_uppercase());
+    let heading_mapping = Mapping(
+        mapping
+            .0
+            .iter()
+            .filter(|(column, _)| !is_column_letter(column))
+            .map(|(c, f)| (c.clone(), *f))
+            .collect(),
+    );
     let by_heading = column::to_json("roll_mappings.mapping", &heading_mapping)?;
     stored_import::save_mapping(ctx.conn, access.community(), &by_heading)?;
-    audit::record_in_community(ctx, access, Action::ImportMapped, id, &[("columns", mapping.0.len().into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::ImportMapped,
+        id,
+        &[("columns", mapping.0.len().into())],
+    )
 }
 
 /// A new decision about a row.
@@ -78,7 +92,9 @@ impl NewDecision {
     /// Validates the decision and its reason.
     pub fn validate(self) -> Result<Self, Refusal> {
         let reason = match (&self.decision.action, self.reason.trim()) {
-            (roll_import::Action::Fix { .. } | roll_import::Action::Confirm { .. }, "") => String::new(),
+            (roll_import::Action::Fix { .. } | roll_import::Action::Confirm { .. }, "") => {
+                String::new()
+            }
             (_, reason) => fields::line("reason", reason, 500)?,
         };
         if let roll_import::Action::Fix { column, text } = &self.decision.action {
@@ -97,7 +113,8 @@ impl NewDecision {
         Ok(Self { reason, ..self })
     }
 
-    /// Whether this decision replaces `other`: both are about the same row and the same column or warning.
+    /// Whether this decision replaces `other`: both are about the same row and the same column or
+    /// warning.
     fn replaces(&self, other: &RecordedDecision) -> bool {
         use roll_import::Action::{Confirm, Fix, LeaveOut};
         self.decision.at == other.decision.at
@@ -117,15 +134,22 @@ pub struct CheckedDecision {
     added: RecordedDecision,
 }
 
-/// Checks what a decision does to an import. Slow, so it is called without a database connection. `id`, `author` and `at`
-/// identify the decision.
+/// Checks what a decision does to an import. Slow, so it is called without a database connection.
+/// `id`, `author` and `at` identify the decision.
 pub fn check_decision(
     draft: &ImportDraft,
     new: &NewDecision,
     (id, author, at): (String, String, i64),
 ) -> Result<CheckedDecision, Refusal> {
-    let added = RecordedDecision { id, by: author, at, reason: new.reason.clone(), decision: new.decision.clone() };
-    let mut decisions: Vec<RecordedDecision> = draft.decisions.iter().filter(|other| !new.replaces(other)).cloned().collect();
+    let added = RecordedDecision {
+        id,
+        by: author,
+        at,
+        reason: new.reason.clone(),
+        decision: new.decision.clone(),
+    };
+    let mut decisions: Vec<RecordedDecision> =
+        draft.decisions.iter().filter(|other| !new.replaces(other)).cloned().collect();
     if decisions.len() >= MAX_DECISIONS {
         return Err(Refusal::DecidesNothing);
     }
@@ -150,13 +174,20 @@ pub fn save(
         return Err(Refusal::Stale.into());
     }
     save_decisions(ctx, id, version, &checked.decisions)?;
-    audit::record_in_community(ctx, access, Action::RowDecided, id, &audit_details(&checked.added))?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::RowDecided,
+        id,
+        &audit_details(&checked.added),
+    )?;
     Ok(checked.added.id.clone())
 }
 
 /// Finds decisions by id: one decision, or all decisions of a batch.
 pub fn find_decisions<'d>(draft: &'d ImportDraft, id: &str) -> Result<Vec<&'d RecordedDecision>> {
-    let matching_decisions: Vec<&RecordedDecision> = draft.decisions.iter().filter(|recorded| recorded.matches_id(id)).collect();
+    let matching_decisions: Vec<&RecordedDecision> =
+        draft.decisions.iter().filter(|recorded| recorded.matches_id(id)).collect();
     if matching_decisions.is_empty() { Err(Error::NotFound) } else { Ok(matching_decisions) }
 }
 
@@ -173,29 +204,54 @@ pub fn undo_decision(
     if draft.version != version {
         return Err(Refusal::Stale.into());
     }
-    let remaining: Vec<RecordedDecision> =
-        draft.decisions.iter().filter(|recorded| !recorded.matches_id(decision_id)).cloned().collect();
+    let remaining: Vec<RecordedDecision> = draft
+        .decisions
+        .iter()
+        .filter(|recorded| !recorded.matches_id(decision_id))
+        .cloned()
+        .collect();
     save_decisions(ctx, id, version, &remaining)?;
     super::words::delete(ctx, access, decision_id)?;
     match undone_decisions.as_slice() {
-        [decision] => audit::record_in_community(ctx, access, Action::RowUndone, id, &audit_details(decision)),
-        decisions => audit::record_in_community(ctx, access, Action::RowsUndone, id, &decide_batch::audit_details(decisions)),
+        [decision] => {
+            audit::record_in_community(ctx, access, Action::RowUndone, id, &audit_details(decision))
+        }
+        decisions => audit::record_in_community(
+            ctx,
+            access,
+            Action::RowsUndone,
+            id,
+            &decide_batch::audit_details(decisions),
+        ),
     }
 }
 
 /// Stores all decisions of an import. Refused if it was changed since `version`.
-pub(super) fn save_decisions(ctx: &mut Context<'_>, id: &str, version: i64, decisions: &[RecordedDecision]) -> Result<()> {
+pub(super) fn save_decisions(
+    ctx: &mut Context<'_>,
+    id: &str,
+    version: i64,
+    decisions: &[RecordedDecision],
+) -> Result<()> {
     let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(DECISIONS_COLUMN, id), &decisions)?;
-    if stored_import::set_decisions(ctx.conn, id, version, &sealed)? { Ok(()) } else { Err(Refusal::Stale.into()) }
+    if stored_import::set_decisions(ctx.conn, id, version, &sealed)? {
+        Ok(())
+    } else {
+        Err(Refusal::Stale.into())
+    }
 }
 
 /// Audit log details of a decision: its row and kind, without the text that the user entered.
 fn audit_details(recorded: &RecordedDecision) -> Vec<(&'static str, Value)> {
     let Decision { at, action } = &recorded.decision;
     let (kind, extra) = match action {
-        roll_import::Action::Fix { column, .. } => ("fix", Some(("column", Value::from(column.key())))),
+        roll_import::Action::Fix { column, .. } => {
+            ("fix", Some(("column", Value::from(column.key()))))
+        }
         roll_import::Action::LeaveOut => ("leave_out", None),
-        roll_import::Action::Confirm { code } => ("confirm", Some(("code", serde_json::to_value(code).unwrap_or_default()))),
+        roll_import::Action::Confirm { code } => {
+            ("confirm", Some(("code", serde_json::to_value(code).unwrap_or_default())))
+        }
     };
     let row = [("table", Value::from(at.table)), ("line", at.line.into()), ("action", kind.into())];
     row.into_iter().chain(extra).collect()

@@ -1,12 +1,16 @@
-//! Batch decisions: for all pending rows with the same problem, for an offered answer, or for all rows answered in an uploaded workbook.
+//! Batch decisions: for all pending rows with the same problem, for an offered answer, or for all
+//! rows answered in an uploaded workbook.
 //!
-//! One decision is stored per row, so the preview needs no special case. Their ids share a prefix. Undoing by prefix reverts the
-//! whole batch; undoing by full id reverts one row. Earlier decisions are kept and apply again after an undo.
+//! One decision is stored per row, so the preview needs no special case. Their ids share a prefix.
+//! Undoing by prefix reverts the whole batch; undoing by full id reverts one row. Earlier decisions
+//! are kept and apply again after an undo.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use yepiao_assembly::roll_import::{self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning};
+use yepiao_assembly::roll_import::{
+    self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
+};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
@@ -81,8 +85,9 @@ struct DecisionMeta {
     reason: String,
 }
 
-/// Validates a decision for all rows that have the same problem. Rows that it does not resolve stay unchanged; if it resolves
-/// none, returns [`Refusal::DecidesNothing`]. This is slow, so it runs without a database connection.
+/// Validates a decision for all rows that have the same problem. Rows that it does not resolve stay
+/// unchanged; if it resolves none, returns [`Refusal::DecidesNothing`]. This is slow, so it runs
+/// without a database connection.
 pub fn check_batch_decision(
     draft: &ImportDraft,
     new: NewBatchDecision,
@@ -90,24 +95,40 @@ pub fn check_batch_decision(
 ) -> Result<CheckedBatch, Refusal> {
     let NewBatchDecision { cause, actions, selected_rows: only_rows, reason } = new;
     let causes = draft.preview()?.causes();
-    let cause = causes.into_iter().find(|candidate| candidate.id == cause).ok_or(Refusal::DecidesNothing)?;
+    let cause = causes
+        .into_iter()
+        .find(|candidate| candidate.id == cause)
+        .ok_or(Refusal::DecidesNothing)?;
     let mut checked_reason = String::new();
     let mut valid_actions = Vec::new();
     for action in actions {
         let placeholder = RowPosition { table: 0, line: 1 };
-        let new = NewDecision { decision: Decision { at: placeholder, action }, reason: reason.clone() }.validate()?;
+        let new =
+            NewDecision { decision: Decision { at: placeholder, action }, reason: reason.clone() }
+                .validate()?;
         checked_reason = new.reason;
         valid_actions.push(new.decision.action);
     }
-    let rows = cause.rows.iter().copied().filter(|at| only_rows.as_ref().is_none_or(|only_rows| only_rows.contains(at)));
-    let requested = rows.flat_map(|at| valid_actions.iter().map(move |action| Decision { at, action: action.clone() })).collect();
+    let rows = cause
+        .rows
+        .iter()
+        .copied()
+        .filter(|at| only_rows.as_ref().is_none_or(|only_rows| only_rows.contains(at)));
+    let requested = rows
+        .flat_map(|at| {
+            valid_actions.iter().map(move |action| Decision { at, action: action.clone() })
+        })
+        .collect();
     let meta = DecisionMeta { id, by, at, reason: checked_reason };
     let is_similar = |other: &&Cause| other.code == cause.code && other.column == cause.column;
     let batch = check_batch(draft, requested, meta, |preview| {
         preview.causes().iter().filter(is_similar).flat_map(|cause| cause.rows.clone()).collect()
     })?;
     // If the decision covers only selected rows, it is not saved as a word replacement.
-    Ok(CheckedBatch { replacement: cause.word_meaning(&valid_actions).filter(|_| only_rows.is_none()), ..batch })
+    Ok(CheckedBatch {
+        replacement: cause.word_meaning(&valid_actions).filter(|_| only_rows.is_none()),
+        ..batch
+    })
 }
 
 /// How many more decisions an import can hold.
@@ -122,26 +143,48 @@ pub fn check_offer(
     (id, by, at): (String, String, i64),
 ) -> Result<CheckedBatch, Refusal> {
     let preview = draft.preview()?;
-    let cause = preview.causes().into_iter().find(|cause| cause.id == chosen.cause).ok_or(Refusal::DecidesNothing)?;
+    let cause = preview
+        .causes()
+        .into_iter()
+        .find(|cause| cause.id == chosen.cause)
+        .ok_or(Refusal::DecidesNothing)?;
     let questions = preview.list_questions(&cause);
-    let question = questions.iter().find(|question| question.at == chosen.at).ok_or(Refusal::DecidesNothing)?;
-    let offer = question.offers.iter().find(|offer| offer.id == chosen.offer).ok_or(Refusal::DecidesNothing)?;
-    let alike = if chosen.alike { question.list_alike(offer, &questions, count_room(draft)) } else { Vec::new() };
+    let question = questions
+        .iter()
+        .find(|question| question.at == chosen.at)
+        .ok_or(Refusal::DecidesNothing)?;
+    let offer = question
+        .offers
+        .iter()
+        .find(|offer| offer.id == chosen.offer)
+        .ok_or(Refusal::DecidesNothing)?;
+    let alike = if chosen.alike {
+        question.list_alike(offer, &questions, count_room(draft))
+    } else {
+        Vec::new()
+    };
     let offers = [offer].into_iter().chain(alike.iter().map(|(_, offer)| *offer));
     let requested = offers.flat_map(|offer| offer.decisions.iter().cloned()).collect();
     let reason = match chosen.reason.trim() {
         "" => offer.reason.to_owned(),
         reason => fields::line("reason", reason, 500)?,
     };
-    let batch = check_batch(draft, requested, DecisionMeta { id, by, at, reason }, |_| BTreeSet::new())?;
+    let batch =
+        check_batch(draft, requested, DecisionMeta { id, by, at, reason }, |_| BTreeSet::new())?;
     // Only an answer for all rows says what their word means.
-    let actions: Vec<roll_import::Action> = offer.decisions.iter().map(|decision| decision.action.clone()).collect();
+    let actions: Vec<roll_import::Action> =
+        offer.decisions.iter().map(|decision| decision.action.clone()).collect();
     let is_for_all = alike.len().saturating_add(1) == questions.len();
     Ok(CheckedBatch { replacement: cause.word_meaning(&actions).filter(|_| is_for_all), ..batch })
 }
 
-/// Validates the answers in an uploaded workbook. Slow, so it is called without a database connection.
-pub fn check_answers(draft: &ImportDraft, bytes: &[u8], (id, by, at): (String, String, i64)) -> Result<CheckedBatch, Refusal> {
+/// Validates the answers in an uploaded workbook. Slow, so it is called without a database
+/// connection.
+pub fn check_answers(
+    draft: &ImportDraft,
+    bytes: &[u8],
+    (id, by, at): (String, String, i64),
+) -> Result<CheckedBatch, Refusal> {
     let workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
     let answers = roll_import::answers(&workbook, &draft.file_digest).map_err(Refusal::Answers)?;
     let preview = draft.preview()?;
@@ -149,7 +192,8 @@ pub fn check_answers(draft: &ImportDraft, bytes: &[u8], (id, by, at): (String, S
     for waiting_row in &preview.waiting {
         codes_by_row.entry(waiting_row.at).or_default().push(waiting_row.code);
     }
-    // If staff have already resolved a row with a manual correction, the workbook's answer must not overwrite it.
+    // If staff have already resolved a row with a manual correction, the workbook's answer must not
+    // overwrite it.
     let manual_fixes: BTreeSet<(RowPosition, roll_import::Field)> =
         draft.decisions.iter().filter_map(manual_fix_target).collect();
     let mut requested = Vec::new();
@@ -161,27 +205,41 @@ pub fn check_answers(draft: &ImportDraft, bytes: &[u8], (id, by, at): (String, S
             continue;
         }
         for (column, text) in answer.texts {
-            let is_accepted =
-                text.chars().count() <= MAX_ANSWER_LEN && (codes.is_some() || !manual_fixes.contains(&(at, column)));
-            requested.extend(is_accepted.then_some(Decision { at, action: roll_import::Action::Fix { column, text } }));
+            let is_accepted = text.chars().count() <= MAX_ANSWER_LEN
+                && (codes.is_some() || !manual_fixes.contains(&(at, column)));
+            requested.extend(
+                is_accepted
+                    .then_some(Decision { at, action: roll_import::Action::Fix { column, text } }),
+            );
         }
         let confirmed = codes.into_iter().flatten().copied().filter(|code| code.may_be_confirmed());
         if answer.verdict == Some(true) {
-            requested.extend(confirmed.map(|code| Decision { at, action: roll_import::Action::Confirm { code } }));
+            requested.extend(
+                confirmed
+                    .map(|code| Decision { at, action: roll_import::Action::Confirm { code } }),
+            );
         }
     }
-    check_batch(draft, requested, DecisionMeta { id, by, at, reason: WORKBOOK_REASON.into() }, |_| BTreeSet::new())
+    check_batch(
+        draft,
+        requested,
+        DecisionMeta { id, by, at, reason: WORKBOOK_REASON.into() },
+        |_| BTreeSet::new(),
+    )
 }
 
 fn manual_fix_target(recorded: &RecordedDecision) -> Option<(RowPosition, roll_import::Field)> {
     match &recorded.decision.action {
-        roll_import::Action::Fix { column, .. } if recorded.batch_id().is_none() => Some((recorded.decision.at, *column)),
+        roll_import::Action::Fix { column, .. } if recorded.batch_id().is_none() => {
+            Some((recorded.decision.at, *column))
+        }
         _ => None,
     }
 }
 
-/// Checks the combined effect of decisions and drops those that have no effect. Also drops decisions about rows that stay
-/// unresolved; the `unsettled` callback finds those rows in the resulting preview.
+/// Checks the combined effect of decisions and drops those that have no effect. Also drops
+/// decisions about rows that stay unresolved; the `unsettled` callback finds those rows in the
+/// resulting preview.
 fn check_batch(
     draft: &ImportDraft,
     requested: Vec<Decision>,
@@ -192,11 +250,18 @@ fn check_batch(
     if old_count.saturating_add(requested.len()) > MAX_DECISIONS {
         return Err(Refusal::DecidesNothing);
     }
-    let requested_rows: BTreeSet<RowPosition> = requested.iter().map(|decision| decision.at).collect();
+    let requested_rows: BTreeSet<RowPosition> =
+        requested.iter().map(|decision| decision.at).collect();
     let numbers: BTreeMap<RowPosition, usize> = requested_rows.iter().copied().zip(1..).collect();
     let record = |decision: Decision| {
         let number = numbers.get(&decision.at).copied().unwrap_or(0);
-        RecordedDecision { id: format!("{id}.{number}"), by: by.clone(), at, reason: reason.clone(), decision }
+        RecordedDecision {
+            id: format!("{id}.{number}"),
+            by: by.clone(),
+            at,
+            reason: reason.clone(),
+            decision,
+        }
     };
     let mut decisions = draft.decisions.clone();
     decisions.extend(requested.into_iter().map(record));
@@ -207,19 +272,34 @@ fn check_batch(
     decisions.retain(|recorded| {
         let index = position;
         position = position.saturating_add(1);
-        index < old_count || !(unused.contains(&index) || unresolved_rows.contains(&recorded.decision.at))
+        index < old_count
+            || !(unused.contains(&index) || unresolved_rows.contains(&recorded.decision.at))
     });
-    let rows: BTreeSet<RowPosition> = decisions.iter().skip(old_count).map(|recorded| recorded.decision.at).collect();
+    let rows: BTreeSet<RowPosition> =
+        decisions.iter().skip(old_count).map(|recorded| recorded.decision.at).collect();
     if rows.is_empty() {
         return Err(Refusal::DecidesNothing);
     }
     let waiting_rows: BTreeSet<RowPosition> = preview.waiting.iter().map(|row| row.at).collect();
     let pending_count = requested_rows.intersection(&waiting_rows).count();
-    Ok(CheckedBatch { version: draft.version, decisions, id, rows, pending_count, replacement: None })
+    Ok(CheckedBatch {
+        version: draft.version,
+        decisions,
+        id,
+        rows,
+        pending_count,
+        replacement: None,
+    })
 }
 
 /// Stores checked decisions. Refused if the import was changed since `version`.
-pub fn save(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64, batch: &CheckedBatch) -> Result<()> {
+pub fn save(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+    batch: &CheckedBatch,
+) -> Result<()> {
     if batch.version != version {
         return Err(Refusal::Stale.into());
     }
@@ -227,14 +307,18 @@ pub fn save(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: 
     if let Some(word) = &batch.replacement {
         super::words::save(ctx, access, id, &batch.id, word)?;
     }
-    let added: Vec<&RecordedDecision> = batch.decisions.iter().filter(|recorded| recorded.matches_id(&batch.id)).collect();
+    let added: Vec<&RecordedDecision> =
+        batch.decisions.iter().filter(|recorded| recorded.matches_id(&batch.id)).collect();
     audit::record_in_community(ctx, access, Action::RowsDecided, id, &audit_details(&added))
 }
 
-/// Audit log details of a batch: its rows and kinds of decision, without the text that the user entered.
+/// Audit log details of a batch: its rows and kinds of decision, without the text that the user
+/// entered.
 pub(super) fn audit_details(recorded: &[&RecordedDecision]) -> Vec<(&'static str, Value)> {
-    let kinds: BTreeSet<String> = recorded.iter().map(|recorded| action_label(&recorded.decision.action)).collect();
-    let rows: BTreeSet<RowPosition> = recorded.iter().map(|recorded| recorded.decision.at).collect();
+    let kinds: BTreeSet<String> =
+        recorded.iter().map(|recorded| action_label(&recorded.decision.action)).collect();
+    let rows: BTreeSet<RowPosition> =
+        recorded.iter().map(|recorded| recorded.decision.at).collect();
     vec![
         ("rows", rows.len().into()),
         ("lines", format_row_ranges(&rows).into()),
@@ -247,17 +331,29 @@ fn action_label(action: &roll_import::Action) -> String {
         roll_import::Action::Fix { column, .. } => format!("fix:{}", column.key()),
         roll_import::Action::LeaveOut => "leave_out".into(),
         roll_import::Action::Confirm { code } => {
-            format!("confirm:{}", serde_json::to_value(code).ok().as_ref().and_then(Value::as_str).unwrap_or_default())
+            format!(
+                "confirm:{}",
+                serde_json::to_value(code)
+                    .ok()
+                    .as_ref()
+                    .and_then(Value::as_str)
+                    .unwrap_or_default()
+            )
         }
     }
 }
 
-/// Formats rows as ranges, such as `2-781,900`. After the first worksheet, ranges start with the worksheet index: `1:5`.
+/// Formats rows as ranges, such as `2-781,900`. After the first worksheet, ranges start with the
+/// worksheet index: `1:5`.
 fn format_row_ranges(rows: &BTreeSet<RowPosition>) -> String {
     let mut ranges: Vec<(usize, u32, u32)> = Vec::new();
     for RowPosition { table, line } in rows.iter().copied() {
         match ranges.last_mut() {
-            Some((range_table, _, last)) if *range_table == table && last.checked_add(1) == Some(line) => *last = line,
+            Some((range_table, _, last))
+                if *range_table == table && last.checked_add(1) == Some(line) =>
+            {
+                *last = line;
+            }
             _ => ranges.push((table, line, line)),
         }
     }

@@ -30,5 +30,8 @@ pub(super) fn predict(
     let lapsing_lines = reactions::count_lapsing_lines(ctx, community, &roll, &holder_keys)?;
     drop(roll);
     let updates = compare_units(ctx, community, Some(base), units, phones)?.phones;
-    Ok(Effects { lapsing_lines, changed_phones: phone_changes::count_changes(ctx, community, &updates)? })
+    Ok(Effects {
+        lapsing_lines,
+        changed_phones: phone_changes::count_changes(ctx, community, &updates)?,
+    })
 }

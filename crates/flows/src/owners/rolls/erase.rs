@@ -1,5 +1,5 @@
-//! Deletes data that were used only by erased versions of a roll. Other data must stay, because an unchanged unit's row belongs
-//! to several versions, and the phone numbers belong to all versions.
+//! Deletes data that were used only by erased versions of a roll. Other data must stay, because an
+//! unchanged unit's row belongs to several versions, and the phone numbers belong to all versions.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -12,14 +12,17 @@ use crate::{Context, Result};
 /// Number of units read per query.
 const BATCH_SIZE: i64 = 500;
 
-/// Deletes the units that are in no retained version, and the phone numbers of people who own no remaining unit. The community
-/// must be locked.
+/// Deletes the units that are in no retained version, and the phone numbers of people who own no
+/// remaining unit. The community must be locked.
 pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let erasures = erasure::list(ctx.conn, community)?.into_iter();
-    let erased_ids: HashSet<String> = erasures.filter(|row| row.done_at.is_some()).map(|row| row.subject).collect();
+    let erased_ids: HashSet<String> =
+        erasures.filter(|row| row.done_at.is_some()).map(|row| row.subject).collect();
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?.into_iter();
-    let retained_numbers: BTreeSet<i64> =
-        versions.filter(|version| !erased_ids.contains(&version.id)).map(|version| version.number).collect();
+    let retained_numbers: BTreeSet<i64> = versions
+        .filter(|version| !erased_ids.contains(&version.id))
+        .map(|version| version.number)
+        .collect();
     let mut holders = HashSet::new();
     let mut after = String::new();
     loop {
@@ -27,15 +30,20 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Resu
         let Some(last) = rows.last() else { break };
         after.clone_from(&last.id);
         for row in rows {
-            if row.until.is_some_and(|until| retained_numbers.range(row.since..).next().is_none_or(|first| *first >= until)) {
+            if row.until.is_some_and(|until| {
+                retained_numbers.range(row.since..).next().is_none_or(|first| *first >= until)
+            }) {
                 roll_unit::erase(ctx.conn, &row)?;
             } else {
                 let Unit { address, content } = Unit::open(ctx.vault, &row)?;
-                holders.extend(content.owners.iter().map(|owner| owner.key(ctx.vault, community, &address)));
+                holders.extend(
+                    content.owners.iter().map(|owner| owner.key(ctx.vault, community, &address)),
+                );
             }
         }
     }
     let contacts = roll_contact::holders(ctx.conn, community)?.into_iter();
-    let unused_ids: Vec<String> = contacts.filter(|(_, holder)| !holders.contains(holder)).map(|(id, _)| id).collect();
+    let unused_ids: Vec<String> =
+        contacts.filter(|(_, holder)| !holders.contains(holder)).map(|(id, _)| id).collect();
     Ok(roll_contact::delete(ctx.conn, &unused_ids)?)
 }

@@ -8,14 +8,21 @@ use crate::owners::rolls::content::{Owner, Unit};
 use crate::{Context, Result};
 
 fn to_owned_unit(Unit { address, content }: Unit) -> OwnedUnit {
-    let to_holder =
-        |owner: Owner| Holder { identity: owner.identity().map(|identity| identity.number.clone()), name: owner.name };
+    let to_holder = |owner: Owner| Holder {
+        identity: owner.identity().map(|identity| identity.number.clone()),
+        name: owner.name,
+    };
     let is_flat = matches!(content.purpose, UnitUse::Residential | UnitUse::Shop);
     OwnedUnit { address, is_flat, holders: content.owners.into_iter().map(to_holder).collect() }
 }
 
 /// Finds a unit in the version with this number. `address` must be spelled as on the roll.
-pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, number: i64, address: &UnitAddress) -> Result<Option<OwnedUnit>> {
+pub(crate) fn find_unit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    number: i64,
+    address: &UnitAddress,
+) -> Result<Option<OwnedUnit>> {
     let row = roll_unit::find_in_version(ctx.conn, community, number, &address.sort_key())?;
     row.map(|row| Unit::open(ctx.vault, &row).map(to_owned_unit)).transpose()
 }

@@ -1,7 +1,10 @@
-//! Loads an import: an uploaded file for a new version of the roll, together with all decisions about its rows.
+//! Loads an import: an uploaded file for a new version of the roll, together with all decisions
+//! about its rows.
 
 use serde::{Deserialize, Serialize};
-use yepiao_assembly::roll_import::{Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate};
+use yepiao_assembly::roll_import::{
+    Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate,
+};
 use yepiao_election::roll::Counting;
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
@@ -21,7 +24,8 @@ const MAPPING_COLUMN: &str = "roll_imports.mapping";
 /// A decision about a row, together with who made it, when and why.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedDecision {
-    /// The id used to undo the decision: a UUIDv7, followed by a dot and a number if the decision is part of a batch.
+    /// The id used to undo the decision: a UUIDv7, followed by a dot and a number if the decision
+    /// is part of a batch.
     pub id: String,
     /// The author's account.
     pub by: String,
@@ -59,13 +63,14 @@ pub struct ImportDraft {
     pub counting: Counting,
     /// The community's local date.
     pub today: jiff::civil::Date,
-    /// Data that helps to interpret this file. It comes from the community's earlier files and its stored roll.
+    /// Data that helps to interpret this file. It comes from the community's earlier files and its
+    /// stored roll.
     estate: Estate,
 }
 
 impl ImportDraft {
-    /// Computes the import's result: accepted rows, automatic corrections, and rows that need a decision. Slow, so it is called
-    /// without a database connection.
+    /// Computes the import's result: accepted rows, automatic corrections, and rows that need a
+    /// decision. Slow, so it is called without a database connection.
     pub fn preview(&self) -> Result<Preview, Refusal> {
         self.preview_with(&self.mapping, self.decisions.iter())
     }
@@ -76,17 +81,33 @@ impl ImportDraft {
         mapping: &Mapping,
         decisions: impl Iterator<Item = &'d RecordedDecision>,
     ) -> Result<Preview, Refusal> {
-        let decisions: Vec<Decision> = decisions.map(|recorded| recorded.decision.clone()).collect();
-        preview_for_estate(&self.workbook, mapping, &decisions, self.counting, self.today, &self.estate)
-            .map_err(Refusal::RollFile)
+        let decisions: Vec<Decision> =
+            decisions.map(|recorded| recorded.decision.clone()).collect();
+        preview_for_estate(
+            &self.workbook,
+            mapping,
+            &decisions,
+            self.counting,
+            self.today,
+            &self.estate,
+        )
+        .map_err(Refusal::RollFile)
     }
 }
 
 /// Loads an import's database row and, if the import is still open, its content.
-pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<(Import, Option<ImportDraft>)> {
-    let mut import = roll_import::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
-    let (Some(cells), Some(decisions)) = (import.cells.take(), import.decisions.take()) else { return Ok((import, None)) };
-    let workbook = Book::of_bytes(&ctx.vault.open(StorageLocation(CELLS_COLUMN, id), &cells)?).or_corrupt(CELLS_COLUMN)?;
+pub fn load(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<(Import, Option<ImportDraft>)> {
+    let mut import =
+        roll_import::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    let (Some(cells), Some(decisions)) = (import.cells.take(), import.decisions.take()) else {
+        return Ok((import, None));
+    };
+    let workbook = Book::of_bytes(&ctx.vault.open(StorageLocation(CELLS_COLUMN, id), &cells)?)
+        .or_corrupt(CELLS_COLUMN)?;
     let decisions = ctx.vault.open_json(StorageLocation(DECISIONS_COLUMN, id), &decisions)?;
     let mapping = column::from_json(MAPPING_COLUMN, &import.mapping)?;
     let (counting, today) = counting_rule_and_today(ctx, access)?;
@@ -105,19 +126,33 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
 }
 
 /// Loads an open import. Fails with [`Refusal::ImportEnded`] if it was completed or discarded.
-pub fn load_draft(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<ImportDraft> {
+pub fn load_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+) -> Result<ImportDraft> {
     Ok(load(ctx, access, id)?.1.ok_or(Refusal::ImportEnded)?)
 }
 
-pub(super) fn counting_rule_and_today(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<(Counting, jiff::civil::Date)> {
+pub(super) fn counting_rule_and_today(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<(Counting, jiff::civil::Date)> {
     let community = communities::get(ctx, access)?;
     let counting = Counting { parking_as_area: estate_rules::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))
 }
 
 /// Refuses if the import is no longer open or was changed since `version`.
-pub fn check_open(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<()> {
-    match roll_import::state_and_version(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)? {
+pub fn check_open(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+) -> Result<()> {
+    match roll_import::state_and_version(ctx.conn, access.community(), id)?
+        .ok_or(Error::NotFound)?
+    {
         (state, _) if state != ImportStatus::Open => Err(Refusal::ImportEnded.into()),
         (_, current) if current != version => Err(Refusal::Stale.into()),
         _ => Ok(()),
@@ -125,7 +160,12 @@ pub fn check_open(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, ver
 }
 
 /// A page of the community's imports, oldest first.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<ImportSummary>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<ImportSummary>> {
     Ok(roll_import::page(ctx.conn, access.community(), after, limit)?)
 }
 
@@ -139,16 +179,40 @@ pub fn read_row(
     preview: &Preview,
 ) -> Result<Vec<RowCell>> {
     let cells = preview.cells(&draft.workbook, at).ok_or(Error::NotFound)?;
-    audit::record_in_community(ctx, access, Action::LookedAtRow, id, &[("table", at.table.into()), ("line", at.line.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtRow,
+        id,
+        &[("table", at.table.into()), ("line", at.line.into())],
+    )?;
     Ok(cells)
 }
 
-/// Records in the audit log that the caller exported full names from an import. `names` is the number of exported names.
-pub fn record_names_export(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, names: usize) -> Result<()> {
-    audit::record_in_community(ctx, access, Action::LookedAtRollNames, id, &[("names", names.into())])
+/// Records in the audit log that the caller exported full names from an import. `names` is the
+/// number of exported names.
+pub fn record_names_export(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    names: usize,
+) -> Result<()> {
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtRollNames,
+        id,
+        &[("names", names.into())],
+    )
 }
 
-/// Writes an audit entry for the download of a workbook with owners' names. `rows` is the number of rows to be clarified.
-pub fn record_workbook_export(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, rows: usize) -> Result<()> {
+/// Writes an audit entry for the download of a workbook with owners' names. `rows` is the number of
+/// rows to be clarified.
+pub fn record_workbook_export(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    rows: usize,
+) -> Result<()> {
     audit::record_in_community(ctx, access, Action::LookedAtRows, id, &[("rows", rows.into())])
 }

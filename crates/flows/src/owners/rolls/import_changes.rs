@@ -17,7 +17,8 @@ pub struct ImportChanges {
     pub base: Option<Version>,
     /// Number of units in the newest version.
     pub units_before: usize,
-    /// The changes, ordered by building, stair and room. A unit with an undecided row does not count as removed.
+    /// The changes, ordered by building, stair and room. A unit with an undecided row does not
+    /// count as removed.
     pub changes: Vec<Change>,
 }
 
@@ -32,13 +33,20 @@ pub fn compare_with_latest(
     let Some(base) = latest(ctx, community)? else {
         return Ok(ImportChanges { base: None, units_before: 0, changes: Vec::new() });
     };
-    // Hash the import's ID numbers, so that they can be compared with the keyed digests in the stored roll.
-    let units = Unit::from_rows(ctx.vault, community, preview.taken.iter().map(|holder| holder.row.clone()));
+    // Hash the import's ID numbers, so that they can be compared with the keyed digests in the
+    // stored roll.
+    let units = Unit::from_rows(
+        ctx.vault,
+        community,
+        preview.taken.iter().map(|holder| holder.row.clone()),
+    );
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let old = load_roll(ctx, community, &base.id)?.1;
     let waiting_units = list_waiting_units(preview);
     let mut changes = new.changes_since(&old);
-    changes.retain(|change| change.after.is_some() || !waiting_units.contains(&change.address.sort_key()));
+    changes.retain(|change| {
+        change.after.is_some() || !waiting_units.contains(&change.address.sort_key())
+    });
     Ok(ImportChanges { base: Some(base), units_before: old.units().len(), changes })
 }
 
@@ -47,8 +55,8 @@ fn list_waiting_units(preview: &Preview) -> BTreeSet<String> {
     preview.rows.iter().map(|row| row.unit.sort_key()).collect()
 }
 
-/// What an import's accepted rows would do to the owners on the version `base`. A unit with an undecided row stays as it is.
-/// `None` if the rows contradict the units that are kept.
+/// What an import's accepted rows would do to the owners on the version `base`. A unit with an
+/// undecided row stays as it is. `None` if the rows contradict the units that are kept.
 pub fn predict_import(
     ctx: &mut Context<'_>,
     base: &Version,
@@ -56,10 +64,16 @@ pub fn predict_import(
     keep_other_units: bool,
 ) -> Result<Option<Effects>> {
     let community = base.community_id.as_str();
-    let mut units = Unit::from_rows(ctx.vault, community, preview.taken.iter().map(|holder| holder.row.clone()));
+    let mut units = Unit::from_rows(
+        ctx.vault,
+        community,
+        preview.taken.iter().map(|holder| holder.row.clone()),
+    );
     let waiting_units = list_waiting_units(preview);
     if keep_other_units || !waiting_units.is_empty() {
-        add_other_units(ctx, base, &mut units, |key| keep_other_units || waiting_units.contains(key))?;
+        add_other_units(ctx, base, &mut units, |key| {
+            keep_other_units || waiting_units.contains(key)
+        })?;
     }
     let phones = collect_phones(ctx, community, &preview.taken);
     match effects::predict(ctx, base, counting, units, phones) {

@@ -1,10 +1,12 @@
 //! Finds single voters by an index, without opening the roll.
 //!
-//! A voter is all units with the same right holders, or all units of the developer. So each unit is indexed under the voter key
-//! of its right holders together, under the key that each of them would have alone, and under a word for the developer. The index
-//! belongs to the unit's row, which serves many versions, so a new version adds only to what it changes.
+//! A voter is all units with the same right holders, or all units of the developer. So each unit is
+//! indexed under the voter key of its right holders together, under the key that each of them would
+//! have alone, and under a word for the developer. The index belongs to the unit's row, which
+//! serves many versions, so a new version adds only to what it changes.
 //!
-//! The index only says which units to decrypt. A list is counted by the whole roll, checked against its digest.
+//! The index only says which units to decrypt. A list is counted by the whole roll, checked against
+//! its digest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +27,8 @@ use crate::{Context, Error, Faults, Result, ResultExt as _};
 
 /// Stands for the developer's voter key, which depends on the version and on the extent.
 const DEVELOPER: &str = "developer";
-/// 80 bits. Two voters with the same digest would only cost a decryption, because what is found is compared afterwards.
+/// 80 bits. Two voters with the same digest would only cost a decryption, because what is found is
+/// compared afterwards.
 const DIGEST_LEN: usize = 20;
 /// So many addresses of an older roll are indexed in one transaction.
 const PLACES_PER_BATCH: i64 = 1000;
@@ -41,15 +44,16 @@ pub enum Wanted<'w> {
     Units(&'w [UnitAddress]),
 }
 
-/// The key of the voter with these right holders. Unlike a voter's number, it is the same in every version of the roll.
+/// The key of the voter with these right holders. Unlike a voter's number, it is the same in every
+/// version of the roll.
 pub(crate) fn derive_voter_key(vault: &Vault, holders: &[&str]) -> String {
     let mut holders = holders.to_vec();
     holders.sort_unstable();
     vault.keyed_digest("list_voter", &holders)
 }
 
-/// A list stores the voter's key beside each line, and a unit its address. So the index must not show the key, or whoever reads
-/// the database could tell which flats have signed.
+/// A list stores the voter's key beside each line, and a unit its address. So the index must not
+/// show the key, or whoever reads the database could tell which flats have signed.
 fn digest_key(vault: &Vault, community: &str, voter_key: &str) -> String {
     let mut digest = vault.keyed_digest("roll_lookup", &[community, voter_key]);
     digest.truncate(DIGEST_LEN);
@@ -61,9 +65,13 @@ impl Unit {
         self.content.owners.iter().map(|owner| owner.key(vault, community, &self.address)).collect()
     }
 
-    /// The key of the voter that this unit's right holders are together, unless the developer votes for it.
+    /// The key of the voter that this unit's right holders are together, unless the developer votes
+    /// for it.
     pub(crate) fn derive_voter_key(&self, vault: &Vault, community: &str) -> String {
-        derive_voter_key(vault, &self.list_holder_keys(vault, community).iter().map(String::as_str).collect::<Vec<_>>())
+        derive_voter_key(
+            vault,
+            &self.list_holder_keys(vault, community).iter().map(String::as_str).collect::<Vec<_>>(),
+        )
     }
 
     pub(crate) fn is_unsold(&self) -> bool {
@@ -74,12 +82,18 @@ impl Unit {
     pub(super) fn list_lookups(&self, vault: &Vault, row: &UnitRow) -> Vec<Lookup> {
         let holders = self.list_holder_keys(vault, &row.community_id);
         let holders: Vec<&str> = holders.iter().map(String::as_str).collect();
-        let mut keys: BTreeSet<String> = holders.iter().map(|holder| derive_voter_key(vault, &[*holder])).collect();
+        let mut keys: BTreeSet<String> =
+            holders.iter().map(|holder| derive_voter_key(vault, &[*holder])).collect();
         if holders.len() > 1 {
             keys.insert(derive_voter_key(vault, &holders));
         }
         keys.extend(self.content.developer.map(|_| DEVELOPER.to_owned()));
-        keys.iter().map(|key| Lookup { unit_id: row.id.clone(), digest: digest_key(vault, &row.community_id, key) }).collect()
+        keys.iter()
+            .map(|key| Lookup {
+                unit_id: row.id.clone(),
+                digest: digest_key(vault, &row.community_id, key),
+            })
+            .collect()
     }
 }
 
@@ -96,7 +110,10 @@ struct Search<'s> {
 impl Search<'_> {
     fn add_rows(&mut self, vault: &Vault, rows: Vec<UnitRow>) -> Result<()> {
         for row in rows {
-            if row.community_id == self.community && row.is_in_version(self.number) && !self.units.contains_key(&row.id) {
+            if row.community_id == self.community
+                && row.is_in_version(self.number)
+                && !self.units.contains_key(&row.id)
+            {
                 let unit = Unit::open(vault, &row)?;
                 if extent_covers(self.extent, &unit.address) {
                     self.units.insert(row.id, unit);
@@ -109,27 +126,38 @@ impl Search<'_> {
     /// Adds the units under these keys, unless they were asked for before.
     fn add_keys(&mut self, ctx: &mut Context<'_>, mut keys: Vec<String>) -> Result<()> {
         keys.retain(|key| self.asked_keys.insert(key.clone()));
-        let digests: Vec<String> = keys.iter().map(|key| digest_key(ctx.vault, self.community, key)).collect();
+        let digests: Vec<String> =
+            keys.iter().map(|key| digest_key(ctx.vault, self.community, key)).collect();
         let rows = roll_lookup::list_units(ctx.conn, &digests)?;
         self.add_rows(ctx.vault, rows)
     }
 
     fn list_voter_keys(&self, vault: &Vault, is_wanted: fn(&Unit) -> bool) -> Vec<String> {
-        self.units.values().filter(|unit| is_wanted(unit)).map(|unit| unit.derive_voter_key(vault, self.community)).collect()
+        self.units
+            .values()
+            .filter(|unit| is_wanted(unit))
+            .map(|unit| unit.derive_voter_key(vault, self.community))
+            .collect()
     }
 
     fn add_voters(&mut self, ctx: &mut Context<'_>, wanted: Wanted<'_>) -> Result<()> {
         let vault = ctx.vault;
         let mut may_be_developer = false;
         match wanted {
-            Wanted::Holder(holder) => self.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?,
+            Wanted::Holder(holder) => {
+                self.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
+            }
             Wanted::Voter(key) => {
                 self.add_keys(ctx, vec![key.to_owned()])?;
-                may_be_developer = !self.list_voter_keys(vault, |_| true).iter().any(|found| found == key);
+                may_be_developer =
+                    !self.list_voter_keys(vault, |_| true).iter().any(|found| found == key);
             }
             Wanted::Units(addresses) => {
                 let places: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
-                self.add_rows(vault, roll_unit::list_by_places(ctx.conn, self.community, &places)?)?;
+                self.add_rows(
+                    vault,
+                    roll_unit::list_by_places(ctx.conn, self.community, &places)?,
+                )?;
                 let keys = self.list_voter_keys(vault, |_| true);
                 self.add_keys(ctx, keys)?;
             }
@@ -144,8 +172,9 @@ impl Search<'_> {
     }
 }
 
-/// Builds a roll that has the wanted voters of an extent, and returns it with the lookup keys of its right holders. It may have
-/// other voters too. Each has all of its units and its true area, but the numbers and the totals mean nothing.
+/// Builds a roll that has the wanted voters of an extent, and returns it with the lookup keys of
+/// its right holders. It may have other voters too. Each has all of its units and its true area,
+/// but the numbers and the totals mean nothing.
 pub(crate) fn load_voters(
     ctx: &mut Context<'_>,
     community: &str,
@@ -156,11 +185,18 @@ pub(crate) fn load_voters(
     let roll = if is_indexed(ctx, community)? {
         let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
         expiry::check_not_erased(ctx, &version.id)?;
-        let mut search =
-            Search { community, number: version.number, extent, asked_keys: BTreeSet::new(), units: BTreeMap::new() };
+        let mut search = Search {
+            community,
+            number: version.number,
+            extent,
+            asked_keys: BTreeSet::new(),
+            units: BTreeMap::new(),
+        };
         search.add_voters(ctx, wanted)?;
         let units: Vec<Unit> = search.units.into_values().collect();
-        Unit::build_roll(&units, version.counting()).map_err(Faults).or_corrupt("roll_units.content")?
+        Unit::build_roll(&units, version.counting())
+            .map_err(Faults)
+            .or_corrupt("roll_units.content")?
     } else {
         load_part(ctx, community, version, extent)?
     };
@@ -169,12 +205,22 @@ pub(crate) fn load_voters(
 }
 
 /// The units of a right holder on the newest roll, in no order.
-pub(crate) fn list_held_units(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Vec<Unit>> {
+pub(crate) fn list_held_units(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holder: &str,
+) -> Result<Vec<Unit>> {
     let Some(version) = latest(ctx, community)? else { return Ok(Vec::new()) };
     let vault = ctx.vault;
     let number = version.number;
     let mut units: Vec<Unit> = if is_indexed(ctx, community)? {
-        let mut search = Search { community, number, extent: &[], asked_keys: BTreeSet::new(), units: BTreeMap::new() };
+        let mut search = Search {
+            community,
+            number,
+            extent: &[],
+            asked_keys: BTreeSet::new(),
+            units: BTreeMap::new(),
+        };
         search.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
         search.units.into_values().collect()
     } else {
@@ -185,13 +231,21 @@ pub(crate) fn list_held_units(ctx: &mut Context<'_>, community: &str, holder: &s
 }
 
 /// What these addresses have been in any version that is kept.
-pub(crate) fn list_history(ctx: &mut Context<'_>, community: &str, addresses: &[UnitAddress]) -> Result<Vec<Unit>> {
+pub(crate) fn list_history(
+    ctx: &mut Context<'_>,
+    community: &str,
+    addresses: &[UnitAddress],
+) -> Result<Vec<Unit>> {
     let places: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
-    roll_unit::list_by_places(ctx.conn, community, &places)?.iter().map(|row| Unit::open(ctx.vault, row)).collect()
+    roll_unit::list_by_places(ctx.conn, community, &places)?
+        .iter()
+        .map(|row| Unit::open(ctx.vault, row))
+        .collect()
 }
 
-/// Whether a right holder of these units with one of these names has had unsold units in any version that is kept, also under
-/// an ID number that was corrected since. True also while that is unknown.
+/// Whether a right holder of these units with one of these names has had unsold units in any
+/// version that is kept, also under an ID number that was corrected since. True also while that is
+/// unknown.
 pub(crate) fn may_have_been_developer(
     ctx: &mut Context<'_>,
     community: &str,
@@ -204,11 +258,18 @@ pub(crate) fn may_have_been_developer(
     let vault = ctx.vault;
     let mut holders = BTreeSet::new();
     for Unit { address, content } in list_history(ctx, community, addresses)? {
-        let named = content.owners.iter().filter(|owner| names.iter().any(|name| typed::name(name) == typed::name(&owner.name)));
+        let named = content
+            .owners
+            .iter()
+            .filter(|owner| names.iter().any(|name| typed::name(name) == typed::name(&owner.name)));
         holders.extend(named.map(|owner| owner.key(vault, community, &address)));
     }
-    let to_digest = |holder: &String| digest_key(vault, community, &derive_voter_key(vault, &[holder.as_str()]));
-    for row in roll_lookup::list_units(ctx.conn, &holders.iter().map(to_digest).collect::<Vec<_>>())? {
+    let to_digest = |holder: &String| {
+        digest_key(vault, community, &derive_voter_key(vault, &[holder.as_str()]))
+    };
+    for row in
+        roll_lookup::list_units(ctx.conn, &holders.iter().map(to_digest).collect::<Vec<_>>())?
+    {
         if Unit::open(vault, &row)?.is_unsold() {
             return Ok(true);
         }
@@ -220,13 +281,18 @@ fn is_indexed(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     Ok(roll_lookup::find_unindexed_place(ctx.conn, community)?.is_none() && has_right_key(ctx)?)
 }
 
-/// A service also starts with a wrong lookup key. Its digests must not be trusted, or owners would stay lost when the key is back.
+/// A service also starts with a wrong lookup key. Its digests must not be trusted, or owners would
+/// stay lost when the key is back.
 fn has_right_key(ctx: &mut Context<'_>) -> Result<bool> {
-    let mut keys = known_key::list(ctx.conn)?.into_iter().filter(|key| key.id.starts_with(LOOKUP_PREFIX));
-    Ok(keys.all(|key| key.fingerprint.is_some() && key.fingerprint.as_deref() == ctx.vault.fingerprint(&key.id)))
+    let mut keys =
+        known_key::list(ctx.conn)?.into_iter().filter(|key| key.id.starts_with(LOOKUP_PREFIX));
+    Ok(keys.all(|key| {
+        key.fingerprint.is_some() && key.fingerprint.as_deref() == ctx.vault.fingerprint(&key.id)
+    }))
 }
 
-/// Records that a new version is written with its digests. With a wrong key, it is indexed later like an older roll.
+/// Records that a new version is written with its digests. With a wrong key, it is indexed later
+/// like an older roll.
 pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &str) -> Result<()> {
     if has_right_key(ctx)? {
         roll_lookup::mark_indexed(ctx.conn, version)?;
@@ -236,14 +302,19 @@ pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &str) -> Result<()> {
 
 /// The first community with an id greater than `after` that has a roll from before the index.
 pub fn find_unindexed_community(ctx: &mut Context<'_>, after: &str) -> Result<Option<String>> {
-    let Some(community) = roll_lookup::find_unindexed_community(ctx.conn, after)? else { return Ok(None) };
+    let Some(community) = roll_lookup::find_unindexed_community(ctx.conn, after)? else {
+        return Ok(None);
+    };
     Ok(has_right_key(ctx)?.then_some(community))
 }
 
-/// Indexes the next units of a roll from before the index. Until all are done, a request opens that roll.
+/// Indexes the next units of a roll from before the index. Until all are done, a request opens that
+/// roll.
 pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     community::lock(ctx.conn, community)?;
-    let Some(after) = roll_lookup::find_unindexed_place(ctx.conn, community)? else { return Ok(()) };
+    let Some(after) = roll_lookup::find_unindexed_place(ctx.conn, community)? else {
+        return Ok(());
+    };
     let places = roll_unit::page_places(ctx.conn, community, &after, PLACES_PER_BATCH)?;
     let rows = roll_unit::list_by_places(ctx.conn, community, &places)?;
     let mut lookups = Vec::new();

@@ -1,13 +1,16 @@
 //! The owner roll (业主名册): imports files, and creates and loads versions.
 //!
-//! A version never changes. It is stored unit by unit ([`content`]). Each unit is sealed and contains keyed digests instead of ID
-//! numbers, so right holders can be told apart although the database holds no ID numbers. [`version::open`] rebuilds the roll,
-//! its digest and the public list byte for byte, and fails if a byte differs.
+//! A version never changes. It is stored unit by unit ([`content`]). Each unit is sealed and
+//! contains keyed digests instead of ID numbers, so right holders can be told apart although the
+//! database holds no ID numbers. [`version::open`] rebuilds the roll, its digest and the public
+//! list byte for byte, and fails if a byte differs.
 //!
-//! Rotating the vault's keys does not change these digests, because they are computed before sealing. The key for hashing ID
-//! numbers never changes ([`crate::base::secrets`]), because the numbers are not stored and could not be hashed again.
+//! Rotating the vault's keys does not change these digests, because they are computed before
+//! sealing. The key for hashing ID numbers never changes ([`crate::base::secrets`]), because the
+//! numbers are not stored and could not be hashed again.
 //!
-//! Phone numbers are not part of a version, because they may change while a roll is frozen ([`contact`]).
+//! Phone numbers are not part of a version, because they may change while a roll is frozen
+//! ([`contact`]).
 
 pub mod amend;
 pub mod complete;
@@ -44,4 +47,6 @@ pub(crate) use erase::erase_unused_units;
 pub(crate) use rehearse::copy_for_rehearsal;
 pub use spelling::normalize_address;
 pub(crate) use version::{StoredRoll, find_holder, find_unit, get_unit, load_part, open_part};
-pub use version::{count_owners_and_buildings, latest, lock_latest_version, open, read_total, read_totals};
+pub use version::{
+    count_owners_and_buildings, latest, lock_latest_version, open, read_total, read_totals,
+};

@@ -1,7 +1,8 @@
-//! Voters who share some right holders, but not all. For example, A owns one unit alone and another together with B.
+//! Voters who share some right holders, but not all. For example, A owns one unit alone and another
+//! together with B.
 //!
-//! Units belong to one voter only if they have exactly the same right holders, so such voters stay separate. Staff must check
-//! each case, and either record why this is correct or correct the roll.
+//! Units belong to one voter only if they have exactly the same right holders, so such voters stay
+//! separate. Staff must check each case, and either record why this is correct or correct the roll.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,7 +26,8 @@ const REASON_COLUMN: &str = "roll_overlaps.reason";
 /// Two voters who share right holders.
 #[derive(Clone)]
 pub struct Overlap {
-    /// Digest of both sets of right holders. It is the same in every roll version that contains them.
+    /// Digest of both sets of right holders. It is the same in every roll version that contains
+    /// them.
     pub pair: String,
     /// The two voters as they appear on the masked roll, ordered by voter number.
     pub voters: Vec<MaskedVoter>,
@@ -44,7 +46,8 @@ pub struct OverlapDecision {
     pub decided_at: Millis,
 }
 
-/// The overlaps of a version, without decisions. A version never changes, so they are kept in memory.
+/// The overlaps of a version, without decisions. A version never changes, so they are kept in
+/// memory.
 struct FoundOverlaps(Vec<Overlap>);
 
 impl Cached for FoundOverlaps {
@@ -55,24 +58,45 @@ impl Cached for FoundOverlaps {
 }
 
 /// All overlaps of a roll, ordered by voter.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredRoll) -> Result<Vec<Overlap>> {
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored: &StoredRoll,
+) -> Result<Vec<Overlap>> {
     add_decisions(ctx, access, find_overlaps(stored)?)
 }
 
 /// Up to `limit` overlaps of a version, from the position `offset`.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, offset: usize, limit: usize) -> Result<Vec<Overlap>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    offset: usize,
+    limit: usize,
+) -> Result<Vec<Overlap>> {
     let found = load_found(ctx, access.community(), id, &[])?;
     add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
 }
 
 /// How many overlaps keep a version from being published for an extent.
-pub(crate) fn count_undecided(ctx: &mut Context<'_>, community: &str, id: &str, extent: &[Part]) -> Result<usize> {
+pub(crate) fn count_undecided(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    extent: &[Part],
+) -> Result<usize> {
     let found = load_found(ctx, community, id, extent)?;
-    let decided: BTreeSet<String> = roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
+    let decided: BTreeSet<String> =
+        roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
     Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).count())
 }
 
-fn load_found(ctx: &mut Context<'_>, community: &str, id: &str, extent: &[Part]) -> Result<Arc<FoundOverlaps>> {
+fn load_found(
+    ctx: &mut Context<'_>,
+    community: &str,
+    id: &str,
+    extent: &[Part],
+) -> Result<Arc<FoundOverlaps>> {
     roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, id)?;
     let cache: &Cache = ctx.cache;
@@ -82,14 +106,28 @@ fn load_found(ctx: &mut Context<'_>, community: &str, id: &str, extent: &[Part])
     })
 }
 
-fn add_decisions(ctx: &mut Context<'_>, access: &CommunityAccess, overlaps: Vec<Overlap>) -> Result<Vec<Overlap>> {
+fn add_decisions(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    overlaps: Vec<Overlap>,
+) -> Result<Vec<Overlap>> {
     let pairs: BTreeSet<&String> = overlaps.iter().map(|overlap| &overlap.pair).collect();
     let mut decisions: BTreeMap<String, OverlapDecision> = BTreeMap::new();
-    for row in roll_overlap::all(ctx.conn, access.community())?.into_iter().filter(|row| pairs.contains(&row.pair)) {
-        let reason = ctx.vault.open_text(StorageLocation(REASON_COLUMN, &row.id), &row.reason)?.to_string();
-        decisions.insert(row.pair, OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
+    for row in roll_overlap::all(ctx.conn, access.community())?
+        .into_iter()
+        .filter(|row| pairs.contains(&row.pair))
+    {
+        let reason =
+            ctx.vault.open_text(StorageLocation(REASON_COLUMN, &row.id), &row.reason)?.to_string();
+        decisions.insert(
+            row.pair,
+            OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at },
+        );
     }
-    Ok(overlaps.into_iter().map(|overlap| Overlap { decision: decisions.get(&overlap.pair).cloned(), ..overlap }).collect())
+    Ok(overlaps
+        .into_iter()
+        .map(|overlap| Overlap { decision: decisions.get(&overlap.pair).cloned(), ..overlap })
+        .collect())
 }
 
 fn find_overlaps(stored: &StoredRoll) -> Result<Vec<Overlap>> {
@@ -97,7 +135,11 @@ fn find_overlaps(stored: &StoredRoll) -> Result<Vec<Overlap>> {
     for finding in stored.roll.findings() {
         let Finding::PartialOverlap { voters, shared } = finding else { continue };
         let pair = pair_digest(stored, *voters)?;
-        let masked = voters.iter().filter_map(|number| find_voter(&stored.masked.voters, *number)).cloned().collect();
+        let masked = voters
+            .iter()
+            .filter_map(|number| find_voter(&stored.masked.voters, *number))
+            .cloned()
+            .collect();
         overlaps.push(Overlap {
             decision: None,
             pair,
@@ -113,7 +155,8 @@ fn find_voter<V>(voters: &[V], number: u32) -> Option<&V> {
     voters.get(usize::try_from(number).ok()?.checked_sub(1)?)
 }
 
-/// Hashes both sets of right holders. The inputs are already keyed digests, so the result does not identify anybody.
+/// Hashes both sets of right holders. The inputs are already keyed digests, so the result does not
+/// identify anybody.
 fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
     let holders_of_voter = |number: u32| -> BTreeSet<&str> {
         let voter = find_voter(stored.roll.voters(), number);
@@ -126,9 +169,18 @@ fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
 }
 
 /// Records the reason why two overlapping voters stay separate.
-pub fn decide(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredRoll, pair: &str, reason: &str) -> Result<Overlap> {
+pub fn decide(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    stored: &StoredRoll,
+    pair: &str,
+    reason: &str,
+) -> Result<Overlap> {
     let reason = fields::line("reason", reason, 500)?;
-    let mut overlap = list(ctx, access, stored)?.into_iter().find(|overlap| overlap.pair == pair).ok_or(Error::NotFound)?;
+    let mut overlap = list(ctx, access, stored)?
+        .into_iter()
+        .find(|overlap| overlap.pair == pair)
+        .ok_or(Error::NotFound)?;
     let id = ctx.new_id();
     let row = OverlapDecisionRow {
         community_id: access.community().to_owned(),
@@ -139,7 +191,14 @@ pub fn decide(ctx: &mut Context<'_>, access: &CommunityAccess, stored: &StoredRo
         id,
     };
     roll_overlap::add(ctx.conn, &row)?;
-    audit::record_in_community(ctx, access, Action::OverlapDecided, &stored.version.id, &[("pair", pair.into())])?;
-    overlap.decision = Some(OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::OverlapDecided,
+        &stored.version.id,
+        &[("pair", pair.into())],
+    )?;
+    overlap.decision =
+        Some(OverlapDecision { reason, decided_by: row.decided_by, decided_at: row.decided_at });
     Ok(overlap)
 }

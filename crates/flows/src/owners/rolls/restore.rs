@@ -15,10 +15,16 @@ use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// Creates a version with the content of an older one. `base` is the newest version that the caller has seen; fails with
-/// [`Refusal::Stale`] if there is a newer one. Phone numbers are not part of a version: each right holder who comes back has
-/// the numbers that were last stored for them.
-pub fn restore(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, base: &str, reason: &str) -> Result<SavedVersion> {
+/// Creates a version with the content of an older one. `base` is the newest version that the caller
+/// has seen; fails with [`Refusal::Stale`] if there is a newer one. Phone numbers are not part of a
+/// version: each right holder who comes back has the numbers that were last stored for them.
+pub fn restore(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    version: &str,
+    base: &str,
+    reason: &str,
+) -> Result<SavedVersion> {
     let reason = fields::line("reason", reason, 1000)?;
     let community = access.community();
     let newest = lock_latest_version(ctx, community)?;
@@ -46,7 +52,11 @@ pub fn restore(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, b
 }
 
 /// What [`restore`] would do to the owners. Writes nothing.
-pub fn predict_restoration(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str) -> Result<Effects> {
+pub fn predict_restoration(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    version: &str,
+) -> Result<Effects> {
     let old = roll::by_id(ctx.conn, access.community(), version)?.ok_or(Error::NotFound)?;
     let base = latest(ctx, access.community())?.ok_or(Error::NotFound)?;
     let units = load_units(ctx, &old)?;
@@ -55,5 +65,8 @@ pub fn predict_restoration(ctx: &mut Context<'_>, access: &CommunityAccess, vers
 
 fn load_units(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<Unit>> {
     expiry::check_not_erased(ctx, &version.id)?;
-    Ok(Unit::list_by_version(ctx, &version.community_id, version.number)?.into_iter().map(|(_, unit)| unit).collect())
+    Ok(Unit::list_by_version(ctx, &version.community_id, version.number)?
+        .into_iter()
+        .map(|(_, unit)| unit)
+        .collect())
 }

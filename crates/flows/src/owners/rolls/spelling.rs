@@ -11,17 +11,29 @@ use crate::{Context, Result};
 
 /// Whether the roll's buildings are in more than one zone of the estate, according to their names.
 pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-    let zones: BTreeSet<String> = list_building_names(ctx, community)?.iter().filter_map(|name| address::part_of(name)).collect();
+    let zones: BTreeSet<String> = list_building_names(ctx, community)?
+        .iter()
+        .filter_map(|name| address::part_of(name))
+        .collect();
     Ok(zones.len() > 1)
 }
 
-/// Normalizes an address to the spelling of the newest roll version, even if the unit does not exist there.
-pub fn normalize_address(ctx: &mut Context<'_>, community: &str, unit: &UnitAddress) -> Result<UnitAddress> {
+/// Normalizes an address to the spelling of the newest roll version, even if the unit does not
+/// exist there.
+pub fn normalize_address(
+    ctx: &mut Context<'_>,
+    community: &str,
+    unit: &UnitAddress,
+) -> Result<UnitAddress> {
     if let Some(address) = first_existing_address(ctx, community, address::exact_addresses(unit))? {
         return Ok(address);
     }
     if let [building] = list_building_names(ctx, community)?.as_slice()
-        && let Some(address) = first_existing_address(ctx, community, address::addresses_in_only_building(unit, building))?
+        && let Some(address) = first_existing_address(
+            ctx,
+            community,
+            address::addresses_in_only_building(unit, building),
+        )?
     {
         return Ok(address);
     }
@@ -31,8 +43,16 @@ pub fn normalize_address(ctx: &mut Context<'_>, community: &str, unit: &UnitAddr
 }
 
 /// Returns the first of these addresses that exists in the newest version of the roll.
-fn first_existing_address(ctx: &mut Context<'_>, community: &str, addresses: Vec<UnitAddress>) -> Result<Option<UnitAddress>> {
+fn first_existing_address(
+    ctx: &mut Context<'_>,
+    community: &str,
+    addresses: Vec<UnitAddress>,
+) -> Result<Option<UnitAddress>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
     let known = roll_unit::existing_sort_keys(ctx.conn, community, &sort_keys)?;
-    Ok(addresses.into_iter().zip(sort_keys).find(|(_, key)| known.contains(key)).map(|(address, _)| address))
+    Ok(addresses
+        .into_iter()
+        .zip(sort_keys)
+        .find(|(_, key)| known.contains(key))
+        .map(|(address, _)| address))
 }

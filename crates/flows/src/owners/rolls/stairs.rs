@@ -22,16 +22,26 @@ pub struct Stair {
 pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair>> {
     let Some(latest) = version::latest(ctx, access.community())? else { return Ok(Vec::new()) };
     let mut stairs: BTreeMap<(String, String), Stair> = BTreeMap::new();
-    for voter in version::load_masked_roll(ctx, access.community(), &latest.id)?.page(None, 0, usize::MAX) {
+    for voter in
+        version::load_masked_roll(ctx, access.community(), &latest.id)?.page(None, 0, usize::MAX)
+    {
         for unit in voter.units.into_iter().filter(|unit| unit.counts) {
             let stair = stairs.entry((unit.address.building, unit.address.stair)).or_default();
             stair.area = stair.area.saturating_add(unit.area);
             stair.voters.insert(voter.number);
         }
     }
-    let mut stairs: Vec<Stair> = stairs.into_iter().map(|((building, name), stair)| Stair { building, name, ..stair }).collect();
+    let mut stairs: Vec<Stair> = stairs
+        .into_iter()
+        .map(|((building, name), stair)| Stair { building, name, ..stair })
+        .collect();
     stairs.sort_by_cached_key(|stair| {
-        UnitAddress { building: stair.building.clone(), stair: stair.name.clone(), room: String::new() }.sort_key()
+        UnitAddress {
+            building: stair.building.clone(),
+            stair: stair.name.clone(),
+            room: String::new(),
+        }
+        .sort_key()
     });
     Ok(stairs)
 }

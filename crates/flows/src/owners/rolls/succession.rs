@@ -1,5 +1,5 @@
-//! Finds who takes whose place in a flat between two versions of the roll. The flat's codes then go to another right holder's
-//! number, although no stored number may have changed.
+//! Finds who takes whose place in a flat between two versions of the roll. The flat's codes then go
+//! to another right holder's number, although no stored number may have changed.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -21,17 +21,25 @@ pub(super) struct Successions<'s> {
 }
 
 impl<'s> Successions<'s> {
-    pub(super) fn new<'u>(vault: &'s Vault, community: &'s str, old_units: impl Iterator<Item = &'u Unit>) -> Self {
+    pub(super) fn new<'u>(
+        vault: &'s Vault,
+        community: &'s str,
+        old_units: impl Iterator<Item = &'u Unit>,
+    ) -> Self {
         let mut known = HashSet::new();
         for unit in old_units {
-            known.extend(unit.content.owners.iter().map(|owner| owner.key(vault, community, &unit.address)));
+            known.extend(
+                unit.content.owners.iter().map(|owner| owner.key(vault, community, &unit.address)),
+            );
         }
         Self { vault, community, known, updates: BTreeMap::new() }
     }
 
     /// The key and name of each right holder.
     fn list_holders(&self, unit: &Unit) -> BTreeMap<String, String> {
-        let key_and_name = |owner: &Owner| (owner.key(self.vault, self.community, &unit.address), typed::name(&owner.name));
+        let key_and_name = |owner: &Owner| {
+            (owner.key(self.vault, self.community, &unit.address), typed::name(&owner.name))
+        };
         unit.content.owners.iter().map(key_and_name).collect()
     }
 
@@ -50,18 +58,25 @@ impl<'s> Successions<'s> {
 
     /// Pairs those who left a flat with those who came: first by name, then in order.
     pub(super) fn compare(&mut self, old: &Unit, new: &Unit) {
-        // Parking spaces and storage rooms often change hands among neighbours, and nobody answers for them alone.
-        let is_flat = |unit: &Unit| matches!(unit.content.purpose, UnitUse::Residential | UnitUse::Shop);
+        // Parking spaces and storage rooms often change hands among neighbours, and nobody answers
+        // for them alone.
+        let is_flat =
+            |unit: &Unit| matches!(unit.content.purpose, UnitUse::Residential | UnitUse::Shop);
         if !is_flat(old) && !is_flat(new) {
             return;
         }
-        // So if one becomes a flat, all its holders count as new. Otherwise calling a flat a parking space would hide a change.
+        // So if one becomes a flat, all its holders count as new. Otherwise calling a flat a
+        // parking space would hide a change.
         let mut left = if is_flat(old) { self.list_holders(old) } else { BTreeMap::new() };
         let mut came = self.list_holders(new);
         came.retain(|key, _| left.remove(key).is_none());
         let mut strangers = Vec::new();
         for (key, name) in came {
-            match left.iter().find(|(_, old_name)| **old_name == name).map(|(old_key, _)| old_key.clone()) {
+            match left
+                .iter()
+                .find(|(_, old_name)| **old_name == name)
+                .map(|(old_key, _)| old_key.clone())
+            {
                 Some(old_key) => {
                     left.remove(&old_key);
                     self.add_arrival(&key, Arrival::Continues(old_key));

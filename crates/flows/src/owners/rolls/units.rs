@@ -1,4 +1,5 @@
-//! Shows staff the units of the newest roll version: lists with masked names, and the full data of a single unit.
+//! Shows staff the units of the newest roll version: lists with masked names, and the full data of
+//! a single unit.
 
 use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
 use yepiao_store::Millis;
@@ -35,7 +36,8 @@ fn visible_buildings(access: &CommunityAccess) -> Option<Vec<String>> {
     access.allowed_buildings().map(<[String]>::to_vec)
 }
 
-/// Returns a page of units after the given sort key, from one building or from all buildings that the caller may see.
+/// Returns a page of units after the given sort key, from one building or from all buildings that
+/// the caller may see.
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -44,40 +46,60 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<UnitSummary>> {
     let visible = visible_buildings(access);
-    let building = normalize_buildings(ctx, access.community(), building.map(str::to_owned).as_slice())?.pop();
+    let building =
+        normalize_buildings(ctx, access.community(), building.map(str::to_owned).as_slice())?.pop();
     let filter = match (visible, building) {
         (None, None) => None,
         (Some(visible), None) => Some(visible),
         (None, Some(building)) => Some(vec![building]),
-        (Some(visible), Some(building)) => Some(visible.into_iter().filter(|name| *name == building).collect()),
+        (Some(visible), Some(building)) => {
+            Some(visible.into_iter().filter(|name| *name == building).collect())
+        }
     };
     let rows = roll_unit::page(ctx.conn, access.community(), filter.as_deref(), after, limit)?;
     rows.into_iter().map(|row| summarize_unit(ctx, access, row)).collect()
 }
 
-/// The unit with this address, in any spelling: `3-2-501`, `3栋2单元501`. [`Error::NotFound`] if the newest version has none, or
-/// the caller may not see its building.
-pub(crate) fn find_by_address(ctx: &mut Context<'_>, access: &CommunityAccess, text: &str) -> Result<UnitSummary> {
-    let raw_address = UnitAddress { building: String::new(), stair: String::new(), room: text.to_owned() };
+/// The unit with this address, in any spelling: `3-2-501`, `3栋2单元501`. [`Error::NotFound`] if
+/// the newest version has none, or the caller may not see its building.
+pub(crate) fn find_by_address(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    text: &str,
+) -> Result<UnitSummary> {
+    let raw_address =
+        UnitAddress { building: String::new(), stair: String::new(), room: text.to_owned() };
     let address = super::normalize_address(ctx, access.community(), &raw_address)?;
     let mut row = roll_unit::by_sort_key(ctx.conn, access.community(), &address.sort_key())?;
     if row.is_none() {
         // Building and room names can contain `-`, so try the text after each `-` as the room name.
-        let rooms: Vec<&str> = text.match_indices('-').filter_map(|(index, _)| text.get(index.saturating_add(1)..)).collect();
+        let rooms: Vec<&str> = text
+            .match_indices('-')
+            .filter_map(|(index, _)| text.get(index.saturating_add(1)..))
+            .collect();
         let matches_text = |row: &UnitRow| {
             let parts = [row.building.as_str(), &row.stair, &row.room];
             parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("-") == text
         };
-        row = roll_unit::list_by_rooms(ctx.conn, access.community(), &rooms)?.into_iter().find(matches_text);
+        row = roll_unit::list_by_rooms(ctx.conn, access.community(), &rooms)?
+            .into_iter()
+            .find(matches_text);
     }
-    let row = row.filter(|row| visible_buildings(access).is_none_or(|visible| visible.contains(&row.building)));
+    let row = row.filter(|row| {
+        visible_buildings(access).is_none_or(|visible| visible.contains(&row.building))
+    });
     summarize_unit(ctx, access, row.ok_or(Error::NotFound)?)
 }
 
-fn summarize_unit(ctx: &Context<'_>, access: &CommunityAccess, row: UnitRow) -> Result<UnitSummary> {
+fn summarize_unit(
+    ctx: &Context<'_>,
+    access: &CommunityAccess,
+    row: UnitRow,
+) -> Result<UnitSummary> {
     let Unit { address, content } = Unit::open(ctx.vault, &row)?;
     let kind = |owner: &super::Owner| owner.identity().map(|identity| identity.kind);
-    let mut names: Vec<String> = content.owners.iter().map(|owner| masked_name(&owner.name, kind(owner))).collect();
+    let mut names: Vec<String> =
+        content.owners.iter().map(|owner| masked_name(&owner.name, kind(owner))).collect();
     names.sort();
     let may_see_owners = access.has_right(Right::LookAtOwners);
     Ok(UnitSummary {
@@ -87,7 +109,12 @@ fn summarize_unit(ctx: &Context<'_>, access: &CommunityAccess, row: UnitRow) -> 
         purpose: content.purpose,
         area: access.allowed_buildings().is_none().then_some(content.area),
         names: names.join("、"),
-        owners: content.owners.into_iter().filter(|_| may_see_owners).map(|owner| Zeroizing::new(owner.name)).collect(),
+        owners: content
+            .owners
+            .into_iter()
+            .filter(|_| may_see_owners)
+            .map(|owner| Zeroizing::new(owner.name))
+            .collect(),
     })
 }
 
@@ -95,9 +122,12 @@ fn summarize_unit(ctx: &Context<'_>, access: &CommunityAccess, row: UnitRow) -> 
 pub fn buildings(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<(String, i64)>> {
     let visible = visible_buildings(access);
     let mut buildings = roll_unit::buildings(ctx.conn, access.community())?;
-    buildings.retain(|(building, _)| visible.as_ref().is_none_or(|visible| visible.contains(building)));
-    let sort_key =
-        |building: &str| UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }.sort_key();
+    buildings
+        .retain(|(building, _)| visible.as_ref().is_none_or(|visible| visible.contains(building)));
+    let sort_key = |building: &str| {
+        UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }
+            .sort_key()
+    };
     buildings.sort_by_cached_key(|(building, _)| sort_key(building));
     Ok(buildings)
 }
@@ -128,18 +158,31 @@ pub struct OwnerDetails {
     pub last_four: Option<String>,
     /// Phone numbers, the preferred one first. Empty if the caller is a canvasser.
     pub phones: Vec<Zeroizing<String>>,
-    /// When the staff last changed or first gave the number for SMS. `None` also if the caller is a canvasser.
+    /// When the staff last changed or first gave the number for SMS. `None` also if the caller is a
+    /// canvasser.
     pub phone_changed_at: Option<Millis>,
 }
 
-/// Returns a unit's owners. The access is recorded in the audit log first, with the `purpose` that the caller states.
-pub fn read_owners(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, purpose: &str) -> Result<UnitOwners> {
+/// Returns a unit's owners. The access is recorded in the audit log first, with the `purpose` that
+/// the caller states.
+pub fn read_owners(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    purpose: &str,
+) -> Result<UnitOwners> {
     let purpose = fields::parse_enum::<LookupPurpose>("purpose", purpose)?.as_str();
     let row = roll_unit::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     if visible_buildings(access).is_some_and(|visible| !visible.contains(&row.building)) {
         return Err(Error::NotFound);
     }
-    audit::record_in_community(ctx, access, Action::LookedAtUnit, id, &[("purpose", purpose.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtUnit,
+        id,
+        &[("purpose", purpose.into())],
+    )?;
     let Unit { address, content } = Unit::open(ctx.vault, &row)?;
     let is_canvasser = access.allowed_buildings().is_some();
     let mut owners = Vec::new();

@@ -1,7 +1,9 @@
 //! Starts an import: reads a file and stores it encrypted until the import ends.
 
 use serde_json::Value;
-use yepiao_assembly::roll_import::{self, Book, ImportRefusal, Mapping, describe_missing_columns, recognise};
+use yepiao_assembly::roll_import::{
+    self, Book, ImportRefusal, Mapping, describe_missing_columns, recognise,
+};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
@@ -11,10 +13,13 @@ use crate::base::column;
 use crate::base::files::room::{self, Allowance};
 use crate::owners::rolls::import::{CELLS_COLUMN, DECISIONS_COLUMN, counting_rule_and_today};
 use crate::owners::rolls::version::latest;
-use crate::{CommunityAccess, Context, Error, Explanation, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, Explanation, Refusal, Result, ResultExt as _, StorageLocation,
+};
 
 const MAX_OPEN_IMPORTS: usize = 20;
-/// Maximum age of an open import, in milliseconds: 30 days. Older ones are discarded when the next import starts.
+/// Maximum age of an open import, in milliseconds: 30 days. Older ones are discarded when the next
+/// import starts.
 const MAX_IMPORT_AGE_MS: i64 = 30 * DAY_MS;
 
 /// A file that was recognised as a roll.
@@ -27,12 +32,17 @@ pub struct File {
 pub fn read(bytes: &[u8]) -> Result<File> {
     let workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
     if let Err(refusal) = recognise(&workbook, &Mapping::default()) {
-        return Err(match describe_missing_columns(&workbook).filter(|_| refusal == ImportRefusal::NoColumns) {
-            Some(messages) => {
-                Error::Explained(Refusal::RollFile(refusal), Box::new(Explanation { messages, latest: None, fields: Vec::new() }))
-            }
-            None => Refusal::RollFile(refusal).into(),
-        });
+        return Err(
+            match describe_missing_columns(&workbook)
+                .filter(|_| refusal == ImportRefusal::NoColumns)
+            {
+                Some(messages) => Error::Explained(
+                    Refusal::RollFile(refusal),
+                    Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
+                ),
+                None => Refusal::RollFile(refusal).into(),
+            },
+        );
     }
     Ok(File { digest: Digest::of(bytes), workbook })
 }
@@ -44,12 +54,15 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
     if stored_import::open_ids(ctx.conn, community)?.len() >= MAX_OPEN_IMPORTS {
         return Err(Refusal::TooManyImports.into());
     }
-    // Check the community's time zone and rule set now, so that the error does not first appear when the import is opened.
+    // Check the community's time zone and rule set now, so that the error does not first appear
+    // when the import is opened.
     counting_rule_and_today(ctx, access)?;
-    let saved_json = stored_import::saved_mapping(ctx.conn, community)?.unwrap_or_else(|| "{}".into());
+    let saved_json =
+        stored_import::saved_mapping(ctx.conn, community)?.unwrap_or_else(|| "{}".into());
     let saved_mapping: Mapping = column::from_json("roll_mappings.mapping", &saved_json)?;
     // Ignore the saved column mapping if this file cannot be read with it.
-    let mapping = if recognise(&file.workbook, &saved_mapping).is_ok() { saved_json } else { "{}".into() };
+    let mapping =
+        if recognise(&file.workbook, &saved_mapping).is_ok() { saved_json } else { "{}".into() };
     let base_id = latest(ctx, community)?.map(|latest| latest.id);
     let id = ctx.new_id();
     let cells = file.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
@@ -79,7 +92,13 @@ fn discard_expired_imports(ctx: &mut Context<'_>, access: &CommunityAccess) -> R
     let cutoff = ctx.now.saturating_sub(MAX_IMPORT_AGE_MS);
     for id in stored_import::stale_ids(ctx.conn, access.community(), cutoff)? {
         stored_import::discard(ctx.conn, &id, ctx.now)?;
-        audit::record_in_community(ctx, access, Action::ImportDiscarded, &id, &[("because", "30 days".into())])?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::ImportDiscarded,
+            &id,
+            &[("because", "30 days".into())],
+        )?;
     }
     Ok(())
 }

@@ -20,7 +20,9 @@ use crate::base::{column, expiry};
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
-use crate::{CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation,
+};
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
 /// Column in which the reason of an amendment is sealed.
@@ -36,23 +38,28 @@ pub fn read_total(version: &Version) -> Result<Weight> {
     Ok(if version.parking_as_area { totals.with_parking } else { totals.without_parking })
 }
 
-/// Returns the newest version of a community's roll. A version has no undecided rows, because an import becomes a version only
-/// after all of its rows are decided.
+/// Returns the newest version of a community's roll. A version has no undecided rows, because an
+/// import becomes a version only after all of its rows are decided.
 pub fn latest(ctx: &mut Context<'_>, community: &str) -> Result<Option<Version>> {
     Ok(roll::page(ctx.conn, community, i64::MAX, 1)?.into_iter().next())
 }
 
 /// How many owners and buildings the newest roll has. `None` without a roll.
-pub fn count_owners_and_buildings(ctx: &mut Context<'_>, community: &str) -> Result<Option<(u64, usize)>> {
+pub fn count_owners_and_buildings(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<Option<(u64, usize)>> {
     let Some(version) = latest(ctx, community)? else { return Ok(None) };
     Ok(Some((read_total(&version)?.people, roll_unit::buildings(ctx.conn, community)?.len())))
 }
 
-/// Returns the newest version and locks the community's roll, so nobody else can add one until the transaction ends.
+/// Returns the newest version and locks the community's roll, so nobody else can add one until the
+/// transaction ends.
 ///
-/// Call this before you read any data for a new version, or if you need the newest version to stay the newest. On PostgreSQL,
-/// each statement sees the latest commits. Without the lock, two concurrent versions could get the same number, or one could undo
-/// the other. Fails with [`StoreError::Busy`] while a large version is being written in batches.
+/// Call this before you read any data for a new version, or if you need the newest version to stay
+/// the newest. On PostgreSQL, each statement sees the latest commits. Without the lock, two
+/// concurrent versions could get the same number, or one could undo the other. Fails with
+/// [`StoreError::Busy`] while a large version is being written in batches.
 pub fn lock_latest_version(ctx: &mut Context<'_>, community: &str) -> Result<Option<Version>> {
     if !community::lock(ctx.conn, community)? {
         return Err(Error::NotFound);
@@ -64,7 +71,12 @@ pub fn lock_latest_version(ctx: &mut Context<'_>, community: &str) -> Result<Opt
 }
 
 /// Returns a page of the versions whose number is less than `before_number`, newest first.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, before_number: i64, limit: i64) -> Result<Vec<Version>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    before_number: i64,
+    limit: i64,
+) -> Result<Vec<Version>> {
     Ok(roll::page(ctx.conn, access.community(), before_number, limit)?)
 }
 
@@ -75,7 +87,12 @@ pub fn reason(ctx: &Context<'_>, version: &Version) -> Result<Option<String>> {
 }
 
 /// Compares a version with an older one, by default the previous version.
-pub fn changes(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, since: Option<&str>) -> Result<Vec<Change>> {
+pub fn changes(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    version: &str,
+    since: Option<&str>,
+) -> Result<Vec<Change>> {
     let community = access.community();
     let (version, newer) = load_roll(ctx, community, version)?;
     let older = match since {
@@ -83,7 +100,9 @@ pub fn changes(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, s
         None => match roll::by_number(ctx.conn, community, version.number.saturating_sub(1))? {
             Some(previous) => load_roll(ctx, community, &previous.id)?.1,
             // The first version has no previous version, so compare it with an empty roll.
-            None => Roll::build(&[], version.counting()).map_err(Faults).or_fault("no rows are no roll")?,
+            None => Roll::build(&[], version.counting())
+                .map_err(Faults)
+                .or_fault("no rows are no roll")?,
         },
     };
     Ok(newer.changes_since(&older))
@@ -106,16 +125,23 @@ pub struct StoredRoll {
 }
 
 impl StoredRoll {
-    /// Returns the lookup key of the right holder at this position of [`Roll::holders`]. It is the keyed digest of the ID number,
-    /// or of the unit and name if the holder has no ID number. It is the same in every version.
+    /// Returns the lookup key of the right holder at this position of [`Roll::holders`]. It is the
+    /// keyed digest of the ID number, or of the unit and name if the holder has no ID number. It is
+    /// the same in every version.
     pub(crate) fn holder_key(&self, position: usize) -> Option<&str> {
         self.holder_keys.get(position).map(String::as_str)
     }
 }
 
-/// Finds the unit with this address in a version, without loading the other units. Decryption detects any change to the unit's
-/// content, but only [`open`] checks the unit against the roll's recorded digest.
-pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, version: &str, address: &UnitAddress) -> Result<Option<Unit>> {
+/// Finds the unit with this address in a version, without loading the other units. Decryption
+/// detects any change to the unit's content, but only [`open`] checks the unit against the roll's
+/// recorded digest.
+pub(crate) fn find_unit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    address: &UnitAddress,
+) -> Result<Option<Unit>> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, &version.id)?;
     let row = roll_unit::find_in_version(ctx.conn, community, version.number, &address.sort_key())?;
@@ -123,13 +149,23 @@ pub(crate) fn find_unit(ctx: &mut Context<'_>, community: &str, version: &str, a
 }
 
 /// Like [`find_unit`], for a unit that must exist in the version.
-pub(crate) fn get_unit(ctx: &mut Context<'_>, community: &str, version: &str, address: &UnitAddress) -> Result<Unit> {
+pub(crate) fn get_unit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    address: &UnitAddress,
+) -> Result<Unit> {
     let unit = find_unit(ctx, community, version, address)?;
     Ok(unit.ok_or(Fault::Impossible("a unit that its version of the roll has not"))?)
 }
 
-/// Loads the masked roll of a version. It is cached, because staff often open many list pages or flats in a short time.
-pub(crate) fn load_masked_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Arc<MaskedList>> {
+/// Loads the masked roll of a version. It is cached, because staff often open many list pages or
+/// flats in a short time.
+pub(crate) fn load_masked_roll(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+) -> Result<Arc<MaskedList>> {
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
     let digest = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.masked_digest;
     expiry::check_not_erased(ctx, version)?;
@@ -147,21 +183,32 @@ pub(crate) fn load_masked_part(
         return load_masked_roll(ctx, community, version);
     }
     expiry::check_not_erased(ctx, version)?;
-    masked_lists::get_list(ctx, &format!("{version} {extent:?}"), |ctx| Ok(load_part(ctx, community, version, extent)?.masked()))
+    masked_lists::get_list(ctx, &format!("{version} {extent:?}"), |ctx| {
+        Ok(load_part(ctx, community, version, extent)?.masked())
+    })
 }
 
-const DIGEST_MISMATCH: Fault = Fault::Impossible("a version of a roll is not what it was when it was made");
+const DIGEST_MISMATCH: Fault =
+    Fault::Impossible("a version of a roll is not what it was when it was made");
 
-/// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when it was created.
+/// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
+/// it was created.
 pub fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll> {
     open_part(ctx, community, version, &[])
 }
 
-/// Like [`open`], but derives the roll of an extent from the version. An empty extent is the whole estate.
+/// Like [`open`], but derives the roll of an extent from the version. An empty extent is the whole
+/// estate.
 ///
-/// Units are filtered before their owners are merged, so a voter weighs only what they own inside. The derived roll is not stored:
-/// version and extent always give the same bytes, and it can never be taken for the community's newest roll.
-pub(crate) fn open_part(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<StoredRoll> {
+/// Units are filtered before their owners are merged, so a voter weighs only what they own inside.
+/// The derived roll is not stored: version and extent always give the same bytes, and it can never
+/// be taken for the community's newest roll.
+pub(crate) fn open_part(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    extent: &[Part],
+) -> Result<StoredRoll> {
     let (version, roll, digest) = load_with_digest(ctx, community, version, extent)?;
     let masked = roll.masked();
     let masked_digest = masked.digest().or_corrupt("rolls.masked_digest")?;
@@ -172,69 +219,103 @@ pub(crate) fn open_part(ctx: &mut Context<'_>, community: &str, version: &str, e
     Ok(StoredRoll { version, roll, digest, masked, masked_digest, holder_keys })
 }
 
-/// Decrypts a version and checks its digest. This is faster than [`open`], which also builds the masked roll.
+/// Decrypts a version and checks its digest. This is faster than [`open`], which also builds the
+/// masked roll.
 pub fn load_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<(Version, Roll)> {
     load_with_digest(ctx, community, version, &[]).map(|(version, roll, _)| (version, roll))
 }
 
 /// Like [`load_roll`], for the units of an extent.
-pub(crate) fn load_part(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<Roll> {
+pub(crate) fn load_part(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    extent: &[Part],
+) -> Result<Roll> {
     load_with_digest(ctx, community, version, extent).map(|(_, roll, _)| roll)
 }
 
-/// Checks the whole version against its stored digest, and returns the roll of the extent with its own digest.
-fn load_with_digest(ctx: &mut Context<'_>, community: &str, version: &str, extent: &[Part]) -> Result<(Version, Roll, Digest)> {
+/// Checks the whole version against its stored digest, and returns the roll of the extent with its
+/// own digest.
+fn load_with_digest(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    extent: &[Part],
+) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, &version.id)?;
-    let build = |rows: &[HolderRow]| Roll::build(rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content");
+    let build = |rows: &[HolderRow]| {
+        Roll::build(rows, version.counting()).map_err(Faults).or_corrupt("roll_units.content")
+    };
     // Drop the rows before computing the digest; otherwise a large roll needs twice the memory.
     let (whole, part) = {
         let mut rows = Vec::new();
-        Unit::for_each_in_version(ctx, community, version.number, |_, unit| rows.extend(unit.rows()))?;
+        Unit::for_each_in_version(ctx, community, version.number, |_, unit| {
+            rows.extend(unit.rows());
+        })?;
         let whole = build(&rows)?;
         rows.retain(|row| extent_covers(extent, &row.address));
         (whole, if extent.is_empty() { None } else { Some(build(&rows)?) })
     };
     let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
-    let salt = Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
+    let salt =
+        Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
     let digest = whole.digest(&salt).or_corrupt("rolls.digest")?;
     if digest.to_string() != version.digest {
         return Err(DIGEST_MISMATCH.into());
     }
     let Some(part) = part else { return Ok((version, whole, digest)) };
-    // A court may be shown a poll's roll with its salt. That must not allow guesses about the rest of the estate.
+    // A court may be shown a poll's roll with its salt. That must not allow guesses about the rest
+    // of the estate.
     let parts = to_jcs(&extent).or_fault("an extent without JSON")?;
-    let part_salt = Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
+    let part_salt =
+        Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
     let digest = part.digest(&part_salt).or_corrupt("rolls.digest")?;
     Ok((version, part, digest))
 }
 
-/// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the unit and name are used.
+/// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the
+/// unit and name are used.
 pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &str, roll: &Roll) -> Vec<String> {
     let mut unit_by_holder: BTreeMap<usize, &UnitAddress> = BTreeMap::new();
     for unit in roll.units() {
         unit_by_holder.extend(unit.holders.iter().map(|(holder, _)| (*holder, &unit.address)));
     }
-    let holder_key =
-        |(position, holder): (usize, &yepiao_election::roll::Holder)| match (&holder.identity, unit_by_holder.get(&position)) {
-            (Some(identity), _) => identity.number.clone(),
-            (None, Some(unit)) => {
-                ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], &holder.name)
-            }
-            // This cannot happen, because every right holder has a unit.
-            (None, None) => String::new(),
-        };
+    let holder_key = |(position, holder): (usize, &yepiao_election::roll::Holder)| match (
+        &holder.identity,
+        unit_by_holder.get(&position),
+    ) {
+        (Some(identity), _) => identity.number.clone(),
+        (None, Some(unit)) => ctx.vault.holder_key_by_name(
+            community,
+            [&unit.building, &unit.stair, &unit.room],
+            &holder.name,
+        ),
+        // This cannot happen, because every right holder has a unit.
+        (None, None) => String::new(),
+    };
     roll.holders().iter().enumerate().map(holder_key).collect()
 }
 
 /// Finds a unit of the newest version by an address in any spelling.
-pub(crate) fn find_typed_unit(ctx: &mut Context<'_>, community: &str, unit: &UnitAddress) -> Result<Option<Unit>> {
+pub(crate) fn find_typed_unit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    unit: &UnitAddress,
+) -> Result<Option<Unit>> {
     let unit = super::normalize_address(ctx, community, unit)?;
-    roll_unit::by_sort_key(ctx.conn, community, &unit.sort_key())?.map(|row| Unit::open(ctx.vault, &row)).transpose()
+    roll_unit::by_sort_key(ctx.conn, community, &unit.sort_key())?
+        .map(|row| Unit::open(ctx.vault, &row))
+        .transpose()
 }
 
 /// What a unit has been in the versions before the newest that are not erased, the latest first.
-pub(crate) fn list_former_units(ctx: &mut Context<'_>, community: &str, unit: &UnitAddress) -> Result<Vec<Unit>> {
+pub(crate) fn list_former_units(
+    ctx: &mut Context<'_>,
+    community: &str,
+    unit: &UnitAddress,
+) -> Result<Vec<Unit>> {
     let Some(newest) = latest(ctx, community)? else { return Ok(Vec::new()) };
     let key = super::normalize_address(ctx, community, unit)?.sort_key();
     roll_unit::list_ended(ctx.conn, community, newest.number, &[key])?
@@ -250,8 +331,9 @@ pub struct NamedHolder {
     pub name: String,
 }
 
-/// Finds a right holder in the newest version by the entered unit, name and optional ID number. Returns `None` if the unit or the
-/// holder does not exist, or if several holders match. Public routes must not reveal which case applies.
+/// Finds a right holder in the newest version by the entered unit, name and optional ID number.
+/// Returns `None` if the unit or the holder does not exist, or if several holders match. Public
+/// routes must not reveal which case applies.
 pub(crate) fn find_holder(
     ctx: &mut Context<'_>,
     community: &str,
@@ -260,8 +342,10 @@ pub(crate) fn find_holder(
     number: Option<&str>,
 ) -> Result<Option<NamedHolder>> {
     let Some(stored) = find_typed_unit(ctx, community, unit)? else { return Ok(None) };
-    let number =
-        number.map(|number| typed::number(number).map(|identity| ctx.vault.digest_id_number(community, &identity.number)));
+    let number = number.map(|number| {
+        typed::number(number)
+            .map(|identity| ctx.vault.digest_id_number(community, &identity.number))
+    });
     let has_number = |owner: &&Owner| match (&number, owner.identity()) {
         (None, _) => true,
         (Some(Some(number)), Some(identity)) => number.digest == identity.number,
@@ -269,6 +353,10 @@ pub(crate) fn find_holder(
     };
     let owners: Vec<&Owner> = stored.content.owners.iter().filter(has_number).collect();
     let names: Vec<String> = owners.iter().map(|owner| typed::name(&owner.name)).collect();
-    let owner = name::find(&typed::name(typed_name), &names).and_then(|position| owners.get(position));
-    Ok(owner.map(|owner| NamedHolder { key: owner.key(ctx.vault, community, &stored.address), name: owner.name.clone() }))
+    let owner =
+        name::find(&typed::name(typed_name), &names).and_then(|position| owners.get(position));
+    Ok(owner.map(|owner| NamedHolder {
+        key: owner.key(ctx.vault, community, &stored.address),
+        name: owner.name.clone(),
+    }))
 }

@@ -1,4 +1,5 @@
-//! Lists the voters of a roll version for staff, and what the version has changed. Both are kept in memory between two pages.
+//! Lists the voters of a roll version for staff, and what the version has changed. Both are kept in
+//! memory between two pages.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -28,15 +29,25 @@ pub struct VoterPager {
 }
 
 impl VoterPager {
-    /// Loads the voters. Full names are loaded only for a search by name: they are not cached, and need the roll decrypted.
-    pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, version: &str, is_name_search: bool) -> Result<Self> {
+    /// Loads the voters. Full names are loaded only for a search by name: they are not cached, and
+    /// need the roll decrypted.
+    pub fn load(
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        version: &str,
+        is_name_search: bool,
+    ) -> Result<Self> {
         let list = version::load_masked_roll(ctx, access.community(), version)?;
         if !is_name_search || !access.has_right(Right::LookAtOwners) {
             return Ok(Self { list, names: HashMap::new() });
         }
         let (_, roll) = version::load_roll(ctx, access.community(), version)?;
         let name = |holder: &usize| Some(Zeroizing::new(roll.holders().get(*holder)?.name.clone()));
-        let names = roll.voters().iter().map(|voter| (voter.number, voter.holders.iter().filter_map(name).collect())).collect();
+        let names = roll
+            .voters()
+            .iter()
+            .map(|voter| (voter.number, voter.holders.iter().filter_map(name).collect()))
+            .collect();
         Ok(Self { list, names })
     }
 
@@ -46,8 +57,10 @@ impl VoterPager {
 
     /// Returns at most `limit` voters whose number is greater than `after`, ordered by number.
     pub fn page(&self, after: u32, limit: usize) -> Vec<VoterSummary> {
-        let summary =
-            |masked: MaskedVoter| VoterSummary { owners: self.names.get(&masked.number).cloned().unwrap_or_default(), masked };
+        let summary = |masked: MaskedVoter| VoterSummary {
+            owners: self.names.get(&masked.number).cloned().unwrap_or_default(),
+            masked,
+        };
         self.list.page(None, after, limit).into_iter().map(summary).collect()
     }
 }
@@ -58,15 +71,24 @@ pub struct Changes(pub Vec<Change>);
 impl Cached for Changes {
     fn size_in_bytes(&self) -> usize {
         // An address has three texts, and each side its names.
-        self.0.len().saturating_mul(size_of::<Change>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(6)))
+        self.0
+            .len()
+            .saturating_mul(size_of::<Change>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(6)))
     }
 }
 
 /// Compares a version with an older one, by default the previous version.
-pub fn load_changes(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, since: Option<&str>) -> Result<Arc<Changes>> {
+pub fn load_changes(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    since: Option<&str>,
+) -> Result<Arc<Changes>> {
     let newer = roll::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     let older = match since {
-        Some(since) => Some(roll::by_id(ctx.conn, access.community(), since)?.ok_or(Error::NotFound)?),
+        Some(since) => {
+            Some(roll::by_id(ctx.conn, access.community(), since)?.ok_or(Error::NotFound)?)
+        }
         None => roll::by_number(ctx.conn, access.community(), newer.number.saturating_sub(1))?,
     };
     let older_id = older.map(|older| older.id).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Saves the word replacements that staff chose in a roll file, so that the community's next import does not ask again.
+//! Saves the word replacements that staff chose in a roll file, so that the community's next import
+//! does not ask again.
 
 use yepiao_assembly::roll_import::{Estate, Field, WordMeaning};
 use yepiao_store::owners::roll_word::{self, WordReplacement};
@@ -6,7 +7,8 @@ use yepiao_store::owners::roll_word::{self, WordReplacement};
 use crate::accounts::audit::{self, Action};
 use crate::{CommunityAccess, Context, Fault, Result};
 
-/// Maximum number of saved word replacements per community. Further replacements apply only to the current file.
+/// Maximum number of saved word replacements per community. Further replacements apply only to the
+/// current file.
 const MAX_REPLACEMENTS: usize = 200;
 
 /// Lists the saved word replacements, oldest first.
@@ -36,7 +38,8 @@ pub(super) fn save(
     Ok(roll_word::add(ctx.conn, &word)?)
 }
 
-/// Deletes a word replacement, so that open and later imports ask about the word again. Returns whether it existed.
+/// Deletes a word replacement, so that open and later imports ask about the word again. Returns
+/// whether it existed.
 pub fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<bool> {
     let existed = roll_word::delete(ctx.conn, access.community(), id)?;
     if existed {
@@ -45,13 +48,23 @@ pub fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
     Ok(existed)
 }
 
-/// Loads the saved word replacements and other estate data that help to interpret an import. Skips replacements that were chosen
-/// in this import, because the import already holds them as decisions that can be undone row by row.
-pub(super) fn load_estate(ctx: &mut Context<'_>, access: &CommunityAccess, import: &str) -> Result<Estate> {
+/// Loads the saved word replacements and other estate data that help to interpret an import. Skips
+/// replacements that were chosen in this import, because the import already holds them as decisions
+/// that can be undone row by row.
+pub(super) fn load_estate(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    import: &str,
+) -> Result<Estate> {
     let parse_row = |row: WordReplacement| {
-        let column = Field::named(&row.field).ok_or(Fault::Impossible("a remembered word of an unknown column"))?;
+        let column = Field::named(&row.field)
+            .ok_or(Fault::Impossible("a remembered word of an unknown column"))?;
         Ok(WordMeaning { column, word: row.word, meaning: row.meaning })
     };
-    let words = list(ctx, access)?.into_iter().filter(|row| row.import_id != import).map(parse_row).collect::<Result<_>>()?;
+    let words = list(ctx, access)?
+        .into_iter()
+        .filter(|row| row.import_id != import)
+        .map(parse_row)
+        .collect::<Result<_>>()?;
     Ok(Estate { words, has_parts: super::spelling::has_multiple_zones(ctx, access.community())? })
 }

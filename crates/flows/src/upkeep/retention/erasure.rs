@@ -1,10 +1,12 @@
 //! Erases personal data whose retention period is over.
 //!
-//! An erasure is announced first and happens at least [`ERASURE_NOTICE_DAYS`] later, even if it is long overdue. This gives staff
-//! the same time to object in every case, including after an upgrade, a restore or a hold. The transaction that erases the data
-//! checks again that the erasure is still due. Claims and issues have their own expiry dates.
+//! An erasure is announced first and happens at least [`ERASURE_NOTICE_DAYS`] later, even if it is
+//! long overdue. This gives staff the same time to object in every case, including after an
+//! upgrade, a restore or a hold. The transaction that erases the data checks again that the erasure
+//! is still due. Claims and issues have their own expiry dates.
 //!
-//! A petition is announced like any list, but only supervisors are shown that, and its erasure is not logged.
+//! A petition is announced like any list, but only supervisors are shown that, and its erasure is
+//! not logged.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -21,7 +23,8 @@ use yepiao_store::{Millis, StoreError};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{idempotency, known_browsers, sign_in_log};
 use crate::base::expiry::{
-    ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS, add_days, add_years,
+    ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
+    add_days, add_years,
 };
 use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
@@ -38,7 +41,8 @@ struct ErasurePlan {
     to_announce: Vec<Erasure>,
     to_erase: Vec<(Kind, String)>,
     petitions_to_erase: Vec<String>,
-    /// The claims whose expiry is postponed, because it would fall during a hold or too soon after it.
+    /// The claims whose expiry is postponed, because it would fall during a hold or too soon after
+    /// it.
     claims_to_postpone: Vec<String>,
     /// The issues whose erasure is postponed for the same reason.
     issues_to_postpone: Vec<(String, Millis)>,
@@ -54,23 +58,33 @@ struct Expiry {
     depends_on: Vec<String>,
 }
 
-/// Returns when each poll, list, replaced roll version and open import of a community expires. The map is keyed by id.
-fn list_expiries(ctx: &mut Context<'_>, community: &str, unerased_petitions: &[String]) -> Result<BTreeMap<String, Expiry>> {
+/// Returns when each poll, list, replaced roll version and open import of a community expires. The
+/// map is keyed by id.
+fn list_expiries(
+    ctx: &mut Context<'_>,
+    community: &str,
+    unerased_petitions: &[String],
+) -> Result<BTreeMap<String, Expiry>> {
     let mut expiry_by_id = BTreeMap::new();
     let mut polls_by_version: HashMap<String, Vec<(String, Millis)>> = HashMap::new();
     for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
         let poll = polls::load_as_system(ctx, &row.id)?;
-        let at = polls::retention_deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);
-        let frozen_roll_id = voter::find_voter_list(ctx.conn, &row.id)?.map(|list| list.roll_version_id);
+        let at =
+            polls::retention_deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);
+        let frozen_roll_id =
+            voter::find_voter_list(ctx.conn, &row.id)?.map(|list| list.roll_version_id);
         for version in row.roll_version_id.into_iter().chain(frozen_roll_id) {
             polls_by_version.entry(version).or_default().push((row.id.clone(), at));
         }
         expiry_by_id.insert(row.id, Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
     }
     for row in named_list::list_by_community(ctx.conn, community)? {
-        // A petition that is not handed in expires years before its roll version, so that version's date does not reveal it.
+        // A petition that is not handed in expires years before its roll version, so that version's
+        // date does not reveal it.
         let at = match (row.purpose, row.ended_at.or(row.closes_at)) {
-            (Purpose::Petition, _) if unerased_petitions.contains(&row.id) => petitions::erasure::find_expiry(&row),
+            (Purpose::Petition, _) if unerased_petitions.contains(&row.id) => {
+                petitions::erasure::find_expiry(&row)
+            }
             (Purpose::Petition, _) | (_, None) => continue,
             (_, Some(ended_at)) => add_years(ended_at, LIST_RETENTION_YEARS),
         };
@@ -88,8 +102,14 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str, unerased_petitions: &[S
         expiry_by_id.insert(version.id.clone(), Expiry { kind: Kind::Roll, at, depends_on });
     }
     for (id, started_at) in roll_import::list_open_imports(ctx.conn, community)? {
-        expiry_by_id
-            .insert(id, Expiry { kind: Kind::Import, at: add_days(started_at, IMPORT_RETENTION_DAYS), depends_on: Vec::new() });
+        expiry_by_id.insert(
+            id,
+            Expiry {
+                kind: Kind::Import,
+                at: add_days(started_at, IMPORT_RETENTION_DAYS),
+                depends_on: Vec::new(),
+            },
+        );
     }
     Ok(expiry_by_id)
 }
@@ -105,14 +125,17 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
         plan.issues_to_postpone = issue::list_expiring(ctx.conn, community, earliest_due)?;
         return Ok(plan);
     }
-    let mut erased_ids: HashSet<String> = completed_erasures.into_iter().map(|row| row.subject).collect();
+    let mut erased_ids: HashSet<String> =
+        completed_erasures.into_iter().map(|row| row.subject).collect();
     let unerased_petitions = petitions::erasure::list_unerased(ctx, community)?;
     let mut expiry_by_id = list_expiries(ctx, community, &unerased_petitions)?;
     expiry_by_id.retain(|id, expiry| expiry.at <= earliest_due && !erased_ids.contains(id));
     let mut due_erasures = Vec::new();
     for row in announced_erasures {
         match expiry_by_id.remove(&row.subject) {
-            Some(expiry) if expiry.at.max(row.due_at) <= ctx.now => due_erasures.push((row.subject, expiry)),
+            Some(expiry) if expiry.at.max(row.due_at) <= ctx.now => {
+                due_erasures.push((row.subject, expiry));
+            }
             Some(_) => {}
             None => plan.to_withdraw.push(row.subject),
         }
@@ -132,10 +155,24 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     for (subject, expiry) in expiry_by_id {
         let community_id = community.to_owned();
         let kind = expiry.kind;
-        plan.to_announce.push(Erasure { subject, community_id, kind, due_at: earliest_due, done_at: None });
+        plan.to_announce.push(Erasure {
+            subject,
+            community_id,
+            kind,
+            due_at: earliest_due,
+            done_at: None,
+        });
     }
-    plan.to_erase.extend(claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?.into_iter().map(|id| (Kind::Claim, id)));
-    plan.to_erase.extend(issue::list_expiring(ctx.conn, community, ctx.now)?.into_iter().map(|(id, _)| (Kind::Issue, id)));
+    plan.to_erase.extend(
+        claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?
+            .into_iter()
+            .map(|id| (Kind::Claim, id)),
+    );
+    plan.to_erase.extend(
+        issue::list_expiring(ctx.conn, community, ctx.now)?
+            .into_iter()
+            .map(|(id, _)| (Kind::Issue, id)),
+    );
     Ok(plan)
 }
 
@@ -160,7 +197,8 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
         unused_annexes,
     } = plan_erasure(ctx, community)?;
     let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
-    let erases_nothing = erase.is_empty() && petitions_to_erase.is_empty() && unused_annexes.is_empty();
+    let erases_nothing =
+        erase.is_empty() && petitions_to_erase.is_empty() && unused_annexes.is_empty();
     Ok(!(withdraw.is_empty() && announce.is_empty() && erases_nothing && postpones_nothing))
 }
 
@@ -176,14 +214,23 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         erasure::add(ctx.conn, row)?;
     }
     for id in &plan.claims_to_postpone {
-        claims::postpone_erasure(ctx, id, add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)))?;
+        claims::postpone_erasure(
+            ctx,
+            id,
+            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
+        )?;
     }
     for (id, _) in &plan.issues_to_postpone {
-        issue::postpone_erasure(ctx.conn, id, add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)))?;
+        issue::postpone_erasure(
+            ctx.conn,
+            id,
+            add_days(ctx.now, ERASURE_NOTICE_DAYS.saturating_add(1)),
+        )?;
     }
     for id in &plan.petitions_to_erase {
         petitions::erasure::erase_petition(ctx, community, id)?;
-        // The petition's own row says that it is erased, and one that was not handed in leaves nothing behind.
+        // The petition's own row says that it is erased, and one that was not handed in leaves
+        // nothing behind.
         erasure::cancel(ctx.conn, id)?;
     }
     for (kind, id) in &plan.to_erase {
@@ -201,14 +248,22 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         annexes::erase(ctx, community, id)?;
     }
     if plan.to_erase.iter().any(|(kind, _)| *kind == Kind::Roll) {
-        // While a version is being written, its units and phone numbers belong to no complete version and would look unused.
+        // While a version is being written, its units and phone numbers belong to no complete
+        // version and would look unused.
         if roll::is_being_written(ctx.conn, community)? {
             return Err(StoreError::Busy.into());
         }
         rolls::erase_unused_units(ctx, community)?;
     }
     for (kind, id) in &plan.to_erase {
-        audit::record(ctx, community, None, Action::DataErased, id, &[("kind", kind.as_str().into())])?;
+        audit::record(
+            ctx,
+            community,
+            None,
+            Action::DataErased,
+            id,
+            &[("kind", kind.as_str().into())],
+        )?;
     }
     Ok(())
 }
@@ -246,7 +301,10 @@ pub struct ScheduledErasure {
 }
 
 /// The announced erasures of the caller's community, the earliest first.
-pub fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ScheduledErasure>> {
+pub fn list_upcoming_erasures(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<Vec<ScheduledErasure>> {
     let mut upcoming_erasures: Vec<ScheduledErasure> = Vec::new();
     if erasure::find_hold(ctx.conn, access.community())?.is_some() {
         return Ok(upcoming_erasures);
@@ -254,7 +312,11 @@ pub fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAccess) -
     let mut announced_rows = erasure::list(ctx.conn, access.community())?;
     announced_rows.retain(|row| row.done_at.is_none());
     let has_lists = announced_rows.iter().any(|row| row.kind == Kind::List);
-    let petition_ids = if has_lists { petitions::erasure::list_unerased(ctx, access.community())? } else { Vec::new() };
+    let petition_ids = if has_lists {
+        petitions::erasure::list_unerased(ctx, access.community())?
+    } else {
+        Vec::new()
+    };
     for row in announced_rows {
         let kind = row.kind;
         let of_petitions = petition_ids.contains(&row.subject);
@@ -262,19 +324,36 @@ pub fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAccess) -
             continue;
         }
         let mut groups = upcoming_erasures.iter_mut().filter(|entry| entry.kind != Kind::Poll);
-        if let Some(existing_entry) = groups.find(|entry| entry.kind == kind && entry.of_petitions == of_petitions) {
+        if let Some(existing_entry) =
+            groups.find(|entry| entry.kind == kind && entry.of_petitions == of_petitions)
+        {
             existing_entry.count = existing_entry.count.saturating_add(1);
         } else {
             let poll = poll::by_id(ctx.conn, &row.subject)?.map(|poll| (poll.id, poll.title));
-            upcoming_erasures.push(ScheduledErasure { kind, poll, of_petitions, count: 1, due_at: row.due_at });
+            upcoming_erasures.push(ScheduledErasure {
+                kind,
+                poll,
+                of_petitions,
+                count: 1,
+                due_at: row.due_at,
+            });
         }
     }
-    if let (count, Some(due_at)) =
-        task::expiring_claim_backlog(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?
-    {
-        upcoming_erasures.push(ScheduledErasure { kind: Kind::Claim, poll: None, of_petitions: false, count, due_at });
+    if let (count, Some(due_at)) = task::expiring_claim_backlog(
+        ctx.conn,
+        access.community(),
+        add_days(ctx.now, ERASURE_NOTICE_DAYS),
+    )? {
+        upcoming_erasures.push(ScheduledErasure {
+            kind: Kind::Claim,
+            poll: None,
+            of_petitions: false,
+            count,
+            due_at,
+        });
     }
-    let expiring_issues = issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
+    let expiring_issues =
+        issue::list_expiring(ctx.conn, access.community(), add_days(ctx.now, ERASURE_NOTICE_DAYS))?;
     if let Some(&(_, due_at)) = expiring_issues.first() {
         upcoming_erasures.push(ScheduledErasure {
             kind: Kind::Issue,

@@ -1,10 +1,13 @@
-//! Erases a whole community that stops using the service. This is available only from the command line.
+//! Erases a whole community that stops using the service. This is available only from the command
+//! line.
 
 use std::collections::BTreeSet;
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::session::SessionEndReason;
-use yepiao_store::accounts::{account, community, invitation, membership, office, program_token, session};
+use yepiao_store::accounts::{
+    account, community, invitation, membership, office, program_token, session,
+};
 use yepiao_store::upkeep::{erasure, wipe};
 use yepiao_store::voting::poll;
 use yepiao_store::{self as store, Millis};
@@ -27,11 +30,18 @@ pub enum EraseOutcome {
     Erased { name: String, accounts: usize },
 }
 
-/// Erases a community and its rehearsal, if `confirmed_name` matches its name. Also erases the name, phone number and login of
-/// its staff, except for operators, office staff and people who ever had a role in another community.
-pub fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> Result<EraseOutcome> {
+/// Erases a community and its rehearsal, if `confirmed_name` matches its name. Also erases the
+/// name, phone number and login of its staff, except for operators, office staff and people who
+/// ever had a role in another community.
+pub fn erase(
+    ctx: &mut Context<'_>,
+    id: &str,
+    confirmed_name: Option<&str>,
+) -> Result<EraseOutcome> {
     community::lock(ctx.conn, id)?;
-    let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else { return Ok(EraseOutcome::NotFound) };
+    let Some(community::Community { name, .. }) = community::by_id(ctx.conn, id)? else {
+        return Ok(EraseOutcome::NotFound);
+    };
     if erasure::find_hold(ctx.conn, id)?.is_some() {
         return Ok(EraseOutcome::OnHold);
     }
@@ -43,7 +53,11 @@ pub fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> R
         return Ok(EraseOutcome::Unconfirmed { name, polls: polls.len() });
     }
     let mut staff = BTreeSet::new();
-    for id in community::rehearsal(ctx.conn, id)?.map(|rehearsal| rehearsal.id).into_iter().chain([id.to_owned()]) {
+    for id in community::rehearsal(ctx.conn, id)?
+        .map(|rehearsal| rehearsal.id)
+        .into_iter()
+        .chain([id.to_owned()])
+    {
         // This also finds former staff, because the audit log records everybody who joined.
         staff.extend(store::accounts::audit::accounts(ctx.conn, &id)?);
         wipe::delete_community(ctx.conn, &id)?;
@@ -51,10 +65,11 @@ pub fn erase(ctx: &mut Context<'_>, id: &str, confirmed_name: Option<&str>) -> R
     let mut accounts = 0_usize;
     for id in staff {
         let is_operator = account::by_id(ctx.conn, &id)?.is_none_or(|row| row.operator);
-        let has_other_community =
-            store::accounts::audit::chains_by_account(ctx.conn, &id)?.iter().any(|chain| chain != audit::SERVICE_CHAIN);
-        let has_role =
-            !membership::list_by_account(ctx.conn, &id)?.is_empty() || !office::list_by_account(ctx.conn, &id)?.is_empty();
+        let has_other_community = store::accounts::audit::chains_by_account(ctx.conn, &id)?
+            .iter()
+            .any(|chain| chain != audit::SERVICE_CHAIN);
+        let has_role = !membership::list_by_account(ctx.conn, &id)?.is_empty()
+            || !office::list_by_account(ctx.conn, &id)?.is_empty();
         if !is_operator && !has_other_community && !has_role {
             account::erase(ctx.conn, &id)?;
             invitation::withdraw_reset_links(ctx.conn, &id)?;

@@ -1,5 +1,5 @@
-//! A hold stops all erasure in a community during a dispute. The dispute may be with the committee, so only a supervisor can
-//! change or lift a supervisor's hold.
+//! A hold stops all erasure in a community during a dispute. The dispute may be with the committee,
+//! so only a supervisor can change or lift a supervisor's hold.
 
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
@@ -21,7 +21,8 @@ pub struct Hold {
     pub by_supervisor: bool,
 }
 
-/// Whether a hold of the caller is a supervisor's hold. As for petitions, a supervisor who is on the committee is none.
+/// Whether a hold of the caller is a supervisor's hold. As for petitions, a supervisor who is on
+/// the committee is none.
 pub fn acts_as_supervisor(access: &CommunityAccess) -> bool {
     supervision::may_read_names(access)
 }
@@ -37,13 +38,15 @@ pub fn read_hold(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Opti
 fn lock_hold(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Option<LegalHold>> {
     community::lock(ctx.conn, access.community())?;
     match erasure::find_hold(ctx.conn, access.community())? {
-        Some(row) if row.by_supervisor && !acts_as_supervisor(access) => Err(Refusal::SupervisorsHold.into()),
+        Some(row) if row.by_supervisor && !acts_as_supervisor(access) => {
+            Err(Refusal::SupervisorsHold.into())
+        }
         row => Ok(row),
     }
 }
 
-/// Puts all erasure in the community on hold, or updates the reason of an existing hold. A supervisor who does that takes the
-/// hold over.
+/// Puts all erasure in the community on hold, or updates the reason of an existing hold. A
+/// supervisor who does that takes the hold over.
 pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str) -> Result<()> {
     let id = access.community();
     let reason = Zeroizing::new(fields::text("reason", reason, 500)?);
@@ -52,9 +55,13 @@ pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str)
         return Err(Refusal::RehearsalNotHeld.into());
     }
     erasure::remove_hold(ctx.conn, id)?;
-    let reason = ctx.vault.seal(ctx.rng, StorageLocation(HOLD_REASON_COLUMN, id), reason.as_bytes())?;
+    let reason =
+        ctx.vault.seal(ctx.rng, StorageLocation(HOLD_REASON_COLUMN, id), reason.as_bytes())?;
     let by_supervisor = acts_as_supervisor(access);
-    erasure::add_hold(ctx.conn, &LegalHold { id: id.to_owned(), reason, placed_at, by_supervisor })?;
+    erasure::add_hold(
+        ctx.conn,
+        &LegalHold { id: id.to_owned(), reason, placed_at, by_supervisor },
+    )?;
     process_erasures(ctx, id)?;
     audit::record_in_community(ctx, access, Action::HoldPlaced, id, &[])
 }
@@ -63,7 +70,8 @@ pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str)
 pub fn lift_hold(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
     let id = access.community();
     lock_hold(ctx, access)?.ok_or(Error::NotFound)?;
-    // Process erasures once more before lifting the hold, so that no claim expires without advance notice.
+    // Process erasures once more before lifting the hold, so that no claim expires without advance
+    // notice.
     process_erasures(ctx, id)?;
     erasure::remove_hold(ctx.conn, id)?;
     process_erasures(ctx, id)?;

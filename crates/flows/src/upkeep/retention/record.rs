@@ -1,6 +1,6 @@
-//! Decides who may read a poll's record. Some time after the poll ends, access is limited to the estate's staff and owners. An
-//! owner must enter a code sent to their phone number on the roll. Until they do, no response reveals whether they are on the
-//! roll.
+//! Decides who may read a poll's record. Some time after the poll ends, access is limited to the
+//! estate's staff and owners. An owner must enter a code sent to their phone number on the roll.
+//! Until they do, no response reveals whether they are on the roll.
 
 use subtle::ConstantTimeEq as _;
 use yepiao_store::Millis;
@@ -34,17 +34,30 @@ pub fn audience(ctx: &mut Context<'_>, poll: &Poll) -> Result<Audience> {
     })
 }
 
-/// Allows a staff member to download a file of a record that is no longer public. Logs the download.
-pub fn authorize_staff(ctx: &mut Context<'_>, caller: &Caller, poll: &str, file: &str) -> Result<()> {
+/// Allows a staff member to download a file of a record that is no longer public. Logs the
+/// download.
+pub fn authorize_staff(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    poll: &str,
+    file: &str,
+) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
     let access = match access::authorize_poll(ctx, caller, &community.id, poll, Right::ReadRecord) {
         Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
         access => access?,
     };
-    audit::record_in_community(ctx, &access, Action::RecordDownloaded, poll, &[("file", file.into())])
+    audit::record_in_community(
+        ctx,
+        &access,
+        Action::RecordDownloaded,
+        poll,
+        &[("file", file.into())],
+    )
 }
 
-/// Like [`authorize_staff`], but for an owner who has a code's pass, or a download token from [`issue_download_token`].
+/// Like [`authorize_staff`], but for an owner who has a code's pass, or a download token from
+/// [`issue_download_token`].
 pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &str) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
     let unit = match read_download_token(ctx, poll, secret) {
@@ -73,8 +86,16 @@ fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Res
 }
 
 /// Released programs write the same, so their tokens outlast an upgrade.
-fn sign_download_token(ctx: &Context<'_>, poll: &str, unit: &str, until: Millis) -> Zeroizing<String> {
-    Zeroizing::new(format!("{unit}.{until}.{}", ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])))
+fn sign_download_token(
+    ctx: &Context<'_>,
+    poll: &str,
+    unit: &str,
+    until: Millis,
+) -> Zeroizing<String> {
+    Zeroizing::new(format!(
+        "{unit}.{until}.{}",
+        ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])
+    ))
 }
 
 /// The id of the unit that a token names, unless it is forged, of another poll, or too old.
@@ -82,11 +103,13 @@ fn read_download_token<'t>(ctx: &Context<'_>, poll: &str, token: &'t str) -> Opt
     let mut parts = token.split('.');
     let unit = parts.next()?;
     let until = parts.next()?.parse::<Millis>().ok()?;
-    let is_signed = bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
+    let is_signed =
+        bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
     (is_signed && ctx.now < until).then_some(unit)
 }
 
-/// Returns the poll's community id if its record is restricted to staff and owners; refuses otherwise.
+/// Returns the poll's community id if its record is restricted to staff and owners; refuses
+/// otherwise.
 fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     match audience(ctx, &poll)? {
@@ -97,16 +120,24 @@ fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> 
 }
 
 /// Sends a code to the owner, if the newest roll has a phone number for them.
-pub fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    identity: &ClaimedIdentity,
+) -> Result<SentCode> {
     let community = check_record_restricted(ctx, poll)?;
     let identity = identity.validate()?;
-    let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
+    let scope = CodeScope {
+        community: &community,
+        purpose: Purpose::Record,
+        subject: &identity.subject(poll),
+    };
     let phone = identity.reserve_phone(ctx, scope)?;
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
 }
 
-/// Checks the code, and returns a download token with its expiry time. A refusal is returned as a value, not an error, so that
-/// the transaction commits and the failed attempt is counted.
+/// Checks the code, and returns a download token with its expiry time. A refusal is returned as a
+/// value, not an error, so that the transaction commits and the failed attempt is counted.
 pub fn issue_download_token(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -115,12 +146,18 @@ pub fn issue_download_token(
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
     let community = check_record_restricted(ctx, poll)?;
     let identity = identity.validate()?;
-    let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
+    let scope = CodeScope {
+        community: &community,
+        purpose: Purpose::Record,
+        subject: &identity.subject(poll),
+    };
     if let Err(refusal) = identity.check_code(ctx, scope, (challenge, code))? {
         return Ok(Err(refusal));
     }
     let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();
-    let Some(unit) = roll_unit::by_sort_key(ctx.conn, &community, &sort_key)? else { return Ok(Err(Refusal::CodeWorthless)) };
+    let Some(unit) = roll_unit::by_sort_key(ctx.conn, &community, &sort_key)? else {
+        return Ok(Err(Refusal::CodeWorthless));
+    };
     let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
     Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
 }

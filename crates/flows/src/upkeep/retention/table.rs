@@ -1,14 +1,17 @@
-//! Lists every kind of personal data with its purpose, audience and retention period. The staff pages and `/privacy` show this
-//! table, and `docs/reference/privacy.md` and `docs/manual/security.md` have copies.
+//! Lists every kind of personal data with its purpose, audience and retention period. The staff
+//! pages and `/privacy` show this table, and `docs/reference/privacy.md` and
+//! `docs/manual/security.md` have copies.
 
 use yepiao_election::language::Text;
 
 use crate::base::expiry::{
-    CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS, MAX_TERM_YEARS,
-    PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS, SIGN_IN_RETENTION_DAYS,
+    CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS,
+    MAX_TERM_YEARS, PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
+    SIGN_IN_RETENTION_DAYS,
 };
 
-/// The national rules' `retention_years`: how long data are kept after a result or after a committee's term.
+/// The national rules' `retention_years`: how long data are kept after a result or after a
+/// committee's term.
 const DEFAULT_YEARS: i64 = 3;
 
 /// A kind of personal data, in Chinese and English.
@@ -51,15 +54,23 @@ impl RetentionLimit {
     /// Describes the retention limit in Chinese and English, including its actual duration.
     pub fn descriptions(self) -> Text<String> {
         match self {
-            Self::RollPeriod => ["名册公示期满".into(), "the roll's period of publication ends".into()],
+            Self::RollPeriod => {
+                ["名册公示期满".into(), "the roll's period of publication ends".into()]
+            }
             Self::VotingEnd => ["投票截止".into(), "the voting ends".into()],
-            Self::ResultFinal => ["结果生效或表决取消".into(), "the result is final or the poll cancelled".into()],
+            Self::ResultFinal => {
+                ["结果生效或表决取消".into(), "the result is final or the poll cancelled".into()]
+            }
             Self::PublicRecord => [
                 format!("结果生效或表决取消后 {RECORD_PUBLIC_DAYS} 天"),
-                format!("{RECORD_PUBLIC_DAYS} days after the result is final or the poll cancelled"),
+                format!(
+                    "{RECORD_PUBLIC_DAYS} days after the result is final or the poll cancelled"
+                ),
             ],
             Self::LongestTerm => [
-                format!("结果生效后 {MAX_TERM_YEARS} 年（最长任期）；表决取消后 {RECORD_PUBLIC_DAYS} 天"),
+                format!(
+                    "结果生效后 {MAX_TERM_YEARS} 年（最长任期）；表决取消后 {RECORD_PUBLIC_DAYS} 天"
+                ),
                 format!(
                     "{MAX_TERM_YEARS} years after the result is final (the longest term); {RECORD_PUBLIC_DAYS} days after a cancellation"
                 ),
@@ -75,26 +86,34 @@ impl RetentionLimit {
                     ),
                 ]
             }
-            Self::List => {
-                [format!("结束后 {LIST_RETENTION_YEARS} 年"), format!("{LIST_RETENTION_YEARS} years after the list has ended")]
-            }
+            Self::List => [
+                format!("结束后 {LIST_RETENTION_YEARS} 年"),
+                format!("{LIST_RETENTION_YEARS} years after the list has ended"),
+            ],
             Self::Petition => [
-                format!("递交后 {LIST_RETENTION_YEARS} 年；没有递交的，放弃或到期后 {PETITION_RETENTION_DAYS} 天"),
+                format!(
+                    "递交后 {LIST_RETENTION_YEARS} 年；没有递交的，放弃或到期后 {PETITION_RETENTION_DAYS} 天"
+                ),
                 format!(
                     "{LIST_RETENTION_YEARS} years after it is handed in; otherwise {PETITION_RETENTION_DAYS} days after it is given up or lapses"
                 ),
             ],
-            Self::TakeDown => {
-                [format!("撤下后 {LIST_RETENTION_YEARS} 年"), format!("{LIST_RETENTION_YEARS} years after it is taken down")]
-            }
+            Self::TakeDown => [
+                format!("撤下后 {LIST_RETENTION_YEARS} 年"),
+                format!("{LIST_RETENTION_YEARS} years after it is taken down"),
+            ],
             Self::OldRoll => [
                 format!("被新版替换满 {ROLL_RETENTION_YEARS} 年，并且用过它的表决都已到期"),
-                format!("{ROLL_RETENTION_YEARS} years after it was replaced, and not before the polls that used it"),
+                format!(
+                    "{ROLL_RETENTION_YEARS} years after it was replaced, and not before the polls that used it"
+                ),
             ],
             Self::NextCommittee => ["下一届业委会产生".into(), "there is a next committee".into()],
             Self::Import => [
                 format!("导入完成或放弃；没人处理的，最迟 {IMPORT_RETENTION_DAYS} 天"),
-                format!("the import is completed or discarded; {IMPORT_RETENTION_DAYS} days at most"),
+                format!(
+                    "the import is completed or discarded; {IMPORT_RETENTION_DAYS} days at most"
+                ),
             ],
             Self::Claim => [
                 format!("处理后 {CLAIM_RETENTION_DAYS} 天；撤回的当即删除"),
@@ -108,10 +127,14 @@ impl RetentionLimit {
                 "短信：发出或作废时，其中号码为查询是否送到最多再留一天；其余的：一天以后".into(),
                 "the message is sent or given up, its number up to a day longer for the delivery report; the others a day".into(),
             ],
-            Self::SignIn => [format!("{SIGN_IN_RETENTION_DAYS} 天以后"), format!("{SIGN_IN_RETENTION_DAYS} days have passed")],
-            Self::CommunityDeleted => {
-                ["小区不再使用，由运营方整个删除".into(), "the estate leaves and the operator erases it".into()]
-            }
+            Self::SignIn => [
+                format!("{SIGN_IN_RETENTION_DAYS} 天以后"),
+                format!("{SIGN_IN_RETENTION_DAYS} days have passed"),
+            ],
+            Self::CommunityDeleted => [
+                "小区不再使用，由运营方整个删除".into(),
+                "the estate leaves and the operator erases it".into(),
+            ],
         }
     }
 }
@@ -172,7 +195,10 @@ pub const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::LongestTerm,
     },
     DataKind {
-        description: ["业委会成员的姓名、职务、任期和变动", "the committee's members: name, office, term and changes"],
+        description: [
+            "业委会成员的姓名、职务、任期和变动",
+            "the committee's members: name, office, term and changes",
+        ],
         purpose: ["业主知道谁代表自己", "owners know who acts for them"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::CommunityDeleted,
@@ -184,19 +210,28 @@ pub const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::NextCommittee,
     },
     DataKind {
-        description: ["公告、召集人的联系方式、异议人的姓", "notices, the convener's contact, objectors' surnames"],
+        description: [
+            "公告、召集人的联系方式、异议人的姓",
+            "notices, the convener's contact, objectors' surnames",
+        ],
         purpose: ["依法公告", "the law wants them published"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
     },
     DataKind {
-        description: ["会议公告的附件：合同、预算、照片", "annexes of an announced poll: contracts, budgets, photos"],
+        description: [
+            "会议公告的附件：合同、预算、照片",
+            "annexes of an announced poll: contracts, budgets, photos",
+        ],
         purpose: ["业主知道表决的是什么", "owners know what they vote on"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
     },
     DataKind {
-        description: ["维修结算的分摊：房号、面积、金额", "the final shares of a repair: room, area, amount"],
+        description: [
+            "维修结算的分摊：房号、面积、金额",
+            "the final shares of a repair: room, area, amount",
+        ],
         purpose: ["各户核对自己的分摊", "each flat checks its share"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PollRetention,
@@ -233,7 +268,10 @@ pub const DATA_KINDS: &[DataKind] = &[
             "意见调查、草案意见、记名表决：房号、姓名、答复、意见原文、签名、扫描件、各户分摊",
             "surveys, comments on drafts and signed votes: room, name, answers, comments as written, signatures, scans, shares",
         ],
-        purpose: ["统计结果，有争议时作证据", "the totals are made from them; evidence in a dispute"],
+        purpose: [
+            "统计结果，有争议时作证据",
+            "the totals are made from them; evidence in a dispute",
+        ],
         audience: [
             "筹备组或业委会、街道和社区，每次查看都留下记录；汇总表可以交给主管部门",
             "chair, members and supervisors, each reading is logged; the table may be handed to an office",
@@ -258,7 +296,10 @@ pub const DATA_KINDS: &[DataKind] = &[
             "petitions: room, name, area, signature, and a copy of the phones when it began",
         ],
         purpose: ["证明有足够的业主提议", "shows that enough owners ask for it"],
-        audience: ["发起人、街道和社区；手机号：只有系统自己", "the initiator and supervisors; numbers: the service alone"],
+        audience: [
+            "发起人、街道和社区；手机号：只有系统自己",
+            "the initiator and supervisors; numbers: the service alone",
+        ],
         until: RetentionLimit::Petition,
     },
     DataKind {
@@ -274,15 +315,30 @@ pub const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::TakeDown,
     },
     DataKind {
-        description: ["人在外地的业主申请投票时留的电话", "the number that an owner who is away leaves to be called back"],
-        purpose: ["回电话核对身份，告知办理结果", "the staff call to check who asks, and tell the outcome"],
-        audience: ["送通知单的工作人员，每次查看都留下记录", "the staff who deliver slips; each reading is logged"],
+        description: [
+            "人在外地的业主申请投票时留的电话",
+            "the number that an owner who is away leaves to be called back",
+        ],
+        purpose: [
+            "回电话核对身份，告知办理结果",
+            "the staff call to check who asks, and tell the outcome",
+        ],
+        audience: [
+            "送通知单的工作人员，每次查看都留下记录",
+            "the staff who deliver slips; each reading is logged",
+        ],
         until: RetentionLimit::ResultFinal,
     },
     DataKind {
-        description: ["投票资格码、为一次表决另存的手机号", "voting credentials, and a poll's copy of phone numbers"],
+        description: [
+            "投票资格码、为一次表决另存的手机号",
+            "voting credentials, and a poll's copy of phone numbers",
+        ],
         purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
-        audience: ["资格码：小区的负责人；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
+        audience: [
+            "资格码：小区的负责人；手机号：只有系统自己",
+            "credentials: the chair; numbers: the service alone",
+        ],
         until: RetentionLimit::ResultFinal,
     },
     DataKind {
@@ -304,13 +360,19 @@ pub const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::NextCommittee,
     },
     DataKind {
-        description: ["旧版名册、原业主的手机号", "older versions of the roll, and former owners' phones"],
+        description: [
+            "旧版名册、原业主的手机号",
+            "older versions of the roll, and former owners' phones",
+        ],
         purpose: PURPOSE_EVIDENCE,
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::OldRoll,
     },
     DataKind {
-        description: ["上传的名册文件，含完整的证件号码", "an uploaded roll file, with whole ID numbers"],
+        description: [
+            "上传的名册文件，含完整的证件号码",
+            "an uploaded roll file, with whole ID numbers",
+        ],
         purpose: ["导入名册", "the roll is made from it"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::Import,
@@ -326,7 +388,10 @@ pub const DATA_KINDS: &[DataKind] = &[
             "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文和补充、照片，以及供本人在“我家”找到它的摘要",
             "an issue, or an objection to a named list: name, room, contact, text, additions, photos, a keyed hash for “My home”",
         ],
-        purpose: ["办理和答复；只公开摘要和答复", "it is handled and answered; only summary and replies are public"],
+        purpose: [
+            "办理和答复；只公开摘要和答复",
+            "it is handled and answered; only summary and replies are public",
+        ],
         audience: [
             "有职责的工作人员；交给物业的问题，办结前物业能看到原文、照片和本人同意的几项",
             "staff whose duty it is; while an issue is with the property company, it sees text, photos and the details agreed to",
@@ -343,13 +408,22 @@ pub const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::WithinADay,
     },
     DataKind {
-        description: ["工作人员的登录记录：时间、网络地址、浏览器", "staff's sign-ins: time, network address, browser"],
-        purpose: ["发现冒用账号；依法留存网络日志", "shows misuse of an account; the law wants network logs kept"],
+        description: [
+            "工作人员的登录记录：时间、网络地址、浏览器",
+            "staff's sign-ins: time, network address, browser",
+        ],
+        purpose: [
+            "发现冒用账号；依法留存网络日志",
+            "shows misuse of an account; the law wants network logs kept",
+        ],
         audience: ["本人、系统管理员", "the person, and operators"],
         until: RetentionLimit::SignIn,
     },
     DataKind {
-        description: ["工作人员的姓名、手机号、操作记录", "staff's names and phones, and the audit log"],
+        description: [
+            "工作人员的姓名、手机号、操作记录",
+            "staff's names and phones, and the audit log",
+        ],
         purpose: ["查得到谁做了什么", "shows who did what"],
         audience: AUDIENCE_STAFF,
         until: RetentionLimit::CommunityDeleted,
@@ -364,7 +438,11 @@ mod tests {
 
     #[test]
     fn default_years_match_the_national_rules() {
-        let years = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap().rules().retention_years.value;
+        let years = RuleSet::parse(BuiltIn::National.text().as_bytes())
+            .unwrap()
+            .rules()
+            .retention_years
+            .value;
         assert_eq!([years.after_result, years.after_term].map(i64::from), [DEFAULT_YEARS; 2]);
     }
 
@@ -375,7 +453,9 @@ mod tests {
             include_str!("../../../../../docs/reference/privacy.md")
         );
         for (language, header_row) in
-            ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"].into_iter().enumerate()
+            ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"]
+                .into_iter()
+                .enumerate()
         {
             let cells = |kind: &DataKind| {
                 [
@@ -387,8 +467,14 @@ mod tests {
                 .join(" | ")
             };
             let expected_rows: Vec<String> = DATA_KINDS.iter().map(cells).collect();
-            let rows = page.lines().skip_while(|line| *line != header_row).skip(2).take_while(|line| line.starts_with('|'));
-            let actual: Vec<&str> = rows.map(|row| row.trim_start_matches("| ").split(" <!-- test: ").next().unwrap()).collect();
+            let rows = page
+                .lines()
+                .skip_while(|line| *line != header_row)
+                .skip(2)
+                .take_while(|line| line.starts_with('|'));
+            let actual: Vec<&str> = rows
+                .map(|row| row.trim_start_matches("| ").split(" <!-- test: ").next().unwrap())
+                .collect();
             assert_eq!(actual, expected_rows);
         }
     }

@@ -1,4 +1,5 @@
-//! Finds the annexes that are no longer referenced by any poll, named list, board entry or copy of something taken down.
+//! Finds the annexes that are no longer referenced by any poll, named list, board entry or copy of
+//! something taken down.
 
 use std::collections::HashSet;
 
@@ -12,9 +13,13 @@ use crate::{Context, Result};
 
 const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 
-/// Returns the ids of the annex files to delete: those that are older than [`UNUSED_ANNEX_DAYS`] and are not referenced.
-/// References from the polls and lists in `erased_ids` are ignored.
-pub(super) fn list(ctx: &mut Context<'_>, community: &str, erased_ids: &HashSet<String>) -> Result<Vec<String>> {
+/// Returns the ids of the annex files to delete: those that are older than [`UNUSED_ANNEX_DAYS`]
+/// and are not referenced. References from the polls and lists in `erased_ids` are ignored.
+pub(super) fn list(
+    ctx: &mut Context<'_>,
+    community: &str,
+    erased_ids: &HashSet<String>,
+) -> Result<Vec<String>> {
     let mut unused_files = annexes::list_files(ctx, community)?;
     unused_files.retain(|file| file.created_at.saturating_add(UNUSED_ANNEX_LIFETIME_MS) <= ctx.now);
     if unused_files.is_empty() {

@@ -5,7 +5,9 @@ use yepiao_election::language::Text;
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::TaskKind;
-use crate::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording};
+use crate::upkeep::tasks::task::{
+    Area, CALLERS, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording,
+};
 
 const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
 const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Canvasser];
@@ -38,9 +40,12 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     ],
 ];
 
-/// The task for so many things of a kind. `None` for the kinds that the list breaks down into tasks of their own.
+/// The task for so many things of a kind. `None` for the kinds that the list breaks down into tasks
+/// of their own.
 pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> Option<Task> {
-    let task = |area, roles, stakes, wording| Task::new(TaskKind::Backlog(kind), area, roles, wording).with_stakes(stakes);
+    let task = |area, roles, stakes, wording| {
+        Task::new(TaskKind::Backlog(kind), area, roles, wording).with_stakes(stakes)
+    };
     let task = match kind {
         BacklogKind::IssuesOverdue
         | BacklogKind::MembersInDoubt
@@ -56,7 +61,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["还没有负责人：请发出邀请", "Nobody leads this estate yet: invite a chair"],
-                hint: ["负责人带着大家办完整个表决", "The chair leads the group through the whole vote"],
+                hint: [
+                    "负责人带着大家办完整个表决",
+                    "The chair leads the group through the whole vote",
+                ],
                 button: ["去邀请", "Invite"],
                 screen: Screen::Estate("people"),
             },
@@ -77,8 +85,14 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["还没有业主名册：请导入 Excel", "There is no roll of owners yet: import the Excel file"],
-                hint: ["每套房一行：房号、面积和产权人", "One row for each flat: number, area and owners"],
+                title: [
+                    "还没有业主名册：请导入 Excel",
+                    "There is no roll of owners yet: import the Excel file",
+                ],
+                hint: [
+                    "每套房一行：房号、面积和产权人",
+                    "One row for each flat: number, area and owners",
+                ],
                 button: ["去导入", "Import"],
                 screen: Screen::Estate("roll/import"),
             },
@@ -89,7 +103,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::Usual,
             Wording {
                 title: ["{} 份名册导入到一半", "Roll imports not finished: {}"],
-                hint: ["核对完、采用以后，名册才算数", "A roll counts once it is checked and taken"],
+                hint: [
+                    "核对完、采用以后，名册才算数",
+                    "A roll counts once it is checked and taken",
+                ],
                 button: ["去核对", "Continue"],
                 screen: Screen::Estate("roll/import"),
             },
@@ -133,7 +150,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["{} 项业委会的变动等您确认", "Changes of the committee to confirm: {}"],
-                hint: ["请核对是否属实；不属实的可以不同意", "Check that it is true; you can also turn it down"],
+                hint: [
+                    "请核对是否属实；不属实的可以不同意",
+                    "Check that it is true; you can also turn it down",
+                ],
                 button: ["去确认", "Decide"],
                 screen: Screen::Estate("term"),
             },
@@ -143,8 +163,14 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             SUPERVISOR,
             Stakes::Usual,
             Wording {
-                title: ["{} 位工作人员一天之内多次查看别人的手机号", "Staff who looked at many phone numbers in one day: {}"],
-                hint: ["请问一问用途；7 天以后不再提醒", "Ask what for; this goes away after 7 days"],
+                title: [
+                    "{} 位工作人员一天之内多次查看别人的手机号",
+                    "Staff who looked at many phone numbers in one day: {}",
+                ],
+                hint: [
+                    "请问一问用途；7 天以后不再提醒",
+                    "Ask what for; this goes away after 7 days",
+                ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("people"),
             },
@@ -154,8 +180,14 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             SUPERVISOR,
             Stakes::Usual,
             Wording {
-                title: ["{} 个账号任期已满，仍然能查看业主的资料", "Accounts that outlived their term: {}"],
-                hint: ["请办理交接，或者撤销他们的身份", "Hand the desk over, or have their roles removed"],
+                title: [
+                    "{} 个账号任期已满，仍然能查看业主的资料",
+                    "Accounts that outlived their term: {}",
+                ],
+                hint: [
+                    "请办理交接，或者撤销他们的身份",
+                    "Hand the desk over, or have their roles removed",
+                ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("people"),
             },
@@ -213,7 +245,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["给 {} 户送投票通知单", "Homes that still need their slip: {}"],
-                hint: ["业主要凭它投票。先打印，再送上门", "Owners need it to vote. Print the slips, then deliver them"],
+                hint: [
+                    "业主要凭它投票。先打印，再送上门",
+                    "Owners need it to vote. Print the slips, then deliver them",
+                ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
             },
@@ -223,7 +258,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             DELIVERERS,
             Stakes::High,
             Wording {
-                title: ["{} 户要纸质选票或新的通知单", "Requests for a paper ballot or a new slip: {}"],
+                title: [
+                    "{} 户要纸质选票或新的通知单",
+                    "Requests for a paper ballot or a new slip: {}",
+                ],
                 hint: [
                     "业主在手机上申请的。答应业主的时间，写在每个申请上",
                     "They asked on their phones. Each request shows the time that was promised",
@@ -237,7 +275,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             DELIVERERS,
             Stakes::High,
             Wording {
-                title: ["{} 户要纸质选票或要人帮忙", "Homes that ask for a paper ballot or for help: {}"],
+                title: [
+                    "{} 户要纸质选票或要人帮忙",
+                    "Homes that ask for a paper ballot or for help: {}",
+                ],
                 hint: ["业主在工作人员上门时提出的", "They asked at the door"],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
@@ -248,7 +289,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             TELLER,
             Stakes::Vote,
             Wording {
-                title: ["登记完票箱里的信封，再登记开箱", "Record the envelopes in the boxes, then the opening"],
+                title: [
+                    "登记完票箱里的信封，再登记开箱",
+                    "Record the envelopes in the boxes, then the opening",
+                ],
                 hint: ["登记开箱以后才能计票", "The count waits for that"],
                 button: ["去登记", "Record"],
                 screen: Screen::Poll("envelopes"),
@@ -292,7 +336,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             CHAIR,
             Stakes::Vote,
             Wording {
-                title: ["系统的短信出了故障：业主可能收不到验证码", "The service's SMS are out: owners may get no codes"],
+                title: [
+                    "系统的短信出了故障：业主可能收不到验证码",
+                    "The service's SMS are out: owners may get no codes",
+                ],
                 hint: [
                     "请马上告诉系统管理员。这段时间请安排工作人员当面确认，或者用纸质选票",
                     "Tell the operator now. Meanwhile confirm voters in person, or use paper",
@@ -354,7 +401,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             OVERSEERS,
             Stakes::Nothing,
             Wording {
-                title: ["{} 项资料保存期满，即将删除", "Items of personal data that will be erased: {}"],
+                title: [
+                    "{} 项资料保存期满，即将删除",
+                    "Items of personal data that will be erased: {}",
+                ],
                 hint: [
                     "删除以后不能恢复；有诉讼或投诉的，请暂停删除",
                     "This cannot be undone; put it on hold if there is a dispute",
@@ -379,8 +429,14 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             CHAIR,
             Stakes::High,
             Wording {
-                title: ["没有方案得到足够的同意：可以进行第二轮表决", "No offer has the majority: there can be a run-off"],
-                hint: ["在得票领先的方案中再选一次", "Owners choose again among the leading offers"],
+                title: [
+                    "没有方案得到足够的同意：可以进行第二轮表决",
+                    "No offer has the majority: there can be a run-off",
+                ],
+                hint: [
+                    "在得票领先的方案中再选一次",
+                    "Owners choose again among the leading offers",
+                ],
                 button: ["去发起第二轮", "Begin the run-off"],
                 screen: Screen::Poll("result"),
             },

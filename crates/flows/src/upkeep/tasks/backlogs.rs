@@ -1,6 +1,7 @@
 //! Counts what waits for a member of the staff in an estate and in its polls.
 //!
-//! A street office may ask this for 200 estates at once, so it uses only database counts and loads no roll or package.
+//! A street office may ask this for 200 estates at once, so it uses only database counts and loads
+//! no roll or package.
 
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
@@ -39,7 +40,8 @@ text_enum! {
     pub enum BacklogKind {
         /// Nobody leads the preparatory group yet.
         ChairMissing,
-        /// The chair is the only member of the preparatory group, but each nomination must be reviewed by two people.
+        /// The chair is the only member of the preparatory group, but each nomination must be
+        /// reviewed by two people.
         MemberMissing,
         /// There is no roll yet.
         RollMissing,
@@ -53,7 +55,8 @@ text_enum! {
         IssuesOpen,
         /// Some new or open issues are past their reply deadline.
         IssuesOverdue,
-        /// A committee member is no longer on the roll. Staff must confirm whether the member has sold their flat.
+        /// A committee member is no longer on the roll. Staff must confirm whether the member has
+        /// sold their flat.
         MembersInDoubt,
         /// Changes of the committee are waiting for the caller to confirm them.
         TermProposals,
@@ -99,7 +102,8 @@ text_enum! {
         SmsOut,
         /// The signature of the SMS is not filed with all carriers, and the community has a poll.
         SmsSignature,
-        /// The database was restored from a backup, so the work done after that backup may have to be repeated.
+        /// The database was restored from a backup, so the work done after that backup may have to
+        /// be repeated.
         Restored,
         /// After a restore, the log accepts no entries until the operator has confirmed it.
         LogUnconfirmed = "log_waits",
@@ -128,7 +132,8 @@ pub struct PollBacklogs {
     pub poll: Poll,
     /// When the current legal period or the nomination period ends.
     pub until: Option<Millis>,
-    /// What prevents the voting from beginning at its announced time, with explanations for this poll.
+    /// What prevents the voting from beginning at its announced time, with explanations for this
+    /// poll.
     pub opening_blockers: Vec<(Refusal, Option<Explanation>)>,
     pub tasks: Vec<Backlog>,
     /// The caller's roles in this poll.
@@ -186,7 +191,11 @@ impl Reach {
 }
 
 /// Counts what waits for the caller in each of these communities.
-pub fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Community>) -> Result<Vec<EstateBacklogs>> {
+pub fn list(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    estates: Vec<Community>,
+) -> Result<Vec<EstateBacklogs>> {
     let mut result = Vec::new();
     let outage = sms_health::read_outage(ctx)?;
     for community in estates {
@@ -219,19 +228,43 @@ pub(super) fn load_estate(
             (BacklogKind::SmsOut, outage.stops_any_code()),
             (BacklogKind::SmsSignature, outage.is_signature_unfiled && !ids.is_empty()),
         ];
-        let open_kinds = sms_tasks.into_iter().filter_map(|(kind, is_open)| is_open.then_some(kind));
-        tasks.splice(..0, open_kinds.map(|kind| Backlog { kind, count: 1, oldest_at: None, due: None }));
+        let open_kinds =
+            sms_tasks.into_iter().filter_map(|(kind, is_open)| is_open.then_some(kind));
+        tasks.splice(
+            ..0,
+            open_kinds.map(|kind| Backlog { kind, count: 1, oldest_at: None, due: None }),
+        );
     }
     // An operator does not see the polls of an estate in which they have no role.
     let ids = if roles.is_empty() { Vec::new() } else { ids };
     let law = law::of_community(&community)?;
-    let polls: Vec<PollBacklogs> = ids.iter().map(|id| load_poll(ctx, access, (law, reach), id)).collect::<Result<_, _>>()?;
-    let duties = duties::list_open_duties(ctx, access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
+    let polls: Vec<PollBacklogs> =
+        ids.iter().map(|id| load_poll(ctx, access, (law, reach), id)).collect::<Result<_, _>>()?;
+    let duties = duties::list_open_duties(
+        ctx,
+        access,
+        &community,
+        polls.iter().flat_map(|poll| poll.duties.clone()).collect(),
+    )?;
     let group_deadline = communities::group_deadline(&community)?;
-    let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
+    let plan = if all_polls.is_empty() {
+        polls::plan_first_assembly(ctx, &community)?
+    } else {
+        Vec::new()
+    };
     let is_office_staff = access.is_office_staff();
     let titles = committee::load_titles(ctx, access)?;
-    Ok(EstateBacklogs { community, group_deadline, plan, roles, is_office_staff, titles, tasks, duties, polls })
+    Ok(EstateBacklogs {
+        community,
+        group_deadline,
+        plan,
+        roles,
+        is_office_staff,
+        titles,
+        tasks,
+        duties,
+        polls,
+    })
 }
 
 fn count_community_backlogs(
@@ -257,42 +290,70 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
     // A member whose recall is public would be refused all of these.
-    let is_about_roll =
-        |task: &Backlog| matches!(task.kind, BacklogKind::RollMissing | BacklogKind::Imports | BacklogKind::Claims);
-    if tasks.0.iter().any(is_about_roll) && committee::guards::is_under_recall(ctx, community, &access.caller().account)? {
+    let is_about_roll = |task: &Backlog| {
+        matches!(task.kind, BacklogKind::RollMissing | BacklogKind::Imports | BacklogKind::Claims)
+    };
+    if tasks.0.iter().any(is_about_roll)
+        && committee::guards::is_under_recall(ctx, community, &access.caller().account)?
+    {
         tasks.0.retain(|task| !is_about_roll(task));
     }
     if access.has_right(Right::HandleIssues) {
-        let [new_issues, open_issues, overdue_issues] = crate::governance::issues::load_backlogs(ctx, community)?;
+        let [new_issues, open_issues, overdue_issues] =
+            crate::governance::issues::load_backlogs(ctx, community)?;
         tasks.add(BacklogKind::IssuesOverdue, overdue_issues);
         tasks.add(BacklogKind::IssuesNew, new_issues);
         tasks.add(BacklogKind::IssuesOpen, open_issues);
     }
     let keeps_term = access.has_right(Right::KeepTerm);
-    let current_term = if keeps_term || access.caller().is_operator { committee::find_current(ctx, community)? } else { None };
+    let current_term = if keeps_term || access.caller().is_operator {
+        committee::find_current(ctx, community)?
+    } else {
+        None
+    };
     if let Some(stored_term) = &current_term {
         let proposals = crate::governance::terms::list_open_proposals(ctx, access, stored_term)?;
-        tasks.add(BacklogKind::TermProposals, (i64::try_from(proposals.iter().filter(|open| open.may_confirm).count())?, None));
-        let doubt_count = stored_term.term.members.iter().filter(|member| keeps_term && member.is_in_doubt()).count();
+        tasks.add(
+            BacklogKind::TermProposals,
+            (i64::try_from(proposals.iter().filter(|open| open.may_confirm).count())?, None),
+        );
+        let doubt_count = stored_term
+            .term
+            .members
+            .iter()
+            .filter(|member| keeps_term && member.is_in_doubt())
+            .count();
         tasks.add(BacklogKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
     }
     if access.roles().contains(&Role::Supervisor) {
         let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
-        tasks
-            .add(BacklogKind::ManyLooks, (i64::try_from(many_looks.len())?, many_looks.iter().map(|looks| looks.began_at).min()));
+        tasks.add(
+            BacklogKind::ManyLooks,
+            (i64::try_from(many_looks.len())?, many_looks.iter().map(|looks| looks.began_at).min()),
+        );
         tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
     }
     if reach.covers(access, Right::Prepare) {
-        tasks.add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
-        tasks.add(BacklogKind::ListsToClose, named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?);
+        tasks
+            .add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
+        tasks.add(
+            BacklogKind::ListsToClose,
+            named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?,
+        );
     }
     if reach.covers(access, Right::Conduct) {
-        tasks.add(BacklogKind::MemberMissing, one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?));
+        tasks.add(
+            BacklogKind::MemberMissing,
+            one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?),
+        );
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
     if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
         let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
-        tasks.add(BacklogKind::FailedMessages, task::failed_message_backlog(ctx.conn, community, cutoff)?);
+        tasks.add(
+            BacklogKind::FailedMessages,
+            task::failed_message_backlog(ctx.conn, community, cutoff)?,
+        );
     }
     if access.has_right(Right::SeeErasures) {
         let upcoming_erasures = retention::erasure::list_upcoming_erasures(ctx, access)?;
@@ -309,16 +370,30 @@ fn count_community_backlogs(
     Ok(tasks.0)
 }
 
-/// Returns the task that is shown after a restore from a backup. Changes made after its `oldest_at` may have been lost.
+/// Returns the task that is shown after a restore from a backup. Changes made after its `oldest_at`
+/// may have been lost.
 fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Backlog>> {
     let latest_restoration = restoration::latest(ctx.conn)?;
-    let recent_restoration =
-        latest_restoration.filter(|row| row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS));
-    let since = recent_restoration.and_then(|row| row.kept_until).filter(|since| community.created_at <= *since);
-    Ok(since.map(|since| Backlog { kind: BacklogKind::Restored, count: 1, oldest_at: Some(since), due: None }))
+    let recent_restoration = latest_restoration.filter(|row| {
+        row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS)
+    });
+    let since = recent_restoration
+        .and_then(|row| row.kept_until)
+        .filter(|since| community.created_at <= *since);
+    Ok(since.map(|since| Backlog {
+        kind: BacklogKind::Restored,
+        count: 1,
+        oldest_at: Some(since),
+        due: None,
+    }))
 }
 
-fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&Law, Reach), id: &str) -> Result<PollBacklogs> {
+fn load_poll(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (law, reach): (&Law, Reach),
+    id: &str,
+) -> Result<PollBacklogs> {
     let poll_access = access.restrict_to_poll(ctx, id)?;
     let access = &poll_access;
     let roles = access.roles();
@@ -327,15 +402,22 @@ fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&La
     if reach.covers(access, Right::Conduct) {
         tasks.add(BacklogKind::NextStep, (1, None));
         tasks.add(BacklogKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
-        tasks.add(BacklogKind::LogUnconfirmed, (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None));
+        tasks.add(
+            BacklogKind::LogUnconfirmed,
+            (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None),
+        );
     }
     let explain = |refusal: Refusal| match refusal {
         Refusal::Course(course) => (refusal, polls::explanation(&poll, course)),
         _ => (refusal, None),
     };
-    let opening_blockers: Vec<_> = timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
+    let opening_blockers: Vec<_> =
+        timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
     if access.has_right(Right::Conduct) {
-        tasks.add(BacklogKind::OpeningBlocked, (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None));
+        tasks.add(
+            BacklogKind::OpeningBlocked,
+            (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None),
+        );
     }
     if reach.covers(access, Right::AnswerObjections) {
         tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
@@ -343,20 +425,35 @@ fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&La
     if reach.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
-    let required_notices =
-        if access.has_right(Right::PostNotices) { notices::list_required_notices(ctx, &poll)? } else { Vec::new() };
+    let required_notices = if access.has_right(Right::PostNotices) {
+        notices::list_required_notices(ctx, &poll)?
+    } else {
+        Vec::new()
+    };
     let count = |predicate: fn(&PostingStatus) -> bool| {
-        i64::try_from(required_notices.iter().filter(|required_notice| predicate(&required_notice.status)).count())
-            .unwrap_or(i64::MAX)
+        i64::try_from(
+            required_notices
+                .iter()
+                .filter(|required_notice| predicate(&required_notice.status))
+                .count(),
+        )
+        .unwrap_or(i64::MAX)
     };
     if access.has_right(Right::Prepare) {
-        tasks.add(BacklogKind::NoticesToWrite, (count(|status| *status == PostingStatus::Unwritten), None));
+        tasks.add(
+            BacklogKind::NoticesToWrite,
+            (count(|status| *status == PostingStatus::Unwritten), None),
+        );
         tasks.add(BacklogKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
     }
     if access.has_right(Right::PostNotices) {
         let (unposted_count, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
-        let partly_posted_count = count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
-        tasks.add(BacklogKind::NoticesToPost, (unposted_count.saturating_add(partly_posted_count), oldest));
+        let partly_posted_count =
+            count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
+        tasks.add(
+            BacklogKind::NoticesToPost,
+            (unposted_count.saturating_add(partly_posted_count), oldest),
+        );
     }
     if roles.contains(&Role::Canvasser) {
         tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
@@ -364,13 +461,21 @@ fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&La
     if access.has_right(Right::DeliverSlips) {
         let pending_requests = requests::list(ctx, access, &poll)?;
         let oldest = pending_requests.iter().map(|request| request.requested_at).min();
-        tasks.add(BacklogKind::VoterRequests, (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest));
+        tasks.add(
+            BacklogKind::VoterRequests,
+            (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest),
+        );
     }
-    if access.has_right(Right::DeliverSlips) && matches!(poll.phase(), Phase::Announced | Phase::Open) {
+    if access.has_right(Right::DeliverSlips)
+        && matches!(poll.phase(), Phase::Announced | Phase::Open)
+    {
         let request_times = visits::pending_request_times(ctx, access, id)?;
         tasks.add(
             BacklogKind::HouseholdRequests,
-            (i64::try_from(request_times.len()).unwrap_or(i64::MAX), request_times.into_iter().min()),
+            (
+                i64::try_from(request_times.len()).unwrap_or(i64::MAX),
+                request_times.into_iter().min(),
+            ),
         );
     }
     if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {
@@ -379,12 +484,22 @@ fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&La
     let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
     let until = current_period_end(&poll, ctx.now).or(nomination_end);
     let duties = duties::list_poll_duties(law, &poll)?;
-    Ok(PollBacklogs { poll, until, opening_blockers, tasks: tasks.0, access: poll_access, required_notices, duties })
+    Ok(PollBacklogs {
+        poll,
+        until,
+        opening_blockers,
+        tasks: tasks.0,
+        access: poll_access,
+        required_notices,
+        duties,
+    })
 }
 
-/// When the current state's legal period ends. `None` if it has ended, or if the rule set has no holidays for that year.
+/// When the current state's legal period ends. `None` if it has ended, or if the rule set has no
+/// holidays for that year.
 pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
-    // Periods overlap: the filing period begins with the count, and ends after the result's publication period.
+    // Periods overlap: the filing period begins with the count, and ends after the result's
+    // publication period.
     let period = match poll.phase() {
         Phase::RollPublished => LegalPeriod::Roll,
         Phase::CandidatesPublished => LegalPeriod::Candidates,
@@ -394,23 +509,37 @@ pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
         Phase::Published => LegalPeriod::ResultComment,
         Phase::Final if poll.has_decided_nothing() => return None,
         Phase::Final => LegalPeriod::Filing,
-        Phase::Draft | Phase::Nominating | Phase::Closed | Phase::Filed | Phase::Cancelled => return None,
+        Phase::Draft | Phase::Nominating | Phase::Closed | Phase::Filed | Phase::Cancelled => {
+            return None;
+        }
     };
-    let dates = poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
+    let dates =
+        poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
     dates.ends.ok().map(|(_, end)| end).filter(|end| *end > now)
 }
 
 /// Number of homes in the caller's buildings that still need their slip.
-fn count_undelivered_slips(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<i64> {
+fn count_undelivered_slips(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<i64> {
     let id = poll.row.id.as_str();
-    if !matches!(poll.phase(), Phase::Announced | Phase::Open) || !slip_delivery::has_slips(ctx.conn, id)? {
+    if !matches!(poll.phase(), Phase::Announced | Phase::Open)
+        || !slip_delivery::has_slips(ctx.conn, id)?
+    {
         return Ok(0);
     }
     Ok(i64::try_from(register::count_unreached_voters(ctx, poll, access.allowed_buildings())?)?)
 }
 
-/// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal the sheet.
-fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Option<Backlog>> {
+/// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal
+/// the sheet.
+fn next_teller_task(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<Backlog>> {
     let id = poll.row.id.as_str();
     let account = access.caller().account.as_str();
     if !access.is_appointed(ctx, id, &[Role::Teller])? {
@@ -422,7 +551,11 @@ fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
         Some(count) if count.agreed => (BacklogKind::PaperSeal, count.sealed_at.is_none()),
         count => {
             let tallies = paper::tallies(ctx.conn, id, count.map_or(1, |count| count.round))?;
-            (BacklogKind::PaperCount, paper::count(ctx.conn, id)? > 0 && tallies.iter().all(|tally| tally.account_id != account))
+            (
+                BacklogKind::PaperCount,
+                paper::count(ctx.conn, id)? > 0
+                    && tallies.iter().all(|tally| tally.account_id != account),
+            )
         }
     };
     Ok(is_pending.then_some(Backlog { kind, count: 1, oldest_at: None, due: envelope_deadline }))
@@ -430,5 +563,6 @@ fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
 
 /// Whether a chair is alone at the desk, where some acts take two.
 pub(super) fn lacks_colleague(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-    Ok(membership::count(ctx.conn, community, Role::Chair)? < 2 && membership::count(ctx.conn, community, Role::Member)? == 0)
+    Ok(membership::count(ctx.conn, community, Role::Chair)? < 2
+        && membership::count(ctx.conn, community, Role::Member)? == 0)
 }

@@ -1,5 +1,5 @@
-//! Finds the entries of the board that tell the owners of a change in a poll. Such an entry has a word for the change, and the poll's
-//! title in 《》. The desk's form sees to both.
+//! Finds the entries of the board that tell the owners of a change in a poll. Such an entry has a
+//! word for the change, and the poll's title in 《》. The desk's form sees to both.
 
 use yepiao_assembly::board::Content;
 use yepiao_store::Millis;
@@ -22,10 +22,16 @@ impl BoardNotice {
 }
 
 /// The entries with this word that the staff have written since then, oldest first.
-pub(super) fn list_notices(ctx: &mut Context<'_>, community: &str, since: Millis, word: &str) -> Result<Vec<BoardNotice>> {
+pub(super) fn list_notices(
+    ctx: &mut Context<'_>,
+    community: &str,
+    since: Millis,
+    word: &str,
+) -> Result<Vec<BoardNotice>> {
     let mut notices = Vec::new();
     for (json, posted_at) in rows::list_typed_entries(ctx.conn, community, since)? {
-        let Content { number, title, text, .. } = column::from_json("board_entries.content", &json)?;
+        let Content { number, title, text, .. } =
+            column::from_json("board_entries.content", &json)?;
         let words = format!("{title}\n{text}");
         if words.contains(word) {
             notices.push(BoardNotice { number, posted_at, words });

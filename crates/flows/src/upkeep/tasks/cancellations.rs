@@ -1,4 +1,5 @@
-//! What follows when a poll is cancelled that the owners knew of: its notices still hang, and its slips are in their homes.
+//! What follows when a poll is cancelled that the owners knew of: its notices still hang, and its
+//! slips are in their homes.
 
 use std::collections::HashSet;
 
@@ -13,7 +14,8 @@ use crate::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{CommunityAccess, Context, Result};
 
-/// How long a cancellation causes tasks, in days. The staff may have told the owners on paper, which no data show.
+/// How long a cancellation causes tasks, in days. The staff may have told the owners on paper,
+/// which no data show.
 const FOLLOW_UP_DAYS: i64 = 14;
 const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
 const NOTICE_WORD: &str = "取消";
@@ -48,12 +50,19 @@ const BEGIN_AGAIN: Template = Template {
 };
 
 /// The cancellations that still cause tasks, oldest first.
-pub(super) fn list_recent(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Cancellation>> {
+pub(super) fn list_recent(
+    ctx: &mut Context<'_>,
+    community: &Community,
+) -> Result<Vec<Cancellation>> {
     // No owner has heard of a rehearsal.
     if community.rehearsal_of.is_some() {
         return Ok(Vec::new());
     }
-    Ok(rows::list_public_cancellations(ctx.conn, &community.id, ctx.now.saturating_sub(FOLLOW_UP_MS))?)
+    Ok(rows::list_public_cancellations(
+        ctx.conn,
+        &community.id,
+        ctx.now.saturating_sub(FOLLOW_UP_MS),
+    )?)
 }
 
 /// An estate that has no poll left is led to the cancelled one, whose texts a new one can take.
@@ -73,12 +82,15 @@ pub(super) fn list_notice_tasks(
     let mut counted = HashSet::new();
     let mut tasks = Vec::new();
     for Cancellation { poll, title, at } in cancellations {
-        let mut own = notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
+        let mut own =
+            notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
         if !own.any(|notice| counted.insert((notice.number, title))) {
             let task = POST_CANCELLATION.build().with_name(title).with_subject(poll);
             let details = vec![[
                 format!("取消满 {FOLLOW_UP_DAYS} 天以后不再提醒，请尽早办。"),
-                format!("This reminder ends {FOLLOW_UP_DAYS} days after the cancellation, so do it soon."),
+                format!(
+                    "This reminder ends {FOLLOW_UP_DAYS} days after the cancellation, so do it soon."
+                ),
             ]];
             tasks.push(Task { poll: Some(poll.clone()), details, ..task }.offer_to(access.roles()));
         }

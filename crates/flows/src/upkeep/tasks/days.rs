@@ -13,7 +13,11 @@ pub(super) fn count_days(from: Date, to: Date) -> i64 {
 pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
     let zh = format!("{}月{}日", day.month(), day.day());
     let en = format!("{} {}", day.day(), day.strftime("%b"));
-    if day.year() == today.year() { [zh, en] } else { [format!("{}年{zh}", day.year()), format!("{en} {}", day.year())] }
+    if day.year() == today.year() {
+        [zh, en]
+    } else {
+        [format!("{}年{zh}", day.year()), format!("{en} {}", day.year())]
+    }
 }
 
 /// Puts a day into both halves of a text, in the place of `{}`.
@@ -23,7 +27,11 @@ pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
 }
 
 /// Names the holiday that makes a period end later, as an addition to its last day.
-pub(super) fn describe_holiday(calendar: &Calendar, start: Date, period: Period) -> Option<Text<String>> {
+pub(super) fn describe_holiday(
+    calendar: &Calendar,
+    start: Date,
+    period: Period,
+) -> Option<Text<String>> {
     let name = &calendar.find_delaying_holiday(start, period)?.name;
     Some([format!("（遇{name}放假，顺延）"), format!(" (later because of the holiday {name})")])
 }
@@ -37,7 +45,10 @@ pub(super) fn describe_due(due: Date, today: Date) -> Text<String> {
         0 => ["今天到期", "due today"].map(str::to_owned),
         1 => ["明天到期", "due tomorrow"].map(str::to_owned),
         2.. => fill_day(["{}前", "by {}"], due, today),
-        left => [format!("已逾期 {} 天", left.unsigned_abs()), format!("{} overdue", count_english_days(left.unsigned_abs()))],
+        left => [
+            format!("已逾期 {} 天", left.unsigned_abs()),
+            format!("{} overdue", count_english_days(left.unsigned_abs())),
+        ],
     }
 }
 
@@ -45,6 +56,9 @@ pub(super) fn describe_wait(since: Date, today: Date) -> Text<String> {
     match count_days(since, today) {
         ..=0 => ["今天起", "since today"].map(str::to_owned),
         100.. => fill_day(["{}起", "since {}"], since, today),
-        count => [format!("已等 {count} 天"), format!("waiting {}", count_english_days(count.unsigned_abs()))],
+        count => [
+            format!("已等 {count} 天"),
+            format!("waiting {}", count_english_days(count.unsigned_abs())),
+        ],
     }
 }

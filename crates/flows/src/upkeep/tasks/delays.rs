@@ -1,4 +1,5 @@
-//! What follows when a meeting's notice was hung late: the paper on the boards names a start that no longer holds.
+//! What follows when a meeting's notice was hung late: the paper on the boards names a start that
+//! no longer holds.
 
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
@@ -26,7 +27,11 @@ const POST_DELAY: Template = Template {
 
 /// The task to tell the owners the expected start, until an entry of the board does.
 pub(super) fn find_notice_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
-    let Some(meeting) = poll.course.announced().filter(|_| poll.find_expected_start(ctx.now).is_some()) else { return Ok(None) };
+    let Some(meeting) =
+        poll.course.announced().filter(|_| poll.find_expected_start(ctx.now).is_some())
+    else {
+        return Ok(None);
+    };
     let notices = list_notices(ctx, &poll.row.community_id, meeting.at, NOTICE_WORD)?;
     let is_told = notices.iter().any(|notice| notice.names_poll(&poll.row.title));
     Ok((!is_told).then(|| POST_DELAY.build().with_subject(&poll.row.id).with_poll(poll)))

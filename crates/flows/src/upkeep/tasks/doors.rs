@@ -27,8 +27,12 @@ const EXTENSION_LEAD_DAYS: i64 = 3;
 fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>> {
     let people = needed.people.saturating_sub(took_part.people);
     let area = needed.area.saturating_sub(took_part.area);
-    let people =
-        (people > 0).then(|| [format!("{people} 人"), format!("{people} {}", if people == 1 { "person" } else { "people" })]);
+    let people = (people > 0).then(|| {
+        [
+            format!("{people} 人"),
+            format!("{people} {}", if people == 1 { "person" } else { "people" }),
+        ]
+    });
     let metres = format!("{}.{:02}", area.div_euclid(100), area.rem_euclid(100));
     let area = (area > 0).then(|| [format!("{metres} ㎡"), format!("{metres} m²")]);
     match (people, area) {
@@ -39,15 +43,26 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     }
 }
 
-/// After the voting, says that the two thirds are missed. Envelopes from the boxes may still change that.
-pub(super) fn warn_of_shortfall(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
+/// After the voting, says that the two thirds are missed. Envelopes from the boxes may still change
+/// that.
+pub(super) fn warn_of_shortfall(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Text<String>>> {
     let Turnout { took_part, entitled } = turnout::total(ctx, &poll.row.id)?;
-    let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else { return Ok(None) };
-    let [so_far_zh, so_far_en] =
-        if offline::envelope_deadline(ctx, poll)?.is_some() { ["按已经登记的票，", " so far"] } else { ["", ""] };
+    let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else {
+        return Ok(None);
+    };
+    let [so_far_zh, so_far_en] = if offline::envelope_deadline(ctx, poll)?.is_some() {
+        ["按已经登记的票，", " so far"]
+    } else {
+        ["", ""]
+    };
     Ok(Some([
         format!("{so_far_zh}参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
-        format!("The turnout is {en} short of two thirds{so_far_en}. Count and publish all the same; you can then vote again."),
+        format!(
+            "The turnout is {en} short of two thirds{so_far_en}. Count and publish all the same; you can then vote again."
+        ),
     ]))
 }
 
@@ -62,32 +77,59 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     // How many people can be left out without losing the two thirds.
     let mut spare_count = usize::MAX;
     if poll.phase() == Phase::Open
-        && let Some(PhaseProgress::Voting { turnout, required_turnout }) = timeline::load_phase_progress(ctx, poll)?
+        && let Some(PhaseProgress::Voting { turnout, required_turnout }) =
+            timeline::load_phase_progress(ctx, poll)?
         && let Some([zh, en]) = describe_shortfall(required_turnout, turnout.took_part)
     {
-        spare_count = usize::try_from(turnout.entitled.people.saturating_sub(required_turnout.people))?;
-        tasks.push(words::REMIND_VOTERS.build().with_words([zh.as_str(), en.as_str()]).with_due(due));
-        if poll.find_extension_limit().is_some() && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS) {
+        spare_count =
+            usize::try_from(turnout.entitled.people.saturating_sub(required_turnout.people))?;
+        tasks.push(
+            words::REMIND_VOTERS.build().with_words([zh.as_str(), en.as_str()]).with_due(due),
+        );
+        if poll.find_extension_limit().is_some()
+            && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS)
+        {
             tasks.push(words::EXTEND_VOTING.build().with_due(due));
         }
     }
-    let count = match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
+    let count = match facts
+        .counted
+        .tasks
+        .iter()
+        .find(|backlog| backlog.kind == BacklogKind::Deliveries)
+    {
         Some(backlog) => usize::try_from(backlog.count)?,
         None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
             register::count_unreached_voters(ctx, poll, facts.counted.access.allowed_buildings())?
         }
         None => 0,
     };
-    let Some(task) = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0) else { return Ok(tasks) };
+    let Some(task) = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0) else {
+        return Ok(tasks);
+    };
     let task = if poll.phase() == Phase::Closed {
-        let title = [format!("补登 {count} 户的送达记录"), format!("Deliveries that are not on record: {count}")];
-        let hint = ["送到了的请在计票完成以前登记，以后不能再补", "Record those that were made before the count is done"];
+        let title = [
+            format!("补登 {count} 户的送达记录"),
+            format!("Deliveries that are not on record: {count}"),
+        ];
+        let hint = [
+            "送到了的请在计票完成以前登记，以后不能再补",
+            "Record those that were made before the count is done",
+        ];
         Task { title, hint: hint.map(str::to_owned), button: ["去登记", "Record"], ..task }
-    } else if let Some(promised_at) = request_states::find_promised_delivery(ctx, &facts.counted.access, poll)? {
-        let hint =
-            ["有补发的通知单，答应了业主送到的时间，请先送", "A new slip was promised by a certain time: bring that first"];
+    } else if let Some(promised_at) =
+        request_states::find_promised_delivery(ctx, &facts.counted.access, poll)?
+    {
+        let hint = [
+            "有补发的通知单，答应了业主送到的时间，请先送",
+            "A new slip was promised by a certain time: bring that first",
+        ];
         let promised_day = polls::local_day(poll, promised_at)?;
-        Task { hint: hint.map(str::to_owned), due: Some(due.map_or(promised_day, |due| due.min(promised_day))), ..task }
+        Task {
+            hint: hint.map(str::to_owned),
+            due: Some(due.map_or(promised_day, |due| due.min(promised_day))),
+            ..task
+        }
     } else {
         urge_during_voting(task.with_due(due), poll)
     };

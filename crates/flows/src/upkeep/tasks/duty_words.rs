@@ -10,8 +10,10 @@ use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Wording
 pub(super) const TICK: Text = ["标为已办", "Mark as done"];
 const TERM: Screen = Screen::Estate("term");
 /// An election takes longer than the duty allows, so the duty ends once the poll is public.
-const ELECTION_HINT: Text =
-    ["期限内要新建选举，并为它公布名册；投票另有日期", "By then, set up the election and publish its roll; voting comes later"];
+const ELECTION_HINT: Text = [
+    "期限内要新建选举，并为它公布名册；投票另有日期",
+    "By then, set up the election and publish its roll; voting comes later",
+];
 
 /// `{}` in a title stands for the duty's `about`, and `ID` in a screen for its subject.
 pub(super) const fn describe_duty(duty: Duty) -> Wording {
@@ -24,12 +26,18 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::FileResult => Wording {
             title: ["到街道办理备案", "File with the street office"],
-            hint: ["备齐材料交到街道，交了就回来记下", "Hand the papers in, and record that you have"],
+            hint: [
+                "备齐材料交到街道，交了就回来记下",
+                "Hand the papers in, and record that you have",
+            ],
             button: ["备材料", "Prepare"],
             screen: Screen::Poll("filing"),
         },
         Duty::ReportDecision => Wording {
-            title: ["把业主大会的决定报街道备案", "Send the assembly's decision to the street office"],
+            title: [
+                "把业主大会的决定报街道备案",
+                "Send the assembly's decision to the street office",
+            ],
             hint: ["材料可以在这里打印", "The papers can be printed here"],
             button: ["备材料", "Prepare"],
             screen: Screen::Poll("filing"),
@@ -42,7 +50,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::HandOver => Wording {
             title: ["办理业委会交接", "Carry out the hand-over"],
-            hint: ["印章、资料和财物，由新一届接收", "The new committee receives seals, papers and money"],
+            hint: [
+                "印章、资料和财物，由新一届接收",
+                "The new committee receives seals, papers and money",
+            ],
             button: ["去交接", "Hand over"],
             screen: TERM,
         },
@@ -65,14 +76,20 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: TERM,
         },
         Duty::ElectAnew => Wording {
-            title: ["委员人数不足，重新选举业委会", "Too few members are left: begin a new election"],
+            title: [
+                "委员人数不足，重新选举业委会",
+                "Too few members are left: begin a new election",
+            ],
             hint: ELECTION_HINT,
             button: ["发起选举", "Begin"],
             screen: TERM,
         },
         Duty::BeginRenewal => Wording {
             title: ["开始业委会换届", "Begin the election of the next committee"],
-            hint: ["请报告街道，成立换届小组", "Tell the street office, which forms the renewal group"],
+            hint: [
+                "请报告街道，成立换届小组",
+                "Tell the street office, which forms the renewal group",
+            ],
             button: ["发起换届", "Begin"],
             screen: TERM,
         },
@@ -110,7 +127,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("meetings/ID"),
         },
         Duty::VoteOnContract => Wording {
-            title: ["请业主表决续聘或另选物业", "Let the owners vote on keeping or changing the company"],
+            title: [
+                "请业主表决续聘或另选物业",
+                "Let the owners vote on keeping or changing the company",
+            ],
             hint: ["续聘、另选都要由业主决定", "Either is the owners' decision"],
             button: ["发起表决", "Begin"],
             screen: Screen::Estate("polls/new"),
@@ -150,7 +170,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::SignContract => Wording {
             title: ["签订并公布物业服务合同", "Sign and post the company's contract"],
-            hint: ["按业主的决定签订，再发到公告栏", "Sign it as the owners decided, then post it on the board"],
+            hint: [
+                "按业主的决定签订，再发到公告栏",
+                "Sign it as the owners decided, then post it on the board",
+            ],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=service_contract"),
         },
@@ -206,18 +229,28 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
 pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
     match duty {
         Duty::PostResult => (Area::Poll, CHAIR),
-        Duty::FileResult | Duty::ReportDecision | Duty::VoteOnContract | Duty::ChooseCompany => (Area::Poll, GROUP),
-        Duty::FirstMeeting | Duty::EnterOffices | Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal => (Area::Term, CHAIR),
+        Duty::FileResult | Duty::ReportDecision | Duty::VoteOnContract | Duty::ChooseCompany => {
+            (Area::Poll, GROUP)
+        }
+        Duty::FirstMeeting
+        | Duty::EnterOffices
+        | Duty::FillSeat
+        | Duty::ElectAnew
+        | Duty::BeginRenewal => (Area::Term, CHAIR),
         Duty::HandOver => (Area::Term, &[Role::Chair, Role::Supervisor]),
         Duty::ReturnPapers | Duty::FileChange => (Area::Term, GROUP),
-        Duty::PostAgenda | Duty::TellResidents | Duty::PostResolutions | Duty::RegularMeeting | Duty::DemandedMeeting => {
-            (Area::Meeting, GROUP)
-        }
+        Duty::PostAgenda
+        | Duty::TellResidents
+        | Duty::PostResolutions
+        | Duty::RegularMeeting
+        | Duty::DemandedMeeting => (Area::Meeting, GROUP),
         Duty::FormGroup => (Area::Petition, SUPERVISOR),
         Duty::AnswerPetition => (Area::Petition, &[Role::Chair, Role::Member, Role::Supervisor]),
-        Duty::PostAccounts | Duty::SignContract | Duty::NotifyCompany | Duty::PostRules | Duty::PostSettlement => {
-            (Area::Board, GROUP)
-        }
+        Duty::PostAccounts
+        | Duty::SignContract
+        | Duty::NotifyCompany
+        | Duty::PostRules
+        | Duty::PostSettlement => (Area::Board, GROUP),
         Duty::FollowDecision => (Area::Board, GROUP),
         Duty::ChangeCompanyAccount => (Area::Estate, CHAIR),
         Duty::AnswerIssue => (Area::Issue, GROUP),
@@ -236,9 +269,11 @@ pub const fn label_duty(duty: Duty) -> Text {
         Duty::FileChange => ["变动备案", "file a change"],
         Duty::ElectAnew => ["重新选举", "elect anew"],
         Duty::BeginRenewal => ["启动换届", "begin the renewal"],
-        Duty::PostAgenda | Duty::TellResidents | Duty::PostResolutions | Duty::RegularMeeting | Duty::DemandedMeeting => {
-            ["业委会会议", "meeting"]
-        }
+        Duty::PostAgenda
+        | Duty::TellResidents
+        | Duty::PostResolutions
+        | Duty::RegularMeeting
+        | Duty::DemandedMeeting => ["业委会会议", "meeting"],
         Duty::VoteOnContract => ["续聘或选聘物业", "vote on the company"],
         Duty::FormGroup => ["组建筹备组", "form a group"],
         Duty::AnswerPetition => ["答复联名", "answer a petition"],

@@ -1,4 +1,5 @@
-//! The tasks of an estate that belong to no poll and are no legal duty: its staff, roll, issues, lists and data.
+//! The tasks of an estate that belong to no poll and are no legal duty: its staff, roll, issues,
+//! lists and data.
 
 use jiff::civil::Date;
 use yepiao_store::TextEnum as _;
@@ -24,7 +25,10 @@ const REHEARSE: Template = Template {
     stakes: Stakes::Nothing,
     wording: Wording {
         title: ["先彩排一次", "Rehearse once"],
-        hint: ["从头到尾练一遍，不作数，也不用等公示期", "Go through it all: nothing counts, and no period is waited for"],
+        hint: [
+            "从头到尾练一遍，不作数，也不用等公示期",
+            "Go through it all: nothing counts, and no period is waited for",
+        ],
         button: ["去彩排", "Rehearse"],
         screen: Screen::Estate("rehearsal"),
     },
@@ -39,36 +43,65 @@ pub(super) fn list_estate_tasks(
     let community = &counted.community;
     let mut tasks = Vec::new();
     // The kinds are declared in the order of a new estate's first steps.
-    for backlog in BacklogKind::ALL.iter().filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind)) {
+    for backlog in BacklogKind::ALL
+        .iter()
+        .filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind))
+    {
         if matches!(backlog.kind, BacklogKind::IssuesNew | BacklogKind::IssuesOpen) {
             continue;
         }
         let task = match (backlog.kind, last_cancellation) {
-            (BacklogKind::PollMissing, Some(cancellation)) => Some(cancellations::describe_new_attempt(cancellation)),
+            (BacklogKind::PollMissing, Some(cancellation)) => {
+                Some(cancellations::describe_new_attempt(cancellation))
+            }
             _ => describe_counted(ctx, community, backlog)?,
         };
         let Some(task) = task else { continue };
         // These are counted only for those who may do them, which can be the operator too.
-        let is_own = matches!(backlog.kind, BacklogKind::ChairMissing | BacklogKind::TermProposals | BacklogKind::FailedMessages);
-        tasks.push(if is_own { Task { is_mine: true, ..task } } else { task.offer_to(access.roles()) });
-        if backlog.kind == BacklogKind::PollMissing && community.rehearsal_of.is_none() && access.has_right(Right::Conduct) {
+        let is_own = matches!(
+            backlog.kind,
+            BacklogKind::ChairMissing | BacklogKind::TermProposals | BacklogKind::FailedMessages
+        );
+        tasks.push(if is_own {
+            Task { is_mine: true, ..task }
+        } else {
+            task.offer_to(access.roles())
+        });
+        if backlog.kind == BacklogKind::PollMissing
+            && community.rehearsal_of.is_none()
+            && access.has_right(Right::Conduct)
+        {
             tasks.push(REHEARSE.build().offer_to(access.roles()));
         }
     }
     if access.has_right(Right::HandleIssues) {
         let issues = overview::count_issues(ctx.conn, &[community.id.as_str()])?;
-        tasks.extend(issues.iter().filter_map(describe_issues).map(|task| task.offer_to(access.roles())));
+        tasks.extend(
+            issues.iter().filter_map(describe_issues).map(|task| task.offer_to(access.roles())),
+        );
     }
     Ok(tasks)
 }
 
-fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Backlog) -> Result<Option<Task>> {
+fn describe_counted(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    backlog: &Backlog,
+) -> Result<Option<Task>> {
     let Some(mut task) = describe_backlog(backlog.kind, backlog.count) else { return Ok(None) };
     let since = backlog.oldest_at.map(|at| communities::local_date(community, at)).transpose()?;
     match (backlog.kind, backlog.oldest_at.zip(since)) {
         (BacklogKind::ChairMissing | BacklogKind::MemberMissing, _) => {
-            let role = if backlog.kind == BacklogKind::ChairMissing { Role::Chair } else { Role::Member };
-            if !overview::list_communities_inviting(ctx.conn, &[community.id.as_str()], role, ctx.now)?.is_empty() {
+            let role =
+                if backlog.kind == BacklogKind::ChairMissing { Role::Chair } else { Role::Member };
+            if !overview::list_communities_inviting(
+                ctx.conn,
+                &[community.id.as_str()],
+                role,
+                ctx.now,
+            )?
+            .is_empty()
+            {
                 task = await_invited(task);
             }
         }
@@ -83,14 +116,19 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
             ];
             task.details = UNDONE_BY_RESTORE.iter().map(|text| text.map(str::to_owned)).collect();
         }
-        (BacklogKind::Erasures, _) => task.due = backlog.due.map(|at| communities::local_date(community, at)).transpose()?,
+        (BacklogKind::Erasures, _) => {
+            task.due = backlog.due.map(|at| communities::local_date(community, at)).transpose()?;
+        }
         (BacklogKind::ErasureHeld, _) => {}
         (BacklogKind::Claims, _) => {
-            (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
+            (task.waits_since, task.due) =
+                (since, claims::find_earliest_due_day(ctx, &community.id)?);
             if task.due.is_some() {
-                task.hint =
-                    ["有业主要换手机号，请在答应的期限内答复", "An owner has a new number: answer by the day that was promised"]
-                        .map(str::to_owned);
+                task.hint = [
+                    "有业主要换手机号，请在答应的期限内答复",
+                    "An owner has a new number: answer by the day that was promised",
+                ]
+                .map(str::to_owned);
             }
         }
         _ => task.waits_since = since,
@@ -101,7 +139,8 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
 /// Once an invitation is out, it is the other person's turn.
 pub(super) fn await_invited(task: Task) -> Task {
     Task {
-        title: ["邀请已经发出，对方还没有加入", "The invitation has not been used yet"].map(str::to_owned),
+        title: ["邀请已经发出，对方还没有加入", "The invitation has not been used yet"]
+            .map(str::to_owned),
         hint: [
             "请对方打开链接；链接找不到了，就撤回再发一个",
             "Ask them to open the link. If it is lost, withdraw it and send another",
@@ -115,7 +154,11 @@ pub(super) fn await_invited(task: Task) -> Task {
 
 /// An issue is either new or in hand, so each is in one task, which has the earliest of their days.
 pub(super) fn describe_issues(issues: &IssueBacklog) -> Option<Task> {
-    let kind = if issues.state == IssueState::New { BacklogKind::IssuesNew } else { BacklogKind::IssuesOpen };
+    let kind = if issues.state == IssueState::New {
+        BacklogKind::IssuesNew
+    } else {
+        BacklogKind::IssuesOpen
+    };
     let due = issues.earliest_due.as_deref().and_then(|day| day.parse::<Date>().ok());
     Some(describe_backlog(kind, issues.count)?.with_due(due))
 }

@@ -20,7 +20,8 @@ const NEWS_MS: Millis = 7 * DAY_MS;
 /// On so many last days of a list, the staff are told to look at its turnout.
 const REMINDER_DAYS: i64 = 4;
 
-/// It stays until the end, because whether enough have answered is known only by opening every line.
+/// It stays until the end, because whether enough have answered is known only by opening every
+/// line.
 const REMIND_OWNERS: Template = Template {
     kind: TaskKind::Errand(Errand::ListEnding),
     area: Area::List,
@@ -28,7 +29,10 @@ const REMIND_OWNERS: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["《{}》快截止了", "It ends soon: {}"],
-        hint: ["看看填的人够不够；不够的，请提醒业主", "See whether enough have answered, and remind the owners if not"],
+        hint: [
+            "看看填的人够不够；不够的，请提醒业主",
+            "See whether enough have answered, and remind the owners if not",
+        ],
         button: ["看进展", "See the turnout"],
         screen: Screen::Estate("lists/ID"),
     },
@@ -57,7 +61,10 @@ const SEE_RESULT: Template = Template {
     stakes: Stakes::Nothing,
     wording: Wording {
         title: ["《{}》已经结束", "It has ended: {}"],
-        hint: ["结果已经发到公告栏，可以打印张贴", "Its result is on the board, and can be printed and hung"],
+        hint: [
+            "结果已经发到公告栏，可以打印张贴",
+            "Its result is on the board, and can be printed and hung",
+        ],
         button: ["看结果", "See the result"],
         screen: Screen::Estate("lists/ID"),
     },
@@ -65,18 +72,35 @@ const SEE_RESULT: Template = Template {
 
 pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {
     let last_day = list.last_day.filter(|day| count_days(today, *day) < REMINDER_DAYS)?;
-    Some(REMIND_OWNERS.build().with_due(Some(last_day)).with_name(&list.title).with_subject(&list.id))
+    Some(
+        REMIND_OWNERS
+            .build()
+            .with_due(Some(last_day))
+            .with_name(&list.title)
+            .with_subject(&list.id),
+    )
 }
 
-pub(super) fn list_tasks_after_deadline(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Task>> {
+pub(super) fn list_tasks_after_deadline(
+    ctx: &mut Context<'_>,
+    community: &Community,
+) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
-    for row in rows::list_lists_past_deadline(ctx.conn, &community.id, ctx.now, ctx.now.saturating_sub(NEWS_MS))? {
+    for row in rows::list_lists_past_deadline(
+        ctx.conn,
+        &community.id,
+        ctx.now,
+        ctx.now.saturating_sub(NEWS_MS),
+    )? {
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         let task = if row.ended_at.is_some() {
             SEE_RESULT.build()
         } else {
-            let last_moment = row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.saturating_sub(1));
-            ENTER_LATE_LINES.build().with_due(last_moment.map(|at| communities::local_date(community, at)).transpose()?)
+            let last_moment =
+                row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.saturating_sub(1));
+            ENTER_LATE_LINES
+                .build()
+                .with_due(last_moment.map(|at| communities::local_date(community, at)).transpose()?)
         };
         tasks.push(task.with_name(&content.title).with_subject(&row.id));
     }

@@ -1,9 +1,12 @@
-//! The one list of what has to be done in an estate: in its polls, lists, term, meetings, accounts, issues and roll.
+//! The one list of what has to be done in an estate: in its polls, lists, term, meetings, accounts,
+//! issues and roll.
 //!
-//! Tasks follow from the facts and are never stored. Each has one date, and can be done now: what only waits for a day or for
-//! another task is not listed. The desk shows parts of this list and works out no deadline itself.
+//! Tasks follow from the facts and are never stored. Each has one date, and can be done now: what
+//! only waits for a day or for another task is not listed. The desk shows parts of this list and
+//! works out no deadline itself.
 //!
-//! [`backlogs`] counts what waits, which is also all that `GET /api/v1/work` says. The other modules add dates, words and order.
+//! [`backlogs`] counts what waits, which is also all that `GET /api/v1/work` says. The other
+//! modules add dates, words and order.
 
 mod backlog_words;
 pub mod backlogs;
@@ -71,7 +74,8 @@ pub struct EstateTasks {
     pub done: Vec<DoneTask>,
     /// The newest term, if the caller may see it.
     pub term: Option<StoredTerm>,
-    /// The year of the voting if an election is begun today, and if another poll is. `None` unless the caller may begin one.
+    /// The year of the voting if an election is begun today, and if another poll is. `None` unless
+    /// the caller may begin one.
     pub voting_years: Option<(i16, i16)>,
 }
 
@@ -83,13 +87,20 @@ pub struct DoneTask {
     pub at: Millis,
 }
 
-/// Works out an estate's tasks. Chairs, members and supervisors also get each other's; everybody else gets only their own.
+/// Works out an estate's tasks. Chairs, members and supervisors also get each other's; everybody
+/// else gets only their own.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTasks> {
     let oversees = access.has_right(Right::SeeTerm);
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
     let today = communities::local_date(&community, ctx.now)?;
-    let backlogs = backlogs::load_estate(ctx, access, community, &outage, if oversees { Reach::Estate } else { Reach::Own })?;
+    let backlogs = backlogs::load_estate(
+        ctx,
+        access,
+        community,
+        &outage,
+        if oversees { Reach::Estate } else { Reach::Own },
+    )?;
     let term = if oversees { committee::find_current(ctx, access.community())? } else { None };
     let open_duties = list_all_duties(ctx, access, &backlogs)?;
     let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
@@ -100,10 +111,15 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
-        // These two are acts of the estate, which a candidate or a member under recall is not refused.
+        // These two are acts of the estate, which a candidate or a member under recall is not
+        // refused.
         if oversees {
-            tasks.extend(delays::find_notice_task(ctx, &counted.poll)?.map(|task| task.offer_to(access.roles())));
-            let repeat_task = repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.as_ref())?;
+            tasks.extend(
+                delays::find_notice_task(ctx, &counted.poll)?
+                    .map(|task| task.offer_to(access.roles())),
+            );
+            let repeat_task =
+                repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.as_ref())?;
             failed_polls.extend(repeat_task.as_ref().map(|_| &counted.poll));
             tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
         }
@@ -113,8 +129,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
             running_polls.push(running::describe_poll(ctx, counted, today)?);
         }
     }
-    running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
-    let cancelled = if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
+    running_polls
+        .sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
+    let cancelled =
+        if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
     tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
     let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
     if oversees {
@@ -124,26 +142,49 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
     }
     let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
-    for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
-        let answer = backlogs.polls.iter().find(|counted| polls::is_answer_to(&counted.poll, open_duty));
+    for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty))
+    {
+        let answer =
+            backlogs.polls.iter().find(|counted| polls::is_answer_to(&counted.poll, open_duty));
         if let Some(answer) = answer.filter(|_| !access.has_right(Right::Prepare)) {
-            tasks.push(describe_answered_petition(open_duty, &answer.poll.title_with_extent()).offer_to(access.roles()));
+            tasks.push(
+                describe_answered_petition(open_duty, &answer.poll.title_with_extent())
+                    .offer_to(access.roles()),
+            );
             continue;
         }
         // The tasks of a draft take the place of the duty to begin it.
-        let mut drafts = backlogs.polls.iter().filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty)).chain(answer);
-        if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
+        let mut drafts = backlogs
+            .polls
+            .iter()
+            .filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty))
+            .chain(answer);
+        if drafts.any(|draft| {
+            tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))
+        }) {
             continue;
         }
         if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
             continue;
         }
-        if open_duty.duty == Duty::AnswerPetition && answer.is_none() && access.has_right(Right::Prepare) {
-            tasks.push(petitions::describe_beginning(ctx, &backlogs.community, open_duty)?.offer_to(access.roles()));
+        if open_duty.duty == Duty::AnswerPetition
+            && answer.is_none()
+            && access.has_right(Right::Prepare)
+        {
+            tasks.push(
+                petitions::describe_beginning(ctx, &backlogs.community, open_duty)?
+                    .offer_to(access.roles()),
+            );
             continue;
         }
-        let poll = backlogs.polls.iter().map(|counted| counted.poll.row.id.as_str()).find(|id| *id == open_duty.subject);
-        let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else { continue };
+        let poll = backlogs
+            .polls
+            .iter()
+            .map(|counted| counted.poll.row.id.as_str())
+            .find(|id| *id == open_duty.subject);
+        let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else {
+            continue;
+        };
         tasks.push(adapt_to_meeting(ctx, access, task, today)?.offer_to(access.roles()));
     }
     if let Some(stored_term) = &term {
@@ -151,31 +192,61 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     }
     for task in &mut tasks {
         // The committee and the supervisors tick separate lists.
-        let is_own =
-            |duty: &Duty| backlogs.duties.iter().any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject));
+        let is_own = |duty: &Duty| {
+            backlogs
+                .duties
+                .iter()
+                .any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject))
+        };
         task.tickable_duty = task.tickable_duty.filter(is_own);
     }
     tasks.retain(|task| oversees || task.is_mine);
     task::sort_by_urgency(&mut tasks, today);
     tasks.sort_by_key(|task| !task.is_mine);
 
-    let meetings = term.as_ref().map_or_else(|| Ok(Vec::new()), |stored| running::list_coming_meetings(ctx, stored, today))?;
+    let meetings = term.as_ref().map_or_else(
+        || Ok(Vec::new()),
+        |stored| running::list_coming_meetings(ctx, stored, today),
+    )?;
     let done = list_done(ctx, access, term.as_ref())?;
     let voting_years = if access.has_right(Right::Prepare) {
         let election = propose_voting_year(ctx, &backlogs.community, true)?;
         // An election takes longest.
-        let other = if election == today.year() { election } else { propose_voting_year(ctx, &backlogs.community, false)? };
+        let other = if election == today.year() {
+            election
+        } else {
+            propose_voting_year(ctx, &backlogs.community, false)?
+        };
         Some((election, other))
     } else {
         None
     };
-    Ok(EstateTasks { today, tasks, polls: running_polls, lists, meetings, done, term, voting_years })
+    Ok(EstateTasks {
+        today,
+        tasks,
+        polls: running_polls,
+        lists,
+        meetings,
+        done,
+        term,
+        voting_years,
+    })
 }
 
-/// The duty to post a meeting's outcome arises on the morning of its day. Once the minutes are entered, only the posting is left.
-fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task, today: Date) -> Result<Task> {
+/// The duty to post a meeting's outcome arises on the morning of its day. Once the minutes are
+/// entered, only the posting is left.
+fn adapt_to_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    task: Task,
+    today: Date,
+) -> Result<Task> {
     let id = task.subject.as_deref().filter(|_| task.kind == TaskKind::Duty(Duty::PostResolutions));
-    let Some(row) = id.map(|id| meeting::find(ctx.conn, access.community(), id)).transpose()?.flatten() else { return Ok(task) };
+    let Some(row) =
+        id.map(|id| meeting::find(ctx.conn, access.community(), id)).transpose()?.flatten()
+    else {
+        return Ok(task);
+    };
     if row.state == MeetingState::Held {
         return Ok(Task {
             title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
@@ -192,7 +263,10 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
         return Ok(task);
     }
     let time = meetings::parse_stored_plan(&row.plan)?.time;
-    let hint = [format!("会议定在今天 {time}，开完会再填"), format!("It meets today at {time}; enter them afterwards")];
+    let hint = [
+        format!("会议定在今天 {time}，开完会再填"),
+        format!("It meets today at {time}; enter them afterwards"),
+    ];
     Ok(Task { hint, ..task })
 }
 
@@ -206,19 +280,32 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
             "The estate has begun “{poll_title}”. Check that the petition asks for this, and urge the committee to begin the voting. Then mark it as done in the estate’s Today, under Details"
         ),
     ];
-    let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);
+    let title =
+        ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"]
+            .map(str::to_owned);
     Task { title, hint, ..describe_duty(open_duty, None) }
 }
 
 /// The caller's duties. A supervisor also sees those that are the committee's alone.
-fn list_all_duties(ctx: &mut Context<'_>, access: &CommunityAccess, backlogs: &EstateBacklogs) -> Result<Vec<OpenDuty>> {
+fn list_all_duties(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    backlogs: &EstateBacklogs,
+) -> Result<Vec<OpenDuty>> {
     let mut open_duties = backlogs.duties.clone();
     if access.has_right(Right::SeeTerm) && !access.has_right(Right::Prepare) {
-        let poll_duties = backlogs.polls.iter().flat_map(|counted| counted.duties.clone()).collect();
-        for other in duties::list_duties_of(ctx, DutyHolder::Committee, &backlogs.community, poll_duties)? {
+        let poll_duties =
+            backlogs.polls.iter().flat_map(|counted| counted.duties.clone()).collect();
+        for other in
+            duties::list_duties_of(ctx, DutyHolder::Committee, &backlogs.community, poll_duties)?
+        {
             // A petition is settled for the supervisors by their own tick.
             let is_petition = matches!(other.duty, Duty::FormGroup | Duty::AnswerPetition);
-            if !is_petition && !open_duties.iter().any(|own| own.duty == other.duty && own.subject == other.subject) {
+            if !is_petition
+                && !open_duties
+                    .iter()
+                    .any(|own| own.duty == other.duty && own.subject == other.subject)
+            {
                 open_duties.push(other);
             }
         }
@@ -238,12 +325,16 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
         poll: poll.map(str::to_owned),
         tickable_duty: open_duty.can_be_ticked().then_some(*duty),
-        ..Task::new(TaskKind::Duty(*duty), area, roles, wording).with_name(name).with_subject(subject).with_deadline(Some(due))
+        ..Task::new(TaskKind::Duty(*duty), area, roles, wording)
+            .with_name(name)
+            .with_subject(subject)
+            .with_deadline(Some(due))
     };
     if poll.is_none() || *duty != Duty::FirstMeeting {
         return task;
     }
-    // Until the result is final there is no term, and the meeting is recorded with the poll's papers.
+    // Until the result is final there is no term, and the meeting is recorded with the poll's
+    // papers.
     Task {
         hint: [
             "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
@@ -257,7 +348,11 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     }
 }
 
-fn list_done(ctx: &mut Context<'_>, access: &CommunityAccess, term: Option<&StoredTerm>) -> Result<Vec<DoneTask>> {
+fn list_done(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    term: Option<&StoredTerm>,
+) -> Result<Vec<DoneTask>> {
     let party = match (access.has_right(Right::Prepare), access.has_right(Right::SeeTerm)) {
         (true, _) => DutyHolder::Committee,
         (false, true) => DutyHolder::Supervisor,
@@ -265,8 +360,9 @@ fn list_done(ctx: &mut Context<'_>, access: &CommunityAccess, term: Option<&Stor
     };
     let to_done = |(duty, subject, at): (String, String, Millis)| {
         let duty = Duty::parse(&duty)?;
-        let member = term
-            .and_then(|StoredTerm { term, .. }| term.find_member(&term.events.iter().find(|event| event.id == subject)?.member));
+        let member = term.and_then(|StoredTerm { term, .. }| {
+            term.find_member(&term.events.iter().find(|event| event.id == subject)?.member)
+        });
         let (area, roles) = duty_words::assign_duty(duty);
         let task = Task::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty));
         let task = match member {
@@ -275,5 +371,8 @@ fn list_done(ctx: &mut Context<'_>, access: &CommunityAccess, term: Option<&Stor
         };
         Some(DoneTask { duty, subject, title: task.title, at })
     };
-    Ok(rows::list_newest_ticks(ctx.conn, access.community(), party, MAX_DONE)?.into_iter().filter_map(to_done).collect())
+    Ok(rows::list_newest_ticks(ctx.conn, access.community(), party, MAX_DONE)?
+        .into_iter()
+        .filter_map(to_done)
+        .collect())
 }

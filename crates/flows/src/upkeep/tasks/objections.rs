@@ -1,4 +1,5 @@
-//! The task to answer a poll's objections: what they hold up, and by which day they should be answered.
+//! The task to answer a poll's objections: what they hold up, and by which day they should be
+//! answered.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
@@ -19,22 +20,35 @@ const fn describe_hold(phase: Phase) -> Option<Text> {
         Phase::Nominating | Phase::CandidatesPublished => {
             ["答复完，才能发布会议公告", "The announcement of the meeting waits for the answers"]
         }
-        Phase::Announced | Phase::Open | Phase::Closed => {
-            ["投票和计票照常进行；答复完，再公布结果", "Voting and counting go on; publishing the result waits for the answers"]
-        }
+        Phase::Announced | Phase::Open | Phase::Closed => [
+            "投票和计票照常进行；答复完，再公布结果",
+            "Voting and counting go on; publishing the result waits for the answers",
+        ],
         Phase::Counted => ["答复完，再公布结果", "Publishing the result waits for the answers"],
-        Phase::Published => ["答复完，结果才能生效", "The result cannot become final without the answers"],
+        Phase::Published => {
+            ["答复完，结果才能生效", "The result cannot become final without the answers"]
+        }
         Phase::Draft | Phase::Final | Phase::Filed | Phase::Cancelled => return None,
     })
 }
 
-/// No rule sets a day for an answer, so the task has the last day on which it delays nothing. Once a period of display is over it
-/// has none: an objection can be younger than that day.
-pub(super) fn date_objections(task: Task, poll: &Poll, duties: &[OpenDuty], now: Millis) -> Result<Task> {
+/// No rule sets a day for an answer, so the task has the last day on which it delays nothing. Once
+/// a period of display is over it has none: an objection can be younger than that day.
+pub(super) fn date_objections(
+    task: Task,
+    poll: &Poll,
+    duties: &[OpenDuty],
+    now: Millis,
+) -> Result<Task> {
     let Some(hint) = describe_hold(poll.phase()) else { return Ok(task) };
     let task = Task { hint: hint.map(str::to_owned), ..task };
-    if matches!(poll.phase(), Phase::RollPublished | Phase::CandidatesPublished | Phase::Published) {
-        return Ok(task.with_due(current_period_end(poll, now).map(|end| find_last_day(poll, end)).transpose()?));
+    if matches!(poll.phase(), Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
+    {
+        return Ok(task.with_due(
+            current_period_end(poll, now).map(|end| find_last_day(poll, end)).transpose()?,
+        ));
     }
-    Ok(task.with_deadline(find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due)))
+    Ok(task.with_deadline(
+        find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due),
+    ))
 }

@@ -1,4 +1,5 @@
-//! A poll's tasks about paper: printing the ballots, recording the envelopes, and the photos of the boxes.
+//! A poll's tasks about paper: printing the ballots, recording the envelopes, and the photos of the
+//! boxes.
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
@@ -13,12 +14,17 @@ use crate::voting::filing;
 use crate::voting::polls::{Poll, local_day};
 use crate::{Context, Result, Right};
 
-pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+pub(super) fn find_paper_task(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+) -> Result<Option<Task>> {
     let poll = facts.poll;
     let access = &facts.counted.access;
     let id = &facts.poll.row.id;
     let template = match poll.phase() {
-        Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
+        Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => {
+            words::PRINT_PAPERS
+        }
         Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
         // Owners may be waiting by now, so it is no suggestion any more.
         Phase::Open if access.has_right(Right::SeeTerm) => words::PRINT_PAPERS,
@@ -26,14 +32,24 @@ pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     };
     let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
     let task = template.build();
-    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
+    Ok(find_readiness_day(poll)?
+        .filter(|_| is_due)
+        .map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
 }
 
-/// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper is lost.
-pub(super) fn find_sealing_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+/// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper
+/// is lost.
+pub(super) fn find_sealing_task(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+) -> Result<Option<Task>> {
     let poll = facts.poll;
     let id = &facts.poll.row.id;
-    let Some(ends) = poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends) else { return Ok(None) };
+    let Some(ends) =
+        poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends)
+    else {
+        return Ok(None);
+    };
     let last_day = local_day(poll, ends.saturating_sub(1))?;
     let is_due = count_days(facts.today, last_day) <= 1
         && facts.counted.access.is_appointed(ctx, id, &[Role::Teller])?
@@ -41,23 +57,33 @@ pub(super) fn find_sealing_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) ->
     Ok(is_due.then(|| words::SEAL_BOXES.build().with_due(Some(last_day))))
 }
 
-/// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.
+/// The end of the envelopes' entry is no day to wait for, since the count stands still until then.
+/// So it is no task's date.
 pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
     if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
         task.details.push([
             format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),
-            format!("Record any envelopes that are left in the boxes now. Those that are not by {en} do not count."),
+            format!(
+                "Record any envelopes that are left in the boxes now. Those that are not by {en} do not count."
+            ),
         ]);
     }
     task
 }
 
-pub(super) fn find_box_photo_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+pub(super) fn find_box_photo_task(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+) -> Result<Option<Task>> {
     let poll = facts.poll;
     let access = &facts.counted.access;
     let template = match poll.phase() {
-        Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => words::PHOTOGRAPH_BOXES,
-        Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => words::UPLOAD_BOX_PHOTOS,
+        Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => {
+            words::PHOTOGRAPH_BOXES
+        }
+        Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => {
+            words::UPLOAD_BOX_PHOTOS
+        }
         _ => return Ok(None),
     };
     Ok(filing::lacks_box_photos(ctx, poll)?.then(|| template.build()))

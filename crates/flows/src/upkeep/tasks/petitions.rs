@@ -1,5 +1,5 @@
-//! The committee's tasks for a petition. Its limit is the first day of the voting, which takes weeks of notices. So each task on
-//! the way has the last day that still keeps the limit.
+//! The committee's tasks for a petition. Its limit is the first day of the voting, which takes
+//! weeks of notices. So each task on the way has the last day that still keeps the limit.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{LegalPeriod, Phase};
@@ -34,11 +34,18 @@ impl PetitionPlan {
     fn new(planner: &Planner<'_>, history: &History, next: Phase) -> Option<Self> {
         let limit = history.petition_limit?;
         let stages = planner.plan(history).ok()?;
-        let find_day = |phase| stages.iter().find(|stage| stage.phase == phase).map(|stage| stage.from);
+        let find_day =
+            |phase| stages.iter().find(|stage| stage.phase == phase).map(|stage| stage.from);
         let voting_day = find_day(Phase::Open)?;
         let holiday = planner.find_notice_holiday(find_day(Phase::Announced)?);
         let step_day = planner.find_petition_day(next, history).ok()??;
-        Some(Self { today: history.today, limit, voting_day, step_day, holiday: holiday.map(|holiday| holiday.name.clone()) })
+        Some(Self {
+            today: history.today,
+            limit,
+            voting_day,
+            step_day,
+            holiday: holiday.map(|holiday| holiday.name.clone()),
+        })
     }
 
     /// `None` once the voting is announced, because its days are fixed then.
@@ -51,30 +58,48 @@ impl PetitionPlan {
             Phase::CandidatesPublished => (Phase::Announced, Some(LegalPeriod::Candidates)),
             _ => return Ok(None),
         };
-        let Some(plan) = Self::new(&Planner::new(poll.rules.rules()), history, next) else { return Ok(None) };
+        let Some(plan) = Self::new(&Planner::new(poll.rules.rules()), history, next) else {
+            return Ok(None);
+        };
         // A step is not overdue on the first day on which it can be taken.
-        let first_day = period.and_then(|period| poll.period_end(period)).map(|end| polls::local_day(poll, end)).transpose()?;
-        Ok(Some(Self { step_day: first_day.map_or(plan.step_day, |day| day.max(plan.step_day)), ..plan }))
+        let first_day = period
+            .and_then(|period| poll.period_end(period))
+            .map(|end| polls::local_day(poll, end))
+            .transpose()?;
+        Ok(Some(Self {
+            step_day: first_day.map_or(plan.step_day, |day| day.max(plan.step_day)),
+            ..plan
+        }))
     }
 
-    /// Names the limit in a task of the poll. The next step gets its day, and so does everything that a draft needs.
+    /// Names the limit in a task of the poll. The next step gets its day, and so does everything
+    /// that a draft needs.
     pub(super) fn adapt_task(&self, mut task: Task, phase: Phase) -> Task {
         if task.stakes == Stakes::Nothing {
             return task;
         }
-        let leads_to_step = phase == Phase::Draft || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
+        let leads_to_step = phase == Phase::Draft
+            || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
         let mut origin = None;
         if leads_to_step && self.today > self.limit {
             // The petition's page counts the delay from the limit, and so must the task.
             (task.due, task.law) = (Some(self.limit), None);
-            origin = Some(["逾期天数从联名的期限（{}）算起。", "The delay counts from {}, the petition's limit."]);
+            origin = Some([
+                "逾期天数从联名的期限（{}）算起。",
+                "The delay counts from {}, the petition's limit.",
+            ]);
         } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
             (task.due, task.law) = (Some(self.step_day), None);
-            origin = Some(["逾期天数从最晚该办这一步的{}算起。", "The delay counts from {}, the last day for this step."]);
+            origin = Some([
+                "逾期天数从最晚该办这一步的{}算起。",
+                "The delay counts from {}, the last day for this step.",
+            ]);
         }
         task.details.push(self.describe_limit());
         let missed_day = task.due.filter(|due| *due < self.today);
-        task.details.extend(origin.zip(missed_day).map(|(words, day)| days::fill_day(words, day, self.today)));
+        task.details.extend(
+            origin.zip(missed_day).map(|(words, day)| days::fill_day(words, day, self.today)),
+        );
         if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
     }
 
@@ -83,7 +108,9 @@ impl PetitionPlan {
             [self.limit, self.voting_day].map(|day| days::name_day(day, self.today));
         if self.voting_day <= self.limit {
             return [
-                format!("要按期办理联名，最晚{limit_zh}要开始投票；在那以前，还要留足公示和公告的天数。"),
+                format!(
+                    "要按期办理联名，最晚{limit_zh}要开始投票；在那以前，还要留足公示和公告的天数。"
+                ),
                 format!(
                     "For the owners' petition, voting has to begin by {limit_en}, after all notices have hung for their time."
                 ),
@@ -100,33 +127,55 @@ impl PetitionPlan {
         ]
     }
 
-    /// When a poll that waits for the end of a period has to take its next step. No task may be overdue from a day never shown.
+    /// When a poll that waits for the end of a period has to take its next step. No task may be
+    /// overdue from a day never shown.
     pub(super) fn describe_next_day(&self) -> Text<String> {
         let words = if self.voting_day <= self.limit {
-            ["；最晚{}要办下一步、贴好公告，才赶得上联名的期限", "; for the petition, the next step and its notice are due by {}"]
+            [
+                "；最晚{}要办下一步、贴好公告，才赶得上联名的期限",
+                "; for the petition, the next step and its notice are due by {}",
+            ]
         } else if self.today <= self.step_day {
-            ["；已经赶不上联名的期限，{}就要办下一步", "; the petition's limit cannot be kept, so the next step is due on {}"]
+            [
+                "；已经赶不上联名的期限，{}就要办下一步",
+                "; the petition's limit cannot be kept, so the next step is due on {}",
+            ]
         } else {
-            ["；已经赶不上联名的期限，请尽早办下一步", "; the petition's limit cannot be kept, so take the next step soon"]
+            [
+                "；已经赶不上联名的期限，请尽早办下一步",
+                "; the petition's limit cannot be kept, so take the next step soon",
+            ]
         };
         days::fill_day(words, self.step_day, self.today)
     }
 }
 
-/// Says why a notice is due before the last day that an earlier task named for it: its step was taken early.
-pub(super) fn explain_posting_day(poll: &Poll, history: &History, phase: Phase, due: Option<Date>) -> Option<Text<String>> {
+/// Says why a notice is due before the last day that an earlier task named for it: its step was
+/// taken early.
+pub(super) fn explain_posting_day(
+    poll: &Poll,
+    history: &History,
+    phase: Phase,
+    due: Option<Date>,
+) -> Option<Text<String>> {
     let last_day = Planner::new(poll.rules.rules()).find_petition_day(phase, history).ok()??;
     let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
-    let [[step_zh, step_en], [last_zh, last_en]] = [step_day, last_day].map(|day| days::name_day(day, history.today));
+    let [[step_zh, step_en], [last_zh, last_en]] =
+        [step_day, last_day].map(|day| days::name_day(day, history.today));
     due.is_some_and(|due| history.today <= due && due < last_day).then(|| {
         [
-            format!("网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"),
-            format!("It has been online since {step_en}. Hang the paper within {POSTING_DAYS} days of that; do not wait until {last_en}."),
+            format!(
+                "网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"
+            ),
+            format!(
+                "It has been online since {step_en}. Hang the paper within {POSTING_DAYS} days of that; do not wait until {last_en}."
+            ),
         ]
     })
 }
 
-/// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end that duty.
+/// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end
+/// that duty.
 pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
     let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
@@ -143,12 +192,21 @@ pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Optio
     Some(days::fill_day(words, limit, history.today))
 }
 
-/// The committee's first move on a petition that no poll answers yet. A supervisor has the duty itself, with the legal date.
-pub(super) fn describe_beginning(ctx: &mut Context<'_>, community: &Community, open_duty: &OpenDuty) -> Result<Task> {
+/// The committee's first move on a petition that no poll answers yet. A supervisor has the duty
+/// itself, with the legal date.
+pub(super) fn describe_beginning(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    open_duty: &OpenDuty,
+) -> Result<Task> {
     let task = describe_duty(open_duty, None);
     let (rules, history) = polls::read_prospect(ctx, community, false)?;
     let history = History { petition_limit: Some(open_duty.due.value), ..history };
-    let Some(plan) = PetitionPlan::new(&Planner::new(rules.rules()), &history, Phase::RollPublished) else { return Ok(task) };
+    let Some(plan) =
+        PetitionPlan::new(&Planner::new(rules.rules()), &history, Phase::RollPublished)
+    else {
+        return Ok(task);
+    };
     let hint = if plan.today <= plan.step_day {
         let words = [
             "最晚{}，要新建好表决，公布业主名册并贴出公示",
@@ -156,11 +214,13 @@ pub(super) fn describe_beginning(ctx: &mut Context<'_>, community: &Community, o
         ];
         days::fill_day(words, plan.step_day, plan.today)
     } else {
-        ["先新建表决，再公布名册", "First set up the vote, then publish the roll"].map(str::to_owned)
+        ["先新建表决，再公布名册", "First set up the vote, then publish the roll"]
+            .map(str::to_owned)
     };
     let task = Task {
         kind: TaskKind::Errand(Errand::BeginForPetition),
-        title: ["按业主的联名发起表决", "Begin the vote that a petition asks for"].map(str::to_owned),
+        title: ["按业主的联名发起表决", "Begin the vote that a petition asks for"]
+            .map(str::to_owned),
         hint,
         button: ["去发起", "Begin"],
         roles: GROUP,

@@ -4,7 +4,9 @@ use yepiao_assembly::duties::Duty;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
-use crate::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording};
+use crate::upkeep::tasks::task::{
+    Area, CALLERS, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording,
+};
 
 pub(super) const WRITE_NOTICE: Template = Template {
     kind: TaskKind::Errand(Errand::WriteNotice),
@@ -13,7 +15,10 @@ pub(super) const WRITE_NOTICE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["写好《{}》", "Write the notice: {}"],
-        hint: ["系统已经起草，核对以后定稿、张贴", "A draft is made for you; make it final and hang it"],
+        hint: [
+            "系统已经起草，核对以后定稿、张贴",
+            "A draft is made for you; make it final and hang it",
+        ],
         button: ["去写公告", "Write"],
         screen: Screen::Poll("notices/write/ID"),
     },
@@ -52,7 +57,10 @@ pub(super) const IMPORT_AGAIN: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["重新导入业主名册", "Import the roll again"],
-        hint: ["名册里车位面积的算法和这次表决的规则不同", "The roll counts parking spaces otherwise than this vote's rules"],
+        hint: [
+            "名册里车位面积的算法和这次表决的规则不同",
+            "The roll counts parking spaces otherwise than this vote's rules",
+        ],
         button: ["去导入", "Import"],
         screen: Screen::Estate("roll/import"),
     },
@@ -78,7 +86,10 @@ pub(super) const CORRECT_EXTENT: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["重新选表决范围", "Choose again who votes"],
-        hint: ["有的楼栋或单元在现在的名册上没有业主", "A building or stair has no owner on the present roll"],
+        hint: [
+            "有的楼栋或单元在现在的名册上没有业主",
+            "A building or stair has no owner on the present roll",
+        ],
         button: ["去修改", "Change"],
         screen: Screen::Poll("items/edit"),
     },
@@ -292,7 +303,10 @@ pub(super) const NAME_TELLERS: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
-        hint: ["他们清点纸质选票，和保管钥匙的受托人不是一回事", "They count the paper ballots; the key is with the trustees"],
+        hint: [
+            "他们清点纸质选票，和保管钥匙的受托人不是一回事",
+            "They count the paper ballots; the key is with the trustees",
+        ],
         button: ["去选计票人", "Choose the tellers"],
         screen: Screen::Poll("staff"),
     },
@@ -305,7 +319,10 @@ pub(super) const PRINT_PAPERS: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["印好纸质选票", "Print the paper ballots"],
-        hint: ["给不用手机的业主；还一张都没有印", "For owners without a phone; none is printed yet"],
+        hint: [
+            "给不用手机的业主；还一张都没有印",
+            "For owners without a phone; none is printed yet",
+        ],
         button: ["去打印", "Print"],
         screen: Screen::Poll("papers"),
     },
@@ -317,7 +334,10 @@ pub(super) const SEAL_BOXES: Template = Template {
     roles: TELLER,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["核对交给业主的票，截止以前两人封箱", "Check the hand-overs, and seal the boxes before the end"],
+        title: [
+            "核对交给业主的票，截止以前两人封箱",
+            "Check the hand-overs, and seal the boxes before the end",
+        ],
         hint: [
             "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
             "Record any missing hand-over at the envelope desk. After the end that paper cannot count",
@@ -348,7 +368,10 @@ pub(super) const REMIND_VOTERS: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["还差 {}，请安排上门提醒", "{} short: arrange visits"],
-        hint: ["到截止时不够三分之二，就不能形成有效决定", "Without two thirds at the end, nothing is decided"],
+        hint: [
+            "到截止时不够三分之二，就不能形成有效决定",
+            "Without two thirds at the end, nothing is decided",
+        ],
         button: ["安排上门", "Arrange visits"],
         screen: Screen::Poll("deliveries"),
     },
@@ -403,7 +426,10 @@ pub(super) const CALL_TRUSTEES: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["请计票受托人签名、开票", "Have the trustees sign and decrypt the totals"],
-        hint: ["受托人在各自的电脑上做，做完就有结果", "Each does it on their own computer; then the result is there"],
+        hint: [
+            "受托人在各自的电脑上做，做完就有结果",
+            "Each does it on their own computer; then the result is there",
+        ],
         button: ["看还在等谁", "See who is still to act"],
         screen: Screen::Poll("result"),
     },
@@ -444,7 +470,10 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
     roles: GROUP,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上传写明主任、副主任的《当选名单》", "Upload the list that names the director and deputies"],
+        title: [
+            "上传写明主任、副主任的《当选名单》",
+            "Upload the list that names the director and deputies",
+        ],
         hint: ["备案要用，签字以后拍照上传", "The filing needs it, with signatures"],
         button: ["去上传", "Upload"],
         screen: Screen::Poll(OFFICERS_SCREEN),
@@ -483,7 +512,10 @@ pub(super) const RECORD_ANSWER: Template = Template {
     roles: GROUP,
     stakes: Stakes::Nothing,
     wording: Wording {
-        title: ["备案材料已经递交，等街道答复", "The filing is handed in, and waits for the office"],
+        title: [
+            "备案材料已经递交，等街道答复",
+            "The filing is handed in, and waits for the office",
+        ],
         hint: ["有了答复，请记下来", "Record its answer when it comes"],
         button: ["去记下", "Record"],
         screen: Screen::Poll("filing"),
@@ -496,7 +528,10 @@ pub(super) const REVIEW_FILING: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["小区记下已经递交备案材料，请答复", "The estate says that it has filed: answer it"],
-        hint: ["没有收到的，请告诉小区；您的答复由小区记下", "Tell the estate if nothing came. It records your answer"],
+        hint: [
+            "没有收到的，请告诉小区；您的答复由小区记下",
+            "Tell the estate if nothing came. It records your answer",
+        ],
         button: ["看材料", "See the papers"],
         screen: Screen::Poll("filing"),
     },

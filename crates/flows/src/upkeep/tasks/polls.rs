@@ -1,4 +1,5 @@
-//! The tasks of one poll: its questions, its notices and what is counted. [`road`], [`doors`] and [`papers`] add theirs.
+//! The tasks of one poll: its questions, its notices and what is counted. [`road`], [`doors`] and
+//! [`papers`] add theirs.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -37,8 +38,10 @@ const DELIVERIES_FIRST: Text = [
     "Deliveries cannot be recorded after the count, so record them first.",
 ];
 
-const NOTICE_TOO_LATE: Text =
-    ["该贴的时候已经过了；现在补上只是留档", "Its time has passed; doing it now only completes the record"];
+const NOTICE_TOO_LATE: Text = [
+    "该贴的时候已经过了；现在补上只是留档",
+    "Its time has passed; doing it now only completes the record",
+];
 
 const PERIOD_WAITS: Text = [
     "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
@@ -54,13 +57,15 @@ pub(super) const fn is_about_result(duty: Duty) -> bool {
 pub(super) fn is_draft_for(poll: &Poll, duty: Duty) -> bool {
     let settles_company = matches!(duty, Duty::VoteOnContract | Duty::ChooseCompany)
         && poll.items.iter().any(|item| item.subject() == Subject::PropertyCompany);
-    let fills_seats = PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty));
+    let fills_seats =
+        PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty));
     poll.row.public_since.is_none() && (settles_company || fills_seats)
 }
 
 /// Whether the poll was begun on the petition that the duty arises from.
 pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
-    open_duty.duty == Duty::AnswerPetition && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
+    open_duty.duty == Duty::AnswerPetition
+        && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
 }
 
 /// The date of the task to file a poll's result, with its source. `None` if there is no such task.
@@ -68,7 +73,8 @@ pub fn find_filing_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option
     let estate = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
     let poll_duties = duties::list_poll_duties(law::of_community(&estate)?, poll)?;
     let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, &estate, poll_duties)?;
-    Ok(find_duty(&open_duties, poll, &[Duty::FileResult, Duty::ReportDecision]).map(|open_duty| open_duty.due.clone()))
+    Ok(find_duty(&open_duties, poll, &[Duty::FileResult, Duty::ReportDecision])
+        .map(|open_duty| open_duty.due.clone()))
 }
 
 /// What is known about a poll before its tasks are worked out.
@@ -89,18 +95,23 @@ impl PollFacts<'_> {
 
     /// Whether the announced last day for nominations has not passed.
     pub(super) fn is_nomination_running(&self) -> bool {
-        self.history.as_ref().and_then(|history| history.nomination_until).is_some_and(|day| self.today <= day)
+        self.history
+            .as_ref()
+            .and_then(|history| history.nomination_until)
+            .is_some_and(|day| self.today <= day)
     }
 
     /// Whether the chair's next step has to wait for a notice or for an answer.
     pub(super) fn is_step_held(&self) -> bool {
-        let is_missing = |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
+        let is_missing =
+            |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
         self.has_backlog(BacklogKind::Objections)
             || (self.history.is_some() && self.counted.required_notices.iter().any(is_missing))
     }
 }
 
-/// Lists a poll's tasks in the order in which they are best done. `is_recalled` says that it asks for the caller's recall.
+/// Lists a poll's tasks in the order in which they are best done. `is_recalled` says that it asks
+/// for the caller's recall.
 pub(super) fn list_poll_tasks(
     ctx: &mut Context<'_>,
     counted: &PollBacklogs,
@@ -110,12 +121,18 @@ pub(super) fn list_poll_tasks(
     let poll = &counted.poll;
     let access = &counted.access;
     let history = polls::read_history(ctx, poll)?;
-    let facts = PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
+    let facts =
+        PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let oversees = access.has_right(Right::SeeTerm);
-    let petition_note = facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
+    let petition_note =
+        facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
     if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
         task.details.extend(petition_note);
-        return Ok(vec![task.with_poll(poll).offer_to(if is_recalled { &[] } else { access.roles() })]);
+        return Ok(vec![task.with_poll(poll).offer_to(if is_recalled {
+            &[]
+        } else {
+            access.roles()
+        })]);
     }
     let mut tasks = Vec::from_iter(find_question_task(poll));
     if oversees {
@@ -126,11 +143,14 @@ pub(super) fn list_poll_tasks(
     }
     tasks.extend(list_notice_tasks(&facts, ctx.now)?);
     if oversees && facts.history.is_some() && poll.phase() <= Phase::Open {
-        tasks.extend(notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)));
+        tasks.extend(
+            notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)),
+        );
     }
     tasks.extend(list_counted_tasks(ctx, &facts)?);
     if oversees {
-        let lacks_deliveries = tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
+        let lacks_deliveries =
+            tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
         for mut task in road::list_road_tasks(ctx, &facts)? {
             if lacks_deliveries && poll.phase() == Phase::Closed {
                 task.details.push(DELIVERIES_FIRST.map(str::to_owned));
@@ -150,15 +170,26 @@ pub(super) fn list_poll_tasks(
     }
 
     let mut roles = access.roles().to_vec();
-    let leads_election = access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();
+    let leads_election =
+        access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();
     // Somebody whom a poll is about would be refused whatever they did in it.
-    if is_recalled || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?) {
+    if is_recalled
+        || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?)
+    {
         roles.clear();
     }
     let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
-    let petition_plan = facts.history.as_ref().map(|history| PetitionPlan::of_poll(poll, history)).transpose()?.flatten();
+    let petition_plan = facts
+        .history
+        .as_ref()
+        .map(|history| PetitionPlan::of_poll(poll, history))
+        .transpose()?
+        .flatten();
     let finish = |task: Task| {
-        let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
+        let task = task
+            .with_deadline(draft_duty.map(|open_duty| &open_duty.due))
+            .with_poll(poll)
+            .offer_to(&roles);
         match &petition_plan {
             Some(plan) => plan.adapt_task(task, poll.phase()),
             None => task,
@@ -176,13 +207,17 @@ pub(super) fn find_lapse_task(poll: &Poll, now: Millis) -> Result<Option<Task>> 
 
 /// What is wrong with the questions in such a way that a step would be refused.
 fn find_question_fault(poll: &Poll) -> Option<Text> {
-    let lacks_offers = |item: &AgendaItem| matches!(item, AgendaItem::Choice(choice) if choice.offers.len() < 2);
+    let lacks_offers =
+        |item: &AgendaItem| matches!(item, AgendaItem::Choice(choice) if choice.offers.len() < 2);
     if poll.items.is_empty() {
         Some(["还没有要表决的事项", "There is nothing to vote on yet"])
     } else if polls::check_no_gaps(poll).is_err() {
         Some(["还有标着“请填写”的地方", "Some marked gaps are not filled in"])
     } else {
-        poll.items.iter().any(lacks_offers).then_some(["至少要有两个方案", "A choice needs at least two offers"])
+        poll.items
+            .iter()
+            .any(lacks_offers)
+            .then_some(["至少要有两个方案", "A choice needs at least two offers"])
     }
 }
 
@@ -203,18 +238,24 @@ fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
         let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
         let task = describe_notice(notice.kind, is_frozen);
         let is_late = notice.phase < poll.phase();
-        let Some(history) = facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open) else {
-            // In a rehearsal, and for the earlier notices after the voting, hanging it now makes up for nothing.
+        let Some(history) =
+            facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open)
+        else {
+            // In a rehearsal, and for the earlier notices after the voting, hanging it now makes up
+            // for nothing.
             let hint = if is_late { NOTICE_TOO_LATE.map(str::to_owned) } else { task.hint.clone() };
             tasks.push(Task { hint, stakes: Stakes::Nothing, ..task });
             continue;
         };
-        let mut task = task.with_due(review::find_posting_day(poll, history, (notice.kind, notice.phase))?);
+        let mut task =
+            task.with_due(review::find_posting_day(poll, history, (notice.kind, notice.phase))?);
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
             (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, now)?,
             (_, Phase::Draft) => task.with_stakes(Stakes::Usual),
-            (Kind::Roll | Kind::Candidates, _) if !is_late && task.due.is_some_and(|due| due < facts.today) => {
+            (Kind::Roll | Kind::Candidates, _)
+                if !is_late && task.due.is_some_and(|due| due < facts.today) =>
+            {
                 task.details.push(PERIOD_WAITS.map(str::to_owned));
                 task
             }
@@ -226,7 +267,10 @@ fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
 
 /// Owners who read only the boards go on believing the old notice until its correction hangs.
 fn describe_correction(id: &str) -> Task {
-    Task { screen: format!("notices/{id}"), ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id) }
+    Task {
+        screen: format!("notices/{id}"),
+        ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id)
+    }
 }
 
 fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
@@ -236,14 +280,22 @@ fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
 
 fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
     task.details.extend(road::describe_late_notice(poll, now)?);
-    Ok(Task { stakes: Stakes::Vote, law: Some(poll.rules.rules().notice_days.with_value(())), ..task })
+    Ok(Task {
+        stakes: Stakes::Vote,
+        law: Some(poll.rules.rules().notice_days.with_value(())),
+        ..task
+    })
 }
 
 /// The task for the meeting's notice of an announced poll, from the poll alone.
 pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
-    let notice = poll.notice.as_ref().filter(|_| poll.phase() == Phase::Announced && polls::notice_posted_since(poll).is_none());
+    let notice = poll
+        .notice
+        .as_ref()
+        .filter(|_| poll.phase() == Phase::Announced && polls::notice_posted_since(poll).is_none());
     let Some(notice) = notice else { return Ok(None) };
-    let task = describe_notice(Kind::Meeting, notice.is_frozen()).with_due(review::find_meeting_posting_day(poll)?);
+    let task = describe_notice(Kind::Meeting, notice.is_frozen())
+        .with_due(review::find_meeting_posting_day(poll)?);
     urge_meeting_notice(task, poll, now).map(Some)
 }
 
@@ -251,7 +303,9 @@ pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Optio
 fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
-    for backlog in facts.counted.tasks.iter().filter(|backlog| backlog.kind != BacklogKind::Deliveries) {
+    for backlog in
+        facts.counted.tasks.iter().filter(|backlog| backlog.kind != BacklogKind::Deliveries)
+    {
         let task = match backlog.kind {
             BacklogKind::Nominations => describe_reviews(ctx, facts, backlog.count)?,
             kind => describe_backlog(kind, backlog.count),
@@ -261,29 +315,47 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
         let task = match backlog.due {
             Some(until) => papers::warn_of_envelopes(road::date_count(task, poll)?, poll, until),
             None if backlog.kind == BacklogKind::VoterRequests => {
-                let due = backlog.oldest_at.map(|at| polls::local_day(poll, requests::due_at(poll, at))).transpose()?;
+                let due = backlog
+                    .oldest_at
+                    .map(|at| polls::local_day(poll, requests::due_at(poll, at)))
+                    .transpose()?;
                 Task { due, waits_since, ..task }
             }
             None => Task { waits_since, ..task },
         };
         let is_objections = backlog.kind == BacklogKind::Objections;
-        tasks.push(if is_objections { date_objections(task, poll, facts.duties, ctx.now)? } else { task });
+        tasks.push(if is_objections {
+            date_objections(task, poll, facts.duties, ctx.now)?
+        } else {
+            task
+        });
     }
     Ok(tasks)
 }
 
-/// Two people review each nomination. The caller's task counts those that they can still act on; the others wait for a colleague.
-fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) -> Result<Option<Task>> {
-    let done = nominations::count_left_to_others(ctx, facts.poll, &facts.counted.access.caller().account)?;
+/// Two people review each nomination. The caller's task counts those that they can still act on;
+/// the others wait for a colleague.
+fn describe_reviews(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+    waiting: i64,
+) -> Result<Option<Task>> {
+    let done =
+        nominations::count_left_to_others(ctx, facts.poll, &facts.counted.access.caller().account)?;
     let left = waiting.saturating_sub(i64::try_from(done)?);
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));
     }
     let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
-    let title = [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")];
+    let title = [
+        format!("{waiting} 份报名等同事审查"),
+        format!("Nominations that wait for a colleague: {waiting}"),
+    ];
     let community = facts.poll.row.community_id.as_str();
     // An estate without a committee has a task of its own for that.
-    if backlogs::lacks_colleague(ctx, community)? && committee::find_current(ctx, community)?.is_some() {
+    if backlogs::lacks_colleague(ctx, community)?
+        && committee::find_current(ctx, community)?.is_some()
+    {
         return Ok(Some(Task {
             title,
             hint: [
@@ -300,15 +372,22 @@ fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) 
     // After the deadline, the list of candidates waits for this.
     Ok(Some(Task {
         title,
-        hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"].map(str::to_owned),
+        hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"]
+            .map(str::to_owned),
         button: ["看报名情况", "See the nominations"],
         stakes: if facts.is_nomination_running() { Stakes::Nothing } else { task.stakes },
         ..task
     }))
 }
 
-pub(super) fn find_duty<'d>(duties: &'d [OpenDuty], poll: &Poll, kinds: &[Duty]) -> Option<&'d OpenDuty> {
-    duties.iter().find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
+pub(super) fn find_duty<'d>(
+    duties: &'d [OpenDuty],
+    poll: &Poll,
+    kinds: &[Duty],
+) -> Option<&'d OpenDuty> {
+    duties
+        .iter()
+        .find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
 }
 
 /// The day that ends with `end`, or in which it lies.
@@ -316,11 +395,15 @@ pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
     polls::local_day(poll, end.saturating_sub(1))
 }
 
-/// The day before the voting begins, by which everything has to be ready, unless it was announced on its first day.
+/// The day before the voting begins, by which everything has to be ready, unless it was announced
+/// on its first day.
 pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
-    // After a late notice, nothing is needed before the start that the owners were told, even once that has passed.
-    let start = poll.find_expected_start(meeting.at).map_or_else(|| polls::local_day(poll, meeting.opens), Ok)?;
+    // After a late notice, nothing is needed before the start that the owners were told, even once
+    // that has passed.
+    let start = poll
+        .find_expected_start(meeting.at)
+        .map_or_else(|| polls::local_day(poll, meeting.opens), Ok)?;
     let eve = start.yesterday().ok();
     Ok(eve.max(Some(polls::local_day(poll, meeting.at)?)))
 }
@@ -333,11 +416,15 @@ pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }
 
-/// Once the voting runs, such a task's date is only the last chance, and must not be read as time to spare.
+/// Once the voting runs, such a task's date is only the last chance, and must not be read as time
+/// to spare.
 pub(super) fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
     if poll.phase() == Phase::Open {
         let [zh, en] = &task.hint;
-        task.hint = [format!("投票已经开始，请马上办。{zh}"), format!("Voting has begun, so do it now. {en}")];
+        task.hint = [
+            format!("投票已经开始，请马上办。{zh}"),
+            format!("Voting has begun, so do it now. {en}"),
+        ];
     }
     task
 }

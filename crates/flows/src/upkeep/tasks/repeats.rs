@@ -12,7 +12,8 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::repeat::{self, Repeat};
 use crate::{Context, Result};
 
-/// For so many days after its end, a committee is led back to a failed election. Later, seats and nominations will have changed.
+/// For so many days after its end, a committee is led back to a failed election. Later, seats and
+/// nominations will have changed.
 const FOLLOW_UP_DAYS: i64 = 90;
 
 pub(super) const ELECT_AGAIN: Template = Template {
@@ -35,7 +36,8 @@ pub(super) fn has_failed(poll: &Poll) -> bool {
     poll.phase() >= Phase::Published && poll.has_elected_nobody()
 }
 
-/// The task to repeat an election. In an estate with a term it takes the place and the date of the duty to begin one.
+/// The task to repeat an election. In an estate with a term it takes the place and the date of the
+/// duty to begin one.
 pub(super) fn find_repeat_task(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -56,11 +58,17 @@ pub(super) fn find_repeat_task(
     let ended_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
     let today = polls::local_day(poll, ctx.now)?;
     let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));
-    Ok(open_duty.filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS).map(|duty| task.with_deadline(Some(&duty.due))))
+    Ok(open_duty
+        .filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS)
+        .map(|duty| task.with_deadline(Some(&duty.due))))
 }
 
-/// Whether to repeat the poll is the way to fulfil the duty. A seat that an alternate can take needs no election.
+/// Whether to repeat the poll is the way to fulfil the duty. A seat that an alternate can take
+/// needs no election.
 pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
-    let has_alternate = open_duty.duty == Duty::FillSeat && term.is_some_and(|stored| stored.term.next_alternate().is_some());
-    !has_alternate && PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(open_duty.duty))
+    let has_alternate = open_duty.duty == Duty::FillSeat
+        && term.is_some_and(|stored| stored.term.next_alternate().is_some());
+    !has_alternate
+        && PollPurpose::of_election(&poll.items)
+            .is_some_and(|purpose| purpose.fulfils(open_duty.duty))
 }

@@ -1,4 +1,5 @@
-//! A poll's next step as a task. It is listed only when it can be taken: until then its place is taken by what is missing.
+//! A poll's next step as a task. It is listed only when it can be taken: until then its place is
+//! taken by what is missing.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, LegalPeriod, Phase};
@@ -18,7 +19,8 @@ use crate::owners::rolls::{self, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::papers::warn_of_envelopes;
 use crate::upkeep::tasks::polls::{
-    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day, urge_during_voting,
+    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day,
+    urge_during_voting,
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
@@ -28,7 +30,8 @@ use crate::voting::timeline::{self, PhaseProgress};
 use crate::voting::{nominations, review};
 use crate::{Context, Error, Refusal, Result, Right};
 
-/// A result becomes final by itself. Only if that has not happened after so long is it somebody's task, in milliseconds.
+/// A result becomes final by itself. Only if that has not happened after so long is it somebody's
+/// task, in milliseconds.
 const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
 const MIN_TELLERS: usize = 2;
 
@@ -37,27 +40,38 @@ pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     let poll = facts.poll;
     Ok(match poll.phase() {
         Phase::Draft => Vec::from_iter(find_draft_task(ctx, facts)?),
-        Phase::RollPublished | Phase::CandidatesPublished => Vec::from_iter(find_task_after_period(ctx, facts)?),
-        Phase::Nominating => Vec::from_iter(find_nomination_task(ctx, facts)?),
-        Phase::Announced | Phase::Open => {
-            find_opening_task(facts, ctx.now)?.into_iter().chain(find_teller_task(ctx, facts)?).collect()
+        Phase::RollPublished | Phase::CandidatesPublished => {
+            Vec::from_iter(find_task_after_period(ctx, facts)?)
         }
+        Phase::Nominating => Vec::from_iter(find_nomination_task(ctx, facts)?),
+        Phase::Announced | Phase::Open => find_opening_task(facts, ctx.now)?
+            .into_iter()
+            .chain(find_teller_task(ctx, facts)?)
+            .collect(),
         Phase::Closed => Vec::from_iter(find_count_task(ctx, facts)?),
-        Phase::Counted => Vec::from_iter(find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_held())),
+        Phase::Counted => Vec::from_iter(
+            find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_held()),
+        ),
         Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
         Phase::Filed | Phase::Cancelled => Vec::new(),
     })
 }
 
-/// Says that the planned voting ends after the preparatory group's time. At the announcement it is late to ask for more.
+/// Says that the planned voting ends after the preparatory group's time. At the announcement it is
+/// late to ask for more.
 pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>> {
     let history = facts.history.as_ref().filter(|history| history.voting.is_none())?;
     let planner = Planner::new(facts.poll.rules.rules());
     let limit = planner.group_limit(history.formed?).ok()?;
-    let last_day = planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.until?;
+    let last_day =
+        planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.until?;
     let [zh, en] = Finding::GroupLimit(limit).words();
-    (last_day > limit)
-        .then(|| [format!("照现在的日程，{zh}，请先问街道能否延长。"), format!("{en}. Ask the street office for more time.")])
+    (last_day > limit).then(|| {
+        [
+            format!("照现在的日程，{zh}，请先问街道能否延长。"),
+            format!("{en}. Ask the street office for more time."),
+        ]
+    })
 }
 
 fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
@@ -71,11 +85,12 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if facts.is_step_held() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);
     }
-    let undecided = match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
-        // The roll was erased.
-        Err(Error::Refused(_)) => return Ok(None),
-        undecided => undecided?,
-    };
+    let undecided =
+        match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
+            // The roll was erased.
+            Err(Error::Refused(_)) => return Ok(None),
+            undecided => undecided?,
+        };
     Ok(Some(match undecided {
         _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_EXTENT.build(),
         0 => words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll),
@@ -83,15 +98,24 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     }))
 }
 
-/// Whether the legal period of the poll's phase ended before `at`. Without the year's holidays, the provisional plan decides.
-fn is_period_over(ctx: &mut Context<'_>, facts: &PollFacts<'_>, period: LegalPeriod, at: Millis) -> Result<bool> {
+/// Whether the legal period of the poll's phase ended before `at`. Without the year's holidays, the
+/// provisional plan decides.
+fn is_period_over(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+    period: LegalPeriod,
+    at: Millis,
+) -> Result<bool> {
     if facts.history.is_none() {
         return Ok(true);
     }
     if let Some(end) = facts.poll.period_end(period) {
         return Ok(end <= at);
     }
-    let stage = polls::plan_calendar(ctx, facts.poll)?.stages.into_iter().find(|stage| stage.phase == facts.poll.phase());
+    let stage = polls::plan_calendar(ctx, facts.poll)?
+        .stages
+        .into_iter()
+        .find(|stage| stage.phase == facts.poll.phase());
     Ok(stage.and_then(|stage| stage.until).is_none_or(|until| until < facts.today))
 }
 
@@ -100,7 +124,9 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let now = ctx.now;
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if has_candidates && nominations::differs_from_published(ctx, poll)? {
-        let hint = ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"].map(str::to_owned);
+        let hint =
+            ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"]
+                .map(str::to_owned);
         return Ok(Some(Task { hint, ..words::PUBLISH_CANDIDATES.build() }));
     }
     let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
@@ -110,18 +136,29 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let task = if poll.election().is_some() && !has_candidates {
         Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination))
     } else {
-        find_question_task(poll).is_none().then(|| words::ANNOUNCE.build().with_step(StepAction::Announce))
+        find_question_task(poll)
+            .is_none()
+            .then(|| words::ANNOUNCE.build().with_step(StepAction::Announce))
     };
-    let waits_since = poll.period_end(period).filter(|end| *end <= now).map(|end| polls::local_day(poll, end)).transpose()?;
+    let waits_since = poll
+        .period_end(period)
+        .filter(|end| *end <= now)
+        .map(|end| polls::local_day(poll, end))
+        .transpose()?;
     Ok(task.map(|task| Task { waits_since, ..task }))
 }
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    if facts.is_nomination_running() || facts.is_step_held() || facts.has_backlog(BacklogKind::Nominations) {
+    if facts.is_nomination_running()
+        || facts.is_step_held()
+        || facts.has_backlog(BacklogKind::Nominations)
+    {
         return Ok(None);
     }
     let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
-    let mut task = if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES }.build();
+    let mut task =
+        if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES }
+            .build();
     if nominations::has_copied_nominations(ctx, facts.poll)? {
         let words = [
             "有的报名是从上一次带过来的，请先问问他们是不是还参选。",
@@ -133,7 +170,11 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
 }
 
 /// The next of the preparations for the voting, given what is missing.
-pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Millis) -> Result<Option<Task>> {
+pub(super) fn find_preparation_task(
+    poll: &Poll,
+    missing: &[Refusal],
+    now: Millis,
+) -> Result<Option<Task>> {
     let in_order = [
         (Refusal::TrusteesUnnamed, words::NAME_TRUSTEES),
         (Refusal::VotersNotFrozen, words::LOCK_VOTERS),
@@ -141,10 +182,15 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
         (Refusal::PointsMissing, words::MAKE_CREDENTIALS),
         (Refusal::Course(CourseRefusal::NoOpening), words::LOCK_OPENING),
     ];
-    let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
+    let mut templates = in_order
+        .into_iter()
+        .filter(|(refusal, _)| missing.contains(refusal))
+        .map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
-    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) && poll.find_expected_start(now).is_none() {
+    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now)
+        && poll.find_expected_start(now).is_none()
+    {
         let words = [
             "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
             "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
@@ -165,27 +211,36 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
     Ok(Some(task))
 }
 
-/// The decision about a late notice is a task only once everything is locked, but has to be known before.
-/// `None` once its period is over, because it then delays nothing any more.
+/// The decision about a late notice is a task only once everything is locked, but has to be known
+/// before. `None` once its period is over, because it then delays nothing any more.
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
-    let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else { return Ok(None) };
+    let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else {
+        return Ok(None);
+    };
     let today = polls::local_day(poll, now)?;
     let rules = poll.rules.rules();
     if let Some(day) = poll.find_expected_start(now) {
-        let words = ["公告贴晚了，投票要等到{}，由您手动开始。", "The notice was late, so you begin the voting by hand, on {}."];
+        let words = [
+            "公告贴晚了，投票要等到{}，由您手动开始。",
+            "The notice was late, so you begin the voting by hand, on {}.",
+        ];
         return Ok(Some(days::fill_day(words, day, today)));
     }
-    let [[since_zh, since_en], [last_zh, last_en]] = [late.since, late.last_day].map(|day| days::name_day(day, today));
+    let [[since_zh, since_en], [last_zh, last_en]] =
+        [late.since, late.last_day].map(|day| days::name_day(day, today));
     let [holiday_zh, holiday_en] =
-        days::describe_holiday(&rules.calendar.value, late.since, rules.notice_days.value).unwrap_or_default();
+        days::describe_holiday(&rules.calendar.value, late.since, rules.notice_days.value)
+            .unwrap_or_default();
     Ok(Some([
         format!(
-            "会议公告没有按时贴好：从{since_zh}算，公告期到{last_zh}才满{holiday_zh}。投票不会自动开始，截止时间也不推后。\
-             全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。请在公告栏和业主群里告诉业主。"
+            "会议公告没有按时贴好：从{since_zh}算，公告期到{last_zh}才满{holiday_zh}。\
+             投票不会自动开始，截止时间也不推后。全部锁定以后，可以等期满再开始，\
+             或者公开写明理由、提前开始。请在公告栏和业主群里告诉业主。"
         ),
         format!(
-            "The notice was late: from {since_en}, it has to hang until {last_en}{holiday_en}. The voting will not begin by itself, and \
-             its end does not move. Once all is locked, begin it after that day, or earlier with a public reason. Tell the owners."
+            "The notice was late: from {since_en}, it has to hang until {last_en}{holiday_en}. \
+             The voting will not begin by itself, and its end does not move. Once all is locked, \
+             begin it after that day, or earlier with a public reason. Tell the owners."
         ),
     ]))
 }
@@ -205,22 +260,34 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
         ]);
     }
     rules.calendar.value.end_in_words(last_start).ok().map(|[zh, en]| {
-        [format!("最晚 {zh} 开始，才够规定的 {min} 天。"), format!("It has to begin by {en} to last the required {min} days.")]
+        [
+            format!("最晚 {zh} 开始，才够规定的 {min} 天。"),
+            format!("It has to begin by {en} to last the required {min} days."),
+        ]
     })
 }
 
-/// After a late notice, the lawful way is to wait for the end of its period and then to begin by hand. `None` if the notice does not
-/// hang yet, or if waiting would leave too few days, so that the chair has to decide.
+/// After a late notice, the lawful way is to wait for the end of its period and then to begin by
+/// hand. `None` if the notice does not hang yet, or if waiting would leave too few days, so that
+/// the chair has to decide.
 fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     let late = poll.find_late_notice(now).filter(|_| polls::notice_posted_since(poll).is_some());
     if let Some(late) = late.filter(|late| late.is_over) {
-        let mut task = words::BEGIN_VOTING.build().with_step(StepAction::Open).with_due(late.last_day.tomorrow().ok());
+        let mut task = words::BEGIN_VOTING
+            .build()
+            .with_step(StepAction::Open)
+            .with_due(late.last_day.tomorrow().ok());
         task.details.extend(describe_last_start(poll, now));
         return Ok(Some(task));
     }
     let Some(first_day) = poll.find_expected_start(now) else { return Ok(None) };
     let [zh, en] = days::name_day(first_day, polls::local_day(poll, now)?);
-    Ok(Some(words::AWAIT_NOTICE.build().with_words([zh.as_str(), en.as_str()]).with_step(StepAction::Open)))
+    Ok(Some(
+        words::AWAIT_NOTICE
+            .build()
+            .with_words([zh.as_str(), en.as_str()])
+            .with_step(StepAction::Open),
+    ))
 }
 
 fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
@@ -239,8 +306,11 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
     if is_unposted && facts.history.is_some() {
         return Ok(None);
     }
-    let can_be_waived =
-        is_unposted || matches!(refusal, Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_)));
+    let can_be_waived = is_unposted
+        || matches!(
+            refusal,
+            Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_))
+        );
     let mut task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
     if poll.find_late_notice(now).is_some() {
         let words = [
@@ -249,17 +319,23 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
         ];
         task.details.push(words.map(str::to_owned));
     }
-    let hint = explanation.as_ref().map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
+    let hint = explanation
+        .as_ref()
+        .map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
     Ok(Some(Task { hint, step: can_be_waived.then_some(StepAction::Open), ..task }))
 }
 
 fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
     let staff = poll_staff::page(ctx.conn, &facts.poll.row.id, ("", ""), i64::MAX)?;
-    if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count() >= MIN_TELLERS {
+    if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count()
+        >= MIN_TELLERS
+    {
         return Ok(None);
     }
     let mut task = words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?);
-    if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)? < i64::try_from(MIN_TELLERS)? {
+    if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)?
+        < i64::try_from(MIN_TELLERS)?
+    {
         task.hint = [
             "他们清点纸质选票。先邀请两位加入，再把他们选进这次表决",
             "They count the paper ballots. First invite two, then choose them for this vote",
@@ -271,11 +347,19 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
 
 /// No rule sets a day for the count, so its task says how long it has waited.
 pub(super) fn date_count(task: Task, poll: &Poll) -> Result<Task> {
-    Ok(Task { waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?, ..task })
+    Ok(Task {
+        waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?,
+        ..task
+    })
 }
 
 fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let own_work = [BacklogKind::Envelopes, BacklogKind::PaperCount, BacklogKind::PaperSeal, BacklogKind::LogUnconfirmed];
+    let own_work = [
+        BacklogKind::Envelopes,
+        BacklogKind::PaperCount,
+        BacklogKind::PaperSeal,
+        BacklogKind::LogUnconfirmed,
+    ];
     if own_work.into_iter().any(|kind| facts.has_backlog(kind)) {
         return Ok(None);
     }
@@ -298,14 +382,17 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 /// The task to publish a result that is counted.
 pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
-    let mut task = words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
+    let mut task =
+        words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
     if poll.has_decided_nothing() {
         let words = [
             "没有形成决定，结果也要公布；公布以后可以重新表决。",
             "Nothing is decided. Publish that too; you can then vote again.",
         ];
         task.details.push(words.map(str::to_owned));
-    } else if poll.election().is_some_and(|election| election.scope == Scope::Whole) && !poll.has_elected_nobody() {
+    } else if poll.election().is_some_and(|election| election.scope == Scope::Whole)
+        && !poll.has_elected_nobody()
+    {
         let words = [
             "公布以后，当选的委员还要开会推选主任；那个期限按计票的日子算，请早点公布。",
             "The elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
@@ -320,15 +407,20 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
     let open_duty = find_duty(duties, poll, &[Duty::FileResult, Duty::ReportDecision])?;
     let mut task = describe_duty(open_duty, Some(&poll.row.id));
     if poll.has_elected_nobody() {
-        let words =
-            ["没有选出委员，备案的是表决决定的其他事项。", "Nobody was elected, so only the vote's other decisions are filed."];
+        let words = [
+            "没有选出委员，备案的是表决决定的其他事项。",
+            "Nobody was elected, so only the vote's other decisions are filed.",
+        ];
         task.details.push(words.map(str::to_owned));
     }
     let has_time = days::count_days(today, open_duty.due.value) > SOON_DAYS;
     if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !has_time {
         return Some(task);
     }
-    let hint = ["结果生效以后再交，可以先备材料", "Hand it in once the result is final; the papers can be prepared now"];
+    let hint = [
+        "结果生效以后再交，可以先备材料",
+        "Hand it in once the result is final; the papers can be prepared now",
+    ];
     Some(Task { hint: hint.map(str::to_owned), stakes: Stakes::Nothing, ..task })
 }
 
@@ -337,21 +429,37 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     let mut tasks = Vec::new();
     if poll.phase() == Phase::Published {
         let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
-        if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)? {
+        if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
+        {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }
     }
     // Handing in ends the duty, so what is left has no date.
-    tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| match wait {
-        FilingWait::Answer if !facts.counted.access.has_right(Right::Prepare) => Some(words::REVIEW_FILING.build()),
-        FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
-        FilingWait::Correction => Some(words::CORRECT_FILING.build()),
-        FilingWait::LastStep => (poll.phase() == Phase::Final).then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
+    tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| {
+        match wait {
+            FilingWait::Answer if !facts.counted.access.has_right(Right::Prepare) => {
+                Some(words::REVIEW_FILING.build())
+            }
+            FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
+            FilingWait::Correction => Some(words::CORRECT_FILING.build()),
+            FilingWait::LastStep => (poll.phase() == Phase::Final)
+                .then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
+        }
     }));
-    let awaits_offices = facts.duties.iter().any(|open_duty| matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices));
+    let awaits_offices = facts
+        .duties
+        .iter()
+        .any(|open_duty| matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices));
     if let Some(filing_task) = find_filing_task(poll, facts.duties, facts.today) {
-        if poll.phase() == Phase::Final && !awaits_offices && review::find_officer_concern(ctx, poll)?.is_some() {
-            tasks.push(Task { due: filing_task.due, law: filing_task.law.clone(), ..words::UPLOAD_OFFICERS.build() });
+        if poll.phase() == Phase::Final
+            && !awaits_offices
+            && review::find_officer_concern(ctx, poll)?.is_some()
+        {
+            tasks.push(Task {
+                due: filing_task.due,
+                law: filing_task.law.clone(),
+                ..words::UPLOAD_OFFICERS.build()
+            });
         }
         tasks.push(filing_task);
     }

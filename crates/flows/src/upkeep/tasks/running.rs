@@ -1,4 +1,5 @@
-//! What is under way in an estate (正在进行): its polls, named lists and committee meetings, each in a line.
+//! What is under way in an estate (正在进行): its polls, named lists and committee meetings, each
+//! in a line.
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
@@ -82,22 +83,43 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
         [tag, note, note]
     }
     match phase {
-        Phase::Draft => undated(["准备中", "in preparation"], ["名册还没有公布", "The roll is not published yet"]),
+        Phase::Draft => undated(
+            ["准备中", "in preparation"],
+            ["名册还没有公布", "The roll is not published yet"],
+        ),
         Phase::RollPublished => [["名册公示", "roll published"], ON_DISPLAY, PERIOD_OVER],
         Phase::Nominating => [
             ["报名中", "nominations"],
             ["报名到 {}", "Nominations until {}"],
             ["公布候选人以前，还可以报名", "Open until the candidates are published"],
         ],
-        Phase::CandidatesPublished => [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER],
-        Phase::Announced => undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"]),
-        Phase::Open => [["投票中", "voting"], ["投票到 {}", "Voting until {}"], ["投票即将截止", "The voting is about to end"]],
-        Phase::Closed => undated(["计票阶段", "counting"], ["投票已经截止", "The voting has ended"]),
-        Phase::Counted => undated(["已计票", "counted"], ["结果还没有公布", "The result is not published yet"]),
-        Phase::Published => [["结果公示", "result published"], ON_DISPLAY, ["结果还没有生效", "The result is not final yet"]],
+        Phase::CandidatesPublished => {
+            [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER]
+        }
+        Phase::Announced => {
+            undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"])
+        }
+        Phase::Open => [
+            ["投票中", "voting"],
+            ["投票到 {}", "Voting until {}"],
+            ["投票即将截止", "The voting is about to end"],
+        ],
+        Phase::Closed => {
+            undated(["计票阶段", "counting"], ["投票已经截止", "The voting has ended"])
+        }
+        Phase::Counted => {
+            undated(["已计票", "counted"], ["结果还没有公布", "The result is not published yet"])
+        }
+        Phase::Published => [
+            ["结果公示", "result published"],
+            ON_DISPLAY,
+            ["结果还没有生效", "The result is not final yet"],
+        ],
         Phase::Final => undated(["已生效", "final"], ["结果已经生效", "The result is final"]),
         Phase::Filed => undated(["已备案", "filed"], ["这次表决已经办完", "This vote is finished"]),
-        Phase::Cancelled => undated(["已取消", "cancelled"], ["这次表决已经取消", "This vote was cancelled"]),
+        Phase::Cancelled => {
+            undated(["已取消", "cancelled"], ["这次表决已经取消", "This vote was cancelled"])
+        }
     }
 }
 
@@ -111,7 +133,11 @@ pub(crate) fn count_stages(poll: &Poll) -> (usize, usize) {
     (stages.clone().filter(|stage| **stage <= poll.phase()).count(), stages.count())
 }
 
-pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
+pub(super) fn describe_poll(
+    ctx: &mut Context<'_>,
+    counted: &PollBacklogs,
+    today: Date,
+) -> Result<RunningPoll> {
     let poll = &counted.poll;
     let phase = counted.poll.phase();
     let (stage, stage_count) = count_stages(poll);
@@ -121,31 +147,47 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         None => counted.until.map(|end| find_last_day(poll, end)).transpose()?,
     };
     let [tag, dated, undated] = match describe_phase(phase) {
-        [_, dated, undated] if poll.has_decided_nothing() => [["没有形成决定", "nothing decided"], dated, undated],
-        [_, dated, undated] if repeats::has_failed(poll) => [["没有选出委员", "nobody elected"], dated, undated],
+        [_, dated, undated] if poll.has_decided_nothing() => {
+            [["没有形成决定", "nothing decided"], dated, undated]
+        }
+        [_, dated, undated] if repeats::has_failed(poll) => {
+            [["没有选出委员", "nobody elected"], dated, undated]
+        }
         words => words,
     };
-    let awaits_notice = matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
-        && counted.required_notices.iter().any(|notice| notice.phase == phase && !notice.is_posted());
+    let awaits_notice =
+        matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
+            && counted
+                .required_notices
+                .iter()
+                .any(|notice| notice.phase == phase && !notice.is_posted());
     let has_lapsed = poll.has_lapsed(ctx.now);
     let note = match day {
         _ if has_lapsed => {
-            ["投票时间已经过了，投票没有开始", "The days of voting have passed, and it never began"].map(str::to_owned)
+            ["投票时间已经过了，投票没有开始", "The days of voting have passed, and it never began"]
+                .map(str::to_owned)
         }
         // Nobody should rely on a day that will move.
-        _ if awaits_notice => ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"].map(str::to_owned),
+        _ if awaits_notice => {
+            ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"]
+                .map(str::to_owned)
+        }
         _ if phase == Phase::Final && poll.has_decided_nothing() => {
             ["公示期已满", "The time to object is over"].map(str::to_owned)
         }
         _ if phase == Phase::Final && repeats::has_failed(poll) => {
             ["通过的其他事项已经生效", "The other decisions are final"].map(str::to_owned)
         }
-        Some(day) if expected_start.is_some() => {
-            fill_day(["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"], day, today)
-        }
-        Some(day) if phase == Phase::Announced && day < today => {
-            fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
-        }
+        Some(day) if expected_start.is_some() => fill_day(
+            ["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"],
+            day,
+            today,
+        ),
+        Some(day) if phase == Phase::Announced && day < today => fill_day(
+            ["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"],
+            day,
+            today,
+        ),
         Some(day) if poll.find_late_notice(ctx.now).is_some() => fill_day(
             [
                 "原定{}开始投票；公告没有按时贴好，不会自动开始",
@@ -155,14 +197,23 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
             today,
         ),
         Some(day) => {
-            let additions = [explain_period_end(poll), describe_petition_day(ctx, poll)?].into_iter().flatten();
-            additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| [zh + &more_zh, en + &more_en])
+            let additions =
+                [explain_period_end(poll), describe_petition_day(ctx, poll)?].into_iter().flatten();
+            additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| {
+                [zh + &more_zh, en + &more_en]
+            })
         }
         None => undated.map(str::to_owned),
     };
     let shows_turnout = phase == Phase::Open && counted.access.has_right(Right::SeeTurnout);
-    let turnout = match shows_turnout.then(|| timeline::load_phase_progress(ctx, poll)).transpose()?.flatten() {
-        Some(PhaseProgress::Voting { turnout, required_turnout }) => Some((turnout, required_turnout)),
+    let turnout = match shows_turnout
+        .then(|| timeline::load_phase_progress(ctx, poll))
+        .transpose()?
+        .flatten()
+    {
+        Some(PhaseProgress::Voting { turnout, required_turnout }) => {
+            Some((turnout, required_turnout))
+        }
         Some(PhaseProgress::Counting { .. }) | None => None,
     };
     Ok(RunningPoll {
@@ -206,9 +257,18 @@ fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Te
     Ok(PetitionPlan::of_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
 }
 
-/// The committee's meetings that are still to be held, the next one first. One that is past has a task instead.
-pub(super) fn list_coming_meetings(ctx: &mut Context<'_>, stored_term: &StoredTerm, today: Date) -> Result<Vec<RunningMeeting>> {
-    let mut rows = duty::list_meetings(ctx.conn, &[stored_term.community.as_str()], &[stored_term.id.as_str()])?;
+/// The committee's meetings that are still to be held, the next one first. One that is past has a
+/// task instead.
+pub(super) fn list_coming_meetings(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    today: Date,
+) -> Result<Vec<RunningMeeting>> {
+    let mut rows = duty::list_meetings(
+        ctx.conn,
+        &[stored_term.community.as_str()],
+        &[stored_term.id.as_str()],
+    )?;
     rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
     let mut coming = Vec::new();
     for row in rows {
@@ -246,7 +306,11 @@ pub(super) fn list_running_lists(
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
         let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;
         let note = if ctx.now < opens_at {
-            fill_day(["{}开始", "Begins on {}"], communities::local_date(community, opens_at)?, today)
+            fill_day(
+                ["{}开始", "Begins on {}"],
+                communities::local_date(community, opens_at)?,
+                today,
+            )
         } else {
             let count = named_list::count_lines(ctx.conn, &row.id)?;
             let [zh, en] = fill_day(["{}截止", "ends on {}"], last_day, today);

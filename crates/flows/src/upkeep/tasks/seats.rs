@@ -17,7 +17,10 @@ const ADD_SEATS: Template = Template {
     roles: GROUP,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["又有空缺：请把应选人数改成 {} 人", "More seats are vacant: let the by-election fill {}"],
+        title: [
+            "又有空缺：请把应选人数改成 {} 人",
+            "More seats are vacant: let the by-election fill {}",
+        ],
         hint: [
             "发布会议公告以后就不能改了，剩下的空缺要再补选一次",
             "After the announcement, the rest would need another by-election",
@@ -33,16 +36,25 @@ const CORRECT_CALL: Template = Template {
     roles: GROUP,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["名额改了：请更正《候选人报名通知》", "The seats have changed: correct the call for candidates"],
-        hint: ["打开那份通知，写更正公告，贴在它旁边", "Open that notice, write a correction, and hang it beside it"],
+        title: [
+            "名额改了：请更正《候选人报名通知》",
+            "The seats have changed: correct the call for candidates",
+        ],
+        hint: [
+            "打开那份通知，写更正公告，贴在它旁边",
+            "Open that notice, write a correction, and hang it beside it",
+        ],
         button: ["去更正", "Correct it"],
         screen: Screen::Poll("notices/write/ID"),
     },
 };
 
 pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
-    let Some(election) = poll.election().filter(|_| poll.phase() < Phase::Announced) else { return Ok(None) };
-    // A re-vote is only for the seats of its tie, and an alternate takes a seat without any election.
+    let Some(election) = poll.election().filter(|_| poll.phase() < Phase::Announced) else {
+        return Ok(None);
+    };
+    // A re-vote is only for the seats of its tie, and an alternate takes a seat without any
+    // election.
     if election.scope == Scope::Vacancies
         && poll.revote_of.is_none()
         && let Some(stored_term) = committee::find_current(ctx, &poll.row.community_id)?
@@ -51,5 +63,6 @@ pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
     {
         return Ok(Some(ADD_SEATS.build().with_count(stored_term.term.count_vacancies())));
     }
-    Ok(notices::find_outdated_seats(ctx, poll)?.map(|_| CORRECT_CALL.build().with_subject(Kind::CallForCandidates.word())))
+    Ok(notices::find_outdated_seats(ctx, poll)?
+        .map(|_| CORRECT_CALL.build().with_subject(Kind::CallForCandidates.word())))
 }

@@ -1,4 +1,5 @@
-//! The part of an estate's tasks that an office's overview shows: those that follow from what it reads for many estates at once.
+//! The part of an estate's tasks that an office's overview shows: those that follow from what it
+//! reads for many estates at once.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, Phase};
@@ -13,7 +14,9 @@ use crate::upkeep::overview::{ChairState, PollCounts};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::objections::date_objections;
 use crate::upkeep::tasks::task::{self, Task};
-use crate::upkeep::tasks::{BacklogKind, describe_answered_petition, estate, poll_words, polls, repeats, road, term};
+use crate::upkeep::tasks::{
+    BacklogKind, describe_answered_petition, estate, poll_words, polls, repeats, road, term,
+};
 use crate::voting::polls::Poll;
 use crate::voting::timeline;
 use crate::{Refusal, Result};
@@ -41,31 +44,44 @@ pub(crate) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<Task>> {
     for poll in facts.polls {
         tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
-    // With a term, the duty to elect says the same. A draft must not hide the failure from the office.
-    let last_election = facts.polls.iter().rfind(|poll| poll.election().is_some() && poll.row.public_since.is_some());
-    let failed_election = last_election.filter(|poll| facts.term.is_none() && repeats::has_failed(poll));
+    // With a term, the duty to elect says the same. A draft must not hide the failure from the
+    // office.
+    let last_election = facts
+        .polls
+        .iter()
+        .rfind(|poll| poll.election().is_some() && poll.row.public_since.is_some());
+    let failed_election =
+        last_election.filter(|poll| facts.term.is_none() && repeats::has_failed(poll));
     tasks.extend(failed_election.map(|poll| repeats::ELECT_AGAIN.build().with_poll(poll)));
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
     tasks.extend(match facts.chair {
         ChairState::Missing => chair_task,
         ChairState::Invited => chair_task.map(estate::await_invited),
-        ChairState::Joined => describe_backlog(BacklogKind::RollMissing, 1).filter(|_| !facts.has_roll),
+        ChairState::Joined => {
+            describe_backlog(BacklogKind::RollMissing, 1).filter(|_| !facts.has_roll)
+        }
     });
     if facts.proposal_count > 0 {
         tasks.extend(describe_backlog(BacklogKind::TermProposals, facts.proposal_count));
     }
     tasks.extend(facts.issues.iter().filter_map(estate::describe_issues));
-    let has_successor = facts
-        .term
-        .is_some_and(|stored| facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair)));
-    for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
-        let poll = facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
+    let has_successor = facts.term.is_some_and(|stored| {
+        facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair))
+    });
+    for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty))
+    {
+        let poll =
+            facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let task = match facts.polls.iter().find(|poll| polls::is_answer_to(poll, open_duty)) {
-            Some(answer) => Some(describe_answered_petition(open_duty, &answer.title_with_extent())),
+            Some(answer) => {
+                Some(describe_answered_petition(open_duty, &answer.title_with_extent()))
+            }
             None => term::adapt_duty(open_duty, poll, facts.term, has_successor),
         };
         let is_petition = matches!(open_duty.duty, Duty::FormGroup | Duty::AnswerPetition);
-        tasks.extend(task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }));
+        tasks.extend(
+            task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }),
+        );
     }
     task::sort_by_urgency(&mut tasks, facts.today);
     Ok(tasks.into_iter().map(|task| task.offer_to(&[Role::Supervisor])).collect())
@@ -77,7 +93,10 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
     }
     let id = &poll.row.id;
     let counts = facts.counts;
-    let objections = counts.objections.get(id).and_then(|count| describe_backlog(BacklogKind::Objections, *count));
+    let objections = counts
+        .objections
+        .get(id)
+        .and_then(|count| describe_backlog(BacklogKind::Objections, *count));
     let road_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
@@ -85,13 +104,23 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
             road::find_preparation_task(poll, &missing, facts.now)?
         }
         Phase::Closed => Some(road::date_count(poll_words::FINISH_COUNT.build(), poll)?),
-        Phase::Counted => road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),
+        Phase::Counted => {
+            road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none())
+        }
         Phase::Published | Phase::Final => {
-            let task = road::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task });
-            task.or_else(|| counts.unanswered_filings.contains(id).then(|| poll_words::REVIEW_FILING.build()))
+            let task = road::find_filing_task(poll, facts.duties, facts.today)
+                .map(|task| Task { tickable_duty: None, ..task });
+            task.or_else(|| {
+                counts.unanswered_filings.contains(id).then(|| poll_words::REVIEW_FILING.build())
+            })
         }
         _ => None,
     };
-    let objections = objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
-    Ok(polls::find_meeting_notice_task(poll, facts.now)?.into_iter().chain(objections).chain(road_task).collect())
+    let objections =
+        objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
+    Ok(polls::find_meeting_notice_task(poll, facts.now)?
+        .into_iter()
+        .chain(objections)
+        .chain(road_task)
+        .collect())
 }

@@ -40,7 +40,9 @@ pub enum Area {
 }
 
 /// How soon a task has to be done, most urgent first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Urgency {
     /// A voting or a count stands still, or will within days.
@@ -130,7 +132,12 @@ pub struct Task {
 }
 
 impl Task {
-    pub(super) fn new(kind: TaskKind, area: Area, roles: &'static [Role], wording: Wording) -> Self {
+    pub(super) fn new(
+        kind: TaskKind,
+        area: Area,
+        roles: &'static [Role],
+        wording: Wording,
+    ) -> Self {
         let (Screen::Estate(screen) | Screen::Poll(screen)) = wording.screen;
         Self {
             kind,
@@ -164,17 +171,25 @@ impl Task {
         Self { title, ..self }
     }
 
-    /// Fills the gap in the title with what somebody has typed. English sets that off, because it is Chinese.
+    /// Fills the gap in the title with what somebody has typed. English sets that off, because it
+    /// is Chinese.
     pub(super) fn with_name(self, name: &str) -> Self {
         self.with_words([name, &format!("“{name}”")])
     }
 
     pub(super) fn with_member(self, member: &Member) -> Self {
-        Self { member: Some(member.id.clone()), ..self.with_name(&member.name).with_subject(&member.id) }
+        Self {
+            member: Some(member.id.clone()),
+            ..self.with_name(&member.name).with_subject(&member.id)
+        }
     }
 
     pub(super) fn with_subject(self, subject: &str) -> Self {
-        Self { screen: self.screen.replace("ID", subject), subject: Some(subject.to_owned()), ..self }
+        Self {
+            screen: self.screen.replace("ID", subject),
+            subject: Some(subject.to_owned()),
+            ..self
+        }
     }
 
     pub(super) fn with_poll(self, poll: &Poll) -> Self {
@@ -202,7 +217,9 @@ impl Task {
     /// Gives the task the date and the article of a duty that it stands for.
     pub(super) fn with_deadline(self, deadline: Option<&Ruled<Date>>) -> Self {
         match deadline {
-            Some(deadline) => Self { due: Some(deadline.value), law: Some(deadline.with_value(())), ..self },
+            Some(deadline) => {
+                Self { due: Some(deadline.value), law: Some(deadline.with_value(())), ..self }
+            }
             None => self,
         }
     }
@@ -212,15 +229,21 @@ impl Task {
         Self { is_mine: self.roles.iter().any(|role| roles.contains(role)), ..self }
     }
 
-    /// Whether it is done outside the service, so that marking it as done is all there is to do here.
+    /// Whether it is done outside the service, so that marking it as done is all there is to do
+    /// here.
     pub fn is_only_ticked(&self) -> bool {
         self.tickable_duty.is_some() && self.button == duty_words::TICK
     }
 
     /// Unique in the estate, and the same from day to day and for every reader.
     pub fn key(&self) -> String {
-        let subject = self.subject.as_deref().filter(|subject| self.poll.as_deref() != Some(*subject));
-        [Some(self.kind.as_str()), self.poll.as_deref(), subject].into_iter().flatten().collect::<Vec<_>>().join(":")
+        let subject =
+            self.subject.as_deref().filter(|subject| self.poll.as_deref() != Some(*subject));
+        [Some(self.kind.as_str()), self.poll.as_deref(), subject]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(":")
     }
 
     /// Negative once the last day has passed.
@@ -229,7 +252,8 @@ impl Task {
     }
 
     pub fn rate_urgency(&self, today: Date) -> Urgency {
-        let has_waited = self.waits_since.is_some_and(|since| days::count_days(since, today) >= LONG_WAIT_DAYS);
+        let has_waited =
+            self.waits_since.is_some_and(|since| days::count_days(since, today) >= LONG_WAIT_DAYS);
         match (self.stakes, self.count_days_left(today)) {
             (Stakes::Nothing, _) => Urgency::Optional,
             (Stakes::Vote, None | Some(..=SOON_DAYS)) => Urgency::Blocking,
@@ -249,11 +273,15 @@ impl Task {
     }
 }
 
-/// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and the others stay in the order
-/// in which they are best done.
+/// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and
+/// the others stay in the order in which they are best done.
 pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
     // High stakes make a task pressing weeks ahead. What is due before it must not stand below it.
-    let horizon = tasks.iter().filter(|task| task.rate_urgency(today) == Urgency::Soon).filter_map(|task| task.due).max();
+    let horizon = tasks
+        .iter()
+        .filter(|task| task.rate_urgency(today) == Urgency::Soon)
+        .filter_map(|task| task.due)
+        .max();
     tasks.sort_by_key(|task| {
         let undated = if task.stakes == Stakes::Vote { today } else { Date::MAX };
         let urgency = match task.rate_urgency(today) {

@@ -1,4 +1,5 @@
-//! The tasks of a committee's term: the next move in each of its duties, and what its members and the roll call for.
+//! The tasks of a committee's term: the next move in each of its duties, and what its members and
+//! the roll call for.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
@@ -18,7 +19,8 @@ use crate::{CommunityAccess, Context, Result};
 const SALE_REMINDER_DAYS: i64 = 180;
 /// For so many days after an election, the director is reminded of the members who have no account.
 const INVITATION_REMINDER_DAYS: i64 = 60;
-/// For so many days after the last deputy has left, the director is reminded. A committee may choose to do without one.
+/// For so many days after the last deputy has left, the director is reminded. A committee may
+/// choose to do without one.
 const DEPUTY_REMINDER_DAYS: i64 = 60;
 
 /// The ids of the running polls that ask for the caller's recall.
@@ -28,13 +30,19 @@ pub(super) fn list_own_recalls(
     term: Option<&StoredTerm>,
 ) -> Result<Vec<String>> {
     let Some(stored_term) = term else { return Ok(Vec::new()) };
-    let Some(member) = stored_term.term.find_seat(&access.caller().account) else { return Ok(Vec::new()) };
+    let Some(member) = stored_term.term.find_seat(&access.caller().account) else {
+        return Ok(Vec::new());
+    };
     let polls = committee::list_running_polls(ctx, stored_term)?.into_iter();
     Ok(polls.filter(|poll| poll.recalled.contains(&member.id)).map(|poll| poll.id).collect())
 }
 
 /// Whether a hand-over is due, and somebody is there to take over.
-pub(super) fn has_successor(ctx: &mut Context<'_>, term: Option<&StoredTerm>, duties: &[OpenDuty]) -> Result<bool> {
+pub(super) fn has_successor(
+    ctx: &mut Context<'_>,
+    term: Option<&StoredTerm>,
+    duties: &[OpenDuty],
+) -> Result<bool> {
     match term.filter(|_| has_duty(duties, Duty::HandOver)) {
         Some(stored_term) => Ok(committee::list_leaving_staff(ctx, stored_term)?.is_some()),
         None => Ok(false),
@@ -45,7 +53,8 @@ fn has_duty(duties: &[OpenDuty], duty: Duty) -> bool {
     duties.iter().any(|open_duty| open_duty.duty == duty)
 }
 
-/// The next move in a duty, with its date. `None` while it waits for another duty. `poll` is the poll that it arises from.
+/// The next move in a duty, with its date. `None` while it waits for another duty. `poll` is the
+/// poll that it arises from.
 pub(super) fn adapt_duty(
     open_duty: &OpenDuty,
     poll: Option<&str>,
@@ -56,7 +65,9 @@ pub(super) fn adapt_duty(
     let deadline = Some(&open_duty.due);
     let next_alternate = term.and_then(Term::next_alternate);
     Some(match (open_duty.duty, next_alternate) {
-        (Duty::HandOver, _) if !has_successor => describe_invitation(term?.director()?).with_deadline(deadline),
+        (Duty::HandOver, _) if !has_successor => {
+            describe_invitation(term?.director()?).with_deadline(deadline)
+        }
         (Duty::FillSeat, Some(member)) => {
             let task = words::STEP_IN.build().with_member(member).with_deadline(deadline);
             Task { subject: Some(open_duty.subject.clone()), ..task }
@@ -66,7 +77,8 @@ pub(super) fn adapt_duty(
 }
 
 fn describe_invitation(director: &Member) -> Task {
-    let template = if director.invitation.is_some() { words::REMIND_DIRECTOR } else { words::INVITE_DIRECTOR };
+    let template =
+        if director.invitation.is_some() { words::REMIND_DIRECTOR } else { words::INVITE_DIRECTOR };
     template.build().with_member(director)
 }
 
@@ -80,43 +92,68 @@ pub(super) fn list_undated_tasks(
 ) -> Result<Vec<Task>> {
     let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
     let term = &stored_term.term;
-    let has_caretaker = term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some());
+    let has_caretaker =
+        term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some());
     let mut tasks = Vec::new();
     if term.has_ended(today) {
-        tasks.extend(term.find_typist(&access.caller().account, today).map(|_| words::CORRECT_TERM.build()));
+        tasks.extend(
+            term.find_typist(&access.caller().account, today).map(|_| words::CORRECT_TERM.build()),
+        );
         if !has_caretaker {
-            tasks.push(Task { law: Some(law.after_term.with_value(())), ..words::TERM_ENDED.build() });
-        } else if committee::list_leaving_staff(ctx, stored_term)?.is_some_and(|leaving| !leaving.is_empty()) {
+            tasks.push(Task {
+                law: Some(law.after_term.with_value(())),
+                ..words::TERM_ENDED.build()
+            });
+        } else if committee::list_leaving_staff(ctx, stored_term)?
+            .is_some_and(|leaving| !leaving.is_empty())
+        {
             tasks.push(words::HAND_OVER_TO_CARETAKER.build().with_subject(&stored_term.id));
         }
     } else {
-        let asks_for_chair = counted.tasks.iter().any(|backlog| backlog.kind == BacklogKind::ChairMissing);
+        let asks_for_chair =
+            counted.tasks.iter().any(|backlog| backlog.kind == BacklogKind::ChairMissing);
         if !has_caretaker && !asks_for_chair && committee::needs_caretaker(ctx, stored_term)? {
             tasks.push(words::INVITE_CARETAKER.build().with_stakes(Stakes::Nothing));
         }
         let doubted = term.members.iter().filter(|member| member.is_in_doubt());
         tasks.extend(doubted.map(|member| words::MEMBER_IN_DOUBT.build().with_member(member)));
-        let has_revote = |tied: &String| counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied));
-        let tied_poll = term.tied_seats.as_ref().map(|seats| &seats.poll).filter(|tied| !has_revote(tied));
-        tasks.extend(tied_poll.map(|tied| Task { poll: Some(tied.clone()), ..words::SETTLE_TIE.build() }));
+        let has_revote = |tied: &String| {
+            counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied))
+        };
+        let tied_poll =
+            term.tied_seats.as_ref().map(|seats| &seats.poll).filter(|tied| !has_revote(tied));
+        tasks.extend(
+            tied_poll.map(|tied| Task { poll: Some(tied.clone()), ..words::SETTLE_TIE.build() }),
+        );
         for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
-            let seller = term.find_member(&event.member).filter(|_| days::count_days(event.day, today) <= SALE_REMINDER_DAYS);
+            let seller = term
+                .find_member(&event.member)
+                .filter(|_| days::count_days(event.day, today) <= SALE_REMINDER_DAYS);
             if let Some(seller) = seller {
                 tasks.extend(find_sale_task(ctx, &stored_term.community, seller)?);
             }
         }
         tasks.extend(has_lost_deputy(term, today).then(|| words::CHOOSE_DEPUTY.build()));
         let absent_count = term.sitting().filter(|member| member.account.is_none()).count();
-        let is_new = term.poll.is_some() && days::count_days(term.starts_on, today) <= INVITATION_REMINDER_DAYS;
-        if is_new && absent_count > 0 && term.director().is_some_and(|member| member.account.is_some()) {
+        let is_new = term.poll.is_some()
+            && days::count_days(term.starts_on, today) <= INVITATION_REMINDER_DAYS;
+        if is_new
+            && absent_count > 0
+            && term.director().is_some_and(|member| member.account.is_some())
+        {
             tasks.push(words::INVITE_MEMBERS.build().with_count(absent_count));
         }
-        let absent_director = term.director().filter(|member| member.account.is_none() && !has_duty(duties, Duty::HandOver));
+        let absent_director = term
+            .director()
+            .filter(|member| member.account.is_none() && !has_duty(duties, Duty::HandOver));
         if let Some(director) = absent_director {
             let mut task = describe_invitation(director).with_stakes(Stakes::Nothing);
             if director.invitation.is_none() {
-                task.hint = ["主任已经有账号的，选出那个账号就行", "If the director has an account here, just choose it"]
-                    .map(str::to_owned);
+                task.hint = [
+                    "主任已经有账号的，选出那个账号就行",
+                    "If the director has an account here, just choose it",
+                ]
+                .map(str::to_owned);
             }
             tasks.push(task);
         }
@@ -127,20 +164,37 @@ pub(super) fn list_undated_tasks(
 /// Without a director, all offices are chosen anew, which is a legal duty of its own.
 fn has_lost_deputy(term: &Term, today: Date) -> bool {
     let deputies = term.members.iter().filter(|member| member.office == Office::Deputy);
-    let has_left = deputies.filter_map(|member| member.left_on).any(|day| days::count_days(day, today) <= DEPUTY_REMINDER_DAYS);
-    has_left && term.director().is_some() && term.sitting().all(|member| member.office != Office::Deputy)
+    let has_left = deputies
+        .filter_map(|member| member.left_on)
+        .any(|day| days::count_days(day, today) <= DEPUTY_REMINDER_DAYS);
+    has_left
+        && term.director().is_some()
+        && term.sitting().all(|member| member.office != Office::Deputy)
 }
 
 /// The task to correct the roll, if it still has the seller as the owner of their flat.
 fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Result<Option<Task>> {
     let Some(holding) = &seller.holding else { return Ok(None) };
     let number = roll::latest_version_number(ctx.conn, community)?;
-    if holders::find_unit(ctx, community, number, &holding.unit)?.and_then(|unit| holding.renew(&unit)).is_none() {
+    if holders::find_unit(ctx, community, number, &holding.unit)?
+        .and_then(|unit| holding.renew(&unit))
+        .is_none()
+    {
         return Ok(None);
     }
     let parts = [&holding.unit.building, &holding.unit.stair, &holding.unit.room];
-    let flat = parts.into_iter().filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join("-");
-    let segment = flat.replace('%', "%25").replace('/', "%2F").replace('#', "%23").replace('?', "%3F");
+    let flat = parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .map(String::as_str)
+        .collect::<Vec<_>>()
+        .join("-");
+    let segment =
+        flat.replace('%', "%25").replace('/', "%2F").replace('#', "%23").replace('?', "%3F");
     let task = words::RECORD_SALE.build().with_name(&label_unit(&holding.unit));
-    Ok(Some(Task { screen: task.screen.replace("ID", &segment), subject: Some(seller.id.clone()), ..task }))
+    Ok(Some(Task {
+        screen: task.screen.replace("ID", &segment),
+        subject: Some(seller.id.clone()),
+        ..task
+    }))
 }

@@ -1,10 +1,13 @@
-//! The tasks of a committee's term that are not in the table of legal duties, or that are a step towards one.
+//! The tasks of a committee's term that are not in the table of legal duties, or that are a step
+//! towards one.
 
 use yepiao_assembly::duties::Duty;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
-use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording};
+use crate::upkeep::tasks::task::{
+    Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording,
+};
 
 const KEEPERS: &[Role] = &[Role::Chair, Role::Supervisor];
 
@@ -42,7 +45,10 @@ pub(super) const INVITE_MEMBERS: Template = Template {
     stakes: Stakes::Nothing,
     wording: Wording {
         title: ["还有 {} 位委员没有加入工作台", "Members without an account: {}"],
-        hint: ["在各人的名字下面邀请；不用工作台的可以不邀请", "Invite those who want one, each under their name"],
+        hint: [
+            "在各人的名字下面邀请；不用工作台的可以不邀请",
+            "Invite those who want one, each under their name",
+        ],
         button: ["去邀请", "Invite"],
         screen: Screen::Estate("term"),
     },
@@ -55,7 +61,10 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["副主任空缺：请推选一位", "There is no deputy any more: choose one"],
-        hint: ["由业委会开会推选，选好以后在这里记下", "The committee chooses at a meeting; then record it here"],
+        hint: [
+            "由业委会开会推选，选好以后在这里记下",
+            "The committee chooses at a meeting; then record it here",
+        ],
         button: ["记下分工", "Record"],
         screen: Screen::Estate("term"),
     },
@@ -110,7 +119,10 @@ pub(super) const SETTLE_TIE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["得票相同：定下剩余的席位", "Settle the seats that a tie leaves open"],
-        hint: ["再次表决或抽签以后，当选的人会自动加入", "The winner of the re-vote or the lot joins by itself"],
+        hint: [
+            "再次表决或抽签以后，当选的人会自动加入",
+            "The winner of the re-vote or the lot joins by itself",
+        ],
         button: ["看结果", "See the result"],
         screen: Screen::Poll("result"),
     },
@@ -122,7 +134,10 @@ pub(super) const CORRECT_TERM: Template = Template {
     roles: KEEPERS,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["核对任期：按今天登记的日期，本届已经到期", "Check the dates: by those entered today, the term has ended"],
+        title: [
+            "核对任期：按今天登记的日期，本届已经到期",
+            "Check the dates: by those entered today, the term has ended",
+        ],
         hint: [
             "如果是年份填错了，请今天更正；过了今天要找街道/社区",
             "If the year is wrong, correct it today. After that only a supervisor can",
@@ -152,7 +167,10 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["向临时负责人交接", "Hand over to the caretaker"],
-        hint: ["本届任期已满；交接以后，这一届的角色结束", "The term has ended; this ends the roles of its members"],
+        hint: [
+            "本届任期已满；交接以后，这一届的角色结束",
+            "The term has ended; this ends the roles of its members",
+        ],
         button: ["去交接", "Hand over"],
         screen: Screen::Estate("term"),
     },

@@ -1,4 +1,5 @@
-//! The phone numbers that owners who are away leave with a [request](super::requests). The staff call back to check who is asking.
+//! The phone numbers that owners who are away leave with a [request](super::requests). The staff
+//! call back to check who is asking.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::typed;
@@ -27,22 +28,35 @@ pub(super) fn parse_number(text: &str) -> Result<String, Refusal> {
     let number = typed::half_width(text).replace([' ', '-'], "");
     // This comes first, because +1 and ten digits would pass for a mobile number of the mainland.
     let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
-        !digits.starts_with("86") && (8..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
+        !digits.starts_with("86")
+            && (8..=15).contains(&digits.len())
+            && digits.bytes().all(|byte| byte.is_ascii_digit())
     });
     if is_abroad { Ok(number) } else { fields::phone(text) }
 }
 
 /// Keeps the numbers that others have left, so that a stranger cannot push the owner's number out.
-pub(super) fn add(ctx: &mut Context<'_>, row: &mut VoterRequest, way: Way, phone: &str) -> Result<()> {
+pub(super) fn add(
+    ctx: &mut Context<'_>,
+    row: &mut VoterRequest,
+    way: Way,
+    phone: &str,
+) -> Result<()> {
     let mut callbacks = open(ctx, row)?;
     callbacks.retain(|callback| *callback.phone != phone);
     if callbacks.len() >= MAX_CALLBACKS {
-        let messages =
-            ["这一户已经留了好几个电话；请直接打电话给工作人员", "Several numbers were left for this flat; call the staff"];
+        let messages = [
+            "这一户已经留了好几个电话；请直接打电话给工作人员",
+            "Several numbers were left for this flat; call the staff",
+        ];
         return Err(fields::invalid_field("phone", "taken", messages));
     }
     callbacks.push(Callback { way, phone: Zeroizing::new(phone.to_owned()) });
-    row.callbacks = Some(ctx.vault.seal_json(ctx.rng, StorageLocation(CALLBACKS_COLUMN, &row.id), &callbacks)?);
+    row.callbacks = Some(ctx.vault.seal_json(
+        ctx.rng,
+        StorageLocation(CALLBACKS_COLUMN, &row.id),
+        &callbacks,
+    )?);
     Ok(())
 }
 
@@ -52,8 +66,19 @@ pub(super) fn open(ctx: &Context<'_>, row: &VoterRequest) -> Result<Vec<Callback
 }
 
 /// Returns the numbers that were left with a request, oldest first, and writes an audit entry.
-pub fn look_at(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<Vec<Callback>> {
+pub fn look_at(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<Vec<Callback>> {
     let row = requests::load(ctx, access, &poll.row.id, id)?;
-    audit::record_in_community(ctx, access, Action::LookedAtCallbacks, &poll.row.id, &[("voter", row.number.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtCallbacks,
+        &poll.row.id,
+        &[("voter", row.number.into())],
+    )?;
     open(ctx, &row)
 }

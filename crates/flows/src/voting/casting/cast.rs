@@ -1,4 +1,5 @@
-//! Appends the ballots of many polls to their logs in one transaction, signs receipts and tells the voters.
+//! Appends the ballots of many polls to their logs in one transaction, signs receipts and tells the
+//! voters.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -52,18 +53,21 @@ pub struct PollBallots<'b> {
     pub ballots: Vec<&'b IncomingBallot>,
 }
 
-/// What a ballot's session says: why the ballot is refused, or else the mandate of the voter's helper, if there is one.
+/// What a ballot's session says: why the ballot is refused, or else the mandate of the voter's
+/// helper, if there is one.
 type Admission = Result<Option<String>, Refusal>;
 
 /// The log leaf of the ballot with this digest, if it is logged.
 pub fn find_leaf(ctx: &mut Context<'_>, poll: &str, digest: &Digest) -> Result<Option<Leaf>> {
-    let Some(idx) = ballot::index_by_digest(ctx.conn, poll, &digest.to_string())? else { return Ok(None) };
+    let Some(idx) = ballot::index_by_digest(ctx.conn, poll, &digest.to_string())? else {
+        return Ok(None);
+    };
     log::leaf(ctx, poll, idx).map(Some)
 }
 
-/// Appends the ballots of several polls in one transaction. Returns `None` for a poll that was skipped. A refused ballot is not
-/// stored and does not affect the others. For a ballot that is already logged, returns the existing leaf, even if its session has
-/// ended.
+/// Appends the ballots of several polls in one transaction. Returns `None` for a poll that was
+/// skipped. A refused ballot is not stored and does not affect the others. For a ballot that is
+/// already logged, returns the existing leaf, even if its session has ended.
 pub fn commit_batches(
     ctx: &mut Context<'_>,
     batches: &[PollBallots<'_>],
@@ -71,20 +75,30 @@ pub fn commit_batches(
 ) -> Result<Vec<Option<CommittedBatch>>> {
     let polls: Vec<&str> = batches.iter().map(|batch| batch.poll.poll_id()).collect();
     let writers = match locking {
-        Locking::Wait => polls.iter().map(|poll| log::Writer::lock(ctx, poll).map(Some)).collect::<Result<_>>()?,
+        Locking::Wait => polls
+            .iter()
+            .map(|poll| log::Writer::lock(ctx, poll).map(Some))
+            .collect::<Result<_>>()?,
         Locking::Skip => log::Writer::lock_free(ctx, &polls)?,
     };
     let are_locked: Vec<bool> = writers.iter().map(Option::is_some).collect();
     let locked = batches.iter().zip(writers).filter_map(|(batch, writer)| Some((batch, writer?)));
     let mut committed = commit_locked_batches(ctx, locked.collect())?.into_iter();
-    Ok(are_locked.into_iter().map(|is_locked| if is_locked { committed.next() } else { None }).collect())
+    Ok(are_locked
+        .into_iter()
+        .map(|is_locked| if is_locked { committed.next() } else { None })
+        .collect())
 }
 
-fn commit_locked_batches(ctx: &mut Context<'_>, batches: Vec<(&PollBallots<'_>, log::Writer)>) -> Result<Vec<CommittedBatch>> {
+fn commit_locked_batches(
+    ctx: &mut Context<'_>,
+    batches: Vec<(&PollBallots<'_>, log::Writer)>,
+) -> Result<Vec<CommittedBatch>> {
     let ballots = batches.iter().flat_map(|(batch, _)| &batch.ballots);
     let session_ids: Vec<&str> = ballots.map(|incoming| incoming.session_id.as_str()).collect();
     let sessions = cast_session::list_standings(ctx.conn, &session_ids)?;
-    let sessions: HashMap<&str, &SessionStanding> = sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
+    let sessions: HashMap<&str, &SessionStanding> =
+        sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
     let mut logs = Vec::new();
     let mut admitted = Vec::new();
     for (batch, writer) in batches {
@@ -94,15 +108,24 @@ fn commit_locked_batches(ctx: &mut Context<'_>, batches: Vec<(&PollBallots<'_>, 
     }
     let appended = log::Writer::cast_all(ctx, &mut logs)?;
     let mut committed = Vec::with_capacity(logs.len());
-    for (((batch, admissions), appended), (writer, _)) in admitted.into_iter().zip(appended).zip(&logs) {
-        let head = WrittenHead { poll: batch.poll.poll_id().to_owned(), checkpoint: writer.checkpoint(), at: ctx.now };
-        committed.push(CommittedBatch { leaves: settle_ballots(ctx, batch, admissions, appended)?, head });
+    for (((batch, admissions), appended), (writer, _)) in
+        admitted.into_iter().zip(appended).zip(&logs)
+    {
+        let head = WrittenHead {
+            poll: batch.poll.poll_id().to_owned(),
+            checkpoint: writer.checkpoint(),
+            at: ctx.now,
+        };
+        committed.push(CommittedBatch {
+            leaves: settle_ballots(ctx, batch, admissions, appended)?,
+            head,
+        });
     }
     Ok(committed)
 }
 
-/// Returns the ballots that their sessions allow, and the admission of every ballot. A ballot of an assisted voter (帮扶) is
-/// marked as assisted and lists its witnesses.
+/// Returns the ballots that their sessions allow, and the admission of every ballot. A ballot of an
+/// assisted voter (帮扶) is marked as assisted and lists its witnesses.
 fn admit_ballots<'b>(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'b>,
@@ -112,7 +135,11 @@ fn admit_ballots<'b>(
         let session = sessions.get(incoming.session_id.as_str());
         session.filter(|row| row.session.credential == incoming.credential.to_string())
     };
-    let helped = batch.ballots.iter().filter_map(|incoming| find_session(incoming)).filter(|row| row.has_helper);
+    let helped = batch
+        .ballots
+        .iter()
+        .filter_map(|incoming| find_session(incoming))
+        .filter(|row| row.has_helper);
     let helped: Vec<String> = helped.map(|row| row.session.credential.clone()).collect();
     let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &helped)?;
     let mut casts = Vec::new();
@@ -140,7 +167,8 @@ fn admit_ballots<'b>(
     Ok((casts, admissions))
 }
 
-/// Returns the answer for every ballot, and marks the mandates that were used. `appended` has those of the admitted ballots.
+/// Returns the answer for every ballot, and marks the mandates that were used. `appended` has those
+/// of the admitted ballots.
 fn settle_ballots(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'_>,
@@ -152,7 +180,8 @@ fn settle_ballots(
     for (incoming, admission) in batch.ballots.iter().zip(admissions) {
         results.push(match admission {
             Ok(help_mandate) => {
-                let leaf = appended.next().ok_or(Fault::Impossible("a ballot without an answer"))?;
+                let leaf =
+                    appended.next().ok_or(Fault::Impossible("a ballot without an answer"))?;
                 if let (Ok(_), Some(id)) = (&leaf, help_mandate) {
                     mandate::mark_used(ctx.conn, &id, ctx.now)?;
                 }
@@ -170,7 +199,10 @@ fn to_checked_ballot<'i>(
     incoming: &'i IncomingBallot,
     session: &CastSession,
 ) -> Result<log::CheckedBallot<'i>> {
-    let (_, listed) = poll.area_credentials.find(&incoming.credential).ok_or(Fault::Impossible("a ballot of nobody"))?;
+    let (_, listed) = poll
+        .area_credentials
+        .find(&incoming.credential)
+        .ok_or(Fault::Impossible("a ballot of nobody"))?;
     let level = session.level.ok_or(Refusal::NotRecognised)?;
     Ok(log::CheckedBallot {
         credential: incoming.credential,
@@ -184,8 +216,9 @@ fn to_checked_ballot<'i>(
     })
 }
 
-/// Tells voters by SMS that their ballot was logged, so that they notice if somebody else voted in their name. Processes at most
-/// `limit` ballots, and returns whether more may be waiting. It runs separately, so that casting a ballot does not wait for it.
+/// Tells voters by SMS that their ballot was logged, so that they notice if somebody else voted in
+/// their name. Processes at most `limit` ballots, and returns whether more may be waiting. It runs
+/// separately, so that casting a ballot does not wait for it.
 pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool> {
     let pending = ballot::list_unnotified(ctx.conn, limit)?;
     let has_more = i64::try_from(pending.len())? >= limit;
@@ -194,17 +227,22 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
         polls.entry(poll).or_default().push(idx);
     }
     for (poll_id, leaves) in polls {
-        // Only newly marked ballots are returned, so two instances that read the same ballots do not both send messages.
+        // Only newly marked ballots are returned, so two instances that read the same ballots do
+        // not both send messages.
         let credentials = ballot::mark_notified(ctx.conn, &poll_id, &leaves)?;
         if credentials.is_empty() {
             continue;
         }
-        let community = poll::by_id(ctx.conn, &poll_id)?.ok_or(Fault::Impossible("a ballot in no poll"))?.community_id;
+        let community = poll::by_id(ctx.conn, &poll_id)?
+            .ok_or(Fault::Impossible("a ballot in no poll"))?
+            .community_id;
         let voters = voter::by_credentials(ctx.conn, &poll_id, &credentials)?;
         let voters_by_credential: HashMap<Option<&str>, &Voter> =
             voters.iter().map(|voter| (voter.point.as_deref(), voter)).collect();
-        let voters: Vec<&Voter> =
-            credentials.iter().filter_map(|credential| voters_by_credential.get(&Some(credential.as_str())).copied()).collect();
+        let voters: Vec<&Voter> = credentials
+            .iter()
+            .filter_map(|credential| voters_by_credential.get(&Some(credential.as_str())).copied())
+            .collect();
         if voters.len() < credentials.len() {
             tracing::error!(poll = poll_id, "a ballot of nobody");
         }
@@ -220,7 +258,11 @@ pub fn sign_receipt(poll: &CastingPoll, leaf: Leaf) -> Result<Note> {
 }
 
 /// Returns the digests of all ballots that match a short code, including ballots that do not count.
-pub fn find_by_short_code(ctx: &mut Context<'_>, poll: &str, code: ShortCode) -> Result<Vec<Digest>> {
+pub fn find_by_short_code(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    code: ShortCode,
+) -> Result<Vec<Digest>> {
     let digests = ballot::digests_with_prefix(ctx.conn, poll, &code.digest_prefix())?;
     digests.iter().map(|digest| Ok(digest.parse().or_fault("invalid ballot digest")?)).collect()
 }

@@ -1,6 +1,8 @@
-//! When and how the ballots of one flat came, for a supervisor who looks into an objection about that flat.
+//! When and how the ballots of one flat came, for a supervisor who looks into an objection about
+//! that flat.
 //!
-//! Nobody else is told, because the totals of a small channel can show the choices of those who used it.
+//! Nobody else is told, because the totals of a small channel can show the choices of those who
+//! used it.
 
 use yepiao_election::channels::line::{Channel, minute};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
@@ -24,7 +26,8 @@ pub struct VoterCasts {
 }
 
 pub struct Cast {
-    /// The minute of its entry in the log. For a paper, that is when the tellers entered the envelope.
+    /// The minute of its entry in the log. For a paper, that is when the tellers entered the
+    /// envelope.
     pub at: Millis,
     pub channel: Channel,
     pub level: Identification,
@@ -33,23 +36,38 @@ pub struct Cast {
     pub stands: bool,
 }
 
-/// Loads the voters of a flat, which may be written in any way. The voting must have begun. The caller logs the access.
-pub(crate) fn load_by_flat(ctx: &mut Context<'_>, poll: &Poll, flat: &UnitAddress) -> Result<Vec<VoterCasts>> {
-    let list = voter::find_voter_list(ctx.conn, &poll.row.id)?.ok_or(Fault::Impossible("an open poll without voters"))?;
-    let voters = polls::load_voter_list(ctx, poll, &list.roll_version_id)?.page(Some(flat), 0, usize::MAX);
+/// Loads the voters of a flat, which may be written in any way. The voting must have begun. The
+/// caller logs the access.
+pub(crate) fn load_by_flat(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    flat: &UnitAddress,
+) -> Result<Vec<VoterCasts>> {
+    let list = voter::find_voter_list(ctx.conn, &poll.row.id)?
+        .ok_or(Fault::Impossible("an open poll without voters"))?;
+    let voters =
+        polls::load_voter_list(ctx, poll, &list.roll_version_id)?.page(Some(flat), 0, usize::MAX);
     let mut found = Vec::new();
     for voter in voters {
         let casts = load_casts(ctx, &poll.row.id, i64::from(voter.number))?;
-        let extract = if casts.iter().any(|cast| cast.stands) { participants::sign_extract(ctx, poll, &voter)? } else { None };
+        let extract = if casts.iter().any(|cast| cast.stands) {
+            participants::sign_extract(ctx, poll, &voter)?
+        } else {
+            None
+        };
         found.push(VoterCasts { voter, casts, extract });
     }
     Ok(found)
 }
 
 fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast>> {
-    let Some(credential) = voter::by_number(ctx.conn, poll, number)?.and_then(|row| row.point) else { return Ok(Vec::new()) };
+    let Some(credential) = voter::by_number(ctx.conn, poll, number)?.and_then(|row| row.point)
+    else {
+        return Ok(Vec::new());
+    };
     // A paper that the log took prevails over every ballot.
-    let standing_index = logs::participation(ctx.conn, poll, &credential)?.and_then(|row| row.paper_idx.or(row.ballot_idx));
+    let standing_index = logs::participation(ctx.conn, poll, &credential)?
+        .and_then(|row| row.paper_idx.or(row.ballot_idx));
     let mut entries = Vec::new();
     for row in ballot::list_cast_methods_by_credential(ctx.conn, poll, &credential)? {
         let witnesses: Vec<String> = column::from_json("ballots.attested_by", &row.attested_by)?;
@@ -57,7 +75,12 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
     }
     for row in paper::list_by_voter(ctx.conn, poll, number)? {
         let Some(index) = row.log_idx else { continue };
-        entries.push((index, Channel::Paper, Identification::Witness, row.attested_by.into_iter().collect()));
+        entries.push((
+            index,
+            Channel::Paper,
+            Identification::Witness,
+            row.attested_by.into_iter().collect(),
+        ));
     }
     entries.sort_by_key(|(index, ..)| *index);
     let mut casts = Vec::new();

@@ -1,5 +1,6 @@
-//! Nonces for the proof of possession. A nonce contains its expiry time and a tag computed with the service's key, so issuing one
-//! needs no storage. A nonce is stored only when it is used, to prevent reuse.
+//! Nonces for the proof of possession. A nonce contains its expiry time and a tag computed with the
+//! service's key, so issuing one needs no storage. A nonce is stored only when it is used, to
+//! prevent reuse.
 
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
@@ -38,7 +39,10 @@ fn compute_tag(ctx: &Context<'_>, poll: &str, nonce_prefix: &str) -> String {
 /// Checks that a nonce was issued for this poll, has not expired and was not used. Writes nothing.
 pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &str, nonce: &str) -> Result<()> {
     let invalid = Error::Refused(Refusal::ChallengeWorthless);
-    let Some((head, nonce_tag)) = nonce.split_at_checked(32).filter(|(_, tag)| tag.len() == 32) else { return Err(invalid) };
+    let Some((head, nonce_tag)) = nonce.split_at_checked(32).filter(|(_, tag)| tag.len() == 32)
+    else {
+        return Err(invalid);
+    };
     if !bool::from(compute_tag(ctx, poll, head).as_bytes().ct_eq(nonce_tag.as_bytes())) {
         return Err(invalid);
     }
@@ -47,12 +51,20 @@ pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &str, nonce: &str) -> Res
     if !matches!(decode_result, Some(Ok(()))) || Millis::from_be_bytes(expiry_bytes) <= ctx.now {
         return Err(invalid);
     }
-    if cast_session::is_nonce_used(ctx.conn, &token::sha256_hex(nonce))? { Err(invalid) } else { Ok(()) }
+    if cast_session::is_nonce_used(ctx.conn, &token::sha256_hex(nonce))? {
+        Err(invalid)
+    } else {
+        Ok(())
+    }
 }
 
-/// Marks a nonce as used, after it has passed [`check_nonce`]. If two requests use it at the same time, the second one fails, is
-/// retried, and then sees that the nonce is already used.
+/// Marks a nonce as used, after it has passed [`check_nonce`]. If two requests use it at the same
+/// time, the second one fails, is retried, and then sees that the nonce is already used.
 pub(super) fn consume_nonce(ctx: &mut Context<'_>, nonce: &str) -> Result<()> {
     cast_session::delete_expired(ctx.conn, ctx.now)?;
-    Ok(cast_session::mark_nonce_used(ctx.conn, &token::sha256_hex(nonce), ctx.now.saturating_add(NONCE_TTL_MS))?)
+    Ok(cast_session::mark_nonce_used(
+        ctx.conn,
+        &token::sha256_hex(nonce),
+        ctx.now.saturating_add(NONCE_TTL_MS),
+    )?)
 }

@@ -1,5 +1,5 @@
-//! The second factor: proves that the person with the slip is the voter. The rule set says which kinds are accepted; the log
-//! records the kind with the ballot.
+//! The second factor: proves that the person with the slip is the voter. The rule set says which
+//! kinds are accepted; the log records the kind with the ballot.
 
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::roll_import::typed;
@@ -25,8 +25,10 @@ use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 const MAX_ATTEMPTS: i64 = 5;
-/// Limits how often a voter's last four ID digits can be tried, across all sessions, as there are only 10,000 combinations.
-pub(super) const ID_DIGITS_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: 0 };
+/// Limits how often a voter's last four ID digits can be tried, across all sessions, as there are
+/// only 10,000 combinations.
+pub(super) const ID_DIGITS_LIMIT: RateLimit =
+    RateLimit { max: 10, period: DAY_MS, min_interval: 0 };
 
 /// Refuses an identification level that the rule set does not accept.
 pub(crate) fn check_level_allowed(rules: &RuleSet, level: Identification) -> Result<(), Refusal> {
@@ -38,14 +40,23 @@ pub(super) fn code_subject(poll: &CastingPoll, session: &CastSession) -> String 
     format!("{}|{}", poll.poll_id(), session.number)
 }
 
-pub(super) fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, session: &CastSession) -> Result<Voter> {
+pub(super) fn load_voter(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    session: &CastSession,
+) -> Result<Voter> {
     let row = voter::by_number(ctx.conn, poll.poll_id(), session.number)?;
     Ok(row.ok_or(Fault::Impossible("a session of nobody"))?)
 }
 
-/// Sends a code to the phone number on the frozen voter list and returns the masked number: `138****5678`. If there is no number,
-/// the error says so, and a witness can confirm the voter instead.
-pub fn send_code(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str) -> Result<(SentCode, String)> {
+/// Sends a code to the phone number on the frozen voter list and returns the masked number:
+/// `138****5678`. If there is no number, the error says so, and a witness can confirm the voter
+/// instead.
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    secret: &str,
+) -> Result<(SentCode, String)> {
     check_level_allowed(&poll.rules, Identification::Sms)?;
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
@@ -67,8 +78,9 @@ pub(crate) fn mask_phone(phone: &str) -> String {
     }
 }
 
-/// Checks the SMS code. Without a challenge, any valid code of this voter is accepted, because the session proves that the caller
-/// has the slip. A refusal is returned as `Ok(Err(_))`, so that the transaction commits the attempt count.
+/// Checks the SMS code. Without a challenge, any valid code of this voter is accepted, because the
+/// session proves that the caller has the slip. A refusal is returned as `Ok(Err(_))`, so that the
+/// transaction commits the attempt count.
 pub fn confirm_code(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
@@ -91,7 +103,8 @@ pub fn confirm_code(
     }
 }
 
-/// Checks the last four characters of a right holder's ID number, if the rule set allows this identification level.
+/// Checks the last four characters of a right holder's ID number, if the rule set allows this
+/// identification level.
 pub fn confirm_id_digits(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
@@ -115,11 +128,13 @@ pub fn confirm_id_digits(
     confirm_session(ctx, session, Identification::Digits, &[]).map(Ok)
 }
 
-/// Lets a teller or canvasser of the poll confirm the voter's identity after checking an identity document.
+/// Lets a teller or canvasser of the poll confirm the voter's identity after checking an identity
+/// document.
 ///
-/// The witness enters four digits from the voter's page. This prevents confirming the session of somebody who copied the slip. A
-/// witness is refused if they issued or delivered this voter's slip ([`deliveries`]), are a candidate in the poll, or work for
-/// the property company. Wrong digits are returned as `Ok(Err(_))`, so that the transaction commits the attempt count.
+/// The witness enters four digits from the voter's page. This prevents confirming the session of
+/// somebody who copied the slip. A witness is refused if they issued or delivered this voter's slip
+/// ([`deliveries`]), are a candidate in the poll, or work for the property company. Wrong digits
+/// are returned as `Ok(Err(_))`, so that the transaction commits the attempt count.
 pub fn confirm_by_witness(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -136,14 +151,16 @@ pub fn confirm_by_witness(
         SlipLookup::Valid { number, slip } => (number, slip),
         SlipLookup::Void { .. } => return Err(Refusal::SlipVoid.into()),
     };
-    let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    let voter =
+        voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
     if deliveries::may_know_credential(ctx, poll, number, &access.caller().account)? {
         return Err(Refusal::SameHand.into());
     }
-    let name = account::by_id(ctx.conn, &access.caller().account)?.ok_or(Refusal::SessionEnded)?.name;
+    let name =
+        account::by_id(ctx.conn, &access.caller().account)?.ok_or(Refusal::SessionEnded)?.name;
     let mut has_waiting_session = false;
     for session in cast_session::list_unconfirmed(ctx.conn, &slip_id, ctx.now)? {
         has_waiting_session = true;

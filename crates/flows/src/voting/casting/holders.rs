@@ -1,8 +1,10 @@
-//! A voter's right holders on the frozen roll. They determine who can be identified as the voter, and by which methods.
+//! A voter's right holders on the frozen roll. They determine who can be identified as the voter,
+//! and by which methods.
 //!
-//! A roll can have ten thousand units, so only the unit that receives the slip is read. This is enough, because all units of a
-//! voter have the same right holders. The developer's units can differ, but their right holders are never compared. Instead, a
-//! witness checks the documents of the developer, and of voters who have no natural person on the roll.
+//! A roll can have ten thousand units, so only the unit that receives the slip is read. This is
+//! enough, because all units of a voter have the same right holders. The developer's units can
+//! differ, but their right holders are never compared. Instead, a witness checks the documents of
+//! the developer, and of voters who have no natural person on the roll.
 
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::roll_import::typed;
@@ -21,9 +23,11 @@ pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<String>> {
 }
 
 fn load_home_unit(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Unit> {
-    let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?.ok_or(Fault::Impossible("a voter of no list"))?;
+    let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
+        .ok_or(Fault::Impossible("a voter of no list"))?;
     let Voter { building, stair, room, .. } = voter;
-    let address = UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() };
+    let address =
+        UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() };
     rolls::get_unit(ctx, community, &list.roll_version_id, &address)
 }
 
@@ -31,7 +35,10 @@ fn load_home_unit(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Resu
 fn load_holders(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Vec<Owner>> {
     let holder_keys = parse_holder_keys(voter)?;
     let Unit { address, content } = load_home_unit(ctx, community, voter)?;
-    let holders = content.owners.into_iter().filter(|owner| holder_keys.contains(&owner.key(ctx.vault, community, &address)));
+    let holders = content
+        .owners
+        .into_iter()
+        .filter(|owner| holder_keys.contains(&owner.key(ctx.vault, community, &address)));
     Ok(holders.collect())
 }
 
@@ -45,13 +52,24 @@ fn normalise_last_four(input: &str) -> Zeroizing<String> {
 }
 
 /// Whether `typed` matches the last four characters of any right holder's ID number.
-pub(super) fn matches_last_four(ctx: &mut Context<'_>, community: &str, voter: &Voter, typed: &str) -> Result<bool> {
+pub(super) fn matches_last_four(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+    typed: &str,
+) -> Result<bool> {
     let typed = normalise_last_four(typed);
     let holders = load_holders(ctx, community, voter)?;
-    Ok(holders.iter().filter_map(Owner::last_four).filter(|stored| constant_time_eq(stored, &typed)).count() > 0)
+    Ok(holders
+        .iter()
+        .filter_map(Owner::last_four)
+        .filter(|stored| constant_time_eq(stored, &typed))
+        .count()
+        > 0)
 }
 
-/// Whether one of the voter's right holders has this name and these last four characters of the ID number.
+/// Whether one of the voter's right holders has this name and these last four characters of the ID
+/// number.
 pub(super) fn matches_any_holder(
     ctx: &mut Context<'_>,
     community: &str,
@@ -69,14 +87,16 @@ pub(super) fn matches_any_holder(
     Ok(holders.iter().filter(is_match).count() > 0)
 }
 
-/// Whether the owner is a company. This is true if the ID is a registration number or the name looks like a company's.
+/// Whether the owner is a company. This is true if the ID is a registration number or the name
+/// looks like a company's.
 fn is_company(owner: &Owner) -> bool {
     let kind = owner.identity().map(|identity| identity.kind);
     kind == Some(IdentityKind::Organisation) || typed::is_organisation(&owner.name)
 }
 
-/// Returns the identification levels that this voter can use. If the voter is the developer or consists only of companies, a
-/// witness must check the documents. Levels that compare an ID number cannot be used if the roll has none for the voter.
+/// Returns the identification levels that this voter can use. If the voter is the developer or
+/// consists only of companies, a witness must check the documents. Levels that compare an ID number
+/// cannot be used if the roll has none for the voter.
 pub(super) fn usable_levels(
     ctx: &mut Context<'_>,
     community: &str,
@@ -89,17 +109,29 @@ pub(super) fn usable_levels(
     let is_usable = |level: &&Identification| match level {
         Identification::Witness => true,
         Identification::Sms => !lacks_natural_person,
-        Identification::Official | Identification::Digits => !lacks_natural_person && !lacks_id_number,
+        Identification::Official | Identification::Digits => {
+            !lacks_natural_person && !lacks_id_number
+        }
     };
     Ok(allowed.iter().filter(is_usable).copied().collect())
 }
 
 /// Refuses an identification level that cannot be used for this voter.
-pub(crate) fn check_level_usable(ctx: &mut Context<'_>, community: &str, voter: &Voter, level: Identification) -> Result<()> {
-    if usable_levels(ctx, community, voter, &[level])?.is_empty() { Err(Refusal::WitnessOnly.into()) } else { Ok(()) }
+pub(crate) fn check_level_usable(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+    level: Identification,
+) -> Result<()> {
+    if usable_levels(ctx, community, voter, &[level])?.is_empty() {
+        Err(Refusal::WitnessOnly.into())
+    } else {
+        Ok(())
+    }
 }
 
-/// Whether the frozen roll has the last four characters of an ID number for any of the voter's right holders.
+/// Whether the frozen roll has the last four characters of an ID number for any of the voter's
+/// right holders.
 pub(crate) fn has_last_four(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<bool> {
     Ok(load_holders(ctx, community, voter)?.iter().any(|owner| owner.last_four().is_some()))
 }

@@ -1,15 +1,17 @@
 //! Voting, from the slip to the ballot in the log.
 //!
-//! 1. [`session`]: the page proves that it has the slip's credential. Owners who live elsewhere get it through [`remote`].
+//! 1. [`session`]: the page proves that it has the slip's credential. Owners who live elsewhere get
+//!    it through [`remote`].
 //! 2. [`factor`], [`official`]: the second factor; [`holders`] determines who may provide it.
 //! 3. [`cast`]: the ballot is appended to the log.
 //!
-//! [`notify`] tells voters by SMS what happened to their vote. [`turnout`] and [`participants`] show who took part. [`void`]
-//! removes a ballot that somebody else cast in a voter's name. [`requests`] tells the staff who wants a paper ballot or a new
-//! slip.
+//! [`notify`] tells voters by SMS what happened to their vote. [`turnout`] and [`participants`]
+//! show who took part. [`void`] removes a ballot that somebody else cast in a voter's name.
+//! [`requests`] tells the staff who wants a paper ballot or a new slip.
 //!
-//! Until the proof of possession has been checked, no session is written, no message is sent and no attempt is counted. So
-//! somebody without the slip can neither use up a voter's codes nor lock the voter out.
+//! Until the proof of possession has been checked, no session is written, no message is sent and no
+//! attempt is counted. So somebody without the slip can neither use up a voter's codes nor lock the
+//! voter out.
 
 pub mod callbacks;
 pub mod cast;
@@ -49,7 +51,8 @@ use crate::voting::shares::{self, ShareTable};
 use crate::voting::{log, opening};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _};
 
-/// About what a cached poll occupies without its voters: questions, rules, keys and the table of the public key.
+/// About what a cached poll occupies without its voters: questions, rules, keys and the table of
+/// the public key.
 const POLL_BYTES: usize = 48 << 10;
 
 /// The data needed to cast ballots in a poll that is or was open. Loaded once and cached.
@@ -65,7 +68,8 @@ pub struct CastingPoll {
     pub area_credentials: CredentialList,
     pub(crate) receipt_signer: NoteSigner,
     pub checkpoint_signer: NoteSigner,
-    /// The secret used to hash serials, so that they cannot be guessed from their digests in the record.
+    /// The secret used to hash serials, so that they cannot be guessed from their digests in the
+    /// record.
     serial_secret: [u8; 32],
     /// The shares that the ballot shows, if the poll has a cost to split.
     shares: Option<Arc<ShareTable>>,
@@ -89,16 +93,17 @@ impl Cached for CastingPoll {
     }
 }
 
-/// Loads a poll for casting and for the public view of its log. Fails with [`Refusal::NotOpenYet`] if the poll is only announced,
-/// and with [`Error::NotFound`] if it is not announced yet.
+/// Loads a poll for casting and for the public view of its log. Fails with [`Refusal::NotOpenYet`]
+/// if the poll is only announced, and with [`Error::NotFound`] if it is not announced yet.
 pub fn load(ctx: &mut Context<'_>, id: &str) -> Result<CastingPoll> {
     let (poll, community) = polls::load_public(ctx, id)?;
     check_opened(&poll)?;
     build_casting_poll(ctx, &poll, community.id)
 }
 
-/// Loads a poll that is or was open, for its community's staff. Unlike [`load`], it skips the voter list, which is slow to read
-/// in a large poll. Returns [`Error::NotFound`] for another community's poll.
+/// Loads a poll that is or was open, for its community's staff. Unlike [`load`], it skips the voter
+/// list, which is slow to read in a large poll. Returns [`Error::NotFound`] for another community's
+/// poll.
 fn load_opened_poll(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
     let poll = polls::load(ctx, access, id)?;
     if poll.row.public_since.is_none() {
@@ -117,7 +122,11 @@ fn check_opened(poll: &Poll) -> Result<()> {
     }
 }
 
-fn build_casting_poll(ctx: &mut Context<'_>, poll: &Poll, community: String) -> Result<CastingPoll> {
+fn build_casting_poll(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    community: String,
+) -> Result<CastingPoll> {
     let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, poll)?;
     let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
     let id = &poll.row.id;
@@ -139,16 +148,19 @@ fn build_casting_poll(ctx: &mut Context<'_>, poll: &Poll, community: String) -> 
     })
 }
 
-/// Derives the secret used to hash a poll's serials, so that they cannot be guessed from the record.
+/// Derives the secret used to hash a poll's serials, so that they cannot be guessed from the
+/// record.
 fn derive_serial_secret(ctx: &Context<'_>, poll: &str) -> Result<[u8; 32]> {
-    let digest: Digest = ctx.vault.keyed_digest("serials", &[poll]).parse().or_fault("invalid digest")?;
+    let digest: Digest =
+        ctx.vault.keyed_digest("serials", &[poll]).parse().or_fault("invalid digest")?;
     Ok(digest.0)
 }
 
 /// Digest of a paper ballot's serial, as it appears in the record.
 pub(crate) fn serial_digest(ctx: &mut Context<'_>, poll: &str, serial: &str) -> Result<Digest> {
     let secret = derive_serial_secret(ctx, poll)?;
-    // Read φ from the log's row. In the opening's row, SQLite would have to read megabytes of credentials to reach it.
+    // Read φ from the log's row. In the opening's row, SQLite would have to read megabytes of
+    // credentials to reach it.
     let phi = logs::by_poll(ctx.conn, poll)?.ok_or(Error::NotFound)?.phi;
     Ok(line::serial_digest(&secret, &phi, serial))
 }

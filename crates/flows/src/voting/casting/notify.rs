@@ -1,8 +1,9 @@
 //! Tells voters by SMS what happened to their vote.
 //!
-//! A message goes to the phone number on the frozen voter list, because nobody can change that number. If the list has no number
-//! that can receive SMS, it goes to the best number currently known. Voters without any number get no message. If all known
-//! numbers are unusable, the message is stored as failed, so that staff see it. A missing or unusable number does not stop other
+//! A message goes to the phone number on the frozen voter list, because nobody can change that
+//! number. If the list has no number that can receive SMS, it goes to the best number currently
+//! known. Voters without any number get no message. If all known numbers are unusable, the message
+//! is stored as failed, so that staff see it. A missing or unusable number does not stop other
 //! messages or undo the event that the message reports.
 
 use std::collections::HashSet;
@@ -29,13 +30,26 @@ enum Destination {
 }
 
 /// Sends a message of this kind to each of these voters.
-pub(crate) fn notify_voters(ctx: &mut Context<'_>, community: &str, voters: &[&Voter], kind: Kind) -> Result<()> {
+pub(crate) fn notify_voters(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voters: &[&Voter],
+    kind: Kind,
+) -> Result<()> {
     let destinations = find_destinations(ctx, community, voters)?;
-    queue_messages(ctx, community, destinations.iter(), |phone| NewMessage::without_values(kind, phone))
+    queue_messages(ctx, community, destinations.iter(), |phone| {
+        NewMessage::without_values(kind, phone)
+    })
 }
 
-/// Reminds each of these voters that voting ends at `ends`. Those who share a phone get one reminder together.
-pub(super) fn remind_voters(ctx: &mut Context<'_>, community: &str, voters: &[&Voter], ends: Option<Millis>) -> Result<()> {
+/// Reminds each of these voters that voting ends at `ends`. Those who share a phone get one
+/// reminder together.
+pub(super) fn remind_voters(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voters: &[&Voter],
+    ends: Option<Millis>,
+) -> Result<()> {
     let destinations = find_destinations(ctx, community, voters)?;
     let mut seen_numbers = HashSet::new();
     let distinct = destinations.iter().filter(|&destination| match destination {
@@ -46,7 +60,11 @@ pub(super) fn remind_voters(ctx: &mut Context<'_>, community: &str, voters: &[&V
 }
 
 /// Whether the voter has a known phone number that can receive SMS.
-pub(super) fn can_receive_sms(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<bool> {
+pub(super) fn can_receive_sms(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+) -> Result<bool> {
     Ok(matches!(find_destinations(ctx, community, &[voter])?.as_slice(), [Destination::Number(_)]))
 }
 
@@ -65,9 +83,14 @@ fn queue_messages<'d>(
     Ok(())
 }
 
-fn find_destinations(ctx: &mut Context<'_>, community: &str, voters: &[&Voter]) -> Result<Vec<Destination>> {
+fn find_destinations(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voters: &[&Voter],
+) -> Result<Vec<Destination>> {
     let mut destinations = Vec::with_capacity(voters.len());
-    // Collects the index and the right holders of each voter whose number on the frozen list is missing or cannot get SMS.
+    // Collects the index and the right holders of each voter whose number on the frozen list is
+    // missing or cannot get SMS.
     let mut voters_without_number = Vec::new();
     for (index, voter) in voters.iter().enumerate() {
         destinations.push(match opening::voters::phone(ctx, voter) {
@@ -86,12 +109,18 @@ fn find_destinations(ctx: &mut Context<'_>, community: &str, voters: &[&Voter]) 
     if voters_without_number.is_empty() {
         return Ok(destinations);
     }
-    let holders: Vec<String> = voters_without_number.iter().flat_map(|(_, holders)| holders.iter().cloned()).collect();
+    let holders: Vec<String> =
+        voters_without_number.iter().flat_map(|(_, holders)| holders.iter().cloned()).collect();
     let phones_by_holder = rolls::load_sms_numbers(ctx, community, &holders)?;
-    phones_by_holder.values().filter_map(|number| number.as_ref().err()).for_each(log_unreadable_number);
+    phones_by_holder
+        .values()
+        .filter_map(|number| number.as_ref().err())
+        .for_each(log_unreadable_number);
     for (index, holders) in voters_without_number {
-        let numbers: Vec<&SmsNumber> = holders.iter().filter_map(|holder| phones_by_holder.get(holder)).collect();
-        let usable_number = numbers.iter().find_map(|number| number.as_ref().ok().and_then(Option::as_ref));
+        let numbers: Vec<&SmsNumber> =
+            holders.iter().filter_map(|holder| phones_by_holder.get(holder)).collect();
+        let usable_number =
+            numbers.iter().find_map(|number| number.as_ref().ok().and_then(Option::as_ref));
         if let Some(destination) = destinations.get_mut(index) {
             match usable_number {
                 Some(number) => *destination = Destination::Number(number.clone()),

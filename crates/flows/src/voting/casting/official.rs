@@ -1,11 +1,13 @@
-//! The second factor through a real-name service (实名认证), which checks a person's face and document and reports who it is.
-//! Only the API layer knows the provider and its format.
+//! The second factor through a real-name service (实名认证), which checks a person's face and
+//! document and reports who it is. Only the API layer knows the provider and its format.
 //!
-//! The provider gets a reference instead of the session. A thief cannot misuse a reference: they can only prove their own
-//! identity, which uses it up. The page then requests a new one, at most [`REFERENCE_LIMIT`] a day per voter. This allows a retry
-//! if the wrong family member tries first, but is too few to guess ID digits with a key stolen from the provider.
+//! The provider gets a reference instead of the session. A thief cannot misuse a reference: they
+//! can only prove their own identity, which uses it up. The page then requests a new one, at most
+//! [`REFERENCE_LIMIT`] a day per voter. This allows a retry if the wrong family member tries first,
+//! but is too few to guess ID digits with a key stolen from the provider.
 //!
-//! The provider learns only that somebody voted or tried to, not whose slip it is or whether the person was the voter.
+//! The provider learns only that somebody voted or tried to, not whose slip it is or whether the
+//! person was the voter.
 
 use yepiao_election::rules::Identification;
 use yepiao_election::time::DAY_MS;
@@ -16,7 +18,9 @@ use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::token;
-use crate::voting::casting::factor::{check_level_allowed, code_subject, confirm_session, load_voter};
+use crate::voting::casting::factor::{
+    check_level_allowed, code_subject, confirm_session, load_voter,
+};
 use crate::voting::casting::session::load_active_session;
 use crate::voting::casting::{CastingPoll, holders};
 use crate::voting::polls;
@@ -43,8 +47,13 @@ pub struct IdentifiedPerson<'s> {
     pub last_four: &'s str,
 }
 
-/// Creates a reference for a session that is not confirmed yet. It replaces the session's previous reference.
-pub fn create_reference(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str) -> Result<SessionReference> {
+/// Creates a reference for a session that is not confirmed yet. It replaces the session's previous
+/// reference.
+pub fn create_reference(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    secret: &str,
+) -> Result<SessionReference> {
     check_level_allowed(&poll.rules, Identification::Official)?;
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
@@ -57,17 +66,20 @@ pub fn create_reference(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str)
     if cast_session::set_reference(ctx.conn, &session.id, &token::sha256_hex(&reference))? {
         Ok(SessionReference { reference, expires_at: session.expires_at })
     } else {
-        // A witness has confirmed the session in the meantime. The page will get its token with the next request.
+        // A witness has confirmed the session in the meantime. The page will get its token with the
+        // next request.
         Err(Refusal::RecognisedAlready.into())
     }
 }
 
-/// Handles a report from the real-name service. Confirms the session if the person is the voter; otherwise records the mismatch
-/// for the voter's page. A repeated report changes nothing.
+/// Handles a report from the real-name service. Confirms the session if the person is the voter;
+/// otherwise records the mismatch for the voter's page. A repeated report changes nothing.
 pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Result<()> {
     let digest = token::sha256_hex(person.reference);
     let session = cast_session::by_reference(ctx.conn, &digest)?;
-    let session = session.filter(|session| session.expires_at > ctx.now).ok_or(Refusal::ReferenceWorthless)?;
+    let session = session
+        .filter(|session| session.expires_at > ctx.now)
+        .ok_or(Refusal::ReferenceWorthless)?;
     if session.confirmed_at.is_some() || session.another_at.is_some() {
         return Ok(());
     }
@@ -78,8 +90,13 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     check_level_allowed(&poll.rules, Identification::Official)?;
     let row = voter::by_number(ctx.conn, &session.poll_id, session.number)?;
     let voter = row.ok_or(Fault::Impossible("a session of nobody"))?;
-    let matches_voter = holders::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
-    let details = [("voter", session.number.into()), ("session", session.short_id().into()), ("same", matches_voter.into())];
+    let matches_voter =
+        holders::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
+    let details = [
+        ("voter", session.number.into()),
+        ("session", session.short_id().into()),
+        ("same", matches_voter.into()),
+    ];
     let was_updated = if matches_voter {
         match confirm_session(ctx, session, Identification::Official, &[]) {
             Err(Error::Refused(Refusal::CastSessionEnded)) => false,
@@ -88,7 +105,8 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     } else {
         cast_session::mark_identity_mismatch(ctx.conn, &digest, ctx.now)?
     };
-    // No row is updated if a witness has already confirmed the session, or if the page has requested a new reference.
+    // No row is updated if a witness has already confirmed the session, or if the page has
+    // requested a new reference.
     if !was_updated {
         return Ok(());
     }

@@ -1,8 +1,10 @@
-//! 参加名单: the public list of who took part, by room. It is shown from the publication of the result until the result is final.
+//! 参加名单: the public list of who took part, by room. It is shown from the publication of the
+//! result until the result is final.
 //!
-//! Somebody who generates the credentials or receives paper ballots could vote in the name of owners who do not vote. These
-//! owners would then find themselves on this list (protocol.md Part I section 16). The list shows neither the choices nor who
-//! voted on paper. If only a few voted on paper, the paper totals would reveal their choices.
+//! Somebody who generates the credentials or receives paper ballots could vote in the name of
+//! owners who do not vote. These owners would then find themselves on this list (protocol.md Part I
+//! section 16). The list shows neither the choices nor who voted on paper. If only a few voted on
+//! paper, the paper totals would reveal their choices.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -34,30 +36,42 @@ pub struct Participants {
     pub list: Arc<MaskedList>,
 }
 
-/// Returns the participation list. Fails with [`Refusal::NotPublished`] before the result is published, and with
-/// [`Refusal::ParticipantsTakenDown`] once the result is final.
+/// Returns the participation list. Fails with [`Refusal::NotPublished`] before the result is
+/// published, and with [`Refusal::ParticipantsTakenDown`] once the result is final.
 pub fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result<Participants> {
     let (poll, _) = polls::load_public(ctx, id)?;
     match (poll.phase(), poll.course.result()) {
         (Phase::Published, Some(result)) => {
-            let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
+            let log_row = log::by_poll(ctx.conn, id)?
+                .ok_or(Fault::Impossible("a counted poll without a log"))?;
             // The list is derived from the log, so the log's size serves as cache key.
             let cache_key = format!("participants {id} {}", log_row.size);
-            let list = masked_lists::get_list(ctx, &cache_key, |ctx| load_participants(ctx, &poll))?;
+            let list =
+                masked_lists::get_list(ctx, &cache_key, |ctx| load_participants(ctx, &poll))?;
             let until = polls::objection_deadline(&poll);
             let took_part = turnout::total(ctx, id)?.took_part;
-            Ok(Participants { published_at: result.at, public_until: until, turnout: took_part, list })
+            Ok(Participants {
+                published_at: result.at,
+                public_until: until,
+                turnout: took_part,
+                list,
+            })
         }
         (Phase::Final | Phase::Filed, _) => Err(Refusal::ParticipantsTakenDown.into()),
         _ => Err(Refusal::NotPublished.into()),
     }
 }
 
-/// Returns the signed extract (参加证明) of a voter on the participation list. It says no more than the list, and is public for as
-/// long. Fails with [`Error::NotFound`] for a voter who is not on it.
+/// Returns the signed extract (参加证明) of a voter on the participation list. It says no more than
+/// the list, and is public for as long. Fails with [`Error::NotFound`] for a voter who is not on
+/// it.
 pub fn load_public_extract(ctx: &mut Context<'_>, id: &str, number: u32) -> Result<String> {
     let participants = load_participation_list(ctx, id)?;
-    let voter = participants.list.page(None, number.saturating_sub(1), 1).pop().filter(|voter| voter.number == number);
+    let voter = participants
+        .list
+        .page(None, number.saturating_sub(1), 1)
+        .pop()
+        .filter(|voter| voter.number == number);
     let (poll, _) = polls::load_public(ctx, id)?;
     sign_extract(ctx, &poll, &voter.ok_or(Error::NotFound)?)?.ok_or(Error::NotFound)
 }
@@ -72,20 +86,32 @@ impl Cached for ExtractSigner {
 }
 
 /// Signs the extract of a voter who took part. `None` if no result is published.
-pub(super) fn sign_extract(ctx: &mut Context<'_>, poll: &Poll, voter: &MaskedVoter) -> Result<Option<String>> {
-    let Some(result) = poll.course.result().filter(|_| poll.phase() != Phase::Cancelled) else { return Ok(None) };
+pub(super) fn sign_extract(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    voter: &MaskedVoter,
+) -> Result<Option<String>> {
+    let Some(result) = poll.course.result().filter(|_| poll.phase() != Phase::Cancelled) else {
+        return Ok(None);
+    };
     let id = poll.row.id.as_str();
     let cache = ctx.cache;
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
-        let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
+        let log_row =
+            log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
         note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
     })?;
     let extract = Extract {
         origin: signer.0.key().name().to_owned(),
         certificate: result.digest,
         voter: u64::from(voter.number),
-        flats: voter.units.iter().filter(|unit| unit.counts).map(|unit| unit.address.to_string()).collect(),
+        flats: voter
+            .units
+            .iter()
+            .filter(|unit| unit.counts)
+            .map(|unit| unit.address.to_string())
+            .collect(),
     };
     Ok(Some(extract.sign(&signer.0).or_fault("an extract that cannot be signed")?.to_string()))
 }
@@ -94,13 +120,17 @@ pub(super) fn sign_extract(ctx: &mut Context<'_>, poll: &Poll, voter: &MaskedVot
 pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &str) -> Result<HashSet<i64>> {
     let used_credentials = voted_credentials(ctx, id)?;
     let credentials = voter::credentials(ctx.conn, id)?.into_iter();
-    Ok(credentials.filter(|(point, _)| used_credentials.contains(point)).map(|(_, number)| number).collect())
+    Ok(credentials
+        .filter(|(point, _)| used_credentials.contains(point))
+        .map(|(_, number)| number)
+        .collect())
 }
 
 fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
     let community = &poll.row.community_id;
     let id = &poll.row.id;
-    let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without voters"))?;
+    let list = voter::find_voter_list(ctx.conn, id)?
+        .ok_or(Fault::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
     let mut roll = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?.masked;
     roll.voters.retain(|voter| numbers.contains(&i64::from(voter.number)));

@@ -1,7 +1,8 @@
 //! Reminders by SMS (催票), for voters who asked for one and for whole stairs.
 //!
-//! For a stair, the service itself selects the voters who have not voted, so that nobody learns who they are. To avoid pressure
-//! on voters, a voter who asks is reminded once, and a stair at most every three days.
+//! For a stair, the service itself selects the voters who have not voted, so that nobody learns who
+//! they are. To avoid pressure on voters, a voter who asks is reminded once, and a stair at most
+//! every three days.
 
 use std::collections::BTreeMap;
 
@@ -27,21 +28,34 @@ const STAIR_INTERVAL_MS: Millis = STAIR_REMINDER_DAYS * DAY_MS;
 /// The maximum number of reminders sent in one batch.
 const BATCH_SIZE: i64 = 200;
 
-/// Moves each of the given times out of the night hours, and returns the first one that is before the end of the voting.
-fn pick_send_time(ctx: &mut Context<'_>, poll: &Poll, candidate_times: &[Millis]) -> Result<Option<Millis>> {
+/// Moves each of the given times out of the night hours, and returns the first one that is before
+/// the end of the voting.
+fn pick_send_time(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    candidate_times: &[Millis],
+) -> Result<Option<Millis>> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
     let offset = communities::utc_offset(&community.time_zone);
-    let mut send_times = candidate_times.iter().map(|at| quiet::send_at(Purpose::Notice, *at, offset));
+    let mut send_times =
+        candidate_times.iter().map(|at| quiet::send_at(Purpose::Notice, *at, offset));
     Ok(send_times.find(|at| poll.course.ends().is_some_and(|ends| *at < ends)))
 }
 
-/// Schedules a reminder if the voter has none. The caller must have locked the poll. Returns the send time (`None` if too late).
-pub(crate) fn schedule_reminder(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<Millis>> {
+/// Schedules a reminder if the voter has none. The caller must have locked the poll. Returns the
+/// send time (`None` if too late).
+pub(crate) fn schedule_reminder(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    number: i64,
+) -> Result<Option<Millis>> {
     ctx.sms.check_sends_notices()?;
     if let Some(at) = reminder::find_due_time(ctx.conn, &poll.row.id, number)? {
         return Ok(Some(at));
     }
-    let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) else { return Ok(None) };
+    let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) else {
+        return Ok(None);
+    };
     let from = ctx.now.max(meeting.opens);
     // If only a few days are left, send the reminder halfway through the remaining time.
     let lead_time = LEAD_TIME_MS.min(ends.saturating_sub(from).div_euclid(2));
@@ -52,16 +66,24 @@ pub(crate) fn schedule_reminder(ctx: &mut Context<'_>, poll: &Poll, number: i64)
     Ok(at)
 }
 
-/// Schedules a reminder that the session's voter has requested. Returns the time when it will be sent.
-pub fn request_reminder(ctx: &mut Context<'_>, casting_poll: &CastingPoll, secret: &str) -> Result<Millis> {
+/// Schedules a reminder that the session's voter has requested. Returns the time when it will be
+/// sent.
+pub fn request_reminder(
+    ctx: &mut Context<'_>,
+    casting_poll: &CastingPoll,
+    secret: &str,
+) -> Result<Millis> {
     let number = session::load_active_session(ctx, casting_poll, secret)?.number;
-    let voter = voter::by_number(ctx.conn, casting_poll.poll_id(), number)?.ok_or(Error::NotFound)?;
+    let voter =
+        voter::by_number(ctx.conn, casting_poll.poll_id(), number)?.ok_or(Error::NotFound)?;
     if !notify::can_receive_sms(ctx, &casting_poll.community, &voter)? {
         return Err(Refusal::ReminderWithoutPhone.into());
     }
     let poll = polls::lock_as_system(ctx, casting_poll.poll_id())?;
     let now = ctx.now;
-    let at = schedule_reminder(ctx, &poll, number)?.filter(|at| *at >= now).ok_or(Refusal::ReminderTooLate)?;
+    let at = schedule_reminder(ctx, &poll, number)?
+        .filter(|at| *at >= now)
+        .ok_or(Refusal::ReminderTooLate)?;
     reminder::mark_asked_online(ctx.conn, casting_poll.poll_id(), number)?;
     Ok(at)
 }
@@ -77,8 +99,8 @@ pub fn list_due(ctx: &mut Context<'_>) -> Result<BTreeMap<String, Vec<i64>>> {
 
 /// Sends reminders that are due. They are dropped if the poll is not open.
 ///
-/// They are also sent to voters who have already voted. Otherwise staff could request a reminder in somebody's name, and see in
-/// the list of messages whether that person has voted.
+/// They are also sent to voters who have already voted. Otherwise staff could request a reminder in
+/// somebody's name, and see in the list of messages whether that person has voted.
 pub fn send_due(ctx: &mut Context<'_>, poll: &str, numbers: &[i64]) -> Result<()> {
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     let mut voters = Vec::new();
@@ -109,14 +131,16 @@ pub fn remind_stair(
     }
     let send_time = pick_send_time(ctx, poll, &[now])?.ok_or(Refusal::ReminderTooLate)?;
     let previous = reminder::list_stair_reminders(ctx.conn, id)?;
-    if previous
-        .iter()
-        .any(|row| row.building == building && row.stair == stair && send_time < row.sent_at.saturating_add(STAIR_INTERVAL_MS))
-    {
+    if previous.iter().any(|row| {
+        row.building == building
+            && row.stair == stair
+            && send_time < row.sent_at.saturating_add(STAIR_INTERVAL_MS)
+    }) {
         return Err(Refusal::StairReminded.into());
     }
     let used_credentials = turnout::voted_credentials(ctx, id)?;
-    voters.retain(|voter| voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
+    voters
+        .retain(|voter| voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
     send(ctx, poll, &voters)?;
     let details = [("building", building.as_str().into()), ("stair", stair.as_str().into())];
     audit::record_in_community(ctx, access, Action::StairReminded, id, &details)?;
@@ -125,8 +149,13 @@ pub fn remind_stair(
     Ok(row)
 }
 
-/// Returns how many voters asked for a reminder, and the reminders sent to the stairs that the caller is responsible for.
-pub fn reminder_summary(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<(i64, Vec<StairReminder>)> {
+/// Returns how many voters asked for a reminder, and the reminders sent to the stairs that the
+/// caller is responsible for.
+pub fn reminder_summary(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<(i64, Vec<StairReminder>)> {
     let mut stairs = reminder::list_stair_reminders(ctx.conn, &poll.row.id)?;
     stairs.retain(|row| access.may_work_in(&row.building));
     Ok((reminder::count(ctx.conn, &poll.row.id)?, stairs))

@@ -1,7 +1,8 @@
-//! What became of a [request](super::requests): for its owner, and for the canvasser who goes to the door.
+//! What became of a [request](super::requests): for its owner, and for the canvasser who goes to
+//! the door.
 //!
-//! A state follows from what the staff have done, and never from the log. The chair can get into an owner's 我家, and
-//! anybody can ask in the name of any flat.
+//! A state follows from what the staff have done, and never from the log. The chair can get into an
+//! owner's 我家, and anybody can ask in the name of any flat.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -26,7 +27,8 @@ use crate::{CommunityAccess, Context, Error, Fault, Result};
 /// Longer than any voting lasts.
 const TICKET_TTL_MS: Millis = 120 * DAY_MS;
 /// The states of the polls whose requests 我家 shows.
-const SHOWN_PHASES: [Phase; 5] = [Phase::Announced, Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];
+const SHOWN_PHASES: [Phase; 5] =
+    [Phase::Announced, Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];
 
 text_enum! {
     pub enum RequestState {
@@ -36,8 +38,8 @@ text_enum! {
         Delivered,
         /// The new slip was sent by SMS.
         Sent,
-        /// The staff have handed the paper ballot over, or ended the request. The two look alike, because a stranger who asks for
-        /// a flat must not learn that it votes on paper.
+        /// The staff have handed the paper ballot over, or ended the request. The two look alike,
+        /// because a stranger who asks for a flat must not learn that it votes on paper.
         Closed,
         /// The voting ended first.
         Expired,
@@ -80,17 +82,28 @@ fn ticket_scope(poll: &str) -> String {
 
 /// The newest request of each kind, among a voter's requests in their order.
 pub(crate) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest> {
-    let newest = |kind| rows.iter().filter(|row| row.wants == kind).max_by_key(|row| row.ended_at.unwrap_or(Millis::MAX));
+    let newest = |kind| {
+        rows.iter()
+            .filter(|row| row.wants == kind)
+            .max_by_key(|row| row.ended_at.unwrap_or(Millis::MAX))
+    };
     [RequestKind::Slip, RequestKind::Paper].into_iter().filter_map(newest).collect()
 }
 
 /// `slips` are all of the voter's; `delivery_recorded_at` belongs to the valid one.
-pub(crate) fn judge(poll: &Poll, row: &VoterRequest, slips: &[Slip], delivery_recorded_at: Option<Millis>) -> RequestState {
+pub(crate) fn judge(
+    poll: &Poll,
+    row: &VoterRequest,
+    slips: &[Slip],
+    delivery_recorded_at: Option<Millis>,
+) -> RequestState {
     let state = match (row.ended_at, row.wants) {
         (None, _) => RequestState::Waiting,
         (Some(_), RequestKind::Paper) => RequestState::Closed,
         (Some(ended_at), RequestKind::Slip) => {
-            let replacement = slips.iter().find(|slip| slips.len() > 1 && slip.void_at.is_none() && slip.issued_at >= ended_at);
+            let replacement = slips.iter().find(|slip| {
+                slips.len() > 1 && slip.void_at.is_none() && slip.issued_at >= ended_at
+            });
             match replacement {
                 _ if delivery_recorded_at >= Some(ended_at) => RequestState::Delivered,
                 Some(slip) if slip.sent.is_some() => RequestState::Sent,
@@ -99,21 +112,34 @@ pub(crate) fn judge(poll: &Poll, row: &VoterRequest, slips: &[Slip], delivery_re
             }
         }
     };
-    if state.is_pending() && !requests::accepts_requests(poll) { RequestState::Expired } else { state }
+    if state.is_pending() && !requests::accepts_requests(poll) {
+        RequestState::Expired
+    } else {
+        state
+    }
 }
 
 fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<RequestState> {
     let slips = slip::list_by_voter(ctx.conn, &row.poll_id, row.number)?;
     let mut records = slip_delivery::list_by_voter(ctx.conn, &row.poll_id, row.number)?;
-    records.retain(|record| slips.iter().any(|slip| slip.id == record.slip_id && slip.void_at.is_none()));
+    records.retain(|record| {
+        slips.iter().any(|slip| slip.id == record.slip_id && slip.void_at.is_none())
+    });
     let ids: Vec<&str> = records.iter().map(|record| record.id.as_str()).collect();
     let retractions = slip_delivery::retractions(ctx.conn, &ids)?;
-    let delivery = records.iter().rfind(|record| retractions.iter().all(|retraction| retraction.delivery_id != record.id));
+    let delivery = records
+        .iter()
+        .rfind(|record| retractions.iter().all(|retraction| retraction.delivery_id != record.id));
     Ok(judge(poll, row, &slips, delivery.map(|record| record.recorded_at)))
 }
 
-/// The earliest time that was promised to an owner in the caller's buildings whose new slip is made and not yet brought.
-pub(crate) fn find_promised_delivery(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Option<Millis>> {
+/// The earliest time that was promised to an owner in the caller's buildings whose new slip is made
+/// and not yet brought.
+pub(crate) fn find_promised_delivery(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<Millis>> {
     for (row, building) in voter_request::list_awaiting_delivery(ctx.conn, &poll.row.id)? {
         if access.may_work_in(&building) && load_state(ctx, poll, &row)? == RequestState::Ready {
             return Ok(Some(requests::due_at(poll, row.asked_at)));
@@ -126,24 +152,38 @@ pub(crate) fn find_promised_delivery(ctx: &mut Context<'_>, access: &CommunityAc
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
     let community = poll.row.community_id.as_str();
     let id = poll.row.id.as_str();
-    let voter = voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
-    let needs_appointment = poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
+    let voter =
+        voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+    let needs_appointment =
+        poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, ("", ""), i64::MAX)?;
-    let is_appointed =
-        |account: &str| appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account);
+    let is_appointed = |account: &str| {
+        appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account)
+    };
     let mut names = Vec::new();
     let mut buildings = Vec::new();
     for person in membership::page(ctx.conn, community, ("", ""), i64::MAX)? {
-        if person.membership.role == Role::Canvasser && (!needs_appointment || is_appointed(&person.membership.account_id)) {
+        if person.membership.role == Role::Canvasser
+            && (!needs_appointment || is_appointed(&person.membership.account_id))
+        {
             buildings.extend(staff::parse_buildings(&person.membership.buildings)?);
             names.resize(buildings.len(), person.name);
         }
     }
     let buildings = normalize_buildings(ctx, community, &buildings)?;
-    Ok(names.into_iter().zip(buildings).find(|(_, building)| *building == voter.building).map(|(name, _)| name))
+    Ok(names
+        .into_iter()
+        .zip(buildings)
+        .find(|(_, building)| *building == voter.building)
+        .map(|(name, _)| name))
 }
 
-fn load_progress(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest, way: Way) -> Result<RequestProgress> {
+fn load_progress(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &VoterRequest,
+    way: Way,
+) -> Result<RequestProgress> {
     let state = load_state(ctx, poll, row)?;
     let comes_to_door = state == RequestState::Ready || (state.is_pending() && !way.is_remote());
     Ok(RequestProgress {
@@ -159,7 +199,8 @@ fn load_progress(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest, way: Wa
     })
 }
 
-/// Returns the ticket with which whoever has just made a request can follow it, and the request's state.
+/// Returns the ticket with which whoever has just made a request can follow it, and the request's
+/// state.
 pub fn issue_ticket(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -167,39 +208,55 @@ pub fn issue_ticket(
     wish: &Wish,
 ) -> Result<(Zeroizing<String>, RequestProgress)> {
     let until = ctx.now.saturating_add(TICKET_TTL_MS);
-    let ticket = pass::write_pass(ctx, &ticket_scope(poll), &Ticket { request, way: wish.way }, until)?;
+    let ticket =
+        pass::write_pass(ctx, &ticket_scope(poll), &Ticket { request, way: wish.way }, until)?;
     let progress = find_by_ticket(ctx, poll, &ticket)?;
     Ok((ticket, progress))
 }
 
 pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &str, ticket: &str) -> Result<RequestProgress> {
-    let ticket: Ticket = pass::read_pass(ctx, &ticket_scope(poll), ticket).map_err(|error| match error {
-        Error::Refused(_) => Error::NotFound,
-        other => other,
-    })?;
+    let ticket: Ticket =
+        pass::read_pass(ctx, &ticket_scope(poll), ticket).map_err(|error| match error {
+            Error::Refused(_) => Error::NotFound,
+            other => other,
+        })?;
     let (loaded_poll, _) = polls::load_public(ctx, poll)?;
     let row = voter_request::by_id(ctx.conn, poll, &ticket.request)?.ok_or(Error::NotFound)?;
     load_progress(ctx, &loaded_poll, &row, ticket.way)
 }
 
-/// The newest requests for an owner's homes, whoever made them, in the polls whose result is not final. The holders are those of
-/// the frozen list, so the buyer of a flat sees none.
-pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<RequestProgress>> {
+/// The newest requests for an owner's homes, whoever made them, in the polls whose result is not
+/// final. The holders are those of the frozen list, so the buyer of a flat sees none.
+pub fn list_own(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Vec<RequestProgress>> {
     let mut own = Vec::new();
     for id in voter_request::list_polls(ctx.conn, community, &SHOWN_PHASES)? {
         for (number, holders) in voter_request::list_requesters(ctx.conn, &id, &owner.holder)? {
             let holders: Vec<String> = column::from_json("poll_voters.holders", &holders)?;
-            if !holders.contains(&owner.holder) || holders.iter().all(|holder| holder != owner.phone_holder()) {
+            if !holders.contains(&owner.holder)
+                || holders.iter().all(|holder| holder != owner.phone_holder())
+            {
                 continue;
             }
             let poll = polls::load_as_system(ctx, &id)?;
             let rows = voter_request::list_in_range(ctx.conn, &id, (number, number))?;
             for row in pick_newest(&rows) {
                 let callback = callbacks::open(ctx, row)?.pop().filter(|_| row.is_remote);
-                let mut progress = load_progress(ctx, &poll, row, callback.map_or(row.wants.into(), |callback| callback.way))?;
+                let mut progress = load_progress(
+                    ctx,
+                    &poll,
+                    row,
+                    callback.map_or(row.wants.into(), |callback| callback.way),
+                )?;
                 // Unlike the holder of a ticket, the owner may know that the paper was handed over.
                 if row.wants == RequestKind::Paper && progress.state == RequestState::Closed {
-                    progress.issued_at = paper::list_hand_overs(ctx.conn, &id, &[number])?.into_iter().map(|(_, at)| at).max();
+                    progress.issued_at = paper::list_hand_overs(ctx.conn, &id, &[number])?
+                        .into_iter()
+                        .map(|(_, at)| at)
+                        .max();
                 }
                 if progress.issued_at.is_some() {
                     progress.state = RequestState::Delivered;

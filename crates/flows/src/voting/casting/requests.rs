@@ -1,11 +1,13 @@
-//! Requests for a paper ballot or a new slip. A request only informs the staff; it does not void or send anything.
+//! Requests for a paper ballot or a new slip. A request only informs the staff; it does not void or
+//! send anything.
 //!
-//! An owner who is away leaves a [phone number](super::callbacks). [`super::request_states`] tells the owner what became
-//! of a request.
+//! An owner who is away leaves a [phone number](super::callbacks). [`super::request_states`] tells
+//! the owner what became of a request.
 //!
-//! A request is closed when the slip is replaced or delivered, the paper ballot is handed over, somebody marks it as done, or the
-//! voting ends.
-//! Casting a vote closes none: the staff would learn who has voted by watching which requests disappear.
+//! A request is closed when the slip is replaced or delivered, the paper ballot is handed over,
+//! somebody marks it as done, or the voting ends.
+//! Casting a vote closes none: the staff would learn who has voted by watching which requests
+//! disappear.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
@@ -80,8 +82,12 @@ impl Wish {
     pub fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
         let phone = match (way.is_remote(), phone) {
             (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
-            (true, None) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty }),
-            (false, Some(_)) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown }),
+            (true, None) => {
+                return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty });
+            }
+            (false, Some(_)) => {
+                return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown });
+            }
             (false, None) => None,
         };
         Ok(Self { way, phone })
@@ -129,28 +135,51 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
     if !accepts_requests(poll) || poll.has_lapsed(ctx.now) {
         return Ok(Offer::default());
     }
-    let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else { return Ok(Offer::default()) };
-    let allows_sms = ctx.sms.check_sends_notices().and(factor::check_level_allowed(&poll.rules, Identification::Sms)).is_ok();
-    Ok(Offer { takes_requests: true, has_slip_by_sms: allows_sms && list.made_by == Maker::Service })
+    let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else {
+        return Ok(Offer::default());
+    };
+    let allows_sms = ctx
+        .sms
+        .check_sends_notices()
+        .and(factor::check_level_allowed(&poll.rules, Identification::Sms))
+        .is_ok();
+    Ok(Offer {
+        takes_requests: true,
+        has_slip_by_sms: allows_sms && list.made_by == Maker::Service,
+    })
 }
 
-/// The time that the owner is promised and the staff are given: the next evening, or the end of the voting if that is sooner.
+/// The time that the owner is promised and the staff are given: the next evening, or the end of the
+/// voting if that is sooner.
 pub fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
     let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
-    let next_evening = requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
+    let next_evening =
+        requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
     poll.course.ends().map_or(next_evening, |ends| ends.min(next_evening))
 }
 
-/// Records a request from the session's voter, and returns its id. No second factor is required, because the voters who need a
-/// paper ballot are those who cannot receive the code.
-pub fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wish: &Wish) -> Result<String> {
+/// Records a request from the session's voter, and returns its id. No second factor is required,
+/// because the voters who need a paper ballot are those who cannot receive the code.
+pub fn create_with_slip(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    secret: &str,
+    wish: &Wish,
+) -> Result<String> {
     let session = session::load_active_session(ctx, poll, secret)?;
     save_request(ctx, (poll.poll_id(), session.number), wish, true)
 }
 
 /// Records a request for the home at an address, in any format, and returns its id.
-pub fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &UnitAddress, wish: &Wish) -> Result<String> {
-    for (field, text) in [("building", &address.building), ("stair", &address.stair), ("room", &address.room)] {
+pub fn create_by_address(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    address: &UnitAddress,
+    wish: &Wish,
+) -> Result<String> {
+    for (field, text) in
+        [("building", &address.building), ("stair", &address.stair), ("room", &address.room)]
+    {
         if text.chars().count() > MAX_ADDRESS_PART_LEN {
             return Err(Refusal::Field { field, reason: FieldFault::Long }.into());
         }
@@ -170,14 +199,23 @@ pub fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &UnitAddres
     Ok(request.ok_or(Refusal::HomeUnknown)?)
 }
 
-fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish, with_slip: bool) -> Result<String> {
-    // Lock the poll, so that concurrent requests run one after another and the second one sees the first.
+fn save_request(
+    ctx: &mut Context<'_>,
+    (poll, number): (&str, i64),
+    wish: &Wish,
+    with_slip: bool,
+) -> Result<String> {
+    // Lock the poll, so that concurrent requests run one after another and the second one sees the
+    // first.
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     if !accepts_requests(&locked_poll) {
         return Err(Refusal::RequestsClosed.into());
     }
     if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
-        let messages = ["这次表决不能用短信发通知单；请改用邮寄或委托", "This vote sends no slip by SMS; choose post or a proxy"];
+        let messages = [
+            "这次表决不能用短信发通知单；请改用邮寄或委托",
+            "This vote sends no slip by SMS; choose post or a proxy",
+        ];
         return Err(fields::invalid_field("way", "unknown", messages));
     }
     let wants = wish.way.kind();
@@ -227,25 +265,35 @@ pub(crate) fn end(
     kind: RequestKind,
     audience: Audience,
 ) -> Result<()> {
-    let Some(row) = voter_request::find_open_request(ctx.conn, (poll, number), kind)? else { return Ok(()) };
+    let Some(row) = voter_request::find_open_request(ctx.conn, (poll, number), kind)? else {
+        return Ok(());
+    };
     voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?;
     if audience == Audience::Nobody {
         return Ok(());
     }
-    let mut phones: Vec<Zeroizing<String>> = callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
+    let mut phones: Vec<Zeroizing<String>> =
+        callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
     phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
-        let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+        let voter = voter::by_number(ctx.conn, poll, number)?
+            .ok_or(Fault::Impossible("a request of nobody"))?;
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
-    phones
-        .iter()
-        .try_for_each(|phone| messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[]))
+    phones.iter().try_for_each(|phone| {
+        messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[])
+    })
 }
 
-/// Ends a request that a visit at this time has met. A visit does not help an owner who is away, and does not meet a later request.
-pub(crate) fn end_at_door(ctx: &mut Context<'_>, voter: (&str, i64), kind: RequestKind, visited_at: Millis) -> Result<()> {
+/// Ends a request that a visit at this time has met. A visit does not help an owner who is away,
+/// and does not meet a later request.
+pub(crate) fn end_at_door(
+    ctx: &mut Context<'_>,
+    voter: (&str, i64),
+    kind: RequestKind,
+    visited_at: Millis,
+) -> Result<()> {
     let row = voter_request::find_open_request(ctx.conn, voter, kind)?;
     match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
         Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?),
@@ -254,17 +302,31 @@ pub(crate) fn end_at_door(ctx: &mut Context<'_>, voter: (&str, i64), kind: Reque
 }
 
 /// Opens the request again that a record of this time has ended, because the record was wrong.
-pub(crate) fn reopen(ctx: &mut Context<'_>, (poll, number): (&str, i64), kind: RequestKind, recorded_at: Millis) -> Result<()> {
+pub(crate) fn reopen(
+    ctx: &mut Context<'_>,
+    (poll, number): (&str, i64),
+    kind: RequestKind,
+    recorded_at: Millis,
+) -> Result<()> {
     let rows = voter_request::list_in_range(ctx.conn, poll, (number, number))?;
     let has_open_request = rows.iter().any(|row| row.wants == kind && row.ended_at.is_none());
-    match rows.iter().rfind(|row| row.wants == kind).filter(|row| !has_open_request && row.ended_at == Some(recorded_at)) {
+    match rows
+        .iter()
+        .rfind(|row| row.wants == kind)
+        .filter(|row| !has_open_request && row.ended_at == Some(recorded_at))
+    {
         Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, None)?),
         None => Ok(()),
     }
 }
 
-/// Lists the open requests, oldest first. A canvasser gets only the requests from their assigned buildings.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<PendingRequest>> {
+/// Lists the open requests, oldest first. A canvasser gets only the requests from their assigned
+/// buildings.
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<PendingRequest>> {
     if !accepts_requests(poll) {
         return Ok(Vec::new());
     }
@@ -272,8 +334,10 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Res
     rows.retain(|(_, voter)| access.may_work_in(&voter.building));
     let requests = rows.into_iter().map(|(row, voter)| {
         let callbacks = callbacks::open(ctx, &row)?;
-        let is_asked =
-            |way: &Way| (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way);
+        let is_asked = |way: &Way| {
+            (!row.is_remote && *way == Way::from(row.wants))
+                || callbacks.iter().any(|callback| callback.way == *way)
+        };
         Ok(PendingRequest {
             ways: Way::ALL.iter().copied().filter(is_asked).collect(),
             due_at: due_at(poll, row.asked_at),
@@ -290,14 +354,25 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Res
 }
 
 /// Loads a request. A canvasser can load only those of their own buildings.
-pub(super) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<VoterRequest> {
+pub(super) fn load(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    id: &str,
+) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
-    let voter = voter::by_number(ctx.conn, poll, row.number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+    let voter = voter::by_number(ctx.conn, poll, row.number)?
+        .ok_or(Fault::Impossible("a request of nobody"))?;
     if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
 }
 
 /// Marks a request as done, unless it is already closed. The caller must have locked the poll.
-pub fn mark_done(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
+pub fn mark_done(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<()> {
     let poll = poll.row.id.as_str();
     let row = load(ctx, access, poll, id)?;
     if row.ended_at.is_some() {

@@ -1,5 +1,6 @@
-//! Voting sessions. A session starts with a proof of possession of the slip's credential, and is renewed with a new proof. If the
-//! credential has just been handed out online ([`super::remote`]), the second factor has already been checked.
+//! Voting sessions. A session starts with a proof of possession of the slip's credential, and is
+//! renewed with a new proof. If the credential has just been handed out online ([`super::remote`]),
+//! the second factor has already been checked.
 
 use rand_core::Rng as _;
 use yepiao_crypto::group::Encoding;
@@ -55,16 +56,18 @@ pub struct NewVotingSession {
     pub other_units: Vec<UnitAddress>,
     /// The voter's ballot that would currently be counted, if any.
     pub current_ballot: Option<CurrentBallot>,
-    /// The digest of the last ballot cast with this credential, whether or not it counts. Its receipt can be fetched again.
+    /// The digest of the last ballot cast with this credential, whether or not it counts. Its
+    /// receipt can be fetched again.
     pub last_ballot_digest: Option<Digest>,
     /// Whether the rule set lets a ballot be replaced.
     pub revote: Revote,
-    /// Why this voter's ballot would be refused now. Shown early, so that the voter does not fill in a ballot that cannot be
-    /// cast.
+    /// Why this voter's ballot would be refused now. Shown early, so that the voter does not fill
+    /// in a ballot that cannot be cast.
     pub cast_refusal: Option<Refusal>,
     /// Whether the voter has a pending request for a paper ballot and has not voted yet.
     pub paper_requested: bool,
-    /// The voter's share of every cost. All come at once, so that no request reveals which offer the voter looks at.
+    /// The voter's share of every cost. All come at once, so that no request reveals which offer
+    /// the voter looks at.
     pub shares: Vec<VoterShare>,
 }
 
@@ -80,9 +83,17 @@ pub struct CurrentBallot {
 }
 
 /// Looks up in the log which ballot would currently be counted for a credential.
-fn find_current_ballot(ctx: &mut Context<'_>, poll: &CastingPoll, credential: &str) -> Result<Option<CurrentBallot>> {
-    let Some(row) = rows::participation(ctx.conn, poll.poll_id(), credential)? else { return Ok(None) };
-    let Some((idx, on_paper)) = row.paper_idx.map(|idx| (idx, true)).or(row.ballot_idx.map(|idx| (idx, false))) else {
+fn find_current_ballot(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    credential: &str,
+) -> Result<Option<CurrentBallot>> {
+    let Some(row) = rows::participation(ctx.conn, poll.poll_id(), credential)? else {
+        return Ok(None);
+    };
+    let Some((idx, on_paper)) =
+        row.paper_idx.map(|idx| (idx, true)).or(row.ballot_idx.map(|idx| (idx, false)))
+    else {
         return Ok(None);
     };
     let leaf = log::leaf(ctx, poll.poll_id(), idx)?;
@@ -107,19 +118,28 @@ pub struct IdentifiedVoter {
 }
 
 /// Verifies a proof of possession. The nonce is consumed only if the proof is valid.
-fn verify_possession(ctx: &mut Context<'_>, poll: &CastingPoll, input: &PossessionProofInput) -> Result<()> {
+fn verify_possession(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    input: &PossessionProofInput,
+) -> Result<()> {
     challenge::check_nonce(ctx, poll.poll_id(), &input.nonce)?;
     let (_, entry) = poll.area_credentials.find(&input.credential).ok_or(Refusal::NotProven)?;
-    let possession =
-        Possession { weborigin: &input.web_origin, phi: poll.election.phi(), credential: &input.credential, nonce: &input.nonce };
+    let possession = Possession {
+        weborigin: &input.web_origin,
+        phi: poll.election.phi(),
+        credential: &input.credential,
+        nonce: &input.nonce,
+    };
     if !possession.holds(&entry.point, &input.proof) {
         return Err(Refusal::NotProven.into());
     }
     challenge::consume_nonce(ctx, &input.nonce)
 }
 
-/// Starts a session. If the slip was replaced, the error says so. This is safe, because a caller with the credential is either
-/// the voter or somebody who found the slip. An invalid `release` is ignored, and the second factor is then required as usual.
+/// Starts a session. If the slip was replaced, the error says so. This is safe, because a caller
+/// with the credential is either the voter or somebody who found the slip. An invalid `release` is
+/// ignored, and the second factor is then required as usual.
 pub fn begin(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
@@ -130,11 +150,14 @@ pub fn begin(
     verify_possession(ctx, poll, claim)?;
     let serial = Serial::parse(serial).map_err(|_| Refusal::SlipUnknown)?;
     let credential = claim.credential.to_string();
-    let (number, slip_id) = match slips::find(ctx, poll.poll_id(), &serial)?.ok_or(Refusal::SlipUnknown)? {
-        SlipLookup::Valid { number, slip } => (number, slip),
-        SlipLookup::Void { number } if owns_credential(ctx, poll, number, &credential)? => return Err(Refusal::SlipVoid.into()),
-        SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
-    };
+    let (number, slip_id) =
+        match slips::find(ctx, poll.poll_id(), &serial)?.ok_or(Refusal::SlipUnknown)? {
+            SlipLookup::Valid { number, slip } => (number, slip),
+            SlipLookup::Void { number } if owns_credential(ctx, poll, number, &credential)? => {
+                return Err(Refusal::SlipVoid.into());
+            }
+            SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
+        };
     let voter = load_voter(ctx, poll, number)?;
     if voter.point.as_deref() != Some(&credential) {
         return Err(Refusal::SlipUnknown.into());
@@ -143,8 +166,10 @@ pub fn begin(
     let last_ballot = ballot::last_digest(ctx.conn, poll.poll_id(), &credential)?;
     let last_ballot = last_ballot.map(|digest| digest.parse::<Digest>()).transpose();
     let last_ballot = last_ballot.or_fault("invalid ballot digest")?;
-    // Checks whether this voter may cast a ballot at all. There is no ballot yet, so a dummy digest is used.
-    let dry_run = log::dry_run(ctx, &[(poll.poll_id(), vec![(claim.credential, Digest([0; 32]))])])?;
+    // Checks whether this voter may cast a ballot at all. There is no ballot yet, so a dummy digest
+    // is used.
+    let dry_run =
+        log::dry_run(ctx, &[(poll.poll_id(), vec![(claim.credential, Digest([0; 32]))])])?;
     let cast_refusal = dry_run.into_iter().flatten().find_map(Result::err);
     let is_identified = match release {
         Some(release) => remote::consume_release_secret(ctx, &slip_id, release)?,
@@ -164,7 +189,11 @@ pub fn begin(
         slip_id,
         serial_digest: poll.serial_digest(&serial.to_string()).to_string(),
         begun_at: ctx.now,
-        expires_at: ctx.now.saturating_add(if is_identified { RENEWAL_PERIOD_MS } else { SECOND_FACTOR_TIMEOUT_MS }),
+        expires_at: ctx.now.saturating_add(if is_identified {
+            RENEWAL_PERIOD_MS
+        } else {
+            SECOND_FACTOR_TIMEOUT_MS
+        }),
         attempts: 0,
         level: is_identified.then_some(Identification::Sms),
         attested_by: "[]".to_owned(),
@@ -178,7 +207,12 @@ pub fn begin(
     let revote = rules.revote.value;
     let other_units = column::from_json("poll_voters.other_units", &voter.other_units)?;
     let paper_requested = current_ballot.is_none()
-        && voter_request::find_open_request(ctx.conn, (poll.poll_id(), number), RequestKind::Paper)?.is_some();
+        && voter_request::find_open_request(
+            ctx.conn,
+            (poll.poll_id(), number),
+            RequestKind::Paper,
+        )?
+        .is_some();
     Ok(NewVotingSession {
         secret,
         pairing,
@@ -196,10 +230,16 @@ pub fn begin(
 }
 
 fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64) -> Result<Voter> {
-    Ok(voter::by_number(ctx.conn, poll.poll_id(), number)?.ok_or(Fault::Impossible("a slip of nobody"))?)
+    Ok(voter::by_number(ctx.conn, poll.poll_id(), number)?
+        .ok_or(Fault::Impossible("a slip of nobody"))?)
 }
 
-fn owns_credential(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64, credential: &str) -> Result<bool> {
+fn owns_credential(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    number: i64,
+    credential: &str,
+) -> Result<bool> {
     Ok(load_voter(ctx, poll, number)?.point.as_deref() == Some(credential))
 }
 
@@ -208,15 +248,29 @@ pub(super) fn pairing_digest(ctx: &Context<'_>, session: &str, pairing: &str) ->
 }
 
 /// The session with this secret, if it has not ended and its slip is not void.
-pub(super) fn load_active_session(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str) -> Result<CastSession> {
+pub(super) fn load_active_session(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    secret: &str,
+) -> Result<CastSession> {
     let row = cast_session::by_id(ctx.conn, &token::sha256_hex(secret))?;
     let row = row.filter(|row| row.poll_id == poll.poll_id() && row.expires_at > ctx.now);
     let session = row.ok_or(Refusal::CastSessionEnded)?;
-    if slip::voided_ids(ctx.conn, &[&session.slip_id])?.is_empty() { Ok(session) } else { Err(Refusal::SlipVoid.into()) }
+    if slip::voided_ids(ctx.conn, &[&session.slip_id])?.is_empty() {
+        Ok(session)
+    } else {
+        Err(Refusal::SlipVoid.into())
+    }
 }
 
-/// Renews a session in which the voter was identified. Requires a fresh proof of possession and returns the data for a new token.
-pub fn renew(ctx: &mut Context<'_>, poll: &CastingPoll, claim: &PossessionProofInput, secret: &str) -> Result<IdentifiedVoter> {
+/// Renews a session in which the voter was identified. Requires a fresh proof of possession and
+/// returns the data for a new token.
+pub fn renew(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    claim: &PossessionProofInput,
+    secret: &str,
+) -> Result<IdentifiedVoter> {
     verify_possession(ctx, poll, claim)?;
     let session = load_active_session(ctx, poll, secret)?;
     if session.credential != claim.credential.to_string() {
@@ -226,7 +280,8 @@ pub fn renew(ctx: &mut Context<'_>, poll: &CastingPoll, claim: &PossessionProofI
 }
 
 pub(super) fn require_identified(session: CastSession) -> Result<IdentifiedVoter> {
-    let refusal = if session.another_at.is_some() { Refusal::AnotherPerson } else { Refusal::NotRecognised };
+    let refusal =
+        if session.another_at.is_some() { Refusal::AnotherPerson } else { Refusal::NotRecognised };
     let level = session.level.ok_or(refusal)?;
     Ok(IdentifiedVoter {
         session: session.id,

@@ -1,5 +1,6 @@
-//! Turnout: how many people took part, and with how much area. The total is public if the rule set allows it. Staff who go from
-//! door to door can see it by building and stair. It never includes the voters' choices, which the service cannot know.
+//! Turnout: how many people took part, and with how much area. The total is public if the rule set
+//! allows it. Staff who go from door to door can see it by building and stair. It never includes
+//! the voters' choices, which the service cannot know.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -52,25 +53,40 @@ pub(crate) fn voted_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<Has
     Ok(log::voted_credentials(ctx.conn, poll)?.into_iter().collect())
 }
 
-/// Returns the turnout of the whole poll, or `None` if the rule set hides it until the voting has ended.
-pub fn public_turnout(ctx: &mut Context<'_>, poll: &CastingPoll, has_ended: bool) -> Result<Option<Turnout>> {
+/// Returns the turnout of the whole poll, or `None` if the rule set hides it until the voting has
+/// ended.
+pub fn public_turnout(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    has_ended: bool,
+) -> Result<Option<Turnout>> {
     if poll.rules.rules().live_turnout.value == LiveTurnout::Nothing && !has_ended {
         return Ok(None);
     }
     Ok(Some(total(ctx, poll.poll_id())?))
 }
 
-/// Returns the turnout of the whole poll, for staff. It reads two stored totals. The total of all voters is saved when the list
-/// is frozen, and the total of participants is updated by the log writer.
+/// Returns the turnout of the whole poll, for staff. It reads two stored totals. The total of all
+/// voters is saved when the list is frozen, and the total of participants is updated by the log
+/// writer.
 pub fn total(ctx: &mut Context<'_>, poll: &str) -> Result<Turnout> {
-    let weight = |people: i64, area: i64| Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? });
-    let list = voter::find_voter_list(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without voters"))?;
-    let (people, area) = log::turnout(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
+    let weight = |people: i64, area: i64| {
+        Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
+    };
+    let list = voter::find_voter_list(ctx.conn, poll)?
+        .ok_or(Fault::Impossible("an open poll without voters"))?;
+    let (people, area) =
+        log::turnout(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
     Ok(Turnout { took_part: weight(people, area)?, entitled: weight(list.people, list.area)? })
 }
 
-/// Computes the turnout by building and stair from the individual voters. A canvasser sees only their assigned buildings.
-pub fn by_stair(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> Result<BTreeMap<(String, String), StairTurnout>> {
+/// Computes the turnout by building and stair from the individual voters. A canvasser sees only
+/// their assigned buildings.
+pub fn by_stair(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+) -> Result<BTreeMap<(String, String), StairTurnout>> {
     load_opened_poll(ctx, access, poll)?;
     let voted = voted_credentials(ctx, poll)?;
     let mut stairs: BTreeMap<(String, String), StairTurnout> = BTreeMap::new();
@@ -78,7 +94,8 @@ pub fn by_stair(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> 
         let area = u64::try_from(voter.area)?;
         let stair = stairs.entry((voter.building, voter.stair)).or_default();
         stair.turnout.add(area, voter.point.is_some_and(|point| voted.contains(&point)))?;
-        stair.delivered_count = stair.delivered_count.saturating_add(u64::from(matches!(slip, State::HandedOver(_))));
+        stair.delivered_count =
+            stair.delivered_count.saturating_add(u64::from(matches!(slip, State::HandedOver(_))));
         Ok(())
     })?;
     Ok(stairs)
@@ -86,19 +103,26 @@ pub fn by_stair(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> 
 
 /// The cumulative turnout for each day.
 pub struct DailyTurnout {
-    /// For each day of the voting so far, the total weight of the voters who had voted by the end of that day.
+    /// For each day of the voting so far, the total weight of the voters who had voted by the end
+    /// of that day.
     pub took_part: Vec<(Date, Weight)>,
     /// The total weight of all eligible voters.
     pub entitled: Weight,
 }
 
-/// Returns the turnout per day (in the community's time zone) until today or the end of the voting. A voter is counted from their
-/// first vote that is not void. Envelopes entered after the end count for the last day. A canvasser sees only their buildings.
-pub fn daily_turnout(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> Result<DailyTurnout> {
+/// Returns the turnout per day (in the community's time zone) until today or the end of the voting.
+/// A voter is counted from their first vote that is not void. Envelopes entered after the end count
+/// for the last day. A canvasser sees only their buildings.
+pub fn daily_turnout(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+) -> Result<DailyTurnout> {
     load_opened_poll(ctx, access, poll)?;
     let community = communities::get(ctx, access)?;
     let local_date = |time| communities::local_date(&community, time);
-    let log_row = log::by_poll(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
+    let log_row =
+        log::by_poll(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
@@ -113,14 +137,20 @@ pub fn daily_turnout(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str
             let area = u64::try_from(voter.area)?;
             total.add(area, false)?;
             if let Some(time) = voter.point.and_then(|point| vote_times.get(&point)) {
-                added_by_day.entry(local_date(*time)?.clamp(first_day, last_day)).or_default().add(area, true)?;
+                added_by_day
+                    .entry(local_date(*time)?.clamp(first_day, last_day))
+                    .or_default()
+                    .add(area, true)?;
             }
         }
     }
     let mut took_part = Vec::new();
-    for day in std::iter::successors(Some(first_day), |day| day.tomorrow().ok()).take_while(|day| *day <= last_day) {
+    for day in std::iter::successors(Some(first_day), |day| day.tomorrow().ok())
+        .take_while(|day| *day <= last_day)
+    {
         let day_weight = added_by_day.remove(&day).unwrap_or_default().took_part;
-        total.took_part = total.took_part.plus(day_weight).ok_or(Fault::Impossible("areas above 2^53"))?;
+        total.took_part =
+            total.took_part.plus(day_weight).ok_or(Fault::Impossible("areas above 2^53"))?;
         took_part.push((day, total.took_part));
     }
     Ok(DailyTurnout { took_part, entitled: total.entitled })
@@ -130,8 +160,13 @@ fn leaf_time(leaf: &Leaf) -> Result<Millis, Fault> {
     Ok(Millis::try_from(leaf.time)?)
 }
 
-/// Maps each credential to the time of its first vote that was not voided. Reads the first `size` leaves of the log.
-fn first_vote_times(ctx: &mut Context<'_>, poll: &str, size: i64) -> Result<HashMap<String, Millis>> {
+/// Maps each credential to the time of its first vote that was not voided. Reads the first `size`
+/// leaves of the log.
+fn first_vote_times(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    size: i64,
+) -> Result<HashMap<String, Millis>> {
     let mut votes = BTreeMap::new();
     let mut from = 0;
     while from < size {
@@ -140,13 +175,16 @@ fn first_vote_times(ctx: &mut Context<'_>, poll: &str, size: i64) -> Result<Hash
             let leaf = Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?;
             let time = leaf_time(&leaf)?;
             match leaf.entry {
-                Entry::Ballot { credential, .. } | Entry::Paper { credential } => votes.insert(leaf.index, (credential, time)),
+                Entry::Ballot { credential, .. } | Entry::Paper { credential } => {
+                    votes.insert(leaf.index, (credential, time))
+                }
                 Entry::Void { voided, .. } => votes.remove(&voided),
                 _ => None,
             };
         }
         from = to;
     }
-    // Iterate in reverse, so that a credential's earliest vote is inserted last and stays in the map.
+    // Iterate in reverse, so that a credential's earliest vote is inserted last and stays in the
+    // map.
     Ok(votes.into_values().rev().map(|(credential, time)| (credential.to_string(), time)).collect())
 }

@@ -1,4 +1,5 @@
-//! Finds the next step of each poll's count. Starts the count once the count sheet of the paper ballots is in the log.
+//! Finds the next step of each poll's count. Starts the count once the count sheet of the paper
+//! ballots is in the log.
 
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
@@ -28,7 +29,8 @@ pub struct DueStep {
     pub step: Step,
 }
 
-/// Lists the steps that can run now. Polls that are waiting for their tellers or trustees are skipped.
+/// Lists the steps that can run now. Polls that are waiting for their tellers or trustees are
+/// skipped.
 pub fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
     let to_step = |DueCount { poll_id, is_begun, is_tallied }: DueCount| {
         let step = match (is_begun, is_tallied) {
@@ -48,8 +50,8 @@ pub(super) fn load_closed_poll(ctx: &mut Context<'_>, id: &str) -> Result<Option
     Ok((poll.phase() == Phase::Closed).then_some(poll))
 }
 
-/// Starts the count once the paper count sheet is in the log. If no paper ballots were returned, this function logs the sheet
-/// first. Returns whether the count was started.
+/// Starts the count once the paper count sheet is in the log. If no paper ballots were returned,
+/// this function logs the sheet first. Returns whether the count was started.
 pub fn begin(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
     let poll = polls::lock_as_system(ctx, id)?;
     if poll.phase() != Phase::Closed || count::find(ctx.conn, id)?.is_some() {
@@ -62,6 +64,13 @@ pub fn begin(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
     let digest = Digest::of(&bytes);
     let text = String::from_utf8(bytes).or_corrupt("counts.sheet")?;
     count::begin(ctx.conn, id, &text, ctx.now)?;
-    audit::record(ctx, &poll.row.community_id, None, Action::CountBegun, id, &[("sheet", digest.to_string().into())])?;
+    audit::record(
+        ctx,
+        &poll.row.community_id,
+        None,
+        Action::CountBegun,
+        id,
+        &[("sheet", digest.to_string().into())],
+    )?;
     Ok(true)
 }

@@ -1,4 +1,5 @@
-//! Writes the record and both archives from the database. The same state always gives the same bytes.
+//! Writes the record and both archives from the database. The same state always gives the same
+//! bytes.
 
 use std::io::{self, BufWriter, Read, Seek, SeekFrom, Write};
 
@@ -18,7 +19,9 @@ use yepiao_election::log::tree;
 use yepiao_election::package::Agenda;
 use yepiao_election::paper::Sheet;
 use yepiao_election::participants::custody::Contribution;
-use yepiao_election::record::{README_EN, README_ZH, RecordWriter, VERSION_2_NOTES, files, revised_readmes};
+use yepiao_election::record::{
+    README_EN, README_ZH, RecordWriter, VERSION_2_NOTES, files, revised_readmes,
+};
 use yepiao_election::strike::{self, Strike};
 use yepiao_election::tally::ElectionResult;
 use yepiao_store::voting::count::{self, Count, Outcome};
@@ -27,7 +30,9 @@ use yepiao_store::voting::{envelope, log as rows, opening};
 use crate::base::column;
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::tally::{internal_error, sum_ballots};
-use crate::voting::counting::{Context, Fault, Refusal, assemble_closing, parse_statement, write_error};
+use crate::voting::counting::{
+    Context, Fault, Refusal, assemble_closing, parse_statement, write_error,
+};
 use crate::voting::opening::ParsedOpening;
 use crate::voting::polls::{self, Poll};
 use crate::voting::{log, paper};
@@ -41,12 +46,15 @@ pub struct OutputFiles<F> {
     pub record: F,
 }
 
-/// The stage of a poll's record. Writing the record again at the same stage always gives the same bytes.
+/// The stage of a poll's record. Writing the record again at the same stage always gives the same
+/// bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordStage {
-    /// The encrypted ballots have been added up. Trustees check this record and sign its closing statement.
+    /// The encrypted ballots have been added up. Trustees check this record and sign its closing
+    /// statement.
     Closed,
-    /// The closing statement is signed. The value is the number of signatures. Trustees use this record to decrypt.
+    /// The closing statement is signed. The value is the number of signatures. Trustees use this
+    /// record to decrypt.
     Signed(usize),
     /// The record includes the result.
     Counted,
@@ -61,14 +69,21 @@ impl RecordStage {
     }
 }
 
-/// Returns the record's current stage. Fails with [`Refusal::RecordNotReady`] until the encrypted sums exist, with
-/// [`Refusal::PollCancelled`] if the poll was cancelled before voting, or [`crate::Error::NotFound`] if it is not public.
+/// Returns the record's current stage. Fails with [`Refusal::RecordNotReady`] until the encrypted
+/// sums exist, with [`Refusal::PollCancelled`] if the poll was cancelled before voting, or
+/// [`crate::Error::NotFound`] if it is not public.
 pub fn current_record_stage(ctx: &mut Context<'_>, id: &str) -> Result<RecordStage> {
     let (poll, _) = polls::load_public(ctx, id)?;
     if poll.phase() == Phase::Cancelled {
-        return if poll.course.opening().is_some() { Ok(RecordStage::Cancelled) } else { Err(Refusal::PollCancelled.into()) };
+        return if poll.course.opening().is_some() {
+            Ok(RecordStage::Cancelled)
+        } else {
+            Err(Refusal::PollCancelled.into())
+        };
     }
-    let row = count::find(ctx.conn, id)?.filter(|row| row.statement.is_some()).ok_or(Refusal::RecordNotReady)?;
+    let row = count::find(ctx.conn, id)?
+        .filter(|row| row.statement.is_some())
+        .ok_or(Refusal::RecordNotReady)?;
     Ok(match row.signed_at {
         _ if count::outcome(ctx.conn, id)?.is_some() => RecordStage::Counted,
         Some(_) => RecordStage::Signed(count::signatures(ctx.conn, id)?.len()),
@@ -78,7 +93,8 @@ pub fn current_record_stage(ctx: &mut Context<'_>, id: &str) -> Result<RecordSta
 
 pub(super) struct RecordInputs {
     pub(super) source: RecordSource,
-    /// The content of `paper.json`. `None` if the poll was cancelled before its paper ballots were counted.
+    /// The content of `paper.json`. `None` if the poll was cancelled before its paper ballots were
+    /// counted.
     pub(super) sheet: Option<String>,
     /// The encrypted sums. Always `None` for a cancelled poll, even if they were already computed.
     pub(super) row: Option<Count>,
@@ -89,7 +105,11 @@ pub(super) struct RecordInputs {
 }
 
 /// Writes a poll's record at its current stage. It does not change the database.
-pub fn write_record<F: Read + Write + Seek>(ctx: &mut Context<'_>, id: &str, files: OutputFiles<F>) -> Result<OutputFiles<F>> {
+pub fn write_record<F: Read + Write + Seek>(
+    ctx: &mut Context<'_>,
+    id: &str,
+    files: OutputFiles<F>,
+) -> Result<OutputFiles<F>> {
     let stage = current_record_stage(ctx, id)?;
     let poll = polls::load_as_system(ctx, id)?;
     if stage == RecordStage::Cancelled {
@@ -100,7 +120,8 @@ pub fn write_record<F: Read + Write + Seek>(ctx: &mut Context<'_>, id: &str, fil
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
     let size = sheet_index.ok_or(Fault::Impossible("sums without a sheet"))?.saturating_add(1);
     let outcome = count::outcome(ctx.conn, id)?.filter(|_| stage == RecordStage::Counted);
-    let source = RecordSource::load(ctx, poll, outcome.as_ref().map_or(size, |outcome| outcome.size))?;
+    let source =
+        RecordSource::load(ctx, poll, outcome.as_ref().map_or(size, |outcome| outcome.size))?;
     let closing = if stage == RecordStage::Closed { None } else { Some(build_closing(ctx, &row)?) };
     let results_and_shares = match &outcome {
         Some(outcome) => Some((parse_results(outcome)?, load_shares(ctx, id)?)),
@@ -108,23 +129,44 @@ pub fn write_record<F: Read + Write + Seek>(ctx: &mut Context<'_>, id: &str, fil
     };
     let (files, certificate) = {
         let sheet = Some(row.sheet.clone());
-        write(ctx, &RecordInputs { source, sheet, row: Some(row), closing, decryption: results_and_shares }, files)?
+        write(
+            ctx,
+            &RecordInputs {
+                source,
+                sheet,
+                row: Some(row),
+                closing,
+                decryption: results_and_shares,
+            },
+            files,
+        )?
     };
-    // The recomputed certificate must equal the stored certificate. If it does not, the database was tampered with.
+    // The recomputed certificate must equal the stored certificate. If it does not, the database
+    // was tampered with.
     if certificate != outcome.map(|outcome| outcome.certificate) {
-        return Err(Fault::Impossible("another certificate follows than the one that was signed").into());
+        return Err(
+            Fault::Impossible("another certificate follows than the one that was signed").into()
+        );
     }
     Ok(files)
 }
 
-/// Loads the record inputs of a poll that was cancelled after voting began: everything that was fixed or logged before then.
-/// Trustees' signatures and shares are left out, because nobody should sign or decrypt a cancelled poll.
+/// Loads the record inputs of a poll that was cancelled after voting began: everything that was
+/// fixed or logged before then. Trustees' signatures and shares are left out, because nobody should
+/// sign or decrypt a cancelled poll.
 fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<RecordInputs> {
     let id = poll.row.id.clone();
-    let size = rows::by_poll(ctx.conn, &id)?.ok_or(Fault::Impossible("an open poll without a log"))?.size;
+    let size =
+        rows::by_poll(ctx.conn, &id)?.ok_or(Fault::Impossible("an open poll without a log"))?.size;
     let source = RecordSource::load(ctx, poll, size)?;
-    // Leaves out entries logged after the cancellation, such as objections, so that the record does not change any more.
-    let end = source.history.cancelled.as_ref().ok_or(Fault::Impossible("a cancelled poll whose log goes on"))?.index;
+    // Leaves out entries logged after the cancellation, such as objections, so that the record does
+    // not change any more.
+    let end = source
+        .history
+        .cancelled
+        .as_ref()
+        .ok_or(Fault::Impossible("a cancelled poll whose log goes on"))?
+        .index;
     let end = i64::try_from(end)?.saturating_add(1);
     let source = if end == size { source } else { RecordSource::load(ctx, source.poll, end)? };
     let sheet = match &source.history.sheet {
@@ -138,13 +180,16 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
 pub(super) fn build_closing(ctx: &mut Context<'_>, row: &Count) -> Result<Vec<u8>> {
     let statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
     let signatures = count::signatures(ctx.conn, &row.poll_id)?;
-    Ok(assemble_closing(&statement, &signatures)?.to_bytes().or_corrupt("closing_signatures.signature")?)
+    Ok(assemble_closing(&statement, &signatures)?
+        .to_bytes()
+        .or_corrupt("closing_signatures.signature")?)
 }
 
 /// The trustees' shares, ordered by trustee number.
 pub(super) fn load_shares(ctx: &mut Context<'_>, id: &str) -> Result<Vec<Contribution>> {
     let rows = count::shares(ctx.conn, id)?.into_iter();
-    let parsed = rows.map(|row| Contribution::parse(row.text.as_bytes()).or_corrupt("trustee_shares.share"));
+    let parsed =
+        rows.map(|row| Contribution::parse(row.text.as_bytes()).or_corrupt("trustee_shares.share"));
     Ok(parsed.collect::<Result<_, Fault>>()?)
 }
 
@@ -154,7 +199,8 @@ pub(crate) fn parse_results(outcome: &Outcome) -> Result<[ElectionResult; 2]> {
     Ok([parse(&outcome.people)?, parse(&outcome.area)?])
 }
 
-/// Writes both archives, then the record that contains them. Returns the certificate if there is a result.
+/// Writes both archives, then the record that contains them. Returns the certificate if there is a
+/// result.
 pub(super) fn write<F: Read + Write + Seek>(
     ctx: &mut Context<'_>,
     inputs: &RecordInputs,
@@ -165,10 +211,17 @@ pub(super) fn write<F: Read + Write + Seek>(
     let source = &inputs.source;
     let opened = &inputs.source.parsed_opening;
     let mut writer = RecordWriter::new(BufWriter::new(record));
-    // Older results keep the old README, because a record must not change after its digest is published.
-    let uses_revised_readme = count::outcome(ctx.conn, source.id())?.is_none_or(|outcome| outcome.revised_readme);
-    let [zh, en] = if uses_revised_readme { revised_readmes() } else { [README_ZH, README_EN].map(str::to_owned) };
-    let package = opening::package(ctx.conn, source.id())?.ok_or(Fault::Impossible("an open poll without a package"))?;
+    // Older results keep the old README, because a record must not change after its digest is
+    // published.
+    let uses_revised_readme =
+        count::outcome(ctx.conn, source.id())?.is_none_or(|outcome| outcome.revised_readme);
+    let [zh, en] = if uses_revised_readme {
+        revised_readmes()
+    } else {
+        [README_ZH, README_EN].map(str::to_owned)
+    };
+    let package = opening::package(ctx.conn, source.id())?
+        .ok_or(Fault::Impossible("an open poll without a package"))?;
     let is_version_2 = Agenda::parse(package.as_bytes()).is_ok_and(|agenda| agenda.version == 2);
     let [zh_note, en_note] = if is_version_2 { VERSION_2_NOTES } else { [""; 2] };
     writer.file(files::README_ZH, [zh_note, &zh].concat().as_bytes())?;
@@ -184,7 +237,9 @@ pub(super) fn write<F: Read + Write + Seek>(
     writer.stream(files::CAST, |out| {
         source.for_each_ballot_page(ctx, |page| {
             for (_, ballot) in page {
-                out.write_all(ballot.as_bytes()).and_then(|()| out.write_all(b"\n")).map_err(write_error)?;
+                out.write_all(ballot.as_bytes())
+                    .and_then(|()| out.write_all(b"\n"))
+                    .map_err(write_error)?;
             }
             Ok(())
         })
@@ -200,9 +255,13 @@ pub(super) fn write<F: Read + Write + Seek>(
     }
     let strikes = source.strikes();
     if !strikes.is_empty() {
-        writer.file(files::STRIKES, &strike::to_bytes(&strikes).or_corrupt("candidate_strikes.document")?)?;
+        writer.file(
+            files::STRIKES,
+            &strike::to_bytes(&strikes).or_corrupt("candidate_strikes.document")?,
+        )?;
     }
-    let notes: String = envelope::notes(ctx.conn, source.id())?.iter().flat_map(|note| [note, "\n"]).collect();
+    let notes: String =
+        envelope::notes(ctx.conn, source.id())?.iter().flat_map(|note| [note, "\n"]).collect();
     if !notes.is_empty() {
         writer.file(files::ENVELOPES, notes.as_bytes())?;
     }
@@ -217,7 +276,10 @@ pub(super) fn write<F: Read + Write + Seek>(
     }
     let lost_receipts = log::lost_receipts::list(ctx, source.id(), size)?;
     if !lost_receipts.is_empty() {
-        writer.file(files::LOST_RECEIPTS, &to_jcs(&lost_receipts).or_corrupt("lost-receipts.json")?)?;
+        writer.file(
+            files::LOST_RECEIPTS,
+            &to_jcs(&lost_receipts).or_corrupt("lost-receipts.json")?,
+        )?;
     }
     writer.file(files::CHECKPOINT, &sign_checkpoint(ctx, source)?)?;
     if let Some(closing) = &inputs.closing {
@@ -230,7 +292,10 @@ pub(super) fn write<F: Read + Write + Seek>(
             writer.file(&files::strong(share.owner), &proof)?;
         }
         let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
-        let paper = Sheet::open(inputs.sheet.as_deref().unwrap_or_default().as_bytes(), &opened.opening.keys.paper);
+        let paper = Sheet::open(
+            inputs.sheet.as_deref().unwrap_or_default().as_bytes(),
+            &opened.opening.keys.paper,
+        );
         let text = sign_certificate(
             ctx,
             source.id(),
@@ -282,20 +347,28 @@ fn sign_checkpoint(ctx: &mut Context<'_>, source: &RecordSource) -> Result<Vec<u
 }
 
 /// Writes both archives up to the poll's current state.
-fn write_archives<F: Write>(ctx: &mut Context<'_>, inputs: &RecordInputs, out: [F; 2]) -> Result<[F; 2]> {
+fn write_archives<F: Write>(
+    ctx: &mut Context<'_>,
+    inputs: &RecordInputs,
+    out: [F; 2],
+) -> Result<[F; 2]> {
     let RecordInputs { source, row, decryption, .. } = inputs;
     let Some(row) = row else {
         let mut sums = sum_ballots(ctx, source, out.map(BufWriter::new))?;
-        // If the poll was cancelled during the voting, the ballots are not added up, because the sums will never be decrypted.
+        // If the poll was cancelled during the voting, the ballots are not added up, because the
+        // sums will never be decrypted.
         if source.history.closed.is_some() {
             sums.pair.close().map_err(internal_error)?;
         }
-        let [people, area] =
-            sums.pair.into_inner().map(|writer| writer.into_inner().map_err(|error| write_error(error.into_error())));
+        let [people, area] = sums
+            .pair
+            .into_inner()
+            .map(|writer| writer.into_inner().map_err(|error| write_error(error.into_error())));
         return Ok([people?, area?]);
     };
     let ParsedOpening { row: opening_row, .. } = &source.parsed_opening;
-    let time = source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
+    let time =
+        source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
     let create_writer = |out, credentials: &str| {
         let setup = SetupFiles {
             election: opening_row.election.as_bytes(),
@@ -305,7 +378,10 @@ fn write_archives<F: Write>(ctx: &mut Context<'_>, inputs: &RecordInputs, out: [
         Writer::create(BufWriter::new(out), time, setup).map_err(write_error)
     };
     let [people, area] = out;
-    let mut writers = [create_writer(people, &source.credentials.people)?, create_writer(area, &source.credentials.area)?];
+    let mut writers = [
+        create_writer(people, &source.credentials.people)?,
+        create_writer(area, &source.credentials.area)?,
+    ];
     source.for_each_ballot_page(ctx, |page| {
         for (index, ballot) in page {
             if source.history.ballot(*index).is_some_and(LoggedBallot::counts) {
@@ -321,12 +397,17 @@ fn write_archives<F: Write>(ctx: &mut Context<'_>, inputs: &RecordInputs, out: [
         return Err(Fault::Impossible("sums of no ballots").into());
     };
     let signed_statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
-    let archive_inputs =
-        [(&row.people_tally, ballots, signed_statement.people), (&row.area_tally, weight, signed_statement.area)];
-    for (side, (writer, (tally, weight, event))) in writers.iter_mut().zip(archive_inputs).enumerate() {
+    let archive_inputs = [
+        (&row.people_tally, ballots, signed_statement.people),
+        (&row.area_tally, weight, signed_statement.area),
+    ];
+    for (side, (writer, (tally, weight, event))) in
+        writers.iter_mut().zip(archive_inputs).enumerate()
+    {
         writer.end_ballots().map_err(write_error)?;
         let tally = tally.as_deref().unwrap_or_default().as_bytes();
-        let digest: Digest = writer.encrypted_tally(tally, ballots, Number(weight)).map_err(write_error)?;
+        let digest: Digest =
+            writer.encrypted_tally(tally, ballots, Number(weight)).map_err(write_error)?;
         if digest != event {
             return Err(Fault::Impossible("other sums than the trustees signed").into());
         }
@@ -334,12 +415,16 @@ fn write_archives<F: Write>(ctx: &mut Context<'_>, inputs: &RecordInputs, out: [
         for share in shares {
             let share_bytes = to_canonical(if side == 0 { &share.people } else { &share.area });
             let owner = u32::try_from(share.owner)?;
-            writer.partial_decryption(&share_bytes.map_err(write_error)?, owner).map_err(write_error)?;
+            writer
+                .partial_decryption(&share_bytes.map_err(write_error)?, owner)
+                .map_err(write_error)?;
         }
         if let Some(result) = results.get(side) {
             writer.result(&to_canonical(result).map_err(write_error)?).map_err(write_error)?;
         }
     }
-    let [people, area] = writers.map(|writer| writer.into_inner().into_inner().map_err(|error| write_error(error.into_error())));
+    let [people, area] = writers.map(|writer| {
+        writer.into_inner().into_inner().map_err(|error| write_error(error.into_error()))
+    });
     Ok([people?, area?])
 }

@@ -7,12 +7,14 @@
 //! | sign the statement, then submit decryption shares | trustees, with their own programs | [`submit_signature`], [`submit_shares`] |
 //! | decrypt the sums, compute outcome and certificate, audit the record | the service | [`decrypt_result()`] |
 //!
-//! The slow steps have two phases, because adding up 30,000 ballots takes minutes. The first phase reads and computes without
-//! blocking anybody. The second stores the result in a short transaction, unless it is already stored. The result depends only on
-//! the opening, the log, the ballots and the trustees' input. So two instances compute the same bytes, and an instance that stops
-//! halfway leaves no partial data.
+//! The slow steps have two phases, because adding up 30,000 ballots takes minutes. The first phase
+//! reads and computes without blocking anybody. The second stores the result in a short
+//! transaction, unless it is already stored. The result depends only on the opening, the log, the
+//! ballots and the trustees' input. So two instances compute the same bytes, and an instance that
+//! stops halfway leaves no partial data.
 //!
-//! The record and archives are not stored, because [`write_record`] can always rebuild them from the database.
+//! The record and archives are not stored, because [`write_record`] can always rebuild them from
+//! the database.
 
 mod begin;
 mod bundle;
@@ -48,7 +50,8 @@ fn parse_statement(text: &str) -> Result<Statement> {
 /// Builds `closing.json` from the signatures received so far.
 fn assemble_closing(statement: &Statement, signatures: &[SubmissionRow]) -> Result<Closing> {
     let parse_signature = |row: &SubmissionRow| {
-        trustees::parse_signature(&row.text).ok_or(Fault::Impossible("a stored closing signature that is invalid"))
+        trustees::parse_signature(&row.text)
+            .ok_or(Fault::Impossible("a stored closing signature that is invalid"))
     };
     let signatures = signatures.iter().map(parse_signature).collect::<Result<Vec<_>, Fault>>()?;
     Ok(Closing::new(statement, signatures))

@@ -14,7 +14,9 @@ use yepiao_store::voting::log as rows;
 
 use crate::accounts::audit::{self, Action};
 use crate::voting::counting::begin::load_closed_poll;
-use crate::voting::counting::bundle::{OutputFiles, RecordInputs, build_closing, load_shares, write};
+use crate::voting::counting::bundle::{
+    OutputFiles, RecordInputs, build_closing, load_shares, write,
+};
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::trustees::{load_decrypt_input, parse_tallies};
 use crate::voting::counting::{Context, Fault, write_error};
@@ -29,15 +31,23 @@ pub struct DecryptedResult<F> {
     pub files: OutputFiles<F>,
 }
 
-/// Decrypts the sums once the trustees have submitted enough shares, and writes the record with the result. Returns `None` if the
-/// poll is not at this step. This function does not change the database. It is as slow as a full audit.
-pub fn decrypt_result<F>(ctx: &mut Context<'_>, id: &str, files: OutputFiles<F>) -> Result<Option<DecryptedResult<F>>>
+/// Decrypts the sums once the trustees have submitted enough shares, and writes the record with the
+/// result. Returns `None` if the poll is not at this step. This function does not change the
+/// database. It is as slow as a full audit.
+pub fn decrypt_result<F>(
+    ctx: &mut Context<'_>,
+    id: &str,
+    files: OutputFiles<F>,
+) -> Result<Option<DecryptedResult<F>>>
 where
     F: Read + Write + Seek + Send,
 {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
-    let Some(row) = count::find(ctx.conn, id)?.filter(|row| row.complete_at.is_some()) else { return Ok(None) };
-    let size = rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?.size;
+    let Some(row) = count::find(ctx.conn, id)?.filter(|row| row.complete_at.is_some()) else {
+        return Ok(None);
+    };
+    let size =
+        rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?.size;
     let trustee_shares = load_shares(ctx, id)?;
     let results = decrypt_sums(ctx, &poll, &row, &trustee_shares)?;
     let [people, area] = results.each_ref().map(|result| {
@@ -49,7 +59,13 @@ where
     let closing = Some(build_closing(ctx, &row)?);
     let source = RecordSource::load(ctx, poll, size)?;
     let sheet = Some(row.sheet.clone());
-    let inputs = RecordInputs { source, sheet, row: Some(row), closing, decryption: Some((results, trustee_shares)) };
+    let inputs = RecordInputs {
+        source,
+        sheet,
+        row: Some(row),
+        closing,
+        decryption: Some((results, trustee_shares)),
+    };
     let (files, certificate) = write(ctx, &inputs, files)?;
     // Free the inputs' memory first, because the audit loads the whole record again.
     drop(inputs);
@@ -67,7 +83,8 @@ where
     Ok(Some(DecryptedResult { outcome, files: OutputFiles { record, ..files } }))
 }
 
-/// Decrypts both sums with the trustees' shares. Each share was checked when it was submitted and is checked again here.
+/// Decrypts both sums with the trustees' shares. Each share was checked when it was submitted and
+/// is checked again here.
 fn decrypt_sums(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
@@ -88,17 +105,25 @@ fn decrypt_sums(
             let key = key.ok_or(Fault::Impossible("a share of nobody"))?;
             let share = if side == 0 { &contribution.people } else { &contribution.area };
             let factors = check_share(input.election.phi(), &key, tally, share);
-            shares.insert(contribution.owner, factors.or_fault("a share that was good when it was taken")?);
+            shares.insert(
+                contribution.owner,
+                factors.or_fault("a share that was good when it was taken")?,
+            );
         }
-        let points = combine(&input.trustees, tally, &shares).or_fault("too few shares of a count")?;
-        decrypted.push(solve(&points, bound).ok_or(Fault::Impossible("a sum that is larger than all its votes"))?);
+        let points =
+            combine(&input.trustees, tally, &shares).or_fault("too few shares of a count")?;
+        decrypted.push(
+            solve(&points, bound)
+                .ok_or(Fault::Impossible("a sum that is larger than all its votes"))?,
+        );
     }
-    let [people, area] =
-        <[ElectionResult; 2]>::try_from(decrypted).map_err(|_| Fault::Impossible("two sums that are not two"))?;
+    let [people, area] = <[ElectionResult; 2]>::try_from(decrypted)
+        .map_err(|_| Fault::Impossible("two sums that are not two"))?;
     Ok([people, area])
 }
 
-/// Audits the record just as a third party would. A failed audit is an internal error, and nothing is published.
+/// Audits the record just as a third party would. A failed audit is an internal error, and nothing
+/// is published.
 fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> {
     file.rewind().map_err(write_error)?;
     let mut hasher = HashWriter(Hasher::default());
@@ -108,7 +133,8 @@ fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> 
     let audit_result = audit_record(&record, &mut |_| {});
     if !audit_result.report.is_valid() {
         let first = audit_result.report.checks.iter().flat_map(|check| &check.findings).next();
-        let message = first.map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
+        let message = first
+            .map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
         return Err(write_error(format!("the audit of the own record failed: {message}")));
     }
     Ok((record.into_inner(), hasher.0.finish()))
@@ -127,17 +153,28 @@ impl Write for HashWriter {
     }
 }
 
-/// Stores the result and marks the poll as counted, unless that was done already. Returns whether this call did it.
-pub fn save_result<F>(ctx: &mut Context<'_>, id: &str, result: &DecryptedResult<F>) -> Result<bool> {
+/// Stores the result and marks the poll as counted, unless that was done already. Returns whether
+/// this call did it.
+pub fn save_result<F>(
+    ctx: &mut Context<'_>,
+    id: &str,
+    result: &DecryptedResult<F>,
+) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;
     let Some(mut poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
     let outcome = Outcome { counted_at: ctx.now, ..result.outcome.clone() };
     count::save_outcome(ctx.conn, &outcome)?;
-    time_stamps::request(ctx, &poll.row.community_id, Subject::Certificate { poll: id }, &outcome.certificate)?;
+    time_stamps::request(
+        ctx,
+        &poll.row.community_id,
+        Subject::Certificate { poll: id },
+        &outcome.certificate,
+    )?;
     let certificate = Digest::of(outcome.certificate.as_bytes());
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };
     polls::apply_as_system(ctx, &mut poll, action)?;
-    let details = [("certificate", certificate.to_string().into()), ("record", outcome.record.into())];
+    let details =
+        [("certificate", certificate.to_string().into()), ("record", outcome.record.into())];
     audit::record(ctx, &poll.row.community_id, None, Action::Counted, id, &details)?;
     Ok(true)
 }

@@ -54,11 +54,16 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
     };
     let signatures = count::signatures(ctx.conn, id)?;
     let shares = count::shares(ctx.conn, id)?;
-    let submitted_at = |given: &[SubmissionRow], number| given.iter().find(|given| given.place == number).map(|given| given.at);
+    let submitted_at = |given: &[SubmissionRow], number| {
+        given.iter().find(|given| given.place == number).map(|given| given.at)
+    };
     let trustees = seats.into_iter().map(|trustee| TrusteeProgress {
         number: trustee.place,
         signed_at: submitted_at(&signatures, trustee.place),
-        signature: signatures.iter().find(|row| row.place == trustee.place).map(|row| row.text.clone()),
+        signature: signatures
+            .iter()
+            .find(|row| row.place == trustee.place)
+            .map(|row| row.text.clone()),
         shares_submitted_at: submitted_at(&shares, trustee.place),
         name: trustee.name,
     });
@@ -78,7 +83,8 @@ pub struct CertifiedResult {
     pub counted_at: Millis,
     /// The content of `certificate.jws`.
     pub certificate: String,
-    /// The certificate's payload ([`yepiao_election::certificate::Decision`]), after its signature was verified.
+    /// The certificate's payload ([`yepiao_election::certificate::Decision`]), after its signature
+    /// was verified.
     pub payload: Value,
     /// SHA-256 of the certificate.
     pub digest: Digest,
@@ -89,15 +95,28 @@ pub struct CertifiedResult {
     pub objections_unanswered: u32,
 }
 
-/// Returns the result of a public poll. Fails with [`Refusal::NotCounted`] if there is no result yet.
+/// Returns the result of a public poll. Fails with [`Refusal::NotCounted`] if there is no result
+/// yet.
 pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    let Outcome { certificate, record, counted_at, .. } = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
-    let opening = opening::find_opening(ctx, id)?.ok_or(Fault::Impossible("a counted poll without an opening"))?;
-    let payload = jws::open(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes());
+    let Outcome { certificate, record, counted_at, .. } =
+        count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+    let opening = opening::find_opening(ctx, id)?
+        .ok_or(Fault::Impossible("a counted poll without an opening"))?;
+    let payload =
+        jws::open(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes());
     let payload = payload.or_fault("a certificate that the service did not sign")?;
     let digest = Digest::of(certificate.as_bytes());
     let objection_deadline = polls::objection_deadline(&poll);
     let objections_unanswered = polls::count_open_objections(ctx, &poll)?;
-    Ok(CertifiedResult { poll, counted_at, certificate, payload, digest, record, objection_deadline, objections_unanswered })
+    Ok(CertifiedResult {
+        poll,
+        counted_at,
+        certificate,
+        payload,
+        digest,
+        record,
+        objection_deadline,
+        objections_unanswered,
+    })
 }

@@ -1,5 +1,5 @@
-//! Reads the data for a record from the database: the log entries that the record covers, the state that results from replaying
-//! them, and the ballots (one page at a time).
+//! Reads the data for a record from the database: the log entries that the record covers, the state
+//! that results from replaying them, and the ballots (one page at a time).
 
 use yepiao_election::channels::line::{Line, minute};
 use yepiao_election::credential::CredentialList;
@@ -40,7 +40,8 @@ impl RecordSource {
     /// Loads a closed or cancelled poll with the first `size` leaves of its log.
     pub(super) fn load(ctx: &mut Context<'_>, poll: Poll, size: i64) -> Result<Self> {
         let parsed_opening = opening::load_opened_or_cancelled(ctx, &poll)?;
-        let mut replay = Replay::new(Rules::of(parsed_opening.rules.rules(), parsed_opening.opening.closing));
+        let mut replay =
+            Replay::new(Rules::of(parsed_opening.rules.rules(), parsed_opening.opening.closing));
         let mut leaves = Vec::new();
         let mut from = 0;
         while from < size {
@@ -57,8 +58,9 @@ impl RecordSource {
         if !is_complete || !history.faults.is_empty() {
             return Err(Fault::Impossible("a log that does not keep its own rules").into());
         }
-        // Compare the loaded entries with the root that was signed when they were written. Otherwise a log that was modified in
-        // the database would be signed by the trustees and put in the record, although it contradicts the receipts.
+        // Compare the loaded entries with the root that was signed when they were written.
+        // Otherwise a log that was modified in the database would be signed by the trustees and put
+        // in the record, although it contradicts the receipts.
         let size = u64::try_from(size)?;
         if log::root_from_stored_hashes(ctx, &poll.row.id, size)? != root(&history.leaf_hashes) {
             return Err(Fault::Impossible("a log whose entries are not what they were").into());
@@ -84,20 +86,29 @@ impl RecordSource {
             let page = ballot::page(ctx.conn, self.id(), after, BALLOT_BATCH_SIZE)?;
             let Some((last, _)) = page.last() else { break };
             after = *last;
-            let to_entry = |(idx, text): (i64, String)| Some((u64::try_from(idx).ok().filter(|idx| *idx < size)?, text));
+            let to_entry = |(idx, text): (i64, String)| {
+                Some((u64::try_from(idx).ok().filter(|idx| *idx < size)?, text))
+            };
             let page: Vec<(u64, String)> = page.into_iter().filter_map(to_entry).collect();
             count = count.saturating_add(page.len());
             f(&page)?;
         }
-        if count == self.history.ballots.len() { Ok(()) } else { Err(Fault::Impossible("a log without its ballots").into()) }
+        if count == self.history.ballots.len() {
+            Ok(())
+        } else {
+            Err(Fault::Impossible("a log without its ballots").into())
+        }
     }
 
     /// The candidate removals that take effect: those logged before the paper count sheet.
     pub(super) fn strikes(&self) -> Vec<Strike> {
         let size = u64::try_from(self.history.leaf_hashes.len()).unwrap_or(u64::MAX);
         let sheet_log_size = self.history.sheet.as_ref().map_or(size, |sheet| sheet.size);
-        let is_before_sheet =
-            |index: Option<i64>| index.and_then(|index| u64::try_from(index).ok()).is_some_and(|index| index < sheet_log_size);
+        let is_before_sheet = |index: Option<i64>| {
+            index
+                .and_then(|index| u64::try_from(index).ok())
+                .is_some_and(|index| index < sheet_log_size)
+        };
         self.poll
             .removed_candidates
             .iter()
@@ -118,7 +129,10 @@ impl RecordSource {
 
     fn line(&self, row: &CastMethod) -> Result<Line> {
         let index = u64::try_from(row.idx)?;
-        let logged_ballot = self.history.ballot(index).ok_or(Fault::Impossible("a ballot that is not in the log"))?;
+        let logged_ballot = self
+            .history
+            .ballot(index)
+            .ok_or(Fault::Impossible("a ballot that is not in the log"))?;
         Ok(Line {
             index,
             channel: row.channel,
@@ -131,7 +145,8 @@ impl RecordSource {
 
     /// The frozen roll, with its published list and totals.
     pub(super) fn load_roll(&self, ctx: &mut Context<'_>) -> Result<rolls::StoredRoll> {
-        let list = voter::find_voter_list(ctx.conn, self.id())?.ok_or(Fault::Impossible("a poll without voters"))?;
+        let list = voter::find_voter_list(ctx.conn, self.id())?
+            .ok_or(Fault::Impossible("a poll without voters"))?;
         rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.extent)
     }
 }

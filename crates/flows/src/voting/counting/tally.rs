@@ -1,4 +1,5 @@
-//! Verifies the valid ballots again, adds them up without decrypting them, and builds the closing statement for both sums.
+//! Verifies the valid ballots again, adds them up without decrypting them, and builds the closing
+//! statement for both sums.
 
 use std::io::{self, Write};
 
@@ -18,11 +19,16 @@ use crate::voting::counting::{Context, Error, Fault, write_error};
 use crate::voting::polls;
 use crate::{Result, ResultExt as _};
 
-/// Converts a fault to an internal error. Ballots were checked when they were accepted, so only writing can fail.
+/// Converts a fault to an internal error. Ballots were checked when they were accepted, so only
+/// writing can fail.
 pub(super) fn internal_error(fault: PairFault) -> Error {
     match fault {
         PairFault::Write(error) => write_error(error),
-        other => Fault::Failed { context: "ballots that were good when they were taken", cause: other.into() }.into(),
+        other => Fault::Failed {
+            context: "ballots that were good when they were taken",
+            cause: other.into(),
+        }
+        .into(),
     }
 }
 
@@ -33,7 +39,8 @@ pub(super) struct ArchiveSums<W> {
     area: u64,
 }
 
-/// Re-verifies each counted ballot, writes it to both archives and adds it to the sums. Takes a few milliseconds per ballot.
+/// Re-verifies each counted ballot, writes it to both archives and adds it to the sums. Takes a few
+/// milliseconds per ballot.
 pub(super) fn sum_ballots<W: Write>(
     ctx: &mut Context<'_>,
     source: &RecordSource,
@@ -46,20 +53,31 @@ pub(super) fn sum_ballots<W: Write>(
         people: source.credentials.people.as_bytes(),
         area: source.credentials.area.as_bytes(),
     };
-    let time = source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
+    let time =
+        source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
     source.for_each_ballot_page(ctx, |page| {
-        let counted_ballot_at = |index: u64| source.history.ballot(index).filter(|ballot| ballot.counts());
-        let counted_ballots: Vec<_> =
-            page.iter().filter_map(|(index, text)| Some((counted_ballot_at(*index)?, text.as_bytes()))).collect();
+        let counted_ballot_at =
+            |index: u64| source.history.ballot(index).filter(|ballot| ballot.counts());
+        let counted_ballots: Vec<_> = page
+            .iter()
+            .filter_map(|(index, text)| Some((counted_ballot_at(*index)?, text.as_bytes())))
+            .collect();
         let ballots: Vec<&[u8]> = counted_ballots.iter().map(|(_, bytes)| *bytes).collect();
-        let checked = check_all(&source.parsed_opening.election, &source.area_credentials, &ballots);
+        let checked =
+            check_all(&source.parsed_opening.election, &source.area_credentials, &ballots);
         for ((logged, bytes), checked) in counted_ballots.into_iter().zip(checked) {
             let checked = checked.ok().filter(|checked| checked.digest == logged.sha256);
-            sums.pair.ballot(bytes, checked.ok_or_else(|| internal_error(PairFault::Unchecked))?).map_err(internal_error)?;
-            let (_, entry) = source.area_credentials.find(&logged.credential).ok_or_else(|| internal_error(PairFault::Setup))?;
-            sums.area = sums.area.checked_add(entry.weight).ok_or(Fault::Impossible("areas above 2^64"))?;
+            sums.pair
+                .ballot(bytes, checked.ok_or_else(|| internal_error(PairFault::Unchecked))?)
+                .map_err(internal_error)?;
+            let (_, entry) = source
+                .area_credentials
+                .find(&logged.credential)
+                .ok_or_else(|| internal_error(PairFault::Setup))?;
+            sums.area =
+                sums.area.checked_add(entry.weight).ok_or(Fault::Impossible("areas above 2^64"))?;
             sums.ballots = sums.ballots.saturating_add(1);
         }
         sums.pair.settle();
@@ -68,20 +86,31 @@ pub(super) fn sum_ballots<W: Write>(
     Ok(sums)
 }
 
-/// Computes both encrypted sums of a closed poll whose paper count sheet is logged. Returns `None` if the poll is not at this
-/// step. It does not change the database, and takes a few milliseconds per ballot.
+/// Computes both encrypted sums of a closed poll whose paper count sheet is logged. Returns `None`
+/// if the poll is not at this step. It does not change the database, and takes a few milliseconds
+/// per ballot.
 pub fn tally(ctx: &mut Context<'_>, id: &str) -> Result<Option<Tally>> {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
-    let log = rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?;
+    let log =
+        rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?;
     let Some(sheet_index) = log.sheet_at else { return Ok(None) };
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
-    let ArchiveSums { mut pair, ballots, area } = sum_ballots(ctx, &source, [io::sink(), io::sink()])?;
+    let ArchiveSums { mut pair, ballots, area } =
+        sum_ballots(ctx, &source, [io::sink(), io::sink()])?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
     let tally_events = pair.tally_events().ok_or(Fault::Impossible("sums without events"))?;
-    let sheet = source.history.sheet.as_ref().ok_or(Fault::Impossible("a sheet that is not in the log"))?;
-    let statement = Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
+    let sheet =
+        source.history.sheet.as_ref().ok_or(Fault::Impossible("a sheet that is not in the log"))?;
+    let statement =
+        Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
     let area = i64::try_from(area)?;
-    Ok(Some(Tally { people_tally: people_tally?, area_tally: area_tally?, ballots, area, statement }))
+    Ok(Some(Tally {
+        people_tally: people_tally?,
+        area_tally: area_tally?,
+        ballots,
+        area,
+        statement,
+    }))
 }
 
 fn tally_to_json(tally: &[Vec<Ciphertext>]) -> Result<String> {
@@ -90,7 +119,8 @@ fn tally_to_json(tally: &[Vec<Ciphertext>]) -> Result<String> {
     Ok(String::from_utf8(bytes).or_corrupt("counts.people_tally")?)
 }
 
-/// Stores the sums, so that the trustees can check and sign them. Returns false if they were not stored by this call.
+/// Stores the sums, so that the trustees can check and sign them. Returns false if they were not
+/// stored by this call.
 pub fn save_tally(ctx: &mut Context<'_>, id: &str, tally: &Tally) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(false) };

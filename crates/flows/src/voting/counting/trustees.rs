@@ -1,8 +1,9 @@
-//! Accepts the trustees' submissions after the voting ends: first the signed closing statement, then the decryption shares of
-//! both sums with their strong proof.
+//! Accepts the trustees' submissions after the voting ends: first the signed closing statement,
+//! then the decryption shares of both sums with their strong proof.
 //!
-//! Each submission is verified, stored exactly as the trustee's program wrote it (`yepiao trustee sign`, `decrypt`), and never
-//! changed. If it is invalid, the error names the trustee. Submitting the same text again has no effect.
+//! Each submission is verified, stored exactly as the trustee's program wrote it
+//! (`yepiao trustee sign`, `decrypt`), and never changed. If it is invalid, the error names the
+//! trustee. Submitting the same text again has no effect.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::elgamal::Ciphertext;
@@ -31,7 +32,8 @@ pub struct TrusteeCountView {
     pub progress: Progress,
 }
 
-/// Returns the trustee who has this link, and the count's progress. Fails with [`Refusal::Course`] until the voting has ended.
+/// Returns the trustee who has this link, and the count's progress. Fails with [`Refusal::Course`]
+/// until the voting has ended.
 pub fn find_by_secret(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCountView> {
     let trustee = trustees::find_by_link(ctx, secret)?.seat;
     let poll = polls::load_as_system(ctx, &trustee.poll_id)?;
@@ -46,15 +48,23 @@ pub fn find_by_secret(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCoun
 pub(super) fn parse_tallies(row: &Count) -> Result<[Vec<Vec<Ciphertext>>; 2]> {
     let parse = |text: &Option<String>| {
         const TALLY_COLUMN: &str = "counts.people_tally";
-        let rows: EncryptedTally = column::from_json(TALLY_COLUMN, text.as_deref().unwrap_or_default())?;
-        let rows = rows.iter().map(|row| row.iter().map(|ciphertext| ciphertext.decode().or_corrupt(TALLY_COLUMN)).collect());
+        let rows: EncryptedTally =
+            column::from_json(TALLY_COLUMN, text.as_deref().unwrap_or_default())?;
+        let rows = rows.iter().map(|row| {
+            row.iter().map(|ciphertext| ciphertext.decode().or_corrupt(TALLY_COLUMN)).collect()
+        });
         rows.collect::<Result<Vec<Vec<Ciphertext>>, Fault>>()
     };
     Ok([parse(&row.people_tally)?, parse(&row.area_tally)?])
 }
 
-/// Loads the data that trustees sign and decrypt. It is the same data that their programs read from the record.
-pub(crate) fn load_decrypt_input(ctx: &mut Context<'_>, poll: &Poll, row: &Count) -> Result<ToDecrypt> {
+/// Loads the data that trustees sign and decrypt. It is the same data that their programs read from
+/// the record.
+pub(crate) fn load_decrypt_input(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &Count,
+) -> Result<ToDecrypt> {
     let parsed_opening = opening::load_active_opening(ctx, poll)?;
     let (trustees, faults) = Trustees::parse(parsed_opening.row.trustees.as_bytes());
     if !faults.is_empty() {
@@ -96,14 +106,14 @@ impl Submission {
         Ok(Self { trustee, poll, row, input })
     }
 
-    /// The number that identifies the trustee in keys, signatures and shares. Trustees with their own key are numbered first,
-    /// then the holders of the joint key.
+    /// The number that identifies the trustee in keys, signatures and shares. Trustees with their
+    /// own key are numbered first, then the holders of the joint key.
     fn number(&self) -> usize {
         usize::try_from(self.trustee.place).unwrap_or(usize::MAX)
     }
 
-    /// Returns whether this text was already submitted. Refuses a different text from the same trustee, and any new submission
-    /// once there are enough shares.
+    /// Returns whether this text was already submitted. Refuses a different text from the same
+    /// trustee, and any new submission once there are enough shares.
     fn is_duplicate(&self, submissions: &[SubmissionRow], text: &str) -> Result<bool, Refusal> {
         match submissions.iter().find(|row| row.place == self.trustee.place) {
             Some(row) if row.text == text => Ok(true),
@@ -119,7 +129,12 @@ impl Submission {
     }
 
     /// Builds an error that names the trustee and describes the problem.
-    fn submission_error(&self, pointer: &str, code: &'static str, [chinese, english]: Text<&str>) -> Error {
+    fn submission_error(
+        &self,
+        pointer: &str,
+        code: &'static str,
+        [chinese, english]: Text<&str>,
+    ) -> Error {
         let place = self.trustee.place;
         let name = &self.trustee.name;
         let messages = [
@@ -136,7 +151,11 @@ impl Submission {
 }
 
 /// Accepts a trustee's signature of the closing statement, in the format of `yepiao trustee sign`.
-pub fn submit_signature(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<TrusteeCountView> {
+pub fn submit_signature(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    text: &str,
+) -> Result<TrusteeCountView> {
     const FIELD: &str = "/signature";
     let text = text.trim_ascii_end();
     let submission = Submission::lock(ctx, secret)?;
@@ -145,7 +164,11 @@ pub fn submit_signature(ctx: &mut Context<'_>, secret: &str, text: &str) -> Resu
         return submission.into_progress(ctx);
     }
     let Ok(signed) = from_canonical::<SignedStatement>(text.as_bytes()) else {
-        return Err(submission.submission_error(FIELD, "form", ["不是程序写出的原样", "it is not as the program wrote it"]));
+        return Err(submission.submission_error(
+            FIELD,
+            "form",
+            ["不是程序写出的原样", "it is not as the program wrote it"],
+        ));
     };
     if signed.statement != submission.input.statement.to_string() {
         let messages = [
@@ -155,10 +178,18 @@ pub fn submit_signature(ctx: &mut Context<'_>, secret: &str, text: &str) -> Resu
         return Err(submission.submission_error(FIELD, "other_statement", messages));
     }
     if usize::try_from(signed.signature.owner) != Ok(submission.number()) {
-        return Err(submission.submission_error(FIELD, "other_trustee", ["是另一位受托人签的", "another trustee signed it"]));
+        return Err(submission.submission_error(
+            FIELD,
+            "other_trustee",
+            ["是另一位受托人签的", "another trustee signed it"],
+        ));
     }
     if submission.input.statement.verify(&submission.input.trustees, &signed.signature).is_err() {
-        return Err(submission.submission_error(FIELD, "signature", ["签名不对", "the signature is false"]));
+        return Err(submission.submission_error(
+            FIELD,
+            "signature",
+            ["签名不对", "the signature is false"],
+        ));
     }
     let row = SubmissionRow { place: submission.trustee.place, text: text.to_owned(), at: ctx.now };
     count::add_signature(ctx.conn, &submission.trustee.poll_id, &row)?;
@@ -174,8 +205,8 @@ pub fn submit_signature(ctx: &mut Context<'_>, secret: &str, text: &str) -> Resu
     submission.into_progress(ctx)
 }
 
-/// Accepts a trustee's decryption shares and proofs for both sums, as written by `yepiao trustee decrypt`. Fails if not enough
-/// trustees have signed yet.
+/// Accepts a trustee's decryption shares and proofs for both sums, as written by
+/// `yepiao trustee decrypt`. Fails if not enough trustees have signed yet.
 pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<TrusteeCountView> {
     const FIELD: &str = "/share";
     let text = text.trim_ascii_end();
@@ -196,7 +227,11 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
     match checked {
         Ok(true) => {}
         Ok(false) => {
-            return Err(submission.submission_error(FIELD, "other_trustee", ["是另一位受托人做的", "another trustee made it"]));
+            return Err(submission.submission_error(
+                FIELD,
+                "other_trustee",
+                ["是另一位受托人做的", "another trustee made it"],
+            ));
         }
         Err(fault) => {
             let (code, messages) = describe_fault(&fault);
@@ -207,11 +242,13 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
     count::add_share(ctx.conn, &submission.trustee.poll_id, &row)?;
     submission.record_audit(ctx, Action::ShareGiven)?;
     submissions.push(row);
-    let has_share = |owner: usize| submissions.iter().any(|row| usize::try_from(row.place) == Ok(owner));
+    let has_share =
+        |owner: usize| submissions.iter().any(|row| usize::try_from(row.place) == Ok(owner));
     let has_enough_shares = submission.input.trustees.groups().iter().all(|group| match *group {
         Group::Single(owner) => has_share(owner),
         Group::Pedersen { first, size, threshold } => {
-            (first..first.saturating_add(size)).filter(|owner| has_share(*owner)).count() >= threshold
+            (first..first.saturating_add(size)).filter(|owner| has_share(*owner)).count()
+                >= threshold
         }
     });
     if has_enough_shares {
@@ -223,10 +260,18 @@ pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<
 /// Returns the error code and the Chinese and English message for invalid decryption shares.
 const fn describe_fault(fault: &DecryptFault) -> (&'static str, Text) {
     match fault {
-        DecryptFault::Json(_) => ("form", ["不是程序写出的原样", "it is not as the program wrote it"]),
-        DecryptFault::OtherStatement => ("other_statement", ["是为另一份声明做的", "it was made for another statement"]),
-        DecryptFault::Share(_) => ("share", ["开票数据或者它的证明不对", "a share or its proof is false"]),
-        DecryptFault::Strong(_) => ("strong", ["对两个合计的证明不对", "the proof over both sums is false"]),
+        DecryptFault::Json(_) => {
+            ("form", ["不是程序写出的原样", "it is not as the program wrote it"])
+        }
+        DecryptFault::OtherStatement => {
+            ("other_statement", ["是为另一份声明做的", "it was made for another statement"])
+        }
+        DecryptFault::Share(_) => {
+            ("share", ["开票数据或者它的证明不对", "a share or its proof is false"])
+        }
+        DecryptFault::Strong(_) => {
+            ("strong", ["对两个合计的证明不对", "the proof over both sums is false"])
+        }
         DecryptFault::Key(_)
         | DecryptFault::Lock(_)
         | DecryptFault::NotLocked

@@ -1,6 +1,7 @@
-//! Door-to-door visits (上门). [`list`] gives a phone all the data it needs offline, and [`visits`] records the reports that the
-//! phone uploads later. [`unreachable`](mod@unreachable) handles delivery by public notice to owners who were not reached.
-//! [`register`] documents both kinds of delivery.
+//! Door-to-door visits (上门). [`list`] gives a phone all the data it needs offline, and [`visits`]
+//! records the reports that the phone uploads later. [`unreachable`](mod@unreachable) handles
+//! delivery by public notice to owners who were not reached. [`register`] documents both kinds of
+//! delivery.
 //!
 //! This module never reveals who has voted.
 
@@ -34,8 +35,8 @@ pub struct Household {
     pub summary: SlipSummary,
     /// The id of the valid printed slip.
     pub slip: Option<String>,
-    /// The slip's serial. The serial of a replacement slip is hidden until the voting ends, because somebody who has the lost
-    /// slip could use it together with the new serial.
+    /// The slip's serial. The serial of a replacement slip is hidden until the voting ends, because
+    /// somebody who has the lost slip could use it together with the new serial.
     pub serial: Option<String>,
     /// The name of the person who delivered the slip.
     pub deliverer: Option<String>,
@@ -58,15 +59,21 @@ pub struct Visit {
     pub row: visit::Visit,
     pub outcome: Outcome,
     pub visitor: String,
-    /// Whether the visit contradicts the recorded delivery: the slip was handed over again, or was refused after its delivery.
+    /// Whether the visit contradicts the recorded delivery: the slip was handed over again, or was
+    /// refused after its delivery.
     pub has_conflict: bool,
     /// Whether it asks for a paper ballot, and one was handed to the voter since.
     pub got_paper: bool,
 }
 
-/// Lists the households in the order of the roll, which is also the order of the visits. A canvasser sees only their assigned
-/// buildings.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Vec<Household>> {
+/// Lists the households in the order of the roll, which is also the order of the visits. A
+/// canvasser sees only their assigned buildings.
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    filter: Filter<'_>,
+) -> Result<Vec<Household>> {
     let mut households: Vec<Household> = Vec::new();
     loop {
         let after = households.last().map_or(0, |household| household.summary.number);
@@ -79,9 +86,18 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter
 }
 
 /// Loads one household. Fails if the caller is a canvasser who is not assigned to its building.
-fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Household> {
+fn load(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    number: i64,
+) -> Result<Household> {
     let Some(summary) = deliveries::find_by_voter(ctx, access, poll, number)? else {
-        return Err(if access.allowed_buildings().is_some() { crate::Refusal::OtherBuilding.into() } else { Error::NotFound });
+        return Err(if access.allowed_buildings().is_some() {
+            crate::Refusal::OtherBuilding.into()
+        } else {
+            Error::NotFound
+        });
     };
     load_households(ctx, poll, vec![summary])?.pop().ok_or(Error::NotFound)
 }
@@ -95,39 +111,66 @@ fn group_by_voter<T>(rows: Vec<T>, number: impl Fn(&T) -> i64) -> HashMap<i64, V
 }
 
 /// Adds slips, visits and names to a page of voters. The page must be in the order of the roll.
-fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -> Result<Vec<Household>> {
+fn load_households(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    page: Vec<SlipSummary>,
+) -> Result<Vec<Household>> {
     let (Some(first), Some(last)) = (page.first(), page.last()) else { return Ok(Vec::new()) };
     let id = &poll.row.id;
     let numbers = (first.number, last.number);
     let visits = visit::list_in_range(ctx.conn, id, numbers)?;
-    let deliverers = page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
-    let account_ids: BTreeSet<&str> = visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
-    let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
-    let wishing: Vec<i64> = visits.iter().filter(|row| row.outcome == Outcome::WantsPaper).map(|row| row.number).collect();
+    let deliverers =
+        page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
+    let account_ids: BTreeSet<&str> =
+        visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
+    let names: HashMap<String, String> =
+        account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
+    let wishing: Vec<i64> = visits
+        .iter()
+        .filter(|row| row.outcome == Outcome::WantsPaper)
+        .map(|row| row.number)
+        .collect();
     let hand_overs = paper::list_hand_overs(ctx.conn, id, &wishing)?;
     let mut visits = group_by_voter(visits, |row| row.number);
     let mut issued = group_by_voter(slip::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
-    let mut asked = group_by_voter(voter_request::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
+    let mut asked =
+        group_by_voter(voter_request::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
     let to_household = |summary: SlipSummary| -> Result<Household> {
         let issued_slips = issued.remove(&summary.number).unwrap_or_default();
-        let valid_slip = issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
-        let slip_with_visible_serial = valid_slip.filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
-        let rows = visits.remove(&summary.number).unwrap_or_default().into_iter().filter(|row| is_valid_visit(row, &summary));
+        let valid_slip =
+            issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
+        let slip_with_visible_serial =
+            valid_slip.filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
+        let rows = visits
+            .remove(&summary.number)
+            .unwrap_or_default()
+            .into_iter()
+            .filter(|row| is_valid_visit(row, &summary));
         let to_visit = |row: visit::Visit| -> Result<Visit> {
             let outcome = row.outcome;
             let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
             let got_paper = outcome == Outcome::WantsPaper
-                && hand_overs.iter().any(|(number, at)| *number == row.number && *at >= row.visited_at);
-            Ok(Visit { has_conflict: has_conflict(&row, outcome, &summary, valid_slip), got_paper, row, outcome, visitor })
+                && hand_overs
+                    .iter()
+                    .any(|(number, at)| *number == row.number && *at >= row.visited_at);
+            Ok(Visit {
+                has_conflict: has_conflict(&row, outcome, &summary, valid_slip),
+                got_paper,
+                row,
+                outcome,
+                visitor,
+            })
         };
         let request_rows = asked.remove(&summary.number).unwrap_or_default();
         let delivery_recorded_at = summary.delivery().map(|record| record.row.recorded_at);
-        let door_requests = request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {
-            kind: row.wants,
-            state: request_states::judge(poll, row, &issued_slips, delivery_recorded_at),
-            is_remote: row.is_remote,
-            due_at: requests::due_at(poll, row.asked_at),
-        });
+        let door_requests =
+            request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {
+                kind: row.wants,
+                state: request_states::judge(poll, row, &issued_slips, delivery_recorded_at),
+                is_remote: row.is_remote,
+                due_at: requests::due_at(poll, row.asked_at),
+            });
         Ok(Household {
             requests: door_requests.filter(|request| request.state.is_pending()).collect(),
             slip: valid_slip.map(|slip| slip.id.clone()),
@@ -135,7 +178,9 @@ fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -
                 .map(|slip| slips::decrypt_serial(ctx, slip))
                 .transpose()?
                 .map(|serial| serial.grouped()),
-            deliverer: summary.delivery().and_then(|record| names.get(&record.row.handed_by).cloned()),
+            deliverer: summary
+                .delivery()
+                .and_then(|record| names.get(&record.row.handed_by).cloned()),
             visits: rows.map(to_visit).collect::<Result<_, _>>()?,
             summary,
         })
@@ -145,13 +190,21 @@ fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -
 
 /// Whether a visit is still valid: neither the visit nor its delivery record was withdrawn.
 fn is_valid_visit(visit: &visit::Visit, summary: &SlipSummary) -> bool {
-    let mut retracted_records = summary.records.iter().filter(|record| record.retraction_reason.is_some());
-    visit.withdrawn_at.is_none() && retracted_records.all(|record| visit.delivery_id.as_ref() != Some(&record.row.id))
+    let mut retracted_records =
+        summary.records.iter().filter(|record| record.retraction_reason.is_some());
+    visit.withdrawn_at.is_none()
+        && retracted_records.all(|record| visit.delivery_id.as_ref() != Some(&record.row.id))
 }
 
-fn has_conflict(visit: &visit::Visit, outcome: Outcome, summary: &SlipSummary, valid: Option<&Slip>) -> bool {
+fn has_conflict(
+    visit: &visit::Visit,
+    outcome: Outcome,
+    summary: &SlipSummary,
+    valid: Option<&Slip>,
+) -> bool {
     if outcome == Outcome::Refused {
         return summary.delivery().is_some_and(|record| record.row.handed_at < visit.visited_at);
     }
-    visit.delivery_id.is_none() && valid.is_some_and(|slip| visit.slip_id.as_ref() == Some(&slip.id))
+    visit.delivery_id.is_none()
+        && valid.is_some_and(|slip| visit.slip_id.as_ref() == Some(&slip.id))
 }

@@ -1,7 +1,8 @@
 //! Photos of visits, and the rule that says which deliveries need a photo.
 //!
-//! The rule depends on the estate's own 议事规则, so the chair sets it. Only the phone app enforces it. The service accepts a
-//! delivery without a photo, because the delivery has already happened. The register then shows that the photo is missing.
+//! The rule depends on the estate's own 议事规则, so the chair sets it. Only the phone app enforces
+//! it. The service accepts a delivery without a photo, because the delivery has already happened.
+//! The register then shows that the photo is missing.
 
 use yepiao_store::base::stored_bytes;
 use yepiao_store::voting::visit;
@@ -23,25 +24,58 @@ pub fn read_rule(ctx: &mut Context<'_>, poll: &Poll) -> Result<PhotoRule> {
 }
 
 /// Sets a poll's photo rule. The poll must be locked.
-pub fn set_rule(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, rule: PhotoRule) -> Result<()> {
+pub fn set_rule(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    rule: PhotoRule,
+) -> Result<()> {
     deliveries::check_delivery_phase(poll)?;
     visit::set_photo_rule(ctx.conn, &poll.row.id, rule)?;
-    audit::record_in_community(ctx, access, Action::PhotoRuleSet, &poll.row.id, &[("rule", rule.as_str().into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::PhotoRuleSet,
+        &poll.row.id,
+        &[("rule", rule.as_str().into())],
+    )
 }
 
 /// Seals a visit's photo and counts it against the estate's quota.
-pub(super) fn seal(ctx: &mut Context<'_>, community: &str, visit: &str, photo: &SanitisedFile) -> Result<String> {
+pub(super) fn seal(
+    ctx: &mut Context<'_>,
+    community: &str,
+    visit: &str,
+    photo: &SanitisedFile,
+) -> Result<String> {
     room::check(ctx, community, photo.content().len(), Allowance::Staff)?;
     let sealed = ctx.vault.seal(ctx.rng, StorageLocation(PHOTO_COLUMN, visit), photo.content())?;
-    stored_bytes::add(ctx.conn, community, i64::try_from(sealed.len().saturating_mul(3).div_euclid(4))?)?;
+    stored_bytes::add(
+        ctx.conn,
+        community,
+        i64::try_from(sealed.len().saturating_mul(3).div_euclid(4))?,
+    )?;
     Ok(sealed)
 }
 
 /// Returns a visit's photo as JPEG. The access is logged.
-pub fn open(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<Zeroizing<Vec<u8>>> {
-    let row = visit::by_id(ctx.conn, id)?.filter(|row| row.poll_id == poll.row.id).ok_or(Error::NotFound)?;
+pub fn open(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<Zeroizing<Vec<u8>>> {
+    let row = visit::by_id(ctx.conn, id)?
+        .filter(|row| row.poll_id == poll.row.id)
+        .ok_or(Error::NotFound)?;
     super::load(ctx, access, poll, row.number)?;
-    audit::record_in_community(ctx, access, Action::LookedAtDeliveries, &poll.row.id, &[("voter", row.number.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtDeliveries,
+        &poll.row.id,
+        &[("voter", row.number.into())],
+    )?;
     unseal(ctx, id)
 }
 

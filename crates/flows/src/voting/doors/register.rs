@@ -1,5 +1,5 @@
-//! The register of deliveries (送达登记表). For each voter, it shows how and to whom the slip was delivered, or the failed
-//! attempts.
+//! The register of deliveries (送达登记表). For each voter, it shows how and to whom the slip was
+//! delivered, or the failed attempts.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -34,21 +34,34 @@ pub struct RegisterRow {
     pub paper_handover: Option<(Millis, String)>,
 }
 
-/// Returns when and by which account each voter was handed a paper. It must not show returned papers, as they reveal who voted.
-fn load_paper_handouts(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<i64, (Millis, String)>> {
+/// Returns when and by which account each voter was handed a paper. It must not show returned
+/// papers, as they reveal who voted.
+fn load_paper_handouts(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<HashMap<i64, (Millis, String)>> {
     let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
     Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
 }
 
-/// Counts the voters who have no recorded delivery, in all buildings or in the given ones. After the count, voters who took part
-/// are excluded, because they clearly had their slip. Before the count they are included, because otherwise the number would tell
-/// staff who has voted.
-pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildings: Option<&[String]>) -> Result<usize> {
+/// Counts the voters who have no recorded delivery, in all buildings or in the given ones. After
+/// the count, voters who took part are excluded, because they clearly had their slip. Before the
+/// count they are included, because otherwise the number would tell staff who has voted.
+pub(crate) fn count_unreached_voters(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    buildings: Option<&[String]>,
+) -> Result<usize> {
     let id = poll.row.id.as_str();
     let notices = DeliveryNotices::read(ctx, poll)?;
-    let is_wanted = |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
+    let is_wanted =
+        |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
     let is_notified = |voter: &VoterSummary| {
-        let unit = UnitAddress { building: voter.building.clone(), stair: voter.stair.clone(), room: voter.room.clone() };
+        let unit = UnitAddress {
+            building: voter.building.clone(),
+            stair: voter.stair.clone(),
+            room: voter.room.clone(),
+        };
         notices.posted_since(&unit).is_some()
     };
     if poll.phase() >= Phase::Counted {
@@ -56,7 +69,9 @@ pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildin
         let voters = unreached::list(ctx.conn, id)?;
         return Ok(voters
             .iter()
-            .filter(|voter| is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number))
+            .filter(|voter| {
+                is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number)
+            })
             .count());
     }
     // The desk asks for this after most acts, so the voters are not loaded.
@@ -65,39 +80,63 @@ pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildin
         None => unreached::count(ctx.conn, id)?,
     };
     let listed = unreached::list_in_rooms(ctx.conn, id, &notices.list_possible_rooms())?;
-    Ok(usize::try_from(count)?.saturating_sub(listed.iter().filter(|voter| is_wanted(voter) && is_notified(voter)).count()))
+    Ok(usize::try_from(count)?.saturating_sub(
+        listed.iter().filter(|voter| is_wanted(voter) && is_notified(voter)).count(),
+    ))
 }
 
-/// Marks the voters who need no slip any more, so that a list of open deliveries agrees with [`count_unreached_voters`].
+/// Marks the voters who need no slip any more, so that a list of open deliveries agrees with
+/// [`count_unreached_voters`].
 pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]) -> Result<()> {
     let (Some(first), Some(last)) = (slips.first(), slips.last()) else { return Ok(()) };
     let with_paper: HashSet<i64> =
-        slip_delivery::list_voters_with_paper(ctx.conn, &poll.row.id, (first.number, last.number))?.into_iter().collect();
+        slip_delivery::list_voters_with_paper(ctx.conn, &poll.row.id, (first.number, last.number))?
+            .into_iter()
+            .collect();
     let notices = DeliveryNotices::read(ctx, poll)?;
     for slip in slips.iter_mut().filter(|slip| slip.state.needs_delivery()) {
-        slip.is_served_otherwise = with_paper.contains(&slip.number) || notices.posted_since(&slip.unit).is_some();
+        slip.is_served_otherwise =
+            with_paper.contains(&slip.number) || notices.posted_since(&slip.unit).is_some();
     }
     Ok(())
 }
 
 /// Reads the register. The access is logged, because it shows names and signatures.
-pub fn read(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Vec<RegisterRow>> {
+pub fn read(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    filter: Filter<'_>,
+) -> Result<Vec<RegisterRow>> {
     let households = super::list(ctx, access, poll, filter)?;
     let notices = DeliveryNotices::read(ctx, poll)?;
     let rule = photos::read_rule(ctx, poll)?;
     let papers = load_paper_handouts(ctx, poll)?;
     let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
-    let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
-    audit::record_in_community(ctx, access, Action::LookedAtDeliveries, &poll.row.id, &[("voters", households.len().into())])?;
+    let names: HashMap<String, String> =
+        account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtDeliveries,
+        &poll.row.id,
+        &[("voters", households.len().into())],
+    )?;
     let to_row = |household: Household| -> Result<RegisterRow> {
         let delivery = household.summary.delivery().map(|record| &record.row.id);
-        let visit = delivery.and_then(|id| household.visits.iter().find(|visit| visit.row.delivery_id.as_ref() == Some(id)));
-        let recipient = visit.map(|visit| Recipient::decrypt(ctx, &visit.row)).transpose()?.unwrap_or_default();
-        let photo_required = rule == PhotoRule::Always || rule == PhotoRule::Unsigned && !recipient.has_signed();
-        let lacks_photo = delivery.is_some() && photo_required && visit.is_none_or(|visit| !visit.row.has_photo);
+        let visit = delivery.and_then(|id| {
+            household.visits.iter().find(|visit| visit.row.delivery_id.as_ref() == Some(id))
+        });
+        let recipient =
+            visit.map(|visit| Recipient::decrypt(ctx, &visit.row)).transpose()?.unwrap_or_default();
+        let photo_required =
+            rule == PhotoRule::Always || rule == PhotoRule::Unsigned && !recipient.has_signed();
+        let lacks_photo =
+            delivery.is_some() && photo_required && visit.is_none_or(|visit| !visit.row.has_photo);
         let notice_posted_since = notices.posted_since(&household.summary.unit);
-        let paper_handover =
-            papers.get(&household.summary.number).map(|(at, by)| (*at, names.get(by).cloned().unwrap_or_default()));
+        let paper_handover = papers
+            .get(&household.summary.number)
+            .map(|(at, by)| (*at, names.get(by).cloned().unwrap_or_default()));
         Ok(RegisterRow { household, recipient, lacks_photo, notice_posted_since, paper_handover })
     };
     households.into_iter().map(to_row).collect()

@@ -1,7 +1,8 @@
 //! Delivery by public notice (公告送达) to owners who did not receive their slip.
 //!
-//! The list of notice kinds must not change, so this notice is a [`Kind::Reminder`] with its own title and body. The list of
-//! flats is parsed from the frozen text, because staff may edit the draft and only the posted text is binding.
+//! The list of notice kinds must not change, so this notice is a [`Kind::Reminder`] with its own
+//! title and body. The list of flats is parsed from the frozen text, because staff may edit the
+//! draft and only the posted text is binding.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -20,10 +21,12 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A notice whose title contains this text counts as delivery to the flats that it lists.
 const DELIVERY_NOTICE_TITLE: &str = "送达公告";
-/// Maximum length of the list of flats in one notice, in characters. The rest goes into the next notice.
+/// Maximum length of the list of flats in one notice, in characters. The rest goes into the next
+/// notice.
 const MAX_FLAT_LIST_LEN: usize = 15_000;
 
-/// Maps each flat listed in a frozen notice to the time when that notice became posted at all places.
+/// Maps each flat listed in a frozen notice to the time when that notice became posted at all
+/// places.
 pub struct DeliveryNotices(HashMap<String, Option<Millis>>);
 
 impl DeliveryNotices {
@@ -35,12 +38,14 @@ impl DeliveryNotices {
             let page = notices::page(ctx, poll, &after, 100)?;
             let Some(last) = page.last() else { return Ok(Self(flats)) };
             after.clone_from(&last.row.id);
-            for notice in page
-                .iter()
-                .filter(|notice| notice.row.digest.is_some() && part_text(notice, Part::Title).contains(DELIVERY_NOTICE_TITLE))
-            {
-                let since = notices::posting_summary(ctx, notice, ctx.now)?.and_then(|summary| summary.since);
-                for flat in part_text(notice, Part::Matter).split(['\n', '、', '，', '。', '：']) {
+            for notice in page.iter().filter(|notice| {
+                notice.row.digest.is_some()
+                    && part_text(notice, Part::Title).contains(DELIVERY_NOTICE_TITLE)
+            }) {
+                let since = notices::posting_summary(ctx, notice, ctx.now)?
+                    .and_then(|summary| summary.since);
+                for flat in part_text(notice, Part::Matter).split(['\n', '、', '，', '。', '：'])
+                {
                     let posted_since = flats.entry(flat.trim().to_owned()).or_default();
                     *posted_since = posted_since.or(since);
                 }
@@ -57,17 +62,22 @@ impl DeliveryNotices {
     pub(crate) fn list_possible_rooms(&self) -> Vec<&str> {
         let mut rooms = BTreeSet::new();
         for (flat, _) in self.0.iter().filter(|(_, posted_since)| posted_since.is_some()) {
-            rooms.extend(std::iter::successors(Some(flat.as_str()), |rest| rest.split_once('-').map(|(_, after)| after)));
+            rooms.extend(std::iter::successors(Some(flat.as_str()), |rest| {
+                rest.split_once('-').map(|(_, after)| after)
+            }));
         }
         Vec::from_iter(rooms)
     }
 
-    /// Whether delivery to this household failed (by SMS or at the last visit) and no notice lists the flat yet.
+    /// Whether delivery to this household failed (by SMS or at the last visit) and no notice lists
+    /// the flat yet.
     pub fn needs_notice(&self, household: &Household) -> bool {
-        let visit_failed =
-            household.visits.last().is_some_and(|visit| matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused));
-        let delivery_failed =
-            household.summary.state == State::NotSent || household.summary.state == State::Waiting && visit_failed;
+        let visit_failed = household
+            .visits
+            .last()
+            .is_some_and(|visit| matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused));
+        let delivery_failed = household.summary.state == State::NotSent
+            || household.summary.state == State::Waiting && visit_failed;
         delivery_failed && !self.0.contains_key(&household.summary.unit.to_string())
     }
 }
@@ -76,8 +86,14 @@ fn part_text(notice: &Notice, part: Part) -> &str {
     notice.text.parts.iter().find(|entry| entry.part == part).map_or("", |entry| &entry.text)
 }
 
-/// Drafts the delivery notice. It lists flats, without names and without the reasons why they were not reached.
-pub fn draft_notice(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, host: &str) -> Result<Notice> {
+/// Drafts the delivery notice. It lists flats, without names and without the reasons why they were
+/// not reached.
+pub fn draft_notice(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    host: &str,
+) -> Result<Notice> {
     slips::check_can_issue_slips(poll)?;
     let households = super::list(ctx, access, poll, Filter::default())?;
     let index = DeliveryNotices::read(ctx, poll)?;
@@ -86,8 +102,10 @@ pub fn draft_notice(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
         remaining = remaining.saturating_sub(flat.chars().count()).saturating_sub(1);
         remaining > 0
     };
-    let flats =
-        households.iter().filter(|household| index.needs_notice(household)).map(|household| household.summary.unit.to_string());
+    let flats = households
+        .iter()
+        .filter(|household| index.needs_notice(household))
+        .map(|household| household.summary.unit.to_string());
     let flats = flats.take_while(fits).collect::<Vec<_>>().join("、");
     if flats.is_empty() {
         return Err(Refusal::NobodyUnreachable.into());

@@ -1,8 +1,9 @@
 //! Records and withdraws home visits.
 //!
-//! A phone uploads a visit when it is online, possibly days later, and retries until it gets a response. So the phone generates
-//! the id, and both operations are idempotent. If two phones report the same slip, the first report is recorded as the delivery.
-//! The second is marked as a conflict until one of the two is withdrawn.
+//! A phone uploads a visit when it is online, possibly days later, and retries until it gets a
+//! response. So the phone generates the id, and both operations are idempotent. If two phones
+//! report the same slip, the first report is recorded as the delivery. The second is marked as a
+//! conflict until one of the two is withdrawn.
 
 use std::collections::BTreeMap;
 
@@ -48,14 +49,20 @@ impl Recipient {
     }
 
     fn seal(&self, ctx: &mut Context<'_>, visit: &str) -> Result<String> {
-        let line = |field, text: &Option<String>| text.as_ref().map(|text| fields::line(field, text, MAX_NAME_LEN)).transpose();
+        let line = |field, text: &Option<String>| {
+            text.as_ref().map(|text| fields::line(field, text, MAX_NAME_LEN)).transpose()
+        };
         let name = line("recipient/name", &self.name)?;
         let relation = line("recipient/relation", &self.relation)?;
         if let Some(path) = &self.signature {
             check_signature("recipient/signature", path)?;
             room::check_disk(ctx, path.len())?;
         }
-        Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(RECIPIENT_COLUMN, visit), &Self { name, relation, ..self.clone() })?)
+        Ok(ctx.vault.seal_json(
+            ctx.rng,
+            StorageLocation(RECIPIENT_COLUMN, visit),
+            &Self { name, relation, ..self.clone() },
+        )?)
     }
 
     pub(super) fn decrypt(ctx: &Context<'_>, visit: &Visit) -> Result<Self> {
@@ -67,14 +74,16 @@ impl Recipient {
 /// Checks a signature that was drawn on a screen.
 pub fn check_signature(field: &'static str, path: &str) -> Result<(), Refusal> {
     ensure(path.len() <= MAX_SIGNATURE_LEN, field, FieldFault::Long)?;
-    let is_valid_path = path.starts_with('M') && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
+    let is_valid_path = path.starts_with('M')
+        && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
     ensure(is_valid_path, field, FieldFault::Characters)?;
     ensure(path.split('M').any(has_stroke), field, FieldFault::Empty)
 }
 
 /// Whether the pen moved between being put down and lifted. A tap is no signature.
 fn has_stroke(subpath: &str) -> bool {
-    let numbers: Vec<u32> = subpath.split(['L', ' ']).filter_map(|number| number.parse().ok()).collect();
+    let numbers: Vec<u32> =
+        subpath.split(['L', ' ']).filter_map(|number| number.parse().ok()).collect();
     let mut points = numbers.chunks_exact(2);
     points.next().is_some_and(|first| points.any(|point| point != first))
 }
@@ -102,18 +111,24 @@ const fn ensure(condition: bool, field: &'static str, reason: FieldFault) -> Res
 
 impl VisitReport {
     fn check(&self) -> Result<(), Refusal> {
-        let is_valid_id = self.id.len() == 32 && self.id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+        let is_valid_id = self.id.len() == 32
+            && self.id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
         ensure(is_valid_id, "id", FieldFault::Characters)?;
         let is_delivery = self.outcome.delivery().is_some();
         let needs_next_visit = self.outcome == Outcome::ComeBack;
         let fault = |is_required| if is_required { FieldFault::Empty } else { FieldFault::Unknown };
         ensure(self.slip.is_some() == is_delivery, "slip", fault(is_delivery))?;
-        ensure(self.come_back_at.is_some() == needs_next_visit, "come_back_at", fault(needs_next_visit))?;
+        ensure(
+            self.come_back_at.is_some() == needs_next_visit,
+            "come_back_at",
+            fault(needs_next_visit),
+        )?;
         ensure(self.recipient.is_none() || is_delivery, "recipient", FieldFault::Unknown)
     }
 }
 
-/// Records a visit, unless it is already recorded. The poll must be locked. Returns the updated household.
+/// Records a visit, unless it is already recorded. The poll must be locked. Returns the updated
+/// household.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -127,17 +142,20 @@ pub fn record(
     let account_id = &access.caller().account;
     let household = load(ctx, access, poll, number)?;
     if let Some(existing) = rows::by_id(ctx.conn, &report.id)? {
-        let is_same_visit = (&existing.poll_id, existing.number, &existing.visited_by) == (id, number, account_id);
+        let is_same_visit =
+            (&existing.poll_id, existing.number, &existing.visited_by) == (id, number, account_id);
         ensure(is_same_visit && existing.outcome == report.outcome, "id", FieldFault::Taken)?;
         return Ok(household);
     }
     deliveries::check_delivery_phase(poll)?;
     polls::check_no_conflict(ctx, poll, account_id)?;
-    let position = i64::try_from(rows::list_in_range(ctx.conn, id, (number, number))?.len()).unwrap_or(MAX_HOUSEHOLD_VISITS);
+    let position = i64::try_from(rows::list_in_range(ctx.conn, id, (number, number))?.len())
+        .unwrap_or(MAX_HOUSEHOLD_VISITS);
     if position >= MAX_HOUSEHOLD_VISITS {
         return Err(Refusal::DeliveriesFull.into());
     }
-    let earliest_at = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?.frozen_at;
+    let earliest_at =
+        voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?.frozen_at;
     let mut row = Visit {
         id: report.id.clone(),
         poll_id: id.clone(),
@@ -146,17 +164,23 @@ pub fn record(
         outcome: report.outcome,
         slip_id: report.slip.clone(),
         delivery_id: None,
-        recipient: report.recipient.as_ref().map(|recipient| recipient.seal(ctx, &report.id)).transpose()?,
+        recipient: report
+            .recipient
+            .as_ref()
+            .map(|recipient| recipient.seal(ctx, &report.id))
+            .transpose()?,
         has_photo: photo.is_some(),
         come_back_at: report.come_back_at,
         visited_by: account_id.clone(),
-        // The time is clamped, not refused, so that no visits are lost when a phone's clock is wrong.
+        // The time is clamped, not refused, so that no visits are lost when a phone's clock is
+        // wrong.
         visited_at: report.at.max(earliest_at).min(ctx.now),
         recorded_at: ctx.now,
         withdrawn_at: None,
     };
     // Every upload locks the estate's count before its audit log, which a delivery writes to.
-    let photo = photo.map(|photo| photos::seal(ctx, access.community(), &row.id, photo)).transpose()?;
+    let photo =
+        photo.map(|photo| photos::seal(ctx, access.community(), &row.id, photo)).transpose()?;
     row.delivery_id = record_delivery_if_missing(ctx, access, &household, &row)?;
     rows::add(ctx.conn, &row, photo.as_deref())?;
     if report.outcome == Outcome::RequestFulfilled {
@@ -165,12 +189,17 @@ pub fn record(
     if report.outcome == Outcome::WantsReminder {
         reminders::schedule_reminder(ctx, poll, number)?.ok_or(Refusal::ReminderTooLate)?;
     }
-    let details = [("voter", number.into()), ("visit", row.id.as_str().into()), ("outcome", row.outcome.as_str().into())];
+    let details = [
+        ("voter", number.into()),
+        ("visit", row.id.as_str().into()),
+        ("outcome", row.outcome.as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::DoorVisited, id, &details)?;
     load(ctx, access, poll, number)
 }
 
-/// Records the delivery reported by a visit, unless the slip already has a delivery record. Returns the new record's id.
+/// Records the delivery reported by a visit, unless the slip already has a delivery record. Returns
+/// the new record's id.
 fn record_delivery_if_missing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -179,19 +208,32 @@ fn record_delivery_if_missing(
 ) -> Result<Option<String>> {
     let Some(method) = visit.outcome.delivery() else { return Ok(None) };
     let mut slips = slip::list_by_voter(ctx.conn, &visit.poll_id, visit.number)?.into_iter();
-    let slip = slips.find(|slip| visit.slip_id.as_ref() == Some(&slip.id) && slip.sent.is_none()).ok_or(Refusal::SlipUnknown)?;
-    if household.summary.records.iter().any(|record| record.row.slip_id == slip.id && record.retraction_reason.is_none()) {
+    let slip = slips
+        .find(|slip| visit.slip_id.as_ref() == Some(&slip.id) && slip.sent.is_none())
+        .ok_or(Refusal::SlipUnknown)?;
+    if household
+        .summary
+        .records
+        .iter()
+        .any(|record| record.row.slip_id == slip.id && record.retraction_reason.is_none())
+    {
         return Ok(None);
     }
     let at = visit.visited_at.max(slip.issued_at);
     Ok(Some(deliveries::save_delivery(ctx, access, slip, method, visit.visited_by.clone(), at)?.id))
 }
 
-/// Withdraws a visit and its delivery, and returns the updated household. Only the person who made the visit and the chair may do
-/// this. The poll must be locked.
-pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, visit: &str) -> Result<Household> {
+/// Withdraws a visit and its delivery, and returns the updated household. Only the person who made
+/// the visit and the chair may do this. The poll must be locked.
+pub fn withdraw(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    visit: &str,
+) -> Result<Household> {
     let id = &poll.row.id;
-    let row = rows::by_id(ctx.conn, visit)?.filter(|row| row.poll_id == *id).ok_or(Error::NotFound)?;
+    let row =
+        rows::by_id(ctx.conn, visit)?.filter(|row| row.poll_id == *id).ok_or(Error::NotFound)?;
     let household = load(ctx, access, poll, row.number)?;
     if row.visited_by != access.caller().account && !access.has_right(Right::Conduct) {
         return Err(Refusal::Forbidden.into());
@@ -211,7 +253,8 @@ pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, vi
         id,
         &[("voter", row.number.into()), ("visit", visit.into())],
     )?;
-    let reminder_requests = household.visits.iter().filter(|entry| entry.outcome == Outcome::WantsReminder);
+    let reminder_requests =
+        household.visits.iter().filter(|entry| entry.outcome == Outcome::WantsReminder);
     if reminder_requests.map(|entry| entry.row.id.as_str()).eq([visit]) {
         reminder::cancel(ctx.conn, id, row.number)?;
     }
@@ -221,7 +264,8 @@ pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, vi
     load(ctx, access, poll, row.number)
 }
 
-/// Marks a delivery as wrong. If another phone reported the same slip, its report replaces this one. The poll must be locked.
+/// Marks a delivery as wrong. If another phone reported the same slip, its report replaces this
+/// one. The poll must be locked.
 pub fn withdraw_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -232,35 +276,47 @@ pub fn withdraw_delivery(
     let number = deliveries::retract(ctx, access, poll, delivery, reason)?;
     let household = load(ctx, access, poll, number)?;
     if let Some(conflicting) = household.visits.iter().find(|entry| entry.has_conflict)
-        && let Some(delivery) = record_delivery_if_missing(ctx, access, &household, &conflicting.row)?
+        && let Some(delivery) =
+            record_delivery_if_missing(ctx, access, &household, &conflicting.row)?
     {
         rows::link_delivery(ctx.conn, &conflicting.row.id, &delivery)?;
     }
     Ok(())
 }
 
-/// Returns when each open request for a paper or for help was made during a visit. Canvassers see only their own buildings.
-pub(crate) fn pending_request_times(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> Result<Vec<Millis>> {
+/// Returns when each open request for a paper or for help was made during a visit. Canvassers see
+/// only their own buildings.
+pub(crate) fn pending_request_times(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+) -> Result<Vec<Millis>> {
     let outcomes = [Outcome::WantsPaper, Outcome::WantsHelp, Outcome::RequestFulfilled];
-    let latest: BTreeMap<i64, Visit> =
-        rows::list_by_outcomes(ctx.conn, poll, &outcomes)?.into_iter().map(|row| (row.number, row)).collect();
+    let latest: BTreeMap<i64, Visit> = rows::list_by_outcomes(ctx.conn, poll, &outcomes)?
+        .into_iter()
+        .map(|row| (row.number, row))
+        .collect();
     let mut request_times = Vec::new();
     for (number, visit) in latest {
         let is_fulfilled = match visit.outcome {
-            Outcome::WantsPaper => {
-                paper::list_by_voter(ctx.conn, poll, number)?.iter().any(|paper| paper.handed_at >= Some(visit.visited_at))
-            }
+            Outcome::WantsPaper => paper::list_by_voter(ctx.conn, poll, number)?
+                .iter()
+                .any(|paper| paper.handed_at >= Some(visit.visited_at)),
             outcome => outcome == Outcome::RequestFulfilled,
         };
-        if !is_fulfilled && voter::by_number(ctx.conn, poll, number)?.is_some_and(|voter| access.may_work_in(&voter.building)) {
+        if !is_fulfilled
+            && voter::by_number(ctx.conn, poll, number)?
+                .is_some_and(|voter| access.may_work_in(&voter.building))
+        {
             request_times.push(visit.visited_at);
         }
     }
     Ok(request_times)
 }
 
-/// Whether any visit report, even a withdrawn one, says that this account carried the voter's slip to the door. A failed visit
-/// counts if `was_out_for_delivery` returns true for the time of the visit.
+/// Whether any visit report, even a withdrawn one, says that this account carried the voter's slip
+/// to the door. A failed visit counts if `was_out_for_delivery` returns true for the time of the
+/// visit.
 pub(crate) fn has_carried_slip(
     ctx: &mut Context<'_>,
     (poll, number): (&str, i64),
@@ -269,6 +325,10 @@ pub(crate) fn has_carried_slip(
 ) -> Result<bool> {
     let failed_outcomes = [Outcome::NobodyHome, Outcome::Refused, Outcome::ComeBack];
     let visits = rows::list_in_range(ctx.conn, poll, (number, number))?;
-    let is_failed_attempt = |row: &Visit| failed_outcomes.contains(&row.outcome) && was_out_for_delivery(row.visited_at);
-    Ok(visits.iter().any(|row| row.visited_by == account && (row.slip_id.is_some() || is_failed_attempt(row))))
+    let is_failed_attempt = |row: &Visit| {
+        failed_outcomes.contains(&row.outcome) && was_out_for_delivery(row.visited_at)
+    };
+    Ok(visits
+        .iter()
+        .any(|row| row.visited_by == account && (row.slip_id.is_some() || is_failed_attempt(row))))
 }

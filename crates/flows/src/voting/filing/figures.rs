@@ -1,4 +1,5 @@
-//! The numbers in the tables that are filed with the government. They are read from the signed certificate, never counted again.
+//! The numbers in the tables that are filed with the government. They are read from the signed
+//! certificate, never counted again.
 
 use serde::Deserialize;
 use yepiao_election::channels::turnout::Participation;
@@ -112,7 +113,11 @@ pub struct ResultSentence {
 pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
     let certified = counting::certified_result(ctx, &poll.row.id)?;
     let figures = serde_json::from_value(certified.payload).or_corrupt("results.certificate")?;
-    Ok(CertifiedTotals { certificate: certified.digest.to_string(), record: certified.record, ..figures })
+    Ok(CertifiedTotals {
+        certificate: certified.digest.to_string(),
+        record: certified.record,
+        ..figures
+    })
 }
 
 /// A row of the voter detail table (明细表).
@@ -127,7 +132,11 @@ pub struct VoterTableRow {
 }
 
 /// Lists every voter and whether they took part. Fails if the totals do not match the certificate.
-pub fn list_voters(ctx: &mut Context<'_>, poll: &Poll, certified: &Participation) -> Result<Vec<VoterTableRow>> {
+pub fn list_voters(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    certified: &Participation,
+) -> Result<Vec<VoterTableRow>> {
     let id = poll.row.id.as_str();
     let voted = voted_credentials(ctx, id)?;
     let line = |voter: voter::Voter| VoterTableRow {
@@ -139,7 +148,10 @@ pub fn list_voters(ctx: &mut Context<'_>, poll: &Poll, certified: &Participation
     };
     let lines: Vec<VoterTableRow> = voter::all(ctx.conn, id)?.into_iter().map(line).collect();
     let sum_weights = |filter: fn(&&VoterTableRow) -> bool| {
-        lines.iter().filter(filter).try_fold(Weight::ZERO, |sum, line| sum.plus(Weight { people: 1, area: line.area }))
+        lines
+            .iter()
+            .filter(filter)
+            .try_fold(Weight::ZERO, |sum, line| sum.plus(Weight { people: 1, area: line.area }))
     };
     let sums = [sum_weights(|_| true), sum_weights(|line| line.took_part)];
     if sums != [certified.entitled, certified.took_part].map(Some) {

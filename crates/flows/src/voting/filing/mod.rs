@@ -1,4 +1,5 @@
-//! Filing a result (备案): the checklist, the minutes, and the communication between the staff and the filing office.
+//! Filing a result (备案): the checklist, the minutes, and the communication between the staff and
+//! the filing office.
 
 pub mod figures;
 
@@ -55,20 +56,24 @@ pub enum OfficeEvent {
     Refused,
 }
 
-/// One interaction with the filing office: a request from the office, a submission to it, or its decision.
+/// One interaction with the filing office: a request from the office, a submission to it, or its
+/// decision.
 #[derive(Serialize, Deserialize)]
 pub struct OfficeExchange {
     pub event: OfficeEvent,
     pub at: Millis,
     pub office: String,
-    /// Depending on the event: the requested document, the office's reason, or the number of the office's receipt.
+    /// Depending on the event: the requested document, the office's reason, or the number of the
+    /// office's receipt.
     pub text: String,
 }
 
 impl OfficeExchange {
-    /// Whether it says that the office had the papers on a day before that of the count, which cannot be right.
+    /// Whether it says that the office had the papers on a day before that of the count, which
+    /// cannot be right.
     pub const fn predates(&self, counted_at: Millis) -> bool {
-        matches!(self.event, OfficeEvent::HandedIn | OfficeEvent::Accepted) && self.at <= counted_at.saturating_sub(DAY_MS)
+        matches!(self.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
+            && self.at <= counted_at.saturating_sub(DAY_MS)
     }
 }
 
@@ -84,24 +89,34 @@ pub struct ChecklistItem {
     pub name: Text<String>,
 }
 
-/// The checklist: the documents that the items and the rule set require, then those that the office asked for.
+/// The checklist: the documents that the items and the rule set require, then those that the office
+/// asked for.
 pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem>> {
-    let is_needed = |item: &&AgendaItem| !(poll.has_elected_nobody() && matches!(item, AgendaItem::Committee(_)));
+    let is_needed = |item: &&AgendaItem| {
+        !(poll.has_elected_nobody() && matches!(item, AgendaItem::Committee(_)))
+    };
     let items: Vec<AgendaItem> = poll.items.iter().filter(is_needed).cloned().collect();
     let needed = list_papers(&items, poll.rules.rules());
     let mut standard_docs = Vec::new();
     for paper in list_papers(&poll.items, poll.rules.rules()) {
         // Without a committee its papers are not asked for, but what was uploaded stays.
-        if needed.iter().any(|other| other.key == paper.key) || documents::has_files(ctx, &poll.row.id, paper.key)? {
+        if needed.iter().any(|other| other.key == paper.key)
+            || documents::has_files(ctx, &poll.row.id, paper.key)?
+        {
             standard_docs.push(paper);
         }
     }
-    let standard_docs = standard_docs
+    let standard_docs = standard_docs.into_iter().map(|paper| ChecklistItem {
+        folder: paper.key.to_owned(),
+        name: paper.name.map(str::to_owned),
+    });
+    let office_requests = list_office_exchanges(ctx, poll)?
         .into_iter()
-        .map(|paper| ChecklistItem { folder: paper.key.to_owned(), name: paper.name.map(str::to_owned) });
-    let office_requests = list_office_exchanges(ctx, poll)?.into_iter().filter(|memo| memo.content.event == OfficeEvent::Asked);
-    let requested_items =
-        office_requests.map(|memo| ChecklistItem { folder: memo.id, name: [memo.content.text.clone(), memo.content.text] });
+        .filter(|memo| memo.content.event == OfficeEvent::Asked);
+    let requested_items = office_requests.map(|memo| ChecklistItem {
+        folder: memo.id,
+        name: [memo.content.text.clone(), memo.content.text],
+    });
     Ok(standard_docs.chain(requested_items).collect())
 }
 
@@ -113,10 +128,17 @@ pub fn lacks_box_photos(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
         && paper::state(ctx, poll)?.serials.returned > 0)
 }
 
-/// Lists the steps still needed for filing, other than the checklist's documents. Each has a code and a Chinese and English text.
-pub fn list_missing_steps(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(&'static str, Text<String>)>> {
+/// Lists the steps still needed for filing, other than the checklist's documents. Each has a code
+/// and a Chinese and English text.
+pub fn list_missing_steps(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Vec<(&'static str, Text<String>)>> {
     let mut is_result_posted = false;
-    for notice in notices::page(ctx, poll, "", i64::MAX)?.iter().filter(|notice| notice.text.kind == Kind::Result) {
+    for notice in notices::page(ctx, poll, "", i64::MAX)?
+        .iter()
+        .filter(|notice| notice.text.kind == Kind::Result)
+    {
         is_result_posted |= !notices::list_postings(ctx, notice, "", 1)?.is_empty();
     }
     let has_envelopes = paper::state(ctx, poll)?.serials.returned > 0;
@@ -128,16 +150,32 @@ pub fn list_missing_steps(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(&'s
         ["计票人还没有填开箱记录", "The tellers have not recorded the opening of the boxes"]
     };
     let checks = [
-        (!matches!(poll.phase(), Phase::Final | Phase::Filed), "not_final", ["结果还没有生效", "The result is not final yet"]),
-        (!is_result_posted, "result_not_posted", ["结果公告还没有张贴照片", "The notice of the result has no photo yet"]),
-        (polls::count_open_objections(ctx, poll)? > 0, "objections", ["还有异议没有答复", "Objections are unanswered"]),
+        (
+            !matches!(poll.phase(), Phase::Final | Phase::Filed),
+            "not_final",
+            ["结果还没有生效", "The result is not final yet"],
+        ),
+        (
+            !is_result_posted,
+            "result_not_posted",
+            ["结果公告还没有张贴照片", "The notice of the result has no photo yet"],
+        ),
+        (
+            polls::count_open_objections(ctx, poll)? > 0,
+            "objections",
+            ["还有异议没有答复", "Objections are unanswered"],
+        ),
         (has_envelopes && !(is_opening_recorded && has_photos), "boxes", box_words),
     ];
-    let checks =
-        checks.into_iter().filter_map(|(applies, code, messages)| applies.then_some((code, messages.map(str::to_owned))));
-    let findings = review::review(ctx, poll, review::ReviewOptions::default())?.into_iter().map(|concern| concern.finding);
+    let checks = checks.into_iter().filter_map(|(applies, code, messages)| {
+        applies.then_some((code, messages.map(str::to_owned)))
+    });
+    let findings = review::review(ctx, poll, review::ReviewOptions::default())?
+        .into_iter()
+        .map(|concern| concern.finding);
     // A result notice without any photo is already reported as `result_not_posted`.
-    let findings = findings.filter(|finding| is_result_posted || finding.notice() != Some(Kind::Result));
+    let findings =
+        findings.filter(|finding| is_result_posted || finding.notice() != Some(Kind::Result));
     Ok(checks.chain(findings.map(|finding| (finding.code(), finding.words()))).collect())
 }
 
@@ -147,7 +185,12 @@ pub fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
 }
 
 /// Stores the minutes. Earlier versions are kept.
-pub fn write_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: &Minutes) -> Result<()> {
+pub fn write_minutes(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    new: &Minutes,
+) -> Result<()> {
     let host = fields::line("host", &new.host, fields::MAX_NAME_LEN);
     let recorder = fields::line("recorder", &new.recorder, fields::MAX_NAME_LEN);
     let guests = fields::text_or_empty("guests", &new.guests, 500);
@@ -157,7 +200,10 @@ pub fn write_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
 }
 
 /// Lists the exchanges with the filing office, in the order in which they were recorded.
-pub fn list_office_exchanges(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<OfficeExchange>>> {
+pub fn list_office_exchanges(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Vec<Memo<OfficeExchange>>> {
     memos::list(ctx, poll)
 }
 
@@ -169,29 +215,43 @@ pub(crate) struct FilingHistory {
 }
 
 impl FilingHistory {
-    /// When the papers first reached the office. That meets the deadline, however long the office takes and whatever it wants
-    /// corrected; only after a refusal does it take a new filing. A day before that of the count is ignored.
+    /// When the papers first reached the office. That meets the deadline, however long the office
+    /// takes and whatever it wants corrected; only after a refusal does it take a new filing. A day
+    /// before that of the count is ignored.
     pub(crate) fn find_hand_in(&self, counted_at: Millis) -> Option<Millis> {
-        let standing = self.exchanges.iter().rev().take_while(|exchange| exchange.event != OfficeEvent::Refused);
-        let received = standing.filter(|exchange| matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted));
+        let standing = self
+            .exchanges
+            .iter()
+            .rev()
+            .take_while(|exchange| exchange.event != OfficeEvent::Refused);
+        let received = standing.filter(|exchange| {
+            matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
+        });
         received.filter(|exchange| !exchange.predates(counted_at)).map(|exchange| exchange.at).min()
     }
 }
 
 /// The histories of those polls that have one, by their ids, with at most two statements.
-pub(crate) fn load_histories(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, FilingHistory>> {
+pub(crate) fn load_histories(
+    ctx: &mut Context<'_>,
+    polls: &[&str],
+) -> Result<HashMap<String, FilingHistory>> {
     let memos = memos::read_of_polls::<OfficeExchange>(ctx, polls)?;
     let requests = memos.iter().filter(|(.., exchange)| exchange.event == OfficeEvent::Asked);
-    let uploaded = documents::list_filled(ctx, requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())))?;
+    let uploaded =
+        documents::list_filled(ctx, requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())))?;
     let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
     let mut histories = HashMap::new();
     for (poll, id, exchange) in memos {
-        let history = histories.entry(poll).or_insert(FilingHistory { exchanges: Vec::new(), wait: None });
+        let history =
+            histories.entry(poll).or_insert(FilingHistory { exchanges: Vec::new(), wait: None });
         history.wait = match exchange.event {
             OfficeEvent::HandedIn => Some(FilingWait::Answer),
             OfficeEvent::Accepted => Some(FilingWait::LastStep),
             OfficeEvent::Asked if uploaded.contains(&id) => history.wait,
-            OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => Some(FilingWait::Correction),
+            OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => {
+                Some(FilingWait::Correction)
+            }
         };
         history.exchanges.push(exchange);
     }
@@ -213,25 +273,40 @@ pub(crate) enum FilingWait {
 }
 
 /// When a poll's papers reached the office, and what has to happen next. `None` until they have.
-pub(crate) fn find_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Millis, FilingWait)>> {
+pub(crate) fn find_progress(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<(Millis, FilingWait)>> {
     let id = poll.row.id.as_str();
     let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
     let history = load_histories(ctx, &[id])?.remove(id);
     Ok(history.and_then(|history| Some((history.find_hand_in(counted_at)?, history.wait?))))
 }
 
-/// Records an exchange with the filing office. This is also allowed after filing, because the office can revoke a filing. Before
-/// the poll has a result, only requests for documents can be recorded.
-pub fn record_office_exchange(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: &OfficeExchange) -> Result<()> {
+/// Records an exchange with the filing office. This is also allowed after filing, because the
+/// office can revoke a filing. Before the poll has a result, only requests for documents can be
+/// recorded.
+pub fn record_office_exchange(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    new: &OfficeExchange,
+) -> Result<()> {
     let office = fields::line("office", &new.office, 100);
     let text = match new.event {
         OfficeEvent::Asked => fields::line("text", &new.text, 60),
         OfficeEvent::Returned | OfficeEvent::Refused => fields::text("text", &new.text, 1_000),
-        OfficeEvent::HandedIn | OfficeEvent::Accepted => fields::text_or_empty("text", &new.text, 1_000),
+        OfficeEvent::HandedIn | OfficeEvent::Accepted => {
+            fields::text_or_empty("text", &new.text, 1_000)
+        }
     };
     fields::accept_all!(office, text);
     if !(0..=ctx.now).contains(&new.at) {
-        return Err(fields::invalid_field("at", "unknown", ["请填今天或以前的日期", "This must be today or an earlier day"]));
+        return Err(fields::invalid_field(
+            "at",
+            "unknown",
+            ["请填今天或以前的日期", "This must be today or an earlier day"],
+        ));
     }
     if new.event != OfficeEvent::Asked && find_counted_at(ctx, poll)?.is_none() {
         return Err(Refusal::NotCounted.into());
@@ -239,8 +314,14 @@ pub fn record_office_exchange(ctx: &mut Context<'_>, access: &CommunityAccess, p
     memos::add(ctx, access, poll, &OfficeExchange { office, text, ..*new })
 }
 
-/// Deletes a wrongly recorded exchange with the filing office, and its uploads. Fails once the result is filed.
-pub fn remove_office_exchange(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
+/// Deletes a wrongly recorded exchange with the filing office, and its uploads. Fails once the
+/// result is filed.
+pub fn remove_office_exchange(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<()> {
     list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == id).ok_or(Error::NotFound)?;
     if poll.phase() == Phase::Filed {
         return Err(Refusal::DocumentsFixed.into());
@@ -249,5 +330,11 @@ pub fn remove_office_exchange(ctx: &mut Context<'_>, access: &CommunityAccess, p
         documents::remove(ctx, access, poll, id, &file.id)?;
     }
     memo::remove(ctx.conn, id)?;
-    audit::record_in_community(ctx, access, Action::DealingRemoved, &poll.row.id, &[("memo", id.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::DealingRemoved,
+        &poll.row.id,
+        &[("memo", id.into())],
+    )
 }

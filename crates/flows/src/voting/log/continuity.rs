@@ -1,5 +1,6 @@
-//! Detects whether the database may have lost writes even though nobody ran `yepiao restore`, and handles this like a restore. A
-//! failover closes all connections, so it is enough to check each new connection before it writes.
+//! Detects whether the database may have lost writes even though nobody ran `yepiao restore`, and
+//! handles this like a restore. A failover closes all connections, so it is enough to check each
+//! new connection before it writes.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -29,9 +30,11 @@ pub enum Replication {
 }
 
 impl Replication {
-    /// Whether the database may have lost entries, given how its identity differs from the stored one.
+    /// Whether the database may have lost entries, given how its identity differs from the stored
+    /// one.
     pub fn may_have_lost_entries(self, change: IdentityChange) -> bool {
-        change == IdentityChange::Copy || (change == IdentityChange::Failover && self == Self::Unknown)
+        change == IdentityChange::Copy
+            || (change == IdentityChange::Failover && self == Self::Unknown)
     }
 }
 
@@ -43,8 +46,9 @@ pub struct WrittenHead {
     pub at: Millis,
 }
 
-/// Stores, for each log, the latest head for which this instance has issued receipts. The heads are kept outside the database, so
-/// lost entries can be detected regardless of the replication setting.
+/// Stores, for each log, the latest head for which this instance has issued receipts. The heads are
+/// kept outside the database, so lost entries can be detected regardless of the replication
+/// setting.
 #[derive(Debug, Default)]
 pub struct WrittenHeads(Mutex<HashMap<String, (WrittenHead, u64)>>);
 
@@ -53,8 +57,9 @@ impl WrittenHeads {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Remembers a log's head. Call this after the commit. Two writers may do so in either order, so each draws a rising `turn`
-    /// while it holds the log. Sizes would not tell, because a log shrinks when a loss is accepted.
+    /// Remembers a log's head. Call this after the commit. Two writers may do so in either order,
+    /// so each draws a rising `turn` while it holds the log. Sizes would not tell, because a log
+    /// shrinks when a loss is accepted.
     pub fn remember(&self, head: WrittenHead, turn: u64) {
         let mut heads = self.lock();
         if heads.get(&head.poll).is_none_or(|(_, latest)| *latest <= turn) {
@@ -62,12 +67,14 @@ impl WrittenHeads {
         }
     }
 
-    /// Removes the heads that [`adopt_database`] has handled. Newer heads of the same logs are kept.
+    /// Removes the heads that [`adopt_database`] has handled. Newer heads of the same logs are
+    /// kept.
     pub fn forget(&self, heads: &[WrittenHead]) {
         self.lock().retain(|_, (head, _)| !heads.contains(head));
     }
 
-    /// Lists the remembered heads. Call this before starting the transaction that checks them, so that it sees all their entries.
+    /// Lists the remembered heads. Call this before starting the transaction that checks them, so
+    /// that it sees all their entries.
     pub fn list(&self, now: Millis) -> Vec<WrittenHead> {
         let mut heads = self.lock();
         heads.retain(|_, (head, _)| now.saturating_sub(head.at) < HEAD_TTL_MS);
@@ -75,32 +82,50 @@ impl WrittenHeads {
     }
 }
 
-/// Returns the heads that are missing from the database. A head is skipped if a restore was confirmed after it was written.
-fn missing_heads<'h>(ctx: &mut Context<'_>, heads: &'h [WrittenHead]) -> Result<Vec<&'h WrittenHead>> {
+/// Returns the heads that are missing from the database. A head is skipped if a restore was
+/// confirmed after it was written.
+fn missing_heads<'h>(
+    ctx: &mut Context<'_>,
+    heads: &'h [WrittenHead],
+) -> Result<Vec<&'h WrittenHead>> {
     let polls: Vec<&str> = heads.iter().map(|head| head.poll.as_str()).collect();
     let rows = log::by_polls(ctx.conn, &polls)?;
-    let rows_by_poll: HashMap<&str, &log::Log> = rows.iter().map(|row| (row.poll_id.as_str(), row)).collect();
+    let rows_by_poll: HashMap<&str, &log::Log> =
+        rows.iter().map(|row| (row.poll_id.as_str(), row)).collect();
     let mut missing = Vec::new();
     for head in heads {
-        // A missing log means that the poll was erased, or that it is already paused because its opening time has passed.
+        // A missing log means that the poll was erased, or that it is already paused because its
+        // opening time has passed.
         let Some(row) = rows_by_poll.get(head.poll.as_str()) else { continue };
         // Most logs have not grown since, and need no statement of their own.
-        if parse_checkpoint(row)? == head.checkpoint || contains_checkpoint(ctx, &head.poll, &head.checkpoint)? {
+        if parse_checkpoint(row)? == head.checkpoint
+            || contains_checkpoint(ctx, &head.poll, &head.checkpoint)?
+        {
             continue;
         }
-        if !restoration::list(ctx.conn, &head.poll)?.iter().any(|row| row.confirmed_at.is_some_and(|at| at >= head.at)) {
+        if !restoration::list(ctx.conn, &head.poll)?
+            .iter()
+            .any(|row| row.confirmed_at.is_some_and(|at| at >= head.at))
+        {
             missing.push(head);
         }
     }
     Ok(missing)
 }
 
-/// Whether this is the database that the service last wrote to, and it contains all `heads`. This function does not write.
-pub fn is_database_intact(ctx: &mut Context<'_>, current: Option<&Identity>, heads: &[WrittenHead]) -> Result<bool> {
-    Ok(identity::compare(ctx.conn, current)? == IdentityChange::None && missing_heads(ctx, heads)?.is_empty())
+/// Whether this is the database that the service last wrote to, and it contains all `heads`. This
+/// function does not write.
+pub fn is_database_intact(
+    ctx: &mut Context<'_>,
+    current: Option<&Identity>,
+    heads: &[WrittenHead],
+) -> Result<bool> {
+    Ok(identity::compare(ctx.conn, current)? == IdentityChange::None
+        && missing_heads(ctx, heads)?.is_empty())
 }
 
-/// Records that the service now uses this database. If entries could be missing, first marks it as restored and returns true.
+/// Records that the service now uses this database. If entries could be missing, first marks it as
+/// restored and returns true.
 pub fn adopt_database(
     ctx: &mut Context<'_>,
     current: Option<&Identity>,

@@ -1,5 +1,5 @@
-//! The signing keys of each poll. Every poll has its own keys. They never change while the poll runs, because the public keys are
-//! listed in `opening.json`.
+//! The signing keys of each poll. Every poll has its own keys. They never change while the poll
+//! runs, because the public keys are listed in `opening.json`.
 
 use rand_core::Rng as _;
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
@@ -41,8 +41,14 @@ pub fn signing_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Resul
     Ok(SigningKey::from_seed(seed).or_fault("a seed that gives no key")?)
 }
 
-/// Returns the signer for checkpoints or for receipts. Both use the log's name as the signer's name.
-pub(crate) fn note_signer(ctx: &mut Context<'_>, poll: &str, origin: &str, purpose: Purpose) -> Result<NoteSigner> {
+/// Returns the signer for checkpoints or for receipts. Both use the log's name as the signer's
+/// name.
+pub(crate) fn note_signer(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    origin: &str,
+    purpose: Purpose,
+) -> Result<NoteSigner> {
     let key = signing_key(ctx, poll, purpose)?;
     Ok(NoteSigner::new(origin, KeyKind::Note, key).or_fault("a log without a name")?)
 }

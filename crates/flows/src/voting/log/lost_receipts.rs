@@ -1,8 +1,10 @@
-//! Accepts receipts that the service signed but that do not match the log, so that the record shows whose vote is missing. It
-//! does not matter why the ballot is missing: it may have been lost in a restore that nobody detected.
+//! Accepts receipts that the service signed but that do not match the log, so that the record shows
+//! whose vote is missing. It does not matter why the ballot is missing: it may have been lost in a
+//! restore that nobody detected.
 //!
-//! A receipt contains only the ballot's digest, so it cannot restore the vote. No session is needed: the service's signature is
-//! the proof, and each receipt is logged once. If the log is paused after a restore, the receipt is logged when the log resumes.
+//! A receipt contains only the ballot's digest, so it cannot restore the vote. No session is
+//! needed: the service's signature is the proof, and each receipt is logged once. If the log is
+//! paused after a restore, the receipt is logged when the log resumes.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
@@ -19,7 +21,8 @@ pub(super) struct SignedReceipt {
     pub(super) index: u64,
     hash: Digest,
     credential: String,
-    /// The receipt with only the service's signature. Other signatures are removed, because they would change its digest.
+    /// The receipt with only the service's signature. Other signatures are removed, because they
+    /// would change its digest.
     text: String,
 }
 
@@ -38,16 +41,21 @@ pub(super) fn parse_header(note: &Note) -> Option<(&str, &str)> {
 }
 
 impl SignedReceipt {
-    /// Verifies the signature. Each poll has its own key, so a valid signature implies that the origin and φ are correct.
+    /// Verifies the signature. Each poll has its own key, so a valid signature implies that the
+    /// origin and φ are correct.
     pub(super) fn verify(ctx: &mut Context<'_>, poll: &str, note: &Note) -> Result<Self> {
         let (origin, phi) = parse_header(note).ok_or(Refusal::ReceiptFalse)?;
         let signer = match note_signer(ctx, poll, origin, Purpose::Receipt) {
             // The poll has no key yet, or the origin is invalid.
-            Err(Error::NotFound | Error::Internal(Fault::Failed { .. })) => return Err(Refusal::ReceiptFalse.into()),
+            Err(Error::NotFound | Error::Internal(Fault::Failed { .. })) => {
+                return Err(Refusal::ReceiptFalse.into());
+            }
             signer => signer?,
         };
         let receipt = Receipt::open(note, signer.key(), phi).or(Err(Refusal::ReceiptFalse))?;
-        let Entry::Ballot { credential, .. } = receipt.leaf.entry else { return Err(Refusal::ReceiptFalse.into()) };
+        let Entry::Ballot { credential, .. } = receipt.leaf.entry else {
+            return Err(Refusal::ReceiptFalse.into());
+        };
         let hash = receipt.leaf.hash().or(Err(Refusal::ReceiptFalse))?;
         let text = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
         Ok(Self { index: receipt.leaf.index, hash, credential: credential.to_string(), text })
@@ -55,10 +63,12 @@ impl SignedReceipt {
 
     /// Whether the log has the receipt's leaf at the stated index.
     pub(super) fn is_in_log(&self, ctx: &mut Context<'_>, poll: &str) -> Result<bool> {
-        Ok(log::leaf(ctx.conn, poll, to_i64(self.index)?)?.is_some_and(|leaf| leaf.hash == self.hash.to_string()))
+        Ok(log::leaf(ctx.conn, poll, to_i64(self.index)?)?
+            .is_some_and(|leaf| leaf.hash == self.hash.to_string()))
     }
 
-    /// Logs the receipt as lost and returns the entry's index. If the log is not writable yet, stores the receipt as pending.
+    /// Logs the receipt as lost and returns the entry's index. If the log is not writable yet,
+    /// stores the receipt as pending.
     pub(super) fn record_as_lost(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Option<u64>> {
         let log_exists = log::lock(ctx.conn, poll)?.is_some();
         let digest = Digest::of(self.text.as_bytes()).to_string();
@@ -69,12 +79,18 @@ impl SignedReceipt {
             return log_receipt(ctx, poll, &self.text).map(Some);
         }
         lost_receipt::add_pending_receipt(ctx.conn, poll, &digest, &self.text)?;
-        restoration::record_signed_size(ctx.conn, poll, to_i64(self.index.saturating_add(1))?, None)?;
+        restoration::record_signed_size(
+            ctx.conn,
+            poll,
+            to_i64(self.index.saturating_add(1))?,
+            None,
+        )?;
         Ok(None)
     }
 }
 
-/// Verifies that `text` is a receipt for a ballot that is missing from the log, and records the loss.
+/// Verifies that `text` is a receipt for a ballot that is missing from the log, and records the
+/// loss.
 pub fn submit(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<AcceptedReceipt> {
     if log::by_poll(ctx.conn, poll)?.is_none() && !restoration::awaits_checkpoint(ctx.conn, poll)? {
         return Err(Refusal::NotOpenYet.into());
@@ -85,7 +101,8 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<AcceptedR
         return Err(Refusal::ReceiptNotLost.into());
     }
     let index = receipt.record_as_lost(ctx, poll)?;
-    let has_vote = log::participation(ctx.conn, poll, &receipt.credential)?.is_some_and(|voter| voter.took_part());
+    let has_vote = log::participation(ctx.conn, poll, &receipt.credential)?
+        .is_some_and(|voter| voter.took_part());
     Ok(AcceptedReceipt { index, has_vote })
 }
 

@@ -1,10 +1,12 @@
 //! The public log of each poll: appends entries and answers queries about them.
 //!
-//! Appending locks the log first ([`Writer::lock`] or [`Writer::lock_free`]), so that only one instance writes at a time and
-//! leaves are in commit order. One transaction can append many entries. [`stage`](yepiao_election::log::stage) decides which
-//! entries are allowed, and an audit uses the same rules when it replays the log. This module only supplies the stored state.
+//! Appending locks the log first ([`Writer::lock`] or [`Writer::lock_free`]), so that only one
+//! instance writes at a time and leaves are in commit order. One transaction can append many
+//! entries. [`stage`](yepiao_election::log::stage) decides which entries are allowed, and an audit
+//! uses the same rules when it replays the log. This module only supplies the stored state.
 //!
-//! The timestamps of leaves never decrease. If the clock was set back, the previous leaf's time is used and voting continues.
+//! The timestamps of leaves never decrease. If the clock was set back, the previous leaf's time is
+//! used and voting continues.
 
 mod batch;
 pub mod continuity;
@@ -22,8 +24,8 @@ pub(crate) use keys::{generate_keys, note_signer};
 pub use proof::{head, leaves, prove_consistency, prove_inclusion};
 pub(crate) use proof::{leads_to_head, root_from_stored_hashes};
 pub use resume::{
-    RestoreVerdict, check_may_sign, confirm_restore, list_restores, losses, record_proven_loss, resume_without_checkpoint,
-    waiting_polls,
+    RestoreVerdict, check_may_sign, confirm_restore, list_restores, losses, record_proven_loss,
+    resume_without_checkpoint, waiting_polls,
 };
 pub use saved_checkpoints::{list_active_logs, update_checkpoint};
 pub(crate) use writer::{AppendedLeaf, CastResults, CheckedBallot};
@@ -48,7 +50,8 @@ pub struct NewLog<'b> {
     pub rules: Rules,
 }
 
-/// Starts a poll's log with its `open` entry. A second call fails with [`yepiao_store::StoreError::Duplicate`].
+/// Starts a poll's log with its `open` entry. A second call fails with
+/// [`yepiao_store::StoreError::Duplicate`].
 pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf, Error> {
     let Rules { conflict, revote, electronic, schedule } = new_log.rules;
     let row = Log {
@@ -70,7 +73,11 @@ pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf
         appended: 0,
     };
     log::create(ctx.conn, &row)?;
-    let opened = append(ctx, new_log.poll, Entry::Open { opening: new_log.opening, phi: new_log.phi.to_owned() })?;
+    let opened = append(
+        ctx,
+        new_log.poll,
+        Entry::Open { opening: new_log.opening, phi: new_log.phi.to_owned() },
+    )?;
     resume::append_losses(ctx, new_log.poll)?;
     Ok(opened)
 }
@@ -90,7 +97,11 @@ pub fn leaf(ctx: &mut Context<'_>, poll: &str, idx: i64) -> Result<Leaf, Error> 
 }
 
 /// Returns the leaf index of the voter's currently counted electronic ballot, if any.
-pub(crate) fn counted_ballot_index(ctx: &mut Context<'_>, poll: &str, credential: &str) -> Result<Option<u64>, Error> {
+pub(crate) fn counted_ballot_index(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    credential: &str,
+) -> Result<Option<u64>, Error> {
     let participation = log::participation(ctx.conn, poll, credential)?;
     participation.and_then(|participation| participation.ballot_idx).map(to_u64).transpose()
 }
@@ -113,6 +124,7 @@ fn parse_hash(text: &str) -> Result<Digest, Error> {
 
 /// Whether the text is a valid leaf that reveals nothing about any individual voter.
 pub fn has_no_voter_data(leaf: &str) -> bool {
-    Leaf::parse(leaf.as_bytes())
-        .is_ok_and(|leaf| !matches!(leaf.entry, Entry::Ballot { .. } | Entry::Paper { .. } | Entry::Void { .. }))
+    Leaf::parse(leaf.as_bytes()).is_ok_and(|leaf| {
+        !matches!(leaf.entry, Entry::Ballot { .. } | Entry::Paper { .. } | Entry::Void { .. })
+    })
 }

@@ -1,12 +1,15 @@
-//! Keeps receipts valid after a backup is restored. An older backup would reuse log indices for which voters already hold
-//! receipts. So a restored log accepts and signs nothing until an operator provides the latest signed checkpoint and the log
-//! contains all entries of that checkpoint. Each poll's log resumes independently.
+//! Keeps receipts valid after a backup is restored. An older backup would reuse log indices for
+//! which voters already hold receipts. So a restored log accepts and signs nothing until an
+//! operator provides the latest signed checkpoint and the log contains all entries of that
+//! checkpoint. Each poll's log resumes independently.
 //!
-//! If entries are lost and no newer backup has them, the operator can resume without them. The log then records which signed
-//! entries are missing ([`Loss`]), so that genuine receipts do not look forged. Evidence of lost entries is stored, so providing
-//! an older checkpoint later cannot make the log count as complete.
+//! If entries are lost and no newer backup has them, the operator can resume without them. The log
+//! then records which signed entries are missing ([`Loss`]), so that genuine receipts do not look
+//! forged. Evidence of lost entries is stored, so providing an older checkpoint later cannot make
+//! the log count as complete.
 //!
-//! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever checkpoint was provided.
+//! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever
+//! checkpoint was provided.
 
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
@@ -23,7 +26,11 @@ use crate::{Context, Error, Fault, Refusal, Result};
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
 pub fn check_may_sign(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
-    if restoration::awaits_checkpoint(ctx.conn, poll)? { Err(Refusal::Restored.into()) } else { Ok(()) }
+    if restoration::awaits_checkpoint(ctx.conn, poll)? {
+        Err(Refusal::Restored.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// The result of checking a poll's log against a checkpoint or a receipt.
@@ -31,7 +38,8 @@ pub fn check_may_sign(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
 pub enum RestoreVerdict {
     /// The log contains all entries of the checkpoint, so it resumes.
     Complete,
-    /// The log is longer than the checkpoint, so the checkpoint is too old to show whether later entries were lost.
+    /// The log is longer than the checkpoint, so the checkpoint is too old to show whether later
+    /// entries were lost.
     Stale,
     /// Entries are missing.
     Lost {
@@ -51,7 +59,8 @@ enum SignedEvidence {
 }
 
 impl SignedEvidence {
-    /// Verifies the note's signature. Returns the poll's id and the checkpoint or receipt that the note contains.
+    /// Verifies the note's signature. Returns the poll's id and the checkpoint or receipt that the
+    /// note contains.
     fn verify(
         ctx: &mut Context<'_>,
         note: &Note,
@@ -61,7 +70,8 @@ impl SignedEvidence {
         let origin = receipt_origin.or(note.text().lines().next()).unwrap_or_default();
         let poll = match log::by_origin(ctx.conn, origin)? {
             Some(row) => row.poll_id,
-            // The log is missing if it was created after the backup was made. The poll's id is then taken from the origin.
+            // The log is missing if it was created after the backup was made. The poll's id is then
+            // taken from the origin.
             None => origin.rsplit('/').next().unwrap_or_default().to_owned(),
         };
         if receipt_origin.is_some() {
@@ -72,7 +82,8 @@ impl SignedEvidence {
             Err(Error::NotFound) => return Err(Refusal::CheckpointFalse.into()),
             key => key?,
         };
-        let (checkpoint, _) = Checkpoint::open(note, &key, &[]).or(Err(Refusal::CheckpointFalse))?;
+        let (checkpoint, _) =
+            Checkpoint::open(note, &key, &[]).or(Err(Refusal::CheckpointFalse))?;
         Ok((poll, Self::Checkpoint(checkpoint)))
     }
 
@@ -84,7 +95,8 @@ impl SignedEvidence {
         }
     }
 
-    /// Returns whether the log matches this proof. If it does not, the proof is stored as evidence of a loss.
+    /// Returns whether the log matches this proof. If it does not, the proof is stored as evidence
+    /// of a loss.
     fn check_and_record_loss(&self, ctx: &mut Context<'_>, poll: &str) -> Result<bool> {
         match self {
             Self::Checkpoint(checkpoint) if !contains_checkpoint(ctx, poll, checkpoint)? => {
@@ -100,12 +112,22 @@ impl SignedEvidence {
 }
 
 /// Stores a checkpoint whose entries are missing from a restored log.
-pub(super) fn record_lost_checkpoint(ctx: &mut Context<'_>, poll: &str, checkpoint: &Checkpoint) -> Result<()> {
-    Ok(restoration::record_signed_size(ctx.conn, poll, to_i64(checkpoint.size)?, Some(&checkpoint.root.to_string()))?)
+pub(super) fn record_lost_checkpoint(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    checkpoint: &Checkpoint,
+) -> Result<()> {
+    Ok(restoration::record_signed_size(
+        ctx.conn,
+        poll,
+        to_i64(checkpoint.size)?,
+        Some(&checkpoint.root.to_string()),
+    )?)
 }
 
-/// Stores the loss that a checkpoint or receipt proves, without resuming any log. If there are several proofs, call this for each
-/// one before confirming the restore with any of them. The result then does not depend on their order.
+/// Stores the loss that a checkpoint or receipt proves, without resuming any log. If there are
+/// several proofs, call this for each one before confirming the restore with any of them. The
+/// result then does not depend on their order.
 pub fn record_proven_loss(
     ctx: &mut Context<'_>,
     note: &Note,
@@ -115,9 +137,9 @@ pub fn record_proven_loss(
     proof.check_and_record_loss(ctx, &poll).map(drop)
 }
 
-/// Confirms a poll's restored log against the latest available checkpoint or receipt. `load_key` returns the log's key from the
-/// poll's opening. If `accept_loss` is set, the log resumes even if entries are missing, and records the loss. Returns the poll
-/// and the verdict.
+/// Confirms a poll's restored log against the latest available checkpoint or receipt. `load_key`
+/// returns the log's key from the poll's opening. If `accept_loss` is set, the log resumes even if
+/// entries are missing, and records the loss. Returns the poll and the verdict.
 pub fn confirm_restore(
     ctx: &mut Context<'_>,
     note: &Note,
@@ -127,23 +149,32 @@ pub fn confirm_restore(
     let (poll, proof) = SignedEvidence::verify(ctx, note, load_key)?;
     let size = size(ctx, &poll)?;
     if proof.check_and_record_loss(ctx, &poll)? {
-        let verdict_without_loss = if proof.size() < size { RestoreVerdict::Stale } else { RestoreVerdict::Complete };
+        let verdict_without_loss =
+            if proof.size() < size { RestoreVerdict::Stale } else { RestoreVerdict::Complete };
         let verdict = resume_log(ctx, &poll, accept_loss)?.unwrap_or(verdict_without_loss);
         return Ok((poll, verdict));
     }
-    // Find the restore in which the signed entries were lost: the latest one whose backup is shorter than the signed log.
+    // Find the restore in which the signed entries were lost: the latest one whose backup is
+    // shorter than the signed log.
     let signed_size = to_i64(proof.size())?;
     let row = restoration::list(ctx.conn, &poll)?.into_iter().rfind(|row| row.kept < signed_size);
     let verdict = match (row, &proof) {
         (Some(row), _) if row.confirmed_at.is_none() => {
             resume_log(ctx, &poll, accept_loss)?.unwrap_or(loss_verdict(&row, signed_size, true)?)
         }
-        (Some(row), SignedEvidence::Checkpoint(checkpoint)) => handle_late_checkpoint(ctx, row, checkpoint, accept_loss)?,
-        // The log has already resumed. The receipt has been recorded as lost, and nothing more can be done.
-        (Some(row), SignedEvidence::Receipt(_)) if !restoration::awaits_checkpoint(ctx.conn, &poll)? => {
+        (Some(row), SignedEvidence::Checkpoint(checkpoint)) => {
+            handle_late_checkpoint(ctx, row, checkpoint, accept_loss)?
+        }
+        // The log has already resumed. The receipt has been recorded as lost, and nothing more can
+        // be done.
+        (Some(row), SignedEvidence::Receipt(_))
+            if !restoration::awaits_checkpoint(ctx.conn, &poll)? =>
+        {
             loss_verdict(&row, signed_size, true)?
         }
-        (_, SignedEvidence::Checkpoint(_)) if size < proof.size() => return Err(Refusal::CopyTooOld.into()),
+        (_, SignedEvidence::Checkpoint(_)) if size < proof.size() => {
+            return Err(Refusal::CopyTooOld.into());
+        }
         _ => return Err(Refusal::CopyForked.into()),
     };
     Ok((poll, verdict))
@@ -157,7 +188,8 @@ fn loss_verdict(row: &RestoredLog, signed_size: i64, accepted: bool) -> Result<R
     })
 }
 
-/// Handles a checkpoint that is provided late, after the log has already resumed without some of the checkpoint's entries.
+/// Handles a checkpoint that is provided late, after the log has already resumed without some of
+/// the checkpoint's entries.
 fn handle_late_checkpoint(
     ctx: &mut Context<'_>,
     row: RestoredLog,
@@ -173,19 +205,33 @@ fn handle_late_checkpoint(
     if row.lost_size.is_some() {
         return Err(Refusal::LossLogged.into());
     }
-    let row = RestoredLog { lost_size: Some(signed_size), lost_root: Some(checkpoint.root.to_string()), ..row };
+    let row = RestoredLog {
+        lost_size: Some(signed_size),
+        lost_root: Some(checkpoint.root.to_string()),
+        ..row
+    };
     restoration::record_lost_entries(ctx.conn, &row)?;
     resume_log(ctx, &row.poll_id, true)?;
     Ok(verdict)
 }
 
-/// Resumes a poll's log when no checkpoint is available. Returns the loss if earlier evidence showed that entries are missing.
-/// Fails with [`Error::NotFound`] if the log is not waiting to be resumed.
-pub fn resume_without_checkpoint(ctx: &mut Context<'_>, poll: &str, accept_loss: bool) -> Result<Option<RestoreVerdict>> {
-    if restoration::awaits_checkpoint(ctx.conn, poll)? { resume_log(ctx, poll, accept_loss) } else { Err(Error::NotFound) }
+/// Resumes a poll's log when no checkpoint is available. Returns the loss if earlier evidence
+/// showed that entries are missing. Fails with [`Error::NotFound`] if the log is not waiting to be
+/// resumed.
+pub fn resume_without_checkpoint(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    accept_loss: bool,
+) -> Result<Option<RestoreVerdict>> {
+    if restoration::awaits_checkpoint(ctx.conn, poll)? {
+        resume_log(ctx, poll, accept_loss)
+    } else {
+        Err(Error::NotFound)
+    }
 }
 
-/// Returns the polls whose log is still waiting for a checkpoint. If there are none, the restore is complete.
+/// Returns the polls whose log is still waiting for a checkpoint. If there are none, the restore is
+/// complete.
 pub fn waiting_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
     let waiting = restoration::waiting_polls(ctx.conn)?;
     if waiting.is_empty() {
@@ -194,21 +240,36 @@ pub fn waiting_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
     Ok(waiting)
 }
 
-/// Resumes the log, unless entries are known to be lost and `accept_loss` is false. Returns the loss, if any.
-fn resume_log(ctx: &mut Context<'_>, poll: &str, accept_loss: bool) -> Result<Option<RestoreVerdict>> {
-    // Lock first, so that no new pending receipt can be added after the pending receipts have been logged.
+/// Resumes the log, unless entries are known to be lost and `accept_loss` is false. Returns the
+/// loss, if any.
+fn resume_log(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    accept_loss: bool,
+) -> Result<Option<RestoreVerdict>> {
+    // Lock first, so that no new pending receipt can be added after the pending receipts have been
+    // logged.
     let log_exists = log::lock(ctx.conn, poll)?.is_some();
     let rows = restoration::list(ctx.conn, poll)?;
-    let proven_loss = rows.into_iter().filter(|row| row.confirmed_at.is_none() && row.signed_size > row.kept);
+    let proven_loss =
+        rows.into_iter().filter(|row| row.confirmed_at.is_none() && row.signed_size > row.kept);
     let proven_loss = proven_loss.max_by_key(|row| row.signed_size);
-    let verdict = proven_loss.as_ref().map(|row| loss_verdict(row, row.signed_size, accept_loss)).transpose()?;
+    let verdict = proven_loss
+        .as_ref()
+        .map(|row| loss_verdict(row, row.signed_size, accept_loss))
+        .transpose()?;
     if proven_loss.is_some() && !accept_loss {
         return Ok(verdict);
     }
     restoration::confirm(ctx.conn, poll, ctx.now)?;
-    // A receipt contains no tree root. If it is the only proof, the loss is recorded by the receipt's own log entry.
+    // A receipt contains no tree root. If it is the only proof, the loss is recorded by the
+    // receipt's own log entry.
     if let Some(row) = proven_loss.filter(|row| row.shown_root.is_some()) {
-        let row = RestoredLog { lost_size: Some(row.shown_size), lost_root: row.shown_root.clone(), ..row };
+        let row = RestoredLog {
+            lost_size: Some(row.shown_size),
+            lost_root: row.shown_root.clone(),
+            ..row
+        };
         restoration::record_lost_entries(ctx.conn, &row)?;
     }
     if log_exists {
@@ -220,17 +281,22 @@ fn resume_log(ctx: &mut Context<'_>, poll: &str, accept_loss: bool) -> Result<Op
 /// All restores of a poll's log from a backup, oldest first.
 pub fn list_restores(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<RestoredLog>> {
     let mut rows = restoration::list(ctx.conn, poll)?;
-    // The same restore can be recorded twice: first when the service detects it, and again by `yepiao restore`.
+    // The same restore can be recorded twice: first when the service detects it, and again by
+    // `yepiao restore`.
     rows.dedup_by_key(|row| (row.kept, row.confirmed_at));
     Ok(rows)
 }
 
-/// Appends an entry for each loss that is not logged yet. If the whole log was lost, these entries follow the new `open` entry.
+/// Appends an entry for each loss that is not logged yet. If the whole log was lost, these entries
+/// follow the new `open` entry.
 pub(super) fn append_losses(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     for row in restoration::list(ctx.conn, poll)?.into_iter().filter(|row| row.lost_idx.is_none()) {
         let Some(loss) = to_loss(&row, 0)? else { continue };
         let appended = append(ctx, poll, Entry::Notice { sha256: loss.digest() })?;
-        restoration::record_lost_entries(ctx.conn, &RestoredLog { lost_idx: Some(to_i64(appended.leaf.index)?), ..row })?;
+        restoration::record_lost_entries(
+            ctx.conn,
+            &RestoredLog { lost_idx: Some(to_i64(appended.leaf.index)?), ..row },
+        )?;
     }
     lost_receipts::log_pending_receipts(ctx, poll)
 }
@@ -240,7 +306,8 @@ fn to_loss(row: &RestoredLog, index: u64) -> Result<Option<Loss>> {
     Ok(Some(Loss { index, kept: to_u64(row.kept)?, root: parse_hash(root)?, size: to_u64(size)? }))
 }
 
-/// The losses recorded in a poll's log, oldest first, each with the time of the last entry before it.
+/// The losses recorded in a poll's log, oldest first, each with the time of the last entry before
+/// it.
 pub fn losses(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<(Loss, Option<Millis>)>> {
     let mut losses = Vec::new();
     for row in restoration::list(ctx.conn, poll)? {

@@ -12,18 +12,26 @@ use crate::{Context, Result};
 /// The checkpoint that replaces a saved one.
 pub struct CheckpointUpdate {
     pub note: Note,
-    /// Whether the saved checkpoint has entries that the log lacks, as it does after a restore that lost votes.
+    /// Whether the saved checkpoint has entries that the log lacks, as it does after a restore that
+    /// lost votes.
     pub contradicts_saved: bool,
 }
 
-/// Returns the polls whose log can still grow, each with its head. A damaged head is `None`, so that it does not keep the others
-/// from being saved; [`update_checkpoint`] reports it.
+/// Returns the polls whose log can still grow, each with its head. A damaged head is `None`, so
+/// that it does not keep the others from being saved; [`update_checkpoint`] reports it.
 pub fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(String, Option<Checkpoint>)>> {
-    Ok(log::list_active(ctx.conn)?.iter().map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok())).collect())
+    Ok(log::list_active(ctx.conn)?
+        .iter()
+        .map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok()))
+        .collect())
 }
 
 /// Signs the current checkpoint of a poll. Returns `None` if `saved` is that checkpoint already.
-pub fn update_checkpoint(ctx: &mut Context<'_>, poll: &str, saved: Option<&Note>) -> Result<Option<CheckpointUpdate>> {
+pub fn update_checkpoint(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    saved: Option<&Note>,
+) -> Result<Option<CheckpointUpdate>> {
     let head = head(ctx, poll)?;
     if saved.is_some_and(|note| note.text() == head.checkpoint.to_string()) {
         return Ok(None);

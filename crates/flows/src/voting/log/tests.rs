@@ -1,4 +1,5 @@
-//! Tests that the log in the database is the log that an audit replays: same bytes, same tree, same rules.
+//! Tests that the log in the database is the log that an audit replays: same bytes, same tree, same
+//! rules.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -42,8 +43,20 @@ impl Fixture {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
         let vault = Vault::new(&Secrets::demo()).unwrap();
-        let mut fixture = Self { conn, rng: ChaCha20Rng::from_seed([5; 32]), vault, cache: Cache::default(), now: 100 };
-        let new_log = NewLog { poll: POLL, origin: ORIGIN, phi: "phi", opening: Digest::of(b"opening"), rules: RULES };
+        let mut fixture = Self {
+            conn,
+            rng: ChaCha20Rng::from_seed([5; 32]),
+            vault,
+            cache: Cache::default(),
+            now: 100,
+        };
+        let new_log = NewLog {
+            poll: POLL,
+            origin: ORIGIN,
+            phi: "phi",
+            opening: Digest::of(b"opening"),
+            rules: RULES,
+        };
         begin(&mut fixture.work(), &new_log).unwrap();
         fixture
     }
@@ -90,7 +103,11 @@ impl Fixture {
 
     fn hashes(&mut self) -> Vec<Digest> {
         let size = head(&mut self.work(), POLL).unwrap().checkpoint.size;
-        leaves(&mut self.work(), POLL, 0..size).unwrap().iter().map(|(_, text, _)| parse_hash(text).unwrap()).collect()
+        leaves(&mut self.work(), POLL, 0..size)
+            .unwrap()
+            .iter()
+            .map(|(_, text, _)| parse_hash(text).unwrap())
+            .collect()
     }
 }
 
@@ -127,7 +144,10 @@ fn the_log_of_the_database_is_replayed_without_faults() {
     assert_eq!(fixture.cast(1, "d").unwrap(), 5);
     assert_eq!(fixture.append(Entry::Paper { credential: credential(1) }).unwrap(), 6);
     assert_refused(fixture.cast(1, "e"), Refusal::VotedOnPaper);
-    assert_refused(fixture.append(Entry::Paper { credential: credential(1) }), Refusal::VotedOnPaper);
+    assert_refused(
+        fixture.append(Entry::Paper { credential: credential(1) }),
+        Refusal::VotedOnPaper,
+    );
     assert_refused(fixture.append(Entry::Extend { until: 30_000 }), Refusal::CannotExtend);
     assert_eq!(fixture.append(Entry::Extend { until: 20_000 }).unwrap(), 7);
     assert_refused(fixture.append(Entry::Extend { until: 20_000 }), Refusal::CannotExtend);
@@ -135,7 +155,10 @@ fn the_log_of_the_database_is_replayed_without_faults() {
     assert_refused(fixture.append(Entry::Close), Refusal::NotEndedYet);
     assert_refused(fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }), Refusal::LogOrder);
     assert_eq!(fixture.cast(2, "f").unwrap(), 8);
-    assert!(leaves(&mut fixture.work(), POLL, 0..9).unwrap().iter().all(|(_, _, leaf)| leaf.is_none()), "hashes only");
+    assert!(
+        leaves(&mut fixture.work(), POLL, 0..9).unwrap().iter().all(|(_, _, leaf)| leaf.is_none()),
+        "hashes only"
+    );
     fixture.now = 20_000;
     assert_refused(fixture.cast(3, "g"), Refusal::VotingEnded);
     fixture.append(Entry::Close).unwrap();
@@ -143,21 +166,32 @@ fn the_log_of_the_database_is_replayed_without_faults() {
     fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }).unwrap();
     assert_refused(fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }), Refusal::LogOrder);
     fixture.append(Entry::State { state: State::Counted, reason: None }).unwrap();
-    assert_refused(fixture.append(Entry::State { state: State::Cancelled, reason: Some("x".into()) }), Refusal::LogOrder);
+    assert_refused(
+        fixture.append(Entry::State { state: State::Cancelled, reason: Some("x".into()) }),
+        Refusal::LogOrder,
+    );
 
     let head = head(&mut fixture.work(), POLL).unwrap();
     let mut replay = Replay::new(RULES);
     for (index, hash, leaf) in leaves(&mut fixture.work(), POLL, 0..head.checkpoint.size).unwrap() {
         replay.read(leaf.unwrap().as_bytes());
-        assert_eq!(yepiao_election::log::tree::leaf_hash(replay_bytes(&mut fixture, index).as_bytes()).to_string(), hash);
+        assert_eq!(
+            yepiao_election::log::tree::leaf_hash(replay_bytes(&mut fixture, index).as_bytes())
+                .to_string(),
+            hash
+        );
     }
     assert_eq!(replay.tree().root(), head.checkpoint.root);
     let history = replay.finish();
     assert_eq!(history.faults, []);
-    let fates: Vec<(u64, Fate)> = history.ballots.iter().map(|ballot| (ballot.index, ballot.fate)).collect();
+    let fates: Vec<(u64, Fate)> =
+        history.ballots.iter().map(|ballot| (ballot.index, ballot.fate)).collect();
     let counts = Fate::Counts;
     let paper = Fate::Paper(6);
-    assert_eq!(fates, [(1, Fate::Replaced(4)), (2, Fate::Void(3)), (4, counts), (5, paper), (8, counts)]);
+    assert_eq!(
+        fates,
+        [(1, Fate::Replaced(4)), (2, Fate::Void(3)), (4, counts), (5, paper), (8, counts)]
+    );
 }
 
 #[test]
@@ -193,7 +227,10 @@ fn ballots_of_one_batch_are_decided_one_after_another() {
     let voted = Err(Refusal::VotedAlready);
     let paper = Err(Refusal::VotedOnPaper);
     let twice = Err(Refusal::BallotLogged);
-    assert_eq!(fixture.cast_all(&batch).unwrap(), [Ok(1), Ok(3), voted, Ok(4), paper, twice, Ok(5), Ok(6)]);
+    assert_eq!(
+        fixture.cast_all(&batch).unwrap(),
+        [Ok(1), Ok(3), voted, Ok(4), paper, twice, Ok(5), Ok(6)]
+    );
     // Over the end of a tile, which keeps the root of its leaves.
     let names: Vec<String> = (0..600).map(|n| format!("ballot {n}")).collect();
     let batch: Vec<(u64, &str)> = (10..).zip(names.iter().map(String::as_str)).collect();
@@ -204,7 +241,9 @@ fn ballots_of_one_batch_are_decided_one_after_another() {
     let (leaf, proof) = prove_inclusion(&mut fixture.work(), POLL, 300, 607).unwrap();
     verify_inclusion(leaf, 300, 607, &proof, checkpoint.root).unwrap();
     let standing = |fixture: &mut Fixture, voter| {
-        let row = log::participation(&mut fixture.conn, POLL, &credential(voter).to_string()).unwrap().unwrap();
+        let row = log::participation(&mut fixture.conn, POLL, &credential(voter).to_string())
+            .unwrap()
+            .unwrap();
         (row.ballots, row.ballot_idx, row.paper_idx)
     };
     assert_eq!(standing(&mut fixture, 0), (2, Some(3), None));
@@ -222,14 +261,22 @@ fn proofs_hold_at_every_size_and_over_whole_tiles() {
     let mut ctx = fixture.work();
     let mut writer = Writer::lock(&mut ctx, POLL).unwrap();
     for index in 1..1100_u64 {
-        writer.append(&mut ctx, Entry::Notice { sha256: Digest::of(&index.to_be_bytes()) }).unwrap();
+        writer
+            .append(&mut ctx, Entry::Notice { sha256: Digest::of(&index.to_be_bytes()) })
+            .unwrap();
     }
     writer.finish(&mut ctx).unwrap();
     let hashes = fixture.hashes();
-    assert_eq!(head(&mut fixture.work(), POLL).unwrap().checkpoint.root, yepiao_election::log::tree::root(&hashes));
+    assert_eq!(
+        head(&mut fixture.work(), POLL).unwrap().checkpoint.root,
+        yepiao_election::log::tree::root(&hashes)
+    );
     for size in [1, 2, 255, 256, 257, 511, 512, 513, 700, 1024, 1025, 1100_u64] {
         let root = yepiao_election::log::tree::root(&hashes[..size as usize]);
-        for index in [0, 1, 254, 255, 256, 300, 512, 600, 1023, 1024, 1099].into_iter().filter(|index| *index < size) {
+        for index in [0, 1, 254, 255, 256, 300, 512, 600, 1023, 1024, 1099]
+            .into_iter()
+            .filter(|index| *index < size)
+        {
             let (leaf, proof) = prove_inclusion(&mut fixture.work(), POLL, index, size).unwrap();
             assert_eq!(leaf, hashes[index as usize]);
             verify_inclusion(leaf, index, size, &proof, root).unwrap();
@@ -255,7 +302,8 @@ struct Restored {
 }
 
 impl Restored {
-    /// A log with two ballots, of which the backup has `kept` entries. Returns the checkpoint over both ballots, too.
+    /// A log with two ballots, of which the backup has `kept` entries. Returns the checkpoint over
+    /// both ballots, too.
     fn new(kept: usize) -> (Self, Note) {
         let mut original = Fixture::new();
         let keys = generate_keys(&mut original.work(), POLL).unwrap();
@@ -263,7 +311,8 @@ impl Restored {
         let signer = note_signer(&mut original.work(), POLL, ORIGIN, Purpose::Log).unwrap();
         original.cast(0, "a").unwrap();
         original.cast(1, "b").unwrap();
-        let latest = head(&mut original.work(), POLL).unwrap().sign(&mut original.work(), &signer).unwrap();
+        let latest =
+            head(&mut original.work(), POLL).unwrap().sign(&mut original.work(), &signer).unwrap();
         // The same entries, as the same random numbers are drawn.
         let mut fixture = Fixture::new();
         generate_keys(&mut fixture.work(), POLL).unwrap();
@@ -276,10 +325,12 @@ impl Restored {
 
     fn present(&mut self, note: &Note, accept_loss: bool) -> Result<RestoreVerdict, Error> {
         let key = self.signer.key().clone();
-        confirm_restore(&mut self.fixture.work(), note, accept_loss, |_, _| Ok(key.clone())).map(|(poll, verdict)| {
-            assert_eq!(poll, POLL);
-            verdict
-        })
+        confirm_restore(&mut self.fixture.work(), note, accept_loss, |_, _| Ok(key.clone())).map(
+            |(poll, verdict)| {
+                assert_eq!(poll, POLL);
+                verdict
+            },
+        )
     }
 }
 
@@ -292,7 +343,8 @@ fn a_restored_copy_signs_nothing_until_it_is_shown_to_be_whole() {
     assert_refused(early.sign(&mut restored.fixture.work(), &restored.signer), Refusal::Restored);
 
     let checkpoint = early.checkpoint;
-    let forked = Checkpoint { root: Digest::of(b"another"), ..checkpoint }.sign(&restored.signer).unwrap();
+    let forked =
+        Checkpoint { root: Digest::of(b"another"), ..checkpoint }.sign(&restored.signer).unwrap();
     assert_refused(restored.present(&forked, true), Refusal::CopyForked);
     let key = restored.other_key.clone();
     assert_refused(
@@ -309,7 +361,8 @@ fn a_restored_copy_signs_nothing_until_it_is_shown_to_be_whole() {
 #[test]
 fn a_log_that_lost_entries_says_so_and_goes_on() {
     let (mut restored, latest) = Restored::new(2);
-    let lost = |accepted| RestoreVerdict::Lost { entry_count: 1, last_entry_at: Some(100), accepted };
+    let lost =
+        |accepted| RestoreVerdict::Lost { entry_count: 1, last_entry_at: Some(100), accepted };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_refused(restored.fixture.cast(1, "b"), Refusal::Restored);
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
@@ -327,10 +380,14 @@ fn a_log_that_lost_entries_says_so_and_goes_on() {
 fn a_log_without_any_checkpoint_can_be_given_up_and_one_that_began_later_says_what_it_lost() {
     let (mut restored, latest) = Restored::new(1);
     resume_without_checkpoint(&mut restored.fixture.work(), POLL, false).unwrap();
-    assert!(matches!(resume_without_checkpoint(&mut restored.fixture.work(), POLL, false), Err(Error::NotFound)));
+    assert!(matches!(
+        resume_without_checkpoint(&mut restored.fixture.work(), POLL, false),
+        Err(Error::NotFound)
+    ));
     restored.fixture.cast(5, "x").unwrap();
     // A checkpoint turns up late.
-    let lost = |accepted| RestoreVerdict::Lost { entry_count: 2, last_entry_at: Some(100), accepted };
+    let lost =
+        |accepted| RestoreVerdict::Lost { entry_count: 2, last_entry_at: Some(100), accepted };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
     assert_eq!(losses(&mut restored.fixture.work(), POLL).unwrap().len(), 1);
@@ -342,7 +399,11 @@ fn a_writer_that_reports_late_does_not_set_the_head_back() {
     let heads = continuity::WrittenHeads::default();
     let [first, second] = [0, 1].map(|voter| {
         fixture.cast(voter, &voter.to_string()).unwrap();
-        continuity::WrittenHead { poll: POLL.into(), checkpoint: head(&mut fixture.work(), POLL).unwrap().checkpoint, at: 0 }
+        continuity::WrittenHead {
+            poll: POLL.into(),
+            checkpoint: head(&mut fixture.work(), POLL).unwrap().checkpoint,
+            at: 0,
+        }
     });
     heads.remember(second.clone(), 1);
     heads.remember(first, 0);

@@ -19,7 +19,8 @@ use crate::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::log::{parse_hash, to_i64, to_u64};
 use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 
-/// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few rows.
+/// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few
+/// rows.
 pub(super) const TILE_SIZE: u64 = 256;
 
 /// An appended leaf. It becomes permanent when the transaction commits.
@@ -61,20 +62,27 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Locks a poll's log until this transaction ends. Fails with [`Error::NotFound`] if the poll was never opened.
+    /// Locks a poll's log until this transaction ends. Fails with [`Error::NotFound`] if the poll
+    /// was never opened.
     pub fn lock(ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
         let row = log::lock(ctx.conn, poll)?.ok_or(Error::NotFound)?;
         check_obstacles(ctx, &[poll])?;
         Self::new(row)
     }
 
-    /// Locks these logs without waiting. `None` stands for a log that another transaction holds, or that does not exist.
+    /// Locks these logs without waiting. `None` stands for a log that another transaction holds, or
+    /// that does not exist.
     pub(crate) fn lock_free(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<Option<Self>>> {
         let mut rows = log::lock_free(ctx.conn, polls)?;
         if !rows.is_empty() {
             check_obstacles(ctx, polls)?;
         }
-        polls.iter().map(|poll| rows.extract_if(.., |row| row.poll_id == *poll).next().map(Self::new).transpose()).collect()
+        polls
+            .iter()
+            .map(|poll| {
+                rows.extract_if(.., |row| row.poll_id == *poll).next().map(Self::new).transpose()
+            })
+            .collect()
     }
 
     fn new(row: Log) -> Result<Self> {
@@ -90,7 +98,11 @@ impl Writer {
 
     /// The head of the log, with all that was appended so far.
     pub fn checkpoint(&self) -> Checkpoint {
-        Checkpoint { origin: self.row.origin.clone(), size: self.tree.size(), root: self.tree.root() }
+        Checkpoint {
+            origin: self.row.origin.clone(),
+            size: self.tree.size(),
+            root: self.tree.root(),
+        }
     }
 
     /// Appends an entry other than a ballot.
@@ -100,21 +112,35 @@ impl Writer {
         }
         let appended = self.push(ctx, entry)?;
         match &appended.leaf.entry {
-            Entry::Paper { credential } => self.record_paper_ballot(ctx, credential, appended.leaf.index)?,
+            Entry::Paper { credential } => {
+                self.record_paper_ballot(ctx, credential, appended.leaf.index)?;
+            }
             Entry::Void { voided, .. } => self.record_void(ctx, *voided, appended.leaf.index)?,
             _ => {}
         }
         Ok(appended)
     }
 
-    /// Appends ballots to their logs and stores everything, so that no [`Self::finish`] is needed. The logs share the statements,
-    /// because in a city most of them get one ballot at a time. A refused ballot is not stored and does not affect the others.
-    pub(crate) fn cast_all(ctx: &mut Context<'_>, logs: &mut [(Self, Vec<CheckedBallot<'_>>)]) -> Result<Vec<CastResults>> {
-        let list_keys = |casts: &[CheckedBallot<'_>]| casts.iter().map(|cast| (cast.credential, cast.digest)).collect();
-        let polls: Vec<_> = logs.iter().map(|(writer, casts)| (writer.row.poll_id.as_str(), list_keys(casts))).collect();
+    /// Appends ballots to their logs and stores everything, so that no [`Self::finish`] is needed.
+    /// The logs share the statements, because in a city most of them get one ballot at a time. A
+    /// refused ballot is not stored and does not affect the others.
+    pub(crate) fn cast_all(
+        ctx: &mut Context<'_>,
+        logs: &mut [(Self, Vec<CheckedBallot<'_>>)],
+    ) -> Result<Vec<CastResults>> {
+        let list_keys = |casts: &[CheckedBallot<'_>]| {
+            casts.iter().map(|cast| (cast.credential, cast.digest)).collect()
+        };
+        let polls: Vec<_> = logs
+            .iter()
+            .map(|(writer, casts)| (writer.row.poll_id.as_str(), list_keys(casts)))
+            .collect();
         let batches = Batch::read_all(ctx, &polls)?;
         let mut rows = BallotRows::default();
-        let results = logs.iter_mut().zip(batches).map(|((writer, casts), batch)| writer.cast(ctx, casts, batch, &mut rows));
+        let results = logs
+            .iter_mut()
+            .zip(batches)
+            .map(|((writer, casts), batch)| writer.cast(ctx, casts, batch, &mut rows));
         let results = results.collect::<Result<_>>()?;
         log::add_ballots(ctx.conn, &rows)?;
         Ok(results)
@@ -139,18 +165,20 @@ impl Writer {
                 continue;
             }
             let entry = Entry::Ballot { credential: cast.credential, sha256: cast.digest };
-            let (appended, row) = match self.next_leaf((ctx.now, Nonce::random(ctx.rng)), entry, &mut batch) {
-                Ok(next) => next,
-                Err(Error::Refused(refusal)) => {
-                    results.push(Err(refusal));
-                    continue;
-                }
-                Err(error) => return Err(error),
-            };
+            let (appended, row) =
+                match self.next_leaf((ctx.now, Nonce::random(ctx.rng)), entry, &mut batch) {
+                    Ok(next) => next,
+                    Err(Error::Refused(refusal)) => {
+                        results.push(Err(refusal));
+                        continue;
+                    }
+                    Err(error) => return Err(error),
+                };
             rows.ballots.push(ballot_row(&poll, row.idx, cast)?);
             rows.leaves.push(row);
             if batch.add_ballot(&cast.credential, &cast.digest, appended.leaf.index)? {
-                (people, area) = (people.saturating_add(1), area.saturating_add(to_i64(cast.area)?));
+                (people, area) =
+                    (people.saturating_add(1), area.saturating_add(to_i64(cast.area)?));
             }
             if self.tree.size().is_multiple_of(TILE_SIZE) {
                 log::add_leaves(ctx.conn, &std::mem::take(&mut rows.leaves))?;
@@ -161,7 +189,14 @@ impl Writer {
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
         let size = to_i64(self.tree.size())?;
         let last_at = to_i64(self.stage.time)?;
-        rows.growths.push(Growth { poll_id: poll, size, parts: self.format_parts(), last_at, people, area });
+        rows.growths.push(Growth {
+            poll_id: poll,
+            size,
+            parts: self.format_parts(),
+            last_at,
+            people,
+            area,
+        });
         Ok(results)
     }
 
@@ -183,7 +218,8 @@ impl Writer {
     fn push(&mut self, ctx: &mut Context<'_>, entry: Entry) -> Result<AppendedLeaf> {
         let poll = self.row.poll_id.clone();
         let time_and_nonce = (ctx.now, Nonce::random(ctx.rng));
-        let (appended, row) = self.next_leaf(time_and_nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
+        let (appended, row) =
+            self.next_leaf(time_and_nonce, entry, &mut DbLookup { conn: ctx.conn, poll: &poll })?;
         log::add_leaves(ctx.conn, &[row])?;
         if self.tree.size().is_multiple_of(TILE_SIZE) {
             self.save_tile(ctx)?;
@@ -228,7 +264,12 @@ impl Writer {
         Ok(log::add_tile(ctx.conn, &self.row.poll_id, tile_index, &root(&hashes).to_string())?)
     }
 
-    fn record_paper_ballot(&self, ctx: &mut Context<'_>, credential: &Encoding, index: u64) -> Result<()> {
+    fn record_paper_ballot(
+        &self,
+        ctx: &mut Context<'_>,
+        credential: &Encoding,
+        index: u64,
+    ) -> Result<()> {
         let idx = to_i64(index)?;
         self.update_participation(ctx, &credential.to_string(), |voter| voter.paper_idx = Some(idx))
     }
@@ -236,8 +277,8 @@ impl Writer {
     fn record_void(&self, ctx: &mut Context<'_>, voided_index: u64, index: u64) -> Result<()> {
         let poll = &self.row.poll_id;
         let idx = to_i64(voided_index)?;
-        let (credential, _) =
-            ballot::credential_and_void_idx(ctx.conn, poll, idx)?.ok_or(Fault::Impossible("a void of no ballot"))?;
+        let (credential, _) = ballot::credential_and_void_idx(ctx.conn, poll, idx)?
+            .ok_or(Fault::Impossible("a void of no ballot"))?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
         let last = ballot::last_valid_index(ctx.conn, poll, &credential)?;
         self.update_participation(ctx, &credential, |voter| {
@@ -282,10 +323,12 @@ fn check_obstacles(ctx: &mut Context<'_>, polls: &[&str]) -> Result<()> {
     clock::check_since(last_seen_at, ctx.now)
 }
 
-/// For each ballot: its leaf if it is already logged, `None` if it would be accepted, or the refusal.
+/// For each ballot: its leaf if it is already logged, `None` if it would be accepted, or the
+/// refusal.
 pub type DryRun = Vec<Result<Option<Leaf>, Refusal>>;
 
-/// Checks whether the ballots of these polls would be accepted now. Nothing is written, so the result can differ when they are cast.
+/// Checks whether the ballots of these polls would be accepted now. Nothing is written, so the
+/// result can differ when they are cast.
 pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Result<Vec<DryRun>> {
     let ids: Vec<&str> = polls.iter().map(|(poll, _)| *poll).collect();
     let rows = log::by_polls(ctx.conn, &ids)?;
@@ -297,7 +340,12 @@ pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Resul
     Ok(results)
 }
 
-fn dry_run_in_log(ctx: &mut Context<'_>, row: &Log, ballot_keys: &[BallotKey], mut batch: Batch) -> Result<DryRun> {
+fn dry_run_in_log(
+    ctx: &mut Context<'_>,
+    row: &Log,
+    ballot_keys: &[BallotKey],
+    mut batch: Batch,
+) -> Result<DryRun> {
     let poll = row.poll_id.as_str();
     let stage = parse_stage(row)?;
     let now = to_u64(ctx.now)?;
@@ -306,7 +354,8 @@ fn dry_run_in_log(ctx: &mut Context<'_>, row: &Log, ballot_keys: &[BallotKey], m
             return Ok(Ok(Some(super::leaf(ctx, poll, to_i64(index)?)?)));
         }
         let entry = Entry::Ballot { credential, sha256 };
-        let leaf = Leaf { index: stage.size, nonce: Nonce([0; 16]), time: now.max(stage.time), entry };
+        let leaf =
+            Leaf { index: stage.size, nonce: Nonce([0; 16]), time: now.max(stage.time), entry };
         match stage.check(&leaf, &mut batch)?.map_err(problem_to_error) {
             Ok(()) => Ok(Ok(None)),
             Err(Error::Refused(refusal)) => Ok(Err(refusal)),
@@ -336,7 +385,8 @@ fn ballot_row(poll: &str, idx: i64, cast: &CheckedBallot<'_>) -> Result<ballot::
 /// Parses the Merkle tree that is stored in a log's row.
 pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let (parts, rest) = row.parts.as_bytes().as_chunks::<64>();
-    let parse_part = |parse_part: &[u8; 64]| parse_hash(std::str::from_utf8(parse_part).unwrap_or_default());
+    let parse_part =
+        |parse_part: &[u8; 64]| parse_hash(std::str::from_utf8(parse_part).unwrap_or_default());
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
     tree.ok_or_else(|| Fault::Impossible("a log whose tree has other parts than its size").into())
@@ -349,9 +399,17 @@ pub(super) fn parse_checkpoint(row: &Log) -> Result<Checkpoint> {
 }
 
 fn parse_stage(row: &Log) -> Result<Stage> {
-    let schedule = Schedule { at: to_u64(row.ends_at)?, extend_until: row.extend_until.map(to_u64).transpose()? };
+    let schedule = Schedule {
+        at: to_u64(row.ends_at)?,
+        extend_until: row.extend_until.map(to_u64).transpose()?,
+    };
     Ok(Stage {
-        rules: Rules { conflict: row.conflict, revote: row.revote, electronic: row.electronic, schedule },
+        rules: Rules {
+            conflict: row.conflict,
+            revote: row.revote,
+            electronic: row.electronic,
+            schedule,
+        },
         size: to_u64(row.size)?,
         time: to_u64(row.last_at)?,
         extended: row.extended_to.map(to_u64).transpose()?,
@@ -374,9 +432,17 @@ fn problem_to_error(problem: LogProblem) -> Error {
         LogProblem::NothingToVoid(_) | LogProblem::VoidAgain(_) => Refusal::NothingToVoid.into(),
         LogProblem::Extend => Refusal::CannotExtend.into(),
         LogProblem::ClosedEarly => Refusal::NotEndedYet.into(),
-        LogProblem::SheetBeforeClose | LogProblem::SheetAgain(_) | LogProblem::State(_) => Refusal::LogOrder.into(),
-        LogProblem::Words { field, .. } => Refusal::Field { field, reason: crate::FieldFault::Characters }.into(),
-        LogProblem::Json(_) | LogProblem::Index(_) | LogProblem::NotOpen | LogProblem::OpenAgain | LogProblem::Earlier => {
+        LogProblem::SheetBeforeClose | LogProblem::SheetAgain(_) | LogProblem::State(_) => {
+            Refusal::LogOrder.into()
+        }
+        LogProblem::Words { field, .. } => {
+            Refusal::Field { field, reason: crate::FieldFault::Characters }.into()
+        }
+        LogProblem::Json(_)
+        | LogProblem::Index(_)
+        | LogProblem::NotOpen
+        | LogProblem::OpenAgain
+        | LogProblem::Earlier => {
             Fault::Impossible("an entry that cannot stand where it would").into()
         }
     }
@@ -401,7 +467,11 @@ impl Lookup for DbLookup<'_> {
     }
 
     fn void(&mut self, index: u64) -> Result<Option<Option<u64>>> {
-        let Some((_, void)) = ballot::credential_and_void_idx(self.conn, self.poll, to_i64(index)?)? else { return Ok(None) };
+        let Some((_, void)) =
+            ballot::credential_and_void_idx(self.conn, self.poll, to_i64(index)?)?
+        else {
+            return Ok(None);
+        };
         Ok(Some(void.map(to_u64).transpose()?))
     }
 }

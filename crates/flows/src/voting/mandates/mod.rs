@@ -1,8 +1,9 @@
-//! Mandates: a proxy (委托, 民法典 165) or a guardian (监护, 民法典 23) votes for an owner, or an owner votes at home in the
-//! presence of two witnesses (帮扶).
+//! Mandates: a proxy (委托, 民法典 165) or a guardian (监护, 民法典 23) votes for an owner, or an
+//! owner votes at home in the presence of two witnesses (帮扶).
 //!
-//! Agents (proxies and guardians) vote on paper, because only the voter may hold their key. An assisted voter votes on paper or
-//! electronically. A voter can have only one mandate at a time, and can withdraw it until it is used for a vote.
+//! Agents (proxies and guardians) vote on paper, because only the voter may hold their key. An
+//! assisted voter votes on paper or electronically. A voter can have only one mandate at a time,
+//! and can withdraw it until it is used for a vote.
 
 mod record;
 mod votes;
@@ -88,7 +89,8 @@ pub struct Mandate {
 
 impl Mandate {
     fn read(ctx: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self> {
-        let voter = voter::by_number(ctx.conn, &row.poll_id, row.number)?.ok_or(Fault::Impossible("a mandate of nobody"))?;
+        let voter = voter::by_number(ctx.conn, &row.poll_id, row.number)?
+            .ok_or(Fault::Impossible("a mandate of nobody"))?;
         let terms = Terms::open(ctx, &row)?;
         let folder = folder_name(&row);
         let scans = documents::list(ctx, poll, &folder)?;
@@ -100,7 +102,16 @@ impl Mandate {
             _ => MandateState::InForce,
         };
         let unit = UnitAddress { building: voter.building, stair: voter.stair, room: voter.room };
-        Ok(Self { row, terms, unit, owner: voter.masked_name, area: voter.area.unsigned_abs(), folder, scans, state })
+        Ok(Self {
+            row,
+            terms,
+            unit,
+            owner: voter.masked_name,
+            area: voter.area.unsigned_abs(),
+            folder,
+            scans,
+            state,
+        })
     }
 
     /// Whether the mandate is neither used nor withdrawn.
@@ -110,20 +121,44 @@ impl Mandate {
 }
 
 /// Checks that the caller is a teller or canvasser of this poll.
-pub(crate) fn check_appointed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
+pub(crate) fn check_appointed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
     paper::check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser]).map(drop)
 }
 
 /// Loads a mandate. Canvassers can load only those of their own buildings.
-pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<Mandate> {
+pub(crate) fn load(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<Mandate> {
     let row = mandate::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     let mandate = Mandate::read(ctx, poll, row)?;
-    if access.may_work_in(&mandate.unit.building) { Ok(mandate) } else { Err(Refusal::OtherBuilding.into()) }
+    if access.may_work_in(&mandate.unit.building) {
+        Ok(mandate)
+    } else {
+        Err(Refusal::OtherBuilding.into())
+    }
 }
 
-/// Returns a page of a poll's mandates, oldest first. A canvasser sees only those in their assigned buildings.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, after: &str, limit: i64) -> Result<Vec<Mandate>> {
-    let visible_rows =
-        mandate::list(ctx.conn, &poll.row.id, after)?.into_iter().filter(|(building, _)| access.may_work_in(building));
-    visible_rows.take(usize::try_from(limit).unwrap_or(usize::MAX)).map(|(_, row)| Mandate::read(ctx, poll, row)).collect()
+/// Returns a page of a poll's mandates, oldest first. A canvasser sees only those in their assigned
+/// buildings.
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Mandate>> {
+    let visible_rows = mandate::list(ctx.conn, &poll.row.id, after)?
+        .into_iter()
+        .filter(|(building, _)| access.may_work_in(building));
+    visible_rows
+        .take(usize::try_from(limit).unwrap_or(usize::MAX))
+        .map(|(_, row)| Mandate::read(ctx, poll, row))
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! Records and withdraws mandates. Enforces two rules: the limit on proxies per agent, and that property staff cannot be agents.
+//! Records and withdraws mandates. Enforces two rules: the limit on proxies per agent, and that
+//! property staff cannot be agents.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -15,7 +16,8 @@ use crate::accounts::communities;
 use crate::base::fields;
 use crate::voting::casting::holders;
 use crate::voting::mandates::{
-    CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms, check_appointed, load, paper,
+    CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
+    check_appointed, load, paper,
 };
 use crate::{FieldFault, Result};
 
@@ -32,38 +34,51 @@ pub struct NewMandate {
     pub property_staff: bool,
 }
 
-/// Records a mandate. The caller must have locked the poll, so that concurrent requests cannot exceed the proxy limit.
-pub fn record(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: NewMandate) -> Result<Mandate> {
+/// Records a mandate. The caller must have locked the poll, so that concurrent requests cannot
+/// exceed the proxy limit.
+pub fn record(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    new: NewMandate,
+) -> Result<Mandate> {
     check_appointed(ctx, access, poll)?;
     paper::check_can_issue_papers(poll)?;
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
-    let voter =
-        voter::by_number(ctx.conn, id, new.number)?.ok_or(Refusal::Field { field: "number", reason: FieldFault::Unknown })?;
+    let voter = voter::by_number(ctx.conn, id, new.number)?
+        .ok_or(Refusal::Field { field: "number", reason: FieldFault::Unknown })?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
     let terms = check_terms(ctx, poll, new.terms)?;
     let (kind, agent) = match &terms {
-        Terms::Proxy { agent, .. } => {
-            (MandateKind::Proxy, Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?))
-        }
-        Terms::Guardian { agent } => {
-            (MandateKind::Guardian, Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?))
-        }
+        Terms::Proxy { agent, .. } => (
+            MandateKind::Proxy,
+            Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?),
+        ),
+        Terms::Guardian { agent } => (
+            MandateKind::Guardian,
+            Some(checked_agent_digest(ctx, access, &voter, agent, &new.id_number)?),
+        ),
         Terms::Help { .. } => (MandateKind::Help, None),
     };
     if mandate::find_by_voter(ctx.conn, id, new.number)?.is_some() {
         return Err(Refusal::MandateExists.into());
     }
-    // A guardian is appointed by law, not chosen, so neither the ban on property staff nor the proxy limit applies.
+    // A guardian is appointed by law, not chosen, so neither the ban on property staff nor the
+    // proxy limit applies.
     let rules = poll.rules.rules();
-    let ban_applies = rules.proxy_ban.value == ProxyBan::PropertyStaff && kind != MandateKind::Guardian;
+    let ban_applies =
+        rules.proxy_ban.value == ProxyBan::PropertyStaff && kind != MandateKind::Guardian;
     if ban_applies && (new.property_staff || includes_property_staff(ctx, access, terms.names())?) {
         return Err(Refusal::ProxyBanned.into());
     }
     if kind == MandateKind::Proxy {
-        let proxy_count = mandate::list_by_kind(ctx.conn, id, kind)?.iter().filter(|other| other.agent == agent).count();
+        let proxy_count = mandate::list_by_kind(ctx.conn, id, kind)?
+            .iter()
+            .filter(|other| other.agent == agent)
+            .count();
         if proxy_count >= usize::from(rules.proxy_cap.value) {
             return Err(Refusal::ProxyCapReached.into());
         }
@@ -97,20 +112,25 @@ fn check_terms(ctx: &Context<'_>, poll: &Poll, terms: Terms) -> Result<Terms> {
         Terms::Proxy { agent, mut items, instructed, until } => {
             items.sort_unstable();
             items.dedup();
-            let fault =
-                items.last().map_or(Some(FieldFault::Empty), |last| (*last >= poll.items.len()).then_some(FieldFault::Unknown));
+            let fault = items.last().map_or(Some(FieldFault::Empty), |last| {
+                (*last >= poll.items.len()).then_some(FieldFault::Unknown)
+            });
             let agent = fields::line("agent", &agent, fields::MAX_NAME_LEN);
-            let items = fault.map_or(Ok(items), |reason| Err(Refusal::Field { field: "items", reason }));
+            let items =
+                fault.map_or(Ok(items), |reason| Err(Refusal::Field { field: "items", reason }));
             let until = fields::require_future("until", until, ctx.now).map(|()| until);
             fields::accept_all!(agent, items, until);
             Terms::Proxy { agent, items, instructed, until }
         }
-        Terms::Guardian { agent } => Terms::Guardian { agent: fields::line("agent", &agent, fields::MAX_NAME_LEN)? },
+        Terms::Guardian { agent } => {
+            Terms::Guardian { agent: fields::line("agent", &agent, fields::MAX_NAME_LEN)? }
+        }
         Terms::Help { witnesses } => Terms::Help { witnesses: fields::witnesses(&witnesses, 2)? },
     })
 }
 
-/// Returns a digest of the agent's ID number, which identifies them within a poll. Fails if they cannot act for `voter`.
+/// Returns a digest of the agent's ID number, which identifies them within a poll. Fails if they
+/// cannot act for `voter`.
 fn checked_agent_digest(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -118,7 +138,10 @@ fn checked_agent_digest(
     name: &str,
     id_number: &str,
 ) -> Result<String> {
-    let messages = ["证件号码不对，请照证件再输一遍", "This is no valid ID number; type it again from the document"];
+    let messages = [
+        "证件号码不对，请照证件再输一遍",
+        "This is no valid ID number; type it again from the document",
+    ];
     let identity = typed::number(&fields::line("id_number", id_number, 40)?)
         .ok_or_else(|| fields::invalid_field("id_number", "unknown", messages))?;
     if is_only_holder(ctx, access.community(), voter, name, &identity)? {
@@ -139,26 +162,48 @@ fn checked_agent_digest(
     Ok(ctx.vault.keyed_digest("agent", &[&voter.poll_id, &identity.number]))
 }
 
-/// Whether this person is the sole owner. A co-owner may act for the other owners. Compares names if the roll has no ID number.
-fn is_only_holder(ctx: &Context<'_>, community: &str, voter: &voter::Voter, name: &str, identity: &Identity) -> Result<bool> {
+/// Whether this person is the sole owner. A co-owner may act for the other owners. Compares names
+/// if the roll has no ID number.
+fn is_only_holder(
+    ctx: &Context<'_>,
+    community: &str,
+    voter: &voter::Voter,
+    name: &str,
+    identity: &Identity,
+) -> Result<bool> {
     let id_number_digest = ctx.vault.digest_id_number(community, &identity.number).digest;
-    let name_digest = ctx.vault.holder_key_by_name(community, [&voter.building, &voter.stair, &voter.room], &typed::name(name));
-    Ok(matches!(holders::parse_holder_keys(voter)?.as_slice(), [only] if *only == id_number_digest || *only == name_digest))
+    let name_digest = ctx.vault.holder_key_by_name(
+        community,
+        [&voter.building, &voter.stair, &voter.room],
+        &typed::name(name),
+    );
+    Ok(matches!(
+        holders::parse_holder_keys(voter)?.as_slice(),
+        [only] if *only == id_number_digest || *only == name_digest
+    ))
 }
 
 /// Whether the person is under 18. Only resident ID card numbers contain a birth date (GB 11643).
 fn is_minor(identity: &Identity, today: Date) -> bool {
     let is_resident_id = identity.kind == IdentityKind::Person && identity.number.len() == 18;
-    let birth_date =
-        identity.number.get(6..14).filter(|_| is_resident_id).and_then(|digits| Date::strptime("%Y%m%d", digits).ok());
+    let birth_date = identity
+        .number
+        .get(6..14)
+        .filter(|_| is_resident_id)
+        .and_then(|digits| Date::strptime("%Y%m%d", digits).ok());
     birth_date.is_some_and(|birth_date| {
         (birth_date.year().saturating_add(ADULT_AGE), birth_date.month(), birth_date.day())
             > (today.year(), today.month(), today.day())
     })
 }
 
-/// Whether any of the names belongs to a staff member who is known to work for the property company.
-fn includes_property_staff(ctx: &mut Context<'_>, access: &CommunityAccess, names: &[String]) -> Result<bool> {
+/// Whether any of the names belongs to a staff member who is known to work for the property
+/// company.
+fn includes_property_staff(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    names: &[String],
+) -> Result<bool> {
     let names: Vec<String> = names.iter().map(|name| typed::name(name)).collect();
     let staff = membership::page(ctx.conn, access.community(), ("", ""), i64::MAX)?;
     let is_named = |member: &str| names.iter().any(|own| name::is_same(own, &typed::name(member)));
@@ -166,13 +211,25 @@ fn includes_property_staff(ctx: &mut Context<'_>, access: &CommunityAccess, name
 }
 
 /// Withdraws a mandate that has not been used for a vote. It stays in the list.
-pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
+pub fn withdraw(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    id: &str,
+) -> Result<()> {
     check_appointed(ctx, access, poll)?;
     let stored = load(ctx, access, poll, id)?;
-    // Ballots of all polls share a transaction. It skips a locked log, but would wait for the mandate's row.
+    // Ballots of all polls share a transaction. It skips a locked log, but would wait for the
+    // mandate's row.
     log::lock(ctx.conn, &poll.row.id)?;
     if poll.phase() > Phase::Closed || !mandate::withdraw(ctx.conn, id, ctx.now)? {
         return Err(Refusal::MandateEnded.into());
     }
-    audit::record_in_community(ctx, access, Action::MandateWithdrawn, &poll.row.id, &[("voter", stored.row.number.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::MandateWithdrawn,
+        &poll.row.id,
+        &[("voter", stored.row.number.into())],
+    )
 }

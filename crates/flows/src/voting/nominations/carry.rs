@@ -1,5 +1,5 @@
-//! Copies nominations to another poll, with their form, reviews and photo. To withdraw or change the copy, the nominee uses its
-//! new number and their old secret.
+//! Copies nominations to another poll, with their form, reviews and photo. To withdraw or change
+//! the copy, the nominee uses its new number and their old secret.
 
 use yepiao_election::serial::Serial;
 use yepiao_store::voting::nomination;
@@ -7,12 +7,20 @@ use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::base::files;
 use crate::voting::nominations::publish::{published_ids, shows_photo};
-use crate::voting::nominations::{Kind, Owner, Row, StoredNomination, load, load_all, seal_content};
+use crate::voting::nominations::{
+    Kind, Owner, Row, StoredNomination, load, load_all, seal_content,
+};
 use crate::voting::polls::Poll;
 use crate::{Context, Fault, Result};
 
-/// Copies tied candidates and their published photos into the re-vote. `positions` are indices into the published list.
-pub(crate) fn copy_tied_candidates(ctx: &mut Context<'_>, source: &Poll, positions: &[usize], target: &Poll) -> Result<()> {
+/// Copies tied candidates and their published photos into the re-vote. `positions` are indices into
+/// the published list.
+pub(crate) fn copy_tied_candidates(
+    ctx: &mut Context<'_>,
+    source: &Poll,
+    positions: &[usize],
+    target: &Poll,
+) -> Result<()> {
     let ids = published_ids(ctx, source)?;
     for position in positions {
         let id = ids.get(*position).ok_or(Fault::Impossible("a tie of nobody"))?;
@@ -22,23 +30,37 @@ pub(crate) fn copy_tied_candidates(ctx: &mut Context<'_>, source: &Poll, positio
     Ok(())
 }
 
-/// Copies the nominations of a cancelled poll that were neither rejected nor withdrawn. Returns how many.
-pub(crate) fn copy_active_nominations(ctx: &mut Context<'_>, source: &Poll, target: &Poll) -> Result<usize> {
+/// Copies the nominations of a cancelled poll that were neither rejected nor withdrawn. Returns how
+/// many.
+pub(crate) fn copy_active_nominations(
+    ctx: &mut Context<'_>,
+    source: &Poll,
+    target: &Poll,
+) -> Result<usize> {
     let inactive_states = [NominationStatus::Rejected, NominationStatus::Withdrawn];
-    let is_active = |stored: &StoredNomination| stored.content.is_some() && !inactive_states.contains(&stored.row.standing);
-    let nominations: Vec<StoredNomination> = load_all(ctx, source)?.into_iter().filter(is_active).collect();
+    let is_active = |stored: &StoredNomination| {
+        stored.content.is_some() && !inactive_states.contains(&stored.row.standing)
+    };
+    let nominations: Vec<StoredNomination> =
+        load_all(ctx, source)?.into_iter().filter(is_active).collect();
     let count = nominations.len();
     for stored in nominations {
-        let current_photo =
-            stored.content.as_ref().and_then(|content| content.nomination.form().photo).map(|photo| photo.to_string());
+        let current_photo = stored
+            .content
+            .as_ref()
+            .and_then(|content| content.nomination.form().photo)
+            .map(|photo| photo.to_string());
         copy_nomination(ctx, stored, target, |photo| current_photo.as_deref() == Some(photo))?;
     }
     Ok(count)
 }
 
-/// Whether the poll has taken over nominations that still stand. A copy keeps the time of the original.
+/// Whether the poll has taken over nominations that still stand. A copy keeps the time of the
+/// original.
 pub(crate) fn has_copied_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let is_copy = |row: &Row| row.created_at < poll.row.created_at && row.standing != NominationStatus::Withdrawn;
+    let is_copy = |row: &Row| {
+        row.created_at < poll.row.created_at && row.standing != NominationStatus::Withdrawn
+    };
     Ok(poll.revote_of.is_none() && nomination::all(ctx.conn, &poll.row.id)?.iter().any(is_copy))
 }
 
@@ -48,11 +70,17 @@ fn copy_nomination(
     target: &Poll,
     include_photo: impl Fn(&str) -> bool,
 ) -> Result<()> {
-    let content = stored.content.ok_or(Fault::Impossible("a candidate whose nomination was erased"))?;
+    let content =
+        stored.content.ok_or(Fault::Impossible("a candidate whose nomination was erased"))?;
     let copy_id = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {
         if include_photo(&photo.digest) {
-            files::copy(ctx, Owner(Kind::Nomination, &stored.row.id), &photo, Owner(Kind::Nomination, &copy_id))?;
+            files::copy(
+                ctx,
+                Owner(Kind::Nomination, &stored.row.id),
+                &photo,
+                Owner(Kind::Nomination, &copy_id),
+            )?;
         }
     }
     let row = Row {

@@ -1,4 +1,5 @@
-//! Nomination steps that staff enter: paper forms, recommendations, identity checks and written withdrawals.
+//! Nomination steps that staff enter: paper forms, recommendations, identity checks and written
+//! withdrawals.
 
 use yepiao_assembly::nomination::review::{Person, ReviewRefusal};
 use yepiao_assembly::nomination::{Nomination, Origin};
@@ -15,8 +16,8 @@ use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
 use crate::voting::nominations::offices::{RollPerson, find_staff, is_nominee};
 use crate::voting::nominations::{
-    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination, build_circumstances, check_nominations_open,
-    convert_refusal, is_on_roll, load,
+    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
+    build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
 };
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
@@ -36,27 +37,42 @@ pub struct PaperNomination {
     pub id_number: Option<Zeroizing<String>>,
     /// The nominee's phone number. If it is `None`, the number on the roll is used.
     pub phone: Option<Zeroizing<String>>,
-    /// Who made the nomination. By recording a self-nomination, staff confirm that they saw the nominee and an ID document.
+    /// Who made the nomination. By recording a self-nomination, staff confirm that they saw the
+    /// nominee and an ID document.
     pub origin: Origin,
     pub form: FormInput,
 }
 
 /// Returns the recommending owners. `origin` lists them by their numbers on the corrected roll.
-fn list_recommenders(ctx: &mut Context<'_>, poll: &Poll, origin: &Origin) -> Result<Vec<RollPerson>> {
+fn list_recommenders(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    origin: &Origin,
+) -> Result<Vec<RollPerson>> {
     let Origin::Owners { voters } = origin else { return Ok(Vec::new()) };
     let version = polls::current_version_id(ctx, poll)?.ok_or(Refusal::Recommenders)?;
     let stored = rolls::open(ctx, &poll.row.community_id, &version)?;
     let mut people = Vec::new();
     for number in voters {
-        let voter = stored.roll.voters().iter().find(|voter| voter.number == *number).ok_or(Refusal::Recommenders)?;
+        let voter = stored
+            .roll
+            .voters()
+            .iter()
+            .find(|voter| voter.number == *number)
+            .ok_or(Refusal::Recommenders)?;
         for holder in voter.holders.iter().filter_map(|position| stored.holder_key(*position)) {
-            people.push(RollPerson::new(holder, "", rolls::list_phones(ctx, &poll.row.community_id, holder)?));
+            people.push(RollPerson::new(
+                holder,
+                "",
+                rolls::list_phones(ctx, &poll.row.community_id, holder)?,
+            ));
         }
     }
     Ok(people)
 }
 
-/// Records a paper nomination. A recommendation by others needs the nominee's consent. Returns the secret for the nominee.
+/// Records a paper nomination. A recommendation by others needs the nominee's consent. Returns the
+/// secret for the nominee.
 pub fn record_nomination(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -69,42 +85,60 @@ pub fn record_nomination(
     let unit = crate::owners::claims::validate_unit(&entry.unit);
     let name = fields::line("name", &entry.name, 60).map(|name| typed::name(&name));
     let origin = match &entry.origin {
-        Origin::Body { name } => fields::line("origin/name", name, 60).map(|name| Origin::Body { name }),
+        Origin::Body { name } => {
+            fields::line("origin/name", name, 60).map(|name| Origin::Body { name })
+        }
         other => Ok(other.clone()),
     };
-    let phone = entry.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
+    let phone =
+        entry.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
     fields::accept_all!(unit, name, origin, phone);
     let number = entry.id_number.as_ref().map(|number| number.as_str());
     let unit = rolls::normalize_address(ctx, community, &unit)?;
     let holder = rolls::find_holder(ctx, community, &unit, &name, number)?;
-    let NamedHolder { key: holder, name } =
-        holder.ok_or_else(|| fields::invalid_field("name", FieldFault::Unknown.code(), NOT_ON_ROLL_MESSAGES))?;
+    let NamedHolder { key: holder, name } = holder.ok_or_else(|| {
+        fields::invalid_field("name", FieldFault::Unknown.code(), NOT_ON_ROLL_MESSAGES)
+    })?;
     let phone = match phone {
         Some(phone) => Some(phone),
         None => rolls::list_phones(ctx, community, &holder)?.into_iter().next(),
     };
     let is_owner_on_roll = is_on_roll(ctx, &poll, &unit, &holder)?;
-    let matching_staff = find_staff(ctx, community, &[RollPerson::new(&holder, &name, phone.clone())])?;
-    let offices: Vec<_> = matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
+    let matching_staff =
+        find_staff(ctx, community, &[RollPerson::new(&holder, &name, phone.clone())])?;
+    let offices: Vec<_> =
+        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let account = matching_staff.into_iter().next().map(|member| member.account);
     let recommenders = list_recommenders(ctx, &poll, &origin)?;
     let recommenders = find_staff(ctx, community, &recommenders)?;
-    let involved_staff = account.iter().cloned().chain(recommenders.into_iter().map(|member| member.account)).map(Person);
+    let involved_staff = account
+        .iter()
+        .cloned()
+        .chain(recommenders.into_iter().map(|member| member.account))
+        .map(Person);
     let form = entry.form.to_form(&name, &super::address_for_form(&unit), None);
-    let by_document = if origin == Origin::SelfNominated { vec![access.caller().account.clone()] } else { Vec::new() };
+    let by_document = if origin == Origin::SelfNominated {
+        vec![access.caller().account.clone()]
+    } else {
+        Vec::new()
+    };
     let circumstances = build_circumstances(ctx, &poll, is_owner_on_roll, &offices)?;
-    let nomination = Nomination::new(origin, involved_staff.collect(), form, circumstances).map_err(convert_refusal)?;
+    let nomination = Nomination::new(origin, involved_staff.collect(), form, circumstances)
+        .map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: false, by_document };
-    let content = Content { nomination, phone, surname: entry.form.surname_len, identified: identity_proof };
+    let content =
+        Content { nomination, phone, surname: entry.form.surname_len, identified: identity_proof };
     let created = super::add(ctx, &poll, &holder, account, &content)?;
-    let details =
-        [("poll", poll.row.id.as_str().into()), ("origin", super::to_origin_kind(content.nomination.origin()).as_str().into())];
+    let details = [
+        ("poll", poll.row.id.as_str().into()),
+        ("origin", super::to_origin_kind(content.nomination.origin()).as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::NominationMade, &created.id, &details)?;
     Ok(created)
 }
 
-/// Loads a nomination for a change by staff and locks its poll. Refused if it was changed since `version`, or if the
-/// caller stands in this poll.
+/// Loads a nomination for a change by staff and locks its poll. Refused if it was changed since
+/// `version`, or if the caller stands in this poll.
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -122,14 +156,20 @@ pub(super) fn lock(
     Ok((stored, poll))
 }
 
-/// Fails if the nomination has changed since `version`. This is called before the server reads an uploaded photo.
-pub fn check_unchanged(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, (id, version): (&str, i64)) -> Result<()> {
+/// Fails if the nomination has changed since `version`. This is called before the server reads an
+/// uploaded photo.
+pub fn check_unchanged(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    (id, version): (&str, i64),
+) -> Result<()> {
     let poll = polls::load(ctx, access, poll)?;
     if load(ctx, &poll, id)?.row.version == version { Ok(()) } else { Err(Refusal::Stale.into()) }
 }
 
-/// Records that a staff member checked the nominee's identity document. For a recommendation, it also records the nominee's
-/// written consent: `signed` is the form that the nominee signed.
+/// Records that a staff member checked the nominee's identity document. For a recommendation, it
+/// also records the nominee's written consent: `signed` is the form that the nominee signed.
 pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -147,15 +187,27 @@ pub fn record_id_check(
         let input = signed.ok_or(Refusal::NoConsent)?;
         let previous = content.nomination.form().clone();
         let form = input.to_form(&previous.name, &previous.unit, previous.photo);
-        let offices = find_staff(ctx, access.community(), &[RollPerson::of_nomination(&stored.row.holder, &content)])?;
-        let offices: Vec<_> = offices.iter().flat_map(|member| member.offices.iter().copied()).collect();
+        let offices = find_staff(
+            ctx,
+            access.community(),
+            &[RollPerson::of_nomination(&stored.row.holder, &content)],
+        )?;
+        let offices: Vec<_> =
+            offices.iter().flat_map(|member| member.offices.iter().copied()).collect();
         let circumstances = build_circumstances(ctx, &poll, true, &offices)?;
-        content.nomination = content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
+        content.nomination =
+            content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
         content.surname = input.surname_len;
     }
     content.identified.by_document.push(account_id.clone());
     stored.save_content(ctx, content)?;
-    audit::record_in_community(ctx, access, Action::NomineeIdentified, &stored.row.id, &[("poll", poll.row.id.as_str().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::NomineeIdentified,
+        &stored.row.id,
+        &[("poll", poll.row.id.as_str().into())],
+    )?;
     Ok(stored)
 }
 
@@ -175,11 +227,18 @@ pub fn replace_photo(
         return Err(Refusal::NoConsent.into());
     }
     stored.set_photo(ctx, &poll, photo)?;
-    audit::record_in_community(ctx, access, Action::NominationChanged, &stored.row.id, &[("poll", poll.row.id.as_str().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::NominationChanged,
+        &stored.row.id,
+        &[("poll", poll.row.id.as_str().into())],
+    )?;
     Ok(stored)
 }
 
-/// Records a withdrawal submitted on paper. Nominees who were identified by a code must withdraw with their secret instead.
+/// Records a withdrawal submitted on paper. Nominees who were identified by a code must withdraw
+/// with their secret instead.
 pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -1,11 +1,13 @@
 //! Nominations of candidates (自荐、推荐): submission, identity checks and review.
 //!
-//! The rules are in [`yepiao_assembly::nomination`]. This module supplies the facts they need: whether the nominee is on the
-//! published roll, who the nominee is (proved by a code sent to the phone on the roll, or by two staff members who saw a
-//! document), and which offices the nominee holds (found by phone number and by seat). Nominees have no account. They reach their
-//! nomination with their pass as an owner, or with its number and secret.
+//! The rules are in [`yepiao_assembly::nomination`]. This module supplies the facts they need:
+//! whether the nominee is on the published roll, who the nominee is (proved by a code sent to the
+//! phone on the roll, or by two staff members who saw a document), and which offices the nominee
+//! holds (found by phone number and by seat). Nominees have no account. They reach their nomination
+//! with their pass as an owner, or with its number and secret.
 //!
-//! Every change to a poll's list of candidates locks the poll first, so that the published list is the one that was checked.
+//! Every change to a poll's list of candidates locks the poll first, so that the published list is
+//! the one that was checked.
 
 mod carry;
 mod entry;
@@ -17,10 +19,13 @@ mod publish;
 mod review;
 
 pub(crate) use carry::{copy_active_nominations, copy_tied_candidates, has_copied_nominations};
-pub use entry::{PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal, replace_photo};
+pub use entry::{
+    PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal,
+    replace_photo,
+};
 pub use nominee::{
-    accept_recommendation, find_by_secret, resend_code, self_nominate, send_code, send_consent_code, update_form, upload_photo,
-    withdraw,
+    accept_recommendation, find_by_secret, resend_code, self_nominate, send_code,
+    send_consent_code, update_form, upload_photo, withdraw,
 };
 pub use offices::SeatRemark;
 pub(crate) use offices::is_nominee;
@@ -32,7 +37,9 @@ pub(crate) use review::count_left_to_others;
 pub use review::{get_details, get_photo, nominee, nominee_name, page, reset_reviews, review};
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::nomination::{Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements};
+use yepiao_assembly::nomination::{
+    Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements,
+};
 use yepiao_assembly::pasted::{clean_line, clean_text};
 use yepiao_assembly::role::Role as Office;
 use yepiao_crypto::hash::Digest;
@@ -126,7 +133,8 @@ pub struct FormInput {
 
 impl FormInput {
     fn to_form(&self, name: &str, unit: &UnitAddress, photo: Option<Digest>) -> Form {
-        let line = |text: &Option<String>| text.as_deref().map(clean_line).filter(|text| !text.is_empty());
+        let line =
+            |text: &Option<String>| text.as_deref().map(clean_line).filter(|text| !text.is_empty());
         Form {
             name: name.to_owned(),
             sex: self.sex,
@@ -145,11 +153,16 @@ impl FormInput {
     }
 }
 
-/// Returns a unit's address as shown on a form. It is the roll's address, with `栋` appended if the building is just a number.
+/// Returns a unit's address as shown on a form. It is the roll's address, with `栋` appended if the
+/// building is just a number.
 fn address_for_form(address: &UnitAddress) -> UnitAddress {
     let UnitAddress { building, stair, room } = address.clone();
     let is_number = !building.is_empty() && building.bytes().all(|byte| byte.is_ascii_digit());
-    UnitAddress { building: if is_number { format!("{building}栋") } else { building }, stair, room }
+    UnitAddress {
+        building: if is_number { format!("{building}栋") } else { building },
+        stair,
+        room,
+    }
 }
 
 /// Converts the review state to the stored status, dropping the number of reviews.
@@ -199,14 +212,21 @@ impl StoredNomination {
         Ok(())
     }
 
-    /// Withdraws the nomination. A candidate who is already on the ballot is marked as removed. If the nomination was never
-    /// published, its content is erased at once.
+    /// Withdraws the nomination. A candidate who is already on the ballot is marked as removed. If
+    /// the nomination was never published, its content is erased at once.
     fn withdraw(&mut self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let mut content = self.content()?;
-        content.nomination = content.nomination.withdraw(ctx.now, poll.phase()).map_err(convert_refusal)?;
-        if let Some(candidate) = publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id) {
+        content.nomination =
+            content.nomination.withdraw(ctx.now, poll.phase()).map_err(convert_refusal)?;
+        if let Some(candidate) =
+            publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
+        {
             self.save_content(ctx, content)?;
-            return if poll.phase() >= Phase::Announced { remove_withdrawn_candidate(ctx, poll, candidate) } else { Ok(()) };
+            return if poll.phase() >= Phase::Announced {
+                remove_withdrawn_candidate(ctx, poll, candidate)
+            } else {
+                Ok(())
+            };
         }
         files::delete_all(ctx, Owner(Kind::Nomination, &self.row.id))?;
         self.row.standing = NominationStatus::Withdrawn;
@@ -214,8 +234,14 @@ impl StoredNomination {
         self.save(ctx)
     }
 
-    /// Sets the form's photo. If the old photo is published, it is kept until a new candidate list is published.
-    fn set_photo(&mut self, ctx: &mut Context<'_>, poll: &Poll, photo: &SanitisedFile) -> Result<()> {
+    /// Sets the form's photo. If the old photo is published, it is kept until a new candidate list
+    /// is published.
+    fn set_photo(
+        &mut self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        photo: &SanitisedFile,
+    ) -> Result<()> {
         let mut content = self.content()?;
         let owner = Owner(Kind::Nomination, &self.row.id);
         for old_photo in files::list(ctx, owner)? {
@@ -227,7 +253,8 @@ impl StoredNomination {
         let digest = file.digest.parse().or_corrupt("files.digest")?;
         let form = Form { photo: Some(digest), ..content.nomination.form().clone() };
         let circumstances = circumstances_without_offices(ctx, poll, true)?;
-        content.nomination = content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
+        content.nomination =
+            content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
         self.save_content(ctx, content)
     }
 }
@@ -237,12 +264,13 @@ fn remove_withdrawn_candidate(ctx: &mut Context<'_>, poll: &Poll, candidate: usi
     if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == candidate) {
         return Ok(());
     }
-    let removal = NewRemoval { candidate, cause: StrikeCause::Withdrew, reason: None, recorded_by: None };
+    let removal =
+        NewRemoval { candidate, cause: StrikeCause::Withdrew, reason: None, recorded_by: None };
     polls::remove_candidate(ctx, poll, removal)
 }
 
-/// Marks all candidates who withdrew as removed from the ballot. This is needed because older versions of the program did not
-/// mark them. The poll must be locked and its log must have begun.
+/// Marks all candidates who withdrew as removed from the ballot. This is needed because older
+/// versions of the program did not mark them. The poll must be locked and its log must have begun.
 pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.election().is_none() {
         return Ok(());
@@ -290,25 +318,45 @@ fn check_nominations_open(poll: &Poll) -> Result<(), Refusal> {
 }
 
 /// Builds the input for the nomination rules, without checking which offices the nominee holds.
-fn circumstances_without_offices(ctx: &Context<'_>, poll: &Poll, on_roll: bool) -> Result<Circumstances<'static>> {
+fn circumstances_without_offices(
+    ctx: &Context<'_>,
+    poll: &Poll,
+    on_roll: bool,
+) -> Result<Circumstances<'static>> {
     build_circumstances(ctx, poll, on_roll, &[])
 }
 
-fn build_circumstances<'o>(ctx: &Context<'_>, poll: &Poll, on_roll: bool, offices: &'o [Office]) -> Result<Circumstances<'o>> {
+fn build_circumstances<'o>(
+    ctx: &Context<'_>,
+    poll: &Poll,
+    on_roll: bool,
+    offices: &'o [Office],
+) -> Result<Circumstances<'o>> {
     let today = poll.rules.rules().calendar.value.date_at(ctx.now);
     let today = today.or_fault("a time outside of the calendar")?;
     Ok(Circumstances { phase: poll.phase(), today, on_roll, offices })
 }
 
-/// Whether the poll's corrected roll lists this holder as an owner of the unit. `address` must be spelled as in the roll.
-fn is_on_roll(ctx: &mut Context<'_>, poll: &Poll, address: &UnitAddress, holder: &str) -> Result<bool> {
+/// Whether the poll's corrected roll lists this holder as an owner of the unit. `address` must be
+/// spelled as in the roll.
+fn is_on_roll(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    address: &UnitAddress,
+    holder: &str,
+) -> Result<bool> {
     let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(false) };
     let community = &poll.row.community_id;
     let Some(unit) = rolls::find_unit(ctx, community, &version, address)? else { return Ok(false) };
-    Ok(unit.content.owners.iter().any(|owner| owner.key(ctx.vault, community, &unit.address) == holder))
+    Ok(unit
+        .content
+        .owners
+        .iter()
+        .any(|owner| owner.key(ctx.vault, community, &unit.address) == holder))
 }
 
-/// Stores a nomination. Refused if the same person has another one in this poll that was not withdrawn.
+/// Stores a nomination. Refused if the same person has another one in this poll that was not
+/// withdrawn.
 fn add(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -321,7 +369,11 @@ fn add(
     if existing.iter().any(|row| row.holder == holder && is_active(row)) {
         return Err(Refusal::NominatedAlready.into());
     }
-    let created = NominationCredentials { id: ctx.new_id(), number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
+    let created = NominationCredentials {
+        id: ctx.new_id(),
+        number: Serial::random(ctx.rng),
+        secret: token::generate(ctx.rng),
+    };
     let row = Row {
         poll_id: poll.row.id.clone(),
         version: 1,

@@ -1,6 +1,8 @@
-//! What a nominee without an account can do: nominate themselves, accept a recommendation, change the form and withdraw.
+//! What a nominee without an account can do: nominate themselves, accept a recommendation, change
+//! the form and withdraw.
 //!
-//! Until the nominee has entered a code sent to their phone number on the roll, no response reveals whether they are on the roll.
+//! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
+//! whether they are on the roll.
 
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Nomination, NominationRefusal, Origin};
@@ -19,36 +21,56 @@ use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
-    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination, build_circumstances, check_nominations_open,
-    circumstances_without_offices, convert_refusal, is_on_roll, lock_public_poll,
+    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
+    build_circumstances, check_nominations_open, circumstances_without_offices, convert_refusal,
+    is_on_roll, lock_public_poll,
 };
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Refusal, Result};
 
-/// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent, but the reply looks the same.
-pub fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {
+/// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent,
+/// but the reply looks the same.
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    identity: &ClaimedIdentity,
+) -> Result<SentCode> {
     let (poll, _) = polls::load_public(ctx, poll)?;
     check_nominations_open(&poll)?;
     let identity = identity.validate()?;
     let community = &poll.row.community_id;
-    let scope = CodeScope { community, purpose: Purpose::SelfNomination, subject: &identity.subject(&poll.row.id) };
+    let scope = CodeScope {
+        community,
+        purpose: Purpose::SelfNomination,
+        subject: &identity.subject(&poll.row.id),
+    };
     let phone = identity.reserve_phone(ctx, scope)?;
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
 }
 
 /// Sends another code for the same request.
-pub fn resend_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity, challenge: &str) -> Result<SentCode> {
+pub fn resend_code(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    identity: &ClaimedIdentity,
+    challenge: &str,
+) -> Result<SentCode> {
     let (poll, _) = polls::load_public(ctx, poll)?;
     check_nominations_open(&poll)?;
     let identity = identity.validate()?;
     let community = &poll.row.community_id;
-    let scope = CodeScope { community, purpose: Purpose::SelfNomination, subject: &identity.subject(&poll.row.id) };
+    let scope = CodeScope {
+        community,
+        purpose: Purpose::SelfNomination,
+        subject: &identity.subject(&poll.row.id),
+    };
     let phone = identity.reserve_phone(ctx, scope)?;
     codes::resend(ctx, scope, challenge, phone.as_deref().map(String::as_str))
 }
 
-/// Submits a self-nomination (自荐) with its code. An incomplete form is refused before the code is checked, so it does not count
-/// as a failed attempt. A wrong code is returned inside `Ok`, so that the transaction commits and the attempt is counted.
+/// Submits a self-nomination (自荐) with its code. An incomplete form is refused before the code is
+/// checked, so it does not count as a failed attempt. A wrong code is returned inside `Ok`, so that
+/// the transaction commits and the attempt is counted.
 pub fn self_nominate(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -59,14 +81,16 @@ pub fn self_nominate(
     let poll = lock_public_poll(ctx, poll)?;
     check_nominations_open(&poll)?;
     let identity = identity.validate()?;
-    let form = input.to_form(&typed::name(&identity.name), &super::address_for_form(&identity.unit), None);
+    let form =
+        input.to_form(&typed::name(&identity.name), &super::address_for_form(&identity.unit), None);
     let missing = form.lacks(circumstances_without_offices(ctx, &poll, true)?.today, true);
     if !missing.is_empty() {
         return Err(convert_refusal(NominationRefusal::Lacks(missing)));
     }
     let community = poll.row.community_id.clone();
     let subject = identity.subject(&poll.row.id);
-    let scope = CodeScope { community: &community, purpose: Purpose::SelfNomination, subject: &subject };
+    let scope =
+        CodeScope { community: &community, purpose: Purpose::SelfNomination, subject: &subject };
     match identity.check_code(ctx, scope, (challenge, code))? {
         Ok((owner, phone)) => Ok(Ok(add_self_nomination(ctx, &poll, &owner, Some(phone), input)?)),
         Err(refusal) => Ok(Err(refusal)),
@@ -82,25 +106,36 @@ pub(super) fn add_self_nomination(
     input: &FormInput,
 ) -> Result<NominationCredentials> {
     let community = &poll.row.community_id;
-    let matching_staff = find_staff(ctx, community, &[RollPerson::new(holder, name, phone.clone())])?;
-    let offices: Vec<_> = matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
+    let matching_staff =
+        find_staff(ctx, community, &[RollPerson::new(holder, name, phone.clone())])?;
+    let offices: Vec<_> =
+        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let account = matching_staff.into_iter().next().map(|member| member.account);
     let form = input.to_form(name, &super::address_for_form(unit), None);
     let is_owner_on_roll = is_on_roll(ctx, poll, unit, holder)?;
     let circumstances = build_circumstances(ctx, poll, is_owner_on_roll, &offices)?;
     let involved_staff = account.iter().cloned().map(Person).collect();
-    let nomination = Nomination::new(Origin::SelfNominated, involved_staff, form, circumstances).map_err(convert_refusal)?;
+    let nomination = Nomination::new(Origin::SelfNominated, involved_staff, form, circumstances)
+        .map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: true, by_document: Vec::new() };
-    let content = Content { nomination, phone, surname: input.surname_len, identified: identity_proof };
+    let content =
+        Content { nomination, phone, surname: input.surname_len, identified: identity_proof };
     let credentials = super::add(ctx, poll, holder, account, &content)?;
-    let details = [("poll", poll.row.id.as_str().into()), ("origin", OriginKind::SelfNominated.as_str().into())];
+    let details = [
+        ("poll", poll.row.id.as_str().into()),
+        ("origin", OriginKind::SelfNominated.as_str().into()),
+    ];
     audit::record(ctx, community, None, Action::NominationMade, &credentials.id, &details)?;
     Ok(credentials)
 }
 
-/// Returns the nomination with this number, and its poll. `secret` is the nomination's own, or its nominee's pass. A wrong one
-/// gives the same error as an unknown number.
-pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
+/// Returns the nomination with this number, and its poll. `secret` is the nomination's own, or its
+/// nominee's pass. A wrong one gives the same error as an unknown number.
+pub fn find_by_secret(
+    ctx: &mut Context<'_>,
+    number: &str,
+    secret: &str,
+) -> Result<(StoredNomination, Poll)> {
     let number = Serial::parse(number).map_err(|_| Refusal::NominationUnknown)?.to_string();
     let Some(row) = nomination::by_secret(ctx.conn, &number, &token::sha256_hex(secret))? else {
         return super::own::find_by_pass(ctx, &number, secret);
@@ -113,20 +148,36 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
 fn lock(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
     let (unlocked_nomination, _) = find_by_secret(ctx, number, secret)?;
     let poll = lock_public_poll(ctx, &unlocked_nomination.row.poll_id)?;
-    // Read the nomination again, because another transaction could have changed it before the poll was locked.
+    // Read the nomination again, because another transaction could have changed it before the poll
+    // was locked.
     let (stored, _) = find_by_secret(ctx, number, secret)?;
     Ok((stored, poll))
 }
 
-fn record_audit(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredNomination, action: Action) -> Result<()> {
-    audit::record(ctx, &poll.row.community_id, None, action, &stored.row.id, &[("poll", poll.row.id.as_str().into())])
+fn record_audit(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    stored: &StoredNomination,
+    action: Action,
+) -> Result<()> {
+    audit::record(
+        ctx,
+        &poll.row.community_id,
+        None,
+        action,
+        &stored.row.id,
+        &[("poll", poll.row.id.as_str().into())],
+    )
 }
 
-/// Sends a code to a recommended person's phone number on the roll. They need it to accept the nomination.
+/// Sends a code to a recommended person's phone number on the roll. They need it to accept the
+/// nomination.
 pub fn send_consent_code(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<SentCode> {
     let (stored, poll) = find_by_secret(ctx, number, secret)?;
     let content = stored.content()?;
-    if content.nomination.withdrawn().is_some() || stored.row.standing != NominationStatus::AwaitsConsent {
+    if content.nomination.withdrawn().is_some()
+        || stored.row.standing != NominationStatus::AwaitsConsent
+    {
         return Err(Refusal::NominationClosed.into());
     }
     let community = &poll.row.community_id;
@@ -135,7 +186,8 @@ pub fn send_consent_code(ctx: &mut Context<'_>, number: &str, secret: &str) -> R
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
 }
 
-/// Accepts a recommendation. This needs the code and the complete form. The nominee gets a new secret that staff have not seen.
+/// Accepts a recommendation. This needs the code and the complete form. The nominee gets a new
+/// secret that staff have not seen.
 pub fn accept_recommendation(
     ctx: &mut Context<'_>,
     (number, secret): (&str, &str),
@@ -154,15 +206,19 @@ pub fn accept_recommendation(
         return Err(convert_refusal(NominationRefusal::Lacks(missing)));
     }
     let community = poll.row.community_id.clone();
-    let scope = CodeScope { community: &community, purpose: Purpose::Consent, subject: &stored.row.id };
+    let scope =
+        CodeScope { community: &community, purpose: Purpose::Consent, subject: &stored.row.id };
     let phone = rolls::find_sms_number(ctx, &community, &stored.row.holder)?;
-    if let Err(refusal) = codes::check_sent_to(ctx, scope, phone.as_deref().map(String::as_str), (challenge, code))? {
+    if let Err(refusal) =
+        codes::check_sent_to(ctx, scope, phone.as_deref().map(String::as_str), (challenge, code))?
+    {
         return Ok(Err(refusal));
     }
     Ok(Ok(save_consent(ctx, &poll, &mut stored, phone, input)?))
 }
 
-/// Stores the consent of a nominee who has entered a code. The secret is replaced, because staff have seen it.
+/// Stores the consent of a nominee who has entered a code. The secret is replaced, because staff
+/// have seen it.
 pub(super) fn save_consent(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -175,9 +231,11 @@ pub(super) fn save_consent(
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
     let nominee = RollPerson::new(&stored.row.holder, &previous.name, phone.clone());
     let matching_staff = find_staff(ctx, &poll.row.community_id, &[nominee])?;
-    let offices: Vec<_> = matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
+    let offices: Vec<_> =
+        matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let circumstances = build_circumstances(ctx, poll, true, &offices)?;
-    content.nomination = content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
+    content.nomination =
+        content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
     content.identified.by_code = true;
     (content.phone, content.surname) = (phone, input.surname_len);
     let credentials = NominationCredentials {
@@ -208,8 +266,10 @@ pub fn update_form(
     }
     let previous = content.nomination.form().clone();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
-    content.nomination =
-        content.nomination.amend(form, circumstances_without_offices(ctx, &poll, true)?).map_err(convert_refusal)?;
+    content.nomination = content
+        .nomination
+        .amend(form, circumstances_without_offices(ctx, &poll, true)?)
+        .map_err(convert_refusal)?;
     content.surname = input.surname_len;
     stored.save_content(ctx, content)?;
     record_audit(ctx, &poll, &stored, Action::NominationChanged)?;

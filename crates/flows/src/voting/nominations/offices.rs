@@ -1,5 +1,6 @@
-//! Finds out which nominees and recommenders are staff members, or on the committee. Nominees have no account, so they are matched
-//! by their phone number, and by the seat to which an account is linked.
+//! Finds out which nominees and recommenders are staff members, or on the committee. Nominees have
+//! no account, so they are matched by their phone number, and by the seat to which an account is
+//! linked.
 
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
@@ -35,8 +36,16 @@ pub(super) struct RollPerson {
 }
 
 impl RollPerson {
-    pub(super) fn new(holder: &str, name: &str, phones: impl IntoIterator<Item = Zeroizing<String>>) -> Self {
-        Self { holder: holder.to_owned(), name: typed::name(name), phones: phones.into_iter().collect() }
+    pub(super) fn new(
+        holder: &str,
+        name: &str,
+        phones: impl IntoIterator<Item = Zeroizing<String>>,
+    ) -> Self {
+        Self {
+            holder: holder.to_owned(),
+            name: typed::name(name),
+            phones: phones.into_iter().collect(),
+        }
     }
 
     pub(super) fn of_nomination(holder: &str, content: &Content) -> Self {
@@ -45,11 +54,17 @@ impl RollPerson {
 
     /// Only a member who was not found on the roll is matched by name.
     fn is_member(&self, ctx: &Context<'_>, community: &str, member: &Member) -> bool {
-        let Some(holding) = &member.holding else { return name::is_same(&typed::name(&member.name), &self.name) };
+        let Some(holding) = &member.holding else {
+            return name::is_same(&typed::name(&member.name), &self.name);
+        };
         let unit = &holding.unit;
         let holder = &holding.holder;
         holder.identity.as_ref() == Some(&self.holder)
-            || ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], &holder.name) == self.holder
+            || ctx.vault.holder_key_by_name(
+                community,
+                [&unit.building, &unit.stair, &unit.room],
+                &holder.name,
+            ) == self.holder
     }
 }
 
@@ -61,20 +76,32 @@ pub(super) struct StaffMember {
 }
 
 fn has_phone_of(ctx: &mut Context<'_>, account: &str, people: &[RollPerson]) -> Result<bool> {
-    let Some(sealed) = account::by_id(ctx.conn, account)?.and_then(|account| account.phone) else { return Ok(false) };
+    let Some(sealed) = account::by_id(ctx.conn, account)?.and_then(|account| account.phone) else {
+        return Ok(false);
+    };
     let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, account), &sealed)?;
     Ok(people.iter().any(|person| person.phones.contains(&phone)))
 }
 
 /// The accounts that are linked to these people's seats, present or former.
-fn list_seat_accounts(ctx: &mut Context<'_>, community: &str, people: &[RollPerson]) -> Result<Vec<String>> {
-    let mut members = committee::find_current(ctx, community)?.map(|stored_term| stored_term.term.members).unwrap_or_default();
+fn list_seat_accounts(
+    ctx: &mut Context<'_>,
+    community: &str,
+    people: &[RollPerson],
+) -> Result<Vec<String>> {
+    let mut members = committee::find_current(ctx, community)?
+        .map(|stored_term| stored_term.term.members)
+        .unwrap_or_default();
     members.retain(|member| people.iter().any(|person| person.is_member(ctx, community, member)));
     Ok(members.into_iter().filter_map(|member| member.account).collect())
 }
 
 /// The community's staff members who are among these people.
-pub(super) fn find_staff(ctx: &mut Context<'_>, community: &str, people: &[RollPerson]) -> Result<Vec<StaffMember>> {
+pub(super) fn find_staff(
+    ctx: &mut Context<'_>,
+    community: &str,
+    people: &[RollPerson],
+) -> Result<Vec<StaffMember>> {
     let seat_accounts = list_seat_accounts(ctx, community, people)?;
     let mut matching_staff: Vec<StaffMember> = Vec::new();
     for member in membership::page(ctx.conn, community, ("", ""), MAX_STAFF)? {
@@ -91,36 +118,57 @@ pub(super) fn find_staff(ctx: &mut Context<'_>, community: &str, people: &[RollP
 }
 
 fn is_active(stored: &StoredNomination) -> bool {
-    matches!(stored.row.standing, NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Accepted)
+    matches!(
+        stored.row.standing,
+        NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Accepted
+    )
 }
 
-/// Whether this account belongs to a nominee whose nomination is neither withdrawn nor rejected. Such a person must not review,
-/// run the poll or handle its votes.
+/// Whether this account belongs to a nominee whose nomination is neither withdrawn nor rejected.
+/// Such a person must not review, run the poll or handle its votes.
 pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
     let mut nominees = Vec::new();
     for stored in load_all(ctx, poll)?.into_iter().filter(is_active) {
         if stored.row.account_id.as_deref() == Some(account) {
             return Ok(true);
         }
-        nominees.extend(stored.content.as_ref().map(|content| RollPerson::of_nomination(&stored.row.holder, content)));
+        nominees.extend(
+            stored
+                .content
+                .as_ref()
+                .map(|content| RollPerson::of_nomination(&stored.row.holder, content)),
+        );
     }
     if nominees.is_empty() {
         return Ok(false);
     }
     Ok(has_phone_of(ctx, account, &nominees)?
-        || list_seat_accounts(ctx, &poll.row.community_id, &nominees)?.iter().any(|linked| linked == account))
+        || list_seat_accounts(ctx, &poll.row.community_id, &nominees)?
+            .iter()
+            .any(|linked| linked == account))
 }
 
 /// What the current term says of a nominee. To have a seat matters only in a by-election.
-pub(super) fn find_seat_remark(ctx: &mut Context<'_>, poll: &Poll, nominee: &RollPerson) -> Result<Option<SeatRemark>> {
+pub(super) fn find_seat_remark(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    nominee: &RollPerson,
+) -> Result<Option<SeatRemark>> {
     let community = poll.row.community_id.as_str();
-    let Some(term) = committee::find_current(ctx, community)?.map(|stored_term| stored_term.term) else { return Ok(None) };
-    let own: Vec<&Member> = term.members.iter().filter(|member| nominee.is_member(ctx, community, member)).collect();
+    let Some(term) = committee::find_current(ctx, community)?.map(|stored_term| stored_term.term)
+    else {
+        return Ok(None);
+    };
+    let own: Vec<&Member> =
+        term.members.iter().filter(|member| nominee.is_member(ctx, community, member)).collect();
     if own.iter().any(|member| member.standing() == Standing::Sitting) {
-        let fills_vacancies = poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
-        return Ok((fills_vacancies && poll.revote_of.is_none() && !poll.has_ended()).then_some(SeatRemark::Sitting));
+        let fills_vacancies =
+            poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
+        return Ok((fills_vacancies && poll.revote_of.is_none() && !poll.has_ended())
+            .then_some(SeatRemark::Sitting));
     }
-    let mut own_events = term.events.iter().rev().filter(|event| own.iter().any(|member| member.id == event.member));
+    let mut own_events =
+        term.events.iter().rev().filter(|event| own.iter().any(|member| member.id == event.member));
     Ok(own_events.find_map(|event| match event.kind {
         EventKind::Recalled => Some(SeatRemark::Recalled),
         EventKind::SoldFlat => Some(SeatRemark::SoldFlat),
@@ -128,7 +176,16 @@ pub(super) fn find_seat_remark(ctx: &mut Context<'_>, poll: &Poll, nominee: &Rol
     }))
 }
 
-/// Refuses a sitting member as a candidate of a by-election. If they won, the seat would stay empty.
-pub(super) fn check_not_sitting(ctx: &mut Context<'_>, poll: &Poll, nominee: &RollPerson) -> Result<()> {
-    if find_seat_remark(ctx, poll, nominee)? == Some(SeatRemark::Sitting) { Err(Refusal::SittingMember.into()) } else { Ok(()) }
+/// Refuses a sitting member as a candidate of a by-election. If they won, the seat would stay
+/// empty.
+pub(super) fn check_not_sitting(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    nominee: &RollPerson,
+) -> Result<()> {
+    if find_seat_remark(ctx, poll, nominee)? == Some(SeatRemark::Sitting) {
+        Err(Refusal::SittingMember.into())
+    } else {
+        Ok(())
+    }
 }

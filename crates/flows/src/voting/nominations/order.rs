@@ -1,9 +1,11 @@
-//! Orders the candidates by the stroke count of their names, or by a random draw that anybody can reproduce.
+//! Orders the candidates by the stroke count of their names, or by a random draw that anybody can
+//! reproduce.
 //!
-//! A draw is announced with its entrants and the source of its seed, before the seed can be known. The announcement is public and
-//! never changes. The seed is then entered once. Another draw is allowed only if there are new candidates, so that nobody can
-//! redraw until they like the result. If a candidate withdraws, the others keep their order, because each entrant's sort key
-//! depends only on the seed and that entrant.
+//! A draw is announced with its entrants and the source of its seed, before the seed can be known.
+//! The announcement is public and never changes. The seed is then entered once. Another draw is
+//! allowed only if there are new candidates, so that nobody can redraw until they like the result.
+//! If a candidate withdraws, the others keep their order, because each entrant's sort key depends
+//! only on the seed and that entrant.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::{CourseRefusal, Phase};
@@ -33,7 +35,10 @@ pub(super) struct AcceptedCandidate {
 }
 
 /// All accepted candidates, oldest nomination first, and the number of undecided nominations.
-pub(super) fn accepted_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<AcceptedCandidate>, u32)> {
+pub(super) fn accepted_candidates(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<(Vec<AcceptedCandidate>, u32)> {
     let today = circumstances_without_offices(ctx, poll, true)?.today;
     let mut candidates = Vec::new();
     let mut undecided = 0_u32;
@@ -45,27 +50,44 @@ pub(super) fn accepted_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<
         if content.nomination.standing() != Standing::Accepted {
             continue;
         }
-        let candidate = content.nomination.candidate(today).ok_or(Fault::Impossible("a candidate without consent"))?;
+        let candidate = content
+            .nomination
+            .candidate(today)
+            .ok_or(Fault::Impossible("a candidate without consent"))?;
         let surname = content.surname.unwrap_or_else(|| compound_surname(&candidate.name));
         let name = Name::new(&candidate.name, surname);
         let form = content.nomination.form().clone();
         let person = RollPerson::of_nomination(&row.holder, &content);
-        candidates.push(AcceptedCandidate { id: row.id, number: row.number, candidate, person, name, form });
+        candidates.push(AcceptedCandidate {
+            id: row.id,
+            number: row.number,
+            candidate,
+            person,
+            name,
+            form,
+        });
     }
-    let buildings = distinct_buildings(&candidates.iter().map(|entry| (&entry.form, entry.number.as_str())).collect::<Vec<_>>());
+    let buildings = distinct_buildings(
+        &candidates.iter().map(|entry| (&entry.form, entry.number.as_str())).collect::<Vec<_>>(),
+    );
     for (entry, building) in candidates.iter_mut().zip(buildings) {
         entry.candidate.building = building;
     }
     Ok((candidates, undecided))
 }
 
-/// The candidates that would be published now, oldest nomination first, and the number of undecided nominations.
-pub(crate) fn preview_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<Candidate>, u32)> {
+/// The candidates that would be published now, oldest nomination first, and the number of undecided
+/// nominations.
+pub(crate) fn preview_candidates(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<(Vec<Candidate>, u32)> {
     let (accepted, undecided) = accepted_candidates(ctx, poll)?;
     Ok((accepted.into_iter().map(|entry| entry.candidate).collect(), undecided))
 }
 
-/// Sorts candidates by stroke count. Returns groups of positions. The candidates within a group are tied.
+/// Sorts candidates by stroke count. Returns groups of positions. The candidates within a group are
+/// tied.
 pub(super) fn group_by_strokes(accepted: &[AcceptedCandidate]) -> Vec<Group> {
     let names: Vec<Name> = accepted.iter().map(|accepted| accepted.name.clone()).collect();
     by_strokes(&names)
@@ -76,8 +98,8 @@ pub(super) fn group_by_strokes(accepted: &[AcceptedCandidate]) -> Vec<Group> {
 pub struct Entrant {
     /// The nomination's id, which is not public.
     pub id: String,
-    /// The entrant's label in the draw. It is the name, followed by the building if two names are equal, and by the nomination's
-    /// number if the buildings are equal too.
+    /// The entrant's label in the draw. It is the name, followed by the building if two names are
+    /// equal, and by the nomination's number if the buildings are equal too.
     pub text: String,
 }
 
@@ -86,7 +108,8 @@ fn build_entrants(accepted: &[AcceptedCandidate]) -> Vec<Entrant> {
         accepted.iter().filter(|other| key(&other.form) == key(&entry.form)).count() > 1
     };
     let text = |entry: &AcceptedCandidate| {
-        // Use the building from the form. The published building can change when a candidate with the same name withdraws.
+        // Use the building from the form. The published building can change when a candidate with
+        // the same name withdraws.
         let name = &entry.form.name;
         let building = entry.form.building();
         if is_ambiguous(entry, |form| (&form.name, form.building())) {
@@ -132,13 +155,22 @@ pub(crate) fn list_draws(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Candi
     candidate_draw::all(ctx.conn, &poll.row.id)?.into_iter().map(CandidateDraw::from_row).collect()
 }
 
-/// Returns the result of the last draw: indices into `accepted` in the drawn order, and the draw's number. Fails if the draw has
-/// no seed yet or does not include every candidate.
-pub(super) fn order_by_draw(ctx: &mut Context<'_>, poll: &Poll, accepted: &[AcceptedCandidate]) -> Result<(Vec<usize>, i64)> {
-    let last = list_draws(ctx, poll)?.pop().filter(|last| last.includes_all(accepted)).ok_or(Refusal::DrawMissing)?;
+/// Returns the result of the last draw: indices into `accepted` in the drawn order, and the draw's
+/// number. Fails if the draw has no seed yet or does not include every candidate.
+pub(super) fn order_by_draw(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    accepted: &[AcceptedCandidate],
+) -> Result<(Vec<usize>, i64)> {
+    let last = list_draws(ctx, poll)?
+        .pop()
+        .filter(|last| last.includes_all(accepted))
+        .ok_or(Refusal::DrawMissing)?;
     let order = last.order.ok_or(Refusal::DrawMissing)?;
-    let ids = order.iter().filter_map(|position| last.entrants.get(*position)).map(|entrant| &entrant.id);
-    let positions = ids.filter_map(|id| accepted.iter().position(|entry| entry.id == *id)).collect();
+    let ids =
+        order.iter().filter_map(|position| last.entrants.get(*position)).map(|entrant| &entrant.id);
+    let positions =
+        ids.filter_map(|id| accepted.iter().position(|entry| entry.id == *id)).collect();
     Ok((positions, last.row.seq))
 }
 
@@ -148,8 +180,8 @@ fn check_list_editable(poll: &Poll) -> Result<(), Refusal> {
     if is_changeable { Ok(()) } else { Err(Refusal::NominationClosed) }
 }
 
-/// Announces a random draw among the accepted candidates, with the source of its seed and the earliest time at which the seed can
-/// be known.
+/// Announces a random draw among the accepted candidates, with the source of its seed and the
+/// earliest time at which the seed can be known.
 pub fn announce_draw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -185,16 +217,30 @@ pub fn announce_draw(
         seeded_at: None,
     };
     candidate_draw::add(ctx.conn, &row)?;
-    audit::record_in_community(ctx, access, Action::DrawAnnounced, &row.poll_id, &[("seq", row.seq.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::DrawAnnounced,
+        &row.poll_id,
+        &[("seq", row.seq.into())],
+    )?;
     CandidateDraw::from_row(row)
 }
 
 /// Sets the seed of the last draw. Allowed only once.
-pub fn enter_seed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, seed: &str) -> Result<CandidateDraw> {
+pub fn enter_seed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    seed: &str,
+) -> Result<CandidateDraw> {
     let poll = polls::lock(ctx, access, poll)?;
     check_list_editable(&poll)?;
     let seed = fields::line("seed", seed, 200)?;
-    let last = list_draws(ctx, &poll)?.pop().filter(|last| last.row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
+    let last = list_draws(ctx, &poll)?
+        .pop()
+        .filter(|last| last.row.seed.is_none())
+        .ok_or(Refusal::DrawMissing)?;
     if last.row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }
@@ -202,7 +248,13 @@ pub fn enter_seed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, s
     if !candidate_draw::set_seed(ctx.conn, &poll.row.id, last.row.seq, &seed, ctx.now)? {
         return Err(Refusal::DrawMissing.into());
     }
-    audit::record_in_community(ctx, access, Action::DrawSeeded, &poll.row.id, &[("seq", last.row.seq.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::DrawSeeded,
+        &poll.row.id,
+        &[("seq", last.row.seq.into())],
+    )?;
     list_draws(ctx, &poll)?.pop().ok_or_else(|| Fault::Impossible("a lot that is gone").into())
 }
 
@@ -218,7 +270,8 @@ pub struct ListedCandidate {
 
 /// The list of candidates that could be published now.
 pub struct CandidateListPreview {
-    /// The accepted candidates, grouped by stroke count. A `Doubt` explains why a group must be ordered manually.
+    /// The accepted candidates, grouped by stroke count. A `Doubt` explains why a group must be
+    /// ordered manually.
     pub groups: Vec<(Vec<ListedCandidate>, Option<Doubt>)>,
     /// Number of nominations that still need a decision.
     pub undecided_count: u32,
@@ -231,7 +284,11 @@ pub struct CandidateListPreview {
 }
 
 /// Returns the list that would be published now.
-pub fn preview_candidate_list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str) -> Result<CandidateListPreview> {
+pub fn preview_candidate_list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+) -> Result<CandidateListPreview> {
     let poll = polls::load(ctx, access, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, &poll)?;
     let to_list_item = |position: &usize| {
@@ -242,7 +299,10 @@ pub fn preview_candidate_list(ctx: &mut Context<'_>, access: &CommunityAccess, p
         })
     };
     let groups = group_by_strokes(&accepted);
-    let groups = groups.iter().map(|group| (group.members.iter().filter_map(to_list_item).collect(), group.doubt)).collect();
+    let groups = groups
+        .iter()
+        .map(|group| (group.members.iter().filter_map(to_list_item).collect(), group.doubt))
+        .collect();
     let mut items = poll.items.clone();
     for item in &mut items {
         if let AgendaItem::Committee(item) = item {

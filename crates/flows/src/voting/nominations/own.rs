@@ -1,7 +1,8 @@
 //! An owner's nominations, reached by the owner's pass.
 //!
-//! Staff can change a number on the roll and get a pass. So a number that is not the one with which the nominee signed up must
-//! stand for a week before it changes or withdraws the nomination. The old number is told, and the owner's sign-ins end.
+//! Staff can change a number on the roll and get a pass. So a number that is not the one with which
+//! the nominee signed up must stand for a week before it changes or withdraws the nomination. The
+//! old number is told, and the owner's sign-ins end.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,9 @@ use crate::base::limits::NEW_NUMBER_WAIT_DAYS;
 use crate::owners::pass::{self, Owner};
 use crate::owners::{phone_changes, rolls};
 use crate::voting::nominations::nominee::{add_self_nomination, save_consent};
-use crate::voting::nominations::{FormInput, Row, StoredNomination, check_nominations_open, lock_public_poll};
+use crate::voting::nominations::{
+    FormInput, Row, StoredNomination, check_nominations_open, lock_public_poll,
+};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Error, Refusal, Result};
 
@@ -22,7 +25,11 @@ pub struct ListedNomination {
 }
 
 /// The owner's newest nomination in each public poll, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<ListedNomination>> {
+pub fn list_own(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+) -> Result<Vec<ListedNomination>> {
     if owner.phone_lender.is_some() {
         return Ok(Vec::new());
     }
@@ -33,28 +40,45 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
 }
 
 /// A nomination is about the person, so a co-owner's phone does not stand for them.
-fn find_newest(ctx: &mut Context<'_>, poll: &Poll, owner: &Owner) -> Result<Option<StoredNomination>> {
+fn find_newest(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    owner: &Owner,
+) -> Result<Option<StoredNomination>> {
     if owner.phone_lender.is_some() {
         return Err(Refusal::OwnPhoneNeeded.into());
     }
-    let listed = list_own(ctx, &poll.row.community_id, owner)?.into_iter().find(|listed| listed.row.poll_id == poll.row.id);
+    let listed = list_own(ctx, &poll.row.community_id, owner)?
+        .into_iter()
+        .find(|listed| listed.row.poll_id == poll.row.id);
     listed.map(|listed| StoredNomination::open(ctx, listed.row)).transpose()
 }
 
 /// The owner's newest nomination in a poll. A remembered owner may read it.
-pub fn find_own(ctx: &mut Context<'_>, poll: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
+pub fn find_own(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    secret: &str,
+) -> Result<(StoredNomination, Poll)> {
     let (poll, _) = polls::load_public(ctx, poll)?;
     let owner = pass::authenticate_remembered(ctx, &poll.row.community_id, secret)?;
     Ok((find_newest(ctx, &poll, &owner)?.ok_or(Refusal::NominationUnknown)?, poll))
 }
 
-/// Hands in the owner's form: as their consent if somebody has recommended them, otherwise as a self-nomination.
-pub fn submit_own(ctx: &mut Context<'_>, poll: &str, secret: &str, input: &FormInput) -> Result<(StoredNomination, Poll)> {
+/// Hands in the owner's form: as their consent if somebody has recommended them, otherwise as a
+/// self-nomination.
+pub fn submit_own(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    secret: &str,
+    input: &FormInput,
+) -> Result<(StoredNomination, Poll)> {
     let poll = lock_public_poll(ctx, poll)?;
     let community = poll.row.community_id.as_str();
     let owner = pass::authenticate(ctx, community, secret)?;
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
-    let recommended = find_newest(ctx, &poll, &owner)?.filter(|stored| stored.row.standing == NominationStatus::AwaitsConsent);
+    let recommended = find_newest(ctx, &poll, &owner)?
+        .filter(|stored| stored.row.standing == NominationStatus::AwaitsConsent);
     let id = if let Some(mut stored) = recommended {
         save_consent(ctx, &poll, &mut stored, phone, input)?.id
     } else {
@@ -67,13 +91,23 @@ pub fn submit_own(ctx: &mut Context<'_>, poll: &str, secret: &str, input: &FormI
 }
 
 /// Returns the nomination with this number if `secret` is its nominee's pass, and may change it.
-pub(super) fn find_by_pass(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
+pub(super) fn find_by_pass(
+    ctx: &mut Context<'_>,
+    number: &str,
+    secret: &str,
+) -> Result<(StoredNomination, Poll)> {
     let row = nomination::by_number(ctx.conn, number)?.ok_or(Refusal::NominationUnknown)?;
     let (poll, owner) = polls::load_public(ctx, &row.poll_id)
-        .and_then(|(poll, community)| Ok((poll, pass::authenticate_remembered(ctx, &community.id, secret)?)))
-        .map_err(
-            |error| if matches!(error, Error::Refused(_) | Error::NotFound) { Refusal::NominationUnknown.into() } else { error },
-        )?;
+        .and_then(|(poll, community)| {
+            Ok((poll, pass::authenticate_remembered(ctx, &community.id, secret)?))
+        })
+        .map_err(|error| {
+            if matches!(error, Error::Refused(_) | Error::NotFound) {
+                Refusal::NominationUnknown.into()
+            } else {
+                error
+            }
+        })?;
     if owner.holder != row.holder || owner.phone_lender.is_some() {
         return Err(Refusal::NominationUnknown.into());
     }
@@ -81,7 +115,8 @@ pub(super) fn find_by_pass(ctx: &mut Context<'_>, number: &str, secret: &str) ->
     let stored = StoredNomination::open(ctx, row)?;
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
     let changed_at = phone_changes::find_last_change(ctx, community, &owner.holder)?;
-    // Only the nominee is told that it takes a fresh code. Checked last, because the number may have changed meanwhile.
+    // Only the nominee is told that it takes a fresh code. Checked last, because the number may
+    // have changed meanwhile.
     pass::authenticate(ctx, community, secret)?;
     let is_new = changed_at.is_some_and(|at| ctx.now < expiry::add_days(at, NEW_NUMBER_WAIT_DAYS));
     if is_new && stored.content.as_ref().is_some_and(|content| content.phone != phone) {

@@ -11,14 +11,16 @@ use zeroize::Zeroizing;
 use crate::base::files::{self, Kind, Owner};
 use crate::base::{column, fields};
 use crate::voting::nominations::offices::{check_not_sitting, find_staff};
-use crate::voting::nominations::order::{AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw};
+use crate::voting::nominations::order::{
+    AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw,
+};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
 /// The method for ordering the candidates.
 pub enum OrderMethod<'p> {
-    /// Orders by the stroke count of the surname (姓氏笔画). If there are ties, the chair must give the numbers of all
-    /// nominations in the desired order, and a reason.
+    /// Orders by the stroke count of the surname (姓氏笔画). If there are ties, the chair must give
+    /// the numbers of all nominations in the desired order, and a reason.
     Strokes(Option<(&'p [String], &'p str)>),
     /// Orders the candidates by the result of the last random draw.
     Draw,
@@ -55,22 +57,34 @@ fn resolve_order(
     let groups = group_by_strokes(accepted);
     let name = |position: &usize| accepted.get(*position).map(|entry| entry.candidate.name.clone());
     let tied_groups = groups.iter().filter(|group| group.doubt.is_some());
-    let tied_names: Vec<Vec<String>> = tied_groups.map(|group| group.members.iter().filter_map(name).collect()).collect();
+    let tied_names: Vec<Vec<String>> =
+        tied_groups.map(|group| group.members.iter().filter_map(name).collect()).collect();
     let (positions, reason) = match manual_order {
-        None if tied_names.is_empty() => (groups.iter().flat_map(|group| group.members.clone()).collect(), None),
+        None if tied_names.is_empty() => {
+            (groups.iter().flat_map(|group| group.members.clone()).collect(), None)
+        }
         None => return Err(Refusal::OrderInDoubt.into()),
         Some((numbers, reason)) => {
-            let position = |number: &String| accepted.iter().position(|entry| entry.number == *number);
+            let position =
+                |number: &String| accepted.iter().position(|entry| entry.number == *number);
             let positions: Option<Vec<usize>> = numbers.iter().map(position).collect();
-            let positions = positions.filter(|positions| agrees(&groups, positions)).ok_or(Refusal::OrderWrong)?;
+            let positions = positions
+                .filter(|positions| agrees(&groups, positions))
+                .ok_or(Refusal::OrderWrong)?;
             (positions, Some(fields::line("reason", reason, 200)?))
         }
     };
     Ok(CandidateOrder { positions, rule: OrderRule::Strokes, draw_seq: None, tied_names, reason })
 }
 
-/// Publishes the list. If one was published before, this replaces it and the full publication period starts again.
-pub fn publish(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, method: &OrderMethod<'_>) -> Result<()> {
+/// Publishes the list. If one was published before, this replaces it and the full publication
+/// period starts again.
+pub fn publish(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    method: &OrderMethod<'_>,
+) -> Result<()> {
     let (accepted, undecided) = accepted_candidates(ctx, poll)?;
     for entry in &accepted {
         check_not_sitting(ctx, poll, &entry.person)?;
@@ -80,7 +94,8 @@ pub fn publish(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     }
     let order = resolve_order(ctx, poll, &accepted, method)?;
     let ordered_entries = || order.positions.iter().filter_map(|position| accepted.get(*position));
-    let candidates: Vec<Candidate> = ordered_entries().map(|entry| entry.candidate.clone()).collect();
+    let candidates: Vec<Candidate> =
+        ordered_entries().map(|entry| entry.candidate.clone()).collect();
     let ids: Vec<&str> = ordered_entries().map(|entry| entry.id.as_str()).collect();
     let row = Order {
         poll_id: poll.row.id.clone(),
@@ -96,19 +111,30 @@ pub fn publish(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
 
 /// Ids of the published nominations, in their order.
 pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
-    let Some(order) = candidate_order::find(ctx.conn, &poll.row.id)?.filter(|_| poll.row.candidates.is_some()) else {
+    let Some(order) =
+        candidate_order::find(ctx.conn, &poll.row.id)?.filter(|_| poll.row.candidates.is_some())
+    else {
         return Ok(Vec::new());
     };
     Ok(column::from_json("candidate_orders.nominations", &order.nominations)?)
 }
 
 /// The form of the candidate at this position of the published list. `None` if it was erased.
-pub(crate) fn find_published_form(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Option<Form>> {
-    Ok(find_published_content(ctx, poll, position)?.map(|content| content.nomination.form().clone()))
+pub(crate) fn find_published_form(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    position: usize,
+) -> Result<Option<Form>> {
+    Ok(find_published_content(ctx, poll, position)?
+        .map(|content| content.nomination.form().clone()))
 }
 
 /// Like [`find_published_form`], with the candidate's phone number.
-pub(crate) fn find_published_content(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Option<super::Content>> {
+pub(crate) fn find_published_content(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    position: usize,
+) -> Result<Option<super::Content>> {
     let Some(id) = published_ids(ctx, poll)?.into_iter().nth(position) else { return Ok(None) };
     match super::load(ctx, poll, &id) {
         Ok(stored) => Ok(stored.content),
@@ -120,18 +146,24 @@ pub(crate) fn find_published_content(ctx: &mut Context<'_>, poll: &Poll, positio
 /// Whether the published list shows this photo.
 pub(super) fn shows_photo(poll: &Poll, digest: &str) -> bool {
     let candidates: &[Candidate] = poll.election().map_or(&[], |election| &election.candidates);
-    candidates.iter().filter_map(|candidate| candidate.photo).any(|photo| photo.to_string() == digest)
+    candidates
+        .iter()
+        .filter_map(|candidate| candidate.photo)
+        .any(|photo| photo.to_string() == digest)
 }
 
-/// Whether the accepted candidates differ from the published list, so that it has to be published again. The age band is ignored,
-/// because it changes over time.
+/// Whether the accepted candidates differ from the published list, so that it has to be published
+/// again. The age band is ignored, because it changes over time.
 pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let ids = published_ids(ctx, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, poll)?;
     let published: &[Candidate] = poll.election().map_or(&[], |election| &election.candidates);
-    let without_age = |candidate: &Candidate| Candidate { age_band: String::new(), ..candidate.clone() };
+    let without_age =
+        |candidate: &Candidate| Candidate { age_band: String::new(), ..candidate.clone() };
     let is_unchanged = |(id, published): (&String, &Candidate)| {
-        accepted.iter().any(|entry| entry.id == *id && without_age(&entry.candidate) == without_age(published))
+        accepted
+            .iter()
+            .any(|entry| entry.id == *id && without_age(&entry.candidate) == without_age(published))
     };
     let same_length = ids.len() == accepted.len() && ids.len() == published.len();
     Ok(undecided > 0 || !same_length || !ids.iter().zip(published).all(is_unchanged))
@@ -150,19 +182,36 @@ pub struct PublishedList {
     pub warnings: Vec<Warning>,
 }
 
-/// Returns the published candidates of a poll. Fails with [`Error::NotFound`] if none are published.
+/// Returns the published candidates of a poll. Fails with [`Error::NotFound`] if none are
+/// published.
 pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
     let (poll, _) = polls::load_public(ctx, id)?;
     polls::check_candidates_public(ctx, &poll)?;
-    let publication = poll.course.candidates().filter(|_| poll.row.candidates.is_some()).ok_or(Error::NotFound)?;
-    let order = candidate_order::find(ctx.conn, id)?.ok_or(Fault::Impossible("a published list without its order"))?;
+    let publication = poll
+        .course
+        .candidates()
+        .filter(|_| poll.row.candidates.is_some())
+        .ok_or(Error::NotFound)?;
+    let order = candidate_order::find(ctx.conn, id)?
+        .ok_or(Fault::Impossible("a published list without its order"))?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
-    let candidates = poll.election().map(|election| election.candidates.clone()).unwrap_or_default();
-    Ok(PublishedList { publication, candidates, order, tied_names: undecided, warnings: poll.warnings() })
+    let candidates =
+        poll.election().map(|election| election.candidates.clone()).unwrap_or_default();
+    Ok(PublishedList {
+        publication,
+        candidates,
+        order,
+        tied_names: undecided,
+        warnings: poll.warnings(),
+    })
 }
 
 /// Returns the photo with this digest from the published list.
-pub fn published_photo(ctx: &mut Context<'_>, id: &str, digest: &str) -> Result<Zeroizing<Vec<u8>>> {
+pub fn published_photo(
+    ctx: &mut Context<'_>,
+    id: &str,
+    digest: &str,
+) -> Result<Zeroizing<Vec<u8>>> {
     let (poll, _) = polls::load_public(ctx, id)?;
     polls::check_candidates_public(ctx, &poll)?;
     if !shows_photo(&poll, digest) {
@@ -170,7 +219,8 @@ pub fn published_photo(ctx: &mut Context<'_>, id: &str, digest: &str) -> Result<
     }
     for nomination in published_ids(ctx, &poll)? {
         let owner = Owner(Kind::Nomination, &nomination);
-        if let Some(photo) = files::list(ctx, owner)?.into_iter().find(|file| file.digest == digest) {
+        if let Some(photo) = files::list(ctx, owner)?.into_iter().find(|file| file.digest == digest)
+        {
             return Ok(files::open(ctx, owner, &photo.id)?.1);
         }
     }

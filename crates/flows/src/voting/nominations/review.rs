@@ -18,13 +18,21 @@ use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::entry::lock;
-use crate::voting::nominations::offices::{RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff};
+use crate::voting::nominations::offices::{
+    RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff,
+};
 use crate::voting::nominations::{StoredNomination, convert_refusal, load, load_all};
 use crate::voting::polls;
 use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
 
 /// A page of a poll's nominations without personal data, oldest first.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, after: &str, limit: i64) -> Result<Vec<Row>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Row>> {
     let poll = polls::load(ctx, access, poll)?;
     Ok(nomination::page(ctx.conn, &poll.row.id, after, limit)?)
 }
@@ -44,31 +52,52 @@ pub fn nominee_name(ctx: &Context<'_>, row: &Row) -> Result<Option<Zeroizing<Str
 /// A nomination with all the information needed to review it.
 pub struct NominationDetails {
     pub stored: StoredNomination,
-    /// The positions that the nominee currently holds and must give up. They are found by phone number and by seat.
+    /// The positions that the nominee currently holds and must give up. They are found by phone
+    /// number and by seat.
     pub offices: Vec<Office>,
-    /// The roles of staff members who have the same name as the nominee and could be the same person.
+    /// The roles of staff members who have the same name as the nominee and could be the same
+    /// person.
     pub same_name_roles: Vec<Role>,
     pub seat: Option<SeatRemark>,
     pub photos: Vec<File>,
     pub phone_changed_at: Option<Millis>,
 }
 
-/// When the staff last changed the number of a nominee who is known only by a code, if that was shortly before the nomination or
-/// later. Somebody else may then have got the code.
-fn find_phone_change(ctx: &mut Context<'_>, community: &str, stored: &StoredNomination) -> Result<Option<Millis>> {
+/// When the staff last changed the number of a nominee who is known only by a code, if that was
+/// shortly before the nomination or later. Somebody else may then have got the code.
+fn find_phone_change(
+    ctx: &mut Context<'_>,
+    community: &str,
+    stored: &StoredNomination,
+) -> Result<Option<Millis>> {
     if !stored.content.as_ref().is_some_and(|content| content.identified.by_code) {
         return Ok(None);
     }
     let since = stored.row.created_at.saturating_sub(phone_changes::MARKED_FOR_MS);
-    Ok(phone_changes::find_last_change(ctx, community, &stored.row.holder)?.filter(|at| *at >= since))
+    Ok(phone_changes::find_last_change(ctx, community, &stored.row.holder)?
+        .filter(|at| *at >= since))
 }
 
 /// Returns everything about a nomination. The access is recorded in the audit log.
-pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<NominationDetails> {
+pub fn get_details(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    id: &str,
+) -> Result<NominationDetails> {
     let poll = polls::load(ctx, access, poll)?;
     let stored = load(ctx, &poll, id)?;
-    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &[("poll", poll.row.id.as_str().into())])?;
-    let person = stored.content.as_ref().map(|content| RollPerson::of_nomination(&stored.row.holder, content));
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtNomination,
+        id,
+        &[("poll", poll.row.id.as_str().into())],
+    )?;
+    let person = stored
+        .content
+        .as_ref()
+        .map(|content| RollPerson::of_nomination(&stored.row.holder, content));
     let matching_staff = find_staff(ctx, access.community(), person.as_slice())?;
     let seat = person.map(|person| find_seat_remark(ctx, &poll, &person)).transpose()?.flatten();
     let offices = matching_staff.into_iter().flat_map(|member| member.offices).collect();
@@ -78,7 +107,14 @@ pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, 
     let same_name = same_name.map(|member| member.membership.role).collect();
     let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
     let phone_changed_at = find_phone_change(ctx, access.community(), &stored)?;
-    Ok(NominationDetails { stored, offices, same_name_roles: same_name, seat, photos, phone_changed_at })
+    Ok(NominationDetails {
+        stored,
+        offices,
+        same_name_roles: same_name,
+        seat,
+        photos,
+        phone_changed_at,
+    })
 }
 
 /// Returns a photo. The access is recorded in the audit log.
@@ -101,7 +137,8 @@ fn parse_reason(name: &str) -> Result<Reason, Refusal> {
     parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldFault::Unknown })
 }
 
-/// Adds a review. A review that accepts the nomination has no reasons. A review that rejects it needs at least one.
+/// Adds a review. A review that accepts the nomination has no reasons. A review that rejects it
+/// needs at least one.
 pub fn review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -114,19 +151,29 @@ pub fn review(
     if !content.identified.is_sufficient() {
         return Err(Refusal::NotIdentified.into());
     }
-    let reasons = reasons.iter().map(|name| parse_reason(name)).collect::<Result<Vec<Reason>, Refusal>>()?;
+    let reasons =
+        reasons.iter().map(|name| parse_reason(name)).collect::<Result<Vec<Reason>, Refusal>>()?;
     let verdict = match (accepts, reasons.is_empty()) {
         (true, true) => Verdict::Accept,
-        (true, false) => return Err(Refusal::Field { field: "reasons", reason: FieldFault::Unknown }.into()),
+        (true, false) => {
+            return Err(Refusal::Field { field: "reasons", reason: FieldFault::Unknown }.into());
+        }
         (false, _) => Verdict::Reject(reasons),
     };
     let Actor::Person(role) = access.actor() else { return Err(Refusal::Forbidden.into()) };
-    let review = Review { by: Person(access.caller().account.clone()), role, at: ctx.now, verdict, note: clean_text(note) };
+    let review = Review {
+        by: Person(access.caller().account.clone()),
+        role,
+        at: ctx.now,
+        verdict,
+        note: clean_text(note),
+    };
     if accepts {
         check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
     }
     // The lock has refused every nominee already.
-    content.nomination = content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
+    content.nomination =
+        content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     let previous_status = stored.row.standing;
     let phone = content.phone.clone();
     stored.save_content(ctx, content)?;
@@ -134,7 +181,9 @@ pub fn review(
         status if status == previous_status => None,
         NominationStatus::Accepted => Some(Decision::NominationAccepted),
         NominationStatus::Rejected => Some(Decision::NominationRejected),
-        NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Withdrawn => None,
+        NominationStatus::AwaitsConsent
+        | NominationStatus::InReview
+        | NominationStatus::Withdrawn => None,
     };
     if let Some((decision, phone)) = decision.zip(phone) {
         messages::notify_of_decision(ctx, access.community(), decision, &phone, &[])?;
@@ -165,12 +214,20 @@ pub fn reset_reviews(
     Ok(stored)
 }
 
-/// How many nominations wait for somebody else, because this account has done its part of the identity check or of the review.
-pub(crate) fn count_left_to_others(ctx: &mut Context<'_>, poll: &polls::Poll, account: &str) -> Result<usize> {
-    let waiting = load_all(ctx, poll)?.into_iter().filter(|stored| stored.row.standing == NominationStatus::InReview);
+/// How many nominations wait for somebody else, because this account has done its part of the
+/// identity check or of the review.
+pub(crate) fn count_left_to_others(
+    ctx: &mut Context<'_>,
+    poll: &polls::Poll,
+    account: &str,
+) -> Result<usize> {
+    let waiting = load_all(ctx, poll)?
+        .into_iter()
+        .filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
     let left = contents.filter(|content| {
-        let awaits_witness = !content.identified.is_sufficient() && content.identified.by_document.iter().any(|by| by == account);
+        let awaits_witness = !content.identified.is_sufficient()
+            && content.identified.by_document.iter().any(|by| by == account);
         awaits_witness || content.nomination.reviews().iter().any(|review| review.by.0 == account)
     });
     Ok(left.count())

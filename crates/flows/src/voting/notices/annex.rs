@@ -1,5 +1,5 @@
-//! Annexes: the documents that a notice refers to and that are printed with it. A document is omitted if the poll has a newer
-//! version of it, or if its publication period is over.
+//! Annexes: the documents that a notice refers to and that are printed with it. A document is
+//! omitted if the poll has a newer version of it, or if its publication period is over.
 
 use std::sync::Arc;
 
@@ -22,7 +22,8 @@ use crate::{Context, Error, Result};
 pub enum Audience {
     /// The public. It can see the roll only during the roll's publication period.
     Public,
-    /// Staff who may see the roll. They can get it at any time, because its publication period restarts if it is posted late.
+    /// Staff who may see the roll. They can get it at any time, because its publication period
+    /// restarts if it is posted late.
     Staff,
     /// The filing office. It gets the roll as a detailed table (明细表).
     Office,
@@ -62,45 +63,77 @@ pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> 
         lot => lot?.outcome.map(|(_, ties)| ties).unwrap_or_default(),
     };
     let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
-    Ok(ResultFigures { figures, elected_by_lot, alternates_by_lot: ties.into_iter().flat_map(|tie| tie.alternates).collect() })
+    Ok(ResultFigures {
+        figures,
+        elected_by_lot,
+        alternates_by_lot: ties.into_iter().flat_map(|tie| tie.alternates).collect(),
+    })
 }
 
 /// The annexes of a notice of this poll, in the order in which they are printed.
-pub fn list_annexes(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice, reader: Audience) -> Result<Vec<Annex>> {
+pub fn list_annexes(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    notice: &Notice,
+    reader: Audience,
+) -> Result<Vec<Annex>> {
     let is_referenced = |digest: &Digest| notice.text.names.contains(digest);
     let hides_candidates = reader == Audience::Public && polls::hides_candidate_details(ctx, poll)?;
     let candidates = poll.course.candidates().map(|list| list.digest).filter(|_| !hides_candidates);
     Ok(match notice.text.kind {
         Kind::Roll => {
-            let Some(digest) =
-                poll.row.masked_digest.as_deref().and_then(|digest| digest.parse::<Digest>().ok()).filter(is_referenced)
+            let Some(digest) = poll
+                .row
+                .masked_digest
+                .as_deref()
+                .and_then(|digest| digest.parse::<Digest>().ok())
+                .filter(is_referenced)
             else {
                 return Ok(Vec::new());
             };
-            read_roll(ctx, poll, reader)?.map(|voters| Annex::Roll(voters, digest)).into_iter().collect()
+            read_roll(ctx, poll, reader)?
+                .map(|voters| Annex::Roll(voters, digest))
+                .into_iter()
+                .collect()
         }
-        Kind::DraftRules => vec![Annex::Drafts(poll.items.iter().filter_map(find_rules_draft).collect())],
-        Kind::Candidates => candidates.filter(is_referenced).map(Annex::Candidates).into_iter().collect(),
-        Kind::Meeting if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) => {
+        Kind::DraftRules => {
+            vec![Annex::Drafts(poll.items.iter().filter_map(find_rules_draft).collect())]
+        }
+        Kind::Candidates => {
+            candidates.filter(is_referenced).map(Annex::Candidates).into_iter().collect()
+        }
+        Kind::Meeting
+            if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) =>
+        {
             let sample = (!hides_candidates).then_some(Annex::SampleBallot);
-            let texts = Annex::Items(list_item_texts(&polls::package(ctx, poll)?.text, &poll.items));
+            let texts =
+                Annex::Items(list_item_texts(&polls::package(ctx, poll)?.text, &poll.items));
             let shares = read_shares(ctx, poll, reader)?.map(Annex::Shares);
-            [Some(texts), Some(Annex::Files), shares, candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
+            [Some(texts), Some(Annex::Files), shares, candidates.map(Annex::Candidates), sample]
+                .into_iter()
+                .flatten()
+                .collect()
         }
-        Kind::Result if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) => {
+        Kind::Result
+            if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) =>
+        {
             vec![Annex::Result(Box::new(read_result(ctx, poll)?))]
         }
         _ => Vec::new(),
     })
 }
 
-fn read_roll(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Option<Vec<MaskedVoter>>> {
+fn read_roll(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    reader: Audience,
+) -> Result<Option<Vec<MaskedVoter>>> {
     let result = match (reader, &poll.row.roll_version_id) {
-        (Audience::Public, _) => {
-            polls::load_original_roll(ctx, &poll.row.id).map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX))
-        }
+        (Audience::Public, _) => polls::load_original_roll(ctx, &poll.row.id)
+            .map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX)),
         (Audience::Staff, Some(version)) => {
-            rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent).map(|roll| roll.masked.voters)
+            rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)
+                .map(|roll| roll.masked.voters)
         }
         (Audience::Staff, None) | (Audience::Office, _) => return Ok(None),
     };
@@ -111,7 +144,11 @@ fn read_roll(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Opt
     }
 }
 
-fn read_shares(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Option<Arc<ShareTable>>> {
+fn read_shares(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    reader: Audience,
+) -> Result<Option<Arc<ShareTable>>> {
     let result = match reader {
         Audience::Public => shares::find_public_table(ctx, poll),
         Audience::Staff => shares::find_table(ctx, poll),
@@ -137,6 +174,12 @@ fn find_rules_draft(item: &AgendaItem) -> Option<(String, String)> {
 
 /// The poll's description and each item's text, with titles numbered as on the ballot.
 fn list_item_texts(description: &str, items: &[AgendaItem]) -> Vec<(String, String)> {
-    let texts = (1_u32..).zip(items).map(|(number, item)| (format!("{number}. {}", item.title()), item.text().to_owned()));
-    (!description.is_empty()).then(|| ("会议说明".to_owned(), description.to_owned())).into_iter().chain(texts).collect()
+    let texts = (1_u32..)
+        .zip(items)
+        .map(|(number, item)| (format!("{number}. {}", item.title()), item.text().to_owned()));
+    (!description.is_empty())
+        .then(|| ("会议说明".to_owned(), description.to_owned()))
+        .into_iter()
+        .chain(texts)
+        .collect()
 }

@@ -1,5 +1,5 @@
-//! Tracks the notice for the poll's current publication: where it is posted, and which places have no photo of it yet. The legal
-//! publication period depends on this.
+//! Tracks the notice for the poll's current publication: where it is posted, and which places have
+//! no photo of it yet. The legal publication period depends on this.
 
 use std::collections::HashMap;
 
@@ -18,15 +18,18 @@ const MAX_LISTED_PLACES: usize = 5;
 #[derive(Debug)]
 pub struct CurrentNotice {
     kind: Kind,
-    /// When the notice became posted at all required places. `None` if it is not posted everywhere yet.
+    /// When the notice became posted at all required places. `None` if it is not posted everywhere
+    /// yet.
     posted_since: Option<Millis>,
-    /// The places that have no photo of the notice yet. `None` if there is no frozen notice for the current version.
+    /// The places that have no photo of the notice yet. `None` if there is no frozen notice for the
+    /// current version.
     missing_places: Option<Vec<String>>,
     /// Whether a notice for an earlier version of the publication has been posted and photographed.
     earlier_version_posted: bool,
 }
 
-/// Returns the notice kind for the poll's current publication, and the digest that the notice must contain.
+/// Returns the notice kind for the poll's current publication, and the digest that the notice must
+/// contain.
 pub(super) fn current_publication(poll: &Poll) -> Option<(Kind, Digest)> {
     let course = &poll.course;
     Some(match poll.phase() {
@@ -38,9 +41,13 @@ pub(super) fn current_publication(poll: &Poll) -> Option<(Kind, Digest)> {
     })
 }
 
-/// Finds the notice for the poll's current publication. If there are several, picks the one that has been posted the longest. If
-/// none is posted everywhere, picks the one that still has to be posted at the fewest places.
-pub(crate) fn find_current_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<CurrentNotice>> {
+/// Finds the notice for the poll's current publication. If there are several, picks the one that
+/// has been posted the longest. If none is posted everywhere, picks the one that still has to be
+/// posted at the fewest places.
+pub(crate) fn find_current_notice(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<CurrentNotice>> {
     let Some((kind, digest)) = current_publication(poll) else { return Ok(None) };
     let mut current = CurrentNotice::new(kind);
     let mut after = String::new();
@@ -58,8 +65,13 @@ pub(crate) fn find_current_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<
 
 /// Loads the notices of those polls that are announced, with two statements.
 pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
-    let ids: Vec<&str> = polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
-    let (notice_rows, posting_rows) = rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
+    let ids: Vec<&str> = polls
+        .iter()
+        .filter(|poll| poll.phase() == Phase::Announced)
+        .map(|poll| poll.row.id.as_str())
+        .collect();
+    let (notice_rows, posting_rows) =
+        rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
     let mut postings: HashMap<String, Vec<rows::Posting>> = HashMap::new();
     for row in posting_rows {
         postings.entry(row.notice_id.clone()).or_default().push(row);
@@ -71,7 +83,11 @@ pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) ->
         for notice in notices.iter().filter(|notice| notice.row.poll_id == poll.row.id) {
             let Some(digest) = notice.digest()? else { continue };
             let entries = postings.remove(&notice.row.id).unwrap_or_default();
-            current.add(notice, package, summarize_postings(entries, (digest, &notice.places), ctx.now)?);
+            current.add(
+                notice,
+                package,
+                summarize_postings(entries, (digest, &notice.places), ctx.now)?,
+            );
         }
         poll.notice = Some(current);
     }
@@ -88,7 +104,12 @@ impl CurrentNotice {
     }
 
     /// Takes in a frozen notice. It is for the current version if it names `publication`.
-    fn add(&mut self, notice: &Notice, publication: Digest, summary: notice::posting::PostingSummary) {
+    fn add(
+        &mut self,
+        notice: &Notice,
+        publication: Digest,
+        summary: notice::posting::PostingSummary,
+    ) {
         if !notice.text.names.contains(&publication) {
             self.earlier_version_posted |= summary.missing.len() < notice.places.len();
             return;
@@ -97,13 +118,15 @@ impl CurrentNotice {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),
         };
-        if self.missing_places.as_ref().is_none_or(|missing| summary.missing.len() < missing.len()) {
+        if self.missing_places.as_ref().is_none_or(|missing| summary.missing.len() < missing.len())
+        {
             self.missing_places = Some(summary.missing);
         }
     }
 
-    /// Whether an earlier version is posted and has not been replaced at all places. This is false for a partly posted first
-    /// version, because its period starts with the online publication. Polls created with the first release depend on that.
+    /// Whether an earlier version is posted and has not been replaced at all places. This is false
+    /// for a partly posted first version, because its period starts with the online publication.
+    /// Polls created with the first release depend on that.
     pub(crate) fn is_replacement_pending(&self) -> bool {
         self.earlier_version_posted && self.posted_since.is_none()
     }
@@ -113,8 +136,8 @@ impl CurrentNotice {
         self.posted_since.is_none() && self.kind.period() == Some(period)
     }
 
-    /// Returns the notice's status for the poll's state machine. If the preparatory group has not posted a notice of this kind,
-    /// the legal period starts with the online publication.
+    /// Returns the notice's status for the poll's state machine. If the preparatory group has not
+    /// posted a notice of this kind, the legal period starts with the online publication.
     pub(crate) fn to_notice_records(&self) -> NoticeRecords {
         let record = match self.posted_since {
             Some(since) => Some(NoticeRecord::HangsSince(since)),
@@ -124,7 +147,8 @@ impl CurrentNotice {
         record.map(|record| (period, record)).into_iter().collect()
     }
 
-    /// Explains in Chinese and English why the notice is not considered posted everywhere. Returns `None` if it is fully posted.
+    /// Explains in Chinese and English why the notice is not considered posted everywhere. Returns
+    /// `None` if it is fully posted.
     pub(crate) fn describe_posting_gap(&self) -> Option<Text<String>> {
         if self.posted_since.is_some() {
             return None;
@@ -133,10 +157,13 @@ impl CurrentNotice {
         let Some(missing) = &self.missing_places else {
             return Some([
                 format!("《{chinese}》还没有定稿和张贴；改过以后要重新张贴。"),
-                format!("No notice of this version is frozen and hung ({english}); after a change it hangs anew."),
+                format!(
+                    "No notice of this version is frozen and hung ({english}); after a change it hangs anew."
+                ),
             ]);
         };
-        let places: Vec<&str> = missing.iter().take(MAX_LISTED_PLACES).map(String::as_str).collect();
+        let places: Vec<&str> =
+            missing.iter().take(MAX_LISTED_PLACES).map(String::as_str).collect();
         let omitted_count = missing.len().saturating_sub(MAX_LISTED_PLACES);
         let [more_zh, more_en] = if omitted_count > 0 {
             [format!("等 {} 处", missing.len()), format!(" and {omitted_count} more")]
@@ -145,7 +172,10 @@ impl CurrentNotice {
         };
         Some([
             format!("《{chinese}》还没有这些地方的张贴照片：{}{more_zh}。", places.join("、")),
-            format!("Photos of the notice ({english}) are missing from: {}{more_en}.", places.join(", ")),
+            format!(
+                "Photos of the notice ({english}) are missing from: {}{more_en}.",
+                places.join(", ")
+            ),
         ])
     }
 }

@@ -1,4 +1,5 @@
-//! Lists the notices that must have been posted for a poll by now, each with its status. Overdue notices stay in the list.
+//! Lists the notices that must have been posted for a poll by now, each with its status. Overdue
+//! notices stay in the list.
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
@@ -28,7 +29,8 @@ pub enum PostingStatus {
 }
 
 impl PostingStatus {
-    /// Returns the sort key. Notices posted the longest come first, then those that still have to be posted at the fewest places.
+    /// Returns the sort key. Notices posted the longest come first, then those that still have to
+    /// be posted at the fewest places.
     fn sort_key(&self) -> (u8, i64) {
         match self {
             Self::Posted(since) => (0, *since),
@@ -55,7 +57,10 @@ impl RequiredNotice {
 }
 
 /// Lists the notices that the poll needs in its current and earlier phases, ordered by phase.
-pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<RequiredNotice>> {
+pub(crate) fn list_required_notices(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Vec<RequiredNotice>> {
     let notices = page(ctx, poll, "", i64::MAX)?;
     let current = current_publication(poll);
     let mut required = Vec::new();
@@ -64,7 +69,8 @@ pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Resul
         let digest = current.filter(|(published, _)| *published == kind).map(|(_, digest)| digest);
         let is_relevant = |notice: &&Notice| {
             notice.text.kind == kind
-                && (notice.row.digest.is_none() || digest.is_none_or(|digest| notice.text.names.contains(&digest)))
+                && (notice.row.digest.is_none()
+                    || digest.is_none_or(|digest| notice.text.names.contains(&digest)))
         };
         let mut statuses = Vec::new();
         for notice in notices.iter().filter(is_relevant) {
@@ -72,11 +78,17 @@ pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Resul
                 None => PostingStatus::Draft,
                 Some(summary) => {
                     let has_photos = summary.missing.len() < notice.places.len();
-                    summary.since.map_or(PostingStatus::Unposted { missing: summary.missing, has_photos }, PostingStatus::Posted)
+                    summary.since.map_or(
+                        PostingStatus::Unposted { missing: summary.missing, has_photos },
+                        PostingStatus::Posted,
+                    )
                 }
             });
         }
-        let status = statuses.into_iter().min_by_key(PostingStatus::sort_key).unwrap_or(PostingStatus::Unwritten);
+        let status = statuses
+            .into_iter()
+            .min_by_key(PostingStatus::sort_key)
+            .unwrap_or(PostingStatus::Unwritten);
         required.push(RequiredNotice { kind, phase, status });
     }
     Ok(required)
@@ -85,7 +97,10 @@ pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Resul
 /// The ids of the corrections that are final, but not posted in all their places.
 pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut ids = Vec::new();
-    for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(|notice| notice.text.kind == Kind::Correction) {
+    for notice in page(ctx, poll, "", i64::MAX)?
+        .into_iter()
+        .filter(|notice| notice.text.kind == Kind::Correction)
+    {
         if posting_summary(ctx, &notice, ctx.now)?.is_some_and(|summary| summary.since.is_none()) {
             ids.push(notice.row.id);
         }
@@ -102,8 +117,11 @@ fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Pha
         return Ok(Kind::due(current_phase).iter().map(|kind| (*kind, current_phase)).collect());
     }
     let is_phase_relevant = |phase: &Phase| match phase {
-        Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some() && *phase <= current_phase,
-        // The notices of this phase only invite and remind people to vote, so they are not required after the voting.
+        Phase::Nominating | Phase::CandidatesPublished => {
+            poll.election().is_some() && *phase <= current_phase
+        }
+        // The notices of this phase only invite and remind people to vote, so they are not required
+        // after the voting.
         Phase::Open => current_phase == Phase::Open,
         _ => *phase <= current_phase,
     };
@@ -113,24 +131,37 @@ fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Pha
         .flat_map(|phase| Kind::due(phase).iter().map(move |kind| (*kind, phase)));
     let group_notice = needs_group_notice(ctx, poll)?.then_some((Kind::GroupFormed, Phase::Draft));
     let is_extended = current_phase == Phase::Open && poll.course.extended().is_some();
-    Ok(group_notice.into_iter().chain(phase_notices).chain(is_extended.then_some((Kind::Extension, Phase::Open))).collect())
+    Ok(group_notice
+        .into_iter()
+        .chain(phase_notices)
+        .chain(is_extended.then_some((Kind::Extension, Phase::Open)))
+        .collect())
 }
 
-/// Whether the poll needs a notice about its preparatory group: it has such a group, and no other poll has announced it.
+/// Whether the poll needs a notice about its preparatory group: it has such a group, and no other
+/// poll has announced it.
 fn needs_group_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let row = &poll.row;
-    let is_group_formed =
-        community::by_id(ctx.conn, &row.community_id)?.is_some_and(|community| community.group_formed_on.is_some());
+    let is_group_formed = community::by_id(ctx.conn, &row.community_id)?
+        .is_some_and(|community| community.group_formed_on.is_some());
     let has_group = poll.origin.convener == Convener::PreparatoryGroup
         && poll.revote_of.is_none()
         && poll.follows.is_none()
         && (is_group_formed || poll.election().is_some_and(|item| item.scope == Scope::Whole));
-    Ok(has_group && !rows::is_frozen_in_other_poll(ctx.conn, &row.community_id, &row.id, Kind::GroupFormed)?)
+    Ok(has_group
+        && !rows::is_frozen_in_other_poll(ctx.conn, &row.community_id, &row.id, Kind::GroupFormed)?)
 }
 
 /// The first and last day for nominations, from the newest frozen call for candidates.
-pub(crate) fn find_nomination_dates(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Date, Date)>> {
-    let calls = page(ctx, poll, "", i64::MAX)?.into_iter().filter(|notice| notice.text.kind == Kind::CallForCandidates);
-    let latest_call = calls.filter(|notice| notice.row.frozen_at.is_some()).max_by_key(|notice| notice.row.frozen_at);
+pub(crate) fn find_nomination_dates(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<(Date, Date)>> {
+    let calls = page(ctx, poll, "", i64::MAX)?
+        .into_iter()
+        .filter(|notice| notice.text.kind == Kind::CallForCandidates);
+    let latest_call = calls
+        .filter(|notice| notice.row.frozen_at.is_some())
+        .max_by_key(|notice| notice.row.frozen_at);
     Ok(latest_call.and_then(|notice| notice.text.window).map(|window| (window.from, window.until)))
 }

@@ -1,8 +1,9 @@
-//! Notices (公告). A notice is drafted from the poll's data, frozen, posted on boards and photographed there.
+//! Notices (公告). A notice is drafted from the poll's data, frozen, posted on boards and
+//! photographed there.
 //!
-//! Only staff can see a draft. A frozen notice is public, is identified by its digest, and never changes; a mistake is corrected
-//! by another notice that refers to it. Before a notice is frozen, its digests and voting dates are compared with the poll's, so
-//! that no outdated notice is posted.
+//! Only staff can see a draft. A frozen notice is public, is identified by its digest, and never
+//! changes; a mistake is corrected by another notice that refers to it. Before a notice is frozen,
+//! its digests and voting dates are compared with the poll's, so that no outdated notice is posted.
 
 mod annex;
 mod current;
@@ -15,7 +16,9 @@ mod write;
 pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
 pub use duties::PostingStatus;
-pub(crate) use duties::{RequiredNotice, find_nomination_dates, list_required_notices, list_unposted_corrections};
+pub(crate) use duties::{
+    RequiredNotice, find_nomination_dates, list_required_notices, list_unposted_corrections,
+};
 pub use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
 pub(crate) use seats::find_outdated_seats;
 pub(crate) use write::find_latest_places;
@@ -65,7 +68,9 @@ impl Notice {
             // Only a chair can freeze it.
             let has_seat = |mark| matches!(mark, Enterer::Director | Enterer::CommitteeMember);
             let mark = self.decide_mark(ctx, &self.row.created_by)?;
-            return Ok(mark.map(|mark| if has_seat(mark) { Enterer::Director } else { Enterer::Chair }));
+            return Ok(
+                mark.map(|mark| if has_seat(mark) { Enterer::Director } else { Enterer::Chair })
+            );
         }
         if self.row.relayed_by.is_some() {
             return Ok(self.row.relayed_by);
@@ -122,7 +127,12 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
 }
 
 /// A page of a poll's frozen notices, oldest first. A draft poll is not found until it has one.
-pub fn public_page(ctx: &mut Context<'_>, poll: &str, after: &str, limit: i64) -> Result<Vec<Notice>> {
+pub fn public_page(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Notice>> {
     let poll = poll_rows::by_id(ctx.conn, poll)?.ok_or(Error::NotFound)?;
     if poll.public_since.is_none() && rows::page(ctx.conn, &poll.id, true, "", 1)?.is_empty() {
         return Err(Error::NotFound);
@@ -131,7 +141,8 @@ pub fn public_page(ctx: &mut Context<'_>, poll: &str, after: &str, limit: i64) -
     page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
 }
 
-/// Loads a frozen notice by its digest. This works even for a cancelled poll, because the printed notice may still be on a board.
+/// Loads a frozen notice by its digest. This works even for a cancelled poll, because the printed
+/// notice may still be on a board.
 pub fn load_public(ctx: &mut Context<'_>, digest: &str) -> Result<Notice> {
     let row = rows::by_digest(ctx.conn, digest)?.ok_or(Error::NotFound)?;
     if row.kind == notice::Kind::Candidates {

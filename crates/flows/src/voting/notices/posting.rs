@@ -36,8 +36,14 @@ pub fn record_posting_check(
 ) -> Result<rows::Posting> {
     let frozen_at = notice.row.frozen_at.ok_or(Refusal::NoticeNotFrozen)?;
     let fault = |field, reason| Refusal::Field { field, reason };
-    let is_same_place = |place: &&String| **place == observation.place || **place == clean_line(&observation.place);
-    let place = notice.places.iter().find(is_same_place).ok_or(fault("place", FieldFault::Unknown))?.clone();
+    let is_same_place =
+        |place: &&String| **place == observation.place || **place == clean_line(&observation.place);
+    let place = notice
+        .places
+        .iter()
+        .find(is_same_place)
+        .ok_or(fault("place", FieldFault::Unknown))?
+        .clone();
     if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
         return Err(fault("at", FieldFault::Unknown).into());
     }
@@ -64,11 +70,17 @@ pub fn record_posting_check(
 }
 
 /// Returns a page of a notice's posting log, oldest entry first.
-pub fn list_postings(ctx: &mut Context<'_>, notice: &Notice, after: &str, limit: i64) -> Result<Vec<rows::Posting>> {
+pub fn list_postings(
+    ctx: &mut Context<'_>,
+    notice: &Notice,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<rows::Posting>> {
     Ok(rows::postings(ctx.conn, &notice.row.id, after, limit)?)
 }
 
-/// Returns the photo of a posting check. The access is recorded in the audit log, as the photo may show more than the notice.
+/// Returns the photo of a posting check. The access is recorded in the audit log, as the photo may
+/// show more than the notice.
 pub fn open_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -82,8 +94,13 @@ pub fn open_photo(
     Ok((file.media, bytes))
 }
 
-/// Summarises where and for how long a notice was posted up to the time `until`. Returns `None` for a draft.
-pub fn posting_summary(ctx: &mut Context<'_>, notice: &Notice, until: Millis) -> Result<Option<PostingSummary>> {
+/// Summarises where and for how long a notice was posted up to the time `until`. Returns `None` for
+/// a draft.
+pub fn posting_summary(
+    ctx: &mut Context<'_>,
+    notice: &Notice,
+    until: Millis,
+) -> Result<Option<PostingSummary>> {
     let Some(digest) = notice.digest()? else { return Ok(None) };
     let mut entries = Vec::new();
     let mut after = String::new();
@@ -104,7 +121,19 @@ pub(super) fn summarize_postings(
 ) -> Result<PostingSummary> {
     let to_posting = |row: rows::Posting| {
         let photo = row.photo_digest.parse().or_fault("invalid digest")?;
-        Ok(posting::Posting { notice: digest, seen: row.seen, photo, by: Person(row.recorded_by), place: row.place, at: row.at })
+        Ok(posting::Posting {
+            notice: digest,
+            seen: row.seen,
+            photo,
+            by: Person(row.recorded_by),
+            place: row.place,
+            at: row.at,
+        })
     };
-    Ok(posting::hung(&entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?, digest, places, until))
+    Ok(posting::hung(
+        &entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?,
+        digest,
+        places,
+        until,
+    ))
 }

@@ -17,7 +17,12 @@ use crate::voting::{counting, nominations, polls, repeat};
 const MAX_ROWS: i64 = 500;
 
 /// Collects the data that prefills a notice of this kind.
-pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, kind: Kind) -> Result<Known> {
+pub(super) fn collect_prefill(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    kind: Kind,
+) -> Result<Known> {
     let id = &poll.row.id;
     let mut prefill = Known { convener: poll.origin.convener, ..Known::default() };
     if let Some(contact) = poll.contact.clone() {
@@ -25,9 +30,12 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
         prefill = Known { name, phone, place, boxes, ..prefill };
     }
     match kind {
-        Kind::CallForCandidates => prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?,
+        Kind::CallForCandidates => {
+            prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?;
+        }
         Kind::GroupFormed => {
-            prefill.formed = communities::get(ctx, access)?.group_formed_on.and_then(|day| day.parse().ok());
+            prefill.formed =
+                communities::get(ctx, access)?.group_formed_on.and_then(|day| day.parse().ok());
             let staff = membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?;
             prefill.group = [Role::Chair, Role::Member].map(|role| {
                 let members = staff.iter().filter(|member| member.membership.role == role);
@@ -36,7 +44,8 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
         }
         Kind::Meeting => {
             if let Some(first_round) = &poll.follows {
-                prefill.first_round = poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
+                prefill.first_round =
+                    poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
             } else if let Some(last) = &poll.origin.previous_poll_id {
                 let last = polls::load(ctx, access, last)?;
                 let numbers = repeat::list_repeated_numbers(ctx, &last, poll)?;
@@ -45,32 +54,59 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
         }
         Kind::Counting => {
             let appointed_staff = poll_staff::page(ctx.conn, id, ("", ""), MAX_ROWS)?.into_iter();
-            prefill.tellers = appointed_staff.filter(|(member, _)| member.role == Role::Teller).map(|(_, name)| name).collect();
-            // Use the community's tellers instead. A poll often has no tellers until somebody requests a paper ballot.
+            prefill.tellers = appointed_staff
+                .filter(|(member, _)| member.role == Role::Teller)
+                .map(|(_, name)| name)
+                .collect();
+            // Use the community's tellers instead. A poll often has no tellers until somebody
+            // requests a paper ballot.
             if prefill.tellers.is_empty() {
-                let staff = membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?.into_iter();
-                prefill.tellers =
-                    staff.filter(|member| member.membership.role == Role::Teller).map(|member| member.name).collect();
+                let staff =
+                    membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?.into_iter();
+                prefill.tellers = staff
+                    .filter(|member| member.membership.role == Role::Teller)
+                    .map(|member| member.name)
+                    .collect();
             }
         }
-        Kind::Result => prefill.decided = item_decisions(&counting::certified_result(ctx, id)?.payload),
+        Kind::Result => {
+            prefill.decided = item_decisions(&counting::certified_result(ctx, id)?.payload);
+        }
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;
-            prefill.filed = steps.iter().rev().find(|step| step.action == StepAction::File).map(|step| step.at);
+            prefill.filed =
+                steps.iter().rev().find(|step| step.action == StepAction::File).map(|step| step.at);
         }
         _ => {}
     }
     Ok(prefill)
 }
 
-/// Copies the ballot box locations from the frozen meeting notice into a draft about the voting, if the draft has none.
-pub(super) fn copy_voting_place(ctx: &mut Context<'_>, poll: &Poll, draft: &mut notice::Notice) -> Result<()> {
-    let is_about_voting = matches!(draft.kind, Kind::VotingOpens | Kind::Reminder | Kind::Extension);
-    let incomplete_part = draft.parts.iter_mut().find(|part| part.part == Part::PlaceAndWay && part.text.contains(GAP));
+/// Copies the ballot box locations from the frozen meeting notice into a draft about the voting, if
+/// the draft has none.
+pub(super) fn copy_voting_place(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    draft: &mut notice::Notice,
+) -> Result<()> {
+    let is_about_voting =
+        matches!(draft.kind, Kind::VotingOpens | Kind::Reminder | Kind::Extension);
+    let incomplete_part = draft
+        .parts
+        .iter_mut()
+        .find(|part| part.part == Part::PlaceAndWay && part.text.contains(GAP));
     let Some(draft_part) = incomplete_part.filter(|_| is_about_voting) else { return Ok(()) };
-    let meeting_notices = page(ctx, poll, "", i64::MAX)?.into_iter().filter(|notice| notice.text.kind == Kind::Meeting);
-    let newest = meeting_notices.filter(|notice| notice.row.frozen_at.is_some()).max_by_key(|notice| notice.row.frozen_at);
-    if let Some(part) = newest.into_iter().flat_map(|notice| notice.text.parts).find(|part| part.part == Part::PlaceAndWay) {
+    let meeting_notices = page(ctx, poll, "", i64::MAX)?
+        .into_iter()
+        .filter(|notice| notice.text.kind == Kind::Meeting);
+    let newest = meeting_notices
+        .filter(|notice| notice.row.frozen_at.is_some())
+        .max_by_key(|notice| notice.row.frozen_at);
+    if let Some(part) = newest
+        .into_iter()
+        .flat_map(|notice| notice.text.parts)
+        .find(|part| part.part == Part::PlaceAndWay)
+    {
         *draft_part = part;
     }
     Ok(())
@@ -78,13 +114,18 @@ pub(super) fn copy_voting_place(ctx: &mut Context<'_>, poll: &Poll, draft: &mut 
 
 /// Returns the title and the Chinese result sentences of each item in a certificate.
 fn item_decisions(certificate: &Value) -> Vec<(String, Vec<String>)> {
-    let text = |value: &Value, field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let text = |value: &Value, field: &str| {
+        value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned()
+    };
     let items = certificate.get("items").and_then(Value::as_array).into_iter().flatten();
     let parse_decision = |item: &Value| {
         let sentences = item.get("sentences").and_then(Value::as_array).into_iter().flatten();
         let sentences = sentences.filter_map(|sentence| sentence.get("zh")?.as_str());
         let (result, comparison) = notice::reword_for_paper(sentences);
-        (text(item, "title"), result.into_iter().chain(comparison.into_iter().map(str::to_owned)).collect())
+        (
+            text(item, "title"),
+            result.into_iter().chain(comparison.into_iter().map(str::to_owned)).collect(),
+        )
     };
     items.map(parse_decision).collect()
 }

@@ -54,14 +54,22 @@ fn with_poll_facts<T>(
         masked: masked_digest.or_fault("invalid digest")?,
         host,
         now: ctx.now,
-        corrected: corrected_notice.as_ref().map(|(digest, (title, day))| (*digest, title.as_str(), *day)),
+        corrected: corrected_notice
+            .as_ref()
+            .map(|(digest, (title, day))| (*digest, title.as_str(), *day)),
     };
     Ok(f(&facts))
 }
 
-/// Loads the title and date of the frozen notice that is being corrected. That notice must belong to the same poll.
-fn load_corrected_notice(ctx: &mut Context<'_>, poll: &Poll, digest: Digest) -> Result<(String, Date)> {
-    let row = rows::by_digest(ctx.conn, &digest.to_string())?.filter(|row| row.poll_id == poll.row.id);
+/// Loads the title and date of the frozen notice that is being corrected. That notice must belong
+/// to the same poll.
+fn load_corrected_notice(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    digest: Digest,
+) -> Result<(String, Date)> {
+    let row =
+        rows::by_digest(ctx.conn, &digest.to_string())?.filter(|row| row.poll_id == poll.row.id);
     let notice = Notice::from_row(ctx, row.ok_or(Refusal::NoSuchNotice)?)?;
     let title = notice.text.parts.first().map(|part| part.text.clone()).unwrap_or_default();
     let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
@@ -135,13 +143,15 @@ fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
     }
 }
 
-/// Adds the amounts of matters to the notice of the meeting, and the table of shares to its annexes.
+/// Adds the amounts of matters to the notice of the meeting, and the table of shares to its
+/// annexes.
 fn add_costs(text: &mut notice::Notice, poll: &Poll) {
     for part in &mut text.parts {
         if part.part == Part::Matter {
             let items = (1_u32..).zip(&poll.items);
-            part.text
-                .extend(items.filter_map(|(number, item)| Some(format!("\n第 {number} 项的{}", fund::describe_amount(item)?))));
+            part.text.extend(items.filter_map(|(number, item)| {
+                Some(format!("\n第 {number} 项的{}", fund::describe_amount(item)?))
+            }));
         } else if part.part == Part::Annexes && !fund::list_costs(&poll.items).is_empty() {
             part.text.insert_str(0, "各户预计分摊表、");
         }
@@ -162,27 +172,36 @@ fn to_json(text: &notice::Notice) -> Result<String> {
 }
 
 /// Returns the places of the newest notice of a poll, or else of the polls that it began from.
-pub(crate) fn find_latest_places(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Vec<String>>> {
+pub(crate) fn find_latest_places(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Vec<String>>> {
     let places = polls::find_in_lineage(ctx, poll, |ctx, id| {
-        // The boards of one building do not reach the whole estate, and its poll need not be posted everywhere.
+        // The boards of one building do not reach the whole estate, and its poll need not be posted
+        // everywhere.
         let has_same_extent = polls::load_as_system(ctx, id)?.extent == poll.extent;
         Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_extent))
     })?;
     Ok(places.map(|places| column::from_json("notices.places", &places)).transpose()?)
 }
 
-/// Returns the places of the previous notice. For the first notice, returns one board per building on the roll.
+/// Returns the places of the previous notice. For the first notice, returns one board per building
+/// on the roll.
 fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<String> {
     if let Some(places) = find_latest_places(ctx, poll)? {
         return Ok(column::to_json("notices.places", &places)?);
     }
     let mut buildings = rolls::units::buildings(ctx, access)?;
-    buildings.retain(|(name, _)| poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name));
-    let places: Vec<String> = buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();
+    buildings.retain(|(name, _)| {
+        poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name)
+    });
+    let places: Vec<String> =
+        buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();
     Ok(column::to_json("notices.places", &places)?)
 }
 
-/// Returns the name of a building's notice board, e.g. `3栋公告栏`. `building` may be empty if there is only one building.
+/// Returns the name of a building's notice board, e.g. `3栋公告栏`. `building` may be empty if
+/// there is only one building.
 fn board_name(building: &str) -> String {
     let building = if building.is_empty() { "小区" } else { building };
     let is_number = building.bytes().all(|byte| byte.is_ascii_alphanumeric());
@@ -210,7 +229,11 @@ pub fn update(
     }
     (notice.text.window, notice.text.parts) = (change.window, change.parts);
     for part in &mut notice.text.parts {
-        part.text = if part.part.is_one_line() { clean_line(&part.text) } else { clean_document(&part.text) };
+        part.text = if part.part.is_one_line() {
+            clean_line(&part.text)
+        } else {
+            clean_document(&part.text)
+        };
     }
     notice.row.version = version;
     notice.row.text = to_json(&notice.text)?;
@@ -227,7 +250,12 @@ fn check_not_frozen(notice: &Notice) -> Result<()> {
     if notice.row.digest.is_some() { Err(Refusal::NoticeFrozen.into()) } else { Ok(()) }
 }
 
-pub fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, notice: &Notice, version: i64) -> Result<()> {
+pub fn discard(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    notice: &Notice,
+    version: i64,
+) -> Result<()> {
     check_not_frozen(notice)?;
     if !rows::discard(ctx.conn, &notice.row.id, version)? {
         return Err(Refusal::Stale.into());
@@ -235,11 +263,18 @@ pub fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, notice: &Notice,
     audit::record_in_community(ctx, access, Entry::NoticeDiscarded, &notice.row.id, &[])
 }
 
-/// Validates a draft. Returns its text with the poll's current digests, and all problems that prevent freezing it.
-fn validate(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<(notice::Notice, Vec<InvalidField>)> {
+/// Validates a draft. Returns its text with the poll's current digests, and all problems that
+/// prevent freezing it.
+fn validate(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    notice: &Notice,
+) -> Result<(notice::Notice, Vec<InvalidField>)> {
     let kind = notice.text.kind;
     let mut text = notice.text.clone();
-    let (digests, window) = with_poll_facts(ctx, poll, text.corrects, "", |facts| (names(kind, facts), window(kind, facts)))?;
+    let (digests, window) = with_poll_facts(ctx, poll, text.corrects, "", |facts| {
+        (names(kind, facts), window(kind, facts))
+    })?;
     let mut errors = Vec::new();
     match digests {
         Some(digests) => text.names = digests,
@@ -250,7 +285,8 @@ fn validate(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<(noti
         }),
     }
     if kind.is_about_voting() && text.window != window {
-        let messages = ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
+        let messages =
+            ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
         errors.push(InvalidField { pointer: "/window".into(), code: "window_differs", messages });
     }
     if notice.places.is_empty() {
@@ -276,19 +312,32 @@ fn to_field_error(fault: &NoticeFault, text: &notice::Notice) -> InvalidField {
 }
 
 /// Returns all problems that prevent a draft from being frozen.
-pub fn list_draft_faults(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<Vec<InvalidField>> {
+pub fn list_draft_faults(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    notice: &Notice,
+) -> Result<Vec<InvalidField>> {
     if notice.row.digest.is_some() { Ok(Vec::new()) } else { Ok(validate(ctx, poll, notice)?.1) }
 }
 
-/// Warnings about legal periods. They do not prevent freezing, because the chair may override a period with a reason.
+/// Warnings about legal periods. They do not prevent freezing, because the chair may override a
+/// period with a reason.
 pub fn warnings(ctx: &Context<'_>, poll: &Poll, notice: &Notice) -> Vec<PeriodFault> {
     let rules = poll.rules.rules();
-    let Ok(today) = rules.calendar.value.date_at(notice.row.frozen_at.unwrap_or(ctx.now)) else { return Vec::new() };
+    let Ok(today) = rules.calendar.value.date_at(notice.row.frozen_at.unwrap_or(ctx.now)) else {
+        return Vec::new();
+    };
     period::check(&notice.text, today, rules).err().into_iter().collect()
 }
 
 /// Freezes a draft: it becomes public and never changes again.
-pub fn freeze(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, notice: Notice, version: i64) -> Result<Notice> {
+pub fn freeze(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    notice: Notice,
+    version: i64,
+) -> Result<Notice> {
     check_not_frozen(&notice)?;
     if notice.row.version != version {
         return Err(Refusal::Stale.into());
@@ -307,7 +356,11 @@ pub fn freeze(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, noti
         return Err(Refusal::NoticeTwice.into());
     }
     let relayed_by = notice.decide_mark(ctx, &access.caller().account)?;
-    let row = rows::Notice { text: String::from_utf8(bytes).or_corrupt("notices.text")?, relayed_by, ..notice.row };
+    let row = rows::Notice {
+        text: String::from_utf8(bytes).or_corrupt("notices.text")?,
+        relayed_by,
+        ..notice.row
+    };
     let now = ctx.now;
     let account_id = access.caller().account.clone();
     if !rows::freeze(ctx.conn, &row, &digest, now, &account_id)? {
@@ -318,6 +371,12 @@ pub fn freeze(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, noti
     let version = version.saturating_add(1);
     Notice::from_row(
         ctx,
-        rows::Notice { version, digest: Some(digest), frozen_at: Some(now), frozen_by: Some(account_id), ..row },
+        rows::Notice {
+            version,
+            digest: Some(digest),
+            frozen_at: Some(now),
+            frozen_by: Some(account_id),
+            ..row
+        },
     )
 }

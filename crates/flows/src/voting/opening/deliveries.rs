@@ -1,9 +1,10 @@
-//! Delivery of slips (送达): who handed a slip to whom, how and when. These records decide who must not confirm a voter's
-//! identity.
+//! Delivery of slips (送达): who handed a slip to whom, how and when. These records decide who must
+//! not confirm a voter's identity.
 //!
-//! Whoever delivers a slip may have read its credential, so they must not also confirm the voter (protocol.md Part I section 11).
-//! Records are therefore never deleted. If a wrong record is retracted, the slip counts as not delivered, but everybody named in
-//! the record still must not confirm the voter. Otherwise somebody could retract their record just before confirming.
+//! Whoever delivers a slip may have read its credential, so they must not also confirm the voter
+//! (protocol.md Part I section 11). Records are therefore never deleted. If a wrong record is
+//! retracted, the slip counts as not delivered, but everybody named in the record still must not
+//! confirm the voter. Otherwise somebody could retract their record just before confirming.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -29,7 +30,8 @@ use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result,
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
 /// Number of voters read in one batch.
 const BATCH_SIZE: i64 = 1000;
-/// Maximum number of records for one voter. There is a limit because [`may_know_credential`] reads all of them in one request.
+/// Maximum number of records for one voter. There is a limit because [`may_know_credential`] reads
+/// all of them in one request.
 const MAX_RECORDS_PER_VOTER: usize = 50;
 
 /// A delivery to be recorded.
@@ -54,7 +56,8 @@ pub fn record_delivery(
     check_delivery_phase(poll)?;
     let id = poll.row.id.as_str();
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
-    let voter = voter::by_number(ctx.conn, id, slip.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    let voter = voter::by_number(ctx.conn, id, slip.number)?
+        .ok_or(Fault::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -72,7 +75,8 @@ pub fn record_delivery(
     Ok((save_delivery(ctx, access, slip, report.method, handed_by, at)?, voter))
 }
 
-/// Stores the delivery of a slip. The caller must already have checked the poll's state, the people involved and the time.
+/// Stores the delivery of a slip. The caller must already have checked the poll's state, the people
+/// involved and the time.
 pub(crate) fn save_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -83,7 +87,8 @@ pub(crate) fn save_delivery(
 ) -> Result<Delivery> {
     let id = slip.poll_id.as_str();
     let caller_id = &access.caller().account;
-    // A delivery made before the slip was voided can still be recorded, because the record shows who has handled the slip.
+    // A delivery made before the slip was voided can still be recorded, because the record shows
+    // who has handled the slip.
     if slip.void_at.is_some_and(|void_at| at >= void_at) {
         return Err(Refusal::SlipVoid.into());
     }
@@ -115,8 +120,8 @@ pub(crate) fn save_delivery(
     Ok(row)
 }
 
-/// Marks a delivery record as wrong, without deleting it. Only the chair and the people who made or recorded the delivery may do
-/// this. Returns the voter's number.
+/// Marks a delivery record as wrong, without deleting it. Only the chair and the people who made or
+/// recorded the delivery may do this. Returns the voter's number.
 pub(crate) fn retract(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -127,12 +132,16 @@ pub(crate) fn retract(
     check_delivery_phase(poll)?;
     let id = poll.row.id.as_str();
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
-    let voter = voter::by_number(ctx.conn, id, row.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    let voter =
+        voter::by_number(ctx.conn, id, row.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
     let caller_id = &access.caller().account;
-    if *caller_id != row.handed_by && *caller_id != row.recorded_by && !access.has_right(Right::Conduct) {
+    if *caller_id != row.handed_by
+        && *caller_id != row.recorded_by
+        && !access.has_right(Right::Conduct)
+    {
         return Err(Refusal::Forbidden.into());
     }
     let retraction = Retraction {
@@ -147,13 +156,17 @@ pub(crate) fn retract(
         other => other.into(),
     })?;
     requests::reopen(ctx, (id, row.number), RequestKind::Slip, row.recorded_at)?;
-    let details = [("voter", row.number.into()), ("delivery", delivery.into()), ("because", reason.as_str().into())];
+    let details = [
+        ("voter", row.number.into()),
+        ("delivery", delivery.into()),
+        ("because", reason.as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::SlipDeliveryTakenBack, id, &details)?;
     Ok(row.number)
 }
 
-/// Checks that deliveries can be recorded now. This is allowed from the announcement until the result is counted, because
-/// canvassers often keep lists on paper and enter them later.
+/// Checks that deliveries can be recorded now. This is allowed from the announcement until the
+/// result is counted, because canvassers often keep lists on paper and enter them later.
 pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
     match poll.phase() {
         Phase::Announced | Phase::Open | Phase::Closed => Ok(()),
@@ -165,22 +178,38 @@ pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
 fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     let is_allowed = memberships.iter().any(|row| roles::has_right(row.role, Right::DeliverSlips));
-    if is_allowed { Ok(()) } else { Err(Refusal::Field { field: "by", reason: FieldFault::Unknown }.into()) }
+    if is_allowed {
+        Ok(())
+    } else {
+        Err(Refusal::Field { field: "by", reason: FieldFault::Unknown }.into())
+    }
 }
 
-/// Whether this account could have seen the voter's credential: it issued, carried or recorded one of the voter's slips, or
-/// exported the poll's credentials. Retracted records count, and so do void slips, because a replacement has the same credential.
-/// Recording a delivery counts because that person had the serial and could otherwise name a colleague as the deliverer.
-pub(crate) fn may_know_credential(ctx: &mut Context<'_>, poll: &str, number: i64, account: &str) -> Result<bool> {
-    // Exports are recorded per poll, so an export counts for all voters. Other staff can confirm these voters instead.
+/// Whether this account could have seen the voter's credential: it issued, carried or recorded one
+/// of the voter's slips, or exported the poll's credentials. Retracted records count, and so do
+/// void slips, because a replacement has the same credential. Recording a delivery counts because
+/// that person had the serial and could otherwise name a colleague as the deliverer.
+pub(crate) fn may_know_credential(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    number: i64,
+    account: &str,
+) -> Result<bool> {
+    // Exports are recorded per poll, so an export counts for all voters. Other staff can confirm
+    // these voters instead.
     if slip::has_exported_credentials(ctx.conn, poll, account)? {
         return Ok(true);
     }
     let issued_slips = slip::list_by_voter(ctx.conn, poll, number)?;
     let deliveries = rows::list_by_voter(ctx.conn, poll, number)?;
     let was_in_transit = |at: Millis| {
-        let mut valid = issued_slips.iter().filter(|slip| slip.sent.is_none() && slip.void_at.is_none_or(|void_at| at < void_at));
-        valid.any(|slip| slip.issued_at <= at && !deliveries.iter().any(|row| row.slip_id == slip.id && row.handed_at < at))
+        let mut valid = issued_slips
+            .iter()
+            .filter(|slip| slip.sent.is_none() && slip.void_at.is_none_or(|void_at| at < void_at));
+        valid.any(|slip| {
+            slip.issued_at <= at
+                && !deliveries.iter().any(|row| row.slip_id == slip.id && row.handed_at < at)
+        })
     };
     Ok(issued_slips.iter().any(|slip| slip.issued_by == account)
         || visits::has_carried_slip(ctx, (poll, number), account, was_in_transit)?
@@ -208,8 +237,10 @@ impl SlipBatch {
         let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
         let rows = rows::list_in_range(ctx.conn, poll, numbers)?;
         let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
-        let retraction_reasons =
-            rows::retractions(ctx.conn, &ids)?.into_iter().map(|row| (row.delivery_id, row.because)).collect();
+        let retraction_reasons = rows::retractions(ctx.conn, &ids)?
+            .into_iter()
+            .map(|row| (row.delivery_id, row.because))
+            .collect();
         let mut records: HashMap<i64, Vec<Delivery>> = HashMap::new();
         for row in rows {
             records.entry(row.number).or_default().push(row);
@@ -217,15 +248,18 @@ impl SlipBatch {
         Ok(Self { valid_slips: valid, failed_message_ids, records, retraction_reasons })
     }
 
-    /// The state of a voter's slip. The delivery method comes from the latest record that was not retracted.
-    /// [`unreached`](yepiao_store::voting::unreached) counts by the same rule.
+    /// The state of a voter's slip. The delivery method comes from the latest record that was not
+    /// retracted. [`unreached`](yepiao_store::voting::unreached) counts by the same rule.
     fn state(&self, number: i64) -> State {
         let Some(slip) = self.valid_slips.get(&number) else { return State::Void };
         let mut records = self.records.get(&number).into_iter().flatten().rev();
-        if let Some(row) = records.find(|row| row.slip_id == slip.id && !self.retraction_reasons.contains_key(&row.id)) {
+        if let Some(row) = records
+            .find(|row| row.slip_id == slip.id && !self.retraction_reasons.contains_key(&row.id))
+        {
             return State::HandedOver(row.how);
         }
-        let sms_failed = slip.message.as_ref().is_some_and(|message| self.failed_message_ids.contains(message));
+        let sms_failed =
+            slip.message.as_ref().is_some_and(|message| self.failed_message_ids.contains(message));
         match (&slip.sent, sms_failed) {
             (None, _) => State::Waiting,
             (Some(_), false) => State::Sent,
@@ -236,19 +270,30 @@ impl SlipBatch {
     /// Builds a voter's summary, with the state of their slip and all delivery records.
     fn summary(&mut self, voter: VoterSummary, state: State) -> SlipSummary {
         let valid_slip_id = self.valid_slips.get(&voter.number).map(|slip| slip.id.as_str());
-        let records = self.records.remove(&voter.number).unwrap_or_default().into_iter().map(|record| DeliveryRecord {
-            is_for_valid_slip: valid_slip_id == Some(record.slip_id.as_str()),
-            retraction_reason: self.retraction_reasons.get(&record.id).copied(),
-            row: record,
-        });
+        let records =
+            self.records.remove(&voter.number).unwrap_or_default().into_iter().map(|record| {
+                DeliveryRecord {
+                    is_for_valid_slip: valid_slip_id == Some(record.slip_id.as_str()),
+                    retraction_reason: self.retraction_reasons.get(&record.id).copied(),
+                    row: record,
+                }
+            });
         let VoterSummary { number, area, building, stair, room, masked_name: name, .. } = voter;
         let unit = UnitAddress { building, stair, room };
-        SlipSummary { number, area, unit, name, state, is_served_otherwise: false, records: records.collect() }
+        SlipSummary {
+            number,
+            area,
+            unit,
+            name,
+            state,
+            is_served_otherwise: false,
+            records: records.collect(),
+        }
     }
 }
 
-/// Calls `f` with each voter of a poll and the state of their slip, in the order of the roll. A canvasser sees only the voters in
-/// their assigned buildings.
+/// Calls `f` with each voter of a poll and the state of their slip, in the order of the roll. A
+/// canvasser sees only the voters in their assigned buildings.
 pub(crate) fn for_each_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -289,7 +334,8 @@ pub struct StairCounts {
     pub voided: u64,
 }
 
-/// Counts slips by state for each building and stair. A canvasser sees only their assigned buildings.
+/// Counts slips by state for each building and stair. A canvasser sees only their assigned
+/// buildings.
 pub fn count_slips_by_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -327,7 +373,9 @@ pub struct DeliveryRecord {
 }
 
 /// The state of a voter's slip.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, strum::IntoStaticStr, strum::VariantNames)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, strum::IntoStaticStr, strum::VariantNames,
+)]
 #[serde(into = "&str")]
 #[strum(serialize_all = "snake_case")]
 pub enum State {
@@ -361,7 +409,8 @@ pub struct SlipSummary {
     /// The masked name: `王**`.
     pub name: String,
     pub state: State,
-    /// Whether a paper ballot or a public notice has taken the slip's place. Only the register's `mark_served` sets it.
+    /// Whether a paper ballot or a public notice has taken the slip's place. Only the register's
+    /// `mark_served` sets it.
     pub is_served_otherwise: bool,
     /// All delivery records, oldest first.
     pub records: Vec<DeliveryRecord>,
@@ -370,7 +419,9 @@ pub struct SlipSummary {
 impl SlipSummary {
     /// The delivery record that applies to the voter's valid slip.
     pub fn delivery(&self) -> Option<&DeliveryRecord> {
-        self.records.iter().rfind(|record| record.is_for_valid_slip && record.retraction_reason.is_none())
+        self.records
+            .iter()
+            .rfind(|record| record.is_for_valid_slip && record.retraction_reason.is_none())
     }
 }
 
@@ -386,16 +437,27 @@ pub struct Filter<'a> {
 
 impl Filter<'_> {
     fn selects_all(self, access: &CommunityAccess) -> bool {
-        self.building.is_none() && self.stair.is_none() && !self.waiting && access.allowed_buildings().is_none()
+        self.building.is_none()
+            && self.stair.is_none()
+            && !self.waiting
+            && access.allowed_buildings().is_none()
     }
 }
 
 /// How many voters [`list`] has in all, if that is known without reading them.
-pub fn find_total(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Option<i64>> {
-    Ok(voter::find_voter_list(ctx.conn, &poll.row.id)?.filter(|_| filter.selects_all(access)).map(|list| list.people))
+pub fn find_total(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    filter: Filter<'_>,
+) -> Result<Option<i64>> {
+    Ok(voter::find_voter_list(ctx.conn, &poll.row.id)?
+        .filter(|_| filter.selects_all(access))
+        .map(|list| list.people))
 }
 
-/// Returns a voter's slip with its delivery records. Returns `None` if the caller is a canvasser for other buildings.
+/// Returns a voter's slip with its delivery records. Returns `None` if the caller is a canvasser
+/// for other buildings.
 pub(crate) fn find_by_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -405,7 +467,9 @@ pub(crate) fn find_by_voter(
     let id = poll.row.id.as_str();
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::summaries(ctx.conn, id, number.saturating_sub(1), 1)?.pop();
-    let Some(voter) = voter.filter(|voter| voter.number == number && access.may_work_in(&voter.building)) else {
+    let Some(voter) =
+        voter.filter(|voter| voter.number == number && access.may_work_in(&voter.building))
+    else {
         return Ok(None);
     };
     let mut batch = SlipBatch::load(ctx, id, (number, number))?;
@@ -413,8 +477,8 @@ pub(crate) fn find_by_voter(
     Ok(Some(batch.summary(voter, state)))
 }
 
-/// Returns a page of voters with their slips and delivery records, in the order of the roll, starting after the given voter
-/// number. A canvasser sees only their assigned buildings.
+/// Returns a page of voters with their slips and delivery records, in the order of the roll,
+/// starting after the given voter number. A canvasser sees only their assigned buildings.
 pub fn list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -429,7 +493,8 @@ pub fn list(
         stair: filter.stair.unwrap_or_default().to_owned(),
         room: String::new(),
     };
-    let UnitAddress { building, stair, .. } = crate::owners::rolls::normalize_address(ctx, access.community(), &address)?;
+    let UnitAddress { building, stair, .. } =
+        crate::owners::rolls::normalize_address(ctx, access.community(), &address)?;
     let matches_filter = |voter: &VoterSummary| {
         (filter.building.is_none() || voter.building == building)
             && (filter.stair.is_none() || voter.stair == stair)
@@ -442,7 +507,8 @@ pub fn list(
         let voters = voter::summaries(ctx.conn, id, after, batch_size)?;
         let Some(last) = voters.last() else { return Ok(summaries) };
         after = last.number;
-        let voters: Vec<VoterSummary> = voters.into_iter().filter(|voter| matches_filter(voter)).collect();
+        let voters: Vec<VoterSummary> =
+            voters.into_iter().filter(|voter| matches_filter(voter)).collect();
         let (Some(first), Some(last)) = (voters.first(), voters.last()) else { continue };
         let mut batch = SlipBatch::load(ctx, id, (first.number, last.number))?;
         for voter in voters {

@@ -2,13 +2,14 @@
 //!
 //! 1. [`trustees`] generate the key.
 //! 2. [`voters`] freezes the roll and gives each voter a credential.
-//! 3. [`slips`] bring the credentials to the voters, on paper or by message ([`remote`]); [`deliveries`] records who delivered
-//!    them.
+//! 3. [`slips`] bring the credentials to the voters, on paper or by message ([`remote`]);
+//!    [`deliveries`] records who delivered them.
 //! 4. [`prepare()`] writes the opening, a statement that commits to all of the above.
 //! 5. [`schedule`] opens the poll at the scheduled time.
 //!
-//! A person prepares the opening in advance, so that there is time to add anything that is missing and to check the result. After
-//! that, the keys, voters and lists are fixed; changing them requires a new poll.
+//! A person prepares the opening in advance, so that there is time to add anything that is missing
+//! and to check the result. After that, the keys, voters and lists are fixed; changing them
+//! requires a new poll.
 
 pub(crate) mod addresses;
 pub mod deliveries;
@@ -20,5 +21,7 @@ pub mod trustees;
 pub mod voters;
 
 pub use prepare::{OpeningOptions, file, find_opening_row, load_log_key, prepare, summary};
-pub(crate) use prepare::{ParsedOpening, find_opening, load_active_opening, load_credentials, load_opened_or_cancelled};
+pub(crate) use prepare::{
+    ParsedOpening, find_opening, load_active_opening, load_credentials, load_opened_or_cancelled,
+};
 pub use voters::to_address;

@@ -1,4 +1,5 @@
-//! Prepares the opening, a statement that commits to everything decided before the voting (protocol.md Part I section 4).
+//! Prepares the opening, a statement that commits to everything decided before the voting
+//! (protocol.md Part I section 4).
 
 use yepiao_assembly::course::{CourseRefusal, OpeningSummary, Phase};
 use yepiao_crypto::ed25519::VerifyingKey;
@@ -24,7 +25,10 @@ use crate::base::fields;
 use crate::owners::rolls;
 use crate::voting::log;
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Explanation, Fault, FieldFault, Refusal, Result, ResultExt as _};
+use crate::{
+    CommunityAccess, Context, Error, Explanation, Fault, FieldFault, Refusal, Result,
+    ResultExt as _,
+};
 
 /// Maximum length of a cosigner's name, in characters.
 const MAX_NAME_LEN: usize = 200;
@@ -35,7 +39,8 @@ const MAX_COSIGNERS: usize = 8;
 pub struct OpeningOptions {
     /// The service's `host[:port]`, lower case.
     pub host: String,
-    /// The latest time to which the voting may be extended, in UTC milliseconds. `None` if it cannot be extended.
+    /// The latest time to which the voting may be extended, in UTC milliseconds. `None` if it
+    /// cannot be extended.
     pub extend_until: Option<Millis>,
     /// The names and base64 Ed25519 keys of the cosigners, who monitor the log.
     pub cosigners: Vec<(String, String)>,
@@ -58,7 +63,8 @@ pub fn find_opening_row(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Row>
     Ok(opening::find(ctx.conn, poll)?)
 }
 
-/// Returns a file of the opening, or `None` if the opening is not prepared. `name` is the file's name in the record.
+/// Returns a file of the opening, or `None` if the opening is not prepared. `name` is the file's
+/// name in the record.
 pub fn file(ctx: &mut Context<'_>, poll: &str, name: &str) -> Result<Option<String>> {
     Ok(opening::file(ctx.conn, poll, name)?)
 }
@@ -70,25 +76,39 @@ pub(crate) fn find_opening(ctx: &mut Context<'_>, poll: &str) -> Result<Option<O
     Ok(text.map(parse).transpose()?)
 }
 
-/// Loads the parsed opening. Fails with [`Error::NotFound`] if the poll was never opened or was cancelled.
+/// Loads the parsed opening. Fails with [`Error::NotFound`] if the poll was never opened or was
+/// cancelled.
 pub(crate) fn load_active_opening(ctx: &mut Context<'_>, poll: &Poll) -> Result<ParsedOpening> {
-    if (Phase::Open..=Phase::Filed).contains(&poll.phase()) { load_opened_or_cancelled(ctx, poll) } else { Err(Error::NotFound) }
+    if (Phase::Open..=Phase::Filed).contains(&poll.phase()) {
+        load_opened_or_cancelled(ctx, poll)
+    } else {
+        Err(Error::NotFound)
+    }
 }
 
-/// Loads the parsed opening of a poll that was opened. This also works after a cancellation, because the poll's record contains
-/// the opening. Fails with [`Error::NotFound`] if the poll was never opened.
-pub(crate) fn load_opened_or_cancelled(ctx: &mut Context<'_>, poll: &Poll) -> Result<ParsedOpening> {
+/// Loads the parsed opening of a poll that was opened. This also works after a cancellation,
+/// because the poll's record contains the opening. Fails with [`Error::NotFound`] if the poll was
+/// never opened.
+pub(crate) fn load_opened_or_cancelled(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<ParsedOpening> {
     if poll.course.opening().is_none() {
         return Err(Error::NotFound);
     }
-    let row = opening::find(ctx.conn, &poll.row.id)?.ok_or(Fault::Impossible("an open poll without an opening"))?;
+    let row = opening::find(ctx.conn, &poll.row.id)?
+        .ok_or(Fault::Impossible("an open poll without an opening"))?;
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
     let election = Election::parse(row.election.as_bytes()).or_corrupt("openings.election")?;
     Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone() })
 }
 
-/// Returns both credential lists as text, and the parsed area list (in 0.01 m²). Parsing validates one curve point per voter.
-pub(crate) fn load_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<(CredentialFiles, CredentialList)> {
+/// Returns both credential lists as text, and the parsed area list (in 0.01 m²). Parsing validates
+/// one curve point per voter.
+pub(crate) fn load_credentials(
+    ctx: &mut Context<'_>,
+    poll: &str,
+) -> Result<(CredentialFiles, CredentialList)> {
     let mut load = |name| file(ctx, poll, name)?.ok_or(Error::NotFound);
     let files = CredentialFiles { people: load("people.json")?, area: load("area.json")? };
     let area = parse_credential_list(&files.area, "openings.area")?;
@@ -120,8 +140,8 @@ fn parse_credential_list(list: &str, column: &'static str) -> Result<CredentialL
     }
 }
 
-/// Builds the two credential lists: one weighted by people and one by area. They are sorted by credential, because the order of
-/// the roll would reveal which credential belongs to which voter.
+/// Builds the two credential lists: one weighted by people and one by area. They are sorted by
+/// credential, because the order of the roll would reveal which credential belongs to which voter.
 fn build_credential_lists(ctx: &mut Context<'_>, poll: &str) -> Result<[Vec<u8>; 2]> {
     let mut entries: Vec<(String, Encoding, u64)> = Vec::new();
     for (point, area) in voter::credentials_and_areas(ctx.conn, poll)? {
@@ -132,7 +152,8 @@ fn build_credential_lists(ctx: &mut Context<'_>, poll: &str) -> Result<[Vec<u8>;
     }
     entries.sort();
     let build_weighted_list = |weight: fn(u64) -> u64| {
-        let entries: Vec<(Encoding, u64)> = entries.iter().map(|(_, point, area)| (*point, weight(*area))).collect();
+        let entries: Vec<(Encoding, u64)> =
+            entries.iter().map(|(_, point, area)| (*point, weight(*area))).collect();
         CredentialList::to_json(&entries).or_corrupt("openings.people")
     };
     Ok([build_weighted_list(|_| 1)?, build_weighted_list(|area| area)?])
@@ -144,7 +165,8 @@ fn validate_cosigners(input: &[(String, String)]) -> Result<Vec<Cosigner>> {
         return Err(refuse(FieldFault::Long).into());
     }
     let parse_cosigner = |(name, key): &(String, String)| -> Result<Cosigner> {
-        let key = serde_json::from_value::<VerifyingKey>(key.clone().into()).map_err(|_| refuse(FieldFault::Unknown))?;
+        let key = serde_json::from_value::<VerifyingKey>(key.clone().into())
+            .map_err(|_| refuse(FieldFault::Unknown))?;
         Ok(Cosigner { name: fields::line("cosigners", name, MAX_NAME_LEN)?, key })
     };
     input.iter().map(parse_cosigner).collect()
@@ -159,8 +181,14 @@ fn to_log_time(at: Millis) -> Result<u64> {
     Ok(u64::try_from(at)?)
 }
 
-/// Prepares the opening of an announced poll. This can be done only once. The poll opens automatically at the announced time.
-pub fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, plan: &OpeningOptions) -> Result<Row> {
+/// Prepares the opening of an announced poll. This can be done only once. The poll opens
+/// automatically at the announced time.
+pub fn prepare(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    plan: &OpeningOptions,
+) -> Result<Row> {
     let id = poll.row.id.as_str();
     let announcement = match (poll.phase(), poll.course.announced()) {
         (Phase::Announced, Some(announced)) => announced,
@@ -170,15 +198,23 @@ pub fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, pla
         return Err(Refusal::OpeningPrepared.into());
     }
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
-    let trustees = trustee::find_ceremony(ctx.conn, id)?.ok_or(Refusal::TrusteesUnnamed)?.list.ok_or(Refusal::TrusteesMissing)?;
-    let package = opening::package(ctx.conn, id)?.ok_or(Fault::Impossible("an announced poll without a package"))?;
+    let trustees = trustee::find_ceremony(ctx.conn, id)?
+        .ok_or(Refusal::TrusteesUnnamed)?
+        .list
+        .ok_or(Refusal::TrusteesMissing)?;
+    let package = opening::package(ctx.conn, id)?
+        .ok_or(Fault::Impossible("an announced poll without a package"))?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.extent)?;
     let [people, area] = build_credential_lists(ctx, id)?;
     let opening = Opening {
         uuid: id.to_owned(),
         origin: format!("{}/{id}", plan.host),
-        credentials: Credentials { people: Digest::of(&people), area: Digest::of(&area), made_by: list.made_by },
+        credentials: Credentials {
+            people: Digest::of(&people),
+            area: Digest::of(&area),
+            made_by: list.made_by,
+        },
         trustees: Digest::of(trustees.as_bytes()),
         rules: poll.rules.digest(),
         package: announcement.package,
@@ -196,7 +232,9 @@ pub fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, pla
         poll_id: id.to_owned(),
         opening: into_string(opening.to_bytes().or_corrupt("openings.opening")?)?,
         phi: election.phi().to_owned(),
-        election: into_string(json::to_canonical(election.parameters()).or_corrupt("openings.election")?)?,
+        election: into_string(
+            json::to_canonical(election.parameters()).or_corrupt("openings.election")?,
+        )?,
         trustees,
         prepared_by: access.caller().account.clone(),
         prepared_at: ctx.now,
@@ -205,13 +243,21 @@ pub fn prepare(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, pla
     check(&row, &files, &opening, &election, &package, poll, &roll)?;
     opening::add(ctx.conn, &row, &files)?;
     timer::set(ctx.conn, id, TimerAction::Open, announcement.opens)?;
-    let details = [("opening", Digest::of(row.opening.as_bytes()).to_string().into()), ("phi", row.phi.as_str().into())];
+    let details = [
+        ("opening", Digest::of(row.opening.as_bytes()).to_string().into()),
+        ("phi", row.phi.as_str().into()),
+    ];
     audit::record_in_community(ctx, access, Action::OpeningPrepared, id, &details)?;
     Ok(row)
 }
 
 /// Builds the election parameters, which refer to the opening.
-fn build_election(id: &str, package: &Agenda, trustees: &str, opening: &Opening) -> Result<Election> {
+fn build_election(
+    id: &str,
+    package: &Agenda,
+    trustees: &str,
+    opening: &Opening,
+) -> Result<Election> {
     let (trustees, faults) = Trustees::parse(trustees.as_bytes());
     let key = trustees
         .joint_key()
@@ -233,12 +279,17 @@ fn build_election(id: &str, package: &Agenda, trustees: &str, opening: &Opening)
     Ok(Election::parse(&bytes).or_fault("an announced package that is no election")?)
 }
 
-/// Builds the error for an invalid `extend_until`. The message states the latest end that the rules allow.
+/// Builds the error for an invalid `extend_until`. The message states the latest end that the rules
+/// allow.
 fn extension_error(poll: &Poll, package: &Agenda) -> Error {
     let ends = poll.course.ends();
     let max_days = poll.rules.rules().extension.value.days(package.has_election());
     let explanation = match ends.zip(max_days) {
-        Some((ends, days)) => polls::explain_latest_end(poll, ends, ends.saturating_add(i64::from(days).saturating_mul(DAY_MS))),
+        Some((ends, days)) => polls::explain_latest_end(
+            poll,
+            ends,
+            ends.saturating_add(i64::from(days).saturating_mul(DAY_MS)),
+        ),
         None => Explanation {
             messages: [
                 "按规则，这次投票不能延期；请不要填写 extend_until。".to_owned(),
@@ -286,7 +337,9 @@ fn check(
         Some(_) => return Err(Fault::Impossible("an opening that does not fit its record").into()),
     }
     let rule = poll.rules.rules().extension.value;
-    opening.check_extension(rule, package.has_election()).map_err(|_| extension_error(poll, package))?;
+    opening
+        .check_extension(rule, package.has_election())
+        .map_err(|_| extension_error(poll, package))?;
     if !package.faults(opening, &poll.rules, election.parameters()).is_empty() {
         return Err(Fault::Impossible("an opening that does not fit its package").into());
     }

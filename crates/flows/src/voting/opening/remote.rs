@@ -1,12 +1,14 @@
-//! Slips for owners who live elsewhere. The slip's serial is sent by SMS to the phone number on the frozen voter list. The next
-//! steps are in [`crate::voting::casting::remote`].
+//! Slips for owners who live elsewhere. The slip's serial is sent by SMS to the phone number on the
+//! frozen voter list. The next steps are in [`crate::voting::casting::remote`].
 //!
-//! If a credential authority generates the credentials, the service does not have them, so the authority sends these slips
-//! itself. As with one-time codes, a phone number that was corrected after the list was frozen is not used. Otherwise staff who
-//! can correct numbers could vote in place of owners who do not vote.
+//! If a credential authority generates the credentials, the service does not have them, so the
+//! authority sends these slips itself. As with one-time codes, a phone number that was corrected
+//! after the list was frozen is not used. Otherwise staff who can correct numbers could vote in
+//! place of owners who do not vote.
 //!
-//! [`notify_slip_voided`] tells the voter by SMS that such a slip is void. Nobody delivers a replacement to these voters. Without
-//! the SMS, they would find out only when the page rejects the serial, perhaps just before the voting ends.
+//! [`notify_slip_voided`] tells the voter by SMS that such a slip is void. Nobody delivers a
+//! replacement to these voters. Without the SMS, they would find out only when the page rejects the
+//! serial, perhaps just before the voting ends.
 
 use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::opening::Maker;
@@ -24,8 +26,14 @@ use crate::voting::opening::voters;
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
-/// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that its delivery can be tracked.
-pub fn send(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Message> {
+/// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that
+/// its delivery can be tracked.
+pub fn send(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    number: i64,
+) -> Result<Message> {
     let id = poll.row.id.as_str();
     slips::check_can_issue_slips(poll)?;
     ctx.sms.check_sends_notices()?;
@@ -40,13 +48,17 @@ pub fn send(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number
     if !holders::has_last_four(ctx, access.community(), &row)? {
         return Err(Refusal::SlipNeedsIdNumber.into());
     }
-    // Fail if the message would arrive after the voting ends: it would be useless, and the voter's current slip would be voided.
+    // Fail if the message would arrive after the voting ends: it would be useless, and the voter's
+    // current slip would be voided.
     let community = communities::get(ctx, access)?;
     let ends = poll.course.ends();
-    if ends.is_some_and(|ends| messages::earliest_send_time(ctx, &community, Kind::SlipSent) >= ends) {
+    if ends
+        .is_some_and(|ends| messages::earliest_send_time(ctx, &community, Kind::SlipSent) >= ends)
+    {
         return Err(Refusal::SlipTooLate.into());
     }
-    let serial = slips::replace_slip(ctx, access, id, number, VoidReason::Other, SlipChannel::Sent)?;
+    let serial =
+        slips::replace_slip(ctx, access, id, number, VoidReason::Other, SlipChannel::Sent)?;
     let serial = serial.grouped();
     let new = NewMessage {
         values: &[("serial", &serial)],
@@ -57,12 +69,14 @@ pub fn send(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number
     slip::set_message_id(ctx.conn, (id, number), &message_id)?;
     let details = [("voter", number.into()), ("message", message_id.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipSent, id, &details)?;
-    Ok(message::by_id(ctx.conn, &message_id)?.ok_or(Fault::Impossible("a message that was just queued"))?)
+    Ok(message::by_id(ctx.conn, &message_id)?
+        .ok_or(Fault::Impossible("a message that was just queued"))?)
 }
 
-/// Notifies a voter that a slip sent by SMS is void, and cancels any queued messages. Nothing is sent if the replacement is also
-/// sent by SMS, because that message already says so. The notification contains the last serial that may have been delivered,
-/// because that is the one the voter has.
+/// Notifies a voter that a slip sent by SMS is void, and cancels any queued messages. Nothing is
+/// sent if the replacement is also sent by SMS, because that message already says so. The
+/// notification contains the last serial that may have been delivered, because that is the one the
+/// voter has.
 pub(super) fn notify_slip_voided(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -75,7 +89,9 @@ pub(super) fn notify_slip_voided(
     let poll = slip.poll_id.as_str();
     let number = slip.number;
     let mut last = None;
-    for sent_slip in slip::list_by_voter(ctx.conn, poll, number)?.into_iter().filter(|slip| slip.sent.is_some()) {
+    for sent_slip in
+        slip::list_by_voter(ctx.conn, poll, number)?.into_iter().filter(|slip| slip.sent.is_some())
+    {
         let cancelled = match &sent_slip.message {
             Some(message) => messages::cancel(ctx, message)?,
             None => false,
@@ -85,7 +101,8 @@ pub(super) fn notify_slip_voided(
         }
     }
     let Some(last) = last.filter(|_| new_channel != Some(SlipChannel::Sent)) else { return Ok(()) };
-    let row = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    let row =
+        voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
     // A failure here must not prevent voiding the slip.
     let phone = voters::phone(ctx, &row).unwrap_or_else(|error| {
         tracing::error!(%error, "a voter's phone number cannot be read");
@@ -93,7 +110,10 @@ pub(super) fn notify_slip_voided(
     });
     let serial = slips::decrypt_serial(ctx, &last)?.grouped();
     let phone = phone.as_ref().map(|phone| phone.as_str());
-    let new = NewMessage { values: &[("serial", &serial)], ..NewMessage::without_values(Kind::SlipVoided, phone) };
+    let new = NewMessage {
+        values: &[("serial", &serial)],
+        ..NewMessage::without_values(Kind::SlipVoided, phone)
+    };
     messages::queue_all(ctx, access.community(), &[new])?;
     Ok(())
 }

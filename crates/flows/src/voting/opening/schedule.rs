@@ -1,7 +1,7 @@
 //! Runs timed steps: a poll opens, it closes, and its result becomes final.
 //!
-//! Each step runs exactly once, even with several instances or after a downtime: claiming the timer (one `UPDATE … RETURNING`)
-//! and running the step happen in the same transaction.
+//! Each step runs exactly once, even with several instances or after a downtime: claiming the timer
+//! (one `UPDATE … RETURNING`) and running the step happen in the same transaction.
 
 use yepiao_assembly::course::{Action, Phase};
 use yepiao_crypto::hash::Digest;
@@ -30,15 +30,18 @@ pub fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer>> {
     Ok(timer::list(ctx.conn, poll)?)
 }
 
-/// Returns a batch of the timers that are due. It begins behind `after`, so that timers that fail cannot block the later ones.
+/// Returns a batch of the timers that are due. It begins behind `after`, so that timers that fail
+/// cannot block the later ones.
 pub fn list_due(ctx: &mut Context<'_>, after: Option<&Timer>) -> Result<Vec<Timer>> {
     let cursor = after.map_or((Millis::MIN, ""), |timer| (timer.try_at, timer.poll_id.as_str()));
     Ok(timer::list_due_timers(ctx.conn, ctx.now, cursor, i64::try_from(BATCH_SIZE)?)?)
 }
 
-/// Runs a step that is due, unless another instance has already run it. Returns whether this call ran it.
+/// Runs a step that is due, unless another instance has already run it. Returns whether this call
+/// ran it.
 pub fn run(ctx: &mut Context<'_>, timer: &Timer) -> Result<bool> {
-    // Lock the poll first and then the timer. Manual state changes take the locks in the same order.
+    // Lock the poll first and then the timer. Manual state changes take the locks in the same
+    // order.
     let mut poll = polls::lock_as_system(ctx, &timer.poll_id)?;
     if !timer::claim(ctx.conn, &timer.poll_id, timer.action, ctx.now)? {
         return Ok(false);
@@ -55,13 +58,20 @@ pub fn run(ctx: &mut Context<'_>, timer: &Timer) -> Result<bool> {
 }
 
 /// Records why a step was refused and schedules the next attempt.
-pub fn record_refusal(ctx: &mut Context<'_>, timer: &Timer, refusal: Refusal, code: &str) -> Result<()> {
-    let is_lasting = matches!(refusal, Refusal::Course(_)) && timer.refused.as_deref() == Some(code);
+pub fn record_refusal(
+    ctx: &mut Context<'_>,
+    timer: &Timer,
+    refusal: Refusal,
+    code: &str,
+) -> Result<()> {
+    let is_lasting =
+        matches!(refusal, Refusal::Course(_)) && timer.refused.as_deref() == Some(code);
     Ok(timer::record_refusal(ctx.conn, timer, code, next_attempt_at(ctx.now, is_lasting))?)
 }
 
-/// A lasting refusal waits for a legal period, which ends at midnight, or for the staff, whose work makes the timer due at once
-/// ([`polls::retry_refused_steps`]). So a city's waiting polls are tried only at each full hour.
+/// A lasting refusal waits for a legal period, which ends at midnight, or for the staff, whose work
+/// makes the timer due at once ([`polls::retry_refused_steps`]). So a city's waiting polls are
+/// tried only at each full hour.
 const fn next_attempt_at(now: Millis, is_lasting: bool) -> Millis {
     if is_lasting {
         now.div_euclid(HOUR_MS).saturating_add(1).saturating_mul(HOUR_MS)
@@ -72,18 +82,30 @@ const fn next_attempt_at(now: Millis, is_lasting: bool) -> Millis {
 
 /// Opens the voting (投票开始) when its timer fires.
 fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
-    let row = opening::find(ctx.conn, &poll.row.id)?.ok_or(Fault::Impossible("a timer without an opening"))?;
-    let action = Action::Open { opening: Some(prepare::summary_from_row(&row)?), notice_since: polls::notice_posted_since(poll) };
+    let row = opening::find(ctx.conn, &poll.row.id)?
+        .ok_or(Fault::Impossible("a timer without an opening"))?;
+    let action = Action::Open {
+        opening: Some(prepare::summary_from_row(&row)?),
+        notice_since: polls::notice_posted_since(poll),
+    };
     polls::apply_as_system(ctx, poll, action)?;
     begin_log(ctx, poll, &row)
 }
 
 /// Lets the chair open the voting (投票开始) if it cannot open automatically.
 ///
-/// Before the announced start, this waives the period of a notice that was posted too late, so that the voting begins on time.
-/// After the announced start, the voting begins immediately and is shorter than announced.
-pub fn open_voting(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reasons: WaiverReasons) -> Result<()> {
-    if poll.course.announced().is_some_and(|announcement| poll.phase() == Phase::Announced && ctx.now < announcement.opens) {
+/// Before the announced start, this waives the period of a notice that was posted too late, so that
+/// the voting begins on time. After the announced start, the voting begins immediately and is
+/// shorter than announced.
+pub fn open_voting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    reasons: WaiverReasons,
+) -> Result<()> {
+    if poll.course.announced().is_some_and(|announcement| {
+        poll.phase() == Phase::Announced && ctx.now < announcement.opens
+    }) {
         return polls::waive_notice_period(ctx, access, poll, &reasons);
     }
     let row = opening::find(ctx.conn, &poll.row.id)?;
@@ -106,14 +128,19 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
         rules: Rules::of(poll.rules.rules(), opening.closing),
     };
     log::begin(ctx, &new_log)?;
-    time_stamps::request(ctx, &poll.row.community_id, Subject::Opening { poll: &id }, &row.opening)?;
+    time_stamps::request(
+        ctx,
+        &poll.row.community_id,
+        Subject::Opening { poll: &id },
+        &row.opening,
+    )?;
     polls::log_pending_removals(ctx, poll)?;
     let ends = poll.course.ends().ok_or(Fault::Impossible("an open poll without an end"))?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 
-/// 截止: closes the poll. The `close` entry is logged before the poll's state changes. It is delayed if envelopes still have to
-/// be entered ([`offline`]).
+/// 截止: closes the poll. The `close` entry is logged before the poll's state changes. It is
+/// delayed if envelopes still have to be entered ([`offline`]).
 fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     nominations::remove_withdrawn_candidates(ctx, poll)?;
     if !offline::must_delay_close(ctx, poll)? {
@@ -122,8 +149,14 @@ fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     polls::apply_as_system(ctx, poll, Action::Close)
 }
 
-/// 延期: extends the voting. This is possible only once, before it ends. Logs the extension and reschedules the closing timer.
-pub fn extend_voting(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, until: Millis) -> Result<()> {
+/// 延期: extends the voting. This is possible only once, before it ends. Logs the extension and
+/// reschedules the closing timer.
+pub fn extend_voting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    until: Millis,
+) -> Result<()> {
     polls::apply(ctx, access, poll, Action::Extend { until }, WaiverReasons::default())?;
     let id = poll.row.id.clone();
     let end_time = u64::try_from(until).map_err(|_| Refusal::CannotExtend)?;
@@ -141,7 +174,9 @@ mod tests {
 
     #[test]
     fn a_lasting_refusal_is_tried_again_when_a_period_can_end() {
-        let at = |time: &str| format!("2026-05-01T{time}+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond();
+        let at = |time: &str| {
+            format!("2026-05-01T{time}+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
+        };
         assert_eq!(next_attempt_at(at("09:00:01"), false), at("09:01:01"));
         assert_eq!(next_attempt_at(at("09:00:00"), true), at("10:00:00"));
         assert_eq!(next_attempt_at(at("00:00:00") - 1, true), at("00:00:00"));

@@ -1,9 +1,11 @@
-//! Slips (投票通知单): which serial belongs to which voter. Each voter has at most one valid slip. A lost slip is voided and
-//! replaced by one with a new serial and the same credential (protocol.md Part I section 11).
+//! Slips (投票通知单): which serial belongs to which voter. Each voter has at most one valid slip.
+//! A lost slip is voided and replaced by one with a new serial and the same credential (protocol.md
+//! Part I section 11).
 //!
-//! A serial alone gives no access. Together with the slip's link, it proves that the slip was not replaced. Serials are sealed
-//! and looked up by a keyed digest, so that somebody who reads the database cannot print slips. A slip whose serial was sent by
-//! SMS ([`super::remote`]) is never printed.
+//! A serial alone gives no access. Together with the slip's link, it proves that the slip was not
+//! replaced. Serials are sealed and looked up by a keyed digest, so that somebody who reads the
+//! database cannot print slips. A slip whose serial was sent by SMS ([`super::remote`]) is never
+//! printed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +25,8 @@ use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
 
 const SERIAL_COLUMN: &str = "slips.serial";
-/// Maximum number of slips for one voter. A voter who has lost this many slips must use a paper ballot.
+/// Maximum number of slips for one voter. A voter who has lost this many slips must use a paper
+/// ballot.
 const MAX_SLIPS_PER_VOTER: usize = 20;
 
 /// Number of slips inserted per batch when a poll's first slips are issued.
@@ -59,7 +62,8 @@ fn digest(ctx: &Context<'_>, poll: &str, serial: &str) -> String {
     ctx.vault.keyed_digest("slip", &[poll, serial])
 }
 
-/// The lookup digest of a serial sent by SMS. It does not include the poll's id, because the voter does not enter a poll.
+/// The lookup digest of a serial sent by SMS. It does not include the poll's id, because the voter
+/// does not enter a poll.
 fn sms_lookup_digest(ctx: &Context<'_>, serial: &str) -> String {
     ctx.vault.keyed_digest("slip_sent", &[serial])
 }
@@ -72,7 +76,8 @@ pub(super) fn issue(
     number: i64,
     channel: SlipChannel,
 ) -> Result<Serial> {
-    // Retry if the serial is taken. With 2^35 possible serials this is rare, but it can happen with a large roll.
+    // Retry if the serial is taken. With 2^35 possible serials this is rare, but it can happen with
+    // a large roll.
     let (serial, sent) = loop {
         let serial = Serial::random(ctx.rng);
         let text = serial.to_string();
@@ -117,8 +122,9 @@ fn build_row(
     })
 }
 
-/// Issues the first printed slips to all voters of a poll. The new serials are checked for duplicates in memory, not in the
-/// database. This must be fast, because a user is waiting while a roll with thousands of voters is frozen.
+/// Issues the first printed slips to all voters of a poll. The new serials are checked for
+/// duplicates in memory, not in the database. This must be fast, because a user is waiting while a
+/// roll with thousands of voters is frozen.
 pub(super) fn issue_initial_slips(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -151,10 +157,15 @@ pub(crate) fn decrypt_serial(ctx: &Context<'_>, slip: &Slip) -> Result<Serial> {
 /// The serials of all valid printed slips, by voter.
 pub(super) fn serials_by_voter(ctx: &mut Context<'_>, poll: &str) -> Result<BTreeMap<i64, Serial>> {
     let slips = slip::list_valid(ctx.conn, poll)?;
-    slips.iter().filter(|slip| slip.sent.is_none()).map(|slip| Ok((slip.number, decrypt_serial(ctx, slip)?))).collect()
+    slips
+        .iter()
+        .filter(|slip| slip.sent.is_none())
+        .map(|slip| Ok((slip.number, decrypt_serial(ctx, slip)?)))
+        .collect()
 }
 
-/// The slip, valid or void, whose serial was sent by SMS. Searches all polls. Printed slips are not found.
+/// The slip, valid or void, whose serial was sent by SMS. Searches all polls. Printed slips are not
+/// found.
 pub(crate) fn find_by_sms_serial(ctx: &mut Context<'_>, serial: &Serial) -> Result<Option<Slip>> {
     let digest = sms_lookup_digest(ctx, &serial.to_string());
     Ok(slip::by_sms_digest(ctx.conn, &digest)?)
@@ -175,7 +186,11 @@ fn find_by_serial(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<
 pub fn find(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<Option<SlipLookup>> {
     let Some(slip) = find_by_serial(ctx, poll, serial)? else { return Ok(None) };
     let number = slip.number;
-    Ok(Some(if slip.void_at.is_none() { SlipLookup::Valid { number, slip: slip.id } } else { SlipLookup::Void { number } }))
+    Ok(Some(if slip.void_at.is_none() {
+        SlipLookup::Valid { number, slip: slip.id }
+    } else {
+        SlipLookup::Void { number }
+    }))
 }
 
 /// Issues a replacement slip to be printed. The previous one becomes void.
@@ -217,22 +232,32 @@ pub(super) fn replace_slip(
     reason: VoidReason,
     channel: SlipChannel,
 ) -> Result<Serial> {
-    // The caller has locked the poll, so if two calls run concurrently, the second voids the slip issued by the first. If the
-    // voter's slip is already void, there is nothing to void.
-    if let Some(voided) = slip::void(ctx.conn, (poll, number), &access.caller().account, reason, ctx.now)? {
+    // The caller has locked the poll, so if two calls run concurrently, the second voids the slip
+    // issued by the first. If the voter's slip is already void, there is nothing to void.
+    if let Some(voided) =
+        slip::void(ctx.conn, (poll, number), &access.caller().account, reason, ctx.now)?
+    {
         remote::notify_slip_voided(ctx, access, &voided, Some(channel))?;
     }
     if slip::list_by_voter(ctx.conn, poll, number)?.len() > MAX_SLIPS_PER_VOTER {
         return Err(Refusal::TooManySlips.into());
     }
-    let audience = if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
+    let audience =
+        if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
     requests::end(ctx, access, (poll, number), RequestKind::Slip, audience)?;
     issue(ctx, access, poll, number, channel)
 }
 
-/// Voids a voter's slip without replacing it, for example when somebody else has it or the voter prefers paper. This is possible
-/// only during the voting. Before the voting, the slip must be replaced instead. Also ends the slip's voting sessions.
-pub fn void(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64, reason: VoidReason) -> Result<()> {
+/// Voids a voter's slip without replacing it, for example when somebody else has it or the voter
+/// prefers paper. This is possible only during the voting. Before the voting, the slip must be
+/// replaced instead. Also ends the slip's voting sessions.
+pub fn void(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    number: i64,
+    reason: VoidReason,
+) -> Result<()> {
     let id = poll.row.id.as_str();
     if poll.phase() != Phase::Open {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
@@ -264,8 +289,9 @@ pub struct PrintedSlip {
     pub fragment: Option<Zeroizing<String>>,
 }
 
-/// Returns slips for printing, in the order of the roll. If `numbers` is not empty, returns only those voters' slips. The call is
-/// recorded in the audit log. If the service generates the credentials, it is recorded as an access to them.
+/// Returns slips for printing, in the order of the roll. If `numbers` is not empty, returns only
+/// those voters' slips. The call is recorded in the audit log. If the service generates the
+/// credentials, it is recorded as an access to them.
 pub fn load_for_printing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -279,14 +305,16 @@ pub fn load_for_printing(
     let serials = serials_by_voter(ctx, id)?;
     let mut printed = Vec::new();
     let mut voters = voter::all(ctx.conn, id)?;
-    voters.retain(|row| filter.matches(row) && (numbers.is_empty() || numbers.contains(&row.number)));
+    voters
+        .retain(|row| filter.matches(row) && (numbers.is_empty() || numbers.contains(&row.number)));
     if voters.is_empty() {
         return Err(filter.no_match_refusal().into());
     }
     for row in voters {
         // Skip voters whose slip was voided without a replacement or was sent by SMS.
         let Some(serial) = serials.get(&row.number) else { continue };
-        let fragment = credential(ctx, &row)?.map(|credential| Zeroizing::new(format!("{}.{serial}", *credential)));
+        let fragment = credential(ctx, &row)?
+            .map(|credential| Zeroizing::new(format!("{}.{serial}", *credential)));
         printed.push(PrintedSlip {
             number: row.number,
             unit: to_address(&row),
@@ -297,7 +325,11 @@ pub fn load_for_printing(
         });
     }
     if printed.is_empty() {
-        let slips = filter.number.map(|number| slip::list_by_voter(ctx.conn, id, number)).transpose()?.unwrap_or_default();
+        let slips = filter
+            .number
+            .map(|number| slip::list_by_voter(ctx.conn, id, number))
+            .transpose()?
+            .unwrap_or_default();
         let was_sent = slips.iter().any(|slip| slip.void_at.is_none() && slip.sent.is_some());
         return Err(if was_sent { Refusal::SlipSent } else { Refusal::NoSlips }.into());
     }

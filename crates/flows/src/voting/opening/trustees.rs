@@ -1,15 +1,20 @@
-//! Trustees (计票受托人): who holds the key, and the messages that their programs exchange to generate it.
+//! Trustees (计票受托人): who holds the key, and the messages that their programs exchange to
+//! generate it.
 //!
-//! The messages are the exact output of `yepiao trustee` and contain no secrets. Each is checked before it is stored, so that a
-//! trustee sees a mistake immediately. The members' programs check all of them again
-//! ([`Custody::advance`](yepiao_election::participants::custody::Custody::advance)), so that trustees need not trust this
-//! service. A stored message cannot be changed or replaced. To restart the ceremony, the chair appoints the trustees again.
+//! The messages are the exact output of `yepiao trustee` and contain no secrets. Each is checked
+//! before it is stored, so that a trustee sees a mistake immediately. The members' programs check
+//! all of them again
+//! ([`Custody::advance`](yepiao_election::participants::custody::Custody::advance)), so that
+//! trustees need not trust this service. A stored message cannot be changed or replaced. To restart
+//! the ceremony, the chair appoints the trustees again.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json;
 use yepiao_election::language::Text;
-use yepiao_election::participants::ceremony::{CeremonyFault, Certificates, MessageFault, Polynomials, Shape};
+use yepiao_election::participants::ceremony::{
+    CeremonyFault, Certificates, MessageFault, Polynomials, Shape,
+};
 use yepiao_election::participants::custody::Step;
 use yepiao_election::trustees::{Item, Trustees};
 use yepiao_store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
@@ -21,7 +26,8 @@ use crate::base::{fields, token};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _};
 
-/// Maximum number of trustees in a poll. If there were more, some would probably be absent on the day of the count.
+/// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
+/// day of the count.
 const MAX_TRUSTEES: usize = 32;
 /// Maximum length of a trustee's name, in characters.
 const MAX_NAME_LEN: usize = 40;
@@ -88,8 +94,9 @@ impl CeremonyState {
     /// Returns the joint key holders' messages for a step, each with the holder's number.
     fn member_messages(&self, step: i64) -> Vec<(usize, &str)> {
         let members = self.seats.iter().filter_map(|seat| Some((seat.member?, seat.place)));
-        let submitted =
-            members.filter_map(|(member, position)| Some((usize::try_from(member).ok()?, self.message(step, position)?)));
+        let submitted = members.filter_map(|(member, position)| {
+            Some((usize::try_from(member).ok()?, self.message(step, position)?))
+        });
         submitted.collect()
     }
 
@@ -97,7 +104,8 @@ impl CeremonyState {
     fn step_messages(&self, step: i64) -> Option<Vec<&str>> {
         let member_count = self.joint_holder_count();
         let submitted = self.member_messages(step);
-        (submitted.len() == member_count).then(|| submitted.into_iter().map(|(_, message)| message).collect())
+        (submitted.len() == member_count)
+            .then(|| submitted.into_iter().map(|(_, message)| message).collect())
     }
 }
 
@@ -114,14 +122,24 @@ fn check_trustees_editable(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() >= Phase::Open {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
-    if opening::is_prepared(ctx.conn, &poll.row.id)? { Err(Refusal::OpeningPrepared.into()) } else { Ok(()) }
+    if opening::is_prepared(ctx.conn, &poll.row.id)? {
+        Err(Refusal::OpeningPrepared.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// Appoints the trustees and creates a link for each.
-pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, input: &TrusteeNames) -> Result<Vec<Link>> {
+pub fn appoint(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    input: &TrusteeNames,
+) -> Result<Vec<Link>> {
     check_trustees_editable(ctx, poll)?;
     let id = poll.row.id.clone();
-    // Submitting a message takes the same lock, so a concurrent message is counted here or checked against the new trustees.
+    // Submitting a message takes the same lock, so a concurrent message is counted here or checked
+    // against the new trustees.
     let existing = trustee::lock(ctx.conn, &id)?;
     if existing.is_some_and(|existing| existing.messages > 0) && !input.restart {
         return Err(Refusal::TrusteesBegan.into());
@@ -153,10 +171,20 @@ pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, inp
     let mut links = Vec::new();
     for (position, (name, member)) in (1..).zip(trustees) {
         let secret = token::generate(ctx.rng);
-        let seat = TrusteeRow { poll_id: id.clone(), place: position, name, member, link_digest: token::sha256_hex(&secret) };
+        let seat = TrusteeRow {
+            poll_id: id.clone(),
+            place: position,
+            name,
+            member,
+            link_digest: token::sha256_hex(&secret),
+        };
         links.push(Link { seat, secret });
     }
-    trustee::appoint(ctx.conn, &ceremony, &links.iter().map(|link| link.seat.clone()).collect::<Vec<_>>())?;
+    trustee::appoint(
+        ctx.conn,
+        &ceremony,
+        &links.iter().map(|link| link.seat.clone()).collect::<Vec<_>>(),
+    )?;
     let details = [("count", links.len().into()), ("threshold", ceremony.threshold.into())];
     audit::record_in_community(ctx, access, Action::TrusteesNamed, &id, &details)?;
     Ok(links)
@@ -176,13 +204,27 @@ fn validate_names(field: &'static str, input: &[String]) -> Result<Vec<String>> 
 }
 
 /// Creates a new link for a trustee. The previous one stops working.
-pub fn renew_link(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, position: i64) -> Result<Link> {
+pub fn renew_link(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    position: i64,
+) -> Result<Link> {
     let secret = token::generate(ctx.rng);
     if !trustee::replace_link(ctx.conn, &poll.row.id, position, &token::sha256_hex(&secret))? {
         return Err(Error::NotFound);
     }
-    let seat = trustee::list(ctx.conn, &poll.row.id)?.into_iter().find(|seat| seat.place == position).ok_or(Error::NotFound)?;
-    audit::record_in_community(ctx, access, Action::TrusteeLinked, &poll.row.id, &[("place", position.into())])?;
+    let seat = trustee::list(ctx.conn, &poll.row.id)?
+        .into_iter()
+        .find(|seat| seat.place == position)
+        .ok_or(Error::NotFound)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::TrusteeLinked,
+        &poll.row.id,
+        &[("place", position.into())],
+    )?;
     Ok(Link { seat, secret })
 }
 
@@ -195,34 +237,55 @@ pub struct TrusteeCeremony {
 }
 
 pub fn find_by_link(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCeremony> {
-    let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?.ok_or(Refusal::TrusteeLinkWorthless)?;
-    let ceremony = trustee::find_ceremony(ctx.conn, &seat.poll_id)?.ok_or(Fault::Impossible("a trustee of nothing"))?;
-    let title = poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(Fault::Impossible("trustees of no poll"))?.title;
+    let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?
+        .ok_or(Refusal::TrusteeLinkWorthless)?;
+    let ceremony = trustee::find_ceremony(ctx.conn, &seat.poll_id)?
+        .ok_or(Fault::Impossible("a trustee of nothing"))?;
+    let title = poll::by_id(ctx.conn, &seat.poll_id)?
+        .ok_or(Fault::Impossible("trustees of no poll"))?
+        .title;
     Ok(TrusteeCeremony { seat, title, state: CeremonyState::load(ctx, ceremony)? })
 }
 
-/// Stores a message from a trustee's program if it is valid and is the next expected message. A duplicate has no effect.
-pub fn submit_message(ctx: &mut Context<'_>, secret: &str, step: i64, message: &str) -> Result<TrusteeCeremony> {
-    let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?.ok_or(Refusal::TrusteeLinkWorthless)?;
-    // Only one trustee can hold the lock, so the last one to submit sees all messages and completes the list. If the row no
-    // longer exists, new trustees were appointed while this request was waiting.
-    let ceremony = trustee::lock_and_increment(ctx.conn, &seat.poll_id)?.ok_or(Refusal::TrusteeLinkWorthless)?;
-    let row = poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(Fault::Impossible("trustees of no poll"))?;
+/// Stores a message from a trustee's program if it is valid and is the next expected message. A
+/// duplicate has no effect.
+pub fn submit_message(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    step: i64,
+    message: &str,
+) -> Result<TrusteeCeremony> {
+    let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?
+        .ok_or(Refusal::TrusteeLinkWorthless)?;
+    // Only one trustee can hold the lock, so the last one to submit sees all messages and completes
+    // the list. If the row no longer exists, new trustees were appointed while this request was
+    // waiting.
+    let ceremony = trustee::lock_and_increment(ctx.conn, &seat.poll_id)?
+        .ok_or(Refusal::TrusteeLinkWorthless)?;
+    let row =
+        poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(Fault::Impossible("trustees of no poll"))?;
     let mut state = CeremonyState::load(ctx, ceremony)?;
     // Check the link again, because the chair may have appointed other trustees in the meantime.
     if !state.seats.iter().any(|current| current.link_digest == seat.link_digest) {
         return Err(Refusal::TrusteeLinkWorthless.into());
     }
     match state.message(step, seat.place) {
-        Some(stored) if stored == message => return Ok(TrusteeCeremony { seat, title: row.title, state }),
+        Some(stored) if stored == message => {
+            return Ok(TrusteeCeremony { seat, title: row.title, state });
+        }
         Some(_) => return Err(Refusal::MessageGiven.into()),
         None => {}
     }
     let poll = crate::voting::polls::load_as_system(ctx, &seat.poll_id)?;
     check_trustees_editable(ctx, &poll)?;
     check(&state, &seat, step, message)?;
-    let new_message =
-        Message { poll_id: seat.poll_id.clone(), place: seat.place, step, message: message.to_owned(), at: ctx.now };
+    let new_message = Message {
+        poll_id: seat.poll_id.clone(),
+        place: seat.place,
+        step,
+        message: message.to_owned(),
+        at: ctx.now,
+    };
     trustee::add(ctx.conn, &new_message)?;
     state.messages.push(new_message);
     let details = [("place", seat.place.into()), ("step", step.into())];
@@ -231,14 +294,25 @@ pub fn submit_message(ctx: &mut Context<'_>, secret: &str, step: i64, message: &
         trustee::complete_ceremony(ctx.conn, &seat.poll_id, &list)?;
         let digest = Digest::of(list.as_bytes()).to_string();
         state.ceremony.list = Some(list);
-        audit::record(ctx, &row.community_id, None, Action::TrusteesComplete, &seat.poll_id, &[("digest", digest.into())])?;
+        audit::record(
+            ctx,
+            &row.community_id,
+            None,
+            Action::TrusteesComplete,
+            &seat.poll_id,
+            &[("digest", digest.into())],
+        )?;
     }
     Ok(TrusteeCeremony { seat, title: row.title, state })
 }
 
 fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> Result<()> {
     let Some(member) = seat.member else {
-        return if step == 1 { check_individual_key(state, seat, message) } else { Err(Refusal::StepTooEarly.into()) };
+        return if step == 1 {
+            check_individual_key(state, seat, message)
+        } else {
+            Err(Refusal::StepTooEarly.into())
+        };
     };
     let member = usize::try_from(member)?;
     let shape = state.shape()?.ok_or(Fault::Impossible("a member of no joint key"))?;
@@ -249,28 +323,34 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
     }
     if step == 1 {
         let other_messages = state.member_messages(1);
-        let other_messages = other_messages.into_iter().map(|(number, other)| (number, other.as_bytes()));
+        let other_messages =
+            other_messages.into_iter().map(|(number, other)| (number, other.as_bytes()));
         return Certificates::admit(shape, member, bytes, other_messages).map_err(to_error);
     }
     let certificates =
-        Certificates::read(shape, &state.step_messages(1).ok_or(Refusal::StepTooEarly)?).map_err(internal_error)?;
+        Certificates::read(shape, &state.step_messages(1).ok_or(Refusal::StepTooEarly)?)
+            .map_err(internal_error)?;
     if step == 2 {
         return certificates.admit_polynomial(member, bytes).map_err(to_error);
     }
     let polynomials =
-        Polynomials::read(&certificates, &state.step_messages(2).ok_or(Refusal::StepTooEarly)?).map_err(internal_error)?;
+        Polynomials::read(&certificates, &state.step_messages(2).ok_or(Refusal::StepTooEarly)?)
+            .map_err(internal_error)?;
     polynomials.admit_key(member, bytes).map_err(to_error)
 }
 
-/// Checks an individual trustee's public key. It must be valid, have a proof of possession, carry the name that the chair
-/// entered, and not be used by another trustee.
+/// Checks an individual trustee's public key. It must be valid, have a proof of possession, carry
+/// the name that the chair entered, and not be used by another trustee.
 fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str) -> Result<()> {
     let refuse = |code, messages: Text<&str>| Err(Error::field("/message", code, messages));
     let Ok(Item::Single(key)) = json::from_canonical::<Item>(message.as_bytes()) else {
         return refuse("form", ["不是一把公钥", "not a public key"]);
     };
     if key.name.as_ref().is_some_and(|name| *name != seat.name) {
-        return refuse("name", ["公钥上的姓名与组长登记的不一样", "the key bears another name than the chair gave"]);
+        return refuse(
+            "name",
+            ["公钥上的姓名与组长登记的不一样", "the key bears another name than the chair gave"],
+        );
     }
     if !Trustees::parse(format!("[{message}]").as_bytes()).1.is_empty() {
         return refuse("key", ["公钥或者它的证明不对", "the key or its proof is false"]);
@@ -287,37 +367,51 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
 
 /// The error for a stored message that was valid when submitted but now fails validation.
 fn internal_error(fault: CeremonyFault) -> Error {
-    Fault::Failed { context: "a trustee's message that was good when it was taken", cause: fault.into() }.into()
+    Fault::Failed {
+        context: "a trustee's message that was good when it was taken",
+        cause: fault.into(),
+    }
+    .into()
 }
 
 /// Builds a field error that says which trustee's message is invalid and why.
 fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
     let CeremonyFault::Member { fault, .. } = &fault else { return internal_error(fault) };
     let (code, [chinese, english]) = match fault {
-        MessageFault::Json(_) => ("form", ["不是程序写出的原样", "it is not as the program wrote it"]),
-        MessageFault::Context => {
-            ("other_ceremony", ["是为另一次表决或另一位成员做的", "it was made for another poll or another member"])
+        MessageFault::Json(_) => {
+            ("form", ["不是程序写出的原样", "it is not as the program wrote it"])
         }
-        MessageFault::Key { .. } | MessageFault::KeyIdentity(_) | MessageFault::KeyTwice(_) => {
-            ("key", ["里面的公钥不能用，或者是别人的", "a key in it is no key, or another member's"])
-        }
+        MessageFault::Context => (
+            "other_ceremony",
+            ["是为另一次表决或另一位成员做的", "it was made for another poll or another member"],
+        ),
+        MessageFault::Key { .. } | MessageFault::KeyIdentity(_) | MessageFault::KeyTwice(_) => (
+            "key",
+            ["里面的公钥不能用，或者是别人的", "a key in it is no key, or another member's"],
+        ),
         MessageFault::CertificateSignature
         | MessageFault::CoefficientsSignature
         | MessageFault::CertificatesSignature
-        | MessageFault::ShareSignature => {
-            ("signature", ["签名不对，或者签的是另一批材料", "a signature is false, or over other messages"])
-        }
-        MessageFault::Degree { .. } | MessageFault::Coefficient { .. } | MessageFault::CoefficientIdentity(_) => {
+        | MessageFault::ShareSignature => (
+            "signature",
+            ["签名不对，或者签的是另一批材料", "a signature is false, or over other messages"],
+        ),
+        MessageFault::Degree { .. }
+        | MessageFault::Coefficient { .. }
+        | MessageFault::CoefficientIdentity(_) => {
             ("polynomial", ["公开的系数不对", "the public coefficients are not right"])
         }
         MessageFault::SecretCount { .. }
         | MessageFault::OwnPolynomial(_)
         | MessageFault::OwnPolynomialDiffers
         | MessageFault::Secret { .. }
-        | MessageFault::SecretDiffers { .. } => ("secrets", ["密封的部分不对", "a sealed part is not right"]),
-        MessageFault::Share(_) | MessageFault::ShareKey | MessageFault::ShareKnowledge => {
-            ("share", ["得出的钥匙与公开的系数不符", "the key does not follow from the public coefficients"])
+        | MessageFault::SecretDiffers { .. } => {
+            ("secrets", ["密封的部分不对", "a sealed part is not right"])
         }
+        MessageFault::Share(_) | MessageFault::ShareKey | MessageFault::ShareKnowledge => (
+            "share",
+            ["得出的钥匙与公开的系数不符", "the key does not follow from the public coefficients"],
+        ),
     };
     let place = seat.place;
     let name = &seat.name;
@@ -328,15 +422,19 @@ fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
     Error::field("/message", code, messages)
 }
 
-/// Builds `trustees.json` once all messages have arrived. It lists the individual keys first, then the joint key.
+/// Builds `trustees.json` once all messages have arrived. It lists the individual keys first, then
+/// the joint key.
 fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
     let mut items: Vec<Item> = Vec::new();
     for seat in state.seats.iter().filter(|seat| seat.member.is_none()) {
         let Some(message) = state.message(1, seat.place) else { return Ok(None) };
-        items.push(json::from_canonical(message.as_bytes()).or_corrupt("trustee_messages.message")?);
+        items
+            .push(json::from_canonical(message.as_bytes()).or_corrupt("trustee_messages.message")?);
     }
     if let Some(shape) = state.shape()? {
-        let [Some(certificates), Some(polynomials), Some(keys)] = [1, 2, 3].map(|step| state.step_messages(step)) else {
+        let [Some(certificates), Some(polynomials), Some(keys)] =
+            [1, 2, 3].map(|step| state.step_messages(step))
+        else {
             return Ok(None);
         };
         let certificates = Certificates::read(shape, &certificates).map_err(internal_error)?;
@@ -348,7 +446,9 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
     let bytes = json::to_canonical(&items).or_corrupt("trustee_boards.list")?;
     let (trustees, faults) = Trustees::parse(&bytes);
     if !faults.is_empty() || trustees.joint_key().is_none_or(|key| key.is_identity()) {
-        return Err(Fault::Impossible("trustees whose messages were good and whose list is not").into());
+        return Err(
+            Fault::Impossible("trustees whose messages were good and whose list is not").into()
+        );
     }
     Ok(Some(String::from_utf8(bytes).or_corrupt("trustee_boards.list")?))
 }

@@ -1,10 +1,11 @@
-//! The voters of a poll and their credentials. This module freezes the roll; an external authority or the service then generates
-//! the credentials.
+//! The voters of a poll and their credentials. This module freezes the roll; an external authority
+//! or the service then generates the credentials.
 //!
-//! Whoever generates the credentials could vote in place of owners who do not vote (protocol.md Part I section 11). The chair
-//! therefore chooses once who does it, and the choice is public. With an authority, the service never has a private credential:
-//! it exports the voter list and imports public credentials. If the service generates them, the vault seals them, each use is in
-//! the audit log, and they are deleted when the poll is final or cancelled.
+//! Whoever generates the credentials could vote in place of owners who do not vote (protocol.md
+//! Part I section 11). The chair therefore chooses once who does it, and the choice is public. With
+//! an authority, the service never has a private credential: it exports the voter list and imports
+//! public credentials. If the service generates them, the vault seals them, each use is in the
+//! audit log, and they are deleted when the poll is final or cancelled.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +28,10 @@ use crate::base::{column, fields};
 use crate::owners::{phone_changes, rolls};
 use crate::voting::opening::slips;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _,
+    StorageLocation,
+};
 
 /// The column that stores the sealed private credential.
 const CREDENTIAL_COLUMN: &str = "poll_voters.credential";
@@ -36,7 +40,8 @@ const PHONE_COLUMN: &str = "poll_voters.phone";
 const MAX_REASON_LEN: usize = 400;
 /// Number of voters written per transaction. Larger batches would block other writers.
 const BATCH_SIZE: usize = 1000;
-/// An unfinished list counts as abandoned if nothing has been written to it for this many milliseconds.
+/// An unfinished list counts as abandoned if nothing has been written to it for this many
+/// milliseconds.
 const ABANDON_AFTER_MS: Millis = 15_000;
 
 /// A filter for voters. If no field is set, it matches all voters.
@@ -58,7 +63,8 @@ impl VoterFilter {
             && self.number.is_none_or(|number| number == voter.number)
     }
 
-    /// Returns the refusal to use when the filter matches no voter. The refusal names the most specific field that is set.
+    /// Returns the refusal to use when the filter matches no voter. The refusal names the most
+    /// specific field that is set.
     pub(crate) const fn no_match_refusal(&self) -> Refusal {
         let field = match (self.number, &self.stair) {
             (Some(_), _) => "number",
@@ -76,7 +82,8 @@ pub enum CredentialSource {
     Authority,
     /// The service generates them itself.
     Service {
-        /// The published explanation of why the owners agree to let the service generate the credentials.
+        /// The published explanation of why the owners agree to let the service generate the
+        /// credentials.
         reason: String,
     },
 }
@@ -95,8 +102,8 @@ pub fn find_frozen_list(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Froz
     Ok(Some(FrozenVoters { list, voters, no_credential_count: waiting }))
 }
 
-/// How many voters were frozen with a phone number that the staff had changed or first given shortly before. Whoever has that
-/// number gets the voter's codes, so the count is public.
+/// How many voters were frozen with a phone number that the staff had changed or first given
+/// shortly before. Whoever has that number gets the voter's codes, so the count is public.
 pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &str) -> Result<i64> {
     Ok(voter::find_voter_list(ctx.conn, poll)?.map_or(0, |list| list.changed_phones))
 }
@@ -116,14 +123,16 @@ pub struct PreparedVoterList {
 }
 
 impl PreparedVoterList {
-    /// Number of [`write_batch`] transactions needed before [`freeze`]. 0 if [`freeze`] can write everything itself.
+    /// Number of [`write_batch`] transactions needed before [`freeze`]. 0 if [`freeze`] can write
+    /// everything itself.
     pub const fn batch_count(&self) -> usize {
         if self.voters.len() > BATCH_SIZE { self.voters.len().div_ceil(BATCH_SIZE) } else { 0 }
     }
 }
 
-/// Computes the voter list from the announced roll, with credentials if the service generates them. This takes seconds for tens
-/// of thousands of voters, so it is kept separate from writing to the database.
+/// Computes the voter list from the announced roll, with credentials if the service generates them.
+/// This takes seconds for tens of thousands of voters, so it is kept separate from writing to the
+/// database.
 pub fn prepare_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -141,7 +150,11 @@ pub fn prepare_list(
             (CredentialMaker::Service, Some(fields::line("because", &reason, MAX_REASON_LEN)?))
         }
     };
-    let version = poll.row.roll_version_id.clone().ok_or(Fault::Impossible("an announced poll without a roll"))?;
+    let version = poll
+        .row
+        .roll_version_id
+        .clone()
+        .ok_or(Fault::Impossible("an announced poll without a roll"))?;
     let stored = rolls::open_part(ctx, access.community(), &version, &poll.extent)?;
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
         return Err(Fault::Impossible("an announced poll with another roll").into());
@@ -183,7 +196,12 @@ fn begin(ctx: &mut Context<'_>, poll: &Poll, prepared: &PreparedVoterList) -> Re
 }
 
 /// Inserts these voters and issues a slip to each.
-fn write(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, voters: &[Voter]) -> Result<()> {
+fn write(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    voters: &[Voter],
+) -> Result<()> {
     voter::add(ctx.conn, voters)?;
     slips::issue_initial_slips(ctx, access, &poll.row.id, voters.iter().map(|row| row.number))
 }
@@ -220,9 +238,13 @@ pub fn freeze(
     if !voter::mark_complete(ctx.conn, id, ctx.now)? {
         return Err(StoreError::Busy.into());
     }
-    let details = [("made_by", prepared.list.made_by.as_str().into()), ("voters", prepared.voters.len().into())];
+    let details = [
+        ("made_by", prepared.list.made_by.as_str().into()),
+        ("voters", prepared.voters.len().into()),
+    ];
     audit::record_in_community(ctx, access, Action::VotersFrozen, id, &details)?;
-    find_frozen_list(ctx, id)?.ok_or_else(|| Fault::Impossible("a list that was just frozen").into())
+    find_frozen_list(ctx, id)?
+        .ok_or_else(|| Fault::Impossible("a list that was just frozen").into())
 }
 
 /// Finds a poll whose list was left unfinished because the program was stopped.
@@ -230,13 +252,23 @@ pub fn find_abandoned_list(ctx: &mut Context<'_>) -> Result<Option<String>> {
     Ok(voter::find_abandoned_list(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
 }
 
-/// Deletes one batch of voters from an abandoned list. Deletes the list itself when no voters are left.
+/// Deletes one batch of voters from an abandoned list. Deletes the list itself when no voters are
+/// left.
 pub fn roll_back_batch(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
-    Ok(voter::delete_abandoned_batch(ctx.conn, poll, i64::try_from(BATCH_SIZE).unwrap_or(i64::MAX))?)
+    Ok(voter::delete_abandoned_batch(
+        ctx.conn,
+        poll,
+        i64::try_from(BATCH_SIZE).unwrap_or(i64::MAX),
+    )?)
 }
 
-/// Creates the voters from a roll, without credentials. Also counts those whose number the staff changed shortly before.
-fn build_voter_rows(ctx: &mut Context<'_>, poll: &Poll, stored: &rolls::StoredRoll) -> Result<(Vec<Voter>, i64)> {
+/// Creates the voters from a roll, without credentials. Also counts those whose number the staff
+/// changed shortly before.
+fn build_voter_rows(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    stored: &rolls::StoredRoll,
+) -> Result<(Vec<Voter>, i64)> {
     let mut rows = Vec::with_capacity(stored.roll.voters().len());
     let all_holders: Vec<String> = stored
         .roll
@@ -256,18 +288,30 @@ fn build_voter_rows(ctx: &mut Context<'_>, poll: &Poll, stored: &rolls::StoredRo
     let changes = phone_changes::list_changes_since(ctx, &poll.row.community_id, since)?;
     let mut changed_count = 0_i64;
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
-        let address = delivery_address(masked).ok_or(Fault::Impossible("a voter without a unit"))?;
-        let holders: Vec<&str> = voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
+        let address =
+            delivery_address(masked).ok_or(Fault::Impossible("a voter without a unit"))?;
+        let holders: Vec<&str> =
+            voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
         let id = ctx.new_id();
         let phone = match holders.iter().find_map(|holder| phones.get(*holder)) {
-            Some(phone) => Some(ctx.vault.seal(ctx.rng, StorageLocation(PHONE_COLUMN, &id), phone.as_bytes())?),
+            Some(phone) => Some(ctx.vault.seal(
+                ctx.rng,
+                StorageLocation(PHONE_COLUMN, &id),
+                phone.as_bytes(),
+            )?),
             None => None,
         };
-        // Any right holder counts, because taking the number of one away sends the codes to the next.
-        let is_changed = phone.is_some() && holders.iter().any(|holder| changes.contains_key(*holder));
+        // Any right holder counts, because taking the number of one away sends the codes to the
+        // next.
+        let is_changed =
+            phone.is_some() && holders.iter().any(|holder| changes.contains_key(*holder));
         changed_count = changed_count.saturating_add(i64::from(is_changed));
-        let other_units: Vec<_> =
-            masked.units.iter().filter(|unit| unit.counts && unit.address != *address).map(|unit| &unit.address).collect();
+        let other_units: Vec<_> = masked
+            .units
+            .iter()
+            .filter(|unit| unit.counts && unit.address != *address)
+            .map(|unit| &unit.address)
+            .collect();
         rows.push(Voter {
             id,
             phone,
@@ -287,34 +331,46 @@ fn build_voter_rows(ctx: &mut Context<'_>, poll: &Poll, stored: &rolls::StoredRo
     Ok((rows, changed_count))
 }
 
-/// The voter's phone number as frozen in the list, if it can receive SMS. A number corrected later cannot be used to vote.
+/// The voter's phone number as frozen in the list, if it can receive SMS. A number corrected later
+/// cannot be used to vote.
 pub fn phone(ctx: &Context<'_>, voter: &Voter) -> Result<Option<Zeroizing<String>>, Fault> {
     let sealed = voter.phone.as_ref();
-    let number = sealed.map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &voter.id), sealed)).transpose()?;
+    let number = sealed
+        .map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &voter.id), sealed))
+        .transpose()?;
     // Lists frozen by earlier releases of the service may contain landline numbers.
     Ok(number.filter(|number| takes_sms(number)))
 }
 
-/// The voter's private credential, if the service generated it and has not deleted it. The caller must record this use in the
-/// audit log.
+/// The voter's private credential, if the service generated it and has not deleted it. The caller
+/// must record this use in the audit log.
 pub fn credential(ctx: &Context<'_>, voter: &Voter) -> Result<Option<Zeroizing<String>>> {
     let sealed = voter.credential.as_ref();
-    Ok(sealed.map(|sealed| ctx.vault.open_text(StorageLocation(CREDENTIAL_COLUMN, &voter.id), sealed)).transpose()?)
+    Ok(sealed
+        .map(|sealed| ctx.vault.open_text(StorageLocation(CREDENTIAL_COLUMN, &voter.id), sealed))
+        .transpose()?)
 }
 
-/// The unit to which a voter's slip is delivered: their first unit with voting rights, ordered by building, stair and room.
+/// The unit to which a voter's slip is delivered: their first unit with voting rights, ordered by
+/// building, stair and room.
 fn delivery_address(voter: &MaskedVoter) -> Option<&UnitAddress> {
     let first = voter.units.iter().find(|unit| unit.counts).or_else(|| voter.units.first())?;
     Some(&first.address)
 }
 
 fn generate_credentials(ctx: &mut Context<'_>, poll: &str, voters: &mut [Voter]) -> Result<()> {
-    let secrets: Vec<PrivateCredential> = voters.iter().map(|_| PrivateCredential::random(ctx.rng)).collect();
-    let point = |secret: &PrivateCredential| Point::generator_times(&secret.secret(poll)).encode().to_string();
+    let secrets: Vec<PrivateCredential> =
+        voters.iter().map(|_| PrivateCredential::random(ctx.rng)).collect();
+    let point = |secret: &PrivateCredential| {
+        Point::generator_times(&secret.secret(poll)).encode().to_string()
+    };
     let points: Vec<String> = secrets.par_iter().map(point).collect();
     for ((row, secret), point) in voters.iter_mut().zip(&secrets).zip(points) {
-        row.credential =
-            Some(ctx.vault.seal(ctx.rng, StorageLocation(CREDENTIAL_COLUMN, &row.id), secret.expose().as_bytes())?);
+        row.credential = Some(ctx.vault.seal(
+            ctx.rng,
+            StorageLocation(CREDENTIAL_COLUMN, &row.id),
+            secret.expose().as_bytes(),
+        )?);
         row.point = Some(point);
     }
     Ok(())
@@ -323,17 +379,28 @@ fn generate_credentials(ctx: &mut Context<'_>, poll: &str, voters: &mut [Voter])
 /// Refuses unless an authority generates the poll's credentials.
 fn check_has_registrar(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let list = voter::find_voter_list(ctx.conn, &poll.row.id)?.ok_or(Refusal::VotersNotFrozen)?;
-    if list.made_by == CredentialMaker::Authority { Ok(()) } else { Err(Refusal::MadeByService.into()) }
+    if list.made_by == CredentialMaker::Authority {
+        Ok(())
+    } else {
+        Err(Refusal::MadeByService.into())
+    }
 }
 
-/// Exports `voters.json` for the credential authority: the voters who get a credential, with their slips' serials. It can be
-/// exported again after slips are replaced. `weborigin` is the origin of the slips' links, `https://host[:port]`.
-pub fn export_voter_list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, weborigin: &str) -> Result<String> {
+/// Exports `voters.json` for the credential authority: the voters who get a credential, with their
+/// slips' serials. It can be exported again after slips are replaced. `weborigin` is the origin of
+/// the slips' links, `https://host[:port]`.
+pub fn export_voter_list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    weborigin: &str,
+) -> Result<String> {
     check_has_registrar(ctx, poll)?;
     let serials = slips::serials_by_voter(ctx, &poll.row.id)?;
     let mut voters = Vec::new();
     for row in voter::all(ctx.conn, &poll.row.id)? {
-        // Skip voters whose slip was voided without a replacement, because that slip must not be printed again.
+        // Skip voters whose slip was voided without a replacement, because that slip must not be
+        // printed again.
         let Some(serial) = serials.get(&row.number).copied() else { continue };
         let area = u64::try_from(row.area)?;
         voters.push(registrar::Voter {
@@ -344,9 +411,16 @@ pub fn export_voter_list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: 
             weight: Weight { people: 1, area },
         });
     }
-    let document = Voters::new(poll.row.id.clone(), weborigin.to_owned(), voters).map_err(|_| Refusal::NoWebOrigin)?;
+    let document = Voters::new(poll.row.id.clone(), weborigin.to_owned(), voters)
+        .map_err(|_| Refusal::NoWebOrigin)?;
     let bytes = document.to_bytes().or_corrupt("voters.json")?;
-    audit::record_in_community(ctx, access, Action::VotersExported, &poll.row.id, &[("voters", document.voters.len().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::VotersExported,
+        &poll.row.id,
+        &[("voters", document.voters.len().into())],
+    )?;
     Ok(String::from_utf8(bytes).or_corrupt("voters.json")?)
 }
 
@@ -356,7 +430,12 @@ pub fn to_address(row: &Voter) -> UnitAddress {
 }
 
 /// Imports the authority's public credentials. Replaces earlier ones.
-pub fn import(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, points: &Points) -> Result<FrozenVoters> {
+pub fn import(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    points: &Points,
+) -> Result<FrozenVoters> {
     check_announced(poll)?;
     check_has_registrar(ctx, poll)?;
     let id = poll.row.id.as_str();
@@ -369,21 +448,41 @@ pub fn import(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, poin
     for entry in &points.points {
         voter::set_credential(ctx.conn, id, &entry.voter, &entry.point.to_string())?;
     }
-    audit::record_in_community(ctx, access, Action::PointsImported, id, &[("points", points.points.len().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::PointsImported,
+        id,
+        &[("points", points.points.len().into())],
+    )?;
     find_frozen_list(ctx, id)?.ok_or_else(|| Fault::Impossible("a list that is frozen").into())
 }
 
 /// Converts an error in the imported file to a field error with a JSON pointer into the request.
 fn to_field_error(fault: PointsFault) -> Error {
     let (pointer, code, messages) = match fault {
-        PointsFault::Format => ("/format".into(), "format", ["不是 points.json", "not points.json"]),
-        PointsFault::Uuid => ("/uuid".into(), "other_poll", ["是另一次表决的", "of another poll"]),
-        PointsFault::Count { .. } => ("/points".into(), "count", ["人数与名册不符", "not as many as there are voters"]),
-        PointsFault::Voter(index) => {
-            (format!("/points/{index}/voter"), "voter", ["名册里没有，或者重复", "not a voter, or a second time"])
+        PointsFault::Format => {
+            ("/format".into(), "format", ["不是 points.json", "not points.json"])
         }
-        PointsFault::Twice(index) => (format!("/points/{index}/point"), "twice", ["与前面的重复", "the same as an earlier one"]),
-        PointsFault::Point(index) => (format!("/points/{index}/point"), "point", ["不是资格码的公开部分", "not a credential"]),
+        PointsFault::Uuid => ("/uuid".into(), "other_poll", ["是另一次表决的", "of another poll"]),
+        PointsFault::Count { .. } => {
+            ("/points".into(), "count", ["人数与名册不符", "not as many as there are voters"])
+        }
+        PointsFault::Voter(index) => (
+            format!("/points/{index}/voter"),
+            "voter",
+            ["名册里没有，或者重复", "not a voter, or a second time"],
+        ),
+        PointsFault::Twice(index) => (
+            format!("/points/{index}/point"),
+            "twice",
+            ["与前面的重复", "the same as an earlier one"],
+        ),
+        PointsFault::Point(index) => (
+            format!("/points/{index}/point"),
+            "point",
+            ["不是资格码的公开部分", "not a credential"],
+        ),
     };
     Error::field(pointer, code, messages)
 }

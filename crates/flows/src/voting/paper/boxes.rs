@@ -1,4 +1,5 @@
-//! The opening of the ballot boxes (开箱): when, where, with which witnesses, and whether the seals were intact.
+//! The opening of the ballot boxes (开箱): when, where, with which witnesses, and whether the seals
+//! were intact.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -15,7 +16,8 @@ use crate::voting::paper::{check_teller, offline, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added as new records.
+/// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added
+/// as new records.
 #[derive(Serialize, Deserialize)]
 pub struct BoxOpening {
     pub opened_at: Millis,
@@ -33,8 +35,14 @@ impl MemoContent for BoxOpening {
     const ACTION: Action = Action::BoxesOpened;
 }
 
-/// Records that boxes were opened. No envelopes can be entered afterwards, because the tellers can now see the votes.
-pub fn record(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: &BoxOpening) -> Result<()> {
+/// Records that boxes were opened. No envelopes can be entered afterwards, because the tellers can
+/// now see the votes.
+pub fn record(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    new: &BoxOpening,
+) -> Result<()> {
     check_teller(ctx, access, poll)?;
     if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
         return Err(wrong_phase_error(poll));
@@ -46,7 +54,10 @@ pub fn record(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new:
     fields::accept_all!(place, boxes, remark);
     let witnesses = fields::witnesses(&new.witnesses, 20)?;
     if new.opened_at > ctx.now || poll.course.ends().is_some_and(|ends| new.opened_at < ends) {
-        let messages = ["开箱时间应在投票截止以后，现在以前", "This must be after the end of the voting, and not in the future"];
+        let messages = [
+            "开箱时间应在投票截止以后，现在以前",
+            "This must be after the end of the voting, and not in the future",
+        ];
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }
     if !offline::close_if_due(ctx, poll)? {

@@ -1,5 +1,6 @@
-//! Counts paper ballots. Two tellers count separately and enter their totals. If the totals differ, both tellers must count
-//! again. They are told which fields differ, but not the other teller's numbers.
+//! Counts paper ballots. Two tellers count separately and enter their totals. If the totals differ,
+//! both tellers must count again. They are told which fields differ, but not the other teller's
+//! numbers.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -48,7 +49,8 @@ pub(super) fn new_paper_count(poll: &str) -> Count {
     }
 }
 
-/// A restart of the count after two tellers had agreed. It happens when one of them cannot confirm the sheet.
+/// A restart of the count after two tellers had agreed. It happens when one of them cannot confirm
+/// the sheet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct CountRestart {
     /// The time of the restart.
@@ -63,16 +65,24 @@ pub(super) fn parse_restarts(count: &Count) -> Result<Vec<CountRestart>> {
     Ok(column::from_json("paper_counts.begun_anew", &count.begun_anew)?)
 }
 
-/// Restarts a count that two tellers have agreed on but not sealed yet. Any two tellers can then count again. Any teller of the
-/// poll may restart the count, because one of the two who counted could have fallen ill.
-pub fn restart_count(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, reason: &str) -> Result<PaperProgress> {
+/// Restarts a count that two tellers have agreed on but not sealed yet. Any two tellers can then
+/// count again. Any teller of the poll may restart the count, because one of the two who counted
+/// could have fallen ill.
+pub fn restart_count(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    reason: &str,
+) -> Result<PaperProgress> {
     let caller = check_teller(ctx, access, poll)?;
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase_error(poll));
     }
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let id = poll.row.id.as_str();
-    let mut count = paper::find_count(ctx.conn, id)?.filter(|count| count.agreed).ok_or(Refusal::PapersNotAgreed)?;
+    let mut count = paper::find_count(ctx.conn, id)?
+        .filter(|count| count.agreed)
+        .ok_or(Refusal::PapersNotAgreed)?;
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
@@ -80,14 +90,30 @@ pub fn restart_count(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
     history.push(CountRestart { at: ctx.now, by: caller.name, reason });
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
     files::delete_all(ctx, Owner(Kind::PaperSheet, id))?;
-    count = Count { round: count.round.saturating_add(1), begun_anew: history_json, ..new_paper_count(id) };
+    count = Count {
+        round: count.round.saturating_add(1),
+        begun_anew: history_json,
+        ..new_paper_count(id)
+    };
     paper::save_count(ctx.conn, &count, true)?;
-    audit::record_in_community(ctx, access, Action::PapersBegunAnew, id, &[("round", count.round.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::PapersBegunAnew,
+        id,
+        &[("round", count.round.into())],
+    )?;
     state(ctx, poll)
 }
 
-/// Records a teller's totals. If both tellers' totals match, the count is finished; otherwise a new round begins.
-pub fn submit_tally(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, tally: &Tally) -> Result<PaperProgress> {
+/// Records a teller's totals. If both tellers' totals match, the count is finished; otherwise a new
+/// round begins.
+pub fn submit_tally(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    tally: &Tally,
+) -> Result<PaperProgress> {
     let caller = check_teller(ctx, access, poll)?;
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase_error(poll));
@@ -110,7 +136,8 @@ pub fn submit_tally(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
     if other_tallies.iter().any(|other| other.account_id == caller.account) {
         return Err(Refusal::TallyGiven.into());
     }
-    let mut faults: Vec<InvalidField> = tally.pile.unbalanced(&recorded).into_iter().map(count_mismatch_error).collect();
+    let mut faults: Vec<InvalidField> =
+        tally.pile.unbalanced(&recorded).into_iter().map(count_mismatch_error).collect();
     faults.extend(find_implausible_fields(ctx, poll, &tally.questions)?);
     if !faults.is_empty() {
         return Err(Error::InvalidFields(faults));
@@ -151,7 +178,11 @@ pub fn submit_tally(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
 }
 
 /// The areas of the valid papers, sorted so that their order reveals nothing.
-pub fn list_areas(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<u64>> {
+pub fn list_areas(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<u64>> {
     check_teller(ctx, access, poll)?;
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase_error(poll));
@@ -166,12 +197,22 @@ pub(super) fn parse_totals(content: &str) -> Result<Vec<QuestionTotals>> {
 }
 
 fn count_mismatch_error(name: &'static str) -> InvalidField {
-    let messages = ["清点的张数和登记的不一样，请再点一遍", "not as many as recorded; count them again"];
-    InvalidField { pointer: format!("/pile/{name}"), code: "unbalanced", messages: messages.map(str::to_owned) }
+    let messages =
+        ["清点的张数和登记的不一样，请再点一遍", "not as many as recorded; count them again"];
+    InvalidField {
+        pointer: format!("/pile/{name}"),
+        code: "unbalanced",
+        messages: messages.map(str::to_owned),
+    }
 }
 
-/// Finds totals that the paper voters cannot have produced. They are refused before the second teller can repeat the mistake.
-fn find_implausible_fields(ctx: &mut Context<'_>, poll: &Poll, questions: &[QuestionTotals]) -> Result<Vec<InvalidField>> {
+/// Finds totals that the paper voters cannot have produced. They are refused before the second
+/// teller can repeat the mistake.
+fn find_implausible_fields(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    questions: &[QuestionTotals],
+) -> Result<Vec<InvalidField>> {
     let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
     let opened = opening::load_active_opening(ctx, poll)?;
     let ballot_questions = &opened.election.parameters().questions;
@@ -179,25 +220,43 @@ fn find_implausible_fields(ctx: &mut Context<'_>, poll: &Poll, questions: &[Ques
     if faults.is_empty() {
         faults = find_impossible_totals(questions, &areas);
     }
-    let mut faults: Vec<InvalidField> =
-        faults.iter().map(|fault| add_difference_hint(to_field_error(fault), fault, questions, &areas)).collect();
+    let mut faults: Vec<InvalidField> = faults
+        .iter()
+        .map(|fault| add_difference_hint(to_field_error(fault), fault, questions, &areas))
+        .collect();
     faults.extend(check_same_validity(&poll.items, questions));
-    faults.extend(check_proxy_authority(&poll.items, &mandates::unauthorised_weights(ctx, poll)?, questions));
+    faults.extend(check_proxy_authority(
+        &poll.items,
+        &mandates::unauthorised_weights(ctx, poll)?,
+        questions,
+    ));
     Ok(faults)
 }
 
-/// Finds totals that are within range but are not the sum of any subset of the papers. Verifiers do not check this, because some
-/// existing records with such totals were accepted and must stay valid.
+/// Finds totals that are within range but are not the sum of any subset of the papers. Verifiers do
+/// not check this, because some existing records with such totals were accepted and must stay
+/// valid.
 fn find_impossible_totals(questions: &[QuestionTotals], areas: &[u64]) -> Vec<PaperFault> {
     let mut fields = Vec::new();
     for (question, totals) in questions.iter().enumerate() {
-        let subtotals = [("valid", totals.valid), ("blank", totals.blank), ("invalid", totals.invalid)];
+        let subtotals =
+            [("valid", totals.valid), ("blank", totals.blank), ("invalid", totals.invalid)];
         fields.extend(subtotals.map(|(field, total)| (question, field.to_owned(), total)));
-        fields.extend(totals.options.iter().enumerate().map(|(index, total)| (question, format!("options[{index}]"), *total)));
+        fields.extend(
+            totals
+                .options
+                .iter()
+                .enumerate()
+                .map(|(index, total)| (question, format!("options[{index}]"), *total)),
+        );
     }
-    let impossible_totals = find_impossible(areas, &fields.iter().map(|(.., total)| *total).collect::<Vec<_>>());
-    let impossible_fields = fields.into_iter().filter(|(.., total)| impossible_totals.contains(total));
-    impossible_fields.map(|(question, field, _)| PaperFault::Impossible { question, field }).collect()
+    let impossible_totals =
+        find_impossible(areas, &fields.iter().map(|(.., total)| *total).collect::<Vec<_>>());
+    let impossible_fields =
+        fields.into_iter().filter(|(.., total)| impossible_totals.contains(total));
+    impossible_fields
+        .map(|(question, field, _)| PaperFault::Impossible { question, field })
+        .collect()
 }
 
 /// Converts a [`PaperFault`] to a field error with a JSON pointer into the request.
@@ -212,8 +271,10 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
         }
         PaperFault::Impossible { question, field } => {
             let field = field.replace('[', "/").replace(']', "");
-            let messages =
-                ["这么多人不可能是这个面积，请再加一遍", "so many voters on paper cannot have this area; add up again"];
+            let messages = [
+                "这么多人不可能是这个面积，请再加一遍",
+                "so many voters on paper cannot have this area; add up again",
+            ];
             (format!("/questions/{question}/{field}"), "impossible", messages)
         }
         PaperFault::MoreThanValid { question, answer } => {
@@ -221,21 +282,42 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
             (format!("/questions/{question}/options/{answer}"), "more_than_valid", messages)
         }
         PaperFault::Choices { question, .. } => {
-            let messages = ["各选项加起来和有效票对不上", "the answers together do not fit the valid papers"];
+            let messages =
+                ["各选项加起来和有效票对不上", "the answers together do not fit the valid papers"];
             (format!("/questions/{question}/options"), "choices", messages)
         }
         // The other errors apply only to sealed sheets and cannot occur here.
-        _ => ("/questions".into(), "shape", ["不是这次表决的问题和选项", "not the questions and answers of this poll"]),
+        _ => (
+            "/questions".into(),
+            "shape",
+            ["不是这次表决的问题和选项", "not the questions and answers of this poll"],
+        ),
     };
     InvalidField { pointer, code, messages: messages.map(str::to_owned) }
 }
 
-/// If a question's totals do not add up to the total of all papers, adds the difference to the message. This helps to find typos.
-fn add_difference_hint(mut error: InvalidField, fault: &PaperFault, questions: &[QuestionTotals], areas: &[u64]) -> InvalidField {
-    let (PaperFault::NotAll { question } | PaperFault::Impossible { question, .. }) = fault else { return error };
-    let expected = areas.iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area: *area }));
-    let entered = questions.get(*question).and_then(|totals| totals.valid.plus(totals.blank)?.plus(totals.invalid));
-    let Some((expected, entered)) = expected.zip(entered).filter(|(expected, entered)| expected != entered) else { return error };
+/// If a question's totals do not add up to the total of all papers, adds the difference to the
+/// message. This helps to find typos.
+fn add_difference_hint(
+    mut error: InvalidField,
+    fault: &PaperFault,
+    questions: &[QuestionTotals],
+    areas: &[u64],
+) -> InvalidField {
+    let (PaperFault::NotAll { question } | PaperFault::Impossible { question, .. }) = fault else {
+        return error;
+    };
+    let expected = areas
+        .iter()
+        .try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area: *area }));
+    let entered = questions
+        .get(*question)
+        .and_then(|totals| totals.valid.plus(totals.blank)?.plus(totals.invalid));
+    let Some((expected, entered)) =
+        expected.zip(entered).filter(|(expected, entered)| expected != entered)
+    else {
+        return error;
+    };
     let [expected_area, entered_area, difference] =
         [expected.area, entered.area, expected.area.abs_diff(entered.area)].map(SquareMetres);
     let papers = expected.people;
@@ -252,8 +334,9 @@ fn add_difference_hint(mut error: InvalidField, fault: &PaperFault, questions: &
     error
 }
 
-/// For elections where each candidate is voted on separately, checks that each paper is valid for all candidates or for none. On
-/// a valid paper, a candidate without a mark counts as an abstention (弃权).
+/// For elections where each candidate is voted on separately, checks that each paper is valid for
+/// all candidates or for none. On a valid paper, a candidate without a mark counts as an abstention
+/// (弃权).
 fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Vec<InvalidField> {
     let mut faults = Vec::new();
     let mut next = 0_usize;
@@ -264,13 +347,20 @@ fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Ve
         let Some(reference) = questions.get(first) else { break };
         for index in first..next {
             let differs = |totals: &QuestionTotals| {
-                (totals.valid, totals.blank, totals.invalid) != (reference.valid, reference.blank, reference.invalid)
+                (totals.valid, totals.blank, totals.invalid)
+                    != (reference.valid, reference.blank, reference.invalid)
             };
             if questions.get(index).is_some_and(differs) {
-                let messages =
-                    ["每位候选人的有效、空白、无效票应当相同", "valid, blank and invalid are the same for all candidates"];
+                let messages = [
+                    "每位候选人的有效、空白、无效票应当相同",
+                    "valid, blank and invalid are the same for all candidates",
+                ];
                 let pointer = format!("/questions/{index}");
-                faults.push(InvalidField { pointer, code: "uneven", messages: messages.map(str::to_owned) });
+                faults.push(InvalidField {
+                    pointer,
+                    code: "uneven",
+                    messages: messages.map(str::to_owned),
+                });
             }
         }
     }
@@ -284,20 +374,35 @@ fn count_questions(item: &AgendaItem) -> usize {
     }
 }
 
-/// Checks that papers cast by proxies are blank for every item that the proxy's mandate does not cover. `uncovered_weights` holds
-/// the total weight of those papers for each item.
-fn check_proxy_authority(items: &[AgendaItem], uncovered_weights: &[Weight], questions: &[QuestionTotals]) -> Vec<InvalidField> {
-    let min_blank_weights =
-        items.iter().zip(uncovered_weights).flat_map(|(item, min_blank)| std::iter::repeat_n(*min_blank, count_questions(item)));
+/// Checks that papers cast by proxies are blank for every item that the proxy's mandate does not
+/// cover. `uncovered_weights` holds the total weight of those papers for each item.
+fn check_proxy_authority(
+    items: &[AgendaItem],
+    uncovered_weights: &[Weight],
+    questions: &[QuestionTotals],
+) -> Vec<InvalidField> {
+    let min_blank_weights = items
+        .iter()
+        .zip(uncovered_weights)
+        .flat_map(|(item, min_blank)| std::iter::repeat_n(*min_blank, count_questions(item)));
     let fault = |(index, (min, totals)): (usize, (Weight, &QuestionTotals))| {
         let people = min.people;
         let area = SquareMetres(min.area);
         let messages = [
             format!("有 {people} 张代投的票（共 {area} ㎡）没有这一项的授权，应计为空白"),
-            format!("{people} papers of proxies ({area} m²) have no authority for this item and count as blank"),
+            format!(
+                "{people} papers of proxies ({area} m²) have no authority for this item and count as blank"
+            ),
         ];
-        let fits = totals.blank.plus(totals.invalid).is_some_and(|blank_or_invalid| min.within(blank_or_invalid));
-        (!fits).then(|| InvalidField { pointer: format!("/questions/{index}/blank"), code: "unauthorised", messages })
+        let fits = totals
+            .blank
+            .plus(totals.invalid)
+            .is_some_and(|blank_or_invalid| min.within(blank_or_invalid));
+        (!fits).then(|| InvalidField {
+            pointer: format!("/questions/{index}/blank"),
+            code: "unauthorised",
+            messages,
+        })
     };
     min_blank_weights.zip(questions).enumerate().filter_map(fault).collect()
 }

@@ -1,4 +1,5 @@
-//! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and not yet returned are listed.
+//! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and
+//! not yet returned are listed.
 
 use yepiao_election::package::Agenda;
 use yepiao_store::voting::paper::{self, Paper};
@@ -11,8 +12,8 @@ use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial}
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// Returns the questions and each voter's latest paper (earlier ones are void), in the order of the roll. Fails if no papers were
-/// issued. Only the poll's tellers may call this.
+/// Returns the questions and each voter's latest paper (earlier ones are void), in the order of the
+/// roll. Fails if no papers were issued. Only the poll's tellers may call this.
 pub fn list_printable_papers(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -25,13 +26,17 @@ pub fn list_printable_papers(
     let mut papers = paper::all(ctx.conn, id)?;
     papers.sort_by(|a, b| (a.number, a.issued_at, &a.id).cmp(&(b.number, b.issued_at, &b.id)));
     let mut printable_papers = Vec::new();
-    let voters: Vec<Voter> = voter::all(ctx.conn, id)?.into_iter().filter(|voter| filter.matches(voter)).collect();
+    let voters: Vec<Voter> =
+        voter::all(ctx.conn, id)?.into_iter().filter(|voter| filter.matches(voter)).collect();
     if voters.is_empty() {
         return Err(filter.no_match_refusal().into());
     }
     for voter in &voters {
-        let last = papers.partition_point(|paper| paper.number <= Some(voter.number)).checked_sub(1);
-        let last = last.and_then(|index| papers.get(index)).filter(|paper| is_outstanding(paper, voter.number));
+        let last =
+            papers.partition_point(|paper| paper.number <= Some(voter.number)).checked_sub(1);
+        let last = last
+            .and_then(|index| papers.get(index))
+            .filter(|paper| is_outstanding(paper, voter.number));
         if let Some(paper) = last {
             printable_papers.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
         }
@@ -39,7 +44,13 @@ pub fn list_printable_papers(
     if printable_papers.is_empty() {
         return Err(Refusal::PaperNotIssued.into());
     }
-    audit::record_in_community(ctx, access, Action::PaperFormsPrinted, id, &[("papers", printable_papers.len().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::PaperFormsPrinted,
+        id,
+        &[("papers", printable_papers.len().into())],
+    )?;
     let mut package = polls::package(ctx, poll)?;
     polls::mark_removed_candidates(&mut package, &poll.removed_candidates);
     Ok((package, printable_papers))

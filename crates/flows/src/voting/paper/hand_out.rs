@@ -1,4 +1,5 @@
-//! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter has received one.
+//! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter
+//! has received one.
 
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
@@ -11,18 +12,27 @@ use crate::accounts::roles::Role;
 use crate::voting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::opening;
 use crate::voting::opening::voters::VoterFilter;
-use crate::voting::paper::{SERIAL_COLUMN, check_appointed, check_can_issue_papers, check_teller, decrypt_serial, digest, find};
+use crate::voting::paper::{
+    SERIAL_COLUMN, check_appointed, check_can_issue_papers, check_teller, decrypt_serial, digest,
+    find,
+};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;
-/// Maximum number of papers in a poll. This is more than the number of voters in the largest communities.
+/// Maximum number of papers in a poll. This is more than the number of voters in the largest
+/// communities.
 const MAX_PAPERS: i64 = 50_000;
 const MAX_VOTERS_PER_REQUEST: usize = 500;
 
 /// Creates `count` unassigned papers. Returns their serials, to be printed on the envelopes.
-pub fn create_stock(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, count: u32) -> Result<Vec<Serial>> {
+pub fn create_stock(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    count: u32,
+) -> Result<Vec<Serial>> {
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
     let id = poll.row.id.as_str();
@@ -30,7 +40,9 @@ pub fn create_stock(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
     if count == 0 {
         return Err(Refusal::Field { field: "count", reason: FieldFault::Empty }.into());
     }
-    if count > MAX_PRINT_COUNT || paper::count(ctx.conn, id)?.saturating_add(count.into()) > MAX_PAPERS {
+    if count > MAX_PRINT_COUNT
+        || paper::count(ctx.conn, id)?.saturating_add(count.into()) > MAX_PAPERS
+    {
         return Err(count_too_large.into());
     }
     let mut serials = Vec::new();
@@ -38,7 +50,11 @@ pub fn create_stock(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
         let (serial, digest) = generate_unused_serial(ctx, id)?;
         let paper_id = ctx.new_id();
         let row = Paper {
-            serial: ctx.vault.seal(ctx.rng, StorageLocation(SERIAL_COLUMN, &paper_id), serial.to_string().as_bytes())?,
+            serial: ctx.vault.seal(
+                ctx.rng,
+                StorageLocation(SERIAL_COLUMN, &paper_id),
+                serial.to_string().as_bytes(),
+            )?,
             id: paper_id,
             poll_id: id.to_owned(),
             digest,
@@ -58,7 +74,13 @@ pub fn create_stock(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
         paper::add(ctx.conn, &row)?;
         serials.push(serial);
     }
-    audit::record_in_community(ctx, access, Action::PapersPrinted, id, &[("papers", count.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::PapersPrinted,
+        id,
+        &[("papers", count.into())],
+    )?;
     Ok(serials)
 }
 
@@ -77,7 +99,8 @@ fn generate_unused_serial(ctx: &mut Context<'_>, poll: &str) -> Result<(Serial, 
 pub struct PaperRequest {
     /// The voter's number on the roll.
     pub number: i64,
-    /// The serial on the envelope that the teller is handing out. If it is `None`, the next unassigned paper is used.
+    /// The serial on the envelope that the teller is handing out. If it is `None`, the next
+    /// unassigned paper is used.
     pub serial: Option<String>,
 }
 
@@ -122,7 +145,8 @@ impl IssuedPaper {
     }
 }
 
-/// Assigns papers to voters. If `handed_over` is set, also records that the voters received them at the desk.
+/// Assigns papers to voters. If `handed_over` is set, also records that the voters received them at
+/// the desk.
 pub fn issue(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -136,11 +160,15 @@ pub fn issue(
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let selected_voters = select_voters(ctx, id, recipients)?;
     let from_stock_count = selected_voters.iter().filter(|(_, chosen)| chosen.is_none()).count();
-    let limit = i64::try_from(from_stock_count.saturating_add(selected_voters.len())).unwrap_or(i64::MAX);
-    let chosen_ids: Vec<String> =
-        selected_voters.iter().filter_map(|(_, chosen_ids)| Some(chosen_ids.as_ref()?.id.clone())).collect();
-    let mut unused_papers =
-        paper::list_unused_papers(ctx.conn, id, limit)?.into_iter().filter(|paper| !chosen_ids.contains(&paper.id));
+    let limit =
+        i64::try_from(from_stock_count.saturating_add(selected_voters.len())).unwrap_or(i64::MAX);
+    let chosen_ids: Vec<String> = selected_voters
+        .iter()
+        .filter_map(|(_, chosen_ids)| Some(chosen_ids.as_ref()?.id.clone()))
+        .collect();
+    let mut unused_papers = paper::list_unused_papers(ctx.conn, id, limit)?
+        .into_iter()
+        .filter(|paper| !chosen_ids.contains(&paper.id));
     let mut issued = Vec::new();
     for (voter, chosen) in &selected_voters {
         let next;
@@ -169,12 +197,19 @@ pub fn issue(
 }
 
 /// The selected voters, each with the paper that the teller chose, if any.
-fn select_voters(ctx: &mut Context<'_>, poll: &str, recipients: Recipients) -> Result<Vec<(Voter, Option<Paper>)>> {
+fn select_voters(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    recipients: Recipients,
+) -> Result<Vec<(Voter, Option<Paper>)>> {
     let mut selected_voters = Vec::new();
     match recipients {
         Recipients::Building { building, stair } => {
             let filter = VoterFilter { building: Some(building), stair, number: None };
-            let voters: Vec<Voter> = voter::all(ctx.conn, poll)?.into_iter().filter(|voter| filter.matches(voter)).collect();
+            let voters: Vec<Voter> = voter::all(ctx.conn, poll)?
+                .into_iter()
+                .filter(|voter| filter.matches(voter))
+                .collect();
             if voters.is_empty() {
                 return Err(filter.no_match_refusal().into());
             }
@@ -193,28 +228,35 @@ fn select_voters(ctx: &mut Context<'_>, poll: &str, recipients: Recipients) -> R
                 return Err(Refusal::Field { field: "voters", reason }.into());
             }
             for (index, request) in list.iter().enumerate() {
-                let field_error =
-                    |field: &str, code, messages: Text<&str>| Error::field(format!("/voters/{index}/{field}"), code, messages);
+                let field_error = |field: &str, code, messages: Text<&str>| {
+                    Error::field(format!("/voters/{index}/{field}"), code, messages)
+                };
                 let unknown = ["名册里没有这个序号", "the roll has no such voter"];
-                let row =
-                    voter::by_number(ctx.conn, poll, request.number)?.ok_or_else(|| field_error("number", "unknown", unknown))?;
+                let row = voter::by_number(ctx.conn, poll, request.number)?
+                    .ok_or_else(|| field_error("number", "unknown", unknown))?;
                 let duplicate_message = ["这个序号写了两次", "the same voter twice"];
-                if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number) {
+                if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number)
+                {
                     return Err(field_error("number", "twice", duplicate_message));
                 }
                 if !reissue && !paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty() {
                     return Err(Refusal::PaperIssued.into());
                 }
-                let chosen = match &request.serial {
-                    None => None,
-                    Some(text) => {
-                        let not_printed_text = ["没有印过这个编号", "no paper was printed with this serial"];
-                        let serial = Serial::parse(text).map_err(|_| field_error("serial", "unknown", not_printed_text))?;
-                        let digest = digest(ctx, poll, &serial);
-                        let stored = paper::by_digest(ctx.conn, poll, &digest)?;
-                        Some(stored.ok_or_else(|| field_error("serial", "unknown", not_printed_text))?)
-                    }
-                };
+                let chosen =
+                    match &request.serial {
+                        None => None,
+                        Some(text) => {
+                            let not_printed_text =
+                                ["没有印过这个编号", "no paper was printed with this serial"];
+                            let serial = Serial::parse(text)
+                                .map_err(|_| field_error("serial", "unknown", not_printed_text))?;
+                            let digest = digest(ctx, poll, &serial);
+                            let stored = paper::by_digest(ctx.conn, poll, &digest)?;
+                            Some(stored.ok_or_else(|| {
+                                field_error("serial", "unknown", not_printed_text)
+                            })?)
+                        }
+                    };
                 selected_voters.push((row, chosen));
             }
         }
@@ -222,14 +264,21 @@ fn select_voters(ctx: &mut Context<'_>, poll: &str, recipients: Recipients) -> R
     Ok(selected_voters)
 }
 
-/// Records that a voter received the paper (已送达). Allowed for the poll's tellers, and for canvassers in their own buildings.
-pub fn record_handover(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, serial_text: &str) -> Result<IssuedPaper> {
+/// Records that a voter received the paper (已送达). Allowed for the poll's tellers, and for
+/// canvassers in their own buildings.
+pub fn record_handover(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    serial_text: &str,
+) -> Result<IssuedPaper> {
     let caller = check_appointed(ctx, access, poll, &[Role::Teller, Role::Canvasser])?;
     check_can_issue_papers(poll)?;
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = poll.row.id.as_str();
-    let voter = voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+    let voter =
+        voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -238,7 +287,13 @@ pub fn record_handover(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &P
     }
     if paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)? {
         requests::end(ctx, access, (id, number), RequestKind::Paper, Audience::Callers)?;
-        audit::record_in_community(ctx, access, Action::PaperHandedOver, id, &[("voter", number.into())])?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::PaperHandedOver,
+            id,
+            &[("voter", number.into())],
+        )?;
     }
     Ok(IssuedPaper::new(&voter, &serial))
 }

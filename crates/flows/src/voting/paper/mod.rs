@@ -1,16 +1,18 @@
-//! Paper ballots (纸质选票; protocol.md Part I section 13) are issued, returned, counted and logged as a signed sheet.
+//! Paper ballots (纸质选票; protocol.md Part I section 13) are issued, returned, counted and logged
+//! as a signed sheet.
 //!
-//! A paper is handed out in an envelope with a serial, which identifies the voter. The ballot inside shows only the area, which
-//! the law requires for the count. To keep choices secret, tellers enter totals and never single ballots. Each teller counts
-//! independently and sees the other's totals only once they match.
+//! A paper is handed out in an envelope with a serial, which identifies the voter. The ballot
+//! inside shows only the area, which the law requires for the count. To keep choices secret,
+//! tellers enter totals and never single ballots. Each teller counts independently and sees the
+//! other's totals only once they match.
 //!
-//! Two people handle every paper: whoever hands it out may not receive it back ([`receive()`]), and two tellers count it. Tellers
-//! have no keys. Both sign the printed sheet by hand; one uploads the scan, the other checks it and seals the sheet
-//! ([`sheet()`]). The service then signs `paper.json` with the poll's key for that file, which names both tellers and includes
-//! the scan's digest.
+//! Two people handle every paper: whoever hands it out may not receive it back ([`receive()`]), and
+//! two tellers count it. Tellers have no keys. Both sign the printed sheet by hand; one uploads the
+//! scan, the other checks it and seals the sheet ([`sheet()`]). The service then signs `paper.json`
+//! with the poll's key for that file, which names both tellers and includes the scan's digest.
 //!
-//! If a voter votes on paper and electronically, the rule set decides which vote counts. The log applies this rule when the
-//! envelope is returned ([`yepiao_election::log::stage`]).
+//! If a voter votes on paper and electronically, the rule set decides which vote counts. The log
+//! applies this rule when the envelope is returned ([`yepiao_election::log::stage`]).
 
 pub mod boxes;
 mod count;
@@ -28,7 +30,9 @@ pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, r
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
 pub(crate) use sheet::load_logged_sheet;
 pub use sheet::{SheetData, is_ready, save_scan, scan, seal, sheet, totals};
-pub use state::{PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state};
+pub use state::{
+    PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
+};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::{Channel, Line, minute};
@@ -51,15 +55,21 @@ pub(crate) struct Appointee {
 }
 
 impl Appointee {
-    /// Returns the teller's name. Adds a suffix if the other teller has the same name, because the record must distinguish them.
+    /// Returns the teller's name. Adds a suffix if the other teller has the same name, because the
+    /// record must distinguish them.
     fn distinct_name(&self, other: &str) -> String {
         if self.name == other { format!("{other}（二）") } else { self.name.clone() }
     }
 }
 
-/// Checks that the caller was appointed to one of these roles for this poll. Also checks that no conflict of interest has arisen
-/// since the appointment.
-pub(crate) fn check_appointed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, roles: &[Role]) -> Result<Appointee> {
+/// Checks that the caller was appointed to one of these roles for this poll. Also checks that no
+/// conflict of interest has arisen since the appointment.
+pub(crate) fn check_appointed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    roles: &[Role],
+) -> Result<Appointee> {
     let account = access.caller().account.clone();
     access.check_appointed(ctx, &poll.row.id, roles)?;
     check_no_conflict(ctx, poll, &account)?;
@@ -68,7 +78,11 @@ pub(crate) fn check_appointed(ctx: &mut Context<'_>, access: &CommunityAccess, p
 }
 
 /// Checks that the caller is a teller of this poll.
-pub(crate) fn check_teller(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Appointee> {
+pub(crate) fn check_teller(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Appointee> {
     check_appointed(ctx, access, poll, &[Role::Teller])
 }
 
@@ -76,12 +90,18 @@ fn wrong_phase_error(poll: &Poll) -> Error {
     Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()
 }
 
-/// Checks that papers can be printed and handed out now: from the announcement until the voting ends.
+/// Checks that papers can be printed and handed out now: from the announcement until the voting
+/// ends.
 pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
-    if matches!(poll.phase(), Phase::Announced | Phase::Open) { Ok(()) } else { Err(wrong_phase_error(poll)) }
+    if matches!(poll.phase(), Phase::Announced | Phase::Open) {
+        Ok(())
+    } else {
+        Err(wrong_phase_error(poll))
+    }
 }
 
-/// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot be confused.
+/// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot
+/// be confused.
 fn digest(ctx: &Context<'_>, poll: &str, serial: &Serial) -> String {
     ctx.vault.keyed_digest("paper", &[poll, &serial.to_string()])
 }
@@ -99,11 +119,16 @@ fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {
     Ok(text.parse().or_fault("invalid serial of a paper")?)
 }
 
-/// The lines of `ballots.jsonl` for logged papers, in log order. Each names the teller who identified the voter.
+/// The lines of `ballots.jsonl` for logged papers, in log order. Each names the teller who
+/// identified the voter.
 pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Line>> {
     let mut lines = Vec::new();
     for row in paper::all(ctx.conn, poll)? {
-        let (Some(idx), Some(serial_digest), Some(name)) = (row.log_idx, row.serial_digest, row.attested_by) else { continue };
+        let (Some(idx), Some(serial_digest), Some(name)) =
+            (row.log_idx, row.serial_digest, row.attested_by)
+        else {
+            continue;
+        };
         let leaf = super::log::leaf(ctx, poll, idx)?;
         let serial_digest: Digest = serial_digest.parse().or_fault("invalid serial digest")?;
         lines.push(Line {

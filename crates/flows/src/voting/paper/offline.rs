@@ -1,9 +1,11 @@
-//! Envelopes received during a network outage (补录) are listed on a printed form. Two tellers later enter each line.
+//! Envelopes received during a network outage (补录) are listed on a printed form. Two tellers
+//! later enter each line.
 //!
-//! The outage can last until after the voting ends, but no paper can be logged after the log's `close` entry. So if the form was
-//! requested, or boxes could hold envelopes ([`seals`]), `close` is delayed until the opening of the boxes is recorded. The delay
-//! is at most [`GRACE_PERIOD_MS`]. Electronic voting still ends on time. The log's entries stay hidden until `close`, because
-//! they show who has not voted.
+//! The outage can last until after the voting ends, but no paper can be logged after the log's
+//! `close` entry. So if the form was requested, or boxes could hold envelopes ([`seals`]), `close`
+//! is delayed until the opening of the boxes is recorded. The delay is at most [`GRACE_PERIOD_MS`].
+//! Electronic voting still ends on time. The log's entries stay hidden until `close`, because they
+//! show who has not voted.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -19,7 +21,9 @@ use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::paper::receive::{DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return};
+use crate::voting::paper::receive::{
+    DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return,
+};
 use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial, find, seals};
 use crate::voting::polls::Poll;
 use crate::voting::{documents, log};
@@ -38,7 +42,11 @@ impl MemoContent for FormRequested {
 }
 
 /// Records that the tellers requested the offline form. Allowed only before the voting ends.
-pub fn record_form_request(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
+pub fn record_form_request(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
     check_teller(ctx, access, poll)?;
     if is_form_requested(ctx, poll)? {
         return Ok(());
@@ -59,12 +67,13 @@ pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<boo
 
 /// The deadline for entering envelopes, if the log's `close` entry is still waiting for them.
 pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
-    let is_waiting =
-        poll.phase() == Phase::Closed && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none());
+    let is_waiting = poll.phase() == Phase::Closed
+        && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none());
     Ok(poll.course.ends().filter(|_| is_waiting).map(|ends| ends.saturating_add(GRACE_PERIOD_MS)))
 }
 
-/// Logs the delayed `close` entry if its deadline has passed. Returns false if the log is still waiting for envelopes.
+/// Logs the delayed `close` entry if its deadline has passed. Returns false if the log is still
+/// waiting for envelopes.
 pub(crate) fn close_if_due(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     match envelope_deadline(ctx, poll)? {
         Some(until) if ctx.now < until => Ok(false),
@@ -83,7 +92,8 @@ pub enum EntryOutcome {
     Decided(ReceivedPaper),
 }
 
-/// Enters one line of the offline form. When two tellers agree, the envelope counts as received at `received_at`.
+/// Enters one line of the offline form. When two tellers agree, the envelope counts as received at
+/// `received_at`.
 pub fn enter_form_line(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -93,15 +103,21 @@ pub fn enter_form_line(
 ) -> Result<EntryOutcome> {
     let caller = check_teller(ctx, access, poll)?;
     let id = poll.row.id.as_str();
-    if poll.phase() != Phase::Open && envelope_deadline(ctx, poll)?.is_none_or(|until| ctx.now >= until) {
+    if poll.phase() != Phase::Open
+        && envelope_deadline(ctx, poll)?.is_none_or(|until| ctx.now >= until)
+    {
         return Err(Refusal::EntriesEnded.into());
     }
     if documents::list(ctx, poll, documents::OFFLINE_FORMS_FOLDER)?.is_empty() {
         return Err(Refusal::OfflineFormMissing.into());
     }
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
-    let earliest = minute(log::leaf(ctx, id, 0)?.time.max(paper.row.issued_at.unwrap_or_default().unsigned_abs()));
-    let Some(time) = u64::try_from(received_at).ok().filter(|time| *time >= earliest && received_at <= ctx.now) else {
+    let earliest = minute(
+        log::leaf(ctx, id, 0)?.time.max(paper.row.issued_at.unwrap_or_default().unsigned_abs()),
+    );
+    let Some(time) =
+        u64::try_from(received_at).ok().filter(|time| *time >= earliest && received_at <= ctx.now)
+    else {
         let messages = [
             "收到的时间应在投票开始、发出这张票以后，现在以前",
             "This must be after the voting began and the paper was issued, and not in the future",
@@ -109,7 +125,8 @@ pub fn enter_form_line(
         return Err(fields::invalid_field("received_at", "unknown", messages));
     };
     let mut other_entries = envelope::entries(ctx.conn, id)?;
-    other_entries.retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account);
+    other_entries
+        .retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account);
     audit::record_in_community(
         ctx,
         access,
@@ -117,10 +134,23 @@ pub fn enter_form_line(
         id,
         &[("voter", paper.number.into()), ("received", received_at.into())],
     )?;
-    if let Some(other) = other_entries.iter().find(|other| other.envelope == condition && other.received_at == received_at) {
-        let entry = LaterEntry { received: time, tellers: vec![other.name.clone(), caller.distinct_name(&other.name)] };
-        return record_return(ctx, access, poll, (caller, paper), condition, Some(DelayedRecord { entry, ballot_box: None }))
-            .map(EntryOutcome::Decided);
+    if let Some(other) = other_entries
+        .iter()
+        .find(|other| other.envelope == condition && other.received_at == received_at)
+    {
+        let entry = LaterEntry {
+            received: time,
+            tellers: vec![other.name.clone(), caller.distinct_name(&other.name)],
+        };
+        return record_return(
+            ctx,
+            access,
+            poll,
+            (caller, paper),
+            condition,
+            Some(DelayedRecord { entry, ballot_box: None }),
+        )
+        .map(EntryOutcome::Decided);
     }
     let entry = envelope::Entry {
         paper_id: paper.row.id,
@@ -134,25 +164,48 @@ pub fn enter_form_line(
     Ok(if other_entries.is_empty() { EntryOutcome::Waiting } else { EntryOutcome::Differing })
 }
 
-/// Discards an envelope's entries if no two tellers agree on them, for example because the serial was mistyped.
-pub fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, serial_text: &str) -> Result<()> {
+/// Discards an envelope's entries if no two tellers agree on them, for example because the serial
+/// was mistyped.
+pub fn discard(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    serial_text: &str,
+) -> Result<()> {
     check_teller(ctx, access, poll)?;
     let (row, _) = find(ctx, poll, serial_text)?;
     if envelope::remove_entries(ctx.conn, &row.id)? {
-        audit::record_in_community(ctx, access, Action::EnvelopeEntryDiscarded, &poll.row.id, &[("voter", row.number.into())])?;
+        audit::record_in_community(
+            ctx,
+            access,
+            Action::EnvelopeEntryDiscarded,
+            &poll.row.id,
+            &[("voter", row.number.into())],
+        )?;
     }
     Ok(())
 }
 
-/// Lists the serials that still need a second teller's entry, each with the tellers who have entered it. The entered values are
-/// not returned, so that each teller reads the form independently.
-pub fn list_pending_serials(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<(String, Vec<String>)>> {
+/// Lists the serials that still need a second teller's entry, each with the tellers who have
+/// entered it. The entered values are not returned, so that each teller reads the form
+/// independently.
+pub fn list_pending_serials(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<(String, Vec<String>)>> {
     check_teller(ctx, access, poll)?;
     let mut waiting = Vec::new();
-    for entries in envelope::entries(ctx.conn, &poll.row.id)?.chunk_by(|a, b| a.paper_id == b.paper_id) {
+    for entries in
+        envelope::entries(ctx.conn, &poll.row.id)?.chunk_by(|a, b| a.paper_id == b.paper_id)
+    {
         let Some(first) = entries.first() else { continue };
-        let row = paper::by_id(ctx.conn, &first.paper_id)?.ok_or(Fault::Impossible("an entry about no paper"))?;
-        waiting.push((decrypt_serial(ctx, &row)?.grouped(), entries.iter().map(|entry| entry.name.clone()).collect()));
+        let row = paper::by_id(ctx.conn, &first.paper_id)?
+            .ok_or(Fault::Impossible("an entry about no paper"))?;
+        waiting.push((
+            decrypt_serial(ctx, &row)?.grouped(),
+            entries.iter().map(|entry| entry.name.clone()).collect(),
+        ));
     }
     Ok(waiting)
 }

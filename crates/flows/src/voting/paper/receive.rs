@@ -1,4 +1,5 @@
-//! Receives returned envelopes and decides immediately whether each paper counts. The decision is final.
+//! Receives returned envelopes and decides immediately whether each paper counts. The decision is
+//! final.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
@@ -60,10 +61,18 @@ impl DelayedRecord {
 }
 
 /// Finds an issued, unreturned paper by the serial that a teller entered.
-pub(super) fn find_outstanding_paper(ctx: &mut Context<'_>, poll: &Poll, serial_text: &str) -> Result<OutstandingPaper> {
+pub(super) fn find_outstanding_paper(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    serial_text: &str,
+) -> Result<OutstandingPaper> {
     let (row, serial) = find(ctx, poll, serial_text)?;
     let number = row.number.ok_or(Refusal::PaperNotIssued)?;
-    if row.returned_at.is_some() { Err(Refusal::PaperReturned.into()) } else { Ok(OutstandingPaper { row, serial, number }) }
+    if row.returned_at.is_some() {
+        Err(Refusal::PaperReturned.into())
+    } else {
+        Ok(OutstandingPaper { row, serial, number })
+    }
 }
 
 /// The result of receiving a returned envelope.
@@ -95,11 +104,12 @@ impl Verdict {
     }
 }
 
-/// Receives an envelope. If it is valid, returned in time and allowed by the rule set, it is logged.
+/// Receives an envelope. If it is valid, returned in time and allowed by the rule set, it is
+/// logged.
 ///
-/// The person who handed out the paper must not also receive it, and a paper that was never handed out does not count. Otherwise
-/// one person could vote for absent owners using envelopes that never left the office. The voter is notified by SMS that a paper
-/// ballot was accepted in their name.
+/// The person who handed out the paper must not also receive it, and a paper that was never handed
+/// out does not count. Otherwise one person could vote for absent owners using envelopes that never
+/// left the office. The voter is notified by SMS that a paper ballot was accepted in their name.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -115,8 +125,11 @@ pub fn receive(
         return Err(Refusal::PapersCounted.into());
     }
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
-    // The envelope may have arrived in time and be scanned late because of a network outage, so it must not be voided here.
-    let is_closing = poll.phase() == Phase::Open && is_late(poll, ctx.now) && offline::must_delay_close(ctx, poll)?;
+    // The envelope may have arrived in time and be scanned late because of a network outage, so it
+    // must not be voided here.
+    let is_closing = poll.phase() == Phase::Open
+        && is_late(poll, ctx.now)
+        && offline::must_delay_close(ctx, poll)?;
     if is_closing || offline::envelope_deadline(ctx, poll)?.is_some() {
         return Err(Refusal::EnterByTwo.into());
     }
@@ -130,9 +143,10 @@ fn is_late(poll: &Poll, at: Millis) -> bool {
     poll.course.ends().is_none_or(|ends| at >= ends)
 }
 
-/// Decides and records whether an envelope counts. A `delayed_record` is a statement by two tellers about when it arrived. During
-/// the voting, that statement also counts as proof that the paper was handed over. After the voting it does not, because the
-/// tellers then know the turnout and could raise it with papers that never left the office.
+/// Decides and records whether an envelope counts. A `delayed_record` is a statement by two tellers
+/// about when it arrived. During the voting, that statement also counts as proof that the paper was
+/// handed over. After the voting it does not, because the tellers then know the turnout and could
+/// raise it with papers that never left the office.
 pub(super) fn record_return(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -142,11 +156,15 @@ pub(super) fn record_return(
     delayed_record: Option<DelayedRecord>,
 ) -> Result<ReceivedPaper> {
     let id = poll.row.id.as_str();
-    let voter = voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+    let voter =
+        voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
     let arrived_at = delayed_record.as_ref().map_or(ctx.now, DelayedRecord::latest_arrival);
     let late = is_late(poll, arrived_at) || delayed_record.is_none() && poll.phase() != Phase::Open;
-    let is_newest = paper::list_by_voter(ctx.conn, id, number)?.last().is_some_and(|last| last.id == row.id);
-    let fault = void_reason(envelope).or(late.then_some(InvalidReason::Late)).or((!is_newest).then_some(InvalidReason::Replaced));
+    let is_newest =
+        paper::list_by_voter(ctx.conn, id, number)?.last().is_some_and(|last| last.id == row.id);
+    let fault = void_reason(envelope)
+        .or(late.then_some(InvalidReason::Late))
+        .or((!is_newest).then_some(InvalidReason::Replaced));
     let mut logged = None;
     let verdict = if let Some(reason) = fault {
         Verdict::Invalid(reason)
@@ -155,9 +173,13 @@ pub(super) fn record_return(
             return Err(Refusal::PaperNotHandedOver.into());
         }
         let mandate = mandates::find_for_envelope(ctx, poll, number, envelope, arrived_at)?;
-        let credential_text = voter.point.clone().ok_or(Fault::Impossible("an open poll with a voter without a credential"))?;
+        let credential_text = voter
+            .point
+            .clone()
+            .ok_or(Fault::Impossible("an open poll with a voter without a credential"))?;
         let credential = credential_text.parse().or_fault("a credential that is no point")?;
-        // Lock the log first, so that a concurrent electronic ballot is logged entirely before or entirely after this paper.
+        // Lock the log first, so that a concurrent electronic ballot is logged entirely before or
+        // entirely after this paper.
         let mut writer = log::Writer::lock(ctx, id)?;
         let previous = logs::participation(ctx.conn, id, &credential_text)?;
         match writer.append(ctx, Entry::Paper { credential }) {
@@ -175,11 +197,18 @@ pub(super) fn record_return(
                 }
                 writer.finish(ctx)?;
                 let idx = i64::try_from(appended.leaf.index)?;
-                logged = Some((idx, casting::serial_digest(ctx, id, &serial.to_string())?.to_string()));
-                Verdict::Valid { replaces_ballot: previous.is_some_and(|previous| previous.ballots > 0) }
+                logged =
+                    Some((idx, casting::serial_digest(ctx, id, &serial.to_string())?.to_string()));
+                Verdict::Valid {
+                    replaces_ballot: previous.is_some_and(|previous| previous.ballots > 0),
+                }
             }
-            Err(Error::Refused(Refusal::VotedElectronically)) => Verdict::Invalid(InvalidReason::VotedElectronically),
-            Err(Error::Refused(Refusal::VotedOnPaper)) => Verdict::Invalid(InvalidReason::VotedOnPaper),
+            Err(Error::Refused(Refusal::VotedElectronically)) => {
+                Verdict::Invalid(InvalidReason::VotedElectronically)
+            }
+            Err(Error::Refused(Refusal::VotedOnPaper)) => {
+                Verdict::Invalid(InvalidReason::VotedOnPaper)
+            }
             Err(error) => return Err(error),
         }
     };
@@ -202,12 +231,14 @@ pub(super) fn record_return(
     }
     let status = PaperStatus::from_reason(reason).as_str();
     let reason_code = reason.map_or("", InvalidReason::as_str);
-    let details = [("voter", number.into()), ("fate", status.into()), ("because", reason_code.into())];
+    let details =
+        [("voter", number.into()), ("fate", status.into()), ("because", reason_code.into())];
     audit::record_in_community(ctx, access, Action::PaperReturned, id, &details)?;
     Ok(ReceivedPaper { number, unit: opening::to_address(&voter), verdict })
 }
 
-/// Stores a note that will be included in the poll's record. Returns the note's digest, which is added to the log.
+/// Stores a note that will be included in the poll's record. Returns the note's digest, which is
+/// added to the log.
 fn save_note(ctx: &mut Context<'_>, poll: &str, note: &Note) -> Result<Digest> {
     let text = column::to_jcs("envelope_notes.document", note)?;
     envelopes::add_note(ctx.conn, poll, note.index.cast_signed(), &text)?;

@@ -1,7 +1,8 @@
 //! Ballot boxes that are sealed (封箱) before the voting ends and are emptied afterwards.
 //!
-//! Two tellers confirm when a box was sealed and how many envelopes it held. One teller can then scan at most that many
-//! envelopes, so a single person cannot add any. The log's `close` entry is delayed during this time ([`super::offline`]).
+//! Two tellers confirm when a box was sealed and how many envelopes it held. One teller can then
+//! scan at most that many envelopes, so a single person cannot add any. The log's `close` entry is
+//! delayed during this time ([`super::offline`]).
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::pasted::clean_line;
@@ -15,7 +16,9 @@ use crate::accounts::audit::Action;
 use crate::base::{column, fields};
 use crate::voting::log;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::paper::receive::{DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return};
+use crate::voting::paper::receive::{
+    DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return,
+};
 use crate::voting::paper::{Appointee, check_teller, offline};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
@@ -65,15 +68,25 @@ pub struct SealedBox {
 }
 
 impl SealedBox {
-    /// The names of the tellers who recorded and confirmed the box. There is only one name until the box is confirmed.
+    /// The names of the tellers who recorded and confirmed the box. There is only one name until
+    /// the box is confirmed.
     pub fn tellers(&self) -> Vec<String> {
         std::iter::once(&self.described_by.name).chain(&self.confirmed_by).cloned().collect()
     }
 }
 
-/// Records that ballot boxes are in use and may hold envelopes when the voting ends. The caller must have locked the poll.
-pub fn mark_boxes_in_use(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
-    if uses_ballot_boxes(ctx, poll)? { Ok(()) } else { memos::add(ctx, access, poll, &BoxesInUse {}) }
+/// Records that ballot boxes are in use and may hold envelopes when the voting ends. The caller
+/// must have locked the poll.
+pub fn mark_boxes_in_use(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
+    if uses_ballot_boxes(ctx, poll)? {
+        Ok(())
+    } else {
+        memos::add(ctx, access, poll, &BoxesInUse {})
+    }
 }
 
 /// Whether the poll uses ballot boxes that must be emptied after the voting.
@@ -81,10 +94,13 @@ pub fn uses_ballot_boxes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(!memos::list::<BoxesInUse>(ctx, poll)?.is_empty())
 }
 
-/// Whether any box could still contain an envelope that has not been recorded. If not, the count can start without waiting.
+/// Whether any box could still contain an envelope that has not been recorded. If not, the count
+/// can start without waiting.
 pub(super) fn may_hold_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let is_outstanding = |paper: &paper::Paper| paper.handed_at.is_some() && paper.returned_at.is_none();
-    Ok(uses_ballot_boxes(ctx, poll)? && paper::all(ctx.conn, &poll.row.id)?.iter().any(is_outstanding))
+    let is_outstanding =
+        |paper: &paper::Paper| paper.handed_at.is_some() && paper.returned_at.is_none();
+    Ok(uses_ballot_boxes(ctx, poll)?
+        && paper::all(ctx.conn, &poll.row.id)?.iter().any(is_outstanding))
 }
 
 /// Lists the sealed boxes in the order in which tellers first recorded them.
@@ -94,25 +110,43 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<SealedBox>> {
         let SealStatement { account, teller, seal } = memo.content;
         let appointee = Appointee { account, name: teller };
         match boxes.iter_mut().find(|ballot_box| ballot_box.seal.name == seal.name) {
-            Some(ballot_box) if ballot_box.seal == seal && ballot_box.described_by.account != appointee.account => {
-                ballot_box.confirmed_by = Some(appointee.distinct_name(&ballot_box.described_by.name));
+            Some(ballot_box)
+                if ballot_box.seal == seal
+                    && ballot_box.described_by.account != appointee.account =>
+            {
+                ballot_box.confirmed_by =
+                    Some(appointee.distinct_name(&ballot_box.described_by.name));
             }
             Some(ballot_box) => (ballot_box.seal, ballot_box.described_by) = (seal, appointee),
-            None => boxes.push(SealedBox { seal, described_by: appointee, confirmed_by: None, valid_count: 0 }),
+            None => boxes.push(SealedBox {
+                seal,
+                described_by: appointee,
+                confirmed_by: None,
+                valid_count: 0,
+            }),
         }
     }
     for text in envelope::notes(ctx.conn, &poll.row.id)? {
         let note: Note = column::from_json("envelope_notes.document", &text)?;
-        if let Some(sealed_box) = boxes.iter_mut().find(|ballot_box| note.ballot_box.as_ref() == Some(&ballot_box.seal.name)) {
+        if let Some(sealed_box) = boxes
+            .iter_mut()
+            .find(|ballot_box| note.ballot_box.as_ref() == Some(&ballot_box.seal.name))
+        {
             sealed_box.valid_count = sealed_box.valid_count.saturating_add(1);
         }
     }
     Ok(boxes)
 }
 
-/// Records a teller's statement about a box. If it matches another teller's statement, the box is confirmed. If it differs, it
-/// replaces the earlier statement. The caller must have locked the poll.
-pub fn confirm(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, seal: &BoxSeal) -> Result<()> {
+/// Records a teller's statement about a box. If it matches another teller's statement, the box is
+/// confirmed. If it differs, it replaces the earlier statement. The caller must have locked the
+/// poll.
+pub fn confirm(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    seal: &BoxSeal,
+) -> Result<()> {
     let caller = check_teller(ctx, access, poll)?;
     let end = check_accepts_envelopes(ctx, poll)?;
     let name = fields::line("box", &seal.name, MAX_NAME_LEN)?;
@@ -122,8 +156,8 @@ pub fn confirm(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, sea
     if seal.sealed_at > end {
         let messages = [
             "封箱晚于投票截止，分不清哪些信封是按时投的，都不能计入。时间填错了，请照封条改正",
-            "Sealed after the voting ended: nobody can tell which envelopes came in time, so none counts. If the time is mistyped, \
-             correct it",
+            "Sealed after the voting ended: nobody can tell which envelopes came in time, so none \
+             counts. If the time is mistyped, correct it",
         ];
         return Err(fields::invalid_field("sealed_at", "late", messages));
     }
@@ -131,18 +165,26 @@ pub fn confirm(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, sea
         let messages = ["封箱时间应在投票开始以后", "This must be after the voting began"];
         return Err(fields::invalid_field("sealed_at", "unknown", messages));
     }
-    if list(ctx, poll)?.iter().any(|ballot_box| ballot_box.seal.name == name && ballot_box.confirmed_by.is_some()) {
+    if list(ctx, poll)?
+        .iter()
+        .any(|ballot_box| ballot_box.seal.name == name && ballot_box.confirmed_by.is_some())
+    {
         return Err(Refusal::BoxConfirmed.into());
     }
     memos::add(
         ctx,
         access,
         poll,
-        &SealStatement { account: caller.account, teller: caller.name, seal: BoxSeal { name, ..*seal } },
+        &SealStatement {
+            account: caller.account,
+            teller: caller.name,
+            seal: BoxSeal { name, ..*seal },
+        },
     )
 }
 
-/// Records an envelope from a confirmed box. Its time of receipt is the time the box was sealed. The caller must lock the poll.
+/// Records an envelope from a confirmed box. Its time of receipt is the time the box was sealed.
+/// The caller must lock the poll.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -152,7 +194,9 @@ pub fn receive(
 ) -> Result<ReceivedPaper> {
     let caller = check_teller(ctx, access, poll)?;
     check_accepts_envelopes(ctx, poll)?;
-    let is_match = |ballot_box: &SealedBox| ballot_box.seal.name == clean_line(name) && ballot_box.confirmed_by.is_some();
+    let is_match = |ballot_box: &SealedBox| {
+        ballot_box.seal.name == clean_line(name) && ballot_box.confirmed_by.is_some()
+    };
     let sealed_box = list(ctx, poll)?.into_iter().find(is_match).ok_or(Refusal::BoxUnconfirmed)?;
     let paper = find_outstanding_paper(ctx, poll, serial_text)?;
     if paper.was_handed_out_by(&caller) {
@@ -163,7 +207,9 @@ pub fn receive(
     if minute(paper.row.issued_at.unwrap_or_default().unsigned_abs()) > sealed_at {
         return Err(Refusal::PaperAfterSeal.into());
     }
-    if envelope.is_valid() && u32::try_from(sealed_box.valid_count).unwrap_or(u32::MAX) >= sealed_box.seal.envelopes {
+    if envelope.is_valid()
+        && u32::try_from(sealed_box.valid_count).unwrap_or(u32::MAX) >= sealed_box.seal.envelopes
+    {
         return Err(Refusal::BoxEmpty.into());
     }
     let entry = LaterEntry { received: sealed_at, tellers: sealed_box.tellers() };
@@ -177,7 +223,8 @@ pub fn receive(
     )
 }
 
-/// Checks that the voting has ended and the log still waits for envelopes. Returns the time at which the voting ended.
+/// Checks that the voting has ended and the log still waits for envelopes. Returns the time at
+/// which the voting ended.
 fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
     let is_waiting = offline::envelope_deadline(ctx, poll)?.is_some_and(|until| ctx.now < until);
     Ok(poll.course.ends().filter(|_| is_waiting).ok_or(Refusal::BoxesNotAwaited)?)

@@ -1,4 +1,5 @@
-//! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then sealed and logged.
+//! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then
+//! sealed and logged.
 
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
@@ -20,12 +21,15 @@ use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt a
 
 /// The count on which both tellers agree, and their entries.
 fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {
-    let count = paper::find_count(ctx.conn, &poll.row.id)?.filter(|count| count.agreed).ok_or(Refusal::PapersNotAgreed)?;
+    let count = paper::find_count(ctx.conn, &poll.row.id)?
+        .filter(|count| count.agreed)
+        .ok_or(Refusal::PapersNotAgreed)?;
     let tallies = paper::tallies(ctx.conn, &poll.row.id, count.round)?;
     Ok((count, tallies))
 }
 
-/// Checks that the caller is one of the two tellers who counted, and that the sheet is not sealed yet.
+/// Checks that the caller is one of the two tellers who counted, and that the sheet is not sealed
+/// yet.
 fn check_counted_by_caller(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -68,8 +72,14 @@ pub fn totals(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
     })
 }
 
-/// Stores or replaces the scan of the signed sheet and returns its digest. Only the two tellers who counted may do this.
-pub fn save_scan(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan: &SanitisedFile) -> Result<String> {
+/// Stores or replaces the scan of the signed sheet and returns its digest. Only the two tellers who
+/// counted may do this.
+pub fn save_scan(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    scan: &SanitisedFile,
+) -> Result<String> {
     let (caller, mut count, _) = check_counted_by_caller(ctx, access, poll)?;
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
     files::delete_all(ctx, owner)?;
@@ -89,9 +99,14 @@ pub fn scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<(StoredMediaType, Zero
     Ok((row.media, bytes))
 }
 
-/// Seals the sheet by signing it with the poll's key and logging it. Only the teller who did not upload the scan may do this.
-/// `scan_digest` is the digest of the scan that this teller checked.
-pub fn seal(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan_digest: &str) -> Result<Digest> {
+/// Seals the sheet by signing it with the poll's key and logging it. Only the teller who did not
+/// upload the scan may do this. `scan_digest` is the digest of the scan that this teller checked.
+pub fn seal(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    scan_digest: &str,
+) -> Result<Digest> {
     let (caller, mut count, tallies) = check_counted_by_caller(ctx, access, poll)?;
     let scan = count.scan.clone().ok_or(Refusal::ScanMissing)?;
     if scan != scan_digest {
@@ -100,7 +115,9 @@ pub fn seal(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan_d
     if count.scan_by.as_ref() == Some(&caller.account) {
         return Err(Refusal::PaperSameHand.into());
     }
-    let [first, second] = tallies.as_slice() else { return Err(Fault::Impossible("not two tallies").into()) };
+    let [first, second] = tallies.as_slice() else {
+        return Err(Fault::Impossible("not two tallies").into());
+    };
     let opened = opening::load_active_opening(ctx, poll)?;
     let sheet = Sheet {
         phi: opened.election.phi().to_owned(),
@@ -118,7 +135,12 @@ pub fn seal(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan_d
 }
 
 /// Signs, logs and stores a sheet.
-fn log_sheet(ctx: &mut Context<'_>, poll: &Poll, count: &mut Count, sheet: &Sheet) -> Result<Digest> {
+fn log_sheet(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    count: &mut Count,
+    sheet: &Sheet,
+) -> Result<Digest> {
     let id = poll.row.id.as_str();
     let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
     let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
@@ -133,7 +155,8 @@ fn log_sheet(ctx: &mut Context<'_>, poll: &Poll, count: &mut Count, sheet: &Shee
 
 /// Whether [`sheet`] can return a sheet: the tellers have sealed it, or no envelope was returned.
 pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let sealed = paper::find_count(ctx.conn, &poll.row.id)?.is_some_and(|count| count.sheet.is_some());
+    let sealed =
+        paper::find_count(ctx.conn, &poll.row.id)?.is_some_and(|count| count.sheet.is_some());
     Ok(sealed || count_papers_by_state(ctx, &poll.row.id)?.returned == 0)
 }
 
@@ -143,10 +166,10 @@ pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &str) -> Result<Strin
     Ok(sheet.ok_or(Fault::Impossible("a sheet in the log that nobody has"))?)
 }
 
-/// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody can adjust one count after
-/// seeing the other. If no envelope was returned, the first call creates the sheet. Otherwise this fails with
-/// [`Refusal::PapersNotAgreed`] until the tellers seal it. The caller must have locked the poll
-/// ([`crate::voting::polls::lock`]).
+/// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody
+/// can adjust one count after seeing the other. If no envelope was returned, the first call creates
+/// the sheet. Otherwise this fails with [`Refusal::PapersNotAgreed`] until the tellers seal it. The
+/// caller must have locked the poll ([`crate::voting::polls::lock`]).
 pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
     let id = poll.row.id.as_str();
     let stored = paper::find_count(ctx.conn, id)?;
@@ -161,7 +184,8 @@ pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
         return Err(Refusal::PapersNotAgreed.into());
     }
     let opened = opening::load_active_opening(ctx, poll)?;
-    let questions = opened.election.parameters().questions.iter().map(|question| question.answers.len());
+    let questions =
+        opened.election.parameters().questions.iter().map(|question| question.answers.len());
     let mut sheet = Sheet::empty(opened.election.phi(), questions);
     sheet.serials = recorded;
     let mut count = super::count::new_paper_count(id);

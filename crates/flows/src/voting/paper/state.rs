@@ -1,4 +1,5 @@
-//! Reports how many paper ballots are in each state and how far their count has progressed. It never reveals the votes.
+//! Reports how many paper ballots are in each state and how far their count has progressed. It
+//! never reveals the votes.
 
 use std::collections::BTreeMap;
 
@@ -83,7 +84,8 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
     let (serials, reasons) = count_by_state(&paper::all(ctx.conn, id)?);
     let count = paper::find_count(ctx.conn, id)?;
     let round = count.as_ref().map_or(1, |count| count.round);
-    let entered = paper::tallies(ctx.conn, id, round)?.iter().map(to_teller).collect::<Result<_>>()?;
+    let entered =
+        paper::tallies(ctx.conn, id, round)?.iter().map(to_teller).collect::<Result<_>>()?;
     let differences = count.as_ref().map_or("[]", |count| &count.differences);
     Ok(PaperProgress {
         may_reveal_choices: is_small(serials.valid),
@@ -112,10 +114,20 @@ pub struct PaperSummary {
     pub reason: Option<InvalidReason>,
 }
 
-/// Returns a page of papers in the order in which they were printed. Only the poll's tellers may call this.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, after: &str, limit: i64) -> Result<Vec<PaperSummary>> {
+/// Returns a page of papers in the order in which they were printed. Only the poll's tellers may
+/// call this.
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<PaperSummary>> {
     check_teller(ctx, access, poll)?;
-    paper::page(ctx.conn, &poll.row.id, after, limit)?.into_iter().map(|row| summarize_paper(ctx, row)).collect()
+    paper::page(ctx.conn, &poll.row.id, after, limit)?
+        .into_iter()
+        .map(|row| summarize_paper(ctx, row))
+        .collect()
 }
 
 /// How many papers [`list`] has in all.
@@ -124,17 +136,29 @@ pub fn count_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<i64> {
 }
 
 /// Lists a voter's papers, oldest first. Only the poll's tellers may call this.
-pub fn list_by_voter(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Vec<PaperSummary>> {
+pub fn list_by_voter(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    number: i64,
+) -> Result<Vec<PaperSummary>> {
     check_teller(ctx, access, poll)?;
-    paper::list_by_voter(ctx.conn, &poll.row.id, number)?.into_iter().map(|row| summarize_paper(ctx, row)).collect()
+    paper::list_by_voter(ctx.conn, &poll.row.id, number)?
+        .into_iter()
+        .map(|row| summarize_paper(ctx, row))
+        .collect()
 }
 
 fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSummary> {
     let voter = match row.number {
         None => None,
         Some(number) => {
-            let voter = voter::by_number(ctx.conn, &row.poll_id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
-            Some((number, UnitAddress { building: voter.building, stair: voter.stair, room: voter.room }))
+            let voter = voter::by_number(ctx.conn, &row.poll_id, number)?
+                .ok_or(Fault::Impossible("a paper of nobody"))?;
+            Some((
+                number,
+                UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },
+            ))
         }
     };
     let state = match (row.fate, row.handed_at, row.issued_at) {
@@ -146,5 +170,11 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
         (None, None, Some(_)) => PaperState::Issued,
         (None, None, None) => PaperState::Unused,
     };
-    Ok(PaperSummary { serial: decrypt_serial(ctx, &row)?.grouped(), voter, state, reason: row.because, id: row.id })
+    Ok(PaperSummary {
+        serial: decrypt_serial(ctx, &row)?.grouped(),
+        voter,
+        state,
+        reason: row.because,
+        id: row.id,
+    })
 }

@@ -1,4 +1,5 @@
-//! Loads and stores a poll's extent and annexes, and the links between a first round and its run-off.
+//! Loads and stores a poll's extent and annexes, and the links between a first round and its
+//! run-off.
 
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_agenda::{self, PollAgenda};
@@ -40,8 +41,14 @@ pub(super) fn save_agenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     copy_agenda(ctx, poll, &poll.row.id, poll.follows.clone())
 }
 
-/// Gives the poll `target` the extent and the annexes of `source`. `follows` is the first round if `target` is a run-off.
-pub(crate) fn copy_agenda(ctx: &mut Context<'_>, source: &Poll, target: &str, follows: Option<String>) -> Result<()> {
+/// Gives the poll `target` the extent and the annexes of `source`. `follows` is the first round if
+/// `target` is a run-off.
+pub(crate) fn copy_agenda(
+    ctx: &mut Context<'_>,
+    source: &Poll,
+    target: &str,
+    follows: Option<String>,
+) -> Result<()> {
     let agenda = PollAgenda {
         poll_id: target.to_owned(),
         extent: column::to_json("poll_agendas.extent", &source.extent)?,

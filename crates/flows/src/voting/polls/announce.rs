@@ -1,4 +1,5 @@
-//! Announces the meeting (会议公告): freezes the roll, questions and rules, and sets the voting dates.
+//! Announces the meeting (会议公告): freezes the roll, questions and rules, and sets the voting
+//! dates.
 
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
@@ -10,7 +11,8 @@ use crate::owners::rolls::{StoredRoll, complete};
 use crate::owners::sms_signature;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, offers, roll, steps,
+    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, offers,
+    roll, steps,
 };
 use crate::{Result, ResultExt as _};
 
@@ -23,8 +25,9 @@ pub struct Meeting {
     pub closes: i64,
 }
 
-/// Announces the meeting, using the roll's newest corrections, and draws the order of offers. The roll, questions and rules are
-/// then fixed, and the community's open roll imports are discarded. See [`roll::apply_corrections`] for `keep_version`.
+/// Announces the meeting, using the roll's newest corrections, and draws the order of offers. The
+/// roll, questions and rules are then fixed, and the community's open roll imports are discarded.
+/// See [`roll::apply_corrections`] for `keep_version`.
 pub fn announce(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -60,9 +63,11 @@ pub(crate) fn prepare_announcement(
     if poll.row.candidates.is_some() && nominations::differs_from_published(ctx, poll)? {
         return Err(Refusal::CandidatesChanged.into());
     }
-    let checked = CheckedPackage::from_agenda(&package, &poll.rules).map_err(|fault| package_error(&fault))?;
+    let checked = CheckedPackage::from_agenda(&package, &poll.rules)
+        .map_err(|fault| package_error(&fault))?;
     let Meeting { opens, closes } = meeting;
-    let objections = steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
+    let objections =
+        steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
     let frozen_roll = stored_roll.map(|stored_roll| stored_roll.digest);
     Ok((Action::Announce { package: checked, frozen_roll, objections, opens, closes }, package))
 }
@@ -79,18 +84,25 @@ fn build_package(
     }
     let package = poll.draft_package(&communities::get(ctx, access)?);
     if let Some(stored_roll) = stored_roll {
-        package.check_households(&poll.rules, stored_roll.masked.households()).map_err(|fault| package_error(&fault))?;
+        package
+            .check_households(&poll.rules, stored_roll.masked.households())
+            .map_err(|fault| package_error(&fault))?;
         roll::check_record_capacity(&package.questions(), stored_roll, poll)?;
     }
     Ok(package)
 }
 
-/// Converts a package fault to an error. Texts and seats were validated when entered, so the fault must be in data added later.
+/// Converts a package fault to an error. Texts and seats were validated when entered, so the fault
+/// must be in data added later.
 fn package_error(fault: &AgendaFault) -> Error {
-    let AgendaFault::At { problem, .. } = fault else { return Fault::Impossible("a package of ours that is no JSON").into() };
+    let AgendaFault::At { problem, .. } = fault else {
+        return Fault::Impossible("a package of ours that is no JSON").into();
+    };
     match problem {
         // The election has no candidates.
-        AgendaProblem::Package(PackageProblem::Count { count: 0, .. }) => Refusal::Course(CourseRefusal::NotNominated).into(),
+        AgendaProblem::Package(PackageProblem::Count { count: 0, .. }) => {
+            Refusal::Course(CourseRefusal::NotNominated).into()
+        }
         AgendaProblem::Package(PackageProblem::NotSmall { .. }) => Refusal::NotSmall.into(),
         AgendaProblem::Offers => Refusal::TooFewOffers.into(),
         _ => Refusal::PackageUnsound.into(),

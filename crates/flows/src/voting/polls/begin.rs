@@ -5,7 +5,8 @@ use yepiao_assembly::course::{Course, CourseRefusal, Phase};
 use yepiao_assembly::pasted::{clean_document, clean_line, clean_text};
 use yepiao_election::credential::base58_character;
 use yepiao_election::package::{
-    AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer, Part, Scope,
+    AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer,
+    Part, Scope,
 };
 use yepiao_store::voting::poll::{self, Poll as Row};
 
@@ -14,7 +15,9 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities, estate_rules, rehearsal};
 use crate::base::column;
 use crate::voting::annexes;
-use crate::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards};
+use crate::voting::polls::{
+    CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards,
+};
 
 /// Maximum length of a title in a package, in characters.
 const MAX_TITLE_LEN: usize = 200;
@@ -63,7 +66,15 @@ impl NewItem {
             Self::Committee { title, text, scope, seats, alternates } => {
                 let title = clean_line(&title);
                 let text = clean_document(&text);
-                AgendaItem::Committee(CommitteeItem { title, text, scope, seats, alternates, vote, candidates: Vec::new() })
+                AgendaItem::Committee(CommitteeItem {
+                    title,
+                    text,
+                    scope,
+                    seats,
+                    alternates,
+                    vote,
+                    candidates: Vec::new(),
+                })
             }
             Self::Matter(matter) => AgendaItem::Matter(AgendaMatter {
                 title: clean_line(&matter.title),
@@ -120,7 +131,8 @@ fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: String) -> R
     })
 }
 
-/// Builds the row for a new poll with the texts, questions and rules of `source`. Holidays that were announced since are added.
+/// Builds the row for a new poll with the texts, questions and rules of `source`. Holidays that
+/// were announced since are added.
 pub(crate) fn copy_poll_row(ctx: &mut Context<'_>, source: &Poll) -> Result<Row> {
     let rules = super::add_missing_holidays(ctx, &source.row.rules)?;
     Ok(Row {
@@ -133,11 +145,21 @@ pub(crate) fn copy_poll_row(ctx: &mut Context<'_>, source: &Poll) -> Result<Row>
 
 /// Appends `suffix` to a title, which is shortened if both would not fit.
 pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
-    title.chars().take(MAX_TITLE_LEN.saturating_sub(suffix.chars().count())).chain(suffix.chars()).collect()
+    title
+        .chars()
+        .take(MAX_TITLE_LEN.saturating_sub(suffix.chars().count()))
+        .chain(suffix.chars())
+        .collect()
 }
 
-/// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has saved none.
-pub fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent, last: Option<&Poll>) -> Result<Poll> {
+/// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has
+/// saved none.
+pub fn create(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    content: PollContent,
+    last: Option<&Poll>,
+) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
     let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
@@ -161,7 +183,12 @@ pub fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollCont
 }
 
 /// Changes texts or questions. Refused once the meeting is announced.
-pub fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, content: PollContent) -> Result<()> {
+pub fn update(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    content: PollContent,
+) -> Result<()> {
     if poll.phase() >= Phase::Announced {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
@@ -171,22 +198,37 @@ pub fn update(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, 
     super::gaps::check_public_texts(poll)?;
     save(ctx, poll)?;
     super::agenda::save_agenda(ctx, poll)?;
-    audit::record_in_community(ctx, access, Entry::PollChanged, &poll.row.id, &[("version", poll.row.version.into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Entry::PollChanged,
+        &poll.row.id,
+        &[("version", poll.row.version.into())],
+    )
 }
 
-/// Validates texts and questions against the poll's rules and stores them in `poll`. Also checks that they fit on a ballot, so
-/// that a problem is found before the day of the announcement.
-fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, content: PollContent) -> Result<()> {
+/// Validates texts and questions against the poll's rules and stores them in `poll`. Also checks
+/// that they fit on a ballot, so that a problem is found before the day of the announcement.
+fn set_content(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    content: PollContent,
+) -> Result<()> {
     let vote = poll.rules.rules().candidate_vote.value.into();
-    let items: Vec<AgendaItem> = content.items.into_iter().map(|item| item.into_item(vote)).collect();
-    if poll.follows.is_some() && (!differ_only_in_wording(&items, &poll.items) || content.extent != poll.extent) {
+    let items: Vec<AgendaItem> =
+        content.items.into_iter().map(|item| item.into_item(vote)).collect();
+    if poll.follows.is_some()
+        && (!differ_only_in_wording(&items, &poll.items) || content.extent != poll.extent)
+    {
         return Err(Refusal::RunOffFixed.into());
     }
     if poll.revote_of.is_some() && !differ_only_in_wording(&items, &poll.items) {
         return Err(Refusal::RevoteFixed.into());
     }
     poll.items = items;
-    let elections = poll.items.iter().enumerate().filter(|(_, item)| matches!(item, AgendaItem::Committee(_)));
+    let elections =
+        poll.items.iter().enumerate().filter(|(_, item)| matches!(item, AgendaItem::Committee(_)));
     if let Some((second, _)) = elections.into_iter().nth(1) {
         let messages = ["一次表决只能有一个选举事项", "a poll elects one committee"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
@@ -200,14 +242,20 @@ fn set_content(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll,
     let community = communities::get(ctx, access)?;
     let is_rehearsal = community.rehearsal_of.is_some();
     let title = clean_line(&content.title);
-    let title = if is_rehearsal { rehearsal::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
+    let title =
+        if is_rehearsal { rehearsal::add_title_prefix(&title, MAX_TITLE_LEN) } else { title };
     (poll.row.title, poll.row.text) = (title, clean_document(&content.text));
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
     annexes::check_uploaded(ctx, poll)?;
     if is_new_extent {
         super::extent::check_new_extent(ctx, poll)?;
     }
-    let candidates = poll.row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
+    let candidates = poll
+        .row
+        .candidates
+        .as_deref()
+        .map(|text| column::from_json("polls.candidates", text))
+        .transpose()?;
     poll.set_candidates(candidates)
 }
 
@@ -230,7 +278,10 @@ pub(super) fn to_field_error(fault: AgendaFault) -> Error {
     let AgendaFault::At { path, problem } = fault else {
         return Fault::Impossible("a package of ours that is no JSON").into();
     };
-    let pointer =
-        if path == "." { String::new() } else { format!("/{}", path.replace('[', "/").replace(']', "").replace('.', "/")) };
+    let pointer = if path == "." {
+        String::new()
+    } else {
+        format!("/{}", path.replace('[', "/").replace(']', "").replace('.', "/"))
+    };
     Error::field(pointer, problem.code(), problem.words())
 }

@@ -1,8 +1,10 @@
-//! Deletes the voting secrets once a poll is final or cancelled, so that a later database leak cannot reveal them.
+//! Deletes the voting secrets once a poll is final or cancelled, so that a later database leak
+//! cannot reveal them.
 //!
-//! The sealed serials and the digests of serials sent by SMS are kept, because they are useless without a credential. With them,
-//! the service can tell somebody who still has the SMS that the voting has ended, instead of reporting an unknown slip. They also
-//! identify a slip's owner in a dispute.
+//! The sealed serials and the digests of serials sent by SMS are kept, because they are useless
+//! without a credential. With them, the service can tell somebody who still has the SMS that the
+//! voting has ended, instead of reporting an unknown slip. They also identify a slip's owner in a
+//! dispute.
 
 use yepiao_store::owners::message;
 use yepiao_store::voting::{cast_session, release, slip, voter, voter_request};
@@ -11,7 +13,8 @@ use crate::accounts::idempotency;
 use crate::owners::codes;
 use crate::{Context, Result};
 
-/// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels queued slip messages.
+/// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels
+/// queued slip messages.
 pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     voter::erase_secrets(ctx.conn, poll)?;
     voter_request::erase_callbacks(ctx.conn, poll)?;
@@ -21,8 +24,8 @@ pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &str) -> Result
     release::delete_by_slips(ctx.conn, &slips)?;
     let messages: Vec<&str> = sent.iter().filter_map(|(_, message)| message.as_deref()).collect();
     message::cancel(ctx.conn, &messages, ctx.now)?;
-    // Also delete the expired codes and stored replies of all polls. Otherwise they would stay until a new code or reply is
-    // stored, which can take a long time.
+    // Also delete the expired codes and stored replies of all polls. Otherwise they would stay
+    // until a new code or reply is stored, which can take a long time.
     codes::delete_expired(ctx)?;
     idempotency::delete_expired(ctx)
 }

@@ -1,7 +1,9 @@
-//! Contact details for owners: how to reach the preparatory group, where to get paper ballots, and where the ballot boxes are.
+//! Contact details for owners: how to reach the preparatory group, where to get paper ballots, and
+//! where the ballot boxes are.
 //!
-//! They are not part of the announced package, because they change when somebody falls ill or a box is moved. They are printed on
-//! every slip and shown on the owners' page, so they are not encrypted. They can be changed until the result is final.
+//! They are not part of the announced package, because they change when somebody falls ill or a box
+//! is moved. They are printed on every slip and shown on the owners' page, so they are not
+//! encrypted. They can be changed until the result is final.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::roll_import::typed;
@@ -14,9 +16,11 @@ use crate::{FieldFault, Result};
 
 /// Maximum number of ballot boxes; a slip has no room for more.
 const MAX_BOXES: usize = 4;
-/// Maximum length of a line on a slip, in characters. A line holds a place, the opening hours, or a name and phone number.
+/// Maximum length of a line on a slip, in characters. A line holds a place, the opening hours, or a
+/// name and phone number.
 pub const MAX_LINE_LEN: usize = 40;
-/// Maximum length of the name and of the phone number, in characters each. They must fit on one line with a space between them.
+/// Maximum length of the name and of the phone number, in characters each. They must fit on one
+/// line with a space between them.
 const MAX_NAME_OR_PHONE_LEN: usize = 19;
 const BOXES_COLUMN: &str = "poll_contacts.boxes";
 /// Minimum number of digits in a phone number. Hotlines such as 12345 are the shortest.
@@ -57,7 +61,9 @@ impl Contact {
 fn validate_phone(text: &str) -> Result<String, Refusal> {
     let phone = typed::half_width(&fields::line("phone", text, MAX_NAME_OR_PHONE_LEN)?);
     let digits = phone.bytes().filter(u8::is_ascii_digit).count();
-    if digits < MIN_PHONE_DIGITS || !phone.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b' ' | b'-' | b'+')) {
+    if digits < MIN_PHONE_DIGITS
+        || !phone.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b' ' | b'-' | b'+'))
+    {
         return Err(Refusal::Field { field: "phone", reason: FieldFault::Characters });
     }
     Ok(phone)
@@ -75,26 +81,42 @@ pub fn validate_box_places(boxes: &[String]) -> Result<Vec<String>, Refusal> {
 pub(super) fn find(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Contact>> {
     let Some(row) = poll_contact::find(ctx.conn, poll)? else { return Ok(None) };
     let boxes = column::from_json(BOXES_COLUMN, &row.boxes)?;
-    Ok(Some(Contact { name: row.name, phone: row.phone, place: row.place, hours: row.hours, boxes }))
+    Ok(Some(Contact {
+        name: row.name,
+        phone: row.phone,
+        place: row.place,
+        hours: row.hours,
+        boxes,
+    }))
 }
 
 /// Copies the contact of one poll, if it was set, to another.
 pub(crate) fn copy_contact(ctx: &mut Context<'_>, source: &str, target: &str) -> Result<()> {
     match poll_contact::find(ctx.conn, source)? {
-        Some(row) => Ok(poll_contact::set(ctx.conn, &PollContact { poll_id: target.to_owned(), ..row })?),
+        Some(row) => {
+            Ok(poll_contact::set(ctx.conn, &PollContact { poll_id: target.to_owned(), ..row })?)
+        }
         None => Ok(()),
     }
 }
 
 /// Sets or replaces the contact details that are shown to owners.
-pub fn set_contact(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, contact: Contact) -> Result<()> {
+pub fn set_contact(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    contact: Contact,
+) -> Result<()> {
     if poll.phase() >= Phase::Final {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     let contact = contact.validate()?;
     let Contact { name, phone, place, hours, boxes } = contact.clone();
     let boxes = column::to_json(BOXES_COLUMN, &boxes)?;
-    poll_contact::set(ctx.conn, &PollContact { poll_id: poll.row.id.clone(), name, phone, place, hours, boxes })?;
+    poll_contact::set(
+        ctx.conn,
+        &PollContact { poll_id: poll.row.id.clone(), name, phone, place, hours, boxes },
+    )?;
     poll.contact = Some(contact);
     // Saving increments the poll's version, so clients that have the old contact reload it.
     save(ctx, poll)?;

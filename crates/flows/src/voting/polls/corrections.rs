@@ -1,5 +1,6 @@
-//! Corrections to individual units made after a poll's roll was published. They take effect immediately: the public list shows
-//! them, the corrected owners can be candidates, and the announcement freezes them with the rest of the roll.
+//! Corrections to individual units made after a poll's roll was published. They take effect
+//! immediately: the public list shows them, the corrected owners can be candidates, and the
+//! announcement freezes them with the rest of the roll.
 
 use std::sync::Arc;
 
@@ -25,20 +26,33 @@ pub(super) struct Corrections {
 impl Corrections {
     /// Finds the corrections to a poll's roll. `None` if there is no roll or no correction.
     pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
-        let (community, Some(id)) = (&poll.row.community_id, &poll.row.roll_version_id) else { return Ok(None) };
-        let current = roll::by_id(ctx.conn, community, id)?.ok_or(Fault::Impossible("a poll of a roll that is gone"))?;
+        let (community, Some(id)) = (&poll.row.community_id, &poll.row.roll_version_id) else {
+            return Ok(None);
+        };
+        let current = roll::by_id(ctx.conn, community, id)?
+            .ok_or(Fault::Impossible("a poll of a roll that is gone"))?;
         if poll.phase() < Phase::Announced {
-            let Some(latest) = rolls::latest(ctx, community)?.filter(|latest| latest.number > current.number) else {
+            let Some(latest) =
+                rolls::latest(ctx, community)?.filter(|latest| latest.number > current.number)
+            else {
                 return Ok(None);
             };
-            let newer_versions =
-                roll::page(ctx.conn, community, latest.number.saturating_add(1), latest.number.saturating_sub(current.number))?;
-            // A version imported from a new file is not a correction and must be published separately.
+            let newer_versions = roll::page(
+                ctx.conn,
+                community,
+                latest.number.saturating_add(1),
+                latest.number.saturating_sub(current.number),
+            )?;
+            // A version imported from a new file is not a correction and must be published
+            // separately.
             let last = newer_versions.into_iter().rev().take_while(Version::is_amendment).last();
             return Ok(last.map(|corrected| Self { published: current, corrected }));
         }
-        // After the announcement, the poll refers to the corrected version instead of the published one.
-        let Some((since, _)) = published::roll_publication_period(ctx.conn, &poll.row.id)? else { return Ok(None) };
+        // After the announcement, the poll refers to the corrected version instead of the published
+        // one.
+        let Some((since, _)) = published::roll_publication_period(ctx.conn, &poll.row.id)? else {
+            return Ok(None);
+        };
         let is_correction = |version: &Version| version.is_amendment() && version.made_at >= since;
         if !is_correction(&current) {
             return Ok(None);
@@ -53,27 +67,39 @@ impl Corrections {
     /// The corrected list, with its differences from the published one.
     pub(super) fn list(&self, ctx: &mut Context<'_>, extent: &[Part]) -> Result<Arc<MaskedList>> {
         let Self { published, corrected } = self;
-        masked_lists::get_corrected_list(ctx, &format!("{}..{} {extent:?}", published.id, corrected.id), |ctx| {
-            let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
-            let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
-            Ok((new.masked(), new.changes_since(&old).into_iter().filter_map(public_part).collect()))
-        })
+        masked_lists::get_corrected_list(
+            ctx,
+            &format!("{}..{} {extent:?}", published.id, corrected.id),
+            |ctx| {
+                let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
+                let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
+                Ok((
+                    new.masked(),
+                    new.changes_since(&old).into_iter().filter_map(public_part).collect(),
+                ))
+            },
+        )
     }
 }
 
-/// Removes the parts of a change that are not public, such as a new guardian. `None` if nothing remains.
+/// Removes the parts of a change that are not public, such as a new guardian. `None` if nothing
+/// remains.
 fn public_part(mut change: Change) -> Option<Change> {
-    change.facets.retain(|facet| matches!(facet, Facet::Use | Facet::Area | Facet::Holders | Facet::Developer));
+    change.facets.retain(|facet| {
+        matches!(facet, Facet::Use | Facet::Area | Facet::Holders | Facet::Developer)
+    });
     (change.before != change.after || !change.facets.is_empty()).then_some(change)
 }
 
 /// The id of the poll's current roll version, including any corrections.
 pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
-    Ok(Corrections::find(ctx, poll)?.map(|corrections| corrections.corrected.id).or_else(|| poll.row.roll_version_id.clone()))
+    Ok(Corrections::find(ctx, poll)?
+        .map(|corrections| corrections.corrected.id)
+        .or_else(|| poll.row.roll_version_id.clone()))
 }
 
-/// Whether the roll has public corrections. They stay public until the voting ends, because many corrections are made after the
-/// roll's publication period has ended.
+/// Whether the roll has public corrections. They stay public until the voting ends, because many
+/// corrections are made after the roll's publication period has ended.
 pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     if poll.phase() > Phase::Open {
         return Ok(false);
@@ -82,11 +108,14 @@ pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool
     Ok(poll.extent.is_empty() || !corrections.list(ctx, &poll.extent)?.corrections().is_empty())
 }
 
-/// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after the voting has ended.
+/// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after
+/// the voting has ended.
 pub fn load_public_corrections(ctx: &mut Context<'_>, id: &str) -> Result<Option<Arc<MaskedList>>> {
     let (poll, _) = load_public(ctx, id)?;
     if poll.phase() > Phase::Open {
         return Err(Refusal::RollTakenDown.into());
     }
-    Corrections::find(ctx, &poll)?.map(|corrections| corrections.list(ctx, &poll.extent)).transpose()
+    Corrections::find(ctx, &poll)?
+        .map(|corrections| corrections.list(ctx, &poll.extent))
+        .transpose()
 }

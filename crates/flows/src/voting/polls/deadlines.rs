@@ -20,7 +20,10 @@ pub struct RetentionDeadlines {
 }
 
 /// Computes when a poll's data expire. `None` until the poll is final or cancelled.
-pub fn retention_deadlines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<RetentionDeadlines>> {
+pub fn retention_deadlines(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<RetentionDeadlines>> {
     if !poll.has_ended() {
         return Ok(None);
     }
@@ -33,15 +36,24 @@ pub fn retention_deadlines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
         candidates = add_years(ended_at, MAX_TERM_YEARS);
         erasure = erasure.max(add_years(candidates, years.after_term.into()));
     }
-    Ok(Some(RetentionDeadlines { record_until: record, candidates_until: candidates, erase_at: erasure }))
+    Ok(Some(RetentionDeadlines {
+        record_until: record,
+        candidates_until: candidates,
+        erase_at: erasure,
+    }))
 }
 
 /// Whether the poll has candidates and only their names are still public.
 pub fn hides_candidate_details(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(poll.row.candidates.is_some() && retention_deadlines(ctx, poll)?.is_some_and(|limits| limits.candidates_until <= ctx.now))
+    Ok(poll.row.candidates.is_some()
+        && retention_deadlines(ctx, poll)?.is_some_and(|limits| limits.candidates_until <= ctx.now))
 }
 
 /// Refuses if the candidates' details are no longer public.
 pub fn check_candidates_public(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if hides_candidate_details(ctx, poll)? { Err(Refusal::CandidatesTakenDown.into()) } else { Ok(()) }
+    if hides_candidate_details(ctx, poll)? {
+        Err(Refusal::CandidatesTakenDown.into())
+    } else {
+        Ok(())
+    }
 }

@@ -1,4 +1,5 @@
-//! The extent (表决范围) of a poll. Its roll is derived from a version of the community's roll: see [`rolls::open_part`].
+//! The extent (表决范围) of a poll. Its roll is derived from a version of the community's roll: see
+//! [`rolls::open_part`].
 
 use std::sync::Arc;
 
@@ -22,11 +23,16 @@ impl Poll {
 
 /// The position of the first part in which nobody has a vote.
 fn find_empty_part(extent: &[Part], roll: &Roll) -> Option<usize> {
-    let units = roll.voters().iter().flat_map(|voter| &voter.units).filter_map(|unit| roll.units().get(*unit));
+    let units = roll
+        .voters()
+        .iter()
+        .flat_map(|voter| &voter.units)
+        .filter_map(|unit| roll.units().get(*unit));
     extent.iter().position(|part| !units.clone().any(|unit| part.covers(&unit.address)))
 }
 
-/// Checks an extent that was just entered. It is fixed while a roll is published, because it decides who is on that roll.
+/// Checks an extent that was just entered. It is fixed while a roll is published, because it
+/// decides who is on that roll.
 pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() != Phase::Draft {
         let messages = [
@@ -40,7 +46,10 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     }
     let community = &poll.row.community_id;
     let Some(version) = rolls::latest(ctx, community)? else {
-        let messages = ["请先导入业主名册，再选楼栋和单元", "Import the roll first, then choose buildings and stairs"];
+        let messages = [
+            "请先导入业主名册，再选楼栋和单元",
+            "Import the roll first, then choose buildings and stairs",
+        ];
         return Err(Error::field("/extent", "no_roll", messages));
     };
     let roll = rolls::load_part(ctx, community, &version.id, &poll.extent)?;
@@ -48,17 +57,25 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     let label = poll.extent.get(position).map(Part::label).unwrap_or_default();
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
-        format!("The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"),
+        format!(
+            "The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"
+        ),
     ];
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
 }
 
-/// Refuses a roll that has no voter in a part of the extent. The roll may have changed since the extent was entered.
+/// Refuses a roll that has no voter in a part of the extent. The roll may have changed since the
+/// extent was entered.
 pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
-    if find_empty_part(&poll.extent, roll).is_some() { Err(Refusal::ExtentEmpty.into()) } else { Ok(()) }
+    if find_empty_part(&poll.extent, roll).is_some() {
+        Err(Refusal::ExtentEmpty.into())
+    } else {
+        Ok(())
+    }
 }
 
-/// Whether a version of the roll has no voter in some part of an extent. A version never changes, so this is kept in memory.
+/// Whether a version of the roll has no voter in some part of an extent. A version never changes,
+/// so this is kept in memory.
 struct HasEmptyPart(bool);
 
 impl Cached for HasEmptyPart {
@@ -74,14 +91,18 @@ pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) 
         return Ok(false);
     }
     let cache: &Cache = ctx.cache;
-    let found = cache.get_or_load(&format!("{version} {:?}", poll.extent), || -> Result<HasEmptyPart> {
-        let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
-        Ok(HasEmptyPart(find_empty_part(&poll.extent, &roll).is_some()))
-    })?;
+    let found = cache.get_or_load(
+        &format!("{version} {:?}", poll.extent),
+        || -> Result<HasEmptyPart> {
+            let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+            Ok(HasEmptyPart(find_empty_part(&poll.extent, &roll).is_some()))
+        },
+    )?;
     Ok(found.0)
 }
 
-/// The version that a poll goes by: the published one with its corrections, or the newest while the poll is a draft.
+/// The version that a poll goes by: the published one with its corrections, or the newest while the
+/// poll is a draft.
 pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
     match current_version_id(ctx, poll)? {
         Some(version) => Ok(Some(version)),
@@ -90,7 +111,11 @@ pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Resu
 }
 
 /// The voters of a poll according to this version of the roll.
-pub(crate) fn load_voter_list(ctx: &mut Context<'_>, poll: &Poll, version: &str) -> Result<Arc<MaskedList>> {
+pub(crate) fn load_voter_list(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    version: &str,
+) -> Result<Arc<MaskedList>> {
     rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.extent)
 }
 
@@ -104,22 +129,29 @@ pub(crate) fn count_few_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Opt
     Ok((1..FEW_VOTERS).contains(&people).then_some(people))
 }
 
-/// Tells somebody who entered an address outside the extent why it is not on this poll's lists. The answer depends only on the
-/// address, so it does not reveal whether the flat exists.
+/// Tells somebody who entered an address outside the extent why it is not on this poll's lists. The
+/// answer depends only on the address, so it does not reveal whether the flat exists.
 pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) -> Result<()> {
     if poll.extent.is_empty() {
         return Ok(());
     }
     let unit = rolls::normalize_address(ctx, &poll.row.community_id, typed)?;
     // An address without building or stair may be an incomplete one inside the extent.
-    let may_cover = |part: &Part| part.covers(&unit) || (part.building == unit.building && unit.stair.is_empty());
+    let may_cover = |part: &Part| {
+        part.covers(&unit) || (part.building == unit.building && unit.stair.is_empty())
+    };
     if unit.building.is_empty() || poll.extent.iter().any(may_cover) {
         return Ok(());
     }
     let label = extent_label(&poll.extent);
     let messages = [
         format!("这次只由{label}的业主表决。您填的房号不在这个范围里，不用投票，不是名册漏登"),
-        format!("Only the owners of “{label}” vote this time. This flat lies outside: it has no vote, and the roll is not wrong"),
+        format!(
+            "Only the owners of “{label}” vote this time. This flat lies outside: it has no vote, and the roll is not wrong"
+        ),
     ];
-    Err(Error::Explained(Refusal::OutsideExtent, Box::new(Explanation { messages, latest: None, fields: Vec::new() })))
+    Err(Error::Explained(
+        Refusal::OutsideExtent,
+        Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
+    ))
 }

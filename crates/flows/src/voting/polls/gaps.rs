@@ -1,5 +1,5 @@
-//! Keeps the unfilled gaps of a template, such as `【请填写：公司名称】`, from the public. A draft may have them.
-//! The hints of model texts are removed instead.
+//! Keeps the unfilled gaps of a template, such as `【请填写：公司名称】`, from the public. A draft
+//! may have them. The hints of model texts are removed instead.
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
@@ -16,7 +16,8 @@ pub(crate) const GAP_START: &str = "【请填写：";
 /// Maximum length of a gap's name in a message, in characters.
 const MAX_NAME_LEN: usize = 20;
 
-/// Removes a model's hint from questions that an earlier release has stored with it. Announced texts keep their bytes.
+/// Removes a model's hint from questions that an earlier release has stored with it. Announced
+/// texts keep their bytes.
 pub(super) fn remove_stored_hints(row: &mut Row, phase: Phase) -> Result<()> {
     if phase >= Phase::Announced || !row.items.contains(MODEL_HINT_START) {
         return Ok(());
@@ -73,7 +74,8 @@ fn collect_gaps(pointer: &str, value: &Value, gaps: &mut Vec<InvalidField>) {
 
 fn find_gap(pointer: &str, text: &str) -> Option<InvalidField> {
     let (_, rest) = text.split_once(GAP_START)?;
-    let name: String = rest.chars().take_while(|character| *character != '】').take(MAX_NAME_LEN).collect();
+    let name: String =
+        rest.chars().take_while(|character| *character != '】').take(MAX_NAME_LEN).collect();
     let messages = [
         format!("“{name}”还没有填写。这次表决已经公开，请填好再保存"),
         format!("“{name}” is not filled in. This vote is public, so fill it in before you save"),

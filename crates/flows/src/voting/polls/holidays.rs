@@ -1,9 +1,11 @@
-//! Adds the operator's holidays to rule sets for years that are not built in, and finds polls that lack a year's holidays.
+//! Adds the operator's holidays to rule sets for years that are not built in, and finds polls that
+//! lack a year's holidays.
 //!
-//! Holidays are added only while no date depends on them: when the poll is created, when its rules are chosen, and (for years
-//! that are still missing) when its roll is published. After that the rules are fixed. If they lack a year, no result becomes
-//! final automatically. The chair must then move the poll back to draft or, if the meeting is already announced, continue by
-//! giving a public reason.
+//! Holidays are added only while no date depends on them: when the poll is created, when its rules
+//! are chosen, and (for years that are still missing) when its roll is published. After that the
+//! rules are fixed. If they lack a year, no result becomes final automatically. The chair must then
+//! move the poll back to draft or, if the meeting is already announced, continue by giving a public
+//! reason.
 
 use yepiao_assembly::course::{PeriodDates, Phase};
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
@@ -15,7 +17,8 @@ use crate::Result;
 use crate::accounts::estate_rules::{holiday_table_error, holidays, load_region_rules};
 use crate::voting::polls::{Context, Poll};
 
-/// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This gives time to add them.
+/// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This
+/// gives time to add them.
 const LOOKAHEAD_MS: Millis = 60 * DAY_MS;
 
 /// The states in which the rules are fixed and still used to compute dates.
@@ -32,7 +35,10 @@ const RUNNING_PHASES: [Phase; 8] = [
 
 /// Adds holidays for the years that a rule set does not cover. The rule set must not be fixed yet.
 pub(crate) fn add_missing_holidays(ctx: &mut Context<'_>, rules: &str) -> Result<String> {
-    let rules = ctx.holidays.map_or_else(|| Ok(rules.to_owned()), |table| table.completed(rules).map_err(holiday_table_error))?;
+    let rules = ctx.holidays.map_or_else(
+        || Ok(rules.to_owned()),
+        |table| table.completed(rules).map_err(holiday_table_error),
+    )?;
     holidays::add_entered_years(ctx, rules)
 }
 
@@ -44,8 +50,8 @@ pub struct MissingHolidays {
     pub is_fixable: bool,
 }
 
-/// Finds the polls that lack holiday data for some year: of all that run, or only `among` those with these ids. Also returns the
-/// year for which a new poll would lack it, if any.
+/// Finds the polls that lack holiday data for some year: of all that run, or only `among` those
+/// with these ids. Also returns the year for which a new poll would lack it, if any.
 pub fn find_missing_holidays(
     conn: &mut Connection,
     now: Millis,
@@ -54,20 +60,32 @@ pub fn find_missing_holidays(
 ) -> Result<(Vec<MissingHolidays>, Option<i16>)> {
     let ids = match among {
         Some(ids) => ids,
-        None => RUNNING_PHASES.iter().map(|phase| poll::ids_by_state(conn, *phase)).collect::<Result<Vec<_>, _>>()?.concat(),
+        None => RUNNING_PHASES
+            .iter()
+            .map(|phase| poll::ids_by_state(conn, *phase))
+            .collect::<Result<Vec<_>, _>>()?
+            .concat(),
     };
     let mut polls = Vec::new();
     for id in ids {
-        let Some(row) = poll::by_id(conn, &id)?.filter(|row| RUNNING_PHASES.contains(&row.state)) else { continue };
+        let Some(row) = poll::by_id(conn, &id)?.filter(|row| RUNNING_PHASES.contains(&row.state))
+        else {
+            continue;
+        };
         let poll = Poll::from_row(row)?;
         if let Some(year) = missing_holiday_year(&poll, now) {
-            polls.push(MissingHolidays { poll: id, year, is_fixable: poll.phase() < Phase::Announced });
+            polls.push(MissingHolidays {
+                poll: id,
+                year,
+                is_fixable: poll.phase() < Phase::Announced,
+            });
         }
     }
     Ok((polls, missing_year_for_new_polls(conn, now, table)?))
 }
 
-/// Returns the first year without holiday data. It searches from now until [`LOOKAHEAD_MS`] after the last known period.
+/// Returns the first year without holiday data. It searches from now until [`LOOKAHEAD_MS`] after
+/// the last known period.
 fn missing_holiday_year(poll: &Poll, now: Millis) -> Option<i16> {
     let mut until = poll.course.ends().unwrap_or(now).max(now);
     for PeriodDates { began, ends, .. } in poll.timetable() {
@@ -80,7 +98,11 @@ fn missing_holiday_year(poll: &Poll, now: Millis) -> Option<i16> {
     first_missing_year(&poll.rules, now, until)
 }
 
-fn missing_year_for_new_polls(conn: &mut Connection, now: Millis, table: Option<&HolidayTable>) -> Result<Option<i16>> {
+fn missing_year_for_new_polls(
+    conn: &mut Connection,
+    now: Millis,
+    table: Option<&HolidayTable>,
+) -> Result<Option<i16>> {
     let text = load_region_rules(conn, table, "national")?;
     let rules = RuleSet::parse(text.as_bytes()).map_err(holiday_table_error)?;
     Ok(first_missing_year(&rules, now, now))
@@ -110,13 +132,26 @@ mod tests {
         let last = *rules.rules().calendar.value.years.iter().max().unwrap();
         // 24:00 of the last day in China.
         let end = parse_time(&format!("{last}-12-31T16:00:00Z"));
-        assert_eq!(first_missing_year(&rules, end - LOOKAHEAD_MS - 1, end - LOOKAHEAD_MS - 1), None);
-        assert_eq!(first_missing_year(&rules, end - LOOKAHEAD_MS, end - LOOKAHEAD_MS), Some(last + 1));
-        assert_eq!(first_missing_year(&rules, end - 2 * LOOKAHEAD_MS, end - LOOKAHEAD_MS), Some(last + 1), "a period ends then");
+        assert_eq!(
+            first_missing_year(&rules, end - LOOKAHEAD_MS - 1, end - LOOKAHEAD_MS - 1),
+            None
+        );
+        assert_eq!(
+            first_missing_year(&rules, end - LOOKAHEAD_MS, end - LOOKAHEAD_MS),
+            Some(last + 1)
+        );
+        assert_eq!(
+            first_missing_year(&rules, end - 2 * LOOKAHEAD_MS, end - LOOKAHEAD_MS),
+            Some(last + 1),
+            "a period ends then"
+        );
         assert_eq!(first_missing_year(&rules, end, end), Some(last + 1));
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         yepiao_store::migrate(&mut conn).unwrap();
-        assert_eq!(missing_year_for_new_polls(&mut conn, end - LOOKAHEAD_MS - 1, None).unwrap(), None);
+        assert_eq!(
+            missing_year_for_new_polls(&mut conn, end - LOOKAHEAD_MS - 1, None).unwrap(),
+            None
+        );
         assert_eq!(missing_year_for_new_polls(&mut conn, end, None).unwrap(), Some(last + 1));
     }
 }

@@ -1,13 +1,15 @@
 //! Polls (表决), from the first draft until the result is filed.
 //!
-//! Every state change goes through [`apply`]. Only [`Course`] decides which step is allowed, based on data loaded here in the
-//! same transaction. A flow that supplies its own data (candidates, a result) first locks the poll with [`lock`], so that nobody
-//! else can change it or submit an objection, and then passes the [`Action`].
+//! Every state change goes through [`apply`]. Only [`Course`] decides which step is allowed, based
+//! on data loaded here in the same transaction. A flow that supplies its own data (candidates, a
+//! result) first locks the poll with [`lock`], so that nobody else can change it or submit an
+//! objection, and then passes the [`Action`].
 //!
-//! [`load_public`] returns what visitors may see. A poll is public once its roll has been published, even if it is later moved
-//! back to draft or cancelled.
+//! [`load_public`] returns what visitors may see. A poll is public once its roll has been
+//! published, even if it is later moved back to draft or cancelled.
 //!
-//! Opening, casting and counting depend on this module. Code that needs their results, such as the timeline, lives elsewhere.
+//! Opening, casting and counting depend on this module. Code that needs their results, such as the
+//! timeline, lives elsewhere.
 
 mod agenda;
 mod announce;
@@ -47,7 +49,9 @@ pub use corrections::{has_public_corrections, load_public_corrections};
 pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
 pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
 pub use extent::check_in_extent;
-pub(crate) use extent::{count_few_voters, find_effective_version, has_empty_part, load_voter_list};
+pub(crate) use extent::{
+    count_few_voters, find_effective_version, has_empty_part, load_voter_list,
+};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::add_missing_holidays;
 pub use holidays::{MissingHolidays, find_missing_holidays};
@@ -57,11 +61,14 @@ pub(crate) use origin::{find_in_lineage, record_origin};
 pub(crate) use petition::link_petition;
 pub use plan::{CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar};
 pub(crate) use plan::{
-    local_day, plan_first_assembly, propose_nomination_dates, propose_voting_year, read_history, read_prospect,
+    local_day, plan_first_assembly, propose_nomination_dates, propose_voting_year, read_history,
+    read_prospect,
 };
 pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};
-pub(crate) use result::{build_publish_action, finalize_by_timer, load_finalize_action, postpone_finalization};
+pub(crate) use result::{
+    build_publish_action, finalize_by_timer, load_finalize_action, postpone_finalization,
+};
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub(crate) use roll::{check_publishable, load_original_roll};
 pub use roll::{load_public_roll, publish_roll};
@@ -69,17 +76,24 @@ pub use rules::choose_variants;
 pub use staff::{appoint, dismiss, list_staff};
 pub(crate) use staff::{check_no_conflict, dismiss_from_all_polls};
 pub(crate) use steps::count_unanswered;
-pub use steps::{cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates};
-pub(crate) use strikes::{NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate};
+pub use steps::{
+    cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
+};
+pub(crate) use strikes::{
+    NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
+};
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
-    Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates, PeriodEvidence, Phase,
+    Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
+    PeriodEvidence, Phase,
 };
 use yepiao_assembly::role::Role as Office;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
-use yepiao_election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings};
+use yepiao_election::package::{
+    Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings,
+};
 use yepiao_election::rules::RuleSet;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
@@ -95,7 +109,8 @@ use crate::voting::log;
 use crate::voting::notices::CurrentNotice;
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
-/// A poll with its parsed columns. Of what other tables store, only the agenda and the decisions are loaded when polls are listed.
+/// A poll with its parsed columns. Of what other tables store, only the agenda and the decisions
+/// are loaded when polls are listed.
 #[derive(Debug)]
 pub struct Poll {
     pub row: Row,
@@ -104,7 +119,8 @@ pub struct Poll {
     pub rules: RuleSet,
     /// For a re-vote: the id of the poll that ended in a tie.
     pub revote_of: Option<String>,
-    /// The questions. The committee election includes the published candidates and the voting method from the rule set.
+    /// The questions. The committee election includes the published candidates and the voting
+    /// method from the rule set.
     pub items: Vec<AgendaItem>,
     /// The buildings and stairs that decide alone. Empty if the whole estate decides.
     pub extent: Vec<Part>,
@@ -120,7 +136,8 @@ pub struct Poll {
     pub removed_candidates: Vec<RemovedCandidate>,
     /// The notice for the poll's current publication. It is not loaded when polls are listed.
     pub notice: Option<CurrentNotice>,
-    /// The convener, and the poll that this one began from. They are not loaded when polls are listed.
+    /// The convener, and the poll that this one began from. They are not loaded when polls are
+    /// listed.
     pub origin: Origin,
     /// One for each question. Empty until the poll is counted.
     decisions: Vec<ItemDecision>,
@@ -131,7 +148,8 @@ impl Poll {
     pub fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
         let mut rules = estate_rules::parse_rules(&row.rules)?;
-        // A draft uses the latest version of its rule set. The rules become final when the roll is published.
+        // A draft uses the latest version of its rule set. The rules become final when the roll is
+        // published.
         if course.phase() == Phase::Draft
             && let Some(text) = yepiao_election::rules::update_rules(&row.rules, &rules.rules().id)
         {
@@ -140,8 +158,11 @@ impl Poll {
         }
         gaps::remove_stored_hints(&mut row, course.phase())?;
         let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
-        let candidates: Option<Vec<Candidate>> =
-            row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
+        let candidates: Option<Vec<Candidate>> = row
+            .candidates
+            .as_deref()
+            .map(|text| column::from_json("polls.candidates", text))
+            .transpose()?;
         let mut poll = Self {
             extent: Vec::new(),
             annexes: Vec::new(),
@@ -168,7 +189,8 @@ impl Poll {
         let revote_of = revotes::tied_poll(ctx.conn, &row.id)?;
         let contact = contact::find(ctx, &row.id)?;
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
-        let mut poll = Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
+        let mut poll =
+            Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         agenda::load_agenda(ctx, &mut poll)?;
         reasons::reload_notice(ctx, &mut poll)?;
@@ -176,7 +198,8 @@ impl Poll {
         Ok(poll)
     }
 
-    /// Builds polls with only as much from other tables as a list needs to name them and to say where they stand.
+    /// Builds polls with only as much from other tables as a list needs to name them and to say
+    /// where they stand.
     fn read_for_list(ctx: &mut Context<'_>, rows: Vec<Row>) -> Result<Vec<Self>> {
         let mut polls = rows.into_iter().map(Self::from_row).collect::<Result<Vec<_>>>()?;
         for poll in &mut polls {
@@ -196,7 +219,8 @@ impl Poll {
         self.notice.as_ref().is_some_and(|notice| notice.lacks_photos(period))
     }
 
-    /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is not posted everywhere yet.
+    /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is
+    /// not posted everywhere yet.
     pub(crate) fn period_end(&self, period: LegalPeriod) -> Option<Millis> {
         if self.notices().get(&period) == Some(&NoticeRecord::Incomplete) {
             return None;
@@ -232,7 +256,9 @@ impl Poll {
             photo: None,
         };
         let published = self.election().filter(|_| self.row.candidates.is_some());
-        self.set_candidates(published.map(|election| election.candidates.iter().map(strip_details).collect()))
+        self.set_candidates(
+            published.map(|election| election.candidates.iter().map(strip_details).collect()),
+        )
     }
 
     /// The committee election among the questions. A poll has at most one.
@@ -248,7 +274,8 @@ impl Poll {
         self.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
     }
 
-    /// Warnings to review before printing. Warnings about candidates appear only after the candidates are published.
+    /// Warnings to review before printing. Warnings about candidates appear only after the
+    /// candidates are published.
     pub fn warnings(&self) -> Vec<Warning> {
         if self.row.candidates.is_none() {
             return Vec::new();
@@ -267,7 +294,10 @@ impl Poll {
 
     /// Sets or removes the published candidates.
     fn set_candidates(&mut self, candidates: Option<Vec<Candidate>>) -> Result<()> {
-        self.row.candidates = candidates.as_ref().map(|list| column::to_json("polls.candidates", list)).transpose()?;
+        self.row.candidates = candidates
+            .as_ref()
+            .map(|list| column::to_json("polls.candidates", list))
+            .transpose()?;
         let candidates = candidates.unwrap_or_default();
         for item in &mut self.items {
             if let AgendaItem::Committee(item) = item {
@@ -277,7 +307,8 @@ impl Poll {
         Ok(())
     }
 
-    /// Builds the package as it would be announced now. If no roll is published yet, it uses the digest of an empty text instead.
+    /// Builds the package as it would be announced now. If no roll is published yet, it uses the
+    /// digest of an empty text instead.
     fn draft_package(&self, community: &Community) -> Agenda {
         let mut package = Agenda {
             version: 1,
@@ -297,8 +328,9 @@ impl Poll {
     }
 }
 
-/// Loads a poll of the caller's community. Refused if the operation needs personal data that were erased, and for
-/// anything but seeing it if the poll asks the caller's recall. A candidate cannot run it.
+/// Loads a poll of the caller's community. Refused if the operation needs personal data that were
+/// erased, and for anything but seeing it if the poll asks the caller's recall. A candidate cannot
+/// run it.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
@@ -309,14 +341,16 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     Ok(poll)
 }
 
-/// Like [`load`], but locks the poll, so nobody else can change it or submit an objection until the transaction ends.
+/// Like [`load`], but locks the poll, so nobody else can change it or submit an objection until the
+/// transaction ends.
 pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
     retry_refused_steps(ctx, id)?;
     load(ctx, access, id)
 }
 
-/// Has the scheduler try again what it was refused. Whatever staff do to a poll may have removed the reason.
+/// Has the scheduler try again what it was refused. Whatever staff do to a poll may have removed
+/// the reason.
 pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     Ok(timer::retry_refused(ctx.conn, id, ctx.now)?)
 }
@@ -334,38 +368,62 @@ pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
 }
 
 /// Like [`lock`], but fails if somebody else has changed the poll since `version`.
-pub fn lock_at_version(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Poll> {
+pub fn lock_at_version(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &str,
+    version: i64,
+) -> Result<Poll> {
     let poll = lock(ctx, access, id)?;
     if poll.row.version == version { Ok(poll) } else { Err(Refusal::Stale.into()) }
 }
 
-/// Loads a public poll with its community. Fails with [`Error::NotFound`] if the poll is not public.
+/// Loads a public poll with its community. Fails with [`Error::NotFound`] if the poll is not
+/// public.
 pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community)> {
-    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()).ok_or(Error::NotFound)?;
-    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Fault::Impossible("a poll of no community"))?;
+    let row = poll::by_id(ctx.conn, id)?
+        .filter(|row| row.public_since.is_some())
+        .ok_or(Error::NotFound)?;
+    let community = community::by_id(ctx.conn, &row.community_id)?
+        .ok_or(Fault::Impossible("a poll of no community"))?;
     Ok((Poll::read(ctx, row)?, community))
 }
 
-/// Returns only the community's name and the title of a public poll. `None` if there is no such public poll.
+/// Returns only the community's name and the title of a public poll. `None` if there is no such
+/// public poll.
 pub fn find_public_titles(ctx: &mut Context<'_>, id: &str) -> Result<Option<(String, String)>> {
-    let Some(row) = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()) else { return Ok(None) };
+    let Some(row) = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()) else {
+        return Ok(None);
+    };
     Ok(community::by_id(ctx.conn, &row.community_id)?.map(|community| (community.name, row.title)))
 }
 
-/// Builds the package from the poll's current data. After the announcement that data is frozen, so this is the announced package.
+/// Builds the package from the poll's current data. After the announcement that data is frozen, so
+/// this is the announced package.
 pub fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?;
     Ok(poll.draft_package(&community.ok_or(Fault::Impossible("a poll of no community"))?))
 }
 
 /// Returns a page of a community's polls, oldest first. `after` is the cursor: a time and an id.
-pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    after: (Millis, &str),
+    limit: i64,
+) -> Result<Vec<Poll>> {
     let rows = poll::page(ctx.conn, access.community(), false, after, limit)?;
     Poll::read_for_list(ctx, rows)
 }
 
-/// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community does not exist.
-pub fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
+/// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community
+/// does not exist.
+pub fn public_page(
+    ctx: &mut Context<'_>,
+    community: &str,
+    after: (Millis, &str),
+    limit: i64,
+) -> Result<Vec<Poll>> {
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let rows = poll::page(ctx.conn, community, true, after, limit)?;
     let mut polls = Poll::read_for_list(ctx, rows)?;
@@ -376,7 +434,8 @@ pub fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str)
     Ok(polls)
 }
 
-/// Returns a page of the public polls of all communities, newest first. The cursor consists of a time and an id.
+/// Returns a page of the public polls of all communities, newest first. The cursor consists of a
+/// time and an id.
 pub fn list_all_public_polls(
     ctx: &mut Context<'_>,
     words: Option<&str>,
@@ -387,10 +446,17 @@ pub fn list_all_public_polls(
     Ok(poll::public_page(ctx.conn, pattern.as_ref(), cursor, limit)?)
 }
 
-/// The end of the voting as printed on a slip, in local time: `3月27日24:00`. `None` before the announcement.
+/// The end of the voting as printed on a slip, in local time: `3月27日24:00`. `None` before the
+/// announcement.
 pub fn format_voting_end(poll: &Poll) -> Option<String> {
     let (day, minutes) = poll.rules.rules().calendar.value.end_at(poll.course.ends()?).ok()?;
-    Some(format!("{}月{}日{:02}:{:02}", day.month(), day.day(), minutes.div_euclid(60), minutes.rem_euclid(60)))
+    Some(format!(
+        "{}月{}日{:02}:{:02}",
+        day.month(),
+        day.day(),
+        minutes.div_euclid(60),
+        minutes.rem_euclid(60)
+    ))
 }
 
 /// Serializes the state machine for the database.
@@ -407,8 +473,8 @@ fn save(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     Ok(())
 }
 
-/// Moves the poll to another state, or refuses with [`Refusal::Course`]. Updates publications, the public list of steps and the
-/// audit log.
+/// Moves the poll to another state, or refuses with [`Refusal::Course`]. Updates publications, the
+/// public list of steps and the audit log.
 pub(crate) fn apply(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -429,13 +495,18 @@ pub(crate) fn apply(
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
     match poll.course.apply_with(&act, &evidence, &poll.rules) {
         Ok(next) => {
-            // Publishing a result waives no period. Its reason explains why unanswered objections did not stop it.
-            let publish_reason = reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
+            // Publishing a result waives no period. Its reason explains why unanswered objections
+            // did not stop it.
+            let publish_reason =
+                reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
             let mut reason = override_reason(&poll.course, &next).or(publish_reason);
             if matches!(act.action, Action::Announce { .. })
-                && let Some(despite_renewal) = term_guards::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
+                && let Some(despite_renewal) =
+                    term_guards::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
             {
-                reason = Some(reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"));
+                reason = Some(
+                    reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"),
+                );
             }
             transition(ctx, Some(&access.caller().account), poll, (act.action, reason), next)
         }
@@ -444,20 +515,29 @@ pub(crate) fn apply(
 }
 
 /// Applies a scheduled state change to the poll. The actor is the system, not a user.
-pub(crate) fn apply_as_system(ctx: &mut Context<'_>, poll: &mut Poll, action: Action) -> Result<()> {
+pub(crate) fn apply_as_system(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    action: Action,
+) -> Result<()> {
     let act = Act { by: Actor::Schedule, at: ctx.now, action, override_reason: None };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
     transition(ctx, None, poll, (act.action, None), next)
 }
 
-/// The reasons for the periods that this step waived. If there are several, each is labelled with the period's name.
+/// The reasons for the periods that this step waived. If there are several, each is labelled with
+/// the period's name.
 fn override_reason(previous: &Course, next: &Course) -> Option<String> {
     match next.overrides().get(previous.overrides().len()..)? {
         [] => None,
         [single] => Some(single.reason.clone()),
         several => Some(
-            several.iter().map(|entry| format!("{}：{}", entry.period.names()[0], entry.reason)).collect::<Vec<_>>().join("\n"),
+            several
+                .iter()
+                .map(|entry| format!("{}：{}", entry.period.names()[0], entry.reason))
+                .collect::<Vec<_>>()
+                .join("\n"),
         ),
     }
 }
@@ -471,7 +551,9 @@ fn transition(
 ) -> Result<()> {
     poll.course = next;
     match action {
-        Action::PublishRoll { .. } => poll.row.public_since = poll.row.public_since.or(Some(ctx.now)),
+        Action::PublishRoll { .. } => {
+            poll.row.public_since = poll.row.public_since.or(Some(ctx.now));
+        }
         Action::GoBack { to, .. } => update_after_revert(ctx, poll, to)?,
         Action::Cancel { .. } => {
             published::unpublish_roll(ctx.conn, &poll.row.id)?;
@@ -488,7 +570,14 @@ fn transition(
         let reason = action.reason().map(str::to_owned);
         log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
     }
-    record_step(ctx, account, poll, StepAction::from(&action), action.reason().map(str::to_owned), override_reason)
+    record_step(
+        ctx,
+        account,
+        poll,
+        StepAction::from(&action),
+        action.reason().map(str::to_owned),
+        override_reason,
+    )
 }
 
 /// Saves the poll, and records the step in the poll's public list of steps and in the audit log.
@@ -519,7 +608,11 @@ fn record_step(
     save(ctx, poll)?;
     poll_step::add(ctx.conn, &step)?;
     reasons::reload_notice(ctx, poll)?;
-    let details = [("action", action.as_str().into()), ("state", phase.word().into()), ("round", round.into())];
+    let details = [
+        ("action", action.as_str().into()),
+        ("state", phase.word().into()),
+        ("round", round.into()),
+    ];
     audit::record(ctx, &poll.row.community_id, account, Entry::PollMoved, &poll.row.id, &details)
 }
 

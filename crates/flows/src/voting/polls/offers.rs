@@ -1,7 +1,8 @@
 //! Draws the order of offers (方案) by lot, because the first on a ballot gets more votes.
 //!
-//! The seed is the poll's id and the millisecond of its announcement. Both are public, so anybody can repeat the draw. The chair
-//! cannot aim at a millisecond, and names are fixed at that same moment, so trying out spellings beforehand gains nothing.
+//! The seed is the poll's id and the millisecond of its announcement. Both are public, so anybody
+//! can repeat the draw. The chair cannot aim at a millisecond, and names are fixed at that same
+//! moment, so trying out spellings beforehand gains nothing.
 
 use yepiao_assembly::nomination::order::draw::draw;
 
@@ -10,9 +11,13 @@ use crate::voting::polls::{AgendaItem, Millis, Poll};
 use crate::{Result, ResultExt as _};
 
 impl Poll {
-    /// The seed that ordered the offers. `None` before the announcement, or if the poll has no offers.
+    /// The seed that ordered the offers. `None` before the announcement, or if the poll has no
+    /// offers.
     pub fn offer_seed(&self) -> Option<String> {
-        self.course.announced().filter(|_| self.has_choice()).map(|meeting| format_seed(&self.row.id, meeting.at))
+        self.course
+            .announced()
+            .filter(|_| self.has_choice())
+            .map(|meeting| format_seed(&self.row.id, meeting.at))
     }
 }
 
@@ -29,7 +34,8 @@ pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Millis) -> Result<
         let AgendaItem::Choice(choice) = item else { continue };
         let names: Vec<String> = choice.offers.iter().map(|offer| offer.name.clone()).collect();
         let order = draw(&seed, &names).or_fault("checked offers that cannot be drawn")?;
-        choice.offers = order.into_iter().filter_map(|position| choice.offers.get(position).cloned()).collect();
+        choice.offers =
+            order.into_iter().filter_map(|position| choice.offers.get(position).cloned()).collect();
     }
     poll.row.items = column::to_json("polls.items", &stored_items)?;
     Ok(())

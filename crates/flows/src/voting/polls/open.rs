@@ -9,21 +9,26 @@ use yepiao_store::voting::poll_step::StepAction;
 
 use crate::Result;
 use crate::voting::polls::reasons::missing_reason_error;
-use crate::voting::polls::{CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, local_day, record_step};
+use crate::voting::polls::{
+    CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, local_day, record_step,
+};
 
 impl Poll {
-    /// Whether its time for voting has passed without its opening. It stays announced until the chair cancels it.
+    /// Whether its time for voting has passed without its opening. It stays announced until the
+    /// chair cancels it.
     pub fn has_lapsed(&self, now: Millis) -> bool {
         self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
     }
 
-    /// The latest end to which the voting can still be extended. `None` if it never could be, or has been.
+    /// The latest end to which the voting can still be extended. `None` if it never could be, or
+    /// has been.
     pub fn find_extension_limit(&self) -> Option<Millis> {
         self.course.latest_end().filter(|_| self.course.extended().is_none())
     }
 }
 
-/// Returns since when the meeting notice has been posted in all required places. The voting cannot begin while this is `None`.
+/// Returns since when the meeting notice has been posted in all required places. The voting cannot
+/// begin while this is `None`.
 pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
     match poll.notices().get(&LegalPeriod::Notice) {
         Some(NoticeRecord::HangsSince(since)) => Some(*since),
@@ -31,8 +36,9 @@ pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
     }
 }
 
-/// Waives the rule that the notice must be posted for its whole period. This must be done before the voting and needs a public
-/// reason. The voting then begins at its announced time and is not shortened.
+/// Waives the rule that the notice must be posted for its whole period. This must be done before
+/// the voting and needs a public reason. The voting then begins at its announced time and is not
+/// shortened.
 pub(crate) fn waive_notice_period(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -42,11 +48,16 @@ pub(crate) fn waive_notice_period(
     let posted_since = notice_posted_since(poll);
     let chair_reason = reasons.by_period.get(&LegalPeriod::Notice).or(reasons.general.as_ref());
     let reason = chair_reason.map_or("?", String::as_str);
-    let next = poll.course.excuse_notice((access.actor(), ctx.now), posted_since, reason, &poll.rules);
+    let next =
+        poll.course.excuse_notice((access.actor(), ctx.now), posted_since, reason, &poll.rules);
     let next = next.map_err(|refusal| explained_error(poll, refusal))?;
     if chair_reason.is_none() {
         return Err(Error::InvalidFields(
-            next.overrides().last().map(|period| missing_reason_error(poll, period)).into_iter().collect(),
+            next.overrides()
+                .last()
+                .map(|period| missing_reason_error(poll, period))
+                .into_iter()
+                .collect(),
         ));
     }
     poll.course = next;
@@ -57,7 +68,8 @@ pub(crate) fn waive_notice_period(
 /// The timer needs a moment, so a start counts as missed only after so many milliseconds.
 const START_GRACE_MS: Millis = 5 * 60_000;
 
-/// A meeting's notice that was hung, or can only be hung, too late for the voting to begin by itself.
+/// A meeting's notice that was hung, or can only be hung, too late for the voting to begin by
+/// itself.
 pub(crate) struct LateNotice {
     /// The day from which its period counts. Today, while it does not hang.
     pub(crate) since: Date,
@@ -70,32 +82,46 @@ pub(crate) struct LateNotice {
 impl Poll {
     /// `None` once the chair has given a reason for a shorter period.
     pub(crate) fn find_late_notice(&self, now: Millis) -> Option<LateNotice> {
-        let is_waived = self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
-        let meeting = self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
+        let is_waived =
+            self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+        let meeting =
+            self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
         let rules = self.rules.rules();
-        let since = local_day(self, notice_posted_since(self).unwrap_or(now).max(meeting.at)).ok()?;
+        let since =
+            local_day(self, notice_posted_since(self).unwrap_or(now).max(meeting.at)).ok()?;
         let last_day = Planner::new(rules).last_day(since, rules.notice_days.value).ok()?;
         let is_over = last_day < local_day(self, now).ok()?;
-        (local_day(self, meeting.opens).ok()? <= last_day).then_some(LateNotice { since, last_day, is_over })
+        (local_day(self, meeting.opens).ok()? <= last_day).then_some(LateNotice {
+            since,
+            last_day,
+            is_over,
+        })
     }
 
     /// A voting that begins late still has to last the least number of days.
     pub(crate) fn find_last_start(&self) -> Option<Millis> {
         let min = self.rules.rules().vote_window_days.value.min;
-        self.course.announced().map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
+        self.course
+            .announced()
+            .map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
     }
 
-    /// The day after a late notice's period. `None` if the notice does not hang yet, if that day has passed, or if it would leave too
-    /// few days for the voting.
+    /// The day after a late notice's period. `None` if the notice does not hang yet, if that day
+    /// has passed, or if it would leave too few days for the voting.
     pub fn find_expected_start(&self, now: Millis) -> Option<Date> {
         notice_posted_since(self)?;
         let day = self.find_late_notice(now)?.last_day.tomorrow().ok()?;
-        (local_day(self, now).ok()?..=local_day(self, self.find_last_start()?).ok()?).contains(&day).then_some(day)
+        (local_day(self, now).ok()?..=local_day(self, self.find_last_start()?).ok()?)
+            .contains(&day)
+            .then_some(day)
     }
 
     /// Whether the voting has not begun at its announced time, or will not by itself.
     pub fn is_start_delayed(&self, now: Millis) -> bool {
-        let is_missed = self.course.announced().is_some_and(|meeting| meeting.opens.saturating_add(START_GRACE_MS) < now);
+        let is_missed = self
+            .course
+            .announced()
+            .is_some_and(|meeting| meeting.opens.saturating_add(START_GRACE_MS) < now);
         self.phase() == Phase::Announced && (is_missed || self.find_late_notice(now).is_some())
     }
 }

@@ -33,21 +33,41 @@ pub(super) fn set_convener(
 }
 
 /// Marks the poll if the caller does not speak for its convener. An earlier mark stays.
-pub(super) fn record_mark(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
-    let mark = relay::find_in_poll(ctx, access.community(), &access.caller().account, poll.origin.convener.into())?;
+pub(super) fn record_mark(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+) -> Result<()> {
+    let mark = relay::find_in_poll(
+        ctx,
+        access.community(),
+        &access.caller().account,
+        poll.origin.convener.into(),
+    )?;
     poll.origin.relayed_by = poll.origin.relayed_by.or(mark);
     Ok(poll_origin::set(ctx.conn, &poll.row.id, &poll.origin)?)
 }
 
 /// Records that the new poll `target` began from `source`.
-pub(crate) fn record_origin(ctx: &mut Context<'_>, source: &Poll, target: &str, convener: Convener) -> Result<()> {
+pub(crate) fn record_origin(
+    ctx: &mut Context<'_>,
+    source: &Poll,
+    target: &str,
+    convener: Convener,
+) -> Result<()> {
     let previous_poll_id = Some(source.row.id.clone());
-    let origin = Origin { convener, previous_poll_id, relayed_by: None, ..poll_origin::get(ctx.conn, target)? };
+    let origin = Origin {
+        convener,
+        previous_poll_id,
+        relayed_by: None,
+        ..poll_origin::get(ctx.conn, target)?
+    };
     Ok(poll_origin::set(ctx.conn, target, &origin)?)
 }
 
-/// Returns the first thing that `find` finds in a poll, in the poll that it began from, and so on. A draft has neither notices
-/// nor trustees yet, so a vote that begins from a draft looks further back.
+/// Returns the first thing that `find` finds in a poll, in the poll that it began from, and so on.
+/// A draft has neither notices nor trustees yet, so a vote that begins from a draft looks further
+/// back.
 pub(crate) fn find_in_lineage<T>(
     ctx: &mut Context<'_>,
     poll: &Poll,

@@ -10,7 +10,11 @@ use crate::voting::polls::{Context, Poll, local_day};
 use crate::{FieldFault, Refusal, Result};
 
 /// Records that a stored poll answers a petition. `None` keeps the one that it has.
-pub(crate) fn link_petition(ctx: &mut Context<'_>, poll: &mut Poll, id: Option<String>) -> Result<()> {
+pub(crate) fn link_petition(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    id: Option<String>,
+) -> Result<()> {
     let Some(id) = id else { return Ok(()) };
     // The staff must not learn of a petition that is still collecting signatures.
     if !petition::list_handed_in(ctx.conn, &poll.row.community_id)?.iter().any(|row| row.id == id) {

@@ -29,19 +29,25 @@ fn group_formation_date(community: &Community) -> Option<Date> {
     community.group_formed_on.as_deref()?.parse().ok()
 }
 
-/// Loads the dates from which a poll's plan is computed. `None` for polls without a calendar: cancelled ones and rehearsals.
+/// Loads the dates from which a poll's plan is computed. `None` for polls without a calendar:
+/// cancelled ones and rehearsals.
 pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<History>> {
-    let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Fault::Impossible("a poll of no community"))?;
+    let community = community::by_id(ctx.conn, &poll.row.community_id)?
+        .ok_or(Fault::Impossible("a poll of no community"))?;
     if poll.phase() == Phase::Cancelled || community.rehearsal_of.is_some() {
         return Ok(None);
     }
     let planner = Planner::new(poll.rules.rules());
-    // Ignore the preparatory group's deadline if another body convenes, or if the poll was created after that deadline.
+    // Ignore the preparatory group's deadline if another body convenes, or if the poll was created
+    // after that deadline.
     let created_on = local_day(poll, poll.row.created_at)?;
     let group_formed_on = group_formation_date(&community)
         .filter(|_| poll.origin.convener == Convener::PreparatoryGroup)
-        .filter(|formed_date| planner.group_limit(*formed_date).is_ok_and(|limit| created_on <= limit));
-    let mut history = History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
+        .filter(|formed_date| {
+            planner.group_limit(*formed_date).is_ok_and(|limit| created_on <= limit)
+        });
+    let mut history =
+        History::new(local_day(poll, ctx.now)?, group_formed_on, poll.election().is_some());
     history.petition_limit = super::petition::find_petition_limit(ctx, poll)?;
     history.has_roll = poll.phase() != Phase::Draft || rolls::latest(ctx, &community.id)?.is_some();
     for milestone in list_milestones(ctx, poll)? {
@@ -52,9 +58,15 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     if let Some(NoticeRecord::HangsSince(since)) = poll.notices().into_values().next() {
         history.posted = Some(local_day(poll, since)?);
     }
-    if let Some(opened_on) = history.reached.get(&Phase::Nominating).copied().filter(|_| poll.phase() == Phase::Nominating) {
+    if let Some(opened_on) = history
+        .reached
+        .get(&Phase::Nominating)
+        .copied()
+        .filter(|_| poll.phase() == Phase::Nominating)
+    {
         history.nomination_until = match notices::find_nomination_dates(ctx, poll)? {
-            // Earlier releases stored a single day here. In that case, the real deadline appears only in the notice's text.
+            // Earlier releases stored a single day here. In that case, the real deadline appears
+            // only in the notice's text.
             Some((from, until)) if from == until => None,
             Some((_, until)) if until >= opened_on => Some(until),
             _ => planner.nomination_until(opened_on).ok(),
@@ -67,7 +79,8 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
 /// A proposed calendar.
 #[derive(Debug, Default)]
 pub struct CalendarPlan {
-    /// The planned stages. Empty if the poll has no calendar, if it has lapsed, or if its dates are outside the calendar's range.
+    /// The planned stages. Empty if the poll has no calendar, if it has lapsed, or if its dates are
+    /// outside the calendar's range.
     pub stages: Vec<Stage>,
     /// The voting dates to propose if the poll is announced today. `None` after the announcement.
     pub voting: Option<Voting>,
@@ -75,9 +88,12 @@ pub struct CalendarPlan {
 
 pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan> {
     let has_lapsed = poll.has_lapsed(ctx.now);
-    let Some(history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else { return Ok(CalendarPlan::default()) };
+    let Some(history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else {
+        return Ok(CalendarPlan::default());
+    };
     let planner = Planner::new(poll.rules.rules());
-    let voting = planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
+    let voting =
+        planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
     let mut stages = planner.plan(&history).unwrap_or_default();
     if poll.has_decided_nothing() {
         stages.retain(|stage| stage.phase != Phase::Filed);
@@ -87,20 +103,28 @@ pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan>
     Ok(CalendarPlan { stages, voting })
 }
 
-/// Where the place has a period for reporting a decision, that is the filing's last day, as in the duty.
+/// Where the place has a period for reporting a decision, that is the filing's last day, as in the
+/// duty.
 fn date_report(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
-    let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Fault::Impossible("a poll of no community"))?;
+    let community = community::by_id(ctx.conn, &poll.row.community_id)?
+        .ok_or(Fault::Impossible("a poll of no community"))?;
     let law = law::of_community(&community)?;
-    let due =
-        stages.iter().find(|stage| stage.phase == Phase::Counted).and_then(|stage| law.due(Duty::ReportDecision, stage.from));
+    let due = stages
+        .iter()
+        .find(|stage| stage.phase == Phase::Counted)
+        .and_then(|stage| law.due(Duty::ReportDecision, stage.from));
     if let Some(filing) = stages.iter_mut().find(|stage| stage.phase == Phase::Filed) {
         filing.until = due.or(filing.until);
     }
     Ok(())
 }
 
-/// Plans the calendar of a first assembly that has no poll yet. It is empty if there is no preparatory group or its time is up.
-pub(crate) fn plan_first_assembly(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Stage>> {
+/// Plans the calendar of a first assembly that has no poll yet. It is empty if there is no
+/// preparatory group or its time is up.
+pub(crate) fn plan_first_assembly(
+    ctx: &mut Context<'_>,
+    community: &Community,
+) -> Result<Vec<Stage>> {
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
@@ -116,16 +140,28 @@ pub(crate) fn plan_first_assembly(ctx: &mut Context<'_>, community: &Community) 
 }
 
 /// The rules and the history of a poll that is begun today.
-pub(crate) fn read_prospect(ctx: &mut Context<'_>, community: &Community, elects: bool) -> Result<(RuleSet, History)> {
+pub(crate) fn read_prospect(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    elects: bool,
+) -> Result<(RuleSet, History)> {
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
     Ok((rules, History::new(communities::local_date(community, ctx.now)?, None, elects)))
 }
 
 /// The year in which the owners would vote on a poll that is begun today, for its title.
-pub(crate) fn propose_voting_year(ctx: &mut Context<'_>, community: &Community, elects: bool) -> Result<i16> {
+pub(crate) fn propose_voting_year(
+    ctx: &mut Context<'_>,
+    community: &Community,
+    elects: bool,
+) -> Result<i16> {
     let (rules, history) = read_prospect(ctx, community, elects)?;
     let stages = Planner::new(rules.rules()).plan(&history).unwrap_or_default();
-    Ok(stages.iter().find(|stage| stage.phase == Phase::Open).map_or(history.today, |stage| stage.from).year())
+    Ok(stages
+        .iter()
+        .find(|stage| stage.phase == Phase::Open)
+        .map_or(history.today, |stage| stage.from)
+        .year())
 }
 
 /// The announced deadline for nominations. `None` outside the nomination phase.
@@ -137,14 +173,22 @@ pub fn find_nomination_end(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     Ok(until.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok()))
 }
 
-/// Proposes the dates for a new call for candidates. If the first call is drafted late, its deadline is postponed too.
-pub(crate) fn propose_nomination_dates(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Date, Date)>> {
-    let stage = plan_calendar(ctx, poll)?.stages.into_iter().find(|stage| stage.phase == Phase::Nominating);
-    let Some((from, until)) = stage.and_then(|stage| Some((stage.from, stage.until?))) else { return Ok(None) };
+/// Proposes the dates for a new call for candidates. If the first call is drafted late, its
+/// deadline is postponed too.
+pub(crate) fn propose_nomination_dates(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<(Date, Date)>> {
+    let stage =
+        plan_calendar(ctx, poll)?.stages.into_iter().find(|stage| stage.phase == Phase::Nominating);
+    let Some((from, until)) = stage.and_then(|stage| Some((stage.from, stage.until?))) else {
+        return Ok(None);
+    };
     if notices::find_nomination_dates(ctx, poll)?.is_some() {
         return Ok(Some((from, until)));
     }
-    let until = Planner::new(poll.rules.rules()).nomination_until(from.max(local_day(poll, ctx.now)?));
+    let until =
+        Planner::new(poll.rules.rules()).nomination_until(from.max(local_day(poll, ctx.now)?));
     Ok(until.ok().map(|until| (from, until)))
 }
 
@@ -153,17 +197,20 @@ pub(crate) fn propose_nomination_dates(ctx: &mut Context<'_>, poll: &Poll) -> Re
 pub struct Milestone {
     /// The state of the poll.
     pub phase: Phase,
-    /// When the poll reached this state. `None` if it has not reached it, or was moved back to an earlier state.
+    /// When the poll reached this state. `None` if it has not reached it, or was moved back to an
+    /// earlier state.
     pub reached_at: Option<Millis>,
 }
 
-/// The time at which each state was reached. If the poll was moved back, the later states count as not reached.
+/// The time at which each state was reached. If the poll was moved back, the later states count as
+/// not reached.
 pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milestone>> {
     let mut reached_phases = vec![(Phase::Draft, poll.row.created_at)];
     let mut current = (Phase::Draft, 1);
     for step in poll_step::page(ctx.conn, &poll.row.id, -1, MAX_STEPS)? {
         let phase = step.state;
-        // Skip steps that stay in the same state and round, such as an extension. Republishing a list starts a new round.
+        // Skip steps that stay in the same state and round, such as an extension. Republishing a
+        // list starts a new round.
         if (phase, step.round) == current {
             continue;
         }
@@ -171,14 +218,18 @@ pub fn list_milestones(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Milesto
         reached_phases.retain(|(earlier_phase, _)| *earlier_phase < phase);
         reached_phases.push((phase, step.at));
     }
-    let reached_at = |phase: Phase| reached_phases.iter().find(|(reached_phase, _)| *reached_phase == phase).map(|(_, at)| *at);
+    let reached_at = |phase: Phase| {
+        reached_phases.iter().find(|(reached_phase, _)| *reached_phase == phase).map(|(_, at)| *at)
+    };
     let is_on_timeline = |phase: &Phase| match phase {
         Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
         Phase::Cancelled => poll.phase() == Phase::Cancelled,
         // For a cancelled poll, list only the states that it reached.
         _ => poll.phase() != Phase::Cancelled || reached_at(*phase).is_some(),
     };
-    let milestones =
-        Phase::ALL.into_iter().filter(is_on_timeline).map(|phase| Milestone { phase, reached_at: reached_at(phase) });
+    let milestones = Phase::ALL
+        .into_iter()
+        .filter(is_on_timeline)
+        .map(|phase| Milestone { phase, reached_at: reached_at(phase) });
     Ok(milestones.collect())
 }

@@ -1,4 +1,5 @@
-//! The chair's reasons for waiving legal periods, and error messages that explain what a poll still needs.
+//! The chair's reasons for waiving legal periods, and error messages that explain what a poll still
+//! needs.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,8 @@ use crate::{Explanation, InvalidField, Result};
 /// The chair's reasons for waiving legal periods. They are published.
 #[derive(Debug, Clone, Default)]
 pub struct WaiverReasons {
-    /// A reason that does not name a period. It waives only one period. If several are too short, each needs its own reason.
+    /// A reason that does not name a period. It waives only one period. If several are too short,
+    /// each needs its own reason.
     pub general: Option<String>,
     /// A separate reason for each waived period.
     pub by_period: BTreeMap<LegalPeriod, String>,
@@ -34,25 +36,43 @@ impl WaiverReasons {
     }
 }
 
-/// Converts the refusal of a manual step to an error. If some reasons were given, it lists the short periods that still need one.
-pub(super) fn step_error(poll: &Poll, act: &Act, reasons: &WaiverReasons, refusal: CourseRefusal) -> Error {
+/// Converts the refusal of a manual step to an error. If some reasons were given, it lists the
+/// short periods that still need one.
+pub(super) fn step_error(
+    poll: &Poll,
+    act: &Act,
+    reasons: &WaiverReasons,
+    refusal: CourseRefusal,
+) -> Error {
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: BTreeMap::new() };
-    let short_periods =
-        if refusal.is_about_a_period() { poll.course.short_periods(act, &evidence, &poll.rules) } else { Ok(Vec::new()) };
-    let unexplained_periods =
-        short_periods.unwrap_or_default().into_iter().filter(|period| !reasons.by_period.contains_key(&period.period));
-    let fields: Vec<InvalidField> = unexplained_periods.map(|period| missing_reason_error(poll, &period)).collect();
+    let short_periods = if refusal.is_about_a_period() {
+        poll.course.short_periods(act, &evidence, &poll.rules)
+    } else {
+        Ok(Vec::new())
+    };
+    let unexplained_periods = short_periods
+        .unwrap_or_default()
+        .into_iter()
+        .filter(|period| !reasons.by_period.contains_key(&period.period));
+    let fields: Vec<InvalidField> =
+        unexplained_periods.map(|period| missing_reason_error(poll, &period)).collect();
     if reasons.has_any_reason() && !fields.is_empty() {
         return Error::InvalidFields(fields);
     }
     let messages = [Language::Chinese, Language::English].map(|language| refusal.words(language));
-    let base = explanation(poll, refusal).unwrap_or(Explanation { messages, latest: None, fields: Vec::new() });
+    let base = explanation(poll, refusal).unwrap_or(Explanation {
+        messages,
+        latest: None,
+        fields: Vec::new(),
+    });
     Error::Explained(Refusal::Course(refusal), Box::new(Explanation { fields, ..base }))
 }
 
 pub(super) fn missing_reason_error(poll: &Poll, period: &Override) -> InvalidField {
     let [chinese, english] = period.period.names();
-    let last_day = period.due.and_then(|due| poll.rules.rules().calendar.value.date_at(due.saturating_sub(1)).ok());
+    let last_day = period
+        .due
+        .and_then(|due| poll.rules.rules().calendar.value.date_at(due.saturating_sub(1)).ok());
     let [until_zh, until_en] = match last_day {
         Some(day) if period.period != LegalPeriod::VoteWindow => {
             [format!("（到 {day} 24:00）"), format!(" (to the end of {day})")]
@@ -64,7 +84,9 @@ pub(super) fn missing_reason_error(poll: &Poll, period: &Override) -> InvalidFie
         code: "reason_missing",
         messages: [
             format!("{chinese}{until_zh}没有等够，要单独写明理由，理由会公开。"),
-            format!("{english}{until_en} is cut short and needs a reason of its own, which becomes public."),
+            format!(
+                "{english}{until_en} is cut short and needs a reason of its own, which becomes public."
+            ),
         ],
     }
 }
@@ -86,8 +108,7 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
             poll.rules.rules().extension.value.days(poll.course.candidates().is_some())?;
             [
                 "规则允许延期，但准备投票时没有填写最晚可以延到哪天（extend_until），现在不能再补。".to_owned(),
-                "The rules allow an extension, but extend_until was not given when the opening was prepared; it cannot be added now."
-                    .to_owned(),
+                "The rules allow an extension, but extend_until was not given when the opening was prepared; it cannot be added now.".to_owned(),
             ]
         }
         CourseRefusal::ExtensionTooLong => {
@@ -115,13 +136,16 @@ pub fn refused_period(poll: &Poll, refusal: CourseRefusal) -> Option<LegalPeriod
     }
 }
 
-/// Builds the message that tells the user the earliest and latest allowed end of an extended voting.
+/// Builds the message that tells the user the earliest and latest allowed end of an extended
+/// voting.
 pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explanation {
     let calendar = &poll.rules.rules().calendar.value;
     let messages = match (calendar.end_in_words(ends), calendar.end_in_words(latest)) {
         (Ok([ends, ends_en]), Ok([latest_zh, latest_en])) => [
             format!("新的截止时间要晚于 {ends}，最晚到 {latest_zh}。"),
-            format!("The new end has to be after {ends_en} and no later than {latest_en}, local time."),
+            format!(
+                "The new end has to be after {ends_en} and no later than {latest_en}, local time."
+            ),
         ],
         _ => ["新的截止时间不对。".to_owned(), "The new end is not allowed.".to_owned()],
     };

@@ -12,27 +12,44 @@ use crate::accounts::rehearsal;
 use crate::base::fields;
 use crate::voting::filing;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, save, serialize_course, steps,
+    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, save,
+    serialize_course, steps,
 };
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
 
-/// 结果公示: publishes the result and sets the timer that makes it final. Objections are possible until the result is final.
+/// 结果公示: publishes the result and sets the timer that makes it final. Objections are possible
+/// until the result is final.
 ///
-/// Unanswered objections block the publication, because they could affect the result (for example, somebody says that they never
-/// voted). The chair may still publish by giving a public reason.
-pub fn publish_result(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reason: Option<&str>) -> Result<()> {
+/// Unanswered objections block the publication, because they could affect the result (for example,
+/// somebody says that they never voted). The chair may still publish by giving a public reason.
+pub fn publish_result(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    reason: Option<&str>,
+) -> Result<()> {
     let action = build_publish_action(ctx, poll)?;
     let Objections { unanswered } = steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?;
     let mut reasons = WaiverReasons::default();
-    if unanswered > 0 && poll.phase() == Phase::Counted && !rehearsal::is_rehearsal(ctx, access.community())? {
-        let reason = reason.ok_or(Refusal::Course(CourseRefusal::ObjectionsUnanswered(unanswered)))?;
+    if unanswered > 0
+        && poll.phase() == Phase::Counted
+        && !rehearsal::is_rehearsal(ctx, access.community())?
+    {
+        let reason =
+            reason.ok_or(Refusal::Course(CourseRefusal::ObjectionsUnanswered(unanswered)))?;
         reasons.general = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
     }
     apply(ctx, access, poll, action, reasons)?;
-    let act = Act { by: Actor::Schedule, at: ctx.now, action: finalize_action(Objections::default()), override_reason: None };
-    // If the year's holidays are unknown, the date cannot be computed and the chair has to make the result final.
+    let act = Act {
+        by: Actor::Schedule,
+        at: ctx.now,
+        action: finalize_action(Objections::default()),
+        override_reason: None,
+    };
+    // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
+    // result final.
     match poll.course.outlook_with(&act, &poll.notices(), &poll.rules).earliest {
         Some(act) => Ok(timer::set(ctx.conn, &poll.row.id, TimerAction::Final, act.at)?),
         None => Ok(()),
@@ -41,7 +58,8 @@ pub fn publish_result(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mu
 
 /// Builds the action that publishes the result, including the data that it needs.
 pub(crate) fn build_publish_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
-    let outcome = count::outcome(ctx.conn, &poll.row.id)?.ok_or(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())))?;
+    let outcome = count::outcome(ctx.conn, &poll.row.id)?
+        .ok_or(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())))?;
     Ok(Action::PublishResult { certificate: Digest::of(outcome.certificate.as_bytes()) })
 }
 
@@ -49,13 +67,20 @@ const fn finalize_action(objections: Objections) -> Action {
     Action::MakeFinal { objections }
 }
 
-/// Builds the action that ends the objection period. It requires all objections to be answered, whatever their topic.
+/// Builds the action that ends the objection period. It requires all objections to be answered,
+/// whatever their topic.
 pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
     Ok(finalize_action(steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?))
 }
 
-/// Lets the chair finalize the result (生效) by hand. The chair does this if the date is unknown, or earlier with a reason.
-pub fn make_final(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reasons: WaiverReasons) -> Result<()> {
+/// Lets the chair finalize the result (生效) by hand. The chair does this if the date is unknown,
+/// or earlier with a reason.
+pub fn make_final(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    reasons: WaiverReasons,
+) -> Result<()> {
     let action = load_finalize_action(ctx, poll)?;
     apply(ctx, access, poll, action, reasons)?;
     Ok(timer::delete_pending_timers(ctx.conn, &poll.row.id)?)
@@ -68,7 +93,11 @@ pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Resul
 }
 
 /// 备案: records that the result was filed with the authority.
-pub fn record_filing(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
+pub fn record_filing(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+) -> Result<()> {
     apply(ctx, access, poll, Action::File, WaiverReasons::default())?;
     if poll.course.late().iter().any(|late| late.period == LegalPeriod::Filing)
         && let Some((handed_in, _)) = filing::find_progress(ctx, poll)?
@@ -80,15 +109,18 @@ pub fn record_filing(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut
     Ok(())
 }
 
-/// The deadline for objections to the published result. The result then becomes final automatically if all objections are
-/// answered. `None` if the date cannot be computed or the chair waived the period.
+/// The deadline for objections to the published result. The result then becomes final automatically
+/// if all objections are answered. `None` if the date cannot be computed or the chair waived the
+/// period.
 pub fn objection_deadline(poll: &Poll) -> Option<i64> {
-    let is_waived = poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
+    let is_waived =
+        poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
     if is_waived { None } else { poll.period_end(LegalPeriod::ResultComment) }
 }
 
-/// Reschedules the timer that finalizes a published result. It is called after a posting of the result notice is confirmed,
-/// because the objection period begins only when the notice is posted in all places.
+/// Reschedules the timer that finalizes a published result. It is called after a posting of the
+/// result notice is confirmed, because the objection period begins only when the notice is posted
+/// in all places.
 pub(crate) fn postpone_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() == Phase::Published
         && let Some(end) = objection_deadline(poll)

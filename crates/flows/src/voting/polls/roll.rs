@@ -17,26 +17,50 @@ use crate::owners::rolls::{self, StoredRoll, overlaps};
 use crate::voting::polls::corrections::Corrections;
 use crate::voting::polls::extent::check_parts_on_roll;
 use crate::voting::polls::holidays::add_missing_holidays;
-use crate::voting::polls::{Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, load_public};
+use crate::voting::polls::{
+    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply,
+    load_public,
+};
 use crate::{Explanation, Faults, FieldFault, InvalidField, Result, ResultExt as _};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
-pub fn publish_roll(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, version: &str) -> Result<()> {
+pub fn publish_roll(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    version: &str,
+) -> Result<()> {
     let stored = match rolls::open_part(ctx, access.community(), version, &poll.extent) {
-        Err(Error::NotFound) => return Err(Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()),
+        Err(Error::NotFound) => {
+            return Err(
+                Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()
+            );
+        }
         stored => stored?,
     };
     check_publishable(ctx, access, poll, &stored)?;
     add_new_holidays(ctx, access, poll)?;
     poll.row.roll_version_id = Some(stored.version.id.clone());
     poll.row.masked_digest = Some(stored.masked_digest.to_string());
-    // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been decided.
-    apply(ctx, access, poll, Action::PublishRoll { roll: stored.digest, waiting_rows: 0 }, WaiverReasons::default())?;
+    // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been
+    // decided.
+    apply(
+        ctx,
+        access,
+        poll,
+        Action::PublishRoll { roll: stored.digest, waiting_rows: 0 },
+        WaiverReasons::default(),
+    )?;
     publish_masked_roll(ctx, poll, &stored)
 }
 
-/// Adds the holidays that were announced after the draft was created. After this step, the rules can no longer change.
-fn add_new_holidays(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
+/// Adds the holidays that were announced after the draft was created. After this step, the rules
+/// can no longer change.
+fn add_new_holidays(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+) -> Result<()> {
     if poll.phase() != Phase::Draft {
         return Ok(());
     }
@@ -44,16 +68,23 @@ fn add_new_holidays(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut 
     if text == poll.row.rules {
         return Ok(());
     }
-    poll.rules = RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("rules that take no holidays")?;
+    poll.rules =
+        RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("rules that take no holidays")?;
     poll.row.rules = text;
-    let details = [("rules", poll.rules.digest().to_string().into()), ("chosen", vec!["calendar"].into())];
+    let details =
+        [("rules", poll.rules.digest().to_string().into()), ("chosen", vec!["calendar"].into())];
     audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
 }
 
-/// Checks that a version can be published for a poll. It must use the poll's counting rule, all overlaps between voters must be
-/// decided, and the poll's record must be able to hold this many voters. The poll becomes public with it, so its texts must be
-/// complete.
-pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, stored: &StoredRoll) -> Result<()> {
+/// Checks that a version can be published for a poll. It must use the poll's counting rule, all
+/// overlaps between voters must be decided, and the poll's record must be able to hold this many
+/// voters. The poll becomes public with it, so its texts must be complete.
+pub(crate) fn check_publishable(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    stored: &StoredRoll,
+) -> Result<()> {
     super::check_no_gaps(poll)?;
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
@@ -65,19 +96,27 @@ pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess,
     check_record_capacity(&[], stored, poll)
 }
 
-/// Refuses a poll whose record would be too large to write, because the result cannot be proved without a record. If voters are
-/// allowed to vote again, the record must be able to hold two ballots per voter.
-pub(super) fn check_record_capacity(questions: &[Question], stored: &StoredRoll, poll: &Poll) -> Result<()> {
+/// Refuses a poll whose record would be too large to write, because the result cannot be proved
+/// without a record. If voters are allowed to vote again, the record must be able to hold two
+/// ballots per voter.
+pub(super) fn check_record_capacity(
+    questions: &[Question],
+    stored: &StoredRoll,
+    poll: &Poll,
+) -> Result<()> {
     let voters = u64::try_from(stored.masked.voters.len()).unwrap_or(u64::MAX);
     let ballots_per_voter = if poll.rules.rules().revote.value == Revote::No { 1 } else { 2 };
-    record::has_room(questions, voters, voters.saturating_mul(ballots_per_voter)).map_err(|_| Refusal::PollTooLarge.into())
+    record::has_room(questions, voters, voters.saturating_mul(ballots_per_voter))
+        .map_err(|_| Refusal::PollTooLarge.into())
 }
 
-/// Applies the corrections to individual units (such as confirmed claims) that were made after the roll was published, so that
-/// the affected owners can vote. This is called before the roll is frozen.
+/// Applies the corrections to individual units (such as confirmed claims) that were made after the
+/// roll was published, so that the affected owners can vote. This is called before the roll is
+/// frozen.
 ///
-/// If a newer roll was imported from another file, this fails and lists the units that differ. That roll must be published first.
-/// To ignore it instead, pass the published version's id as `keep_version`.
+/// If a newer roll was imported from another file, this fails and lists the units that differ. That
+/// roll must be published first. To ignore it instead, pass the published version's id as
+/// `keep_version`.
 pub(super) fn apply_corrections(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -85,7 +124,9 @@ pub(super) fn apply_corrections(
     keep_version: Option<&str>,
 ) -> Result<()> {
     let Some(published) = poll.row.roll_version_id.clone() else { return Ok(()) };
-    let Some(latest) = rolls::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id != published) else {
+    let Some(latest) = rolls::lock_latest_version(ctx, access.community())?
+        .filter(|latest| latest.id != published)
+    else {
         return Ok(());
     };
     if keep_version == Some(published.as_str()) {
@@ -93,7 +134,12 @@ pub(super) fn apply_corrections(
     }
     let old = rolls::open_part(ctx, access.community(), &published, &poll.extent)?;
     let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.extent)?;
-    let newer_versions = rolls::version::page(ctx, access, i64::MAX, latest.number.saturating_sub(old.version.number))?;
+    let newer_versions = rolls::version::page(
+        ctx,
+        access,
+        i64::MAX,
+        latest.number.saturating_sub(old.version.number),
+    )?;
     let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
     // A new file that differs only outside the extent does not concern this poll.
     if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
@@ -116,8 +162,13 @@ fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Erro
     let to_field_error = |change: &Change| {
         let unit = &change.address;
         let messages = match (&change.before, &change.after) {
-            (None, _) => [format!("{unit}：公示的名册上没有"), format!("{unit}: not on the published roll")],
-            (_, None) => [format!("{unit}：只在公示的名册上有"), format!("{unit}: on the published roll only")],
+            (None, _) => {
+                [format!("{unit}：公示的名册上没有"), format!("{unit}: not on the published roll")]
+            }
+            (_, None) => [
+                format!("{unit}：只在公示的名册上有"),
+                format!("{unit}: on the published roll only"),
+            ],
             _ => [format!("{unit}：业主或面积不同"), format!("{unit}: another owner or area")],
         };
         InvalidField { pointer: "/keep_roll".into(), code: "unit_differs", messages }
@@ -143,7 +194,8 @@ fn publish_masked_roll(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredRoll) 
     let masked = serialize_masked_roll(stored)?;
     let period = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Roll);
     let shown_until = period.and_then(|entry| entry.ends.ok()).map(|(_, end)| end);
-    let row = PublishedRoll { poll_id: poll.row.id.clone(), masked, published_at: ctx.now, shown_until };
+    let row =
+        PublishedRoll { poll_id: poll.row.id.clone(), masked, published_at: ctx.now, shown_until };
     Ok(published::publish_roll(ctx.conn, &row)?)
 }
 
@@ -153,9 +205,11 @@ pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRo
     Ok(Some(rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)?))
 }
 
-/// Publishes the same roll again for its whole period, after the poll was moved back to `roll_published`.
+/// Publishes the same roll again for its whole period, after the poll was moved back to
+/// `roll_published`.
 pub(super) fn republish_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let stored = open(ctx, poll)?.ok_or(Fault::Impossible("a poll that went back to a roll it does not have"))?;
+    let stored = open(ctx, poll)?
+        .ok_or(Fault::Impossible("a poll that went back to a roll it does not have"))?;
     publish_masked_roll(ctx, poll, &stored)
 }
 
@@ -168,7 +222,8 @@ pub struct PublicRoll {
     pub list: Arc<MaskedList>,
 }
 
-/// Loads a poll's published roll with its corrections. Fails in the same cases as [`load_original_roll`].
+/// Loads a poll's published roll with its corrections. Fails in the same cases as
+/// [`load_original_roll`].
 pub fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community, mut roll) = load_original_roll(ctx, id)?;
     if let Some(corrections) = Corrections::find(ctx, &poll)? {
@@ -176,21 +231,30 @@ pub fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Commun
         roll.digest = if poll.extent.is_empty() {
             corrections.corrected.masked_digest
         } else {
-            let masked = MaskedRoll { totals: roll.list.totals(), voters: roll.list.page(None, 0, usize::MAX) };
+            let masked = MaskedRoll {
+                totals: roll.list.totals(),
+                voters: roll.list.page(None, 0, usize::MAX),
+            };
             masked.digest().or_corrupt("rolls.masked_digest")?.to_string()
         };
     }
     Ok((poll, community, roll))
 }
 
-/// Loads the roll without corrections. Refused after the publication period. Fails with [`Error::NotFound`] if there is none.
-pub(crate) fn load_original_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
+/// Loads the roll without corrections. Refused after the publication period. Fails with
+/// [`Error::NotFound`] if there is none.
+pub(crate) fn load_original_roll(
+    ctx: &mut Context<'_>,
+    id: &str,
+) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community) = load_public(ctx, id)?;
     let digest = poll.row.masked_digest.clone().ok_or(Error::NotFound)?;
     let refusal = Refusal::RollTakenDown;
-    let (published_at, shown_until) = published::roll_publication_period(ctx.conn, id)?.ok_or(refusal)?;
-    // The period is extended if the notice is posted late. If its end is unknown (the notice is not posted everywhere, or the
-    // year's holidays are missing), the list stays public as long as the poll is in `roll_published`.
+    let (published_at, shown_until) =
+        published::roll_publication_period(ctx.conn, id)?.ok_or(refusal)?;
+    // The period is extended if the notice is posted late. If its end is unknown (the notice is not
+    // posted everywhere, or the year's holidays are missing), the list stays public as long as the
+    // poll is in `roll_published`.
     let until = if poll.phase() == Phase::RollPublished {
         poll.period_end(LegalPeriod::Roll)
     } else {

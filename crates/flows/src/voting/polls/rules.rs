@@ -1,4 +1,5 @@
-//! The rules of one poll: the rule set of its region, with variants chosen before the roll is published.
+//! The rules of one poll: the rule set of its region, with variants chosen before the roll is
+//! published.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::package::AgendaFault;
@@ -10,8 +11,14 @@ use crate::accounts::communities;
 use crate::accounts::estate_rules::{apply_changes, rules_for_region};
 use crate::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
 
-/// Sets the poll's rule variants, replacing any earlier choice. All other rules are reset to the region's defaults.
-pub fn choose_variants(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, changes: &[Adjustment]) -> Result<()> {
+/// Sets the poll's rule variants, replacing any earlier choice. All other rules are reset to the
+/// region's defaults.
+pub fn choose_variants(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    changes: &[Adjustment],
+) -> Result<()> {
     if poll.phase() != Phase::Draft {
         return Err(Refusal::Course(CourseRefusal::OtherRules).into());
     }
@@ -21,7 +28,9 @@ pub fn choose_variants(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &m
     let community = communities::get(ctx, access)?;
     // The existing questions must also be valid under the new rules.
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|fault| match fault {
-        AgendaFault::At { problem, .. } => Error::field("/changes", problem.code(), problem.words()),
+        AgendaFault::At { problem, .. } => {
+            Error::field("/changes", problem.code(), problem.words())
+        }
         AgendaFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
     })?;
     save(ctx, poll)?;

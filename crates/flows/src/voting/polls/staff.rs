@@ -1,5 +1,5 @@
-//! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the community's staff, and they must have no
-//! interest in the outcome.
+//! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the
+//! community's staff, and they must have no interest in the outcome.
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::TextEnum;
@@ -14,7 +14,12 @@ use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_
 use crate::{FieldFault, Result};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
-pub fn list_staff(ctx: &mut Context<'_>, poll: &Poll, after: (&str, &str), limit: i64) -> Result<Vec<(Appointment, String)>> {
+pub fn list_staff(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    after: (&str, &str),
+    limit: i64,
+) -> Result<Vec<(Appointment, String)>> {
     Ok(poll_staff::page(ctx.conn, &poll.row.id, after, limit)?)
 }
 
@@ -24,7 +29,13 @@ fn parse_poll_role(role: &str) -> Result<Role> {
 }
 
 /// Appoints a teller or canvasser for a poll. Has no effect if they are appointed already.
-pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, account: &str, role: &str) -> Result<()> {
+pub fn appoint(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    account: &str,
+    role: &str,
+) -> Result<()> {
     let role = parse_poll_role(role)?;
     check_not_counted(poll)?;
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
@@ -34,7 +45,8 @@ pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, acc
     if !memberships.iter().any(|membership| membership.role == role) {
         return Err(Refusal::Field { field: "role", reason: FieldFault::Unknown }.into());
     }
-    // The caller has locked the poll, so a concurrent nomination is stored entirely before or entirely after this check.
+    // The caller has locked the poll, so a concurrent nomination is stored entirely before or
+    // entirely after this check.
     check_no_conflict(ctx, poll, account)?;
     let appointment = Appointment {
         poll_id: poll.row.id.clone(),
@@ -43,7 +55,10 @@ pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, acc
         named_by: access.caller().account.clone(),
         named_at: ctx.now,
     };
-    if poll_staff::list(ctx.conn, &poll.row.id, account)?.iter().any(|appointment| appointment.role == role) {
+    if poll_staff::list(ctx.conn, &poll.row.id, account)?
+        .iter()
+        .any(|appointment| appointment.role == role)
+    {
         return Ok(());
     }
     poll_staff::add(ctx.conn, &appointment)?;
@@ -51,9 +66,10 @@ pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, acc
     audit::record_in_community(ctx, access, Entry::PollStaffNamed, &poll.row.id, &details)
 }
 
-/// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it asks,
-/// and anybody marked as property company staff in any role.
-/// This is checked when they are appointed and whenever they handle a vote, because a conflict can arise later.
+/// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it
+/// asks, and anybody marked as property company staff in any role.
+/// This is checked when they are appointed and whenever they handle a vote, because a conflict can
+/// arise later.
 pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
@@ -66,7 +82,13 @@ pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &st
 }
 
 /// Dismisses a teller or canvasser.
-pub fn dismiss(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, account: &str, role: &str) -> Result<()> {
+pub fn dismiss(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    account: &str,
+    role: &str,
+) -> Result<()> {
     let role = parse_poll_role(role)?;
     check_not_counted(poll)?;
     if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {
@@ -76,9 +98,14 @@ pub fn dismiss(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, acc
     audit::record_in_community(ctx, access, Entry::PollStaffDismissed, &poll.row.id, &details)
 }
 
-/// Dismisses a person who has lost a role from all polls of the community that are not counted yet. Otherwise, inviting the
-/// person again would restore their appointments.
-pub(crate) fn dismiss_from_all_polls(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {
+/// Dismisses a person who has lost a role from all polls of the community that are not counted yet.
+/// Otherwise, inviting the person again would restore their appointments.
+pub(crate) fn dismiss_from_all_polls(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+    role: Role,
+) -> Result<()> {
     for id in poll_staff::polls_by_account(ctx.conn, account, role)? {
         if poll::by_id(ctx.conn, &id)?.is_none_or(|row| row.community_id != access.community()) {
             continue;
@@ -93,5 +120,9 @@ pub(crate) fn dismiss_from_all_polls(ctx: &mut Context<'_>, access: &CommunityAc
 
 /// Refuses if the poll is counted, because its staff list is then fixed.
 fn check_not_counted(poll: &Poll) -> Result<()> {
-    if poll.phase() < Phase::Counted { Ok(()) } else { Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()) }
+    if poll.phase() < Phase::Counted {
+        Ok(())
+    } else {
+        Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into())
+    }
 }

@@ -1,4 +1,5 @@
-//! State changes that depend only on the poll and its objections. Also lists the steps that a poll has taken.
+//! State changes that depend only on the poll and its objections. Also lists the steps that a poll
+//! has taken.
 
 use yepiao_assembly::course::{Objections, Phase};
 use yepiao_assembly::pasted::clean_text;
@@ -12,14 +13,19 @@ use crate::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, Waiv
 use crate::{Result, ResultExt as _};
 
 /// 报名: opens the nomination period.
-pub fn open_nomination(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reasons: WaiverReasons) -> Result<()> {
+pub fn open_nomination(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    reasons: WaiverReasons,
+) -> Result<()> {
     poll.election().ok_or(Refusal::NothingToElect)?;
     let objections = count_unanswered(ctx, poll, &[ObjectionTopic::Roll])?;
     apply(ctx, access, poll, Action::OpenNomination { objections }, reasons)
 }
 
-/// 候选人公示: publishes these candidates in this order. Replaces an earlier list. `undecided` is the number of nominations without a
-/// decision.
+/// 候选人公示: publishes these candidates in this order. Replaces an earlier list. `undecided` is
+/// the number of nominations without a decision.
 pub fn publish_candidates(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -31,20 +37,50 @@ pub fn publish_candidates(
     let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
     let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
     poll.set_candidates(Some(candidates))?;
-    // Check that these candidates can be printed on a ballot. Otherwise the problem would appear after a week of publication.
+    // Check that these candidates can be printed on a ballot. Otherwise the problem would appear
+    // after a week of publication.
     let community = communities::get(ctx, access)?;
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
-    apply(ctx, access, poll, Action::PublishCandidates { candidates: digest, count, undecided }, WaiverReasons::default())
+    apply(
+        ctx,
+        access,
+        poll,
+        Action::PublishCandidates { candidates: digest, count, undecided },
+        WaiverReasons::default(),
+    )
 }
 
 /// Moves the poll back to an earlier state, with a public reason.
-pub fn go_back(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, to: Phase, reason: &str) -> Result<()> {
-    apply(ctx, access, poll, Action::GoBack { to, reason: clean_text(reason) }, WaiverReasons::default())
+pub fn go_back(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    to: Phase,
+    reason: &str,
+) -> Result<()> {
+    apply(
+        ctx,
+        access,
+        poll,
+        Action::GoBack { to, reason: clean_text(reason) },
+        WaiverReasons::default(),
+    )
 }
 
 /// 取消: cancels the poll, with a public reason.
-pub fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reason: &str) -> Result<()> {
-    apply(ctx, access, poll, Action::Cancel { reason: clean_text(reason) }, WaiverReasons::default())
+pub fn cancel(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    reason: &str,
+) -> Result<()> {
+    apply(
+        ctx,
+        access,
+        poll,
+        Action::Cancel { reason: clean_text(reason) },
+        WaiverReasons::default(),
+    )
 }
 
 /// Returns a page of the poll's steps whose number is greater than `after`.
@@ -58,7 +94,11 @@ pub fn count_open_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<u32> 
 }
 
 /// The number of unanswered objections about these topics.
-pub(crate) fn count_unanswered(ctx: &mut Context<'_>, poll: &Poll, topics: &[ObjectionTopic]) -> Result<Objections> {
+pub(crate) fn count_unanswered(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    topics: &[ObjectionTopic],
+) -> Result<Objections> {
     let count = objection::count_unanswered(ctx.conn, &poll.row.id, topics)?;
     Ok(Objections { unanswered: u32::try_from(count).unwrap_or(u32::MAX) })
 }

@@ -1,4 +1,5 @@
-//! Removes candidates after the announcement because they withdrew, are not eligible, or died ([`yepiao_election::strike`]).
+//! Removes candidates after the announcement because they withdrew, are not eligible, or died
+//! ([`yepiao_election::strike`]).
 //!
 //! Before the announcement, the list of candidates is simply published again.
 
@@ -11,7 +12,9 @@ use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::fields;
 use crate::voting::log::Writer;
-use crate::voting::polls::{Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal};
+use crate::voting::polls::{
+    Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal,
+};
 use crate::{FieldFault, Result, ResultExt as _};
 
 /// A candidate who was removed from the ballot.
@@ -33,14 +36,19 @@ pub(crate) struct NewRemoval<'s> {
     pub(crate) cause: StrikeCause,
     /// The public reason. Required unless the candidate withdraws.
     pub(crate) reason: Option<&'s str>,
-    /// Account and title of the staff member who records the removal; `None` if the candidate did it.
+    /// Account and title of the staff member who records the removal; `None` if the candidate did
+    /// it.
     pub(crate) recorded_by: Option<(&'s str, String)>,
 }
 
 /// The removed candidates of a poll, in the published order.
-pub(super) fn list_removed_candidates(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<RemovedCandidate>> {
+pub(super) fn list_removed_candidates(
+    ctx: &mut Context<'_>,
+    poll: &str,
+) -> Result<Vec<RemovedCandidate>> {
     let parse_row = |row: Row| {
-        let strike = Strike::parse(row.document.as_bytes()).or_corrupt("candidate_strikes.document")?;
+        let strike =
+            Strike::parse(row.document.as_bytes()).or_corrupt("candidate_strikes.document")?;
         Ok(RemovedCandidate { strike, at: row.struck_at, log_index: row.log_idx })
     };
     candidate_strike::list(ctx.conn, poll)?.into_iter().map(parse_row).collect()
@@ -55,20 +63,33 @@ pub fn remove_candidate_by_chair(
     (cause, reason): (StrikeCause, Option<&str>),
 ) -> Result<()> {
     let account = access.caller().account.as_str();
-    let name = account::by_id(ctx.conn, account)?.ok_or(Fault::Impossible("nobody who is signed in"))?.name;
+    let name = account::by_id(ctx.conn, account)?
+        .ok_or(Fault::Impossible("nobody who is signed in"))?
+        .name;
     remove_candidate(
         ctx,
         poll,
-        NewRemoval { candidate, cause, reason, recorded_by: Some((account, poll.origin.convener.name_chair(&name))) },
+        NewRemoval {
+            candidate,
+            cause,
+            reason,
+            recorded_by: Some((account, poll.origin.convener.name_chair(&name))),
+        },
     )
 }
 
-/// Removes a candidate from the ballot. This is allowed only until the paper count sheet is logged, because the result can be
-/// known after that. The caller must have locked the poll.
-pub(crate) fn remove_candidate(ctx: &mut Context<'_>, poll: &Poll, new: NewRemoval<'_>) -> Result<()> {
+/// Removes a candidate from the ballot. This is allowed only until the paper count sheet is logged,
+/// because the result can be known after that. The caller must have locked the poll.
+pub(crate) fn remove_candidate(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    new: NewRemoval<'_>,
+) -> Result<()> {
     match poll.phase() {
         Phase::Announced | Phase::Open | Phase::Closed => {}
-        phase if phase < Phase::Announced => return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
+        phase if phase < Phase::Announced => {
+            return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into());
+        }
         _ => return Err(Refusal::CountedAlready.into()),
     }
     let election = poll.items.iter().enumerate().find_map(|(index, item)| match item {
@@ -85,8 +106,10 @@ pub(crate) fn remove_candidate(ctx: &mut Context<'_>, poll: &Poll, new: NewRemov
         return Err(Refusal::Field { field: "reason", reason: FieldFault::Empty }.into());
     }
     let account = new.recorded_by.as_ref().map(|(account, _)| *account);
-    let authority = new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
-    let strike = Strike::new(&poll.row.id, (item, new.candidate), name, (new.cause, reason), authority);
+    let authority =
+        new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
+    let strike =
+        Strike::new(&poll.row.id, (item, new.candidate), name, (new.cause, reason), authority);
     let candidate = i64::try_from(new.candidate).map_err(|_| Error::NotFound)?;
     let document = strike.to_bytes().or_corrupt("candidate_strikes.document")?;
     let row = Row {
@@ -102,7 +125,14 @@ pub(crate) fn remove_candidate(ctx: &mut Context<'_>, poll: &Poll, new: NewRemov
         log_candidate_removal(ctx, &poll.row.id, &strike)?;
     }
     let details = [("candidate", candidate.into())];
-    audit::record(ctx, &poll.row.community_id, account, Entry::CandidateStruck, &poll.row.id, &details)
+    audit::record(
+        ctx,
+        &poll.row.community_id,
+        account,
+        Entry::CandidateStruck,
+        &poll.row.id,
+        &details,
+    )
 }
 
 /// Marks the removed candidates in a package, for printing paper ballots.
@@ -126,7 +156,12 @@ fn log_candidate_removal(ctx: &mut Context<'_>, poll: &str, strike: &Strike) -> 
     let appended = writer.append(ctx, LogEntry::Notice { sha256 })?;
     writer.finish(ctx)?;
     let candidate = i64::try_from(strike.candidate)?;
-    Ok(candidate_strike::set_log_index(ctx.conn, poll, candidate, i64::try_from(appended.leaf.index)?)?)
+    Ok(candidate_strike::set_log_index(
+        ctx.conn,
+        poll,
+        candidate,
+        i64::try_from(appended.leaf.index)?,
+    )?)
 }
 
 /// Logs the candidate removals made before the voting began. Called right after the log is started.

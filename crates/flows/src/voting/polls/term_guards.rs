@@ -1,4 +1,5 @@
-//! The checks that the committee's term adds to a poll: recalls, candidates, the convener, and the pause during a renewal.
+//! The checks that the committee's term adds to a poll: recalls, candidates, the convener, and the
+//! pause during a renewal.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::nomination::conflict::Conflict;
@@ -6,7 +7,9 @@ use yepiao_assembly::term::Member;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, PackageProblem};
 
-use crate::accounts::committee::{self, PollPurpose, find_current, list_recalls, list_running_polls, load_law_and_today};
+use crate::accounts::committee::{
+    self, PollPurpose, find_current, list_recalls, list_running_polls, load_law_and_today,
+};
 use crate::base::fields;
 use crate::voting::nominations;
 use crate::voting::polls::Poll;
@@ -16,12 +19,20 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 const MAX_REASON_LEN: usize = 1_000;
 
 /// Refuses an agenda item about the committee, unless it is the recall of one current member.
-pub(super) fn check_recall_matters(ctx: &mut Context<'_>, community: &str, items: &[AgendaItem]) -> Result<()> {
+pub(super) fn check_recall_matters(
+    ctx: &mut Context<'_>,
+    community: &str,
+    items: &[AgendaItem],
+) -> Result<()> {
     let recalls = list_recalls(items);
     let Some((first, _)) = recalls.first() else { return Ok(()) };
     let problem = PackageProblem::CommitteeAsMatter;
     let Some(stored_term) = find_current(ctx, community)? else {
-        return Err(Error::field(format!("/items/{first}/subject"), problem.code(), problem.words()));
+        return Err(Error::field(
+            format!("/items/{first}/subject"),
+            problem.code(),
+            problem.words(),
+        ));
     };
     let mut titles: Vec<String> = stored_term.term.sitting().map(Member::recall_title).collect();
     for (index, title) in recalls {
@@ -44,9 +55,11 @@ pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &s
         return Ok(());
     }
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let linked = stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
+    let linked =
+        stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
     let mut own = linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
-    let is_concerned = own.any(|member| recalls.iter().any(|(_, title)| *title == member.recall_title()));
+    let is_concerned =
+        own.any(|member| recalls.iter().any(|(_, title)| *title == member.recall_title()));
     if is_concerned && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
 }
 
@@ -57,65 +70,107 @@ fn has_lapsed_for(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<b
     }
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(false) };
     let seats = committee::guards::list_own_seats(ctx, &stored_term, account)?;
-    let is_free = |bound: &[String]| !seats.is_empty() && seats.iter().all(|member| !bound.contains(&member.id));
-    Ok(list_running_polls(ctx, &stored_term)?.iter().any(|other| other.id == poll.row.id && is_free(&other.bound)))
+    let is_free = |bound: &[String]| {
+        !seats.is_empty() && seats.iter().all(|member| !bound.contains(&member.id))
+    };
+    Ok(list_running_polls(ctx, &stored_term)?
+        .iter()
+        .any(|other| other.id == poll.row.id && is_free(&other.bound)))
 }
 
-/// Refuses a caller whom the poll is about: a member whose recall it asks, or a candidate who would run the election.
+/// Refuses a caller whom the poll is about: a member whose recall it asks, or a candidate who would
+/// run the election.
 ///
-/// A member can get at a draft that no longer binds them, in order to cancel it. To change or publish it stays refused.
-pub(super) fn check_impartial(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
+/// A member can get at a draft that no longer binds them, in order to cancel it. To change or
+/// publish it stays refused.
+pub(super) fn check_impartial(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
     let account = access.caller().account.as_str();
     if access.right() != Right::See && !has_lapsed_for(ctx, poll, account)? {
         check_not_recalled(ctx, poll, account)?;
     }
-    let runs_poll = matches!(access.right(), Right::Conduct | Right::Prepare | Right::AnswerObjections);
-    if runs_poll && poll.election().is_some() && !poll.has_ended() && nominations::is_nominee(ctx, poll, account)? {
+    let runs_poll =
+        matches!(access.right(), Right::Conduct | Right::Prepare | Right::AnswerObjections);
+    if runs_poll
+        && poll.election().is_some()
+        && !poll.has_ended()
+        && nominations::is_nominee(ctx, poll, account)?
+    {
         return Err(Refusal::Stands(Conflict::CandidateInGroup).into());
     }
     Ok(())
 }
 
 /// Refuses to publish or announce a poll that the caller may not convene.
-pub(super) fn check_convener(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
+pub(super) fn check_convener(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
     check_not_recalled(ctx, poll, &access.caller().account)?;
     // The estate's own rules are often revised with a renewal. A re-vote only finishes an election.
-    let belongs_to_renewal =
-        |item: &AgendaItem| matches!(item.subject(), Subject::Committee | Subject::RulesOfProcedure | Subject::ManagementRules);
-    let is_renewal =
-        PollPurpose::of_election(&poll.items) == Some(PollPurpose::Renewal) && poll.items.iter().all(belongs_to_renewal);
+    let belongs_to_renewal = |item: &AgendaItem| {
+        matches!(
+            item.subject(),
+            Subject::Committee | Subject::RulesOfProcedure | Subject::ManagementRules
+        )
+    };
+    let is_renewal = PollPurpose::of_election(&poll.items) == Some(PollPurpose::Renewal)
+        && poll.items.iter().all(belongs_to_renewal);
     if is_renewal || poll.revote_of.is_some() {
         committee::check_may_convene_election(ctx, access, poll.origin.convener)
     } else {
-        committee::check_may_convene(ctx, access, poll.origin.convener, committee::spans_estate(&poll.extent))
+        committee::check_may_convene(
+            ctx,
+            access,
+            poll.origin.convener,
+            committee::spans_estate(&poll.extent),
+        )
     }
 }
 
-/// Some local laws forbid votes on major matters while the next committee is being elected (换届). The outgoing committee or the
-/// renewal group must then give a public reason. Returns that reason in its published form.
-pub(super) fn check_renewal_pause(ctx: &mut Context<'_>, poll: &Poll, reason: Option<&str>) -> Result<Option<String>> {
-    let is_outgoing_side = matches!(poll.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
+/// Some local laws forbid votes on major matters while the next committee is being elected (换届).
+/// The outgoing committee or the renewal group must then give a public reason. Returns that reason
+/// in its published form.
+pub(super) fn check_renewal_pause(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    reason: Option<&str>,
+) -> Result<Option<String>> {
+    let is_outgoing_side =
+        matches!(poll.origin.convener, Convener::OwnersCommittee | Convener::RenewalGroup);
     if !is_outgoing_side || poll.items.iter().all(|item| item.subject() == Subject::Committee) {
         return Ok(None);
     }
     let (law, today) = load_law_and_today(ctx, &poll.row.community_id)?;
-    let Some(stored_term) = find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value) else {
+    let Some(stored_term) =
+        find_current(ctx, &poll.row.community_id)?.filter(|_| law.renewal_pause.value)
+    else {
         return Ok(None);
     };
-    let is_electing =
-        list_running_polls(ctx, &stored_term)?.iter().any(|other| other.is_public && other.purpose == PollPurpose::Renewal);
+    let is_electing = list_running_polls(ctx, &stored_term)?
+        .iter()
+        .any(|other| other.is_public && other.purpose == PollPurpose::Renewal);
     if !is_electing && !stored_term.term.is_renewal_due(law, today) {
         return Ok(None);
     }
     let Some(reason) = reason else {
         let source = &law.renewal_pause.source;
         let messages = [
-            format!("业委会换届期间，不应召开会议表决物业公司等重大事项（{source}）。确实不能等的，要写明理由，理由会公开。"),
+            format!(
+                "业委会换届期间，不应召开会议表决物业公司等重大事项（{source}）。确实不能等的，要写明理由，理由会公开。"
+            ),
             format!(
                 "No major matter should be voted on during the committee's renewal ({source}). If it cannot wait, give a reason, which becomes public."
             ),
         ];
         return Err(Error::field("/override_reasons/renewal", "reason_missing", messages));
     };
-    Ok(Some(format!("换届期间表决重大事项：{}", fields::text("override_reasons/renewal", reason, MAX_REASON_LEN)?)))
+    Ok(Some(format!(
+        "换届期间表决重大事项：{}",
+        fields::text("override_reasons/renewal", reason, MAX_REASON_LEN)?
+    )))
 }

@@ -1,4 +1,5 @@
-//! Keeps the titles that the service proposes apart: slips, ballots and lists name a poll by its title alone.
+//! Keeps the titles that the service proposes apart: slips, ballots and lists name a poll by its
+//! title alone.
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
@@ -7,8 +8,13 @@ use yepiao_store::voting::poll;
 use crate::voting::polls::add_title_suffix;
 use crate::{Context, Result};
 
-/// Returns `title`, with a number behind it if another poll of the estate is called so: `…补选业主委员会委员（第2次）`.
-pub(crate) fn find_free_title(ctx: &mut Context<'_>, community: &str, title: &str) -> Result<String> {
+/// Returns `title`, with a number behind it if another poll of the estate is called so:
+/// `…补选业主委员会委员（第2次）`.
+pub(crate) fn find_free_title(
+    ctx: &mut Context<'_>,
+    community: &str,
+    title: &str,
+) -> Result<String> {
     let mut rows = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?;
     // Owners have never seen a draft that was cancelled.
     rows.retain(|row| row.public_since.is_some() || row.state != Phase::Cancelled);

@@ -1,9 +1,10 @@
 //! Resolves a tie by a random draw (抽签), if the rule set requires it.
 //!
-//! The draw works like the one for the order of candidates. Its entrants and the source of its seed are announced before the seed
-//! can be known. The seed is then entered once, and anybody can reproduce the draw with `sha256sum`
-//! ([`draw`](yepiao_assembly::nomination::order::draw)). The certificate is already signed by then, but the log still records the
-//! digests of the announcement and the seed, so that somebody who controls the database cannot replace them later. A poll has
+//! The draw works like the one for the order of candidates. Its entrants and the source of its seed
+//! are announced before the seed can be known. The seed is then entered once, and anybody can
+//! reproduce the draw with `sha256sum` ([`draw`](yepiao_assembly::nomination::order::draw)). The
+//! certificate is already signed by then, but the log still records the digests of the announcement
+//! and the seed, so that somebody who controls the database cannot replace them later. A poll has
 //! only one such draw.
 
 use serde::{Deserialize, Serialize};
@@ -55,7 +56,8 @@ pub struct TieResult {
 pub struct TieDrawState {
     pub row: Row,
     pub announcement: Announcement,
-    /// The entrants in the drawn order, and the result for each tie; `None` until the seed is entered.
+    /// The entrants in the drawn order, and the result for each tie; `None` until the seed is
+    /// entered.
     pub outcome: Option<(Vec<String>, Vec<TieResult>)>,
 }
 
@@ -75,7 +77,12 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTie
         for tie in election.ties() {
             let first = entrants.len();
             for candidate in &tie.candidates {
-                entrants.push(election.name(*candidate).ok_or(Fault::Impossible("a tie of nobody"))?.to_owned());
+                entrants.push(
+                    election
+                        .name(*candidate)
+                        .ok_or(Fault::Impossible("a tie of nobody"))?
+                        .to_owned(),
+                );
             }
             ties.push(Tie { candidates: (first..entrants.len()).collect(), ..tie.clone() });
         }
@@ -91,11 +98,13 @@ fn draw_order(seed: &str, entrants: &[String]) -> Result<Vec<usize>> {
     Ok(draw(seed, entrants).map_err(|_| Refusal::DrawUnusable)?)
 }
 
-/// Resolves each tie: in the drawn order, its candidates first fill the seats and then become alternates.
+/// Resolves each tie: in the drawn order, its candidates first fill the seats and then become
+/// alternates.
 fn resolve_ties(order: &[usize], unresolved_ties: &UnresolvedTies) -> Vec<TieResult> {
     let resolve_tie = |tie: &Tie| {
         let ranked = order.iter().filter(|entrant| tie.candidates.contains(entrant));
-        let mut names = ranked.filter_map(|entrant| unresolved_ties.entrants.get(*entrant).cloned());
+        let mut names =
+            ranked.filter_map(|entrant| unresolved_ties.entrants.get(*entrant).cloned());
         let mut take_names = |count: u16| names.by_ref().take(usize::from(count)).collect();
         let seats = take_names(tie.seats);
         let alternates = take_names(tie.alternates);
@@ -111,7 +120,10 @@ fn load_state(ctx: &mut Context<'_>, row: Row) -> Result<TieDrawState> {
         Some(seed) => {
             let order = draw_order(seed, &announcement.entrants)?;
             let open_ties = load_unresolved_ties(ctx, &row.poll_id)?;
-            let names = order.iter().filter_map(|entrant| announcement.entrants.get(*entrant).cloned()).collect();
+            let names = order
+                .iter()
+                .filter_map(|entrant| announcement.entrants.get(*entrant).cloned())
+                .collect();
             Some((names, resolve_ties(&order, &open_ties)))
         }
     };
@@ -129,8 +141,8 @@ fn to_canonical_json(value: &impl Serialize) -> Result<String> {
     Ok(column::to_jcs("tie_lots.announcement", value)?)
 }
 
-/// Announces a random draw among all tied candidates. The announcement states the source of the seed and the earliest time at
-/// which the seed can be known.
+/// Announces a random draw among all tied candidates. The announcement states the source of the
+/// seed and the earliest time at which the seed can be known.
 pub fn announce_lot(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -169,22 +181,38 @@ pub fn announce_lot(
         seeded_index: None,
     };
     tie_lot::add(ctx.conn, &row)?;
-    audit::record_in_community(ctx, access, Entry::DrawAnnounced, &row.poll_id, &[("index", row.announced_index.into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Entry::DrawAnnounced,
+        &row.poll_id,
+        &[("index", row.announced_index.into())],
+    )?;
     load_state(ctx, row)
 }
 
 /// Sets the seed of the draw. Allowed only once, and not before `seed_from`.
-pub fn set_tie_draw_seed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, seed: &str) -> Result<TieDrawState> {
+pub fn set_tie_draw_seed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    seed: &str,
+) -> Result<TieDrawState> {
     let poll = lock(ctx, access, poll)?;
     let id = poll.row.id.as_str();
     let seed = fields::line("seed", seed, 200)?;
-    let row = tie_lot::find(ctx.conn, id)?.filter(|row| row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
+    let row = tie_lot::find(ctx.conn, id)?
+        .filter(|row| row.seed.is_none())
+        .ok_or(Refusal::DrawMissing)?;
     if row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }
     let lot = load_state(ctx, row)?;
     draw_order(&seed, &lot.announcement.entrants)?;
-    let seeded_json = to_canonical_json(&SeededAnnouncement { announcement: &lot.row.announcement, seed: &seed })?;
+    let seeded_json = to_canonical_json(&SeededAnnouncement {
+        announcement: &lot.row.announcement,
+        seed: &seed,
+    })?;
     let index = append_digest_to_log(ctx, &poll, &seeded_json)?;
     if !tie_lot::set_seed(ctx.conn, id, &seed, ctx.now, index)? {
         return Err(Refusal::DrawMissing.into());

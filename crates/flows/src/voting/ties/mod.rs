@@ -1,5 +1,5 @@
-//! Ties (得票相同): reads the unresolved ties between candidates from a certificate. A draw or a re-vote resolves them. A
-//! run-off resolves an undecided choice among offers.
+//! Ties (得票相同): reads the unresolved ties between candidates from a certificate. A draw or a
+//! re-vote resolves them. A run-off resolves an undecided choice among offers.
 
 mod lot;
 mod revote;
@@ -51,10 +51,13 @@ pub struct Tie {
 }
 
 impl ElectionResult {
-    /// Reads the election results from a certificate. Other questions are skipped, because they cannot have ties.
+    /// Reads the election results from a certificate. Other questions are skipped, because they
+    /// cannot have ties.
     fn from_certificate(payload: &Value) -> Result<Vec<Self>> {
         let items = payload.get("items").and_then(Value::as_array).into_iter().flatten();
-        let parse_item = |item: &Value| Ok(serde_json::from_value(item.clone()).or_corrupt("results.certificate")?);
+        let parse_item = |item: &Value| {
+            Ok(serde_json::from_value(item.clone()).or_corrupt("results.certificate")?)
+        };
         items.map(parse_item).collect()
     }
 

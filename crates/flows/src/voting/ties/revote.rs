@@ -1,6 +1,8 @@
-//! Re-votes (再次表决): if a tie leaves seats unfilled and the rule set requires it, the owners vote again.
+//! Re-votes (再次表决): if a tie leaves seats unfilled and the rule set requires it, the owners
+//! vote again.
 //!
-//! A re-vote is a [second round](super::second_round) among the tied candidates. No new nominations are allowed.
+//! A re-vote is a [second round](super::second_round) among the tied candidates. No new nominations
+//! are allowed.
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
@@ -14,22 +16,30 @@ use crate::voting::ties::{ElectionResult, Tie};
 use crate::voting::{counting, nominations};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
-/// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does not need a re-vote.
+/// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
+/// not need a re-vote.
 fn find_seat_tie(payload: &Value) -> Result<Option<Tie>> {
     let elections = ElectionResult::from_certificate(payload)?;
     Ok(elections.iter().flat_map(ElectionResult::ties).find(|tie| tie.seats > 0).cloned())
 }
 
-/// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll` must be public already.
-pub fn create_revote(ctx: &mut Context<'_>, access: &CommunityAccess, tied_poll: &Poll) -> Result<Poll> {
+/// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll`
+/// must be public already.
+pub fn create_revote(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    tied_poll: &Poll,
+) -> Result<Poll> {
     check_result_published(tied_poll)?;
     let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
-    let tie = find_seat_tie(&counting::certified_result(ctx, &tied_poll.row.id)?.payload)?.ok_or(Refusal::NoTie)?;
+    let tie = find_seat_tie(&counting::certified_result(ctx, &tied_poll.row.id)?.payload)?
+        .ok_or(Refusal::NoTie)?;
     if tied_poll.rules.rules().tie.value == TieRule::Lot {
         return Err(Refusal::TieByLot.into());
     }
     for revote_id in revotes::list(ctx.conn, &tied_poll.row.id)? {
-        let revote = poll::by_id(ctx.conn, &revote_id)?.ok_or(Fault::Impossible("a re-vote that is no poll"))?;
+        let revote = poll::by_id(ctx.conn, &revote_id)?
+            .ok_or(Fault::Impossible("a re-vote that is no poll"))?;
         if revote.state != Phase::Cancelled {
             return Err(Refusal::RevoteBegun.into());
         }

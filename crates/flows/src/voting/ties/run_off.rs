@@ -1,6 +1,8 @@
-//! Run-offs (第二轮表决): if enough owners took part but no offer has both majorities, they choose among the leading offers.
+//! Run-offs (第二轮表决): if enough owners took part but no offer has both majorities, they choose
+//! among the leading offers.
 //!
-//! A run-off is a [second round](super::second_round). The certificate says which offers take part. There is no third round.
+//! A run-off is a [second round](super::second_round). The certificate says which offers take part.
+//! There is no third round.
 
 use serde::Deserialize;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
@@ -18,7 +20,8 @@ struct CertifiedRunOffs {
 
 #[derive(Deserialize)]
 struct CertifiedRunOff {
-    /// The offers that go into a run-off. Empty if the item is decided, is no choice, or was a run-off itself.
+    /// The offers that go into a run-off. Empty if the item is decided, is no choice, or was a
+    /// run-off itself.
     #[serde(default)]
     run_off: Vec<LeadingOffer>,
 }
@@ -35,23 +38,35 @@ fn list_run_off_items(ctx: &mut Context<'_>, first_round: &Poll) -> Result<Vec<A
         return Ok(Vec::new());
     }
     let payload = counting::certified_result(ctx, &first_round.row.id)?.payload;
-    let certified: CertifiedRunOffs = serde_json::from_value(payload).or_corrupt("results.certificate")?;
+    let certified: CertifiedRunOffs =
+        serde_json::from_value(payload).or_corrupt("results.certificate")?;
     let to_run_off_item = |(item, result): (&AgendaItem, CertifiedRunOff)| {
         let AgendaItem::Choice(choice) = item else { return None };
-        let offers: Vec<_> = result.run_off.iter().filter_map(|offer| choice.offers.get(offer.position).cloned()).collect();
+        let offers: Vec<_> = result
+            .run_off
+            .iter()
+            .filter_map(|offer| choice.offers.get(offer.position).cloned())
+            .collect();
         let title = SecondRound::RunOff.mark_title(&choice.title);
-        (!offers.is_empty()).then(|| AgendaItem::Choice(ChoiceItem { title, offers, ..choice.clone() }))
+        (!offers.is_empty())
+            .then(|| AgendaItem::Choice(ChoiceItem { title, offers, ..choice.clone() }))
     };
     Ok(first_round.items.iter().zip(certified.items).filter_map(to_run_off_item).collect())
 }
 
 /// Whether the poll's published result calls for a run-off that has not been created.
 pub(crate) fn awaits_run_off(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(check_result_published(poll).is_ok() && poll.run_off.is_none() && !list_run_off_items(ctx, poll)?.is_empty())
+    Ok(check_result_published(poll).is_ok()
+        && poll.run_off.is_none()
+        && !list_run_off_items(ctx, poll)?.is_empty())
 }
 
 /// Creates the run-off for all undecided choices of `first_round`, which the caller has locked.
-pub fn create_run_off(ctx: &mut Context<'_>, access: &CommunityAccess, first_round: &Poll) -> Result<Poll> {
+pub fn create_run_off(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    first_round: &Poll,
+) -> Result<Poll> {
     check_result_published(first_round)?;
     if first_round.run_off.is_some() {
         return Err(Refusal::RunOffBegun.into());

@@ -1,8 +1,9 @@
 //! What re-votes and run-offs have in common.
 //!
-//! A second round is a separate poll, because a poll's question, keys, roll and ballots belong to exactly one count. It copies
-//! the first round's rules, extent, annexes, convener and contact. It follows the normal steps: roll and notice are published for their full
-//! periods, so that everybody knows them, and it needs its own quorum.
+//! A second round is a separate poll, because a poll's question, keys, roll and ballots belong to
+//! exactly one count. It copies the first round's rules, extent, annexes, convener and contact. It
+//! follows the normal steps: roll and notice are published for their full periods, so that
+//! everybody knows them, and it needs its own quorum.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::AgendaItem;
@@ -55,7 +56,12 @@ impl SecondRound {
             ..polls::copy_poll_row(ctx, first_round)?
         };
         poll::add(ctx.conn, &row)?;
-        polls::copy_agenda(ctx, first_round, &row.id, (self == Self::RunOff).then(|| first_id.clone()))?;
+        polls::copy_agenda(
+            ctx,
+            first_round,
+            &row.id,
+            (self == Self::RunOff).then(|| first_id.clone()),
+        )?;
         polls::record_origin(ctx, first_round, &row.id, first_round.origin.convener)?;
         polls::copy_contact(ctx, first_id, &row.id)?;
         let link = match self {
@@ -66,7 +72,8 @@ impl SecondRound {
             Self::RunOff => "follows",
         };
         let poll = Poll::read(ctx, row)?;
-        let details = [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
+        let details =
+            [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
         audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
         Ok(poll)
     }

@@ -1,5 +1,6 @@
-//! Parses the parts of an X.509 certificate (RFC 5280, 4.1) that PostgreSQL's client library supports but rustls does not: the
-//! validity dates of a root, the common name, and version 1 certificates.
+//! Parses the parts of an X.509 certificate (RFC 5280, 4.1) that PostgreSQL's client library
+//! supports but rustls does not: the validity dates of a root, the common name, and version 1
+//! certificates.
 
 use std::net::IpAddr;
 use std::ops::RangeInclusive;
@@ -37,7 +38,9 @@ fn split_element(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
         None => rest.split_at_checked(length.into()),
         Some(count @ 1..=3) => {
             let (digits, rest) = rest.split_at_checked(count.into())?;
-            rest.split_at_checked(digits.iter().fold(0, |length, digit| (length << 8) | usize::from(*digit)))
+            rest.split_at_checked(
+                digits.iter().fold(0, |length, digit| (length << 8) | usize::from(*digit)),
+            )
         }
         Some(_) => None,
     }
@@ -74,7 +77,10 @@ fn parse_time(element: &[u8]) -> Option<u64> {
     let text = format!("{century}{text}");
     let (day, time) = text.split_at_checked(8)?;
     let time: jiff::civil::DateTime = format!("{day}T{time}").parse().ok()?;
-    Some(u64::try_from(time.duration_since(jiff::civil::date(1970, 1, 1).into()).as_secs()).unwrap_or(0))
+    Some(
+        u64::try_from(time.duration_since(jiff::civil::date(1970, 1, 1).into()).as_secs())
+            .unwrap_or(0),
+    )
 }
 
 /// Returns the validity period of a certificate in DER, as Unix timestamps in seconds.
@@ -84,11 +90,16 @@ pub fn read_validity(certificate: &[u8]) -> Option<RangeInclusive<u64>> {
 
 impl<'c> Certificate<'c> {
     pub(super) fn parse(bytes: &'c [u8]) -> Option<Self> {
-        let [signed, algorithm, signature] = *child_elements(bytes)?.as_slice() else { return None };
+        let [signed, algorithm, signature] = *child_elements(bytes)?.as_slice() else {
+            return None;
+        };
         let fields = child_elements(signed)?;
         let is_v1 = !fields.first()?.starts_with(&[TAG_VERSION]);
         let fields = fields.get(usize::from(!is_v1)..)?;
-        let [_serial, _algorithm, issuer, validity, subject, key_info, ref rest @ ..] = *fields else { return None };
+        let [_serial, _algorithm, issuer, validity, subject, key_info, ref rest @ ..] = *fields
+        else {
+            return None;
+        };
         let [from, until] = *child_elements(validity)?.as_slice() else { return None };
         let validity = parse_time(from)?..=parse_time(until)?;
         let extensions = rest.iter().copied().find(|field| field.starts_with(&[TAG_EXTENSIONS]));
@@ -119,28 +130,44 @@ impl<'c> Certificate<'c> {
         let parts = child_elements(self.public_key_info).unwrap_or_default();
         let [kind, key] = *parts.as_slice() else { return false };
         element_content(kind) == Some(algorithm.public_key_alg_id().as_ref())
-            && bit_string_bytes(key).is_some_and(|key| algorithm.verify_signature(key, message, signature).is_ok())
+            && bit_string_bytes(key)
+                .is_some_and(|key| algorithm.verify_signature(key, message, signature).is_ok())
     }
 
     /// Whether this certificate is the issuer of `other`.
-    pub(super) fn is_issuer_of(&self, other: &Certificate<'_>, algorithms: &[&dyn SignatureVerificationAlgorithm]) -> bool {
-        let Some(signature) = bit_string_bytes(other.signature).filter(|_| other.issuer == self.subject) else { return false };
-        let mut matching =
-            algorithms.iter().filter(|known| element_content(other.algorithm) == Some(known.signature_alg_id().as_ref()));
+    pub(super) fn is_issuer_of(
+        &self,
+        other: &Certificate<'_>,
+        algorithms: &[&dyn SignatureVerificationAlgorithm],
+    ) -> bool {
+        let Some(signature) =
+            bit_string_bytes(other.signature).filter(|_| other.issuer == self.subject)
+        else {
+            return false;
+        };
+        let mut matching = algorithms.iter().filter(|known| {
+            element_content(other.algorithm) == Some(known.signature_alg_id().as_ref())
+        });
         matching.any(|algorithm| self.is_valid_signature(*algorithm, other.signed_data, signature))
     }
 
-    /// Whether the common name matches `host`. Returns false if the certificate has an alternative name of the same type as
-    /// `host` (DNS name or IP address), because the common name is then ignored.
+    /// Whether the common name matches `host`. Returns false if the certificate has an alternative
+    /// name of the same type as `host` (DNS name or IP address), because the common name is then
+    /// ignored.
     pub(super) fn common_name_matches(&self, host: &str) -> bool {
         let kind = if host.parse::<IpAddr>().is_ok() { TAG_IP_ADDRESS } else { TAG_DNS_NAME };
-        let applies = self.alternative_names().is_some_and(|names| !names.iter().any(|name| name.starts_with(&[kind])));
+        let applies = self
+            .alternative_names()
+            .is_some_and(|names| !names.iter().any(|name| name.starts_with(&[kind])));
         applies && self.common_name().is_some_and(|name| matches_host(name, host))
     }
 
     fn common_name(&self) -> Option<&'c str> {
-        let attributes = child_elements(self.subject)?.into_iter().filter_map(child_elements).flatten();
-        let attribute = attributes.filter_map(child_elements).find(|parts| parts.first() == Some(&OID_COMMON_NAME))?;
+        let attributes =
+            child_elements(self.subject)?.into_iter().filter_map(child_elements).flatten();
+        let attribute = attributes
+            .filter_map(child_elements)
+            .find(|parts| parts.first() == Some(&OID_COMMON_NAME))?;
         std::str::from_utf8(element_content(attribute.last()?)?).ok()
     }
 
@@ -172,6 +199,9 @@ mod tests {
     #[test]
     fn a_star_stands_for_one_label() {
         assert!(matches_host("*.Example.cn", "db.example.cn") && matches_host("DB", "db"));
-        assert!(!matches_host("*.example.cn", "a.db.example.cn") && !matches_host("*.example.cn", "example.cn"));
+        assert!(
+            !matches_host("*.example.cn", "a.db.example.cn")
+                && !matches_host("*.example.cn", "example.cn")
+        );
     }
 }

@@ -23,8 +23,8 @@ pub enum DumpFault {
 
 /// Writes a dump in PostgreSQL's custom format, then reads all of it back.
 ///
-/// `pg_dump` connects through a tunnel, as the service does, so that `sslmode` means the same for both. The password is passed in
-/// the environment, because other users can read a command line.
+/// `pg_dump` connects through a tunnel, as the service does, so that `sslmode` means the same for
+/// both. The password is passed in the environment, because other users can read a command line.
 pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
     let url = Arc::new(PostgresUrl::parse(url).map_err(DumpFault::NoConnection)?);
     let mut errors = Vec::new();
@@ -35,9 +35,13 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
             None
         }
     });
-    let (server, is_encrypted) = reachable.ok_or_else(|| DumpFault::NoConnection(errors.join("; ")))?;
-    let encryption = is_encrypted.map(|is_encrypted| if is_encrypted { Encryption::Required } else { Encryption::Off });
-    let tunnel = encryption.map(|encryption| Tunnel::open(url.clone(), server.clone(), encryption)).transpose();
+    let (server, is_encrypted) =
+        reachable.ok_or_else(|| DumpFault::NoConnection(errors.join("; ")))?;
+    let encryption = is_encrypted
+        .map(|is_encrypted| if is_encrypted { Encryption::Required } else { Encryption::Off });
+    let tunnel = encryption
+        .map(|encryption| Tunnel::open(url.clone(), server.clone(), encryption))
+        .transpose();
     let tunnel = tunnel.map_err(|error| match error {
         TunnelError::Unreachable(error) => DumpFault::NoConnection(error.to_string()),
         TunnelError::Tls(error) => DumpFault::NoConnection(error),
@@ -46,11 +50,16 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
         // A dump may wait long for a lock. Keepalives still end it if the server is gone.
         tunnel.set_probe(|_| true);
     }
-    let (connection, password) = url.connection_string_and_password(server, tunnel.as_ref().map(|tunnel| tunnel.port));
+    let (connection, password) =
+        url.connection_string_and_password(server, tunnel.as_ref().map(|tunnel| tunnel.port));
     run("pg_dump", |command| {
-        command.args(["--format=custom", "--no-password", "--dbname", &connection, "--file"]).arg(file);
+        command
+            .args(["--format=custom", "--no-password", "--dbname", &connection, "--file"])
+            .arg(file);
         // The tunnel understands no other encryption than its own.
-        command.env("PGGSSENCMODE", "disable").envs(password.map(|password| ("PGPASSWORD", password)));
+        command
+            .env("PGGSSENCMODE", "disable")
+            .envs(password.map(|password| ("PGPASSWORD", password)));
     })?;
     run("pg_restore", |command| {
         command.arg("--file=-").arg(file);
@@ -66,5 +75,9 @@ fn run(program: &'static str, configure: impl FnOnce(&mut Command)) -> Result<()
         return Ok(());
     }
     let message = String::from_utf8_lossy(&output.stderr);
-    Err(DumpFault::Failed(format!("{program} ({}): {}", output.status, message.trim().replace('\n', " "))))
+    Err(DumpFault::Failed(format!(
+        "{program} ({}): {}",
+        output.status,
+        message.trim().replace('\n', " ")
+    )))
 }

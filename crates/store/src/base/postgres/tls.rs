@@ -1,6 +1,6 @@
-//! TLS for PostgreSQL connections. `sslmode` and `sslrootcert` have the same meaning as in the client library
-//! (<https://www.postgresql.org/docs/current/libpq-ssl.html>), with one addition: `verify-full` without an `sslrootcert` file
-//! trusts the public web CAs.
+//! TLS for PostgreSQL connections. `sslmode` and `sslrootcert` have the same meaning as in the
+//! client library (<https://www.postgresql.org/docs/current/libpq-ssl.html>), with one addition:
+//! `verify-full` without an `sslrootcert` file trusts the public web CAs.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -8,13 +8,16 @@ use std::sync::Arc;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{
-    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature, verify_tls13_signature_with_raw_key,
+    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature,
+    verify_tls13_signature_with_raw_key,
 };
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::version::{TLS12, TLS13};
-use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
+use rustls::{
+    CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
+};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
@@ -23,14 +26,23 @@ use crate::base::postgres::certificate::Certificate;
 use crate::base::postgres::url::{PostgresUrl, Server, SslMode};
 
 /// Performs the TLS handshake after the server has agreed to use TLS.
-pub(super) async fn connect(socket: TcpStream, url: &PostgresUrl, server: &Server) -> Result<TlsStream<TcpStream>, String> {
-    let name = ServerName::try_from(server.name().to_owned()).map_err(|error| format!("TLS: host: {error}"))?;
-    TlsConnector::from(Arc::new(config(url)?)).connect(name, socket).await.map_err(|error| format!("TLS: {error}"))
+pub(super) async fn connect(
+    socket: TcpStream,
+    url: &PostgresUrl,
+    server: &Server,
+) -> Result<TlsStream<TcpStream>, String> {
+    let name = ServerName::try_from(server.name().to_owned())
+        .map_err(|error| format!("TLS: host: {error}"))?;
+    TlsConnector::from(Arc::new(config(url)?))
+        .connect(name, socket)
+        .await
+        .map_err(|error| format!("TLS: {error}"))
 }
 
 fn config(url: &PostgresUrl) -> Result<ClientConfig, String> {
     let provider = ring::default_provider();
-    let custom_roots = url.root_cert_path.as_deref().map(read_root_certificates).transpose()?.unwrap_or_default();
+    let custom_roots =
+        url.root_cert_path.as_deref().map(read_root_certificates).transpose()?.unwrap_or_default();
     let mut roots = RootCertStore::empty();
     for certificate in &custom_roots {
         roots.add(certificate.clone()).map_err(|error| format!("sslrootcert: {error}"))?;
@@ -39,27 +51,46 @@ fn config(url: &PostgresUrl) -> Result<ClientConfig, String> {
         roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
     }
     let algorithms = provider.signature_verification_algorithms;
-    let verifier = CertVerifier { roots, custom_roots, verify_hostname: url.mode == SslMode::VerifyFull, algorithms };
-    let versions: Vec<_> =
-        [&TLS12, &TLS13].into_iter().zip(url.tls_versions).filter_map(|(version, is_on)| is_on.then_some(version)).collect();
-    let builder = ClientConfig::builder_with_provider(Arc::new(provider)).with_protocol_versions(&versions);
+    let verifier = CertVerifier {
+        roots,
+        custom_roots,
+        verify_hostname: url.mode == SslMode::VerifyFull,
+        algorithms,
+    };
+    let versions: Vec<_> = [&TLS12, &TLS13]
+        .into_iter()
+        .zip(url.tls_versions)
+        .filter_map(|(version, is_on)| is_on.then_some(version))
+        .collect();
+    let builder =
+        ClientConfig::builder_with_provider(Arc::new(provider)).with_protocol_versions(&versions);
     let builder = builder.map_err(|error| error.to_string())?;
-    let mut config = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier)).with_no_client_auth();
+    let mut config = builder
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(verifier))
+        .with_no_client_auth();
     config.enable_sni = url.sends_sni;
     Ok(config)
 }
 
-/// Reads the certificates from `sslrootcert` that are valid now. This filter is needed as rustls trusts expired roots.
+/// Reads the certificates from `sslrootcert` that are valid now. This filter is needed as rustls
+/// trusts expired roots.
 fn read_root_certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, String> {
-    let describe = |error: &dyn std::fmt::Display| format!("sslrootcert: {}: {error}", file.display());
+    let describe =
+        |error: &dyn std::fmt::Display| format!("sslrootcert: {}: {error}", file.display());
     let pem_certificates = CertificateDer::pem_file_iter(file).map_err(|error| describe(&error))?;
-    let mut roots = pem_certificates.collect::<Result<Vec<_>, _>>().map_err(|error| describe(&error))?;
+    let mut roots =
+        pem_certificates.collect::<Result<Vec<_>, _>>().map_err(|error| describe(&error))?;
     if roots.is_empty() {
         return Err(describe(&"no certificate in it"));
     }
-    roots.retain(|root| Certificate::parse(root).is_some_and(|root| root.is_valid_at(UnixTime::now())));
+    roots.retain(|root| {
+        Certificate::parse(root).is_some_and(|root| root.is_valid_at(UnixTime::now()))
+    });
     if roots.is_empty() {
-        return Err(describe(&"its certificates have expired, are not valid yet, or cannot be read"));
+        return Err(describe(
+            &"its certificates have expired, are not valid yet, or cannot be read",
+        ));
     }
     Ok(roots)
 }
@@ -67,28 +98,42 @@ fn read_root_certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, S
 /// Verifies the server's certificate according to `sslmode`.
 #[derive(Debug)]
 struct CertVerifier {
-    /// The trusted issuers. If empty, the certificate is not verified and the connection is only encrypted.
+    /// The trusted issuers. If empty, the certificate is not verified and the connection is only
+    /// encrypted.
     roots: RootCertStore,
-    /// The certificates of `sslrootcert`. They can include the server's own certificate, which is often self-signed.
+    /// The certificates of `sslrootcert`. They can include the server's own certificate, which is
+    /// often self-signed.
     custom_roots: Vec<CertificateDer<'static>>,
     /// Whether the certificate must match the host name.
     verify_hostname: bool,
     algorithms: WebPkiSupportedAlgorithms,
 }
 
-/// Parses an X.509 version 1 certificate, which rustls cannot read. Before OpenSSL 3.2, `openssl x509 -req` created these.
+/// Parses an X.509 version 1 certificate, which rustls cannot read. Before OpenSSL 3.2,
+/// `openssl x509 -req` created these.
 fn parse_v1_certificate<'c>(certificate: &'c CertificateDer<'_>) -> Option<Certificate<'c>> {
     Certificate::parse(certificate).filter(|certificate| certificate.is_v1)
 }
 
 impl CertVerifier {
-    fn verify_chain(&self, leaf: &CertificateDer<'_>, intermediates: &[CertificateDer<'_>], now: UnixTime) -> Result<(), Error> {
+    fn verify_chain(
+        &self,
+        leaf: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        now: UnixTime,
+    ) -> Result<(), Error> {
         if self.roots.is_empty() || self.custom_roots.iter().any(|root| root == leaf) {
             return Ok(());
         }
         let Some(leaf) = parse_v1_certificate(leaf) else {
             let leaf = ParsedCertificate::try_from(leaf)?;
-            return verify_server_cert_signed_by_trust_anchor(&leaf, &self.roots, intermediates, now, self.algorithms.all);
+            return verify_server_cert_signed_by_trust_anchor(
+                &leaf,
+                &self.roots,
+                intermediates,
+                now,
+                self.algorithms.all,
+            );
         };
         if !leaf.is_valid_at(now) {
             return Err(CertificateError::Expired.into());
@@ -97,17 +142,29 @@ impl CertVerifier {
         if issuers.any(|issuer| issuer.is_issuer_of(&leaf, self.algorithms.all)) {
             return Ok(());
         }
-        Err(Error::General("UnknownIssuer: a certificate of X.509 version 1 needs its own issuer in sslrootcert".into()))
+        Err(Error::General(
+            "UnknownIssuer: a certificate of X.509 version 1 needs its own issuer in sslrootcert"
+                .into(),
+        ))
     }
 
-    fn verify_host_matches(&self, leaf: &CertificateDer<'_>, name: &ServerName<'_>) -> Result<(), Error> {
-        // Accept a match on the common name only if custom root certificates are set. Public web CAs do not validate that name.
-        if !self.custom_roots.is_empty() && Certificate::parse(leaf).is_some_and(|leaf| leaf.common_name_matches(&name.to_str()))
+    fn verify_host_matches(
+        &self,
+        leaf: &CertificateDer<'_>,
+        name: &ServerName<'_>,
+    ) -> Result<(), Error> {
+        // Accept a match on the common name only if custom root certificates are set. Public web
+        // CAs do not validate that name.
+        if !self.custom_roots.is_empty()
+            && Certificate::parse(leaf).is_some_and(|leaf| leaf.common_name_matches(&name.to_str()))
         {
             return Ok(());
         }
         if parse_v1_certificate(leaf).is_some() {
-            return Err(Error::General(format!("certificate not valid for name {}", name.to_str())));
+            return Err(Error::General(format!(
+                "certificate not valid for name {}",
+                name.to_str()
+            )));
         }
         verify_server_name(&ParsedCertificate::try_from(leaf)?, name)
     }
@@ -140,8 +197,13 @@ impl ServerCertVerifier for CertVerifier {
         };
         let schemes = self.algorithms.mapping.iter().filter(|(scheme, _)| *scheme == signed.scheme);
         let mut algorithms = schemes.flat_map(|(_, algorithms)| algorithms.iter());
-        let is_valid = algorithms.any(|algorithm| v1.is_valid_signature(*algorithm, message, signed.signature()));
-        if is_valid { Ok(HandshakeSignatureValid::assertion()) } else { Err(CertificateError::BadSignature.into()) }
+        let is_valid = algorithms
+            .any(|algorithm| v1.is_valid_signature(*algorithm, message, signed.signature()));
+        if is_valid {
+            Ok(HandshakeSignatureValid::assertion())
+        } else {
+            Err(CertificateError::BadSignature.into())
+        }
     }
 
     fn verify_tls13_signature(
@@ -151,7 +213,12 @@ impl ServerCertVerifier for CertVerifier {
         signed: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
         match parse_v1_certificate(certificate) {
-            Some(v1) => verify_tls13_signature_with_raw_key(message, &v1.public_key_info.into(), signed, &self.algorithms),
+            Some(v1) => verify_tls13_signature_with_raw_key(
+                message,
+                &v1.public_key_info.into(),
+                signed,
+                &self.algorithms,
+            ),
             None => verify_tls13_signature(message, certificate, signed, &self.algorithms),
         }
     }

@@ -1,13 +1,16 @@
-//! Parses a PostgreSQL URL as the client library does (<https://www.postgresql.org/docs/current/libpq-connect.html>). Transport
-//! parameters are handled here, unsupported ones are rejected by name, and the rest is passed on to the library.
+//! Parses a PostgreSQL URL as the client library does
+//! (<https://www.postgresql.org/docs/current/libpq-connect.html>). Transport parameters are handled
+//! here, unsupported ones are rejected by name, and the rest is passed on to the library.
 //!
-//! Errors never contain a value from the URL: if the password is not percent-encoded, any part of the URL can be a piece of it.
+//! Errors never contain a value from the URL: if the password is not percent-encoded, any part of
+//! the URL can be a piece of it.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// The parameters that this module reads, each with the environment variable that is used if the URL omits it.
+/// The parameters that this module reads, each with the environment variable that is used if the
+/// URL omits it.
 const PARAM_ENV_VARS: [(&str, &str); 24] = [
     ("host", "PGHOST"),
     ("hostaddr", "PGHOSTADDR"),
@@ -36,7 +39,8 @@ const PARAM_ENV_VARS: [(&str, &str); 24] = [
 ];
 
 /// TLS parameters that are rejected regardless of their value.
-const UNSUPPORTED_TLS_PARAMS: [&str; 6] = ["sslcert", "sslkey", "sslpassword", "sslcrl", "sslcrldir", "sslkeylogfile"];
+const UNSUPPORTED_TLS_PARAMS: [&str; 6] =
+    ["sslcert", "sslkey", "sslpassword", "sslcrl", "sslcrldir", "sslkeylogfile"];
 /// Parameters that are rejected if they have the value listed here.
 const UNSUPPORTED_VALUES: [(&str, &str); 5] = [
     ("channel_binding", "require"),
@@ -46,8 +50,7 @@ const UNSUPPORTED_VALUES: [(&str, &str); 5] = [
     ("load_balance_hosts", "random"),
 ];
 
-const ENCODING_HINT: &str =
-    "the database's URL cannot be read; in a password or a name write % as %25, @ as %40, / as %2F and & as %26";
+const ENCODING_HINT: &str = "the database's URL cannot be read; in a password or a name write % as %25, @ as %40, / as %2F and & as %26";
 
 /// The values of `sslmode`, ordered from the least secure to the most secure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,7 +75,8 @@ pub(super) struct Server {
     /// The `hostaddr` parameter. It can be empty.
     address: String,
     pub(super) port: u16,
-    /// The password from the password file. The client library cannot look it up itself, as it only knows the tunnel's port.
+    /// The password from the password file. The client library cannot look it up itself, as it only
+    /// knows the tunnel's port.
     password: Option<String>,
 }
 
@@ -128,7 +132,8 @@ impl ConnectionParams {
     fn parse(url: &str) -> Result<Self, String> {
         let (_, rest) = url.split_once("://").unwrap_or(("", url));
         let authority = rest.split('/').next().unwrap_or_default();
-        let (login, rest) = authority.rfind('@').and_then(|at| rest.split_at_checked(at)).unwrap_or(("", rest));
+        let (login, rest) =
+            authority.rfind('@').and_then(|at| rest.split_at_checked(at)).unwrap_or(("", rest));
         let rest = rest.trim_start_matches('@');
         let (location, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (servers, database) = location.split_once('/').unwrap_or((location, ""));
@@ -136,11 +141,18 @@ impl ConnectionParams {
             return Err(ENCODING_HINT.into());
         }
         let (user, password) = login.split_once(':').unwrap_or((login, ""));
-        let (hosts, ports): (Vec<&str>, Vec<&str>) = servers.split(',').map(split_host_port).unzip();
+        let (hosts, ports): (Vec<&str>, Vec<&str>) =
+            servers.split(',').map(split_host_port).unzip();
         let hosts = hosts.join(",");
         let ports = ports.join(",");
         let mut parameters = Self::default();
-        for (name, value) in [("user", user), ("password", password), ("host", &hosts), ("port", &ports), ("dbname", database)] {
+        for (name, value) in [
+            ("user", user),
+            ("password", password),
+            ("host", &hosts),
+            ("port", &ports),
+            ("dbname", database),
+        ] {
             if !value.is_empty() {
                 parameters.set(name, &percent_decode(value)?);
             }
@@ -149,7 +161,10 @@ impl ConnectionParams {
             let (name, value) = parameter.split_once('=').ok_or(ENCODING_HINT)?;
             match (percent_decode(name)?.as_str(), percent_decode(value)?.as_str()) {
                 ("ssl", "true") => parameters.set("sslmode", "require"),
-                (name, value) if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') => {
+                (name, value)
+                    if !name.is_empty()
+                        && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') =>
+                {
                     parameters.set(name, value);
                 }
                 _ => return Err(ENCODING_HINT.into()),
@@ -159,8 +174,9 @@ impl ConnectionParams {
     }
 
     fn format(&self) -> String {
-        let format_param =
-            |(name, value): (&String, &String)| format!("{name}='{}'", value.replace('\\', "\\\\").replace('\'', "\\'"));
+        let format_param = |(name, value): (&String, &String)| {
+            format!("{name}='{}'", value.replace('\\', "\\\\").replace('\'', "\\'"))
+        };
         self.0.iter().map(format_param).collect::<Vec<_>>().join(" ")
     }
 
@@ -178,20 +194,27 @@ impl ConnectionParams {
 
     /// Removes a parameter and parses it as a number. Negative numbers become zero.
     fn take_number(&mut self, name: &str) -> Result<Option<u32>, String> {
-        let parse = |text: String| text.trim().parse::<i32>().map_err(|error| format!("{name}: not a number: {error}"));
+        let parse = |text: String| {
+            text.trim().parse::<i32>().map_err(|error| format!("{name}: not a number: {error}"))
+        };
         Ok(self.take(name).map(parse).transpose()?.map(|number| u32::try_from(number).unwrap_or(0)))
     }
 
     /// Removes a TLS version parameter and returns the version's index (0 for TLSv1).
     fn take_tls_version(&mut self, name: &str) -> Result<Option<usize>, String> {
         let known = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"];
-        let find = |text: String| known.iter().position(|version| version.eq_ignore_ascii_case(&text));
-        self.take(name).map(|text| find(text).ok_or_else(|| format!("{name}: none of {}", known.join(", ")))).transpose()
+        let find =
+            |text: String| known.iter().position(|version| version.eq_ignore_ascii_case(&text));
+        self.take(name)
+            .map(|text| find(text).ok_or_else(|| format!("{name}: none of {}", known.join(", "))))
+            .transpose()
     }
 
     fn take_keepalive(&mut self) -> Result<Option<Keepalive>, String> {
         let is_keepalive_on = self.take_number("keepalives")? != Some(0);
-        let mut take = |name, default| self.take_number(name).map(|value| value.filter(|value| *value > 0).unwrap_or(default));
+        let mut take = |name, default| {
+            self.take_number(name).map(|value| value.filter(|value| *value > 0).unwrap_or(default))
+        };
         let seconds = |number: u32| Duration::from_secs(number.into());
         let idle = seconds(take("keepalives_idle", 10)?);
         let interval = seconds(take("keepalives_interval", 5)?);
@@ -210,21 +233,35 @@ impl ConnectionParams {
             Some("require") => SslMode::Require,
             Some("verify-ca") => SslMode::VerifyCa,
             Some("verify-full") => SslMode::VerifyFull,
-            Some(_) => return Err("sslmode: none of disable, allow, prefer, require, verify-ca, verify-full".into()),
+            Some(_) => {
+                return Err(
+                    "sslmode: none of disable, allow, prefer, require, verify-ca, verify-full"
+                        .into(),
+                );
+            }
         })
     }
 
     fn take_servers(&mut self) -> Result<Vec<Server>, String> {
-        let [hosts, addresses, ports] = ["host", "hostaddr", "port"]
-            .map(|name| self.take(name).map_or_else(Vec::new, |list| list.split(',').map(str::to_owned).collect()));
+        let [hosts, addresses, ports] = ["host", "hostaddr", "port"].map(|name| {
+            self.take(name)
+                .map_or_else(Vec::new, |list| list.split(',').map(str::to_owned).collect())
+        });
         let count = hosts.len().max(addresses.len()).max(1);
-        if [&hosts, &addresses].iter().any(|list| ![0, count].contains(&list.len())) || ![0, 1, count].contains(&ports.len()) {
+        if [&hosts, &addresses].iter().any(|list| ![0, count].contains(&list.len()))
+            || ![0, 1, count].contains(&ports.len())
+        {
             return Err("host, hostaddr, port: these lists differ in length".into());
         }
         let server = |index: usize| -> Result<Server, String> {
-            let port = ports.get(index).or(ports.first()).filter(|port| !port.is_empty()).map_or("5432", String::as_str);
+            let port = ports
+                .get(index)
+                .or(ports.first())
+                .filter(|port| !port.is_empty())
+                .map_or("5432", String::as_str);
             let port = port.parse().map_err(|error| format!("port: {error}; {ENCODING_HINT}"))?;
-            let [host, address] = [&hosts, &addresses].map(|list| list.get(index).cloned().unwrap_or_default());
+            let [host, address] =
+                [&hosts, &addresses].map(|list| list.get(index).cloned().unwrap_or_default());
             Ok(Server { host, address, port, password: None })
         };
         (0..count).map(server).collect()
@@ -233,11 +270,12 @@ impl ConnectionParams {
     fn refuse_unsupported(&self, uses_tls: bool) -> Result<(), String> {
         let mut names = UNSUPPORTED_TLS_PARAMS.into_iter().filter(|_| uses_tls).chain(["service"]);
         let name = names.find(|name| self.get(name).is_some()).map(str::to_owned);
-        let value = UNSUPPORTED_VALUES.into_iter().find(|(name, value)| self.get(name) == Some(*value));
+        let value =
+            UNSUPPORTED_VALUES.into_iter().find(|(name, value)| self.get(name) == Some(*value));
         match name.or(value.map(|(name, value)| format!("{name}={value}"))) {
-            Some(parameter) => {
-                Err(format!("{parameter} is not supported: take it out of the database's URL, or out of the environment"))
-            }
+            Some(parameter) => Err(format!(
+                "{parameter} is not supported: take it out of the database's URL, or out of the environment"
+            )),
             None => Ok(()),
         }
     }
@@ -261,28 +299,50 @@ impl PostgresUrl {
         params.refuse_unsupported(uses_tls)?;
         let path_in_home = |file: &str| Some(Path::new(&get_env("HOME")?).join(file));
         let root_cert_path = match params.take("sslrootcert").as_deref() {
-            Some("system") if mode < SslMode::VerifyFull => return Err("sslrootcert=system needs sslmode=verify-full".into()),
+            Some("system") if mode < SslMode::VerifyFull => {
+                return Err("sslrootcert=system needs sslmode=verify-full".into());
+            }
             Some("system") => None,
-            Some(file) => Some(PathBuf::from(file)).filter(|file| mode >= SslMode::Require || file.exists()),
+            Some(file) => {
+                Some(PathBuf::from(file)).filter(|file| mode >= SslMode::Require || file.exists())
+            }
             None => path_in_home(".postgresql/root.crt").filter(|file| file.exists()),
         };
-        // `verify-ca` is useless with public web CAs, because anybody can get a certificate from them for their own host name.
+        // `verify-ca` is useless with public web CAs, because anybody can get a certificate from
+        // them for their own host name.
         if uses_tls && mode == SslMode::VerifyCa && root_cert_path.is_none() {
-            return Err("sslmode=verify-ca needs the file of sslrootcert; or use sslmode=verify-full".into());
+            return Err(
+                "sslmode=verify-ca needs the file of sslrootcert; or use sslmode=verify-full"
+                    .into(),
+            );
         }
-        let passfile = params.get("passfile").map(PathBuf::from).or_else(|| path_in_home(".pgpass"));
-        if let Some(text) = passfile.filter(|_| params.get("password").is_none()).and_then(|path| read_password_file(&path)) {
-            let user = params.get("user").map(str::to_owned).or_else(|| get_env("USER")).unwrap_or_default();
+        let passfile =
+            params.get("passfile").map(PathBuf::from).or_else(|| path_in_home(".pgpass"));
+        if let Some(text) = passfile
+            .filter(|_| params.get("password").is_none())
+            .and_then(|path| read_password_file(&path))
+        {
+            let user = params
+                .get("user")
+                .map(str::to_owned)
+                .or_else(|| get_env("USER"))
+                .unwrap_or_default();
             let database = params.get("dbname").unwrap_or(&user);
             for server in servers.iter_mut().filter(|server| !server.is_socket()) {
-                server.password = find_password(&text, &[server.name(), &server.port.to_string(), database, &user]);
+                server.password = find_password(
+                    &text,
+                    &[server.name(), &server.port.to_string(), database, &user],
+                );
             }
         }
         let min_tls_version = params.take_tls_version("ssl_min_protocol_version")?.unwrap_or(0);
-        let max_tls_version = params.take_tls_version("ssl_max_protocol_version")?.unwrap_or(usize::MAX);
+        let max_tls_version =
+            params.take_tls_version("ssl_max_protocol_version")?.unwrap_or(usize::MAX);
         let versions = [2, 3].map(|version| (min_tls_version..=max_tls_version).contains(&version));
         if uses_tls && versions == [false; 2] {
-            return Err("ssl_min_protocol_version, ssl_max_protocol_version: only TLSv1.2 and TLSv1.3 are supported".into());
+            return Err(
+                "ssl_min_protocol_version, ssl_max_protocol_version: only TLSv1.2 and TLSv1.3 are supported".into()
+            );
         }
         let timeout = params.clone().take_number("connect_timeout")?.unwrap_or(5);
         let none_if_zero = |number: u32| Some(u64::from(number)).filter(|number| *number > 0);
@@ -294,18 +354,27 @@ impl PostgresUrl {
             sends_sni: params.take_number("sslsni")? != Some(0),
             connect_timeout: none_if_zero(timeout).map(Duration::from_secs),
             keepalive: params.take_keepalive()?,
-            tcp_user_timeout: params.take_number("tcp_user_timeout")?.and_then(none_if_zero).map(Duration::from_millis),
+            tcp_user_timeout: params
+                .take_number("tcp_user_timeout")?
+                .and_then(none_if_zero)
+                .map(Duration::from_millis),
             extra_params: params,
         })
     }
 
-    /// Builds the client library's connection string for `server`. It connects directly, or through the tunnel's local port.
+    /// Builds the client library's connection string for `server`. It connects directly, or through
+    /// the tunnel's local port.
     pub(super) fn connection_string(&self, server: &Server, tunnel_port: Option<u16>) -> String {
         self.connection_params(server, tunnel_port).format()
     }
 
-    /// Like [`Self::connection_string`], but with the password apart, so that the string may stand on a command line.
-    pub(super) fn connection_string_and_password(&self, server: &Server, tunnel_port: Option<u16>) -> (String, Option<String>) {
+    /// Like [`Self::connection_string`], but with the password apart, so that the string may stand
+    /// on a command line.
+    pub(super) fn connection_string_and_password(
+        &self,
+        server: &Server,
+        tunnel_port: Option<u16>,
+    ) -> (String, Option<String>) {
         let mut params = self.connection_params(server, tunnel_port);
         let password = params.take("password");
         params.take("sslpassword");
@@ -320,8 +389,12 @@ impl PostgresUrl {
         if let Some(limit) = self.connect_timeout.filter(|_| tunnel_port.is_some()) {
             params.set("connect_timeout", &limit.as_secs().to_string());
         }
-        params.set("fallback_application_name", self.extra_params.get("fallback_application_name").unwrap_or("yepiao"));
-        // Set both TLS parameters explicitly. Otherwise the client library would read them from environment variables.
+        params.set(
+            "fallback_application_name",
+            self.extra_params.get("fallback_application_name").unwrap_or("yepiao"),
+        );
+        // Set both TLS parameters explicitly. Otherwise the client library would read them from
+        // environment variables.
         params.set("sslmode", "disable");
         params.set("sslrootcert", "");
         if let Some(password) = &server.password {
@@ -352,7 +425,8 @@ fn percent_decode(text: &str) -> Result<String, &'static str> {
     String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or(ENCODING_HINT)
 }
 
-/// Reads a password file (<https://www.postgresql.org/docs/current/libpq-pgpass.html>), unless other users can read it.
+/// Reads a password file (<https://www.postgresql.org/docs/current/libpq-pgpass.html>), unless
+/// other users can read it.
 fn read_password_file(path: &Path) -> Option<String> {
     #[cfg(unix)]
     if std::os::unix::fs::PermissionsExt::mode(&path.metadata().ok()?.permissions()) & 0o077 != 0 {
@@ -379,7 +453,9 @@ fn find_password(text: &str, target: &[&str; 4]) -> Option<String> {
             }
         }
         let (password, _) = fields.pop().filter(|_| fields.len() == 4)?;
-        let is_match = |((field, escaped), expected): (&(String, bool), &&str)| (field == "*" && !escaped) || field == *expected;
+        let is_match = |((field, escaped), expected): (&(String, bool), &&str)| {
+            (field == "*" && !escaped) || field == *expected
+        };
         fields.iter().zip(target).all(is_match).then_some(password)
     })
 }
@@ -394,20 +470,41 @@ mod tests {
 
     #[test]
     fn servers_and_parameters_are_read_as_the_library_reads_them() {
-        let url = parse("postgres://me:a%40'b?@db:6432,[2001:db8::1],%2Fvar%2Frun/polls?keepalives_idle=30&ssl=true").unwrap();
-        let servers: Vec<_> = url.servers.iter().map(|server| (server.name(), server.port, server.is_socket())).collect();
-        assert_eq!(servers, [("db", 6432, false), ("2001:db8::1", 5432, false), ("/var/run", 5432, true)]);
+        let url =
+            parse(
+                "postgres://me:a%40'b?@db:6432,[2001:db8::1],%2Fvar%2Frun/polls?keepalives_idle=30&ssl=true"
+            ).unwrap();
+        let servers: Vec<_> = url
+            .servers
+            .iter()
+            .map(|server| (server.name(), server.port, server.is_socket()))
+            .collect();
+        assert_eq!(
+            servers,
+            [("db", 6432, false), ("2001:db8::1", 5432, false), ("/var/run", 5432, true)]
+        );
         assert_eq!((url.mode, url.keepalive.unwrap().idle.as_secs()), (SslMode::Require, 30));
         assert_eq!(
             url.connection_string(&url.servers[0], Some(4000)),
-            "connect_timeout='5' dbname='polls' fallback_application_name='yepiao' host='db' hostaddr='127.0.0.1' \
-             password='a@\\'b?' port='4000' sslmode='disable' sslrootcert='' user='me'"
+            "connect_timeout='5' dbname='polls' fallback_application_name='yepiao' host='db' \
+             hostaddr='127.0.0.1' password='a@\\'b?' port='4000' sslmode='disable' sslrootcert='' \
+             user='me'"
         );
-        let url = parse("postgres:///x?host=db&hostaddr=192.0.2.1&keepalives=0&ssl_min_protocol_version=TLSv1.3").unwrap();
+        let url =
+            parse(
+                "postgres:///x?host=db&hostaddr=192.0.2.1&keepalives=0&ssl_min_protocol_version=TLSv1.3"
+            ).unwrap();
         assert_eq!((url.servers[0].name(), url.servers[0].address()), ("db", "192.0.2.1"));
-        assert_eq!((url.mode, url.keepalive, url.tls_versions), (SslMode::Prefer, None, [false, true]));
-        let variable =
-            |name: &str| [("PGSSLMODE", "require"), ("PGHOST", "far")].iter().find(|v| v.0 == name).map(|v| v.1.into());
+        assert_eq!(
+            (url.mode, url.keepalive, url.tls_versions),
+            (SslMode::Prefer, None, [false, true])
+        );
+        let variable = |name: &str| {
+            [("PGSSLMODE", "require"), ("PGHOST", "far")]
+                .iter()
+                .find(|v| v.0 == name)
+                .map(|v| v.1.into())
+        };
         let url = PostgresUrl::parse_with_env("postgres:///x", variable).unwrap();
         assert_eq!((url.mode, url.servers[0].name()), (SslMode::Require, "far"));
         let url = PostgresUrl::parse_with_env("postgres://near/x?sslmode=allow", variable).unwrap();
@@ -434,9 +531,13 @@ mod tests {
 
     #[test]
     fn no_error_repeats_a_password_that_is_not_encoded() {
-        for url in
-            ["me:Secret%word@db/x", "me:Secret/word@db/x", "me:a@Secret/word@db/x", "db/x?password=a&Secret", "me:Secret/x"]
-        {
+        for url in [
+            "me:Secret%word@db/x",
+            "me:Secret/word@db/x",
+            "me:a@Secret/word@db/x",
+            "db/x?password=a&Secret",
+            "me:Secret/x",
+        ] {
             let error = parse(&format!("postgres://{url}")).err().unwrap();
             assert!(error.contains("%25") && !error.contains("Secret"), "{error}");
         }

@@ -1,4 +1,7 @@
-/** The audit of `evidence.zip`, written from docs/spec/evidence.md and apart from the program's. The steps are those of its table. */
+/**
+ * The audit of `evidence.zip`, written from docs/spec/evidence.md and apart from the program's. The steps are those of
+ * its table.
+ */
 import { fromHex, hex } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { digestOfText } from '../../crypto/hash.ts';
@@ -11,7 +14,18 @@ import { areNumbersRunning, deriveCheckpointText, readBoard, splitLines, type Bo
 import { areTotalsEqual, areTotalsPossible, countLines, decideList, type LineStatus } from './count.ts';
 import { Refusal, type EvidenceFault } from './fault.ts';
 import * as F from './files.ts';
-import { readElectorate, readEnd, readHashes, readLine, readOpening, readWording, type End, type Line, type Opening, type Wording } from './list.ts';
+import {
+  readElectorate,
+  readEnd,
+  readHashes,
+  readLine,
+  readOpening,
+  readWording,
+  type End,
+  type Line,
+  type Opening,
+  type Wording,
+} from './list.ts';
 import { parseKey } from './notes.ts';
 
 export interface BoardEvidence extends Board {
@@ -44,7 +58,9 @@ export interface Evidence extends Pick<F.Index, 'form' | 'key' | 'madeAt'> {
   readonly stamps: readonly (Stamp & { readonly file: string })[];
 }
 
-export type EvidenceReport = { readonly evidence: Evidence; readonly fault?: never } | { readonly fault: EvidenceFault; readonly evidence?: never };
+export type EvidenceReport =
+  | { readonly evidence: Evidence; readonly fault?: never }
+  | { readonly fault: EvidenceFault; readonly evidence?: never };
 
 /** The hash of a line that the service no longer had. */
 const NO_LINE = '0'.repeat(64);
@@ -94,7 +110,9 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
     if (name === F.VOTERS || name === F.TABLE) return hasList && isFull;
     return F.ATTACHMENT.test(name) ? isFull && files.has(F.ENTRY) : required.includes(name);
   };
-  const unknown = files.names.find((name) => !isAllowed(name) || !(named.has(name) || name === F.INDEX || name === F.SEAL));
+  const unknown = files.names.find(
+    (name) => !isAllowed(name) || !(named.has(name) || name === F.INDEX || name === F.SEAL),
+  );
   if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
 }
 
@@ -132,38 +150,50 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
 /** Steps 4 to 8. */
 function checkList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
   const { end, digest } = files.readNote(F.END, key, (text, own) => ({ end: readEnd(text), digest: own }));
-  const { opening, first } = files.read(F.OPENING, (bytes) => ({ opening: readOpening(bytes), first: leafHash(bytes) }));
+  const { opening, first } = files.read(F.OPENING, (bytes) => ({
+    opening: readOpening(bytes),
+    first: leafHash(bytes),
+  }));
   const isRecounted = isFull && end.state === 'closed';
   const misplaced = [F.VOTERS, F.TABLE].find((name) => files.has(name) !== isRecounted);
   if (misplaced !== undefined) throw new Refusal(isRecounted ? 'file_missing' : 'file_unknown', misplaced);
   if (end.list !== opening.list) throw new Refusal('other_end', F.END);
   if (hex(first) !== end.opening) throw new Refusal('text_changed', F.OPENING);
-  if (files.has(F.WORDING) && files.digests.get(F.WORDING) !== opening.text) throw new Refusal('text_changed', F.WORDING);
+  if (files.has(F.WORDING) && files.digests.get(F.WORDING) !== opening.text)
+    throw new Refusal('text_changed', F.WORDING);
   const wording = files.has(F.WORDING) ? files.read(F.WORDING, readWording) : undefined;
 
   const listed = files.read(F.HASHES, readHashes);
   checkNumbers(listed, end.size, F.HASHES);
   const hashes = listed.map(({ hash }) => hash);
-  if (hex(rootOf([first, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root) throw new Refusal('line_changed', F.HASHES);
+  if (hex(rootOf([first, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
+    throw new Refusal('line_changed', F.HASHES);
   const lines = isFull ? checkLines(files, hashes) : undefined;
   return { opening, wording, end, digest, hashes, lines, statuses: checkTotals(files, opening, end, lines) };
 }
 
 /** Demands the numbers from 1 to `size` − 1, each once and in order. */
-function checkNumbers(items: readonly { readonly number: number; readonly hash?: DigestText }[], size: number, file: string): void {
+function checkNumbers(
+  items: readonly { readonly number: number; readonly hash?: DigestText }[],
+  size: number,
+  file: string,
+): void {
   const isThere = new Map<number, boolean>();
   for (const { number, hash } of items) {
     if (number < 1 || number >= size || isThere.has(number)) throw new Refusal('line_added', file, number);
     isThere.set(number, hash !== NO_LINE);
   }
-  for (let number = 1; number < size; number += 1) if (!isThere.get(number)) throw new Refusal('line_dropped', file, number);
+  for (let number = 1; number < size; number += 1)
+    if (!isThere.get(number)) throw new Refusal('line_dropped', file, number);
   const moved = items.find(({ number }, index) => number !== index + 1);
   if (moved) throw new Refusal('line_reordered', file, moved.number);
 }
 
 /** Step 6. */
 function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
-  const read = files.read(F.LINES, (bytes) => splitLines(bytes).map((line) => ({ line: readLine(line), hash: hex(leafHash(line)) })));
+  const read = files.read(F.LINES, (bytes) =>
+    splitLines(bytes).map((line) => ({ line: readLine(line), hash: hex(leafHash(line)) })),
+  );
   const lines = read.map(({ line }) => line);
   checkNumbers(lines, hashes.length + 1, F.LINES);
   const changed = read.find(({ hash }, index) => hash !== hashes[index]);
@@ -172,7 +202,12 @@ function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
 }
 
 /** Steps 7 and 8. */
-function checkTotals(files: F.Files, opening: Opening, end: End, lines: readonly Line[] | undefined): readonly LineStatus[] | undefined {
+function checkTotals(
+  files: F.Files,
+  opening: Opening,
+  end: End,
+  lines: readonly Line[] | undefined,
+): readonly LineStatus[] | undefined {
   const { totals } = end;
   if (!totals) return undefined;
   if (lines && files.digests.get(F.VOTERS) !== end.voters) throw new Refusal('other_electorate', F.VOTERS);
@@ -181,12 +216,18 @@ function checkTotals(files: F.Files, opening: Opening, end: End, lines: readonly
   if (!areTotalsPossible(opening, totals)) throw new Refusal('other_totals', F.END);
   const count = lines && electorate && countLines(opening, lines, electorate);
   if (count && !areTotalsEqual(count.totals, totals)) throw new Refusal('other_totals', F.END);
-  if (totals.verdict !== (opening.subject && decideList(opening.subject, totals))) throw new Refusal('other_verdict', F.END);
+  if (totals.verdict !== (opening.subject && decideList(opening.subject, totals)))
+    throw new Refusal('other_verdict', F.END);
   return count?.statuses;
 }
 
 /** Step 10. */
-function checkStamps(files: F.Files, key: NoteKey, board: Board | undefined, list: ListEvidence | undefined): Evidence['stamps'] {
+function checkStamps(
+  files: F.Files,
+  key: NoteKey,
+  board: Board | undefined,
+  list: ListEvidence | undefined,
+): Evidence['stamps'] {
   const findDigest = (file: string): DigestText | undefined => {
     if (file === F.END_STAMP) return list?.digest;
     const text = board && deriveCheckpointText(key.name, board, Number(F.BOARD_STAMP.exec(file)?.[1]));
@@ -208,6 +249,8 @@ function checkSeal(files: F.Files, key: NoteKey, index: F.Index): void {
     if (named === undefined) throw new Fault('note', 'not the two lines of evidence.txt');
     return named;
   });
-  const changed = [[F.INDEX, sealed] as const, ...index.files].find(([name, digest]) => files.digests.get(name) !== digest);
+  const changed = [[F.INDEX, sealed] as const, ...index.files].find(
+    ([name, digest]) => files.digests.get(name) !== digest,
+  );
   if (changed) throw new Refusal('file_changed', changed[0]);
 }

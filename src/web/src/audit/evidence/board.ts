@@ -45,7 +45,13 @@ function readLeaf(reader: Reader): BoardLeaf {
     return { type, at: wholeNumber(at), next: wholeNumber(next) };
   }
   const { digest, kind, number, posted_at } = reader.fields(['digest', 'kind', 'number', 'posted_at', 'type']);
-  return { type, number: wholeNumber(number), kind: kind.text(), digest: digestText(digest), at: wholeNumber(posted_at) };
+  return {
+    type,
+    number: wholeNumber(number),
+    kind: kind.text(),
+    digest: digestText(digest),
+    at: wholeNumber(posted_at),
+  };
 }
 
 /** Reads `board/leaves.jsonl`. Throws a `Fault`. */
@@ -54,16 +60,30 @@ export function readBoard(bytes: Uint8Array): Board {
   return { leaves: lines.map((line) => readCanonical(line, readLeaf)), hashes: lines.map(leafHash) };
 }
 
-const findNewestNumber = (leaves: readonly BoardLeaf[]): number => leaves.reduce((newest, leaf) => (leaf.type === 'entry' ? leaf.number : newest), 0);
+const findNewestNumber = (leaves: readonly BoardLeaf[]): number =>
+  leaves.reduce((newest, leaf) => (leaf.type === 'entry' ? leaf.number : newest), 0);
 
 function writeText({ origin, size, root, number, time }: BoardCheckpoint): string {
   return `${origin}\n${size}\n${base64(root)}\nlast ${number} ${time}\n`;
 }
 
 /** The text of the checkpoint of the first `size` leaves; nothing if there are not as many. */
-export function deriveCheckpointText(origin: string, { leaves, hashes }: Board, size = leaves.length): string | undefined {
+export function deriveCheckpointText(
+  origin: string,
+  { leaves, hashes }: Board,
+  size = leaves.length,
+): string | undefined {
   const last = leaves[size - 1];
-  return last && writeText({ origin, size, root: rootOf(hashes.slice(0, size)), number: findNewestNumber(leaves.slice(0, size)), time: last.at });
+  return (
+    last &&
+    writeText({
+      origin,
+      size,
+      root: rootOf(hashes.slice(0, size)),
+      number: findNewestNumber(leaves.slice(0, size)),
+      time: last.at,
+    })
+  );
 }
 
 /** Whether no number is left out, except where a restore or the start says so. */

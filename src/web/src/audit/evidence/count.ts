@@ -19,7 +19,9 @@ const nameFlat = ({ building, stair, room }: Flat): string => JSON.stringify([bu
 
 function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: Electorate): Map<Signer, Line[]> {
   const byKey = new Map(voters.map(({ key }, position) => [key, position]));
-  const byFlat = new Map(voters.flatMap(({ units }, position) => units.map((unit) => [nameFlat(unit), position] as const)));
+  const byFlat = new Map(
+    voters.flatMap(({ units }, position) => units.map((unit) => [nameFlat(unit), position] as const)),
+  );
   const spell = (name: string): string => spellings.get(name) ?? name;
   const groups = new Map<Signer, Line[]>();
   for (const line of lines) {
@@ -27,7 +29,10 @@ function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: E
     const hasSigner = (position: number): boolean => {
       const voter = voters[position];
       if (!voter) return false;
-      return voter.holders.some((holder) => holders.includes(holder)) || voter.names.some((name) => names.map(spell).includes(spell(name)));
+      return (
+        voter.holders.some((holder) => holders.includes(holder)) ||
+        voter.names.some((name) => names.map(spell).includes(spell(name)))
+      );
     };
     const ofFlats = hasRoll ? line.units.flatMap((unit) => byFlat.get(nameFlat(unit)) ?? []).filter(hasSigner) : [];
     const positions = [byKey.get(line.voter) ?? [], ofFlats].flat();
@@ -56,9 +61,15 @@ function findStanding(lines: readonly Line[], corrected: ReadonlySet<number | un
   return standing;
 }
 
-const add = (one: Weight, other: Weight): Weight => ({ people: one.people + other.people, area: one.area + other.area });
+const add = (one: Weight, other: Weight): Weight => ({
+  people: one.people + other.people,
+  area: one.area + other.area,
+});
 
-/** Counts lines that are in the order of their numbers. The opening must have been compared with the end's totals, which bounds its sizes. */
+/**
+ * Counts lines that are in the order of their numbers. The opening must have been compared with the end's totals, which
+ * bounds its sizes.
+ */
 export function countLines({ purpose, questions }: Opening, lines: readonly Line[], electorate: Electorate): Count {
   const corrected = new Set(lines.map(({ corrects }) => corrects));
   const statuses = new Map<Line, LineStatus>();
@@ -75,7 +86,10 @@ export function countLines({ purpose, questions }: Opening, lines: readonly Line
     if (purpose === 'comments') own.forEach((line) => statuses.set(line, asVoter));
   }
 
-  const voters = electorate.voters.map(({ area }, position) => ({ weight: { people: 1n, area: BigInt(area) }, line: counting.get(position) }));
+  const voters = electorate.voters.map(({ area }, position) => ({
+    weight: { people: 1n, area: BigInt(area) },
+    line: counting.get(position),
+  }));
   const weigh = (isAdded: (line: Line | undefined) => boolean): Weight =>
     voters.reduce((sum, { weight, line }) => (isAdded(line) ? add(sum, weight) : sum), ZERO);
   const answered = weigh((line) => line !== undefined);
@@ -84,7 +98,9 @@ export function countLines({ purpose, questions }: Opening, lines: readonly Line
     electorate.others,
   );
   const byQuestion = questions.map(({ options }, question) => ({
-    options: Array.from({ length: options }, (_, option) => weigh((line) => line?.answers[question]?.includes(option) === true)),
+    options: Array.from({ length: options }, (_, option) =>
+      weigh((line) => line?.answers[question]?.includes(option) === true),
+    ),
     skipped: weigh((line) => line !== undefined && !line.answers[question]?.length),
   }));
   return {

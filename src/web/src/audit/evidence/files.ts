@@ -34,7 +34,8 @@ const LIMITS = new Map<string, number>([
   [LINES, 256 * MIB],
 ]);
 
-const findLimit = (name: string): number | undefined => (ATTACHMENT.test(name) ? 64 * MIB : BOARD_STAMP.test(name) ? MIB : LIMITS.get(name));
+const findLimit = (name: string): number | undefined =>
+  ATTACHMENT.test(name) ? 64 * MIB : BOARD_STAMP.test(name) ? MIB : LIMITS.get(name);
 
 /** The container of an evidence file; nothing for any other file. */
 export function openEvidenceContainer(source: Source): Container | undefined {
@@ -50,7 +51,14 @@ export function openEvidenceContainer(source: Source): Container | undefined {
 export type Index = ReturnType<typeof readIndex>;
 export const readIndex = (bytes: Uint8Array) =>
   readCanonical(bytes, (reader) => {
-    const { entry, files, form, format, key, made_at } = reader.fields(['entry', 'files', 'form', 'format', 'key', 'made_at']);
+    const { entry, files, form, format, key, made_at } = reader.fields([
+      'entry',
+      'files',
+      'form',
+      'format',
+      'key',
+      'made_at',
+    ]);
     oneOf('yepiao/evidence/v1')(format);
     return {
       entry: orNull(entry, wholeNumber),
@@ -61,7 +69,10 @@ export const readIndex = (bytes: Uint8Array) =>
     };
   });
 
-/** The files of a container that passed step 1. Each is unpacked again when it is read, so that attachments never fill the memory. */
+/**
+ * The files of a container that passed step 1. Each is unpacked again when it is read, so that attachments never fill
+ * the memory.
+ */
 export class Files {
   readonly digests = new Map<string, DigestText>();
   private readonly container: Container;

@@ -1,4 +1,7 @@
-/** Holds a receipt or a checkpoint that somebody kept against an evidence file. Only this shows that the estate's key signed two histories. */
+/**
+ * Holds a receipt or a checkpoint that somebody kept against an evidence file. Only this shows that the estate's key
+ * signed two histories.
+ */
 import { hex, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { Note } from '../../crypto/log/note.ts';
@@ -8,10 +11,20 @@ import type { Evidence } from './audit.ts';
 import { judgeCheckpoint, type CheckpointOutcome } from './board.ts';
 import type { LineStatus } from './count.ts';
 import type { Line, Restore } from './list.ts';
-import { findLinkedNote, parseBoardCheckpoint, parseKey, parseLineReceipt, type BoardCheckpoint, type LineReceipt } from './notes.ts';
+import {
+  findLinkedNote,
+  parseBoardCheckpoint,
+  parseKey,
+  parseLineReceipt,
+  type BoardCheckpoint,
+  type LineReceipt,
+} from './notes.ts';
 
 /** A note whose signature is still to be checked. `note` is all of it, as it was sent. */
-export type KeptNote = { readonly note: string } & (({ readonly kind: 'receipt' } & LineReceipt) | ({ readonly kind: 'checkpoint' } & BoardCheckpoint));
+export type KeptNote = { readonly note: string } & (
+  | ({ readonly kind: 'receipt' } & LineReceipt)
+  | ({ readonly kind: 'checkpoint' } & BoardCheckpoint)
+);
 
 export type KeptOutcome = 'other_key' | 'false_note' | 'unrelated' | 'receipt_fork' | CheckpointOutcome;
 
@@ -49,7 +62,12 @@ export function findSignatureFault(kept: KeptNote, keyText: string): 'other_key'
 }
 
 /** `opening` and `line` are the hashes that the list has for leaf 0 and for the receipt's number. */
-export function judgeReceipt(receipt: LineReceipt, opening: DigestText, line: DigestText | undefined, restores: readonly Restore[]): KeptOutcome {
+export function judgeReceipt(
+  receipt: LineReceipt,
+  opening: DigestText,
+  line: DigestText | undefined,
+  restores: readonly Restore[],
+): KeptOutcome {
   if (hex(receipt.opening) === opening && hex(receipt.hash) === line) return 'included';
   return restores.some(({ at, kept }) => receipt.number > kept && receipt.time <= at) ? 'lost' : 'receipt_fork';
 }
@@ -62,7 +80,9 @@ export function judgeKeptNote(kept: KeptNote, { key, board, list, madeAt }: Evid
   if (kept.kind === 'checkpoint') return conclude(board ? judgeCheckpoint(kept, board, madeAt) : 'unrelated');
   if (list?.end.list !== kept.list) return conclude('unrelated');
   const judged = conclude(judgeReceipt(kept, list.end.opening, list.hashes[number - 1], list.end.restores));
-  return judged.outcome === 'included' ? { ...judged, line: list.lines?.[number - 1], status: list.statuses?.[number - 1] } : judged;
+  return judged.outcome === 'included'
+    ? { ...judged, line: list.lines?.[number - 1], status: list.statuses?.[number - 1] }
+    : judged;
 }
 
 /** The verdict on a file that passed, with what was kept. */

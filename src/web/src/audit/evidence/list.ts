@@ -9,7 +9,8 @@ import { splitLines } from './board.ts';
 
 const MAX_LEAVES = 1_000_000;
 
-export const orNull = <T>(reader: Reader, read: (reader: Reader) => T): T | undefined => (reader.isNull() ? undefined : read(reader));
+export const orNull = <T>(reader: Reader, read: (reader: Reader) => T): T | undefined =>
+  reader.isNull() ? undefined : read(reader);
 const readText = (reader: Reader): string => reader.text();
 const readTexts = (reader: Reader): string[] => reader.list(readText);
 
@@ -22,7 +23,16 @@ function readFlat(reader: Reader) {
 export type Opening = ReturnType<typeof readOpening>;
 export const readOpening = (bytes: Uint8Array) =>
   readCanonical(bytes, (reader) => {
-    const fields = reader.fields(['closes_at', 'extent', 'list', 'opens_at', 'purpose', 'questions', 'subject', 'text']);
+    const fields = reader.fields([
+      'closes_at',
+      'extent',
+      'list',
+      'opens_at',
+      'purpose',
+      'questions',
+      'subject',
+      'text',
+    ]);
     return {
       list: fields.list.text(),
       purpose: oneOf('opinion', 'comments', 'petition', 'signed_vote')(fields.purpose),
@@ -106,8 +116,18 @@ export const readLine = (bytes: Uint8Array) =>
       enteredBy: orNull(fields.entered_by, readText),
       corrects: orNull(fields.corrects, wholeNumber),
       sender: orNull(fields.sender, (sender) => {
-        const { holder, is_number_changed, name, phone } = sender.fields(['holder', 'is_number_changed', 'name', 'phone']);
-        return { holder: holder.text(), name: name.text(), phone: phone.text(), isNumberChanged: is_number_changed.bool() };
+        const { holder, is_number_changed, name, phone } = sender.fields([
+          'holder',
+          'is_number_changed',
+          'name',
+          'phone',
+        ]);
+        return {
+          holder: holder.text(),
+          name: name.text(),
+          phone: phone.text(),
+          isNumberChanged: is_number_changed.bool(),
+        };
       }),
       agent: orNull(fields.agent, readText),
       scan: orNull(fields.scan, digestText),
@@ -202,7 +222,13 @@ export const readElectorate = (bytes: Uint8Array) =>
       spellings: fields.spellings.map(readText),
       voters: fields.voters.list((voter) => {
         const { area, holders, key, names, units } = voter.fields(['area', 'holders', 'key', 'names', 'units']);
-        return { key: key.text(), area: wholeNumber(area), holders: readTexts(holders), names: readTexts(names), units: units.list(readFlat) };
+        return {
+          key: key.text(),
+          area: wholeNumber(area),
+          holders: readTexts(holders),
+          names: readTexts(names),
+          units: units.list(readFlat),
+        };
       }),
     };
   });

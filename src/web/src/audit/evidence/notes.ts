@@ -1,4 +1,6 @@
-/** An estate's key and the notes that owners keep (docs/spec/evidence.md). Small, because the owners' pages load it too. */
+/**
+ * An estate's key and the notes that owners keep (docs/spec/evidence.md). Small, because the owners' pages load it too.
+ */
 import { base64url, fromBase64, fromBase64url, hex, textOf, utf8 } from '../../crypto/bytes.ts';
 import { VerifyingKey } from '../../crypto/ed25519.ts';
 import { Fault } from '../../crypto/fault.ts';
@@ -72,15 +74,29 @@ function parseHash(text = ''): Digest | undefined {
 /** Reads the text of a note, whose signature is still to be checked. */
 export function parseBoardCheckpoint(text: string): BoardCheckpoint | undefined {
   const [, origin, ...fields] = /^([^\n]+)\n(\d+)\n(\S+)\nlast (\d+) (\d+)\n$/.exec(text) ?? [];
-  const [size, root, number, time] = [parseNumber(fields[0]), parseHash(fields[1]), parseNumber(fields[2]), parseNumber(fields[3])];
-  return origin && size && root && number !== undefined && time !== undefined ? { origin, size, root, number, time } : undefined;
+  const [size, root, number, time] = [
+    parseNumber(fields[0]),
+    parseHash(fields[1]),
+    parseNumber(fields[2]),
+    parseNumber(fields[3]),
+  ];
+  return origin && size && root && number !== undefined && time !== undefined
+    ? { origin, size, root, number, time }
+    : undefined;
 }
 
 /** Reads the text of a note, whose signature is still to be checked. */
 export function parseLineReceipt(text: string): LineReceipt | undefined {
   const [, header, list, ...fields] = /^(\S+)\n([^\n]+)\n(\S+)\n(\d+)\n(\S+)\n(\d+)\n$/.exec(text) ?? [];
-  const [opening, number, hash, time] = [parseHash(fields[0]), parseNumber(fields[1]), parseHash(fields[2]), parseNumber(fields[3])];
-  return header === RECEIPT_HEADER && list && opening && number && hash && time !== undefined ? { list, opening, number, hash, time } : undefined;
+  const [opening, number, hash, time] = [
+    parseHash(fields[0]),
+    parseNumber(fields[1]),
+    parseHash(fields[2]),
+    parseNumber(fields[3]),
+  ];
+  return header === RECEIPT_HEADER && list && opening && number && hash && time !== undefined
+    ? { list, opening, number, hash, time }
+    : undefined;
 }
 
 /** Throws a `Fault`: `note-unsigned` if the key did not sign, `note-false` if its signature is false. */

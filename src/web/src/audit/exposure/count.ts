@@ -1,16 +1,22 @@
 /**
- * Counts the voters whose choice follows from the published totals (protocol.md Part I section 16). Totals are examined one at a time,
- * and the costly ones only roughly, so the count is a lower bound: say "at least", never "nobody".
+ * Counts the voters whose choice follows from the published totals (protocol.md Part I section 16). Totals are examined
+ * one at a time, and the costly ones only roughly, so the count is a lower bound: say "at least", never "nobody".
  */
 import type { Weight } from '../outcome/weight.ts';
 import { Voters } from './groups.ts';
 
-/** The steps that one pass over a channel's table of sums may take. Both verifiers have the same, so that they count alike. */
+/**
+ * The steps that one pass over a channel's table of sums may take. Both verifiers have the same, so that they count
+ * alike.
+ */
 const BUDGET = 2 ** 23;
 
 /** The totals of one question in one channel. */
 export interface Answers {
-  /** Whether the answers are candidates to mark, so that leaving one out is a choice too. Otherwise a voter gives one answer. */
+  /**
+   * Whether the answers are candidates to mark, so that leaving one out is a choice too. Otherwise a voter gives one
+   * answer.
+   */
   readonly areMarks: boolean;
   readonly options: readonly Weight[];
   /** Blank and invalid ballots. */
@@ -28,7 +34,12 @@ export function countExposed(areas: readonly bigint[], questions: readonly Answe
     // Not being blank is no choice, nor is not giving one of three answers.
     return questions.some((question) => {
       const totals = totalsOf(question);
-      return totals.some(isInside) || (question.areMarks ? question.options.some(isOutside) : totals.filter((total) => !isOutside(total)).length === 1);
+      return (
+        totals.some(isInside) ||
+        (question.areMarks
+          ? question.options.some(isOutside)
+          : totals.filter((total) => !isOutside(total)).length === 1)
+      );
     });
   });
   return exposed.reduce((sum, { size }) => sum + size, 0);

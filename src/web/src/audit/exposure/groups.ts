@@ -1,8 +1,8 @@
 /**
  * Finds the voters who are in every group that fits a total, and those who are in none (protocol.md Part I section 16).
  *
- * Voters with the same area cannot be told apart, so each question is asked once for such a class. A voter may be outside if the others
- * can make the total, and inside if they can make the rest of it.
+ * Voters with the same area cannot be told apart, so each question is asked once for such a class. A voter may be
+ * outside if the others can make the total, and inside if they can make the rest of it.
  */
 import type { Weight } from '../outcome/weight.ts';
 import { cover, Sums, type Target } from './sums.ts';
@@ -83,11 +83,15 @@ export class Voters {
     }
     // The table of all voters but one of each class. No group in it has more voters than it has rows.
     const sums = new Sums(limit);
-    for (const { size, excess } of this.classes) for (let left = Math.min(size - 1, limit.count); left > 0; left--) sums.add(excess);
+    for (const { size, excess } of this.classes)
+      for (let left = Math.min(size - 1, limit.count); left > 0; left--) sums.add(excess);
     search(sums, this.classes, exact);
     const possible = cases.filter(({ ways }) => ways.every((own) => own.with || own.without));
     return new Map(
-      possible.map(({ total, isComplement, ways }) => [total, isComplement ? ways.map((own) => ({ with: own.without, without: own.with })) : ways]),
+      possible.map(({ total, isComplement, ways }) => [
+        total,
+        isComplement ? ways.map((own) => ({ with: own.without, without: own.with })) : ways,
+      ]),
     );
   }
 
@@ -107,11 +111,15 @@ export class Voters {
     return { with: rest !== undefined && this.mayOthersMake(own, rest), without: this.mayOthersMake(own, target) };
   }
 
-  /** Whether the target lies between the least and the most that the other voters can make; for one voter, whether there is one. */
+  /**
+   * Whether the target lies between the least and the most that the other voters can make; for one voter, whether there
+   * is one.
+   */
   private mayOthersMake(own: Class, { count, sum }: Target): boolean {
     if (count === 1) return (this.byExcess.get(sum)?.size ?? 0) > Number(sum === own.excess);
     const others = this.all.count - 1;
-    const least = (voters: number): number => (voters <= own.below ? (this.least[voters] as number) : (this.least[voters + 1] as number) - own.excess);
+    const least = (voters: number): number =>
+      voters <= own.below ? (this.least[voters] as number) : (this.least[voters + 1] as number) - own.excess;
     return count <= others && sum >= least(count) && sum <= this.all.sum - own.excess - least(others - count);
   }
 }

@@ -7,7 +7,10 @@ export interface Target {
 }
 
 /** The smallest target whose table also answers for both. */
-export const cover = (one: Target, other: Target): Target => ({ count: Math.max(one.count, other.count), sum: Math.max(one.sum, other.sum) });
+export const cover = (one: Target, other: Target): Target => ({
+  count: Math.max(one.count, other.count),
+  sum: Math.max(one.sum, other.sum),
+});
 
 export class Sums {
   /** Row j has bit s set if j of the numbers added so far have the sum s. */
@@ -18,7 +21,10 @@ export class Sums {
   /** For targets up to `limit`: the table of no numbers, or a copy of a table that is at least as large. */
   constructor(limit: Target, from?: Sums) {
     const width = Math.floor(limit.sum / 32) + 1;
-    this.rows = Array.from({ length: limit.count + 1 }, (_, count) => from?.rows[count]?.slice(0, width) ?? new Int32Array(width));
+    this.rows = Array.from(
+      { length: limit.count + 1 },
+      (_, count) => from?.rows[count]?.slice(0, width) ?? new Int32Array(width),
+    );
     this.lengths = this.rows.map((_, count) => Math.min(from?.lengths[count] ?? Number(count === 0), width));
     this.rows[0]?.set([1]);
   }

@@ -17,7 +17,12 @@ const MAX_AMOUNT = 1e12;
 /** Characters of a cell. */
 const CELL = 1_000;
 /** These bind every owner. */
-const WHOLE_ESTATE_ONLY: readonly Subject[] = ['committee', 'property_company', 'rules_of_procedure', 'management_rules'];
+const WHOLE_ESTATE_ONLY: readonly Subject[] = [
+  'committee',
+  'property_company',
+  'rules_of_procedure',
+  'management_rules',
+];
 
 /** An empty list has one spelling: it is left out. */
 function readOptional<T>(reader: Reader | undefined, read: (entry: Reader) => T): T[] {
@@ -64,14 +69,27 @@ export function checkVersion(version: number, { extent, annexes, follows, items 
     ...items.map((item, index) => {
       if (item.type === 'committee') return false;
       const field =
-        item.type === 'choice' ? 'type' : item.amount !== undefined ? 'amount' : item.annexes?.length ? 'annexes' : item.subject === 'committee' && 'subject';
+        item.type === 'choice'
+          ? 'type'
+          : item.amount !== undefined
+            ? 'amount'
+            : item.annexes?.length
+              ? 'annexes'
+              : item.subject === 'committee' && 'subject';
       return field && `items[${index}].${field}`;
     }),
   ];
   const path = used.find((own) => own !== false);
   ensure(version === 1 || version === 2, 'version', `不认识版本 ${version}`, `version ${version} is not known`);
-  if (!path) return ensure(version === 1, 'version', '没有用到版本 2 的内容，应写版本 1', 'nothing of version 2 is used, so it must be 1');
-  if (path.endsWith('.subject')) ensure(version === 2, path, '选举业主委员会不能写成一般事项', 'a matter cannot be the election of a committee');
+  if (!path)
+    return ensure(
+      version === 1,
+      'version',
+      '没有用到版本 2 的内容，应写版本 1',
+      'nothing of version 2 is used, so it must be 1',
+    );
+  if (path.endsWith('.subject'))
+    ensure(version === 2, path, '选举业主委员会不能写成一般事项', 'a matter cannot be the election of a committee');
   ensure(version === 2, path, '版本 1 不能有这项内容', 'version 1 cannot have this');
 }
 
@@ -86,32 +104,63 @@ export function checkPoll({ extent, annexes, follows, items }: Content): void {
     ensure(isApart, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stair');
   });
   ensure(
-    extent.length === 0 || items.every((item) => item.type !== 'committee' && !WHOLE_ESTATE_ONLY.includes(item.subject)),
+    extent.length === 0 ||
+      items.every((item) => item.type !== 'committee' && !WHOLE_ESTATE_ONLY.includes(item.subject)),
     'extent',
     '业委会、物业公司、议事规则和管理规约要由全小区表决',
     'the whole estate decides on the committee, the property company and its rules',
   );
   checkAnnexes('annexes', annexes);
-  ensure(follows === undefined || (UUID.test(follows) && follows.length <= NAME), 'follows', '不是一次表决的编号', 'not the uuid of a poll');
+  ensure(
+    follows === undefined || (UUID.test(follows) && follows.length <= NAME),
+    'follows',
+    '不是一次表决的编号',
+    'not the uuid of a poll',
+  );
 }
 
 export function checkCost(path: string, { amount = 1, annexes }: Cost): void {
-  ensure(amount > 0 && amount <= MAX_AMOUNT, `${path}.amount`, '金额应大于 0，且不超过 100 亿元', 'must be more than 0 and at most 10 billion yuan');
+  ensure(
+    amount > 0 && amount <= MAX_AMOUNT,
+    `${path}.amount`,
+    '金额应大于 0，且不超过 100 亿元',
+    'must be more than 0 and at most 10 billion yuan',
+  );
   checkAnnexes(`${path}.annexes`, annexes);
 }
 
 export function checkChoice(path: string, { subject, annexes, columns, offers }: ChoiceItem): void {
-  ensure(subject !== 'committee', `${path}.subject`, '选举业主委员会不能写成一般事项', 'a choice cannot be the election of a committee');
+  ensure(
+    subject !== 'committee',
+    `${path}.subject`,
+    '选举业主委员会不能写成一般事项',
+    'a choice cannot be the election of a committee',
+  );
   checkAnnexes(`${path}.annexes`, annexes);
   checkCount(`${path}.columns`, columns.length, MAX_COLUMNS, 0);
   for (const [index, column] of columns.entries()) checkLine(`${path}.columns[${index}]`, column, NAME);
   checkDistinct(`${path}.columns[]`, columns);
-  ensure(offers.length >= 2 && offers.length <= MAX_OFFERS, `${path}.offers`, '应有 2 到 9 个方案', '2 to 9 offers are needed');
+  ensure(
+    offers.length >= 2 && offers.length <= MAX_OFFERS,
+    `${path}.offers`,
+    '应有 2 到 9 个方案',
+    '2 to 9 offers are needed',
+  );
   offers.forEach((offer, number) => {
     const at = `${path}.offers[${number}]`;
     checkLine(`${at}.name`, offer.name, NAME);
-    ensure(!NONE_ABSTAIN.includes(offer.name), `${at}.name`, '选票上已有“都不同意”和“弃权”', 'the ballot has 都不同意 and 弃权 already');
-    ensure(offer.cells.length === columns.length, `${at}.cells`, '每个比较项目应各有一格', 'not one cell for each column');
+    ensure(
+      !NONE_ABSTAIN.includes(offer.name),
+      `${at}.name`,
+      '选票上已有“都不同意”和“弃权”',
+      'the ballot has 都不同意 and 弃权 already',
+    );
+    ensure(
+      offer.cells.length === columns.length,
+      `${at}.cells`,
+      '每个比较项目应各有一格',
+      'not one cell for each column',
+    );
     for (const [index, cell] of offer.cells.entries()) checkText(`${at}.cells[${index}]`, cell, CELL);
     checkCost(at, offer);
   });

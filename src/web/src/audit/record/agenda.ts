@@ -1,4 +1,7 @@
-/** What version 2 of `package.json` adds: a choice among offers, amounts, annexes and the extent (protocol.md Part I section 3). */
+/**
+ * What version 2 of `package.json` adds: a choice among offers, amounts, annexes and the extent (protocol.md Part I
+ * section 3).
+ */
 import type { DigestText } from '../json.ts';
 import type { Subject } from '../outcome/law.ts';
 
@@ -48,4 +51,5 @@ export const NONE_ABSTAIN: readonly string[] = ['都不同意', '弃权'];
 
 /** Whether a unit is among those that decide. An empty extent is the whole estate. */
 export const covers = (extent: readonly Part[], unit: Part): boolean =>
-  extent.length === 0 || extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));
+  extent.length === 0 ||
+  extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));

@@ -1,4 +1,7 @@
-/** `envelopes.jsonl`: proxies, guardians, help, and envelopes that were entered afterwards (protocol.md Part I section 19). */
+/**
+ * `envelopes.jsonl`: proxies, guardians, help, and envelopes that were entered afterwards (protocol.md Part I section
+ * 19).
+ */
 import type { Reader } from '../../crypto/json.ts';
 import { digestText, wholeNumber, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
@@ -21,7 +24,10 @@ function readAgent(reader: Reader) {
 
 function readNote(reader: Reader) {
   const fields = reader.fields(['index'], ['afterwards', 'box', 'guardian', 'help', 'proxy']);
-  const [help, afterwards] = [fields.help?.fields(['scans', 'witnesses']), fields.afterwards?.fields(['received', 'tellers'])];
+  const [help, afterwards] = [
+    fields.help?.fields(['scans', 'witnesses']),
+    fields.afterwards?.fields(['received', 'tellers']),
+  ];
   return {
     index: wholeNumber(fields.index),
     box: fields.box?.text(),
@@ -32,7 +38,8 @@ function readNote(reader: Reader) {
   };
 }
 
-const areTwo = (names: readonly string[]): boolean => names.length === 2 && names[0] !== names[1] && names.every((name) => isPlainName(name, MAX_NAME));
+const areTwo = (names: readonly string[]): boolean =>
+  names.length === 2 && names[0] !== names[1] && names.every((name) => isPlainName(name, MAX_NAME));
 
 /** The first fault of a note by itself. `logged`: the time of its paper. */
 function findFault(
@@ -45,7 +52,12 @@ function findFault(
   const ways = [proxy, guardian, help].filter(Boolean).length;
   if (ways > 1 || (ways === 0 && !afterwards)) return said('没有写清是哪一种情况', 'not one way in which it came');
   const agent = proxy ?? guardian;
-  if (agent && (agent.scans.length === 0 || agent.items.length === 0 || agent.items.some((item, at) => item >= (agent.items[at + 1] ?? items)))) {
+  if (
+    agent &&
+    (agent.scans.length === 0 ||
+      agent.items.length === 0 ||
+      agent.items.some((item, at) => item >= (agent.items[at + 1] ?? items)))
+  ) {
     return said('代理没有扫描件，或者事项不对', 'an agent without a scan or without items of this poll');
   }
   if (help && (help.scans.length === 0 || !areTwo(help.witnesses)))
@@ -63,7 +75,11 @@ function findFault(
 }
 
 /** Checks the notes against log and rule set, and counts them. Nothing if the record has none. */
-export function checkEnvelopes(work: Work, { opening, package: announced, rules }: Setup, history: History | undefined): EnvelopeCounts | undefined {
+export function checkEnvelopes(
+  work: Work,
+  { opening, package: announced, rules }: Setup,
+  history: History | undefined,
+): EnvelopeCounts | undefined {
   const notes = work.take('log', ENVELOPES, (bytes) => readLines(bytes, readNote));
   if (!notes?.length) return undefined;
   work.trays.examine('log', notes.length);

@@ -17,7 +17,9 @@ export function countExposedVoters(history: History, [people, area]: Sides, shee
   const areasOf = (votes: readonly { readonly credential: PointText }[]): bigint[] =>
     votes.flatMap(({ credential }) => area.facts.credentials.find(credential)?.weight ?? []);
   const areMarks = (at: number): boolean => people.facts.election?.parameters.questions[at]?.blank === true;
-  const [byPeople, byArea] = [people, area].map(({ report: { totals } }) => (totals?.source === 'published' ? totals.rows : undefined));
+  const [byPeople, byArea] = [people, area].map(({ report: { totals } }) =>
+    totals?.source === 'published' ? totals.rows : undefined,
+  );
   const ballots =
     byArea &&
     byPeople?.map((row, at): Answers => {
@@ -26,7 +28,9 @@ export function countExposedVoters(history: History, [people, area]: Sides, shee
       const first = Number(areMarks(at));
       return { areMarks: areMarks(at), options: totals.slice(first), empty: [...totals.slice(0, first), ZERO] };
     });
-  const papers = sheet?.questions.map(({ options, blank, invalid }, at): Answers => ({ areMarks: areMarks(at), options, empty: [blank, invalid] }));
+  const papers = sheet?.questions.map(
+    ({ options, blank, invalid }, at): Answers => ({ areMarks: areMarks(at), options, empty: [blank, invalid] }),
+  );
   return {
     electronic: ballots && countExposed(areasOf(counting(history)), ballots),
     paper: papers && countExposed(areasOf(history.papers), papers),

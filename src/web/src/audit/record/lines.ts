@@ -6,7 +6,8 @@ import { attempt } from '../faults.ts';
 import { readCanonical, type DigestText } from '../json.ts';
 import { nth, said, type Said } from '../said.ts';
 
-export const inLine = (number: number, { zh, en }: Said): Said => said(`第 ${number} 行：${zh}`, `line ${number}: ${en}`);
+export const inLine = (number: number, { zh, en }: Said): Said =>
+  said(`第 ${number} 行：${zh}`, `line ${number}: ${en}`);
 
 /** Reads the documents, each with its SHA-256. The first fault ends it. */
 export function readLines<T extends object>(

@@ -1,6 +1,6 @@
 /**
- * What the log lost when the service was restored from a backup (protocol.md Part I section 6). The log says so in a `notice`; the file
- * `losses.json` says what the digest of the notice stands for.
+ * What the log lost when the service was restored from a backup (protocol.md Part I section 6). The log says so in a
+ * `notice`; the file `losses.json` says what the digest of the notice stands for.
  */
 import { hex, utf8 } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
@@ -21,7 +21,8 @@ export interface Loss {
 const count = (reader: Reader): number => reader.count(Number.MAX_SAFE_INTEGER);
 
 /** Reads the exact bytes of `losses.json`. */
-export const readLosses = (bytes: Uint8Array): readonly Loss[] => reread(bytes, shape, (losses) => writeSorted(losses as unknown as Json));
+export const readLosses = (bytes: Uint8Array): readonly Loss[] =>
+  reread(bytes, shape, (losses) => writeSorted(losses as unknown as Json));
 
 const shape = (value: Json): readonly Loss[] =>
   new Reader(value).list((loss) => {

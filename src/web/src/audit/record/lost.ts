@@ -21,10 +21,16 @@ export interface LostVotes {
   readonly uncounted: Weight;
 }
 
-const readTexts = (bytes: Uint8Array): readonly string[] => reread(bytes, (value) => new Reader(value).list((own) => own.text()), writeSorted);
+const readTexts = (bytes: Uint8Array): readonly string[] =>
+  reread(bytes, (value) => new Reader(value).list((own) => own.text()), writeSorted);
 
 /** Returns what the receipts prove; nothing without the file, or if it has a fault. */
-export function checkLostReceipts(work: Work, { opening }: Setup, history: History | undefined, [, area]: Sides): LostVotes | undefined {
+export function checkLostReceipts(
+  work: Work,
+  { opening }: Setup,
+  history: History | undefined,
+  [, area]: Sides,
+): LostVotes | undefined {
   const texts = work.parse('log', LOST_RECEIPTS, readTexts);
   if (!texts || !opening || !history?.opening) return undefined;
   const { phi } = history.opening;
@@ -39,7 +45,10 @@ export function checkLostReceipts(work: Work, { opening }: Setup, history: Histo
       work.fail(
         'log',
         LOST_RECEIPTS,
-        said(`[${at}]：不是公开记录接下来写明的丢失选票的回执`, `[${at}]: not the receipt of a lost ballot that the log names next`),
+        said(
+          `[${at}]：不是公开记录接下来写明的丢失选票的回执`,
+          `[${at}]: not the receipt of a lost ballot that the log names next`,
+        ),
       );
       return undefined;
     }

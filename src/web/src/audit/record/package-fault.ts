@@ -30,7 +30,12 @@ export function checkText(path: string, value: string, most: number): void {
 }
 
 export function checkCount(path: string, count: number, most: number, least = 1): void {
-  ensure(count >= least && count <= most, path, `有 ${count} 个，应是 1 到 ${most} 个`, `${count} entries, 1 to ${most} are allowed`);
+  ensure(
+    count >= least && count <= most,
+    path,
+    `有 ${count} 个，应是 1 到 ${most} 个`,
+    `${count} entries, 1 to ${most} are allowed`,
+  );
 }
 
 /** Refuses the text at `index` if an earlier one is the same: the totals of one could be mistaken for another's. */

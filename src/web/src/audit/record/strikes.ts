@@ -1,6 +1,6 @@
 /**
- * Candidates who were struck off after the announcement, `strikes.jsonl`. They stay on the ballot and get no seat: the next by rank
- * follow. The log has the digest of each strike before the sheet of the paper ballots.
+ * Candidates who were struck off after the announcement, `strikes.jsonl`. They stay on the ballot and get no seat: the
+ * next by rank follow. The log has the digest of each strike before the sheet of the paper ballots.
  */
 import type { Reader } from '../../crypto/json.ts';
 import { oneOf, wholeNumber, type DigestText } from '../json.ts';
@@ -48,7 +48,11 @@ const findUnfitText = ({ reason, authority }: Omit<Strike, 'digest'>): Said | un
   (reason !== undefined && lineFault(reason, REASON)) || lineFault(authority, AUTHORITY);
 
 /** Checks the strikes of the record against what was announced and logged, and returns them. */
-export function checkStrikes(work: Work, { opening, package: announced }: Setup, history: History | undefined): readonly Strike[] {
+export function checkStrikes(
+  work: Work,
+  { opening, package: announced }: Setup,
+  history: History | undefined,
+): readonly Strike[] {
   const strikes = work.take('log', STRIKES, (bytes) => readLines(bytes, strike, findUnfitText));
   if (!strikes) return [];
   work.trays.examine('log', strikes.length);

@@ -57,7 +57,15 @@ watch(
   <div class="code-field" :class="{ wrong }">
     <label :for="id" :class="{ unseen: !label }">{{ label ?? say(T.code) }}</label>
     <div class="digits">
-      <span v-for="place in length" :key="place" aria-hidden="true" :class="{ here: Math.min(code.length + 1, length) === place }">{{ code[place - 1] }}</span>
+      <span
+        v-for="place in length"
+        :key="place"
+        aria-hidden="true"
+        :class="{ here: Math.min(code.length + 1, length) === place }"
+        >{{
+          code[place - 1]
+        }}</span
+      >
       <input
         :id="id"
         ref="input"
@@ -74,7 +82,9 @@ watch(
     </div>
     <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
     <template v-if="sentAt !== undefined">
-      <p v-if="secondsLeft > 0" class="small soft">{{ say(said(`${secondsLeft} 秒后可以重新发送`, `Another can be sent in ${secondsLeft} s`)) }}</p>
+      <p v-if="secondsLeft > 0" class="small soft">{{
+        say(said(`${secondsLeft} 秒后可以重新发送`, `Another can be sent in ${secondsLeft} s`))
+      }}</p>
       <button v-else type="button" class="quiet" @click="$emit('again')">{{ say(T.again) }}</button>
     </template>
   </div>

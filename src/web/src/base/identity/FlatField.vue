@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Asks for a flat: typed in any spelling, with suggestions from the roll, or chosen by building. A flat that the roll lacks can be typed too. */
+/**
+ * Asks for a flat: typed in any spelling, with suggestions from the roll, or chosen by building. A flat that the roll
+ * lacks can be typed too.
+ */
 import { computed, nextTick, ref, shallowReactive, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
@@ -58,10 +61,14 @@ async function loadFlats(building: string): Promise<void> {
   else flatsByBuilding.delete(building);
 }
 
-const matchedBuildings = computed(() => (text.value.trim() ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : []));
+const matchedBuildings = computed(() =>
+  text.value.trim() ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : [],
+);
 const matchedFlats = computed(() => matchedBuildings.value.flatMap((name) => flatsByBuilding.get(name) ?? []));
 /** Many do not tap a suggestion. The text stays as it is typed, because more digits may follow. */
-const loneFlat = computed(() => (matchedBuildings.value.length === 1 ? findLoneFlat(text.value, matchedFlats.value) : undefined));
+const loneFlat = computed(() =>
+  matchedBuildings.value.length === 1 ? findLoneFlat(text.value, matchedFlats.value) : undefined,
+);
 watch(loneFlat, (flat) => flat && (address.value = flat));
 const readText = (): Address => loneFlat.value ?? readAddress(text.value);
 
@@ -83,9 +90,14 @@ const suggestions = computed(() => {
   return isComplete ? [] : matchFlats(text.value, flats).slice(0, MAX_SUGGESTIONS);
 });
 const lacksBuilding = computed(
-  () => /^\d{3,4}$/.test(text.value.trim()) && matchBuildings(text.value, buildings.value).length === 0 && buildings.value.length > 0,
+  () =>
+    /^\d{3,4}$/.test(text.value.trim()) &&
+    matchBuildings(text.value, buildings.value).length === 0 &&
+    buildings.value.length > 0,
 );
-const flatsToChoose = computed(() => (chosenBuilding.value === undefined ? [] : (flatsByBuilding.get(chosenBuilding.value) ?? [])));
+const flatsToChoose = computed(() =>
+  chosenBuilding.value === undefined ? [] : (flatsByBuilding.get(chosenBuilding.value) ?? []),
+);
 
 function type(event: Event): void {
   text.value = (event.target as HTMLInputElement).value;
@@ -141,19 +153,44 @@ async function toggleChoice(): Promise<void> {
         @keydown.enter="pickActive"
         @keydown.esc="isSuggesting = false"
       />
-      <button v-if="buildings.length > 0" type="button" class="quiet" :aria-expanded="isChoosing" @click="toggleChoice">{{ say(T.choose) }}</button>
+      <button
+        v-if="buildings.length > 0"
+        type="button"
+        class="quiet"
+        :aria-expanded="isChoosing"
+        @click="toggleChoice"
+        >{{
+          say(T.choose)
+        }}</button
+      >
     </div>
-    <ul v-show="suggestions.length > 0" :id="`${id}-list`" class="flat-suggestions" role="listbox" :aria-label="say(T.suggestions)">
-      <li v-for="(flat, index) in suggestions" :id="`${id}-${index}`" :key="index" role="option" :aria-selected="index === activeIndex" @click="pick(flat)">{{
-        say(room(flat))
-      }}</li>
+    <ul
+      v-show="suggestions.length > 0"
+      :id="`${id}-list`"
+      class="flat-suggestions"
+      role="listbox"
+      :aria-label="say(T.suggestions)"
+    >
+      <li
+        v-for="(flat, index) in suggestions"
+        :id="`${id}-${index}`"
+        :key="index"
+        role="option"
+        :aria-selected="index === activeIndex"
+        @click="pick(flat)"
+        >{{
+          say(room(flat))
+        }}</li
+      >
     </ul>
     <p v-if="lacksBuilding" class="small is-warn" role="status">{{ say(T.needsBuilding) }}</p>
     <div v-if="isChoosing" class="pair">
       <label
         >{{ say(T.building) }}
         <select ref="buildingSelect" v-model="chosenBuilding">
-          <option v-for="name in buildings" :key="name" :value="name">{{ say(name ? nameBuilding(name) : T.unnamed) }}</option>
+          <option v-for="name in buildings" :key="name" :value="name">{{
+            say(name ? nameBuilding(name) : T.unnamed)
+          }}</option>
         </select>
       </label>
       <label
@@ -164,7 +201,9 @@ async function toggleChoice(): Promise<void> {
           @change="pick(flatsToChoose[($event.target as HTMLSelectElement).selectedIndex - 1])"
         >
           <option value="" />
-          <option v-for="(flat, index) in flatsToChoose" :key="index">{{ say(room({ ...flat, building: '' })) }}</option>
+          <option v-for="(flat, index) in flatsToChoose" :key="index">{{
+            say(room({ ...flat, building: '' }))
+          }}</option>
         </select>
       </label>
     </div>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /**
- * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The service answers strangers as it answers
- * owners, so no text here may claim that a code was sent. Slots: the default one stands above the flat and `after` below the name; `no-code` is advice
- * above the other ways; `outage` says what to do while SMS are out.
+ * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The
+ * service answers strangers as it answers owners, so no text here may claim that a code was sent. Slots: the default
+ * one stands above the flat and `after` below the name; `no-code` is advice above the other ways; `outage` says what to
+ * do while SMS are out.
  */
 import { computed, reactive, ref, useId, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -18,11 +19,32 @@ import SenderNote from '../parts/SenderNote.vue';
 import CodeField from './CodeField.vue';
 import FlatField from './FlatField.vue';
 import './identity.css';
-import { findFlatComplaint, loadIdentity, saveIdentity, type ClaimedIdentity, type IdentityProof, type OtherWay } from './identity.ts';
+import {
+  findFlatComplaint,
+  loadIdentity,
+  saveIdentity,
+  type ClaimedIdentity,
+  type IdentityProof,
+  type OtherWay,
+} from './identity.ts';
 import OtherWays from './OtherWays.vue';
 import { useStep, type Step } from './step.ts';
 
-const { community, draft, title, heading, sendLabel, label, sendCode, resendCode, submit, check, phone, isPhoneOnly, ways } = defineProps<{
+const {
+  community,
+  draft,
+  title,
+  heading,
+  sendLabel,
+  label,
+  sendCode,
+  resendCode,
+  submit,
+  check,
+  phone,
+  isPhoneOnly,
+  ways,
+} = defineProps<{
   community: string;
   /** The storage key under which the tab saves the input. */
   draft: string;
@@ -87,7 +109,10 @@ watch(subject, clear);
 function goBack(): void {
   [fields.asksForCode, problem.value] = [false, undefined];
 }
-const step = computed((): Step => (fields.asksForCode ? { title, heading: T.enterCode, back: goBack } : { title, heading: heading ?? T.whichFlat }));
+const step = computed(
+  (): Step =>
+    fields.asksForCode ? { title, heading: T.enterCode, back: goBack } : { title, heading: heading ?? T.whichFlat },
+);
 useStep(step, useTemplateRef<HTMLElement>('headingElement'));
 
 async function requestCode(request: Promise<{ challenge: string }>): Promise<void> {
@@ -116,7 +141,8 @@ async function submitCode(): Promise<void> {
     await submit({ ...claim.value, challenge: fields.challenge, code: code.value }, key);
     clearDraft();
   } catch (reason) {
-    if (reason instanceof Refused && reason.fields.some(({ pointer }) => pointer !== '/code')) fields.asksForCode = false;
+    if (reason instanceof Refused && reason.fields.some(({ pointer }) => pointer !== '/code'))
+      fields.asksForCode = false;
     throw reason;
   }
 }
@@ -127,17 +153,29 @@ async function submitCode(): Promise<void> {
     <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
     <p class="row small claim">
       <b class="grow"
-        ><template v-if="!isPhoneOnly">{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template> {{ phone }}</b
+        ><template v-if="!isPhoneOnly"
+          >{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template
+        > {{ phone }}</b
       >
       <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
     </p>
     <p v-if="phone === undefined" class="small soft">{{ say(T.onlyIfOnRoll) }}</p>
-    <CodeField v-model="code" hint-id="check-typed" :sent-at="fields.sentAt" :wrong="wrong['code']" @again="send(sendAnotherCode)" />
+    <CodeField
+      v-model="code"
+      hint-id="check-typed"
+      :sent-at="fields.sentAt"
+      :wrong="wrong['code']"
+      @again="send(sendAnotherCode)"
+    />
     <SenderNote />
     <FormProblem :problem="wrong['code'] ? undefined : problem" />
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
-    <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways"><slot name="no-code" /></OtherWays>
-    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div>
+    <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways"
+      ><slot name="no-code" /></OtherWays
+    >
+    <div class="foot"
+      ><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div
+    >
   </form>
   <form v-else class="task identity" @submit.prevent="send(goToCode)">
     <h1 ref="headingElement" tabindex="-1">{{ say(step.heading) }}</h1>
@@ -157,12 +195,16 @@ async function submitCode(): Promise<void> {
           :aria-invalid="wrong['name'] ? true : undefined"
           :aria-describedby="wrong['name'] && `${nameId}-wrong`"
         />
-        <p v-if="wrong['name']" :id="`${nameId}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['name'] }}</p>
+        <p v-if="wrong['name']" :id="`${nameId}-wrong`" class="complaint"
+          ><span aria-hidden="true">✗ </span>{{ wrong['name'] }}</p
+        >
       </div>
     </template>
     <slot name="after" :wrong="wrong" :claim="claim" />
     <FormProblem :problem="problem" />
     <PrivacyNote />
-    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? say(T.sendCode) }}</button></div>
+    <div class="foot"
+      ><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? say(T.sendCode) }}</button></div
+    >
   </form>
 </template>

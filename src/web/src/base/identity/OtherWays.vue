@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The ways that remain when no code comes. Every code screen shows them, unfolded. The slot takes the screen's own advice. */
+/**
+ * The ways that remain when no code comes. Every code screen shows them, unfolded. The slot takes the screen's own
+ * advice.
+ */
 import { ChevronRight, Mail, MapPin, Smartphone } from 'lucide';
 import { computed, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -38,11 +41,13 @@ const LINKS = {
   paper: { screen: 'paper', icon: Mail, name: said('用纸质', 'On paper'), hint: said('送上门', 'at your door') },
 };
 
-const offered: readonly OtherWay[] = ways ?? (poll === undefined ? ['phone', 'away', 'paper', 'call'] : ['paper', 'away', 'later_phone', 'call']);
+const offered: readonly OtherWay[] =
+  ways ?? (poll === undefined ? ['phone', 'away', 'paper', 'call'] : ['paper', 'away', 'later_phone', 'call']);
 const links = offered.flatMap((way) => (community === undefined || way === 'call' ? [] : [LINKS[way]]));
 
 async function findRunningContact(): Promise<Schema<'PollContact'> | undefined> {
-  if (community === undefined || !offered.includes('call') || contact !== undefined || poll !== undefined) return undefined;
+  if (community === undefined || !offered.includes('call') || contact !== undefined || poll !== undefined)
+    return undefined;
   const { polls } = await fetchJson(`communities/${encodeURIComponent(community)}`);
   const running = polls.find(({ state }) => !['final', 'filed', 'cancelled'].includes(state));
   return running && (await fetchJson(`polls/${encodeURIComponent(running.id)}`)).contact;
@@ -61,10 +66,11 @@ const linkTo = (screen: string): string =>
     <p v-if="typed" id="check-typed" class="small typed">{{ say(T[typed]) }}</p>
     <slot />
     <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
-      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon
-        :icon="ChevronRight"
-      />
+      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span
+      ><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon :icon="ChevronRight" />
     </a>
   </section>
-  <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{ say(T.call(helper.name)) }}</a>
+  <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{
+    say(T.call(helper.name))
+  }}</a>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows its slot to an owner who is signed in. Until then it fills the screen with the identity step, which has its own heading. */
+/**
+ * Shows its slot to an owner who is signed in. Until then it fills the screen with the identity step, which has its own
+ * heading.
+ */
 import { computed, nextTick, reactive, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
@@ -29,15 +32,27 @@ const { community, needs, label, ways, advice } = defineProps<{
 }>();
 const emit = defineEmits<{ otherOwner: [] /** A code was entered just now. */; signedIn: [] }>();
 defineSlots<{
-  default(props: { pass: string; name: string; flat: Address; hasCode: boolean; leave: (reason: Reason) => void }): unknown;
+  default(props: {
+    pass: string;
+    name: string;
+    flat: Address;
+    hasCode: boolean;
+    leave: (reason: Reason) => void;
+  }): unknown;
 }>();
 
 const T = {
   remember: said('记住这部手机', 'Remember this phone'),
   notIfBorrowed: said('借别人的手机，不要勾', 'Not on a borrowed phone'),
-  expired: said('时间久了，请再验证一次。您填的内容还在。', 'It has been a while, so confirm again. What you wrote is still here.'),
+  expired: said(
+    '时间久了，请再验证一次。您填的内容还在。',
+    'It has been a while, so confirm again. What you wrote is still here.',
+  ),
   needsCode: said('这件事要再收一次验证码', 'This takes a new code'),
-  outage: said('可以过一会儿再试，或者找业委会、居委会当面办。', 'Try again later, or see the owners’ or the residents’ committee.'),
+  outage: said(
+    '可以过一会儿再试，或者找业委会、居委会当面办。',
+    'Try again later, or see the owners’ or the residents’ committee.',
+  ),
 };
 
 const session = useSession(community);
@@ -55,9 +70,13 @@ function describeEnd({ name, unit, reason, changed_at }: Session['ended'][number
       `The number of ${name} on the roll was changed on ${en}, so confirm again. If you did not ask for that, tell the residents’ committee or the street office at once.`,
     );
   }
-  if (reason !== 'roll_changed') return said(`${name}已经退出，请重新验证。`, `${name} was signed out, so confirm again.`);
+  if (reason !== 'roll_changed')
+    return said(`${name}已经退出，请重新验证。`, `${name} was signed out, so confirm again.`);
   const flat = room(toAddress(unit));
-  return said(`名册上${flat.zh}的业主有变动，${name}要重新验证。`, `The owners of ${flat.en} on the roll have changed, so ${name} has to confirm again.`);
+  return said(
+    `名册上${flat.zh}的业主有变动，${name}要重新验证。`,
+    `The owners of ${flat.en} on the roll have changed, so ${name} has to confirm again.`,
+  );
 }
 
 const isRemembered = ({ unit, name }: ClaimedIdentity): boolean =>
@@ -65,7 +84,8 @@ const isRemembered = ({ unit, name }: ClaimedIdentity): boolean =>
 
 const route = `communities/${encodeURIComponent(community)}/owner/code` as const;
 const sendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(route, { body, headers: key(body) });
-const resendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(`${route}/again`, { body, headers: key(body) });
+const resendCode = (body: ClaimedIdentity, key: Form['key']) =>
+  fetchJson(`${route}/again`, { body, headers: key(body) });
 
 async function signIn(proof: IdentityProof, key: Form['key']): Promise<void> {
   const previous = session.owner?.id;
@@ -114,7 +134,9 @@ watch(
     @choose="session.choose"
     @add="options.isAdding = true"
   >
-    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
+      say(describeEnd(ended))
+    }}</p>
   </OwnerChoice>
   <IdentityForm
     v-else
@@ -127,7 +149,9 @@ watch(
     :resend-code="resendCode"
     :submit="signIn"
   >
-    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{
+      say(describeEnd(ended))
+    }}</p>
     <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ say(T.expired) }}</p>
     <template #after="{ claim }">
       <label v-if="!isRemembered(claim)" class="remember">

@@ -17,22 +17,34 @@ export interface IdentityProof extends ClaimedIdentity {
   readonly code: string;
 }
 
-/** What can help when no code comes. `later_phone` is a change of number where the numbers are frozen; `call` rings the poll's contact. */
+/**
+ * What can help when no code comes. `later_phone` is a change of number where the numbers are frozen; `call` rings the
+ * poll's contact.
+ */
 export type OtherWay = 'phone' | 'later_phone' | 'away' | 'paper' | 'call';
 
 /** For an act that the staff cannot take on paper or from a proxy. */
 export const PHONE_WAYS: readonly OtherWay[] = ['phone', 'call'];
 
 /** Fills the parts that the service leaves out. Without an argument, it gives the value of an empty field. */
-export const toAddress = ({ building = '', stair = '', room = '' }: Partial<Address> = {}): Address => ({ building, stair, room });
+export const toAddress = ({ building = '', stair = '', room = '' }: Partial<Address> = {}): Address => ({
+  building,
+  stair,
+  room,
+});
 
-/** The first of a form's complaints that is about the flat. `within` leads to its parts in what was sent, e.g. `unit/`. */
+/**
+ * The first of a form's complaints that is about the flat. `within` leads to its parts in what was sent, e.g. `unit/`.
+ */
 export const findFlatComplaint = (wrong: Readonly<Record<string, string>>, within = 'unit/'): string | undefined =>
   wrong[`${within}room`] ?? wrong[`${within}building`] ?? wrong[`${within}stair`] ?? wrong['unit'];
 
 const toKey = (community: string): string => `yepiao.identity.${community}`;
 
-/** The flat and name that this tab last gave, on any page of the estate, so that no form asks twice. Empty if there are none. */
+/**
+ * The flat and name that this tab last gave, on any page of the estate, so that no form asks twice. Empty if there are
+ * none.
+ */
 export function loadIdentity(community: string): ClaimedIdentity {
   try {
     const { unit, name = '' } = JSON.parse(remembered(toKey(community)) ?? '{}') as Partial<ClaimedIdentity>;
@@ -42,6 +54,7 @@ export function loadIdentity(community: string): ClaimedIdentity {
   }
 }
 
-export const saveIdentity = (community: string, { unit, name }: ClaimedIdentity): void => remember(toKey(community), JSON.stringify({ unit, name }));
+export const saveIdentity = (community: string, { unit, name }: ClaimedIdentity): void =>
+  remember(toKey(community), JSON.stringify({ unit, name }));
 
 export const clearIdentity = (community: string): void => forget(toKey(community));

@@ -1,6 +1,6 @@
 /**
- * Who is signed in to an estate. The pass for an SMS code stays in the tab. Owners who asked to be remembered are in a cookie that no script can read;
- * the service exchanges it for passes of less power.
+ * Who is signed in to an estate. The pass for an SMS code stays in the tab. Owners who asked to be remembered are in a
+ * cookie that no script can read; the service exchanges it for passes of less power.
  */
 import { computed, reactive, ref, shallowRef } from 'vue';
 import { fetchJson, Refused } from '../api.ts';
@@ -28,14 +28,22 @@ export interface Session {
   readonly isLoading: boolean;
   /** Resolves to `owner`, once the cookie has been read. */
   findOwner(this: void): Promise<SignedInOwner | undefined>;
-  /** Runs a request with the options that send the owner's pass. An expired pass is renewed from the cookie, if that is possible. */
-  withPass<T>(this: void, request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T>;
+  /**
+   * Runs a request with the options that send the owner's pass. An expired pass is renewed from the cookie, if that is
+   * possible.
+   */
+  withPass<T>(
+    this: void,
+    request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>,
+  ): Promise<T>;
   signIn(this: void, proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void>;
   /** Lets a remembered owner act; without an id, nobody, so that the gate asks who is next. */
   choose(this: void, id?: string): void;
   /** Drops a pass that has expired, and reads the cookie again. */
   renew(this: void): Promise<void>;
-  /** Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.hasCode`. */
+  /**
+   * Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.hasCode`.
+   */
   signOut(this: void, everywhere?: boolean): Promise<void>;
 }
 
@@ -66,7 +74,10 @@ function createSession(community: string): Session {
   const isLoading = ref(true);
   const owner = computed(() => {
     const all = rememberedOwners.value;
-    return ownerWithCode.value ?? (chosenId.value === undefined && all.length === 1 ? all[0] : all.find(({ id }) => id === chosenId.value));
+    return (
+      ownerWithCode.value ??
+      (chosenId.value === undefined && all.length === 1 ? all[0] : all.find(({ id }) => id === chosenId.value))
+    );
   });
 
   async function resume(): Promise<void> {
@@ -117,7 +128,8 @@ function createSession(community: string): Session {
     choose,
     renew,
     async withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
-      const attempt = async (): Promise<T> => request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
+      const attempt = async (): Promise<T> =>
+        request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
       try {
         return await attempt();
       } catch (reason) {
@@ -131,7 +143,8 @@ function createSession(community: string): Session {
       const body = { ...proof, remember: shouldRemember };
       const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
       // The form has shown why the earlier sign-in ended, and need not show it again.
-      if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id)) await leave({ id: signedIn.id }).catch(() => undefined);
+      if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id))
+        await leave({ id: signedIn.id }).catch(() => undefined);
       if (shouldRemember || ended.value.length > 0) await resume();
       choose(signedIn.id);
       ownerWithCode.value = signedIn;

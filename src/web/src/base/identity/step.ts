@@ -1,4 +1,7 @@
-/** What the screens of the identity step share: the page's head names the step, and each screen's heading gets the focus, or else its field for the code. */
+/**
+ * What the screens of the identity step share: the page's head names the step, and each screen's heading gets the
+ * focus, or else its field for the code.
+ */
 import { nextTick, watch, type Ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { useHead } from '../frame.ts';
@@ -22,7 +25,9 @@ export function useStep(step: Readonly<Ref<Step>>, heading: Readonly<Ref<HTMLEle
       await nextTick();
       document.title = `${say(current.heading)} · ${say(current.title ?? TITLE)}`;
       scrollTo(0, 0);
-      (heading.value?.closest('form')?.querySelector<HTMLElement>('[autocomplete=one-time-code]') ?? heading.value)?.focus({ preventScroll: true });
+      (
+        heading.value?.closest('form')?.querySelector<HTMLElement>('[autocomplete=one-time-code]') ?? heading.value
+      )?.focus({ preventScroll: true });
     },
     { immediate: true },
   );

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Annexes to open. Each opens in a tab of its own, so that a ballot stays as it is. WeChat has no tabs: there the way back loads the page
- * again, which finds the choices in the tab's storage.
+ * Annexes to open. Each opens in a tab of its own, so that a ballot stays as it is. WeChat has no tabs: there the way
+ * back loads the page again, which finds the choices in the tab's storage.
  */
 import { ChevronRight, FileText } from 'lucide';
 import { computed, ref } from 'vue';
@@ -58,7 +58,9 @@ const tapped = ref('');
         <span class="tile"><AppIcon :icon="FileText" /></span>
         <span class="grow">
           <strong lang="zh-CN">{{ annex.title }}</strong><br />
-          <span class="soft">{{ say(T.annex) }} · {{ isClosed ? say(erased ? T.erased : T.pending) : size(annex.bytes) }}</span>
+          <span class="soft"
+            >{{ say(T.annex) }} · {{ isClosed ? say(erased ? T.erased : T.pending) : size(annex.bytes) }}</span
+          >
         </span>
         <AppIcon v-if="!isClosed" :icon="ChevronRight" />
       </component>

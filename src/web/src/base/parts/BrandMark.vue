@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The logo with a name: the estate's, or else the product's. Drawn here, so that pages that are one file have it too. */
+/**
+ * The logo with a name: the estate's, or else the product's. Drawn here, so that pages that are one file have it too.
+ */
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
 
@@ -12,7 +14,14 @@ const PRODUCT = said('业票', 'Yepiao');
     <svg viewBox="0 0 32 32" aria-hidden="true">
       <rect width="32" height="32" rx="8" fill="#0b5c56" />
       <path d="M16 5.2 23.5 11.6V22h-15V11.6z" fill="#fff" />
-      <path d="m12.4 15.3 2.7 2.7 4.7-5.2" fill="none" stroke="#0b5c56" stroke-width="2.2" stroke-linecap="round" stroke-linejoin="round" />
+      <path
+        d="m12.4 15.3 2.7 2.7 4.7-5.2"
+        fill="none"
+        stroke="#0b5c56"
+        stroke-width="2.2"
+        stroke-linecap="round"
+        stroke-linejoin="round"
+      />
       <rect x="5.5" y="23.4" width="21" height="2.8" rx="1.4" fill="#f2b84b" />
     </svg>
     <span :lang="name ? 'zh-CN' : undefined">{{ name || say(PRODUCT) }}</span>

@@ -7,7 +7,11 @@ import { say } from '../lang.ts';
 import { money } from '../money.ts';
 import '../styles/cost.css';
 
-const { subject } = defineProps<{ subject: string /** In fen, as is the share. */; amount: number; share?: number | undefined }>();
+const { subject } = defineProps<{
+  subject: string /** In fen, as is the share. */;
+  amount: number;
+  share?: number | undefined;
+}>();
 const NAMES: Readonly<Record<string, Said>> = {
   use_of_fund: said('使用维修资金', 'From the fund'),
   raising_of_fund: said('筹集维修资金', 'To be raised'),

@@ -8,7 +8,10 @@ import { say } from '../lang.ts';
 const { poll } = defineProps<{ poll: Schema<'PublicPoll'> }>();
 
 function words({ since }: Schema<'LostEntries'>): Said {
-  const [from, open] = [since === undefined ? said('开始投票', 'the voting began') : moment(since), poll.state === 'open'];
+  const [from, open] = [
+    since === undefined ? said('开始投票', 'the voting began') : moment(since),
+    poll.state === 'open',
+  ];
   return open
     ? said(
         `服务器出过故障，${from.zh} 以后投的票没有保存下来。这以后投过票的，请用原来的通知单再投一次，或者用纸质选票。`,

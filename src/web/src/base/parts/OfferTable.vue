@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Offers side by side, point by point. Where columns would be too narrow (many offers, long texts, large type), a point lists the offers one
- * below the other instead: nobody has to scroll sideways, which would hide some offers.
+ * Offers side by side, point by point. Where columns would be too narrow (many offers, long texts, large type), a point
+ * lists the offers one below the other instead: nobody has to scroll sideways, which would hide some offers.
  */
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -46,9 +46,13 @@ const hasColumns = computed(() =>
   ),
 );
 const isAbreast = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
-const points = computed(() => listPoints(columns, offers, shares).map((point) => ({ ...point, isAbreast: isAbreast(point.values.map(say)) })));
+const points = computed(() =>
+  listPoints(columns, offers, shares).map((point) => ({ ...point, isAbreast: isAbreast(point.values.map(say)) })),
+);
 const titles = computed(() => offers.map(({ annexes = [] }) => annexes.map(({ title }) => title).join('\n')));
-const hasHead = computed(() => points.value.some((point) => point.isAbreast) || (titles.value.some(Boolean) && isAbreast(titles.value)));
+const hasHead = computed(
+  () => points.value.some((point) => point.isAbreast) || (titles.value.some(Boolean) && isAbreast(titles.value)),
+);
 const T = { annexes: said('附件', 'Annexes'), none: said('没有', 'none') };
 </script>
 

@@ -8,7 +8,9 @@ import AskedPart from './AskedPart.vue';
 import FoldPart from './FoldPart.vue';
 
 const { name } = defineProps<{ name: string }>();
-const asked = ask(async () => (await fetchJson('service')).offline_pages.find((own) => own.name === name)?.sha256 ?? '');
+const asked = ask(
+  async () => (await fetchJson('service')).offline_pages.find((own) => own.name === name)?.sha256 ?? '',
+);
 
 const SAVE = said('下载', 'Save');
 const DIGEST = said('文件校验码', 'The file’s SHA-256');
@@ -18,6 +20,8 @@ const DIGEST_HINT = said('给懂电脑的人核对用', 'for whoever wants to ch
 <template>
   <p><a :href="`/${name}`" download>{{ say(SAVE) }} {{ name }}</a></p>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <FoldPart :title="say(DIGEST)" :hint="say(DIGEST_HINT)"><code>{{ value.replace(/.{16}(?!$)/g, '$& ') }}</code></FoldPart>
+    <FoldPart :title="say(DIGEST)" :hint="say(DIGEST_HINT)"
+      ><code>{{ value.replace(/.{16}(?!$)/g, '$& ') }}</code></FoldPart
+    >
   </AskedPart>
 </template>

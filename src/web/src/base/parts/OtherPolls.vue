@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The estate's other votes that are under way. Each has its own slip, which an owner who has voted once may not expect. */
+/**
+ * The estate's other votes that are under way. Each has its own slip, which an owner who has voted once may not expect.
+ */
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { ask } from '../asked.ts';
@@ -20,7 +22,10 @@ const STATES: Readonly<Record<string, Said>> = {
   published: said('结果公示', 'Result'),
 };
 const HEADING = said('本小区还有别的表决', 'Other votes in this estate');
-const APART = said('每次表决各有一张投票通知单，收到几张就分别投几次。', 'Each vote has its own slip: vote with each one that you get.');
+const APART = said(
+  '每次表决各有一张投票通知单，收到几张就分别投几次。',
+  'Each vote has its own slip: vote with each one that you get.',
+);
 
 // Without an answer the page lacks only this hint.
 const others = ask(async () => {

@@ -1,10 +1,20 @@
 <script setup lang="ts">
-/** Shows a petition's progress towards its threshold, by people and by area. A figure that the reader may not see is omitted. */
+/**
+ * Shows a petition's progress towards its threshold, by people and by area. A figure that the reader may not see is
+ * omitted.
+ */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../figures.ts';
 import { say } from '../lang.ts';
-import { DEFAULT_PERIOD_NOTES, describeDue, describeLateness, describeThreshold, isBinding, type Petition } from '../petition.ts';
+import {
+  DEFAULT_PERIOD_NOTES,
+  describeDue,
+  describeLateness,
+  describeThreshold,
+  isBinding,
+  type Petition,
+} from '../petition.ts';
 import ShareMeter from './ShareMeter.vue';
 import '../styles/petition.css';
 
@@ -20,8 +30,14 @@ const T = {
     'The area is added up but not shown, so that nobody can look up a neighbour’s.',
   ),
   isEnough: said('签名已经够了。', 'There are enough signatures.'),
-  areaShort: said('人数已够，面积还不够，请再找几户。', 'Enough people have signed, but not with enough area: ask a few more.'),
-  wasCancelled: said('按这份联名发起的表决已经取消，要重新发起。', 'The vote on this petition was cancelled, and has to be begun again.'),
+  areaShort: said(
+    '人数已够，面积还不够，请再找几户。',
+    'Enough people have signed, but not with enough area: ask a few more.',
+  ),
+  wasCancelled: said(
+    '按这份联名发起的表决已经取消，要重新发起。',
+    'The vote on this petition was cancelled, and has to be begun again.',
+  ),
   seeReason: said('看取消的原因', 'See why'),
   notCounted: said('不看这一项', 'does not count here'),
   uncheckedNote: said(
@@ -42,7 +58,14 @@ function describeShortfall(part: number, needed: number | undefined, format: (va
 const measures = computed(() => {
   const { signers, signed, entitled, threshold } = petition;
   const all = [
-    { name: T.people, part: signers, whole: entitled.people, needed: threshold.people, format: people, formatPart: people },
+    {
+      name: T.people,
+      part: signers,
+      whole: entitled.people,
+      needed: threshold.people,
+      format: people,
+      formatPart: people,
+    },
     {
       name: T.area,
       part: petition.area_is_withheld ? undefined : signed?.area,
@@ -53,7 +76,9 @@ const measures = computed(() => {
     },
   ];
   return all.flatMap(({ part, ...measure }) =>
-    part === undefined ? [] : [{ ...measure, part, shortfall: describeShortfall(part, measure.needed, measure.format) }],
+    part === undefined
+      ? []
+      : [{ ...measure, part, shortfall: describeShortfall(part, measure.needed, measure.format) }],
   );
 });
 /** Takes the place of the area's bar, where the area counts and is withheld. */
@@ -66,7 +91,10 @@ const areaVerdict = computed(() => {
 const thresholdText = computed(() => {
   const { zh, en } = describeThreshold(petition.threshold);
   const [peopleText, areaText] = [people(petition.entitled.people), area(petition.entitled.area)];
-  return said(`全体业主 ${peopleText.zh}、${areaText.zh}。${zh}。`, `All owners: ${peopleText.en}, ${areaText.en}. ${en}.`);
+  return said(
+    `全体业主 ${peopleText.zh}、${areaText.zh}。${zh}。`,
+    `All owners: ${peopleText.en}, ${areaText.en}. ${en}.`,
+  );
 });
 const lateness = computed(() => describeLateness(petition));
 </script>
@@ -74,23 +102,35 @@ const lateness = computed(() => describeLateness(petition));
 <template>
   <div v-for="{ name, part, whole, needed, format, formatPart, shortfall } in measures" :key="name.en">
     <p class="row small">
-      <span class="grow">{{ say(name) }} <b>{{ say(formatPart(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
-      <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{ say(shortfall) }}</b>
+      <span class="grow"
+        >{{ say(name) }} <b>{{ say(formatPart(part)) }}</b>{{ ' '
+        }}<span class="soft">{{ shortPercent(part, whole) }}</span></span
+      >
+      <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{
+        say(shortfall)
+      }}</b>
     </p>
-    <ShareMeter :part="part" :whole="needed === undefined || part > needed ? whole : 1.25 * needed" :needed="needed" :pale="needed === undefined" />
+    <ShareMeter
+      :part="part"
+      :whole="needed === undefined || part > needed ? whole : 1.25 * needed"
+      :needed="needed"
+      :pale="needed === undefined"
+    />
     <p v-if="needed !== undefined" class="small soft" :class="{ threshold: part <= needed }"
       >{{ say(isBinding(petition.threshold) ? T.needed : T.suggested) }} {{ say(format(needed)) }}</p
     >
   </div>
   <p v-if="areaVerdict" class="small"><b>{{ say(areaVerdict) }}</b> {{ say(T.areaWithheld) }}</p>
-  <p class="small">{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
+  <p class="small"
+    >{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p
+  >
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.uncheckedNote) }}</p>
   <p v-if="petition.cancelled_poll" class="panel warn small">
     {{ say(T.wasCancelled) }} <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ say(T.seeReason) }}</a>
   </p>
   <p v-if="petition.due">
-    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' ' }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ say(lateness) }}</b><br
-    />
+    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' '
+    }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ say(lateness) }}</b><br />
     <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
       say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
     }}</span>

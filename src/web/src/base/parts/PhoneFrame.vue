@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The frame of a page for phones. The slot `head` takes the place of the logo, `below` stands under the head, and the default slot is the
- * page's `main`. A screen ends with `<div class="foot">` for the way on.
+ * The frame of a page for phones. The slot `head` takes the place of the logo, `below` stands under the head, and the
+ * default slot is the page's `main`. A screen ends with `<div class="foot">` for the way on.
  */
 import ReadingTools from '../ReadingTools.vue';
 import ServiceBanner from '../ServiceBanner.vue';

@@ -2,7 +2,12 @@
 /** A part of a whole as a bar, with a mark at what is needed. The numbers have to stand beside it in words. */
 import '../styles/figures.css';
 
-const { part, whole, needed, pale = false } = defineProps<{ part: number; whole: number; needed?: number | undefined; pale?: boolean }>();
+const {
+  part,
+  whole,
+  needed,
+  pale = false,
+} = defineProps<{ part: number; whole: number; needed?: number | undefined; pale?: boolean }>();
 const share = (value: number): string => `${whole > 0 ? Math.min(100, (100 * value) / whole) : 0}%`;
 </script>
 

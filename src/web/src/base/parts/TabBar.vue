@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The five tabs at the foot of the owners' pages. `page` is the address of the estate's page, or empty on that page itself. */
+/**
+ * The five tabs at the foot of the owners' pages. `page` is the address of the estate's page, or empty on that page
+ * itself.
+ */
 import { Building2, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
@@ -9,7 +12,13 @@ import AppIcon from './AppIcon.vue';
 
 const { page = '' } = defineProps<{ current: string; page?: string }>();
 
-const ICONS: Readonly<Record<Tab, IconNode>> = { '': Building2, votes: Vote, board: Megaphone, issues: MessagesSquare, me: House };
+const ICONS: Readonly<Record<Tab, IconNode>> = {
+  '': Building2,
+  votes: Vote,
+  board: Megaphone,
+  issues: MessagesSquare,
+  me: House,
+};
 const LABEL = said('小区的各个栏目', 'Parts of the estate’s page');
 </script>
 

@@ -9,7 +9,9 @@ const KEPT = said('原来的内容，街道和社区三年内可以查看。', '
 </script>
 
 <template>
-  <p v-if="mark?.put_back" class="small soft">{{ mark.undone ? say(describeTakeDown(mark)) : '' }}{{ say(describePutBack(mark.put_back)) }}</p>
+  <p v-if="mark?.put_back" class="small soft"
+    >{{ mark.undone ? say(describeTakeDown(mark)) : '' }}{{ say(describePutBack(mark.put_back)) }}</p
+  >
   <!-- Without a recorded role, it was taken down before copies were kept. -->
   <p v-if="mark && !mark.undone" :class="mark.scope === 'replaced' ? 'small soft' : 'panel warn'"
     >{{ say(describeTakeDown(mark)) }}{{ mark.by === 'staff' ? '' : say(KEPT) }}</p

@@ -11,8 +11,14 @@ const { request, flat } = defineProps<{ request: OwnRequest; flat: string }>();
 
 const T = {
   due: ({ zh, en }: Said): Said =>
-    said(`也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`, `That is by ${en}. If you have heard nothing then, call in office hours.`),
-  untold: said('谁都能替一户申请，为了保密，这里不写选票发没发。', 'Anybody can ask for a flat, so this page does not say whether the ballot was issued.'),
+    said(
+      `也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`,
+      `That is by ${en}. If you have heard nothing then, call in office hours.`,
+    ),
+  untold: said(
+    '谁都能替一户申请，为了保密，这里不写选票发没发。',
+    'Anybody can ask for a flat, so this page does not say whether the ballot was issued.',
+  ),
   slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is made, and the old one no longer works.'),
   paperIsNoVote: said(
@@ -32,11 +38,14 @@ const note = computed(() => {
 <template>
   <section class="card request-card" role="status">
     <p class="request-head">
-      <b class="grow">{{ say(words.title) }}</b>{{ ' ' }}<span class="tag" :class="words.tone">{{ say(words.tag) }}</span>
+      <b class="grow">{{ say(words.title) }}</b>{{ ' '
+      }}<span class="tag" :class="words.tone">{{ say(words.tag) }}</span>
     </p>
     <p v-if="flat" class="soft small" lang="zh-CN">{{ flat }}</p>
     <p><b>{{ say(words.line) }}</b></p>
     <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
-    <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{ say(T.untold) }}</p>
+    <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{
+      say(T.untold)
+    }}</p>
   </section>
 </template>

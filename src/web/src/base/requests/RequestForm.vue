@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request changes nothing by itself. */
+/**
+ * Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request
+ * changes nothing by itself.
+ */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { fetchJson } from '../api.ts';
 import { ask, type Schema } from '../asked.ts';
@@ -32,7 +35,9 @@ const {
   ownRequests?: readonly OwnRequest[];
 }>();
 
-const choices = computed(() => ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: say(CHOICES[value]) })));
+const choices = computed(() =>
+  ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: say(CHOICES[value]) })),
+);
 const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
 const isAway = computed(() => ways.some(isRemote));
 const unit = ref(loadIdentity(poll.community).unit);
@@ -53,7 +58,9 @@ const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.va
 const answer = useTemplateRef<HTMLElement>('answer');
 const form = useTemplateRef<HTMLFormElement>('form');
 
-const lacksBuilding = computed(() => problem.value?.code === 'home_unknown' && /^\d+$/.test(unit.value.room) && !unit.value.building);
+const lacksBuilding = computed(
+  () => problem.value?.code === 'home_unknown' && /^\d+$/.test(unit.value.room) && !unit.value.building,
+);
 
 function listStepsOf(chosen: Way | ''): string[] {
   const place = poll.contact ? { zh: poll.contact.place, en: poll.contact.place } : OFFICE;
@@ -64,7 +71,9 @@ const nextSteps = computed(() => {
   const request = shown.value[0]?.request;
   if (request?.state === 'waiting') return { heading: W.whoDoesWhat, steps: listStepsOf(request.way) };
   // The staff will do no more, but a ballot may be in the post.
-  return request?.way === 'post' && !isPending(request) && !request.voting_over ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) } : undefined;
+  return request?.way === 'post' && !isPending(request) && !request.voting_over
+    ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) }
+    : undefined;
 });
 
 const submit = (): Promise<void> =>
@@ -112,14 +121,24 @@ async function askAgain(): Promise<void> {
   </template>
   <form v-else-if="!kept.waiting" ref="form" class="task" @submit.prevent="submit">
     <slot />
-    <ChoiceField v-if="ways.length > 1" v-model="way" :label="say(isAway ? W.how : W.what)" :choices="choices" :wrong="wrong['way']" />
+    <ChoiceField
+      v-if="ways.length > 1"
+      v-model="way"
+      :label="say(isAway ? W.how : W.what)"
+      :choices="choices"
+      :wrong="wrong['way']"
+    />
     <div aria-live="polite">
       <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
       <p v-if="way && isForPaper(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
     </div>
-    <FlatField v-model="unit" :community="poll.community" :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)" />
+    <FlatField
+      v-model="unit"
+      :community="poll.community"
+      :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)"
+    />
     <template v-if="isAway">
       <TextField
         v-model="phone"

@@ -61,7 +61,10 @@ function nameContact({ contact_name: name, contact_phone: phone }: OwnRequest): 
 function describePending(request: OwnRequest, due: string): Progress {
   if (Date.parse(due) <= serviceNow()) {
     const contact = nameContact(request);
-    const line = said(`过了约好的时间。还没办好的话，请打电话问${contact.zh}。`, `The time has passed. If you still wait, call ${contact.en}.`);
+    const line = said(
+      `过了约好的时间。还没办好的话，请打电话问${contact.zh}。`,
+      `The time has passed. If you still wait, call ${contact.en}.`,
+    );
     return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
   }
   const [when, clock, courier] = [nameDay(due), nameClock(due), nameCourier(request)];
@@ -102,7 +105,10 @@ function describeClosed(request: OwnRequest): Progress {
         `选票已经发出，或者不用再发。还在等选票的，请打电话问${contact.zh}。`,
         `The ballot was issued, or is no longer needed. If you still wait for it, call ${contact.en}.`,
       )
-    : said(`手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`, `If you still have no slip that works, call ${contact.en} or ask again.`);
+    : said(
+        `手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`,
+        `If you still have no slip that works, call ${contact.en} or ask again.`,
+      );
   return { tag: said('已处理', 'Dealt with'), tone: '', line };
 }
 

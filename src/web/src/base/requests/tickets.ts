@@ -1,4 +1,7 @@
-/** The requests that this browser has made. A ticket only shows a state, and asking again for the same flat gives a new one. */
+/**
+ * The requests that this browser has made. A ticket only shows a state, and asking again for the same flat gives a new
+ * one.
+ */
 import { fetchJson } from '../api.ts';
 import { orNone } from '../asked.ts';
 import type { OwnRequest, Way } from './request.ts';
@@ -38,7 +41,12 @@ export function keepTicket(poll: string, ticket: Ticket): void {
 
 export async function loadKeptRequests(poll: string, ways?: readonly Way[]): Promise<KeptRequest[]> {
   const load = async ({ ticket, flat }: Ticket): Promise<KeptRequest[]> => {
-    const request = await orNone(fetchJson(`polls/${encodeURIComponent(poll)}/voter-requests/own`, { headers: { 'Yepiao-Secret': ticket }, fresh: true }));
+    const request = await orNone(
+      fetchJson(`polls/${encodeURIComponent(poll)}/voter-requests/own`, {
+        headers: { 'Yepiao-Secret': ticket },
+        fresh: true,
+      }),
+    );
     return request ? [{ flat, request }] : [];
   };
   const tickets = listTickets(poll).filter(({ way }) => ways?.includes(way) ?? true);

@@ -5,13 +5,19 @@ export const W = {
   what: said('您需要什么', 'What you need'),
   how: said('选一种办法', 'Choose a way'),
   phone: said('您现在用的电话', 'The number that you use now'),
-  phoneHint: said('工作人员打这个电话。国外号码前面加 + 和区号', 'The staff call it. Abroad, begin with + and the country code'),
+  phoneHint: said(
+    '工作人员打这个电话。国外号码前面加 + 和区号',
+    'The staff call it. Abroad, begin with + and the country code',
+  ),
   wholeFlat: said('请连楼栋、单元一起填，如 3-2-501。', 'Enter building and stair too, e.g. 3-2-501.'),
   send: said('告诉工作人员', 'Tell the staff'),
   taken: said('工作人员已经收到', 'The staff have your request'),
   whoDoesWhat: said('接下来怎么办', 'What comes next'),
   ifBallotCame: said('如果收到了选票', 'If a ballot reaches you'),
-  lookAgain: said('办到哪一步，用这部手机再打开这一页就能看到。', 'Open this page again on this phone to see how far it is.'),
+  lookAgain: said(
+    '办到哪一步，用这部手机再打开这一页就能看到。',
+    'Open this page again on this phone to see how far it is.',
+  ),
   toldBySms: said('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
   askAgain: said('再申请一次', 'Ask again'),
   toEstate: said('回小区首页', 'To the estate’s page'),
@@ -49,7 +55,10 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
       ];
     case 'post':
       return [
-        said('工作人员打电话，用视频看身份证和房产证，再把选票寄给您。', 'The staff call, see your ID card and title deed by video, and post you a ballot.'),
+        said(
+          '工作人员打电话，用视频看身份证和房产证，再把选票寄给您。',
+          'The staff call, see your ID card and title deed by video, and post you a ballot.',
+        ),
         said(
           `您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`,
           `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`,
@@ -58,7 +67,10 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
     case 'proxy':
       return [
         said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you the blank authority.'),
-        said('您填好、签名，交给或寄给一位满 18 周岁的亲友。', 'You fill it in, sign it, and give or post it to an adult whom you trust.'),
+        said(
+          '您填好、签名，交给或寄给一位满 18 周岁的亲友。',
+          'You fill it in, sign it, and give or post it to an adult whom you trust.',
+        ),
         said(
           `亲友带着委托书和自己的身份证，${end.zh} 前到${place.zh}，替您投纸质选票。`,
           `With it and their own ID card, they vote for you on paper at ${place.en} by ${end.en}.`,

@@ -14,7 +14,10 @@ import TokenDialog from './TokenDialog.vue';
 import TokenList from './TokenList.vue';
 
 const account = ask(async () => {
-  const [profile, security] = await Promise.all([readVersion(api.GET('/api/v1/me/profile')), read(api.GET('/api/v1/me/security'))]);
+  const [profile, security] = await Promise.all([
+    readVersion(api.GET('/api/v1/me/profile')),
+    read(api.GET('/api/v1/me/security')),
+  ]);
   return { profile, security };
 });
 const isMakingToken = ref(false);
@@ -45,6 +48,11 @@ const T = {
       <TokenList :key="madeCount" path="/api/v1/me/tokens" />
       <button type="button" class="button" @click="isMakingToken = true">{{ say(T.make) }}</button>
     </FoldPart>
-    <TokenDialog v-if="isMakingToken" :needs-code="security.needs_code" @made="madeCount += 1" @close="isMakingToken = false" />
+    <TokenDialog
+      v-if="isMakingToken"
+      :needs-code="security.needs_code"
+      @made="madeCount += 1"
+      @close="isMakingToken = false"
+    />
   </AskedPart>
 </template>

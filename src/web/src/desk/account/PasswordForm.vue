@@ -19,7 +19,11 @@ const { sending, problem, wrong, send } = useForm();
 const isOldWrong = computed(() => problem.value?.code === 'sign_in_failed');
 const change = (): Promise<void> =>
   send(async () => {
-    await refuseWeak(password.value, { login: session.me?.login ?? '', name: profile.name, phone: profile.phone ?? '' });
+    await refuseWeak(password.value, {
+      login: session.me?.login ?? '',
+      name: profile.name,
+      phone: profile.phone ?? '',
+    });
     await read(api.PUT('/api/v1/me/password', { body: { old: old.value, password: password.value } }));
     [old.value, password.value] = ['', ''];
     forgetWeakPassword();
@@ -35,9 +39,15 @@ const T = {
     'This is not your password. If you forgot it, ask the chair or the operator for a link.',
   ),
   password: said('新密码', 'New password'),
-  passwordHint: said('至少 10 个字，里面不要有登录名；一句好记的话最好。', 'At least 10 characters, without your login; a sentence you remember is best.'),
+  passwordHint: said(
+    '至少 10 个字，里面不要有登录名；一句好记的话最好。',
+    'At least 10 characters, without your login; a sentence you remember is best.',
+  ),
   change: said('修改密码', 'Change the password'),
-  changed: said('密码已修改。在别的电脑和手机上要重新登录。', 'The password is changed. On other computers and phones you have to sign in again.'),
+  changed: said(
+    '密码已修改。在别的电脑和手机上要重新登录。',
+    'The password is changed. On other computers and phones you have to sign in again.',
+  ),
 };
 </script>
 
@@ -45,8 +55,19 @@ const T = {
   <form class="card" novalidate @submit.prevent="change">
     <header><h2>{{ say(T.heading) }}</h2></header>
     <FormProblem v-if="!isOldWrong" :problem="problem" />
-    <PasswordField v-model="old" :label="say(T.old)" :wrong="isOldWrong ? say(T.oldWrong) : undefined" autocomplete="current-password" />
-    <PasswordField v-model="password" :label="say(T.password)" :hint="say(T.passwordHint)" :wrong="wrong['password']" autocomplete="new-password" />
+    <PasswordField
+      v-model="old"
+      :label="say(T.old)"
+      :wrong="isOldWrong ? say(T.oldWrong) : undefined"
+      autocomplete="current-password"
+    />
+    <PasswordField
+      v-model="password"
+      :label="say(T.password)"
+      :hint="say(T.passwordHint)"
+      :wrong="wrong['password']"
+      autocomplete="new-password"
+    />
     <button type="submit" class="button" :disabled="sending">{{ say(T.change) }}</button>
   </form>
 </template>

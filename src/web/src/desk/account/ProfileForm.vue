@@ -14,7 +14,11 @@ import { tell } from '../told.ts';
 import { W } from '../words.ts';
 import { requestOwnCode } from './codes.ts';
 
-const { profile, needsCode, reload } = defineProps<{ profile: Versioned<Schema<'Profile'>>; needsCode: boolean; reload: () => Promise<void> }>();
+const { profile, needsCode, reload } = defineProps<{
+  profile: Versioned<Schema<'Profile'>>;
+  needsCode: boolean;
+  reload: () => Promise<void>;
+}>();
 const name = ref(profile.value.name);
 const phone = ref(profile.value.phone ?? '');
 const [oldCode, newCode] = [ref(''), ref('')];
@@ -26,7 +30,9 @@ const save = (): Promise<void> =>
     const codes = asksForCodes.value ? { code: oldCode.value, new_phone_code: newCode.value } : {};
     const body = { name: name.value, ...(number && { phone: number }), ...codes };
     // After a change in another window the next attempt has the new version.
-    const saved = await read(api.PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body })).finally(reload);
+    const saved = await read(
+      api.PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body }),
+    ).finally(reload);
     [name.value, phone.value, oldCode.value, newCode.value] = [saved.name, saved.phone ?? '', '', ''];
     await learnWhoIAm();
     tell(T.saved);
@@ -56,7 +62,14 @@ const T = {
       <p>{{ say(T.login) }}<span lang="zh-CN">{{ session.me?.login }}</span></p>
     </header>
     <FormProblem :problem="problem" />
-    <TextField v-model="name" :label="say(T.name)" :hint="say(T.nameHint)" :most="40" :wrong="wrong['name']" autocomplete="name" />
+    <TextField
+      v-model="name"
+      :label="say(T.name)"
+      :hint="say(T.nameHint)"
+      :most="40"
+      :wrong="wrong['name']"
+      autocomplete="name"
+    />
     <TextField
       v-model="phone"
       :label="say(needsCode ? T.codePhone : T.phone)"

@@ -29,7 +29,9 @@ const NAMES: Readonly<Record<string, string>> = { Edg: 'Edge', Macintosh: 'Mac' 
 
 function describeClient(client = ''): string {
   const found = [DEVICES, APPS].flatMap((kinds) => kinds.map((kind) => kind.exec(client)?.[0]).find(Boolean) ?? []);
-  return found.length > 0 ? found.map((name) => (name === 'MicroMessenger' ? say(T.weChat) : (NAMES[name] ?? name))).join(' · ') : client.slice(0, 30);
+  return found.length > 0
+    ? found.map((name) => (name === 'MicroMessenger' ? say(T.weChat) : (NAMES[name] ?? name))).join(' · ')
+    : client.slice(0, 30);
 }
 const T = {
   weChat: said('微信', 'WeChat'),

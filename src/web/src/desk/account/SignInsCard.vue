@@ -14,7 +14,8 @@ import { tell } from '../told.ts';
 import SignInTable from './SignInTable.vue';
 
 const { otherSessions, reload } = defineProps<{ otherSessions: number; reload: () => Promise<void> }>();
-const loadPage = (cursor: string | undefined) => read(api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } }));
+const loadPage = (cursor: string | undefined) =>
+  read(api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } }));
 const { sending, problem, send } = useForm();
 const endOthers = (): Promise<void> =>
   send(async () => {
@@ -41,7 +42,9 @@ const T = {
 
 <template>
   <VerdictCard :icon="MonitorSmartphone" :heading="say(verdict)">
-    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOthers">{{ say(T.end) }}</button>
+    <button v-if="otherSessions > 0" type="button" class="button" :disabled="sending" @click="endOthers">{{
+      say(T.end)
+    }}</button>
   </VerdictCard>
   <FormProblem :problem="problem" />
   <slot />

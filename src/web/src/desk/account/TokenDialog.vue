@@ -63,8 +63,19 @@ const T = {
       <p class="panel warn">{{ say(T.warning) }}</p>
       <FormProblem v-if="!isPasswordWrong && !wrong['code']" :problem="problem" />
       <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
-      <PasswordField v-model="password" :label="say(T.password)" :wrong="isPasswordWrong ? say(T.passwordWrong) : undefined" autocomplete="current-password" />
-      <CodeField v-if="needsCode" v-model="code" :label="say(CODE_LABEL)" :request="() => requestOwnCode()" :wrong="wrong['code']" />
+      <PasswordField
+        v-model="password"
+        :label="say(T.password)"
+        :wrong="isPasswordWrong ? say(T.passwordWrong) : undefined"
+        autocomplete="current-password"
+      />
+      <CodeField
+        v-if="needsCode"
+        v-model="code"
+        :label="say(CODE_LABEL)"
+        :request="() => requestOwnCode()"
+        :wrong="wrong['code']"
+      />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

@@ -48,9 +48,15 @@ const T = {
             <strong lang="zh-CN">{{ token.name }}</strong> <small>{{ token.login }}</small>
             <p>{{ say(labelled(T.made, moment(token.created_at))) }} · {{ say(describeUse(token)) }}</p>
           </div>
-          <button type="button" class="small-button" :disabled="sending" @click="chosen === token.id ? revoke(token) : (chosen = token.id)">{{
-            say(chosen === token.id ? T.sure : T.revoke)
-          }}</button>
+          <button
+            type="button"
+            class="small-button"
+            :disabled="sending"
+            @click="chosen === token.id ? revoke(token) : (chosen = token.id)"
+            >{{
+              say(chosen === token.id ? T.sure : T.revoke)
+            }}</button
+          >
         </li>
       </ul>
     </template>

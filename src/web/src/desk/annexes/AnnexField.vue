@@ -74,7 +74,9 @@ async function attach(input: HTMLInputElement): Promise<void> {
 
 async function look(annex: Annex): Promise<void> {
   complaints.value = [];
-  await saveAnnex(estate(), annex).catch((reason: unknown) => complaints.value.push(`${annex.title}: ${asRefused(reason).message}`));
+  await saveAnnex(estate(), annex).catch((reason: unknown) =>
+    complaints.value.push(`${annex.title}: ${asRefused(reason).message}`),
+  );
 }
 function rename(annex: Annex, title: string): void {
   annexes.value = annexes.value?.map((other) => (other.sha256 === annex.sha256 ? { ...other, title } : other));
@@ -83,7 +85,8 @@ function remove(annex: Annex): void {
   annexes.value = annexes.value?.filter(({ sha256 }) => sha256 !== annex.sha256);
   picker.value?.focus();
 }
-const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/bytes', ''].map((field) => wrong(`annexes/${index}${field}`)).find(Boolean);
+const faultOf = (index: number): string | undefined =>
+  ['/title', '/sha256', '/bytes', ''].map((field) => wrong(`annexes/${index}${field}`)).find(Boolean);
 </script>
 
 <template>
@@ -99,8 +102,18 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
         @update:model-value="rename(annex, $event)"
       />
       <p>
-        <button type="button" class="small-button" @click="look(annex)">{{ say(T.look) }} · {{ size(annex.bytes) }}</button>
-        <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${annex.title}`" @click="remove(annex)">{{ say(T.remove) }}</button>
+        <button type="button" class="small-button" @click="look(annex)"
+          >{{ say(T.look) }} · {{ size(annex.bytes) }}</button
+        >
+        <button
+          type="button"
+          class="small-button"
+          :aria-label="`${say(T.remove)} ${annex.title}`"
+          @click="remove(annex)"
+          >{{
+            say(T.remove)
+          }}</button
+        >
       </p>
     </div>
     <p v-if="annexes?.length" class="panel warn small">{{ warning || say(T.published) }}</p>
@@ -108,7 +121,13 @@ const faultOf = (index: number): string | undefined => ['/title', '/sha256', '/b
       <!-- No `accept`: a Word file that the dialog hides cannot get its advice. -->
       <label class="small-button file"
         >+ {{ say(T.add)
-        }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event.target as HTMLInputElement)" /></label
+        }}<input
+          ref="picker"
+          type="file"
+          multiple
+          @click="sending && $event.preventDefault()"
+          @change="attach($event.target as HTMLInputElement)"
+        /></label
       >
       <small class="soft" role="status">{{ ' ' }}{{ say(sending ? T.sending : T.kinds) }}</small>
     </p>

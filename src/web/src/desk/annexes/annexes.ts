@@ -37,7 +37,12 @@ export async function uploadAnnex(community: string, file: File): Promise<Annex>
   if (content.size > MAX_BYTES) throw tooLarge(content.size);
   const headers = { 'Content-Type': 'application/octet-stream' };
   const { sha256, bytes } = await read(
-    api.POST('/api/v1/communities/{community}/annexes', { params: { path: { community } }, headers, body: '', bodySerializer: () => content }),
+    api.POST('/api/v1/communities/{community}/annexes', {
+      params: { path: { community } },
+      headers,
+      body: '',
+      bodySerializer: () => content,
+    }),
   );
   return { title: titleOf(file.name), sha256, bytes };
 }

@@ -4,7 +4,16 @@ import { QrCode } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Page } from '../../base/asked.ts';
-import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
+import {
+  ABOVE_VOTE,
+  CORRECTED,
+  KINDS,
+  nameItem,
+  pollNoticeUrl,
+  tagResult,
+  TAKEN_DOWN,
+  type BoardItem,
+} from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
@@ -27,11 +36,20 @@ const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undef
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
 const estatePost = {
   title: said('小区主页', 'The estate’s page').zh,
-  lines: [said('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。', 'Notices, votes and issues, without an account or an app.').zh],
+  lines: [
+    said(
+      '看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。',
+      'Notices, votes and issues, without an account or an app.',
+    ).zh,
+  ],
   path: `/e/${community}`,
 };
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
-  read(api.GET('/api/v1/communities/{community}/board', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
+  read(
+    api.GET('/api/v1/communities/{community}/board', {
+      params: { path: { community }, query: cursor ? { cursor } : {} },
+    }),
+  );
 </script>
 
 <template>
@@ -58,9 +76,13 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
         <ul class="list">
           <li v-for="line in rows" :key="line.digest">
             <div class="grow">
-              <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{ line.title || say(TAKEN_DOWN) }}</RouterLink>
+              <RouterLink v-if="line.id" :to="linkTo(`board/${line.id}`, community)">{{
+                line.title || say(TAKEN_DOWN)
+              }}</RouterLink>
               <a v-else :href="pollNoticeUrl(line)" target="_blank" rel="noopener" lang="zh-CN">{{ nameItem(line) }}</a>
-              <small class="apart">{{ say(line.id ? KINDS[line.kind] : line.poll_result ? KINDS.decision : T.pollNotice) }}</small>
+              <small class="apart">{{
+                say(line.id ? KINDS[line.kind] : line.poll_result ? KINDS.decision : T.pollNotice)
+              }}</small>
               <span v-if="line.origin === 'result'" class="tag good apart">{{ say(tagResult(line)) }}</span>
               <span v-if="line.relayed_by" class="apart"><RelayedTag :by="line.relayed_by" /></span>
               <span v-if="line.state === 'taken_down' && line.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>

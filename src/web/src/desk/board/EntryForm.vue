@@ -4,7 +4,14 @@ import { Stamp } from 'lucide';
 import { computed, ref, useId, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
-import { describePeriod, ACCOUNT_FIGURES, CLOSING_BALANCE, KINDS, type BoardEntry, type EntryKind } from '../../base/board.ts';
+import {
+  describePeriod,
+  ACCOUNT_FIGURES,
+  CLOSING_BALANCE,
+  KINDS,
+  type BoardEntry,
+  type EntryKind,
+} from '../../base/board.ts';
 import { CONVENERS } from '../../base/conveners.ts';
 import { day } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -30,12 +37,25 @@ import { tell } from '../told.ts';
 import { readProgress } from '../road/progress.ts';
 import { loadWork, usePlace } from '../work.ts';
 import './board.css';
-import { initialAccounts, initialFields, computeClosing, namePeriod, validateEntry, toRequestBody, toRepairKey, type Defaults } from './fields.ts';
+import {
+  initialAccounts,
+  initialFields,
+  computeClosing,
+  namePeriod,
+  validateEntry,
+  toRequestBody,
+  toRepairKey,
+  type Defaults,
+} from './fields.ts';
 import { toNoticeParts, toSignature } from './paper.ts';
 import { completeNews, draftPollNews, findNewsPoll, type PollNews } from './poll-news.ts';
 import { CONTRACT_WORDS, KIND_HINTS, T } from './words.ts';
 
-const { community, defaults, entryToCorrect } = defineProps<{ community: string; defaults: Defaults; entryToCorrect: BoardEntry | undefined }>();
+const { community, defaults, entryToCorrect } = defineProps<{
+  community: string;
+  defaults: Defaults;
+  entryToCorrect: BoardEntry | undefined;
+}>();
 const router = useRouter();
 const id = useId();
 // A task's link says what is to be posted.
@@ -45,15 +65,24 @@ const [{ kind: linkedKind, company }, newsPoll] = [query, findNewsPoll(query)];
 const draftName = entryToCorrect?.id ?? `${query['delayed'] ? 'delayed/' : ''}${newsPoll ?? ''}`;
 const { fields, clear } = useDraft(`board/${community}/${draftName}`, initialFields(defaults, entryToCorrect));
 const isAccounts = computed(() => fields.kind === 'accounts');
-const repair = computed(() => defaults.works.find((candidate) => fields.kind === 'fund' && toRepairKey(candidate) === fields.work));
+const repair = computed(() =>
+  defaults.works.find((candidate) => fields.kind === 'fund' && toRepairKey(candidate) === fields.work),
+);
 const body = computed(() => toRequestBody(fields, repair.value, entryToCorrect?.id));
-const mayBeContract = computed(() => !entryToCorrect && fields.kind !== 'service_contract' && CONTRACT_WORDS.every(({ zh }) => fields.title.includes(zh)));
+const mayBeContract = computed(
+  () =>
+    !entryToCorrect &&
+    fields.kind !== 'service_contract' &&
+    CONTRACT_WORDS.every(({ zh }) => fields.title.includes(zh)),
+);
 const relayedBy = computed(() => defaults.relayed.find(({ signer }) => signer === fields.signer)?.by);
 const PERIOD_ENDS = ['from', 'until'] as const;
 const TYPED_FIGURES = ACCOUNT_FIGURES.flatMap(([figure, name]) => (figure === 'closing' ? [] : [{ figure, name }]));
 const KINDS_WITH_PERIOD: readonly EntryKind[] = ['accounts', 'service_contract', 'contract', 'expenses'];
 const wantsPeriod = ref(fields.from !== '' || fields.until !== '');
-const showsPeriod = computed(() => wantsPeriod.value || KINDS_WITH_PERIOD.includes(fields.kind) || body.value.period !== undefined);
+const showsPeriod = computed(
+  () => wantsPeriod.value || KINDS_WITH_PERIOD.includes(fields.kind) || body.value.period !== undefined,
+);
 
 const estate = usePlace().community;
 const lastAccounts = entryToCorrect ? undefined : defaults.last_accounts;
@@ -68,7 +97,9 @@ watch(isAccounts, () => {
   else for (const end of PERIOD_ENDS) if (fields[end] === defaultAccounts[end]) fields[end] = '';
 });
 
-const accountsTitle = computed(() => T.accountsTitle(fields.from && fields.until ? namePeriod(fields.from, fields.until) : '').zh);
+const accountsTitle = computed(
+  () => T.accountsTitle(fields.from && fields.until ? namePeriod(fields.from, fields.until) : '').zh,
+);
 // A title that nobody has changed follows the period, so that it never names another one.
 watch(accountsTitle, (title, earlier) => {
   if (fields.title === earlier) fields.title = title;
@@ -86,7 +117,8 @@ if (taskKind && !entryToCorrect) {
 const news = ref<PollNews>();
 async function prefillNews(poll: string): Promise<void> {
   news.value = draftPollNews(await readProgress(community, poll));
-  if (news.value && !fields.title && !fields.text) [fields.kind, fields.title, fields.text] = ['notice', news.value.title, news.value.text];
+  if (news.value && !fields.title && !fields.text)
+    [fields.kind, fields.title, fields.text] = ['notice', news.value.title, news.value.text];
 }
 // Without the poll, the form stays empty and can still be written.
 if (newsPoll && !entryToCorrect) prefillNews(newsPoll).catch(() => undefined);
@@ -104,11 +136,13 @@ watch(
 );
 
 /**
- * Days that are due but come before the entered period. The form warns of them, because later accounts continue from this period and no reminder would
- * cover them.
+ * Days that are due but come before the entered period. The form warns of them, because later accounts continue from
+ * this period and no reminder would cover them.
  */
 const uncoveredPeriod = computed(() =>
-  isAccounts.value && duePeriod && !lastAccounts && fields.from > duePeriod.from ? { from: duePeriod.from, until: addDays(fields.from, -1) } : undefined,
+  isAccounts.value && duePeriod && !lastAccounts && fields.from > duePeriod.from
+    ? { from: duePeriod.from, until: addDays(fields.from, -1) }
+    : undefined,
 );
 const closing = computed(() => computeClosing(fields));
 const isOverdrawn = computed(() => isAccounts.value && (closing.value ?? 0) < 0);
@@ -134,18 +168,26 @@ const personalNumbers = ref<string[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 const preview = (): Promise<void> =>
   send(async () => {
-    const errors = Object.entries(validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day));
+    const errors = Object.entries(
+      validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day),
+    );
     const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: say(message) }));
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
-    const found = await read(api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }));
+    const found = await read(
+      api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }),
+    );
     personalNumbers.value = found.numbers;
     showsPreview.value = true;
   });
 const post = (): Promise<void> =>
   send(async () => {
-    const request = api.POST('/api/v1/communities/{community}/board', { params: { path: { community } }, headers: key(body.value), body: body.value });
+    const request = api.POST('/api/v1/communities/{community}/board', {
+      params: { path: { community } },
+      headers: key(body.value),
+      body: body.value,
+    });
     const entry = await read(request).finally(() => (showsPreview.value = false));
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));
@@ -156,7 +198,9 @@ const post = (): Promise<void> =>
 
 <template>
   <form class="card entry-form" @submit.prevent="preview">
-    <p v-if="entryToCorrect" class="panel">{{ say(entryToCorrect.content ? T.correctionNote(entryToCorrect.number) : T.repostNote(entryToCorrect.number)) }}</p>
+    <p v-if="entryToCorrect" class="panel">{{
+      say(entryToCorrect.content ? T.correctionNote(entryToCorrect.number) : T.repostNote(entryToCorrect.number))
+    }}</p>
     <div v-else class="field">
       <label :for="`${id}-kind`">{{ say(T.kind) }}</label>
       <select :id="`${id}-kind`" v-model="fields.kind" :aria-describedby="`${id}-hint`">
@@ -168,14 +212,24 @@ const post = (): Promise<void> =>
     <p v-if="news" class="panel">{{ say(news.note) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
     <p v-if="mayBeContract" class="panel warn"
-      >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p
+      >{{ say(T.maybeContract) }}
+      <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{
+        say(T.makeContract)
+      }}</button></p
     >
 
-    <p v-if="showsPeriod && !isAccounts" class="hint">{{ say(fields.kind === 'service_contract' ? T.contractPeriod : T.periodOptional) }}</p>
+    <p v-if="showsPeriod && !isAccounts" class="hint">{{
+      say(fields.kind === 'service_contract' ? T.contractPeriod : T.periodOptional)
+    }}</p>
     <div v-if="showsPeriod" class="side-by-side">
       <div v-for="end in PERIOD_ENDS" :key="end" class="field" :class="{ wrong: wrong[`period/${end}`] }">
         <label :for="`${id}-${end}`">{{ say(T[end]) }}</label>
-        <input :id="`${id}-${end}`" v-model="fields[end]" type="date" :required="isAccounts || body.period !== undefined" />
+        <input
+          :id="`${id}-${end}`"
+          v-model="fields[end]"
+          type="date"
+          :required="isAccounts || body.period !== undefined"
+        />
         <p v-if="wrong[`period/${end}`]" class="complaint">✗ {{ wrong[`period/${end}`] }}</p>
       </div>
       <template v-if="isAccounts">
@@ -191,7 +245,9 @@ const post = (): Promise<void> =>
         <div class="field">
           <label :for="`${id}-closing`">{{ say(CLOSING_BALANCE) }}</label>
           <p class="hint">{{ say(T.closingHint) }}</p>
-          <output :id="`${id}-closing`" class="closing-balance">{{ closing === undefined ? '—' : say(money(closing)) }}</output>
+          <output :id="`${id}-closing`" class="closing-balance">{{
+            closing === undefined ? '—' : say(money(closing))
+          }}</output>
         </div>
       </template>
     </div>
@@ -211,10 +267,18 @@ const post = (): Promise<void> =>
           >
         </select>
       </div>
-      <AmountField v-if="repair" v-model="fields.finalSum" :label="say(T.finalSum)" :wrong="wrong['final_sum']" balance />
+      <AmountField
+        v-if="repair"
+        v-model="fields.finalSum"
+        :label="say(T.finalSum)"
+        :wrong="wrong['final_sum']"
+        balance
+      />
       <div v-if="excess" class="panel warn">
         <p>{{ say(excess) }}</p>
-        <label class="tick"><input v-model="fields.isAboveVote" type="checkbox" /><span>{{ say(T.confirmExcess) }}</span></label>
+        <label class="tick"
+          ><input v-model="fields.isAboveVote" type="checkbox" /><span>{{ say(T.confirmExcess) }}</span></label
+        >
       </div>
     </template>
 
@@ -234,7 +298,9 @@ const post = (): Promise<void> =>
       :wrong="(field) => wrong[field]"
       @update:model-value="fields.annexes = $event ?? []"
     />
-    <p v-if="!showsPeriod"><button type="button" class="small-button" @click="wantsPeriod = true">+ {{ say(T.addPeriod) }}</button></p>
+    <p v-if="!showsPeriod"
+      ><button type="button" class="small-button" @click="wantsPeriod = true">+ {{ say(T.addPeriod) }}</button></p
+    >
     <div class="field">
       <label :for="`${id}-signer`">{{ say(T.signer) }}</label>
       <select :id="`${id}-signer`" v-model="fields.signer">

@@ -34,7 +34,13 @@ function describeState({ number, content, corrected_by: correction }: BoardEntry
   if (correction) return T.entryIsCorrected(number);
   return content ? T.entryIsPublic(number) : T.entryIsDown(number);
 }
-function writePost({ content, kind, posted_at: postedAt, corrects, corrected_by: correction }: BoardEntry): Post | undefined {
+function writePost({
+  content,
+  kind,
+  posted_at: postedAt,
+  corrects,
+  corrected_by: correction,
+}: BoardEntry): Post | undefined {
   if (!content || correction) return undefined;
   return {
     title: (corrects ? T.correctionPrefix.zh : '') + content.title,
@@ -42,7 +48,8 @@ function writePost({ content, kind, posted_at: postedAt, corrects, corrected_by:
     path: `/e/${community}#/board/${id}`,
   };
 }
-const readEntry = (entry: string) => read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
+const readEntry = (entry: string) =>
+  read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
 const entryQuery = ask(async () => {
   const entry = await readEntry(id);
   return { ...entry, correctedNumber: entry.corrects ? (await readEntry(entry.corrects)).number : undefined };
@@ -60,10 +67,22 @@ const entryQuery = ask(async () => {
       :is-warning="!entry.content || !!entry.corrected_by"
     >
       <div>
-        <PrintButton v-if="entry.content" :path="`/api/v1/communities/${community}/board/${id}/print`" :name="say(T.printNotice)" :main="!entry.corrected_by" />
-        <a v-if="!place.community.value?.rehearsal_of" class="button" :href="`/e/${community}#/board/${id}`" target="_blank" rel="noopener">{{
-          say(T.onPage)
-        }}</a>
+        <PrintButton
+          v-if="entry.content"
+          :path="`/api/v1/communities/${community}/board/${id}/print`"
+          :name="say(T.printNotice)"
+          :main="!entry.corrected_by"
+        />
+        <a
+          v-if="!place.community.value?.rehearsal_of"
+          class="button"
+          :href="`/e/${community}#/board/${id}`"
+          target="_blank"
+          rel="noopener"
+          >{{
+            say(T.onPage)
+          }}</a
+        >
         <GroupPostButton :post="writePost(entry)" />
         <RouterLink
           v-if="canEdit && !entry.corrected_by && !isPermanent(entry) && entry.origin !== 'term'"
@@ -78,7 +97,9 @@ const entryQuery = ask(async () => {
     <p v-if="entry.corrected_by" class="panel warn"
       ><RouterLink :to="linkTo(`board/${entry.corrected_by}`, community)">{{ say(T.toCorrection) }}</RouterLink></p
     >
-    <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">{{ say(T.openingMismatch(money(entry.content.previous_closing))) }}</p>
+    <p v-else-if="entry.content?.previous_closing !== undefined" class="panel warn">{{
+      say(T.openingMismatch(money(entry.content.previous_closing)))
+    }}</p>
     <TakenDownNote :mark="entry.taken_down" />
     <div v-if="!isPermanent(entry)" class="entry-take-down">
       <TakeDownButton

@@ -15,7 +15,9 @@ const { community, id = '' } = defineProps<{
 const formQuery = ask(() =>
   Promise.all([
     read(api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } })),
-    id ? read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } })) : undefined,
+    id
+      ? read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } }))
+      : undefined,
   ]),
 );
 </script>

@@ -34,7 +34,8 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
   const { title = '', text = '', signature = '', annexes = [] } = entryToCorrect?.content ?? {};
   const { period, accounts, settlement } = entryToCorrect?.content ?? entryToCorrect?.remainder ?? {};
   const hasSigned = (convener: Convener): boolean =>
-    signature.endsWith(withRelay(CONVENERS[convener], entryToCorrect?.relayed_by).zh) || (convener === 'street_office' && signature.startsWith(street));
+    signature.endsWith(withRelay(CONVENERS[convener], entryToCorrect?.relayed_by).zh) ||
+    (convener === 'street_office' && signature.startsWith(street));
   return {
     kind: entryToCorrect?.kind ?? 'notice',
     title,
@@ -53,13 +54,20 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
 
 /** Names a period of days (`YYYY-MM-DD`) by its months, for a title. Titles are in Chinese. */
 export function namePeriod(from: string, until: string): string {
-  const nameMonth = (day: string): Said => said(`${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`, `${day.slice(5, 7)}/${day.slice(0, 4)}`);
+  const nameMonth = (day: string): Said =>
+    said(`${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`, `${day.slice(5, 7)}/${day.slice(0, 4)}`);
   const [first, last] = [nameMonth(from), nameMonth(until)];
   if (first.zh === last.zh) return first.zh;
-  return said(`${first.zh}至${from.slice(0, 4) === until.slice(0, 4) ? last.zh.slice(5) : last.zh}`, `${first.en} to ${last.en}`).zh;
+  return said(
+    `${first.zh}至${from.slice(0, 4) === until.slice(0, 4) ? last.zh.slice(5) : last.zh}`,
+    `${first.en} to ${last.en}`,
+  ).zh;
 }
 
-/** Proposes the period that is due. It starts the day after the previous accounts end, and opens with their closing balance. */
+/**
+ * Proposes the period that is due. It starts the day after the previous accounts end, and opens with their closing
+ * balance.
+ */
 export const initialAccounts = (
   lastAccounts: Defaults['last_accounts'],
   due: Schema<'BoardPeriod'> | undefined,
@@ -82,21 +90,36 @@ function validateAccounts(fields: Fields, lastAccounts: Defaults['last_accounts'
   if (lastAccounts && fields.until > lastAccounts.period.until) {
     if (fields.from !== addDays(lastAccounts.period.until, 1))
       errors['period/from'] = VALIDATION_ERRORS.gapAfterLastPeriod(dayNamed(lastAccounts.period.until));
-    if (fields.opening !== lastAccounts.accounts.closing) errors['accounts/opening'] = VALIDATION_ERRORS.openingMismatch(money(lastAccounts.accounts.closing));
+    if (fields.opening !== lastAccounts.accounts.closing)
+      errors['accounts/opening'] = VALIDATION_ERRORS.openingMismatch(money(lastAccounts.accounts.closing));
   }
   if (fields.annexes.length === 0) errors['annexes'] = VALIDATION_ERRORS.noDetails;
   return errors;
 }
 
-/** Runs those checks of the service that the page can do itself. Errors are keyed by field. `lastAccounts` is the previous period's accounts. */
-export const validateEntry = (fields: Fields, repair: Repair | undefined, lastAccounts: Defaults['last_accounts'], today: string): FieldErrors => ({
+/**
+ * Runs those checks of the service that the page can do itself. Errors are keyed by field. `lastAccounts` is the
+ * previous period's accounts.
+ */
+export const validateEntry = (
+  fields: Fields,
+  repair: Repair | undefined,
+  lastAccounts: Defaults['last_accounts'],
+  today: string,
+): FieldErrors => ({
   ...(fields.kind === 'accounts' && validateAccounts(fields, lastAccounts, today)),
   ...(fields.until < fields.from && { 'period/until': VALIDATION_ERRORS.endBeforeStart }),
-  ...(repair && (fields.finalSum ?? 0) > repair.voted_sum && !fields.isAboveVote && { final_sum: VALIDATION_ERRORS.excessUnconfirmed }),
+  ...(repair &&
+    (fields.finalSum ?? 0) > repair.voted_sum &&
+    !fields.isAboveVote && { final_sum: VALIDATION_ERRORS.excessUnconfirmed }),
 });
 
 /** Omits fields that do not belong to the selected kind of entry. */
-export function toRequestBody(fields: Fields, repair: Repair | undefined, corrects: string | undefined): Schema<'NewBoardEntry'> {
+export function toRequestBody(
+  fields: Fields,
+  repair: Repair | undefined,
+  corrects: string | undefined,
+): Schema<'NewBoardEntry'> {
   const { kind, title, text, signer, from, until, annexes, opening, income, spent, finalSum, isAboveVote } = fields;
   return {
     kind,
@@ -105,8 +128,12 @@ export function toRequestBody(fields: Fields, repair: Repair | undefined, correc
     signer,
     annexes: [...annexes],
     ...((from !== '' || until !== '') && { period: { from, until } }),
-    ...(kind === 'accounts' && { accounts: { opening: opening ?? 0, income: income ?? 0, spent: spent ?? 0, closing: computeClosing(fields) ?? 0 } }),
-    ...(repair && { final_sum: { poll: repair.poll, item: repair.item, amount: finalSum ?? 0, above_vote: isAboveVote } }),
+    ...(kind === 'accounts' && {
+      accounts: { opening: opening ?? 0, income: income ?? 0, spent: spent ?? 0, closing: computeClosing(fields) ?? 0 },
+    }),
+    ...(repair && {
+      final_sum: { poll: repair.poll, item: repair.item, amount: finalSum ?? 0, above_vote: isAboveVote },
+    }),
     ...(corrects !== undefined && { corrects }),
   };
 }

@@ -19,17 +19,28 @@ const SIGNER_INFIXES: Readonly<Partial<Record<Convener, Said>>> = {
 };
 
 export function toSignature(signer: Convener, estate: string, street: string, relayedBy: Enterer | undefined): string {
-  const name = signer === 'street_office' ? street : `${estate}${SIGNER_INFIXES[signer]?.zh ?? ''}${CONVENERS[signer].zh}`;
+  const name =
+    signer === 'street_office' ? street : `${estate}${SIGNER_INFIXES[signer]?.zh ?? ''}${CONVENERS[signer].zh}`;
   return withRelay(said(name, name), relayedBy).zh;
 }
 
 /** The figures, followed by the text. */
-export function toMatter({ text, period, link, accounts, settlement }: Omit<EntryText, 'title' | 'signature' | 'date'>): string {
+export function toMatter({
+  text,
+  period,
+  link,
+  accounts,
+  settlement,
+}: Omit<EntryText, 'title' | 'signature' | 'date'>): string {
   const days = period ? describePeriod(period).zh : '';
   const excess = settlement && describeExcess(settlement);
   const lines = [
-    ...(period ? [link === 'committee' ? said(`公示期：${days}。`, 'on display') : said(`期间：${days}。`, 'the period')] : []),
-    ...(accounts ? ACCOUNT_FIGURES.map(([figure, name]) => said(`${name.zh}：${money(accounts[figure]).zh}`, 'a figure')) : []),
+    ...(period
+      ? [link === 'committee' ? said(`公示期：${days}。`, 'on display') : said(`期间：${days}。`, 'the period')]
+      : []),
+    ...(accounts
+      ? ACCOUNT_FIGURES.map(([figure, name]) => said(`${name.zh}：${money(accounts[figure]).zh}`, 'a figure'))
+      : []),
     ...(settlement
       ? [
           said(
@@ -46,7 +57,10 @@ export function toMatter({ text, period, link, accounts, settlement }: Omit<Entr
 /** `correctedNumber` is the number of the entry that this one corrects. */
 export function toNoticeParts(entry: EntryText, correctedNumber: number | undefined): NoticePart[] {
   const { title, signature, date } = entry;
-  const correction = correctedNumber === undefined ? [] : [said(`本公告更正第 ${String(correctedNumber)} 号公告，以本公告为准。`, 'the correction').zh];
+  const correction =
+    correctedNumber === undefined
+      ? []
+      : [said(`本公告更正第 ${String(correctedNumber)} 号公告，以本公告为准。`, 'the correction').zh];
   const matter = [...correction, toMatter(entry)].join('\n');
   const parts = { title, salutation: said('全体业主：', 'the greeting').zh, matter, signature, date };
   return Object.entries(parts).map(([part, words]) => ({ part, text: words }));

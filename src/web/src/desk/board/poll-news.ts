@@ -1,4 +1,7 @@
-/** The drafted notices that tell the owners of a change in a poll. A task's link asks for one: `?cancelled=ID` or `?delayed=ID`. */
+/**
+ * The drafted notices that tell the owners of a change in a poll. A task's link asks for one: `?cancelled=ID` or
+ * `?delayed=ID`.
+ */
 import type { LocationQuery } from 'vue-router';
 import type { Said } from '../../audit/said.ts';
 import { dayNamed, deadline, moment } from '../../base/figures.ts';
@@ -15,17 +18,33 @@ export interface PollNews {
   readonly note: Said;
 }
 
-export const findNewsPoll = ({ cancelled, delayed }: LocationQuery): string | undefined => [cancelled, delayed].find((id) => typeof id === 'string');
+export const findNewsPoll = ({ cancelled, delayed }: LocationQuery): string | undefined =>
+  [cancelled, delayed].find((id) => typeof id === 'string');
 
 export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
   const name = `《${poll.title}》`;
   if (poll.cancelled !== undefined) {
-    const [title, text, gist] = [T.cancelledTitle(poll.title).zh, T.cancelledText(poll.title, poll.cancelled).zh, T.isCancelled(poll.title).zh];
+    const [title, text, gist] = [
+      T.cancelledTitle(poll.title).zh,
+      T.cancelledText(poll.title, poll.cancelled).zh,
+      T.isCancelled(poll.title).zh,
+    ];
     return { title, text, marks: [name, T.cancelledWord.zh], gist, note: T.cancelledNote };
   }
   if (!road.expected_start || !poll.meeting) return undefined;
-  const text = T.delayedText(poll.title, moment(poll.meeting.opens).zh, dayNamed(road.expected_start).zh, deadline(poll.meeting.closes).zh).zh;
-  return { title: T.delayedTitle(poll.title).zh, text, marks: [name, T.delayedWord.zh], gist: T.isDelayed(poll.title).zh, note: T.delayedNote };
+  const text = T.delayedText(
+    poll.title,
+    moment(poll.meeting.opens).zh,
+    dayNamed(road.expected_start).zh,
+    deadline(poll.meeting.closes).zh,
+  ).zh;
+  return {
+    title: T.delayedTitle(poll.title).zh,
+    text,
+    marks: [name, T.delayedWord.zh],
+    gist: T.isDelayed(poll.title).zh,
+    note: T.delayedNote,
+  };
 }
 
 /** The text, with the gist added if the writer's own words leave it out. */

@@ -6,7 +6,10 @@ export const T = {
   writeNotice: said('发公告', 'Post a notice'),
   estatePage: said('公告都在小区主页上', 'Notices are on the estate’s page'),
   pageHint: said('每个楼道贴一张二维码，长期有效，业主扫码就能看。', 'Hang its code in each stair. It stays valid.'),
-  noPage: said('彩排的小区没有主页，这里发的公告只有工作人员看得到。', 'A rehearsal has no page; only the staff see what is posted here.'),
+  noPage: said(
+    '彩排的小区没有主页，这里发的公告只有工作人员看得到。',
+    'A rehearsal has no page; only the staff see what is posted here.',
+  ),
   printPoster: said('打印楼道二维码', 'Print the code for the stairs'),
   openPage: said('打开小区主页', 'Open the estate’s page'),
   postedEntries: said('已发的公告', 'What is posted'),
@@ -46,7 +49,10 @@ export const T = {
     'Once a repair is carried and the result is final, its final sum and each flat’s share are posted here. There is none yet.',
   ),
   finalSum: said('结算金额（元）', 'Final sum (yuan)'),
-  confirmExcess: said('金额没有填错，照实公示，并写明超出了表决金额', 'The sum is right: post it, and say that it is above the voted one'),
+  confirmExcess: said(
+    '金额没有填错，照实公示，并写明超出了表决金额',
+    'The sum is right: post it, and say that it is above the voted one',
+  ),
   signer: said('落款', 'Signed by'),
   relayedSigner: ({ zh, en }: Said): Said =>
     said(
@@ -54,11 +60,19 @@ export const T = {
       `You do not speak for this body, so the signature will say “${en}”, and needs no seal. Attach a photo of the original, and give its date in the text.`,
     ),
   details: said('收支明细（必须附上）', 'The detailed accounts (required)'),
-  overdrawn: said('期末余额是负数。请核对收入和支出有没有写错。', 'The closing balance is negative. Check income and spending for a typing mistake.'),
-  closingHint: said('期初余额加收入减支出。请和明细核对。', 'Opening balance + income − spent. Compare it with the detailed accounts.'),
+  overdrawn: said(
+    '期末余额是负数。请核对收入和支出有没有写错。',
+    'The closing balance is negative. Check income and spending for a typing mistake.',
+  ),
+  closingHint: said(
+    '期初余额加收入减支出。请和明细核对。',
+    'Opening balance + income − spent. Compare it with the detailed accounts.',
+  ),
   addPeriod: said('填起止日期', 'Give a period'),
   contractTitle: (company: string): Said =>
-    company ? said(`与${company}签订的物业服务合同`, `Contract with ${company}`) : said('物业服务合同', 'Property company’s contract'),
+    company
+      ? said(`与${company}签订的物业服务合同`, `Contract with ${company}`)
+      : said('物业服务合同', 'Property company’s contract'),
   cancelledTitle: (poll: string): Said => said(`关于取消《${poll}》的通知`, `Cancellation of “${poll}”`),
   cancelledText: (poll: string, reason: string): Said =>
     said(
@@ -87,7 +101,8 @@ export const T = {
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
     'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',
   ),
-  accountsTitle: (period: string): Said => said(`${period}公共收益收支情况`, `Accounts of the common income, ${period}`),
+  accountsTitle: (period: string): Said =>
+    said(`${period}公共收益收支情况`, `Accounts of the common income, ${period}`),
   uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(
       `${zh}的账目也该公布，但不在这一份里。请把开始日期改早，或者另发一份。`,
@@ -120,7 +135,10 @@ export const T = {
   postEntry: said('发布', 'Post it'),
   backToForm: said('回去修改', 'Go back'),
   cancel: said('取消', 'Cancel'),
-  entryPosted: said('已发布到小区主页。请打印、盖章，贴到小区的公告栏。', 'It is on the estate’s page. Print it, stamp it and hang it up.'),
+  entryPosted: said(
+    '已发布到小区主页。请打印、盖章，贴到小区的公告栏。',
+    'It is on the estate’s page. Print it, stamp it and hang it up.',
+  ),
   relayedPosted: said(
     '已发布到小区主页。要张贴的，请贴对方盖了章的原件；这里打印的是代录件，不用盖章。',
     'It is on the estate’s page. Hang up the stamped original; a print from here needs no seal.',
@@ -159,7 +177,10 @@ export const VALIDATION_ERRORS = {
   gapAfterLastPeriod: ({ zh, en }: Said): Said =>
     said(`上一期到${zh}为止，这一期要从第二天开始`, `The last period ended on ${en}; this one begins on the next day`),
   openingMismatch: ({ zh, en }: Said): Said =>
-    said(`期初余额要等于上一期的期末余额 ${zh}。上一期有错的，请先更正上一期`, `The last period closed with ${en}. If that is wrong, correct it first`),
+    said(
+      `期初余额要等于上一期的期末余额 ${zh}。上一期有错的，请先更正上一期`,
+      `The last period closed with ${en}. If that is wrong, correct it first`,
+    ),
   excessUnconfirmed: said(
     '超过了表决通过的金额。请核对；没有填错的，请勾选下面的确认',
     'This is above the voted sum. Check it, and if it is right, tick the box below',
@@ -178,7 +199,13 @@ export const KIND_HINTS: Readonly<Record<EntryKind, Said>> = {
   rules: said('已经通过的管理规约、议事规则。', 'Rules that the owners have adopted.'),
   service_contract: said('和物业公司签的合同。', 'The contract with the property company.'),
   contract: said('维修合同、广告和场地合同。', 'Contracts for repairs, advertising or space.'),
-  fund: said('维修的结算和各户分摊，或者不经表决的紧急使用。', 'A repair’s final sum and shares, or an emergency use without a vote.'),
-  accounts: said('填期初余额、收入和支出，附上收支明细。', 'Opening balance, income and spending, with the detailed accounts.'),
+  fund: said(
+    '维修的结算和各户分摊，或者不经表决的紧急使用。',
+    'A repair’s final sum and shares, or an emergency use without a vote.',
+  ),
+  accounts: said(
+    '填期初余额、收入和支出，附上收支明细。',
+    'Opening balance, income and spending, with the detailed accounts.',
+  ),
   expenses: said('业委会工作经费的收支。', 'What the committee’s work cost.'),
 };

@@ -11,7 +11,12 @@ import { saveBytes } from '../file.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { T } from './words.ts';
 
-const { community, claim, file, name } = defineProps<{ community: string; claim: string; file: Schema<'KeptFile'> /** `照片 1`. */; name: string }>();
+const { community, claim, file, name } = defineProps<{
+  community: string;
+  claim: string;
+  file: Schema<'KeptFile'> /** `照片 1`. */;
+  name: string;
+}>();
 const path = `/api/v1/communities/${community}/claims/${claim}/files/${file.id}`;
 const isPhoto = file.media.startsWith('image/');
 let address = '';
@@ -28,11 +33,15 @@ const save = (): Promise<void> => send(async () => saveBytes(await download(path
 
 <template>
   <template v-if="!isPhoto">
-    <button type="button" class="button" :disabled="saving" @click="save">{{ say(T.savePaper) }} ({{ size(file.bytes) }})</button>
+    <button type="button" class="button" :disabled="saving" @click="save"
+      >{{ say(T.savePaper) }} ({{ size(file.bytes) }})</button
+    >
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </template>
   <AskedPart v-else v-slot="{ value }" :asked="photo">
-    <button type="button" class="photo" :aria-label="`${name}: ${say(T.enlarge)}`" @click="open = true"><img :src="value" alt="" /></button>
+    <button type="button" class="photo" :aria-label="`${name}: ${say(T.enlarge)}`" @click="open = true"
+      ><img :src="value" alt="" /></button
+    >
     <DialogFrame v-if="open" class="large" :heading="name" @close="open = false">
       <img :src="value" :alt="name" :class="turned" />
       <div class="actions"><button type="button" class="button" @click="turns += 1">{{ say(T.turn) }}</button></div>

@@ -22,7 +22,13 @@ const { community, claim, decides } = defineProps<{
   decides: boolean;
 }>();
 defineEmits<{ decided: [] }>();
-const asked = ask(() => readVersion(api.POST('/api/v1/communities/{community}/claims/{claim}/look', { params: { path: { community, claim: claim.id } } })));
+const asked = ask(() =>
+  readVersion(
+    api.POST('/api/v1/communities/{community}/claims/{claim}/look', {
+      params: { path: { community, claim: claim.id } },
+    }),
+  ),
+);
 const changed = ref(false);
 async function stale(): Promise<void> {
   await asked.again();
@@ -35,10 +41,15 @@ onMounted(() => heading.value?.focus());
 </script>
 
 <template>
-  <h1 ref="heading" tabindex="-1">{{ say(room(flatOf(claim))) }} <small>{{ groupedSerial(claim.number) }} · {{ say(moment(claim.created_at)) }}</small></h1>
+  <h1 ref="heading" tabindex="-1"
+    >{{ say(room(flatOf(claim))) }}
+    <small>{{ groupedSerial(claim.number) }} · {{ say(moment(claim.created_at)) }}</small></h1
+  >
   <p v-if="claim.is_phone_change">
     <span class="tag warn">{{ say(T.phoneChange) }}</span>{{ ' '
-    }}<template v-if="claim.due_on">{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template>
+    }}<template v-if="claim.due_on"
+      >{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template
+    >
   </p>
   <AskedPart v-slot="{ value: { value: looked, version } }" :asked="asked">
     <div class="review">
@@ -78,12 +89,20 @@ onMounted(() => heading.value?.focus());
                 <small v-if="looked.is_phone_proven">✓ {{ say(T.phoneProven) }}</small>
                 <small v-else-if="claim.is_phone_change">{{ say(T.phoneUnproven) }}</small>
               </td>
-              <td><RouterLink v-if="looked.on_roll" :to="linkToFlat(community, flatOf(claim))">{{ say(T.flat) }}</RouterLink></td>
+              <td
+                ><RouterLink v-if="looked.on_roll" :to="linkToFlat(community, flatOf(claim))">{{
+                  say(T.flat)
+                }}</RouterLink></td
+              >
             </tr>
             <tr>
               <th scope="row">{{ say(T.basis) }}</th>
               <td>{{ say(BASES[claim.basis] ?? T.basis) }}</td>
-              <td><template v-if="looked.area_centi_m2 !== undefined">{{ say(T.area) }} {{ say(area(looked.area_centi_m2)) }}</template></td>
+              <td
+                ><template v-if="looked.area_centi_m2 !== undefined"
+                  >{{ say(T.area) }} {{ say(area(looked.area_centi_m2)) }}</template
+                ></td
+              >
             </tr>
             <tr v-if="looked.claimant?.note">
               <th scope="row">{{ say(T.note) }}</th>
@@ -121,7 +140,9 @@ onMounted(() => heading.value?.focus());
             <template v-if="looked.claim.reason"> · {{ say(REASONS[looked.claim.reason] ?? T.state) }}</template>
             <small v-if="looked.claim.decided_at">{{ ' ' }}{{ say(moment(looked.claim.decided_at)) }}</small>
           </p>
-          <p v-if="looked.claimant?.answer">{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ looked.claimant.answer }}</span></p>
+          <p v-if="looked.claimant?.answer"
+            >{{ say(T.answered) }} <span class="text" lang="zh-CN">{{ looked.claimant.answer }}</span></p
+          >
         </template>
       </section>
     </div>

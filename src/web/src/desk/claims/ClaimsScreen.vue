@@ -30,7 +30,9 @@ const at = computed(() => open.value.findIndex(({ number }) => number === wanted
 /** One that is decided already is not in the queue. */
 const other = ask(async () => ({ claim: wanted.value ? await claimNumbered(community, wanted.value) : undefined }));
 watch(wanted, () => at.value < 0 && void other.again());
-const claim = computed(() => open.value[at.value] ?? (other.value?.claim?.number === wanted.value ? other.value.claim : undefined));
+const claim = computed(
+  () => open.value[at.value] ?? (other.value?.claim?.number === wanted.value ? other.value.claim : undefined),
+);
 /** Whether the reader has said, since the page was loaded, that they want to see personal data. */
 const looking = ref(false);
 
@@ -50,7 +52,9 @@ async function decided(): Promise<void> {
   await (next ? show(next) : router.replace({ query: {} }));
   await loadWork();
 }
-const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value.length} 份`, `${at.value + 1} of ${open.value.length}`));
+const position = computed(() =>
+  said(`第 ${at.value + 1} 份，共 ${open.value.length} 份`, `${at.value + 1} of ${open.value.length}`),
+);
 </script>
 
 <template>
@@ -60,11 +64,22 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
         <RouterLink :to="{ query: {} }">← {{ say(T.list) }}</RouterLink>
         <template v-if="at >= 0">
           <span>{{ say(position) }}</span>
-          <button type="button" class="small-button" :disabled="at === 0" @click="step(-1)">{{ say(T.previous) }}<KeyHint name="K" /></button>
-          <button type="button" class="small-button" :disabled="at === open.length - 1" @click="step(1)">{{ say(T.next) }}<KeyHint name="J" /></button>
+          <button type="button" class="small-button" :disabled="at === 0" @click="step(-1)"
+            >{{ say(T.previous) }}<KeyHint name="K" /></button
+          >
+          <button type="button" class="small-button" :disabled="at === open.length - 1" @click="step(1)"
+            >{{ say(T.next) }}<KeyHint name="J" /></button
+          >
         </template>
       </p>
-      <ClaimReview v-if="looking" :key="claim.id" :community="community" :claim="claim" :decides="decides" @decided="decided" />
+      <ClaimReview
+        v-if="looking"
+        :key="claim.id"
+        :community="community"
+        :claim="claim"
+        :decides="decides"
+        @decided="decided"
+      />
       <template v-else>
         <h1>{{ say(room(flatOf(claim))) }}</h1>
         <p class="panel">{{ say(T.logged) }}</p>
@@ -76,14 +91,19 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
     <template v-else>
       <h1 class="unseen">{{ say(T.heading) }}</h1>
       <PageActions
-        ><button v-if="decides && open.length > 0" type="button" class="button main" @click="begin">{{ say(T.start) }} ({{ open.length }})</button></PageActions
+        ><button v-if="decides && open.length > 0" type="button" class="button main" @click="begin"
+          >{{ say(T.start) }} ({{ open.length }})</button
+        ></PageActions
       >
       <p class="soft">{{ say(T.logged) }}</p>
       <ListFrame
         :page="(query) => claimsPage(community, query)"
         :search="say(T.find)"
         :sheet="{ path: `/api/v1/communities/${community}/claims`, name: say(T.heading) }"
-        :states="[...Object.entries(STATES).map(([value, name]) => ({ value, name: say(name) })), { value: 'all', name: say(T.all) }]"
+        :states="[
+          ...Object.entries(STATES).map(([value, name]) => ({ value, name: say(name) })),
+          { value: 'all', name: say(T.all) },
+        ]"
       >
         <template #default="{ rows }">
           <div class="scroll">
@@ -99,10 +119,18 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
               </thead>
               <tbody>
                 <tr v-for="own in rows" :key="own.id">
-                  <td><RouterLink :to="linkToClaim(community, own)" @click="looking = true">{{ say(room(flatOf(own))) }}</RouterLink></td>
+                  <td
+                    ><RouterLink :to="linkToClaim(community, own)" @click="looking = true">{{
+                      say(room(flatOf(own)))
+                    }}</RouterLink></td
+                  >
                   <td>{{ say(moment(own.created_at)) }}</td>
                   <td>{{ say(own.is_phone_change ? T.phoneChange : (BASES[own.basis] ?? T.basis)) }}</td>
-                  <td><span class="tag" :class="{ warn: own.state === 'open', good: own.state === 'confirmed' }">{{ say(STATES[own.state]) }}</span></td>
+                  <td
+                    ><span class="tag" :class="{ warn: own.state === 'open', good: own.state === 'confirmed' }">{{
+                      say(STATES[own.state])
+                    }}</span></td
+                  >
                   <td>{{ groupedSerial(own.number) }}</td>
                 </tr>
               </tbody>
@@ -110,7 +138,9 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
           </div>
         </template>
         <template #none>
-          <p v-if="(route.query['state'] ?? 'open') === 'open' && open.length === 0" class="empty">{{ say(T.allDone) }}</p>
+          <p v-if="(route.query['state'] ?? 'open') === 'open' && open.length === 0" class="empty">{{
+            say(T.allDone)
+          }}</p>
           <p v-else class="empty">{{ say(T.none) }}</p>
         </template>
       </ListFrame>

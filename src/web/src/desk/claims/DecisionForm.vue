@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Decides a claim: one key for what happens, one for the next claim. The answer to the owner is written already, and can be changed. */
+/**
+ * Decides a claim: one key for what happens, one for the next claim. The answer to the owner is written already, and
+ * can be changed.
+ */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -51,7 +54,10 @@ const form = useTemplateRef<HTMLFormElement>('form');
 /** What is to be filled in is next, otherwise the button: Enter then sends. */
 async function lead(): Promise<void> {
   await nextTick();
-  (form.value?.querySelector<HTMLElement>('.details input, .details select') ?? form.value?.querySelector<HTMLElement>('[type=submit]'))?.focus();
+  (
+    form.value?.querySelector<HTMLElement>('.details input, .details select') ??
+    form.value?.querySelector<HTMLElement>('[type=submit]')
+  )?.focus();
 }
 function choose(decision: Decision): void {
   if (!possible(decision)) return;
@@ -61,7 +67,8 @@ function choose(decision: Decision): void {
 }
 useKeys(Object.fromEntries([...CONFIRMATIONS, ...REJECTIONS].map((own) => [own.key, () => choose(own)])));
 onMounted(() => fields.value && lead());
-// An owner on the roll who asks only for another number takes one button. It gets no focus, so that a second Enter confirms nothing unseen.
+// An owner on the roll who asks only for another number takes one button. It gets no focus, so that a second Enter
+// confirms nothing unseen.
 const [PHONE_ONLY] = CONFIRMATIONS;
 onMounted(() => {
   if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !possible(PHONE_ONLY)) return;
@@ -93,12 +100,18 @@ const decide = (): Promise<void> =>
       if (rejects.value) {
         const body = { reason: value, answer };
         await read(
-          api.POST('/api/v1/communities/{community}/claims/{claim}/reject', { params: { path, header: { 'If-Match': version, ...key(body) } }, body }),
+          api.POST('/api/v1/communities/{community}/claims/{claim}/reject', {
+            params: { path, header: { 'If-Match': version, ...key(body) } },
+            body,
+          }),
         );
       } else {
         const body = { base: looked.base ?? '', becomes: value, answer, ...confirmation(fields, idNumber.value) };
         await read(
-          api.POST('/api/v1/communities/{community}/claims/{claim}/confirm', { params: { path, header: { 'If-Match': version, ...key(body) } }, body }),
+          api.POST('/api/v1/communities/{community}/claims/{claim}/confirm', {
+            params: { path, header: { 'If-Match': version, ...key(body) } },
+            body,
+          }),
         );
       }
     } catch (reason) {
@@ -138,7 +151,8 @@ const decide = (): Promise<void> =>
         {{ say(own.name) }}<KeyHint :name="own.key" />
       </button>
       <small v-if="group.all === CONFIRMATIONS && looked.on_roll"
-        >{{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
+        >{{ ' '
+        }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
       >
     </div>
     <!-- An element of its own, because the sticky bar stays within it and so never covers the choices above. -->
@@ -157,7 +171,9 @@ const decide = (): Promise<void> =>
       <div class="kept">
         <FormProblem :problem="problem" />
         <div class="decide">
-          <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(sendLabel) }}</button>
+          <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{
+            say(sendLabel)
+          }}</button>
           <!-- The button is ready from the start, so its warning has to be in sight with it. -->
           <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
         </div>

@@ -44,8 +44,21 @@ const id = useId();
         <option v-for="name in holders" :key="name" :value="name">{{ name }}</option>
       </select>
     </p>
-    <TextField v-model="idNumber" :label="say(D.idNumber)" :hint="say(D.idHint)" :most="40" optional :wrong="wrong['id_number'] && say(D.idWrong)" />
-    <TextField v-model="fields.certificate" :label="say(D.certificate)" :most="60" optional :wrong="wrong['certificate']" />
+    <TextField
+      v-model="idNumber"
+      :label="say(D.idNumber)"
+      :hint="say(D.idHint)"
+      :most="40"
+      optional
+      :wrong="wrong['id_number'] && say(D.idWrong)"
+    />
+    <TextField
+      v-model="fields.certificate"
+      :label="say(D.certificate)"
+      :most="60"
+      optional
+      :wrong="wrong['certificate']"
+    />
     <TextField v-model="fields.share" :label="say(D.share)" :most="60" optional :wrong="wrong['share']" />
     <TextField v-model="fields.guardian" :label="say(D.guardian)" :most="60" optional :wrong="wrong['guardian']" />
   </div>

@@ -8,7 +8,11 @@ import { readWhole } from '../whole.ts';
 export type Claim = Schema<'Claim'>;
 
 export const claimsPage = (community: string, query: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/claims', { params: { path: { community }, query: { limit: 100, ...query } } }));
+  read(
+    api.GET('/api/v1/communities/{community}/claims', {
+      params: { path: { community }, query: { limit: 100, ...query } },
+    }),
+  );
 
 /** The queue: what nobody has decided, oldest first. */
 export const openClaims = (community: string): Promise<readonly Claim[]> =>
@@ -18,7 +22,14 @@ export const openClaims = (community: string): Promise<readonly Claim[]> =>
 export const claimNumbered = async (community: string, number: string): Promise<Claim | undefined> =>
   (await claimsPage(community, { q: number })).items.find((own) => own.number === number);
 
-export const linkToClaim = (community: string, claim: Claim) => ({ path: linkTo('claims', community), query: { claim: claim.number } });
+export const linkToClaim = (community: string, claim: Claim) => ({
+  path: linkTo('claims', community),
+  query: { claim: claim.number },
+});
 
 /** Where the flat is that somebody claims. */
-export const flatOf = ({ unit: { building = '', stair = '', room } }: Claim): Schema<'Address'> => ({ building, stair, room });
+export const flatOf = ({ unit: { building = '', stair = '', room } }: Claim): Schema<'Address'> => ({
+  building,
+  stair,
+  room,
+});

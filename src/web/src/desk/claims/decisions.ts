@@ -51,19 +51,28 @@ export const REJECTIONS: readonly Decision[] = [
     value: 'unreadable',
     key: '6',
     name: said('照片看不清', 'Photos not legible'),
-    answer: said('照片看不清。请在亮的地方把整页拍下来，重新登记一次。', 'The photos are not legible. Take the whole page in good light and register again.'),
+    answer: said(
+      '照片看不清。请在亮的地方把整页拍下来，重新登记一次。',
+      'The photos are not legible. Take the whole page in good light and register again.',
+    ),
   },
   {
     value: 'other_holder',
     key: '7',
     name: said('产权人是别人', 'Somebody else owns it'),
-    answer: said('材料上写的产权人不是您。请产权人本人来登记。', 'The papers name somebody else as the owner. That person has to register.'),
+    answer: said(
+      '材料上写的产权人不是您。请产权人本人来登记。',
+      'The papers name somebody else as the owner. That person has to register.',
+    ),
   },
   {
     value: 'unit_unknown',
     key: '8',
     name: said('没有这个房号', 'No such flat'),
-    answer: said('小区里没有这个房号。请照权证上的地址重新登记一次。', 'There is no such flat. Register again with the address on the title deed.'),
+    answer: said(
+      '小区里没有这个房号。请照权证上的地址重新登记一次。',
+      'There is no such flat. Register again with the address on the title deed.',
+    ),
   },
   {
     value: 'repeated',

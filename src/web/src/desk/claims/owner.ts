@@ -13,14 +13,28 @@ export interface OwnerInput {
   areaBasis: string;
 }
 
-export const FRESH: OwnerInput = { share: '', certificate: '', guardian: '', insteadOf: '', use: 'residential', area: '', areaBasis: 'register' };
+export const FRESH: OwnerInput = {
+  share: '',
+  certificate: '',
+  guardian: '',
+  insteadOf: '',
+  use: 'residential',
+  area: '',
+  areaBasis: 'register',
+};
 
 type Details = Pick<Schema<'Confirmation'>, 'id_number' | 'share' | 'certificate' | 'guardian' | 'instead_of' | 'unit'>;
 
 /** The fields that belong to the decision `value`, without the empty ones. */
 export function confirmation({ value, ...own }: OwnerInput & { value: string }, idNumber: string): Details {
   if (value === 'contact') return {};
-  const [id, share, certificate, guardian, name] = [idNumber, own.share, own.certificate, own.guardian, own.insteadOf].map((text) => text.trim());
+  const [id, share, certificate, guardian, name] = [
+    idNumber,
+    own.share,
+    own.certificate,
+    own.guardian,
+    own.insteadOf,
+  ].map((text) => text.trim());
   return {
     ...(id && { id_number: id }),
     ...(share && { share }),
@@ -28,6 +42,8 @@ export function confirmation({ value, ...own }: OwnerInput & { value: string }, 
     ...(guardian && { guardian }),
     ...(value === 'replaces' && name && { instead_of: name }),
     // What is no number becomes 0, which the service refuses at this field.
-    ...(value === 'new_unit' && { unit: { use: own.use, area_centi_m2: Math.round(Number(own.area) * 100) || 0, area_basis: own.areaBasis } }),
+    ...(value === 'new_unit' && {
+      unit: { use: own.use, area_centi_m2: Math.round(Number(own.area) * 100) || 0, area_basis: own.areaBasis },
+    }),
   };
 }

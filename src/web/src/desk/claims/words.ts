@@ -11,7 +11,10 @@ export const STATES: Readonly<Record<ClaimState, Said>> = {
 export const T = {
   heading: said('业主登记与更正', 'Claims of owners'),
   start: said('开始审核', 'Begin'),
-  logged: said('打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。', 'A claim shows names, phones and papers. Who opened it is recorded.'),
+  logged: said(
+    '打开登记能看到姓名、电话和证件照片。谁打开过，都会记下来。',
+    'A claim shows names, phones and papers. Who opened it is recorded.',
+  ),
   openIt: said('打开这份登记', 'Open this claim'),
   find: said('房号或登记号', 'Address or number'),
   all: said('全部', 'All'),
@@ -24,7 +27,10 @@ export const T = {
   phoneChange: said('换手机号', 'New number'),
   promised: said('答应业主的答复期限：', 'Answer promised by '),
   phoneProven: said('这个号码收到过验证码', 'a code to this number was entered'),
-  checkPapers: said('谁都能填这份申请。请先对照证件，确认是业主本人。', 'Anybody can file this. Check the papers first: is it the owner?'),
+  checkPapers: said(
+    '谁都能填这份申请。请先对照证件，确认是业主本人。',
+    'Anybody can file this. Check the papers first: is it the owner?',
+  ),
   phoneUnproven: said('这个号码没有验证过，请打一下', 'not proven by a code; call it'),
   list: said('全部登记', 'All claims'),
   next: said('下一份', 'Next'),
@@ -39,14 +45,20 @@ export const T = {
   lastFour: said('证件尾号', 'ID ends in'),
   certificate: said('权证号', 'certificate'),
   share: said('份额', 'share'),
-  notOnRoll: said('名册上没有这一户。请先看房号是不是写错了。', 'This flat is not on the roll. Check first whether the address is mistyped.'),
+  notOnRoll: said(
+    '名册上没有这一户。请先看房号是不是写错了。',
+    'This flat is not on the roll. Check first whether the address is mistyped.',
+  ),
   sameName: said('和名册上同名', 'same name as on the roll'),
   otherName: said('名册上没有这个名字', 'not a name on the roll'),
   flat: said('原来的电话在这里看', 'See the old number here'),
   erased: said('登记人的资料已经按期删除。', 'The claimant’s data were erased when their time was over.'),
   answered: said('给业主的答复', 'Answer to the owner'),
   files: said('证明材料', 'Papers'),
-  noFiles: said('没有传照片。可以打电话请业主补，或者选“证明不够”。', 'There are no photos. Call and ask for them, or reject it as not proven.'),
+  noFiles: said(
+    '没有传照片。可以打电话请业主补，或者选“证明不够”。',
+    'There are no photos. Call and ask for them, or reject it as not proven.',
+  ),
   photo: said('照片', 'Photo'),
   enlarge: said('放大', 'Enlarge'),
   turn: said('转一下', 'Turn'),
@@ -92,7 +104,10 @@ export const D = {
     'What the former owner answered in a signed vote or survey that is still running lapses; ask the new owner to answer.',
   ),
   newRoll: said('名册会出新的一版。', 'This makes a new version of the roll.'),
-  shownAsCorrected: said('公开页上马上标明这处更正，不用重新公示。', 'The public page marks the correction at once; the roll is not published again.'),
+  shownAsCorrected: said(
+    '公开页上马上标明这处更正，不用重新公示。',
+    'The public page marks the correction at once; the roll is not published again.',
+  ),
   frozen: said(
     '会议已经公告，这次投票用的名册不再改。系统会替这位业主记一条异议，写明涉及 1 人和多少平方米。',
     'The meeting is announced, so the roll of this vote stays as it is. An objection is recorded for the owner, with 1 person and the area.',

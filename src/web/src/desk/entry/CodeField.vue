@@ -27,7 +27,12 @@ onMounted(() => atOnce && void ask());
 
 const sentTo = computed(() => {
   const end = sent.value?.phone_end;
-  return end ? said(`验证码已发到尾号 ${end} 的手机，10 分钟内有效。`, `A code went to the phone ending in ${end}. It is good for 10 minutes.`) : undefined;
+  return end
+    ? said(
+        `验证码已发到尾号 ${end} 的手机，10 分钟内有效。`,
+        `A code went to the phone ending in ${end}. It is good for 10 minutes.`,
+      )
+    : undefined;
 });
 const T = {
   first: said('获取验证码', 'Send me a code'),
@@ -42,9 +47,15 @@ const T = {
 <template>
   <div role="status"><p v-if="sentTo" class="panel good">{{ say(sentTo) }}</p></div>
   <p v-if="problem" class="panel bad" role="alert">
-    <span aria-hidden="true">✗ </span>{{ problem.code === 'code_too_soon' ? say(T.tooSoon) : problem.fields[0]?.detail || problem.message }}
+    <span aria-hidden="true">✗ </span>{{
+      problem.code === 'code_too_soon' ? say(T.tooSoon) : problem.fields[0]?.detail || problem.message
+    }}
     <template v-if="problem.status === 429">{{ say(nextStep(problem)) }}</template>
   </p>
-  <p><button type="button" class="button" :disabled="sending" @click="ask">{{ say(sent ? T.again : T.first) }}</button></p>
+  <p
+    ><button type="button" class="button" :disabled="sending" @click="ask">{{
+      say(sent ? T.again : T.first)
+    }}</button></p
+  >
   <TextField v-model="code" :label="label" :most="10" inputmode="numeric" autocomplete="one-time-code" :wrong="wrong" />
 </template>

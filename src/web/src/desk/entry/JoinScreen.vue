@@ -58,7 +58,13 @@ async function use(own: string): Promise<void> {
     const number = phone.value.trim();
     await read(
       api.POST('/api/v1/invitations/accept', {
-        body: { secret, login: own, name: name.value.trim(), ...(number && { phone: number }), password: password.value },
+        body: {
+          secret,
+          login: own,
+          name: name.value.trim(),
+          ...(number && { phone: number }),
+          password: password.value,
+        },
       }),
     );
   }
@@ -107,13 +113,19 @@ const T = {
   madeNote: said('刚才没有登录成功，请再登录一次。', 'Signing in did not work just now. Please sign in.'),
   toSignIn: said('去登录', 'Sign in'),
   login: said('登录名', 'Login'),
-  loginHint: said('3 到 40 个汉字、字母或数字，例如 wang.li；以后用它登录。', '3 to 40 letters or digits, such as wang.li; you sign in with it.'),
+  loginHint: said(
+    '3 到 40 个汉字、字母或数字，例如 wang.li；以后用它登录。',
+    '3 to 40 letters or digits, such as wang.li; you sign in with it.',
+  ),
   name: said('姓名', 'Name'),
   nameHint: said('同事看到的名字。', 'What your colleagues see.'),
   phone: said('手机号（可以不填）', 'Mobile phone (may be left out)'),
   phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted; each look at it is logged.'),
   password: said('密码', 'Password'),
-  passwordHint: said('至少 10 个字，里面不要有登录名；一句好记的话最好。', 'At least 10 characters, without your login; a sentence you remember is best.'),
+  passwordHint: said(
+    '至少 10 个字，里面不要有登录名；一句好记的话最好。',
+    'At least 10 characters, without your login; a sentence you remember is best.',
+  ),
   create: said('加入', 'Join'),
   change: said('保存新密码', 'Save the new password'),
   mine: said('用现在的账号加入', 'Join with the account signed in now'),
@@ -131,11 +143,15 @@ const SELF = computed(() => {
 const invitation = computed(() => {
   const { community_name: estate, office_name: place = estate, role = '' } = link.value ?? {};
   const office = ROLES[role as Role];
-  return place ? said(`${place}：${office.zh}`, `${place}: ${office.en}`) : office && said(`您将成为${office.zh}`, `You will be the ${office.en}`);
+  return place
+    ? said(`${place}：${office.zh}`, `${place}: ${office.en}`)
+    : office && said(`您将成为${office.zh}`, `You will be the ${office.en}`);
 });
 const whoElse = computed(() => {
   const by = link.value?.made_by;
-  return by ? said(`请 ${by} 重新发一个。`, `Ask ${by} for another.`) : said('请系统管理员重新发一个。', 'Ask the operator of this service for another.');
+  return by
+    ? said(`请 ${by} 重新发一个。`, `Ask ${by} for another.`)
+    : said('请系统管理员重新发一个。', 'Ask the operator of this service for another.');
 });
 </script>
 
@@ -168,8 +184,22 @@ const whoElse = computed(() => {
         <FormProblem :problem="refused" />
         <p v-if="resets">{{ say(T.login) }} <strong>{{ link.login }}</strong></p>
         <template v-else>
-          <TextField v-model="name" :label="say(T.name)" :hint="say(T.nameHint)" :most="40" :wrong="wrong['name']" autocomplete="name" />
-          <TextField v-model="login" :label="say(T.login)" :hint="say(T.loginHint)" :most="40" :wrong="wrong['login']" autocomplete="username" />
+          <TextField
+            v-model="name"
+            :label="say(T.name)"
+            :hint="say(T.nameHint)"
+            :most="40"
+            :wrong="wrong['name']"
+            autocomplete="name"
+          />
+          <TextField
+            v-model="login"
+            :label="say(T.login)"
+            :hint="say(T.loginHint)"
+            :most="40"
+            :wrong="wrong['login']"
+            autocomplete="username"
+          />
           <!-- Where codes are needed the next step asks for the number, so that a mistyped one locks nobody out. -->
           <TextField
             v-if="!link.needs_code"
@@ -184,11 +214,21 @@ const whoElse = computed(() => {
             :wrong="wrong['phone']"
           />
         </template>
-        <PasswordField v-model="password" :label="say(T.password)" :hint="say(T.passwordHint)" :wrong="wrong['password']" autocomplete="new-password" />
+        <PasswordField
+          v-model="password"
+          :label="say(T.password)"
+          :hint="say(T.passwordHint)"
+          :wrong="wrong['password']"
+          autocomplete="new-password"
+        />
         <button type="submit" class="button main" :disabled="sending">{{ say(resets ? T.change : T.create) }}</button>
-        <button v-if="!resets && session.state !== 'in'" type="button" class="quiet" @click="isKnown = true">{{ say(T.known) }}</button>
+        <button v-if="!resets && session.state !== 'in'" type="button" class="quiet" @click="isKnown = true">{{
+          say(T.known)
+        }}</button>
       </form>
     </template>
   </section>
-  <p v-if="problem || (link?.state === 'good' && !made)"><button type="button" class="quiet" @click="$emit('done')">{{ say(T.leave) }}</button></p>
+  <p v-if="problem || (link?.state === 'good' && !made)"
+    ><button type="button" class="quiet" @click="$emit('done')">{{ say(T.leave) }}</button></p
+  >
 </template>

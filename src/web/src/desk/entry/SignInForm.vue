@@ -32,7 +32,8 @@ async function focus(): Promise<void> {
 }
 onMounted(focus);
 
-const typedPhone = (): { phone?: string } => (missing.value === 'phone' && phone.value.trim() ? { phone: phone.value.trim() } : {});
+const typedPhone = (): { phone?: string } =>
+  missing.value === 'phone' && phone.value.trim() ? { phone: phone.value.trim() } : {};
 const requestCode = () => requestSignInCode({ login: login.value.trim(), password: password.value, ...typedPhone() });
 function startOver(): void {
   [password.value, code.value, missing.value, problem.value] = ['', '', undefined, undefined];
@@ -41,7 +42,11 @@ function startOver(): void {
 const submit = (): Promise<void> =>
   send(async () => {
     try {
-      await signIn(login.value.trim(), password.value, missing.value ? { code: code.value, remember: remembers.value, ...typedPhone() } : {});
+      await signIn(
+        login.value.trim(),
+        password.value,
+        missing.value ? { code: code.value, remember: remembers.value, ...typedPhone() } : {},
+      );
       [password.value, code.value, missing.value] = ['', '', undefined];
     } catch (reason) {
       const asked = findMissingProof(asRefused(reason));
@@ -65,7 +70,10 @@ const T = {
   ),
   phone: said('手机号', 'Mobile phone'),
   code: said('短信验证码', 'Code from the SMS'),
-  remember: said('30 天内在这里登录不再要验证码（公用的电脑请不要选）', 'Ask for no code here for 30 days (not on a shared computer)'),
+  remember: said(
+    '30 天内在这里登录不再要验证码（公用的电脑请不要选）',
+    'Ask for no code here for 30 days (not on a shared computer)',
+  ),
   noCode: said(
     '收不到短信，或者换了手机号：请找系统管理员要一个临时验证码。验证码不要告诉任何人，包括小区的负责人。',
     'No SMS, or a new number? The operator can give you a code. Tell nobody your code, not even the chair.',
@@ -93,7 +101,13 @@ const T = {
         optional
         :wrong="wrong['phone']"
       />
-      <CodeField v-model="code" :label="say(T.code)" :request="requestCode" :at-once="missing === 'code'" :wrong="wrong['code']" />
+      <CodeField
+        v-model="code"
+        :label="say(T.code)"
+        :request="requestCode"
+        :at-once="missing === 'code'"
+        :wrong="wrong['code']"
+      />
       <div class="field"
         ><label class="tick"><input v-model="remembers" type="checkbox" />{{ say(T.remember) }}</label></div
       >
@@ -115,7 +129,9 @@ const T = {
       </div>
       <PasswordField v-model="password" :label="say(T.password)" autocomplete="current-password" />
     </template>
-    <p v-if="problem && !wrong['code']" class="panel bad" role="alert"><span aria-hidden="true">✗ </span>{{ problem.message }}</p>
+    <p v-if="problem && !wrong['code']" class="panel bad" role="alert"
+      ><span aria-hidden="true">✗ </span>{{ problem.message }}</p
+    >
     <button type="submit" class="button main" :disabled="sending">{{ say(T.in) }}</button>
     <p class="hint">{{ say(missing ? T.noCode : T.forgot) }}</p>
     <p v-if="missing" class="hint">{{ say(T.operatorCode) }}</p>

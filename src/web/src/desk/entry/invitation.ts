@@ -1,6 +1,7 @@
 /**
- * The secret of the one-time link that was opened: it stands behind `#` of `/invite`. It leaves the address bar before anything else runs, so
- * that nobody copies it from there and the router does not take it for a screen. The tab keeps it, so that a reload shows the same link.
+ * The secret of the one-time link that was opened: it stands behind `#` of `/invite`. It leaves the address bar before
+ * anything else runs, so that nobody copies it from there and the router does not take it for a screen. The tab keeps
+ * it, so that a reload shows the same link.
  */
 import { ref, watch } from 'vue';
 import { forget, remember, remembered } from '../../base/memory.ts';

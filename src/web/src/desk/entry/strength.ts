@@ -1,6 +1,6 @@
 /**
- * Whether a password is easy to guess, by zxcvbn with its list of leaked passwords, and by the habits of people in China.
- * The list is large, so only `weak-password.ts` loads this module, when there is a password to judge.
+ * Whether a password is easy to guess, by zxcvbn with its list of leaked passwords, and by the habits of people in
+ * China. The list is large, so only `weak-password.ts` loads this module, when there is a password to judge.
  */
 import { ZxcvbnFactory } from '@zxcvbn-ts/core';
 import { adjacencyGraphs, dictionary } from '@zxcvbn-ts/language-common';
@@ -23,7 +23,8 @@ const CHINESE_WORDS = [
   '一二三四五六七八九十 零一二三四五六七八九 一二三四五六 我爱你 一生一世 密码 我的密码 中华人民共和国 中国 恭喜发财 万事如意 身体健康',
   '业票 业主 业委会 业主大会 业主委员会 物业 小区 社区 街道 居委会 投票 管理员 好好学习 天天向上 床前明月光 疑是地上霜',
 ].flatMap((line) => line.split(' '));
-const SYLLABLE = '(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])?(?:[iu]?(?:ang|eng|ong|ai|ao|an|ei|en|er|ou|a|e|o)|ing|in|un|ui|iu|ve|i|u|v)';
+const SYLLABLE =
+  '(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])?(?:[iu]?(?:ang|eng|ong|ai|ao|an|ei|en|er|ou|a|e|o)|ing|in|un|ui|iu|ve|i|u|v)';
 /** A name in pinyin, such as `wangxiaoming`. */
 const PINYIN_NAME = new RegExp(`^(?:${SYLLABLE}){1,3}$`);
 /** A mobile number or an ID number: long, but no secret. */
@@ -39,10 +40,18 @@ export function isWeak(typed: string, { login, name, phone }: Known): boolean {
   const password = typed.normalize('NFKC').slice(0, MAX_JUDGED);
   const lower = password.toLowerCase();
   const phoneEnd = phone.replace(/\D/g, '').slice(-8);
-  if (/^[\d\s.-]+$/.test(lower) || (phoneEnd.length === 8 && lower.replace(/[\s-]/g, '').includes(phoneEnd))) return true;
+  if (/^[\d\s.-]+$/.test(lower) || (phoneEnd.length === 8 && lower.replace(/[\s-]/g, '').includes(phoneEnd)))
+    return true;
   const words = lower.match(/[a-z]+/g) ?? [];
   // Several words make a sentence, not a name.
   const names = words.length <= 2 ? words.filter((word) => PINYIN_NAME.test(word)) : [];
-  const guessed = [login, name, phoneEnd.slice(-6), phoneEnd.slice(-4), ...names, ...(lower.match(PERSONAL_NUMBER) ?? [])];
+  const guessed = [
+    login,
+    name,
+    phoneEnd.slice(-6),
+    phoneEnd.slice(-4),
+    ...names,
+    ...(lower.match(PERSONAL_NUMBER) ?? []),
+  ];
   return zxcvbn.check(password, guessed.filter(Boolean)).guesses < MIN_GUESSES;
 }

@@ -1,4 +1,7 @@
-/** Refuses a new password that is easy to guess, and notices such a one at a sign-in. The service takes them, for programs' sake. */
+/**
+ * Refuses a new password that is easy to guess, and notices such a one at a sign-in. The service takes them, for
+ * programs' sake.
+ */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { offline, Refused } from '../../base/api.ts';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Who decides: the whole estate, or buildings and stairs of the roll. Owners and area are counted while somebody ticks. */
+/**
+ * Who decides: the whole estate, or buildings and stairs of the roll. Owners and area are counted while somebody ticks.
+ */
 import { computed, ref, useId, useTemplateRef, watch, watchPostEffect } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { buildingSaid, stairSaid, type Part } from '../../base/extent.ts';
@@ -9,7 +11,16 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { api, read } from '../client.ts';
 import { usePlace } from '../work.ts';
 import './extent.css';
-import { choose, findNamedBuildings, groupByBuilding, hasParts, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
+import {
+  choose,
+  findNamedBuildings,
+  groupByBuilding,
+  hasParts,
+  isChosen,
+  needsWholeEstate,
+  weigh,
+  type Stair,
+} from './extent.ts';
 import { T as USUAL } from './words.ts';
 
 const {
@@ -33,7 +44,9 @@ const T = { ...USUAL, ...words };
 const extent = defineModel<readonly Part[]>({ required: true });
 const id = useId();
 const community = usePlace().community.value?.community ?? '';
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })));
+const asked = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })),
+);
 
 const isPart = ref(beginsWithPart || extent.value.length > 0);
 watch(extent, () => (isPart.value ||= extent.value.length > 0));
@@ -59,14 +72,22 @@ const complaints = computed(() => Object.entries(wrong).filter(([field]) => fiel
 
 // With nothing ticked the whole estate would vote, which is not what the screen says.
 const partButton = useTemplateRef<HTMLInputElement>('partButton');
-watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent.value.length === 0 ? say(T.none) : ''));
+watchPostEffect(() =>
+  partButton.value?.setCustomValidity(isPart.value && extent.value.length === 0 ? say(T.none) : ''),
+);
 </script>
 
 <template>
   <fieldset class="field extent">
     <legend>{{ say(T.extent) }}</legend>
-    <label class="tick"><input v-model="isPart" type="radio" :name="id" :value="false" /><span>{{ say(T.whole) }}</span></label>
-    <label class="tick"><input ref="partButton" v-model="isPart" type="radio" :name="id" :value="true" /><span>{{ say(T.part) }}</span></label>
+    <label class="tick"
+      ><input v-model="isPart" type="radio" :name="id" :value="false" /><span>{{ say(T.whole) }}</span></label
+    >
+    <label class="tick"
+      ><input ref="partButton" v-model="isPart" type="radio" :name="id" :value="true" /><span>{{
+        say(T.part)
+      }}</span></label
+    >
     <AskedPart v-if="isPart" v-slot="{ value }" :asked="asked">
       <p v-if="buildings.length === 0" class="panel">{{ say(stairs.length === 0 ? T.noRoll : T.noBuildings) }}</p>
       <template v-else>
@@ -83,15 +104,17 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
               <span
                 ><strong>{{ say(buildingSaid(building)) }}</strong>{{ ' '
                 }}<small
-                  ><template v-if="own.length === 1 && own[0]?.stair">{{ say(T.onlyStair(stairSaid(own[0].stair))) }} · </template>{{
-                    say(T.weight(weigh(own)))
-                  }}</small
+                  ><template v-if="own.length === 1 && own[0]?.stair"
+                    >{{ say(T.onlyStair(stairSaid(own[0].stair))) }} ·
+                  </template>{{ say(T.weight(weigh(own))) }}</small
                 ></span
               >
             </label>
             <label v-for="stair in own.filter((one) => own.length > 1 && one.stair)" :key="stair.stair" class="tick">
               <input type="checkbox" :checked="isChosen(extent, stair)" @change="toggle([stair])" />
-              <span><span class="unseen">{{ say(buildingSaid(building)) }}</span>{{ say(stairSaid(stair.stair)) }}</span>
+              <span
+                ><span class="unseen">{{ say(buildingSaid(building)) }}</span>{{ say(stairSaid(stair.stair)) }}</span
+              >
             </label>
           </li>
         </ul>
@@ -106,7 +129,11 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
         <p v-if="isForAll" class="panel bad">{{ say(T.wholeOnly) }}</p>
       </div>
     </AskedPart>
-    <div v-else-if="costly.length > 0 && !asked.waiting && hasParts(stairs)" class="panel" :class="named.length > 0 ? 'bad' : 'warn'">
+    <div
+      v-else-if="costly.length > 0 && !asked.waiting && hasParts(stairs)"
+      class="panel"
+      :class="named.length > 0 ? 'bad' : 'warn'"
+    >
       <p v-if="named.length > 0"><strong>{{ say(T.onlyNamed(named)) }}</strong></p>
       <p>{{ say(T.allPay) }}</p>
       <template v-if="named.length > 0">

@@ -9,15 +9,22 @@ import { saveSheet } from '../file.ts';
 import SheetView from '../parts/SheetView.vue';
 import { T } from './words.ts';
 
-const { community, poll, sum = {} } = defineProps<{ community: string; poll: string; sum?: { item?: number; final_sum?: number } }>();
+const {
+  community,
+  poll,
+  sum = {},
+} = defineProps<{ community: string; poll: string; sum?: { item?: number; final_sum?: number } }>();
 const html = shallowRef<string>();
 const { sending, problem, wrong, send } = useForm();
 const print = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll }, query: sum };
-    html.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params, parseAs: 'text' }));
+    html.value = await read(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params, parseAs: 'text' }),
+    );
   });
-const save = (): Promise<void> => send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/shares/workbook${query(sum)}`, say(T.table)));
+const save = (): Promise<void> =>
+  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/shares/workbook${query(sum)}`, say(T.table)));
 </script>
 
 <template>

@@ -16,7 +16,11 @@ const { poll } = defineProps<{ poll: Schema<'Poll'> }>();
 const path = { community: poll.community, poll: poll.id };
 const head = shallowRef<Schema<'Shares'>>();
 async function loadPage(cursor: string | undefined): Promise<Schema<'Shares'>> {
-  head.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/shares', { params: { path, query: cursor ? { cursor } : {} } }));
+  head.value = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/shares', {
+      params: { path, query: cursor ? { cursor } : {} },
+    }),
+  );
   return head.value;
 }
 const isFinal = computed(() => ['final', 'filed'].includes(poll.state));
@@ -28,7 +32,9 @@ const finalSums = reactive<Record<number, number | null>>({});
     <h2>{{ say(T.shares) }}</h2>
     <MoreRows v-slot="{ rows }" :page="loadPage">
       <template v-if="head">
-        <p class="soft">{{ say(T.rule(head.unit_count, head.area_centi_m2)) }} {{ poll.meeting ? '' : say(T.agreedHint) }}</p>
+        <p class="soft"
+          >{{ say(T.rule(head.unit_count, head.area_centi_m2)) }} {{ poll.meeting ? '' : say(T.agreedHint) }}</p
+        >
         <ShareButtons v-bind="path" />
         <div class="share-table" tabindex="0" role="region" :aria-label="say(T.table)">
           <table>

@@ -17,18 +17,30 @@ export const isChosen = (extent: readonly Part[], stair: Stair): boolean => exte
 /** The stairs by building. One without a name cannot be named in an extent. */
 export function groupByBuilding(stairs: readonly Stair[]): [string, Stair[]][] {
   const buildings = new Map<string, Stair[]>();
-  for (const stair of stairs) if (stair.building) buildings.set(stair.building, [...(buildings.get(stair.building) ?? []), stair]);
+  for (const stair of stairs)
+    if (stair.building) buildings.set(stair.building, [...(buildings.get(stair.building) ?? []), stair]);
   return [...buildings];
 }
 
 /** Whether a part of the estate could decide alone. Without a roll that is not known, and so assumed. */
-export const hasParts = (stairs: readonly Stair[]): boolean => stairs.length === 0 || (stairs.length > 1 && groupByBuilding(stairs).length > 0);
+export const hasParts = (stairs: readonly Stair[]): boolean =>
+  stairs.length === 0 || (stairs.length > 1 && groupByBuilding(stairs).length > 0);
 
-/** Takes `changed` in or out. The extent is in the order of the roll, and names a building with all its stairs as a whole. */
-export function choose(stairs: readonly Stair[], extent: readonly Part[], changed: readonly Stair[], isIn: boolean): Part[] {
+/**
+ * Takes `changed` in or out. The extent is in the order of the roll, and names a building with all its stairs as a
+ * whole.
+ */
+export function choose(
+  stairs: readonly Stair[],
+  extent: readonly Part[],
+  changed: readonly Stair[],
+  isIn: boolean,
+): Part[] {
   return groupByBuilding(stairs).flatMap(([building, all]): Part[] => {
     const chosen = all.filter((stair) => (changed.includes(stair) ? isIn : isChosen(extent, stair)));
-    return chosen.length === all.length ? [{ building }] : chosen.filter(({ stair }) => stair).map(({ stair }) => ({ building, stair }));
+    return chosen.length === all.length
+      ? [{ building }]
+      : chosen.filter(({ stair }) => stair).map(({ stair }) => ({ building, stair }));
   });
 }
 

@@ -6,13 +6,22 @@ import { AGREED } from '../../base/money.ts';
 export const T = {
   extent: said('表决范围', 'Who decides'),
   whole: said('全小区', 'The whole estate'),
-  part: said('只由部分楼栋或单元表决（例如修一栋楼的屋顶）', 'Only some buildings or stairs, as for the roof of one building'),
+  part: said(
+    '只由部分楼栋或单元表决（例如修一栋楼的屋顶）',
+    'Only some buildings or stairs, as for the roof of one building',
+  ),
   hint: said(
     '人数和面积只算范围内的房屋。公布名册以后，范围不能再改。',
     'Only the flats inside count, by people and by area. The extent is fixed once the roll is published.',
   ),
-  noRoll: said('还没有业主名册。请先导入名册，再选楼栋和单元。', 'There is no roll yet. Import it first, then choose buildings and stairs.'),
-  noBuildings: said('名册上没有楼栋名称，不能按楼栋或单元划范围。', 'The roll names no buildings, so none can be chosen.'),
+  noRoll: said(
+    '还没有业主名册。请先导入名册，再选楼栋和单元。',
+    'There is no roll yet. Import it first, then choose buildings and stairs.',
+  ),
+  noBuildings: said(
+    '名册上没有楼栋名称，不能按楼栋或单元划范围。',
+    'The roll names no buildings, so none can be chosen.',
+  ),
   none: said('请勾选楼栋或单元。', 'Tick buildings or stairs.'),
   wholeOnly: said(
     '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
@@ -23,12 +32,16 @@ export const T = {
     'The whole estate decides: all owners vote, and all owners pay. For work on one building or stair, let only its owners decide.',
   ),
   onlyNamed: (named: readonly Part[]): Said =>
-    said(`事项里写的是${extentSaid(named).zh}，表决范围却是全小区。`, `The question names ${extentSaid(named).en}, but is put to the whole estate.`),
+    said(
+      `事项里写的是${extentSaid(named).zh}，表决范围却是全小区。`,
+      `The question names ${extentSaid(named).en}, but is put to the whole estate.`,
+    ),
   apart: said(
     '这次还有要由全小区表决的事项，请把维修的事放到另一次表决。',
     'Other questions here are for the whole estate: ask about the work in another vote.',
   ),
-  narrow: (named: readonly Part[]): Said => said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
+  narrow: (named: readonly Part[]): Said =>
+    said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
   few: (limit: number): Said =>
     said(
       `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
@@ -37,8 +50,10 @@ export const T = {
   onlyStair: (stair: Said): Said => said(`整栋只有${stair.zh}`, `its only stair is ${stair.en}`),
   weight: (own: { people: number; area: number }): Said =>
     said(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),
-  named: (extent: readonly Part[]): Said => said(`表决范围：${extentSaid(extent).zh}`, `Who decides: ${extentSaid(extent).en}`),
-  only: (extent: readonly Part[]): Said => said(`（限${extentSaid(extent).zh}业主）`, ` (only ${extentSaid(extent).en})`),
+  named: (extent: readonly Part[]): Said =>
+    said(`表决范围：${extentSaid(extent).zh}`, `Who decides: ${extentSaid(extent).en}`),
+  only: (extent: readonly Part[]): Said =>
+    said(`（限${extentSaid(extent).zh}业主）`, ` (only ${extentSaid(extent).en})`),
 
   shares: said('各户预计分摊', 'Each flat’s estimated share'),
   table: said('分摊表', 'table of shares'),
@@ -57,5 +72,8 @@ export const T = {
   save: said('导出分摊表（Excel）', 'Save the shares for Excel'),
   settle: said('完工后按结算金额分摊', 'After the work: split the final sum'),
   finalSum: said('结算金额（元）', 'Final sum in yuan'),
-  finalHint: said('不能超过表决通过的金额；超出的，要重新表决。', 'At most the amount that was carried; more needs a new vote.'),
+  finalHint: said(
+    '不能超过表决通过的金额；超出的，要重新表决。',
+    'At most the amount that was carried; more needs a new vote.',
+  ),
 };

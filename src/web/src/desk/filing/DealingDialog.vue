@@ -38,7 +38,10 @@ const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
   send(async () => {
     const body = { ...fields, office: office.value, at: fromLocal({ day: date.value, minutes: 0 }) };
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/filing/dealings', { params: { path: { community, poll }, header: key(body) }, body });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/filing/dealings', {
+      params: { path: { community, poll }, header: key(body) },
+      body,
+    });
     clear();
     emit('done');
   });
@@ -47,7 +50,13 @@ const record = (): Promise<void> =>
 <template>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <form @submit.prevent="record">
-      <ChoiceField v-if="events.length > 1" v-model="fields.event" class="inline" :label="say(T.event)" :choices="choices" />
+      <ChoiceField
+        v-if="events.length > 1"
+        v-model="fields.event"
+        class="inline"
+        :label="say(T.event)"
+        :choices="choices"
+      />
       <TextField
         v-if="fields.event"
         v-model="fields.text"

@@ -12,7 +12,9 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
-const asked = ask(async () => (await listPolls(community)).filter(({ state }) => ['final', 'filed', 'cancelled'].includes(state)).reverse());
+const asked = ask(async () =>
+  (await listPolls(community)).filter(({ state }) => ['final', 'filed', 'cancelled'].includes(state)).reverse(),
+);
 </script>
 
 <template>
@@ -25,19 +27,29 @@ const asked = ask(async () => (await listPolls(community)).filter(({ state }) =>
         <li v-for="own in polls" :key="own.id">
           <span class="grow"
             ><strong lang="zh-CN">{{ own.title }}</strong
-            ><span class="tag apart" :class="{ good: own.state !== 'cancelled' && !own.decided_nothing }">{{ say(nameState(own)) }}</span></span
+            ><span class="tag apart" :class="{ good: own.state !== 'cancelled' && !own.decided_nothing }">{{
+              say(nameState(own))
+            }}</span></span
           >
           <template v-if="own.state !== 'cancelled'">
             <RouterLink class="small-button" :to="linkTo('result', community, own.id)">{{ say(T.result) }}</RouterLink>
-            <RouterLink v-if="own.decided_nothing" class="small-button" :to="linkTo('', community, own.id)">{{ say(T.toProgress) }}</RouterLink>
-            <RouterLink v-else class="small-button" :to="linkTo('filing', community, own.id)">{{ say(T.heading) }}</RouterLink>
+            <RouterLink v-if="own.decided_nothing" class="small-button" :to="linkTo('', community, own.id)">{{
+              say(T.toProgress)
+            }}</RouterLink>
+            <RouterLink v-else class="small-button" :to="linkTo('filing', community, own.id)">{{
+              say(T.heading)
+            }}</RouterLink>
           </template>
-          <RouterLink v-else class="small-button" :to="linkTo('', community, own.id)">{{ say(T.toCancelled) }}</RouterLink>
+          <RouterLink v-else class="small-button" :to="linkTo('', community, own.id)">{{
+            say(T.toCancelled)
+          }}</RouterLink>
         </li>
       </ul>
     </section>
   </AskedPart>
   <PageActions
-    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions
+    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{
+      say(T.newPoll)
+    }}</RouterLink></PageActions
   >
 </template>

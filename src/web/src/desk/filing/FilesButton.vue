@@ -33,14 +33,25 @@ async function upload(event: Event): Promise<void> {
 
 <template>
   <div role="group" :aria-label="name">
-    <button v-if="files > 0" type="button" class="quiet filing-link" @click="isOpen = true"><AppIcon :icon="Paperclip" />{{ say(T.files(files)) }}</button>
+    <button v-if="files > 0" type="button" class="quiet filing-link" @click="isOpen = true"
+      ><AppIcon :icon="Paperclip" />{{ say(T.files(files)) }}</button
+    >
     <label v-else-if="mayAdd" class="small-button file"
       ><AppIcon :icon="Upload" />{{ say(T.upload)
-      }}<input type="file" multiple :accept="SCANS" :aria-label="`${say(T.upload)} ${name}`" :disabled="sending" @change="upload" /></label
+      }}<input
+        type="file"
+        multiple
+        :accept="SCANS"
+        :aria-label="`${say(T.upload)} ${name}`"
+        :disabled="sending"
+        @change="upload"
+      /></label
     >
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <Teleport v-if="isOpen" to="#content">
-      <DialogFrame :heading="name" @close="isOpen = false"><FolderPart v-bind="path" :name="name" @changed="$emit('changed')" /></DialogFrame>
+      <DialogFrame :heading="name" @close="isOpen = false"
+        ><FolderPart v-bind="path" :name="name" @changed="$emit('changed')" /></DialogFrame
+      >
     </Teleport>
   </div>
 </template>

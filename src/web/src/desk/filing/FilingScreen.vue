@@ -66,9 +66,13 @@ const acts = computed(() => isInGroup(place.community.value));
 const refresh = (): Promise<void> => asked.again();
 
 const { sending, problem, send } = useForm();
-const save = (): Promise<void> => send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)));
+const save = (): Promise<void> =>
+  send(async () =>
+    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)),
+  );
 const shown = shallowRef<{ html: string; name: string }>();
-const print = (sheets: readonly Sheet[], name: string): Promise<void> => send(async () => void (shown.value = { html: await fetchSheets(path, sheets), name }));
+const print = (sheets: readonly Sheet[], name: string): Promise<void> =>
+  send(async () => void (shown.value = { html: await fetchSheets(path, sheets), name }));
 function printAll(): Promise<void> {
   const papers = asked.value?.papers ?? [];
   // Printed before the papers are signed and uploaded, the cover would call them all missing.
@@ -91,12 +95,25 @@ async function showMinutes(): Promise<void> {
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { own, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }" :asked="asked">
+  <AskedPart
+    v-slot="{ value: { own, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }"
+    :asked="asked"
+  >
     <PageActions v-if="counted">
-      <button type="button" class="button" :class="{ main: verdict.next === 'download' }" :disabled="sending" @click="save"
+      <button
+        type="button"
+        class="button"
+        :class="{ main: verdict.next === 'download' }"
+        :disabled="sending"
+        @click="save"
         ><AppIcon :icon="Download" />{{ say(T.download) }}</button
       >
-      <button type="button" class="button" :class="{ main: verdict.next === 'print' }" :disabled="sending" @click="beginPrinting"
+      <button
+        type="button"
+        class="button"
+        :class="{ main: verdict.next === 'print' }"
+        :disabled="sending"
+        @click="beginPrinting"
         ><AppIcon :icon="Printer" />{{ say(T.printAll) }}</button
       >
     </PageActions>
@@ -105,7 +122,10 @@ async function showMinutes(): Promise<void> {
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
       <div class="grow" role="status">
         <h2>{{ say(verdict.heading) }}</h2>
-        <p>{{ say(acts || isClosed ? verdict.advice : T.keptByEstate) }} <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p>
+        <p
+          >{{ say(acts || isClosed ? verdict.advice : T.keptByEstate) }}
+          <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p
+        >
       </div>
       <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
       <div v-else-if="verdict.isDue" class="progress">
@@ -113,10 +133,15 @@ async function showMinutes(): Promise<void> {
         <ShareMeter :part="ready" :whole="papers.length" />
       </div>
     </section>
-    <ul v-if="counted && own.state !== 'filed' && !own.decided_nothing && filing.gaps.length > 0" class="panel warn filing-gaps">
+    <ul
+      v-if="counted && own.state !== 'filed' && !own.decided_nothing && filing.gaps.length > 0"
+      class="panel warn filing-gaps"
+    >
       <li v-for="gap in filing.gaps" :key="gap.key">
         <AppIcon :icon="TriangleAlert" />{{ say(gap) }}
-        <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">{{ say(T.remedy) }}</RouterLink>
+        <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">{{
+          say(T.remedy)
+        }}</RouterLink>
         <FilesButton
           v-else-if="gap.key === 'boxes' && filing.lacks_box_photos"
           v-bind="path"
@@ -165,9 +190,13 @@ async function showMinutes(): Promise<void> {
           <ul class="lines">
             <li v-for="warning in warnings" :key="warning.en">
               {{ say(warning) }}
-              <RouterLink v-if="WARNING_PLACES[warning.key] && own.state !== 'filed'" :to="linkTo(WARNING_PLACES[warning.key] ?? '', community, poll)">{{
-                say(T.remedy)
-              }}</RouterLink>
+              <RouterLink
+                v-if="WARNING_PLACES[warning.key] && own.state !== 'filed'"
+                :to="linkTo(WARNING_PLACES[warning.key] ?? '', community, poll)"
+                >{{
+                  say(T.remedy)
+                }}</RouterLink
+              >
             </li>
           </ul>
         </FoldPart>
@@ -177,7 +206,13 @@ async function showMinutes(): Promise<void> {
         </FoldPart>
       </div>
     </template>
-    <MinutesDialog v-if="writing" v-bind="path" :minutes="filing.minutes" @close="writing = undefined" @changed="showMinutes" />
+    <MinutesDialog
+      v-if="writing"
+      v-bind="path"
+      :minutes="filing.minutes"
+      @close="writing = undefined"
+      @changed="showMinutes"
+    />
   </AskedPart>
   <SheetView v-if="shown" :html="shown.html" :name="shown.name" @close="shown = undefined" />
 </template>

@@ -18,7 +18,10 @@ const { fields, clear } = useDraft(`minutes/${poll}`, minutes);
 const { sending, problem, wrong, send } = useForm();
 const save = (): Promise<void> =>
   send(async () => {
-    await api.PUT('/api/v1/communities/{community}/polls/{poll}/filing/minutes', { params: { path: { community, poll } }, body: fields });
+    await api.PUT('/api/v1/communities/{community}/polls/{poll}/filing/minutes', {
+      params: { path: { community, poll } },
+      body: fields,
+    });
     clear();
     tell(T.saved);
     emit('changed');
@@ -33,7 +36,14 @@ const save = (): Promise<void> =>
       <TextField v-model="fields.host" :label="say(T.host)" :most="40" :wrong="wrong['host']" />
       <TextField v-model="fields.recorder" :label="say(T.recorder)" :most="40" :wrong="wrong['recorder']" />
       <TextField v-model="fields.guests" :label="say(T.guests)" :most="500" optional :wrong="wrong['guests']" />
-      <TextField v-model="fields.remarks" :label="say(T.remarks)" :lines="4" :most="4000" optional :wrong="wrong['remarks']" />
+      <TextField
+        v-model="fields.remarks"
+        :label="say(T.remarks)"
+        :lines="4"
+        :most="4000"
+        optional
+        :wrong="wrong['remarks']"
+      />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>

@@ -26,7 +26,9 @@ const { community, poll, state, filing } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 const last = computed(() => findLastStep(filing.dealings));
-const awaitsPapers = computed(() => state !== 'filed' && last.value?.event !== 'handed_in' && last.value?.event !== 'accepted');
+const awaitsPapers = computed(
+  () => state !== 'filed' && last.value?.event !== 'handed_in' && last.value?.event !== 'accepted',
+);
 const toCome = computed(() => [
   ...(awaitsPapers.value ? [last.value ? T.handInAgain : T.handIn] : []),
   ...(state === 'filed' ? [] : [last.value?.event === 'accepted' ? T.tellOwners : T.acceptAndTell]),
@@ -51,7 +53,9 @@ function showRecorded(): void {
 
 const removing = ref('');
 async function remove(): Promise<void> {
-  await api.DELETE('/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}', { params: { path: { ...path, dealing: removing.value } } });
+  await api.DELETE('/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}', {
+    params: { path: { ...path, dealing: removing.value } },
+  });
   removing.value = '';
   emit('changed');
 }
@@ -65,7 +69,13 @@ async function remove(): Promise<void> {
         <p class="row">
           <b class="grow" :class="{ 'is-warn': isSetback(own) }">{{ say(EVENTS[own.event].name) }}</b>
           <small>{{ say(day(own.at)) }}</small>
-          <button v-if="acts && state !== 'filed'" type="button" class="quiet" :aria-label="say(T.remove)" :title="say(T.remove)" @click="removing = own.id"
+          <button
+            v-if="acts && state !== 'filed'"
+            type="button"
+            class="quiet"
+            :aria-label="say(T.remove)"
+            :title="say(T.remove)"
+            @click="removing = own.id"
             ><AppIcon :icon="X" /></button
           >
         </p>
@@ -77,10 +87,19 @@ async function remove(): Promise<void> {
     </ol>
     <div v-if="filing.answer_files > 0 || (acts && last)" class="row">
       <span class="grow small">{{ say(T.answer) }}</span>
-      <FilesButton v-bind="path" folder="answer" :name="say(T.answer)" :files="filing.answer_files" :may-add="acts" @changed="$emit('changed')" />
+      <FilesButton
+        v-bind="path"
+        folder="answer"
+        :name="say(T.answer)"
+        :files="filing.answer_files"
+        :may-add="acts"
+        @changed="$emit('changed')"
+      />
     </div>
     <footer v-if="acts">
-      <button v-for="own in buttons" :key="own.heading.en" type="button" class="button" @click="recording = own">{{ say(own.heading) }}</button>
+      <button v-for="own in buttons" :key="own.heading.en" type="button" class="button" @click="recording = own">{{
+        say(own.heading)
+      }}</button>
     </footer>
     <Teleport v-if="recording || removing" to="#content">
       <DealingDialog

@@ -42,7 +42,8 @@ const wanted = useRoute().query['paper'];
         >
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
-            <strong>{{ say(name) }}</strong> <span v-if="key === wanted && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
+            <strong>{{ say(name) }}</strong>{{ ' '
+            }}<span v-if="key === wanted && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
             <small v-if="note">{{ say(note) }}</small>
           </th>
           <td>
@@ -55,12 +56,24 @@ const wanted = useRoute().query['paper'];
               ><AppIcon :icon="Printer" />{{ say(T.print) }}</button
             >
             <small v-else-if="!sheet || !isCounted">{{ say(sheet ? T.afterCount : (source ?? T.ownPaper)) }}</small>
-            <button v-if="key === 'minutes' && acts && isCounted" type="button" class="quiet filing-link" @click="$emit('write')"
+            <button
+              v-if="key === 'minutes' && acts && isCounted"
+              type="button"
+              class="quiet filing-link"
+              @click="$emit('write')"
               ><AppIcon :icon="Pencil" />{{ say(hasMinutes ? T.change : T.minutes) }}</button
             >
           </td>
           <td
-            ><FilesButton :community="community" :poll="poll" :folder="key" :name="say(name)" :files="files" :may-add="acts" @changed="$emit('changed')" /></td
+            ><FilesButton
+              :community="community"
+              :poll="poll"
+              :folder="key"
+              :name="say(name)"
+              :files="files"
+              :may-add="acts"
+              @changed="$emit('changed')"
+            /></td
           >
           <td class="number minor">
             <span class="tag" :class="files > 0 ? 'good' : 'warn'"

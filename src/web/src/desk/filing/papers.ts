@@ -29,7 +29,11 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
     note: said('主持人、记录人签字', 'signed by who chaired and who wrote them'),
     sheet: 'minutes',
   },
-  summary: { name: said('表决结果汇总表', 'Summary of the result'), note: said('监票人、计票人签字', 'signed by the tellers'), sheet: 'summary' },
+  summary: {
+    name: said('表决结果汇总表', 'Summary of the result'),
+    note: said('监票人、计票人签字', 'signed by the tellers'),
+    sheet: 'summary',
+  },
   procedure: { sheet: 'procedure' },
   covenant: { sheet: 'covenant' },
   members: {
@@ -41,7 +45,10 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
   bids: { source: FROM_COMPANIES },
   fund_plan: {
     name: said('维修资金使用方案', 'Plan for the fund'),
-    note: said('项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期', 'work, extent, budget, who pays, choice of contractor, acceptance, dates'),
+    note: said(
+      '项目、范围、预算、由谁分摊、怎样选施工单位、验收办法、工期',
+      'work, extent, budget, who pays, choice of contractor, acceptance, dates',
+    ),
   },
   fund_offers: { source: FROM_COMPANIES },
   fund_shares: { name: said('各户分摊表', 'Each flat’s share'), note: said('盖章', 'stamped') },
@@ -63,12 +70,22 @@ const STYLE = /<style>[^]*?<\/style>/g;
 const BODY = /<body[^>]*>([^]*)<\/body>/;
 
 /** Fetches sheets as one document. Each style has a class of its own, so they can share it. */
-export async function fetchSheets(path: { community: string; poll: string }, sheets: readonly Sheet[]): Promise<string> {
+export async function fetchSheets(
+  path: { community: string; poll: string },
+  sheets: readonly Sheet[],
+): Promise<string> {
   const pages = await Promise.all(
     sheets.map((sheet) =>
       sheet === 'shares'
-        ? read(api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params: { path }, parseAs: 'text' }))
-        : read(api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', { params: { path: { ...path, sheet } }, parseAs: 'text' })),
+        ? read(
+            api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params: { path }, parseAs: 'text' }),
+          )
+        : read(
+            api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
+              params: { path: { ...path, sheet } },
+              parseAs: 'text',
+            }),
+          ),
     ),
   );
   const styles = new Set(pages.flatMap((page) => page.match(STYLE) ?? []));

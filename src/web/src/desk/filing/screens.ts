@@ -4,5 +4,11 @@ import type { Screen } from '../screen.ts';
 const roles = ['chair', 'member', 'supervisor'] as const;
 export const SCREENS: readonly Screen[] = [
   { path: 'filing', of: 'poll', name: said('备案', 'Filing'), roles, load: () => import('./FilingScreen.vue') },
-  { path: 'filed', of: 'community', name: said('以往的表决', 'Past votes'), roles, load: () => import('./FiledScreen.vue') },
+  {
+    path: 'filed',
+    of: 'community',
+    name: said('以往的表决', 'Past votes'),
+    roles,
+    load: () => import('./FiledScreen.vue'),
+  },
 ];

@@ -13,7 +13,10 @@ export interface Verdict {
   readonly isDue: boolean;
 }
 
-/** The last submission or decision. A request for another paper changes neither, nor does a record with an impossible day. */
+/**
+ * The last submission or decision. A request for another paper changes neither, nor does a record with an impossible
+ * day.
+ */
 export const findLastStep = (dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined =>
   dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
 
@@ -21,14 +24,30 @@ const SIGN = said('打印，签字，拍照上传。', 'Print, sign and upload t
 const HAND_IN = said('下载备案包，交上去以后在这里记下。', 'Download the bundle, hand it in, and record that here.');
 
 /** `due` is the last day, `2027-06-22`. */
-export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema<'Filing'>, due: string | undefined, isUndecided = false): Verdict {
+export function judgeFiling(
+  state: string,
+  { checklist, gaps, dealings }: Schema<'Filing'>,
+  due: string | undefined,
+  isUndecided = false,
+): Verdict {
   const settled = (heading: Said, advice: Said): Verdict => ({ heading, advice, isDue: false });
-  if (state === 'filed') return settled(said('已经备案', 'Filed'), said('材料还可以打印、下载。', 'The papers can still be printed and downloaded.'));
-  if (state === 'cancelled') return settled(said('表决已取消，不用备案', 'The vote is cancelled'), said('没有要交的材料。', 'There is nothing to file.'));
+  if (state === 'filed')
+    return settled(
+      said('已经备案', 'Filed'),
+      said('材料还可以打印、下载。', 'The papers can still be printed and downloaded.'),
+    );
+  if (state === 'cancelled')
+    return settled(
+      said('表决已取消，不用备案', 'The vote is cancelled'),
+      said('没有要交的材料。', 'There is nothing to file.'),
+    );
   if (isUndecided)
     return settled(
       said('没有形成决定，不用备案', 'Nothing is decided, so nothing is filed'),
-      said('请把结果告诉街道。要留底的，可以下载或打印全部材料。', 'Tell the office the result. You can download or print all papers to keep.'),
+      said(
+        '请把结果告诉街道。要留底的，可以下载或打印全部材料。',
+        'Tell the office the result. You can download or print all papers to keep.',
+      ),
     );
   if (!isCounted(state))
     return settled(
@@ -39,11 +58,21 @@ export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema
   const [event, missing] = [findLastStep(dealings)?.event, checklist.filter((line) => line.missing).length];
   if (event === 'accepted') {
     const heading = said('街道已经准予备案', 'The office has accepted the filing');
-    if (state !== 'final') return settled(heading, said('结果生效以后，回到这一页告诉业主。', 'Come back to tell the owners once the result is final.'));
-    return { ...settled(heading, said('还差最后一步：告诉业主。', 'One step is left: tell the owners.')), next: 'finish' };
+    if (state !== 'final')
+      return settled(
+        heading,
+        said('结果生效以后，回到这一页告诉业主。', 'Come back to tell the owners once the result is final.'),
+      );
+    return {
+      ...settled(heading, said('还差最后一步：告诉业主。', 'One step is left: tell the owners.')),
+      next: 'finish',
+    };
   }
   if (event === 'refused')
-    return settled(said('街道不予备案', 'The office has refused the filing'), said('请问清理由和补救的办法。', 'Ask why, and what can be done.'));
+    return settled(
+      said('街道不予备案', 'The office has refused the filing'),
+      said('请问清理由和补救的办法。', 'Ask why, and what can be done.'),
+    );
   const owesPaper = missing > 0 && dealings[dealings.length - 1]?.event === 'asked';
   if (event === 'handed_in' && !owesPaper) {
     const upload = said(
@@ -54,16 +83,29 @@ export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema
     return settled(said('已经递交，等街道答复', 'Handed in: waiting for the office'), advice);
   }
   if (event === 'returned')
-    return { heading: said('退回补正，改好再交', 'Returned: correct it and hand it in again'), advice: SIGN, next: 'print', isDue: true };
+    return {
+      heading: said('退回补正，改好再交', 'Returned: correct it and hand it in again'),
+      advice: SIGN,
+      next: 'print',
+      isDue: true,
+    };
 
   const day = due === undefined ? undefined : dayNamed(due);
   const until = day ? said(`，最晚 ${day.zh}交到街道`, `, due at the office by ${day.en}`) : { zh: '', en: '' };
   if (missing > 0) {
-    const heading = said(`还差 ${missing} 份${until.zh}`, `${missing} ${missing === 1 ? 'paper' : 'papers'} missing${until.en}`);
+    const heading = said(
+      `还差 ${missing} 份${until.zh}`,
+      `${missing} ${missing === 1 ? 'paper' : 'papers'} missing${until.en}`,
+    );
     return { heading, advice: SIGN, next: 'print', isDue: true };
   }
   const heading = said(`材料齐了${until.zh}`, `All papers are ready${until.en}`);
-  if (gaps.length > 0) return { heading, advice: said('交以前，请看下面还缺什么。', 'First see below what else is missing.'), isDue: true };
+  if (gaps.length > 0)
+    return {
+      heading,
+      advice: said('交以前，请看下面还缺什么。', 'First see below what else is missing.'),
+      isDue: true,
+    };
   return { heading, advice: HAND_IN, next: 'download', isDue: true };
 }
 
@@ -71,5 +113,7 @@ export function describeDaysLeft(due: string, now: number): Said {
   const days = dayFrom(due) - dayAt(now);
   if (days === 0) return said('今天是最后一天。', 'Today is the last day.');
   const unit = Math.abs(days) === 1 ? 'day' : 'days';
-  return days > 0 ? said(`离期限还有 ${days} 天。`, `${days} ${unit} left.`) : said(`已逾期 ${-days} 天。`, `${-days} ${unit} overdue.`);
+  return days > 0
+    ? said(`离期限还有 ${days} 天。`, `${days} ${unit} left.`)
+    : said(`已逾期 ${-days} 天。`, `${-days} ${unit} overdue.`);
 }

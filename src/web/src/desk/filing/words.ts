@@ -9,10 +9,19 @@ export const ATTACHED = {
 
 /** What can happen at the office, and what is written down with it. */
 export const EVENTS = {
-  asked: { name: said('要求另交材料', 'Asked for another paper'), text: said('材料名称（会加进清单）', 'Which paper (it joins the checklist)') },
-  handed_in: { name: said('已递交', 'Handed in'), text: said('收件回执的编号（可以不填）', 'Number of the receipt (optional)') },
+  asked: {
+    name: said('要求另交材料', 'Asked for another paper'),
+    text: said('材料名称（会加进清单）', 'Which paper (it joins the checklist)'),
+  },
+  handed_in: {
+    name: said('已递交', 'Handed in'),
+    text: said('收件回执的编号（可以不填）', 'Number of the receipt (optional)'),
+  },
   returned: { name: said('退回补正', 'Returned for correction'), text: said('要补正什么', 'What is to be completed') },
-  accepted: { name: said('准予备案', 'Accepted'), text: said('备案编号（可以不填）', 'Number of the filing (optional)') },
+  accepted: {
+    name: said('准予备案', 'Accepted'),
+    text: said('备案编号（可以不填）', 'Number of the filing (optional)'),
+  },
   refused: { name: said('不予备案', 'Refused'), text: said('理由', 'Reason') },
 };
 export type OfficeEvent = keyof typeof EVENTS;
@@ -43,12 +52,21 @@ export const T = {
   ready: said('已备好', 'Ready'),
   readyOf: (ready: number, all: number) => said(`${ready} / ${all} 份`, `${ready} of ${all}`),
   lacking: said('还没有', 'Missing'),
-  personal: said('备案包有个人信息，只交街道，不要发到群里。', 'The bundle has personal data: give it to the office only.'),
-  askOffice: said('清单上是常见的材料。请先问街道还要什么。', 'These are the usual papers. Ask the office what else it wants.'),
+  personal: said(
+    '备案包有个人信息，只交街道，不要发到群里。',
+    'The bundle has personal data: give it to the office only.',
+  ),
+  askOffice: said(
+    '清单上是常见的材料。请先问街道还要什么。',
+    'These are the usual papers. Ask the office what else it wants.',
+  ),
 
   minutes: said('填写会议记录', 'Write the minutes'),
   change: said('修改', 'Change'),
-  minutesHint: said('日期、人数、面积和决定由系统写好，这里只填系统不知道的。', 'Dates, figures and decisions are filled in for you.'),
+  minutesHint: said(
+    '日期、人数、面积和决定由系统写好，这里只填系统不知道的。',
+    'Dates, figures and decisions are filled in for you.',
+  ),
   host: said('主持人', 'Chaired by'),
   recorder: said('记录人', 'Written by'),
   guests: said('列席的单位和人员（可以不填）', 'Also present (optional)'),
@@ -89,7 +107,10 @@ export const T = {
 
   filed: said('以往的表决', 'Past votes'),
   newPoll: said('新建表决', 'New vote'),
-  keptByEstate: said('这一页由小区的工作人员填写。街道的答复请直接告诉他们。', 'The estate’s staff keep this page. The office gives its answer to them.'),
+  keptByEstate: said(
+    '这一页由小区的工作人员填写。街道的答复请直接告诉他们。',
+    'The estate’s staff keep this page. The office gives its answer to them.',
+  ),
   toProgress: said('看进度', 'See the progress'),
   toCancelled: said('查看或重新开始', 'See it, or begin again'),
   noneFiled: said(

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What surrounds every screen: the side with the menu, the top bar, and the head with the tabs of the entry that is open. */
+/**
+ * What surrounds every screen: the side with the menu, the top bar, and the head with the tabs of the entry that is
+ * open.
+ */
 import { CircleQuestionMark, ExternalLink, Menu } from 'lucide';
 import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
 import { RouterLink, useRoute } from 'vue-router';
@@ -40,7 +43,9 @@ provide(
 );
 /** On the screens that are about the whole estate, the top bar names its committee instead of one poll. */
 const committee = computed(() => {
-  const isOfEstate = screen.value ? ESTATE_TABS.includes(screen.value.path.split('/')[0] ?? '') : !isAboutOnePoll(community.value);
+  const isOfEstate = screen.value
+    ? ESTATE_TABS.includes(screen.value.path.split('/')[0] ?? '')
+    : !isAboutOnePoll(community.value);
   return isOfEstate ? tasksOf(community.value)?.committee : undefined;
 });
 const publicPage = computed(() => {
@@ -50,11 +55,20 @@ const publicPage = computed(() => {
 const roles = computed(() => rolesIn(community.value));
 const hasOtherWork = computed(() => {
   const { operator, company_of: company, roles: own = [] } = session.me ?? {};
-  return Boolean(operator) || company !== undefined || own.some(({ role }) => role !== 'supervisor') || !work.value?.communities.every(isOnlySupervised);
+  return (
+    Boolean(operator) ||
+    company !== undefined ||
+    own.some(({ role }) => role !== 'supervisor') ||
+    !work.value?.communities.every(isOnlySupervised)
+  );
 });
 const entries = computed(() =>
   buildMenu({
-    roles: [...roles.value, ...(session.me?.offices ? (['office'] as const) : []), ...(community.value?.office_staff ? (['estate_office'] as const) : [])],
+    roles: [
+      ...roles.value,
+      ...(session.me?.offices ? (['office'] as const) : []),
+      ...(community.value?.office_staff ? (['estate_office'] as const) : []),
+    ],
     community: community.value?.community ?? '',
     poll: poll.value,
     tasks: tasksOf(community.value)?.tasks.filter(isDue) ?? [],
@@ -80,7 +94,9 @@ function chooseEntry(chosen: MenuEntry): void {
 }
 /** The screens of two polls look alike, so a switch that the menu has made is said aloud. */
 function announceSwitch(): void {
-  const title = community.value?.polls.find(({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'])?.title;
+  const title = community.value?.polls.find(
+    ({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'],
+  )?.title;
   if (title) tell(said(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, where the task is`));
   chosenEntry = undefined;
 }
@@ -111,16 +127,24 @@ const T = {
     <div v-if="isSideOpen" class="veil" @click="isSideOpen = false"></div>
     <div class="grow">
       <section class="topbar" :aria-label="say(T.bar)">
-        <button type="button" class="tool menu-button" :aria-expanded="isSideOpen" aria-controls="menu" @click="openSide"
+        <button
+          type="button"
+          class="tool menu-button"
+          :aria-expanded="isSideOpen"
+          aria-controls="menu"
+          @click="openSide"
           ><AppIcon :icon="Menu" />{{ say(W.menu) }}</button
         >
         <div v-if="committee" class="poll-switch"
-          ><b>{{ say(committee.name) }}</b><span v-if="committee.in_office" class="tag good">{{ say(T.inOffice) }}</span></div
+          ><b>{{ say(committee.name) }}</b
+          ><span v-if="committee.in_office" class="tag good">{{ say(T.inOffice) }}</span></div
         >
         <PollSwitch v-else-if="community && poll" :community="community" :poll="poll" />
         <b v-else-if="offices" lang="zh-CN">{{ offices.map(({ name }) => name).join('、') }}</b>
         <div class="tools">
-          <a v-if="publicPage" class="tool" :href="publicPage" target="_blank" rel="noopener"><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a>
+          <a v-if="publicPage" class="tool" :href="publicPage" target="_blank" rel="noopener"
+            ><AppIcon :icon="ExternalLink" />{{ say(T.publicPage) }}</a
+          >
           <a class="tool help-link" :href="helpLink(screen, roles[0] === 'operator')" target="_blank" rel="noopener"
             ><AppIcon :icon="CircleQuestionMark" /><span class="label">{{ say(W.help) }}</span></a
           >
@@ -132,7 +156,11 @@ const T = {
         <div class="page-head" :class="{ bare: !entry }">
           <p v-if="entry" class="page-title">{{ say(entry.name) }}</p>
           <nav v-if="entry && entry.tabs.length > 1" class="tabs" :aria-label="say(entry.name)">
-            <RouterLink v-for="tab in entry.tabs" :key="tab.to" :to="tab.to" :aria-current="tab.lit ? 'page' : undefined"
+            <RouterLink
+              v-for="tab in entry.tabs"
+              :key="tab.to"
+              :to="tab.to"
+              :aria-current="tab.lit ? 'page' : undefined"
               >{{ say(tab.name) }}<TaskBadge :count="tab.tasks" /></RouterLink
             >
           </nav>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A few choices under a button. It closes after a choice, with Esc, and when the mouse or the keyboard goes elsewhere. */
+/**
+ * A few choices under a button. It closes after a choice, with Esc, and when the mouse or the keyboard goes elsewhere.
+ */
 import { onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 
 const open = ref(false);
@@ -21,7 +23,9 @@ onBeforeUnmount(() => LEAVING.forEach((name) => document.removeEventListener(nam
 
 <template>
   <div ref="whole" class="drop-menu" @keydown.esc="close">
-    <button ref="button" type="button" :aria-expanded="open" :aria-controls="id" @click="open = !open"><slot name="button" /></button>
+    <button ref="button" type="button" :aria-expanded="open" :aria-controls="id" @click="open = !open"
+      ><slot name="button" /></button
+    >
     <div v-if="open" :id="id" class="choices" @click="close"><slot /></div>
   </div>
 </template>

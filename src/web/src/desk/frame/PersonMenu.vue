@@ -32,7 +32,9 @@ const OUT = said('退出', 'Sign out');
     <template #button>
       <span class="initial" lang="zh-CN" aria-hidden="true">{{ [...name][0] }}</span>
       <span class="unseen">{{ say(ACCOUNT) }}</span>
-      <span class="label"><span lang="zh-CN">{{ name }}</span><template v-if="roles[0]"> · {{ say(nameRole(roles[0])) }}</template></span>
+      <span class="label"
+        ><span lang="zh-CN">{{ name }}</span><template v-if="roles[0]"> · {{ say(nameRole(roles[0])) }}</template></span
+      >
       <AppIcon :icon="ChevronDown" />
     </template>
     <p><b lang="zh-CN">{{ name }}</b><br /><small>{{ say(offices) }}</small></p>

@@ -20,12 +20,15 @@ const route = useRoute();
 const router = useRouter();
 const state = computed(() => (hasLapsedIn(community, poll.id) ? NEVER_BEGAN : nameState(poll)));
 const hasChoice = computed(() => isInGroup(community) || community.polls.some((other) => other.poll !== poll.id));
-const pollTasks = computed(() => tasksOf(community)?.tasks.filter((task) => isDue(task) && task.poll !== undefined) ?? []);
+const pollTasks = computed(
+  () => tasksOf(community)?.tasks.filter((task) => isDue(task) && task.poll !== undefined) ?? [],
+);
 const waitingElsewhere = computed(() => pollTasks.value.filter((task) => task.poll !== poll.id).length);
 
 async function choose(id: string): Promise<void> {
   // First away from an address that names the old poll. The estate's list would look the same for either.
-  if (route.params['poll'] || route.path === '/') await router.push(isAboutOnePoll(community) ? '/' : linkTo('', community.community, id));
+  if (route.params['poll'] || route.path === '/')
+    await router.push(isAboutOnePoll(community) ? '/' : linkTo('', community.community, id));
   choosePlace(community.community, id);
 }
 const SWITCH = said('切换表决：', 'Switch the vote: ');
@@ -42,13 +45,23 @@ const NEW = said('新建表决', 'New vote');
         <AppIcon :icon="ChevronDown" />
         <TaskBadge :count="waitingElsewhere" :title="say(ELSEWHERE)" />
       </template>
-      <button v-for="other in community.polls" :key="other.poll" type="button" :aria-current="other.poll === poll.id" @click="choose(other.poll)">
+      <button
+        v-for="other in community.polls"
+        :key="other.poll"
+        type="button"
+        :aria-current="other.poll === poll.id"
+        @click="choose(other.poll)"
+      >
         <AppIcon :icon="Check" class="mark" />
         <span class="grow" lang="zh-CN">{{ other.title }}</span>
-        <span v-if="community.polls.length > 1" class="tag">{{ say(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other)) }}</span>
+        <span v-if="community.polls.length > 1" class="tag">{{
+          say(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other))
+        }}</span>
         <TaskBadge :count="pollTasks.filter((task) => task.poll === other.poll).length" />
       </button>
-      <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink>
+      <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"
+        ><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink
+      >
     </DropMenu>
     <b v-else lang="zh-CN">{{ poll.title }}</b>
     <span v-if="state" class="tag" :class="{ good: poll.state !== 'cancelled' }">{{ say(state) }}</span>

@@ -9,7 +9,14 @@ const LARGE = said('大字', 'Large');
 
 <template>
   <button type="button" class="tool" :aria-pressed="large" @click="switchSize"><span>{{ say(LARGE) }}</span></button>
-  <button type="button" class="tool" :lang="lang === 'zh' ? 'en' : 'zh-CN'" :aria-label="lang === 'zh' ? 'EN English' : '中文'" @click="switchLanguage">{{
-    lang === 'zh' ? 'EN' : '中文'
-  }}</button>
+  <button
+    type="button"
+    class="tool"
+    :lang="lang === 'zh' ? 'en' : 'zh-CN'"
+    :aria-label="lang === 'zh' ? 'EN English' : '中文'"
+    @click="switchLanguage"
+    >{{
+      lang === 'zh' ? 'EN' : '中文'
+    }}</button
+  >
 </template>

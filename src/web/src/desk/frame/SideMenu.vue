@@ -12,7 +12,11 @@ import EstateSwitch from './EstateSwitch.vue';
 import type { MenuEntry } from './menu.ts';
 import TaskBadge from './TaskBadge.vue';
 
-defineProps<{ community: Schema<'CommunityWork'> | undefined; offices: Schema<'Me'>['offices']; entries: readonly MenuEntry[] }>();
+defineProps<{
+  community: Schema<'CommunityWork'> | undefined;
+  offices: Schema<'Me'>['offices'];
+  entries: readonly MenuEntry[];
+}>();
 defineEmits<{ chosen: [entry: MenuEntry] }>();
 const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsal; nothing counts. It is deleted on ');
 </script>
@@ -24,7 +28,9 @@ const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsa
     <div v-else-if="offices" class="estate-switch"
       ><p><b v-for="{ id, name } in offices" :key="id" lang="zh-CN">{{ name }}</b></p></div
     >
-    <p v-if="community?.rehearsal_until" class="panel warn small">{{ say(REHEARSAL) }}{{ say(moment(community.rehearsal_until)) }}</p>
+    <p v-if="community?.rehearsal_until" class="panel warn small"
+      >{{ say(REHEARSAL) }}{{ say(moment(community.rehearsal_until)) }}</p
+    >
     <div class="menu">
       <template v-for="(entry, index) in entries" :key="entry.name.en">
         <p v-if="entry.group && entry.group !== entries[index - 1]?.group">{{ say(entry.group) }}</p>

@@ -15,7 +15,10 @@ async function readSize({ community, roles }: Schema<'CommunityWork'>): Promise<
     items: { length: buildings },
   } = await read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }));
   const owners = count((version.parking_counts ? version.with_parking : version.without_parking).people);
-  return said(`${owners} 位业主 · ${buildings} 栋楼`, `${owners} owners · ${buildings} ${buildings === 1 ? 'building' : 'buildings'}`);
+  return said(
+    `${owners} 位业主 · ${buildings} 栋楼`,
+    `${owners} owners · ${buildings} ${buildings === 1 ? 'building' : 'buildings'}`,
+  );
 }
 
 /** Nothing before the first roll, or for somebody who may not read it. */

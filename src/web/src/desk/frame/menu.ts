@@ -1,5 +1,19 @@
-/** The menu: eight entries, and one more each for an office and the operator, each with the screens that are its tabs. */
-import { Building2, ChartColumn, ClipboardList, House, LayoutDashboard, Megaphone, Server, Settings, Users, Vote, type IconNode } from 'lucide';
+/**
+ * The menu: eight entries, and one more each for an office and the operator, each with the screens that are its tabs.
+ */
+import {
+  Building2,
+  ChartColumn,
+  ClipboardList,
+  House,
+  LayoutDashboard,
+  Megaphone,
+  Server,
+  Settings,
+  Users,
+  Vote,
+  type IconNode,
+} from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { linkTo } from '../link.ts';
 import type { Audience, Screen } from '../screen.ts';
@@ -28,8 +42,18 @@ const TODAY = '/';
 export const ENTRIES: readonly Entry[] = [
   { name: said('总览', 'Overview'), icon: LayoutDashboard, tabs: ['overview'] },
   { name: W.today, icon: House, tabs: [TODAY, ''] },
-  { name: said('业主名册', 'Owners'), icon: Users, group: BEFORE, tabs: ['roll', 'roll/voters', 'roll/import', 'claims'] },
-  { name: said('事项与候选人', 'Ballot'), icon: ClipboardList, group: BEFORE, tabs: ['items', 'nominations', 'polls/new'] },
+  {
+    name: said('业主名册', 'Owners'),
+    icon: Users,
+    group: BEFORE,
+    tabs: ['roll', 'roll/voters', 'roll/import', 'claims'],
+  },
+  {
+    name: said('事项与候选人', 'Ballot'),
+    icon: ClipboardList,
+    group: BEFORE,
+    tabs: ['items', 'nominations', 'polls/new'],
+  },
   { name: said('公告与异议', 'Notices'), icon: Megaphone, group: BEFORE, tabs: ['notices', 'objections'] },
   {
     name: said('投票', 'Voting'),
@@ -91,7 +115,9 @@ const pathOf = (screen: Screen | undefined): string => (screen ? (screen.below ?
 
 /** Of these tabs the one that a path is, or lies closest below. */
 function tabOf(path: string, tabs: readonly string[]): string | undefined {
-  return tabs.filter((tab) => path === tab || (tab !== '' && path.startsWith(`${tab}/`))).sort((one, other) => other.length - one.length)[0];
+  return tabs
+    .filter((tab) => path === tab || (tab !== '' && path.startsWith(`${tab}/`)))
+    .sort((one, other) => other.length - one.length)[0];
 }
 
 function findTabOfTask(task: Task): string {
@@ -106,12 +132,19 @@ function applies(path: string, poll: Viewpoint['poll']): boolean {
   return true;
 }
 
-function findTab(path: string, { roles, community, poll, screen: open, hidesToday }: Viewpoint): { path: string; name: Said; to: string } | undefined {
+function findTab(
+  path: string,
+  { roles, community, poll, screen: open, hidesToday }: Viewpoint,
+): { path: string; name: Said; to: string } | undefined {
   if (path === TODAY) return hidesToday ? undefined : { path, name: W.today, to: TODAY };
   const screen = SCREENS.find((one) => one.path === path);
   if (!screen || (screen.of !== 'service' && !community) || (screen.of === 'poll' && !poll)) return undefined;
   if (!screen.roles.some((role) => roles.includes(role)) || !(screen === open || applies(path, poll))) return undefined;
-  return { path, name: screen.name, to: linkTo(path, screen.of === 'service' ? '' : community, screen.of === 'poll' ? poll?.id : '') };
+  return {
+    path,
+    name: screen.name,
+    to: linkTo(path, screen.of === 'service' ? '' : community, screen.of === 'poll' ? poll?.id : ''),
+  };
 }
 
 /** The entries that have a tab for this person. At most one entry is lit, and at most one tab. */
@@ -124,19 +157,33 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const lit = openTab !== undefined && paths.includes(openTab);
     const litTab = lit ? tabOf(pathOf(view.screen), foundPaths) : undefined;
     // Within a poll, the switch above counts what waits in the others. Elsewhere an entry counts for the whole estate.
-    const waiting = view.tasks.filter((task) => foundPaths.includes(findTabOfTask(task)) && (view.screen?.of !== 'poll' || isHere(task)));
+    const waiting = view.tasks.filter(
+      (task) => foundPaths.includes(findTabOfTask(task)) && (view.screen?.of !== 'poll' || isHere(task)),
+    );
     const tabs = found.map((tab) => ({
       ...tab,
       lit: tab.path === litTab,
       tasks: tab.path === TODAY ? 0 : waiting.filter((task) => isHere(task) && findTabOfTask(task) === tab.path).length,
     }));
-    const first = tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
+    const first =
+      tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
     if (!first) return [];
     // A badge must not lead into a poll where nothing waits.
     const [other] = first.path !== TODAY && !waiting.some(isHere) ? waiting : [];
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : first.to;
     const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
     // 今天 lists the tasks of all entries, so a count of only its own would contradict its list.
-    return [{ name: shown, icon, group, to, lit, tasks: first.path === TODAY ? 0 : waiting.length, tabs, otherPoll: other?.poll }];
+    return [
+      {
+        name: shown,
+        icon,
+        group,
+        to,
+        lit,
+        tasks: first.path === TODAY ? 0 : waiting.length,
+        tabs,
+        otherPoll: other?.poll,
+      },
+    ];
   });
 }

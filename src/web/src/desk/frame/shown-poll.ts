@@ -26,9 +26,11 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
       const community = place.community.value;
       if (!poll || !community?.roles.length) return;
       // The menu does without it, and the screen itself says what went wrong.
-      const answer = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community: community.community, poll } } })).catch(
-        () => undefined,
-      );
+      const answer = await read(
+        api.GET('/api/v1/communities/{community}/polls/{poll}', {
+          params: { path: { community: community.community, poll } },
+        }),
+      ).catch(() => undefined);
       if (answer?.id === id.value) details.value = answer;
     },
     { immediate: true },

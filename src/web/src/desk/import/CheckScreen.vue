@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 核对名册: from what a messy file gives to the accepted roll. First the columns, then one question at a time, then what it changes. */
+/**
+ * 核对名册: from what a messy file gives to the accepted roll. First the columns, then one question at a time, then
+ * what it changes.
+ */
 import { FileSpreadsheet } from 'lucide';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -67,7 +70,8 @@ const units = ({ units: found }: Schema<'ImportPreview'>): string =>
   KINDS.filter(([kind]) => found[kind])
     .map(([kind, name]) => `${count(found[kind] ?? 0)} ${say(name)}`)
     .join(say(said('，', ', ')));
-const counted = (own: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> => (own.parking_counts ? own.with_parking : own.without_parking);
+const counted = (own: Schema<'ImportPreview'> | Schema<'RollVersion'>): Schema<'Weights'> =>
+  own.parking_counts ? own.with_parking : own.without_parking;
 const rowCount = computed(() => {
   const { taken: rows = 0, waiting = 0, held = 0 } = asked.value?.causes ?? {};
   return rows + waiting + held + (asked.value?.own.preview?.left_out ?? 0);
@@ -77,7 +81,8 @@ const WAITING = (rows: number) =>
     `还有 ${count(rows)} 行要问${decides.value ? '您' : '清楚'}，答完就能导入`,
     `${count(rows)} row${rows === 1 ? '' : 's'} to ask about before the roll can be used`,
   );
-const PROGRESS = (rows: number) => said(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows are in`);
+const PROGRESS = (rows: number) =>
+  said(`${count(rowCount.value)} 行已收 ${count(rows)} 行`, `${count(rows)} of ${count(rowCount.value)} rows are in`);
 const LEFT_OUT = (rows: number) => said(`不收 ${count(rows)} 行`, `${count(rows)} left out`);
 const OVERLAPS = (pairs: number) =>
   said(
@@ -96,7 +101,9 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
   <AskedPart v-slot="{ value: { own, causes } }" :asked="asked">
     <template v-if="own.preview && causes">
       <PageActions v-if="decides">
-        <span v-if="fileName" class="soft import-file" lang="zh-CN"><AppIcon :icon="FileSpreadsheet" /> {{ fileName }}</span>
+        <span v-if="fileName" class="soft import-file" lang="zh-CN"
+          ><AppIcon :icon="FileSpreadsheet" /> {{ fileName }}</span
+        >
         <RouterLink class="button" :to="linkTo('roll/import', community)">{{ say(T.otherFile) }}</RouterLink>
       </PageActions>
       <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
@@ -146,11 +153,19 @@ const NUMBER = (version: Schema<'RollVersion'>) =>
       <p v-if="taken">{{ say(NUMBER(taken)) }}</p>
       <h3>{{ say(T.where) }}</h3>
       <ul class="lines">
-        <li v-if="taken && overlaps > 0"><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{ say(T.toOverlaps) }}</RouterLink></li>
-        <li v-if="own.state === 'taken' && prepared"
-          ><RouterLink class="button" :class="{ main: overlaps === 0 }" :to="linkTo('', community, prepared)">{{ say(T.toRoad) }}</RouterLink></li
+        <li v-if="taken && overlaps > 0"
+          ><RouterLink class="button main" :to="linkTo('roll/overlaps', community)">{{
+            say(T.toOverlaps)
+          }}</RouterLink></li
         >
-        <li v-if="own.state === 'taken'"><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li>
+        <li v-if="own.state === 'taken' && prepared"
+          ><RouterLink class="button" :class="{ main: overlaps === 0 }" :to="linkTo('', community, prepared)">{{
+            say(T.toRoad)
+          }}</RouterLink></li
+        >
+        <li v-if="own.state === 'taken'"
+          ><RouterLink :to="linkTo('roll', community)">{{ say(T.seeRoll) }}</RouterLink></li
+        >
         <li><RouterLink to="/">{{ say(T.toToday) }}</RouterLink></li>
         <li><RouterLink :to="linkTo('roll/import', community)">{{ say(T.again) }}</RouterLink></li>
       </ul>

@@ -14,10 +14,17 @@ import { labelled } from '../words.ts';
 import type { DraftImport } from './draft-import.ts';
 import { COLUMNS, T } from './words.ts';
 
-const { draft, unknown, decides } = defineProps<{ draft: DraftImport /** Whether a column is not understood. */; unknown: boolean; decides: boolean }>();
+const { draft, unknown, decides } = defineProps<{
+  draft: DraftImport /** Whether a column is not understood. */;
+  unknown: boolean;
+  decides: boolean;
+}>();
 const { path } = draft;
 const open = ref(unknown);
-const sheets = ask(async () => (await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } }))).sheets);
+const sheets = ask(
+  async () =>
+    (await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } }))).sheets,
+);
 
 type Column = Schema<'SampledColumn'>;
 /** By heading, which the next file has as well; a column without one by its letter. */
@@ -30,7 +37,9 @@ watch(
   },
 );
 const shown = (columns: readonly Column[]): readonly Column[] => columns.filter((column) => column.samples.length > 0);
-const missing = computed(() => sheets.value?.some((sheet) => shown(sheet.columns).some((column) => !chosen[nameOf(column)])) ?? false);
+const missing = computed(
+  () => sheets.value?.some((sheet) => shown(sheet.columns).some((column) => !chosen[nameOf(column)])) ?? false,
+);
 
 const used = computed(() => {
   const columns = sheets.value?.[0]?.columns.filter(({ field }) => field !== undefined && field !== 'ignored');
@@ -47,7 +56,12 @@ const save = (): Promise<void> =>
       if (field !== column.field) columns[nameOf(column)] = field;
     }
     await draft.change((header) =>
-      readVersion(api.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path, header }, body: { columns } })),
+      readVersion(
+        api.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', {
+          params: { path, header },
+          body: { columns },
+        }),
+      ),
     );
     await sheets.again();
     open.value = false;
@@ -57,11 +71,24 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
 </script>
 
 <template>
-  <FoldPart :open="open" :title="say(unknown ? T.columnsOpen : T.columns)" :hint="unknown ? undefined : used" :icon="Columns3" @toggle="toggle">
+  <FoldPart
+    :open="open"
+    :title="say(unknown ? T.columnsOpen : T.columns)"
+    :hint="unknown ? undefined : used"
+    :icon="Columns3"
+    @toggle="toggle"
+  >
     <AskedPart v-slot="{ value }" :asked="sheets">
       <form @submit.prevent="save">
         <p v-if="unknown" class="soft">{{ say(T.columnsHint) }}</p>
-        <div v-for="(sheet, index) in value" :key="index" class="scroll" tabindex="0" role="region" :aria-label="`${say(T.sheet)} ${sheet.name || index + 1}`">
+        <div
+          v-for="(sheet, index) in value"
+          :key="index"
+          class="scroll"
+          tabindex="0"
+          role="region"
+          :aria-label="`${say(T.sheet)} ${sheet.name || index + 1}`"
+        >
           <h3 v-if="value.length > 1" lang="zh-CN">{{ sheet.name }}</h3>
           <table class="list">
             <thead>
@@ -76,7 +103,11 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
                 <th scope="row"><small>{{ column.letter }}</small> <span lang="zh-CN">{{ column.heading }}</span></th>
                 <td lang="zh-CN">{{ column.samples.join('，') }}</td>
                 <td>
-                  <select v-if="decides" v-model="chosen[nameOf(column)]" :aria-label="say(labelled(T.meaning, nameOf(column)))">
+                  <select
+                    v-if="decides"
+                    v-model="chosen[nameOf(column)]"
+                    :aria-label="say(labelled(T.meaning, nameOf(column)))"
+                  >
                     <option v-if="!column.field" value="">{{ say(T.pick) }}</option>
                     <option v-for="(name, field) in COLUMNS" :key="field" :value="field">{{ say(name) }}</option>
                   </select>
@@ -87,7 +118,9 @@ const toggle = (event: Event): void => void (open.value = (event.target as HTMLD
           </table>
         </div>
         <div v-if="decides" class="actions">
-          <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{ say(missing ? T.noneNeeded : T.readSo) }}</button>
+          <button type="submit" class="button" :class="{ main: unknown }" :disabled="sending">{{
+            say(missing ? T.noneNeeded : T.readSo)
+          }}</button>
           <small>{{ say(T.columnsNote) }}</small>
         </div>
         <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>

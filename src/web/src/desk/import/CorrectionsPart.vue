@@ -20,7 +20,8 @@ const page = (cursor: string | undefined) =>
     }),
   );
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
-const HOW_MANY = (): string => say(said(`${count(corrected)} 处写法`, `${count(corrected)} cell${corrected === 1 ? '' : 's'}`));
+const HOW_MANY = (): string =>
+  say(said(`${count(corrected)} 处写法`, `${count(corrected)} cell${corrected === 1 ? '' : 's'}`));
 </script>
 
 <template>

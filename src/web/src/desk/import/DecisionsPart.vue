@@ -26,7 +26,10 @@ const { sending, problem, send } = useForm();
 const page = (of?: string) => (cursor: string | undefined) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
-      params: { path, query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) } },
+      params: {
+        path,
+        query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) },
+      },
     }),
   );
 const undo = (decision: string): Promise<void> =>
@@ -48,7 +51,10 @@ function wordsOf({ action, column, code }: Schema<'ActionMade'>): Said {
 }
 function what({ actions, reason, names, rows }: Decision): string {
   // The reason repeats the answer; the actions that carry it out may sound like its opposite.
-  const done = reason && !actions.some(({ action }) => action === 'leave_out') ? [] : actions.map((action) => say(wordsOf(action)));
+  const done =
+    reason && !actions.some(({ action }) => action === 'leave_out')
+      ? []
+      : actions.map((action) => say(wordsOf(action)));
   return [rows === 1 ? names.join('、') : '', ...done, reason].filter(Boolean).join(say(said('，', '; ')));
 }
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
@@ -68,7 +74,9 @@ defineExpose({ show });
         <li v-for="own in rows" :key="own.id">
           <strong>{{ say(nameDecided(own)) }}</strong> {{ what(own) }}
           <small>{{ say(moment(own.decided_at)) }}</small>
-          <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(own.id)">{{ say(T.undo) }}</button>
+          <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(own.id)">{{
+            say(T.undo)
+          }}</button>
           <button
             v-if="own.rows > 1"
             type="button"
@@ -83,7 +91,16 @@ defineExpose({ show });
             <ul>
               <li v-for="one in each" :key="one.id">
                 {{ say(nameDecided(one)) }} <span lang="zh-CN">{{ one.names.join('、') }}</span>
-                <button v-if="decides" type="button" class="small-button apart" :disabled="sending" @click="undo(one.id)">{{ say(T.undo) }}</button>
+                <button
+                  v-if="decides"
+                  type="button"
+                  class="small-button apart"
+                  :disabled="sending"
+                  @click="undo(one.id)"
+                  >{{
+                    say(T.undo)
+                  }}</button
+                >
               </li>
             </ul>
           </MoreRows>

@@ -15,8 +15,14 @@ const { sending, problem, send } = useForm();
 
 const discard = (): Promise<void> =>
   send(async () => {
-    const { version } = await readVersion(api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } }));
-    await read(api.DELETE('/api/v1/communities/{community}/roll/imports/{import}', { params: { path, header: { 'If-Match': version } } }));
+    const { version } = await readVersion(
+      api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } }),
+    );
+    await read(
+      api.DELETE('/api/v1/communities/{community}/roll/imports/{import}', {
+        params: { path, header: { 'If-Match': version } },
+      }),
+    );
     emit('done');
   });
 </script>

@@ -12,30 +12,48 @@ import { HIDDEN_NUMBER } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { T } from './words.ts';
 
-const { draft, preview, decides } = defineProps<{ draft: DraftImport; preview: Schema<'ImportPreview'>; decides: boolean }>();
+const { draft, preview, decides } = defineProps<{
+  draft: DraftImport;
+  preview: Schema<'ImportPreview'>;
+  decides: boolean;
+}>();
 const { community } = draft.path;
-// Warnings stand at the top of the screen, and remembered words below, with their button. The basis of an area changes no count.
-const others = computed(() => preview.notes.filter((note) => !note.check && !['word_explained', 'basis_assumed'].includes(note.code)));
+// Warnings stand at the top of the screen, and remembered words below, with their button. The basis of an area changes
+// no count.
+const others = computed(() =>
+  preview.notes.filter((note) => !note.check && !['word_explained', 'basis_assumed'].includes(note.code)),
+);
 const USE_ASSUMED = said(
   '没有写用途的，都算住宅；名称里有“车位”“商铺”“储藏”的，按名称算。',
   'Rows that name no use are homes, unless their name says parking, shop or storage.',
 );
 const SKIPPED = (lines: number) => said(`${count(lines)} ${T.skippedNote.zh}`, `${count(lines)} ${T.skippedNote.en}`);
-const LEFT_OUT = (rows: number) => said(`${count(rows)} 行您决定不收`, `${count(rows)} row${rows === 1 ? ' is' : 's are'} left out by decision`);
+const LEFT_OUT = (rows: number) =>
+  said(`${count(rows)} 行您决定不收`, `${count(rows)} row${rows === 1 ? ' is' : 's are'} left out by decision`);
 const HELD = (rows: number) =>
-  said(`${count(rows)} 行本身没问题，在等同一套房的另一行`, `${count(rows)} row${rows === 1 ? ' waits' : 's wait'} only for another row of the same flat`);
+  said(
+    `${count(rows)} 行本身没问题，在等同一套房的另一行`,
+    `${count(rows)} row${rows === 1 ? ' waits' : 's wait'} only for another row of the same flat`,
+  );
 
 const words = ask(async () => {
   const known = await read(api.GET('/api/v1/communities/{community}/roll/words', { params: { path: { community } } }));
   return known.words.filter((own) => own.import !== draft.path.import);
 });
 const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Said =>
-  word === HIDDEN_NUMBER ? T.hiddenTaken : said(`先前定过：“${word}”当作“${meaning || '已售'}”。`, `Decided before: “${word}” means “${meaning || 'sold'}”.`);
+  word === HIDDEN_NUMBER
+    ? T.hiddenTaken
+    : said(
+        `先前定过：“${word}”当作“${meaning || '已售'}”。`,
+        `Decided before: “${word}” means “${meaning || 'sold'}”.`,
+      );
 
 const { sending, problem, send } = useForm();
 const forget = (word: string): Promise<void> =>
   send(async () => {
-    await read(api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } }));
+    await read(
+      api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } }),
+    );
     await Promise.all([words.again(), draft.asked.again()]);
   });
 </script>
@@ -51,7 +69,9 @@ const forget = (word: string): Promise<void> =>
     <ul v-if="value.length > 0" class="facts">
       <li v-for="own in value" :key="own.id">
         {{ say(meaningOf(own)) }}
-        <button v-if="decides" type="button" class="small-button" :disabled="sending" @click="forget(own.id)">{{ say(T.askAgain) }}</button>
+        <button v-if="decides" type="button" class="small-button" :disabled="sending" @click="forget(own.id)">{{
+          say(T.askAgain)
+        }}</button>
       </li>
     </ul>
   </AskedPart>

@@ -21,7 +21,9 @@ const { isBusy, problem } = queue;
 const id = useId();
 const form = useTemplateRef<HTMLFormElement>('form');
 const words = computed(() => questionOf(asked.cause));
-const row = computed(() => asked.question.rows.find(({ table, line }) => table === asked.question.table && line === asked.question.line));
+const row = computed(() =>
+  asked.question.rows.find(({ table, line }) => table === asked.question.table && line === asked.question.line),
+);
 const options = computed(() => listOptions(asked.cause, asked.question));
 const showsRare = ref(false);
 const shown = computed(() => options.value.filter(({ isRare }) => showsRare.value || !isRare));
@@ -78,7 +80,11 @@ async function submit(): Promise<void> {
 async function insist(): Promise<void> {
   const option = chosen.value;
   if (!option?.typing) return;
-  await queue.answer({ option, isForAll: isForAll.value, actions: [...typed(option.typing.blanks, texts), { action: 'confirm', code: 'id_check_digit' }] });
+  await queue.answer({
+    option,
+    isForAll: isForAll.value,
+    actions: [...typed(option.typing.blanks, texts), { action: 'confirm', code: 'id_check_digit' }],
+  });
 }
 async function leaveOut(reason: string): Promise<void> {
   if (chosen.value) await queue.answer({ option: chosen.value, isForAll: isForAll.value, reason });
@@ -88,7 +94,9 @@ async function look(): Promise<void> {
   const { question } = asked;
   try {
     const body = { table: question.table, line: question.line };
-    const whole = await read(api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', { params: { path }, body }));
+    const whole = await read(
+      api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', { params: { path }, body }),
+    );
     if (question === asked.question) cells.value = whole.cells;
   } catch (reason) {
     const { message } = asRefused(reason);
@@ -103,7 +111,9 @@ function chooseByKey(option: Option | undefined): void {
   if (option.typing) void focusBlank();
 }
 useKeys({
-  ...Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, () => chooseByKey(shown.value[digit - 1])] as const)),
+  ...Object.fromEntries(
+    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, () => chooseByKey(shown.value[digit - 1])] as const),
+  ),
   enter: () => (chosen.value?.typing ? focusBlank() : submit()),
   a: () => (isTicked.value = !isTicked.value),
   x: () => chooseByKey(options.value.find(({ answer }) => answer?.kind === 'leave_out')),
@@ -117,17 +127,23 @@ const isAboutFlats = computed(() => asked.cause.code === 'unit_twice');
 const subtitle = computed(() => {
   const { skipped, count: all } = asked.question;
   const [at, of] = [count(skipped + 1), count(all)];
-  const among = isAboutFlats.value ? said(`第 ${at} 套，共 ${of} 套`, `${at} of ${of}`) : said(`第 ${at} 个，共 ${of} 个`, `${at} of ${of}`);
+  const among = isAboutFlats.value
+    ? said(`第 ${at} 套，共 ${of} 套`, `${at} of ${of}`)
+    : said(`第 ${at} 个，共 ${of} 个`, `${at} of ${of}`);
   const place = all > 1 ? among : undefined;
   return [words.value.name, place, words.value.means].flatMap((part) => (part ? [say(part)] : [])).join(' · ');
 });
 const alikeLines = computed(() => {
   const { alike_lines: lines = [], alike = 0 } = chosen.value?.answer ?? {};
   const more = alike > lines.length;
-  return lines.length === 0 ? undefined : said(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
+  return lines.length === 0
+    ? undefined
+    : said(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
 });
 const total = computed(() => count((chosen.value?.alike ?? 0) + 1));
-const SAVE_ALL = computed(() => said(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`));
+const SAVE_ALL = computed(() =>
+  said(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`),
+);
 const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`));
 </script>
 
@@ -142,7 +158,11 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
         <dd lang="zh-CN">{{ cell.text }}</dd>
       </div>
     </dl>
-    <div role="radiogroup" :aria-labelledby="id" :class="{ many: asked.question.rows.length + asked.question.following.length > 2 }">
+    <div
+      role="radiogroup"
+      :aria-labelledby="id"
+      :class="{ many: asked.question.rows.length + asked.question.following.length > 2 }"
+    >
       <label v-for="option in shown" :key="option.key" class="import-option" :class="{ chosen: option === chosen }">
         <input type="radio" :name="id" :checked="option === chosen" @change="choose(option)" />
         <b>{{ say(option.name) }}</b>
@@ -169,10 +189,14 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
     </p>
     <p v-else-if="problem" class="complaint" role="alert">
       ✗ {{ say(problem) }}
-      <template v-for="blank in chosen?.typing?.blanks" :key="blank.column">{{ blank.form && say(blank.form) }}</template>
+      <template v-for="blank in chosen?.typing?.blanks" :key="blank.column">{{
+        blank.form && say(blank.form)
+      }}</template>
     </p>
     <p class="aside small">
-      <button v-if="shown.length < options.length" type="button" class="quiet" @click="showsRare = true">{{ say(T.otherAnswers) }}</button>
+      <button v-if="shown.length < options.length" type="button" class="quiet" @click="showsRare = true">{{
+        say(T.otherAnswers)
+      }}</button>
       <button type="button" class="quiet" @click="look">{{ say(T.look) }}</button>
       <span class="soft">{{ say(T.namesLogged) }}</span>
     </p>
@@ -183,7 +207,9 @@ const ALL_ROWS = computed(() => said(`${total.value} 行`, `${total.value} rows`
       </label>
       <span class="end">
         <button type="button" class="button" @click="queue.move(1)">{{ say(T.skip) }}</button>
-        <button type="submit" class="button main" :disabled="isBusy">{{ say(isForAll ? SAVE_ALL : T.saveAndNext) }}</button>
+        <button type="submit" class="button main" :disabled="isBusy">{{
+          say(isForAll ? SAVE_ALL : T.saveAndNext)
+        }}</button>
       </span>
     </footer>
   </form>

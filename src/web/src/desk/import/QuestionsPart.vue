@@ -21,7 +21,10 @@ const { sending, problem, send } = useForm();
 const isSaved = ref(false);
 const save = (): Promise<void> =>
   send(async () => {
-    await saveSheet(`/api/v1/communities/${path.community}/roll/imports/${path.import}/questions`, say(T.questionsName));
+    await saveSheet(
+      `/api/v1/communities/${path.community}/roll/imports/${path.import}/questions`,
+      say(T.questionsName),
+    );
     isSaved.value = true;
   });
 
@@ -32,9 +35,16 @@ async function take(event: Event): Promise<void> {
   if (!file) return;
   await send(async () => {
     const { id: decision, rows, waiting } = await draft.change((header) => sendAnswers(path, file, header));
-    const open = waiting > 0 ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need a look`) : said('', '');
-    tell(said(`按发回来的表补好了 ${count(rows)} 行${open.zh}`, `${count(rows)} row${rows === 1 ? '' : 's'} filled in from the file${open.en}`), () =>
-      draft.undo(decision),
+    const open =
+      waiting > 0
+        ? said(`，其中 ${count(waiting)} 行还要核对`, `; ${count(waiting)} of them still need a look`)
+        : said('', '');
+    tell(
+      said(
+        `按发回来的表补好了 ${count(rows)} 行${open.zh}`,
+        `${count(rows)} row${rows === 1 ? '' : 's'} filled in from the file${open.en}`,
+      ),
+      () => draft.undo(decision),
     );
     document.getElementById('content')?.scrollIntoView();
   });
@@ -44,7 +54,9 @@ async function take(event: Event): Promise<void> {
 <template>
   <div class="import-others">
     <h3>{{ say(T.send) }}</h3>
-    <button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(T.save) }}</button>
+    <button type="button" class="button" :disabled="sending" @click="save"
+      ><AppIcon :icon="Download" />{{ say(T.save) }}</button
+    >
     <p v-if="isSaved" class="hint">{{ say(T.sendNote) }} {{ say(T.sendPrivacy) }}</p>
     <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="sending" @change="take" />
     <label :for="id" class="quiet small">{{ say(T.back) }}</label>

@@ -20,7 +20,12 @@ const HOW_MANY = (rows: number) => said(`${count(rows)} 行`, `${count(rows)} ro
     <h2 id="to-ask">{{ say(T.toAsk) }}</h2>
     <ol>
       <li v-for="(cause, index) in causes" :key="cause.id">
-        <button v-if="cause.rows > 0" type="button" :aria-current="cause.id === current?.cause.id ? 'step' : undefined" @click="queue.choose(cause.id)">
+        <button
+          v-if="cause.rows > 0"
+          type="button"
+          :aria-current="cause.id === current?.cause.id ? 'step' : undefined"
+          @click="queue.choose(cause.id)"
+        >
           <span class="step" aria-hidden="true">{{ index + 1 }}</span>
           <span class="grow">{{ say(questionOf(cause).name) }}</span>
           <span class="small keep">{{ say(HOW_MANY(cause.rows)) }}</span>

@@ -8,7 +8,10 @@ import { T } from './words.ts';
 
 type Row = Schema<'QuestionRow'>;
 
-const { question, column } = defineProps<{ question: Schema<'ImportQuestion'> /** The column in question. */; column: string | null | undefined }>();
+const { question, column } = defineProps<{
+  question: Schema<'ImportQuestion'> /** The column in question. */;
+  column: string | null | undefined;
+}>();
 const rows = computed(() => [...question.rows, ...question.following]);
 const flatOf = (row: Row): string => (row.unit.room ? say(room(row.unit)) : column === 'room' ? row.found : '');
 const numbersOf = (row: Row): string => row.id_numbers.replace(/(\w{4})\w{2}\*+/g, '$1…');
@@ -32,7 +35,11 @@ function areaOf({ area_centi_m2: size, found }: Row): string {
         </tr>
       </thead>
       <tbody>
-        <tr v-for="(row, index) in rows" :key="`${row.table}-${row.line}`" :class="{ soft: index >= question.rows.length }">
+        <tr
+          v-for="(row, index) in rows"
+          :key="`${row.table}-${row.line}`"
+          :class="{ soft: index >= question.rows.length }"
+        >
           <td class="soft">{{ row.line }}</td>
           <td lang="zh-CN">{{ flatOf(row) }}</td>
           <td lang="zh-CN" :class="{ names: index < question.rows.length }">{{ row.names }}</td>

@@ -35,9 +35,16 @@ const DROP = computed(() => said(`去掉 ${count(lost)} 套，采用`, `Remove $
     <p v-if="published" class="panel warn">{{ say(T.published) }}</p>
     <p>{{ say(T.takeNote) }}</p>
     <div class="actions">
-      <button type="button" class="button" :class="lost > 0 ? 'danger' : 'main'" :disabled="sending" @click="$emit('take')">{{
-        say(lost > 0 ? DROP : T.take)
-      }}</button>
+      <button
+        type="button"
+        class="button"
+        :class="lost > 0 ? 'danger' : 'main'"
+        :disabled="sending"
+        @click="$emit('take')"
+        >{{
+          say(lost > 0 ? DROP : T.take)
+        }}</button
+      >
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
     </div>
   </DialogFrame>

@@ -44,10 +44,14 @@ const missing = ask(async () => {
       }),
     ),
   );
-  return decisions.filter(({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS));
+  return decisions.filter(
+    ({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS),
+  );
 });
 const others = ref<'keep' | 'drop' | ''>('');
-const effects = computed(() => (others.value === 'keep' && changes.value?.removed ? changes.value.effects_keeping_others : changes.value?.effects));
+const effects = computed(() =>
+  others.value === 'keep' && changes.value?.removed ? changes.value.effects_keeping_others : changes.value?.effects,
+);
 const choices = computed(() => [
   { value: 'keep' as const, name: say(T.keepOthers) },
   { value: 'drop' as const, name: say(T.dropOthers) },
@@ -60,7 +64,10 @@ const KINDS: readonly (readonly [Kind, Said])[] = [
 const unfolded = ref<Kind | ''>('');
 const place = usePlace();
 const published = computed(
-  () => place.community.value?.polls.some((poll) => ['roll_published', 'nominating', 'candidates_published'].includes(poll.state)) ?? false,
+  () =>
+    place.community.value?.polls.some((poll) =>
+      ['roll_published', 'nominating', 'candidates_published'].includes(poll.state),
+    ) ?? false,
 );
 
 const { sending, problem, wrong, send } = useForm();
@@ -74,10 +81,16 @@ function begin(): void {
 const take = (): Promise<void> =>
   send(async () => {
     const { base, removed = 0 } = changes.value ?? {};
-    const body = { ...(base !== undefined && { over: base }), keep_others: others.value === 'keep', most_removed: others.value === 'drop' ? removed : 0 };
+    const body = {
+      ...(base !== undefined && { over: base }),
+      keep_others: others.value === 'keep',
+      most_removed: others.value === 'drop' ? removed : 0,
+    };
     try {
       const made = await draft.change((header) =>
-        readVersion(api.POST('/api/v1/communities/{community}/roll/imports/{import}/take', { params: { path, header }, body })),
+        readVersion(
+          api.POST('/api/v1/communities/{community}/roll/imports/{import}/take', { params: { path, header }, body }),
+        ),
       );
       done(made.version);
     } catch (reason) {
@@ -101,7 +114,9 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
     <div v-if="missing.value?.length" class="panel warn">
       <p><strong>{{ say(T.missing) }}</strong></p>
       <ul>
-        <li v-for="own in missing.value" :key="own.id">{{ say(nameDecided(own)) }} <span lang="zh-CN">{{ own.reason }}</span></li>
+        <li v-for="own in missing.value" :key="own.id"
+          >{{ say(nameDecided(own)) }} <span lang="zh-CN">{{ own.reason }}</span></li
+        >
       </ul>
     </div>
     <AskedPart v-slot="{ value: own }" :asked="changes">
@@ -111,7 +126,12 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
         <h3>{{ say(T.changes) }}</h3>
         <div class="causes">
           <template v-for="[ kind, name ] in KINDS" :key="kind">
-            <button v-if="own[kind] > 0" type="button" class="small-button" :aria-expanded="unfolded === kind" @click="unfolded = unfolded === kind ? '' : kind"
+            <button
+              v-if="own[kind] > 0"
+              type="button"
+              class="small-button"
+              :aria-expanded="unfolded === kind"
+              @click="unfolded = unfolded === kind ? '' : kind"
               >{{ say(name) }} <strong>{{ count(own[kind]) }}</strong></button
             >
           </template>
@@ -120,19 +140,30 @@ const SHRINKS = (own: Schema<'ImportChanges'>) =>
           <ul class="changes">
             <li v-for="row in rows" :key="`${row.building}-${row.stair}-${row.room}`" lang="zh-CN">
               <strong>{{ say(room(row)) }}</strong>
-              <template v-if="row.before">{{ ' ' }}{{ row.before.name }} {{ say(area(row.before.area_centi_m2)) }}</template>
+              <template v-if="row.before"
+                >{{ ' ' }}{{ row.before.name }} {{ say(area(row.before.area_centi_m2)) }}</template
+              >
               <template v-if="row.before && row.after"> →</template>
-              <template v-if="row.after">{{ ' ' }}{{ row.after.name }} {{ say(area(row.after.area_centi_m2)) }}</template>
+              <template v-if="row.after"
+                >{{ ' ' }}{{ row.after.name }} {{ say(area(row.after.area_centi_m2)) }}</template
+              >
             </li>
           </ul>
         </MoreRows>
         <div v-if="own.removed > 0" class="panel warn">
           <p><strong>{{ say(SHRINKS(own)) }}</strong></p>
-          <ChoiceField v-model="others" :label="say(T.others)" :choices="choices" :wrong="unanswered && !others ? say(T.othersFirst) : ''" />
+          <ChoiceField
+            v-model="others"
+            :label="say(T.others)"
+            :choices="choices"
+            :wrong="unanswered && !others ? say(T.othersFirst) : ''"
+          />
         </div>
       </template>
       <EffectsNote v-if="effects" :effects="effects" />
-      <p v-if="problem" class="panel bad" role="alert" tabindex="-1">✗ {{ problem.message }} {{ wrong['most_removed'] }}</p>
+      <p v-if="problem" class="panel bad" role="alert" tabindex="-1"
+        >✗ {{ problem.message }} {{ wrong['most_removed'] }}</p
+      >
       <button type="button" class="button main" :disabled="sending" @click="begin">{{ say(T.take) }}</button>
       <TakeDialog
         v-if="asks"

@@ -70,7 +70,9 @@ async function gone(): Promise<void> {
     </div>
     <p>
       {{ say(T.noFile) }}
-      <button type="button" class="small-button" :disabled="template.sending.value" @click="saveTemplate">{{ say(T.template) }}</button>
+      <button type="button" class="small-button" :disabled="template.sending.value" @click="saveTemplate">{{
+        say(T.template)
+      }}</button>
     </p>
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
@@ -81,11 +83,18 @@ async function gone(): Promise<void> {
         <li v-for="own in open" :key="own.id">
           <RouterLink :to="linkTo(`roll/import/${own.id}`, community)">{{ say(T.goOn) }}</RouterLink>
           <small>{{ say(moment(own.begun_at)) }} {{ say(T.begun) }}</small>
-          <button v-if="decides" type="button" class="small-button apart" @click="discarded = own">{{ say(T.discard) }}</button>
+          <button v-if="decides" type="button" class="small-button apart" @click="discarded = own">{{
+            say(T.discard)
+          }}</button>
         </li>
       </ul>
     </section>
     <p v-else-if="!decides" class="empty">{{ say(T.noneOpen) }}</p>
   </AskedPart>
-  <DiscardDialog v-if="discarded" :path="{ community, import: discarded.id }" @close="discarded = undefined" @done="gone" />
+  <DiscardDialog
+    v-if="discarded"
+    :path="{ community, import: discarded.id }"
+    @close="discarded = undefined"
+    @done="gone"
+  />
 </template>

@@ -44,7 +44,9 @@ export const nameOf = ({ unit, line }: { readonly unit?: Row['unit'] | null; rea
 export function nameDecided(own: Parameters<typeof nameOf>[0] & { readonly rows: number }): Said {
   const flat = nameOf(own);
   const first = own.unit?.room ? said(`${flat.zh}（第 ${own.line} 行）`, `${flat.en} (line ${own.line})`) : flat;
-  return own.rows === 1 ? first : said(`${first.zh}等 ${count(own.rows)} 行`, `${count(own.rows)} rows, from ${first.en}`);
+  return own.rows === 1
+    ? first
+    : said(`${first.zh}等 ${count(own.rows)} 行`, `${count(own.rows)} rows, from ${first.en}`);
 }
 
 /** `{flat}`, `{line}`, `{names}` and `{found}` stand for those of the row. */
@@ -61,7 +63,10 @@ function asking({ zh, en }: Said): Question['ask'] {
 const NUMBER: Blank = {
   column: 'id_number',
   name: said('证件号码', 'ID number'),
-  form: said('身份证号码和公司的信用代码都是 18 位。', 'The number of an identity card or of a company has 18 characters.'),
+  form: said(
+    '身份证号码和公司的信用代码都是 18 位。',
+    'The number of an identity card or of a company has 18 characters.',
+  ),
 };
 const OWNER: readonly Blank[] = [
   { column: 'name', name: said('业主姓名', "Owner's name") },
@@ -78,7 +83,10 @@ const AREA: Blank = {
   form: said('面积只写数字，例如 89.56。', 'Write the area as a number, such as 89.56.'),
 };
 const TYPE_NUMBER: Typing = { name: said('照证件填号码', 'Type it from the document'), blanks: [NUMBER] };
-const TYPE_AREA: Typing = { name: said('照房产证或合同填面积', 'Type the area from the title or the contract'), blanks: [AREA] };
+const TYPE_AREA: Typing = {
+  name: said('照房产证或合同填面积', 'Type the area from the title or the contract'),
+  blanks: [AREA],
+};
 const TYPE_OWNER: Typing = { name: said('填现在的业主', 'Type the present owner'), blanks: OWNER };
 const TYPE_PLACE: Typing = { name: said('填房号', 'Type the flat'), blanks: PLACE };
 const WITHOUT_NUMBER = said(
@@ -89,12 +97,18 @@ const ASK_NUMBER = asking(said('{flat} 的证件号是多少？', 'What is the I
 const ASK_AREA = asking(said('{flat} 的面积是多少？', 'What is the area of {flat}?'));
 const ASK_OWNER = asking(said('{flat} 现在是谁的？', 'Who owns {flat} now?'));
 
-/** By topic or code, in the order in which they are asked: first what may take a row out, so that nothing is asked in vain. */
+/**
+ * By topic or code, in the order in which they are asked: first what may take a row out, so that nothing is asked in
+ * vain.
+ */
 const QUESTIONS: Readonly<Record<string, Question>> = {
   odd_place: {
     name: said('房号不像房号', 'Flats with odd names'),
     ask: asking(said('第 {line} 行的房号真是这样的吗？', 'Is the flat in line {line} really called so?')),
-    means: said('多半是读错了列：请先看下面的“每一列是什么”', 'Probably the wrong column was read: look at “What each column is” below first'),
+    means: said(
+      '多半是读错了列：请先看下面的“每一列是什么”',
+      'Probably the wrong column was read: look at “What each column is” below first',
+    ),
     typing: TYPE_PLACE,
   },
   unit_missing: {
@@ -122,10 +136,18 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     name: said('两个人，一个证件号', 'Two people, one ID number'),
     ask: asking(said('第 {line} 行的证件号是谁的？', 'Whose is the ID number in line {line}?')),
     means: said('不论是谁的，几位都收进名册', 'Whoever’s it is, all of them come onto the roll'),
-    typing: { name: said('每位的号码都有：按顺序填，用顿号分开', 'Type all numbers, in order, with 、 between them'), blanks: [NUMBER], rare: true },
+    typing: {
+      name: said('每位的号码都有：按顺序填，用顿号分开', 'Type all numbers, in order, with 、 between them'),
+      blanks: [NUMBER],
+      rare: true,
+    },
   },
   area_missing: { name: said('没有面积', 'No area'), ask: ASK_AREA, typing: { ...TYPE_AREA, alike: true } },
-  area_not_positive: { name: said('面积是零或负数', 'Areas of zero or less'), ask: ASK_AREA, typing: { ...TYPE_AREA, alike: true } },
+  area_not_positive: {
+    name: said('面积是零或负数', 'Areas of zero or less'),
+    ask: ASK_AREA,
+    typing: { ...TYPE_AREA, alike: true },
+  },
   area_implausible: {
     name: said('面积不像真的', 'Areas that look wrong'),
     ask: ASK_AREA,
@@ -149,20 +171,37 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   id_check_digit: {
     name: said('证件号码不对', 'ID numbers that cannot be right'),
     ask: ASK_NUMBER,
-    means: said('这样的号码不存在：可能抄错了，也可能少了或多了几位', 'No such number exists: digits may be wrong, missing or too many'),
+    means: said(
+      '这样的号码不存在：可能抄错了，也可能少了或多了几位',
+      'No such number exists: digits may be wrong, missing or too many',
+    ),
     typing: TYPE_NUMBER,
   },
-  id_missing: { name: said('没有证件号码', 'No ID number'), ask: ASK_NUMBER, means: WITHOUT_NUMBER, typing: TYPE_NUMBER },
+  id_missing: {
+    name: said('没有证件号码', 'No ID number'),
+    ask: ASK_NUMBER,
+    means: WITHOUT_NUMBER,
+    typing: TYPE_NUMBER,
+  },
   two_owners_unclear: {
     name: said('看不出有几位业主', 'How many owners?'),
     ask: asking(said('{flat} 有哪几位业主？', 'Who are the owners of {flat}?')),
-    typing: { name: said('重新填：姓名和号码按同样的顺序，用顿号分开', 'Type names and numbers in the same order, with 、 between them'), blanks: OWNER },
+    typing: {
+      name: said(
+        '重新填：姓名和号码按同样的顺序，用顿号分开',
+        'Type names and numbers in the same order, with 、 between them',
+      ),
+      blanks: OWNER,
+    },
   },
   minor_without_guardian: {
     name: said('业主不满 18 岁', 'Owners under 18'),
     ask: asking(said('{names}的监护人是谁？', 'Who is the guardian of {names}?')),
     means: said('未成年人由监护人投票', 'The guardian votes for a minor'),
-    typing: { name: said('填监护人', 'Type the guardian'), blanks: [{ column: 'guardian', name: said('监护人姓名', "Guardian's name") }] },
+    typing: {
+      name: said('填监护人', 'Type the guardian'),
+      blanks: [{ column: 'guardian', name: said('监护人姓名', "Guardian's name") }],
+    },
   },
   column_unknown: {
     name: said('不认识的词', 'A word that is not known'),
@@ -177,10 +216,19 @@ const SHARES: Question = {
   means: said('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {
     name: said('填份额', 'Type the share'),
-    blanks: [{ column: 'share', name: said('份额（如 100%）', 'Share (such as 100%)'), form: said('份额写成 50% 或 1/2。', 'Write the share as 50% or 1/2.') }],
+    blanks: [
+      {
+        column: 'share',
+        name: said('份额（如 100%）', 'Share (such as 100%)'),
+        form: said('份额写成 50% 或 1/2。', 'Write the share as 50% or 1/2.'),
+      },
+    ],
   },
 };
-const OTHER: Question = { name: said('要核对的行', 'Rows to check'), ask: asking(said('第 {line} 行对吗？', 'Is line {line} right?')) };
+const OTHER: Question = {
+  name: said('要核对的行', 'Rows to check'),
+  ask: asking(said('第 {line} 行对吗？', 'Is line {line} right?')),
+};
 
 /** The word of the cause whose rows have stars in their ID numbers. */
 export const HIDDEN_NUMBER = '****';
@@ -203,7 +251,10 @@ export function questionOf(cause: Cause): Question {
   return cause.word ? { ...question, name: nameWithWord(cause, cause.word) } : question;
 }
 
-/** What was typed, as actions. A new owner's number is not read by the kind of the old one's document, and may be missing. */
+/**
+ * What was typed, as actions. A new owner's number is not read by the kind of the old one's document, and may be
+ * missing.
+ */
 export function typed(blanks: readonly Blank[], texts: Readonly<Record<string, string>>): Schema<'RowAction'>[] {
   const textOf = (column: string): string => (texts[column] ?? '').trim();
   const actions = blanks.map(({ column }) => fix(column, textOf(column)));

@@ -25,7 +25,11 @@ export interface DraftImport {
 
 async function causesOf(path: ImportPath): Promise<Schema<'ImportCauses'> | undefined> {
   try {
-    return await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', { params: { path, query: { names: true } } }));
+    return await read(
+      api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', {
+        params: { path, query: { names: true } },
+      }),
+    );
   } catch (reason) {
     if (reason instanceof Refused && reason.code === 'import_ended') return undefined;
     throw reason;
@@ -60,7 +64,9 @@ export function useDraftImport(path: ImportPath): DraftImport {
     undo: (decision) =>
       change((header) =>
         readVersion(
-          api.DELETE('/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}', { params: { path: { ...path, decision }, header } }),
+          api.DELETE('/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}', {
+            params: { path: { ...path, decision }, header },
+          }),
         ),
       ),
   };

@@ -12,7 +12,11 @@ export const fileNames = new Map<string, string>();
 const AS_IT_IS = { 'Content-Type': 'application/octet-stream' };
 
 /** Starts an import. */
-export const sendRoll = (community: string, file: File, header: Readonly<Record<string, string>>): Promise<Versioned<Schema<'RollImport'>>> =>
+export const sendRoll = (
+  community: string,
+  file: File,
+  header: Readonly<Record<string, string>>,
+): Promise<Versioned<Schema<'RollImport'>>> =>
   readVersion(
     api.POST('/api/v1/communities/{community}/roll/imports', {
       params: { path: { community }, header },
@@ -24,7 +28,11 @@ export const sendRoll = (community: string, file: File, header: Readonly<Record<
   );
 
 /** Sends the workbook with questions after it was filled in. */
-export const sendAnswers = (path: ImportPath, file: File, header: { 'If-Match': string }): Promise<Versioned<Schema<'RowsDecided'>>> =>
+export const sendAnswers = (
+  path: ImportPath,
+  file: File,
+  header: { 'If-Match': string },
+): Promise<Versioned<Schema<'RowsDecided'>>> =>
   readVersion(
     api.POST('/api/v1/communities/{community}/roll/imports/{import}/answers', {
       params: { path, header },

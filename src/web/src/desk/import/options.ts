@@ -21,7 +21,14 @@ export interface Option {
   readonly typing?: { readonly row: Schema<'QuestionRow'>; readonly blanks: readonly Blank[] };
 }
 
-const ORDINALS = [said('一', 'first'), said('二', 'second'), said('三', 'third'), said('四', 'fourth'), said('五', 'fifth'), said('六', 'sixth')];
+const ORDINALS = [
+  said('一', 'first'),
+  said('二', 'second'),
+  said('三', 'third'),
+  said('四', 'fourth'),
+  said('五', 'fifth'),
+  said('六', 'sixth'),
+];
 const WORDS: Readonly<Record<string, Said>> = {
   住宅: said('是住宅', 'A home'),
   商铺: said('是商铺', 'A shop'),
@@ -47,8 +54,10 @@ function nameKeptRow(question: Question, answer: Answer): Said {
   const row = question.rows[answer.position ?? 0];
   const isOneOwner = question.rows.every((own) => own.names === row?.names);
   if (row && (isOneOwner || !names)) return said(`按第 ${row.line} 行收`, `Take line ${row.line}`);
-  // A file does not always list the former owner first, so the first row's answer claims no more than who owns the flat.
-  if (answer.matches_remark || answer.position !== 0) return said(`已经过户，是${names}的`, `Sold: it belongs to ${names}`);
+  // A file does not always list the former owner first, so the first row's answer claims no more than who owns the
+  // flat.
+  if (answer.matches_remark || answer.position !== 0)
+    return said(`已经过户，是${names}的`, `Sold: it belongs to ${names}`);
   return said(`还是${names}的`, `It belongs to ${names}`);
 }
 
@@ -57,10 +66,13 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
   switch (answer.kind) {
     case 'confirm':
       if (kind === 'outdated') return said(`还是${names}的，照样收`, `It still belongs to ${names}: take it`);
-      if (kind === 'two_owners_unclear' && cause.column === 'name') return said(`业主就写“${names}”`, `The owner is “${names}”`);
+      if (kind === 'two_owners_unclear' && cause.column === 'name')
+        return said(`业主就写“${names}”`, `The owner is “${names}”`);
       return CONFIRMED[kind] ?? RIGHT;
     case 'no_number':
-      return cause.topic ? said('不清楚，先不写号码', 'Not known: no number for now') : said('先不写号码，收进名册', 'Take it without a number for now');
+      return cause.topic
+        ? said('不清楚，先不写号码', 'Not known: no number for now')
+        : said('先不写号码，收进名册', 'Take it without a number for now');
     case 'number_of':
       if (kind !== 'one_number') return said(`是${names}的`, `It belongs to ${names}`);
       return said(`是第${ordinalOf(answer).zh}位${names}的`, `The ${ordinalOf(answer).en} owner’s, ${names}`);
@@ -77,29 +89,52 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
     case 'keep_row':
       return nameKeptRow(question, answer);
     case 'together':
-      return question.rows.length === 2 ? said('两人共有', 'They own it together') : said('几人共有', 'They own it together');
+      return question.rows.length === 2
+        ? said('两人共有', 'They own it together')
+        : said('几人共有', 'They own it together');
     case 'drop_row':
-      return kind === 'outdated' ? said('这一行是旧的记录', 'This row is an old record') : said(`只有${names}不是业主`, `Only ${names} is no owner`);
+      return kind === 'outdated'
+        ? said('这一行是旧的记录', 'This row is an old record')
+        : said(`只有${names}不是业主`, `Only ${names} is no owner`);
     case 'leave_out':
-      return kind === 'outdated' ? said('这套房不该在名册里', 'This flat does not belong on the roll') : said('这一行不收', 'Leave this row out');
+      return kind === 'outdated'
+        ? said('这套房不该在名册里', 'This flat does not belong on the roll')
+        : said('这一行不收', 'Leave this row out');
   }
 }
 
-function describeEffect(cause: Cause, question: Question, { kind, left_out: lines, area_centi_m2: size }: Answer): Said | undefined {
-  if (kind === 'leave_out') return said(`第 ${question.line} 行不进名册，也就没有这一票`, `Line ${question.line} gets no vote`);
+function describeEffect(
+  cause: Cause,
+  question: Question,
+  { kind, left_out: lines, area_centi_m2: size }: Answer,
+): Said | undefined {
+  if (kind === 'leave_out')
+    return said(`第 ${question.line} 行不进名册，也就没有这一票`, `Line ${question.line} gets no vote`);
   if (lines.length > 0) return said(`第 ${lines.join('、')} 行不收`, `Left out: line ${lines.join(', ')}`);
-  if (kind === 'owner_unknown') return said('记作“待查”，计入总数；业主登记以后就能投票', 'It counts in the totals; its owner can vote after registering');
-  if (kind === 'number_of' && cause.topic === 'number_twice') return said('别人先不写号码', 'The others get no number for now');
-  if (kind === 'confirm' && cause.code === 'owner_deceased') return said('继承人投票时带上证明', 'The heirs bring a proof when they vote');
+  if (kind === 'owner_unknown')
+    return said(
+      '记作“待查”，计入总数；业主登记以后就能投票',
+      'It counts in the totals; its owner can vote after registering',
+    );
+  if (kind === 'number_of' && cause.topic === 'number_twice')
+    return said('别人先不写号码', 'The others get no number for now');
+  if (kind === 'confirm' && cause.code === 'owner_deceased')
+    return said('继承人投票时带上证明', 'The heirs bring a proof when they vote');
   if (kind !== 'together') return undefined;
   if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, of ${area(size).en}`);
-  return said(`${question.rows.length === 2 ? '两' : '几'}行合成一户，算一票`, 'The rows become one flat, with one vote');
+  return said(
+    `${question.rows.length === 2 ? '两' : '几'}行合成一户，算一票`,
+    'The rows become one flat, with one vote',
+  );
 }
 
 /** Ends the reason of an answer that leaves out some rows of a flat and keeps another. */
 export const FLAT_STAYS = '这套房没有去掉';
 
-/** The answer as it is kept with the decision, where the actions alone would mislead. Without names, which not every reader may see. */
+/**
+ * The answer as it is kept with the decision, where the actions alone would mislead. Without names, which not every
+ * reader may see.
+ */
 export function recordAnswer(cause: Cause, question: Question, answer: Answer): string {
   if (answer.kind === 'number_of' && kindOf(cause) === 'one_number') return `证件号码是第${ordinalOf(answer).zh}位的`;
   if (answer.kind === 'drop_row') return `按别的行收，${FLAT_STAYS}`;
@@ -111,11 +146,20 @@ export function recordAnswer(cause: Cause, question: Question, answer: Answer): 
 function nameAlike(cause: Cause, answer: Answer): Said {
   const others = count(answer.alike);
   if (answer.kind === 'keep_row')
-    return said(`备注写明新业主的另 ${others} 套，也只收新业主`, `Also take only the new owner where a remark names one (${others})`);
+    return said(
+      `备注写明新业主的另 ${others} 套，也只收新业主`,
+      `Also take only the new owner where a remark names one (${others})`,
+    );
   if (answer.kind === 'number_of') {
-    return said(`另外 ${others} 行也算第${ordinalOf(answer).zh}位的`, `Also the ${ordinalOf(answer).en} owner’s in the other rows (${others})`);
+    return said(
+      `另外 ${others} 行也算第${ordinalOf(answer).zh}位的`,
+      `Also the ${ordinalOf(answer).en} owner’s in the other rows (${others})`,
+    );
   }
-  return said(`另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`, `The same for the others (${others})`);
+  return said(
+    `另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`,
+    `The same for the others (${others})`,
+  );
 }
 
 function listTyped(cause: Cause, question: Question): Option[] {
@@ -127,7 +171,9 @@ function listTyped(cause: Cause, question: Question): Option[] {
   const alike = typing.alike ? question.count - 1 : 0;
   return question.rows.slice(0, isAboutAll ? undefined : 1).map((row) => ({
     key: `typed:${row.table}:${row.line}`,
-    name: isAboutAll ? said(`第 ${row.line} 行的${typing.name.zh}`, `Line ${row.line}: ${typing.name.en}`) : typing.name,
+    name: isAboutAll
+      ? said(`第 ${row.line} 行的${typing.name.zh}`, `Line ${row.line}: ${typing.name.en}`)
+      : typing.name,
     isRare: typing.rare ?? hasOtherRow,
     alike,
     alikeName: said(`另外 ${count(alike)} 行也这样填`, `The same for the other rows (${count(alike)})`),

@@ -49,8 +49,14 @@ const byRank = (first: Cause, second: Cause): number => rankOf(first) - rankOf(s
 export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
   const open = computed(() => (asked.value?.causes?.causes.filter(isAboutRows) ?? []).sort(byRank));
   const seen = shallowRef<ReadonlyMap<string, Cause>>(new Map());
-  watch(open, (now) => (seen.value = new Map([...seen.value, ...now.map((own) => [own.id, own] as const)])), { immediate: true });
-  const causes = computed(() => [...seen.value.values()].map((own) => open.value.find(({ id }) => id === own.id) ?? { ...own, rows: 0 }).sort(byRank));
+  watch(open, (now) => (seen.value = new Map([...seen.value, ...now.map((own) => [own.id, own] as const)])), {
+    immediate: true,
+  });
+  const causes = computed(() =>
+    [...seen.value.values()]
+      .map((own) => open.value.find(({ id }) => id === own.id) ?? { ...own, rows: 0 })
+      .sort(byRank),
+  );
 
   const place = shallowRef({ cause: '', skip: 0 });
   const current = shallowRef<AskedQuestion>();
@@ -82,7 +88,9 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
     }
     const query = { names: true, cause: cause.id, skip: cause.id === place.value.cause ? place.value.skip : 0 };
     try {
-      const question = await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', { params: { path, query } }));
+      const question = await read(
+        api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', { params: { path, query } }),
+      );
       if (own === turn) current.value = { cause, question };
     } catch (reason) {
       if (own === turn) complain(reason);
@@ -100,22 +108,43 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
     if (!current.value) return;
     const { cause, question } = current.value;
     const skip = question.skipped + by;
-    const other = open.value[(open.value.findIndex(({ id }) => id === cause.id) + by + open.value.length) % open.value.length];
+    const other =
+      open.value[(open.value.findIndex(({ id }) => id === cause.id) + by + open.value.length) % open.value.length];
     if (skip >= 0 && skip < question.count) goTo(cause.id, skip);
     else if (other) goTo(other.id, by > 0 ? 0 : other.rows);
   }
 
-  function send({ cause, question }: AskedQuestion, { option, isForAll, actions = [], reason = '' }: Reply): Promise<Schema<'RowsDecided'>> {
+  function send(
+    { cause, question }: AskedQuestion,
+    { option, isForAll, actions = [], reason = '' }: Reply,
+  ): Promise<Schema<'RowsDecided'>> {
     const { table, line } = option.typing?.row ?? question;
     if (option.answer) {
-      const body = { cause: cause.id, table, line, answer: option.answer.id, alike: isForAll, reason: reason || recordAnswer(cause, question, option.answer) };
+      const body = {
+        cause: cause.id,
+        table,
+        line,
+        answer: option.answer.id,
+        alike: isForAll,
+        reason: reason || recordAnswer(cause, question, option.answer),
+      };
       return change((header) =>
-        readVersion(api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/answers', { params: { path, header }, body })),
+        readVersion(
+          api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/answers', {
+            params: { path, header },
+            body,
+          }),
+        ),
       );
     }
     const body = { cause: cause.id, actions, reason, ...(!isForAll && { rows: [{ table, line }] }) };
     return change((header) =>
-      readVersion(api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/decisions', { params: { path, header }, body })),
+      readVersion(
+        api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/decisions', {
+          params: { path, header },
+          body,
+        }),
+      ),
     );
   }
 
@@ -128,7 +157,9 @@ export function useQueue({ path, asked, change, undo }: DraftImport): Queue {
     try {
       const { id, rows } = await send(now, reply);
       lastDecision = id;
-      const about = reply.isForAll ? said(`${count(rows)} 行`, `${count(rows)} rows`) : nameOf(now.question.rows[0] ?? now.question);
+      const about = reply.isForAll
+        ? said(`${count(rows)} 行`, `${count(rows)} rows`)
+        : nameOf(now.question.rows[0] ?? now.question);
       const what = reply.isForAll || reply.option.typing ? T.saved : reply.option.name;
       tell(said(`${about.zh}：${what.zh}`, `${about.en}: ${what.en}`), undoLast);
       return true;

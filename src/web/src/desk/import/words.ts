@@ -46,11 +46,17 @@ export const T = {
   // Upload.
   upload: said('导入业主名册', 'Import the roll of owners'),
   uploadFile: said('上传名册文件', 'Upload the file'),
-  uploadNote: said('上传以后先核对，您点“采用”之前，现在的名册不会变。', 'You check the file first; the roll does not change until you say so.'),
+  uploadNote: said(
+    '上传以后先核对，您点“采用”之前，现在的名册不会变。',
+    'You check the file first; the roll does not change until you say so.',
+  ),
   choose: said('选择名册文件', 'Choose the file'),
   formats: said('Excel、WPS 表格或 CSV 都可以，写得乱也没关系。', 'Excel, WPS or CSV; it need not be tidy.'),
   reading: said('正在读取', 'Reading'),
-  noFile: said('还没有名册？把空白表发给开发商或物业填：', 'No roll yet? Let the developer or property company fill in the empty one:'),
+  noFile: said(
+    '还没有名册？把空白表发给开发商或物业填：',
+    'No roll yet? Let the developer or property company fill in the empty one:',
+  ),
   template: said('下载空白表', 'Download the empty roll'),
   templateName: said('业主名册空白表', 'roll'),
   unfinished: said('没做完的', 'Not finished'),
@@ -75,7 +81,10 @@ export const T = {
   corrected: said('已自动改好', 'Put right automatically'),
   skippedNote: said('行没有收：小计、标题、说明等', 'lines were skipped: sums, headings, notes and the like'),
   toCheck: said('请核对：', 'Please check:'),
-  hiddenTaken: said('先前定过：号码被遮住的，不写号码收进名册。', 'Decided before: owners whose numbers are hidden are taken without them.'),
+  hiddenTaken: said(
+    '先前定过：号码被遮住的，不写号码收进名册。',
+    'Decided before: owners whose numbers are hidden are taken without them.',
+  ),
   askAgain: said('收回，重新问我', 'Ask me again'),
   columnsHint: said(
     '地下室、阁楼等的面积要算进这套房，就选“专有面积”，两列会相加；共有人要算业主，就选“业主姓名”。',
@@ -100,7 +109,10 @@ export const T = {
   // Questions.
   otherFile: said('换一个文件', 'Another file'),
   columnsFirst: said('先定几列算不算，再看每一行', 'First the columns, then the rows'),
-  answersKept: said('答过的都留在下面“已经决定的”里，随时可以走开。', 'Your answers are kept below; you can leave at any time.'),
+  answersKept: said(
+    '答过的都留在下面“已经决定的”里，随时可以走开。',
+    'Your answers are kept below; you can leave at any time.',
+  ),
   groupAnswers: said('这些问题由组长或成员来答。', 'The chair or a member answers these questions.'),
   toAsk: said('要问的', 'To ask'),
   revise: said('改', 'Change'),
@@ -161,7 +173,10 @@ export const T = {
   ),
   first: said('这会是第一份业主名册。', 'This will be the first roll.'),
   same: said('和现在的名册一样，没有要改的。', 'It is the same as the present roll.'),
-  sameFlats: said('房屋和业主和现在的名册一样，只有手机号不同。', 'Flats and owners are as on the present roll; only phone numbers differ.'),
+  sameFlats: said(
+    '房屋和业主和现在的名册一样，只有手机号不同。',
+    'Flats and owners are as on the present roll; only phone numbers differ.',
+  ),
   changes: said('和现在的名册比', 'Compared with the present roll'),
   added: said('新增', 'New'),
   removed: said('不见了', 'Gone'),

@@ -26,9 +26,20 @@ const { sending, problem, wrong, key, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     const body = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
-    const { number } = await read(api.POST('/api/v1/public/communities/{community}/issues', { params: { path: { community } }, headers: key(body), body }));
+    const { number } = await read(
+      api.POST('/api/v1/public/communities/{community}/issues', {
+        params: { path: { community } },
+        headers: key(body),
+        body,
+      }),
+    );
     emit('done');
-    tell(said(`${formatIssueNumber(number).zh}：${T.issueEntered.zh}`, `${formatIssueNumber(number).en}: ${T.issueEntered.en}`));
+    tell(
+      said(
+        `${formatIssueNumber(number).zh}：${T.issueEntered.zh}`,
+        `${formatIssueNumber(number).en}: ${T.issueEntered.en}`,
+      ),
+    );
     await loadWork();
   });
 </script>
@@ -36,7 +47,11 @@ const submit = (): Promise<void> =>
 <template>
   <DialogFrame :heading="say(list ? OBJECTION.enter : T.enterForOwner)" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
-      <StatementFields :model-value="statement" :words="list ? ON_PAPER : { ...ON_PAPER, text: T.statementLabel }" :wrong="wrong" />
+      <StatementFields
+        :model-value="statement"
+        :words="list ? ON_PAPER : { ...ON_PAPER, text: T.statementLabel }"
+        :wrong="wrong"
+      />
       <SharedDetailsField v-if="!list" v-model="sharedDetails" />
       <FormProblem :problem="problem" />
       <div class="actions">

@@ -38,12 +38,16 @@ const path = { community, issue: issue.number };
 const isChairOrMember = !isCompany && isInGroup(usePlace().community.value);
 /** The property company loses access once the issue is closed. */
 const canHandle = !isCompany || issue.state !== 'closed';
-const details = ask(async () => (canHandle ? read(api.POST('/api/v1/communities/{community}/issues/{issue}/look', { params: { path } })) : null));
+const details = ask(async () =>
+  canHandle ? read(api.POST('/api/v1/communities/{community}/issues/{issue}/look', { params: { path } })) : null,
+);
 
 /** The latest version of the issue that was loaded from the service. */
 const currentIssue = shallowRef(issue);
 const reloadIssue = async (): Promise<void> =>
-  void (currentIssue.value = await read(api.GET('/api/v1/communities/{community}/issues/{issue}', { params: { path } })));
+  void (currentIssue.value = await read(
+    api.GET('/api/v1/communities/{community}/issues/{issue}', { params: { path } }),
+  ));
 const close = (): void => emit('close', currentIssue.value !== issue);
 
 interface IssueFields {
@@ -64,16 +68,21 @@ const { fields, clear } = useDraft<IssueFields>(`issue/${community}/${issue.numb
   closes: issue.state === 'closed',
 });
 const parties = computed(() =>
-  (Object.keys(PARTIES) as Party[]).filter((party) => !issue.list || party !== 'property_company').map((value) => ({ value, name: say(PARTIES[value]) })),
+  (Object.keys(PARTIES) as Party[])
+    .filter((party) => !issue.list || party !== 'property_company')
+    .map((value) => ({ value, name: say(PARTIES[value]) })),
 );
 const { sending, problem, wrong, key, send } = useForm();
 
 function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
   if (isCompany) {
-    const hiddenDetails = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter((detail) => !shares.includes(detail));
+    const hiddenDetails = (Object.keys(PERSONAL_DETAILS) as PersonalDetail[]).filter(
+      (detail) => !shares.includes(detail),
+    );
     if (hiddenDetails.length === 0) return '';
     return (
-      say(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) + (hiddenDetails.includes('contact') ? say(T.askCommittee) : '')
+      say(describeHidden(listed(hiddenDetails.map((detail) => PERSONAL_DETAILS[detail])))) +
+      (hiddenDetails.includes('contact') ? say(T.askCommittee) : '')
     );
   }
   if (issue.list) return '';
@@ -87,15 +96,26 @@ function describeSharedDetails({ shares }: Schema<'IssueDetails'>): string {
 
 function describeDisclosure(due: Schema<'DueDay'>): string {
   const [deadline, law] = [byDay(due.day), citeLaw(due.citation)];
-  return say(said(`如果是对公示内容的异议，${deadline.zh}要答复（${law.zh}）。`, `An objection to what was disclosed is answered ${deadline.en} (${law.en}).`));
+  return say(
+    said(
+      `如果是对公示内容的异议，${deadline.zh}要答复（${law.zh}）。`,
+      `An objection to what was disclosed is answered ${deadline.en} (${law.en}).`,
+    ),
+  );
 }
 
 async function saveAssignment(): Promise<void> {
-  const [{ summary, party, due, version }, body] = [currentIssue.value, { summary: fields.summary.trim(), party: fields.party, due: fields.due }];
+  const [{ summary, party, due, version }, body] = [
+    currentIssue.value,
+    { summary: fields.summary.trim(), party: fields.party, due: fields.due },
+  ];
   if (body.summary === summary && body.party === party && body.due === due) return;
   try {
     currentIssue.value = await read(
-      api.PUT('/api/v1/communities/{community}/issues/{issue}/assignment', { params: { path, header: { 'If-Match': `"${version}"` } }, body }),
+      api.PUT('/api/v1/communities/{community}/issues/{issue}/assignment', {
+        params: { path, header: { 'If-Match': `"${version}"` } },
+        body,
+      }),
     );
   } catch (reason) {
     if (!(reason instanceof Refused && reason.code === 'stale')) throw reason;
@@ -122,7 +142,12 @@ const publish = (): Promise<void> =>
     if (!isCompany) await saveAssignment();
     if (sendsReply) {
       const body = { text: fields.text.trim(), closes: fields.closes, ...(!isCompany && { party: fields.speaker }) };
-      await read(api.POST('/api/v1/communities/{community}/issues/{issue}/replies', { params: { path, header: key(body) }, body }));
+      await read(
+        api.POST('/api/v1/communities/{community}/issues/{issue}/replies', {
+          params: { path, header: key(body) },
+          body,
+        }),
+      );
     }
     clear();
     emit('done', issue);
@@ -140,7 +165,12 @@ function quoteResolution(resolution: string): void {
 </script>
 
 <template>
-  <DialogFrame :heading="say(formatIssueNumber(issue.number))" :hint="currentIssue.summary" :wide="canHandle" @close="close">
+  <DialogFrame
+    :heading="say(formatIssueNumber(issue.number))"
+    :hint="currentIssue.summary"
+    :wide="canHandle"
+    @close="close"
+  >
     <div :class="{ 'issue-columns': canHandle }">
       <div>
         <AskedPart v-slot="{ value }" :asked="details">
@@ -187,14 +217,30 @@ function quoteResolution(resolution: string): void {
       </div>
       <form v-if="canHandle" :id="formId" class="issue-form" novalidate @submit.prevent="publish">
         <template v-if="!isCompany">
-          <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
-          <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.responsibleParty)" :choices="parties" :wrong="wrong['party']" />
+          <TextField
+            v-model="fields.summary"
+            :label="say(OBJECTION.summary)"
+            :hint="say(T.summaryHint)"
+            :most="200"
+            :wrong="wrong['summary']"
+          />
+          <ChoiceField
+            v-model="fields.party"
+            class="inline"
+            :label="say(PUBLIC.responsibleParty)"
+            :choices="parties"
+            :wrong="wrong['party']"
+          />
           <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
           <div class="field" :class="{ wrong: wrong['due'] }">
             <label for="issue-due">{{ say(PUBLIC.answerDue) }}</label>
             <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
-            <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{ say(T.firstDueStays) }}</p>
-            <p v-if="details.value?.disclosure_due" class="hint">{{ describeDisclosure(details.value.disclosure_due) }}</p>
+            <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{
+              say(T.firstDueStays)
+            }}</p>
+            <p v-if="details.value?.disclosure_due" class="hint">{{
+              describeDisclosure(details.value.disclosure_due)
+            }}</p>
             <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
           </div>
         </template>
@@ -219,9 +265,13 @@ function quoteResolution(resolution: string): void {
         <label v-if="!issue.withdrawn_at" class="tick"
           ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
         >
-        <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">{{ say(T.dueRunsOn) }}</p>
+        <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">{{
+          say(T.dueRunsOn)
+        }}</p>
         <FormProblem :problem="problem" />
-        <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
+        <p class="hint"
+          >{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p
+        >
       </form>
     </div>
     <div v-if="canHandle" class="actions">

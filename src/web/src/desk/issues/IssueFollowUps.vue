@@ -22,9 +22,12 @@ const router = useRouter();
 const ROUTES: Readonly<Record<FollowUpKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
 const place = usePlace();
 /** Only a committee in office can meet. */
-const kinds = computed((): FollowUpKind[] => (tasksOf(place.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll']));
+const kinds = computed((): FollowUpKind[] =>
+  tasksOf(place.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll'],
+);
 
-const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string => (kind === 'poll' ? linkTo('', community, id) : linkTo(`${ROUTES[kind]}/${id}`, community));
+const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string =>
+  kind === 'poll' ? linkTo('', community, id) : linkTo(`${ROUTES[kind]}/${id}`, community);
 async function startFollowUp(kind: FollowUpKind): Promise<void> {
   startIssueFollowUp(kind, community, issue.number, issue.summary ?? '');
   await router.push(linkTo(`${ROUTES[kind]}/new`, community));
@@ -33,13 +36,21 @@ async function startFollowUp(kind: FollowUpKind): Promise<void> {
 
 <template>
   <template v-for="link in issue.links" :key="link.id">
-    <p><RouterLink :to="linkUrl(link)">{{ say(LINK_LABELS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p>
-    <MeetingOutcome v-if="link.kind === 'meeting' && link.stage === 'ended'" :id="link.id" :community="community" @quote="$emit('quote', $event)" />
+    <p
+      ><RouterLink :to="linkUrl(link)">{{ say(LINK_LABELS[link.kind]) }}</RouterLink> · {{ say(STAGES[link.stage]) }}</p
+    >
+    <MeetingOutcome
+      v-if="link.kind === 'meeting' && link.stage === 'ended'"
+      :id="link.id"
+      :community="community"
+      @quote="$emit('quote', $event)"
+    />
   </template>
   <p v-if="canCreate && issue.state === 'open'">
     <span class="soft">{{ say(T.followUps) }}</span>
     <template v-for="kind in kinds" :key="kind"
-      >{{ ' ' }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template
+      >{{ ' '
+      }}<button type="button" class="small-button" @click="startFollowUp(kind)">{{ say(T[kind]) }}</button></template
     >
   </p>
 </template>

@@ -18,13 +18,19 @@ import { T } from './words.ts';
 import './issues.css';
 
 type Issue = Schema<'HandledIssue'>;
-const { community, list = '', isCompany = false } = defineProps<{ community: string; list?: string; isCompany?: boolean }>();
+const {
+  community,
+  list = '',
+  isCompany = false,
+} = defineProps<{ community: string; list?: string; isCompany?: boolean }>();
 const emit = defineEmits<{ counted: [Schema<'IssueFigures'>] }>();
 
 const showsClosed = ref(false);
 async function loadPage(cursor: string | undefined): Promise<Schema<'HandledIssues'>> {
   const query = { ...(list ? { list } : { closed: showsClosed.value }), ...(cursor && { cursor }) };
-  const response = await read(api.GET('/api/v1/communities/{community}/issues', { params: { path: { community }, query } }));
+  const response = await read(
+    api.GET('/api/v1/communities/{community}/issues', { params: { path: { community }, query } }),
+  );
   emit('counted', response.count);
   return response;
 }
@@ -39,7 +45,12 @@ async function close(isChanged: boolean): Promise<void> {
   await loadWork();
 }
 async function showDone({ number }: Issue): Promise<void> {
-  tell(said(`${formatIssueNumber(number).zh}：${T.issuePublished.zh}`, `${formatIssueNumber(number).en}: ${T.issuePublished.en}`));
+  tell(
+    said(
+      `${formatIssueNumber(number).zh}：${T.issuePublished.zh}`,
+      `${formatIssueNumber(number).en}: ${T.issuePublished.en}`,
+    ),
+  );
   await close(true);
 }
 
@@ -61,16 +72,20 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
 
 <template>
   <p v-if="!list">
-    <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">{{ say(T.inProgress) }}</button>
-    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{ say(T.closedIssues) }}</button>
+    <button type="button" class="small-button" :aria-pressed="!showsClosed" @click="showsClosed = false">{{
+      say(T.inProgress)
+    }}</button>
+    <button type="button" class="small-button" :aria-pressed="showsClosed" @click="showsClosed = true">{{
+      say(T.closedIssues)
+    }}</button>
   </p>
   <MoreRows :key="`${reloadCount} ${showsClosed}`" :page="loadPage">
     <template #default="{ rows }">
       <ul class="list issue-queue">
         <li v-for="issue in rows" :key="issue.number">
           <div class="grow">
-            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong> <span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{
-              ' '
+            <strong v-if="issue.summary" lang="zh-CN">{{ issue.summary }}</strong>{{ ' '
+            }}<span v-if="issue.list && !list" class="tag">{{ say(T.objection) }}</span>{{ ' '
             }}<small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
           </div>
           <span v-if="hasNewAddition(issue)" class="tag warn">{{ say(OBJECTION.addedTo) }}</span>

@@ -25,7 +25,9 @@ const reloadCount = ref(0);
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <!-- A rehearsal has no public page, and so no issues. -->
   <PageActions v-if="!estate?.rehearsal_of"
-    ><button type="button" class="button" @click="showsEnterDialog = true">{{ say(T.enterForOwner) }}</button></PageActions
+    ><button type="button" class="button" @click="showsEnterDialog = true">{{
+      say(T.enterForOwner)
+    }}</button></PageActions
   >
   <VerdictCard v-if="counts" :icon="MessagesSquare" :heading="say(describeIssueCounts(counts))" :note="say(T.intro)" />
   <section class="card">

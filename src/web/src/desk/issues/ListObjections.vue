@@ -26,7 +26,9 @@ const reloadCount = ref(0);
       ><h2>{{ say(describeObjectionCounts(counts)) }}</h2><p>{{ say(PUBLIC.objectionNote) }}</p></header
     >
     <IssueQueue :key="reloadCount" :community="community" :list="list" @counted="counts = $event" />
-    <button v-if="!estate?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{ say(OBJECTION.enter) }}</button>
+    <button v-if="!estate?.rehearsal_of" type="button" class="small-button" @click="showsEnterDialog = true">{{
+      say(OBJECTION.enter)
+    }}</button>
     <EnterDialog
       v-if="showsEnterDialog"
       :community="community"

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the resolutions of the meeting that discussed an issue. The meeting may have had other items, so the staff choose which resolution to quote. */
+/**
+ * Shows the resolutions of the meeting that discussed an issue. The meeting may have had other items, so the staff
+ * choose which resolution to quote.
+ */
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -13,7 +16,10 @@ const emit = defineEmits<{ quote: [string] }>();
 const QUOTE_LABEL = said('写进答复', 'Put it in the answer');
 /** The quotation is always in Chinese, like all replies. */
 const quote = (title: string, { text, verdict, owners_matter: isOwnersMatter }: Meeting['resolutions'][number]): void =>
-  emit('quote', said(`${title}表决（${describeVerdict(verdict, isOwnersMatter).name.zh}）：${text}`, 'a resolution').zh);
+  emit(
+    'quote',
+    said(`${title}表决（${describeVerdict(verdict, isOwnersMatter).name.zh}）：${text}`, 'a resolution').zh,
+  );
 const meetingQuery = ask(() => readMeeting(community, id));
 </script>
 

@@ -29,7 +29,13 @@ const missingRole = computed(() => {
 <template>
   <p v-if="party && missingRole" class="panel warn" role="status">
     {{ say(warnOfNoAccount(PARTIES[party])) }}
-    <RouterLink v-if="grantable(rolesIn(place.community.value)).includes(missingRole)" :to="linkTo('people', community)">{{ say(T.goToInvite) }}</RouterLink>
+    <RouterLink
+      v-if="grantable(rolesIn(place.community.value)).includes(missingRole)"
+      :to="linkTo('people', community)"
+      >{{
+        say(T.goToInvite)
+      }}</RouterLink
+    >
     <template v-else>{{ say(missingRole === 'supervisor' ? T.operatorInvites : T.chairInvites) }}</template>
   </p>
 </template>

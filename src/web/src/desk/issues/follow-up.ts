@@ -1,4 +1,7 @@
-/** Passes an issue to the form that creates a meeting, a list or a poll from it. Also passes a petition to the form for a new poll. */
+/**
+ * Passes an issue to the form that creates a meeting, a list or a poll from it. Also passes a petition to the form for
+ * a new poll.
+ */
 import type { Petition } from '../../base/petition.ts';
 import { api, read } from '../client.ts';
 
@@ -11,7 +14,10 @@ export interface FollowUp {
   readonly text?: string;
   /** The petition that the poll answers. Its text is empty if it was taken down. */
   readonly petition?: Pick<Petition, 'id' | 'text'> | undefined;
-  /** Links the issue to the new meeting, list or poll. It never throws, because the form would then offer to create a duplicate. */
+  /**
+   * Links the issue to the new meeting, list or poll. It never throws, because the form would then offer to create a
+   * duplicate.
+   */
   readonly link: (id: string) => Promise<void>;
 }
 
@@ -20,7 +26,8 @@ let pendingFollowUp: { readonly kind: FollowUpKind; readonly followUp: FollowUp 
 /** Call this just before opening the form. */
 export function startIssueFollowUp(kind: FollowUpKind, community: string, issue: number, title: string): void {
   const params = { path: { community, issue } };
-  const post = (id: string): Promise<unknown> => read(api.POST('/api/v1/communities/{community}/issues/{issue}/links', { params, body: { kind, id } }));
+  const post = (id: string): Promise<unknown> =>
+    read(api.POST('/api/v1/communities/{community}/issues/{issue}/links', { params, body: { kind, id } }));
   async function link(id: string): Promise<void> {
     await post(id)
       .catch(() => post(id))
@@ -34,7 +41,10 @@ export function startPollWithText(title: string, text: string, petition?: Follow
   pendingFollowUp = { kind: 'poll', followUp: { title, text, petition, link: () => Promise.resolve() } };
 }
 
-/** Returns the issue or petition that opened this form, if any. It is returned only once, so that later forms are not linked to it. */
+/**
+ * Returns the issue or petition that opened this form, if any. It is returned only once, so that later forms are not
+ * linked to it.
+ */
 export function takeFollowUp(kind: FollowUpKind): FollowUp | undefined {
   const taken = pendingFollowUp;
   pendingFollowUp = undefined;

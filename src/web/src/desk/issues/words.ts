@@ -18,15 +18,24 @@ export const T = {
   statementLabel: said('什么事（照原话录入）', 'The matter, in their words'),
   saveEnteredIssue: said('记下', 'Record it'),
   issueEntered: said('已记下，请把编号告诉提出人', 'recorded; tell them the number'),
-  companySees: said('交给物业办的话，物业能看到原文和照片', 'If it goes to the property company, it sees the text and the photos'),
+  companySees: said(
+    '交给物业办的话，物业能看到原文和照片',
+    'If it goes to the property company, it sees the text and the photos',
+  ),
   askCommittee: said('要联系本人，请找业委会。', ' To reach them, ask the committee.'),
   goToInvite: said('去邀请', 'Invite somebody'),
   chairInvites: said('账号由组长邀请。', 'The chair can invite somebody.'),
   operatorInvites: said('账号由系统管理员邀请。', 'The operator can invite somebody.'),
   companyHeading: said('交给物业办的问题', 'Issues for the property company'),
-  summaryHint: said('例如：8 栋屋顶漏水。不写姓名、房号、电话。', 'For example: the roof of building 8 leaks. No names, flats or phone numbers.'),
+  summaryHint: said(
+    '例如：8 栋屋顶漏水。不写姓名、房号、电话。',
+    'For example: the roof of building 8 leaks. No names, flats or phone numbers.',
+  ),
   reply: said('进展或答复（会公开）', 'Progress or answer (published)'),
-  replyHint: said('办到哪一步，结果怎样。不写业主的姓名、房号、电话。', 'How far it is, or what came of it. No owner’s name, flat or phone number.'),
+  replyHint: said(
+    '办到哪一步，结果怎样。不写业主的姓名、房号、电话。',
+    'How far it is, or what came of it. No owner’s name, flat or phone number.',
+  ),
   replyAuthor: said('这段话是谁说的', 'Whose words these are'),
   dueRunsOn: said(
     '不办结，写的就只算进展；过了最终答复期限，业主会看到“已超期”。',
@@ -39,7 +48,10 @@ export const T = {
   ),
   takeUpAndPublish: said('受理并公开', 'Take it up and publish'),
   saveAndPublish: said('保存并公开', 'Save and publish'),
-  raiserIsTold: said('写了答复，留了手机号的提出人会收到短信。', 'A reply is told by SMS to a raiser who left a mobile number.'),
+  raiserIsTold: said(
+    '写了答复，留了手机号的提出人会收到短信。',
+    'A reply is told by SMS to a raiser who left a mobile number.',
+  ),
   raiserIsNotTold: said('提出人不会收到短信。', 'The raiser gets no SMS.'),
   publishedAtOnce: said('保存以后，马上出现在小区主页上。', 'It appears on the estate’s page at once.'),
   issuePublished: said('已经公开。', 'it is published.'),
@@ -55,7 +67,8 @@ export const T = {
   poll: said('发起表决', 'Begin a vote'),
 } satisfies Record<string, Said>;
 
-export const describeHidden = ({ zh, en }: Said): Said => said(`提出人的${zh}不显示：本人没有同意告诉物业。`, `Not shown, as the raiser did not agree: ${en}.`);
+export const describeHidden = ({ zh, en }: Said): Said =>
+  said(`提出人的${zh}不显示：本人没有同意告诉物业。`, `Not shown, as the raiser did not agree: ${en}.`);
 export const warnOfNoAccount = ({ zh, en }: Said): Said =>
   said(
     `${zh}还没有账号，看不到这个问题。请另外通知对方，答复由您代录。`,

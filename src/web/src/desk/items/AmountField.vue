@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A sum of money, typed in yuan and kept in fen. It says back what it understood, and a text that is no sum stops its form. */
+/**
+ * A sum of money, typed in yuan and kept in fen. It says back what it understood, and a text that is no sum stops its
+ * form.
+ */
 import { computed, ref, useTemplateRef, watch, watchPostEffect, type ComponentPublicInstance } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -26,7 +29,10 @@ const amount = defineModel<number | null>({ required: true });
 
 const EXAMPLE = said('例：12,000 或 1.2万', 'For example: 12,000');
 const FAULTS = {
-  form: said('看不懂这个金额。请只写一个数，例如 12,000 或 1.2万', 'This is no amount. Write one number, such as 12,000'),
+  form: said(
+    '看不懂这个金额。请只写一个数，例如 12,000 或 1.2万',
+    'This is no amount. Write one number, such as 12,000',
+  ),
   fraction: said('金额最多写到分，例如 12,000.50', 'An amount has at most two decimals, such as 12,000.50'),
   zero: said('金额要大于 0；不涉及钱的，请留空', 'An amount is more than 0; leave it empty if nothing is paid'),
   large: said('金额太大，请核对单位：这里填的是元', 'The amount is too large; mind that it is in yuan'),
@@ -46,7 +52,9 @@ watch(amount, () => {
   if (amount.value !== fen.value) text.value = writeAmount(amount.value);
 });
 const field = useTemplateRef<ComponentPublicInstance>('field');
-watchPostEffect(() => (field.value?.$el as HTMLElement | undefined)?.querySelector('input')?.setCustomValidity(complaint.value));
+watchPostEffect(() =>
+  (field.value?.$el as HTMLElement | undefined)?.querySelector('input')?.setCustomValidity(complaint.value),
+);
 </script>
 
 <template>

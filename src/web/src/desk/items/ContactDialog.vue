@@ -24,8 +24,12 @@ function fieldsOf({ contact }: Schema<'Poll'>) {
   return { name, phone, place, hours, boxes: boxes.join('\n') };
 }
 type Fields = ReturnType<typeof fieldsOf>;
-const versioned = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<Fields> => ({ value: fieldsOf(value), version });
-const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] => [name, phone, place, hours, boxes && say(T.boxesSaid) + boxes].filter(Boolean);
+const versioned = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<Fields> => ({
+  value: fieldsOf(value),
+  version,
+});
+const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] =>
+  [name, phone, place, hours, boxes && say(T.boxesSaid) + boxes].filter(Boolean);
 const fresh = fieldsOf(own.value);
 const draft = useDraft(`poll/${poll}/contact`, { ...fresh, from: sourceOf(fresh) });
 const { theirs, save, take } = useEdition(versioned(own), draft.fields, async () =>
@@ -41,9 +45,20 @@ const change = (): Promise<void> =>
       .split('\n')
       .map((line) => line.trim())
       .filter(Boolean);
-    const body = { name: name.trim(), phone: phone.trim(), place: place.trim(), ...(hours.trim() && { hours: hours.trim() }), boxes: lines };
+    const body = {
+      name: name.trim(),
+      phone: phone.trim(),
+      place: place.trim(),
+      ...(hours.trim() && { hours: hours.trim() }),
+      boxes: lines,
+    };
     await save(async (version) => {
-      await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', { params: { path, header: { 'If-Match': version } }, body }));
+      await read(
+        api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
+          params: { path, header: { 'If-Match': version } },
+          body,
+        }),
+      );
       return undefined;
     });
     draft.clear();
@@ -57,11 +72,45 @@ const change = (): Promise<void> =>
       <StaleNote v-if="theirs" :theirs="listLines(theirs)" :mine="listLines(draft.fields)" @take="take" />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
       <p class="soft">{{ say(T.contactPublic) }}</p>
-      <TextField v-model="draft.fields.name" :label="say(T.name)" :hint="say(T.nameHint)" :most="19" :wrong="wrong['name']" />
-      <TextField v-model="draft.fields.phone" type="tel" inputmode="tel" :label="say(T.phone)" :hint="say(T.phoneHint)" :most="19" :wrong="wrong['phone']" />
-      <TextField v-model="draft.fields.place" :label="say(T.place)" :hint="say(T.placeHint)" :most="40" :wrong="wrong['place']" />
-      <TextField v-model="draft.fields.hours" :label="say(T.hours)" :hint="say(T.hoursHint)" :most="40" :wrong="wrong['hours']" optional />
-      <TextField v-model="draft.fields.boxes" :label="say(T.boxes)" :hint="say(T.boxesHint)" :lines="3" :wrong="wrong['boxes']" optional />
+      <TextField
+        v-model="draft.fields.name"
+        :label="say(T.name)"
+        :hint="say(T.nameHint)"
+        :most="19"
+        :wrong="wrong['name']"
+      />
+      <TextField
+        v-model="draft.fields.phone"
+        type="tel"
+        inputmode="tel"
+        :label="say(T.phone)"
+        :hint="say(T.phoneHint)"
+        :most="19"
+        :wrong="wrong['phone']"
+      />
+      <TextField
+        v-model="draft.fields.place"
+        :label="say(T.place)"
+        :hint="say(T.placeHint)"
+        :most="40"
+        :wrong="wrong['place']"
+      />
+      <TextField
+        v-model="draft.fields.hours"
+        :label="say(T.hours)"
+        :hint="say(T.hoursHint)"
+        :most="40"
+        :wrong="wrong['hours']"
+        optional
+      />
+      <TextField
+        v-model="draft.fields.boxes"
+        :label="say(T.boxes)"
+        :hint="say(T.boxesHint)"
+        :lines="3"
+        :wrong="wrong['boxes']"
+        optional
+      />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

@@ -21,12 +21,20 @@ import { alternatesAllowed, seatsAllowed } from './rules.ts';
 import { COMMITTEE } from './subjects.ts';
 import { seatsChanged, seatsSaid, T } from './words.ts';
 
-const { community, poll, own, rules } = defineProps<{ community: string; poll: string; own: Versioned<Schema<'Poll'>>; rules: readonly Schema<'Rule'>[] }>();
+const { community, poll, own, rules } = defineProps<{
+  community: string;
+  poll: string;
+  own: Versioned<Schema<'Poll'>>;
+  rules: readonly Schema<'Rule'>[];
+}>();
 const router = useRouter();
 const path = { community, poll };
 const list = linkTo('items', community, poll);
 
-const texts = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<PollText> => ({ value: textOf(value), version });
+const texts = ({ value, version }: Versioned<Schema<'Poll'>>): Versioned<PollText> => ({
+  value: textOf(value),
+  version,
+});
 const fresh = textOf(own.value);
 const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, { ...fresh, from: sourceOf(fresh) });
 const { theirs, save, take } = useEdition(texts(own), draft.fields, async () =>
@@ -36,9 +44,13 @@ const { sending, problem, wrong, send } = useForm();
 
 /** The seats with which nominations began, if the form has others. */
 const promisedSeats = computed(() => {
-  const [before, now] = [fresh, draft.fields].map(({ questions }) => questions.find(({ subject }) => subject === COMMITTEE));
+  const [before, now] = [fresh, draft.fields].map(({ questions }) =>
+    questions.find(({ subject }) => subject === COMMITTEE),
+  );
   if (!before || !['nominating', 'candidates_published'].includes(own.value.state)) return undefined;
-  return before.seats === now?.seats && before.alternates === now.alternates ? undefined : seatsSaid(before.seats, before.alternates);
+  return before.seats === now?.seats && before.alternates === now.alternates
+    ? undefined
+    : seatsSaid(before.seats, before.alternates);
 });
 
 async function leave(): Promise<void> {
@@ -49,7 +61,12 @@ const change = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields);
     await save(async (version) => {
-      await read(api.PUT('/api/v1/communities/{community}/polls/{poll}', { params: { path, header: { 'If-Match': version } }, body }));
+      await read(
+        api.PUT('/api/v1/communities/{community}/polls/{poll}', {
+          params: { path, header: { 'If-Match': version } },
+          body,
+        }),
+      );
       return undefined;
     });
     await loadWork();

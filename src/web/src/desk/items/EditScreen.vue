@@ -20,5 +20,7 @@ const asked = ask(async () => {
 
 <template>
   <h1>{{ say(T.editHeading) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="asked"><EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" /></AskedPart>
+  <AskedPart v-slot="{ value }" :asked="asked"
+    ><EditForm :community="community" :poll="poll" :own="value.own" :rules="value.rules" /></AskedPart
+  >
 </template>

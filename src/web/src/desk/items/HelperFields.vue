@@ -15,7 +15,14 @@ const helper = defineModel<Helper>({ required: true });
     <p class="soft">{{ say(T.contactOnce) }}</p>
     <div>
       <TextField v-model="helper.name" :label="say(T.name)" :most="19" />
-      <TextField v-model="helper.phone" type="tel" inputmode="tel" :label="say(T.phone)" :most="19" :wrong="wrong['phone']" />
+      <TextField
+        v-model="helper.phone"
+        type="tel"
+        inputmode="tel"
+        :label="say(T.phone)"
+        :most="19"
+        :wrong="wrong['phone']"
+      />
       <TextField v-model="helper.place" :label="say(T.helperPlace)" :most="40" />
     </div>
   </fieldset>

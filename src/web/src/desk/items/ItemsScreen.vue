@@ -38,28 +38,44 @@ const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
 const prepares = computed(() => isInGroup(place.community.value));
 
-/** Warnings about candidates who are not published yet; while nominations run, there may still be time to act on them. */
+/**
+ * Warnings about candidates who are not published yet; while nominations run, there may still be time to act on them.
+ */
 async function early({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
   if (state !== 'nominating' || !(prepares.value || roles.value.includes('supervisor'))) return [];
-  const { groups, warnings } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }));
+  const { groups, warnings } = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
+  );
   return groups.length > 0 ? warnings : [];
 }
 /** Whether all owners would pay, although a part of the estate could still be chosen. */
 async function warnsOfExtent({ state, extent, items }: Schema<'Poll'>): Promise<boolean> {
-  if (state !== 'draft' || extent || !items.some((item) => item.type !== 'committee' && isShared(item.subject))) return false;
+  if (state !== 'draft' || extent || !items.some((item) => item.type !== 'committee' && isShared(item.subject)))
+    return false;
   if (!prepares.value && !roles.value.includes('supervisor')) return false;
-  return hasParts((await read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }))).items);
+  return hasParts(
+    (await read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }))).items,
+  );
 }
 const asked = ask(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
   ]);
-  return { own, rules, warnings: [...own.value.warnings, ...(await early(own.value))], allPay: await warnsOfExtent(own.value) };
+  return {
+    own,
+    rules,
+    warnings: [...own.value.warnings, ...(await early(own.value))],
+    allPay: await warnsOfExtent(own.value),
+  };
 });
 
-const changeable = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''));
-const helpChanges = computed(() => prepares.value && !['final', 'filed', 'cancelled'].includes(asked.value?.own.value.state ?? ''));
+const changeable = computed(() =>
+  ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''),
+);
+const helpChanges = computed(
+  () => prepares.value && !['final', 'filed', 'cancelled'].includes(asked.value?.own.value.state ?? ''),
+);
 const lacksText = (item: Schema<'PollItem'>): boolean => item.type === 'matter' && item.text === '';
 const isIncomplete = (own: Schema<'Poll'>): boolean => hasGap(own) || lacksOffers(own) || own.items.some(lacksText);
 
@@ -74,8 +90,20 @@ async function done(): Promise<void> {
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="asked">
-    <p class="soft">{{ say(changeable ? (own.value.follows ? O.fixed : T.changeable) : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
-    <p v-if="hasGap(own.value)" class="panel warn">{{ say(NEXT.unfilled) }} <strong>{{ say(gapsSaid(findPollGaps(own.value))) }}</strong></p>
+    <p class="soft">{{
+      say(
+        changeable
+          ? own.value.follows
+            ? O.fixed
+            : T.changeable
+          : own.value.state === 'cancelled'
+            ? T.cancelled
+            : T.fixed,
+      )
+    }}</p>
+    <p v-if="hasGap(own.value)" class="panel warn"
+      >{{ say(NEXT.unfilled) }} <strong>{{ say(gapsSaid(findPollGaps(own.value))) }}</strong></p
+    >
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ say(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
@@ -95,14 +123,19 @@ async function done(): Promise<void> {
               <p v-if="item.type === 'committee'">{{ say(seatsSaid(item.seats, item.alternates)) }}</p>
               <p v-if="item.type === 'matter' && item.amount">{{ say(money(item.amount)) }}</p>
               <template v-if="item.type === 'choice'">
-                <p>{{ say(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }} {{ say(own.value.meeting ? O.ordered : O.order) }}</p>
+                <p
+                  >{{ say(choiceRuleSaid(item.majority, own.value.follows !== undefined)) }}
+                  {{ say(own.value.meeting ? O.ordered : O.order) }}</p
+                >
                 <div v-if="item.offers.length < MIN_OFFERS && changeable" class="panel warn">{{ say(O.tooFew) }}</div>
                 <OffersPart v-if="item.offers.length > 0" :columns="item.columns" :offers="item.offers" />
               </template>
               <p v-else>{{ say(majorityOf(subjectOf(item))) }}</p>
               <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
               <div v-else-if="isModel(item) && changeable" class="panel warn small"
-                >{{ say(T.isModel) }}{{ item.type === 'matter' && item.subject === 'rules_of_procedure' ? say(T.evidenceClause) : '' }}</div
+                >{{ say(T.isModel) }}{{
+                  item.type === 'matter' && item.subject === 'rules_of_procedure' ? say(T.evidenceClause) : ''
+                }}</div
               >
               <details v-if="item.text">
                 <summary>{{ say(T.whole) }}</summary>
@@ -113,7 +146,9 @@ async function done(): Promise<void> {
           </li>
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
-        <p v-if="helpChanges && listAnnexes(own.value).length > 0" class="panel">{{ say(printedCopiesSaid(own.value.contact?.place)) }}</p>
+        <p v-if="helpChanges && listAnnexes(own.value).length > 0" class="panel">{{
+          say(printedCopiesSaid(own.value.contact?.place))
+        }}</p>
         <RouterLink v-if="prepares && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
           say(own.value.follows ? O.editName : T.edit)
         }}</RouterLink>
@@ -122,25 +157,46 @@ async function done(): Promise<void> {
 
       <section class="card">
         <h2>{{ say(T.contact) }}</h2>
-        <p>{{ say(NEXT.convener) }}{{ say(COLON) }}{{ say(withRelay(CONVENERS[own.value.convener], own.value.relayed_by)) }}</p>
+        <p
+          >{{ say(NEXT.convener) }}{{ say(COLON) }}{{
+            say(withRelay(CONVENERS[own.value.convener], own.value.relayed_by))
+          }}</p
+        >
         <p v-if="helpChanges && namesPreparatoryGroup(own.value)" class="panel warn">{{ say(NEXT.staleContact) }}</p>
         <p v-if="own.value.contact" lang="zh-CN">
           <strong>{{ own.value.contact.name }} {{ own.value.contact.phone }}</strong><br />
           {{ [own.value.contact.place, own.value.contact.hours].filter(Boolean).join(' · ') }}
-          <template v-if="own.value.contact.boxes?.length"><br />{{ say(T.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template>
+          <template v-if="own.value.contact.boxes?.length"
+            ><br />{{ say(T.boxesSaid) }}{{ own.value.contact.boxes.join('、') }}</template
+          >
         </p>
         <p v-else class="panel warn">{{ say(T.contactNone) }}</p>
-        <button v-if="helpChanges" type="button" class="button" :class="{ main: !own.value.contact && !isIncomplete(own.value) }" @click="open = true">{{
-          say(own.value.contact ? T.change : T.contactSet)
-        }}</button>
+        <button
+          v-if="helpChanges"
+          type="button"
+          class="button"
+          :class="{ main: !own.value.contact && !isIncomplete(own.value) }"
+          @click="open = true"
+          >{{
+            say(own.value.contact ? T.change : T.contactSet)
+          }}</button
+        >
       </section>
 
       <section class="card">
         <h2>{{ say(T.rules) }}</h2>
         <ul class="lines">
-          <li v-for="(sentence, index) in summaryOf(rules, own.value.extent, own.value.items.find((item) => item.type === 'committee')?.seats)" :key="index">{{
-            say(sentence)
-          }}</li>
+          <li
+            v-for="(sentence, index) in summaryOf(
+              rules,
+              own.value.extent,
+              own.value.items.find((item) => item.type === 'committee')?.seats,
+            )"
+            :key="index"
+            >{{
+              say(sentence)
+            }}</li
+          >
         </ul>
         <RouterLink class="button" :to="linkTo('rules', community, poll)">{{
           say(roles.includes('chair') && own.value.state === 'draft' ? T.rulesAll : T.rulesSee)
@@ -151,8 +207,12 @@ async function done(): Promise<void> {
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions v-if="prepares && changeable">
-      <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{ say(T.finish) }}</RouterLink>
-      <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink>
+      <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">{{
+        say(T.finish)
+      }}</RouterLink>
+      <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">{{
+        say(T.next)
+      }}</RouterLink>
     </PageActions>
     <ContactDialog v-if="open" :community="community" :poll="poll" :own="own" @close="open = false" @done="done" />
   </AskedPart>

@@ -42,12 +42,17 @@ const router = useRouter();
 const estate = computed(() => place.community.value?.name ?? '');
 const first = computed((): PollText => {
   const poll = firstAssembly(estate.value);
-  return { ...poll, questions: poll.questions.map((question) => ({ ...question, text: MODELS[question.subject] ?? '' })) };
+  return {
+    ...poll,
+    questions: poll.questions.map((question) => ({ ...question, text: MODELS[question.subject] ?? '' })),
+  };
 });
 const history = ask(async () => {
   const polls = await listPolls(community);
   const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
-  const hasCommittee = (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items.length > 0;
+  const hasCommittee =
+    (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items.length >
+    0;
   // An estate that has a public poll, or a committee, is past the beginning of its first assembly.
   return {
     hasMet: hasCommittee || last !== undefined,
@@ -70,7 +75,15 @@ interface Own extends PollText {
   petition: string;
 }
 const helper = { name: session.me?.name ?? '', phone: '', place: '' };
-const own = useDraft<Own>(`poll/new/${community}`, { ...emptyPoll(), begun: false, template: '', values: {}, amount: null, helper, petition: '' });
+const own = useDraft<Own>(`poll/new/${community}`, {
+  ...emptyPoll(),
+  begun: false,
+  template: '',
+  values: {},
+  amount: null,
+  helper,
+  petition: '',
+});
 const asksForHelper = computed(() => history.value?.handover?.contact === undefined);
 const addsTemplate = ref(false);
 const template = computed(() => TEMPLATES[own.fields.template]);
@@ -82,16 +95,24 @@ function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'
   return findFreeTitle(nameVote(estate.value, year, matter).zh, history.value?.titles ?? []);
 }
 function begin(usual: Convener, text: Partial<PollText> = {}): void {
-  Object.assign(own.fields, { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : usual) }, text, {
-    begun: true,
-  });
+  Object.assign(
+    own.fields,
+    { convener: history.value?.handover?.convener ?? (history.value?.hasCommittee ? 'owners_committee' : usual) },
+    text,
+    {
+      begun: true,
+    },
+  );
 }
 
 const lead = takeFollowUp('poll');
 // Whoever comes from the same petition again goes on with what they began.
 if (lead && !(own.fields.begun && lead.petition?.id === own.fields.petition)) {
   const asked = findQuestion(lead.petition?.text ?? '');
-  const question = { ...newQuestion(guessSubject(asked) ?? 'other_major', own.fields.questions), title: lead.text ? asked : lead.title };
+  const question = {
+    ...newQuestion(guessSubject(asked) ?? 'other_major', own.fields.questions),
+    title: lead.text ? asked : lead.title,
+  };
   const questions = [...own.fields.questions, question];
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;
@@ -101,7 +122,10 @@ if (lead && !(own.fields.begun && lead.petition?.id === own.fields.petition)) {
 }
 
 function electAgain(): void {
-  begin('preparatory_group', { title: titleFor(T.again, 'election'), questions: firstAssembly(estate.value).questions });
+  begin('preparatory_group', {
+    title: titleFor(T.again, 'election'),
+    questions: firstAssembly(estate.value).questions,
+  });
   if (own.fields.convener === 'owners_committee') own.fields.convener = 'renewal_group';
 }
 
@@ -109,7 +133,11 @@ function addFilled({ name, subject, wording, needs }: Template): void {
   const { fields } = own;
   if (!fields.begun) begin('owners_committee', { title: titleFor(name) });
   const question = (needs === 'offers' ? newChoice : newQuestion)(subject, fields.questions);
-  fields.questions.push({ ...question, ...fillIn(wording, fields.values), amount: needs === 'amount' ? fields.amount : null });
+  fields.questions.push({
+    ...question,
+    ...fillIn(wording, fields.values),
+    amount: needs === 'amount' ? fields.amount : null,
+  });
   Object.assign(fields, { template: '', values: {}, amount: null });
   addsTemplate.value = false;
 }
@@ -119,11 +147,17 @@ const create = (text: PollText): Promise<void> =>
     if (asksForHelper.value && !isPhone(own.fields.helper.phone))
       throw new Refused('fields', say(T.phoneHint), 422, 0, '', [{ pointer: '/phone', detail: say(T.phoneHint) }]);
     if (asksForHelper.value) checkMobile(own.fields.helper.phone);
-    const [body, poll] = [{ ...bodyOf(text), ...(own.fields.petition ? { petition: own.fields.petition } : {}) }, history.value?.last];
+    const [body, poll] = [
+      { ...bodyOf(text), ...(own.fields.petition ? { petition: own.fields.petition } : {}) },
+      history.value?.last,
+    ];
     const header = key(body);
     const made = await read(
       poll
-        ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', { params: { path: { community, poll }, header }, body })
+        ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
+            params: { path: { community, poll }, header },
+            body,
+          })
         : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }),
     );
     // The poll is there in any case, and its screen asks for a helper if it has none.
@@ -151,11 +185,19 @@ const create = (text: PollText): Promise<void> =>
       <FormProblem :problem="problem" />
       <p v-if="own.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
       <PollForm v-model="own.fields" :wrong="wrong">
-        <button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate">+ {{ say(NEXT.another) }}</button>
+        <button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate"
+          >+ {{ say(NEXT.another) }}</button
+        >
       </PollForm>
       <TemplateList v-if="addsTemplate" @pick="own.fields.template = $event" />
       <section v-if="asksForHelper" class="card"><HelperFields v-model="own.fields.helper" :wrong="wrong" /></section>
-      <HandoverCard v-if="handover" :community="community" :handover="handover" :convener="own.fields.convener" :is-partial="own.fields.extent.length > 0" />
+      <HandoverCard
+        v-if="handover"
+        :community="community"
+        :handover="handover"
+        :convener="own.fields.convener"
+        :is-partial="own.fields.extent.length > 0"
+      />
       <div class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>
         <button type="button" class="button" @click="own.clear()">{{ say(W.cancel) }}</button>

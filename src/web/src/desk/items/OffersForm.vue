@@ -7,7 +7,18 @@ import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import AmountField from './AmountField.vue';
 import { amountHint, columnNumber, filledWith, O, offerNumber } from './offer-words.ts';
-import { MAX_CELL, MAX_COLUMNS, MAX_NAME, MAX_OFFERS, MIN_OFFERS, newOffer, offersBody, padOffers, trimOffers, type Comparison } from './offers.ts';
+import {
+  MAX_CELL,
+  MAX_COLUMNS,
+  MAX_NAME,
+  MAX_OFFERS,
+  MIN_OFFERS,
+  newOffer,
+  offersBody,
+  padOffers,
+  trimOffers,
+  type Comparison,
+} from './offers.ts';
 import OffersPart from './OffersPart.vue';
 import { fillOffers, findTableFault, readTable, transpose, type Table } from './pasted-table.ts';
 import { T } from './words.ts';
@@ -55,11 +66,17 @@ const removed = (name: string): Said => said(T.removed.zh + name, T.removed.en +
 function removeColumn(at: number): void {
   const { columns, offers } = comparison.value;
   const without = (cells: string[]): string[] => cells.filter((_, index) => index !== at);
-  void replace({ columns: without(columns), offers: offers.map((offer) => ({ ...offer, cells: without(offer.cells) })) }, removed(columns[at] ?? ''));
+  void replace(
+    { columns: without(columns), offers: offers.map((offer) => ({ ...offer, cells: without(offer.cells) })) },
+    removed(columns[at] ?? ''),
+  );
 }
 function removeOffer(at: number): void {
   const { columns, offers } = comparison.value;
-  void replace(padOffers({ columns, offers: offers.filter((_, index) => index !== at) }), removed(offers[at]?.name ?? ''));
+  void replace(
+    padOffers({ columns, offers: offers.filter((_, index) => index !== at) }),
+    removed(offers[at]?.name ?? ''),
+  );
 }
 
 const form = useTemplateRef<HTMLElement>('form');
@@ -70,7 +87,10 @@ async function add(after: Comparison, parts: string): Promise<void> {
 }
 function addColumn(): void {
   const { columns, offers } = comparison.value;
-  void add({ columns: [...columns, ''], offers: offers.map((offer) => ({ ...offer, cells: [...offer.cells, ''] })) }, '.offer-columns > div');
+  void add(
+    { columns: [...columns, ''], offers: offers.map((offer) => ({ ...offer, cells: [...offer.cells, ''] })) },
+    '.offer-columns > div',
+  );
 }
 function addOffer(): void {
   const { columns, offers } = comparison.value;
@@ -109,14 +129,27 @@ function addOffer(): void {
       <h3>{{ say(O.columns) }}</h3>
       <div class="offer-columns">
         <div v-for="(_, index) in comparison.columns" :key="index">
-          <TextField v-model="comparison.columns[index]!" :label="say(columnNumber(index + 1))" :most="MAX_NAME" :wrong="wrong(`columns/${index}`)" />
-          <button type="button" class="small-button" :aria-label="`${say(T.remove)} ${say(columnNumber(index + 1))}`" @click="removeColumn(index)">{{
-            say(T.remove)
-          }}</button>
+          <TextField
+            v-model="comparison.columns[index]!"
+            :label="say(columnNumber(index + 1))"
+            :most="MAX_NAME"
+            :wrong="wrong(`columns/${index}`)"
+          />
+          <button
+            type="button"
+            class="small-button"
+            :aria-label="`${say(T.remove)} ${say(columnNumber(index + 1))}`"
+            @click="removeColumn(index)"
+            >{{
+              say(T.remove)
+            }}</button
+          >
         </div>
       </div>
       <p v-if="wrong('columns')" class="complaint">✗ {{ wrong('columns') }}</p>
-      <p v-if="comparison.columns.length < MAX_COLUMNS"><button type="button" class="small-button" @click="addColumn">+ {{ say(O.addColumn) }}</button></p>
+      <p v-if="comparison.columns.length < MAX_COLUMNS"
+        ><button type="button" class="small-button" @click="addColumn">+ {{ say(O.addColumn) }}</button></p
+      >
 
       <div class="offer-forms">
         <fieldset v-for="(offer, index) in comparison.offers" :key="offer.key" class="offer-form">
@@ -139,9 +172,22 @@ function addOffer(): void {
             :wrong="wrong(`offers/${index}/cells/${at}`)"
             optional
           />
-          <AmountField v-model="offer.amount" :label="say(O.amount)" :hint="say(amountHint(subject))" :wrong="wrong(`offers/${index}/amount`)" />
-          <AnnexField v-model="offer.annexes" :label="say(O.annexes)" :wrong="(field) => wrong(`offers/${index}/${field}`)" />
-          <button v-if="comparison.offers.length > MIN_OFFERS || index < filled" type="button" class="small-button" @click="removeOffer(index)"
+          <AmountField
+            v-model="offer.amount"
+            :label="say(O.amount)"
+            :hint="say(amountHint(subject))"
+            :wrong="wrong(`offers/${index}/amount`)"
+          />
+          <AnnexField
+            v-model="offer.annexes"
+            :label="say(O.annexes)"
+            :wrong="(field) => wrong(`offers/${index}/${field}`)"
+          />
+          <button
+            v-if="comparison.offers.length > MIN_OFFERS || index < filled"
+            type="button"
+            class="small-button"
+            @click="removeOffer(index)"
             >{{ say(T.remove) }} {{ say(offerNumber(index + 1)) }}</button
           >
         </fieldset>
@@ -149,7 +195,9 @@ function addOffer(): void {
     </div>
     <p v-if="wrong('offers')" class="complaint">✗ {{ wrong('offers') }}</p>
     <p>
-      <button v-if="comparison.offers.length < MAX_OFFERS" type="button" class="button" @click="addOffer">+ {{ say(O.addOffer) }}</button>
+      <button v-if="comparison.offers.length < MAX_OFFERS" type="button" class="button" @click="addOffer"
+        >+ {{ say(O.addOffer) }}</button
+      >
       <small v-if="comparison.offers.length > MIN_OFFERS" class="soft">{{ ' ' }}{{ say(O.scatter) }}</small>
     </p>
 

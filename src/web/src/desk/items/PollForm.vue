@@ -31,10 +31,17 @@ const {
 }>();
 const fields = defineModel<PollText>({ required: true });
 
-/** An election, rules and the company are for the whole estate, so there is nothing to choose unless the poll also costs money. */
+/**
+ * An election, rules and the company are for the whole estate, so there is nothing to choose unless the poll also costs
+ * money.
+ */
 const asksForExtent = computed(() => {
   const subjects = fields.value.questions.map(({ subject }) => subject);
-  return fields.value.extent.length > 0 || subjects.some((subject) => isShared(subject)) || !subjects.some((subject) => needsWholeEstate(subject));
+  return (
+    fields.value.extent.length > 0 ||
+    subjects.some((subject) => isShared(subject)) ||
+    !subjects.some((subject) => needsWholeEstate(subject))
+  );
 });
 /** Read once, so that no field moves or is folded away while somebody works in it. */
 const isFirstAssembly = fields.value.convener === 'preparatory_group';
@@ -47,7 +54,10 @@ const list = useTemplateRef<HTMLElement>('list');
 /** The keyboard goes on in the question that was moved or added. */
 async function goTo(index: number): Promise<void> {
   await nextTick();
-  list.value?.querySelectorAll<HTMLElement>('fieldset.question')[index]?.querySelector<HTMLElement>('input[type=text]')?.focus();
+  list.value
+    ?.querySelectorAll<HTMLElement>('fieldset.question')
+    [index]?.querySelector<HTMLElement>('input[type=text]')
+    ?.focus();
 }
 function move(from: number, to: number): void {
   const [own] = fields.value.questions.splice(from, 1);
@@ -69,7 +79,8 @@ function putBack(): void {
 }
 
 const adding = ref(false);
-const taken = (subject: string): boolean => subject === COMMITTEE && fields.value.questions.some((own) => own.subject === COMMITTEE);
+const taken = (subject: string): boolean =>
+  subject === COMMITTEE && fields.value.questions.some((own) => own.subject === COMMITTEE);
 function add(subject: string, create = newQuestion): void {
   adding.value = false;
   fields.value.questions.push(create(subject, fields.value.questions));
@@ -81,14 +92,32 @@ function add(subject: string, create = newQuestion): void {
   <div class="grid poll-form" :class="{ columns: !hasOffers }">
     <section class="card">
       <TextField v-model="fields.title" :label="say(T.title)" :hint="say(T.titleHint)" :wrong="wrong['title']" />
-      <ExtentPicker v-if="!isRunOff && asksForExtent" v-model="fields.extent" :questions="fields.questions" :wrong="wrong">
+      <ExtentPicker
+        v-if="!isRunOff && asksForExtent"
+        v-model="fields.extent"
+        :questions="fields.questions"
+        :wrong="wrong"
+      >
         <template #few><SignedVoteOffer :poll="fields" /></template>
       </ExtentPicker>
       <ConvenerField v-if="!isFirstAssembly" v-model="fields.convener" />
       <FoldPart :title="say(T.more)" :open="hasMore || isMoreWrong">
         <ConvenerField v-if="isFirstAssembly" v-model="fields.convener" />
-        <TextField v-model="fields.text" :label="say(T.text)" :lines="2" :most="200000" :wrong="wrong['text']" optional />
-        <AnnexField v-if="!isRunOff" v-model="fields.annexes" :label="say(T.pollAnnexes)" :hint="say(T.pollAnnexesHint)" :wrong="(field) => wrong[field]" />
+        <TextField
+          v-model="fields.text"
+          :label="say(T.text)"
+          :lines="2"
+          :most="200000"
+          :wrong="wrong['text']"
+          optional
+        />
+        <AnnexField
+          v-if="!isRunOff"
+          v-model="fields.annexes"
+          :label="say(T.pollAnnexes)"
+          :hint="say(T.pollAnnexesHint)"
+          :wrong="(field) => wrong[field]"
+        />
       </FoldPart>
     </section>
 
@@ -99,7 +128,8 @@ function add(subject: string, create = newQuestion): void {
       <div v-if="!isRunOff" ref="list">
         <template v-for="(question, index) in fields.questions" :key="question.key">
           <p v-if="removed?.at === index" class="panel" role="status"
-            >{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+            >{{ say(T.removed) }}{{ removed.question.title }}
+            <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
           >
           <QuestionCard
             v-model="fields.questions[index]!"
@@ -109,17 +139,28 @@ function add(subject: string, create = newQuestion): void {
             :wrong="(field) => wrong[`items/${index}/${field}`]"
           >
             <p v-if="wrong[`items/${index}`]" class="complaint">✗ {{ wrong[`items/${index}`] }}</p>
-            <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)">↑ {{ say(T.up) }}</button>
-            <button v-if="index + 1 < fields.questions.length" type="button" class="small-button" @click="move(index, index + 1)">↓ {{ say(T.down) }}</button>
+            <button v-if="index > 0" type="button" class="small-button" @click="move(index, index - 1)"
+              >↑ {{ say(T.up) }}</button
+            >
+            <button
+              v-if="index + 1 < fields.questions.length"
+              type="button"
+              class="small-button"
+              @click="move(index, index + 1)"
+              >↓ {{ say(T.down) }}</button
+            >
             <button type="button" class="small-button" @click="remove(index)">{{ say(T.removeQuestion) }}</button>
           </QuestionCard>
         </template>
         <p v-if="removed && removed.at >= fields.questions.length" class="panel" role="status"
-          >{{ say(T.removed) }}{{ removed.question.title }} <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
+          >{{ say(T.removed) }}{{ removed.question.title }}
+          <button type="button" class="small-button" @click="putBack">{{ say(T.undo) }}</button></p
         >
       </div>
 
-      <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding">+ {{ say(T.add) }}</button>
+      <button v-if="!isRunOff" type="button" class="button" :aria-expanded="adding" @click="adding = !adding"
+        >+ {{ say(T.add) }}</button
+      >
       <section v-if="adding" class="card">
         <h3>{{ say(T.addWhat) }}</h3>
         <ul class="subjects">

@@ -15,7 +15,16 @@ import { MODELS } from './models.ts';
 import { amountHint, O } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
-import { COMMITTEE, guessSubject, majorityOf, RECALL, RECALL_ANNEXES, RECALL_GROUNDS, RECALL_NAME, SUBJECTS } from './subjects.ts';
+import {
+  COMMITTEE,
+  guessSubject,
+  majorityOf,
+  RECALL,
+  RECALL_ANNEXES,
+  RECALL_GROUNDS,
+  RECALL_NAME,
+  SUBJECTS,
+} from './subjects.ts';
 import { T } from './words.ts';
 
 const { number, wrong, seats, alternates } = defineProps<{
@@ -60,13 +69,16 @@ const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.
 const LINE_LENGTH = 30;
 const lines = computed(() => {
   if (subject.value?.document) return question.value.text ? 12 : 4;
-  const needed = question.value.text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_LENGTH)), 0);
+  const needed = question.value.text
+    .split('\n')
+    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_LENGTH)), 0);
   return Math.min(20, Math.max(3, needed));
 });
 
 const upTo = (most: number): number[] => Array.from({ length: most + 1 }, (_, index) => index);
 /** With the number that is there already, whatever the rules say. */
-const withOwn = (all: readonly number[], own: number): readonly number[] => (all.includes(own) ? all : [...all, own].sort((one, other) => one - other));
+const withOwn = (all: readonly number[], own: number): readonly number[] =>
+  all.includes(own) ? all : [...all, own].sort((one, other) => one - other);
 const seatChoices = computed(() => {
   const all = question.value.scope === 'whole' ? seats : upTo(Math.max(...seats)).slice(1);
   return withOwn(all, question.value.seats);
@@ -83,14 +95,31 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
         <option v-for="[ key, { name } ] in MATTERS" :key="key" :value="key">{{ say(name) }}</option>
       </select>
     </div>
-    <p class="soft">{{ say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject)) }}</p>
-    <ChoiceField v-if="!elects && !recalls && (isChoice || !subject?.document)" v-model="question.kind" class="inline" :label="say(O.kind)" :choices="kinds" />
+    <p class="soft">{{
+      say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject))
+    }}</p>
+    <ChoiceField
+      v-if="!elects && !recalls && (isChoice || !subject?.document)"
+      v-model="question.kind"
+      class="inline"
+      :label="say(O.kind)"
+      :choices="kinds"
+    />
     <!-- The title says whose recall it is. -->
     <h3 v-if="recalls" lang="zh-CN">{{ question.title }}</h3>
     <p v-if="recalls && wrong('subject')" class="complaint">{{ wrong('subject') }}</p>
-    <TextField v-if="!recalls" v-model="question.title" :label="say(T.question)" :hint="example ? say(example) : ''" :wrong="wrong('title')" />
+    <TextField
+      v-if="!recalls"
+      v-model="question.title"
+      :label="say(T.question)"
+      :hint="example ? say(example) : ''"
+      :wrong="wrong('title')"
+    />
     <p v-if="suggestion" class="panel warn">
-      {{ say(suggestion.words) }} <button type="button" class="small-button" @click="question.subject = suggestion.key">{{ say(TAKE_SUBJECT) }}</button>
+      {{ say(suggestion.words) }}
+      <button type="button" class="small-button" @click="question.subject = suggestion.key">{{
+        say(TAKE_SUBJECT)
+      }}</button>
     </p>
     <div v-if="elects" class="numbers">
       <div class="field">
@@ -102,14 +131,25 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
       </div>
       <div class="field" :class="{ wrong: wrong('seats') }">
         <label :for="`${id}-seats`">{{ say(T.seats) }}</label>
-        <select :id="`${id}-seats`" v-model="question.seats" :aria-invalid="wrong('seats') ? true : undefined" :aria-describedby="`${id}-seats-hint`">
+        <select
+          :id="`${id}-seats`"
+          v-model="question.seats"
+          :aria-invalid="wrong('seats') ? true : undefined"
+          :aria-describedby="`${id}-seats-hint`"
+        >
           <option v-for="own in seatChoices" :key="own" :value="own">{{ own }}</option>
         </select>
-        <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">{{ wrong('seats') ?? say(T.seatsHint) }}</p>
+        <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">{{
+          wrong('seats') ?? say(T.seatsHint)
+        }}</p>
       </div>
       <div class="field" :class="{ wrong: wrong('alternates') }">
         <label :for="`${id}-alternates`">{{ say(T.alternates) }}</label>
-        <select :id="`${id}-alternates`" v-model="question.alternates" :aria-invalid="wrong('alternates') ? true : undefined">
+        <select
+          :id="`${id}-alternates`"
+          v-model="question.alternates"
+          :aria-invalid="wrong('alternates') ? true : undefined"
+        >
           <option v-for="own in alternateChoices" :key="own" :value="own">{{ own }}</option>
         </select>
         <p v-if="wrong('alternates')" class="complaint">{{ wrong('alternates') }}</p>
@@ -135,8 +175,14 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     />
     <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
-      <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
-      <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}{{ question.subject === 'rules_of_procedure' ? say(T.evidenceClause) : '' }}</small>
+      <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{
+        say(T.useModel)
+      }}</button>
+      <small class="soft"
+        >{{ ' ' }}{{ say(T.modelNote) }}{{
+          question.subject === 'rules_of_procedure' ? say(T.evidenceClause) : ''
+        }}</small
+      >
     </p>
     <FoldPart v-if="subject?.document" :title="say(T.itemAnnexes)" :open="question.annexes.length > 0">
       <AnnexField v-model="question.annexes" :wrong="wrong" />

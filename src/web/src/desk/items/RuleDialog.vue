@@ -30,7 +30,9 @@ const latitude = rule.basis === 'L' ? latitudeOf(rule) : undefined;
 const chosen = ref(String(value));
 const proofs = ref<string[]>(Array.isArray(value) ? value.map(String) : []);
 /** The parts of a rule with several: numbers, a unit, a yes or no. */
-const parts = reactive<Record<string, unknown>>(typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {});
+const parts = reactive<Record<string, unknown>>(
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {},
+);
 const single = ref(typeof value === 'number' ? value : 0);
 
 /** As people say them: the least before the most. */
@@ -50,7 +52,8 @@ const source = ref('');
 const lacksProof = ref(false);
 function save(): void {
   lacksProof.value = Array.isArray(value) && proofs.value.length === 0;
-  if (basis.value && !lacksProof.value) emit('save', { key, value: result.value, basis: basis.value, source: source.value.trim() });
+  if (basis.value && !lacksProof.value)
+    emit('save', { key, value: result.value, basis: basis.value, source: source.value.trim() });
 }
 /** The service names the place within the rule; here they are one. */
 const wrong = computed(() => Object.values(form.wrong).join(' '));
@@ -67,7 +70,10 @@ const T = {
   text: said('有：本地规定或者议事规则', 'Yes: a local rule, or the rules of procedure'),
   agreed: said('没有：召集人商量定的', 'No: the convener decided it'),
   source: said('依据（会公开）', 'What it rests on (published)'),
-  sourceHint: said('例：议事规则第九条；或者：4 月 2 日的会议决定', 'For example the rules of procedure, article 9; or: the decision of 2 April'),
+  sourceHint: said(
+    '例：议事规则第九条；或者：4 月 2 日的会议决定',
+    'For example the rules of procedure, article 9; or: the decision of 2 April',
+  ),
 };
 const bases = computed(() => [
   { value: 'S' as const, name: say(T.text) },
@@ -81,24 +87,39 @@ const bases = computed(() => [
       <FormProblem :problem="form.problem.value" />
       <p v-if="wrong" class="complaint">✗ {{ wrong }}</p>
       <p>{{ say(T.now) }}<strong>{{ say(wordsOf(key, value)) }}</strong></p>
-      <p v-if="latitude" class="panel">{{ say(latitude) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p>
+      <p v-if="latitude" class="panel"
+        >{{ say(latitude) }}{{ say(COLON) }}<span lang="zh-CN">{{ say(sourceSaid(rule)) }}</span></p
+      >
       <p v-else-if="known" class="soft">{{ say(T.known) }}{{ say(known) }}</p>
 
       <fieldset v-if="choices" class="field">
         <legend class="unseen">{{ say(KEYS[key] ?? said(key, key)) }}</legend>
         <label v-for="(means, own) in choices" :key="own" class="choice explained">
           <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="own" />
-          <span>{{ say(wordsOf(key, own === 'true' ? true : own === 'false' ? false : own)) }}<br /><small>{{ say(means) }}</small></span>
+          <span
+            >{{ say(wordsOf(key, own === 'true' ? true : own === 'false' ? false : own)) }}<br /><small>{{
+              say(means)
+            }}</small></span
+          >
         </label>
       </fieldset>
       <fieldset v-else-if="Array.isArray(value)" class="field" :class="{ wrong: lacksProof }">
         <legend>{{ say(T.proofs) }}</legend>
-        <label v-for="proof in PROOFS" :key="proof" class="tick"><input v-model="proofs" type="checkbox" :value="proof" />{{ say(wordsOf(key, proof)) }}</label>
+        <label v-for="proof in PROOFS" :key="proof" class="tick"
+          ><input v-model="proofs" type="checkbox" :value="proof" />{{ say(wordsOf(key, proof)) }}</label
+        >
         <p v-if="lacksProof" class="complaint">✗ {{ say(T.oneProof) }}</p>
       </fieldset>
       <div v-else-if="typeof value === 'number'" class="field">
         <label :for="`${id}-single`">{{ say(PROXIES.name) }}</label>
-        <input :id="`${id}-single`" v-model.number="single" type="number" required :min="PROXIES.least" :max="PROXIES.most" />
+        <input
+          :id="`${id}-single`"
+          v-model.number="single"
+          type="number"
+          required
+          :min="PROXIES.least"
+          :max="PROXIES.most"
+        />
       </div>
       <div v-else class="numbers">
         <div v-for="name in numbers" :key="name" class="field">
@@ -120,7 +141,9 @@ const bases = computed(() => [
             <option value="working_days">{{ say(T.working) }}</option>
           </select>
         </div>
-        <label v-if="'elections' in parts" class="tick"><input v-model="parts['elections']" type="checkbox" />{{ say(T.elections) }}</label>
+        <label v-if="'elections' in parts" class="tick"
+          ><input v-model="parts['elections']" type="checkbox" />{{ say(T.elections) }}</label
+        >
       </div>
 
       <ChoiceField v-model="basis" :label="say(T.basis)" :choices="bases" />

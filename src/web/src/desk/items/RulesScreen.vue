@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 全部规则: every rule with its value in words and what it rests on. Until the roll is published, the chair can choose others. */
+/**
+ * 全部规则: every rule with its value in words and what it rests on. Until the roll is published, the chair can choose
+ * others.
+ */
 import { computed, shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -46,8 +49,11 @@ const mayChange = ({ key, basis, value }: Rule): boolean =>
   key !== 'calendar' &&
   (typeof value !== 'string' || CHOICES[key] !== undefined);
 /** Without an election its rules are folded away with the rest. */
-const shownKeys = computed(() => OFTEN.filter((key) => asked.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)));
-const often = (rules: readonly Rule[]): Rule[] => shownKeys.value.flatMap((key) => rules.filter((own) => own.key === key));
+const shownKeys = computed(() =>
+  OFTEN.filter((key) => asked.value?.seats !== undefined || !/^(?:candidate_|alternates|tie)/.test(key)),
+);
+const often = (rules: readonly Rule[]): Rule[] =>
+  shownKeys.value.flatMap((key) => rules.filter((own) => own.key === key));
 const rest = (rules: readonly Rule[]): Rule[] => rules.filter((own) => !shownKeys.value.includes(own.key));
 
 const open = shallowRef<Rule>();
@@ -55,7 +61,9 @@ const form = useForm();
 
 /** The service takes all choices at once and forgets the others, so each goes along as it is. */
 const listChoices = (rules: readonly Rule[]): Schema<'Variant'>[] =>
-  rules.flatMap(({ key, value, basis, source }): Schema<'Variant'>[] => (basis === 'S' || basis === 'A' ? [{ key, value, basis, source }] : []));
+  rules.flatMap(({ key, value, basis, source }): Schema<'Variant'>[] =>
+    basis === 'S' || basis === 'A' ? [{ key, value, basis, source }] : [],
+  );
 const choose = async (rules: readonly Rule[]): Promise<void> => {
   const changes = listChoices(rules);
   const params = { path, header: { 'If-Match': asked.value?.version ?? '' } };
@@ -74,7 +82,10 @@ const T = {
   heading: said('全部规则', 'All rules'),
   place: said('用的是这里的规则：', 'These are the rules of: '),
   enough: said('大多数小区不用改，看完这几句就可以了', 'Most estates change nothing; these sentences are enough'),
-  until: said('名册公布以前，组长可以改；公布以后就定了。', 'The chair can change them until the roll is published; then they stand.'),
+  until: said(
+    '名册公布以前，组长可以改；公布以后就定了。',
+    'The chair can change them until the roll is published; then they stand.',
+  ),
   fixed: said('名册已经公布，规则不能再改。', 'The roll is published: the rules stand.'),
   often: said('各地不一样、常有人问的', 'Those that differ by place and are asked about'),
   rest: said('其余的规则', 'All others'),
@@ -86,7 +97,8 @@ const T = {
   back: said('返回表决事项', 'Back to the questions'),
 };
 const BASES: Readonly<Record<string, typeof T.law>> = { L: T.law, S: T.text, A: T.assumed };
-const basisOf = (rule: Rule): Said => (rule.basis === 'L' ? latitudeOf(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
+const basisOf = (rule: Rule): Said =>
+  (rule.basis === 'L' ? latitudeOf(rule) : undefined) ?? BASES[rule.basis] ?? T.assumed;
 const ASSUMED = computed(() => {
   const count = assumed(asked.value?.rules ?? []);
   return said(
@@ -110,20 +122,33 @@ const ASSUMED = computed(() => {
     </section>
     <p class="soft">{{ say(state === 'draft' ? T.until : state === 'cancelled' ? ITEMS.cancelled : T.fixed) }}</p>
 
-    <component :is="index === 0 ? 'section' : 'details'" v-for="(part, index) in [often(rules), rest(rules)]" :key="index" class="card">
+    <component
+      :is="index === 0 ? 'section' : 'details'"
+      v-for="(part, index) in [often(rules), rest(rules)]"
+      :key="index"
+      class="card"
+    >
       <component :is="index === 0 ? 'h2' : 'summary'">{{ say(index === 0 ? T.often : T.rest) }}</component>
       <ul class="rules">
         <li v-for="rule in part" :key="rule.key">
           <button v-if="mayChange(rule)" type="button" class="small-button" @click="open = rule"
-            >{{ say(T.change) }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
+            >{{ say(T.change)
+            }}<span class="unseen">{{ ' ' }}{{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}</span></button
           >
-          {{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}{{ say(COLON) }}<strong>{{ say(wordsOf(rule.key, rule.value)) }}</strong>
+          {{ say(KEYS[rule.key] ?? said(rule.key, rule.key)) }}{{ say(COLON)
+          }}<strong>{{ say(wordsOf(rule.key, rule.value)) }}</strong>
           <br /><span class="tag basis">{{ say(basisOf(rule)) }}</span>
-          <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{ say(sourceSaid(rule)) }}</small>
+          <small :lang="sourceSaid(rule).en === sourceSaid(rule).zh ? 'zh-CN' : undefined">{{
+            say(sourceSaid(rule))
+          }}</small>
         </li>
       </ul>
     </component>
-    <EstateRulesCard v-if="rolesIn(place.community.value).includes('chair')" :community="community" :changes="listChoices(rules)" />
+    <EstateRulesCard
+      v-if="rolesIn(place.community.value).includes('chair')"
+      :community="community"
+      :changes="listChoices(rules)"
+    />
     <RuleDialog v-if="open" :key="open.key" :rule="open" :form="form" @close="open = undefined" @save="save" />
   </AskedPart>
 </template>

@@ -8,14 +8,23 @@ const MAX_FEN = 10n ** 12n;
 const BEFORE = said('人民币|RMB|CNY|¥', 'signs of the currency');
 const AFTER = said('元整|圆整|元|圆|块|yuan|RMB|CNY', 'names of the currency');
 /** Each multiplies by ten to this power. */
-const POWERS: Readonly<Record<string, number>> = { '': 0, w: 4, [said('万', 'ten thousand').zh]: 4, [said('亿', 'hundred million').zh]: 8 };
-const FORM = new RegExp(`^(?:${BEFORE.zh})*(\\d{1,3}(?:,\\d{3})+|\\d+)(?:\\.(\\d*))?(${Object.keys(POWERS).join('|')})(?:${AFTER.zh})?$`, 'i');
+const POWERS: Readonly<Record<string, number>> = {
+  '': 0,
+  w: 4,
+  [said('万', 'ten thousand').zh]: 4,
+  [said('亿', 'hundred million').zh]: 8,
+};
+const FORM = new RegExp(
+  `^(?:${BEFORE.zh})*(\\d{1,3}(?:,\\d{3})+|\\d+)(?:\\.(\\d*))?(${Object.keys(POWERS).join('|')})(?:${AFTER.zh})?$`,
+  'i',
+);
 
 export type Reading = { readonly fen: number | null } | { readonly fault: 'form' | 'fraction' | 'zero' | 'large' };
 
 /** `fen` is `null` for an empty text. */
 export function readAmount(typed: string): Reading {
-  // NFKC makes full-width digits and signs ordinary. A Chinese keyboard writes the point as U+3002, and perhaps traditional units.
+  // NFKC makes full-width digits and signs ordinary. A Chinese keyboard writes the point as U+3002, and perhaps
+  // traditional units.
   const text = typed
     .normalize('NFKC')
     .replace(/[\s\u200b\ufeff]/g, '')

@@ -8,12 +8,21 @@ import { seatsSaid } from './words.ts';
 
 const sayAmount = (fen: number | null): string => (fen === null ? '' : say(money(fen)));
 
-function listQuestionLines({ subject, title, text, seats, alternates, kind, amount, annexes, comparison }: Question, index: number): string[] {
+function listQuestionLines(
+  { subject, title, text, seats, alternates, kind, amount, annexes, comparison }: Question,
+  index: number,
+): string[] {
   const offers = comparison.offers.map((offer) =>
-    [offer.name, ...offer.cells, sayAmount(offer.amount), ...offer.annexes.map((annex) => annex.title)].join(' ').trim(),
+    [offer.name, ...offer.cells, sayAmount(offer.amount), ...offer.annexes.map((annex) => annex.title)]
+      .join(' ')
+      .trim(),
   );
   const figures =
-    subject === COMMITTEE ? [say(seatsSaid(seats, alternates))] : kind === 'choice' ? [comparison.columns.join(' '), ...offers] : [sayAmount(amount)];
+    subject === COMMITTEE
+      ? [say(seatsSaid(seats, alternates))]
+      : kind === 'choice'
+        ? [comparison.columns.join(' '), ...offers]
+        : [sayAmount(amount)];
   return [`${index + 1}. ${title}`, ...figures, ...text.split('\n'), ...annexes.map((annex) => annex.title)];
 }
 

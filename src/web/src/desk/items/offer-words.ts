@@ -7,19 +7,40 @@ export const O = {
   yesNo: said('同意、反对或弃权', 'For, against or abstain'),
   choice: said('几个方案选一个', 'One of several offers'),
   addChoice: said('几家物业里选一家', 'One of several property companies'),
-  addChoiceNote: said('价格、服务并排比较。别的事项也可以改成“几个方案选一个”。', 'Prices and services side by side. Other questions can have offers too.'),
+  addChoiceNote: said(
+    '价格、服务并排比较。别的事项也可以改成“几个方案选一个”。',
+    'Prices and services side by side. Other questions can have offers too.',
+  ),
   companyTitle: said('选聘哪一家物业服务企业', 'Which property company to hire'),
   example: said('例：选用哪一个方案', 'For example: which offer to take'),
-  order: said('发布会议公告时，系统抽签排定方案的顺序。', 'The order of the offers is drawn by lot when the meeting is announced.'),
+  order: said(
+    '发布会议公告时，系统抽签排定方案的顺序。',
+    'The order of the offers is drawn by lot when the meeting is announced.',
+  ),
   ordered: said('方案的顺序由系统抽签排定。', 'The order of the offers was drawn by lot.'),
-  lastAnswers: said('选票最后自动加上“都不同意”和“弃权”。', 'The ballot ends with “none of them” and “abstain” by itself.'),
-  scatter: said('方案越多，票越分散，越难选出。', 'The more offers, the more the votes scatter, and the harder it is to choose one.'),
-  tooFew: said(`至少要有 ${MIN_OFFERS} 个方案，才能发布会议公告。`, `The meeting can be announced once there are ${MIN_OFFERS} offers or more.`),
-  fixed: said('这是第二轮表决：方案来自第一轮，不能修改。', 'This is a run-off: its offers come from the first round and cannot be changed.'),
+  lastAnswers: said(
+    '选票最后自动加上“都不同意”和“弃权”。',
+    'The ballot ends with “none of them” and “abstain” by itself.',
+  ),
+  scatter: said(
+    '方案越多，票越分散，越难选出。',
+    'The more offers, the more the votes scatter, and the harder it is to choose one.',
+  ),
+  tooFew: said(
+    `至少要有 ${MIN_OFFERS} 个方案，才能发布会议公告。`,
+    `The meeting can be announced once there are ${MIN_OFFERS} offers or more.`,
+  ),
+  fixed: said(
+    '这是第二轮表决：方案来自第一轮，不能修改。',
+    'This is a run-off: its offers come from the first round and cannot be changed.',
+  ),
   editName: said('修改名称和说明', 'Change the name and explanation'),
 
   paste: said('有现成的表格？粘贴到这里', 'Have a table? Paste it here'),
-  pasteHint: said('在 Excel 或 WPS 里连表头一起复制。粘贴后，替换下面的内容。', 'Copy it in Excel or WPS with its headings. It replaces what stands below.'),
+  pasteHint: said(
+    '在 Excel 或 WPS 里连表头一起复制。粘贴后，替换下面的内容。',
+    'Copy it in Excel or WPS with its headings. It replaces what stands below.',
+  ),
   no_table: said(
     '这不是表格。请在 Excel 或 WPS 里选中表头和各个方案，复制后再粘贴。',
     'This is no table. Select the headings and the offers in Excel or WPS, copy, and paste again.',
@@ -35,16 +56,27 @@ export const O = {
   addOffer: said('加一个方案', 'Add an offer'),
   name: said('名称', 'Name'),
   amount: said('金额（元，可以不写）', 'Amount in yuan (may be empty)'),
-  amountShared: said('写了总金额，选票上会显示每户预计分摊多少。', "With the total amount, the ballot shows each home's estimated share."),
-  amountCompany: said('指合同总价。每平方米的物业费不要写在这里。', 'The price of the whole contract. A fee per square metre does not go here.'),
+  amountShared: said(
+    '写了总金额，选票上会显示每户预计分摊多少。',
+    "With the total amount, the ballot shows each home's estimated share.",
+  ),
+  amountCompany: said(
+    '指合同总价。每平方米的物业费不要写在这里。',
+    'The price of the whole contract. A fee per square metre does not go here.',
+  ),
   annexes: said('这个方案的附件', "This offer's annexes"),
-  commonAnnexes: said('各个方案共用的文件。某一家的报价、合同，请加在那个方案里。', 'Files for all the offers. A quote or contract goes with its own offer.'),
+  commonAnnexes: said(
+    '各个方案共用的文件。某一家的报价、合同，请加在那个方案里。',
+    'Files for all the offers. A quote or contract goes with its own offer.',
+  ),
   preview: said('业主看到的对比', 'The comparison as owners see it'),
 } satisfies Record<string, Said>;
 
 export const columnNumber = (number: number): Said => said(`比较项目 ${number}`, `Point ${number}`);
 export const offerNumber = (number: number): Said => said(`方案 ${number}`, `Offer ${number}`);
-export const filledWith = (names: readonly string[]): Said => said(`已填入 ${names.length} 个方案：${names.join('、')}。`, `Filled in: ${names.join(', ')}.`);
+export const filledWith = (names: readonly string[]): Said =>
+  said(`已填入 ${names.length} 个方案：${names.join('、')}。`, `Filled in: ${names.join(', ')}.`);
 
 /** What the field for an amount says, by the subject of its question. */
-export const amountHint = (subject: string): Said => (isShared(subject) ? O.amountShared : subject === 'property_company' ? O.amountCompany : said('', ''));
+export const amountHint = (subject: string): Said =>
+  isShared(subject) ? O.amountShared : subject === 'property_company' ? O.amountCompany : said('', '');

@@ -18,11 +18,18 @@ function splitCells(text: string): string[][] {
 }
 
 export const transpose = (table: Table): Table =>
-  Array.from({ length: Math.max(0, ...table.map((row) => row.length)) }, (_, column) => table.map((row) => row[column] ?? ''));
+  Array.from({ length: Math.max(0, ...table.map((row) => row.length)) }, (_, column) =>
+    table.map((row) => row[column] ?? ''),
+  );
 
-const hasText = (line: readonly string[]): boolean => line.some(Boolean) && !/^(?:序号|编号|No\.?|#)$/i.test(line[0] ?? '');
+const hasText = (line: readonly string[]): boolean =>
+  line.some(Boolean) && !/^(?:序号|编号|No\.?|#)$/i.test(line[0] ?? '');
 const countHeadings = (line: readonly string[]): number =>
-  line.filter((cell) => !/\d|公司$/.test(cell) && /费|价|金额|内容|标准|期|年限|资质|人员|人数|质保|备注|fee|price|term|services$/i.test(cell)).length;
+  line.filter(
+    (cell) =>
+      !/\d|公司$/.test(cell) &&
+      /费|价|金额|内容|标准|期|年限|资质|人员|人数|质保|备注|fee|price|term|services$/i.test(cell),
+  ).length;
 const firstColumn = (table: Table): string[] => table.map(([cell = '']) => cell);
 
 /** Takes offers in rows or in columns. A table without headings gets `columns`. Empty if the text is no table. */

@@ -39,24 +39,47 @@ export interface PollText {
   questions: Question[];
 }
 
-export const emptyPoll = (): PollText => ({ convener: 'preparatory_group', title: '', text: '', extent: [], annexes: [], questions: [] });
+export const emptyPoll = (): PollText => ({
+  convener: 'preparatory_group',
+  title: '',
+  text: '',
+  extent: [],
+  annexes: [],
+  questions: [],
+});
 
 /** A new question with the usual words. */
 export function newQuestion(subject: string, others: readonly Question[]): Question {
   const key = 1 + Math.max(0, ...others.map((own) => own.key));
   const words = { title: SUBJECTS[subject]?.title.zh ?? '', text: '' };
-  return { key, subject, ...words, scope: 'whole', seats: 5, alternates: 2, kind: 'matter', annexes: [], amount: null, comparison: newComparison(subject) };
+  return {
+    key,
+    subject,
+    ...words,
+    scope: 'whole',
+    seats: 5,
+    alternates: 2,
+    kind: 'matter',
+    annexes: [],
+    amount: null,
+    comparison: newComparison(subject),
+  };
 }
 
 /** A new question among several offers. */
 export function newChoice(subject: string, others: readonly Question[]): Question {
-  return { ...newQuestion(subject, others), kind: 'choice', title: subject === 'property_company' ? O.companyTitle.zh : '' };
+  return {
+    ...newQuestion(subject, others),
+    kind: 'choice',
+    title: subject === 'property_company' ? O.companyTitle.zh : '',
+  };
 }
 
 /** What a first assembly usually decides. `estate` is the community's name. */
 export function firstAssembly(estate: string): PollText {
   const questions: Question[] = [];
-  for (const subject of [COMMITTEE, 'management_rules', 'rules_of_procedure']) questions.push(newQuestion(subject, questions));
+  for (const subject of [COMMITTEE, 'management_rules', 'rules_of_procedure'])
+    questions.push(newQuestion(subject, questions));
   const title = said(`${estate}首次业主大会会议`, `First assembly of ${estate}`);
   return { ...emptyPoll(), title: title.zh, questions };
 }
@@ -65,24 +88,63 @@ export function textOf(poll: Schema<'Poll'>): PollText {
   const questions = poll.items.map((item, index): Question => {
     const { title, text } = item;
     const question = { ...newQuestion(subjectOf(item), []), key: index + 1, title, text };
-    if (item.type === 'committee') return { ...question, scope: item.scope, seats: item.seats, alternates: item.alternates };
+    if (item.type === 'committee')
+      return { ...question, scope: item.scope, seats: item.seats, alternates: item.alternates };
     const annexes = item.annexes ?? [];
     if (item.type === 'matter') return { ...question, annexes, amount: item.amount ?? null };
-    const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, at) => ({ key: at + 1, name, cells: [...cells], amount, annexes }));
+    const offers = item.offers.map(({ name, cells, amount = null, annexes = [] }, at) => ({
+      key: at + 1,
+      name,
+      cells: [...cells],
+      amount,
+      annexes,
+    }));
     return { ...question, kind: 'choice', annexes, comparison: padOffers({ columns: [...item.columns], offers }) };
   });
-  return { convener: poll.convener, title: poll.title, text: poll.text, extent: poll.extent ?? [], annexes: poll.annexes ?? [], questions };
+  return {
+    convener: poll.convener,
+    title: poll.title,
+    text: poll.text,
+    extent: poll.extent ?? [],
+    annexes: poll.annexes ?? [],
+    questions,
+  };
 }
 
-function itemOf({ subject, kind, amount, comparison, scope, seats, alternates, ...question }: Question): Schema<'NewItem'> {
+function itemOf({
+  subject,
+  kind,
+  amount,
+  comparison,
+  scope,
+  seats,
+  alternates,
+  ...question
+}: Question): Schema<'NewItem'> {
   const words = { title: question.title.trim(), text: question.text.trim() };
   if (subject === COMMITTEE) return { type: 'committee', ...words, scope, seats, alternates };
-  const common = { ...words, subject: subject === RECALL ? COMMITTEE : subject, annexes: trimAnnexes(question.annexes) };
+  const common = {
+    ...words,
+    subject: subject === RECALL ? COMMITTEE : subject,
+    annexes: trimAnnexes(question.annexes),
+  };
   if (kind === 'matter') return { type: 'matter', ...common, ...(amount !== null && { amount }) };
-  return { type: 'choice', ...common, columns: comparison.columns.map((column) => column.trim()), offers: offersBody(comparison.offers) };
+  return {
+    type: 'choice',
+    ...common,
+    columns: comparison.columns.map((column) => column.trim()),
+    offers: offersBody(comparison.offers),
+  };
 }
 
 /** As the service takes it. It replaces the whole poll, so whatever `textOf` has read goes back. */
 export function bodyOf({ convener, title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
-  return { convener, title: title.trim(), text: text.trim(), extent: [...extent], annexes: trimAnnexes(annexes), items: questions.map(itemOf) };
+  return {
+    convener,
+    title: title.trim(),
+    text: text.trim(),
+    extent: [...extent],
+    annexes: trimAnnexes(annexes),
+    items: questions.map(itemOf),
+  };
 }

@@ -7,20 +7,26 @@ import { VALUES } from '../../public/items/words.ts';
 
 type Rules = readonly Schema<'Rule'>[];
 
-export const wordsOf = (key: string, value: unknown): Said => (typeof value === 'string' ? VALUES[value] : undefined) ?? valueSaid(key, value);
+export const wordsOf = (key: string, value: unknown): Said =>
+  (typeof value === 'string' ? VALUES[value] : undefined) ?? valueSaid(key, value);
 
 const valueOf = (rules: Rules, key: string): unknown => rules.find((own) => own.key === key)?.value;
 
 /** A number within a rule, e.g. the least number of seats. */
 function numberIn(value: unknown, name: string, usual: number): number {
-  const own = typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
+  const own =
+    typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
   return typeof own === 'number' ? own : usual;
 }
 
 /** The numbers of seats that a whole committee may have. */
 export function seatsAllowed(rules: Rules): readonly number[] {
   const seats = valueOf(rules, 'seats');
-  const [least, most, small] = [numberIn(seats, 'min', 5), numberIn(seats, 'max', 11), numberIn(seats, 'small_seats', 0)];
+  const [least, most, small] = [
+    numberIn(seats, 'min', 5),
+    numberIn(seats, 'max', 11),
+    numberIn(seats, 'small_seats', 0),
+  ];
   const all = Array.from({ length: Math.floor((most - least) / 2) + 1 }, (_, index) => least + 2 * index);
   return small > 0 ? [small, ...all] : all;
 }
@@ -34,17 +40,31 @@ export function alternatesAllowed(rules: Rules): (seats: number) => number {
 /** How many rules no text fixes. */
 export const assumed = (rules: Rules): number => rules.filter((own) => own.basis === 'A').length;
 
-const mostNamed = (seats: number): Said => said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
+const mostNamed = (seats: number): Said =>
+  said(`选委员：一张票最多选 ${seats} 人，可以少选。`, `Committee: a ballot names at most ${seats}.`);
 
 /** The rules in a few sentences: enough for most people. `seats` is left out where nobody is elected. */
 export function summaryOf(rules: Rules, extent: readonly Part[] | undefined, seats?: number): readonly Said[] {
   const of = (key: string): Said => wordsOf(key, valueOf(rules, key));
-  const [roll, candidates, notice, window] = [of('roll_publish_days'), of('candidate_publish_days'), of('notice_days'), of('vote_window_days')];
+  const [roll, candidates, notice, window] = [
+    of('roll_publish_days'),
+    of('candidate_publish_days'),
+    of('notice_days'),
+    of('vote_window_days'),
+  ];
   const [channel, revote, parking] = [of('channel'), of('revote'), of('parking_as_area')];
   const each = valueOf(rules, 'candidate_vote') === 'each';
-  const onEach = said('选委员：对每位候选人投同意、反对或弃权。', 'Committee: for, against or abstain on each candidate.');
-  const listed = seats === undefined ? { zh: '', en: '' } : said(`候选人公示 ${candidates.zh}，`, `, the candidates for ${candidates.en}`);
-  const owners = extent?.length ? said(`${extentSaid(extent).zh}的业主`, `the owners of ${extentSaid(extent).en}`) : said('全体业主', 'all owners');
+  const onEach = said(
+    '选委员：对每位候选人投同意、反对或弃权。',
+    'Committee: for, against or abstain on each candidate.',
+  );
+  const listed =
+    seats === undefined
+      ? { zh: '', en: '' }
+      : said(`候选人公示 ${candidates.zh}，`, `, the candidates for ${candidates.en}`);
+  const owners = extent?.length
+    ? said(`${extentSaid(extent).zh}的业主`, `the owners of ${extentSaid(extent).en}`)
+    : said('全体业主', 'all owners');
   return [
     said(
       `${owners.zh}中，人数、面积都有三分之二以上参加，表决才有效。`,

@@ -14,7 +14,10 @@ export interface Subject {
 }
 
 export const COMMITTEE = 'committee';
-/** A recall 罢免 in a form. The service has it as a matter whose subject is the committee; it begins from the term, so no form offers it. */
+/**
+ * A recall 罢免 in a form. The service has it as a matter whose subject is the committee; it begins from the term, so
+ * no form offers it.
+ */
 export const RECALL = 'recall';
 export const RECALL_GROUNDS = said('罢免的理由', 'Grounds');
 export const RECALL_ANNEXES = said(
@@ -50,12 +53,18 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   use_of_fund: {
     name: said('使用维修资金（修电梯、屋顶等）', 'Use the maintenance fund, for lifts or roofs'),
     title: said('', ''),
-    example: said('例：是否用维修资金更换 3 栋电梯（约 28 万元）', 'For example: whether to replace the lift of building 3 from the fund'),
+    example: said(
+      '例：是否用维修资金更换 3 栋电梯（约 28 万元）',
+      'For example: whether to replace the lift of building 3 from the fund',
+    ),
   },
   raising_of_fund: {
     name: said('补交、续交维修资金', 'Pay more into the maintenance fund'),
     title: said('', ''),
-    example: said('例：是否续筹维修资金，每平方米 30 元', 'For example: whether to pay 30 yuan per square metre into the fund'),
+    example: said(
+      '例：是否续筹维修资金，每平方米 30 元',
+      'For example: whether to pay 30 yuan per square metre into the fund',
+    ),
     special: true,
   },
   rebuilding: {
@@ -65,7 +74,10 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     special: true,
   },
   common_parts: {
-    name: said('改变公共部分的用途，或者用来经营（停车、广告）', 'Use common parts otherwise, or for business: parking, adverts'),
+    name: said(
+      '改变公共部分的用途，或者用来经营（停车、广告）',
+      'Use common parts otherwise, or for business: parking, adverts',
+    ),
     title: said('', ''),
     example: said('例：是否把东侧绿地改成停车位', 'For example: whether to turn the green in the east into parking'),
     special: true,
@@ -73,11 +85,16 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   other_major: {
     name: said('别的大事', 'Another important matter'),
     title: said('', ''),
-    example: said('例：是否授权业主委员会起诉原物业公司', 'For example: whether the committee may sue the former company'),
+    example: said(
+      '例：是否授权业主委员会起诉原物业公司',
+      'For example: whether the committee may sue the former company',
+    ),
   },
 };
 
-/** Words that give a question's subject away. Raising the fund comes first, since such a question names the fund too. */
+/**
+ * Words that give a question's subject away. Raising the fund comes first, since such a question names the fund too.
+ */
 const KEYWORDS = [
   { subject: 'raising_of_fund', words: said('续筹 筹集维修资金 补交维修资金 续交维修资金', 'raise the fund') },
   { subject: 'use_of_fund', words: said('维修资金', 'maintenance fund') },
@@ -89,7 +106,10 @@ const KEYWORDS = [
 export const guessSubject = (title: string): string | undefined =>
   KEYWORDS.find(({ words }) => words.zh.split(' ').some((word) => title.includes(word)))?.subject;
 
-const ORDINARY = said('参加表决的业主中，人数、面积都超过一半同意，才通过。', 'Passed if more than half of those who take part agree, by people and by area.');
+const ORDINARY = said(
+  '参加表决的业主中，人数、面积都超过一半同意，才通过。',
+  'Passed if more than half of those who take part agree, by people and by area.',
+);
 const SPECIAL = said(
   '参加表决的业主中，人数、面积都有四分之三以上同意，才通过。',
   'Passed if at least three quarters of those who take part agree, by people and by area.',
@@ -100,4 +120,5 @@ const ELECTED = said(
 );
 
 /** What majority a subject needs. */
-export const majorityOf = (subject: string): Said => (subject === COMMITTEE ? ELECTED : SUBJECTS[subject]?.special ? SPECIAL : ORDINARY);
+export const majorityOf = (subject: string): Said =>
+  subject === COMMITTEE ? ELECTED : SUBJECTS[subject]?.special ? SPECIAL : ORDINARY;

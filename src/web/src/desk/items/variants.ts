@@ -16,19 +16,37 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   alternates: {
     none: said('委员中途离任，就要补选。', 'If a member leaves, there has to be another election.'),
     half_of_seats: said('委员中途离任，候补的按名次顶上。', 'If a member leaves, the next alternate takes the seat.'),
-    as_many_as_seats: said('委员中途离任，候补的按名次顶上。', 'If a member leaves, the next alternate takes the seat.'),
+    as_many_as_seats: said(
+      '委员中途离任，候补的按名次顶上。',
+      'If a member leaves, the next alternate takes the seat.',
+    ),
   },
   ranking: {
-    people_then_area: said('同意的人多的排前面；一样多，再比面积。', 'Who has more people comes first; with as many, who has more area.'),
-    area_then_people: said('同意的面积大的排前面；一样大，再比人数。', 'Who has more area comes first; with as much, who has more people.'),
+    people_then_area: said(
+      '同意的人多的排前面；一样多，再比面积。',
+      'Who has more people comes first; with as many, who has more area.',
+    ),
+    area_then_people: said(
+      '同意的面积大的排前面；一样大，再比人数。',
+      'Who has more area comes first; with as much, who has more people.',
+    ),
     sum_of_ratios: said('人数比例加上面积比例，大的排前面。', 'Who has the larger sum of both shares comes first.'),
   },
   tie: {
-    revote: said('在票数相同的人中间再投一次票，要多花一次投票的时间。', 'Owners vote once more among the tied, which takes another voting period.'),
-    lot: said('公开抽签，谁都可以重算一遍，不用再投票。', 'A public lot that everybody can compute again; no other vote is needed.'),
+    revote: said(
+      '在票数相同的人中间再投一次票，要多花一次投票的时间。',
+      'Owners vote once more among the tied, which takes another voting period.',
+    ),
+    lot: said(
+      '公开抽签，谁都可以重算一遍，不用再投票。',
+      'A public lot that everybody can compute again; no other vote is needed.',
+    ),
   },
   blank_or_invalid: {
-    participates: said('交了空白票也算参加，三分之二容易达到，过半数难一些。', 'Two thirds are reached more easily, more than half less so.'),
+    participates: said(
+      '交了空白票也算参加，三分之二容易达到，过半数难一些。',
+      'Two thirds are reached more easily, more than half less so.',
+    ),
     does_not_participate: said('交了空白票不算参加，三分之二难达到一些。', 'Two thirds are harder to reach.'),
   },
   parking_as_area: {
@@ -63,7 +81,10 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
     nothing: said('投票结束才公布参加了多少。', 'Turnout is published after the end only.'),
   },
   non_response: {
-    not_participating: said('没有投票的，不算参加，也不算同意。', 'Who does not vote takes no part and is not in favour.'),
+    not_participating: said(
+      '没有投票的，不算参加，也不算同意。',
+      'Who does not vote takes no part and is not in favour.',
+    ),
     follows_majority: said(
       '议事规则写明、票送到了、也提醒过后果的，才可以这样；另外单独统计。',
       'Only if the rules of procedure say so, the ballot was delivered and warned of it; counted apart.',
@@ -81,7 +102,9 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
 export const PROOFS = ['sms', 'witness', 'official', 'digits'] as const;
 
 /** The numbers within a rule, and what they may be. */
-export const NUMBERS: Readonly<Record<string, { readonly name: Said; readonly least: number; readonly most: number; readonly step?: number }>> = {
+export const NUMBERS: Readonly<
+  Record<string, { readonly name: Said; readonly least: number; readonly most: number; readonly step?: number }>
+> = {
   count: { name: said('多少天', 'How many days'), least: 1, most: 366 },
   min: { name: said('最少', 'At least'), least: 1, most: 366 },
   max: { name: said('最多', 'At most'), least: 1, most: 366 },
@@ -89,7 +112,10 @@ export const NUMBERS: Readonly<Record<string, { readonly name: Said; readonly le
   after_term: { name: said('任期届满后几年', 'Years after the term'), least: 0, most: 100 },
   after_result: { name: said('结果公布后至少几年', 'Years after the result at least'), least: 3, most: 100 },
   small_households: {
-    name: said('不超过多少户算小的小区（0 是没有这种规定）', 'Up to how many households an estate is small (0: no such rule)'),
+    name: said(
+      '不超过多少户算小的小区（0 是没有这种规定）',
+      'Up to how many households an estate is small (0: no such rule)',
+    ),
     least: 0,
     most: 10_000,
   },
@@ -128,8 +154,12 @@ const LATITUDE: Readonly<Record<string, Said>> = {
   alternates: within,
   proxy_cap: within,
   channel: within,
-  non_response: said('法律这样算；议事规则可以要求另算一份', 'So by law; the rules of procedure can ask for a second count'),
+  non_response: said(
+    '法律这样算；议事规则可以要求另算一份',
+    'So by law; the rules of procedure can ask for a second count',
+  ),
 };
 
 /** How a rule of a statute can be changed; nothing if it cannot. */
-export const latitudeOf = ({ key, value }: { key: string; value: unknown }): Said | undefined => (value === 'official_only' ? undefined : LATITUDE[key]);
+export const latitudeOf = ({ key, value }: { key: string; value: unknown }): Said | undefined =>
+  value === 'official_only' ? undefined : LATITUDE[key];

@@ -22,18 +22,30 @@ export const T = {
 
   heading: said('表决事项与规则', 'Questions and rules'),
   changeable: said('发布会议公告以前，事项都可以改。', 'The questions can be changed until the meeting is announced.'),
-  fixed: said('会议公告已经发布，事项和规则不能再改。', 'The meeting is announced: questions and rules can no longer be changed.'),
-  cancelled: said('这次表决已经取消，事项和规则不能再改。', 'This vote was cancelled: questions and rules can no longer be changed.'),
+  fixed: said(
+    '会议公告已经发布，事项和规则不能再改。',
+    'The meeting is announced: questions and rules can no longer be changed.',
+  ),
+  cancelled: said(
+    '这次表决已经取消，事项和规则不能再改。',
+    'This vote was cancelled: questions and rules can no longer be changed.',
+  ),
   asked: said('选票上问什么', 'What the ballot asks'),
   none: said('还没有表决事项。', 'There are no questions yet.'),
   edit: said('修改事项', 'Change the questions'),
   ballot: said('看业主看到的选票', 'See the ballot as owners will'),
-  document: said('还没有附上全文。业主要先看到全文，才好表决。', 'The full text is missing. Owners have to read it before they decide.'),
+  document: said(
+    '还没有附上全文。业主要先看到全文，才好表决。',
+    'The full text is missing. Owners have to read it before they decide.',
+  ),
   isModel: said(
     '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。',
     'The text is still the model. Adapt it, and have a lawyer or the street office read it.',
   ),
-  evidenceClause: said('其中关于证据文件的约定只是草稿，要请律师看。', ' Its clause on evidence files is a draft for a lawyer.'),
+  evidenceClause: said(
+    '其中关于证据文件的约定只是草稿，要请律师看。',
+    ' Its clause on evidence files is a draft for a lawyer.',
+  ),
   whole: said('看全文', 'The full text'),
   unreachable: said(
     '怎么改：请组长在“进度”里退回到“准备中”，再到“全部规则”，把“怎么选候选人”改成对每人投同意、反对、弃权。',
@@ -83,7 +95,10 @@ export const T = {
     '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。',
     'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it.',
   ),
-  fullHint: said('业主点“看全文”就能看到。可以从 Word 里复制、粘贴。', 'Owners see it when they choose “The whole text”. You can paste it from Word.'),
+  fullHint: said(
+    '业主点“看全文”就能看到。可以从 Word 里复制、粘贴。',
+    'Owners see it when they choose “The whole text”. You can paste it from Word.',
+  ),
   scope: said('选什么', 'What is elected'),
   wholeCommittee: said('整个委员会', 'The whole committee'),
   vacancies: said('只补选空缺的委员', 'Vacant seats only'),
@@ -111,15 +126,24 @@ export const T = {
   name: said('姓名', 'Name'),
   nameHint: said('例：王书记', 'For example: Secretary Wang'),
   phone: said('电话', 'Telephone'),
-  mobileDigits: said('手机号是 11 位，这个号码位数不对，请核对。', 'A mobile number has 11 digits, and this one does not. Please check it.'),
+  mobileDigits: said(
+    '手机号是 11 位，这个号码位数不对，请核对。',
+    'A mobile number has 11 digits, and this one does not. Please check it.',
+  ),
   phoneHint: said('只写数字、空格和“-”，例：0431-88880000', 'Digits, spaces and “-” only, for example 0431-88880000'),
   place: said('在哪里（也可以领纸质选票）', 'Where (paper ballots are there too)'),
   placeHint: said('例：社区服务站', 'For example: the community office'),
   hours: said('什么时间（可以不写）', 'When (may be empty)'),
   hoursHint: said('例：每天 9 点到 17 点', 'For example: every day from 9 to 17'),
   boxes: said('投票箱放在哪里（可以不写）', 'Where the ballot boxes are (may be empty)'),
-  boxesHint: said('每行写一个地方，最多 4 个，每个不超过 40 个字。', 'One place a line, at most 4, each of 40 characters at most.'),
-  contactPublic: said('这些会公开。已经印好的通知单不会跟着变。', 'All of this is public. Slips that are printed already do not change.'),
+  boxesHint: said(
+    '每行写一个地方，最多 4 个，每个不超过 40 个字。',
+    'One place a line, at most 4, each of 40 characters at most.',
+  ),
+  contactPublic: said(
+    '这些会公开。已经印好的通知单不会跟着变。',
+    'All of this is public. Slips that are printed already do not change.',
+  ),
 } satisfies Record<string, Said>;
 
 /** `应选委员 5 人，候补最多 2 人`. */

@@ -18,7 +18,11 @@ const { sending, problem, wrong, key, send } = useForm();
 const cancel = (): Promise<void> =>
   send(async () => {
     const body = { reason: reason.value.trim() };
-    await api.POST('/api/v1/communities/{community}/lists/{list}/cancel', { params: { path }, headers: key(body), body });
+    await api.POST('/api/v1/communities/{community}/lists/{list}/cancel', {
+      params: { path },
+      headers: key(body),
+      body,
+    });
     emit('done');
   });
 </script>

@@ -21,8 +21,12 @@ import { T } from './words.ts';
 type Comment = RowOf<'/api/v1/communities/{community}/lists/{list}/comments'>;
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean }>();
-const commentsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })));
-const comments = computed(() => [...(commentsQuery.value?.items ?? [])].sort((first, second) => (first.paragraph ?? 0) - (second.paragraph ?? 0)));
+const commentsQuery = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })),
+);
+const comments = computed(() =>
+  [...(commentsQuery.value?.items ?? [])].sort((first, second) => (first.paragraph ?? 0) - (second.paragraph ?? 0)),
+);
 const unansweredCount = computed(() => comments.value.filter(({ answer }) => !answer).length);
 const paragraphText = ({ paragraph }: Comment): string => list.paragraphs[(paragraph ?? 0) - 1] ?? '';
 
@@ -32,13 +36,21 @@ const { sending, problem, wrong, key, send } = useForm();
 function openReplyDialog(comment: Comment): void {
   const { answer: existingAnswer } = comment;
   const decision = existingAnswer && (existingAnswer.adopted ? 'adopted' : 'declined');
-  Object.assign(fields, { decision: decision ?? '', reason: existingAnswer?.reason ?? '', summary: existingAnswer?.text ?? comment.text });
+  Object.assign(fields, {
+    decision: decision ?? '',
+    reason: existingAnswer?.reason ?? '',
+    summary: existingAnswer?.text ?? comment.text,
+  });
   [selectedComment.value, problem.value] = [comment, undefined];
 }
 const sendReply = ({ number, text }: Comment): Promise<void> =>
   send(async () => {
     const [reason, summary] = [fields.reason.trim(), fields.summary.trim()];
-    const body = { adopted: fields.decision === 'adopted', ...(reason && { reason }), ...(summary !== text && { summary }) };
+    const body = {
+      adopted: fields.decision === 'adopted',
+      ...(reason && { reason }),
+      ...(summary !== text && { summary }),
+    };
     await api.POST('/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer', {
       params: { path: { ...path, comment: number } },
       headers: key([number, body]),
@@ -64,8 +76,9 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
             <p>{{ say(T.paragraph(comment.paragraph)) }} · {{ say(moment(comment.at)) }}</p>
             <div class="text" lang="zh-CN">{{ comment.text }}</div>
             <div v-if="comment.answer" class="text"
-              ><span class="tag" :class="{ good: comment.answer.adopted }">{{ say(comment.answer.adopted ? T.commentAdopted : T.commentDeclined) }}</span>{{ ' '
-              }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
+              ><span class="tag" :class="{ good: comment.answer.adopted }">{{
+                say(comment.answer.adopted ? T.commentAdopted : T.commentDeclined)
+              }}</span>{{ ' ' }}<span lang="zh-CN">{{ comment.answer.reason }}</span></div
             >
             <TakenDownNote :mark="comment.taken_down" />
           </div>
@@ -78,16 +91,35 @@ const DECISIONS = Object.entries({ adopted: T.commentAdopted, declined: T.commen
             :mark="comment.taken_down"
             @done="commentsQuery.again()"
           />
-          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{ say(comment.answer ? T.editButton : T.reply) }}</button>
+          <button v-if="mayAct" type="button" class="small-button" @click="openReplyDialog(comment)">{{
+            say(comment.answer ? T.editButton : T.reply)
+          }}</button>
         </li>
       </ul>
     </AskedPart>
   </section>
-  <DialogFrame v-if="selectedComment" :heading="say(T.reply)" :hint="say(T.paragraph(selectedComment.paragraph))" @close="selectedComment = undefined">
+  <DialogFrame
+    v-if="selectedComment"
+    :heading="say(T.reply)"
+    :hint="say(T.paragraph(selectedComment.paragraph))"
+    @close="selectedComment = undefined"
+  >
     <form @submit.prevent="sendReply(selectedComment)">
       <p v-if="paragraphText(selectedComment)" class="panel" lang="zh-CN">{{ paragraphText(selectedComment) }}</p>
-      <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :lines="3" :most="1000" :wrong="wrong['summary']" />
-      <ChoiceField v-model="fields.decision" class="inline" :label="say(T.reply)" :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))" />
+      <TextField
+        v-model="fields.summary"
+        :label="say(T.summary)"
+        :hint="say(T.summaryHint)"
+        :lines="3"
+        :most="1000"
+        :wrong="wrong['summary']"
+      />
+      <ChoiceField
+        v-model="fields.decision"
+        class="inline"
+        :label="say(T.reply)"
+        :choices="DECISIONS.map(([value, name]) => ({ value, name: say(name) }))"
+      />
       <TextField
         v-model="fields.reason"
         :label="say(T.reason)"

@@ -19,10 +19,17 @@ import type { ListPath, NamedList } from './list.ts';
 import ListContent from './ListContent.vue';
 import { T } from './words.ts';
 
-const { path, list, onChanged } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean; onChanged: () => Promise<void> }>();
+const { path, list, onChanged } = defineProps<{
+  path: ListPath;
+  list: NamedList;
+  mayAct: boolean;
+  onChanged: () => Promise<void>;
+}>();
 const router = useRouter();
 const hasPlaceholders = computed(() => findGaps(list.text).length > 0);
-const listsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } })));
+const listsQuery = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } })),
+);
 const isRival = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
   other.purpose === 'signed_vote' && ['published', 'open'].includes(other.state) && overlap(other.extent, list.extent);
 const rivals = computed(() => (list.purpose === 'signed_vote' ? (listsQuery.value?.items ?? []).filter(isRival) : []));
@@ -50,15 +57,20 @@ async function remove(): Promise<void> {
     :is-warning="hasPlaceholders"
   >
     <div v-if="mayAct">
-      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{ say(T.publishList) }}</button>
-      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{ say(T.editButton) }}</RouterLink>
+      <button type="button" class="button main" :disabled="sending || hasPlaceholders" @click="publish">{{
+        say(T.publishList)
+      }}</button>
+      <RouterLink class="button" :to="linkTo(`lists/${list.id}/edit`, path.community)">{{
+        say(T.editButton)
+      }}</RouterLink>
       <button type="button" class="button" @click="isRemoving = true">{{ say(T.removeDraft) }}</button>
     </div>
   </VerdictCard>
   <template v-if="mayAct">
     <FormProblem :problem="problem" />
     <p v-for="rival in rivals" :key="rival.id" class="panel warn"
-      >{{ say(T.alreadyVoting) }}<RouterLink :to="linkTo(`lists/${rival.id}`, path.community)" lang="zh-CN">{{ rival.title }}</RouterLink></p
+      >{{ say(T.alreadyVoting)
+      }}<RouterLink :to="linkTo(`lists/${rival.id}`, path.community)" lang="zh-CN">{{ rival.title }}</RouterLink></p
     >
     <p class="panel warn">{{ say(T.publishWarning) }}</p>
   </template>

@@ -14,7 +14,9 @@ const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const provedFrom = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
 const saveFullForm = (): Promise<void> =>
-  send(async () => saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`));
+  send(async () =>
+    saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`),
+  );
 </script>
 
 <template>
@@ -22,8 +24,18 @@ const saveFullForm = (): Promise<void> =>
     <h2>{{ say(T.evidenceFile) }}</h2>
     <p>{{ say(T.evidenceNote) }} {{ say(PUBLIC.evidenceLimits) }} {{ provedFrom ? say(provedFrom) : '' }}</p>
     <div class="actions">
-      <a class="button" :href="`/verify${query({ estate: path.community, list: path.list })}`" target="_blank" rel="noopener">{{ say(PUBLIC.checkResult) }}</a>
-      <button type="button" class="button" :disabled="sending" @click="saveFullForm">{{ say(T.saveFullEvidence) }}</button>
+      <a
+        class="button"
+        :href="`/verify${query({ estate: path.community, list: path.list })}`"
+        target="_blank"
+        rel="noopener"
+        >{{
+          say(PUBLIC.checkResult)
+        }}</a
+      >
+      <button type="button" class="button" :disabled="sending" @click="saveFullForm">{{
+        say(T.saveFullEvidence)
+      }}</button>
       <small>{{ say(T.fullEvidenceHint) }} {{ say(T.ownLineHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>

@@ -22,7 +22,17 @@ import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
 import { W } from '../words.ts';
-import { toRequestBody, emptyList, EXAMPLE_QUESTIONS, ISSUE_QUESTION, draftKey, newQuestion, TEMPLATES, toListFields, USUAL_OPTIONS } from './form.ts';
+import {
+  toRequestBody,
+  emptyList,
+  EXAMPLE_QUESTIONS,
+  ISSUE_QUESTION,
+  draftKey,
+  newQuestion,
+  TEMPLATES,
+  toListFields,
+  USUAL_OPTIONS,
+} from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
 import { EXTENT_WORDS, PURPOSES, T } from './words.ts';
@@ -43,7 +53,12 @@ const defaultsQuery = ask(async () => {
     return { version: storedList.version, convener: storedList.convener };
   }
   const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
-  return { version: 0, convener: terms.items.some((term) => !term.has_ended) ? ('owners_committee' as const) : ('preparatory_group' as const) };
+  return {
+    version: 0,
+    convener: terms.items.some((term) => !term.has_ended)
+      ? ('owners_committee' as const)
+      : ('preparatory_group' as const),
+  };
 });
 const convener = computed({
   get: () => fields.convener || (defaultsQuery.value?.convener ?? 'preparatory_group'),
@@ -52,20 +67,30 @@ const convener = computed({
 const subjects = Object.entries(SUBJECTS).filter(([subject]) => !needsWholeEstate(subject));
 const isVote = computed(() => fields.purpose === 'signed_vote');
 const examples = computed(() =>
-  (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) => fields.questions.every((question) => question.text !== text)),
+  (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) =>
+    fields.questions.every((question) => question.text !== text),
+  ),
 );
 const placeholders = computed(() => findGaps(fields.text));
 
 const { sending, problem, wrong, key, send } = useForm();
-const findFieldError = (prefix: string): string | undefined => Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
+const findFieldError = (prefix: string): string | undefined =>
+  Object.entries(wrong).find(([field]) => field.startsWith(prefix))?.[1];
 const save = (): Promise<void> =>
   send(async () => {
     const body = toRequestBody({ ...fields, convener: convener.value });
     const header = { 'If-Match': `"${defaultsQuery.value?.version}"` };
     const savedList = await read(
       list
-        ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
-        : api.POST('/api/v1/communities/{community}/lists', { params: { path: { community } }, headers: key(body), body }),
+        ? api.PUT('/api/v1/communities/{community}/lists/{list}', {
+            params: { path: { community, list }, header },
+            body,
+          })
+        : api.POST('/api/v1/communities/{community}/lists', {
+            params: { path: { community } },
+            headers: key(body),
+            body,
+          }),
     );
     await sourceIssue?.link(savedList.id);
     await router.replace(linkTo(`lists/${savedList.id}`, community));
@@ -94,7 +119,15 @@ async function leaveForm(): Promise<void> {
           :most="30000"
           :wrong="wrong['text']"
         />
-        <TextField v-else v-model="fields.text" :label="say(T.text)" :lines="isVote ? 6 : 3" :most="30000" :wrong="wrong['text']" :optional="!isVote" />
+        <TextField
+          v-else
+          v-model="fields.text"
+          :label="say(T.text)"
+          :lines="isVote ? 6 : 3"
+          :most="30000"
+          :wrong="wrong['text']"
+          :optional="!isVote"
+        />
         <div v-if="placeholders.length > 0" class="panel">
           <p>{{ say(T.placeholdersHint) }}</p>
           <TextField
@@ -124,12 +157,24 @@ async function leaveForm(): Promise<void> {
       </section>
       <template v-if="fields.purpose === 'opinion'">
         <section v-for="(question, index) in fields.questions" :key="index" class="card">
-          <TextField v-model="question.text" :label="say(T.question(index + 1))" :wrong="wrong[`questions/${index}/text`]" />
+          <TextField
+            v-model="question.text"
+            :label="say(T.question(index + 1))"
+            :wrong="wrong[`questions/${index}/text`]"
+          />
           <p v-if="!question.text && !question.options && examples.length > 0" class="list-examples">
             <span class="soft">{{ say(T.examples) }}</span>
-            <button v-for="example in examples" :key="example.text" type="button" class="small-button" lang="zh-CN" @click="Object.assign(question, example)">{{
-              example.text
-            }}</button>
+            <button
+              v-for="example in examples"
+              :key="example.text"
+              type="button"
+              class="small-button"
+              lang="zh-CN"
+              @click="Object.assign(question, example)"
+              >{{
+                example.text
+              }}</button
+            >
           </p>
           <TextField
             v-model="question.options"
@@ -153,17 +198,34 @@ async function leaveForm(): Promise<void> {
               }}</button
             >
           </p>
-          <label class="tick"><input v-model="question.multiple" type="checkbox" /><span>{{ say(T.allowSeveral) }}</span></label>
-          <button v-if="fields.questions.length > 1" type="button" class="small-button" @click="fields.questions.splice(index, 1)">{{
-            say(T.removeQuestion(index + 1))
-          }}</button>
+          <label class="tick"
+            ><input v-model="question.multiple" type="checkbox" /><span>{{ say(T.allowSeveral) }}</span></label
+          >
+          <button
+            v-if="fields.questions.length > 1"
+            type="button"
+            class="small-button"
+            @click="fields.questions.splice(index, 1)"
+            >{{
+              say(T.removeQuestion(index + 1))
+            }}</button
+          >
         </section>
         <p v-if="fields.questions.length < MAX_QUESTIONS"
-          ><button type="button" class="button" @click="fields.questions.push(newQuestion())">+ {{ say(T.addQuestion) }}</button></p
+          ><button type="button" class="button" @click="fields.questions.push(newQuestion())"
+            >+ {{ say(T.addQuestion) }}</button
+          ></p
         >
       </template>
       <section class="card">
-        <ExtentPicker v-model="fields.extent" :questions="[]" :wrong="wrong" :words="EXTENT_WORDS" :begins-with-part="isVote && !list" is-named />
+        <ExtentPicker
+          v-model="fields.extent"
+          :questions="[]"
+          :wrong="wrong"
+          :words="EXTENT_WORDS"
+          :begins-with-part="isVote && !list"
+          is-named
+        />
         <div class="field moment" :class="{ wrong: wrong['days'] }">
           <label :for="`${id}-days`">{{ say(T.daysToAnswer) }}</label>
           <p v-if="isVote" class="hint">{{ say(T.daysHint) }}</p>
@@ -171,7 +233,11 @@ async function leaveForm(): Promise<void> {
           <p v-if="wrong['days']" class="complaint">✗ {{ wrong['days'] }}</p>
         </div>
       </section>
-      <FoldPart :title="say(T.annexesAndConvener)" :hint="say(CONVENERS[convener])" :open="isVote || fields.annexes.length > 0 || !!findFieldError('convener')">
+      <FoldPart
+        :title="say(T.annexesAndConvener)"
+        :hint="say(CONVENERS[convener])"
+        :open="isVote || fields.annexes.length > 0 || !!findFieldError('convener')"
+      >
         <AnnexField v-model="fields.annexes" :warning="say(T.annexWarning)" :wrong="(field) => wrong[field]" />
         <ConvenerField v-model="convener" :label="say(T.convener)" />
       </FoldPart>

@@ -11,11 +11,19 @@ import { describeSigning, T } from './words.ts';
 const { path, households } = defineProps<{ path: ListPath; households: readonly Household[] }>();
 const PAGE_SIZE = 30;
 
-async function loadPage({ q = '', state, cursor = '0' }: ListQuery): Promise<{ items: Household[]; count: number; next?: string }> {
+async function loadPage({
+  q = '',
+  state,
+  cursor = '0',
+}: ListQuery): Promise<{ items: Household[]; count: number; next?: string }> {
   const found = q ? await findHouseholds(path, q) : households;
   const matches = found.filter(({ answered }) => state === 'all' || answered === (state === 'answered'));
   const end = Number(cursor) + PAGE_SIZE;
-  return { items: matches.slice(Number(cursor), end), count: matches.length, ...(end < matches.length && { next: String(end) }) };
+  return {
+    items: matches.slice(Number(cursor), end),
+    count: matches.length,
+    ...(end < matches.length && { next: String(end) }),
+  };
 }
 const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answered: T.answeredLabel });
 </script>
@@ -33,7 +41,8 @@ const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answer
       <table class="list">
         <thead>
           <tr
-            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th class="number minor">{{ say(T.area) }}</th><th>{{ say(T.state) }}</th></tr
+            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th class="number minor">{{ say(T.area) }}</th
+            ><th>{{ say(T.state) }}</th></tr
           >
         </thead>
         <tbody>
@@ -42,7 +51,8 @@ const STATES = Object.entries({ all: T.everybody, silent: T.didNotAnswer, answer
             <td lang="zh-CN">{{ household.name }}</td>
             <td class="number minor">{{ say(area(household.area)) }}</td>
             <td v-if="household.answered && household.way && household.at"
-              ><span class="tag good">{{ say(T.answeredLabel) }}</span>{{ ' ' }}<small>{{ say(describeSigning(household.way, household.at)) }}</small></td
+              ><span class="tag good">{{ say(T.answeredLabel) }}</span>{{ ' '
+              }}<small>{{ say(describeSigning(household.way, household.at)) }}</small></td
             >
             <td v-else-if="household.withdrawn"><span class="tag">{{ say(T.withdrawnLabel) }}</span></td>
             <td v-else>{{ say(T.didNotAnswer) }} <small v-if="!household.has_phone">{{ say(T.noPhone) }}</small></td>

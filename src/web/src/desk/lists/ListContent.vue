@@ -12,10 +12,17 @@ import type { NamedList } from './list.ts';
 import { T } from './words.ts';
 
 const { list } = defineProps<{ community: string; list: NamedList }>();
-/** Shows a draft in the state that it will have once published. The cast is safe, because the desk's endpoints for lists never return a petition. */
+/**
+ * Shows a draft in the state that it will have once published. The cast is safe, because the desk's endpoints for lists
+ * never return a petition.
+ */
 const previewList = computed(() => {
   const hasNoticePeriod = list.purpose === 'signed_vote';
-  return (list.state === 'draft' ? { ...list, state: hasNoticePeriod ? 'published' : 'open', takes_lines: !hasNoticePeriod } : list) as PublicList;
+  return (
+    list.state === 'draft'
+      ? { ...list, state: hasNoticePeriod ? 'published' : 'open', takes_lines: !hasNoticePeriod }
+      : list
+  ) as PublicList;
 });
 /** A running survey is answered on its first screen. */
 const asksAtOnce = computed(() => previewList.value.takes_lines && list.purpose === 'opinion');

@@ -39,7 +39,14 @@ async function reload(): Promise<void> {
   <AskedPart v-slot="{ value: list }" :asked="listQuery">
     <h1 lang="zh-CN">{{ list.title }}</h1>
     <p>
-      <span v-if="list.state !== 'draft'" class="tag" :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')">{{ say(stateLabel(list)) }}</span>
+      <span
+        v-if="list.state !== 'draft'"
+        class="tag"
+        :class="list.state === 'open' && (list.takes_lines ? 'good' : 'warn')"
+        >{{
+          say(stateLabel(list))
+        }}</span
+      >
       {{ say(PURPOSES[list.purpose]) }} · {{ say(extentLabel(list.extent)) }} · {{ say(periodLabel(list)) }}
     </p>
     <DraftPart v-if="list.state === 'draft'" :path="path" :list="list" :may-act="mayAct" :on-changed="reload" />
@@ -56,13 +63,27 @@ async function reload(): Promise<void> {
         <VoteParts :path="path" :list="list" />
         <AnnounceCard :path="path" :list="list" />
       </template>
-      <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"><VoteParts :path="path" :list="list" /></RunningPart>
+      <RunningPart v-else :path="path" :list="list" :may-act="mayAct" :on-changed="reload"
+        ><VoteParts :path="path" :list="list" /></RunningPart
+      >
       <EvidenceCard v-if="list.ended_at" :path="path" :list="list" />
       <FoldPart :title="say(T.content)"><ListContent :community="community" :list="list" /></FoldPart>
-      <FoldPart :title="say(T.responses)" :hint="say(T.responsesHint)" @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
+      <FoldPart
+        :title="say(T.responses)"
+        :hint="say(T.responsesHint)"
+        @toggle="showsResponses = ($event.target as HTMLDetailsElement).open"
         ><ResponsesPart v-if="showsResponses" :path="path" :list="list" /></FoldPart
       >
-      <p><TakeDownButton :id="list.id" subject="list" :name="list.title" :has-files="list.annexes.length > 0" :mark="list.taken_down" @done="reload" /></p>
+      <p
+        ><TakeDownButton
+          :id="list.id"
+          subject="list"
+          :name="list.title"
+          :has-files="list.annexes.length > 0"
+          :mark="list.taken_down"
+          @done="reload"
+        /></p
+      >
     </template>
   </AskedPart>
 </template>

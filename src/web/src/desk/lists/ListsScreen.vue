@@ -21,13 +21,21 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const router = useRouter();
-const listsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } })));
-const findLists = (states: readonly NamedList['state'][]): NamedList[] => listsQuery.value?.items.filter(({ state }) => states.includes(state)) ?? [];
+const listsQuery = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } })),
+);
+const findLists = (states: readonly NamedList['state'][]): NamedList[] =>
+  listsQuery.value?.items.filter(({ state }) => states.includes(state)) ?? [];
 const running = computed(() => findLists(['published', 'open']));
 const drafts = computed(() => findLists(['draft']));
-const pastDeadlineCount = computed(() => running.value.filter((list) => list.state === 'open' && !list.takes_lines).length);
+const pastDeadlineCount = computed(
+  () => running.value.filter((list) => list.state === 'open' && !list.takes_lines).length,
+);
 const note = computed(() => {
-  const sentences = [pastDeadlineCount.value > 0 && T.pastDeadline(pastDeadlineCount.value), drafts.value.length > 0 && T.drafts(drafts.value.length)];
+  const sentences = [
+    pastDeadlineCount.value > 0 && T.pastDeadline(pastDeadlineCount.value),
+    drafts.value.length > 0 && T.drafts(drafts.value.length),
+  ];
   return sentences.flatMap((sentence) => (sentence ? [say(sentence)] : [])).join(' ');
 });
 const ended = computed(() => findLists(['closed', 'cancelled']));
@@ -42,7 +50,9 @@ function startFromTemplate(fields: ListFields): void {
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart :asked="listsQuery">
     <VerdictCard :icon="ClipboardList" :heading="say(T.running(running.length - pastDeadlineCount))" :note="note" />
-    <section v-if="running.length + drafts.length > 0" class="card"><ListRows :community="community" :lists="[...running, ...drafts]" /></section>
+    <section v-if="running.length + drafts.length > 0" class="card"
+      ><ListRows :community="community" :lists="[...running, ...drafts]" /></section
+    >
     <TemplateButtons v-if="isInGroup(place.community.value)" @pick="startFromTemplate" />
     <section v-if="ended.length > 0" class="card">
       <h2>{{ say(T.endedLists) }}</h2>
@@ -50,6 +60,8 @@ function startFromTemplate(fields: ListFields): void {
     </section>
   </AskedPart>
   <PageActions
-    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink></PageActions
+    ><RouterLink v-if="isInGroup(place.community.value)" class="button" :to="linkTo('polls/new', community)">{{
+      say(T.newPoll)
+    }}</RouterLink></PageActions
   >
 </template>

@@ -47,7 +47,10 @@ const createFields = () => ({
 });
 const fields = reactive(createFields());
 
-/** The households that the typed flat can mean. `undefined` until the service has answered, so that none of an earlier text is chosen. */
+/**
+ * The households that the typed flat can mean. `undefined` until the service has answered, so that none of an earlier
+ * text is chosen.
+ */
 const matches = shallowRef<readonly Household[]>();
 const searchError = ref('');
 let searchTimer = 0;
@@ -66,13 +69,18 @@ watch(
   () => {
     clearTimeout(searchTimer);
     [matches.value, searchError.value, fields.voter] = [undefined, '', ''];
-    searchTimer = window.setTimeout(() => void searchFlat().catch((reason: unknown) => (searchError.value = asRefused(reason).message)), TYPING_PAUSE_MS);
+    searchTimer = window.setTimeout(
+      () => void searchFlat().catch((reason: unknown) => (searchError.value = asRefused(reason).message)),
+      TYPING_PAUSE_MS,
+    );
   },
   { flush: 'sync' },
 );
 onBeforeUnmount(() => clearTimeout(searchTimer));
 const household = computed(() => matches.value?.find(({ voter }) => voter === fields.voter));
-const mayCorrect = computed(() => ['paper', 'mandate'].includes(household.value?.way ?? household.value?.withdrawn ?? ''));
+const mayCorrect = computed(() =>
+  ['paper', 'mandate'].includes(household.value?.way ?? household.value?.withdrawn ?? ''),
+);
 watch(
   () => fields.voter,
   () => Object.assign(fields, { withdraws: false, corrects: false }),
@@ -82,7 +90,9 @@ const flatError = computed(() => {
   if (matches.value.length > MAX_CHOICES) return say(T.manyFlats);
   return matches.value.length === 0 ? say(T.noFlat) : '';
 });
-const extraChoices = computed(() => (list.purpose === 'opinion' ? [{ value: SKIPPED, name: say(T.skippedQuestion) }] : []));
+const extraChoices = computed(() =>
+  list.purpose === 'opinion' ? [{ value: SKIPPED, name: say(T.skippedQuestion) }] : [],
+);
 const readChoices = (): number[][] => fields.answers.map((answer) => (answer === SKIPPED ? [] : toOptions(answer)));
 
 const form = useTemplateRef<HTMLFormElement>('form');
@@ -93,7 +103,12 @@ async function uploadScan(file: File): Promise<string> {
   if (scanId) return scanId;
   const [content, headers] = [await prepared(file, SCAN_SIDE_PIXELS), { 'Content-Type': 'application/octet-stream' }];
   const scan = await read(
-    api.POST('/api/v1/communities/{community}/lists/{list}/scans', { params: { path }, headers, body: '', bodySerializer: () => content }),
+    api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
+      params: { path },
+      headers,
+      body: '',
+      bodySerializer: () => content,
+    }),
   );
   scanIds.set(file, scan.id);
   return scan.id;
@@ -110,7 +125,8 @@ function readAnswers() {
 
 function clearForm(keptValues: Partial<typeof fields> = {}): void {
   Object.assign(fields, { ...createFields(), ...keptValues });
-  // Clear a photo, because it shows one form and must not become the next household's evidence. Keep a PDF, which may contain all forms.
+  // Clear a photo, because it shows one form and must not become the next household's evidence. Keep a PDF, which may
+  // contain all forms.
   if (scanInput.value && scanInput.value.files?.[0]?.type !== 'application/pdf') scanInput.value.value = '';
 }
 
@@ -124,9 +140,16 @@ const submitForm = (): Promise<void> =>
     if (!file || !signer) return;
     statusMessages.value = [];
     const at = findSigningTime(day.value, list, serviceNow());
-    const evidence = { way: agent ? ('mandate' as const) : ('paper' as const), scan: await uploadScan(file), ...(agent && { agent }), ...(at && { at }) };
+    const evidence = {
+      way: agent ? ('mandate' as const) : ('paper' as const),
+      scan: await uploadScan(file),
+      ...(agent && { agent }),
+      ...(at && { at }),
+    };
     const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
-    const { counts: isCounted, told: isOwnerNotified } = await read(api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }));
+    const { counts: isCounted, told: isOwnerNotified } = await read(
+      api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }),
+    );
     const summary = fields.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
     const flat = formatUnits(signer.units);
     isSuperseded.value = !isCounted;
@@ -135,7 +158,8 @@ const submitForm = (): Promise<void> =>
       ...(fields.corrects ? [T.paperCorrected] : []),
       ...(isOwnerNotified ? [T.ownerNotified] : []),
     ];
-    // If a later response overrides this form, keep its values: the user can tick one box and resend it as a correction.
+    // If a later response overrides this form, keep its values: the user can tick one box and resend it as a
+    // correction.
     if (isCounted) clearForm();
     else fields.line = randomKey();
     emit('entered');
@@ -170,20 +194,37 @@ function close(): void {
   <DialogFrame :heading="say(T.enterPaperForms)" :hint="say(T.enterHint)" @close="close">
     <form ref="form" @submit.prevent="submitForm">
       <div role="status"
-        ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{ statusMessages.map(say).join(' ') }}</p></div
+        ><p v-if="statusMessages.length > 0" class="panel" :class="isSuperseded ? 'bad' : 'good'">{{
+          statusMessages.map(say).join(' ')
+        }}</p></div
       >
-      <TextField v-model="fields.flat" :label="say(T.flat)" :hint="say(T.enterFlat)" :most="100" :wrong="flatError || searchError" />
+      <TextField
+        v-model="fields.flat"
+        :label="say(T.flat)"
+        :hint="say(T.enterFlat)"
+        :most="100"
+        :wrong="flatError || searchError"
+      />
       <ChoiceField
         v-if="matches && !flatError"
         v-model="fields.voter"
         :label="say(T.chooseHousehold)"
-        :choices="matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))"
+        :choices="
+          matches.map(({ voter, units, name }) => ({ value: voter, name: `${say(formatUnits(units))} ${name}` }))
+        "
       />
-      <div v-if="household && (household.answered || household.withdrawn) && list.purpose !== 'comments'" class="panel warn">
+      <div
+        v-if="household && (household.answered || household.withdrawn) && list.purpose !== 'comments'"
+        class="panel warn"
+      >
         <p v-if="household.withdrawn">{{ say(T.alreadyWithdrawn) }}</p>
         <p v-else>{{ say(household.way === 'phone' ? T.replacesOwnAnswer : T.alreadyAnswered) }}</p>
-        <label v-if="mayCorrect" class="tick"><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.paperCorrects) }}</span></label>
-        <label v-if="household.answered" class="tick"><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.paperWithdraws) }}</span></label>
+        <label v-if="mayCorrect" class="tick"
+          ><input v-model="fields.corrects" type="checkbox" /><span>{{ say(T.paperCorrects) }}</span></label
+        >
+        <label v-if="household.answered" class="tick"
+          ><input v-model="fields.withdraws" type="checkbox" /><span>{{ say(T.paperWithdraws) }}</span></label
+        >
       </div>
       <template v-if="!fields.withdraws">
         <QuestionField
@@ -224,10 +265,19 @@ function close(): void {
         <label :for="`${id}-day`">{{ say(T.signedOn) }}</label>
         <input :id="`${id}-day`" v-model="day" type="date" :min="days.first" :max="days.last" required />
       </div>
-      <TextField v-model="fields.agent" :label="say(T.agentField)" :hint="fields.agent ? say(T.agentHint) : ''" :most="40" :wrong="wrong['agent']" optional />
+      <TextField
+        v-model="fields.agent"
+        :label="say(T.agentField)"
+        :hint="fields.agent ? say(T.agentHint) : ''"
+        :most="40"
+        :wrong="wrong['agent']"
+        optional
+      />
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{ say(T.enterNext) }}</button>
+        <button type="submit" class="button main" :disabled="sending || flatError !== ''">{{
+          say(T.enterNext)
+        }}</button>
         <button type="button" class="button" @click="close">{{ say(asksToDiscard ? T.discardPaper : W.close) }}</button>
         <span v-if="asksToDiscard" class="complaint" role="alert">{{ say(T.notEntered) }}</span>
       </div>

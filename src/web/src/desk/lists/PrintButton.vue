@@ -6,13 +6,22 @@ import { api, read } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import type { ListPath } from './list.ts';
 
-const { path, sheet, main = false } = defineProps<{ path: ListPath; sheet: 'notice' | 'form' | 'table'; label: string; title: string; main?: boolean }>();
+const {
+  path,
+  sheet,
+  main = false,
+} = defineProps<{ path: ListPath; sheet: 'notice' | 'form' | 'table'; label: string; title: string; main?: boolean }>();
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
 const showSheet = (): Promise<void> =>
   send(async () => {
-    html.value = await read(api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', { params: { path: { ...path, sheet } }, parseAs: 'text' }));
+    html.value = await read(
+      api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', {
+        params: { path: { ...path, sheet } },
+        parseAs: 'text',
+      }),
+    );
   });
 async function close(): Promise<void> {
   html.value = undefined;
@@ -23,7 +32,9 @@ async function close(): Promise<void> {
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">{{ label }}</button>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">{{
+    label
+  }}</button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="title" @close="close" />
 </template>

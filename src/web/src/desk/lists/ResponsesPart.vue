@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows every response to a list, with its evidence. Loading them writes an audit entry, so they are shown only on request. */
+/**
+ * Shows every response to a list, with its evidence. Loading them writes an audit entry, so they are shown only on
+ * request.
+ */
 import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -12,7 +15,9 @@ import { listFileUrl, type ListPath, type NamedList } from './list.ts';
 import { describeSigning, formatChoices, MARK_LABELS, RESPONSE_STATES, T } from './words.ts';
 
 const { path } = defineProps<{ path: ListPath; list: NamedList }>();
-const responsesQuery = ask(() => read(api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } })));
+const responsesQuery = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } })),
+);
 
 const { sending, problem, send } = useForm();
 const saveScan = (scan: string, name: string): Promise<void> =>
@@ -29,7 +34,8 @@ const saveScan = (scan: string, name: string): Promise<void> =>
       <table class="list">
         <thead>
           <tr
-            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th><th>{{ say(T.evidence) }}</th></tr
+            ><th>{{ say(T.flat) }}</th><th>{{ say(T.name) }}</th><th>{{ say(T.answer) }}</th
+            ><th>{{ say(T.evidence) }}</th></tr
           >
         </thead>
         <tbody>
@@ -37,7 +43,9 @@ const saveScan = (scan: string, name: string): Promise<void> =>
             <td>{{ say(formatUnits(response.units)) }}</td>
             <td lang="zh-CN">{{ response.name }}</td>
             <td>
-              <span lang="zh-CN">{{ response.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, response.choices) }}</span>{{ ' '
+              <span lang="zh-CN">{{
+                response.withdraws ? say(RESPONSE_STATES.withdrawal) : formatChoices(list, response.choices)
+              }}</span>{{ ' '
               }}<span v-if="response.status === 'replaced' || response.status === 'lapsed'" class="tag">{{
                 say(RESPONSE_STATES[response.mistyped ? 'mistyped' : response.status])
               }}</span>
@@ -47,7 +55,9 @@ const saveScan = (scan: string, name: string): Promise<void> =>
               {{ say(describeSigning(response.way, response.at)) }}
               <span v-for="mark in response.marks" :key="mark" class="tag warn">{{ say(MARK_LABELS[mark]) }}</span>
               <small v-if="response.agent" class="apart">{{ say(labelled(T.agent, response.agent)) }}</small>
-              <small v-if="response.entered_by" class="apart">{{ say(labelled(T.enteredBy, response.entered_by)) }}</small>
+              <small v-if="response.entered_by" class="apart">{{
+                say(labelled(T.enteredBy, response.entered_by))
+              }}</small>
               <button
                 v-if="response.scan"
                 type="button"
@@ -58,7 +68,12 @@ const saveScan = (scan: string, name: string): Promise<void> =>
                   say(T.scan)
                 }}</button
               >
-              <svg v-if="response.signature" class="list-signature" role="img" :aria-label="say(T.signature)" viewBox="0 0 600 300"
+              <svg
+                v-if="response.signature"
+                class="list-signature"
+                role="img"
+                :aria-label="say(T.signature)"
+                viewBox="0 0 600 300"
                 ><path :d="response.signature" /></svg
               >
             </td>

@@ -21,8 +21,10 @@ import { T } from './words.ts';
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; totals: Totals; mayAct: boolean }>();
 const router = useRouter();
 const { sending, problem, send } = useForm();
-const saveXlsx = (): Promise<void> => send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
-const saveCsv = (): Promise<void> => send(async () => saveBytes(await download(listFileUrl(path, 'table.csv')), `${list.title}.csv`));
+const saveXlsx = (): Promise<void> =>
+  send(() => saveSheet(listFileUrl(path, 'table.xlsx'), `${list.title} ${say(T.table)}`));
+const saveCsv = (): Promise<void> =>
+  send(async () => saveBytes(await download(listFileUrl(path, 'table.csv')), `${list.title}.csv`));
 
 function copyToNewDraft(): void {
   saveDraft(draftKey(path.community), toListFields(list));
@@ -35,14 +37,21 @@ function copyToNewDraft(): void {
     <VerdictLine :path="path" :verdict="totals.verdict" :note="say(describeMajority(list.subject))">
       <PrintButton :path="path" sheet="notice" :label="say(T.printResult)" :title="list.title" main />
     </VerdictLine>
-    <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{ say(PUBLIC.verdictDepends) }}</p>
+    <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{
+      say(PUBLIC.verdictDepends)
+    }}</p>
     <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">{{ say(T.noPermit) }}</p>
     <div v-else-if="totals.verdict !== 'carried' && mayAct" class="panel">
       <p>{{ say(T.afterFailure) }}</p>
       <button type="button" class="button" @click="copyToNewDraft">{{ say(T.voteAgain) }}</button>
     </div>
   </template>
-  <VerdictCard v-else :icon="ClipboardCheck" :heading="say(T.answeredOf(totals.answered.people, totals.entitled.people))" :note="say(T.noDecision)">
+  <VerdictCard
+    v-else
+    :icon="ClipboardCheck"
+    :heading="say(T.answeredOf(totals.answered.people, totals.entitled.people))"
+    :note="say(T.noDecision)"
+  >
     <PrintButton :path="path" sheet="notice" :label="say(T.printResult)" :title="list.title" main />
   </VerdictCard>
   <section class="card">
@@ -55,7 +64,8 @@ function copyToNewDraft(): void {
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <p class="soft small list-digest"
-      >{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{ ' '
+      >{{ say(T.digest) }}{{ say(COLON) }}<code>{{ list.digest?.slice(0, 32).replace(/.{8}(?!$)/g, '$& ') }}</code>{{
+        ' '
       }}<button type="button" class="small-button" :disabled="sending" @click="saveCsv">{{ say(T.saveCsv) }}</button></p
     >
   </section>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A published list that is not closed yet: share it, follow its progress, enter paper forms, and close or cancel it. */
+/**
+ * A published list that is not closed yet: share it, follow its progress, enter paper forms, and close or cancel it.
+ */
 import { ClipboardList } from 'lucide';
 import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
@@ -21,7 +23,12 @@ import AnnounceCard from './AnnounceCard.vue';
 import TotalsTable from './TotalsTable.vue';
 import { T } from './words.ts';
 
-const { path, list, onChanged } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean; onChanged: () => Promise<void> }>();
+const { path, list, onChanged } = defineProps<{
+  path: ListPath;
+  list: NamedList;
+  mayAct: boolean;
+  onChanged: () => Promise<void>;
+}>();
 const progressQuery = ask(async () => {
   const [totals, { items }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/lists/{list}/progress', { params: { path } })),
@@ -31,7 +38,10 @@ const progressQuery = ask(async () => {
 });
 const isOpen = computed(() => list.state === 'open');
 const isOver = computed(() => isOpen.value && (!list.takes_lines || progressQuery.value?.totals.silent.people === 0));
-/** After the deadline the thing to do is to enter the paper forms and wait: the result tells owners if the staff did not. */
+/**
+ * After the deadline the thing to do is to enter the paper forms and wait: the result tells owners if the staff did
+ * not.
+ */
 const isInLateEntry = computed(() => isOpen.value && !list.takes_lines);
 const advice = computed(() => {
   if (!isOpen.value) return T.opensLater(list);
@@ -60,11 +70,22 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
 
 <template>
   <AskedPart v-slot="{ value: { totals, households } }" :asked="progressQuery">
-    <VerdictCard :icon="ClipboardList" :heading="say(isOpen ? T.answeredOf(totals.answered.people, totals.entitled.people) : T.onNotice)" :note="say(advice)">
+    <VerdictCard
+      :icon="ClipboardList"
+      :heading="say(isOpen ? T.answeredOf(totals.answered.people, totals.entitled.people) : T.onNotice)"
+      :note="say(advice)"
+    >
       <div v-if="isOpen">
-        <button v-if="mayAct" type="button" class="button" :class="{ main: isInLateEntry || (hasAnswers && !isOver) }" @click="dialog = 'paper'">{{
-          say(T.enterPaperForms)
-        }}</button>
+        <button
+          v-if="mayAct"
+          type="button"
+          class="button"
+          :class="{ main: isInLateEntry || (hasAnswers && !isOver) }"
+          @click="dialog = 'paper'"
+          >{{
+            say(T.enterPaperForms)
+          }}</button
+        >
         <button
           v-if="mayAct && (isOver || list.purpose === 'opinion')"
           type="button"
@@ -75,7 +96,9 @@ async function close(_: string, headers: Readonly<Record<string, string>>): Prom
             say(T.closeList)
           }}</button
         >
-        <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{ say(W.refresh) }}</button>
+        <button type="button" class="button" :disabled="progressQuery.waiting" @click="refresh">{{
+          say(W.refresh)
+        }}</button>
       </div>
     </VerdictCard>
     <p v-if="isInLateEntry && list.entry_ends_at" class="panel warn">{{ say(T.entryEnds(list.entry_ends_at)) }}</p>

@@ -21,7 +21,9 @@ import './lists.css';
 import { T } from './words.ts';
 
 /** `typedWeight` is the weight as the user enters it. The service's `weight` is 100 times as large. */
-type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & { typedWeight: number | '' };
+type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats'][number] & {
+  typedWeight: number | '';
+};
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
@@ -29,22 +31,31 @@ const place = usePlace();
 const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
 const sharesQuery = ask(async () => {
-  const [list, plan] = await Promise.all([readList(path), read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } }))]);
+  const [list, plan] = await Promise.all([
+    readList(path),
+    read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } })),
+  ]);
   amount.value = plan.published?.amount ?? plan.suggested_amount ?? null;
   flats.value = plan.flats.map((flat) => ({ ...flat, typedWeight: flat.weight / 100 }));
   return { list, isAgreed: plan.published?.agreed === true };
 });
 
-const toWeight = ({ pays, typedWeight }: Flat): number => (pays ? Math.max(0, Math.round(Number(typedWeight) * 100)) : 0);
+const toWeight = ({ pays, typedWeight }: Flat): number =>
+  pays ? Math.max(0, Math.round(Number(typedWeight) * 100)) : 0;
 const amounts = computed(() => shares(amount.value ?? 0, flats.value.map(toWeight)) ?? []);
-const floors = computed(() => [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((lower, higher) => lower - higher));
+const floors = computed(() =>
+  [...new Set(flats.value.flatMap(({ floor }) => floor ?? []))].sort((lower, higher) => lower - higher),
+);
 /** Returns the weight shared by all flats on a floor, or an empty string if their weights differ. */
 function findFloorWeight(floor: number): Flat['typedWeight'] {
-  const [first = '', ...others] = new Set(flats.value.filter((flat) => flat.floor === floor).map(({ typedWeight }) => typedWeight));
+  const [first = '', ...others] = new Set(
+    flats.value.filter((flat) => flat.floor === floor).map(({ typedWeight }) => typedWeight),
+  );
   return others.length === 0 ? first : '';
 }
 function setFloorWeight(floor: number, { valueAsNumber: typedWeight }: HTMLInputElement): void {
-  for (const flat of flats.value) if (flat.floor === floor) flat.typedWeight = Number.isNaN(typedWeight) ? '' : typedWeight;
+  for (const flat of flats.value)
+    if (flat.floor === floor) flat.typedWeight = Number.isNaN(typedWeight) ? '' : typedWeight;
 }
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -52,9 +63,15 @@ const save = (): Promise<void> =>
   send(async () => {
     const body = {
       amount: amount.value ?? 0,
-      payers: flats.value.filter((flat) => toWeight(flat) > 0).map((flat) => ({ unit: flat.unit, weight: toWeight(flat) })),
+      payers: flats.value
+        .filter((flat) => toWeight(flat) > 0)
+        .map((flat) => ({ unit: flat.unit, weight: toWeight(flat) })),
     };
-    await api.POST('/api/v1/communities/{community}/lists/{list}/shares', { params: { path }, headers: key(body), body });
+    await api.POST('/api/v1/communities/{community}/lists/{list}/shares', {
+      params: { path },
+      headers: key(body),
+      body,
+    });
     await sharesQuery.again();
     tell(T.sharesSaved);
     window.scrollTo(0, 0);
@@ -62,10 +79,16 @@ const save = (): Promise<void> =>
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN">← {{ sharesQuery.value?.list.title ?? say(T.heading) }}</RouterLink></p>
+  <p class="back"
+    ><RouterLink :to="linkTo(`lists/${id}`, community)" lang="zh-CN"
+      >← {{ sharesQuery.value?.list.title ?? say(T.heading) }}</RouterLink
+    ></p
+  >
   <h1>{{ say(T.shares) }}</h1>
   <AskedPart v-slot="{ value: { list, isAgreed } }" :asked="sharesQuery">
-    <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{ say(T.notCarried) }}</p>
+    <p v-if="list.state === 'cancelled' || (list.totals && list.totals.verdict !== 'carried')" class="panel">{{
+      say(T.notCarried)
+    }}</p>
     <form v-else @submit.prevent="save">
       <VerdictCard
         :icon="Coins"
@@ -98,7 +121,8 @@ const save = (): Promise<void> =>
         <table class="list">
           <thead>
             <tr
-              ><th>{{ say(T.paysColumn) }}</th><th>{{ say(T.weight) }}</th><th class="number">{{ say(T.share) }}</th></tr
+              ><th>{{ say(T.paysColumn) }}</th><th>{{ say(T.weight) }}</th
+              ><th class="number">{{ say(T.share) }}</th></tr
             >
           </thead>
           <tbody>
@@ -106,7 +130,8 @@ const save = (): Promise<void> =>
               <td
                 ><label class="tick"
                   ><input v-model="flat.pays" type="checkbox" /><span
-                    >{{ say(room(flat.unit)) }} <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span
+                    >{{ say(room(flat.unit)) }}
+                    <small v-if="flat.in_favour === false">{{ say(T.notInFavour) }}</small></span
                   ></label
                 ></td
               >
@@ -126,7 +151,8 @@ const save = (): Promise<void> =>
               <td class="number">{{ say(money(amounts[index] ?? 0)) }}</td>
             </tr>
             <tr class="sum"
-              ><td colspan="2">{{ say(T.sum) }}</td><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
+              ><td colspan="2">{{ say(T.sum) }}</td
+              ><td class="number">{{ say(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td></tr
             >
           </tbody>
         </table>

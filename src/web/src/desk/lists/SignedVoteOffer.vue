@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Offers to turn a poll into a signed vote when it has too few voters to be secret. A signed vote has only one matter, so there is a button for each. */
+/**
+ * Offers to turn a poll into a signed vote when it has too few voters to be secret. A signed vote has only one matter,
+ * so there is a button for each.
+ */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { say } from '../../base/lang.ts';
@@ -16,7 +19,9 @@ const { poll } = defineProps<{ poll: PollText }>();
 const router = useRouter();
 const place = usePlace();
 const matters = computed(() =>
-  poll.questions.length === 0 ? [undefined] : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !needsWholeEstate(subject)),
+  poll.questions.length === 0
+    ? [undefined]
+    : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !needsWholeEstate(subject)),
 );
 
 function convertToSignedVote(matter: Question | undefined): void {
@@ -29,8 +34,15 @@ function convertToSignedVote(matter: Question | undefined): void {
 <template>
   <template v-if="matters.length > 0">
     <p>{{ say(T.toSignedVoteHint) }}</p>
-    <button v-for="matter in matters" :key="matter?.key ?? 0" type="button" class="button" @click="convertToSignedVote(matter)">
-      {{ say(T.toSignedVote) }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
+    <button
+      v-for="matter in matters"
+      :key="matter?.key ?? 0"
+      type="button"
+      class="button"
+      @click="convertToSignedVote(matter)"
+    >
+      {{ say(T.toSignedVote)
+      }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>
     </button>
   </template>
 </template>

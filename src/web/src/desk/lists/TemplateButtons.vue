@@ -13,7 +13,12 @@ defineEmits<{ pick: [text: ListFields] }>();
     <h2>{{ say(T.chooseTemplate) }}</h2>
     <p class="soft">{{ say(T.notSecret) }}</p>
     <div class="templates">
-      <button v-for="(template, key) in TEMPLATES" :key="key" type="button" @click="$emit('pick', { ...emptyList(), ...template.fill() })">
+      <button
+        v-for="(template, key) in TEMPLATES"
+        :key="key"
+        type="button"
+        @click="$emit('pick', { ...emptyList(), ...template.fill() })"
+      >
         <strong>{{ say(template.name) }}</strong>
         <small>{{ say(template.use) }}</small>
       </button>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * The totals of each answer, by people and by area. A survey's percentages are based on everybody who is asked, and each question also shows who did not
- * answer, so that a few answers never look like a majority. A signed vote's percentages are based on those who took part, like its majority.
+ * The totals of each answer, by people and by area. A survey's percentages are based on everybody who is asked, and
+ * each question also shows who did not answer, so that a few answers never look like a majority. A signed vote's
+ * percentages are based on those who took part, like its majority.
  */
 import { computed } from 'vue';
 import { area, people, shortPercent } from '../../base/figures.ts';
@@ -18,14 +19,31 @@ const tables = computed(() => {
   const allOwnersBase = { whole: totals.entitled, describeWhole: T.ofAll };
   const questions = list.questions.map(({ text, options, multiple }, index) => {
     const questionTotals = totals.questions[index];
-    const optionRows = (questionTotals?.options ?? []).map((weight, option) => ({ name: options[option] ?? '', weight, isPale: false }));
-    const skippedRows = questionTotals?.skipped.people ? [{ name: say(T.skippedQuestion), weight: questionTotals.skipped, isPale: true }] : [];
+    const optionRows = (questionTotals?.options ?? []).map((weight, option) => ({
+      name: options[option] ?? '',
+      weight,
+      isPale: false,
+    }));
+    const skippedRows = questionTotals?.skipped.people
+      ? [{ name: say(T.skippedQuestion), weight: questionTotals.skipped, isPale: true }]
+      : [];
     return isVote
       ? { heading: text, rows: optionRows, whole: totals.answered, describeWhole: T.ofTakingPart }
-      : { heading: multiple ? text + PUBLIC.several.zh : text, rows: [...optionRows, ...skippedRows, noAnswerRow], ...allOwnersBase };
+      : {
+          heading: multiple ? text + PUBLIC.several.zh : text,
+          rows: [...optionRows, ...skippedRows, noAnswerRow],
+          ...allOwnersBase,
+        };
   });
   const answeredRow = { name: say(T.answeredLabel), weight: totals.answered, isPale: false };
-  return [{ heading: '', rows: isVote || questions.length === 0 ? [answeredRow, noAnswerRow] : [answeredRow], ...allOwnersBase }, ...questions];
+  return [
+    {
+      heading: '',
+      rows: isVote || questions.length === 0 ? [answeredRow, noAnswerRow] : [answeredRow],
+      ...allOwnersBase,
+    },
+    ...questions,
+  ];
 });
 const MEASURES = [
   { key: 'people', name: T.people, format: people },
@@ -40,7 +58,9 @@ const MEASURES = [
         <tr>
           <td v-if="!heading"></td>
           <th v-else lang="zh-CN">{{ heading }}</th>
-          <th v-for="{ key, name, format } in MEASURES" :key="key">{{ say(name) }} · {{ say(describeWhole(format(whole[key]))) }}</th>
+          <th v-for="{ key, name, format } in MEASURES" :key="key"
+            >{{ say(name) }} · {{ say(describeWhole(format(whole[key]))) }}</th
+          >
         </tr>
       </thead>
       <tbody>
@@ -59,6 +79,9 @@ const MEASURES = [
       </tbody>
     </table>
   </div>
-  <p class="soft small">{{ say(PUBLIC.roundingNote) }} {{ list.questions.some(({ multiple }) => multiple) ? say(PUBLIC.severalNote) : '' }}</p>
+  <p class="soft small"
+    >{{ say(PUBLIC.roundingNote) }}
+    {{ list.questions.some(({ multiple }) => multiple) ? say(PUBLIC.severalNote) : '' }}</p
+  >
   <p v-if="totals.lapsed > 0" class="soft small">{{ say(T.lapsedCount(totals.lapsed)) }}</p>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows a signed vote's verdict, followed by the state of its objections, such as "The vote has passed; 1 objection, unresolved". */
+/**
+ * Shows a signed vote's verdict, followed by the state of its objections, such as "The vote has passed; 1 objection,
+ * unresolved".
+ */
 import { Gavel } from 'lucide';
 import { computed, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -22,18 +25,27 @@ const VERDICTS: Readonly<Record<Verdict, Said>> = {
   too_few_took_part: said('未达参与比例，未形成有效决定', 'Too few took part, so nothing is decided'),
 };
 const objectionsQuery = ask(() =>
-  read(api.GET('/api/v1/communities/{community}/issues', { params: { path: { community: path.community }, query: { list: path.list } } })),
+  read(
+    api.GET('/api/v1/communities/{community}/issues', {
+      params: { path: { community: path.community }, query: { list: path.list } },
+    }),
+  ),
 );
 // The desk reloads `work` whenever an objection is answered, so reload the objections then too.
 watch(work, () => objectionsQuery.again());
 const sentence = computed(() => {
-  const [outcome, objections] = [VERDICTS[verdict], objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count)];
+  const [outcome, objections] = [
+    VERDICTS[verdict],
+    objectionsQuery.value && describeObjectionCounts(objectionsQuery.value.count),
+  ];
   return objections ? said(`${outcome.zh}；${objections.zh}`, `${outcome.en}; ${objections.en}`) : outcome;
 });
 </script>
 
 <template>
   <AskedPart :asked="objectionsQuery">
-    <VerdictCard :icon="Gavel" :heading="say(sentence)" :note="note" :is-warning="verdict !== 'carried'"><slot /></VerdictCard>
+    <VerdictCard :icon="Gavel" :heading="say(sentence)" :note="note" :is-warning="verdict !== 'carried'"
+      ><slot /></VerdictCard
+    >
   </AskedPart>
 </template>

@@ -15,7 +15,9 @@ defineProps<{ path: ListPath; list: NamedList }>();
     <section v-if="!list.totals || list.totals.verdict === 'carried'" class="card">
       <h2>{{ say(T.shares) }}</h2>
       <p>{{ say(T.sharesHint) }}</p>
-      <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">{{ say(T.toShares) }}</RouterLink>
+      <RouterLink class="button" :to="linkTo(`lists/${path.list}/shares`, path.community)">{{
+        say(T.toShares)
+      }}</RouterLink>
     </section>
   </template>
 </template>

@@ -48,13 +48,19 @@ export const emptyList = (): ListFields => ({
 /** The storage key under which the tab keeps an unsaved list. */
 export const draftKey = (community: string): string => `list/new/${community}`;
 
-const toQuestion = (text: Said, options: Said): ListFields['questions'][number] => ({ text: text.zh, options: options.zh.split('|').join('\n') });
+const toQuestion = (text: Said, options: Said): ListFields['questions'][number] => ({
+  text: text.zh,
+  options: options.zh.split('|').join('\n'),
+});
 
 export const newQuestion = (): ListFields['questions'][number] => ({ text: '', options: '' });
 
 /** These are only suggested, never prefilled, so that no question is published by accident. */
 export const EXAMPLE_QUESTIONS = [
-  toQuestion(said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'), said('满意|一般|不满意', 'Yes|So-so|No')),
+  toQuestion(
+    said('您对小区现在的管理和服务满意吗？', 'Are you content with how the estate is run?'),
+    said('满意|一般|不满意', 'Yes|So-so|No'),
+  ),
   toQuestion(
     said('您最希望先解决哪件事？', 'What should be dealt with first?'),
     said('停车|电梯|卫生和绿化|治安和门禁|房屋维修|其他', 'Parking|Lifts|Cleaning and gardens|Safety|Repairs|Other'),
@@ -67,7 +73,10 @@ export const ISSUE_QUESTION = toQuestion(
   said('要尽快办|可以缓一缓|不用办', 'Soon|Later|Not at all'),
 );
 
-export const USUAL_OPTIONS = [said('赞成|不赞成|无所谓', 'For|Against|No matter'), said('满意|一般|不满意', 'Yes|So-so|No')].map(({ zh }) => zh.split('|'));
+export const USUAL_OPTIONS = [
+  said('赞成|不赞成|无所谓', 'For|Against|No matter'),
+  said('满意|一般|不满意', 'Yes|So-so|No'),
+].map(({ zh }) => zh.split('|'));
 
 interface Template {
   readonly name: Said;
@@ -81,7 +90,10 @@ export const TEMPLATES = {
     use: said('先问问大家怎么想。不是表决，不产生决定', 'Ask what owners think. It is no vote and decides nothing'),
     fill: () => ({
       purpose: 'opinion',
-      text: said('为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。', 'We would like to hear what you think. It takes a minute.').zh,
+      text: said(
+        '为了把小区的事办好，想先听听您的想法。请花一分钟回答下面的问题。',
+        'We would like to hear what you think. It takes a minute.',
+      ).zh,
       questions: [newQuestion()],
     }),
   },
@@ -93,7 +105,12 @@ export const TEMPLATES = {
   lift: {
     name: said('加装电梯', 'Adding a lift'),
     use: said('一个单元的业主逐户记名表决，不用全小区投票', 'A signed vote of one stair, not of the whole estate'),
-    fill: () => ({ purpose: 'signed_vote', title: said('是否同意加装电梯', 'Whether to add a lift').zh, text: lift.trim(), days: 15 }),
+    fill: () => ({
+      purpose: 'signed_vote',
+      title: said('是否同意加装电梯', 'Whether to add a lift').zh,
+      text: lift.trim(),
+      days: 15,
+    }),
   },
   signed_vote: {
     name: said('其他记名表决', 'Another signed vote'),
@@ -104,7 +121,9 @@ export const TEMPLATES = {
 
 /** Converts one matter of a poll into a signed vote, including all texts and annexes that owners would have seen. */
 export function fromPoll(poll: PollText, matter: Question | undefined): ListFields {
-  const amount = matter?.amount ? said(`金额：${money(matter.amount).zh}。`, `Amount: ${money(matter.amount).en}.`).zh : '';
+  const amount = matter?.amount
+    ? said(`金额：${money(matter.amount).zh}。`, `Amount: ${money(matter.amount).en}.`).zh
+    : '';
   const annexes = [...poll.annexes, ...(matter?.annexes ?? [])];
   return {
     ...emptyList(),
@@ -121,14 +140,41 @@ export function fromPoll(poll: PollText, matter: Question | undefined): ListFiel
 const CONTACT_PREFIX = said('有疑问请联系：', 'Ask: ').zh;
 const YUAN = said('元', 'yuan').zh;
 
-export function toListFields({ purpose, title, text, extent, annexes, questions, subject, convener, days }: NamedList): ListFields {
+export function toListFields({
+  purpose,
+  title,
+  text,
+  extent,
+  annexes,
+  questions,
+  subject,
+  convener,
+  days,
+}: NamedList): ListFields {
   const input = questions.map((question) => ({ ...question, options: question.options.join('\n') }));
   const lines = text.split('\n');
-  const contact = purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX) ? (lines.pop() ?? '').slice(CONTACT_PREFIX.length) : '';
-  return { ...emptyList(), purpose, title, text: lines.join('\n'), contact, extent, annexes, questions: input, ...(subject && { subject }), convener, days };
+  const contact =
+    purpose !== 'comments' && lines[lines.length - 1]?.startsWith(CONTACT_PREFIX)
+      ? (lines.pop() ?? '').slice(CONTACT_PREFIX.length)
+      : '';
+  return {
+    ...emptyList(),
+    purpose,
+    title,
+    text: lines.join('\n'),
+    contact,
+    extent,
+    annexes,
+    questions: input,
+    ...(subject && { subject }),
+    convener,
+    days,
+  };
 }
 
-/** Formats the value as money if the placeholder asks for yuan. A value that is not a plain number is left as entered. */
+/**
+ * Formats the value as money if the placeholder asks for yuan. A value that is not a plain number is left as entered.
+ */
 function formatPlaceholderValue(placeholder: string, input: string): string {
   const parsed = placeholder.endsWith(YUAN) ? readAmount(input) : undefined;
   return parsed && 'fen' in parsed && parsed.fen !== null ? money(parsed.fen).zh : input.trim();
@@ -143,10 +189,26 @@ export function fillPlaceholders(text: string, values: ListFields['values']): st
   return findGaps(text).reduce(fill, text);
 }
 
-/** Splits the options at line breaks. A question needs at least two options, so a single line is split at commas and similar separators. */
-const toOptions = (lines: string): string[] => lines.split(lines.trim().includes('\n') ? '\n' : /[,/;\u3001\uff0c\uff1b]/).flatMap((line) => line.trim() || []);
+/**
+ * Splits the options at line breaks. A question needs at least two options, so a single line is split at commas and
+ * similar separators.
+ */
+const toOptions = (lines: string): string[] =>
+  lines.split(lines.trim().includes('\n') ? '\n' : /[,/;\u3001\uff0c\uff1b]/).flatMap((line) => line.trim() || []);
 
-export function toRequestBody({ purpose, title, text, values, contact, extent, annexes, questions, subject, convener, days }: ListFields) {
+export function toRequestBody({
+  purpose,
+  title,
+  text,
+  values,
+  contact,
+  extent,
+  annexes,
+  questions,
+  subject,
+  convener,
+  days,
+}: ListFields) {
   return {
     purpose: purpose || 'opinion',
     title: title.trim(),
@@ -156,7 +218,11 @@ export function toRequestBody({ purpose, title, text, values, contact, extent, a
     days,
     ...(convener && { convener }),
     ...(purpose === 'opinion' && {
-      questions: questions.map((question) => ({ ...question, text: question.text.trim(), options: toOptions(question.options) })),
+      questions: questions.map((question) => ({
+        ...question,
+        text: question.text.trim(),
+        options: toOptions(question.options),
+      })),
     }),
     ...(purpose === 'signed_vote' && { subject }),
   };

@@ -9,5 +9,7 @@ import type { Household, ListPath } from './list.ts';
 export const formatUnits = (units: readonly Address[]): Said => listed(units.map(room));
 
 export async function findHouseholds(path: ListPath, q: string): Promise<readonly Household[]> {
-  return (await read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params: { path, query: { q } } }))).items;
+  return (
+    await read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params: { path, query: { q } } }))
+  ).items;
 }

@@ -13,7 +13,9 @@ export interface ListPath {
   readonly list: string;
 }
 
-export const readList = (path: ListPath): Promise<NamedList> => read(api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } }));
+export const readList = (path: ListPath): Promise<NamedList> =>
+  read(api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } }));
 
 /** Builds the URL of a file of the list. The typed client does not download files. */
-export const listFileUrl = ({ community, list }: ListPath, rest: string): string => `/api/v1/communities/${community}/lists/${list}/${rest}`;
+export const listFileUrl = ({ community, list }: ListPath, rest: string): string =>
+  `/api/v1/communities/${community}/lists/${list}/${rest}`;

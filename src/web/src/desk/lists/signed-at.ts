@@ -7,7 +7,8 @@ interface Period {
 }
 
 const toLocalDay = (millis: number): string => toLocal(new Date(millis).toISOString()).day;
-const latestSigningTime = ({ closes_at: until }: Period, now: number): number => Math.min(now, Date.parse(until) - 1000);
+const latestSigningTime = ({ closes_at: until }: Period, now: number): number =>
+  Math.min(now, Date.parse(until) - 1000);
 
 /** Returns the first and the last possible date of a signature. */
 export const findSigningDays = (period: Period, now: number): { first: string; last: string } => ({
@@ -16,8 +17,8 @@ export const findSigningDays = (period: Period, now: number): { first: string; l
 });
 
 /**
- * Returns the end of `day`, limited to the list's period, so a paper form overrides another response from the same day. Returns `undefined` for today
- * while the list is open; the service then uses its own clock.
+ * Returns the end of `day`, limited to the list's period, so a paper form overrides another response from the same day.
+ * Returns `undefined` for today while the list is open; the service then uses its own clock.
  */
 export function findSigningTime(day: string, period: Period, now: number): string | undefined {
   const moment = Math.min(Date.parse(fromLocal({ day, minutes: 1440 })) - 1000, latestSigningTime(period, now));

@@ -20,7 +20,8 @@ const STATES: Readonly<Record<NamedList['state'], Said>> = {
 };
 const OVERDUE = said('已截止，还可以补录', 'time is up; papers can still be entered');
 
-export const stateLabel = ({ state, takes_lines: takesLines }: NamedList): Said => (state === 'open' && !takesLines ? OVERDUE : STATES[state]);
+export const stateLabel = ({ state, takes_lines: takesLines }: NamedList): Said =>
+  state === 'open' && !takesLines ? OVERDUE : STATES[state];
 
 const CHANNEL_LABELS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
   phone: said('手机', 'by phone'),
@@ -36,9 +37,12 @@ export function describeSigning(way: RecordedLine['way'], at: string): Said {
 }
 
 export const formatChoices = ({ questions }: NamedList, choices: RecordedLine['choices']): string =>
-  choices.map((chosen, index) => chosen.map((option) => questions[index]?.options[option]).join(' + ') || '—').join(' / ');
+  choices
+    .map((chosen, index) => chosen.map((option) => questions[index]?.options[option]).join(' + ') || '—')
+    .join(' / ');
 
-export const extentLabel = (extent: readonly Part[]): Said => (extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate'));
+export const extentLabel = (extent: readonly Part[]): Said =>
+  extent.length > 0 ? extentSaid(extent) : said('全小区', 'The whole estate');
 
 /** The period ends at the actual closing time if the list was closed before its deadline. */
 export function periodLabel({ opens_at: from, closes_at: closes, ended_at: ended = closes, state }: NamedList): Said {
@@ -56,9 +60,12 @@ export const T = {
   noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
   running: (lists: number): Said =>
-    lists > 0 ? said(`${lists} 件事正在问业主`, `Matters put to the owners: ${lists}`) : said('现在没有在问业主的事', 'Owners are not being asked anything'),
+    lists > 0
+      ? said(`${lists} 件事正在问业主`, `Matters put to the owners: ${lists}`)
+      : said('现在没有在问业主的事', 'Owners are not being asked anything'),
   drafts: (lists: number): Said => said(`${lists} 份还没有发布。`, `Not published yet: ${lists}.`),
-  pastDeadline: (lists: number): Said => said(`${lists} 件已经截止，合计还没有公布。`, `Past the deadline, totals not published yet: ${lists}.`),
+  pastDeadline: (lists: number): Said =>
+    said(`${lists} 件已经截止，合计还没有公布。`, `Past the deadline, totals not published yet: ${lists}.`),
   endedLists: said('办过的', 'Past'),
   backToLists: said('返回列表', 'Back to all'),
   title: said('标题', 'Title'),
@@ -68,7 +75,10 @@ export const T = {
 
   text: said('说明', 'Text'),
   draftText: said('草案全文', 'The whole draft'),
-  draftHint: said('从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。', 'Paste it from Word or WeChat. Each line becomes a numbered paragraph.'),
+  draftHint: said(
+    '从 Word 或微信里复制，贴在这里。每一行算一段，系统自动编号。',
+    'Paste it from Word or WeChat. Each line becomes a numbered paragraph.',
+  ),
   placeholdersHint: said('下面几项会填进说明里。', 'These go into the text.'),
   contact: said('联系人和电话', 'Whom to ask, and their phone'),
   contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
@@ -113,17 +123,26 @@ export const T = {
   ),
   placeholdersLeft: said('说明里还有没填的空，请先点“修改”。', 'The text still has gaps. Edit it first.'),
   publishList: said('发布', 'Publish'),
-  listPublished: said('已发布。请把链接发到业主群，把公告贴到楼门口。', 'Published. Send the link to the owners’ group, and hang the notice at the doors.'),
+  listPublished: said(
+    '已发布。请把链接发到业主群，把公告贴到楼门口。',
+    'Published. Send the link to the owners’ group, and hang the notice at the doors.',
+  ),
   editButton: said('修改', 'Edit'),
   removeDraft: said('删除', 'Delete'),
-  removeNote: said('这份还没有发布。删除以后不能恢复。', 'It was not published. What is deleted cannot be brought back.'),
+  removeNote: said(
+    '这份还没有发布。删除以后不能恢复。',
+    'It was not published. What is deleted cannot be brought back.',
+  ),
 
   announceHeading: said('通知业主', 'Tell the owners'),
   announceHint: said(
     '系统不会自动通知业主。安排了三长（上门的人）的，他们在上门页面能看到这一份。',
     'The service tells nobody by itself. Canvassers find the list on their page.',
   ),
-  rehearsalNote: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
+  rehearsalNote: said(
+    '彩排没有公开页，这个链接业主打不开。',
+    'A rehearsal has no public page, so owners cannot open this link.',
+  ),
   printNotice: said('打印公告', 'Print the notice'),
   printResult: said('打印结果，用来张贴', 'Print the result to hang up'),
   printForm: said('打印纸质签名表', 'Print the paper form'),
@@ -132,7 +151,10 @@ export const T = {
   saveCsv: said('下载原始数据', 'Download the file it is made from'),
   table: said('汇总表', 'table to hand in'),
   evidenceFile: said('证据文件', 'Evidence file'),
-  evidenceNote: said('有人质疑的，请他核对：事后有没有改过，查得出来。', 'Whoever doubts the result can check that nothing was changed afterwards.'),
+  evidenceNote: said(
+    '有人质疑的，请他核对：事后有没有改过，查得出来。',
+    'Whoever doubts the result can check that nothing was changed afterwards.',
+  ),
   saveFullEvidence: said('下载完整的证据文件', 'Download the full evidence file'),
   fullEvidenceHint: said(
     '完整的文件可以重新计票，里面有姓名和各户的选择，只交给街道或法院。下载会记入操作记录。',
@@ -150,18 +172,23 @@ export const T = {
 
   progress: said('进展', 'Progress'),
   totals: said('合计', 'Totals'),
-  answeredOf: (answered: number, entitled: number): Said => said(`${entitled} 户中 ${answered} 户已填写`, `${answered} of ${entitled} homes have answered`),
+  answeredOf: (answered: number, entitled: number): Said =>
+    said(`${entitled} 户中 ${answered} 户已填写`, `${answered} of ${entitled} homes have answered`),
   onNotice: said('正在公示', 'On notice'),
   everybodyAnswered: said('每户都填写了，可以结束。', 'Every home has answered, so it can be closed.'),
   timeIsUp: said(
     '已经截止。请录完纸质签名表，等它自动结束。现在就结束，业主会看到“工作人员没有等满两天就结束了”。',
     'Its time is up. Enter the paper forms, and let it close by itself. If you close it now, owners read that the staff did not wait the two days.',
   ),
-  answerBy: ({ closes_at: at }: NamedList): Said => said(`${deadline(at).zh} 截止。`, `It runs until ${deadline(at).en}.`),
+  answerBy: ({ closes_at: at }: NamedList): Said =>
+    said(`${deadline(at).zh} 截止。`, `It runs until ${deadline(at).en}.`),
   endingRules: said('结束、补录和取消', 'Closing, late entry and cancelling'),
   opensLater: ({ opens_at: at }: NamedList): Said =>
     said(`${moment(at).zh} 自动开始，之前不能签字。`, `It opens by itself on ${moment(at).en}. Nobody signs before.`),
-  progressHint: said('结束以前，这些数字只有工作人员看得到，请不要外传。', 'Until the list is closed only the staff see these figures. Do not pass them on.'),
+  progressHint: said(
+    '结束以前，这些数字只有工作人员看得到，请不要外传。',
+    'Until the list is closed only the staff see these figures. Do not pass them on.',
+  ),
   answer: said('回答', 'Answer'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
@@ -171,7 +198,10 @@ export const T = {
   ofAll: (whole: Said): Said => said(`占全体 ${whole.zh}`, `of all ${whole.en}`),
   ofTakingPart: (whole: Said): Said => said(`占已填写的 ${whole.zh}`, `of the ${whole.en} that took part`),
   lapsedCount: (lines: number): Said =>
-    said(`另有 ${lines} 条因房屋过户或名册更正而失效。`, `${lines} more have lapsed, after a sale or a correction of the roll.`),
+    said(
+      `另有 ${lines} 条因房屋过户或名册更正而失效。`,
+      `${lines} more have lapsed, after a sale or a correction of the roll.`,
+    ),
   afterFailure: said(
     '下一步：打印结果，把结果告诉业主；问问没有参与和不同意的住户，答复异议。商量好了可以重新表决，要重新公示，这一次的票不带过去。',
     'Next, post the result, talk to those who stayed away or disagreed, and answer the objections. Then you can vote again, with a new notice; no vote is carried over.',
@@ -185,7 +215,10 @@ export const T = {
   closeList: said('结束并公布合计', 'Close and publish the totals'),
   closeNote(isBeforeDeadline: boolean): Said {
     const timing = isBeforeDeadline
-      ? said('现在结束，结果上会写明是在截止时间以前结束的。', 'The result will say that it was closed before its deadline.')
+      ? said(
+          '现在结束，结果上会写明是在截止时间以前结束的。',
+          'The result will say that it was closed before its deadline.',
+        )
       : said(
           '现在结束，业主会在结果上看到“工作人员没有等满两天就结束了”。不着急的，请等它自动结束。',
           'Owners will read that the staff did not wait the two days of late entry. Unless it is urgent, let it close by itself.',
@@ -230,10 +263,16 @@ export const T = {
     number === undefined ? said('整份草案', 'The whole draft') : said(`第 ${number} 段`, `Paragraph ${number}`),
 
   enterPaperForms: said('录入纸质签名表', 'Enter paper forms'),
-  enterHint: said('照着纸上写的录入。一户填过几次的，以签字最晚的为准。', 'Enter what the paper says. Of a home’s several answers the one signed last counts.'),
+  enterHint: said(
+    '照着纸上写的录入。一户填过几次的，以签字最晚的为准。',
+    'Enter what the paper says. Of a home’s several answers the one signed last counts.',
+  ),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
   chooseHousehold: said('是哪一户', 'Which home'),
-  noFlat: said('范围内没有这个房号。名册漏了的，请先到“业主名册”补上。', 'No such flat is asked. If the roll lacks it, add it there first.'),
+  noFlat: said(
+    '范围内没有这个房号。名册漏了的，请先到“业主名册”补上。',
+    'No such flat is asked. If the roll lacks it, add it there first.',
+  ),
   manyFlats: said('符合的太多，请连楼栋、单元一起写。', 'Too many fit. Add building and stair.'),
   alreadyWithdrawn: said('这一户的答复已经撤回。', 'This home’s answer was withdrawn.'),
   withdrawnLabel: said('已撤回', 'Withdrawn'),
@@ -249,13 +288,24 @@ export const T = {
   agentField: said('代理人姓名（本人签的不用填）', 'Name of the agent (leave empty if the owner signed)'),
   agentHint: said('代签的，扫描件里要有委托书。', 'If an agent signed, the scan has to include the mandate.'),
   scanField: said('照片或扫描件', 'Photo or scan'),
-  scanHint: said('要看得清签名。许多张扫成一个 PDF 的，选一次就行。', 'The signature has to be legible. A PDF with many forms is chosen once.'),
-  notEntered: said('这一张还没有录入。要算上它，请点“录入”。', 'This form is not entered yet. Enter it to make it count.'),
+  scanHint: said(
+    '要看得清签名。许多张扫成一个 PDF 的，选一次就行。',
+    'The signature has to be legible. A PDF with many forms is chosen once.',
+  ),
+  notEntered: said(
+    '这一张还没有录入。要算上它，请点“录入”。',
+    'This form is not entered yet. Enter it to make it count.',
+  ),
   discardPaper: said('不录这一张，关闭', 'Drop it and close'),
   enterNext: said('录入，接着录下一张', 'Enter, and go on to the next'),
   paperEntered: (flat: Said, answers: string): Said =>
-    answers ? said(`已录入：${flat.zh}，${answers}。`, `Entered: ${flat.en}, ${answers}.`) : said(`已录入：${flat.zh}。`, `Entered: ${flat.en}.`),
-  paperCorrected: said('上次那一张已标为录错，不再算数。', 'The last form is marked as mistyped, and no longer counts.'),
+    answers
+      ? said(`已录入：${flat.zh}，${answers}。`, `Entered: ${flat.en}, ${answers}.`)
+      : said(`已录入：${flat.zh}。`, `Entered: ${flat.en}.`),
+  paperCorrected: said(
+    '上次那一张已标为录错，不再算数。',
+    'The last form is marked as mistyped, and no longer counts.',
+  ),
   paperSuperseded: (flat: Said): Said =>
     said(
       `这一张没有算上：${flat.zh}另有一份日期更晚的，仍以那一份为准。如果那是录错的纸质表，请勾上“上次录错了”，再点“录入”。`,
@@ -284,13 +334,17 @@ export const T = {
   replySend: said('公布答复', 'Publish the answer'),
 
   shares: said('费用分摊', 'Shares of the cost'),
-  sharesTotal: (amount: Said, flats: number): Said => said(`共 ${amount.zh}，${flats} 户分摊`, `${amount.en}, shared by ${flats}`),
+  sharesTotal: (amount: Said, flats: number): Said =>
+    said(`共 ${amount.zh}，${flats} 户分摊`, `${amount.en}, shared by ${flats}`),
   sharesLater: said(
     '各户分摊在发布以后算：公示期间就能公布，业主表决以前看得到。',
     'Shares are worked out after publishing. Do it during the notice, and owners see them before they vote.',
   ),
   toShares: said('算各户分摊', 'Work out the shares'),
-  sharesHint: said('算出每户出多少，公布各楼层的金额。', 'Work out what each flat pays, and publish the amounts by floor.'),
+  sharesHint: said(
+    '算出每户出多少，公布各楼层的金额。',
+    'Work out what each flat pays, and publish the amounts by floor.',
+  ),
   estimateNote: said(
     '表决还没有结束，现在算的是预计分摊。通过以后，请按同意出资的住户再保存一次。',
     'The vote is not over, so this is an estimate. Once it has passed, save it again with those who agreed to pay.',
@@ -314,7 +368,10 @@ export const T = {
   notInFavour: said('表决时没有同意', 'did not vote in favour'),
   sum: said('合计', 'Total'),
   saveShares: said('保存并公布', 'Save and publish'),
-  sharesPublic: said('对外只公布各楼层每户的金额，不公布房号和姓名。', 'Only the amount for a flat on each floor is published, without flats or names.'),
+  sharesPublic: said(
+    '对外只公布各楼层每户的金额，不公布房号和姓名。',
+    'Only the amount for a flat on each floor is published, without flats or names.',
+  ),
   sharesSaved: said('分摊已保存。', 'The shares are saved.'),
 } satisfies Record<string, Said | ((...args: never[]) => Said)>;
 
@@ -323,7 +380,8 @@ export const EXTENT_WORDS = {
   extent: said('问哪些业主', 'Who is asked'),
   part: said('只问部分楼栋或单元', 'Only some buildings or stairs'),
   hint: said('人数和面积只算范围内的房屋。', 'Only the flats inside count, by people and by area.'),
-  describeExtent: (extent: readonly Part[]): Said => said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
+  describeExtent: (extent: readonly Part[]): Said =>
+    said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
 };
 
 export const RESPONSE_STATES = {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Records a proxy, a guardian or help: first the flat, so that its owner is seen, then what the signed paper says, and its scan. */
+/**
+ * Records a proxy, a guardian or help: first the flat, so that its owner is seen, then what the signed paper says, and
+ * its scan.
+ */
 import { computed, reactive, shallowRef, useId, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { orNone, type Schema } from '../../base/asked.ts';
@@ -47,22 +50,38 @@ const scopes = computed(() => [
 
 const find = (): Promise<void> =>
   send(async () => {
-    const card = await orNone(read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })));
+    const card = await orNone(
+      read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })),
+    );
     voter.value = card?.polls.find(({ poll }) => poll === own.id)?.slip;
-    if (!voter.value) throw new Refused('fields', say(T.noVoter), 422, 0, '', [{ pointer: '/unit', detail: say(T.noVoter) }]);
+    if (!voter.value)
+      throw new Refused('fields', say(T.noVoter), 422, 0, '', [{ pointer: '/unit', detail: say(T.noVoter) }]);
   });
 
 function makeBody(number: number): Schema<'NewMandate'> {
-  const [agent, staff] = [{ agent: fields.agent, id_number: fields.idNumber }, { property_staff: fields.staff === 'yes' }];
+  const [agent, staff] = [
+    { agent: fields.agent, id_number: fields.idNumber },
+    { property_staff: fields.staff === 'yes' },
+  ];
   if (kind === 'help') return { kind, number, witnesses: [fields.first, fields.second], ...staff };
   return kind === 'guardian'
     ? { kind, number, ...agent }
-    : { kind, number, ...agent, ...staff, items: fields.items, instructed: fields.scope === 'instructed', until: fields.until };
+    : {
+        kind,
+        number,
+        ...agent,
+        ...staff,
+        items: fields.items,
+        instructed: fields.scope === 'instructed',
+        until: fields.until,
+      };
 }
 const record = (number: number): Promise<void> =>
   send(async () => {
     const body = makeBody(number);
-    recorded.value ??= await read(api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, header: key(body) }, body }));
+    recorded.value ??= await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, header: key(body) }, body }),
+    );
     await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scans.value?.files ?? [])]);
     tell(labelled(T.recorded, room(recorded.value.address)));
     emit('close');
@@ -73,7 +92,13 @@ const record = (number: number): Promise<void> =>
   <DialogFrame :heading="say(KINDS[kind].record)" @close="$emit('close')">
     <form v-if="!voter" @submit.prevent="find">
       <p>{{ say(KINDS[kind].means) }}</p>
-      <TextField v-model="fields.room" :label="say(T.room)" :hint="say(T.roomHint)" :most="60" :wrong="wrong['unit'] ?? problem?.message" />
+      <TextField
+        v-model="fields.room"
+        :label="say(T.room)"
+        :hint="say(T.roomHint)"
+        :most="60"
+        :wrong="wrong['unit'] ?? problem?.message"
+      />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.find) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
@@ -91,15 +116,29 @@ const record = (number: number): Promise<void> =>
         <template v-else>
           <div class="fields-row">
             <TextField v-model="fields.agent" :label="say(T.agent)" :most="40" :wrong="wrong['agent']" />
-            <TextField v-model="fields.idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" :wrong="wrong['id_number']" />
+            <TextField
+              v-model="fields.idNumber"
+              :label="say(T.idNumber)"
+              :hint="say(T.idHint)"
+              :most="40"
+              :wrong="wrong['id_number']"
+            />
           </div>
         </template>
-        <ChoiceField v-if="kind !== 'guardian'" v-model="fields.staff" class="inline" :label="say(T.staff)" :choices="answers" />
+        <ChoiceField
+          v-if="kind !== 'guardian'"
+          v-model="fields.staff"
+          class="inline"
+          :label="say(T.staff)"
+          :choices="answers"
+        />
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
             <legend>{{ say(T.items) }}</legend>
             <label v-for="(item, at) in own.items" :key="at" class="choice"
-              ><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{ item.title }}</span></label
+              ><input v-model="fields.items" type="checkbox" :value="at" /><span lang="zh-CN">{{
+                item.title
+              }}</span></label
             >
             <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
             <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ say(T.partly) }}</p>

@@ -20,7 +20,8 @@ import { KINDS, STATES, T, type Kind } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
+const page = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
 /** Nobody fills in a blank form any more. */
 const ENDED = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
 const place = usePlace();
@@ -34,7 +35,9 @@ function close(): void {
   changes.value += 1;
 }
 async function withdraw(): Promise<void> {
-  await api.DELETE('/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}', { params: { path: { ...path, mandate: withdrawing.value } } });
+  await api.DELETE('/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}', {
+    params: { path: { ...path, mandate: withdrawing.value } },
+  });
 }
 </script>
 
@@ -45,7 +48,9 @@ async function withdraw(): Promise<void> {
       <ul v-if="serves && ['announced', 'open'].includes(own.state)" class="list">
         <li v-for="({ record, means }, kind) in KINDS" :key="kind">
           <span class="grow">{{ say(means) }}</span>
-          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="recording = kind">{{ say(record) }}</button>
+          <button type="button" class="button" :class="{ main: kind === 'proxy' }" @click="recording = kind">{{
+            say(record)
+          }}</button>
         </li>
       </ul>
       <p v-else>{{ say(T.when) }}</p>
@@ -64,18 +69,26 @@ async function withdraw(): Promise<void> {
         <ul class="list">
           <li v-for="row in rows" :key="row.id">
             <div class="grow">
-              <strong lang="zh-CN">{{ say(room(row.address)) }} {{ row.owner }}</strong> <small>{{ say(area(row.area)) }}</small>
+              <strong lang="zh-CN">{{ say(room(row.address)) }} {{ row.owner }}</strong>{{ ' '
+              }}<small>{{ say(area(row.area)) }}</small>
               <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ say(STATES[row.state]) }}</span>
               <p>{{ say(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
               <p v-if="row.authority">
-                {{ say(T.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} · {{ say(row.authority.instructed ? T.instructed : T.free) }} ·
+                {{ say(T.items) }} {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
+                {{ say(row.authority.instructed ? T.instructed : T.free) }} ·
                 {{ say(T.until) }} {{ say(deadline(row.authority.until)) }}
               </p>
             </div>
             <button type="button" class="small-button" @click="looked = row">{{ say(T.scans) }}</button>
-            <button v-if="serves && !['used', 'withdrawn'].includes(row.state)" type="button" class="small-button" @click="withdrawing = row.id">{{
-              say(T.withdraw)
-            }}</button>
+            <button
+              v-if="serves && !['used', 'withdrawn'].includes(row.state)"
+              type="button"
+              class="small-button"
+              @click="withdrawing = row.id"
+              >{{
+                say(T.withdraw)
+              }}</button
+            >
           </li>
         </ul>
       </template>
@@ -84,7 +97,12 @@ async function withdraw(): Promise<void> {
     <MandateDialog v-if="recording" :own="own" :kind="recording" @close="close" />
   </AskedPart>
   <DialogFrame v-if="looked" :heading="say(room(looked.address))" @close="looked = undefined">
-    <FolderPart v-bind="path" :folder="looked.folder" :name="say(KINDS[looked.kind as Kind].paper)" @changed="changes += 1" />
+    <FolderPart
+      v-bind="path"
+      :folder="looked.folder"
+      :name="say(KINDS[looked.kind as Kind].paper)"
+      @changed="changes += 1"
+    />
   </DialogFrame>
   <ReasonDialog
     v-if="withdrawing"

@@ -14,7 +14,10 @@ export const KINDS = {
   guardian: {
     name: said('监护', 'guardian'),
     record: said('登记监护人', 'Record a guardian'),
-    means: said('业主未成年或不能自己做主，由监护人用纸质选票投。', 'The guardian of an owner without full capacity votes on paper.'),
+    means: said(
+      '业主未成年或不能自己做主，由监护人用纸质选票投。',
+      'The guardian of an owner without full capacity votes on paper.',
+    ),
     paper: said('监护关系的证明', 'Proof of the guardianship'),
   },
   help: {
@@ -53,7 +56,10 @@ export const T = {
   noVoter: said('本次表决的投票人里没有这一户，请核对房号。', 'This flat is not among the voters; check its number.'),
   agent: said('代投的人的姓名', 'Name of who votes'),
   idNumber: said('代投的人的证件号码', 'Their ID number'),
-  idHint: said('只用来认出同一个人代理了几户，这里填的号码不保存。', 'It only serves to count for how many one person acts, and is not kept.'),
+  idHint: said(
+    '只用来认出同一个人代理了几户，这里填的号码不保存。',
+    'It only serves to count for how many one person acts, and is not kept.',
+  ),
   witness: said('见证人', 'Witness'),
   staff: said('是物业公司的人吗？', 'Working for the property company?'),
   no: said('不是', 'no'),

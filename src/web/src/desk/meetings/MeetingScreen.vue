@@ -21,7 +21,16 @@ import MinutesCard from './MinutesCard.vue';
 import QuorumNote from './QuorumNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
-import { DEADLINES, describeAttendance, remindOfResidents, STATES, summarizeMeeting, T, warnOfLateMeeting, warnOfOverdueMeeting } from './words.ts';
+import {
+  DEADLINES,
+  describeAttendance,
+  remindOfResidents,
+  STATES,
+  summarizeMeeting,
+  T,
+  warnOfLateMeeting,
+  warnOfOverdueMeeting,
+} from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const place = usePlace();
@@ -33,7 +42,13 @@ const estateApiPath = `/api/v1/communities/${community}`;
 const planLink = linkTo(`meetings/${id}/plan`, community);
 const minutesLink = linkTo(`meetings/${id}/minutes`, community);
 
-function findNextStep({ state, day, today, scans, resolutions }: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
+function findNextStep({
+  state,
+  day,
+  today,
+  scans,
+  resolutions,
+}: Meeting): 'agenda' | 'wait' | 'record' | 'sign' | 'notice' | undefined {
   if (state === 'draft') return day < today ? 'record' : 'agenda';
   if (state === 'called') return day <= today ? 'record' : 'wait';
   if (state !== 'held') return undefined;
@@ -46,7 +61,10 @@ const findDueDate = (wanted: Meeting['deadlines'][number]['duty']): string | und
 const deadlineText = computed(() => {
   if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return say(T.postSoon);
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
-  const [line] = listTasks(place.community.value, ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue');
+  const [line] = listTasks(
+    place.community.value,
+    ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
+  );
   const [due, overdue] = [findDueDate(duty), line?.task.when];
   return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
 });
@@ -62,7 +80,9 @@ const residentsReminder = computed(() => {
   const due = findDueDate('tell_residents');
   return due && nextStep.value === 'agenda' ? remindOfResidents(byDay(due)) : undefined;
 });
-const sideTasks = computed(() => listTasks(place.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id));
+const sideTasks = computed(() =>
+  listTasks(place.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
+);
 /** Empty seats change the numbers, which the committee should know before it meets. */
 const showsQuorum = computed(() => {
   const meeting = meetingQuery.value;
@@ -73,7 +93,8 @@ const showsQuorum = computed(() => {
 <template>
   <AskedPart v-slot="{ value: meeting }" :asked="meetingQuery">
     <h1
-      ><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
+      ><span lang="zh-CN">{{ meeting.title }}</span>{{ ' '
+      }}<span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
     >
     <p v-if="demandWarning" class="panel warn">
       {{ say(demandWarning) }} <RouterLink class="small-button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
@@ -94,13 +115,21 @@ const showsQuorum = computed(() => {
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'wait'" :heading="say(T.waitForDay)" is-wait>
         <p>{{ say(T.waitForDayHint) }}</p>
-        <template #buttons><PrintButton :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`" :name="say(T.printAgenda)" main /></template>
+        <template #buttons
+          ><PrintButton
+            :path="`${estateApiPath}/board/${meeting.agenda_entry}/print`"
+            :name="say(T.printAgenda)"
+            main
+          /></template
+        >
       </NextFrame>
       <NextFrame v-else-if="nextStep === 'record'" :heading="say(T.recordMinutes)" :when="deadlineText">
         <p>{{ say(T.recordHint) }}</p>
         <template #buttons>
           <RouterLink class="button main" :to="minutesLink">{{ say(T.recordMinutes) }}</RouterLink>
-          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="`${planLink}?later`">{{ say(T.notHeld) }}</RouterLink>
+          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="`${planLink}?later`">{{
+            say(T.notHeld)
+          }}</RouterLink>
           <button v-else type="button" class="button" @click="stepToConfirm = 'postpone'">{{ say(T.notHeld) }}</button>
         </template>
       </NextFrame>
@@ -115,7 +144,9 @@ const showsQuorum = computed(() => {
     <section v-if="sideTasks.length > 0" class="card"><TaskLines :tasks="sideTasks" /></section>
     <VerdictCard v-if="meeting.state === 'cancelled'" :icon="CalendarX" :heading="say(T.cancelled)" is-warning>
       <PrintButton :path="`${estateApiPath}/board/${meeting.notice_entry}/print`" :name="say(T.printNotice)" />
-      <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{ say(T.planAgain) }}</RouterLink>
+      <RouterLink v-if="canEdit" class="button main" :to="`${linkTo('meetings/new', community)}?like=${id}`">{{
+        say(T.planAgain)
+      }}</RouterLink>
     </VerdictCard>
     <VerdictCard
       v-else-if="meeting.state === 'posted'"
@@ -148,10 +179,23 @@ const showsQuorum = computed(() => {
           :name="say(T.printAgenda)"
         />
         <template v-if="canEdit">
-          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
-          <RouterLink v-if="meeting.state === 'draft' && meeting.day === meeting.today" class="button" :to="minutesLink">{{ say(T.recordMinutes) }}</RouterLink>
-          <button v-if="nextStep === 'wait'" type="button" class="button" @click="stepToConfirm = 'postpone'">{{ say(T.postpone) }}</button>
-          <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{ say(T.callOff) }}</button>
+          <RouterLink v-if="meeting.state === 'draft'" class="button" :to="planLink">{{
+            say(T.changePlan)
+          }}</RouterLink>
+          <RouterLink
+            v-if="meeting.state === 'draft' && meeting.day === meeting.today"
+            class="button"
+            :to="minutesLink"
+            >{{
+              say(T.recordMinutes)
+            }}</RouterLink
+          >
+          <button v-if="nextStep === 'wait'" type="button" class="button" @click="stepToConfirm = 'postpone'">{{
+            say(T.postpone)
+          }}</button>
+          <button v-if="meeting.state === 'called'" type="button" class="button" @click="stepToConfirm = 'cancel'">{{
+            say(T.callOff)
+          }}</button>
           <button
             v-if="!meeting.called_on && !meeting.notice_entry && meeting.scans.length === 0"
             type="button"
@@ -168,11 +212,20 @@ const showsQuorum = computed(() => {
       <QuorumNote v-if="!showsQuorum" :meeting="meeting" />
       <ul class="list">
         <li v-for="{ duty, due, law } in meeting.deadlines" :key="duty">
-          <div class="grow"><b>{{ say(DEADLINES[duty] ?? T.meeting) }}</b> <span class="soft small">{{ say(citeLaw(law)) }}</span></div>
+          <div class="grow"
+            ><b>{{ say(DEADLINES[duty] ?? T.meeting) }}</b> <span class="soft small">{{ say(citeLaw(law)) }}</span></div
+          >
           <span class="tag">{{ say(byDay(due)) }}</span>
         </li>
       </ul>
     </FoldPart>
-    <StepDialog v-if="stepToConfirm" :community="community" :meeting="meeting" :step="stepToConfirm" :refresh="refresh" @close="stepToConfirm = undefined" />
+    <StepDialog
+      v-if="stepToConfirm"
+      :community="community"
+      :meeting="meeting"
+      :step="stepToConfirm"
+      :refresh="refresh"
+      @close="stepToConfirm = undefined"
+    />
   </AskedPart>
 </template>

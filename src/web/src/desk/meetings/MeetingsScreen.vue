@@ -24,24 +24,36 @@ import { countAbsentees, describeFirstMeeting, describeLastMeeting, describeNext
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
-  read(api.GET('/api/v1/communities/{community}/meetings', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
+  read(
+    api.GET('/api/v1/communities/{community}/meetings', {
+      params: { path: { community }, query: cursor ? { cursor } : {} },
+    }),
+  );
 const screenQuery = ask(() => Promise.all([readAttendance(community), loadPage(undefined)]));
-const reuseFirstPage: typeof loadPage = (cursor) => (!cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor));
+const reuseFirstPage: typeof loadPage = (cursor) =>
+  !cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor);
 const attendance = computed(() => screenQuery.value?.[0]);
 const membersWithMeetings = computed(() => attendance.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
 /** To miss the only meeting is half too, but no reason for a warning. */
-const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean => reachesLimit && meetings > 1;
+const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean =>
+  reachesLimit && meetings > 1;
 const absenteeCount = computed(() => membersWithMeetings.value.filter(isAbsentee).length);
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'meeting'));
 
 const verdict = computed(() => {
   const hasEnded = attendance.value?.term_has_ended;
-  if (hasEnded !== false) return { heading: hasEnded ? T.termEnded : T.noTerm, note: hasEnded ? undefined : T.noTermHint };
+  if (hasEnded !== false)
+    return { heading: hasEnded ? T.termEnded : T.noTerm, note: hasEnded ? undefined : T.noTermHint };
   // The latest day comes first.
   const meetings = screenQuery.value?.[1].items ?? [];
-  const next = meetings.filter(({ state, day }) => (state === 'draft' || state === 'called') && day >= findToday()).pop();
+  const next = meetings
+    .filter(({ state, day }) => (state === 'draft' || state === 'called') && day >= findToday())
+    .pop();
   if (next) return { heading: describeNextMeeting(dayNamed(next.day), next.time), note: labelled(T.place, next.place) };
-  const [due, last] = [attendance.value?.first_meeting_due, meetings.find(({ state }) => state === 'held' || state === 'posted')];
+  const [due, last] = [
+    attendance.value?.first_meeting_due,
+    meetings.find(({ state }) => state === 'held' || state === 'posted'),
+  ];
   if (due) return { heading: T.nothingPlanned, note: describeFirstMeeting(dayNamed(due), due < findToday()) };
   return { heading: T.nothingPlanned, note: last && describeLastMeeting(dayNamed(last.day)) };
 });
@@ -51,8 +63,17 @@ const verdict = computed(() => {
   <h1 class="unseen">{{ say(T.meetings) }}</h1>
   <AskedPart v-slot="{ value: [{ term_has_ended: hasEnded, law }, meetings] }" :asked="screenQuery">
     <VerdictCard :icon="CalendarDays" :heading="say(verdict.heading)" :note="verdict.note && say(verdict.note)">
-      <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink>
-      <RouterLink v-else-if="isInGroup(place.community.value)" class="button main" :to="linkTo('meetings/new', community)">{{ say(T.planMeeting) }}</RouterLink>
+      <RouterLink v-if="hasEnded !== false" class="button" :to="linkTo('term', community)">{{
+        say(T.toTerm)
+      }}</RouterLink>
+      <RouterLink
+        v-else-if="isInGroup(place.community.value)"
+        class="button main"
+        :to="linkTo('meetings/new', community)"
+        >{{
+          say(T.planMeeting)
+        }}</RouterLink
+      >
     </VerdictCard>
     <section v-if="tasks.length > 0" class="card">
       <h2>{{ say(T.nextSteps) }}</h2>
@@ -65,12 +86,18 @@ const verdict = computed(() => {
           <li v-for="{ id, day, time, agenda, state } in rows" :key="id">
             <RouterLink :to="linkTo(`meetings/${id}`, community)">{{ say(dayNamed(day)) }} {{ time }}</RouterLink>
             <span class="grow soft" lang="zh-CN">{{ agenda.join(' · ') }}</span>
-            <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">{{ say(STATES[state]) }}</span>
+            <span class="tag" :class="{ good: state === 'posted', warn: state === 'held' }">{{
+              say(STATES[state])
+            }}</span>
           </li>
         </ul>
       </MoreRows>
     </section>
-    <FoldPart v-if="membersWithMeetings.length > 0" :title="say(T.attendance)" :hint="absenteeCount > 0 ? say(countAbsentees(absenteeCount)) : undefined">
+    <FoldPart
+      v-if="membersWithMeetings.length > 0"
+      :title="say(T.attendance)"
+      :hint="absenteeCount > 0 ? say(countAbsentees(absenteeCount)) : undefined"
+    >
       <table class="list">
         <thead
           ><tr
@@ -80,13 +107,17 @@ const verdict = computed(() => {
         >
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
-            <th scope="row">{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ say(T.missedHalf) }}</span></th>
+            <th scope="row"
+              >{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ say(T.missedHalf) }}</span></th
+            >
             <td class="number">{{ member.meetings }}</td>
             <td class="number">{{ member.missed }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="absenteeCount > 0" class="panel warn">{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p>
+      <p v-if="absenteeCount > 0" class="panel warn"
+        >{{ say(law.basis === 'A' ? T.missedHalfByDefault : T.missedHalfByLaw) }} {{ say(citeLaw(law)) }}</p
+      >
     </FoldPart>
   </AskedPart>
 </template>

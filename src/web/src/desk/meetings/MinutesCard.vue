@@ -36,13 +36,18 @@ function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string 
   const lines = [{ label: ANSWERS.agreed, names: listNames(({ id }) => agreed.includes(id)) }];
   if (opposed) {
     lines.push({ label: ANSWERS.opposed, names: listNames(({ id }) => opposed.includes(id)) });
-    lines.push({ label: ANSWERS.abstained, names: listNames(({ id, present }) => present && !agreed.includes(id) && !opposed.includes(id)) });
+    lines.push({
+      label: ANSWERS.abstained,
+      names: listNames(({ id, present }) => present && !agreed.includes(id) && !opposed.includes(id)),
+    });
   }
   return lines.map(({ label, names }) => say(labelled(label, names))).join(say(SEMICOLON));
 }
 
 const router = useRouter();
-/** A motion reaches the form for a new poll as a petition does: with a text, and with its questions still to be written. */
+/**
+ * A motion reaches the form for a new poll as a petition does: with a text, and with its questions still to be written.
+ */
 async function beginAssembly(text: string): Promise<void> {
   startPollWithText(T.assembly.zh, text);
   await router.push(linkTo('polls/new', community));
@@ -50,13 +55,21 @@ async function beginAssembly(text: string): Promise<void> {
 
 const { sending, problem, send } = useForm();
 const downloadScan = ({ id, media }: Meeting['scans'][number]): Promise<void> =>
-  send(async () => saveBytes(await download(`${meetingApiPath}/scans/${id}`), `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`));
-const downloadEvidence = (): Promise<void> => send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
+  send(async () =>
+    saveBytes(
+      await download(`${meetingApiPath}/scans/${id}`),
+      `${meeting.title}.${media === 'application/pdf' ? 'pdf' : 'jpg'}`,
+    ),
+  );
+const downloadEvidence = (): Promise<void> =>
+  send(async () => saveBytes(await download(`${meetingApiPath}/evidence`), 'evidence.zip'));
 const removeScan = (file: string): Promise<void> =>
   send(async () => {
     // Download the scan first so that the deletion can be undone: it may be the only copy.
     const scanFile = await download(`${meetingApiPath}/scans/${file}`);
-    await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}/scans/{file}', { params: { path: { ...path, file } } });
+    await api.DELETE('/api/v1/communities/{community}/meetings/{meeting}/scans/{file}', {
+      params: { path: { ...path, file } },
+    });
     tell(T.scanRemoved, () => uploadScans(path, [scanFile]).then(refresh));
     await refresh();
   });
@@ -68,16 +81,24 @@ const removeScan = (file: string): Promise<void> =>
     <p>
       {{ say(T.attendedLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
       {{ say(T.absentLabel) }}{{ say(COLON) }}{{ listNames(({ present, left_on: leftOn }) => !present && !leftOn) }}
-      <template v-if="meeting.members.some(hasLeft)"><br />{{ say(T.leaversLabel) }}{{ say(COLON) }}{{ listNames(hasLeft) }}</template>
+      <template v-if="meeting.members.some(hasLeft)"
+        ><br />{{ say(T.leaversLabel) }}{{ say(COLON) }}{{ listNames(hasLeft) }}</template
+      >
       <template v-if="meeting.guests"><br />{{ say(T.guestList) }}{{ say(COLON) }}{{ meeting.guests }}</template>
     </p>
-    <p v-if="meeting.discussion" class="text">{{ say(T.discussion) }}{{ say(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p>
+    <p v-if="meeting.discussion" class="text"
+      >{{ say(T.discussion) }}{{ say(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p
+    >
     <p v-if="meeting.resolutions.length === 0" class="soft">{{ say(T.noVotes) }}</p>
     <ol v-else class="list">
       <li v-for="(resolution, index) in meeting.resolutions" :key="index">
         <div class="grow">
           <b class="text" lang="zh-CN">{{ resolution.text }}</b>
-          <p>{{ say(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{ listVotes(resolution) }}</p>
+          <p
+            >{{ say(describeVoteCount(resolution.agreed.length, meeting.needed.agreed)) }}<br />{{
+              listVotes(resolution)
+            }}</p
+          >
           <button
             v-if="canEdit && resolution.owners_matter && hasPassed(resolution.verdict)"
             type="button"
@@ -95,7 +116,9 @@ const removeScan = (file: string): Promise<void> =>
     </ol>
     <p v-if="meeting.scans.length > 0">
       <span v-for="(scan, index) in meeting.scans" :key="scan.id">
-        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)">✓ {{ say(T.signedMinutes) }} {{ index + 1 }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="downloadScan(scan)"
+          >✓ {{ say(T.signedMinutes) }} {{ index + 1 }}</button
+        >
         <button
           v-if="canEdit && meeting.state === 'held'"
           type="button"
@@ -112,7 +135,16 @@ const removeScan = (file: string): Promise<void> =>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <div class="actions">
       <PrintButton v-if="!awaitsSigning" :path="`${meetingApiPath}/minutes`" :name="say(T.printMinutes)" />
-      <button v-if="meeting.state === 'posted'" type="button" class="button" :disabled="sending" @click="downloadEvidence">{{ say(T.saveEvidence) }}</button>
+      <button
+        v-if="meeting.state === 'posted'"
+        type="button"
+        class="button"
+        :disabled="sending"
+        @click="downloadEvidence"
+        >{{
+          say(T.saveEvidence)
+        }}</button
+      >
       <ScanButton v-if="canEdit && !awaitsSigning" :path="path" :refresh="refresh" />
       <RouterLink
         v-if="canEdit && meeting.state === 'held' && meeting.scans.length === 0"
@@ -123,6 +155,8 @@ const removeScan = (file: string): Promise<void> =>
         }}</RouterLink
       >
     </div>
-    <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{ say(T.signedMinutesNote) }}</p>
+    <p v-if="canEdit && meeting.state === 'held' && meeting.scans.length > 0" class="hint">{{
+      say(T.signedMinutesNote)
+    }}</p>
   </section>
 </template>

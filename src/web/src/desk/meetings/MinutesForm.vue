@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The form for the minutes: who attended, and what was said, and how each member voted. Verdicts update as boxes are ticked. */
+/**
+ * The form for the minutes: who attended, and what was said, and how each member voted. Verdicts update as boxes are
+ * ticked.
+ */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -17,7 +20,17 @@ import { computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from 
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
-import { ANSWERS, describeVoteCount, describeAttendance, describeVerdict, resolutionLabel, T, addVoteLabel, type VerdictTag, warnOfLeaver } from './words.ts';
+import {
+  ANSWERS,
+  describeVoteCount,
+  describeAttendance,
+  describeVerdict,
+  resolutionLabel,
+  T,
+  addVoteLabel,
+  type VerdictTag,
+  warnOfLeaver,
+} from './words.ts';
 
 interface Vote {
   /** The agenda item that the vote was created from. */
@@ -34,8 +47,14 @@ const router = useRouter();
 const meetingLink = linkTo(`meetings/${meeting.id}`, community);
 const toIds = (members: Meeting['members']): string[] => members.map(({ id }) => id);
 const ANSWER_ORDER: readonly Answer[] = ['agreed', 'opposed', 'abstained'];
-const giveAnswer = (ids: readonly string[], answer: Answer): Vote['answers'] => Object.fromEntries(ids.map((id) => [id, answer]));
-const toVote = ({ text, agreed, opposed = [], owners_matter: isOwnersMatter }: Meeting['resolutions'][number]): Vote => ({
+const giveAnswer = (ids: readonly string[], answer: Answer): Vote['answers'] =>
+  Object.fromEntries(ids.map((id) => [id, answer]));
+const toVote = ({
+  text,
+  agreed,
+  opposed = [],
+  owners_matter: isOwnersMatter,
+}: Meeting['resolutions'][number]): Vote => ({
   item: text,
   text,
   answers: { ...giveAnswer(agreed, 'agreed'), ...giveAnswer(opposed, 'opposed') },
@@ -51,15 +70,23 @@ const { fields, clear } = useDraft(`meeting-minutes/${meeting.id}/${meeting.vers
 const leavers = computed(() => meeting.members.filter(({ left_on: leftOn }) => leftOn !== undefined));
 const presentMembers = computed(() => meeting.members.filter(({ id }) => fields.present.includes(id)));
 /** A leaver stays only while ticked in minutes that were entered before the departure was known. */
-const eligibleMembers = computed(() => meeting.members.filter((member) => !leavers.value.includes(member) || presentMembers.value.includes(member)));
+const eligibleMembers = computed(() =>
+  meeting.members.filter((member) => !leavers.value.includes(member) || presentMembers.value.includes(member)),
+);
 const voters = computed(() => (meeting.needed.absent_votes ? eligibleMembers.value : presentMembers.value));
 /** Leaves out the votes of members who are no longer ticked as present, unless the place lets absent members vote. */
-const listVoters = ({ answers }: Vote, answer: Answer): string[] => toIds(voters.value).filter((id) => answers[id] === answer);
+const listVoters = ({ answers }: Vote, answer: Answer): string[] =>
+  toIds(voters.value).filter((id) => answers[id] === answer);
 const isSuggested = ({ text }: Vote): boolean => suggestsOwnersMatter(meeting.owners_matter_cues, text);
 const isForOwners = (vote: Vote): boolean => vote.isOwnersMatter ?? isSuggested(vote);
 const previewVerdict = (vote: Vote): VerdictTag =>
-  describeVerdict(computeVerdict(meeting.needed, presentMembers.value.length, listVoters(vote, 'agreed').length), isForOwners(vote));
-const itemsWithoutVote = computed(() => meeting.agenda.filter((item) => fields.resolutions.every((resolution) => resolution.item !== item)));
+  describeVerdict(
+    computeVerdict(meeting.needed, presentMembers.value.length, listVoters(vote, 'agreed').length),
+    isForOwners(vote),
+  );
+const itemsWithoutVote = computed(() =>
+  meeting.agenda.filter((item) => fields.resolutions.every((resolution) => resolution.item !== item)),
+);
 // The text starts empty: an agenda item only names a topic, such as a leak, and does not say what was decided.
 const addVote = (item: string): void => void fields.resolutions.push({ item, text: '', answers: {} });
 
@@ -72,8 +99,16 @@ const save = (): Promise<void> =>
       opposed: listVoters(vote, 'opposed'),
       owners_matter: isForOwners(vote),
     }));
-    const body = { present: toIds(presentMembers.value), guests: fields.guests, discussion: fields.discussion, resolutions };
-    await api.PUT('/api/v1/communities/{community}/meetings/{meeting}/minutes', { params: toUpdateParams(community, meeting), body });
+    const body = {
+      present: toIds(presentMembers.value),
+      guests: fields.guests,
+      discussion: fields.discussion,
+      resolutions,
+    };
+    await api.PUT('/api/v1/communities/{community}/meetings/{meeting}/minutes', {
+      params: toUpdateParams(community, meeting),
+      body,
+    });
     clear();
     await router.replace(meetingLink);
     await loadWork();
@@ -86,20 +121,33 @@ const save = (): Promise<void> =>
     <QuorumNote :meeting="meeting" />
     <fieldset class="field inline">
       <legend>{{ say(T.membersPresent) }}</legend>
-      <p v-if="meeting.needed.absent_votes" class="hint">{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p>
+      <p v-if="meeting.needed.absent_votes" class="hint"
+        >{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p
+      >
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
       <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
       <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
       <p>
-        <button type="button" class="small-button" @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))">{{
-          say(T.allCame)
-        }}</button>
+        <button
+          type="button"
+          class="small-button"
+          @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))"
+          >{{
+            say(T.allCame)
+          }}</button
+        >
         <b role="status">{{ say(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
       </p>
     </fieldset>
-    <TextField v-model="fields.guests" :label="say(T.guests)" :hint="say(T.guestsHint)" optional :wrong="wrong['guests']" />
+    <TextField
+      v-model="fields.guests"
+      :label="say(T.guests)"
+      :hint="say(T.guestsHint)"
+      optional
+      :wrong="wrong['guests']"
+    />
     <TextField
       v-model="fields.discussion"
       :label="say(T.optionalDiscussion)"
@@ -125,9 +173,12 @@ const save = (): Promise<void> =>
       <fieldset class="field inline">
         <legend>{{ say(T.whoDecides) }}</legend>
         <label v-for="answer in [false, true]" :key="String(answer)" class="choice"
-          ><input type="radio" :name="`decides-${index}`" :checked="isForOwners(resolution) === answer" @change="resolution.isOwnersMatter = answer" /><span>{{
-            say(answer ? T.ownersDecide : T.committeeDecides)
-          }}</span></label
+          ><input
+            type="radio"
+            :name="`decides-${index}`"
+            :checked="isForOwners(resolution) === answer"
+            @change="resolution.isOwnersMatter = answer"
+          /><span>{{ say(answer ? T.ownersDecide : T.committeeDecides) }}</span></label
         >
       </fieldset>
       <p v-if="isSuggested(resolution)" class="panel" :class="{ warn: !isForOwners(resolution) }">{{
@@ -136,15 +187,22 @@ const save = (): Promise<void> =>
       <fieldset class="field">
         <legend>{{ say(T.howEachVoted) }}</legend>
         <p class="hint">{{ say(presentMembers.length === 0 ? T.tickPresentFirst : T.noAnswerAbstains) }}</p>
-        <button type="button" class="small-button" @click="Object.assign(resolution.answers, giveAnswer(toIds(presentMembers), 'agreed'))">{{
-          say(T.allAgreed)
-        }}</button>
+        <button
+          type="button"
+          class="small-button"
+          @click="Object.assign(resolution.answers, giveAnswer(toIds(presentMembers), 'agreed'))"
+          >{{
+            say(T.allAgreed)
+          }}</button
+        >
         <div v-for="{ id, name } in voters" :key="id" class="inline member-votes" role="radiogroup" :aria-label="name">
           <b>{{ name }}{{ fields.present.includes(id) ? '' : say(T.votesInAbsence) }}</b>
           <label v-for="answer in ANSWER_ORDER" :key="answer" class="choice"
-            ><input v-model="resolution.answers[id]" type="radio" :name="`vote-${index}-${id}`" :value="answer" /><span>{{
-              say(answer === 'abstained' && !fields.present.includes(id) ? T.noVoteInAbsence : ANSWERS[answer])
-            }}</span></label
+            ><input v-model="resolution.answers[id]" type="radio" :name="`vote-${index}-${id}`" :value="answer" /><span
+              >{{
+                say(answer === 'abstained' && !fields.present.includes(id) ? T.noVoteInAbsence : ANSWERS[answer])
+              }}</span
+            ></label
           >
         </div>
       </fieldset>
@@ -152,11 +210,15 @@ const save = (): Promise<void> =>
         <span class="tag" :class="previewVerdict(resolution).tone">{{ say(previewVerdict(resolution).name) }}</span>
         {{ say(describeVoteCount(listVoters(resolution, 'agreed').length, meeting.needed.agreed)) }}
       </p>
-      <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">{{ say(T.removeVote) }}</button>
+      <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">{{
+        say(T.removeVote)
+      }}</button>
     </div>
     <p class="hint">{{ say(T.votesHint) }}</p>
     <p>
-      <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)">+ {{ say(addVoteLabel(item)) }}</button>
+      <button v-for="item in itemsWithoutVote" :key="item" type="button" class="small-button" @click="addVote(item)"
+        >+ {{ say(addVoteLabel(item)) }}</button
+      >
       <button type="button" class="small-button" @click="addVote('')">+ {{ say(T.otherVote) }}</button>
     </p>
     <FormProblem :problem="problem" />

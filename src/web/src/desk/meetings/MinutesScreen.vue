@@ -13,5 +13,7 @@ const meetingQuery = ask(() => readMeeting(community, id));
 
 <template>
   <h1>{{ say(T.recordMinutes) }}</h1>
-  <AskedPart v-slot="{ value }" :asked="meetingQuery"><MinutesForm :community="community" :meeting="value" /></AskedPart>
+  <AskedPart v-slot="{ value }" :asked="meetingQuery"
+    ><MinutesForm :community="community" :meeting="value" /></AskedPart
+  >
 </template>

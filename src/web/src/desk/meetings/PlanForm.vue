@@ -34,9 +34,13 @@ const router = useRouter();
 const id = useId();
 const today = findToday();
 const { notice_days: noticeDays, demand_days: demandDays, first_meeting_due: firstMeetingDue } = attendance;
-/** The notice period plus one day, which leaves time to print and post the notice; but not after a deadline that can still be kept. */
+/**
+ * The notice period plus one day, which leaves time to print and post the notice; but not after a deadline that can
+ * still be kept.
+ */
 const usualDay = addDays(today, noticeDays + 1);
-const proposedDay = firstMeetingDue && today <= firstMeetingDue && firstMeetingDue < usualDay ? firstMeetingDue : usualDay;
+const proposedDay =
+  firstMeetingDue && today <= firstMeetingDue && firstMeetingDue < usualDay ? firstMeetingDue : usualDay;
 const { fields, clear } = useDraft(`meeting/${community}/${prefill?.id ?? ''}${isPostponed ? '/later' : ''}`, {
   day: draft && !isPostponed ? draft.day : proposedDay,
   time: prefill?.time ?? '19:00',
@@ -56,11 +60,22 @@ const agendaError = computed(() => Object.entries(wrong).find(([name]) => name.s
 const save = (): Promise<void> =>
   send(async () => {
     const { demandedOn, ...plan } = fields;
-    const body = { ...plan, agenda: splitAgenda(plan.agenda), ...(isDemanded.value && demandedOn && { demanded_on: demandedOn }) };
+    const body = {
+      ...plan,
+      agenda: splitAgenda(plan.agenda),
+      ...(isDemanded.value && demandedOn && { demanded_on: demandedOn }),
+    };
     const savedMeeting = await read(
       draft
-        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', { params: toUpdateParams(community, draft), body })
-        : api.POST('/api/v1/communities/{community}/meetings', { params: { path: { community } }, headers: key(body), body }),
+        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', {
+            params: toUpdateParams(community, draft),
+            body,
+          })
+        : api.POST('/api/v1/communities/{community}/meetings', {
+            params: { path: { community } },
+            headers: key(body),
+            body,
+          }),
     );
     await sourceIssue?.link(savedMeeting.id);
     clear();
@@ -71,10 +86,14 @@ const save = (): Promise<void> =>
 
 <template>
   <form class="card meeting-form" @submit.prevent="save">
-    <p v-if="firstMeetingDue" class="panel">{{ say(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today)) }}</p>
+    <p v-if="firstMeetingDue" class="panel">{{
+      say(describeFirstMeeting(dayNamed(firstMeetingDue), firstMeetingDue < today))
+    }}</p>
     <div class="field moment" :class="{ wrong: wrong['day'] }">
       <label :for="`${id}-day`">{{ say(T.day) }}</label>
-      <p :id="`${id}-hint`" class="hint">{{ say(isDemanded || firstMeetingDue ? T.postSoon : noticeHint(noticeDays)) }}</p>
+      <p :id="`${id}-hint`" class="hint">{{
+        say(isDemanded || firstMeetingDue ? T.postSoon : noticeHint(noticeDays))
+      }}</p>
       <input :id="`${id}-day`" v-model="fields.day" type="date" required :aria-describedby="`${id}-hint`" />
       <input v-model="fields.time" type="time" required :aria-label="say(T.time)" />
       <p v-if="wrong['day']" class="complaint">✗ {{ wrong['day'] }}</p>
@@ -83,17 +102,32 @@ const save = (): Promise<void> =>
     <div v-if="isDemanded" class="field moment" :class="{ wrong: wrong['demanded_on'] }">
       <label :for="`${id}-demand`">{{ say(T.demandedOn) }}</label>
       <p :id="`${id}-demand-hint`" class="hint">{{ say(demandHint(demandDays)) }}</p>
-      <input :id="`${id}-demand`" v-model="fields.demandedOn" type="date" required :aria-describedby="`${id}-demand-hint`" />
+      <input
+        :id="`${id}-demand`"
+        v-model="fields.demandedOn"
+        type="date"
+        required
+        :aria-describedby="`${id}-demand-hint`"
+      />
       <p v-if="wrong['demanded_on']" class="complaint">✗ {{ wrong['demanded_on'] }}</p>
     </div>
     <p v-if="isPast" class="panel warn">{{ say(T.pastDay) }}</p>
     <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
-    <TextField v-model="fields.agenda" :label="say(T.agenda)" :hint="say(T.agendaHint)" :lines="4" :most="4200" :wrong="agendaError" />
+    <TextField
+      v-model="fields.agenda"
+      :label="say(T.agenda)"
+      :hint="say(T.agendaHint)"
+      :lines="4"
+      :most="4200"
+      :wrong="agendaError"
+    />
     <FoldPart :title="say(T.powers)"><p>{{ say(T.powersNote) }}</p></FoldPart>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button class="button main" :disabled="sending">{{ say(T.saveAndContinue) }}</button>
-      <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{ say(W.cancel) }}</RouterLink>
+      <RouterLink class="button" :to="linkTo(draft ? `meetings/${draft.id}` : 'meetings', community)" @click="clear">{{
+        say(W.cancel)
+      }}</RouterLink>
     </div>
   </form>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Loads the data for the form of a new or draft meeting. `?like=ID` prefills it from a cancelled meeting, and `?later` proposes a new day. */
+/**
+ * Loads the data for the form of a new or draft meeting. `?like=ID` prefills it from a cancelled meeting, and `?later`
+ * proposes a new day.
+ */
 import { useRoute } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -12,7 +15,9 @@ import { T } from './words.ts';
 const { community, id = '' } = defineProps<{ community: string; id?: string }>();
 const { like: copyFromId, later } = useRoute().query;
 const prefillId = id || (typeof copyFromId === 'string' ? copyFromId : '');
-const formQuery = ask(() => Promise.all([readAttendance(community), prefillId ? readMeeting(community, prefillId) : undefined]));
+const formQuery = ask(() =>
+  Promise.all([readAttendance(community), prefillId ? readMeeting(community, prefillId) : undefined]),
+);
 </script>
 
 <template>
@@ -20,8 +25,16 @@ const formQuery = ask(() => Promise.all([readAttendance(community), prefillId ? 
   <AskedPart v-slot="{ value: [attendance, meeting] }" :asked="formQuery">
     <!-- Issues link to this screen even if the estate has no committee. -->
     <p v-if="!id && attendance.term_has_ended !== false" class="panel"
-      >{{ say(attendance.term_has_ended ? T.termEnded : T.noTermHint) }} <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p
+      >{{ say(attendance.term_has_ended ? T.termEnded : T.noTermHint) }}
+      <RouterLink :to="linkTo('term', community)">{{ say(T.toTerm) }}</RouterLink></p
     >
-    <PlanForm v-else :community="community" :attendance="attendance" :is-postponed="later !== undefined" :draft="id ? meeting : undefined" :prefill="meeting" />
+    <PlanForm
+      v-else
+      :community="community"
+      :attendance="attendance"
+      :is-postponed="later !== undefined"
+      :draft="id ? meeting : undefined"
+      :prefill="meeting"
+    />
   </AskedPart>
 </template>

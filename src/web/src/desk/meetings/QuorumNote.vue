@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Shows the quorum and the majority that a meeting needs, with their legal source. Warns if empty seats affect them. */
+/**
+ * Shows the quorum and the majority that a meeting needs, with their legal source. Warns if empty seats affect them.
+ */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { citeLaw } from '../law.ts';
@@ -20,8 +22,13 @@ const laws = computed(() => {
 
 <template>
   <p
-    >{{ say(describeQuorum(meeting)) }}<small v-for="{ law, label } in laws" :key="law.source"><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small></p
+    >{{ say(describeQuorum(meeting))
+    }}<small v-for="{ law, label } in laws" :key="law.source"
+      ><br />{{ label && say(label) }}{{ say(citeLaw(law)) }}</small
+    ></p
   >
   <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
-  <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{ say(warnOfEmptySeats(meeting)) }}</p>
+  <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{
+    say(warnOfEmptySeats(meeting))
+  }}</p>
 </template>

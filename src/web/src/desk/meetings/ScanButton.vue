@@ -6,7 +6,10 @@ import { SCANS } from '../documents.ts';
 import { uploadScans } from './requests.ts';
 import { T } from './words.ts';
 
-const { path, refresh } = defineProps<{ path: { community: string; meeting: string }; refresh: () => Promise<unknown> }>();
+const { path, refresh } = defineProps<{
+  path: { community: string; meeting: string };
+  refresh: () => Promise<unknown>;
+}>();
 const { sending, problem, send } = useForm();
 
 async function upload(event: Event): Promise<void> {
@@ -17,6 +20,9 @@ async function upload(event: Event): Promise<void> {
 </script>
 
 <template>
-  <label class="button file">{{ say(T.uploadMinutes) }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="upload" /></label>
+  <label class="button file"
+    >{{ say(T.uploadMinutes)
+    }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="upload" /></label
+  >
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
 </template>

@@ -20,7 +20,12 @@ import { T, warnOfShortNotice } from './words.ts';
 
 export type Step = 'agenda' | 'notice' | 'cancel' | 'postpone' | 'discard';
 
-const { community, meeting, step, refresh } = defineProps<{ community: string; meeting: Meeting; step: Step; refresh: () => Promise<unknown> }>();
+const { community, meeting, step, refresh } = defineProps<{
+  community: string;
+  meeting: Meeting;
+  step: Step;
+  refresh: () => Promise<unknown>;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const router = useRouter();
 const WORDS = {
@@ -30,7 +35,9 @@ const WORDS = {
   postpone: { heading: T.postpone, description: T.postponeHint, button: T.confirmPostpone },
   discard: { heading: T.discardMeeting, description: T.discardHint, button: T.removeScan },
 };
-const missedDeadline = computed(() => meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today));
+const missedDeadline = computed(() =>
+  meeting.deadlines.find(({ duty, due }) => step === 'agenda' && duty === 'post_agenda' && due < meeting.today),
+);
 const reason = ref('');
 const needsReason = computed(() => step === 'cancel' || step === 'postpone');
 
@@ -46,7 +53,11 @@ const confirm = (): Promise<void> =>
       return loadWork();
     }
     if (step === 'cancel' || step === 'postpone')
-      await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', { params: { path }, headers, body: { reason: reason.value } });
+      await api.POST('/api/v1/communities/{community}/meetings/{meeting}/cancel', {
+        params: { path },
+        headers,
+        body: { reason: reason.value },
+      });
     else await api.POST(`/api/v1/communities/{community}/meetings/{meeting}/${step}`, { params, headers });
     await refresh();
     if (step === 'postpone') await router.push(`${linkTo('meetings/new', community)}?like=${meeting.id}`);
@@ -56,15 +67,28 @@ const confirm = (): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame :heading="say(WORDS[step].heading)" :icon="step === 'discard' ? undefined : Stamp" @close="$emit('close')">
+  <DialogFrame
+    :heading="say(WORDS[step].heading)"
+    :icon="step === 'discard' ? undefined : Stamp"
+    @close="$emit('close')"
+  >
     <form @submit.prevent="confirm">
       <p><strong>{{ say(WORDS[step].description) }}</strong></p>
-      <p v-if="missedDeadline" class="panel warn">{{ say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due))) }}</p>
-      <TextField v-if="needsReason" v-model="reason" :label="say(step === 'cancel' ? T.callOffReason : T.postponeReason)" :wrong="wrong['reason']" />
+      <p v-if="missedDeadline" class="panel warn">{{
+        say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due)))
+      }}</p>
+      <TextField
+        v-if="needsReason"
+        v-model="reason"
+        :label="say(step === 'cancel' ? T.callOffReason : T.postponeReason)"
+        :wrong="wrong['reason']"
+      />
       <p v-else-if="step !== 'discard'" class="panel text" lang="zh-CN">{{ meeting.next_notice }}</p>
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button class="button" :class="step === 'discard' ? 'danger' : 'main'" :disabled="sending">{{ say(WORDS[step].button) }}</button>
+        <button class="button" :class="step === 'discard' ? 'danger' : 'main'" :disabled="sending">{{
+          say(WORDS[step].button)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>
       </div>
     </form>

@@ -10,7 +10,8 @@ export type Answer = 'agreed' | 'opposed' | 'abstained';
 
 export const findToday = (): string => toLocal(new Date(serviceNow()).toISOString()).day;
 
-export const addDays = (day: string, days: number): string => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
+export const addDays = (day: string, days: number): string =>
+  new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
 /** Splits the agenda into one item per line. The service takes off pasted numbers. */
 export const splitAgenda = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
@@ -24,6 +25,8 @@ export function computeVerdict(needed: Meeting['needed'], present: number, agree
 
 export const hasPassed = (verdict: Verdict): boolean => verdict === 'passed' || verdict === 'passed_with_seats_empty';
 
-/** Guesses whether only the owners can decide what a resolution says. The service supplies the words, and guesses alike. */
+/**
+ * Guesses whether only the owners can decide what a resolution says. The service supplies the words, and guesses alike.
+ */
 export const suggestsOwnersMatter = (cues: Meeting['owners_matter_cues'], text: string): boolean =>
   cues.some(({ acts, objects }) => [acts, objects].every((words) => words.some((word) => text.includes(word))));

@@ -22,5 +22,10 @@ export const toUpdateParams = (
 export async function uploadScans(path: { community: string; meeting: string }, files: readonly Blob[]): Promise<void> {
   const headers = { 'Content-Type': 'application/octet-stream' };
   for (const file of files)
-    await api.POST('/api/v1/communities/{community}/meetings/{meeting}/scans', { params: { path }, headers, body: '', bodySerializer: () => file });
+    await api.POST('/api/v1/communities/{community}/meetings/{meeting}/scans', {
+      params: { path },
+      headers,
+      body: '',
+      bodySerializer: () => file,
+    });
 }

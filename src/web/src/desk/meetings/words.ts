@@ -34,7 +34,10 @@ export const T = {
   time: said('几点开始', 'Time'),
   place: said('地点', 'Place'),
   agenda: said('议程', 'Agenda'),
-  agendaHint: said('每行写一项。议程会公开，请不要写业主的姓名、房号和电话。', 'One item on each line. It is published: name no owner, flat or phone.'),
+  agendaHint: said(
+    '每行写一项。议程会公开，请不要写业主的姓名、房号和电话。',
+    'One item on each line. It is published: name no owner, flat or phone.',
+  ),
   demanded: said('这次会是委员提议开的', 'Members demanded this meeting'),
   firstAgenda: said('推选主任、副主任', 'Choose the director and deputies'),
   powers: said('哪些事业委会不能决定', 'What the committee cannot decide'),
@@ -44,7 +47,10 @@ export const T = {
     'The notice is too short, but do not put off a meeting that members demand. The minutes name the day of posting.',
   ),
   postSoon: said('议程请尽早公告', 'Post the agenda as soon as you can'),
-  pastDay: said('这一天已经过了：可以补填会议记录，不能再公告议程。', 'That day is past: the minutes can be entered, but no agenda can be posted.'),
+  pastDay: said(
+    '这一天已经过了：可以补填会议记录，不能再公告议程。',
+    'That day is past: the minutes can be entered, but no agenda can be posted.',
+  ),
   saveAndContinue: said('保存，下一步', 'Save and go on'),
   powersNote: said(
     '业委会不能决定业主大会的事：选聘和解聘物业、使用和筹集维修资金、改建重建、改变共有部分的用途或者用它经营、修改议事规则和管理规约、罢免委员。这些事在会上只能决定“提请业主大会表决”（《民法典》第 278 条）。',
@@ -58,11 +64,17 @@ export const T = {
   ),
   readFirst: said('先看一遍业主会看到的公告，再确认。', 'You see the notice first, and then confirm.'),
   confirmPost: said('确认公告', 'Post it'),
-  noticePosted: said('已经公告。请打印出来，贴到小区的公告栏。', 'It is posted. Print it and hang it on the estate’s boards.'),
+  noticePosted: said(
+    '已经公告。请打印出来，贴到小区的公告栏。',
+    'It is posted. Print it and hang it on the estate’s boards.',
+  ),
   printAgenda: said('打印会议通知', 'Print the agenda'),
   printNotice: said('打印公告', 'Print the notice'),
   discardMeeting: said('删除这次会议', 'Delete this meeting'),
-  discardHint: said('这次会议还没有公告过。删除以后不能恢复。', 'Nothing of this meeting was posted. Deleting it cannot be undone.'),
+  discardHint: said(
+    '这次会议还没有公告过。删除以后不能恢复。',
+    'Nothing of this meeting was posted. Deleting it cannot be undone.',
+  ),
   meetingDiscarded: said('会议已删除。', 'The meeting is deleted.'),
   callOff: said('取消会议', 'Call it off'),
   callOffReason: said('取消的原因', 'Why it is called off'),
@@ -85,10 +97,16 @@ export const T = {
   ),
 
   recordMinutes: said('填写会议记录', 'Enter the minutes'),
-  recordHint: said('勾选谁来了、每项决定各人怎么表决，系统会算出是否通过。', 'Tick who came and how each voted; the verdicts follow.'),
+  recordHint: said(
+    '勾选谁来了、每项决定各人怎么表决，系统会算出是否通过。',
+    'Tick who came and how each voted; the verdicts follow.',
+  ),
   changeMinutes: said('修改会议记录', 'Change the minutes'),
   membersPresent: said('到会的委员', 'Members who came'),
-  noProxy: said('只勾选本人到会的。委员不能委托别人开会、表决或者签字。', 'Tick only those who came in person. Nobody can attend, vote or sign for a member.'),
+  noProxy: said(
+    '只勾选本人到会的。委员不能委托别人开会、表决或者签字。',
+    'Tick only those who came in person. Nobody can attend, vote or sign for a member.',
+  ),
   absentMayVote: said(
     '只勾选本人到会的。没到会的委员可以书面表决，或者书面委托别人表决，但不算到会。请把他们的书面意见或委托书和会议记录一起保存。',
     'Tick only those who came in person. An absent member can vote in writing or through a written proxy, but does not count as present. Keep those papers with the minutes.',
@@ -116,9 +134,15 @@ export const T = {
   ),
   discussion: said('讨论情况', 'Discussion'),
   optionalDiscussion: said('讨论情况（可以不填）', 'Discussion (optional)'),
-  discussionHint: said('谁提了什么意见。只写进会议记录，不上公告。', 'Who said what. It is in the minutes, and not in the notice.'),
+  discussionHint: said(
+    '谁提了什么意见。只写进会议记录，不上公告。',
+    'Who said what. It is in the minutes, and not in the notice.',
+  ),
   votes: said('表决', 'Votes'),
-  votesHint: said('会上表决了哪一项，就点哪一项；只是讨论的不用点。', 'Add each item that was put to a vote, and none that was only discussed.'),
+  votesHint: said(
+    '会上表决了哪一项，就点哪一项；只是讨论的不用点。',
+    'Add each item that was put to a vote, and none that was only discussed.',
+  ),
   otherVote: said('表决别的事', 'A vote on something else'),
   resolutionHint: said(
     '写清楚谁、在哪天以前、做什么，例如：请物业在 1 月 20 日前修好 8 栋屋顶。这段话会公开，请不要写业主的姓名、房号和电话。',
@@ -133,7 +157,10 @@ export const T = {
   saveMinutes: said('保存会议记录', 'Save the minutes'),
   noVotes: said('这次会议没有表决。', 'Nothing was put to a vote.'),
   attendedLabel: said('出席', 'Present'),
-  leaversLabel: said('已经离任，但开会以前还没有登记，仍算在全体委员里', 'Had left, but still count because that was recorded after the meeting'),
+  leaversLabel: said(
+    '已经离任，但开会以前还没有登记，仍算在全体委员里',
+    'Had left, but still count because that was recorded after the meeting',
+  ),
   absentLabel: said('缺席', 'Absent'),
   guestList: said('列席', 'Guests'),
   nobody: said('无', 'nobody'),
@@ -150,7 +177,10 @@ export const T = {
   saveEvidence: said('下载证据文件（含会议记录）', 'Download the evidence file, with the minutes'),
   removeScan: said('删除', 'Delete'),
   scanRemoved: said('文件已删除。', 'The file is deleted.'),
-  signedMinutesNote: said('要修改会议记录，请先删除上传的文件，改完重新签字。', 'To change the minutes, delete the scans first, and have them signed again.'),
+  signedMinutesNote: said(
+    '要修改会议记录，请先删除上传的文件，改完重新签字。',
+    'To change the minutes, delete the scans first, and have them signed again.',
+  ),
   postResolutions: said('公告会议结果', 'Post the outcome'),
   postResolutionsHint: said(
     '公告以后，所有人都能在小区主页上看到，会议记录不能再改。',
@@ -201,11 +231,15 @@ export const describeVerdict = (verdict: Verdict, isOwnersMatter: boolean): Verd
   isOwnersMatter && hasPassed(verdict) ? { ...VERDICTS[verdict], name: T.putToOwners } : VERDICTS[verdict];
 export const resolutionLabel = (number: number): Said => said(`第 ${number} 项决定的内容`, `Resolution ${number}`);
 export const addVoteLabel = (item: string): Said => said(`表决：${item}`, `Vote: ${item}`);
-export const describeVoteCount = (agreed: number, needed: number): Said => said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
+export const describeVoteCount = (agreed: number, needed: number): Said =>
+  said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
 export const describeAttendance = (present: number, needed: number): Said =>
   present >= needed
     ? said(`到会 ${present} 人，人数够了。`, `${present} came, which is enough.`)
-    : said(`到会 ${present} 人，不足 ${needed} 人，不能作出决定。`, `${present} came. Fewer than ${needed} can resolve nothing.`);
+    : said(
+        `到会 ${present} 人，不足 ${needed} 人，不能作出决定。`,
+        `${present} came. Fewer than ${needed} can resolve nothing.`,
+      );
 export const describeQuorum = ({ members, needed }: Meeting): Said =>
   said(
     `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
@@ -220,8 +254,10 @@ export const TOO_FEW = said(
   '委员已经不足半数，不能再作出决定，应当重新选举业委会。',
   'Under half of the members are left, so they can resolve nothing, and a new committee is due.',
 );
-export const remindOfResidents = (by: Said): Said => said(`还要把议程告知居委会，${by.zh}。`, `Also tell the residents’ committee the agenda, ${by.en}.`);
-export const describeNextMeeting = (day: Said, time: string): Said => said(`下一次会议：${day.zh} ${time}`, `Next meeting: ${day.en}, ${time}`);
+export const remindOfResidents = (by: Said): Said =>
+  said(`还要把议程告知居委会，${by.zh}。`, `Also tell the residents’ committee the agenda, ${by.en}.`);
+export const describeNextMeeting = (day: Said, time: string): Said =>
+  said(`下一次会议：${day.zh} ${time}`, `Next meeting: ${day.en}, ${time}`);
 export const describeLastMeeting = (day: Said): Said => said(`上一次是 ${day.zh}。`, `The last one was on ${day.en}.`);
 export const countAbsentees = (count: number): Said => said(`${count} 人缺席达到一半`, `${count} missed half`);
 export const describeFirstMeeting = (due: Said, isOverdue: boolean): Said =>
@@ -237,13 +273,23 @@ export function summarizeMeeting({ resolutions }: Meeting): Said {
     ? said('这次会议没有表决', 'Nothing was put to a vote')
     : said(`表决 ${all} 项，${passed} 项获得多数同意`, `${passed} of ${all} had a majority`);
 }
-export const noticeHint = (days: number): Said => said(`议程要在开会 ${days} 天前公告。`, `The agenda is posted ${days} days before the meeting.`);
+export const noticeHint = (days: number): Said =>
+  said(`议程要在开会 ${days} 天前公告。`, `The agenda is posted ${days} days before the meeting.`);
 export const demandHint = (days: number): Said =>
-  said(`三分之一以上的委员提议的才填。系统会提醒您在 ${days} 天内开会。`, `Only if a third of the members did. You are reminded to meet within ${days} days.`);
+  said(
+    `三分之一以上的委员提议的才填。系统会提醒您在 ${days} 天内开会。`,
+    `Only if a third of the members did. You are reminded to meet within ${days} days.`,
+  );
 export const warnOfLateMeeting = (due: Said): Said =>
-  said(`委员提议的会议最晚 ${due.zh}召开，请把开会日期改早。`, `A meeting that members demand is due by ${due.en}. Choose an earlier day.`);
+  said(
+    `委员提议的会议最晚 ${due.zh}召开，请把开会日期改早。`,
+    `A meeting that members demand is due by ${due.en}. Choose an earlier day.`,
+  );
 export const warnOfOverdueMeeting = (due: Said): Said =>
-  said(`委员提议的会议应在 ${due.zh}以前召开，已经过了期限。请尽快开。`, `The meeting that members demand was due by ${due.en}. Hold it as soon as you can.`);
+  said(
+    `委员提议的会议应在 ${due.zh}以前召开，已经过了期限。请尽快开。`,
+    `The meeting that members demand was due by ${due.en}. Hold it as soon as you can.`,
+  );
 export const warnOfShortNotice = (due: Said): Said =>
   said(
     `议程本应最晚 ${due.zh}公告。不是首次会议或者急事的，请把会议改晚一些；仍然公告的，会议记录会写明实际的公告日期。`,

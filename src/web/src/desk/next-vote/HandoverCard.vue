@@ -31,9 +31,15 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('ã€
         <dt>{{ say(T.roll) }}</dt>
         <dd v-if="handover.roll.changed_units">
           {{ say(rollChanged(handover.roll.changed_units)) }}
-          <RouterLink :to="{ path: linkTo(`roll/versions/${handover.roll.version}`, community), query: { since: handover.roll.since } }">{{
-            say(T.seeChanges)
-          }}</RouterLink>
+          <RouterLink
+            :to="{
+              path: linkTo(`roll/versions/${handover.roll.version}`, community),
+              query: { since: handover.roll.since },
+            }"
+            >{{
+              say(T.seeChanges)
+            }}</RouterLink
+          >
         </dd>
         <dd v-else>{{ say(handover.roll.since ? T.rollSame : T.rollPresent) }}</dd>
       </template>
@@ -60,6 +66,8 @@ const inRow = (names: readonly string[]): string => [...new Set(names)].join('ã€
         <dd><span lang="zh-CN">{{ inRow(handover.trustees.names) }}</span> <small>{{ say(T.trusteesNote) }}</small></dd>
       </template>
     </dl>
-    <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{ say(T.staleHandover) }}</p>
+    <p v-if="convener && namesPreparatoryGroup({ convener, contact: handover.contact })" class="panel warn">{{
+      say(T.staleHandover)
+    }}</p>
   </section>
 </template>

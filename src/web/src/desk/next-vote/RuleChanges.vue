@@ -9,7 +9,8 @@ import { COLON } from '../words.ts';
 import { T } from './words.ts';
 
 defineProps<{ rules: Schema<'EstateRules'> }>();
-const nameRule = ({ key, value }: Schema<'Rule'>): string => say(KEYS[key] ?? said(key, key)) + say(COLON) + say(wordsOf(key, value));
+const nameRule = ({ key, value }: Schema<'Rule'>): string =>
+  say(KEYS[key] ?? said(key, key)) + say(COLON) + say(wordsOf(key, value));
 </script>
 
 <template>

@@ -38,7 +38,12 @@ function submit(): void {
           <li v-if="template.needs !== 'offers'">{{ say(majorityOf(template.subject)) }}</li>
           <li v-for="hint in template.hints" :key="hint.en">{{ say(hint) }}</li>
         </ul>
-        <AmountField v-if="template.needs === 'amount'" v-model="amount" :label="say(T.amount)" :wrong="wasSent && lacksAmount ? say(T.amountMissing) : ''" />
+        <AmountField
+          v-if="template.needs === 'amount'"
+          v-model="amount"
+          :label="say(T.amount)"
+          :wrong="wasSent && lacksAmount ? say(T.amountMissing) : ''"
+        />
         <p class="soft">{{ say(T.gapsNote) }}</p>
         <template v-for="{ name, example, lines, isStart } in listGaps(template.wording)" :key="name.zh">
           <TextField
@@ -50,7 +55,9 @@ function submit(): void {
             optional
             @update:model-value="values[name.zh] = $event"
           />
-          <p v-if="isStart && isPast(values[name.zh] ?? '', today)" class="panel warn" role="status">{{ say(T.pastDay) }}</p>
+          <p v-if="isStart && isPast(values[name.zh] ?? '', today)" class="panel warn" role="status">{{
+            say(T.pastDay)
+          }}</p>
         </template>
         <p v-if="template.needs === 'offers'">{{ say(T.offersNext) }}</p>
       </section>

@@ -16,10 +16,17 @@ export const findGaps = (text: string): string[] => [
   ),
 ];
 
-export const findPollGaps = ({ title, text, items }: Schema<'Poll'>): string[] => findGaps(JSON.stringify([title, text, items]));
+export const findPollGaps = ({ title, text, items }: Schema<'Poll'>): string[] =>
+  findGaps(JSON.stringify([title, text, items]));
 
 export const hasGap = (poll: Schema<'Poll'>): boolean => findPollGaps(poll).length > 0;
 
 /** Whether the contact is still that of the preparatory group, though another body convenes. */
-export const namesPreparatoryGroup = ({ convener, contact }: { readonly convener: string; readonly contact?: unknown }): boolean =>
+export const namesPreparatoryGroup = ({
+  convener,
+  contact,
+}: {
+  readonly convener: string;
+  readonly contact?: unknown;
+}): boolean =>
   convener !== 'preparatory_group' && JSON.stringify(contact ?? {}).includes(CONVENERS.preparatory_group.zh);

@@ -1,4 +1,7 @@
-/** The usual votes between two elections: the wording of each, the gaps that a chair fills in, and what the law asks around it. */
+/**
+ * The usual votes between two elections: the wording of each, the gaps that a chair fills in, and what the law asks
+ * around it.
+ */
 import { said, type Said } from '../../audit/said.ts';
 import { GAP_START } from './leftovers.ts';
 import dismissal from './templates/dismissal.txt?raw';
@@ -84,7 +87,10 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         '通过以后，要提前 60 天书面通知物业公司，合同另有约定的除外；造成损失的，业主可能要赔偿（民法典 946）。请先看合同。',
         'The company gets 60 days’ written notice unless the contract says otherwise, and owners may owe damages (Civil Code 946). Read the contract first.',
       ),
-      said('解聘不会带来新的物业公司，选聘要另外表决。', 'A dismissal hires nobody: the next company takes a question of its own.'),
+      said(
+        '解聘不会带来新的物业公司，选聘要另外表决。',
+        'A dismissal hires nobody: the next company takes a question of its own.',
+      ),
     ],
   },
   fee: {
@@ -134,7 +140,13 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     use: said('养犬、停车、装修等约定', 'Dogs, parking, building work'),
     subject: 'management_rules',
     wording: managementRules,
-    hints: [said('管理规约对全体业主有约束力，不能违反法律法规。', 'The management rules bind every owner, and must keep the law.'), WHOLE_TEXT],
+    hints: [
+      said(
+        '管理规约对全体业主有约束力，不能违反法律法规。',
+        'The management rules bind every owner, and must keep the law.',
+      ),
+      WHOLE_TEXT,
+    ],
   },
 };
 
@@ -153,12 +165,18 @@ const PASTE = said('可以从 Word 里复制、粘贴。', 'You can paste it fro
 const FACTS = said('写事实，一两句话。', 'The facts, in a sentence or two.');
 
 const GAPS: readonly Gap[] = [
-  { name: said('物业公司全称', 'The company’s full name'), example: said('照合同写。例：绿园物业服务有限公司', 'As in the contract') },
+  {
+    name: said('物业公司全称', 'The company’s full name'),
+    example: said('照合同写。例：绿园物业服务有限公司', 'As in the contract'),
+  },
   { name: said('新合同哪天开始', 'When the new contract begins'), example: DAY, isStart: true },
   { name: said('现合同哪天到期', 'When the present contract ends'), example: DAY },
   { name: said('哪天起执行', 'From which day'), example: DAY, isStart: true },
   { name: said('合同几年', 'Years of the contract'), example: said('只写数字。例：3', 'The number alone: 3') },
-  { name: said('怎样找企业', 'How companies are found'), example: said('例：公开招标', 'For example by public tender') },
+  {
+    name: said('怎样找企业', 'How companies are found'),
+    example: said('例：公开招标', 'For example by public tender'),
+  },
   {
     name: said('对企业的要求', 'What a company must have'),
     example: said('例：管理住宅小区三年以上，没有严重失信记录', 'For example three years with housing estates'),
@@ -185,7 +203,10 @@ const GAPS: readonly Gap[] = [
     name: said('以后由谁服务', 'Who serves afterwards'),
     example: said('例：三个月内公开选聘新的物业服务企业', 'For example: another company is sought within three months'),
   },
-  { name: said('修什么', 'What is repaired'), example: said('例：3栋屋面防水维修', 'For example: the repair of the roof of building 3') },
+  {
+    name: said('修什么', 'What is repaired'),
+    example: said('例：3栋屋面防水维修', 'For example: the repair of the roof of building 3'),
+  },
   {
     name: said('坏到什么程度', 'What is wrong with it'),
     example: said('例：防水层老化，顶层六户漏雨', 'For example: six flats on the top floor have leaks'),
@@ -193,14 +214,20 @@ const GAPS: readonly Gap[] = [
   },
   {
     name: said('准备怎么修', 'The work'),
-    example: said('例：铲除旧防水层，重铺约 600 平方米，保修五年', 'For example: 600 m² are sealed anew, with five years’ warranty'),
+    example: said(
+      '例：铲除旧防水层，重铺约 600 平方米，保修五年',
+      'For example: 600 m² are sealed anew, with five years’ warranty',
+    ),
     lines: 2,
   },
   {
     name: said('施工单位怎么定', 'How the contractor is chosen'),
     example: said('例：三家比价，选符合要求的最低价', 'For example the lowest of three sound offers'),
   },
-  { name: said('工期', 'How long it takes'), example: said('例：批准后 30 天内完工', 'For example 30 days from the approval') },
+  {
+    name: said('工期', 'How long it takes'),
+    example: said('例：批准后 30 天内完工', 'For example 30 days from the approval'),
+  },
   {
     name: said('由谁验收', 'Who accepts the work'),
     example: said('例：业主代表、业主委员会和物业公司共同验收', 'For example owners, committee and company together'),

@@ -4,13 +4,25 @@ export const T = {
   pick: said('这次要表决什么？', 'What is to be decided?'),
   pickNote: said('选一个范本，只要填几个空。', 'Take a template: only a few gaps are left to fill in.'),
   law: said('请先知道', 'Good to know'),
-  gapsNote: said('下面还不知道的可以先空着，但填好以前不能公布。', 'What you do not know yet can wait, but nothing is published until it is filled in.'),
+  gapsNote: said(
+    '下面还不知道的可以先空着，但填好以前不能公布。',
+    'What you do not know yet can wait, but nothing is published until it is filled in.',
+  ),
   amount: said('最多用多少钱（元）', 'The amount at most, in yuan'),
-  amountMissing: said('请先填金额：各户分摊多少，要按它来算。', 'Enter the amount first: each flat’s share follows from it.'),
-  pastDay: said('这一天已经过去了。请核对：业主表决通过以后才能执行。', 'That day is past. Check it: nothing takes effect before the owners have voted.'),
+  amountMissing: said(
+    '请先填金额：各户分摊多少，要按它来算。',
+    'Enter the amount first: each flat’s share follows from it.',
+  ),
+  pastDay: said(
+    '这一天已经过去了。请核对：业主表决通过以后才能执行。',
+    'That day is past. Check it: nothing takes effect before the owners have voted.',
+  ),
   offersNext: said('各家公司和报价，在下一步填。', 'The companies and their offers follow in the next step.'),
   preview: said('业主会看到', 'Owners will read'),
-  noAdvice: said('范本不是法律意见。下一步可以改任何一个字。', 'A template is no legal advice. You can change every word in the next step.'),
+  noAdvice: said(
+    '范本不是法律意见。下一步可以改任何一个字。',
+    'A template is no legal advice. You can change every word in the next step.',
+  ),
   onward: said('下一步', 'Next'),
   back: said('返回', 'Back'),
   another: said('用范本再加一项', 'Add a question from a template'),
@@ -36,7 +48,10 @@ export const T = {
     '用现在的名册，不用再导入。上一次以后没有改过；有房屋过户的，请先在名册里更正。',
     'The present roll, without an import. It has not changed since; correct it first if flats were sold.',
   ),
-  rollPresent: said('用现在的名册，不用再导入。有房屋过户的，请先在名册里更正。', 'The present roll, without an import. Correct it first if flats were sold.'),
+  rollPresent: said(
+    '用现在的名册，不用再导入。有房屋过户的，请先在名册里更正。',
+    'The present roll, without an import. Correct it first if flats were sold.',
+  ),
   seeChanges: said('看改了什么', 'See what changed'),
   rules: said('规则', 'Rules'),
   rulesUsual: said('本地的通用规则。', 'The usual rules of this place.'),
@@ -48,7 +63,10 @@ export const T = {
   places: said('公告贴在哪里', 'Where notices hang'),
   staff: said('计票人和三长', 'Tellers and canvassers'),
   trustees: said('计票受托人', 'Trustees'),
-  trusteesNote: said('只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。', 'Only the names, for you to confirm later. Every vote has new keys.'),
+  trusteesNote: said(
+    '只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。',
+    'Only the names, for you to confirm later. Every vote has new keys.',
+  ),
   trusteesProposed: said(
     '下面是上一次的受托人，请核对。和这次表决的事有利害关系的，请换人。',
     'These were the trustees last time. Replace anybody who has an interest in this vote.',
@@ -74,7 +92,10 @@ export const T = {
 export const basedOn = (title: string): Said => said(`上一次是“${title}”。`, `The last vote was “${title}”.`);
 
 export const rollChanged = (count: number): Said =>
-  said(`用现在的名册，不用再导入。上一次以后，有 ${count} 套房屋改过。`, `The present roll, without an import. Units changed since: ${count}.`);
+  said(
+    `用现在的名册，不用再导入。上一次以后，有 ${count} 套房屋改过。`,
+    `The present roll, without an import. Units changed since: ${count}.`,
+  );
 
 /** The title of a vote. It names the year and the matter, because slips and ballots are told apart by it. */
 export const nameVote = (estate: string, year: string, matter: Said): Said =>
@@ -86,4 +107,5 @@ export function findFreeTitle(title: string, taken: readonly string[], number = 
   return taken.some((other) => other.startsWith(free)) ? findFreeTitle(title, taken, number + 1) : free;
 }
 
-export const gapsSaid = (names: readonly string[]): Said => said(`还没有填：${names.join('、')}。`, `Still to fill in: ${names.join(', ')}.`);
+export const gapsSaid = (names: readonly string[]): Said =>
+  said(`还没有填：${names.join('、')}。`, `Still to fill in: ${names.join(', ')}.`);

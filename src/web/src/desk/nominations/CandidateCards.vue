@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Candidates in the words and the order of the public page (`public/candidates`), with photos that only the staff can load yet. */
+/**
+ * Candidates in the words and the order of the public page (`public/candidates`), with photos that only the staff can
+ * load yet.
+ */
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { aboutCandidate } from '../../public/candidates/about.ts';

@@ -27,9 +27,16 @@ const emit = defineEmits<{ done: [] }>();
 const { sending, problem, send } = useForm();
 const standing = computed(() => looked.nomination.standing);
 const changes = computed(() => state === 'nominating' || state === 'candidates_published');
-const photographs = computed(() => changes.value && !nominee.identified_by_code && !['awaits_consent', 'withdrawn'].includes(standing.value));
+const photographs = computed(
+  () => changes.value && !nominee.identified_by_code && !['awaits_consent', 'withdrawn'].includes(standing.value),
+);
 const reopens = computed(() => changes.value && nominee.reviews.length > 0 && standing.value !== 'withdrawn');
-const withdraws = computed(() => (changes.value || state === 'announced' || state === 'open') && !nominee.identified_by_code && standing.value !== 'withdrawn');
+const withdraws = computed(
+  () =>
+    (changes.value || state === 'announced' || state === 'open') &&
+    !nominee.identified_by_code &&
+    standing.value !== 'withdrawn',
+);
 const photoFirst = computed(() => photographs.value && !nominee.form.photo && nominee.reviews.length === 0);
 
 const add = (photo: File): Promise<void> =>
@@ -50,7 +57,11 @@ async function ended(): Promise<void> {
 </script>
 
 <template>
-  <FoldPart v-if="photographs || reopens || withdraws || nominee.identified_by_code" :open="photoFirst" :title="say(T.more)">
+  <FoldPart
+    v-if="photographs || reopens || withdraws || nominee.identified_by_code"
+    :open="photoFirst"
+    :title="say(T.more)"
+  >
     <template v-if="photographs">
       <h3>{{ say(nominee.form.photo ? T.newPhoto : T.addPhoto) }}</h3>
       <p v-if="nominee.reviews.length > 0" class="panel warn">{{ say(T.photoVoids) }}</p>
@@ -60,7 +71,9 @@ async function ended(): Promise<void> {
     <p v-if="nominee.identified_by_code && standing !== 'withdrawn'" class="hint">{{ say(T.onlyNominee) }}</p>
     <div class="actions">
       <button v-if="reopens" type="button" class="button" @click="open = 'reopen'">{{ say(T.reopen) }}</button>
-      <button v-if="withdraws" type="button" class="button danger" @click="open = 'withdraw'">{{ say(T.withdraw) }}</button>
+      <button v-if="withdraws" type="button" class="button danger" @click="open = 'withdraw'">{{
+        say(T.withdraw)
+      }}</button>
     </div>
   </FoldPart>
   <EndDialog

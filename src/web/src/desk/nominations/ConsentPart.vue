@@ -43,7 +43,9 @@ const save = (): Promise<void> =>
   <section class="card">
     <h2>{{ say(T.consent) }}</h2>
     <p>{{ say(T.consentHow) }}</p>
-    <button v-if="works && !open" type="button" class="button main" @click="open = true">{{ say(T.consentPaper) }}</button>
+    <button v-if="works && !open" type="button" class="button main" @click="open = true">{{
+      say(T.consentPaper)
+    }}</button>
     <form v-else-if="works" novalidate @submit.prevent="save">
       <FormPart :model-value="fields" :wrong="wrong" signed />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />

@@ -27,8 +27,12 @@ const words = computed(() => T[act]);
 const end = (): Promise<void> =>
   send(async () => {
     const params = { path, header: { 'If-Match': version } };
-    if (act === 'reopen') await read(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', { params }));
-    else await read(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw', { params }));
+    if (act === 'reopen')
+      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', { params }));
+    else
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw', { params }),
+      );
     emit('done');
   });
 </script>
@@ -38,10 +42,21 @@ const end = (): Promise<void> =>
     <p>{{ say(act === 'reopen' ? T.reopenMeans : T.withdrawMeans) }}</p>
     <p v-if="state === 'candidates_published'" class="panel warn">{{ say(T.reopenList) }}</p>
     <p v-if="act === 'withdraw' && state === 'nominating'" class="panel warn">{{ say(T.withdrawErases) }}</p>
-    <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">{{ say(T.withdrawBallot) }}</p>
+    <p v-if="act === 'withdraw' && (state === 'announced' || state === 'open')" class="panel warn">{{
+      say(T.withdrawBallot)
+    }}</p>
     <ChangeProblem :problem="problem" @stale="$emit('stale')" />
     <div class="actions">
-      <button type="button" class="button" :class="act === 'reopen' ? 'main' : 'danger'" :disabled="sending" @click="end">{{ say(words) }}</button>
+      <button
+        type="button"
+        class="button"
+        :class="act === 'reopen' ? 'main' : 'danger'"
+        :disabled="sending"
+        @click="end"
+        >{{
+          say(words)
+        }}</button
+      >
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
     </div>
   </DialogFrame>

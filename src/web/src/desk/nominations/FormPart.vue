@@ -35,19 +35,64 @@ function allNo(): void {
   <h2>{{ say(T.form) }}</h2>
   <ChoiceField v-model="form.sex" class="inline" :label="say(W.sex)" :choices="sexes" :wrong="wrong['sex']" />
   <div class="short-fields">
-    <TextField v-model="form.year" :label="say(T.year)" :most="4" inputmode="numeric" :wrong="wrong['birth'] ?? wrong['birth/year']" />
+    <TextField
+      v-model="form.year"
+      :label="say(T.year)"
+      :most="4"
+      inputmode="numeric"
+      :wrong="wrong['birth'] ?? wrong['birth/year']"
+    />
     <TextField v-model="form.month" :label="say(T.month)" :most="2" inputmode="numeric" :wrong="wrong['birth/month']" />
   </div>
   <div class="short-fields">
-    <TextField v-model="form.political" :label="say(T.political)" :hint="say(T.optional)" :most="60" optional :wrong="wrong['political_status']" />
-    <TextField v-model="form.education" :label="say(T.education)" :hint="say(T.optional)" :most="60" optional :wrong="wrong['education']" />
-    <TextField v-model="form.occupation" :label="say(T.occupation)" :hint="say(T.optional)" :most="60" optional :wrong="wrong['occupation']" />
+    <TextField
+      v-model="form.political"
+      :label="say(T.political)"
+      :hint="say(T.optional)"
+      :most="60"
+      optional
+      :wrong="wrong['political_status']"
+    />
+    <TextField
+      v-model="form.education"
+      :label="say(T.education)"
+      :hint="say(T.optional)"
+      :most="60"
+      optional
+      :wrong="wrong['education']"
+    />
+    <TextField
+      v-model="form.occupation"
+      :label="say(T.occupation)"
+      :hint="say(T.optional)"
+      :most="60"
+      optional
+      :wrong="wrong['occupation']"
+    />
   </div>
-  <TextField v-model="form.resume" :label="say(W.resume)" :lines="4" :most="5000" :optional="!signed" :wrong="wrong['resume']" />
-  <TextField v-model="form.plans" :label="say(W.plans)" :hint="say(T.optional)" :lines="3" :most="5000" optional :wrong="wrong['plans']" />
+  <TextField
+    v-model="form.resume"
+    :label="say(W.resume)"
+    :lines="4"
+    :most="5000"
+    :optional="!signed"
+    :wrong="wrong['resume']"
+  />
+  <TextField
+    v-model="form.plans"
+    :label="say(W.plans)"
+    :hint="say(T.optional)"
+    :lines="3"
+    :most="5000"
+    optional
+    :wrong="wrong['plans']"
+  />
   <template v-if="signed">
     <h2>{{ say(T.statements) }}</h2>
-    <p><button type="button" class="small-button" @click="allNo">{{ say(T.allNo) }}</button> <small>{{ say(T.yesNote) }}</small></p>
+    <p
+      ><button type="button" class="small-button" @click="allNo">{{ say(T.allNo) }}</button>{{ ' '
+      }}<small>{{ say(T.yesNote) }}</small></p
+    >
     <ChoiceField
       v-for="name in statements"
       :key="name"

@@ -14,7 +14,12 @@ import type { Looked } from './nominations.ts';
 import PhotoView from './PhotoView.vue';
 import { SEAT_REMARKS, STATEMENTS, T } from './words.ts';
 
-const { community, poll, looked, nominee } = defineProps<{ community: string; poll: string; looked: Looked; nominee: Schema<'Nominee'> }>();
+const { community, poll, looked, nominee } = defineProps<{
+  community: string;
+  poll: string;
+  looked: Looked;
+  nominee: Schema<'Nominee'>;
+}>();
 const form = computed(() => nominee.form);
 const photo = computed(() => {
   const { id } = looked.photos.find(({ digest }) => digest === form.value.photo) ?? {};
@@ -27,7 +32,9 @@ const remarks = computed(() => [
   ...(nominee.phone_changed_at ? [say(T.phoneWasChanged)] : []),
   ...(looked.offices.length > 0 ? [say(T.holds) + roles(looked.offices)] : []),
   ...(looked.same_name.length > 0 ? [say(T.sameName) + roles(looked.same_name)] : []),
-  ...statements.filter((name) => form.value.statements[name] === true).map((name) => say(T.saysYes) + say(REASONS[name] ?? STATEMENTS[name])),
+  ...statements
+    .filter((name) => form.value.statements[name] === true)
+    .map((name) => say(T.saysYes) + say(REASONS[name] ?? STATEMENTS[name])),
 ]);
 const birth = computed(() => {
   const { year, month } = form.value.birth;
@@ -82,7 +89,8 @@ const facts = computed(
         <tr v-for="name in statements" :key="name">
           <th scope="row">{{ say(STATEMENTS[name]) }}</th>
           <td
-            ><strong v-if="form.statements[name]">{{ say(W.yes) }}</strong><template v-else-if="form.statements[name] === false">{{ say(W.no) }}</template
+            ><strong v-if="form.statements[name]">{{ say(W.yes) }}</strong
+            ><template v-else-if="form.statements[name] === false">{{ say(W.no) }}</template
             ><template v-else>–</template></td
           >
         </tr>

@@ -53,7 +53,9 @@ const confirm = (): Promise<void> =>
       </p>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
       <p v-if="!complete && works && mine">{{ say(T.otherSees) }}</p>
-      <button v-else-if="!complete && works" type="button" class="button main" :disabled="sending" @click="confirm">{{ say(T.iSaw) }}</button>
+      <button v-else-if="!complete && works" type="button" class="button main" :disabled="sending" @click="confirm">{{
+        say(T.iSaw)
+      }}</button>
     </template>
   </section>
 </template>

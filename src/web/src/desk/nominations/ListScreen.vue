@@ -44,8 +44,14 @@ const all = computed(() => proposal.value?.groups.flatMap(({ members }) => membe
 const state = computed(() => asked.value?.value.state ?? '');
 const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 const hangs = computed(() => asked.value?.value.candidates !== undefined && proposal.value?.differs === false);
-const standing = computed(() => asked.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? []);
-const ends = computed(() => asked.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)?.ends);
+const standing = computed(
+  () => asked.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? [],
+);
+const ends = computed(
+  () =>
+    asked.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)
+      ?.ends,
+);
 
 /** By strokes, with those moved whom the strokes do not tell apart. */
 const moved = ref<readonly Listed[]>();
@@ -58,7 +64,11 @@ const order = computed(() => {
 });
 const publication = computed(() => {
   const own = rule.value === 'draw' ? ('draw' as const) : ('strokes' as const);
-  return { rule: own, ...(own === 'strokes' && inDoubt.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }) };
+  return {
+    rule: own,
+    ...(own === 'strokes' &&
+      inDoubt.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }),
+  };
 });
 const reasonMissing = ref(false);
 
@@ -79,14 +89,24 @@ async function done(): Promise<void> {
   <h1>{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { version, proposal: now } }" :asked="asked">
     <section v-if="hangs" class="card">
-      <p><strong class="is-good">✓ {{ say(T.published) }}</strong> <template v-if="ends">{{ say(T.until) }} {{ say(deadline(ends)) }}</template></p>
+      <p
+        ><strong class="is-good">✓ {{ say(T.published) }}</strong>{{ ' '
+        }}<template v-if="ends">{{ say(T.until) }} {{ say(deadline(ends)) }}</template></p
+      >
       <ol class="standing"
-        ><li v-for="(own, index) in standing" :key="index" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol
+        ><li v-for="(own, index) in standing" :key="index" lang="zh-CN"
+          >{{ own.name }} <small>{{ buildingOf(own) }}</small></li
+        ></ol
       >
       <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>
-      <RouterLink v-if="state === 'candidates_published'" class="button main" :to="linkTo('notices/write/candidates', community, poll)">{{
-        say(T.toNotices)
-      }}</RouterLink>
+      <RouterLink
+        v-if="state === 'candidates_published'"
+        class="button main"
+        :to="linkTo('notices/write/candidates', community, poll)"
+        >{{
+          say(T.toNotices)
+        }}</RouterLink
+      >
       <a class="button" :href="`/p/${poll}#/candidates`" target="_blank" rel="noopener">{{ say(T.publicPage) }}</a>
     </section>
     <p v-else-if="all.length === 0" class="empty">{{ say(T.nobody) }}</p>
@@ -95,7 +115,13 @@ async function done(): Promise<void> {
       <p v-if="now.undecided > 0" class="panel warn">{{ say(T.undecided) }}</p>
       <p>{{ say(T.why) }}</p>
       <ChoiceField v-model="rule" class="inline" :label="say(T.rule)" :choices="rules" />
-      <StrokesList v-if="rule === 'strokes'" v-model:order="moved" v-model:reason="reason" :groups="now.groups" :missing="reasonMissing" />
+      <StrokesList
+        v-if="rule === 'strokes'"
+        v-model:order="moved"
+        v-model:reason="reason"
+        :groups="now.groups"
+        :missing="reasonMissing"
+      />
       <LotSteps
         v-else
         :community="community"

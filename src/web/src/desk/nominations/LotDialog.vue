@@ -22,14 +22,21 @@ const {
   poll,
   act,
   tie = false,
-} = defineProps<{ community: string; poll: string; act: 'announce' | 'seed' /** Whether it decides a tie, not the order on the ballot. */; tie?: boolean }>();
+} = defineProps<{
+  community: string;
+  poll: string;
+  act: 'announce' | 'seed' /** Whether it decides a tie, not the order on the ballot. */;
+  tie?: boolean;
+}>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, wrong, key, send } = useForm();
 
 const from = ref(nextDraw(serviceNow()).toISOString());
 const drawDay = dayNamed(toLocal(from.value).day);
 /** In Chinese for everybody, because it is published so. */
-const source = ref(said(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`, `the lottery’s numbers of ${drawDay.en}`).zh);
+const source = ref(
+  said(`${drawDay.zh}双色球开奖号码，格式如：03 08 11 19 25 31 + 07`, `the lottery’s numbers of ${drawDay.en}`).zh,
+);
 const [seed, again] = [ref(''), ref('')];
 const name = computed(() => say(act === 'announce' ? T.announce : T.enter));
 
@@ -43,7 +50,9 @@ const submit = (): Promise<void> =>
     const found = faults();
     if (found.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', found);
     const path = { community, poll };
-    const lot = tie ? '/api/v1/communities/{community}/polls/{poll}/tie-lot' : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
+    const lot = tie
+      ? '/api/v1/communities/{community}/polls/{poll}/tie-lot'
+      : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
     if (act === 'announce') {
       const body = { source: source.value.trim(), seed_from: from.value };
       await read(api.POST(lot, { params: { path, header: key(body) }, body }));
@@ -59,7 +68,14 @@ const submit = (): Promise<void> =>
   <DialogFrame :heading="name" @close="$emit('close')">
     <form novalidate @submit.prevent="submit">
       <template v-if="act === 'announce'">
-        <TextField v-model="source" :label="say(T.source)" :hint="say(T.sourceHint)" :lines="2" :most="200" :wrong="wrong['source']" />
+        <TextField
+          v-model="source"
+          :label="say(T.source)"
+          :hint="say(T.sourceHint)"
+          :lines="2"
+          :most="200"
+          :wrong="wrong['source']"
+        />
         <TimeField v-model="from" :label="say(T.from)" :wrong="wrong['seed_from']" />
         <p>{{ say(T.announcePublic) }}</p>
         <p class="panel warn">{{ say(tie ? T.tieFixed : T.announceFixed) }}</p>

@@ -49,7 +49,9 @@ function done(): void {
   <template v-if="!fits">
     <p v-if="last" class="panel warn">{{ say(T.more) }}</p>
     <p v-if="!decided">{{ say(T.announceWhen) }}</p>
-    <button v-else-if="leads" type="button" class="button main" @click="open = 'announce'">{{ say(T.announce) }}</button>
+    <button v-else-if="leads" type="button" class="button main" @click="open = 'announce'">{{
+      say(T.announce)
+    }}</button>
   </template>
   <section v-else-if="last" class="panel">
     <table class="list">
@@ -78,7 +80,9 @@ function done(): void {
   <template v-if="order.length > 0">
     <h2>{{ say(T.order) }}</h2>
     <ol class="standing"
-      ><li v-for="own in order" :key="own.number" lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></li></ol
+      ><li v-for="own in order" :key="own.number" lang="zh-CN"
+        >{{ own.name }} <small>{{ buildingOf(own) }}</small></li
+      ></ol
     >
   </template>
   <LotDialog v-if="open" :community="community" :poll="poll" :act="open" @close="open = undefined" @done="done" />

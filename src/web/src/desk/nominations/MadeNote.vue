@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** After a nomination was recorded: its number, what comes next, and a note for the nominee, whose QR code is shown this once. */
+/**
+ * After a nomination was recorded: its number, what comes next, and a note for the nominee, whose QR code is shown this
+ * once.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import { asRefused } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -17,7 +20,10 @@ import { T as W } from './words.ts';
 const place = defineProps<{ community: string; poll: string; made: Made }>();
 defineEmits<{ another: [] }>();
 const { community: estate } = usePlace();
-const link = computed(() => `${location.origin}/p/${place.poll}#/nominate/${encodeURIComponent(`${place.made.number}.${place.made.secret}`)}`);
+const link = computed(
+  () =>
+    `${location.origin}/p/${place.poll}#/nominate/${encodeURIComponent(`${place.made.number}.${place.made.secret}`)}`,
+);
 const asks = computed(() => !place.made.agreed || place.made.consentProblem !== '');
 
 const problem = shallowRef(place.made.photoProblem);

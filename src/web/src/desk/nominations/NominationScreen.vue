@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One nomination. It opens only for somebody who was told that the look is recorded: a link from elsewhere asks first. */
+/**
+ * One nomination. It opens only for somebody who was told that the look is recorded: a link from elsewhere asks first.
+ */
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
@@ -26,9 +28,18 @@ useKeys({ j: () => next.value && router.push(lookAt(place, next.value.id)) });
 <template>
   <p>
     <RouterLink class="small-button" :to="addressOf(place)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
-    <RouterLink v-if="next" class="small-button" :to="lookAt(place, next.id)">{{ say(T.next) }}<KeyHint name="J" /></RouterLink>
+    <RouterLink v-if="next" class="small-button" :to="lookAt(place, next.id)"
+      >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
+    >
   </p>
-  <OpenNomination v-if="open" :community="community" :poll="poll" :nomination="nomination" :next="next" @changed="all.again()" />
+  <OpenNomination
+    v-if="open"
+    :community="community"
+    :poll="poll"
+    :nomination="nomination"
+    :next="next"
+    @changed="all.again()"
+  />
   <template v-else>
     <h1>{{ say(T.heading) }}</h1>
     <div class="empty">

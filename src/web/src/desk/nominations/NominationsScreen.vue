@@ -15,7 +15,15 @@ import { usesKeyboard } from '../parts/keyboard.ts';
 import SheetButton from '../parts/SheetButton.vue';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import StrikePart from './StrikePart.vue';
-import { addressOf, loadNominations, lookAt, nextToReview, seen, waitsForOthers, type Nomination } from './nominations.ts';
+import {
+  addressOf,
+  loadNominations,
+  lookAt,
+  nextToReview,
+  seen,
+  waitsForOthers,
+  type Nomination,
+} from './nominations.ts';
 import { ORIGINS, standingOf, T } from './words.ts';
 
 const place = defineProps<{ community: string; poll: string }>();
@@ -45,11 +53,20 @@ const accepted = computed(() => (asked.value?.proposal.groups ?? []).flatMap(({ 
 const toReview = computed(() => (works.value ? nextToReview(all.value) : undefined));
 const waiting = computed(() => all.value.filter(({ standing }) => standing === 'in_review').length);
 const published = computed(() => state.value === 'candidates_published' && asked.value?.proposal.differs === false);
-const WAITING = computed(() => said(`${waiting.value} 份报名在审查。每份要两位同事审查。`, `${waiting.value} under review. Each needs two colleagues.`));
+const WAITING = computed(() =>
+  said(
+    `${waiting.value} 份报名在审查。每份要两位同事审查。`,
+    `${waiting.value} under review. Each needs two colleagues.`,
+  ),
+);
 const ACCEPTED = computed(() => said(`${accepted.value.length} 人通过了审查。`, `${accepted.value.length} accepted.`));
 
-/** The service gives the names to those who review. Others know those that will be public, and those whose form they have seen. */
-const nameOf = ({ id, number, name }: Nomination): string => name ?? accepted.value.find((own) => own.number === number)?.name ?? seen.get(id)?.name ?? '';
+/**
+ * The service gives the names to those who review. Others know those that will be public, and those whose form they
+ * have seen.
+ */
+const nameOf = ({ id, number, name }: Nomination): string =>
+  name ?? accepted.value.find((own) => own.number === number)?.name ?? seen.get(id)?.name ?? '';
 
 const router = useRouter();
 const chosen = ref(0);
@@ -80,14 +97,32 @@ useKeys({
         <template v-else-if="changes">
           <p v-if="all.length === 0">{{ say(T.nobody) }}</p>
           <h2 v-if="waiting > 0">{{ say(WAITING) }}</h2>
-          <component :is="waiting > 0 ? 'p' : 'h2'" v-if="accepted.length > 0">{{ say(ACCEPTED) }} {{ published ? say(T.published) : '' }}</component>
+          <component :is="waiting > 0 ? 'p' : 'h2'" v-if="accepted.length > 0"
+            >{{ say(ACCEPTED) }} {{ published ? say(T.published) : '' }}</component
+          >
           <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
-          <RouterLink v-if="toReview" class="button main" :to="lookAt(place, toReview.id)">{{ say(T.review) }}</RouterLink>
-          <RouterLink v-if="accepted.length > 0" class="button" :class="{ main: waiting === 0 && !published }" :to="addressOf(place, 'list')">{{
-            say(published ? T.seeList : T.toList)
+          <RouterLink v-if="toReview" class="button main" :to="lookAt(place, toReview.id)">{{
+            say(T.review)
           }}</RouterLink>
-          <RouterLink v-if="takes" class="button" :class="{ main: all.length === 0 }" :to="addressOf(place, 'new')">{{ say(T.paper) }}</RouterLink>
-          <SheetButton v-if="takes" :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
+          <RouterLink
+            v-if="accepted.length > 0"
+            class="button"
+            :class="{ main: waiting === 0 && !published }"
+            :to="addressOf(place, 'list')"
+            >{{
+              say(published ? T.seeList : T.toList)
+            }}</RouterLink
+          >
+          <RouterLink v-if="takes" class="button" :class="{ main: all.length === 0 }" :to="addressOf(place, 'new')">{{
+            say(T.paper)
+          }}</RouterLink>
+          <SheetButton
+            v-if="takes"
+            :community="community"
+            :poll="poll"
+            sheet="nomination_form"
+            :name="say(T.blankForm)"
+          />
         </template>
         <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
       </section>
@@ -114,7 +149,13 @@ useKeys({
                 <td v-if="nameOf(row)" lang="zh-CN">{{ nameOf(row) }}</td>
                 <td v-else class="soft">{{ say(T.unseen) }}</td>
                 <td>
-                  <span class="tag" :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }">{{ say(standingOf(row)) }}</span>
+                  <span
+                    class="tag"
+                    :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }"
+                    >{{
+                      say(standingOf(row))
+                    }}</span
+                  >
                   <small v-if="row.standing === 'in_review' && waitsForOthers(row)"
                     >{{ ' ' }}{{ say(seen.get(row.id)?.isReviewed ? T.mineDone : T.mineLater) }}</small
                   >

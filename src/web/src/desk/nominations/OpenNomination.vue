@@ -35,7 +35,9 @@ const state = computed(() => here.poll.value?.state ?? '');
 const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 
 const asked = ask(async () => {
-  const own = await readVersion(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }));
+  const own = await readVersion(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }),
+  );
   const { nominee, nomination } = own.value;
   if (nominee) {
     const me = session.me?.id ?? '';
@@ -56,7 +58,8 @@ async function changed(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: { value, version } }" :asked="asked">
     <h1>
-      <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span> <span class="tag">{{ say(standingOf(value.nomination)) }}</span>
+      <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
+      }}<span class="tag">{{ say(standingOf(value.nomination)) }}</span>
     </h1>
     <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ say(ORIGINS[value.nomination.origin]) }}</p>
     <p v-if="!value.nominee" class="panel">{{ say(T.erased) }}</p>
@@ -74,7 +77,14 @@ async function changed(): Promise<void> {
           @done="changed"
         />
         <template v-else>
-          <IdentityPart :path="path" :version="version" :nominee="value.nominee" :names="names.value" :works="works && changes" @done="changed" />
+          <IdentityPart
+            :path="path"
+            :version="version"
+            :nominee="value.nominee"
+            :names="names.value"
+            :works="works && changes"
+            @done="changed"
+          />
           <ReviewPart
             :path="path"
             :version="version"
@@ -86,7 +96,15 @@ async function changed(): Promise<void> {
             @done="changed"
           />
         </template>
-        <ChangePart v-if="works" :path="path" :version="version" :looked="value" :nominee="value.nominee" :state="state" @done="changed" />
+        <ChangePart
+          v-if="works"
+          :path="path"
+          :version="version"
+          :looked="value"
+          :nominee="value.nominee"
+          :state="state"
+          @done="changed"
+        />
       </div>
     </div>
   </AskedPart>

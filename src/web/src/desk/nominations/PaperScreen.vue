@@ -37,7 +37,18 @@ type Entry = PaperForm & {
   phone: string;
   signed: 'yes' | 'no' | '';
 };
-const fresh: Entry = { ...newForm(), origin: 'self_nominated', body: '', voters: [], name: '', building: '', stair: '', room: '', phone: '', signed: '' };
+const fresh: Entry = {
+  ...newForm(),
+  origin: 'self_nominated',
+  body: '',
+  voters: [],
+  name: '',
+  building: '',
+  stair: '',
+  room: '',
+  phone: '',
+  signed: '',
+};
 const { fields, clear } = useDraft<Entry>(`nomination/${place.poll}`, fresh);
 /** In no draft: it belongs to nobody but the nominee. */
 const idNumber = ref('');
@@ -68,7 +79,8 @@ const made = shallowRef<Made>();
 
 function lacks(): readonly FieldProblem[] {
   const found: FieldProblem[] = [];
-  const check = (good: boolean, field: string, detail: string): void => void (good || found.push({ pointer: `/${field}`, detail }));
+  const check = (good: boolean, field: string, detail: string): void =>
+    void (good || found.push({ pointer: `/${field}`, detail }));
   if (fields.origin === 'owners') check(fields.voters.length > 0, 'origin/voters', say(T.noRecommender));
   if (fields.origin === 'body') check(fields.body.trim() !== '', 'origin/name', say(T.empty));
   check(fields.name.trim() !== '', 'name', say(T.empty));
@@ -80,7 +92,8 @@ function lacks(): readonly FieldProblem[] {
 }
 
 function origin(): Schema<'NominationOrigin'> {
-  if (fields.origin === 'owners') return { type: 'owners', voters: fields.voters.map(({ number }) => number).sort((one, other) => one - other) };
+  if (fields.origin === 'owners')
+    return { type: 'owners', voters: fields.voters.map(({ number }) => number).sort((one, other) => one - other) };
   if (fields.origin === 'body') return { type: 'body', name: fields.body.trim() };
   return { type: 'self_nominated' };
 }
@@ -93,11 +106,30 @@ const save = (): Promise<void> =>
     const form = toForm(fields, signed.value);
     const [phone, number] = [fields.phone.trim(), idNumber.value.trim()];
     const unit = { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() };
-    const body: Schema<'NewNomination'> = { origin: origin(), name: fields.name.trim(), unit, phone: phone || null, id_number: number || null, form };
+    const body: Schema<'NewNomination'> = {
+      origin: origin(),
+      name: fields.name.trim(),
+      unit,
+      phone: phone || null,
+      id_number: number || null,
+      form,
+    };
     const path = { community: place.community, poll: place.poll };
-    const access = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', { params: { path, header: key(body) }, body }));
+    const access = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
+        params: { path, header: key(body) },
+        body,
+      }),
+    );
     // A new nomination has version 1.
-    const own: Made = { ...access, version: '"1"', name: fields.name.trim(), agreed: signed.value, consentProblem: '', photoProblem: '' };
+    const own: Made = {
+      ...access,
+      version: '"1"',
+      name: fields.name.trim(),
+      agreed: signed.value,
+      consentProblem: '',
+      photoProblem: '',
+    };
     const nomination = { ...path, nomination: access.id };
     let doneIn = 1;
     try {
@@ -109,7 +141,8 @@ const save = (): Promise<void> =>
       own.consentProblem = asRefused(reason).message;
     }
     try {
-      if (photo.value && signed.value && !own.consentProblem) doneIn = (await sendPhoto(nomination, own.version, photo.value)).value.version;
+      if (photo.value && signed.value && !own.consentProblem)
+        doneIn = (await sendPhoto(nomination, own.version, photo.value)).value.version;
     } catch (reason) {
       own.photoProblem = asRefused(reason).message;
     }
@@ -131,8 +164,20 @@ const save = (): Promise<void> =>
     <p class="soft">{{ say(T.intro) }}</p>
     <section class="card">
       <h2>{{ say(T.who) }}</h2>
-      <ChoiceField v-model="fields.origin" class="inline" :label="say(T.how)" :choices="origins" :wrong="wrong['origin']" />
-      <RecommenderField v-if="fields.origin === 'owners'" v-model="fields.voters" :community="community" :poll="poll" :wrong="wrong['origin/voters']" />
+      <ChoiceField
+        v-model="fields.origin"
+        class="inline"
+        :label="say(T.how)"
+        :choices="origins"
+        :wrong="wrong['origin']"
+      />
+      <RecommenderField
+        v-if="fields.origin === 'owners'"
+        v-model="fields.voters"
+        :community="community"
+        :poll="poll"
+        :wrong="wrong['origin/voters']"
+      />
       <TextField
         v-if="fields.origin === 'body'"
         v-model="fields.body"
@@ -142,16 +187,42 @@ const save = (): Promise<void> =>
         :wrong="wrong['origin/name']"
       />
       <div class="short-fields">
-        <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name'] && (fields.name.trim() ? say(T.notOnRoll) : wrong['name'])" />
-        <TextField v-model="fields.phone" :label="say(T.phone)" type="tel" inputmode="tel" :most="20" optional :wrong="wrong['phone']" />
+        <TextField
+          v-model="fields.name"
+          :label="say(T.name)"
+          :most="60"
+          :wrong="wrong['name'] && (fields.name.trim() ? say(T.notOnRoll) : wrong['name'])"
+        />
+        <TextField
+          v-model="fields.phone"
+          :label="say(T.phone)"
+          type="tel"
+          inputmode="tel"
+          :most="20"
+          optional
+          :wrong="wrong['phone']"
+        />
       </div>
       <div class="short-fields">
-        <TextField v-model="fields.building" :label="say(T.building)" :most="40" optional :wrong="wrong['unit/building']" />
+        <TextField
+          v-model="fields.building"
+          :label="say(T.building)"
+          :most="40"
+          optional
+          :wrong="wrong['unit/building']"
+        />
         <TextField v-model="fields.stair" :label="say(T.stair)" :most="40" optional :wrong="wrong['unit/stair']" />
         <TextField v-model="fields.room" :label="say(T.room)" :most="40" :wrong="wrong['unit/room'] ?? wrong['unit']" />
       </div>
       <FoldPart :title="say(T.rare)">
-        <TextField v-model="idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" optional :wrong="wrong['id_number']" />
+        <TextField
+          v-model="idNumber"
+          :label="say(T.idNumber)"
+          :hint="say(T.idHint)"
+          :most="40"
+          optional
+          :wrong="wrong['id_number']"
+        />
         <TextField
           v-model="fields.surname"
           :label="say(T.surname)"
@@ -163,7 +234,13 @@ const save = (): Promise<void> =>
         />
       </FoldPart>
       <template v-if="!self">
-        <ChoiceField v-model="fields.signed" class="inline" :label="say(T.consentAsk)" :choices="signatures" :wrong="wrong['signed']" />
+        <ChoiceField
+          v-model="fields.signed"
+          class="inline"
+          :label="say(T.consentAsk)"
+          :choices="signatures"
+          :wrong="wrong['signed']"
+        />
         <p v-if="fields.signed === 'no'" class="panel">{{ say(T.notYetNote) }}</p>
       </template>
       <FormPart :model-value="fields" :wrong="wrong" :signed="signed" />

@@ -39,7 +39,9 @@ const asked = ask(async () => {
   for (const { number, name, building } of order) {
     const nomination = all.find((own) => own.number === number)?.id ?? '';
     const { nominee, photos } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path: { community, poll, nomination } } }),
+      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', {
+        params: { path: { community, poll, nomination } },
+      }),
     );
     if (!nominee) continue;
     const { birth, photo: digest, political_status, occupation, resume, plans } = nominee.form;
@@ -52,10 +54,14 @@ const asked = ask(async () => {
       plans,
       ...(political_status !== undefined && { political_status }),
       ...(occupation !== undefined && { occupation }),
-      ...(photo !== undefined && { photo: `/api/v1/communities/${community}/polls/${poll}/nominations/${nomination}/photos/${photo}` }),
+      ...(photo !== undefined && {
+        photo: `/api/v1/communities/${community}/polls/${poll}/nominations/${nomination}/photos/${photo}`,
+      }),
     });
   }
-  const road = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }));
+  const road = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } }),
+  );
   return { shown, found: road.warnings };
 });
 const against = computed(() => asked.value?.found.filter((one) => speaksAgainst(one, 'publish_candidates')) ?? []);
@@ -83,7 +89,9 @@ const publish = (): Promise<void> =>
       </div>
       <h3>{{ say(T.ownersSee) }}</h3>
       <CandidateCards :candidates="value.shown" />
-      <p v-if="publication.reason">{{ say(T.reason) }}{{ say(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span></p>
+      <p v-if="publication.reason"
+        >{{ say(T.reason) }}{{ say(COLON) }}<span lang="zh-CN">{{ publication.reason }}</span></p
+      >
       <template v-if="words">
         <h3>{{ say(ROAD.fixes) }}</h3>
         <p class="panel warn">{{ say(words.fixes) }}</p>
@@ -91,7 +99,9 @@ const publish = (): Promise<void> =>
       <p v-if="problem?.code === 'stale'" class="panel warn" role="alert" tabindex="-1">{{ say(T.stale) }}</p>
       <FormProblem v-else :problem="problem" />
       <div class="actions">
-        <button type="button" class="button main" :disabled="sending || !isSettled" @click="publish">{{ say(T.publish) }}</button>
+        <button type="button" class="button main" :disabled="sending || !isSettled" @click="publish">{{
+          say(T.publish)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

@@ -24,7 +24,11 @@ let version: string | undefined;
 async function published(): Promise<string | undefined> {
   const [{ roll }, { items }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } })),
-    read(api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 200 } } })),
+    read(
+      api.GET('/api/v1/communities/{community}/roll/versions', {
+        params: { path: { community }, query: { limit: 200 } },
+      }),
+    ),
   ]);
   // Newest first.
   let at = items.findIndex(({ digest }) => digest === roll?.digest);
@@ -41,13 +45,18 @@ async function add(): Promise<void> {
     version ??= await published();
     const path = { community, version: version ?? '' };
     const { items } = version
-      ? await read(api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', { params: { path, query: { q, limit: 2 } } }))
+      ? await read(
+          api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
+            params: { path, query: { q, limit: 2 } },
+          }),
+        )
       : { items: [] };
     const [voter] = items;
     missing.value = items.length === 1 ? undefined : voter ? T.severalFlats : T.noFlat;
     if (!voter || missing.value) return;
     const words = `${voter.units.map((unit) => room(unit).zh).join('、')} ${voter.name}`;
-    if (!chosen.value.some(({ number }) => number === voter.number)) chosen.value = [...chosen.value, { number: voter.number, words }];
+    if (!chosen.value.some(({ number }) => number === voter.number))
+      chosen.value = [...chosen.value, { number: voter.number, words }];
     typed.value = '';
   } catch (reason) {
     problem.value = asRefused(reason);

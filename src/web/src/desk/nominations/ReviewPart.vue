@@ -53,7 +53,9 @@ const NOTED = ['untrue_statement', 'objection_upheld', 'local_rule'];
 
 function faults({ reasons, note }: Review): readonly FieldProblem[] {
   if (reasons.length === 0) return [{ pointer: '/reasons', detail: say(T.chooseReason) }];
-  return note.trim() === '' && reasons.some((own) => NOTED.includes(own)) ? [{ pointer: '/note', detail: say(T.noteNeeded) }] : [];
+  return note.trim() === '' && reasons.some((own) => NOTED.includes(own))
+    ? [{ pointer: '/note', detail: say(T.noteNeeded) }]
+    : [];
 }
 
 const give = (verdict: 'accept' | 'reject'): Promise<void> =>
@@ -64,13 +66,18 @@ const give = (verdict: 'accept' | 'reject'): Promise<void> =>
     const body = { verdict, note: note.trim(), ...(verdict === 'reject' && { reasons: fields.reasons }) };
     const first = nominee.reviews.length === 0;
     const made = await readVersion(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', { params: { path, header: { 'If-Match': version } }, body }),
+      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', {
+        params: { path, header: { 'If-Match': version } },
+        body,
+      }),
     );
     clear();
     // Setting all reviews aside takes back exactly this one, as long as it is the only one.
     const undo = async (): Promise<void> => {
       await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', { params: { path, header: { 'If-Match': made.version } } }),
+        api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', {
+          params: { path, header: { 'If-Match': made.version } },
+        }),
       );
       emit('done');
       await router.push(lookAt(path, path.nomination));
@@ -92,31 +99,47 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
   <section class="card">
     <h2
       >{{ say(T.reviews) }}
-      <span v-if="!inReview" class="is-good">{{ say(T.conclusion) }}{{ say(STANDINGS[looked.nomination.standing] ?? T.standing) }}</span></h2
+      <span v-if="!inReview" class="is-good"
+        >{{ say(T.conclusion) }}{{ say(STANDINGS[looked.nomination.standing] ?? T.standing) }}</span
+      ></h2
     >
     <p v-if="inReview" class="hint">{{ say(T.rule) }}</p>
     <p v-if="inReview && !identified">{{ say(T.firstIdentity) }}</p>
     <p v-else-if="asks && nominee.reviews.length > 0" class="panel">{{ say(T.hidden) }}</p>
     <ul v-else-if="nominee.reviews.length > 0">
       <li v-for="own in nominee.reviews" :key="own.by">
-        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON) }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' '
-        }}<small>{{ say(moment(own.at)) }}</small>
-        <template v-if="own.reasons.length > 0"><br />{{ own.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template>
+        <span lang="zh-CN">{{ names?.get(own.by) ?? '…' }}</span>{{ say(COLON)
+        }}<strong>{{ say(own.accepts ? T.passes : T.fails) }}</strong>{{ ' ' }}<small>{{ say(moment(own.at)) }}</small>
+        <template v-if="own.reasons.length > 0"
+          ><br />{{ own.reasons.map((reason) => say(REASONS[reason] ?? T.reasons)).join('、') }}</template
+        >
         <template v-if="own.note"><br /><span class="text" lang="zh-CN">{{ own.note }}</span></template>
       </li>
     </ul>
     <p v-else-if="inReview && !works">{{ say(T.noReview) }}</p>
     <p v-if="works && inReview && mine">{{ say(T.waits) }}</p>
     <template v-if="works && (mine || !inReview)">
-      <RouterLink v-if="next" class="button main" :to="lookAt(path, next.id)">{{ say(T.next) }}<KeyHint name="J" /></RouterLink>
+      <RouterLink v-if="next" class="button main" :to="lookAt(path, next.id)"
+        >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
+      >
       <RouterLink v-else class="button" :to="addressOf(path)">{{ say(T.back) }}</RouterLink>
     </template>
 
     <form v-if="asks" novalidate @submit.prevent="give('reject')">
       <p><strong>{{ say(T.verdict) }}</strong></p>
       <p>
-        <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{ say(T.accept) }}</button>
-        <button type="button" class="button" :aria-expanded="fields.rejects" @click="fields.rejects = !fields.rejects">{{ say(T.reject) }}</button>
+        <button type="button" class="button" :class="{ main: !fields.rejects }" :disabled="sending" @click="accept">{{
+          say(T.accept)
+        }}</button>
+        <button
+          type="button"
+          class="button"
+          :aria-expanded="fields.rejects"
+          @click="fields.rejects = !fields.rejects"
+          >{{
+            say(T.reject)
+          }}</button
+        >
       </p>
       <fieldset v-if="fields.rejects" class="field reasons" :class="{ wrong: wrong['reasons'] }">
         <legend>{{ say(T.reasons) }}</legend>
@@ -126,7 +149,15 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined => (c
         <p v-if="wrong['reasons']" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['reasons'] }}</p>
       </fieldset>
       <FoldPart :title="say(T.addNote)" :open="fields.rejects">
-        <TextField v-model="fields.note" :label="say(T.note)" :hint="say(T.noteHint)" :lines="2" :most="1000" optional :wrong="wrong['note']" />
+        <TextField
+          v-model="fields.note"
+          :label="say(T.note)"
+          :hint="say(T.noteHint)"
+          :lines="2"
+          :most="1000"
+          optional
+          :wrong="wrong['note']"
+        />
       </FoldPart>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
       <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{ say(T.give) }}</button>

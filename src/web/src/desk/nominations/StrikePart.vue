@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** 退出和除名: after the announcement the ballot stays as it is; whoever cannot serve is struck off and gets no seat. */
+/**
+ * 退出和除名: after the announcement the ballot stays as it is; whoever cannot serve is struck off and gets no seat.
+ */
 import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -29,12 +31,17 @@ const T = {
   strike: said('登记退出或除名', 'Strike off'),
   cause: said('什么情况', 'What happened'),
   reason: said('原因', 'Reason'),
-  reasonHint: said('会公布，并写进选举档案。不要写身份证号、电话和病情。', 'Public, and part of the record. No ID numbers, phones or illnesses.'),
+  reasonHint: said(
+    '会公布，并写进选举档案。不要写身份证号、电话和病情。',
+    'Public, and part of the record. No ID numbers, phones or illnesses.',
+  ),
 };
 const candidates = computed(() => poll.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])));
 /** Names as on the ballot: with the building where two have the same. */
 const labels = computed(() =>
-  candidates.value.map(({ name, building }) => (candidates.value.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name)),
+  candidates.value.map(({ name, building }) =>
+    candidates.value.filter((other) => other.name === name).length > 1 ? `${name}（${building}）` : name,
+  ),
 );
 const struckAt = (index: number) => poll.struck.find(({ candidate }) => candidate === index);
 const asked = ref<number>();
@@ -45,9 +52,19 @@ const strike = (): Promise<void> =>
   send(async () => {
     const candidate = asked.value;
     if (candidate === undefined) return;
-    const body = { name: labels.value[candidate] ?? '', cause: cause.value, ...(reason.value.trim() && { reason: reason.value }) };
+    const body = {
+      name: labels.value[candidate] ?? '',
+      cause: cause.value,
+      ...(reason.value.trim() && { reason: reason.value }),
+    };
     const params = { path: { community, poll: poll.id, candidate } };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', { params, body, headers: key({ candidate, body }) }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
+        params,
+        body,
+        headers: key({ candidate, body }),
+      }),
+    );
     asked.value = undefined;
     emit('done');
   });
@@ -66,17 +83,29 @@ const strike = (): Promise<void> =>
         >
       </li>
     </ul>
-    <DialogFrame v-if="asked !== undefined" :heading="say(labelled(T.strike, labels[asked] ?? ''))" @close="asked = undefined">
+    <DialogFrame
+      v-if="asked !== undefined"
+      :heading="say(labelled(T.strike, labels[asked] ?? ''))"
+      @close="asked = undefined"
+    >
       <form @submit.prevent="strike">
         <FormProblem :problem="problem" />
         <p class="panel warn">{{ say(T.hint) }}</p>
         <ChoiceField
           v-model="cause"
           :label="say(T.cause)"
-          :choices="(['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))"
+          :choices="
+            (['withdrew', 'ineligible', 'died'] as const).map((value) => ({ value, name: say(CAUSES[value]!) }))
+          "
           :wrong="wrong['cause']"
         />
-        <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :wrong="wrong['reason']" :optional="cause === 'withdrew'" />
+        <TextField
+          v-model="reason"
+          :label="say(T.reason)"
+          :hint="say(T.reasonHint)"
+          :wrong="wrong['reason']"
+          :optional="cause === 'withdrew'"
+        />
         <div class="actions">
           <button type="submit" class="button danger" :disabled="sending">{{ say(T.strike) }}</button>
           <button type="button" class="button" @click="asked = undefined">{{ say(W.cancel) }}</button>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The candidates by the strokes of their names. Those whom the strokes do not tell apart can be moved among each other, with a reason. */
+/**
+ * The candidates by the strokes of their names. Those whom the strokes do not tell apart can be moved among each other,
+ * with a reason.
+ */
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
@@ -18,7 +21,8 @@ const reason = defineModel<string>('reason', { required: true });
 
 const listed = computed(() => order.value ?? groups.flatMap(({ members }) => members));
 const doubts = computed(() => groups.filter(({ doubt }) => doubt !== undefined));
-const groupOf = ({ number }: Listed): number => groups.findIndex(({ members }) => members.some((own) => own.number === number));
+const groupOf = ({ number }: Listed): number =>
+  groups.findIndex(({ members }) => members.some((own) => own.number === number));
 /** Whether the one before is in the same group, so that the two may change places. */
 function rises(index: number): boolean {
   const [before, own] = [listed.value[index - 1], listed.value[index]];
@@ -41,7 +45,14 @@ function rise(index: number): void {
   <ol class="standing">
     <li v-for="(own, index) in listed" :key="own.number">
       <span lang="zh-CN">{{ own.name }} <small>{{ buildingOf(own) }}</small></span>
-      <button v-if="rises(index)" type="button" class="small-button" :aria-label="`${say(T.up)} ${own.name}`" @click="rise(index)">↑ {{ say(T.up) }}</button>
+      <button
+        v-if="rises(index)"
+        type="button"
+        class="small-button"
+        :aria-label="`${say(T.up)} ${own.name}`"
+        @click="rise(index)"
+        >↑ {{ say(T.up) }}</button
+      >
     </li>
   </ol>
   <TextField

@@ -15,11 +15,17 @@ export const T = {
   bodyName: said('哪个单位推荐的', 'Which body'),
   bodyHint: said('例如：湖光社区居委会', 'For example: the residents’ committee of Huguang'),
   recommenders: said('推荐人是哪几户', 'Flats of those who recommend'),
-  recommendersHint: said('逐户输入房号，例如 3-2-501，再按“加上”。', 'Type one flat after the other, such as 3-2-501, and press “Add”.'),
+  recommendersHint: said(
+    '逐户输入房号，例如 3-2-501，再按“加上”。',
+    'Type one flat after the other, such as 3-2-501, and press “Add”.',
+  ),
   add: said('加上', 'Add'),
   remove: said('去掉', 'Remove'),
   noFlat: said('公示的名册上没有这一户。', 'The published roll has no such flat.'),
-  severalFlats: said('有几户都符合。请写全楼栋、单元和房号，例如 3-2-501。', 'Several flats fit. Write building, stair and room, such as 3-2-501.'),
+  severalFlats: said(
+    '有几户都符合。请写全楼栋、单元和房号，例如 3-2-501。',
+    'Several flats fit. Write building, stair and room, such as 3-2-501.',
+  ),
   noRecommender: said('请至少加上一户推荐人。', 'Add at least one flat.'),
   name: said('姓名', 'Name'),
   building: said('楼栋', 'Building'),
@@ -34,7 +40,10 @@ export const T = {
   idNumber: said('证件号码', 'ID number'),
   idHint: said('只用来分清同名的人，不保存。', 'Only tells apart people of the same name; it is not stored.'),
   surname: said('姓有几个字', 'Characters of the surname'),
-  surnameHint: said('按姓氏笔画排顺序时要用。常见的姓不用填。', 'For the order by strokes. Leave it empty for usual surnames.'),
+  surnameHint: said(
+    '按姓氏笔画排顺序时要用。常见的姓不用填。',
+    'For the order by strokes. Leave it empty for usual surnames.',
+  ),
   form: said('报名表', 'The form'),
   year: said('出生年份', 'Year of birth'),
   month: said('月份', 'Month'),
@@ -61,7 +70,10 @@ export const T = {
     'The nominee agreed in writing to the publication of name, photo, building (with stair or flat for namesakes), age band, political status, occupation, résumé and plans',
   ),
   present: said('我看过本人和身份证件原件，姓名一致', 'I saw the person and the original ID document; the name fits'),
-  unsigned: said('没有这个签字，不能报名。请本人补签。', 'Without this signature nobody can stand. Ask the nominee to sign.'),
+  unsigned: said(
+    '没有这个签字，不能报名。请本人补签。',
+    'Without this signature nobody can stand. Ask the nominee to sign.',
+  ),
   notPresent: said('请看过本人和证件再打勾。', 'Tick this once you have seen the person and the document.'),
   photo: said('照片', 'Photo'),
   photoHint: said(
@@ -78,12 +90,18 @@ export const T = {
   made: said('报名已经记下', 'The nomination is recorded'),
   onPaper: said('请把编号写在纸质报名表上', 'Write this number on the paper form'),
   photoFailed: said('照片没有存上，请再加一次：', 'The photo was not stored. Please add it again: '),
-  signFailed: said('本人的同意没有存上，请打开这份报名，再录一次：', 'The consent was not stored. Open the nomination and enter it again: '),
+  signFailed: said(
+    '本人的同意没有存上，请打开这份报名，再录一次：',
+    'The consent was not stored. Open the nomination and enter it again: ',
+  ),
   then: said(
     '接下来：请另一位同事看一次本人和证件，再由两位同事审查。',
     'Next, another colleague has to see the person and the document; then two colleagues review it.',
   ),
-  thenAsk: said('接下来：把下面的回条交给本人。本人同意以后才审查。', 'Next, give the note below to the person. The review begins once they have agreed.'),
+  thenAsk: said(
+    '接下来：把下面的回条交给本人。本人同意以后才审查。',
+    'Next, give the note below to the person. The review begins once they have agreed.',
+  ),
   note: said('给本人的报名回条', 'Note for the nominee'),
   noteWhy: said(
     '用手机扫码，可以看审查结果、改报名表、退出。回条请不要给别人；丢了，可以在小区页的“我家”里办。',

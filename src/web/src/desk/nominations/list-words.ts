@@ -3,11 +3,17 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   heading: said('候选人名单', 'List of candidates'),
-  undecided: said('还有报名没有审查完，审查完才能公布。', 'Some nominations are still under review. The list can be published once they are decided.'),
+  undecided: said(
+    '还有报名没有审查完，审查完才能公布。',
+    'Some nominations are still under review. The list can be published once they are decided.',
+  ),
   nobody: said('还没有人通过审查。', 'Nobody is accepted yet.'),
   published: said('名单已经公布。', 'The list is published.'),
   until: said('公示到', 'It hangs until'),
-  hang: said('接下来，请写好候选人公示，贴到公告栏，拍照存档。', 'Next, write the notice of the candidates, hang it on the boards and photograph it.'),
+  hang: said(
+    '接下来，请写好候选人公示，贴到公告栏，拍照存档。',
+    'Next, write the notice of the candidates, hang it on the boards and photograph it.',
+  ),
   toNotices: said('去写公告', 'Write the notice'),
   publicPage: said('业主看到的名单', 'The list that owners see'),
   differs: said(
@@ -17,7 +23,10 @@ export const T = {
   rule: said('按什么排顺序？', 'What decides the order?'),
   strokes: said('按姓氏笔画（通常的做法）', 'The strokes of the surname (as is usual)'),
   draw: said('公开抽签', 'A public lot'),
-  why: said('排在前面的人容易多得票，所以按笔画或抽签来排。', 'Whoever stands first gets more votes, so strokes or a lot decide the order.'),
+  why: said(
+    '排在前面的人容易多得票，所以按笔画或抽签来排。',
+    'Whoever stands first gets more votes, so strokes or a lot decide the order.',
+  ),
   strokesHow: said(
     '姓的笔画少的在前。笔画一样多，比起笔：横、竖、撇、点、折。姓一样，再用同样的办法比名字。系统已经排好。',
     'Fewer strokes in the surname come first; then the kinds of strokes decide, in the order of writing; then the given name by the same rule. The service has done it.',
@@ -47,7 +56,10 @@ export const T = {
   ownersSee: said('业主会看到这份名单', 'This is what owners will see'),
   warnings: said('请先看清楚', 'Look at this first'),
   publish: said('公布候选人', 'Publish the candidates'),
-  done: said('候选人已经公布。公示期从公告贴好的第二天算起。', 'The candidates are published. The period begins the day after the notice is posted.'),
+  done: said(
+    '候选人已经公布。公示期从公告贴好的第二天算起。',
+    'The candidates are published. The period begins the day after the notice is posted.',
+  ),
   stale: said(
     '名单或表决刚刚有变动。请关掉这个窗口，看过新的名单再公布。',
     'The list or the vote has just changed. Close this window, look at the new list, then publish.',
@@ -55,7 +67,10 @@ export const T = {
 
   announce: said('公告抽签', 'Announce the lot'),
   announceWhen: said('所有报名审查完以后才公告。', 'Announce it once all nominations are decided.'),
-  more: said('上次抽签以后多了候选人，要再抽一次。', 'There are new candidates since the last lot, so another one is needed.'),
+  more: said(
+    '上次抽签以后多了候选人，要再抽一次。',
+    'There are new candidates since the last lot, so another one is needed.',
+  ),
   source: said('用哪个号码？从哪里查？怎么写？', 'Which number, where to look it up, and how it is written'),
   sourceHint: said(
     '双色球每周二、四、日开奖，春节和国庆休市。改成别的号码也可以。',
@@ -66,7 +81,10 @@ export const T = {
     '公告马上公开：参加抽签的人、用哪个号码、什么时候知道。',
     'Public at once: who takes part, which number decides, and when it will be known.',
   ),
-  announceFixed: said('公告以后不能改，也不能重抽；只有多了候选人才再抽一次。', 'It can be neither changed nor drawn again, unless there are new candidates.'),
+  announceFixed: said(
+    '公告以后不能改，也不能重抽；只有多了候选人才再抽一次。',
+    'It can be neither changed nor drawn again, unless there are new candidates.',
+  ),
   tieFixed: said('公告以后不能改，也不能重抽。', 'It can be neither changed nor drawn again.'),
   announced: said('抽签已经公告。', 'The lot is announced.'),
   which: said('用哪个号码', 'Which number'),
@@ -78,7 +96,10 @@ export const T = {
   seed: said('号码（照公告的写法）', 'The number, written as announced'),
   seedAgain: said('再填一次', 'Once more'),
   seedDiffers: said('两次填的不一样。', 'The two differ.'),
-  seedFixed: said('只能填一次，填错了不能改。请对照官方公布的号码。', 'It can be entered once and never changed. Compare it with the official result.'),
+  seedFixed: said(
+    '只能填一次，填错了不能改。请对照官方公布的号码。',
+    'It can be entered once and never changed. Compare it with the official result.',
+  ),
   drawn: said('抽签完成，顺序已经排好。', 'The lot is drawn and the order is there.'),
   empty: said('这里还没有填。', 'This is still empty.'),
   fix: said('有的地方还没有填好', 'Some fields need another look'),
@@ -87,7 +108,9 @@ export const T = {
 /** Why the strokes leave an order open, by the service's word for it. */
 export const DOUBTS: Readonly<Record<string, (character: string) => Said>> = {
   unknown_character: (own) => said(`系统不知道“${own}”字的笔画。`, `The strokes of ${own} are not known.`),
-  unknown_sequence: (own) => said(`系统只知道“${own}”字有几画，不知道笔顺。`, `Only the number of strokes of ${own} is known, not their order.`),
-  same_strokes: (own) => said(`“${own}”和另一个字的笔画、笔形都一样。`, `${own} and another character have the same strokes.`),
+  unknown_sequence: (own) =>
+    said(`系统只知道“${own}”字有几画，不知道笔顺。`, `Only the number of strokes of ${own} is known, not their order.`),
+  same_strokes: (own) =>
+    said(`“${own}”和另一个字的笔画、笔形都一样。`, `${own} and another character have the same strokes.`),
   same_name: () => said('姓名一样。', 'They have the same name.'),
 };

@@ -15,15 +15,22 @@ export interface Place {
 }
 
 /** The address of a screen of this folder. */
-export const addressOf = ({ community, poll }: Place, rest = ''): string => linkTo(rest ? `nominations/${rest}` : 'nominations', community, poll);
+export const addressOf = ({ community, poll }: Place, rest = ''): string =>
+  linkTo(rest ? `nominations/${rest}` : 'nominations', community, poll);
 
 /** The way to one nomination for somebody who was told that the look is recorded: without it, the screen asks first. */
-export const lookAt = (place: Place, id: string): RouteLocationRaw => ({ path: addressOf(place, id), state: { look: true } });
+export const lookAt = (place: Place, id: string): RouteLocationRaw => ({
+  path: addressOf(place, id),
+  state: { look: true },
+});
 
 const ORDER = ['in_review', 'awaits_consent', 'accepted', 'rejected', 'withdrawn'];
 
 /** All nominations, those in review first, then the oldest first. Asking for `names` is logged as a look. */
-export async function loadNominations({ community, poll }: Place, wanted: { names?: true } = {}): Promise<readonly Nomination[]> {
+export async function loadNominations(
+  { community, poll }: Place,
+  wanted: { names?: true } = {},
+): Promise<readonly Nomination[]> {
   const all = await readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/polls/{poll}/nominations', {
@@ -43,12 +50,15 @@ interface Seen {
 }
 
 /**
- * What the reader saw since the page was loaded, by the nomination's id. The service does not list whether somebody has reviewed a
- * nomination; it would be hard to find the next.
+ * What the reader saw since the page was loaded, by the nomination's id. The service does not list whether somebody has
+ * reviewed a nomination; it would be hard to find the next.
  */
 export const seen = reactive(new Map<string, Seen>());
 
-/** Whether a nomination waits for others. After a colleague has seen the document, for example, it is the reader's turn again. */
+/**
+ * Whether a nomination waits for others. After a colleague has seen the document, for example, it is the reader's turn
+ * again.
+ */
 export const waitsForOthers = ({ id, version }: Nomination): boolean => seen.get(id)?.doneIn === version;
 
 /** The next nomination that waits for a review by the reader, behind this one or from the top. */

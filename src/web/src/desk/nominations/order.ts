@@ -9,7 +9,8 @@ const isEntrant = ({ name, building, number }: Listed, text: string): boolean =>
   [name, `${name}（${building}）`].includes(text) || text.endsWith(` ${number}）`);
 
 /** Whether all candidates take part in a lot. */
-export const covers = ({ entrants }: Lot, all: readonly Listed[]): boolean => all.every((one) => entrants.some((text) => isEntrant(one, text)));
+export const covers = ({ entrants }: Lot, all: readonly Listed[]): boolean =>
+  all.every((one) => entrants.some((text) => isEntrant(one, text)));
 
 /** The candidates in the order that a lot gave them. Whoever withdrew since is left out. */
 export function drawnOrder({ order = [] }: Lot, all: readonly Listed[]): readonly Listed[] {
@@ -23,7 +24,10 @@ export function drawnOrder({ order = [] }: Lot, all: readonly Listed[]): readonl
 const BEIJING = 8 * 3_600_000;
 const DAY = 86_400_000;
 
-/** The band of age that is published in the place of a birthday, as the service computes it: the month of birth counts as not reached. */
+/**
+ * The band of age that is published in the place of a birthday, as the service computes it: the month of birth counts
+ * as not reached.
+ */
 export function ageBand({ year, month }: Schema<'BirthMonth'>, now: number): string {
   const today = new Date(now + BEIJING);
   const age = today.getUTCFullYear() - year - (today.getUTCMonth() + 1 > month ? 0 : 1);
@@ -37,6 +41,8 @@ export function ageBand({ year, month }: Schema<'BirthMonth'>, now: number): str
 export function nextDraw(now: number): Date {
   const midnight = Math.floor((now + BEIJING) / DAY) * DAY;
   const days = Array.from({ length: 8 }, (_, index) => new Date(midnight + index * DAY));
-  const draws = days.filter((day) => [0, 2, 4].includes(day.getUTCDay())).map((day) => day.getTime() + 21.25 * 3_600_000 - BEIJING);
+  const draws = days
+    .filter((day) => [0, 2, 4].includes(day.getUTCDay()))
+    .map((day) => day.getTime() + 21.25 * 3_600_000 - BEIJING);
   return new Date(draws.find((own) => own > now + 3_600_000) ?? now + DAY);
 }

@@ -32,10 +32,14 @@ export interface Made extends Schema<'NominationMade'> {
 /** Empty, or what is known. Pledge and consent are read from the paper each time. */
 export const newForm = (told?: Schema<'FormTold'>): PaperForm => ({ ...newAnswers(told), surname: '' });
 
-/** Everything that is missing, by the names that the service gives the fields. `signed`: whether the nominee signed, too. */
+/**
+ * Everything that is missing, by the names that the service gives the fields. `signed`: whether the nominee signed,
+ * too.
+ */
 export function lacksOf(own: PaperForm, signed: boolean): readonly FieldProblem[] {
   const found: FieldProblem[] = [];
-  const check = (good: boolean, field: string, detail: string): void => void (good || found.push({ pointer: `/${field}`, detail }));
+  const check = (good: boolean, field: string, detail: string): void =>
+    void (good || found.push({ pointer: `/${field}`, detail }));
   const { year, month } = toOwnersForm(own).birth;
   check(own.sex !== '', 'sex', say(T.choose));
   check(year >= 1900, 'birth', say(T.yearWrong));

@@ -10,7 +10,11 @@ export interface NominationPath {
 }
 
 /** Sends a photo. Reviews of the form become void. */
-export async function sendPhoto(path: NominationPath, version: string, photo: Blob): Promise<Versioned<Schema<'Nomination'>>> {
+export async function sendPhoto(
+  path: NominationPath,
+  version: string,
+  photo: Blob,
+): Promise<Versioned<Schema<'Nomination'>>> {
   const file = await prepared(photo);
   return readVersion(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo', {
@@ -24,7 +28,11 @@ export async function sendPhoto(path: NominationPath, version: string, photo: Bl
 }
 
 /** Records that the reader saw the nominee and a document; with `form`, also that the nominee agreed by signing it. */
-export const sendIdentity = (path: NominationPath, version: string, form?: Schema<'NominationForm'>): Promise<Versioned<Schema<'Nomination'>>> =>
+export const sendIdentity = (
+  path: NominationPath,
+  version: string,
+  form?: Schema<'NominationForm'>,
+): Promise<Versioned<Schema<'Nomination'>>> =>
   readVersion(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify', {
       params: { path, header: { 'If-Match': version } },

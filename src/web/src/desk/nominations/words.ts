@@ -1,4 +1,7 @@
-/** What the desk says about nominations and their review. The form has its words in `form-words.ts`, the list in `list-words.ts`. */
+/**
+ * What the desk says about nominations and their review. The form has its words in `form-words.ts`, the list in
+ * `list-words.ts`.
+ */
 import type { NominationOrigin } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Statement } from '../../public/nominations/answers.ts';
@@ -32,7 +35,10 @@ export const T = {
   blankForm: said('空白报名表', 'Blank nomination form'),
   paper: said('录入纸质报名', 'Enter a paper form'),
   all: said('全部报名', 'All nominations'),
-  listLooks: said('谁看过这里的姓名、打开过哪份报名，系统都会记下。', 'Who saw these names, and who opened which form, is logged.'),
+  listLooks: said(
+    '谁看过这里的姓名、打开过哪份报名，系统都会记下。',
+    'Who saw these names, and who opened which form, is logged.',
+  ),
   looks: said(
     '打开一份会看到报名表和照片，系统会记下是谁、什么时候看的。',
     'Opening one shows the form and the photo; the service records who looked, and when.',
@@ -47,13 +53,22 @@ export const T = {
   origin: said('怎么报名的', 'How'),
   since: said('报名时间', 'Since'),
   look: said('打开', 'Open'),
-  keys: said('也可以用键盘：按 J 到下一份，按 K 到上一份，按回车打开。', 'By keyboard: J goes to the next, K to the previous one, and Enter opens it.'),
+  keys: said(
+    '也可以用键盘：按 J 到下一份，按 K 到上一份，按回车打开。',
+    'By keyboard: J goes to the next, K to the previous one, and Enter opens it.',
+  ),
 
-  gate: said('这份报名有个人资料。打开以后，系统会记下是您看的。', 'This nomination has personal data. The service records that you opened it.'),
+  gate: said(
+    '这份报名有个人资料。打开以后，系统会记下是您看的。',
+    'This nomination has personal data. The service records that you opened it.',
+  ),
   open: said('打开报名表', 'Open the form'),
   back: said('全部报名', 'All nominations'),
   next: said('下一份要审查的', 'Next to review'),
-  erased: said('本人在公布以前退出，资料已经删除。', 'The nominee withdrew before anything was published, and the data were erased.'),
+  erased: said(
+    '本人在公布以前退出，资料已经删除。',
+    'The nominee withdrew before anything was published, and the data were erased.',
+  ),
   publicPart: said('通过以后会公开', 'Becomes public once accepted'),
   namesakesFlat: said(
     '有同名的候选人时，为了分清是谁，单元或房号也会公开。',
@@ -69,14 +84,26 @@ export const T = {
   sex: said('性别', 'Sex'),
   check: said('请留意', 'Please check'),
   nothing: said('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
-  phoneWasChanged: said('工作人员改过本人的手机号，请另外核对是不是本人。', 'The staff changed this person’s phone number; check in another way who it is.'),
+  phoneWasChanged: said(
+    '工作人员改过本人的手机号，请另外核对是不是本人。',
+    'The staff changed this person’s phone number; check in another way who it is.',
+  ),
   saysYes: said('本人写明：', 'By the form: '),
   holds: said('本人现在担任工作，要先退出才能参选：', 'Holds an office that has to be given up first: '),
-  sameName: said('工作人员里有同名的人，请核对是不是同一个人：', 'Somebody of the staff has the same name; see whether it is the same person: '),
+  sameName: said(
+    '工作人员里有同名的人，请核对是不是同一个人：',
+    'Somebody of the staff has the same name; see whether it is the same person: ',
+  ),
 
   identity: said('1 核对本人', '1 Who it is'),
-  byCode: said('本人手机收到过验证码，不用再看证件。', 'A code to the phone on the roll showed who it is; no document is needed.'),
-  byDocument: said('两位同事各看一次本人和证件原件，才能审查。', 'Two colleagues each have to see the person and the original document before the review.'),
+  byCode: said(
+    '本人手机收到过验证码，不用再看证件。',
+    'A code to the phone on the roll showed who it is; no document is needed.',
+  ),
+  byDocument: said(
+    '两位同事各看一次本人和证件原件，才能审查。',
+    'Two colleagues each have to see the person and the original document before the review.',
+  ),
   sawIt: said('看过证件的：', 'Document seen by: '),
   nobodySaw: said('还没有同事看过证件。', 'No colleague has seen a document yet.'),
   iSaw: said('我看过本人和证件，姓名一致', 'I saw the person and the document; the name fits'),
@@ -89,13 +116,19 @@ export const T = {
   ),
   noReview: said('还没有同事审查。', 'Nobody has reviewed it yet.'),
   firstIdentity: said('先核对本人，再审查。', 'First it has to be clear who it is.'),
-  hidden: said('已经有同事审查过。写完您的意见，再看同事的。', 'A colleague has reviewed it. You see that review once you have given yours.'),
+  hidden: said(
+    '已经有同事审查过。写完您的意见，再看同事的。',
+    'A colleague has reviewed it. You see that review once you have given yours.',
+  ),
   verdict: said('符合候选人条件吗？', 'Does the nominee qualify?'),
   accept: said('符合，通过', 'Yes, accept'),
   reject: said('不符合，不通过', 'No, reject'),
   reasons: said('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
   note: said('查到了什么（只有同事看到，可以不填）', 'What you found (optional; only colleagues see it)'),
-  noteHint: said('例如：物业公司 6 月 3 日书面答复，没有欠费。', 'For example: the property company wrote on 3 June that nothing is owed.'),
+  noteHint: said(
+    '例如：物业公司 6 月 3 日书面答复，没有欠费。',
+    'For example: the property company wrote on 3 June that nothing is owed.',
+  ),
   noteNeeded: said('选了这个原因，要写明查到了什么。', 'This reason needs a note of what you found.'),
   chooseReason: said('请至少选一个原因。', 'Please choose at least one reason.'),
   fix: said('有的地方还没有填', 'Something is missing'),
@@ -131,11 +164,20 @@ export const T = {
     '做过的审查全部作废，从头再审。公示异议成立，或者发现了新情况，才需要这样做。',
     'All reviews become void and begin again. Do it after an objection was upheld, or because of new facts.',
   ),
-  reopenList: said('名单已经公布：审查完要重新公布，公示从头算。', 'The list is published: it then has to be published again, for the whole period.'),
+  reopenList: said(
+    '名单已经公布：审查完要重新公布，公示从头算。',
+    'The list is published: it then has to be published again, for the whole period.',
+  ),
   reopened: said('已经重新开始审查。', 'The review begins again.'),
   withdraw: said('记下书面退出', 'Record a withdrawal'),
-  withdrawMeans: said('只在本人交来签了字的退出说明时做。记下以后不能恢复。', 'Only if the nominee handed in a signed withdrawal. It cannot be taken back.'),
-  withdrawErases: said('还没有公布过的，报名表和照片马上删除。', 'If nothing was published yet, form and photo are erased at once.'),
+  withdrawMeans: said(
+    '只在本人交来签了字的退出说明时做。记下以后不能恢复。',
+    'Only if the nominee handed in a signed withdrawal. It cannot be taken back.',
+  ),
+  withdrawErases: said(
+    '还没有公布过的，报名表和照片马上删除。',
+    'If nothing was published yet, form and photo are erased at once.',
+  ),
   withdrawBallot: said(
     '会议已经公告：名字仍在选票上，公告栏会说明已经退出。',
     'The meeting is announced: the name stays on the ballot, and the notice board says that the person withdrew.',

@@ -11,7 +11,11 @@ import { matchPlaces } from './match.ts';
 import { sendPosting } from './posting.ts';
 import { sendPhotos, T } from './words.ts';
 
-const { path, files, places } = defineProps<{ path: { community: string; poll: string; notice: string }; files: readonly File[]; places: readonly string[] }>();
+const { path, files, places } = defineProps<{
+  path: { community: string; poll: string; notice: string };
+  files: readonly File[];
+  places: readonly string[];
+}>();
 const emit = defineEmits<{ close: [] }>();
 
 // In the order in which they were taken, which is the way from board to board.
@@ -20,7 +24,9 @@ const proposed = matchPlaces(
   sorted.map(({ name }) => name),
   places,
 );
-const photos = ref(sorted.map((file, at) => ({ file, picture: URL.createObjectURL(file), place: proposed[at] ?? '', sent: false })));
+const photos = ref(
+  sorted.map((file, at) => ({ file, picture: URL.createObjectURL(file), place: proposed[at] ?? '', sent: false })),
+);
 onBeforeUnmount(() => photos.value.forEach(({ picture }) => URL.revokeObjectURL(picture)));
 
 const waiting = computed(() => photos.value.filter(({ place, sent }) => place && !sent));
@@ -29,7 +35,9 @@ const sendAll = (): Promise<void> =>
   send(async () => {
     for (const photo of waiting.value) {
       // The service takes the same photo of a place once, so a repetition needs no key of its own.
-      await sendPosting(path, { place: photo.place, seen: 'hangs' }, await prepared(photo.file), { 'Idempotency-Key': randomKey() });
+      await sendPosting(path, { place: photo.place, seen: 'hangs' }, await prepared(photo.file), {
+        'Idempotency-Key': randomKey(),
+      });
       photo.sent = true;
     }
     emit('close');

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A draft beside the notice that it makes: a field for each thing that is missing, the places where it will hang, and folded away all its words. */
+/**
+ * A draft beside the notice that it makes: a field for each thing that is missing, the places where it will hang, and
+ * folded away all its words.
+ */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
@@ -57,16 +60,23 @@ const fieldsOf = ({ parts, places, window }: Notice) => ({
 type Fields = ReturnType<typeof fieldsOf>;
 const fresh = fieldsOf(own.value);
 /** A draft may be older than the poll's contact. */
-const known: Record<string, string> = contact ? { name: contact.name, phone: contact.phone, place: contact.place, boxes: contact.boxes?.join('、') ?? '' } : {};
+const known: Record<string, string> = contact
+  ? { name: contact.name, phone: contact.phone, place: contact.place, boxes: contact.boxes?.join('、') ?? '' }
+  : {};
 const typed = useDraft<{ from: string; fields: Fields; values: Record<string, string> }>(`notice/${own.value.id}`, {
   from: sourceOf({ fields: fresh }),
   fields: fresh,
   values: known,
 });
 const fields = computed(() => typed.fields.fields);
-const versioned = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({ value: { fields: fieldsOf(value) }, version });
+const versioned = ({ value, version }: Versioned<Notice>): Versioned<{ fields: Fields }> => ({
+  value: { fields: fieldsOf(value) },
+  version,
+});
 const { theirs, save, take } = useEdition(versioned(own), typed.fields, async () =>
-  versioned(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }))),
+  versioned(
+    await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } })),
+  ),
 );
 /** The draft as it was saved last, with what the service finds missing, and its version. */
 const saved = shallowRef(own);
@@ -87,7 +97,8 @@ const rowsOf = (text: string): number =>
 watch(
   () => ({ from: fields.value.from, until: fields.value.until }),
   (after, before) => {
-    if (before.from && before.until) for (const part of fields.value.parts) part.text = redated(part.part, part.text, before, after);
+    if (before.from && before.until)
+      for (const part of fields.value.parts) part.text = redated(part.part, part.text, before, after);
   },
 );
 const today = computed(() => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh);
@@ -97,23 +108,36 @@ const parts = computed(() => fillGaps(fields.value.parts, typed.fields.values));
 const doubts = computed(() => listDoubts(parts.value));
 const isUnfilled = computed(() => listGaps(parts.value).length > 0);
 const listLines = (texts: Fields['parts'], { places, from, until }: Fields): string[] =>
-  [...texts.flatMap(({ text }) => text.split('\n')), ...places.split('\n'), from && `${from} – ${until}`].filter(Boolean);
+  [...texts.flatMap(({ text }) => text.split('\n')), ...places.split('\n'), from && `${from} – ${until}`].filter(
+    Boolean,
+  );
 
 /** What is wrong with a field, as long as it stands as it was saved. */
 function wrong(pointer: string, now: string, before: string | undefined): string {
   if (now !== before) return '';
-  const found = saved.value.value.missing.filter((fault) => fault.pointer === pointer && fault.code !== 'part_unfinished');
+  const found = saved.value.value.missing.filter(
+    (fault) => fault.pointer === pointer && fault.code !== 'part_unfinished',
+  );
   return found.map((fault) => (lang.value === 'zh' ? fault.text : fault.english)).join(' ');
 }
-const wrongPart = (index: number): string => wrong(`/parts/${index}/text`, fields.value.parts[index]?.text ?? '', saved.value.value.parts[index]?.text);
+const wrongPart = (index: number): string =>
+  wrong(`/parts/${index}/text`, fields.value.parts[index]?.text ?? '', saved.value.value.parts[index]?.text);
 const hasWrongPart = computed(() => fields.value.parts.some((_, index) => wrongPart(index) !== ''));
 const wrongPlaces = computed(() => wrong('/places', fields.value.places, saved.value.value.places.join('\n')));
 const wrongDays = computed(() =>
-  wrong('/window', `${fields.value.from}${fields.value.until}`, `${saved.value.value.window?.from ?? ''}${saved.value.value.window?.until ?? ''}`),
+  wrong(
+    '/window',
+    `${fields.value.from}${fields.value.until}`,
+    `${saved.value.value.window?.from ?? ''}${saved.value.value.window?.until ?? ''}`,
+  ),
 );
 /** What concerns no field, e.g. that the poll has not come so far. */
-const wrongWhole = computed(() => saved.value.value.missing.filter(({ pointer }) => pointer === '' || pointer === '/parts'));
-const isFaulty = computed(() => hasWrongPart.value || wrongPlaces.value !== '' || wrongDays.value !== '' || wrongWhole.value.length > 0);
+const wrongWhole = computed(() =>
+  saved.value.value.missing.filter(({ pointer }) => pointer === '' || pointer === '/parts'),
+);
+const isFaulty = computed(
+  () => hasWrongPart.value || wrongPlaces.value !== '' || wrongDays.value !== '' || wrongWhole.value.length > 0,
+);
 /** The wording opens for a fault in it, and stays open while that is mended. */
 const wasFaulty = ref(hasWrongPart.value);
 watch(hasWrongPart, () => (wasFaulty.value = true));
@@ -134,11 +158,14 @@ async function store(): Promise<void> {
   const body = { parts: parts.value, places: places.value, ...(from && until && { window: { from, until } }) };
   await save(async (version) => {
     const params = { path, header: { 'If-Match': version } };
-    saved.value = await readVersion(api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }));
+    saved.value = await readVersion(
+      api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }),
+    );
     return versioned(saved.value);
   });
   // So that nothing asks again. If the service does not take the contact or the day, this notice has them all the same.
-  if (!contact && name && phone && place) await saveHelper({ community, poll }, { name, phone, place }).catch(() => undefined);
+  if (!contact && name && phone && place)
+    await saveHelper({ community, poll }, { name, phone, place }).catch(() => undefined);
   if (formed && formed !== savedFormed)
     await saveFormationDay(community, formed, savedFormed).then(
       () => (savedFormed = formed),
@@ -161,14 +188,24 @@ watch(typed.fields, () => (kept.value = false), { deep: true });
 
 const freezing = ref(false);
 const lacking = ref(false);
-/** A draft that stands as it was saved is on the screen whole, with the warning beside the button: a dialog would only repeat both. */
+/**
+ * A draft that stands as it was saved is on the screen whole, with the warning beside the button: a dialog would only
+ * repeat both.
+ */
 function needsSecondLook(): boolean {
   const { value } = saved.value;
-  const isChanged = gaps.value.length > 0 || sourceOf(fields.value) !== sourceOf(fieldsOf(value)) || theirs.value !== undefined;
-  const isDoubtful = value.warnings.length > 0 || value.kind === 'group_formed' || namesPreparatoryGroup({ convener, contact: value.parts });
+  const isChanged =
+    gaps.value.length > 0 || sourceOf(fields.value) !== sourceOf(fieldsOf(value)) || theirs.value !== undefined;
+  const isDoubtful =
+    value.warnings.length > 0 ||
+    value.kind === 'group_formed' ||
+    namesPreparatoryGroup({ convener, contact: value.parts });
   return isChanged || isDoubtful || findPart(value.parts, 'date') !== today.value;
 }
-/** What was typed, with its gaps. Saving fills them in for good, and whoever goes back to change one needs its field again. */
+/**
+ * What was typed, with its gaps. Saving fills them in for good, and whoever goes back to change one needs its field
+ * again.
+ */
 let unsaved = '{}';
 function goBack(): void {
   freezing.value = false;
@@ -202,8 +239,14 @@ function frozen(): void {
 const discarding = ref(false);
 const discard = (): Promise<void> =>
   send(async () => {
-    const now = await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }));
-    await read(api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path, header: { 'If-Match': now.version } } }));
+    const now = await readVersion(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }),
+    );
+    await read(
+      api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params: { path, header: { 'If-Match': now.version } },
+      }),
+    );
     typed.clear();
     void loadWork();
     await router.replace(linkTo('notices', community, poll));
@@ -220,13 +263,21 @@ const discard = (): Promise<void> =>
       <h2 v-else-if="saved.value.warnings.length > 0" class="is-warn">{{ say(T.warned) }}</h2>
       <h2 v-else class="is-good">✓ {{ say(T.filled) }}</h2>
       <p v-if="gaps.length > 0" class="soft">{{ say(T.draftNote) }}</p>
-      <StaleNote v-if="theirs" :theirs="listLines(theirs.fields.parts, theirs.fields)" :mine="listLines(parts, fields)" @take="take" />
+      <StaleNote
+        v-if="theirs"
+        :theirs="listLines(theirs.fields.parts, theirs.fields)"
+        :mine="listLines(parts, fields)"
+        @take="take"
+      />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
-      <p v-for="fault in wrongWhole" :key="fault.code" class="panel bad">{{ lang === 'zh' ? fault.text : fault.english }}</p>
+      <p v-for="fault in wrongWhole" :key="fault.code" class="panel bad">{{
+        lang === 'zh' ? fault.text : fault.english
+      }}</p>
       <p v-if="isVoting && wrongDays" class="panel bad">{{ say(T.redo) }}</p>
       <p v-for="warning in listWarnings(saved.value)" :key="warning" class="panel warn">{{ warning }}</p>
       <p v-if="findPart(parts, 'date') !== today" class="panel"
-        >{{ say(T.oldDate) }} <button type="button" class="small-button" @click="setDateToToday">{{ say(T.today) }}</button></p
+        >{{ say(T.oldDate) }}
+        <button type="button" class="small-button" @click="setDateToToday">{{ say(T.today) }}</button></p
       >
 
       <TextField
@@ -254,7 +305,11 @@ const discard = (): Promise<void> =>
       <FoldPart
         v-if="hasDays"
         :title="say(T.days)"
-        :open="asksForDays || saved.value.warnings.length > 0 || saved.value.missing.some(({ pointer }) => pointer === '/window')"
+        :open="
+          asksForDays ||
+          saved.value.warnings.length > 0 ||
+          saved.value.missing.some(({ pointer }) => pointer === '/window')
+        "
       >
         <fieldset class="field days" :class="{ wrong: wrongDays }" :aria-label="say(T.days)">
           <p class="hint">{{ say(T.daysChange) }}</p>
@@ -279,7 +334,9 @@ const discard = (): Promise<void> =>
       <div class="actions kept">
         <p v-if="leads" class="small"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
         <p v-else class="soft">{{ say(T.chairOnly) }}</p>
-        <button v-if="leads" type="button" class="button main" :disabled="sending" @click="check">{{ say(T.check) }}</button>
+        <button v-if="leads" type="button" class="button main" :disabled="sending" @click="check">{{
+          say(T.check)
+        }}</button>
         <button type="submit" class="button" :class="{ main: !leads }" :disabled="sending">{{ say(T.save) }}</button>
         <button type="button" class="small-button" @click="discarding = true">{{ say(T.discard) }}</button>
         <span role="status"><template v-if="kept">✓ {{ say(T.saved) }}</template></span>
@@ -290,7 +347,11 @@ const discard = (): Promise<void> =>
       <NoticeText
         :kind="own.value.kind"
         :parts="parts"
-        :relayed-by="findPart(fields.parts, 'signature') === findPart(own.value.parts, 'signature') ? own.value.relayed_by : undefined"
+        :relayed-by="
+          findPart(fields.parts, 'signature') === findPart(own.value.parts, 'signature')
+            ? own.value.relayed_by
+            : undefined
+        "
       />
     </div>
   </div>

@@ -14,7 +14,11 @@ import { freeze } from './freeze.ts';
 import { listWarnings } from './known.ts';
 import { T } from './words.ts';
 
-const { path, own } = defineProps<{ path: { community: string; poll: string; notice: string }; own: Versioned<Schema<'Notice'>>; convener: string }>();
+const { path, own } = defineProps<{
+  path: { community: string; poll: string; notice: string };
+  own: Versioned<Schema<'Notice'>>;
+  convener: string;
+}>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, send } = useForm();
 
@@ -32,7 +36,9 @@ const confirm = (): Promise<void> =>
     <p v-for="warning in listWarnings(own.value)" :key="warning" class="panel warn">{{ warning }}</p>
     <p v-for="doubt in listDoubts(own.value.parts)" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
     <p v-if="own.value.kind === 'group_formed'" class="panel">{{ say(T.checkGroup) }}</p>
-    <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">{{ say(T.staleContact) }}</p>
+    <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">{{
+      say(T.staleContact)
+    }}</p>
     <p>{{ say(T.freezeRead) }}</p>
     <NoticeText :kind="own.value.kind" :parts="own.value.parts" :relayed-by="own.value.relayed_by" />
     <div class="actions">

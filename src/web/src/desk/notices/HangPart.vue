@@ -99,7 +99,9 @@ const correct = (): Promise<void> =>
   <section v-if="isPosted" class="card">
     <h2 class="is-good">✓ {{ say(T.allHang) }}</h2>
     <p v-if="notice.hung?.since">{{ say(postedAt(moment(notice.hung.since))) }}</p>
-    <RouterLink v-if="writes" class="button main" :to="linkTo('', community, poll.id)">{{ say(T.toNextStep) }}</RouterLink>
+    <RouterLink v-if="writes" class="button main" :to="linkTo('', community, poll.id)">{{
+      say(T.toNextStep)
+    }}</RouterLink>
   </section>
 
   <section v-if="writes" class="card">
@@ -152,12 +154,20 @@ const correct = (): Promise<void> =>
     </AskedPart>
   </section>
 
-  <BatchDialog v-if="batch.length > 0" :path="{ ...path, notice: notice.id }" :files="batch" :places="missing" @close="closeBatch" />
+  <BatchDialog
+    v-if="batch.length > 0"
+    :path="{ ...path, notice: notice.id }"
+    :files="batch"
+    :places="missing"
+    @close="closeBatch"
+  />
 
   <FoldPart :title="say(T.text)">
     <NoticeText :kind="notice.kind" :parts="notice.parts" :relayed-by="notice.relayed_by" />
   </FoldPart>
-  <p v-if="!writes"><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ say(T.print) }}</a></p>
+  <p v-if="!writes"
+    ><a :href="`/api/v1/public/notices/${notice.digest}/print`" target="_blank" rel="noopener">{{ say(T.print) }}</a></p
+  >
   <FoldPart v-else :title="say(T.mistake)">
     <p>{{ say(T.mistakeNote) }}</p>
     <FormProblem :problem="problem" />

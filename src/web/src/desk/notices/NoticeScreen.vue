@@ -23,7 +23,11 @@ const writes = computed(() => isInGroup(place.community.value));
 
 const asked = ask(async () => {
   const [own, about] = await Promise.all([
-    readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path: { ...path, notice } } })),
+    readVersion(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params: { path: { ...path, notice } },
+      }),
+    ),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
   ]);
   if (own.value.kind !== 'meeting' || about.state !== 'announced') return { own, about, due: undefined };

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 公告与张贴: what is to be written or hung now, the notices that are written, and folded away those that a poll can do without. */
+/**
+ * 公告与张贴: what is to be written or hung now, the notices that are written, and folded away those that a poll can do
+ * without.
+ */
 import { Megaphone } from 'lucide';
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
@@ -40,7 +43,13 @@ const asked = ask(async () => {
   ]);
   // The list does not say what is missing.
   const notices = await Promise.all(
-    items.map(({ id }) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path: { ...path, notice: id } } }))),
+    items.map(({ id }) =>
+      read(
+        api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+          params: { path: { ...path, notice: id } },
+        }),
+      ),
+    ),
   );
   return { own, notices, warnings: road.warnings, due: findMeetingDue(own, road) };
 });
@@ -56,12 +65,16 @@ const lines = computed((): readonly Line[] => {
   if (!asked.value) return [];
   const { own, notices } = asked.value;
   const elects = own.items.some((item) => item.type === 'committee');
-  const adoptsRules = own.items.some((item) => item.type !== 'committee' && ['management_rules', 'rules_of_procedure'].includes(item.subject));
+  const adoptsRules = own.items.some(
+    (item) => item.type !== 'committee' && ['management_rules', 'rules_of_procedure'].includes(item.subject),
+  );
   const known = KINDS.filter((kind) => elects || !kind.election).flatMap((kind): Line[] => {
     const line = { kind, name: nameKind(kind.kind), time: timeOf(kind, own.state) };
     const written = notices.filter((notice) => notice.kind === kind.kind);
     // A first assembly may ask for comments on its rules before they are among the questions.
-    const isForAnother = own.convener !== 'preparatory_group' && (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
+    const isForAnother =
+      own.convener !== 'preparatory_group' &&
+      (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
     if (written.length === 0) return own.state === 'cancelled' || isForAnother || line.time === 'later' ? [] : [line];
     return written.map((notice) => ({ ...line, notice, name: nameKind(notice.kind, notice.parts[0]?.text) }));
   });
@@ -79,10 +92,13 @@ function waits({ notice, kind, time }: Line): boolean {
   return (notice.hung?.missing.length ?? 0) > 0 && (isMissed || !isOver(notice));
 }
 /** Nobody hangs a notice whose time has passed. */
-const isOver = ({ window, kind }: Notice): boolean => kind !== 'meeting' && window !== undefined && Date.parse(`${window.until}T16:00:00Z`) < serviceNow();
+const isOver = ({ window, kind }: Notice): boolean =>
+  kind !== 'meeting' && window !== undefined && Date.parse(`${window.until}T16:00:00Z`) < serviceNow();
 const cancelled = computed(() => asked.value?.own.state === 'cancelled');
 const waiting = computed(() =>
-  cancelled.value ? [] : [true, false].flatMap((isNow) => lines.value.filter((line) => waits(line) && (line.time === 'now') === isNow)),
+  cancelled.value
+    ? []
+    : [true, false].flatMap((isNow) => lines.value.filter((line) => waits(line) && (line.time === 'now') === isNow)),
 );
 
 const written = computed(() => lines.value.flatMap(({ notice, ...line }) => (notice ? [{ ...line, notice }] : [])));
@@ -121,14 +137,24 @@ const write = (kind: string): Promise<void> =>
           <div class="grow">
             <strong>{{ say(line.name) }}</strong>
             <p>{{ line.notice ? say(stateOf(line.notice)) : line.kind && say(line.kind.why) }}</p>
-            <strong v-if="line.kind?.kind === 'meeting' && due" class="is-warn small">{{ say(hangBy(dayNamed(due.day))) }}</strong>
+            <strong v-if="line.kind?.kind === 'meeting' && due" class="is-warn small">{{
+              say(hangBy(dayNamed(due.day)))
+            }}</strong>
           </div>
           <RouterLink v-if="line.notice" class="button" :class="{ main: index === 0 }" :to="linkOf(line.notice)">{{
             say(line.notice.digest ? T.hang : T.goOn)
           }}</RouterLink>
-          <button v-else-if="writes" type="button" class="button" :class="{ main: index === 0 }" :disabled="sending" @click="write(line.kind!.kind)">{{
-            say(line.time === 'past' ? T.late : T.write)
-          }}</button>
+          <button
+            v-else-if="writes"
+            type="button"
+            class="button"
+            :class="{ main: index === 0 }"
+            :disabled="sending"
+            @click="write(line.kind!.kind)"
+            >{{
+              say(line.time === 'past' ? T.late : T.write)
+            }}</button
+          >
         </li>
       </ul>
       <p v-if="!writes" class="soft">{{ say(T.onlyStaff) }}</p>

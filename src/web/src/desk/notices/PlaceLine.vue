@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One place where a notice has to hang. The photo is kept here until the service has it: there is often no signal on the stairs. */
+/**
+ * One place where a notice has to hang. The photo is kept here until the service has it: there is often no signal on
+ * the stairs.
+ */
 import { onBeforeUnmount, ref, shallowRef, useId } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -55,7 +58,11 @@ const forget = (): void => {
 const look = (): Promise<void> =>
   send(async () => {
     const { community, poll, notice } = path;
-    picture.value = URL.createObjectURL(await download(`/api/v1/communities/${community}/polls/${poll}/notices/${notice}/postings/${last?.id ?? ''}/photo`));
+    picture.value = URL.createObjectURL(
+      await download(
+        `/api/v1/communities/${community}/polls/${poll}/notices/${notice}/postings/${last?.id ?? ''}/photo`,
+      ),
+    );
   });
 onBeforeUnmount(forget);
 </script>
@@ -70,21 +77,48 @@ onBeforeUnmount(forget);
     <span v-if="sending" role="status">{{ say(kept ? T.sending : SHARED.waiting) }}</span>
     <span v-else-if="posts" class="picks">
       <template v-if="last?.seen === 'hangs'">
-        <button type="button" class="small-button" @click="look">{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button>
-        <input :id="`${id}-gone`" class="unseen" type="file" accept="image/*" capture="environment" @change="pick($event, 'gone')" />
-        <label :for="`${id}-gone`" class="small-button">{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
+        <button type="button" class="small-button" @click="look"
+          >{{ say(T.see) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></button
+        >
+        <input
+          :id="`${id}-gone`"
+          class="unseen"
+          type="file"
+          accept="image/*"
+          capture="environment"
+          @change="pick($event, 'gone')"
+        />
+        <label :for="`${id}-gone`" class="small-button"
+          >{{ say(T.gone) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+        >
       </template>
       <template v-else>
-        <input :id="`${id}-take`" class="unseen" type="file" accept="image/*" capture="environment" @change="pick($event, 'hangs')" />
-        <label :for="`${id}-take`" class="button">{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
+        <input
+          :id="`${id}-take`"
+          class="unseen"
+          type="file"
+          accept="image/*"
+          capture="environment"
+          @change="pick($event, 'hangs')"
+        />
+        <label :for="`${id}-take`" class="button"
+          >{{ say(T.photo) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+        >
         <input :id="`${id}-choose`" class="unseen" type="file" accept="image/*" @change="pick($event, 'hangs')" />
-        <label :for="`${id}-choose`" class="small-button">{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label>
+        <label :for="`${id}-choose`" class="small-button"
+          >{{ say(T.album) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ place }}</span></label
+        >
       </template>
     </span>
     <p v-if="problem && !sending" class="complaint" role="alert">
       ✗ {{ problem.message }}
-      <template v-if="kept">{{ say(T.kept) }} <button type="button" class="small-button" @click="sendPhoto">{{ say(T.again) }}</button></template>
+      <template v-if="kept"
+        >{{ say(T.kept) }}
+        <button type="button" class="small-button" @click="sendPhoto">{{ say(T.again) }}</button></template
+      >
     </p>
-    <DialogFrame v-if="picture" :heading="place" @close="forget"><img class="seen" :src="picture" :alt="say(T.photoOfNotice)" tabindex="0" /></DialogFrame>
+    <DialogFrame v-if="picture" :heading="place" @close="forget"
+      ><img class="seen" :src="picture" :alt="say(T.photoOfNotice)" tabindex="0" /></DialogFrame
+    >
   </li>
 </template>

@@ -16,17 +16,28 @@ const { sending, problem, send } = useForm();
 const show = (annexes: boolean): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll: notice.poll, notice: notice.id }, query: { annexes } };
-    html.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' }));
+    html.value = await read(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' }),
+    );
   });
 </script>
 
 <template>
-  <p>{{ say(T.printNote) }} <template v-if="findPart(notice.parts, 'annexes')">{{ say(notice.kind === 'roll' ? T.rollNote : T.annexNote) }}</template></p>
+  <p
+    >{{ say(T.printNote) }}
+    <template v-if="findPart(notice.parts, 'annexes')">{{
+      say(notice.kind === 'roll' ? T.rollNote : T.annexNote)
+    }}</template></p
+  >
   <FormProblem :problem="problem" />
   <template v-if="findPart(notice.parts, 'annexes')">
-    <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">{{ say(T.printAll) }}</button>
+    <button type="button" class="button" :class="{ main }" :disabled="sending" @click="show(true)">{{
+      say(T.printAll)
+    }}</button>
     <button type="button" class="button" :disabled="sending" @click="show(false)">{{ say(T.printAlone) }}</button>
   </template>
-  <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{ say(T.print) }}</button>
+  <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{
+    say(T.print)
+  }}</button>
   <SheetView v-if="html" :html="html" :name="findPart(notice.parts, 'title')" @close="html = undefined" />
 </template>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Where a task for a notice leads: on to the notice of that kind which is in work, after drafting it if there is none. */
+/**
+ * Where a task for a notice leads: on to the notice of that kind which is in work, after drafting it if there is none.
+ */
 import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -22,7 +24,8 @@ async function findNotice(): Promise<string | undefined> {
   ]);
   const written = items.filter((notice) => notice.kind === kind);
   const [draft, final] = [written.filter(({ digest }) => !digest).pop(), written.filter(({ digest }) => digest).pop()];
-  const isWarnedOf = (code: string): boolean => warnings.some((warning) => warning.notice === kind && warning.code === code);
+  const isWarnedOf = (code: string): boolean =>
+    warnings.some((warning) => warning.notice === kind && warning.code === code);
   if (final && isWarnedOf('notice_unposted')) return final.id;
   if (!isInGroup(place.community.value)) return undefined;
   // A list that was published again needs a new notice.
@@ -32,7 +35,8 @@ async function findNotice(): Promise<string | undefined> {
 const here = router.currentRoute.value.path;
 const asked = ask(async () => {
   const id = await findNotice();
-  if (router.currentRoute.value.path === here) await router.replace(linkTo(id ? `notices/${id}` : 'notices', community, poll));
+  if (router.currentRoute.value.path === here)
+    await router.replace(linkTo(id ? `notices/${id}` : 'notices', community, poll));
 });
 </script>
 

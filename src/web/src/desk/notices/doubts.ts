@@ -18,7 +18,9 @@ function findPastDeadline(text: string): Said[] {
 
 function findMistypedMobile(text: string): Said[] {
   const phone = text.match(/电话[：\s]*(\+?\d[\d -]*)/)?.[1]?.trim() ?? '';
-  return isMistypedMobile(phone) ? [said(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`)] : [];
+  return isMistypedMobile(phone)
+    ? [said(`手机号是 11 位，${phone} 位数不对，请核对。`, `A mobile number has 11 digits, and ${phone} does not.`)]
+    : [];
 }
 
 export function listDoubts(parts: readonly NoticePart[]): Said[] {

@@ -2,7 +2,19 @@
 import { said, type Said } from '../../audit/said.ts';
 
 /** The states of a poll, in their order. */
-const STATES = ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced', 'open', 'closed', 'counted', 'published', 'final', 'filed'];
+const STATES = [
+  'draft',
+  'roll_published',
+  'nominating',
+  'candidates_published',
+  'announced',
+  'open',
+  'closed',
+  'counted',
+  'published',
+  'final',
+  'filed',
+];
 
 export interface Kind {
   readonly kind: string;
@@ -18,7 +30,11 @@ export interface Kind {
 }
 
 export const KINDS: readonly Kind[] = [
-  { kind: 'group_formed', from: 'draft', why: said('让业主知道筹备组有谁、怎么联系', 'tells owners who prepares the assembly') },
+  {
+    kind: 'group_formed',
+    from: 'draft',
+    why: said('让业主知道筹备组有谁、怎么联系', 'tells owners who prepares the assembly'),
+  },
   {
     kind: 'draft_rules',
     from: 'draft',
@@ -40,22 +56,59 @@ export const KINDS: readonly Kind[] = [
     ),
     election: true,
   },
-  { kind: 'roll', from: 'roll_published', why: said('业主核对自己家的一行；要一直贴到公示期满', 'owners look for their line; it hangs for the whole period') },
-  { kind: 'call_for_candidates', from: 'nominating', why: said('请业主自荐或者推荐', 'invites owners to stand'), election: true },
+  {
+    kind: 'roll',
+    from: 'roll_published',
+    why: said('业主核对自己家的一行；要一直贴到公示期满', 'owners look for their line; it hangs for the whole period'),
+  },
+  {
+    kind: 'call_for_candidates',
+    from: 'nominating',
+    why: said('请业主自荐或者推荐', 'invites owners to stand'),
+    election: true,
+  },
   {
     kind: 'candidates',
     from: 'candidates_published',
     why: said('候选人名单；要一直贴到公示期满', 'the list of candidates; it hangs for the whole period'),
     election: true,
   },
-  { kind: 'meeting', from: 'announced', why: said('全部贴好并拍了照，投票才能开始', 'the voting begins only if it hangs everywhere, with photos') },
+  {
+    kind: 'meeting',
+    from: 'announced',
+    why: said('全部贴好并拍了照，投票才能开始', 'the voting begins only if it hangs everywhere, with photos'),
+  },
   { kind: 'voting_opens', from: 'open', why: said('告诉业主可以投票了', 'tells owners that they can vote') },
   { kind: 'reminder', from: 'open', why: said('参加的人不够时提醒', 'if too few have voted'), optional: true },
-  { kind: 'extension', from: 'open', why: said('延长了投票时间才写', 'only if the voting was extended'), optional: true },
-  { kind: 'counting', from: 'open', why: said('截止前贴出，请业主来看开箱', 'before the end: invites owners to the count') },
-  { kind: 'result', from: 'published', why: said('结果和异议的期限；要一直贴到公示期满', 'the result, and until when one can object') },
-  { kind: 'first_committee_meeting', from: 'published', why: said('新的委员会开第一次会', 'the new committee meets'), optional: true, election: true },
-  { kind: 'filing', from: 'final', why: said('告诉业主已经备案', 'tells owners that the result is filed'), optional: true },
+  {
+    kind: 'extension',
+    from: 'open',
+    why: said('延长了投票时间才写', 'only if the voting was extended'),
+    optional: true,
+  },
+  {
+    kind: 'counting',
+    from: 'open',
+    why: said('截止前贴出，请业主来看开箱', 'before the end: invites owners to the count'),
+  },
+  {
+    kind: 'result',
+    from: 'published',
+    why: said('结果和异议的期限；要一直贴到公示期满', 'the result, and until when one can object'),
+  },
+  {
+    kind: 'first_committee_meeting',
+    from: 'published',
+    why: said('新的委员会开第一次会', 'the new committee meets'),
+    optional: true,
+    election: true,
+  },
+  {
+    kind: 'filing',
+    from: 'final',
+    why: said('告诉业主已经备案', 'tells owners that the result is filed'),
+    optional: true,
+  },
 ];
 
 /** Whether a poll has come to where a notice can be written, is just there, or is past it. */

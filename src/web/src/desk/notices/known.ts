@@ -10,11 +10,13 @@ export const GAP = said('【请填写】', '[to fill in]').zh;
 export const gapsIn = (text: string): number => text.split(GAP).length - 1;
 
 /** The service gives each warning twice: in Chinese, then in English. */
-export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] => warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
+export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
+  warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
 
 const TO = said(' 至 ', ' to ').zh;
 const UNTIL = ' 24:00';
-const span = ({ from, until }: Schema<'Days'>): string => (from === until ? dayNamed(from).zh : dayNamed(from).zh + TO + dayNamed(until).zh);
+const span = ({ from, until }: Schema<'Days'>): string =>
+  from === until ? dayNamed(from).zh : dayNamed(from).zh + TO + dayNamed(until).zh;
 
 /** A text in which the days of a notice are replaced by others. */
 export function redated(part: string, text: string, before: Schema<'Days'>, after: Schema<'Days'>): string {

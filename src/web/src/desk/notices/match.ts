@@ -4,7 +4,10 @@ import { toBuildingKey } from '../../base/spelling.ts';
 /** What tells a place from the others: `3` of `3栋公告栏`. */
 const findCore = (name: string): string => toBuildingKey(name.replace(/\.\w+$/, '')).replace(/\s|公告栏/g, '');
 
-/** A place for each photo: the one that its file is named after, else the next free one in their order; empty if none is left. */
+/**
+ * A place for each photo: the one that its file is named after, else the next free one in their order; empty if none is
+ * left.
+ */
 export function matchPlaces(files: readonly string[], places: readonly string[]): string[] {
   const free = new Set(places);
   const take = (place: string | undefined): string => (place !== undefined && free.delete(place) ? place : '');

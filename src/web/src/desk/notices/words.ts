@@ -25,7 +25,10 @@ export const T = {
   ),
   filled: said('都填好了，请把公告读一遍', 'Everything is filled in; please read the notice'),
   fillFirst: said('请先填这几项', 'Fill these in first'),
-  draftNote: said('草稿只有工作人员看得见。其余的已经按本次表决写好。', 'Only the staff see a draft. The rest is written from this vote’s data.'),
+  draftNote: said(
+    '草稿只有工作人员看得见。其余的已经按本次表决写好。',
+    'Only the staff see a draft. The rest is written from this vote’s data.',
+  ),
   reword: said('改公告的文字', 'Change the wording'),
   oldDate: said('落款的日期不是今天。', 'The notice does not bear today’s date.'),
   toNextStep: said('去看下一步', 'On to the next step'),
@@ -33,7 +36,10 @@ export const T = {
   from: said('从', 'From'),
   until: said('到（当天算在内）', 'To (included)'),
   daysChange: said('改了日期，正文里的日期会跟着改。', 'The dates in the text follow.'),
-  redo: said('投票时间改过了。请删掉这份草稿，重新起草。', 'The days of the voting have changed. Discard this draft and begin a new one.'),
+  redo: said(
+    '投票时间改过了。请删掉这份草稿，重新起草。',
+    'The days of the voting have changed. Discard this draft and begin a new one.',
+  ),
   places: said('贴在哪里', 'Where it hangs'),
   placesHint: said('每行一个位置，下一份公告会沿用。', 'One place a line. The next notice remembers them.'),
   today: said('改成今天', 'Change to today'),
@@ -57,7 +63,10 @@ export const T = {
     '定稿以后，一个字也不能再改，也不能收回。写错了，只能再贴一份更正公告。',
     'After this no word can ever be changed or taken back. A mistake can only be corrected by another notice.',
   ),
-  freezePublic: said('一定稿，所有人在公开页上就能看到全文。', 'Once it is final, everybody can read it on the public page.'),
+  freezePublic: said(
+    '一定稿，所有人在公开页上就能看到全文。',
+    'Once it is final, everybody can read it on the public page.',
+  ),
   freezeRead: said('请从头到尾读一遍：', 'Please read it from beginning to end:'),
   freezeBack: said('再改改', 'Change it again'),
   frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'It is final. Now print it, hang it and take the photos.'),
@@ -66,7 +75,10 @@ export const T = {
   printStep: said('一、打印', '1. Print'),
   printNote: said('每个位置一份，盖章后张贴。', 'One copy a place; put the seal on it.'),
   annexNote: said('附件贴在公告旁边。', 'The annexes hang beside it.'),
-  rollNote: said('附件是名册，按楼栋分页：各栋贴本栋的那几张。', 'The annex is the roll by building: each building gets its own pages.'),
+  rollNote: said(
+    '附件是名册，按楼栋分页：各栋贴本栋的那几张。',
+    'The annex is the roll by building: each building gets its own pages.',
+  ),
   printAll: said('打印公告和附件', 'Print it with its annexes'),
   printAlone: said('只打印公告', 'Print the notice alone'),
   hangStep: said('二、张贴并拍照', '2. Hang it and take photos'),
@@ -95,7 +107,10 @@ export const T = {
   allHang: said('每个位置都有照片了。', 'Every place has its photo.'),
   done: said('已经拍照的位置', 'Places with a photo'),
   missing: said('还没有照片的位置', 'Places without a photo'),
-  mustHang: said('这份公告贴满规定的天数，投票才能开始。', 'The voting begins only after this notice has hung for its legal period.'),
+  mustHang: said(
+    '这份公告贴满规定的天数，投票才能开始。',
+    'The voting begins only after this notice has hung for its legal period.',
+  ),
   lateForOpening: said(
     '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；“今天”会告诉您哪天能开始，怎样通知业主。',
     'It is late: the voting will not begin by itself. Hang and photograph it now. “Today” then says when it can begin, and how to tell the owners.',
@@ -103,7 +118,10 @@ export const T = {
   unfilled: said('这里还没有填。', 'This is still empty.'),
   text: said('公告全文', 'The text of the notice'),
   mistake: said('发现写错了', 'There is a mistake in it'),
-  mistakeNote: said('定稿的公告不能改。可以写一份更正公告，贴在旁边。', 'A final notice cannot be changed. Write a correction and hang it beside.'),
+  mistakeNote: said(
+    '定稿的公告不能改。可以写一份更正公告，贴在旁边。',
+    'A final notice cannot be changed. Write a correction and hang it beside.',
+  ),
   correct: said('写更正公告', 'Write a correction'),
   wasCorrected: said('这份公告后来有更正。', 'This notice was corrected later.'),
 } satisfies Record<string, Said>;
@@ -123,9 +141,13 @@ export const PARTS: Readonly<Record<string, Said>> = {
   date: said('日期', 'Date'),
 };
 
-export const missingPlaces = (count: number): Said => said(`还差 ${count} 处照片`, `${count} photo${count === 1 ? '' : 's'} missing`);
-export const missingParts = (count: number): Said => said(`草稿，还差 ${count} 处`, `a draft, ${count} thing${count === 1 ? '' : 's'} missing`);
-export const hangBy = (day: Said): Said => said(`最晚 ${day.zh}，要全部贴好、拍好照。`, `It has to hang everywhere, with photos, on ${day.en} at the latest.`);
+export const missingPlaces = (count: number): Said =>
+  said(`还差 ${count} 处照片`, `${count} photo${count === 1 ? '' : 's'} missing`);
+export const missingParts = (count: number): Said =>
+  said(`草稿，还差 ${count} 处`, `a draft, ${count} thing${count === 1 ? '' : 's'} missing`);
+export const hangBy = (day: Said): Said =>
+  said(`最晚 ${day.zh}，要全部贴好、拍好照。`, `It has to hang everywhere, with photos, on ${day.en} at the latest.`);
 export const postedAt = (time: Said): Said => said(`${time.zh} 已全部贴出`, `Hangs everywhere since ${time.en}`);
 export const sendPhotos = (count: number): Said => said(`上传 ${count} 张`, `Upload ${count}`);
-export const photosCount = (done: number, all: number): Said => said(`${all} 个位置，${done} 个已拍照`, `${done} of ${all} places have a photo`);
+export const photosCount = (done: number, all: number): Said =>
+  said(`${all} 个位置，${done} 个已拍照`, `${done} of ${all} places have a photo`);

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** One objection with its text, and the answer that everybody will read. Opening it is a look that the service records. */
+/**
+ * One objection with its text, and the answer that everybody will read. Opening it is a look that the service records.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
@@ -33,7 +35,9 @@ const { community, poll, objection, answers } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll, objection: objection.number };
-const looked = ask(() => read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })));
+const looked = ask(() =>
+  read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
+);
 
 const place = usePlace();
 const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
@@ -74,10 +78,16 @@ const publish = (): Promise<void> =>
     const found = [...faults(fields, objection.late)];
     if (!numbers) found.push({ pointer: '/numbers', detail: say(T.numbersWrong) });
     if (found.length > 0) throw new Refused('fields', say(W.fix), 422, 0, '', found);
-    // This one first: the service refuses words that give this objector away, and they must not stand under the others either.
+    // This one first: the service refuses words that give this objector away, and they must not stand under the others
+    // either.
     const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
     try {
-      await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', { params, body: toAnswer(fields, objection.late) }));
+      await read(
+        api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
+          params,
+          body: toAnswer(fields, objection.late),
+        }),
+      );
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'stale') await renew();
       throw reason;
@@ -85,7 +95,12 @@ const publish = (): Promise<void> =>
     if (numbers?.length) {
       const body = { numbers, answer: toAnswer(fields, objection.late) };
       try {
-        await read(api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', { params: { path: { community, poll } }, body }));
+        await read(
+          api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
+            params: { path: { community, poll } },
+            body,
+          }),
+        );
       } catch (reason) {
         // The next attempt replaces the answer that was just given.
         await renew();
@@ -116,27 +131,64 @@ const publish = (): Promise<void> =>
       <p class="text" lang="zh-CN">{{ current.answer.text }}</p>
     </div>
     <form v-if="answers" novalidate @submit.prevent="publish">
-      <ChoiceField v-model="fields.decision" class="inline" :label="say(T.decision)" :choices="choices" :wrong="wrong['decision']" />
-      <p v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'" class="panel warn">{{
-        say(FOLLOWS[objection.about]!)
-      }}</p>
+      <ChoiceField
+        v-model="fields.decision"
+        class="inline"
+        :label="say(T.decision)"
+        :choices="choices"
+        :wrong="wrong['decision']"
+      />
+      <p
+        v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'"
+        class="panel warn"
+        >{{
+          say(FOLLOWS[objection.about]!)
+        }}</p
+      >
       <template v-if="objection.late">
         <p class="panel">{{ say(T.late) }}</p>
         <div class="fields-row">
-          <TextField v-model="fields.people" :label="say(T.people)" :most="6" inputmode="numeric" :wrong="wrong['disputed/people'] ?? wrong['disputed']" />
+          <TextField
+            v-model="fields.people"
+            :label="say(T.people)"
+            :most="6"
+            inputmode="numeric"
+            :wrong="wrong['disputed/people'] ?? wrong['disputed']"
+          />
           <TextField v-model="fields.area" :label="say(T.area)" :most="12" :wrong="wrong['disputed/area_centi_m2']" />
         </div>
       </template>
-      <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
-      <TextField v-model="fields.answer" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" :wrong="wrong['answer']" />
+      <TextField
+        v-model="fields.summary"
+        :label="say(T.summary)"
+        :hint="say(T.summaryHint)"
+        :most="200"
+        :wrong="wrong['summary']"
+      />
+      <TextField
+        v-model="fields.answer"
+        :label="say(T.reply)"
+        :hint="say(T.replyHint)"
+        :lines="3"
+        :most="2000"
+        :wrong="wrong['answer']"
+      />
       <details v-if="!objection.answer">
         <summary>{{ say(T.common) }}</summary>
-        <TextField v-model="others" :label="say(T.numbers)" :hint="say(T.numbersHint)" :most="200" :wrong="wrong['numbers']" />
+        <TextField
+          v-model="others"
+          :label="say(T.numbers)"
+          :hint="say(T.numbersHint)"
+          :most="200"
+          :wrong="wrong['numbers']"
+        />
       </details>
       <FormProblem :problem="problem" />
       <p class="hint">{{ say(T.atOnce) }}</p>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !looked.value">{{ say(current.answer ? T.replace : T.publish) }}</button>
+        <button type="submit" class="button main" :disabled="sending || !looked.value">{{
+          say(current.answer ? T.replace : T.publish)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(DESK.cancel) }}</button>
       </div>
     </form>

@@ -16,7 +16,10 @@ type Ballot = Schema<'ObjectedBallot'>;
 
 const T = {
   show: said('看这一户的票是怎么来的', 'See how this flat’s ballots came'),
-  logged: said('只有监督人员能看，每次都记入操作日志。看不到选了什么。', 'Only supervisors may see it, and each look is logged. The choices are not shown.'),
+  logged: said(
+    '只有监督人员能看，每次都记入操作日志。看不到选了什么。',
+    'Only supervisors may see it, and each look is logged. The choices are not shown.',
+  ),
   unknown: said(
     '名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。',
     'The roll has no flat as the objection writes it. Ask the objector to object again, with the flat as on the roll.',
@@ -53,7 +56,9 @@ const { sending, problem, send } = useForm();
 const load = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll, objection } };
-    const flat = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', { params }));
+    const flat = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', { params }),
+    );
     voters.value = flat.voters;
   });
 const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${say(T.file)}.txt`);
@@ -73,7 +78,9 @@ const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `$
       <table v-else class="list">
         <thead>
           <tr>
-            <th v-for="column in [T.time, T.channel, T.level, T.witness, T.state]" :key="column.en" scope="col">{{ say(column) }}</th>
+            <th v-for="column in [T.time, T.channel, T.level, T.witness, T.state]" :key="column.en" scope="col">{{
+              say(column)
+            }}</th>
           </tr>
         </thead>
         <tbody>

@@ -31,7 +31,8 @@ useKeys({
     if (row) emit('open', row);
   },
 });
-const name = (row: Objection): string => say(!answers || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
+const name = (row: Objection): string =>
+  say(!answers || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
 const several = computed(() => rows.length > 1);
 </script>
 
@@ -55,7 +56,8 @@ const several = computed(() => rows.length > 1);
           <td lang="zh-CN">{{ row.name }}</td>
           <td>{{ say(day(row.at)) }}</td>
           <td v-if="row.answer">
-            <span class="tag">{{ say(DECISIONS[row.answer.decision] ?? T.answer) }}</span> <span lang="zh-CN">{{ row.answer.summary }}</span>
+            <span class="tag">{{ say(DECISIONS[row.answer.decision] ?? T.answer) }}</span>{{ ' '
+            }}<span lang="zh-CN">{{ row.answer.summary }}</span>
           </td>
           <td v-else-if="row.withdrawn_at"><span class="tag">{{ say(W.withdrawn) }}</span></td>
           <td v-else>{{ say(until) }} <span v-if="row.added_to" class="tag warn">{{ say(T.addedTo) }}</span></td>

@@ -25,7 +25,9 @@ const place = usePlace();
 const answers = computed(() => isInGroup(place.community.value));
 
 /** The task of 今天 has the day, and says what waits for the answers. */
-const task = computed(() => tasksOf(place.community.value)?.tasks.find((own) => own.kind === 'objections' && own.poll === poll));
+const task = computed(() =>
+  tasksOf(place.community.value)?.tasks.find((own) => own.kind === 'objections' && own.poll === poll),
+);
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },
   { value: 'answered', name: say(T.answered) },
@@ -33,7 +35,8 @@ const states = computed(() => [
 const route = useRoute();
 const answered = computed(() => route.query['state'] === 'answered');
 
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/objections', { params: { path, query } }));
+const page = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/objections', { params: { path, query } }));
 
 const open = shallowRef<Objection>();
 /** Counts the lists shown: a new one is read from the service. */
@@ -71,7 +74,12 @@ async function showEntered(number: number): Promise<void> {
     :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }"
   >
     <template #default="{ rows }">
-      <ObjectionTable :rows="rows" :until="(task?.due && task.when) || T.soon" :answers="answers" @open="open = $event" />
+      <ObjectionTable
+        :rows="rows"
+        :until="(task?.due && task.when) || T.soon"
+        :answers="answers"
+        @open="open = $event"
+      />
     </template>
     <template #none><p class="empty">{{ say(answered ? T.noneAnswered : T.none) }}</p></template>
   </ListFrame>

@@ -21,7 +21,9 @@ const { sending, problem, wrong, key, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     const body = { about: fields.about, ...readStatement(fields) };
-    const { number } = await read(api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }));
+    const { number } = await read(
+      api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }),
+    );
     emit('done', number);
   });
 </script>

@@ -10,9 +10,14 @@ defineProps<{ statement: Statement & { signed_in: boolean }; at: string }>();
 
 <template>
   <p>
-    <template v-for="(detail, index) in [statement.name, statement.room].filter(Boolean)" :key="index"><span lang="zh-CN">{{ detail }}</span> · </template>
-    <template v-if="statement.contact">{{ say(T.reach) }} <span lang="zh-CN">{{ statement.contact }}</span> · </template>
-    <span class="soft">{{ say(day(at)) }}</span>{{ ' ' }}<span v-if="statement.signed_in" class="tag good">{{ say(T.signedIn) }}</span>
+    <template v-for="(detail, index) in [statement.name, statement.room].filter(Boolean)" :key="index"
+      ><span lang="zh-CN">{{ detail }}</span> ·
+    </template>
+    <template v-if="statement.contact"
+      >{{ say(T.reach) }} <span lang="zh-CN">{{ statement.contact }}</span> ·
+    </template>
+    <span class="soft">{{ say(day(at)) }}</span>{{ ' '
+    }}<span v-if="statement.signed_in" class="tag good">{{ say(T.signedIn) }}</span>
   </p>
   <h3>{{ say(T.text) }}</h3>
   <p class="panel text" lang="zh-CN">{{ statement.text }}</p>

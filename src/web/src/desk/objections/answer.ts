@@ -48,14 +48,20 @@ export function parseNumbers(text: string): number[] | undefined {
     .filter(Boolean)) {
     const [, first, last = first] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(part) ?? [];
     if (!(Number(first) <= Number(last))) return undefined;
-    for (let number = Number(first); number <= Number(last); number += 1) if (numbers.add(number).size > MAX_NUMBERS) return undefined;
+    for (let number = Number(first); number <= Number(last); number += 1)
+      if (numbers.add(number).size > MAX_NUMBERS) return undefined;
   }
   return [...numbers];
 }
 
-/** Which of these texts, by field, are empty. Whether they would publish the objector's name, phone or flat is for the service to say. */
+/**
+ * Which of these texts, by field, are empty. Whether they would publish the objector's name, phone or flat is for the
+ * service to say.
+ */
 export const findEmptyTexts = (texts: Readonly<Record<string, string>>): FieldProblem[] =>
-  Object.entries(texts).flatMap(([field, text]) => (text.trim() === '' ? [{ pointer: `/${field}`, detail: say(T.missing) }] : []));
+  Object.entries(texts).flatMap(([field, text]) =>
+    text.trim() === '' ? [{ pointer: `/${field}`, detail: say(T.missing) }] : [],
+  );
 
 /** Everything that is missing, by field. */
 export function faults(own: Written, late: boolean): readonly FieldProblem[] {

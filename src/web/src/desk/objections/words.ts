@@ -3,13 +3,22 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   heading: said('异议', 'Objections'),
-  intro: said('业主对公布的内容有不同意见，都在这里。每一条都要答复，答复会公开。', 'What owners object to. Each objection gets a public answer.'),
+  intro: said(
+    '业主对公布的内容有不同意见，都在这里。每一条都要答复，答复会公开。',
+    'What owners object to. Each objection gets a public answer.',
+  ),
   form: said('空白异议书', 'Blank objection form'),
   enter: said('录入书面异议', 'Enter a written objection'),
-  enterHint: said('请在收到当天录入：提出时间按录入的时间算。原件请存档。', 'Enter it on the day it arrives: it counts from then. Keep the original.'),
+  enterHint: said(
+    '请在收到当天录入：提出时间按录入的时间算。原件请存档。',
+    'Enter it on the day it arrives: it counts from then. Keep the original.',
+  ),
   enterAbout: said('对什么有异议', 'What it is about'),
   enterSave: said('记下异议', 'Record the objection'),
-  entered: said('已记下，请把编号写在异议书上，并告诉提出人', 'recorded; write the number on the form and tell the objector'),
+  entered: said(
+    '已记下，请把编号写在异议书上，并告诉提出人',
+    'recorded; write the number on the form and tell the objector',
+  ),
   holdsWhat: said('没有答复的异议会耽误什么', 'What an unanswered objection holds up'),
   signedIn: said('业主登录后提的', 'raised by an owner who was signed in'),
   addedTo: said('有补充', 'added to'),
@@ -36,7 +45,10 @@ export const T = {
   open: said('看全文，答复', 'Read and answer'),
   again: said('看全文，改答复', 'Read, or change the answer'),
   read: said('看全文', 'Read'),
-  next: said('也可以用键盘：按 J 到下一条，按 K 到上一条，按回车打开。', 'By keyboard: J goes to the next, K to the previous one, and Enter opens it.'),
+  next: said(
+    '也可以用键盘：按 J 到下一条，按 K 到上一条，按回车打开。',
+    'By keyboard: J goes to the next, K to the previous one, and Enter opens it.',
+  ),
   flat: said('看名册上的这一户，或者更正', 'See or correct this flat on the roll'),
   reach: said('联系方式', 'How to reach them'),
   text: said('原文（不公开）', 'What they wrote (not published)'),
@@ -67,7 +79,10 @@ export const T = {
     '用于大量重复的异议，例如：5-300，310。请先看过再填；已经答复的不会改动。',
     'For many that say the same, such as: 5-300, 310. Read them first; those with an answer keep it.',
   ),
-  numbersWrong: said('请写成 5-300，310 这样，一次最多 1000 条。', 'Write them as 5-300, 310; at most 1,000 at a time.'),
+  numbersWrong: said(
+    '请写成 5-300，310 这样，一次最多 1000 条。',
+    'Write them as 5-300, 310; at most 1,000 at a time.',
+  ),
   publish: said('公开答复', 'Publish the answer'),
   replace: said('换成新的答复', 'Replace the answer'),
   atOnce: said(
@@ -99,5 +114,8 @@ export const FOLLOWS: Readonly<Partial<Record<ObjectionTopic, Said>>> = {
     '成立的话，请到“报名与审查”重新审查这位候选人；名单变了，要重新公示满天数。',
     'If it is upheld, review the candidate again under “Nominations”; a changed list is published again for the whole period.',
   ),
-  notice: said('成立的话，请在“公告与张贴”里发一份更正公告。', 'If it is upheld, publish a correction under “Notices”.'),
+  notice: said(
+    '成立的话，请在“公告与张贴”里发一份更正公告。',
+    'If it is upheld, publish a correction under “Notices”.',
+  ),
 };

@@ -31,7 +31,15 @@ const texts = computed(() => describeTexts(fields.value.rules));
   <div class="field" :class="{ wrong: wrong['group_formed_on'] }">
     <label :for="id">{{ say(T.formed) }}</label>
     <p :id="`${id}-hint`" class="hint">{{ say(T.formedHint) }}</p>
-    <input :id="id" v-model="fields.formed" type="date" :aria-describedby="`${id}-hint`" :aria-invalid="wrong['group_formed_on'] ? true : undefined" />
-    <p v-if="wrong['group_formed_on']" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['group_formed_on'] }}</p>
+    <input
+      :id="id"
+      v-model="fields.formed"
+      type="date"
+      :aria-describedby="`${id}-hint`"
+      :aria-invalid="wrong['group_formed_on'] ? true : undefined"
+    />
+    <p v-if="wrong['group_formed_on']" class="complaint"
+      ><span aria-hidden="true">✗ </span>{{ wrong['group_formed_on'] }}</p
+    >
   </div>
 </template>

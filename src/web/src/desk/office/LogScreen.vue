@@ -13,7 +13,11 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const path = { community };
 const loadPage = (query: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/audit', { params: { path, query: { limit: 100, names: true, ...query } } }));
+  read(
+    api.GET('/api/v1/communities/{community}/audit', {
+      params: { path, query: { limit: 100, names: true, ...query } },
+    }),
+  );
 
 /** Returns the reason that the user gave for viewing an owner's data. */
 function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {

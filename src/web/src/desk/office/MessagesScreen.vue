@@ -21,7 +21,8 @@ const { community } = defineProps<{ community: string }>();
 const path = { community };
 const roles = rolesIn(usePlace().community.value);
 const tries = roles.includes('chair') || roles.includes('operator');
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } }));
+const page = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } }));
 
 const { sending, problem, key, send } = useForm();
 const tryOut = (): Promise<void> =>
@@ -41,7 +42,9 @@ const tryOut = (): Promise<void> =>
   <OutageNote :when="['voting_codes_out', 'nomination_codes_out', 'estate_codes_out']">{{ say(T.smsOut) }}</OutageNote>
   <OutageNote :when="['signature_unfiled']">{{ say(T.signatureUnfiled) }}</OutageNote>
   <CodesOnlyNote :instead="T.lostMessages" />
-  <p v-if="service.sms?.phone_change_notices === 0 && !service.sms.codes_only" class="panel">{{ say(T.noPhoneNotices) }}</p>
+  <p v-if="service.sms?.phone_change_notices === 0 && !service.sms.codes_only" class="panel">{{
+    say(T.noPhoneNotices)
+  }}</p>
   <p class="soft">{{ say(T.noNumbers) }}</p>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />
@@ -74,7 +77,9 @@ const tryOut = (): Promise<void> =>
               <td>{{ say(moment(own.created_at)) }}</td>
               <td>{{ say(MESSAGES[own.template]) }}</td>
               <td>
-                <span class="tag" :class="{ bad: own.state === 'failed', good: own.state === 'delivered' }">{{ say(SENT[own.state]) }}</span>
+                <span class="tag" :class="{ bad: own.state === 'failed', good: own.state === 'delivered' }">{{
+                  say(SENT[own.state])
+                }}</span>
                 <small v-if="own.because" class="apart">{{ say(FAILURES[own.because]) }}</small>
               </td>
             </tr>

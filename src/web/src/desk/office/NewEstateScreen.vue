@@ -83,12 +83,20 @@ const create = (): Promise<void> =>
   <form class="card" novalidate @submit.prevent="create">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="streets">
-      <OfficeSelect v-if="value.length > 0" v-model="office" :label="say(STREET.inStreet)" :offices="value" :optional="isOperator" />
+      <OfficeSelect
+        v-if="value.length > 0"
+        v-model="office"
+        :label="say(STREET.inStreet)"
+        :offices="value"
+        :optional="isOperator"
+      />
     </AskedPart>
     <EstateForm v-model="draft.fields" :wrong="wrong" />
     <p v-if="namesake" class="panel warn" role="alert">
       {{ say(T.namesake) }}
-      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()">{{ namesake.name }} · {{ namesake.address }}</RouterLink>
+      <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()"
+        >{{ namesake.name }} · {{ namesake.address }}</RouterLink
+      >
     </p>
     <div class="row">
       <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>

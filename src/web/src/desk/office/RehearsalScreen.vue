@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Rehearsal (彩排): starts a rehearsal of the estate. If the current estate is itself a rehearsal, it offers to end it. */
+/**
+ * Rehearsal (彩排): starts a rehearsal of the estate. If the current estate is itself a rehearsal, it offers to end it.
+ */
 import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
@@ -21,7 +23,9 @@ const runningRehearsal = computed(() => work.value?.communities.find((estate) =>
 const { sending, problem, key, send } = useForm();
 const startRehearsal = (): Promise<void> =>
   send(async () => {
-    const { id } = await read(api.POST('/api/v1/communities/{community}/rehearsal', { params: { path, header: key('rehearsal') } }));
+    const { id } = await read(
+      api.POST('/api/v1/communities/{community}/rehearsal', { params: { path, header: key('rehearsal') } }),
+    );
     await loadWork();
     await router.push(linkTo('polls/new', id));
     tell(T.rehearsalStarted);
@@ -40,15 +44,20 @@ const endRehearsal = (): Promise<void> =>
   <FormProblem :problem="problem" />
   <section v-if="isRehearsal" class="card">
     <p>{{ say(T.inRehearsal) }} {{ say(T.rehearsalFacts) }}</p>
-    <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">{{ say(T.endRehearsal) }}</button>
+    <button type="button" class="button danger" :disabled="sending" @click="endRehearsal">{{
+      say(T.endRehearsal)
+    }}</button>
   </section>
   <section v-else class="card">
     <h2>{{ say(T.rehearsalHeading) }}</h2>
     <p>{{ say(T.rehearsalIntro) }}</p>
     <p class="soft">{{ say(T.rehearsalFacts) }}</p>
     <p v-if="runningRehearsal" class="panel"
-      >{{ say(T.rehearsalRunning) }} <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p
+      >{{ say(T.rehearsalRunning) }}
+      <RouterLink :to="linkTo('rehearsal', runningRehearsal.community)">{{ say(T.openRehearsal) }}</RouterLink></p
     >
-    <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{ say(T.startRehearsal) }}</button>
+    <button v-else type="button" class="button main" :disabled="sending" @click="startRehearsal">{{
+      say(T.startRehearsal)
+    }}</button>
   </section>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Data retention (资料保存): upcoming erasures, the legal hold that pauses them during a dispute, and the retention period of each kind of personal data. */
+/**
+ * Data retention (资料保存): upcoming erasures, the legal hold that pauses them during a dispute, and the retention
+ * period of each kind of personal data.
+ */
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -19,7 +22,9 @@ const { community } = defineProps<{ community: string }>();
 const path = { community };
 const retentionQuery = ask(() => read(api.GET('/api/v1/communities/{community}/retention', { params: { path } })));
 const place = usePlace();
-const mayHold = computed(() => rolesIn(place.community.value).some((role) => role === 'chair' || role === 'supervisor'));
+const mayHold = computed(() =>
+  rolesIn(place.community.value).some((role) => role === 'chair' || role === 'supervisor'),
+);
 
 const W = {
   heading: said('资料保存', 'Retention'),
@@ -32,12 +37,21 @@ const W = {
   filing: said('去备案页下载', 'To the filing'),
   toPetitions: said('去查看', 'View'),
   dispute: said('有诉讼或投诉？', 'Is there a lawsuit or a complaint?'),
-  disputeHint: said('组长或街道、社区可以暂停删除，留下证据。', 'The chair or a supervisor can put erasure on hold, to keep the evidence.'),
+  disputeHint: said(
+    '组长或街道、社区可以暂停删除，留下证据。',
+    'The chair or a supervisor can put erasure on hold, to keep the evidence.',
+  ),
   askForHold: said('请找他们在这一页暂停。', 'Ask one of them to do so on this page.'),
   reason: said('是什么争议', 'What is disputed'),
-  reasonHint: said('组长和成员也能看到，请不要提没有递交的联名。', 'The chair and the members read this, so mention no petition that is not handed in.'),
+  reasonHint: said(
+    '组长和成员也能看到，请不要提没有递交的联名。',
+    'The chair and the members read this, so mention no petition that is not handed in.',
+  ),
   hold: said('暂停删除', 'Put erasure on hold'),
-  bySupervisor: said('这是街道、社区暂停的，只有街道、社区能恢复。', 'A supervisor placed this hold, and only a supervisor can lift it.'),
+  bySupervisor: said(
+    '这是街道、社区暂停的，只有街道、社区能恢复。',
+    'A supervisor placed this hold, and only a supervisor can lift it.',
+  ),
   byChair: said('这是组长暂停的，组长随时可以恢复。', 'The chair placed this hold, and can lift it at any time.'),
   takeOver: said('改由街道、社区暂停', 'Take the hold over'),
   held: said('删除已暂停', 'Erasure is on hold'),
@@ -45,7 +59,10 @@ const W = {
     '所有资料都留着，选举档案和备案材料照常在“计票与结果”里下载。',
     'Everything is kept. Record and filing can be downloaded as usual, under Count and result.',
   ),
-  lifted: said('已恢复到期删除。删除以前 30 天，“今天”会提醒您。', 'The hold is lifted. Today will tell you 30 days before anything is erased.'),
+  lifted: said(
+    '已恢复到期删除。删除以前 30 天，“今天”会提醒您。',
+    'The hold is lifted. Today will tell you 30 days before anything is erased.',
+  ),
   liftHint: said(
     '争议结束以后请恢复。已经到期的资料，恢复 30 天以后删除。',
     'Lift the hold when the dispute is over. What is overdue is erased 30 days later.',
@@ -58,9 +75,14 @@ const W = {
 };
 
 function describeErasure({ kind, title = '', count, of_petitions }: Schema<'UpcomingErasure'>): Said {
-  if (of_petitions) return said(`${count} 份联名的名单（业委会看不到这一条）`, `Signers of petitions (the committee does not see this line): ${count}`);
+  if (of_petitions)
+    return said(
+      `${count} 份联名的名单（业委会看不到这一条）`,
+      `Signers of petitions (the committee does not see this line): ${count}`,
+    );
   if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The record and papers of “${title}”`);
-  if (kind === 'list') return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures of named lists: ${count}`);
+  if (kind === 'list')
+    return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures of named lists: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
   if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Roll files that nobody finished: ${count}`);
   if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Texts and photos of issues: ${count}`);
@@ -75,7 +97,14 @@ const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
     await Promise.all([retentionQuery.again(), loadWork()]);
   });
 const placeHold = (text: string): Promise<void> =>
-  sendAndReload(() => read(api.POST('/api/v1/communities/{community}/retention/hold', { params: { path, header: key(text) }, body: { reason: text } })));
+  sendAndReload(() =>
+    read(
+      api.POST('/api/v1/communities/{community}/retention/hold', {
+        params: { path, header: key(text) },
+        body: { reason: text },
+      }),
+    ),
+  );
 const liftHold = (): Promise<void> =>
   sendAndReload(async () => {
     await read(api.DELETE('/api/v1/communities/{community}/retention/hold', { params: { path } }));
@@ -112,17 +141,30 @@ const liftHold = (): Promise<void> =>
         <h2>{{ say(W.upcoming) }}</h2>
         <p class="soft">{{ say(value.upcoming.length > 0 ? W.permanentWarning : W.nothing) }}</p>
         <ul v-if="value.upcoming.length > 0" class="list">
-          <li v-for="erasure in value.upcoming" :key="erasure.poll ?? (erasure.of_petitions ? 'petition' : erasure.kind)">
+          <li
+            v-for="erasure in value.upcoming"
+            :key="erasure.poll ?? (erasure.of_petitions ? 'petition' : erasure.kind)"
+          >
             <b class="grow">{{ say(describeErasure(erasure)) }}</b>
             <span class="tag warn">{{ say(day(erasure.due)) }}</span>
-            <RouterLink v-if="erasure.poll" class="small-button" :to="linkTo('filing', community, erasure.poll)">{{ say(W.filing) }}</RouterLink>
-            <RouterLink v-else-if="erasure.of_petitions" class="small-button" :to="linkTo('petitions', community)">{{ say(W.toPetitions) }}</RouterLink>
+            <RouterLink v-if="erasure.poll" class="small-button" :to="linkTo('filing', community, erasure.poll)">{{
+              say(W.filing)
+            }}</RouterLink>
+            <RouterLink v-else-if="erasure.of_petitions" class="small-button" :to="linkTo('petitions', community)">{{
+              say(W.toPetitions)
+            }}</RouterLink>
           </li>
         </ul>
       </section>
       <FoldPart :title="say(W.dispute)" :hint="say(W.disputeHint)" :open="value.upcoming.length > 0">
         <form v-if="mayHold" novalidate @submit.prevent="placeHold(reason)">
-          <TextField v-model="reason" :label="say(W.reason)" :hint="value.acts_as_supervisor ? say(W.reasonHint) : ''" :most="500" :wrong="wrong['reason']" />
+          <TextField
+            v-model="reason"
+            :label="say(W.reason)"
+            :hint="value.acts_as_supervisor ? say(W.reasonHint) : ''"
+            :most="500"
+            :wrong="wrong['reason']"
+          />
           <button type="submit" class="button" :disabled="sending">{{ say(W.hold) }}</button>
         </form>
         <p v-else>{{ say(W.askForHold) }}</p>
@@ -133,7 +175,9 @@ const liftHold = (): Promise<void> =>
         <li v-for="kind in value.kinds" :key="kind.what.en">
           <div class="grow">
             <b>{{ say(kind.what) }}</b>
-            <p v-for="part in ['why', 'who', 'until'] as const" :key="part" class="soft">{{ say(W[part]) }}{{ say(kind[part]) }}</p>
+            <p v-for="part in ['why', 'who', 'until'] as const" :key="part" class="soft"
+              >{{ say(W[part]) }}{{ say(kind[part]) }}</p
+            >
           </div>
         </li>
       </ul>

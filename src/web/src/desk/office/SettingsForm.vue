@@ -17,7 +17,10 @@ import { T } from './words.ts';
 
 const { community, own } = defineProps<{ community: string; own: Versioned<Schema<'Community'>> }>();
 const params = { path: { community } };
-const versioned = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<EstateFields> => ({ value: fieldsOf(value), version });
+const versioned = ({ value, version }: Versioned<Schema<'Community'>>): Versioned<EstateFields> => ({
+  value: fieldsOf(value),
+  version,
+});
 const fresh = fieldsOf(own.value);
 const draft = useDraft(`estate/${community}`, { ...fresh, from: sourceOf(fresh) });
 const { theirs, save, take } = useEdition(versioned(own), draft.fields, async () =>
@@ -29,7 +32,11 @@ const change = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields, own.value.time_zone);
     await save(async (version) =>
-      versioned(await readVersion(api.PUT('/api/v1/communities/{community}', { params: { ...params, header: { 'If-Match': version } }, body }))),
+      versioned(
+        await readVersion(
+          api.PUT('/api/v1/communities/{community}', { params: { ...params, header: { 'If-Match': version } }, body }),
+        ),
+      ),
     );
     tell(T.saved);
     await loadWork();
@@ -38,7 +45,9 @@ const change = (): Promise<void> =>
 
 <template>
   <form class="card" novalidate @submit.prevent="change">
-    <StaleNote v-if="theirs" @take="take"><p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p></StaleNote>
+    <StaleNote v-if="theirs" @take="take"
+      ><p lang="zh-CN">{{ theirs.name }} {{ theirs.address }} {{ theirs.formed }}</p></StaleNote
+    >
     <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />
     <EstateForm v-model="draft.fields" :wrong="wrong" />
     <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>

@@ -16,6 +16,8 @@ const place = usePlace();
 
 <template>
   <h1 class="unseen">{{ say(T.settings) }}</h1>
-  <p v-if="place.community.value?.group_until" class="panel">{{ say(T.until) }} <strong>{{ say(dayNamed(place.community.value.group_until)) }}</strong></p>
+  <p v-if="place.community.value?.group_until" class="panel"
+    >{{ say(T.until) }} <strong>{{ say(dayNamed(place.community.value.group_until)) }}</strong></p
+  >
   <AskedPart v-slot="{ value }" :asked="asked"><SettingsForm :community="community" :own="value" /></AskedPart>
 </template>

@@ -11,9 +11,17 @@ export interface EstateFields {
   formed: string;
 }
 
-export const fieldsOf = ({ name, address, rules, group_formed_on: formed = '' }: Schema<'Community'>): EstateFields => ({ name, address, rules, formed });
+export const fieldsOf = ({
+  name,
+  address,
+  rules,
+  group_formed_on: formed = '',
+}: Schema<'Community'>): EstateFields => ({ name, address, rules, formed });
 
-export const bodyOf = ({ name, address, rules, formed }: EstateFields, zone = 'Asia/Shanghai'): Schema<'AboutCommunity'> => ({
+export const bodyOf = (
+  { name, address, rules, formed }: EstateFields,
+  zone = 'Asia/Shanghai',
+): Schema<'AboutCommunity'> => ({
   name: name.trim(),
   address: address.trim(),
   rules: ruleSetFor(rules),

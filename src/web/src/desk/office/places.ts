@@ -97,27 +97,44 @@ export const PLACES: readonly Place[] = [
     value: 'shaanxi-xian',
     name: said('西安市（陕西省）', 'Xi’an, Shaanxi'),
     address: [said('西安市', 'Xi’an')],
-    texts: said('《西安市物业管理条例》2024 年的文本和《陕西省物业服务管理条例》2021 年的文本', 'the city’s text of 2024 and the province’s of 2021'),
-    note: namedVotes(said('《陕西省物业服务管理条例》第 39 条，《西安市物业管理条例》第 18、22 条', 'article 39 of the province, 18 and 22 of the city')),
+    texts: said(
+      '《西安市物业管理条例》2024 年的文本和《陕西省物业服务管理条例》2021 年的文本',
+      'the city’s text of 2024 and the province’s of 2021',
+    ),
+    note: namedVotes(
+      said(
+        '《陕西省物业服务管理条例》第 39 条，《西安市物业管理条例》第 18、22 条',
+        'article 39 of the province, 18 and 22 of the city',
+      ),
+    ),
   },
   {
     value: 'henan-zhengzhou',
     name: said('郑州市（河南省）', 'Zhengzhou, Henan'),
     address: [said('郑州市', 'Zhengzhou')],
-    texts: said('《郑州市物业管理条例》和《河南省物业管理条例》2021 年的文本', 'the city’s and the province’s texts of 2021'),
+    texts: said(
+      '《郑州市物业管理条例》和《河南省物业管理条例》2021 年的文本',
+      'the city’s and the province’s texts of 2021',
+    ),
     note: namedVotes(said('《河南省物业管理条例》第 28 条', 'article 28 of the province')),
   },
   heldBack(
     'shenzhen',
     said('深圳', 'Shenzhen'),
     [said('深圳市', 'Shenzhen')],
-    said('深圳的网上表决必须用市里的系统，票数的算法也不同。', 'Shenzhen requires its own system for votes by internet, and counts votes otherwise.'),
+    said(
+      '深圳的网上表决必须用市里的系统，票数的算法也不同。',
+      'Shenzhen requires its own system for votes by internet, and counts votes otherwise.',
+    ),
   ),
   heldBack(
     'guangzhou',
     said('广州', 'Guangzhou'),
     [said('广州市', 'Guangzhou')],
-    said('广州优先用市里的系统，结果还要公布每一户的选择。', 'Guangzhou gives its own system priority, and publishes each home’s choice.'),
+    said(
+      '广州优先用市里的系统，结果还要公布每一户的选择。',
+      'Guangzhou gives its own system priority, and publishes each home’s choice.',
+    ),
   ),
   heldBack(
     'hangzhou',
@@ -129,7 +146,10 @@ export const PLACES: readonly Place[] = [
     'nanjing',
     said('南京', 'Nanjing'),
     [said('南京市', 'Nanjing')],
-    said('南京优先用市里的系统，首次会议还要公布每一户的选择。', 'Nanjing gives its own system priority, and publishes each home’s choice in a first meeting.'),
+    said(
+      '南京优先用市里的系统，首次会议还要公布每一户的选择。',
+      'Nanjing gives its own system priority, and publishes each home’s choice in a first meeting.',
+    ),
   ),
   heldBack(
     'wuhan',
@@ -149,7 +169,10 @@ export const PLACES: readonly Place[] = [
   {
     value: NATIONAL,
     name: said('其他地方：全国规定', 'Elsewhere: national law'),
-    texts: said('《民法典》2020 年的文本和《物业管理条例》2018 年的文本', 'the Civil Code of 2020 and the Property Management Regulation of 2018'),
+    texts: said(
+      '《民法典》2020 年的文本和《物业管理条例》2018 年的文本',
+      'the Civil Code of 2020 and the Property Management Regulation of 2018',
+    ),
   },
 ];
 
@@ -161,7 +184,13 @@ export const ruleSetFor = (chosen: string): string => (findPlace(chosen)?.isHeld
 /** Says which texts the rules for a choice follow. Nothing before a choice is made. */
 export function describeTexts(chosen: string): Said | undefined {
   const texts = findPlace(ruleSetFor(chosen))?.texts;
-  return texts && said(`本系统依据${texts.zh}。以后有没有修改，请问街道。`, `The service follows ${texts.en}. Ask the subdistrict about later changes.`);
+  return (
+    texts &&
+    said(
+      `本系统依据${texts.zh}。以后有没有修改，请问街道。`,
+      `The service follows ${texts.en}. Ask the subdistrict about later changes.`,
+    )
+  );
 }
 
 /** What to know about the chosen place, and about the place in the address if that is another. */
@@ -170,7 +199,10 @@ export function listNotes(chosen: string, address: string): Said[] {
   const other = named?.isHeldBack
     ? named.note
     : named && chosen
-      ? said(`地址像是在${named.name.zh}，请看是不是该选它。`, `The address seems to be in ${named.name.en}; check your choice.`)
+      ? said(
+          `地址像是在${named.name.zh}，请看是不是该选它。`,
+          `The address seems to be in ${named.name.en}; check your choice.`,
+        )
       : undefined;
   return [findPlace(chosen)?.note, other].filter((note) => note !== undefined);
 }

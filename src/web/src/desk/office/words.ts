@@ -61,13 +61,19 @@ export const T = {
     '工作人员更改业主的手机号时，本网站不会发短信通知原来的号码；答复问题和申请，也不发短信。要通知，请系统管理员申请第 4 套短信模板。',
     'When the staff change an owner’s phone number, this site does not tell the old number, nor does it tell of a reply to an issue or a request. For that the operator has to register the fourth set of SMS templates.',
   ),
-  noNumbers: said('这里只看得到发没发到，看不到号码和内容。', 'This shows whether messages arrive, not their numbers or texts.'),
+  noNumbers: said(
+    '这里只看得到发没发到，看不到号码和内容。',
+    'This shows whether messages arrive, not their numbers or texts.',
+  ),
   lostMessages: said(
     '通知单、投票提醒，以及登记、报名和异议的结果，都不发短信。业主也收不到“已收到您的选票”，有人冒名投票时不容易发现：请提醒业主到公开页核对参加名单。要发这些短信，请运营方改用单位的短信账号。',
     'No slip, no reminder and no decision on a registration, nomination or objection is sent. Nor are owners told that a ballot was received, so a vote in their name is harder to notice: ask them to check who took part on the public page. To send these, the operator needs an organisation’s SMS account.',
   ),
   trial: said('给我自己发一条测试短信', 'Send a test message to my phone'),
-  trialTold: said('测试短信已经发出。晚上 9 点到早上 8 点会等到早上。', 'The test message is on its way. Between 21:00 and 08:00 it waits until the morning.'),
+  trialTold: said(
+    '测试短信已经发出。晚上 9 点到早上 8 点会等到早上。',
+    'The test message is on its way. Between 21:00 and 08:00 it waits until the morning.',
+  ),
   find: said('用途，例如“验证码”', 'What it is about, such as “code”'),
   everything: said('全部', 'All'),
   newest: said('新的在前', 'Newest first'),

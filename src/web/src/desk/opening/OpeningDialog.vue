@@ -30,7 +30,10 @@ const road = ask(async () => {
   return { warnings: own.warnings, ends };
 });
 const describeExtension = (days: number, until: string): Said =>
-  said(`最多延长 ${days} 天，到 ${deadline(until).zh}`, `By up to ${days} day${days === 1 ? '' : 's'}, until ${deadline(until).en}`);
+  said(
+    `最多延长 ${days} 天，到 ${deadline(until).zh}`,
+    `By up to ${days} day${days === 1 ? '' : 's'}, until ${deadline(until).en}`,
+  );
 
 const against = computed(() => road.value?.warnings.filter(({ step }) => step === 'prepare_opening') ?? []);
 const isSettled = ref(false);
@@ -41,7 +44,12 @@ const { sending, problem, key, send } = useForm();
 const prepare = (): Promise<void> =>
   send(async () => {
     const body = extendUntil.value ? { extend_until: extendUntil.value } : {};
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params: { ...params, header: key(body) }, body }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/opening', {
+        params: { ...params, header: key(body) },
+        body,
+      }),
+    );
     emit('done');
   });
 </script>
@@ -61,14 +69,18 @@ const prepare = (): Promise<void> =>
           <label for="extension">{{ say(T.extend) }}</label>
           <p class="hint">{{ say(T.extendHint) }}</p>
           <select id="extension" v-model="extendUntil">
-            <option v-for="{ until, days } in ends" :key="until" :value="until">{{ say(describeExtension(days, until)) }}</option>
+            <option v-for="{ until, days } in ends" :key="until" :value="until">{{
+              say(describeExtension(days, until))
+            }}</option>
             <option value="">{{ say(T.noExtension) }}</option>
           </select>
         </div>
         <p v-else>{{ say(T.noRule) }}</p>
       </AskedPart>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !road.value || !isWarned || !isSettled">{{ say(STEPS.opening.act) }}</button>
+        <button type="submit" class="button main" :disabled="sending || !road.value || !isWarned || !isSettled">{{
+          say(STEPS.opening.act)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

@@ -32,7 +32,11 @@ const steps = computed(() => (asked.value ? stepsOf(asked.value) : []));
 const place = usePlace();
 const leads = computed(() => rolesIn(place.community.value).includes('chair'));
 /** Before the voting everything can still be done; afterwards only slips are printed. */
-const before = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'].includes(asked.value?.poll.state ?? ''));
+const before = computed(() =>
+  ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'].includes(
+    asked.value?.poll.state ?? '',
+  ),
+);
 const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
 const tellers = ask(async () => (await readServing(community, poll)).filter(({ role }) => role === 'teller'));
 const lacksTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
@@ -59,11 +63,16 @@ const STANDINGS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
 /** Until a trustee has handed in something, the links may not have been sent. */
 const needsLinks = computed(() => leads.value && asked.value?.trustees?.messages.length === 0);
 const next = computed(
-  () => steps.value.find(({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value))?.name,
+  () =>
+    steps.value.find(
+      ({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value),
+    )?.name,
 );
 const list = useTemplateRef<HTMLOListElement>('list');
 // The steps that are done can push the next one's button out of the window.
-watch(list, (shown) => shown?.querySelector('.current > .main')?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
+watch(list, (shown) => shown?.querySelector('.current > .main')?.scrollIntoView({ block: 'nearest' }), {
+  flush: 'post',
+});
 const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'SlipsOfStair'>) => number): number =>
   stairs.reduce((all, stair) => all + of(stair), 0);
 </script>
@@ -72,12 +81,16 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="asked">
     <p v-if="!before" class="panel">{{ say(T.past) }}</p>
-    <p v-else-if="hasLapsed" class="panel warn">{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p>
+    <p v-else-if="hasLapsed" class="panel warn"
+      >{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p
+    >
     <p v-else-if="!value.poll.meeting" class="panel">{{ say(T.notYet) }}</p>
     <template v-else>
       <p v-if="!value.opening"
         >{{ say(value.isDelayed ? T.planned : T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
-        {{ say(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? T.delayed : T.before) : T.late) }}</p
+        {{
+          say(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? T.delayed : T.before) : T.late)
+        }}</p
       >
       <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good"
         >✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p
@@ -100,19 +113,27 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
         :aria-current="name === next ? 'step' : undefined"
       >
         <h2>
-          <span class="sign" aria-hidden="true"><AppIcon v-if="standing === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span>{{
-            say(STEPS[name].name)
-          }}
-          <span v-if="standing !== 'now' || name === next" class="tag" :class="{ good: standing === 'done', lamp: name === next }">{{
-            say(name === 'keys' && standing === 'waits' && needsLinks ? T.needsLinks : STANDINGS[standing])
-          }}</span>
+          <span class="sign" aria-hidden="true"
+            ><AppIcon v-if="standing === 'done'" :icon="Check" /><template v-else>{{ index + 1 }}</template></span
+          >{{ say(STEPS[name].name) }}
+          <span
+            v-if="standing !== 'now' || name === next"
+            class="tag"
+            :class="{ good: standing === 'done', lamp: name === next }"
+            >{{
+              say(name === 'keys' && standing === 'waits' && needsLinks ? T.needsLinks : STANDINGS[standing])
+            }}</span
+          >
         </h2>
         <p v-if="standing === 'now' || standing === 'waits'">{{ say(STEPS[name].why) }}</p>
 
         <template v-if="name === 'voters' && value.voters">
           <p
-            >{{ say(N.voters(value.voters.voters)) }} · {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority)
-            }}<template v-if="value.voters.because">{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template></p
+            >{{ say(N.voters(value.voters.voters)) }} ·
+            {{ say(value.voters.made_by === 'service' ? T.byService : T.byAuthority)
+            }}<template v-if="value.voters.because"
+              >{{ say(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span></template
+            ></p
           >
         </template>
         <PointsPart
@@ -156,7 +177,15 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
               say(STEPS[name].act)
             }}</button
           >
-          <button v-else-if="name === 'trustees' && before && !value.opening" type="button" class="small-button" @click="act(name)">{{ say(T.anew) }}</button>
+          <button
+            v-else-if="name === 'trustees' && before && !value.opening"
+            type="button"
+            class="small-button"
+            @click="act(name)"
+            >{{
+              say(T.anew)
+            }}</button
+          >
           <button
             v-else-if="name === 'slips' && standing === 'done' && value.voters?.made_by === 'service'"
             type="button"
@@ -183,7 +212,19 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
       @close="open = undefined"
       @done="named"
     />
-    <VotersDialog v-else-if="open === 'voters'" :community="community" :poll="poll" @close="open = undefined" @done="done('voters')" />
-    <OpeningDialog v-else-if="open === 'opening'" :community="community" :poll="value.poll" @close="open = undefined" @done="done('opening')" />
+    <VotersDialog
+      v-else-if="open === 'voters'"
+      :community="community"
+      :poll="poll"
+      @close="open = undefined"
+      @done="done('voters')"
+    />
+    <OpeningDialog
+      v-else-if="open === 'opening'"
+      :community="community"
+      :poll="value.poll"
+      @close="open = undefined"
+      @done="done('opening')"
+    />
   </AskedPart>
 </template>

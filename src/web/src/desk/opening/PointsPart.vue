@@ -24,7 +24,9 @@ const params = { path: { community, poll } };
 const save = (): Promise<void> =>
   send(async () => {
     // Byte for byte: the authority's program takes only its canonical form.
-    const text = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', { params, parseAs: 'text' }));
+    const text = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', { params, parseAs: 'text' }),
+    );
     saveBytes(new Blob([text], { type: 'application/json' }), 'voters.json');
   });
 const take = (input: HTMLInputElement): Promise<void> =>
@@ -34,7 +36,14 @@ const take = (input: HTMLInputElement): Promise<void> =>
     if (!file) return;
     const headers = { 'Content-Type': 'application/octet-stream' };
     // The type of a binary body is a text; the file goes as it is.
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', { params, body: '', bodySerializer: () => file, headers }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', {
+        params,
+        body: '',
+        bodySerializer: () => file,
+        headers,
+      }),
+    );
     tell(T.imported);
     emit('changed');
   });
@@ -45,14 +54,21 @@ const take = (input: HTMLInputElement): Promise<void> =>
   <ul v-if="Object.keys(wrong).length > 0" class="complaint">
     <li v-for="(own, place) in wrong" :key="place">{{ own }} <code>{{ place }}</code></li>
   </ul>
-  <p v-if="fixed"><button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></p>
+  <p v-if="fixed"
+    ><button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></p
+  >
   <ol v-else>
-    <li>{{ say(T.export1) }} <button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></li>
+    <li
+      >{{ say(T.export1) }}
+      <button type="button" class="small-button" :disabled="sending" @click="save">{{ say(T.export) }}</button></li
+    >
     <li>{{ say(T.export2) }} <OfflinePage name="yepiao-credentials.html" /></li>
     <li
       >{{ say(T.export3) }}
       <label class="small-button file"
-        ><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{ say(T.import) }}</label
+        ><input type="file" accept=".json" :disabled="sending" @change="take($event.target as HTMLInputElement)" />{{
+          say(T.import)
+        }}</label
       ></li
     >
   </ol>

@@ -9,11 +9,19 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { labelled, nameStair, W } from '../words.ts';
 import { S } from './words.ts';
 
-const { community, poll, place } = defineProps<{ community: string; poll: string; place: { building: string; stair: string } }>();
+const { community, poll, place } = defineProps<{
+  community: string;
+  poll: string;
+  place: { building: string; stair: string };
+}>();
 defineEmits<{ close: []; picked: [numbers: number[]] }>();
 const asked = ask(async () => {
-  const { doors } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } } }));
-  return doors.filter(({ building, stair, state }) => building === place.building && stair === place.stair && state === 'waiting');
+  const { doors } = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path: { community, poll } } }),
+  );
+  return doors.filter(
+    ({ building, stair, state }) => building === place.building && stair === place.stair && state === 'waiting',
+  );
 });
 const numbers = ref<number[]>([]);
 </script>
@@ -23,11 +31,15 @@ const numbers = ref<number[]>([]);
     <p>{{ say(S.reprintHow) }}</p>
     <AskedPart v-slot="{ value }" :asked="asked">
       <label v-for="door in value" :key="door.number" class="choice"
-        ><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN">{{ door.room }} {{ door.name }}</span></label
+        ><input v-model="numbers" type="checkbox" :value="door.number" /><span lang="zh-CN"
+          >{{ door.room }} {{ door.name }}</span
+        ></label
       >
     </AskedPart>
     <div class="actions">
-      <button type="button" class="button main" :disabled="numbers.length === 0" @click="$emit('picked', numbers)">{{ say(S.print) }}</button>
+      <button type="button" class="button main" :disabled="numbers.length === 0" @click="$emit('picked', numbers)">{{
+        say(S.print)
+      }}</button>
       <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
     </div>
   </DialogFrame>

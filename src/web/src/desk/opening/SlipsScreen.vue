@@ -19,7 +19,10 @@ import { S } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
 const asked = ask(async () => {
-  const [own, stairs] = await Promise.all([read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })), readStairs(community, poll)]);
+  const [own, stairs] = await Promise.all([
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
+    readStairs(community, poll),
+  ]);
   return { contact: own.contact, stairs: stairs.filter((stair) => onPaper(stair) > 0) };
 });
 
@@ -68,7 +71,9 @@ function reprint(numbers: number[]): Promise<void> {
     <p v-if="stairs.length === 0" class="empty">{{ say(S.none) }}</p>
     <template v-else>
       <p class="panel warn">{{ say(S.secret) }}</p>
-      <p v-if="!contact" class="panel bad">{{ say(S.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ say(S.fill) }}</RouterLink></p>
+      <p v-if="!contact" class="panel bad"
+        >{{ say(S.contact) }} <RouterLink :to="linkTo('items', community, poll)">{{ say(S.fill) }}</RouterLink></p
+      >
       <FormProblem :problem="problem" />
       <section class="card">
         <p>{{ say(savesPaper ? S.pages : S.wholePages) }}</p>
@@ -77,16 +82,24 @@ function reprint(numbers: number[]): Promise<void> {
         >
         <TestPage :poll="poll" />
         <p>
-          <button type="button" class="button" :class="{ main: printed.size === 0 }" :disabled="sending" @click="show({ number: 1 }, say(S.trial), [])">{{
-            say(S.trial)
-          }}</button>
+          <button
+            type="button"
+            class="button"
+            :class="{ main: printed.size === 0 }"
+            :disabled="sending"
+            @click="show({ number: 1 }, say(S.trial), [])"
+            >{{
+              say(S.trial)
+            }}</button
+          >
           <span class="hint">{{ say(S.trialHint) }}</span>
         </p>
         <div class="scroll">
           <table class="list">
             <thead>
               <tr
-                ><th>{{ say(S.place) }}</th><th class="number">{{ say(S.count) }}</th><th class="number">{{ say(S.state) }}</th><td></td></tr
+                ><th>{{ say(S.place) }}</th><th class="number">{{ say(S.count) }}</th
+                ><th class="number">{{ say(S.state) }}</th><td></td></tr
               >
             </thead>
             <tbody>
@@ -123,11 +136,26 @@ function reprint(numbers: number[]): Promise<void> {
           </table>
         </div>
         <p class="actions"
-          ><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{ say(S.all) }}</button></p
+          ><button type="button" class="button" :disabled="sending" @click="show({}, say(S.all), stairs.map(nameOf))">{{
+            say(S.all)
+          }}</button></p
         >
       </section>
     </template>
-    <ReprintDialog v-if="torn" :community="community" :poll="poll" :place="torn" @close="torn = undefined" @picked="reprint" />
-    <SheetView v-if="sheet" :html="sheet.html" :name="sheet.name" @close="sheet = undefined" @printed="notePrinted(sheet.stairs)" />
+    <ReprintDialog
+      v-if="torn"
+      :community="community"
+      :poll="poll"
+      :place="torn"
+      @close="torn = undefined"
+      @picked="reprint"
+    />
+    <SheetView
+      v-if="sheet"
+      :html="sheet.html"
+      :name="sheet.name"
+      @close="sheet = undefined"
+      @printed="notePrinted(sheet.stairs)"
+    />
   </AskedPart>
 </template>

@@ -34,7 +34,10 @@ const emit = defineEmits<{ close: []; done: [links: readonly Schema<'TrusteeLink
 const MOST = 32;
 
 const id = useId();
-const { fields, clear } = useDraft(`trustees/${poll}`, { names: present.length > 0 ? [...present] : ['', '', ''], threshold: 0 });
+const { fields, clear } = useDraft(`trustees/${poll}`, {
+  names: present.length > 0 ? [...present] : ['', '', ''],
+  threshold: 0,
+});
 const given = computed(() => fields.names.map((name) => name.trim()).filter(Boolean));
 const isProposed = ask(async () => {
   const trustees = beganFrom ? (await readHandover(community, beganFrom)).trustees : undefined;
@@ -44,11 +47,15 @@ const isProposed = ask(async () => {
   return given.value.join('\n') === trustees.names.join('\n');
 });
 const candidates = ask(async () => {
-  const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));
+  const { items } = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }),
+  );
   return items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])).map((candidate) => candidate.name);
 });
 const squeeze = (typed: string): string => typed.replace(/\s/g, '');
-const namesakes = computed(() => given.value.filter((typed) => candidates.value?.some((candidate) => squeeze(candidate) === squeeze(typed))));
+const namesakes = computed(() =>
+  given.value.filter((typed) => candidates.value?.some((candidate) => squeeze(candidate) === squeeze(typed))),
+);
 const warnOfCandidates = (names: readonly string[]): Said =>
   said(
     `“${names.join('、')}”和候选人同名。是同一个人的，请换一位：候选人不应保管开票的钥匙。`,
@@ -72,7 +79,10 @@ const name = (): Promise<void> =>
     const shared = needed.value < all.length;
     const body = { ...(shared ? { members: all, threshold: needed.value } : { singles: all }), anew: began };
     const made = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/trustees', { params: { path: { community, poll }, header: key(body) }, body }),
+      api.POST('/api/v1/communities/{community}/polls/{poll}/trustees', {
+        params: { path: { community, poll }, header: key(body) },
+        body,
+      }),
     );
     clear();
     emit('done', made.links);
@@ -110,11 +120,17 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
             }}</button
           >
         </p>
-        <p v-if="wrong['singles'] ?? wrong['members']" class="complaint">✗ {{ wrong['singles'] ?? wrong['members'] }}</p>
-        <button v-if="fields.names.length < MOST" type="button" class="small-button" @click="fields.names.push('')">{{ say(T.more) }}</button>
+        <p v-if="wrong['singles'] ?? wrong['members']" class="complaint"
+          >✗ {{ wrong['singles'] ?? wrong['members'] }}</p
+        >
+        <button v-if="fields.names.length < MOST" type="button" class="small-button" @click="fields.names.push('')">{{
+          say(T.more)
+        }}</button>
       </fieldset>
       <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ say(warnOfCandidates(namesakes)) }}</p>
-      <p v-if="given.length === 1 || given.length === 2" class="panel warn">{{ say(given.length === 1 ? T.oneNote : T.twoNote) }}</p>
+      <p v-if="given.length === 1 || given.length === 2" class="panel warn">{{
+        say(given.length === 1 ? T.oneNote : T.twoNote)
+      }}</p>
       <fieldset v-if="choices.length > 0" class="field">
         <legend>{{ say(T.threshold) }}</legend>
         <p class="hint">{{ say(T.thresholdHint) }}</p>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The trustees, in the key ceremony and in the count: who has done what, whom to remind and with which words, and files for those without a network. */
+/**
+ * The trustees, in the key ceremony and in the count: who has done what, whom to remind and with which words, and files
+ * for those without a network.
+ */
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -45,7 +48,13 @@ function taskOf(own: Colleague): Task | undefined {
 const rows = computed(() =>
   board.value.trustees.map((own) => {
     const task = taskOf(own);
-    const did = own.shared ? STANDINGS.shared : own.signature ? STANDINGS.signed : count ? STANDINGS.signing : STANDINGS.given;
+    const did = own.shared
+      ? STANDINGS.shared
+      : own.signature
+        ? STANDINGS.signed
+        : count
+          ? STANDINGS.signing
+          : STANDINGS.given;
     const link = linkOf(poll, own.place);
     return {
       ...own,
@@ -83,7 +92,10 @@ const take = (own: Colleague, input: HTMLInputElement): Promise<void> =>
   });
 const relink = ({ place }: Colleague): Promise<void> => send(async () => void (await makeLink(community, poll, place)));
 
-/** Saves all that the offline page needs to know. The name counts what was handed in, so that the newest file can be told. */
+/**
+ * Saves all that the offline page needs to know. The name counts what was handed in, so that the newest file can be
+ * told.
+ */
 function saveBoard({ place, name }: Colleague): void {
   const number = 1 + table.messages.length + (count ? 1 : 0) + rows.value.filter(({ signature }) => signature).length;
   const file: Said = said(`给${name}-${number}.json`, `for-${name}-${number}.json`);
@@ -91,19 +103,29 @@ function saveBoard({ place, name }: Colleague): void {
 }
 
 /** The last round whose messages are all there; 0 before. */
-const done = computed(() => [0, 1, 2].filter((at) => table.threshold && rows.value.every(({ member, messages }) => !member || messages[at])).length);
+const done = computed(
+  () =>
+    [0, 1, 2].filter((at) => table.threshold && rows.value.every(({ member, messages }) => !member || messages[at]))
+      .length,
+);
 /** Saves them under the names that the trustees' program reads. */
 function saveRound(): void {
-  for (const { member, messages } of rows.value) if (member) saveBytes(new Blob([messages[done.value - 1] ?? '']), fileOf(done.value, member));
+  for (const { member, messages } of rows.value)
+    if (member) saveBytes(new Blob([messages[done.value - 1] ?? '']), fileOf(done.value, member));
 }
 const SAVE = computed(() =>
-  said(`给用命令行程序的受托人：存下第 ${done.value} 轮的文件`, `For trustees who use the program: save the files of round ${done.value}`),
+  said(
+    `给用命令行程序的受托人：存下第 ${done.value} 轮的文件`,
+    `For trustees who use the program: save the files of round ${done.value}`,
+  ),
 );
 </script>
 
 <template>
   <p>{{ say(needed) }}</p>
-  <p v-if="missing.length > 0" class="panel warn">{{ say(needsLinks ? T.sendLinks : T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p>
+  <p v-if="missing.length > 0" class="panel warn"
+    >{{ say(needsLinks ? T.sendLinks : T.call) }}<strong lang="zh-CN">{{ missing.join('、') }}</strong></p
+  >
   <p v-else-if="table.list && !count" class="is-good">✓ {{ say(T.allDid) }}</p>
   <FormProblem :problem="problem" />
   <p v-for="(own, field) in wrong" :key="field" class="complaint">✗ {{ own }}</p>
@@ -112,16 +134,32 @@ const SAVE = computed(() =>
       <strong lang="zh-CN">{{ own.name }}</strong>
       <span :class="own.task ? 'tag' : 'is-good'">{{ say(own.says) }}</span>
       <template v-if="leads && own.task">
-        <button type="button" class="small-button" :aria-expanded="shown === own.place" @click="shown = shown === own.place ? 0 : own.place">{{
-          say(shown === own.place ? T.hide : T.words)
-        }}</button>
+        <button
+          type="button"
+          class="small-button"
+          :aria-expanded="shown === own.place"
+          @click="shown = shown === own.place ? 0 : own.place"
+          >{{
+            say(shown === own.place ? T.hide : T.words)
+          }}</button
+        >
         <div v-if="shown === own.place" class="panel">
           <p v-if="!own.hasLink" class="panel warn">{{ say(T.linkMissing) }}</p>
           <p class="words">{{ own.words }}</p>
-          <CopyButton class="button" :class="{ main: own.hasLink || own.task !== 1 }" :text="own.words">{{ say(T.copy) }}</CopyButton>
-          <button v-if="!own.hasLink" type="button" class="button" :class="{ main: own.task === 1 }" :disabled="sending" @click="relink(own)">{{
-            say(T.noLink)
-          }}</button>
+          <CopyButton class="button" :class="{ main: own.hasLink || own.task !== 1 }" :text="own.words">{{
+            say(T.copy)
+          }}</CopyButton>
+          <button
+            v-if="!own.hasLink"
+            type="button"
+            class="button"
+            :class="{ main: own.task === 1 }"
+            :disabled="sending"
+            @click="relink(own)"
+            >{{
+              say(T.noLink)
+            }}</button
+          >
         </div>
       </template>
     </li>
@@ -130,25 +168,35 @@ const SAVE = computed(() =>
     <FoldPart :title="say(T.byFiles)">
       <p>{{ say(T.byFilesHow) }} <template v-if="done > 0 && !count">{{ say(T.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
-      <p v-if="count"><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p>
+      <p v-if="count"
+        ><a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ say(T.sendRecord) }}</a></p
+      >
       <ul class="lines trustees files">
         <li v-for="own in rows" :key="own.place">
           <strong lang="zh-CN">{{ own.name }}</strong>
           <button type="button" class="small-button" @click="saveBoard(own)">{{ say(T.saveBoard) }}</button>
           <label v-if="own.task" class="small-button file"
-            ><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{ say(T.takeFile) }}</label
+            ><input type="file" :disabled="sending" @change="take(own, $event.target as HTMLInputElement)" />{{
+              say(T.takeFile)
+            }}</label
           >
         </li>
       </ul>
-      <p v-if="done > 0 && !count"><button type="button" class="small-button" @click="saveRound">{{ say(SAVE) }}</button></p>
+      <p v-if="done > 0 && !count"
+        ><button type="button" class="small-button" @click="saveRound">{{ say(SAVE) }}</button></p
+      >
     </FoldPart>
     <FoldPart :title="say(T.link)">
       <p>{{ say(T.linkNote) }}</p>
       <ul class="lines trustees">
         <li v-for="own in rows" :key="own.place">
           <strong lang="zh-CN">{{ own.name }}</strong>
-          <CopyButton v-if="linkOf(poll, own.place)" class="small-button" :text="linkOf(poll, own.place) ?? ''">{{ say(T.copyLink) }}</CopyButton>
-          <button type="button" class="small-button" :disabled="sending" @click="relink(own)">{{ say(T.makeLink) }}</button>
+          <CopyButton v-if="linkOf(poll, own.place)" class="small-button" :text="linkOf(poll, own.place) ?? ''">{{
+            say(T.copyLink)
+          }}</CopyButton>
+          <button type="button" class="small-button" :disabled="sending" @click="relink(own)">{{
+            say(T.makeLink)
+          }}</button>
         </li>
       </ul>
     </FoldPart>

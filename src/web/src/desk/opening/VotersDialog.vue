@@ -20,19 +20,31 @@ const emit = defineEmits<{ close: []; done: [] }>();
 const maker = ref<'service' | 'authority'>('service');
 const { fields, clear } = useDraft(`voters/${poll}`, { reason: '', because: '' });
 const OTHER = 'other';
-const reasons = computed(() => [...Object.values(REASONS).map((own) => ({ value: own.zh, name: say(own) })), { value: OTHER, name: say(T.otherReason) }]);
+const reasons = computed(() => [
+  ...Object.values(REASONS).map((own) => ({ value: own.zh, name: say(own) })),
+  { value: OTHER, name: say(T.otherReason) },
+]);
 const { sending, problem, wrong, key, send } = useForm();
 
-const road = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } })));
+const road = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path: { community, poll } } })),
+);
 /** Only an authority needs anything that may be missing here. */
-const against = computed(() => (maker.value === 'authority' ? (road.value?.warnings.filter(({ step }) => step === 'freeze_voters') ?? []) : []));
+const against = computed(() =>
+  maker.value === 'authority' ? (road.value?.warnings.filter(({ step }) => step === 'freeze_voters') ?? []) : [],
+);
 const isSettled = ref(false);
 
 const freeze = (): Promise<void> =>
   send(async () => {
     const because = fields.reason === OTHER ? fields.because : fields.reason;
     const body = maker.value === 'service' ? { made_by: maker.value, because } : { made_by: maker.value };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll }, header: key(body) }, body }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/voters', {
+        params: { path: { community, poll }, header: key(body) },
+        body,
+      }),
+    );
     clear();
     emit('done');
   });
@@ -48,7 +60,8 @@ const freeze = (): Promise<void> =>
         <div>
           <label class="choice"
             ><input v-model="maker" type="radio" name="maker" value="service" required /><span
-              ><strong>{{ say(T.service) }}</strong> <span class="tag good">{{ say(T.serviceAdvised) }}</span> <small>{{ say(T.serviceWhy) }}</small></span
+              ><strong>{{ say(T.service) }}</strong> <span class="tag good">{{ say(T.serviceAdvised) }}</span>{{ ' '
+              }}<small>{{ say(T.serviceWhy) }}</small></span
             ></label
           >
           <label class="choice"
@@ -71,7 +84,9 @@ const freeze = (): Promise<void> =>
       <StepChecks v-if="against.length > 0" :warnings="against" :against="against" />
       <p class="panel warn">{{ say(T.votersFix) }} {{ say(T.votersPublish) }}</p>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || road.waiting || !isSettled">{{ say(STEPS.voters.act) }}</button>
+        <button type="submit" class="button main" :disabled="sending || road.waiting || !isSettled">{{
+          say(STEPS.voters.act)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

@@ -1,6 +1,6 @@
 /**
- * Trustees' links, until the tab is closed or the chair signs out: the service shows each once. Files that a trustee sent to the chair are handed in with that
- * trustee's link.
+ * Trustees' links, until the tab is closed or the chair signs out: the service shows each once. Files that a trustee
+ * sent to the chair are handed in with that trustee's link.
  */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -37,7 +37,11 @@ export function keepLinks(poll: string, made: readonly Schema<'TrusteeLink'>[]):
 
 /** Makes a new link. The one before stops working. */
 export async function makeLink(community: string, poll: string, place: number): Promise<string> {
-  const { link } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link', { params: { path: { community, poll, place } } }));
+  const { link } = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link', {
+      params: { path: { community, poll, place } },
+    }),
+  );
   storeLinks(poll, { ...listLinks(poll), [place]: link });
   return link;
 }
@@ -49,7 +53,9 @@ export async function handIn(community: string, poll: string, place: number, tas
   if (text.startsWith('age-encryption')) throw new Refused('key_file', say(KEY_FILE));
   const link = linkOf(poll, place) ?? (await makeLink(community, poll, place));
   const secret = link.slice(link.indexOf('#') + 1);
-  if (task === 'signing' || text.startsWith('{"signature"')) await read(api.POST('/api/v1/public/trustee/signature', { body: { secret, signature: text } }));
-  else if (task === 'decrypting') await read(api.POST('/api/v1/public/trustee/share', { body: { secret, share: text } }));
+  if (task === 'signing' || text.startsWith('{"signature"'))
+    await read(api.POST('/api/v1/public/trustee/signature', { body: { secret, signature: text } }));
+  else if (task === 'decrypting')
+    await read(api.POST('/api/v1/public/trustee/share', { body: { secret, share: text } }));
   else await read(api.POST('/api/v1/public/trustee/messages', { body: { secret, step: task, message: text } }));
 }

@@ -20,7 +20,9 @@ export interface Preparation {
 
 /** The answer, or nothing where there is none yet. */
 const unlessMissing = <T>(asked: Promise<T>): Promise<T | undefined> =>
-  asked.catch((reason: unknown) => (reason instanceof Refused && reason.status === 404 ? undefined : Promise.reject(reason as Error)));
+  asked.catch((reason: unknown) =>
+    reason instanceof Refused && reason.status === 404 ? undefined : Promise.reject(reason as Error),
+  );
 
 export async function readPreparation(community: string, id: string): Promise<Preparation> {
   const params = { path: { community, poll: id } };
@@ -33,23 +35,37 @@ export async function readPreparation(community: string, id: string): Promise<Pr
   ]);
   const opens = poll.meeting?.opens ?? '';
   // Time passes by itself; what ends before the voting begins does not keep it.
-  const stays = ({ code, until }: Schema<'Blocker'>): boolean => code !== 'too_early' && (until === undefined || Date.parse(until) > Date.parse(opens));
+  const stays = ({ code, until }: Schema<'Blocker'>): boolean =>
+    code !== 'too_early' && (until === undefined || Date.parse(until) > Date.parse(opens));
   const blockers = road.next?.action === 'open' ? road.next.blockers.filter(stays) : [];
-  return { poll, trustees, voters, opening, stairs: voters ? await readStairs(community, id) : [], blockers, isDelayed: road.start_delayed ?? false };
+  return {
+    poll,
+    trustees,
+    voters,
+    opening,
+    stairs: voters ? await readStairs(community, id) : [],
+    blockers,
+    isDelayed: road.start_delayed ?? false,
+  };
 }
 
 /** The stairs by building, as people count them. Auditors see none. */
 export async function readStairs(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
-  const asked = read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path: { community, poll } } }));
+  const asked = read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path: { community, poll } } }),
+  );
   const { stairs } = await asked.catch((reason: unknown) =>
     reason instanceof Refused && reason.status === 403 ? { stairs: [] } : Promise.reject(reason as Error),
   );
   const collator = new Intl.Collator('zh-CN', { numeric: true });
-  return [...stairs].sort((one, other) => collator.compare(one.building, other.building) || collator.compare(one.stair, other.stair));
+  return [...stairs].sort(
+    (one, other) => collator.compare(one.building, other.building) || collator.compare(one.stair, other.stair),
+  );
 }
 
 /** Slips on paper: those that went out as a message are not printed. */
-export const onPaper = (stair: Schema<'SlipsOfStair'>): number => stair.in_person + stair.household + stair.letterbox + stair.post + stair.waiting;
+export const onPaper = (stair: Schema<'SlipsOfStair'>): number =>
+  stair.in_person + stair.household + stair.letterbox + stair.post + stair.waiting;
 
 export type StepName = 'trustees' | 'voters' | 'points' | 'keys' | 'opening' | 'slips';
 /** `now`: the chair can take it. `waits`: others have to do something. `later`: an earlier step is missing. */
@@ -71,6 +87,9 @@ export function stepsOf({ poll, trustees, voters, opening, stairs }: Preparation
   own.push({ name: 'keys', standing: made ? 'done' : trustees ? 'waits' : 'later' });
   own.push({ name: 'opening', standing: opening ? 'done' : made && whole && announced ? 'now' : 'later' });
   const handedOut = stairs.length > 0 && stairs.every((stair) => stair.waiting === 0);
-  own.push({ name: 'slips', standing: !voters || !whole ? 'later' : handedOut ? 'done' : voters.made_by === 'authority' ? 'waits' : 'now' });
+  own.push({
+    name: 'slips',
+    standing: !voters || !whole ? 'later' : handedOut ? 'done' : voters.made_by === 'authority' ? 'waits' : 'now',
+  });
   return own;
 }

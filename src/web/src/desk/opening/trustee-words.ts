@@ -4,13 +4,19 @@ import { said, type Said } from '../../audit/said.ts';
 /** By round of the ceremony, then by stage of the count. */
 const TASKS = {
   1: said('请用电脑做您的钥匙，留出半小时。', 'Please make your key on a computer; allow half an hour.'),
-  2: said('大家的钥匙都做了，现在等您打电话和其他受托人核对数字。', 'Everybody has a key; now please compare the digits with the other trustees by telephone.'),
+  2: said(
+    '大家的钥匙都做了，现在等您打电话和其他受托人核对数字。',
+    'Everybody has a key; now please compare the digits with the other trustees by telephone.',
+  ),
   3: said('只差最后一步：请再打开一次您的钥匙。', 'One last step: please open your key once more.'),
   signing: said(
     '投票结束了，现在等您核对档案、签名。请准备好钥匙文件和口令。',
     'The voting has ended; please check the record and sign. Have your key file and passphrase at hand.',
   ),
-  decrypting: said('签名够了，现在等您开票。请准备好钥匙文件和口令。', 'Enough have signed; please open the sums. Have your key file and passphrase at hand.'),
+  decrypting: said(
+    '签名够了，现在等您开票。请准备好钥匙文件和口令。',
+    'Enough have signed; please open the sums. Have your key file and passphrase at hand.',
+  ),
 };
 
 /** Only those who share one key compare digits while they make it. */
@@ -22,14 +28,23 @@ const CALL = said(
 export type Task = keyof typeof TASKS;
 
 /** The service shows a link only once, so `link` may be unknown. */
-export function askTrustee(name: string, title: string, task: Task, link: string | undefined, sharesKey: boolean): Said {
+export function askTrustee(
+  name: string,
+  title: string,
+  task: Task,
+  link: string | undefined,
+  sharesKey: boolean,
+): Said {
   const call = task === 1 && sharesKey ? CALL : undefined;
   const where = link
     ? said(
         `请用自己电脑上的浏览器打开（不要在微信里直接点），照着做。链接只给您一人，请留好：\n${link}`,
         `Open this in the browser of your own computer, not in WeChat. The link is for you alone; keep it:\n${link}`,
       )
-    : said('请用电脑打开您的专用链接。还没有收到，或者找不到了，请告诉我。', 'Open your own link on your computer. Tell me if you have none.');
+    : said(
+        '请用电脑打开您的专用链接。还没有收到，或者找不到了，请告诉我。',
+        'Open your own link on your computer. Tell me if you have none.',
+      );
   return said(
     `${name}，您好！您是“${title}”的计票受托人，保管手机票的开票钥匙。${TASKS[task].zh}${call?.zh ?? ''}\n${where.zh}`,
     `Hello ${name}! You are a trustee of “${title}”. ${TASKS[task].en}${call?.en ?? ''}\n${where.en}`,

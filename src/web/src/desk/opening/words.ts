@@ -21,12 +21,18 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   },
   points: {
     name: said('制作投票资格码', 'The authority makes the credentials'),
-    why: said('把业主名单交给资格码制作方，再把他们做好的文件放进来。', 'Give the authority the list of voters, then take in the file that they make.'),
+    why: said(
+      '把业主名单交给资格码制作方，再把他们做好的文件放进来。',
+      'Give the authority the list of voters, then take in the file that they make.',
+    ),
     act: said('交接文件', 'Exchange the files'),
   },
   keys: {
     name: said('受托人做钥匙', 'The trustees make the key'),
-    why: said('把链接发给每一位，他们在自己的电脑上照着做。', 'Send each their link; they follow it on their own computer.'),
+    why: said(
+      '把链接发给每一位，他们在自己的电脑上照着做。',
+      'Send each their link; they follow it on their own computer.',
+    ),
     act: said('看谁还没做', 'See who is missing'),
   },
   opening: {
@@ -39,12 +45,17 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   },
   slips: {
     name: said('打印通知单', 'Print the slips'),
-    why: said('按单元打印，交给三长（网格长、楼栋长、单元长）送上门。', 'Print them by stair and give them to the canvassers.'),
+    why: said(
+      '按单元打印，交给三长（网格长、楼栋长、单元长）送上门。',
+      'Print them by stair and give them to the canvassers.',
+    ),
     act: said('打印通知单', 'Print the slips'),
   },
 };
 
-/** Why the service may make the credentials. The Chinese is published, so none claims a meeting or the owners' consent. */
+/**
+ * Why the service may make the credentials. The Chinese is published, so none claims a meeting or the owners' consent.
+ */
 export const REASONS = {
   nobody: said('小区没有合适的独立制作方', 'The estate has no suitable independent authority'),
   time: said('时间紧，来不及另请制作方', 'There is no time to find an authority'),
@@ -60,8 +71,14 @@ export const T = {
   ),
   planned: said('原定开始：', 'It was to begin: '),
   before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
-  lapsed: said('投票的时间已经过了，这次表决只能取消，再重新发起。', 'The days of voting are over. This vote can only be cancelled and begun again.'),
-  late: said('这个时间已经过了；做完下面各步，才能开始投票。', 'That time has passed. The voting can begin once everything below is done.'),
+  lapsed: said(
+    '投票的时间已经过了，这次表决只能取消，再重新发起。',
+    'The days of voting are over. This vote can only be cancelled and begun again.',
+  ),
+  late: said(
+    '这个时间已经过了；做完下面各步，才能开始投票。',
+    'That time has passed. The voting can begin once everything below is done.',
+  ),
   notYet: said(
     '会议公告发布以后才能做完。受托人可以现在就指定，他们需要时间。',
     'This is finished after the meeting is announced. Name the trustees now: they need time.',
@@ -109,7 +126,10 @@ export const T = {
     'A single trustee is unsafe: they could open every phone ballot alone, and if the key is lost none can be counted. Better name three.',
   ),
   anew: said('重新指定', 'Name others'),
-  anewNote: said('已经交来的钥匙材料全部作废，所有人从头再做。', 'What the trustees have handed in is lost, and everybody begins again.'),
+  anewNote: said(
+    '已经交来的钥匙材料全部作废，所有人从头再做。',
+    'What the trustees have handed in is lost, and everybody begins again.',
+  ),
   name: said('指定这些人', 'Name them'),
 
   sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
@@ -131,7 +151,10 @@ export const T = {
     'Send them the page below and the file for them, and take in what they send back. Save and send a new file in each round.',
   ),
   saveBoard: said('存下给他的文件', 'Save the file for them'),
-  sendRecord: said('下载选举档案（文件名是 record.zip，不用解压），一并发给受托人', 'Save the record (the file record.zip; do not unpack it) and send it too'),
+  sendRecord: said(
+    '下载选举档案（文件名是 record.zip，不用解压），一并发给受托人',
+    'Save the record (the file record.zip; do not unpack it) and send it too',
+  ),
   hide: said('收起', 'Hide'),
   copy: said('复制，发给他', 'Copy it, and send it'),
   takeFile: said('放进他发来的文件', 'Take in the file they sent'),
@@ -145,7 +168,10 @@ export const T = {
 
   publishes: said('会公开什么', 'What becomes public'),
   fixes: said('做了以后', 'What cannot be undone'),
-  votersPublish: said('公开页会写明资格码由谁制作、为什么。', 'The public page says who makes the credentials, and why.'),
+  votersPublish: said(
+    '公开页会写明资格码由谁制作、为什么。',
+    'The public page says who makes the credentials, and why.',
+  ),
   votersFix: said(
     '这次投票用的名册就此锁定：谁能投票、投票用哪个手机号，都以现在为准。由谁做资格码也不能再改。',
     'The roll is fixed: who votes, and with which phone number. Who makes the credentials is fixed too.',
@@ -157,7 +183,10 @@ export const T = {
   ),
   service: said('本系统', 'This service'),
   serviceAdvised: said('没有约好制作方，就选这个', 'advised, unless an authority has agreed'),
-  serviceWhy: said('最省事：通知单从这里打印。要选一个理由，理由会向业主公开。', 'Simplest: slips are printed here. You pick a reason, which owners can read.'),
+  serviceWhy: said(
+    '最省事：通知单从这里打印。要选一个理由，理由会向业主公开。',
+    'Simplest: slips are printed here. You pick a reason, which owners can read.',
+  ),
   authority: said('独立的制作方', 'An independent authority'),
   authorityWhy: said(
     '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有资格码。要来回交两个文件。',
@@ -209,14 +238,18 @@ export const T = {
   noExtension: said('不延长', 'No'),
   noRule: said('按本次的规则，投票不能延长。', 'By the rules of this vote it cannot be extended.'),
 
-  authorityPrints: said('通知单由资格码制作方打印，寄给或交给三长。', 'The authority prints the slips and gives them to the canvassers.'),
+  authorityPrints: said(
+    '通知单由资格码制作方打印，寄给或交给三长。',
+    'The authority prints the slips and gives them to the canvassers.',
+  ),
 } satisfies Record<string, Said>;
 
 /** With numbers in them. */
 export const N = {
   voters: (count: number) => said(`${count} 位业主可以投票`, `${count} voters`),
   lacking: (count: number) => said(`${count} 位业主还没有资格码`, `Voters without a credential: ${count}`),
-  slips: (count: number, delivered: number) => said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} slips on paper, ${delivered} delivered`),
+  slips: (count: number, delivered: number) =>
+    said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} slips on paper, ${delivered} delivered`),
 } satisfies Record<string, (count: number, other: number) => Said>;
 
 /** For the page with the slips. */
@@ -227,7 +260,10 @@ export const S = {
     'The code on a slip is the credential: in other hands it can be misused. Stay at the printer, take no photos, save no file. Each look is logged.',
   ),
   trial: said('先试印一张', 'Try one first'),
-  trialHint: said('看看边距和二维码清不清楚，用手机扫一下。', 'See whether margins and code are right, and scan it with a phone.'),
+  trialHint: said(
+    '看看边距和二维码清不清楚，用手机扫一下。',
+    'See whether margins and code are right, and scan it with a phone.',
+  ),
   all: said('全部打印', 'Print all'),
   place: said('楼栋单元', 'Stair'),
   count: said('通知单', 'Slips'),

@@ -18,7 +18,9 @@ const term = (kind: keyof typeof BALANCE): string => `${say(BALANCE[kind])} ${co
   <section v-if="balance.printed > 0" class="card balance-card">
     <h2>{{ say(T.balance) }}</h2>
     <ul class="balance">
-      <li v-for="[ whole, ...parts ] in SUMS" :key="whole"> <strong>{{ term(whole) }}</strong> = {{ parts.map(term).join(' + ') }} </li>
+      <li v-for="[ whole, ...parts ] in SUMS" :key="whole">
+        <strong>{{ term(whole) }}</strong> = {{ parts.map(term).join(' + ') }}
+      </li>
     </ul>
     <details><summary>{{ say(T.explain) }}</summary>{{ say(T.countsSerials) }}</details>
   </section>

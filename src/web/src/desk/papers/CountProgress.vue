@@ -11,7 +11,12 @@ import { rolesIn, usePlace } from '../work.ts';
 import TellerNames from './TellerNames.vue';
 import { PROGRESS as T } from './words.ts';
 
-const { isOpened, isAgreed } = defineProps<{ community: string; poll: string /** The boxes. */; isOpened: boolean; isAgreed: boolean }>();
+const { isOpened, isAgreed } = defineProps<{
+  community: string;
+  poll: string /** The boxes. */;
+  isOpened: boolean;
+  isAgreed: boolean;
+}>();
 defineEmits<{ refresh: [] }>();
 const place = usePlace();
 const stages = computed(() => [
@@ -34,13 +39,17 @@ const MEANWHILE = [
       >
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
-      <button type="button" class="button" @click="$emit('refresh')"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button>
+      <button type="button" class="button" @click="$emit('refresh')"
+        ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+      >
     </section>
     <section v-if="rolesIn(place.community.value).includes('chair')" class="card">
       <header><h2>{{ say(T.meanwhile) }}</h2></header>
       <ul class="lines">
         <li>{{ say(T.trustees) }}</li>
-        <li v-for="[ path, name ] in MEANWHILE" :key="path"><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li>
+        <li v-for="[ path, name ] in MEANWHILE" :key="path"
+          ><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li
+        >
       </ul>
     </section>
   </div>

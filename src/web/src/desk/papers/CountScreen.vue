@@ -80,7 +80,8 @@ async function refresh(): Promise<void> {
     <p v-if="!ENDED.includes(own.state)" class="empty">{{ say(T.countWhen) }}</p>
     <template v-else-if="papers.balance.returned === 0 && !papers.agreed">
       <p v-if="boxes.value?.takes_entries === false" class="panel"
-        >{{ say(T.noPapers) }} <RouterLink :to="linkTo('result', community, poll)">{{ say(T.toTrustees) }}</RouterLink></p
+        >{{ say(T.noPapers) }}
+        <RouterLink :to="linkTo('result', community, poll)">{{ say(T.toTrustees) }}</RouterLink></p
       >
     </template>
     <template v-else-if="!papers.agreed">

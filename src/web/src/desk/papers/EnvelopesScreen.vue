@@ -19,10 +19,15 @@ import { ENVELOPES, SEALS, T } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
-const confirmed = computed(() => (boxes.value?.takes_entries ? boxes.value.seals.filter(({ tellers }) => tellers.length > 1) : []));
+const confirmed = computed(() =>
+  boxes.value?.takes_entries ? boxes.value.seals.filter(({ tellers }) => tellers.length > 1) : [],
+);
 const awaitsSeal = computed(() => boxes.value?.takes_entries === true && confirmed.value.length === 0);
 async function readAgain(): Promise<void> {
-  await Promise.all([asked.again(), (boxes.value?.takes_entries === true || !boxes.value?.emptied_afterwards) && boxes.again()]);
+  await Promise.all([
+    asked.again(),
+    (boxes.value?.takes_entries === true || !boxes.value?.emptied_afterwards) && boxes.again(),
+  ]);
 }
 async function findOnlyBox(): Promise<string | undefined> {
   await boxes.again();
@@ -75,7 +80,10 @@ function record(): void {
       </p>
       <p v-if="awaitsSeal"><b>{{ say(SEALS.unconfirmed) }}</b></p>
       <p v-if="own.state === 'open'"
-        >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
+        >{{
+          say(
+            papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore,
+          )
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p
       >
       <div class="side-by-side">
@@ -101,17 +109,35 @@ function record(): void {
       </div>
       <div class="field">
         <label :for="id">{{ say(T.scan) }}</label>
-        <input :id="id" ref="input" v-model="serial" type="text" maxlength="16" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+        <input
+          :id="id"
+          ref="input"
+          v-model="serial"
+          type="text"
+          maxlength="16"
+          autocomplete="off"
+          autocapitalize="characters"
+          spellcheck="false"
+        />
       </div>
       <button type="submit" class="button" :class="{ main: !awaitsSeal }">{{ say(T.record) }}</button>
     </form>
     <p v-if="stuck.length > 0" class="panel bad" role="alert">
       {{ say(T.unsent) }}{{ stuck.join(', ') }}
-      <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{ say(T.retry) }}</button>
+      <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{
+        say(T.retry)
+      }}</button>
     </p>
     <VerdictLine :verdict="stuck.length === 0 ? verdicts[0] : undefined" />
-    <OfflineForm v-if="['announced', 'open'].includes(own.state)" v-bind="params.path" :ended="false" @closed="input?.focus()" />
-    <p v-if="boxes.value?.takes_entries"><RouterLink :to="linkTo('count', community, poll)">{{ say(SEALS.toCount) }}</RouterLink></p>
+    <OfflineForm
+      v-if="['announced', 'open'].includes(own.state)"
+      v-bind="params.path"
+      :ended="false"
+      @closed="input?.focus()"
+    />
+    <p v-if="boxes.value?.takes_entries"
+      ><RouterLink :to="linkTo('count', community, poll)">{{ say(SEALS.toCount) }}</RouterLink></p
+    >
     <section v-if="verdicts.length > 1" class="card">
       <h2>{{ say(T.before) }}</h2>
       <ul class="lines">

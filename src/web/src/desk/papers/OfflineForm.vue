@@ -8,11 +8,16 @@ import { api, read } from '../client.ts';
 import SheetButton from '../parts/SheetButton.vue';
 import { OFFLINE as T } from './words.ts';
 
-const { community, poll, ended } = defineProps<{ community: string; poll: string /** Whether the voting has ended. */; ended: boolean }>();
+const { community, poll, ended } = defineProps<{
+  community: string;
+  poll: string /** Whether the voting has ended. */;
+  ended: boolean;
+}>();
 defineEmits<{ closed: [] }>();
 const params = { path: { community, poll } };
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
-const prepare = (): Promise<void> => api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params }).then(() => asked.again());
+const prepare = (): Promise<void> =>
+  api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params }).then(() => asked.again());
 </script>
 
 <template>
@@ -20,7 +25,15 @@ const prepare = (): Promise<void> => api.PUT('/api/v1/communities/{community}/po
     <p v-if="ended" class="panel warn">{{ until ? say(T.until) + say(deadline(until)) : say(T.late) }}</p>
     <div v-else>
       <p v-if="!prepared" class="hint">{{ say(T.prepare) }}</p>
-      <p class="actions"><SheetButton v-bind="params.path" sheet="offline_form" :name="say(T.form)" :before="prepare" @closed="$emit('closed')" /></p>
+      <p class="actions"
+        ><SheetButton
+          v-bind="params.path"
+          sheet="offline_form"
+          :name="say(T.form)"
+          :before="prepare"
+          @closed="$emit('closed')"
+        /></p
+      >
     </div>
   </AskedPart>
 </template>

@@ -40,7 +40,14 @@ async function enter(): Promise<void> {
     const body = { serial: serial.value, envelope: envelope.value, received_at: received.value };
     last.value = {
       serial: body.serial,
-      ...judge(await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/entries', { params: { ...params, header: key(body) }, body }))),
+      ...judge(
+        await read(
+          api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/entries', {
+            params: { ...params, header: key(body) },
+            body,
+          }),
+        ),
+      ),
     };
     [serial.value, envelope.value] = ['', 'sound'];
     input.value?.focus();
@@ -49,14 +56,22 @@ async function enter(): Promise<void> {
   await refresh();
 }
 const discard = (own: string): Promise<void> =>
-  send(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/discard', { params, body: { serial: own } }).then(() => entries.again()));
+  send(() =>
+    api
+      .POST('/api/v1/communities/{community}/polls/{poll}/papers/offline/discard', { params, body: { serial: own } })
+      .then(() => entries.again()),
+  );
 </script>
 
 <template>
   <h1 class="unseen">{{ say(OFFLINE.heading) }}</h1>
   <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
   <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
-    <OfflineForm v-if="['announced', 'open', 'closed'].includes(own.state)" v-bind="params.path" :ended="own.state === 'closed'" />
+    <OfflineForm
+      v-if="['announced', 'open', 'closed'].includes(own.state)"
+      v-bind="params.path"
+      :ended="own.state === 'closed'"
+    />
     <p v-else class="empty">{{ say(T.deskWhen) }}</p>
     <AskedPart v-slot="{ value: { until, waiting } }" :asked="entries">
       <section v-if="own.state === 'open' || until" class="card">
@@ -93,11 +108,17 @@ const discard = (own: string): Promise<void> =>
         <VerdictLine :verdict="last" />
       </section>
       <section v-if="waiting.length > 0" class="card">
-        <h2>{{ say(OFFLINE.open) }} <button type="button" class="small-button" @click="refresh">{{ say(T.look) }}</button></h2>
+        <h2
+          >{{ say(OFFLINE.open) }}
+          <button type="button" class="small-button" @click="refresh">{{ say(T.look) }}</button></h2
+        >
         <ul class="lines">
           <li v-for="one in waiting" :key="one.serial">
-            {{ one.serial }} · {{ say(one.tellers.length > 1 ? OFFLINE.differing : OFFLINE.waiting) }} <small lang="zh-CN">{{ one.tellers.join('、') }}</small>
-            <button type="button" class="small-button apart" :disabled="sending" @click="discard(one.serial)">{{ say(OFFLINE.discard) }}</button>
+            {{ one.serial }} · {{ say(one.tellers.length > 1 ? OFFLINE.differing : OFFLINE.waiting) }}
+            <small lang="zh-CN">{{ one.tellers.join('、') }}</small>
+            <button type="button" class="small-button apart" :disabled="sending" @click="discard(one.serial)">{{
+              say(OFFLINE.discard)
+            }}</button>
           </li>
         </ul>
       </section>

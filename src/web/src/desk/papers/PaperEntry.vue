@@ -11,7 +11,10 @@ import { playVerdict } from './sound.ts';
 import { findAreaFault, listQuestions, readArea, readMarks, type Item, type Paper } from './tally.ts';
 import { allEntered, answersHint, candidatesHint, paperNumber, T } from './words.ts';
 
-const { items, areas } = defineProps<{ items: readonly Item[] /** Those of the valid papers, in 0.01 m². */; areas: readonly number[] }>();
+const { items, areas } = defineProps<{
+  items: readonly Item[] /** Those of the valid papers, in 0.01 m². */;
+  areas: readonly number[];
+}>();
 const expected = computed(() => areas.length);
 const papers = defineModel<readonly Paper[]>({ required: true });
 const form = useTemplateRef<HTMLFormElement>('form');
@@ -26,7 +29,10 @@ function hintOf(item: Item): Said {
   if (item.type === 'choice') return answersHint(listQuestions(item)[0]?.names ?? []);
   return item.type === 'matter' ? T.threeAnswers : item.vote === 'each' ? T.eachCandidate : candidatesHint(item.seats);
 }
-const fields = computed(() => [{ label: say(T.area), hint: '' }, ...items.map((item) => ({ label: item.title, hint: say(hintOf(item)) }))]);
+const fields = computed(() => [
+  { label: say(T.area), hint: '' },
+  ...items.map((item) => ({ label: item.title, hint: say(hintOf(item)) })),
+]);
 
 function checkArea(text: string): Said | undefined {
   const area = readArea(text);
@@ -96,14 +102,33 @@ const remove = (index: number): void => void (papers.value = papers.value.filter
     <button type="submit" class="button">{{ say(T.add) }}</button>
   </form>
   <p v-else class="panel good" role="status">✓ {{ say(allEntered(expected)) }}</p>
-  <FoldPart v-if="papers.length > 0" :title="say(T.entered)" @toggle="listed = ($event.target as HTMLDetailsElement).open">
+  <FoldPart
+    v-if="papers.length > 0"
+    :title="say(T.entered)"
+    @toggle="listed = ($event.target as HTMLDetailsElement).open"
+  >
     <ol v-if="listed" class="lines">
       <li v-for="(paper, index) in papers" :key="index">
         <strong>{{ index + 1 }}.</strong> {{ paper.join(' | ') }}
-        <button type="button" class="small-button" :aria-label="`${say(T.change)} ${index + 1}`" @click="change(index)">{{ say(T.change) }}</button>
-        <button type="button" class="small-button" :disabled="changed !== undefined" :aria-label="`${say(T.remove)} ${index + 1}`" @click="remove(index)">{{
-          say(T.remove)
-        }}</button>
+        <button
+          type="button"
+          class="small-button"
+          :aria-label="`${say(T.change)} ${index + 1}`"
+          @click="change(index)"
+          >{{
+            say(T.change)
+          }}</button
+        >
+        <button
+          type="button"
+          class="small-button"
+          :disabled="changed !== undefined"
+          :aria-label="`${say(T.remove)} ${index + 1}`"
+          @click="remove(index)"
+          >{{
+            say(T.remove)
+          }}</button
+        >
       </li>
     </ol>
   </FoldPart>

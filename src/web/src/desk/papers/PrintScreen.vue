@@ -22,7 +22,12 @@ import { STATES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
-const stairs = ask(async () => (await readSlips(community, poll)).map((own) => ({ ...own, voters: onPaper(own) + own.sent + own.not_sent + own.without })));
+const stairs = ask(async () =>
+  (await readSlips(community, poll)).map((own) => ({
+    ...own,
+    voters: onPaper(own) + own.sent + own.not_sent + own.without,
+  })),
+);
 const sheet = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
@@ -32,7 +37,12 @@ const SPARE = 20;
 
 async function addStock(count: number): Promise<void> {
   for (let left = count; left > 0; left -= AT_ONCE) {
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers', { params, body: { count: Math.min(left, AT_ONCE) } }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/papers', {
+        params,
+        body: { count: Math.min(left, AT_ONCE) },
+      }),
+    );
   }
   await asked.again();
 }
@@ -50,14 +60,17 @@ async function issue(body: Schema<'NewIssue'>): Promise<boolean> {
 }
 
 async function show(body: Schema<'VotersAsked'>): Promise<void> {
-  sheet.value = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }));
+  sheet.value = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }),
+  );
   await Promise.all([asked.again(), loadWork()]);
 }
 
 const printStair = ({ building, stair, voters }: Schema<'SlipsOfStair'> & { voters: number }): Promise<void> =>
   send(async () => {
     // Another teller may use the new stock first.
-    while (!(await issue({ building, stair, boxes: true }))) await addStock(Math.max(1, voters - (asked.value?.papers.balance.unused ?? 0)));
+    while (!(await issue({ building, stair, boxes: true })))
+      await addStock(Math.max(1, voters - (asked.value?.papers.balance.unused ?? 0)));
     await show({ building, stair });
   });
 const page = ({ q, cursor }: ListQuery) =>
@@ -74,14 +87,17 @@ const page = ({ q, cursor }: ListQuery) =>
   <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
-      <p v-if="value.length === 0 || !['announced', 'open'].includes(own.state)" class="empty">{{ say(T.printWhen) }}</p>
+      <p v-if="value.length === 0 || !['announced', 'open'].includes(own.state)" class="empty">{{
+        say(T.printWhen)
+      }}</p>
       <section v-else class="card">
         <p>{{ say(T.printHow) }}</p>
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
             <tr
-              ><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr
+              ><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th
+              ><td></td></tr
             >
           </thead>
           <tbody>
@@ -103,7 +119,11 @@ const page = ({ q, cursor }: ListQuery) =>
             </tr>
           </tbody>
         </table>
-        <p class="actions"><button type="button" class="button" :disabled="sending" @click="send(() => addStock(SPARE))">{{ say(T.spare) }}</button></p>
+        <p class="actions"
+          ><button type="button" class="button" :disabled="sending" @click="send(() => addStock(SPARE))">{{
+            say(T.spare)
+          }}</button></p
+        >
       </section>
     </AskedPart>
     <template v-if="papers.balance.printed > 0">
@@ -120,7 +140,8 @@ const page = ({ q, cursor }: ListQuery) =>
           <table class="list">
             <thead>
               <tr
-                ><th scope="col">{{ say(T.serial) }}</th><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.state) }}</th><td></td></tr
+                ><th scope="col">{{ say(T.serial) }}</th><th scope="col">{{ say(T.room) }}</th
+                ><th scope="col">{{ say(T.state) }}</th><td></td></tr
               >
             </thead>
             <tbody>

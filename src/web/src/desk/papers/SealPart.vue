@@ -34,13 +34,26 @@ const sealsWithoutPhotos = ref(false);
 
 const change = (request: () => Promise<unknown>): Promise<void> => send(() => request().then(() => emit('done')));
 const print = (): Promise<void> =>
-  send(async () => void (sheet.value = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }))));
+  send(
+    async () =>
+      void (sheet.value = await read(
+        api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }),
+      )),
+  );
 
 async function upload(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
   const file = input.files?.[0];
   const headers = { 'Content-Type': 'application/octet-stream' };
-  if (file) await change(() => api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', { params, headers, body: '', bodySerializer: () => file }));
+  if (file)
+    await change(() =>
+      api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', {
+        params,
+        headers,
+        body: '',
+        bodySerializer: () => file,
+      }),
+    );
   input.value = '';
 }
 const look = (): Promise<void> =>
@@ -50,28 +63,48 @@ const look = (): Promise<void> =>
     saveBytes(file, `${say(T.sheet)}.${file.type.split('/')[1]}`);
     seen.value = scan;
   });
-const seal = (scan: string): Promise<void> => change(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/seal', { params, body: { scan } }));
+const seal = (scan: string): Promise<void> =>
+  change(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/seal', { params, body: { scan } }));
 const beginAnew = (): Promise<void> =>
-  change(() => api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', { params, body: { reason: reason.value } }));
+  change(() =>
+    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/begin-anew', {
+      params,
+      body: { reason: reason.value },
+    }),
+  );
 </script>
 
 <template>
-  <p class="panel good" role="status">✓ {{ papers.sealed_at ? say(T.sealed) + say(moment(papers.sealed_at)) : say(T.agreed) }}</p>
+  <p class="panel good" role="status"
+    >✓ {{ papers.sealed_at ? say(T.sealed) + say(moment(papers.sealed_at)) : say(T.agreed) }}</p
+  >
   <FormProblem :problem="problem" />
   <p v-if="papers.sealed_at || !acts" class="actions">
-    <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">{{ say(T.toResult) }}</RouterLink>
+    <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">{{
+      say(T.toResult)
+    }}</RouterLink>
     <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.printSheet) }}</button>
-    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="look">{{ say(T.lookAtScan) }}</button>
+    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="look">{{
+      say(T.lookAtScan)
+    }}</button>
   </p>
   <template v-else>
     <ol class="card sealing">
       <li
-        ><button type="button" class="button" :class="{ main: !papers.scan }" :disabled="sending" @click="print">{{ say(T.printSheet) }}</button>
+        ><button type="button" class="button" :class="{ main: !papers.scan }" :disabled="sending" @click="print">{{
+          say(T.printSheet)
+        }}</button>
         {{ say(T.sign) }}</li
       >
       <li>
         <label class="button file"
-          >{{ say(T.upload) }}<input type="file" accept="image/jpeg,image/png,image/webp,application/pdf" :disabled="sending" @change="upload" /></label
+          >{{ say(T.upload)
+          }}<input
+            type="file"
+            accept="image/jpeg,image/png,image/webp,application/pdf"
+            :disabled="sending"
+            @change="upload"
+          /></label
         >
         <span v-if="papers.scan" class="is-good"> ✓ {{ say(T.uploaded) }}</span>
       </li>
@@ -83,7 +116,16 @@ const beginAnew = (): Promise<void> =>
         </div>
         <p v-if="papers.scan && seen === papers.scan">{{ say(T.scanSaved) }}</p>
         <p v-if="papers.scan" class="actions">
-          <button type="button" class="button" :class="{ main: seen !== papers.scan }" :disabled="sending" @click="look">{{ say(T.lookAtScan) }}</button>
+          <button
+            type="button"
+            class="button"
+            :class="{ main: seen !== papers.scan }"
+            :disabled="sending"
+            @click="look"
+            >{{
+              say(T.lookAtScan)
+            }}</button
+          >
           <button
             v-if="seen === papers.scan"
             type="button"

@@ -24,17 +24,22 @@ const fields = reactive({ box: nextName(names.value), sealed: closeOf(poll) ?? '
 
 /** What this teller has said here, and so cannot confirm. */
 const stated = reactive(new Set<string>());
-const keyOf = ({ box, sealed_at, envelopes }: Schema<'NewBoxSeal'>): string => JSON.stringify([box.trim(), Date.parse(sealed_at), envelopes]);
+const keyOf = ({ box, sealed_at, envelopes }: Schema<'NewBoxSeal'>): string =>
+  JSON.stringify([box.trim(), Date.parse(sealed_at), envelopes]);
 
 const { sending, problem, wrong, send } = useForm();
 const confirm = ({ box, sealed_at, envelopes }: Schema<'NewBoxSeal'>): Promise<void> =>
   send(async () => {
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', { params: { path }, body: { box, sealed_at, envelopes } });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
+      params: { path },
+      body: { box, sealed_at, envelopes },
+    });
     stated.add(keyOf({ box, sealed_at, envelopes }));
     Object.assign(fields, { box: nextName([...names.value, box]), envelopes: '', isShown: false });
     emit('changed');
   });
-const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fields.sealed, envelopes: readCount(fields.envelopes) ?? 0 });
+const describe = (): Promise<void> =>
+  confirm({ box: fields.box, sealed_at: fields.sealed, envelopes: readCount(fields.envelopes) ?? 0 });
 </script>
 
 <template>
@@ -43,7 +48,8 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
     <p>{{ say(SEALS.how) }}</p>
     <ul v-if="seals.length > 0" class="lines">
       <li v-for="seal in seals" :key="seal.box">
-        <strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }} <small lang="zh-CN">{{ seal.tellers.join('、') }}</small>
+        <strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}
+        <small lang="zh-CN">{{ seal.tellers.join('、') }}</small>
         <template v-if="seal.tellers.length < 2">
           <button
             v-if="!stated.has(keyOf(seal))"
@@ -56,7 +62,14 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
               say(SEALS.confirm)
             }}</button
           >
-          <button type="button" class="small-button apart" @click="Object.assign(fields, { box: seal.box, isShown: true })">{{ say(SEALS.correct) }}</button>
+          <button
+            type="button"
+            class="small-button apart"
+            @click="Object.assign(fields, { box: seal.box, isShown: true })"
+            >{{
+              say(SEALS.correct)
+            }}</button
+          >
         </template>
       </li>
     </ul>
@@ -64,12 +77,19 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
     <form v-if="fields.isShown || seals.length === 0" @submit.prevent="describe">
       <div class="grid halves">
         <TextField v-model="fields.box" :label="say(SEALS.box)" :most="64" :wrong="wrong['box']" />
-        <TextField v-model="fields.envelopes" :label="say(SEALS.envelopes)" inputmode="numeric" :wrong="wrong['envelopes']" />
+        <TextField
+          v-model="fields.envelopes"
+          :label="say(SEALS.envelopes)"
+          inputmode="numeric"
+          :wrong="wrong['envelopes']"
+        />
         <MinuteField v-model="fields.sealed" :label="say(SEALS.sealed)" :wrong="wrong['sealed_at']" />
       </div>
       <p class="hint">{{ say(SEALS.sealedHint) }}</p>
       <p class="actions">
-        <button type="submit" class="button" :class="{ main: isFirst }" :disabled="sending">{{ say(SEALS.describe) }}</button>
+        <button type="submit" class="button" :class="{ main: isFirst }" :disabled="sending">{{
+          say(SEALS.describe)
+        }}</button>
         <button type="button" class="button" @click="$emit('changed')">{{ say(SEALS.look) }}</button>
       </p>
     </form>

@@ -26,7 +26,9 @@ const { community, poll, items, papers, draft } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 const { fields } = draft;
-const paperAreas = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/areas', { params: { path: { community, poll } } })));
+const paperAreas = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/areas', { params: { path: { community, poll } } })),
+);
 const PILES = ['valid', 'void', 'duplicate', 'unused'] as const;
 type Pile = (typeof PILES)[number];
 const SIDES = ['people', 'area'] as const;
@@ -39,16 +41,21 @@ const ways = computed(
 );
 
 const counted = computed(() =>
-  fields.how === 'papers' ? { totals: addPapers(items, fields.papers), unreadable: [] as string[] } : readTotals(items, fields.totals),
+  fields.how === 'papers'
+    ? { totals: addPapers(items, fields.papers), unreadable: [] as string[] }
+    : readTotals(items, fields.totals),
 );
 const questions = computed(() => listLines(items, counted.value.totals));
 const differs = (pointer: string): boolean => papers.differences.some((own) => `${own}/`.startsWith(`${pointer}/`));
 const differing = computed(() =>
-  questions.value.flatMap(({ title, lines }) => lines.filter(({ pointer }) => differs(pointer)).map((line) => ({ title, ...line }))),
+  questions.value.flatMap(({ title, lines }) =>
+    lines.filter(({ pointer }) => differs(pointer)).map((line) => ({ title, ...line })),
+  ),
 );
 
 const { sending, problem, wrong, key, send } = useForm();
-const faultOf = (pointer: string): string | undefined => (counted.value.unreadable.includes(pointer) ? say(T.badNumber) : wrong[`questions${pointer}`]);
+const faultOf = (pointer: string): string | undefined =>
+  counted.value.unreadable.includes(pointer) ? say(T.badNumber) : wrong[`questions${pointer}`];
 // The desk prints no paper for a spare serial, so a teller has none to count.
 const pileText = (kind: Pile): string => fields.piles[kind] ?? (kind === 'unused' ? String(papers.balance.unused) : '');
 // A pile that cannot be read counts as 0, and the service says so if there is one.
@@ -59,8 +66,16 @@ function faultOfPile(kind: Pile): string | undefined {
 }
 const handIn = (): Promise<void> =>
   send(async () => {
-    const body = { pile: { valid: pile('valid'), void: pile('void'), duplicate: pile('duplicate'), unused: pile('unused') }, questions: counted.value.totals };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/tally', { params: { path: { community, poll }, header: key(body) }, body }));
+    const body = {
+      pile: { valid: pile('valid'), void: pile('void'), duplicate: pile('duplicate'), unused: pile('unused') },
+      questions: counted.value.totals,
+    };
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/tally', {
+        params: { path: { community, poll }, header: key(body) },
+        body,
+      }),
+    );
     fields.round = papers.round;
     emit('done');
   });
@@ -70,7 +85,9 @@ const handIn = (): Promise<void> =>
   <div v-if="differing.length > 0" class="panel warn" role="status">
     <p>{{ say(T.differ) }}</p>
     <ul>
-      <li v-for="{ title, name, pointer } in differing" :key="pointer"><span lang="zh-CN">{{ title }}</span> · {{ say(name) }}</li>
+      <li v-for="{ title, name, pointer } in differing" :key="pointer"
+        ><span lang="zh-CN">{{ title }}</span> · {{ say(name) }}</li
+      >
     </ul>
   </div>
   <section class="card">
@@ -112,7 +129,9 @@ const handIn = (): Promise<void> =>
         </thead>
         <tbody>
           <tr v-for="{ pointer, name, weight } in lines" :key="pointer" :class="{ chosen: differs(pointer) }">
-            <th scope="row">{{ say(name) }} <span v-if="faultOf(pointer)" class="complaint">✗ {{ faultOf(pointer) }}</span></th>
+            <th scope="row"
+              >{{ say(name) }} <span v-if="faultOf(pointer)" class="complaint">✗ {{ faultOf(pointer) }}</span></th
+            >
             <td v-for="side in SIDES" :key="side" class="number">
               <input
                 v-if="fields.how === 'totals'"
@@ -127,11 +146,18 @@ const handIn = (): Promise<void> =>
           </tr>
         </tbody>
       </table>
-      <p v-for="own in [faultOf(`/${index}`), faultOf(`/${index}/options`)].filter(Boolean)" :key="own!" class="complaint">✗ {{ own }}</p>
+      <p
+        v-for="own in [faultOf(`/${index}`), faultOf(`/${index}/options`)].filter(Boolean)"
+        :key="own!"
+        class="complaint"
+        >✗ {{ own }}</p
+      >
     </div>
     <FormProblem :problem="problem" />
     <p class="actions"
-      ><button type="button" class="button main" :disabled="sending || counted.unreadable.length > 0" @click="handIn">{{ say(T.handIn) }}</button></p
+      ><button type="button" class="button main" :disabled="sending || counted.unreadable.length > 0" @click="handIn">{{
+        say(T.handIn)
+      }}</button></p
     >
   </section>
 </template>

@@ -1,4 +1,6 @@
-/** What a teller has counted so far. It stays after handing in, so that a difference is corrected and not typed anew. */
+/**
+ * What a teller has counted so far. It stays after handing in, so that a difference is corrected and not typed anew.
+ */
 import { useDraft, type Draft } from '../draft.ts';
 import { session } from '../session.ts';
 import type { Paper } from './tally.ts';
@@ -14,4 +16,10 @@ export interface CountFields {
 }
 
 export const useCountDraft = (poll: string): Draft<CountFields> =>
-  useDraft<CountFields>(`count/${poll}/${session.me?.id}`, { piles: {}, how: 'papers', papers: [], totals: {}, round: 0 });
+  useDraft<CountFields>(`count/${poll}/${session.me?.id}`, {
+    piles: {},
+    how: 'papers',
+    papers: [],
+    totals: {},
+    round: 0,
+  });

@@ -18,6 +18,14 @@ export function listLines(items: readonly Item[], totals: readonly Counted[]): {
     const answers = names?.map((name) => said(name, name)) ?? ANSWERS;
     const line = (key: string, name: Said, weight: Weight): Line => ({ pointer: `/${index}/${key}`, name, weight });
     const chosen = options.map((weight, answer) => line(`options/${answer}`, answers[answer] ?? T.invalid, weight));
-    return { title, lines: [line('valid', T.validPapers, valid), line('blank', T.blank, blank), line('invalid', T.invalid, invalid), ...chosen] };
+    return {
+      title,
+      lines: [
+        line('valid', T.validPapers, valid),
+        line('blank', T.blank, blank),
+        line('invalid', T.invalid, invalid),
+        ...chosen,
+      ],
+    };
   });
 }

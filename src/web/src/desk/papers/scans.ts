@@ -1,4 +1,7 @@
-/** Sends scanned serials one after another. A scanner is faster than the network, and no scan may be lost or sent as two. */
+/**
+ * Sends scanned serials one after another. A scanner is faster than the network, and no scan may be lost or sent as
+ * two.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -32,7 +35,11 @@ export interface Verdict {
 const SHOWN = 50;
 
 /** `findOnlyBox` reads the boxes anew, and names the confirmed one if there is just one. */
-export function useScans(path: { community: string; poll: string }, recorded: () => Promise<void>, findOnlyBox?: () => Promise<string | undefined>) {
+export function useScans(
+  path: { community: string; poll: string },
+  recorded: () => Promise<void>,
+  findOnlyBox?: () => Promise<string | undefined>,
+) {
   const { fields } = useDraft<{ waiting: Scan[] }>(`scans/${path.poll}/${session.me?.id}`, { waiting: [] });
   const verdicts = shallowRef<readonly (Scan & Verdict)[]>([]);
   const sending = ref(false);
@@ -42,14 +49,21 @@ export function useScans(path: { community: string; poll: string }, recorded: ()
     const params = { path, header: { 'Idempotency-Key': key } };
     try {
       if (!envelope) {
-        const { address } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-over', { params, body: { serial } }));
+        const { address } = await read(
+          api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-over', { params, body: { serial } }),
+        );
         return { good: true, word: STATES.handed_over, flat: room(address) };
       }
       const {
         fate,
         address,
         said: advice,
-      } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/return', { params, body: { serial, envelope, ...(box && { box }) } }));
+      } = await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/papers/return', {
+          params,
+          body: { serial, envelope, ...(box && { box }) },
+        }),
+      );
       return { good: fate === 'valid', word: STATES[fate], flat: room(address), advice };
     } catch (reason) {
       const { code, status, message } = asRefused(reason);
@@ -61,7 +75,11 @@ export function useScans(path: { community: string; poll: string }, recorded: ()
       if (code === 'paper_same_hand' && envelope) return { good: false, word: T.refused, advice: T.sameHand };
       const wasRecorded = code === 'paper_returned';
       // A box also holds the envelopes that were recorded before they went in.
-      return { good: wasRecorded && Boolean(box), word: wasRecorded ? T.recordedBefore : T.refused, advice: said(message, message) };
+      return {
+        good: wasRecorded && Boolean(box),
+        word: wasRecorded ? T.recordedBefore : T.refused,
+        advice: said(message, message),
+      };
     }
   }
 

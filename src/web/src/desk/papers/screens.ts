@@ -2,8 +2,32 @@ import { said } from '../../audit/said.ts';
 import type { Screen } from '../screen.ts';
 
 export const SCREENS: readonly Screen[] = [
-  { path: 'papers', of: 'poll', name: said('印发纸质选票', 'Print paper ballots'), roles: ['teller'], load: () => import('./PrintScreen.vue') },
-  { path: 'envelopes', of: 'poll', name: said('收票台', 'Envelope desk'), roles: ['teller'], load: () => import('./EnvelopesScreen.vue') },
-  { path: 'offline', of: 'poll', name: said('断网补录', 'Enter afterwards'), roles: ['teller'], load: () => import('./OfflineScreen.vue') },
-  { path: 'count', of: 'poll', name: said('计票', 'Count paper ballots'), roles: ['teller', 'chair', 'supervisor'], load: () => import('./CountScreen.vue') },
+  {
+    path: 'papers',
+    of: 'poll',
+    name: said('印发纸质选票', 'Print paper ballots'),
+    roles: ['teller'],
+    load: () => import('./PrintScreen.vue'),
+  },
+  {
+    path: 'envelopes',
+    of: 'poll',
+    name: said('收票台', 'Envelope desk'),
+    roles: ['teller'],
+    load: () => import('./EnvelopesScreen.vue'),
+  },
+  {
+    path: 'offline',
+    of: 'poll',
+    name: said('断网补录', 'Enter afterwards'),
+    roles: ['teller'],
+    load: () => import('./OfflineScreen.vue'),
+  },
+  {
+    path: 'count',
+    of: 'poll',
+    name: said('计票', 'Count paper ballots'),
+    roles: ['teller', 'chair', 'supervisor'],
+    load: () => import('./CountScreen.vue'),
+  },
 ];

@@ -23,29 +23,42 @@ const numbered = (names: readonly string[]): string[] => names.map((name, index)
 
 export function listQuestions(item: Item): Question[] {
   if (item.type === 'matter') return [{ title: item.title, names: undefined }];
-  if (item.type === 'choice') return [{ title: item.title, names: numbered([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
+  if (item.type === 'choice')
+    return [{ title: item.title, names: numbered([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
   const names = numbered(item.candidates.map(({ name }) => name));
-  return item.vote === 'each' ? names.map((name) => ({ title: `${item.title} ${name}`, names: undefined })) : [{ title: item.title, names }];
+  return item.vote === 'each'
+    ? names.map((name) => ({ title: `${item.title} ${name}`, names: undefined }))
+    : [{ title: item.title, names }];
 }
 
 /** Chinese keyboards type full-width digits, and 。 for a point. */
 const plain = (text: string): string => text.normalize('NFKC').replace(/。/g, '.').trim();
 
-export const readCount = (text: string): number | undefined => (/^\d{1,6}$/.test(plain(text)) ? Number(plain(text)) : undefined);
+export const readCount = (text: string): number | undefined =>
+  /^\d{1,6}$/.test(plain(text)) ? Number(plain(text)) : undefined;
 
 export function readArea(text: string): number | undefined {
   const [, whole, fraction = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?$/.exec(plain(text)) ?? [];
   return whole === undefined ? undefined : Number(whole + fraction.padEnd(2, '0'));
 }
 
-/** Why a paper with this area cannot be one of the valid papers, whose areas are `areas`, beside the `others` that are entered. */
-export function findAreaFault(area: number, areas: readonly number[], others: readonly Paper[]): 'unknown' | 'used' | undefined {
+/**
+ * Why a paper with this area cannot be one of the valid papers, whose areas are `areas`, beside the `others` that are
+ * entered.
+ */
+export function findAreaFault(
+  area: number,
+  areas: readonly number[],
+  others: readonly Paper[],
+): 'unknown' | 'used' | undefined {
   const expected = areas.filter((known) => known === area).length;
   if (expected === 0) return 'unknown';
   return others.filter(([typed = '']) => readArea(typed) === area).length >= expected ? 'used' : undefined;
 }
 
-/** Reads what a teller typed for one item. Too many ticks are not made invalid here: they may be a slip of the finger. */
+/**
+ * Reads what a teller typed for one item. Too many ticks are not made invalid here: they may be a slip of the finger.
+ */
 export function readMarks(item: Item, typed: string): Marks | 'too_many' | 'unreadable' {
   const text = plain(typed);
   if (text === '0') return 'blank';
@@ -67,7 +80,8 @@ export function addPapers(items: readonly Item[], papers: readonly Paper[]): Cou
   return items.flatMap((item, index) => {
     const read = papers.map((paper) => {
       const [area, marks] = [readArea(paper[0] ?? ''), readMarks(item, paper[index + 1] ?? '')];
-      if (area === undefined || marks === 'too_many' || marks === 'unreadable') throw new Error('a paper that cannot be read');
+      if (area === undefined || marks === 'too_many' || marks === 'unreadable')
+        throw new Error('a paper that cannot be read');
       return { area, marks };
     });
     const sum = (has: (marks: Marks) => boolean): Weight => {
@@ -75,7 +89,9 @@ export function addPapers(items: readonly Item[], papers: readonly Paper[]): Cou
       return { people: own.length, area: own.reduce((all, { area }) => all + area, 0) };
     };
     return listQuestions(item).map(({ names }, question) => ({
-      options: Array.from({ length: names?.length ?? 3 }, (_, answer) => sum((marks) => typeof marks !== 'string' && (marks[question] ?? []).includes(answer))),
+      options: Array.from({ length: names?.length ?? 3 }, (_, answer) =>
+        sum((marks) => typeof marks !== 'string' && (marks[question] ?? []).includes(answer)),
+      ),
       valid: sum((marks) => typeof marks !== 'string'),
       blank: sum((marks) => marks === 'blank'),
       invalid: sum((marks) => marks === 'invalid'),
@@ -83,8 +99,14 @@ export function addPapers(items: readonly Item[], papers: readonly Paper[]): Cou
   });
 }
 
-/** Totals that a teller typed, by their JSON pointers (`/0/options/1/area`). Empty fields are 0; `unreadable` names the wrong ones. */
-export function readTotals(items: readonly Item[], typed: Readonly<Record<string, string>>): { totals: Counted[]; unreadable: string[] } {
+/**
+ * Totals that a teller typed, by their JSON pointers (`/0/options/1/area`). Empty fields are 0; `unreadable` names the
+ * wrong ones.
+ */
+export function readTotals(
+  items: readonly Item[],
+  typed: Readonly<Record<string, string>>,
+): { totals: Counted[]; unreadable: string[] } {
   const unreadable: string[] = [];
   const weight = (line: string): Weight => {
     const [people, area] = [readCount(typed[`${line}/people`] || '0'), readArea(typed[`${line}/area`] || '0')];

@@ -51,7 +51,10 @@ export function explainUnused({ unused, outstanding }: Schema<'PaperBalance'>): 
 }
 
 export const askForUnused = (unused: number): Said =>
-  said(`请改回 ${unused}。印发过的空白票不算“未用”`, `Change it back to ${unused}. Blank papers that were issued are not “unused”`);
+  said(
+    `请改回 ${unused}。印发过的空白票不算“未用”`,
+    `Change it back to ${unused}. Blank papers that were issued are not “unused”`,
+  );
 
 export const T = {
   balance: said('纸质选票的张数', 'Balance of papers'),
@@ -63,7 +66,10 @@ export const T = {
   forTellers: said('这一步由计票人来做。', 'Tellers do this.'),
 
   print: said('印发纸质选票', 'Print paper ballots'),
-  printWhen: said('从通知单做好到投票截止，可以印发纸质选票。', 'Paper ballots can be printed from when the slips are made until the voting ends.'),
+  printWhen: said(
+    '从通知单做好到投票截止，可以印发纸质选票。',
+    'Paper ballots can be printed from when the slips are made until the voting ends.',
+  ),
   printHow: said(
     '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
     'By stair, one for each voter; printing again gives the same serials. Record each hand-over at the envelope desk, or the paper cannot be taken in; whoever hands it over cannot take it in. For a single voter, open their flat in the roll.',
@@ -81,9 +87,18 @@ export const T = {
   ballots: said('纸质选票', 'Paper ballots'),
 
   desk: said('收票台', 'Envelope desk'),
-  deskWhen: said('从发布会议公告到开始计票，在这里登记纸质选票。', 'Paper ballots are recorded here from the announcement until the count begins.'),
-  recordBefore: said('票箱里的信封，也要在截止以前登记：', 'Envelopes in the boxes have to be recorded before the end, too: '),
-  nonePrinted: said('还没有给哪一户印过纸质选票。要发纸质选票，请先去：', 'No paper is printed for a flat yet. To hand one out, first go to:'),
+  deskWhen: said(
+    '从发布会议公告到开始计票，在这里登记纸质选票。',
+    'Paper ballots are recorded here from the announcement until the count begins.',
+  ),
+  recordBefore: said(
+    '票箱里的信封，也要在截止以前登记：',
+    'Envelopes in the boxes have to be recorded before the end, too: ',
+  ),
+  nonePrinted: said(
+    '还没有给哪一户印过纸质选票。要发纸质选票，请先去：',
+    'No paper is printed for a flat yet. To hand one out, first go to:',
+  ),
   job: said('现在登记', 'Record'),
   taking: said('收回的信封', 'envelopes that came back'),
   handing: said('交给业主的票', 'papers handed to owners'),
@@ -101,7 +116,10 @@ export const T = {
   before: said('刚才登记的', 'Recorded just now'),
 
   count: said('计票', 'Count paper ballots'),
-  countWhen: said('投票截止以后，两位计票人在这里各自计票。', 'When the voting has ended, two tellers count here, each alone.'),
+  countWhen: said(
+    '投票截止以后，两位计票人在这里各自计票。',
+    'When the voting has ended, two tellers count here, each alone.',
+  ),
   noPapers: said(
     '没有收回纸质选票，这一页不用清点。手机上投的票，由计票受托人开票。',
     'No paper came back, so nothing is counted on this page. The trustees open the sums of the phone ballots.',
@@ -109,7 +127,10 @@ export const T = {
   toTrustees: said('看开票进展和结果', 'Follow it, and see the result'),
   waitsForSecond: said('待第二人录入。已经录入：', 'Waiting for the second teller. Entered by: '),
   look: said('看看好了没有', 'Look again'),
-  differ: said('两个人录的不一样。请各自重数下面几项，再交一次：', 'The two entries differ. Each of you counts these again, and hands in once more:'),
+  differ: said(
+    '两个人录的不一样。请各自重数下面几项，再交一次：',
+    'The two entries differ. Each of you counts these again, and hands in once more:',
+  ),
   piles: said('一、点张数', '1. Count the piles'),
   pilesHint: said(
     '请点收回的信封：有效、作废、重复各几个。作废的和重复的不拆封。',
@@ -123,20 +144,35 @@ export const T = {
     '每张票的内容只留在这个页面里，交上去的只有合计。两人录的一致以前，请不要关闭页面或退出登录。',
     'Single papers stay in this tab; only totals are sent. Keep the tab open and stay signed in until both entries agree.',
   ),
-  keys: said('回车到下一格。没有填的写 0，无效的写减号（-）。', 'Enter goes on. Type 0 for a blank answer, - for an invalid one.'),
+  keys: said(
+    '回车到下一格。没有填的写 0，无效的写减号（-）。',
+    'Enter goes on. Type 0 for a blank answer, - for an invalid one.',
+  ),
   area: said('面积（㎡）', 'Area (m²)'),
   people: said('人数', 'People'),
   threeAnswers: said('1 同意　2 反对　3 弃权', '1 for, 2 against, 3 abstain'),
-  eachCandidate: said('按顺序每位候选人一个数字：1 同意　2 反对　3 弃权', 'One digit for each candidate, in order: 1 for, 2 against, 3 abstain'),
+  eachCandidate: said(
+    '按顺序每位候选人一个数字：1 同意　2 反对　3 弃权',
+    'One digit for each candidate, in order: 1 for, 2 against, 3 abstain',
+  ),
   badArea: said('请照票上写，例如 89.56', 'Type it as on the paper, such as 89.56'),
-  unknownArea: said('收回的有效票里没有这个面积，请照票上再输一遍', 'No valid paper has this area; type it again from the paper'),
+  unknownArea: said(
+    '收回的有效票里没有这个面积，请照票上再输一遍',
+    'No valid paper has this area; type it again from the paper',
+  ),
   areaUsed: said(
     '这个面积的票都录过了。请看是不是输错了，或者在“已录的票”里录重了',
     'All papers with this area are entered. Check this one, and look for a double among those entered',
   ),
   badMarks: said('看不懂，请照上面的说明写', 'Not understood; type it as described above'),
-  tooMany: said('选的人太多。票上真是这样，这一项就无效：请写 -', 'Too many. If the paper has so many, this answer is invalid: type -'),
-  onlyOne: said('只能选一个。票上真是选了几个，这一项就无效：请写 -', 'Only one can be chosen. If the paper has several, this answer is invalid: type -'),
+  tooMany: said(
+    '选的人太多。票上真是这样，这一项就无效：请写 -',
+    'Too many. If the paper has so many, this answer is invalid: type -',
+  ),
+  onlyOne: said(
+    '只能选一个。票上真是选了几个，这一项就无效：请写 -',
+    'Only one can be chosen. If the paper has several, this answer is invalid: type -',
+  ),
   badNumber: said('人数写整数，面积最多两位小数', 'People are a whole number, areas have at most two decimals'),
   add: said('录下这一张', 'Add this paper'),
   entered: said('已录的票', 'Papers entered'),
@@ -154,10 +190,19 @@ export const T = {
   sign: said('两位计票人都在上面签字。', 'Both tellers sign it.'),
   upload: said('一位计票人上传签好字的计票单（照片或 PDF）', 'One teller uploads the signed sheet (photo or PDF)'),
   uploaded: said('已经上传。', 'It is uploaded.'),
-  scanSaved: said('文件已经下载，请在浏览器的“下载”里打开核对。', 'The file is downloaded. Open it from the browser’s downloads, and check it.'),
+  scanSaved: said(
+    '文件已经下载，请在浏览器的“下载”里打开核对。',
+    'The file is downloaded. Open it from the browser’s downloads, and check it.',
+  ),
   lookAtScan: said('看上传的计票单', 'Look at the upload'),
-  sealHow: said('另一位计票人看过以后封存。封存以后不能再改。', 'The other teller looks at it and seals it. Nothing can be changed after that.'),
-  photosFirst: said('还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。', 'The filing needs photos of the opening. Upload them below first.'),
+  sealHow: said(
+    '另一位计票人看过以后封存。封存以后不能再改。',
+    'The other teller looks at it and seals it. Nothing can be changed after that.',
+  ),
+  photosFirst: said(
+    '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',
+    'The filing needs photos of the opening. Upload them below first.',
+  ),
   withoutPhotos: said('照片不在手边，先封存，以后补传', 'The photos are not at hand: seal now, and add them later'),
   seal: said('看过了，封存', 'It is right: seal it'),
   sealed: said('计票单已封存：', 'The count sheet was sealed: '),
@@ -167,11 +212,15 @@ export const T = {
   beginAnew: said('重新计票', 'Count anew'),
 };
 
-export const paperNumber = (number: number, of: number): Said => said(`第 ${number} 张，共 ${of} 张`, `Paper ${number} of ${of}`);
+export const paperNumber = (number: number, of: number): Said =>
+  said(`第 ${number} 张，共 ${of} 张`, `Paper ${number} of ${of}`);
 export const allEntered = (of: number): Said => said(`${of} 张都录完了。`, `All ${of} are entered.`);
 export const answersHint = (answers: readonly string[]): Said => said(answers.join('\u3000'), answers.join(', '));
 export const candidatesHint = (most: number): Said =>
-  said(`打了勾的序号，用空格或小数点隔开；最多 ${most} 人`, `The numbers that are ticked, divided by spaces or points; at most ${most}`);
+  said(
+    `打了勾的序号，用空格或小数点隔开；最多 ${most} 人`,
+    `The numbers that are ticked, divided by spaces or points; at most ${most}`,
+  );
 
 export const OFFLINE = {
   heading: said('断网补录', 'Enter envelopes afterwards'),
@@ -184,7 +233,10 @@ export const OFFLINE = {
     '投票已经截止。票箱里的信封和断网时收的信封，都要在登记开箱以前录完，最晚到 ',
     'The voting has ended. Record all envelopes, from the boxes and from the form for a network failure, before you record the opening. The deadline is ',
   ),
-  late: said('投票已经截止。现在登记的信封，一律作废。', 'The voting has ended. Every envelope that is recorded now is void.'),
+  late: said(
+    '投票已经截止。现在登记的信封，一律作废。',
+    'The voting has ended. Every envelope that is recorded now is void.',
+  ),
   upload: said('1. 上传两人签字的登记表', '1. Upload the form that both have signed'),
   enter: said('2. 两人用自己的账号，照表各录一遍', '2. Each of you enters its lines, under your own account'),
   received: said('收到时间', 'Received'),
@@ -221,7 +273,10 @@ export const SEALS = {
     '打开票箱以后，先登记里面的信封，再填这份开箱记录。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
     'Record the envelopes in the boxes before you record the opening. Those that came in time count only once they are recorded. An empty box needs no entry.',
   ),
-  unconfirmed: said('请先填好上面的票箱，由两人确认，再扫里面的信封。', 'First fill in the box above and have it confirmed; then scan its envelopes.'),
+  unconfirmed: said(
+    '请先填好上面的票箱，由两人确认，再扫里面的信封。',
+    'First fill in the box above and have it confirmed; then scan its envelopes.',
+  ),
   rest: said(
     '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
     'Once every envelope in the boxes is scanned, record the opening below. Record any others first.',
@@ -242,7 +297,10 @@ export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: S
       : said('等另一位计票人确认', 'waits for the other teller');
   const earlier =
     tellers.length > 1 && valid < envelopes
-      ? said('（不含作废的、重复的；如有截止以前登记过的，照样算数）', ' (without void ones and duplicates; any recorded before it count too)')
+      ? said(
+          '（不含作废的、重复的；如有截止以前登记过的，照样算数）',
+          ' (without void ones and duplicates; any recorded before it count too)',
+        )
       : said('', '');
   return said(
     `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
@@ -275,14 +333,20 @@ export const BOXES = {
     '开箱以前先给封条拍照，开箱时再拍一张。备案要用。',
     'Photograph the seals before you open the boxes, and the opening too. The filing needs that.',
   ),
-  photosNeeded: said('备案要用。计票人、组长和成员都可以上传。', 'The filing needs them. Tellers, the chair and members can upload them.'),
+  photosNeeded: said(
+    '备案要用。计票人、组长和成员都可以上传。',
+    'The filing needs them. Tellers, the chair and members can upload them.',
+  ),
   further: said('再记一条：别的票箱，或者更正', 'Add one: other boxes, or a correction'),
 };
 
 export const PROGRESS = {
   heading: said('计票人要做的三件事', 'What the tellers do'),
   how: said('各用自己的账号登录，打开这一页', 'each signed in with their own account, on this page'),
-  open: said('当着见证人开箱，登记箱里的信封，再登记开箱', 'Open the boxes before witnesses, record their envelopes, then the opening'),
+  open: said(
+    '当着见证人开箱，登记箱里的信封，再登记开箱',
+    'Open the boxes before witnesses, record their envelopes, then the opening',
+  ),
   count: said('两人各数一遍，数字要一致', 'Count apart, until both have the same figures'),
   seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the count sheet'),
   meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),

@@ -33,10 +33,15 @@ async function copy(): Promise<void> {
   }
 }
 const COPIED = said('已复制', 'Copied');
-const FAILED = said('这个浏览器不让复制，请用鼠标选中文字再复制。', 'This browser does not let the page copy; mark the text and copy it by hand.');
+const FAILED = said(
+  '这个浏览器不让复制，请用鼠标选中文字再复制。',
+  'This browser does not let the page copy; mark the text and copy it by hand.',
+);
 </script>
 
 <template>
-  <button v-bind="$attrs" type="button" @click="copy"><span v-if="state === 'copied'">✓ {{ say(COPIED) }}</span><slot v-else /></button>
+  <button v-bind="$attrs" type="button" @click="copy"
+    ><span v-if="state === 'copied'">✓ {{ say(COPIED) }}</span><slot v-else /></button
+  >
   <span v-if="state === 'failed'" class="complaint" role="alert">{{ say(FAILED) }}</span>
 </template>

@@ -45,7 +45,15 @@ function cancel(event: Event): void {
         <b v-if="subject" lang="zh-CN">《{{ subject }}》</b>
         <p v-if="hint" class="hint">{{ hint }}</p>
       </div>
-      <button v-if="!stays" type="button" class="tool" :aria-label="say(W.close)" :title="say(W.close)" @click="$emit('close')"><AppIcon :icon="X" /></button>
+      <button
+        v-if="!stays"
+        type="button"
+        class="tool"
+        :aria-label="say(W.close)"
+        :title="say(W.close)"
+        @click="$emit('close')"
+        ><AppIcon :icon="X" /></button
+      >
     </div>
     <div class="dialog-body"><slot /></div>
     <WaitLine />

@@ -13,12 +13,17 @@ const sayLapsing = (lines: number) =>
     `Answers in running signed votes and surveys that will stop counting, because their signer no longer owns the flat: ${count(lines)}.`,
   );
 const sayChanged = (owners: number) =>
-  said(`有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`, `Owners whose phone number will be given, changed or removed: ${count(owners)}.`);
+  said(
+    `有 ${count(owners)} 位业主的手机号会新登记、更改或删除。`,
+    `Owners whose phone number will be given, changed or removed: ${count(owners)}.`,
+  );
 </script>
 
 <template>
   <div v-if="effects.lapsing_lines > 0 || effects.changed_phones > 0">
-    <p v-if="effects.lapsing_lines > 0" class="panel warn"><strong>{{ say(sayLapsing(effects.lapsing_lines)) }}</strong></p>
+    <p v-if="effects.lapsing_lines > 0" class="panel warn"
+      ><strong>{{ say(sayLapsing(effects.lapsing_lines)) }}</strong></p
+    >
     <template v-if="effects.changed_phones > 0">
       <p><strong>{{ say(sayChanged(effects.changed_phones)) }}</strong></p>
       <PhoneChangeNote :owners="effects.changed_phones" />

@@ -10,10 +10,17 @@ import { SCANS, uploadDocuments } from '../documents.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 
-const { community, poll, folder, name } = defineProps<{ community: string; poll: string; folder: string /** What is in it. */; name: string }>();
+const { community, poll, folder, name } = defineProps<{
+  community: string;
+  poll: string;
+  folder: string /** What is in it. */;
+  name: string;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll, folder };
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })));
+const asked = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })),
+);
 const { sending, problem, send } = useForm();
 const T = {
   upload: said('上传', 'Upload'),
@@ -24,8 +31,10 @@ const T = {
 };
 
 const refresh = (): Promise<void> => asked.again().then(() => emit('changed'));
-const fetchFile = (id: string): Promise<Blob> => download(`/api/v1/communities/${community}/polls/${poll}/documents/${folder}/${id}`);
-const look = ({ id, media }: Schema<'PollDocument'>): Promise<void> => send(async () => saveBytes(await fetchFile(id), `${name}.${media.split('/')[1]}`));
+const fetchFile = (id: string): Promise<Blob> =>
+  download(`/api/v1/communities/${community}/polls/${poll}/documents/${folder}/${id}`);
+const look = ({ id, media }: Schema<'PollDocument'>): Promise<void> =>
+  send(async () => saveBytes(await fetchFile(id), `${name}.${media.split('/')[1]}`));
 
 async function upload(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
@@ -36,7 +45,9 @@ const remove = (file: string): Promise<void> =>
   send(async () => {
     // It may be the only copy.
     const kept = new File([await fetchFile(file)], name);
-    await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', { params: { path: { ...path, file } } });
+    await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', {
+      params: { path: { ...path, file } },
+    });
     tell(T.removed, () => uploadDocuments(path, [kept]).then(refresh));
     await refresh();
   });
@@ -46,11 +57,21 @@ const remove = (file: string): Promise<void> =>
   <AskedPart v-slot="{ value }" :asked="asked">
     <div class="folder" role="group" :aria-label="name">
       <label v-if="value.may_add" class="small-button file"
-        >{{ say(T.upload) }}<input type="file" multiple :accept="SCANS" :aria-label="`${say(T.upload)} ${name}`" :disabled="sending" @change="upload" /></label
+        >{{ say(T.upload)
+        }}<input
+          type="file"
+          multiple
+          :accept="SCANS"
+          :aria-label="`${say(T.upload)} ${name}`"
+          :disabled="sending"
+          @change="upload"
+        /></label
       >
       <span v-if="value.documents.length === 0" class="soft">{{ say(T.none) }}</span>
       <span v-for="(own, index) in value.documents" :key="own.id">
-        <button type="button" class="small-button" :disabled="sending" @click="look(own)">✓ {{ say(T.file) }} {{ index + 1 }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="look(own)"
+          >✓ {{ say(T.file) }} {{ index + 1 }}</button
+        >
         <button
           v-if="value.may_remove"
           type="button"

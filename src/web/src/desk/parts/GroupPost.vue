@@ -17,7 +17,10 @@ const T = {
   savePicture: said('保存图片', 'Save the picture'),
   copyPicture: said('复制图片', 'Copy the picture'),
   copied: said('图片已复制，到微信群里粘贴。', 'The picture is copied; paste it into the group.'),
-  notCopied: said('这个浏览器不让复制图片，请点“保存图片”。', 'This browser does not let the page copy a picture; save it instead.'),
+  notCopied: said(
+    '这个浏览器不让复制图片，请点“保存图片”。',
+    'This browser does not let the page copy a picture; save it instead.',
+  ),
   scan: said('长按识别二维码，或者用微信扫一扫', 'Hold or scan the code'),
   openPage: said('打开业主的页面', 'Open the owners’ page'),
 };

@@ -13,14 +13,19 @@ const { community } = usePlace();
 const isOpen = ref(false);
 
 const NAME = said('发到业主群', 'Tell the WeChat group');
-const HINT = said('复制文字或图片，粘贴到小区的微信群里。', 'Copy the text or the picture, and paste it into the estate’s group.');
+const HINT = said(
+  '复制文字或图片，粘贴到小区的微信群里。',
+  'Copy the text or the picture, and paste it into the estate’s group.',
+);
 </script>
 
 <template>
   <template v-if="post && !community?.rehearsal_of">
     <button type="button" class="button" @click="isOpen = true">{{ say(NAME) }}</button>
     <div v-if="isOpen" class="group-post-frame">
-      <DialogFrame :heading="say(NAME)" :hint="say(HINT)" wide @close="isOpen = false"><GroupPost :post="post" is-next-step /></DialogFrame>
+      <DialogFrame :heading="say(NAME)" :hint="say(HINT)" wide @close="isOpen = false"
+        ><GroupPost :post="post" is-next-step /></DialogFrame
+      >
     </div>
   </template>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A one-time link, shown once: the words to send with it, and a code for a phone that is at hand. It ends a dialog; the slot replaces its last button. */
+/**
+ * A one-time link, shown once: the words to send with it, and a code for a phone that is at hand. It ends a dialog; the
+ * slot replaces its last button.
+ */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -40,7 +43,9 @@ const T = {
 <template>
   <div class="once">
     <div class="field">
-      <p class="panel warn">{{ say(T.once) }}<template v-if="until">{{ ' ' }}{{ say(T.until) }} {{ say(deadline(until)) }}</template></p>
+      <p class="panel warn"
+        >{{ say(T.once) }}<template v-if="until">{{ ' ' }}{{ say(T.until) }} {{ say(deadline(until)) }}</template></p
+      >
       <textarea :value="say(words)" :rows="lines" readonly :aria-label="say(T.message)" />
     </div>
     <figure>

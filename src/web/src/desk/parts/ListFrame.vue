@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row">
 /**
- * A list with its search, filter, number of rows and way into a spreadsheet. What is chosen stands in the address, so that it is still there
- * after a look at one row, and can be sent to a colleague.
+ * A list with its search, filter, number of rows and way into a spreadsheet. What is chosen stands in the address, so
+ * that it is still there after a look at one row, and can be sent to a colleague.
  */
 import { Download } from 'lucide';
 import { computed, ref } from 'vue';
@@ -38,9 +38,17 @@ const {
   states?: readonly Choice[];
   orders?: readonly Choice[];
   /** The list's address, to save it as .xlsx, and the file's name. */
-  sheet?: { readonly path: string; readonly name: string /** Further filters. */; readonly query?: Readonly<Record<string, string>> };
+  sheet?: {
+    readonly path: string;
+    readonly name: string /** Further filters. */;
+    readonly query?: Readonly<Record<string, string>>;
+  };
 }>();
-defineSlots<{ default(given: { rows: readonly Row[] }): unknown; none?(): unknown /** Behind the filters. */; more?(): unknown }>();
+defineSlots<{
+  default(given: { rows: readonly Row[] }): unknown;
+  none?(): unknown /** Behind the filters. */;
+  more?(): unknown;
+}>();
 
 const route = useRoute();
 const router = useRouter();
@@ -50,7 +58,8 @@ const chosen = computed(() => {
   const [q, state, order] = [param('q'), param('state', states[0]?.value), param('order', orders[0]?.value)];
   return { ...(q && { q }), ...(state && { state }), ...(order && { order }) };
 });
-const change = (name: string, value: string): Promise<unknown> => router.replace({ query: { ...route.query, [name]: value || undefined } });
+const change = (name: string, value: string): Promise<unknown> =>
+  router.replace({ query: { ...route.query, [name]: value || undefined } });
 
 const total = ref<number>();
 async function load(cursor: string | undefined): Promise<Page<Row>> {
@@ -77,18 +86,37 @@ const ALL = computed(() => said(`共 ${written(total.value ?? 0)} 条`, `${writt
   <div class="card listing">
     <form class="filters" role="search" @submit.prevent="change('q', typed.trim())">
       <template v-if="search">
-        <input v-model="typed" type="search" :placeholder="search" :aria-label="search" maxlength="60" @search="change('q', typed.trim())" />
+        <input
+          v-model="typed"
+          type="search"
+          :placeholder="search"
+          :aria-label="search"
+          maxlength="60"
+          @search="change('q', typed.trim())"
+        />
         <button type="submit" class="small-button">{{ say(T.find) }}</button>
       </template>
-      <select v-if="states.length > 1" :value="chosen.state" :aria-label="say(T.show)" @change="change('state', ($event.target as HTMLSelectElement).value)">
+      <select
+        v-if="states.length > 1"
+        :value="chosen.state"
+        :aria-label="say(T.show)"
+        @change="change('state', ($event.target as HTMLSelectElement).value)"
+      >
         <option v-for="own in states" :key="own.value" :value="own.value">{{ own.name }}</option>
       </select>
-      <select v-if="orders.length > 1" :value="chosen.order" :aria-label="say(T.order)" @change="change('order', ($event.target as HTMLSelectElement).value)">
+      <select
+        v-if="orders.length > 1"
+        :value="chosen.order"
+        :aria-label="say(T.order)"
+        @change="change('order', ($event.target as HTMLSelectElement).value)"
+      >
         <option v-for="own in orders" :key="own.value" :value="own.value">{{ own.name }}</option>
       </select>
       <slot name="more" />
       <span v-if="total !== undefined" class="soft small" role="status">{{ say(ALL) }}</span>
-      <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button>
+      <button v-if="sheet" type="button" class="small-button save" :disabled="saving" @click="save"
+        ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+      >
     </form>
     <p v-if="problem" class="panel bad" role="alert">{{ problem.message }}</p>
     <MoreRows :key="JSON.stringify(chosen)" :page="load">

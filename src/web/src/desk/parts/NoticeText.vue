@@ -4,7 +4,11 @@ import { computed } from 'vue';
 import { findPart, listLines, type NoticePart } from '../../base/notice.ts';
 import { withRelay, type Enterer } from '../../base/relay.ts';
 
-const { parts, relayedBy } = defineProps<{ kind: string; parts: readonly NoticePart[]; relayedBy?: Enterer | undefined }>();
+const { parts, relayedBy } = defineProps<{
+  kind: string;
+  parts: readonly NoticePart[];
+  relayedBy?: Enterer | undefined;
+}>();
 const signature = computed(() => {
   const body = findPart(parts, 'signature');
   return withRelay({ zh: body, en: body }, relayedBy).zh;

@@ -18,7 +18,10 @@ const notice = computed(() => {
   const most = service.sms?.phone_change_notices;
   if (most === undefined) return said('', '');
   if (most === 0)
-    return said('本网站不能发短信通知原来的号码，请您自己告诉业主。', 'This site cannot tell the old number by SMS. Please tell the owner yourself.');
+    return said(
+      '本网站不能发短信通知原来的号码，请您自己告诉业主。',
+      'This site cannot tell the old number by SMS. Please tell the owner yourself.',
+    );
   if (owners <= most) return said('原来的号码会收到短信通知。', 'The old number is told by SMS.');
   return said(
     `一天只能给大约 ${count(most)} 个原来的号码发短信，其余的不再补发，请另行告诉业主。`,

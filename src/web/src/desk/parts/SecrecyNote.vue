@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** What the totals will show of choices, as far as that is known by now. It informs and holds nothing up: the law wants the totals. */
+/**
+ * What the totals will show of choices, as far as that is known by now. It informs and holds nothing up: the law wants
+ * the totals.
+ */
 import { Info, TriangleAlert } from 'lucide';
 import { computed, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -9,9 +12,15 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { describeChannels, TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
 import { api, read } from '../client.ts';
 
-const { community, poll, stage } = defineProps<{ community: string; poll: string; stage: 'before' | 'voting' | 'counted' }>();
+const { community, poll, stage } = defineProps<{
+  community: string;
+  poll: string;
+  stage: 'before' | 'voting' | 'counted';
+}>();
 const emit = defineEmits<{ /** It is shown, and moves nothing below it any more. */ ready: [] }>();
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/secrecy', { params: { path: { community, poll } } })));
+const asked = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/secrecy', { params: { path: { community, poll } } })),
+);
 watch(
   () => asked.waiting,
   () => emit('ready'),
@@ -24,7 +33,10 @@ const SMALL_ESTATE = said(
 const MAY_SHOW = said('从合计可能推算出个别住户的选择。', "The totals may show some homes' choices.");
 const ADVICE = {
   before: said('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
-  voting: said('请不要对外说哪一户用纸质选票、哪一户用手机。', 'Tell nobody whether a home voted on paper or by phone.'),
+  voting: said(
+    '请不要对外说哪一户用纸质选票、哪一户用手机。',
+    'Tell nobody whether a home voted on paper or by phone.',
+  ),
   counted: said(
     '不影响结果；请不要去推算、议论哪一户选了什么，也不要说哪一户用的是纸票。',
     'The result stands. Do not work out or discuss a home’s choice, nor tell who voted on paper.',

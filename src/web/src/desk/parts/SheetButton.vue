@@ -24,7 +24,10 @@ const show = (): Promise<void> =>
   send(async () => {
     await before?.();
     html.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', { params: { path: { community, poll, sheet } }, parseAs: 'text' }),
+      api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
+        params: { path: { community, poll, sheet } },
+        parseAs: 'text',
+      }),
     );
   });
 async function close(): Promise<void> {
@@ -38,7 +41,9 @@ const PRINT = said('打印', 'Print: ');
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :disabled="sending" @click="show">{{ say(PRINT) }}{{ name }}</button>
+  <button ref="button" type="button" class="button" :disabled="sending" @click="show"
+    >{{ say(PRINT) }}{{ name }}</button
+  >
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
   <SheetView v-if="html" :html="html" :name="name" @close="close" />
 </template>

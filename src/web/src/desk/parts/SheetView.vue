@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * A sheet of the service as it will be printed, in the place of the page, so that a person sees it first. The sheet brings its own style. The
- * pages' policy refuses a `<style>`, but not a style sheet that a script adopts; a shadow root keeps it and the desk's style apart.
+ * A sheet of the service as it will be printed, in the place of the page, so that a person sees it first. The sheet
+ * brings its own style. The pages' policy refuses a `<style>`, but not a style sheet that a script adopts; a shadow
+ * root keeps it and the desk's style apart.
  */
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';

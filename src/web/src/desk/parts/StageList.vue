@@ -6,7 +6,13 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { W } from '../words.ts';
 
-defineProps<{ stages: readonly { readonly name: Said; readonly isDone: boolean /** Says more than done or not. */; readonly word?: Said }[] }>();
+defineProps<{
+  stages: readonly {
+    readonly name: Said;
+    readonly isDone: boolean /** Says more than done or not. */;
+    readonly word?: Said;
+  }[];
+}>();
 </script>
 
 <template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Says that what one is editing was changed elsewhere, by a colleague or in another tab, and shows the difference (`edition.ts`). */
+/**
+ * Says that what one is editing was changed elsewhere, by a colleague or in another tab, and shows the difference
+ * (`edition.ts`).
+ */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

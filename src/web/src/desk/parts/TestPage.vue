@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A page without any secret that shows whether the printer keeps size and margins, and whether its codes can be read. */
+/**
+ * A page without any secret that shows whether the printer keeps size and margins, and whether its codes can be read.
+ */
 import { shallowRef, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -24,9 +26,15 @@ function show(): void {
 }
 const T = {
   name: said('打印机测试页', 'Printer test page'),
-  frame: said('1. 四条边框都印出来了吗？缺了：纸张选 A4，边距选“无”。', '1. Are all four sides of the frame there? If not, choose A4 and no margins.'),
+  frame: said(
+    '1. 四条边框都印出来了吗？缺了：纸张选 A4，边距选“无”。',
+    '1. Are all four sides of the frame there? If not, choose A4 and no margins.',
+  ),
   ruler: said('2. 下面这条线是 10 厘米吗？不是：缩放选 100%。', '2. Is this line 10 cm long? If not, print at 100 %.'),
-  code: said('3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。', '3. Does a phone read this code? If not, switch toner saving off or change the toner.'),
+  code: said(
+    '3. 手机扫得出这个码吗？扫不出：关掉省墨模式，或者换墨。',
+    '3. Does a phone read this code? If not, switch toner saving off or change the toner.',
+  ),
   side: said('4. 通知单和选票请单面打印。', '4. Print slips and ballots on one side only.'),
 };
 </script>

@@ -19,8 +19,14 @@ const {
 const time = defineModel<string>({ required: true });
 const id = useId();
 const local = computed(() => toLocal(time.value, ends));
-const day = computed({ get: () => local.value.day, set: (own) => (time.value = fromLocal({ day: own, minutes: local.value.minutes })) });
-const minutes = computed({ get: () => local.value.minutes, set: (own) => (time.value = fromLocal({ day: local.value.day, minutes: own })) });
+const day = computed({
+  get: () => local.value.day,
+  set: (own) => (time.value = fromLocal({ day: own, minutes: local.value.minutes })),
+});
+const minutes = computed({
+  get: () => local.value.minutes,
+  set: (own) => (time.value = fromLocal({ day: local.value.day, minutes: own })),
+});
 /** Each half hour, and what is there already. */
 const choices = computed(() => {
   const all = Array.from({ length: 49 }, (_, index) => index * 30).filter((own) => (ends ? own > 0 : own < 1440));

@@ -24,7 +24,9 @@ const CLOSE = said('知道了', 'Dismiss');
     <p v-if="told" class="panel good">
       <span>✓ {{ say(told.words) }}</span>
       <span v-if="problem" class="complaint">{{ problem.message }}</span>
-      <button v-if="told.undo" type="button" class="small-button" :disabled="sending" @click="undo">{{ say(UNDO) }}</button>
+      <button v-if="told.undo" type="button" class="small-button" :disabled="sending" @click="undo">{{
+        say(UNDO)
+      }}</button>
       <button type="button" class="small-button" @click="quiet">{{ say(CLOSE) }}</button>
     </p>
   </div>

@@ -1,6 +1,6 @@
 /**
- * Editing something that a colleague, or another tab, may change meanwhile. The service refuses a change that was made from an older version. Then the
- * colleague's words are shown beside one's own, and neither replaces the other unseen.
+ * Editing something that a colleague, or another tab, may change meanwhile. The service refuses a change that was made
+ * from an older version. Then the colleague's words are shown beside one's own, and neither replaces the other unseen.
  */
 import { shallowRef, type ShallowRef } from 'vue';
 import { Refused } from '../../base/api.ts';
@@ -9,7 +9,10 @@ import type { Versioned } from '../client.ts';
 export interface Edition<T> {
   /** What a colleague has saved since the fields were filled. */
   readonly theirs: ShallowRef<T | undefined>;
-  /** Sends a change with the version that the reader knows. `send` returns what is there afterwards, if the form stays open. */
+  /**
+   * Sends a change with the version that the reader knows. `send` returns what is there afterwards, if the form stays
+   * open.
+   */
   readonly save: (send: (version: string) => Promise<Versioned<T> | undefined>) => Promise<void>;
   /** Puts the colleague's words into the fields. */
   readonly take: () => void;
@@ -19,7 +22,11 @@ export interface Edition<T> {
 export const sourceOf = (value: unknown): string => JSON.stringify(value) ?? '';
 
 /** `fields.from` says what the fields were filled from (`sourceOf`); `read` gets what is there now. */
-export function useEdition<T extends object>(seen: Versioned<T>, fields: { from: string }, read: () => Promise<Versioned<T>>): Edition<T> {
+export function useEdition<T extends object>(
+  seen: Versioned<T>,
+  fields: { from: string },
+  read: () => Promise<Versioned<T>>,
+): Edition<T> {
   let { version } = seen;
   const theirs = shallowRef<T>();
 

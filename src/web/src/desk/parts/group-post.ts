@@ -1,4 +1,7 @@
-/** Something that concerns all owners, to be pasted into the estate's WeChat group. It is always in Chinese, like the notices. */
+/**
+ * Something that concerns all owners, to be pasted into the estate's WeChat group. It is always in Chinese, like the
+ * notices.
+ */
 export interface Post {
   readonly title: string;
   readonly lines: readonly string[];

@@ -1,4 +1,7 @@
-/** Whether the reader steers the desk by keyboard. Only then do hints about keys help; everybody else would have to read past them. */
+/**
+ * Whether the reader steers the desk by keyboard. Only then do hints about keys help; everybody else would have to read
+ * past them.
+ */
 import { ref } from 'vue';
 
 export const usesKeyboard = ref(false);

@@ -1,6 +1,10 @@
-/** Opens a `<dialog>` over the page. Safari before 15.4 has no `showModal`; there this file does what the browser otherwise does. */
+/**
+ * Opens a `<dialog>` over the page. Safari before 15.4 has no `showModal`; there this file does what the browser
+ * otherwise does.
+ */
 
-const FOCUSABLE = 'a[href], button:not([disabled]), input:not([disabled]), select:not([disabled]), textarea:not([disabled]), summary, [tabindex="0"]';
+const FOCUSABLE =
+  'a[href], button:not([disabled]), input:not([disabled]), select:not([disabled]), textarea:not([disabled]), summary, [tabindex="0"]';
 
 /** The dialogs that were opened by hand. The last one has the keyboard. */
 const stack: HTMLElement[] = [];
@@ -10,9 +14,11 @@ function openByHand(dialog: HTMLElement): () => void {
   const veil = document.createElement('div');
   veil.className = 'veil';
   dialog.before(veil);
-  for (const [name, value] of Object.entries({ open: '', role: 'dialog', 'aria-modal': 'true' })) dialog.setAttribute(name, value);
+  for (const [name, value] of Object.entries({ open: '', role: 'dialog', 'aria-modal': 'true' }))
+    dialog.setAttribute(name, value);
   stack.push(dialog);
-  const stops = (): HTMLElement[] => [...dialog.querySelectorAll<HTMLElement>(FOCUSABLE)].filter((stop) => stop.offsetParent !== null);
+  const stops = (): HTMLElement[] =>
+    [...dialog.querySelectorAll<HTMLElement>(FOCUSABLE)].filter((stop) => stop.offsetParent !== null);
 
   function press(event: KeyboardEvent): void {
     if (stack[stack.length - 1] !== dialog) return;
@@ -33,7 +39,9 @@ function openByHand(dialog: HTMLElement): () => void {
   };
 }
 
-/** Keeps the keyboard inside, and sends `cancel` on Esc. Returns the function that closes it and gives the focus back. */
+/**
+ * Keeps the keyboard inside, and sends `cancel` on Esc. Returns the function that closes it and gives the focus back.
+ */
 export function openModal(dialog: HTMLDialogElement): () => void {
   if (typeof dialog.showModal !== 'function') return openByHand(dialog);
   dialog.showModal();

@@ -9,7 +9,9 @@ import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 
 const { community } = defineProps<{ community: string }>();
-const warnings = ask(() => read(api.GET('/api/v1/communities/{community}/account-warnings', { params: { path: { community } } })));
+const warnings = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/account-warnings', { params: { path: { community } } })),
+);
 
 function describeLooks({ name, count, began_at: beganAt }: Schema<'ManyLooks'>): Said {
   const { zh, en } = moment(beganAt);
@@ -33,7 +35,9 @@ const T = {
   <template v-if="warnings.value">
     <p v-for="(looks, index) in warnings.value.many_looks" :key="index" class="panel warn">
       {{ say(describeLooks(looks)) }}
-      <RouterLink class="small-button" :to="{ path: linkTo('log', community), query: { state: 'look' } }">{{ say(T.toLog) }}</RouterLink>
+      <RouterLink class="small-button" :to="{ path: linkTo('log', community), query: { state: 'look' } }">{{
+        say(T.toLog)
+      }}</RouterLink>
     </p>
     <p v-if="warnings.value.outlived.length > 0" class="panel warn">
       {{ say(describeOutlived(warnings.value.outlived)) }}

@@ -22,7 +22,9 @@ const { community, colleague, buildings, others } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] /** Somebody else changed it, or it was undone. */; changed: [] }>();
 
 const before = colleague.buildings;
-const ticked = ref<readonly string[]>(buildings.filter(({ name }) => before.some((own) => isSame(own, name))).map(({ name }) => name));
+const ticked = ref<readonly string[]>(
+  buildings.filter(({ name }) => before.some((own) => isSame(own, name))).map(({ name }) => name),
+);
 let { version } = colleague;
 /** What a colleague assigned meanwhile. */
 const newer = ref<readonly string[]>();
@@ -59,7 +61,9 @@ const save = (): Promise<void> =>
       >
       <BuildingTicks v-model="ticked" :label="say(T.where)" :buildings="buildings" :others="others" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || buildings.length === 0">{{ say(W.save) }}</button>
+        <button type="submit" class="button main" :disabled="sending || buildings.length === 0">{{
+          say(W.save)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

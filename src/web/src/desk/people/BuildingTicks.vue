@@ -22,9 +22,12 @@ const {
 /** Names as on the roll. */
 const ticked = defineModel<readonly string[]>({ required: true });
 const id = useId();
-const left = computed(() => unassigned(buildings, others).filter(({ name }) => !ticked.value.some((own) => isSame(own, name))));
+const left = computed(() =>
+  unassigned(buildings, others).filter(({ name }) => !ticked.value.some((own) => isSame(own, name))),
+);
 const has = (name: string): boolean => ticked.value.some((own) => isSame(own, name));
-const toggle = (name: string): unknown => (ticked.value = has(name) ? ticked.value.filter((own) => !isSame(own, name)) : [...ticked.value, name]);
+const toggle = (name: string): unknown =>
+  (ticked.value = has(name) ? ticked.value.filter((own) => !isSame(own, name)) : [...ticked.value, name]);
 const names = (name: string): string =>
   canvassersOf(name, others)
     .map((own) => own.name)
@@ -43,7 +46,9 @@ const names = (name: string): string =>
       </label>
     </div>
     <p v-if="buildings.length > 0" :id="`${id}-left`" role="status" :class="{ 'is-good': left.length === 0 }">
-      <template v-if="left.length > 0">{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((own) => own.name))) }}</strong></template>
+      <template v-if="left.length > 0"
+        >{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((own) => own.name))) }}</strong></template
+      >
       <template v-else>✓ {{ say(T.allAssigned) }}</template>
     </p>
   </fieldset>

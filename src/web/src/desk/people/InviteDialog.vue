@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Invites one person or several: what they will do, for a canvasser where, then each link and the words to send with it. */
+/**
+ * Invites one person or several: what they will do, for a canvasser where, then each link and the words to send with
+ * it.
+ */
 import { UserPlus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -59,7 +62,9 @@ const makeLeft = (): Promise<void> =>
       const body = { role: role.value, property_staff: property.value, ...(name && { name }), ...places };
       // Two people may have one name, so the key also says which invitation it is.
       const header = key([links.value.length, body]);
-      const link = await read(api.POST('/api/v1/communities/{community}/invitations', { params: { path: { community }, header }, body }));
+      const link = await read(
+        api.POST('/api/v1/communities/{community}/invitations', { params: { path: { community }, header }, body }),
+      );
       links.value = [...links.value, { name, link }];
       left.value = left.value.slice(1);
     }
@@ -68,7 +73,9 @@ function make(): Promise<void> {
   left.value = names.value.length > 0 ? names.value : [''];
   return makeLeft();
 }
-const lacking = computed(() => said(`还没有链接：${left.value.join('、')}`, `No link yet for: ${left.value.join(', ')}`));
+const lacking = computed(() =>
+  said(`还没有链接：${left.value.join('、')}`, `No link yet for: ${left.value.join(', ')}`),
+);
 const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
 </script>
 
@@ -77,7 +84,9 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
     <template v-if="shown && role">
       <p v-if="problem" class="panel bad" role="alert">
         {{ say(lacking) }}<br />{{ wrong['name'] ?? problem.message }}
-        <button type="button" class="small-button" :disabled="sending" @click="makeLeft">{{ say(SHARED.again) }}</button>
+        <button type="button" class="small-button" :disabled="sending" @click="makeLeft">{{
+          say(SHARED.again)
+        }}</button>
       </p>
       <p v-if="links.length > 1">
         <button
@@ -114,10 +123,26 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
             >
           </label>
         </div>
-        <button v-if="shownRoles.length < roles.length" type="button" class="small-button" @click="showsAllRoles = true">{{ say(T.otherRoles) }}</button>
+        <button
+          v-if="shownRoles.length < roles.length"
+          type="button"
+          class="small-button"
+          @click="showsAllRoles = true"
+          >{{
+            say(T.otherRoles)
+          }}</button
+        >
       </fieldset>
       <p v-if="role === 'chair'" class="hint">{{ say(T.secretary) }}</p>
-      <TextField v-model="typed" :label="say(T.names)" :hint="say(T.namesHint)" :lines="3" :most="2000" optional :wrong="wrong['name']" />
+      <TextField
+        v-model="typed"
+        :label="say(T.names)"
+        :hint="say(T.namesHint)"
+        :lines="3"
+        :most="2000"
+        optional
+        :wrong="wrong['name']"
+      />
       <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ say(T.whereLater) }}</p>
       <BuildingTicks
         v-else-if="role === 'canvasser' && buildings.length > 0"
@@ -127,7 +152,9 @@ const job = (own: Grant): string => (own === 'operator' ? '' : say(JOBS[own]));
         :buildings="buildings"
         :others="staff"
       />
-      <label v-if="role !== 'property_company'" class="tick"><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label>
+      <label v-if="role !== 'property_company'" class="tick"
+        ><input v-model="property" type="checkbox" />{{ say(T.isProperty) }}</label
+      >
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.make) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>

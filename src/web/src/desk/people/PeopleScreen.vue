@@ -23,7 +23,17 @@ import AccountWarnings from './AccountWarnings.vue';
 import AssignDialog from './AssignDialog.vue';
 import InviteDialog from './InviteDialog.vue';
 import PersonDialog from './PersonDialog.vue';
-import { becomeChair, buildingsInWords, grantable, readCompany, readInvitations, readStaff, unassigned, type Colleague, type Invitation } from './staff.ts';
+import {
+  becomeChair,
+  buildingsInWords,
+  grantable,
+  readCompany,
+  readInvitations,
+  readStaff,
+  unassigned,
+  type Colleague,
+  type Invitation,
+} from './staff.ts';
 import { JOBS, T } from './words.ts';
 import './people.css';
 
@@ -33,7 +43,9 @@ const own = computed(() => rolesIn(place.community.value));
 const has = (...roles: readonly Role[]): boolean => roles.some((role) => own.value.includes(role));
 const mayGrant = computed(() => grantable(own.value));
 /** An office's staff invite chairs, but take no role away. */
-const mayInvite = computed(() => (place.community.value?.office_staff ? [...new Set(['chair' as const, ...mayGrant.value])] : mayGrant.value));
+const mayInvite = computed(() =>
+  place.community.value?.office_staff ? [...new Set(['chair' as const, ...mayGrant.value])] : mayGrant.value,
+);
 
 const asked = ask(async () => {
   const [staff, company, invitations, buildings, { offices }] = await Promise.all([
@@ -46,9 +58,18 @@ const asked = ask(async () => {
       : { items: [] },
     read(api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } })),
   ]);
-  return { staff: [...staff, ...company], open: invitations.filter((one) => one.state === 'open'), buildings: buildings.items, offices };
+  return {
+    staff: [...staff, ...company],
+    open: invitations.filter((one) => one.state === 'open'),
+    buildings: buildings.items,
+    offices,
+  };
 });
-const left = computed(() => (asked.value?.staff.some(({ role }) => role === 'canvasser') ? unassigned(asked.value.buildings, asked.value.staff) : []));
+const left = computed(() =>
+  asked.value?.staff.some(({ role }) => role === 'canvasser')
+    ? unassigned(asked.value.buildings, asked.value.staff)
+    : [],
+);
 
 const ORDER = Object.keys(JOBS) as (keyof typeof JOBS)[];
 const groups = computed(() =>
@@ -62,7 +83,10 @@ const verdict = computed(() => {
   const count = new Set(asked.value?.staff.map(({ account }) => account)).size;
   const missing = NEEDED_ROLES.filter((needed) => groups.value.every(({ role }) => role !== needed));
   return {
-    heading: count > 0 ? said(`${count} 人已经加入`, `${count} ${count === 1 ? 'person has' : 'people have'} joined`) : T.nobodyJoined,
+    heading:
+      count > 0
+        ? said(`${count} 人已经加入`, `${count} ${count === 1 ? 'person has' : 'people have'} joined`)
+        : T.nobodyJoined,
     note: missing.length > 0 ? labelled(T.missingRoles, listed(missing.map((role) => ROLES[role]))) : T.allRoles,
   };
 });
@@ -89,8 +113,10 @@ useRepeat(
   () => Boolean(asked.value?.open.length) && !assigning.value && !managed.value,
   () => asked.again(),
 );
-const manage = (one: Colleague, staff: readonly Colleague[]): unknown => (managed.value = staff.filter((other) => other.account === one.account));
-const canAssign = (buildings: readonly Schema<'Building'>[]): boolean => mayGrant.value.includes('canvasser') && buildings.length > 0;
+const manage = (one: Colleague, staff: readonly Colleague[]): unknown =>
+  (managed.value = staff.filter((other) => other.account === one.account));
+const canAssign = (buildings: readonly Schema<'Building'>[]): boolean =>
+  mayGrant.value.includes('canvasser') && buildings.length > 0;
 const mayStepDown = computed(() => (asked.value?.staff ?? []).filter((one) => one.role === 'chair').length > 1);
 const manageable = computed(() => has('chair', 'member', 'supervisor', 'operator'));
 
@@ -104,7 +130,11 @@ const takeChair = (): Promise<void> =>
   });
 const withdraw = ({ id }: Invitation): Promise<void> =>
   send(async () => {
-    await read(api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', { params: { path: { community, invitation: id } } }));
+    await read(
+      api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', {
+        params: { path: { community, invitation: id } },
+      }),
+    );
     tell(T.withdrawn);
     await asked.again();
   });
@@ -114,7 +144,9 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { staff, open, buildings, offices } }" :asked="asked">
     <VerdictCard :icon="Users" :heading="say(verdict.heading)" :note="say(verdict.note)">
-      <button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button>
+      <button v-if="mayInvite.length > 0" type="button" class="button main" @click="inviting = true"
+        ><AppIcon :icon="UserPlus" />{{ say(T.invite) }}</button
+      >
     </VerdictCard>
     <FormProblem :problem="problem" />
     <AccountWarnings v-if="has('supervisor')" :community="community" />
@@ -122,7 +154,9 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
       <p>{{ say(T.noChair) }}</p>
       <button type="button" class="button" :disabled="sending" @click="takeChair">{{ say(T.iAmChair) }}</button>
     </div>
-    <p v-if="left.length > 0" class="panel warn">{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((one) => one.name))) }}</strong></p>
+    <p v-if="left.length > 0" class="panel warn"
+      >{{ say(T.unassigned) }}<strong>{{ say(buildingsInWords(left.map((one) => one.name))) }}</strong></p
+    >
 
     <section v-if="open.length > 0" class="card job">
       <h2>{{ say(T.invitations) }}</h2>
@@ -131,11 +165,21 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
           <div class="grow">
             <strong v-if="one.name" lang="zh-CN">{{ one.name }}</strong>
             <span v-else class="soft">{{ say(T.unnamed) }}</span>
-            <p>{{ say(ROLES[one.role as Role]) }} {{ say(buildingsInWords(one.buildings)) }} · {{ say(T.until) }} {{ say(moment(one.expires_at)) }}</p>
+            <p
+              >{{ say(ROLES[one.role as Role]) }} {{ say(buildingsInWords(one.buildings)) }} · {{ say(T.until) }}
+              {{ say(moment(one.expires_at)) }}</p
+            >
           </div>
-          <button v-if="mayGrant.length > 0 || one.role === 'chair'" type="button" class="small-button" :disabled="sending" @click="withdraw(one)">{{
-            say(T.withdraw)
-          }}</button>
+          <button
+            v-if="mayGrant.length > 0 || one.role === 'chair'"
+            type="button"
+            class="small-button"
+            :disabled="sending"
+            @click="withdraw(one)"
+            >{{
+              say(T.withdraw)
+            }}</button
+          >
         </li>
       </ul>
     </section>
@@ -157,10 +201,24 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
                 <div v-else class="complaint">{{ say(T.noBuildings) }}</div>
               </template>
             </div>
-            <button v-if="role === 'canvasser' && canAssign(buildings)" type="button" class="small-button" @click="assigning = one">{{ say(T.assign) }}</button>
-            <button v-if="manageable && one.account !== session.me?.id" type="button" class="small-button" @click="manage(one, staff)">{{
-              say(T.manage)
-            }}</button>
+            <button
+              v-if="role === 'canvasser' && canAssign(buildings)"
+              type="button"
+              class="small-button"
+              @click="assigning = one"
+              >{{
+                say(T.assign)
+              }}</button
+            >
+            <button
+              v-if="manageable && one.account !== session.me?.id"
+              type="button"
+              class="small-button"
+              @click="manage(one, staff)"
+              >{{
+                say(T.manage)
+              }}</button
+            >
             <button
               v-else-if="role === 'chair' && mayStepDown && one.account === session.me?.id"
               type="button"

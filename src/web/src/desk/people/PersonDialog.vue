@@ -31,7 +31,9 @@ const { community, held, contact, mayTake, mayStepDown } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] }>();
 const person = held[0];
 const isSelf = person?.account === session.me?.id;
-const takeable = computed(() => held.filter((own) => mayTake.includes(own.role) || (isSelf && mayStepDown && own.role === 'chair')));
+const takeable = computed(() =>
+  held.filter((own) => mayTake.includes(own.role) || (isSelf && mayStepDown && own.role === 'chair')),
+);
 const { sending, problem, key, send } = useForm();
 
 const phone = ref<string | null>();
@@ -40,7 +42,8 @@ const look = (): Promise<void> =>
     if (!person) return;
     const body = { purpose: 'call' };
     const params = { path: { community, account: person.account } };
-    phone.value = (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', { params, body }))).phone ?? null;
+    phone.value =
+      (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', { params, body }))).phone ?? null;
   });
 
 const link = shallowRef<Schema<'Link'>>();
@@ -55,8 +58,17 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
   send(async () => {
     const header = { 'If-Match': `"${version}"` };
     if (role === 'property_company')
-      await read(api.DELETE('/api/v1/communities/{community}/company-staff/{account}', { params: { path: { community, account } } }));
-    else await read(api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', { params: { path: { community, account, role }, header } }));
+      await read(
+        api.DELETE('/api/v1/communities/{community}/company-staff/{account}', {
+          params: { path: { community, account } },
+        }),
+      );
+    else
+      await read(
+        api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', {
+          params: { path: { community, account, role }, header },
+        }),
+      );
     // The desk may have nothing of this estate left to show.
     if (isSelf && !mayTake.includes(role)) return location.assign('/desk');
     const office = ROLES[role];
@@ -68,7 +80,13 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
 <template>
   <DialogFrame v-if="person" :heading="person.name" @close="$emit('close')">
     <FormProblem :problem="problem" />
-    <LinkCard v-if="link" :link="link.link" :words="resetWords(person.login, link.link)" :until="link.expires_at" @done="$emit('close')" />
+    <LinkCard
+      v-if="link"
+      :link="link.link"
+      :words="resetWords(person.login, link.link)"
+      :until="link.expires_at"
+      @done="$emit('close')"
+    />
     <template v-else>
       <p>{{ say(labelled(T.login, person.login)) }}</p>
       <template v-if="contact && !isSelf && person.role !== 'property_company'">
@@ -85,9 +103,17 @@ const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
       <template v-if="takeable.length > 0">
         <h3>{{ say(T.remove) }}</h3>
         <p class="hint">{{ say(isSelf ? T.stepDownHint : T.removeHint) }}</p>
-        <button v-for="own in takeable" :key="own.role" type="button" class="button danger" :disabled="sending" @click="remove(own)">{{
-          say(labelled(T.remove, ROLES[own.role]))
-        }}</button>
+        <button
+          v-for="own in takeable"
+          :key="own.role"
+          type="button"
+          class="button danger"
+          :disabled="sending"
+          @click="remove(own)"
+          >{{
+            say(labelled(T.remove, ROLES[own.role]))
+          }}</button
+        >
       </template>
     </template>
   </DialogFrame>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Who serves in this poll as teller or canvasser. Whoever has an interest in the outcome is refused, and the reason stands beside the name. */
+/**
+ * Who serves in this poll as teller or canvasser. Whoever has an interest in the outcome is refused, and the reason
+ * stands beside the name.
+ */
 import { UserCheck } from 'lucide';
 import { computed, reactive, ref } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -50,7 +53,8 @@ const busy = ref(false);
 
 async function change(one: Colleague, serves: boolean): Promise<void> {
   const params = { path: { community, poll, account: one.account, role: one.role } };
-  if (serves) await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
+  if (serves)
+    await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
   else await read(api.DELETE('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
 }
 
@@ -72,15 +76,23 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
   busy.value = false;
   if (changed.length === 0) return;
   const who = changed.map((one) => one.name).join(' ');
-  tell(serve ? said(`已指定：${who}`, `Named: ${who}`) : said(`不再指定：${who}`, `No longer named: ${who}`), async () => {
-    for (const one of changed) await change(one, !serve);
-    await asked.again();
-  });
+  tell(
+    serve ? said(`已指定：${who}`, `Named: ${who}`) : said(`不再指定：${who}`, `No longer named: ${who}`),
+    async () => {
+      for (const one of changed) await change(one, !serve);
+      await asked.again();
+    },
+  );
 }
 const unnamed = computed(() => offices.value.flatMap(({ left }) => left));
 const verdict = computed(() => {
-  const [tellers = 0, canvassers = 0] = offices.value.map(({ people }) => people.filter((one) => asked.value?.named.has(nameOf(one))).length);
-  const heading = said(`本次有 ${tellers} 位计票人、${canvassers} 位三长`, `Tellers in this vote: ${tellers}; canvassers: ${canvassers}`);
+  const [tellers = 0, canvassers = 0] = offices.value.map(
+    ({ people }) => people.filter((one) => asked.value?.named.has(nameOf(one))).length,
+  );
+  const heading = said(
+    `本次有 ${tellers} 位计票人、${canvassers} 位三长`,
+    `Tellers in this vote: ${tellers}; canvassers: ${canvassers}`,
+  );
   if (ended.value) return { heading, note: T.counted, isWarning: false };
   if (!names.value) return { heading, note: T.chairNames, isWarning: false };
   return { heading, note: tellers < 2 ? T.few : T.servingHint, isWarning: tellers < 2 };
@@ -90,14 +102,30 @@ const verdict = computed(() => {
 <template>
   <h1 class="unseen">{{ say(T.serving) }}</h1>
   <AskedPart v-slot="{ value: { barred, named } }" :asked="asked">
-    <VerdictCard :icon="UserCheck" :heading="say(verdict.heading)" :note="say(verdict.note)" :is-warning="verdict.isWarning">
-      <button v-if="names && unnamed.length > 0" type="button" class="button main" :disabled="busy" @click="changeAll(unnamed, true)">{{ say(T.all) }}</button>
+    <VerdictCard
+      :icon="UserCheck"
+      :heading="say(verdict.heading)"
+      :note="say(verdict.note)"
+      :is-warning="verdict.isWarning"
+    >
+      <button
+        v-if="names && unnamed.length > 0"
+        type="button"
+        class="button main"
+        :disabled="busy"
+        @click="changeAll(unnamed, true)"
+        >{{
+          say(T.all)
+        }}</button
+      >
     </VerdictCard>
     <section v-for="{ role, people } in offices" :key="role" class="card job">
       <header
         ><h2>{{ say(ROLES[role]) }}</h2><p>{{ say(JOBS[role]) }}</p></header
       >
-      <p v-if="people.length === 0" class="panel">{{ say(T.none) }} <RouterLink :to="linkTo('people', community)">{{ say(T.toPeople) }}</RouterLink></p>
+      <p v-if="people.length === 0" class="panel"
+        >{{ say(T.none) }} <RouterLink :to="linkTo('people', community)">{{ say(T.toPeople) }}</RouterLink></p
+      >
       <ul class="list">
         <li v-for="one in people" :key="one.account">
           <label class="tick">
@@ -111,7 +139,9 @@ const verdict = computed(() => {
           </label>
           <span v-if="role === 'canvasser'" class="soft apart">{{ say(buildingsInWords(one.buildings)) }}</span>
           <span v-if="barred.has(one.account)" class="complaint apart">{{ say(T.property) }}</span>
-          <span v-if="refusals.has(nameOf(one))" class="complaint apart" role="alert">✗ {{ refusals.get(nameOf(one)) }}</span>
+          <span v-if="refusals.has(nameOf(one))" class="complaint apart" role="alert"
+            >✗ {{ refusals.get(nameOf(one)) }}</span
+          >
         </li>
       </ul>
     </section>

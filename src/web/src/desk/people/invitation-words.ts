@@ -7,9 +7,15 @@ const greeting = (name: string): Said => (name ? said(`${name}，您好！`, `He
 
 const describeRequest = (place: string, role: Grant | Said): Said => {
   if (role === 'property_company')
-    return said(`请您代表物业，查看和答复“${place}”业主提的问题。`, `Please read and answer the issues of “${place}” for the property company.`);
+    return said(
+      `请您代表物业，查看和答复“${place}”业主提的问题。`,
+      `Please read and answer the issues of “${place}” for the property company.`,
+    );
   const { zh, en } = typeof role === 'string' ? ROLES[role] : role;
-  return said(`请您加入“${place}”的业主大会工作，身份是：${zh}。`, `Please join the work for the owners’ assembly of “${place}” as ${en}.`);
+  return said(
+    `请您加入“${place}”的业主大会工作，身份是：${zh}。`,
+    `Please join the work for the owners’ assembly of “${place}” as ${en}.`,
+  );
 };
 
 /** `role` can also be a title, such as an office on the committee. */

@@ -4,15 +4,27 @@ import type { Grant } from '../screen.ts';
 /** What each role does, in a sentence. */
 export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
   chair: said('主持表决，公布每一步，安排人员。', 'Leads the vote, takes each step, and appoints the others.'),
-  member: said('一起准备：核对名册、审查报名、答复异议。', 'Helps to prepare: checks the roll, reviews nominations, answers objections.'),
+  member: said(
+    '一起准备：核对名册、审查报名、答复异议。',
+    'Helps to prepare: checks the roll, reviews nominations, answers objections.',
+  ),
   supervisor: said(
     '街道或社区的人，看着每一步是否合规。',
     'Somebody of the subdistrict or the residents’ committee who watches that each step follows the rules.',
   ),
-  teller: said('管纸质选票：发出、收回、清点，兼监票；至少两人。', 'Hands out, takes in and counts paper ballots; there have to be two at least.'),
-  canvasser: said('网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。', 'Brings slips to the doors, and sees only their own buildings.'),
+  teller: said(
+    '管纸质选票：发出、收回、清点，兼监票；至少两人。',
+    'Hands out, takes in and counts paper ballots; there have to be two at least.',
+  ),
+  canvasser: said(
+    '网格长、楼栋长或单元长。上门送投票通知单，只看得到自己的楼栋。',
+    'Brings slips to the doors, and sees only their own buildings.',
+  ),
   auditor: said('事后检查，看不到个人信息。', 'Checks afterwards, and sees no personal data.'),
-  property_company: said('只看得到议事厅里交给物业的问题，并且答复；看不到名册。', 'Sees and answers only the issues assigned to it; sees no roll.'),
+  property_company: said(
+    '只看得到议事厅里交给物业的问题，并且答复；看不到名册。',
+    'Sees and answers only the issues assigned to it; sees no roll.',
+  ),
 };
 
 export const T = {
@@ -20,7 +32,10 @@ export const T = {
   invite: said('邀请人员', 'Invite somebody'),
   unassigned: said('还没有三长负责的楼栋：', 'Buildings without a canvasser: '),
   allAssigned: said('每栋楼都有三长负责。', 'Each building has a canvasser.'),
-  property: said('物业公司或投标单位的人，不能做计票人和三长', 'of the property company or a bidder: cannot be teller or canvasser'),
+  property: said(
+    '物业公司或投标单位的人，不能做计票人和三长',
+    'of the property company or a bidder: cannot be teller or canvasser',
+  ),
   manage: said('电话、密码…', 'Phone, password…'),
   assign: said('分配楼栋', 'Assign buildings'),
   noBuildings: said('还没有分配楼栋，什么也看不到', 'no buildings yet, so they see nothing'),
@@ -40,12 +55,18 @@ export const T = {
     '这个小区还没有组长。请邀请一位；如果就是您自己，不用发邀请。',
     'This estate has no chair yet. Invite one; if it is you, no invitation is needed.',
   ),
-  secretary: said('替组长办每一步的秘书、经办人，也选这个身份。', 'A secretary who takes each step for the chair gets this role too.'),
+  secretary: said(
+    '替组长办每一步的秘书、经办人，也选这个身份。',
+    'A secretary who takes each step for the chair gets this role too.',
+  ),
   iAmChair: said('我就是组长', 'I am the chair'),
   nowChair: said('您现在是这个小区的组长', 'You are now the chair of this estate'),
 
   names: said('邀请谁？', 'Whom?'),
-  namesHint: said('写姓名，一行一位，每人得到一个链接。可以不写。', 'One name on each line; each person gets a link of their own. May be left empty.'),
+  namesHint: said(
+    '写姓名，一行一位，每人得到一个链接。可以不写。',
+    'One name on each line; each person gets a link of their own. May be left empty.',
+  ),
   whereLater: said('楼栋等他们加入以后，再逐个分配。', 'Assign the buildings to each of them once they have joined.'),
   next: said('下一位', 'Next person'),
   role: said('邀请来做什么？', 'What will they do?'),
@@ -88,7 +109,10 @@ export const T = {
     'They are named for each vote. Whoever is not named can neither hand out, take in nor count paper ballots, nor, once anybody is named, confirm owners. Once a canvasser was named, those who are not deliver no slips either; the same holds for tellers.',
   ),
   all: said('全部指定', 'Name them all'),
-  few: said('计票要两个人分别录入，请至少指定两名计票人。', 'Two people enter the count independently: name two tellers at least.'),
+  few: said(
+    '计票要两个人分别录入，请至少指定两名计票人。',
+    'Two people enter the count independently: name two tellers at least.',
+  ),
   none: said('这个小区还没有这样的人。请先邀请。', 'The estate has nobody for this yet. Invite them first.'),
   toPeople: said('去邀请人员', 'Invite somebody first'),
   counted: said('已经计票，人员不能再改。', 'The vote is counted: nobody can be named any more.'),

@@ -22,16 +22,23 @@ import { citePetition, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const place = usePlace();
-const petitionsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })));
+const petitionsQuery = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })),
+);
 const router = useRouter();
-const handedInCount = computed(() => petitionsQuery.value?.items.filter((petition) => petition.handed_in_at).length ?? 0);
+const handedInCount = computed(
+  () => petitionsQuery.value?.items.filter((petition) => petition.handed_in_at).length ?? 0,
+);
 
 /** The id of the running poll that answers a petition. */
-const findPoll = ({ id }: Petition): string | undefined => tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
+const findPoll = ({ id }: Petition): string | undefined =>
+  tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
 
 /** The committee has to begin weeks before the petition's limit. */
 const findTasks = ({ id }: Petition): Task[] =>
-  tasksOf(place.community.value)?.tasks.filter(({ kind, subject }) => kind === 'begin_for_petition' && subject === id) ?? [];
+  tasksOf(place.community.value)?.tasks.filter(
+    ({ kind, subject }) => kind === 'begin_for_petition' && subject === id,
+  ) ?? [];
 
 function callAssembly(petition: Petition): void {
   startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition);
@@ -49,29 +56,59 @@ function callAssembly(petition: Petition): void {
     />
     <section v-for="(petition, index) in items" :key="petition.id" class="card petition">
       <header>
-        <h2>{{ say(TITLES[petition.kind]) }} <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2>
+        <h2
+          >{{ say(TITLES[petition.kind]) }}
+          <span class="tag" :class="{ warn: petition.handed_in_at }">{{ say(STATES[petition.state]) }}</span></h2
+        >
         <p class="grow">
           {{ say(day(petition.opened_at)) }} {{ say(T.openedOn)
-          }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
+          }}<template v-if="petition.handed_in_at">
+            · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template
+          >
         </p>
-        <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo(may_read_names ? 'items' : '', community, findPoll(petition))">{{
-          say(may_read_names ? T.toQuestions : T.toPoll)
-        }}</RouterLink>
+        <RouterLink
+          v-if="findPoll(petition)"
+          class="button"
+          :to="linkTo(may_read_names ? 'items' : '', community, findPoll(petition))"
+          >{{
+            say(may_read_names ? T.toQuestions : T.toPoll)
+          }}</RouterLink
+        >
         <template v-else-if="!may_read_names && isInGroup(place.community.value)">
-          <RouterLink v-if="petition.cancelled_poll" class="button" :class="{ main: index === 0 }" :to="linkTo('', community, petition.cancelled_poll)">{{
-            say(T.toCancelled)
-          }}</RouterLink>
-          <button v-else-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{
-            say(T.callAssembly)
-          }}</button>
-          <RouterLink v-else-if="petition.kind === 'recall'" class="button" :class="{ main: index === 0 }" :to="linkTo('term', community)">{{
-            say(T.toRecall)
-          }}</RouterLink>
+          <RouterLink
+            v-if="petition.cancelled_poll"
+            class="button"
+            :class="{ main: index === 0 }"
+            :to="linkTo('', community, petition.cancelled_poll)"
+            >{{
+              say(T.toCancelled)
+            }}</RouterLink
+          >
+          <button
+            v-else-if="petition.kind === 'meeting'"
+            type="button"
+            class="button"
+            :class="{ main: index === 0 }"
+            @click="callAssembly(petition)"
+            >{{
+              say(T.callAssembly)
+            }}</button
+          >
+          <RouterLink
+            v-else-if="petition.kind === 'recall'"
+            class="button"
+            :class="{ main: index === 0 }"
+            :to="linkTo('term', community)"
+            >{{
+              say(T.toRecall)
+            }}</RouterLink
+          >
           <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
         </template>
       </header>
       <p v-for="task in findTasks(petition)" :key="task.key" class="panel warn"
-        ><b>{{ say(task.hint) }}</b><template v-for="detail in task.details" :key="detail.en"><br />{{ say(detail) }}</template></p
+        ><b>{{ say(task.hint) }}</b
+        ><template v-for="detail in task.details" :key="detail.en"><br />{{ say(detail) }}</template></p
       >
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
       <TakenDownNote :mark="petition.taken_down" />
@@ -84,11 +121,17 @@ function callAssembly(petition: Petition): void {
         @done="petitionsQuery.again()"
       />
       <div class="progress"
-        ><PetitionProgress :petition="petition" /><p v-if="petition.area_is_rounded && !petition.area_is_withheld" class="soft small">{{
-          say(T.areaRounded)
-        }}</p></div
+        ><PetitionProgress :petition="petition" /><p
+          v-if="petition.area_is_rounded && !petition.area_is_withheld"
+          class="soft small"
+          >{{
+            say(T.areaRounded)
+          }}</p
+        ></div
       >
-      <p v-if="may_read_names && petition.handed_in_at"><b>{{ say(petition.kind === 'first_meeting' ? T.superviseGroup : T.superviseMeeting) }}</b></p>
+      <p v-if="may_read_names && petition.handed_in_at"
+        ><b>{{ say(petition.kind === 'first_meeting' ? T.superviseGroup : T.superviseMeeting) }}</b></p
+      >
       <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
     </section>
   </AskedPart>

@@ -21,7 +21,9 @@ export const T = {
     'For the office: check the names and the signed sheets, and form the preparatory group in time. Then tick it under Today.',
   ),
   countHandedIn: (petitions: number): Said =>
-    petitions > 0 ? said(`业主递交了 ${petitions} 份联名`, `Petitions handed in: ${petitions}`) : said('没有已递交的联名', 'No petition was handed in'),
+    petitions > 0
+      ? said(`业主递交了 ${petitions} 份联名`, `Petitions handed in: ${petitions}`)
+      : said('没有已递交的联名', 'No petition was handed in'),
   countAll: (petitions: number, handedIn: number): Said =>
     petitions > 0
       ? said(`${petitions} 份联名，${handedIn} 份已递交`, `Petitions: ${petitions}; handed in: ${handedIn}`)
@@ -72,12 +74,17 @@ export const T = {
 
 /** Writes the sentence that refers to a petition in a poll's text. It is always in Chinese, like that text. */
 export const citePetition = ({ handed_in_at: at = '', signers = 0, text }: Petition): string =>
-  said(`业主 ${people(signers).zh}于${day(at).zh}递交联名，提议召开业主大会临时会议。联名的内容：${text}`, `Owners have petitioned for this assembly: ${text}`)
-    .zh;
+  said(
+    `业主 ${people(signers).zh}于${day(at).zh}递交联名，提议召开业主大会临时会议。联名的内容：${text}`,
+    `Owners have petitioned for this assembly: ${text}`,
+  ).zh;
 
 const WHETHER = said('是否', 'whether');
 
-/** The question that a petition's demand contains, if it has exactly one. A demand as a whole cannot be answered with for or against. */
+/**
+ * The question that a petition's demand contains, if it has exactly one. A demand as a whole cannot be answered with
+ * for or against.
+ */
 export function findQuestion(demand: string): string {
   const [question = '', ...others] = demand.match(new RegExp(`${WHETHER.zh}[^，。；！？,;!?\\n]+`, 'g')) ?? [];
   return others.length === 0 ? question.trim() : '';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The numbers that an owner who is away has left, each with what the staff have to do. Showing them writes an audit entry. */
+/**
+ * The numbers that an owner who is away has left, each with what the staff have to do. Showing them writes an audit
+ * entry.
+ */
 import { shallowRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -39,7 +42,9 @@ const { sending, problem, send } = useForm();
 const show = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll, request } };
-    callbacks.value = (await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look', { params }))).callbacks;
+    callbacks.value = (
+      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look', { params }))
+    ).callbacks;
   });
 </script>
 

@@ -22,7 +22,10 @@ const { community, poll, request, isOpen, needsDelivery, isTeller, seesStaff } =
 
 const T = {
   asked: said('业主申请：', 'The owner '),
-  slip: said('补好、打印以后，交给这一栋的楼栋长送上门。', 'Once the new slip is printed, give it to the building’s canvasser, who brings it.'),
+  slip: said(
+    '补好、打印以后，交给这一栋的楼栋长送上门。',
+    'Once the new slip is printed, give it to the building’s canvasser, who brings it.',
+  ),
   issue: said(
     '不用补通知单。纸质选票在下面发，一户一张；点了就记为已交给业主，请马上送去或寄出。',
     'No new slip is needed. Give one paper ballot below. It is recorded as handed over, so bring or post it at once.',
@@ -35,15 +38,27 @@ const T = {
     '还差一步：新的通知单印好以后，交给这一栋的楼栋长送上门。',
     'One step is left: once the new slip is printed, give it to the building’s canvasser.',
   ),
-  deliverPaper: said('选票还在您手里的话，请马上送去或寄出。', 'If you still have the ballot, bring or post it at once.'),
+  deliverPaper: said(
+    '选票还在您手里的话，请马上送去或寄出。',
+    'If you still have the ballot, bring or post it at once.',
+  ),
   done: said('这个申请办好了。', 'This request is done.'),
   tellers: (names: readonly string[]): Said => said(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
-  address: said('邮寄地址在电话里问清，直接写在信封上，不用存进系统。', 'Ask for the address on the phone and write it on the envelope. It is not stored.'),
+  address: said(
+    '邮寄地址在电话里问清，直接写在信封上，不用存进系统。',
+    'Ask for the address on the phone and write it on the envelope. It is not stored.',
+  ),
 };
 
-const servingQuery = ask(async () => (request.wants === 'paper' && !isTeller && seesStaff ? await readServing(community, poll) : []));
-const tellers = computed(() => (servingQuery.value ?? []).filter(({ role }) => role === 'teller').map(({ name }) => name));
-const lastStep = computed(() => (request.wants === 'paper' ? T.deliverPaper : needsDelivery ? T.deliverSlip : undefined));
+const servingQuery = ask(async () =>
+  request.wants === 'paper' && !isTeller && seesStaff ? await readServing(community, poll) : [],
+);
+const tellers = computed(() =>
+  (servingQuery.value ?? []).filter(({ role }) => role === 'teller').map(({ name }) => name),
+);
+const lastStep = computed(() =>
+  request.wants === 'paper' ? T.deliverPaper : needsDelivery ? T.deliverSlip : undefined,
+);
 </script>
 
 <template>
@@ -63,5 +78,10 @@ const lastStep = computed(() => (request.wants === 'paper' ? T.deliverPaper : ne
     <p v-if="tellers.length > 0">{{ say(T.tellers(tellers)) }}</p>
     <p v-if="request.ways.includes('post')">{{ say(T.address) }}</p>
   </div>
-  <CallbackList v-if="request.ways.some((way) => way !== request.wants)" :community="community" :poll="poll" :request="request.id" />
+  <CallbackList
+    v-if="request.ways.some((way) => way !== request.wants)"
+    :community="community"
+    :poll="poll"
+    :request="request.id"
+  />
 </template>

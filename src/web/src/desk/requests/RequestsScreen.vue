@@ -22,7 +22,8 @@ import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params: { path, query } }));
+const page = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params: { path, query } }));
 
 const place = usePlace();
 const takesRequests = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? ''));
@@ -37,7 +38,9 @@ function toggleClosing({ id }: VoterRequest): void {
 const { sending, problem, send } = useForm();
 const finish = (request: VoterRequest): Promise<void> =>
   send(async () => {
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done', { params: { path: { ...path, request: request.id } } });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done', {
+      params: { path: { ...path, request: request.id } },
+    });
     tell(labelled(T.finished, room(request)));
     changes.value += 1;
     await loadWork();
@@ -86,15 +89,26 @@ const T = {
             <strong>{{ say(room(request)) }} <span lang="zh-CN">{{ request.name }}</span></strong>
             <p>{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }} · {{ say(moment(request.since)) }}</p>
             <p>{{ say(describeDue(moment(request.due))) }}</p>
-            <CallbackList v-if="request.ways.some((way) => way !== request.wants)" :community="community" :poll="poll" :request="request.id" />
+            <CallbackList
+              v-if="request.ways.some((way) => way !== request.wants)"
+              :community="community"
+              :poll="poll"
+              :request="request.id"
+            />
             <strong v-if="!request.with_slip" class="is-warn small">{{ say(UNPROVEN) }}</strong>
             <div v-if="closingId === request.id" class="panel warn" role="alert">
               <p>{{ say(T.finishWarning) }}</p>
-              <button type="button" class="small-button" :disabled="sending" @click="finish(request)">{{ say(T.finishSure) }}</button>
+              <button type="button" class="small-button" :disabled="sending" @click="finish(request)">{{
+                say(T.finishSure)
+              }}</button>
             </div>
           </div>
-          <RouterLink class="small-button" :to="{ path: linkToFlat(community, request), query: { asked: poll } }">{{ say(T.open) }}</RouterLink>
-          <button type="button" class="small-button" @click="toggleClosing(request)">{{ say(closingId === request.id ? T.keep : T.finish) }}</button>
+          <RouterLink class="small-button" :to="{ path: linkToFlat(community, request), query: { asked: poll } }">{{
+            say(T.open)
+          }}</RouterLink>
+          <button type="button" class="small-button" @click="toggleClosing(request)">{{
+            say(closingId === request.id ? T.keep : T.finish)
+          }}</button>
         </li>
       </ul>
     </template>

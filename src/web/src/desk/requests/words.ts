@@ -11,6 +11,9 @@ export const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
   proxy: said('人在外地，要委托别人', 'is away, and wants to name a proxy'),
 };
 
-export const UNPROVEN = said('这种申请谁都能填，不一定是本人。请先向业主核实。', 'Anybody can make such a request. Ask the owner first.');
+export const UNPROVEN = said(
+  '这种申请谁都能填，不一定是本人。请先向业主核实。',
+  'Anybody can make such a request. Ask the owner first.',
+);
 
 export const describeDue = ({ zh, en }: Said): Said => said(`已告诉业主：${zh} 前办`, `The owner was told: by ${en}`);

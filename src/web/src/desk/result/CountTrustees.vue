@@ -11,11 +11,25 @@ const { community, count } = defineProps<{ community: string; count: Schema<'Cou
 defineEmits<{ changed: [] }>();
 const place = usePlace();
 const leads = computed(() => rolesIn(place.community.value).includes('chair'));
-const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params: { path: { community, poll: count.poll } } })));
+const asked = ask(() =>
+  read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
+      params: { path: { community, poll: count.poll } },
+    }),
+  ),
+);
 </script>
 
 <template>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <TrusteesPart :community="community" :poll="count.poll" :title="count.title" :table="value" :count="count" :leads="leads" @changed="$emit('changed')" />
+    <TrusteesPart
+      :community="community"
+      :poll="count.poll"
+      :title="count.title"
+      :table="value"
+      :count="count"
+      :leads="leads"
+      @changed="$emit('changed')"
+    />
   </AskedPart>
 </template>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** 结果: whom the count waits for; then the result, with the summary to print, the record to keep, and the next step. */
+/**
+ * 结果: whom the count waits for; then the result, with the summary to print, the record to keep, and the next step.
+ */
 import { Download, RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { ask } from '../../base/asked.ts';
@@ -36,7 +38,10 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const asked = ask(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.road;
-  const count = state === 'closed' ? await read(api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } })) : undefined;
+  const count =
+    state === 'closed'
+      ? await read(api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }))
+      : undefined;
   return { progress, count, counted: isCounted(state) ? await readResult(poll) : undefined };
 });
 const place = usePlace();
@@ -52,7 +57,11 @@ const resultLines = computed(() => {
 });
 const mayPublish = computed(() => {
   const next = asked.value?.progress.road.next;
-  return roles.value.includes('chair') && next?.action === 'publish_result' && next.blockers.every((blocker) => blocker.can_be_set_aside);
+  return (
+    roles.value.includes('chair') &&
+    next?.action === 'publish_result' &&
+    next.blockers.every((blocker) => blocker.can_be_set_aside)
+  );
 });
 const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()]);
 
@@ -73,14 +82,29 @@ const saveRecord = (): Promise<void> =>
     <template v-if="counted">
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
-        <SheetButton v-if="progress.road.state !== 'counted'" :community="community" :poll="poll" sheet="poster" :name="say(T.poster)" />
+        <SheetButton
+          v-if="progress.road.state !== 'counted'"
+          :community="community"
+          :poll="poll"
+          sheet="poster"
+          :name="say(T.poster)"
+        />
         <GroupPostButton :post="writePollPost(progress, { results: resultLines })" />
-        <a v-if="!hasEnded(progress.road.state)" class="button" :href="recordPath" download="record.zip" @click="tell(T.recordIs)"
+        <a
+          v-if="!hasEnded(progress.road.state)"
+          class="button"
+          :href="recordPath"
+          download="record.zip"
+          @click="tell(T.recordIs)"
           ><AppIcon :icon="Download" />{{ say(T.record) }}</a
         >
-        <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"><AppIcon :icon="Download" />{{ say(T.record) }}</button>
+        <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"
+          ><AppIcon :icon="Download" />{{ say(T.record) }}</button
+        >
         <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
-        <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{ say(T.next) }}</RouterLink>
+        <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{
+          say(T.next)
+        }}</RouterLink>
       </PageActions>
       <FormProblem :problem="problem" />
       <ResultView :result="counted.result" :poll="progress.poll" :lot="counted.lot">
@@ -101,11 +125,16 @@ const saveRecord = (): Promise<void> =>
       <SecrecyNote v-if="!hasEnded(progress.road.state)" :community="community" :poll="poll" stage="counted" />
     </template>
     <p v-else-if="count?.stage === 'paper'" class="empty">
-      {{ say(T.papers) }} <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{ say(T.toCount) }}</RouterLink>
+      {{ say(T.papers) }}
+      <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{
+        say(T.toCount)
+      }}</RouterLink>
     </p>
     <section v-else-if="count" class="card">
       <PageActions
-        ><button type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button></PageActions
+        ><button type="button" class="button" @click="refresh"
+          ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+        ></PageActions
       >
       <h2>{{ say(T.trustees) }}</h2>
       <CountTrustees :community="community" :count="count" @changed="refresh" />

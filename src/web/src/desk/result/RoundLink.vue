@@ -12,9 +12,14 @@ const { community } = usePlace();
 </script>
 
 <template>
-  <p v-if="poll.run_off" class="panel">{{ say(T.exists) }} <RouterLink :to="linkTo('', poll.community, poll.run_off)">{{ say(T.toRunOff) }}</RouterLink></p>
+  <p v-if="poll.run_off" class="panel"
+    >{{ say(T.exists) }}
+    <RouterLink :to="linkTo('', poll.community, poll.run_off)">{{ say(T.toRunOff) }}</RouterLink></p
+  >
   <p v-else-if="poll.follows" class="panel">
     {{ say(T.isRunOff) }}
-    <RouterLink v-if="mayOpen('result', rolesIn(community))" :to="linkTo('result', poll.community, poll.follows)">{{ say(T.toFirst) }}</RouterLink>
+    <RouterLink v-if="mayOpen('result', rolesIn(community))" :to="linkTo('result', poll.community, poll.follows)">{{
+      say(T.toFirst)
+    }}</RouterLink>
   </p>
 </template>

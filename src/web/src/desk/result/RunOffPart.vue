@@ -13,7 +13,9 @@ import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { RUN_OFF as T } from './words.ts';
 
 const { poll, result } = defineProps<{ poll: Schema<'Poll'>; result: Result }>();
-const undecided = computed(() => result.certified.items.flatMap((item) => (item.type === 'choice' && item.run_off.length > 0 ? [item] : [])));
+const undecided = computed(() =>
+  result.certified.items.flatMap((item) => (item.type === 'choice' && item.run_off.length > 0 ? [item] : [])),
+);
 const place = usePlace();
 const mayBegin = computed(() => poll.state !== 'counted' && rolesIn(place.community.value).includes('chair'));
 const isOpen = ref(false);
@@ -21,7 +23,11 @@ const isOpen = ref(false);
 const router = useRouter();
 async function begin(_: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { community } = poll;
-  const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', { params: { path: { community, poll: poll.id }, header } }));
+  const { id } = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', {
+      params: { path: { community, poll: poll.id }, header },
+    }),
+  );
   await loadWork();
   await router.push(linkTo('', community, id));
   tell(T.begun);

@@ -27,13 +27,21 @@ const { community, poll, item, published } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const params = { path: { community, poll } };
 const asked = ask(async () => {
-  const [{ rules }, polls] = await Promise.all([read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })), listPolls(community)]);
+  const [{ rules }, polls] = await Promise.all([
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
+    listPolls(community),
+  ]);
   // The list does not say what a poll is a re-vote of.
   const later = polls.slice(polls.findIndex(({ id }) => id === poll) + 1).filter(({ state }) => state !== 'cancelled');
   const whole = await Promise.all(
-    later.map(({ id }) => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } }))),
+    later.map(({ id }) =>
+      read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } })),
+    ),
   );
-  return { byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'), revote: whole.find((own) => own.revote_of === poll) };
+  return {
+    byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'),
+    revote: whole.find((own) => own.revote_of === poll),
+  };
 });
 const { ties } = item.readings.by_rule;
 const place = usePlace();
@@ -46,7 +54,9 @@ function showLot(): void {
 }
 const router = useRouter();
 async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
-  const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/revote', { params: { ...params, header } }));
+  const { id } = await read(
+    api.POST('/api/v1/communities/{community}/polls/{poll}/revote', { params: { ...params, header } }),
+  );
   await loadWork();
   await router.push(linkTo('', community, id));
 }
@@ -56,25 +66,40 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
     <p v-for="(tie, index) in ties" :key="index"
-      ><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong> {{ say(T.contest(tie)) }}</p
+      ><strong lang="zh-CN">{{ tie.candidates.map((at) => item.options[at]?.name).join('、') }}</strong>
+      {{ say(T.contest(tie)) }}</p
     >
     <AskedPart v-slot="{ value: { byLot, revote } }" :asked="asked">
       <template v-if="lot">
         <TieLotView :lot="lot" :item="item" />
         <template v-if="!lot.seed">
-          <button v-if="leads && Date.parse(lot.seed_from) <= serviceNow()" type="button" class="button main" @click="open = 'seed'">{{
-            say(LOT.enter)
-          }}</button>
+          <button
+            v-if="leads && Date.parse(lot.seed_from) <= serviceNow()"
+            type="button"
+            class="button main"
+            @click="open = 'seed'"
+            >{{
+              say(LOT.enter)
+            }}</button
+          >
           <p v-else>{{ say(LOT.waits) }}</p>
         </template>
       </template>
-      <RouterLink v-else-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ say(T.toRevote) }}</RouterLink>
+      <RouterLink v-else-if="revote" class="button" :to="linkTo('', community, revote.id)">{{
+        say(T.toRevote)
+      }}</RouterLink>
       <p v-else-if="!byLot && ties.every(({ seats }) => seats === 0)">{{ say(T.onlyAlternates) }}</p>
       <template v-else>
         <p>{{ say(byLot ? T.byLot : T.byRevote) }}</p>
-        <button v-if="leads && published" type="button" class="button main" @click="open = byLot ? 'announce' : 'revote'">{{
-          say(byLot ? LOT.announce : T.revote)
-        }}</button>
+        <button
+          v-if="leads && published"
+          type="button"
+          class="button main"
+          @click="open = byLot ? 'announce' : 'revote'"
+          >{{
+            say(byLot ? LOT.announce : T.revote)
+          }}</button
+        >
       </template>
     </AskedPart>
     <ReasonDialog

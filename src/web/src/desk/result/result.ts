@@ -6,6 +6,11 @@ import { api, read } from '../client.ts';
 export async function readResult(poll: string): Promise<{ result: Result; lot: Schema<'TieLot'> | null }> {
   const params = { path: { poll } };
   const result = await read(api.GET('/api/v1/public/polls/{poll}/result', { params }));
-  const isTied = result.certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
-  return { result, lot: isTied ? await orNone(read(api.GET('/api/v1/public/polls/{poll}/tie-lot', { params }))) : null };
+  const isTied = result.certified.items.some(
+    (item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0,
+  );
+  return {
+    result,
+    lot: isTied ? await orNone(read(api.GET('/api/v1/public/polls/{poll}/tie-lot', { params }))) : null,
+  };
 }

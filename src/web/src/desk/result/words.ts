@@ -2,7 +2,10 @@ import { said } from '../../audit/said.ts';
 
 export const T = {
   result: said('结果', 'Result'),
-  when: said('投票截止、计票完成以后，结果在这里。', 'The result appears here when the voting has ended and is counted.'),
+  when: said(
+    '投票截止、计票完成以后，结果在这里。',
+    'The result appears here when the voting has ended and is counted.',
+  ),
   papers: said('纸质选票还没有计完、封存。', 'The paper ballots are not counted and sealed yet.'),
   toCount: said('看计票进展', 'Follow the count'),
   trustees: said('等受托人签名、开票', 'The trustees sign and decrypt the totals'),
@@ -19,8 +22,14 @@ export const T = {
 export const TIE = {
   heading: said('得票相同', 'A tie'),
   contest: ({ seats, alternates }: { seats: number; alternates: number }) =>
-    said(`待定：委员 ${seats} 名，候补 ${alternates} 名。`, `Open seats: ${seats}; open places as alternate: ${alternates}.`),
-  byLot: said('按本次规则抽签决定。公布结果以后，由组长公告抽签。', 'The rules have a lot decide. The chair announces it once the result is published.'),
+    said(
+      `待定：委员 ${seats} 名，候补 ${alternates} 名。`,
+      `Open seats: ${seats}; open places as alternate: ${alternates}.`,
+    ),
+  byLot: said(
+    '按本次规则抽签决定。公布结果以后，由组长公告抽签。',
+    'The rules have a lot decide. The chair announces it once the result is published.',
+  ),
   byRevote: said(
     '按本次规则，在这几位之间再次表决。公布结果以后，由组长发起。',
     'The rules have the owners vote again between them. The chair begins that once the result is published.',
@@ -47,6 +56,9 @@ export const RUN_OFF = {
   begun: said('第二轮表决已经建好。', 'The run-off is there.'),
   exists: said('第二轮表决已经发起。', 'The run-off has been begun.'),
   toRunOff: said('去第二轮表决', 'To the run-off'),
-  isRunOff: said('这是第二轮表决，只在第一轮领先的方案中选。', 'This is a run-off among the offers that led the first round.'),
+  isRunOff: said(
+    '这是第二轮表决，只在第一轮领先的方案中选。',
+    'This is a run-off among the offers that led the first round.',
+  ),
   toFirst: said('看第一轮的结果', 'See the result of the first round'),
 };

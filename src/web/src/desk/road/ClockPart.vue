@@ -21,7 +21,8 @@ const ahead = computed(() => Math.ceil((Date.parse(until ?? '') - serviceNow()) 
 const jump = (seconds: number): Promise<void> =>
   send(async () => {
     // The service takes 49 days at once.
-    for (let left = seconds; left > 0; left -= 4_000_000) await askDemo('test-clock', { seconds: Math.min(left, 4_000_000) });
+    for (let left = seconds; left > 0; left -= 4_000_000)
+      await askDemo('test-clock', { seconds: Math.min(left, 4_000_000) });
     // Sessions end after some days. In the demo, anybody can sign in as anybody.
     if (service.demo && session.me) await signInAs(session.me.login);
     emit('jumped');
@@ -37,7 +38,9 @@ const TO = computed(() => said(`直接到 ${moment(until ?? '').zh}`, `Go to ${m
   <section v-if="service.clock" class="panel warn">
     <p><strong>{{ say(T.heading) }}</strong></p>
     <FormProblem :problem="problem" />
-    <button v-if="ahead > 1" type="button" class="button" :disabled="sending" @click="jump(ahead)">{{ say(TO) }}</button>
+    <button v-if="ahead > 1" type="button" class="button" :disabled="sending" @click="jump(ahead)">{{
+      say(TO)
+    }}</button>
     <button type="button" class="button" :disabled="sending" @click="jump(86_400)">{{ say(T.day) }}</button>
   </section>
 </template>

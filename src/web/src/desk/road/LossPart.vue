@@ -18,13 +18,17 @@ const AFTERWARDS = said(
   '可以照常计票：档案会写明丢了多少。也可以在计票前取消，再重新发起，名册、候选人和事项都会带过去。丢的票足以改变结果时，应当重新表决。',
   'You can count as usual: the record says how much was lost. Or cancel before the count and begin again, with the same roll, candidates and matters. If the lost votes could change the result, hold a new poll.',
 );
-const sayReceipts = (count: number): Said => said(`业主已交回 ${count} 份回执。`, `Receipts that owners handed in: ${count}.`);
+const sayReceipts = (count: number): Said =>
+  said(`业主已交回 ${count} 份回执。`, `Receipts that owners handed in: ${count}.`);
 </script>
 
 <template>
   <section v-if="asked.value?.losses?.length || asked.value?.lost_receipts" class="card">
     <h2>{{ say(TITLE) }}</h2>
     <LossNote :poll="asked.value" />
-    <p>{{ say(sayReceipts(asked.value.lost_receipts ?? 0)) }} {{ say(asked.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p>
+    <p
+      >{{ say(sayReceipts(asked.value.lost_receipts ?? 0)) }}
+      {{ say(asked.value.state === 'open' ? WHILE_OPEN : AFTERWARDS) }}</p
+    >
   </section>
 </template>

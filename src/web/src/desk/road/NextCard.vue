@@ -29,7 +29,14 @@ defineSlots<{ /** Further lines. */ default?(): unknown; buttons?(): unknown; be
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
 const list = computed(() => tasksOf(place.community.value));
-const next = computed(() => findNextStep(progress, roles.value, line?.task, list.value?.tasks.filter(({ poll }) => poll === progress.poll.id) ?? []));
+const next = computed(() =>
+  findNextStep(
+    progress,
+    roles.value,
+    line?.task,
+    list.value?.tasks.filter(({ poll }) => poll === progress.poll.id) ?? [],
+  ),
+);
 const when = computed(() => {
   const closes = progress.road.state === 'open' ? closeOf(progress.poll) : undefined;
   // A task has only a day, but the voting ends at an hour.
@@ -43,7 +50,8 @@ const isAboutTellers = computed(() => {
   return (hasPapers === true || entriesUntil !== undefined) && (!line || line.task.kind === 'finish_count');
 });
 const ways = computed(() => next.value.ways.filter((way) => 'href' in way || mayOpen(way.path, roles.value)));
-const classOf = (index: number): string => (index === 0 && !line && next.value.step !== 'main' && !next.value.isWait ? 'button main' : 'button');
+const classOf = (index: number): string =>
+  index === 0 && !line && next.value.step !== 'main' && !next.value.isWait ? 'button main' : 'button';
 </script>
 
 <template>
@@ -51,7 +59,11 @@ const classOf = (index: number): string => (index === 0 && !line && next.value.s
     <p v-if="about" lang="zh-CN">{{ about }}</p>
     <p v-for="words in next.lines" :key="words.en">{{ say(words) }}</p>
     <p v-if="line?.task.law" class="law">{{ say(citeDeadline(line.task.law)) }}</p>
-    <TellerNames v-if="isAboutTellers && mayOpen('staff', roles)" :community="progress.poll.community" :poll="progress.poll.id" />
+    <TellerNames
+      v-if="isAboutTellers && mayOpen('staff', roles)"
+      :community="progress.poll.community"
+      :poll="progress.poll.id"
+    />
     <slot />
     <template #buttons>
       <StepButton v-if="next.step === 'main'" :progress="progress" main @done="$emit('done')" />
@@ -59,11 +71,22 @@ const classOf = (index: number): string => (index === 0 && !line && next.value.s
       <TickButton v-if="line?.task.tickable_duty && !line.task.only_tick" :line="line" />
       <template v-for="(way, index) in ways" :key="way.name.en">
         <a v-if="'href' in way" :class="classOf(index)" :href="way.href">{{ say(way.name) }}</a>
-        <RouterLink v-else :class="classOf(index)" :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)">{{
-          say(way.name)
-        }}</RouterLink>
+        <RouterLink
+          v-else
+          :class="classOf(index)"
+          :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)"
+          >{{
+            say(way.name)
+          }}</RouterLink
+        >
       </template>
-      <StepButton v-if="next.step === 'aside' && offersEarlyStep" :progress="progress" :main="false" :label="next.stepName" @done="$emit('done')" />
+      <StepButton
+        v-if="next.step === 'aside' && offersEarlyStep"
+        :progress="progress"
+        :main="false"
+        :label="next.stepName"
+        @done="$emit('done')"
+      />
       <slot name="buttons" />
     </template>
     <template #beside><slot name="beside" /></template>

@@ -4,7 +4,11 @@ import { say } from '../../base/lang.ts';
 import './road.css';
 import { T } from './words.ts';
 
-defineProps<{ heading: string; when?: string | undefined /** The reader has only to wait. */; isWait?: boolean | undefined }>();
+defineProps<{
+  heading: string;
+  when?: string | undefined /** The reader has only to wait. */;
+  isWait?: boolean | undefined;
+}>();
 defineSlots<{ default(): unknown; buttons(): unknown; beside?(): unknown }>();
 </script>
 

@@ -31,8 +31,17 @@ const choices = computed(() => earlier.map((value) => ({ value, name: say(STATES
 const change = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll }, header: { 'If-Match': version } };
-    if (cancels.value) await read(api.POST('/api/v1/communities/{community}/polls/{poll}/cancel', { params, body: { reason: reason.value } }));
-    else if (to.value) await read(api.POST('/api/v1/communities/{community}/polls/{poll}/go-back', { params, body: { to: to.value, reason: reason.value } }));
+    if (cancels.value)
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/cancel', { params, body: { reason: reason.value } }),
+      );
+    else if (to.value)
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/go-back', {
+          params,
+          body: { to: to.value, reason: reason.value },
+        }),
+      );
     emit('done');
   });
 </script>
@@ -44,7 +53,13 @@ const change = (): Promise<void> =>
       <p v-if="cancels" class="panel warn">{{ say(T.cancelNote) }}</p>
       <ChoiceField v-else v-model="to" :label="say(T.backTo)" :choices="choices" />
       <p v-if="cancels && answersPetition">{{ say(T.cancelPetitionNote) }}</p>
-      <TextField v-model="reason" :label="say(cancels ? T.cancelWhy : T.backWhy)" :lines="3" :most="1000" :wrong="wrong['reason'] ?? ''" />
+      <TextField
+        v-model="reason"
+        :label="say(cancels ? T.cancelWhy : T.backWhy)"
+        :lines="3"
+        :most="1000"
+        :wrong="wrong['reason'] ?? ''"
+      />
       <div class="actions">
         <button type="submit" class="button danger" :disabled="sending">{{ say(cancels ? T.cancel : T.back) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.back) }}</button>

@@ -60,8 +60,11 @@ const blockers = computed(() => {
   const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
   return road.next.blockers.filter(({ code }) => !shown.includes(code));
 });
-/** Until the photos are in, the service counts a period from the publication online, but nobody should rely on that day. */
-const awaitsPhotos = (period: string | undefined): boolean => asked.value?.poll.periods.some((own) => own.period === period && own.lacks_photos) ?? false;
+/**
+ * Until the photos are in, the service counts a period from the publication online, but nobody should rely on that day.
+ */
+const awaitsPhotos = (period: string | undefined): boolean =>
+  asked.value?.poll.periods.some((own) => own.period === period && own.lacks_photos) ?? false;
 
 function describeBlocker({ code, period, words }: Schema<'NextStep'>['blockers'][number]): Said {
   if (code === 'too_early' && asked.value?.road.next?.action === 'open') return T.notOpenYet;
@@ -76,13 +79,17 @@ const earlyStep = computed(() => {
 });
 const milestones = computed(() => {
   const own = tasks.value.map(({ task }) => task);
-  return asked.value ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones : [];
+  return asked.value
+    ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones
+    : [];
 });
 
 /** The proposed days may be too late for the petition that the poll answers. */
 const petitionWarning = computed(() => asked.value?.road.warnings.find(({ code }) => code === 'petition_limit'));
 
-const answersPetition = computed(() => tasksOf(place.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined);
+const answersPetition = computed(
+  () => tasksOf(place.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
+);
 
 const EARLIER = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
@@ -91,11 +98,19 @@ const earlier = computed(() => {
   const announced = stops.indexOf('announced');
   return here >= announced ? [] : EARLIER.filter((own) => stops.includes(own) && stops.indexOf(own) < here);
 });
-const cancellable = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced', 'open', 'closed'].includes(state.value));
+const cancellable = computed(() =>
+  ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced', 'open', 'closed'].includes(
+    state.value,
+  ),
+);
 /** Said early: missing offers block no step before the announcement. */
 const needsOffers = computed(() => {
   const { poll: own, road } = asked.value ?? {};
-  return own !== undefined && road?.next?.blockers.every(({ code }) => code !== 'too_few_offers') === true && lacksOffers(own);
+  return (
+    own !== undefined &&
+    road?.next?.blockers.every(({ code }) => code !== 'too_few_offers') === true &&
+    lacksOffers(own)
+  );
 });
 
 function remedy(code: string): string | undefined {
@@ -138,7 +153,11 @@ async function done(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: progress }" :asked="asked">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
-    <PageActions><GroupPostButton :post="writePollPost(progress, { tasks: tasksOf(place.community.value)?.tasks })" /></PageActions>
+    <PageActions
+      ><GroupPostButton
+        :post="writePollPost(progress, { tasks: tasksOf(place.community.value)?.tasks })"
+      /></PageActions
+    >
     <div class="card road-card"><RoadStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />
     <StruckNote :struck="progress.poll.struck" />
@@ -166,29 +185,52 @@ async function done(): Promise<void> {
               :disabled="sending"
               @click="beginAgain"
               >{{
-                say(first?.task.kind === 'elect_again' ? T.electAgain : progress.poll.decided_nothing ? T.repeat : T.repeatOpen)
+                say(
+                  first?.task.kind === 'elect_again'
+                    ? T.electAgain
+                    : progress.poll.decided_nothing
+                      ? T.repeat
+                      : T.repeatOpen,
+                )
               }}</button
             >
-            <RouterLink v-else-if="progress.road.repeated_by" class="button" :to="linkTo('', community, progress.road.repeated_by)">{{
-              say(T.toRepeat)
-            }}</RouterLink>
+            <RouterLink
+              v-else-if="progress.road.repeated_by"
+              class="button"
+              :to="linkTo('', community, progress.road.repeated_by)"
+              >{{
+                say(T.toRepeat)
+              }}</RouterLink
+            >
           </template>
         </NextCard>
         <section v-if="blockers.length > 0 || needsOffers" class="card">
           <header><h2>{{ say(T.missing) }}</h2></header>
           <ul class="list">
             <li v-for="(blocker, index) in blockers" :key="index">
-              <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
+              <span class="tile" :class="{ warn: !blocker.until }"
+                ><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span
+              >
               <div class="grow"
-                >{{ say(describeBlocker(blocker)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
+                >{{ say(describeBlocker(blocker))
+                }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
                 ><p v-else-if="blocker.code === 'trustees_missing'">{{ say(T.whoTrusteesAre) }}</p></div
               >
-              <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{ say(T.handle) }}</RouterLink>
+              <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{
+                say(T.handle)
+              }}</RouterLink>
             </li>
             <li v-if="needsOffers">
               <span class="tile warn"><AppIcon :icon="CircleAlert" /></span>
               <div class="grow">{{ say(O.tooFew) }}</div>
-              <RouterLink v-if="mayOpen('items/edit', roles)" :to="linkTo('items/edit', community, poll)" class="small-button">{{ say(T.handle) }}</RouterLink>
+              <RouterLink
+                v-if="mayOpen('items/edit', roles)"
+                :to="linkTo('items/edit', community, poll)"
+                class="small-button"
+                >{{
+                  say(T.handle)
+                }}</RouterLink
+              >
             </li>
           </ul>
           <StepButton v-if="earlyStep" :progress="progress" :main="false" :label="earlyStep.stepName" @done="refresh" />
@@ -217,9 +259,18 @@ async function done(): Promise<void> {
         <ClockPart :until="state === 'nominating' ? soon : (progress.road.next?.earliest ?? soon)" @jumped="refresh" />
         <p v-if="petitionWarning" class="panel warn">{{ say(withShortDays(petitionWarning.words)) }}</p>
         <DatesCard v-if="milestones.length > 0 || state === 'draft'" :milestones="milestones" />
-        <FoldPart v-if="leads && (earlier.length > 0 || cancellable)" :icon="Undo2" :title="say(T.otherSteps)" :open="hasLapsed || undefined">
-          <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{ say(T.back) }}</button>
-          <button v-if="cancellable" type="button" class="button danger" @click="open = 'cancel'">{{ say(T.cancel) }}</button>
+        <FoldPart
+          v-if="leads && (earlier.length > 0 || cancellable)"
+          :icon="Undo2"
+          :title="say(T.otherSteps)"
+          :open="hasLapsed || undefined"
+        >
+          <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{
+            say(T.back)
+          }}</button>
+          <button v-if="cancellable" type="button" class="button danger" @click="open = 'cancel'">{{
+            say(T.cancel)
+          }}</button>
         </FoldPart>
       </div>
     </div>

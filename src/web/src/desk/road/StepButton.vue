@@ -13,17 +13,27 @@ import { STEP_ICONS } from './steps.ts';
 import StepDialog from './StepDialog.vue';
 import { findStepWords, T } from './words.ts';
 
-const { progress } = defineProps<{ progress: Progress; main: boolean /** Instead of the step's own name. */; label?: Said | undefined }>();
+const { progress } = defineProps<{
+  progress: Progress;
+  main: boolean /** Instead of the step's own name. */;
+  label?: Said | undefined;
+}>();
 const emit = defineEmits<{ done: [] }>();
 const next = computed(() => progress.road.next);
 const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
 const place = usePlace();
-/** Without the day on which the group was formed, the service cannot warn of its limit, so the check must not read as passed. */
+/**
+ * Without the day on which the group was formed, the service cannot warn of its limit, so the check must not read as
+ * passed.
+ */
 const reminder = computed(() => {
-  const isUnchecked = progress.poll.convener === 'preparatory_group' && place.community.value?.group_until === undefined;
-  const all = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap((words) => words ?? []);
+  const isUnchecked =
+    progress.poll.convener === 'preparatory_group' && place.community.value?.group_until === undefined;
+  const all = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap(
+    (words) => words ?? [],
+  );
   return all.length > 0 ? { zh: all.map(({ zh }) => zh).join(''), en: all.map(({ en }) => en).join(' ') } : undefined;
 });
 
@@ -35,7 +45,9 @@ function finish(): void {
 </script>
 
 <template>
-  <button type="button" class="button" :class="{ main }" @click="isOpen = true"><AppIcon v-if="icon" :icon="icon" />{{ say(label ?? name) }}</button>
+  <button type="button" class="button" :class="{ main }" @click="isOpen = true"
+    ><AppIcon v-if="icon" :icon="icon" />{{ say(label ?? name) }}</button
+  >
   <!-- Outside of the filled card and the page's head, whose styles it would take. -->
   <Teleport v-if="isOpen && next" to="#content">
     <!-- Made anew if the step has changed meanwhile: its times and its reason would be those of before. -->

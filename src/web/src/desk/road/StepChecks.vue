@@ -39,13 +39,19 @@ const others = computed(() => warnings.filter((one) => !against.includes(one)));
         <AppIcon :icon="TriangleAlert" />
         <div><b>{{ say(withShortDays(words)) }}</b><p v-if="advice">{{ say(advice) }}</p></div>
       </li>
-      <li v-if="refusal" class="found"><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li>
-      <li v-if="shortened.length > 0" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(warnOfPeriods(listed(shortened))) }}</li>
+      <li v-if="refusal" class="found"
+        ><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li
+      >
+      <li v-if="shortened.length > 0" class="is-warn"
+        ><AppIcon :icon="TriangleAlert" />{{ say(warnOfPeriods(listed(shortened))) }}</li
+      >
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
       <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
       >
-      <li v-for="{ words } in others" :key="words.en" class="soft"><AppIcon :icon="Info" />{{ say(withShortDays(words)) }}{{ say(T.notNow) }}</li>
+      <li v-for="{ words } in others" :key="words.en" class="soft"
+        ><AppIcon :icon="Info" />{{ say(withShortDays(words)) }}{{ say(T.notNow) }}</li
+      >
     </ul>
   </section>
 </template>

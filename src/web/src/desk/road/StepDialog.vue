@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Before a step that cannot be taken back: what becomes public, what can no longer be changed, and the reason in one's own words. */
+/**
+ * Before a step that cannot be taken back: what becomes public, what can no longer be changed, and the reason in one's
+ * own words.
+ */
 import { TriangleAlert } from 'lucide';
 import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -39,7 +42,9 @@ const emit = defineEmits<{ close: []; done: [] }>();
 
 const words = computed(() => findStepWords(next));
 const PREFIX = '/override_reasons/';
-const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, period }) => (possible && period ? [period] : []));
+const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, period }) =>
+  possible && period ? [period] : [],
+);
 /** The periods that the service names when the step is tried with the chosen days. */
 const foundPeriods = ref<string[]>([]);
 /** All periods that are cut short. */
@@ -47,7 +52,9 @@ const named = computed(() => [...new Set([...runningPeriods, ...foundPeriods.val
 const namePeriod = (name: string): Said => PERIODS[name] ?? said(name, name);
 const reasons = reactive<Record<string, string>>({});
 /** A result can be published before all objections are answered. */
-const unanswered = computed(() => next.action === 'publish_result' && next.blockers.some((own) => own.can_be_set_aside));
+const unanswered = computed(
+  () => next.action === 'publish_result' && next.blockers.some((own) => own.can_be_set_aside),
+);
 const reason = ref('');
 const opens = ref(road.proposed_voting?.opens ?? next.opens ?? '');
 const closes = ref(road.proposed_voting?.closes ?? next.closes ?? '');
@@ -65,16 +72,33 @@ watch(
 );
 const { sending, problem, wrong, clear, send } = useForm();
 
-const given = computed(() => Object.fromEntries(named.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : []))));
-const input = computed(() => ({ community, poll, version, next, reasons: given.value, reason: reason.value.trim(), opens: opens.value, closes: closes.value }));
+const given = computed(() =>
+  Object.fromEntries(named.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : []))),
+);
+const input = computed(() => ({
+  community,
+  poll,
+  version,
+  next,
+  reasons: given.value,
+  reason: reason.value.trim(),
+  opens: opens.value,
+  closes: closes.value,
+}));
 /** A step that needs a reason can be tried once there is one. */
-const explained = computed(() => named.value.every((name) => given.value[name]) && (!unanswered.value || input.value.reason !== ''));
-const complete = computed(() => explained.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')));
+const explained = computed(
+  () => named.value.every((name) => given.value[name]) && (!unanswered.value || input.value.reason !== ''),
+);
+const complete = computed(
+  () => explained.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')),
+);
 const preview = ask(async () => (complete.value ? previewStep(input.value) : undefined));
 /** Not that of earlier input, if the newest attempt has failed. */
 const tried = computed(() => (preview.problem ? undefined : preview.value));
 /** Stands among the checks, until the step itself is refused and says it at its field. */
-const refusal = computed(() => (problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message)));
+const refusal = computed(() =>
+  problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message),
+);
 
 function notePeriods(refused: Refused | undefined): void {
   const pointers = refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(PREFIX)) ?? [];
@@ -100,7 +124,9 @@ function refreshSoon(): void {
   isStale.value = hasNotice(next.action);
   timer = setTimeout(refresh, TYPING_PAUSE_MS);
 }
-watch(() => JSON.stringify([given.value, input.value.reason, opens.value, closes.value]), refreshSoon, { flush: 'sync' });
+watch(() => JSON.stringify([given.value, input.value.reason, opens.value, closes.value]), refreshSoon, {
+  flush: 'sync',
+});
 onBeforeUnmount(() => clearTimeout(timer));
 
 const notice = computed(() => tried.value?.notice);
@@ -108,12 +134,16 @@ const notice = computed(() => tried.value?.notice);
 // The road's warning about a petition is about the planned days, not about those in the announcement's fields.
 // What to tell the office about deliveries comes too late for the step that follows its answer.
 const OUTDATED: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
-const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== OUTDATED[next.action]));
+const warnings = computed(
+  () => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== OUTDATED[next.action]),
+);
 const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
 const isSettled = ref(false);
 const isNoteShown = ref(false);
 const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
-const lastDayToPost = computed(() => (next.action === 'announce' ? tried.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined));
+const lastDayToPost = computed(() =>
+  next.action === 'announce' ? tried.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined,
+);
 
 const take = (): Promise<void> =>
   send(async () => {
@@ -143,11 +173,23 @@ const take = (): Promise<void> =>
             :shortened="named.map(namePeriod)"
             :is-refused="problem !== undefined"
           />
-          <SecrecyNote v-if="next.action === 'publish_result'" :community="community" :poll="poll" stage="counted" @ready="isNoteShown = true" />
+          <SecrecyNote
+            v-if="next.action === 'publish_result'"
+            :community="community"
+            :poll="poll"
+            stage="counted"
+            @ready="isNoteShown = true"
+          />
           <template v-if="next.action === 'announce'">
             <div class="voting-times">
               <TimeField v-model="opens" :label="say(T.opens)" :wrong="wrong['opens']" />
-              <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends @update:model-value="isEndChosen = true" />
+              <TimeField
+                v-model="closes"
+                :label="say(T.closes)"
+                :wrong="wrong['closes']"
+                ends
+                @update:model-value="isEndChosen = true"
+              />
             </div>
             <VotingDays :plan="tried?.plan ?? []" />
           </template>
@@ -161,9 +203,18 @@ const take = (): Promise<void> =>
             :wrong="wrong[PREFIX.slice(1) + name] ?? ''"
             @update:model-value="reasons[name] = $event"
           />
-          <TextField v-if="unanswered" v-model="reason" :label="say(T.whyUnanswered)" :lines="3" :most="1000" :wrong="wrong['reason'] ?? ''" />
+          <TextField
+            v-if="unanswered"
+            v-model="reason"
+            :label="say(T.whyUnanswered)"
+            :lines="3"
+            :most="1000"
+            :wrong="wrong['reason'] ?? ''"
+          />
           <p class="note warn"
-            ><AppIcon :icon="TriangleAlert" /><span>{{ say(words.fixes) }} <b v-if="lastDayToPost">{{ say(postBy(dayNamed(lastDayToPost))) }}</b></span></p
+            ><AppIcon :icon="TriangleAlert" /><span
+              >{{ say(words.fixes) }} <b v-if="lastDayToPost">{{ say(postBy(dayNamed(lastDayToPost))) }}</b></span
+            ></p
           >
           <p v-if="next.action === 'announce'" class="hint">{{ say(T.earlyPosting) }}</p>
           <template v-if="hasNotice(next.action)">
@@ -184,7 +235,14 @@ const take = (): Promise<void> =>
       </div>
       <div class="actions">
         <!-- Nobody takes the step before they can read the notice, and no button moves away under the pointer. -->
-        <button type="submit" class="button main" :disabled="sending || isStale || preview.waiting || awaitsNote || !isSettled">{{ say(words.name) }}</button>
+        <button
+          type="submit"
+          class="button main"
+          :disabled="sending || isStale || preview.waiting || awaitsNote || !isSettled"
+          >{{
+            say(words.name)
+          }}</button
+        >
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
         <WarningsTick :against="against" @settled="isSettled = $event" />
       </div>

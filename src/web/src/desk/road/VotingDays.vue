@@ -15,7 +15,12 @@ const countDays = (days: number): string => `${days} ${days === 1 ? 'day' : 'day
 const lasting = (name: Said, days: number): Said => said(`${name.zh} ${days} 天`, `${name.en}: ${countDays(days)}`);
 const postWithin = (days: number): Said => said(`留给张贴 ${days} 天`, `${countDays(days)} for posting`);
 
-function part(kind: string, nameFor: (days: number) => Said, first: number, last: number): { kind: string; name: Said; range: Said }[] {
+function part(
+  kind: string,
+  nameFor: (days: number) => Said,
+  first: number,
+  last: number,
+): { kind: string; name: Said; range: Said }[] {
   const [days, from, until] = [last - first + 1, short(nameDay(first)), short(nameDay(last))];
   const range = days === 1 ? from : said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
   return days > 0 ? [{ kind, name: nameFor(days), range }] : [];

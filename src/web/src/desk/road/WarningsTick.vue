@@ -18,5 +18,7 @@ watch(isSettled, (value) => emit('settled', value), { immediate: true });
 </script>
 
 <template>
-  <label v-if="against.length > 0" class="choice warnings-tick"><input v-model="isTicked" type="checkbox" @change.stop />{{ say(T.readWarnings) }}</label>
+  <label v-if="against.length > 0" class="choice warnings-tick"
+    ><input v-model="isTicked" type="checkbox" @change.stop />{{ say(T.readWarnings) }}</label
+  >
 </template>

@@ -7,7 +7,8 @@ import { BEIJING, DAY } from '../local-time.ts';
 import { hasLapsed } from './lapse.ts';
 
 /** Days are counted from 1 January 1970, in Beijing. */
-export const dayAt = (time: string | number): number => Math.floor(((typeof time === 'number' ? time : Date.parse(time)) + BEIJING) / DAY);
+export const dayAt = (time: string | number): number =>
+  Math.floor(((typeof time === 'number' ? time : Date.parse(time)) + BEIJING) / DAY);
 /** Of a local day, `2026-06-20`. */
 export const dayFrom = (date: string): number => Date.parse(`${date}T00:00:00Z`) / DAY;
 /** The day that ends with a deadline, or in which it lies. */
@@ -54,7 +55,10 @@ export interface Dates {
 
 const POSTED: Readonly<Record<string, readonly [begins: Said, ends: Said]>> = {
   roll: [said('名册公示', 'Roll published'), said('名册公示期满', 'Publication of the roll ends')],
-  candidates: [said('候选人公示', 'Candidates published'), said('候选人公示期满', 'Publication of the candidates ends')],
+  candidates: [
+    said('候选人公示', 'Candidates published'),
+    said('候选人公示期满', 'Publication of the candidates ends'),
+  ],
   notice: [said('会议公告', 'Meeting announced'), said('会议公告期满', 'Notice of the meeting ends')],
   result_comment: [said('结果公示', 'Result published'), said('结果公示期满', 'Last day to object to the result')],
 };
@@ -70,7 +74,12 @@ const PERIOD_OF: Partial<Record<Phase, string>> = {
 export const findPeriodStart = ({ periods }: Schema<'Poll'>, state: Phase): string | undefined =>
   periods.find(({ period }) => period === PERIOD_OF[state])?.began;
 
-const NOTICE_OF: Readonly<Record<string, string>> = { roll: 'roll', candidates: 'candidates', notice: 'meeting', result_comment: 'result' };
+const NOTICE_OF: Readonly<Record<string, string>> = {
+  roll: 'roll',
+  candidates: 'candidates',
+  notice: 'meeting',
+  result_comment: 'result',
+};
 const FILE = said('备案期限', 'file');
 const HANG = said('贴好', 'hang');
 /** The kinds of tasks whose date the calendar does not have anyway, with what its cell says. */
@@ -96,25 +105,41 @@ const PLANNED: Readonly<Record<string, { from?: Names; until?: Names; span?: Spa
     from: [said('开始候选人报名', 'Nominations open'), said('报名', 'stand')],
     until: [said('报名截止', 'Nominations close'), said('报名止', 'ends')],
   },
-  candidates_published: { from: [said('公布候选人', 'Publish the candidates'), said('候选人', 'list')], span: 'expected' },
+  candidates_published: {
+    from: [said('公布候选人', 'Publish the candidates'), said('候选人', 'list')],
+    span: 'expected',
+  },
   announced: { from: [said('发布会议公告', 'Announce the meeting'), said('公告', 'notice')] },
-  open: { from: [said('投票开始', 'Voting begins'), said('投票', 'opens')], until: [said('投票截止', 'Voting ends'), said('截止', 'closes')], span: 'voting' },
+  open: {
+    from: [said('投票开始', 'Voting begins'), said('投票', 'opens')],
+    until: [said('投票截止', 'Voting ends'), said('截止', 'closes')],
+    span: 'voting',
+  },
   published: { from: [said('公布结果', 'Publish the result'), said('结果', 'result')], span: 'expected' },
   final: { from: [said('结果生效', 'The result is final'), said('生效', 'final')] },
   filed: { until: [said('最晚这天备案', 'Last day to file'), FILE] },
 };
 
-const FILE_BEFORE_FINAL: Names = [said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'), FILE];
+const FILE_BEFORE_FINAL: Names = [
+  said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'),
+  FILE,
+];
 
 /** The days of a plan that the poll's own periods do not tell. Without a road, no stage is reached. */
 export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<'PollRoad'>): Dates {
   const [spans, milestones]: [Span[], Milestone[]] = [[], []];
   const reachedWith: Partial<Record<Phase, Phase>> = { open: 'announced', filed: 'counted' };
-  const isReached = (state: string): boolean => road?.stops.some((stop) => stop.state === state && stop.reached_at !== undefined) ?? false;
+  const isReached = (state: string): boolean =>
+    road?.stops.some((stop) => stop.state === state && stop.reached_at !== undefined) ?? false;
   for (const { state, from, post_by: postBy, until, provisional } of plan) {
     const add = (date: string | undefined, names: Names | undefined, isFixed = false): void => {
       if (date && names)
-        milestones.push({ day: dayFrom(date), name: names[0], brief: names[1], plan: provisional ? 'provisional' : isFixed ? undefined : 'proposed' });
+        milestones.push({
+          day: dayFrom(date),
+          name: names[0],
+          brief: names[1],
+          plan: provisional ? 'provisional' : isFixed ? undefined : 'proposed',
+        });
     };
     const names = PLANNED[state] ?? {};
     if (isReached(state)) {
@@ -122,7 +147,8 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
       if (state === 'nominating') add(until, names.until, true);
     } else if (!isReached(reachedWith[state] ?? state)) {
       add(from, names.from);
-      const isBeforeFinal = state === 'filed' && until !== undefined && plan.some((stage) => stage.state === 'final' && stage.from > until);
+      const isBeforeFinal =
+        state === 'filed' && until !== undefined && plan.some((stage) => stage.state === 'final' && stage.from > until);
       add(until, isBeforeFinal ? FILE_BEFORE_FINAL : names.until);
       // The days for hanging a notice are no part of its period.
       if (names.span && until) spans.push({ kind: names.span, first: dayFrom(postBy ?? from), last: dayFrom(until) });
@@ -131,7 +157,12 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
   return { spans, milestones };
 }
 
-export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
+export function listDates(
+  poll: Schema<'Poll'>,
+  road: Schema<'PollRoad'>,
+  tasks: readonly Schema<'EstateTask'>[],
+  groupUntil?: string,
+): Dates {
   if (hasLapsed(tasks, poll.id) || road.state === 'cancelled') return { spans: [], milestones: [] };
   const planned = listPlanned(
     road.plan.filter(({ state }) => !poll.decided_nothing || state !== 'final'),
@@ -140,20 +171,36 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
   const [spans, milestones]: [Span[], Milestone[]] = [[...planned.spans], []];
   const closes = closeOf(poll);
   if (poll.meeting && closes) {
-    const [first, last] = [dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens), lastDayBefore(closes)];
+    const [first, last] = [
+      dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens),
+      lastDayBefore(closes),
+    ];
     if (!road.start_delayed) spans.push({ kind: 'voting', first, last });
     const [name, brief] =
       road.start_delayed && !road.expected_start
         ? [said('原定开始投票，开始时间待定', 'Voting was to begin; its start is open'), said('原定', 'was due')]
         : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
-    milestones.push(road.expected_start ? { day: dayFrom(road.expected_start), name, brief, plan: 'proposed' } : { day: first, name, brief });
+    milestones.push(
+      road.expected_start
+        ? { day: dayFrom(road.expected_start), name, brief, plan: 'proposed' }
+        : { day: first, name, brief },
+    );
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }
   for (const { period, began, last_day: lastDay } of poll.periods) {
     const [posted, last] = [POSTED[period], lastDay === undefined ? undefined : dayFrom(lastDay)];
-    if (posted) milestones.push({ day: dayAt(began), name: posted[0], brief: period === 'notice' ? said('公告', 'notice') : said('公示', 'posted') });
+    if (posted)
+      milestones.push({
+        day: dayAt(began),
+        name: posted[0],
+        brief: period === 'notice' ? said('公告', 'notice') : said('公示', 'posted'),
+      });
     // The service counts from the publication until there are photos, but nobody should rely on that day.
-    if (last === undefined || road.warnings.some(({ code, notice }) => notice === NOTICE_OF[period] && code.startsWith('notice_'))) continue;
+    if (
+      last === undefined ||
+      road.warnings.some(({ code, notice }) => notice === NOTICE_OF[period] && code.startsWith('notice_'))
+    )
+      continue;
     if (posted) {
       spans.push({ kind: 'posted', first: dayAt(began), last });
       milestones.push({ day: last, name: posted[1], brief: said('期满', 'ends') });
@@ -162,11 +209,16 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
   for (const { kind, poll: id, title, due } of tasks) {
     const brief = DEADLINES[kind];
     // Writing is only the first part of what has to be done by that day.
-    const what = kind === 'write_notice' ? said(`${title.zh}，贴好并拍照`, `${title.en}; hang it and take photos`) : title;
-    if (brief && due && id === poll.id) milestones.push({ day: dayFrom(due), name: said(`最晚这天：${what.zh}`, `Last day: ${what.en}`), brief });
+    const what =
+      kind === 'write_notice' ? said(`${title.zh}，贴好并拍照`, `${title.en}; hang it and take photos`) : title;
+    if (brief && due && id === poll.id)
+      milestones.push({ day: dayFrom(due), name: said(`最晚这天：${what.zh}`, `Last day: ${what.en}`), brief });
   }
   if (groupUntil && !poll.meeting && poll.convener === 'preparatory_group') {
-    const name = said('筹备期限：投票最好在这天以前截止', 'The preparatory group’s time is up: best end the voting by then');
+    const name = said(
+      '筹备期限：投票最好在这天以前截止',
+      'The preparatory group’s time is up: best end the voting by then',
+    );
     milestones.push({ day: dayFrom(groupUntil), name, brief: said('筹备期限', 'limit') });
   }
   // On one day, what is planned follows what is fixed: the result follows the end of the voting.

@@ -1,4 +1,7 @@
-/** What the card of a poll's next step says: the reader's first task, or else what the poll waits for. Its dates are the service's. */
+/**
+ * What the card of a poll's next step says: the reader's first task, or else what the poll waits for. Its dates are the
+ * service's.
+ */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { area, people } from '../../base/figures.ts';
@@ -13,7 +16,10 @@ import { REMEDIES } from './remedies.ts';
 import { NEXT, STEP_WORDS, STEPS, T } from './words.ts';
 
 /** A screen of the desk, or another page of the service. */
-export type Way = { readonly name: Said } & ({ readonly path: string; readonly of?: 'community' | 'poll' } | { readonly href: string });
+export type Way = { readonly name: Said } & (
+  | { readonly path: string; readonly of?: 'community' | 'poll' }
+  | { readonly href: string }
+);
 
 export interface NextStep {
   readonly heading: Said;
@@ -28,7 +34,8 @@ export interface NextStep {
   readonly isWait?: boolean;
 }
 
-const sentence = ({ zh, en }: Said): Said => withShortDays(said(/[。！？]$/.test(zh) ? zh : `${zh}。`, /[.!?]$/.test(en) ? en : `${en}.`));
+const sentence = ({ zh, en }: Said): Said =>
+  withShortDays(said(/[。！？]$/.test(zh) ? zh : `${zh}。`, /[.!?]$/.test(en) ? en : `${en}.`));
 const TO_RESULT: Way = { name: said('看结果', 'See the result'), path: 'result' };
 const TO_TURNOUT: Way = { name: NEXT.toTurnout, path: 'turnout' };
 const TO_DOORS: Way = { name: said('打开“我的楼栋”', 'Open “My stairs”'), href: '/doors' };
@@ -59,25 +66,44 @@ function byDecision(next: Schema<'NextStep'>, poll: Schema<'Poll'>, roles: reado
     if (!remedy) continue;
     const { words } = own;
     if (!isInGroup) return { heading: remedy.name, lines: [sentence(words), NEXT.groupOnly], ways: [], isWait: true };
-    return { heading: remedy.name, lines: [sentence(words), afterwards], ways: [{ ...remedy, name: NEXT.handle }, ...toList], step, stepName: despite };
+    return {
+      heading: remedy.name,
+      lines: [sentence(words), afterwards],
+      ways: [{ ...remedy, name: NEXT.handle }, ...toList],
+      step,
+      stepName: despite,
+    };
   }
   const [blocker] = blockers;
   if (blocker) {
-    const waits = next.action === 'make_final' ? NEXT.waitsForFinal : said(`等公示期满，再${name.zh}`, `After the period: ${name.en.toLowerCase()}`);
+    const waits =
+      next.action === 'make_final'
+        ? NEXT.waitsForFinal
+        : said(`等公示期满，再${name.zh}`, `After the period: ${name.en.toLowerCase()}`);
     const onlyWaits = blockers.every(({ until }) => until) && next.action !== 'open';
     const heading = onlyWaits ? waits : said(`还不能${name.zh}`, `Not yet: ${name.en.toLowerCase()}`);
-    const lines = onlyWaits ? [NEXT.mayObject, ...(step ? [NEXT.early] : []), T.howDaysCount] : blockers.map(({ words }) => sentence(words));
+    const lines = onlyWaits
+      ? [NEXT.mayObject, ...(step ? [NEXT.early] : []), T.howDaysCount]
+      : blockers.map(({ words }) => sentence(words));
     const stepName = onlyWaits ? said(`提前${name.zh}`, `${name.en} early`) : despite;
-    const ways = next.action === 'make_final' ? [TO_RESULT] : toList.map((way) => ({ ...way, name: stepName ?? way.name }));
+    const ways =
+      next.action === 'make_final' ? [TO_RESULT] : toList.map((way) => ({ ...way, name: stepName ?? way.name }));
     return { heading, lines, ways, step, stepName, isWait: onlyWaits || !isInGroup };
   }
   if (next.action === 'open') {
     if (roles.includes('canvasser')) return { heading: NEXT.deliver, lines: [NEXT.opensByItself], ways: [TO_DOORS] };
     return { heading: NEXT.waitsForVoting, lines: [NEXT.opensByItself], ways: [], isWait: true };
   }
-  if (next.action === 'file') return { heading: NEXT.isFinal, lines: [], ways: [...toAudit(poll, roles), TO_RESULT], step, isWait: true };
+  if (next.action === 'file')
+    return { heading: NEXT.isFinal, lines: [], ways: [...toAudit(poll, roles), TO_RESULT], step, isWait: true };
   const lines = [STEP_WORDS[next.action]?.publishes ?? name, ...(isChair ? [] : [T.chairOnly])];
-  return { heading: name, lines, ways: next.action === 'publish_result' ? [TO_RESULT] : toList, step: step && 'main', isWait: !isChair };
+  return {
+    heading: name,
+    lines,
+    ways: next.action === 'publish_result' ? [TO_RESULT] : toList,
+    step: step && 'main',
+    isWait: !isChair,
+  };
 }
 
 const toAudit = (poll: Schema<'Poll'>, roles: readonly Role[]): Way[] =>
@@ -86,25 +112,45 @@ const toAudit = (poll: Schema<'Poll'>, roles: readonly Role[]): Way[] =>
 function whileVoting(voting: Schema<'VotingNow'> | undefined, roles: readonly Role[]): NextStep {
   if (!voting) return { heading: NEXT.voting, lines: [NEXT.auditLater], ways: [], isWait: true };
   if (roles.includes('teller') && !roles.includes('chair')) {
-    return { heading: NEXT.envelopes, lines: [NEXT.envelopesHow], ways: [{ name: NEXT.toEnvelopes, path: 'envelopes' }] };
+    return {
+      heading: NEXT.envelopes,
+      lines: [NEXT.envelopesHow],
+      ways: [{ name: NEXT.toEnvelopes, path: 'envelopes' }],
+    };
   }
   const gap = subtract(voting.needed, voting.took_part);
-  if (gap.people + gap.area === 0) return { heading: NEXT.reached, lines: [NEXT.reachedHow, NEXT.sealBoxes], ways: [TO_TURNOUT], isWait: true };
+  if (gap.people + gap.area === 0)
+    return { heading: NEXT.reached, lines: [NEXT.reachedHow, NEXT.sealBoxes], ways: [TO_TURNOUT], isWait: true };
   const gaps = [...(gap.people > 0 ? [people(gap.people)] : []), ...(gap.area > 0 ? [area(gap.area)] : [])];
   const missing = said(gaps.map(({ zh }) => zh).join('、'), gaps.map(({ en }) => en).join(' and '));
   if (!roles.includes('canvasser'))
-    return { heading: said(`还差 ${missing.zh}`, `${missing.en} short`), lines: [NEXT.orInvalid], ways: [TO_TURNOUT], isWait: true };
-  return { heading: said(`还差 ${missing.zh}，请上门提醒`, `${missing.en} short: knock on doors`), lines: [NEXT.orInvalid], ways: [TO_DOORS, TO_TURNOUT] };
+    return {
+      heading: said(`还差 ${missing.zh}`, `${missing.en} short`),
+      lines: [NEXT.orInvalid],
+      ways: [TO_TURNOUT],
+      isWait: true,
+    };
+  return {
+    heading: said(`还差 ${missing.zh}，请上门提醒`, `${missing.en} short: knock on doors`),
+    lines: [NEXT.orInvalid],
+    ways: [TO_DOORS, TO_TURNOUT],
+  };
 }
 
 function whileCounting(counting: Schema<'CountingNow'> | undefined): NextStep {
   if (!counting) return { heading: NEXT.counting, lines: [NEXT.auditLater], ways: [], isWait: true };
   if (counting.entries_until || counting.papers_open) {
     const how = counting.entries_until ? NEXT.emptyBoxesHow : NEXT.papersHow;
-    return { heading: NEXT.waitsForTellers, lines: [how], ways: [{ name: NEXT.followCount, path: 'count' }], isWait: true };
+    return {
+      heading: NEXT.waitsForTellers,
+      lines: [how],
+      ways: [{ name: NEXT.followCount, path: 'count' }],
+      isWait: true,
+    };
   }
   const ways = [{ name: NEXT.toTrustees, path: 'result' }];
-  if (counting.shared < counting.trustees_needed) return { heading: NEXT.trustees, lines: [NEXT.trusteesHow], ways, isWait: true };
+  if (counting.shared < counting.trustees_needed)
+    return { heading: NEXT.trustees, lines: [NEXT.trusteesHow], ways, isWait: true };
   return { heading: NEXT.counting, lines: [T.byItself], ways: [TO_RESULT], isWait: true };
 }
 
@@ -112,11 +158,17 @@ function whileCounting(counting: Schema<'CountingNow'> | undefined): NextStep {
 const LAST_DAYS = 2;
 
 /** What the card shows beside a task's own words and button. */
-function addToTask({ kind, poll, days_left: daysLeft }: Task, roles: readonly Role[]): Pick<NextStep, 'lines' | 'ways'> {
+function addToTask(
+  { kind, poll, days_left: daysLeft }: Task,
+  roles: readonly Role[],
+): Pick<NextStep, 'lines' | 'ways'> {
   const toDoors = roles.includes('canvasser') ? [TO_DOORS] : [];
   switch (kind) {
     case 'remind_voters':
-      return { lines: daysLeft !== undefined && daysLeft <= LAST_DAYS ? [NEXT.papersOut, NEXT.sealBoxes] : [], ways: toDoors };
+      return {
+        lines: daysLeft !== undefined && daysLeft <= LAST_DAYS ? [NEXT.papersOut, NEXT.sealBoxes] : [],
+        ways: toDoors,
+      };
     case 'deliveries':
     case 'door_wishes':
       return { lines: [], ways: toDoors };
@@ -135,11 +187,19 @@ function addToTask({ kind, poll, days_left: daysLeft }: Task, roles: readonly Ro
 }
 
 /** `first` is the reader's most urgent task, and `tasks` are all of the poll's, also those of others. */
-export function findNextStep(progress: Progress, roles: readonly Role[], first: Task | undefined, tasks: readonly Task[]): NextStep {
+export function findNextStep(
+  progress: Progress,
+  roles: readonly Role[],
+  first: Task | undefined,
+  tasks: readonly Task[],
+): NextStep {
   const { poll, road } = progress;
   const byState = findByState(progress, roles);
-  // These lead to the step by a screen of their own. Beside the filing's task, its last step would be read as “handed in”.
-  const isStepListed = tasks.some(({ step, kind }) => step !== undefined || ['publish_candidates', 'file_result'].includes(kind));
+  // These lead to the step by a screen of their own. Beside the filing's task, its last step would be read as “handed
+  // in”.
+  const isStepListed = tasks.some(
+    ({ step, kind }) => step !== undefined || ['publish_candidates', 'file_result'].includes(kind),
+  );
   const name = (road.next && STEPS[road.next.action]) ?? T.next;
   // A step that the service does not advise yet stays possible, as a side button.
   const stepName = byState.step === 'main' ? said(`仍要${name.zh}`, `${name.en} nevertheless`) : byState.stepName;
@@ -151,20 +211,33 @@ export function findNextStep(progress: Progress, roles: readonly Role[], first: 
   }
   // Whoever cannot take the step is told what comes before it, not the step itself.
   const awaited = road.next && tasks.find(({ mine, urgency }) => !mine && urgency !== 'optional');
-  if (awaited) return { heading: awaited.title, lines: [sentence(awaited.hint), sentence(nameDoers(awaited.roles))], ways: [], isWait: true, ...aside };
+  if (awaited)
+    return {
+      heading: awaited.title,
+      lines: [sentence(awaited.hint), sentence(nameDoers(awaited.roles))],
+      ways: [],
+      isWait: true,
+      ...aside,
+    };
   return byState;
 }
 
 function findByState({ poll, road }: Progress, roles: readonly Role[]): NextStep {
   if (road.warnings.some(({ code }) => code === 'nomination_runs')) {
-    return { heading: NEXT.waitsForNominations, lines: [NEXT.mayStand], ways: [{ name: NEXT.toNominations, path: 'nominations' }], isWait: true };
+    return {
+      heading: NEXT.waitsForNominations,
+      lines: [NEXT.mayStand],
+      ways: [{ name: NEXT.toNominations, path: 'nominations' }],
+      isWait: true,
+    };
   }
   if (poll.decided_nothing && (road.state === 'published' || road.state === 'final')) {
     const again = road.can_repeat ? [T.repeatNote] : road.repeated_by ? [NEXT.isRepeated] : [];
     const lines = [road.state === 'published' ? NEXT.mayObject : NEXT.nothingToFile, ...again];
     return { heading: NEXT.undecided, lines, ways: [...toAudit(poll, roles), TO_RESULT], isWait: true };
   }
-  if (road.start_delayed && road.next?.blockers.length === 0) return { heading: NEXT.waitsForVoting, lines: [NEXT.startDelayed], ways: [], isWait: true };
+  if (road.start_delayed && road.next?.blockers.length === 0)
+    return { heading: NEXT.waitsForVoting, lines: [NEXT.startDelayed], ways: [], isWait: true };
   if (road.next) {
     const next = byDecision(road.next, poll, roles);
     const audit = road.state === 'counted' || road.state === 'published' ? toAudit(poll, roles) : [];

@@ -10,9 +10,17 @@ interface Remedy {
 }
 
 const IMPORT: Remedy = { of: 'community', path: 'roll/import', name: said('先导入业主名册', 'First import the roll') };
-const VERSIONS: Remedy = { of: 'community', path: 'roll/versions', name: said('先核对名册的版本', 'First check the roll’s version') };
+const VERSIONS: Remedy = {
+  of: 'community',
+  path: 'roll/versions',
+  name: said('先核对名册的版本', 'First check the roll’s version'),
+};
 const ITEMS: Remedy = { of: 'poll', path: 'items', name: said('先改好表决事项', 'First mend the questions') };
-const NOMINATIONS: Remedy = { of: 'poll', path: 'nominations', name: said('先办完报名和审查', 'First finish the nominations') };
+const NOMINATIONS: Remedy = {
+  of: 'poll',
+  path: 'nominations',
+  name: said('先办完报名和审查', 'First finish the nominations'),
+};
 const OPENING: Remedy = { of: 'poll', path: 'opening', name: said('做好投票前的准备', 'Prepare the voting') };
 
 /** Where a blocker is removed: the path of a screen, and whether it belongs to the poll. */
@@ -20,14 +28,22 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_roll: IMPORT,
   rows_waiting: { ...IMPORT, name: said('先核对完导入的名册', 'First finish checking the roll') },
   roll_counts_otherwise: { ...IMPORT, name: said('先重新导入业主名册', 'First import the roll again') },
-  overlaps_undecided: { of: 'community', path: 'roll/overlaps', name: said('先定下这几户怎么算票', 'First decide how these flats vote') },
+  overlaps_undecided: {
+    of: 'community',
+    path: 'roll/overlaps',
+    name: said('先定下这几户怎么算票', 'First decide how these flats vote'),
+  },
   roll_not_frozen: VERSIONS,
   roll_differs: VERSIONS,
   package_unsound: ITEMS,
   too_few_offers: { ...ITEMS, name: said('先把方案写上', 'First enter the offers') },
   not_small: ITEMS,
   extent_empty: ITEMS,
-  gaps_unfilled: { of: 'poll', path: 'items/edit', name: said('先填好表决事项里的空', 'First fill in the gaps of the questions') },
+  gaps_unfilled: {
+    of: 'poll',
+    path: 'items/edit',
+    name: said('先填好表决事项里的空', 'First fill in the gaps of the questions'),
+  },
   objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'First answer the objections') },
   no_candidates: NOMINATIONS,
   nominations_undecided: NOMINATIONS,

@@ -14,7 +14,8 @@ export const STEP_ICONS: Readonly<Record<string, IconNode>> = {
 };
 
 /** Whether a notice follows from the step. */
-export const hasNotice = (action: string): boolean => ['publish_roll', 'open_nomination', 'announce', 'publish_result'].includes(action);
+export const hasNotice = (action: string): boolean =>
+  ['publish_roll', 'open_nomination', 'announce', 'publish_result'].includes(action);
 
 export interface StepInput {
   readonly community: string;
@@ -34,20 +35,42 @@ const reasonsOf = (reasons: StepInput['reasons']): { override_reasons?: Readonly
   Object.keys(reasons).length > 0 ? { override_reasons: reasons } : {};
 
 /** Takes the step. Candidates are published on their own screen, because their order is decided there. */
-export function takeStep({ community, poll, version, next, reasons, reason, opens, closes }: StepInput): Promise<unknown> {
+export function takeStep({
+  community,
+  poll,
+  version,
+  next,
+  reasons,
+  reason,
+  opens,
+  closes,
+}: StepInput): Promise<unknown> {
   const params = { path: { community, poll }, header: { 'If-Match': version } };
   const why = reasonsOf(reasons);
   switch (next.action) {
     case 'publish_roll':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/publish-roll', { params, body: { roll_version: next.roll_version ?? '' } }));
+      return read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/publish-roll', {
+          params,
+          body: { roll_version: next.roll_version ?? '' },
+        }),
+      );
     case 'open_nomination':
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: why }));
     case 'announce':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/announce', { params, body: { opens, closes, ...why } }));
+      return read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/announce', { params, body: { opens, closes, ...why } }),
+      );
     case 'open':
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: why }));
     case 'publish_result':
-      if (reason) return read(api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers', { params, body: { reason } }));
+      if (reason)
+        return read(
+          api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers', {
+            params,
+            body: { reason },
+          }),
+        );
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result', { params }));
     case 'make_final':
       return read(api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: why }));
@@ -59,10 +82,19 @@ export function takeStep({ community, poll, version, next, reasons, reason, open
 }
 
 /**
- * What the step would lead to, without taking it: the notice that would hang then. Refused for the same reasons as the step. Undefined for
- * steps without a notice of their own.
+ * What the step would lead to, without taking it: the notice that would hang then. Refused for the same reasons as the
+ * step. Undefined for steps without a notice of their own.
  */
-export async function previewStep({ community, poll, version, next, reasons, reason, opens, closes }: StepInput): Promise<Schema<'StepPreview'> | undefined> {
+export async function previewStep({
+  community,
+  poll,
+  version,
+  next,
+  reasons,
+  reason,
+  opens,
+  closes,
+}: StepInput): Promise<Schema<'StepPreview'> | undefined> {
   const why = reasonsOf(reasons);
   const bodies: Readonly<Record<string, Schema<'StepToTry'>>> = {
     publish_roll: { step: 'publish_roll', roll_version: next.roll_version ?? '' },

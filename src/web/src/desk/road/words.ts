@@ -14,7 +14,10 @@ export interface StepWords {
 
 const BEGIN_AFTER_WAIT: StepWords = {
   name: said('开始投票', 'Begin the voting'),
-  publishes: said('公告期已经满了。投票马上开始，截止时间不变。', 'The notice period is over. The voting begins at once, and its end does not move.'),
+  publishes: said(
+    '公告期已经满了。投票马上开始，截止时间不变。',
+    'The notice period is over. The voting begins at once, and its end does not move.',
+  ),
   fixes: said('投票开始以后不能停下来重来，只能取消。', 'A voting that has begun can only be cancelled.'),
 };
 
@@ -47,7 +50,10 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   },
   publish_candidates: {
     name: said('公布候选人', 'Publish the candidates'),
-    publishes: said('候选人的照片、简历和排列顺序会公开。', 'Photos, résumés and the order of the candidates become public.'),
+    publishes: said(
+      '候选人的照片、简历和排列顺序会公开。',
+      'Photos, résumés and the order of the candidates become public.',
+    ),
     fixes: said(
       '公布以后，报名就结束了。之后改名单，要重新公示满天数。',
       'This ends the nominations. If the list changes later, it hangs for the whole period again.',
@@ -107,16 +113,25 @@ export const T = {
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Go there'),
   beside: said('还有这些要做', 'There is also this to do'),
-  byItself: said('现在没有要您做的一步，到时间会自动进行。', 'There is no step for you now; the next one comes by itself.'),
+  byItself: said(
+    '现在没有要您做的一步，到时间会自动进行。',
+    'There is no step for you now; the next one comes by itself.',
+  ),
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
-  noticeRefused: said('请先改好检查里指出的问题，这里才会显示公告。', 'The notice is shown once you have corrected what the check found.'),
+  noticeRefused: said(
+    '请先改好检查里指出的问题，这里才会显示公告。',
+    'The notice is shown once you have corrected what the check found.',
+  ),
   whyUnanswered: said(
     '还有异议没有答复，为什么现在公布？原因会公开。',
     'Objections are not answered yet. Why publish the result now? The reason is published.',
   ),
-  offersDrawn: said('发布时抽签排定方案的顺序，可能和预览不同。', 'The order of the offers is drawn now, and may differ from the preview.'),
+  offersDrawn: said(
+    '发布时抽签排定方案的顺序，可能和预览不同。',
+    'The order of the offers is drawn now, and may differ from the preview.',
+  ),
   beginAgain: said('用这些内容重新开始', 'Begin again with these contents'),
   repeat: said('用这些内容重新表决', 'Vote again with these contents'),
   repeatOpen: said('没有定下来的，重新表决', 'Vote again on what is undecided'),
@@ -139,7 +154,10 @@ export const T = {
     '填好的内容会抄到新的表决里；公示过的，要重新公示满天数。',
     'All that was entered is taken along; what was published is published for its whole period again.',
   ),
-  begunAgain: said('新的表决已经建好，内容和上次一样；上次有错的，请先改过来。', 'The new vote has the earlier texts; first correct what was wrong in them.'),
+  begunAgain: said(
+    '新的表决已经建好，内容和上次一样；上次有错的，请先改过来。',
+    'The new vote has the earlier texts; first correct what was wrong in them.',
+  ),
   opens: said('投票开始', 'The voting begins'),
   closes: said('投票截止', 'The voting ends'),
   asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),
@@ -237,7 +255,10 @@ export const STEPS: Readonly<Partial<Record<StepAction, Said>>> = {
 export const NEXT = {
   handle: said('去办理', 'Resolve'),
   waitsForNominations: said('等报名截止，再公布候选人', 'After the deadline: publish the candidates'),
-  mayStand: said('报名期间，业主可以自荐或推荐；收到的报名请及时审查。', 'Meanwhile owners can stand or recommend. Review nominations as they come.'),
+  mayStand: said(
+    '报名期间，业主可以自荐或推荐；收到的报名请及时审查。',
+    'Meanwhile owners can stand or recommend. Review nominations as they come.',
+  ),
   toNominations: said('看报名情况', 'See the nominations'),
   toList: said('去公布名单', 'Publish the list'),
   waitsForFinal: said('等公示期满，结果就生效', 'The result is final after the period'),
@@ -251,7 +272,10 @@ export const NEXT = {
   undecided: said('这次表决没有形成决定', 'This vote has decided nothing'),
   nothingToFile: said('不用备案。', 'There is nothing to file.'),
   isRepeated: said('已经重新发起了一次表决。', 'A new vote has been begun.'),
-  startDelayed: said('投票不会自动开始，要等负责人来开始。', 'The voting will not begin by itself; the chair has to begin it.'),
+  startDelayed: said(
+    '投票不会自动开始，要等负责人来开始。',
+    'The voting will not begin by itself; the chair has to begin it.',
+  ),
   opensByItself: said(
     '到时间投票会自动开始。那天还要写好、贴出《投票开始公告》。',
     'The voting begins by itself at its time. Its notice is to be written and hung that day.',
@@ -282,7 +306,10 @@ export const NEXT = {
     'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count paper ballots”.',
   ),
   toOpening: said('扫完了，去登记开箱', 'All scanned: record the opening'),
-  papersHow: said('两位计票人各数一遍，数字一致以后封存。', 'Two tellers count separately, and seal the sheet once they agree.'),
+  papersHow: said(
+    '两位计票人各数一遍，数字一致以后封存。',
+    'Two tellers count separately, and seal the sheet once they agree.',
+  ),
   waitsForTellers: said('等计票人清点纸质选票', 'The tellers count the paper ballots'),
   demoCounts: said(
     '演示里没有真的纸质选票：点页面最上面的“请大家开票计票”。',
@@ -290,7 +317,10 @@ export const NEXT = {
   ),
   followCount: said('看计票进展', 'Follow the count'),
   trustees: said('请计票受托人签名、开票', 'The trustees sign and decrypt the totals'),
-  trusteesHow: said('受托人在各自的电脑上做，做完就有结果。', 'Each does it on their own computer; then the result is there.'),
+  trusteesHow: said(
+    '受托人在各自的电脑上做，做完就有结果。',
+    'Each does it on their own computer; then the result is there.',
+  ),
   toTrustees: said('看还在等谁', 'See who is still to act'),
   toVerify: said('核对结果', 'Check the result'),
   filed: said('这次表决已经办完', 'This vote is finished'),

@@ -19,23 +19,34 @@ const { community, version } = defineProps<{ community: string; version: string 
 const [route, router] = [useRoute(), useRouter()];
 const asked = ask(async () => {
   const list = (cursor: string | undefined) =>
-    read(api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } } }));
+    read(
+      api.GET('/api/v1/communities/{community}/roll/versions', {
+        params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
+      }),
+    );
   const [own, all] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/roll/versions/{version}', { params: { path: { community, version } } })),
+    read(
+      api.GET('/api/v1/communities/{community}/roll/versions/{version}', { params: { path: { community, version } } }),
+    ),
     readWhole(list),
   ]);
   return { own, older: all.filter(({ number }) => number < own.number) };
 });
 const since = computed(() => String(route.query['since'] ?? ''));
-const choose = (event: Event): Promise<unknown> => router.replace({ query: { since: (event.target as HTMLSelectElement).value } });
+const choose = (event: Event): Promise<unknown> =>
+  router.replace({ query: { since: (event.target as HTMLSelectElement).value } });
 
 const page = ({ cursor }: ListQuery) =>
   read(
     api.GET('/api/v1/communities/{community}/roll/versions/{version}/changes', {
-      params: { path: { community, version }, query: { limit: 100, ...(since.value && { since: since.value }), ...(cursor && { cursor }) } },
+      params: {
+        path: { community, version },
+        query: { limit: 100, ...(since.value && { since: since.value }), ...(cursor && { cursor }) },
+      },
     }),
   );
-const shown = (unit: Schema<'UnitShown'>): string => [unit.name, say(area(unit.area_centi_m2)), say(USES[unit.use])].join(' · ');
+const shown = (unit: Schema<'UnitShown'>): string =>
+  [unit.name, say(area(unit.area_centi_m2)), say(USES[unit.use])].join(' · ');
 </script>
 
 <template>
@@ -48,7 +59,9 @@ const shown = (unit: Schema<'UnitShown'>): string => [unit.name, say(area(unit.a
       <p v-if="older.length > 1" class="filters">
         <label for="since">{{ say(T.compare) }}</label>
         <select id="since" :value="since || older[0]?.id" @change="choose">
-          <option v-for="one in older" :key="one.id" :value="one.id">{{ say(versionName(one.number)) }} · {{ say(moment(one.made_at)) }}</option>
+          <option v-for="one in older" :key="one.id" :value="one.id"
+            >{{ say(versionName(one.number)) }} · {{ say(moment(one.made_at)) }}</option
+          >
         </select>
       </p>
       <ListFrame :key="since" :page="page">
@@ -66,10 +79,18 @@ const shown = (unit: Schema<'UnitShown'>): string => [unit.name, say(area(unit.a
               <tbody>
                 <tr v-for="change in rows" :key="change.building + change.stair + change.room">
                   <td>
-                    <RouterLink v-if="change.after" :to="linkToFlat(community, change)">{{ say(room(change)) }}</RouterLink>
+                    <RouterLink v-if="change.after" :to="linkToFlat(community, change)">{{
+                      say(room(change))
+                    }}</RouterLink>
                     <template v-else>{{ say(room(change)) }}</template>
                   </td>
-                  <td>{{ !change.before ? say(T.added) : !change.after ? say(T.removed) : change.facets.map((facet) => say(FACETS[facet])).join(' · ') }}</td>
+                  <td>{{
+                    !change.before
+                      ? say(T.added)
+                      : !change.after
+                        ? say(T.removed)
+                        : change.facets.map((facet) => say(FACETS[facet])).join(' · ')
+                  }}</td>
                   <td>{{ change.before ? shown(change.before) : '–' }}</td>
                   <td>{{ change.after ? shown(change.after) : '–' }}</td>
                 </tr>

@@ -16,7 +16,8 @@ defineProps<{ community: string; claims: readonly Claim[] }>();
     <p v-if="claims.length === 0">{{ say(F.noClaim) }}</p>
     <ul class="lines">
       <li v-for="claim in claims" :key="claim.id">
-        <RouterLink :to="linkToClaim(community, claim)">{{ say(day(claim.created_at)) }}</RouterLink> {{ say(STATES[claim.state]) }}
+        <RouterLink :to="linkToClaim(community, claim)">{{ say(day(claim.created_at)) }}</RouterLink>
+        {{ say(STATES[claim.state]) }}
         <small>{{ groupedSerial(claim.number) }}</small>
       </li>
     </ul>

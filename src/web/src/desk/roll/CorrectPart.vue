@@ -57,7 +57,9 @@ const listed = (text: string): { name: string; id_number?: string; phone?: strin
     .map((line) => line.split(/[,，、\t]/).map((part) => part.trim()))
     .filter(([name]) => name)
     // No ID number has the form of a mobile number, so its place may be left out.
-    .map(([name = '', ...rest]) => (rest.length === 1 && readMobile(rest.join('')) !== undefined ? [name, '', ...rest] : [name, ...rest]))
+    .map(([name = '', ...rest]) =>
+      rest.length === 1 && readMobile(rest.join('')) !== undefined ? [name, '', ...rest] : [name, ...rest],
+    )
     .map(([name = '', id = '', phone = '']) => ({ name, ...(id && { id_number: id }), ...(phone && { phone }) }));
 
 const givesPhone = computed(() => listed(owners.value).some(({ phone }) => phone));
@@ -74,7 +76,9 @@ async function findRemoved(people: readonly { name: string }[]): Promise<string[
   if (leaveOut.value) return [];
   const plain = (name: string): string => name.normalize('NFKC').replace(/\s/g, '');
   const params = { path: { community, unit } };
-  const now = await read(api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params, body: { purpose: 'identity' } }));
+  const now = await read(
+    api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params, body: { purpose: 'identity' } }),
+  );
   return now.owners.map(({ name }) => name).filter((name) => !people.some((own) => plain(own.name) === plain(name)));
 }
 
@@ -85,19 +89,30 @@ function correct(): Promise<void> | undefined {
   badArea.value = !leaveOut.value && area.value.trim() !== '' && centi === undefined;
   if (badArea.value) return undefined;
   const people = listed(owners.value);
-  const changes = { ...(centi !== undefined && { area_centi_m2: centi }), ...(people.length > 0 && { owners: people }) };
+  const changes = {
+    ...(centi !== undefined && { area_centi_m2: centi }),
+    ...(people.length > 0 && { owners: people }),
+  };
   const body = { reason: reason.value, leave_out: leaveOut.value, ...(leaveOut.value ? {} : changes) };
   return send(async () => {
     const params = { path: { community, unit } };
     if (!isConfirmed && (leaveOut.value || people.length > 0)) {
-      const effects = await read(api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body }));
+      const effects = await read(
+        api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body }),
+      );
       const removed = await findRemoved(people);
       if (effects.lapsing_lines > 0 || removed.length > 0) {
         warning.value = { effects, removed };
         return;
       }
     }
-    await read(api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', { params, body, headers: key({ unit, body }) }));
+    await read(
+      api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
+        params,
+        body,
+        headers: key({ unit, body }),
+      }),
+    );
     [area.value, owners.value, reason.value] = ['', '', ''];
     tell(T.saved);
     emit('done');
@@ -111,7 +126,13 @@ function correct(): Promise<void> | undefined {
       <p>{{ say(T.hint) }}</p>
       <FormProblem :problem="problem" />
       <template v-if="!leaveOut">
-        <TextField v-model="area" :label="say(T.area)" inputmode="numeric" :wrong="badArea ? say(T.badArea) : wrong['area_centi_m2']" optional />
+        <TextField
+          v-model="area"
+          :label="say(T.area)"
+          inputmode="numeric"
+          :wrong="badArea ? say(T.badArea) : wrong['area_centi_m2']"
+          optional
+        />
         <TextField
           v-model="owners"
           :label="say(T.owners)"
@@ -125,13 +146,17 @@ function correct(): Promise<void> | undefined {
       </template>
       <label class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
       <TextField v-model="reason" :label="say(T.reason)" :most="1000" :wrong="wrong['reason']" />
-      <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{ say(T.save) }}</button>
+      <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{
+        say(T.save)
+      }}</button>
     </form>
     <DialogFrame v-if="warning" :heading="say(T.heading)" @close="warning = undefined">
       <p v-if="warning.removed.length > 0" class="panel warn"><strong>{{ say(REMOVES(warning.removed)) }}</strong></p>
       <EffectsNote :effects="warning.effects" />
       <div class="actions">
-        <button type="button" class="button danger" :disabled="sending" @click="correct">{{ say(T.saveAnyway) }}</button>
+        <button type="button" class="button danger" :disabled="sending" @click="correct">{{
+          say(T.saveAnyway)
+        }}</button>
         <button type="button" class="button" @click="warning = undefined">{{ say(W.cancel) }}</button>
       </div>
     </DialogFrame>

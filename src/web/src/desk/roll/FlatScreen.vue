@@ -20,7 +20,9 @@ import './roll.css';
 
 const { community, unit } = defineProps<{ community: string /** Its address: `3-2-501`. */; unit: string }>();
 const asked = ask(async () => {
-  const card = read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit } } }));
+  const card = read(
+    api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit } } }),
+  );
   return {
     card: await card.catch((reason: unknown): undefined => {
       if (!(reason instanceof Refused) || reason.status !== 404) throw reason;
@@ -42,7 +44,8 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
   <AskedPart v-slot="{ value: { card } }" :asked="asked">
     <p class="back"
       ><RouterLink :to="{ path: linkTo('roll', community), query: card ? { building: card.unit.building } : {} }"
-        >← {{ say(F.back) }}<template v-if="card?.unit.building"> · {{ say(building(card.unit.building)) }}</template></RouterLink
+        >← {{ say(F.back)
+        }}<template v-if="card?.unit.building"> · {{ say(building(card.unit.building)) }}</template></RouterLink
       ></p
     >
     <h1 v-if="!card">{{ unit }}</h1>
@@ -50,9 +53,20 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
     <template v-else>
       <h1>{{ say(room(card.unit)) }} <span lang="zh-CN">{{ card.unit.names }}</span></h1>
       <p class="soft">
-        {{ say(USES[card.unit.use]) }}<template v-if="typeof card.unit.area_centi_m2 === 'number'"> · {{ say(area(card.unit.area_centi_m2)) }}</template>
+        {{ say(USES[card.unit.use])
+        }}<template v-if="typeof card.unit.area_centi_m2 === 'number'">
+          · {{ say(area(card.unit.area_centi_m2)) }}</template
+        >
       </p>
-      <SlipPart v-for="poll in card.polls" :key="poll.poll" :community="community" :poll="poll" :flat="card.unit" :roles="roles" @changed="refresh" />
+      <SlipPart
+        v-for="poll in card.polls"
+        :key="poll.poll"
+        :community="community"
+        :poll="poll"
+        :flat="card.unit"
+        :roles="roles"
+        @changed="refresh"
+      />
       <div class="grid halves">
         <OwnersPart
           v-if="has('chair', 'member', 'supervisor', 'canvasser')"
@@ -66,7 +80,13 @@ const has = (...some: readonly Role[]): boolean => some.some((role) => roles.val
         <VotePart v-if="has('chair', 'member', 'supervisor', 'teller')" :community="community" :voter="card.voter" />
         <ClaimsPart v-if="card.claims" :community="community" :claims="card.claims" />
       </div>
-      <CorrectPart v-if="has('chair', 'member')" :key="card.unit.id" :community="community" :unit="card.unit.id" @done="showCorrection" />
+      <CorrectPart
+        v-if="has('chair', 'member')"
+        :key="card.unit.id"
+        :community="community"
+        :unit="card.unit.id"
+        @done="showCorrection"
+      />
     </template>
   </AskedPart>
 </template>

@@ -23,14 +23,22 @@ const choose = (event: Event): Promise<unknown> =>
 
 const only = computed(() => (building.value ? { building: building.value } : {}));
 const page = (asked: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/roll/units', { params: { path, query: { limit: 100, ...only.value, ...asked } } }));
-const uses = computed(() => [{ value: 'all', name: say(T.anyUse) }, ...Object.entries(USES).map(([value, name]) => ({ value, name: say(name) }))]);
+  read(
+    api.GET('/api/v1/communities/{community}/roll/units', {
+      params: { path, query: { limit: 100, ...only.value, ...asked } },
+    }),
+  );
+const uses = computed(() => [
+  { value: 'all', name: say(T.anyUse) },
+  ...Object.entries(USES).map(([value, name]) => ({ value, name: say(name) })),
+]);
 const orders = computed(() => [
   { value: 'address', name: say(T.byRoom) },
   { value: 'largest', name: say(T.byArea) },
 ]);
 /** Canvassers are not told the areas. */
-const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean => rows.some((flat) => typeof flat.area_centi_m2 === 'number');
+const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
+  rows.some((flat) => typeof flat.area_centi_m2 === 'number');
 </script>
 
 <template>
@@ -45,9 +53,16 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean => rows.some((fl
     :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: only, name: say(T.heading) }"
   >
     <template #more>
-      <select v-if="(buildings.value?.items.length ?? 0) > 1" :value="building" :aria-label="say(T.building)" @change="choose">
+      <select
+        v-if="(buildings.value?.items.length ?? 0) > 1"
+        :value="building"
+        :aria-label="say(T.building)"
+        @change="choose"
+      >
         <option value="">{{ say(T.everywhere) }}</option>
-        <option v-for="own in buildings.value?.items" :key="own.name" :value="own.name">{{ say(called(own.name)) }} · {{ count(own.units) }}</option>
+        <option v-for="own in buildings.value?.items" :key="own.name" :value="own.name"
+          >{{ say(called(own.name)) }} · {{ count(own.units) }}</option
+        >
       </select>
     </template>
     <template #default="{ rows }">

@@ -15,6 +15,8 @@ const prepares = computed(() => isInGroup(place.community.value));
 <template>
   <div class="empty">
     <p>{{ say(roles.includes('canvasser') ? T.noBuilding : T.noRoll) }}</p>
-    <RouterLink v-if="prepares" class="button main" :to="linkTo('roll/import', community)">{{ say(T.import) }}</RouterLink>
+    <RouterLink v-if="prepares" class="button main" :to="linkTo('roll/import', community)">{{
+      say(T.import)
+    }}</RouterLink>
   </div>
 </template>

@@ -33,7 +33,9 @@ const record = (): Promise<void> =>
   send(async () => {
     const body = { reason: reason.value };
     const params = { path: { community, version, pair: overlap.pair }, header: key(body) };
-    const kept = await read(api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', { params, body }));
+    const kept = await read(
+      api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', { params, body }),
+    );
     decision.value = kept.decision ?? undefined;
     writing.value = false;
   });
@@ -45,20 +47,34 @@ const record = (): Promise<void> =>
       <li v-for="voter in overlap.voters" :key="voter.number">
         <strong lang="zh-CN">{{ voter.name }}</strong> · {{ say(weight(flatsOf(voter))) }}
         <ul class="flats">
-          <li v-for="unit in voter.units" :key="addressOf(unit)"><RouterLink :to="linkToFlat(community, unit)">{{ say(room(unit)) }}</RouterLink></li>
+          <li v-for="unit in voter.units" :key="addressOf(unit)"
+            ><RouterLink :to="linkToFlat(community, unit)">{{ say(room(unit)) }}</RouterLink></li
+          >
         </ul>
       </li>
     </ul>
     <p>{{ say(T.inBoth) }} <strong lang="zh-CN">{{ overlap.shared.join('、') }}</strong></p>
     <p v-if="decision">
-      ✓ <span lang="zh-CN">{{ decision.reason }}</span> <small lang="zh-CN">{{ by }} {{ say(moment(decision.at)) }}</small>{{ ' '
-      }}<button v-if="decides && !writing" type="button" class="small-button" @click="writing = true">{{ say(T.again) }}</button>
+      ✓ <span lang="zh-CN">{{ decision.reason }}</span>{{ ' '
+      }}<small lang="zh-CN">{{ by }} {{ say(moment(decision.at)) }}</small>{{ ' '
+      }}<button v-if="decides && !writing" type="button" class="small-button" @click="writing = true">{{
+        say(T.again)
+      }}</button>
     </p>
     <form v-if="writing" @submit.prevent="record">
       <FormProblem :problem="problem" />
       <TextField v-model="reason" :label="say(T.whyTwo)" :most="500" :wrong="wrong['reason']" />
       <p class="usual">
-        <button v-for="usual in USUAL_REASONS" :key="usual.zh" type="button" class="small-button" @click="reason = say(usual)">{{ say(usual) }}</button>
+        <button
+          v-for="usual in USUAL_REASONS"
+          :key="usual.zh"
+          type="button"
+          class="small-button"
+          @click="reason = say(usual)"
+          >{{
+            say(usual)
+          }}</button
+        >
       </p>
       <button type="submit" class="button main" :disabled="sending">{{ say(T.keepTwo) }}</button>
       <button v-if="decision" type="button" class="button" @click="writing = false">{{ say(W.cancel) }}</button>

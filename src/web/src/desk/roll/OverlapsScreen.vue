@@ -34,7 +34,15 @@ const page = (version: string, cursor: string | undefined) =>
     <MoreRows v-else :page="(cursor) => page(version!.id, cursor)">
       <template #default="{ rows }">
         <p class="soft">{{ say(T.overlapsNote) }}</p>
-        <OverlapCard v-for="own in rows" :key="own.pair" :community="community" :version="version.id" :overlap="own" :names="names.value" :decides="decides" />
+        <OverlapCard
+          v-for="own in rows"
+          :key="own.pair"
+          :community="community"
+          :version="version.id"
+          :overlap="own"
+          :names="names.value"
+          :decides="decides"
+        />
       </template>
       <template #none><p class="empty">{{ say(T.noOverlap) }}</p></template>
     </MoreRows>

@@ -32,7 +32,12 @@ let lastPurpose = '';
 const look = (purpose: string): Promise<void> =>
   send(async () => {
     lastPurpose = purpose;
-    shown.value = await read(api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params: { path: { community, unit } }, body: { purpose } }));
+    shown.value = await read(
+      api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
+        params: { path: { community, unit } },
+        body: { purpose },
+      }),
+    );
   });
 watch(
   () => revision,
@@ -64,15 +69,32 @@ function finishEditing(): void {
         <small v-if="owner.phone_changed_at"> · {{ say(F.phoneChanged) }} {{ say(day(owner.phone_changed_at)) }}</small>
         <small v-if="owner.last_four"> · {{ say(F.lastFour) }} {{ owner.last_four }}</small>
         <small v-if="owner.guardian" lang="zh-CN"> · {{ say(F.guardian) }} {{ owner.guardian }}</small>
-        <template v-if="mayChangePhones">{{ ' ' }}<button type="button" class="small-button" @click="edited = owner">{{ say(CHANGE_PHONE) }}</button></template>
+        <template v-if="mayChangePhones"
+          >{{ ' '
+          }}<button type="button" class="small-button" @click="edited = owner">{{
+            say(CHANGE_PHONE)
+          }}</button></template
+        >
       </p>
-      <p v-if="shown.representative">{{ say(F.representative) }} <span lang="zh-CN">{{ shown.representative }}</span></p>
+      <p v-if="shown.representative"
+        >{{ say(F.representative) }} <span lang="zh-CN">{{ shown.representative }}</span></p
+      >
     </template>
     <template v-else>
       <p>{{ say(F.purpose) }}</p>
       <p v-if="mayCorrect" class="soft">{{ say(TO_CHANGE) }}</p>
       <p>
-        <button v-for="own in PURPOSES" :key="own.value" type="button" class="button" :disabled="sending" @click="look(own.value)">{{ say(own.name) }}</button>
+        <button
+          v-for="own in PURPOSES"
+          :key="own.value"
+          type="button"
+          class="button"
+          :disabled="sending"
+          @click="look(own.value)"
+          >{{
+            say(own.name)
+          }}</button
+        >
       </p>
     </template>
     <PhoneDialog

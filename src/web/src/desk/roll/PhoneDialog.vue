@@ -48,9 +48,19 @@ const save = (): Promise<void> =>
   send(async () => {
     // A blank would remove the number too, so it is sent as what it is: no number.
     const change = { phone: removes.value ? '' : phone.value.trim() || '-', replaces_phones: true };
-    const body = { reason: reason.value, leave_out: false, owners: names.map((own) => ({ name: own, ...(own === name && change) })) };
+    const body = {
+      reason: reason.value,
+      leave_out: false,
+      owners: names.map((own) => ({ name: own, ...(own === name && change) })),
+    };
     const params = { path: { community, unit } };
-    await read(api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', { params, body, headers: key({ unit, body }) }));
+    await read(
+      api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
+        params,
+        body,
+        headers: key({ unit, body }),
+      }),
+    );
     tell(removes.value ? T.removed : T.saved);
     emit('done');
   });
@@ -60,12 +70,31 @@ const save = (): Promise<void> =>
   <DialogFrame :heading="say(T.heading)" :hint="name" @close="$emit('close')">
     <form @submit.prevent="save">
       <FormProblem :problem="problem" />
-      <TextField v-if="!removes" v-model="phone" type="tel" inputmode="tel" :label="say(T.phone)" :hint="say(T.hint)" :most="30" :wrong="wrong['phone']" />
-      <label v-if="mobiles.length > 0" class="choice explained"><input v-model="removes" type="checkbox" /><span>{{ say(REMOVE()) }}</span></label>
-      <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="1000" :wrong="wrong['reason']" />
+      <TextField
+        v-if="!removes"
+        v-model="phone"
+        type="tel"
+        inputmode="tel"
+        :label="say(T.phone)"
+        :hint="say(T.hint)"
+        :most="30"
+        :wrong="wrong['phone']"
+      />
+      <label v-if="mobiles.length > 0" class="choice explained"
+        ><input v-model="removes" type="checkbox" /><span>{{ say(REMOVE()) }}</span></label
+      >
+      <TextField
+        v-model="reason"
+        :label="say(T.reason)"
+        :hint="say(T.reasonHint)"
+        :most="1000"
+        :wrong="wrong['reason']"
+      />
       <PhoneChangeNote />
       <div class="actions">
-        <button type="submit" class="button" :class="removes ? 'danger' : 'main'" :disabled="sending">{{ say(T.save) }}</button>
+        <button type="submit" class="button" :class="removes ? 'danger' : 'main'" :disabled="sending">{{
+          say(T.save)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

@@ -30,7 +30,13 @@ const T = {
   ),
   reason: said('为什么', 'Why'),
 };
-const effects = ask(() => read(api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', { params: { path: { community, version } } })));
+const effects = ask(() =>
+  read(
+    api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', {
+      params: { path: { community, version } },
+    }),
+  ),
+);
 const reason = ref('');
 const { sending, problem, wrong, key, send } = useForm();
 const restore = (): Promise<void> =>

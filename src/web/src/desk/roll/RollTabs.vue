@@ -18,12 +18,16 @@ const TABS = [
 ] as const;
 const tabs = computed(() => {
   const roles = rolesIn(place.community.value);
-  return TABS.filter(({ not }) => roles.some((role) => role !== 'operator' && !(not as readonly Role[]).includes(role)));
+  return TABS.filter(({ not }) =>
+    roles.some((role) => role !== 'operator' && !(not as readonly Role[]).includes(role)),
+  );
 });
 </script>
 
 <template>
   <nav v-if="tabs.length > 1" class="subtabs" :aria-label="say(T.parts)">
-    <RouterLink v-for="tab in tabs" :key="tab.path" :to="linkTo(`roll${tab.path}`, community)">{{ say(tab.name) }}</RouterLink>
+    <RouterLink v-for="tab in tabs" :key="tab.path" :to="linkTo(`roll${tab.path}`, community)">{{
+      say(tab.name)
+    }}</RouterLink>
   </nav>
 </template>

@@ -40,7 +40,12 @@ const ACTS = {
     reasons: LOSSES,
     name: F.replaceDo,
     act: async (because: Because, header: Headers): Promise<void> => {
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', { params: { path: voter, header }, body: { because } }));
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
+          params: { path: voter, header },
+          body: { because },
+        }),
+      );
       sheet.value = undefined;
       if (!byAuthority) void print();
     },
@@ -53,7 +58,11 @@ const ACTS = {
     reasons: LOSSES,
     name: F.send,
     act: async (_: Because, header: Headers): Promise<void> => {
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', { params: { path: voter, header } }));
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
+          params: { path: voter, header },
+        }),
+      );
       sheet.value = undefined;
       tell(F.sendTold);
     },
@@ -65,7 +74,12 @@ const ACTS = {
     reasons: LOSSES,
     name: F.void,
     act: async (because: Because, header: Headers): Promise<void> => {
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', { params: { path: voter, header }, body: { because } }));
+      await read(
+        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
+          params: { path: voter, header },
+          body: { because },
+        }),
+      );
       sheet.value = undefined;
       tell(F.voidTold);
     },
@@ -98,7 +112,12 @@ const { sending, problem: notRecorded, key, send } = useForm();
 const hand = (serial: string): Promise<void> =>
   send(async () => {
     const body = { serial, how: 'in_person' as const };
-    const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path, header: key(body) }, body }));
+    const { id } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
+        params: { path, header: key(body) },
+        body,
+      }),
+    );
     shown.value = false;
     sheet.value = undefined;
     tell(F.handedTold, async () => {
@@ -113,14 +132,41 @@ const hand = (serial: string): Promise<void> =>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
     <button v-if="sheet" type="button" class="button main" @click="print">{{ say(F.print) }}</button>
-    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="open = 'replace'">{{ say(F.replace) }}</button>
-    <button v-if="!byAuthority && !service.sms?.codes_only" type="button" class="button" @click="open = 'send'">{{ say(F.send) }}</button>
-    <button v-if="poll.state === 'open' && slip.state !== 'void'" type="button" class="button danger" @click="open = 'void'">{{ say(F.void) }}</button>
+    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="open = 'replace'">{{
+      say(F.replace)
+    }}</button>
+    <button v-if="!byAuthority && !service.sms?.codes_only" type="button" class="button" @click="open = 'send'">{{
+      say(F.send)
+    }}</button>
+    <button
+      v-if="poll.state === 'open' && slip.state !== 'void'"
+      type="button"
+      class="button danger"
+      @click="open = 'void'"
+      >{{
+        say(F.void)
+      }}</button
+    >
   </div>
   <CodesOnlyNote v-if="!byAuthority" :instead="F.postInstead" />
   <ReasonDialog v-if="act" v-bind="act" @close="open = undefined" @done="done" />
-  <SheetView v-if="shown && sheet" :html="sheet.html" :name="`${say(F.slip)} ${say(room(slip.address))}`" @close="shown = false" @printed="printed = true">
+  <SheetView
+    v-if="shown && sheet"
+    :html="sheet.html"
+    :name="`${say(F.slip)} ${say(room(slip.address))}`"
+    @close="shown = false"
+    @printed="printed = true"
+  >
     <FormProblem :problem="notRecorded" />
-    <button v-if="printed && sheet.serial" type="button" class="button main" :disabled="sending" @click="hand(sheet.serial)">{{ say(F.handed) }}</button>
+    <button
+      v-if="printed && sheet.serial"
+      type="button"
+      class="button main"
+      :disabled="sending"
+      @click="hand(sheet.serial)"
+      >{{
+        say(F.handed)
+      }}</button
+    >
   </SheetView>
 </template>

@@ -53,8 +53,12 @@ watch(
 
 const T = { oldSlip: said('原来的通知单', 'The earlier slip'), slip: said('现在的通知单', 'The present slip') };
 /** Under a request, the state alone would read as its answer. */
-const slipName = computed(() => (requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip));
-const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.value.every(({ wants }) => wants === 'paper'));
+const slipName = computed(() =>
+  requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip,
+);
+const wantsOnlyPaper = computed(
+  () => requests.value.length > 0 && requests.value.every(({ wants }) => wants === 'paper'),
+);
 </script>
 
 <template>
@@ -78,7 +82,9 @@ const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.valu
         <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
           · {{ say(F.home) }}
-          <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{ say(room(poll.slip.address)) }}</RouterLink></template
+          <RouterLink :to="linkTo(`roll/${encodeURIComponent(poll.slip.room)}`, community)">{{
+            say(room(poll.slip.address))
+          }}</RouterLink></template
         >
       </p>
       <SlipActions
@@ -98,7 +104,14 @@ const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.valu
         :leads="roles.includes('chair')"
         @changed="$emit('changed')"
       />
-      <PaperPart v-if="poll.papers" :community="community" :poll="poll.poll" :number="poll.slip.number" :papers="poll.papers" @changed="$emit('changed')" />
+      <PaperPart
+        v-if="poll.papers"
+        :community="community"
+        :poll="poll.poll"
+        :number="poll.slip.number"
+        :papers="poll.papers"
+        @changed="$emit('changed')"
+      />
     </template>
   </section>
 </template>

@@ -20,7 +20,8 @@ const { community, poll, deliveries, leads } = defineProps<{
 }>();
 const emit = defineEmits<{ changed: [] }>();
 const names = ask(() => staffNames(community));
-const correctable = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean => leads || [handed_by, recorded_by].includes(session.me?.id ?? '');
+const correctable = ({ handed_by, recorded_by }: Schema<'DeliveryListed'>): boolean =>
+  leads || [handed_by, recorded_by].includes(session.me?.id ?? '');
 
 const wrong = ref('');
 function done(): void {
@@ -34,10 +35,13 @@ function done(): void {
   <h3>{{ say(F.deliveries) }}</h3>
   <ul class="lines">
     <li v-for="own in deliveries" :key="own.id">
-      {{ say(moment(own.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(own.handed_by) }}</span> {{ say(HANDED[own.how]) }}
+      {{ say(moment(own.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(own.handed_by) }}</span>
+      {{ say(HANDED[own.how]) }}
       <small v-if="own.taken_back">{{ say(F.wasWrong) }}</small>
       <small v-else-if="!own.current">{{ say(F.oldSlip) }}</small>
-      <button v-else-if="correctable(own)" type="button" class="small-button" @click="wrong = own.id">{{ say(F.wrongRecord) }}</button>
+      <button v-else-if="correctable(own)" type="button" class="small-button" @click="wrong = own.id">{{
+        say(F.wrongRecord)
+      }}</button>
     </li>
   </ul>
   <ReasonDialog

@@ -21,7 +21,11 @@ const { community } = defineProps<{ community: string }>();
 const names = ask(() => staffNames(community));
 const newest = ref('');
 async function page({ cursor }: ListQuery) {
-  const rows = await read(api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { ...(cursor && { cursor }) } } }));
+  const rows = await read(
+    api.GET('/api/v1/communities/{community}/roll/versions', {
+      params: { path: { community }, query: { ...(cursor && { cursor }) } },
+    }),
+  );
   if (!cursor) newest.value = rows.items[0]?.id ?? '';
   return rows;
 }
@@ -65,8 +69,12 @@ const RESTORE = said('恢复这一版', 'Restore');
                 {{ say(area((own.parking_counts ? own.with_parking : own.without_parking).area_centi_m2)) }}
               </td>
               <td>
-                <RouterLink v-if="own.number > 1" :to="linkTo(`roll/versions/${own.id}`, community)">{{ say(T.changes) }}</RouterLink>
-                <button v-if="restores && own.id !== newest" type="button" class="small-button" @click="chosen = own">{{ say(RESTORE) }}</button>
+                <RouterLink v-if="own.number > 1" :to="linkTo(`roll/versions/${own.id}`, community)">{{
+                  say(T.changes)
+                }}</RouterLink>
+                <button v-if="restores && own.id !== newest" type="button" class="small-button" @click="chosen = own">{{
+                  say(RESTORE)
+                }}</button>
               </td>
             </tr>
           </tbody>
@@ -75,5 +83,13 @@ const RESTORE = said('恢复这一版', 'Restore');
     </template>
     <template #none><NoRoll :community="community" /></template>
   </ListFrame>
-  <RestoreDialog v-if="chosen" :community="community" :version="chosen.id" :number="chosen.number" :base="newest" @close="chosen = undefined" @done="done" />
+  <RestoreDialog
+    v-if="chosen"
+    :community="community"
+    :version="chosen.id"
+    :number="chosen.number"
+    :base="newest"
+    @close="chosen = undefined"
+    @done="done"
+  />
 </template>

@@ -23,9 +23,12 @@ const seesFlats = rolesIn(place.community.value).some((role) => role !== 'audito
 const path = (version: string): string => `/api/v1/communities/${community}/roll/versions/${version}/voters`;
 const page = (version: string, query: ListQuery) =>
   read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', { params: { path: { community, version }, query: { limit: 100, ...query } } }),
+    api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
+      params: { path: { community, version }, query: { limit: 100, ...query } },
+    }),
   );
-const totals = ({ parking_counts, with_parking, without_parking }: Version) => (parking_counts ? with_parking : without_parking);
+const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
+  parking_counts ? with_parking : without_parking;
 </script>
 
 <template>
@@ -71,9 +74,13 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) => (
                 <td>
                   <ul class="flats">
                     <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
-                      <component :is="seesFlats ? 'RouterLink' : 'span'" :to="seesFlats ? linkToFlat(community, unit) : undefined">{{
-                        say(room(unit))
-                      }}</component>
+                      <component
+                        :is="seesFlats ? 'RouterLink' : 'span'"
+                        :to="seesFlats ? linkToFlat(community, unit) : undefined"
+                        >{{
+                          say(room(unit))
+                        }}</component
+                      >
                       <small v-if="!unit.counts">{{ say(bracketed(T.noArea)) }}</small>
                     </li>
                   </ul>

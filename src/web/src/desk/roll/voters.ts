@@ -7,7 +7,9 @@ export type Version = Schema<'RollVersion'>;
 
 /** The newest version; none before the first import. */
 export async function newestVersion(community: string): Promise<Version | undefined> {
-  const { items } = await read(api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 1 } } }));
+  const { items } = await read(
+    api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 1 } } }),
+  );
   return items[0];
 }
 

@@ -71,7 +71,9 @@ export const PAPERS: Readonly<Partial<Record<PaperState, Said>>> = {
 
 /** `15 套合起来算 1 人`. */
 export const weight = (flats: number): Said =>
-  flats > 1 ? said(`${flats} 套合起来算 1 人`, `${flats} units together count as 1 person`) : said('算 1 人', 'count as 1 person');
+  flats > 1
+    ? said(`${flats} 套合起来算 1 人`, `${flats} units together count as 1 person`)
+    : said('算 1 人', 'count as 1 person');
 
 export const ORIGINS: Readonly<Record<RollOrigin, Said>> = {
   import: said('导入文件', 'imported file'),
@@ -80,7 +82,10 @@ export const ORIGINS: Readonly<Record<RollOrigin, Said>> = {
 
 /** Reasons that fit most pairs of voters who are partly the same people. */
 export const USUAL_REASONS: readonly Said[] = [
-  said('已核对权证：一套单独所有，一套和别人共有', 'Certificates checked: one is owned alone, the other together with somebody'),
+  said(
+    '已核对权证：一套单独所有，一套和别人共有',
+    'Certificates checked: one is owned alone, the other together with somebody',
+  ),
   said('已核对权证：两套的共有人不同', 'Certificates checked: the co-owners differ'),
 ];
 
@@ -191,7 +196,10 @@ export const F = {
     '业主不在小区时用。只发到这次投票锁定名册时的手机号：业主后来换了号码的收不到，请改用纸质选票。旧通知单马上作废；夜里的短信等到早上 8 点发。短信里没有网址：请另外把公开页发给业主，让业主点“我收到的是短信”。',
     'For owners who are away. A new serial goes to the number that the roll had when it was frozen for this vote; an owner whose number changed later needs paper. The old slip is void at once, and at night the message waits until 08:00. The message has no link: send the owner the public page, where they choose “I got a text message”.',
   ),
-  postInstead: said('通知单不能用短信发；业主不在小区的，请打印后寄去。', 'A slip cannot go by SMS; print it and post it to an owner who is away.'),
+  postInstead: said(
+    '通知单不能用短信发；业主不在小区的，请打印后寄去。',
+    'A slip cannot go by SMS; print it and post it to an owner who is away.',
+  ),
   sendTold: said('通知单已经交给短信发送', 'The slip goes out by SMS'),
   void: said('作废，不补', 'Void it without a new one'),
   voidNote: said(
@@ -202,7 +210,10 @@ export const F = {
   whyVoid: said('为什么作废？', 'Why?'),
   deliveries: said('送达记录', 'Deliveries'),
   wrongRecord: said('记错了', 'This is wrong'),
-  wrongNote: said('记录会留着，标明记错了。通知单重新算没有送到。', 'The record stays, marked as wrong. The slip counts as not delivered.'),
+  wrongNote: said(
+    '记录会留着，标明记错了。通知单重新算没有送到。',
+    'The record stays, marked as wrong. The slip counts as not delivered.',
+  ),
   wrongWhy: said('哪里错了？', 'What is wrong?'),
   wrongTold: said('已标明记错了', 'Marked as wrong'),
   wasWrong: said('（记错了）', '(wrong)'),
@@ -227,5 +238,8 @@ export const F = {
   countsAs: said('算几票', 'What it counts'),
   noWeight: said('这一户没有票：车位不单独计票。', 'This unit has no vote: parking spaces alone do not count.'),
   claims: said('业主登记', 'Claims'),
-  noClaim: said('没有人为这户提交过业主登记。已经在名册上的不用登记。', 'Nobody has filed a claim for this flat. Owners on the roll need none.'),
+  noClaim: said(
+    '没有人为这户提交过业主登记。已经在名册上的不用登记。',
+    'Nobody has filed a claim for this flat. Owners on the roll need none.',
+  ),
 } satisfies Record<string, Said>;

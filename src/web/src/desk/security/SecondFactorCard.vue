@@ -20,7 +20,10 @@ import { tell } from '../told.ts';
 import { W } from '../words.ts';
 
 const state = ask(async () => {
-  const [factor, { phone }] = await Promise.all([read(api.GET('/api/v1/system/second-factor')), read(api.GET('/api/v1/me/profile'))]);
+  const [factor, { phone }] = await Promise.all([
+    read(api.GET('/api/v1/system/second-factor')),
+    read(api.GET('/api/v1/me/profile')),
+  ]);
   return { ...factor, hasPhone: phone !== undefined };
 });
 const isSwitching = ref(false);
@@ -72,7 +75,10 @@ const T = {
   ),
   confirmOn: said('确定开启', 'Turn on'),
   confirmOff: said('确定关闭', 'Turn off'),
-  turnedOn: said('已开启。请告诉各小区：下次登录要用到手机。', 'They are on. Tell the estates that the next sign-in takes their phone.'),
+  turnedOn: said(
+    '已开启。请告诉各小区：下次登录要用到手机。',
+    'They are on. Tell the estates that the next sign-in takes their phone.',
+  ),
   turnedOff: said('已关闭。工作人员只凭密码就能登录。', 'They are off. A password alone signs staff in.'),
   help: said(
     '有人收不到短信：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名。丢了手机：把 sign-in-code 换成 set-phone。大家都收不到：运行 sudo yepiaoctl admin second-factor off。',
@@ -89,11 +95,20 @@ const T = {
       :note="say(value.is_on ? T.onNote : T.offNote)"
       :is-warning="!value.is_on"
     >
-      <button v-if="!value.obstacle && value.hasPhone" type="button" class="button" :class="{ main: !value.is_on }" @click="isSwitching = true">{{
-        say(value.is_on ? T.turnOff : T.turnOn)
-      }}</button>
+      <button
+        v-if="!value.obstacle && value.hasPhone"
+        type="button"
+        class="button"
+        :class="{ main: !value.is_on }"
+        @click="isSwitching = true"
+        >{{
+          say(value.is_on ? T.turnOff : T.turnOn)
+        }}</button
+      >
     </VerdictCard>
-    <p v-if="value.obstacle" class="panel" :class="value.is_on ? 'bad' : 'warn'"><b>{{ say(T.obstacle) }}</b>{{ say(value.obstacle) }}</p>
+    <p v-if="value.obstacle" class="panel" :class="value.is_on ? 'bad' : 'warn'"
+      ><b>{{ say(T.obstacle) }}</b>{{ say(value.obstacle) }}</p
+    >
     <p v-else-if="!value.hasPhone" class="panel warn">
       {{ say(T.noPhone) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
     </p>
@@ -108,9 +123,17 @@ const T = {
         <p v-if="!value.is_on" class="panel warn">{{ say(T.risk) }}</p>
         <p>{{ say(T.proof) }}</p>
         <FormProblem v-if="!wrong['code']" :problem="problem" />
-        <CodeField v-model="code" :label="say(CODE_LABEL)" :request="() => requestOwnCode()" at-once :wrong="wrong['code']" />
+        <CodeField
+          v-model="code"
+          :label="say(CODE_LABEL)"
+          :request="() => requestOwnCode()"
+          at-once
+          :wrong="wrong['code']"
+        />
         <div class="actions">
-          <button type="submit" class="button main" :disabled="sending">{{ say(value.is_on ? T.confirmOff : T.confirmOn) }}</button>
+          <button type="submit" class="button main" :disabled="sending">{{
+            say(value.is_on ? T.confirmOff : T.confirmOn)
+          }}</button>
           <button type="button" class="button" @click="isSwitching = false">{{ say(W.cancel) }}</button>
         </div>
       </form>

@@ -10,7 +10,8 @@ import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import SecondFactorCard from './SecondFactorCard.vue';
 
-const loadPage = ({ q, cursor }: ListQuery) => read(api.GET('/api/v1/system/sign-ins', { params: { query: { ...(q && { q }), ...(cursor && { cursor }) } } }));
+const loadPage = ({ q, cursor }: ListQuery) =>
+  read(api.GET('/api/v1/system/sign-ins', { params: { query: { ...(q && { q }), ...(cursor && { cursor }) } } }));
 const T = {
   heading: said('登录安全', 'Sign-ins'),
   tokens: said('程序令牌', 'Tokens of programs'),

@@ -14,7 +14,8 @@ const phone = ref<string | null>();
 const look = (): Promise<void> =>
   send(async () => {
     const request = { params: { path: { community, account } }, body: { purpose: 'call' } };
-    phone.value = (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', request))).phone ?? null;
+    phone.value =
+      (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', request))).phone ?? null;
   });
 </script>
 

@@ -21,12 +21,15 @@ const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }
 function leadWithPublicPoll(row: EstateRow): EstateRow {
   const { poll, other_polls: others } = row;
   const lead = others.find(({ state }) => state !== 'draft');
-  return poll?.state === 'draft' && lead ? { ...row, poll: lead, other_polls: [poll, ...others.filter((other) => other !== lead)] } : row;
+  return poll?.state === 'draft' && lead
+    ? { ...row, poll: lead, other_polls: [poll, ...others.filter((other) => other !== lead)] }
+    : row;
 }
 const rowsWithStatus = computed(() => rows.map((row) => ({ ...leadWithPublicPoll(row), status: describeStatus(row) })));
 const MEASURES = ['people', 'area'] as const;
 /** Removes the estate's name from the start of a poll's title, because it would fill the narrow cell. */
-const shortTitle = (title: string, estate: string): string => (title.startsWith(estate) && title.slice(estate.length)) || title;
+const shortTitle = (title: string, estate: string): string =>
+  (title.startsWith(estate) && title.slice(estate.length)) || title;
 </script>
 
 <template>
@@ -36,7 +39,9 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
         <tr>
           <th scope="col">{{ say(T.estate) }}</th>
           <th scope="col" class="number">{{ say(T.owners) }}</th>
-          <th v-for="name in [T.matter, T.stage, T.people, T.area, T.nextDate, T.status]" :key="name.en" scope="col">{{ say(name) }}</th>
+          <th v-for="name in [T.matter, T.stage, T.people, T.area, T.nextDate, T.status]" :key="name.en" scope="col">{{
+            say(name)
+          }}</th>
         </tr>
       </thead>
       <tbody>
@@ -45,48 +50,75 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
           :key="community"
         >
           <td class="estate" lang="zh-CN"
-            ><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{ name }}</RouterLink
-            ><small v-if="withStreet">{{ street }}</small><ChairPhone v-if="chair" :community="community" :name="name" :account="chair" /></td
+            ><RouterLink to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{
+              name
+            }}</RouterLink><small v-if="withStreet">{{ street }}</small><ChairPhone
+              v-if="chair"
+              :community="community"
+              :name="name"
+              :account="chair"
+            /></td
           >
           <td class="number">{{ owners === undefined ? '' : count(owners) }}</td>
           <template v-if="poll">
             <td class="matter">
               <span lang="zh-CN">{{ shortTitle(poll.title, name) }}</span>
               <small v-for="{ id, title } in otherPolls" :key="id"
-                >{{ say(T.alsoPrefix) }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{ shortTitle(title, name) }}</RouterLink></small
+                >{{ say(T.alsoPrefix)
+                }}<RouterLink :to="linkTo('', community, id)" lang="zh-CN">{{
+                  shortTitle(title, name)
+                }}</RouterLink></small
               >
             </td>
             <td class="keep"
-              ><span class="pips" aria-hidden="true"><b v-for="step in poll.stages" :key="step" :class="{ done: step <= poll.stage }" /></span>{{
-                say(hasLapsed(tasks, poll.id) ? NEVER_BEGAN : nameState(poll))
-              }}</td
+              ><span class="pips" aria-hidden="true"
+                ><b v-for="step in poll.stages" :key="step" :class="{ done: step <= poll.stage }" /></span
+              >{{ say(hasLapsed(tasks, poll.id) ? NEVER_BEGAN : nameState(poll)) }}</td
             >
           </template>
           <td v-else colspan="2" class="soft">{{ say(T.noPoll) }}</td>
           <td v-for="measure in MEASURES" :key="measure">
             <div v-if="poll?.took_part && poll.entitled" class="row">
-              <ShareMeter :part="poll.took_part[measure]" :whole="poll.entitled[measure]" :needed="twoThirds(poll.entitled[measure])" />
+              <ShareMeter
+                :part="poll.took_part[measure]"
+                :whole="poll.entitled[measure]"
+                :needed="twoThirds(poll.entitled[measure])"
+              />
               {{ shortPercent(poll.took_part[measure], poll.entitled[measure]) }}
             </div>
           </td>
           <td class="due">
             <template v-if="status.line">
               <RouterLink :to="status.line.to">{{ say(status.line.task.title) }}</RouterLink>
-              <small v-if="status.line.task.about && otherPolls.some(({ id }) => id === status.line?.task.poll)" lang="zh-CN">{{
-                shortTitle(status.line.task.about, name)
-              }}</small>
+              <small
+                v-if="status.line.task.about && otherPolls.some(({ id }) => id === status.line?.task.poll)"
+                lang="zh-CN"
+                >{{
+                  shortTitle(status.line.task.about, name)
+                }}</small
+              >
               <small
                 >{{ status.line.task.due && say(dayNamed(status.line.task.due)) }}
-                <RouterLink v-if="tasks.length > 1" to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{
-                  say(countFurther(tasks.length - 1))
-                }}</RouterLink></small
+                <RouterLink
+                  v-if="tasks.length > 1"
+                  to="/"
+                  :aria-current="undefined"
+                  @click="choosePlace(community, poll?.id)"
+                  >{{
+                    say(countFurther(tasks.length - 1))
+                  }}</RouterLink
+                ></small
               >
             </template>
             <template v-else-if="next">{{ say(dayNamed(next.day)) }} {{ say(next.words) }}</template>
             <small v-else-if="termEnd">{{ say(dayNamed(termEnd)) }} {{ say(T.termEnds) }}</small>
           </td>
           <td class="keep">
-            <RouterLink v-if="status.line && status.tone !== 'good'" class="tag" :class="status.tone" :to="status.line.to"
+            <RouterLink
+              v-if="status.line && status.tone !== 'good'"
+              class="tag"
+              :class="status.tone"
+              :to="status.line.to"
               ><AppIcon :icon="status.icon" />{{ say(status.tag) }}</RouterLink
             >
             <span v-else class="tag good"><AppIcon :icon="status.icon" />{{ say(status.tag) }}</span>

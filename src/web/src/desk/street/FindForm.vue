@@ -11,7 +11,14 @@ const submitSearch = (): string => (searchText.value = typedText.value.trim());
 
 <template>
   <form class="filters" role="search" @submit.prevent="submitSearch">
-    <input v-model="typedText" type="search" :placeholder="say(T.findEstate)" :aria-label="say(T.findEstate)" maxlength="60" @search="submitSearch" />
+    <input
+      v-model="typedText"
+      type="search"
+      :placeholder="say(T.findEstate)"
+      :aria-label="say(T.findEstate)"
+      maxlength="60"
+      @search="submitSearch"
+    />
     <button type="submit" class="small-button">{{ say(T.searchButton) }}</button>
   </form>
 </template>

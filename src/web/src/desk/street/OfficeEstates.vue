@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Lists a street office's estates. The search covers all estates of the service, so that they can be assigned to this office. */
+/**
+ * Lists a street office's estates. The search covers all estates of the service, so that they can be assigned to this
+ * office.
+ */
 import { reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -14,21 +17,36 @@ import { T } from './words.ts';
 const { office, offices } = defineProps<{ office: string; offices: readonly Office[] }>();
 const searchText = ref('');
 const loadPage = (cursor: string | undefined) => findEstates(searchText.value, cursor, searchText.value ? '' : office);
-/** The new office of each estate moved on this screen. It lets a row update without a reload, which would lose the scroll position. */
+/**
+ * The new office of each estate moved on this screen. It lets a row update without a reload, which would lose the
+ * scroll position.
+ */
 const newOfficeByEstate = reactive(new Map<string, string>());
-const findOfficeId = (estate: Schema<'Community'>): string | undefined => newOfficeByEstate.get(estate.id) ?? estate.office;
+const findOfficeId = (estate: Schema<'Community'>): string | undefined =>
+  newOfficeByEstate.get(estate.id) ?? estate.office;
 
 const findOfficeName = (id: string | undefined): string | undefined => offices.find((other) => other.id === id)?.name;
-const moveButtonLabel = (estate: Schema<'Community'>): Said => (findOfficeId(estate) === office ? T.unassignEstate : T.assignEstate);
+const moveButtonLabel = (estate: Schema<'Community'>): Said =>
+  findOfficeId(estate) === office ? T.unassignEstate : T.assignEstate;
 /** The estate whose move has to be confirmed. */
 const estateToMove = ref<Schema<'Community'>>();
 
 function describeMove(estate: Schema<'Community'>): Said {
   const [from, to] = [findOfficeName(findOfficeId(estate)), findOfficeName(office) ?? ''];
   if (findOfficeId(estate) === office)
-    return said(`划出以后，它不属于任何街道，${to}的人马上就看不到它了。`, `It then belongs to no office, and the staff of ${to} lose it at once.`);
-  if (!from) return said(`${to}的人以后能看到它的业主资料和联名。`, `The staff of ${to} can then read its owners’ data and petitions.`);
-  return said(`从${from}划到${to}。${from}的人马上就看不到它了。`, `It moves from ${from} to ${to}. The staff of ${from} lose it at once.`);
+    return said(
+      `划出以后，它不属于任何街道，${to}的人马上就看不到它了。`,
+      `It then belongs to no office, and the staff of ${to} lose it at once.`,
+    );
+  if (!from)
+    return said(
+      `${to}的人以后能看到它的业主资料和联名。`,
+      `The staff of ${to} can then read its owners’ data and petitions.`,
+    );
+  return said(
+    `从${from}划到${to}。${from}的人马上就看不到它了。`,
+    `It moves from ${from} to ${to}. The staff of ${from} lose it at once.`,
+  );
 }
 
 async function moveEstate(): Promise<void> {
@@ -54,10 +72,16 @@ async function moveEstate(): Promise<void> {
         <ul class="list">
           <li v-for="estate in rows.filter((row) => !row.rehearsal_of)" :key="estate.id">
             <div class="grow" lang="zh-CN"><strong>{{ estate.name }}</strong><p>{{ estate.address }}</p></div>
-            <span v-if="findOfficeId(estate) === office" class="tag good" role="status">{{ say(T.estateAssigned) }}</span>
-            <span v-else-if="findOfficeId(estate)" class="tag" lang="zh-CN">{{ findOfficeName(findOfficeId(estate)) }}</span>
+            <span v-if="findOfficeId(estate) === office" class="tag good" role="status">{{
+              say(T.estateAssigned)
+            }}</span>
+            <span v-else-if="findOfficeId(estate)" class="tag" lang="zh-CN">{{
+              findOfficeName(findOfficeId(estate))
+            }}</span>
             <span v-else class="tag">{{ say(T.noStreet) }}</span>
-            <button type="button" class="small-button" @click="estateToMove = estate">{{ say(moveButtonLabel(estate)) }}</button>
+            <button type="button" class="small-button" @click="estateToMove = estate">{{
+              say(moveButtonLabel(estate))
+            }}</button>
           </li>
         </ul>
       </template>

@@ -30,14 +30,19 @@ const readQueryParam = (name: string): string => String(route.query[name] ?? '')
 const linkWithQueryParam = (name: string, value: string) => ({ query: { ...route.query, [name]: value || undefined } });
 
 const wantsFullSummary = ref(false);
-const summary = ask(() => read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })));
+const summary = ask(() =>
+  read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })),
+);
 const figures = computed(() => summary.value?.figures);
 function loadFullSummary(): Promise<void> {
   wantsFullSummary.value = true;
   return summary.again();
 }
 
-/** Sorting by urgency makes the service read every estate, so it is requested only if the summary has already read them all. */
+/**
+ * Sorting by urgency makes the service read every estate, so it is requested only if the summary has already read them
+ * all.
+ */
 const filters = computed(() => {
   const [q, state] = [readQueryParam('q'), readQueryParam('state')];
   return { ...(q && { q }), ...(state && { state }), ...(figures.value && { order: 'urgency' }) };
@@ -50,7 +55,9 @@ const nextStep = computed(() => {
 async function loadPage(cursor: string | undefined) {
   const { q, state, order } = filters.value;
   const response = await read(
-    api.GET('/api/v1/offices/{office}/overview', { params: { path, query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } } }),
+    api.GET('/api/v1/offices/{office}/overview', {
+      params: { path, query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
+    }),
   );
   if (order && !q && !state && !cursor) mostUrgent.value = response.items[0];
   return response;
@@ -77,8 +84,22 @@ const tiles = computed(() => {
       total: polls,
       caption: said(`场，${voting} 个小区正在投票`, `with voting in ${voting} of the estates`),
     },
-    { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', total: waiting, caption: estatesCaption },
-    { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', total: overdue, caption: estatesCaption },
+    {
+      state: 'waiting',
+      name: T.waiting,
+      icon: Clock,
+      tone: waiting > 0 ? 'warn' : '',
+      total: waiting,
+      caption: estatesCaption,
+    },
+    {
+      state: 'overdue',
+      name: T.overdue,
+      icon: CircleAlert,
+      tone: overdue > 0 ? 'bad' : '',
+      total: overdue,
+      caption: estatesCaption,
+    },
   ];
 });
 /** The filters `waiting` and `overdue` get a tab only while they are selected. */
@@ -91,19 +112,29 @@ const tabs = computed(() => [
 
 const { sending, problem, send } = useForm();
 const saveSpreadsheet = (): Promise<void> =>
-  send(() => saveSheet(`/api/v1/offices/${office.id}/overview${query(filters.value)}`, `${office.name} ${say(T.overview)}`));
+  send(() =>
+    saveSheet(`/api/v1/offices/${office.id}/overview${query(filters.value)}`, `${office.name} ${say(T.overview)}`),
+  );
 </script>
 
 <template>
   <PageActions
-    ><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button></PageActions
+    ><button type="button" class="button" :disabled="sending" @click="saveSpreadsheet"
+      ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+    ></PageActions
   >
   <FormProblem :problem="problem" />
   <AskedPart :asked="summary">
-    <NextFrame v-if="mostUrgent && nextStep" class="office-step" :heading="`${mostUrgent.name} · ${say(nextStep.task.title)}`">
+    <NextFrame
+      v-if="mostUrgent && nextStep"
+      class="office-step"
+      :heading="`${mostUrgent.name} · ${say(nextStep.task.title)}`"
+    >
       <p
         ><b v-if="nextStep.task.when">{{ say(nextStep.task.when) }} · </b
-        ><template v-if="nextStep.task.about"><span lang="zh-CN">{{ nextStep.task.about }}</span>{{ say(COLON) }}</template>{{ say(nextStep.task.hint) }}</p
+        ><template v-if="nextStep.task.about"
+          ><span lang="zh-CN">{{ nextStep.task.about }}</span>{{ say(COLON) }}</template
+        >{{ say(nextStep.task.hint) }}</p
       >
       <template #buttons
         ><RouterLink class="button main" :to="nextStep.to">{{
@@ -121,12 +152,17 @@ const saveSpreadsheet = (): Promise<void> =>
         :aria-current="undefined"
       >
         <span class="tile" :class="tone"><AppIcon :icon="icon" /></span>
-        <span class="grow"><small>{{ say(name) }}</small><br /><strong>{{ count(total) }}</strong> <small>{{ say(caption) }}</small></span>
+        <span class="grow"
+          ><small>{{ say(name) }}</small><br /><strong>{{ count(total) }}</strong>{{ ' '
+          }}<small>{{ say(caption) }}</small></span
+        >
       </RouterLink>
     </div>
     <p v-else class="panel"
       >{{ say(T.tooManyToSumUp) }}
-      <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{ say(T.sumUp) }}</button></p
+      <button type="button" class="small-button" :disabled="summary.waiting" @click="loadFullSummary">{{
+        say(T.sumUp)
+      }}</button></p
     >
     <section class="card office-estates">
       <header>
@@ -141,7 +177,10 @@ const saveSpreadsheet = (): Promise<void> =>
             >{{ say(name) }} {{ estateCount }}</RouterLink
           >
         </nav>
-        <FindForm :model-value="readQueryParam('q')" @update:model-value="router.replace(linkWithQueryParam('q', $event))" />
+        <FindForm
+          :model-value="readQueryParam('q')"
+          @update:model-value="router.replace(linkWithQueryParam('q', $event))"
+        />
       </header>
       <MoreRows :key="JSON.stringify(filters)" :page="loadPage">
         <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>

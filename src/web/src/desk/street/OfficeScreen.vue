@@ -28,14 +28,22 @@ const officeQuery = ask(async () => {
     readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })),
     readOffices(),
   ]);
-  Object.assign(fields, { name: currentOffice.name, district: currentOffice.district ?? '', address: currentOffice.address ?? '' });
+  Object.assign(fields, {
+    name: currentOffice.name,
+    district: currentOffice.district ?? '',
+    address: currentOffice.address ?? '',
+  });
   return { currentOffice, version, allOffices };
 });
 
 const { sending, problem, wrong, send } = useForm();
 const save = (version: string): Promise<void> =>
   send(async () => {
-    const body = { name: fields.name.trim(), address: fields.address, ...(fields.district && { district: fields.district }) };
+    const body = {
+      name: fields.name.trim(),
+      address: fields.address,
+      ...(fields.district && { district: fields.district }),
+    };
     await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
     await officeQuery.again();
     tell(T.officeSaved);

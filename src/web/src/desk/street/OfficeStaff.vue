@@ -25,7 +25,9 @@ type Colleague = RowOf<'/api/v1/offices/{office}/staff'>;
 
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
-const toPageOptions = (cursor: string | undefined) => ({ params: { path, query: { limit: 200, ...(cursor && { cursor }) } } });
+const toPageOptions = (cursor: string | undefined) => ({
+  params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
+});
 const staffQuery = ask(async () => {
   const [staff, invitations] = await Promise.all([
     readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', toPageOptions(cursor)))),
@@ -52,20 +54,30 @@ const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
 const invite = (): Promise<void> =>
   sendAndReload(async () => {
     const body = { name: invitee.value.trim() };
-    const link = await read(api.POST('/api/v1/offices/{office}/invitations', { params: { path, header: key(body) }, body }));
+    const link = await read(
+      api.POST('/api/v1/offices/{office}/invitations', { params: { path, header: key(body) }, body }),
+    );
     shownLink.value = { link, words: invitationWords(office.name, 'supervisor', link.link, body.name) };
     invitee.value = '';
   });
 const resetPassword = ({ account, login, name }: Colleague): Promise<void> =>
   send(async () => {
-    const link = await read(api.POST('/api/v1/offices/{office}/staff/{account}/reset', { params: { path: { ...path, account }, header: key(account) } }));
+    const link = await read(
+      api.POST('/api/v1/offices/{office}/staff/{account}/reset', {
+        params: { path: { ...path, account }, header: key(account) },
+      }),
+    );
     shownLink.value = { link, words: resetWords(login, link.link), resetFor: name };
   });
 const withdrawInvitation = (invitation: string): Promise<void> =>
-  sendAndReload(() => api.DELETE('/api/v1/offices/{office}/invitations/{invitation}', { params: { path: { ...path, invitation } } }));
+  sendAndReload(() =>
+    api.DELETE('/api/v1/offices/{office}/invitations/{invitation}', { params: { path: { ...path, invitation } } }),
+  );
 function removeColleague({ account }: Colleague): Promise<void> {
   colleagueToRemove.value = undefined;
-  return sendAndReload(() => api.DELETE('/api/v1/offices/{office}/staff/{account}', { params: { path: { ...path, account } } }));
+  return sendAndReload(() =>
+    api.DELETE('/api/v1/offices/{office}/staff/{account}', { params: { path: { ...path, account } } }),
+  );
 }
 </script>
 
@@ -78,13 +90,23 @@ function removeColleague({ account }: Colleague): Promise<void> {
     <AskedPart v-slot="{ value: { staff, open } }" :asked="staffQuery">
       <ul class="list">
         <li v-for="colleague in staff" :key="colleague.account">
-          <span class="grow"><strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small></span>
-          <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">{{ say(T.resetPassword) }}</button>
-          <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">{{ say(T.removeFromStaff) }}</button>
+          <span class="grow"
+            ><strong lang="zh-CN">{{ colleague.name }}</strong> <small>{{ colleague.login }}</small></span
+          >
+          <button type="button" class="small-button" :disabled="sending" @click="resetPassword(colleague)">{{
+            say(T.resetPassword)
+          }}</button>
+          <button type="button" class="small-button" :disabled="sending" @click="colleagueToRemove = colleague">{{
+            say(T.removeFromStaff)
+          }}</button>
         </li>
         <li v-for="{ id, name } in open" :key="id">
-          <span class="grow"><strong lang="zh-CN">{{ name }}</strong> <small>{{ say(T.invitationPending) }}</small></span>
-          <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">{{ say(T.withdrawInvitation) }}</button>
+          <span class="grow"
+            ><strong lang="zh-CN">{{ name }}</strong> <small>{{ say(T.invitationPending) }}</small></span
+          >
+          <button type="button" class="small-button" :disabled="sending" @click="withdrawInvitation(id)">{{
+            say(T.withdrawInvitation)
+          }}</button>
         </li>
       </ul>
     </AskedPart>
@@ -98,12 +120,19 @@ function removeColleague({ account }: Colleague): Promise<void> {
       :icon="shownLink.resetFor ? undefined : UserPlus"
       @close="shownLink = undefined"
     >
-      <LinkCard :link="shownLink.link.link" :words="shownLink.words" :until="shownLink.link.expires_at" @done="shownLink = undefined" />
+      <LinkCard
+        :link="shownLink.link.link"
+        :words="shownLink.words"
+        :until="shownLink.link.expires_at"
+        @done="shownLink = undefined"
+      />
     </DialogFrame>
     <DialogFrame v-if="colleagueToRemove" :heading="colleagueToRemove.name" @close="colleagueToRemove = undefined">
       <p>{{ say(T.removeStaff) }}</p>
       <div class="actions">
-        <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">{{ say(T.removeFromStaff) }}</button>
+        <button type="button" class="button danger" @click="removeColleague(colleagueToRemove)">{{
+          say(T.removeFromStaff)
+        }}</button>
         <button type="button" class="button" @click="colleagueToRemove = undefined">{{ say(W.cancel) }}</button>
       </div>
     </DialogFrame>

@@ -20,7 +20,11 @@ const router = useRouter();
 const officesQuery = ask(readOffices);
 const listDistricts = (): Office[] => officesQuery.value?.filter(({ kind }) => kind === 'district') ?? [];
 const KINDS = ['street', 'district'] as const;
-const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: string }>({ kind: 'street', name: '', district: '' });
+const fields = reactive<{ kind: Office['kind'] | ''; name: string; district: string }>({
+  kind: 'street',
+  name: '',
+  district: '',
+});
 
 const { sending, problem, wrong, key, send } = useForm();
 const createOffice = (): Promise<void> =>
@@ -42,7 +46,8 @@ const createOffice = (): Promise<void> =>
         <ul class="list">
           <li v-for="{ id, kind, name, district } in offices" :key="id">
             <span class="grow" lang="zh-CN"
-              ><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink> <small>{{ offices.find((other) => other.id === district)?.name }}</small></span
+              ><RouterLink :to="linkTo(`offices/${id}`)">{{ name }}</RouterLink>{{ ' '
+              }}<small>{{ offices.find((other) => other.id === district)?.name }}</small></span
             >
             <span class="tag">{{ say(T[kind]) }}</span>
           </li>
@@ -51,7 +56,12 @@ const createOffice = (): Promise<void> =>
       <form class="card" novalidate @submit.prevent="createOffice">
         <h2>{{ say(T.newOffice) }}</h2>
         <FormProblem :problem="problem" />
-        <ChoiceField v-model="fields.kind" class="inline" :label="say(T.kind)" :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))" />
+        <ChoiceField
+          v-model="fields.kind"
+          class="inline"
+          :label="say(T.kind)"
+          :choices="KINDS.map((value) => ({ value, name: say(T[value]) }))"
+        />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
         <OfficeSelect
           v-if="fields.kind === 'street' && listDistricts().length > 0"

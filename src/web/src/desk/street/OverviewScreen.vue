@@ -18,10 +18,13 @@ const [route, router] = [useRoute(), useRouter()];
 const myOffices = session.me?.offices ?? [];
 const isMyOffice = (id: string | undefined): boolean => myOffices.some((office) => office.id === id);
 // The service lists all offices to an operator, who may only open the overview of their own.
-const officesQuery = ask(async () => (await readOffices()).filter(({ id, district }) => isMyOffice(id) || isMyOffice(district)));
+const officesQuery = ask(async () =>
+  (await readOffices()).filter(({ id, district }) => isMyOffice(id) || isMyOffice(district)),
+);
 const offices = computed(() => officesQuery.value ?? myOffices);
 const office = computed(() => offices.value.find(({ id }) => id === route.query['office']) ?? myOffices[0]);
-const chooseOffice = ({ target }: Event): Promise<unknown> => router.replace({ query: { office: (target as HTMLSelectElement).value } });
+const chooseOffice = ({ target }: Event): Promise<unknown> =>
+  router.replace({ query: { office: (target as HTMLSelectElement).value } });
 </script>
 
 <template>
@@ -32,7 +35,9 @@ const chooseOffice = ({ target }: Event): Promise<unknown> => router.replace({ q
         <option v-for="{ id, name } in offices" :key="id" :value="id">{{ name }}</option>
       </select>
     </span>
-    <RouterLink class="button" :to="{ path: linkTo('overview/new'), query: { office: office?.id } }"><AppIcon :icon="Plus" />{{ say(T.newEstate) }}</RouterLink>
+    <RouterLink class="button" :to="{ path: linkTo('overview/new'), query: { office: office?.id } }"
+      ><AppIcon :icon="Plus" />{{ say(T.newEstate) }}</RouterLink
+    >
   </PageActions>
   <OfficeOverview v-if="office" :key="office.id" :office="office" />
 </template>

@@ -6,8 +6,17 @@ import { readWhole } from '../whole.ts';
 export type Office = Schema<'SupervisingOffice'>;
 
 export const readOffices = (): Promise<Office[]> =>
-  readWhole((cursor) => read(api.GET('/api/v1/offices', { params: { query: { limit: 200, ...(cursor && { cursor }) } } })));
+  readWhole((cursor) =>
+    read(api.GET('/api/v1/offices', { params: { query: { limit: 200, ...(cursor && { cursor }) } } })),
+  );
 
-/** Loads one page of the estates whose name or address contains the search words. `office` limits it to one street office. */
+/**
+ * Loads one page of the estates whose name or address contains the search words. `office` limits it to one street
+ * office.
+ */
 export const findEstates = (q: string, cursor: string | undefined, office = '') =>
-  read(api.GET('/api/v1/communities', { params: { query: { limit: 30, ...(q && { q }), ...(office && { office }), ...(cursor && { cursor }) } } }));
+  read(
+    api.GET('/api/v1/communities', {
+      params: { query: { limit: 30, ...(q && { q }), ...(office && { office }), ...(cursor && { cursor }) } },
+    }),
+  );

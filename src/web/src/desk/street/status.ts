@@ -17,7 +17,12 @@ export interface Status {
 }
 
 function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>): boolean {
-  return part !== undefined && entitled !== undefined && part.people >= twoThirds(entitled.people) && part.area >= twoThirds(entitled.area);
+  return (
+    part !== undefined &&
+    entitled !== undefined &&
+    part.people >= twoThirds(entitled.people) &&
+    part.area >= twoThirds(entitled.area)
+  );
 }
 
 /** These make the service count an estate among those that need attention, also when nothing is overdue. */
@@ -42,5 +47,10 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
     if (tag) return { tone: 'warn', icon: Clock, tag, line };
   }
   const isQuorate = poll?.state === 'open' && hasQuorum(poll);
-  return { tone: 'good', icon: Check, tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on course'), line: lines[0] };
+  return {
+    tone: 'good',
+    icon: Check,
+    tag: isQuorate ? said('已到三分之二', 'two thirds reached') : said('正常', 'on course'),
+    line: lines[0],
+  };
 }

@@ -68,7 +68,10 @@ export const T = {
   withdrawInvitation: said('撤回', 'Withdraw'),
   resetPassword: said('重设密码', 'Reset the password'),
   removeFromStaff: said('移出', 'Remove'),
-  removeStaff: said('移出以后，他马上看不到这里的小区。要再加入，得重新邀请。', 'They lose these estates at once, and need a new invitation to come back.'),
+  removeStaff: said(
+    '移出以后，他马上看不到这里的小区。要再加入，得重新邀请。',
+    'They lose these estates at once, and need a new invitation to come back.',
+  ),
   estatesHint: said(
     '查找已有的小区，把它划入这个街道。原来街道的人马上就看不到它了。',
     'Find an existing estate to put it into this office. The staff of its earlier office lose it at once.',

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The form for one year's days off and the weekend days that are worked, in the order of the State Council's notice. */
+/**
+ * The form for one year's days off and the weekend days that are worked, in the order of the State Council's notice.
+ */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
@@ -10,7 +12,11 @@ import { useDraft } from '../draft.ts';
 import { labelled, W } from '../words.ts';
 import './system.css';
 
-const { year, entered } = defineProps<{ year: number; entered: Schema<'HolidayYear'> | undefined; mayCancel: boolean }>();
+const { year, entered } = defineProps<{
+  year: number;
+  entered: Schema<'HolidayYear'> | undefined;
+  mayCancel: boolean;
+}>();
 const emit = defineEmits<{ saved: [year: number]; cancel: [] }>();
 
 const FESTIVALS = [
@@ -26,7 +32,10 @@ const T = {
   from: said('第一天', 'first day'),
   to: said('最后一天', 'last day'),
   until: said('至', 'to'),
-  together: said('中秋节和国庆节连在一起放假的，两行填一样的日期。', 'If the Mid-Autumn Festival and National Day are one holiday, give both rows its days.'),
+  together: said(
+    '中秋节和国庆节连在一起放假的，两行填一样的日期。',
+    'If the Mid-Autumn Festival and National Day are one holiday, give both rows its days.',
+  ),
   worked: said('调休上班的周六、周日', 'Saturdays and Sundays that are worked'),
   addDay: said('再加一天', 'Add a day'),
   effect: said(
@@ -46,7 +55,8 @@ const { fields, clear } = useDraft(`holidays/${year}`, {
 const [earliest, latest] = [`${year - 1}-12-24`, `${year}-12-31`];
 
 const { sending, problem, wrong, key, send } = useForm();
-const findHolidayError = (index: number): string | undefined => wrong[`holidays/${index}/from`] ?? wrong[`holidays/${index}/to`];
+const findHolidayError = (index: number): string | undefined =>
+  wrong[`holidays/${index}/from`] ?? wrong[`holidays/${index}/to`];
 const save = (): Promise<void> =>
   send(async () => {
     const body = { year, holidays: fields.holidays, working_weekends: fields.worked.filter(Boolean) };
@@ -60,11 +70,30 @@ const save = (): Promise<void> =>
   <form @submit.prevent="save">
     <div class="grid halves">
       <div>
-        <div v-for="(holiday, index) in fields.holidays" :key="index" class="field moment holiday" :class="{ wrong: findHolidayError(index) }">
+        <div
+          v-for="(holiday, index) in fields.holidays"
+          :key="index"
+          class="field moment holiday"
+          :class="{ wrong: findHolidayError(index) }"
+        >
           <b>{{ say(nameOf(holiday.name)) }}</b>
-          <input v-model="holiday.from" type="date" required :min="earliest" :max="latest" :aria-label="say(labelled(nameOf(holiday.name), T.from))" />
+          <input
+            v-model="holiday.from"
+            type="date"
+            required
+            :min="earliest"
+            :max="latest"
+            :aria-label="say(labelled(nameOf(holiday.name), T.from))"
+          />
           <span>{{ say(T.until) }}</span>
-          <input v-model="holiday.to" type="date" required :min="earliest" :max="latest" :aria-label="say(labelled(nameOf(holiday.name), T.to))" />
+          <input
+            v-model="holiday.to"
+            type="date"
+            required
+            :min="earliest"
+            :max="latest"
+            :aria-label="say(labelled(nameOf(holiday.name), T.to))"
+          />
           <p v-if="findHolidayError(index)" class="complaint">✗ {{ findHolidayError(index) }}</p>
         </div>
         <p class="hint">{{ say(T.together) }}</p>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The years of holidays (放假安排). The form for the next year stands open once it is time to enter it; otherwise all is folded. */
+/**
+ * The years of holidays (放假安排). The form for the next year stands open once it is time to enter it; otherwise all
+ * is folded.
+ */
 import { CalendarDays } from 'lucide';
 import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -56,9 +59,16 @@ async function finish(year: number): Promise<void> {
       :icon="CalendarDays"
     >
       <p>{{ say(T.why) }}</p>
-      <button v-for="{ year } in years.value.entered" :key="year" type="button" class="button" @click="chosenYear = year">{{
-        say(nameCorrection(year))
-      }}</button>
+      <button
+        v-for="{ year } in years.value.entered"
+        :key="year"
+        type="button"
+        class="button"
+        @click="chosenYear = year"
+        >{{
+          say(nameCorrection(year))
+        }}</button
+      >
       <button v-if="!years.value.is_due" type="button" class="button" @click="chosenYear = years.value.missing_year">{{
         say(nameForm(years.value.missing_year))
       }}</button>

@@ -34,8 +34,14 @@ const groups = computed(() => {
 const lacksHolidays = computed(() => groups.value.bad.some(({ topic }) => topic === 'holidays'));
 const verdict = computed(() => {
   const [bad, notes] = [groups.value.bad.length, groups.value.notes.length];
-  if (bad > 0) return said(`有 ${bad} 项不好，请尽快处理`, `${bad} ${bad === 1 ? 'check needs' : 'checks need'} your attention soon`);
-  return notes > 0 ? said(`运行正常，有 ${notes} 项请注意`, `The service works. Notes: ${notes}`) : said('各项检查都正常', 'All checks are good');
+  if (bad > 0)
+    return said(
+      `有 ${bad} 项不好，请尽快处理`,
+      `${bad} ${bad === 1 ? 'check needs' : 'checks need'} your attention soon`,
+    );
+  return notes > 0
+    ? said(`运行正常，有 ${notes} 项请注意`, `The service works. Notes: ${notes}`)
+    : said('各项检查都正常', 'All checks are good');
 });
 const T = {
   heading: said('系统检查', 'Checks of the system'),

@@ -31,7 +31,12 @@ const submit = (): Promise<void> =>
   });
 const successMessage = computed(() => {
   const code = result.value?.code;
-  return code ? said(`已交给短信公司。手机应当收到验证码 ${code}。`, `The provider has taken it. The phone should get the code ${code}.`) : undefined;
+  return code
+    ? said(
+        `已交给短信公司。手机应当收到验证码 ${code}。`,
+        `The provider has taken it. The phone should get the code ${code}.`,
+      )
+    : undefined;
 });
 const T = {
   heading: said('测试短信', 'Test message'),
@@ -54,11 +59,21 @@ const T = {
     <header><h2>{{ say(T.heading) }}</h2></header>
     <p class="soft">{{ say(T.hint) }}</p>
     <FormProblem :problem="problem" />
-    <TextField v-model="phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
+    <TextField
+      v-model="phone"
+      :label="say(T.phone)"
+      :most="20"
+      type="tel"
+      inputmode="tel"
+      autocomplete="tel"
+      :wrong="wrong['phone']"
+    />
     <div role="status">
       <p v-if="successMessage" class="panel good"><b>{{ say(successMessage) }}</b> {{ say(T.notReceivedHint) }}</p>
       <p v-if="result?.failure" class="panel bad"><b>{{ say(T.notSentPrefix) }}</b>{{ say(result.failure) }}</p>
     </div>
-    <button type="submit" class="button" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.sendTestMessage) }}</button>
+    <button type="submit" class="button" :disabled="sending"
+      ><AppIcon :icon="Send" />{{ say(T.sendTestMessage) }}</button
+    >
   </form>
 </template>

@@ -7,13 +7,18 @@ import { api, read } from '../client.ts';
 export type Finding = Schema<'SystemFinding'>;
 
 /** Without `fresh`, the answer can be some minutes old. */
-export const loadReport = (fresh: boolean): Promise<Schema<'SystemReport'>> => read(api.GET('/api/v1/system/checks', { params: { query: { fresh } } }));
+export const loadReport = (fresh: boolean): Promise<Schema<'SystemReport'>> =>
+  read(api.GET('/api/v1/system/checks', { params: { query: { fresh } } }));
 
-export const filterByLevel = (findings: readonly Finding[], level: Finding['level']): Finding[] => findings.filter((finding) => finding.level === level);
+export const filterByLevel = (findings: readonly Finding[], level: Finding['level']): Finding[] =>
+  findings.filter((finding) => finding.level === level);
 
 const UTC_TIME = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 
-/** Converts the UTC times in a finding to Beijing time. The service uses UTC because it prints the same text in a terminal. */
+/**
+ * Converts the UTC times in a finding to Beijing time. The service uses UTC because it prints the same text in a
+ * terminal.
+ */
 export const withLocalTimes = ({ zh, en }: Said): Said =>
   said(
     zh.replace(UTC_TIME, (time) => moment(time).zh),

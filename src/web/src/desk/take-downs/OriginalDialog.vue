@@ -18,7 +18,13 @@ import { SUBJECTS, T, type Subject } from './words.ts';
 
 const { community, mark } = defineProps<{ community: string; subject: Subject; mark: TakeDownMark }>();
 const emit = defineEmits<{ close: [] }>();
-const copyQuery = ask(() => read(api.GET('/api/v1/communities/{community}/take-downs/{take_down}', { params: { path: { community, take_down: mark.id } } })));
+const copyQuery = ask(() =>
+  read(
+    api.GET('/api/v1/communities/{community}/take-downs/{take_down}', {
+      params: { path: { community, take_down: mark.id } },
+    }),
+  ),
+);
 const { sending, problem, send } = useForm();
 const save = ({ title, sha256 }: Annex): Promise<void> =>
   send(async () => {
@@ -41,7 +47,9 @@ const save = ({ title, sha256 }: Annex): Promise<void> =>
       <p><b>{{ say(T.takenBy) }}</b> <span lang="zh-CN">{{ copy.taken_by }}</span></p>
       <p class="text"><b>{{ say(T.givenReason) }}</b> {{ copy.reason || say(T.noReason) }}</p>
       <h3>{{ say(T.readers) }}</h3>
-      <p v-for="(reader, index) in copy.readers" :key="`reader ${index}`">{{ reader.name }} · {{ say(moment(reader.at)) }}</p>
+      <p v-for="(reader, index) in copy.readers" :key="`reader ${index}`"
+        >{{ reader.name }} · {{ say(moment(reader.at)) }}</p
+      >
     </AskedPart>
     <div class="actions"><button type="button" class="button" @click="emit('close')">{{ say(W.close) }}</button></div>
   </DialogFrame>

@@ -10,7 +10,11 @@ import { T } from './words.ts';
 
 const { community, mark } = defineProps<{ community: string; mark: TakeDownMark }>();
 const textQuery = ask(() =>
-  read(api.GET('/api/v1/communities/{community}/take-downs/{take_down}/text', { params: { path: { community, take_down: mark.id } } })),
+  read(
+    api.GET('/api/v1/communities/{community}/take-downs/{take_down}/text', {
+      params: { path: { community, take_down: mark.id } },
+    }),
+  ),
 );
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A button and its dialog that take a public text down. It shows only to those who may, and while something is left to take. Beside it
- * stand the buttons that undo it and that show a supervisor the original.
+ * A button and its dialog that take a public text down. It shows only to those who may, and while something is left to
+ * take. Beside it stand the buttons that undo it and that show a supervisor the original.
  */
 import { computed, reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -48,13 +48,19 @@ const emit = defineEmits<{ done: [] }>();
 const { community } = usePlace();
 
 const standingScope = computed(() => (mark && !mark.undone ? mark.scope : undefined));
-const mayReadOriginal = computed(() => standingScope.value !== undefined && mark?.by !== 'staff' && rolesIn(community.value).includes('supervisor'));
+const mayReadOriginal = computed(
+  () => standingScope.value !== undefined && mark?.by !== 'staff' && rolesIn(community.value).includes('supervisor'),
+);
 const showsOriginal = ref(false);
 const MAX_NAME_LENGTH = 60;
-const shortName = computed(() => (name && name.length > MAX_NAME_LENGTH ? `${[...name].slice(0, MAX_NAME_LENGTH).join('')}…` : name));
+const shortName = computed(() =>
+  name && name.length > MAX_NAME_LENGTH ? `${[...name].slice(0, MAX_NAME_LENGTH).join('')}…` : name,
+);
 
 const scopes = computed((): Scope[] => {
-  const isIndependent = !isInGroup(community.value) && rolesIn(community.value).some((role) => role === 'supervisor' || role === 'operator');
+  const isIndependent =
+    !isInGroup(community.value) &&
+    rolesIn(community.value).some((role) => role === 'supervisor' || role === 'operator');
   if (!isIndependent && (needsSupervisor || subject === 'petition' || !isInGroup(community.value))) return [];
   const isLeft: Record<Scope, boolean> = {
     files: hasFiles,
@@ -64,39 +70,84 @@ const scopes = computed((): Scope[] => {
   return (Object.keys(SCOPES) as Scope[]).filter((scope) => isLeft[scope]);
 });
 const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: say(SCOPES[value]) })));
-const groundChoices = computed(() => (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: say(GROUNDS[value]) })));
+const groundChoices = computed(() =>
+  (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: say(GROUNDS[value]) })),
+);
 const asksScope = computed(() => scopes.value.some((scope) => scope !== 'text'));
 
 const isOpen = ref(false);
-const fields = reactive<{ scope: Scope | ''; ground: Ground | ''; reason: string }>({ scope: '', ground: '', reason: '' });
+const fields = reactive<{ scope: Scope | ''; ground: Ground | ''; reason: string }>({
+  scope: '',
+  ground: '',
+  reason: '',
+});
 const { sending, problem, wrong, key, send } = useForm();
 const takeDown = (): Promise<void> =>
   send(async () => {
     const [scope, { ground, reason }] = [asksScope.value ? fields.scope : 'text', fields] as const;
     if (scope === '' || ground === '' || !community.value) return;
     const [path, body] = [{ community: community.value.community }, { subject, id, number, scope, ground, reason }];
-    const done = await read(api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }));
+    const done = await read(
+      api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }),
+    );
     isOpen.value = false;
     fields.scope = '';
-    tell(done.still_named.length > 0 ? T.stillNamed(listed(done.still_named.map(({ title }) => said(title, title)))) : T.done);
+    tell(
+      done.still_named.length > 0
+        ? T.stillNamed(listed(done.still_named.map(({ title }) => said(title, title))))
+        : T.done,
+    );
     emit('done');
   });
 </script>
 
 <template>
-  <button v-if="scopes.length > 0" type="button" :class="subject === 'entry' ? 'button' : 'small-button'" @click="isOpen = true">{{ say(T.takeDown) }}</button>
+  <button
+    v-if="scopes.length > 0"
+    type="button"
+    :class="subject === 'entry' ? 'button' : 'small-button'"
+    @click="isOpen = true"
+    >{{
+      say(T.takeDown)
+    }}</button
+  >
   <UndoButton v-if="mark" :mark="mark" :large="subject === 'entry'" @done="emit('done')" />
-  <button v-if="mayReadOriginal" type="button" :class="subject === 'entry' ? 'button' : 'small-button'" @click="showsOriginal = true">{{
-    say(T.readOriginal)
-  }}</button>
-  <OriginalDialog v-if="showsOriginal && mark && community" :community="community.community" :subject="subject" :mark="mark" @close="showsOriginal = false" />
+  <button
+    v-if="mayReadOriginal"
+    type="button"
+    :class="subject === 'entry' ? 'button' : 'small-button'"
+    @click="showsOriginal = true"
+    >{{
+      say(T.readOriginal)
+    }}</button
+  >
+  <OriginalDialog
+    v-if="showsOriginal && mark && community"
+    :community="community.community"
+    :subject="subject"
+    :mark="mark"
+    @close="showsOriginal = false"
+  />
   <DialogFrame v-if="isOpen" :heading="say(T.takeDown)" :hint="shortName" @close="isOpen = false">
     <form @submit.prevent.stop="takeDown">
       <p class="panel warn">{{ say(isInGroup(community) ? T.warning : T.supervisorWarning) }}</p>
       <p>{{ say(remains ?? REMAINS[subject]) }}</p>
-      <ChoiceField v-if="asksScope" v-model="fields.scope" :label="say(T.scope)" :choices="scopeChoices" :wrong="wrong['scope']" />
+      <ChoiceField
+        v-if="asksScope"
+        v-model="fields.scope"
+        :label="say(T.scope)"
+        :choices="scopeChoices"
+        :wrong="wrong['scope']"
+      />
       <ChoiceField v-model="fields.ground" :label="say(T.ground)" :choices="groundChoices" />
-      <TextField v-model="fields.reason" :label="say(T.reason)" :lines="2" :most="500" :optional="fields.ground !== 'other'" :wrong="wrong['reason']" />
+      <TextField
+        v-model="fields.reason"
+        :label="say(T.reason)"
+        :lines="2"
+        :most="500"
+        :optional="fields.ground !== 'other'"
+        :wrong="wrong['reason']"
+      />
       <FormProblem :problem="problem" />
       <div class="actions">
         <button class="button danger" :disabled="sending">{{ say(T.confirm) }}</button>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Lists what was taken down, for supervisors. The operator, who has no screens for the estate's affairs, takes a text down here by its address. */
+/**
+ * Lists what was taken down, for supervisors. The operator, who has no screens for the estate's affairs, takes a text
+ * down here by its address.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import type { Page } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -20,7 +23,11 @@ const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
 const loadPage = (cursor: string | undefined): Promise<Page<TakeDownItem>> =>
-  read(api.GET('/api/v1/communities/{community}/take-downs', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
+  read(
+    api.GET('/api/v1/communities/{community}/take-downs', {
+      params: { path: { community }, query: cursor ? { cursor } : {} },
+    }),
+  );
 const selected = shallowRef<TakeDownItem>();
 
 const SUBJECT_BY_TAB: Readonly<Record<string, Subject>> = { petitions: 'petition', board: 'entry', lists: 'list' };
@@ -32,7 +39,9 @@ const target = computed(() => {
 });
 /** The screen of what was taken down. Petitions and issues have none of their own. */
 const findScreen = ({ subject, subject_id: id }: TakeDownItem): string | undefined =>
-  ({ entry: `board/${id}`, list: `lists/${id}`, comment: `lists/${id}`, petition: undefined, issue: undefined })[subject];
+  ({ entry: `board/${id}`, list: `lists/${id}`, comment: `lists/${id}`, petition: undefined, issue: undefined })[
+    subject
+  ];
 /** Used as a `key`: incrementing it reloads the list. */
 const reloadCount = ref(0);
 function showDone(): void {
@@ -51,12 +60,19 @@ function showDone(): void {
         <ul class="list">
           <li v-for="item in rows" :key="item.id">
             <div class="grow">
-              <RouterLink v-if="findScreen(item)" :to="linkTo(findScreen(item) ?? '', community)"><strong>{{ say(nameTakeDown(item)) }}</strong></RouterLink>
+              <RouterLink v-if="findScreen(item)" :to="linkTo(findScreen(item) ?? '', community)"
+                ><strong>{{ say(nameTakeDown(item)) }}</strong></RouterLink
+              >
               <strong v-else>{{ say(nameTakeDown(item)) }}</strong>
-              <p>{{ say(describeTakeDown(item.mark)) }} {{ say(item.erase_at ? T.keptUntil(day(item.erase_at)) : T.noCopy) }}</p>
+              <p
+                >{{ say(describeTakeDown(item.mark)) }}
+                {{ say(item.erase_at ? T.keptUntil(day(item.erase_at)) : T.noCopy) }}</p
+              >
               <p v-if="item.mark.put_back">{{ say(describePutBack(item.mark.put_back)) }}</p>
             </div>
-            <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{ say(T.readOriginal) }}</button>
+            <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{
+              say(T.readOriginal)
+            }}</button>
             <UndoButton :mark="item.mark" @done="showDone" />
           </li>
         </ul>
@@ -65,8 +81,26 @@ function showDone(): void {
     </MoreRows>
   </section>
   <FoldPart v-if="!isInGroup(place.community.value)" :title="say(T.byLink)" :open="!isSupervisor">
-    <TextField v-model="address" :label="say(T.address)" :hint="say(T.byLinkHint)" :most="500" :wrong="address && !target ? say(T.unknownAddress) : ''" />
-    <TakeDownButton v-if="target" :id="target.id" :subject="target.subject" :has-files="target.subject !== 'petition'" @done="showDone" />
+    <TextField
+      v-model="address"
+      :label="say(T.address)"
+      :hint="say(T.byLinkHint)"
+      :most="500"
+      :wrong="address && !target ? say(T.unknownAddress) : ''"
+    />
+    <TakeDownButton
+      v-if="target"
+      :id="target.id"
+      :subject="target.subject"
+      :has-files="target.subject !== 'petition'"
+      @done="showDone"
+    />
   </FoldPart>
-  <OriginalDialog v-if="selected" :community="community" :subject="selected.subject" :mark="selected.mark" @close="selected = undefined" />
+  <OriginalDialog
+    v-if="selected"
+    :community="community"
+    :subject="selected.subject"
+    :mark="selected.mark"
+    @close="selected = undefined"
+  />
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A button and its question that put back what was taken down. It shows only while the service says that the user's role can. */
+/**
+ * A button and its question that put back what was taken down. It shows only while the service says that the user's
+ * role can.
+ */
 import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -24,7 +27,9 @@ const role = computed(() => ROLES.find((candidate) => rolesIn(community.value).i
 const mayUndo = computed(() => role.value !== undefined && mark.undoable_by.includes(role.value));
 const isStaff = computed(() => role.value === 'chair' || role.value === 'member');
 const needsSupervisor = computed(() => isStaff.value && !mayUndo.value && mark.undoable_by.includes('supervisor'));
-const timeLimit = computed(() => (isStaff.value && mark.staff_undo_until ? T.undoUntil(moment(mark.staff_undo_until)) : undefined));
+const timeLimit = computed(() =>
+  isStaff.value && mark.staff_undo_until ? T.undoUntil(moment(mark.staff_undo_until)) : undefined,
+);
 
 const isOpen = ref(false);
 const { sending, problem, send } = useForm();
@@ -40,7 +45,9 @@ const undo = (): Promise<void> =>
 </script>
 
 <template>
-  <button v-if="mayUndo" type="button" :class="large ? 'button' : 'small-button'" @click="isOpen = true">{{ say(T.undo) }}</button>
+  <button v-if="mayUndo" type="button" :class="large ? 'button' : 'small-button'" @click="isOpen = true">{{
+    say(T.undo)
+  }}</button>
   <small v-else-if="needsSupervisor && large">{{ say(T.supervisorUndoes) }}</small>
   <small v-if="timeLimit && large">{{ say(timeLimit) }}</small>
   <DialogFrame v-if="isOpen" :heading="say(T.undo)" :hint="say(describeTakeDown(mark))" @close="isOpen = false">

@@ -40,7 +40,10 @@ export const REMAINS: Readonly<Record<Subject, Said>> = {
     '撤下的是说明的正文和附件。人数、面积和结果仍然公开，还没结束的照常进行。标题和问题只有街道、社区或系统管理员能撤下。',
     'The text and the files go. Totals and result stay public, and a running list goes on. Only a supervisor or the operator can take down its title and questions.',
   ),
-  comment: said('意见和答复的理由都撤下；是否采纳仍然公开。', 'The comment and the answer’s reason go. Whether it was adopted stays public.'),
+  comment: said(
+    '意见和答复的理由都撤下；是否采纳仍然公开。',
+    'The comment and the answer’s reason go. Whether it was adopted stays public.',
+  ),
   petition: said(
     '只撤下发起人写的话。联名的种类和签名不变，业主可以接着签。这一步不写进操作记录。',
     'Only the initiator’s words go. The petition’s kind and signatures stay, and owners can go on signing. This is not written to the audit log.',
@@ -53,7 +56,8 @@ export function describeEntryRemains({ origin, content }: BoardEntry): Said {
   const figures = [
     content?.accounts && said('账目的四个数仍然公开。', 'The four figures stay public. '),
     content?.settlement && said('结算金额和各户的分摊仍然公开。', 'The final sum and its shares stay public. '),
-    origin === 'meeting' && said('会议的标题、出席人数和票数仍然公开。', 'The meeting’s title, attendance and votes stay public. '),
+    origin === 'meeting' &&
+      said('会议的标题、出席人数和票数仍然公开。', 'The meeting’s title, attendance and votes stay public. '),
   ].find((sentence): sentence is Said => Boolean(sentence));
   return figures ? said(`${figures.zh}${REMAINS.entry.zh}`, `${figures.en}${REMAINS.entry.en}`) : REMAINS.entry;
 }
@@ -81,7 +85,10 @@ export const T = {
   ),
   supervisorUndoes: said('要恢复，请找街道或社区。', 'To put it back, ask a supervisor.'),
   undoUntil: ({ zh, en }: Said): Said =>
-    said(`您在 ${zh} 以前可以恢复，以后要找街道或社区。`, `You can put it back until ${en}. After that, ask a supervisor.`),
+    said(
+      `您在 ${zh} 以前可以恢复，以后要找街道或社区。`,
+      `You can put it back until ${en}. After that, ask a supervisor.`,
+    ),
   annex: said('附件', 'File'),
   annexesClosed: said(
     '附件在这里打不开，恢复以后却人人能看。请先核对您手里的原件；没有原件的，街道和社区可以在“看原文”里打开。',
@@ -119,5 +126,8 @@ export const T = {
     'After a complaint, paste the address of the page that owners see: a petition, an entry or a list of this estate.',
   ),
   address: said('网址', 'Address'),
-  unknownAddress: said('这不是本小区的联名、公告、调查或记名表决的网址。', 'This is not the address of a petition, an entry or a list of this estate.'),
+  unknownAddress: said(
+    '这不是本小区的联名、公告、调查或记名表决的网址。',
+    'This is not the address of a petition, an entry or a list of this estate.',
+  ),
 };

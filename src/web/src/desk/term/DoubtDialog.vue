@@ -13,8 +13,12 @@ defineEmits<{ close: []; act: [Action] }>();
   <DialogFrame :heading="say(describeMissingFromRoll(member.name))" @close="$emit('close')">
     <p>{{ say(T.doubtHint) }}</p>
     <div class="actions">
-      <button type="button" class="button" @click="$emit('act', { kind: 'edit', member })">{{ say(T.stillOwner) }}</button>
-      <button type="button" class="button" @click="$emit('act', { kind: 'leave', member, cause: 'sold_flat' })">{{ say(T.hasSold) }}</button>
+      <button type="button" class="button" @click="$emit('act', { kind: 'edit', member })">{{
+        say(T.stillOwner)
+      }}</button>
+      <button type="button" class="button" @click="$emit('act', { kind: 'leave', member, cause: 'sold_flat' })">{{
+        say(T.hasSold)
+      }}</button>
     </div>
   </DialogFrame>
 </template>

@@ -14,28 +14,51 @@ import { listSittingMembers, splitNames, type Term } from './term.ts';
 import { T } from './words.ts';
 
 const { community, replaces } = defineProps<{ community: string; replaces: boolean }>();
-const fields = reactive({ starts_on: '', ends_on: '', director: '', deputy: '', member: '', alternates: '', vacant: '0' });
+const fields = reactive({
+  starts_on: '',
+  ends_on: '',
+  director: '',
+  deputy: '',
+  member: '',
+  alternates: '',
+  vacant: '0',
+});
 
 const { community: estate } = usePlace();
 
 /** A director who enters their own committee needs no invitation. */
 async function linkOwnSeat(term: Term): Promise<void> {
-  const director = listSittingMembers(term).find(({ office, name }) => office === 'director' && name === session.me?.name);
+  const director = listSittingMembers(term).find(
+    ({ office, name }) => office === 'director' && name === session.me?.name,
+  );
   if (!director || !session.me || replaces || !isInGroup(estate.value)) return;
   const params = { path: { community, term: term.id, member: director.id } };
-  await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params, body: { name: director.name, account: session.me.id } });
+  await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
+    params,
+    body: { name: director.name, account: session.me.id },
+  });
 }
 
 async function submit(key: Form['key']): Promise<void> {
-  const members = (['director', 'deputy', 'member'] as const).flatMap((office) => splitNames(fields[office]).map((name) => ({ name, office })));
+  const members = (['director', 'deputy', 'member'] as const).flatMap((office) =>
+    splitNames(fields[office]).map((name) => ({ name, office })),
+  );
   const alternates = splitNames(fields.alternates).map((name) => ({ name }));
   const seats = members.length + (Number.parseInt(fields.vacant, 10) || 0);
   const body = { starts_on: fields.starts_on, ends_on: fields.ends_on, seats, members, alternates };
-  await linkOwnSeat(await read(api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body })));
+  await linkOwnSeat(
+    await read(
+      api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body }),
+    ),
+  );
 }
 
-/** Returns the first error for any item of a list. The service reports an index such as `members/2`, and its message names the person. */
-const findListError = (wrong: Form['wrong'], list: string): string | undefined => Object.entries(wrong).find(([pointer]) => pointer.startsWith(list))?.[1];
+/**
+ * Returns the first error for any item of a list. The service reports an index such as `members/2`, and its message
+ * names the person.
+ */
+const findListError = (wrong: Form['wrong'], list: string): string | undefined =>
+  Object.entries(wrong).find(([pointer]) => pointer.startsWith(list))?.[1];
 </script>
 
 <template>
@@ -63,8 +86,21 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
       optional
     />
     <div class="fields-row">
-      <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findListError(wrong, 'alternates')" optional />
-      <TextField v-model="fields.vacant" :label="say(T.emptySeats)" inputmode="numeric" :most="2" :wrong="wrong['seats']" optional />
+      <TextField
+        v-model="fields.alternates"
+        :label="say(T.alternates)"
+        :most="1000"
+        :wrong="findListError(wrong, 'alternates')"
+        optional
+      />
+      <TextField
+        v-model="fields.vacant"
+        :label="say(T.emptySeats)"
+        inputmode="numeric"
+        :most="2"
+        :wrong="wrong['seats']"
+        optional
+      />
     </div>
     <PastEndField :ends-on="fields.ends_on" />
   </FormDialog>

@@ -33,12 +33,17 @@ const causes = computed(() =>
     .filter((cause) => cause !== 'recalled' || member.standing === 'sitting')
     .map((value) => ({ value, name: say(EVENTS[value]) })),
 );
-const preview = computed(() => (kind.value && day.value ? say(previewChangeNotice(member.name, kind.value, dayNamed(day.value))) : ''));
+const preview = computed(() =>
+  kind.value && day.value ? say(previewChangeNotice(member.name, kind.value, dayNamed(day.value))) : '',
+);
 
 async function submit(key: Form['key']): Promise<void> {
   if (!kind.value) return;
   const body = { kind: kind.value, member: member.id, day: day.value };
-  await api.POST('/api/v1/communities/{community}/terms/{term}/events', { params: { path: { community, term }, header: key(body) }, body });
+  await api.POST('/api/v1/communities/{community}/terms/{term}/events', {
+    params: { path: { community, term }, header: key(body) },
+    body,
+  });
 }
 </script>
 
@@ -62,10 +67,17 @@ async function submit(key: Form['key']): Promise<void> {
     :button="say(T.enterAndPost)"
     :submit="submit"
   >
-    <ChoiceField v-model="kind" :label="say(T.cause)" :choices="causes" :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source" />
+    <ChoiceField
+      v-model="kind"
+      :label="say(T.cause)"
+      :choices="causes"
+      :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source"
+    />
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
     <p v-if="preview" class="panel">{{ preview }}</p>
-    <p v-if="day && day < outlook.today && member.standing === 'sitting'" class="panel warn">{{ say(T.leaveBackdated) }}</p>
+    <p v-if="day && day < outlook.today && member.standing === 'sitting'" class="panel warn">{{
+      say(T.leaveBackdated)
+    }}</p>
     <p v-if="kind === 'sold_flat' && !member.in_doubt" class="hint">{{ say(T.saleHint) }}</p>
     <p v-if="!member.account" class="hint">{{ say(T.leaveUnlinked) }}</p>
     <p v-else-if="member.account === session.me?.id" class="panel warn">{{ say(T.leaveSelf) }}</p>

@@ -6,7 +6,12 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 
-const { submit, hint = '' } = defineProps<{ heading: string; hint?: string; button: string; submit: (key: Form['key']) => Promise<unknown> }>();
+const { submit, hint = '' } = defineProps<{
+  heading: string;
+  hint?: string;
+  button: string;
+  submit: (key: Form['key']) => Promise<unknown>;
+}>();
 const emit = defineEmits<{ close: []; done: [] }>();
 defineSlots<{ default(props: { wrong: Form['wrong'] }): unknown }>();
 const { sending, problem, wrong, key, send } = useForm();

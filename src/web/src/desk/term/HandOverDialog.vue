@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The hand-over: the sheet to sign, the papers of the filing, and who loses the desk. Whoever is among them is told so first. */
+/**
+ * The hand-over: the sheet to sign, the papers of the filing, and who loses the desk. Whoever is among them is told so
+ * first.
+ */
 import { computed, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -18,7 +21,10 @@ const { community, term, outlook } = defineProps<{ community: string; term: Term
 defineEmits<{ close: []; done: [] }>();
 const { community: estate } = usePlace();
 const isLeaving = computed(
-  () => isInGroup(estate.value) && outlook.leaving?.includes(session.me?.name ?? '') === true && (term.has_ended || !estate.value?.seat),
+  () =>
+    isInGroup(estate.value) &&
+    outlook.leaving?.includes(session.me?.name ?? '') === true &&
+    (term.has_ended || !estate.value?.seat),
 );
 /** The election of this committee, while it is not filed. */
 const unfiledPoll = computed(() => estate.value?.polls.find(({ poll }) => poll === term.poll)?.poll);
@@ -31,8 +37,13 @@ const showSheet = (): Promise<void> =>
     sheet.value = await (await download(`/api/v1/communities/${community}/terms/${term.id}/hand-over/print`)).text();
   });
 const saveBundle = (poll: string): Promise<void> =>
-  send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.bundleName)));
-const handOver = (): Promise<unknown> => api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', { params: { path: { community, term: term.id } } });
+  send(async () =>
+    saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.bundleName)),
+  );
+const handOver = (): Promise<unknown> =>
+  api.POST('/api/v1/communities/{community}/terms/{term}/hand-over', {
+    params: { path: { community, term: term.id } },
+  });
 </script>
 
 <template>
@@ -51,15 +62,21 @@ const handOver = (): Promise<unknown> => api.POST('/api/v1/communities/{communit
     <ul class="list">
       <li v-if="term.poll && !term.has_ended && (unfiledPoll || isLeaving)">
         <span class="grow">{{ say(unfiledPoll ? T.notFiled : T.keepBundle) }}</span>
-        <RouterLink v-if="unfiledPoll" class="button" :to="linkTo('filing', community, unfiledPoll)">{{ say(T.toFiling) }}</RouterLink>
-        <button v-else type="button" class="button" :disabled="sending" @click="saveBundle(term.poll)">{{ say(T.saveBundle) }}</button>
+        <RouterLink v-if="unfiledPoll" class="button" :to="linkTo('filing', community, unfiledPoll)">{{
+          say(T.toFiling)
+        }}</RouterLink>
+        <button v-else type="button" class="button" :disabled="sending" @click="saveBundle(term.poll)">{{
+          say(T.saveBundle)
+        }}</button>
       </li>
       <li>
         <span class="grow">{{ say(T.signSheet) }}</span>
         <button type="button" class="button" :disabled="sending" @click="showSheet">{{ say(T.printHandOver) }}</button>
       </li>
     </ul>
-    <p v-if="outlook.leaving?.length">{{ say(T.handOverEffect) }}<strong>{{ say(listNames(outlook.leaving)) }}</strong></p>
+    <p v-if="outlook.leaving?.length"
+      >{{ say(T.handOverEffect) }}<strong>{{ say(listNames(outlook.leaving)) }}</strong></p
+    >
     <p v-else>{{ say(T.handOverNobody) }}</p>
   </FormDialog>
 </template>

@@ -24,7 +24,13 @@ function describe({ community_name: estate, day, taken_by: taker }: Schema<'OwnH
 
 <template>
   <AskedPart v-slot="{ value }" :asked="handOvers">
-    <VerdictCard v-for="handOver in value" :key="handOver.community" :icon="HeartHandshake" :heading="say(THANKS)" :note="say(describe(handOver))">
+    <VerdictCard
+      v-for="handOver in value"
+      :key="handOver.community"
+      :icon="HeartHandshake"
+      :heading="say(THANKS)"
+      :note="say(describe(handOver))"
+    >
       <a class="button" :href="`/e/${handOver.community}`">{{ say(ESTATE_PAGE) }}</a>
     </VerdictCard>
     <slot v-if="value.length === 0" />

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Invites a committee member to the desk, or a caretaker if `member` is not given. A member who already has an account is only linked to it. */
+/**
+ * Invites a committee member to the desk, or a caretaker if `member` is not given. A member who already has an account
+ * is only linked to it.
+ */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { OFFICES } from '../../base/committee.ts';
@@ -15,7 +18,12 @@ import { W } from '../words.ts';
 import { listSittingMembers, type Member, type Term } from './term.ts';
 import { describeInvitation, T } from './words.ts';
 
-const { community, estateName, term, member = undefined } = defineProps<{ community: string; estateName: string; term: Term; member?: Member | undefined }>();
+const {
+  community,
+  estateName,
+  term,
+  member = undefined,
+} = defineProps<{ community: string; estateName: string; term: Term; member?: Member | undefined }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
 const invitation = shallowRef<Schema<'TermInvitation'>>();
@@ -25,7 +33,9 @@ const title = member ? OFFICES[member.office === 'deputy' ? 'member' : member.of
 const staff = ask(() => readStaff(community));
 const colleagues = computed(() => {
   const linkedAccounts = listSittingMembers(term).map(({ account }) => account);
-  return (staff.value ?? []).filter((person) => (person.role === 'chair' || person.role === 'member') && !linkedAccounts.includes(person.account));
+  return (staff.value ?? []).filter(
+    (person) => (person.role === 'chair' || person.role === 'member') && !linkedAccounts.includes(person.account),
+  );
 });
 const account = ref('');
 // Somebody of that name is at the desk already, often the reader.
@@ -35,13 +45,18 @@ const invite = (): Promise<void> =>
   send(async () => {
     const body = member ? { member: member.id } : {};
     const params = { path: { community, term: term.id }, header: key(body) };
-    invitation.value = await read(api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }));
+    invitation.value = await read(
+      api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }),
+    );
   });
 
 const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
   send(async () => {
     const body = { name, account: account.value, ...(unit && !in_doubt && { unit }) };
-    await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path: { community, term: term.id, member: id } }, body });
+    await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
+      params: { path: { community, term: term.id, member: id } },
+      body,
+    });
     emit('done');
   });
 </script>
@@ -62,11 +77,15 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
         <span class="hint">{{ say(T.existingAccountHint) }}</span>
         <select v-model="account">
           <option value="" />
-          <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account">{{ person.name }} ({{ person.login }})</option>
+          <option v-for="person in colleagues" :key="person.account + person.role" :value="person.account"
+            >{{ person.name }} ({{ person.login }})</option
+          >
         </select>
       </label>
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(account ? T.linkAccount : T.makeLink) }}</button>
+        <button type="submit" class="button main" :disabled="sending">{{
+          say(account ? T.linkAccount : T.makeLink)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

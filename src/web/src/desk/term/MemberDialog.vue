@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Corrects a member's name and flat. If `member` is not given, it adds the winner of a by-election that was held outside this service. */
+/**
+ * Corrects a member's name and flat. If `member` is not given, it adds the winner of a by-election that was held
+ * outside this service.
+ */
 import { reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -10,7 +13,12 @@ import FormDialog from './FormDialog.vue';
 import type { Member } from './term.ts';
 import { T } from './words.ts';
 
-const { community, term, today, member = undefined } = defineProps<{ community: string; term: string; today: string; member?: Member | undefined }>();
+const {
+  community,
+  term,
+  today,
+  member = undefined,
+} = defineProps<{ community: string; term: string; today: string; member?: Member | undefined }>();
 const name = ref(member?.name ?? '');
 const unit = reactive({ building: '', stair: '', room: '', ...member?.unit });
 const day = ref(today);
@@ -22,7 +30,10 @@ function submit(key: Form['key']): Promise<unknown> {
     return api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', { params: { path }, body: person });
   }
   const body = { ...person, day: day.value };
-  return api.POST('/api/v1/communities/{community}/terms/{term}/members', { params: { path: { community, term }, header: key(body) }, body });
+  return api.POST('/api/v1/communities/{community}/terms/{term}/members', {
+    params: { path: { community, term }, header: key(body) },
+    body,
+  });
 }
 </script>
 

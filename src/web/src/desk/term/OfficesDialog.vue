@@ -12,7 +12,8 @@ import { T } from './words.ts';
 
 const { community, term } = defineProps<{ community: string; term: Term }>();
 const sittingMembers = listSittingMembers(term);
-const listOfficeHolders = (office: string): string[] => sittingMembers.filter((member) => member.office === office).map(({ id }) => id);
+const listOfficeHolders = (office: string): string[] =>
+  sittingMembers.filter((member) => member.office === office).map(({ id }) => id);
 const fields = reactive({
   starts_on: term.starts_on,
   ends_on: term.ends_on,
@@ -33,7 +34,13 @@ const submit = (): Promise<unknown> =>
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(T.setOffices)" :hint="say(T.officesHint)" :button="say(T.saveAndPost)" :submit="submit">
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="say(T.setOffices)"
+    :hint="say(T.officesHint)"
+    :button="say(T.saveAndPost)"
+    :submit="submit"
+  >
     <div class="field">
       <label :for="id">{{ say(T.director) }}</label>
       <select :id="id" v-model="fields.director" required>
@@ -43,11 +50,21 @@ const submit = (): Promise<unknown> =>
     <fieldset class="field">
       <legend>{{ say(T.deputies) }}</legend>
       <label v-for="member in sittingMembers" :key="member.id" class="tick">
-        <input v-model="fields.deputies" type="checkbox" :value="member.id" :disabled="member.id === fields.director" />{{ member.name }}
+        <input
+          v-model="fields.deputies"
+          type="checkbox"
+          :value="member.id"
+          :disabled="member.id === fields.director"
+        />{{ member.name }}
       </label>
     </fieldset>
     <DayField v-if="!term.poll" v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
-    <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :hint="say(term.notice ? T.endsHint : T.endsProposed)" :wrong="wrong['ends_on']" />
+    <DayField
+      v-model="fields.ends_on"
+      :label="say(T.endsOn)"
+      :hint="say(term.notice ? T.endsHint : T.endsProposed)"
+      :wrong="wrong['ends_on']"
+    />
     <PastEndField :ends-on="fields.ends_on" />
     <p class="hint">{{ say(T.officesMayWait) }}</p>
   </FormDialog>

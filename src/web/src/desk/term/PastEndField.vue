@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Asks before a term is saved that has ended already, because that is usually a wrong year. Shows nothing otherwise. */
+/**
+ * Asks before a term is saved that has ended already, because that is usually a wrong year. Shows nothing otherwise.
+ */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';

@@ -42,7 +42,10 @@ async function submit(key: Form['key']): Promise<void> {
   if (!decision.value) return;
   const { proposal, verb } = decision.value;
   const params = { path: { community, proposal: proposal.id } };
-  await api.POST(`/api/v1/communities/{community}/term-proposals/{proposal}/${verb}`, { params, headers: key([proposal.id, verb]) });
+  await api.POST(`/api/v1/communities/{community}/term-proposals/{proposal}/${verb}`, {
+    params,
+    headers: key([proposal.id, verb]),
+  });
 }
 
 function finish(): void {
@@ -64,8 +67,12 @@ function finish(): void {
           <p v-if="proposal.until">{{ say(describeLastDay(dayNamed(proposal.until))) }}</p>
         </div>
         <div class="term-buttons">
-          <button v-if="proposal.may_confirm" type="button" class="button main" @click="choose(proposal, 'confirm')">{{ say(PROPOSALS.confirm) }}</button>
-          <button v-if="proposal.may_reject" type="button" class="button" @click="choose(proposal, 'reject')">{{ say(nameButton(proposal, 'reject')) }}</button>
+          <button v-if="proposal.may_confirm" type="button" class="button main" @click="choose(proposal, 'confirm')">{{
+            say(PROPOSALS.confirm)
+          }}</button>
+          <button v-if="proposal.may_reject" type="button" class="button" @click="choose(proposal, 'reject')">{{
+            say(nameButton(proposal, 'reject'))
+          }}</button>
         </div>
       </li>
     </ul>

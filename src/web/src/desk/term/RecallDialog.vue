@@ -12,7 +12,10 @@ import FormDialog from './FormDialog.vue';
 import { listSittingMembers, type Term } from './term.ts';
 import { T } from './words.ts';
 
-const { term, createPoll } = defineProps<{ term: Term; createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void> }>();
+const { term, createPoll } = defineProps<{
+  term: Term;
+  createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
+}>();
 const recalls = reactive(
   listSittingMembers(term)
     .filter(({ account }) => account !== session.me?.id)
@@ -21,11 +24,23 @@ const recalls = reactive(
 const chosenRecalls = computed(() => recalls.filter(({ isChosen }) => isChosen));
 
 const submit = (key: Form['key']): Promise<void> =>
-  createPoll({ purpose: 'recall', recalls: chosenRecalls.value.map(({ member, grounds, annexes }) => ({ member, grounds, annexes: [...annexes] })) }, key);
+  createPoll(
+    {
+      purpose: 'recall',
+      recalls: chosenRecalls.value.map(({ member, grounds, annexes }) => ({ member, grounds, annexes: [...annexes] })),
+    },
+    key,
+  );
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(T.beginRecall)" :hint="say(T.recallHint)" :button="say(T.makeDraft)" :submit="submit">
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="say(T.beginRecall)"
+    :hint="say(T.recallHint)"
+    :button="say(T.makeDraft)"
+    :submit="submit"
+  >
     <fieldset class="field">
       <legend>{{ say(T.recallWhom) }}</legend>
       <label v-for="recall in recalls" :key="recall.member" class="tick">
@@ -43,7 +58,12 @@ const submit = (key: Form['key']): Promise<void> =>
         :wrong="wrong[`items/${index}/text`]"
         optional
       />
-      <AnnexField v-model="recall.annexes" :label="say(T.defence)" :hint="say(T.defenceHint)" :wrong="(field) => wrong[`items/${index}/${field}`]" />
+      <AnnexField
+        v-model="recall.annexes"
+        :label="say(T.defence)"
+        :hint="say(T.defenceHint)"
+        :wrong="(field) => wrong[`items/${index}/${field}`]"
+      />
     </section>
   </FormDialog>
 </template>

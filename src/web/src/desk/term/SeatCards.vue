@@ -9,7 +9,15 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { nameBuilding } from '../words.ts';
-import { findMember, listSittingMembers, type Action, type IsAllowed, type Member, type Outlook, type Term } from './term.ts';
+import {
+  findMember,
+  listSittingMembers,
+  type Action,
+  type IsAllowed,
+  type Member,
+  type Outlook,
+  type Term,
+} from './term.ts';
 import { describeDeparture, describeStepIn, T } from './words.ts';
 
 /** So many cards fit into one row of a laptop. */
@@ -22,7 +30,8 @@ const tiedCount = computed(() => Math.max(0, term.seats - members.value.length -
 const election = computed(() => outlook.polls.find(({ purpose }) => purpose !== 'recall'));
 /** A by-election is for the seats that were left first, which stand last. */
 const isElected = (index: number): boolean =>
-  election.value !== undefined && (election.value.purpose === 'renewal' || index >= outlook.vacancies - (election.value.seats ?? 0));
+  election.value !== undefined &&
+  (election.value.purpose === 'renewal' || index >= outlook.vacancies - (election.value.seats ?? 0));
 const nextAlternate = computed(() => findMember(term, outlook.next_alternate));
 /** The seats that were left last are the ones still empty. A seat that nobody won has no cause. */
 const vacancies = computed(() => {
@@ -48,7 +57,10 @@ function findWarning(member: Member): Said | undefined {
       <img v-if="member.photo" class="face" :src="member.photo" alt="" />
       <span v-else class="face" lang="zh-CN" aria-hidden="true">{{ [...member.name][0] }}</span>
       <h2 lang="zh-CN">{{ member.name }}</h2>
-      <p><b>{{ say(OFFICES[member.office]) }}</b><span class="soft"> · {{ say(member.unit ? nameBuilding(member.unit.building) : T.notOnRoll) }}</span></p>
+      <p
+        ><b>{{ say(OFFICES[member.office]) }}</b
+        ><span class="soft"> · {{ say(member.unit ? nameBuilding(member.unit.building) : T.notOnRoll) }}</span></p
+      >
       <span class="tag" :class="findWarning(member) ? 'warn' : 'good'"
         ><AppIcon :icon="findWarning(member) ? CircleAlert : Check" />{{ say(findWarning(member) ?? T.sitting) }}</span
       >
@@ -60,7 +72,9 @@ function findWarning(member: Member): Said | undefined {
             ><b>{{ say(member.invited ? T.inviteAgain : T.inviteMember) }}</b></button
           >
         </template>
-        <RouterLink v-if="findRecall(member)" :to="linkTo('', community, findRecall(member))">{{ say(T.seeRecall) }}</RouterLink>
+        <RouterLink v-if="findRecall(member)" :to="linkTo('', community, findRecall(member))">{{
+          say(T.seeRecall)
+        }}</RouterLink>
       </footer>
     </li>
     <li v-for="(cause, index) in vacancies" :key="index" class="card seat vacant">
@@ -68,9 +82,13 @@ function findWarning(member: Member): Said | undefined {
       <h2>{{ say(T.vacant) }}</h2>
       <p v-if="cause" class="soft">{{ say(cause) }}</p>
       <span class="tag">{{ say(isElected(index) ? T.electing : T.unfilled) }}</span>
-      <footer v-if="election && isElected(index)"><RouterLink :to="linkTo('', community, election.id)">{{ say(T.seeElection) }}</RouterLink></footer>
+      <footer v-if="election && isElected(index)"
+        ><RouterLink :to="linkTo('', community, election.id)">{{ say(T.seeElection) }}</RouterLink></footer
+      >
       <footer v-else-if="nextAlternate && index === 0 && isAllowed('step_in')">
-        <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">{{ say(describeStepIn(nextAlternate.name)) }}</button>
+        <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">{{
+          say(describeStepIn(nextAlternate.name))
+        }}</button>
       </footer>
       <footer v-else-if="!election && isAllowed('by_election')">
         <button type="button" @click="$emit('act', { kind: 'by_election' })">{{ say(T.byElection) }}</button>
@@ -80,7 +98,9 @@ function findWarning(member: Member): Said | undefined {
       <span class="face"><AppIcon :icon="UserRoundPlus" /></span>
       <h2>{{ say(T.undecided) }}</h2>
       <span class="tag">{{ say(T.tied) }}</span>
-      <footer v-if="outlook.tied_poll"><RouterLink :to="linkTo('result', community, outlook.tied_poll)">{{ say(T.seeResult) }}</RouterLink></footer>
+      <footer v-if="outlook.tied_poll"
+        ><RouterLink :to="linkTo('result', community, outlook.tied_poll)">{{ say(T.seeResult) }}</RouterLink></footer
+      >
     </li>
   </ul>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The committee's part of the estate's tasks. A task that is done on this screen opens its dialog, also when a link names it as `?task=KEY`. */
+/**
+ * The committee's part of the estate's tasks. A task that is done on this screen opens its dialog, also when a link
+ * names it as `?task=KEY`.
+ */
 import { computed, ref, watch } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
 import type { Schema } from '../../base/asked.ts';
@@ -42,12 +45,20 @@ watch(
     <header><h2>{{ say(T.nextSteps) }}</h2></header>
     <TaskLines v-if="lines.length > 0" :tasks="showsAll ? lines : lines.slice(0, SHOWN_AT_FIRST)">
       <template #button="{ line: { task } }">
-        <button v-if="findAction(task)" type="button" class="small-button" @click="act(task)">{{ say(task.button) }}</button>
+        <button v-if="findAction(task)" type="button" class="small-button" @click="act(task)">{{
+          say(task.button)
+        }}</button>
       </template>
     </TaskLines>
     <p v-else class="soft">{{ say(T.nothingToDo) }}</p>
-    <button v-if="!showsAll && lines.length > SHOWN_AT_FIRST" type="button" class="small-button" @click="showsAll = true">{{
-      say(describeMoreSteps(lines.length - SHOWN_AT_FIRST))
-    }}</button>
+    <button
+      v-if="!showsAll && lines.length > SHOWN_AT_FIRST"
+      type="button"
+      class="small-button"
+      @click="showsAll = true"
+      >{{
+        say(describeMoreSteps(lines.length - SHOWN_AT_FIRST))
+      }}</button
+    >
   </section>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the dialog for an action on the current term. The listeners for `close` and `done` are passed on to that dialog. */
+/**
+ * Shows the dialog for an action on the current term. The listeners for `close` and `done` are passed on to that
+ * dialog.
+ */
 import type { Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -24,20 +27,37 @@ const { community, term, createPoll } = defineProps<{
   createPoll: (body: Schema<'NewTermPoll'>, key: Form['key']) => Promise<void>;
 }>();
 
-const ELECTIONS = { by_election: { heading: T.byElection, description: T.byElectionHint }, renewal: { heading: T.beginRenewal, description: T.renewalHint } };
+const ELECTIONS = {
+  by_election: { heading: T.byElection, description: T.byElectionHint },
+  renewal: { heading: T.beginRenewal, description: T.renewalHint },
+};
 const startElection =
   (purpose: keyof typeof ELECTIONS) =>
   (key: Form['key']): Promise<void> =>
     createPoll({ purpose }, key);
 const withdraw = (event: string) => (): Promise<unknown> =>
-  api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', { params: { path: { community, term: term.id, event } } });
+  api.DELETE('/api/v1/communities/{community}/terms/{term}/events/{event}', {
+    params: { path: { community, term: term.id, event } },
+  });
 </script>
 
 <template>
   <OfficesDialog v-if="action.kind === 'offices'" :community="community" :term="term" />
-  <InviteDialog v-else-if="action.kind === 'invite'" :community="community" :estate-name="estateName" :term="term" :member="action.member" />
+  <InviteDialog
+    v-else-if="action.kind === 'invite'"
+    :community="community"
+    :estate-name="estateName"
+    :term="term"
+    :member="action.member"
+  />
   <InviteDialog v-else-if="action.kind === 'caretaker'" :community="community" :estate-name="estateName" :term="term" />
-  <MemberDialog v-else-if="action.kind === 'edit'" :community="community" :term="term.id" :today="outlook.today" :member="action.member" />
+  <MemberDialog
+    v-else-if="action.kind === 'edit'"
+    :community="community"
+    :term="term.id"
+    :today="outlook.today"
+    :member="action.member"
+  />
   <MemberDialog v-else-if="action.kind === 'add'" :community="community" :term="term.id" :today="outlook.today" />
   <EventDialog
     v-else-if="action.kind === 'leave'"

@@ -30,24 +30,37 @@ const { community } = defineProps<{ community: string }>();
 const [place, router] = [usePlace(), useRouter()];
 /** An operator without a role here comes only to confirm a change, and may not read the term. */
 const isOnlyOperator = computed(
-  () => session.me?.operator === true && !isInGroup(place.community.value) && !rolesIn(place.community.value).includes('supervisor'),
+  () =>
+    session.me?.operator === true &&
+    !isInGroup(place.community.value) &&
+    !rolesIn(place.community.value).includes('supervisor'),
 );
 const termsQuery = ask(async () =>
-  isOnlyOperator.value ? [] : (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items,
+  isOnlyOperator.value
+    ? []
+    : (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items,
 );
-const proposalsQuery = ask(async () => (await read(api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } }))).proposals);
+const proposalsQuery = ask(
+  async () =>
+    (await read(api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })))
+      .proposals,
+);
 const currentTerm = computed(() => termsQuery.value?.[0]);
 const action = shallowRef<Action>();
 /** The id of the notice that the last dialog posted. */
 const postedNotice = shallowRef<string>();
 const printUrl = (notice: string): string => `/api/v1/communities/${community}/board/${notice}/print`;
-const listNotices = (): (string | undefined)[] => [currentTerm.value?.notice, ...(currentTerm.value?.events ?? []).map(({ notice }) => notice)];
+const listNotices = (): (string | undefined)[] => [
+  currentTerm.value?.notice,
+  ...(currentTerm.value?.events ?? []).map(({ notice }) => notice),
+];
 
 function isAllowed(kind: Action['kind']): boolean {
   const hasRole = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
   if (kind === 'caretaker') return hasRole('supervisor');
   if (kind === 'recall' || kind === 'by_election' || kind === 'renewal') {
-    const isAlreadyStarted = kind !== 'recall' && currentTerm.value?.outlook?.polls.some(({ purpose }) => purpose === kind);
+    const isAlreadyStarted =
+      kind !== 'recall' && currentTerm.value?.outlook?.polls.some(({ purpose }) => purpose === kind);
     return hasRole('chair', 'member') && !isAlreadyStarted && (kind === 'renewal' || !currentTerm.value?.has_ended);
   }
   if (currentTerm.value?.has_ended && kind !== 'hand_over') {
@@ -74,7 +87,9 @@ async function closeAndReload(): Promise<void> {
   action.value = undefined;
   await loadWork();
   const estate = place.community.value;
-  const mayStay = estate?.community === community && (isInGroup(estate) || rolesIn(estate).some((role) => role === 'supervisor' || role === 'operator'));
+  const mayStay =
+    estate?.community === community &&
+    (isInGroup(estate) || rolesIn(estate).some((role) => role === 'supervisor' || role === 'operator'));
   if (mayStay) await Promise.all([termsQuery.again(), proposalsQuery.again()]);
   else await router.push(linkTo(''));
 }
@@ -83,7 +98,9 @@ async function showPostedNotice(): Promise<void> {
   const [earlierNotices, kind] = [listNotices(), action.value?.kind];
   const earlierProposals = (proposalsQuery.value ?? []).map(({ id }) => id);
   await closeAndReload();
-  const isWaiting = (proposalsQuery.value ?? []).some(({ id, until }) => until !== undefined && !earlierProposals.includes(id));
+  const isWaiting = (proposalsQuery.value ?? []).some(
+    ({ id, until }) => until !== undefined && !earlierProposals.includes(id),
+  );
   postedNotice.value = listNotices().find((notice) => notice && !earlierNotices.includes(notice));
   if (isWaiting) tell(PROPOSALS.submitted);
   else if (kind === 'withdraw') tell(T.eventWithdrawn);
@@ -96,7 +113,12 @@ async function showPostedNotice(): Promise<void> {
 <template>
   <h1 class="unseen">{{ say(COMMITTEE) }}</h1>
   <AskedPart v-slot="{ value: proposals }" :asked="proposalsQuery">
-    <ProposalsCard v-if="proposals.length > 0" :community="community" :proposals="proposals" @decided="showPostedNotice" />
+    <ProposalsCard
+      v-if="proposals.length > 0"
+      :community="community"
+      :proposals="proposals"
+      @decided="showPostedNotice"
+    />
     <p v-else-if="isOnlyOperator" class="empty">{{ say(PROPOSALS.nothingWaits) }}</p>
   </AskedPart>
   <AskedPart v-if="!isOnlyOperator" v-slot="{ value }" :asked="termsQuery">
@@ -105,8 +127,20 @@ async function showPostedNotice(): Promise<void> {
       <PrintButton :path="printUrl(postedNotice)" :name="say(T.printNotice)" main />
     </div>
     <template v-if="currentTerm?.outlook">
-      <TermVerdict :community="community" :term="currentTerm" :outlook="currentTerm.outlook" :is-allowed="isAllowed" @act="openDialog" />
-      <SeatCards :community="community" :term="currentTerm" :outlook="currentTerm.outlook" :is-allowed="isAllowed" @act="openDialog" />
+      <TermVerdict
+        :community="community"
+        :term="currentTerm"
+        :outlook="currentTerm.outlook"
+        :is-allowed="isAllowed"
+        @act="openDialog"
+      />
+      <SeatCards
+        :community="community"
+        :term="currentTerm"
+        :outlook="currentTerm.outlook"
+        :is-allowed="isAllowed"
+        @act="openDialog"
+      />
       <StepsCard :term="currentTerm" :is-allowed="isAllowed" @act="openDialog" />
       <TermFolds
         :community="community"
@@ -120,7 +154,9 @@ async function showPostedNotice(): Promise<void> {
     <section v-else class="card">
       <h2>{{ say(T.noCommittee) }}</h2>
       <p>{{ say(T.noCommitteeHint) }}</p>
-      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{ say(T.enterCommittee) }}</button>
+      <button v-if="isAllowed('enter')" type="button" class="button main" @click="openDialog({ kind: 'enter' })">{{
+        say(T.enterCommittee)
+      }}</button>
     </section>
   </AskedPart>
   <EnterDialog
@@ -130,7 +166,12 @@ async function showPostedNotice(): Promise<void> {
     @close="action = undefined"
     @done="showPostedNotice"
   />
-  <DoubtDialog v-else-if="action?.kind === 'doubt'" :member="action.member" @close="action = undefined" @act="openDialog" />
+  <DoubtDialog
+    v-else-if="action?.kind === 'doubt'"
+    :member="action.member"
+    @close="action = undefined"
+    @act="openDialog"
+  />
   <TermDialogs
     v-else-if="action && currentTerm?.outlook"
     :community="community"

@@ -14,7 +14,12 @@ import { listSittingMembers, type Action, type IsAllowed, type Outlook, type Ter
 import VerdictCard from './VerdictCard.vue';
 import { describeEnd, describeSitting, describeTimeLeft, T, VERDICTS } from './words.ts';
 
-const { term, outlook, isAllowed } = defineProps<{ community: string; term: Term; outlook: Outlook; isAllowed: IsAllowed }>();
+const { term, outlook, isAllowed } = defineProps<{
+  community: string;
+  term: Term;
+  outlook: Outlook;
+  isAllowed: IsAllowed;
+}>();
 defineEmits<{ act: [Action] }>();
 
 const note = computed((): Said => {
@@ -63,8 +68,12 @@ const choices = computed(() =>
     </div>
     <DropMenu v-if="choices.length > 0 || outlook.polls.length > 0" class="term-menu">
       <template #button>{{ say(T.menu) }}<AppIcon :icon="ChevronDown" /></template>
-      <button v-for="[ kind, name ] in choices" :key="kind" type="button" @click="$emit('act', { kind })">{{ say(name) }}</button>
-      <RouterLink v-for="poll in outlook.polls" :key="poll.id" :to="linkTo('', community, poll.id)" lang="zh-CN">{{ poll.title }}</RouterLink>
+      <button v-for="[ kind, name ] in choices" :key="kind" type="button" @click="$emit('act', { kind })">{{
+        say(name)
+      }}</button>
+      <RouterLink v-for="poll in outlook.polls" :key="poll.id" :to="linkTo('', community, poll.id)" lang="zh-CN">{{
+        poll.title
+      }}</RouterLink>
     </DropMenu>
   </VerdictCard>
 </template>

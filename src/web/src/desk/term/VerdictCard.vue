@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The first card of a screen: how things stand, in a heading and a line. The slot takes figures and the main button. */
+/**
+ * The first card of a screen: how things stand, in a heading and a line. The slot takes figures and the main button.
+ */
 import type { IconNode } from 'lucide';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import './verdict.css';

@@ -2,15 +2,24 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const PROPOSALS = {
   heading: said('等待确认的变动', 'Changes that wait for confirmation'),
-  submitted: said('已经登记，还没有生效：要等另一方确认。', 'It is entered, but not in force until the other side confirms it.'),
+  submitted: said(
+    '已经登记，还没有生效：要等另一方确认。',
+    'It is entered, but not in force until the other side confirms it.',
+  ),
   nothingWaits: said('现在没有等待确认的变动。', 'No change waits for confirmation.'),
   waitsForYou: said('还没有生效，等您确认', 'Not in force yet: it waits for you'),
   waitsForChair: said(
     '还没有生效，等组长确认。组长不能确认的，请联系网站的运营方',
     'Not in force yet: it waits for the chair. If the chair cannot confirm it, ask the operator',
   ),
-  waitsForSupervisor: said('还没有生效，等街道/社区确认。请通知他们', 'Not in force yet: it waits for a supervisor. Please tell them'),
-  inForce: said('已经生效，小区主页上注明“未经街道确认”', 'In force, and marked for the owners as not confirmed by the street office'),
+  waitsForSupervisor: said(
+    '还没有生效，等街道/社区确认。请通知他们',
+    'Not in force yet: it waits for a supervisor. Please tell them',
+  ),
+  inForce: said(
+    '已经生效，小区主页上注明“未经街道确认”',
+    'In force, and marked for the owners as not confirmed by the street office',
+  ),
   confirm: said('确认属实', 'Confirm it'),
   reject: said('不同意', 'Turn it down'),
   withdraw: said('撤回', 'Withdraw it'),
@@ -30,5 +39,7 @@ export const PROPOSALS = {
   markGoes: said('确认以后重新公告名单，不再注明“未经街道确认”。', 'The list is posted again, without the mark.'),
 } satisfies Record<string, Said>;
 
-export const describeAuthor = (name: string, day: Said): Said => said(`${name}于${day.zh}登记`, `Entered by ${name} on ${day.en}`);
-export const describeLastDay = (day: Said): Said => said(`${day.zh}以后还没有确认的，自动作废`, `It lapses unless it is confirmed by ${day.en}`);
+export const describeAuthor = (name: string, day: Said): Said =>
+  said(`${name}于${day.zh}登记`, `Entered by ${name} on ${day.en}`);
+export const describeLastDay = (day: Said): Said =>
+  said(`${day.zh}以后还没有确认的，自动作废`, `It lapses unless it is confirmed by ${day.en}`);

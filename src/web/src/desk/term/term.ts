@@ -20,16 +20,21 @@ const OFFICE_ORDER: readonly Member['office'][] = ['director', 'deputy', 'member
 
 /** Returns the members who hold a seat: the director, then the deputies, then the others. */
 export const listSittingMembers = (term: Term): Member[] =>
-  OFFICE_ORDER.flatMap((office) => term.members.filter((member) => member.standing === 'sitting' && member.office === office));
+  OFFICE_ORDER.flatMap((office) =>
+    term.members.filter((member) => member.standing === 'sitting' && member.office === office),
+  );
 
-export const listAlternates = (term: Term): Member[] => term.members.filter((member) => member.standing === 'alternate');
+export const listAlternates = (term: Term): Member[] =>
+  term.members.filter((member) => member.standing === 'alternate');
 
-export const findMember = (term: Term, id: string | undefined): Member | undefined => term.members.find((member) => member.id === id);
+export const findMember = (term: Term, id: string | undefined): Member | undefined =>
+  term.members.find((member) => member.id === id);
 
 /** The dialog in which a task of the service is done, if it has one on this screen. */
 export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term: Term): Action | undefined {
   const member = findMember(term, id);
-  if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'choose_deputy' || kind === 'correct_term') return { kind: 'offices' };
+  if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'choose_deputy' || kind === 'correct_term')
+    return { kind: 'offices' };
   if (kind === 'hand_over') return { kind: 'hand_over' };
   if (kind === 'term_ended' || kind === 'invite_caretaker') return { kind: 'caretaker' };
   if (kind === 'elect_anew' || kind === 'begin_renewal') return { kind: 'renewal' };
@@ -39,9 +44,15 @@ export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term:
   return undefined;
 }
 
-/** Splits typed or pasted names at line breaks, commas or spaces. A space inside a two-character Chinese name is padding, and is removed. */
+/**
+ * Splits typed or pasted names at line breaks, commas or spaces. A space inside a two-character Chinese name is
+ * padding, and is removed.
+ */
 export function splitNames(text: string): string[] {
-  const unpadded = text.replace(/(^|\P{Script=Han})(\p{Script=Han})[^\S\n]+(\p{Script=Han})(?!\p{Script=Han})/gu, '$1$2$3');
+  const unpadded = text.replace(
+    /(^|\P{Script=Han})(\p{Script=Han})[^\S\n]+(\p{Script=Han})(?!\p{Script=Han})/gu,
+    '$1$2$3',
+  );
   return unpadded
     .replace(/(\p{Script=Han})\s+(?=\p{Script=Han})/gu, '$1\n')
     .split(/[\n\t、，,；;]/)
@@ -49,7 +60,10 @@ export function splitNames(text: string): string[] {
     .filter(Boolean);
 }
 
-/** Whether a task belongs among the committee's next steps. The tasks of an election or a recall take the place of the duty to begin it. */
+/**
+ * Whether a task belongs among the committee's next steps. The tasks of an election or a recall take the place of the
+ * duty to begin it.
+ */
 export function isTermTask({ area, kind, poll }: Schema<'EstateTask'>, { outlook }: Term): boolean {
   // Changes that wait for confirmation have their own card, and members are invited at their seats.
   if (area === 'term') return kind !== 'term_proposals' && kind !== 'invite_members';

@@ -9,7 +9,10 @@ export const T = {
   ),
   enterCommittee: said('登记业委会', 'Enter a committee'),
   enterNextCommittee: said('登记别处选出的新一届', 'Enter a next committee elected elsewhere'),
-  enterHint: said('名单会马上发布到小区主页，请先核对姓名。', 'The names go on the estate’s page at once, so check them first.'),
+  enterHint: said(
+    '名单会马上发布到小区主页，请先核对姓名。',
+    'The names go on the estate’s page at once, so check them first.',
+  ),
   enterNextHint: said(
     '组长登记的，要街道/社区确认才生效；街道/社区登记的，业委会还在履职时要组长确认。不用确认的马上发布到小区主页，请先核对姓名。',
     'A chair’s entry waits for a supervisor; a supervisor’s waits for the chair while the committee works. Otherwise it is posted at once, so check the names first.',
@@ -45,9 +48,15 @@ export const T = {
   notOnRoll: said('名册上没对上', 'not found on the roll'),
   inviteMember: said('邀请', 'Invite'),
   inviteAgain: said('重新邀请', 'Invite again'),
-  inviteHint: said('把链接单独发给本人。以前发给这位的链接会作废。', 'Send the link to this person alone. An earlier link for them stops working.'),
+  inviteHint: said(
+    '把链接单独发给本人。以前发给这位的链接会作废。',
+    'Send the link to this person alone. An earlier link for them stops working.',
+  ),
   makeLink: said('生成链接', 'Make the link'),
-  existingAccountHint: said('本人已经能登录这个工作台？选出账号，就不用再邀请：', 'If this person works at this desk already, choose their account instead:'),
+  existingAccountHint: said(
+    '本人已经能登录这个工作台？选出账号，就不用再邀请：',
+    'If this person works at this desk already, choose their account instead:',
+  ),
   linkAccount: said('就是这个账号', 'This is the account'),
   inviteCaretaker: said('邀请临时负责人', 'Invite a caretaker'),
   caretakerHint: said(
@@ -78,7 +87,10 @@ export const T = {
     '变动会马上发布到小区主页，不影响今天以前开过的会。别人替组长登记离任的，要等组长本人确认；街道、社区登记以后委员不够数的，也要等组长确认。',
     'The change is posted at once, and counts for meetings from then on. A chair’s departure entered by somebody else, or a supervisor’s entry that leaves too few, waits for the chair.',
   ),
-  leaveLinked: said('这位在工作台上的权限随即取消。登记错了可以撤销。', 'The person’s role at the desk ends with it. A mistake can be taken back.'),
+  leaveLinked: said(
+    '这位在工作台上的权限随即取消。登记错了可以撤销。',
+    'The person’s role at the desk ends with it. A mistake can be taken back.',
+  ),
   saleHint: said(
     '这里只结束委员资格，不改业主名册。登记以后，请把名册上这一户改成新业主。',
     'This ends the seat and leaves the roll as it is. Put the buyer on the roll afterwards.',
@@ -110,7 +122,10 @@ export const T = {
     'Tellers, canvassers and supervisors keep their roles. These people give up theirs: ',
   ),
   handOverNobody: said('没有人需要退出。', 'Nobody has to leave.'),
-  handOverCheck: said('请先当面交清印章、账目和资料。交接不能撤销。', 'First hand over seals, accounts and papers in person. This cannot be undone.'),
+  handOverCheck: said(
+    '请先当面交清印章、账目和资料。交接不能撤销。',
+    'First hand over seals, accounts and papers in person. This cannot be undone.',
+  ),
   beginRecall: said('发起罢免', 'Begin a recall'),
   recallHint: said(
     '罢免要由业主大会表决，每位委员单独一项。被提请罢免的委员不能参与办理。请在 30 天内公示名册，过期本人就可以取消草稿；罢免组长的，请街道/社区邀请临时负责人来办。',
@@ -118,7 +133,10 @@ export const T = {
   ),
   recallWhom: said('提请罢免谁', 'Whose recall'),
   grounds: said('罢免的理由', 'Grounds'),
-  groundsHint: said('会向全体业主公开；也可以在草稿里再写。', 'They are published to all owners, and can be written in the draft.'),
+  groundsHint: said(
+    '会向全体业主公开；也可以在草稿里再写。',
+    'They are published to all owners, and can be written in the draft.',
+  ),
   defence: said('本人的申辩', 'The member’s defence'),
   defenceHint: said(
     '请先通知本人。申辩作为附件和理由一起公开，会议公告以前都可以补上。',
@@ -142,7 +160,10 @@ export const T = {
   changes: said('委员的离任和补入', 'Who left and who joined'),
   viewNotice: said('查看、打印公告', 'See and print the notice'),
   printNotice: said('打印公告', 'Print the notice'),
-  eventWithdrawn: said('已经公告更正。请到“公告栏”里打印出来张贴。', 'A correction is posted. Print it from the board and hang it up.'),
+  eventWithdrawn: said(
+    '已经公告更正。请到“公告栏”里打印出来张贴。',
+    'A correction is posted. Print it from the board and hang it up.',
+  ),
   listNotice: said('任期和分工的公告', 'Notice of dates and offices'),
   withdrawEvent: said('撤销', 'Take back'),
   withdrawHeading: said('撤销这项变动', 'Take this change back'),
@@ -165,7 +186,10 @@ export const T = {
     '这次选举的备案还没有办完。可以先交接，剩下的由接手的人接着办。',
     'The election’s filing is not finished. You can hand over now: the rest falls to those who take over.',
   ),
-  keepBundle: said('备案包可以现在下载，随资料一起移交。', 'The filing’s bundle can be saved now and handed over with the papers.'),
+  keepBundle: said(
+    '备案包可以现在下载，随资料一起移交。',
+    'The filing’s bundle can be saved now and handed over with the papers.',
+  ),
   toFiling: said('先去备案', 'File it first'),
   saveBundle: said('下载备案包', 'Download the bundle'),
   bundleName: said('备案包.zip', 'filing.zip'),
@@ -173,7 +197,10 @@ export const T = {
   printFirstHandOver: said('打印本届上任时的交接单', 'Print the hand-over sheet of this term’s beginning'),
   printHandOver: said('打印交接单', 'Print the hand-over sheet'),
   handedOver: said('交接完成了，谢谢您。', 'The hand-over is done. Thank you.'),
-  doubtHint: said('可能是卖了房，也可能只是名册改了写法。请问过本人再选。', 'That may be a sale, or only another spelling. Ask the member before you choose.'),
+  doubtHint: said(
+    '可能是卖了房，也可能只是名册改了写法。请问过本人再选。',
+    'That may be a sale, or only another spelling. Ask the member before you choose.',
+  ),
   seats: said('席位', 'Seats'),
   sitting: said('在任', 'In office'),
   sittingInDoubt: said('在任，待核对', 'In office, to be checked'),
@@ -212,7 +239,10 @@ export const RULES = {
     '有了空缺，候补按顺序递补，或者由业主大会补选，任期到本届结束。',
     'A vacancy goes to the next alternate or to a by-election, for the rest of the term.',
   ),
-  seat_ends: said('不再是业主、辞职或不能履职的，委员资格终止。', 'A seat ends with a sale, a resignation or incapacity.'),
+  seat_ends: said(
+    '不再是业主、辞职或不能履职的，委员资格终止。',
+    'A seat ends with a sale, a resignation or incapacity.',
+  ),
   recall: said('只有业主大会能罢免委员。', 'Only the assembly can recall a member.'),
   after_term: said('任期满了，业委会不能再作决定。', 'After its term the committee decides nothing.'),
 } satisfies Record<string, Said>;
@@ -249,15 +279,19 @@ export const warnOfPastEnd = (day: Said): Said =>
     `${day.zh}已经过去了，请核对年份。照这样登记，业委会就不能再开会或召集表决。`,
     `${day.en} is past, so check the year. With this date the committee can neither meet nor convene a vote.`,
   );
-export const describeMissingFromRoll = (name: string): Said => said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
+export const describeMissingFromRoll = (name: string): Said =>
+  said(`名册上找不到${name}了`, `The roll no longer has ${name}`);
 export const describeStepIn = (name: string): Said => said(`请${name}递补`, `Let ${name} step in`);
 export const describeInvitation = (name: string): Said => said(`邀请${name}`, `Invite ${name}`);
 export const describeMoreSteps = (count: number): Said => said(`还有 ${count} 件`, `${count} more`);
 export const describeEnd = (day: Said): Said => said(`任期到 ${day.zh}`, `Term until ${day.en}`);
-export const describeChanges = (count: number, day: Said): Said => said(`${count} 条，最近是 ${day.zh}`, `${count}, the last on ${day.en}`);
+export const describeChanges = (count: number, day: Said): Said =>
+  said(`${count} 条，最近是 ${day.zh}`, `${count}, the last on ${day.en}`);
 
 export function describeSitting(seats: number, sitting: number, hasEnded: boolean): Said {
-  return hasEnded ? said('本届任期已满', 'The term has ended') : said(`${seats} 个席位，${sitting} 人在任`, `${sitting} of ${seats} seats are filled`);
+  return hasEnded
+    ? said('本届任期已满', 'The term has ended')
+    : said(`${seats} 个席位，${sitting} 人在任`, `${sitting} of ${seats} seats are filled`);
 }
 
 export function describeDeparture(name: string, day: Said, kind: TermEvent['kind']): Said {
@@ -269,9 +303,14 @@ export function describeDeparture(name: string, day: Said, kind: TermEvent['kind
 export function describeTimeLeft(today: string, end: string): Said {
   const [from, until] = [new Date(today), new Date(end)];
   const allMonths =
-    12 * (until.getUTCFullYear() - from.getUTCFullYear()) + until.getUTCMonth() - from.getUTCMonth() - Number(until.getUTCDate() < from.getUTCDate());
+    12 * (until.getUTCFullYear() - from.getUTCFullYear()) +
+    until.getUTCMonth() -
+    from.getUTCMonth() -
+    Number(until.getUTCDate() < from.getUTCDate());
   const [years, months] = [Math.floor(allMonths / 12), allMonths % 12];
   if (allMonths < 1) return said('不到一个月', 'less than a month left');
   if (years === 0) return said(`还有 ${months} 个月`, `${months} mo left`);
-  return months === 0 ? said(`还有 ${years} 年`, `${years} yr left`) : said(`还有 ${years} 年 ${months} 个月`, `${years} yr ${months} mo left`);
+  return months === 0
+    ? said(`还有 ${years} 年`, `${years} yr left`)
+    : said(`还有 ${years} 年 ${months} 个月`, `${years} yr ${months} mo left`);
 }

@@ -14,7 +14,9 @@ const { community } = defineProps<{ community: string; done: readonly Schema<'Do
 const { sending, problem, send } = useForm();
 const undo = ({ kind: duty, subject }: Schema<'DoneTask'>): Promise<void> =>
   send(async () => {
-    await api.DELETE('/api/v1/communities/{community}/duties/{duty}/{subject}/tick', { params: { path: { community, duty, subject } } });
+    await api.DELETE('/api/v1/communities/{community}/duties/{duty}/{subject}/tick', {
+      params: { path: { community, duty, subject } },
+    });
     await loadWork();
   });
 </script>
@@ -24,9 +26,16 @@ const undo = ({ kind: duty, subject }: Schema<'DoneTask'>): Promise<void> =>
   <ul class="list panel done-tasks">
     <li v-for="task in done" :key="`${task.kind} ${task.subject}`">
       <span class="grow">{{ say(task.title) }} <small>{{ say(labelled(T.markedOn, day(task.at))) }}</small></span>
-      <button type="button" class="small-button" :disabled="sending" :aria-label="say(labelled(T.notDone, task.title))" @click="undo(task)">{{
-        say(T.notDone)
-      }}</button>
+      <button
+        type="button"
+        class="small-button"
+        :disabled="sending"
+        :aria-label="say(labelled(T.notDone, task.title))"
+        @click="undo(task)"
+        >{{
+          say(T.notDone)
+        }}</button
+      >
     </li>
   </ul>
 </template>

@@ -16,7 +16,9 @@ import { groupUntil, T } from './words.ts';
 const RunningCards = defineAsyncComponent(() => import('./RunningCards.vue'));
 
 const { estate, list } = defineProps<{ estate: Schema<'CommunityWork'>; list: Schema<'EstateTasks'> }>();
-const isNew = computed(() => list.tasks.some(({ kind }) => ['chair_missing', 'roll_missing', 'poll_missing'].includes(kind)));
+const isNew = computed(() =>
+  list.tasks.some(({ kind }) => ['chair_missing', 'roll_missing', 'poll_missing'].includes(kind)),
+);
 </script>
 
 <template>
@@ -31,7 +33,10 @@ const isNew = computed(() => list.tasks.some(({ kind }) => ['chair_missing', 'ro
       :meetings="list.meetings"
     />
     <p v-else-if="!isNew && estate.roles.length > 0" class="soft"
-      >{{ say(T.noPoll) }} <RouterLink v-if="mayOpen('filed', rolesIn(estate))" :to="linkTo('filed', estate.community)">{{ say(T.toFiled) }}</RouterLink></p
+      >{{ say(T.noPoll) }}
+      <RouterLink v-if="mayOpen('filed', rolesIn(estate))" :to="linkTo('filed', estate.community)">{{
+        say(T.toFiled)
+      }}</RouterLink></p
     >
   </template>
   <template v-if="estate.plan && !list.committee">

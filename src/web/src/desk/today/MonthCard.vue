@@ -12,7 +12,11 @@ import { aboutDay, T as ROAD } from '../road/words.ts';
 import { W } from '../words.ts';
 import { T, WEEKDAYS } from './words.ts';
 
-const { dates, today } = defineProps<{ dates: Dates; today: number /** The link to the screen with all dates. */; to: string }>();
+const { dates, today } = defineProps<{
+  dates: Dates;
+  today: number /** The link to the screen with all dates. */;
+  to: string;
+}>();
 const DAYS_SHOWN = 28;
 const firstDay = computed(() => today - weekdayOf(today) - 7);
 const range = computed(() => {
@@ -24,8 +28,17 @@ const cells = computed(() =>
     const day = firstDay.value + index;
     const span = dates.spans.find((item) => item.first <= day && day <= item.last);
     const milestone = dates.milestones.find((item) => item.day === day);
-    const spanEdges = { from: day === span?.first || weekdayOf(day) === 0, to: day === span?.last || weekdayOf(day) === 6 };
-    return { day, kind: span?.kind, milestone, ends: spanEdges, note: milestone?.brief ?? (day === today ? W.today : undefined) };
+    const spanEdges = {
+      from: day === span?.first || weekdayOf(day) === 0,
+      to: day === span?.last || weekdayOf(day) === 6,
+    };
+    return {
+      day,
+      kind: span?.kind,
+      milestone,
+      ends: spanEdges,
+      note: milestone?.brief ?? (day === today ? W.today : undefined),
+    };
   }),
 );
 const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
@@ -53,14 +66,17 @@ const KINDS = [
         :class="[kind, spanEdges, { today: day === today, due: milestone }]"
         :title="milestone && say(milestone.name)"
       >
-        {{ dayOfMonth(day) === 1 ? say(short(nameDay(day))) : dayOfMonth(day) }}<small v-if="note">{{ say(note) }}</small>
+        {{ dayOfMonth(day) === 1 ? say(short(nameDay(day))) : dayOfMonth(day)
+        }}<small v-if="note">{{ say(note) }}</small>
       </span>
     </div>
     <p aria-hidden="true">
       <template v-for="[ kind, name ] in KINDS" :key="kind">
         <span v-if="cells.some((cell) => cell.kind === kind)" class="legend"><b :class="kind" />{{ say(name) }}</span>
       </template>
-      <span v-if="firstLaterMilestone" class="soft small">{{ say(nameDayOf(firstLaterMilestone)) }} {{ say(firstLaterMilestone.name) }}</span>
+      <span v-if="firstLaterMilestone" class="soft small"
+        >{{ say(nameDayOf(firstLaterMilestone)) }} {{ say(firstLaterMilestone.name) }}</span
+      >
     </p>
     <ul class="unseen">
       <li v-for="one in upcoming" :key="one.name.en">{{ say(nameDayOf(one)) }} {{ say(one.name) }}</li>

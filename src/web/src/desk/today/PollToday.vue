@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The day of an estate whose only business is one poll: the road, the next step, the figures, the tasks and the calendar. */
+/**
+ * The day of an estate whose only business is one poll: the road, the next step, the figures, the tasks and the
+ * calendar.
+ */
 import { computed } from 'vue';
 import { ask, type Schema } from '../../base/asked.ts';
 import { people } from '../../base/figures.ts';

@@ -29,25 +29,44 @@ const summarize = () =>
     <header><h2>{{ say(T.running) }}</h2><small>{{ say(summarize()) }}</small></header>
     <div v-if="polls.length > 0" class="grid">
       <RouterLink v-for="poll in polls" :key="poll.id" class="card" :to="linkTo('', community, poll.id)">
-        <p class="row"><b class="grow" lang="zh-CN">{{ poll.title }}</b><span class="tag" :class="{ good: poll.turnout }">{{ say(poll.tag) }}</span></p>
+        <p class="row"
+          ><b class="grow" lang="zh-CN">{{ poll.title }}</b
+          ><span class="tag" :class="{ good: poll.turnout }">{{ say(poll.tag) }}</span></p
+        >
         <div v-if="poll.turnout" class="bars">
           <template v-for="{ name, part, whole, gap, isEnough } in listSides(poll.turnout)" :key="name.en">
-            {{ say(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" /><b :class="isEnough ? 'is-good' : 'is-warn'">{{ say(gap) }}</b>
+            {{ say(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" /><b
+              :class="isEnough ? 'is-good' : 'is-warn'"
+              >{{
+                say(gap)
+              }}</b
+            >
           </template>
         </div>
         <template v-else>
-          <span class="stages" aria-hidden="true"><b v-for="stage in poll.stages" :key="stage" :class="{ done: stage <= poll.stage }" /></span>
+          <span class="stages" aria-hidden="true"
+            ><b v-for="stage in poll.stages" :key="stage" :class="{ done: stage <= poll.stage }" /></span
+          >
           <small>{{ say(poll.note) }}</small>
         </template>
       </RouterLink>
     </div>
     <div v-if="lists.length + meetings.length > 0" class="grid">
       <RouterLink v-for="list in lists" :key="list.id" class="card" :to="linkTo(`lists/${list.id}`, community)">
-        <p class="row"><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ say(PURPOSES[list.kind]) }}</span></p>
+        <p class="row"
+          ><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ say(PURPOSES[list.kind]) }}</span></p
+        >
         <small>{{ say(list.note) }}</small>
       </RouterLink>
-      <RouterLink v-for="meeting in meetings" :key="meeting.id" class="card" :to="linkTo(`meetings/${meeting.id}`, community)">
-        <p class="row"><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ say(meeting.tag) }}</span></p>
+      <RouterLink
+        v-for="meeting in meetings"
+        :key="meeting.id"
+        class="card"
+        :to="linkTo(`meetings/${meeting.id}`, community)"
+      >
+        <p class="row"
+          ><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ say(meeting.tag) }}</span></p
+        >
         <small lang="zh-CN">{{ meeting.note }}</small>
       </RouterLink>
     </div>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The figures beside the next step: participation, or how far the count is, or before the voting what will be asked. */
+/**
+ * The figures beside the next step: participation, or how far the count is, or before the voting what will be asked.
+ */
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -16,7 +18,10 @@ const stages = computed(() => {
   const { counting } = progress.road;
   if (!counting) return undefined;
   const needed = counting.trustees_needed;
-  const ofTrustees = (done: number) => ({ isDone: done >= needed, word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`) });
+  const ofTrustees = (done: number) => ({
+    isDone: done >= needed,
+    word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`),
+  });
   return [
     { name: T.papers, isDone: !counting.papers_open, ...(!counting.papers_open && { word: T.noPapersLeft }) },
     { name: T.signatures, ...ofTrustees(counting.signed) },

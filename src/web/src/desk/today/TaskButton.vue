@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A task's one button: to its screen, or 标为已办 if it is done outside the service. Somebody else's task says whose it is. */
+/**
+ * A task's one button: to its screen, or 标为已办 if it is done outside the service. Somebody else's task says whose it
+ * is.
+ */
 import { computed } from 'vue';
 import { useRoute } from 'vue-router';
 import { say } from '../../base/lang.ts';

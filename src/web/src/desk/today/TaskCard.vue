@@ -29,7 +29,12 @@ const showsDone = ref(false);
     <header>
       <h2>{{ say(T.tasks) }}</h2>
       <p v-if="own.length > 1">{{ say(countTasks(dueCount, own.length - dueCount, poll !== undefined)) }}</p>
-      <button v-if="done.length > 0" type="button" class="task-more end" :aria-expanded="showsDone" @click="showsDone = !showsDone"
+      <button
+        v-if="done.length > 0"
+        type="button"
+        class="task-more end"
+        :aria-expanded="showsDone"
+        @click="showsDone = !showsDone"
         >{{ say(T.done) }}<AppIcon :icon="ChevronDown" /></button
       >
     </header>

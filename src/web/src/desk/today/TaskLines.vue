@@ -11,12 +11,20 @@ defineProps<{
   /** The poll that the screen is about, so that its rows need not name it. */
   poll?: string | undefined;
 }>();
-defineSlots<{ /** Replaces the button of the rows for which it renders something. */ button?(props: { line: TaskLine }): unknown }>();
+defineSlots<{
+  /** Replaces the button of the rows for which it renders something. */ button?(props: { line: TaskLine }): unknown;
+}>();
 </script>
 
 <template>
   <ul class="list tasks">
-    <TaskRow v-for="(line, index) in tasks" :key="line.task.key" :line="line" :is-large="isFirstLarge === true && index === 0" :poll="poll">
+    <TaskRow
+      v-for="(line, index) in tasks"
+      :key="line.task.key"
+      :line="line"
+      :is-large="isFirstLarge === true && index === 0"
+      :poll="poll"
+    >
       <slot name="button" :line="line" />
     </TaskRow>
   </ul>

@@ -20,7 +20,9 @@ const place = usePlace();
 const about = computed(() => {
   const [{ about: title, poll: own }, estate] = [task.value, place.community.value];
   if (poll !== undefined && own === poll) return undefined;
-  return (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title;
+  return (
+    (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title
+  );
 });
 /** The task has a screen, but may also have been done outside the service. */
 const hasSecondWay = computed(() => task.value.mine && task.value.tickable_duty !== undefined && !task.value.only_tick);
@@ -33,7 +35,9 @@ const isUnfolded = ref(false);
     <div class="grow">
       <component :is="isLarge ? 'h3' : 'b'" class="task-title">{{ say(task.title) }}</component>{{ ' ' }}
       <span class="task-hint"
-        ><template v-if="about"><span lang="zh-CN">{{ about }}</span>{{ say(COLON) }}</template>{{ say(task.hint) }}</span
+        ><template v-if="about"><span lang="zh-CN">{{ about }}</span>{{ say(COLON) }}</template>{{
+          say(task.hint)
+        }}</span
       >
       <button
         v-if="task.law || hasSecondWay"
@@ -46,11 +50,15 @@ const isUnfolded = ref(false);
       >
       <p v-for="detail in task.details" :key="detail.en">{{ say(detail) }}</p>
       <template v-if="isUnfolded">
-        <p v-if="task.law"><template v-if="task.due">{{ say(byDay(task.due)) }} · </template>{{ say(citeLaw(task.law)) }}</p>
+        <p v-if="task.law"
+          ><template v-if="task.due">{{ say(byDay(task.due)) }} · </template>{{ say(citeLaw(task.law)) }}</p
+        >
         <p v-if="hasSecondWay">{{ say(T.doneElsewhere) }} <TickButton :line="line" /></p>
       </template>
     </div>
-    <span v-if="task.when" class="tag" :class="isLarge && line.tone !== 'bad' ? 'lamp' : line.tone">{{ say(task.when) }}</span>
+    <span v-if="task.when" class="tag" :class="isLarge && line.tone !== 'bad' ? 'lamp' : line.tone">{{
+      say(task.when)
+    }}</span>
     <span v-else-if="task.urgency === 'optional'" class="tag">{{ say(T.noHurry) }}</span>
     <div class="task-button"
       ><slot><TaskButton :line="line" :is-main="isLarge" /></slot></div

@@ -39,7 +39,11 @@ async function markAsDone(): Promise<void> {
 </script>
 
 <template>
-  <button type="button" :class="isMain ? 'button main' : 'small-button'" :aria-label="say(labelled(T.tick, line.task.title))" @click="showsConfirmation = true"
+  <button
+    type="button"
+    :class="isMain ? 'button main' : 'small-button'"
+    :aria-label="say(labelled(T.tick, line.task.title))"
+    @click="showsConfirmation = true"
     ><AppIcon :icon="Check" />{{ say(T.tick) }}</button
   >
   <!-- Outside of the filled row, whose styles it would take. -->

@@ -11,7 +11,18 @@ import { dayAt, nameDay, weekdayOf } from '../road/dates.ts';
 import NextFrame from '../road/NextFrame.vue';
 import { session } from '../session.ts';
 import SystemAlert from '../system/SystemAlert.vue';
-import { isAboutOnePoll, isDue, isInGroup, isOnlySupervised, loadTasks, loadWork, problemOf, tasksOf, usePlace, work } from '../work.ts';
+import {
+  isAboutOnePoll,
+  isDue,
+  isInGroup,
+  isOnlySupervised,
+  loadTasks,
+  loadWork,
+  problemOf,
+  tasksOf,
+  usePlace,
+  work,
+} from '../work.ts';
 import EstateActions from './EstateActions.vue';
 import EstateToday from './EstateToday.vue';
 import PollToday from './PollToday.vue';
@@ -33,19 +44,31 @@ const date = computed(() => {
 });
 
 const ONLY_SOME = said('小区很多，这里只列了一部分。', 'There are many estates; these are only some of them.');
-/** Each costs a request. An office has its overview, and the operator is asked only into estates where something waits. */
+/**
+ * Each costs a request. An office has its overview, and the operator is asked only into estates where something waits.
+ */
 const otherEstates = computed(() =>
-  (work.value?.communities ?? []).filter((other) => other !== estate.value && !isOnlySupervised(other) && other.roles.length + other.tasks.length > 0),
+  (work.value?.communities ?? []).filter(
+    (other) => other !== estate.value && !isOnlySupervised(other) && other.roles.length + other.tasks.length > 0,
+  ),
 );
 watch(otherEstates, (others) => Promise.all(others.map(({ community }) => loadTasks(community))), { immediate: true });
-const elsewhere = computed(() => otherEstates.value.map((other) => ({ ...other, lines: listTasks(other, isDue) })).filter(({ lines }) => lines.length > 0));
+const elsewhere = computed(() =>
+  otherEstates.value
+    .map((other) => ({ ...other, lines: listTasks(other, isDue) }))
+    .filter(({ lines }) => lines.length > 0),
+);
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <PageActions>
     <span class="soft today-date">{{ say(date) }}</span>
-    <EstateActions v-if="estate && list && !onlyPoll && isInGroup(estate) && !estate.rehearsal_of" :community="estate.community" :list="list" />
+    <EstateActions
+      v-if="estate && list && !onlyPoll && isInGroup(estate) && !estate.rehearsal_of"
+      :community="estate.community"
+      :list="list"
+    />
   </PageActions>
   <SystemAlert v-if="session.me?.operator" />
   <template v-if="estate">
@@ -55,7 +78,9 @@ const elsewhere = computed(() => otherEstates.value.map((other) => ({ ...other, 
   </template>
   <NextFrame v-else-if="session.me?.operator" :heading="say(T.noEstate)">
     <p>{{ say(T.noEstateHint) }}</p>
-    <template #buttons><RouterLink class="button main" :to="linkTo('new')">{{ say(T.newCommunity) }}</RouterLink></template>
+    <template #buttons
+      ><RouterLink class="button main" :to="linkTo('new')">{{ say(T.newCommunity) }}</RouterLink></template
+    >
   </NextFrame>
   <p v-else-if="session.me?.offices" class="empty">{{ say(T.noEstate) }}</p>
   <HandedOver v-else-if="!session.me?.company_of"><p class="empty">{{ say(T.noRole) }}</p></HandedOver>

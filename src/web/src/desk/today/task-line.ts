@@ -1,4 +1,7 @@
-/** The service's tasks as rows. Their words, dates, urgency and order are the service's; the pages choose only icon and colour. */
+/**
+ * The service's tasks as rows. Their words, dates, urgency and order are the service's; the pages choose only icon and
+ * colour.
+ */
 import {
   CircleAlert,
   ClipboardList,
@@ -41,7 +44,18 @@ const AREA_ICONS: Readonly<Record<string, IconNode>> = {
   roll: FileSpreadsheet,
 };
 const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
-  [UserRoundPlus, ['chair_missing', 'member_missing', 'name_tellers', 'invite_director', 'invite_members', 'invite_caretaker', 'fill_seat']],
+  [
+    UserRoundPlus,
+    [
+      'chair_missing',
+      'member_missing',
+      'name_tellers',
+      'invite_director',
+      'invite_members',
+      'invite_caretaker',
+      'fill_seat',
+    ],
+  ],
   [UserRound, ['claims', 'nominations', 'find_candidates', 'member_in_doubt']],
   [MessageSquareText, ['objections', 'list_comments']],
   [MessageSquareWarning, ['sms_out', 'sms_signature', 'failed_messages']],

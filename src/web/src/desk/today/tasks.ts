@@ -5,5 +5,8 @@ import { toLine, type TaskLine } from './task-line.ts';
 export type { TaskLine };
 
 /** A part of an estate's tasks, in the service's order. Empty until they are read. */
-export const listTasks = (estate: Schema<'CommunityWork'> | undefined, isWanted: (task: Task) => boolean = () => true): TaskLine[] =>
+export const listTasks = (
+  estate: Schema<'CommunityWork'> | undefined,
+  isWanted: (task: Task) => boolean = () => true,
+): TaskLine[] =>
   estate ? (tasksOf(estate)?.tasks ?? []).filter(isWanted).map((task) => toLine(task, estate.community)) : [];

@@ -39,19 +39,42 @@ export const T = {
     'This estate is in the hands of its chair. As the operator you do not see its votes. Street offices are under System.',
   ),
   newCommunity: said('新建小区', 'New estate'),
-  noRole: said('您还没有加入任何小区。请打开邀请链接，或请负责人发一个。', 'You belong to no estate yet. Open your invitation link, or ask the chair for one.'),
+  noRole: said(
+    '您还没有加入任何小区。请打开邀请链接，或请负责人发一个。',
+    'You belong to no estate yet. Open your invitation link, or ask the chair for one.',
+  ),
   noEstate: said('还没有小区，请先新建一个', 'Enter the first estate'),
-  noEstateHint: said('然后邀请负责人，由负责人导入业主名册、发起表决。', 'Then invite its chair, who imports the roll and begins the vote.'),
+  noEstateHint: said(
+    '然后邀请负责人，由负责人导入业主名册、发起表决。',
+    'Then invite its chair, who imports the roll and begins the vote.',
+  ),
 } satisfies Record<string, Said>;
 
 /** From Monday on. */
-export const WEEKDAYS = [said('一', 'Mon'), said('二', 'Tue'), said('三', 'Wed'), said('四', 'Thu'), said('五', 'Fri'), said('六', 'Sat'), said('日', 'Sun')];
+export const WEEKDAYS = [
+  said('一', 'Mon'),
+  said('二', 'Tue'),
+  said('三', 'Wed'),
+  said('四', 'Thu'),
+  said('五', 'Fri'),
+  said('六', 'Sat'),
+  said('日', 'Sun'),
+];
 
 export const goFirst = (stairs: number, people: number): Said =>
-  said(`先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`, `Stairs to visit first: ${stairs}. Not voted there: ${people}.`);
+  said(
+    `先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`,
+    `Stairs to visit first: ${stairs}. Not voted there: ${people}.`,
+  );
 export const groupUntil = (day: Said): Said =>
-  said(`筹备期限是 ${day.zh}，投票最好在这天以前截止`, `The preparatory group has until ${day.en}: best end the voting by then`);
-/** Badges count only the tasks that are due, so the others are named apart. `isRest` says that the first task has a card of its own. */
+  said(
+    `筹备期限是 ${day.zh}，投票最好在这天以前截止`,
+    `The preparatory group has until ${day.en}: best end the voting by then`,
+  );
+/**
+ * Badges count only the tasks that are due, so the others are named apart. `isRest` says that the first task has a card
+ * of its own.
+ */
 export function countTasks(due: number, unhurried: number, isRest: boolean): Said {
   if (due === 0) return said(`${unhurried} 件，都不急`, `${unhurried}, none urgent`);
   const { zh, en } = isRest ? said(`还有 ${due} 件`, `${due} more`) : said(`${due} 件`, String(due));

@@ -38,7 +38,11 @@ const total = ask(() => read(api.GET('/api/v1/system/usage', { params: { query: 
 watch([month, () => revision], () => total.again());
 
 const loadPage = (cursor: string | undefined) =>
-  read(api.GET('/api/v1/system/usage/communities', { params: { query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } } }));
+  read(
+    api.GET('/api/v1/system/usage/communities', {
+      params: { query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
+    }),
+  );
 
 function change(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
   const amount = name === 'estate_mib' ? Math.ceil(row.quota_bytes / MIB) : row.sms_per_day;
@@ -60,7 +64,9 @@ const saveSpreadsheet = (): Promise<void> =>
       <select v-model="order" :aria-label="say(T.order)">
         <option v-for="(name, value) in ORDERS" :key="value" :value="value">{{ say(name) }}</option>
       </select>
-      <button type="button" class="small-button" :disabled="sending" @click="saveSpreadsheet"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button>
+      <button type="button" class="small-button" :disabled="sending" @click="saveSpreadsheet"
+        ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+      >
     </div>
     <FindForm v-model="search" />
     <FormProblem :problem="problem" />
@@ -72,7 +78,9 @@ const saveSpreadsheet = (): Promise<void> =>
             <thead>
               <tr>
                 <th scope="col">{{ say(T.estate) }}</th>
-                <th v-for="name in [T.sentInMonth, T.sentToday, T.files]" :key="name.en" scope="col" class="number">{{ say(name) }}</th>
+                <th v-for="name in [T.sentInMonth, T.sentToday, T.files]" :key="name.en" scope="col" class="number">{{
+                  say(name)
+                }}</th>
               </tr>
             </thead>
             <tbody>
@@ -81,15 +89,27 @@ const saveSpreadsheet = (): Promise<void> =>
                 <td class="number">{{ count(row.sent_in_month) }}</td>
                 <td class="number">
                   {{ count(row.sent_today) }} / {{ count(row.sms_per_day) }}
-                  <button type="button" class="small-button" :aria-label="say(T.changeMessages(row.name))" @click="change(row, 'sms_per_estate')">{{
-                    say(T.change)
-                  }}</button>
+                  <button
+                    type="button"
+                    class="small-button"
+                    :aria-label="say(T.changeMessages(row.name))"
+                    @click="change(row, 'sms_per_estate')"
+                    >{{
+                      say(T.change)
+                    }}</button
+                  >
                 </td>
                 <td class="number">
                   {{ describeBytes(row.stored_bytes) }} / {{ describeBytes(row.quota_bytes) }}
-                  <button type="button" class="small-button" :aria-label="say(T.changeFiles(row.name))" @click="change(row, 'estate_mib')">{{
-                    say(T.change)
-                  }}</button>
+                  <button
+                    type="button"
+                    class="small-button"
+                    :aria-label="say(T.changeFiles(row.name))"
+                    @click="change(row, 'estate_mib')"
+                    >{{
+                      say(T.change)
+                    }}</button
+                  >
                 </td>
               </tr>
             </tbody>

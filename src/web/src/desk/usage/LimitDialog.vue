@@ -29,7 +29,11 @@ const { sending, problem, wrong, key, send } = useForm();
 /** Without an amount, the default applies again. */
 const save = (amount?: number): Promise<void> =>
   send(async () => {
-    const body = { limit: limit.name, ...(limit.estate && { community: limit.estate.id }), ...(amount !== undefined && { amount }) };
+    const body = {
+      limit: limit.name,
+      ...(limit.estate && { community: limit.estate.id }),
+      ...(amount !== undefined && { amount }),
+    };
     await read(api.POST('/api/v1/system/limits', { params: { header: key(body) }, body }));
     emit('saved');
   });
@@ -55,7 +59,9 @@ async function submit(): Promise<void> {
       />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
-        <button v-if="limit.isOwn" type="button" class="button" :disabled="sending" @click="save()">{{ say(T.reset) }}</button>
+        <button v-if="limit.isOwn" type="button" class="button" :disabled="sending" @click="save()">{{
+          say(T.reset)
+        }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

@@ -45,16 +45,24 @@ function reload(): void {
       <section class="card">
         <header><h2>{{ say(T.heading) }}</h2></header>
         <p v-if="value.free_bytes === undefined" class="panel warn">{{ say(T.roomUnknown) }}</p>
-        <p v-else class="soft">{{ say(T.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes))) }}</p>
+        <p v-else class="soft">{{
+          say(T.room(describeBytes(value.free_bytes), describeBytes(value.reserved_bytes)))
+        }}</p>
         <ul class="list">
           <li v-for="limit in limits" :key="limit.name">
             <div class="grow">
               <b>{{ say(LIMITS[limit.name].name) }}</b>
               <p>{{ describeAmount(limit) }}</p>
             </div>
-            <button type="button" class="small-button" :aria-label="`${say(T.change)} ${say(LIMITS[limit.name].name)}`" @click="edited = limit">{{
-              say(T.change)
-            }}</button>
+            <button
+              type="button"
+              class="small-button"
+              :aria-label="`${say(T.change)} ${say(LIMITS[limit.name].name)}`"
+              @click="edited = limit"
+              >{{
+                say(T.change)
+              }}</button
+            >
           </li>
         </ul>
       </section>

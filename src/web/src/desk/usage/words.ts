@@ -17,7 +17,8 @@ export interface Limit {
 }
 
 export const MIB = 1024 * 1024;
-export const describeBytes = (bytes: number): string => (bytes < 1024 * MIB ? size(bytes) : `${(bytes / 1024 / MIB).toFixed(1)} GB`);
+export const describeBytes = (bytes: number): string =>
+  bytes < 1024 * MIB ? size(bytes) : `${(bytes / 1024 / MIB).toFixed(1)} GB`;
 
 export const SHARES: Readonly<Record<Usage['today'][number]['share'], Said>> = {
   voting_codes: said('投票验证码', 'Voting codes'),
@@ -39,7 +40,11 @@ const GIGABYTES = said('最多多少 GB', 'Size in GB');
 
 export const LIMITS: Readonly<Record<LimitName, { readonly name: Said; readonly label: Said; readonly hint: Said }>> = {
   sms_per_day: { name: said('整个系统每天的短信', 'The service’s messages a day'), label: MESSAGES, hint: SHARES_HINT },
-  sms_per_estate: { name: said('每个小区每天的短信', 'An estate’s messages a day'), label: MESSAGES, hint: SHARES_HINT },
+  sms_per_estate: {
+    name: said('每个小区每天的短信', 'An estate’s messages a day'),
+    label: MESSAGES,
+    hint: SHARES_HINT,
+  },
   estate_mib: {
     name: said('每个小区的文件', 'An estate’s files'),
     label: GIGABYTES,
@@ -69,7 +74,10 @@ export const T = {
   notASize: said('请填数字，例如 8 或 0.5', 'Enter a number, such as 8 or 0.5'),
   notANumber: said('请填整数，例如 5000', 'Enter a whole number, such as 5000'),
   room: (free: string, reserved: string): Said =>
-    said(`数据库还有 ${free} 空间，其中 ${reserved} 留给投票，文件不能占用。`, `The database has ${free} left, of which ${reserved} are kept for voting.`),
+    said(
+      `数据库还有 ${free} 空间，其中 ${reserved} 留给投票，文件不能占用。`,
+      `The database has ${free} left, of which ${reserved} are kept for voting.`,
+    ),
   roomUnknown: said(
     '量不到数据库的磁盘，没法给投票留出空间。请填上数据库的容量。',
     'The database’s disk cannot be measured, so no room is kept for voting. Enter the size of the database.',

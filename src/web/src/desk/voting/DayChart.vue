@@ -11,9 +11,15 @@ import { labelled, W } from '../words.ts';
 import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
 import { CHART as T, forecastSaid, neededEachDay } from './words.ts';
 
-const { days, entitled, today } = defineProps<{ days: readonly Day[]; entitled: number /** While the voting runs. */; today: number | undefined }>();
+const { days, entitled, today } = defineProps<{
+  days: readonly Day[];
+  entitled: number /** While the voting runs. */;
+  today: number | undefined;
+}>();
 const needed = computed(() => twoThirds(entitled));
-const begun = computed(() => days.flatMap(({ day, total, added }) => (total === undefined || added === undefined ? [] : [{ day, total, added }])));
+const begun = computed(() =>
+  days.flatMap(({ day, total, added }) => (total === undefined || added === undefined ? [] : [{ day, total, added }])),
+);
 const missing = computed(() => needed.value - (begun.value[begun.value.length - 1]?.total ?? 0));
 /** Only while it helps to decide something. */
 const forecast = computed(() => (missing.value > 0 ? forecastTotals(days, entitled) : []));
@@ -25,7 +31,9 @@ const signed = (added: number): string => (added < 0 ? `−${count(-added)}` : `
 
 const pace = computed(() => {
   const daysLeft = days.length - begun.value.length + 1;
-  return today !== undefined && missing.value > 0 ? neededEachDay(daysLeft, Math.ceil(missing.value / daysLeft)) : undefined;
+  return today !== undefined && missing.value > 0
+    ? neededEachDay(daysLeft, Math.ceil(missing.value / daysLeft))
+    : undefined;
 });
 
 /** So many days have room for their figures on a laptop, and a third of them on a phone. */
@@ -42,7 +50,9 @@ function labelOf(day: number, index: number): Said {
   if (day === today) return W.today;
   if (index === days.length - 1) return T.closes;
   // The first label has the month, and is too wide for narrow columns.
-  return index === 0 && days.length <= WIDE_COLUMNS && !large.value ? short(nameDay(day)) : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
+  return index === 0 && days.length <= WIDE_COLUMNS && !large.value
+    ? short(nameDay(day))
+    : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>
 
@@ -63,7 +73,11 @@ function labelOf(day: number, index: number): Said {
     <div class="day-chart" aria-hidden="true">
       <div class="plot"><i :style="{ bottom: height(needed) }" /></div>
       <div v-for="({ day, total, added }, index) in days" :key="day" class="day" :class="labelClass(index)">
-        <div v-if="total === undefined || added === undefined" class="column" :class="{ 'to-come': atEnd === undefined }">
+        <div
+          v-if="total === undefined || added === undefined"
+          class="column"
+          :class="{ 'to-come': atEnd === undefined }"
+        >
           <template v-if="atEnd !== undefined">
             <span class="total">{{ count(forecastAt(index) ?? 0) }}</span>
             <b class="forecast" :style="{ height: height(forecastAt(index) ?? 0) }" />
@@ -84,7 +98,8 @@ function labelOf(day: number, index: number): Said {
         <caption>{{ say(T.heading) }}</caption>
         <thead
           ><tr
-            ><th scope="col">{{ say(T.day) }}</th><th scope="col">{{ say(T.added) }}</th><th scope="col">{{ say(T.total) }}</th></tr
+            ><th scope="col">{{ say(T.day) }}</th><th scope="col">{{ say(T.added) }}</th
+            ><th scope="col">{{ say(T.total) }}</th></tr
           ></thead
         >
         <tbody>

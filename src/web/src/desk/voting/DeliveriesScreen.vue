@@ -31,18 +31,27 @@ const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + o
 const delivered = computed(() => (stairs.value ?? []).reduce((sum, { waiting }) => sum - waiting, slips.value));
 const place = usePlace();
 const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(place.poll.value?.state ?? ''));
-const delivers = computed(() => !hasEnded.value && rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)));
-const prints = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? '') && rolesIn(place.community.value).includes('chair'));
+const delivers = computed(
+  () =>
+    !hasEnded.value &&
+    rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)),
+);
+const prints = computed(
+  () =>
+    ['announced', 'open'].includes(place.poll.value?.state ?? '') && rolesIn(place.community.value).includes('chair'),
+);
 const reminds = computed(() => place.poll.value?.state === 'open' && isInGroup(place.community.value));
 
-const page = (query: ListQuery) => read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
+const page = (query: ListQuery) =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
 /** As 今天 counts them: a paper ballot or a public notice takes a slip's place. */
 const undelivered = ask(async () => (await page({ state: 'open', count: true })).count ?? 0);
 const states = computed(() => [
   { value: 'open', name: say(T.undelivered) },
   { value: 'all', name: say(T.all) },
 ]);
-const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string => say(SLIPS[state]);
+const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string =>
+  say(SLIPS[state]);
 /** Counts the changes, so that the list is read again after each. */
 const changes = ref(0);
 const doors = useTemplateRef<{ reload(): Promise<void>; shows(flat: string): boolean }>('doors');
@@ -52,7 +61,9 @@ async function refresh(): Promise<void> {
 }
 
 const [serial, how] = [ref(''), ref<Schema<'HandedHow'> | ''>('in_person')];
-const ways = computed(() => (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })));
+const ways = computed(() =>
+  (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })),
+);
 async function takeBack(delivery: string): Promise<void> {
   await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
     params: { path: { ...path, delivery } },
@@ -66,7 +77,9 @@ const missed = reactive(new Map<string, string>());
 async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise<void> {
   try {
     const params = { path, header: { 'Idempotency-Key': randomKey() } };
-    const { id, address, name } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params, body }));
+    const { id, address, name } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params, body }),
+    );
     missed.delete(body.serial);
     tell(labelled(T.handed, `${say(room(address))} ${name}`), () => takeBack(id));
     void refresh();
@@ -98,10 +111,15 @@ function record(): void {
           <p>{{ say(N.slips(slips, delivered)) }}</p>
         </header>
         <ShareMeter :part="delivered" :whole="slips" />
-        <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">{{ say(T.reachedOtherwise) }}</p>
+        <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">{{
+          say(T.reachedOtherwise)
+        }}</p>
         <p v-if="hasEnded">{{ say(T.deliveriesEnded) }}</p>
         <p v-else-if="delivered < slips" class="hint">{{ say(T.notWhoVoted) }}</p>
-        <p v-if="reminds">{{ say(T.remindHow) }} <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p>
+        <p v-if="reminds"
+          >{{ say(T.remindHow) }}
+          <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p
+        >
         <PrintLink v-if="prints" :community="community" :poll="poll" />
       </section>
       <div class="grid" :class="{ halves: delivers }">
@@ -124,18 +142,26 @@ function record(): void {
         :page="page"
         :search="say(T.room)"
         :states="states"
-        :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`, name: say(T.deliveries) }"
+        :sheet="{
+          path: `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`,
+          name: say(T.deliveries),
+        }"
       >
         <div class="scroll">
           <table class="list">
             <thead>
               <tr
-                ><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.owner) }}</th><th scope="col">{{ say(T.state) }}</th></tr
+                ><th scope="col">{{ say(T.room) }}</th><th scope="col">{{ say(T.owner) }}</th
+                ><th scope="col">{{ say(T.state) }}</th></tr
               >
             </thead>
             <tbody>
               <tr v-for="row in rows" :key="row.number">
-                <th scope="row"><RouterLink :to="linkTo(`roll/${encodeURIComponent(row.room)}`, community)">{{ say(room(row.address)) }}</RouterLink></th>
+                <th scope="row"
+                  ><RouterLink :to="linkTo(`roll/${encodeURIComponent(row.room)}`, community)">{{
+                    say(room(row.address))
+                  }}</RouterLink></th
+                >
                 <td lang="zh-CN">{{ row.name }}</td>
                 <td>{{ stateOf(row) }}</td>
               </tr>

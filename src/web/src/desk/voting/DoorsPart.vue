@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The work at doors, seen from the desk: the way to the phone's page, sheets to print, and the doors that need somebody. */
+/**
+ * The work at doors, seen from the desk: the way to the phone's page, sheets to print, and the doors that need
+ * somebody.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import { useRouter } from 'vue-router';
 import type { Said } from '../../audit/said.ts';
@@ -23,33 +26,51 @@ import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import './voting.css';
 import { D, PHOTO_RULES, T, unreached } from './words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: string /** Whether only the records are left to look at. */; hasEnded: boolean }>();
+const { community, poll } = defineProps<{
+  community: string;
+  poll: string /** Whether only the records are left to look at. */;
+  hasEnded: boolean;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
 const [place, router] = [usePlace(), useRouter()];
 const roles = computed(() => rolesIn(place.community.value));
-const seesOwners = computed(() => roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)));
+const seesOwners = computed(() =>
+  roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)),
+);
 const address = `${location.origin}/doors`;
 
 /** The number of the chosen stair's first voter; 0 for all stairs. */
 const chosen = ref(0);
 const stairs = computed(() => groupByStair(asked.value?.doors ?? []));
 const stair = computed(() => stairs.value.find(([first]) => first.number === chosen.value));
-const rows = computed(() => stair.value?.filter(({ visits }) => visits.length > 0) ?? asked.value?.doors.filter(needsCare) ?? []);
-defineExpose({ reload: () => asked.again(), shows: (flat: string): boolean => rows.value.some((door) => room(door).zh === flat) });
+const rows = computed(
+  () => stair.value?.filter(({ visits }) => visits.length > 0) ?? asked.value?.doors.filter(needsCare) ?? [],
+);
+defineExpose({
+  reload: () => asked.again(),
+  shows: (flat: string): boolean => rows.value.some((door) => room(door).zh === flat),
+});
 
 const sheet = shallowRef<{ html: string; name: Said }>();
 const { sending, problem, send } = useForm();
 const show = (which: 'lists' | 'register'): Promise<void> =>
   send(async () => {
     const query = stair.value ? { building: stair.value[0].building, stair: stair.value[0].stair } : {};
-    const html = await read(api.GET(`/api/v1/communities/{community}/polls/{poll}/doors/${which}`, { params: { path, query }, parseAs: 'text' }));
+    const html = await read(
+      api.GET(`/api/v1/communities/{community}/polls/{poll}/doors/${which}`, {
+        params: { path, query },
+        parseAs: 'text',
+      }),
+    );
     sheet.value = { html, name: D[which] };
   });
 const draftNotice = (): Promise<void> =>
   send(async () => {
-    const { notice } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/doors/notice', { params: { path } }));
+    const { notice } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/doors/notice', { params: { path } }),
+    );
     await router.push(linkTo(`notices/${notice}`, community, poll));
   });
 const setRule = (event: Event): Promise<void> =>
@@ -61,12 +82,19 @@ const setRule = (event: Event): Promise<void> =>
   });
 const withdraw = (visit: string): Promise<void> =>
   send(async () => {
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit } } });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
+      params: { path: { ...path, visit } },
+    });
     await asked.again();
     emit('changed');
   });
 const savePhoto = (door: Door, visit: string): Promise<void> =>
-  send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/visits/${visit}/photo`), `${room(door).zh}.jpg`));
+  send(async () =>
+    saveBytes(
+      await download(`/api/v1/communities/${community}/polls/${poll}/visits/${visit}/photo`),
+      `${room(door).zh}.jpg`,
+    ),
+  );
 </script>
 
 <template>
@@ -86,15 +114,20 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         <label for="doors-stair">{{ say(D.which) }}</label>
         <select id="doors-stair" v-model="chosen">
           <option :value="0">{{ say(T.all) }}</option>
-          <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{ say(nameStair(first)) }}</option>
+          <option v-for="[ first ] in stairs" :key="first.number" :value="first.number">{{
+            say(nameStair(first))
+          }}</option>
         </select>
       </div>
       <p class="actions">
         <button type="button" class="button" :disabled="sending" @click="show('lists')">{{ say(D.lists) }}</button>
-        <button v-if="seesOwners" type="button" class="button" :disabled="sending" @click="show('register')">{{ say(D.register) }}</button>
+        <button v-if="seesOwners" type="button" class="button" :disabled="sending" @click="show('register')">{{
+          say(D.register)
+        }}</button>
       </p>
       <p v-if="!hasEnded && unreachable > 0 && isInGroup(place.community.value)" class="panel warn">
-        {{ say(unreached(unreachable)) }} <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ say(D.notice) }}</button>
+        {{ say(unreached(unreachable)) }}
+        <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ say(D.notice) }}</button>
       </p>
       <FormProblem :problem="problem" />
       <table v-if="rows.length > 0" class="list">
@@ -109,9 +142,16 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
             <td>
               <p v-for="visit in door.visits" :key="visit.id">
                 <VisitText :visit="visit" />
-                <button v-if="visit.has_photo && seesOwners" type="button" class="small-button" :disabled="sending" @click="savePhoto(door, visit.id)">{{
-                  say(D.photo)
-                }}</button>
+                <button
+                  v-if="visit.has_photo && seesOwners"
+                  type="button"
+                  class="small-button"
+                  :disabled="sending"
+                  @click="savePhoto(door, visit.id)"
+                  >{{
+                    say(D.photo)
+                  }}</button
+                >
                 <button
                   v-if="!hasEnded && roles.includes('chair') && judgeDoor(door) === 'conflict'"
                   type="button"
@@ -127,7 +167,9 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
           </tr>
         </tbody>
       </table>
-      <p v-if="!hasEnded && rows.some((door) => judgeDoor(door) === 'wants_paper')" class="hint">{{ say(D.paperWay) }}</p>
+      <p v-if="!hasEnded && rows.some((door) => judgeDoor(door) === 'wants_paper')" class="hint">{{
+        say(D.paperWay)
+      }}</p>
     </section>
   </AskedPart>
   <SheetView v-if="sheet" :html="sheet.html" :name="say(sheet.name)" @close="sheet = undefined" />

@@ -25,12 +25,20 @@ const latest = progress.road.voting?.extend_until;
 const until = ref(latest ?? '');
 const isLater = computed(() => Date.parse(until.value) > Date.parse(end ?? ''));
 const describeEnds = (present: Said, last: Said): Said =>
-  said(`现在定在 ${present.zh} 截止。最晚可以延长到 ${last.zh}。`, `It now ends on ${present.en}. It can be extended up to ${last.en}.`);
+  said(
+    `现在定在 ${present.zh} 截止。最晚可以延长到 ${last.zh}。`,
+    `It now ends on ${present.en}. It can be extended up to ${last.en}.`,
+  );
 const { sending, problem, wrong, send } = useForm();
 const extend = (): Promise<void> =>
   send(async () => {
-    const params = { path: { community: progress.poll.community, poll: progress.poll.id }, header: { 'If-Match': progress.version } };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } }));
+    const params = {
+      path: { community: progress.poll.community, poll: progress.poll.id },
+      header: { 'If-Match': progress.version },
+    };
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } }),
+    );
     tell(T.extended);
     emit('done');
   });

@@ -18,7 +18,10 @@ const shown = computed(() => (stairs.value.length > MOST_ROWS ? stairs.value.sli
 const sums = computed(() => {
   const others = stairs.value.slice(shown.value.length);
   const sum = (some: readonly OpenStair[]) => sumOf(some.map(({ open }) => open));
-  return [...(others.length > 0 ? [{ name: otherStairs(others.length), ...sum(others) }] : []), { name: T.sum, ...sum(stairs.value) }];
+  return [
+    ...(others.length > 0 ? [{ name: otherStairs(others.length), ...sum(others) }] : []),
+    { name: T.sum, ...sum(stairs.value) },
+  ];
 });
 const hasCanvassers = computed(() => shown.value.some(({ canvassers }) => canvassers.length > 0));
 </script>

@@ -8,12 +8,16 @@ import { S, T } from '../opening/words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const maker = ask(async () => {
-  const voters = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll } } }));
+  const voters = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path: { community, poll } } }),
+  );
   return voters.made_by;
 });
 </script>
 
 <template>
   <p v-if="maker.value === 'authority'">{{ say(T.authorityPrints) }}</p>
-  <p v-else><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ say(S.heading) }}</RouterLink></p>
+  <p v-else
+    ><RouterLink class="button" :to="linkTo('opening/slips', community, poll)">{{ say(S.heading) }}</RouterLink></p
+  >
 </template>

@@ -15,14 +15,24 @@ import { labelled, nameStair, W } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { T } from './words.ts';
 
-const { community, poll, stairs, suggested } = defineProps<{ community: string; poll: string; stairs: readonly OpenStair[]; suggested: OpenStair }>();
+const { community, poll, stairs, suggested } = defineProps<{
+  community: string;
+  poll: string;
+  stairs: readonly OpenStair[];
+  suggested: OpenStair;
+}>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const chosen = ref(stairs.findIndex(({ building, stair }) => building === suggested.building && stair === suggested.stair));
+const chosen = ref(
+  stairs.findIndex(({ building, stair }) => building === suggested.building && stair === suggested.stair),
+);
 const { sending, problem, send } = useForm();
 const remind = (): Promise<void> =>
   send(async () => {
     const { building, stair } = stairs[chosen.value] ?? suggested;
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', { params: { path: { community, poll } }, body: { building, stair } });
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/reminders', {
+      params: { path: { community, poll } },
+      body: { building, stair },
+    });
     tell(T.reminded);
     emit('done');
   });

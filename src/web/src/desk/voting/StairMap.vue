@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A roof for each building and a cell for each stair, which says how many have not voted. The table of all stairs says the same. */
+/**
+ * A roof for each building and a cell for each stair, which says how many have not voted. The table of all stairs says
+ * the same.
+ */
 import { computed } from 'vue';
 import { people } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
@@ -8,10 +11,15 @@ import type { OpenStair } from './gap.ts';
 import { listLevels } from './heat.ts';
 import { MAP as T, mapSummary, peopleFromTo, stairNamed } from './words.ts';
 
-const { stairs, first } = defineProps<{ /** In the order in which people walk. */ stairs: readonly OpenStair[]; first: readonly OpenStair[] }>();
+const { stairs, first } = defineProps<{
+  /** In the order in which people walk. */ stairs: readonly OpenStair[];
+  first: readonly OpenStair[];
+}>();
 const levels = computed(() => listLevels(stairs.reduce((most, { open }) => Math.max(most, open.people), 0)));
-const heatOf = ({ open }: OpenStair): string => `heat-${levels.value.find(({ most }) => open.people <= most)?.heat ?? 0}`;
-const isFirst = (stair: OpenStair): boolean => first.some((one) => one.building === stair.building && one.stair === stair.stair);
+const heatOf = ({ open }: OpenStair): string =>
+  `heat-${levels.value.find(({ most }) => open.people <= most)?.heat ?? 0}`;
+const isFirst = (stair: OpenStair): boolean =>
+  first.some((one) => one.building === stair.building && one.stair === stair.stair);
 
 const buildings = computed(() => {
   const byName = new Map<string, OpenStair[]>();
@@ -31,7 +39,9 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
     <header>
       <h2>{{ say(T.heading) }}</h2>
       <p v-if="stairs.length > 1" class="end" aria-hidden="true">
-        <span v-for="{ heat, least, most } in levels" :key="heat" class="legend"><b :class="`heat-${heat}`" />{{ say(peopleFromTo(least, most)) }}</span>
+        <span v-for="{ heat, least, most } in levels" :key="heat" class="legend"
+          ><b :class="`heat-${heat}`" />{{ say(peopleFromTo(least, most)) }}</span
+        >
         <span v-if="first.length > 0" class="legend"><b class="picked" />{{ say(T.first) }}</span>
       </p>
     </header>
@@ -45,7 +55,8 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
             :class="[heatOf(cell), { picked: isFirst(cell) }]"
             :title="say(labelled(nameStair(cell), people(cell.open.people)))"
           >
-            {{ cell.open.people }}<small v-if="stairs.length <= FEW && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
+            {{ cell.open.people
+            }}<small v-if="stairs.length <= FEW && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
           </span>
         </div>
       </div>

@@ -49,18 +49,33 @@ const asked = ask(async () => {
   const gap = voting ? subtract(voting.needed, voting.took_part) : { people: 0, area: 0 };
   const closes = closeOf(progress.poll);
   const days = listDays(byDay.days, voting && closes ? lastDayBefore(closes) : undefined);
-  const turnout = voting ?? { entitled: byDay.entitled, took_part: byDay.days[byDay.days.length - 1]?.took_part ?? { people: 0, area: 0 } };
-  return { progress, turnout, closes, days, entitled: byDay.entitled, reminders, stairs: stairs.map(withOpen), ...rankStairs(stairs, gap) };
+  const turnout = voting ?? {
+    entitled: byDay.entitled,
+    took_part: byDay.days[byDay.days.length - 1]?.took_part ?? { people: 0, area: 0 },
+  };
+  return {
+    progress,
+    turnout,
+    closes,
+    days,
+    entitled: byDay.entitled,
+    reminders,
+    stairs: stairs.map(withOpen),
+    ...rankStairs(stairs, gap),
+  };
 });
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
 const isOpen = computed(() => asked.value?.progress.road.state === 'open');
 const leads = computed(() => roles.value.includes('chair'));
 /** A canvasser is told only about their own buildings. */
-const seesPart = computed(() => !roles.value.some((role) => ['chair', 'member', 'supervisor', 'teller'].includes(role)));
+const seesPart = computed(
+  () => !roles.value.some((role) => ['chair', 'member', 'supervisor', 'teller'].includes(role)),
+);
 
 const { sending, problem, send } = useForm();
-const save = (): Promise<void> => send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, say(T.turnout)));
+const save = (): Promise<void> =>
+  send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, say(T.turnout)));
 
 // A task's link opens the dialog.
 const extending = ref('extend' in useRoute().query);
@@ -84,16 +99,28 @@ async function refresh(): Promise<void> {
     <template v-else>
       <PageActions>
         <GroupPostButton v-if="isOpen" :post="writePollPost(value.progress)" />
-        <button v-if="leads && value.progress.road.voting?.extend_until" type="button" class="button" @click="extending = true"
+        <button
+          v-if="leads && value.progress.road.voting?.extend_until"
+          type="button"
+          class="button"
+          @click="extending = true"
           ><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button
         >
-        <button v-if="isOpen" type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button>
-        <button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button>
+        <button v-if="isOpen" type="button" class="button" @click="refresh"
+          ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+        >
+        <button type="button" class="button" :disabled="sending" @click="save"
+          ><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button
+        >
       </PageActions>
       <FormProblem :problem="problem" />
       <p v-if="seesPart" class="panel">{{ say(isOpen ? T.ownBuildingsButGap : T.ownBuildings) }}</p>
       <div class="grid turnout">
-        <DayChart :days="value.days" :entitled="value.entitled.people" :today="isOpen ? dayAt(serviceNow()) : undefined" />
+        <DayChart
+          :days="value.days"
+          :entitled="value.entitled.people"
+          :today="isOpen ? dayAt(serviceNow()) : undefined"
+        />
         <section class="card gap-card">
           <header>
             <h2>{{ say(isOpen ? T.gap : T.tookPart) }}</h2>
@@ -104,13 +131,27 @@ async function refresh(): Promise<void> {
         <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
         <FirstStairs :ranked="value.ranked" :enough="value.enough">
           <template v-if="isOpen && firstOpen">
-            <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"><AppIcon :icon="DoorOpen" />{{ say(T.visit) }}</RouterLink>
-            <button v-if="leads" type="button" class="button" @click="toRemind = firstOpen"><AppIcon :icon="MessageSquareText" />{{ say(T.remind) }}</button>
+            <RouterLink class="button main" :to="linkTo('deliveries', community, poll)"
+              ><AppIcon :icon="DoorOpen" />{{ say(T.visit) }}</RouterLink
+            >
+            <button v-if="leads" type="button" class="button" @click="toRemind = firstOpen"
+              ><AppIcon :icon="MessageSquareText" />{{ say(T.remind) }}</button
+            >
           </template>
         </FirstStairs>
       </div>
-      <SecrecyNote v-if="isOpen && !seesPart" :key="value.turnout.took_part.people" :community="community" :poll="poll" stage="voting" />
-      <FoldPart :icon="Table2" :title="say(T.byStair)" :hint="value.reminders.requested > 0 ? say(requestedReminders(value.reminders.requested)) : undefined">
+      <SecrecyNote
+        v-if="isOpen && !seesPart"
+        :key="value.turnout.took_part.people"
+        :community="community"
+        :poll="poll"
+        stage="voting"
+      />
+      <FoldPart
+        :icon="Table2"
+        :title="say(T.byStair)"
+        :hint="value.reminders.requested > 0 ? say(requestedReminders(value.reminders.requested)) : undefined"
+      >
         <div class="scroll" tabindex="0" role="region" :aria-label="say(T.byStair)">
           <table class="list">
             <thead>
@@ -125,15 +166,24 @@ async function refresh(): Promise<void> {
             </thead>
             <tbody>
               <tr v-for="(stair, index) in value.ranked" :key="nameStair(stair).zh">
-                <th scope="row">{{ say(nameStair(stair)) }} <span v-if="index < value.enough" class="tag lamp">{{ say(T.first) }}</span></th>
+                <th scope="row"
+                  >{{ say(nameStair(stair)) }}
+                  <span v-if="index < value.enough" class="tag lamp">{{ say(T.first) }}</span></th
+                >
                 <td class="number">{{ stair.open.people }}</td>
                 <td class="number">{{ say(area(stair.open.area)) }}</td>
                 <td class="number minor">{{ stair.turnout.took_part.people }} / {{ stair.turnout.entitled.people }}</td>
                 <td class="number minor">{{ stair.handed_over }}</td>
                 <td>
-                  <button v-if="leads && isOpen && stair.open.people > 0" type="button" class="small-button" @click="toRemind = stair">{{
-                    say(T.remind)
-                  }}</button>
+                  <button
+                    v-if="leads && isOpen && stair.open.people > 0"
+                    type="button"
+                    class="small-button"
+                    @click="toRemind = stair"
+                    >{{
+                      say(T.remind)
+                    }}</button
+                  >
                   {{ lastReminder(stair) }}
                 </td>
               </tr>

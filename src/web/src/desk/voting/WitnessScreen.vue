@@ -16,7 +16,12 @@ const confirm = (): Promise<void> =>
   send(async () => {
     quiet();
     const body = { serial: serial.value, pairing: pairing.value.normalize('NFKC').trim() };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/attestations', { params: { path: { community, poll }, header: key(body) }, body }));
+    await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/attestations', {
+        params: { path: { community, poll }, header: key(body) },
+        body,
+      }),
+    );
     [serial.value, pairing.value] = ['', ''];
     tell(T.confirmed);
   });

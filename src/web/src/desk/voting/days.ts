@@ -11,7 +11,10 @@ export interface Day {
 }
 
 /** The days that have begun, and then those up to `last`. */
-export function listDays(days: readonly { day: string; took_part: Schema<'Counted'> }[], last: number | undefined): Day[] {
+export function listDays(
+  days: readonly { day: string; took_part: Schema<'Counted'> }[],
+  last: number | undefined,
+): Day[] {
   const begun = days.map(({ day, took_part: { people } }, index) => ({
     day: dayFrom(day),
     total: people,
@@ -26,13 +29,15 @@ export function listDays(days: readonly { day: string; took_part: Schema<'Counte
 export const PACE_DAYS = 3;
 
 /**
- * The people at the end of each day after today, if the pace of the last whole days holds. Empty until there are enough of them after the
- * first day, whose rush says nothing about the others.
+ * The people at the end of each day after today, if the pace of the last whole days holds. Empty until there are enough
+ * of them after the first day, whose rush says nothing about the others.
  */
 export function forecastTotals(days: readonly Day[], entitled: number): number[] {
   const totals = days.flatMap(({ total }) => total ?? []);
   const [now, yesterday, earlier] = [1, 2, 2 + PACE_DAYS].map((back) => totals[totals.length - back]);
   if (now === undefined || yesterday === undefined || earlier === undefined) return [];
   const added = Math.max(0, yesterday - earlier);
-  return days.slice(totals.length).map((_, index) => Math.min(entitled, now + Math.floor((added * (index + 1)) / PACE_DAYS)));
+  return days
+    .slice(totals.length)
+    .map((_, index) => Math.min(entitled, now + Math.floor((added * (index + 1)) / PACE_DAYS)));
 }

@@ -16,5 +16,11 @@ export const SCREENS: readonly Screen[] = [
     roles: ['chair', 'member', 'supervisor', 'canvasser'],
     load: () => import('./TurnoutScreen.vue'),
   },
-  { path: 'witness', of: 'poll', name: said('当面核验', 'Confirm a voter'), roles: ['teller', 'canvasser'], load: () => import('./WitnessScreen.vue') },
+  {
+    path: 'witness',
+    of: 'poll',
+    name: said('当面核验', 'Confirm a voter'),
+    roles: ['teller', 'canvasser'],
+    load: () => import('./WitnessScreen.vue'),
+  },
 ];

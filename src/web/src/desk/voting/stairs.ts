@@ -6,8 +6,12 @@ import { readStairs } from '../opening/steps.ts';
 /** In the order in which people walk; none before the voting. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'OfStair'>[]> {
   try {
-    const { stairs } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', { params: { path: { community, poll } } }));
-    return stairs.sort((one, other) => `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }));
+    const { stairs } = await read(
+      api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', { params: { path: { community, poll } } }),
+    );
+    return stairs.sort((one, other) =>
+      `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }),
+    );
   } catch (reason) {
     if (['voters_not_frozen', 'not_open_yet'].includes(asRefused(reason).code)) return [];
     throw reason;

@@ -2,7 +2,10 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   deliveries: said('通知单送达', 'Deliver slips'),
-  deliveriesWhen: said('投票通知单做好以后，在这里登记送达。', 'Once the slips are made, their delivery is noted here.'),
+  deliveriesWhen: said(
+    '投票通知单做好以后，在这里登记送达。',
+    'Once the slips are made, their delivery is noted here.',
+  ),
   neverScan: said(
     '填 8 位编号，或者用扫码枪扫存根上的小码。不要扫大码：那是业主投票用的。',
     'Type the 8 characters, or scan the small code on the stub. Never scan the large code: the owner votes with it.',
@@ -29,12 +32,18 @@ export const T = {
   state: said('情况', 'State'),
 
   turnout: said('投票情况', 'Turnout'),
-  when: said('投票开始以后，这里显示还差多少、该去哪个单元。', 'Once the voting has begun, this shows what is missing and which stairs to visit.'),
+  when: said(
+    '投票开始以后，这里显示还差多少、该去哪个单元。',
+    'Once the voting has begun, this shows what is missing and which stairs to visit.',
+  ),
   byStair: said('全部单元的数字', 'The figures of all stairs'),
   gap: said('离三分之二还差多少', 'How far from two thirds'),
   tookPart: said('参与表决', 'Turnout'),
   ownBuildings: said('这里只有您负责的楼栋。', 'Only your own buildings are shown.'),
-  ownBuildingsButGap: said('“还差多少”是全小区的；其余只有您负责的楼栋。', 'The gap is that of the whole estate; all else is about your own buildings.'),
+  ownBuildingsButGap: said(
+    '“还差多少”是全小区的；其余只有您负责的楼栋。',
+    'The gap is that of the whole estate; all else is about your own buildings.',
+  ),
   mostOpen: said('未投最多的单元', 'Where most have not voted'),
   allVoted: said('每个单元都投完了。', 'Every stair has voted.'),
   canvasser: said('谁上门', 'Canvasser'),
@@ -47,7 +56,10 @@ export const T = {
   ),
   toStairs: said('看哪些单元人多', 'See those stairs'),
   forgetMissed: said('知道了', 'Dismiss'),
-  missed: said('这些没有登记上，请核对编号再输一次：', 'These were not recorded. Check each serial and enter it again:'),
+  missed: said(
+    '这些没有登记上，请核对编号再输一次：',
+    'These were not recorded. Check each serial and enter it again:',
+  ),
   visit: said('安排上门', 'Arrange visits'),
   whichStair: said('提醒哪个单元', 'Which stair'),
   notVoted: (who: Said) => said(`${who.zh}未投`, `${who.en} left`),
@@ -63,7 +75,10 @@ export const T = {
     '只发给这个单元还没有投、留了手机号的业主，您看不到是谁。三天最多一次；晚上 9 点以后的，早上 8 点发。',
     'It goes to the owners of this stair who have a mobile number and have not voted; you do not see who. At most every three days, and not between 21:00 and 08:00.',
   ),
-  remindInstead: said('发不了提醒；请张贴投票提醒，或请三长上门。', 'No reminder can be sent; put up a notice, or ask the canvassers to visit.'),
+  remindInstead: said(
+    '发不了提醒；请张贴投票提醒，或请三长上门。',
+    'No reminder can be sent; put up a notice, or ask the canvassers to visit.',
+  ),
   remindNow: said('发送', 'Send'),
   reminded: said('提醒已经安排发送。', 'The reminders are queued.'),
   messages: said('看短信送到没有', 'See whether messages arrived'),
@@ -83,7 +98,10 @@ export const T = {
   serial: said('通知单编号', 'Serial of the slip'),
   pairing: said('确认码', 'Four digits'),
   confirm: said('证件看过了，确认是本人', 'I saw the document: confirm'),
-  confirmed: said('已确认，业主的手机会自动继续。请不要看业主怎么选。', 'Confirmed; the owner’s phone goes on by itself. Please do not watch them choose.'),
+  confirmed: said(
+    '已确认，业主的手机会自动继续。请不要看业主怎么选。',
+    'Confirmed; the owner’s phone goes on by itself. Please do not watch them choose.',
+  ),
 };
 
 export const CHART = {
@@ -128,10 +146,15 @@ export const mapSummary = (stairs: number, people: number): Said =>
 
 export const endsAt = (end: Said): Said => said(`${end.zh} 截止`, `ends ${end.en}`);
 export const enoughStairs = (stairs: number): Said =>
-  stairs === 1 ? said('这个单元都投了就够', 'This stair would be enough') : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairs would be enough`);
+  stairs === 1
+    ? said('这个单元都投了就够', 'This stair would be enough')
+    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairs would be enough`);
 export const otherStairs = (stairs: number): Said => said(`另 ${stairs} 个单元`, `${stairs} more`);
 export const requestedReminders = (people: number): Said =>
-  said(`${people} 位业主要了提醒，截止前自动发。`, `Owners who asked for a reminder (${people}) get it before the end.`);
+  said(
+    `${people} 位业主要了提醒，截止前自动发。`,
+    `Owners who asked for a reminder (${people}) get it before the end.`,
+  );
 
 export const D = {
   heading: said('上门', 'At the doors'),
@@ -162,7 +185,12 @@ export const PHOTO_RULES = {
   always: said('每一户都要拍', 'At every door'),
 };
 export const unreached = (doors: number): Said =>
-  said(`有 ${doors} 户没能送到。再去还是送不到的，要在小区里公告。`, `Not reached: ${doors}. If another visit fails too, a public notice has to name them.`);
+  said(
+    `有 ${doors} 户没能送到。再去还是送不到的，要在小区里公告。`,
+    `Not reached: ${doors}. If another visit fails too, a public notice has to name them.`,
+  );
 
 export const describeUndelivered = (homes: number): Said =>
-  homes === 0 ? said('每一户都送到了', 'Every home has been reached') : said(`还有 ${homes} 户没有送到`, `Homes not reached yet: ${homes}`);
+  homes === 0
+    ? said('每一户都送到了', 'Every home has been reached')
+    : said(`还有 ${homes} 户没有送到`, `Homes not reached yet: ${homes}`);

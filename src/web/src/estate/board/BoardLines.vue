@@ -2,7 +2,17 @@
 /** Lists the board's items. Each links to its entry, or to a poll's notice. */
 import { ChevronRight } from 'lucide';
 import { said } from '../../audit/said.ts';
-import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, TYPED_RESULT, type BoardItem } from '../../base/board.ts';
+import {
+  ABOVE_VOTE,
+  CORRECTED,
+  KINDS,
+  nameItem,
+  pollNoticeUrl,
+  tagResult,
+  TAKEN_DOWN,
+  TYPED_RESULT,
+  type BoardItem,
+} from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -12,16 +22,23 @@ import type { Estate } from '../estate.ts';
 
 const { estate } = defineProps<{ lines: readonly BoardItem[]; estate: Estate }>();
 const CANCELLED = said('表决已取消', 'Vote cancelled');
-const isOfCancelledPoll = ({ poll }: BoardItem): boolean => estate.polls.some(({ id, state }) => id === poll && state === 'cancelled');
+const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
+  estate.polls.some(({ id, state }) => id === poll && state === 'cancelled');
 </script>
 
 <template>
-  <a v-for="line in lines" :key="line.digest" class="go" :href="line.id ? linkTo('board', line.id) : pollNoticeUrl(line)">
+  <a
+    v-for="line in lines"
+    :key="line.digest"
+    class="go"
+    :href="line.id ? linkTo('board', line.id) : pollNoticeUrl(line)"
+  >
     <span class="grow">
       <span v-if="!line.title" class="soft">{{ say(TAKEN_DOWN) }}</span>
       <span v-else lang="zh-CN">{{ nameItem(line) }}</span>
       <span class="soft below">
-        {{ say(KINDS[line.poll_result ? 'decision' : line.kind]) }} · <span class="keep">{{ say(day(line.posted_at)) }}</span>{{ ' ' }}
+        {{ say(KINDS[line.poll_result ? 'decision' : line.kind]) }} ·
+        <span class="keep">{{ say(day(line.posted_at)) }}</span>{{ ' ' }}
         <span v-if="line.origin === 'result'" class="tag good">{{ say(tagResult(line)) }}</span>
         <span v-else-if="line.typed_result" class="tag">{{ say(TYPED_RESULT) }}</span>{{ ' ' }}
         <span v-if="line.signer" lang="zh-CN">{{ line.signer }}</span>{{ ' ' }}

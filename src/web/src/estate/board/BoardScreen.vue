@@ -17,7 +17,8 @@ const { subpath } = defineProps<{ estate: Estate; subpath: string }>();
 // The QR code of a printed notice adds its checkpoint.
 const [entryId, noteParameter] = subpath.split('?');
 const kind = ref('');
-const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> => fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
+const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
+  fetchJson(path(`board${query({ kind: kind.value, cursor, limit: 20 })}`));
 
 const T = {
   kind: said('只看一类', 'Only one kind'),

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. The warning stands above the slot. */
+/**
+ * Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. The
+ * warning stands above the slot.
+ */
 import { Fingerprint } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -21,7 +24,10 @@ const watchQuery = ask(async () => {
   const head = await fetchJson(path('board/checkpoint'), { fresh: true });
   // By its type, the path could also be that of an entry.
   if (!('checkpoint' in head)) throw new TypeError('not a checkpoint');
-  const outcome: Outcome = kept === undefined || kept === head.checkpoint ? 'included' : await (await import('./compare.ts')).compareVisit(kept);
+  const outcome: Outcome =
+    kept === undefined || kept === head.checkpoint
+      ? 'included'
+      : await (await import('./compare.ts')).compareVisit(kept);
   // Otherwise the older checkpoint stays: it is the evidence.
   if (outcome === 'included') sawHead(storageName, head.checkpoint);
   return { head, outcome, kept: kept ?? '' };
@@ -45,14 +51,20 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
     ),
   },
   lost: {
-    verdict: said('服务器恢复过备份，您上次看到的公告可能少了几份。', 'The server was restored from a backup. Entries that you saw last time may be missing.'),
+    verdict: said(
+      '服务器恢复过备份，您上次看到的公告可能少了几份。',
+      'The server was restored from a backup. Entries that you saw last time may be missing.',
+    ),
     advice: said(
       '这次恢复是系统自己声明的，不表示有人改过公告。少了的，请业委会重新发布。',
       'The service declared the restore itself; it does not mean that somebody changed an entry. Ask the committee to post again what is missing.',
     ),
   },
   unsigned: {
-    verdict: said('小区印记（好比公告上盖的章）和您上次来的时候不一样。', 'The estate’s fingerprint is not that of your last visit.'),
+    verdict: said(
+      '小区印记（好比公告上盖的章）和您上次来的时候不一样。',
+      'The estate’s fingerprint is not that of your last visit.',
+    ),
     advice: said(
       '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的小文件），告诉居委会。',
       'Earlier notices and receipts can no longer be checked. Save the earlier checkpoint, and tell the residents’ committee.',
@@ -67,7 +79,10 @@ const T = {
   onlyForChecks: said('核对时才用', 'only for a check'),
   compare: said('应当和楼道里那张二维码上印的一样。', 'It should be the one on the poster in your stair.'),
   provedFrom: ({ zh, en }: Said): Said =>
-    said(`从 ${zh}起，公告改没改过可以核对：扫纸质公告上的二维码就行。`, `Since ${en}, any change of an entry shows: scan the QR code on a printed notice.`),
+    said(
+      `从 ${zh}起，公告改没改过可以核对：扫纸质公告上的二维码就行。`,
+      `Since ${en}, any change of an entry shows: scan the QR code on a printed notice.`,
+    ),
 };
 </script>
 
@@ -78,12 +93,30 @@ const T = {
     :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'"
     role="alert"
   >
-    <p><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b> {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p>
-    <button v-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="saveCheckpoint(watchQuery.value.kept)">{{ say(T.save) }}</button>
-    <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>
+    <p
+      ><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b>
+      {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p
+    >
+    <button
+      v-if="watchQuery.value.outcome !== 'lost'"
+      type="button"
+      class="button"
+      @click="saveCheckpoint(watchQuery.value.kept)"
+      >{{
+        say(T.save)
+      }}</button
+    >
+    <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{
+      say(T.dismiss)
+    }}</button>
   </div>
   <slot />
-  <FoldPart v-if="showsFingerprint && watchQuery.value" :title="say(T.fingerprint)" :hint="say(T.onlyForChecks)" :icon="Fingerprint">
+  <FoldPart
+    v-if="showsFingerprint && watchQuery.value"
+    :title="say(T.fingerprint)"
+    :hint="say(T.onlyForChecks)"
+    :icon="Fingerprint"
+  >
     <code class="digest">{{ watchQuery.value.head.fingerprint }}</code>
     <p class="small soft">{{ say(T.compare) }}</p>
     <p class="small soft">{{ say(T.provedFrom(day(watchQuery.value.head.proved_from))) }}</p>

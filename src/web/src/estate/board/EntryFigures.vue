@@ -14,7 +14,10 @@ const excess = computed(() => figures.settlement && describeExcess(figures.settl
 
 const T = {
   openingMismatch: ({ zh, en }: Said): Said =>
-    said(`上一期现在的期末余额是 ${zh}，和这里的期初余额不一致。`, `The period before now closes with ${en}, which differs from this opening balance.`),
+    said(
+      `上一期现在的期末余额是 ${zh}，和这里的期初余额不一致。`,
+      `The period before now closes with ${en}, which differs from this opening balance.`,
+    ),
   period: said('期间：', 'Period: '),
   displayPeriod: said('公示期：', 'On display: '),
   approvedSum: said('表决通过', 'Voted'),
@@ -27,7 +30,9 @@ const T = {
   <p v-else-if="figures.period" class="small soft"
     >{{ say(figures.link === 'committee' ? T.displayPeriod : T.period) }}{{ say(describePeriod(figures.period)) }}</p
   >
-  <p v-if="figures.previous_closing !== undefined" class="panel warn">{{ say(T.openingMismatch(money(figures.previous_closing))) }}</p>
+  <p v-if="figures.previous_closing !== undefined" class="panel warn">{{
+    say(T.openingMismatch(money(figures.previous_closing)))
+  }}</p>
   <template v-if="figures.settlement">
     <p lang="zh-CN"><b>{{ figures.settlement.name }}</b></p>
     <dl class="ledger">

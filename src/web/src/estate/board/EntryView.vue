@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows a board entry with its files. Warns if its content does not match the digest, which is also printed on the paper notice. */
+/**
+ * Shows a board entry with its files. Warns if its content does not match the digest, which is also printed on the
+ * paper notice.
+ */
 import { said, type Said } from '../../audit/said.ts';
 import { bytes, fetchJson } from '../../base/api.ts';
 import { ask, query } from '../../base/asked.ts';
@@ -25,12 +28,19 @@ const verifyLink = `/verify${query({ estate: estateId, entry: id })}${noteParame
 const entryQuery = ask(async () => {
   const entry = await fetchJson(path(entryRoute));
   const shown = entry.content ?? entry.remainder;
-  return { entry, shown, matchesDigest: !entry.content || hex(sha256(await bytes(path(`${entryRoute}/frozen`)))) === entry.digest };
+  return {
+    entry,
+    shown,
+    matchesDigest: !entry.content || hex(sha256(await bytes(path(`${entryRoute}/frozen`)))) === entry.digest,
+  };
 });
 
 const T = {
   number: (number: number): Said => said(`第 ${String(number)} 号`, `No. ${String(number)}`),
-  digestMismatch: said('这份公告的内容和它的校验码对不上，请告诉居委会。', 'This text does not match its digest. Tell the residents’ committee.'),
+  digestMismatch: said(
+    '这份公告的内容和它的校验码对不上，请告诉居委会。',
+    'This text does not match its digest. Tell the residents’ committee.',
+  ),
   correctedNote: said('这份公告已有更正，以更正后的为准。', 'This entry was corrected; the correction holds.'),
   toCorrection: said('看更正后的公告', 'Read the correction'),
   viewCorrectedEntry: said('这是一份更正，看原来的公告', 'This is a correction: read the earlier entry'),
@@ -38,9 +48,15 @@ const T = {
     '这是系统按业主的答复算出来的，工作人员不能改，也不能撤下。',
     'The service counted this from the owners’ answers. The staff can neither change it nor take it down.',
   ),
-  typedResult: said('这份公告由工作人员填写，不是本系统计票的结果。', 'The staff typed this entry. It is not a result that this service counted.'),
+  typedResult: said(
+    '这份公告由工作人员填写，不是本系统计票的结果。',
+    'The staff typed this entry. It is not a result that this service counted.',
+  ),
   relayed: ({ zh, en }: Said): Said =>
-    said(`这份公告是${zh}替落款单位录入的（代录），内容以落款单位的原件为准。`, `This was entered by ${en}. The original of the body that signs it holds.`),
+    said(
+      `这份公告是${zh}替落款单位录入的（代录），内容以落款单位的原件为准。`,
+      `This was entered by ${en}. The original of the body that signs it holds.`,
+    ),
   firstFigures: said('更正以前，最初公布的数字', 'The figures as they were first posted'),
   toPoll: said('看这次表决的结果', 'See the result of the vote'),
   seeMore: said('看详情', 'See more'),
@@ -58,12 +74,17 @@ const T = {
     <NoticeCheck :parameter="noteParameter" />
   </template>
   <AskedPart v-else v-slot="{ value: { entry, shown, matchesDigest } }" :asked="entryQuery">
-    <p class="where">{{ say(KINDS[entry.kind]) }} · {{ say(T.number(entry.number)) }} · <span class="keep">{{ say(day(entry.posted_at)) }}</span></p>
+    <p class="where"
+      >{{ say(KINDS[entry.kind]) }} · {{ say(T.number(entry.number)) }} ·
+      <span class="keep">{{ say(day(entry.posted_at)) }}</span></p
+    >
     <h1 v-if="shown?.title" tabindex="-1" lang="zh-CN">{{ shown.title }}</h1>
     <h1 v-else tabindex="-1">{{ say(TAKEN_DOWN) }}</h1>
     <p v-if="!matchesDigest" class="panel bad"><b>{{ say(T.digestMismatch) }}</b></p>
     <NoticeCheck v-else-if="noteParameter" :parameter="noteParameter" :entry="entry" />
-    <p v-if="entry.corrected_by" class="panel warn">{{ say(T.correctedNote) }} <a :href="linkTo('board', entry.corrected_by)">{{ say(T.toCorrection) }}</a></p>
+    <p v-if="entry.corrected_by" class="panel warn"
+      >{{ say(T.correctedNote) }} <a :href="linkTo('board', entry.corrected_by)">{{ say(T.toCorrection) }}</a></p
+    >
     <TakenDownNote :mark="entry.taken_down" />
     <p v-if="entry.relayed_by" class="panel">{{ say(T.relayed(ENTERERS[entry.relayed_by])) }}</p>
     <p v-if="entry.origin === 'result'" class="small soft">{{ say(T.counted) }}</p>
@@ -72,7 +93,9 @@ const T = {
       <article v-if="entry.content || shown.text || shown.period || shown.settlement" class="card">
         <EntryFigures :figures="shown" />
         <p v-if="shown.text" class="text" lang="zh-CN">{{ shown.text }}</p>
-        <p v-if="entry.content" class="small soft" lang="zh-CN">{{ entry.content.signature }}<br />{{ entry.content.date }}</p>
+        <p v-if="entry.content" class="small soft" lang="zh-CN"
+          >{{ entry.content.signature }}<br />{{ entry.content.date }}</p
+        >
       </article>
       <AnnexList v-if="entry.content" :base="apiUrl(`${entryRoute}/annexes`)" :annexes="entry.content.annexes" />
       <template v-if="shown.settlement">
@@ -87,7 +110,9 @@ const T = {
     </section>
     <p v-if="entry.corrects"><a :href="linkTo('board', entry.corrects)">{{ say(T.viewCorrectedEntry) }}</a></p>
     <CodeFold :name="T.digest" :code="entry.digest" />
-    <a v-if="entry.content" class="button" :href="apiUrl(`${entryRoute}/print`)" target="_blank" rel="noopener">{{ say(T.printEntry) }}</a>
+    <a v-if="entry.content" class="button" :href="apiUrl(`${entryRoute}/print`)" target="_blank" rel="noopener">{{
+      say(T.printEntry)
+    }}</a>
     <a class="button" :href="verifyLink">{{ say(T.verify) }}</a>
     <a class="button" :href="apiUrl(`${entryRoute}/evidence`)" download>{{ say(T.saveEvidence) }}</a>
   </AskedPart>

@@ -30,12 +30,21 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   },
   takenDown: {
     tone: 'warn',
-    verdict: said('纸上的二维码是真的，但这份公告已经撤下。', 'The printed QR code is genuine, but this entry was taken down.'),
-    advice: said('下面留着的字和数字没法核对，请以纸上的为准。', 'What remains below cannot be checked: go by the paper.'),
+    verdict: said(
+      '纸上的二维码是真的，但这份公告已经撤下。',
+      'The printed QR code is genuine, but this entry was taken down.',
+    ),
+    advice: said(
+      '下面留着的字和数字没法核对，请以纸上的为准。',
+      'What remains below cannot be checked: go by the paper.',
+    ),
   },
   lost: {
     tone: 'warn',
-    verdict: said('纸上二维码对应的记录，在服务器恢复备份时丢了。', 'What the printed QR code refers to was lost when the server was restored from a backup.'),
+    verdict: said(
+      '纸上二维码对应的记录，在服务器恢复备份时丢了。',
+      'What the printed QR code refers to was lost when the server was restored from a backup.',
+    ),
     advice: said(
       '这次恢复是系统自己声明的，不表示有人改过公告。请留着这张纸；公告不见了的，请业委会重新发布。',
       'The service declared the restore itself; it does not mean that somebody changed an entry. Keep the paper. If the entry is gone, ask the committee to post it again.',
@@ -51,7 +60,10 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   },
   unsigned: {
     tone: 'bad',
-    verdict: said('✗ 纸上的二维码不是本小区为这份公告签的。', '✗ The estate did not sign the printed QR code for this entry.'),
+    verdict: said(
+      '✗ 纸上的二维码不是本小区为这份公告签的。',
+      '✗ The estate did not sign the printed QR code for this entry.',
+    ),
     advice: said(
       '请再扫一次。还是这样，请把这张纸拍下来，告诉居委会。',
       'Scan it again. If it stays so, photograph the paper and tell the residents’ committee.',
@@ -62,6 +74,8 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
 
 <template>
   <AskedPart v-slot="{ value: outcome }" :asked="outcomeQuery">
-    <p class="panel" :class="VERDICTS[outcome].tone" role="status"><b>{{ say(VERDICTS[outcome].verdict) }}</b> {{ say(VERDICTS[outcome].advice) }}</p>
+    <p class="panel" :class="VERDICTS[outcome].tone" role="status"
+      ><b>{{ say(VERDICTS[outcome].verdict) }}</b> {{ say(VERDICTS[outcome].advice) }}</p
+    >
   </AskedPart>
 </template>

@@ -1,4 +1,7 @@
-/** Holds a checkpoint that somebody kept against the board as it is now. It brings the curve, so pages import it only when they need it. */
+/**
+ * Holds a checkpoint that somebody kept against the board as it is now. It brings the curve, so pages import it only
+ * when they need it.
+ */
 import { judgeCheckpoint, readBoard, type Board } from '../../audit/evidence/board.ts';
 import { findLinkedNote, openBoardCheckpoint, parseKey, type BoardCheckpoint } from '../../audit/evidence/notes.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -40,10 +43,17 @@ async function compare(note: string): Promise<Comparison> {
 /** Compares the checkpoint of the last visit. */
 export const compareVisit = async (note: string): Promise<Outcome> => (await compare(note)).outcome;
 
-/** Compares the checkpoint in a notice's QR code. It must end with the entry that the page shows, if there still is one. */
-export async function compareNotice(parameter: string, entry: Pick<Schema<'BoardEntry'>, 'number' | 'digest'> | undefined): Promise<Outcome> {
+/**
+ * Compares the checkpoint in a notice's QR code. It must end with the entry that the page shows, if there still is one.
+ */
+export async function compareNotice(
+  parameter: string,
+  entry: Pick<Schema<'BoardEntry'>, 'number' | 'digest'> | undefined,
+): Promise<Outcome> {
   const { outcome, board, kept } = await compare(findLinkedNote(`#${parameter}`) ?? '');
   if (outcome !== 'included' || !kept) return outcome;
   const last = board.leaves[kept.size - 1];
-  return last?.type === 'entry' && last.number === entry?.number && last.digest === entry.digest ? 'included' : 'unsigned';
+  return last?.type === 'entry' && last.number === entry?.number && last.digest === entry.digest
+    ? 'included'
+    : 'unsigned';
 }

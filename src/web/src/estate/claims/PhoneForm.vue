@@ -39,7 +39,10 @@ const T = {
   withoutSms: said('答复。', '.'),
   sendCode: said('给新号码发验证码', 'Send a code to the new number'),
   submit: said('提交', 'Hand in'),
-  noCode: said('不填验证码也能提交，由工作人员核对号码。', 'You can hand it in without one, and the staff check the number.'),
+  noCode: said(
+    '不填验证码也能提交，由工作人员核对号码。',
+    'You can hand it in without one, and the staff check the number.',
+  ),
   withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
 };
 const dueDay = estate.phone_change_due && short(dayNamed(estate.phone_change_due));
@@ -55,7 +58,8 @@ const fields = reactive({ phone: '' });
 const forget = keepDraft('phone', fields);
 const session = useSession(estate.id);
 void session.findOwner().then((owner) => {
-  if (owner && !name.value && !unit.value.room) [unit.value, name.value, isEditing.value] = [owner.unit, owner.name, false];
+  if (owner && !name.value && !unit.value.room)
+    [unit.value, name.value, isEditing.value] = [owner.unit, owner.name, false];
 });
 
 const photos = shallowReactive(new Map<string, File>());
@@ -81,7 +85,14 @@ let proven: { phone: string; secret: string } | undefined;
 async function file(key: Form['key']): Promise<void> {
   const phone = cleanPhone(fields.phone);
   const phonePass = proven?.phone === phone ? proven.secret : null;
-  const body = { unit: unit.value, name: name.value.trim(), phone, basis: 'certificate', is_phone_change: true, phone_pass: phonePass };
+  const body = {
+    unit: unit.value,
+    name: name.value.trim(),
+    phone,
+    basis: 'certificate',
+    is_phone_change: true,
+    phone_pass: phonePass,
+  };
   const kept = await fileClaim(estate.id, body, key, session.owner?.name === body.name).catch((reason: unknown) => {
     isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
     throw reason;
@@ -131,7 +142,15 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
         <b class="grow">{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ name }}</span></b>
         <button type="button" class="quiet" @click="isEditing = true">{{ say(T.change) }}</button>
       </p>
-      <TextField v-model="fields.phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
+      <TextField
+        v-model="fields.phone"
+        :label="say(T.phone)"
+        :most="20"
+        type="tel"
+        inputmode="tel"
+        autocomplete="tel"
+        :wrong="wrong['phone']"
+      />
       <fieldset class="photo-slots">
         <legend>{{ say(T.photos) }}</legend>
         <div class="pair">
@@ -141,17 +160,25 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
           </label>
         </div>
       </fieldset>
-      <p class="small">{{ say(T.checkedBy) }}<b v-if="dueDay">{{ say(T.due(dueDay)) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
+      <p class="small"
+        >{{ say(T.checkedBy) }}<b v-if="dueDay">{{ say(T.due(dueDay)) }}</b>{{
+          say(isToldBySms('claim') ? T.bySms : T.withoutSms)
+        }}</p
+      >
       <RunningVoteNote :estate="estate" />
       <p v-if="!isEditing" class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
       <template v-if="hasNoCode">
-        <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{ say(T.withoutCode) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{
+          say(T.withoutCode)
+        }}</button>
         <FormProblem :problem="problem" />
       </template>
     </template>
     <template #no-code>
       <p class="small">{{ say(T.noCode) }}</p>
-      <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{ say(T.withoutCode) }}</button>
+      <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{
+        say(T.withoutCode)
+      }}</button>
       <FormProblem :problem="problem" />
     </template>
   </IdentityForm>

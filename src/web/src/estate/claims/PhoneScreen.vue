@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 换手机号: an owner asks the staff to put another number on the roll. It takes no sign-in, because the old number may be gone. */
+/**
+ * 换手机号: an owner asks the staff to put another number on the roll. It takes no sign-in, because the old number may
+ * be gone.
+ */
 import { shallowRef } from 'vue';
 import { useHead } from '../../base/frame.ts';
 import OwnClaim from '../../public/claims/OwnClaim.vue';

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A poll keeps the numbers with which its voters were frozen, which happens between its announcement and its opening. */
+/**
+ * A poll keeps the numbers with which its voters were frozen, which happens between its announcement and its opening.
+ */
 import { CircleAlert } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -16,7 +18,9 @@ const T = {
   away: said('人在外地，这次怎么投', 'I am away: how to vote this time'),
 };
 const poll = computed(
-  () => estate.polls.find(({ state }) => state === 'open') ?? estate.polls.find(({ state, never_began }) => state === 'announced' && !never_began),
+  () =>
+    estate.polls.find(({ state }) => state === 'open') ??
+    estate.polls.find(({ state, never_began }) => state === 'announced' && !never_began),
 );
 </script>
 

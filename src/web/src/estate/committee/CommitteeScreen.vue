@@ -27,14 +27,20 @@ const T = {
     '本届的任期或成员有业委会自行登记的内容，未经街道确认。',
     'The committee entered this term, more time or a member by itself. The street office has not confirmed it.',
   ),
-  tooFewMembers: said('在任委员人数不足，需要重新选举。', 'Too few members are left, so a new committee has to be elected.'),
+  tooFewMembers: said(
+    '在任委员人数不足，需要重新选举。',
+    'Too few members are left, so a new committee has to be elected.',
+  ),
   members: said('委员', 'Members'),
   alternates: said('候补委员', 'Alternates'),
   changes: said('委员的离任和补入', 'Who left and who joined'),
   leftSeat: said('离任', 'left'),
   tookSeat: said('出任委员', 'took a seat'),
   election: said('查看选举结果', 'See the election’s result'),
-  electedElsewhere: said('本届不是在这里选出的，名单由工作人员登记。', 'This committee was elected elsewhere; the staff entered its members.'),
+  electedElsewhere: said(
+    '本届不是在这里选出的，名单由工作人员登记。',
+    'This committee was elected elsewhere; the staff entered its members.',
+  ),
 };
 </script>
 
@@ -44,18 +50,22 @@ const T = {
     <p v-if="!term">{{ say(T.noCommittee) }}</p>
     <template v-else>
       <p>{{ say(describeTerm(term)) }}<br />{{ say(describeSeats(term.seats, term.members.length)) }}</p>
-      <p v-if="term.has_ended || term.has_too_few" class="panel warn">{{ say(term.has_ended ? T.termEnded : T.tooFewMembers) }}</p>
+      <p v-if="term.has_ended || term.has_too_few" class="panel warn">{{
+        say(term.has_ended ? T.termEnded : T.tooFewMembers)
+      }}</p>
       <p v-if="term.unconfirmed" class="panel warn">{{ say(T.unconfirmed) }}</p>
       <section class="card people">
         <div class="card-head"><h2>{{ say(T.members) }}</h2></div>
         <MemberFaces v-slot="{ member }" :members="term.members">
-          {{ say(OFFICES[member.office]) }}<template v-if="member.building"><br />{{ say(building(member.building)) }}</template>
+          {{ say(OFFICES[member.office])
+          }}<template v-if="member.building"><br />{{ say(building(member.building)) }}</template>
         </MemberFaces>
       </section>
       <section v-if="term.alternates.length > 0" class="card lines">
         <div class="card-head"><h2>{{ say(T.alternates) }}</h2></div>
         <p v-for="({ name }, index) in term.alternates" :key="index"
-          ><span class="soft">{{ say(describeAlternate(index + 1)) }}</span>{{ ' ' }}<span lang="zh-CN">{{ name }}</span></p
+          ><span class="soft">{{ say(describeAlternate(index + 1)) }}</span>{{ ' '
+          }}<span lang="zh-CN">{{ name }}</span></p
         >
       </section>
       <section v-if="term.changes.length > 0" class="card lines">

@@ -15,7 +15,13 @@ const missingPhotos = reactive(new Set<string>());
 <template>
   <ul class="faces committee-faces">
     <li v-for="(member, index) in members" :key="index">
-      <img v-if="member.photo && !missingPhotos.has(member.photo)" class="face" :src="member.photo" alt="" @error="missingPhotos.add(member.photo)" />
+      <img
+        v-if="member.photo && !missingPhotos.has(member.photo)"
+        class="face"
+        :src="member.photo"
+        alt=""
+        @error="missingPhotos.add(member.photo)"
+      />
       <span v-else class="face"><AppIcon :icon="UserRound" /></span>
       <span lang="zh-CN">{{ member.name }}</span><br />
       <span class="soft"><slot :member="member" :index="index" /></span>

@@ -3,4 +3,5 @@ import type { Schema } from '../../base/asked.ts';
 import { path } from '../estate.ts';
 
 /** The estate's newest committee, or `null` if it has none. */
-export const readCommittee = async (): Promise<Schema<'PublicTerm'> | null> => (await fetchJson(path('terms/current'))).term ?? null;
+export const readCommittee = async (): Promise<Schema<'PublicTerm'> | null> =>
+  (await fetchJson(path('terms/current'))).term ?? null;

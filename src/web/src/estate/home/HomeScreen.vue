@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The first screen: what an owner can do now, the ways that are always open, and the latest notices, issues and accounts. */
+/**
+ * The first screen: what an owner can do now, the ways that are always open, and the latest notices, issues and
+ * accounts.
+ */
 import { ChevronRight, Smartphone, SquarePen, Wrench } from 'lucide';
 import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -58,11 +61,17 @@ const T = {
   raise: said('报修、提问题', 'Report a fault or raise an issue'),
   latestEntries: said('最新公告', 'Latest notices'),
   accounts: said('公共收益', 'Common income'),
-  changed: said('这一期的数字更正过，最初公布的见明细。', 'These figures were corrected. Details shows the first ones.'),
+  changed: said(
+    '这一期的数字更正过，最初公布的见明细。',
+    'These figures were corrected. Details shows the first ones.',
+  ),
   details: said('看明细', 'Details'),
   reason: said('看原因', 'See why'),
   filesTakenDown: said('这一期公告的附件已经撤下。', 'The files of these accounts were taken down.'),
-  textTakenDown: said('这一期的公告已经撤下，只留下这几个数字。', 'These accounts were taken down. Only the figures remain.'),
+  textTakenDown: said(
+    '这一期的公告已经撤下，只留下这几个数字。',
+    'These accounts were taken down. Only the figures remain.',
+  ),
 };
 </script>
 
@@ -77,14 +86,23 @@ const T = {
   <component :is="toComponent(loadBoardWatch)" />
   <component :is="toComponent(loadRunning)" :estate="estate" is-first-screen />
   <div class="card lines">
-    <a class="go" href="#/issues/new"><AppIcon :icon="Wrench" /><span class="grow">{{ say(T.raise) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" href="#/issues/new"
+      ><AppIcon :icon="Wrench" /><span class="grow">{{ say(T.raise) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
     <component :is="toComponent(loadCommittee)" />
-    <a class="go" href="#/phone"><AppIcon :icon="Smartphone" /><span class="grow">{{ say(W.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a>
-    <a class="go" href="#/register"><AppIcon :icon="SquarePen" /><span class="grow">{{ say(W.register) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" href="#/phone"
+      ><AppIcon :icon="Smartphone" /><span class="grow">{{ say(W.changePhone) }}</span><AppIcon
+        :icon="ChevronRight"
+      /></a
+    >
+    <a class="go" href="#/register"
+      ><AppIcon :icon="SquarePen" /><span class="grow">{{ say(W.register) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </div>
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
     <div class="card-head"
-      ><h2 id="latest">{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ say(W.all) }}</a></div
+      ><h2 id="latest">{{ say(T.latestEntries) }}</h2
+      ><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ say(W.all) }}</a></div
     >
     <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" :estate="estate" />
@@ -94,9 +112,13 @@ const T = {
   <section v-if="estate.last_accounts" class="card lines">
     <div class="card-head">
       <h2>{{ say(T.accounts) }}</h2>
-      <a class="quiet" :href="linkTo('board', estate.last_accounts.entry)">{{ say(accountsTakeDown.value ? T.reason : T.details) }}</a>
+      <a class="quiet" :href="linkTo('board', estate.last_accounts.entry)">{{
+        say(accountsTakeDown.value ? T.reason : T.details)
+      }}</a>
     </div>
-    <p v-if="accountsTakeDown.value" class="panel warn">{{ say(accountsTakeDown.value === 'files' ? T.filesTakenDown : T.textTakenDown) }}</p>
+    <p v-if="accountsTakeDown.value" class="panel warn">{{
+      say(accountsTakeDown.value === 'files' ? T.filesTakenDown : T.textTakenDown)
+    }}</p>
     <AccountsTable :period="estate.last_accounts.period" :accounts="estate.last_accounts.accounts" />
     <p v-if="estate.last_accounts.changed" class="small soft">{{ say(T.changed) }}</p>
   </section>

@@ -14,7 +14,8 @@ const ends = computed(() => {
   if (!poll.closes) return undefined;
   // A deadline at midnight belongs to the day before.
   const lastMoment = Date.parse(poll.closes) - 1;
-  const weekday = (locale: string): string => new Date(lastMoment).toLocaleDateString(locale, { weekday: 'short', timeZone: 'Asia/Shanghai' });
+  const weekday = (locale: string): string =>
+    new Date(lastMoment).toLocaleDateString(locale, { weekday: 'short', timeZone: 'Asia/Shanghai' });
   const { zh, en } = short(deadline(poll.closes));
   const [date = '', time = ''] = zh.split(' ');
   return said(`${date}（${weekday('zh-CN')}）${time} 截止`, `Ends ${weekday('en-GB')} ${en}`);

@@ -12,7 +12,13 @@ defineProps<{ issues: readonly Issue[] }>();
 
 function describeLatestReply({ replies, party }: Issue): string {
   const lastReply = replies.filter(({ text }) => text).pop();
-  if (lastReply) return say(said(`${formatReplyAuthor(lastReply).zh}：${lastReply.text}`, `${formatReplyAuthor(lastReply).en}: ${lastReply.text}`));
+  if (lastReply)
+    return say(
+      said(
+        `${formatReplyAuthor(lastReply).zh}：${lastReply.text}`,
+        `${formatReplyAuthor(lastReply).en}: ${lastReply.text}`,
+      ),
+    );
   return party ? say(said(`由${PARTIES[party].zh}办理`, `Responsible: ${PARTIES[party].en}`)) : '';
 }
 

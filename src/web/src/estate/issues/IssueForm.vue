@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The form for a new issue, or for an objection to a list. It sends the text before the photos, so a failed upload does not lose the text. */
+/**
+ * The form for a new issue, or for an objection to a list. It sends the text before the photos, so a failed upload does
+ * not lose the text.
+ */
 import { Check } from 'lucide';
 import { nextTick, onBeforeUnmount, reactive, ref, shallowRef, useTemplateRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
@@ -34,7 +37,8 @@ const { sending, problem, wrong, key, send } = useForm();
 
 /** The photos that are not uploaded yet. */
 const photos = shallowRef<readonly { file: File; url: string }[]>([]);
-const addPhoto = (file: File): void => void (photos.value = [...photos.value, { file, url: URL.createObjectURL(file) }]);
+const addPhoto = (file: File): void =>
+  void (photos.value = [...photos.value, { file, url: URL.createObjectURL(file) }]);
 function removePhoto(url: string): void {
   URL.revokeObjectURL(url);
   photos.value = photos.value.filter((photo) => photo.url !== url);
@@ -62,14 +66,21 @@ const submit = (): Promise<void> =>
   send(async () => {
     const { number, secret } = createdIssue.value ?? (await createIssue());
     for (const { file, url } of photos.value) {
-      await fetchJson(`${path}/${number}/photos`, { file: await prepared(file), headers: { 'Yepiao-Secret': secret }, patience: 120_000 });
+      await fetchJson(`${path}/${number}/photos`, {
+        file: await prepared(file),
+        headers: { 'Yepiao-Secret': secret },
+        patience: 120_000,
+      });
       removePhoto(url);
     }
   });
 
 const isReminderShown = ref(false);
 const reminder = useTemplateRef<HTMLElement>('reminder');
-/** The submit button is always visible, but the checkboxes may not be. If none is ticked, the first press scrolls to a reminder instead. */
+/**
+ * The submit button is always visible, but the checkboxes may not be. If none is ticked, the first press scrolls to a
+ * reminder instead.
+ */
 async function remindOrSubmit(): Promise<void> {
   if (list || sharedDetails.value.length > 0 || isReminderShown.value) return submit();
   isReminderShown.value = true;

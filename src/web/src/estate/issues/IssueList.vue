@@ -32,10 +32,12 @@ const myIssuesQuery = ask(async () => {
   return Promise.all(numbers.slice(0, MAX_OWN_SHOWN).map((number) => orNone(fetchJson(`${path}/${number}`))));
 });
 const myIssues = computed(() => (myIssuesQuery.value ?? []).flatMap((issue) => issue ?? []));
-const withoutMyIssues = (issues: readonly Issue[]): Issue[] => issues.filter(({ number }) => myIssues.value.every((myIssue) => myIssue.number !== number));
+const withoutMyIssues = (issues: readonly Issue[]): Issue[] =>
+  issues.filter(({ number }) => myIssues.value.every((myIssue) => myIssue.number !== number));
 
 const numberInput = ref('');
-const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.value.normalize('NFKC').replace(/\D/g, '') || 0}`);
+const openByNumber = (): void =>
+  void (location.hash = `#/issues/${numberInput.value.normalize('NFKC').replace(/\D/g, '') || 0}`);
 </script>
 
 <template>
@@ -60,7 +62,12 @@ const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.v
     <template #none><p v-if="myIssues.length === 0" class="card">{{ say(T.noIssues) }}</p></template>
   </MoreRows>
   <p v-if="counts?.waiting" class="soft small">{{
-    say(said(`全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`, `${counts.waiting} not taken up yet; a summary is published once they are.`))
+    say(
+      said(
+        `全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`,
+        `${counts.waiting} not taken up yet; a summary is published once they are.`,
+      ),
+    )
   }}</p>
   <FoldPart :title="say(T.findByNumber)">
     <form @submit.prevent="openByNumber">

@@ -18,12 +18,15 @@ import StateTag from './StateTag.vue';
 import { LINK_LABELS, OWN, PARTIES, STAGES, T } from './words.ts';
 
 const { community, number } = defineProps<{ community: string; number: string }>();
-const issueQuery = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`, { fresh: true })));
+const issueQuery = ask(() =>
+  orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`, { fresh: true })),
+);
 const session = useSession(community);
 const ownQuery = ask(async () => (await loadOwnIssues(community)).find((own) => own.number === Number(number)));
 
 /** A meeting links to the board, because its agenda and resolutions are published there. */
-const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
+const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
+  ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
 </script>
 
 <template>
@@ -72,19 +75,23 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
         <p class="small soft">{{ say(OWN.onlyOwners) }}</p>
       </template>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
-        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
+        <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"
+          ><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a
+        >
         <template v-for="link in issue.links" :key="link.id">
           <div v-if="link.stage === 'preparing' || link.stage === 'cancelled'" class="go"
-            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span></div
+            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span
+            ><span class="soft">{{ say(STAGES[link.stage]) }}</span></div
           >
           <a v-else class="go" :href="linkUrl(link)"
-            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon
-              :icon="ChevronRight"
-            /></a
+            ><span class="grow">{{ say(LINK_LABELS[link.kind]) }}</span
+            ><span class="soft">{{ say(STAGES[link.stage]) }}</span><AppIcon :icon="ChevronRight" /></a
           >
         </template>
       </div>
-      <template v-for="{ id, stage, entry } in issue.links" :key="id"><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template>
+      <template v-for="{ id, stage, entry } in issue.links" :key="id"
+        ><MeetingNotice v-if="entry && stage === 'ended'" :entry="entry" /></template
+      >
     </template>
   </AskedPart>
 </template>

@@ -32,7 +32,14 @@ const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdra
     :ways="act === 'withdraw' ? ['call'] : PHONE_WAYS"
     :advice="OWN.noCode"
   >
-    <AdditionForm v-if="act" :community="estate.id" :poll="poll" :number="number" :withdraws="act === 'withdraw'" :name="name" />
+    <AdditionForm
+      v-if="act"
+      :community="estate.id"
+      :poll="poll"
+      :number="number"
+      :withdraws="act === 'withdraw'"
+      :name="name"
+    />
     <OwnObjection v-else-if="poll" :community="estate.id" :poll="poll" :number="number" />
   </OwnerGate>
   <IssueView v-else :community="estate.id" :number="subpath" />

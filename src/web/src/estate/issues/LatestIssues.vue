@@ -12,7 +12,9 @@ const issuesQuery = ask(() => fetchJson(`communities/${estate.id}/issues?limit=2
 
 <template>
   <section v-if="issuesQuery.value?.items.length" class="card lines">
-    <div class="card-head"><h2>{{ say(T.heading) }}</h2><a class="quiet" href="#/issues">{{ say(T.allIssues) }}</a></div>
+    <div class="card-head"
+      ><h2>{{ say(T.heading) }}</h2><a class="quiet" href="#/issues">{{ say(T.allIssues) }}</a></div
+    >
     <a v-for="issue in issuesQuery.value.items" :key="issue.number" class="go" :href="`#/issues/${issue.number}`">
       <span class="grow" lang="zh-CN">{{ issue.summary }}</span><StateTag :issue="issue" />
     </a>

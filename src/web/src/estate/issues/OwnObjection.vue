@@ -14,7 +14,10 @@ import OwnWords from './OwnWords.vue';
 import { OWN, T } from './words.ts';
 
 const { community, poll, number } = defineProps<{ community: string; poll: string; number: string }>();
-const objectionQuery = ask(async () => (await loadOwnObjections(community)).find((own) => own.poll === poll && own.number === Number(number)) ?? null);
+const objectionQuery = ask(
+  async () =>
+    (await loadOwnObjections(community)).find((own) => own.poll === poll && own.number === Number(number)) ?? null,
+);
 </script>
 
 <template>
@@ -39,7 +42,9 @@ const objectionQuery = ask(async () => (await loadOwnObjections(community)).find
       />
     </template>
     <div class="card lines">
-      <a class="go" :href="`/p/${poll}#/objections`"><span class="grow">{{ say(W.list) }}</span><AppIcon :icon="ChevronRight" /></a>
+      <a class="go" :href="`/p/${poll}#/objections`"
+        ><span class="grow">{{ say(W.list) }}</span><AppIcon :icon="ChevronRight" /></a
+      >
     </div>
   </AskedPart>
 </template>

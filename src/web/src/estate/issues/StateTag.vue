@@ -11,5 +11,7 @@ const state = computed(() => describeState(issue));
 </script>
 
 <template>
-  <span class="tag" :class="state.tone"><AppIcon :icon="issue.state === 'closed' ? Check : Clock" />{{ say(state.name) }}</span>
+  <span class="tag" :class="state.tone"
+    ><AppIcon :icon="issue.state === 'closed' ? Check : Clock" />{{ say(state.name) }}</span
+  >
 </template>

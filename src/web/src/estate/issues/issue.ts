@@ -11,10 +11,21 @@ export type PersonalDetail = Schema<'IssueDetails'>['shares'][number];
 
 export const formatIssueNumber = (number: number): Said => said(`第 ${number} 号`, `No. ${number}`);
 
-export const formatReplyAuthor = ({ party, relayed_by: by }: Schema<'IssueReply'>): Said => withRelay(PARTIES[party], by);
+export const formatReplyAuthor = ({ party, relayed_by: by }: Schema<'IssueReply'>): Said =>
+  withRelay(PARTIES[party], by);
 
-/** Returns the label and colour for an issue's state. An objection to a list stays unresolved until it is closed, even if it has a reply. */
-export function describeState({ state, list, overdue, past_first_due: isPastFirstDue, links, withdrawn_at: withdrawnAt }: Issue): {
+/**
+ * Returns the label and colour for an issue's state. An objection to a list stays unresolved until it is closed, even
+ * if it has a reply.
+ */
+export function describeState({
+  state,
+  list,
+  overdue,
+  past_first_due: isPastFirstDue,
+  links,
+  withdrawn_at: withdrawnAt,
+}: Issue): {
   readonly name: Said;
   readonly tone: 'good' | 'warn' | 'bad' | '';
 } {
@@ -34,7 +45,13 @@ export const describeIssueCounts = ({ open, closed }: Schema<'IssueFigures'>): S
 export function describeObjectionCounts({ open, closed, withdrawn }: Schema<'IssueFigures'>): Said {
   const total = open + closed;
   if (total === 0) return T.noObjections;
-  const settled = withdrawn === closed ? W.withdrawn : withdrawn ? said('已答复或已撤回', 'answered or withdrawn') : T.answered;
-  const status = open === 0 ? settled : closed === 0 ? said('未解决', 'unresolved') : said(`其中 ${open} 件未解决`, `${open} unresolved`);
+  const settled =
+    withdrawn === closed ? W.withdrawn : withdrawn ? said('已答复或已撤回', 'answered or withdrawn') : T.answered;
+  const status =
+    open === 0
+      ? settled
+      : closed === 0
+        ? said('未解决', 'unresolved')
+        : said(`其中 ${open} 件未解决`, `${open} unresolved`);
   return said(`异议 ${total} 件，${status.zh}`, `${total} ${total === 1 ? 'objection' : 'objections'}, ${status.en}`);
 }

@@ -17,7 +17,10 @@ export function listMyIssues(community: string): number[] {
 
 export function rememberMyIssue(community: string, number: number): void {
   try {
-    localStorage.setItem(storageKey(community), [...new Set([number, ...listMyIssues(community)])].slice(0, MAX_STORED_ISSUES).join(','));
+    localStorage.setItem(
+      storageKey(community),
+      [...new Set([number, ...listMyIssues(community)])].slice(0, MAX_STORED_ISSUES).join(','),
+    );
   } catch {
     // The browser blocks storage. The owner can still find the issue by the number shown on the screen.
   }

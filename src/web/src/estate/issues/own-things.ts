@@ -27,7 +27,10 @@ function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): Thin
 export function describeOwnIssue(issue: Schema<'OwnIssue'>): Thing {
   const { number, list, summary, text, reply, at } = issue;
   const author =
-    reply && (reply.relayed ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by the staff)`) : PARTIES[reply.party]);
+    reply &&
+    (reply.relayed
+      ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by the staff)`)
+      : PARTIES[reply.party]);
   return {
     title: label(list ? T.myObjection : T.myIssues, summary ? asWritten(summary) : formatIssueNumber(number)),
     at,

@@ -5,10 +5,14 @@ import { useSession } from '../../base/identity/session.ts';
 
 export async function loadOwnIssues(community: string): Promise<Schema<'OwnIssue'>[]> {
   const { findOwner, withPass } = useSession(community);
-  return (await findOwner()) ? (await withPass((options) => fetchJson(`communities/${community}/owner/issues`, options))).items : [];
+  return (await findOwner())
+    ? (await withPass((options) => fetchJson(`communities/${community}/owner/issues`, options))).items
+    : [];
 }
 
 export async function loadOwnObjections(community: string): Promise<Schema<'OwnObjection'>[]> {
   const { findOwner, withPass } = useSession(community);
-  return (await findOwner()) ? (await withPass((options) => fetchJson(`communities/${community}/owner/objections`, options))).items : [];
+  return (await findOwner())
+    ? (await withPass((options) => fetchJson(`communities/${community}/owner/objections`, options))).items
+    : [];
 }

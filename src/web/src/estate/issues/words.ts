@@ -54,7 +54,10 @@ export const T = {
   showIssue: said('查看', 'Show'),
   unknownNumber: said('没有这个编号，请再核对一下。', 'There is no such number. Please check it.'),
   waiting: said('等待受理', 'not taken up yet'),
-  waitingNote: said('已经收到。工作人员受理以后，这里会写明由谁办理。', 'It is received. Once the staff take it up, this page says who is responsible.'),
+  waitingNote: said(
+    '已经收到。工作人员受理以后，这里会写明由谁办理。',
+    'It is received. Once the staff take it up, this page says who is responsible.',
+  ),
   open: said('办理中', 'in hand'),
   overdue: said('已超期', 'overdue'),
   pastFirstDue: said('已过原定期限', 'past its first date'),

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The form in which an owner responds to a list. Its button names who acts. The slot holds the fields and what is to be read around them. */
+/**
+ * The form in which an owner responds to a list. Its button names who acts. The slot holds the fields and what is to be
+ * read around them.
+ */
 import { shallowRef, watch } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import type { Form } from '../../base/form.ts';
@@ -29,8 +32,8 @@ watch(
 );
 
 /**
- * The button is always visible, so the owner may not have seen a question further down. `submit` therefore scrolls once to the first unanswered
- * question, and remembers it here.
+ * The button is always visible, so the owner may not have seen a question further down. `submit` therefore scrolls once
+ * to the first unanswered question, and remembers it here.
  */
 let lastSkippedIndex = -1;
 function submit(): void {
@@ -53,7 +56,9 @@ function submit(): void {
       <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
       <p v-else-if="isResumed" class="reminder small is-warn centre" role="alert"><b>{{ say(T.notSentYet) }}</b></p>
       <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ say(T.cancel) }}</button>
-      <button type="submit" class="button main" :disabled="form.sending.value">{{ say(name ? nameSending(list.purpose, name) : T.toIdentity) }}</button>
+      <button type="submit" class="button main" :disabled="form.sending.value">{{
+        say(name ? nameSending(list.purpose, name) : T.toIdentity)
+      }}</button>
     </div>
   </form>
 </template>

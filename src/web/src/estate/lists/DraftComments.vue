@@ -11,11 +11,14 @@ import { describeCommentCounts, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList }>();
 const commentsQuery = ask(() => fetchJson(path(`lists/${list.id}/comments`), { fresh: true }));
-const findComments = (number?: number): Comment[] => commentsQuery.value?.items.filter(({ paragraph }) => paragraph === number) ?? [];
+const findComments = (number?: number): Comment[] =>
+  commentsQuery.value?.items.filter(({ paragraph }) => paragraph === number) ?? [];
 </script>
 
 <template>
-  <AskedPart v-slot="{ value }" :asked="commentsQuery"><p>{{ say(describeCommentCounts(value.received, value.items.length)) }}</p></AskedPart>
+  <AskedPart v-slot="{ value }" :asked="commentsQuery"
+    ><p>{{ say(describeCommentCounts(value.received, value.items.length)) }}</p></AskedPart
+  >
   <ol class="cards">
     <li v-for="(text, index) in list.paragraphs" :key="index">
       <p><span class="ordinal">{{ index + 1 }}</span><span lang="zh-CN">{{ text }}</span></p>

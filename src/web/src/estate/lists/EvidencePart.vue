@@ -10,7 +10,10 @@ import { describeProvedFrom, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList }>();
 const provedFrom = computed(() => describeProvedFrom(list));
-const NOT_COMPARED = said('这一页的数字还没有核对，以核验报告上的为准。', 'The figures on this page are not checked: go by those of the report.');
+const NOT_COMPARED = said(
+  '这一页的数字还没有核对，以核验报告上的为准。',
+  'The figures on this page are not checked: go by those of the report.',
+);
 </script>
 
 <template>

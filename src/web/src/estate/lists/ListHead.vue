@@ -10,7 +10,10 @@ defineProps<{ list: NamedList }>();
 </script>
 
 <template>
-  <p class="list-state"><span class="tag" :class="{ lamp: list.takes_lines }">{{ say(PURPOSES[list.purpose]) }}</span> {{ say(describeState(list)) }}</p>
+  <p class="list-state"
+    ><span class="tag" :class="{ lamp: list.takes_lines }">{{ say(PURPOSES[list.purpose]) }}</span>
+    {{ say(describeState(list)) }}</p
+  >
   <slot />
   <p v-if="list.purpose !== 'signed_vote'" class="list-fact"><b>{{ say(T.noDecision) }}</b></p>
 </template>

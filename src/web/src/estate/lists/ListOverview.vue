@@ -83,7 +83,12 @@ function changeOwner(): void {
     <p v-if="line" class="panel good"><b>{{ say(describeRecorded(list, line)) }}</b></p>
     <ListWording :list="list" :shares="shares" :own-share="response?.share">
       <template #result>
-        <TotalsPart v-if="list.totals && list.questions.length > 0" :list="list" :totals="list.totals" :objections="objections" />
+        <TotalsPart
+          v-if="list.totals && list.questions.length > 0"
+          :list="list"
+          :totals="list.totals"
+          :objections="objections"
+        />
         <DisclosurePart :list="list" />
       </template>
       <template #draft><DraftComments :list="list" /></template>
@@ -105,10 +110,14 @@ function changeOwner(): void {
       <p class="small">{{ say(T.digestHint) }}</p>
     </FoldPart>
     <template v-if="!takesPhoneAnswers(list)">
-      <a v-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
+      <a v-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{
+        say(T.viewMyResponse)
+      }}</a>
     </template>
     <div v-else-if="!asksHere" class="foot">
-      <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">{{ say(hasTakenPart ? ACTION_LABELS[list.purpose].again : T.beginComment) }}</a>
+      <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">{{
+        say(hasTakenPart ? ACTION_LABELS[list.purpose].again : T.beginComment)
+      }}</a>
     </div>
   </component>
 </template>

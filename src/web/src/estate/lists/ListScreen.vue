@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * `#/lists/ID` shows a list to everybody, and takes the answer to its questions. `#/lists/ID/own` asks who the owner is, and shows their response
- * with its receipt. What was entered is kept from one to the other, and if the page reloads.
+ * `#/lists/ID` shows a list to everybody, and takes the answer to its questions. `#/lists/ID/own` asks who the owner
+ * is, and shows their response with its receipt. What was entered is kept from one to the other, and if the page
+ * reloads.
  */
 import { fetchJson } from '../../base/api.ts';
 import { ask, orNone } from '../../base/asked.ts';
@@ -17,13 +18,20 @@ const [id = '', view] = subpath.split('/');
 const listQuery = ask(async () => {
   const list = toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true }));
   // Nobody is to vote before the price is on the screen.
-  const shares = list.purpose === 'signed_vote' ? await orNone(fetchJson(path(`lists/${list.id}/shares`), { fresh: true })) : null;
+  const shares =
+    list.purpose === 'signed_vote' ? await orNone(fetchJson(path(`lists/${list.id}/shares`), { fresh: true })) : null;
   return { list, shares };
 });
 </script>
 
 <template>
   <AskedPart v-slot="{ value: { list, shares } }" :asked="listQuery">
-    <ResponseScreen :list="list" :shares="shares" :estate="estate" :is-own="view === 'own'" @outdated="listQuery.again()" />
+    <ResponseScreen
+      :list="list"
+      :shares="shares"
+      :estate="estate"
+      :is-own="view === 'own'"
+      @outdated="listQuery.again()"
+    />
   </AskedPart>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * What an owner reads of a list: the matter and its price, the questions, and then the rules. The desk's preview uses this component too, so the two
- * cannot differ.
+ * What an owner reads of a list: the matter and its price, the questions, and then the rules. The desk's preview uses
+ * this component too, so the two cannot differ.
  */
 import { computed } from 'vue';
 import { CONVENERS } from '../../base/conveners.ts';
@@ -29,7 +29,8 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
 
 <template>
   <p v-if="list.state === 'cancelled'" class="panel warn"
-    >{{ say(list.head_count ? T.cancelledWithCountPrefix : T.cancelledPrefix) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p
+    >{{ say(list.head_count ? T.cancelledWithCountPrefix : T.cancelledPrefix)
+    }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p
   >
   <slot name="result" />
   <TakenDownNote :mark="list.taken_down" />
@@ -50,7 +51,9 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
   <template v-else>
     <ol v-if="isUndecided && list.purpose === 'opinion'" class="card list-questions" lang="zh-CN">
       <li v-for="({ text, multiple, options }, question) in list.questions" :key="question">
-        {{ text }}{{ multiple ? T.several.zh : '' }}<br /><span class="small soft">{{ say(listOptions(options)) }}</span>
+        {{ text }}{{ multiple ? T.several.zh : '' }}<br /><span class="small soft">{{
+          say(listOptions(options))
+        }}</span>
       </li>
     </ol>
     <p v-if="list.state === 'published'" class="small">{{ say(T.noticePeriodNote) }}</p>
@@ -58,6 +61,8 @@ const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
     <ReadersNote :list="list" />
   </template>
   <p v-if="isUndecided && list.questions.length > 0" class="small soft">{{ say(T.totalsLater) }}</p>
-  <p class="small soft">{{ say(T.convenerPrefix) }}{{ say(CONVENERS[list.convener]) }} <RelayedTag :by="list.relayed_by" /></p>
+  <p class="small soft"
+    >{{ say(T.convenerPrefix) }}{{ say(CONVENERS[list.convener]) }} <RelayedTag :by="list.relayed_by" /></p
+  >
   <p class="small soft">{{ say(describeAudience(list)) }}</p>
 </template>

@@ -27,7 +27,15 @@ import { takesPhoneAnswers, type NamedList, type MyResponse, type Shares } from 
 import ListWording from './ListWording.vue';
 import { requestMyResponse } from './own.ts';
 import ResponseCard from './ResponseCard.vue';
-import { ACTION_LABELS, describeLastDay, describeRecorded, nameQuestion, nameWithdrawing, paragraphLabel, T } from './words.ts';
+import {
+  ACTION_LABELS,
+  describeLastDay,
+  describeRecorded,
+  nameQuestion,
+  nameWithdrawing,
+  paragraphLabel,
+  T,
+} from './words.ts';
 
 const { list, estateName, leave } = defineProps<{
   list: NamedList;
@@ -58,7 +66,9 @@ const hasResponded = computed(() => Boolean(line.value ?? myResponse.value?.comm
 const hasInput = input.value.text !== '' || input.value.choices.some((choice) => choice !== '');
 const chosenAction = ref<'change' | 'withdraw' | undefined>(hasInput ? 'change' : undefined);
 const mayAnswer = computed(() => takesPhoneAnswers(list) && !myResponse.value?.left_out);
-const step = computed(() => (!mayAnswer.value ? 'read' : hasResponded.value ? (chosenAction.value ?? 'read') : 'change'));
+const step = computed(() =>
+  !mayAnswer.value ? 'read' : hasResponded.value ? (chosenAction.value ?? 'read') : 'change',
+);
 const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
 const isRecorded = computed(() => hasResponded.value && step.value !== 'change');
 useHead(() => (isRecorded.value ? { title: PURPOSES[list.purpose], isEnd: true } : undefined));
@@ -67,12 +77,18 @@ useHead(() => (isRecorded.value ? { title: PURPOSES[list.purpose], isEnd: true }
 function isShown({ number, answers, comment, is_withdrawal }: ReceiptLine): boolean {
   const { line: shown, comments = [] } = myResponse.value ?? {};
   if (!shown) return comments.some((own) => own.number === number && own.text === comment?.text);
-  return shown.withdrawn === is_withdrawal && shown.comment?.text === comment?.text && JSON.stringify(shown.choices) === JSON.stringify(answers);
+  return (
+    shown.withdrawn === is_withdrawal &&
+    shown.comment?.text === comment?.text &&
+    JSON.stringify(shown.choices) === JSON.stringify(answers)
+  );
 }
 const receiptProps = computed(() => {
   const receipts = myResponse.value?.receipts ?? [];
   const hasEnded = list.signed_end !== undefined;
-  return receipts.length > 0 ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown, hasEnded } : undefined;
+  return receipts.length > 0
+    ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown, hasEnded }
+    : undefined;
 });
 
 watch([step, () => myResponse.value], async () => {
@@ -92,7 +108,10 @@ const saveResponse = (content: object): Promise<void> =>
   form.send(async () => {
     // A retry sends the same id, so the service stores the response only once.
     const share = myResponse.value?.share;
-    myResponse.value = { ...(await request({ ...content, id: form.key(content)['Idempotency-Key'] })), ...(share !== undefined && { share }) };
+    myResponse.value = {
+      ...(await request({ ...content, id: form.key(content)['Idempotency-Key'] })),
+      ...(share !== undefined && { share }),
+    };
     stopEditing();
   });
 
@@ -113,8 +132,12 @@ function startEditing(): void {
   <h1 v-else tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1>
   <AskedPart v-slot="{ value }" :asked="myResponse">
     <p v-if="value.left_out" class="panel warn" role="status">{{ say(T.leftOut) }}</p>
-    <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.responseWithdrawn) }} {{ value.line.way === 'phone' ? '' : say(T.enteredByStaff) }}</p>
-    <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">{{ say(T.changeHeldBack) }}</p>
+    <p v-if="value.line?.withdrawn" class="panel" role="status"
+      >{{ say(T.responseWithdrawn) }} {{ value.line.way === 'phone' ? '' : say(T.enteredByStaff) }}</p
+    >
+    <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">{{
+      say(T.changeHeldBack)
+    }}</p>
     <AnswerForm
       v-if="step === 'change'"
       :list="list"
@@ -135,7 +158,10 @@ function startEditing(): void {
         <ReceiptPart :key="value.receipts.length" v-bind="receiptProps" />
       </FoldPart>
       <p class="row spread small">
-        <span><b>{{ value.units.map((unit) => say(room(unit))).join(' · ') }}</b> <span class="soft keep">{{ say(area(value.area)) }}</span></span>
+        <span
+          ><b>{{ value.units.map((unit) => say(room(unit))).join(' · ') }}</b>{{ ' '
+          }}<span class="soft keep">{{ say(area(value.area)) }}</span></span
+        >
         <button type="button" class="quiet" @click="leave('other_owner')">{{ say(T.otherOwner) }}</button>
       </p>
     </AnswerForm>
@@ -143,7 +169,12 @@ function startEditing(): void {
       <p v-if="line?.marks.includes('replaces_own_line')" class="panel warn">{{ say(T.ownLineReplaced) }}</p>
       <p v-if="line && line.way !== 'phone'" class="panel small">{{ say(T.enteredByStaff) }}</p>
       <p v-if="list.phone_note && list.takes_lines" class="panel warn">{{ say(list.phone_note) }}</p>
-      <ReceiptPart v-if="receiptProps && step === 'read'" :key="value.receipts.length" v-bind="receiptProps" :hint="T.alsoAtHome">
+      <ReceiptPart
+        v-if="receiptProps && step === 'read'"
+        :key="value.receipts.length"
+        v-bind="receiptProps"
+        :hint="T.alsoAtHome"
+      >
         <a class="button" :href="linkTo('me')">{{ say(T.toHome) }}</a>
       </ReceiptPart>
       <ResponseCard v-if="line" :list="list" :line="line" />
@@ -159,14 +190,24 @@ function startEditing(): void {
       <div v-if="step === 'withdraw'" class="foot two">
         <p class="panel warn" role="alert">{{ say(T.withdrawWarning) }}</p>
         <button type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
-        <button type="button" class="button danger" :disabled="form.sending.value" @click="saveResponse({ withdraw: true })">{{
-          say(nameWithdrawing(name))
-        }}</button>
+        <button
+          type="button"
+          class="button danger"
+          :disabled="form.sending.value"
+          @click="saveResponse({ withdraw: true })"
+          >{{
+            say(nameWithdrawing(name))
+          }}</button
+        >
       </div>
       <template v-else>
         <div v-if="mayAnswer" :class="{ pair: !takesComments }">
-          <button type="button" class="button" @click="startEditing">{{ say(takesComments ? T.addComment : T.changeResponse) }}</button>
-          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{ say(T.withdrawResponse) }}</button>
+          <button type="button" class="button" @click="startEditing">{{
+            say(takesComments ? T.addComment : T.changeResponse)
+          }}</button>
+          <button v-if="!takesComments" type="button" class="button" @click="chosenAction = 'withdraw'">{{
+            say(T.withdrawResponse)
+          }}</button>
         </div>
         <template v-if="mayObject">
           <p class="small">{{ say(T.objectionIsSeparate) }}</p>
@@ -180,5 +221,7 @@ function startEditing(): void {
       </template>
     </div>
   </AskedPart>
-  <button v-if="myResponse.problem" type="button" class="button" @click="leave('other_owner')">{{ say(T.otherOwner) }}</button>
+  <button v-if="myResponse.problem" type="button" class="button" @click="leave('other_owner')">{{
+    say(T.otherOwner)
+  }}</button>
 </template>

@@ -20,14 +20,19 @@ const choices = computed(() => [
   ...question.options.map((option, index) => ({ value: String(index), name: say(optionLabel(option)) })),
   ...(question.multiple ? [] : extraChoices),
 ]);
-const ticked = computed({ get: () => toOptions(choice.value), set: (options) => (choice.value = [...options].sort((one, other) => one - other).join()) });
+const ticked = computed({
+  get: () => toOptions(choice.value),
+  set: (options) => (choice.value = [...options].sort((one, other) => one - other).join()),
+});
 </script>
 
 <template>
   <fieldset class="field">
     <legend :class="{ unseen: isLabelHidden }"
       >{{ label }}{{ question.multiple ? say(T.several) : ''
-      }}<span v-if="question.options.length > 3" class="hint keep">{{ ' ' }}{{ say(countOptions(question.options.length)) }}</span></legend
+      }}<span v-if="question.options.length > 3" class="hint keep"
+        >{{ ' ' }}{{ say(countOptions(question.options.length)) }}</span
+      ></legend
     >
     <label
       v-for="({ value, name }, index) in choices"

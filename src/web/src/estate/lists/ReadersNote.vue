@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Warns that responses are not secret, and says who reads them. Above the answers it is one line, which opens to the full text. */
+/**
+ * Warns that responses are not secret, and says who reads them. Above the answers it is one line, which opens to the
+ * full text.
+ */
 import { ChevronDown, Eye } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -11,7 +14,9 @@ defineProps<{ list: NamedList; isBrief?: boolean }>();
 
 <template>
   <details v-if="isBrief" class="panel warn small list-readers">
-    <summary class="is-warn"><AppIcon :icon="Eye" /><b class="grow">{{ say(nameReaders(list)) }}</b><AppIcon :icon="ChevronDown" /></summary>
+    <summary class="is-warn"
+      ><AppIcon :icon="Eye" /><b class="grow">{{ say(nameReaders(list)) }}</b><AppIcon :icon="ChevronDown" /></summary
+    >
     <p>{{ say(describeReaders(list)) }}</p>
   </details>
   <p v-else class="note warn"

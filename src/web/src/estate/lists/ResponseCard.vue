@@ -16,8 +16,12 @@ defineProps<{ list: NamedList; line: RecordedResponse }>();
       }}</b></p
     >
     <p v-if="line.comment" class="panel small text" lang="zh-CN">{{ line.comment.text }}</p>
-    <p class="small soft">{{ say(short((hasTimeOfDay(line.way) ? moment : day)(line.at))) }} · {{ say(CHANNEL_LABELS[line.way]) }}</p>
-    <p v-if="list.takes_lines" class="small">{{ say(T.mayChange) }} {{ say(list.purpose === 'opinion' ? T.surveyEndsEarly : T.voteEndsEarly) }}</p>
+    <p class="small soft"
+      >{{ say(short((hasTimeOfDay(line.way) ? moment : day)(line.at))) }} · {{ say(CHANNEL_LABELS[line.way]) }}</p
+    >
+    <p v-if="list.takes_lines" class="small"
+      >{{ say(T.mayChange) }} {{ say(list.purpose === 'opinion' ? T.surveyEndsEarly : T.voteEndsEarly) }}</p
+    >
     <p v-if="line.marks.includes('remembered')" class="small">{{ say(T.fromRemembered) }}</p>
     <p v-if="line.marks.includes('replaces_entered_line')" class="small">{{ say(T.entryCorrected) }}</p>
     <p v-if="line.marks.includes('changed_number')" class="small">{{ say(T.numberChanged) }}</p>

@@ -27,8 +27,22 @@ function clearInput(): void {
 </script>
 
 <template>
-  <OwnerGate v-if="isOwn" v-slot="{ name, leave }" :community="estateId" :needs="needsCode(list) ? 'code' : 'remembered'" @other-owner="clearInput">
-    <MyResponse v-model="input" :list="list" :shares="shares" :estate-name="estate.name" :name="name" :leave="leave" @outdated="$emit('outdated')" />
+  <OwnerGate
+    v-if="isOwn"
+    v-slot="{ name, leave }"
+    :community="estateId"
+    :needs="needsCode(list) ? 'code' : 'remembered'"
+    @other-owner="clearInput"
+  >
+    <MyResponse
+      v-model="input"
+      :list="list"
+      :shares="shares"
+      :estate-name="estate.name"
+      :name="name"
+      :leave="leave"
+      @outdated="$emit('outdated')"
+    />
   </OwnerGate>
   <ListOverview v-else v-model="input" :list="list" :shares="shares" :estate="estate" @outdated="$emit('outdated')" />
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The totals of a closed list. A survey has no verdict, and also shows the owners who did not answer. A signed vote's percentages are based on the owners
- * who took part.
+ * The totals of a closed list. A survey has no verdict, and also shows the owners who did not answer. A signed vote's
+ * percentages are based on the owners who took part.
  */
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';
@@ -13,7 +13,11 @@ import type { NamedList, Totals } from './list.ts';
 import ShareRow from './ShareRow.vue';
 import { describeLapsedCount, describeMajority, optionLabel, T } from './words.ts';
 
-const { list, totals } = defineProps<{ list: NamedList; totals: Totals; objections: Schema<'IssueFigures'> | undefined }>();
+const { list, totals } = defineProps<{
+  list: NamedList;
+  totals: Totals;
+  objections: Schema<'IssueFigures'> | undefined;
+}>();
 const outcome = computed(() => totals.verdict && ({ type: 'matter', verdict: totals.verdict } as const));
 const explanation = computed(() => outcome.value && meaningOf(outcome.value));
 const denominator = computed(() => (outcome.value ? totals.answered : totals.entitled));
@@ -25,7 +29,9 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
       <div class="row"><h2 class="grow">{{ say(T.result) }}</h2><OutcomeTag :outcome="outcome" /></div>
       <p v-if="totals.verdict !== 'carried'"><b>{{ say(T.notCarriedNote) }}</b></p>
       <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{ say(T.verdictDepends) }}</p>
-      <p v-if="objections?.open" class="panel warn">{{ say(T.objectionsPrefix) }}{{ say(describeObjectionCounts(objections)) }}</p>
+      <p v-if="objections?.open" class="panel warn"
+        >{{ say(T.objectionsPrefix) }}{{ say(describeObjectionCounts(objections)) }}</p
+      >
       <p v-if="explanation" class="small">{{ say(explanation) }}</p>
       <p v-if="list.subject" class="small">{{ say(describeMajority(list.subject)) }}</p>
       <p class="small soft">{{ say(T.percentOfAll) }}</p>
@@ -33,7 +39,10 @@ const denominator = computed(() => (outcome.value ? totals.answered : totals.ent
       <ShareRow :name="T.didNotTakePart" :part="totals.silent" :whole="totals.entitled" pale />
     </template>
     <h2 lang="zh-CN">{{ list.questions[question]?.text }}</h2>
-    <p class="small soft">{{ say(outcome ? T.percentOfParticipants : T.percentOfAll) }} {{ list.questions[question]?.multiple ? say(T.severalNote) : '' }}</p>
+    <p class="small soft"
+      >{{ say(outcome ? T.percentOfParticipants : T.percentOfAll) }}
+      {{ list.questions[question]?.multiple ? say(T.severalNote) : '' }}</p
+    >
     <ShareRow
       v-for="(part, option) in options"
       :key="option"

@@ -6,7 +6,10 @@ import { T } from './words.ts';
 /** The longest comment that the service accepts, in characters. */
 export const MAX_COMMENT_LENGTH = 1000;
 
-/** The indexes of the options that are chosen for one question, separated by commas. A kept draft restores strings, but no growing arrays. */
+/**
+ * The indexes of the options that are chosen for one question, separated by commas. A kept draft restores strings, but
+ * no growing arrays.
+ */
 export type Choice = string;
 
 export const toOptions = (choice: Choice): number[] => (choice === '' ? [] : choice.split(',').map(Number));
@@ -36,7 +39,10 @@ export function validateResponseInput({ purpose }: ListQuestions, { choices, tex
   return hasAnswer ? undefined : T.chooseOne;
 }
 
-export function toResponseBody({ choices, paragraph, text }: ResponseInput): { choices: number[][]; comment?: { paragraph?: number; text: string } } {
+export function toResponseBody({ choices, paragraph, text }: ResponseInput): {
+  choices: number[][];
+  comment?: { paragraph?: number; text: string };
+} {
   const comment = { ...(paragraph && { paragraph: Number(paragraph) }), text: text.trim() };
   return { choices: choices.map(toOptions), ...(comment.text && { comment }) };
 }

@@ -12,7 +12,9 @@ export type RecordedResponse = NonNullable<MyResponse['line']>;
 export type Comments = Answer<'/api/v1/public/communities/{community}/lists/{list}/comments'>;
 export type Comment = Comments['items'][number];
 
-/** Narrows the type only. The schema allows the purpose `petition`, but the endpoints for lists never return a petition. */
+/**
+ * Narrows the type only. The schema allows the purpose `petition`, but the endpoints for lists never return a petition.
+ */
 export const toNamedList = (list: ListOrPetition): NamedList => list as NamedList;
 
 /** A paper has only a date. The service places it at the end of that day, which is no time to show. */

@@ -20,7 +20,10 @@ export const T = {
     '谁都可以核对这里的结果事后有没有被改；存了回执的，扫回执上的码，还能查到自己那一条。',
     'Anybody can check that this was not changed afterwards. Scan a receipt that you kept to find your own entry too.',
   ),
-  evidenceLimits: said('查不出来的：登记当时就作假的记录，和名册本身的错误。', 'It cannot show an entry that was forged at the time, or an error in the roll.'),
+  evidenceLimits: said(
+    '查不出来的：登记当时就作假的记录，和名册本身的错误。',
+    'It cannot show an entry that was forged at the time, or an error in the roll.',
+  ),
   checkResult: said('核对结果，打印核验报告', 'Check it, and print a report'),
   saveEvidence: said('下载证据文件', 'Download the evidence file'),
   withdrawalReceipt: said('撤回的回执', 'The receipt for the withdrawal'),
@@ -34,14 +37,20 @@ export const T = {
   cancelledWithCountPrefix: said('已经取消，不产生决定。理由：', 'Cancelled; nothing is decided. The reason: '),
   viewMyResponse: said('查我家的记录', 'See my own entry'),
   digest: said('汇总表校验码', 'Digest of the table'),
-  digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
+  digestHint: said(
+    '交给有关部门的汇总表，算出的校验码应当和这里一样。',
+    'The table that is handed in has this digest, if nothing in it was changed.',
+  ),
 
   toIdentity: said('下一步：确认是您本人', 'Next: confirm who you are'),
   beginComment: said('我要提意见', 'Comment'),
   chosen: said('已选', 'Chosen'),
   maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
   several: said('（可多选）', ' (several answers allowed)'),
-  severalNote: said('可多选的题，各项相加可能超过 100%。', 'Where several answers are allowed, they can add up to more than 100%.'),
+  severalNote: said(
+    '可多选的题，各项相加可能超过 100%。',
+    'Where several answers are allowed, they can add up to more than 100%.',
+  ),
   chooseOne: said('请先选一个答案。', 'Choose an answer first.'),
   writeComment: said('请写下您的意见。', 'Write your comment first.'),
   tooLong: said('写得太长了，请删去一些。', 'This is too long; shorten it.'),
@@ -68,14 +77,26 @@ export const T = {
   toList: said('看原文和进展', 'The text, and how it stands'),
   alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
   notSentYet: said('还没有提交，请点下面的按钮。', 'Not sent yet: press the button below.'),
-  replacesEarlier: said('您家已经有一条记录。再提交一次，就以新的为准。', 'Your home already has an entry. If you send this, it counts in its place.'),
-  fromRemembered: said('这一条来自记住的手机，没有另收验证码。', 'This entry came from a remembered phone, without a new code.'),
+  replacesEarlier: said(
+    '您家已经有一条记录。再提交一次，就以新的为准。',
+    'Your home already has an entry. If you send this, it counts in its place.',
+  ),
+  fromRemembered: said(
+    '这一条来自记住的手机，没有另收验证码。',
+    'This entry came from a remembered phone, without a new code.',
+  ),
   addComment: said('再提一条', 'Add another'),
   noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),
-  mayChange: said('结束以前可以修改或撤回，以最后一次为准。', 'Until it ends you can change or withdraw it; the last entry counts.'),
+  mayChange: said(
+    '结束以前可以修改或撤回，以最后一次为准。',
+    'Until it ends you can change or withdraw it; the last entry counts.',
+  ),
   surveyEndsEarly: said('调查可能提前结束。', 'A survey can be closed early.'),
   voteEndsEarly: said('每户都表决了，就可能提前结束。', 'It can be closed early once every home has voted.'),
-  replyNote: said('答复会登在这里，也会不记名地公布。', 'The answer will appear here, and in public without your name.'),
+  replyNote: said(
+    '答复会登在这里，也会不记名地公布。',
+    'The answer will appear here, and in public without your name.',
+  ),
   enteredByStaff: said(
     '这一条是工作人员登记的。如果不是您的意思，请告诉居委会或街道。',
     'The staff entered this. If it is not what you said, tell the residents’ committee or the subdistrict office.',
@@ -88,7 +109,10 @@ export const T = {
     '从改过的手机号发来的答复没有计入，算的是这里显示的。您本人要改，请上门签字或填纸质表；不是您发的，请告诉居委会或街道。',
     'An answer from a changed number did not count; this entry does. To change it, sign at the door or on paper. If it was not yours, tell the subdistrict office.',
   ),
-  entryCorrected: said('工作人员改过您家的登记，以这一条为准。', 'The staff entered something else for your flat before; this entry counts.'),
+  entryCorrected: said(
+    '工作人员改过您家的登记，以这一条为准。',
+    'The staff entered something else for your flat before; this entry counts.',
+  ),
   ownLineReplaced: said('这一条取代了您家用手机作的答复。', 'This entry replaced your answer by phone.'),
   leftOut: said(
     '发布以后，您被从名册上去掉了，这一次不计入。如果不对，请告诉居委会或街道。',
@@ -98,13 +122,25 @@ export const T = {
 
   result: said('结果', 'Result'),
   circumstances: said('名册变动和答复方式', 'Changes of the roll, and how the answers came'),
-  verdictDepends: said('工作人员的更正或登记影响了这个结果，详见下面。', 'Corrections or entries of the staff decided this result; see below.'),
+  verdictDepends: said(
+    '工作人员的更正或登记影响了这个结果，详见下面。',
+    'Corrections or entries of the staff decided this result; see below.',
+  ),
   objectionsPrefix: said('另有', 'Apart from it: '),
   didNotAnswer: said('没有回答', 'Did not answer'),
   percentOfAll: said('百分比按范围内的全体业主计算。', 'Per cents are of all owners who were asked.'),
-  percentOfParticipants: said('同意、反对、弃权的百分比，按参与的业主计算。', 'Per cents of the answers are of those who took part.'),
-  roundingNote: said('百分比只留一位小数，加起来可能不正好是 100%。', 'Per cents have one decimal, so they may not add up to exactly 100.'),
-  smallGroupWarning: said('人少的时候，从面积的总数可能推算出某一户的选择。', 'Where few take part, the totals by area can give a home’s choice away.'),
+  percentOfParticipants: said(
+    '同意、反对、弃权的百分比，按参与的业主计算。',
+    'Per cents of the answers are of those who took part.',
+  ),
+  roundingNote: said(
+    '百分比只留一位小数，加起来可能不正好是 100%。',
+    'Per cents have one decimal, so they may not add up to exactly 100.',
+  ),
+  smallGroupWarning: said(
+    '人少的时候，从面积的总数可能推算出某一户的选择。',
+    'Where few take part, the totals by area can give a home’s choice away.',
+  ),
   noticePeriodNote: said(
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
     'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. It opens after that.',
@@ -141,16 +177,28 @@ export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'taken' | '
 };
 
 export const nameSending = (purpose: Purpose, name: string): Said =>
-  purpose === 'signed_vote' ? said(`以${name}的名义投出`, `Cast as ${name}`) : said(`以${name}的名义提交`, `Send as ${name}`);
+  purpose === 'signed_vote'
+    ? said(`以${name}的名义投出`, `Cast as ${name}`)
+    : said(`以${name}的名义提交`, `Send as ${name}`);
 
 export const nameWithdrawing = (name: string): Said => said(`以${name}的名义撤回`, `Withdraw as ${name}`);
 
-const ASKING_WORDS = [said('是否', 'whether'), said('同意', 'agree'), said('表决', 'vote'), said('吗', 'do you'), said('？', '?')];
+const ASKING_WORDS = [
+  said('是否', 'whether'),
+  said('同意', 'agree'),
+  said('表决', 'vote'),
+  said('吗', 'do you'),
+  said('？', '?'),
+];
 const DO_YOU_AGREE = said('，您同意吗？', ': do you agree?');
 
-/** The heading of a list. An open signed vote asks, unless its title does so itself. It is in Chinese, like the title. */
+/**
+ * The heading of a list. An open signed vote asks, unless its title does so itself. It is in Chinese, like the title.
+ */
 export const nameQuestion = ({ purpose, title, takes_lines }: NamedList): string =>
-  purpose === 'signed_vote' && takes_lines && !ASKING_WORDS.some(({ zh }) => title.includes(zh)) ? `${title}${DO_YOU_AGREE.zh}` : title;
+  purpose === 'signed_vote' && takes_lines && !ASKING_WORDS.some(({ zh }) => title.includes(zh))
+    ? `${title}${DO_YOU_AGREE.zh}`
+    : title;
 
 export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
   phone: said('手机验证', 'by phone'),
@@ -161,7 +209,8 @@ export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
 
 /** The options of a signed vote. The service sends them only in Chinese. */
 const VOTE_OPTIONS = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
-export const optionLabel = (option: string): Said => VOTE_OPTIONS.find(({ zh }) => zh === option) ?? said(option, option);
+export const optionLabel = (option: string): Said =>
+  VOTE_OPTIONS.find(({ zh }) => zh === option) ?? said(option, option);
 
 export const listChosen = ({ questions }: NamedList, { choices }: RecordedResponse, question: number): Said[] =>
   (questions[question]?.options ?? []).filter((_, option) => choices[question]?.includes(option)).map(optionLabel);
@@ -191,7 +240,9 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
   const { zh, en } = CONVENERS[convener];
   // The estate's staff can read the responses, no matter who convened the list.
   const isConvenedByEstate = convener === 'owners_committee' || convener === 'preparatory_group';
-  const staff = isConvenedByEstate ? said(zh, en) : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
+  const staff = isConvenedByEstate
+    ? said(zh, en)
+    : said(`业委会或筹备组、${zh}`, `The estate’s committee and ${en.toLowerCase()}`);
   const published = {
     opinion: said(`对外只公布总数。${T.smallGroupWarning.zh}`, `Only totals are published. ${T.smallGroupWarning.en}`),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
@@ -207,26 +258,40 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
 }
 
 /** Only for a list that was running when the service was upgraded. */
-export function describeProvedFrom({ signed_end: end, published_at }: Pick<NamedList, 'signed_end' | 'published_at'>): Said | undefined {
+export function describeProvedFrom({
+  signed_end: end,
+  published_at,
+}: Pick<NamedList, 'signed_end' | 'published_at'>): Said | undefined {
   if (!end || end.proved_from === published_at) return undefined;
   const { zh, en } = day(end.proved_from);
-  return said(`系统在${zh}升级，这以前的改动也查不出来。`, `Nor can it show changes before the service was upgraded on ${en}.`);
+  return said(
+    `系统在${zh}升级，这以前的改动也查不出来。`,
+    `Nor can it show changes before the service was upgraded on ${en}.`,
+  );
 }
 
-export const paragraphLabel = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
+export const paragraphLabel = (number: number | undefined): Said =>
+  number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft;
 
-export const listOptions = (options: readonly string[]): Said => said(`选项有“${options.join('”“')}”。`, `The options are “${options.join('”, “')}”.`);
+export const listOptions = (options: readonly string[]): Said =>
+  said(`选项有“${options.join('”“')}”。`, `The options are “${options.join('”, “')}”.`);
 
 export const countOptions = (count: number): Said => said(`共 ${count} 个选项`, `${count} options`);
 
 export const warnOfSkippedQuestion = (number: number): Said =>
-  said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);
+  said(
+    `第 ${number} 题还没有选。不想答的话，请再点一次。`,
+    `Question ${number} has no answer. To leave it out, press again.`,
+  );
 
 export const describeCommentCounts = (received: number, answered: number): Said =>
   said(`收到意见 ${received} 条，已答复 ${answered} 条`, `Comments received: ${received}; answered: ${answered}`);
 
 export const describeLapsedCount = (lines: number): Said =>
-  said(`另有 ${lines} 份因为名册上的业主变了，没有计入。`, `Entries left out because the owner on the roll changed: ${lines}.`);
+  said(
+    `另有 ${lines} 份因为名册上的业主变了，没有计入。`,
+    `Entries left out because the owner on the roll changed: ${lines}.`,
+  );
 
 const MAJORITIES = {
   ordinary: said(

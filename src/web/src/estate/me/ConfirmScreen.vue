@@ -47,6 +47,10 @@ const confirm = (): Promise<void> =>
     <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
     <p v-for="effect in words.effects" :key="effect.zh">{{ say(effect) }}</p>
     <FormProblem :problem="problem" />
-    <div class="foot"><button type="button" class="button danger" :disabled="sending" @click="confirm">{{ say(words.title) }}</button></div>
+    <div class="foot"
+      ><button type="button" class="button danger" :disabled="sending" @click="confirm">{{
+        say(words.title)
+      }}</button></div
+    >
   </OwnerGate>
 </template>

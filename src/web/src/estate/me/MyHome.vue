@@ -34,7 +34,8 @@ function nameUnit({ address, purpose }: Home['units'][number]): string {
 }
 
 const countDone = (count: number): Said => said(`${count} 件，在下面`, `${count} below`);
-const nameCoOwners = (names: readonly string[]): Said => said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
+const nameCoOwners = (names: readonly string[]): Said =>
+  said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
 const describeChange = ({ zh, en }: Said): Said =>
   said(
     `${zh}登记或更改。不是您要改的，请找居委会或街道。`,
@@ -64,7 +65,14 @@ const describeChange = ({ zh, en }: Said): Said =>
         <p :id="`not-shown-${poll.id}`" class="soft">{{ say(T.ballotNotShown) }}</p>
         <p :id="`voted-${poll.id}`" class="soft">{{ say(T.noSecondVote) }}</p>
         <div class="pair">
-          <a class="button main" :href="`/p/${poll.id}#/vote`" :aria-describedby="`not-shown-${poll.id} voted-${poll.id}`">{{ say(W.vote) }}</a>
+          <a
+            class="button main"
+            :href="`/p/${poll.id}#/vote`"
+            :aria-describedby="`not-shown-${poll.id} voted-${poll.id}`"
+            >{{
+              say(W.vote)
+            }}</a
+          >
           <a class="button" :href="`/p/${poll.id}#/check`">{{ say(W.checkBallot) }}</a>
         </div>
       </div>
@@ -96,7 +104,12 @@ const describeChange = ({ zh, en }: Said): Said =>
 
     <div class="row part-head">
       <h2 class="part">{{ say(T.done) }}</h2>
-      <button v-if="done.length > 0" type="button" class="go to-done" @click="doneCard?.previousElementSibling?.scrollIntoView()">
+      <button
+        v-if="done.length > 0"
+        type="button"
+        class="go to-done"
+        @click="doneCard?.previousElementSibling?.scrollIntoView()"
+      >
         {{ say(countDone(done.length)) }}<AppIcon :icon="ChevronDown" />
       </button>
     </div>

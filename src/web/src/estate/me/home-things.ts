@@ -15,7 +15,11 @@ import { CALLS, T } from './words.ts';
 
 type Nomination = Home['nominations'][number];
 
-const TONES: Readonly<Partial<Record<Nomination['standing'], 'warn' | 'good'>>> = { awaits_consent: 'warn', in_review: 'warn', accepted: 'good' };
+const TONES: Readonly<Partial<Record<Nomination['standing'], 'warn' | 'good'>>> = {
+  awaits_consent: 'warn',
+  in_review: 'warn',
+  accepted: 'good',
+};
 const awaitsConsent = ({ standing }: Nomination): boolean => standing === 'awaits_consent';
 
 function toNominationThing(nomination: Nomination): Thing {
@@ -31,7 +35,14 @@ function toNominationThing(nomination: Nomination): Thing {
 
 function toCall({ id, title, purpose, takes_lines: takesLines, response }: HomeList): Thing[] {
   if (purpose === 'petition' || !takesLines || (response && (!response.withdrawn || response.left_out))) return [];
-  return [{ title: said(title, title), lines: [CALLS[purpose].line], action: CALLS[purpose].action, href: linkTo('lists', id) }];
+  return [
+    {
+      title: said(title, title),
+      lines: [CALLS[purpose].line],
+      action: CALLS[purpose].action,
+      href: linkTo('lists', id),
+    },
+  ];
 }
 
 function toResponseThing(list: HomeList): Thing[] {
@@ -54,7 +65,10 @@ export const listComingPolls = (home: Home, estate: Estate): Thing[] =>
   toPollThings(estate.polls.filter(({ id, state }) => state !== 'open' && home.polls.includes(id)));
 
 /** No poll is among them: the page does not know whether the owner has voted. */
-export const listWaiting = (home: Home): Thing[] => [...home.nominations.filter(awaitsConsent).map(toNominationThing), ...home.lists.flatMap(toCall)];
+export const listWaiting = (home: Home): Thing[] => [
+  ...home.nominations.filter(awaitsConsent).map(toNominationThing),
+  ...home.lists.flatMap(toCall),
+];
 
 export function listDone(home: Home): Thing[] {
   const things = [
@@ -66,5 +80,7 @@ export function listDone(home: Home): Thing[] {
     ...home.lists.flatMap(toResponseThing),
   ];
   const rank = ({ tag }: Thing): number => (tag?.tone === 'warn' ? 0 : 1);
-  return things.sort((first, second) => rank(first) - rank(second) || Date.parse(second.at ?? '') - Date.parse(first.at ?? ''));
+  return things.sort(
+    (first, second) => rank(first) - rank(second) || Date.parse(second.at ?? '') - Date.parse(first.at ?? ''),
+  );
 }

@@ -17,7 +17,10 @@ export const T = {
   parking: said('车位', 'Parking'),
   storage: said('储藏室', 'Storage'),
   done: said('我办过的', 'What I did'),
-  nothingDone: said('回答过的调查、提过的问题和申请，都会列在这里。', 'Your answers, issues and requests will be listed here.'),
+  nothingDone: said(
+    '回答过的调查、提过的问题和申请，都会列在这里。',
+    'Your answers, issues and requests will be listed here.',
+  ),
   nomination: said('报名当候选人', 'Standing as a candidate'),
   recommended: said('有人推荐您当候选人', 'You were recommended as a candidate'),
   receipt: said('回执', 'Receipt'),
@@ -25,7 +28,10 @@ export const T = {
   leftOut: said('您已不在名册上，这条不计入', 'You were taken off the roll, so it does not count'),
   data: said('我的资料', 'My data'),
   phone: said('手机号', 'Phone'),
-  lentPhone: said('名册上没有您的手机号，验证码发给共有人。', 'The roll has no number of yours, so codes go to a co-owner.'),
+  lentPhone: said(
+    '名册上没有您的手机号，验证码发给共有人。',
+    'The roll has no number of yours, so codes go to a co-owner.',
+  ),
   removePhone: said('删除我的手机号', 'Remove my number'),
   notShown: said('保密的投票和联名，这里都不显示。', 'Secret ballots and petitions are never shown here.'),
 } satisfies Record<string, Said>;
@@ -41,7 +47,12 @@ export const ACTS = {
   'leave-all': {
     title: T.signOutAll,
     question: (name: string): Said => said(`让所有手机都不再记住${name}？`, `Make every phone forget ${name}?`),
-    effects: [said('办过的事都还在。下次打开“我家”，要再收一次验证码。', 'What you did is kept. The next visit takes a new code.')],
+    effects: [
+      said(
+        '办过的事都还在。下次打开“我家”，要再收一次验证码。',
+        'What you did is kept. The next visit takes a new code.',
+      ),
+    ],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(
       '手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。',
@@ -50,7 +61,8 @@ export const ACTS = {
   },
   'remove-phone': {
     title: T.removePhone,
-    question: (name: string): Said => said(`从名册上删除${name}的手机号？`, `Remove the number of ${name} from the roll?`),
+    question: (name: string): Said =>
+      said(`从名册上删除${name}的手机号？`, `Remove the number of ${name} from the roll?`),
     effects: [
       said(
         '删除后，这个号码收不到验证码，也打不开“我家”。共有人留了手机号的，验证码改发给共有人。',

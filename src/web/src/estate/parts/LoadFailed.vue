@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shown when the code of a screen or card fails to load. It offers a reload, because browsers do not retry a failed import. */
+/**
+ * Shown when the code of a screen or card fails to load. It offers a reload, because browsers do not retry a failed
+ * import.
+ */
 import { say } from '../../base/lang.ts';
 import { W } from '../words.ts';
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Says from which hours something may be lost because the service was restored from a backup, and what to do about it here. */
+/**
+ * Says from which hours something may be lost because the service was restored from a backup, and what to do about it
+ * here.
+ */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -27,11 +30,16 @@ const ADVICE = {
     '这段时间签的名可能不见了，撤回的又算数了。请查看自己的签名，不对就再办一次；发起人请重新录入这段时间的纸上签名。',
     'Signatures of that time may be gone, and withdrawn ones count again. Look at yours and do it again; the initiator has to enter papers again.',
   ),
-  gone: said('这段时间发起的联名不见了，要重新发起、重新签名。', 'A petition that was opened then is gone. It has to be opened and signed again.'),
+  gone: said(
+    '这段时间发起的联名不见了，要重新发起、重新签名。',
+    'A petition that was opened then is gone. It has to be opened and signed again.',
+  ),
 };
 
 const periods = computed(() =>
-  (estate.lost_periods ?? []).filter(({ until, recent }) => (since === undefined ? recent : Date.parse(since) <= Date.parse(until))),
+  (estate.lost_periods ?? []).filter(({ until, recent }) =>
+    since === undefined ? recent : Date.parse(since) <= Date.parse(until),
+  ),
 );
 
 function describe(period: Schema<'LostPeriod'>): Said {
@@ -44,5 +52,7 @@ function describe(period: Schema<'LostPeriod'>): Said {
 </script>
 
 <template>
-  <p v-for="period in periods" :key="period.from" class="panel warn"><b>{{ say(describe(period)) }}</b> {{ say(ADVICE[about]) }}</p>
+  <p v-for="period in periods" :key="period.from" class="panel warn"
+    ><b>{{ say(describe(period)) }}</b> {{ say(ADVICE[about]) }}</p
+  >
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Lets the initiator enter one signature after another. It does not list earlier signers, because the phone is handed to neighbours. */
+/**
+ * Lets the initiator enter one signature after another. It does not list earlier signers, because the phone is handed
+ * to neighbours.
+ */
 import { computed, nextTick, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { keepDraft } from '../../base/draft.ts';
@@ -39,9 +42,14 @@ watch(lastDelivery, () => {
 });
 const form = useTemplateRef<HTMLElement>('form');
 const status = useTemplateRef<HTMLElement>('status');
-/** The flat and name last submitted. An error message repeats them, because the fields have scrolled out of view by then. */
+/**
+ * The flat and name last submitted. An error message repeats them, because the fields have scrolled out of view by
+ * then.
+ */
 const lastSigner = shallowRef(said('', ''));
-const hasUnsavedInput = computed(() => [fields.unit.room, fields.name, fields.area, fields.signature].some((value) => value.trim() !== ''));
+const hasUnsavedInput = computed(() =>
+  [fields.unit.room, fields.name, fields.area, fields.signature].some((value) => value.trim() !== ''),
+);
 const asksToDiscard = ref(false);
 watch(fields, () => (asksToDiscard.value = false));
 
@@ -64,7 +72,12 @@ async function submitSignature(): Promise<void> {
   isQueued.value = !result;
   statusMessage.value = result ? describeEntered(lastSigner.value, result.is_new) : describeQueued(lastSigner.value);
   // Keep building and stair when going from door to door. Clear them for a paper sheet, whose rows can be in any order.
-  Object.assign(fields, { unit: toAddress(channel.value === 'paper' ? {} : { ...unit, room: '' }), name: '', area: '', signature: '' });
+  Object.assign(fields, {
+    unit: toAddress(channel.value === 'paper' ? {} : { ...unit, room: '' }),
+    name: '',
+    area: '',
+    signature: '',
+  });
   await nextTick();
   status.value?.focus();
 }
@@ -78,7 +91,17 @@ function confirmLeaving(event: Event): void {
 
 <template>
   <form ref="form" class="task petition-entry" @submit.prevent="send(submitSignature)">
-    <p v-if="statusMessage" ref="status" class="panel" :class="isQueued ? 'warn' : 'good'" role="status" tabindex="-1">{{ say(statusMessage) }}</p>
+    <p
+      v-if="statusMessage"
+      ref="status"
+      class="panel"
+      :class="isQueued ? 'warn' : 'good'"
+      role="status"
+      tabindex="-1"
+      >{{
+        say(statusMessage)
+      }}</p
+    >
     <ChoiceField
       v-model="channel"
       :label="say(T.signingMethod)"
@@ -112,7 +135,9 @@ function confirmLeaving(event: Event): void {
     <FormProblem v-else :problem="problem" />
     <div class="foot two petition-foot">
       <p v-if="asksToDiscard" class="panel warn" role="alert">{{ say(T.notEntered) }}</p>
-      <a class="button" :href="linkTo('petitions', petition.id)" @click="confirmLeaving">{{ say(asksToDiscard ? T.discardSignature : T.done) }}</a>
+      <a class="button" :href="linkTo('petitions', petition.id)" @click="confirmLeaving">{{
+        say(asksToDiscard ? T.discardSignature : T.done)
+      }}</a>
       <button type="submit" class="button main" :disabled="sending">{{ say(T.recordSignature) }}</button>
     </div>
   </form>

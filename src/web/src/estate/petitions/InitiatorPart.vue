@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The initiator's tools: the link to share, the signers' names, and the buttons that hand in or abandon the petition. */
+/**
+ * The initiator's tools: the link to share, the signers' names, and the buttons that hand in or abandon the petition.
+ */
 import { computed, shallowRef } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
@@ -60,7 +62,9 @@ function describeSignature(signature: PetitionDetails['signatures'][number]): st
 
 async function runAction({ method, route }: Action): Promise<void> {
   await send(async () => {
-    await withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method }));
+    await withPass(initiatorPass, (options) =>
+      fetchJson(path(`initiator/petitions/${id}/${route}`), { ...options, method }),
+    );
   });
   pendingAction.value = undefined;
   if (method === 'POST' && !problem.value) scrollTo(0, 0);
@@ -77,7 +81,14 @@ async function signOut(): Promise<void> {
   <section v-if="isOpen" class="card petition-actions">
     <h2>{{ say(T.shareHeading) }}</h2>
     <p class="small">{{ mayHandIn ? '' : say(T.tooFewSignatures) }} {{ say(T.shareHint) }}</p>
-    <CopyButton class="button" :class="{ main: !details.petition.reached && details.signatures.length !== 1 }" :text="link">{{ say(T.copyLink) }}</CopyButton>
+    <CopyButton
+      class="button"
+      :class="{ main: !details.petition.reached && details.signatures.length !== 1 }"
+      :text="link"
+      >{{
+        say(T.copyLink)
+      }}</CopyButton
+    >
     <QrCode :text="link" :label="say(T.qrCodeLabel)" />
     <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.printSheet) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enterSignatures) }}</a>
@@ -95,12 +106,21 @@ async function signOut(): Promise<void> {
     <ul class="history petition-names">
       <li v-for="signature in details.signatures" :key="signature.id" class="row spread">
         <span>
-          <b>{{ signature.units.map((unit) => say(room(unit))).join(' · ') }} <span lang="zh-CN">{{ signature.name }}</span></b><br />
+          <b
+            >{{ signature.units.map((unit) => say(room(unit))).join(' · ') }}
+            <span lang="zh-CN">{{ signature.name }}</span></b
+          ><br />
           <span class="small soft">{{ describeSignature(signature) }}</span>
         </span>
-        <button v-if="isOpen && signature.may_strike" type="button" class="quiet keep" @click="pendingAction = toRemoveAction(signature)">{{
-          say(T.removeSignature)
-        }}</button>
+        <button
+          v-if="isOpen && signature.may_strike"
+          type="button"
+          class="quiet keep"
+          @click="pendingAction = toRemoveAction(signature)"
+          >{{
+            say(T.removeSignature)
+          }}</button
+        >
       </li>
     </ul>
     <p v-for="access in details.readers" :key="access.at" class="small">{{ say(describeSupervisorAccess(access)) }}</p>
@@ -109,19 +129,38 @@ async function signOut(): Promise<void> {
   <p class="small">{{ say(T.initiatorNote) }}</p>
   <p class="row spread">
     <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ say(T.viewMySignature) }}</a>
-    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{ say(T.abandonPetition) }}</button>
+    <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{
+      say(T.abandonPetition)
+    }}</button>
   </p>
   <p><button type="button" class="quiet" @click="send(signOut)">{{ say(T.signOut) }}</button></p>
   <FormProblem :problem="problem" />
   <div v-if="pendingAction" class="foot two petition-foot">
-    <p class="panel warn" role="alert"><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ say(pendingAction.question) }}</p>
+    <p class="panel warn" role="alert"
+      ><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ say(pendingAction.question) }}</p
+    >
     <button type="button" class="button" @click="pendingAction = undefined">{{ say(T.cancel) }}</button>
-    <button type="button" class="button" :class="pendingAction === HAND_IN ? 'main' : 'danger'" :disabled="sending" @click="runAction(pendingAction)">{{
-      say(pendingAction.button)
-    }}</button>
+    <button
+      type="button"
+      class="button"
+      :class="pendingAction === HAND_IN ? 'main' : 'danger'"
+      :disabled="sending"
+      @click="runAction(pendingAction)"
+      >{{
+        say(pendingAction.button)
+      }}</button
+    >
   </div>
   <div v-else-if="mayHandIn && hasUnsent" class="foot"><p class="panel warn small">{{ say(T.sendFirst) }}</p></div>
   <div v-else-if="mayHandIn" class="foot"
-    ><button type="button" class="button" :class="{ main: details.petition.reached }" @click="pendingAction = HAND_IN">{{ say(T.handIn) }}</button></div
+    ><button
+      type="button"
+      class="button"
+      :class="{ main: details.petition.reached }"
+      @click="pendingAction = HAND_IN"
+      >{{
+        say(T.handIn)
+      }}</button
+    ></div
   >
 </template>

@@ -16,7 +16,9 @@ import { askAsInitiator, initiatorPass, signInitiatorOut } from './passes.ts';
 import PetitionLink from './PetitionLink.vue';
 import { T } from './words.ts';
 
-const myPetitions = ask(async () => ({ page: await askAsInitiator((options) => fetchJson(path('initiator/petitions'), options)) }));
+const myPetitions = ask(async () => ({
+  page: await askAsInitiator((options) => fetchJson(path('initiator/petitions'), options)),
+}));
 const fields = reactive({ phone: '' });
 keepDraft('initiator.phone', fields);
 const phone = computed(() => fields.phone.trim());
@@ -45,7 +47,9 @@ async function signOut(): Promise<void> {
     <template v-if="page">
       <h1 tabindex="-1">{{ say(T.myPetitions) }}</h1>
       <p v-if="page.items.length === 0" class="card">{{ say(T.noneOpened) }}</p>
-      <div v-else class="card lines"><PetitionLink v-for="petition in page.items" :key="petition.id" :petition="petition" /></div>
+      <div v-else class="card lines"
+        ><PetitionLink v-for="petition in page.items" :key="petition.id" :petition="petition" /></div
+      >
       <FormProblem :problem="problem" />
       <button type="button" class="quiet" @click="send(signOut)">{{ say(T.signOut) }}</button>
     </template>

@@ -30,16 +30,23 @@ const emit = defineEmits<{ /** The petition has ended since it was loaded. */ ou
 
 const route = `petitions/${petition.id}` as const;
 const pass = useStoredPass(petition.id);
-const mySignature = ask(async () => (pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined));
+const mySignature = ask(async () =>
+  pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined,
+);
 const { sending, problem, send } = useForm();
 
-const maySign = computed(() => petition.state === 'open' && !mySignature.value?.signed && !mySignature.value?.signed_for_other_flat);
-const isShown = ({ is_withdrawal }: ReceiptLine): boolean => is_withdrawal !== Boolean(mySignature.value?.signed || mySignature.value?.signed_for_other_flat);
+const maySign = computed(
+  () => petition.state === 'open' && !mySignature.value?.signed && !mySignature.value?.signed_for_other_flat,
+);
+const isShown = ({ is_withdrawal }: ReceiptLine): boolean =>
+  is_withdrawal !== Boolean(mySignature.value?.signed || mySignature.value?.signed_for_other_flat);
 
 const changeSignature = (method: 'PUT' | 'DELETE'): Promise<void> =>
   send(async () => {
     try {
-      mySignature.value = await withPass(pass, (options) => fetchJson(path(`${route}/signature`), { ...options, method }));
+      mySignature.value = await withPass(pass, (options) =>
+        fetchJson(path(`${route}/signature`), { ...options, method }),
+      );
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'petition_ended') emit('outdated');
       // The card says it, with the flat that has signed.
@@ -60,7 +67,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
 
 <template>
   <template v-if="pass">
-    <p v-if="petition.state !== 'open'" class="petition-state"><span class="tag">{{ say(STATES[petition.state]) }}</span></p>
+    <p v-if="petition.state !== 'open'" class="petition-state"
+      ><span class="tag">{{ say(STATES[petition.state]) }}</span></p
+    >
     <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
     <slot />
     <ReadersNote is-brief />
@@ -75,7 +84,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
   >
     <p class="petition-state"><b>{{ say(TITLES[petition.kind]) }}</b></p>
     <ReadersNote is-brief />
-    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{ say(T.passExpired) }}</p>
+    <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{
+      say(T.passExpired)
+    }}</p>
   </PetitionerForm>
   <AskedPart v-else v-slot="{ value }" :asked="mySignature">
     <section v-if="value?.signed_for_other_flat" class="card" role="status">
@@ -83,7 +94,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
       <p><b>{{ value.line?.units.map((unit) => say(room(unit))).join(' · ') }}</b></p>
       <template v-if="petition.state === 'open'">
         <p>{{ say(T.signOnPaper) }}</p>
-        <button type="button" class="quiet" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdrawOther) }}</button>
+        <button type="button" class="quiet" :disabled="sending" @click="changeSignature('DELETE')">{{
+          say(T.withdrawOther)
+        }}</button>
       </template>
     </section>
     <section v-else-if="value" class="card" role="status">
@@ -92,17 +105,32 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
       <h2 v-else>{{ say(value.line ? T.phoneWithdrawn : T.phoneNotSigned) }}</h2>
       <p v-if="!petition.has_roll && !value.signed" class="small">{{ say(T.paperSignatureNote) }}</p>
       <template v-if="value.line">
-        <p><b>{{ value.line.units.map((unit) => say(room(unit))).join(' · ') }}</b> <span class="soft keep">{{ say(area(value.line.area)) }}</span></p>
-        <p class="small soft">{{ say(short(moment(value.line.at))) }}<template v-if="value.signed"> · {{ say(CHANNEL_LABELS[value.line.way]) }}</template></p>
+        <p
+          ><b>{{ value.line.units.map((unit) => say(room(unit))).join(' · ') }}</b>{{ ' '
+          }}<span class="soft keep">{{ say(area(value.line.area)) }}</span></p
+        >
+        <p class="small soft"
+          >{{ say(short(moment(value.line.at)))
+          }}<template v-if="value.signed"> · {{ say(CHANNEL_LABELS[value.line.way]) }}</template></p
+        >
         <p v-if="value.signed && value.line.way !== 'phone'" class="small">{{ say(T.enteredByInitiator) }}</p>
       </template>
       <template v-if="value.signed && petition.state === 'open'">
         <p class="small">{{ say(T.mayWithdraw) }}</p>
-        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdrawSignature) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{
+          say(T.withdrawSignature)
+        }}</button>
       </template>
-      <button v-else-if="maySign && value.receipt" type="button" class="button" :disabled="sending" @click="changeSignature('PUT')">{{
-        say(T.signNow)
-      }}</button>
+      <button
+        v-else-if="maySign && value.receipt"
+        type="button"
+        class="button"
+        :disabled="sending"
+        @click="changeSignature('PUT')"
+        >{{
+          say(T.signNow)
+        }}</button
+      >
     </section>
     <FormProblem :problem="problem" />
     <p><button type="button" class="quiet" @click="pass = ''">{{ say(T.otherOwner) }}</button></p>
@@ -117,12 +145,18 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         :kind="T.petitions"
         :is-shown="isShown"
       >
-        <a class="button" :href="linkTo('petitions', petition.id)">{{ say(value.signed ? T.done : T.backToPetition) }}</a>
+        <a class="button" :href="linkTo('petitions', petition.id)">{{
+          say(value.signed ? T.done : T.backToPetition)
+        }}</a>
       </ReceiptPart>
     </template>
     <div v-else class="foot">
-      <button v-if="maySign" type="button" class="button main" :disabled="sending" @click="changeSignature('PUT')">{{ say(T.signNow) }}</button>
-      <a v-else class="button main" :href="linkTo('petitions', petition.id)">{{ say(value?.signed ? T.done : T.backToPetition) }}</a>
+      <button v-if="maySign" type="button" class="button main" :disabled="sending" @click="changeSignature('PUT')">{{
+        say(T.signNow)
+      }}</button>
+      <a v-else class="button main" :href="linkTo('petitions', petition.id)">{{
+        say(value?.signed ? T.done : T.backToPetition)
+      }}</a>
     </div>
   </AskedPart>
 </template>

@@ -32,11 +32,14 @@ const fields = reactive<PetitionFields>({ kind: '', text: '', people: '', area: 
 const clearDraft = keepDraft('petition', fields);
 const wrong = ref<Record<string, string>>({});
 const kindRules = computed(() => petitionsQuery.value?.kinds.find(({ kind }) => kind === fields.kind));
-const estateTotals = computed(() => (petitionsQuery.value?.has_roll ? undefined : { people: parseCount(fields.people), area: parseArea(fields.area) }));
+const estateTotals = computed(() =>
+  petitionsQuery.value?.has_roll ? undefined : { people: parseCount(fields.people), area: parseArea(fields.area) },
+);
 
 function goToIdentityStep(): void {
   wrong.value = {};
-  if (estateTotals.value && estateTotals.value.people === undefined) wrong.value['/entitled/people'] = say(T.invalidCount);
+  if (estateTotals.value && estateTotals.value.people === undefined)
+    wrong.value['/entitled/people'] = say(T.invalidCount);
   if (estateTotals.value && estateTotals.value.area === undefined) wrong.value['/entitled/area'] = say(T.invalidArea);
   fields.isWritten = Object.keys(wrong.value).length === 0;
   if (fields.isWritten) scrollTo(0, 0);
@@ -50,7 +53,8 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
     clearDraft();
     location.replace(linkTo('petitions', id));
   } catch (reason) {
-    const firstStepErrors = reason instanceof Refused ? reason.fields.filter(({ pointer }) => /^\/(?:text|entitled)/.test(pointer)) : [];
+    const firstStepErrors =
+      reason instanceof Refused ? reason.fields.filter(({ pointer }) => /^\/(?:text|entitled)/.test(pointer)) : [];
     wrong.value = Object.fromEntries(firstStepErrors.map(({ pointer, detail }) => [pointer, detail]));
     fields.isWritten = firstStepErrors.length === 0;
     throw reason;
@@ -74,16 +78,25 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
         <div class="card">
           <p><b>{{ say(TITLES[kindRules.kind]) }}</b></p>
           <p v-if="fields.text" class="text" lang="zh-CN">{{ fields.text }}</p>
-          <p class="small">{{ say(T.firstSigner) }} <button type="button" class="quiet" @click="fields.isWritten = false">{{ say(T.changeText) }}</button></p>
+          <p class="small"
+            >{{ say(T.firstSigner) }}
+            <button type="button" class="quiet" @click="fields.isWritten = false">{{ say(T.changeText) }}</button></p
+          >
         </div>
       </template>
     </PetitionerForm>
     <form v-else class="task" @submit.prevent="goToIdentityStep">
       <ReadersNote />
-      <ChoiceField v-model="fields.kind" :label="say(T.purpose)" :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))" />
+      <ChoiceField
+        v-model="fields.kind"
+        :label="say(T.purpose)"
+        :choices="kinds.map(({ kind }) => ({ value: kind, name: say(TITLES[kind]) }))"
+      />
       <template v-if="kindRules">
         <p class="card small"
-          >{{ say(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{ kindRules.threshold.citation.source }}</span></p
+          >{{ say(describeThreshold(kindRules.threshold)) }}<br /><span class="soft" lang="zh-CN">{{
+            kindRules.threshold.citation.source
+          }}</span></p
         >
         <TextField
           v-model="fields.text"
@@ -96,7 +109,13 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
         />
         <template v-if="!has_roll">
           <p class="panel warn small">{{ say(T.noRoll) }}</p>
-          <TextField v-model="fields.people" inputmode="numeric" :label="say(T.totalOwners)" :most="7" :wrong="wrong['/entitled/people']" />
+          <TextField
+            v-model="fields.people"
+            inputmode="numeric"
+            :label="say(T.totalOwners)"
+            :most="7"
+            :wrong="wrong['/entitled/people']"
+          />
           <TextField v-model="fields.area" :label="say(T.totalArea)" :most="20" :wrong="wrong['/entitled/area']" />
         </template>
       </template>

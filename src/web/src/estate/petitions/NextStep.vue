@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Highlights the initiator's next task: share a new petition, or deliver the signature table of a petition that was handed in. */
+/**
+ * Highlights the initiator's next task: share a new petition, or deliver the signature table of a petition that was
+ * handed in.
+ */
 import { Check } from 'lucide';
 import { shallowRef } from 'vue';
 import { bytes, text } from '../../base/api.ts';
@@ -24,7 +27,8 @@ const link = petitionUrl(id);
 const table = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
-const fetchTable = (): Promise<string> => withPass(initiatorPass, (options) => text(path(`initiator/petitions/${id}/table`), options));
+const fetchTable = (): Promise<string> =>
+  withPass(initiatorPass, (options) => text(path(`initiator/petitions/${id}/table`), options));
 
 async function showTable(): Promise<void> {
   table.value = (await fetchTable()) + PHONE_STYLE;
@@ -35,7 +39,9 @@ async function saveTable(): Promise<void> {
 }
 
 async function saveEvidence(): Promise<void> {
-  const file = await withPass(initiatorPass, (options) => bytes(path(`initiator/petitions/${id}/evidence.zip`), options));
+  const file = await withPass(initiatorPass, (options) =>
+    bytes(path(`initiator/petitions/${id}/evidence.zip`), options),
+  );
   saveBytes(new Blob([new Uint8Array(file)], { type: 'application/zip' }), `${EVIDENCE.name.zh}.zip`);
 }
 
@@ -51,9 +57,13 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
   <template v-else-if="details.petition.state === 'handed_in'">
     <section class="card petition-actions">
       <h2>{{ say(T.deliverTable) }}</h2>
-      <p v-if="details.street_office" lang="zh-CN"><b>{{ details.street_office.name }}</b> {{ details.street_office.address }}</p>
+      <p v-if="details.street_office" lang="zh-CN"
+        ><b>{{ details.street_office.name }}</b> {{ details.street_office.address }}</p
+      >
       <p>{{ say(T.nextStep) }}</p>
-      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
+      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{
+        say(T.showTable)
+      }}</button>
       <p v-if="!details.street_office?.address" class="small">{{ say(T.askForAddress) }}</p>
       <p v-if="details.has_supervisor" class="small">{{ say(T.notSent) }}</p>
       <p v-else class="small"><b>{{ say(T.noSupervisor) }}</b></p>
@@ -64,10 +74,14 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     </section>
     <FoldPart :title="say(T.saveAsFile)">
       <button type="button" class="button" :disabled="sending" @click="send(saveTable)">{{ say(T.saveTable) }}</button>
-      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{ say(T.saveCsv) }}</button>
+      <button v-if="details.csv" type="button" class="button" @click="saveCsv(details.csv)">{{
+        say(T.saveCsv)
+      }}</button>
       <p class="small">{{ say(DIGEST_LABEL) }} <code class="digest">{{ details.petition.digest }}</code></p>
       <template v-if="details.has_evidence">
-        <button type="button" class="button" :disabled="sending" @click="send(saveEvidence)">{{ say(EVIDENCE.save) }}</button>
+        <button type="button" class="button" :disabled="sending" @click="send(saveEvidence)">{{
+          say(EVIDENCE.save)
+        }}</button>
         <p class="small">{{ say(EVIDENCE.note) }} <a href="/verify">{{ say(EVIDENCE.open) }}</a></p>
       </template>
       <p v-else-if="details.petition.signed_end" class="small">{{ say(T.evidenceWithheld) }}</p>

@@ -43,6 +43,10 @@ send();
   <template v-if="showsNames && initiatorPass">
     <RefusedSignature v-for="signature in refusedSignatures" :key="signature.key" :signature="signature" />
   </template>
-  <p v-else-if="refusedSignatures.length > 0" class="panel bad" role="status">{{ say(describeRefused(refusedSignatures.length)) }}</p>
-  <p v-if="!initiatorPass && queuedCount + refusedSignatures.length > 0"><a class="button" :href="linkTo('petitions', 'mine')">{{ say(T.getCode) }}</a></p>
+  <p v-else-if="refusedSignatures.length > 0" class="panel bad" role="status">{{
+    say(describeRefused(refusedSignatures.length))
+  }}</p>
+  <p v-if="!initiatorPass && queuedCount + refusedSignatures.length > 0"
+    ><a class="button" :href="linkTo('petitions', 'mine')">{{ say(T.getCode) }}</a></p
+  >
 </template>

@@ -18,7 +18,9 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
       <b>{{ say(TITLES[petition.kind]) }}</b>
       <span v-if="petition.text" class="soft below" lang="zh-CN">{{ shorten(petition.text) }}</span>
       <span class="soft below"
-        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(petition.answering_poll ? T.pollBegun : STATES[petition.state]) }}</span>
+        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{
+          say(petition.answering_poll ? T.pollBegun : STATES[petition.state])
+        }}</span>
         {{ say(describeEnd(petition)) }}</span
       >
     </span>

@@ -44,7 +44,9 @@ async function loadDetails(): Promise<PetitionDetails | undefined> {
 /** The reader's own signature. It is only loaded if this tab has the signer's pass. */
 const mySignature = ask(async () => {
   const pass = useStoredPass(id);
-  return part === '' && pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined;
+  return part === '' && pass.value
+    ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options))
+    : undefined;
 });
 
 const petitionQuery = ask(async () => {
@@ -53,7 +55,8 @@ const petitionQuery = ask(async () => {
 });
 // Show the form at once from the cache: on a weak signal the request hangs while a neighbour waits at the door.
 const cachedDetails = detailsCache.get(id);
-if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDetails, petition: cachedDetails.petition };
+if (part === 'enter' && cachedDetails)
+  petitionQuery.value = { details: cachedDetails, petition: cachedDetails.petition };
 </script>
 
 <template>
@@ -75,17 +78,27 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
     </MySignature>
     <template v-else>
       <!-- Once it is handed in, the initiator's card tells the state together with what is left to do. -->
-      <p v-if="petition.state === 'open' ? part === '' : !(details && petition.state === 'handed_in')" class="petition-state"
-        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p
+      <p
+        v-if="petition.state === 'open' ? part === '' : !(details && petition.state === 'handed_in')"
+        class="petition-state"
+        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span>
+        {{ say(describeEnd(petition)) }}</p
       >
       <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
       <RestoreNote v-if="petition.state === 'open'" :estate="estate" about="petition" :since="petition.opened_at" />
-      <EnterForm v-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
+      <EnterForm
+        v-if="part === 'enter' && details && petition.state === 'open'"
+        :petition="petition"
+        @outdated="petitionQuery.again()"
+      />
       <template v-else>
         <p v-if="details && isStale" class="panel small" role="status"
-          >{{ say(T.staleDataNote) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
+          >{{ say(T.staleDataNote) }}
+          <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
         >
-        <a v-if="petition.answering_poll" class="button" :href="`/p/${encodeURIComponent(petition.answering_poll)}`">{{ say(T.answeringPoll) }}</a>
+        <a v-if="petition.answering_poll" class="button" :href="`/p/${encodeURIComponent(petition.answering_poll)}`">{{
+          say(T.answeringPoll)
+        }}</a>
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <TakenDownNote :mark="petition.taken_down" />
@@ -93,8 +106,15 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
         <InitiatorPart v-if="details" :details="details" @outdated="petitionQuery.again()" />
         <template v-else>
           <ReadersNote />
-          <p class="small">{{ say(T.noVote) }} <template v-if="petition.state === 'open'">{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template></p>
-          <a class="button" :href="`${link}/own`">{{ say(petition.state === 'open' ? T.viewOrWithdraw : T.viewMySignature) }}</a>
+          <p class="small"
+            >{{ say(T.noVote) }}
+            <template v-if="petition.state === 'open'"
+              >{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template
+            ></p
+          >
+          <a class="button" :href="`${link}/own`">{{
+            say(petition.state === 'open' ? T.viewOrWithdraw : T.viewMySignature)
+          }}</a>
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
           <div v-if="petition.state === 'open'" class="foot">
             <a v-if="mySignature.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>

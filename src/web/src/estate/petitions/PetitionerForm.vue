@@ -27,11 +27,16 @@ const { hasRoll, codePath, submit } = defineProps<{
 const session = useSession(estateId);
 const fields = reactive({ phone: '', area: '' });
 const clearDraft = keepDraft(`${codePath}.stated`, fields);
-// The other ways ask the committee for help, which must not learn of a petition. A petition keeps the numbers with which it began.
+// The other ways ask the committee for help, which must not learn of a petition. A petition keeps the numbers with
+// which it began.
 const ways: readonly OtherWay[] = hasRoll ? [codePath === 'petition-code' ? 'phone' : 'later_phone'] : [];
 const showsErrors = ref(false);
 const area = computed(() => parseArea(fields.area));
-const toOwner = ({ unit, name }: ClaimedIdentity): object => ({ unit, name, ...(hasRoll ? {} : { phone: fields.phone.trim(), area: area.value }) });
+const toOwner = ({ unit, name }: ClaimedIdentity): object => ({
+  unit,
+  name,
+  ...(hasRoll ? {} : { phone: fields.phone.trim(), area: area.value }),
+});
 
 function validate(): boolean {
   showsErrors.value = true;
@@ -64,7 +69,15 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
     <template #default="{ wrong }">
       <slot />
       <template v-if="!hasRoll">
-        <TextField v-model="fields.phone" type="tel" inputmode="tel" autocomplete="tel" :label="say(T.phone)" :most="20" :wrong="wrong['phone']" />
+        <TextField
+          v-model="fields.phone"
+          type="tel"
+          inputmode="tel"
+          autocomplete="tel"
+          :label="say(T.phone)"
+          :most="20"
+          :wrong="wrong['phone']"
+        />
         <TextField
           v-model="fields.area"
           :label="say(T.area)"

@@ -23,8 +23,12 @@ const petitionsQuery = ask(() => fetchJson(path('petitions')));
     </a>
     <PetitionLink v-for="petition in petitionsQuery.value?.items" :key="petition.id" :petition="petition" />
     <a class="go" :href="linkTo('petitions', 'new')">
-      <span class="grow"><b>{{ say(T.startPetition) }}</b> <span class="soft below">{{ say(T.intro) }}</span></span><AppIcon :icon="ChevronRight" />
+      <span class="grow"
+        ><b>{{ say(T.startPetition) }}</b> <span class="soft below">{{ say(T.intro) }}</span></span
+      ><AppIcon :icon="ChevronRight" />
     </a>
-    <a class="go" :href="linkTo('petitions', 'mine')"><span class="grow">{{ say(T.myPetitions) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" :href="linkTo('petitions', 'mine')"
+      ><span class="grow">{{ say(T.myPetitions) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </section>
 </template>

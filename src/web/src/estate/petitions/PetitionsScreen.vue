@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Selects the view by URL: `#/petitions/new`, `#/petitions/mine`, or `#/petitions/ID`, which may end in `/sign`, `/own` or `/enter`. */
+/**
+ * Selects the view by URL: `#/petitions/new`, `#/petitions/mine`, or `#/petitions/ID`, which may end in `/sign`, `/own`
+ * or `/enter`.
+ */
 import type { Estate } from '../estate.ts';
 import NewPetition from './NewPetition.vue';
 import PetitionView from './PetitionView.vue';

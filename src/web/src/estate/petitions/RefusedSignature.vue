@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** A signature that the service has refused. Flat and name can be corrected, so that the neighbour need not sign again. */
+/**
+ * A signature that the service has refused. Flat and name can be corrected, so that the neighbour need not sign again.
+ */
 import { ref } from 'vue';
 import { room } from '../../base/figures.ts';
 import FlatField from '../../base/identity/FlatField.vue';
@@ -22,7 +24,10 @@ function sendAgain(): void {
 <template>
   <form class="card petition-entry" @submit.prevent="sendAgain">
     <p class="panel bad" role="alert"
-      ><b>{{ say(T.refusedPrefix) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p
+      ><b
+        >{{ say(T.refusedPrefix) }}{{ say(room(signature.body.unit)) }}
+        <span lang="zh-CN">{{ signature.body.name }}</span></b
+      ><br />{{ signature.refusal }}</p
     >
     <p class="small">{{ say(T.correctHere) }}</p>
     <FlatField v-model="unit" :community="estateId" />
@@ -30,7 +35,9 @@ function sendAgain(): void {
     <button type="submit" class="button main">{{ say(T.sendAgain) }}</button>
     <template v-if="asksToDiscard">
       <p class="panel warn small" role="alert">{{ say(T.discardWarning) }}</p>
-      <button type="button" class="button danger" @click="removeFromQueue(signature)">{{ say(T.confirmDiscard) }}</button>
+      <button type="button" class="button danger" @click="removeFromQueue(signature)">{{
+        say(T.confirmDiscard)
+      }}</button>
     </template>
     <button v-else type="button" class="quiet" @click="asksToDiscard = true">{{ say(T.discardSignature) }}</button>
   </form>

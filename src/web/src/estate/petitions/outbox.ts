@@ -1,4 +1,7 @@
-/** A queue of signatures that the initiator has collected but not yet sent. It is kept in `localStorage`, because nobody would sign a second time. */
+/**
+ * A queue of signatures that the initiator has collected but not yet sent. It is kept in `localStorage`, because nobody
+ * would sign a second time.
+ */
 import { shallowRef } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
 import { asRefused, type Schema } from '../../base/asked.ts';
@@ -36,7 +39,10 @@ function readQueue(): readonly QueuedSignature[] {
 const queue = shallowRef(readQueue());
 addEventListener('storage', () => (queue.value = readQueue()));
 
-/** Reads the stored queue first, because another tab may have changed it. Returns false if the browser cannot store the result. */
+/**
+ * Reads the stored queue first, because another tab may have changed it. Returns false if the browser cannot store the
+ * result.
+ */
 function updateQueue(change: (entries: readonly QueuedSignature[]) => readonly QueuedSignature[]): boolean {
   const entries = change(readQueue());
   try {
@@ -49,27 +55,39 @@ function updateQueue(change: (entries: readonly QueuedSignature[]) => readonly Q
   return true;
 }
 
-export const listQueued = (petition: string): QueuedSignature[] => queue.value.filter((entry) => entry.petition === petition);
+export const listQueued = (petition: string): QueuedSignature[] =>
+  queue.value.filter((entry) => entry.petition === petition);
 export const listPetitionsWithQueue = (): string[] => [...new Set(queue.value.map(({ petition }) => petition))];
-export const removeFromQueue = ({ key }: QueuedSignature): boolean => updateQueue((entries) => entries.filter((entry) => entry.key !== key));
-const replaceInQueue = (changed: QueuedSignature): boolean => updateQueue((entries) => entries.map((entry) => (entry.key === changed.key ? changed : entry)));
+export const removeFromQueue = ({ key }: QueuedSignature): boolean =>
+  updateQueue((entries) => entries.filter((entry) => entry.key !== key));
+const replaceInQueue = (changed: QueuedSignature): boolean =>
+  updateQueue((entries) => entries.map((entry) => (entry.key === changed.key ? changed : entry)));
 /** Corrects the flat and name of a refused signature and queues it again. The drawn signature is kept. */
 export const correctAndRequeue = (entry: QueuedSignature, unit: CollectedSignature['unit'], name: string): boolean =>
   replaceInQueue({ ...entry, body: { ...entry.body, unit, name }, refusal: '' });
 
 /** Whether the failure was caused by the network, the service or an expired pass, rather than by the signature. */
-export const isTemporary = ({ code, status }: Refused): boolean => ['offline', 'busy'].includes(code) || [401, 408, 429].includes(status) || status >= 500;
+export const isTemporary = ({ code, status }: Refused): boolean =>
+  ['offline', 'busy'].includes(code) || [401, 408, 429].includes(status) || status >= 500;
 
 const post = (petition: string, body: CollectedSignature, timeoutMs = 30_000): Promise<Schema<'EnteredSignature'>> =>
-  withPass(initiatorPass, (options) => fetchJson(path(`initiator/petitions/${petition}/signatures`), { ...options, body, patience: timeoutMs }));
+  withPass(initiatorPass, (options) =>
+    fetchJson(path(`initiator/petitions/${petition}/signatures`), { ...options, body, patience: timeoutMs }),
+  );
 
-/** Returns `undefined` if the signature was queued. Throws if the service refuses it, or if the phone cannot store it. */
-export async function sendOrQueue(petition: string, body: CollectedSignature): Promise<Schema<'EnteredSignature'> | undefined> {
+/**
+ * Returns `undefined` if the signature was queued. Throws if the service refuses it, or if the phone cannot store it.
+ */
+export async function sendOrQueue(
+  petition: string,
+  body: CollectedSignature,
+): Promise<Schema<'EnteredSignature'> | undefined> {
   try {
     return await post(petition, body, FIRST_ATTEMPT_TIMEOUT_MS);
   } catch (reason) {
     const entry = { key: randomKey(), petition, body, refusal: '' };
-    if (reason instanceof Refused && isTemporary(reason) && updateQueue((entries) => [...entries, entry])) return undefined;
+    if (reason instanceof Refused && isTemporary(reason) && updateQueue((entries) => [...entries, entry]))
+      return undefined;
     throw reason;
   }
 }
@@ -78,7 +96,10 @@ export async function sendOrQueue(petition: string, body: CollectedSignature): P
 export const lastDelivery = shallowRef({ sent: 0, repeated: 0 });
 let isSending = false;
 
-/** Sends the queued signatures, and stops at the first temporary failure. Sending one twice is harmless, because each owner counts once. */
+/**
+ * Sends the queued signatures, and stops at the first temporary failure. Sending one twice is harmless, because each
+ * owner counts once.
+ */
 export async function sendQueued(petition: string): Promise<void> {
   if (isSending || !initiatorPass.value) return;
   isSending = true;

@@ -1,8 +1,12 @@
 /** Parses the numbers that owners enter when the estate has no roll. */
 
-/** Returns the area in 0.01 m², or `undefined` if the text is not an area. Accepts full-width digits, thousands separators and a unit. */
+/**
+ * Returns the area in 0.01 m², or `undefined` if the text is not an area. Accepts full-width digits, thousands
+ * separators and a unit.
+ */
 export function parseArea(text: string): number | undefined {
-  const [, whole, decimals = ''] = /^(\d{1,9})(?:\.(\d{0,2})\d*)?\s*(?:m2|\u5e73\p{Script=Han}*)?$/u.exec(normalizeNumber(text)) ?? [];
+  const [, whole, decimals = ''] =
+    /^(\d{1,9})(?:\.(\d{0,2})\d*)?\s*(?:m2|\u5e73\p{Script=Han}*)?$/u.exec(normalizeNumber(text)) ?? [];
   return whole === undefined ? undefined : Number(whole + decimals.padEnd(2, '0'));
 }
 

@@ -1,6 +1,6 @@
 /**
- * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is lost when the tab closes. The
- * browser that opened a petition gets a new one for its cookie.
+ * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is
+ * lost when the tab closes. The browser that opened a petition gets a new one for its cookie.
  */
 import { ref, watch, type Ref } from 'vue';
 import { fetchJson, Refused, type Ask } from '../../base/api.ts';
@@ -17,8 +17,8 @@ export function useStoredPass(name: string): Ref<string> {
 }
 
 /**
- * The last loaded details of each petition, for use without a signal. They contain names, so they are kept only in memory and cleared when the pass
- * changes.
+ * The last loaded details of each petition, for use without a signal. They contain names, so they are kept only in
+ * memory and cleared when the pass changes.
  */
 export const detailsCache = new Map<string, PetitionDetails>();
 
@@ -36,15 +36,24 @@ function readOldPass(): string {
   }
 }
 
-/** If the tab has no pass, gets one for the petitions that this browser has opened. Without an answer, the initiator can still use a code. */
+/**
+ * If the tab has no pass, gets one for the petitions that this browser has opened. Without an answer, the initiator can
+ * still use a code.
+ */
 async function resumeInitiator(): Promise<void> {
   if (initiatorPass.value) return;
   const answer = await fetchJson(path('initiator/resume'), { withCookies: true, fresh: true }).catch(() => undefined);
   initiatorPass.value ||= answer?.pass?.secret ?? readOldPass();
 }
 
-/** Like `withPass` for the initiator, but renews a pass that has expired. Returns `undefined` if this browser is not an initiator's. */
-export async function askAsInitiator<T>(request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>, mayRetry = true): Promise<T | undefined> {
+/**
+ * Like `withPass` for the initiator, but renews a pass that has expired. Returns `undefined` if this browser is not an
+ * initiator's.
+ */
+export async function askAsInitiator<T>(
+  request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>,
+  mayRetry = true,
+): Promise<T | undefined> {
   await resumeInitiator();
   if (!initiatorPass.value) return undefined;
   try {
@@ -62,7 +71,10 @@ export async function signInitiatorOut(): Promise<void> {
 }
 
 /** Runs a request with the options that send the pass. Clears the pass if it has expired. */
-export async function withPass<T>(pass: Ref<string>, request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>): Promise<T> {
+export async function withPass<T>(
+  pass: Ref<string>,
+  request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>,
+): Promise<T> {
   try {
     return await request({ fresh: true, headers: { 'Yepiao-Secret': pass.value } });
   } catch (reason) {

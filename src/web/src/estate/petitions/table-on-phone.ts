@@ -1,4 +1,7 @@
-/** Added to the table of signatures when it is shown. Its eight columns do not fit a phone, so there each row wraps. Printing is not affected. */
+/**
+ * Added to the table of signatures when it is shown. Its eight columns do not fit a phone, so there each row wraps.
+ * Printing is not affected.
+ */
 export const PHONE_STYLE = `<style>
 @media screen and (max-width: 680px) {
   .page { width: auto !important; min-height: 0 !important; padding: 12px !important; font-size: 18px; overflow-wrap: anywhere; }

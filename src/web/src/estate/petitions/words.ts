@@ -17,11 +17,23 @@ export const T = {
   ),
 
   notSecret: said('记名，不保密。', 'Not secret.'),
-  hiddenFromCommittee: said('业委会看不到谁发起、谁签名，也不能叫停。', 'The committee sees neither who opened it nor who signed, and cannot stop it.'),
+  hiddenFromCommittee: said(
+    '业委会看不到谁发起、谁签名，也不能叫停。',
+    'The committee sees neither who opened it nor who signed, and cannot stop it.',
+  ),
   hiddenInBrief: said('业委会看不到。', 'The committee cannot read it.'),
-  readersNote: said('只有发起人和街道、社区的监督人员能看到房号和姓名。', 'Only the initiator and the supervisor see flats and names.'),
-  readersInBrief: said('发起人、街道社区、管网站的人能看到。', 'The initiator, the supervisor and whoever runs this site can read it.'),
-  operatorNote: said('管这个网站的人在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust them.'),
+  readersNote: said(
+    '只有发起人和街道、社区的监督人员能看到房号和姓名。',
+    'Only the initiator and the supervisor see flats and names.',
+  ),
+  readersInBrief: said(
+    '发起人、街道社区、管网站的人能看到。',
+    'The initiator, the supervisor and whoever runs this site can read it.',
+  ),
+  operatorNote: said(
+    '管这个网站的人在技术上能看到，信得过再签。',
+    'Whoever runs this site could technically read them, so you have to trust them.',
+  ),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
     'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
@@ -55,7 +67,10 @@ export const T = {
   areaHint: said('有几套房的，填面积的总和', 'For several flats, their sum'),
   invalidArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   invalidCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
-  outage: said('请过一会儿再试。也可以找发起人，在纸上签名。', 'Try again later, or ask whoever began the petition to let you sign on paper.'),
+  outage: said(
+    '请过一会儿再试。也可以找发起人，在纸上签名。',
+    'Try again later, or ask whoever began the petition to let you sign on paper.',
+  ),
   codeLimits: said(
     '再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
     'See whether your phone blocked the SMS. One person gets one code a minute, and ten a day.',
@@ -79,7 +94,10 @@ export const T = {
   signatureRecorded: said('已记下您的签名', 'Your signature is recorded'),
   notSigned: said('没有您家的签名。', 'There is no signature for your flat.'),
   signatureWithdrawn: said('已撤回，现在算您没有签名。', 'Withdrawn: you count as not having signed.'),
-  phoneSignedOther: said('这个手机号已经为另一户签过名，您这一户没有记上。', 'This number has signed for another flat. Yours is not recorded.'),
+  phoneSignedOther: said(
+    '这个手机号已经为另一户签过名，您这一户没有记上。',
+    'This number has signed for another flat. Yours is not recorded.',
+  ),
   signOnPaper: said(
     '一个手机号只能签一户。请换一个手机号，或者签在纸上，交给发起人。',
     'One number signs for one flat. Use another, or sign on paper and give it to the initiator.',
@@ -116,9 +134,15 @@ export const T = {
     'You are the initiator. To come back, choose “Petitions that I opened” on the estate’s page. The device on which you opened it remembers you, so leave only if it is not yours. After that, or elsewhere, you need a code.',
   ),
   petitionOpened: said('发起成功', 'Your petition is open'),
-  openedHint: said('下一步：把链接发给邻居，请他们签名。', 'Next, send the link to your neighbours and ask them to sign.'),
+  openedHint: said(
+    '下一步：把链接发给邻居，请他们签名。',
+    'Next, send the link to your neighbours and ask them to sign.',
+  ),
   shareHeading: said('请邻居签名', 'Ask your neighbours'),
-  shareHint: said('把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。', 'Send the link, or let them scan this code. It shows them no names.'),
+  shareHint: said(
+    '把链接发给邻居，或者请他们扫这个码。别人打开看不到名单。',
+    'Send the link, or let them scan this code. It shows them no names.',
+  ),
   qrCodeLabel: said('联名的二维码', 'QR code of the petition'),
   copyLink: said('复制链接', 'Copy the link'),
   printSheet: said('打印签名纸', 'Print the sheet to sign'),
@@ -144,23 +168,38 @@ export const T = {
   ),
   confirmHandIn: said('确定递交', 'Hand it in now'),
   abandonPetition: said('放弃这份联名', 'Give it up'),
-  abandonWarning: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
+  abandonWarning: said(
+    '放弃以后，已有的签名全部作废，不能恢复。',
+    'All signatures will be void. This cannot be undone.',
+  ),
   confirmAbandon: said('确定放弃', 'Give it up now'),
   cancel: said('取消', 'Cancel'),
   deliverTable: said('网上已递交，签名册请送街道', 'Handed in online: now take the table to the subdistrict office'),
-  askForAddress: said('不知道街道办事处在哪里，可以问居委会，或者打 12345。', 'For the office’s address, ask the residents’ committee or call 12345.'),
+  askForAddress: said(
+    '不知道街道办事处在哪里，可以问居委会，或者打 12345。',
+    'For the office’s address, ask the residents’ committee or call 12345.',
+  ),
   nextStep: said(
     '请打印签名册，交给街道，不要交给业委会。有签名纸的，带上原件。',
     'Print the table and take it with any signed sheets to the subdistrict office, not to the committee.',
   ),
-  notSent: said('街道、社区的监督人员在系统里看得到，但系统不会替您送。', 'The supervisor sees it in this service, but nothing delivers it for you.'),
+  notSent: said(
+    '街道、社区的监督人员在系统里看得到，但系统不会替您送。',
+    'The supervisor sees it in this service, but nothing delivers it for you.',
+  ),
   noSupervisor: said(
     '街道、社区还没有人在本系统里监督这个小区。您不把签名册送去，他们就收不到。',
     'Nobody of the subdistrict office supervises this estate in this service. Unless you take the table there, they never get it.',
   ),
   showTable: said('查看、打印签名册', 'See and print the table'),
-  receiptIsPrivate: said('下面的回执说明您参加过这份联名，请自己留着，不要发到群里。', 'The receipt below shows that you took part. Keep it to yourself.'),
-  evidenceWithheld: said('证据文件里有业主名册的内容，要由街道、社区下载。', 'The evidence file has data of the roll, so only the supervisor can download it.'),
+  receiptIsPrivate: said(
+    '下面的回执说明您参加过这份联名，请自己留着，不要发到群里。',
+    'The receipt below shows that you took part. Keep it to yourself.',
+  ),
+  evidenceWithheld: said(
+    '证据文件里有业主名册的内容，要由街道、社区下载。',
+    'The evidence file has data of the roll, so only the supervisor can download it.',
+  ),
   saveAsFile: said('存成文件', 'Save as a file'),
   saveTable: said('保存签名册', 'Save the table'),
   saveCsv: said('保存电子表格', 'Save the spreadsheet'),
@@ -173,20 +212,32 @@ export const T = {
   onPaper: said('已经签在纸上', 'Signed on paper'),
   onScreen: said('现在在这部手机上签', 'Signs on this phone now'),
   name: said('业主姓名', 'Owner’s name'),
-  keepPaper: said('签名纸的原件请留好，递交时一起交给街道。', 'Keep the signed sheet; it goes to the subdistrict office.'),
+  keepPaper: said(
+    '签名纸的原件请留好，递交时一起交给街道。',
+    'Keep the signed sheet; it goes to the subdistrict office.',
+  ),
   ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'An owner with a phone on the roll is told by SMS.'),
   signatureMissing: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
   recordSignature: said('登记', 'Enter'),
-  notEntered: said('刚填的这个签名还没有登记。要算上它，请点“登记”。', 'The signature that you filled in is not entered yet. Press “Enter” to make it count.'),
+  notEntered: said(
+    '刚填的这个签名还没有登记。要算上它，请点“登记”。',
+    'The signature that you filled in is not entered yet. Press “Enter” to make it count.',
+  ),
   discardSignature: said('不要了', 'Drop it'),
   sentLater: said(
     '有信号时开着这一页，会自动上传。还要接着登记的，不要刷新或关掉页面。',
     'They are sent when this page is open and has a signal. To enter more without one, do not reload or close the page.',
   ),
-  sentAfterCode: said('请发起人再收一次验证码，然后打开这份联名，就会上传。', 'They are sent when the initiator gets another code and opens this petition.'),
+  sentAfterCode: said(
+    '请发起人再收一次验证码，然后打开这份联名，就会上传。',
+    'They are sent when the initiator gets another code and opens this petition.',
+  ),
   getCode: said('发起人收验证码', 'Get the initiator’s code'),
   refusedPrefix: said('没有登记上：', 'Not entered: '),
-  correctHere: said('填错了的，在这里改，不用请邻居重新签。', 'If you mistyped, correct it here. Your neighbour need not sign again.'),
+  correctHere: said(
+    '填错了的，在这里改，不用请邻居重新签。',
+    'If you mistyped, correct it here. Your neighbour need not sign again.',
+  ),
   sendAgain: said('改好了，再传一次', 'Send it again'),
   discardWarning: said(
     '只删掉这条没有登记上的，删了不能恢复。已经登记的签名不受影响。',
@@ -197,7 +248,10 @@ export const T = {
     '楼道里没有信号也能登记：先打开这一页，不要刷新或关掉。',
     'This works without signal too: open this page first, and do not reload or close it.',
   ),
-  staleDataNote: said('刚才没有连上网，下面是上次看到的情况。', 'The service could not be reached; this is what you saw last.'),
+  staleDataNote: said(
+    '刚才没有连上网，下面是上次看到的情况。',
+    'The service could not be reached; this is what you saw last.',
+  ),
   sendFirst: said(
     '手机里还有没登记上的签名，见这一页最上面。处理完才能递交。',
     'This phone has signatures that are not entered: see the top of the page. Settle them before you hand it in.',
@@ -211,23 +265,36 @@ export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said 
 }
 
 export const describeEntered = (signer: Said, isNew: boolean): Said =>
-  isNew ? said(`已登记：${signer.zh}`, `Entered: ${signer.en}`) : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has signed already, and counts once`);
+  isNew
+    ? said(`已登记：${signer.zh}`, `Entered: ${signer.en}`)
+    : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has signed already, and counts once`);
 
-export const describeQueued = (signer: Said): Said => said(`先存在手机里了：${signer.zh}`, `Kept in this phone for now: ${signer.en}`);
+export const describeQueued = (signer: Said): Said =>
+  said(`先存在手机里了：${signer.zh}`, `Kept in this phone for now: ${signer.en}`);
 
-export const describeQueueSize = (count: number): Said => said(`${count} 个签名存在手机里，还没有上传`, `Signatures that wait in this phone: ${count}`);
+export const describeQueueSize = (count: number): Said =>
+  said(`${count} 个签名存在手机里，还没有上传`, `Signatures that wait in this phone: ${count}`);
 
 export const describeRefused = (count: number): Said =>
-  said(`${count} 个签名没有登记上。发起人回到联名的首页，可以看到原因。`, `Signatures refused: ${count}. The petition’s first page tells the initiator why.`);
+  said(
+    `${count} 个签名没有登记上。发起人回到联名的首页，可以看到原因。`,
+    `Signatures refused: ${count}. The petition’s first page tells the initiator why.`,
+  );
 
 export const describeDelivery = ({ sent, repeated }: { sent: number; repeated: number }): Said =>
   repeated === 0
     ? said(`刚上传了 ${sent} 个签名。`, `Signatures just sent: ${sent}.`)
-    : said(`刚上传了 ${sent} 个签名，其中 ${repeated} 个已经签过，不重复计算。`, `Signatures just sent: ${sent}, of which ${repeated} had signed already.`);
+    : said(
+        `刚上传了 ${sent} 个签名，其中 ${repeated} 个已经签过，不重复计算。`,
+        `Signatures just sent: ${sent}, of which ${repeated} had signed already.`,
+      );
 
 export const describeFailure = (signer: Said): Said => said(`没有登记上：${signer.zh}`, `Not entered: ${signer.en}`);
 
 export function describeSupervisorAccess({ name, at }: { name: string; at: string }): Said {
   const { zh, en } = short(moment(at));
-  return said(`监督人员${name}看过名单（最近一次 ${zh}）。`, `The supervisor ${name} has read the names, last on ${en}.`);
+  return said(
+    `监督人员${name}看过名单（最近一次 ${zh}）。`,
+    `The supervisor ${name} has read the names, last on ${en}.`,
+  );
 }

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** An owner's receipts, one at a time: as a card whose text grows with 大字, and as a picture to keep. With a slot, saving it is the screen's main button, beside the slot's own. */
+/**
+ * An owner's receipts, one at a time: as a card whose text grows with 大字, and as a picture to keep. With a slot,
+ * saving it is the screen's main button, beside the slot's own.
+ */
 import { computed, ref, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -46,7 +49,9 @@ const lines = computed((): [string, ...string[]] => {
   // The code holds no key, so only these digits tell later which key the page used.
   return [title, `${estateName} · ${say(nameReceipt(kind))}`, recorded, say(T.fingerprint), fingerprint];
 });
-const picture = computed(() => chosen.value && pictureOf(lines.value, chosen.value.link, [T.scanToCheck, T.noName].map(say).join(' · ')));
+const picture = computed(
+  () => chosen.value && pictureOf(lines.value, chosen.value.link, [T.scanToCheck, T.noName].map(say).join(' · ')),
+);
 const fileName = computed(() => `yepiao-${list.slice(-8)}-${chosen.value?.number ?? 0}.png`);
 
 function handOverLine(): void {
@@ -76,7 +81,9 @@ function showPicture(): void {
         </p>
         <div class="recorded small">
           <p><span class="soft">{{ say(T.entry) }}</span> <b>{{ say(nameNumber(chosen.number)) }}</b></p>
-          <p v-if="chosen.time !== undefined"><span class="soft">{{ say(T.time) }}</span> <b>{{ say(moment(chosen.time)) }}</b></p>
+          <p v-if="chosen.time !== undefined"
+            ><span class="soft">{{ say(T.time) }}</span> <b>{{ say(moment(chosen.time)) }}</b></p
+          >
         </div>
         <div class="scan">
           <QrCode :text="chosen.link" :label="[nameReceipt(kind), nameLine(chosen.number)].map(say).join(' ')" />
@@ -90,8 +97,19 @@ function showPicture(): void {
         <p class="small">{{ say(T.hold) }}</p>
         <img class="kept" :src="picture" :alt="lines.join(' ')" />
       </FoldPart>
-      <a v-if="picture && (hasEnded || !$slots['default'])" class="button" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
-      <p v-if="!(hasEnded && $slots['default'])"><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
+      <a
+        v-if="picture && (hasEnded || !$slots['default'])"
+        class="button"
+        :href="picture"
+        :download="fileName"
+        @click="showPicture"
+        >{{
+          say(T.save)
+        }}</a
+      >
+      <p v-if="!(hasEnded && $slots['default'])"
+        ><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p
+      >
       <template v-if="value.length > 1">
         <p class="small soft">{{ say(T.choose) }}</p>
         <div class="numbers">
@@ -113,6 +131,8 @@ function showPicture(): void {
   <div v-if="$slots['default']" class="foot" :class="{ two: hasEnded ? chosen : picture }">
     <slot />
     <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="handOverLine">{{ say(T.check) }}</a>
-    <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
+    <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{
+      say(T.save)
+    }}</a>
   </div>
 </template>

@@ -6,13 +6,25 @@ export const T = {
   time: said('时间', 'Time'),
   scanToCheck: said('扫码查记录有没有被改', 'Scan it to see whether the entry was changed'),
   noName: said('图上不写姓名，也不写选择', 'It shows no name and no choice'),
-  why: said('请存好这张回执。以后记录如果被改，凭它就查得出来。', 'Keep this receipt. If your entry is ever changed, it shows that.'),
+  why: said(
+    '请存好这张回执。以后记录如果被改，凭它就查得出来。',
+    'Keep this receipt. If your entry is ever changed, it shows that.',
+  ),
   picture: said('要保存的图片', 'The picture to keep'),
-  hold: said('微信里存不下来的，按住图片，选“保存图片”。', 'If it is not saved, as in WeChat, hold the picture and choose “save”.'),
-  fingerprint: said('小区印记（不用记，核对时和楼道海报比对）', 'Fingerprint (for a check: compare it with the poster)'),
+  hold: said(
+    '微信里存不下来的，按住图片，选“保存图片”。',
+    'If it is not saved, as in WeChat, hold the picture and choose “save”.',
+  ),
+  fingerprint: said(
+    '小区印记（不用记，核对时和楼道海报比对）',
+    'Fingerprint (for a check: compare it with the poster)',
+  ),
   save: said('保存回执图片', 'Save the receipt'),
   check: said('核对这张回执', 'Check this receipt'),
-  notDrawn: said('这部手机画不出图片，请点“核对这张回执”，收藏那一页。', 'This phone cannot draw the picture. Check the receipt, and bookmark that page.'),
+  notDrawn: said(
+    '这部手机画不出图片，请点“核对这张回执”，收藏那一页。',
+    'This phone cannot draw the picture. Check the receipt, and bookmark that page.',
+  ),
   unsound: said(
     '这张回执和本页显示的内容对不上。请保存回执图片，给本页截屏，一起交给居委会或街道。',
     'This receipt does not match what the page shows. Save it, take a screenshot, and give both to the subdistrict office.',

@@ -17,7 +17,11 @@ const outcomes = ask(async () => {
   const { items } = (await fetchJson(`polls/${poll.id}/result`)).certified;
   const isTied = items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
   const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
-  return items.map((item) => ({ title: item.title, isUndecided: item.readings.by_rule.verdict === 'no_decision', ...tagOf(outcomeOf(item, lot)) }));
+  return items.map((item) => ({
+    title: item.title,
+    isUndecided: item.readings.by_rule.verdict === 'no_decision',
+    ...tagOf(outcomeOf(item, lot)),
+  }));
 });
 
 const T = {
@@ -38,12 +42,20 @@ const EVIDENCE_LINKS = [
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
     <p class="small soft"
       >{{ say(poll.decided_nothing ? DECIDED_NOTHING : poll.state === 'published' ? T.resultNotFinal : T.resultFinal)
-      }}<template v-if="poll.closes"> · {{ say(T.closedOn) }}{{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
+      }}<template v-if="poll.closes">
+        · {{ say(T.closedOn) }}{{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template
+      ></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">
-      <a v-for="({ title, isUndecided, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">
+      <a
+        v-for="({ title, isUndecided, word, tone }, index) in value"
+        :key="index"
+        class="go small"
+        :href="`/p/${poll.id}#/result`"
+      >
         <span class="grow"
-          ><span lang="zh-CN">{{ title }}</span><span v-if="isUndecided" class="soft"><br />{{ say(T.undecided) }}</span></span
+          ><span lang="zh-CN">{{ title }}</span
+          ><span v-if="isUndecided" class="soft"><br />{{ say(T.undecided) }}</span></span
         >{{ ' ' }}
         <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
       </a>

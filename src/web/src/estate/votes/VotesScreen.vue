@@ -16,7 +16,9 @@ const DECISIONS_PER_PAGE = 5;
 
 const { estate } = defineProps<{ estate: Estate; subpath: string }>();
 const shownCount = ref(DECISIONS_PER_PAGE);
-const decidedPolls = computed(() => estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)));
+const decidedPolls = computed(() =>
+  estate.polls.filter(({ state }) => ['published', 'final', 'filed'].includes(state)),
+);
 const cancelled = computed(() => estate.polls.filter(({ state }) => state === 'cancelled'));
 
 const T = {
@@ -31,7 +33,15 @@ const T = {
   <p v-if="estate.polls.length === 0" class="card">{{ say(T.noVotes) }}</p>
   <RunningThings :estate="estate" />
   <DecisionCard v-for="poll in decidedPolls.slice(0, shownCount)" :key="poll.id" :poll="poll" />
-  <button v-if="decidedPolls.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.showMore) }}</button>
+  <button
+    v-if="decidedPolls.length > shownCount"
+    type="button"
+    class="button"
+    @click="shownCount += DECISIONS_PER_PAGE"
+    >{{
+      say(T.showMore)
+    }}</button
+  >
   <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">
     <a v-for="{ id, title } in cancelled" :key="id" class="go" :href="`/p/${id}`"
       ><span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" /></a

@@ -10,9 +10,13 @@ import type { Thing } from '../me/thing.ts';
 export type HomeList = Schema<'HomeList'>;
 type HomeResponse = NonNullable<HomeList['response']>;
 
-export const joinSaid = (first: Said, second: Said): Said => said(`${first.zh}，${second.zh}`, `${first.en} · ${second.en}`);
+export const joinSaid = (first: Said, second: Said): Said =>
+  said(`${first.zh}，${second.zh}`, `${first.en} · ${second.en}`);
 
-export function describeResponse({ purpose, shared }: HomeList, { at, chosen, comments, answered, withdrawn }: HomeResponse): Said {
+export function describeResponse(
+  { purpose, shared }: HomeList,
+  { at, chosen, comments, answered, withdrawn }: HomeResponse,
+): Said {
   const { zh, en } = short(day(at));
   if (withdrawn) return said(`${zh}已撤回`, `withdrawn on ${en}`);
   if (purpose === 'signed_vote') return said(`${zh}已表决`, `voted on ${en}`);
@@ -21,7 +25,9 @@ export function describeResponse({ purpose, shared }: HomeList, { at, chosen, co
     return answered > 0 ? joinSaid(written, said(`${answered} 条已答复`, `answered: ${answered}`)) : written;
   }
   if (chosen.length === 0) return said(`${zh}已回答`, `answered on ${en}`);
-  return shared ? said(`我家选了${chosen.join('、')}`, `we chose ${chosen.join(', ')}`) : said(`我选了${chosen.join('、')}`, `I chose ${chosen.join(', ')}`);
+  return shared
+    ? said(`我家选了${chosen.join('、')}`, `we chose ${chosen.join(', ')}`)
+    : said(`我选了${chosen.join('、')}`, `I chose ${chosen.join(', ')}`);
 }
 
 function describeProgress(list: NamedList): Said {

@@ -19,7 +19,14 @@ const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   published: said('结果公示', 'Result published'),
 };
 
-function describePoll({ state, opens, closes, never_began: neverBegan, start_delayed: isDelayed, expected_start: expected }: EstatePoll): Said | undefined {
+function describePoll({
+  state,
+  opens,
+  closes,
+  never_began: neverBegan,
+  start_delayed: isDelayed,
+  expected_start: expected,
+}: EstatePoll): Said | undefined {
   if (neverBegan) return NEVER_BEGAN;
   if (state === 'open' && closes) {
     const { zh, en } = short(deadline(closes));
@@ -31,7 +38,9 @@ function describePoll({ state, opens, closes, never_began: neverBegan, start_del
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
-    return isDelayed ? said(`原定${zh}投票，开始时间待定`, `Planned for ${en}; the start is not fixed`) : said(`${zh}开始投票`, `Voting begins on ${en}`);
+    return isDelayed
+      ? said(`原定${zh}投票，开始时间待定`, `Planned for ${en}; the start is not fixed`)
+      : said(`${zh}开始投票`, `Voting begins on ${en}`);
   }
   return RUNNING_STATES[state];
 }

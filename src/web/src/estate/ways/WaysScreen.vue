@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** 人在外地, 用纸质 and 通知单丢了. With a poll in the address it asks the staff; without, it leads to the running polls and says how lists work. */
+/**
+ * 人在外地, 用纸质 and 通知单丢了. With a poll in the address it asks the staff; without, it leads to the running polls
+ * and says how lists work.
+ */
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -43,7 +46,10 @@ const PAPER: Topic = {
   title: said('用纸质', 'On paper'),
   heading: said('不用手机也能参加', 'You need no phone'),
   ways: ['paper'],
-  intro: said('纸质选票一样算数，工作人员送上门。', 'A paper ballot counts just the same, and is brought to your door.'),
+  intro: said(
+    '纸质选票一样算数，工作人员送上门。',
+    'A paper ballot counts just the same, and is brought to your door.',
+  ),
   inLists: [
     said(
       '请找楼栋长或业委会：上门记下您的回答，或者给您一张表，由您签字。',
@@ -69,7 +75,9 @@ const T = {
 
 const screen = place.value.part;
 const topic = screen === 'away' ? AWAY : screen === 'paper' ? PAPER : SLIP;
-const runningPolls = computed(() => estate.polls.filter(({ state, never_began }) => state === 'open' || (state === 'announced' && !never_began)));
+const runningPolls = computed(() =>
+  estate.polls.filter(({ state, never_began }) => state === 'open' || (state === 'announced' && !never_began)),
+);
 useHead(() => ({ title: topic.title }));
 </script>
 
@@ -89,8 +97,12 @@ useHead(() => ({ title: topic.title }));
     <section v-if="topic.inLists.length > 0" class="card">
       <h2>{{ say(T.lists) }}</h2>
       <p v-for="line in topic.inLists" :key="line.en">{{ say(line) }}</p>
-      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')"><span class="grow">{{ say(T.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a>
-      <a class="go" :href="linkTo('issues', 'new')"><span class="grow">{{ say(T.leaveWord) }}</span><AppIcon :icon="ChevronRight" /></a>
+      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')"
+        ><span class="grow">{{ say(T.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a
+      >
+      <a class="go" :href="linkTo('issues', 'new')"
+        ><span class="grow">{{ say(T.leaveWord) }}</span><AppIcon :icon="ChevronRight" /></a
+      >
     </section>
   </template>
 </template>

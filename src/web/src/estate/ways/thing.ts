@@ -7,11 +7,17 @@ export function toThing(request: OwnRequest): Thing {
   return { title, at: request.since, tag: { words: tag, tone }, lines: [line] };
 }
 
-const linkToRequest = ({ way, poll }: OwnRequest): string => `#/${way === 'slip' || way === 'paper' ? way : 'away'}/${poll}`;
+const linkToRequest = ({ way, poll }: OwnRequest): string =>
+  `#/${way === 'slip' || way === 'paper' ? way : 'away'}/${poll}`;
 
-/** One row for each screen that shows a request, also once it is done. Of several, a pending one is shown, or else the last. */
+/**
+ * One row for each screen that shows a request, also once it is done. Of several, a pending one is shown, or else the
+ * last.
+ */
 export function toRequestThings(requests: readonly OwnRequest[]): Thing[] {
   const done = requests.filter((request) => !isPending(request) && !request.voting_over);
-  const requestsByLink = new Map([...done, ...requests.filter(isPending)].map((request) => [linkToRequest(request), request]));
+  const requestsByLink = new Map(
+    [...done, ...requests.filter(isPending)].map((request) => [linkToRequest(request), request]),
+  );
   return [...requestsByLink].map(([href, request]) => ({ ...toThing(request), href }));
 }

@@ -33,7 +33,9 @@ const SIGNS = {
       <span class="tile" :class="SIGNS[checked.verdict].tone"><AppIcon :icon="SIGNS[checked.verdict].icon" /></span>
       <h2 class="grow" tabindex="-1">{{ say(W[checked.verdict]) }}</h2>
     </div>
-    <p v-for="(words, index) in checked.later" :key="index" class="note warn"><AppIcon :icon="TriangleAlert" /><b class="grow">{{ say(words) }}</b></p>
+    <p v-for="(words, index) in checked.later" :key="index" class="note warn"
+      ><AppIcon :icon="TriangleAlert" /><b class="grow">{{ say(words) }}</b></p
+    >
     <dl v-if="checked.receipt" class="facts">
       <dt>{{ say(W.tracker) }}</dt>
       <dd><b>{{ shortCode(checked.receipt.tracker) }}</b></dd>
@@ -43,7 +45,11 @@ const SIGNS = {
     <FindingList :findings="checked.steps" />
     <HandInPart v-if="checked.verdict === 'bad' && checked.receipt && given" :receipt="given" :is-open="isOpen" />
     <p v-if="checked.grave"><b>{{ say(REPORT) }}</b></p>
-    <p v-if="checked.verdict === 'good' && !checked.looked" class="small soft">{{ say(poll?.record_access === 'public' ? W.later : W.over) }}</p>
+    <p v-if="checked.verdict === 'good' && !checked.looked" class="small soft">{{
+      say(poll?.record_access === 'public' ? W.later : W.over)
+    }}</p>
   </div>
-  <FoldPart v-if="checked.receipt" :title="say(W.whole)"><code class="digest">{{ checked.receipt.tracker }}</code></FoldPart>
+  <FoldPart v-if="checked.receipt" :title="say(W.whole)"
+    ><code class="digest">{{ checked.receipt.tracker }}</code></FoldPart
+  >
 </template>

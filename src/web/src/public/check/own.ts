@@ -1,4 +1,7 @@
-/** The ballot that was cast in this tab. Nothing is kept for it beyond the receipt, which the owner's page shows there anyway. */
+/**
+ * The ballot that was cast in this tab. Nothing is kept for it beyond the receipt, which the owner's page shows there
+ * anyway.
+ */
 import { demoBallot } from '../../base/service.ts';
 import { keptReceipt } from '../../vote/kept.ts';
 

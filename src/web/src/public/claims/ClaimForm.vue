@@ -29,7 +29,8 @@ const session = useSession(community);
 void session.findOwner().then((owner) => {
   if (owner && !name.value && !unit.value.room) [unit.value, name.value] = [{ ...owner.unit }, owner.name];
 });
-const bases = (): { value: string; name: string }[] => Object.entries(BASES).map(([value, words]) => ({ value, name: say(words) }));
+const bases = (): { value: string; name: string }[] =>
+  Object.entries(BASES).map(([value, words]) => ({ value, name: say(words) }));
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
@@ -49,9 +50,24 @@ const submit = (): Promise<void> =>
 
 <template>
   <form class="task" @submit.prevent="submit">
-    <TextField v-if="isCorrection" v-model="note" :label="say(W.correctNote)" :hint="say(W.noteHint)" :lines="3" :most="500" :wrong="wrong['note'] ?? ''" />
+    <TextField
+      v-if="isCorrection"
+      v-model="note"
+      :label="say(W.correctNote)"
+      :hint="say(W.noteHint)"
+      :lines="3"
+      :most="500"
+      :wrong="wrong['note'] ?? ''"
+    />
     <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
-    <TextField v-model="name" :label="say(W.name)" :hint="say(W.nameHint)" :most="60" autocomplete="name" :wrong="wrong['name'] ?? ''" />
+    <TextField
+      v-model="name"
+      :label="say(W.name)"
+      :hint="say(W.nameHint)"
+      :most="60"
+      autocomplete="name"
+      :wrong="wrong['name'] ?? ''"
+    />
     <TextField
       v-model="phone"
       :label="say(W.phone)"
@@ -63,9 +79,22 @@ const submit = (): Promise<void> =>
       :wrong="wrong['phone'] ?? ''"
     />
     <ChoiceField v-model="basis" :label="say(W.basis)" :choices="bases()" :wrong="wrong['basis'] ?? ''" />
-    <TextField v-if="!isCorrection" v-model="note" :label="say(W.note)" :hint="say(W.noteHint)" :lines="3" :most="500" optional :wrong="wrong['note'] ?? ''" />
+    <TextField
+      v-if="!isCorrection"
+      v-model="note"
+      :label="say(W.note)"
+      :hint="say(W.noteHint)"
+      :lines="3"
+      :most="500"
+      optional
+      :wrong="wrong['note'] ?? ''"
+    />
     <PrivacyNote />
     <FormProblem :problem="problem" />
-    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.send) }}</button></div>
+    <div class="foot"
+      ><button type="submit" class="button main" :disabled="sending">{{
+        say(sending ? W.sending : W.send)
+      }}</button></div
+    >
   </form>
 </template>

@@ -38,10 +38,15 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     <FocusedHeading>{{ say(W.findHeading) }}</FocusedHeading>
     <p v-if="pass.claims.length === 0" class="panel">{{ say(W.findNone) }}</p>
     <div v-else class="card lines">
-      <button v-for="claim in pass.claims" :key="claim.number" type="button" class="go" @click="emit('found', { number: claim.number, secret: pass.secret })">
-        <span class="grow">{{ say(toThing(claim).title) }}</span><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon
-          :icon="ChevronRight"
-        />
+      <button
+        v-for="claim in pass.claims"
+        :key="claim.number"
+        type="button"
+        class="go"
+        @click="emit('found', { number: claim.number, secret: pass.secret })"
+      >
+        <span class="grow">{{ say(toThing(claim).title) }}</span
+        ><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
       </button>
     </div>
   </template>
@@ -57,7 +62,15 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     :submit="submit"
   >
     <template #default="{ wrong }">
-      <TextField v-model="fields.phone" :label="say(W.findPhone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
+      <TextField
+        v-model="fields.phone"
+        :label="say(W.findPhone)"
+        :most="20"
+        type="tel"
+        inputmode="tel"
+        autocomplete="tel"
+        :wrong="wrong['phone']"
+      />
     </template>
     <template #after><FindKept @found="emit('found', $event)" /></template>
     <template #no-code><p class="small">{{ say(W.findNoCode) }}</p></template>

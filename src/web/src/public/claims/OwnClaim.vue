@@ -82,18 +82,29 @@ const withdraw = (): Promise<void> =>
     <template v-if="unsentPhotos.length > addedCount">
       <p class="panel warn" role="alert">{{ say(W.photosFailed) }}</p>
       <FormProblem :problem="retryForm.problem.value" />
-      <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">{{ say(W.retryPhotos) }}</button>
+      <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">{{
+        say(W.retryPhotos)
+      }}</button>
     </template>
     <AskedPart v-slot="{ value }" :asked="asked">
       <section v-if="thing?.tag" class="card">
-        <p><b>{{ say(room(toAddress(value.unit))) }}</b> <span class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span></p>
+        <p
+          ><b>{{ say(room(toAddress(value.unit))) }}</b>{{ ' '
+          }}<span class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span></p
+        >
         <p v-if="value.due_on || value.state === 'confirmed'"><b>{{ thing.lines.map(say).join(' ') }}</b></p>
         <p v-if="value.reason">{{ say(REASONS[value.reason] ?? said(value.reason, value.reason)) }}</p>
-        <p v-if="value.answer">{{ say(W.answer) }}{{ say(said('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span></p>
-        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">{{ say(W.lacksPhotos) }}</p>
+        <p v-if="value.answer"
+          >{{ say(W.answer) }}{{ say(said('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span></p
+        >
+        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">{{
+          say(W.lacksPhotos)
+        }}</p>
         <p v-if="value.state === 'open' && isToldBySms('claim')" class="small">{{ say(W.toldBySms) }}</p>
         <p v-if="value.is_phone_change && value.state !== 'rejected'" class="small">{{ say(W.phoneUse) }}</p>
-        <p class="small soft">{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ groupedSerial(value.number) }}</p>
+        <p class="small soft"
+          >{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ groupedSerial(value.number) }}</p
+        >
       </section>
       <slot />
       <section v-if="value.state === 'open'" class="card" aria-labelledby="papers" @click.capture="dropSecondTap">
@@ -102,14 +113,18 @@ const withdraw = (): Promise<void> =>
         <ul v-if="value.files.length > 0" class="cards">
           <li v-for="(file, index) in value.files" :key="file.id">
             {{ say(file.media === 'application/pdf' ? W.paper : W.photo) }} {{ index + 1 }} · {{ size(file.bytes) }}
-            <button v-if="!eraseLink" type="button" class="button" :disabled="sending" @click="remove(file.id)">{{ say(W.remove) }} {{ index + 1 }}</button>
+            <button v-if="!eraseLink" type="button" class="button" :disabled="sending" @click="remove(file.id)"
+              >{{ say(W.remove) }} {{ index + 1 }}</button
+            >
           </li>
         </ul>
         <PhotoPick v-if="value.files.length < 6" camera="environment" papers :busy="sending" @picked="add" />
         <FormProblem :problem="problem" />
         <p v-if="eraseLink" class="claim-links small"><a :href="eraseLink">{{ say(W.toErase) }}</a></p>
         <button v-else-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
-        <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{ say(W.withdrawSure) }}</button>
+        <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
+          say(W.withdrawSure)
+        }}</button>
       </section>
       <p v-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>
     </AskedPart>

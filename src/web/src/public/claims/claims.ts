@@ -15,15 +15,27 @@ export function requestCode(community: string, phone: string, key: Form['key']):
   return fetchJson(`${toRoute(community)}/code`, { body, headers: key(body) });
 }
 
-export function requestPass(community: string, { phone, challenge, code }: Schema<'ClaimantProof'>, key: Form['key']): Promise<Schema<'ClaimantPass'>> {
+export function requestPass(
+  community: string,
+  { phone, challenge, code }: Schema<'ClaimantProof'>,
+  key: Form['key'],
+): Promise<Schema<'ClaimantPass'>> {
   const body = { phone: cleanPhone(phone), challenge, code };
   return fetchJson(`${toRoute(community)}/pass`, { body, headers: key(body) });
 }
 
 /** With `forOwner`, the claim goes into 我家 of whoever is signed in. */
-export async function fileClaim(community: string, body: Schema<'NewClaim'>, key: Form['key'], forOwner: boolean): Promise<Kept> {
+export async function fileClaim(
+  community: string,
+  body: Schema<'NewClaim'>,
+  key: Form['key'],
+  forOwner: boolean,
+): Promise<Kept> {
   const owner = forOwner ? await useSession(community).findOwner() : undefined;
-  return fetchJson(toRoute(community), { body, headers: { ...key(body), ...(owner && { 'Yepiao-Secret': owner.pass }) } });
+  return fetchJson(toRoute(community), {
+    body,
+    headers: { ...key(body), ...(owner && { 'Yepiao-Secret': owner.pass }) },
+  });
 }
 
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>

@@ -45,6 +45,10 @@ async function download(pass: string): Promise<void> {
     <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ say(W.intro) }}</p>
     <p v-if="isSaved" class="card" role="status">{{ say(W.saved) }} <a href="/verify">{{ say(W.verify) }}</a></p>
     <FormProblem :problem="problem" />
-    <div class="foot"><button type="button" class="button main" :disabled="sending" @click="send(() => download(pass))">{{ say(W.download) }}</button></div>
+    <div class="foot"
+      ><button type="button" class="button main" :disabled="sending" @click="send(() => download(pass))">{{
+        say(W.download)
+      }}</button></div
+    >
   </OwnerGate>
 </template>

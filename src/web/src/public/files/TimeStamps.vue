@@ -32,7 +32,9 @@ const stamps = computed(() =>
   <template v-if="stamps.length > 0">
     <div class="card lines">
       <a v-for="{ file, label, time } in stamps" :key="file" class="go" :href="address(file)" :download="file">
-        <AppIcon :icon="Download" /><span class="grow">{{ say(label) }}<span class="soft below">{{ say(moment(time)) }}</span></span>
+        <AppIcon :icon="Download" /><span class="grow"
+          >{{ say(label) }}<span class="soft below">{{ say(moment(time)) }}</span></span
+        >
       </a>
     </div>
     <p class="small soft">{{ say(T.meaning) }}</p>

@@ -29,7 +29,13 @@ const ITEMS = said('这次要表决', 'To be decided');
 
 <template>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <FacesCard v-if="value.length > 0" :title="standing(value.length)" :faces="value" :link="say(RESUMES)" :href="linkTo('candidates')" />
+    <FacesCard
+      v-if="value.length > 0"
+      :title="standing(value.length)"
+      :faces="value"
+      :link="say(RESUMES)"
+      :href="linkTo('candidates')"
+    />
   </AskedPart>
   <section v-if="poll.items.length > 0" class="card" aria-labelledby="agenda">
     <h2 id="agenda">{{ say(ITEMS) }}</h2>
@@ -37,11 +43,15 @@ const ITEMS = said('这次要表决', 'To be decided');
       <li v-for="(item, index) in poll.items" :key="index">
         <span class="ordinal">{{ index + 1 }}</span>{{ ' ' }}
         <span class="grow" lang="zh-CN"
-          >{{ item.title }}<span v-if="item.type === 'choice'" class="soft small"><br />{{ item.offers.map(({ name }) => name).join('、') }}</span
+          >{{ item.title
+          }}<span v-if="item.type === 'choice'" class="soft small"
+            ><br />{{ item.offers.map(({ name }) => name).join('、') }}</span
           ><b v-else-if="item.type === 'matter' && item.amount"><br />{{ say(money(item.amount)) }}</b></span
         >
       </li>
     </ol>
-    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{ say(poll.meeting ? ANNEXES : ANNEX_LIST) }}</a>
+    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{
+      say(poll.meeting ? ANNEXES : ANNEX_LIST)
+    }}</a>
   </section>
 </template>

@@ -58,18 +58,29 @@ const until = computed((): Said | undefined => {
   if (poll.start_delayed && Date.parse(ends.value) < now.value)
     return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
   if (poll.start_delayed)
-    return said(`原定 ${from.zh} 开始；公告没有按时贴，开始时间待定`, `Planned for ${from.en}; the notice was late, so the start is not fixed`);
-  if (awaitsPhotos.value) return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
+    return said(
+      `原定 ${from.zh} 开始；公告没有按时贴，开始时间待定`,
+      `Planned for ${from.en}; the notice was late, so the start is not fixed`,
+    );
+  if (awaitsPhotos.value)
+    return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
   if (poll.state === 'nominating' && Date.parse(ends.value) < now.value)
-    return said(`原定到 ${to.zh}；公布候选人以前还能报名`, `Planned until ${to.en}; open until the candidates are published`);
+    return said(
+      `原定到 ${to.zh}；公布候选人以前还能报名`,
+      `Planned until ${to.en}; open until the candidates are published`,
+    );
   return said(`到 ${to.zh}`, `until ${to.en}`);
 });
 const decidedBy = ({ zh, en }: Said): Said => said(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
 const clauses = computed(() => (summary ? say(summary.headline).match(/\P{P}+\p{P}*\s*/gu) : [titleOf(poll)]));
 const isFixed = computed(() => !awaitsPhotos.value && !poll.start_delayed);
-const timeLeft = computed(() => (ends.value !== undefined && isFixed.value && Date.parse(ends.value) > now.value ? left(ends.value, now.value) : undefined));
+const timeLeft = computed(() =>
+  ends.value !== undefined && isFixed.value && Date.parse(ends.value) > now.value
+    ? left(ends.value, now.value)
+    : undefined,
+);
 </script>
 
 <template>

@@ -17,8 +17,17 @@ const VOTES = said('看票数', 'The votes');
 </script>
 
 <template>
-  <p v-if="summary.tone === 'warn'" class="note warn"><AppIcon :icon="Info" /><span class="grow">{{ say(summary.detail) }}</span></p>
-  <FacesCard v-for="({ elected }, index) in elections" :key="index" :title="say(ELECTED)" :faces="elected" :link="say(VOTES)" :href="linkTo('result')" />
+  <p v-if="summary.tone === 'warn'" class="note warn"
+    ><AppIcon :icon="Info" /><span class="grow">{{ say(summary.detail) }}</span></p
+  >
+  <FacesCard
+    v-for="({ elected }, index) in elections"
+    :key="index"
+    :title="say(ELECTED)"
+    :faces="elected"
+    :link="say(VOTES)"
+    :href="linkTo('result')"
+  />
   <div v-if="tagged.length > 0" class="card lines outcomes">
     <a v-for="({ title, word, tone, meaning }, index) in tagged" :key="index" class="go small" :href="linkTo('result')">
       <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
@@ -26,5 +35,7 @@ const VOTES = said('看票数', 'The votes');
       <span v-if="meaning" class="soft meaning">{{ say(meaning) }}</span>
     </a>
   </div>
-  <p v-if="summary.unanswered" class="note warn"><AppIcon :icon="Info" /><a :href="linkTo('objections')">{{ say(summary.unanswered) }}</a></p>
+  <p v-if="summary.unanswered" class="note warn"
+    ><AppIcon :icon="Info" /><a :href="linkTo('objections')">{{ say(summary.unanswered) }}</a></p
+  >
 </template>

@@ -45,7 +45,13 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
             return { name, photo: candidates[position]?.photo };
           })
         : [];
-    return { title: item.title, ...tagOf(outcome), meaning: meaningOf(outcome), elected, isComplete: outcome.verdict === 'complete' };
+    return {
+      title: item.title,
+      ...tagOf(outcome),
+      meaning: meaningOf(outcome),
+      elected,
+      isComplete: outcome.verdict === 'complete',
+    };
   });
 
   const { took_part: part, entitled: whole } = certified.participation;

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** The digests of a poll's annexes, and whether a file that somebody holds is one of them. The file stays on the device. */
+/**
+ * The digests of a poll's annexes, and whether a file that somebody holds is one of them. The file stays on the device.
+ */
 import { Hash } from 'lucide';
 import { ref, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -23,7 +25,8 @@ const W = {
   ),
   unreadable: said('这份文件读不出来，请再选一次。', 'This file cannot be read; choose it again.'),
 };
-const same = (title: string): Said => said(`这份文件就是公告的附件《${title}》，没有改过。`, `This file is the announced annex “${title}”, unchanged.`);
+const same = (title: string): Said =>
+  said(`这份文件就是公告的附件《${title}》，没有改过。`, `This file is the announced annex “${title}”, unchanged.`);
 const id = useId();
 const verdict = ref<{ readonly holds: boolean; readonly words: Said }>();
 

@@ -44,7 +44,9 @@ const find = (): Promise<unknown> =>
     forget();
     const { building, stair, room: number } = unit.value;
     try {
-      found.value = await fetchJson(`${source}${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`);
+      found.value = await fetchJson(
+        `${source}${query({ building: building.trim(), stair: stair.trim(), room: number.trim() })}`,
+      );
     } catch (reason) {
       const refused = asRefused(reason);
       if (refused.code !== 'outside_extent') throw refused;
@@ -64,7 +66,10 @@ const T = {
     '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
     'No such flat shares the cost. Check how you wrote it; flats outside the extent bear nothing.',
   ),
-  outside: said('这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。', 'This flat lies outside the extent: it pays nothing of this, and has no vote.'),
+  outside: said(
+    '这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。',
+    'This flat lies outside the extent: it pays nothing of this, and has no vote.',
+  ),
   incomplete: said(
     '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',
     'Not found. Choose a flat that is offered above, or fill in both building and stair, and look again.',
@@ -89,7 +94,9 @@ const T = {
             }}<b class="own-share">{{ say(money(flat.amounts[at] ?? 0)) }}</b>
           </p>
         </div>
-        <p v-if="found.items.length === 0" class="panel warn">{{ say(unit.building.trim() && unit.stair.trim() ? T.none : T.incomplete) }}</p>
+        <p v-if="found.items.length === 0" class="panel warn">{{
+          say(unit.building.trim() && unit.stair.trim() ? T.none : T.incomplete)
+        }}</p>
         <p v-else-if="found.next" class="panel warn">{{ say(T.more) }}</p>
       </template>
     </div>

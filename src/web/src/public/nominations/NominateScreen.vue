@@ -27,7 +27,16 @@ function act(): void {
 </script>
 
 <template>
-  <NomineePart v-if="kept" :key="kept.secret" :poll="poll" :secret="kept.secret" :number="kept.number" may-act @act="act" @leave="kept = undefined" />
+  <NomineePart
+    v-if="kept"
+    :key="kept.secret"
+    :poll="poll"
+    :secret="kept.secret"
+    :number="kept.number"
+    may-act
+    @act="act"
+    @leave="kept = undefined"
+  />
   <OwnerGate
     v-else-if="wish.toLook || wish.toAct || session.owner"
     v-slot="{ pass, name, hasCode, leave }"
@@ -36,13 +45,24 @@ function act(): void {
     :ways="PHONE_WAYS"
     :advice="W.noCode"
   >
-    <NomineePart :key="pass" :poll="poll" :secret="pass" :name="name" :may-act="hasCode" @act="act" @expired="leave('expired')" @leave="leave('other_owner')" />
+    <NomineePart
+      :key="pass"
+      :poll="poll"
+      :secret="pass"
+      :name="name"
+      :may-act="hasCode"
+      @act="act"
+      @expired="leave('expired')"
+      @leave="leave('other_owner')"
+    />
   </OwnerGate>
   <template v-else>
     <p class="card">{{ say(poll.state === 'nominating' ? W.intro : W.closed) }}</p>
     <FindKept @found="kept = $event" />
     <div class="foot">
-      <button type="button" class="button main" @click="wish.toLook = true">{{ say(poll.state === 'nominating' ? W.begin : W.mine) }}</button>
+      <button type="button" class="button main" @click="wish.toLook = true">{{
+        say(poll.state === 'nominating' ? W.begin : W.mine)
+      }}</button>
     </div>
   </template>
 </template>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One person's nomination in a poll, or the form for it. An owner's pass opens it, or a link with its number and secret. */
+/**
+ * One person's nomination in a poll, or the form for it. An owner's pass opens it, or a link with its number and
+ * secret.
+ */
 import { Check } from 'lucide';
 import { computed, reactive, ref, watch } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
@@ -55,7 +58,9 @@ watch(
 );
 
 const isRecommended = computed(() => own.value?.standing === 'awaits_consent');
-const takesForm = computed(() => isRecommended.value || (poll.state === 'nominating' && (!own.value || standsAgain.value)));
+const takesForm = computed(
+  () => isRecommended.value || (poll.state === 'nominating' && (!own.value || standsAgain.value)),
+);
 
 const handIn = (): Promise<void> =>
   send(async () => {
@@ -95,26 +100,42 @@ async function reload(): Promise<void> {
         <FormFields :answers="answers" :wrong="wrong" />
         <PrivacyNote />
         <FormProblem :problem="problem" />
-        <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : handInAs(name)) }}</button></div>
+        <div class="foot"
+          ><button type="submit" class="button main" :disabled="sending">{{
+            say(sending ? W.sending : handInAs(name))
+          }}</button></div
+        >
       </form>
       <template v-else>
         <p v-if="!isRecommended" class="card">{{ say(W.intro) }}</p>
-        <div class="foot"><button type="button" class="button main" @click="emit('act')">{{ say(isRecommended ? W.answer : W.begin) }}</button></div>
+        <div class="foot"
+          ><button type="button" class="button main" @click="emit('act')">{{
+            say(isRecommended ? W.answer : W.begin)
+          }}</button></div
+        >
       </template>
     </template>
     <p v-else-if="!own" class="card">{{ say(W.closed) }}</p>
     <PhotoStep v-else-if="progress.needsPhoto && mayAct" :kept="{ number: own.number, secret }" @finished="finish" />
     <template v-else>
-      <p v-if="isNew" class="note good" role="status"><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p>
+      <p v-if="isNew" class="note good" role="status"
+        ><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p
+      >
       <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :poll="poll" :reload="reload" @act="emit('act')" />
       <template v-if="poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll)">
         <p class="panel">{{ say(W.carriedOver) }}</p>
         <RoundLinks v-if="poll.repeated_by" :poll="poll" />
         <OtherPolls v-else :community="poll.community" :poll="poll.id" />
       </template>
-      <button v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'" type="button" class="button" @click="standsAgain = true">{{
-        say(W.again)
-      }}</button>
+      <button
+        v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'"
+        type="button"
+        class="button"
+        @click="standsAgain = true"
+        >{{
+          say(W.again)
+        }}</button
+      >
     </template>
   </AskedPart>
 </template>

@@ -37,7 +37,12 @@ const answers = shallowRef<Answers>();
 const sure = ref(false);
 const isEditable = computed(() => poll.state === 'nominating' || poll.state === 'candidates_published');
 /** A nomination can be withdrawn until the count. */
-const open = computed(() => reached(poll, 'nominating') && !reached(poll, 'counted') && ['in_review', 'accepted', 'rejected'].includes(own.standing));
+const open = computed(
+  () =>
+    reached(poll, 'nominating') &&
+    !reached(poll, 'counted') &&
+    ['in_review', 'accepted', 'rejected'].includes(own.standing),
+);
 
 /** Also after a refusal: the version may be stale, or the pass may have ended. */
 const sendAndReload = (attempt: () => Promise<void>): Promise<void> =>
@@ -51,7 +56,11 @@ const sendAndReload = (attempt: () => Promise<void>): Promise<void> =>
 const change = (): Promise<void> =>
   sendAndReload(async () => {
     if (!answers.value) return;
-    await fetchJson(route, { method: 'PUT', body: toForm(answers.value), headers: { ...headers, 'If-Match': `"${own.version}"` } });
+    await fetchJson(route, {
+      method: 'PUT',
+      body: toForm(answers.value),
+      headers: { ...headers, 'If-Match': `"${own.version}"` },
+    });
     answers.value = undefined;
     window.scrollTo(0, 0);
   });
@@ -73,7 +82,9 @@ const withdraw = (): Promise<void> =>
     </template>
     <p v-if="poll.state === 'roll_published' && poll.round === 1">{{ say(W.notYetOpen) }}</p>
     <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
-    <p v-if="own.standing === 'in_review'" class="small">{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p>
+    <p v-if="own.standing === 'in_review'" class="small"
+      >{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
+    >
     <p class="small soft">{{ groupedSerial(own.number) }}</p>
   </section>
 
@@ -91,9 +102,13 @@ const withdraw = (): Promise<void> =>
         <PrivacyNote />
         <button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.change) }}</button>
       </form>
-      <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{ say(W.edit) }}</button>
+      <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{
+        say(W.edit)
+      }}</button>
       <button v-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
-      <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{ say(W.withdrawSure) }}</button>
+      <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{
+        say(W.withdrawSure)
+      }}</button>
     </section>
   </template>
   <FormProblem :problem="problem" />

@@ -18,7 +18,11 @@ const taken = ref('');
 const add = (file: File): Promise<void> =>
   send(async () => {
     const ready = await prepared(file);
-    await fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, { file: ready, headers: withSecret(kept), patience: 120_000 });
+    await fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, {
+      file: ready,
+      headers: withSecret(kept),
+      patience: 120_000,
+    });
     URL.revokeObjectURL(taken.value);
     taken.value = URL.createObjectURL(ready);
     emit('added');

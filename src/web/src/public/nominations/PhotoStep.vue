@@ -17,6 +17,8 @@ onMounted(() => heading.value?.focus());
   <h2 ref="heading" tabindex="-1">{{ say(W.lastStep) }}</h2>
   <div class="card"><PhotoPart :kept="kept" :is-there="isThere" @added="isThere = true" /></div>
   <div class="foot">
-    <button type="button" class="button" :class="{ main: isThere }" @click="$emit('finished')">{{ say(isThere ? W.finish : W.photoLater) }}</button>
+    <button type="button" class="button" :class="{ main: isThere }" @click="$emit('finished')">{{
+      say(isThere ? W.finish : W.photoLater)
+    }}</button>
   </div>
 </template>

@@ -11,7 +11,10 @@ import { W } from '../words.ts';
 import NoticesScreen from './NoticesScreen.vue';
 
 const asked = ask(async () => (await orNone(fetchJson(path('notices')))) !== null);
-const EARLY = said('业主名册还没有公布。已经发布的公告在下面。', 'The roll of owners is not published yet. The notices so far are below.');
+const EARLY = said(
+  '业主名册还没有公布。已经发布的公告在下面。',
+  'The roll of owners is not published yet. The notices so far are below.',
+);
 </script>
 
 <template>

@@ -17,7 +17,10 @@ async function choose(id?: string): Promise<void> {
 }
 
 const T = {
-  fromRoll: said('工作人员能看到您的姓名、房号和名册上的手机号。', 'The staff see your name, your flat and your number on the roll.'),
+  fromRoll: said(
+    '工作人员能看到您的姓名、房号和名册上的手机号。',
+    'The staff see your name, your flat and your number on the roll.',
+  ),
   notMe: said('不是我，另外填', 'Not me: enter other details'),
   typed: said(
     '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
@@ -28,7 +31,9 @@ const T = {
 
 <template>
   <div v-if="sender.owner" class="field">
-    <b ref="heading" tabindex="-1">{{ say(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b>
+    <b ref="heading" tabindex="-1"
+      >{{ say(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b
+    >
     <p class="hint">{{ say(T.fromRoll) }}</p>
     <button type="button" class="quiet" @click="choose()">{{ say(T.notMe) }}</button>
   </div>

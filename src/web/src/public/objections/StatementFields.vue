@@ -25,7 +25,14 @@ function hint(field: keyof Statement): string {
 </script>
 
 <template>
-  <TextField v-model="fields.text" :label="say(words.text)" :hint="hint('text')" :lines="5" :most="2000" :wrong="wrong['text']" />
+  <TextField
+    v-model="fields.text"
+    :label="say(words.text)"
+    :hint="hint('text')"
+    :lines="5"
+    :most="2000"
+    :wrong="wrong['text']"
+  />
   <SenderLine v-if="sender" :sender="sender" />
   <template v-for="part in !sender || sender.isTyping ? parts : []" :key="part">
     <TextField
@@ -38,8 +45,21 @@ function hint(field: keyof Statement): string {
       :wrong="wrong['contact']"
     />
     <template v-else>
-      <TextField v-model="fields.name" :label="say(words.name)" :hint="hint('name')" :most="40" :autocomplete="isOwn ? 'name' : 'off'" :wrong="wrong['name']" />
-      <TextField v-model="fields.room" :label="say(words.room)" :hint="hint('room')" :most="60" :wrong="wrong['room']" />
+      <TextField
+        v-model="fields.name"
+        :label="say(words.name)"
+        :hint="hint('name')"
+        :most="40"
+        :autocomplete="isOwn ? 'name' : 'off'"
+        :wrong="wrong['name']"
+      />
+      <TextField
+        v-model="fields.room"
+        :label="say(words.room)"
+        :hint="hint('room')"
+        :most="60"
+        :wrong="wrong['room']"
+      />
     </template>
   </template>
 </template>

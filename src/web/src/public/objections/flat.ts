@@ -1,4 +1,7 @@
-/** The flat that somebody found on a list, on its way into the form of an objection. It stands behind `#`, so the service does not see it. */
+/**
+ * The flat that somebody found on a list, on its way into the form of an objection. It stands behind `#`, so the
+ * service does not see it.
+ */
 import { linkTo } from '../place.ts';
 
 export interface Flat {
@@ -22,7 +25,9 @@ export function readObjectionLink(more: string): { about: string; isOwn: boolean
 function readFlat(text: string): Flat | undefined {
   try {
     const [building, stair, room] = JSON.parse(text) as unknown[];
-    return typeof building === 'string' && typeof stair === 'string' && typeof room === 'string' ? { building, stair, room } : undefined;
+    return typeof building === 'string' && typeof stair === 'string' && typeof room === 'string'
+      ? { building, stair, room }
+      : undefined;
   } catch {
     return undefined;
   }

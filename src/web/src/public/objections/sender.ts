@@ -17,7 +17,11 @@ export interface Sender {
   /** Without an id, the details are typed. */
   choose(this: void, id?: string): void;
   /** Runs the request with the statement's part of the body, and with the owner's pass if there is one. */
-  send<T>(this: void, statement: Statement, request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>): Promise<T>;
+  send<T>(
+    this: void,
+    statement: Statement,
+    request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>,
+  ): Promise<T>;
 }
 
 export function useSender(community: string): Sender {
@@ -32,9 +36,14 @@ export function useSender(community: string): Sender {
       wantsToType.value = id === undefined;
       if (id !== undefined && id !== session.owner?.id) session.choose(id);
     },
-    async send<T>(statement: Statement, request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>): Promise<T> {
+    async send<T>(
+      statement: Statement,
+      request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>,
+    ): Promise<T> {
       await session.findOwner();
-      return owner.value ? session.withPass(({ headers }) => request({ text: statement.text.trim() }, headers)) : request(readStatement(statement), {});
+      return owner.value
+        ? session.withPass(({ headers }) => request({ text: statement.text.trim() }, headers))
+        : request(readStatement(statement), {});
     },
   });
 }
@@ -53,11 +62,23 @@ export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: S
   const sms =
     hasMobile && isToldBySms(subject)
       ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
-      : said('答复不会另外通知，请过几天再来看。', 'No message will tell you of the answer, so look again in a few days.');
+      : said(
+          '答复不会另外通知，请过几天再来看。',
+          'No message will tell you of the answer, so look again in a few days.',
+        );
   const where = owner
-    ? said('原话和答复都在“我家”里，不用记编号。', 'Your words and the answer are under “My home”; you need not note the number.')
+    ? said(
+        '原话和答复都在“我家”里，不用记编号。',
+        'Your words and the answer are under “My home”; you need not note the number.',
+      )
     : subject === 'issue'
-      ? said('答复公开在小区主页的“议事”里，按这个编号找。', 'The answer is published under “Issues” on the estate’s page, with this number.')
-      : said('答复公开在“异议与答复”里，按这个编号找。', 'The answer is published under “Objections and answers”, with this number.');
+      ? said(
+          '答复公开在小区主页的“议事”里，按这个编号找。',
+          'The answer is published under “Issues” on the estate’s page, with this number.',
+        )
+      : said(
+          '答复公开在“异议与答复”里，按这个编号找。',
+          'The answer is published under “Objections and answers”, with this number.',
+        );
   return said(sms.zh + where.zh, `${sms.en} ${where.en}`);
 }

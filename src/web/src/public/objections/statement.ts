@@ -18,6 +18,7 @@ const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 �
 
 /** The statement as it is sent. It throws what a form shows at the field. */
 export function readStatement({ text, name, room, contact }: Statement): Statement {
-  if (isMistypedPhone(contact)) throw new Refused('fields', say(W.fix), 422, 0, '', [{ pointer: '/contact', detail: say(WRONG_PHONE) }]);
+  if (isMistypedPhone(contact))
+    throw new Refused('fields', say(W.fix), 422, 0, '', [{ pointer: '/contact', detail: say(WRONG_PHONE) }]);
   return { text: text.trim(), name: name.trim(), room: room.trim(), contact: contact.trim() };
 }

@@ -1,7 +1,28 @@
 <script setup lang="ts">
 /** Lines that lead to parts of the page. */
-import { CalendarDays, ChartNoAxesColumn, ChevronRight, ClipboardList, Download, House, Image, ListChecks, Mail, Megaphone } from 'lucide';
-import { MessageSquareText, ScrollText, SearchCheck, ShieldCheck, SquarePen, UserPlus, Users, Vote, type IconNode } from 'lucide';
+import {
+  CalendarDays,
+  ChartNoAxesColumn,
+  ChevronRight,
+  ClipboardList,
+  Download,
+  House,
+  Image,
+  ListChecks,
+  Mail,
+  Megaphone,
+} from 'lucide';
+import {
+  MessageSquareText,
+  ScrollText,
+  SearchCheck,
+  ShieldCheck,
+  SquarePen,
+  UserPlus,
+  Users,
+  Vote,
+  type IconNode,
+} from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';

@@ -8,15 +8,26 @@ defineProps<{ by: Enterer /** A poll's convener. A notice names its body in its 
 
 const T = {
   poll: (role: Said, body: Said): Said =>
-    said(`这次表决是${role.zh}以${body.zh}的名义录入的（代录）。`, `This vote was entered by ${role.en} in the name of ${body.en.toLowerCase()}.`),
+    said(
+      `这次表决是${role.zh}以${body.zh}的名义录入的（代录）。`,
+      `This vote was entered by ${role.en} in the name of ${body.en.toLowerCase()}.`,
+    ),
   notice: (role: Said): Said =>
-    said(`这份公告是${role.zh}以落款单位的名义录入的（代录）。`, `This notice was entered by ${role.en} in the name of the body that signs it.`),
-  staff: said('小区工作人员指本小区的业委会、筹备组等，不是物业。', ' The staff are the estate’s own committee or group, not the property company.'),
+    said(
+      `这份公告是${role.zh}以落款单位的名义录入的（代录）。`,
+      `This notice was entered by ${role.en} in the name of the body that signs it.`,
+    ),
+  staff: said(
+    '小区工作人员指本小区的业委会、筹备组等，不是物业。',
+    ' The staff are the estate’s own committee or group, not the property company.',
+  ),
 };
 </script>
 
 <template>
   <p class="panel warn">
-    {{ say(convener ? T.poll(ENTERERS[by], convener) : T.notice(ENTERERS[by])) }}{{ ['chair', 'member', 'staff'].includes(by) ? say(T.staff) : '' }}
+    {{ say(convener ? T.poll(ENTERERS[by], convener) : T.notice(ENTERERS[by])) }}{{
+      ['chair', 'member', 'staff'].includes(by) ? say(T.staff) : ''
+    }}
   </p>
 </template>

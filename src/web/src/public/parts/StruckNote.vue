@@ -16,7 +16,9 @@ const MEANS = said(
   <section v-if="struck.length > 0" class="panel warn">
     <h2>{{ say(HEADING) }}</h2>
     <ul>
-      <li v-for="own in struck" :key="own.candidate"><b lang="zh-CN">{{ own.name }}</b>{{ say(said('：', ': ')) }}{{ say(struckSaid(own)) }}</li>
+      <li v-for="own in struck" :key="own.candidate"
+        ><b lang="zh-CN">{{ own.name }}</b>{{ say(said('：', ': ')) }}{{ say(struckSaid(own)) }}</li
+      >
     </ul>
     <p>{{ say(MEANS) }}</p>
   </section>

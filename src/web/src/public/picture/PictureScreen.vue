@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The result as a picture to pass on, with a QR code that leads to this page. It is shown, because WeChat's browser saves no files. */
+/**
+ * The result as a picture to pass on, with a QR code that leads to this page. It is shown, because WeChat's browser
+ * saves no files.
+ */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -15,9 +18,15 @@ const { poll } = defineProps<{ poll: Poll }>();
 const asked = ask(() => loadSummary(poll));
 
 const W = {
-  hold: said('按住图片，选“保存图片”，就可以发给邻居。', 'Hold the picture and choose “save”; then you can pass it on.'),
+  hold: said(
+    '按住图片，选“保存图片”，就可以发给邻居。',
+    'Hold the picture and choose “save”; then you can pass it on.',
+  ),
   save: said('下载图片', 'Download the picture'),
-  notDrawn: said('这部手机画不出图片，请返回后截屏。', 'This phone cannot draw the picture. Go back and take a screenshot.'),
+  notDrawn: said(
+    '这部手机画不出图片，请返回后截屏。',
+    'This phone cannot draw the picture. Go back and take a screenshot.',
+  ),
   notFinal: said('结果还在公示，尚未生效。', 'The result is not final yet.'),
   final: said('结果已经生效。', 'The result is final.'),
   ended: said('公示期已满，表决结束。', 'The time to object is over.'),
@@ -31,8 +40,13 @@ const ABREAST = 4;
 function linesOf({ title, word, tone, elected }: ItemSummary): Line[] {
   const names = elected.map(({ name }) => name);
   const abreast = Math.ceil(names.length / Math.ceil(names.length / ABREAST));
-  const rows = names.flatMap((_, index) => (index % abreast === 0 ? [names.slice(index, index + abreast).join('、')] : []));
-  return [{ name: title, value: say(word), isGood: tone === 'good' }, ...rows.map((row, index) => (index === 0 ? say(W.elected) + row : row))];
+  const rows = names.flatMap((_, index) =>
+    index % abreast === 0 ? [names.slice(index, index + abreast).join('、')] : [],
+  );
+  return [
+    { name: title, value: say(word), isGood: tone === 'good' },
+    ...rows.map((row, index) => (index === 0 ? say(W.elected) + row : row)),
+  ];
 }
 
 const lines = computed((): [string, ...Line[]] => {
@@ -47,7 +61,9 @@ const lines = computed((): [string, ...Line[]] => {
   ];
 });
 const picture = computed(() => pictureOf(lines.value, location.origin + location.pathname, say(W.scan)));
-const words = computed(() => lines.value.map((line) => (typeof line === 'string' ? line : `${line.name} ${line.value}`)).join(' '));
+const words = computed(() =>
+  lines.value.map((line) => (typeof line === 'string' ? line : `${line.name} ${line.value}`)).join(' '),
+);
 </script>
 
 <template>

@@ -38,11 +38,24 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
       <span class="standing">{{ say(W.outcome) }}</span>
     </p>
     <ul class="ranking">
-      <li v-for="(row, index) in listAnswers(item)" :key="index" :class="{ cut: index === item.readings.by_rule.approvals.length }">
+      <li
+        v-for="(row, index) in listAnswers(item)"
+        :key="index"
+        :class="{ cut: index === item.readings.by_rule.approvals.length }"
+      >
         <component :is="row.isChosen ? 'b' : 'span'" :lang="langOf(row.name)">{{ say(row.name) }}</component>
         <div v-for="{ side, words } in SIDES" :key="side" class="votes" :class="{ 'by-area': side === 'area' }">
-          <ShareMeter :part="row.votes[side]" :whole="whole[side]" :needed="row.mark && whole[side] * row.mark" :pale="!row.isChosen" />
-          <span>{{ say(words(row.votes[side])) }}<br /><span class="soft">{{ shortPercent(row.votes[side], whole[side]) }}</span></span>
+          <ShareMeter
+            :part="row.votes[side]"
+            :whole="whole[side]"
+            :needed="row.mark && whole[side] * row.mark"
+            :pale="!row.isChosen"
+          />
+          <span
+            >{{ say(words(row.votes[side])) }}<br /><span class="soft">{{
+              shortPercent(row.votes[side], whole[side])
+            }}</span></span
+          >
         </div>
         <div class="standing">
           <span v-if="row.standing" :class="row.isChosen ? 'tag solid' : row.goesOn ? 'tag warn' : 'soft small'"
@@ -52,7 +65,9 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said 
       </li>
     </ul>
     <p class="soft small">
-      <template v-if="unanswered > 0">{{ say(W.unanswered) }} {{ say(people(unanswered)) }} · </template>{{ say(describeOtherReading(item)) }}
+      <template v-if="unanswered > 0">{{ say(W.unanswered) }} {{ say(people(unanswered)) }} · </template>{{
+        say(describeOtherReading(item))
+      }}
     </p>
   </section>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A result for the desk and the public page: the verdict, the items drawn, and folded away the sentences of the law, all figures and the
- * codes. The figures are read out of the signed certificate, whose signature is checked here.
+ * A result for the desk and the public page: the verdict, the items drawn, and folded away the sentences of the law,
+ * all figures and the codes. The figures are read out of the signed certificate, whose signature is checked here.
  */
 import { Scale, ShieldCheck, Table2 } from 'lucide';
 import { computed } from 'vue';
@@ -28,11 +28,18 @@ const { result, poll, lot } = defineProps<{ result: Result; poll: ResultPoll; lo
 defineSlots<{ /** Below the verdict. */ urgent?(): unknown /** Below the items. */; default?(): unknown }>();
 
 const items = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
-const elections = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])));
-const choices = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'choice' ? [{ item, number }] : [])));
-const matters = computed(() => items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])));
+const elections = computed(() =>
+  items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])),
+);
+const choices = computed(() =>
+  items.value.flatMap(({ item, number }) => (item.type === 'choice' ? [{ item, number }] : [])),
+);
+const matters = computed(() =>
+  items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])),
+);
 /** A lot gives seats here only if it comes out the same on this device. */
-const lotOf = (item: Decided): Schema<'TieLot'> | null => (lot && item.type === 'committee' && lotHolds(lot, item) ? lot : null);
+const lotOf = (item: Decided): Schema<'TieLot'> | null =>
+  lot && item.type === 'committee' && lotHolds(lot, item) ? lot : null;
 const verdict = computed(() => verdictOf(result.certified.items.map((item) => outcomeOf(item, lotOf(item)))));
 const isSameOtherwise = ({ readings }: Decided): boolean => readings.otherwise.verdict === readings.by_rule.verdict;
 
@@ -51,7 +58,14 @@ const WAYS = ['electronic', 'paper', 'assisted'] as const;
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
     <slot name="urgent" />
     <div class="side-by-side">
-      <CommitteeResult v-for="{ item, number } in elections" :key="number" :item="item" :number="number" :poll="poll" :lot="lotOf(item)" />
+      <CommitteeResult
+        v-for="{ item, number } in elections"
+        :key="number"
+        :item="item"
+        :number="number"
+        :poll="poll"
+        :lot="lotOf(item)"
+      />
       <ChoiceResult v-for="{ item, number } in choices" :key="number" :item="item" :number="number" />
       <section v-if="matters.length > 0" class="card matters">
         <header>
@@ -78,13 +92,16 @@ const WAYS = ['electronic', 'paper', 'assisted'] as const;
         <p class="soft small">{{ say(W.shares) }}</p>
         <h3>{{ say(W.channels) }}</h3>
         <p v-for="way in WAYS" :key="way">
-          {{ say(W[way]) }} {{ say(people(result.certified.participation[way].people)) }} · {{ say(area(result.certified.participation[way].area)) }}
+          {{ say(W[way]) }} {{ say(people(result.certified.participation[way].people)) }} ·
+          {{ say(area(result.certified.participation[way].area)) }}
         </p>
       </FoldPart>
       <FoldPart :icon="ShieldCheck" :title="say(W.codes)" :hint="signed.value ? say(W.signedShort) : undefined">
         <p v-if="signed.value"><b>✓ {{ say(W.signed) }}</b></p>
         <p>{{ say(W.digest) }}<br /><code>{{ result.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
-        <a class="button" :href="`/api/v1/public/polls/${poll.id}/certificate.jws`" download="certificate.jws">{{ say(W.certificate) }}</a>
+        <a class="button" :href="`/api/v1/public/polls/${poll.id}/certificate.jws`" download="certificate.jws">{{
+          say(W.certificate)
+        }}</a>
       </FoldPart>
     </div>
   </div>

@@ -18,7 +18,9 @@ defineProps<{ lot: Schema<'TieLot'>; item: Committee }>();
       <p v-if="one.seats.length > 0"
         ><b>{{ say(W.seats) }}<span lang="zh-CN">{{ one.seats.join('、') }}</span></b></p
       >
-      <p v-if="one.alternates.length > 0">{{ say(W.alternates) }}<span lang="zh-CN">{{ one.alternates.join('、') }}</span></p>
+      <p v-if="one.alternates.length > 0"
+        >{{ say(W.alternates) }}<span lang="zh-CN">{{ one.alternates.join('、') }}</span></p
+      >
     </template>
     <LotPart :lot="lot" :same="lotHolds(lot, item)" />
   </section>

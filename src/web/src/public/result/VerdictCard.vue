@@ -19,10 +19,16 @@ const SIDES = [
 <template>
   <section class="card result-verdict" :class="`is-${verdict.tone}`">
     <div class="sentence">
-      <span class="tile" :class="verdict.tone === 'good' ? 'solid' : 'lamp'"><AppIcon :icon="verdict.tone === 'good' ? Check : TriangleAlert" /></span>
+      <span class="tile" :class="verdict.tone === 'good' ? 'solid' : 'lamp'"
+        ><AppIcon :icon="verdict.tone === 'good' ? Check : TriangleAlert" /></span
+      >
       <div class="grow">
         <!-- A line breaks between the clauses of the Chinese sentence, not between a number and its noun. -->
-        <h2 :aria-label="say(verdict.headline)"><span v-for="clause in say(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{ clause }}</span></h2>
+        <h2 :aria-label="say(verdict.headline)"
+          ><span v-for="clause in say(verdict.headline).match(/\P{P}+\p{P}*\s*/gu)" :key="clause">{{
+            clause
+          }}</span></h2
+        >
         <p>{{ say(verdict.detail) }}</p>
       </div>
     </div>
@@ -32,7 +38,11 @@ const SIDES = [
           {{ say(name) }} {{ say(words(participation.took_part[side])) }}
           <b class="end">{{ shortPercent(participation.took_part[side], participation.entitled[side]) }}</b>
         </p>
-        <ShareMeter :part="participation.took_part[side]" :whole="participation.entitled[side]" :needed="(participation.entitled[side] * 2) / 3" />
+        <ShareMeter
+          :part="participation.took_part[side]"
+          :whole="participation.entitled[side]"
+          :needed="(participation.entitled[side] * 2) / 3"
+        />
       </div>
     </div>
   </section>

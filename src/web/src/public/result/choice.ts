@@ -17,7 +17,12 @@ const T = {
 
 export function findNeeded({ majority, readings }: Choice): { rule: Said; people: Said; area: Said } {
   const whole = readings.by_rule.took_part;
-  if (majority !== 'special') return { rule: T.half, people: peopleNeeded(Math.floor(whole.people / 2) + 1), area: areaNeeded(Math.floor(whole.area / 2)) };
+  if (majority !== 'special')
+    return {
+      rule: T.half,
+      people: peopleNeeded(Math.floor(whole.people / 2) + 1),
+      area: areaNeeded(Math.floor(whole.area / 2)),
+    };
   const [people, least] = [count(Math.ceil((3 * whole.people) / 4)), area(Math.ceil((3 * whole.area) / 4))];
   return {
     rule: T.threeQuarters,
@@ -42,7 +47,8 @@ function standingOf({ majority, readings: { by_rule: reading } }: Choice, positi
   if (!approval || reading.verdict === 'too_few_took_part') return undefined;
   if (reading.winner === position) return T.chosen;
   if (reading.run_off.includes(position)) return T.goesOn;
-  const suffices = (side: 'people' | 'area'): boolean => (majority === 'special' ? approval.standing[side] !== 'below' : approval.standing[side] === 'above');
+  const suffices = (side: 'people' | 'area'): boolean =>
+    majority === 'special' ? approval.standing[side] !== 'below' : approval.standing[side] === 'above';
   if (suffices('people') === suffices('area')) return T.notChosen;
   return suffices('people') ? T.littleArea : T.fewPeople;
 }
@@ -63,7 +69,11 @@ export function listAnswers(item: Choice): AnswerRow[] {
 }
 
 export function describeChoice(item: Choice): Said {
-  if (item.winner) return said(`“${item.winner.name}”得到的同意，人数和面积都够了。`, `“${item.winner.name}” has the majority of both people and area.`);
+  if (item.winner)
+    return said(
+      `“${item.winner.name}”得到的同意，人数和面积都够了。`,
+      `“${item.winner.name}” has the majority of both people and area.`,
+    );
   const meaning = meaningOf(outcomeOf(item)) ?? said('', '');
   if (item.readings.by_rule.verdict !== 'no_decision') return meaning;
   const then =
@@ -78,6 +88,11 @@ export function describeOtherReading({ readings: { by_rule: byRule, otherwise },
   const isSame = otherwise.verdict === byRule.verdict && otherwise.winner === byRule.winner;
   const chosen = otherwise.winner === undefined ? undefined : options[otherwise.winner]?.name;
   const { word } = tagOf({ type: 'choice', verdict: otherwise.verdict, chosen });
-  const end = isSame ? W.same : said(`${W.differs.zh}（${word.zh}），以上面的结果为准`, `${W.differs.en} (${word.en}); the result above is the one that holds`);
+  const end = isSame
+    ? W.same
+    : said(
+        `${W.differs.zh}（${word.zh}），以上面的结果为准`,
+        `${W.differs.en} (${word.en}); the result above is the one that holds`,
+      );
   return said(W.compared.zh + end.zh, W.compared.en + end.en);
 }

@@ -3,7 +3,17 @@ import type { Schema } from '../../base/asked.ts';
 import type { Committee } from './shape.ts';
 
 export type Standing =
-  'elected' | 'unseated' | 'drawn' | 'alternate' | 'tied' | 'struck' | 'outranked' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
+  | 'elected'
+  | 'unseated'
+  | 'drawn'
+  | 'alternate'
+  | 'tied'
+  | 'struck'
+  | 'outranked'
+  | 'notElected'
+  | 'fewPeople'
+  | 'littleArea'
+  | 'fewOfBoth';
 
 export interface Ranked {
   /** In the published order, from 0. */
@@ -24,7 +34,8 @@ function standingOf({ by_rule: reading }: Committee['readings'], position: numbe
   if (reading.elected.includes(position)) return reading.verdict === 'too_few_elected' ? 'unseated' : 'elected';
   const settled = lot?.settled ?? [];
   if (settled.some(({ seats }) => seats.includes(name))) return 'drawn';
-  if (reading.alternates.includes(position) || settled.some(({ alternates }) => alternates.includes(name))) return 'alternate';
+  if (reading.alternates.includes(position) || settled.some(({ alternates }) => alternates.includes(name)))
+    return 'alternate';
   if (reading.ties.some(({ candidates }) => candidates.includes(position))) return lot?.settled ? 'notElected' : 'tied';
   const { people, area } = reading.approvals[position]?.standing ?? {};
   if (people === 'above') return area === 'above' ? 'outranked' : 'littleArea';
@@ -53,7 +64,9 @@ export function rankCandidates({ options, readings }: Committee, struck: readonl
     );
   return sorted.map((candidate) => {
     if (struck.includes(candidate.position)) return { ...candidate, standing: 'struck', rank: undefined };
-    const rank = 1 + sorted.findIndex(({ votes }) => votes.people === candidate.votes.people && votes.area === candidate.votes.area);
+    const rank =
+      1 +
+      sorted.findIndex(({ votes }) => votes.people === candidate.votes.people && votes.area === candidate.votes.area);
     return { ...candidate, standing: standingOf(readings, candidate.position, candidate.name, lot), rank };
   });
 }

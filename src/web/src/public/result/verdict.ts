@@ -10,7 +10,13 @@ export type Tone = 'good' | 'warn';
 export type Outcome =
   | { readonly type: 'matter'; readonly verdict: string }
   | { readonly type: 'choice'; readonly verdict: string; readonly chosen?: string | undefined }
-  | { readonly type: 'committee'; readonly verdict: string; readonly seats: number; readonly elected: number; readonly least?: number };
+  | {
+      readonly type: 'committee';
+      readonly verdict: string;
+      readonly seats: number;
+      readonly elected: number;
+      readonly least?: number;
+    };
 
 export interface Verdict {
   readonly tone: Tone;
@@ -37,7 +43,10 @@ const MEANINGS: Readonly<Record<string, Said>> = {
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
     'Too few are in favour (major decisions need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
   ),
-  too_few_took_part: said('参与的人数或面积不到三分之二，这一项不作数。', 'Less than two thirds took part, by people or by area, so it is not decided.'),
+  too_few_took_part: said(
+    '参与的人数或面积不到三分之二，这一项不作数。',
+    'Less than two thirds took part, by people or by area, so it is not decided.',
+  ),
 };
 
 const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
@@ -45,13 +54,20 @@ const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
     '没有一个方案在人数和面积上都得到足够的同意；得票最多的也不算选中。',
     'No offer has the majority of both people and area; to lead is not enough.',
   ),
-  rejected: said('选“都不同意”的，人数和面积都过半。没有第二轮。', 'More than half, by people and by area, want none of the offers. There is no run-off.'),
+  rejected: said(
+    '选“都不同意”的，人数和面积都过半。没有第二轮。',
+    'More than half, by people and by area, want none of the offers. There is no run-off.',
+  ),
 };
 
 /** What an outcome means whose word does not say so itself. */
-export const meaningOf = ({ type, verdict }: Outcome): Said | undefined => (type === 'choice' ? CHOICE_MEANINGS[verdict] : undefined) ?? MEANINGS[verdict];
+export const meaningOf = ({ type, verdict }: Outcome): Said | undefined =>
+  (type === 'choice' ? CHOICE_MEANINGS[verdict] : undefined) ?? MEANINGS[verdict];
 
-/** The names of those who have a seat, by rank; then those whom a lot gave one. Nobody has a seat where no committee came about. */
+/**
+ * The names of those who have a seat, by rank; then those whom a lot gave one. Nobody has a seat where no committee
+ * came about.
+ */
 export function electedOf(item: Committee, lot?: Lot): string[] {
   if (item.readings.by_rule.verdict === 'too_few_elected') return [];
   return [...item.elected.map(({ name }) => name), ...(lot?.settled ?? []).flatMap(({ seats }) => seats)];
@@ -63,7 +79,13 @@ export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   if (item.type === 'matter') return { type: 'matter', verdict };
   if (item.type === 'choice') return { type: 'choice', verdict, chosen: item.winner?.name };
   const elected = electedOf(item, lot).length;
-  return { type: 'committee', verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict, seats: item.seats, elected, least: item.least };
+  return {
+    type: 'committee',
+    verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict,
+    seats: item.seats,
+    elected,
+    least: item.least,
+  };
 }
 
 /** Of a choice that was decided. */
@@ -80,7 +102,8 @@ export function tagOf(outcome: Outcome): { word: Said; tone: Tone } {
 }
 
 const several = (count: number, noun: string): string => `${String(count)} ${noun}${count === 1 ? '' : 's'}`;
-const join = (parts: readonly Said[], zh: string, en: string): Said => said(parts.map((part) => part.zh).join(zh), parts.map((part) => part.en).join(en));
+const join = (parts: readonly Said[], zh: string, en: string): Said =>
+  said(parts.map((part) => part.zh).join(zh), parts.map((part) => part.en).join(en));
 
 /** What an election brought about, and what it left open. */
 function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
@@ -95,40 +118,78 @@ function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
     return { done: said('业主委员会未能产生', 'no committee is elected'), open };
   }
   const [elected, left] = [String(outcome.elected), outcome.seats - outcome.elected];
-  const done = outcome.elected > 0 ? said(`${elected} 人当选`, `${elected} elected`) : said('候选人得票相同', 'the candidates are tied');
+  const done =
+    outcome.elected > 0
+      ? said(`${elected} 人当选`, `${elected} elected`)
+      : said('候选人得票相同', 'the candidates are tied');
   if (left === 0) return { done };
   if (outcome.verdict === 'tied')
-    return { done, open: said(`有 ${String(left)} 席得票相同，要另行决定。`, `A tie leaves ${several(left, 'seat')} to be decided apart.`) };
+    return {
+      done,
+      open: said(
+        `有 ${String(left)} 席得票相同，要另行决定。`,
+        `A tie leaves ${several(left, 'seat')} to be decided apart.`,
+      ),
+    };
   return { done, open: said(`有 ${String(left)} 席空缺。`, `Left empty: ${several(left, 'seat')}.`) };
 }
 
 const NO_QUORUM: Verdict = {
   tone: 'warn',
   headline: said('参与不足，没有形成有效决定', 'Too few took part: nothing is decided'),
-  detail: said('参与表决的人数和面积都要达到三分之二，这次没有达到。', 'Two thirds by people and by area have to take part. That was not reached.'),
+  detail: said(
+    '参与表决的人数和面积都要达到三分之二，这次没有达到。',
+    'Two thirds by people and by area have to take part. That was not reached.',
+  ),
 };
 const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by people and by area.');
 
 export function verdictOf(outcomes: readonly Outcome[]): Verdict {
   const howMany = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
-  const matters = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict && !choiceSaid(outcome)).length;
-  const [carried, rejected, undecided, tooFew] = [matters('carried'), matters('rejected'), howMany('no_decision'), howMany('too_few_took_part')];
+  const matters = (verdict: string): number =>
+    outcomes.filter((outcome) => outcome.verdict === verdict && !choiceSaid(outcome)).length;
+  const [carried, rejected, undecided, tooFew] = [
+    matters('carried'),
+    matters('rejected'),
+    howMany('no_decision'),
+    howMany('too_few_took_part'),
+  ];
   if (tooFew === outcomes.length) return NO_QUORUM;
 
   const elections = outcomes.map(electionSaid);
-  const done = [...elections.flatMap((election) => election.done ?? []), ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? [])];
+  const done = [
+    ...elections.flatMap((election) => election.done ?? []),
+    ...outcomes.flatMap((outcome) => choiceSaid(outcome) ?? []),
+  ];
   if (carried > 0) done.push(said(`${String(carried)} 项通过`, `${several(carried, 'proposal')} passed`));
-  const nothing = outcomes.every(({ type }) => type === 'choice') ? said('没有方案被选中', 'no offer is chosen') : said('没有事项通过', 'nothing passed');
+  const nothing = outcomes.every(({ type }) => type === 'choice')
+    ? said('没有方案被选中', 'no offer is chosen')
+    : said('没有事项通过', 'nothing passed');
   const what = done.length > 0 ? join(done, '，', ', ') : nothing;
 
   const rest = elections.flatMap((election) => election.open ?? []);
   if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'proposal')}.`));
   if (undecided > 0)
-    rest.push(said(`${String(undecided)} 项未形成决定：同意的不够，不能实施。`, `No decision on ${several(undecided, 'proposal')}: too few are in favour.`));
+    rest.push(
+      said(
+        `${String(undecided)} 项未形成决定：同意的不够，不能实施。`,
+        `No decision on ${several(undecided, 'proposal')}: too few are in favour.`,
+      ),
+    );
   // Where blank ballots do not count as taking part, one item can miss the two thirds that the others reach.
-  rest.push(tooFew > 0 ? said(`${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`, `Too few took part in ${several(tooFew, 'item')}.`) : QUORUM);
+  rest.push(
+    tooFew > 0
+      ? said(
+          `${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`,
+          `Too few took part in ${several(tooFew, 'item')}.`,
+        )
+      : QUORUM,
+  );
 
-  const isGood = outcomes.some((outcome) => tagOf(outcome).tone === 'good') && howMany('too_few_elected') + howMany('tied') + tooFew === 0;
-  const valid = tooFew > 0 ? said('部分事项表决有效', 'The vote is valid in part') : said('表决有效', 'The vote is valid');
+  const isGood =
+    outcomes.some((outcome) => tagOf(outcome).tone === 'good') &&
+    howMany('too_few_elected') + howMany('tied') + tooFew === 0;
+  const valid =
+    tooFew > 0 ? said('部分事项表决有效', 'The vote is valid in part') : said('表决有效', 'The vote is valid');
   return { tone: isGood ? 'good' : 'warn', headline: join([valid, what], '：', ': '), detail: join(rest, '', ' ') };
 }

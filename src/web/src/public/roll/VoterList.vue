@@ -1,7 +1,8 @@
 <script setup lang="ts" generic="Name extends 'roll' | 'participants'">
 /**
- * A list of voters that is published for a time 公示: search by flat, totals, and the whole list on demand. It is fetched anew each time and
- * stored nowhere. When the service says that the time is over, the list disappears from the screen too.
+ * A list of voters that is published for a time 公示: search by flat, totals, and the whole list on demand. It is
+ * fetched anew each time and stored nowhere. When the service says that the time is over, the list disappears from the
+ * screen too.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ResponseBody } from '../../api/responses.ts';
@@ -78,7 +79,8 @@ async function find(): Promise<void> {
   answer.value?.scrollIntoView({ block: 'nearest' });
 }
 
-const page = (cursor: string | undefined): Promise<Page<Voters['items'][number]>> => read({ cursor, limit: 100 }).then(({ voters }) => voters);
+const page = (cursor: string | undefined): Promise<Page<Voters['items'][number]>> =>
+  read({ cursor, limit: 100 }).then(({ voters }) => voters);
 const over = computed(() => totals.problem?.status === 410 || problem.value?.status === 410);
 
 // Somebody may leave the page open when the time ends.

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** How to vote. The way in is the code on each home's slip, so this page points to it, and to the ways for those who have none. */
+/**
+ * How to vote. The way in is the code on each home's slip, so this page points to it, and to the ways for those who
+ * have none.
+ */
 import { ChevronRight, FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -37,7 +40,12 @@ const kept = ask(() => loadKeptRequests(poll.id));
 </script>
 
 <template>
-  <RequestCard v-for="{ flat, request } in kept.value" :key="`${flat}/${request.way}`" :flat="flat" :request="request" />
+  <RequestCard
+    v-for="{ flat, request } in kept.value"
+    :key="`${flat}/${request.way}`"
+    :flat="flat"
+    :request="request"
+  />
   <section class="card" aria-labelledby="scan">
     <div class="row lead">
       <span class="tile good"><AppIcon :icon="ScanLine" /></span>
@@ -48,11 +56,17 @@ const kept = ask(() => loadKeptRequests(poll.id));
   </section>
   <section class="card lines" aria-labelledby="without">
     <div class="card-head"><h2 id="without">{{ say(W.without) }}</h2></div>
-    <a v-for="{ screen, icon, name } in WAYS" :key="screen" class="go" :href="`/e/${poll.community}#/${screen}/${poll.id}`"
+    <a
+      v-for="{ screen, icon, name } in WAYS"
+      :key="screen"
+      class="go"
+      :href="`/e/${poll.community}#/${screen}/${poll.id}`"
       ><AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a
     >
     <a v-if="!service.sms?.codes_only" class="go" href="/r"
-      ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon :icon="ChevronRight" /></a
+      ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon
+        :icon="ChevronRight"
+      /></a
     >
   </section>
   <HelperPart :poll="poll" />

@@ -21,7 +21,11 @@ import OwnDigits from './OwnDigits.vue';
 const files = computed(() =>
   unsent.value.map(({ round, text }) =>
     me.value?.member
-      ? { action: said(`存下第 ${round} 轮的文件`, `Save the file of round ${round}`), name: fileOf(round, me.value.member), text }
+      ? {
+          action: said(`存下第 ${round} 轮的文件`, `Save the file of round ${round}`),
+          name: fileOf(round, me.value.member),
+          text,
+        }
       : { action: T.savePublic, name: 'public-key.json', text },
   ),
 );
@@ -46,12 +50,16 @@ const saveCheckpoint = (): Promise<void> =>
   <template v-else>
     <p v-if="state.key" class="note good"><AppIcon :icon="CircleCheck" />{{ say(T.keyGood) }}</p>
     <p>{{ say(!link ? T.readyOffline : board?.stage === 'voting' ? T.ready : T.counting) }}</p>
-    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey"><AppIcon :icon="Download" />{{ say(T.saveMade) }}</button>
+    <button v-if="!link && me?.member" type="button" class="button main" @click="saveKey"
+      ><AppIcon :icon="Download" />{{ say(T.saveMade) }}</button
+    >
     <OwnDigits v-if="digest" :digest="digest" :own="me?.member ?? 0" :label="T.asked" />
     <FoldPart v-if="!state.key" :title="say(T.tryKey)" :icon="KeyRound"><KeyOpener /></FoldPart>
     <FoldPart v-if="link" :title="say(T.watch)" :icon="ShieldCheck">
       <p>{{ say(T.watchWhy) }}</p>
-      <button type="button" class="button" @click="saveCheckpoint"><AppIcon :icon="Download" />{{ say(T.saveCheckpoint) }}</button>
+      <button type="button" class="button" @click="saveCheckpoint"
+        ><AppIcon :icon="Download" />{{ say(T.saveCheckpoint) }}</button
+      >
     </FoldPart>
   </template>
 </template>

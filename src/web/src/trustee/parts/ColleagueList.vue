@@ -22,29 +22,42 @@ const known = computed((): Board => {
     messages: own.messages.map((sent, at) => state.progress?.messages[at] ?? sent),
     shared: own.shared || !!state.share,
   });
-  return link ? board : { ...board, trustees: board.trustees.map((own) => (own.place === board.place ? withOwn(own) : own)) };
+  return link
+    ? board
+    : { ...board, trustees: board.trustees.map((own) => (own.place === board.place ? withOwn(own) : own)) };
 });
 
 function standingOf(own: Colleague): { says: Said; owes?: true } {
   const { count, progress } = state;
   if (own.shared) return { says: STANDINGS.shared };
   if (board.stage === 'opening' || board.stage === 'counted') return { says: STANDINGS.spared };
-  if (board.stage === 'decrypting' || step.value === 'decrypt' || step.value === 'done') return { says: STANDINGS.decrypting, owes: true };
+  if (board.stage === 'decrypting' || step.value === 'decrypt' || step.value === 'done')
+    return { says: STANDINGS.decrypting, owes: true };
   // A board made of a key file alone does not know of Single trustees, who have the first numbers.
-  const hasSigned = own.signature || count?.signatures.some(({ owner }) => owner - count.owner === own.place - board.place);
-  if (isCounting.value && step.value !== 'rounds') return hasSigned ? { says: STANDINGS.signed } : { says: STANDINGS.signing, owes: true };
+  const hasSigned =
+    own.signature || count?.signatures.some(({ owner }) => owner - count.owner === own.place - board.place);
+  if (isCounting.value && step.value !== 'rounds')
+    return hasSigned ? { says: STANDINGS.signed } : { says: STANDINGS.signing, owes: true };
   const owed = state.key?.place && progress?.item && own.member ? undefined : ROUNDS[owedRound(known.value, own) - 1];
   return owed ? { says: owed, owes: true } : { says: STANDINGS.given };
 }
 
-const rows = computed(() => known.value.trustees.map((own) => ({ name: own.name + (own.place === board.place ? say(T.you) : ''), ...standingOf(own) })));
+const rows = computed(() =>
+  known.value.trustees.map((own) => ({
+    name: own.name + (own.place === board.place ? say(T.you) : ''),
+    ...standingOf(own),
+  })),
+);
 const waiting = computed(() => {
   const names = rows.value.filter(({ owes }) => owes).map(({ name }) => name);
   return names.length > 0 && said(`正在等：${names.join('、')}`, `Waiting for: ${names.join(', ')}`);
 });
 const needed = computed(() => {
   const count = board.threshold + board.trustees.filter(({ member }) => !member).length;
-  return said(`做钥匙要人人参加，开票要 ${count} 位。`, `All take part in making the key; ${count} are needed to open the sums.`);
+  return said(
+    `做钥匙要人人参加，开票要 ${count} 位。`,
+    `All take part in making the key; ${count} are needed to open the sums.`,
+  );
 });
 </script>
 
@@ -54,7 +67,8 @@ const needed = computed(() => {
     <p role="status"><strong v-if="waiting">{{ say(waiting) }}</strong></p>
     <ul class="rows"
       ><li v-for="({ name, says, owes }, at) in rows" :key="at"
-        ><span lang="zh-CN">{{ name }}</span> <span class="tag" :class="owes ? 'warn' : 'good'">{{ say(says) }}</span></li
+        ><span lang="zh-CN">{{ name }}</span>{{ ' '
+        }}<span class="tag" :class="owes ? 'warn' : 'good'">{{ say(says) }}</span></li
       ></ul
     >
     <p class="hint">{{ say(needed) }}</p>

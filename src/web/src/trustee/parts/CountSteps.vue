@@ -40,12 +40,18 @@ const lockedIn = (name: string): Said =>
   <p v-if="state.lockedFile && step !== 'done'" class="panel">{{ say(lockedIn(state.lockedFile)) }}</p>
   <OutgoingFiles :files="files" />
   <template v-if="step === 'check'">
-    <p v-if="objection" class="panel bad" role="alert"><strong>✗ {{ say(T.doNotSign) }}</strong> {{ say(objection) }}</p>
+    <p v-if="objection" class="panel bad" role="alert"
+      ><strong>✗ {{ say(T.doNotSign) }}</strong> {{ say(objection) }}</p
+    >
     <p v-else>{{ say(T.checkWhy) }}</p>
     <p v-if="record.state.step === 'working'">
-      <progress :value="record.state.progress.part" :aria-label="say(STEPS.check[1])" />{{ record.state.timeLeft && say(record.state.timeLeft) }}
+      <progress :value="record.state.progress.part" :aria-label="say(STEPS.check[1])" />{{
+        record.state.timeLeft && say(record.state.timeLeft)
+      }}
     </p>
-    <button v-else-if="link" type="button" class="button" :class="{ main: !report }" @click="fetchRecord">{{ say(T.check) }}</button>
+    <button v-else-if="link" type="button" class="button" :class="{ main: !report }" @click="fetchRecord">{{
+      say(T.check)
+    }}</button>
     <p v-else-if="!report">{{ say(T.needRecord) }}</p>
   </template>
   <template v-else-if="step === 'done'">

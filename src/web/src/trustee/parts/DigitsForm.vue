@@ -33,13 +33,18 @@ watch(
 
 const hint = computed(() => {
   const whole = typedGroups(typed.value).filter((group) => group.length === 3).length;
-  return said(`一共 13 组，每组 3 个数字，空格可加可不加。已经输了 ${whole} 组。`, `13 groups of 3 digits, with or without spaces. Typed so far: ${whole}.`);
+  return said(
+    `一共 13 组，每组 3 个数字，空格可加可不加。已经输了 ${whole} 组。`,
+    `13 groups of 3 digits, with or without spaces. Typed so far: ${whole}.`,
+  );
 });
 
 function compare(): void {
   const [expected, heard] = [expectedGroups(digest, own, speaker), typedGroups(typed.value)];
   // The first group that differs from the most similar digits, from 1; 0 if what was typed begins like some.
-  const differing = expected.map((groups) => heard.findIndex((digits, at) => groups[at]?.startsWith(digits) === false) + 1);
+  const differing = expected.map(
+    (groups) => heard.findIndex((digits, at) => groups[at]?.startsWith(digits) === false) + 1,
+  );
   const group = differing.includes(0) ? 0 : Math.max(...differing);
   if (expected.some((groups) => groups.join() === heard.join())) emit('same');
   else if (groupsOfSpeaker(digest, own).join() === heard.join()) wrong.value = T.ownDigits;

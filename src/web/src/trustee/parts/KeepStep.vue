@@ -30,7 +30,9 @@ const discard = (): Promise<void> => runTask(() => (state.fresh = state.chosen =
 
 <template>
   <h3>{{ say(T.keep1) }}</h3>
-  <button type="button" class="button" :class="{ main: !saved }" @click="save"><AppIcon :icon="Download" />{{ say(T.save) }}</button>
+  <button type="button" class="button" :class="{ main: !saved }" @click="save"
+    ><AppIcon :icon="Download" />{{ say(T.save) }}</button
+  >
   <template v-if="saved">
     <p role="status">{{ say(saved) }}</p>
     <h3>{{ say(T.keep2) }}</h3>

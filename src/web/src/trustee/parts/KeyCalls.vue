@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One call with each other member of the joint key: two who agree could both have been given a stranger's certificate for the third. */
+/**
+ * One call with each other member of the joint key: two who agree could both have been given a stranger's certificate
+ * for the third.
+ */
 import { CircleCheck } from 'lucide';
 import { computed, reactive, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -11,7 +14,9 @@ import { T } from '../words.ts';
 import DigitsForm from './DigitsForm.vue';
 
 const { digest } = defineProps<{ digest: string }>();
-const others = computed(() => board.value?.trustees.filter(({ member }) => member && member !== me.value?.member) ?? []);
+const others = computed(
+  () => board.value?.trustees.filter(({ member }) => member && member !== me.value?.member) ?? [],
+);
 /** Members whose digits fitted. */
 const ticked = reactive(new Set<number>());
 const left = computed(() => others.value.filter(({ member }) => !ticked.has(member)));
@@ -30,7 +35,8 @@ function tick(): void {
   );
   if (length === 0) void confirmCertificates(digest);
 }
-const askToRead = (name: string): Said => said(`请${name}念，您输入听到的数字`, `Let ${name} read, and type the digits that you hear`);
+const askToRead = (name: string): Said =>
+  said(`请${name}念，您输入听到的数字`, `Let ${name} read, and type the digits that you hear`);
 </script>
 
 <template>
@@ -38,14 +44,26 @@ const askToRead = (name: string): Said => said(`请${name}念，您输入听到�
   <fieldset class="calls">
     <legend>{{ say(T.speaker) }}</legend>
     <template v-for="{ member, name } in others" :key="member">
-      <p v-if="ticked.has(member)" class="choice ticked">✓&ensp;<span lang="zh-CN">{{ name }}</span>&ensp;{{ say(T.same) }}</p>
+      <p v-if="ticked.has(member)" class="choice ticked"
+        >✓&ensp;<span lang="zh-CN">{{ name }}</span>&ensp;{{ say(T.same) }}</p
+      >
       <label v-else class="choice" lang="zh-CN"
-        ><input type="radio" name="speaker" :checked="member === speaker?.member" @change="chosen = member" />{{ name }}</label
+        ><input type="radio" name="speaker" :checked="member === speaker?.member" @change="chosen = member" />{{
+          name
+        }}</label
       >
     </template>
   </fieldset>
   <div role="status"
     ><p v-if="agreed && speaker" class="note good"><AppIcon :icon="CircleCheck" />{{ say(agreed) }}</p></div
   >
-  <DigitsForm v-if="speaker" :digest="digest" :own="me?.member ?? 0" :speaker="speaker.member" :label="askToRead(speaker.name)" :action="T.goOn" @same="tick" />
+  <DigitsForm
+    v-if="speaker"
+    :digest="digest"
+    :own="me?.member ?? 0"
+    :speaker="speaker.member"
+    :label="askToRead(speaker.name)"
+    :action="T.goOn"
+    @same="tick"
+  />
 </template>

@@ -24,7 +24,9 @@ const read = (photos: readonly File[]): Promise<void> =>
   runTask(async () => {
     for (const photo of photos) scanned.value += `${await readPhoto(photo)}\n`;
     const found = readCodes(scanned.value);
-    missing.value = Array.isArray(found) ? said(`读到了。还差第 ${found.join('、')} 个码。`, `Read. Still missing: code ${found.join(', ')}.`) : undefined;
+    missing.value = Array.isArray(found)
+      ? said(`读到了。还差第 ${found.join('、')} 个码。`, `Read. Still missing: code ${found.join(', ')}.`)
+      : undefined;
     if (!Array.isArray(found)) chooseKey(say(T.paper), found);
   });
 </script>

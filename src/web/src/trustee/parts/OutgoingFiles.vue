@@ -19,7 +19,13 @@ function save(name: string, text: string): void {
 <template>
   <div v-if="!link && files.length > 0" class="panel warn">
     <p>{{ say(T.send) }}</p>
-    <button v-for="{ action, name, text } in files" :key="name" type="button" class="button" :class="{ main: !saved.has(name) }" @click="save(name, text)"
+    <button
+      v-for="{ action, name, text } in files"
+      :key="name"
+      type="button"
+      class="button"
+      :class="{ main: !saved.has(name) }"
+      @click="save(name, text)"
       >{{ saved.has(name) ? '✓' : '' }} {{ say(action) }} ({{ name }})</button
     >
   </div>

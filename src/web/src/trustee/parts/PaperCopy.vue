@@ -21,18 +21,27 @@ function show(): void {
   emit('shown');
 }
 
-const NOTE = said('请用自己的打印机。印好以后，把口令手写在最下面。', 'Use a printer of your own. Then write the passphrase at the bottom by hand.');
+const NOTE = said(
+  '请用自己的打印机。印好以后，把口令手写在最下面。',
+  'Use a printer of your own. Then write the passphrase at the bottom by hand.',
+);
 const TITLE = said('开票钥匙备份纸：请收好，不给任何人', 'Paper copy of a trustee’s key: keep it safe');
 const USE = said(
   '钥匙文件丢了，就在受托人页面点“文件找不到了，用备份纸”。这张纸记不住您后来签过什么：不要用它为第二份档案签名。',
   'If the key file is lost, choose “use the paper copy” on the trustee’s page. This sheet has no lock and does not know what you sign later: never sign a second record with it.',
 );
-const STUB = said('口令（手写，沿虚线剪下，另放一处）：', 'Passphrase (write it by hand, cut it off, keep it elsewhere):');
-const nameOf = (at: number): Said => said(`第 ${at + 1} 个码，共 ${codes.value.length} 个`, `Code ${at + 1} of ${codes.value.length}`);
+const STUB = said(
+  '口令（手写，沿虚线剪下，另放一处）：',
+  'Passphrase (write it by hand, cut it off, keep it elsewhere):',
+);
+const nameOf = (at: number): Said =>
+  said(`第 ${at + 1} 个码，共 ${codes.value.length} 个`, `Code ${at + 1} of ${codes.value.length}`);
 </script>
 
 <template>
-  <button v-if="codes.length > 0" type="button" class="button" @click="show"><AppIcon :icon="Printer" />{{ say(T.print) }}</button>
+  <button v-if="codes.length > 0" type="button" class="button" @click="show"
+    ><AppIcon :icon="Printer" />{{ say(T.print) }}</button
+  >
   <PrintView v-if="shown" :note="NOTE" @close="shown = false">
     <article class="paper">
       <SheetHead :issuer="board?.title ?? ''" />

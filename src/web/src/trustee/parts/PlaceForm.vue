@@ -29,7 +29,9 @@ const numberOf = (typed: string): number => Number(/^\d+$/.exec(typed.normalize(
 
 const submit = (): Promise<void> =>
   runTask(() => {
-    const place = form.alone ? undefined : { index: numberOf(form.index), members: numberOf(form.members), threshold: numberOf(form.threshold) };
+    const place = form.alone
+      ? undefined
+      : { index: numberOf(form.index), members: numberOf(form.members), threshold: numberOf(form.threshold) };
     if (place && !isPlace(place)) throw new Trouble(TROUBLES.shape);
     state.told = plainBoard(form.name.trim(), place);
   });
@@ -40,7 +42,16 @@ const submit = (): Promise<void> =>
     <form @submit.prevent="submit">
       <label class="choice"><input v-model="form.alone" type="checkbox" />{{ say(T.alone) }}</label>
       <TextField v-if="form.alone" v-model="form.name" :label="say(T.name)" :most="40" />
-      <template v-else><TextField v-for="name in NUMBERS" :key="name" v-model="form[name]" :label="say(T[name])" inputmode="numeric" :most="3" /></template>
+      <template v-else
+        ><TextField
+          v-for="name in NUMBERS"
+          :key="name"
+          v-model="form[name]"
+          :label="say(T[name])"
+          inputmode="numeric"
+          :most="3"
+        /></template
+      >
       <button type="submit" class="button">{{ say(T.go) }}</button>
     </form>
   </FoldPart>

@@ -25,18 +25,29 @@ const facts = computed((): Said[] => {
   return [
     said(`有权表决：${entitled}`, `Entitled: ${entitled}`),
     said(`参加表决：${took}`, `Turnout: ${took}`),
-    said(`计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`, `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`),
+    said(
+      `计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`,
+      `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`,
+    ),
     said(
       `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票单）`,
       `Electronic ballots declared void: ${voids.length} (void papers are on the tellers’ sheet)`,
     ),
     ...(losses.length > 0 || lostVotes
-      ? [said(`服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`, `The service was restored from a backup and lost entries. ${T.lostEntries.en}`)]
+      ? [
+          said(
+            `服务器从备份恢复过，丢了记录。${T.lostEntries.zh}`,
+            `The service was restored from a backup and lost entries. ${T.lostEntries.en}`,
+          ),
+        ]
       : []),
   ];
 });
 const exposure = computed(() =>
-  describeChannels({ electronic: { voters: report.log.counting }, paper: { voters: report.log.papers, exposed: report.exposedVoters.paper } }),
+  describeChannels({
+    electronic: { voters: report.log.counting },
+    paper: { voters: report.log.papers, exposed: report.exposedVoters.paper },
+  }),
 );
 const DOUBT = said(
   '参加表决的人数和面积，应当和网上公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他受托人，或者街道、社区。',
@@ -54,8 +65,13 @@ const GO_ON = said(
     <div v-for="(fact, at) in facts" :key="at">{{ say(fact) }}</div>
     <div v-for="(own, at) in held" :key="at">{{ own.holds ? '✓' : '✗' }} {{ own.name }} {{ say(own.said) }}</div>
   </div>
-  <p>{{ say(DOUBT) }} <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p>
-  <p v-for="(warning, at) in exposure" :key="at" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p>
+  <p
+    >{{ say(DOUBT) }}
+    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p
+  >
+  <p v-for="(warning, at) in exposure" :key="at" class="note warn"
+    ><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p
+  >
   <p v-if="exposure.length > 0">{{ say(GO_ON) }}</p>
   <FoldPart :title="say(T.kept)" :icon="ShieldCheck">
     <p v-if="held.length === 0">{{ say(T.noneKept) }}</p>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** An evidence file that was checked: the verdict with the reader's own line, then the result. It says what the printed report says. */
+/**
+ * An evidence file that was checked: the verdict with the reader's own line, then the result. It says what the printed
+ * report says.
+ */
 import { CircleHelp, Clock, FileText, Hash, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import type { Evidence } from '../../audit/evidence/audit.ts';
@@ -22,7 +25,12 @@ import VerdictBand from './VerdictBand.vue';
 import { E } from './words.ts';
 
 /** `evidence` is missing if a check failed. `fetched` is the file, unless the reader opened it and so has it. */
-const { sheet, evidence } = defineProps<{ sheet: Sheet; evidence: Evidence | undefined; fetched: Blob | undefined; ownPage: string | undefined }>();
+const { sheet, evidence } = defineProps<{
+  sheet: Sheet;
+  evidence: Evidence | undefined;
+  fetched: Blob | undefined;
+  ownPage: string | undefined;
+}>();
 defineEmits<{ files: [files: File[]]; entered: [text: string] }>();
 
 const TEXT = said('签名的正文', 'The signed text');
@@ -32,7 +40,9 @@ const keep = computed(() => {
   const first = evidence?.list
     ? { title: E.keep, hint: E.keepHint, choose: E.keepChoose, paste: E.paste }
     : { title: E.keepNotice, hint: E.keepNoticeHint, choose: E.noticeChoose, paste: E.noticePaste };
-  return sheet.kept.some(({ tone }) => tone === 'passed') ? { ...first, title: E.keepMore, hint: E.keepMoreHint } : first;
+  return sheet.kept.some(({ tone }) => tone === 'passed')
+    ? { ...first, title: E.keepMore, hint: E.keepMoreHint }
+    : first;
 });
 const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand(stamp, stamp.file)).join('\n'));
 </script>
@@ -41,7 +51,9 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
   <div class="narrow">
     <VerdictBand :subject="sheet.subject" :tone="sheet.tone" :headline="sheet.headline">
       <p v-if="evidence && sheet.tone === 'passed'"><b>{{ say(summarizeEvidence(evidence)) }}</b></p>
-      <p v-for="(row, index) in sheet.kept" :key="index" class="own"><b class="label">{{ say(row.label) }}</b>{{ say(row.text) }}</p>
+      <p v-for="(row, index) in sheet.kept" :key="index" class="own"
+        ><b class="label">{{ say(row.label) }}</b>{{ say(row.text) }}</p
+      >
       <p class="hint caveat">{{ say(sheet.caveat) }}</p>
     </VerdictBand>
     <PrintButton :sheet="sheet" main />
@@ -58,7 +70,11 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
     <section v-if="sheet.result || sheet.notes.length > 0" class="card figures">
       <template v-if="sheet.result">
         <h2>{{ say(sheet.result.title) }}</h2>
-        <div v-for="({ name, part, whole, needed, verdict }, index) in sheet.result.figures" :key="index" class="matter">
+        <div
+          v-for="({ name, part, whole, needed, verdict }, index) in sheet.result.figures"
+          :key="index"
+          class="matter"
+        >
           <div class="row">
             <h3 class="grow" :lang="langOf(name)">{{ say(name).trim() }}</h3>
             <b v-if="verdict">{{ say(verdict) }}</b>
@@ -75,7 +91,9 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
       <FilePick :label="keep.choose" @files="$emit('files', $event)" />
       <PasteForm :label="keep.paste" @entered="$emit('entered', $event)" />
     </section>
-    <FoldPart v-if="text" :title="say(TEXT)" :icon="FileText"><p class="signed-text" lang="zh-CN">{{ text }}</p></FoldPart>
+    <FoldPart v-if="text" :title="say(TEXT)" :icon="FileText"
+      ><p class="signed-text" lang="zh-CN">{{ text }}</p></FoldPart
+    >
     <FoldPart :title="say(S.checked)" :icon="ListChecks"><RowList :rows="sheet.checked" /></FoldPart>
     <FoldPart :title="say(S.limits)" :icon="CircleHelp"><RowList :rows="sheet.limits" /></FoldPart>
     <FoldPart :title="say(S.codes)" :icon="Hash"><CodeList :codes="sheet.codes" /></FoldPart>

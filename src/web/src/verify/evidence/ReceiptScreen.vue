@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A receipt of a list that has no public evidence file, mostly because it still runs: its signature, and what the service says of its line. */
+/**
+ * A receipt of a list that has no public evidence file, mostly because it still runs: its signature, and what the
+ * service says of its line.
+ */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -21,7 +24,10 @@ const T = {
     'It may have been erased after its retention, or lost in a restore. Keep the receipt and ask the staff; object if they cannot explain it.',
   ),
   erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine; the lines were erased'),
-  erased: said('保存期满以后，只能用当时下载的证据文件核对。', 'After the retention, only an evidence file that was saved can confirm it.'),
+  erased: said(
+    '保存期满以后，只能用当时下载的证据文件核对。',
+    'After the retention, only an evidence file that was saved can confirm it.',
+  ),
   running: said(
     '打开这一页时还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
     'The list still ran when this page was opened, so this is only what the service says now. Keep the receipt, and scan it again after the end to check it against the signed result.',
@@ -38,7 +44,11 @@ const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: S
   const { outcome, receipt } = status;
   if (outcome === 'gone') return { tone: 'open', headline: T.goneHeadline, text: T.gone };
   if (outcome === 'erased') return { tone: 'open', headline: T.erasedHeadline, text: T.erased };
-  return { ...describeKept({ ...receipt, outcome }), tone: findTone(outcome), headline: outcome === 'included' ? T.genuine : OUTCOMES[outcome][0] };
+  return {
+    ...describeKept({ ...receipt, outcome }),
+    tone: findTone(outcome),
+    headline: outcome === 'included' ? T.genuine : OUTCOMES[outcome][0],
+  };
 });
 </script>
 
@@ -46,7 +56,9 @@ const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: S
   <div class="narrow">
     <VerdictBand :subject="status.title" :tone="finding.tone" :headline="finding.headline">
       <p><b v-if="finding.label" class="label">{{ say(finding.label) }}</b>{{ say(finding.text) }}</p>
-      <p v-if="status.outcome === 'included'" class="hint caveat">{{ say(status.isRunning ? T.running : T.noPublicFile) }}</p>
+      <p v-if="status.outcome === 'included'" class="hint caveat">{{
+        say(status.isRunning ? T.running : T.noPublicFile)
+      }}</p>
       <p v-else-if="status.outcome === 'lost' && status.isRunning"><b>{{ say(T.again) }}</b></p>
     </VerdictBand>
     <FingerprintCard :fingerprint="status.fingerprint" />

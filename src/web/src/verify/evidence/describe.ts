@@ -27,8 +27,13 @@ const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'pas
 function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   const [when, files] = [moment(leaf.at), attachments.length];
   const text = joinSentences([
-    said(`第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`, `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`),
-    entry ? said('内容相符。', 'Its text agrees.') : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
+    said(
+      `第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`,
+      `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`,
+    ),
+    entry
+      ? said('内容相符。', 'Its text agrees.')
+      : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
     files > 0 && said(`${files} 份附件是公告写明的。`, `It names the ${files} attached files.`),
   ]);
   return [toPassedRow(said('公告', 'Entry'), text)];
@@ -37,13 +42,20 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
 function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEvidence): Row[] {
   const all = hashes.length;
   const seen = lines
-    ? said(`${all} 条记录（含改过、撤回的）逐条验过，与结束时的签名相符。`, `${all} lines, with replaced ones, were checked one by one against the signed end.`)
-    : said(`${all} 条记录（含改过、撤回的）的校验码与结束时的签名相符。`, `The hashes of ${all} lines, with replaced ones, agree with the signed end.`);
+    ? said(
+        `${all} 条记录（含改过、撤回的）逐条验过，与结束时的签名相符。`,
+        `${all} lines, with replaced ones, were checked one by one against the signed end.`,
+      )
+    : said(
+        `${all} 条记录（含改过、撤回的）的校验码与结束时的签名相符。`,
+        `The hashes of ${all} lines, with replaced ones, agree with the signed end.`,
+      );
   const counted = joinSentences([
     statuses
       ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.')
       : said('各项合计彼此相符。', 'The totals agree with each other.'),
-    totals?.verdict !== undefined && said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
+    totals?.verdict !== undefined &&
+      said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
   ]);
   return [toPassedRow(said('记录', 'Lines'), seen), ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : [])];
 }
@@ -51,7 +63,9 @@ function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEviden
 function listChecks({ board, list, stamps }: Evidence): Row[] {
   const stamped = stamps.map(({ file, time }): Row => {
     const when = moment(time);
-    const what = file.includes('board') ? said('公告栏防改码', 'the board’s checkpoint') : said('签名的结果', 'the signed end');
+    const what = file.includes('board')
+      ? said('公告栏防改码', 'the board’s checkpoint')
+      : said('签名的结果', 'the signed end');
     const text = said(
       `写着${what.zh}在 ${when.zh} 已经存在。没有检查时间戳机构的签名。`,
       `It says that ${what.en} existed on ${when.en}. The authority’s signature was not checked.`,
@@ -61,7 +75,10 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
   return [
     toPassedRow(
       said('文件', 'Files'),
-      said('证据文件齐全，每个文件都与小区的签名相符。', 'The file is complete, and each part matches the estate’s signature.'),
+      said(
+        '证据文件齐全，每个文件都与小区的签名相符。',
+        'The file is complete, and each part matches the estate’s signature.',
+      ),
     ),
     ...(board ? listBoardChecks(board) : []),
     ...(list ? listListChecks(list) : []),
@@ -76,8 +93,20 @@ function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvi
     const isSpecial = majorityOf(subject) === 'special';
     const [favour, ...others] = questions[0]?.options ?? [];
     return [
-      { name: S.quorum, part: answered, whole: entitled, needed: 2 / 3, verdict: verdict === 'too_few_took_part' ? S.notReached : S.reached },
-      { name: isSpecial ? W.threeQuarters : W.half, part: favour ?? answered, whole: answered, needed: isSpecial ? 3 / 4 : 1 / 2, verdict: VERDICTS[verdict] },
+      {
+        name: S.quorum,
+        part: answered,
+        whole: entitled,
+        needed: 2 / 3,
+        verdict: verdict === 'too_few_took_part' ? S.notReached : S.reached,
+      },
+      {
+        name: isSpecial ? W.threeQuarters : W.half,
+        part: favour ?? answered,
+        whole: answered,
+        needed: isSpecial ? 3 / 4 : 1 / 2,
+        verdict: VERDICTS[verdict],
+      },
       ...others.map((part, index) => ({ name: index === 0 ? W.against : W.abstain, part, whole: answered })),
     ];
   }
@@ -85,7 +114,11 @@ function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvi
     parts.map((part, option) => {
       const asked = wording?.questions[question];
       const answer = shown(asked?.options[option] ?? `#${option + 1}`);
-      return { name: quote(option === 0 ? `${question + 1}. ${shown(asked?.text ?? '')} ${answer}` : `\u3000\u3000${answer}`), part, whole: entitled };
+      return {
+        name: quote(option === 0 ? `${question + 1}. ${shown(asked?.text ?? '')} ${answer}` : `\u3000\u3000${answer}`),
+        part,
+        whole: entitled,
+      };
     }),
   );
   return [{ name: said('参加', 'Took part'), part: answered, whole: entitled }, ...options];
@@ -94,13 +127,24 @@ function listFigures({ opening: { subject }, wording, end: { totals } }: ListEvi
 function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
   const [extent, proved, lapsed] = [extentSaid(opening.extent), moment(end.provedFrom), end.totals?.lapsed ?? 0];
   return [
-    opening.extent.length > 0 && said(`范围：${shown(extent.zh)}的业主。`, `Asked were the owners of ${shown(extent.en)}.`),
+    opening.extent.length > 0 &&
+      said(`范围：${shown(extent.zh)}的业主。`, `Asked were the owners of ${shown(extent.en)}.`),
     end.totals !== undefined &&
       (opening.subject
-        ? said('同意、反对、弃权按参与表决的业主算。', 'For, against and abstentions are shares of those who took part.')
-        : said('比例按全体业主算。这不是表决，不产生决定。', 'Shares are of all owners. This is no vote, and decides nothing.')),
+        ? said(
+            '同意、反对、弃权按参与表决的业主算。',
+            'For, against and abstentions are shares of those who took part.',
+          )
+        : said(
+            '比例按全体业主算。这不是表决，不产生决定。',
+            'Shares are of all owners. This is no vote, and decides nothing.',
+          )),
     !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
-    lapsed > 0 && said(`另有 ${lapsed} 人结束时已不在名册上，没有计入。`, `Not counted, as no longer on the roll at the end: ${lapsed}.`),
+    lapsed > 0 &&
+      said(
+        `另有 ${lapsed} 人结束时已不在名册上，没有计入。`,
+        `Not counted, as no longer on the roll at the end: ${lapsed}.`,
+      ),
     end.joined > 0 &&
       said(
         `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
@@ -126,7 +170,10 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
       );
     return (
       leaf.number < own.next &&
-      said(`这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`, `This entry is from before an upgrade, and is proved only from ${en}.`)
+      said(
+        `这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`,
+        `This entry is from before an upgrade, and is proved only from ${en}.`,
+      )
     );
   });
 
@@ -138,19 +185,27 @@ function quoteEntry({ entry }: BoardEvidence): Said | false {
 
 /** What could still have been made anew, beside what was kept and found. */
 function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
-  const isFound = (wanted: Judged['kind']): boolean => kept.some(({ kind, outcome }) => kind === wanted && outcome === 'included');
+  const isFound = (wanted: Judged['kind']): boolean =>
+    kept.some(({ kind, outcome }) => kind === wanted && outcome === 'included');
   if (!isFound('receipt') && !isFound('checkpoint'))
     return {
       label: said('是否整份重做过', 'Made anew'),
       text: joinSentences([
-        said('须用业主留存的回执或公告上的防改码核对。', 'Only a kept receipt, or the checkpoint of a printed notice, shows that.'),
+        said(
+          '须用业主留存的回执或公告上的防改码核对。',
+          'Only a kept receipt, or the checkpoint of a printed notice, shows that.',
+        ),
         kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
       ]),
     };
   return {
     label: said('其余的是否改过', 'The rest'),
     text: joinSentences([
-      list && said('一张回执只管一条记录，别的记录须用各自的回执核对。', 'A receipt covers one line. Each other line needs its own.'),
+      list &&
+        said(
+          '一张回执只管一条记录，别的记录须用各自的回执核对。',
+          'A receipt covers one line. Each other line needs its own.',
+        ),
       isFound('checkpoint') &&
         said(
           '留存的防改码只管到它的那一号。以后的公告，须用更晚印出的公告核对。',
@@ -169,7 +224,10 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
   };
   if (!list)
     return [
-      { label: said('内容是否属实', 'Whether it is true'), text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.') },
+      {
+        label: said('内容是否属实', 'Whether it is true'),
+        text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.'),
+      },
       anew,
       key,
     ];
@@ -190,7 +248,10 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
   return [
     {
       label: said('是否本人的意思', 'Who answered'),
-      text: said('当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。', 'A line forged at the time is still only the staff’s word. Ask the owners.'),
+      text: said(
+        '当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。',
+        'A line forged at the time is still only the staff’s word. Ask the owners.',
+      ),
     },
     ...(form === 'public' && list.end.totals ? [sums] : []),
     ...(list.end.totals ? [otherFigures] : []),
@@ -203,16 +264,28 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
 function listCodes({ key, board, list }: Evidence): Code[] {
   const codes = [
     { label: E.fingerprint, code: formatFingerprint(key), hint: E.compareFingerprint },
-    { label: said('公告校验码', 'Entry'), code: groupDigits(board?.leaf.digest ?? ''), hint: said('应与张贴的公告上的相同', 'as on the printed notice') },
+    {
+      label: said('公告校验码', 'Entry'),
+      code: groupDigits(board?.leaf.digest ?? ''),
+      hint: said('应与张贴的公告上的相同', 'as on the printed notice'),
+    },
     { label: said('结果校验码', 'Signed end'), code: groupDigits(list?.digest ?? '') },
-    { label: said('汇总表校验码', 'Table'), code: groupDigits(list?.end.table ?? ''), hint: said('应与汇总表上的相同', 'as on the printed table') },
+    {
+      label: said('汇总表校验码', 'Table'),
+      code: groupDigits(list?.end.table ?? ''),
+      hint: said('应与汇总表上的相同', 'as on the printed table'),
+    },
   ];
   return codes.filter(({ code }) => code !== '');
 }
 
 /** What the file is about, and how it ended. */
 export function summarizeEvidence({ board, list }: Evidence): Said {
-  if (!list) return said(`第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`, `Entry ${board?.leaf.number ?? 0} agrees with the signed board`);
+  if (!list)
+    return said(
+      `第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`,
+      `Entry ${board?.leaf.number ?? 0} agrees with the signed board`,
+    );
   const { totals } = list.end;
   const people = Number(totals?.answered.people);
   const ending = totals
@@ -231,15 +304,21 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
     headline: said(`没有通过：${what.zh}`, `Not passed. ${what.en}`),
     caveat: joinSentences([
       said('这份文件不能采信。', 'Do not rely on this file.'),
-      ['malformed', 'file_unknown'].includes(fault.check) && said('也可能是本程序太旧，请换最新版。', 'Or this program is too old: use the newest.'),
+      ['malformed', 'file_unknown'].includes(fault.check) &&
+        said('也可能是本程序太旧，请换最新版。', 'Or this program is too old: use the newest.'),
       LOAD_AGAIN,
     ]),
-    checked: [{ label: W.failures, text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))), tone: 'failed' }],
+    checked: [
+      { label: W.failures, text: quote(shown([fault.check, fault.file].filter(Boolean).join(' · '))), tone: 'failed' },
+    ],
     kept: [],
     result: undefined,
     notes: [],
     limits: [
-      { label: said('是谁改的', 'Who changed it'), text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.') },
+      {
+        label: said('是谁改的', 'Who changed it'),
+        text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.'),
+      },
     ],
   };
 }
@@ -265,20 +344,35 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
   const { board, list } = evidence;
   const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[weighOutcomes(kept)];
   const worst = kept.find(({ outcome }) => findTone(outcome) === tone && outcome !== 'included');
-  const passed = list?.statuses ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees') : W.good;
+  const passed = list?.statuses
+    ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
+    : W.good;
   const ended = list && moment(list.end.endedAt);
   // A list has figures of its own, and the entry's text is not compared with them.
-  const notes = [...(list ? listListNotes(list) : [board && quoteEntry(board)]), ...(board ? listBoardNotes(board) : [])];
+  const notes = [
+    ...(list ? listListNotes(list) : [board && quoteEntry(board)]),
+    ...(board ? listBoardNotes(board) : []),
+  ];
   return {
-    subject: shown([list?.end.estate ?? board?.entry?.signature, list?.wording?.title ?? board?.entry?.title].filter(Boolean).join(' · ')),
-    period: ended && (list.end.totals ? said(`${ended.zh} 结束`, `Ended on ${ended.en}`) : said(`${ended.zh} 取消`, `Cancelled on ${ended.en}`)),
+    subject: shown(
+      [list?.end.estate ?? board?.entry?.signature, list?.wording?.title ?? board?.entry?.title]
+        .filter(Boolean)
+        .join(' · '),
+    ),
+    period:
+      ended &&
+      (list.end.totals
+        ? said(`${ended.zh} 结束`, `Ended on ${ended.en}`)
+        : said(`${ended.zh} 取消`, `Cancelled on ${ended.en}`)),
     tone,
     headline: worst ? OUTCOMES[worst.outcome][0] : passed,
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
     checked: listChecks(evidence),
     kept: kept.map((own) => describeKept(own, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {
-      title: list.statuses ? S.recounted : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
+      title: list.statuses
+        ? S.recounted
+        : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
       all: list.end.totals.entitled,
       figures: listFigures(list),
     },

@@ -1,4 +1,7 @@
-/** The public form has only hashes. An owner's own page hands over the line behind one, so that his report can say what it is. */
+/**
+ * The public form has only hashes. An owner's own page hands over the line behind one, so that his report can say what
+ * it is.
+ */
 import type { Judged, KeptNote } from '../../audit/evidence/kept.ts';
 import { readLine } from '../../audit/evidence/list.ts';
 import { forget, OWN_LINE_KEY, remembered } from '../../base/memory.ts';

@@ -1,4 +1,6 @@
-/** What the service that the page came from says of a receipt. It is needed only until there is a public evidence file. */
+/**
+ * What the service that the page came from says of a receipt. It is needed only until there is a public evidence file.
+ */
 import { findSignatureFault, judgeReceipt, type KeptNote, type KeptOutcome } from '../../audit/evidence/kept.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -16,7 +18,9 @@ export interface ReceiptStatus {
   readonly isRunning?: boolean;
 }
 
-async function askService(receipt: Extract<KeptNote, { kind: 'receipt' }>): Promise<ReceiptStatus | EvidenceAddress | undefined> {
+async function askService(
+  receipt: Extract<KeptNote, { kind: 'receipt' }>,
+): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
   if (estate === undefined) return undefined;
   const get = (path: string, headers: HeadersInit = {}): Promise<Response> =>
@@ -28,14 +32,24 @@ async function askService(receipt: Extract<KeptNote, { kind: 'receipt' }>): Prom
   const fault = findSignatureFault(receipt, key);
   if (fault) return { ...known, outcome: fault };
   const response = await get('/receipt-status', { 'Yepiao-Secret': base64url(utf8(receipt.note)) });
-  if (response.status === 404 || response.status === 410) return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
+  if (response.status === 404 || response.status === 410)
+    return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
   if (!response.ok) return undefined;
-  const { title, state, has_public_file: hasFile, opening, line, restores } = (await response.json()) as Schema<'ListReceiptStatus'>;
+  const {
+    title,
+    state,
+    has_public_file: hasFile,
+    opening,
+    line,
+    restores,
+  } = (await response.json()) as Schema<'ListReceiptStatus'>;
   if (hasFile) return { estate, list: receipt.list };
   return { ...known, title, isRunning: state === 'open', outcome: judgeReceipt(receipt, opening, line, restores) };
 }
 
-/** Returns the file to check a receipt against, or its state while there is none; nothing if the service cannot tell. */
+/**
+ * Returns the file to check a receipt against, or its state while there is none; nothing if the service cannot tell.
+ */
 export async function fetchReceiptStatus(kept: KeptNote): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   // From the disk, or without a network, nobody can be asked.
   return kept.kind === 'receipt' && !isSingleFile ? await askService(kept).catch(() => undefined) : undefined;

@@ -1,4 +1,7 @@
-/** An evidence file and the notes that are held against it. They stand apart from the session, which the trustees' page uses without them. */
+/**
+ * An evidence file and the notes that are held against it. They stand apart from the session, which the trustees' page
+ * uses without them.
+ */
 import { computed, shallowRef } from 'vue';
 import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence/kept.ts';
 import { putNoteInAddress, type EvidenceAddress } from '../address.ts';

@@ -28,17 +28,26 @@ export const E = {
     'The file alone cannot show that it was not made anew as a whole. A photo of the printed notice’s QR code can.',
   ),
   keepMore: said('再核对一张（可以不做）', 'Check another (optional)'),
-  keepMoreHint: said('您给的已经核对过，结果在最上面。还有别的，可以在这里打开。', 'What you gave was checked: see the top. If you kept more, open it here.'),
+  keepMoreHint: said(
+    '您给的已经核对过，结果在最上面。还有别的，可以在这里打开。',
+    'What you gave was checked: see the top. If you kept more, open it here.',
+  ),
   noticeChoose: said('打开二维码的照片', 'Open a photo of the QR code'),
   noticePaste: said('或者粘贴扫出来的链接', 'Or paste its link'),
   ownPage: said('让报告写上我家的房号和选择', 'Put my flat and answer into the report'),
-  ownPageHint: said('验证身份以后，点“核对这张回执”，就回到这里。', 'Show who you are, then press “Check this receipt” to come back here.'),
+  ownPageHint: said(
+    '验证身份以后，点“核对这张回执”，就回到这里。',
+    'Show who you are, then press “Check this receipt” to come back here.',
+  ),
   save: said('保存这份证据文件', 'Save this evidence file'),
   saveHint: said('交核验报告时，要连这份文件一起交。', 'Hand it in with the report.'),
   keepChoose: said('打开回执图片或文件', 'Open a picture or a file'),
   paste: said('或者粘贴回执的链接、文字', 'Or paste its link or text'),
   fingerprint: said('小区印记', 'Estate’s fingerprint'),
-  compareFingerprint: said('应与楼道里张贴的相同，否则什么也不能证明', 'must be that on the poster in your stair, or nothing is proved'),
+  compareFingerprint: said(
+    '应与楼道里张贴的相同，否则什么也不能证明',
+    'must be that on the poster in your stair, or nothing is proved',
+  ),
   notOwnersWord: said(
     '这不证明每一条都是业主本人的意思：当时就冒填的，仍然只有工作人员的说法。名册对不对也不能证明。',
     'This does not prove that owners gave each line: one forged at the time is still only the staff’s word. Nor is the roll proved.',
@@ -78,7 +87,9 @@ const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
 export function describeFault({ check, number }: EvidenceFault): Said {
   const { zh, en } = FAULTS[check];
   if (number === undefined) return FAULTS[check];
-  return check === 'entry_rewritten' ? said(`${zh}（第 ${number} 号）`, `${en} (entry ${number})`) : said(`${zh}（第 ${number} 条）`, `${en} (line ${number})`);
+  return check === 'entry_rewritten'
+    ? said(`${zh}（第 ${number} 号）`, `${en} (entry ${number})`)
+    : said(`${zh}（第 ${number} 条）`, `${en} (line ${number})`);
 }
 
 /** The headline and the explanation of each outcome. */
@@ -93,7 +104,10 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
   ],
   newer: [
     said('防改码比这份文件新，还没有比对', 'The checkpoint is newer than the file'),
-    said('它是文件做好以后签的。请重新下载证据文件，再查一次。', 'It was signed after the file was made. Fetch the file again, and check once more.'),
+    said(
+      '它是文件做好以后签的。请重新下载证据文件，再查一次。',
+      'It was signed after the file was made. Fetch the file again, and check once more.',
+    ),
   ],
   unrelated: [
     said('您留存的不是这份文件的', 'What you kept is not about this file'),
@@ -136,7 +150,10 @@ const STATUSES: Readonly<Record<LineStatus, Said>> = {
   counts: said('已计入。', 'It counts.'),
   replaced: said('没有计入：以同一位业主的另一条为准。', 'It does not count: another line of the same owner stands.'),
   withdrawal: said('这是撤回，此前的都不计入。', 'It is a withdrawal: no earlier line counts.'),
-  lapsed: said('没有计入：结束时已不是名册上的业主。', 'It does not count: at the end the signer was no longer on the roll.'),
+  lapsed: said(
+    '没有计入：结束时已不是名册上的业主。',
+    'It does not count: at the end the signer was no longer on the roll.',
+  ),
 };
 
 /** Only the full form shows which line of a home counts. */
@@ -154,13 +171,22 @@ export const findTone = (outcome: KeptOutcome): Tone =>
   outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed';
 
 function describeLine({ units, names, answers, comment }: Line, wording: Wording | undefined): Said {
-  const chosen = answers.flatMap((options, question) => options.map((option) => wording?.questions[question]?.options[option] ?? `#${option + 1}`));
+  const chosen = answers.flatMap((options, question) =>
+    options.map((option) => wording?.questions[question]?.options[option] ?? `#${option + 1}`),
+  );
   const what = shown([names.join(' '), ...chosen, comment?.text ?? ''].filter(Boolean).join(' · '));
   const flats = units.map(room);
-  return said(`内容：${shown(flats.map(({ zh }) => zh).join('、'))} ${what}。`, `It says: ${shown(flats.map(({ en }) => en).join('; '))}, ${what}.`);
+  return said(
+    `内容：${shown(flats.map(({ zh }) => zh).join('、'))} ${what}。`,
+    `It says: ${shown(flats.map(({ en }) => en).join('; '))}, ${what}.`,
+  );
 }
 
-export function describeKept({ kind, number, time, outcome, line, status }: Judged, wording?: Wording, isPublic = false): Row {
+export function describeKept(
+  { kind, number, time, outcome, line, status }: Judged,
+  wording?: Wording,
+  isPublic = false,
+): Row {
   const when = moment(time);
   const isReceipt = kind === 'receipt';
   const receipt =
@@ -171,7 +197,9 @@ export function describeKept({ kind, number, time, outcome, line, status }: Judg
     tone: findTone(outcome),
     label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
     text: joinSentences([
-      isReceipt ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`) : said(`${when.zh} 签的。`, `Signed on ${when.en}.`),
+      isReceipt
+        ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`)
+        : said(`${when.zh} 签的。`, `Signed on ${when.en}.`),
       OUTCOMES[outcome][1],
       line && describeLine(line, wording),
       status && STATUSES[status],

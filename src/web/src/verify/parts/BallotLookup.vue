@@ -21,7 +21,12 @@ const answers = computed(() => (asked.value ? lookUp(report, asked.value, asked.
 <template>
   <div class="card lookup">
     <div role="status">
-      <div v-for="({ tone, headline, detail }, index) in answers" :key="index" class="note" :class="valid ? tone : 'bad'">
+      <div
+        v-for="({ tone, headline, detail }, index) in answers"
+        :key="index"
+        class="note"
+        :class="valid ? tone : 'bad'"
+      >
         <AppIcon :icon="ICONS[valid ? tone : 'bad']" />
         <div>
           <p><b>{{ say(headline) }}</b></p>

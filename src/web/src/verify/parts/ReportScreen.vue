@@ -41,14 +41,22 @@ defineEmits<{ kept: [files: File[]] }>();
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
 const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
 const checks = computed(() => sortChecks(opened, damaged));
-const failing = computed(() => (damaged ? [] : [...nameChecks(checks.value.failed), ...held.filter(({ holds }) => !holds).map(({ what }) => W[what])]));
+const failing = computed(() =>
+  damaged ? [] : [...nameChecks(checks.value.failed), ...held.filter(({ holds }) => !holds).map(({ what }) => W[what])],
+);
 const passed = computed(() => {
   const count = checks.value.others.flatMap((group) => group.checks).filter(({ status }) => status === 'passed').length;
   return said(`${count} 项通过`, `${count} passed`);
 });
 function save(): void {
-  const limits = (opened.kind === 'record' ? RECORD_LIMITS : ARCHIVE_LIMITS).map(({ code, what }) => ({ code, text: what.en }));
-  saveBytes(new Blob([JSON.stringify({ ...opened.machine, not_proven: limits })], { type: 'application/json' }), `${file}.verify.json`);
+  const limits = (opened.kind === 'record' ? RECORD_LIMITS : ARCHIVE_LIMITS).map(({ code, what }) => ({
+    code,
+    text: what.en,
+  }));
+  saveBytes(
+    new Blob([JSON.stringify({ ...opened.machine, not_proven: limits })], { type: 'application/json' }),
+    `${file}.verify.json`,
+  );
 }
 </script>
 
@@ -59,12 +67,21 @@ function save(): void {
     <CheckList v-for="(group, index) in checks.failed" :key="index" v-bind="group" />
   </section>
 
-  <BallotLookup v-if="record" :report="record" :poll="record.archives[0].election?.parameters.uuid ?? ''" :valid="opened.valid" />
+  <BallotLookup
+    v-if="record"
+    :report="record"
+    :poll="record.archives[0].election?.parameters.uuid ?? ''"
+    :valid="opened.valid"
+  />
   <PrintButton v-if="sheet" :sheet="sheet" />
   <template v-if="record">
-    <p v-for="(warning, index) in warningsOf(record)" :key="index" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p>
+    <p v-for="(warning, index) in warningsOf(record)" :key="index" class="note warn"
+      ><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p
+    >
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
-    <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"><AppIcon :icon="Eye" />{{ say(sentence) }}</p>
+    <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"
+      ><AppIcon :icon="Eye" />{{ say(sentence) }}</p
+    >
     <p v-if="exposureOf(record).length > 0" class="soft">{{ say(W.whyExposed) }}</p>
   </template>
   <ArchiveTotals v-else-if="opened.kind === 'archive'" :report="opened.report" :valid="opened.valid" />

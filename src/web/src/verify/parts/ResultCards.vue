@@ -25,11 +25,16 @@ const contests = computed(() =>
 );
 const matters = computed(() =>
   items.flatMap((item, index) =>
-    item.type === 'matter' ? [{ item, number: index + 1, tag: tagOf(outcomeOf(item)), meaning: meaningOf(outcomeOf(item)) }] : [],
+    item.type === 'matter'
+      ? [{ item, number: index + 1, tag: tagOf(outcomeOf(item)), meaning: meaningOf(outcomeOf(item)) }]
+      : [],
   ),
 );
 const seatsSaid = (seats: number): Said =>
-  said(`应选 ${seats} 人，人数和面积都要过半（竖线）`, `${seats} seats; each needs more than half by people and by area (the line)`);
+  said(
+    `应选 ${seats} 人，人数和面积都要过半（竖线）`,
+    `${seats} seats; each needs more than half by people and by area (the line)`,
+  );
 const offersSaid = (isSpecial: boolean): Said =>
   isSpecial
     ? said('人数和面积都要达到四分之三（竖线）', 'Needs three quarters by people and by area (the line)')
@@ -48,7 +53,9 @@ const offersSaid = (isSpecial: boolean): Said =>
       <ol class="candidates">
         <li v-for="({ name, votes, isElected, standing }, rank) in rows" :key="rank">
           <b lang="zh-CN">{{ name }}</b>
-          <span :class="isElected ? 'tag solid' : 'soft small'"><AppIcon v-if="isElected" :icon="Check" />{{ say(standing) }}</span>
+          <span :class="isElected ? 'tag solid' : 'soft small'"
+            ><AppIcon v-if="isElected" :icon="Check" />{{ say(standing) }}</span
+          >
           <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="needed" :pale="!isElected" />
         </li>
       </ol>

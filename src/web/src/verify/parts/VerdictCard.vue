@@ -12,8 +12,12 @@ import { isSingleFile } from '../work/start.ts';
 import MajorityBars from './MajorityBars.vue';
 
 const { opened } = defineProps<{ opened: Audited; holds: boolean; verdict: Said; failing: readonly Said[] }>();
-const poll = computed(() => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters);
-const caveat = computed(() => (opened.kind === 'record' && opened.report.madeBy === 'service' ? W.couldVote : W.notWhoVoted));
+const poll = computed(
+  () => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters,
+);
+const caveat = computed(() =>
+  opened.kind === 'record' && opened.report.madeBy === 'service' ? W.couldVote : W.notWhoVoted,
+);
 const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));
 const extent = computed(() => (opened.kind === 'record' ? opened.report.extent : ''));
@@ -21,7 +25,8 @@ const extent = computed(() => (opened.kind === 'record' ? opened.report.extent :
 // The verdict is read aloud, and the keyboard goes on from there.
 const card = useTemplateRef<HTMLElement>('card');
 onMounted(() => card.value?.focus({ preventScroll: true }));
-const extentSaid = (label: string): Said => said(`表决范围：${label}，只算这里的业主。`, `Only the owners of ${label} decide.`);
+const extentSaid = (label: string): Said =>
+  said(`表决范围：${label}，只算这里的业主。`, `Only the owners of ${label} decide.`);
 const COMMA = said('、', ', ');
 </script>
 
@@ -34,10 +39,22 @@ const COMMA = said('、', ', ');
       <p><b>{{ say(summary[0]) }}</b></p>
       <p v-if="extent">{{ say(extentSaid(extent)) }}</p>
       <p v-if="summary[1]" class="hint">{{ say(summary[1]) }}</p>
-      <MajorityBars v-if="turnout" :label="W.tookPart" :part="turnout.tookPart" :whole="turnout.entitled" :needed="2 / 3" />
+      <MajorityBars
+        v-if="turnout"
+        :label="W.tookPart"
+        :part="turnout.tookPart"
+        :whole="turnout.entitled"
+        :needed="2 / 3"
+      />
       <p class="hint caveat">
         {{ say(caveat) }}
-        <a v-if="poll && opened.kind === 'record' && !isSingleFile" :href="`/p/${encodeURIComponent(poll.uuid)}#/participants`">{{ say(W.toParticipants) }}</a>
+        <a
+          v-if="poll && opened.kind === 'record' && !isSingleFile"
+          :href="`/p/${encodeURIComponent(poll.uuid)}#/participants`"
+          >{{
+            say(W.toParticipants)
+          }}</a
+        >
       </p>
     </template>
     <template v-else>

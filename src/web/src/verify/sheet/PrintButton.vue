@@ -14,7 +14,9 @@ const isShown = ref(false);
 
 <template>
   <div class="print">
-    <button type="button" class="button" :class="{ main }" @click="isShown = true"><AppIcon :icon="Printer" />{{ say(S.print) }}</button>
+    <button type="button" class="button" :class="{ main }" @click="isShown = true"
+      ><AppIcon :icon="Printer" />{{ say(S.print) }}</button
+    >
     <PrintView v-if="isShown" :note="S.printNote" @close="isShown = false"><ReportSheet :sheet="sheet" /></PrintView>
   </div>
 </template>

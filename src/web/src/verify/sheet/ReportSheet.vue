@@ -30,13 +30,22 @@ const T = {
   again: said('任何人都能重做', 'Anybody can do this again'),
   open: isSingleFile
     ? said('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s checking page, or run')
-    : said(`扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`, `Scan the code, open the file at ${location.host}/verify, or run`),
+    : said(
+        `扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`,
+        `Scan the code, open the file at ${location.host}/verify, or run`,
+      ),
   same: said('文件校验码（SHA-256）相同，即为同一份文件。', 'A file with the same digest (SHA-256) is the same file.'),
-  exceptKept: said('回执等留存的东西不在文件里，须由本人再出示。', 'What was kept is not in the file: its holder has to show it again.'),
+  exceptKept: said(
+    '回执等留存的东西不在文件里，须由本人再出示。',
+    'What was kept is not in the file: its holder has to show it again.',
+  ),
   signature: said('核验人签名', 'Signature'),
   date: said('日期', 'Date'),
   maker: said(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, computed on the checker’s device`),
-  standing: said('不是公证书或鉴定意见，请连同文件提交', 'Neither notarised nor an expert opinion; hand it in with the file'),
+  standing: said(
+    '不是公证书或鉴定意见，请连同文件提交',
+    'Neither notarised nor an expert opinion; hand it in with the file',
+  ),
 };
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);
@@ -110,7 +119,11 @@ onMounted(() => {
           <tr v-for="({ name, part, whole, verdict }, index) in sheet.result.figures" :key="index">
             <th scope="row" :lang="langOf(name)">{{ say(name) }}</th>
             <td>{{ count(part.people) }} ({{ shortPercent(Number(part.people), Number(whole.people)) }})</td>
-            <td>{{ squareMetres(part.area).replace(/^\d+/, grouped) }} ({{ shortPercent(Number(part.area), Number(whole.area)) }})</td>
+            <td
+              >{{ squareMetres(part.area).replace(/^\d+/, grouped) }} ({{
+                shortPercent(Number(part.area), Number(whole.area))
+              }})</td
+            >
             <td v-if="hasVerdicts"><b v-if="verdict">{{ say(verdict) }}</b></td>
           </tr>
         </tbody>

@@ -9,7 +9,11 @@ defineProps<{ rows: readonly Row[] }>();
 <template>
   <dl class="terms">
     <template v-for="({ label, text, tone }, index) in rows" :key="index">
-      <dt><span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{ say(label) }}</dt>
+      <dt
+        ><span v-if="tone" class="sign" :class="`is-${tone}`" aria-hidden="true">{{ TONE_SIGNS[tone] }}</span>{{
+          say(label)
+        }}</dt
+      >
       <dd :lang="langOf(text)">{{ say(text) }}</dd>
     </template>
   </dl>

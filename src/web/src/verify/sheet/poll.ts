@@ -23,8 +23,12 @@ const COUNT_CHECKS: readonly RecordCheck[] = ['closing', 'strong', 'outcome', 'c
 /** `Date` throws beyond this, and a record may name any time. */
 const LAST_DATE = 8.64e15;
 
-const countPassed = (checks: readonly { readonly status: string }[]): number => checks.filter(({ status }) => status === 'passed').length;
-const listAllChecks = ({ checks, archives }: RecordView) => [...checks, ...archives.flatMap((archive) => archive.checks)];
+const countPassed = (checks: readonly { readonly status: string }[]): number =>
+  checks.filter(({ status }) => status === 'passed').length;
+const listAllChecks = ({ checks, archives }: RecordView) => [
+  ...checks,
+  ...archives.flatMap((archive) => archive.checks),
+];
 
 function listPassed(report: RecordView): Row[] {
   const [files = 0, opening = 0, counting = 0] = [FILE_CHECKS, OPENING_CHECKS, COUNT_CHECKS].map((group) =>
@@ -37,11 +41,18 @@ function listPassed(report: RecordView): Row[] {
     tone: 'passed',
   });
   const rows = [
-    toRow(said('文件', 'Files'), files, said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches its list.')),
+    toRow(
+      said('文件', 'Files'),
+      files,
+      said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches its list.'),
+    ),
     toRow(
       said('约定', 'Terms'),
       opening,
-      said('名册、事项、规则和计票受托人，都在投票前锁定。', 'Roll, items, rules and trustees were fixed before the vote.'),
+      said(
+        '名册、事项、规则和计票受托人，都在投票前锁定。',
+        'Roll, items, rules and trustees were fixed before the vote.',
+      ),
     ),
     toRow(
       said('选票', 'Ballots'),
@@ -62,10 +73,15 @@ function listPassed(report: RecordView): Row[] {
 /** A matter's votes in favour, the elected, or the offers. */
 function listItemFigures(item: ItemResult, index: number): Figure[] {
   const whole = item.readings.byRule.tookPart;
-  const label = (name: Said): Said => said(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
+  const label = (name: Said): Said =>
+    said(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
   const verdict = tagOf(outcomeOf(item)).word;
-  if (item.type === 'matter') return item.options.slice(0, 1).map(({ both }) => ({ name: label(W.favour), part: both, whole, verdict }));
-  const all = item.type === 'choice' ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people)) : rankCandidates(item);
+  if (item.type === 'matter')
+    return item.options.slice(0, 1).map(({ both }) => ({ name: label(W.favour), part: both, whole, verdict }));
+  const all =
+    item.type === 'choice'
+      ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people))
+      : rankCandidates(item);
   const elected = all.filter(({ isElected }) => isElected);
   // Where nobody won, the one who leads stands for the item.
   return (elected.length > 0 ? elected : all.slice(0, 1)).map(({ name, votes, isElected, standing }, rank) => ({
@@ -79,21 +95,30 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
 function describeResult({ participation: turnout, items }: RecordView): Sheet['result'] {
   if (!turnout || !items) return undefined;
   const { tookPart, entitled } = turnout;
-  const quorum = { name: S.quorum, part: tookPart, whole: entitled, verdict: participation(tookPart, entitled).reached ? S.reached : S.notReached };
+  const quorum = {
+    name: S.quorum,
+    part: tookPart,
+    whole: entitled,
+    verdict: participation(tookPart, entitled).reached ? S.reached : S.notReached,
+  };
   return { title: S.recounted, all: entitled, figures: [quorum, ...items.flatMap(listItemFigures)] };
 }
 
 function listNotes(report: RecordView): Said[] {
-  const special = (report.items ?? []).flatMap((item, index) => (item.type !== 'committee' && item.majority === 'special' ? [index + 1] : []));
+  const special = (report.items ?? []).flatMap((item, index) =>
+    item.type !== 'committee' && item.majority === 'special' ? [index + 1] : [],
+  );
   const majorities = joinSentences([
-    report.extent !== '' && said(`表决范围：${shown(report.extent)}。`, `Only the owners of ${shown(report.extent)} decide.`),
+    report.extent !== '' &&
+      said(`表决范围：${shown(report.extent)}。`, `Only the owners of ${shown(report.extent)} decide.`),
     special.length > 0
       ? said(
           `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
           `Shares are of those who took part: item ${special.join(', ')} needs three quarters, any other more than half.`,
         )
       : said('各事项按参与表决的业主算，须过半。', 'Shares are of those who took part; more than half is needed.'),
-    report.items?.some(({ type }) => type !== 'matter') && said('没有当选、选中的不一一列出。', 'Not all who lost are listed.'),
+    report.items?.some(({ type }) => type !== 'matter') &&
+      said('没有当选、选中的不一一列出。', 'Not all who lost are listed.'),
   ]);
   return [...(report.items ? [majorities] : []), ...warningsOf(report)];
 }
@@ -107,7 +132,10 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
             '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
             'Whoever runs the service could vote for owners who did not. See the list of who took part.',
           )
-        : said('拿到投票通知单的人就能投票。须查参加名单。', 'Whoever holds a slip can vote with it. See the list of who took part.'),
+        : said(
+            '拿到投票通知单的人就能投票。须查参加名单。',
+            'Whoever holds a slip can vote with it. See the list of who took part.',
+          ),
   },
   {
     label: said('是否漏收选票', 'Missing ballots'),
@@ -116,7 +144,10 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
       !held.some(({ what }) => what === 'receipt') && said('本次没有核对回执。', 'None was checked here.'),
     ]),
   },
-  { label: said('手机是否如实加密', 'The phones'), text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.') },
+  {
+    label: said('手机是否如实加密', 'The phones'),
+    text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.'),
+  },
   {
     label: said('纸质选票是否数对', 'The paper count'),
     text: said('档案里的选择只有合计，须查封存的原票。', 'The record has only its totals. See the sealed ballots.'),
@@ -129,8 +160,16 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
   const codes = [
     { label: S.fileCode, code: groupDigits(digests.file, 64) },
     { label: W.fingerprint, code: phi ?? '' },
-    { label: said('名册校验码', 'Roll'), code: groupDigits(digests.roll ?? ''), hint: said('应与名册公示上的相同', 'as on the posted roll') },
-    { label: said('结果校验码', 'Result'), code: groupDigits(digests.result ?? ''), hint: said('应与结果公告上的相同', 'as on the result’s notice') },
+    {
+      label: said('名册校验码', 'Roll'),
+      code: groupDigits(digests.roll ?? ''),
+      hint: said('应与名册公示上的相同', 'as on the posted roll'),
+    },
+    {
+      label: said('结果校验码', 'Result'),
+      code: groupDigits(digests.result ?? ''),
+      hint: said('应与结果公告上的相同', 'as on the result’s notice'),
+    },
   ];
   return codes.filter(({ code }) => code !== '');
 }
@@ -147,14 +186,25 @@ function describePeriod(opened: AuditedRecord): Said {
 function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const all = listAllChecks(opened.report);
   const [passed, wrong] = [countPassed(all), all.filter(isWrong).length];
-  if (!opened.valid) return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks did not pass: do not rely on the figures`);
-  if (!holds) return said('档案自身的检查通过，留存的文件没有得到确认', 'The record passed by itself, but does not confirm what was kept');
-  if (opened.report.stage !== 'counted') return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
+  if (!opened.valid)
+    return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks did not pass: do not rely on the figures`);
+  if (!holds)
+    return said(
+      '档案自身的检查通过，留存的文件没有得到确认',
+      'The record passed by itself, but does not confirm what was kept',
+    );
+  if (opened.report.stage !== 'counted')
+    return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
   return said(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
 }
 
 /** `conclusion` is what the page says of the record together with what was held against it. */
-export function describePoll(opened: AuditedRecord, held: readonly Held[], isDamaged: boolean, conclusion: Said): Sheet {
+export function describePoll(
+  opened: AuditedRecord,
+  held: readonly Held[],
+  isDamaged: boolean,
+  conclusion: Said,
+): Sheet {
   const { report, valid } = opened;
   const holds = valid && held.every((own) => own.holds);
   const parameters = report.archives[0].election?.parameters;

@@ -66,7 +66,10 @@ export const S = {
   reached: said('达到', 'Reached'),
   notReached: said('未达到', 'Not reached'),
   rollLimit: said('名册、程序是否无误', 'Roll and procedure'),
-  rollRemedy: said('须查不动产登记，以及召集、公告、送达的原始材料。', 'See the land register, and the papers of convening, posting and delivery.'),
+  rollRemedy: said(
+    '须查不动产登记，以及召集、公告、送达的原始材料。',
+    'See the land register, and the papers of convening, posting and delivery.',
+  ),
 } satisfies Readonly<Record<string, Said>>;
 
 /** What somebody typed, which is the same in both languages. */
@@ -78,4 +81,5 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
 };
 
 /** In groups of eight and in small letters, as notices print the first 32 digits. */
-export const groupDigits = (digest: string, digits = 32): string => digest.slice(0, digits).replace(/.{8}(?=.)/g, '$& ');
+export const groupDigits = (digest: string, digits = 32): string =>
+  digest.slice(0, digits).replace(/.{8}(?=.)/g, '$& ');

@@ -24,7 +24,9 @@ const isComparable = computed(() => points.value.length > 0 || item.offers.some(
 const MAX_BRIEF = 24;
 const brief = computed(() => {
   const money = points.value.filter(({ isMoney }) => isMoney);
-  return money.length > 0 ? money : points.value.slice(0, 1).filter(({ values }) => values.every(({ zh }) => zh.length <= MAX_BRIEF));
+  return money.length > 0
+    ? money
+    : points.value.slice(0, 1).filter(({ values }) => values.every(({ zh }) => zh.length <= MAX_BRIEF));
 });
 const answers = computed(() =>
   ask.question.answers.map((answer, index) => ({
@@ -42,7 +44,11 @@ function showWhole({ target }: Event): void {
 
 <template>
   <details v-if="isComparable" class="compare" @toggle="showWhole">
-    <summary><AppIcon :icon="Columns3" /><b class="grow">{{ say(T.compare(item.offers.length)) }}</b><AppIcon :icon="ChevronDown" /></summary>
+    <summary
+      ><AppIcon :icon="Columns3" /><b class="grow">{{ say(T.compare(item.offers.length)) }}</b><AppIcon
+        :icon="ChevronDown"
+      /></summary
+    >
     <OfferTable :columns="item.columns" :offers="item.offers" :shares="shares">
       <template #annexes="{ offer }"><AnnexList :poll="state.poll?.id ?? ''" :annexes="offer.annexes" /></template>
     </OfferTable>

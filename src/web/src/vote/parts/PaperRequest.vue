@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** One tap asks the staff for a paper ballot, and shows who will bring it. Without a session the public page asks for the flat. */
+/**
+ * One tap asks the staff for a paper ballot, and shows who will bring it. Without a session the public page asks for
+ * the flat.
+ */
 import { shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';

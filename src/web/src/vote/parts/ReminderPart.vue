@@ -21,7 +21,10 @@ async function request(): Promise<void> {
   }
 }
 const ASK = said('晚点再投，到时提醒我', 'Remind me later');
-const PLANNED = said('请收好通知单。不管投没投，都会发短信提醒您：', 'Keep your slip. Even if you have voted, you get an SMS: ');
+const PLANNED = said(
+  '请收好通知单。不管投没投，都会发短信提醒您：',
+  'Keep your slip. Even if you have voted, you get an SMS: ',
+);
 </script>
 
 <template>

@@ -9,6 +9,9 @@ const { phone, wait } = defineProps<{ phone: string; wait: number }>();
 </script>
 
 <template>
-  <p id="sent-to" role="status">{{ wait > 0 ? `${say(W.othersFirst)} ${wait} ${say(W.sendsTo)}` : say(W.sentTo) }} <strong class="keep">{{ phone }}</strong></p>
+  <p id="sent-to" role="status"
+    >{{ wait > 0 ? `${say(W.othersFirst)} ${wait} ${say(W.sendsTo)}` : say(W.sentTo) }}
+    <strong class="keep">{{ phone }}</strong></p
+  >
   <SenderNote />
 </template>

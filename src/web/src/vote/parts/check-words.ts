@@ -8,8 +8,14 @@ export const T = {
     'Scan this code with another phone. It encrypts again, and sees whether just your choices were sealed and whether the fingerprint is the one below.',
   ),
   fingerprint: said('加密核对码：', 'Fingerprint:'),
-  secret: said('这个码里有您的选择，只给您信任的人看。', 'The code holds your choices: show it only to whom you trust.'),
-  never: said('检查过的选票不会投出。回去会重新加密一张。', 'A checked ballot is never cast. Going back makes a new one.'),
+  secret: said(
+    '这个码里有您的选择，只给您信任的人看。',
+    'The code holds your choices: show it only to whom you trust.',
+  ),
+  never: said(
+    '检查过的选票不会投出。回去会重新加密一张。',
+    'A checked ballot is never cast. Going back makes a new one.',
+  ),
   back: said('回去投票', 'Back to voting'),
   label: said('检查码，通往核对页', "A check code that leads to the auditor's page"),
 } as const;

@@ -16,7 +16,8 @@ export const T = {
   original: said('选票的内容是中文原文。', 'The official ballot text is in Chinese.'),
   next: said('下一步', 'Next'),
   toReview: said('去核对', 'Review'),
-  unused: (count: number) => said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Continue with fewer?`),
+  unused: (count: number) =>
+    said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Continue with fewer?`),
   chooseMore: said('再看看', 'Choose more'),
   thatIsAll: said('就选这些', 'Continue'),
   chosenAll: said('选好了，跳过后面的人', 'Done: skip the other candidates'),

@@ -1,9 +1,14 @@
-/** The keyboard of a radio group whose radios are buttons: the group is one stop of the Tab key, and the arrows choose. */
+/**
+ * The keyboard of a radio group whose radios are buttons: the group is one stop of the Tab key, and the arrows choose.
+ */
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
 /** The attributes of a radio. `chosen` is the index of the chosen one, or -1. */
-export const describeRadio = (index: number, chosen: number): { role: 'radio'; 'aria-checked': boolean; tabindex: number } => ({
+export const describeRadio = (
+  index: number,
+  chosen: number,
+): { role: 'radio'; 'aria-checked': boolean; tabindex: number } => ({
   role: 'radio',
   'aria-checked': index === chosen,
   tabindex: index === Math.max(chosen, 0) ? 0 : -1,

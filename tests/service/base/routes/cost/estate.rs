@@ -1,4 +1,5 @@
-//! Measures the routes in an estate of a given size: between two polls, while one is open, and after its result.
+//! Measures the routes in an estate of a given size: between two polls, while one is open, and
+//! after its result.
 
 use std::cell::RefCell;
 
@@ -19,7 +20,8 @@ use crate::voting::opening::Announced;
 
 /// There is one line, signature, entry and issue for so many flats.
 const FLATS_PER_ITEM: usize = 8;
-/// The owners who ask for codes come first on the roll, [`REQUESTS`] of them for each route. Those on paper follow.
+/// The owners who ask for codes come first on the roll, [`REQUESTS`] of them for each route. Those
+/// on paper follow.
 const FIRST_ON_PAPER: usize = 6 * REQUESTS;
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n";
 
@@ -47,7 +49,12 @@ fn write_rows(flats: usize) -> String {
     let write_row = |flat: usize| {
         let [building, stair, room] = locate(flat);
         let id_number = number(u32::try_from(flat).unwrap());
-        format!("{building},{stair},{room},{}.00,{},{id_number},{},\n", 80 + flat % 100, name(flat), phone(flat))
+        format!(
+            "{building},{stair},{room},{}.00,{},{id_number},{},\n",
+            80 + flat % 100,
+            name(flat),
+            phone(flat)
+        )
     };
     (0..flats).map(write_row).collect()
 }
@@ -55,7 +62,9 @@ fn write_rows(flats: usize) -> String {
 /// Copies the first entry of the board and the first issue, as of long ago. No page decrypts them.
 fn copy_entries_and_issues(world: &World<'_>, count: usize) {
     let community = &world.community;
-    let copies = format!("WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < {count})");
+    let copies = format!(
+        "WITH RECURSIVE copies (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copies WHERE n < {count})"
+    );
     let first = format!("copies WHERE community_id = '{community}' AND number = 1");
     let statements = format!(
         "{copies} INSERT INTO board_entries (id, community_id, number, kind, state, title, content, digest, posted_at, origin)
@@ -69,7 +78,12 @@ fn copy_entries_and_issues(world: &World<'_>, count: usize) {
 }
 
 /// Measures a GET if it is answered in these circumstances.
-fn measure_read<'s>(meter: &Meter<'_>, operation: &Operation, circumstances: &'static str, build: impl Fn() -> Request<'s>) {
+fn measure_read<'s>(
+    meter: &Meter<'_>,
+    operation: &Operation,
+    circumstances: &'static str,
+    build: impl Fn() -> Request<'s>,
+) {
     if is_wanted(&operation.id) && build().send().status == 200 {
         meter.measure(&operation.id, circumstances, |_| assert_eq!(build().send().status, 200));
     }
@@ -83,20 +97,34 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let community = &world.community;
     let staff = format!("/api/v1/communities/{community}");
     let public = format!("/api/v1/public/communities/{community}");
-    let survey = json!({ "purpose": "opinion", "title": "先问问大家", "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }] });
-    let list = format!("lists/{}", chair.post(&format!("{staff}/lists"), &survey).ok(201)["id"].as_str().unwrap());
+    let survey = json!({
+        "purpose": "opinion",
+        "title": "先问问大家",
+        "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }]
+    });
+    let list = format!(
+        "lists/{}",
+        chair.post(&format!("{staff}/lists"), &survey).ok(201)["id"].as_str().unwrap()
+    );
     chair.request("POST", &format!("{staff}/{list}/publish")).send().ok(200);
     let households = chair.get(&format!("{staff}/{list}/households")).ok(200);
     let enter_line = |index: usize| {
         let voter = &households["items"][FIRST_ON_PAPER + index]["voter"];
-        let line =
-            json!({ "id": format!("{index:032x}"), "voter": voter, "way": "door", "signature": "M1 1L2 2", "answers": [0] });
+        let line = json!({
+            "id": format!("{index:032x}"),
+            "voter": voter,
+            "way": "door",
+            "signature": "M1 1L2 2",
+            "answers": [0]
+        });
         chair.post(&format!("{staff}/{list}/lines"), &line).ok(200);
     };
     let (petition, initiator_pass) = &world.petition;
     let own_petition = format!("{public}/initiator/petitions/{petition}");
     let as_initiator = |method: &str, rest: &str| {
-        server.request(method, &format!("{own_petition}{rest}")).header("Yepiao-Secret", initiator_pass)
+        server
+            .request(method, &format!("{own_petition}{rest}"))
+            .header("Yepiao-Secret", initiator_pass)
     };
     let enter_signature = |index: usize| {
         as_initiator("POST", "/signatures").json(&identify(FIRST_ON_PAPER + index)).send().ok(200);
@@ -110,7 +138,9 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
 
     for operation in list_measured_reads() {
         let known = operation.known;
-        measure_read(meter, &operation, "", || request_as(&world, allowed(&world, known), known, |path| path + operation.query));
+        measure_read(meter, &operation, "", || {
+            request_as(&world, allowed(&world, known), known, |path| path + operation.query)
+        });
     }
     meter.measure("lists_enter_line", "", enter_line);
     meter.measure("petitions_enter_signature", "", enter_signature);
@@ -120,18 +150,38 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         as_initiator("DELETE", &format!("/signatures/{id}")).send().ok(204);
     });
     meter.measure("notices_post_entry", "", |_| {
-        chair.post(&format!("{staff}/board"), &json!({ "kind": "notice", "title": "停水通知", "text": "明天停水" })).ok(201);
+        chair
+            .post(
+                &format!("{staff}/board"),
+                &json!({ "kind": "notice", "title": "停水通知", "text": "明天停水" }),
+            )
+            .ok(201);
     });
     meter.measure("issues_raise_issue", "", |index| {
-        server.post(&format!("{public}/issues"), &merge(leak(), &json!({ "text": format!("{index} 号楼漏水") }))).ok(201);
+        server
+            .post(
+                &format!("{public}/issues"),
+                &merge(leak(), &json!({ "text": format!("{index} 号楼漏水") })),
+            )
+            .ok(201);
     });
     meter.measure("claims_submit", "", |index| {
-        claims::submit(server, community, &claims::of(&format!("2-1-{}01", index + 1), "王小明", &phone(flats + index)));
+        claims::submit(
+            server,
+            community,
+            &claims::of(&format!("2-1-{}01", index + 1), "王小明", &phone(flats + index)),
+        );
     });
     let objections = world.path("/api/v1/public/polls/{poll}/objections");
     meter.measure("public_raise", "", |index| {
         let text = format!("第 {index} 间的面积不对");
-        let objection = json!({ "about": "roll", "name": "王小明", "room": "2-1-101", "contact": "13904317788", "text": text });
+        let objection = json!({
+            "about": "roll",
+            "name": "王小明",
+            "room": "2-1-101",
+            "contact": "13904317788",
+            "text": text
+        });
         server.post(&objections, &objection).ok(201);
     });
     measure_owners(server, meter, &public, &list, petition);
@@ -151,31 +201,57 @@ fn find_operation(id: &str) -> Operation {
 }
 
 /// The request that the table of routes has for an operation.
-fn build_request<'s>(world: &World<'s>, operation: &Operation, at: impl FnOnce(String) -> String) -> Request<'s> {
+fn build_request<'s>(
+    world: &World<'s>,
+    operation: &Operation,
+    at: impl FnOnce(String) -> String,
+) -> Request<'s> {
     let known = operation.known;
     let request = request_as(world, allowed(world, known), known, at);
     let body = (known.body)(world);
     let request = if body.is_null() { request } else { request.json(&body) };
-    if known.method == "GET" { request } else { request.header("If-Match", World::etag(known.path)) }
+    if known.method == "GET" {
+        request
+    } else {
+        request.header("If-Match", World::etag(known.path))
+    }
 }
 
 fn add_answered_comments(world: &World<'_>, households: &[Value]) {
     let lines = world.path("/api/v1/communities/{community}/lists/{list}/lines");
     let answer = find_operation("lists_answer_comment");
     for (number, household) in (2_usize..).zip(households) {
-        let line = json!({ "id": format!("{number:032x}"), "voter": household["voter"], "way": "door", "signature": "M1 1L2 2" });
-        world.people["chair"].post(&lines, &merge(line, &json!({ "comment": { "text": "好" } }))).ok(200);
-        build_request(world, &answer, |path| path.replace("/comments/1", &format!("/comments/{number}"))).send().ok(200);
+        let line = json!({
+            "id": format!("{number:032x}"),
+            "voter": household["voter"],
+            "way": "door",
+            "signature": "M1 1L2 2"
+        });
+        world.people["chair"]
+            .post(&lines, &merge(line, &json!({ "comment": { "text": "好" } })))
+            .ok(200);
+        build_request(world, &answer, |path| {
+            path.replace("/comments/1", &format!("/comments/{number}"))
+        })
+        .send()
+        .ok(200);
     }
 }
 
-/// Leaves the world with an open import of the whole roll, in which some rows wait for an ID number.
+/// Leaves the world with an open import of the whole roll, in which some rows wait for an ID
+/// number.
 fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     let drop_number = |(flat, row): (usize, &str)| {
-        if flat % FLATS_PER_ITEM == 0 { row.replace(&number(u32::try_from(flat).unwrap()), "") } else { row.to_owned() }
+        if flat % FLATS_PER_ITEM == 0 {
+            row.replace(&number(u32::try_from(flat).unwrap()), "")
+        } else {
+            row.to_owned()
+        }
     };
-    let file =
-        format!("{OVERLAPPING}{}", write_rows(flats).split_inclusive('\n').enumerate().map(drop_number).collect::<String>());
+    let file = format!(
+        "{OVERLAPPING}{}",
+        write_rows(flats).split_inclusive('\n').enumerate().map(drop_number).collect::<String>()
+    );
     let upload = || {
         let import = world.people["chair"].uploads(&world.community, file.as_bytes());
         world.import.replace(import.rsplit('/').next().unwrap().to_owned())
@@ -188,8 +264,14 @@ fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     });
 }
 
-/// The routes that read everything, except those of a poll that has begun. `survey` is the list that has the lines.
-fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circumstances: &'static str) {
+/// The routes that read everything, except those of a poll that has begun. `survey` is the list
+/// that has the lines.
+fn measure_whole_reads(
+    world: &World<'_>,
+    meter: &Meter<'_>,
+    survey: &str,
+    circumstances: &'static str,
+) {
     meter.settle();
     for operation in list_whole_reads() {
         let id = operation.id.as_str();
@@ -200,9 +282,14 @@ fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circu
             continue;
         }
         let has_own_list = template.ends_with("/comments") || template.ends_with("/shares");
-        let template = if has_own_list { template.to_owned() } else { template.replace("lists/{list}", survey) };
+        let template = if has_own_list {
+            template.to_owned()
+        } else {
+            template.replace("lists/{list}", survey)
+        };
         let path = world.path(&template.replace("{sheet}", "table"));
-        // The table of routes would ask as the operator, who may print a list's notice, but not its table.
+        // The table of routes would ask as the operator, who may print a list's notice, but not its
+        // table.
         let build = || match id {
             "lists_print_list_sheet" => world.people["chair"].request("GET", &path),
             _ => build_request(world, &operation, |_| path.clone()),
@@ -221,10 +308,17 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
         ("petitions_request_opening_code", &format!("{public}/petition-code")),
     ];
     for (group, (operation, path)) in codes.into_iter().enumerate() {
-        meter.measure(operation, "", |index| drop(server.post(path, &identify(group * REQUESTS + index)).ok(202)));
+        meter.measure(operation, "", |index| {
+            drop(server.post(path, &identify(group * REQUESTS + index)).ok(202));
+        });
     }
-    let create_passes = |operation: &str, group: usize, (code_path, pass_path): (&str, &str), wrap: fn(Value) -> Value| {
-        let prove = |flat: usize| with_code(server, code_path, &identify(flat), &phone(flat), wrap(identify(flat)));
+    let create_passes = |operation: &str,
+                         group: usize,
+                         (code_path, pass_path): (&str, &str),
+                         wrap: fn(Value) -> Value| {
+        let prove = |flat: usize| {
+            with_code(server, code_path, &identify(flat), &phone(flat), wrap(identify(flat)))
+        };
         let proofs: Vec<Value> = (group * REQUESTS..(group + 1) * REQUESTS).map(prove).collect();
         let passes: RefCell<Vec<String>> = RefCell::default();
         let create = |index: usize| {
@@ -234,32 +328,59 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
         meter.measure_step(operation, create);
         passes.into_inner()
     };
-    let passes = create_passes("public_create_owner_pass", 3, (&owner_code, &format!("{public}/owner/pass")), |owner| owner);
+    let passes = create_passes(
+        "public_create_owner_pass",
+        3,
+        (&owner_code, &format!("{public}/owner/pass")),
+        |owner| owner,
+    );
     let own = |method: &str, index: usize| {
-        server.request(method, &format!("{public}/{list}/own")).header("Yepiao-Secret", &passes[index])
+        server
+            .request(method, &format!("{public}/{list}/own"))
+            .header("Yepiao-Secret", &passes[index])
     };
     let answer = json!({ "id": "a".repeat(32), "answers": [1] });
-    meter.measure("lists_add_own_line", "", |index| drop(own("POST", index).json(&answer).send().ok(200)));
+    meter.measure("lists_add_own_line", "", |index| {
+        drop(own("POST", index).json(&answer).send().ok(200));
+    });
     meter.measure("lists_show_own_line", "", |index| drop(own("GET", index).send().ok(200)));
     let as_owner = |method: &str, rest: &str, index: usize| {
-        server.request(method, &format!("{public}/owner/{rest}")).header("Yepiao-Secret", &passes[index]).send()
+        server
+            .request(method, &format!("{public}/owner/{rest}"))
+            .header("Yepiao-Secret", &passes[index])
+            .send()
     };
-    meter.measure("public_show_owner_home", "", |index| drop(as_owner("GET", "home", index).ok(200)));
-    meter.measure_step("public_remove_owner_phone", |index| drop(as_owner("DELETE", "phone", index).ok(204)));
+    meter.measure("public_show_owner_home", "", |index| {
+        drop(as_owner("GET", "home", index).ok(200));
+    });
+    meter.measure_step("public_remove_owner_phone", |index| {
+        drop(as_owner("DELETE", "phone", index).ok(204));
+    });
     let signer_pass = format!("{public}/petitions/{petition}/pass");
-    let passes =
-        create_passes("petitions_create_signer_pass", 4, (&signer_code, &signer_pass), |owner| json!({ "owner": owner }));
+    let passes = create_passes(
+        "petitions_create_signer_pass",
+        4,
+        (&signer_code, &signer_pass),
+        |owner| json!({ "owner": owner }),
+    );
     let signature = format!("{public}/petitions/{petition}/signature");
-    for (operation, method) in
-        [("petitions_sign_petition", "PUT"), ("petitions_show_own_signature", "GET"), ("petitions_withdraw_signature", "DELETE")]
-    {
+    for (operation, method) in [
+        ("petitions_sign_petition", "PUT"),
+        ("petitions_show_own_signature", "GET"),
+        ("petitions_withdraw_signature", "DELETE"),
+    ] {
         meter.measure(operation, "", |index| {
-            server.request(method, &signature).header("Yepiao-Secret", &passes[index]).send().ok(200);
+            server
+                .request(method, &signature)
+                .header("Yepiao-Secret", &passes[index])
+                .send()
+                .ok(200);
         });
     }
 }
 
-/// Signs in the owner of a flat, and asks to be remembered. Returns the browser and the code's pass.
+/// Signs in the owner of a flat, and asks to be remembered. Returns the browser and the code's
+/// pass.
 fn sign_in<'s>(server: &'s Server, community: &str, flat: usize) -> (Browser<'s>, String) {
     let browser = Browser::new(server, community);
     let pass = browser.sign_in(&identify(flat)["unit"], &name(flat), &phone(flat));
@@ -274,15 +395,28 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     meter.measure("public_resume_owners", "with a cookie", |_| drop(browser.resume()));
 
     let lists = format!("communities/{}/lists", world.community);
-    let extent: Vec<Value> = (2..=locate(flats - 1)[0]).map(|building| json!({ "building": building.to_string() })).collect();
+    let extent: Vec<Value> = (2..=locate(flats - 1)[0])
+        .map(|building| json!({ "building": building.to_string() }))
+        .collect();
     let vote = json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 30,
         "convener": "residents_committee" });
-    let vote = format!("{lists}/{}", chair.post(&format!("/api/v1/{lists}"), &vote).ok(201)["id"].as_str().unwrap());
+    let vote = format!(
+        "{lists}/{}",
+        chair.post(&format!("/api/v1/{lists}"), &vote).ok(201)["id"].as_str().unwrap()
+    );
     chair.request("POST", &format!("/api/v1/{vote}/publish")).send().ok(200);
-    let payers: Vec<Value> = (0..flats).map(|flat| json!({ "unit": identify(flat)["unit"], "weight": 100 })).collect();
-    chair.post(&format!("/api/v1/{vote}/shares"), &json!({ "amount": 100 * flats, "payers": payers })).ok(200);
+    let payers: Vec<Value> =
+        (0..flats).map(|flat| json!({ "unit": identify(flat)["unit"], "weight": 100 })).collect();
+    chair
+        .post(
+            &format!("/api/v1/{vote}/shares"),
+            &json!({ "amount": 100 * flats, "payers": payers }),
+        )
+        .ok(200);
     meter.measure("lists_show_own_line", "with a share", |_| {
-        let own = server.request("GET", &format!("/api/v1/public/{vote}/own")).header("Yepiao-Secret", &pass);
+        let own = server
+            .request("GET", &format!("/api/v1/public/{vote}/own"))
+            .header("Yepiao-Secret", &pass);
         assert_eq!(own.send().ok(200)["share"], 100);
     });
 }
@@ -291,11 +425,17 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
 fn measure_requests(meter: &Meter<'_>, open: &Open<'_>) {
     let server = open.server;
     let path = open.path("voter-requests/own");
-    let ask = |flat: usize| server.post(&path, &json!({ "unit": identify(flat)["unit"], "way": "slip" })).ok(201);
+    let ask = |flat: usize| {
+        server.post(&path, &json!({ "unit": identify(flat)["unit"], "way": "slip" })).ok(201)
+    };
     meter.measure("voting_create_own_request", "", |index| drop(ask(index)));
     let created = ask(0);
     meter.measure("voting_show_own_request", "", |_| {
-        server.request("GET", &path).header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200);
+        server
+            .request("GET", &path)
+            .header("Yepiao-Secret", created["ticket"].as_str().unwrap())
+            .send()
+            .ok(200);
     });
     let (browser, pass) = sign_in(server, &open.poll.community, 0);
     meter.measure("public_show_owner_home", "with a request", |_| {
@@ -304,13 +444,27 @@ fn measure_requests(meter: &Meter<'_>, open: &Open<'_>) {
 }
 
 /// The reads of one poll, by the chair or else by a teller.
-fn measure_poll_reads(meter: &Meter<'_>, open: &Open<'_>, teller: &str, circumstances: &'static str) {
+fn measure_poll_reads(
+    meter: &Meter<'_>,
+    open: &Open<'_>,
+    teller: &str,
+    circumstances: &'static str,
+) {
     meter.settle();
-    let people = [open.poll.chair.login.as_str(), teller].map(|login| open.server.signs_in(login, PASSWORD));
-    for operation in list_measured_reads().iter().filter(|operation| operation.known.path.contains("{poll}")) {
-        let path = operation.known.path.replace("{community}", &open.poll.community).replace("{poll}", &open.poll.poll);
+    let people =
+        [open.poll.chair.login.as_str(), teller].map(|login| open.server.signs_in(login, PASSWORD));
+    for operation in
+        list_measured_reads().iter().filter(|operation| operation.known.path.contains("{poll}"))
+    {
+        let path = operation
+            .known
+            .path
+            .replace("{community}", &open.poll.community)
+            .replace("{poll}", &open.poll.poll);
         let path = path.replace("{file}", "opening.json") + operation.query;
-        if let Some(person) = people.iter().find(|person| is_wanted(&operation.id) && person.get(&path).status == 200) {
+        if let Some(person) =
+            people.iter().find(|person| is_wanted(&operation.id) && person.get(&path).status == 200)
+        {
             measure_read(meter, operation, circumstances, || person.request("GET", &path));
         }
     }
@@ -319,22 +473,38 @@ fn measure_poll_reads(meter: &Meter<'_>, open: &Open<'_>, teller: &str, circumst
     meter.measure("communities_list_tasks", circumstances, |_| drop(people[0].get(&tasks).ok(200)));
     let notices = people[0].get(&format!("{}/notices", open.poll.path)).ok(200);
     let notice = notices["items"][0]["id"].as_str().unwrap_or("none");
-    for operation in list_whole_reads().iter().filter(|operation| operation.known.path.contains("{poll}")) {
-        let path = operation.known.path.replace("{community}", &open.poll.community).replace("{poll}", &open.poll.poll);
+    for operation in
+        list_whole_reads().iter().filter(|operation| operation.known.path.contains("{poll}"))
+    {
+        let path = operation
+            .known
+            .path
+            .replace("{community}", &open.poll.community)
+            .replace("{poll}", &open.poll.poll);
         let path = path.replace("{sheet}", "details").replace("{notice}", notice);
         for person in &people {
-            meter.measure_whole_read(&operation.id, circumstances, || match operation.known.method {
-                "GET" => person.get(&path).status == 200,
-                _ => person.post(&path, &json!({})).status == 200,
+            meter.measure_whole_read(&operation.id, circumstances, || {
+                match operation.known.method {
+                    "GET" => person.get(&path).status == 200,
+                    _ => person.post(&path, &json!({})).status == 200,
+                }
             });
         }
     }
 }
 
 pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
-    let items =
-        json!([{ "type": "matter", "subject": "use_of_fund", "title": "维修屋顶", "text": "重做防水。", "amount": 1_000_000 }]);
-    let mut open = Open::of(server, Announced::asking(server, &format!("{HEADINGS}{}", write_rows(flats)), &items));
+    let items = json!([{
+        "type": "matter",
+        "subject": "use_of_fund",
+        "title": "维修屋顶",
+        "text": "重做防水。",
+        "amount": 1_000_000
+    }]);
+    let mut open = Open::of(
+        server,
+        Announced::asking(server, &format!("{HEADINGS}{}", write_rows(flats)), &items),
+    );
     let teller = open.poll.appoints("teller");
     for _ in 0..(flats / FLATS_PER_ITEM).div_ceil(100) {
         teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 100 })).ok(201);
@@ -344,13 +514,19 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
     meter.measure("voting_begin", "", |index| drop(open.page(&open.voters[REQUESTS + index])));
     let voters = &open.voters[..REQUESTS];
     let pages: Vec<_> = voters.iter().map(|voter| open.page(voter)).collect();
-    meter.measure_step("voting_attest", |index| drop(open.attest(&teller, &voters[index], &pages[index].pairing).ok(204)));
-    meter.measure("voting_renew", "", |index| drop(open.renew(&voters[index], &pages[index]).ok(200)));
+    meter.measure_step("voting_attest", |index| {
+        drop(open.attest(&teller, &voters[index], &pages[index].pairing).ok(204));
+    });
+    meter.measure("voting_renew", "", |index| {
+        drop(open.renew(&voters[index], &pages[index]).ok(200));
+    });
     let ballots: Vec<(String, String)> = open.voters[2 * REQUESTS..3 * REQUESTS]
         .iter()
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
         .collect();
-    meter.measure_step("voting_cast_ballot", |index| drop(open.cast(&ballots[index].0, &ballots[index].1, None).ok(201)));
+    meter.measure_step("voting_cast_ballot", |index| {
+        drop(open.cast(&ballots[index].0, &ballots[index].1, None).ok(201));
+    });
     measure_requests(meter, &open);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
     open.ends(None);

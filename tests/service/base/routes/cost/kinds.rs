@@ -32,15 +32,21 @@ pub(super) struct Reading {
     pub(super) measured: &'static str,
     /// Not measured: each changes what it has read, so it happens once for its object.
     pub(super) once: &'static str,
-    /// Not measured: they can be repeated, but need something that the bench's estate does not have.
+    /// Not measured: they can be repeated, but need something that the bench's estate does not
+    /// have.
     pub(super) without_data: &'static str,
 }
 
 /// The routes that must read everything. Ten times the data may cost twelve times the time.
 pub(super) const READS_EVERYTHING: &[Reading] = &[
     // The whole record, or a whole archive.
-    Reading { measured: "counting_record counting_people counting_area", once: "", without_data: "" },
-    // Shows or counts every signature. Opening copies every phone number, so that the staff cannot change one afterwards.
+    Reading {
+        measured: "counting_record counting_people counting_area",
+        once: "",
+        without_data: ""
+    },
+    // Shows or counts every signature. Opening copies every phone number, so that the staff cannot
+    // change one afterwards.
     Reading {
         measured: "petitions_show_own_petition petitions_read_petition petitions_print_own_petition petitions_print_petition
             petitions_download_petition_evidence",
@@ -48,14 +54,16 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         // A petition that needed support, and has it.
         without_data: "petitions_download_own_evidence",
     },
-    // Shows every line or comment. The households are taken along to the doors, where there may be no network.
+    // Shows every line or comment. The households are taken along to the doors, where there may be
+    // no network.
     Reading {
         measured: "lists_list_households lists_list_lines lists_list_comments lists_list_public_comments
             lists_download_public_evidence lists_download_full_evidence",
         once: "",
         without_data: "",
     },
-    // Computes the board's tree from one short row for each entry. A stored tree would hide a row that was changed.
+    // Computes the board's tree from one short row for each entry. A stored tree would hide a row
+    // that was changed.
     Reading {
         measured: "notices_post_entry notices_print_entry public_print_public_entry public_show_board_checkpoint
             public_show_board_log public_download_entry_evidence",

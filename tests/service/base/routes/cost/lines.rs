@@ -12,7 +12,8 @@ const CIRCUMSTANCES: &str = "by earlier lines";
 pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_lines: usize) {
     let estate = Estate::new(server);
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
-    let list = estate.draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
+    let list = estate
+        .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     estate.step(&list, "publish").ok(200);
     let answer = json!({ "answers": [0] });
     estate.enter(&estate.chair, &list, &estate.line(&list, "3", 101, &answer)).ok(200);
@@ -25,8 +26,11 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
     );
     execute(server, &copy_lines);
     meter.settle();
-    meter
-        .measure("lists_enter_line", CIRCUMSTANCES, |index| drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200)));
+    meter.measure("lists_enter_line", CIRCUMSTANCES, |index| {
+        drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200));
+    });
     let pass = estate.pass("3", 103, 103);
-    meter.measure("lists_add_own_line", CIRCUMSTANCES, |_| drop(estate.answer(&list, &pass, &answer).ok(200)));
+    meter.measure("lists_add_own_line", CIRCUMSTANCES, |_| {
+        drop(estate.answer(&list, &pass, &answer).ok(200));
+    });
 }

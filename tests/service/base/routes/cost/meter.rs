@@ -18,9 +18,11 @@ pub(super) const REQUESTS: usize = 1 + ROUNDS * REQUESTS_PER_ROUND;
 /// What one request costs, by operation id and circumstances.
 pub(super) type Costs = BTreeMap<(String, &'static str), Duration>;
 
-/// Whether `ROUTES` leaves this operation in. It has parts of operation ids, with commas between them.
+/// Whether `ROUTES` leaves this operation in. It has parts of operation ids, with commas between
+/// them.
 pub(super) fn is_wanted(operation: &str) -> bool {
-    std::env::var("ROUTES").map_or(true, |parts| parts.split(',').any(|part| operation.contains(part)))
+    std::env::var("ROUTES")
+        .map_or(true, |parts| parts.split(',').any(|part| operation.contains(part)))
 }
 
 #[derive(QueryableByName)]
@@ -44,7 +46,8 @@ pub(super) struct Meter<'s> {
 impl<'s> Meter<'s> {
     pub(super) fn new(server: &'s Server) -> Self {
         let is_postgres = !server.database().starts_with("sqlite:");
-        let postgres = is_postgres.then(|| RefCell::new(PgConnection::establish(server.database()).unwrap()));
+        let postgres =
+            is_postgres.then(|| RefCell::new(PgConnection::establish(server.database()).unwrap()));
         Self { server, postgres, costs: RefCell::default() }
     }
 
@@ -60,21 +63,33 @@ impl<'s> Meter<'s> {
         let Some(connection) = &self.postgres else { return Duration::ZERO };
         let query = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() \
                      AND backend_type = 'client backend' AND pid <> pg_backend_pid()";
-        let backends: Vec<Backend> = diesel::sql_query(query).load(&mut *connection.borrow_mut()).unwrap();
+        let backends: Vec<Backend> =
+            diesel::sql_query(query).load(&mut *connection.borrow_mut()).unwrap();
         // Linux's proc(5): the nanoseconds in schedstat; ppid, cutime and cstime in stat.
-        let living: u64 = backends.iter().map(|backend| read_field(backend.pid.into(), "schedstat", 0)).sum();
+        let living: u64 =
+            backends.iter().map(|backend| read_field(backend.pid.into(), "schedstat", 0)).sum();
         assert!(living > 0, "PostgreSQL has to run on this machine");
         let parent = i64::try_from(read_field(backends[0].pid.into(), "stat", 3)).unwrap();
-        let ended = if with_ended { read_field(parent, "stat", 15) + read_field(parent, "stat", 16) } else { 0 };
+        let ended = if with_ended {
+            read_field(parent, "stat", 15) + read_field(parent, "stat", 16)
+        } else {
+            0
+        };
         Duration::from_nanos(living) + Duration::from_millis(10 * ended)
     }
 
     /// Calls `ask` with each number below [`REQUESTS`].
-    pub(super) fn measure(&self, operation: &str, circumstances: &'static str, ask: impl Fn(usize)) {
+    pub(super) fn measure(
+        &self,
+        operation: &str,
+        circumstances: &'static str,
+        ask: impl Fn(usize),
+    ) {
         self.measure_rounds(operation, circumstances, (REQUESTS_PER_ROUND, false), &ask);
     }
 
-    /// Like [`Self::measure`], for requests on which later ones build: they are sent even if `ROUTES` leaves them out.
+    /// Like [`Self::measure`], for requests on which later ones build: they are sent even if
+    /// `ROUTES` leaves them out.
     pub(super) fn measure_step(&self, operation: &str, ask: impl Fn(usize)) {
         if is_wanted(operation) {
             self.measure(operation, "", ask);
@@ -83,15 +98,29 @@ impl<'s> Meter<'s> {
         }
     }
 
-    /// For a request that has a database connection of its own, whose time is known only to a hundredth of a second.
-    pub(super) fn measure_with_own_connection(&self, operation: &str, circumstances: &'static str, ask: impl Fn(usize)) {
+    /// For a request that has a database connection of its own, whose time is known only to a
+    /// hundredth of a second.
+    pub(super) fn measure_with_own_connection(
+        &self,
+        operation: &str,
+        circumstances: &'static str,
+        ask: impl Fn(usize),
+    ) {
         self.measure_rounds(operation, circumstances, (15, true), &ask);
     }
 
-    /// For a route that reads everything, and is slow: the cheaper of two requests counts. Does nothing if the route is measured
-    /// already, or if `is_answered` says that it has no answer in these circumstances.
-    pub(super) fn measure_whole_read(&self, operation: &str, circumstances: &'static str, is_answered: impl Fn() -> bool) {
-        if !is_wanted(operation) || self.costs.borrow().keys().any(|(measured, _)| measured == operation) {
+    /// For a route that reads everything, and is slow: the cheaper of two requests counts. Does
+    /// nothing if the route is measured already, or if `is_answered` says that it has no answer in
+    /// these circumstances.
+    pub(super) fn measure_whole_read(
+        &self,
+        operation: &str,
+        circumstances: &'static str,
+        is_answered: impl Fn() -> bool,
+    ) {
+        if !is_wanted(operation)
+            || self.costs.borrow().keys().any(|(measured, _)| measured == operation)
+        {
             return;
         }
         let read = || self.server.processor() + self.read_postgres(false);
@@ -103,7 +132,9 @@ impl<'s> Meter<'s> {
             }
             costs.extend(read().checked_sub(before));
         }
-        self.costs.borrow_mut().extend(costs.into_iter().min().map(|cost| ((operation.to_owned(), circumstances), cost)));
+        self.costs.borrow_mut().extend(
+            costs.into_iter().min().map(|cost| ((operation.to_owned(), circumstances), cost)),
+        );
     }
 
     fn measure_rounds(

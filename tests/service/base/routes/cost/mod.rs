@@ -33,7 +33,9 @@ fn list_operations() -> Vec<Operation> {
     let describe = |(path, method, operation): &(String, String, _)| {
         let operation: &serde_json::Value = operation;
         let known = table().find(|known| known.path == path && known.method == method);
-        let can_count = operation["parameters"].as_array().is_some_and(|all| all.iter().any(|one| one["name"] == "count"));
+        let can_count = operation["parameters"]
+            .as_array()
+            .is_some_and(|all| all.iter().any(|one| one["name"] == "count"));
         let query = match path.rsplit('/').next().unwrap() {
             "inclusion" => "?index=0&size=1",
             "consistency" => "?old=1&size=1",
@@ -48,8 +50,12 @@ fn list_operations() -> Vec<Operation> {
 }
 
 fn list_measured_reads() -> Vec<Operation> {
-    let is_measured = |operation: &Operation| MEASURED.split_whitespace().any(|id| id == operation.id);
-    list_operations().into_iter().filter(|operation| operation.known.method == "GET" && is_measured(operation)).collect()
+    let is_measured =
+        |operation: &Operation| MEASURED.split_whitespace().any(|id| id == operation.id);
+    list_operations()
+        .into_iter()
+        .filter(|operation| operation.known.method == "GET" && is_measured(operation))
+        .collect()
 }
 
 /// The measured routes that must read everything.
@@ -58,20 +64,31 @@ fn list_whole_read_ids() -> impl Iterator<Item = &'static str> {
 }
 
 fn list_whole_reads() -> Vec<Operation> {
-    list_operations().into_iter().filter(|operation| list_whole_read_ids().any(|id| id == operation.id)).collect()
+    list_operations()
+        .into_iter()
+        .filter(|operation| list_whole_read_ids().any(|id| id == operation.id))
+        .collect()
 }
 
 #[test]
 fn every_route_is_measured_or_says_why_not() {
-    let everything = READS_EVERYTHING.iter().flat_map(|reading| [reading.measured, reading.once, reading.without_data]);
+    let everything = READS_EVERYTHING
+        .iter()
+        .flat_map(|reading| [reading.measured, reading.once, reading.without_data]);
     let groups = everything.chain(CONSTANT.iter().map(|(_, ids)| *ids)).chain([MEASURED]);
     let mut named = BTreeSet::new();
     for id in groups.flat_map(str::split_whitespace) {
         assert!(named.insert(id), "{id} is named twice");
     }
-    let forgotten: Vec<String> =
-        list_operations().into_iter().map(|operation| operation.id).filter(|id| !named.remove(id.as_str())).collect();
-    assert!(forgotten.is_empty(), "what do these cost in a large estate? Add them to cost/kinds.rs: {forgotten:?}");
+    let forgotten: Vec<String> = list_operations()
+        .into_iter()
+        .map(|operation| operation.id)
+        .filter(|id| !named.remove(id.as_str()))
+        .collect();
+    assert!(
+        forgotten.is_empty(),
+        "what do these cost in a large estate? Add them to cost/kinds.rs: {forgotten:?}"
+    );
     assert!(named.is_empty(), "these are no routes: {named:?}");
 }
 
@@ -90,28 +107,46 @@ fn measure_service(server: &Server, meter: &Meter<'_>, estates: usize) {
     look(0);
     meter.settle();
     meter.measure_with_own_connection("system_show_checks", "by estates", look);
-    for operation in list_measured_reads().iter().filter(|operation| !operation.known.path.contains('{')) {
+    for operation in
+        list_measured_reads().iter().filter(|operation| !operation.known.path.contains('{'))
+    {
         if operation.id != "system_show_checks" {
             let path = format!("{}{}", operation.known.path, operation.query);
-            meter.measure(&operation.id, "by estates", |_| assert_eq!(operator.get(&path).status, 200, "{path}"));
+            meter.measure(&operation.id, "by estates", |_| {
+                assert_eq!(operator.get(&path).status, 200, "{path}");
+            });
         }
     }
 }
 
-/// Prints the ratios by their aim, the highest first, and returns the lines of those that are too high.
+/// Prints the ratios by their aim, the highest first, and returns the lines of those that are too
+/// high.
 fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
     let mut rows = Vec::new();
     for (key @ (operation, circumstances), cost) in small {
-        let aim = if list_whole_read_ids().any(|id| id == operation) { MAX_RATIO_OF_EVERYTHING } else { MAX_RATIO };
+        let aim = if list_whole_read_ids().any(|id| id == operation) {
+            MAX_RATIO_OF_EVERYTHING
+        } else {
+            MAX_RATIO
+        };
         // A route that only the smaller estate answers must not cost the figures of all others.
         let Some(large) = large.get(key) else {
-            rows.push((aim, u128::MAX, format!("refused in the larger estate | {operation} {circumstances}")));
+            rows.push((
+                aim,
+                u128::MAX,
+                format!("refused in the larger estate | {operation} {circumstances}"),
+            ));
             continue;
         };
         let small = cost.as_micros();
         let large = large.as_micros();
         let ratio = 100 * large / small.max(1);
-        let figures = format!("{}.{:02} | aim {} | {small} µs | {large} µs", ratio / 100, ratio % 100, aim / 100);
+        let figures = format!(
+            "{}.{:02} | aim {} | {small} µs | {large} µs",
+            ratio / 100,
+            ratio % 100,
+            aim / 100
+        );
         rows.push((aim, ratio, format!("{figures} | {operation} {circumstances}")));
     }
     rows.sort_by(|one, other| other.cmp(one));
@@ -135,9 +170,12 @@ fn compare_sizes(
         ("service", estates, measure_service),
     ];
     let mut too_dear = Vec::new();
-    let mut unmeasured: BTreeSet<&str> = MEASURED.split_whitespace().chain(list_whole_read_ids()).collect();
+    let mut unmeasured: BTreeSet<&str> =
+        MEASURED.split_whitespace().chain(list_whole_read_ids()).collect();
     for (name, sizes, measure) in parts {
-        let Some(sizes) = sizes.filter(|_| std::env::var("PARTS").map_or(true, |parts| parts.contains(name))) else {
+        let Some(sizes) =
+            sizes.filter(|_| std::env::var("PARTS").map_or(true, |parts| parts.contains(name)))
+        else {
             unmeasured.clear();
             continue;
         };
@@ -157,11 +195,13 @@ fn compare_sizes(
 }
 
 fn check_ratios(create_database: fn() -> Option<Database>) {
-    let too_dear = compare_sizes(create_database, read_sizes("FLATS", 800), read_sizes("ESTATES", 200));
+    let too_dear =
+        compare_sizes(create_database, read_sizes("FLATS", 800), read_sizes("ESTATES", 200));
     assert!(too_dear.is_empty(), "{too_dear:#?}");
 }
 
-/// Tries the bench itself, with sizes that a debug build can take. Their first pages are not full, so no ratio is judged.
+/// Tries the bench itself, with sizes that a debug build can take. Their first pages are not full,
+/// so no ratio is judged.
 #[test]
 #[ignore = "measures; by hand"]
 fn every_measured_route_answers() {

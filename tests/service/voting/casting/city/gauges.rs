@@ -1,4 +1,5 @@
-//! Reads what the instances and their database use: processor, memory, disk, connections and statements.
+//! Reads what the instances and their database use: processor, memory, disk, connections and
+//! statements.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -53,7 +54,11 @@ impl Cost {
 impl fmt::Display for Cost {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:.2?}", self.total())?;
-        if self.postgres.is_zero() { Ok(()) } else { write!(f, " (PostgreSQL's part {:.2?})", self.postgres) }
+        if self.postgres.is_zero() {
+            Ok(())
+        } else {
+            write!(f, " (PostgreSQL's part {:.2?})", self.postgres)
+        }
     }
 }
 
@@ -102,8 +107,8 @@ impl<'s> Gauges<'s> {
         self.query_numbers(&format!("SELECT count(*) FROM {rows}"))[0]
     }
 
-    /// Waits until there are so many rows. Returns the time since there were last `before` of them, which leaves out the
-    /// wait for the scheduler's next round.
+    /// Waits until there are so many rows. Returns the time since there were last `before` of them,
+    /// which leaves out the wait for the scheduler's next round.
     pub(super) fn wait_for_rows(&self, rows: &str, before: usize, wanted: usize) -> Duration {
         let asked = Instant::now();
         let mut begun = Instant::now();
@@ -131,8 +136,8 @@ impl<'s> Gauges<'s> {
 
     /// The connections that all instances hold. `None` on SQLite.
     pub(super) fn connections(&self) -> Option<usize> {
-        let others = "pg_stat_activity WHERE datname = current_database() AND backend_type = 'client backend' \
-             AND pid <> pg_backend_pid()";
+        let others = "pg_stat_activity WHERE datname = current_database() AND backend_type = \
+            'client backend' AND pid <> pg_backend_pid()";
         self.is_postgres().then(|| self.count(others))
     }
 
@@ -150,11 +155,15 @@ impl<'s> Gauges<'s> {
             let text = std::fs::read_to_string(format!("/proc/{pid}/{file}")).unwrap_or_default();
             text.split(' ').nth(field).map_or(0, |number| number.parse().unwrap())
         };
-        let pids = |query| self.query_numbers(query).into_iter().map(|pid| u64::try_from(pid).unwrap());
+        let pids =
+            |query| self.query_numbers(query).into_iter().map(|pid| u64::try_from(pid).unwrap());
         // Linux's proc(5): the nanoseconds in schedstat; ppid, cutime and cstime in stat.
-        let living: u64 = pids("SELECT pid::bigint FROM pg_stat_activity").map(|pid| read(pid, "schedstat", 0)).sum();
+        let living: u64 = pids("SELECT pid::bigint FROM pg_stat_activity")
+            .map(|pid| read(pid, "schedstat", 0))
+            .sum();
         let parent = read(pids("SELECT pg_backend_pid()::bigint").next().unwrap(), "stat", 3);
-        Duration::from_nanos(living) + Duration::from_millis(10 * (read(parent, "stat", 15) + read(parent, "stat", 16)))
+        Duration::from_nanos(living)
+            + Duration::from_millis(10 * (read(parent, "stat", 15) + read(parent, "stat", 16)))
     }
 
     /// What the instances and their database spend while `work` runs.
@@ -190,9 +199,11 @@ impl<'s> Gauges<'s> {
         let (statements, cost) = self.measure(|| self.count_statements(IDLE_SECONDS, || ()));
         let usual = statements / u128::from(IDLE_SECONDS);
         assert!(usual > 0, "no statement was counted");
-        let skip_to_slow_round = || self.instances.iter().for_each(|instance| instance.wait(SLOW_ROUND_SECONDS));
-        let slow_round =
-            self.count_statements(ROUND_SECONDS, skip_to_slow_round).saturating_sub(usual * u128::from(ROUND_SECONDS));
+        let skip_to_slow_round =
+            || self.instances.iter().for_each(|instance| instance.wait(SLOW_ROUND_SECONDS));
+        let slow_round = self
+            .count_statements(ROUND_SECONDS, skip_to_slow_round)
+            .saturating_sub(usual * u128::from(ROUND_SECONDS));
         IdleSecond {
             statements: usual + slow_round / u128::from(SLOW_ROUND_SECONDS),
             cost: cost.per(usize::try_from(IDLE_SECONDS).unwrap()),

@@ -15,12 +15,18 @@ use crate::voting::casting::rate::{Connection, Ready, at_once, ready};
 use crate::voting::casting::world::{Open, Voter};
 use crate::voting::opening::Announced;
 
-/// Ballots are cast in one poll and in all polls in turn, so often. Each round in one poll takes a poll of its own.
+/// Ballots are cast in one poll and in all polls in turn, so often. Each round in one poll takes a
+/// poll of its own.
 const ROUNDS: usize = 3;
 const BALLOTS_PER_ROUND: usize = 1200;
 const CONNECTIONS: usize = 128;
 /// What the owner's page reads of a poll, before its session and after its ballot.
-const PAGE_READS: [&str; 4] = ["opening/election.json", "opening/opening.json", "log/checkpoint", "log/inclusion?index=0&size=1"];
+const PAGE_READS: [&str; 4] = [
+    "opening/election.json",
+    "opening/opening.json",
+    "log/checkpoint",
+    "log/inclusion?index=0&size=1",
+];
 
 /// Returns the peak memory of an instance, in MiB.
 pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report) -> u64 {
@@ -31,8 +37,12 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
     let waves = city.announce_waves(&[few, many - few], flats);
     let bytes = (gauges.database_bytes() - bytes_before) / many;
     let memory_of_setup = gauges.peak_memory();
-    report.note(&format!("{many} estates of {flats} flats are set up; memory {memory_of_setup} MiB"));
-    report.note(&format!("database for each, without ballots: {bytes} bytes, {} for each flat", bytes / flats));
+    report
+        .note(&format!("{many} estates of {flats} flats are set up; memory {memory_of_setup} MiB"));
+    report.note(&format!(
+        "database for each, without ballots: {bytes} bytes, {} for each flat",
+        bytes / flats
+    ));
 
     let mut polls = Vec::new();
     let mut costs = Vec::new();
@@ -41,12 +51,20 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
         let first_reading = measure_challenges(city, gauges, &wave.polls, wave.polls.len());
         polls.extend(wave.polls);
         if polls.len() == many {
-            report.note(&format!("processor time of a poll's first request, which reads its voters: {first_reading}"));
+            report.note(&format!(
+                "processor time of a poll's first request, which reads its voters: {first_reading}"
+            ));
         }
-        costs.extend(Row::Request.is_chosen().then(|| measure_challenges(city, gauges, &polls, scale(4000).max(400))));
+        costs.extend(
+            Row::Request
+                .is_chosen()
+                .then(|| measure_challenges(city, gauges, &polls, scale(4000).max(400))),
+        );
     }
     if let [with_few, with_many] = costs[..] {
-        let what = format!("processor time of a voter's request with {many} open polls of {flats} flats, to that with {few}");
+        let what = format!(
+            "processor time of a voter's request with {many} open polls of {flats} flats, to that with {few}"
+        );
         let ratio = (with_many.total().as_nanos(), with_few.total().as_nanos());
         report.ratio(&what, ratio, Aim::AtMost(200), &format!("{with_many} and {with_few}"));
     }
@@ -55,22 +73,35 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
     }
     let memory = gauges.peak_memory();
     let cached = gauges.metric("yepiao_cache_bytes{place=\"memory\"}");
-    report.note(&format!("memory while {many} polls are open: {memory} MiB; {cached} bytes are in the caches"));
+    report.note(&format!(
+        "memory while {many} polls are open: {memory} MiB; {cached} bytes are in the caches"
+    ));
     memory.max(memory_of_setup)
 }
 
-/// Asks each instance for so many challenges, of the polls in turn: the worst order for a cache. Returns the cost of one.
-fn measure_challenges(city: &City<'_>, gauges: &Gauges<'_>, polls: &[Announced<'_>], count: usize) -> Cost {
-    let request = |poll: &Announced<'_>| Ready::post(&format!("/api/v1/public/polls/{}/challenges", poll.poll), None, "");
+/// Asks each instance for so many challenges, of the polls in turn: the worst order for a cache.
+/// Returns the cost of one.
+fn measure_challenges(
+    city: &City<'_>,
+    gauges: &Gauges<'_>,
+    polls: &[Announced<'_>],
+    count: usize,
+) -> Cost {
+    let request = |poll: &Announced<'_>| {
+        Ready::post(&format!("/api/v1/public/polls/{}/challenges", poll.poll), None, "")
+    };
     let requests: Vec<Ready> = polls.iter().cycle().take(count).map(request).collect();
-    let ((), cost) = gauges.measure(|| city.instances.chunks(1).for_each(|instance| send_all(instance, 2, &requests)));
+    let ((), cost) = gauges
+        .measure(|| city.instances.chunks(1).for_each(|instance| send_all(instance, 2, &requests)));
     cost.per(count * city.instances.len())
 }
 
-/// The connections are shared evenly among the instances, as by a proxy that knows nothing of polls.
+/// The connections are shared evenly among the instances, as by a proxy that knows nothing of
+/// polls.
 fn send_all(instances: &[Server], connections: usize, requests: &[Ready]) {
     let next = AtomicUsize::new(0);
-    let connect = || Connection::to(&instances[next.fetch_add(1, Ordering::Relaxed) % instances.len()]);
+    let connect =
+        || Connection::to(&instances[next.fetch_add(1, Ordering::Relaxed) % instances.len()]);
     at_once(connections, requests, connect, |connection, _, request| connection.send(request));
 }
 
@@ -115,11 +146,17 @@ impl Rounds {
     }
 }
 
-fn measure_ballots<'s>(city: &City<'s>, gauges: &Gauges<'_>, report: &mut Report, polls: Vec<Announced<'s>>) {
+fn measure_ballots<'s>(
+    city: &City<'s>,
+    gauges: &Gauges<'_>,
+    report: &mut Report,
+    polls: Vec<Announced<'s>>,
+) {
     let chair = city.chair();
     let teller = city.teller();
     let hand_out_slips = |(index, poll)| {
-        let filter = if index < ROUNDS { json!({}) } else { json!({ "building": "1", "stair": "1" }) };
+        let filter =
+            if index < ROUNDS { json!({}) } else { json!({ "building": "1", "stair": "1" }) };
         city.hand_out_slips(poll, [&chair, &teller], &filter)
     };
     let polls: Vec<Open<'_>> = polls.into_iter().enumerate().map(hand_out_slips).collect();
@@ -129,27 +166,39 @@ fn measure_ballots<'s>(city: &City<'s>, gauges: &Gauges<'_>, report: &mut Report
     let mut single = Rounds::default();
     let mut spread = Rounds::default();
     for (round, open) in polls.iter().enumerate().take(ROUNDS) {
-        let voters: Vec<_> = open.voters[ROUNDS * per_poll..][..count].iter().map(|voter| (open, voter)).collect();
+        let voters: Vec<_> =
+            open.voters[ROUNDS * per_poll..][..count].iter().map(|voter| (open, voter)).collect();
         single.cast(city, gauges, &voters);
         let in_turn = polls.iter().cycle().take(count).enumerate();
-        let voters: Vec<_> = in_turn.map(|(index, open)| (open, &open.voters[round * per_poll + index / polls.len()])).collect();
+        let voters: Vec<_> = in_turn
+            .map(|(index, open)| (open, &open.voters[round * per_poll + index / polls.len()]))
+            .collect();
         spread.cast(city, gauges, &voters);
     }
     let cast = ROUNDS * count;
     assert_eq!(gauges.count("ballots"), 2 * cast);
     let rates = (spread.median_rate(), single.median_rate());
-    let what = format!("ballots a second spread over {} open polls, to those of one poll", polls.len());
-    let figures = format!("{} and {}, the medians of {:?} and {:?}", rates.0, rates.1, spread.rates, single.rates);
+    let what =
+        format!("ballots a second spread over {} open polls, to those of one poll", polls.len());
+    let figures = format!(
+        "{} and {}, the medians of {:?} and {:?}",
+        rates.0, rates.1, spread.rates, single.rates
+    );
     report.ratio(&what, rates, Aim::AtLeast(80), &figures);
     report.note(&format!(
         "processor time of a ballot: spread {}, in one poll {}",
         spread.ballots.per(cast),
         single.ballots.per(cast)
     ));
-    report.note(&format!("processor time of a voter's other requests together: {}", spread.visits.per(cast)));
+    report.note(&format!(
+        "processor time of a voter's other requests together: {}",
+        spread.visits.per(cast)
+    ));
     let bytes = (gauges.database_bytes() - bytes_before) / (2 * cast);
     report.note(&format!("database for a ballot, with its session and message: {bytes} bytes"));
     if let Some(connections) = gauges.connections() {
-        report.note(&format!("connections to the database after the ballots, of all instances: {connections}"));
+        report.note(&format!(
+            "connections to the database after the ballots, of all instances: {connections}"
+        ));
     }
 }

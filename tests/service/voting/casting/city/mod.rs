@@ -1,4 +1,5 @@
-//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and docs/reference/performance.md says what it measures.
+//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and
+//! docs/reference/performance.md says what it measures.
 
 mod gauges;
 mod large;
@@ -55,12 +56,17 @@ fn measure_city(engine: &'static str, instances: &[Server]) {
     let gauges = Gauges::new(instances);
     let mut report = Report::new(engine);
     let cache_limit = u64::from(asked("YEPIAO_CACHE_MIB", 256));
-    report.note(&format!("instances: {}; size: {} %; caches: {cache_limit} MiB", instances.len(), size()));
+    report.note(&format!(
+        "instances: {}; size: {} %; caches: {cache_limit} MiB",
+        instances.len(),
+        size()
+    ));
     let mut memory = 0;
     if [Row::Idle, Row::Overview, Row::Opening].into_iter().any(Row::is_chosen) {
         small::measure(&city, &gauges, &mut report);
         memory = gauges.peak_memory();
-        report.note(&format!("memory with the small polls, setting them up included: {memory} MiB"));
+        report
+            .note(&format!("memory with the small polls, setting them up included: {memory} MiB"));
     }
     if [Row::Ballots, Row::Request].into_iter().any(Row::is_chosen) {
         memory = memory.max(large::measure(&city, &gauges, &mut report));

@@ -27,15 +27,27 @@ impl Report {
     /// The ratio of `many` to `few`, beside its aim and the figures behind it.
     pub(super) fn ratio(&mut self, what: &str, (many, few): (u128, u128), aim: Aim, figures: &str) {
         let (is_met, aim) = match aim {
-            Aim::AtLeast(bound) => (100 * many >= bound * few, format!("at least {}", hundredths(bound))),
-            Aim::AtMost(bound) => (100 * many <= bound * few, format!("at most {}", hundredths(bound))),
+            Aim::AtLeast(bound) => {
+                (100 * many >= bound * few, format!("at least {}", hundredths(bound)))
+            }
+            Aim::AtMost(bound) => {
+                (100 * many <= bound * few, format!("at most {}", hundredths(bound)))
+            }
         };
-        self.judge(is_met, &format!("{what}: {} (aim: {aim}); {figures}", hundredths(100 * many / few.max(1))));
+        self.judge(
+            is_met,
+            &format!("{what}: {} (aim: {aim}); {figures}", hundredths(100 * many / few.max(1))),
+        );
     }
 
     /// Both in MiB.
     pub(super) fn memory(&mut self, used: u64, limit: u64) {
-        self.judge(used <= limit, &format!("memory of an instance through all of this: {used} MiB (aim: at most {limit} MiB)"));
+        self.judge(
+            used <= limit,
+            &format!(
+                "memory of an instance through all of this: {used} MiB (aim: at most {limit} MiB)"
+            ),
+        );
     }
 
     fn judge(&mut self, is_met: bool, text: &str) {

@@ -1,7 +1,8 @@
-//! Sets up estates through the API, so that each has a roll, credentials, keys and a log of its own.
+//! Sets up estates through the API, so that each has a roll, credentials, keys and a log of its
+//! own.
 //!
-//! What no measured request reads is cut short: one chair and one teller serve all estates, a poll has a single trustee, and slips
-//! are printed only for those who vote.
+//! What no measured request reads is cut short: one chair and one teller serve all estates, a poll
+//! has a single trustee, and slips are printed only for those who vote.
 
 use std::sync::Mutex;
 use std::thread::sleep;
@@ -21,7 +22,8 @@ use crate::voting::casting::size::estate;
 use crate::voting::casting::world::{Open, Voter, rng};
 use crate::voting::opening::{Announced, TRUSTEES};
 
-/// With three answers each, they make 18 ciphertexts. The reference ballot has 19, but its candidates take long to nominate.
+/// With three answers each, they make 18 ciphertexts. The reference ballot has 19, but its
+/// candidates take long to nominate.
 const MATTERS: usize = 6;
 const THREADS: usize = 4;
 /// The staff sign in again after so many estates, before their tokens expire.
@@ -88,7 +90,8 @@ impl<'s> City<'s> {
     }
 
     fn set_clocks(&self, time: Timestamp) {
-        let seconds = u32::try_from(time.duration_since(self.server().now()).as_secs() + 1).unwrap();
+        let seconds =
+            u32::try_from(time.duration_since(self.server().now()).as_secs() + 1).unwrap();
         self.instances.iter().for_each(|instance| instance.wait(seconds));
     }
 
@@ -96,16 +99,23 @@ impl<'s> City<'s> {
     pub(super) fn announce_waves(&self, counts: &[usize], flats: usize) -> Vec<Wave<'s>> {
         let roll = estate(u32::try_from(flats).unwrap());
         let mut polls = Vec::new();
-        for numbers in (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(ESTATES_PER_SIGN_IN) {
+        for numbers in (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(ESTATES_PER_SIGN_IN)
+        {
             let operator = self.operator();
             let chair = self.chair();
-            polls.extend(map_at_once(numbers, |number| found_estate(&operator, &chair, &format!("幸福{number}号院"), &roll)));
+            polls.extend(map_at_once(numbers, |number| {
+                found_estate(&operator, &chair, &format!("幸福{number}号院"), &roll)
+            }));
         }
         self.set_clocks(self.server().now() + days(13));
         let mut waves = Vec::new();
         for (day, count) in (21..).zip(counts) {
-            let mut wave = Wave { polls: polls.drain(..count).collect(), opens: self.server().now() + days(day) };
-            let dates = json!({ "opens": wave.opens.to_string(), "closes": wave.closes().to_string() });
+            let mut wave = Wave {
+                polls: polls.drain(..count).collect(),
+                opens: self.server().now() + days(day),
+            };
+            let dates =
+                json!({ "opens": wave.opens.to_string(), "closes": wave.closes().to_string() });
             for polls in wave.polls.chunks_mut(ESTATES_PER_SIGN_IN) {
                 let chair = self.chair();
                 polls.iter_mut().for_each(|poll| poll.chair = chair.clone());
@@ -129,7 +139,8 @@ impl<'s> City<'s> {
     /// Returns the time until the polls are closed and summed up, and wait for their trustees.
     pub(super) fn close_waves(&self, waves: &[Wave<'_>], gauges: &Gauges<'_>) -> Duration {
         let summed_up = "counts WHERE statement IS NOT NULL";
-        let wanted = gauges.count(summed_up) + waves.iter().map(|wave| wave.polls.len()).sum::<usize>();
+        let wanted =
+            gauges.count(summed_up) + waves.iter().map(|wave| wave.polls.len()).sum::<usize>();
         self.set_clocks(waves.last().unwrap().closes());
         let begun = Instant::now();
         gauges.wait_for_rows(summed_up, 0, wanted);
@@ -137,13 +148,24 @@ impl<'s> City<'s> {
     }
 
     /// Appoints the teller of an open poll, and prints the slips that `filter` chooses.
-    pub(super) fn hand_out_slips(&self, mut poll: Announced<'s>, [chair, teller]: [&Person<'s>; 2], filter: &Value) -> Open<'s> {
+    pub(super) fn hand_out_slips(
+        &self,
+        mut poll: Announced<'s>,
+        [chair, teller]: [&Person<'s>; 2],
+        filter: &Value,
+    ) -> Open<'s> {
         let server = self.server();
         poll.chair = chair.clone();
         join(teller, &chair.invites(&poll.community, "teller"));
         poll.office("PUT", teller, "teller").ok(204);
         let printed = chair.post(&format!("{}/slips/print", poll.path), filter).ok(200);
-        let voter = |slip: &Value| Voter::with(slip["link"].as_str().unwrap(), slip["number"].as_i64().unwrap(), &poll.poll);
+        let voter = |slip: &Value| {
+            Voter::with(
+                slip["link"].as_str().unwrap(),
+                slip["number"].as_i64().unwrap(),
+                &poll.poll,
+            )
+        };
         let voters = printed["slips"].as_array().unwrap().iter().map(voter).collect();
         let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
         let opening = Opening::parse(poll.files(server, "opening.json").as_bytes()).unwrap();
@@ -156,15 +178,35 @@ fn join(person: &Person<'_>, secret: &str) {
 }
 
 /// A new estate with a poll whose roll is published.
-fn found_estate<'s>(operator: &Person<'s>, chair: &Person<'s>, name: &str, roll: &str) -> Announced<'s> {
+fn found_estate<'s>(
+    operator: &Person<'s>,
+    chair: &Person<'s>,
+    name: &str,
+    roll: &str,
+) -> Announced<'s> {
     let community = operator.founds(name);
     join(chair, &operator.invites(&community, "chair"));
     let version = chair.takes(&community, roll.as_bytes());
-    let matter = |number| json!({ "type": "matter", "subject": "property_company", "title": format!("第{number}项") });
+    let matter = |number| {
+        json!({
+            "type": "matter",
+            "subject": "property_company",
+            "title": format!("第{number}项")
+        })
+    };
     let items: Vec<Value> = (1..=MATTERS).map(matter).collect();
     let polls = format!("/api/v1/communities/{community}/polls");
-    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"].as_str().unwrap().to_owned();
-    let poll = Announced { chair: chair.clone(), community, path: format!("{polls}/{poll}"), poll, waited: 0 };
+    let poll = chair.post(&polls, &json!({ "title": "业主大会", "items": items })).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    let poll = Announced {
+        chair: chair.clone(),
+        community,
+        path: format!("{polls}/{poll}"),
+        poll,
+        waited: 0,
+    };
     poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
     poll
 }
@@ -172,12 +214,18 @@ fn found_estate<'s>(operator: &Person<'s>, chair: &Person<'s>, name: &str, roll:
 /// From the announcement to the prepared opening.
 fn prepare_poll(server: &Server, poll: &Announced<'_>, dates: &Value) {
     poll.step("announce", dates);
-    let post = |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body).ok(201);
+    let post =
+        |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body).ok(201);
     post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" }));
     let named = post("trustees", json!({ "singles": TRUSTEES[..1] }));
     let (_, secret) = named["links"][0]["link"].as_str().unwrap().split_once('#').unwrap();
     let key = Custody::single("", &mut rng()).single_item(&mut rng()).unwrap();
     let message = String::from_utf8(to_canonical(&key).unwrap()).unwrap();
-    server.post("/api/v1/public/trustee/messages", &json!({ "secret": secret, "step": 1, "message": message })).ok(200);
+    server
+        .post(
+            "/api/v1/public/trustee/messages",
+            &json!({ "secret": secret, "step": 1, "message": message }),
+        )
+        .ok(200);
     poll.prepares();
 }

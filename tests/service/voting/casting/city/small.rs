@@ -13,8 +13,10 @@ use crate::voting::casting::city::{Row, scale};
 const FLATS: usize = 40;
 /// The states in which a poll waits for days, in the order in which [`measure`] passes them.
 const STATES: [&str; 3] = ["announced", "open", "closed"];
-/// The overview's first page; an order that has to look at every estate of the office; and the summary, as the desk asks for it.
-const OVERVIEW_PATHS: [&str; 3] = ["overview?limit=20", "overview?limit=20&order=urgency&count=true", "summary"];
+/// The overview's first page; an order that has to look at every estate of the office; and the
+/// summary, as the desk asks for it.
+const OVERVIEW_PATHS: [&str; 3] =
+    ["overview?limit=20", "overview?limit=20&order=urgency&count=true", "summary"];
 const OVERVIEW_REQUESTS: usize = 15;
 
 /// A street office with one member of staff.
@@ -27,9 +29,12 @@ struct Office {
 impl Office {
     fn new(city: &City<'_>) -> Self {
         let operator = city.operator();
-        let office = operator.post("/api/v1/offices", &json!({ "name": "南湖街道", "kind": "street" })).ok(201);
+        let office = operator
+            .post("/api/v1/offices", &json!({ "name": "南湖街道", "kind": "street" }))
+            .ok(201);
         let id = office["id"].as_str().unwrap().to_owned();
-        let invitation = operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
+        let invitation =
+            operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
         let login = city.server().accepts(&secret(invitation["link"].as_str().unwrap())).login;
         Self { id, login, estates: 0 }
     }
@@ -39,7 +44,9 @@ impl Office {
         let body = json!({ "office": self.id });
         for wave in waves {
             let path = |community: &str| format!("/api/v1/communities/{community}/office");
-            map_at_once(&wave.polls, |poll| operator.request("PUT", &path(&poll.community)).json(&body).send().ok(204));
+            map_at_once(&wave.polls, |poll| {
+                operator.request("PUT", &path(&poll.community)).json(&body).send().ok(204)
+            });
             self.estates += wave.polls.len();
         }
     }
@@ -47,12 +54,17 @@ impl Office {
     /// The median time until each of [`OVERVIEW_PATHS`] is answered.
     fn time_overview(&self, city: &City<'_>) -> [Duration; 3] {
         let person = city.server().signs_in(&self.login, PASSWORD);
-        let page = person.get(&format!("/api/v1/offices/{}/{}", self.id, OVERVIEW_PATHS[0])).ok(200);
+        let page =
+            person.get(&format!("/api/v1/offices/{}/{}", self.id, OVERVIEW_PATHS[0])).ok(200);
         assert_eq!(page["items"].as_array().unwrap().len(), self.estates.min(20));
         OVERVIEW_PATHS.map(|path| {
             let time_request = |_| {
                 let begun = Instant::now();
-                assert_eq!(person.get(&format!("/api/v1/offices/{}/{path}", self.id)).status, 200, "{path}");
+                assert_eq!(
+                    person.get(&format!("/api/v1/offices/{}/{path}", self.id)).status,
+                    200,
+                    "{path}"
+                );
                 begun.elapsed()
             };
             let mut times: Vec<Duration> = (0..OVERVIEW_REQUESTS).map(time_request).collect();
@@ -98,21 +110,38 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
     let [few, many] = [0, 1].map(|wave| city.open_wave(&waves[wave], gauges));
     if Row::Opening.is_chosen() {
         let each = |time: Duration, wave: usize| time / u32::try_from(counts[wave]).unwrap();
-        let what = format!("time for each poll when {} open at once, to that when {} do", counts[1], counts[0]);
-        let figures = format!("{:.2?} and {:.2?}; all {many:.2?} and {few:.2?}", each(many, 1), each(few, 0));
-        report.ratio(&what, (each(many, 1).as_nanos(), each(few, 0).as_nanos()), Aim::AtMost(150), &figures);
+        let what = format!(
+            "time for each poll when {} open at once, to that when {} do",
+            counts[1], counts[0]
+        );
+        let figures =
+            format!("{:.2?} and {:.2?}; all {many:.2?} and {few:.2?}", each(many, 1), each(few, 0));
+        report.ratio(
+            &what,
+            (each(many, 1).as_nanos(), each(few, 0).as_nanos()),
+            Aim::AtMost(150),
+            &figures,
+        );
     }
     compare_idle(report, 1);
-    report.note(&format!("{count} polls without ballots closed and summed up in {:.1?}", city.close_waves(&waves, gauges)));
+    report.note(&format!(
+        "{count} polls without ballots closed and summed up in {:.1?}",
+        city.close_waves(&waves, gauges)
+    ));
     compare_idle(report, 2);
     let bytes = (gauges.database_bytes() - bytes_before) / count;
-    report.note(&format!("database for an estate of {FLATS} flats with a closed poll, without ballots: {bytes} bytes"));
+    report.note(&format!(
+        "database for an estate of {FLATS} flats with a closed poll, without ballots: {bytes} bytes"
+    ));
 
     if let Some((mut office, few)) = office {
         let estates_before = office.estates;
         office.add_estates(city, &waves);
         let many = office.time_overview(city);
-        let what = format!("first page of the overview with {} estates, to that with {estates_before}", office.estates);
+        let what = format!(
+            "first page of the overview with {} estates, to that with {estates_before}",
+            office.estates
+        );
         let figures = |path: usize| format!("{:.2?} and {:.2?}", many[path], few[path]);
         report.ratio(&what, (many[0].as_nanos(), few[0].as_nanos()), Aim::AtMost(300), &figures(0));
         for (index, path) in OVERVIEW_PATHS.iter().enumerate().skip(1) {
@@ -122,8 +151,16 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
 }
 
 fn report_idle(report: &mut Report, state: &str, polls: [usize; 2], [many, few]: [IdleSecond; 2]) {
-    let what = format!("statements in an idle second with {} polls, to those with {} ({state})", polls[0], polls[1]);
-    let figures =
-        format!("{} and {}; processor {} and {}", hundredths(many.statements), hundredths(few.statements), many.cost, few.cost);
+    let what = format!(
+        "statements in an idle second with {} polls, to those with {} ({state})",
+        polls[0], polls[1]
+    );
+    let figures = format!(
+        "{} and {}; processor {} and {}",
+        hundredths(many.statements),
+        hundredths(few.statements),
+        many.cost,
+        few.cost
+    );
     report.ratio(&what, (many.statements, few.statements), Aim::AtMost(200), &figures);
 }

@@ -1,4 +1,5 @@
-//! The sheets that the filing office reads first: the list of contents, and a sheet that explains where the ballots are.
+//! The sheets that the filing office reads first: the list of contents, and a sheet that explains
+//! where the ballots are.
 
 use yepiao_api::render::workbook::Cell;
 use yepiao_assembly::fund::list_costs;
@@ -12,10 +13,17 @@ use crate::voting::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::voting::filing::sheets::{Report, SheetContext};
 
 /// Builds the filing checklist, which also shows the missing documents.
-pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_checklist(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut sheet = Report::new("备案材料清单");
     let poll = source.poll;
-    sheet.add_text(format!("整理时间：{}。适用规则：{}。", source.format_time(ctx.now), poll.rules.rules().name));
+    sheet.add_text(format!(
+        "整理时间：{}。适用规则：{}。",
+        source.format_time(ctx.now),
+        poll.rules.rules().name
+    ));
     if let Some(due) = tasks::find_filing_deadline(ctx, poll)? {
         sheet.add_text(format!("备案期限：{}（{}）。", spoken(due.value), due.source));
     }
@@ -24,12 +32,19 @@ pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) 
     }
     sheet.add_heading("一、签字材料");
     let mut rows = Vec::new();
-    for (number, ChecklistItem { folder, name: [name, _] }) in (1..).zip(filing::checklist(ctx, poll)?) {
+    for (number, ChecklistItem { folder, name: [name, _] }) in
+        (1..).zip(filing::checklist(ctx, poll)?)
+    {
         let location = match documents::list(ctx, poll, &folder)?.len() {
             0 => "【缺】".to_owned(),
             files => format!("签字材料/{number:02}，{files} 个文件"),
         };
-        rows.push(vec![Cell::Number(number), Cell::Text(name), Cell::Text(location), Cell::text("□")]);
+        rows.push(vec![
+            Cell::Number(number),
+            Cell::Text(name),
+            Cell::Text(location),
+            Cell::text("□"),
+        ]);
     }
     sheet.add_table(&["序号", "材料", "在备案包里", "核收"], rows);
     sheet.add_heading("二、备案包里还有");
@@ -61,7 +76,10 @@ pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) 
 }
 
 /// Formats the names of the trustees who decrypted the totals.
-pub(super) fn format_decrypting_trustees(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<String, Error> {
+pub(super) fn format_decrypting_trustees(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<String, Error> {
     let trustees = counting::progress(ctx, &source.poll.row.id)?.trustees.into_iter();
     Ok(trustees
         .filter(|trustee| trustee.shares_submitted_at.is_some())
@@ -70,13 +88,19 @@ pub(super) fn format_decrypting_trustees(ctx: &mut Context<'_>, source: &SheetCo
         .join("、"))
 }
 
-/// Builds the sheet 选票在哪里. It explains where the ballots are, because readers may expect a box of signed paper ballots.
-pub(super) fn build_ballot_location_sheet(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+/// Builds the sheet 选票在哪里. It explains where the ballots are, because readers may expect a box
+/// of signed paper ballots.
+pub(super) fn build_ballot_location_sheet(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut sheet = Report::new("选票在哪里");
     let figures = figures::read(ctx, source.poll)?;
     let participation = figures.participation;
-    let electronic =
-        participation.electronic.plus(participation.assisted).ok_or(Fault::Impossible("more area than a roll can have"))?;
+    let electronic = participation
+        .electronic
+        .plus(participation.assisted)
+        .ok_or(Fault::Impossible("more area than a roll can have"))?;
     sheet.add_text(format!("参加表决的业主共 {}。", format_weight(participation.took_part)));
     sheet.add_heading(format!("一、纸质选票：{}", format_weight(participation.paper)));
     sheet.add_text(if participation.paper.people == 0 {
@@ -99,7 +123,9 @@ pub(super) fn build_ballot_location_sheet(ctx: &mut Context<'_>, source: &SheetC
         source.url
     ));
     sheet.add_heading("四、这个文件不能证明什么");
-    sheet.add_text("它不能证明投票的一定是业主本人，也不能证明名册和纸质选票的清点没有错。有疑问，可以按明细表抽几户回访，核对名册，或者重新清点纸质选票。");
+    sheet.add_text(
+        "它不能证明投票的一定是业主本人，也不能证明名册和纸质选票的清点没有错。有疑问，可以按明细表抽几户回访，核对名册，或者重新清点纸质选票。"
+    );
     sheet.add_text(format!("record.zip 的 SHA-256：\n{}", figures.record));
     Ok(sheet)
 }

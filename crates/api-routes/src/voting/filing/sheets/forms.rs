@@ -10,40 +10,63 @@ use crate::voting::filing::sheets::{Report, SheetContext};
 const ROWS_PER_PAGE: i64 = 18;
 
 fn format_end_time(source: &SheetContext<'_>) -> String {
-    source.poll.course.ends().map_or_else(|| "＿＿＿＿＿＿＿＿".to_owned(), |ends_at| source.format_time(ends_at))
+    source
+        .poll
+        .course
+        .ends()
+        .map_or_else(|| "＿＿＿＿＿＿＿＿".to_owned(), |ends_at| source.format_time(ends_at))
 }
 
-/// Builds the proxy form (授权委托书). Under article 165 of the Civil Code (民法典), it must state the agent, the matters, the
-/// scope of authority and the period of validity, and the owner must sign it.
+/// Builds the proxy form (授权委托书). Under article 165 of the Civil Code (民法典), it must state
+/// the agent, the matters, the scope of authority and the period of validity, and the owner must
+/// sign it.
 pub(super) fn build_proxy_form(source: &SheetContext<'_>) -> Report {
     let mut sheet = Report::new_form("授权委托书");
     let rules = source.poll.rules.rules();
-    sheet.add_text("\n委托人（业主）：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n代理人：＿＿＿＿＿＿＿＿　证件号码：＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿");
+    sheet.add_text(
+        "\n委托人（业主）：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n代理人：＿＿＿＿＿＿＿＿　证件号码：＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"
+    );
     sheet.add_heading("一、代理事项");
-    sheet.add_text("我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。");
+    sheet.add_text(
+        "我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。"
+    );
     for (number, item) in (1_u32..).zip(&source.poll.items) {
         sheet.add_text(format!("□ {number}. {}", item.title()));
     }
     sheet.add_heading("二、权限");
-    sheet.add_text("□ 由代理人决定怎么选\n□ 按我另行告诉代理人的意见选（不要把意见写在这张纸上）\n代理人不得转委托。");
+    sheet.add_text(
+        "□ 由代理人决定怎么选\n□ 按我另行告诉代理人的意见选（不要把意见写在这张纸上）\n代理人不得转委托。"
+    );
     sheet.add_heading("三、期限");
     sheet.add_text(format!(
         "从签字之日起，到　□ {}　□ ＿＿＿年＿＿月＿＿日　为止。表决票交回以前，我可以撤回委托。",
         format_end_time(source)
     ));
     sheet.add_heading("四、代理人声明");
-    let property_staff_clause =
-        if rules.proxy_ban.value == ProxyBan::PropertyStaff { "我不是物业服务企业的人员。" } else { "" };
-    sheet.add_text(format!("{property_staff_clause}本次会议，我代理的业主不超过 {} 户。", rules.proxy_cap.value));
-    sheet.add_text("本委托书随备案材料存档。公开的选举档案会写明这张票是代投的，不写代理人的姓名和证件号码。");
+    let property_staff_clause = if rules.proxy_ban.value == ProxyBan::PropertyStaff {
+        "我不是物业服务企业的人员。"
+    } else {
+        ""
+    };
+    sheet.add_text(format!(
+        "{property_staff_clause}本次会议，我代理的业主不超过 {} 户。",
+        rules.proxy_cap.value
+    ));
+    sheet.add_text(
+        "本委托书随备案材料存档。公开的选举档案会写明这张票是代投的，不写代理人的姓名和证件号码。",
+    );
     sheet.with_signatures(&["委托人签名", "代理人签名"])
 }
 
 /// Builds the nomination form (报名表). Its fields are in the order in which staff enter them.
 pub(super) fn build_nomination_form() -> Report {
     let mut sheet = Report::new_form("业主委员会候选人报名表");
-    sheet.add_text("□ 本人自荐　□ 业主推荐　□ 居委会、街道推荐　推荐人（房号）或单位：＿＿＿＿＿＿＿＿＿");
-    sheet.add_text("姓名：＿＿＿＿＿＿＿　楼栋、单元、房号：＿＿＿＿＿＿＿＿　手机号：＿＿＿＿＿＿＿＿＿");
+    sheet.add_text(
+        "□ 本人自荐　□ 业主推荐　□ 居委会、街道推荐　推荐人（房号）或单位：＿＿＿＿＿＿＿＿＿",
+    );
+    sheet.add_text(
+        "姓名：＿＿＿＿＿＿＿　楼栋、单元、房号：＿＿＿＿＿＿＿＿　手机号：＿＿＿＿＿＿＿＿＿",
+    );
     sheet.add_text("性别：□ 男　□ 女　　出生年月：＿＿＿＿年＿＿月　　政治面貌：＿＿＿＿＿＿＿");
     sheet.add_text("文化程度：＿＿＿＿＿＿　职业或专长：＿＿＿＿＿＿＿＿＿＿　请附一张正面照片。");
     sheet.add_blank_field("简历", BlankSize::Lines);
@@ -65,9 +88,13 @@ pub(super) fn build_nomination_form() -> Report {
 /// Builds the objection form (异议书). Its fields match those that staff enter into the service.
 pub(super) fn build_objection_form(source: &SheetContext<'_>) -> Report {
     let mut sheet = Report::new_form("异议书");
-    sheet.add_text("\n对什么有异议：□ 业主名册　□ 候选人　□ 会议公告　□ 我没投过，却说我投了　□ 表决结果");
+    sheet.add_text(
+        "\n对什么有异议：□ 业主名册　□ 候选人　□ 会议公告　□ 我没投过，却说我投了　□ 表决结果",
+    );
     sheet.add_blank_field("哪里不对，应当是什么", BlankSize::HalfPage);
-    sheet.add_text("\n姓名：＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿　联系电话：＿＿＿＿＿＿＿＿＿＿＿");
+    sheet.add_text(
+        "\n姓名：＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿　联系电话：＿＿＿＿＿＿＿＿＿＿＿",
+    );
     let office = source
         .poll
         .contact
@@ -82,7 +109,8 @@ pub(super) fn build_objection_form(source: &SheetContext<'_>) -> Report {
     sheet.with_signatures(&["提出人签名", "收件人"])
 }
 
-/// Builds the committee members' written pledge (委员书面承诺). It is one sheet with a line for each member and alternate.
+/// Builds the committee members' written pledge (委员书面承诺). It is one sheet with a line for
+/// each member and alternate.
 pub(super) fn build_pledge_form(source: &SheetContext<'_>) -> Report {
     let mut sheet = Report::new_form("委员书面承诺");
     sheet.add_text(
@@ -91,9 +119,16 @@ pub(super) fn build_pledge_form(source: &SheetContext<'_>) -> Report {
          三、公正办事，不侵占、挪用业主共有的财产，不收受物业服务企业或其他利害关系人的好处。\n\
          四、不泄露业主的个人信息。\n五、不再符合任职条件时，及时报告；离任时交回保管的资料、印章和财物。",
     );
-    let lines = source.poll.election().map_or(0, |election| election.seats.saturating_add(election.alternates));
-    let line = |number| vec![Cell::Number(number), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Empty];
-    sheet.add_table(&["序号", "姓名（正楷）", "楼栋、房号", "本人签名", "签名日期"], (1..=i64::from(lines)).map(line).collect());
+    let lines = source
+        .poll
+        .election()
+        .map_or(0, |election| election.seats.saturating_add(election.alternates));
+    let line =
+        |number| vec![Cell::Number(number), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Empty];
+    sheet.add_table(
+        &["序号", "姓名（正楷）", "楼栋、房号", "本人签名", "签名日期"],
+        (1..=i64::from(lines)).map(line).collect(),
+    );
     sheet
 }
 
@@ -101,14 +136,16 @@ pub(super) fn build_pledge_form(source: &SheetContext<'_>) -> Report {
 pub(super) fn build_help_form() -> Report {
     let mut sheet = Report::new_form("上门帮扶记录");
     sheet.add_text(
-        "\n业主：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n时间：＿＿＿年＿＿月＿＿日＿＿时　　投票方式：□ 纸质选票　□ 手机",
+        "\n业主：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n时间：＿＿＿年＿＿月＿＿日＿＿时　　投票方式：□ 纸质选票　□ 手机"
     );
     sheet.add_heading("两位见证人确认");
     sheet.add_text(
         "□ 是业主本人请人帮忙，业主能清楚表达自己的意思。\n□ 我们两人都在场，每个事项、每位候选人都念给业主听。\n\
          □ 怎么选由业主自己决定，没有人劝说或暗示。\n□ 我们不把业主的选择告诉任何人。",
     );
-    sheet.add_text("不要在这张纸上写业主的选择或病情。公开的选举档案会写明这张票有人帮扶，并写两位见证人的姓名。");
+    sheet.add_text(
+        "不要在这张纸上写业主的选择或病情。公开的选举档案会写明这张票有人帮扶，并写两位见证人的姓名。"
+    );
     sheet.with_signatures(&["业主签名或按手印", "见证人", "见证人"])
 }
 
@@ -121,8 +158,18 @@ pub(super) fn build_offline_form(source: &SheetContext<'_>) -> Report {
         format_end_time(source)
     ));
     let checkboxes = Cell::text("□完好 □代签 □未签名 □破损");
-    let line =
-        |number| vec![Cell::Number(number), Cell::Empty, Cell::Empty, Cell::text("　　月　　日　　时　　分"), checkboxes.clone()];
-    sheet.add_table(&["序号", "信封编号（八位）", "楼栋、房号", "收到时间", "信封"], (1..=ROWS_PER_PAGE).map(line).collect());
+    let line = |number| {
+        vec![
+            Cell::Number(number),
+            Cell::Empty,
+            Cell::Empty,
+            Cell::text("　　月　　日　　时　　分"),
+            checkboxes.clone(),
+        ]
+    };
+    sheet.add_table(
+        &["序号", "信封编号（八位）", "楼栋、房号", "收到时间", "信封"],
+        (1..=ROWS_PER_PAGE).map(line).collect(),
+    );
     sheet.with_signatures(&["计票人", "计票人"])
 }

@@ -43,13 +43,23 @@ const FILING_SHEETS: &[SheetBuilder] = &[
 ];
 
 /// Builds all sheets of a poll's `filing.zip` and returns each with its file number.
-pub(super) fn build_filing_sheets(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Vec<(usize, Report)>, Error> {
-    let mut sheets = FILING_SHEETS.iter().map(|write| write(ctx, source).map(Some)).collect::<Result<Vec<_>, _>>()?;
+pub(super) fn build_filing_sheets(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Vec<(usize, Report)>, Error> {
+    let mut sheets = FILING_SHEETS
+        .iter()
+        .map(|write| write(ctx, source).map(Some))
+        .collect::<Result<Vec<_>, _>>()?;
     for subject in [Subject::RulesOfProcedure, Subject::ManagementRules] {
         sheets.push(result::build_adopted_rules(ctx, source, subject)?);
     }
     sheets.push(source.poll.election().map(|_| forms::build_pledge_form(source)));
-    Ok(sheets.into_iter().enumerate().filter_map(|(number, sheet)| Some((number, sheet?))).collect())
+    Ok(sheets
+        .into_iter()
+        .enumerate()
+        .filter_map(|(number, sheet)| Some((number, sheet?)))
+        .collect())
 }
 
 /// The input for building a sheet: the poll and the caller's access.
@@ -86,13 +96,21 @@ impl<'s> SheetContext<'s> {
 
     /// Formats a timestamp as local time, for example `2027年3月27日 24:00`.
     pub(super) fn format_time(&self, at: Millis) -> String {
-        self.poll.rules.rules().calendar.value.end_in_words(at).map(|[zh, _]| zh).unwrap_or_default()
+        self.poll
+            .rules
+            .rules()
+            .calendar
+            .value
+            .end_in_words(at)
+            .map(|[zh, _]| zh)
+            .unwrap_or_default()
     }
 
     /// Formats a timestamp as a local date, for example `2027年3月27日`.
     fn format_date(&self, at: Millis) -> String {
         let day = self.poll.rules.rules().calendar.value.date_at(at);
-        day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day())).unwrap_or_default()
+        day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day()))
+            .unwrap_or_default()
     }
 }
 
@@ -132,39 +150,54 @@ struct SheetPath {
 
 /// Get a sheet as a printable page.
 ///
-/// Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary` (汇总表). Only the preparatory group
-/// and supervisors can get the others. `details` (明细表) and `members` (当选名单) have personal data, so the audit log
-/// records each access.
-#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
-    tag = "filing", params(SheetPath),
-    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+/// Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
+/// (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
+/// `members` (当选名单) have personal data, so the audit log records each access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
+    tag = "filing",
+    params(SheetPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
 async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
     let (right, build): (Right, SheetBuilder) = match path.sheet {
         SheetName::Poster => return serve_poster(call, path).await,
-        SheetName::NominationForm => (Right::SeeMandates, |_, _| Ok(forms::build_nomination_form())),
-        SheetName::ObjectionForm => (Right::SeeMandates, |_, source| Ok(forms::build_objection_form(source))),
-        SheetName::ProxyForm => (Right::SeeMandates, |_, source| Ok(forms::build_proxy_form(source))),
+        SheetName::NominationForm => {
+            (Right::SeeMandates, |_, _| Ok(forms::build_nomination_form()))
+        }
+        SheetName::ObjectionForm => {
+            (Right::SeeMandates, |_, source| Ok(forms::build_objection_form(source)))
+        }
+        SheetName::ProxyForm => {
+            (Right::SeeMandates, |_, source| Ok(forms::build_proxy_form(source)))
+        }
         SheetName::HelpForm => (Right::SeeMandates, |_, _| Ok(forms::build_help_form())),
-        SheetName::OfflineForm => (Right::SeeMandates, |_, source| Ok(forms::build_offline_form(source))),
+        SheetName::OfflineForm => {
+            (Right::SeeMandates, |_, source| Ok(forms::build_offline_form(source)))
+        }
         SheetName::Boxes => (Right::SeePapers, proceedings::build_boxes_report),
         SheetName::Summary => (Right::SeePapers, result::build_summary_report),
         SheetName::Details => (Right::SeeFiling, result::build_participants_report),
         SheetName::Members => (Right::SeeFiling, result::build_members_report),
         SheetName::Minutes => (Right::SeeFiling, proceedings::build_minutes_report),
         SheetName::Whereabouts => (Right::SeeFiling, cover::build_ballot_location_sheet),
-        SheetName::Procedure => {
-            (Right::SeeFiling, |ctx, source| result::build_rules_report(ctx, source, Subject::RulesOfProcedure))
+        SheetName::Procedure => (Right::SeeFiling, |ctx, source| {
+            result::build_rules_report(ctx, source, Subject::RulesOfProcedure)
+        }),
+        SheetName::Covenant => (Right::SeeFiling, |ctx, source| {
+            result::build_rules_report(ctx, source, Subject::ManagementRules)
+        }),
+        SheetName::PledgeForm => {
+            (Right::SeeMandates, |_, source| Ok(forms::build_pledge_form(source)))
         }
-        SheetName::Covenant => {
-            (Right::SeeFiling, |ctx, source| result::build_rules_report(ctx, source, Subject::ManagementRules))
-        }
-        SheetName::PledgeForm => (Right::SeeMandates, |_, source| Ok(forms::build_pledge_form(source))),
         SheetName::Checklist => (Right::SeeFiling, cover::build_checklist),
     };
     let service = call.shared_service();
     let path_copy = path.clone();
     let pending = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, right)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, right)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         let source = SheetContext::new(ctx, &service, &access, &poll)?;
         Ok((source.render(&build(ctx, &source)?).to_html(), access))
@@ -178,7 +211,13 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
     if let Some(list) = personal_list {
         let details = [("list", list.into())];
         call.write_signed_in_value(move |ctx, _| {
-            Ok(audit::record_in_community(ctx, &access, Action::ListExported, &path.poll, &details)?)
+            Ok(audit::record_in_community(
+                ctx,
+                &access,
+                Action::ListExported,
+                &path.poll,
+                &details,
+            )?)
         })
         .await?;
     }
@@ -188,7 +227,8 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
 async fn serve_poster(call: Call, path: PathParams<SheetPath>) -> Answer {
     let service = call.shared_service();
     let page = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(reply::page_with_photos(render_poster(ctx, &service, &poll)?.to_html()))
     });

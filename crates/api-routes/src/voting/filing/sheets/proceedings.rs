@@ -23,56 +23,90 @@ use crate::voting::filing::sheets::{Report, SheetContext};
 const DISPLAY_PERIODS: [LegalPeriod; 4] =
     [LegalPeriod::Roll, LegalPeriod::Candidates, LegalPeriod::Notice, LegalPeriod::ResultComment];
 
-/// A period begins later than its step if its notice was hung later, so the steps alone do not show it.
+/// A period begins later than its step if its notice was hung later, so the steps alone do not show
+/// it.
 fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
     let describe = |PeriodDates { period, began, ends }| {
-        let (_, end) = ends.ok().filter(|_| DISPLAY_PERIODS.contains(&period) && !source.poll.lacks_photos(period))?;
-        Some(format!("{}：{}至{}。", period.names()[0], source.format_date(began), source.format_date(end.saturating_sub(1))))
+        let (_, end) = ends
+            .ok()
+            .filter(|_| DISPLAY_PERIODS.contains(&period) && !source.poll.lacks_photos(period))?;
+        Some(format!(
+            "{}：{}至{}。",
+            period.names()[0],
+            source.format_date(began),
+            source.format_date(end.saturating_sub(1))
+        ))
     };
     let periods: String = source.poll.timetable().into_iter().filter_map(describe).collect();
     Vec::from_iter((!periods.is_empty()).then(|| format!("按规则应有的{periods}")))
 }
 
 /// Builds the minutes and decisions (会议记录和决定).
-pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_minutes_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut report = Report::new("会议记录和决定");
     let poll = source.poll;
     let figures = figures::read(ctx, poll)?;
     let minutes = filing::read_minutes(ctx, poll)?;
-    for (label, text) in [("主持人", &minutes.host), ("记录人", &minutes.recorder), ("列席", &minutes.guests)] {
-        report.add_text(format!("{label}：{}", if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }));
+    for (label, text) in
+        [("主持人", &minutes.host), ("记录人", &minutes.recorder), ("列席", &minutes.guests)]
+    {
+        report.add_text(format!(
+            "{label}：{}",
+            if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }
+        ));
     }
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
         let late_start = poll.course.begins().filter(|at| *at != meeting.opens);
-        let actual = late_start.map(|at| format!("，实际于 {} 开始", source.format_time(at))).unwrap_or_default();
+        let actual = late_start
+            .map(|at| format!("，实际于 {} 开始", source.format_time(at)))
+            .unwrap_or_default();
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
-        report.add_text(format!(
-            "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期按公告贴好的日子算。"
-        ));
+        report
+            .add_text(format!(
+                "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期按公告贴好的日子算。"
+            ));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
-    let has_reasons = steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
+    let has_reasons =
+        steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
     let columns: &'static [&'static str] =
         if has_reasons { &["时间", "阶段", "公布的理由"] } else { &["时间", "阶段"] };
     let rows = steps.into_iter().map(|step| {
-        // Show the scheduled end of the voting, even if the service was down and recorded the closing step later.
-        let at = poll.course.ends().filter(|_| matches!(step.action, StepAction::Close)).unwrap_or(step.at);
+        // Show the scheduled end of the voting, even if the service was down and recorded the
+        // closing step later.
+        let at = poll
+            .course
+            .ends()
+            .filter(|_| matches!(step.action, StepAction::Close))
+            .unwrap_or(step.at);
         let label = match step.action {
             StepAction::Extend => Cell::text("延长投票"),
             StepAction::ExcuseNotice => Cell::text("决定照常开始投票"),
             _ => Cell::Label(step.state.names()),
         };
         let reasons: Vec<String> = step.reason.into_iter().chain(step.override_reason).collect();
-        [Cell::Time(at), label, Cell::Text(reasons.join("\n"))].into_iter().take(columns.len()).collect::<Vec<_>>()
+        [Cell::Time(at), label, Cell::Text(reasons.join("\n"))]
+            .into_iter()
+            .take(columns.len())
+            .collect::<Vec<_>>()
     });
     report.add_table(columns, rows.collect());
     report.add_notes(list_display_periods(source));
     report.add_heading("二、参加情况");
     let turnout = figures.participation;
-    let channels = [("网上自己投票", turnout.electronic), ("网上经帮扶投票", turnout.assisted), ("纸质选票", turnout.paper)];
+    let channels = [
+        ("网上自己投票", turnout.electronic),
+        ("网上经帮扶投票", turnout.assisted),
+        ("纸质选票", turnout.paper),
+    ];
     let used_channels = channels.into_iter().filter(|(_, weight)| weight.people > 0);
-    let channels_text: String = used_channels.map(|(name, weight)| format!("\n其中{name} {}。", format_weight(weight))).collect();
+    let channels_text: String = used_channels
+        .map(|(name, weight)| format!("\n其中{name} {}。", format_weight(weight)))
+        .collect();
     report.add_text(format!(
         "{} {}；参加 {}。{channels_text}",
         source.entitled_label(),
@@ -81,9 +115,16 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
     ));
     let mandates = mandates::list(ctx, source.access, poll, "", i64::MAX)?;
     let [proxy, guardian, help] = [MandateKind::Proxy, MandateKind::Guardian, MandateKind::Help]
-        .map(|kind| mandates.iter().filter(|mandate| mandate.row.kind == kind && mandate.row.used_at.is_some()).count());
+        .map(|kind| {
+            mandates
+                .iter()
+                .filter(|mandate| mandate.row.kind == kind && mandate.row.used_at.is_some())
+                .count()
+        });
     if [proxy, guardian, help] != [0; 3] {
-        report.add_text(format!("委托代投 {proxy} 户，监护人代投 {guardian} 户，上门帮扶 {help} 户。"));
+        report.add_text(format!(
+            "委托代投 {proxy} 户，监护人代投 {guardian} 户，上门帮扶 {help} 户。"
+        ));
     }
     report.add_heading("三、计票");
     let trustees = format_decrypting_trustees(ctx, source)?;
@@ -93,12 +134,18 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
         } else {
             "没有单独解开选票"
         };
-        report.add_text(format!("网上的票加密保存。截止后，计票受托人{trustees}用各自保管的钥匙解开合计；{secrecy}。"));
+        report.add_text(format!(
+            "网上的票加密保存。截止后，计票受托人{trustees}用各自保管的钥匙解开合计；{secrecy}。"
+        ));
     }
     add_paper_count(ctx, source, &mut report)?;
     report.add_heading("四、表决结果和决定");
     for (number, item) in (1_u32..).zip(&figures.items) {
-        report.add_text(format!("{number}. {}\n{}", item.title, split_sentences(item).0.join("\n")));
+        report.add_text(format!(
+            "{number}. {}\n{}",
+            item.title,
+            split_sentences(item).0.join("\n")
+        ));
     }
     if let Some((_, sentence)) = read_tie_break(ctx, source)? {
         report.add_text(sentence);
@@ -115,7 +162,11 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
 }
 
 /// Adds the box openings, the totals of issued and returned paper ballots, and the tellers' names.
-fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mut Report) -> Result<(), Error> {
+fn add_paper_count(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+    report: &mut Report,
+) -> Result<(), Error> {
     let openings = boxes::list(ctx, source.poll)?;
     let state = paper::state(ctx, source.poll)?;
     if openings.is_empty() {
@@ -123,26 +174,34 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
             report.add_text("本次没有发出纸质选票，不用开箱。");
             return Ok(());
         }
-        report.add_text(if state.serials.returned == 0 { "没有收回纸质选票。" } else { "没有开箱记录。" });
+        report.add_text(if state.serials.returned == 0 {
+            "没有收回纸质选票。"
+        } else {
+            "没有开箱记录。"
+        });
     }
     for opening in openings {
-        let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = opening.content;
+        let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
+            opening.content;
         let [opened, recorded] = [opened_at, opening.recorded_at].map(|at| source.format_time(at));
         let witnesses = witnesses.join("、");
         let seals = if seals_intact { "完好" } else { "有破损" };
         let recorder = opening.author;
-        report.add_text(format!(
-            "{opened}，在{place}开箱。票箱：{boxes}。封条{seals}。{remark}\n见证人：{witnesses}。登记：{recorder}，{recorded}。"
-        ));
+        report
+            .add_text(format!(
+                "{opened}，在{place}开箱。票箱：{boxes}。封条{seals}。{remark}\n见证人：{witnesses}。登记：{recorder}，{recorded}。"
+            ));
     }
     for sealed_box in paper::seals::list(ctx, source.poll)? {
         let tellers = sealed_box.tellers();
         let valid = sealed_box.valid_count;
         let time = source.format_time(sealed_box.seal.sealed_at);
         let paper::seals::BoxSeal { name, envelopes, .. } = sealed_box.seal;
-        let status_text = if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
+        let status_text =
+            if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
         let tellers = tellers.join("、");
-        // An envelope that was recorded before it went into the box is not recorded again, so no box is known for it.
+        // An envelope that was recorded before it went into the box is not recorded again, so no
+        // box is known for it.
         let fate = if u32::try_from(valid) == Ok(envelopes) {
             format!("计入 {valid} 个")
         } else {
@@ -150,9 +209,12 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
                 "其中 {valid} 个是从箱里取出时登记的，有效；这个数不含作废的、重复的和截止以前登记过的，登记过的都算在下面的合计里"
             )
         };
-        report.add_text(format!("票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"));
+        report.add_text(format!(
+            "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"
+        ));
     }
-    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = state.serials;
+    let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
+        state.serials;
     // In the same paragraph, so that it never stands alone at the top of a page.
     let note = if outstanding > 0 { format!("\n{ISSUED_NOTE}") } else { String::new() };
     report.add_text(format!(
@@ -160,51 +222,95 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
          收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}{note}"
     ));
     for restart in &state.restarts {
-        report.add_text(format!("{}，{}要求重新计票：{}", source.format_time(restart.at), restart.by, restart.reason));
+        report.add_text(format!(
+            "{}，{}要求重新计票：{}",
+            source.format_time(restart.at),
+            restart.by,
+            restart.reason
+        ));
     }
     if let [first, second] = state.tellers.as_slice() {
-        report.add_text(format!("{}、{}分别计票，第 {} 轮一致。", first.name, second.name, state.round));
+        report.add_text(format!(
+            "{}、{}分别计票，第 {} 轮一致。",
+            first.name, second.name, state.round
+        ));
     }
     Ok(())
 }
 
 /// Builds the report on the opening of the ballot boxes (开箱记录).
-pub(super) fn build_boxes_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_boxes_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut report = Report::new("开箱记录和选票平衡表");
     add_paper_count(ctx, source, &mut report)?;
     Ok(report.with_signatures(&["计票人", "见证人", "见证人"]))
 }
 
 /// Builds the register of mandates, with full names.
-pub(super) fn build_mandates_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_mandates_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut report = Report::new("委托与帮扶登记表");
-    // Do not show whether a mandate was used. Agents vote on paper, so this would reveal the channel, which the 明细表 hides.
-    report.add_text("本表只写是否撤回，不写是否已投。本表、委托书和断网登记表只交备案机关，不要公示。");
+    // Do not show whether a mandate was used. Agents vote on paper, so this would reveal the
+    // channel, which the 明细表 hides.
+    report.add_text(
+        "本表只写是否撤回，不写是否已投。本表、委托书和断网登记表只交备案机关，不要公示。",
+    );
     let to_row = |(number, mandate): (i64, Mandate)| {
         let scope_cell = match &mandate.terms {
             Terms::Proxy { items, instructed, until, .. } => {
-                let items: Vec<String> = items.iter().map(|item| item.saturating_add(1).to_string()).collect();
+                let items: Vec<String> =
+                    items.iter().map(|item| item.saturating_add(1).to_string()).collect();
                 let scope = if *instructed { "按业主的意见" } else { "由代理人决定" };
-                Cell::Text(format!("第 {} 项，{scope}\n到 {}", items.join("、"), source.format_time(*until)))
+                Cell::Text(format!(
+                    "第 {} 项，{scope}\n到 {}",
+                    items.join("、"),
+                    source.format_time(*until)
+                ))
             }
             Terms::Guardian { .. } | Terms::Help { .. } => Cell::Empty,
         };
-        let state = if mandate.row.withdrawn_at.is_none() { Cell::Empty } else { mandate.state_cell() };
-        let [owner, names] =
-            [format!("{} {}", label_unit(&mandate.unit), mandate.owner), mandate.terms.names().join("、")].map(Cell::Text);
-        vec![Cell::Number(number), owner, label_cell(MANDATE_KIND_LABELS, mandate.row.kind.as_str()), names, scope_cell, state]
+        let state =
+            if mandate.row.withdrawn_at.is_none() { Cell::Empty } else { mandate.state_cell() };
+        let [owner, names] = [
+            format!("{} {}", label_unit(&mandate.unit), mandate.owner),
+            mandate.terms.names().join("、"),
+        ]
+        .map(Cell::Text);
+        vec![
+            Cell::Number(number),
+            owner,
+            label_cell(MANDATE_KIND_LABELS, mandate.row.kind.as_str()),
+            names,
+            scope_cell,
+            state,
+        ]
     };
-    let rows = (1..).zip(mandates::list(ctx, source.access, source.poll, "", i64::MAX)?).map(to_row).collect();
+    let rows = (1..)
+        .zip(mandates::list(ctx, source.access, source.poll, "", i64::MAX)?)
+        .map(to_row)
+        .collect();
     report.add_table(&["序号", "业主", "类别", "代理人或见证人", "事项、权限、期限", "情况"], rows);
     Ok(report)
 }
 
 /// Builds the report on where and when notices were posted (公告张贴记录).
-pub(super) fn build_postings_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    const STATE_LABELS: &[(&str, Text)] =
-        &[("hangs", ["张贴着", "Hangs"]), ("gone", ["不见了", "Gone"]), ("taken_down", ["撤下", "Taken down"])];
+pub(super) fn build_postings_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
+    const STATE_LABELS: &[(&str, Text)] = &[
+        ("hangs", ["张贴着", "Hangs"]),
+        ("gone", ["不见了", "Gone"]),
+        ("taken_down", ["撤下", "Taken down"]),
+    ];
     let mut report = Report::new("公告张贴记录");
-    for (number, notice) in (1_u32..).zip(notices::public_page(ctx, &source.poll.row.id, "", i64::MAX)?) {
+    for (number, notice) in
+        (1_u32..).zip(notices::public_page(ctx, &source.poll.row.id, "", i64::MAX)?)
+    {
         report.add_heading(format!("{number:02} {}", notice.text.kind.names()[0]));
         let rows = (1..).zip(notices::list_postings(ctx, &notice, "", i64::MAX)?);
         let rows = rows.map(|(photo, posting)| {
@@ -221,24 +327,38 @@ pub(super) fn build_postings_report(ctx: &mut Context<'_>, source: &SheetContext
 }
 
 /// Builds the report of objections and their public answers.
-pub(super) fn build_objections_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    const DECISION_LABELS: &[(&str, Text)] =
-        &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Partly upheld"]), ("rejected", ["不成立", "Rejected"])];
+pub(super) fn build_objections_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
+    const DECISION_LABELS: &[(&str, Text)] = &[
+        ("upheld", ["成立", "Upheld"]),
+        ("partly", ["部分成立", "Partly upheld"]),
+        ("rejected", ["不成立", "Rejected"]),
+    ];
     let mut report = Report::new("异议和答复");
-    let rows = objections::page(ctx, source.poll, None, 0, i64::MAX)?.into_iter().map(|objection| {
-        let undecided = if objection.withdrawn_at().is_some() { "提出人已撤回" } else { "未答复" };
-        let decision =
-            objection.decision.map_or_else(|| Cell::text(undecided), |decision| label_cell(DECISION_LABELS, decision.as_str()));
-        let [summary, answer] = [objection.summary, objection.answer].map(|text| Cell::from_option(text, Cell::Text));
-        vec![
-            Cell::Number(objection.number),
-            Cell::Time(objection.at),
-            summary,
-            decision,
-            answer,
-            Cell::from_option(objection.answered_at.filter(|_| objection.decision.is_some()), Cell::Time),
-        ]
-    });
+    let rows =
+        objections::page(ctx, source.poll, None, 0, i64::MAX)?.into_iter().map(|objection| {
+            let undecided =
+                if objection.withdrawn_at().is_some() { "提出人已撤回" } else { "未答复" };
+            let decision = objection.decision.map_or_else(
+                || Cell::text(undecided),
+                |decision| label_cell(DECISION_LABELS, decision.as_str()),
+            );
+            let [summary, answer] = [objection.summary, objection.answer]
+                .map(|text| Cell::from_option(text, Cell::Text));
+            vec![
+                Cell::Number(objection.number),
+                Cell::Time(objection.at),
+                summary,
+                decision,
+                answer,
+                Cell::from_option(
+                    objection.answered_at.filter(|_| objection.decision.is_some()),
+                    Cell::Time,
+                ),
+            ]
+        });
     report.add_table(&["编号", "提出时间", "内容", "结论", "答复", "答复时间"], rows.collect());
     Ok(report)
 }

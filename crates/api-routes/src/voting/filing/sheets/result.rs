@@ -1,4 +1,5 @@
-//! The result sheets: the summary (汇总表), the participant list (明细表) and the list of elected candidates.
+//! The result sheets: the summary (汇总表), the participant list (明细表) and the list of elected
+//! candidates.
 
 use std::cmp::Reverse;
 
@@ -14,7 +15,9 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::governance::terms::{self, ElectedPerson};
-use yepiao_flows::voting::filing::figures::{self, ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict, VoterTableRow};
+use yepiao_flows::voting::filing::figures::{
+    self, ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict, VoterTableRow,
+};
 use yepiao_flows::voting::ties;
 use yepiao_flows::voting::ties::TieResult;
 use yepiao_flows::{Context, Error};
@@ -22,13 +25,16 @@ use yepiao_flows::{Context, Error};
 use crate::list::label_cell;
 use crate::voting::filing::sheets::{Report, SheetContext};
 
-const ANSWER_LABELS: &[(&str, Text)] =
-    &[("favour", ["同意", "For"]), ("against", ["反对", "Against"]), ("abstain", ["弃权", "Abstention"])];
+const ANSWER_LABELS: &[(&str, Text)] = &[
+    ("favour", ["同意", "For"]),
+    ("against", ["反对", "Against"]),
+    ("abstain", ["弃权", "Abstention"]),
+];
 /// The spreadsheet's columns. The printed version shows the item as a heading instead of a column.
 const SUMMARY_COLUMNS: [&str; 6] = ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比"];
-/// A warning that the totals may reveal choices. Every report that mentions ballot secrecy must include it.
-pub(super) const SECRECY_CAVEAT: &str =
-    "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。";
+/// A warning that the totals may reveal choices. Every report that mentions ballot secrecy must
+/// include it.
+pub(super) const SECRECY_CAVEAT: &str = "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。";
 
 /// Formats a weight, for example `520 人、46000.00 ㎡`.
 pub(super) fn format_weight(weight: Weight) -> String {
@@ -51,29 +57,51 @@ fn format_verdict(item: &ItemTotals) -> String {
         return format!("{verdict}：{}", offer.name);
     }
     if !outcome.run_off.is_empty() {
-        let names: Vec<&str> =
-            outcome.run_off.iter().filter_map(|i| item.options.get(*i)).map(|offer| offer.name.as_str()).collect();
+        let names: Vec<&str> = outcome
+            .run_off
+            .iter()
+            .filter_map(|i| item.options.get(*i))
+            .map(|offer| offer.name.as_str())
+            .collect();
         return format!("{verdict}。可进入第二轮：{}", names.join("、"));
     }
-    let names: Vec<&str> =
-        outcome.elected.iter().filter_map(|i| item.options.get(*i)).map(|option| option.name.as_str()).collect();
-    let label = if outcome.verdict == Verdict::TooFewElected { "过半，不就任" } else { "当选" };
-    if names.is_empty() { verdict.to_owned() } else { format!("{verdict}。{label}：{}", names.join("、")) }
+    let names: Vec<&str> = outcome
+        .elected
+        .iter()
+        .filter_map(|i| item.options.get(*i))
+        .map(|option| option.name.as_str())
+        .collect();
+    let label =
+        if outcome.verdict == Verdict::TooFewElected { "过半，不就任" } else { "当选" };
+    if names.is_empty() {
+        verdict.to_owned()
+    } else {
+        format!("{verdict}。{label}：{}", names.join("、"))
+    }
 }
 
 /// Returns the answers in the published order. The spreadsheet uses this order.
 fn list_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
     let to_name_cell = |name: &str| {
-        if item.kind == ItemKind::Matter { label_cell(ANSWER_LABELS, name) } else { Cell::text(name) }
+        if item.kind == ItemKind::Matter {
+            label_cell(ANSWER_LABELS, name)
+        } else {
+            Cell::text(name)
+        }
     };
     item.options.iter().map(|answer| (to_name_cell(&answer.name), answer)).collect()
 }
 
-/// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat that they won.
+/// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat
+/// that they won.
 fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
     if item.kind == ItemKind::Choice {
         let answers = item.options.iter().enumerate();
-        return answers.map(|(i, answer)| (Cell::Text(format!("{}{}", answer.name, offer_label(item, i))), answer)).collect();
+        return answers
+            .map(|(i, answer)| {
+                (Cell::Text(format!("{}{}", answer.name, offer_label(item, i))), answer)
+            })
+            .collect();
     }
     if item.kind == ItemKind::Matter {
         return list_answers(item);
@@ -81,7 +109,8 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
     let ItemOutcome { elected, alternates, .. } = &item.readings.by_rule;
     let mut ranked_answers: Vec<(usize, &OptionVotes)> = item.options.iter().enumerate().collect();
     ranked_answers.sort_by_key(|(i, answer)| {
-        let rank = elected.iter().chain(alternates).position(|index| index == i).unwrap_or(usize::MAX);
+        let rank =
+            elected.iter().chain(alternates).position(|index| index == i).unwrap_or(usize::MAX);
         (rank, Reverse((answer.votes.both.people, answer.votes.both.area)))
     });
     let seat_label = |i: usize| match (elected.contains(&i), alternates.contains(&i)) {
@@ -90,30 +119,50 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
         (false, true) => "（候补）",
         (false, false) => "",
     };
-    ranked_answers.into_iter().map(|(i, answer)| (Cell::Text(format!("{}{}", answer.name, seat_label(i))), answer)).collect()
+    ranked_answers
+        .into_iter()
+        .map(|(i, answer)| (Cell::Text(format!("{}{}", answer.name, seat_label(i))), answer))
+        .collect()
 }
 
-/// Builds an item's table rows. Paper and online votes are added up, because a small subtotal could reveal choices.
-fn build_item_rows(item: &ItemTotals, answers: Vec<(Cell, &OptionVotes)>, (label, entitled): (&str, Weight)) -> Vec<Vec<Cell>> {
+/// Builds an item's table rows. Paper and online votes are added up, because a small subtotal could
+/// reveal choices.
+fn build_item_rows(
+    item: &ItemTotals,
+    answers: Vec<(Cell, &OptionVotes)>,
+    (label, entitled): (&str, Weight),
+) -> Vec<Vec<Cell>> {
     let build_row = |name: Cell, votes: Weight, whole: Weight| {
         let [people, area] = weight_cells(votes);
-        vec![name, people, percentage_cell(votes.people, whole.people), area, percentage_cell(votes.area, whole.area)]
+        vec![
+            name,
+            people,
+            percentage_cell(votes.people, whole.people),
+            area,
+            percentage_cell(votes.area, whole.area),
+        ]
     };
     let took_part = item.readings.by_rule.took_part;
-    let mut rows =
-        vec![build_row(Cell::text(label), entitled, Weight::ZERO), build_row(Cell::text("参与表决"), took_part, entitled)];
-    rows.extend(answers.into_iter().map(|(name, answer)| build_row(name, answer.votes.both, took_part)));
+    let mut rows = vec![
+        build_row(Cell::text(label), entitled, Weight::ZERO),
+        build_row(Cell::text("参与表决"), took_part, entitled),
+    ];
+    rows.extend(
+        answers.into_iter().map(|(name, answer)| build_row(name, answer.votes.both, took_part)),
+    );
     rows.push(build_row(Cell::text("空白票"), item.turnout.both.blank, Weight::ZERO));
     rows.push(build_row(Cell::text("无效票"), item.turnout.both.invalid, Weight::ZERO));
     rows
 }
 
-/// Splits an item's sentences in two: those on the result, and those on the alternative rule for blank and invalid ballots.
+/// Splits an item's sentences in two: those on the result, and those on the alternative rule for
+/// blank and invalid ballots.
 pub(super) fn split_sentences(item: &ItemTotals) -> (Vec<String>, Vec<&str>) {
     reword_for_paper(item.sentences.iter().map(|sentence| sentence.zh.as_str()))
 }
 
-/// Returns the result of the draw between tied candidates, and a sentence that describes it. `None` before the draw.
+/// Returns the result of the draw between tied candidates, and a sentence that describes it. `None`
+/// before the draw.
 pub(super) fn read_tie_break(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
@@ -123,12 +172,22 @@ pub(super) fn read_tie_break(
         result => result?,
     };
     Ok(lot.outcome.zip(lot.row.seed).map(|((order, ties), seed)| {
-        (ties, format!("得票相同的，以抽签定先后：{}。抽签依据：{}；号码：{seed}。", order.join("、"), lot.announcement.source))
+        (
+            ties,
+            format!(
+                "得票相同的，以抽签定先后：{}。抽签依据：{}；号码：{seed}。",
+                order.join("、"),
+                lot.announcement.source
+            ),
+        )
     }))
 }
 
 /// Builds the summary of the results (汇总表).
-pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_summary_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut report = Report::new("表决结果汇总表");
     let figures = figures::read(ctx, source.poll)?;
     let [_, columns @ ..] = &SUMMARY_COLUMNS;
@@ -137,14 +196,16 @@ pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<
     let mut explanations = Vec::new();
     let mut annex = Vec::new();
     let entitled = (source.entitled_label(), figures.participation.entitled);
-    let verdicts =
-        (1_u32..).zip(&figures.items).map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
+    let verdicts = (1_u32..)
+        .zip(&figures.items)
+        .map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
     for (number, item) in (1_u32..).zip(&figures.items) {
         let rows = build_item_rows(item, list_answers(item), entitled);
         let (sentences, comparison) = split_sentences(item);
-        all_rows.extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
+        all_rows
+            .extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
         tables.push((
             format!("{number}. {}", item.title),
             (columns.as_slice(), build_item_rows(item, rank_answers(item), entitled)),
@@ -165,7 +226,8 @@ pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<
         figures.certificate
     )]);
     report.set_spreadsheet(&SUMMARY_COLUMNS, all_rows);
-    // The page that gets signed contains the outcomes and all figures. The explanations start on the next page.
+    // The page that gets signed contains the outcomes and all figures. The explanations start on
+    // the next page.
     let mut report = report.with_signatures(&["计票人", "监票人"]);
     report.add_page_break();
     report.add_heading("附：逐项说明");
@@ -177,12 +239,18 @@ pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<
     Ok(report)
 }
 
-/// Builds the participant list (明细表). It omits who voted on paper or online, so subtotals cannot be linked to homes.
-pub(super) fn build_participants_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+/// Builds the participant list (明细表). It omits who voted on paper or online, so subtotals cannot
+/// be linked to homes.
+pub(super) fn build_participants_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     const COLUMNS: &[&str] = &["序号", "房号", "业主", "面积㎡", "是否参加"];
     let mut report = Report::new("表决明细表");
     let turnout = figures::read(ctx, source.poll)?.participation;
-    report.add_text(format!("本表不列各户的选择和投票方式。名册认定为同一位业主的几套房，合为一行。\n{SECRECY_CAVEAT}"));
+    report.add_text(format!(
+        "本表不列各户的选择和投票方式。名册认定为同一位业主的几套房，合为一行。\n{SECRECY_CAVEAT}"
+    ));
     report.add_text(format!(
         "{} {}；参加 {}。",
         source.entitled_label(),
@@ -191,15 +259,23 @@ pub(super) fn build_participants_report(ctx: &mut Context<'_>, source: &SheetCon
     ));
     let to_row = |VoterTableRow { number, unit, name, area, took_part }| {
         let took_part = Cell::text(if took_part { "已参加" } else { "未参加" });
-        vec![Cell::Number(number), Cell::Text(label_unit(&unit)), Cell::Text(name), Cell::Area(area), took_part]
+        vec![
+            Cell::Number(number),
+            Cell::Text(label_unit(&unit)),
+            Cell::Text(name),
+            Cell::Area(area),
+            took_part,
+        ]
     };
-    let rows: Vec<_> = figures::list_voters(ctx, source.poll, &turnout)?.into_iter().map(to_row).collect();
+    let rows: Vec<_> =
+        figures::list_voters(ctx, source.poll, &turnout)?.into_iter().map(to_row).collect();
     report.add_table(COLUMNS, rows.clone());
     report.set_spreadsheet(COLUMNS, rows);
     Ok(report.with_signatures(&["制表人"]))
 }
 
-/// Builds a sheet with the rules that the owners adopted on `subject`, under the community's name. `None` if there are none.
+/// Builds a sheet with the rules that the owners adopted on `subject`, under the community's name.
+/// `None` if there are none.
 pub(super) fn build_adopted_rules(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
@@ -214,15 +290,22 @@ pub(super) fn build_adopted_rules(
             && !matter.text.is_empty()
         {
             let report = report.get_or_insert_with(|| Report::new(rules_title(subject)));
-            let day = source.poll.course.ends().map(|ends_at| source.format_date(ends_at.saturating_sub(1))).unwrap_or_default();
+            let day = source
+                .poll
+                .course
+                .ends()
+                .map(|ends_at| source.format_date(ends_at.saturating_sub(1)))
+                .unwrap_or_default();
             report.add_notes(vec![format!(
                 "业主大会表决通过，投票于{day}截止。下面的正文与交付表决的一致。\n{}",
                 split_sentences(result).0.join("\n")
             )]);
             let draft_title = format!("{}（草案）\n", rules_title(subject));
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
-            let text = matter.text.strip_prefix(draft_title.as_str()).unwrap_or(matter.text.as_str());
-            // After a paragraph that began on an earlier page, Chromium cuts through the seal instead of carrying lines over.
+            let text =
+                matter.text.strip_prefix(draft_title.as_str()).unwrap_or(matter.text.as_str());
+            // After a paragraph that began on an earlier page, Chromium cuts through the seal
+            // instead of carrying lines over.
             for line in text.lines().filter(|line| !line.trim().is_empty()) {
                 report.add_text(line);
             }
@@ -230,13 +313,19 @@ pub(super) fn build_adopted_rules(
     }
     // Rules can be adopted in a vote that gives the estate no committee.
     let poll = source.poll;
-    let has_director = poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
-    let signers: &[&str] = if has_director { &["业主委员会主任"] } else { &["召集单位负责人"] };
+    let has_director =
+        poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
+    let signers: &[&str] =
+        if has_director { &["业主委员会主任"] } else { &["召集单位负责人"] };
     Ok(report.map(|report| report.with_signatures(signers)))
 }
 
 /// Like `build_adopted_rules`, but falls back to a sheet that says what to submit instead.
-pub(super) fn build_rules_report(ctx: &mut Context<'_>, source: &SheetContext<'_>, subject: Subject) -> Result<Report, Error> {
+pub(super) fn build_rules_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+    subject: Subject,
+) -> Result<Report, Error> {
     Ok(build_adopted_rules(ctx, source, subject)?.unwrap_or_else(|| {
         let mut report = Report::new(rules_title(subject));
         report.add_text("本次会议没有通过这份文件的全文。受理单位要的话，请交现行有效的文本。");
@@ -245,21 +334,34 @@ pub(super) fn build_rules_report(ctx: &mut Context<'_>, source: &SheetContext<'_
 }
 
 const fn rules_title(subject: Subject) -> &'static str {
-    if matches!(subject, Subject::RulesOfProcedure) { "业主大会议事规则" } else { "管理规约" }
+    if matches!(subject, Subject::RulesOfProcedure) {
+        "业主大会议事规则"
+    } else {
+        "管理规约"
+    }
 }
 
 /// Builds the list of elected members and alternates, with their offices, flats and phone numbers.
-pub(super) fn build_members_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
+pub(super) fn build_members_report(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+) -> Result<Report, Error> {
     let mut report = Report::new("当选名单");
     let figures = figures::read(ctx, source.poll)?;
-    let Some((election, item)) = source.poll.election().zip(figures.items.iter().find(|item| item.kind == ItemKind::Committee))
+    let Some((election, item)) = source
+        .poll
+        .election()
+        .zip(figures.items.iter().find(|item| item.kind == ItemKind::Committee))
     else {
         report.add_text("本次会议没有选举。");
         return Ok(report);
     };
     let (ties, lot_sentence) = read_tie_break(ctx, source)?.unwrap_or_default();
     let chosen_by_lot = |select: fn(&TieResult) -> &Vec<String>| -> Vec<usize> {
-        ties.iter().flat_map(select).filter_map(|name| item.options.iter().position(|answer| answer.name == *name)).collect()
+        ties.iter()
+            .flat_map(select)
+            .filter_map(|name| item.options.iter().position(|answer| answer.name == *name))
+            .collect()
     };
     let outcome = &item.readings.by_rule;
     let seat_groups = [
@@ -272,27 +374,63 @@ pub(super) fn build_members_report(ctx: &mut Context<'_>, source: &SheetContext<
     for (seat, positions) in seat_groups {
         let people = terms::load_elected_people(ctx, source.poll, positions)?;
         for (position, ElectedPerson { office, unit, sex, phone }) in positions.iter().zip(people) {
-            let Some((person, answer)) = election.candidates.get(*position).zip(item.options.get(*position)) else { continue };
-            let [status, occupation] =
-                [&person.political_status, &person.occupation].map(|text| text.as_deref().unwrap_or_default());
+            let Some((person, answer)) =
+                election.candidates.get(*position).zip(item.options.get(*position))
+            else {
+                continue;
+            };
+            let [status, occupation] = [&person.political_status, &person.occupation]
+                .map(|text| text.as_deref().unwrap_or_default());
             let building = shown_building(person, &person.name).unwrap_or_default();
             let flat = unit.map_or_else(|| building.to_owned(), |unit| label_unit(&unit));
-            let texts = [seat, &person.name, &flat, &person.age_band, status, occupation].map(Cell::text);
+            let texts =
+                [seat, &person.name, &flat, &person.age_band, status, occupation].map(Cell::text);
             let sex = sex.map_or("", |sex| if sex == Sex::Male { "男" } else { "女" });
-            let details = [office.map_or("", Office::title), sex, phone.as_deref().map_or("", String::as_str)].map(Cell::text);
-            rows.push(texts.into_iter().chain(weight_cells(answer.votes.both)).chain(details).collect());
+            let details = [
+                office.map_or("", Office::title),
+                sex,
+                phone.as_deref().map_or("", String::as_str),
+            ]
+            .map(Cell::text);
+            rows.push(
+                texts.into_iter().chain(weight_cells(answer.votes.both)).chain(details).collect(),
+            );
         }
     }
-    // The first two sentences say whether enough owners took part and whether a committee was formed.
-    report.add_text(split_sentences(item).0.into_iter().take(2).chain([lot_sentence]).collect::<Vec<_>>().join("\n"));
+    // The first two sentences say whether enough owners took part and whether a committee was
+    // formed.
+    report.add_text(
+        split_sentences(item)
+            .0
+            .into_iter()
+            .take(2)
+            .chain([lot_sentence])
+            .collect::<Vec<_>>()
+            .join("\n"),
+    );
     report.add_table(
-        &["当选", "姓名", "房号", "年龄段", "政治面貌", "职业", "得票人数", "得票面积㎡", "分工", "性别", "联系电话"],
+        &[
+            "当选",
+            "姓名",
+            "房号",
+            "年龄段",
+            "政治面貌",
+            "职业",
+            "得票人数",
+            "得票面积㎡",
+            "分工",
+            "性别",
+            "联系电话",
+        ],
         rows,
     );
     if !ties.is_empty() {
-        report.add_text("抽签决定的另列在后。名次和递补次序仍按得票，抽签只定得票相同的人之间的先后。");
+        report.add_text(
+            "抽签决定的另列在后。名次和递补次序仍按得票，抽签只定得票相同的人之间的先后。",
+        );
     }
-    report
-        .add_notes(vec!["分工在“业委会”里登记以后自动填入；空着的格请手填。本表有个人信息，只交受理单位，不要张贴。".to_owned()]);
+    report.add_notes(vec![
+        "分工在“业委会”里登记以后自动填入；空着的格请手填。本表有个人信息，只交受理单位，不要张贴。".to_owned(),
+    ]);
     Ok(report.with_signatures(&["业主委员会主任"]))
 }

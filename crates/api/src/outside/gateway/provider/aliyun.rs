@@ -1,5 +1,5 @@
-//! Alibaba Cloud's SMS (`dysmsapi`) and its 短信认证 (`dypnsapi`), both in version 2017-05-25 and signed with ACS3-HMAC-SHA256.
-//! All fields are in the URL, so the URL must never be logged.
+//! Alibaba Cloud's SMS (`dysmsapi`) and its 短信认证 (`dypnsapi`), both in version 2017-05-25 and
+//! signed with ACS3-HMAC-SHA256. All fields are in the URL, so the URL must never be logged.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +9,9 @@ use yepiao_flows::owners::sms_signature::{CarrierFault, FilingFault};
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
-    BEIJING_OFFSET_MS, Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError, SentMessage, SignatureStatus,
-    Submission, clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
+    BEIJING_OFFSET_MS, Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError,
+    SentMessage, SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at,
+    number_at, sha256_hex, text_at,
 };
 
 const ALGORITHM: &str = "ACS3-HMAC-SHA256";
@@ -29,22 +30,38 @@ pub(super) struct Aliyun {
 /// Percent-encodes all but the unreserved characters of RFC 3986.
 fn encode(text: &str) -> String {
     let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte);
-    text.bytes().map(|byte| if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
+    text.bytes()
+        .map(|byte| {
+            if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }
+        })
+        .collect()
 }
 
 /// The query with its fields in order, as it is both signed and sent.
 fn canonical_query(fields: &[(&str, &str)]) -> Zeroizing<String> {
     let fields: BTreeMap<&str, &str> = fields.iter().copied().collect();
-    Zeroizing::new(fields.into_iter().map(|(name, value)| format!("{name}={}", encode(value))).collect::<Vec<_>>().join("&"))
+    Zeroizing::new(
+        fields
+            .into_iter()
+            .map(|(name, value)| format!("{name}={}", encode(value)))
+            .collect::<Vec<_>>()
+            .join("&"),
+    )
 }
 
-/// Returns the `Authorization` header of a request without a body. `headers` are in lower case and in order.
+/// Returns the `Authorization` header of a request without a body. `headers` are in lower case and
+/// in order.
 fn authorize(key_id: &str, secret: &str, query: &str, headers: &[(&str, &str)]) -> String {
     let lines: String = headers.iter().map(|(name, value)| format!("{name}:{value}\n")).collect();
     let names = headers.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(";");
-    let request = Zeroizing::new(format!("POST\n/\n{query}\n{lines}\n{names}\n{}", sha256_hex(b"")));
-    let signature = hmac_sha256(secret.as_bytes(), &format!("{ALGORITHM}\n{}", sha256_hex(request.as_bytes())));
-    format!("{ALGORITHM} Credential={key_id},SignedHeaders={names},Signature={}", hex::encode(signature))
+    let request =
+        Zeroizing::new(format!("POST\n/\n{query}\n{lines}\n{names}\n{}", sha256_hex(b"")));
+    let signature =
+        hmac_sha256(secret.as_bytes(), &format!("{ALGORITHM}\n{}", sha256_hex(request.as_bytes())));
+    format!(
+        "{ALGORITHM} Credential={key_id},SignedHeaders={names},Signature={}",
+        hex::encode(signature)
+    )
 }
 
 /// Sorts an error. Only the `explanation` tells which of a phone's limits was reached.
@@ -62,10 +79,11 @@ fn classify(code: &str, explanation: &str) -> ErrorClass {
             | "SECURITY_FROZEN_ACCOUNT",
             _,
         ) => HoldReason::Account,
-        (_, "InvalidAccessKeyId" | "SignatureDoesNotMatch" | "IncompleteSignature") => HoldReason::Keys,
-        ("isp.RAM_PERMISSION_DENY" | "RAM_CHECK_FAILED" | "DENY_IP_RANGE", _) | (_, "Forbidden" | "NoPermission") => {
-            HoldReason::Permission
+        (_, "InvalidAccessKeyId" | "SignatureDoesNotMatch" | "IncompleteSignature") => {
+            HoldReason::Keys
         }
+        ("isp.RAM_PERMISSION_DENY" | "RAM_CHECK_FAILED" | "DENY_IP_RANGE", _)
+        | (_, "Forbidden" | "NoPermission") => HoldReason::Permission,
         (_, "InvalidTimeStamp") => HoldReason::Clock,
         ("DAY_LIMIT_CONTROL" | "MONTH_LIMIT_CONTROL", _) => HoldReason::DailyLimit,
         (
@@ -81,7 +99,8 @@ fn classify(code: &str, explanation: &str) -> ErrorClass {
             _,
         ) => HoldReason::Signature,
         ("SMS_TEST_NUMBER_LIMIT", _) => HoldReason::TestSignature,
-        // A variable has the same form in every message of a template, so what is wrong with one is wrong with all.
+        // A variable has the same form in every message of a template, so what is wrong with one is
+        // wrong with all.
         (
             "SMS_TEMPLATE_ILLEGAL"
             | "SMS_CONTENT_ILLEGAL"
@@ -94,23 +113,39 @@ fn classify(code: &str, explanation: &str) -> ErrorClass {
             | "SMS_TEST_TEMPLATE_PARAMS_ILLEGAL",
             _,
         ) => HoldReason::Template,
-        // The template does not go with a signature for codes or for tests, or it is one for numbers abroad.
-        ("SMS_SIGNATURE_SCENE_ILLEGAL" | "SMS_TEST_SIGN_TEMPLATE_LIMIT" | "DOMESTIC_NUMBER_NOT_SUPPORTED", _) => {
-            HoldReason::Template
+        // The template does not go with a signature for codes or for tests, or it is one for
+        // numbers abroad.
+        (
+            "SMS_SIGNATURE_SCENE_ILLEGAL"
+            | "SMS_TEST_SIGN_TEMPLATE_LIMIT"
+            | "DOMESTIC_NUMBER_NOT_SUPPORTED",
+            _,
+        ) => HoldReason::Template,
+        ("MOBILE_NUMBER_ILLEGAL" | "BLACK_KEY_CONTROL_LIMIT" | "CUSTOMER_REFUSED", _) => {
+            return ErrorClass::Number;
         }
-        ("MOBILE_NUMBER_ILLEGAL" | "BLACK_KEY_CONTROL_LIMIT" | "CUSTOMER_REFUSED", _) => return ErrorClass::Number,
         ("MOBILE_SEND_LIMIT", _) => return ErrorClass::PhoneLimit(LimitPeriod::Hour),
-        ("BUSINESS_LIMIT_CONTROL", _) if explanation.contains("天级") => return ErrorClass::PhoneLimit(LimitPeriod::Day),
-        ("BUSINESS_LIMIT_CONTROL", _) if explanation.contains("小时级") => return ErrorClass::PhoneLimit(LimitPeriod::Hour),
-        ("BUSINESS_LIMIT_CONTROL" | "FREQUENCY_FAIL" | "biz.FREQUENCY", _) => return ErrorClass::PhoneLimit(LimitPeriod::Minute),
-        (_, "isp" | "Throttling" | "ServiceUnavailable" | "SignatureNonceUsed") => return ErrorClass::Temporary,
+        ("BUSINESS_LIMIT_CONTROL", _) if explanation.contains("天级") => {
+            return ErrorClass::PhoneLimit(LimitPeriod::Day);
+        }
+        ("BUSINESS_LIMIT_CONTROL", _) if explanation.contains("小时级") => {
+            return ErrorClass::PhoneLimit(LimitPeriod::Hour);
+        }
+        ("BUSINESS_LIMIT_CONTROL" | "FREQUENCY_FAIL" | "biz.FREQUENCY", _) => {
+            return ErrorClass::PhoneLimit(LimitPeriod::Minute);
+        }
+        (_, "isp" | "Throttling" | "ServiceUnavailable" | "SignatureNonceUsed") => {
+            return ErrorClass::Temporary;
+        }
         (_, "InternalError" | "UnknownError") => return ErrorClass::Unknown,
-        // PORT_NOT_REGISTERED is among the rest: it concerns one carrier, and a hold would stop the phones of the others.
+        // PORT_NOT_REGISTERED is among the rest: it concerns one carrier, and a hold would stop the
+        // phones of the others.
         _ => return ErrorClass::Refused,
     })
 }
 
-/// Reads a row of `SignIspRegisterDetailList`. States 1 and 3 are filed, without and with a trial by Alibaba.
+/// Reads a row of `SignIspRegisterDetailList`. States 1 and 3 are filed, without and with a trial
+/// by Alibaba.
 fn find_carrier_fault(row: &Value) -> Option<CarrierFault> {
     let fault = match number_at(row, "/RegisterStatus")? {
         -2 => FilingFault::Missing,
@@ -124,9 +159,16 @@ fn find_carrier_fault(row: &Value) -> Option<CarrierFault> {
 
 impl Aliyun {
     /// Makes a request. Returns its reply if that says `OK`.
-    fn call(&self, action: &str, fields: &[(&str, &str)], now: i64) -> Result<Value, ProviderError> {
+    fn call(
+        &self,
+        action: &str,
+        fields: &[(&str, &str)],
+        now: i64,
+    ) -> Result<Value, ProviderError> {
         let mut nonce = [0; 16];
-        getrandom::fill(&mut nonce).ok().ok_or_else(|| ProviderError::new(ErrorClass::Temporary, "no random numbers"))?;
+        getrandom::fill(&mut nonce)
+            .ok()
+            .ok_or_else(|| ProviderError::new(ErrorClass::Temporary, "no random numbers"))?;
         let body_digest = sha256_hex(b"");
         let date = format_time(now, "%Y-%m-%dT%H:%M:%SZ");
         let nonce = hex::encode(nonce);
@@ -139,13 +181,16 @@ impl Aliyun {
             ("x-acs-version", VERSION),
         ];
         let query = canonical_query(fields);
-        let authorization = authorize(&self.endpoint.keys.key_id, &self.endpoint.keys.key_secret, &query, &headers);
+        let authorization =
+            authorize(&self.endpoint.keys.key_id, &self.endpoint.keys.key_secret, &query, &headers);
         headers.extend([("accept", "application/json"), ("authorization", authorization.as_str())]);
         let reply = self.endpoint.post(&query, &headers, b"")?;
         match text_at(&reply, "/Code") {
             "OK" => {}
             "" => return Err(ProviderError::unreadable()),
-            code => return Err(ProviderError::new(classify(code, text_at(&reply, "/Message")), code)),
+            code => {
+                return Err(ProviderError::new(classify(code, text_at(&reply, "/Message")), code));
+            }
         }
         Ok(reply)
     }
@@ -163,15 +208,24 @@ impl ProviderApi for Aliyun {
             ("SendSms", "PhoneNumbers", "/BizId")
         };
         let values_json = Zeroizing::new(serde_json::json!(values).to_string());
-        let mut fields =
-            vec![(phone_field, message.phone), ("SignName", signature), ("TemplateCode", template_id), ("OutId", message.id)];
+        let mut fields = vec![
+            (phone_field, message.phone),
+            ("SignName", signature),
+            ("TemplateCode", template_id),
+            ("OutId", message.id),
+        ];
         if !values.is_empty() {
             fields.push(("TemplateParam", values_json.as_str()));
         }
         Ok(text_at(&self.call(action, &fields, message.now)?, reference_pointer).to_owned())
     }
 
-    fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError> {
+    fn list_sent(
+        &self,
+        phone: &str,
+        sent_at: i64,
+        now: i64,
+    ) -> Result<Vec<SentMessage>, ProviderError> {
         // Around midnight, the provider may have filed the message under the other day.
         let local_time = sent_at.saturating_add(BEIJING_OFFSET_MS);
         let days = [local_time.saturating_sub(MINUTE_MS), local_time.saturating_add(MINUTE_MS)];
@@ -180,8 +234,12 @@ impl ProviderApi for Aliyun {
         for day in BTreeSet::from(days.map(|time| format_time(time, "%Y%m%d"))) {
             // A phone gets fewer than a hundred messages a day.
             for page in ["1", "2"] {
-                let fields =
-                    [("PhoneNumber", phone), ("SendDate", day.as_str()), ("PageSize", page_size.as_str()), ("CurrentPage", page)];
+                let fields = [
+                    ("PhoneNumber", phone),
+                    ("SendDate", day.as_str()),
+                    ("PageSize", page_size.as_str()),
+                    ("CurrentPage", page),
+                ];
                 let reply = self.call("QuerySendDetails", &fields, now)?;
                 let rows = list_at(&reply, "/SmsSendDetailDTOs/SmsSendDetailDTO");
                 sent.extend(rows.iter().map(|row| SentMessage {
@@ -203,14 +261,24 @@ impl ProviderApi for Aliyun {
     }
 
     fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError> {
-        Ok(number_at(&self.call("GetSmsTemplate", &[("TemplateCode", template_id)], now)?, "/TemplateStatus") == Some(1))
+        Ok(number_at(
+            &self.call("GetSmsTemplate", &[("TemplateCode", template_id)], now)?,
+            "/TemplateStatus",
+        ) == Some(1))
     }
 
-    fn ask_about_signature(&self, signature: &str, now: i64) -> Result<Option<SignatureStatus>, ProviderError> {
+    fn ask_about_signature(
+        &self,
+        signature: &str,
+        now: i64,
+    ) -> Result<Option<SignatureStatus>, ProviderError> {
         let reply = self.call("GetSmsSign", &[("SignName", signature)], now)?;
         Ok(Some(SignatureStatus {
             is_approved: number_at(&reply, "/SignStatus") == Some(1),
-            carrier_faults: list_at(&reply, "/SignIspRegisterDetailList").iter().filter_map(find_carrier_fault).collect(),
+            carrier_faults: list_at(&reply, "/SignIspRegisterDetailList")
+                .iter()
+                .filter_map(find_carrier_fault)
+                .collect(),
         }))
     }
 }
@@ -238,6 +306,11 @@ mod tests {
             ("x-acs-version", VERSION),
         ];
         let header = authorize("id", "secret", &query, &headers);
-        assert!(header.ends_with(",Signature=b8cbadad1c4956ab5c433a237e01eccdc7abe3bb0b7c2d4521454f0c974b5dec"), "{header}");
+        assert!(
+            header.ends_with(
+                ",Signature=b8cbadad1c4956ab5c433a237e01eccdc7abe3bb0b7c2d4521454f0c974b5dec"
+            ),
+            "{header}"
+        );
     }
 }

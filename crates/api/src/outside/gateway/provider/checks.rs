@@ -1,4 +1,5 @@
-//! What the operator can find out before the first owner needs a message: the settings and the account.
+//! What the operator can find out before the first owner needs a message: the settings and the
+//! account.
 
 use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
@@ -37,7 +38,11 @@ impl SmsFinding {
 
     /// The carriers with which the signature is not filed. `None` if there are none.
     pub(crate) fn about_carriers(faults: &[CarrierFault]) -> Option<Self> {
-        let level = if faults.iter().any(CarrierFault::needs_action) { SmsLevel::Bad } else { SmsLevel::Note };
+        let level = if faults.iter().any(CarrierFault::needs_action) {
+            SmsLevel::Bad
+        } else {
+            SmsLevel::Note
+        };
         Some(Self { level, words: sms_signature::explain(faults)? })
     }
 }
@@ -47,12 +52,14 @@ impl ProviderError {
     fn explain(&self) -> Text<String> {
         let [zh, en] = match self.class {
             ErrorClass::Hold(reason) => return sms_holds::explain(reason, &self.code),
-            ErrorClass::Refused => {
-                ["短信公司不接受。请在它的网站上查这个错误码", "the provider refused. Look up this error code on its website"]
-            }
-            ErrorClass::Number => {
-                ["这个手机号不对，或者被运营商屏蔽了。请换一个号码", "this phone number is wrong or blocked. Use another number"]
-            }
+            ErrorClass::Refused => [
+                "短信公司不接受。请在它的网站上查这个错误码",
+                "the provider refused. Look up this error code on its website",
+            ],
+            ErrorClass::Number => [
+                "这个手机号不对，或者被运营商屏蔽了。请换一个号码",
+                "this phone number is wrong or blocked. Use another number",
+            ],
             ErrorClass::PhoneLimit(_) => [
                 "这个手机号收的短信太多了。请过一会儿再试，或者换一个号码",
                 "this phone has had too many messages. Try again later, or use another number",
@@ -66,10 +73,14 @@ impl ProviderError {
     }
 }
 
-/// Takes the provider's "there is no such thing" as an answer. An error that is not known here says nothing about the thing.
+/// Takes the provider's "there is no such thing" as an answer. An error that is not known here says
+/// nothing about the thing.
 fn tolerate_missing<T>(result: Result<T, ProviderError>, missing: T) -> Result<T, ProviderError> {
     match result {
-        Err(ProviderError { class: ErrorClass::Hold(HoldReason::Template | HoldReason::Signature), .. }) => Ok(missing),
+        Err(ProviderError {
+            class: ErrorClass::Hold(HoldReason::Template | HoldReason::Signature),
+            ..
+        }) => Ok(missing),
         result => result,
     }
 }
@@ -83,7 +94,10 @@ impl ProviderGateway {
     }
 
     /// Sends a message that is not queued, and explains a failure.
-    pub(in crate::outside::gateway) fn send_once(&self, message: &GatewayMessage<'_>) -> Result<(), SmsFault> {
+    pub(in crate::outside::gateway) fn send_once(
+        &self,
+        message: &GatewayMessage<'_>,
+    ) -> Result<(), SmsFault> {
         self.submit(message).map(drop).map_err(|error| SmsFault(error.explain()))
     }
 
@@ -93,18 +107,32 @@ impl ProviderGateway {
     }
 
     /// Adds to `findings`, so that what was found before an error is kept.
-    fn ask_about_account(&self, findings: &mut Vec<SmsFinding>, now: i64) -> Result<(), ProviderError> {
-        let signature = tolerate_missing(self.api.ask_about_signature(&self.signature, now), Some(SignatureStatus::default()))?;
+    fn ask_about_account(
+        &self,
+        findings: &mut Vec<SmsFinding>,
+        now: i64,
+    ) -> Result<(), ProviderError> {
+        let signature = tolerate_missing(
+            self.api.ask_about_signature(&self.signature, now),
+            Some(SignatureStatus::default()),
+        )?;
         findings.extend(signature.as_ref().and_then(|status| {
             if status.is_approved {
                 SmsFinding::about_carriers(&status.carrier_faults)
             } else {
-                Some(SmsFinding { level: SmsLevel::Bad, words: sms_holds::explain(HoldReason::Signature, "") })
+                Some(SmsFinding {
+                    level: SmsLevel::Bad,
+                    words: sms_holds::explain(HoldReason::Signature, ""),
+                })
             }
         }));
         let mut approved = Vec::new();
         let mut unapproved = Vec::new();
-        for (name, id) in self.templates.iter().filter_map(|(name, template)| Some((*name, template.id.as_deref()?))) {
+        for (name, id) in self
+            .templates
+            .iter()
+            .filter_map(|(name, template)| Some((*name, template.id.as_deref()?)))
+        {
             if tolerate_missing(self.api.is_template_approved(id, now), false)? {
                 approved.push(name);
             } else {
@@ -118,14 +146,20 @@ impl ProviderGateway {
             let count = approved.len();
             let words = [
                 format!("密钥可以用，{count} 个模板已通过审核。余额请到短信公司的网站查看"),
-                format!("the keys work, and {count} templates are approved. The balance is on the provider's website"),
+                format!(
+                    "the keys work, and {count} templates are approved. The balance is on the provider's website"
+                ),
             ];
             findings.push(SmsFinding { level: SmsLevel::Good, words });
         }
-        // A new account has no template ids yet, and silence would look like a check that has passed.
+        // A new account has no template ids yet, and silence would look like a check that has
+        // passed.
         if findings.is_empty() {
             let (level, words) = if signature.is_some() {
-                (SmsLevel::Good, ["密钥可以用，签名已通过审核", "the keys work, and the signature is approved"])
+                (
+                    SmsLevel::Good,
+                    ["密钥可以用，签名已通过审核", "the keys work, and the signature is approved"],
+                )
             } else {
                 let words = [
                     "还没有模板编号，所以没有向短信公司查询。填上编号以后，请再检查一次",
@@ -144,8 +178,10 @@ impl SmsSender {
     pub(crate) fn check_settings(&self) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         let [zh, en] = gateway.provider.labels();
-        let mut findings =
-            vec![SmsFinding { level: SmsLevel::Good, words: [format!("通过{zh}发送"), format!("through {en}")] }];
+        let mut findings = vec![SmsFinding {
+            level: SmsLevel::Good,
+            words: [format!("通过{zh}发送"), format!("through {en}")],
+        }];
         if self.is_codes_only() {
             let words = [
                 "只能发验证码：不能用短信发通知单编号、催票，也不能告诉业主“已收到您的选票”。要发这些短信，请改用单位的短信账号",
@@ -155,7 +191,10 @@ impl SmsSender {
         }
         let list_missing = |may_refuse: bool| -> Vec<&str> {
             let missing = gateway.templates.iter().filter(|(_, template)| template.id.is_none());
-            missing.filter(|(_, template)| gateway.may_refuse(template) == may_refuse).map(|(name, _)| *name).collect()
+            missing
+                .filter(|(_, template)| gateway.may_refuse(template) == may_refuse)
+                .map(|(name, _)| *name)
+                .collect()
         };
         let missing = list_missing(false);
         let refusable = list_missing(true);
@@ -179,12 +218,15 @@ impl SmsSender {
         findings
     }
 
-    /// Asks a built-in provider about keys, signature and templates. It blocks until the provider has answered.
+    /// Asks a built-in provider about keys, signature and templates. It blocks until the provider
+    /// has answered.
     pub fn check_account(&self, now: i64) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         if self.is_codes_only() {
-            let words =
-                ["短信认证的账户不能查询。请发一条测试短信", "this kind of account cannot be queried. Send a test message"];
+            let words = [
+                "短信认证的账户不能查询。请发一条测试短信",
+                "this kind of account cannot be queried. Send a test message",
+            ];
             return vec![SmsFinding { level: SmsLevel::Note, words: words.map(String::from) }];
         }
         let mut findings = Vec::new();
@@ -202,14 +244,20 @@ impl SmsSender {
                 ];
                 findings.push(SmsFinding { level: SmsLevel::Note, words });
             }
-            Err(error) => findings.push(SmsFinding { level: SmsLevel::Bad, words: error.explain() }),
+            Err(error) => {
+                findings.push(SmsFinding { level: SmsLevel::Bad, words: error.explain() });
+            }
         }
         findings
     }
 
-    /// Whether a built-in provider says that the keys are wrong. It needs no template id, and blocks until there is an answer.
+    /// Whether a built-in provider says that the keys are wrong. It needs no template id, and
+    /// blocks until there is an answer.
     pub fn has_refused_keys(&self, now: i64) -> bool {
-        let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only()) else { return false };
+        let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only())
+        else {
+            return false;
+        };
         // Where signatures cannot be asked about, a question about any template shows it.
         let answer = match gateway.api.ask_about_signature(&gateway.signature, now) {
             Ok(None) => gateway.api.is_template_approved("0", now).map(drop),

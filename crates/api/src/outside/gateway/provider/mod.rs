@@ -1,8 +1,8 @@
-//! The built-in SMS providers. Each signs its requests and sorts its error codes into a few classes ([`ErrorClass`]); what follows
-//! from a class is the same for all.
+//! The built-in SMS providers. Each signs its requests and sorts its error codes into a few classes
+//! ([`ErrorClass`]); what follows from a class is the same for all.
 //!
-//! Providers refuse inside HTTP 200, and their explanations can quote the phone number and the request. So only the body decides,
-//! and only its error code is kept or logged.
+//! Providers refuse inside HTTP 200, and their explanations can quote the phone number and the
+//! request. So only the body decides, and only its error code is kept or logged.
 
 mod aliyun;
 mod checks;
@@ -26,7 +26,8 @@ use zeroize::Zeroizing;
 
 use crate::outside::gateway::{Gateway, GatewayMessage, http};
 
-/// The pause after an attempt without an answer. It gives the carrier time to report, so that the lookup finds the message.
+/// The pause after an attempt without an answer. It gives the carrier time to report, so that the
+/// lookup finds the message.
 const LOOKUP_PAUSE_MS: i64 = 2 * MINUTE_MS;
 /// The longest reply that is read.
 const MAX_REPLY_BYTES: u64 = 1 << 20;
@@ -64,7 +65,9 @@ impl LimitPeriod {
         match self {
             Self::Minute => MINUTE_MS,
             Self::Hour => HOUR_MS,
-            Self::Day => DAY_MS.saturating_sub(now.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS)),
+            Self::Day => {
+                DAY_MS.saturating_sub(now.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS))
+            }
         }
     }
 }
@@ -90,8 +93,11 @@ impl ProviderError {
 /// Keeps only what can be part of an error code, because the code is stored and shown.
 fn clean_code(code: &str) -> String {
     let keeps_digits = code.chars().filter(char::is_ascii_digit).count() <= MAX_CODE_DIGITS;
-    let is_kept =
-        |c: &char| c.is_ascii_alphabetic() || matches!(c, '.' | '_' | ' ' | ':' | '-') || (keeps_digits && c.is_ascii_digit());
+    let is_kept = |c: &char| {
+        c.is_ascii_alphabetic()
+            || matches!(c, '.' | '_' | ' ' | ':' | '-')
+            || (keeps_digits && c.is_ascii_digit())
+    };
     code.chars().filter(is_kept).take(80).collect()
 }
 
@@ -129,12 +135,21 @@ trait ProviderApi: Send + Sync {
     fn submit(&self, submission: &Submission<'_>) -> Result<String, ProviderError>;
 
     /// Lists messages to a phone, among them those that were sent around `sent_at`.
-    fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError>;
+    fn list_sent(
+        &self,
+        phone: &str,
+        sent_at: i64,
+        now: i64,
+    ) -> Result<Vec<SentMessage>, ProviderError>;
 
     fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError>;
 
     /// `None` if the provider cannot be asked by the signature's text.
-    fn ask_about_signature(&self, signature: &str, now: i64) -> Result<Option<SignatureStatus>, ProviderError>;
+    fn ask_about_signature(
+        &self,
+        signature: &str,
+        now: i64,
+    ) -> Result<Option<SignatureStatus>, ProviderError>;
 }
 
 /// Where and as whom requests are made.
@@ -150,16 +165,34 @@ impl Endpoint {
         super::host(&self.origin)
     }
 
-    /// Posts a request and returns the JSON of the reply, or null if it is none. Providers also explain errors with other statuses
-    /// than 200.
-    fn post(&self, query: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<Value, ProviderError> {
-        let url = Zeroizing::new(format!("{}/{}{query}", self.origin, if query.is_empty() { "" } else { "?" }));
-        let request = headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| request.header(*name, *value));
+    /// Posts a request and returns the JSON of the reply, or null if it is none. Providers also
+    /// explain errors with other statuses than 200.
+    fn post(
+        &self,
+        query: &str,
+        headers: &[(&str, &str)],
+        body: &[u8],
+    ) -> Result<Value, ProviderError> {
+        let url = Zeroizing::new(format!(
+            "{}/{}{query}",
+            self.origin,
+            if query.is_empty() { "" } else { "?" }
+        ));
+        let request =
+            headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| {
+                request.header(*name, *value)
+            });
         let reply = request.send(body).and_then(|mut reply| {
-            Ok((reply.status(), Zeroizing::new(reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec()?)))
+            Ok((
+                reply.status(),
+                Zeroizing::new(
+                    reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec()?,
+                ),
+            ))
         });
         let (status, reply) = reply.map_err(|error| {
-            let class = if http::is_unsent(&error) { ErrorClass::Temporary } else { ErrorClass::Unknown };
+            let class =
+                if http::is_unsent(&error) { ErrorClass::Temporary } else { ErrorClass::Unknown };
             ProviderError::new(class, http::error_kind(&error))
         })?;
         // The parser's message is dropped, because it can quote the reply.
@@ -191,18 +224,38 @@ pub(super) struct ProviderGateway {
 impl ProviderGateway {
     /// Sends a message. Returns the provider's id of it.
     fn submit(&self, message: &GatewayMessage<'_>) -> Result<String, ProviderError> {
-        let template =
-            self.templates.get(message.template).ok_or_else(|| ProviderError::new(ErrorClass::Refused, "codes only"))?;
-        let template_id =
-            template.id.as_deref().ok_or_else(|| ProviderError::new(ErrorClass::Hold(HoldReason::NoTemplateId), ""))?;
-        let values = template.variables.iter().filter_map(|name| Some((name.as_str(), message.values.get(name)?.as_str())));
-        self.api.submit(&Submission { message, signature: &self.signature, template_id, values: values.collect() })
+        let template = self
+            .templates
+            .get(message.template)
+            .ok_or_else(|| ProviderError::new(ErrorClass::Refused, "codes only"))?;
+        let template_id = template
+            .id
+            .as_deref()
+            .ok_or_else(|| ProviderError::new(ErrorClass::Hold(HoldReason::NoTemplateId), ""))?;
+        let values = template
+            .variables
+            .iter()
+            .filter_map(|name| Some((name.as_str(), message.values.get(name)?.as_str())));
+        self.api.submit(&Submission {
+            message,
+            signature: &self.signature,
+            template_id,
+            values: values.collect(),
+        })
     }
 
     /// Lists messages to a phone, among them those that were sent around `sent_at`.
-    pub(super) fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError> {
+    pub(super) fn list_sent(
+        &self,
+        phone: &str,
+        sent_at: i64,
+        now: i64,
+    ) -> Result<Vec<SentMessage>, ProviderError> {
         self.api.list_sent(phone, sent_at, now).inspect_err(|error| {
-            tracing::warn!(code = error.code.as_str(), "the SMS provider does not say what became of a message");
+            tracing::warn!(
+                code = error.code.as_str(),
+                "the SMS provider does not say what became of a message"
+            );
         })
     }
 
@@ -214,7 +267,10 @@ impl ProviderGateway {
     /// The carriers with which the signature is not filed. `None` if the provider does not answer.
     pub(super) fn list_carrier_faults(&self, now: i64) -> Option<Vec<CarrierFault>> {
         let answer = self.api.ask_about_signature(&self.signature, now).inspect_err(|error| {
-            tracing::warn!(code = error.code.as_str(), "the SMS provider does not say whether the signature is filed");
+            tracing::warn!(
+                code = error.code.as_str(),
+                "the SMS provider does not say whether the signature is filed"
+            );
         });
         Some(answer.ok()??.carrier_faults)
     }
@@ -236,10 +292,14 @@ impl Gateway for ProviderGateway {
             ErrorClass::Refused => SendOutcome::Refused,
             ErrorClass::Number => SendOutcome::NumberRefused,
             ErrorClass::PhoneLimit(period) => SendOutcome::Postponed { pause: period.pause(now) },
-            ErrorClass::Hold(reason) => SendOutcome::Held(HoldCause { reason, template, code: code.clone() }),
+            ErrorClass::Hold(reason) => {
+                SendOutcome::Held(HoldCause { reason, template, code: code.clone() })
+            }
             ErrorClass::Temporary => SendOutcome::Unreachable { pause: 0 },
             // Somebody is waiting for a code, and the same code twice does no harm.
-            ErrorClass::Unknown if message.values.contains_key("code") => SendOutcome::Unknown { pause: 0 },
+            ErrorClass::Unknown if message.values.contains_key("code") => {
+                SendOutcome::Unknown { pause: 0 }
+            }
             ErrorClass::Unknown => SendOutcome::Unknown { pause: LOOKUP_PAUSE_MS },
         };
         SendResult { outcome, code }
@@ -256,7 +316,10 @@ fn hmac_sha256(key: &[u8], text: &str) -> hmac::Tag {
 
 /// Formats the whole seconds of a time as UTC.
 fn format_time(millis: i64, format: &str) -> String {
-    jiff::Timestamp::from_second(millis.div_euclid(1000)).unwrap_or_default().strftime(format).to_string()
+    jiff::Timestamp::from_second(millis.div_euclid(1000))
+        .unwrap_or_default()
+        .strftime(format)
+        .to_string()
 }
 
 /// The text at a JSON pointer; empty if there is none.

@@ -9,7 +9,9 @@ use yepiao_flows::base::secrets::SmsKeys;
 
 use crate::outside::gateway::provider::aliyun::Aliyun;
 use crate::outside::gateway::provider::tencent::Tencent;
-use crate::outside::gateway::provider::{Endpoint, ProviderApi, ProviderGateway, RegisteredTemplate};
+use crate::outside::gateway::provider::{
+    Endpoint, ProviderApi, ProviderGateway, RegisteredTemplate,
+};
 use crate::outside::gateway::webhook::Webhook;
 use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsFault, SmsSender, Way, http};
 use crate::state::urls;
@@ -41,7 +43,9 @@ impl Provider {
     }
 
     pub fn parse(word: &str) -> Option<Self> {
-        [Self::Webhook, Self::Aliyun, Self::AliyunVerify, Self::Tencent].into_iter().find(|provider| provider.as_str() == word)
+        [Self::Webhook, Self::Aliyun, Self::AliyunVerify, Self::Tencent]
+            .into_iter()
+            .find(|provider| provider.as_str() == word)
     }
 
     /// The product's name in Chinese and English.
@@ -68,14 +72,19 @@ impl Provider {
         }
     }
 
-    /// What the operator has to know about this provider's treatment of a template's variables, in Chinese and English.
+    /// What the operator has to know about this provider's treatment of a template's variables, in
+    /// Chinese and English.
     pub fn advise_on_variables(self, template: &set::Registration) -> Option<Text> {
         match (self, template.is_code) {
             _ if template.variables.is_empty() => None,
-            (Self::Aliyun, true) => Some(["code 的变量属性选“仅数字”", "as the 变量属性 of code, choose 仅数字 (digits only)"]),
-            (Self::Aliyun, false) => {
-                Some(["每个变量的变量属性都选“其他号码”", "as the 变量属性 of each variable, choose 其他号码 (other number)"])
-            }
+            (Self::Aliyun, true) => Some([
+                "code 的变量属性选“仅数字”",
+                "as the 变量属性 of code, choose 仅数字 (digits only)",
+            ]),
+            (Self::Aliyun, false) => Some([
+                "每个变量的变量属性都选“其他号码”",
+                "as the 变量属性 of each variable, choose 其他号码 (other number)",
+            ]),
             (Self::Tencent, false) => Some([
                 "腾讯云可能不批准带变量的通知。不批准就空着编号：只是这一种短信发不了",
                 "Tencent may allow no variables in notices. Then leave the id empty: only this message cannot be sent",
@@ -84,15 +93,19 @@ impl Provider {
         }
     }
 
-    /// Rewrites `【signature】…{name}…` as the provider's console wants it: without the signature, and with its form of variables.
+    /// Rewrites `【signature】…{name}…` as the provider's console wants it: without the signature,
+    /// and with its form of variables.
     pub fn format_template(self, words: &str) -> String {
         let body = words.split_once('】').map_or(words, |(_, body)| body);
         match self {
             Self::Webhook => words.to_owned(),
             Self::Aliyun | Self::AliyunVerify => body.replace('{', "${"),
-            Self::Tencent => (1..=u8::MAX)
-                .zip(set::variables(body))
-                .fold(body.to_owned(), |text, (position, name)| text.replace(&format!("{{{name}}}"), &format!("{{{position}}}"))),
+            Self::Tencent => (1..=u8::MAX).zip(set::variables(body)).fold(
+                body.to_owned(),
+                |text, (position, name)| {
+                    text.replace(&format!("{{{name}}}"), &format!("{{{position}}}"))
+                },
+            ),
         }
     }
 }
@@ -117,11 +130,14 @@ pub struct ProviderSettings {
 
 impl ProviderSettings {
     fn parse_calls(&self) -> Result<usize, SmsFault> {
-        let calls = if self.calls.is_empty() { Some(DEFAULT_CALLS) } else { self.calls.parse().ok() };
+        let calls =
+            if self.calls.is_empty() { Some(DEFAULT_CALLS) } else { self.calls.parse().ok() };
         calls.filter(|calls| (1..=MAX_CALLS).contains(calls)).ok_or_else(|| {
             SmsFault::new(
                 format!("--sms-calls 要写 1 到 {MAX_CALLS} 之间的整数；不写就是 {DEFAULT_CALLS}"),
-                format!("--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"),
+                format!(
+                    "--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"
+                ),
             )
         })
     }
@@ -130,8 +146,12 @@ impl ProviderSettings {
         let word = self.provider.as_str();
         Provider::parse(if word.is_empty() { "webhook" } else { word }).ok_or_else(|| {
             SmsFault::new(
-                format!("--sms-provider：没有“{word}”，请写 aliyun、aliyun-verify、tencent 或 webhook"),
-                format!("--sms-provider: there is no {word:?}; write aliyun, aliyun-verify, tencent or webhook"),
+                format!(
+                    "--sms-provider：没有“{word}”，请写 aliyun、aliyun-verify、tencent 或 webhook"
+                ),
+                format!(
+                    "--sms-provider: there is no {word:?}; write aliyun, aliyun-verify, tencent or webhook"
+                ),
             )
         })
     }
@@ -142,15 +162,24 @@ fn is_number(text: &str) -> bool {
 }
 
 fn is_word(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
+    !text.is_empty()
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
 }
 
 /// Reads `name=id,name=id`. An id may be empty while its template is in review.
-fn parse_template_ids<'t>(text: &'t str, provider: Provider, names: &[&str]) -> Result<BTreeMap<&'t str, &'t str>, SmsFault> {
-    let fault = |zh: String, en: String| SmsFault::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"));
+fn parse_template_ids<'t>(
+    text: &'t str,
+    provider: Provider,
+    names: &[&str],
+) -> Result<BTreeMap<&'t str, &'t str>, SmsFault> {
+    let fault = |zh: String, en: String| {
+        SmsFault::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"))
+    };
     let mut ids = BTreeMap::new();
     for entry in text.split([',', '，']).map(str::trim).filter(|entry| !entry.is_empty()) {
-        let Some((name, id)) = entry.split_once(['=', '＝']).map(|(name, id)| (name.trim(), id.trim())) else {
+        let Some((name, id)) =
+            entry.split_once(['=', '＝']).map(|(name, id)| (name.trim(), id.trim()))
+        else {
             return Err(fault(
                 format!("“{entry}”要写成 模板名=编号，几个模板之间用逗号隔开"),
                 format!("write {entry:?} as name=id, with commas between the templates"),
@@ -180,14 +209,17 @@ fn parse_template_ids<'t>(text: &'t str, provider: Provider, names: &[&str]) -> 
 }
 
 impl SmsSender {
-    /// Checks a provider's settings and sends through it from now on. Call it after the set of templates is chosen.
+    /// Checks a provider's settings and sends through it from now on. Call it after the set of
+    /// templates is chosen.
     pub fn set_provider(&mut self, settings: &ProviderSettings) -> Result<(), SmsFault> {
         let provider = settings.parse_provider()?;
         self.calls = settings.parse_calls()?;
         let agent = http::build_agent(http::read_authorities(&settings.ca_file)?);
         let default_origin = match provider {
             Provider::Webhook => {
-                if let Some((url, keys)) = self.webhook_url.as_deref().zip(self.signature_keys.clone()) {
+                if let Some((url, keys)) =
+                    self.webhook_url.as_deref().zip(self.signature_keys.clone())
+                {
                     self.gateway = Some(Arc::new(Webhook::new(url, self.is_test, keys, agent)?));
                 }
                 return Ok(());
@@ -196,15 +228,23 @@ impl SmsSender {
             Provider::AliyunVerify => "https://dypnsapi.aliyuncs.com",
             Provider::Tencent => "https://sms.tencentcloudapi.com",
         };
-        let endpoint =
-            Endpoint { origin: self.choose_origin(&settings.endpoint, default_origin)?, agent, keys: self.checked_keys()? };
+        let endpoint = Endpoint {
+            origin: self.choose_origin(&settings.endpoint, default_origin)?,
+            agent,
+            keys: self.checked_keys()?,
+        };
         let api: Box<dyn ProviderApi> = if provider == Provider::Tencent {
             Box::new(build_tencent(endpoint, settings)?)
         } else {
             Box::new(Aliyun { endpoint, is_codes_only: provider.is_codes_only() })
         };
         let templates = self.register_templates(provider, &settings.template_ids)?;
-        let gateway = Arc::new(ProviderGateway { provider, api, signature: self.signature.clone(), templates });
+        let gateway = Arc::new(ProviderGateway {
+            provider,
+            api,
+            signature: self.signature.clone(),
+            templates,
+        });
         self.provider_gateway = Some(Arc::clone(&gateway));
         self.gateway = Some(gateway);
         (self.mode, self.outbox) = (Way::Webhook, None);
@@ -237,17 +277,25 @@ impl SmsSender {
     }
 
     fn checked_keys(&self) -> Result<SmsKeys, SmsFault> {
-        let is_key = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
-        self.provider_keys.clone().filter(|keys| is_key(&keys.key_id) && is_key(&keys.key_secret)).ok_or_else(|| {
-            SmsFault::new(
-                "密钥文件里要有 [sms]，下面两行是短信公司给的 key_id = \"…\" 和 key_secret = \"…\"，里面不能有空格或汉字",
-                "the secrets file needs [sms] with the provider's key_id = \"…\" and key_secret = \"…\", both without spaces",
-            )
-        })
+        let is_key =
+            |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
+        self.provider_keys
+            .clone()
+            .filter(|keys| is_key(&keys.key_id) && is_key(&keys.key_secret))
+            .ok_or_else(|| {
+                SmsFault::new(
+                    "密钥文件里要有 [sms]，下面两行是短信公司给的 key_id = \"…\" 和 key_secret = \"…\"，里面不能有空格或汉字",
+                    "the secrets file needs [sms] with the provider's key_id = \"…\" and key_secret = \"…\", both without spaces",
+                )
+            })
     }
 
     /// Gives each template that the provider can send its id.
-    fn register_templates(&self, provider: Provider, ids: &str) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsFault> {
+    fn register_templates(
+        &self,
+        provider: Provider,
+        ids: &str,
+    ) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsFault> {
         let templates = self.templates.registrations(&self.signature, &self.host);
         let mut names: Vec<&str> = templates.iter().map(|template| template.name).collect();
         if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
@@ -259,7 +307,8 @@ impl SmsSender {
         }
         let ids = parse_template_ids(ids, provider, &names)?;
         let shared_id = ids.get(SHARED_CODE_TEMPLATE).filter(|_| provider.is_codes_only());
-        let templates = templates.into_iter().filter(|template| template.is_code || !provider.is_codes_only());
+        let templates =
+            templates.into_iter().filter(|template| template.is_code || !provider.is_codes_only());
         let register = |set::Registration { name, variables, .. }| {
             let id = ids.get(name).or(shared_id).map(|id| (*id).to_owned());
             (name, RegisteredTemplate { id, variables })

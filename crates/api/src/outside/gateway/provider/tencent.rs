@@ -5,8 +5,9 @@ use yepiao_flows::owners::sms_holds::HoldReason;
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::provider::{
-    Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError, SentMessage, SignatureStatus, Submission,
-    clean_code, format_time, hmac_sha256, list_at, number_at, sha256_hex, text_at,
+    Endpoint, ErrorClass, LimitPeriod, MINUTE_MS, ProviderApi, ProviderError, SentMessage,
+    SignatureStatus, Submission, clean_code, format_time, hmac_sha256, list_at, number_at,
+    sha256_hex, text_at,
 };
 
 const ALGORITHM: &str = "TC3-HMAC-SHA256";
@@ -23,38 +24,72 @@ pub(super) struct Tencent {
 
 /// Returns the `Authorization` header of a request.
 fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: i64) -> String {
-    let request = format!("POST\n/\n\ncontent-type:{CONTENT_TYPE}\nhost:{host}\n\n{SIGNED_HEADERS}\n{}", sha256_hex(body));
+    let request = format!(
+        "POST\n/\n\ncontent-type:{CONTENT_TYPE}\nhost:{host}\n\n{SIGNED_HEADERS}\n{}",
+        sha256_hex(body)
+    );
     let day = format_time(now, "%Y-%m-%d");
     let scope = format!("{day}/sms/tc3_request");
-    let text = format!("{ALGORITHM}\n{}\n{scope}\n{}", now.div_euclid(1000), sha256_hex(request.as_bytes()));
+    let text = format!(
+        "{ALGORITHM}\n{}\n{scope}\n{}",
+        now.div_euclid(1000),
+        sha256_hex(request.as_bytes())
+    );
     let day_key = hmac_sha256(Zeroizing::new(format!("TC3{secret}")).as_bytes(), &day);
-    let signature = ["sms", "tc3_request", text.as_str()].into_iter().fold(day_key, |key, part| hmac_sha256(key.as_ref(), part));
-    format!("{ALGORITHM} Credential={key_id}/{scope}, SignedHeaders={SIGNED_HEADERS}, Signature={}", hex::encode(signature))
+    let signature = ["sms", "tc3_request", text.as_str()]
+        .into_iter()
+        .fold(day_key, |key, part| hmac_sha256(key.as_ref(), part));
+    format!(
+        "{ALGORITHM} Credential={key_id}/{scope}, SignedHeaders={SIGNED_HEADERS}, Signature={}",
+        hex::encode(signature)
+    )
 }
 
 fn classify(code: &str) -> ErrorClass {
     ErrorClass::Hold(match code.split_once('.').unwrap_or((code, "")) {
-        (_, "InsufficientBalanceInSmsPackage" | "ServiceSuspendDueToArrears") => HoldReason::Balance,
-        (_, "SdkAppIdNotExist" | "SdkAppIdIsDisabled" | "SmsSdkAppIdVerifyFail" | "AppidAndBizId") => HoldReason::Account,
+        (_, "InsufficientBalanceInSmsPackage" | "ServiceSuspendDueToArrears") => {
+            HoldReason::Balance
+        }
+        (
+            _,
+            "SdkAppIdNotExist" | "SdkAppIdIsDisabled" | "SmsSdkAppIdVerifyFail" | "AppidAndBizId",
+        ) => HoldReason::Account,
         // Alone it means `--sms-region`; after a dot, the region of the phone.
         ("UnsupportedRegion", _) => HoldReason::Account,
-        (_, "IncorrectPhoneNumber" | "PhoneNumberParseFail" | "PhoneNumberInBlacklist" | "UnsupportedRegion") => {
+        (
+            _,
+            "IncorrectPhoneNumber"
+            | "PhoneNumberParseFail"
+            | "PhoneNumberInBlacklist"
+            | "UnsupportedRegion",
+        ) => {
             return ErrorClass::Number;
         }
         // The template was registered as advertising, or for numbers abroad.
         (
             _,
-            "IndividualUserMarketingSmsPermissionDeny" | "MarketingSendTimeConstraint" | "GlobalTemplateToChineseMainlandPhone",
+            "IndividualUserMarketingSmsPermissionDeny"
+            | "MarketingSendTimeConstraint"
+            | "GlobalTemplateToChineseMainlandPhone",
         ) => HoldReason::Template,
         (_, "SignatureExpire" | "RequestTimeException") => HoldReason::Clock,
         ("UnauthorizedOperation" | "IpNotInWhitelist" | "IpInBlacklist", _)
-        | (_, "UnauthorizedOperation" | "ProhibitSubAccountUse" | "NotEnterpriseCertification") => HoldReason::Permission,
-        ("AuthFailure", _) => HoldReason::Keys,
-        (_, "AppDailyLimit" | "AppMainlandChinaDailyLimit" | "DailyLimit") => HoldReason::DailyLimit,
-        (_, "SignatureIncorrectOrUnapproved" | "MissingSignature" | "MissingSignatureList" | "QualificationIdNotApproved") => {
-            HoldReason::Signature
+        | (_, "UnauthorizedOperation" | "ProhibitSubAccountUse" | "NotEnterpriseCertification") => {
+            HoldReason::Permission
         }
-        // A variable has the same form in every message of a template, so what is wrong with one is wrong with all.
+        ("AuthFailure", _) => HoldReason::Keys,
+        (_, "AppDailyLimit" | "AppMainlandChinaDailyLimit" | "DailyLimit") => {
+            HoldReason::DailyLimit
+        }
+        (
+            _,
+            "SignatureIncorrectOrUnapproved"
+            | "MissingSignature"
+            | "MissingSignatureList"
+            | "QualificationIdNotApproved",
+        ) => HoldReason::Signature,
+        // A variable has the same form in every message of a template, so what is wrong with one is
+        // wrong with all.
         (
             _,
             "TemplateIncorrectOrUnapproved"
@@ -71,8 +106,12 @@ fn classify(code: &str) -> ErrorClass {
             | "DirtyWordFound",
         ) => HoldReason::Template,
         (_, "PhoneNumberThirtySecondLimit") => return ErrorClass::PhoneLimit(LimitPeriod::Minute),
-        (_, "PhoneNumberOneHourLimit" | "DeliveryFrequencyLimit") => return ErrorClass::PhoneLimit(LimitPeriod::Hour),
-        (_, "PhoneNumberDailyLimit" | "PhoneNumberSameContentDailyLimit") => return ErrorClass::PhoneLimit(LimitPeriod::Day),
+        (_, "PhoneNumberOneHourLimit" | "DeliveryFrequencyLimit") => {
+            return ErrorClass::PhoneLimit(LimitPeriod::Hour);
+        }
+        (_, "PhoneNumberDailyLimit" | "PhoneNumberSameContentDailyLimit") => {
+            return ErrorClass::PhoneLimit(LimitPeriod::Day);
+        }
         ("RequestLimitExceeded" | "ServiceUnavailable", _) => return ErrorClass::Temporary,
         ("InternalError", _) => return ErrorClass::Unknown,
         _ => return ErrorClass::Refused,
@@ -84,7 +123,8 @@ impl Tencent {
     fn call(&self, action: &str, fields: &Value, now: i64) -> Result<Value, ProviderError> {
         let body = Zeroizing::new(fields.to_string());
         let keys = &self.endpoint.keys;
-        let authorization = authorize(&keys.key_id, &keys.key_secret, self.endpoint.host(), body.as_bytes(), now);
+        let authorization =
+            authorize(&keys.key_id, &keys.key_secret, self.endpoint.host(), body.as_bytes(), now);
         let seconds = now.div_euclid(1000).to_string();
         let headers = [
             ("authorization", authorization.as_str()),
@@ -96,7 +136,8 @@ impl Tencent {
             ("x-tc-version", VERSION),
         ];
         let mut reply = self.endpoint.post("", &headers, body.as_bytes())?;
-        let reply = reply.get_mut("Response").map(Value::take).ok_or_else(ProviderError::unreadable)?;
+        let reply =
+            reply.get_mut("Response").map(Value::take).ok_or_else(ProviderError::unreadable)?;
         match text_at(&reply, "/Error/Code") {
             "" => {}
             code => return Err(ProviderError::new(classify(code), code)),
@@ -124,8 +165,14 @@ impl ProviderApi for Tencent {
         }
     }
 
-    /// Tencent lists a message only after the carrier has reported, and tells our id only to accounts that asked its support to.
-    fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError> {
+    /// Tencent lists a message only after the carrier has reported, and tells our id only to
+    /// accounts that asked its support to.
+    fn list_sent(
+        &self,
+        phone: &str,
+        sent_at: i64,
+        now: i64,
+    ) -> Result<Vec<SentMessage>, ProviderError> {
         let fields = json!({
             "PhoneNumber": format!("+86{phone}"),
             "SmsSdkAppId": self.app_id,
@@ -149,11 +196,19 @@ impl ProviderApi for Tencent {
 
     fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError> {
         let Ok(number) = template_id.parse::<u64>() else { return Ok(false) };
-        let reply = self.call("DescribeSmsTemplateList", &json!({ "International": 0, "TemplateIdSet": [number] }), now)?;
+        let reply = self.call(
+            "DescribeSmsTemplateList",
+            &json!({ "International": 0, "TemplateIdSet": [number] }),
+            now,
+        )?;
         Ok(number_at(&reply, "/DescribeTemplateStatusSet/0/StatusCode") == Some(0))
     }
 
-    fn ask_about_signature(&self, _: &str, _: i64) -> Result<Option<SignatureStatus>, ProviderError> {
+    fn ask_about_signature(
+        &self,
+        _: &str,
+        _: i64,
+    ) -> Result<Option<SignatureStatus>, ProviderError> {
         Ok(None)
     }
 }
@@ -166,7 +221,8 @@ mod tests {
     fn the_signature_is_that_of_tencents_sdk() {
         assert_eq!(
             authorize("id", "secret", "sms.tencentcloudapi.com", b"{}", 1_800_000_000_000),
-            "TC3-HMAC-SHA256 Credential=id/2027-01-15/sms/tc3_request, SignedHeaders=content-type;host, \
+            "TC3-HMAC-SHA256 Credential=id/2027-01-15/sms/tc3_request, \
+             SignedHeaders=content-type;host, \
              Signature=3718601ff2da5f4cc401dde579ea00a3cb00b34a5fc33a964434fafa1a9d6652"
         );
     }

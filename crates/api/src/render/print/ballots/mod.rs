@@ -1,9 +1,10 @@
-//! Paper ballots (纸质选票) as one HTML file for printing: A4, without external resources. There is one ballot
-//! for each voter who was issued a paper ballot.
+//! Paper ballots (纸质选票) as one HTML file for printing: A4, without external resources. There is
+//! one ballot for each voter who was issued a paper ballot.
 //!
-//! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the address, and a signature
-//! field. The lower part is the ballot, with the questions and the area. It has neither serial nor name (`flows::voting::paper`),
-//! but tellers may recognise a home by its area, and the ballot warns of this.
+//! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the
+//! address, and a signature field. The lower part is the ballot, with the questions and the area.
+//! It has neither serial nor name (`flows::voting::paper`), but tellers may recognise a home by its
+//! area, and the ballot warns of this.
 
 mod sheets;
 mod sizes;
@@ -51,8 +52,8 @@ pub(super) fn style() -> String {
     [include_str!("../styles/ballots.css"), &LARGE_FONTS.css(), &SMALL_FONTS.css()].concat()
 }
 
-/// Maximum height of a text between a question and its checkboxes, in the large font. The ballot only refers to a taller text,
-/// which hangs with the notice and stands on the poll's page.
+/// Maximum height of a text between a question and its checkboxes, in the large font. The ballot
+/// only refers to a taller text, which hangs with the notice and stands on the poll's page.
 const MAX_TEXT_HEIGHT: Height = 500;
 /// The same for 议事规则 and 管理规约, if that saves a sheet.
 const MAX_TIGHT_RULES_HEIGHT: Height = 120;
@@ -61,8 +62,9 @@ const LABEL_HEIGHT: Height = 550;
 /// Space below a title and above a table.
 const SPACING: Height = 10;
 
-const INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要写名字，不要做别的记号。填好后装进信封，封好，在信封上签名。\
-    票上印有您的面积，计票人可能认出；用纸质选票的人少时，从合计也可能推算出您的选择。";
+const INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要写名字，不要做别的记号。\
+    填好后装进信封，封好，在信封上签名。票上印有您的面积，计票人可能认出；用纸质选票的人少时，\
+    从合计也可能推算出您的选择。";
 
 /// The ballots as HTML; `None` if a serial is too long for a QR code.
 pub fn html(head: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
@@ -91,9 +93,14 @@ fn render_ballots<'p>(
                 section class={ "paper brief " (class) } {
                     @if number == 1 { (render_label(paper, &head.until)?) }
                     (head.frame.letterhead.render())
-                    // The area is printed on every sheet, because votes are weighted by area and the sheets can get separated.
+                    // The area is printed on every sheet, because votes are weighted by area and
+                    // the sheets can get separated.
                     p.mark {
-                        span { "专有部分面积：" @if let Some(paper) = paper { (SquareMetres(paper.area.unsigned_abs())) } @else { "（各户不同）" } " 平方米" }
+                        span {
+                            "专有部分面积：" @if let Some(paper) = paper {
+                                (SquareMetres(paper.area.unsigned_abs()))
+                            } @else { "（各户不同）" } " 平方米"
+                        }
                         small { (poll_title) "　第 " (number) " 页，共 " (sheet_count) " 页" }
                     }
                     @if number == 1 { h1 { (title) } p.how { (instructions(head, sheet_count)) } }
@@ -106,8 +113,10 @@ fn render_ballots<'p>(
 
 /// Renders the envelope label, which the voter cuts off. It has a fixed height.
 fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
-    let (room, name) =
-        paper.map_or_else(|| ("样张".to_owned(), "不能用于投票"), |paper| (label_unit(&paper.unit), paper.name.as_str()));
+    let (room, name) = paper.map_or_else(
+        || ("样张".to_owned(), "不能用于投票"),
+        |paper| (label_unit(&paper.unit), paper.name.as_str()),
+    );
     let class = match room.chars().count().saturating_add(name.chars().count()) {
         0..=40 => "to",
         41..=75 => "to long",
@@ -157,17 +166,29 @@ struct BallotLayout {
     class: &'static str,
 }
 
-/// Lays the ballot out in the large font. Only to save a sheet does it take the small font, and then refer to short rules too.
+/// Lays the ballot out in the large font. Only to save a sheet does it take the small font, and
+/// then refer to short rules too.
 fn lay_out_ballot(head: &Header<'_>, package: &Agenda) -> BallotLayout {
-    let [large, tighter @ ..] =
-        [(LARGE_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TIGHT_RULES_HEIGHT)]
-            .map(|(sizes, max_rules_height)| lay_out_with_sizes(head, package, &sizes, max_rules_height));
-    tighter.into_iter().fold(large, |best, layout| if layout.sheets.len() < best.sheets.len() { layout } else { best })
+    let [large, tighter @ ..] = [
+        (LARGE_FONTS, MAX_TEXT_HEIGHT),
+        (SMALL_FONTS, MAX_TEXT_HEIGHT),
+        (SMALL_FONTS, MAX_TIGHT_RULES_HEIGHT),
+    ]
+    .map(|(sizes, max_rules_height)| lay_out_with_sizes(head, package, &sizes, max_rules_height));
+    tighter.into_iter().fold(large, |best, layout| {
+        if layout.sheets.len() < best.sheets.len() { layout } else { best }
+    })
 }
 
-fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes, max_rules_height: Height) -> BallotLayout {
+fn lay_out_with_sizes(
+    head: &Header<'_>,
+    package: &Agenda,
+    sizes: &FontSizes,
+    max_rules_height: Height,
+) -> BallotLayout {
     let title = format!("{}　表决票", head.frame.subject);
-    let header_height = sizes.plain.height("", 0).saturating_add(measure_letterhead(&head.frame.letterhead.issuer));
+    let header_height =
+        sizes.plain.height("", 0).saturating_add(measure_letterhead(&head.frame.letterhead.issuer));
     // Always reserve space for the note that is added to ballots with several sheets.
     let heights = [
         LABEL_HEIGHT,
@@ -178,12 +199,23 @@ fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes, ma
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
-    let questions: Vec<_> =
-        (1..).zip(&package.items).map(|(number, item)| lay_out_question(number, item, sizes, max_rules_height)).collect();
-    BallotLayout { title, sheets: paginate(&questions, first_header_height, header_height), class: sizes.class }
+    let questions: Vec<_> = (1..)
+        .zip(&package.items)
+        .map(|(number, item)| lay_out_question(number, item, sizes, max_rules_height))
+        .collect();
+    BallotLayout {
+        title,
+        sheets: paginate(&questions, first_header_height, header_height),
+        class: sizes.class,
+    }
 }
 
-fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes, max_rules_height: Height) -> QuestionLayout {
+fn lay_out_question(
+    number: u32,
+    item: &AgendaItem,
+    sizes: &FontSizes,
+    max_rules_height: Height,
+) -> QuestionLayout {
     let title = item.title();
     let text = item.text();
     let (instruction, table_start, rows) = match item {
@@ -195,19 +227,39 @@ fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes, max_rules
         },
     };
     // The question number and the "continued" suffix need up to eight characters.
-    let title_height =
-        sizes.question.height(&format!("12345678{title}"), 0).saturating_add(sizes.question_gap).saturating_add(SPACING);
+    let title_height = sizes
+        .question
+        .height(&format!("12345678{title}"), 0)
+        .saturating_add(sizes.question_gap)
+        .saturating_add(SPACING);
     let is_rules = matches!(
         item,
-        AgendaItem::Matter(matter) if matches!(matter.subject, Subject::RulesOfProcedure | Subject::ManagementRules)
+        AgendaItem::Matter(matter) if matches!(
+            matter.subject,
+            Subject::RulesOfProcedure | Subject::ManagementRules
+        )
     );
     let max_height = if is_rules { max_rules_height } else { MAX_TEXT_HEIGHT };
-    let is_long =
-        split_paragraphs(text, &LARGE_FONTS).iter().map(|block| block.height).fold(0, Height::saturating_add) > max_height;
-    let reference = is_long.then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
+    let is_long = split_paragraphs(text, &LARGE_FONTS)
+        .iter()
+        .map(|block| block.height)
+        .fold(0, Height::saturating_add)
+        > max_height;
+    let reference = is_long
+        .then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
     let amount = split_paragraphs(&describe_amount(item).unwrap_or_default(), sizes);
-    let text = amount.into_iter().chain(split_paragraphs(reference.as_deref().unwrap_or(text), sizes)).collect();
-    QuestionLayout { title: format!("{number}. {title}").render().0, title_height, text, instruction, table_start, rows }
+    let text = amount
+        .into_iter()
+        .chain(split_paragraphs(reference.as_deref().unwrap_or(text), sizes))
+        .collect();
+    QuestionLayout {
+        title: format!("{number}. {title}").render().0,
+        title_height,
+        text,
+        instruction,
+        table_start,
+        rows,
+    }
 }
 
 /// Splits a matter's description into blocks; no block is split across sheets.
@@ -215,7 +267,8 @@ fn split_paragraphs(text: &str, sizes: &FontSizes) -> Vec<Block> {
     let to_block = |piece: &str| {
         let height = sizes.text.height(piece, 0);
         // Keep empty lines.
-        let html = html! { p.text { @if piece.is_empty() { (PreEscaped("&nbsp;")) } @else { (piece) } } };
+        let html =
+            html! { p.text { @if piece.is_empty() { (PreEscaped("&nbsp;")) } @else { (piece) } } };
         Block { html: html.0, height }
     };
     if text.is_empty() { Vec::new() } else { text.split('\n').map(to_block).collect() }
@@ -224,7 +277,10 @@ fn split_paragraphs(text: &str, sizes: &FontSizes) -> Vec<Block> {
 /// A table row with a name; `other_width` is the width of its other cells in micrometres.
 fn name_row(html: Markup, name: &str, other_width: usize, sizes: &FontSizes) -> Block {
     // The padding on both sides of the name is 4 mm in total.
-    Block { html: html.0, height: sizes.row_height(sizes.plain.height(name, other_width.saturating_add(4_000))) }
+    Block {
+        html: html.0,
+        height: sizes.row_height(sizes.plain.height(name, other_width.saturating_add(4_000))),
+    }
 }
 
 /// The height that a table needs in addition to its rows: the space above it, and its border.
@@ -242,19 +298,34 @@ fn instruction_block(text: &str, sizes: &FontSizes) -> Block {
     Block { html: html! { p { (text) } }.0, height: sizes.plain.height(text, 0) }
 }
 
-/// The start of a table, with its header row. The table is only as wide as the names require. This keeps each checkbox close to
-/// its name, so that voters do not mark the wrong row.
+/// The start of a table, with its header row. The table is only as wide as the names require. This
+/// keeps each checkbox close to its name, so that voters do not mark the wrong row.
 fn table_head(heading: &str, answers: &[&str], sizes: &FontSizes) -> Block {
-    let headings = html! { tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } } };
+    let headings = html! {
+        tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } }
+    };
     let html = format!("<table class=\"names\">{}", headings.0);
-    Block { html, height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT) }
+    Block {
+        html,
+        height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT),
+    }
 }
 
 /// The answer table of a matter. It has one row with the instruction and the three answers.
 fn matter_table(sizes: &FontSizes) -> AnswerTable {
-    let html = html! { tr { td { "只选一格" } @for answer in FAVOUR_AGAINST_ABSTAIN { td.one { b { (answer) } " □" } } } };
+    let html = html! {
+        tr {
+            td { "只选一格" } @for answer in FAVOUR_AGAINST_ABSTAIN {
+                td.one { b { (answer) } " □" }
+            }
+        }
+    };
     let row = Block { html: html.0, height: sizes.row_height(sizes.plain.height("", 0)) };
-    (Block { html: String::new(), height: 0 }, Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT }, vec![row])
+    (
+        Block { html: String::new(), height: 0 },
+        Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT },
+        vec![row],
+    )
 }
 
 /// A table for choosing one of the offers, 都不同意 or 弃权.
@@ -262,7 +333,11 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
     let other_width = CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM).saturating_add(4_000);
     let answers = choice.answers();
     let rows = answers.iter().enumerate().map(|(position, answer)| {
-        let summary = choice.offers.get(position).map(|offer| summarize_offer(choice, offer)).filter(|text| !text.is_empty());
+        let summary = choice
+            .offers
+            .get(position)
+            .map(|offer| summarize_offer(choice, offer))
+            .filter(|text| !text.is_empty());
         let html = html! {
             tr {
                 td { (position.saturating_add(1)) }
@@ -271,21 +346,40 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
             }
         };
         let summary_height = summary.map_or(0, |summary| sizes.text.height(&summary, other_width));
-        Block { html: html.0, height: sizes.row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)) }
+        Block {
+            html: html.0,
+            height: sizes
+                .row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)),
+        }
     });
-    let instruction = instruction_block("只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。", sizes);
+    let instruction = instruction_block(
+        "只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。",
+        sizes,
+    );
     (instruction, table_head("方案", &["选"], sizes), rows.collect())
 }
 
 /// A table for voting on each candidate separately: 同意, 反对, 弃权.
 fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
-    let other_width = CHECKBOX_WIDTH_UM.saturating_mul(FAVOUR_AGAINST_ABSTAIN.len()).saturating_add(NUMBER_WIDTH_UM);
+    let other_width = CHECKBOX_WIDTH_UM
+        .saturating_mul(FAVOUR_AGAINST_ABSTAIN.len())
+        .saturating_add(NUMBER_WIDTH_UM);
     let labels = committee.labels();
     let rows = (1..).zip(&labels).map(|(number, label): (u32, _)| {
-        let html = html! { tr { td { (number) } td { (label) } @for _ in FAVOUR_AGAINST_ABSTAIN { td class="box" { "□" } } } };
+        let html = html! {
+            tr {
+                td { (number) } td { (label) } @for _ in FAVOUR_AGAINST_ABSTAIN {
+                    td class="box" { "□" }
+                }
+            }
+        };
         name_row(html, label, other_width, sizes)
     });
-    (instruction_block("每人只选一格。", sizes), table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes), rows.collect())
+    (
+        instruction_block("每人只选一格。", sizes),
+        table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes),
+        rows.collect(),
+    )
 }
 
 /// A table for choosing among the candidates, with the blank vote at the end.
@@ -296,9 +390,16 @@ fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> Answer
         name_row(html, label, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
     };
     let labels = committee.labels();
-    let mut rows: Vec<Block> = (1..).zip(&labels).map(|(number, label): (u32, _)| line(&number.to_string(), label)).collect();
+    let mut rows: Vec<Block> = (1..)
+        .zip(&labels)
+        .map(|(number, label): (u32, _)| line(&number.to_string(), label))
+        .collect();
     rows.push(line("", "一个也不选（空白票）"));
-    (instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes), table_head("候选人", &["选"], sizes), rows)
+    (
+        instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes),
+        table_head("候选人", &["选"], sizes),
+        rows,
+    )
 }
 
 #[cfg(test)]
@@ -335,7 +436,11 @@ mod tests {
             ("钱进", "7栋"),
         ];
         let matter = |title: &str, text: &str| {
-            Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: title.into(), text: text.into() })
+            Item::Matter(MatterItem {
+                subject: Subject::PropertyCompany,
+                title: title.into(),
+                text: text.into(),
+            })
         };
         Agenda::from(Package {
             version: 1,
@@ -366,7 +471,12 @@ mod tests {
 
     fn render_package(package: &Agenda) -> String {
         let frame = &Frame::example("", "").with_subject("湖光示范小区　第一次业主大会");
-        let head = Header { frame, title: "第一次业主大会".into(), until: "3月27日24:00".into(), copies: String::new() };
+        let head = Header {
+            frame,
+            title: "第一次业主大会".into(),
+            until: "3月27日24:00".into(),
+            copies: String::new(),
+        };
         let paper = |serial: &str, number| IssuedPaper {
             number,
             unit: UnitAddress { building: "3".into(), stair: "2".into(), room: "501".into() },
@@ -387,11 +497,22 @@ mod tests {
         for hidden in ["K7P4", "王**", "501", "svg"] {
             assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
         }
-        assert!(ballot.contains("89.56 平方米") && ballot.contains("最多选 5 人") && ballot.contains("计票人可能认出"));
-        assert!(ballot.contains("<td>3</td><td>张伟（3栋）</td>") && ballot.contains("<td>4</td><td>张伟（5栋）</td>"));
+        assert!(
+            ballot.contains("89.56 平方米")
+                && ballot.contains("最多选 5 人")
+                && ballot.contains("计票人可能认出")
+        );
+        assert!(
+            ballot.contains("<td>3</td><td>张伟（3栋）</td>")
+                && ballot.contains("<td>4</td><td>张伟（5栋）</td>")
+        );
         // Seven candidates, the blank vote, and three answers for each of two matters.
         assert_eq!(ballot.matches('□').count(), 7 + 1 + 2 * 3);
-        assert!(ballot.contains("是否选聘&lt;绿园&gt;物业") && ballot.contains("合同三年。") && !page.contains("<绿园>"));
+        assert!(
+            ballot.contains("是否选聘&lt;绿园&gt;物业")
+                && ballot.contains("合同三年。")
+                && !page.contains("<绿园>")
+        );
     }
 
     #[test]
@@ -403,19 +524,31 @@ mod tests {
 
     /// The content of every sheet of all ballots, without the labels.
     fn ballots(page: &str) -> Vec<&str> {
-        page.split("class=\"mark\">").skip(1).map(|rest| rest.split_once("</section>").unwrap().0).collect()
+        page.split("class=\"mark\">")
+            .skip(1)
+            .map(|rest| rest.split_once("</section>").unwrap().0)
+            .collect()
     }
 
     #[test]
     fn every_sheet_says_which_it_is_and_nothing_says_whose() {
         let single_page = render(CommitteeVote::UpToSeats);
-        assert!(ballots(&single_page).iter().all(|ballot| ballot.contains("<small>第一次业主大会　第 1 页，共 1 页</small>")));
+        assert!(
+            ballots(&single_page)
+                .iter()
+                .all(|ballot| ballot.contains("<small>第一次业主大会　第 1 页，共 1 页</small>"))
+        );
         assert!(!single_page.contains("一起装进信封"));
         let mut package = package(CommitteeVote::UpToSeats);
         for number in 0..12 {
             let text = format!("第一段。\n{}", "关于事项的说明文字。".repeat(20));
             package.items.push(
-                Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: format!("其他事项{number}"), text }).into(),
+                Item::Matter(MatterItem {
+                    subject: Subject::PropertyCompany,
+                    title: format!("其他事项{number}"),
+                    text,
+                })
+                .into(),
             );
         }
         let page = render_package(&package);
@@ -423,7 +556,10 @@ mod tests {
         let total = sheets.len() / 2;
         assert!(total > 2 && sheets.len() == 2 * total, "{}", sheets.len());
         for (index, sheet) in sheets.iter().enumerate() {
-            let mark = format!("<small>第一次业主大会　第 {} 页，共 {total} 页</small>", index % total + 1);
+            let mark = format!(
+                "<small>第一次业主大会　第 {} 页，共 {total} 页</small>",
+                index % total + 1
+            );
             assert!(sheet.contains(&mark), "{sheet}");
             assert!(sheet.contains("89.56 平方米"), "papers are weighed sheet by sheet");
             // The sheet is the same for every voter.
@@ -440,10 +576,17 @@ mod tests {
     #[test]
     fn two_offers_and_nine_fit_one_sheet() {
         for (count, name) in [(2, "ballots_two_offers.html"), (9, "ballots_nine_offers.html")] {
-            let agenda = Agenda { items: vec![AgendaItem::Choice(build_choice(count))], ..package(CommitteeVote::Each) };
+            let agenda = Agenda {
+                items: vec![AgendaItem::Choice(build_choice(count))],
+                ..package(CommitteeVote::Each)
+            };
             let page = render_package(&agenda);
             snapshot::assert_snapshot(name, &page);
-            assert_eq!((ballots(&page).len(), page.matches('□').count()), (2, 2 * (count + 2)), "a sheet for each voter");
+            assert_eq!(
+                (ballots(&page).len(), page.matches('□').count()),
+                (2, 2 * (count + 2)),
+                "a sheet for each voter"
+            );
             assert!(page.contains("物业费：1.10 元/㎡·月；期限：三年") && !page.contains("<绿园>"));
         }
     }
@@ -466,7 +609,11 @@ mod tests {
     #[test]
     fn short_rules_are_referred_to_only_if_that_saves_a_sheet() {
         let matter = |subject, text: &str| {
-            AgendaItem::from(Item::Matter(MatterItem { subject, title: "是否通过".into(), text: text.into() }))
+            AgendaItem::from(Item::Matter(MatterItem {
+                subject,
+                title: "是否通过".into(),
+                text: text.into(),
+            }))
         };
         let rules = || matter(Subject::RulesOfProcedure, &["遛狗要牵绳。"; 8].join("\n"));
         let mut agenda = package(CommitteeVote::UpToSeats);
@@ -488,16 +635,20 @@ mod tests {
             }))
         };
         let mut usual = package(CommitteeVote::Each);
-        usual.items.push(matter("是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"));
+        usual
+            .items
+            .push(matter("是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"));
         let page = render_package(&usual);
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
         snapshot::assert_snapshot("ballots.html", &page);
         let mut long = package(CommitteeVote::UpToSeats);
         if let Some(AgendaItem::Committee(committee)) = long.items.first_mut() {
-            committee.candidates = (0..54).map(|number| candidate("欧阳小明", &format!("{number}栋"))).collect();
+            committee.candidates =
+                (0..54).map(|number| candidate("欧阳小明", &format!("{number}栋"))).collect();
         }
         for length in [0, 30, 300, 1_200] {
-            long.items.push(matter(&"题".repeat(30 + length / 10), &"合同全文，\n".repeat(length / 60)));
+            long.items
+                .push(matter(&"题".repeat(30 + length / 10), &"合同全文，\n".repeat(length / 60)));
             long.items.push(matter("是否续筹维修资金", &"说明文字".repeat(length / 4)));
         }
         snapshot::assert_snapshot("ballots_long.html", &render_package(&long));

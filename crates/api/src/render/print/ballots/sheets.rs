@@ -1,13 +1,16 @@
-//! Splits paper ballots into sheets. The service does this instead of the printer, so that each sheet shows its number and the
-//! total. A missing sheet is then noticed, and a loose sheet can be matched to its poll.
+//! Splits paper ballots into sheets. The service does this instead of the printer, so that each
+//! sheet shows its number and the total. A missing sheet is then noticed, and a loose sheet can be
+//! matched to its poll.
 //!
-//! Heights come from the style sheet ([`super::sizes`]), which sets the height of every line independently of the fonts. The page
-//! breaks do not depend on the voter, so they reveal nothing about the voter.
+//! Heights come from the style sheet ([`super::sizes`]), which sets the height of every line
+//! independently of the fonts. The page breaks do not depend on the voter, so they reveal nothing
+//! about the voter.
 
 /// A height in tenths of a millimetre.
 pub(super) type Height = u32;
 
-/// The usable page height. It is a little less than A4 without margins (2,770), as browsers round borders to whole pixels.
+/// The usable page height. It is a little less than A4 without margins (2,770), as browsers round
+/// borders to whole pixels.
 const PAGE_HEIGHT: Height = 2_750;
 
 /// A block of content that is never split across sheets.
@@ -26,7 +29,8 @@ pub(super) struct QuestionLayout {
     pub(super) text: Vec<Block>,
     /// The instruction for answering.
     pub(super) instruction: Block,
-    /// The `<table>` tag and the first row. They are repeated when the table continues on a new sheet.
+    /// The `<table>` tag and the first row. They are repeated when the table continues on a new
+    /// sheet.
     pub(super) table_start: Block,
     /// The rows of the table.
     pub(super) rows: Vec<Block>,
@@ -34,7 +38,8 @@ pub(super) struct QuestionLayout {
 
 impl QuestionLayout {
     fn height(&self) -> Height {
-        let blocks = self.text.iter().chain([&self.instruction, &self.table_start]).chain(&self.rows);
+        let blocks =
+            self.text.iter().chain([&self.instruction, &self.table_start]).chain(&self.rows);
         blocks.fold(self.title_height, |sum, block| sum.saturating_add(block.height))
     }
 }
@@ -64,8 +69,15 @@ impl Paginator {
     }
 
     /// Adds the title. Starts a new sheet if less than `next_block_height` would be left below it.
-    fn push_title(&mut self, question: &QuestionLayout, next_block_height: Height, is_continued: bool) {
-        if question.title_height.saturating_add(next_block_height) > self.remaining_height && !self.is_sheet_empty() {
+    fn push_title(
+        &mut self,
+        question: &QuestionLayout,
+        next_block_height: Height,
+        is_continued: bool,
+    ) {
+        if question.title_height.saturating_add(next_block_height) > self.remaining_height
+            && !self.is_sheet_empty()
+        {
             self.start_new_sheet();
         }
         let suffix = if is_continued { "（续）" } else { "" };
@@ -78,13 +90,22 @@ impl Paginator {
     }
 
     fn push_question(&mut self, question: &QuestionLayout) {
-        if question.height() > self.remaining_height && question.height() <= self.full_height && !self.is_sheet_empty() {
+        if question.height() > self.remaining_height
+            && question.height() <= self.full_height
+            && !self.is_sheet_empty()
+        {
             self.start_new_sheet();
         }
         let table_height = question.rows.first().map_or(0, |row| row.height);
-        let table_height = table_height.saturating_add(question.instruction.height).saturating_add(question.table_start.height);
+        let table_height = table_height
+            .saturating_add(question.instruction.height)
+            .saturating_add(question.table_start.height);
         // Keep a question's title, description and first checkboxes on the same sheet.
-        self.push_title(question, question.text.iter().fold(table_height, |sum, block| sum.saturating_add(block.height)), false);
+        self.push_title(
+            question,
+            question.text.iter().fold(table_height, |sum, block| sum.saturating_add(block.height)),
+            false,
+        );
         for block in &question.text {
             if block.height > self.remaining_height {
                 self.continue_on_new_sheet(question);
@@ -108,11 +129,19 @@ impl Paginator {
     }
 }
 
-/// Splits the questions into sheets. The header heights are reserved at the top of the first sheet and of each later sheet.
-pub(super) fn paginate(questions: &[QuestionLayout], first_header_height: Height, later_header_height: Height) -> Vec<String> {
+/// Splits the questions into sheets. The header heights are reserved at the top of the first sheet
+/// and of each later sheet.
+pub(super) fn paginate(
+    questions: &[QuestionLayout],
+    first_header_height: Height,
+    later_header_height: Height,
+) -> Vec<String> {
     let full_height = PAGE_HEIGHT.saturating_sub(later_header_height);
-    let mut paginator =
-        Paginator { sheets: vec![String::new()], remaining_height: PAGE_HEIGHT.saturating_sub(first_header_height), full_height };
+    let mut paginator = Paginator {
+        sheets: vec![String::new()],
+        remaining_height: PAGE_HEIGHT.saturating_sub(first_header_height),
+        full_height,
+    };
     for question in questions {
         paginator.push_question(question);
     }

@@ -1,5 +1,6 @@
-//! The font sizes and line heights of paper ballots. Both the style sheet and the pagination ([`super::sheets`]) use these
-//! values, so that the printed height of every block equals the computed height.
+//! The font sizes and line heights of paper ballots. Both the style sheet and the pagination
+//! ([`super::sheets`]) use these values, so that the printed height of every block equals the
+//! computed height.
 
 use crate::render::print::ballots::sheets::Height;
 
@@ -17,18 +18,29 @@ const WIDTH_UM: usize = 180_000;
 const POINT_UM: usize = 353;
 
 impl TextStyle {
-    /// The height of a text in a box that is `inset` micrometres narrower than the ballot. Every character counts as full-width.
-    /// Each line is assumed to be two characters shorter, because lines wrap early to avoid starting with a comma.
+    /// The height of a text in a box that is `inset` micrometres narrower than the ballot. Every
+    /// character counts as full-width. Each line is assumed to be two characters shorter, because
+    /// lines wrap early to avoid starting with a comma.
     pub(super) fn height(self, text: &str, inset: usize) -> Height {
         let char_width = self.size_pt.saturating_mul(POINT_UM);
-        let chars_per_line = WIDTH_UM.saturating_sub(inset).checked_div(char_width).unwrap_or(1).saturating_sub(2).max(1);
-        let line_count = u32::try_from(text.chars().count().div_ceil(chars_per_line).max(1)).unwrap_or(u32::MAX);
+        let chars_per_line = WIDTH_UM
+            .saturating_sub(inset)
+            .checked_div(char_width)
+            .unwrap_or(1)
+            .saturating_sub(2)
+            .max(1);
+        let line_count =
+            u32::try_from(text.chars().count().div_ceil(chars_per_line).max(1)).unwrap_or(u32::MAX);
         self.line_height.saturating_mul(line_count)
     }
 
     fn css(self) -> String {
         let Self { size_pt: points, line_height } = self;
-        format!("font-size:{points}pt;line-height:{}.{}mm", line_height.div_euclid(10), line_height.rem_euclid(10))
+        format!(
+            "font-size:{points}pt;line-height:{}.{}mm",
+            line_height.div_euclid(10),
+            line_height.rem_euclid(10)
+        )
     }
 }
 
@@ -89,11 +101,22 @@ impl FontSizes {
 
     /// The CSS of everything that depends on the font sizes.
     pub(super) fn css(&self) -> String {
-        let Self { class, title, question, text, plain, boxes, question_gap: gap, cell_padding: cell } = self;
-        let to_mm = |height: Height| format!("{}.{}mm", height.div_euclid(10), height.rem_euclid(10));
+        let Self {
+            class,
+            title,
+            question,
+            text,
+            plain,
+            boxes,
+            question_gap: gap,
+            cell_padding: cell,
+        } = self;
+        let to_mm =
+            |height: Height| format!("{}.{}mm", height.div_euclid(10), height.rem_euclid(10));
         format!(
-            ".{class} h1{{{}}}.{class} h2{{{};padding-top:{}}}.{class} .text{{{}}}.{class}{{{}}}.{class} td.box,.{class} td.one{{{}}}\
-             .{class} th,.{class} td{{padding:{} 2mm}}",
+            ".{class} h1{{{}}}.{class} h2{{{};padding-top:{}}}.{class} \
+             .text{{{}}}.{class}{{{}}}.{class} td.box,.{class} td.one{{{}}}.{class} th,.{class} \
+             td{{padding:{} 2mm}}",
             title.css(),
             question.css(),
             to_mm(*gap),
@@ -114,7 +137,10 @@ mod tests {
     fn a_text_is_as_high_as_its_lines() {
         let line = TextStyle { size_pt: 10, line_height: 50 };
         // 180 mm hold 50 characters of 10 points, and two stay free.
-        assert_eq!([0, 48, 49, 96, 97].map(|count| line.height(&"字".repeat(count), 0)), [50, 50, 100, 100, 150]);
+        assert_eq!(
+            [0, 48, 49, 96, 97].map(|count| line.height(&"字".repeat(count), 0)),
+            [50, 50, 100, 100, 150]
+        );
         assert_eq!(line.height(&"字".repeat(48), 90_000), 150);
         assert_eq!(line.css(), "font-size:10pt;line-height:5.0mm");
     }

@@ -1,4 +1,5 @@
-//! The paper on which one home answers. A sheet for many would show each signer the neighbours' answers.
+//! The paper on which one home answers. A sheet for many would show each signer the neighbours'
+//! answers.
 
 use yepiao_assembly::list::Purpose;
 use yepiao_flows::{Error, Refusal};
@@ -24,14 +25,27 @@ impl ListSheets<'_> {
         for question in &content.questions {
             let how = if question.allows_several { "可多选" } else { "选一个" };
             report.add_heading(format!("{}（{how}，打 √）", question.text));
-            report.add_text(question.options.iter().map(|option| format!("□\u{a0}{option}")).collect::<Vec<_>>().join("　　"));
+            report.add_text(
+                question
+                    .options
+                    .iter()
+                    .map(|option| format!("□\u{a0}{option}"))
+                    .collect::<Vec<_>>()
+                    .join("　　"),
+            );
         }
         if self.list.row.purpose == Purpose::Comments {
-            report.add_blank_field("对第　　　段的意见（不写段号，就是对整份草案）：", BlankSize::HalfPage);
+            report.add_blank_field(
+                "对第　　　段的意见（不写段号，就是对整份草案）：",
+                BlankSize::HalfPage,
+            );
         } else {
             report.add_blank_field("还想说的话（可以不写）：", BlankSize::Lines);
         }
-        report.add_table(&["楼栋", "单元", "房号", "业主姓名"], vec![(0..4).map(|_| Cell::Empty).collect()]);
+        report.add_table(
+            &["楼栋", "单元", "房号", "业主姓名"],
+            vec![(0..4).map(|_| Cell::Empty).collect()],
+        );
         let period = format!(
             "请在 {} 之间签字，交给{}。由别人代签的，要附业主的委托书。",
             self.describe_period(),
@@ -39,6 +53,8 @@ impl ListSheets<'_> {
         );
         report.add_notes(self.describe_majority().into_iter().chain([period]).collect());
         let frame = self.frame_with_qr(self.caption_for_answering());
-        Ok(report.with_signatures(&["业主签字", "代理人签字（本人签的不用填）"]).to_document(&frame))
+        Ok(report
+            .with_signatures(&["业主签字", "代理人签字（本人签的不用填）"])
+            .to_document(&frame))
     }
 }

@@ -26,7 +26,8 @@ use crate::state::service::Service;
 
 /// A longer text is not repeated on each sheet, but printed once behind the notice.
 const MAX_SHORT_TEXT_LEN: usize = 400;
-const NO_PERMIT: &str = "表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。";
+const NO_PERMIT: &str =
+    "表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。";
 
 /// A list that is published and not cancelled, with what its sheets say around it.
 pub struct ListSheets<'l> {
@@ -45,18 +46,28 @@ pub struct ListSheets<'l> {
 }
 
 impl<'l> ListSheets<'l> {
-    pub fn new(ctx: &mut Context<'_>, service: &Service, list: &'l NamedList) -> Result<Self, Error> {
+    pub fn new(
+        ctx: &mut Context<'_>,
+        service: &Service,
+        list: &'l NamedList,
+    ) -> Result<Self, Error> {
         match list.state(ctx.now) {
             State::Draft => return Err(Refusal::ListNotOpen.into()),
             State::Cancelled => return Err(Refusal::ListEnded.into()),
             State::Published | State::Open | State::Closed => {}
         }
-        let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+        let community =
+            community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
         let title = add_to_title(&list.content.title, &list.content.extent);
-        let issuer = format!("{}{}", list.content.convener.signature(&community.name), Enterer::remark(list.relayed_by()));
+        let issuer = format!(
+            "{}{}",
+            list.content.convener.signature(&community.name),
+            Enterer::remark(list.relayed_by())
+        );
         Ok(Self {
             list,
-            frame: Frame::new(service, &community, &issuer, ctx.now).with_subject(&heading(&community.name, &title)),
+            frame: Frame::new(service, &community, &issuer, ctx.now)
+                .with_subject(&heading(&community.name, &title)),
             title,
             link: format!("{}/e/{}#/lists/{}", service.web_origin(), community.id, list.row.id),
             fingerprint: describe_fingerprint(ctx, &community.id)?,
@@ -72,11 +83,16 @@ impl<'l> ListSheets<'l> {
     }
 
     fn caption_for_answering(&self) -> &'static str {
-        if self.phone_votes.are_taken() { "微信扫码\n看全文、填写" } else { "微信扫码\n看全文" }
+        if self.phone_votes.are_taken() {
+            "微信扫码\n看全文、填写"
+        } else {
+            "微信扫码\n看全文"
+        }
     }
 
     fn has_short_text(&self) -> bool {
-        self.list.row.purpose != Purpose::Comments && self.list.content.text.chars().count() <= MAX_SHORT_TEXT_LEN
+        self.list.row.purpose != Purpose::Comments
+            && self.list.content.text.chars().count() <= MAX_SHORT_TEXT_LEN
     }
 
     fn describe_day(&self, at: Millis) -> String {
@@ -84,10 +100,16 @@ impl<'l> ListSheets<'l> {
     }
 
     fn describe_period(&self) -> String {
-        let from = self.list.row.opens_at.and_then(|at| beginning(&self.frame.calendar, at)).unwrap_or_default();
+        let from = self
+            .list
+            .row
+            .opens_at
+            .and_then(|at| beginning(&self.frame.calendar, at))
+            .unwrap_or_default();
         // A list can be closed before its time is up.
         let end = self.list.row.closes_at.into_iter().chain(self.list.row.ended_at).min();
-        let [until, _] = end.and_then(|at| self.frame.calendar.end_in_words(at).ok()).unwrap_or_default();
+        let [until, _] =
+            end.and_then(|at| self.frame.calendar.end_in_words(at).ok()).unwrap_or_default();
         format!("{from} 至 {until}")
     }
 
@@ -95,12 +117,15 @@ impl<'l> ListSheets<'l> {
     fn describe_nature(&self) -> String {
         let convener = self.list.content.convener;
         // The estate's own staff read a list whoever convenes it.
-        let is_own_body = matches!(convener, Convener::OwnersCommittee | Convener::PreparatoryGroup);
+        let is_own_body =
+            matches!(convener, Convener::OwnersCommittee | Convener::PreparatoryGroup);
         let own_staff = if is_own_body { "" } else { "业委会或筹备组、" };
         let readers = format!("{own_staff}{}的工作人员和街道、社区的监督人", convener.name());
         match self.list.row.purpose {
             Purpose::Opinion => {
-                format!("这是意见调查，不是表决，不产生决定。记名，不保密：{readers}看得到每户的回答，对外只公布合计。")
+                format!(
+                    "这是意见调查，不是表决，不产生决定。记名，不保密：{readers}看得到每户的回答，对外只公布合计。"
+                )
             }
             Purpose::Comments => {
                 format!(
@@ -112,7 +137,10 @@ impl<'l> ListSheets<'l> {
                     "这是记名表决，不保密：{readers}看得到每户的选择，汇总表会交给受理的部门。对外只公布合计和各楼层的分摊，从中可能推算出个别住户的选择。"
                 )
             }
-            Purpose::Petition => "这是联名，不保密：发起人和街道、社区的监督人看得到名单。对外只公布合计。".to_owned(),
+            Purpose::Petition => {
+                "这是联名，不保密：发起人和街道、社区的监督人看得到名单。对外只公布合计。"
+                    .to_owned()
+            }
         }
     }
 
@@ -121,7 +149,9 @@ impl<'l> ListSheets<'l> {
             Majority::Ordinary => "过半数",
             Majority::Special => "四分之三以上",
         };
-        Some(format!("按《民法典》第二百七十八条，人数、面积都要有三分之二以上参与，其中人数、面积都有{needed}同意，才通过。"))
+        Some(format!(
+            "按《民法典》第二百七十八条，人数、面积都要有三分之二以上参与，其中人数、面积都有{needed}同意，才通过。"
+        ))
     }
 
     /// The verdict of a signed vote, and apart from it the objections as they stand today.
@@ -130,9 +160,13 @@ impl<'l> ListSheets<'l> {
         let objections = match (self.objections.open, self.objections.closed) {
             (0, 0) => "没有另行登记的异议".to_owned(),
             (open, 0) => format!("异议 {open} 件，未解决"),
-            (0, closed) if self.objections.withdrawn > 0 => format!("异议 {closed} 件，已答复或已撤回"),
+            (0, closed) if self.objections.withdrawn > 0 => {
+                format!("异议 {closed} 件，已答复或已撤回")
+            }
             (0, closed) => format!("异议 {closed} 件，已答复"),
-            (open, closed) => format!("异议 {} 件，其中 {open} 件未解决", open.saturating_add(closed)),
+            (open, closed) => {
+                format!("异议 {} 件，其中 {open} 件未解决", open.saturating_add(closed))
+            }
         };
         Some(format!("{verdict}；{objections}（截至{}）。", self.describe_day(self.now)))
     }
@@ -142,14 +176,20 @@ impl<'l> ListSheets<'l> {
         self.list.figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default()
     }
 
-    /// The verdict, the rule behind it, and for building work what it does not mean. Empty unless this is a closed vote.
+    /// The verdict, the rule behind it, and for building work what it does not mean. Empty unless
+    /// this is a closed vote.
     fn explain_verdict(&self) -> Vec<String> {
         let Some(verdict) = self.describe_verdict() else { return Vec::new() };
-        let is_carried = self.list.figures.totals.as_ref().and_then(|totals| totals.verdict) == Some(MatterVerdict::Carried);
+        let is_carried = self.list.figures.totals.as_ref().and_then(|totals| totals.verdict)
+            == Some(MatterVerdict::Carried);
         let is_building = self.list.content.subject == Some(Subject::Rebuilding);
-        [Some(verdict), self.describe_majority(), (is_carried && is_building).then(|| NO_PERMIT.to_owned())]
-            .into_iter()
-            .flatten()
-            .collect()
+        [
+            Some(verdict),
+            self.describe_majority(),
+            (is_carried && is_building).then(|| NO_PERMIT.to_owned()),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 }

@@ -20,13 +20,22 @@ impl ListSheets<'_> {
         let totals = self.list.figures.totals.as_ref();
         let (paragraphs, caption, dated_at) = match totals {
             Some(totals) => (self.describe_result(totals), "微信扫码\n看结果", self.now),
-            None => (self.describe_call(), self.caption_for_answering(), self.list.row.published_at.unwrap_or(self.now)),
+            None => (
+                self.describe_call(),
+                self.caption_for_answering(),
+                self.list.row.published_at.unwrap_or(self.now),
+            ),
         };
-        let owners = if content.extent.is_empty() { "全体".to_owned() } else { extent_label(&content.extent) };
+        let owners = if content.extent.is_empty() {
+            "全体".to_owned()
+        } else {
+            extent_label(&content.extent)
+        };
         let mut lines = vec![Line::Salutation(format!("{owners}业主："))];
         lines.extend(paragraphs.into_iter().map(Line::Text));
         let frame = Frame { date: self.describe_day(dated_at), ..self.frame_with_qr(caption) };
-        let table_digest = self.list.figures.digest.map(|digest| describe_digest("汇总表", &digest.to_string()));
+        let table_digest =
+            self.list.figures.digest.map(|digest| describe_digest("汇总表", &digest.to_string()));
         let sheet = Sheet {
             class: &format!("notice pt{}", choose_font_size(&lines, FIXED_HEIGHT_UM)),
             title: &format!("{}{}", self.title, if totals.is_some() { "：结果" } else { "" }),
@@ -39,7 +48,12 @@ impl ListSheets<'_> {
             (frame.clone().with_subject("").render(&sheet))
             @if totals.is_none() && !self.has_short_text() { (self.render_full_text(&frame)) }
         };
-        Document::new(&frame.letterhead, &self.title, &[PAGE_NUMBER_STYLE, notice::STYLE, annexes::STYLE], pages)
+        Document::new(
+            &frame.letterhead,
+            &self.title,
+            &[PAGE_NUMBER_STYLE, notice::STYLE, annexes::STYLE],
+            pages,
+        )
     }
 
     fn describe_call(&self) -> Vec<String> {
@@ -52,15 +66,18 @@ impl ListSheets<'_> {
         };
         if purpose == Purpose::Opinion {
             let questions = (1_usize..).zip(&content.questions);
-            lines.extend(
-                questions.map(|(number, question)| format!("{number}. {}（{}）", question.label(), question.options.join("／"))),
-            );
+            lines.extend(questions.map(|(number, question)| {
+                format!("{number}. {}（{}）", question.label(), question.options.join("／"))
+            }));
         }
         lines.extend(self.describe_majority());
         lines.push(format!("填写时间：{}。", self.describe_period()));
-        let on_paper = format!("请向{}要纸质签名表，或者在工作人员上门时签字。", content.convener.name());
+        let on_paper =
+            format!("请向{}要纸质签名表，或者在工作人员上门时签字。", content.convener.name());
         lines.push(if self.phone_votes.are_taken() {
-            format!("填写办法：用微信扫下面的二维码，验证码会发到业主名册上的手机号。不用手机的，{on_paper}")
+            format!(
+                "填写办法：用微信扫下面的二维码，验证码会发到业主名册上的手机号。不用手机的，{on_paper}"
+            )
         } else {
             format!("填写办法：{on_paper}")
         });
@@ -69,7 +86,8 @@ impl ListSheets<'_> {
             lines.push("认为自己受影响的，不论是否在表决范围内，都可以扫码提出异议。".to_owned());
         }
         if !content.annexes.is_empty() {
-            let titles: Vec<&str> = content.annexes.iter().map(|annex| annex.title.as_str()).collect();
+            let titles: Vec<&str> =
+                content.annexes.iter().map(|annex| annex.title.as_str()).collect();
             lines.push(format!("附件（扫码查看）：{}", titles.join("；")));
         }
         lines
@@ -77,11 +95,19 @@ impl ListSheets<'_> {
 
     /// The words of the estate's board, below the verdict with the objections as they stand today.
     fn describe_result(&self, totals: &Totals) -> Vec<String> {
-        let (_, text) = write_result(self.list.row.purpose, &self.list.content, totals, self.list.figures.disclosure.as_ref());
+        let (_, text) = write_result(
+            self.list.row.purpose,
+            &self.list.content,
+            totals,
+            self.list.figures.disclosure.as_ref(),
+        );
         let mut lines: Vec<String> = self.describe_verdict().into_iter().collect();
         // The sheet hangs alone, so it says what was decided.
         if self.list.row.purpose == Purpose::SignedVote && self.has_short_text() {
-            lines.push(format!("表决的事项：{}", self.list.content.paragraphs().collect::<Vec<_>>().join(" ")));
+            lines.push(format!(
+                "表决的事项：{}",
+                self.list.content.paragraphs().collect::<Vec<_>>().join(" ")
+            ));
         }
         lines.push(format!("填写时间：{}。", self.describe_period()));
         lines.extend(text.lines().map(str::to_owned));

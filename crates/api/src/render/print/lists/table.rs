@@ -40,10 +40,24 @@ pub struct TableData {
 
 impl TableData {
     /// The caller has checked who may see `rows`.
-    pub fn load(ctx: &mut Context<'_>, list: &NamedList, rows: Vec<TableRow>) -> Result<Self, Error> {
+    pub fn load(
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        rows: Vec<TableRow>,
+    ) -> Result<Self, Error> {
         let (received_comments, answered_comments) = comments::list_published(ctx, list)?;
-        let silent = if list.row.purpose == Purpose::SignedVote { list_silent(ctx, list, &rows)? } else { Vec::new() };
-        let objections = issues::list_public_page(ctx, &list.row.community_id, Some(&list.row.id), i64::MAX, i64::MAX)?;
+        let silent = if list.row.purpose == Purpose::SignedVote {
+            list_silent(ctx, list, &rows)?
+        } else {
+            Vec::new()
+        };
+        let objections = issues::list_public_page(
+            ctx,
+            &list.row.community_id,
+            Some(&list.row.id),
+            i64::MAX,
+            i64::MAX,
+        )?;
         Ok(Self {
             rows,
             silent,
@@ -55,10 +69,19 @@ impl TableData {
     }
 }
 
-fn list_silent(ctx: &mut Context<'_>, list: &NamedList, rows: &[TableRow]) -> Result<Vec<String>, Error> {
+fn list_silent(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    rows: &[TableRow],
+) -> Result<Vec<String>, Error> {
     let answered: HashSet<_> = rows.iter().flat_map(|row| &row.units).collect();
     let voters = Electorate::for_list(ctx, list)?.voters;
-    Ok(voters.iter().flat_map(|voter| &voter.units).filter(|unit| !answered.contains(unit)).map(label_unit).collect())
+    Ok(voters
+        .iter()
+        .flat_map(|voter| &voter.units)
+        .filter(|unit| !answered.contains(unit))
+        .map(label_unit)
+        .collect())
 }
 
 fn to_objection_row(objection: &Issue) -> Vec<Cell> {
@@ -67,7 +90,11 @@ fn to_objection_row(objection: &Issue) -> Vec<Cell> {
         IssueState::Closed => "已答复",
         IssueState::New | IssueState::Open => "未解决",
     };
-    vec![Cell::Number(objection.number), Cell::text(objection.summary.as_deref().unwrap_or_default()), Cell::text(state)]
+    vec![
+        Cell::Number(objection.number),
+        Cell::text(objection.summary.as_deref().unwrap_or_default()),
+        Cell::text(state),
+    ]
 }
 
 fn to_totals_row(name: &str, weight: Weight, entitled: Weight) -> Vec<Cell> {
@@ -82,20 +109,31 @@ fn to_totals_row(name: &str, weight: Weight, entitled: Weight) -> Vec<Cell> {
     ]
 }
 
-/// The majority of a signed vote is one of those who took part, which the table's shares of all owners do not show.
+/// The majority of a signed vote is one of those who took part, which the table's shares of all
+/// owners do not show.
 fn describe_favour(totals: &Totals) -> Option<String> {
     let favour = totals.verdict.and(totals.questions.first())?.options.first()?;
     let people = format_percentage(favour.people, totals.answered.people)?;
-    Some(format!("同意的占参与人数的 {people}，占参与面积的 {}。", format_percentage(favour.area, totals.answered.area)?))
+    Some(format!(
+        "同意的占参与人数的 {people}，占参与面积的 {}。",
+        format_percentage(favour.area, totals.answered.area)?
+    ))
 }
 
 fn to_share_row(AgreedShare { payer, name, amount }: &AgreedShare) -> Vec<Cell> {
     // A weight has two decimals, as an area has.
-    vec![Cell::Text(label_unit(&payer.unit)), Cell::text(name), Cell::Area(payer.weight), Cell::Money(*amount), Cell::Empty]
+    vec![
+        Cell::Text(label_unit(&payer.unit)),
+        Cell::text(name),
+        Cell::Area(payer.weight),
+        Cell::Money(*amount),
+        Cell::Empty,
+    ]
 }
 
 fn to_comment_row(Comment { row, text, answer }: &Comment) -> Vec<Cell> {
-    let decision = answer.as_ref().map_or("", |answer| if answer.is_adopted { "采纳" } else { "不采纳" });
+    let decision =
+        answer.as_ref().map_or("", |answer| if answer.is_adopted { "采纳" } else { "不采纳" });
     let reason = answer.as_ref().and_then(|answer| answer.reason.as_deref()).unwrap_or_default();
     vec![
         row.paragraph.map_or_else(|| Cell::text("全文"), Cell::Number),
@@ -113,7 +151,9 @@ impl ListSheets<'_> {
         if let Some(sentence) = verdict.next() {
             report.add_heading(sentence);
         }
-        for sentence in verdict.chain([self.describe_nature(), format!("填写时间：{}。", self.describe_period())]) {
+        for sentence in verdict
+            .chain([self.describe_nature(), format!("填写时间：{}。", self.describe_period())])
+        {
             report.add_text(sentence);
         }
         if self.list.row.purpose != Purpose::Comments && !content.text.is_empty() {
@@ -124,7 +164,13 @@ impl ListSheets<'_> {
             content
                 .annexes
                 .iter()
-                .map(|annex| format!("附件：{}，文件校验码 {}", annex.title, shorten_digest(&annex.sha256.to_string())))
+                .map(|annex| {
+                    format!(
+                        "附件：{}，文件校验码 {}",
+                        annex.title,
+                        shorten_digest(&annex.sha256.to_string())
+                    )
+                })
                 .collect(),
         );
         if let Some(totals) = &self.list.figures.totals {
@@ -139,38 +185,66 @@ impl ListSheets<'_> {
             report.add_notes(vec!["百分比只舍不入，相加可能不到 100%。".to_owned()]);
         }
         if data.received_comments > 0 {
-            report.add_heading(format!("收到意见 {} 条，已答复 {} 条", data.received_comments, data.answered_comments.len()));
-            report.add_table(&["段", "意见", "答复", "理由"], data.answered_comments.iter().map(to_comment_row).collect());
+            report.add_heading(format!(
+                "收到意见 {} 条，已答复 {} 条",
+                data.received_comments,
+                data.answered_comments.len()
+            ));
+            report.add_table(
+                &["段", "意见", "答复", "理由"],
+                data.answered_comments.iter().map(to_comment_row).collect(),
+            );
         }
         report.add_heading("各户");
-        let to_row = |row: &TableRow| self.to_row(row, vec![Cell::Text(self.list_answers(row).join("／"))]);
-        report.add_table(&["房号", "姓名", "面积㎡", "回答", "日期", "方式"], data.rows.iter().map(to_row).collect());
+        let to_row =
+            |row: &TableRow| self.to_row(row, vec![Cell::Text(self.list_answers(row).join("／"))]);
+        report.add_table(
+            &["房号", "姓名", "面积㎡", "回答", "日期", "方式"],
+            data.rows.iter().map(to_row).collect(),
+        );
         if !data.silent.is_empty() {
             report.add_text(format!("没有填写的：{}。", data.silent.join("、")));
         }
         if !data.objections.is_empty() {
             report.add_heading("已受理的异议");
-            report.add_table(&["编号", "内容", "情况"], data.objections.iter().rev().map(to_objection_row).collect());
+            report.add_table(
+                &["编号", "内容", "情况"],
+                data.objections.iter().rev().map(to_objection_row).collect(),
+            );
         }
         report.add_notes(vec![self.describe_digest()]);
         let mut report = report.with_signatures(&["经办人"]);
         if !data.shares.is_empty() {
             report.add_page_break();
             report.add_heading("费用分摊");
-            let amount = Yuan(data.shares.iter().map(|share| share.amount).fold(0, u64::saturating_add));
-            report.add_text(format!("共 {amount} 元，由同意出资的 {} 户按份数分摊到分。以出资人的签字为准。", data.shares.len()));
+            let amount =
+                Yuan(data.shares.iter().map(|share| share.amount).fold(0, u64::saturating_add));
+            report.add_text(format!(
+                "共 {amount} 元，由同意出资的 {} 户按份数分摊到分。以出资人的签字为准。",
+                data.shares.len()
+            ));
             report.add_table(SHARE_HEADINGS, data.shares.iter().map(to_share_row).collect());
         }
         report.to_document(&self.frame)
     }
 
-    /// A row for each home and a column for each question, and one for remarks if there are any. The sentences and the shares stand below.
-    pub fn build_workbook(&self, data: &TableData, remarks: &HashMap<Vec<UnitAddress>, String>) -> Result<Vec<u8>, XlsxError> {
+    /// A row for each home and a column for each question, and one for remarks if there are any.
+    /// The sentences and the shares stand below.
+    pub fn build_workbook(
+        &self,
+        data: &TableData,
+        remarks: &HashMap<Vec<UnitAddress>, String>,
+    ) -> Result<Vec<u8>, XlsxError> {
         let questions = self.list.content.questions.iter().map(|question| question.text.as_str());
-        let mut headings: Vec<&str> = ["房号", "姓名", "面积㎡"].into_iter().chain(questions).chain(["日期", "方式"]).collect();
+        let mut headings: Vec<&str> = ["房号", "姓名", "面积㎡"]
+            .into_iter()
+            .chain(questions)
+            .chain(["日期", "方式"])
+            .collect();
         headings.extend((!remarks.is_empty()).then_some("意见"));
         let to_row = |row: &TableRow| {
-            let mut cells = self.to_row(row, self.list_answers(row).into_iter().map(Cell::Text).collect());
+            let mut cells =
+                self.to_row(row, self.list_answers(row).into_iter().map(Cell::Text).collect());
             cells.extend(remarks.get(&row.units).map(|remark| Cell::Text(remark.clone())));
             cells
         };
@@ -179,23 +253,38 @@ impl ListSheets<'_> {
         let heading = format!("{}{}", self.frame.letterhead.trial_mark, self.frame.subject);
         let sentences = [heading, self.describe_nature()].into_iter().chain(self.explain_verdict());
         let sentences = sentences.chain(self.describe_circumstances());
-        rows.extend(sentences.chain([self.describe_digest()]).map(|sentence| vec![Cell::Text(sentence)]));
+        rows.extend(
+            sentences.chain([self.describe_digest()]).map(|sentence| vec![Cell::Text(sentence)]),
+        );
         if !data.shares.is_empty() {
             rows.extend([Vec::new(), SHARE_HEADINGS.iter().copied().map(Cell::text).collect()]);
             rows.extend(data.shares.iter().map(to_share_row));
         }
-        build_table_xlsx(TITLE, &headings, rows, Language::Chinese, self.frame.calendar.utc_offset_minutes)
+        build_table_xlsx(
+            TITLE,
+            &headings,
+            rows,
+            Language::Chinese,
+            self.frame.calendar.utc_offset_minutes,
+        )
     }
 
     fn list_totals(&self, totals: &Totals) -> Vec<Vec<Cell>> {
         let to_row = |name: &str, weight| to_totals_row(name, weight, totals.entitled);
-        let mut rows =
-            vec![to_row("范围内全体", totals.entitled), to_row("已填写", totals.answered), to_row("没有填写", totals.silent)];
+        let mut rows = vec![
+            to_row("范围内全体", totals.entitled),
+            to_row("已填写", totals.answered),
+            to_row("没有填写", totals.silent),
+        ];
         for (question, counted) in self.list.content.questions.iter().zip(&totals.questions) {
-            let about =
-                if self.list.row.purpose == Purpose::Opinion { format!("{}　", question.label()) } else { String::new() };
+            let about = if self.list.row.purpose == Purpose::Opinion {
+                format!("{}　", question.label())
+            } else {
+                String::new()
+            };
             let skipped = (counted.skipped.people > 0).then_some(("这一题没答", &counted.skipped));
-            let answers = question.options.iter().map(String::as_str).zip(&counted.options).chain(skipped);
+            let answers =
+                question.options.iter().map(String::as_str).zip(&counted.options).chain(skipped);
             rows.extend(answers.map(|(name, weight)| to_row(&format!("{about}{name}"), *weight)));
         }
         rows
@@ -203,17 +292,30 @@ impl ListSheets<'_> {
 
     fn list_answers(&self, row: &TableRow) -> Vec<String> {
         let chosen = self.list.content.questions.iter().zip(&row.answers);
-        chosen.map(|(question, answer)| question.name_choices(answer).unwrap_or_else(|| "没答".to_owned())).collect()
+        chosen
+            .map(|(question, answer)| {
+                question.name_choices(answer).unwrap_or_else(|| "没答".to_owned())
+            })
+            .collect()
     }
 
     fn to_row(&self, row: &TableRow, answers: Vec<Cell>) -> Vec<Cell> {
         let units: Vec<String> = row.units.iter().map(label_unit).collect();
         let home = [Cell::Text(units.join("、")), Cell::text(&row.name), Cell::Area(row.area)];
-        home.into_iter().chain(answers).chain([Cell::Text(self.describe_day(row.at)), Cell::Text(row.describe_way())]).collect()
+        home.into_iter()
+            .chain(answers)
+            .chain([Cell::Text(self.describe_day(row.at)), Cell::Text(row.describe_way())])
+            .collect()
     }
 
     fn describe_digest(&self) -> String {
-        let digest = self.list.figures.digest.as_ref().map(|digest| shorten_digest(&digest.to_string())).unwrap_or_default();
+        let digest = self
+            .list
+            .figures
+            .digest
+            .as_ref()
+            .map(|digest| shorten_digest(&digest.to_string()))
+            .unwrap_or_default();
         format!(
             "汇总表校验码 {digest}。它应与小区页面上公布的一致，表示结束以后数据没有改过（技术人员核对用：它是原始数据文件的 SHA-256）。本表有姓名，不要张贴。"
         )

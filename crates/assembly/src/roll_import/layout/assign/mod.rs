@@ -31,12 +31,24 @@ struct Assignment<'a> {
     notes: Vec<Note>,
 }
 
-/// Sets the field of each column, and returns the columns' roles and what was assumed. A column stays without a field only if
-/// its content may change who votes with what weight.
-pub(super) fn assign_fields(columns: &mut [Column], lines: &[Line], mapping: &Mapping) -> (Vec<Role>, Vec<Note>) {
+/// Sets the field of each column, and returns the columns' roles and what was assumed. A column
+/// stays without a field only if its content may change who votes with what weight.
+pub(super) fn assign_fields(
+    columns: &mut [Column],
+    lines: &[Line],
+    mapping: &Mapping,
+) -> (Vec<Role>, Vec<Note>) {
     let meanings = columns.iter().map(|column| Meaning::of(&column.heading)).collect();
     let roles = vec![Role::Whole; columns.len()];
-    let mut own = Assignment { columns, lines, meanings, roles, doubtful: Vec::new(), guessed: Vec::new(), notes: Vec::new() };
+    let mut own = Assignment {
+        columns,
+        lines,
+        meanings,
+        roles,
+        doubtful: Vec::new(),
+        guessed: Vec::new(),
+        notes: Vec::new(),
+    };
     own.reconsider_headings();
     own.find_numbers_by_content();
     own.find_places_by_content();
@@ -51,7 +63,9 @@ pub(super) fn assign_fields(columns: &mut [Column], lines: &[Line], mapping: &Ma
     own.choose_part_and_floor();
     own.guess_the_rest();
     for (index, field) in std::mem::take(&mut own.guessed) {
-        if own.columns.get(index).is_some_and(|column| column.field == Some(field) && mapping.of_column(column).is_none()) {
+        if own.columns.get(index).is_some_and(|column| {
+            column.field == Some(field) && mapping.of_column(column).is_none()
+        }) {
             own.notes.push(Note::column_guessed(&own.name(index), field));
         }
     }
@@ -60,7 +74,8 @@ pub(super) fn assign_fields(columns: &mut [Column], lines: &[Line], mapping: &Ma
 
 impl Assignment<'_> {
     fn set(&mut self, index: usize, field: Field, role: Role) {
-        if let (Some(column), Some(own)) = (self.columns.get_mut(index), self.roles.get_mut(index)) {
+        if let (Some(column), Some(own)) = (self.columns.get_mut(index), self.roles.get_mut(index))
+        {
             (column.field, *own) = (Some(field), role);
         }
     }
@@ -73,21 +88,38 @@ impl Assignment<'_> {
 
     /// The columns without a field so far for which `pick` returns something.
     fn free<T>(&self, pick: impl Fn(Meaning) -> Option<T>) -> Vec<(T, usize)> {
-        let all = self.columns.iter().zip(&self.meanings).enumerate().filter(|(_, (column, _))| column.field.is_none());
+        let all = self
+            .columns
+            .iter()
+            .zip(&self.meanings)
+            .enumerate()
+            .filter(|(_, (column, _))| column.field.is_none());
         all.filter_map(|(index, (_, meaning))| Some((pick(*meaning)?, index))).collect()
     }
 
     fn free_with(&self, meanings: &[Meaning]) -> Vec<usize> {
-        self.free(|own| meanings.contains(&own).then_some(())).into_iter().map(|((), index)| index).collect()
+        self.free(|own| meanings.contains(&own).then_some(()))
+            .into_iter()
+            .map(|((), index)| index)
+            .collect()
     }
 
     /// The free columns for a field, with their ranks.
     fn free_for(&self, field: Field) -> Vec<(usize, usize)> {
-        self.free(|meaning| if let Meaning::Field(own, rank) = meaning { (own == field).then_some(rank) } else { None })
+        self.free(|meaning| {
+            if let Meaning::Field(own, rank) = meaning {
+                (own == field).then_some(rank)
+            } else {
+                None
+            }
+        })
     }
 
     fn taken(&self, field: Field, role: Role) -> Option<usize> {
-        self.columns.iter().zip(&self.roles).position(|(column, own)| column.field == Some(field) && *own == role)
+        self.columns
+            .iter()
+            .zip(&self.roles)
+            .position(|(column, own)| column.field == Some(field) && *own == role)
     }
 
     fn has(&self, field: Field) -> bool {
@@ -102,33 +134,55 @@ impl Assignment<'_> {
         self.columns.get(index).map(Column::name).unwrap_or_default()
     }
 
-    /// Takes the first by rank that has content, unless the field has a column. Headings break a tie, so that the order of
-    /// the columns does not matter.
-    fn take_best<T: Ord + Copy>(&mut self, field: Field, found: &[(T, usize)]) -> Option<(T, usize)> {
-        let best = found.iter().min_by_key(|(rank, index)| (self.is_empty(*index), *rank, self.name(*index)));
+    /// Takes the first by rank that has content, unless the field has a column. Headings break a
+    /// tie, so that the order of the columns does not matter.
+    fn take_best<T: Ord + Copy>(
+        &mut self,
+        field: Field,
+        found: &[(T, usize)],
+    ) -> Option<(T, usize)> {
+        let best = found
+            .iter()
+            .min_by_key(|(rank, index)| (self.is_empty(*index), *rank, self.name(*index)));
         let best = *best.filter(|_| !self.has(field))?;
         self.set(best.1, field, Role::Whole);
         Some(best)
     }
 
-    /// Some headings mean something else by their neighbours or their content: `楼` beside `座`, `ID` over 1, 2, 3.
+    /// Some headings mean something else by their neighbours or their content: `楼` beside `座`,
+    /// `ID` over 1, 2, 3.
     fn reconsider_headings(&mut self) {
         let buildings = self.free_for(Field::Building).len();
-        let has_place = !self.free_for(Field::Room).is_empty() || !self.free_for(Field::Address).is_empty();
+        let has_place =
+            !self.free_for(Field::Room).is_empty() || !self.free_for(Field::Address).is_empty();
         for (index, (column, meaning)) in self.columns.iter().zip(&mut self.meanings).enumerate() {
             let mostly = |looks| share(self.lines, index, looks) >= 60;
             match column.heading.to_lowercase().as_str() {
-                "楼" if buildings > usize::from(meaning.field().is_some()) => *meaning = Meaning::Floor,
+                "楼" if buildings > usize::from(meaning.field().is_some()) => {
+                    *meaning = Meaning::Floor;
+                }
                 "id" if mostly(|text, _| text.len() <= 6) => *meaning = Meaning::Needless,
-                heading if !has_place && heading.contains('址') && mostly(|text, _| place::address(text).is_some()) => {
+                heading
+                    if !has_place
+                        && heading.contains('址')
+                        && mostly(|text, _| place::address(text).is_some()) =>
+                {
                     *meaning = Meaning::Field(Field::Address, super::headings::BY_PART);
                 }
                 _ => {}
             }
-            // Whatever the heading, homes beside parking spaces are uses. Only a place may be called so: 住宅, 地下车库.
-            let is_certain = matches!(*meaning, Meaning::Field(Field::Use | Field::Building | Field::Room | Field::Address, rank) if rank < super::headings::BY_PART);
+            // Whatever the heading, homes beside parking spaces are uses. Only a place may be
+            // called so: 住宅, 地下车库.
+            let is_certain = matches!(
+                *meaning,
+                Meaning::Field(
+                    Field::Use | Field::Building | Field::Room | Field::Address,
+                    rank
+                ) if rank < super::headings::BY_PART
+            );
             if !is_certain && share(self.lines, index, |text, _| bare_use(text).is_some()) >= 90 {
-                let says = |wanted| texts(self.lines, index).any(|text| bare_use(text) == Some(wanted));
+                let says =
+                    |wanted| texts(self.lines, index).any(|text| bare_use(text) == Some(wanted));
                 if says(UnitUse::Parking) && says(UnitUse::Residential) {
                     *meaning = Meaning::Field(Field::Use, super::headings::BY_PART);
                 }
@@ -136,19 +190,25 @@ impl Assignment<'_> {
         }
     }
 
-    /// A person's word wins. A cellar that is called the area is added to it, and a co-owner who is called the name joins the owner.
+    /// A person's word wins. A cellar that is called the area is added to it, and a co-owner who is
+    /// called the name joins the owner.
     fn follow_mapping(&mut self, mapping: &Mapping) {
-        let said: Vec<Option<Field>> = self.columns.iter().map(|column| mapping.of_column(column)).collect();
+        let said: Vec<Option<Field>> =
+            self.columns.iter().map(|column| mapping.of_column(column)).collect();
         for (meaning, index) in self.free(Some) {
             let Some(field) = said.get(index).copied().flatten() else { continue };
-            let others = said.iter().zip(&self.meanings).enumerate().filter(|(other, _)| *other != index);
-            let has_other = others.into_iter().any(|(_, (said, own))| said.or(own.field()) == Some(field));
+            let others =
+                said.iter().zip(&self.meanings).enumerate().filter(|(other, _)| *other != index);
+            let has_other =
+                others.into_iter().any(|(_, (said, own))| said.or(own.field()) == Some(field));
             let role = match (field, meaning) {
                 _ if !has_other => Role::Whole,
                 (Field::Area, Meaning::Area(AreaKind::Annex | AreaKind::Shared)) => Role::Addend,
                 (Field::Building, Meaning::Part | Meaning::Region) => Role::Part,
                 (Field::Room, Meaning::Floor) => Role::Floor,
-                (Field::Name | Field::IdNumber, Meaning::Person(_, Who::CoOwner(number))) => Role::CoOwner(number),
+                (Field::Name | Field::IdNumber, Meaning::Person(_, Who::CoOwner(number))) => {
+                    Role::CoOwner(number)
+                }
                 (Field::Name | Field::IdNumber, Meaning::Person(_, Who::Other)) => Role::CoOwner(0),
                 _ => Role::Whole,
             };
@@ -166,27 +226,36 @@ impl Assignment<'_> {
             self.take_best(field, &self.free_for(field));
         }
         // `其他地址` beside the room is where the owner lives, and says nothing about the building.
-        if let (Some(room), Some(address)) = (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
-            && self.meanings.get(address) == Some(&Meaning::Field(Field::Address, super::headings::BY_PART))
+        if let (Some(room), Some(address)) =
+            (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
+            && self.meanings.get(address)
+                == Some(&Meaning::Field(Field::Address, super::headings::BY_PART))
             && !is_address_given
             && !self.names_units(address, room)
         {
             self.set(address, Field::Ignored, Role::Whole);
         }
         // In Guangdong and Hong Kong 单元 is the flat.
-        if let Some(stair) = self.taken(Field::Stair, Role::Whole).filter(|_| !self.has(Field::Room))
+        if let Some(stair) =
+            self.taken(Field::Stair, Role::Whole).filter(|_| !self.has(Field::Room))
             && share(self.lines, stair, |text, _| place::is_flat_number(text)) >= 60
         {
             self.set(stair, Field::Room, Role::Whole);
             self.notes.push(Note::stair_is_room(&self.name(stair)));
         }
         // Behind the floor stands the door, whatever it is called: 户别, 方位, 单位.
-        if let Some(door) = self.free_with(&[Meaning::Floor]).first().map(|floor| floor.saturating_add(1))
+        if let Some(door) =
+            self.free_with(&[Meaning::Floor]).first().map(|floor| floor.saturating_add(1))
             && !self.has(Field::Room)
             && !self.has(Field::Address)
-            && self.columns.get(door).is_some_and(|column| matches!(column.field, None | Some(Field::Stair)))
+            && self
+                .columns
+                .get(door)
+                .is_some_and(|column| matches!(column.field, None | Some(Field::Stair)))
             && !matches!(self.meanings.get(door), Some(Meaning::Person(..) | Meaning::Area(_)))
-            && share(self.lines, door, |text, _| place::is_door_number(&place::room(text)) && word::purpose(text).is_err()) >= 90
+            && share(self.lines, door, |text, _| {
+                place::is_door_number(&place::room(text)) && word::purpose(text).is_err()
+            }) >= 90
         {
             self.set(door, Field::Room, Role::Whole);
             self.notes.push(Note::column_guessed(&self.name(door), Field::Room));
@@ -196,43 +265,66 @@ impl Assignment<'_> {
     /// Whether a column of addresses has, in some row, the room of that row or stands in for it.
     fn names_units(&self, address: usize, room: usize) -> bool {
         self.lines.iter().any(|line| {
-            let [address, room] = [address, room].map(|index| line.cell(index).map_or("", |cell| cell.text.trim()));
+            let [address, room] =
+                [address, room].map(|index| line.cell(index).map_or("", |cell| cell.text.trim()));
             !address.is_empty() && tight(address).to_uppercase().contains(&place::room(room))
         })
     }
 
     fn choose_area(&mut self) {
-        let mut areas = self.free(|meaning| if let Meaning::Area(kind) = meaning { Some(kind) } else { None });
-        let shared =
-            areas.iter().find(|(kind, index)| *kind == AreaKind::Shared && !self.is_empty(*index)).map(|(_, index)| *index);
+        let mut areas =
+            self.free(|meaning| if let Meaning::Area(kind) = meaning { Some(kind) } else { None });
+        let shared = areas
+            .iter()
+            .find(|(kind, index)| *kind == AreaKind::Shared && !self.is_empty(*index))
+            .map(|(_, index)| *index);
         areas.retain(|(kind, _)| *kind != AreaKind::Shared);
-        // The register calls the inner area 专有建筑面积. Under other headings only the numbers show it.
+        // The register calls the inner area 专有建筑面积. Under other headings only the numbers
+        // show it.
         let all = areas.clone();
         for (kind, index) in areas.iter_mut().filter(|(kind, _)| *kind < AreaKind::Inner) {
-            let has_rest = shared.is_some() || all.iter().any(|(kind, _)| *kind == AreaKind::Building);
+            let has_rest =
+                shared.is_some() || all.iter().any(|(kind, _)| *kind == AreaKind::Building);
             if (has_rest && self.name(*index).contains("专有建筑"))
-                || shared.is_some_and(|shared| all.iter().any(|(_, whole)| self.adds_up([*index, shared, *whole])))
+                || shared.is_some_and(|shared| {
+                    all.iter().any(|(_, whole)| self.adds_up([*index, shared, *whole]))
+                })
             {
                 *kind = AreaKind::Inner;
             }
         }
         let best = self.take_best(Field::Area, &areas);
-        areas.retain(|own| Some(*own) != best && texts(self.lines, own.1).any(|text| matches!(area(text), Area::Known { .. })));
-        let (annexes, others): (Vec<_>, Vec<_>) = areas.into_iter().partition(|(kind, _)| *kind == AreaKind::Annex);
+        areas.retain(|own| {
+            Some(*own) != best
+                && texts(self.lines, own.1).any(|text| matches!(area(text), Area::Known { .. }))
+        });
+        let (annexes, others): (Vec<_>, Vec<_>) =
+            areas.into_iter().partition(|(kind, _)| *kind == AreaKind::Annex);
         self.doubtful.extend(annexes.into_iter().map(|(_, index)| index));
         let others: Vec<String> = others.into_iter().map(|(_, index)| self.name(index)).collect();
         match (best, shared) {
-            (Some((AreaKind::Inner, _)), Some(shared)) => self.set(shared, Field::Area, Role::Addend),
-            (Some((AreaKind::Inner | AreaKind::Billed, index)), _) => self.notes.push(Note::area_uncertain(&self.name(index))),
-            (Some((_, index)), _) if !others.is_empty() => self.notes.push(Note::area_chosen(&self.name(index), &others)),
+            (Some((AreaKind::Inner, _)), Some(shared)) => {
+                self.set(shared, Field::Area, Role::Addend);
+            }
+            (Some((AreaKind::Inner | AreaKind::Billed, index)), _) => {
+                self.notes.push(Note::area_uncertain(&self.name(index)));
+            }
+            (Some((_, index)), _) if !others.is_empty() => {
+                self.notes.push(Note::area_chosen(&self.name(index), &others));
+            }
             _ => {}
         }
     }
 
     /// Whether the first two columns make the third in most rows.
     fn adds_up(&self, columns: [usize; 3]) -> bool {
-        let centi =
-            |line: &Line, index| if let Area::Known { centi, .. } = area(&line.cell(index)?.text) { Some(centi) } else { None };
+        let centi = |line: &Line, index| {
+            if let Area::Known { centi, .. } = area(&line.cell(index)?.text) {
+                Some(centi)
+            } else {
+                None
+            }
+        };
         let rows = self.lines.iter().take(guess::SAMPLE).filter_map(|line| {
             let [first, second, whole] = columns.map(|index| centi(line, index));
             Some(first?.saturating_add(second?).abs_diff(whole?) <= 2)
@@ -245,10 +337,14 @@ impl Assignment<'_> {
     fn choose_use(&mut self) {
         let mut found = Vec::new();
         for (rank, index) in self.free_for(Field::Use) {
-            let words: BTreeSet<&str> = texts(self.lines, index).filter(|text| *text != self.name(index)).collect();
+            let words: BTreeSet<&str> =
+                texts(self.lines, index).filter(|text| *text != self.name(index)).collect();
             let says_use = words.iter().any(|text| matches!(word::purpose(text), Ok(Some(_))));
-            let is_one_code = words.len() == 1 && words.iter().all(|text| text.bytes().all(|byte| byte.is_ascii_alphanumeric()));
-            if says_use || !(is_one_code || rank == super::headings::BY_PART || self.has_non_owners(index)) {
+            let is_one_code = words.len() == 1
+                && words.iter().all(|text| text.bytes().all(|byte| byte.is_ascii_alphanumeric()));
+            if says_use
+                || !(is_one_code || rank == super::headings::BY_PART || self.has_non_owners(index))
+            {
                 found.push(((!says_use, rank), index));
             }
         }
@@ -256,12 +352,15 @@ impl Assignment<'_> {
     }
 
     fn choose_others(&mut self) {
-        for field in [Field::AreaBasis, Field::Certificate, Field::Representative, Field::Guardian] {
+        for field in [Field::AreaBasis, Field::Certificate, Field::Representative, Field::Guardian]
+        {
             self.take_best(field, &self.free_for(field));
         }
         // A column 开发商 with the company's name in every row says who built the house.
         let mut holdings = self.free_for(Field::Developer);
-        holdings.retain(|(_, index)| share(self.lines, *index, |text, _| owner::is_organisation(text)) < 60);
+        holdings.retain(|(_, index)| {
+            share(self.lines, *index, |text, _| owner::is_organisation(text)) < 60
+        });
         self.take_best(Field::Developer, &holdings);
         // 房屋状态 is a list of sales if it has nothing but the words of one.
         let lists_sales = |index: &usize| {
@@ -269,8 +368,11 @@ impl Assignment<'_> {
                 && texts(self.lines, *index).all(|text| word::developer(text).is_ok())
                 && !self.name(*index).contains(['车', '储'])
         };
-        if let Some(index) =
-            self.free_with(&[Meaning::Unknown]).into_iter().find(lists_sales).filter(|_| !self.has(Field::Developer))
+        if let Some(index) = self
+            .free_with(&[Meaning::Unknown])
+            .into_iter()
+            .find(lists_sales)
+            .filter(|_| !self.has(Field::Developer))
         {
             self.set(index, Field::Developer, Role::Whole);
             self.guessed.push((index, Field::Developer));
@@ -285,17 +387,26 @@ impl Assignment<'_> {
             self.set(index, Field::Building, Role::Part);
         }
         let unnamed = self.free_with(&[Meaning::Unknown]).into_iter();
-        let unnamed: Vec<usize> =
-            unnamed.filter(|index| share(self.lines, *index, |text, _| part::is_part(text)) >= 90).collect();
+        let unnamed: Vec<usize> = unnamed
+            .filter(|index| share(self.lines, *index, |text, _| part::is_part(text)) >= 90)
+            .collect();
         for index in self.free_with(&[Meaning::Region]).into_iter().chain(unnamed) {
             if self.tells_apart(index) {
                 self.set(index, Field::Building, Role::Part);
             }
         }
-        let is_short = |room| share(self.lines, room, |text, _| place::is_door_number(&place::room(text))) >= 60;
+        let is_short = |room| {
+            share(self.lines, room, |text, _| place::is_door_number(&place::room(text))) >= 60
+        };
         let Some(room) = self.taken(Field::Room, Role::Whole) else { return };
-        let Some(index) = self.free_with(&[Meaning::Floor]).into_iter().find(|index| self.tells_apart(*index)) else { return };
-        let has_parking = |uses| texts(self.lines, uses).any(|text| word::purpose(text) == Ok(Some(UnitUse::Parking)));
+        let Some(index) =
+            self.free_with(&[Meaning::Floor]).into_iter().find(|index| self.tells_apart(*index))
+        else {
+            return;
+        };
+        let has_parking = |uses| {
+            texts(self.lines, uses).any(|text| word::purpose(text) == Ok(Some(UnitUse::Parking)))
+        };
         if is_short(room) {
             self.set(index, Field::Room, Role::Floor);
         } else if texts(self.lines, index).any(place::is_below_ground)
@@ -305,24 +416,40 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether two rows have the same place so far, and differ in this column. Empty cells repeat the one above.
+    /// Whether two rows have the same place so far, and differ in this column. Empty cells repeat
+    /// the one above.
     fn tells_apart(&self, index: usize) -> bool {
-        let is_place =
-            |column: &Column| matches!(column.field, Some(Field::Building | Field::Stair | Field::Room | Field::Address));
-        let places = self.columns.iter().enumerate().filter(|(_, column)| is_place(column)).map(|(index, _)| index);
+        let is_place = |column: &Column| {
+            matches!(
+                column.field,
+                Some(Field::Building | Field::Stair | Field::Room | Field::Address)
+            )
+        };
+        let places = self
+            .columns
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| is_place(column))
+            .map(|(index, _)| index);
         let mut last: Vec<(usize, &str)> = places.chain([index]).map(|index| (index, "")).collect();
         let mut seen = BTreeMap::new();
         self.lines.iter().any(|line| {
             for (index, text) in &mut last {
-                *text = line.cell(*index).filter(|cell| !cell.is_blank()).map_or(*text, |cell| cell.text.trim());
+                *text = line
+                    .cell(*index)
+                    .filter(|cell| !cell.is_blank())
+                    .map_or(*text, |cell| cell.text.trim());
             }
-            last.split_last().is_some_and(|(own, place)| *seen.entry(place.to_vec()).or_insert(*own) != *own)
+            last.split_last()
+                .is_some_and(|(own, place)| *seen.entry(place.to_vec()).or_insert(*own) != *own)
         })
     }
 
     fn guess_the_rest(&mut self) {
         // Of `门牌号` and `室号` only one is the room; the other may be the building.
-        for (_, index) in [Field::Building, Field::Stair, Field::Room].map(|field| self.free_for(field)).concat() {
+        for (_, index) in
+            [Field::Building, Field::Stair, Field::Room].map(|field| self.free_for(field)).concat()
+        {
             if self.tells_apart(index) {
                 self.set_meaning(index, Meaning::Unknown);
             }

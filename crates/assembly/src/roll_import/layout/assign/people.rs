@@ -1,4 +1,5 @@
-//! Decides which columns name owners and co-owners, and whose numbers, phones and shares the others are.
+//! Decides which columns name owners and co-owners, and whose numbers, phones and shares the others
+//! are.
 
 use std::collections::BTreeSet;
 
@@ -9,19 +10,29 @@ use crate::roll_import::value::relation::{Relation, relation};
 use crate::roll_import::value::{identity, phone};
 
 impl Assignment<'_> {
-    /// Numbers whose check digits fit are ID numbers, whatever the heading seems to say: `身份识别号`, `证号`.
+    /// Numbers whose check digits fit are ID numbers, whatever the heading seems to say:
+    /// `身份识别号`, `证号`.
     pub(super) fn find_numbers_by_content(&mut self) {
-        let has_cards = |index: usize| share(self.lines, index, |text, _| identity::is_card(&identity::written(text))) >= 60;
+        let has_cards = |index: usize| {
+            share(self.lines, index, |text, _| identity::is_card(&identity::written(text))) >= 60
+        };
         let is_owners = |who: Who| who <= Who::Unclear;
-        let headed = self.free(|own| matches!(own, Meaning::Person(Field::IdNumber, who) if is_owners(who)).then_some(()));
-        let has_numbers = |index: usize| share(self.lines, index, |text, _| text.len() >= 15 && text.is_ascii()) > 0;
+        let headed = self.free(|own| {
+            matches!(own, Meaning::Person(Field::IdNumber, who) if is_owners(who)).then_some(())
+        });
+        let has_numbers = |index: usize| {
+            share(self.lines, index, |text, _| text.len() >= 15 && text.is_ascii()) > 0
+        };
         if headed.iter().any(|((), index)| has_numbers(*index)) {
             return;
         }
         // Columns without any meaning are guessed last.
-        let misnamed = self.free(|own| (!matches!(own, Meaning::Person(Field::IdNumber, _))).then_some(own));
-        let found =
-            misnamed.into_iter().filter(|(own, _)| *own != Meaning::Unknown || !headed.is_empty()).find_map(|(_, index)| {
+        let misnamed =
+            self.free(|own| (!matches!(own, Meaning::Person(Field::IdNumber, _))).then_some(own));
+        let found = misnamed
+            .into_iter()
+            .filter(|(own, _)| *own != Meaning::Unknown || !headed.is_empty())
+            .find_map(|(_, index)| {
                 let who = Who::named(&self.name(index)).unwrap_or(Who::Unnamed);
                 (is_owners(who) && has_cards(index)).then_some((who, index))
             });
@@ -47,15 +58,22 @@ impl Assignment<'_> {
     pub(super) fn choose_relation(&mut self) {
         let named = self.free_with(&[Meaning::Relation]).into_iter().filter(|index| {
             let heading = self.name(*index);
-            let has = |wanted| texts(self.lines, *index).any(|text| relation(&heading, text) == Some(wanted));
+            let has = |wanted| {
+                texts(self.lines, *index).any(|text| relation(&heading, text) == Some(wanted))
+            };
             has(Relation::Owner) || (has(Relation::Other) && self.tells_apart(*index))
         });
         let unnamed = self.free(Some).into_iter().filter_map(|(meaning, index)| {
-            let fits = || share(self.lines, index, |text, _| names_relation(text)) >= 60 && self.has_non_owners(index);
+            let fits = || {
+                share(self.lines, index, |text, _| names_relation(text)) >= 60
+                    && self.has_non_owners(index)
+            };
             match meaning {
                 Meaning::Unknown | Meaning::Field(Field::Use, _) => fits(),
                 // With one row for each flat, `租户` in these says that the owner lets it.
-                Meaning::Needless | Meaning::Field(Field::Remark, _) => fits() && self.tells_apart(index),
+                Meaning::Needless | Meaning::Field(Field::Remark, _) => {
+                    fits() && self.tells_apart(index)
+                }
                 _ => false,
             }
             .then_some(index)
@@ -71,19 +89,30 @@ impl Assignment<'_> {
     }
 
     pub(super) fn choose_people(&mut self) {
-        let names = self.free(|meaning| if let Meaning::Person(Field::Name, who) = meaning { Some(who) } else { None });
-        let likely: Vec<(Who, usize)> = names.iter().copied().filter(|(who, _)| *who <= Who::Contact).collect();
-        let best = self.take_best(Field::Name, &likely).or_else(|| self.take_best(Field::Name, &self.free(first_co_owner)));
+        let names = self.free(|meaning| {
+            if let Meaning::Person(Field::Name, who) = meaning { Some(who) } else { None }
+        });
+        let likely: Vec<(Who, usize)> =
+            names.iter().copied().filter(|(who, _)| *who <= Who::Contact).collect();
+        let best = self
+            .take_best(Field::Name, &likely)
+            .or_else(|| self.take_best(Field::Name, &self.free(first_co_owner)));
         let mut others = Vec::new();
-        for ((who, index), unique) in names.iter().copied().zip(100..).filter(|(own, _)| Some(*own) != best) {
+        for ((who, index), unique) in
+            names.iter().copied().zip(100..).filter(|(own, _)| Some(*own) != best)
+        {
             let is_twin = best.is_some_and(|(_, best)| self.name(best) == self.name(index));
             match who {
-                Who::CoOwner(number) if self.taken(Field::Name, Role::CoOwner(number)).is_none() => {
+                Who::CoOwner(number)
+                    if self.taken(Field::Name, Role::CoOwner(number)).is_none() =>
+                {
                     self.set(index, Field::Name, Role::CoOwner(number));
                 }
                 Who::CoOwner(_) => self.set(index, Field::Name, Role::CoOwner(unique)),
                 _ if self.is_empty(index) => {}
-                Who::Holder | Who::Owner if is_twin => self.set(index, Field::Name, Role::CoOwner(unique)),
+                Who::Holder | Who::Owner if is_twin => {
+                    self.set(index, Field::Name, Role::CoOwner(unique));
+                }
                 _ if is_twin => self.doubtful.push(index),
                 _ => others.push(self.name(index)),
             }
@@ -92,13 +121,16 @@ impl Assignment<'_> {
             Some((Who::Resident | Who::Unclear | Who::Contact, index)) => {
                 self.notes.push(Note::owners_uncertain(&self.name(index)));
             }
-            Some((_, index)) if !others.is_empty() => self.notes.push(Note::owners_chosen(&self.name(index), &others)),
+            Some((_, index)) if !others.is_empty() => {
+                self.notes.push(Note::owners_chosen(&self.name(index), &others));
+            }
             _ => {}
         }
         for field in [Field::IdKind, Field::IdNumber, Field::Phone, Field::Share] {
             self.choose_details(field, best.map_or(Who::Unnamed, |(who, _)| who));
         }
-        // Without a number for them, further owners would keep every shared flat waiting: one question is better.
+        // Without a number for them, further owners would keep every shared flat waiting: one
+        // question is better.
         for (_, index) in names {
             if let Some(role @ Role::CoOwner(_)) = self.roles.get(index).copied()
                 && self.has(Field::IdNumber)
@@ -110,30 +142,46 @@ impl Assignment<'_> {
         }
     }
 
-    /// Gives each column of numbers, phones or shares to its person: the one that the heading names, or else the name to its left.
+    /// Gives each column of numbers, phones or shares to its person: the one that the heading
+    /// names, or else the name to its left.
     fn choose_details(&mut self, field: Field, owner: Who) {
         let mut certain = Vec::new();
         let mut possible = Vec::new();
-        for (who, index) in
-            self.free(|own| if let Meaning::Person(own, who) = own { (own == field).then_some(who) } else { None })
-        {
-            let names = self.meanings.iter().zip(self.columns.iter().zip(&self.roles)).enumerate().take(index);
+        for (who, index) in self.free(|own| {
+            if let Meaning::Person(own, who) = own { (own == field).then_some(who) } else { None }
+        }) {
+            let names = self
+                .meanings
+                .iter()
+                .zip(self.columns.iter().zip(&self.roles))
+                .enumerate()
+                .take(index);
             let left = names.rev().find_map(|(at, (meaning, (column, role)))| match meaning {
-                Meaning::Person(Field::Name, who) => Some((at, *who, (column.field == Some(Field::Name)).then_some(*role))),
+                Meaning::Person(Field::Name, who) => {
+                    Some((at, *who, (column.field == Some(Field::Name)).then_some(*role)))
+                }
                 _ => None,
             });
-            let is_beside = |name| self.meanings.iter().take(index).skip(name).all(|own| matches!(own, Meaning::Person(..)));
+            let is_beside = |name| {
+                self.meanings
+                    .iter()
+                    .take(index)
+                    .skip(name)
+                    .all(|own| matches!(own, Meaning::Person(..)))
+            };
             match (who, left) {
                 (Who::CoOwner(number), _) if self.lacks(field, Role::CoOwner(number)) => {
                     self.set(index, field, Role::CoOwner(number));
                 }
                 (Who::Other, _) => {}
-                (Who::CoOwner(_) | Who::Unnamed | Who::Holder | Who::Owner, Some((_, _, Some(role @ Role::CoOwner(_)))))
-                    if !certain.is_empty() && self.lacks(field, role) =>
-                {
+                (
+                    Who::CoOwner(_) | Who::Unnamed | Who::Holder | Who::Owner,
+                    Some((_, _, Some(role @ Role::CoOwner(_)))),
+                ) if !certain.is_empty() && self.lacks(field, role) => {
                     self.set(index, field, role);
                 }
-                (Who::Unnamed, Some((at, Who::Other, None))) if is_beside(at) && field == Field::Phone => {}
+                (Who::Unnamed, Some((at, Who::Other, None)))
+                    if is_beside(at) && field == Field::Phone => {}
                 (Who::Unnamed, Some((_, _, None))) => possible.push(index),
                 (Who::Holder | Who::Unnamed | Who::CoOwner(..10), _) => certain.push(index),
                 _ if who == owner || (who == Who::Owner && owner > who) => certain.push(index),

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Assignment, Field, Role};
-use crate::roll_import::address::{is_code, is_record_heading, is_room_number, read_building, read_flat};
+use crate::roll_import::address::{
+    is_code, is_record_heading, is_room_number, read_building, read_flat,
+};
 use crate::roll_import::layout::guess::{Look, SAMPLE, share, texts};
 use crate::roll_import::layout::meaning::{Meaning, Who};
 use crate::roll_import::value::place;
@@ -22,7 +24,11 @@ impl Assignment<'_> {
 
     /// The column that the headings give a field.
     fn find_headed(&self, field: Field) -> Option<usize> {
-        self.free_for(field).into_iter().filter(|(_, index)| !self.is_empty(*index)).min().map(|(_, index)| index)
+        self.free_for(field)
+            .into_iter()
+            .filter(|(_, index)| !self.is_empty(*index))
+            .min()
+            .map(|(_, index)| index)
     }
 
     fn has_heading(&self, index: usize, words: &[&str]) -> bool {
@@ -45,7 +51,10 @@ impl Assignment<'_> {
         let mut seen = BTreeSet::new();
         for line in self.lines.iter().take(SAMPLE) {
             for (index, text) in columns.iter().zip(&mut last) {
-                *text = line.cell(*index).filter(|cell| !cell.is_blank()).map_or(*text, |cell| cell.text.trim());
+                *text = line
+                    .cell(*index)
+                    .filter(|cell| !cell.is_blank())
+                    .map_or(*text, |cell| cell.text.trim());
             }
             seen.insert(last.clone());
         }
@@ -62,28 +71,40 @@ impl Assignment<'_> {
         let may_be_place = |(meaning, index): &(Meaning, usize)| match meaning {
             // `2-501` beside the building is stair and room.
             Meaning::Field(Field::Stair, _) if self.find_headed(Field::Building).is_some() => false,
-            Meaning::Field(field, _) => PLACES.contains(field) && !self.has_heading(*index, &["车", "储"]),
+            Meaning::Field(field, _) => {
+                PLACES.contains(field) && !self.has_heading(*index, &["车", "储"])
+            }
             Meaning::Unknown | Meaning::Region | Meaning::Person(Field::Name, Who::Unclear) => {
                 !self.has_heading(*index, &["车", "储", "住", "原"])
             }
             _ => false,
         };
         let columns = self.free(Some).into_iter().filter(may_be_place).map(|(_, index)| index);
-        let found = columns.filter(|index| self.has_addresses(*index) && self.differ_like_flats(&[*index]));
+        let found =
+            columns.filter(|index| self.has_addresses(*index) && self.differ_like_flats(&[*index]));
         let headed = self.find_headed(Field::Address);
         found.max_by_key(|index| {
-            (self.has_heading(*index, &["坐落", "座落"]), self.is_about_property(*index), Some(*index) == headed)
+            (
+                self.has_heading(*index, &["坐落", "座落"]),
+                self.is_about_property(*index),
+                Some(*index) == headed,
+            )
         })
     }
 
-    /// Without another column for the flat a code stays, so that the table is asked about and not refused.
+    /// Without another column for the flat a code stays, so that the table is asked about and not
+    /// refused.
     fn set_codes_aside(&mut self, has_addresses: bool) {
-        let all = PLACES.into_iter().flat_map(|field| self.free_for(field).into_iter().map(move |(_, index)| (field, index)));
+        let all = PLACES.into_iter().flat_map(|field| {
+            self.free_for(field).into_iter().map(move |(_, index)| (field, index))
+        });
         let (codes, others): (Vec<_>, Vec<_>) =
             all.partition(|(_, index)| share(self.lines, *index, |text, _| is_code(text)) >= 60);
         let has_flats = others.iter().any(|(field, index)| match field {
             Field::Room => !self.is_empty(*index),
-            Field::Address => self.count_different(&[*index]) > 1 && self.differ_like_flats(&[*index]),
+            Field::Address => {
+                self.count_different(&[*index]) > 1 && self.differ_like_flats(&[*index])
+            }
             _ => false,
         });
         for (field, index) in codes {
@@ -93,13 +114,15 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether a column of whole addresses says better than the headed columns which flat a row is about.
+    /// Whether a column of whole addresses says better than the headed columns which flat a row is
+    /// about.
     fn is_flat_column(&self, addresses: usize) -> bool {
         let headed = PLACES.map(|field| self.find_headed(field));
         let [building, stair, room, address] = headed;
         let mut known = self.free_with(&[Meaning::Floor, Meaning::Part]);
         known.extend(headed.into_iter().flatten().filter(|index| *index != addresses));
-        let tells_more = self.count_different(&[addresses]) >= self.count_different(&known).saturating_mul(2);
+        let tells_more =
+            self.count_different(&[addresses]) >= self.count_different(&known).saturating_mul(2);
         let is_own = self.is_about_property(addresses);
         match room {
             None => {
@@ -112,7 +135,8 @@ impl Assignment<'_> {
             Some(room) => {
                 let is_record = is_record_heading(&self.name(room));
                 let has_numbers = share(self.lines, room, |text, _| is_room_number(text)) >= 60;
-                (is_record && (is_own || (building.is_none() && !has_numbers))) || (is_own && tells_more && !has_numbers)
+                (is_record && (is_own || (building.is_none() && !has_numbers)))
+                    || (is_own && tells_more && !has_numbers)
             }
         }
     }
@@ -121,7 +145,10 @@ impl Assignment<'_> {
     fn ends_with_room(&self, addresses: usize, room: usize) -> bool {
         let rows = self.lines.iter().take(SAMPLE).filter_map(|line| {
             let [.., own] = read_flat(&line.cell(addresses)?.text)?;
-            Some(own.trim_start_matches('0') == place::room(&line.cell(room)?.text).trim_start_matches('0'))
+            Some(
+                own.trim_start_matches('0')
+                    == place::room(&line.cell(room)?.text).trim_start_matches('0'),
+            )
         });
         let (same, other): (Vec<bool>, Vec<bool>) = rows.partition(|is_same| *is_same);
         same.len() > other.len()
@@ -129,7 +156,10 @@ impl Assignment<'_> {
 
     fn take_addresses(&mut self, addresses: usize) {
         let is_headed = self.find_headed(Field::Address) == Some(addresses);
-        let rooms = self.free_for(Field::Room).into_iter().filter(|(_, room)| !self.ends_with_room(addresses, *room));
+        let rooms = self
+            .free_for(Field::Room)
+            .into_iter()
+            .filter(|(_, room)| !self.ends_with_room(addresses, *room));
         // 车位号 beside the homes' addresses is the room of other rows.
         let rooms = rooms.filter(|(_, room)| !self.has_heading(*room, &["车", "储", "铺"]));
         for (_, index) in rooms.chain(self.free_for(Field::Address)).collect::<Vec<_>>() {
@@ -139,39 +169,56 @@ impl Assignment<'_> {
         self.guessed.extend((!is_headed).then_some((addresses, Field::Address)));
     }
 
-    /// Finds rooms beside an address that is the estate's, and buildings and stairs that say what they are: `3栋`, `2单元`.
+    /// Finds rooms beside an address that is the estate's, and buildings and stairs that say what
+    /// they are: `3栋`, `2单元`.
     fn find_parts_of_address(&mut self) {
         let [building, stair, room, address] = PLACES.map(|field| self.find_headed(field));
         let known: Vec<usize> = [building, stair, address].into_iter().flatten().collect();
-        let lacks_rooms = room.is_none() && address.is_some_and(|address| !self.has_addresses(address));
+        let lacks_rooms =
+            room.is_none() && address.is_some_and(|address| !self.has_addresses(address));
         let has_rooms = room.is_some_and(|room| !self.has_addresses(room))
             || (lacks_rooms
                 && self.count_different(&known).saturating_mul(2) <= self.lines.len().min(SAMPLE)
-                && self.take_unknown(Field::Room, |text, _| is_room_number(text) && !text.starts_with("19")));
-        if has_rooms && building.is_none() && !self.take_unknown(Field::Building, |text, _| is_bare_building(text)) {
+                && self.take_unknown(Field::Room, |text, _| {
+                    is_room_number(text) && !text.starts_with("19")
+                }));
+        if has_rooms
+            && building.is_none()
+            && !self.take_unknown(Field::Building, |text, _| is_bare_building(text))
+        {
             self.take_unknown(Field::Address, |text, _| read_building(text).is_some());
         }
         if has_rooms && stair.is_none() {
-            self.take_unknown(Field::Stair, |text, _| text.ends_with("单元") && text.chars().count() <= 4);
+            self.take_unknown(Field::Stair, |text, _| {
+                text.ends_with("单元") && text.chars().count() <= 4
+            });
         }
     }
 
-    /// Finds a stair whose heading elsewhere means a building or a door: 门栋 beside 楼号, 门牌号 between 楼号 and 室号.
+    /// Finds a stair whose heading elsewhere means a building or a door: 门栋 beside 楼号, 门牌号
+    /// between 楼号 and 室号.
     pub(super) fn choose_stair_by_neighbours(&mut self) {
-        let [building, room] = [Field::Building, Field::Room].map(|field| self.taken(field, Role::Whole));
-        let Some((building, room)) = building.zip(room).filter(|_| !self.has(Field::Stair)) else { return };
+        let [building, room] =
+            [Field::Building, Field::Room].map(|field| self.taken(field, Role::Whole));
+        let Some((building, room)) = building.zip(room).filter(|_| !self.has(Field::Stair)) else {
+            return;
+        };
         let divides_buildings = |index: usize| {
             let stairs = self.count_different(&[building, index]);
-            self.count_different(&[building]) < stairs && stairs < self.count_different(&[building, index, room])
+            self.count_different(&[building]) < stairs
+                && stairs < self.count_different(&[building, index, room])
         };
         let is_stair = |index: &usize| {
-            let is_between = (building..room).contains(index) && self.has_heading(*index, &["门", "座"]);
+            let is_between =
+                (building..room).contains(index) && self.has_heading(*index, &["门", "座"]);
             (self.has_heading(*index, &["门栋", "栋口", "楼门", "门洞", "梯口", "楼梯"])
                 || (is_between && divides_buildings(*index)))
-                && share(self.lines, *index, |text, _| place::stair(text).chars().count() <= 2) >= 90
+                && share(self.lines, *index, |text, _| place::stair(text).chars().count() <= 2)
+                    >= 90
         };
-        let may_be_stair =
-            |meaning: Meaning| matches!(meaning, Meaning::Unknown | Meaning::Field(Field::Building | Field::Room, _));
+        let may_be_stair = |meaning: Meaning| {
+            matches!(meaning, Meaning::Unknown | Meaning::Field(Field::Building | Field::Room, _))
+        };
         let columns = self.free(|meaning| may_be_stair(meaning).then_some(()));
         if let Some(index) = columns.into_iter().map(|((), index)| index).find(is_stair) {
             self.set(index, Field::Stair, Role::Whole);
@@ -179,11 +226,20 @@ impl Assignment<'_> {
         }
     }
 
-    /// Gives a field the first column without a meaning whose cells look like it. Returns whether there is one.
+    /// Gives a field the first column without a meaning whose cells look like it. Returns whether
+    /// there is one.
     fn take_unknown(&mut self, field: Field, looks: Look) -> bool {
-        let unknown = self.free_with(&[Meaning::Unknown, Meaning::Region, Meaning::Person(Field::Name, Who::Unclear)]);
-        let varies = |index: usize| texts(self.lines, index).take(SAMPLE).collect::<BTreeSet<_>>().len() > 1;
-        let Some(index) = unknown.into_iter().find(|index| share(self.lines, *index, looks) >= 90 && varies(*index)) else {
+        let unknown = self.free_with(&[
+            Meaning::Unknown,
+            Meaning::Region,
+            Meaning::Person(Field::Name, Who::Unclear),
+        ]);
+        let varies =
+            |index: usize| texts(self.lines, index).take(SAMPLE).collect::<BTreeSet<_>>().len() > 1;
+        let Some(index) = unknown
+            .into_iter()
+            .find(|index| share(self.lines, *index, looks) >= 90 && varies(*index))
+        else {
             return false;
         };
         for (_, other) in self.free_for(field) {
